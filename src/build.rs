@@ -1,5 +1,6 @@
-//! Writes the macro `every_topic!`, from the dependencies in `Cargo.toml` whose path is in `topics/`. So a topic is named
-//! in one list only. Also sets `cfg(headline_only)` for the package `xtask/headline`, which has few of the topics.
+//! Writes the macro `every_topic!`, from the dependencies in `Cargo.toml` whose path is in
+//! `topics/`. So a topic is named in one list only. Also sets `cfg(headline_only)` for the package
+//! `xtask/headline`, which has few of the topics.
 
 use std::{env, fs, io, path::Path};
 
@@ -11,13 +12,15 @@ fn main() -> io::Result<()> {
     }
     let mut topics = String::new();
     for line in fs::read_to_string("Cargo.toml")?.lines().filter(|line| !line.starts_with('#')) {
-        if let Some((name, _)) =
-            line.split_once('=').filter(|(_, source)| source.contains("topics/") && source.contains("path ="))
+        if let Some((name, _)) = line
+            .split_once('=')
+            .filter(|(_, source)| source.contains("topics/") && source.contains("path ="))
         {
             let name = name.trim().replace('-', "_");
             topics += &format!("{name} + {name}_extras, ");
         }
     }
-    let text = format!("macro_rules! every_topic {{ ($each:ident) => {{ $each! {{ {topics} }} }}; }}\n");
+    let text =
+        format!("macro_rules! every_topic {{ ($each:ident) => {{ $each! {{ {topics} }} }}; }}\n");
     fs::write(Path::new(&env::var_os("OUT_DIR").unwrap_or_default()).join("topics.rs"), text)
 }

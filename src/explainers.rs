@@ -1,4 +1,5 @@
-//! All topics at once, for native programs, tests and users of this library. The page loads them one by one.
+//! All topics at once, for native programs, tests and users of this library. The page loads them
+//! one by one.
 
 pub use explainer::*;
 pub use parsers::paste;

@@ -1,6 +1,8 @@
-//! Moving Parts: distributed systems explained by running the real algorithms in the reader's browser.
+//! Moving Parts: distributed systems explained by running the real algorithms in the reader's
+//! browser.
 
-// `every_topic!(each)` passes the crate of each topic to the macro `each`, with a name for the module with its extras.
+// `every_topic!(each)` passes the crate of each topic to the macro `each`, with a name for the
+// module with its extras.
 include!(concat!(env!("OUT_DIR"), "/topics.rs"));
 
 #[cfg(not(target_arch = "wasm32"))]
@@ -25,8 +27,8 @@ pub mod web;
 
 pub use {draw, link, sim};
 
-// The tests in `tests/` are compiled with the unit tests, to avoid building the library twice. This alias lets them
-// import it as `moving_parts`.
+// The tests in `tests/` are compiled with the unit tests, to avoid building the library twice. This
+// alias lets them import it as `moving_parts`.
 #[cfg(test)]
 extern crate self as moving_parts;
 #[cfg(test)]

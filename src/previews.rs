@@ -1,4 +1,5 @@
-//! Generates link preview images (1200 × 630 pixels) and app icons as SVG. `cargo xtask pictures` writes the files.
+//! Generates link preview images (1200 × 630 pixels) and app icons as SVG. `cargo xtask pictures`
+//! writes the files.
 
 use crate::explainers::TOPICS;
 use crate::front::figures::HEADLINES;
@@ -31,34 +32,41 @@ pub struct Picture {
     pub svg: String,
 }
 
-/// All previews of links, the icons of the app, and the README’s picture. `icon` is the content of `assets/icon.svg`.
+/// All previews of links, the icons of the app, and the README’s picture. `icon` is the content of
+/// `assets/icon.svg`.
 pub fn pictures(icon: &str) -> Vec<Picture> {
     let cards = cards().into_iter().map(|(name, svg)| Picture {
-        file: if name == SITE { format!("assets/cards/{SITE}.png") } else { format!("topics/{name}/card.png") },
+        file: if name == SITE {
+            format!("assets/cards/{SITE}.png")
+        } else {
+            format!("topics/{name}/card.png")
+        },
         digests: if name == SITE { DIGESTS.into() } else { format!("topics/{name}/{DIGESTS}") },
         size: (SIZE.0 as u32, SIZE.1 as u32),
         svg,
     });
-    let icons = [("192", 192, false), ("512", 512, false), ("maskable", 512, true)].map(|(name, side, masked)| {
-        // The home screen of a phone may cut a maskable icon down to a circle of four fifths of its width, so the logo
-        // is smaller in this icon.
-        let (paper, scale) = match masked {
-            true => ("<rect width=\"32\" height=\"32\" fill=\"#fbfaf7\"/>", 0.66),
-            false => ("", 1.0),
-        };
-        let shift = 16.0 * (1.0 - scale);
-        let start = "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 32 32\"";
-        Picture {
-            file: format!("assets/icons/{name}.png"),
-            digests: DIGESTS.into(),
-            size: (side, side),
-            svg: format!(
-                "{start} width=\"{side}\" height=\"{side}\">{paper}<g transform=\"translate({shift:.2} {shift:.2}) \
-                 scale({scale})\">{}</g></svg>",
-                icon.trim()
-            ),
-        }
-    });
+    let icons = [("192", 192, false), ("512", 512, false), ("maskable", 512, true)].map(
+        |(name, side, masked)| {
+            // The home screen of a phone may cut a maskable icon down to a circle of four fifths of
+            // its width, so the logo is smaller in this icon.
+            let (paper, scale) = match masked {
+                true => ("<rect width=\"32\" height=\"32\" fill=\"#fbfaf7\"/>", 0.66),
+                false => ("", 1.0),
+            };
+            let shift = 16.0 * (1.0 - scale);
+            let start = "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 32 32\"";
+            Picture {
+                file: format!("assets/icons/{name}.png"),
+                digests: DIGESTS.into(),
+                size: (side, side),
+                svg: format!(
+                    "{start} width=\"{side}\" height=\"{side}\">{paper}<g \
+                     transform=\"translate({shift:.2} {shift:.2}) scale({scale})\">{}</g></svg>",
+                    icon.trim()
+                ),
+            }
+        },
+    );
     cards.chain(icons).chain([for_readme()]).collect()
 }
 
@@ -66,20 +74,28 @@ pub fn pictures(icon: &str) -> Vec<Picture> {
 fn cards() -> Vec<(&'static str, String)> {
     let width = SIZE.0 - MIDDLE - EDGE;
     let each = TOPICS.iter().map(|topic| {
-        let (meta, corner) = (topic.entry.meta, (MIDDLE, (SIZE.1 - width / THUMBNAIL_ASPECT) / 2.0));
+        let (meta, corner) =
+            (topic.entry.meta, (MIDDLE, (SIZE.1 - width / THUMBNAIL_ASPECT) / 2.0));
         (meta.slug, card(meta.title, meta.question, &thumbnail(topic, corner, width)))
     });
     let small = width / 2.0;
     let six = headlines(2, (MIDDLE, (SIZE.1 - 3.0 * small / THUMBNAIL_ASPECT) / 2.0), small);
-    let home = card("The real algorithms, in your browser", "Distributed systems, running in front of you", &six);
+    let home = card(
+        "The real algorithms, in your browser",
+        "Distributed systems, running in front of you",
+        &six,
+    );
     each.chain([(SITE, home)]).collect()
 }
 
 /// The thumbnails of the six headline topics in a grid, each with this width.
 fn headlines(columns: usize, (left, top): (f32, f32), width: f32) -> String {
-    let topics = HEADLINES.iter().filter_map(|it| TOPICS.iter().find(|topic| topic.entry.meta.slug == it.figure.topic));
-    let corner =
-        |i: usize| (left + (i % columns) as f32 * width, top + (i / columns) as f32 * width / THUMBNAIL_ASPECT);
+    let topics = HEADLINES
+        .iter()
+        .filter_map(|it| TOPICS.iter().find(|topic| topic.entry.meta.slug == it.figure.topic));
+    let corner = |i: usize| {
+        (left + (i % columns) as f32 * width, top + (i / columns) as f32 * width / THUMBNAIL_ASPECT)
+    };
     topics.enumerate().map(|(i, topic)| thumbnail(topic, corner(i), width)).collect()
 }
 
@@ -90,7 +106,11 @@ fn thumbnail(topic: &Registration, (x, y): (f32, f32), width: f32) -> String {
 }
 
 fn for_readme() -> Picture {
-    let frame = Scene { width: 3.0 * README_TILE, height: 2.0 * README_TILE / THUMBNAIL_ASPECT, ..Scene::default() };
+    let frame = Scene {
+        width: 3.0 * README_TILE,
+        height: 2.0 * README_TILE / THUMBNAIL_ASPECT,
+        ..Scene::default()
+    };
     Picture {
         file: "docs/six.png".into(),
         digests: DIGESTS.into(),
@@ -103,13 +123,23 @@ fn card(title: &str, question: &str, picture: &str) -> String {
     let mut layer = Layer::default();
     let mut write = |y: f32, size: f32, weight: u16, token: Token, x: f32, text: &str| {
         let (face, anchor) = (if weight == 500 { Face::Serif } else { Face::Sans }, Anchor::Start);
-        layer.add(Shape::Text { x, y, size, weight, face, anchor, fill: token.into(), text: text.into() });
+        layer.add(Shape::Text {
+            x,
+            y,
+            size,
+            weight,
+            face,
+            anchor,
+            fill: token.into(),
+            text: text.into(),
+        });
     };
     write(EDGE + 28.0, 27.0, 650, Token::Ink, EDGE + 50.0, "Moving Parts");
     let room = MIDDLE - EDGE - 44.0;
     let size = [50.0, 46.0, 42.0, 38.0, 35.0, 32.0, 29.0].into_iter().find(|size| {
         let lines = wrap(question, room, *size, 500);
-        lines.len() as f32 * size * 1.24 <= 330.0 && lines.iter().all(|line| measure_text(line, *size, 500) <= room)
+        lines.len() as f32 * size * 1.24 <= 330.0
+            && lines.iter().all(|line| measure_text(line, *size, 500) <= room)
     });
     let size = size.unwrap_or(27.0);
     let lines = wrap(question, room, size, 500);
@@ -136,22 +166,51 @@ pub fn opening(entry: &Entry) -> Box<dyn Player> {
 }
 
 /// An explainer's poster, which an embed shows while it loads, in a given size.
-pub fn poster(entry: &Entry, theme: Theme, (width, height): (f32, f32), prepare: impl Fn(Scene) -> Scene) -> String {
+pub fn poster(
+    entry: &Entry,
+    theme: Theme,
+    (width, height): (f32, f32),
+    prepare: impl Fn(Scene) -> Scene,
+) -> String {
     let mut player = opening(entry);
-    // Some pictures need more room to show everything. They are laid out for a larger area and then scaled down.
+    // Some pictures need more room to show everything. They are laid out for a larger area and then
+    // scaled down.
     let parts = player.first_parts();
-    let mut drawn = |room: f32| player.scene(&View { parts, ..View::sized(width * room, height * room) });
-    let scene = [1.0, 1.1, 1.2].map(&mut drawn).into_iter().find(|scene| scene.height * width <= scene.width * height);
+    let mut drawn =
+        |room: f32| player.scene(&View { parts, ..View::sized(width * room, height * room) });
+    let scene = [1.0, 1.1, 1.2]
+        .map(&mut drawn)
+        .into_iter()
+        .find(|scene| scene.height * width <= scene.width * height);
     let scene = prepare(scene.unwrap_or_else(|| drawn(1.3)));
     let frame = Scene { width, height, ..Scene::default() };
-    svg_with_overlay(&frame, theme, &player.describe(), &placed(&scene, theme, (0.0, 0.0), (width, height)))
+    svg_with_overlay(
+        &frame,
+        theme,
+        &player.describe(),
+        &placed(&scene, theme, (0.0, 0.0), (width, height)),
+    )
 }
 
 /// The project's logo: a ring with three points.
 fn mark(layer: &mut Layer, (x, y): (f32, f32)) {
-    layer.add(Shape::Circle { x, y, r: 13.5, fill: None, stroke: Some(Stroke::new(Token::Ink, 3.6)) });
-    for (dx, dy, token) in [(0.0, -13.5, Token::Orange), (11.7, 6.8, Token::Blue), (-11.7, 6.8, Token::Green)] {
-        layer.add(Shape::Circle { x: x + dx, y: y + dy, r: 5.2, fill: Some(token.into()), stroke: None });
+    layer.add(Shape::Circle {
+        x,
+        y,
+        r: 13.5,
+        fill: None,
+        stroke: Some(Stroke::new(Token::Ink, 3.6)),
+    });
+    for (dx, dy, token) in
+        [(0.0, -13.5, Token::Orange), (11.7, 6.8, Token::Blue), (-11.7, 6.8, Token::Green)]
+    {
+        layer.add(Shape::Circle {
+            x: x + dx,
+            y: y + dy,
+            r: 5.2,
+            fill: Some(token.into()),
+            stroke: None,
+        });
     }
 }
 
@@ -164,8 +223,8 @@ fn placed(scene: &Scene, theme: Theme, (x, y): (f32, f32), (w, h): (f32, f32)) -
     out + &svg(scene, theme, "") + "</g>\n"
 }
 
-/// Shrinks the SVG by a third with no visible change: snaps dots to whole pixels, removes duplicates, and sorts the
-/// dots for better compression.
+/// Shrinks the SVG by a third with no visible change: snaps dots to whole pixels, removes
+/// duplicates, and sorts the dots for better compression.
 pub fn with_fewer_dots(mut scene: Scene) -> Scene {
     let simplify = |layer: &mut Layer| {
         for item in &mut layer.items {

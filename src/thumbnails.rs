@@ -14,27 +14,44 @@ const PADDING: f32 = 15.0;
 const THINNEST_STROKE: f32 = 0.9;
 
 /// The thumbnail of a topic, and what is wrong in its run.
-pub fn of_topic(entry: &Entry, Thumbnail { run, parts, edges }: Thumbnail) -> (Sheet, Vec<Complaint>) {
+pub fn of_topic(
+    entry: &Entry,
+    Thumbnail { run, parts, edges }: Thumbnail,
+) -> (Sheet, Vec<Complaint>) {
     let (link, unread) = link::parse(&["#/", entry.meta.slug, "?", run].concat());
     let (mut player, refused) = (entry.open)(&link);
     handout::refine(&mut *player);
-    let view = View { follow: player.followed(), parts: Parts::named(player.parts(), parts), ..Screen::ARTICLE.view() };
+    let view = View {
+        follow: player.followed(),
+        parts: Parts::named(player.parts(), parts),
+        ..Screen::ARTICLE.view()
+    };
     (wordless(player.scene(&view), edges), [unread, refused].concat())
 }
 
-/// The shapes that lie mostly within these edges, which are in per cent, as large as a thumbnail has room for.
+/// The shapes that lie mostly within these edges, which are in per cent, as large as a thumbnail
+/// has room for.
 pub fn wordless(scene: Scene, edges: [u8; 4]) -> Sheet {
     let mut scene = previews::with_fewer_dots(scene);
     let share = edges.map(|edge| f32::from(edge) / 100.0);
-    let (left, top, right, bottom) =
-        (share[0] * scene.width, share[1] * scene.height, share[2] * scene.width, share[3] * scene.height);
-    let clipped = |(x0, y0, x1, y1): (f32, f32, f32, f32)| (x0.max(left), y0.max(top), x1.min(right), y1.min(bottom));
-    let area = |(x0, y0, x1, y1): (f32, f32, f32, f32)| (x1 - x0 + 1.0).max(0.0) * (y1 - y0 + 1.0).max(0.0);
+    let (left, top, right, bottom) = (
+        share[0] * scene.width,
+        share[1] * scene.height,
+        share[2] * scene.width,
+        share[3] * scene.height,
+    );
+    let clipped = |(x0, y0, x1, y1): (f32, f32, f32, f32)| {
+        (x0.max(left), y0.max(top), x1.min(right), y1.min(bottom))
+    };
+    let area = |(x0, y0, x1, y1): (f32, f32, f32, f32)| {
+        (x1 - x0 + 1.0).max(0.0) * (y1 - y0 + 1.0).max(0.0)
+    };
     sketch::remove_words(&mut scene);
     for layer in layers(&mut scene) {
-        layer
-            .items
-            .retain(|it| is_visible(&it.shape) && 2.0 * area(clipped(it.shape.bounds())) > area(it.shape.bounds()));
+        layer.items.retain(|it| {
+            is_visible(&it.shape)
+                && 2.0 * area(clipped(it.shape.bounds())) > area(it.shape.bounds())
+        });
     }
     let all = scene.shapes().map(|shape| clipped(shape.bounds()));
     let around = all.reduce(|a, b| (a.0.min(b.0), a.1.min(b.1), a.2.max(b.2), a.3.max(b.3)));
@@ -62,9 +79,9 @@ fn layers(scene: &mut Scene) -> [&mut Layer; 2] {
 /// Some shapes are there only to be pointed at.
 fn is_visible(shape: &Shape) -> bool {
     match shape {
-        Shape::Circle { fill, stroke, .. } | Shape::Rect { fill, stroke, .. } | Shape::Path { fill, stroke, .. } => {
-            fill.is_some() || stroke.is_some()
-        }
+        Shape::Circle { fill, stroke, .. }
+        | Shape::Rect { fill, stroke, .. }
+        | Shape::Path { fill, stroke, .. } => fill.is_some() || stroke.is_some(),
         _ => true,
     }
 }

@@ -15,33 +15,57 @@ fn every_term_has_a_definition_and_a_step_that_teaches_it() {
         let link = link::parse(&term.taught.1).0;
         let (slug, number) = link.lesson.expect(&term.name);
         let lessons = (find(&link.slug).expect(&term.name).lessons)();
-        let step = lessons.iter().find(|it| it.slug == slug).and_then(|it| it.steps.get(number - 1)).expect(&term.name);
-        assert!(step.is_told() || number > 1, "{} leads to the head of a chapter that skips its step", term.name);
-        assert!((20..=320).contains(&term.definition.len()), "the definition of {} does not fit its card", term.name);
+        let step = lessons
+            .iter()
+            .find(|it| it.slug == slug)
+            .and_then(|it| it.steps.get(number - 1))
+            .expect(&term.name);
+        assert!(
+            step.is_told() || number > 1,
+            "{} leads to the head of a chapter that skips its step",
+            term.name
+        );
+        assert!(
+            (20..=320).contains(&term.definition.len()),
+            "the definition of {} does not fit its card",
+            term.name
+        );
     }
 }
 
 #[test]
 fn every_step_s_address_has_its_figure_or_leads_on_to_the_step() {
-    for topic in TOPICS.iter().filter(|topic| ["paxos", "latency"].contains(&topic.entry.meta.slug)) {
-        let (slug, mut pictures) = (topic.entry.meta.slug, Pictures { stills: Stills::Drawn, files: Vec::new() });
+    for topic in TOPICS.iter().filter(|topic| ["paxos", "latency"].contains(&topic.entry.meta.slug))
+    {
+        let (slug, mut pictures) =
+            (topic.entry.meta.slug, Pictures { stills: Stills::Drawn, files: Vec::new() });
         let pages = article::write(topic, &mut pictures);
         for lesson in Outline::of((topic.entry.lessons)()).chapters() {
-            let page = pages.iter().find(|page| page.name == address::page_of(slug, lesson)).unwrap();
+            let page =
+                pages.iter().find(|page| page.name == address::page_of(slug, lesson)).unwrap();
             for (index, step) in lesson.steps.iter().enumerate() {
                 let id = format!("/{slug}/{}.{}", lesson.slug, index + 1);
                 for html in [&pages[0].html, &page.html] {
                     assert_eq!(html.matches(&format!(" id=\"{id}\"")).count(), 1, "{id}");
                 }
-                let leads_to = |to: String| pages[0].html.contains(&format!("\"{to}\" class=\"forward\" id=\"{id}\""));
+                let leads_to = |to: String| {
+                    pages[0].html.contains(&format!("\"{to}\" class=\"forward\" id=\"{id}\""))
+                };
                 if !step.is_told() {
-                    assert!(index == 0 || leads_to(escaped(&link::write(&lesson.link(index)))), "{id}");
+                    assert!(
+                        index == 0 || leads_to(escaped(&link::write(&lesson.link(index)))),
+                        "{id}"
+                    );
                     continue;
                 }
                 assert!(page.name == slug || leads_to(format!("{}.html#{id}", page.name)), "{id}");
                 for file in [format!("stills{id}.svg"), format!("stills{id}-phone.svg")] {
-                    let (_, still) = pictures.files.iter().find(|(name, _)| *name == file).expect(&file);
-                    assert!(page.html.contains(&file) && still.contains("dark){:root{--b:#1a1d22;"), "{file}");
+                    let (_, still) =
+                        pictures.files.iter().find(|(name, _)| *name == file).expect(&file);
+                    assert!(
+                        page.html.contains(&file) && still.contains("dark){:root{--b:#1a1d22;"),
+                        "{file}"
+                    );
                     roxmltree::Document::parse(still).expect(&file);
                 }
             }
@@ -52,14 +76,18 @@ fn every_step_s_address_has_its_figure_or_leads_on_to_the_step() {
 #[test]
 fn every_topic_has_its_answer_in_short() {
     for topic in TOPICS {
-        assert!(Outline::of((topic.entry.lessons)()).in_short.is_some(), "{}", topic.entry.meta.slug);
+        assert!(
+            Outline::of((topic.entry.lessons)()).in_short.is_some(),
+            "{}",
+            topic.entry.meta.slug
+        );
     }
 }
 
 const WITH_GUESS: &str = "# A\n\n- Format: 2\n\n## B\n\n- Run: `#/quorum?w=1&r=1&do=1ms:write(1,x)`\n- Until: 60ms\n\
-    - Control: `n=2|3` Two | Three\n- Article: no question\n- Guess: `n=2` How many\n  copies?\n\
-    - Guess from: `copies` none `0` | 2 | 3\n- Guess reply: Now {copies}.\n- Not yet: `copies > 2` Too many.\n\
-    - Not yet: Try again.\n\nRead:\n\n- Article: the paper\n- Guess: what it says";
+     - Control: `n=2|3` Two | Three\n- Article: no question\n- Guess: `n=2` How many\n  copies?\n\
+     - Guess from: `copies` none `0` | 2 | 3\n- Guess reply: Now {copies}.\n- Not yet: `copies > 2` Too many.\n\
+     - Not yet: Try again.\n\nRead:\n\n- Article: the paper\n- Guess: what it says";
 
 #[test]
 fn the_lines_for_an_article_are_written_back_and_are_text_elsewhere() {
@@ -91,7 +119,12 @@ fn a_guess_or_a_toggle_that_cannot_work_is_named() {
 
 #[test]
 fn an_author_s_text_stays_text() {
-    let text = "<i> *<i>* `<i>` [<i>](\"><i>) [a](term:\"><i>) [a](https://a/\"><i>) [a](javascript:b)\n\n- <i>\n\n| <i> |\n```rule\n<i> @ \"><i>\n```";
+    let text = "<i> *<i>* `<i>` [<i>](\"><i>) [a](term:\"><i>) [a](https://a/\"><i>) [a](javascript:b)\n\n\
+                - <i>\n\n\
+                | <i> |\n\
+                ```rule\n\
+                <i> @ \"><i>\n\
+                ```";
     let html = Words::default().blocks(text).written();
     assert_eq!(html.matches("&lt;i&gt;").count(), text.matches("<i>").count());
     assert_eq!((html.matches("&quot;").count(), html.matches("href=").count()), (4, 1));
@@ -100,7 +133,7 @@ fn an_author_s_text_stays_text() {
 #[test]
 fn the_values_of_a_choice_can_have_labels() {
     const LESSON: &str = "# Rules\n\n- Format: 2\n\n## Promises\n\n- Run: `#/paxos?t=1`\n\
-        - Control: `without=none:On, promise: Off: unsafe,adopt,raise:` Keep promises\n\nTry it.";
+                          - Control: `without=none:On, promise: Off: unsafe,adopt,raise:` Keep promises\n\nTry it.";
     let lesson = parse(&write(&parse(LESSON, "").unwrap()), "").unwrap();
     let step = &lesson.steps[0];
     let run = StepRun::new(&paxos::ENTRY, step);
@@ -117,10 +150,15 @@ fn the_values_of_a_choice_can_have_labels() {
 
 #[test]
 fn a_listed_handle_names_its_thing() {
-    let (mut player, _) = (paxos::ENTRY.open)(&link::parse("#/paxos?network=hand&do=0:propose(2)&t=1").0);
+    let (mut player, _) =
+        (paxos::ENTRY.open)(&link::parse("#/paxos?network=hand&do=0:propose(2)&t=1").0);
     let parts = Parts::named(player.parts(), &["handles"]);
     let scene = player.scene(&View { parts, ..Screen::ARTICLE.view() });
-    assert!(control::handles(&*player, &scene).iter().any(|offer| offer.label == "Deliver “prepare 2” to C"));
+    assert!(
+        control::handles(&*player, &scene)
+            .iter()
+            .any(|offer| offer.label == "Deliver “prepare 2” to C")
+    );
 }
 
 #[test]
@@ -128,7 +166,10 @@ fn a_control_or_a_task_that_cannot_work_is_named() {
     const LESSON: &str = include_str!("samples/lesson-format-2.md");
     let faults = |text: &str| {
         let steps = parse(text, "").unwrap().steps;
-        steps.iter().flat_map(|step| StepRun::new(&rate_limiting::ENTRY, step).faults(step)).collect::<String>()
+        steps
+            .iter()
+            .flat_map(|step| StepRun::new(&rate_limiting::ENTRY, step).faults(step))
+            .collect::<String>()
     };
     assert_eq!(faults(LESSON), "");
     for (right, wrong, says) in [
@@ -162,9 +203,13 @@ fn a_step_that_ends_before_its_solution_works_is_told_a_later_end() {
     let without_earlier_read = faults(&LESSON.replace("50ms:read(2,x);", ""));
     assert!(without_earlier_read.contains("set Until to"), "{without_earlier_read}");
     let (_, later) = said.split_once("set Until to ").expect(&said);
-    let followed = LESSON.replace("136ms", later).replace("`overlap`", "`overlap`, `strong`, `linearizable`");
+    let followed =
+        LESSON.replace("136ms", later).replace("`overlap`", "`overlap`, `strong`, `linearizable`");
     assert_eq!(faults(&followed), "");
-    assert!(faults(&LESSON.replace("got = 2", "got = 7")).contains("does not meet the task’s goal “got = 7”"));
+    assert!(
+        faults(&LESSON.replace("got = 2", "got = 7"))
+            .contains("does not meet the task’s goal “got = 7”")
+    );
 }
 
 #[test]
@@ -174,15 +219,22 @@ fn a_label_that_has_the_answer_is_not_shown_beside_the_question() {
     let step = &(entry.lessons)().iter().find(|it| it.slug == "repair").unwrap().steps[1];
     let figure = evidence(&*explainer::handout::run(entry, step), step, &[]).unwrap();
     assert_eq!(figure.clone().hidden(step, "3"), None);
-    let Some(Evidence::Readout(shown)) = figure.hidden(step, "2") else { panic!("a harmless label is left out") };
+    let Some(Evidence::Readout(shown)) = figure.hidden(step, "2") else {
+        panic!("a harmless label is left out")
+    };
     assert_eq!((&*shown.text, &*shown.label), ("?", "of 3 replicas have $9"));
 }
 
 #[test]
 fn deeper_lessons_come_after_the_main_way() {
     for topic in TOPICS {
-        let (slug, Outline { main, deeper, .. }) = (topic.entry.meta.slug, Outline::of((topic.entry.lessons)()));
-        assert!(!main.is_empty() && deeper.iter().all(|it| it.depth == explainer::lesson::Depth::Deeper), "{slug}");
+        let (slug, Outline { main, deeper, .. }) =
+            (topic.entry.meta.slug, Outline::of((topic.entry.lessons)()));
+        assert!(
+            !main.is_empty()
+                && deeper.iter().all(|it| it.depth == explainer::lesson::Depth::Deeper),
+            "{slug}"
+        );
     }
 }
 
@@ -190,11 +242,17 @@ fn deeper_lessons_come_after_the_main_way() {
 fn a_slider_over_an_action_begins_at_the_run_s_value_and_adds_one_action() {
     let step = |values: &str| {
         let text = format!(
-            "# A\n\n- Format: 2\n\n## B\n\n- Run: `#/capacity?t=0`\n- Control: `set(copies,_)={values}` Copies\n\nC."
+            "# A\n\n\
+             - Format: 2\n\n\
+             ## B\n\n\
+             - Run: `#/capacity?t=0`\n\
+             - Control: `set(copies,_)={values}` Copies\n\n\
+             C."
         );
         parse(&text, "").unwrap().steps.remove(0)
     };
-    let faults = |values| StepRun::new(&capacity::ENTRY, &step(values)).faults(&step(values)).concat();
+    let faults =
+        |values| StepRun::new(&capacity::ENTRY, &step(values)).faults(&step(values)).concat();
     assert_eq!(faults("1,*2:two,3"), "");
     assert!(faults("1,2,*3").contains("changes the run") && faults("1,2,3").contains("with *"));
 
@@ -203,13 +261,18 @@ fn a_slider_over_an_action_begins_at_the_run_s_value_and_adds_one_action() {
     assert_eq!(stops.label(stops.position_in(&attempt)), "two");
     stops.choose(0, &mut attempt);
     stops.choose(2, &mut attempt);
-    assert_eq!((stops.position_in(&attempt), attempt.link.actions), (2, vec![(0, "set(copies,3)".into())]));
+    assert_eq!(
+        (stops.position_in(&attempt), attempt.link.actions),
+        (2, vec![(0, "set(copies,3)".into())])
+    );
 }
 
 #[test]
 fn a_field_makes_one_argument_of_whatever_is_typed() {
     let faults = |control: &str| {
-        let text = format!("# A\n\n- Format: 2\n\n## B\n\n- Run: `#/search?t=0`\n- Control: {control}\n\nC.");
+        let text = format!(
+            "# A\n\n- Format: 2\n\n## B\n\n- Run: `#/search?t=0`\n- Control: {control}\n\nC."
+        );
         let step = parse(&text, "").unwrap().steps.remove(0);
         StepRun::new(&search::ENTRY, &step).faults(&step).concat()
     };
@@ -227,9 +290,18 @@ fn every_article_has_an_opening_controls_tasks_and_a_recap() {
             Outline::of(lessons).chapters().all(|lesson| !lesson.opening.is_empty()),
             "{slug}: a lesson has no opening"
         );
-        assert!(Outline::of(lessons).main.iter().any(|lesson| !lesson.recap.is_empty()), "{slug} has no recap");
-        assert!(steps().filter(|step| step.task.is_some()).count() >= 2, "{slug} has too few tasks");
+        assert!(
+            Outline::of(lessons).main.iter().any(|lesson| !lesson.recap.is_empty()),
+            "{slug} has no recap"
+        );
+        assert!(
+            steps().filter(|step| step.task.is_some()).count() >= 2,
+            "{slug} has too few tasks"
+        );
         let with_controls = steps().filter(|step| !step.controls.is_empty()).count();
-        assert!(2 * with_controls > steps().count(), "{slug}: only {with_controls} steps have controls");
+        assert!(
+            2 * with_controls > steps().count(),
+            "{slug}: only {with_controls} steps have controls"
+        );
     }
 }

@@ -1,10 +1,15 @@
-//! Plain Cargo commands do what a newcomer expects. That they compile is shown by these tests being compiled.
+//! Plain Cargo commands do what a newcomer expects. That they compile is shown by these tests being
+//! compiled.
 
 use super::tidy::root;
 use std::process::{Command, Output};
 
 fn cargo(arguments: &str) -> Output {
-    Command::new(env!("CARGO")).args(arguments.split(' ')).current_dir(root()).output().expect("cargo")
+    Command::new(env!("CARGO"))
+        .args(arguments.split(' '))
+        .current_dir(root())
+        .output()
+        .expect("cargo")
 }
 
 /// The names of the packages that Cargo compiles with these options.

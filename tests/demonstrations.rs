@@ -18,9 +18,15 @@ fn real_defaults_and_comparisons_stay_within_the_ranges_of_settings() {
         let (mut player, _) = (entry.open)(&link::parse(&format!("#/{}", entry.meta.slug)).0);
         let schema = player.schema();
         let comparison = player.suggested_comparison();
-        let mut all = [comparison.second_run, comparison.both_runs, player.real_defaults().values].concat();
-        // The defaults may depend on a choice, such as the product. The settings change before any work is done.
-        for (index, spec) in schema.iter().enumerate().filter(|(_, it)| matches!(it.kind, explainer::Kind::Choice(_))) {
+        let mut all =
+            [comparison.second_run, comparison.both_runs, player.real_defaults().values].concat();
+        // The defaults may depend on a choice, such as the product. The settings change before any
+        // work is done.
+        for (index, spec) in schema
+            .iter()
+            .enumerate()
+            .filter(|(_, it)| matches!(it.kind, explainer::Kind::Choice(_)))
+        {
             for option in (0..=spec.range().1).chain([spec.default]) {
                 player.begin(explainer::player::Change::Setting(index, option)).unwrap();
                 all.extend(player.real_defaults().values);
@@ -62,7 +68,8 @@ fn a_setting_contradicts_only_the_script_and_not_the_reader_s_action() {
     player.seek(end);
     player.act("add").unwrap();
     choose(&mut *player, "servers", 7);
-    let added = Vec::from_iter(player.link().actions.into_iter().filter(|(_, action)| action == "add"));
+    let added =
+        Vec::from_iter(player.link().actions.into_iter().filter(|(_, action)| action == "add"));
     assert_eq!(added, [(end, "add".to_string())]);
 }
 
@@ -73,14 +80,18 @@ fn a_paste_gets_real_defaults_for_what_nobody_has_stated() {
     let paste = Imported::default().playing((), vec![("partitions", "2".into())]);
     let paste = paste.with_real_defaults(&*player, &[index_of(&*player, "rate")]);
     assert_eq!(player.use_imported_data(paste), []);
-    let values = ["partitions", "rate", "session", "batch"].map(|key| player.setting_value(index_of(&*player, key)));
+    let values = ["partitions", "rate", "session", "batch"]
+        .map(|key| player.setting_value(index_of(&*player, key)));
     assert_eq!(values, [2, 3, 45, 500]);
 }
 
 #[test]
 fn a_sized_kafka_group_fits_the_simulator() {
     for writes in ["1 kB/s", "30 MB/s", "50 GB/s"] {
-        let sizing = link::parse(&format!("#/capacity?preset=kafka-cluster&prices=aws&do=0:set(writes,{writes})")).0;
+        let sizing = link::parse(&format!(
+            "#/capacity?preset=kafka-cluster&prices=aws&do=0:set(writes,{writes})"
+        ))
+        .0;
         let related = (moving_parts::explainers::capacity::ENTRY.open)(&sizing).0.related();
         let [explainer::RelatedLink::Link(_, fragment)] = &related[..] else { panic!("{writes}") };
         let simulator = first_view(&kafka::ENTRY);

@@ -1,5 +1,5 @@
-//! A part of the reader's own design has doors to the explainers of single parts. Each door must open, and the
-//! explainer behind it must show the same figures as the design's engine.
+//! A part of the reader's own design has doors to the explainers of single parts. Each door must
+//! open, and the explainer behind it must show the same figures as the design's engine.
 
 #[path = "../crates/kits/designer/tests/support.rs"]
 mod support;
@@ -17,9 +17,16 @@ fn door(engine: &Engine, name: &str) -> String {
 
 #[test]
 fn a_cache_hits_as_in_its_explainer() {
-    for (policy, writes) in [("lru", 0), ("fifo", 10), ("lfu", 0), ("arc", 5), ("sieve", 0), ("tinylfu", 0)] {
+    for (policy, writes) in
+        [("lru", 0), ("fifo", 10), ("lfu", 0), ("arc", 5), ("sieve", 0), ("tinylfu", 0)]
+    {
         let clients = format!("u: clients rate=1000 keys=3000 skew=0.9 writes={writes}% -> a");
-        let engine = run(&format!("{clients}; a: service -> c, d; c: cache size=200 policy={policy}; d: database"), 20);
+        let engine = run(
+            &format!(
+                "{clients}; a: service -> c, d; c: cache size=200 policy={policy}; d: database"
+            ),
+            20,
+        );
         let own = value_of(&cache::REGISTRATION, &door(&engine, "c"), "hits");
 
         assert_near(policy, hits(&engine, "c"), own, 0.03);
@@ -29,9 +36,12 @@ fn a_cache_hits_as_in_its_explainer() {
 #[test]
 fn a_balancer_has_the_latency_of_its_explainer() {
     for policy in ["round-robin", "least-connections", "random", "two"] {
-        let text = format!("b: balancer policy={policy} -> a; a: service machines=4 slots=1 work=40ms queue=1000");
+        let text = format!(
+            "b: balancer policy={policy} -> a; a: service machines=4 slots=1 work=40ms queue=1000"
+        );
         let engine = run(&format!("u: clients rate=60 writes=0% timeout=60s -> b; {text}"), 600);
-        let own = value_of(&load_balancing::REGISTRATION, &(door(&engine, "b") + "&span=600"), "mean");
+        let own =
+            value_of(&load_balancing::REGISTRATION, &(door(&engine, "b") + "&span=600"), "mean");
 
         assert_near(policy, mean_ms(&engine), own, 0.04);
     }
@@ -42,14 +52,18 @@ fn a_limiter_refuses_as_in_its_explainer() {
     for algorithm in ["token-bucket", "gcra", "fixed-window", "sliding-counter"] {
         let text = format!("l: limiter limit=50 burst=3 algorithm={algorithm} -> a; a: service");
         let engine = run(&format!("u: clients rate=80 writes=0% -> l; {text}"), 200);
-        let own = value_of(&rate_limiting::REGISTRATION, &(door(&engine, "l") + "&span=200"), "errors");
+        let own =
+            value_of(&rate_limiting::REGISTRATION, &(door(&engine, "l") + "&span=200"), "errors");
         assert_near(algorithm, percent(engine.totals().get(Metric::Errors)), own, 0.05);
     }
 }
 
 #[test]
 fn timeouts_fail_as_in_the_explainer_of_retries() {
-    let engine = run("u: clients rate=30 writes=0% timeout=200ms -> a; a: service slots=4 work=100ms", 4_000);
+    let engine = run(
+        "u: clients rate=30 writes=0% timeout=200ms -> a; a: service slots=4 work=100ms",
+        4_000,
+    );
     let own = value_of(&retries::REGISTRATION, &(door(&engine, "u") + "&span=400"), "errors");
     assert_near("errors", percent(engine.totals().get(Metric::Errors)), own, 0.05);
 }
@@ -62,50 +76,74 @@ fn queue(rate: u64, seconds: u64) -> Engine {
 #[test]
 fn a_queue_has_the_backlog_and_the_wait_of_its_explainer() {
     let overloaded = queue(80, 100);
-    let own = value_of(&queues::REGISTRATION, &(door(&overloaded, "q") + "&span=100&t=100"), "backlog");
+    let own =
+        value_of(&queues::REGISTRATION, &(door(&overloaded, "q") + "&span=100&t=100"), "backlog");
     assert_near("backlog", overloaded.totals().backlog as f64, own, 0.08);
 
     let steady = queue(28, 10_000);
-    let waiting = steady.seconds().iter().map(|second| second.figures.backlog).sum::<u64>() as f64 / 10_000.0;
-    let own = over_seeds(&queues::REGISTRATION, &(door(&steady, "q") + "&span=600"), "mean", 4) - 100.0;
+    let waiting =
+        steady.seconds().iter().map(|second| second.figures.backlog).sum::<u64>() as f64 / 10_000.0;
+    let own =
+        over_seeds(&queues::REGISTRATION, &(door(&steady, "q") + "&span=600"), "mean", 4) - 100.0;
     // By Little's law.
     assert_near("wait", 1e3 * waiting / 28.0, own, 0.15);
 }
 
 fn over_seeds(topic: &explainer::Registration, link: &str, key: &str, seeds: u32) -> f64 {
-    (1..=seeds).map(|seed| value_of(topic, &format!("{link}&seed={seed}"), key)).sum::<f64>() / f64::from(seeds)
+    (1..=seeds).map(|seed| value_of(topic, &format!("{link}&seed={seed}"), key)).sum::<f64>()
+        / f64::from(seeds)
 }
 
-/// There, the follower lacks the writes of one lag: 100 ms of them are on their way when the leader is cut off, and
-/// 100 ms more follow before it crashes.
+/// There, the follower lacks the writes of one lag: 100 ms of them are on their way when the leader
+/// is cut off, and 100 ms more follow before it crashes.
 #[test]
 fn replication_loses_and_delays_writes_as_in_its_explainer() {
     const QUICK: &str = "&rate=100&disk=1&replay=1&spread=constant&timeout=1000";
     let [(lost, latency), (sync_lost, sync_latency)] = ["async", "sync"].map(|commit| {
         let back = format!("a: service -> d; d: database replicas=1 lag=200ms commit={commit}");
         let text = format!("u: clients rate=100 writes=100% -> a; {back}");
-        let (calm, crash) = (run(&text, 30), design(&format!("{text}; fault 1s crash d machine 1")));
+        let (calm, crash) =
+            (run(&text, 30), design(&format!("{text}; fault 1s crash d machine 1")));
         let lost = (1..=20).map(|seed| {
             let mut engine = Engine::new(&crash, seed);
             engine.advance(4 * SECOND);
             engine.totals().lost as f64 / 20.0
         });
         let link = door(&calm, "d") + QUICK;
-        let own_lost =
-            value_of(&replication::REGISTRATION, &format!("{link}&do=1.1s:cut(1);1.2s:crash(1)&t=4s"), "lost");
-        ([lost.sum::<f64>(), own_lost], [mean_ms(&calm), value_of(&replication::REGISTRATION, &link, "latency")])
+        let own_lost = value_of(
+            &replication::REGISTRATION,
+            &format!("{link}&do=1.1s:cut(1);1.2s:crash(1)&t=4s"),
+            "lost",
+        );
+        (
+            [lost.sum::<f64>(), own_lost],
+            [mean_ms(&calm), value_of(&replication::REGISTRATION, &link, "latency")],
+        )
     });
     assert!(lost[1] > 10.0);
     assert_near("lost", lost[0], lost[1], 0.15);
     assert_eq!(sync_lost, [0.0, 0.0]);
-    assert_near("the cost of waiting", sync_latency[0] - latency[0], sync_latency[1] - latency[1], 0.03);
+    assert_near(
+        "the cost of waiting",
+        sync_latency[0] - latency[0],
+        sync_latency[1] - latency[1],
+        0.03,
+    );
 }
 
 #[test]
 fn a_cdn_hits_as_in_its_explainer() {
     for (keys, cdn) in [("keys=400", "size=20 ttl=600s"), ("keys=100 skew=0", "size=100 ttl=3s")] {
-        let engine = run(&format!("u: clients rate=50 writes=0% {keys} -> c; c: cdn {cdn} -> f; f: store"), 600);
-        assert_near(cdn, hits(&engine, "c"), over_seeds(&cdn::REGISTRATION, &door(&engine, "c"), "hits", 4), 0.06);
+        let engine = run(
+            &format!("u: clients rate=50 writes=0% {keys} -> c; c: cdn {cdn} -> f; f: store"),
+            600,
+        );
+        assert_near(
+            cdn,
+            hits(&engine, "c"),
+            over_seeds(&cdn::REGISTRATION, &door(&engine, "c"), "hits", 4),
+            0.06,
+        );
     }
 }
 
@@ -113,11 +151,19 @@ fn a_cdn_hits_as_in_its_explainer() {
 #[test]
 fn the_hot_shard_has_the_share_of_its_explainer() {
     for (split, hot) in [("hash", 50), ("hash", 80), ("range", 30)] {
-        let back = format!("a: service -> d; d: database shards=4 split={split}; fault 0s hot {hot}%");
+        let back =
+            format!("a: service -> d; d: database shards=4 split={split}; fault 0s hot {hot}%");
         let engine = run(&format!("u: clients keys=40 skew=0 writes=100% -> a; {back}"), 10);
-        let sum = |count: fn(&PartFigures) -> u64| engine.seconds().iter().map(|it| count(&it.parts[2])).sum::<u64>();
+        let sum = |count: fn(&PartFigures) -> u64| {
+            engine.seconds().iter().map(|it| count(&it.parts[2])).sum::<u64>()
+        };
         let share = 100.0 * sum(|it| it.busiest) as f64 / sum(|it| 4 * it.load) as f64;
-        assert_near(split, share, over_seeds(&sharding::REGISTRATION, &door(&engine, "d"), "busiest", 8), 0.1);
+        assert_near(
+            split,
+            share,
+            over_seeds(&sharding::REGISTRATION, &door(&engine, "d"), "busiest", 8),
+            0.1,
+        );
     }
 }
 
@@ -136,16 +182,19 @@ fn open_doors(design: &Design, part: usize, calls: u64) {
     ];
     for door in doors(design, part, calls) {
         let slug = door.link.split('?').next().unwrap();
-        laws::runs::run(topics.iter().find(|topic| topic.entry.meta.slug == slug).unwrap(), &door.link);
+        laws::runs::run(
+            topics.iter().find(|topic| topic.entry.meta.slug == slug).unwrap(),
+            &door.link,
+        );
     }
 }
 
 #[test]
 fn every_kind_has_a_door_that_opens() {
     let design = design(
-        "u: clients -> n; n: cdn -> l; l: limiter -> b; b: balancer -> a; c: cache machines=9; f: store; o: outside; \
-         a: service machines=40 retries=2 backoff=jitter breaker=on -> c, d, q, f; \
-         d: database shards=20 replicas=5 commit=sync; q: queue -> w; w: workers -> o",
+        "u: clients -> n; n: cdn -> l; l: limiter -> b; b: balancer -> a; c: cache machines=9; f: \
+         store; o: outside; a: service machines=40 retries=2 backoff=jitter breaker=on -> c, d, \
+         q, f; d: database shards=20 replicas=5 commit=sync; q: queue -> w; w: workers -> o",
     );
     for part in 0..design.parts.len() {
         assert!(!doors(&design, part, 1_000).is_empty());

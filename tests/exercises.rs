@@ -1,4 +1,5 @@
-//! Every topic has exercises, a teacher's get clear messages, and a round asks them in a good order.
+//! Every topic has exercises, a teacher's get clear messages, and a round asks them in a good
+//! order.
 
 use moving_parts::explainers::{TOPICS, find};
 use moving_parts::front::{index, search};
@@ -25,7 +26,8 @@ fn every_topic_ends_in_practice() {
 }
 
 fn messages(text: &str) -> String {
-    let found = practice::read(text).map_or_else(|fault| vec![fault], |it| faults(&it, find("quorum").unwrap(), SEEDS));
+    let found = practice::read(text)
+        .map_or_else(|fault| vec![fault], |it| faults(&it, find("quorum").unwrap(), SEEDS));
     found.iter().map(|(line, why)| format!("{line}: {why}\n")).collect()
 }
 
@@ -79,7 +81,12 @@ fn a_link_carries_our_exercises_and_a_teacher_s() {
 fn a_round_alternates_and_a_missed_question_returns_once() {
     let mut round = Round::plan(ours(), &Progress::default(), 0, 1);
     assert_eq!(round.turns.len(), QUESTIONS);
-    assert!(round.turns.windows(2).all(|pair| pair[0].exercise.is_quick() != pair[1].exercise.is_quick()));
+    assert!(
+        round
+            .turns
+            .windows(2)
+            .all(|pair| pair[0].exercise.is_quick() != pair[1].exercise.is_quick())
+    );
     let missed = round.turns[1].exercise.clone();
     while let Some(turn) = round.current() {
         let answer = [None, Some(Answer::Number(-2.5)), Some(Answer::Option(1))][round.place % 3];
@@ -87,7 +94,10 @@ fn a_round_alternates_and_a_missed_question_returns_once() {
         assert_eq!(Round::read(&round.write(), &ours()).as_ref(), Some(&round));
         round.place += 1;
     }
-    assert_eq!(Vec::from_iter(round.turns[QUESTIONS..].iter().map(|it| (&it.exercise, it.seed))), [(&missed, 99)]);
+    assert_eq!(
+        Vec::from_iter(round.turns[QUESTIONS..].iter().map(|it| (&it.exercise, it.seed))),
+        [(&missed, 99)]
+    );
     assert_eq!(round.first_tries().iter().filter(|(_, is_right)| *is_right).count(), QUESTIONS - 1);
 }
 
@@ -98,7 +108,11 @@ fn practice_asks_what_is_due_or_has_been_read() {
     progress.practised(last.id().unwrap(), true, 0);
     assert!(worth_asking(&ours, &progress, 1).is_empty());
     assert_eq!(worth_asking(&ours, &progress, 30 * DAY), std::slice::from_ref(last));
-    assert!(Round::plan(ours.clone(), &progress, 30 * DAY, 1).turns[..2].iter().any(|turn| turn.exercise == *last));
+    assert!(
+        Round::plan(ours.clone(), &progress, 30 * DAY, 1).turns[..2]
+            .iter()
+            .any(|turn| turn.exercise == *last)
+    );
     progress.visit(LessonRef::Ours { topic: "quorum".into(), slug: "majority".into() }, "", 0, 0);
     let read = worth_asking(&ours, &progress, 1);
     assert!(!read.is_empty() && read.iter().all(|exercise| exercise.topic == "quorum"));

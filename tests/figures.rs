@@ -30,7 +30,11 @@ fn every_offered_control_fits_its_run_and_survives_its_link() {
             assert_eq!(figure.mistakes(&*plain), [], "{}", entry.meta.slug);
             assert_eq!(Figure::read(&figure.link(&Link::default())), (figure, Vec::new()));
         }
-        let figure = Figure { caption: "Ours".into(), controls: figure::suggested(&*plain), ..Figure::default() };
+        let figure = Figure {
+            caption: "Ours".into(),
+            controls: figure::suggested(&*plain),
+            ..Figure::default()
+        };
         let own = open(&figure.link(&plain.link()));
         assert_eq!(own.digest(), plain.digest(), "{}", entry.meta.slug);
         assert_eq!(figure.step(&*own).controls.len(), figure.controls.len());
@@ -49,20 +53,29 @@ fn a_figure_rests_at_the_authors_moment_or_after_all_actions() {
 
 #[test]
 fn a_control_that_does_not_fit_is_named_and_left_out() {
-    let run = run("#/hash-ring?servers=4&figure.control=fly&figure.control=servers=5..9&figure.control=vnodes");
+    let run = run("#/hash-ring?servers=4&figure.control=fly&figure.control=servers=5..9&figure.\
+                   control=vnodes");
     let figure = Figure::of(&run.link()).unwrap();
     let named = Vec::from_iter(figure.mistakes(&*run).into_iter().map(|it| it.part));
     assert_eq!(named, ["figure.control=fly", "figure.control=servers=5..9"]);
-    assert_eq!(figure.step(&*run).controls, [Control { target: "vnodes".into(), label: String::new() }]);
+    assert_eq!(
+        figure.step(&*run).controls,
+        [Control { target: "vnodes".into(), label: String::new() }]
+    );
 }
 
 #[test]
 fn a_slider_on_a_sheet_keeps_its_unit() {
-    let capacity = "scans = 2,000,000 scans/day\nsize = 2 kB/scan\nstorage = scans × size × 30 days";
+    let capacity =
+        "scans = 2,000,000 scans/day\nsize = 2 kB/scan\nstorage = scans × size × 30 days";
     let latency = "gateway 2.5 ms\ndb 3 × 20 ms\nsearch 10 ms p99 60 ms";
     for (start, text, names) in [
         ("#/capacity?sheet=", capacity, "scans, size, storage: duration"),
-        ("#/latency?show=sheet&path=", latency, "gateway, db: count, db: time, search: time, search: p99"),
+        (
+            "#/latency?show=sheet&path=",
+            latency,
+            "gateway, db: count, db: time, search: time, search: p99",
+        ),
     ] {
         let mut own = run(&[start, &link::encode(text), "&t=5"].concat());
         assert_eq!(SheetNumber::names(&*own).join(", "), names);
@@ -75,9 +88,15 @@ fn a_slider_on_a_sheet_keeps_its_unit() {
                 number.choose(position, &*own, &mut attempt).unwrap();
                 let mut moved = open(&attempt.link_at(attempt.until));
                 assert_eq!(number.position_in(&*moved), Some(position), "{name}");
-                assert!(moved.annotated_text().notes.iter().all(|note| note.error.is_none()), "{name}");
+                assert!(
+                    moved.annotated_text().notes.iter().all(|note| note.error.is_none()),
+                    "{name}"
+                );
                 let view = View::sized(760.0, 460.0);
-                assert!(!moved.scene(&view).shapes().eq(own.scene(&view).shapes()), "{name} changes nothing");
+                assert!(
+                    !moved.scene(&view).shapes().eq(own.scene(&view).shapes()),
+                    "{name} changes nothing"
+                );
             }
         }
     }
@@ -99,7 +118,9 @@ fn a_slider_stays_with_its_line_when_the_sheet_changes() {
 fn a_readout_compares_the_readers_run_with_the_authors_at_their_moment() {
     let small = run("#/cache?capacity=4&t=0.3");
     let large = run("#/cache?capacity=20&t=0.3");
-    let ratio = |run: &dyn Player| run.readouts().into_iter().find(|it| it.key == "hits-overall").unwrap().text;
+    let ratio = |run: &dyn Player| {
+        run.readouts().into_iter().find(|it| it.key == "hits-overall").unwrap().text
+    };
     let authors = readouts::find(&*small, "hits-overall").unwrap();
     let reading = Reading::of(&authors, &large.key_results());
     assert_eq!((reading.before, reading.value), (Some(ratio(&*small)), ratio(&*large)));
@@ -111,7 +132,8 @@ fn a_readout_compares_the_readers_run_with_the_authors_at_their_moment() {
 fn one_press_narrows_a_choice_to_two_options() {
     let run = run("#/cache?rule=lru");
     let pressed = |target: &str, label: &str| {
-        let buttons = choice::buttons(&Control { target: target.into(), label: String::new() }, &*run);
+        let buttons =
+            choice::buttons(&Control { target: target.into(), label: String::new() }, &*run);
         buttons.into_iter().find(|it| it.label.starts_with(label)).unwrap().target
     };
     assert_eq!(pressed("rule", "LFU").unwrap(), "rule=lru,lfu");

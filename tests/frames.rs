@@ -7,7 +7,8 @@ const FRAMES: &[&str] = &[
     "?embed",
     "?embed&controls=all",
     "?embed&controls=none",
-    "?embed&controls=play,scrub,step,speed,restart,actions,caption,lesson,settings,figures,checks,charts,text,title",
+    "?embed&controls=play,scrub,step,speed,restart,actions,caption,lesson,settings,figures,checks,\
+     charts,text,title",
     "?embed&theme=dark&accent=0072b2",
     "?embed&theme=light&accent=%23a04000&fit",
     "?embed&theme=auto&steps=2-5&autoplay&loop",
@@ -31,13 +32,27 @@ fn bad_inputs_in_the_query_have_their_messages() {
         ("theme=pink", "write light, dark or auto"),
         (
             "controls=play,fly",
-            "there is no control “fly”: the controls are play, scrub, step, speed, restart, actions, caption, lesson, \
-             settings, figures, checks, charts, text, title",
+            "there is no control “fly”: the controls are play, scrub, step, speed, restart, \
+             actions, caption, lesson, settings, figures, checks, charts, text, title",
         ),
-        ("accent=red;background:url(x)", "write a colour as six hexadecimal digits, such as 0072b2"),
-        ("steps=5-2", "write one step, such as 3, or a range from low to high, such as 2-5; the first step is 1"),
-        ("steps=0", "write one step, such as 3, or a range from low to high, such as 2-5; the first step is 1"),
+        (
+            "accent=red;background:url(x)",
+            "write a colour as six hexadecimal digits, such as 0072b2",
+        ),
+        (
+            "steps=5-2",
+            "write one step, such as 3, or a range from low to high, such as 2-5; the first step \
+             is 1",
+        ),
+        (
+            "steps=0",
+            "write one step, such as 3, or a range from low to high, such as 2-5; the first step \
+             is 1",
+        ),
     ] {
-        assert_eq!(frame::read(&format!("?embed&{query}")).1, [link::Complaint::new(query, message)]);
+        assert_eq!(
+            frame::read(&format!("?embed&{query}")).1,
+            [link::Complaint::new(query, message)]
+        );
     }
 }

@@ -1,6 +1,7 @@
-//! Runs the targets of `fuzz/` on a limited number of random inputs: any bytes, and valid inputs with changed pieces.
-//! `FUZZ_CASES=10000` tries 10,000 inputs for each target. `FUZZ_CORPUS=fuzz/corpus` writes the valid inputs to that
-//! folder, from which `cargo fuzz` can start.
+//! Runs the targets of `fuzz/` on a limited number of random inputs: any bytes, and valid inputs
+//! with changed pieces. `FUZZ_CASES=10000` tries 10,000 inputs for each target.
+//! `FUZZ_CORPUS=fuzz/corpus` writes the valid inputs to that folder, from which `cargo fuzz` can
+//! start.
 
 #[path = "../fuzz/src/lib.rs"]
 mod targets;
@@ -11,7 +12,8 @@ use std::fs;
 use std::path::Path;
 use targets::{TARGETS, Target};
 
-/// Pieces of text for random inputs. Some of them occur in the formats that the targets read, others do not.
+/// Pieces of text for random inputs. Some of them occur in the formats that the targets read,
+/// others do not.
 const PIECES: &[&str] = &[
     "\n",
     "\r\n",
@@ -128,7 +130,9 @@ fn with_random_changes(random: &mut Stream, seeds: &[Vec<u8>]) -> Vec<u8> {
             }
             _ => {
                 let piece = PIECES[random.below(PIECES.len() as u32) as usize];
-                drop(text.splice(from..if random.below(2) == 0 { from } else { to }, piece.bytes()));
+                drop(
+                    text.splice(from..if random.below(2) == 0 { from } else { to }, piece.bytes()),
+                );
             }
         }
     }
@@ -153,7 +157,10 @@ fn run_target(target: &Target, cases: u64) {
             // Text in UTF-16, as PowerShell writes it.
             1 => {
                 let text = with_random_changes(&mut random, &seeds);
-                let wide = String::from_utf8_lossy(&text).encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>();
+                let wide = String::from_utf8_lossy(&text)
+                    .encode_utf16()
+                    .flat_map(u16::to_le_bytes)
+                    .collect::<Vec<_>>();
                 [&[0xff, 0xfe][..], &wide].concat()
             }
             _ => with_random_changes(&mut random, &seeds),
@@ -179,20 +186,26 @@ macro_rules! each {
 
 each! { link query action guess sheet path keys servers nodetool redis delays fit history group trace times replicas etcd upstream limit_req operations list sql prepared rows chrony ntpq ids dig headers stream texts queries places design log sample table record timings jwt locations redis_info redis_slowlog histogram robots file_versions ladder config }
 
-/// Every fuzz target has a test in this file and a program for `cargo fuzz`, and every import has a target.
+/// Every fuzz target has a test in this file and a program for `cargo fuzz`, and every import has a
+/// target.
 #[test]
 fn every_target_has_its_file() {
     let home = Path::new(env!("CARGO_MANIFEST_DIR")).join("fuzz");
     let manifest = fs::read_to_string(home.join("Cargo.toml")).expect("the manifest");
     for target in TARGETS {
         assert!(TESTED_HERE.contains(&target.name), "{} has no test in tests/fuzz.rs", target.name);
-        let file = fs::read_to_string(home.join(format!("fuzz_targets/{}.rs", target.name))).unwrap_or_default();
+        let file = fs::read_to_string(home.join(format!("fuzz_targets/{}.rs", target.name)))
+            .unwrap_or_default();
         assert!(
             file.contains(&format!("run(\"{}\", bytes)", target.name)),
             "{} has no program in fuzz/fuzz_targets",
             target.name
         );
-        assert!(manifest.contains(&format!("name = \"{}\"", target.name)), "{} is not in fuzz/Cargo.toml", target.name);
+        assert!(
+            manifest.contains(&format!("name = \"{}\"", target.name)),
+            "{} is not in fuzz/Cargo.toml",
+            target.name
+        );
     }
     for entry in moving_parts::explainers::REGISTRY {
         for import in moving_parts::explainers::imports(entry.meta.slug) {

@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use std::fs;
 
 /// The folders of `src/web`, the lowest first.
-const LAYERS: [&str; 9] = ["dom", "loading", "paint", "worker", "state", "widgets", "tools", "screens", "app"];
+const LAYERS: [&str; 9] =
+    ["dom", "loading", "paint", "worker", "state", "widgets", "tools", "screens", "app"];
 
 /// A layer, and a file or folder in it.
 type Unit = (String, String);
@@ -14,7 +15,9 @@ type Unit = (String, String);
 fn names(path: &str) -> Vec<&str> {
     let is_gap = |letter: char| !letter.is_alphanumeric() && letter != '_';
     match path.strip_prefix('{') {
-        Some(list) => list.split(';').next().unwrap().split(is_gap).filter(|name| !name.is_empty()).collect(),
+        Some(list) => {
+            list.split(';').next().unwrap().split(is_gap).filter(|name| !name.is_empty()).collect()
+        }
         None => path.split(is_gap).take(1).collect(),
     }
 }
@@ -26,17 +29,23 @@ fn imports() -> BTreeSet<(Unit, Unit)> {
         files(&folder, ".rs", &mut paths);
         for path in paths {
             let inner = path.strip_prefix(&folder).unwrap().with_extension("");
-            let module = Vec::from_iter(inner.iter().map(|name| name.to_str().unwrap()).filter(|name| *name != "mod"));
+            let module = Vec::from_iter(
+                inner.iter().map(|name| name.to_str().unwrap()).filter(|name| *name != "mod"),
+            );
             let from = (layer.to_string(), module.first().copied().unwrap_or_default().to_string());
-            let mut text =
-                fs::read_to_string(&path).unwrap().replace(&"super::".repeat(module.len() + 1), "crate::web::");
+            let mut text = fs::read_to_string(&path)
+                .unwrap()
+                .replace(&"super::".repeat(module.len() + 1), "crate::web::");
             if !module.is_empty() {
-                text = text.replace(&"super::".repeat(module.len()), &format!("crate::web::{layer}::"));
+                text = text
+                    .replace(&"super::".repeat(module.len()), &format!("crate::web::{layer}::"));
             }
             for rest in text.split("crate::web::").skip(1) {
                 for to in names(rest) {
                     let units = rest.strip_prefix(&format!("{to}::")).map_or(vec![""], names);
-                    all.extend(units.into_iter().map(|unit| (from.clone(), (to.into(), unit.into()))));
+                    all.extend(
+                        units.into_iter().map(|unit| (from.clone(), (to.into(), unit.into()))),
+                    );
                 }
             }
         }
@@ -50,7 +59,10 @@ fn imports() -> BTreeSet<(Unit, Unit)> {
 fn no_layer_knows_a_higher_one_and_no_screen_another() {
     let height = |(layer, _): &Unit| LAYERS.iter().position(|known| known == layer).expect(layer);
     for (from, to) in imports() {
-        assert!(height(&to) <= height(&from) && (&*from.0, &*to.0) != ("screens", "screens"), "{from:?} uses {to:?}");
+        assert!(
+            height(&to) <= height(&from) && (&*from.0, &*to.0) != ("screens", "screens"),
+            "{from:?} uses {to:?}"
+        );
     }
 }
 
@@ -60,7 +72,8 @@ fn no_imports_make_a_circle() {
     let mut left = imports();
     left.retain(|((layer, _), _)| layer != "state" && layer != "dom");
     while !left.is_empty() {
-        let (importers, before) = (BTreeSet::from_iter(left.iter().map(|(from, _)| from.clone())), left.len());
+        let (importers, before) =
+            (BTreeSet::from_iter(left.iter().map(|(from, _)| from.clone())), left.len());
         left.retain(|(_, to)| importers.contains(to));
         assert!(left.len() < before, "there is a circle among these imports: {left:#?}");
     }

@@ -1,5 +1,5 @@
-//! Own lessons, drafts, courses and progress. Users have stored such files, so those in `samples/` never change: a new
-//! version of a format adds one.
+//! Own lessons, drafts, courses and progress. Users have stored such files, so those in `samples/`
+//! never change: a new version of a format adds one.
 
 use explainer::lesson::{self, StepRun, authoring, own};
 use moving_parts::explainers::{REGISTRY, find};
@@ -33,7 +33,10 @@ fn a_stored_lesson_opens_whole_and_its_answer_is_computed() {
     }
     let lesson = own::publish(draft, LESSON, &|_| None);
     assert_eq!(lesson.byline().unwrap(), "Words by The teacher, not by Moving Parts.");
-    assert_eq!(explainer::prose::blocks::plain(lesson.steps[1].text, &[]), "1. A write goes to all three replicas.");
+    assert_eq!(
+        explainer::prose::blocks::plain(lesson.steps[1].text, &[]),
+        "1. A write goes to all three replicas."
+    );
     let step = &lesson.steps[0];
     let readouts = explainer::handout::run(find(step.topic).unwrap(), step).readouts();
     assert_eq!(step.ask.as_ref().unwrap().correct_answer(&readouts).unwrap().right, Some(0));
@@ -42,8 +45,14 @@ fn a_stored_lesson_opens_whole_and_its_answer_is_computed() {
         (link::packed::unpack(&own::take_text(&mut link).unwrap()).as_deref(), &*link.slug),
         (Ok(LESSON), "quorum")
     );
-    let in_course = format!("# A course\n\n- [Mine](https://example.org/{}) 5 min\n", link::write(&lesson.link(0)));
-    assert_eq!(course::read(&in_course, &[]).unwrap().sections[0].items[0].lesson, LessonRef::Own(LESSON.into()));
+    let in_course = format!(
+        "# A course\n\n- [Mine](https://example.org/{}) 5 min\n",
+        link::write(&lesson.link(0))
+    );
+    assert_eq!(
+        course::read(&in_course, &[]).unwrap().sections[0].items[0].lesson,
+        LessonRef::Own(LESSON.into())
+    );
 }
 
 #[test]
@@ -51,8 +60,13 @@ fn a_lesson_past_a_limit_is_refused() {
     let step = "## A\n- Run: `#/raft`\n\nWords.\n";
     let refusal = |text: &str| own::read(text, "", &slugs()).unwrap_err();
     assert!(own::read(&format!("# A\n{}", step.repeat(own::MOST_STEPS)), "", &slugs()).is_ok());
-    assert_eq!(refusal(&format!("# A\n{}", step.repeat(own::MOST_STEPS + 1))).0, 2 + 4 * own::MOST_STEPS);
-    assert!(refusal(&format!("# A\n{step}{}", "a".repeat(own::MOST_BYTES))).1.contains("160,000 bytes"));
+    assert_eq!(
+        refusal(&format!("# A\n{}", step.repeat(own::MOST_STEPS + 1))).0,
+        2 + 4 * own::MOST_STEPS
+    );
+    assert!(
+        refusal(&format!("# A\n{step}{}", "a".repeat(own::MOST_BYTES))).1.contains("160,000 bytes")
+    );
     assert!(refusal(&LESSON.replace("#/quorum", "#/quorom")).1.contains("no explainer “quorom”"));
     assert!(refusal(&LESSON.replace("#/quorum?", "")).1.contains("names no explainer"));
     assert!(refusal(&LESSON.replace("Format: 1", "Format: 3")).1.contains("newer version"));
@@ -63,7 +77,8 @@ fn each_of_our_lessons_can_be_the_start_of_an_own_one() {
     for entry in REGISTRY {
         for ours in (entry.lessons)() {
             let text = lesson::write(&authoring::draft_of(ours));
-            let draft = own::resolve(own::read(&text, "", &slugs()).expect(&text), &[entry]).expect(&text);
+            let draft =
+                own::resolve(own::read(&text, "", &slugs()).expect(&text), &[entry]).expect(&text);
             assert!(draft.steps.iter().all(|step| step.kind == lesson::StepKind::BuiltIn));
             // An edited step is written as a copy, which must lose nothing.
             let text = lesson::write(&draft);
@@ -72,12 +87,24 @@ fn each_of_our_lessons_can_be_the_start_of_an_own_one() {
             for (copy, (_, step)) in copy.steps.iter().zip(ours.reading_order()) {
                 let shown = |it: &explainer::Step| {
                     let ask = it.ask.as_ref().map(|ask| (ask.question, ask.options, ask.readout));
-                    (it.title, it.text, it.until, ask, it.fact, it.picture, [it.parts, it.charts, it.breaks])
+                    (
+                        it.title,
+                        it.text,
+                        it.until,
+                        ask,
+                        it.fact,
+                        it.picture,
+                        [it.parts, it.charts, it.breaks],
+                    )
                 };
                 assert_eq!(shown(copy), shown(step));
-                assert_eq!((copy.lead, &copy.controls, &copy.task), (step.lead, &step.controls, &step.task));
+                assert_eq!(
+                    (copy.lead, &copy.controls, &copy.task),
+                    (step.lead, &step.controls, &step.task)
+                );
                 let (link, line) = explainer::revision::opened(entry.meta, &copy.link());
-                let at_start = |link: link::Link| link::Link { at: link.at.filter(|at| *at > 0), ..link };
+                let at_start =
+                    |link: link::Link| link::Link { at: link.at.filter(|at| *at > 0), ..link };
                 assert_eq!((link, line), (at_start(step.link()), None));
             }
         }
@@ -87,7 +114,8 @@ fn each_of_our_lessons_can_be_the_start_of_an_own_one() {
 #[test]
 fn a_moment_of_any_explainer_makes_a_step_that_ends_on_that_picture() {
     for entry in REGISTRY {
-        let (mut player, _) = (entry.open)(&link::parse(&format!("#/{}?{}", entry.meta.slug, entry.meta.opening)).0);
+        let (mut player, _) =
+            (entry.open)(&link::parse(&format!("#/{}?{}", entry.meta.slug, entry.meta.opening)).0);
         player.seek(player.now());
         let step = authoring::step_of_run(&*player, player.first_parts());
         let run = StepRun::new(entry, &step);
@@ -109,7 +137,9 @@ fn a_stored_draft_opens_unfinished_and_can_be_edited_and_undone() {
     }
     writing.add_steps(vec![lesson::parse(LESSON, "").unwrap().steps.remove(1)]).unwrap();
     writing.move_step(0);
-    let titles = |writing: &Writing| Vec::from_iter(writing.draft().unwrap().steps.iter().map(|it| it.title.clone()));
+    let titles = |writing: &Writing| {
+        Vec::from_iter(writing.draft().unwrap().steps.iter().map(|it| it.title.clone()))
+    };
     assert_eq!(titles(&writing), ["Three replicas", "A sixth"]);
     writing.remove_step();
     assert_eq!(titles(&writing), ["A sixth"]);
@@ -133,11 +163,16 @@ fn our_courses_take_the_time_that_their_titles_say() {
     let file = courses::write().unwrap();
     let all = courses::read(&file).unwrap();
     let named = |name| &all.ours.iter().find(|course| course.name == name).expect(name).course;
-    assert!((55..=65).contains(&named("first-hour").minutes()), "{}", named("first-hour").minutes());
+    assert!(
+        (55..=65).contains(&named("first-hour").minutes()),
+        "{}",
+        named("first-hour").minutes()
+    );
     assert_eq!((named("interview").sections.len(), named("term").sections.len()), (10, 14));
     for item in all.ours.iter().flat_map(|ours| ours.course.items()) {
         let LessonRef::Ours { topic, slug } = &item.lesson else { panic!("{}", item.title) };
-        let lesson = (find(topic).unwrap().lessons)().iter().find(|lesson| lesson.slug == slug).unwrap();
+        let lesson =
+            (find(topic).unwrap().lessons)().iter().find(|lesson| lesson.slug == slug).unwrap();
         assert_eq!(item.title, lesson.title, "a course has an old title of {topic} {slug}");
     }
 }
@@ -146,7 +181,8 @@ fn our_courses_take_the_time_that_their_titles_say() {
 fn a_day_of_the_week_takes_at_most_an_hour_with_its_practice() {
     let (file, recaps) = (courses::write().unwrap(), recaps::write());
     let (all, topics) = (courses::read(&file).unwrap(), recaps::read(&recaps).unwrap());
-    let exercises = Vec::from_iter(slugs().into_iter().flat_map(|slug| practice::library::of(slug).unwrap()));
+    let exercises =
+        Vec::from_iter(slugs().into_iter().flat_map(|slug| practice::library::of(slug).unwrap()));
     let library = Library { topics: &topics, exercises: &exercises };
     let days = &all.ours.iter().find(|ours| ours.name == "week").unwrap().course.sections;
     assert_eq!(days.len(), 7);
@@ -156,7 +192,8 @@ fn a_day_of_the_week_takes_at_most_an_hour_with_its_practice() {
         asked.sort_by_key(|exercise| std::cmp::Reverse(exercise.seconds));
         asked.truncate(round::QUESTIONS);
         asked.extend(library.of_sections(&days[index..=index]).exercises());
-        let minutes = day.items.iter().map(|item| item.minutes).sum::<u32>() + standing::minutes(&asked);
+        let minutes =
+            day.items.iter().map(|item| item.minutes).sum::<u32>() + standing::minutes(&asked);
         assert!(!asked.is_empty() && minutes <= 60, "{}: {minutes} min", day.title);
     }
 }
@@ -165,18 +202,26 @@ fn a_day_of_the_week_takes_at_most_an_hour_with_its_practice() {
 fn a_stored_course_opens_with_the_files_of_its_lessons() {
     let file = courses::write().unwrap();
     let listed = courses::read(&file).unwrap().lessons;
-    let files = vec![("lesson-format-1.md".into(), LESSON.into()), ("course.md".into(), COURSE.into())];
+    let files =
+        vec![("lesson-format-1.md".into(), LESSON.into()), ("course.md".into(), COURSE.into())];
     let Ok(Opened::Course(text)) = files::recognise(files) else { panic!("no course") };
     let course = course::read(&text, &listed).unwrap();
     let copied = course::read(&text.replace(' ', "\u{a0}"), &listed).unwrap();
     assert_eq!((&copied.title, copied.items().count()), (&course.title, course.items().count()));
-    assert_eq!((&*course.author, &*course.about), ("The teacher", "Take these before the exercise."));
+    assert_eq!(
+        (&*course.author, &*course.about),
+        ("The teacher", "Take these before the exercise.")
+    );
     assert_eq!(course.sections[1].about, "Bring your results.");
     let ring = listed.iter().find(|it| it.slug == "ring").unwrap().minutes;
     let items = Vec::from_iter(course.items().map(|item| (item.lesson.clone(), item.minutes)));
     assert_eq!(
         items,
-        [(ours("hash-ring", "ring"), ring), (ours("cache", "why"), 12), (LessonRef::Own(LESSON.into()), 10)]
+        [
+            (ours("hash-ring", "ring"), ring),
+            (ours("cache", "why"), 12),
+            (LessonRef::Own(LESSON.into()), 10)
+        ]
     );
 
     for (text, line, says) in [
@@ -203,7 +248,13 @@ fn stored_progress_opens_whole() {
         "#/raft?v=1&lesson=elect.3"
     );
     assert_eq!(progress.missed().map(|(_, missed)| missed.step).collect::<Vec<_>>(), [1]);
-    assert!(Progress::read(&PROGRESS.replace("format 1", "format 3")).1.unwrap().1.contains("newer version"));
+    assert!(
+        Progress::read(&PROGRESS.replace("format 1", "format 3"))
+            .1
+            .unwrap()
+            .1
+            .contains("newer version")
+    );
     let (rest, damage) = Progress::read(&PROGRESS.replace("#/courses", "javascript:x"));
     assert_eq!((rest.course, rest.lessons.len(), damage.unwrap().0), (None, 3, 2));
 }
@@ -212,7 +263,11 @@ fn stored_progress_opens_whole() {
 fn a_missed_prediction_is_settled_only_by_a_right_answer_some_days_later() {
     let mut progress = Progress::default();
     let mut answer = |is_right, day: u32| {
-        progress.visit(ours("raft", "elect"), "", 1, day * DAY).answered("How long?", is_right, day * DAY);
+        progress.visit(ours("raft", "elect"), "", 1, day * DAY).answered(
+            "How long?",
+            is_right,
+            day * DAY,
+        );
         Vec::from_iter(progress.missed().map(|(_, missed)| missed.due / DAY))
     };
     assert_eq!(
@@ -224,7 +279,8 @@ fn a_missed_prediction_is_settled_only_by_a_right_answer_some_days_later() {
 #[test]
 fn opening_saved_progress_loses_nothing_of_either() {
     let mut here = Progress::default();
-    here.visit(ours("hash-ring", "join-leave"), "Join", 3, 30_000_000).answered("Another?", false, 30_000_000);
+    here.visit(ours("hash-ring", "join-leave"), "Join", 3, 30_000_000)
+        .answered("Another?", false, 30_000_000);
     here.merge(Progress::read(PROGRESS).0);
     assert_eq!((here.lessons.len(), here.missed().count()), (3, 2));
     assert!(here.lessons[2].is_finished && here.lessons[2].step == 3 && here.course.is_some());

@@ -16,7 +16,8 @@ fn the_readme_lists_every_topic_on_its_shelf() {
     let (before, rest) = readme.split_once(HEAD).expect("the table of topics");
     let (_, after) = rest.split_once("\n\n").expect("text after the table");
     let rows = moving_parts::front::page::categories().into_iter().map(|(category, topics)| {
-        let links = topics.iter().map(|meta| format!("[{}](topics/{}/README.md)", meta.title, meta.slug));
+        let links =
+            topics.iter().map(|meta| format!("[{}](topics/{}/README.md)", meta.title, meta.slug));
         format!("| {} | {} |\n", category.title(), Vec::from_iter(links).join(" · "))
     });
     let current = [before, HEAD, &String::from_iter(rows), "\n", after].concat();
@@ -29,28 +30,43 @@ fn the_readme_lists_every_topic_on_its_shelf() {
 #[test]
 fn the_page_on_kits_lists_their_topics() {
     let topics_with = |kit_trait: &str| {
-        let is_on_kit = |slug: &&str| read(&format!("topics/{slug}/src/lib.rs")).contains(&format!("{kit_trait} for "));
-        let slugs = BTreeSet::from_iter(REGISTRY.iter().map(|entry| entry.meta.slug).filter(is_on_kit));
+        let is_on_kit = |slug: &&str| {
+            read(&format!("topics/{slug}/src/lib.rs")).contains(&format!("{kit_trait} for "))
+        };
+        let slugs =
+            BTreeSet::from_iter(REGISTRY.iter().map(|entry| entry.meta.slug).filter(is_on_kit));
         Vec::from_iter(slugs.iter().map(|slug| format!("`{slug}`"))).join(", ")
     };
-    let row = format!("| its topics | {} |", ["Protocol", "Topic", "Structure"].map(topics_with).join(" | "));
+    let row = format!(
+        "| its topics | {} |",
+        ["Protocol", "Topic", "Structure"].map(topics_with).join(" | ")
+    );
     assert!(read("docs/kits.md").contains(&row), "docs/kits.md should have the row: {row}");
 }
 
 #[test]
 fn the_example_of_a_picture_is_the_template_s_code() {
     let page = read("docs/pictures.md");
-    let example = page.split("```rust\n").nth(1).and_then(|rest| rest.split("```").next()).expect("an example");
-    assert!(example.contains("fn scene") && read("topics/template/src/picture.rs").contains(example));
+    let example = page
+        .split("```rust\n")
+        .nth(1)
+        .and_then(|rest| rest.split("```").next())
+        .expect("an example");
+    assert!(
+        example.contains("fn scene") && read("topics/template/src/picture.rs").contains(example)
+    );
 }
 
 #[test]
 fn the_examples_for_contributors_are_the_template_s() {
-    let template =
-        ["actions", "picture", "settings"].map(|name| read(&format!("topics/template/src/{name}.rs"))).concat();
+    let template = ["actions", "picture", "settings"]
+        .map(|name| read(&format!("topics/template/src/{name}.rs")))
+        .concat();
     let template = template + &read("topics/template/tests/main.rs");
     let guide = read("CONTRIBUTING.md");
-    let examples = Vec::from_iter(guide.split("```rust\n").skip(1).filter_map(|rest| rest.split("```").next()));
+    let examples = Vec::from_iter(
+        guide.split("```rust\n").skip(1).filter_map(|rest| rest.split("```").next()),
+    );
     assert!(!examples.is_empty());
     for line in examples.iter().flat_map(|example| example.lines()) {
         assert!(template.contains(line.trim()), "the template no longer has: {line}");
@@ -59,8 +75,10 @@ fn the_examples_for_contributors_are_the_template_s() {
 
 #[test]
 fn every_link_in_the_manual_leads_to_a_file() {
-    let mut pages =
-        Vec::from(["README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md"].map(|page| root().join(page)));
+    let mut pages = Vec::from(
+        ["README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md"]
+            .map(|page| root().join(page)),
+    );
     files(&root().join("docs"), ".md", &mut pages);
     files(&root().join("topics"), "README.md", &mut pages);
     for page in pages {
@@ -68,8 +86,12 @@ fn every_link_in_the_manual_leads_to_a_file() {
         // Code stands between three backticks, two, or one.
         let outside = |text: String, sign: &str| text.split(sign).step_by(2).collect::<String>();
         let outside_code = ["```", "``", "`"].into_iter().fold(text, outside);
-        for target in outside_code.split("](").skip(1).filter_map(|rest| rest.split([')', '#']).next()) {
-            let exists = target.starts_with("http") || page.with_file_name(target).exists() || target.is_empty();
+        for target in
+            outside_code.split("](").skip(1).filter_map(|rest| rest.split([')', '#']).next())
+        {
+            let exists = target.starts_with("http")
+                || page.with_file_name(target).exists()
+                || target.is_empty();
             assert!(exists, "{} links to {target}", page.display());
         }
     }

@@ -16,10 +16,18 @@ fn every_example_is_offered_to_its_explainer_however_it_was_copied() {
     for topic in READING {
         for import in topic.imports {
             let text = import.example;
-            let utf16 = format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
-            let forms: [Vec<u8>; 4] =
-                [text.into(), format!("```\n{text}\n```").into(), text.replace('\n', "\r\n").into(), utf16];
-            let wrong = forms.iter().map(|form| offered(form)).find(|offered| !offered.contains(&topic.slug));
+            let utf16 =
+                format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+            let forms: [Vec<u8>; 4] = [
+                text.into(),
+                format!("```\n{text}\n```").into(),
+                text.replace('\n', "\r\n").into(),
+                utf16,
+            ];
+            let wrong = forms
+                .iter()
+                .map(|form| offered(form))
+                .find(|offered| !offered.contains(&topic.slug));
             missed.extend(wrong.map(|offered| format!("{} goes to {offered:?}", import.kind)));
         }
     }
@@ -32,11 +40,14 @@ fn no_explainer_sends_away_a_paste_that_it_understands() {
     for topic in TOPICS {
         let slug = topic.entry.meta.slug;
         for import in topic.imports {
-            let files = laws::files::list(topic_folder(slug).join("tests/pastes").join(import.kind));
+            let files =
+                laws::files::list(topic_folder(slug).join("tests/pastes").join(import.kind));
             count += files.len();
             for file in laws::tier::sample(files) {
                 let bytes = fs::read(&file).unwrap();
-                if is_misplaced(&offers::of(&bytes), slug) && paste::import_report(topic, import.kind, &bytes).1 {
+                if is_misplaced(&offers::of(&bytes), slug)
+                    && paste::import_report(topic, import.kind, &bytes).1
+                {
                     sent_away.push(format!("{} goes to {:?}", file.display(), offered(&bytes)));
                 }
             }
@@ -50,14 +61,28 @@ fn no_explainer_sends_away_a_paste_that_it_understands() {
 fn the_output_of_a_tool_goes_only_to_its_explainer() {
     for (slug, text) in [
         ("cdn", "$ curl -I https://example.org\nHTTP/2 200\ncache-control: max-age=60\n"),
-        ("push", "HTTP/1.1 200 OK\nContent-Type: text/event-stream\n\nid: 1\ndata: a\n\nid: 2\ndata: b\n\n"),
+        (
+            "push",
+            "HTTP/1.1 200 OK\n\
+             Content-Type: text/event-stream\n\n\
+             id: 1\n\
+             data: a\n\n\
+             id: 2\n\
+             data: b\n\n",
+        ),
         ("dns", "# dig example.org\n;; ANSWER SECTION:\nexample.org. 300 IN A 192.0.2.1\n"),
         ("replication", "application_name,replay_lag,sync_state\ndb2,00:00:01,async\n"),
         ("design", "# A shop\nusers: clients rate=10/s -> app\napp: service\n"),
-        ("isolation", "A: BEGIN;\nB: BEGIN;\nA: UPDATE t SET qty = 1 WHERE id = 1;\nA: COMMIT;\nB: COMMIT;\n"),
+        (
+            "isolation",
+            "A: BEGIN;\nB: BEGIN;\nA: UPDATE t SET qty = 1 WHERE id = 1;\nA: COMMIT;\nB: COMMIT;\n",
+        ),
     ] {
         assert_eq!(offered(text.as_bytes()), [slug], "{text}");
-        assert!(is_misplaced(&offers::of(text.as_bytes()), "sketches") && !is_for_learning("", text), "{text}");
+        assert!(
+            is_misplaced(&offers::of(text.as_bytes()), "sketches") && !is_for_learning("", text),
+            "{text}"
+        );
         assert!(!is_misplaced(&offers::of(text.as_bytes()), "file-sync"), "{text}");
     }
 }
@@ -68,7 +93,10 @@ fn two_facts_in_one_paste_go_to_the_explainer_that_joins_them() {
         ("hash-ring", "cassandra/one-down-with-keyspace.txt"),
         ("cache", "cache-config/redis-oom-in-spring-script.txt"),
     ] {
-        assert_eq!(offered(&fs::read(topic_folder(slug).join("tests/pastes").join(file)).unwrap()), [slug]);
+        assert_eq!(
+            offered(&fs::read(topic_folder(slug).join("tests/pastes").join(file)).unwrap()),
+            [slug]
+        );
     }
 }
 
@@ -89,7 +117,8 @@ fn a_list_of_names_is_offered_as_keys_and_as_servers() {
 #[test]
 fn nothing_is_offered_for_unknown_errors_configurations_and_remarks() {
     let texts = include_str!("samples/unknown-pastes.txt").split("~~~~\n");
-    let guesses = texts.map(|text| (text, offered(text.as_bytes()))).filter(|(_, topics)| !topics.is_empty());
+    let guesses =
+        texts.map(|text| (text, offered(text.as_bytes()))).filter(|(_, topics)| !topics.is_empty());
     assert_eq!(Vec::from_iter(guesses), []);
 }
 
@@ -100,7 +129,10 @@ fn a_unit_or_a_name_decides_which_explainer_comes_first() {
         ("capacity", "2KB x 200,000 records = 400GB"),
         ("latency", "dns: 20 ms\ndb_query: 35 ms\n"),
         ("quorum", "Request timeout for icmp_seq 0\nRequest timeout for icmp_seq 1\n"),
-        ("quorum", "INFO the query took 12 ms\nWARN the query took 340 ms\nINFO the query took 9 ms\n"),
+        (
+            "quorum",
+            "INFO the query took 12 ms\nWARN the query took 340 ms\nINFO the query took 9 ms\n",
+        ),
         ("hash-ring", "60412 - 10.3.1.9:11211\n17950 - 10.3.2.18:11211\n"),
     ] {
         assert_eq!(offered(text.as_bytes()).first(), Some(&slug), "{text}");
@@ -121,12 +153,16 @@ fn every_field_leads_to_a_step_that_exists() {
         let lesson = (find(topic)?.lessons)().iter().find(|lesson| lesson.slug == slug)?;
         lesson.steps.get(number.parse::<usize>().ok()? - 1)
     };
-    let fields = READING.iter().flat_map(|topic| topic.imports).flat_map(|import| Meaning::all_in(import.fields));
+    let fields = READING
+        .iter()
+        .flat_map(|topic| topic.imports)
+        .flat_map(|import| Meaning::all_in(import.fields));
     let steps = fields.map(|field| field.step).filter(|step| !step.is_empty());
     assert_eq!(Vec::from_iter(steps.filter(|step| step_at(step).is_none())), [""; 0]);
 }
 
-/// `Finding::advice_in` leaves out a cell that it cannot read, and no sample paste reaches some of the rows.
+/// `Finding::advice_in` leaves out a cell that it cannot read, and no sample paste reaches some of
+/// the rows.
 #[test]
 fn all_advice_in_tables_of_rules_can_be_read() {
     let mut tables = Vec::new();
@@ -134,8 +170,10 @@ fn all_advice_in_tables_of_rules_can_be_read() {
         super::tidy::files(&super::tidy::root().join(folder), ".tsv", &mut tables);
     }
     let rows = tables.iter().flat_map(|path| fs::read_to_string(path).unwrap().leak().lines());
-    let is_advice = |cell: &str| ["Check:", "Remedy:", "Decision:"].iter().any(|kind| cell.starts_with(kind));
-    let cells = Vec::from_iter(rows.flat_map(|row| row.split('\t').skip_while(|cell| !is_advice(cell))));
+    let is_advice =
+        |cell: &str| ["Check:", "Remedy:", "Decision:"].iter().any(|kind| cell.starts_with(kind));
+    let cells =
+        Vec::from_iter(rows.flat_map(|row| row.split('\t').skip_while(|cell| !is_advice(cell))));
     assert!(cells.len() > 20);
     assert_eq!(cells.iter().find(|cell| Advice::parse(cell).is_none()), None);
 }

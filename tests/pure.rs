@@ -14,7 +14,8 @@ mod learning;
 mod manual;
 mod offers;
 mod retired;
-// The native program, for its tests. Testing the program itself would compile the library once more.
+// The native program, for its tests. Testing the program itself would compile the library once
+// more.
 #[allow(dead_code)]
 #[path = "../src/native/main.rs"]
 mod native;

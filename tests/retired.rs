@@ -16,22 +16,42 @@ fn is_offered(fragment: &str) -> bool {
     let link = link::parse(fragment).0;
     let entry = find(&link.slug).expect(fragment);
     let Some((slug, number)) = link.lesson else { return true };
-    let lesson = Outline::of((entry.lessons)()).chapters().find(|lesson| lesson.slug == slug).expect(fragment);
-    !lesson.is_retired() && (number == 1 || !lesson.steps.get(number - 1).expect(fragment).metadata.is_retired)
+    let lesson = Outline::of((entry.lessons)())
+        .chapters()
+        .find(|lesson| lesson.slug == slug)
+        .expect(fragment);
+    !lesson.is_retired()
+        && (number == 1 || !lesson.steps.get(number - 1).expect(fragment).metadata.is_retired)
 }
 
 #[test]
 fn no_successor_term_course_or_search_leads_to_something_retired() {
     let lessons = TOPICS.iter().flat_map(|topic| retired(topic));
     let mut links = Vec::from_iter(lessons.flat_map(|lesson| lesson.successors).cloned());
-    links.extend(glossary::read(&glossary::file().unwrap()).unwrap().iter().map(|term| term.taught.1.clone()));
+    links.extend(
+        glossary::read(&glossary::file().unwrap())
+            .unwrap()
+            .iter()
+            .map(|term| term.taught.1.clone()),
+    );
     let courses = courses::write().unwrap();
     for ours in courses::read(&courses).unwrap().ours {
-        links.extend(ours.course.sections.iter().flat_map(|it| &it.items).map(|item| item.lesson.fragment(0)));
+        links.extend(
+            ours.course
+                .sections
+                .iter()
+                .flat_map(|it| &it.items)
+                .map(|item| item.lesson.fragment(0)),
+        );
     }
     let index = index::write().unwrap();
     let pages = search::read(&index).unwrap().pages;
-    links.extend(pages.iter().filter(|page| page.link.contains("?lesson=")).map(|page| page.link.to_string()));
+    links.extend(
+        pages
+            .iter()
+            .filter(|page| page.link.contains("?lesson="))
+            .map(|page| page.link.to_string()),
+    );
     links.retain(|link| !is_offered(link));
     assert!(links.is_empty(), "{links:#?}");
 }
@@ -43,8 +63,14 @@ fn a_retired_chapter_has_no_card_and_its_page_names_its_successors() {
     for lesson in retired(topic) {
         let card = format!("data-leads-to=\"{}\"", lesson.slug);
         assert!(pages.iter().all(|page| !page.html.contains(&card)), "{card}");
-        let page = pages.iter().find(|page| page.name == address::page_of(topic.entry.meta.slug, lesson)).unwrap();
+        let page = pages
+            .iter()
+            .find(|page| page.name == address::page_of(topic.entry.meta.slug, lesson))
+            .unwrap();
         let (_, rest) = page.html.split_once("is now taught in").expect(lesson.file);
-        assert_eq!(rest.split("</p>").next().unwrap().matches("<a ").count(), lesson.successors.len());
+        assert_eq!(
+            rest.split("</p>").next().unwrap().matches("<a ").count(),
+            lesson.successors.len()
+        );
     }
 }

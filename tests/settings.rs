@@ -29,18 +29,29 @@ fn a_link_and_a_field_take_a_unit_or_give_a_message() {
         let (player, complaints) = (topic.entry.open)(&link);
         let index = player.schema().iter().position(|spec| spec.key == key).unwrap();
         let in_link = if complaints.is_empty() { Some(player.setting_value(index)) } else { None };
-        assert_eq!((in_link, player.schema()[index].typed(text).value), (expected, expected), "{key}={text}");
+        assert_eq!(
+            (in_link, player.schema()[index].typed(text).value),
+            (expected, expected),
+            "{key}={text}"
+        );
     }
 }
 
 #[test]
 fn every_setting_reads_what_it_shows() {
     for topic in TOPICS {
-        let (player, _) = (topic.entry.open)(&link::parse(&format!("#/{}", topic.entry.meta.slug)).0);
+        let (player, _) =
+            (topic.entry.open)(&link::parse(&format!("#/{}", topic.entry.meta.slug)).0);
         for spec in player.schema() {
             let Kind::Number { min, max, .. } = spec.kind else { continue };
             for value in [min, spec.default, max] {
-                assert_eq!(spec.read(&spec.show(value)), Ok(value), "{}: {}", spec.label, spec.show(value));
+                assert_eq!(
+                    spec.read(&spec.show(value)),
+                    Ok(value),
+                    "{}: {}",
+                    spec.label,
+                    spec.show(value)
+                );
             }
         }
     }

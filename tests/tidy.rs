@@ -1,5 +1,5 @@
-//! Looks for faults that the compiler does not find: colours that differ between code and style sheet, source files
-//! that are too long, and crates that do not follow the rules of the workspace.
+//! Looks for faults that the compiler does not find: colours that differ between code and style
+//! sheet, source files that are too long, and crates that do not follow the rules of the workspace.
 
 use draw::scene::Token;
 use draw::theme::Theme;
@@ -31,7 +31,8 @@ fn the_style_sheet_has_the_theme_s_colours() {
     for (theme, part) in [(Theme::Light, light), (Theme::Dark, dark)] {
         for token in Token::ALL.into_iter().filter(|token| *token != Token::Night) {
             let [r, g, b] = theme.rgb(token);
-            let wanted = format!("--{}: #{r:02x}{g:02x}{b:02x};", format!("{token:?}").to_lowercase());
+            let wanted =
+                format!("--{}: #{r:02x}{g:02x}{b:02x};", format!("{token:?}").to_lowercase());
             assert!(part.contains(&wanted), "{theme:?}: {wanted} is not in assets/app.css");
         }
     }
@@ -46,7 +47,11 @@ fn no_source_file_is_too_long() {
     assert!(all.len() > 40);
     for path in all {
         let lines = fs::read_to_string(&path).unwrap_or_default().lines().count();
-        assert!(lines <= 650, "{} has {lines} lines, more than 650: split it by topic", path.display());
+        assert!(
+            lines <= 650,
+            "{} has {lines} lines, more than 650: split it by topic",
+            path.display()
+        );
     }
 }
 
@@ -66,7 +71,8 @@ fn no_topic_and_no_shared_crate_depends_on_a_topic() {
     let lock = fs::read_to_string(root().join("Cargo.lock")).expect("the lock file");
     for name in CRATE_FOLDERS.into_iter().flat_map(names_in) {
         let heading = format!("name = \"{name}\"");
-        let package = lock.split("[[package]]").find(|package| package.contains(&heading)).expect(&name);
+        let package =
+            lock.split("[[package]]").find(|package| package.contains(&heading)).expect(&name);
         for line in package.lines().map(str::trim) {
             let topic = topics.iter().find(|topic| line == format!("\"{topic}\","));
             assert_eq!(topic, None, "{name} depends on a topic: move what both need to crates/");
@@ -75,7 +81,8 @@ fn no_topic_and_no_shared_crate_depends_on_a_topic() {
 }
 
 /// The modules that every topic has.
-const REQUIRED_MODULES: [&str; 6] = ["actions", "listing", "picture", "readouts", "settings", "subjects"];
+const REQUIRED_MODULES: [&str; 6] =
+    ["actions", "listing", "picture", "readouts", "settings", "subjects"];
 
 /// The name of a topic's module, and other names for the same job.
 const SYNONYMS: [(&str, &[&str]); 7] = [
@@ -89,13 +96,18 @@ const SYNONYMS: [(&str, &[&str]); 7] = [
 ];
 
 /// A trait of the contract or of a kit, and the module in which a topic implements it.
-const TRAIT_MODULES: [(&str, &str); 4] =
-    [("Actions", "actions"), ("Drawing", "picture"), ("Readouts", "readouts"), ("Subjects", "subjects")];
+const TRAIT_MODULES: [(&str, &str); 4] = [
+    ("Actions", "actions"),
+    ("Drawing", "picture"),
+    ("Readouts", "readouts"),
+    ("Subjects", "subjects"),
+];
 
 #[test]
 fn every_topic_has_the_same_names_for_its_modules() {
     let folders = fs::read_dir(root().join("topics")).expect("the topics").flatten();
-    let sources: Vec<PathBuf> = folders.map(|topic| topic.path().join("src")).filter(|src| src.exists()).collect();
+    let sources: Vec<PathBuf> =
+        folders.map(|topic| topic.path().join("src")).filter(|src| src.exists()).collect();
     assert!(sources.len() > 30);
     for src in sources {
         let place = src.display();
@@ -103,14 +115,18 @@ fn every_topic_has_the_same_names_for_its_modules() {
             let files = [format!("{name}.rs"), format!("{name}/mod.rs")];
             files.iter().find_map(|file| fs::read_to_string(src.join(file)).ok())
         };
-        let implements =
-            |name: &str, what: &str| module(name).is_some_and(|text| text.contains(&format!("impl {what} for")));
+        let implements = |name: &str, what: &str| {
+            module(name).is_some_and(|text| text.contains(&format!("impl {what} for")))
+        };
         for name in REQUIRED_MODULES {
             assert!(module(name).is_some(), "{place} has no module {name}");
         }
         for (name, synonyms) in SYNONYMS {
             for synonym in synonyms {
-                assert!(module(synonym).is_none(), "{place}: call the module {synonym} {name}, or put it inside that");
+                assert!(
+                    module(synonym).is_none(),
+                    "{place}: call the module {synonym} {name}, or put it inside that"
+                );
             }
         }
         for (what, name) in TRAIT_MODULES {
@@ -118,47 +134,72 @@ fn every_topic_has_the_same_names_for_its_modules() {
         }
         // On a kit, the world is the kit's.
         if implements("lib", "Explainer") {
-            assert!(implements("world", "Simulation"), "{place}: implement Simulation in the module world");
+            assert!(
+                implements("world", "Simulation"),
+                "{place}: implement Simulation in the module world"
+            );
         }
     }
 }
 
 #[test]
 fn no_topic_has_unit_tests_that_never_run() {
-    for topic in fs::read_dir(root().join("topics")).expect("the topics").flatten().map(|entry| entry.path()) {
+    for topic in
+        fs::read_dir(root().join("topics")).expect("the topics").flatten().map(|entry| entry.path())
+    {
         let manifest = fs::read_to_string(topic.join("Cargo.toml")).unwrap_or_default();
         let mut sources = Vec::new();
         files(&topic.join("src"), ".rs", &mut sources);
-        let has_unit_tests = sources.iter().any(|file| fs::read_to_string(file).unwrap().contains("#[test]"));
+        let has_unit_tests =
+            sources.iter().any(|file| fs::read_to_string(file).unwrap().contains("#[test]"));
         let is_off = manifest.lines().any(|line| line == "test = false");
-        assert!(!(has_unit_tests && is_off), "{}: move the tests of src/ to tests/", topic.display());
+        assert!(
+            !(has_unit_tests && is_off),
+            "{}: move the tests of src/ to tests/",
+            topic.display()
+        );
     }
 }
 
 /// Among them are the lints against panics.
 #[test]
 fn every_crate_of_the_page_has_the_lints_of_the_workspace() {
-    let folders = CRATE_FOLDERS.into_iter().flat_map(|folder| fs::read_dir(root().join(folder)).expect(folder));
-    let crates = folders.flatten().map(|entry| entry.path()).filter(|folder| !folder.ends_with("laws"));
-    for manifest in crates.chain([root()]).map(|folder| folder.join("Cargo.toml")).filter(|file| file.exists()) {
+    let folders = CRATE_FOLDERS
+        .into_iter()
+        .flat_map(|folder| fs::read_dir(root().join(folder)).expect(folder));
+    let crates =
+        folders.flatten().map(|entry| entry.path()).filter(|folder| !folder.ends_with("laws"));
+    for manifest in
+        crates.chain([root()]).map(|folder| folder.join("Cargo.toml")).filter(|file| file.exists())
+    {
         let text = fs::read_to_string(&manifest).expect("a manifest");
-        assert!(text.contains("[lints]\nworkspace = true"), "{} lacks the workspace's lints", manifest.display());
+        assert!(
+            text.contains("[lints]\nworkspace = true"),
+            "{} lacks the workspace's lints",
+            manifest.display()
+        );
     }
 }
 
 /// Whether a line multiplies the text size by a number without a name, as in `0.4 * em`.
 fn has_bare_length(line: &str) -> bool {
-    let words = Vec::from_iter(line.split([' ', '(', ',', ';', '[']).filter(|word| !word.is_empty()));
+    let words =
+        Vec::from_iter(line.split([' ', '(', ',', ';', '[']).filter(|word| !word.is_empty()));
     let is_em = |word: &str| word.trim_end_matches([')', ']']).rsplit('.').next() == Some("em");
     let is_number = |word: &str| word.contains('.') && word.parse::<f32>().is_ok();
     words.windows(3).any(|it| {
-        it[1] == "*" && (is_number(it[0]) && is_em(it[2]) || is_em(it[0]) && is_number(it[2].trim_end_matches(')')))
+        it[1] == "*"
+            && (is_number(it[0]) && is_em(it[2])
+                || is_em(it[0]) && is_number(it[2].trim_end_matches(')')))
     })
 }
 
 #[test]
 fn lengths_in_pictures_have_names() {
-    assert!(has_bare_length("area.inset(0.4 * sketch.em)") && !has_bare_length("area.inset(GAP * sketch.em)"));
+    assert!(
+        has_bare_length("area.inset(0.4 * sketch.em)")
+            && !has_bare_length("area.inset(GAP * sketch.em)")
+    );
     let mut all = Vec::new();
     for folder in ["crates", "topics"] {
         files(&root().join(folder), ".rs", &mut all);
@@ -177,9 +218,17 @@ fn stored_pictures_are_up_to_date() {
         // A new topic has no card yet, and uses the site's.
         let Ok(made) = fs::read_to_string(root().join(&picture.digests)) else { continue };
         let line = format!("{} {:016x}", picture.file, digest(&picture.svg));
-        assert!(made.lines().any(|known| known == line), "{} is stale: run cargo xtask pictures", picture.file);
+        assert!(
+            made.lines().any(|known| known == line),
+            "{} is stale: run cargo xtask pictures",
+            picture.file
+        );
         let file = fs::read(root().join(&picture.file)).unwrap_or_default();
-        assert!(file.starts_with(b"\x89PNG"), "{} is missing: run cargo xtask pictures", picture.file);
+        assert!(
+            file.starts_with(b"\x89PNG"),
+            "{} is missing: run cargo xtask pictures",
+            picture.file
+        );
         assert!(file.len() < 250_000, "{} has {} bytes", picture.file, file.len());
     }
 }

@@ -1,6 +1,6 @@
-//! Fuzz targets: each one takes any bytes as one kind of input to the page, and checks what must hold for all inputs.
-//! `cargo fuzz` searches for inputs that fail, and `tests/fuzz.rs` runs each target on a limited number of random
-//! inputs.
+//! Fuzz targets: each one takes any bytes as one kind of input to the page, and checks what must
+//! hold for all inputs. `cargo fuzz` searches for inputs that fail, and `tests/fuzz.rs` runs each
+//! target on a limited number of random inputs.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -22,12 +22,24 @@ pub const TARGETS: &[Target] = &[
     Target { name: "link", run: link, seeds: links },
     Target { name: "query", run: query, seeds: queries },
     Target { name: "action", run: action, seeds: actions },
-    Target { name: "guess", run: guess, seeds: || texts(&["12 ns", "100 µs", "1.5 ms", "3", "2 s", "0.1 us"]) },
+    Target {
+        name: "guess",
+        run: guess,
+        seeds: || texts(&["12 ns", "100 µs", "1.5 ms", "3", "2 s", "0.1 us"]),
+    },
     Target { name: "sheet", run: sheet, seeds: || presets("capacity") },
     Target { name: "path", run: path, seeds: || presets("latency") },
-    Target { name: "sql", run: |bytes| calculator("isolation", bytes), seeds: || presets("isolation") },
+    Target {
+        name: "sql",
+        run: |bytes| calculator("isolation", bytes),
+        seeds: || presets("isolation"),
+    },
     Target { name: "design", run: |bytes| calculator("design", bytes), seeds: designs },
-    Target { name: "keys", run: |bytes| paste("hash-ring", "keys", bytes), seeds: || examples("hash-ring", "keys") },
+    Target {
+        name: "keys",
+        run: |bytes| paste("hash-ring", "keys", bytes),
+        seeds: || examples("hash-ring", "keys"),
+    },
     Target {
         name: "servers",
         run: |bytes| paste("hash-ring", "servers", bytes),
@@ -39,18 +51,38 @@ pub const TARGETS: &[Target] = &[
         seeds: || examples("hash-ring", "nodetool"),
     },
     Target { name: "redis", run: |bytes| paste("hash-ring", "redis", bytes), seeds: redis },
-    Target { name: "delays", run: |bytes| paste("quorum", "delays", bytes), seeds: || examples("quorum", "delays") },
+    Target {
+        name: "delays",
+        run: |bytes| paste("quorum", "delays", bytes),
+        seeds: || examples("quorum", "delays"),
+    },
     Target {
         name: "replicas",
         run: |bytes| paste("replication", "replicas", bytes),
         seeds: || examples("replication", "replicas"),
     },
-    Target { name: "fit", run: |bytes| paste("quorum", "fit", bytes), seeds: || examples("quorum", "fit") },
+    Target {
+        name: "fit",
+        run: |bytes| paste("quorum", "fit", bytes),
+        seeds: || examples("quorum", "fit"),
+    },
     Target { name: "history", run: |bytes| paste("quorum", "history", bytes), seeds: histories },
-    Target { name: "group", run: |bytes| paste("kafka", "group", bytes), seeds: || examples("kafka", "group") },
+    Target {
+        name: "group",
+        run: |bytes| paste("kafka", "group", bytes),
+        seeds: || examples("kafka", "group"),
+    },
     Target { name: "trace", run: |bytes| paste("cache", "trace", bytes), seeds: traces },
-    Target { name: "times", run: |bytes| paste("queues", "times", bytes), seeds: || examples("queues", "times") },
-    Target { name: "etcd", run: |bytes| paste("raft", "etcd", bytes), seeds: || examples("raft", "etcd") },
+    Target {
+        name: "times",
+        run: |bytes| paste("queues", "times", bytes),
+        seeds: || examples("queues", "times"),
+    },
+    Target {
+        name: "etcd",
+        run: |bytes| paste("raft", "etcd", bytes),
+        seeds: || examples("raft", "etcd"),
+    },
     Target {
         name: "upstream",
         run: |bytes| paste("load-balancing", "upstream", bytes),
@@ -64,22 +96,61 @@ pub const TARGETS: &[Target] = &[
     Target {
         name: "operations",
         run: |bytes| paste("b-tree", "operations", bytes),
-        seeds: || [examples("b-tree", "operations"), texts(&["op,key\nput,a\nget,a\n", "id\n7\n-1.5\n"])].concat(),
+        seeds: || {
+            [examples("b-tree", "operations"), texts(&["op,key\nput,a\nget,a\n", "id\n7\n-1.5\n"])]
+                .concat()
+        },
     },
-    Target { name: "list", run: |bytes| paste("sketches", "list", bytes), seeds: || examples("sketches", "list") },
+    Target {
+        name: "list",
+        run: |bytes| paste("sketches", "list", bytes),
+        seeds: || examples("sketches", "list"),
+    },
     Target {
         name: "prepared",
         run: |bytes| paste("two-phase-commit", "prepared", bytes),
         seeds: || examples("two-phase-commit", "prepared"),
     },
-    Target { name: "rows", run: |bytes| paste("sharding", "rows", bytes), seeds: || examples("sharding", "rows") },
-    Target { name: "chrony", run: |bytes| paste("clocks", "chrony", bytes), seeds: || examples("clocks", "chrony") },
-    Target { name: "ntpq", run: |bytes| paste("clocks", "ntpq", bytes), seeds: || examples("clocks", "ntpq") },
-    Target { name: "ids", run: |bytes| paste("ids", "ids", bytes), seeds: || examples("ids", "ids") },
-    Target { name: "dig", run: |bytes| paste("dns", "dig", bytes), seeds: || examples("dns", "dig") },
-    Target { name: "headers", run: |bytes| paste("cdn", "headers", bytes), seeds: || examples("cdn", "headers") },
-    Target { name: "stream", run: |bytes| paste("push", "stream", bytes), seeds: || examples("push", "stream") },
-    Target { name: "texts", run: |bytes| paste("search", "texts", bytes), seeds: || examples("search", "texts") },
+    Target {
+        name: "rows",
+        run: |bytes| paste("sharding", "rows", bytes),
+        seeds: || examples("sharding", "rows"),
+    },
+    Target {
+        name: "chrony",
+        run: |bytes| paste("clocks", "chrony", bytes),
+        seeds: || examples("clocks", "chrony"),
+    },
+    Target {
+        name: "ntpq",
+        run: |bytes| paste("clocks", "ntpq", bytes),
+        seeds: || examples("clocks", "ntpq"),
+    },
+    Target {
+        name: "ids",
+        run: |bytes| paste("ids", "ids", bytes),
+        seeds: || examples("ids", "ids"),
+    },
+    Target {
+        name: "dig",
+        run: |bytes| paste("dns", "dig", bytes),
+        seeds: || examples("dns", "dig"),
+    },
+    Target {
+        name: "headers",
+        run: |bytes| paste("cdn", "headers", bytes),
+        seeds: || examples("cdn", "headers"),
+    },
+    Target {
+        name: "stream",
+        run: |bytes| paste("push", "stream", bytes),
+        seeds: || examples("push", "stream"),
+    },
+    Target {
+        name: "texts",
+        run: |bytes| paste("search", "texts", bytes),
+        seeds: || examples("search", "texts"),
+    },
     Target {
         name: "queries",
         run: |bytes| paste("autocomplete", "list", bytes),
@@ -90,16 +161,36 @@ pub const TARGETS: &[Target] = &[
         run: |bytes| paste("proximity", "places", bytes),
         seeds: || examples("proximity", "places"),
     },
-    Target { name: "log", run: |bytes| paste("streams", "log", bytes), seeds: || examples("streams", "log") },
-    Target { name: "sample", run: |bytes| paste("batch", "sample", bytes), seeds: || examples("batch", "sample") },
-    Target { name: "table", run: |bytes| paste("columns", "table", bytes), seeds: || examples("columns", "table") },
-    Target { name: "record", run: |bytes| paste("columns", "record", bytes), seeds: || examples("columns", "record") },
+    Target {
+        name: "log",
+        run: |bytes| paste("streams", "log", bytes),
+        seeds: || examples("streams", "log"),
+    },
+    Target {
+        name: "sample",
+        run: |bytes| paste("batch", "sample", bytes),
+        seeds: || examples("batch", "sample"),
+    },
+    Target {
+        name: "table",
+        run: |bytes| paste("columns", "table", bytes),
+        seeds: || examples("columns", "table"),
+    },
+    Target {
+        name: "record",
+        run: |bytes| paste("columns", "record", bytes),
+        seeds: || examples("columns", "record"),
+    },
     Target {
         name: "timings",
         run: |bytes| paste("connections", "timings", bytes),
         seeds: || examples("connections", "timings"),
     },
-    Target { name: "jwt", run: |bytes| paste("apis", "jwt", bytes), seeds: || examples("apis", "jwt") },
+    Target {
+        name: "jwt",
+        run: |bytes| paste("apis", "jwt", bytes),
+        seeds: || examples("apis", "jwt"),
+    },
     Target {
         name: "locations",
         run: |bytes| paste("services", "locations", bytes),
@@ -120,13 +211,21 @@ pub const TARGETS: &[Target] = &[
         run: |bytes| paste("monitoring", "histogram", bytes),
         seeds: || examples("monitoring", "histogram"),
     },
-    Target { name: "robots", run: |bytes| paste("crawler", "robots", bytes), seeds: || examples("crawler", "robots") },
+    Target {
+        name: "robots",
+        run: |bytes| paste("crawler", "robots", bytes),
+        seeds: || examples("crawler", "robots"),
+    },
     Target {
         name: "file_versions",
         run: |bytes| paste("file-sync", "file-versions", bytes),
         seeds: || examples("file-sync", "file-versions"),
     },
-    Target { name: "ladder", run: |bytes| paste("video", "ladder", bytes), seeds: || examples("video", "ladder") },
+    Target {
+        name: "ladder",
+        run: |bytes| paste("video", "ladder", bytes),
+        seeds: || examples("video", "ladder"),
+    },
     Target {
         name: "config",
         run: |bytes| CONFIGURED_TOPICS.iter().for_each(|slug| paste(slug, "config", bytes)),
@@ -163,12 +262,14 @@ fn links() -> Vec<Vec<u8>> {
     };
     let written_by_hand = [
         "#/hash-ring?servers=5&vnodes=16&seed=7&do=2s:add;5s:crash(3)&t=6.2&follow=server-3&play=1",
-        "#/hash-ring?own-servers=a,b*250,c*10,node%20d&own-keys=x,y,%F0%9F%98%80,a%2Cb,z&copies=2&do=1s:crash(1)&t=2",
+        "#/hash-ring?own-servers=a,b*250,c*10,node%20d&own-keys=x,y,%F0%9F%98%80,a%2Cb,z&copies=2&\
+         do=1s:crash(1)&t=2",
         "#/hash-ring?placement=redis&own-servers=a,b&own-slots=8192*1,8192*2",
         "#/hash-ring?placement=cassandra&own-servers=a,b&own-tokens=-5,3/7",
         "#/quorum?delay=own&own=0,0.5,1.25*4,3&do=0.01s:write(1,x);0.02s:read(2,x)&t=0.035&vs.w=1",
         "#/quorum?delay=own&own-fit=0.38,1.05,1.51,5.46&lesson=majority.2",
-        "#/kafka?own-group=billing,:range,2,Stable!*a,,,,0~b,,,,0!invoices,48231.21.0/1.2,2.0.1*2&do=2s:join",
+        "#/kafka?own-group=billing,:range,2,Stable!*a,,,,0~b,,,,0!invoices,48231.21.0/1.2,2.0.1*2&\
+         do=2s:join",
     ];
     REGISTRY.iter().flat_map(of).chain(texts(&written_by_hand)).collect()
 }
@@ -192,8 +293,11 @@ fn actions() -> Vec<Vec<u8>> {
 fn presets(slug: &str) -> Vec<Vec<u8>> {
     let entry = find(slug).expect("a calculator");
     let mut player = open(entry, "").0;
-    let at =
-        player.schema().iter().position(|spec| ["preset", "request", "schedule"].contains(&spec.key)).expect("presets");
+    let at = player
+        .schema()
+        .iter()
+        .position(|spec| ["preset", "request", "schedule"].contains(&spec.key))
+        .expect("presets");
     let (first, last) = player.schema()[at].range();
     let mut text = |preset| {
         player.set_setting(at, preset);
@@ -203,9 +307,14 @@ fn presets(slug: &str) -> Vec<Vec<u8>> {
 }
 
 fn designs() -> Vec<Vec<u8>> {
-    let written = |example| open(find("design").expect("the explainer"), example).0.annotated_text().text.into_bytes();
-    let arranged = "design=u:clients->a%0Aa:service%0Aplace a at 5%25 90%25%0Anote at 50%25 50%25: Busy on Fridays";
-    ["example=url-shortener", "example=notifications", "challenge=busy", arranged].map(written).into()
+    let written = |example| {
+        open(find("design").expect("the explainer"), example).0.annotated_text().text.into_bytes()
+    };
+    let arranged = "design=u:clients->a%0Aa:service%0Aplace a at 5%25 90%25%0Anote at 50%25 \
+                    50%25: Busy on Fridays";
+    ["example=url-shortener", "example=notifications", "challenge=busy", arranged]
+        .map(written)
+        .into()
 }
 
 fn redis() -> Vec<Vec<u8>> {
@@ -255,7 +364,8 @@ fn assert_inside_frame(scene: &Scene) {
     }
 }
 
-/// Checks that any URL fragment survives a parse/write round trip, and that each ignored part gets an error message.
+/// Checks that any URL fragment survives a parse/write round trip, and that each ignored part gets
+/// an error message.
 fn link(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
     let (parsed, bad) = link::parse(&text);
@@ -274,7 +384,8 @@ fn link(bytes: &[u8]) {
 
 /// Whether a link's simulation is short enough to run on every fuzzer iteration.
 fn is_quick(link: &Link) -> bool {
-    let large = |(_, value): &(String, String)| value.parse::<i64>().is_ok_and(|value| value > 3_000);
+    let large =
+        |(_, value): &(String, String)| value.parse::<i64>().is_ok_and(|value| value > 3_000);
     link.parts.len() < 12 && !link.parts.iter().any(large) && link.actions.len() < 20
 }
 
@@ -294,7 +405,8 @@ fn assert_link_opens_same_run(entry: &Entry, player: &dyn Player) {
     assert_eq!(link::write(&copy.link()), text);
 }
 
-/// Checks that any query string survives a parse/write round trip, and that each ignored part gets an error message.
+/// Checks that any query string survives a parse/write round trip, and that each ignored part gets
+/// an error message.
 fn query(bytes: &[u8]) {
     let (read, bad) = frame::read(&String::from_utf8_lossy(bytes));
     assert!(bad.iter().all(|bad| !bad.part.is_empty() && !bad.why.is_empty()), "{bad:?}");
@@ -306,12 +418,12 @@ fn query(bytes: &[u8]) {
     );
 }
 
-/// Checks that an explainer either performs an arbitrary action string, or rejects it with a message and stays
-/// unchanged.
+/// Checks that an explainer either performs an arbitrary action string, or rejects it with a
+/// message and stays unchanged.
 fn action(bytes: &[u8]) {
     thread_local! {
-        /// A default run of each explainer, with its digest. Opening one is slow, and a refused action leaves it
-        /// unchanged.
+        /// A default run of each explainer, with its digest. Opening one is slow, and a refused
+        /// action leaves it unchanged.
         static PLAYERS: RefCell<Vec<(u64, Box<dyn Player>)>> = {
             let players = REGISTRY.iter().map(|entry| open(entry, "").0);
             RefCell::new(players.map(|player| (player.digest(), player)).collect())
@@ -321,7 +433,10 @@ fn action(bytes: &[u8]) {
     PLAYERS.with_borrow_mut(|players| {
         for (entry, (digest, player)) in REGISTRY.iter().zip(players) {
             match player.act(&text) {
-                Ok(()) => assert_link_opens_same_run(entry, &*std::mem::replace(player, open(entry, "").0)),
+                Ok(()) => assert_link_opens_same_run(
+                    entry,
+                    &*std::mem::replace(player, open(entry, "").0),
+                ),
                 Err(why) => assert!(!why.is_empty() && player.digest() == *digest, "{text}: {why}"),
             }
         }
@@ -334,7 +449,8 @@ fn guess(bytes: &[u8]) {
     let steps = REGISTRY.iter().flat_map(|entry| (entry.lessons)()).flat_map(|lesson| lesson.steps);
     for ask in steps.filter_map(|step| step.ask.as_ref()) {
         let Some(guess) = ask.guess else { continue };
-        let reading = practice::typed::read(&text, &practice::typed::Field::of_prediction(ask, &[]));
+        let reading =
+            practice::typed::read(&text, &practice::typed::Field::of_prediction(ask, &[]));
         if let Some(value) = reading.ok().and_then(|reading| reading.value()) {
             assert!(value.is_finite(), "{text} is read as {value}");
             for truth in [value, 1.0, 150e6] {
@@ -353,8 +469,8 @@ fn path(bytes: &[u8]) {
     calculator("latency", bytes);
 }
 
-/// Checks that a calculator keeps any input text unchanged, that each error span lies within its line, and that the
-/// scene stays within its frame.
+/// Checks that a calculator keeps any input text unchanged, that each error span lies within its
+/// line, and that the scene stays within its frame.
 fn calculator(slug: &str, bytes: &[u8]) {
     let entry = find(slug).expect("a calculator");
     let mut player = open(entry, "").0;
@@ -376,7 +492,8 @@ fn calculator(slug: &str, bytes: &[u8]) {
     let view = View { focus: player.followable().last().copied(), ..View::sized(360.0, 640.0) };
     assert_inside_frame(&player.scene(&view));
     player.diagram(&view).iter().for_each(assert_inside_frame);
-    let _ = (player.table(), player.checks(), player.readouts(), player.charts(), player.describe());
+    let _ =
+        (player.table(), player.checks(), player.readouts(), player.charts(), player.describe());
     for study in &mut player.studies() {
         study.step();
         let _ = study.chart();
@@ -390,8 +507,8 @@ fn import_pieces(import: &'static Import, pieces: &mut dyn Iterator<Item = &[u8]
     reader.finish()
 }
 
-/// Checks an importer on arbitrary input: chunk boundaries must not affect the result, errors must refer to existing
-/// lines, and the explainer must accept the imported data.
+/// Checks an importer on arbitrary input: chunk boundaries must not affect the result, errors must
+/// refer to existing lines, and the explainer must accept the imported data.
 fn paste(slug: &str, key: &str, bytes: &[u8]) {
     let (import, entry) = (example(slug, key), find(slug).expect("in the registry"));
     let whole = import_pieces(import, &mut std::iter::once(bytes));
@@ -401,7 +518,8 @@ fn paste(slug: &str, key: &str, bytes: &[u8]) {
     assert_eq!(pieced.words(), whole.words());
     let shown = |answer: &Answer| Echo::new(answer, &answer.findings()).shown();
     assert_eq!(shown(&pieced), shown(&whole));
-    // An upper bound on the line count. NUL bytes are counted too, because a UTF-16 line ending has two bytes.
+    // An upper bound on the line count. NUL bytes are counted too, because a UTF-16 line ending has
+    // two bytes.
     let lines = bytes.iter().filter(|byte| matches!(**byte, b'\n' | b'\r' | 0)).count() as u32 + 1;
     for (line, why) in &whole.text.rejected().lines {
         assert!((1..=lines).contains(line) && !why.is_empty(), "line {line} of {lines}: {why}");

@@ -1,5 +1,6 @@
-//! Makes the site's pictures small. It rewrites what `draw::svg` has written, which has an element on each line:
-//! invisible shapes go, each way of painting becomes a class, and a shape that stands several times is defined once.
+//! Makes the site's pictures small. It rewrites what `draw::svg` has written, which has an element
+//! on each line: invisible shapes go, each way of painting becomes a class, and a shape that stands
+//! several times is defined once.
 
 use draw::scene::Token;
 use draw::sheet::Sheet;
@@ -7,7 +8,8 @@ use draw::svg;
 use draw::theme::Theme;
 use std::fmt::Write;
 
-/// The attributes that say where a shape is and which form it has. All others say how it is painted.
+/// The attributes that say where a shape is and which form it has. All others say how it is
+/// painted.
 const GEOMETRY: [&str; 9] = ["x", "y", "cx", "cy", "width", "height", "r", "rx", "d"];
 
 /// A point or a length in tenths of a pixel, as `draw::svg` rounds them.
@@ -51,7 +53,9 @@ pub fn svg_in_both_themes(sheet: &Sheet) -> String {
     for line in lines {
         out += &match line {
             Line::Other(text) => text,
-            Line::Placed { form, at } if picture.forms[form].count == 1 => picture.forms[form].written("", at),
+            Line::Placed { form, at } if picture.forms[form].count == 1 => {
+                picture.forms[form].written("", at)
+            }
             Line::Placed { form, at: [x, y] } => {
                 format!("<use href=\"#{}\" x=\"{}\" y=\"{}\"/>", name(form), number(x), number(y))
             }
@@ -64,38 +68,57 @@ impl Picture {
     /// `None` for a shape that paints nothing.
     fn read(&mut self, line: &str) -> Option<Line> {
         let (start, rest) = line.split_once('>')?;
-        let Some((tag, attributes)) = start[1..].split_once(' ').filter(|(tag, _)| *tag != "svg") else {
+        let Some((tag, attributes)) = start[1..].split_once(' ').filter(|(tag, _)| *tag != "svg")
+        else {
             return Some(Line::Other(line.into()));
         };
         let words = Vec::from_iter(attributes.split('"'));
-        let attributes = words.chunks_exact(2).map(|pair| (pair[0].trim_matches([' ', '=']), pair[1]));
-        let (geometry, paint): (Vec<_>, Vec<_>) = attributes.partition(|(name, _)| GEOMETRY.contains(name));
-        if paint.contains(&("fill-opacity", "0%")) && paint.iter().all(|(name, _)| *name != "stroke") {
+        let attributes =
+            words.chunks_exact(2).map(|pair| (pair[0].trim_matches([' ', '=']), pair[1]));
+        let (geometry, paint): (Vec<_>, Vec<_>) =
+            attributes.partition(|(name, _)| GEOMETRY.contains(name));
+        if paint.contains(&("fill-opacity", "0%"))
+            && paint.iter().all(|(name, _)| *name != "stroke")
+        {
             return None;
         }
         let declarations = Vec::from_iter(paint.into_iter().map(declaration)).join(";");
-        let class = self.classes.iter().position(|known| *known == declarations).unwrap_or_else(|| {
-            self.classes.push(declarations);
-            self.classes.len() - 1
-        });
+        let class =
+            self.classes.iter().position(|known| *known == declarations).unwrap_or_else(|| {
+                self.classes.push(declarations);
+                self.classes.len() - 1
+            });
         let Some((at, form)) = Form::read(tag, class, &geometry) else {
-            let geometry = String::from_iter(geometry.iter().map(|(name, value)| format!(" {name}=\"{value}\"")));
+            let geometry = String::from_iter(
+                geometry.iter().map(|(name, value)| format!(" {name}=\"{value}\"")),
+            );
             let end = if start.ends_with('/') { "/>" } else { ">" };
-            return Some(Line::Other(format!("<{tag}{geometry} class=\"{}\"{end}{rest}", name(class))));
+            return Some(Line::Other(format!(
+                "<{tag}{geometry} class=\"{}\"{end}{rest}",
+                name(class)
+            )));
         };
-        let index = self.forms.iter().position(|known| known.looks_like(&form)).unwrap_or_else(|| {
-            self.forms.push(form);
-            self.forms.len() - 1
-        });
+        let index =
+            self.forms.iter().position(|known| known.looks_like(&form)).unwrap_or_else(|| {
+                self.forms.push(form);
+                self.forms.len() - 1
+            });
         self.forms[index].count += 1;
         Some(Line::Placed { form: index, at })
     }
 
     fn style(&self) -> String {
-        let rules = String::from_iter(self.classes.iter().enumerate().map(|(i, it)| format!(".{}{{{it}}}", name(i))));
-        let used = Token::ALL.into_iter().filter(|token| rules.contains(&format!("({})", variable(*token))));
+        let rules = String::from_iter(
+            self.classes.iter().enumerate().map(|(i, it)| format!(".{}{{{it}}}", name(i))),
+        );
+        let used = Token::ALL
+            .into_iter()
+            .filter(|token| rules.contains(&format!("({})", variable(*token))));
         let [light, dark] = [Theme::Light, Theme::Dark].map(|theme| {
-            String::from_iter(used.clone().map(|token| format!("{}:{};", variable(token), theme.css(token.into()))))
+            String::from_iter(
+                used.clone()
+                    .map(|token| format!("{}:{};", variable(token), theme.css(token.into()))),
+            )
         });
         format!(":root{{{light}}}@media(prefers-color-scheme:dark){{:root{{{dark}}}}}{rules}")
     }
@@ -106,14 +129,21 @@ impl Form {
     fn read(tag: &str, class: usize, geometry: &[(&str, &str)]) -> Option<([Tenths; 2], Form)> {
         let text = Vec::from_iter(geometry.iter().map(|(_, value)| *value)).join(" ");
         let commands = String::from_iter(text.chars().filter(char::is_ascii_alphabetic));
-        if tag == "text" || commands.contains(|letter| !"MLCz".contains(letter)) || geometry.first()?.0 == "width" {
+        if tag == "text"
+            || commands.contains(|letter| !"MLCz".contains(letter))
+            || geometry.first()?.0 == "width"
+        {
             return None;
         }
         let words = text.split(|letter: char| letter == ' ' || letter.is_ascii_alphabetic());
-        let numbers = Vec::from_iter(words.filter_map(|it| Some((it.parse::<f64>().ok()? * 10.0).round() as Tenths)));
+        let numbers = Vec::from_iter(
+            words.filter_map(|it| Some((it.parse::<f64>().ok()? * 10.0).round() as Tenths)),
+        );
         let (at, lengths) = numbers.split_first_chunk::<2>()?;
         let numbers = match tag {
-            "path" => numbers.iter().zip(at.iter().cycle()).map(|(value, first)| value - first).collect(),
+            "path" => {
+                numbers.iter().zip(at.iter().cycle()).map(|(value, first)| value - first).collect()
+            }
             _ => lengths.to_vec(),
         };
         Some((*at, Form { tag: tag.into(), class, commands, numbers, count: 0 }))
@@ -128,7 +158,8 @@ impl Form {
 
     fn written(&self, id: &str, at: [Tenths; 2]) -> String {
         let attributes = |names: &[&str]| {
-            let given = names.iter().zip(at.iter().chain(&self.numbers)).filter(|(_, value)| **value != 0);
+            let given =
+                names.iter().zip(at.iter().chain(&self.numbers)).filter(|(_, value)| **value != 0);
             String::from_iter(given.map(|(name, value)| format!(" {name}=\"{}\"", number(*value))))
         };
         let geometry = match &*self.tag {
@@ -141,7 +172,8 @@ impl Form {
 
     /// With relative commands, whose numbers are short.
     fn path(&self, [x, y]: [Tenths; 2]) -> String {
-        let (mut out, mut points) = (String::new(), self.numbers.chunks_exact(2).map(|it| [it[0] + x, it[1] + y]));
+        let (mut out, mut points) =
+            (String::new(), self.numbers.chunks_exact(2).map(|it| [it[0] + x, it[1] + y]));
         let (mut pen, mut start) = ([0, 0], [0, 0]);
         for command in self.commands.chars() {
             out.push(command.to_ascii_lowercase());
@@ -153,7 +185,8 @@ impl Form {
             };
             for point in points.by_ref().take(count) {
                 for step in [point[0] - from[0], point[1] - from[1]] {
-                    let space = if step < 0 || out.ends_with(char::is_alphabetic) { "" } else { " " };
+                    let space =
+                        if step < 0 || out.ends_with(char::is_alphabetic) { "" } else { " " };
                     let _ = write!(out, "{space}{}", number(step));
                 }
                 pen = point;
@@ -171,7 +204,8 @@ impl Form {
 /// An attribute as CSS. A colour that follows the theme becomes a variable.
 fn declaration((property, value): (&str, &str)) -> String {
     let mut themed = Token::ALL.into_iter().filter(|token| *token != Token::Night);
-    match themed.find(|token| value.starts_with('#') && Theme::Light.css((*token).into()) == value) {
+    match themed.find(|token| value.starts_with('#') && Theme::Light.css((*token).into()) == value)
+    {
         Some(token) => format!("{property}:var({})", variable(token)),
         None => format!("{property}:{value}{}", if property == "font-size" { "px" } else { "" }),
     }
@@ -207,7 +241,8 @@ mod tests {
     }
 
     fn two_triangles(x: f32) -> Shape {
-        let triangle = |y| [Seg::Move(x, y), Seg::Line(x + 4.03, y), Seg::Line(x, y - 3.0), Seg::Close];
+        let triangle =
+            |y| [Seg::Move(x, y), Seg::Line(x + 4.03, y), Seg::Line(x, y - 3.0), Seg::Close];
         Shape::Path {
             segs: [triangle(10.0), triangle(20.0)].concat().into(),
             fill: Some(Token::Blue.into()),
@@ -219,14 +254,21 @@ mod tests {
     fn a_repeated_shape_is_defined_once() {
         let svg = svg_of([two_triangles(10.0), two_triangles(30.53)]);
         assert_eq!(svg.matches("<path").count(), 1, "{svg}");
-        assert!(svg.contains(r##"<use href="#a" x="10" y="10"/><use href="#a" x="30.5" y="10"/>"##), "{svg}");
+        assert!(
+            svg.contains(r##"<use href="#a" x="10" y="10"/><use href="#a" x="30.5" y="10"/>"##),
+            "{svg}"
+        );
         assert!(svg.contains(r#"d="m0 0l4 0l-4-3zm0 10l4 0l-4-3z""#), "{svg}");
     }
 
     #[test]
     fn colours_follow_the_theme_and_invisible_shapes_go() {
         let disc = |fill| Shape::Circle { x: 5.0, y: 6.0, r: 2.0, fill: Some(fill), stroke: None };
-        let svg = svg_of([disc(Token::Blue.into()), disc(Ink::with_alpha(Token::Red, 0)), disc(Token::Night.into())]);
+        let svg = svg_of([
+            disc(Token::Blue.into()),
+            disc(Ink::with_alpha(Token::Red, 0)),
+            disc(Token::Night.into()),
+        ]);
         assert_eq!(svg.matches(r#"<circle cx="5" cy="6" r="2""#).count(), 2, "{svg}");
         let (light, dark) = svg.split_once("@media").unwrap();
         assert!(light.contains("#0072b2") && dark.contains("#5ab4ee"), "{svg}");

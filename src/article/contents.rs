@@ -11,18 +11,24 @@ use explainer::{Entry, Lesson};
 pub fn of_main_way(entry: &Entry) -> Html {
     let (meta, outline) = (entry.meta, outline(entry));
     let line = |id: String, title: &str, minutes: u32| {
-        link(&["#", &id].concat()).child(tag("span").text(title)).child(tag("small").text(&format!(" {minutes} min")))
+        link(&["#", &id].concat())
+            .child(tag("span").text(title))
+            .child(tag("small").text(&format!(" {minutes} min")))
     };
     let of_lesson = |it: &Lesson| {
-        line(step_id(entry, it, 0), it.title, timing::minutes(it, meta.pace)).attr("data-leads-to", it.slug)
+        line(step_id(entry, it, 0), it.title, timing::minutes(it, meta.pace))
+            .attr("data-leads-to", it.slug)
     };
     let recap = line(address::id(meta.slug, ENDING), RECAP, timing::recap_minutes(outline));
     let lines = outline.main.iter().map(of_lesson).chain([recap]);
     let list = tag("ol").class("bare").children(lines.map(|line| tag("li").child(line)));
-    let total = tag("span").class("in-all").text(&format!("{} min", timing::main_way_minutes(outline, meta.pace)));
+    let total = tag("span")
+        .class("in-all")
+        .text(&format!("{} min", timing::main_way_minutes(outline, meta.pace)));
     let head = tag("p").class("kicker").text("Contents ").child(total.clone());
-    let summary =
-        tag("summary").child(tag("b").text("Contents")).text(&format!(" {} ", count(outline.main.len(), "chapter")));
+    let summary = tag("summary")
+        .child(tag("b").text("Contents"))
+        .text(&format!(" {} ", count(outline.main.len(), "chapter")));
     tag("nav").class("toc").label("Contents").children([
         div("toc-margin").child(head).child(list.clone()),
         tag("details").child(summary.child(total).child(icon(CHEVRON))).child(list),

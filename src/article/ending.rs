@@ -1,4 +1,5 @@
-//! The end of an article: what to remember, deeper chapters, what real systems do, terms, sources, and the ways on.
+//! The end of an article: what to remember, deeper chapters, what real systems do, terms, sources,
+//! and the ways on.
 
 use super::pictures::emblem;
 use super::{DEEPER, ENDING, all_topics, listed, outline};
@@ -18,8 +19,10 @@ pub fn of_main_way(topic: &Registration) -> Html {
     let [_, next] = neighbours(&all_topics(), listed(topic));
     let next = link(&address::article(next.slug)).text("Next: ").text(next.title);
     let onward = match test_yourself(slug) {
-        Some(test) => div("ways-out")
-            .children([test.class("go-on needs-program").child(icon(ARROW)), next.class("next-topic").text(" ›")]),
+        Some(test) => div("ways-out").children([
+            test.class("go-on needs-program").child(icon(ARROW)),
+            next.class("next-topic").text(" ›"),
+        ]),
         None => div("ways-out").child(next.class("go-on next-topic").child(icon(ARROW))),
     };
     let onward = onward.child(link(&["#/", slug].concat()).text("Explore the whole simulator ›"));
@@ -40,8 +43,13 @@ pub fn test_yourself(topic: &str) -> Option<Html> {
 /// The band of a deeper chapter, which offers the others.
 pub fn of_chapter(entry: &Entry, lesson: &Lesson) -> Html {
     let slug = entry.meta.slug;
-    let back = link(&address::on_page(slug, ENDING)).class("go-on").text("Back to ").text(entry.meta.title);
-    let summary = div("summary").children(recap(slug, std::slice::from_ref(lesson))).child(div("ways-out").child(back));
+    let back = link(&address::on_page(slug, ENDING))
+        .class("go-on")
+        .text("Back to ")
+        .text(entry.meta.title);
+    let summary = div("summary")
+        .children(recap(slug, std::slice::from_ref(lesson)))
+        .child(div("ways-out").child(back));
     let others = outline(entry).offered().filter(|other| other.slug != lesson.slug);
     tag("section").class("band").child(summary).children(cards(entry, others))
 }
@@ -52,29 +60,41 @@ fn emblem_of(topic: &str, lesson: &Lesson) -> Html {
 
 fn recap(topic: &str, lessons: &[Lesson]) -> Option<Html> {
     let line = |it: &Lesson| {
-        tag("li").child(emblem_of(topic, it)).child(div("prose").child(Words::default().blocks(it.recap)))
+        tag("li")
+            .child(emblem_of(topic, it))
+            .child(div("prose").child(Words::default().blocks(it.recap)))
     };
     let lines = Vec::from_iter(lessons.iter().filter(|lesson| !lesson.recap.is_empty()).map(line));
-    (!lines.is_empty())
-        .then(|| fragment().child(tag("h2").text(RECAP)).child(tag("ul").class("bare recap").children(lines)))
+    (!lines.is_empty()).then(|| {
+        fragment().child(tag("h2").text(RECAP)).child(tag("ul").class("bare recap").children(lines))
+    })
 }
 
 fn cards(entry: &Entry, lessons: impl Iterator<Item = &'static Lesson>) -> Option<Html> {
     let meta = entry.meta;
     let card = |lesson: &Lesson| {
-        let way = link(&address::article(&address::page_of(meta.slug, lesson))).attr("data-leads-to", lesson.slug);
+        let way = link(&address::article(&address::page_of(meta.slug, lesson)))
+            .attr("data-leads-to", lesson.slug);
         let minutes = tag("small").text(&format!(" {} min", timing::minutes(lesson, meta.pace)));
-        tag("li").child(way.children([emblem_of(meta.slug, lesson), tag("span").text(lesson.title), minutes]))
+        tag("li").child(way.children([
+            emblem_of(meta.slug, lesson),
+            tag("span").text(lesson.title),
+            minutes,
+        ]))
     };
     let cards = Vec::from_iter(lessons.map(card));
-    let nav = tag("nav").class("deeper").label(DEEPER).child(tag("h2").class("kicker").text(DEEPER));
+    let nav =
+        tag("nav").class("deeper").label(DEEPER).child(tag("h2").class("kicker").text(DEEPER));
     (!cards.is_empty()).then(|| nav.child(tag("ul").class("bare").children(cards)))
 }
 
 /// What a reader may look up after the page with these lessons.
 pub fn appendix(entry: &Entry, page: &str, lessons: &[Lesson]) -> Html {
     let meta = entry.meta;
-    let sources = meta.sources.iter().map(|it| tag("li").child(link(it.url).attr("rel", "noreferrer").text(it.what)));
+    let sources = meta
+        .sources
+        .iter()
+        .map(|it| tag("li").child(link(it.url).attr("rel", "noreferrer").text(it.what)));
     let list = |title, lines: Vec<String>| {
         let items = tag("ul").children(lines.iter().map(|line| tag("li").text(line)));
         (!lines.is_empty()).then(|| fold(title, items))
@@ -89,7 +109,10 @@ pub fn appendix(entry: &Entry, page: &str, lessons: &[Lesson]) -> Html {
             meta.simplified.iter().map(|it| it.to_string()).collect(),
         ))
         .children(list(AGREES_WITH, meta.agreements()))
-        .children([fold("Sources", tag("ol").class("sources").children(sources)), ways_on(entry, lessons)])
+        .children([
+            fold("Sources", tag("ol").class("sources").children(sources)),
+            ways_on(entry, lessons),
+        ])
 }
 
 fn in_practice(lessons: &[Lesson]) -> Option<Html> {
@@ -102,7 +125,8 @@ fn in_practice(lessons: &[Lesson]) -> Option<Html> {
             (_, block) => all.push(block),
         }
     }
-    let text = div("prose practice").children(all.iter().map(|block| Words::default().block(block)));
+    let text =
+        div("prose practice").children(all.iter().map(|block| Words::default().block(block)));
     (!all.is_empty()).then(|| fragment().child(tag("h2").text(IN_PRACTICE)).child(text))
 }
 
@@ -112,13 +136,19 @@ fn fold(title: &str, content: Html) -> Html {
 
 /// The definitions of the terms in these lessons, also for readers who cannot tap them.
 fn terms(lessons: &[Lesson]) -> Option<Html> {
-    let of_steps = lessons.iter().flat_map(|it| it.steps).flat_map(|step| [step.lead, step.prompt(), step.text]);
-    let texts = lessons.iter().flat_map(|it| [it.opening, it.recap, it.in_practice]).chain(of_steps);
+    let of_steps = lessons
+        .iter()
+        .flat_map(|it| it.steps)
+        .flat_map(|step| [step.lead, step.prompt(), step.text]);
+    let texts =
+        lessons.iter().flat_map(|it| [it.opening, it.recap, it.in_practice]).chain(of_steps);
     let name = |piece| if let Piece::Term(_, name) = piece { Some(name) } else { None };
     let names = BTreeSet::from_iter(texts.flat_map(pieces).filter_map(name));
-    let lines =
-        |term: &glossary::Term| [tag("dt").text(&term.title), tag("dd").child(Words::default().line(&term.definition))];
-    let list = tag("dl").children(names.iter().filter_map(|name| glossary::find(name)).flat_map(lines));
+    let lines = |term: &glossary::Term| {
+        [tag("dt").text(&term.title), tag("dd").child(Words::default().line(&term.definition))]
+    };
+    let list =
+        tag("dl").children(names.iter().filter_map(|name| glossary::find(name)).flat_map(lines));
     (!names.is_empty()).then(|| fold("The terms of this article", list))
 }
 
@@ -129,10 +159,23 @@ fn ways_on(entry: &Entry, lessons: &[Lesson]) -> Html {
     let way = |frame: Html, sign, name, about| {
         frame.child(tag("b").child(icon(sign)).text(name)).child(tag("span").text(about))
     };
-    let first = lessons.first().map(|lesson| link::write(&lesson.link(lesson.first_step()))).unwrap_or_default();
+    let first = lessons
+        .first()
+        .map(|lesson| link::write(&lesson.link(lesson.first_step())))
+        .unwrap_or_default();
     tag("nav").class("ways-on").label("Ways on").children([
-        way(link(&["#/", entry.meta.slug].concat()), SLIDERS, "Explore", "The whole simulator, with every setting."),
-        way(link(&["?present", &first].concat()), SCREEN, "Present", "This page as slides, one figure at a time."),
+        way(
+            link(&["#/", entry.meta.slug].concat()),
+            SLIDERS,
+            "Explore",
+            "The whole simulator, with every setting.",
+        ),
+        way(
+            link(&["?present", &first].concat()),
+            SCREEN,
+            "Present",
+            "This page as slides, one figure at a time.",
+        ),
         way(button("to-share"), BRACKETS, "Embed", "Any figure, live, in a page of your own."),
     ])
 }

@@ -1,5 +1,5 @@
-//! Writes a topic's article from its lessons: a page for the main way, and one for each deeper chapter. Only the build runs
-//! this; `web::screens::article` brings it to life.
+//! Writes a topic's article from its lessons: a page for the main way, and one for each deeper
+//! chapter. Only the build runs this; `web::screens::article` brings it to life.
 
 mod compact;
 mod contents;
@@ -33,7 +33,11 @@ pub struct Page {
 }
 
 fn listed(topic: &Registration) -> Topic {
-    Topic { slug: topic.entry.meta.slug, title: topic.entry.meta.title, category: topic.listing.category }
+    Topic {
+        slug: topic.entry.meta.slug,
+        title: topic.entry.meta.title,
+        category: topic.listing.category,
+    }
 }
 
 fn all_topics() -> Vec<Topic> {
@@ -48,7 +52,9 @@ fn outline(entry: &Entry) -> Outline {
 pub fn write(topic: &Registration, pictures: &mut Pictures) -> Vec<Page> {
     pictures.add_thumbnails(topic.entry);
     let mut pages = vec![main_way(topic, pictures)];
-    pages.extend(outline(topic.entry).deeper.iter().map(|lesson| deeper_chapter(topic, lesson, pictures)));
+    pages.extend(
+        outline(topic.entry).deeper.iter().map(|lesson| deeper_chapter(topic, lesson, pictures)),
+    );
     pages
 }
 
@@ -59,7 +65,10 @@ fn main_way(topic: &Registration, pictures: &mut Pictures) -> Page {
         let title = tag("h2").child(tag("span").text(&format!("{number} "))).text(lesson.title);
         chapters = chapters.child(chapter(entry, lesson, title, pictures));
     }
-    let elsewhere = outline.deeper.iter().flat_map(|it| (0..it.steps.len()).map(|index| forward(entry, it, index)));
+    let elsewhere = outline
+        .deeper
+        .iter()
+        .flat_map(|it| (0..it.steps.len()).map(|index| forward(entry, it, index)));
     let article = tag("article").children(elsewhere).children([
         opening::first_screen(topic, pictures),
         chapters,
@@ -90,7 +99,10 @@ fn deeper_chapter(topic: &Registration, lesson: &'static Lesson, pictures: &mut 
     ]);
     Page {
         title: format!("{} · {}", lesson.title, meta.title),
-        description: prose::blocks::plain(lesson.opening.split("\n\n").next().unwrap_or_default(), &[]),
+        description: prose::blocks::plain(
+            lesson.opening.split("\n\n").next().unwrap_or_default(),
+            &[],
+        ),
         minutes,
         html: under_top_bar(topic, &name, article),
         name,
@@ -104,15 +116,21 @@ fn where_it_belongs(entry: &Entry, lesson: &Lesson) -> Html {
         let article = link(&address::article(entry.meta.slug)).text(entry.meta.title);
         return line.text("This builds on ").child(article).text(".");
     }
-    for (index, way) in lesson.successors.iter().filter_map(|fragment| way_to(fragment)).enumerate() {
+    for (index, way) in lesson.successors.iter().filter_map(|fragment| way_to(fragment)).enumerate()
+    {
         line = line
-            .text(if index == 0 { "This is an older chapter. Its subject is now taught in " } else { " and " })
+            .text(if index == 0 {
+                "This is an older chapter. Its subject is now taught in "
+            } else {
+                " and "
+            })
             .child(way);
     }
     line.text(".")
 }
 
-/// A link to where an article has what a fragment opens, under the title of that chapter or article.
+/// A link to where an article has what a fragment opens, under the title of that chapter or
+/// article.
 fn way_to(fragment: &str) -> Option<Html> {
     let target = link::parse(fragment).0;
     let entry = find(&target.slug)?;
@@ -120,12 +138,19 @@ fn way_to(fragment: &str) -> Option<Html> {
         return Some(link(&address::article(&target.slug)).text(entry.meta.title));
     };
     let lesson = outline(entry).chapters().find(|lesson| lesson.slug == slug)?;
-    Some(link(&address::near_step(&target.slug, lesson, number.saturating_sub(1))).text(lesson.title))
+    Some(
+        link(&address::near_step(&target.slug, lesson, number.saturating_sub(1)))
+            .text(lesson.title),
+    )
 }
 
 fn under_top_bar(topic: &Registration, page: &str, article: Html) -> String {
     let slug = topic.entry.meta.slug;
-    let read = if page == slug { ["#", &address::id(slug, address::TOP)].concat() } else { address::article(slug) };
+    let read = if page == slug {
+        ["#", &address::id(slug, address::TOP)].concat()
+    } else {
+        address::article(slug)
+    };
     let bar = top_bar(&all_topics(), listed(topic), Depth::Read, &read);
     written_page(page, div("reading").children([bar, main_of(slug).child(article)]))
 }
@@ -135,13 +160,15 @@ fn step_id(entry: &Entry, lesson: &Lesson, index: usize) -> String {
     address::id(entry.meta.slug, &address::step_name(lesson.slug, index))
 }
 
-/// Stands at the address of a step that is not on this page, and shows only if that address is asked for. The program goes
-/// on by itself; this is for readers without it.
+/// Stands at the address of a step that is not on this page, and shows only if that address is
+/// asked for. The program goes on by itself; this is for readers without it.
 fn forward(entry: &Entry, lesson: &Lesson, index: usize) -> Html {
     let step = &lesson.steps[index];
     let way = match index {
         0 => link(&address::near_step(step.topic, lesson, 0)).text(lesson.title),
-        _ if step.is_told() => link(&address::near_step(step.topic, lesson, index)).text(step.title),
+        _ if step.is_told() => {
+            link(&address::near_step(step.topic, lesson, index)).text(step.title)
+        }
         _ => link(&link::write(&lesson.link(index))).text(step.title),
     };
     way.class("forward").attr("id", &step_id(entry, lesson, index))
@@ -162,7 +189,16 @@ fn chapter(entry: &Entry, lesson: &'static Lesson, head: Html, pictures: &mut Pi
         .attr("id", &step_id(entry, lesson, 0))
         .attr("data-chapter", lesson.slug)
         .children(skipped.map(|index| forward(entry, lesson, index)))
-        .children([div("course-place"), head, div("prose").child(Words::default().blocks(lesson.opening))])
-        .children(lesson.told_steps().into_iter().map(|(index, _)| section::section(entry, lesson, index, pictures)))
+        .children([
+            div("course-place"),
+            head,
+            div("prose").child(Words::default().blocks(lesson.opening)),
+        ])
+        .children(
+            lesson
+                .told_steps()
+                .into_iter()
+                .map(|(index, _)| section::section(entry, lesson, index, pictures)),
+        )
         .child(ways)
 }

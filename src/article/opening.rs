@@ -19,7 +19,9 @@ pub fn first_screen(topic: &Registration, pictures: &mut Pictures) -> Html {
         tag("h1").attr("tabindex", "-1").text(meta.title),
         tag("p").class("standfirst").text(meta.question),
     ]));
-    let Some((lesson, index)) = outline(entry).in_short.map(|lesson| (lesson, 0)).or_else(|| stand_in(topic)) else {
+    let Some((lesson, index)) =
+        outline(entry).in_short.map(|lesson| (lesson, 0)).or_else(|| stand_in(topic))
+    else {
         return screen;
     };
     let step = &lesson.steps[index];
@@ -27,40 +29,56 @@ pub fn first_screen(topic: &Registration, pictures: &mut Pictures) -> Html {
     let still = pictures.add_still(&mut *run, step, "opening", Screen::OPENING);
     let words = Words { readouts: &run.readouts(), run: Some(&*run) };
     let (screen, answer, caption) = match lesson.is_in_short() {
-        true => (screen.attr("id", &step_id(entry, lesson, index)), words.blocks(step.lead), words.line(step.text)),
+        true => (
+            screen.attr("id", &step_id(entry, lesson, index)),
+            words.blocks(step.lead),
+            words.line(step.text),
+        ),
         false => (screen, tag("p").text(meta.claim), fragment().text(step.title)),
     };
     let bar = div("figure-bar")
         .child(div("controls").children(step.controls.first().map(|first| control(first, &*run))))
         .children([tag("p").class("scene").child(caption), prompts::reset_button()])
         .children(play_button(step, &*run, ""));
-    let in_short = div("in-short").children([tag("h2").class("kicker").text("In short"), div("prose").child(answer)]);
-    screen
-        .attr("data-opens-with", &address::step_name(lesson.slug, index))
-        .children([tag("figure").label(meta.question).child(frame(still)).child(bar), in_short.children(way_in(entry))])
+    let in_short = div("in-short")
+        .children([tag("h2").class("kicker").text("In short"), div("prose").child(answer)]);
+    screen.attr("data-opens-with", &address::step_name(lesson.slug, index)).children([
+        tag("figure").label(meta.question).child(frame(still)).child(bar),
+        in_short.children(way_in(entry)),
+    ])
 }
 
-/// The step for a topic without a lesson “In short”: one with a control, and with a picture that its author has singled out.
+/// The step for a topic without a lesson “In short”: one with a control, and with a picture that
+/// its author has singled out.
 fn stand_in(topic: &Registration) -> Option<(&'static Lesson, usize)> {
     let listed = link::parse(&["#/?", topic.listing.thumbnail.run].concat()).0;
     let merits = |(lesson, index): &(&Lesson, usize)| {
         let (step, run) = (&lesson.steps[*index], lesson.steps[*index].link());
-        let has_control = step.task.is_none() && step.controls.first().is_some_and(|it| it.target != Control::HANDLES);
+        let has_control = step.task.is_none()
+            && step.controls.first().is_some_and(|it| it.target != Control::HANDLES);
         let is_listed = run.parts == listed.parts && run.actions == listed.actions;
         std::cmp::Reverse((has_control, is_listed, step.metadata.thumbnail.is_some()))
     };
-    let of_lesson = |lesson: &'static Lesson| lesson.told_steps().into_iter().map(move |(index, _)| (lesson, index));
+    let of_lesson = |lesson: &'static Lesson| {
+        lesson.told_steps().into_iter().map(move |(index, _)| (lesson, index))
+    };
     outline(topic.entry).main.iter().flat_map(of_lesson).min_by_key(merits)
 }
 
 fn way_in(entry: &Entry) -> Option<Html> {
     let outline = outline(entry);
-    let start = link(&["#", &step_id(entry, outline.main.first()?, 0)].concat()).class("go-on").text("Start reading");
+    let start = link(&["#", &step_id(entry, outline.main.first()?, 0)].concat())
+        .class("go-on")
+        .text("Start reading");
     let minutes = count(timing::main_way_minutes(outline, entry.meta.pace) as usize, "minute");
-    let length =
-        tag("p").class("in-all").child(tag("b").text(&minutes)).text(" ").text(&count(outline.main.len(), "chapter"));
+    let length = tag("p")
+        .class("in-all")
+        .child(tag("b").text(&minutes))
+        .text(" ")
+        .text(&count(outline.main.len(), "chapter"));
     let test = test_yourself(entry.meta.slug);
-    let test =
-        test.map(|way| tag("p").class("know-it needs-program").text("Know this already? ").child(way.text(" ›")));
+    let test = test.map(|way| {
+        tag("p").class("know-it needs-program").text("Know this already? ").child(way.text(" ›"))
+    });
     Some(div("start-reading").child(start.child(icon(DOWN))).child(length).children(test))
 }

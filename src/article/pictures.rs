@@ -1,5 +1,5 @@
-//! The files that an article shows: a still of each figure, charts, and wordless thumbnails. Each is one SVG for both
-//! themes.
+//! The files that an article shows: a still of each figure, charts, and wordless thumbnails. Each
+//! is one SVG for both themes.
 
 use super::svg_in_both_themes;
 use crate::markup::{Html, address, fragment, tag};
@@ -45,17 +45,27 @@ impl Pictures {
             let has_emblem = !lesson.recap.is_empty() || lesson.depth == Depth::Deeper;
             for (index, step) in lesson.steps.iter().enumerate() {
                 if has_emblem && emblem(lesson) == index {
-                    let scene = snapshots::of_step(&mut *handout::run(entry, step), step, Screen::ARTICLE);
-                    let picture = thumbnails::wordless(scene, step.metadata.thumbnail.unwrap_or(WHOLE));
-                    self.files
-                        .push((address::step_thumbnail(step.topic, lesson.slug, index), svg_in_both_themes(&picture)));
+                    let scene =
+                        snapshots::of_step(&mut *handout::run(entry, step), step, Screen::ARTICLE);
+                    let picture =
+                        thumbnails::wordless(scene, step.metadata.thumbnail.unwrap_or(WHOLE));
+                    self.files.push((
+                        address::step_thumbnail(step.topic, lesson.slug, index),
+                        svg_in_both_themes(&picture),
+                    ));
                 }
             }
         }
     }
 
     /// Draws the last frame of a step for a desk and a phone, and returns its element.
-    pub fn add_still(&mut self, run: &mut dyn Player, step: &Step, name: &str, screens: [Screen; 2]) -> Html {
+    pub fn add_still(
+        &mut self,
+        run: &mut dyn Player,
+        step: &Step,
+        name: &str,
+        screens: [Screen; 2],
+    ) -> Html {
         if self.stills == Stills::LeftOut {
             return fragment();
         }
@@ -68,9 +78,15 @@ impl Pictures {
     pub fn add_charts(&mut self, mut plots: Plots, topic: &str, step: &str) -> Vec<Html> {
         while plots.work() {}
         let figure = |chart: &chart::Chart| {
-            let scenes = CHART_WIDTHS.map(|width| chart::draw(chart, width, chart::height(chart), None));
-            let picture = self.add(&format!("charts/{topic}/{step}-{}", chart.key), scenes, &chart::describe(chart));
-            let caption = tag("figcaption").child(tag("b").text(&chart.title)).text(" ").text(&chart.note);
+            let scenes =
+                CHART_WIDTHS.map(|width| chart::draw(chart, width, chart::height(chart), None));
+            let picture = self.add(
+                &format!("charts/{topic}/{step}-{}", chart.key),
+                scenes,
+                &chart::describe(chart),
+            );
+            let caption =
+                tag("figcaption").child(tag("b").text(&chart.title)).text(" ").text(&chart.note);
             tag("figure").class("chart").label(&chart.title).child(caption).child(picture)
         };
         plots.charts().iter().map(figure).collect()
@@ -81,12 +97,28 @@ impl Pictures {
         let mut named = |element: Html, attribute, file: String, scene: Scene| {
             let [width, height] = [scene.width, scene.height].map(|length| length.round() as u32);
             let parts = vec![Placed { x: 0.0, y: 0.0, scene: previews::with_fewer_dots(scene) }];
-            self.files.push((file.clone(), svg_in_both_themes(&Sheet { width, height, scale: 1.0, parts })));
-            element.attr(attribute, &file).attr("width", &width.to_string()).attr("height", &height.to_string())
+            self.files.push((
+                file.clone(),
+                svg_in_both_themes(&Sheet { width, height, scale: 1.0, parts }),
+            ));
+            element
+                .attr(attribute, &file)
+                .attr("width", &width.to_string())
+                .attr("height", &height.to_string())
         };
         tag("picture").children([
-            named(tag("source").attr("media", PHONES), "srcset", format!("{stem}-phone.svg"), phone),
-            named(tag("img").attr("loading", "lazy").attr("alt", description), "src", format!("{stem}.svg"), desk),
+            named(
+                tag("source").attr("media", PHONES),
+                "srcset",
+                format!("{stem}-phone.svg"),
+                phone,
+            ),
+            named(
+                tag("img").attr("loading", "lazy").attr("alt", description),
+                "src",
+                format!("{stem}.svg"),
+                desk,
+            ),
         ])
     }
 }

@@ -1,5 +1,5 @@
-//! One step in an article: its words, its figure, and a guess or a task. Everything has its final size, so that
-//! nothing moves when the program arrives.
+//! One step in an article: its words, its figure, and a guess or a task. Everything has its final
+//! size, so that nothing moves when the program arrives.
 
 use super::Pictures;
 use crate::markup::controls::controls;
@@ -12,11 +12,25 @@ use explainer::{Entry, Lesson, Readout, Step, revision};
 
 const PLAY: &str = "M7 5l12 7-12 7z";
 
-pub fn section(entry: &Entry, lesson: &'static Lesson, index: usize, pictures: &mut Pictures) -> Html {
+pub fn section(
+    entry: &Entry,
+    lesson: &'static Lesson,
+    index: usize,
+    pictures: &mut Pictures,
+) -> Html {
     let (step, name) = (&lesson.steps[index], address::step_name(lesson.slug, index));
     let mut run = handout::run(entry, step);
-    let readouts = if step.task.is_some() { handout::explained(entry, step).readouts() } else { run.readouts() };
-    let picture = frame(pictures.add_still(&mut *run, step, &name, [Screen::in_article(step), Screen::ARTICLE_PHONE]));
+    let readouts = if step.task.is_some() {
+        handout::explained(entry, step).readouts()
+    } else {
+        run.readouts()
+    };
+    let picture = frame(pictures.add_still(
+        &mut *run,
+        step,
+        &name,
+        [Screen::in_article(step), Screen::ARTICLE_PHONE],
+    ));
     let words = Words { readouts: &readouts, run: Some(&*run) };
     let (before, after) = step.texts();
     let mut before = div("prose").child(words.blocks(before));
@@ -28,15 +42,19 @@ pub fn section(entry: &Entry, lesson: &'static Lesson, index: usize, pictures: &
         .child(div("prose").children(answer(step, &readouts)).child(words.blocks(after)));
 
     let section = tag("section").class("passage").attr("data-step", &name);
-    let section = if index == 0 { section } else { section.attr("id", &address::id(step.topic, &name)) };
+    let section =
+        if index == 0 { section } else { section.attr("id", &address::id(step.topic, &name)) };
     let heading = tag(if lesson.depth == Depth::Main { "h3" } else { "h2" }).text(step.title);
     let section = section.child(heading).child(before);
-    let bar = div("figure-bar").children(play_button(step, &*run, &step.metadata.replay)).child(controls(step, &*run));
+    let bar = div("figure-bar")
+        .children(play_button(step, &*run, &step.metadata.replay))
+        .child(controls(step, &*run));
     let foot = foot(entry, lesson, index);
     let figure = tag("figure").label(step.title).child(picture);
     if let Some(task) = &step.task {
         let words_of_task = div("task-words").child(prompts::task(task, words));
-        let parts = [words_of_task, figure.child(foot), bar, prompts::task_help(task, words), after];
+        let parts =
+            [words_of_task, figure.child(foot), bar, prompts::task_help(task, words), after];
         return section.child(div("task").children(parts));
     }
     let figure = figure.child(div("under").children([bar, foot]));
@@ -59,22 +77,36 @@ pub fn play_button(step: &Step, run: &dyn Timeline, label: &str) -> Option<Html>
 
 fn foot(entry: &Entry, lesson: &Lesson, index: usize) -> Html {
     let run = link::Link { back: lesson.link(index).lesson, ..lesson.steps[index].link() };
-    let explore = link(&link::write(&revision::stamped(run, entry.meta.corrections.len()))).class("to-run");
+    let explore =
+        link(&link::write(&revision::stamped(run, entry.meta.corrections.len()))).class("to-run");
     // A task has that button beside its verdict.
     let reset = lesson.steps[index].task.is_none().then(prompts::reset_button);
-    let ways = [button("add-step needs-program").text("Add to my lecture"), explore.text("Open in Explore ›")];
+    let ways = [
+        button("add-step needs-program").text("Add to my lecture"),
+        explore.text("Open in Explore ›"),
+    ];
     div("figure-foot").child(div("fact-place")).children(reset).children(ways)
 }
 
 /// The answer to a question in the prose, unless the explanation has that number.
 fn answer(step: &Step, readouts: &[Readout]) -> Option<Html> {
     let ask = step.ask.as_ref()?;
-    if step.metadata.article_mode != ArticleMode::Whole || step.text.contains(&["{", ask.readout, "}"].concat()) {
+    if step.metadata.article_mode != ArticleMode::Whole
+        || step.text.contains(&["{", ask.readout, "}"].concat())
+    {
         return None;
     }
     let truth = ask.correct_answer(readouts)?;
-    let right = truth.right.and_then(|right| ask.options.get(right)).map_or(&*truth.shown, |(label, _)| label);
-    Some(tag("p").text("The answer: ").child(tag("b").class("figure").text(right.trim_end_matches('.'))).text("."))
+    let right = truth
+        .right
+        .and_then(|right| ask.options.get(right))
+        .map_or(&*truth.shown, |(label, _)| label);
+    Some(
+        tag("p")
+            .text("The answer: ")
+            .child(tag("b").class("figure").text(right.trim_end_matches('.')))
+            .text("."),
+    )
 }
 
 /// A light offer. It follows the explanation, which would otherwise read as its answer. The reply
@@ -89,7 +121,10 @@ fn guess(entry: &Entry, step: &Step, words: Words) -> Option<Html> {
         .iter()
         .enumerate()
         .map(|(index, (label, _))| button("").flag("data-right", index == right).text(label));
-    let reply = tag("p").child(tag("b")).text(" ").child(Words { readouts: &readouts, ..words }.line(guess.reply));
+    let reply = tag("p")
+        .child(tag("b"))
+        .text(" ")
+        .child(Words { readouts: &readouts, ..words }.line(guess.reply));
     let reply = reply.text(" ").child(button("linkish").text("Watch it ↑"));
     Some(div("guess-strip").children([
         tag("p").child(tag("small").text("Guess, if you like ")).child(words.line(guess.question)),
@@ -107,7 +142,9 @@ mod tests {
     fn a_figure_has_a_name_and_its_still_begins_with_the_note() {
         let entry = crate::explainers::find("hash-ring").unwrap();
         let lesson = (entry.lessons)().last().unwrap();
-        let html = section(entry, lesson, 0, &mut Pictures { stills: Stills::Drawn, files: Vec::new() }).written();
+        let html =
+            section(entry, lesson, 0, &mut Pictures { stills: Stills::Drawn, files: Vec::new() })
+                .written();
         let name = format!("<figure aria-label=\"{}\"", lesson.steps[0].title);
         for expected in [&name, "alt=\"Hazel joins, and takes only", "translate=\"no\">Hazel<"] {
             assert!(html.contains(expected), "no {expected} in {html}");

@@ -1,9 +1,11 @@
-//! The account that has submitted a file, according to the file's path in a download from Moodle or Canvas.
+//! The account that has submitted a file, according to the file's path in a download from Moodle or
+//! Canvas.
 
 use super::name::Name;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Stands before an ID in Moodle's grading worksheet, and replaces the name in an anonymous submission's path.
+/// Stands before an ID in Moodle's grading worksheet, and replaces the name in an anonymous
+/// submission's path.
 pub const MOODLE_PARTICIPANT: &str = "Participant";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -49,7 +51,8 @@ pub struct Account {
 
 /// The account of each path that names one.
 pub fn by_path<'a>(paths: &[&'a str]) -> BTreeMap<&'a str, Account> {
-    // Canvas gives each upload its own ID. `week_3_2027_a.txt` and `week_3_2027_b.txt` only look like its names.
+    // Canvas gives each upload its own ID. `week_3_2027_a.txt` and `week_3_2027_b.txt` only look
+    // like its names.
     let mut names_by_upload: BTreeMap<u64, BTreeSet<String>> = BTreeMap::new();
     for (_, file) in paths.iter().map(|path| split_path(path)) {
         if let Some((_, Some(upload))) = canvas(file) {
@@ -59,7 +62,9 @@ pub fn by_path<'a>(paths: &[&'a str]) -> BTreeMap<&'a str, Account> {
     let is_unique = |upload| names_by_upload.get(&upload).is_some_and(|names| names.len() == 1);
     let account = |path: &str| {
         let (folders, file) = split_path(path);
-        let in_canvas = canvas(file).filter(|(_, upload)| upload.is_none_or(is_unique)).map(|(account, _)| account);
+        let in_canvas = canvas(file)
+            .filter(|(_, upload)| upload.is_none_or(is_unique))
+            .map(|(account, _)| account);
         // The student chooses the end of a path, so the first account in it decides.
         folders.split('/').find_map(moodle).or(in_canvas).or_else(|| moodle(file))
     };
@@ -75,7 +80,8 @@ fn database_id(text: &str) -> Option<u64> {
     if text.starts_with(['0', '+']) { None } else { text.parse().ok() }
 }
 
-/// Reads `NAME_ID_assignsubmission_…`, a folder's or a file's name (Moodle's `mod/assign/classes/downloader.php`).
+/// Reads `NAME_ID_assignsubmission_…`, a folder's or a file's name (Moodle's
+/// `mod/assign/classes/downloader.php`).
 fn moodle(component: &str) -> Option<Account> {
     let (prefix, _) = component.split_once("_assignsubmission_")?;
     let (name, id) = prefix.rsplit_once('_')?;
@@ -83,8 +89,9 @@ fn moodle(component: &str) -> Option<Account> {
     Some(Account { id: AccountId::Number(Platform::Moodle, database_id(id)?), name })
 }
 
-/// Reads `name[_LATE]_USER_UPLOAD_…` or `[LATE_]anon_CODE_UPLOAD_…` (Canvas's `lib/content_zipper.rb`). Also returns
-/// the upload's ID, which a submitted text or link does not have.
+/// Reads `name[_LATE]_USER_UPLOAD_…` or `[LATE_]anon_CODE_UPLOAD_…` (Canvas's
+/// `lib/content_zipper.rb`). Also returns the upload's ID, which a submitted text or link does not
+/// have.
 fn canvas(file: &str) -> Option<(Account, Option<u64>)> {
     let fields = Vec::from_iter(file.split('_'));
     let (account, rest) = match &fields[..] {
@@ -92,13 +99,25 @@ fn canvas(file: &str) -> Option<(Account, Option<u64>)> {
             (Account { id: AccountId::CanvasAnonymous(code.to_string()), name: None }, rest)
         }
         _ => {
-            let (at, id) = fields.iter().enumerate().skip(1).find_map(|(at, field)| Some((at, database_id(field)?)))?;
+            let (at, id) = fields
+                .iter()
+                .enumerate()
+                .skip(1)
+                .find_map(|(at, field)| Some((at, database_id(field)?)))?;
             let prefix = fields[..at].join("_");
             let name = prefix.strip_suffix("_LATE").unwrap_or(&prefix);
-            if name.contains(|letter: char| letter.is_ascii_uppercase() || [' ', '.'].contains(&letter)) {
+            if name.contains(|letter: char| {
+                letter.is_ascii_uppercase() || [' ', '.'].contains(&letter)
+            }) {
                 return None;
             }
-            (Account { id: AccountId::Number(Platform::Canvas, id), name: Name::read(name).ok() }, &fields[at + 1..])
+            (
+                Account {
+                    id: AccountId::Number(Platform::Canvas, id),
+                    name: Name::read(name).ok(),
+                },
+                &fields[at + 1..],
+            )
         }
     };
     match rest {

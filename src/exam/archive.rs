@@ -16,11 +16,14 @@ pub fn is_archive(path: &str) -> bool {
 }
 
 pub fn too_large() -> String {
-    format!("a zip file may have at most {}; unpack it, and open its folder", words::bytes(MOST_BYTES))
+    format!(
+        "a zip file may have at most {}; unpack it, and open its folder",
+        words::bytes(MOST_BYTES)
+    )
 }
 
-/// One result for each file in the archive, as if it were unpacked where it is. If the archive is refused, the only
-/// result is the reason.
+/// One result for each file in the archive, as if it were unpacked where it is. If the archive is
+/// refused, the only result is the reason.
 pub fn read(path: &str, bytes: &[u8]) -> Vec<Received> {
     let folder = path.trim_end_matches(|letter| letter != '/');
     files(folder, bytes).unwrap_or_else(|why| vec![Received::new(path, Err(&why))])
@@ -34,7 +37,10 @@ fn files(folder: &str, bytes: &[u8]) -> Result<Vec<Received>, String> {
     let receive = |entry: &ZipFileHeaderRecord| {
         let path = [folder, &String::from_utf8_lossy(entry.file_path().as_bytes())].concat();
         if is_archive(&path) {
-            return Received::new(&path, Err("this is a zip file within the zip file; take it out, and add it"));
+            return Received::new(
+                &path,
+                Err("this is a zip file within the zip file; take it out, and add it"),
+            );
         }
         Received::new(&path, unpack(&archive, entry).as_deref().map_err(|why| *why))
     };
@@ -42,7 +48,9 @@ fn files(folder: &str, bytes: &[u8]) -> Result<Vec<Received>, String> {
 }
 
 /// Checks the limits before anything is unpacked.
-fn checked_entries<'a>(archive: &'a ZipSliceArchive<&[u8]>) -> Result<Vec<ZipFileHeaderRecord<'a>>, String> {
+fn checked_entries<'a>(
+    archive: &'a ZipSliceArchive<&[u8]>,
+) -> Result<Vec<ZipFileHeaderRecord<'a>>, String> {
     let mut files = Vec::new();
     let mut entries_read = 0;
     for entry in archive.entries() {
@@ -63,18 +71,24 @@ fn checked_entries<'a>(archive: &'a ZipSliceArchive<&[u8]>) -> Result<Vec<ZipFil
     }
     if files.iter().filter_map(size_to_unpack).sum::<u64>() > MOST_UNPACKED_BYTES {
         let limit = words::bytes(MOST_UNPACKED_BYTES);
-        return Err(format!("the zip file unpacks to more than {limit}; take the hand-ins out, and open those"));
+        return Err(format!(
+            "the zip file unpacks to more than {limit}; take the hand-ins out, and open those"
+        ));
     }
     Ok(files)
 }
 
 /// The packed size counts as well, because many entries may point at the same long data.
 fn size_to_unpack(entry: &ZipFileHeaderRecord) -> Option<u64> {
-    Some(entry.uncompressed_size_hint().max(entry.compressed_size_hint())).filter(|size| *size <= received::MOST_BYTES)
+    Some(entry.uncompressed_size_hint().max(entry.compressed_size_hint()))
+        .filter(|size| *size <= received::MOST_BYTES)
 }
 
 /// Stops at the size that the entry declares, so a false size cannot get around the limits.
-fn unpack(archive: &ZipSliceArchive<&[u8]>, entry: &ZipFileHeaderRecord) -> Result<Vec<u8>, &'static str> {
+fn unpack(
+    archive: &ZipSliceArchive<&[u8]>,
+    entry: &ZipFileHeaderRecord,
+) -> Result<Vec<u8>, &'static str> {
     let size = size_to_unpack(entry).ok_or(TOO_LARGE)?;
     if entry.flags().is_encrypted() {
         return Err("this needs a password; unpack the zip file, and open its folder");
@@ -82,8 +96,14 @@ fn unpack(archive: &ZipSliceArchive<&[u8]>, entry: &ZipFileHeaderRecord) -> Resu
     let packed = archive.get_entry(entry.wayfinder()).map_err(|_| DAMAGED)?.data();
     let bytes = match entry.compression_method() {
         CompressionMethod::STORE => packed.to_vec(),
-        CompressionMethod::DEFLATE => decompress_to_vec_with_limit(packed, size as usize).map_err(|_| DAMAGED)?,
-        _ => return Err("this is not compressed with Deflate; unpack the zip file, and open its folder"),
+        CompressionMethod::DEFLATE => {
+            decompress_to_vec_with_limit(packed, size as usize).map_err(|_| DAMAGED)?
+        }
+        _ => {
+            return Err(
+                "this is not compressed with Deflate; unpack the zip file, and open its folder",
+            );
+        }
     };
     if rawzip::crc32(&bytes) == entry.crc32() { Ok(bytes) } else { Err(DAMAGED) }
 }

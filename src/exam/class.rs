@@ -66,7 +66,10 @@ impl Submission {
 
     /// The account's name, or else the typed one.
     pub fn name(&self) -> &Name {
-        self.account.as_ref().and_then(|account| account.name.as_ref()).unwrap_or(&self.hand_in.name)
+        self.account
+            .as_ref()
+            .and_then(|account| account.name.as_ref())
+            .unwrap_or(&self.hand_in.name)
     }
 
     /// “Student 7 (Moodle 4711)”.
@@ -77,7 +80,8 @@ impl Submission {
         }
     }
 
-    /// The homework page asks namesakes to add their student number, so that does not make another name.
+    /// The homework page asks namesakes to add their student number, so that does not make another
+    /// name.
     fn has_other_name(&self) -> bool {
         let typed = &self.hand_in.name;
         !typed.has_words_of(self.name()) && !typed.without_numbers().has_words_of(self.name())
@@ -102,7 +106,8 @@ impl Class {
         let mut refused = Vec::new();
         for Received { file, content } in files {
             let account = accounts.get(file.as_str());
-            let problem = |why: &str| Problem { account: account.cloned(), ..Problem::new(file, why) };
+            let problem =
+                |why: &str| Problem { account: account.cloned(), ..Problem::new(file, why) };
             match content {
                 Err(why) => refused.push(problem(why)),
                 Ok(hand_in) if hand_in.code() != code => refused.push(Problem {
@@ -132,17 +137,27 @@ impl Class {
 }
 
 /// A file without an account, such as one sent by email, joins the only account that has its name.
-fn match_accounts_by_name<'a>(submissions: &mut [Submission], accounts: impl Iterator<Item = &'a Account>) {
-    let named = Vec::from_iter(accounts.filter_map(|account| Some((account.name.as_ref()?.letters(), account))));
+fn match_accounts_by_name<'a>(
+    submissions: &mut [Submission],
+    accounts: impl Iterator<Item = &'a Account>,
+) {
+    let named = Vec::from_iter(
+        accounts.filter_map(|account| Some((account.name.as_ref()?.letters(), account))),
+    );
     for submission in submissions.iter_mut().filter(|it| it.account.is_none()) {
         let rotations = submission.hand_in.name.rotations();
-        let mut matching = named.iter().filter(|(name, _)| rotations.contains(name)).map(|(_, account)| *account);
+        let mut matching =
+            named.iter().filter(|(name, _)| rotations.contains(name)).map(|(_, account)| *account);
         let Some(first) = matching.next() else { continue };
         if matching.all(|account| account.id == first.id) {
             submission.account = Some(first.clone());
-            submission.warnings.push(format!("Only the typed name links {} to this account.", submission.file));
+            submission
+                .warnings
+                .push(format!("Only the typed name links {} to this account.", submission.file));
         } else {
-            submission.warnings.push(format!("Several accounts have the name in {}.", submission.file));
+            submission
+                .warnings
+                .push(format!("Several accounts have the name in {}.", submission.file));
         }
     }
 }
@@ -153,7 +168,14 @@ fn one_for_each_student(readable: &[Submission]) -> (Vec<Submission>, Vec<Proble
     let mut replaced = Vec::new();
     counted.sort_by_cached_key(|it| {
         let latest_first = Reverse((it.hand_in.saved_s, it.hand_in.answered()));
-        (it.key(), it.has_other_name(), latest_first, it.warnings.len(), it.file.len(), it.file.clone())
+        (
+            it.key(),
+            it.has_other_name(),
+            latest_first,
+            it.warnings.len(),
+            it.file.len(),
+            it.file.clone(),
+        )
     });
     counted.dedup_by(|other, kept| {
         if other.key() != kept.key() {
@@ -162,7 +184,11 @@ fn one_for_each_student(readable: &[Submission]) -> (Vec<Submission>, Vec<Proble
         let typed = other.hand_in.name.as_str();
         let why = if other.hand_in.name.key() != kept.hand_in.name.key() {
             kept.warnings.push(format!("This account also has a file with the name “{typed}”."));
-            format!("this file has the name “{typed}”; for {}, {} counts", kept.student(), kept.file)
+            format!(
+                "this file has the name “{typed}”; for {}, {} counts",
+                kept.student(),
+                kept.file
+            )
         } else if other.hand_in.replies == kept.hand_in.replies {
             format!("the same name and answers are in {}, which counts", kept.file)
         } else {
@@ -179,7 +205,10 @@ fn one_for_each_student(readable: &[Submission]) -> (Vec<Submission>, Vec<Proble
 fn warn_of_copies(counted: &mut [Submission], readable: &[Submission]) {
     let mut by_typed_name: BTreeMap<String, Vec<(StudentKey, &Submission)>> = BTreeMap::new();
     for submission in readable {
-        by_typed_name.entry(submission.hand_in.name.key()).or_default().push((submission.key(), submission));
+        by_typed_name
+            .entry(submission.hand_in.name.key())
+            .or_default()
+            .push((submission.key(), submission));
     }
     for submission in counted {
         let own_key = submission.key();
@@ -189,14 +218,17 @@ fn warn_of_copies(counted: &mut [Submission], readable: &[Submission]) {
             .map(|(key, other)| (key, *other))
             .partition(|(_, other)| other.hand_in == submission.hand_in);
         if submission.has_other_name() {
-            submission.warnings.push(format!("The name in the file is “{}”.", submission.hand_in.name.as_str()));
+            submission
+                .warnings
+                .push(format!("The name in the file is “{}”.", submission.hand_in.name.as_str()));
         }
         if !copies.is_empty() {
             submission.warnings.push(format!("The same file came from {}.", students(&copies)));
         } else if !namesakes.is_empty() {
-            submission
-                .warnings
-                .push(format!("{} typed the same name, and got the same numbers.", students(&namesakes)));
+            submission.warnings.push(format!(
+                "{} typed the same name, and got the same numbers.",
+                students(&namesakes)
+            ));
         }
     }
 }

@@ -51,14 +51,20 @@ impl HandIn {
             format!("Homework: {}", link::write(&self.homework)),
             format!("Saved: {}", self.saved_s),
         ];
-        lines.extend(self.replies.iter().zip(1..).map(|(reply, number)| format!("Answer {number}: {}", reply.write())));
+        lines.extend(
+            self.replies
+                .iter()
+                .zip(1..)
+                .map(|(reply, number)| format!("Answer {number}: {}", reply.write())),
+        );
         let text = lines.join("\n");
         format!("{text}\n{CHECK}{}\n", short_digest(&text))
     }
 
     pub fn read(text: &str) -> Result<HandIn, LineError> {
         let lines = checked_lines(text)?;
-        let reply = |index: usize| field(&lines, index, &format!("Answer {}", index - 3), Reply::read);
+        let reply =
+            |index: usize| field(&lines, index, &format!("Answer {}", index - 3), Reply::read);
         Ok(HandIn {
             name: field(&lines, 1, "Name", |name| Name::read(name).ok())?,
             homework: field(&lines, 2, "Homework", read_link)?,
@@ -71,26 +77,40 @@ impl HandIn {
 /// A line's number and its text.
 type Line = (usize, String);
 
-/// The lines that the checksum covers. Line ends, empty lines and spaces may change on the way to the teacher.
+/// The lines that the checksum covers. Line ends, empty lines and spaces may change on the way to
+/// the teacher.
 fn checked_lines(text: &str) -> Result<Vec<Line>, LineError> {
     let text = text.replace("\r\n", "\n");
-    let tidy = text.split(['\n', '\r']).map(|line| Vec::from_iter(line.split_whitespace()).join(" "));
-    let mut lines = Vec::from_iter((1..).zip(tidy).filter(|(_, line)| !line.is_empty()).take(MOST_LINES));
+    let tidy =
+        text.split(['\n', '\r']).map(|line| Vec::from_iter(line.split_whitespace()).join(" "));
+    let mut lines =
+        Vec::from_iter((1..).zip(tidy).filter(|(_, line)| !line.is_empty()).take(MOST_LINES));
     let (first, head) = lines.first().ok_or((1, "the file is empty".into()))?;
     match head.strip_prefix(HEAD).and_then(|format| format.parse::<u32>().ok()) {
         Some(FORMAT) => {}
-        Some(newer) if newer > FORMAT => return Err((*first, format!("format {newer} needs a newer page than this"))),
+        Some(newer) if newer > FORMAT => {
+            return Err((*first, format!("format {newer} needs a newer page than this")));
+        }
         _ => return Err((*first, "this is not a file that the homework page has saved".into())),
     }
     let (last, end) = lines.pop().unwrap_or_default();
-    let check = end.strip_prefix(CHECK).ok_or((last, "the file is cut off, or has text after its end".into()))?;
-    if check != short_digest(&Vec::from_iter(lines.iter().map(|(_, line)| line.as_str())).join("\n")) {
+    let check = end
+        .strip_prefix(CHECK)
+        .ok_or((last, "the file is cut off, or has text after its end".into()))?;
+    if check
+        != short_digest(&Vec::from_iter(lines.iter().map(|(_, line)| line.as_str())).join("\n"))
+    {
         return Err((last, "the file was changed or damaged after it was saved".into()));
     }
     Ok(lines)
 }
 
-fn field<T>(lines: &[Line], index: usize, key: &str, read: fn(&str) -> Option<T>) -> Result<T, LineError> {
+fn field<T>(
+    lines: &[Line],
+    index: usize,
+    key: &str,
+    read: fn(&str) -> Option<T>,
+) -> Result<T, LineError> {
     let (number, line) = lines.get(index).or(lines.last()).cloned().unwrap_or_default();
     let value = line.strip_prefix(key).and_then(|rest| rest.strip_prefix(": "));
     value.and_then(read).ok_or_else(|| (number, format!("the line “{key}” is missing or damaged")))
@@ -117,7 +137,9 @@ impl Reply {
         let answer = match answer.strip_prefix("option ") {
             Some(number) => Some(Answer::Option(number.parse::<usize>().ok()?.checked_sub(1)?)),
             None if answer == "none" => None,
-            None => Some(Answer::Number(answer.parse().ok().filter(|value: &f64| value.is_finite())?)),
+            None => {
+                Some(Answer::Number(answer.parse().ok().filter(|value: &f64| value.is_finite())?))
+            }
         };
         Some(Reply { question: question.into(), answer })
     }

@@ -31,10 +31,17 @@ pub struct Mark {
 impl Mark {
     pub fn of(exam_seed: u64, runnable: &Runnable, name: &Name, reply: &Reply) -> Mark {
         let seed = seeds::of_homework(exam_seed, &runnable.exercise, name);
-        let not_marked =
-            |why| Mark { seed, verdict: Verdict::NotMarked(why), given: "".into(), right: "".into(), doubt: None };
+        let not_marked = |why| Mark {
+            seed,
+            verdict: Verdict::NotMarked(why),
+            given: "".into(),
+            right: "".into(),
+            doubt: None,
+        };
         let variant = match runnable.variant(seed) {
-            Ok(variant) if question_id::matches(&reply.question, &runnable.exercise, &variant) => variant,
+            Ok(variant) if question_id::matches(&reply.question, &runnable.exercise, &variant) => {
+                variant
+            }
             Ok(_) => return not_marked("the exercise has changed since the student saw it".into()),
             Err(why) => return not_marked(why),
         };
@@ -50,11 +57,17 @@ impl Mark {
             None => String::new(),
         };
         let doubt = match (reply.answer, &verdict, variant.question_kind) {
-            (Some(Answer::Number(value)), Verdict::Wrong, QuestionKind::Number) => doubt_about(value, &variant),
+            (Some(Answer::Number(value)), Verdict::Wrong, QuestionKind::Number) => {
+                doubt_about(value, &variant)
+            }
             _ => None,
         };
-        let correction =
-            question_id::correction_since(&reply.question, &runnable.exercise, runnable.entry.meta, &variant);
+        let correction = question_id::correction_since(
+            &reply.question,
+            &runnable.exercise,
+            runnable.entry.meta,
+            &variant,
+        );
         let doubt = doubt.or_else(|| {
             let what = reply.answer.and(correction)?;
             Some(format!("This may have been answered before a correction of the model: {what}"))
@@ -66,20 +79,27 @@ impl Mark {
         let doubt = self.doubt.as_ref().map(|doubt| format!(". {doubt}")).unwrap_or_default();
         match &self.verdict {
             Verdict::Right => format!("Right: {}{doubt}", self.given),
-            Verdict::Wrong => format!("Wrong: {}. The answer is: {}{doubt}", self.given, self.right),
+            Verdict::Wrong => {
+                format!("Wrong: {}. The answer is: {}{doubt}", self.given, self.right)
+            }
             Verdict::Blank => format!("Not answered. The answer is: {}", self.right),
             Verdict::NotMarked(why) => format!("Not marked: {why}"),
         }
     }
 }
 
-/// A file has only the value of an answer, and may come from a page that read `1.700` as 1.7 without asking.
+/// A file has only the value of an answer, and may come from a page that read `1.700` as 1.7
+/// without asking.
 fn doubt_about(value: f64, variant: &Variant) -> Option<String> {
     let spellings = [decimal::fixed(value, 3), decimal::grouped(value as i64)];
     spellings.iter().find_map(|typed| {
-        let number = Number::parse(typed, Separators::Typed).ok().filter(|number| number.value == value)?;
+        let number =
+            Number::parse(typed, Separators::Typed).ok().filter(|number| number.value == value)?;
         let meant = number.alternative.filter(|meant| variant.accepts(Answer::Number(*meant)))?;
-        Some(format!("The student may have typed “{typed}” for {}, which would be right", formatting::exact(meant)))
+        Some(format!(
+            "The student may have typed “{typed}” for {}, which would be right",
+            formatting::exact(meant)
+        ))
     })
 }
 
@@ -94,7 +114,8 @@ impl Row {
     /// Sentences about everything that the teacher should check.
     pub fn doubts(&self) -> Vec<String> {
         let doubtful = self.marks.iter().zip(1..).filter(|(mark, _)| mark.doubt.is_some());
-        let about_marks = doubtful.map(|(mark, number)| format!("Question {number}. {}.", mark.in_words()));
+        let about_marks =
+            doubtful.map(|(mark, number)| format!("Question {number}. {}.", mark.in_words()));
         self.submission.warnings.iter().cloned().chain(about_marks).collect()
     }
 
@@ -111,6 +132,8 @@ impl Row {
 
 /// How many marks are right, and how many could be marked.
 pub fn score<'a>(marks: impl IntoIterator<Item = &'a Mark>) -> (usize, usize) {
-    let marked = Vec::from_iter(marks.into_iter().filter(|mark| !matches!(mark.verdict, Verdict::NotMarked(_))));
+    let marked = Vec::from_iter(
+        marks.into_iter().filter(|mark| !matches!(mark.verdict, Verdict::NotMarked(_))),
+    );
     (marked.iter().filter(|mark| mark.verdict == Verdict::Right).count(), marked.len())
 }

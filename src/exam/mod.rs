@@ -1,4 +1,5 @@
-//! Exams for a class: printed sheets, homework with its marks, and quizzes for Moodle and Canvas. See `docs/exams.md`.
+//! Exams for a class: printed sheets, homework with its marks, and quizzes for Moodle and Canvas.
+//! See `docs/exams.md`.
 
 pub mod account;
 pub mod archive;
@@ -47,7 +48,8 @@ pub struct Exam {
     pub title: String,
     /// Students have it in the homework's link.
     pub seed: u64,
-    /// Decides the variants on paper and in a quiz. Without it, as in release 1.0.0, they follow from the seed.
+    /// Decides the variants on paper and in a quiz. Without it, as in release 1.0.0, they follow
+    /// from the seed.
     pub secret: Option<Secret>,
     pub students: usize,
     pub exercises: Vec<Exercise>,
@@ -63,7 +65,8 @@ pub enum Page {
 }
 
 impl Page {
-    const NAMED: [(Page, &str); 3] = [(Page::Sheets, "sheets"), (Page::Key, "key"), (Page::Marks, "marks")];
+    const NAMED: [(Page, &str); 3] =
+        [(Page::Sheets, "sheets"), (Page::Key, "key"), (Page::Marks, "marks")];
 
     fn named(name: &str) -> Option<Page> {
         Page::NAMED.iter().find(|(_, known)| *known == name).map(|(page, _)| *page)
@@ -85,20 +88,30 @@ impl Page {
 
 impl Exam {
     pub fn read(link: &Link, ours: &[Exercise]) -> Result<Exam, String> {
-        let seed = link.seed.ok_or("this link has no seed, so it may be cut off; ask for the whole link")?;
+        let seed = link
+            .seed
+            .ok_or("this link has no seed, so it may be cut off; ask for the whole link")?;
         let exercises = url::named(&topics::expanded(link, ours), ours)?;
-        let mut exam = Exam { title: String::new(), seed, secret: None, students: USUAL_STUDENTS, exercises };
+        let mut exam =
+            Exam { title: String::new(), seed, secret: None, students: USUAL_STUDENTS, exercises };
         for (key, value) in &link.parts {
             match key.as_str() {
                 TITLE => exam.title = read_title(value)?,
                 STUDENTS => exam.students = read_students(value)?,
                 SECRET if link.slug == HOMEWORK => {
-                    return Err("this is the teacher’s address; the link for students is under “As homework”".into());
+                    return Err("this is the teacher’s address; the link for students is under \
+                                “As homework”"
+                        .into());
                 }
                 SECRET => exam.secret = Some(Secret::read(value)?),
                 SHOW if Page::named(value).is_some() => {}
                 OURS | OWN | url::TOPICS => {}
-                _ => return Err(format!("an exam has no part “{}”", link::shorten(&[key, "=", value].concat()))),
+                _ => {
+                    return Err(format!(
+                        "an exam has no part “{}”",
+                        link::shorten(&[key, "=", value].concat())
+                    ));
+                }
             }
         }
         Ok(exam)
@@ -109,7 +122,9 @@ impl Exam {
         match self.exercises.len() {
             0 => Err("no exercise is chosen".into()),
             1..=MOST_EXERCISES => Ok(()),
-            count => Err(format!("an exam has at most {MOST_EXERCISES} exercises, and this one has {count}")),
+            count => Err(format!(
+                "an exam has at most {MOST_EXERCISES} exercises, and this one has {count}"
+            )),
         }
     }
 
@@ -125,7 +140,8 @@ impl Exam {
 
     /// The link for students. It names each exercise, and never has the secret.
     pub fn homework(&self) -> Link {
-        let mut link = Link { seed: Some(self.seed), ..url::with_exercises(HOMEWORK, &self.exercises) };
+        let mut link =
+            Link { seed: Some(self.seed), ..url::with_exercises(HOMEWORK, &self.exercises) };
         link.parts.extend((!self.title.is_empty()).then(|| (TITLE.into(), self.title.clone())));
         link
     }
@@ -145,7 +161,9 @@ impl Exam {
     /// The code on the sheets and on their key, which also changes with the secret.
     pub fn code_of_variants(&self) -> String {
         match self.secret {
-            Some(secret) => format!("{:08x}", secret.derive(&["code ", &self.code()].concat()) as u32),
+            Some(secret) => {
+                format!("{:08x}", secret.derive(&["code ", &self.code()].concat()) as u32)
+            }
             None => self.code(),
         }
     }
@@ -159,7 +177,8 @@ pub fn minutes_for(exercise: &Exercise) -> u64 {
 /// Eight characters that tell one exam from another: a digest of its seed and its exercises.
 pub fn code_of(link: &Link) -> String {
     let exercises = link.parts.iter().filter(|(key, _)| key == OURS || key == OWN);
-    let texts = Vec::from_iter(exercises.map(|(_, value)| link::packed::unpack(value).unwrap_or_default()));
+    let texts =
+        Vec::from_iter(exercises.map(|(_, value)| link::packed::unpack(value).unwrap_or_default()));
     short_digest(&format!("{} {}", link.seed.unwrap_or_default(), texts.join(",")))
 }
 
@@ -170,7 +189,9 @@ fn short_digest(text: &str) -> String {
 pub fn read_title(text: &str) -> Result<String, String> {
     match text.chars().count() {
         0..=MOST_TITLE_LETTERS => Ok(text.into()),
-        count => Err(format!("a title has at most {MOST_TITLE_LETTERS} characters, and this one has {count}")),
+        count => Err(format!(
+            "a title has at most {MOST_TITLE_LETTERS} characters, and this one has {count}"
+        )),
     }
 }
 
@@ -198,5 +219,8 @@ impl Runnable {
 
 /// The message for an exercise whose topic is unknown.
 pub fn no_explainer(exercise: &Exercise) -> String {
-    format!("there is no explainer “{}”; correct the exercise’s line “Run”", link::shorten(&exercise.topic))
+    format!(
+        "there is no explainer “{}”; correct the exercise’s line “Run”",
+        link::shorten(&exercise.topic)
+    )
 }

@@ -12,7 +12,8 @@ fn is_invisible(letter: char) -> bool {
 }
 
 impl Name {
-    /// The page first brings a typed name into Unicode's form NFKC, since browsers have the large tables for that.
+    /// The page first brings a typed name into Unicode's form NFKC, since browsers have the large
+    /// tables for that.
     pub fn read(typed: &str) -> Result<Name, String> {
         let visible = typed.replace(is_invisible, "").replace(char::is_control, " ");
         let name = Vec::from_iter(visible.split_whitespace()).join(" ");
@@ -29,7 +30,8 @@ impl Name {
         &self.0
     }
 
-    /// The same for all ways to type this name. The detour through capitals makes “ß” and “SS” equal.
+    /// The same for all ways to type this name. The detour through capitals makes “ß” and “SS”
+    /// equal.
     pub fn key(&self) -> String {
         self.0.to_uppercase().to_lowercase().replace("i\u{307}", "i").replace('’', "'")
     }
@@ -39,7 +41,8 @@ impl Name {
         self.key().replace(|letter: char| !letter.is_alphanumeric(), "")
     }
 
-    /// The name's `letters`, beginning at each of its words, because the family name may come first or last.
+    /// The name's `letters`, beginning at each of its words, because the family name may come first
+    /// or last.
     pub fn rotations(&self) -> Vec<String> {
         let key = self.key();
         let words = Vec::from_iter(key.split(|letter: char| !letter.is_alphanumeric()));
@@ -51,7 +54,10 @@ impl Name {
     }
 
     pub fn without_numbers(&self) -> Name {
-        Name(Vec::from_iter(self.0.split(' ').filter(|word| !word.contains(char::is_numeric))).join(" "))
+        Name(
+            Vec::from_iter(self.0.split(' ').filter(|word| !word.contains(char::is_numeric)))
+                .join(" "),
+        )
     }
 
     /// Sorts “Student 9” before “Student 10”.

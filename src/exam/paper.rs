@@ -24,9 +24,12 @@ pub fn check(exam: &Exam) -> Result<(), String> {
 
 /// `sheet` counts from 1.
 pub fn sheet_head(exam: &Exam, sheet: usize) -> Html {
-    let which = tag("p").class("kicker").text(&format!("Sheet {sheet} · Exam {}", exam.code_of_variants()));
+    let which =
+        tag("p").class("kicker").text(&format!("Sheet {sheet} · Exam {}", exam.code_of_variants()));
     let name = tag("p").text("Name ").child(blank());
-    div("exam-sheet-head").child(tag("div").child(which).child(tag("h2").text(exam.heading()))).child(name)
+    div("exam-sheet-head")
+        .child(tag("div").child(which).child(tag("h2").text(exam.heading())))
+        .child(name)
 }
 
 fn blank() -> Html {
@@ -39,7 +42,9 @@ pub fn question(sheet: usize, number: usize, variant: &Variant, still: Option<&S
     let option = |candidate: &Candidate| tag("li").child(words.line(&candidate.words));
     let space = match variant.question_kind {
         // Capitals would be mistaken for the names of replicas.
-        QuestionKind::Choice => tag("ol").attr("type", "a").children(variant.candidates.iter().map(option)),
+        QuestionKind::Choice => {
+            tag("ol").attr("type", "a").children(variant.candidates.iter().map(option))
+        }
         _ => tag("p").text(&variant.label).child(blank()).text(&variant.unit),
     };
     let hint = if variant.question_kind == QuestionKind::Choice {
@@ -48,7 +53,11 @@ pub fn question(sheet: usize, number: usize, variant: &Variant, still: Option<&S
         slider_values(variant)
     };
     tag("div")
-        .child(tag("h3").text(&format!("Question {number}")).child(tag("small").text(&format!(" · Sheet {sheet}"))))
+        .child(
+            tag("h3")
+                .text(&format!("Question {number}"))
+                .child(tag("small").text(&format!(" · Sheet {sheet}"))),
+        )
         .child(words.blocks(&variant.question))
         .child(space.class("exam-space"))
         .children(hint.map(|hint| tag("small").text(&hint)))
@@ -69,15 +78,25 @@ pub fn key_answer(exercise: &Exercise, seed: u64, variant: &Variant) -> Html {
     let (right, words) = (variant.right.answer, variant.in_words(variant.right.answer));
     let (answer, more) = match right {
         Answer::Option(_) => {
-            let letter = variant.candidates.iter().zip('a'..).find(|(candidate, _)| candidate.answer == right);
+            let letter = variant
+                .candidates
+                .iter()
+                .zip('a'..)
+                .find(|(candidate, _)| candidate.answer == right);
             (String::from_iter(letter.map(|(_, letter)| letter)), words)
         }
-        Answer::Number(value) if variant.tolerance > 0.0 => {
-            (words, [value - variant.tolerance, value + variant.tolerance].map(formatting::shown).join(" to "))
-        }
+        Answer::Number(value) if variant.tolerance > 0.0 => (
+            words,
+            [value - variant.tolerance, value + variant.tolerance]
+                .map(formatting::shown)
+                .join(" to "),
+        ),
         Answer::Number(_) => (words, String::new()),
     };
-    tag("li").child(to_variant(exercise, seed).text(&answer)).text(" ").child(tag("small").text(&more))
+    tag("li")
+        .child(to_variant(exercise, seed).text(&answer))
+        .text(" ")
+        .child(tag("small").text(&more))
 }
 
 /// `sheets` has the `key_answer`s of each sheet.
@@ -85,17 +104,25 @@ pub fn key(exam: &Exam, sheets: Vec<Vec<Html>>) -> Html {
     let which = tag("p").class("kicker").text(&format!("Key · Exam {}", exam.code_of_variants()));
     let titles = exam.exercises.iter().map(|exercise| tag("li").text(&exercise.title));
     let block = |(answers, sheet): (Vec<Html>, usize)| {
-        tag("section").child(tag("h3").text(&format!("Sheet {sheet}"))).child(tag("ol").children(answers))
+        tag("section")
+            .child(tag("h3").text(&format!("Sheet {sheet}")))
+            .child(tag("ol").children(answers))
     };
-    let head = fragment().child(which).child(tag("h2").text(exam.heading())).child(tag("ol").children(titles));
-    div("exam-sheet").child(head).child(div("exam-key").children(sheets.into_iter().zip(1..).map(block)))
+    let head = fragment()
+        .child(which)
+        .child(tag("h2").text(exam.heading()))
+        .child(tag("ol").children(titles));
+    div("exam-sheet")
+        .child(head)
+        .child(div("exam-key").children(sheets.into_iter().zip(1..).map(block)))
 }
 
-/// The `key` as an HTML file that can be read without the site. Its links lead to the app at `app_url`.
+/// The `key` as an HTML file that can be read without the site. Its links lead to the app at
+/// `app_url`.
 pub fn key_file(exam: &Exam, key: Html, app_url: &str) -> String {
-    const STYLE: &str = "body { max-width: 840px; margin: 24px auto; padding: 0 16px; font: 15px/1.45 system-ui } \
-                         .exam-key { display: grid; grid-template-columns: repeat(auto-fill, minmax(200px, 1fr)) } \
-                         section { break-inside: avoid }";
+    const STYLE: &str = "body { max-width: 840px; margin: 24px auto; padding: 0 16px; font: \
+                         15px/1.45 system-ui } .exam-key { display: grid; grid-template-columns: \
+                         repeat(auto-fill, minmax(200px, 1fr)) } section { break-inside: avoid }";
     let to_exam = markup::link(&exam.fragment(Page::Choice)).text("Open this exam");
     let content = fragment()
         .child(tag("title").text(&format!("Key · {}", exam.heading())))

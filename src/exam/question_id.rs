@@ -1,4 +1,5 @@
-//! How a hand-in names the question that the student saw, so that marking notices a changed exercise or model.
+//! How a hand-in names the question that the student saw, so that marking notices a changed
+//! exercise or model.
 
 use super::short_digest;
 use explainer::Meta;
@@ -6,38 +7,56 @@ use link::Link;
 use practice::{Exercise, Variant};
 
 const REVISION: &str = ", model ";
-/// Up to release 1.1, these exercises took `FETCH_MS` off the processing time, because each record waited for a fetch.
-/// Their questions and answers are the same as then.
+/// Up to release 1.1, these exercises took `FETCH_MS` off the processing time, because each record
+/// waited for a fetch. Their questions and answers are the same as then.
 const RETIMED: [&str; 3] = ["kafka/lag", "kafka/printed-twice", "kafka/commit-interval"];
 const FETCH_MS: u64 = 2;
 
-/// Tests keep the answers to our exercises the same. Nobody does that for a teacher's own, so their ids also have the
-/// model's revision.
+/// Tests keep the answers to our exercises the same. Nobody does that for a teacher's own, so their
+/// ids also have the model's revision.
 pub fn of(exercise: &Exercise, meta: &Meta, variant: &Variant) -> String {
     let digest = digest(runs(variant));
-    if exercise.id().is_some() { digest } else { format!("{digest}{REVISION}{}", meta.corrections.len() + 1) }
+    if exercise.id().is_some() {
+        digest
+    } else {
+        format!("{digest}{REVISION}{}", meta.corrections.len() + 1)
+    }
 }
 
 /// Whether a stored id names this question.
 pub fn matches(id: &str, exercise: &Exercise, variant: &Variant) -> bool {
     let stored = id.split_once(REVISION).map_or(id, |(digest, _)| digest);
     let is_retimed = exercise.id().is_some_and(|name| RETIMED.contains(&name));
-    stored == digest(runs(variant)) || (is_retimed && stored == digest(runs(variant).map(with_earlier_timing)))
+    stored == digest(runs(variant))
+        || (is_retimed && stored == digest(runs(variant).map(with_earlier_timing)))
 }
 
 /// The latest correction of the model that may have changed the answer since this id was stored.
-pub fn correction_since(id: &str, exercise: &Exercise, meta: &Meta, variant: &Variant) -> Option<&'static str> {
+pub fn correction_since(
+    id: &str,
+    exercise: &Exercise,
+    meta: &Meta,
+    variant: &Variant,
+) -> Option<&'static str> {
     if exercise.id().is_some() {
         return None;
     }
-    let revision: usize = id.split_once(REVISION).and_then(|(_, number)| number.parse().ok()).unwrap_or(1);
+    let revision: usize =
+        id.split_once(REVISION).and_then(|(_, number)| number.parse().ok()).unwrap_or(1);
     let since = meta.corrections.get(revision.saturating_sub(1)..)?;
-    since.iter().rfind(|correction| runs(variant).any(|run| correction.affects(&run))).map(|it| it.what)
+    since
+        .iter()
+        .rfind(|correction| runs(variant).any(|run| correction.affects(&run)))
+        .map(|it| it.what)
 }
 
 /// The runs of all candidates, so that their digest does not tell the right one.
 fn runs(variant: &Variant) -> impl Iterator<Item = Link> {
-    variant.candidates.iter().map(|it| Link { at: None, follow: None, ..it.run.attempt.link.clone() })
+    variant.candidates.iter().map(|it| Link {
+        at: None,
+        follow: None,
+        ..it.run.attempt.link.clone()
+    })
 }
 
 fn digest(runs: impl Iterator<Item = Link>) -> String {

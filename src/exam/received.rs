@@ -7,7 +7,8 @@ pub const MOST_FILES: usize = 2_000;
 /// Enough for homework that consists of own exercises of the largest size.
 pub const MOST_BYTES: u64 = 1_000_000;
 pub const TOO_LARGE: &str = "this is too large for a file that the homework page has saved";
-const NO_TEXT: &str = "this is not the text file that the homework page saves; ask the student for that one";
+const NO_TEXT: &str =
+    "this is not the text file that the homework page saves; ask the student for that one";
 const MOST_PATH_LETTERS: usize = 400;
 /// Separates the stored fields. No path and no hand-in contains it.
 const SEPARATOR: &str = "\t";
@@ -26,7 +27,8 @@ impl Received {
             0..=MOST_BYTES => text_of(bytes).map_err(|_| NO_TEXT),
             _ => Err(TOO_LARGE),
         });
-        let content = text.map_err(String::from).and_then(|text| HandIn::read(&text).map_err(|(_, why)| why));
+        let content =
+            text.map_err(String::from).and_then(|text| HandIn::read(&text).map_err(|(_, why)| why));
         let path = String::from_iter(path.chars().take(MOST_PATH_LETTERS));
         Received { file: path.replace(char::is_control, " ").replace('\\', "/"), content }
     }
@@ -38,7 +40,8 @@ impl Received {
     /// Whether macOS or Windows has put this file into a folder or an archive.
     pub fn is_system_file(&self) -> bool {
         let name = self.file.rsplit('/').next().unwrap_or_default();
-        self.content.is_err() && (name.starts_with("._") || [".DS_Store", "Thumbs.db", "desktop.ini"].contains(&name))
+        self.content.is_err()
+            && (name.starts_with("._") || [".DS_Store", "Thumbs.db", "desktop.ini"].contains(&name))
     }
 }
 
@@ -47,7 +50,9 @@ pub fn too_many_files() -> String {
 }
 
 pub fn write(files: &[Received]) -> String {
-    let fields = |it: &Received| [it.file.clone(), it.content.as_ref().map_or_else(String::clone, HandIn::write)];
+    let fields = |it: &Received| {
+        [it.file.clone(), it.content.as_ref().map_or_else(String::clone, HandIn::write)]
+    };
     Vec::from_iter(files.iter().flat_map(fields)).join(SEPARATOR)
 }
 

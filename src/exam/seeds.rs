@@ -1,4 +1,5 @@
-//! Which variant each student gets. Printed keys and files that were handed in depend on these rules.
+//! Which variant each student gets. Printed keys and files that were handed in depend on these
+//! rules.
 
 use super::Exam;
 use super::name::Name;
@@ -46,12 +47,15 @@ impl<'a> Deck<'a> {
     fn draw(&mut self) -> u64 {
         self.draws += 1;
         let draw = format!("draw {}", self.draws);
-        let Some(secret) = self.exam.secret else { return public_seed(self.exam.seed, self.exercise, &draw) };
+        let Some(secret) = self.exam.secret else {
+            return public_seed(self.exam.seed, self.exercise, &draw);
+        };
         let medium = match self.medium {
             Medium::Paper => "paper",
             Medium::Quiz => "quiz",
         };
-        secret.derive(&format!("{medium} {} {draw} {}", self.exam.seed, identity(self.exercise))) % SEEDS
+        secret.derive(&format!("{medium} {} {draw} {}", self.exam.seed, identity(self.exercise)))
+            % SEEDS
     }
 
     /// `None` if the exercise is used up.

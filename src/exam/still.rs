@@ -12,7 +12,11 @@ pub struct Still {
 }
 
 impl Still {
-    pub fn of(runnable: &Runnable, variant: &Variant, screen: Screen) -> Result<Option<Still>, String> {
+    pub fn of(
+        runnable: &Runnable,
+        variant: &Variant,
+        screen: Screen,
+    ) -> Result<Option<Still>, String> {
         let Some(before) = &variant.before else { return Ok(None) };
         let mut run = before.open(runnable.entry).map_err(|fault| runnable.describe(fault))?;
         Ok(Some(Still { scene: before.scene(&mut *run, screen), run }))

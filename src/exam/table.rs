@@ -7,7 +7,8 @@ use crate::markup::{self, Html, tag};
 use explainer::csv::{self, Cell, Dialect};
 use practice::{Exercise, url};
 
-/// If a spreadsheet expects another of these than the file has, quotes protect only the first cell of a line.
+/// If a spreadsheet expects another of these than the file has, quotes protect only the first cell
+/// of a line.
 const SEPARATORS: [char; 3] = [',', ';', '\t'];
 
 /// A link that opens a variant in a new tab, so that the table stays.
@@ -17,22 +18,34 @@ pub(super) fn to_variant(exercise: &Exercise, seed: u64) -> Html {
 
 pub fn by_student(exam: &Exam, rows: &[Row]) -> Html {
     let numbers = exam.exercises.iter().zip(1..);
-    let numbers = numbers.map(|(exercise, number)| tag("th").attr("title", &exercise.title).text(&format!("{number}")));
-    let head = tag("tr").children(["Student", "Right"].map(|words| tag("th").text(words))).children(numbers);
+    let numbers = numbers.map(|(exercise, number)| {
+        tag("th").attr("title", &exercise.title).text(&format!("{number}"))
+    });
+    let head = tag("tr")
+        .children(["Student", "Right"].map(|words| tag("th").text(words)))
+        .children(numbers);
     let line = |row: &Row| {
         let (right, marked) = score(&row.marks);
         let name = student_cell(&row.submission);
-        let cells = exam.exercises.iter().zip(&row.marks).map(|(exercise, mark)| cell(exercise, mark));
+        let cells =
+            exam.exercises.iter().zip(&row.marks).map(|(exercise, mark)| cell(exercise, mark));
         tag("tr").child(name).child(tag("td").text(&format!("{right} of {marked}"))).children(cells)
     };
-    tag("table").class("exam-marks").child(tag("thead").child(head)).child(tag("tbody").children(rows.iter().map(line)))
+    tag("table")
+        .class("exam-marks")
+        .child(tag("thead").child(head))
+        .child(tag("tbody").children(rows.iter().map(line)))
 }
 
 fn student_cell(submission: &Submission) -> Html {
     let account = submission.account.as_ref().map(|account| {
         let typed = &submission.hand_in.name;
         let id = tag("small").text(&[" ", &account.id.in_words()].concat());
-        if typed.key() == submission.name().key() { id } else { id.text(&format!(", as “{}”", typed.as_str())) }
+        if typed.key() == submission.name().key() {
+            id
+        } else {
+            id.text(&format!(", as “{}”", typed.as_str()))
+        }
     });
     tag("th")
         .attr("scope", "row")
@@ -52,7 +65,10 @@ fn cell(exercise: &Exercise, mark: &Mark) -> Html {
         Verdict::NotMarked(_) => ("none", "?"),
     };
     let words = mark.in_words();
-    let link = to_variant(exercise, mark.seed).attr("data-mark", verdict).attr("title", &words).label(&words);
+    let link = to_variant(exercise, mark.seed)
+        .attr("data-mark", verdict)
+        .attr("title", &words)
+        .label(&words);
     tag("td").child(link.text(sign).child(tag("small").text(&mark.given)))
 }
 
@@ -61,8 +77,11 @@ pub fn by_question(exam: &Exam, rows: &[Row]) -> Html {
         let marks = Vec::from_iter(rows.iter().filter_map(|row| row.marks.get(index)));
         let is_unanswered = marks.iter().all(|mark| mark.verdict == Verdict::Blank);
         let (right, marked) = score(marks);
-        let share = if is_unanswered { String::from("all blank") } else { format!("{right} of {marked}") };
-        let bar = tag("progress").attr("value", &right.to_string()).attr("max", &marked.max(1).to_string());
+        let share =
+            if is_unanswered { String::from("all blank") } else { format!("{right} of {marked}") };
+        let bar = tag("progress")
+            .attr("value", &right.to_string())
+            .attr("max", &marked.max(1).to_string());
         tag("li")
             .child(tag("span").text(&format!("{}. {}", index + 1, exercise.title)))
             .child(bar.attr("aria-hidden", "true"))
@@ -94,7 +113,10 @@ pub fn csv(exam: &Exam, rows: &[Row], uncounted: &[Problem], dialect: Dialect) -
         let name = problem.account.as_ref().and_then(|account| account.name.as_ref());
         let mut cells = Vec::from_iter(name.map(|name| Cell::Name(name.as_str().into())));
         cells.resize_with(file_column, || Cell::Text(String::new()));
-        cells.extend([untrusted_cell(&problem.file), untrusted_cell(&format!("Not counted: {}.", problem.why))]);
+        cells.extend([
+            untrusted_cell(&problem.file),
+            untrusted_cell(&format!("Not counted: {}.", problem.why)),
+        ]);
         lines.push(cells);
     }
     csv::write(&lines, dialect)
@@ -111,12 +133,19 @@ fn remark(row: &Row) -> String {
     sentences.join(" ")
 }
 
-/// Students choose their files' names, so this drops each separator after which a formula could begin.
+/// Students choose their files' names, so this drops each separator after which a formula could
+/// begin.
 pub(super) fn untrusted_cell(text: &str) -> Cell {
     let is_safe = |rest: &str| {
-        rest.strip_prefix(SEPARATORS).is_none_or(|after| after.trim_start().starts_with(char::is_alphanumeric))
+        rest.strip_prefix(SEPARATORS)
+            .is_none_or(|after| after.trim_start().starts_with(char::is_alphanumeric))
     };
-    Cell::Text(text.char_indices().filter(|(at, _)| is_safe(&text[*at..])).map(|(_, letter)| letter).collect())
+    Cell::Text(
+        text.char_indices()
+            .filter(|(at, _)| is_safe(&text[*at..]))
+            .map(|(_, letter)| letter)
+            .collect(),
+    )
 }
 
 fn points(verdict: &Verdict) -> &'static str {

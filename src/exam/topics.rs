@@ -1,5 +1,6 @@
-//! In an exam's link, a topic's name stands for the exercises that the topic had in release 1.0.0. Otherwise a new
-//! exercise would change the questions and the code of homework that a class is working on.
+//! In an exam's link, a topic's name stands for the exercises that the topic had in release 1.0.0.
+//! Otherwise a new exercise would change the questions and the code of homework that a class is
+//! working on.
 
 use link::Link;
 use practice::Exercise;
@@ -24,7 +25,8 @@ const LATER_EXERCISES: &[&str] = &[
 /// The link with the names of exercises in place of each topic's name.
 pub fn expanded(link: &Link, ours: &[Exercise]) -> Link {
     let expand = |name: &str| {
-        let of_topic = ours.iter().filter(|exercise| exercise.topic == name.trim()).filter_map(Exercise::id);
+        let of_topic =
+            ours.iter().filter(|exercise| exercise.topic == name.trim()).filter_map(Exercise::id);
         let released = Vec::from_iter(of_topic.filter(|id| !LATER_EXERCISES.contains(id)));
         if released.is_empty() { name.into() } else { released.join(",") }
     };

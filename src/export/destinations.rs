@@ -10,7 +10,8 @@ use sim::decimal::grouped;
 pub enum Form {
     /// The script `embed.js` and its element.
     Element,
-    /// The element's attributes in a shortcode for Hugo, which leaves HTML out of Markdown by default.
+    /// The element's attributes in a shortcode for Hugo, which leaves HTML out of Markdown by
+    /// default.
     Shortcode,
     Iframe,
     /// The figure as one file, and a frame that shows it.
@@ -39,17 +40,21 @@ impl Form {
         }
     }
 
-    /// What the author pastes. `file_stem` names the saved figure or picture, without its extension.
+    /// What the author pastes. `file_stem` names the saved figure or picture, without its
+    /// extension.
     pub fn code(self, figure: &Figure, placeholder: &Placeholder, file_stem: &str) -> String {
         match self {
             Form::Element => placeholder.element(figure),
             Form::Shortcode => shortcode(figure, placeholder),
             Form::Iframe => figure.iframe(),
             // The file has its run and its options inside.
-            Form::File => {
-                Figure { page: &format!("{file_stem}.html"), fragment: "", frame: &Frame::default(), ..*figure }
-                    .iframe_of_file()
+            Form::File => Figure {
+                page: &format!("{file_stem}.html"),
+                fragment: "",
+                frame: &Frame::default(),
+                ..*figure
             }
+            .iframe_of_file(),
             Form::SingleFile => figure.iframe_of_file(),
             Form::Address => figure.source(),
             Form::Markdown => figure.markdown(Some(&format!("{file_stem}.png"))),
@@ -61,7 +66,8 @@ impl Form {
 fn shortcode(figure: &Figure, placeholder: &Placeholder) -> String {
     let without_flags = Frame { autoplay: false, again: false, ..figure.frame.clone() };
     let element = placeholder.element(&Figure { frame: &without_flags, ..*figure });
-    let attributes = element.split_once("<moving-parts").and_then(|(_, rest)| rest.split('>').next());
+    let attributes =
+        element.split_once("<moving-parts").and_then(|(_, rest)| rest.split('>').next());
     let mut attributes = attributes.unwrap_or_default().replace("&amp;", "&");
     // Hugo does not take parameters with and without a value in one call.
     for (flag, is_set) in [("autoplay", figure.frame.autoplay), ("loop", figure.frame.again)] {
@@ -88,19 +94,20 @@ pub const DESTINATIONS: [Destination; 16] = [
     Destination {
         name: "A file, for any host or a disk",
         form: Form::File,
-        advice: "The file has about 1 MB, needs no other site, and never changes. Open it as it is, or put it beside \
-                 your page and paste the code.",
+        advice: "The file has about 1 MB, needs no other site, and never changes. Open it as it \
+                 is, or put it beside your page and paste the code.",
     },
     Destination {
         name: "Hugo",
         form: Form::Shortcode,
-        advice: "Paste the shortcode into your post. The first time, also add the file that is shown under “Code”.",
+        advice: "Paste the shortcode into your post. The first time, also add the file that is \
+                 shown under “Code”.",
     },
     Destination {
         name: "WordPress",
         form: Form::Element,
-        advice: "Paste the code into a Custom HTML block. If WordPress removes it when you save, your role or plan \
-                 allows no scripts or frames: choose “Mail, or anywhere else”.",
+        advice: "Paste the code into a Custom HTML block. If WordPress removes it when you save, \
+                 your role or plan allows no scripts or frames: choose “Mail, or anywhere else”.",
     },
     Destination {
         name: "Ghost",
@@ -110,26 +117,26 @@ pub const DESTINATIONS: [Destination; 16] = [
     Destination {
         name: "Medium",
         form: Form::PictureAndLink,
-        advice: "Medium takes no embed code. Upload the picture or a GIF, and put the link to the live figure in \
-                 its caption.",
+        advice: "Medium takes no embed code. Upload the picture or a GIF, and put the link to the \
+                 live figure in its caption.",
     },
     Destination {
         name: "Substack",
         form: Form::PictureAndLink,
-        advice: "Substack takes no embed code. Upload the picture or a GIF, and put the link to the live figure in \
-                 its caption.",
+        advice: "Substack takes no embed code. Upload the picture or a GIF, and put the link to \
+                 the live figure in its caption.",
     },
     Destination {
         name: "Confluence",
         form: Form::Address,
-        advice: "In Confluence Cloud, insert the iFrame macro, paste the link as its URL, and set its height. If \
-                 your site lacks that macro, use a picture.",
+        advice: "In Confluence Cloud, insert the iFrame macro, paste the link as its URL, and set \
+                 its height. If your site lacks that macro, use a picture.",
     },
     Destination {
         name: "Moodle",
         form: Form::Iframe,
-        advice: "As a teacher, add a Page, and paste the code in the editor’s source code view. If your Moodle \
-                 site removes the iframe, use a picture.",
+        advice: "As a teacher, add a Page, and paste the code in the editor’s source code view. \
+                 If your Moodle site removes the iframe, use a picture.",
     },
     Destination {
         name: "Canvas, or any iframe",
@@ -144,8 +151,8 @@ pub const DESTINATIONS: [Destination; 16] = [
     Destination {
         name: "dev.to",
         form: Form::Markdown,
-        advice: "dev.to allows no frames. Upload the picture, or a GIF of at most 500 frames and 25 MB, and put its \
-                 address in place of the code’s file name.",
+        advice: "dev.to allows no frames. Upload the picture, or a GIF of at most 500 frames and \
+                 25 MB, and put its address in place of the code’s file name.",
     },
     Destination {
         name: "A README, or other Markdown",
@@ -155,13 +162,14 @@ pub const DESTINATIONS: [Destination; 16] = [
     Destination {
         name: "Google Slides",
         form: Form::PictureAndLink,
-        advice: "A slide cannot hold a live figure. Insert the picture or a GIF (not an SVG), and give it the link.",
+        advice: "A slide cannot hold a live figure. Insert the picture or a GIF (not an SVG), and \
+                 give it the link.",
     },
     Destination {
         name: "PowerPoint",
         form: Form::PictureAndLink,
-        advice: "Insert the picture, and give it the link to the live figure. To show web content on a slide, \
-                 PowerPoint uses add-ins.",
+        advice: "Insert the picture, and give it the link to the live figure. To show web content \
+                 on a slide, PowerPoint uses add-ins.",
     },
     Destination {
         name: "Mail, or anywhere else",
@@ -171,13 +179,19 @@ pub const DESTINATIONS: [Destination; 16] = [
 ];
 
 /// The longest link that each takes, in characters, from the longest limit to the shortest.
-const LINK_LIMITS: [(usize, &str); 3] =
-    [(8_000, "Discord, Slack and some mail programs"), (4_000, "Discord and Slack"), (2_000, "Discord")];
+const LINK_LIMITS: [(usize, &str); 3] = [
+    (8_000, "Discord, Slack and some mail programs"),
+    (4_000, "Discord and Slack"),
+    (2_000, "Discord"),
+];
 
 /// A sentence that says where an address is too long. `None` if it fits everywhere.
 pub fn too_long_for(address: &str) -> Option<String> {
     let (_, places) = LINK_LIMITS.iter().find(|(limit, _)| address.len() > *limit)?;
-    Some(format!("This link has {} characters, which is too long for {places}.", grouped(address.len() as i64)))
+    Some(format!(
+        "This link has {} characters, which is too long for {places}.",
+        grouped(address.len() as i64)
+    ))
 }
 
 const DEV_TO_MOST_FRAMES: usize = 500;
@@ -192,7 +206,9 @@ pub fn gif_warning(frames: usize, bytes: u64) -> Option<String> {
     } else {
         return None;
     };
-    Some(format!("dev.to rejects a GIF over {limit}: for that site, choose a shorter range or {remedy}."))
+    Some(format!(
+        "dev.to rejects a GIF over {limit}: for that site, choose a shorter range or {remedy}."
+    ))
 }
 
 #[cfg(test)]
@@ -210,7 +226,10 @@ mod tests {
     fn a_long_link_is_told_where_it_does_not_fit() {
         let warning = |length| too_long_for(&"a".repeat(length));
         assert_eq!(warning(2_000), None);
-        assert_eq!(warning(2_001).unwrap(), "This link has 2,001 characters, which is too long for Discord.");
+        assert_eq!(
+            warning(2_001).unwrap(),
+            "This link has 2,001 characters, which is too long for Discord."
+        );
         assert!(warning(4_001).unwrap().ends_with("Discord and Slack."));
         assert!(warning(9_000).unwrap().contains("mail"));
     }

@@ -112,7 +112,8 @@ impl Draft {
 
     /// The run at the chosen moment, with the author's names, things and note.
     pub fn run_link(&self, run: &Link) -> Link {
-        let mut link = Link { at: Some(self.moment), lesson: None, back: None, play: false, ..run.clone() };
+        let mut link =
+            Link { at: Some(self.moment), lesson: None, back: None, play: false, ..run.clone() };
         link.parts.retain(|(key, _)| !is_authors_key(key));
         for (key, text) in &self.texts {
             if key != CAPTION && key != NOTE_KEY && !text.trim().is_empty() {
@@ -148,7 +149,8 @@ impl Draft {
         figure.link(&self.run_link(run))
     }
 
-    /// The draft as text for the browser's storage. Unlike the figure's link, it keeps mistakes and unused texts.
+    /// The draft as text for the browser's storage. Unlike the figure's link, it keeps mistakes and
+    /// unused texts.
     pub fn write(&self) -> String {
         let Options { content, frame, size } = &self.options;
         let numbers = [
@@ -161,7 +163,9 @@ impl Draft {
             ("height", size.height),
         ];
         let mut parts = Vec::from_iter(self.texts.clone());
-        parts.extend(numbers.into_iter().filter_map(|(key, number)| Some((key.into(), number?.to_string()))));
+        parts.extend(
+            numbers.into_iter().filter_map(|(key, number)| Some((key.into(), number?.to_string()))),
+        );
         parts.push(("frame".into(), frame::write(frame)));
         parts.extend(self.readouts.iter().map(|id| ("readout".into(), id.clone())));
         parts.extend(self.chart.clone().map(|name| ("chart".into(), name)));
@@ -182,7 +186,8 @@ impl Draft {
                 "note" => draft.note = nth(&[Note::Ours, Note::Own, Note::Hidden], index),
                 "opens" => draft.opens = nth(&[Opens::Moment, Opens::Start], index),
                 "content" => {
-                    draft.options.content = nth(&[Content::Figure, Content::Simulator, Content::Lesson], index)
+                    draft.options.content =
+                        nth(&[Content::Figure, Content::Simulator, Content::Lesson], index)
                 }
                 "destination" => draft.destination = index,
                 "width" => draft.options.size.width = number,
@@ -205,7 +210,8 @@ fn nth<T: Copy + Default>(choices: &[T], index: usize) -> T {
     choices.get(index).copied().unwrap_or_default()
 }
 
-/// A label with the author's names. `renames` pairs our name with theirs; only whole words are replaced.
+/// A label with the author's names. `renames` pairs our name with theirs; only whole words are
+/// replaced.
 pub fn renamed(label: &str, renames: &[(String, String)]) -> String {
     let is_in_word = |letter: char| letter.is_alphanumeric() || "-_.".contains(letter);
     let mut result = String::new();
@@ -214,7 +220,8 @@ pub fn renamed(label: &str, renames: &[(String, String)]) -> String {
         // A name of one letter, such as “A”, cannot be told from a word.
         let found = renames.iter().filter(|(ours, _)| ours.len() > 1).find_map(|(ours, theirs)| {
             let after = rest.strip_prefix(ours)?;
-            (!result.ends_with(is_in_word) && !after.starts_with(is_in_word)).then_some((theirs.as_str(), after))
+            (!result.ends_with(is_in_word) && !after.starts_with(is_in_word))
+                .then_some((theirs.as_str(), after))
         });
         let (word, after) = found.unwrap_or_else(|| rest.split_at(letter.len_utf8()));
         result.push_str(word);
@@ -228,7 +235,11 @@ mod tests {
     use super::*;
 
     fn edited() -> Draft {
-        let texts = [(CAPTION, "50% & <b>“延迟”</b> #1"), (NOTE_KEY, "One\nTwo"), ("names.consumers", "tracker-1..3")];
+        let texts = [
+            (CAPTION, "50% & <b>“延迟”</b> #1"),
+            (NOTE_KEY, "One\nTwo"),
+            ("names.consumers", "tracker-1..3"),
+        ];
         Draft {
             texts: texts.iter().map(|(key, text)| (key.to_string(), text.to_string())).collect(),
             is_plain: true,
@@ -243,7 +254,9 @@ mod tests {
 
     #[test]
     fn a_figures_link_gives_its_draft_back() {
-        let (run, _) = link::parse("#/kafka?partitions=4&names.topics=old&figure.caption=Old&back=rebalance.2");
+        let (run, _) = link::parse(
+            "#/kafka?partitions=4&names.topics=old&figure.caption=Old&back=rebalance.2",
+        );
         let (link, _) = link::parse(&link::write(&edited().figure_link(&run, &Figure::default())));
         assert_eq!(Draft::of(&link, &Figure::of(&link).unwrap()), edited());
         assert!(link.parts.contains(&("partitions".into(), "4".into())));
@@ -264,7 +277,11 @@ mod tests {
 
     #[test]
     fn only_whole_names_are_replaced() {
-        let renames = [("C1", "C2"), ("C2", "zoë"), ("A", "fra")].map(|(ours, theirs)| (ours.into(), theirs.into()));
-        assert_eq!(renamed("A crash of C1, C2’s, C12 or RC1", &renames), "A crash of C2, zoë’s, C12 or RC1");
+        let renames = [("C1", "C2"), ("C2", "zoë"), ("A", "fra")]
+            .map(|(ours, theirs)| (ours.into(), theirs.into()));
+        assert_eq!(
+            renamed("A crash of C1, C2’s, C12 or RC1", &renames),
+            "A crash of C2, zoë’s, C12 or RC1"
+        );
     }
 }

@@ -3,9 +3,11 @@
 use explainer::Step;
 use sim::{MS, Micros, SECOND, time};
 
-/// If a lesson's step would take more than this many seconds, the film shows it faster, as the page does.
+/// If a lesson's step would take more than this many seconds, the film shows it faster, as the page
+/// does.
 const PATIENCE: u64 = 15;
-/// How long the video holds a lesson step's last frame. Static steps are held longer, to allow time for reading.
+/// How long the video holds a lesson step's last frame. Static steps are held longer, to allow time
+/// for reading.
 pub const REST: Micros = SECOND;
 const READ: Micros = 3 * SECOND;
 
@@ -32,9 +34,16 @@ pub struct VideoFrame {
 }
 
 impl VideoSegment {
-    /// The part of a film that shows a lesson's step. `pace` is how many microseconds of the run pass in one second at
-    /// normal speed. `percent` is the speed that the reader has chosen.
-    pub fn of_step(run: usize, step: &Step, begins: Micros, end: Micros, pace: Micros, percent: u64) -> VideoSegment {
+    /// The part of a film that shows a lesson's step. `pace` is how many microseconds of the run
+    /// pass in one second at normal speed. `percent` is the speed that the reader has chosen.
+    pub fn of_step(
+        run: usize,
+        step: &Step,
+        begins: Micros,
+        end: Micros,
+        pace: Micros,
+        percent: u64,
+    ) -> VideoSegment {
         let to = step.end().clamp(begins, end.max(begins));
         let fast = ((to - begins) / pace.max(1)).div_ceil(PATIENCE).max(1);
         let rest = if to > begins { REST } else { READ };
@@ -70,14 +79,22 @@ pub fn shots(takes: &[VideoSegment], per_second: u64) -> Vec<VideoFrame> {
     let mut all = Vec::new();
     for take in takes {
         let steps = take.steps(per_second);
-        let along = |i: u64| take.from + (u128::from(take.rate) * u128::from(i) / u128::from(per_second.max(1))) as u64;
-        all.extend((0..steps).map(|i| VideoFrame { run: take.run, at: along(i).min(take.to), hold: each }));
+        let along = |i: u64| {
+            take.from
+                + (u128::from(take.rate) * u128::from(i) / u128::from(per_second.max(1))) as u64
+        };
+        all.extend((0..steps).map(|i| VideoFrame {
+            run: take.run,
+            at: along(i).min(take.to),
+            hold: each,
+        }));
         all.push(VideoFrame { run: take.run, at: take.to, hold: each + take.rest });
     }
     all
 }
 
-/// The index of the frame that the film shows at a moment. After the end of the film, it is the last frame.
+/// The index of the frame that the film shows at a moment. After the end of the film, it is the
+/// last frame.
 pub fn shot_at(shots: &[VideoFrame], moment: Micros) -> Option<usize> {
     let mut over = 0;
     let found = shots.iter().position(|shot| {
@@ -87,8 +104,8 @@ pub fn shot_at(shots: &[VideoFrame], moment: Micros) -> Option<usize> {
     found.or(shots.len().checked_sub(1))
 }
 
-/// Parses the video's start and end times from user input such as `2.5`, `2,5 s` or `30 ms`. The unit defaults to the
-/// page's time unit. Errors are messages for the user.
+/// Parses the video's start and end times from user input such as `2.5`, `2,5 s` or `30 ms`. The
+/// unit defaults to the page's time unit. Errors are messages for the user.
 pub fn typed(from: &str, to: &str, end: Micros, pace: Micros) -> Result<(Micros, Micros), String> {
     let moment = |said: &str| {
         let at = link::parse_moment(said, if time::counts_in_ms(pace) { MS } else { SECOND });
@@ -96,8 +113,8 @@ pub fn typed(from: &str, to: &str, end: Micros, pace: Micros) -> Result<(Micros,
         at.ok_or_else(|| format!("“{}” is no time; one is written {such}.", said.trim()))
     };
     let (from, to) = (moment(from)?, moment(to)?);
-    // The page shows the end of the run as a rounded time. If the reader types this rounded time, it counts as the
-    // exact end.
+    // The page shows the end of the run as a rounded time. If the reader types this rounded time,
+    // it counts as the exact end.
     let to = if to > end && time::label(to, pace) == time::label(end, pace) { end } else { to };
     if from.max(to) > end {
         return Err(format!("The run ends at {}.", time::label(end, pace)));
@@ -116,7 +133,8 @@ mod tests {
 
     #[test]
     fn ten_seconds_at_ten_a_second() {
-        let all = shots(&[VideoSegment { rest: REST, ..take(2 * SECOND, 12 * SECOND, SECOND) }], 10);
+        let all =
+            shots(&[VideoSegment { rest: REST, ..take(2 * SECOND, 12 * SECOND, SECOND) }], 10);
         assert_eq!(all.len(), 101, "both ends");
         assert_eq!((all[0].at, all[1].at, all[100].at), (2_000_000, 2_100_000, 12_000_000));
         assert_eq!((all[99].hold, all[100].hold), (100_000, 1_100_000));
@@ -130,18 +148,37 @@ mod tests {
 
     #[test]
     fn a_step_that_takes_long_goes_faster() {
-        let lesson = "# A\n## Slow\n- Run: `do=1s:add`\n- Until: 60s\n\nText.\n## Still\n- Run: `t=2`\n\nText.";
-        let [slow, still] = explainer::lesson::read("01-a.md", lesson, "hash-ring", None).unwrap().steps else {
+        let lesson = "# A\n\
+                      ## Slow\n\
+                      - Run: `do=1s:add`\n\
+                      - Until: 60s\n\n\
+                      Text.\n\
+                      ## Still\n\
+                      - Run: `t=2`\n\n\
+                      Text.";
+        let [slow, still] =
+            explainer::lesson::read("01-a.md", lesson, "hash-ring", None).unwrap().steps
+        else {
             panic!("two steps")
         };
         let take = VideoSegment::of_step(3, slow, SECOND, 70 * SECOND, SECOND, 100);
         assert_eq!((take.from, take.to, take.run, take.rest), (SECOND, 60 * SECOND, 3, REST));
         assert_eq!(take.rate, 4 * SECOND, "fifteen seconds, not a minute");
-        assert_eq!(VideoSegment::of_step(0, slow, SECOND, 70 * SECOND, SECOND, 200).rate, 8 * SECOND);
+        assert_eq!(
+            VideoSegment::of_step(0, slow, SECOND, 70 * SECOND, SECOND, 200).rate,
+            8 * SECOND
+        );
         let take = VideoSegment::of_step(0, still, 2 * SECOND, 10 * SECOND, SECOND, 100);
-        assert_eq!((take.from, take.to, take.rest), (2 * SECOND, 2 * SECOND, READ), "time to read it");
+        assert_eq!(
+            (take.from, take.to, take.rest),
+            (2 * SECOND, 2 * SECOND, READ),
+            "time to read it"
+        );
         // If a step would end after the end of the run, its film stops at the end of the run.
-        assert_eq!(VideoSegment::of_step(0, slow, SECOND, 30 * SECOND, SECOND, 100).to, 30 * SECOND);
+        assert_eq!(
+            VideoSegment::of_step(0, slow, SECOND, 30 * SECOND, SECOND, 100).to,
+            30 * SECOND
+        );
     }
 
     #[test]
@@ -161,7 +198,11 @@ mod tests {
                 assert!(said.is_err_and(|why| why.contains("begin before")), "{from} to {to}");
             }
         }
-        assert_eq!(typed("0", "12.04", end + 30 * ms, SECOND), Ok((0, end + 30 * ms)), "the end, as it is shown");
+        assert_eq!(
+            typed("0", "12.04", end + 30 * ms, SECOND),
+            Ok((0, end + 30 * ms)),
+            "the end, as it is shown"
+        );
         for (from, to, why) in [
             ("", "3", "“” is no time"),
             ("1", "soon", "“soon” is no time; one is written 2.5 s or 400 ms."),
@@ -170,7 +211,10 @@ mod tests {
             ("1", "13", "The run ends at 12.0 s."),
             ("99999999999999999999", "3", "is no time"),
         ] {
-            assert!(typed(from, to, end, SECOND).is_err_and(|said| said.contains(why)), "{from} to {to}");
+            assert!(
+                typed(from, to, end, SECOND).is_err_and(|said| said.contains(why)),
+                "{from} to {to}"
+            );
         }
     }
 

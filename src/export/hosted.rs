@@ -15,8 +15,12 @@ pub enum Upload {
 pub fn page(upload: Upload, typed: &str) -> Result<String, &'static str> {
     let address = typed.trim().replace(' ', "%20");
     let after_scheme = address.strip_prefix("https://").or(address.strip_prefix("http://"));
-    if after_scheme.is_none_or(str::is_empty) && !["/", "./", "../"].iter().any(|start| address.starts_with(start)) {
-        return Err("begin the address with https:// and a host, or with / for a path on your own site");
+    if after_scheme.is_none_or(str::is_empty)
+        && !["/", "./", "../"].iter().any(|start| address.starts_with(start))
+    {
+        return Err(
+            "begin the address with https:// and a host, or with / for a path on your own site",
+        );
     }
     if address.contains(['?', '#']) {
         return Err("write the address without ? and #");
@@ -39,7 +43,10 @@ mod tests {
         for typed in ["/figures", " /figures/ ", "/figures/embed.js", "/figures/app.html"] {
             assert_eq!(page(Upload::Site, typed).unwrap(), "/figures/app.html");
         }
-        assert_eq!(page(Upload::SingleFile, "https://example.org").unwrap(), "https://example.org/moving-parts.html");
+        assert_eq!(
+            page(Upload::SingleFile, "https://example.org").unwrap(),
+            "https://example.org/moving-parts.html"
+        );
         assert_eq!(page(Upload::SingleFile, "/my parts.html").unwrap(), "/my%20parts.html");
         for typed in ["example.org/figures", "https://", "C:\\figures", "/a?b"] {
             assert!(page(Upload::Site, typed).is_err(), "{typed}");

@@ -1,4 +1,5 @@
-//! Exports of a run: pictures in any size, films and tables. The page paints and saves what is laid out here.
+//! Exports of a run: pictures in any size, films and tables. The page paints and saves what is laid
+//! out here.
 
 mod caption;
 pub mod deck;
@@ -57,16 +58,20 @@ pub struct PictureOptions {
     pub plain: bool,
 }
 
-/// Draws the runs into a picture of the given size. Content that does not fit is scaled down, not cut off.
+/// Draws the runs into a picture of the given size. Content that does not fit is scaled down, not
+/// cut off.
 pub fn sheet(shows: &mut [NamedRun], wish: &PictureOptions) -> Sheet {
     let width = wish.width.clamp(LEAST, MOST);
     let height = wish.height.map(|height| height.clamp(LEAST, MOST));
     let (w, h) = (width as f32, height.map(|height| height as f32));
     let across = w / DESK.0;
-    let mut scale = if wish.plain { 1.0 } else { h.map_or(across, |h| across.min(h / DESK.1)).max(1.0) };
+    let mut scale =
+        if wish.plain { 1.0 } else { h.map_or(across, |h| across.min(h / DESK.1)).max(1.0) };
     let figure = shows.first().and_then(|show| Figure::of(&show.player.link()));
-    let authors_caption = |scale: f32| figure.as_ref().map(|figure| caption::scene(&figure.caption, w / scale));
-    let lines = if wish.caption.is_empty() { 0.0 } else { wish.caption.len() as f32 * LINE + MARGIN };
+    let authors_caption =
+        |scale: f32| figure.as_ref().map(|figure| caption::scene(&figure.caption, w / scale));
+    let lines =
+        if wish.caption.is_empty() { 0.0 } else { wish.caption.len() as f32 * LINE + MARGIN };
     let below = |scale: f32| lines + authors_caption(scale).map_or(0.0, |scene| scene.height);
     let mut all = Pictures::default();
     for _ in 0..4 {
@@ -87,7 +92,11 @@ pub fn sheet(shows: &mut [NamedRun], wish: &PictureOptions) -> Sheet {
     }
     all.parts.extend(authors_caption(scale).map(|scene| Placed { x: 0.0, y: foot, scene }));
     if !wish.caption.is_empty() {
-        all.parts.push(Placed { x: 0.0, y: foot + below - lines, scene: text_scene(units, lines, &wish.caption) });
+        all.parts.push(Placed {
+            x: 0.0,
+            y: foot + below - lines,
+            scene: text_scene(units, lines, &wish.caption),
+        });
     }
     let height = height.unwrap_or(((foot + below) * scale).ceil() as u32).clamp(1, MOST);
     Sheet { width, height, scale, parts: all.parts }
@@ -106,9 +115,15 @@ impl Pictures {
     }
 }
 
-/// Arranges pictures as the page does: a run with its second picture beside or below it, or two runs side by side. An
-/// author's figure has the one picture that they have chosen.
-fn pictures(shows: &mut [NamedRun], width: f32, room: f32, wish: &PictureOptions, figure: Option<&Figure>) -> Pictures {
+/// Arranges pictures as the page does: a run with its second picture beside or below it, or two
+/// runs side by side. An author's figure has the one picture that they have chosen.
+fn pictures(
+    shows: &mut [NamedRun],
+    width: f32,
+    room: f32,
+    wish: &PictureOptions,
+    figure: Option<&Figure>,
+) -> Pictures {
     let diagram = if figure.is_some() { Some(false) } else { wish.diagram };
     // When exporting at page scale with no fixed height, each picture takes its natural height.
     let free = wish.plain && wish.height.is_none();
@@ -124,11 +139,13 @@ fn pictures(shows: &mut [NamedRun], width: f32, room: f32, wish: &PictureOptions
     for show in shows {
         let player = &mut *show.player;
         let below = player.is_diagram_below() || !wide;
-        let parts = figure.map_or(wish.parts, |figure| Parts::named(player.parts(), &figure.parts_in(player)));
+        let parts = figure
+            .map_or(wish.parts, |figure| Parts::named(player.parts(), &figure.parts_in(player)));
         let view = View { follow: player.followed(), parts, ..View::sized(column, room) };
         let aside = if below { column } else { (column * ASIDE).floor() };
         let second = View { width: aside, ..view.clone() };
-        // When two runs are compared, a run's second picture fits only if it goes below the main picture.
+        // When two runs are compared, a run's second picture fits only if it goes below the main
+        // picture.
         let any = diagram != Some(false) && (!many || player.is_diagram_below());
         let found = if any { player.diagram(&second) } else { None };
         let there = any && diagram.unwrap_or(found.is_some());
@@ -143,8 +160,13 @@ fn pictures(shows: &mut [NamedRun], width: f32, room: f32, wish: &PictureOptions
             (true, true) if free => view,
             (true, true) => View { height: room * 0.55, ..view },
         };
-        let is_diagram = !many && figure.is_some_and(|figure| figure.picture_in(player) == Picture::Diagram);
-        let scene = if is_diagram { player.diagram_alone(&first).unwrap_or_default() } else { player.scene(&first) };
+        let is_diagram =
+            !many && figure.is_some_and(|figure| figure.picture_in(player) == Picture::Diagram);
+        let scene = if is_diagram {
+            player.diagram_alone(&first).unwrap_or_default()
+        } else {
+            player.scene(&first)
+        };
         let (stage, used) = (first.width, scene.height);
         all.put(x, y, scene);
         if there {
@@ -177,10 +199,13 @@ fn rule(x: f32, y: f32, below: bool, width: f32, height: f32) -> Scene {
 fn text_scene(width: f32, height: f32, lines: &[String]) -> Scene {
     let mut live = Layer::default();
     for (i, line) in lines.iter().enumerate() {
-        let (size, weight, fill) = if i == 0 { (14.0, 600, Token::Ink) } else { (13.0, 400, Token::Soft) };
+        let (size, weight, fill) =
+            if i == 0 { (14.0, 600, Token::Ink) } else { (13.0, 400, Token::Soft) };
         let room = width - 2.0 * MARGIN;
-        // Shrinks an overlong line by up to 20% of the font size, then truncates it if it still does not fit.
-        let size = (size * room / text_width(line, size, weight, Face::Sans).max(1.0)).clamp(size * 0.8, size);
+        // Shrinks an overlong line by up to 20% of the font size, then truncates it if it still
+        // does not fit.
+        let size = (size * room / text_width(line, size, weight, Face::Sans).max(1.0))
+            .clamp(size * 0.8, size);
         let text = fit(line, room, size, weight);
         let y = (i + 1) as f32 * LINE - 4.0;
         let (face, anchor) = (Face::Sans, Anchor::Start);
@@ -239,7 +264,9 @@ mod tests {
                 "#/quorum?w=1&r=1&do=1ms:write(1,x);12ms:read(2,x)&t=30ms&follow=op-1".to_string(),
             ] {
                 let mut player = player(&fragment);
-                for (w, h) in [(1280, 720), (1920, 1080), (1080, 1080), (400, 300), (600, 1200), (4096, 4096)] {
+                for (w, h) in
+                    [(1280, 720), (1920, 1080), (1080, 1080), (400, 300), (600, 1200), (4096, 4096)]
+                {
                     let sheet = drawn(&mut *player, &wish(w, Some(h)));
                     assert_eq!((sheet.width, sheet.height), (w, h), "{fragment}");
                     let (right, bottom) = (w as f32 / sheet.scale, h as f32 / sheet.scale);
@@ -250,10 +277,14 @@ mod tests {
                             "{fragment} {w}×{h}: {x}, {y} of {right}, {bottom}"
                         );
                     }
-                    // Only files that are less than 1000 pixels wide may have very small text, because dense pictures
-                    // need it there.
+                    // Only files that are less than 1000 pixels wide may have very small text,
+                    // because dense pictures need it there.
                     let least = if w >= 1000 { 0.7 } else { 0.25 };
-                    assert!(sheet.scale > least, "{fragment} {w}×{h}: too small to read at {}", sheet.scale);
+                    assert!(
+                        sheet.scale > least,
+                        "{fragment} {w}×{h}: too small to read at {}",
+                        sheet.scale
+                    );
                 }
             }
         }
@@ -267,7 +298,10 @@ mod tests {
         assert_eq!((small.scale, large.scale), (1.0, 2.0));
         assert_eq!(small.parts.len(), large.parts.len());
         for (a, b) in small.parts.iter().zip(&large.parts) {
-            assert_eq!((a.x, a.y, a.scene.width, &a.scene.live.items), (b.x, b.y, b.scene.width, &b.scene.live.items));
+            assert_eq!(
+                (a.x, a.y, a.scene.width, &a.scene.live.items),
+                (b.x, b.y, b.scene.width, &b.scene.live.items)
+            );
         }
         let plain = drawn(&mut *player, &PictureOptions { plain: true, ..wish(1920, None) });
         assert_eq!(plain.scale, 1.0);
@@ -276,36 +310,51 @@ mod tests {
     #[test]
     fn captions_are_below_and_in_the_file() {
         let mut player = player("#/quorum");
-        let caption = vec!["Which question?".to_string(), "https://example.org/?".to_string() + &"x".repeat(400)];
+        let caption = vec![
+            "Which question?".to_string(),
+            "https://example.org/?".to_string() + &"x".repeat(400),
+        ];
         let sheet = drawn(&mut *player, &PictureOptions { caption, ..wish(1280, Some(720)) });
         let text = svg::sheet(&sheet, Theme::Dark, "t");
         assert!(text.contains("Which question?") && text.contains("…"), "{text}");
         assert!(roxmltree::Document::parse(&text).is_ok());
-        assert!(
-            text.starts_with("<svg xmlns=\"http://www.w3.org/2000/svg\" role=\"img\" width=\"1280\" height=\"720\"")
-        );
+        assert!(text.starts_with(
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" role=\"img\" width=\"1280\" height=\"720\""
+        ));
         let below = sheet.parts.last().map(|part| part.y * sheet.scale).unwrap_or_default();
         assert!(below > 600.0 && below < 700.0, "{below}");
     }
 
     #[test]
     fn an_authors_caption_is_whole_at_every_size() {
-        for caption in ["Monday’s <deploy> & more ".repeat(11), "一致性哈希的代价".repeat(30)] {
-            let mut player = player(&["#/quorum?figure.caption=", &link::encode(&caption)].concat());
+        for caption in ["Monday’s <deploy> & more ".repeat(11), "一致性哈希的代价".repeat(30)]
+        {
+            let mut player =
+                player(&["#/quorum?figure.caption=", &link::encode(&caption)].concat());
             for (width, height) in [(360, None), (640, Some(480)), (1920, Some(1080))] {
                 let sheet = drawn(&mut *player, &wish(width, height));
-                let [picture, below] = &sheet.parts[..] else { panic!("{} parts", sheet.parts.len()) };
+                let [picture, below] = &sheet.parts[..] else {
+                    panic!("{} parts", sheet.parts.len())
+                };
                 assert!(picture.y + picture.scene.height <= below.y + 1.0);
                 assert!((below.y + below.scene.height) * sheet.scale <= sheet.height as f32 + 1.0);
                 for shape in below.scene.shapes() {
                     if let Shape::Text { text, size, weight, face, .. } = shape {
-                        assert!(text_width(text, *size, *weight, *face) < below.scene.width, "{text}");
+                        assert!(
+                            text_width(text, *size, *weight, *face) < below.scene.width,
+                            "{text}"
+                        );
                     }
                 }
                 let file = svg::sheet(&sheet, Theme::Light, "");
                 let document = roxmltree::Document::parse(&file).unwrap();
-                let texts = document.descendants().filter(|it| it.has_tag_name("text")).filter_map(|it| it.text());
-                assert!(String::from_iter(texts).replace(' ', "").contains(&caption.replace(' ', "")));
+                let texts = document
+                    .descendants()
+                    .filter(|it| it.has_tag_name("text"))
+                    .filter_map(|it| it.text());
+                assert!(
+                    String::from_iter(texts).replace(' ', "").contains(&caption.replace(' ', ""))
+                );
             }
         }
     }
@@ -313,8 +362,10 @@ mod tests {
     #[test]
     fn two_runs_side_by_side_have_names() {
         let (mut a, mut b) = (player("#/quorum"), player("#/quorum?w=1"));
-        let mut shows =
-            [NamedRun { name: "A: as set", player: &mut *a }, NamedRun { name: "B: W: 1", player: &mut *b }];
+        let mut shows = [
+            NamedRun { name: "A: as set", player: &mut *a },
+            NamedRun { name: "B: W: 1", player: &mut *b },
+        ];
         let text = svg::sheet(&sheet(&mut shows, &wish(1280, Some(720))), Theme::Light, "");
         assert!(text.contains("A: as set") && text.contains("B: W: 1"));
     }

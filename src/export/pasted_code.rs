@@ -1,13 +1,15 @@
-//! Reads a figure back from any code that the editor gives, also after a site's build has minified it.
+//! Reads a figure back from any code that the editor gives, also after a site's build has minified
+//! it.
 
 use super::draft::{Content, Options, Size};
 use explainer::figure;
 use link::Link;
 use link::frame::{self, Kind};
 
-const NO_FIGURE: &str = "This text has no figure. Paste the figure’s link, or its whole code. For a saved figure, \
-    paste the text of its file.";
-const LESSON_IN_FILE: &str = "This code shows a lesson from a file. To edit the lesson, drop that file on this page.";
+const NO_FIGURE: &str = "This text has no figure. Paste the figure’s link, or its whole code. For \
+                         a saved figure, paste the text of its file.";
+const LESSON_IN_FILE: &str =
+    "This code shows a lesson from a file. To edit the lesson, drop that file on this page.";
 
 /// Parses HTML, and returns the first element that matches a CSS selector.
 pub type FindTag<'a> = &'a dyn Fn(&str, &str) -> Option<Tag>;
@@ -87,7 +89,8 @@ fn element_address(tag: &Tag) -> Result<String, &'static str> {
         None => ("", tag.text("params").trim_start_matches('?')),
     };
     let step = tag.get("step").or_else(|| tag.get("steps")?.split('-').next()).unwrap_or("1");
-    let lesson = tag.get("lesson").map(|lesson| format!("lesson={lesson}.{step}&")).unwrap_or_default();
+    let lesson =
+        tag.get("lesson").map(|lesson| format!("lesson={lesson}.{step}&")).unwrap_or_default();
     Ok(format!("{query}#/{}?{lesson}{params}", tag.get("explainer").unwrap_or(slug)))
 }
 
@@ -105,8 +108,12 @@ impl Tag {
 
     fn size(&self) -> Size {
         let pixels = |text: &str| text.split("px").next()?.trim().parse().ok();
-        let most_width = self.text("style").split_once("max-width:").and_then(|(_, width)| pixels(width));
-        Size { width: pixels(self.text("width")).or(most_width), height: pixels(self.text("height")) }
+        let most_width =
+            self.text("style").split_once("max-width:").and_then(|(_, width)| pixels(width));
+        Size {
+            width: pixels(self.text("width")).or(most_width),
+            height: pixels(self.text("height")),
+        }
     }
 }
 
@@ -116,26 +123,36 @@ mod tests {
 
     /// Reads a text in which the browser has found this element.
     fn read_element(attributes: &[(&str, &str)]) -> Result<(Link, Options), String> {
-        let tag = || Tag(attributes.iter().map(|&(name, value)| (name.into(), value.into())).collect());
+        let tag =
+            || Tag(attributes.iter().map(|&(name, value)| (name.into(), value.into())).collect());
         read("", &|_, selector| (selector == "moving-parts").then(tag))
     }
 
     #[test]
     fn attributes_become_a_link_and_options() {
-        let attributes =
-            [("explainer", "quorum"), ("lesson", "majority"), ("steps", "2-4"), ("controls", ""), ("loop", "")];
+        let attributes = [
+            ("explainer", "quorum"),
+            ("lesson", "majority"),
+            ("steps", "2-4"),
+            ("controls", ""),
+            ("loop", ""),
+        ];
         let (link, options) = read_element(&attributes).unwrap();
         assert_eq!((link.lesson, options.content), (Some(("majority".into(), 2)), Content::Lesson));
         assert_eq!(frame::write(&options.frame), "?embed&steps=2-4&loop");
         for width in [("width", "720"), ("style", "max-width: 720px")] {
-            let (_, options) = read_element(&[("explainer", "quorum"), ("height", "480"), width]).unwrap();
+            let (_, options) =
+                read_element(&[("explainer", "quorum"), ("height", "480"), width]).unwrap();
             assert_eq!(options.size, Size { width: Some(720), height: Some(480) });
         }
     }
 
     #[test]
     fn shortcodes_and_escaped_addresses_become_html() {
-        assert_eq!(as_html("{{< moving-parts params=\"a&b\" >}}"), "<moving-parts params=\"a&amp;b\" >}}");
+        assert_eq!(
+            as_html("{{< moving-parts params=\"a&b\" >}}"),
+            "<moving-parts params=\"a&amp;b\" >}}"
+        );
         assert_eq!(as_html("#/quorum?w=1&#x26;r=1"), "<a href=\"#/quorum?w=1&#x26;r=1\">");
     }
 
@@ -144,6 +161,8 @@ mod tests {
         assert_eq!(read("quorum.html", &|_, _| None), Err(NO_FIGURE.into()));
         assert_eq!(read_element(&[]), Err(NO_FIGURE.into()));
         assert_eq!(read_element(&[("lesson-src", "a.md")]), Err(LESSON_IN_FILE.into()));
-        assert!(read("#/quorum?t=soon", &|_, _| None).unwrap_err().starts_with("t=soon: write a time"));
+        assert!(
+            read("#/quorum?t=soon", &|_, _| None).unwrap_err().starts_with("t=soon: write a time")
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! What an embed code says about the time before its figure has loaded: the poster, and the height to reserve.
+//! What an embed code says about the time before its figure has loaded: the poster, and the height
+//! to reserve.
 
 use link::snippet::Figure;
 
@@ -29,8 +30,9 @@ pub struct Placeholder {
 }
 
 impl Placeholder {
-    /// The figure's script and element. Until the script has run, and wherever it does not run, browsers show the
-    /// element's content. MDX allows no `style`, so an image there is what reserves the height.
+    /// The figure's script and element. Until the script has run, and wherever it does not run,
+    /// browsers show the element's content. MDX allows no `style`, so an image there is what
+    /// reserves the height.
     pub fn element(&self, figure: &Figure) -> String {
         let code = figure.element();
         let Some((tag, link)) = code.split_once("><a ") else { return code };
@@ -49,7 +51,9 @@ impl Placeholder {
             attributes += &format!(" poster=\"{}\"", escaped(poster));
         }
         if figure.height.is_none() && !self.heights.is_empty() {
-            let pairs = Vec::from_iter(self.heights.iter().map(|(width, height)| format!("{width}:{height}")));
+            let pairs = Vec::from_iter(
+                self.heights.iter().map(|(width, height)| format!("{width}:{height}")),
+            );
             attributes += &format!(" heights=\"{}\"", pairs.join(" "));
         }
         attributes
@@ -58,7 +62,8 @@ impl Placeholder {
     /// The figure's width and height in a column of this width.
     fn size(&self, figure: &Figure, column: u32) -> Option<(u32, u32)> {
         let width = column.min(figure.width.unwrap_or(column));
-        let measured = self.heights.iter().find(|(known, _)| *known == width).map(|(_, height)| *height);
+        let measured =
+            self.heights.iter().find(|(known, _)| *known == width).map(|(_, height)| *height);
         Some((width, figure.height.or(measured)?))
     }
 
@@ -69,9 +74,15 @@ impl Placeholder {
             None => "",
         };
         let url = escaped(poster) + theme;
-        let on_phone = self.size(figure, PHONE_WIDTH).map(|size| source(ON_PHONE, &url, size)).unwrap_or_default();
+        let on_phone = self
+            .size(figure, PHONE_WIDTH)
+            .map(|size| source(ON_PHONE, &url, size))
+            .unwrap_or_default();
         let size = self.size(figure, COLUMN_WIDTH).map(size_attributes).unwrap_or_default();
-        format!("<picture>{on_phone}<img src=\"{url}\" alt=\"{}\"{size} /></picture>", escaped(figure.title))
+        format!(
+            "<picture>{on_phone}<img src=\"{url}\" alt=\"{}\"{size} /></picture>",
+            escaped(figure.title)
+        )
     }
 
     fn spacer(&self, figure: &Figure) -> Option<String> {
@@ -80,7 +91,10 @@ impl Placeholder {
         let (_, column_height) = self.size(figure, COLUMN_WIDTH)?;
         let on_phone = source(&format!("{WITH_SCRIPTS} and {ON_PHONE}"), &url, (1, phone_height));
         let in_column = source(WITH_SCRIPTS, &url, (1, column_height));
-        Some(format!("<picture>{on_phone}{in_column}<img src=\"{url}\" alt=\"\" width=\"0\" height=\"0\" /></picture>"))
+        Some(format!(
+            "<picture>{on_phone}{in_column}<img src=\"{url}\" alt=\"\" width=\"0\" height=\"0\" \
+             /></picture>"
+        ))
     }
 }
 
@@ -95,8 +109,9 @@ fn size_attributes((width, height): (u32, u32)) -> String {
 
 /// Escapes an attribute's value. In MDX and in templates, braces would begin code.
 fn escaped(text: &str) -> String {
-    let escape =
-        |letter: char| if "&\"<>{}".contains(letter) { format!("&#{};", u32::from(letter)) } else { letter.into() };
+    let escape = |letter: char| {
+        if "&\"<>{}".contains(letter) { format!("&#{};", u32::from(letter)) } else { letter.into() }
+    };
     text.chars().map(escape).collect()
 }
 
@@ -123,7 +138,8 @@ mod tests {
             parts: Show::USUAL,
             width: None,
         };
-        Placeholder { poster: poster.map(String::from), heights: vec![(360, 610), (720, 540)] }.element(&figure)
+        Placeholder { poster: poster.map(String::from), heights: vec![(360, 610), (720, 540)] }
+            .element(&figure)
     }
 
     #[test]
@@ -131,17 +147,27 @@ mod tests {
         let code = code(Some("a.svg"), None);
         assert!(code.contains(" poster=\"a.svg\" heights=\"360:610 720:540\"><a href="), "{code}");
         assert!(code.contains("srcSet=\"a.svg\" width=\"360\" height=\"610\""), "{code}");
-        let image = "<img src=\"a.svg\" alt=\"&#34;&#62;&#60;b&#62;&#123;x&#125;\" width=\"720\" height=\"540\" />";
+        let image = "<img src=\"a.svg\" alt=\"&#34;&#62;&#60;b&#62;&#123;x&#125;\" width=\"720\" \
+                     height=\"540\" />";
         assert!(code.ends_with(&format!("{image}</picture></a></moving-parts>")), "{code}");
     }
 
     #[test]
     fn without_a_poster_the_caption_stays_and_the_height_is_reserved() {
         let free = code(None, None);
-        assert!(free.contains("srcSet=\"/figures/posters/blank.svg\" width=\"1\" height=\"540\""), "{free}");
-        assert!(free.ends_with("&#123;x&#125;</a></moving-parts>") && !free.contains("poster="), "{free}");
+        assert!(
+            free.contains("srcSet=\"/figures/posters/blank.svg\" width=\"1\" height=\"540\""),
+            "{free}"
+        );
+        assert!(
+            free.ends_with("&#123;x&#125;</a></moving-parts>") && !free.contains("poster="),
+            "{free}"
+        );
         let fixed = code(None, Some(420));
-        assert!(fixed.contains("width=\"1\" height=\"420\"") && !fixed.contains("heights="), "{fixed}");
+        assert!(
+            fixed.contains("width=\"1\" height=\"420\"") && !fixed.contains("heights="),
+            "{fixed}"
+        );
     }
 
     #[test]

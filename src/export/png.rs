@@ -24,8 +24,14 @@ pub fn write(rgba: &[u8], width: u32, height: u32, theme: Theme) -> Vec<u8> {
     let header = [&width.to_be_bytes()[..], &height.to_be_bytes(), &PIXEL_FORMAT].concat();
     let data = miniz_oxide::deflate::compress_to_vec_zlib(&rows, COMPRESSION);
     let colours = palette.colours.as_flattened();
-    [SIGNATURE, &chunk(b"IHDR", &header), &chunk(b"PLTE", colours), &chunk(b"IDAT", &data), &chunk(b"IEND", &[])]
-        .concat()
+    [
+        SIGNATURE,
+        &chunk(b"IHDR", &header),
+        &chunk(b"PLTE", colours),
+        &chunk(b"IDAT", &data),
+        &chunk(b"IEND", &[]),
+    ]
+    .concat()
 }
 
 fn chunk(kind: &[u8], data: &[u8]) -> Vec<u8> {

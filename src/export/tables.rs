@@ -14,32 +14,45 @@ fn cells<const N: usize>(cells: [&str; N]) -> Vec<String> {
 }
 
 /// Makes a table with the rows of all runs. If there are two runs, the first column names the run.
-fn table<const N: usize>(runs: &Runs, head: [&str; N], of: impl Fn(&dyn Player) -> Vec<Vec<String>>) -> Table {
+fn table<const N: usize>(
+    runs: &Runs,
+    head: [&str; N],
+    of: impl Fn(&dyn Player) -> Vec<Vec<String>>,
+) -> Table {
     let many = runs.len() > 1;
     let named = |name: &str, row: Vec<String>| match many {
         true => std::iter::once(name.to_string()).chain(row).collect(),
         false => row,
     };
-    let rows = runs.iter().flat_map(|(name, player)| of(*player).into_iter().map(|row| named(name, row)));
-    Table { rows: rows.collect(), head: named("run", cells(head)), numeric_columns: NUMERIC_COLUMNS }
+    let rows =
+        runs.iter().flat_map(|(name, player)| of(*player).into_iter().map(|row| named(name, row)));
+    Table {
+        rows: rows.collect(),
+        head: named("run", cells(head)),
+        numeric_columns: NUMERIC_COLUMNS,
+    }
 }
 
-/// The table of a topic that has its own, such as a calculator. In a comparison, the first column names the run.
+/// The table of a topic that has its own, such as a calculator. In a comparison, the first column
+/// names the run.
 pub fn of_topic(runs: &Runs) -> Option<Table> {
-    let tables = Vec::from_iter(runs.iter().filter_map(|(name, player)| Some((*name, player.table()?))));
+    let tables =
+        Vec::from_iter(runs.iter().filter_map(|(name, player)| Some((*name, player.table()?))));
     let (_, first) = tables.first()?;
     if runs.len() == 1 {
         return Some(first.clone());
     }
     let named = |name: &str, row: &[String]| [&[name.to_string()], row].concat();
     let alike = tables.iter().filter(|(_, table)| table.head == first.head);
-    let rows = alike.flat_map(|(name, table)| table.rows.iter().map(|row| named(name, row))).collect();
+    let rows =
+        alike.flat_map(|(name, table)| table.rows.iter().map(|row| named(name, row))).collect();
     Some(Table { head: named("run", &first.head), rows, numeric_columns: first.numeric_columns })
 }
 
 /// Converts a display-formatted number, such as 12,345 or −3, to machine-readable form.
 fn plain(text: &str) -> String {
-    let text: String = text.chars().filter(|c| *c != ',').map(|c| if c == '−' { '-' } else { c }).collect();
+    let text: String =
+        text.chars().filter(|c| *c != ',').map(|c| if c == '−' { '-' } else { c }).collect();
     text
 }
 
@@ -53,8 +66,8 @@ pub fn readouts(runs: &Runs) -> Table {
     table(runs, ["time_s", "kind", "key", "value", "unit", "what", "since_s"], |player| {
         let now = time::seconds(player.now());
         let readouts = player.readouts().into_iter().filter(|it| !it.label.is_empty()).map(|it| {
-            // If the text on the page is a number, it is exported with the page's rounding, in a form that programs can
-            // read.
+            // If the text on the page is a number, it is exported with the page's rounding, in a
+            // form that programs can read.
             let value = match decimal::parse(&plain(&it.text)) {
                 Some(_) => plain(&it.text),
                 None => it.text,
@@ -64,7 +77,9 @@ pub fn readouts(runs: &Runs) -> Table {
         });
         let checks = player.checks().into_iter().map(|check| {
             let (value, since) = match check.verdict {
-                Verdict::Holds if player.pending_reason(&check).is_some() => ("pending", String::new()),
+                Verdict::Holds if player.pending_reason(&check).is_some() => {
+                    ("pending", String::new())
+                }
                 Verdict::Holds => ("holds", String::new()),
                 Verdict::Broken(at, _) => ("broken", time::seconds(at)),
             };
@@ -83,7 +98,8 @@ pub fn events(runs: &Runs) -> Table {
                 Tone::Warn => "warning",
                 Tone::Bad => "broken",
             };
-            let about = event.subject.and_then(|subject| player.subject_name(subject)).unwrap_or_default();
+            let about =
+                event.subject.and_then(|subject| player.subject_name(subject)).unwrap_or_default();
             cells([&time::seconds(event.at), &event.head, &event.text, tone, &about])
         };
         player.events().iter().map(row).collect()
@@ -98,7 +114,9 @@ pub fn charts(runs: &Runs) -> Table {
 }
 
 fn points(chart: &Chart) -> Vec<Vec<String>> {
-    let row = |series: &str, x: &str, y: &str, of: (&str, &str)| cells([&chart.title, series, x, y, of.0, of.1]);
+    let row = |series: &str, x: &str, y: &str, of: (&str, &str)| {
+        cells([&chart.title, series, x, y, of.0, of.1])
+    };
     let line = |name: &str, points: &[(f64, f64)], of: (&str, &str)| {
         points.iter().map(|(x, y)| row(name, &number(*x), &number(*y), of)).collect::<Vec<_>>()
     };
@@ -106,13 +124,16 @@ fn points(chart: &Chart) -> Vec<Vec<String>> {
         Plot::Bars { bars, mean, limit, unit } => {
             let bar = bars.iter().map(|bar| row(&bar.label, "", &number(bar.value), ("", unit)));
             let mean = mean.iter().map(|mean| row("mean", "", &number(*mean), ("", unit)));
-            let limit = limit.iter().map(|(limit, name)| row(name, "", &number(*limit), ("", unit)));
+            let limit =
+                limit.iter().map(|(limit, name)| row(name, "", &number(*limit), ("", unit)));
             bar.chain(mean).chain(limit).collect()
         }
         Plot::Lines { x, y, series, marks } => {
             let of = (x.label.as_str(), y.label.as_str());
             let lines = series.iter().flat_map(|series| line(&series.name, &series.points, of));
-            lines.chain(marks.iter().flat_map(|mark| line(&mark.label, &[(mark.x, mark.y)], of))).collect()
+            lines
+                .chain(marks.iter().flat_map(|mark| line(&mark.label, &[(mark.x, mark.y)], of)))
+                .collect()
         }
         Plot::Curves { x, y, curves, .. } => {
             let of = (x.label.as_str(), y.label.as_str());
@@ -123,7 +144,8 @@ fn points(chart: &Chart) -> Vec<Vec<String>> {
             let place = |i: usize| (heads.across.get(i % columns), heads.down.get(i / columns));
             let cell = |(i, cell): (usize, &draw::chart::Cell)| {
                 let (across, down) = place(i);
-                let (across, down) = (across.map_or("", String::as_str), down.map_or("", String::as_str));
+                let (across, down) =
+                    (across.map_or("", String::as_str), down.map_or("", String::as_str));
                 row(down, across, &cell.lines.join("; "), ("", ""))
             };
             all.iter().enumerate().map(cell).collect()
@@ -149,8 +171,12 @@ mod tests {
     #[test]
     fn a_comparison_of_sheets_exports_both() {
         let state = crate::state::tests::open("#/capacity?sheet=x=3 TB&vs.sheet=x=4 TB");
-        let table = of_topic(&Vec::from_iter(["A", "B"].into_iter().zip(state.runs.iter()))).unwrap();
-        assert_eq!(Vec::from_iter(table.rows.iter().map(|row| [&row[0], &row[3]])), [["A", "3 TB"], ["B", "4 TB"]]);
+        let table =
+            of_topic(&Vec::from_iter(["A", "B"].into_iter().zip(state.runs.iter()))).unwrap();
+        assert_eq!(
+            Vec::from_iter(table.rows.iter().map(|row| [&row[0], &row[3]])),
+            [["A", "3 TB"], ["B", "4 TB"]]
+        );
     }
 
     #[test]
@@ -159,11 +185,18 @@ mod tests {
         let table = readouts(&[("", &*player)]);
         for readout in player.readouts().into_iter().filter(|it| !it.label.is_empty()) {
             let row = table.rows.iter().find(|row| row[2] == readout.key).expect("each has a row");
-            assert_eq!((row[0].as_str(), row[1].as_str(), &row[5]), ("0.03", "figure", &readout.label));
+            assert_eq!(
+                (row[0].as_str(), row[1].as_str(), &row[5]),
+                ("0.03", "figure", &readout.label)
+            );
             assert!(row[3] == readout.text || decimal::parse(&row[3]).is_some(), "{row:?}");
         }
         for check in player.checks() {
-            let row = table.rows.iter().find(|row| row[1] == "check" && row[2] == check.key).expect("each has a row");
+            let row = table
+                .rows
+                .iter()
+                .find(|row| row[1] == "check" && row[2] == check.key)
+                .expect("each has a row");
             let broken = check.verdict != Verdict::Holds;
             assert_eq!((row[3] == "broken", row[6].is_empty()), (broken, !broken), "{row:?}");
         }
@@ -171,17 +204,27 @@ mod tests {
 
     #[test]
     fn events_and_charts_have_a_row_each() {
-        for fragment in
-            [BROKEN, "#/hash-ring?do=2s:add;5s:crash(3)&t=6.2", "#/kafka?do=9s:crash(2)&t=20", "#/cache?t=9"]
-        {
+        for fragment in [
+            BROKEN,
+            "#/hash-ring?do=2s:add;5s:crash(3)&t=6.2",
+            "#/kafka?do=9s:crash(2)&t=20",
+            "#/cache?t=9",
+        ] {
             let player = player(fragment);
             assert_eq!(events(&[("", &*player)]).rows.len(), player.events().len(), "{fragment}");
             let table = charts(&[("", &*player)]);
             for chart in player.charts() {
-                assert!(table.rows.iter().any(|row| row[0] == chart.title), "{fragment}: {}", chart.title);
+                assert!(
+                    table.rows.iter().any(|row| row[0] == chart.title),
+                    "{fragment}: {}",
+                    chart.title
+                );
             }
             for row in &table.rows {
-                assert!(row[3].is_empty() || decimal::parse(&row[3]).is_some() || row[4].is_empty(), "{row:?}");
+                assert!(
+                    row[3].is_empty() || decimal::parse(&row[3]).is_some() || row[4].is_empty(),
+                    "{row:?}"
+                );
             }
         }
     }
@@ -192,7 +235,10 @@ mod tests {
         let table = readouts(&[("A", &*a), ("B: W: 1", &*b)]);
         assert_eq!(table.head[0], "run");
         assert!(table.rows.iter().all(|row| row.len() == table.head.len()));
-        assert!(table.rows.iter().any(|row| row[0] == "A") && table.rows.iter().any(|row| row[0] == "B: W: 1"));
+        assert!(
+            table.rows.iter().any(|row| row[0] == "A")
+                && table.rows.iter().any(|row| row[0] == "B: W: 1")
+        );
     }
 
     #[test]

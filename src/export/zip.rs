@@ -18,8 +18,10 @@ fn archive(files: &[File]) -> Result<Vec<u8>, rawzip::Error> {
     for (path, bytes) in files {
         let is_compressed = path.ends_with(".gif") || path.ends_with(".png");
         let level = if is_compressed { NO_COMPRESSION } else { FASTEST_COMPRESSION };
-        let (mut entry, config) =
-            archive.new_file(path.as_str()).compression_method(CompressionMethod::DEFLATE).start()?;
+        let (mut entry, config) = archive
+            .new_file(path.as_str())
+            .compression_method(CompressionMethod::DEFLATE)
+            .start()?;
         entry.write_all(&miniz_oxide::deflate::compress_to_vec(bytes, level))?;
         let mut checksum = config.wrap(io::sink());
         checksum.write_all(bytes)?;

@@ -19,17 +19,16 @@ pub struct OurCourse<'a> {
 impl Courses<'_> {
     /// The course that a link names or holds; `None` if it does neither.
     pub fn in_link(&self, link: &Link) -> Option<Result<Course, String>> {
-        let (key, value) = link.parts.iter().rfind(|(key, _)| key == NAME_KEY || key == TEXT_KEY)?;
+        let (key, value) =
+            link.parts.iter().rfind(|(key, _)| key == NAME_KEY || key == TEXT_KEY)?;
         let text = match self.ours.iter().find(|ours| ours.name == value) {
             _ if key == TEXT_KEY => link::packed::unpack(value).map_err(String::from),
             Some(ours) => Ok(ours.text.clone()),
             None => Err(format!("there is no course “{}”", link::shorten(value))),
         };
-        Some(
-            text.and_then(|text| {
-                course::read(&text, &self.lessons).map_err(|(line, why)| format!("line {line}: {why}"))
-            }),
-        )
+        Some(text.and_then(|text| {
+            course::read(&text, &self.lessons).map_err(|(line, why)| format!("line {line}: {why}"))
+        }))
     }
 }
 
@@ -46,7 +45,11 @@ pub fn read(file: &str) -> Option<Courses<'_>> {
             }),
             ["course", name, text] => {
                 let text = link::decode(text);
-                all.ours.push(OurCourse { name, course: course::read(&text, &all.lessons).ok()?, text });
+                all.ours.push(OurCourse {
+                    name,
+                    course: course::read(&text, &all.lessons).ok()?,
+                    text,
+                });
             }
             _ => return None,
         }
@@ -68,35 +71,56 @@ mod build {
     /// A reader who meets an exercise for the first time also watches its run, and reads why.
     const EXPLANATION_SECONDS: u32 = 20;
 
-    /// Reads the folder `courses/` of the clone. Fails with the file and line of a course's mistake.
+    /// Reads the folder `courses/` of the clone. Fails with the file and line of a course's
+    /// mistake.
     pub fn write() -> io::Result<String> {
         let mut listed = Vec::new();
         for entry in TOPICS.iter().map(|topic| topic.entry) {
             let exercises = practice::library::of(entry.meta.slug)?;
             for lesson in (entry.lessons)() {
                 let minutes = minutes(lesson, entry.meta.pace);
-                let taught =
-                    exercises.iter().filter(|it| it.taught_in.as_ref().is_some_and(|(slug, _)| slug == lesson.slug));
-                let practice_seconds = taught.map(|exercise| exercise.seconds + EXPLANATION_SECONDS).sum();
-                listed.push(Listed { topic: entry.meta.slug, slug: lesson.slug, minutes, practice_seconds });
+                let taught = exercises.iter().filter(|it| {
+                    it.taught_in.as_ref().is_some_and(|(slug, _)| slug == lesson.slug)
+                });
+                let practice_seconds =
+                    taught.map(|exercise| exercise.seconds + EXPLANATION_SECONDS).sum();
+                listed.push(Listed {
+                    topic: entry.meta.slug,
+                    slug: lesson.slug,
+                    minutes,
+                    practice_seconds,
+                });
             }
         }
         let lesson = |it: &Listed| {
-            record(&["lesson", it.topic, it.slug, &it.minutes.to_string(), &it.practice_seconds.to_string()])
+            record(&[
+                "lesson",
+                it.topic,
+                it.slug,
+                &it.minutes.to_string(),
+                &it.practice_seconds.to_string(),
+            ])
         };
         let mut file = String::from_iter(listed.iter().map(lesson));
         let folder = explainer::clone_folder().join("courses");
-        let mut names =
-            Vec::from_iter(fs::read_dir(&folder)?.flatten().filter_map(|it| it.file_name().into_string().ok()));
+        let mut names = Vec::from_iter(
+            fs::read_dir(&folder)?.flatten().filter_map(|it| it.file_name().into_string().ok()),
+        );
         names.sort();
         for name in &names {
-            let Some((_, slug)) = name.strip_suffix(".md").and_then(|stem| stem.split_once('-')) else { continue };
+            let Some((_, slug)) = name.strip_suffix(".md").and_then(|stem| stem.split_once('-'))
+            else {
+                continue;
+            };
             let text = fs::read_to_string(folder.join(name))?;
             match course::read(&text, &listed) {
                 Ok(_) => file += &record(&["course", slug, &link::encode(&text)]),
-                // The course needs topics that this build lacks. The whole build follows, and names real mistakes.
+                // The course needs topics that this build lacks. The whole build follows, and names
+                // real mistakes.
                 Err(_) if cfg!(headline_only) => {}
-                Err((line, why)) => return Err(io::Error::other(format!("courses/{name}:{line}: {why}"))),
+                Err((line, why)) => {
+                    return Err(io::Error::other(format!("courses/{name}:{line}: {why}")));
+                }
             }
         }
         Ok(file)

@@ -31,29 +31,41 @@ pub fn main_topic(component: Component) -> &'static str {
     }
 }
 
-/// A link for each part in a picture of `scale-out`. `title_of` gives the title of a topic, if the build has it.
+/// A link for each part in a picture of `scale-out`. `title_of` gives the title of a topic, if the
+/// build has it.
 pub fn over(scene: &Scene, title_of: fn(&str) -> Option<&'static str>) -> Html {
     let number = |length: f32| trimmed(f64::from(length), 0);
     let mut opened = Vec::new();
     let door = |(shape, hit): (&Shape, &Rc<Hit>)| {
-        let component = *COMPONENTS.get((hit.subject.filter(|_| hit.act.is_none())?.id as usize).checked_sub(1)?)?;
+        let component = *COMPONENTS
+            .get((hit.subject.filter(|_| hit.act.is_none())?.id as usize).checked_sub(1)?)?;
 
         let topic = main_topic(component);
         let label = [component.names()[0], ": read “", title_of(topic)?, "”"].concat();
-        let (left, top, right, bottom) = opened.iter().try_fold(large_enough(shape.bounds()), beside)?;
+        let (left, top, right, bottom) =
+            opened.iter().try_fold(large_enough(shape.bounds()), beside)?;
         opened.push((left, top, right, bottom));
         let edges = [("x", left), ("y", top), ("width", right - left), ("height", bottom - top)];
-        let area = edges.iter().fold(tag("rect").attr("rx", "8"), |area, (name, it)| area.attr(name, &number(*it)));
-        Some(link(&address::article(topic)).label(&label).child(tag("title").text(&label)).child(area))
+        let area = edges
+            .iter()
+            .fold(tag("rect").attr("rx", "8"), |area, (name, it)| area.attr(name, &number(*it)));
+        Some(
+            link(&address::article(topic))
+                .label(&label)
+                .child(tag("title").text(&label))
+                .child(area),
+        )
     };
-    // The topmost part comes first, and keeps its room. The keyboard visits them as they were drawn.
+    // The topmost part comes first, and keeps its room. The keyboard visits them as they were
+    // drawn.
     let doors = Vec::from_iter(scene.hits().filter_map(door));
     let size = ["0 0 ", &number(scene.width), " ", &number(scene.height)].concat();
     tag("svg").class("doors").attr("viewBox", &size).children(doors.into_iter().rev())
 }
 
 fn large_enough((left, top, right, bottom): Edges) -> Edges {
-    let [across, down] = [right - left, bottom - top].map(|side| ((LEAST_SIDE - side).max(0.0) / 2.0).ceil());
+    let [across, down] =
+        [right - left, bottom - top].map(|side| ((LEAST_SIDE - side).max(0.0) / 2.0).ceil());
     (left - across, top - down, right + across, bottom + down)
 }
 

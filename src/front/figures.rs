@@ -1,10 +1,12 @@
-//! The live figures of the front page: the six of the first screen, and the system that grows. The build draws their
-//! stills from the same runs and sizes as the page, so that they come alive without a jump.
+//! The live figures of the front page: the six of the first screen, and the system that grows. The
+//! build draws their stills from the same runs and sizes as the page, so that they come alive
+//! without a jump.
 
 use explainer::View;
 use link::Link;
 
-/// The size of text in a figure that has the size of its still, and the least in any other, in pixels.
+/// The size of text in a figure that has the size of its still, and the least in any other, in
+/// pixels.
 const TEXT: f32 = 14.0;
 const SMALLEST_TEXT: f32 = 13.0;
 
@@ -59,32 +61,41 @@ pub static HEADLINES: [Headline; 6] = [
         name: "The hash ring",
         figure: Figure {
             topic: "hash-ring",
-            run: "names=shop&servers=3&vnodes=1&keys=24&do=0s:lookup(mug:9151);3.3s:add;8s:lookup(hat:224);\
-                  14s:lookup(lamp:231);20s:lookup(umbrella:1513);26s:lookup(mug:9151)&t=4.15",
+            run: "names=shop&servers=3&vnodes=1&keys=24&do=0s:lookup(mug:9151);3.3s:add;8s:\
+                  lookup(hat:224);14s:lookup(lamp:231);20s:lookup(umbrella:1513);26s:lookup(mug:\
+                  9151)&t=4.15",
             desk: Form { parts: &["mod-n"], ..DESK },
             phone: PHONE,
         },
         about: "A shop spreads its products, the “keys”, over its servers.",
-        presses: &[("Add a server", "add"), ("Crash a server", "crash(2)"), ("Add a server", "add")],
+        presses: &[
+            ("Add a server", "add"),
+            ("Crash a server", "crash(2)"),
+            ("Add a server", "add"),
+        ],
     },
     Headline {
         name: "Quorums",
         figure: Figure {
             topic: "quorum",
-            run: "n=5&w=3&r=3&delay=worst&do=0:write(1,x);100ms:write(1,x);135ms:read(2,x);200ms:write(1,x);\
-                  235ms:read(2,x);300ms:write(1,x);335ms:read(2,x)&t=153ms",
+            run: "n=5&w=3&r=3&delay=worst&do=0:write(1,x);100ms:write(1,x);135ms:read(2,x);200ms:\
+                  write(1,x);235ms:read(2,x);300ms:write(1,x);335ms:read(2,x)&t=153ms",
             desk: DESK,
             phone: PHONE,
         },
         about: "Five servers store one price. Any three are enough.",
-        presses: &[("Change the price", "write(1,x)"), ("Crash a server", "crash(3)"), ("Read the price", "read(2,x)")],
+        presses: &[
+            ("Change the price", "write(1,x)"),
+            ("Crash a server", "crash(3)"),
+            ("Read the price", "read(2,x)"),
+        ],
     },
     Headline {
         name: "Kafka rebalancing",
         figure: Figure {
             topic: "kafka",
-            run: "assignor=uniform&partitions=4&consumers=2&rate=5&process=200&copies=1&every=1000&session=12&net=250\
-                  &span=600&even=on&do=13s:join&t=18",
+            run: "assignor=uniform&partitions=4&consumers=2&rate=5&process=200&copies=1&\
+                  every=1000&session=12&net=250&span=600&even=on&do=13s:join&t=18",
             desk: Form { parts: &["producers", "coordinator"], ..DESK },
             phone: PHONE,
         },
@@ -95,8 +106,8 @@ pub static HEADLINES: [Headline; 6] = [
         name: "Cache strategies",
         figure: Figure {
             topic: "cache",
-            run: "seed=187138&write=around&capacity=5&rate=80&ttl=200&clients=2&span=6000&skew=120&warm=12&bound=200\
-                  &t=0.135",
+            run: "seed=187138&write=around&capacity=5&rate=80&ttl=200&clients=2&span=6000&\
+                  skew=120&warm=12&bound=200&t=0.135",
             desk: Form { parts: &["reads"], ..DESK },
             phone: PHONE,
         },

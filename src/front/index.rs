@@ -1,5 +1,6 @@
-//! Writes the file `search.txt`: a record for each page that can be found, followed by one for each of its passages with
-//! the stems of its words. A term of the glossary counts for the step that teaches it.
+//! Writes the file `search.txt`: a record for each page that can be found, followed by one for each
+//! of its passages with the stems of its words. A term of the glossary counts for the step that
+//! teaches it.
 
 use super::figures::HEADLINES;
 use super::search::words::{is_word, stems};
@@ -28,13 +29,18 @@ pub fn write() -> io::Result<String> {
         let entry = topic.entry;
         let (player, _) = (entry.open)(&Link { slug: entry.meta.slug.into(), ..Link::default() });
         file += &topic_records(topic, &*player);
-        let lessons = Outline::of((entry.lessons)()).chapters().filter(|lesson| !lesson.is_retired());
+        let lessons =
+            Outline::of((entry.lessons)()).chapters().filter(|lesson| !lesson.is_retired());
         file.extend(lessons.map(|lesson| lesson_records(entry.meta, lesson)));
-        file.extend(questions::of(entry).iter().map(|question| question_records(entry.meta, question)));
+        file.extend(
+            questions::of(entry).iter().map(|question| question_records(entry.meta, question)),
+        );
         file += &setting_records(&*player);
         file += &error_records(topic)?;
     }
-    file.extend(courses::read(&courses::write()?).iter().flat_map(|all| &all.ours).map(course_records));
+    file.extend(
+        courses::read(&courses::write()?).iter().flat_map(|all| &all.ours).map(course_records),
+    );
     Ok(file + &practice_records()?)
 }
 
@@ -58,7 +64,14 @@ impl Passage<'_> {
         let names = Vec::from_iter(self.names.iter().map(|name| stems(name).join(" ")));
         let names = names.join(&format!(" {PHRASE_SEPARATOR} "));
         let text = prose::blocks::plain(&self.texts.join("\n\n"), &[]);
-        record(&[&place.key(), self.title, self.written, &names, &unique_stems(self.heading), &unique_stems(&text)])
+        record(&[
+            &place.key(),
+            self.title,
+            self.written,
+            &names,
+            &unique_stems(self.heading),
+            &unique_stems(&text),
+        ])
     }
 }
 
@@ -87,12 +100,14 @@ fn topic_records(topic: &Registration, player: &dyn Player) -> String {
     let names = &[&names(meta.title, topic.listing.terms)[..], &[meta.slug]].concat();
     let mut records = page_record(Kind::Topic, &link, meta.title, meta.question, meta.slug);
     records +=
-        &Passage { title: "", written: meta.slug, names, heading: meta.question, texts: &texts }.record(Place::Names);
+        &Passage { title: "", written: meta.slug, names, heading: meta.question, texts: &texts }
+            .record(Place::Names);
     if topic.listing.category == Category::Planning && !player.text_label().is_empty() {
         let title = format!("{} calculator", capitalised(meta.slug));
         records += &page_record(Kind::Other, &link, &title, "Type your own numbers", meta.slug);
         records +=
-            &Passage { names: &[&title], texts: &[topic.listing.terms], ..Passage::default() }.record(Place::Names);
+            &Passage { names: &[&title], texts: &[topic.listing.terms], ..Passage::default() }
+                .record(Place::Names);
     }
     records
 }
@@ -100,15 +115,27 @@ fn topic_records(topic: &Registration, player: &dyn Player) -> String {
 fn lesson_records(meta: &Meta, lesson: &Lesson) -> String {
     let link = format!("#/{}?lesson={}", meta.slug, lesson.slug);
     let written = &address::page_of(meta.slug, lesson);
-    let mut records = page_record(Kind::Lesson, &link, lesson.title, &format!("Lesson in {}", meta.title), meta.slug);
+    let mut records = page_record(
+        Kind::Lesson,
+        &link,
+        lesson.title,
+        &format!("Lesson in {}", meta.title),
+        meta.slug,
+    );
     let names = &names(lesson.title, lesson.terms);
-    records += &Passage { written, names, heading: meta.title, ..Passage::default() }.record(Place::Names);
-    records.extend(lesson.reading_order().into_iter().map(|(index, _)| step_record(lesson, index)));
     records +=
-        &Passage { written, texts: &[lesson.opening, lesson.recap], ..Passage::default() }.record(Place::Summary);
+        &Passage { written, names, heading: meta.title, ..Passage::default() }.record(Place::Names);
+    records.extend(lesson.reading_order().into_iter().map(|(index, _)| step_record(lesson, index)));
+    records += &Passage { written, texts: &[lesson.opening, lesson.recap], ..Passage::default() }
+        .record(Place::Summary);
     if !lesson.in_practice.is_empty() {
-        records += &Passage { title: IN_PRACTICE, written, texts: &[lesson.in_practice], ..Passage::default() }
-            .record(Place::RealSystems);
+        records += &Passage {
+            title: IN_PRACTICE,
+            written,
+            texts: &[lesson.in_practice],
+            ..Passage::default()
+        }
+        .record(Place::RealSystems);
     }
     records
 }
@@ -116,43 +143,68 @@ fn lesson_records(meta: &Meta, lesson: &Lesson) -> String {
 fn step_record(lesson: &Lesson, index: usize) -> String {
     let step = &lesson.steps[index];
     let link = link::write(&lesson.link(index));
-    let terms = Vec::from_iter(glossary::terms().unwrap_or_default().iter().filter(|term| term.taught.1 == link));
+    let terms = Vec::from_iter(
+        glossary::terms().unwrap_or_default().iter().filter(|term| term.taught.1 == link),
+    );
     let names = &Vec::from_iter(terms.iter().flat_map(|term| term.title.split([':', ','])));
     let mut texts = vec![step.lead, step.prompt(), step.text];
     texts.extend(step.ask.iter().flat_map(|ask| ask.remarks));
     texts.extend(terms.iter().map(|term| term.definition.as_str()));
-    let written = &if step.is_told() { address::page_of(step.topic, lesson) } else { String::new() };
-    Passage { title: step.title, written, names, heading: step.title, texts: &texts }.record(Place::Step(index))
+    let written =
+        &if step.is_told() { address::page_of(step.topic, lesson) } else { String::new() };
+    Passage { title: step.title, written, names, heading: step.title, texts: &texts }
+        .record(Place::Step(index))
 }
 
 fn question_records(meta: &Meta, question: &Question) -> String {
     let link = format!("#/{}?{}={}", meta.slug, link::QUESTION_KEY, question.name);
     let mut texts = Vec::from_iter(question.metrics.iter().map(|metric| metric.label));
     texts.extend(question.settings.iter().flat_map(|setting| [setting.label, &setting.sentence]));
-    page_record(Kind::Question, &link, question.title, &format!("Explore {}", meta.title), meta.slug)
-        + &Passage { names: &[question.title], texts: &texts, ..Passage::default() }.record(Place::Question)
+    page_record(
+        Kind::Question,
+        &link,
+        question.title,
+        &format!("Explore {}", meta.title),
+        meta.slug,
+    ) + &Passage { names: &[question.title], texts: &texts, ..Passage::default() }
+        .record(Place::Question)
 }
 
-/// A record for each known error. It leads to the same run as a paste of the error does, or else to its lesson.
+/// A record for each known error. It leads to the same run as a paste of the error does, or else to
+/// its lesson.
 fn error_records(topic: &Registration) -> io::Result<String> {
     let mut records = String::new();
-    let Some(import) = topic.imports.iter().find(|it| it.key == diagnosis::IMPORT.key) else { return Ok(records) };
+    let Some(import) = topic.imports.iter().find(|it| it.key == diagnosis::IMPORT.key) else {
+        return Ok(records);
+    };
     let meta = topic.entry.meta;
-    let table = std::fs::read_to_string(explainer::topic_folder(meta.slug).join("src/import/errors.tsv"))?;
+    let table =
+        std::fs::read_to_string(explainer::topic_folder(meta.slug).join("src/import/errors.tsv"))?;
     for error in KnownError::all_in(table.leak()) {
         let name = error.samples().next().unwrap_or_default();
-        let (link, about) = match paste::read(import, name.as_bytes()).result.ok().and_then(|imported| imported.run) {
+        let (link, about) = match paste::read(import, name.as_bytes())
+            .result
+            .ok()
+            .and_then(|imported| imported.run)
+        {
             Some(run) => {
-                let run = revision::stamped(Link { slug: meta.slug.into(), ..*run }, meta.corrections.len());
+                let run = revision::stamped(
+                    Link { slug: meta.slug.into(), ..*run },
+                    meta.corrections.len(),
+                );
                 (link::write(&run), error.head.into())
             }
             None => {
                 let place = if error.lesson.is_empty() { meta.slug } else { error.lesson };
-                (format!("#/{}", place.replace('/', "?lesson=")), format!("{} Not simulated here.", error.head))
+                (
+                    format!("#/{}", place.replace('/', "?lesson=")),
+                    format!("{} Not simulated here.", error.head),
+                )
             }
         };
         records += &record(&[Kind::Error.key(), &link, &name, &about, meta.slug, error.phrases]);
-        records += &Passage { texts: &[error.head, error.reason], ..Passage::default() }.record(Place::Names);
+        records += &Passage { texts: &[error.head, error.reason], ..Passage::default() }
+            .record(Place::Names);
     }
     Ok(records)
 }
@@ -191,16 +243,30 @@ fn practice_records() -> io::Result<String> {
     ];
     let mut records = String::new();
     for ((page, title, about, terms), pictured) in PAGES.into_iter().zip(TOPICS) {
-        records += &page_record(Kind::Other, &["#/", page].concat(), title, about, pictured.entry.meta.slug);
-        records += &Passage { names: &names(title, terms), ..Passage::default() }.record(Place::Names);
+        records += &page_record(
+            Kind::Other,
+            &["#/", page].concat(),
+            title,
+            about,
+            pictured.entry.meta.slug,
+        );
+        records +=
+            &Passage { names: &names(title, terms), ..Passage::default() }.record(Place::Names);
     }
     for meta in TOPICS.iter().map(|topic| topic.entry.meta) {
         let exercises = practice::library::of(meta.slug)?.len();
         if exercises > 0 {
-            let (link, title) = (with_topics(PRACTICE, &[meta.slug]), format!("Test yourself: {}", meta.title));
-            records += &page_record(Kind::Other, &link, &title, &count(exercises, "question"), meta.slug);
-            records += &Passage { names: &[&title], heading: QUIZ, texts: &[meta.slug], ..Passage::default() }
-                .record(Place::Names);
+            let (link, title) =
+                (with_topics(PRACTICE, &[meta.slug]), format!("Test yourself: {}", meta.title));
+            records +=
+                &page_record(Kind::Other, &link, &title, &count(exercises, "question"), meta.slug);
+            records += &Passage {
+                names: &[&title],
+                heading: QUIZ,
+                texts: &[meta.slug],
+                ..Passage::default()
+            }
+            .record(Place::Names);
         }
     }
     Ok(records)
@@ -214,5 +280,6 @@ fn course_records(ours: &courses::OurCourse) -> String {
     };
     let names = &[title, ours.name, "course"];
     page_record(Kind::Other, &link, title, &format!("Course: {}", ours.course.summary(0)), topic)
-        + &Passage { names, texts: &[&ours.course.about], ..Passage::default() }.record(Place::Names)
+        + &Passage { names, texts: &[&ours.course.about], ..Passage::default() }
+            .record(Place::Names)
 }

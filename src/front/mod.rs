@@ -1,5 +1,6 @@
-//! The content of the front page. The build writes the page itself, and a file each for the courses, the recaps and
-//! the search. Those have one record per line, with tabs between its fields.
+//! The content of the front page. The build writes the page itself, and a file each for the
+//! courses, the recaps and the search. Those have one record per line, with tabs between its
+//! fields.
 
 pub mod courses;
 pub mod doors;

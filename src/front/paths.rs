@@ -1,4 +1,5 @@
-//! Our courses as paths with stops, which show how far the reader is. The build writes them for a newcomer.
+//! Our courses as paths with stops, which show how far the reader is. The build writes them for a
+//! newcomer.
 
 use super::courses::OurCourse;
 use crate::learning::LessonRef;
@@ -8,14 +9,17 @@ use crate::markup::{Html, address, div, icon, link, tag};
 
 pub const ARROW: &str = "M4 12h15M13 6l6 6-6 6";
 
-/// The first course has a picture for each lesson, and the others have a stop for each section. `picture` makes the
-/// element for a thumbnail's file.
+/// The first course has a picture for each lesson, and the others have a stop for each section.
+/// `picture` makes the element for a thumbnail's file.
 pub fn paths(all: &[OurCourse], progress: &Progress, picture: fn(&str) -> Html) -> Html {
     let first = all.first().map(|course| with_pictures(course, progress, picture));
-    div("courses").children(first).children(all.iter().skip(1).map(|course| with_sections(course, progress)))
+    div("courses")
+        .children(first)
+        .children(all.iter().skip(1).map(|course| with_sections(course, progress)))
 }
 
-/// Links to a lesson of a course. The page finds both again by these attributes, and notes the course.
+/// Links to a lesson of a course. The page finds both again by these attributes, and notes the
+/// course.
 fn lesson_link(ours: &OurCourse, item: &Item) -> Html {
     let index = ours.course.items().position(|other| other == item).unwrap_or(0);
     let address = address::in_article(&item.lesson.fragment(0));
@@ -24,7 +28,9 @@ fn lesson_link(ours: &OurCourse, item: &Item) -> Html {
 
 fn head(OurCourse { name, course, .. }: &OurCourse, progress: &Progress) -> Html {
     let title = tag("h3").child(link(&course::fragment_of_ours(name)).text(&course.title));
-    div("path-head").child(title).child(tag("p").text(&course.summary(progress.finished_in(course))))
+    div("path-head")
+        .child(title)
+        .child(tag("p").text(&course.summary(progress.finished_in(course))))
 }
 
 /// A stop stands for some lessons, and opens the first of them that is not finished.
@@ -32,14 +38,18 @@ fn stop(ours: &OurCourse, items: &[Item], progress: &Progress, content: [Html; 2
     let open = items.iter().find(|item| !progress.has_finished(&item.lesson));
     let (class, state) = match open {
         None => ("finished", ", finished"),
-        Some(_) if items.iter().any(|item| progress.of(&item.lesson).is_some()) => ("begun", ", begun"),
+        Some(_) if items.iter().any(|item| progress.of(&item.lesson).is_some()) => {
+            ("begun", ", begun")
+        }
         Some(_) => ("", ""),
     };
     let way = lesson_link(ours, open.or(items.first())?).children(content);
     let is_next = open.is_some() && open == progress.next_in(&ours.course);
     let way = if is_next { way.attr("aria-current", "step") } else { way };
     Some(
-        tag("li").class(class).child(way.children((!state.is_empty()).then(|| tag("span").class("heard").text(state)))),
+        tag("li").class(class).child(
+            way.children((!state.is_empty()).then(|| tag("span").class("heard").text(state))),
+        ),
     )
 }
 

@@ -12,7 +12,13 @@ pub fn read(file: &str) -> Option<Vec<TopicRecaps<'_>>> {
             ["topic", slug, title] => topics.push(TopicRecaps { slug, title, recaps: Vec::new() }),
             [kind @ ("main" | "deeper" | "retired"), lesson, name, text] => {
                 let depth = if kind == "main" { Depth::Main } else { Depth::Deeper };
-                topics.last_mut()?.recaps.push(Recap { lesson, depth, is_retired: kind == "retired", name, text });
+                topics.last_mut()?.recaps.push(Recap {
+                    lesson,
+                    depth,
+                    is_retired: kind == "retired",
+                    name,
+                    text,
+                });
             }
             _ => return None,
         }
@@ -32,7 +38,12 @@ pub fn write() -> String {
                 Depth::Deeper => "deeper",
             };
             for thing in practice::remember::takeaways(lesson) {
-                file += &super::record(&[kind, lesson.slug, &thing.name, &thing.text.replace(['\t', '\n'], " ")]);
+                file += &super::record(&[
+                    kind,
+                    lesson.slug,
+                    &thing.name,
+                    &thing.text.replace(['\t', '\n'], " "),
+                ]);
             }
         }
     }

@@ -1,6 +1,7 @@
 //! Compares what a reader types with the names of settings, whatever their case and punctuation.
 
-/// The parameter of a link that leads to the control of a setting: `#/kafka?find=max.poll.interval.ms`.
+/// The parameter of a link that leads to the control of a setting:
+/// `#/kafka?find=max.poll.interval.ms`.
 pub const FIND: &str = "find";
 
 /// The beginning of a name is enough if it has this many letters.
@@ -8,7 +9,10 @@ const SHORTEST_PREFIX: usize = 6;
 
 /// `max.poll.records`, `MAX_POLL_RECORDS` and `max poll records` all become `maxpollrecords`.
 pub fn normalised(name: &str) -> String {
-    name.chars().filter(char::is_ascii_alphanumeric).map(|letter| letter.to_ascii_lowercase()).collect()
+    name.chars()
+        .filter(char::is_ascii_alphanumeric)
+        .map(|letter| letter.to_ascii_lowercase())
+        .collect()
 }
 
 /// Whether a text is spelt like a key in a configuration file.
@@ -16,7 +20,8 @@ pub fn is_compound(text: &str) -> bool {
     text.contains(['.', '_', '-'])
 }
 
-/// Whether a query is this name or its beginning, or has it among other words, as a line of a configuration does.
+/// Whether a query is this name or its beginning, or has it among other words, as a line of a
+/// configuration does.
 pub fn asks_for(query: &str, name: &str) -> bool {
     let wanted = normalised(name);
     let typed = normalised(query.split(['=', ':']).next().unwrap_or_default());

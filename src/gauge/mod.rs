@@ -1,5 +1,6 @@
-//! Benchmarks that run both in native code and in the page. Their results have the same names in both, so that `cargo
-//! xtask bench` can compare them. The caller supplies a clock and a function that paints.
+//! Benchmarks that run both in native code and in the page. Their results have the same names in
+//! both, so that `cargo xtask bench` can compare them. The caller supplies a clock and a function
+//! that paints.
 
 pub mod models;
 mod scales;
@@ -29,7 +30,8 @@ pub struct BenchRunner<'a> {
 
 type Part = fn(&mut BenchRunner);
 
-/// All benchmarks, divided into parts. The page runs one part at a time, so that it is never blocked for long.
+/// All benchmarks, divided into parts. The page runs one part at a time, so that it is never
+/// blocked for long.
 pub const PARTS: [Part; 7] = [
     models::lookups,
     models::staleness,
@@ -67,7 +69,8 @@ impl BenchRunner<'_> {
     }
 }
 
-/// The results of the benchmarks as JSON for `cargo xtask bench`: a list of objects with name, value and unit.
+/// The results of the benchmarks as JSON for `cargo xtask bench`: a list of objects with name,
+/// value and unit.
 pub fn json(rows: &[Row]) -> String {
     let number = |value: f64| sim::decimal::fixed(value, 4);
     let row = |row: &Row| {

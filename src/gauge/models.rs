@@ -50,18 +50,23 @@ pub fn lookups(gauge: &mut BenchRunner) {
         let servers = servers(n);
         for (name, method) in methods(n) {
             let placement = Placement::build(&method, &servers);
-            // With rendezvous hashing, each look-up computes a score for every server. That takes longer, so fewer keys
-            // are looked up.
+            // With rendezvous hashing, each look-up computes a score for every server. That takes
+            // longer, so fewer keys are looked up.
             let count = if placement.needs_key() { keys.len() / n as usize } else { keys.len() };
             let keys = keys.get(..count).unwrap_or_default();
-            let look_up =
-                || keys.iter().map(|key| u64::from(placement.owner(key.as_bytes()).unwrap_or(0))).sum::<u64>();
+            let look_up = || {
+                keys.iter()
+                    .map(|key| u64::from(placement.owner(key.as_bytes()).unwrap_or(0)))
+                    .sum::<u64>()
+            };
             let value = keys.len() as f64 / gauge.median(look_up) * 1e3;
             gauge.row(format!("lookup, {name}, {n} servers"), value, "keys/s");
         }
         if n == 1_000 {
-            let placement = Placement::build(&Method::Ring { hash: HashFn::XxHash64, vnodes: 100 }, &servers);
-            let mut positions: Vec<u64> = keys.iter().map(|key| placement.position(key.as_bytes())).collect();
+            let placement =
+                Placement::build(&Method::Ring { hash: HashFn::XxHash64, vnodes: 100 }, &servers);
+            let mut positions: Vec<u64> =
+                keys.iter().map(|key| placement.position(key.as_bytes())).collect();
             positions.sort_unstable();
             let sweep = || {
                 let mut out = Vec::new();
@@ -82,20 +87,28 @@ pub fn staleness(gauge: &mut BenchRunner) {
             trials.step(TRIALS);
             trials.visible_after(1, 1, 0.999)
         });
-        gauge.row(format!("staleness, {}, N = 3", fitted.name()), f64::from(TRIALS) / value * 1e3, "trials/s");
+        gauge.row(
+            format!("staleness, {}, N = 3", fitted.name()),
+            f64::from(TRIALS) / value * 1e3,
+            "trials/s",
+        );
     }
 }
 
-/// Benchmarks the linearizability checker on histories of 1,000 operations by ten clients on one register. The cases
-/// vary in values (all distinct, or only five), unanswered writes (none, or 2%) and outcome (linearizable, violated
-/// near the end, or needing an exhaustive search).
+/// Benchmarks the linearizability checker on histories of 1,000 operations by ten clients on one
+/// register. The cases vary in values (all distinct, or only five), unanswered writes (none, or 2%)
+/// and outcome (linearizable, violated near the end, or needing an exhaustive search).
 pub fn histories(gauge: &mut BenchRunner) {
     for (values, lost) in [(1_000, 0), (1_000, 20), (5, 0), (5, 20)] {
         let good = sample::good(7, 10, 1_000, values, lost);
         let stale = sample::broken(&good).unwrap_or_default();
         let (lost_update, flicker) = (sample::lost_update(&good), sample::flicker(&good));
-        let all =
-            [("linearizable", good), ("stale read", stale), ("lost update", lost_update), ("every order", flicker)];
+        let all = [
+            ("linearizable", good),
+            ("stale read", stale),
+            ("lost update", lost_update),
+            ("every order", flicker),
+        ];
         for (name, history) in all {
             let history = Rc::new(history);
             let mut verdict = "";
@@ -108,7 +121,11 @@ pub fn histories(gauge: &mut BenchRunner) {
                     _ => "undecided",
                 };
             });
-            gauge.row(format!("history of 1,000, {values} values, {lost}‰ lost, {name}: {verdict}"), value, "ms");
+            gauge.row(
+                format!("history of 1,000, {values} values, {lost}‰ lost, {name}: {verdict}"),
+                value,
+                "ms",
+            );
         }
     }
 }
@@ -144,7 +161,11 @@ pub fn evictions(gauge: &mut BenchRunner) {
     }
     let best = || {
         let mut cache = Optimal::new(trace.len(), CAPACITY);
-        next_uses(&trace).into_iter().zip(0..).filter(|(next, at)| !cache.request(*at, *next)).count()
+        next_uses(&trace)
+            .into_iter()
+            .zip(0..)
+            .filter(|(next, at)| !cache.request(*at, *next))
+            .count()
     };
     let value = speed(gauge.median(best));
     gauge.row(format!("cache of {CAPACITY}, Bélády"), value, "requests/s");

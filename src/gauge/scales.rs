@@ -1,5 +1,5 @@
-//! Benchmarks of whole explainers in three sizes: opening a run, doing an action, drawing frames while it plays,
-//! seeking.
+//! Benchmarks of whole explainers in three sizes: opening a run, doing an action, drawing frames
+//! while it plays, seeking.
 
 use super::{BenchRunner, RUNS, median};
 use explainer::{Player, View};
@@ -26,11 +26,35 @@ const fn scale(
 }
 
 const SCALES: [BenchScenario; 14] = [
-    scale("hash-ring", "5 servers × 16, 1,000 keys", "servers=5&vnodes=16&keys=1000", "add", 1_000_000),
-    scale("hash-ring", "100 × 100, 10,000 keys", "servers=100&vnodes=100&keys=10000", "add", 1_000_000),
-    scale("hash-ring", "1,000 × 100, 100,000 keys", "servers=1000&vnodes=100&keys=100000", "add", 1_000_000),
+    scale(
+        "hash-ring",
+        "5 servers × 16, 1,000 keys",
+        "servers=5&vnodes=16&keys=1000",
+        "add",
+        1_000_000,
+    ),
+    scale(
+        "hash-ring",
+        "100 × 100, 10,000 keys",
+        "servers=100&vnodes=100&keys=10000",
+        "add",
+        1_000_000,
+    ),
+    scale(
+        "hash-ring",
+        "1,000 × 100, 100,000 keys",
+        "servers=1000&vnodes=100&keys=100000",
+        "add",
+        1_000_000,
+    ),
     scale("quorum", "5 nodes, one write", "", "write(1,x)", 1_000),
-    scale("quorum", "7 nodes, 4 clients, 40/s", "nodes=7&clients=4&load=40&span=2000", "crash(2)", 400_000),
+    scale(
+        "quorum",
+        "7 nodes, 4 clients, 40/s",
+        "nodes=7&clients=4&load=40&span=2000",
+        "crash(2)",
+        400_000,
+    ),
     scale(
         "quorum",
         "9 nodes, 8 clients, 500/s",
@@ -40,9 +64,21 @@ const SCALES: [BenchScenario; 14] = [
     ),
     scale("kafka", "6 partitions × 3 consumers", "", "join", 12_000_000),
     scale("kafka", "24 × 8, 100/s", "partitions=24&consumers=8&rate=100", "join", 12_000_000),
-    scale("kafka", "500 × 100, 1,000/s", "partitions=500&consumers=100&rate=1000&process=80", "crash(3)", 12_000_000),
+    scale(
+        "kafka",
+        "500 × 100, 1,000/s",
+        "partitions=500&consumers=100&rate=1000&process=80",
+        "crash(3)",
+        12_000_000,
+    ),
     scale("cache", "24 keys, 200/s", "", "write(1,1)", 400_000),
-    scale("cache", "3 nodes, 400 keys, 2,000/s", "nodes=3&keys=400&capacity=40&rate=2000", "crash(1)", 400_000),
+    scale(
+        "cache",
+        "3 nodes, 400 keys, 2,000/s",
+        "nodes=3&keys=400&capacity=40&rate=2000",
+        "crash(1)",
+        400_000,
+    ),
     scale(
         "cache",
         "4 nodes, 4,000 keys, 5,000/s",
@@ -51,7 +87,13 @@ const SCALES: [BenchScenario; 14] = [
         400_000,
     ),
     scale("lsm-tree", "100,000 operations", "keys=20000&ops=100000", "get(7)", 10_000_000),
-    scale("b-tree", "100,000 random keys", "keys=100000&pages=4k&cache=200&ops=4000", "find(7)", 2_000_000),
+    scale(
+        "b-tree",
+        "100,000 random keys",
+        "keys=100000&pages=4k&cache=200&ops=4000",
+        "find(7)",
+        2_000_000,
+    ),
 ];
 
 /// How many frames of a playing run are measured, at 60 frames per second.
@@ -90,7 +132,8 @@ pub fn run(gauge: &mut BenchRunner) {
         gauge.row(what("first frame after the action"), after, "ms");
         // The virtual time between two frames at 60 frames per second.
         let step = entry.meta.pace / 60;
-        let all: Vec<f64> = (1..=FRAMES).map(|i| frame(gauge, &mut *player, at + i * step)).collect();
+        let all: Vec<f64> =
+            (1..=FRAMES).map(|i| frame(gauge, &mut *player, at + i * step)).collect();
         let longest = all.iter().copied().fold(0.0, f64::max);
         gauge.row(what("frame"), median(all), "ms");
         gauge.row(what("longest of 120 frames"), longest, "ms");
@@ -98,7 +141,9 @@ pub fn run(gauge: &mut BenchRunner) {
         let mut random = 7u64;
         let mut times = Vec::new();
         for _ in 0..SEEKS {
-            random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+            random = random
+                .wrapping_mul(6_364_136_223_846_793_005)
+                .wrapping_add(1_442_695_040_888_963_407);
             let to = (random >> 33) % player.end().max(1);
             times.push(gauge.ms(|| player.seek(to)));
         }
@@ -124,11 +169,17 @@ fn studies(gauge: &mut BenchRunner) {
 /// Seeking in a run of ten minutes with an action every 12 s, for hash rings of three sizes.
 fn seeks_in_ten_minutes(gauge: &mut BenchRunner) {
     let Some(entry) = gauge.entry("hash-ring") else { return };
-    for BenchScenario { name, query, .. } in SCALES.into_iter().filter(|scale| scale.slug == "hash-ring") {
+    for BenchScenario { name, query, .. } in
+        SCALES.into_iter().filter(|scale| scale.slug == "hash-ring")
+    {
         let act = |i: u32| {
             let server = i / 4 % 5 + 1;
-            let acts =
-                ["add".into(), format!("crash({server})"), format!("lookup(user:{i})"), format!("restart({server})")];
+            let acts = [
+                "add".into(),
+                format!("crash({server})"),
+                format!("lookup(user:{i})"),
+                format!("restart({server})"),
+            ];
             let act = acts.into_iter().nth(i as usize % 4).unwrap_or_default();
             format!("{}s:{act}", i * 12 + 1)
         };
@@ -136,7 +187,8 @@ fn seeks_in_ten_minutes(gauge: &mut BenchRunner) {
         let (link, _) = link::parse(&format!("#/hash-ring?{query}&do={}", acts.join(";")));
         let mut player = (entry.open)(&link).0;
         let end = player.end();
-        let times: Vec<f64> = (0..200u64).map(|i| gauge.ms(|| player.seek(i * 7_919 % 200 * end / 200))).collect();
+        let times: Vec<f64> =
+            (0..200u64).map(|i| gauge.ms(|| player.seek(i * 7_919 % 200 * end / 200))).collect();
         let longest = times.iter().copied().fold(0.0, f64::max);
         gauge.row(format!("hash-ring, {name}: longest of 200 seeks in ten minutes"), longest, "ms");
     }

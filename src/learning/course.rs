@@ -114,7 +114,11 @@ pub fn revision_up_to(fragment: &str, sections: usize) -> String {
 }
 
 fn fragment(key: &str, value: &str) -> String {
-    link::write(&Link { slug: SLUG.into(), parts: vec![(key.into(), value.into())], ..Link::default() })
+    link::write(&Link {
+        slug: SLUG.into(),
+        parts: vec![(key.into(), value.into())],
+        ..Link::default()
+    })
 }
 
 /// “45 min”, “3 h 10 min”.
@@ -129,20 +133,25 @@ pub fn duration(minutes: u32) -> String {
 /// The text of a line such as `- text` or `2. text`.
 fn list_item(line: &str) -> Option<&str> {
     let after_number = line.trim_start_matches(|letter: char| letter.is_ascii_digit());
-    let signs: &[char] = if after_number.len() < line.len() { &['.', ')'] } else { &['-', '*', '+'] };
+    let signs: &[char] =
+        if after_number.len() < line.len() { &['.', ')'] } else { &['-', '*', '+'] };
     after_number.strip_prefix(signs)?.strip_prefix(' ').map(str::trim)
 }
 
 /// The words and the target of an item that is a link, and the text after it.
 fn linked(item: &str) -> Option<(&str, &str, &str)> {
     match bracketed(item)? {
-        (Piece::Link(words, target) | Piece::About(words, target), after) => Some((words, target, after)),
+        (Piece::Link(words, target) | Piece::About(words, target), after) => {
+            Some((words, target, after))
+        }
         _ => None,
     }
 }
 
 fn lines(text: &str) -> impl Iterator<Item = &str> {
-    text.trim_start_matches('\u{feff}').split(if text.contains('\n') { '\n' } else { '\r' }).map(str::trim)
+    text.trim_start_matches('\u{feff}')
+        .split(if text.contains('\n') { '\n' } else { '\r' })
+        .map(str::trim)
 }
 
 /// Word processors and web pages turn spaces into no-break spaces.
@@ -154,17 +163,21 @@ fn with_plain_spaces(text: &str) -> String {
 pub fn is_course(text: &str) -> bool {
     let text = with_plain_spaces(text);
     let items = || lines(&text).filter_map(list_item);
-    items().any(|item| item.starts_with('[')) && !items().any(|item| item.to_ascii_lowercase().starts_with("run:"))
+    items().any(|item| item.starts_with('['))
+        && !items().any(|item| item.to_ascii_lowercase().starts_with("run:"))
 }
 
-/// Puts lessons into the course that names their files, so that the course is one text. Each is `(name, Markdown)`.
-/// A course goes to students, so its lessons lose their speaker's notes.
+/// Puts lessons into the course that names their files, so that the course is one text. Each is
+/// `(name, Markdown)`. A course goes to students, so its lessons lose their speaker's notes.
 pub fn with_files(text: &str, lessons: &[(String, String)]) -> String {
     let filled = |line: &str| {
         let (_, target, _) = linked(list_item(line)?)?;
         let name = link::decode(target.rsplit('/').next()?);
         let address = match lessons.iter().find(|(file, _)| *file == name) {
-            Some((_, text)) => LessonRef::Own(speaker_notes::removed_from(text).unwrap_or(text.clone())).fragment(0),
+            Some((_, text)) => {
+                LessonRef::Own(speaker_notes::removed_from(text).unwrap_or(text.clone()))
+                    .fragment(0)
+            }
             None => address_without_notes(target)?,
         };
         Some(line.replacen(&format!("]({target})"), &format!("]({address})"), 1))
@@ -183,7 +196,13 @@ fn address_without_notes(address: &str) -> Option<String> {
 /// `ours` are the lessons that a course may name without their minutes.
 pub fn read(text: &str, ours: &[Listed]) -> Result<Course, LineError> {
     if text.len() > MOST_BYTES {
-        return Err((1, format!("a course may have {} bytes with its lessons; split it", grouped(MOST_BYTES as i64))));
+        return Err((
+            1,
+            format!(
+                "a course may have {} bytes with its lessons; split it",
+                grouped(MOST_BYTES as i64)
+            ),
+        ));
     }
     let text = with_plain_spaces(text);
     let mut lines = lines(&text).zip(1..).filter(|(line, _)| !line.is_empty());
@@ -196,7 +215,11 @@ pub fn read(text: &str, ours: &[Listed]) -> Result<Course, LineError> {
     }
     match course.items().count() {
         1.. => Ok(course),
-        0 => Err((1, "the course has no lesson; add a line such as “- [The ring](#/hash-ring?lesson=shop)”".into())),
+        0 => Err((
+            1,
+            "the course has no lesson; add a line such as “- [The ring](#/hash-ring?lesson=shop)”"
+                .into(),
+        )),
     }
 }
 
@@ -208,17 +231,26 @@ fn add_line(course: &mut Course, line: &str, ours: &[Listed]) -> Result<(), Stri
     if let Some(version) = in_head("Format") {
         return match version.parse::<u32>() {
             Ok(1..=FORMAT) => Ok(()),
-            Ok(0) | Err(_) => Err("write the version of the format as a number: “Format: 1”".into()),
-            Ok(_) => Err("this course was written for a newer version of Moving Parts; open it there".into()),
+            Ok(0) | Err(_) => {
+                Err("write the version of the format as a number: “Format: 1”".into())
+            }
+            Ok(_) => Err("this course was written for a newer version of Moving Parts; open it \
+                          there"
+                .into()),
         };
     }
     if let Some(author) = in_head("Author") {
         course.author = author.into();
     } else if line.starts_with('#') {
-        course.sections.push(Section { title: line.trim_start_matches('#').trim().into(), ..Section::default() });
+        course.sections.push(Section {
+            title: line.trim_start_matches('#').trim().into(),
+            ..Section::default()
+        });
     } else if let Some(text) = list_item(line) {
         if course.items().count() == MOST_LESSONS {
-            return Err(format!("a course may have {MOST_LESSONS} lessons; begin another one here"));
+            return Err(format!(
+                "a course may have {MOST_LESSONS} lessons; begin another one here"
+            ));
         }
         let item = item(text, ours)?;
         match course.sections.last_mut() {
@@ -228,7 +260,8 @@ fn add_line(course: &mut Course, line: &str, ours: &[Listed]) -> Result<(), Stri
     } else if line.contains("](") {
         return Err("a lesson stands in a list; begin its line with “- ”".into());
     } else {
-        let about = course.sections.last_mut().map_or(&mut course.about, |section| &mut section.about);
+        let about =
+            course.sections.last_mut().map_or(&mut course.about, |section| &mut section.about);
         about.extend([if about.is_empty() { "" } else { " " }, line]);
     }
     Ok(())
@@ -239,7 +272,10 @@ fn item(text: &str, ours: &[Listed]) -> Result<Item, String> {
         linked(text).ok_or("write a lesson as a link: “- [The ring](#/hash-ring?lesson=shop)”")?;
     let Some((lesson, _)) = LessonRef::in_address(target) else {
         return Err(match target.ends_with(".md") {
-            true => format!("the file {} is missing; open it together with the course", link::shorten(target)),
+            true => format!(
+                "the file {} is missing; open it together with the course",
+                link::shorten(target)
+            ),
             false => "this link opens no lesson; take the link from Share in the lesson".into(),
         });
     };
@@ -251,7 +287,8 @@ fn item(text: &str, ours: &[Listed]) -> Result<Item, String> {
         LessonRef::Own(_) => None,
         LessonRef::Ours { topic, slug } => {
             let listed = ours.iter().find(|it| it.topic == topic && it.slug == slug);
-            let missing = || format!("“{}” has no lesson “{}”", link::shorten(topic), link::shorten(slug));
+            let missing =
+                || format!("“{}” has no lesson “{}”", link::shorten(topic), link::shorten(slug));
             Some(listed.ok_or_else(missing)?)
         }
     };
@@ -261,6 +298,12 @@ fn item(text: &str, ours: &[Listed]) -> Result<Item, String> {
         None if given.is_empty() => measured.map(|it| it.minutes),
         None => None,
     };
-    let minutes = minutes.ok_or("end the line with the minutes that the lesson takes, such as “10 min”")?;
-    Ok(Item { title: title.into(), lesson, minutes, practice_seconds: measured.map_or(0, |it| it.practice_seconds) })
+    let minutes =
+        minutes.ok_or("end the line with the minutes that the lesson takes, such as “10 min”")?;
+    Ok(Item {
+        title: title.into(),
+        lesson,
+        minutes,
+        practice_seconds: measured.map_or(0, |it| it.practice_seconds),
+    })
 }

@@ -24,20 +24,25 @@ pub enum Opened {
 /// The text of a file in UTF-8, or in UTF-16 as Windows saves “Unicode”.
 pub fn text_of(bytes: &[u8]) -> Result<String, &'static str> {
     let utf16 = |rest: &[u8], unit: fn([u8; 2]) -> u16| {
-        char::decode_utf16(rest.as_chunks().0.iter().map(|pair| unit(*pair))).collect::<Result<String, _>>().ok()
+        char::decode_utf16(rest.as_chunks().0.iter().map(|pair| unit(*pair)))
+            .collect::<Result<String, _>>()
+            .ok()
     };
     let text = match bytes {
         [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
         [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
         _ => String::from_utf8(bytes.into()).ok(),
     };
-    let text = text.filter(|text| !text.contains('\0')).ok_or("this is not text in UTF-8; save it as that")?;
+    let text = text
+        .filter(|text| !text.contains('\0'))
+        .ok_or("this is not text in UTF-8; save it as that")?;
     Ok(text.trim_start_matches('\u{feff}').into())
 }
 
 /// Whether a file is meant as one of those. “# ” alone may also be a comment or the prompt of root.
 pub fn is_for_learning(name: &str, text: &str) -> bool {
-    let is_part = |line: &str| ["## ", "- Format:", "- Run:"].iter().any(|start| line.starts_with(start));
+    let is_part =
+        |line: &str| ["## ", "- Format:", "- Run:"].iter().any(|start| line.starts_with(start));
     let is_lesson = text.trim_start().starts_with("# ") && text.lines().any(is_part);
     let is_saved_data = progress::is_progress(text) || backup::is_backup(text);
     name.to_lowercase().ends_with(".md") || is_lesson || course::is_course(text) || is_saved_data
@@ -55,7 +60,10 @@ pub fn recognise(mut files: Vec<(String, String)>) -> Result<Opened, String> {
         let text = course::with_files(&text, &files);
         return match text.len() <= course::MOST_BYTES {
             true => Ok(Opened::Course(text)),
-            false => Err(format!("a course may have {} KB with its lessons; split it", course::MOST_BYTES / 1_000)),
+            false => Err(format!(
+                "a course may have {} KB with its lessons; split it",
+                course::MOST_BYTES / 1_000
+            )),
         };
     }
     if !files.is_empty() && files.iter().all(|(_, text)| practice::is_exercise(text)) {
@@ -63,7 +71,11 @@ pub fn recognise(mut files: Vec<(String, String)>) -> Result<Opened, String> {
     }
     let (name, text) = match files.pop() {
         Some(file) if files.is_empty() => file,
-        _ => return Err("open one file at a time, several exercises, or a course together with its lessons".into()),
+        _ => {
+            return Err("open one file at a time, several exercises, or a course together with \
+                        its lessons"
+                .into());
+        }
     };
     if progress::is_progress(&text) {
         return Ok(Opened::Progress(text));

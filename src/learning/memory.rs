@@ -1,5 +1,5 @@
-//! How firmly a reader knows an exercise, and when it is due: FSRS-6 with its default parameters, for a retention of 90%.
-//! A right answer is its grade Good, and a wrong one Again.
+//! How firmly a reader knows an exercise, and when it is due: FSRS-6 with its default parameters,
+//! for a retention of 90%. A right answer is its grade Good, and a wrong one Again.
 //! <https://github.com/open-spaced-repetition/fsrs4anki/wiki/The-Algorithm>
 
 use super::progress::{DAY, Minutes};
@@ -8,8 +8,8 @@ use std::ops::RangeInclusive;
 
 /// The parameters, numbered as in the published formulas.
 const W: [f64; 21] = [
-    0.212, 1.2931, 2.3065, 8.2956, 6.4133, 0.8334, 3.0194, 0.001, 1.8722, 0.1666, 0.796, 1.4835, 0.0614, 0.2629,
-    1.6483, 0.6014, 1.8729, 0.5425, 0.0912, 0.0658, 0.1542,
+    0.212, 1.2931, 2.3065, 8.2956, 6.4133, 0.8334, 3.0194, 0.001, 1.8722, 0.1666, 0.796, 1.4835,
+    0.0614, 0.2629, 1.6483, 0.6014, 1.8729, 0.5425, 0.0912, 0.0658, 0.1542,
 ];
 const AGAIN: f64 = 1.0;
 const GOOD: f64 = 3.0;
@@ -38,7 +38,9 @@ impl Memory {
     pub(super) fn after(earlier: Option<&Memory>, is_right: bool, now: Minutes) -> Memory {
         let grade = if is_right { GOOD } else { AGAIN };
         let (stability, difficulty) = match earlier {
-            Some(earlier) => (earlier.next_stability(is_right, now), earlier.next_difficulty(grade)),
+            Some(earlier) => {
+                (earlier.next_stability(is_right, now), earlier.next_difficulty(grade))
+            }
             None => (if is_right { W[2] } else { W[0] }, first_difficulty(grade)),
         };
         Memory {
@@ -75,7 +77,10 @@ impl Memory {
             (0, true) => stability * same_day(GOOD).max(1.0),
             (0, false) => stability * same_day(AGAIN),
             (_, true) => {
-                let gain = exp(W[8]) * (11.0 - difficulty) * pow(stability, -W[9]) * (exp(W[10] * forgotten) - 1.0);
+                let gain = exp(W[8])
+                    * (11.0 - difficulty)
+                    * pow(stability, -W[9])
+                    * (exp(W[10] * forgotten) - 1.0);
                 stability * (1.0 + gain)
             }
             (_, false) => {
@@ -97,7 +102,9 @@ impl Memory {
     }
 
     pub(super) fn read(fields: &[&str]) -> Option<Memory> {
-        let [answer @ ("right" | "wrong"), at, stability, difficulty] = *fields else { return None };
+        let [answer @ ("right" | "wrong"), at, stability, difficulty] = *fields else {
+            return None;
+        };
         Some(Memory {
             answered_at: at.parse().ok()?,
             was_right: answer == "right",
@@ -128,23 +135,38 @@ fn millionths(value: f64, range: RangeInclusive<Millionths>) -> Millionths {
 mod tests {
     use super::*;
 
-    /// The share by which rounding to millionths may change a stability that was once as small as 0.001.
+    /// The share by which rounding to millionths may change a stability that was once as small as
+    /// 0.001.
     const ROUNDING: f64 = 0.0005;
 
     #[test]
     fn recorded_histories_get_the_same_schedule() {
-        let file = std::fs::read_to_string(explainer::clone_folder().join("tests/fsrs/recorded.txt")).unwrap();
+        let file =
+            std::fs::read_to_string(explainer::clone_folder().join("tests/fsrs/recorded.txt"))
+                .unwrap();
         let histories = Vec::from_iter(file.split("\n\n").skip(1));
         assert!(histories.len() >= 20);
         for history in histories {
             let mut earlier = None;
             for line in history.lines() {
                 let numbers = Vec::from_iter(line.split(' ').map(|it| it.parse::<f64>().unwrap()));
-                let [minute, right, stability, difficulty, days] = numbers[..] else { panic!("{line}") };
+                let [minute, right, stability, difficulty, days] = numbers[..] else {
+                    panic!("{line}")
+                };
                 let memory = Memory::after(earlier.as_ref(), right == 1.0, minute as Minutes);
-                assert!((fraction(memory.stability) / stability - 1.0).abs() < ROUNDING, "{line}: {memory:?}");
-                assert!((fraction(memory.difficulty) - difficulty).abs() < 0.00001, "{line}: {memory:?}");
-                assert_eq!(f64::from(memory.due()), minute + right * days * f64::from(DAY), "{line}: {memory:?}");
+                assert!(
+                    (fraction(memory.stability) / stability - 1.0).abs() < ROUNDING,
+                    "{line}: {memory:?}"
+                );
+                assert!(
+                    (fraction(memory.difficulty) - difficulty).abs() < 0.00001,
+                    "{line}: {memory:?}"
+                );
+                assert_eq!(
+                    f64::from(memory.due()),
+                    minute + right * days * f64::from(DAY),
+                    "{line}: {memory:?}"
+                );
                 earlier = Memory::read(&Vec::from_iter(memory.write().split('\t')));
             }
         }

@@ -1,4 +1,5 @@
-//! What readers and teachers keep: courses, progress, and the draft of a lesson. Nothing here knows the DOM or a clock.
+//! What readers and teachers keep: courses, progress, and the draft of a lesson. Nothing here knows
+//! the DOM or a clock.
 
 pub mod course;
 pub mod files;
@@ -31,7 +32,8 @@ impl LessonRef {
         }
     }
 
-    /// The lesson that a link opens, and its step counted from 0. `address` may be a whole address or a fragment.
+    /// The lesson that a link opens, and its step counted from 0. `address` may be a whole address
+    /// or a fragment.
     pub fn in_address(address: &str) -> Option<(LessonRef, usize)> {
         let mut link = link::parse(&address[address.find("#/")?..]).0;
         let step = link.lesson.as_ref().map_or(0, |(_, number)| number - 1);
@@ -46,13 +48,16 @@ impl LessonRef {
     pub fn fragment(&self, step: usize) -> String {
         link::write(&match self {
             LessonRef::Own(text) => own::link(text, step),
-            LessonRef::Ours { topic, slug } => {
-                Link { slug: topic.clone(), lesson: Some((slug.clone(), step + 1)), ..Link::default() }
-            }
+            LessonRef::Ours { topic, slug } => Link {
+                slug: topic.clone(),
+                lesson: Some((slug.clone(), step + 1)),
+                ..Link::default()
+            },
         })
     }
 
-    /// An own lesson stays the same lesson while its author mends it, as long as it keeps its title.
+    /// An own lesson stays the same lesson while its author mends it, as long as it keeps its
+    /// title.
     pub fn is_same(&self, other: &LessonRef) -> bool {
         match (self, other) {
             (LessonRef::Own(one), LessonRef::Own(other)) => title_of(one) == title_of(other),

@@ -1,5 +1,6 @@
-//! Which lessons a reader has finished, which predictions they have missed, and what they have practised. It is stored
-//! and saved as the same text: a first line with the version, then one record on each line, with tabs between its fields.
+//! Which lessons a reader has finished, which predictions they have missed, and what they have
+//! practised. It is stored and saved as the same text: a first line with the version, then one
+//! record on each line, with tabs between its fields.
 
 use super::LessonRef;
 use super::course::{Course, Item};
@@ -107,16 +108,30 @@ impl Progress {
     }
 
     /// Notes that the reader is at a step, and returns the record of that lesson.
-    pub fn visit(&mut self, lesson: LessonRef, title: &str, step: usize, now: Minutes) -> &mut Visit {
+    pub fn visit(
+        &mut self,
+        lesson: LessonRef,
+        title: &str,
+        step: usize,
+        now: Minutes,
+    ) -> &mut Visit {
         let known = self.lessons.iter().position(|visit| visit.lesson.is_same(&lesson));
         let earlier = known.map(|index| self.lessons.remove(index));
         let (is_finished, reached, missed) =
             earlier.map(|it| (it.is_finished, it.reached, it.missed)).unwrap_or_default();
-        self.lessons.push_mut(Visit { lesson, title: title.into(), step, is_finished, reached, at: now, missed })
+        self.lessons.push_mut(Visit {
+            lesson,
+            title: title.into(),
+            step,
+            is_finished,
+            reached,
+            at: now,
+            missed,
+        })
     }
 
-    /// Adds what another browser knows. Nothing that is finished or missed in either is lost. Of an exercise, the
-    /// later answer counts.
+    /// Adds what another browser knows. Nothing that is finished or missed in either is lost. Of an
+    /// exercise, the later answer counts.
     pub fn merge(&mut self, other: Progress) {
         self.course = self.course.take().or(other.course);
         for (id, memory) in other.exercises {
@@ -125,14 +140,18 @@ impl Progress {
             }
         }
         for mut visit in other.lessons {
-            if let Some(index) = self.lessons.iter().position(|known| known.lesson.is_same(&visit.lesson)) {
+            if let Some(index) =
+                self.lessons.iter().position(|known| known.lesson.is_same(&visit.lesson))
+            {
                 let mut older = self.lessons.remove(index);
                 if older.at > visit.at {
                     std::mem::swap(&mut older, &mut visit);
                 }
                 visit.is_finished |= older.is_finished;
                 visit.reached |= older.reached;
-                older.missed.retain(|missed| visit.missed.iter().all(|known| known.step != missed.step));
+                older
+                    .missed
+                    .retain(|missed| visit.missed.iter().all(|known| known.step != missed.step));
                 visit.missed.append(&mut older.missed);
             }
             let place = self.lessons.partition_point(|known| known.at <= visit.at);
@@ -142,10 +161,18 @@ impl Progress {
 
     pub fn write(&self) -> String {
         let mut lines = vec![format!("{HEAD}{FORMAT}")];
-        lines.extend(self.course.iter().map(|(title, fragment)| format!("course\t{}\t{fragment}", encode(title))));
+        lines.extend(
+            self.course
+                .iter()
+                .map(|(title, fragment)| format!("course\t{}\t{fragment}", encode(title))),
+        );
         for Visit { lesson, title, step, is_finished, reached, at, missed } in &self.lessons {
             let state = if *is_finished { "finished" } else { "begun" };
-            lines.push(format!("lesson\t{state}\t{at}\t{}\t{}", encode(title), lesson.fragment(*step)));
+            lines.push(format!(
+                "lesson\t{state}\t{at}\t{}\t{}",
+                encode(title),
+                lesson.fragment(*step)
+            ));
             if *reached != 0 {
                 lines.push(format!("reached\t{reached}"));
             }
@@ -162,13 +189,19 @@ impl Progress {
     /// Reads as much as it can, and names the first line that it could not read.
     pub fn read(text: &str) -> (Progress, Option<LineError>) {
         let mut progress = Progress::default();
-        let mut lines =
-            text.trim_start_matches('\u{feff}').split(['\n', '\r']).map(str::trim).filter(|it| !it.is_empty());
-        let refusal = match lines.next().and_then(|first| first.strip_prefix(HEAD)?.parse::<u32>().ok()) {
-            Some(1..=FORMAT) => None,
-            Some(0) | None => Some("this is not a file of progress from Moving Parts"),
-            Some(_) => Some("this progress was saved by a newer version of Moving Parts; open it there"),
-        };
+        let mut lines = text
+            .trim_start_matches('\u{feff}')
+            .split(['\n', '\r'])
+            .map(str::trim)
+            .filter(|it| !it.is_empty());
+        let refusal =
+            match lines.next().and_then(|first| first.strip_prefix(HEAD)?.parse::<u32>().ok()) {
+                Some(1..=FORMAT) => None,
+                Some(0) | None => Some("this is not a file of progress from Moving Parts"),
+                Some(_) => Some(
+                    "this progress was saved by a newer version of Moving Parts; open it there",
+                ),
+            };
         if let Some(why) = refusal {
             return (progress, Some((1, why.into())));
         }
@@ -189,7 +222,8 @@ impl Progress {
             }
             ["lesson", state @ ("finished" | "begun"), at, title, fragment] => {
                 let (lesson, step) = LessonRef::in_address(fragment)?;
-                self.visit(lesson, &decode(title), step, at.parse().ok()?).is_finished = state == "finished";
+                self.visit(lesson, &decode(title), step, at.parse().ok()?).is_finished =
+                    state == "finished";
             }
             ["missed", step, due, question] => {
                 let step = usize::from(step.parse::<u8>().ok()?.checked_sub(1)?);
@@ -208,7 +242,8 @@ impl Progress {
 }
 
 impl Visit {
-    /// Notes that the reader has come to the current step. The lesson is finished once they have been at all of `steps`.
+    /// Notes that the reader has come to the current step. The lesson is finished once they have
+    /// been at all of `steps`.
     pub fn reach(&mut self, steps: impl IntoIterator<Item = usize>) {
         self.reached |= bit(self.step);
         self.is_finished |= steps.into_iter().all(|step| self.has_reached(step));
@@ -223,8 +258,8 @@ impl Visit {
         (self.is_finished, self.reached) = (is_finished, 0);
     }
 
-    /// A wrong answer is asked again after some days. A right one settles that only when those days have passed, since
-    /// the reader has just seen the answer.
+    /// A wrong answer is asked again after some days. A right one settles that only when those days
+    /// have passed, since the reader has just seen the answer.
     pub fn answered(&mut self, question: &str, is_right: bool, now: Minutes) {
         let step = self.step;
         self.missed.retain(|missed| missed.step != step || is_right && missed.due > now);
@@ -259,7 +294,10 @@ mod tests {
         assert_eq!(progress.memory(EXERCISE).unwrap().due(), ANSWERED_AT + 2 * DAY);
         for stability in ["0", "2.3", "18446744073709551615"] {
             let (rest, damage) = Progress::read(&STORED.replace("2306500", stability));
-            assert_eq!((rest.memory(EXERCISE), rest.lessons.len(), damage.unwrap().0), (None, 3, 8));
+            assert_eq!(
+                (rest.memory(EXERCISE), rest.lessons.len(), damage.unwrap().0),
+                (None, 3, 8)
+            );
         }
     }
 
@@ -270,7 +308,10 @@ mod tests {
             here.practised(EXERCISE, false, at);
             here.practised("cache/other", true, at);
             here.merge(Progress::read(STORED).0);
-            assert_eq!((here.memory(EXERCISE).unwrap().was_right, here.memories().count()), (was_right, 2));
+            assert_eq!(
+                (here.memory(EXERCISE).unwrap().was_right, here.memories().count()),
+                (was_right, 2)
+            );
         }
     }
 

@@ -42,32 +42,42 @@ pub fn worth_asking(all: &[Exercise], progress: &Progress, now: Minutes) -> Vec<
     let is_worth = |exercise: &&Exercise| match exercise.id().and_then(|id| progress.memory(id)) {
         Some(memory) => memory.is_due(now),
         None => exercise.taught_in.as_ref().is_some_and(|(lesson, _)| {
-            progress.of(&LessonRef::Ours { topic: exercise.topic.clone(), slug: lesson.clone() }).is_some()
+            progress
+                .of(&LessonRef::Ours { topic: exercise.topic.clone(), slug: lesson.clone() })
+                .is_some()
         }),
     };
     all.iter().filter(is_worth).cloned().collect()
 }
 
 impl Round {
-    /// Takes the most urgent exercises. Quick ones alternate with calculations while there are both.
+    /// Takes the most urgent exercises. Quick ones alternate with calculations while there are
+    /// both.
     pub fn plan(pool: Vec<Exercise>, progress: &Progress, now: Minutes, seed: u64) -> Round {
         let mut order = Vec::from_iter(pool.iter().enumerate());
-        order.sort_by_key(|(index, exercise)| match exercise.id().and_then(|id| progress.memory(id)) {
-            Some(memory) if memory.is_due(now) => Urgency::DueSince(memory.due()),
-            Some(memory) => Urgency::DueAt(memory.due()),
-            None => {
-                let is_alike =
-                    |other: &&Exercise| other.topic == exercise.topic && other.is_quick() == exercise.is_quick();
-                Urgency::New(pool[..*index].iter().filter(is_alike).count())
+        order.sort_by_key(|(index, exercise)| {
+            match exercise.id().and_then(|id| progress.memory(id)) {
+                Some(memory) if memory.is_due(now) => Urgency::DueSince(memory.due()),
+                Some(memory) => Urgency::DueAt(memory.due()),
+                None => {
+                    let is_alike = |other: &&Exercise| {
+                        other.topic == exercise.topic && other.is_quick() == exercise.is_quick()
+                    };
+                    Urgency::New(pool[..*index].iter().filter(is_alike).count())
+                }
             }
         });
         order.truncate(QUESTIONS);
         let mut turns: Vec<Turn> = Vec::new();
         while !order.is_empty() {
             let wants_quick = turns.last().is_none_or(|last| !last.exercise.is_quick());
-            let (_, exercise) =
-                order.remove(order.iter().position(|(_, it)| it.is_quick() == wants_quick).unwrap_or(0));
-            turns.push(Turn { exercise: exercise.clone(), seed: seed.wrapping_add(turns.len() as u64), reply: None });
+            let (_, exercise) = order
+                .remove(order.iter().position(|(_, it)| it.is_quick() == wants_quick).unwrap_or(0));
+            turns.push(Turn {
+                exercise: exercise.clone(),
+                seed: seed.wrapping_add(turns.len() as u64),
+                reply: None,
+            });
         }
         Round { turns, place: 0 }
     }
@@ -78,8 +88,9 @@ impl Round {
 
     /// Whether the open exercise comes again in this round.
     pub fn returns(&self) -> bool {
-        self.current()
-            .is_some_and(|open| self.turns[self.place + 1..].iter().any(|turn| turn.exercise == open.exercise))
+        self.current().is_some_and(|open| {
+            self.turns[self.place + 1..].iter().any(|turn| turn.exercise == open.exercise)
+        })
     }
 
     pub fn is_at_last(&self) -> bool {
@@ -91,7 +102,9 @@ impl Round {
         let Some(turn) = self.turns.get_mut(self.place) else { return };
         turn.reply = Some(reply);
         let exercise = turn.exercise.clone();
-        if !reply.is_right && self.turns.iter().filter(|turn| turn.exercise == exercise).count() == 1 {
+        if !reply.is_right
+            && self.turns.iter().filter(|turn| turn.exercise == exercise).count() == 1
+        {
             self.turns.push(Turn { exercise, seed: new_seed, reply: None });
         }
     }
@@ -136,7 +149,9 @@ impl Round {
     /// `None` if the text is damaged, or names an exercise that the pool lacks.
     pub fn read(text: &str, pool: &[Exercise]) -> Option<Round> {
         let turn = |line: &str| {
-            let [name, seed, is_right, answer] = Vec::from_iter(line.split(' '))[..] else { return None };
+            let [name, seed, is_right, answer] = Vec::from_iter(line.split(' '))[..] else {
+                return None;
+            };
             let answer = match answer.strip_prefix('#') {
                 Some(index) => Some(Answer::Option(index.parse().ok()?)),
                 None => decimal::parse(answer).map(Answer::Number),
@@ -149,7 +164,10 @@ impl Round {
             })
         };
         let mut lines = text.lines();
-        Some(Round { place: lines.next()?.parse().ok()?, turns: lines.map(turn).collect::<Option<_>>()? })
+        Some(Round {
+            place: lines.next()?.parse().ok()?,
+            turns: lines.map(turn).collect::<Option<_>>()?,
+        })
     }
 }
 

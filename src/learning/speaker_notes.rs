@@ -5,8 +5,8 @@ use explainer::lesson::{is_wrapped, own, properties};
 use link::{Link, packed};
 use std::ops::Range;
 
-/// The lesson's Markdown without its notes, or `None` if it has none. All other lines stay as they were written, so this
-/// also works for a lesson with a mistake, and the copy is never too long.
+/// The lesson's Markdown without its notes, or `None` if it has none. All other lines stay as they
+/// were written, so this also works for a lesson with a mistake, and the copy is never too long.
 pub fn removed_from(text: &str) -> Option<String> {
     let mut lines = lines_of(text);
     // The page that opens the lesson names a fence that is never closed.
@@ -33,7 +33,8 @@ fn line_numbers_of_notes(mut rest: Lines) -> Vec<Range<usize>> {
         if line.is_code || !line.text.starts_with("##") {
             continue;
         }
-        // A text slide may begin with a list of its own, so an empty line ends the one under its title.
+        // A text slide may begin with a list of its own, so an empty line ends the one under its
+        // title.
         let mut has_run = true;
         while (has_run || !rest.is_at_empty_line())
             && let Some((first, item)) = rest.take(Line::item)
@@ -66,26 +67,46 @@ mod tests {
         for note in [NOTE, "* NOTES : Ask.\n", "- Notes: Ask,\n  wait,\nand go on.\n"] {
             for line_end in ["\n", "\r\n", "\r"] {
                 let text = LESSON.replace(NOTE, note).replace('\n', line_end);
-                assert!(explainer::lesson::parse(&text, "").unwrap().steps[0].metadata.notes.starts_with("Ask"));
+                assert!(
+                    explainer::lesson::parse(&text, "").unwrap().steps[0]
+                        .metadata
+                        .notes
+                        .starts_with("Ask")
+                );
                 assert_eq!(removed_from(&text).as_ref(), Some(&copy), "{note}");
             }
         }
-        assert_eq!(removed_from(&copy.replace("## not a step", "## not a step\n- Notes: code")), None);
+        assert_eq!(
+            removed_from(&copy.replace("## not a step", "## not a step\n- Notes: code")),
+            None
+        );
     }
 
     #[test]
     fn the_bullets_of_a_text_slide_stay() {
-        let slide = "# A\n\n- Format: 2\n\n## Bring\n\n- Run: none\n- Notes: Ask.\n\n- Notes\n- Notes\\: yours";
+        let slide = "# A\n\n\
+                     - Format: 2\n\n\
+                     ## Bring\n\n\
+                     - Run: none\n\
+                     - Notes: Ask.\n\n\
+                     - Notes\n\
+                     - Notes\\: yours";
         assert_eq!(removed_from(slide), Some(slide.replace("- Notes: Ask.\n", "")));
     }
 
     #[test]
     fn a_course_has_no_notes_from_a_file_or_a_link() {
-        let [plain, packed] = [LESSON, &packed::pack(LESSON)].map(|text| link::write(&own::link(text, 0)));
+        let [plain, packed] =
+            [LESSON, &packed::pack(LESSON)].map(|text| link::write(&own::link(text, 0)));
         for target in ["mine.md", &plain, &format!("https://example.org/{packed}")] {
             let text = format!("# A course\n- [Mine]({target}) 5 min");
-            let course = course::read(&course::with_files(&text, &[("mine.md".into(), LESSON.into())]), &[]).unwrap();
-            assert_eq!(course.sections[0].items[0].lesson, LessonRef::Own(LESSON.replace(NOTE, "")));
+            let course =
+                course::read(&course::with_files(&text, &[("mine.md".into(), LESSON.into())]), &[])
+                    .unwrap();
+            assert_eq!(
+                course.sections[0].items[0].lesson,
+                LessonRef::Own(LESSON.replace(NOTE, ""))
+            );
         }
     }
 }

@@ -1,5 +1,6 @@
-//! The addresses of pages and of their small pictures. A place in an article has the id `/raft/elect.2`, so its
-//! fragment scrolls there without scripts, and names the article where there is only one file.
+//! The addresses of pages and of their small pictures. A place in an article has the id
+//! `/raft/elect.2`, so its fragment scrolls there without scripts, and names the article where
+//! there is only one file.
 
 use explainer::Lesson;
 use explainer::lesson::Depth;
@@ -45,7 +46,8 @@ pub fn on_page(page: &str, place: &str) -> String {
 
 /// The place on a page that says what real systems do.
 pub fn real_systems(page: &str) -> String {
-    page.split_once(CHAPTER).map_or(REAL_SYSTEMS.into(), |(_, lesson)| [lesson, ".", REAL_SYSTEMS].concat())
+    page.split_once(CHAPTER)
+        .map_or(REAL_SYSTEMS.into(), |(_, lesson)| [lesson, ".", REAL_SYSTEMS].concat())
 }
 
 /// Where a step is read. If the article skips it, that is the head of its chapter.
@@ -67,11 +69,13 @@ pub fn step_name(lesson: &str, step: usize) -> String {
     format!("{lesson}.{}", step + 1)
 }
 
-/// Where an article has what a fragment such as `#/raft` or `#/raft?lesson=elect.2` opens. If the step is elsewhere, the
-/// article leads on to it.
+/// Where an article has what a fragment such as `#/raft` or `#/raft?lesson=elect.2` opens. If the
+/// step is elsewhere, the article leads on to it.
 pub fn in_article(fragment: &str) -> String {
     let link = link::parse(fragment).0;
-    let step = link.lesson.map(|(lesson, number)| ["#", &id(&link.slug, &step_name(&lesson, number - 1))].concat());
+    let step = link
+        .lesson
+        .map(|(lesson, number)| ["#", &id(&link.slug, &step_name(&lesson, number - 1))].concat());
     article(&link.slug) + &step.unwrap_or_default()
 }
 

@@ -5,7 +5,8 @@ use explainer::lesson::control::option_after;
 use explainer::lesson::{Control, Input, SheetNumber};
 use explainer::{Kind, Player, SettingSpec, Step, prose};
 
-/// Choices whose labels have at most this many letters in all stand side by side. Others are a list.
+/// Choices whose labels have at most this many letters in all stand side by side. Others are a
+/// list.
 const SHORT_CHOICES: usize = 34;
 
 /// One element for each of the step's controls, in their order, with the values of `run`.
@@ -22,7 +23,8 @@ pub fn control(control: &Control, run: &dyn Player) -> Html {
         div(&class).child(tag("span").class("control-name").child(words.line(label(usual))))
     };
     let slider = |usual, [min, max, position]: [i64; 3], value: &str| {
-        let input = tag("input").attr("type", "range").attr("autocomplete", "off").label(&name(usual));
+        let input =
+            tag("input").attr("type", "range").attr("autocomplete", "off").label(&name(usual));
         let places = [("min", min), ("max", max), ("value", position)];
         let input = places.iter().fold(input, |it, (key, place)| it.attr(key, &place.to_string()));
         frame(usual).child(tag("b").class("value").text(value)).child(input)
@@ -32,30 +34,41 @@ pub fn control(control: &Control, run: &dyn Player) -> Html {
             let ((min, max), value) = (spec.range(), run.setting_value(index));
             slider(spec.label, [min, max, value].map(|it| to_slider(&spec, it)), &spec.show(value))
         }
-        Ok(Input::Stops(stops)) => slider("", [0, stops.last() as i64, stops.own as i64], stops.label(stops.own)),
+        Ok(Input::Stops(stops)) => {
+            slider("", [0, stops.last() as i64, stops.own as i64], stops.label(stops.own))
+        }
         Ok(Input::SheetNumber { name }) => match SheetNumber::find(run, name) {
             Ok(number) => {
                 let position = number.position_in(run).unwrap_or(0);
-                slider(name, [0, number.values.len() as i64 - 1, position as i64], &number.value_in(run))
+                slider(
+                    name,
+                    [0, number.values.len() as i64 - 1, position as i64],
+                    &number.value_in(run),
+                )
             }
             Err(_) => tag("span"),
         },
-        Ok(Input::Choice { index, spec, options }) => {
-            frame(spec.label).child(choice(&spec, &options, run.setting_value(index)).label(&name(spec.label)))
-        }
-        Ok(Input::Toggle { index, options, .. }) => {
-            button("pill").text(option_after(&options, run.setting_value(index)).map_or("", |(_, label)| label))
-        }
+        Ok(Input::Choice { index, spec, options }) => frame(spec.label)
+            .child(choice(&spec, &options, run.setting_value(index)).label(&name(spec.label))),
+        Ok(Input::Toggle { index, options, .. }) => button("pill")
+            .text(option_after(&options, run.setting_value(index)).map_or("", |(_, label)| label)),
         Ok(Input::Button { .. }) => button("pill").text(&name("")),
         Ok(Input::Text { .. }) => {
-            let field = tag("input").class("text").label(&name("")).attr("placeholder", "Type here");
-            let field = field.attr("autocomplete", "off").attr("autocapitalize", "off").attr("enterkeyhint", "go");
+            let field =
+                tag("input").class("text").label(&name("")).attr("placeholder", "Type here");
+            let field = field
+                .attr("autocomplete", "off")
+                .attr("autocapitalize", "off")
+                .attr("enterkeyhint", "go");
             frame("").child(div("own-words").child(field).child(button("pill").text("Go")))
         }
         Ok(Input::Handles) => {
             const USUAL: &str = "Press a thing in the picture, or choose here";
-            frame(USUAL)
-                .child(div("handles").child(tag("select").label(&name(USUAL))).child(button("pill").text("Do it")))
+            frame(USUAL).child(
+                div("handles")
+                    .child(tag("select").label(&name(USUAL)))
+                    .child(button("pill").text("Do it")),
+            )
         }
         // The page names the mistake above the step.
         Err(_) => tag("span"),
@@ -64,7 +77,9 @@ pub fn control(control: &Control, run: &dyn Player) -> Html {
 
 fn choice(spec: &SettingSpec, options: &[(i64, String)], chosen: i64) -> Html {
     let all = |frame: fn(bool) -> Html| {
-        options.iter().map(move |(value, label)| frame(*value == chosen).attr("value", &spec.write(*value)).text(label))
+        options.iter().map(move |(value, label)| {
+            frame(*value == chosen).attr("value", &spec.write(*value)).text(label)
+        })
     };
     if options.iter().map(|(_, label)| label.len()).sum::<usize>() > SHORT_CHOICES {
         return tag("select").children(all(|is_chosen| tag("option").flag("selected", is_chosen)));
@@ -104,7 +119,8 @@ pub fn from_slider(spec: &SettingSpec, place: i64) -> i64 {
         Kind::Number { min, max, log: true, .. } => {
             let (low, high) = (libm::log(min.max(1) as f64), libm::log(max as f64));
             let value = libm::exp(low + place as f64 / SLIDER_STEPS * (high - low));
-            // A logarithmic slider rounds to two significant digits, except at its minimum and maximum.
+            // A logarithmic slider rounds to two significant digits, except at its minimum and
+            // maximum.
             let step = rounding_step(value as i64) as f64;
             spec.clamp((libm::round(value / step) * step) as i64)
         }

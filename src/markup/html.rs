@@ -1,4 +1,5 @@
-//! Builds HTML. Texts and the values of attributes are always escaped, so nothing that a user writes becomes markup.
+//! Builds HTML. Texts and the values of attributes are always escaped, so nothing that a user
+//! writes becomes markup.
 
 use draw::scene::{Scene, Token};
 use draw::theme::Theme;

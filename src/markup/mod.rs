@@ -1,5 +1,5 @@
-//! A lesson's parts as HTML. The build writes them into articles, and the page into its screens. In both places,
-//! `web::widgets` then makes them answer the reader.
+//! A lesson's parts as HTML. The build writes them into articles, and the page into its screens. In
+//! both places, `web::widgets` then makes them answer the reader.
 
 pub mod address;
 pub mod controls;
@@ -18,7 +18,8 @@ pub fn main_of(page: &str) -> Html {
     tag("main").attr("id", &address::id(page, address::CONTENT)).attr("tabindex", "-1")
 }
 
-/// Marks the content of the page `NAME.html`, so that `web::dom::written` can find it and show it in any other page.
+/// Marks the content of the page `NAME.html`, so that `web::dom::written` can find it and show it
+/// in any other page.
 pub fn written_page(name: &str, content: Html) -> String {
     let content = content.attr("id", &address::id(name, address::TOP)).attr("data-written", name);
     [address::MARKS[0], &content.written(), address::MARKS[1]].concat()

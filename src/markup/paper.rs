@@ -10,8 +10,8 @@ const CONTROLS: [&str; 4] = ["the slider", "both sliders", "press the button", "
 const CONNECTIVES: [&str; 6] = ["now ", "then ", "but ", "so ", "or ", "and "];
 const MARK: &str = "*(On screen)* ";
 
-/// The blocks of a text. A mere invitation to try something is left out. Any other sentence about the controls may carry
-/// a fact, so it stays, and is marked as being about the screen.
+/// The blocks of a text. A mere invitation to try something is left out. Any other sentence about
+/// the controls may carry a fact, so it stays, and is marked as being about the screen.
 pub fn blocks_on_paper(text: &str) -> Vec<Block<'_>> {
     let on_paper = |block| match block {
         Block::Paragraph(text) => Block::Paragraph(paragraph_on_paper(&text)),
@@ -51,18 +51,25 @@ fn sentences(text: &str) -> Vec<&str> {
 fn needs_screen(sentence: &str) -> bool {
     let sentence = sentence.to_ascii_lowercase();
     let begins_with_gesture = |clause: &str| {
-        let clause = CONNECTIVES.iter().fold(clause.trim(), |rest, word| rest.trim_start_matches(word));
+        let clause =
+            CONNECTIVES.iter().fold(clause.trim(), |rest, word| rest.trim_start_matches(word));
         GESTURES.iter().any(|gesture| clause.starts_with(gesture))
     };
-    sentence.split([',', ':', ';']).any(begins_with_gesture) || CONTROLS.iter().any(|name| sentence.contains(name))
+    sentence.split([',', ':', ';']).any(begins_with_gesture)
+        || CONTROLS.iter().any(|name| sentence.contains(name))
 }
 
 /// A second clause, a figure, a stressed word or a goal says more than “try it”.
 fn is_mere_invitation(sentence: &str) -> bool {
     let clauses = sentence.replace(", or ", " or ");
-    let has_goal = [" until ", " that "].iter().any(|word| sentence.trim_start_matches("Try that").contains(word));
+    let has_goal = [" until ", " that "]
+        .iter()
+        .any(|word| sentence.trim_start_matches("Try that").contains(word));
     let is_statement = sentence.starts_with("The ");
-    needs_screen(sentence) && !is_statement && !clauses.contains([',', ':', ';', '{', '*', '?']) && !has_goal
+    needs_screen(sentence)
+        && !is_statement
+        && !clauses.contains([',', ':', ';', '{', '*', '?'])
+        && !has_goal
 }
 
 #[cfg(test)]
@@ -75,7 +82,10 @@ mod tests {
             ("It takes 2.5 s. Try that with the slider.", "It takes 2.5 s."),
             ("Remove a server. Drag it off the ring, or press its button.", "Remove a server."),
             ("It is slow. Now drag A: B waits.", "It is slow. *(On screen)* Now drag A: B waits."),
-            ("It is slow. Drag A until it copes.", "It is slow. *(On screen)* Drag A until it copes."),
+            (
+                "It is slow. Drag A until it copes.",
+                "It is slow. *(On screen)* Drag A until it copes.",
+            ),
             ("Press A. Press B. Both fail.", "*(On screen)* Press A. Press B. Both fail."),
             ("No. The slider only moves work.", "No. *(On screen)* The slider only moves work."),
             ("You press a link. Each click counts.", "You press a link. Each click counts."),

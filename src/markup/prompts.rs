@@ -12,9 +12,12 @@ const SHORT_OPTION: usize = 15;
 pub fn options(ask: &Predict, names: &[String]) -> Html {
     let has_rows = ask.options.iter().any(|(label, _)| label.chars().count() > SHORT_OPTION);
     let option = |((label, _), number): (&(&str, f64), u32)| {
-        button("").attr("data-choice", &number.to_string()).child(tag("span").child(with_names_kept(label, names)))
+        button("")
+            .attr("data-choice", &number.to_string())
+            .child(tag("span").child(with_names_kept(label, names)))
     };
-    div(if has_rows { "answers rows" } else { "answers" }).children(ask.options.iter().zip(1..).map(option))
+    div(if has_rows { "answers rows" } else { "answers" })
+        .children(ask.options.iter().zip(1..).map(option))
 }
 
 pub fn task(task: &Task, words: Words) -> Html {
@@ -25,9 +28,15 @@ pub fn task(task: &Task, words: Words) -> Html {
 
 /// How a task stands, its hint, and the way to its solution.
 pub fn task_help(task: &Task, words: Words) -> Html {
-    let hint = tag("details").child(tag("summary").text("A hint")).child(tag("p").child(words.line(&task.hint)));
-    let state = div("row").child(tag("p").class("task-state").attr("role", "status")).child(reset_button());
-    div("task-help").child(state).child(hint).child(button("linkish solve").text("Skip, and show a solution"))
+    let hint = tag("details")
+        .child(tag("summary").text("A hint"))
+        .child(tag("p").child(words.line(&task.hint)));
+    let state =
+        div("row").child(tag("p").class("task-state").attr("role", "status")).child(reset_button());
+    div("task-help")
+        .child(state)
+        .child(hint)
+        .child(button("linkish solve").text("Skip, and show a solution"))
 }
 
 pub fn reset_button() -> Html {

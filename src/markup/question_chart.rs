@@ -1,4 +1,5 @@
-//! A question's curves as SVG. Positions are in per cent, so a curve is as wide as the slider below it.
+//! A question's curves as SVG. Positions are in per cent, so a curve is as wide as the slider below
+//! it.
 
 use super::{Html, div, fragment, tag};
 use questions::{Chart, Level, Metric, Nature, Series};
@@ -29,7 +30,8 @@ impl Axis {
     pub fn of(series: &Series) -> Axis {
         let metric = series.metric;
         let points = series.cells.iter().filter_map(|cell| cell.point());
-        let drawn = points.flat_map(|it| if metric.band.is_empty() { [it.mean; 2] } else { [it.low, it.high] });
+        let drawn = points
+            .flat_map(|it| if metric.band.is_empty() { [it.mean; 2] } else { [it.low, it.high] });
         let values = drawn.chain(metric.mark.map(|mark| mark.value));
         let low = if metric.is_logarithmic {
             // Half, so that the smallest value does not look like none.
@@ -43,10 +45,14 @@ impl Axis {
     /// Columns of bars with the same unit share one axis, so that their lengths can be compared.
     pub fn of_bars(chart: &Chart, series: &Series) -> Axis {
         let Metric { unit, is_logarithmic, .. } = *series.metric;
-        let is_comparable =
-            |other: &&Series| other.metric.unit == unit && other.metric.is_logarithmic == is_logarithmic;
-        let joined =
-            |one: Axis, other: Axis| Axis { low: one.low.min(other.low), high: one.high.max(other.high), ..one };
+        let is_comparable = |other: &&Series| {
+            other.metric.unit == unit && other.metric.is_logarithmic == is_logarithmic
+        };
+        let joined = |one: Axis, other: Axis| Axis {
+            low: one.low.min(other.low),
+            high: one.high.max(other.high),
+            ..one
+        };
         chart.series.iter().filter(is_comparable).map(Axis::of).fold(Axis::of(series), joined)
     }
 
@@ -95,21 +101,27 @@ fn curve(chart: &Chart, series: &Series, position: Option<usize>) -> Html {
         .children(levels)
         .child(band_label(series))
         .children(position.map(|stop| dot(series, &axis, stop)));
-    div(&["curve ", colour_class(series)].concat()).child(heading).child(div("curve-plot").child(plot))
+    div(&["curve ", colour_class(series)].concat())
+        .child(heading)
+        .child(div("curve-plot").child(plot))
 }
 
 /// The line and its band. Both have a gap where a point has no value.
 fn paths(series: &Series, axis: &Axis) -> Html {
     let stops = series.cells.len();
-    let points = Vec::from_iter(series.cells.iter().enumerate().map(|(stop, cell)| Some((stop, cell.point()?))));
-    let pair = |stop, value| [trimmed(x_of(stop, stops), 1), trimmed(axis.y(value), 1)].join(",") + " ";
+    let points = Vec::from_iter(
+        series.cells.iter().enumerate().map(|(stop, cell)| Some((stop, cell.point()?))),
+    );
+    let pair =
+        |stop, value| [trimmed(x_of(stop, stops), 1), trimmed(axis.y(value), 1)].join(",") + " ";
     let mut canvas = tag("svg").attr("viewBox", "0 0 100 100").attr("preserveAspectRatio", "none");
     for piece in points.split(Option::is_none).filter(|piece| !piece.is_empty()) {
         let piece = piece.iter().flatten();
         if !series.metric.band.is_empty() {
             let upper = piece.clone().map(|(stop, point)| pair(*stop, point.high));
             let lower = piece.clone().rev().map(|(stop, point)| pair(*stop, point.low));
-            canvas = canvas.child(tag("polygon").attr("points", &String::from_iter(upper.chain(lower))));
+            canvas =
+                canvas.child(tag("polygon").attr("points", &String::from_iter(upper.chain(lower))));
         }
         let line = String::from_iter(piece.map(|(stop, point)| pair(*stop, point.mean)));
         canvas = canvas.child(tag("polyline").attr("points", &line));
@@ -163,7 +175,9 @@ fn ticks(chart: &Chart) -> Html {
     let longest = stops.iter().map(|stop| stop.label.chars().count()).max().unwrap_or(0);
     // A label at an end reaches inwards by its whole width, and its neighbour by half.
     let stride = (last * (longest * 3 / 2 + TICK_GAP)).div_ceil(TICK_LETTERS);
-    let has_room = |index: usize| index == 0 || index == last || index.is_multiple_of(stride) && index + stride <= last;
+    let has_room = |index: usize| {
+        index == 0 || index == last || index.is_multiple_of(stride) && index + stride <= last
+    };
     let labelled = stops.iter().enumerate().filter(|(index, _)| has_room(*index));
     let labels = labelled.map(|(index, stop)| label(&stop.label, x_of(index, stops.len()), 80.0));
     let name = tag("p").text(&chart.scale.label);

@@ -26,19 +26,26 @@ pub enum Depth {
 pub fn neighbours(all: &[Topic], here: Topic) -> [Topic; 2] {
     let mut in_order: Vec<Topic> = Vec::new();
     for topic in all {
-        in_order.insert(in_order.partition_point(|earlier| earlier.category <= topic.category), *topic);
+        in_order
+            .insert(in_order.partition_point(|earlier| earlier.category <= topic.category), *topic);
     }
     let place = in_order.iter().position(|topic| topic.slug == here.slug);
-    place.map_or([here; 2], |place| [place + all.len() - 1, place + 1].map(|other| in_order[other % all.len()]))
+    place.map_or([here; 2], |place| {
+        [place + all.len() - 1, place + 1].map(|other| in_order[other % all.len()])
+    })
 }
 
 /// The first link of a page, which only the keyboard reaches.
 pub fn skip_link(page: &str) -> Html {
-    link(&["#", &address::id(page, address::CONTENT)].concat()).class("to-content").text("Skip to the content")
+    link(&["#", &address::id(page, address::CONTENT)].concat())
+        .class("to-content")
+        .text("Skip to the content")
 }
 
 pub fn logo_sign() -> Html {
-    let circle = |class, x, y, radius| tag("circle").class(class).attr("cx", x).attr("cy", y).attr("r", radius);
+    let circle = |class, x, y, radius| {
+        tag("circle").class(class).attr("cx", x).attr("cy", y).attr("r", radius)
+    };
     tag("svg").attr("viewBox", "0 0 24 24").attr("aria-hidden", "true").children([
         circle("ring", "12", "12", "9"),
         circle("fill-orange", "12", "3", "2.6"),
@@ -48,7 +55,11 @@ pub fn logo_sign() -> Html {
 }
 
 pub fn logo() -> Html {
-    link("index.html").class("mark").label("Moving Parts").child(logo_sign()).child(tag("span").text("Moving Parts"))
+    link("index.html")
+        .class("mark")
+        .label("Moving Parts")
+        .child(logo_sign())
+        .child(tag("span").text("Moving Parts"))
 }
 
 pub fn to_practice() -> Html {
@@ -67,38 +78,49 @@ pub fn search_field() -> Html {
 }
 
 fn menu(class: &str, label: &str, sign: &str) -> Html {
-    tag("details").class(class).child(tag("summary").label(label).child(icon(sign))).child(div("menu-list"))
+    tag("details")
+        .class(class)
+        .child(tag("summary").label(label).child(icon(sign)))
+        .child(div("menu-list"))
 }
 
 pub fn search_menu() -> Html {
     menu("menu search-menu", "Search", LENS)
 }
 
-/// `read` is the address to which “Read” leads. The page fills the menu `.more-menu` and the place of the search.
+/// `read` is the address to which “Read” leads. The page fills the menu `.more-menu` and the place
+/// of the search.
 pub fn top_bar(all: &[Topic], here: Topic, depth: Depth, read: &str) -> Html {
     let all_topics = || link(&address::on_front_page(address::ALL_TOPICS)).text("All topics");
     let marked = |way: Html, is_here| if is_here { way.attr("aria-current", "page") } else { way };
     let in_category = all.iter().filter(|topic| topic.category == here.category);
-    let in_category =
-        in_category.map(|it| marked(link(&address::article(it.slug)).text(it.title), it.slug == here.slug));
+    let in_category = in_category
+        .map(|it| marked(link(&address::article(it.slug)).text(it.title), it.slug == here.slug));
     let category = div("menu-list")
         .child(tag("p").class("kicker").text(here.category.title()))
         .children(in_category)
         .child(all_topics());
-    let name = tag("summary").child(tag("span").class("topic").text(here.title)).child(icon(CHEVRON));
+    let name =
+        tag("summary").child(tag("span").class("topic").text(here.title)).child(icon(CHEVRON));
     let depths = tag("nav").class("switch").label("Ways into this topic").children([
         marked(link(read).text("Read"), depth == Depth::Read),
-        marked(link(&["#/", here.slug].concat()).class("to-explore").text("Explore"), depth == Depth::Explore),
+        marked(
+            link(&["#/", here.slug].concat()).class("to-explore").text("Explore"),
+            depth == Depth::Explore,
+        ),
     ]);
     let tools = tag("nav")
         .class("bar-tools")
         .label("This explainer")
         .children([all_topics().class("hide"), to_practice().class("hide needs-program")]);
-    let tools = tools.children((depth == Depth::Steps).then(|| button("to-present hide").text("Present"))).children([
-        button("to-share hide").text("Share"),
-        search_menu(),
-        menu("menu more-menu", "More", DOTS),
-    ]);
-    let trail = div("trail").child(logo()).child(tag("details").class("menu").child(name).child(category));
+    let tools = tools
+        .children((depth == Depth::Steps).then(|| button("to-present hide").text("Present")))
+        .children([
+            button("to-share hide").text("Share"),
+            search_menu(),
+            menu("menu more-menu", "More", DOTS),
+        ]);
+    let trail =
+        div("trail").child(logo()).child(tag("details").class("menu").child(name).child(category));
     tag("header").class("top-bar").children([skip_link(here.slug), trail, depths, tools])
 }

@@ -29,7 +29,8 @@ impl Words<'_> {
             Block::Table(rows) => {
                 let row = |(index, cells): (usize, &Vec<&str>)| {
                     let cell = |text: &&str| {
-                        tag(if index == 0 && !text.is_empty() { "th" } else { "td" }).child(self.line(text))
+                        tag(if index == 0 && !text.is_empty() { "th" } else { "td" })
+                            .child(self.line(text))
                     };
                     tag("tr").children(cells.iter().map(cell))
                 };
@@ -37,20 +38,28 @@ impl Words<'_> {
             }
             Block::Code(lines) => {
                 let line = |CodeLine { text, lit_when }: &CodeLine| {
-                    lit_when.iter().fold(tag("span"), |line, when| line.attr("data-when", when)).text(text).text("\n")
+                    lit_when
+                        .iter()
+                        .fold(tag("span"), |line, when| line.attr("data-when", when))
+                        .text(text)
+                        .text("\n")
                 };
                 tag("pre").children(lines.iter().map(line))
             }
         }
     }
 
-    /// Items of one depth, each followed by those that are nested in it. Bullets and numbers get lists of their own.
+    /// Items of one depth, each followed by those that are nested in it. Bullets and numbers get
+    /// lists of their own.
     fn items(self, items: &[Item]) -> Html {
         let depth = items.first().map_or(0, |first| first.depth);
-        let families: Vec<(&Item, &[Item])> =
-            items.chunk_by(|_, next| next.depth > depth).filter_map(|family| family.split_first()).collect();
-        let list_item =
-            |(item, nested): &(&Item, &[Item])| tag("li").child(self.line(&item.text)).child(self.items(nested));
+        let families: Vec<(&Item, &[Item])> = items
+            .chunk_by(|_, next| next.depth > depth)
+            .filter_map(|family| family.split_first())
+            .collect();
+        let list_item = |(item, nested): &(&Item, &[Item])| {
+            tag("li").child(self.line(&item.text)).child(self.items(nested))
+        };
         let list = |families: &[(&Item, &[Item])]| {
             let element = match families.first().and_then(|(item, _)| item.number) {
                 None => tag("ul"),
@@ -59,7 +68,8 @@ impl Words<'_> {
             };
             element.children(families.iter().map(list_item))
         };
-        let same_marker = families.chunk_by(|(one, _), (next, _)| one.number.is_some() == next.number.is_some());
+        let same_marker =
+            families.chunk_by(|(one, _), (next, _)| one.number.is_some() == next.number.is_some());
         fragment().children(same_marker.map(list))
     }
 
@@ -70,16 +80,28 @@ impl Words<'_> {
             line = match piece {
                 Piece::Plain(text) => line.child(with_line_breaks(text, &names)),
                 Piece::Code(code) => line.child(tag("code").text(code)),
-                Piece::Readout(name, format) => match self.readouts.iter().find(|readout| readout.key == name) {
-                    Some(readout) => line.child(tag("b").class("figure").text(&format.write(readout))),
-                    None => line.text(&["{", name, "}"].concat()),
-                },
-                Piece::Link(words, run) if run.starts_with('#') => line.child(link(run).text(words)),
-                Piece::Link(words, site) => line
-                    .child(link(site).attr("target", "_blank").attr("rel", "noopener noreferrer nofollow").text(words)),
+                Piece::Readout(name, format) => {
+                    match self.readouts.iter().find(|readout| readout.key == name) {
+                        Some(readout) => {
+                            line.child(tag("b").class("figure").text(&format.write(readout)))
+                        }
+                        None => line.text(&["{", name, "}"].concat()),
+                    }
+                }
+                Piece::Link(words, run) if run.starts_with('#') => {
+                    line.child(link(run).text(words))
+                }
+                Piece::Link(words, site) => line.child(
+                    link(site)
+                        .attr("target", "_blank")
+                        .attr("rel", "noopener noreferrer nofollow")
+                        .text(words),
+                ),
                 // These two are no buttons, because reader modes remove those with their words.
                 Piece::About(words, thing) => line.child(self.about(words, thing, &names)),
-                Piece::Term(words, name) => line.child(tag("span").class("term").attr("data-term", name).text(words)),
+                Piece::Term(words, name) => {
+                    line.child(tag("span").class("term").attr("data-term", name).text(words))
+                }
                 Piece::Begin(style) => {
                     around.push(line);
                     tag(if style == InlineStyle::Strong { "strong" } else { "em" })
@@ -92,7 +114,8 @@ impl Words<'_> {
 
     /// Words that point at a thing in the picture.
     fn about(self, words: &str, thing: &str, names: &[String]) -> Html {
-        let span = tag("span").class(&["about ", self.colour(thing)].concat()).attr("data-thing", thing);
+        let span =
+            tag("span").class(&["about ", self.colour(thing)].concat()).attr("data-thing", thing);
         // A server that joins later in the step has no name yet.
         let name = self.run.and_then(|run| run.subject_name(run.parse_subject(thing)?));
         if is_proper_name(words) && name.is_none_or(|name| name.ends_with(words)) {

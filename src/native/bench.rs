@@ -1,5 +1,9 @@
-//! Benchmarks that run in native code. The page runs some of them, too, so that the times can be compared.
-#![allow(clippy::disallowed_types, reason = "a benchmark needs a clock; this program never runs in a browser")]
+//! Benchmarks that run in native code. The page runs some of them, too, so that the times can be
+//! compared.
+#![allow(
+    clippy::disallowed_types,
+    reason = "a benchmark needs a clock; this program never runs in a browser"
+)]
 
 use explainer::{Entry, grouped};
 use histories::jepsen;
@@ -28,7 +32,8 @@ pub fn run() {
     let mut paint = |scene: &_| {
         black_box(scene);
     };
-    let mut gauge = BenchRunner { now: &now, paint: &mut paint, entries: &entries, rows: Vec::new() };
+    let mut gauge =
+        BenchRunner { now: &now, paint: &mut paint, entries: &entries, rows: Vec::new() };
     PARTS.iter().for_each(|part| part(&mut gauge));
     let mut rows = gauge.rows;
     links(&mut rows);
@@ -48,14 +53,15 @@ pub fn run_sheet_benchmarks() {
 fn links(rows: &mut Vec<Row>) {
     let acts: Vec<String> = (0..100).map(|i| format!("{i}.25s:lookup(user:{i})")).collect();
     let text = format!("#/hash-ring?v=1&servers=50&vnodes=64&seed=7&do={}&t=12.4", acts.join(";"));
-    let one = |_| ms(|| (0..100).map(|_| link::write(&link::parse(&text).0).len()).sum::<usize>()) * 10.0;
+    let one =
+        |_| ms(|| (0..100).map(|_| link::write(&link::parse(&text).0).len()).sum::<usize>()) * 10.0;
     let value = median((0..RUNS).map(one).collect());
     rows.push(Row { name: "link with 100 actions, read and written".into(), value, unit: "µs" });
 }
 
 fn histories(rows: &mut Vec<Row>) {
-    // Checks linearizability during a run, for a thousand writes and a thousand reads. Then clones the checker, as each
-    // checkpoint of a run does.
+    // Checks linearizability during a run, for a thousand writes and a thousand reads. Then clones
+    // the checker, as each checkpoint of a run does.
     let watch_operations = |watch: &mut Watch| {
         for i in 0..1_000 {
             let at = u64::from(i) * 10;
@@ -78,9 +84,12 @@ fn histories(rows: &mut Vec<Row>) {
         value: value * 1e3,
         unit: "µs",
     });
-    let line = |i: u32| format!("{{:process {}, :type :invoke, :f :write, :value {i}, :time {i}000}}\n", i % 10);
-    let text: String =
-        (0..100_000).map(|i| line(i).replace(":invoke", if i % 20 < 10 { ":invoke" } else { ":ok" })).collect();
+    let line = |i: u32| {
+        format!("{{:process {}, :type :invoke, :f :write, :value {i}, :time {i}000}}\n", i % 10)
+    };
+    let text: String = (0..100_000)
+        .map(|i| line(i).replace(":invoke", if i % 20 < 10 { ":invoke" } else { ":ok" }))
+        .collect();
     let value = median((0..RUNS).map(|_| ms(|| jepsen::read(&text))).collect());
     rows.push(Row { name: "Jepsen history of 100,000 lines, read".into(), value, unit: "ms" });
 }
@@ -92,7 +101,11 @@ fn print(rows: &[Row]) {
         return;
     }
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    println!("{} {}, {cores} cores, medians of {RUNS} or more runs", std::env::consts::OS, std::env::consts::ARCH);
+    println!(
+        "{} {}, {cores} cores, medians of {RUNS} or more runs",
+        std::env::consts::OS,
+        std::env::consts::ARCH
+    );
     let width = rows.iter().map(|row| row.name.chars().count()).max().unwrap_or(0);
     for Row { name, value, unit } in rows {
         let value = if *value >= 1_000.0 { grouped(*value as i64) } else { format!("{value:.3}") };

@@ -12,7 +12,9 @@ use std::path::Path;
 pub fn topic_of(path: &Path) -> Option<&'static str> {
     let folder = |slug| explainer::topic_folder(slug).join("exercises").canonicalize().ok();
     let mut slugs = TOPICS.iter().map(|topic| topic.entry.meta.slug);
-    slugs.find(|slug| folder(slug).as_deref() == path.parent() && path.extension().is_some_and(|it| it == "md"))
+    slugs.find(|slug| {
+        folder(slug).as_deref() == path.parent() && path.extension().is_some_and(|it| it == "md")
+    })
 }
 
 /// The mistakes in one file of a topic's exercises, or in all.
@@ -24,9 +26,15 @@ pub fn mistakes(topic: &str, only: Option<&str>) -> io::Result<Vec<FileError>> {
     };
     let names = library::files_in(&bundle).filter_map(|(path, _)| path.rsplit('/').next());
     let mut all = Vec::new();
-    for (name, exercise) in names.zip(exercises).filter(|(name, _)| only.is_none_or(|only| only == *name)) {
+    for (name, exercise) in
+        names.zip(exercises).filter(|(name, _)| only.is_none_or(|only| only == *name))
+    {
         let file = format!("topics/{topic}/exercises/{name}");
-        all.extend(faults(&exercise).into_iter().map(|(line, why)| FileError { file: file.clone(), line, why }));
+        all.extend(faults(&exercise).into_iter().map(|(line, why)| FileError {
+            file: file.clone(),
+            line,
+            why,
+        }));
     }
     Ok(all)
 }

@@ -11,15 +11,17 @@ pub fn review(file: &str, names: &[&str]) -> Result<()> {
     let path = fs::canonicalize(file).map_err(in_file(file))?;
     let entry = links::topic(&path.iter().nth_back(1).unwrap_or_default().to_string_lossy())?;
     let text = fs::read_to_string(&path).map_err(in_file(file))?.leak();
-    let all =
-        questions::parse(text, entry.meta.slug).map_err(|(line, why)| Error::other(format!("{file}:{line}: {why}")))?;
+    let all = questions::parse(text, entry.meta.slug)
+        .map_err(|(line, why)| Error::other(format!("{file}:{line}: {why}")))?;
     if let Some(name) = names.iter().find(|name| all.iter().all(|it| it.name != **name)) {
         return Err(Error::other(format!("{file} has no question “{name}”")));
     }
     if all.is_empty() {
         return Err(Error::other(format!("{file} has no question")));
     }
-    let is_wanted = |it: &&Question| if names.is_empty() { it.successor.is_none() } else { names.contains(&it.name) };
+    let is_wanted = |it: &&Question| {
+        if names.is_empty() { it.successor.is_none() } else { names.contains(&it.name) }
+    };
     let mut faults = Vec::new();
     for question in all.leak().iter().filter(is_wanted) {
         if let Some(folder) = strip::folder_for(entry) {

@@ -7,16 +7,23 @@ use failure_search::{Offer, Search, Stage};
 use moving_parts::explainers::TOPICS;
 use std::io::{Error, Result, Write};
 
-/// Prints a line for each guarantee. What was tried, what a verdict rests on and the remedies go to the standard error.
+/// Prints a line for each guarantee. What was tried, what a verdict rests on and the remedies go to
+/// the standard error.
 pub fn search(fragment: &str, kinds: &[&str]) -> Result<()> {
     let (link, complaints) = links::parse(fragment);
     let searchable = || TOPICS.iter().filter_map(|topic| Some((topic.entry, topic.faults?)));
-    let Some((entry, planner)) = searchable().find(|(entry, _)| entry.meta.slug == link.slug) else {
+    let Some((entry, planner)) = searchable().find(|(entry, _)| entry.meta.slug == link.slug)
+    else {
         let topics = listed(&Vec::from_iter(searchable().map(|(entry, _)| entry.meta.slug)));
-        return Err(Error::other(format!("“{}” has no search for failures; these have one: {topics}", link.slug)));
+        return Err(Error::other(format!(
+            "“{}” has no search for failures; these have one: {topics}",
+            link.slug
+        )));
     };
     if link.lesson.is_some() && !explainer::revision::names_run(&link) {
-        return Err(Error::other("this link names a lesson; open its run in Explore, and use that link"));
+        return Err(Error::other(
+            "this link names a lesson; open its run in Explore, and use that link",
+        ));
     }
     // As on the page, a link that names only the topic opens its first question.
     let first = questions::of(entry).first().filter(|_| !explainer::revision::names_run(&link));
@@ -24,7 +31,11 @@ pub fn search(fragment: &str, kinds: &[&str]) -> Result<()> {
     let (run, more) = (entry.open)(&link);
     links::ensure_valid(&[complaints, more].concat())?;
     let input = run.version().ok_or_else(|| Error::other("the run cannot be copied"))?;
-    let kinds = if kinds.is_empty() { None } else { Some(kinds.iter().map(|name| name.to_string()).collect()) };
+    let kinds = if kinds.is_empty() {
+        None
+    } else {
+        Some(kinds.iter().map(|name| name.to_string()).collect())
+    };
     let mut search = Search::new(&input, planner, kinds);
     search.find_counterexamples();
     let report = search.report();
@@ -36,7 +47,8 @@ pub fn search(fragment: &str, kinds: &[&str]) -> Result<()> {
     eprintln!("Tried: {}", report.kinds_where(|kind| kind.was_tried).join(", "));
     eprintln!("Not tried: {}", report.kinds_where(|kind| !kind.was_tried).join(", "));
     for finding in &report.findings {
-        let link = finding.counterexample.as_ref().map(|found| format!(": {}", link::write(&found.link)));
+        let link =
+            finding.counterexample.as_ref().map(|found| format!(": {}", link::write(&found.link)));
         print_line!("{:20} {}{}", finding.check, finding.verdict(), link.unwrap_or_default());
         let remark = finding.remark();
         if !remark.is_empty() {

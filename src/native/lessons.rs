@@ -15,21 +15,27 @@ use moving_parts::learning::progress::Progress;
 use std::path::Path;
 use std::{fs, io};
 
-/// Writes `DIR/SLUG.txt` with the lessons of each topic, the glossary and the exercises. Fails if one cannot be read,
-/// but does not run them.
+/// Writes `DIR/SLUG.txt` with the lessons of each topic, the glossary and the exercises. Fails if
+/// one cannot be read, but does not run them.
 pub fn write(dir: &Path) -> io::Result<()> {
     fs::create_dir_all(dir).map_err(in_file(&dir.to_string_lossy()))?;
     fs::write(dir.join("glossary.txt"), glossary::file()?)?;
-    let exercises: String =
-        TOPICS.iter().map(|topic| practice::library::bundle(topic.entry.meta.slug)).collect::<io::Result<_>>()?;
+    let exercises: String = TOPICS
+        .iter()
+        .map(|topic| practice::library::bundle(topic.entry.meta.slug))
+        .collect::<io::Result<_>>()?;
     fs::write(dir.join("exercises.txt"), &exercises)?;
-    let mut mistakes = Vec::from_iter(practice::library::read(&exercises).err().map(|mistake| mistake.to_string()));
+    let mut mistakes = Vec::from_iter(
+        practice::library::read(&exercises).err().map(|mistake| mistake.to_string()),
+    );
     for topic in TOPICS {
         let slug = topic.entry.meta.slug;
         let bundle: &str = library::bundle(slug)?.leak();
         let unread = library::read_bundle(slug, bundle, topic.guess).filter_map(Result::err);
         mistakes.extend(unread.map(|mistake| format!("topics/{slug}/lessons/{mistake}")));
-        if let Some(Err((line, why))) = library::questions(topic.entry).map(|text| questions::parse(text, slug)) {
+        if let Some(Err((line, why))) =
+            library::questions(topic.entry).map(|text| questions::parse(text, slug))
+        {
             mistakes.push(format!("topics/{slug}/{}:{line}: {why}", library::QUESTIONS_FILE));
         }
         fs::write(dir.join(format!("{slug}.txt")), bundle)?;
@@ -37,7 +43,8 @@ pub fn write(dir: &Path) -> io::Result<()> {
     fail_with(mistakes)
 }
 
-/// Runs these files, or all our lessons and exercises, and fails with their mistakes. Marks homework as one class.
+/// Runs these files, or all our lessons and exercises, and fails with their mistakes. Marks
+/// homework as one class.
 pub fn check(files: &[&str]) -> io::Result<()> {
     let mut mistakes = Vec::new();
     if files.is_empty() {
@@ -55,7 +62,8 @@ pub fn check(files: &[&str]) -> io::Result<()> {
     let mut received = Vec::new();
     for file in files {
         let path = Path::new(file).canonicalize().map_err(in_file(file))?;
-        if path.is_dir() || is_archive(file) || is_hand_in(file, &named(file).unwrap_or_default().1) {
+        if path.is_dir() || is_archive(file) || is_hand_in(file, &named(file).unwrap_or_default().1)
+        {
             let before = received.len();
             marks::receive(Path::new(file), &mut received)?;
             if received[before..].iter().all(Received::is_system_file) {
@@ -64,14 +72,20 @@ pub fn check(files: &[&str]) -> io::Result<()> {
             continue;
         }
         let is_in = |slug| library::folder(slug).canonicalize().ok().as_deref() == path.parent();
-        let topic = TOPICS.iter().find(|topic| is_in(topic.entry.meta.slug) && file.ends_with(".md"));
+        let topic =
+            TOPICS.iter().find(|topic| is_in(topic.entry.meta.slug) && file.ends_with(".md"));
         let name = path.file_name().and_then(|name| name.to_str());
         match (topic, exercises::topic_of(&path)) {
             (Some(topic), _) => mistakes.extend(library::mistakes(topic, name)?),
             (_, Some(topic)) => mistakes.extend(exercises::mistakes(topic, name)?),
             _ => {
-                let faults = faults_of_own(&fs::read(&path).map_err(in_file(file))?, &all_files)?.into_iter();
-                mistakes.extend(faults.map(|(line, why)| FileError { file: file.to_string(), line, why }));
+                let faults = faults_of_own(&fs::read(&path).map_err(in_file(file))?, &all_files)?
+                    .into_iter();
+                mistakes.extend(faults.map(|(line, why)| FileError {
+                    file: file.to_string(),
+                    line,
+                    why,
+                }));
             }
         }
     }
@@ -80,7 +94,8 @@ pub fn check(files: &[&str]) -> io::Result<()> {
     fail_with(mistakes.iter().map(ToString::to_string).chain(report.errors).collect())
 }
 
-/// The mistakes of a teacher's own lesson, course, progress or exercise, as the page would name them.
+/// The mistakes of a teacher's own lesson, course, progress or exercise, as the page would name
+/// them.
 fn faults_of_own(bytes: &[u8], all_files: &[(String, String)]) -> io::Result<Vec<LineError>> {
     let text = files::text_of(bytes).map_err(String::from);
     let text = match text.and_then(|text| files::recognise(vec![(".md".into(), text)])) {
@@ -88,7 +103,9 @@ fn faults_of_own(bytes: &[u8], all_files: &[(String, String)]) -> io::Result<Vec
         Ok(Opened::Course(text)) => {
             let file = courses::write()?;
             let ours = courses::read(&file).map(|all| all.lessons).unwrap_or_default();
-            return Ok(Vec::from_iter(course::read(&course::with_files(&text, all_files), &ours).err()));
+            return Ok(Vec::from_iter(
+                course::read(&course::with_files(&text, all_files), &ours).err(),
+            ));
         }
         Ok(Opened::Exercises(all)) => {
             return Ok(all.iter().flat_map(|(_, text)| exercises::faults_of_own(text)).collect());
@@ -100,14 +117,16 @@ fn faults_of_own(bytes: &[u8], all_files: &[(String, String)]) -> io::Result<Vec
     };
     let explainers = Vec::from_iter(TOPICS.iter().map(|topic| topic.entry.meta.slug));
     let entries = Vec::from_iter(TOPICS.iter().map(|topic| topic.entry));
-    let draft = match own::read(&text, "", &explainers).and_then(|draft| own::resolve(draft, &entries)) {
-        Ok(draft) => draft,
-        Err(fault) => return Ok(vec![fault]),
-    };
+    let draft =
+        match own::read(&text, "", &explainers).and_then(|draft| own::resolve(draft, &entries)) {
+            Ok(draft) => draft,
+            Err(fault) => return Ok(vec![fault]),
+        };
     let mut faults = Vec::new();
     let runs = draft.steps.iter().filter(|step| step.has_run());
     for (step, entry) in runs.filter_map(|step| Some((step, find(&step.topic)?))) {
-        faults.extend(StepRun::new(entry, step).faults(step).into_iter().map(|why| (step.line, why)));
+        faults
+            .extend(StepRun::new(entry, step).faults(step).into_iter().map(|why| (step.line, why)));
     }
     Ok(faults)
 }
@@ -119,10 +138,15 @@ pub fn words(step: &Step, readouts: &[Readout]) -> String {
         text += &(prose::blocks::plain(step.lead, readouts) + "\n");
     }
     if let Some(task) = &step.task {
-        text += &format!("> {}\nSolution: {}\n", prose::plain(&task.text, readouts), task.solution.join(", "));
+        text += &format!(
+            "> {}\nSolution: {}\n",
+            prose::plain(&task.text, readouts),
+            task.solution.join(", ")
+        );
     }
     if let Some(ask) = &step.ask {
-        let answer = ask.correct_answer(readouts).map(|truth| ask.words(&truth)).unwrap_or_default();
+        let answer =
+            ask.correct_answer(readouts).map(|truth| ask.words(&truth)).unwrap_or_default();
         text += &format!("> {}\nAnswer: {answer}\n", prose::plain(ask.question, readouts));
     }
     text + &prose::blocks::plain(step.text, readouts) + "\n"

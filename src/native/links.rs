@@ -23,5 +23,10 @@ pub fn topic(slug: &str) -> Result<&'static Entry> {
 
 /// A link opens without its invalid parts, but that is not the run that was asked for.
 pub fn ensure_valid(complaints: &[Complaint]) -> Result<()> {
-    super::fail_with(complaints.iter().map(|complaint| format!("{}: {}", complaint.part, complaint.why)).collect())
+    super::fail_with(
+        complaints
+            .iter()
+            .map(|complaint| format!("{}: {}", complaint.part, complaint.why))
+            .collect(),
+    )
 }

@@ -32,12 +32,12 @@ use std::path::Path;
 use std::process::ExitCode;
 
 const USAGE: &str = "usage: native digests | bench | posters DIR | front DIR | tell LINK | break LINK [FAULT]…\n\
-    | pages|short-pages INDEX DIR [URL [REPOSITORY]] | article SLUG DIR\n\
-    | read KIND FILE [ROLE=OPTION]… | recognise FILE | search QUERY | lessons DIR | check [FILE]…\n\
-    | questions FILE [NAME]…\n\
-    | draw LINK WIDTHxHEIGHT[xTEXT] [stage|diagram|lanes] [PARTS]\n\
-    | thumbnail LINK LEFT,TOP,RIGHT,BOTTOM [PARTS]\n\
-    | steps SLUG[/LESSON] WIDTHxHEIGHT[xTEXT] FOLDER | slides SLUG FOLDER";
+                     | pages|short-pages INDEX DIR [URL [REPOSITORY]] | article SLUG DIR\n\
+                     | read KIND FILE [ROLE=OPTION]… | recognise FILE | search QUERY | lessons DIR | check [FILE]…\n\
+                     | questions FILE [NAME]…\n\
+                     | draw LINK WIDTHxHEIGHT[xTEXT] [stage|diagram|lanes] [PARTS]\n\
+                     | thumbnail LINK LEFT,TOP,RIGHT,BOTTOM [PARTS]\n\
+                     | steps SLUG[/LESSON] WIDTHxHEIGHT[xTEXT] FOLDER | slides SLUG FOLDER";
 
 /// Like `println!`, but does not panic if the output is closed, as it is in `native read … | head`.
 macro_rules! print_line {
@@ -51,7 +51,9 @@ use print_line;
 fn main() -> ExitCode {
     let arguments = Vec::from_iter(std::env::args_os().skip(1));
     let words: Option<Vec<&str>> = arguments.iter().map(|argument| argument.to_str()).collect();
-    let result = words.ok_or_else(|| io::Error::other("the arguments must be UTF-8")).and_then(|words| run(&words));
+    let result = words
+        .ok_or_else(|| io::Error::other("the arguments must be UTF-8"))
+        .and_then(|words| run(&words));
     result.inspect_err(|error| eprintln!("{error}")).unwrap_or(ExitCode::FAILURE)
 }
 
@@ -68,15 +70,25 @@ fn run(words: &[&str]) -> io::Result<ExitCode> {
         ["tell", fragment] => print_run_report(fragment)?,
         ["break", fragment, kinds @ ..] => failures::search(fragment, kinds)?,
         ["draw", link, size] => pictures::draw(link, size, "stage", "")?,
-        ["draw", link, size, picture, parts @ ..] => pictures::draw(link, size, picture, &parts.join(","))?,
-        ["thumbnail", link, edges, parts @ ..] => pictures::thumbnail(link, edges, &parts.join(","))?,
+        ["draw", link, size, picture, parts @ ..] => {
+            pictures::draw(link, size, picture, &parts.join(","))?
+        }
+        ["thumbnail", link, edges, parts @ ..] => {
+            pictures::thumbnail(link, edges, &parts.join(","))?
+        }
         ["steps", name, size, folder] => pictures::steps(name, size, folder)?,
         ["slides", slug, folder] => slides::review(slug, folder)?,
         [command @ ("pages" | "short-pages"), index, dir, addresses @ ..] => {
-            let [url, repository] = [0, 1].map(|place| addresses.get(place).copied().unwrap_or_default());
+            let [url, repository] =
+                [0, 1].map(|place| addresses.get(place).copied().unwrap_or_default());
             let stills = if *command == "pages" { Stills::Drawn } else { Stills::LeftOut };
-            pages::write(Path::new(index), Path::new(dir), pages::Addresses { url, repository }, stills)
-                .map_err(in_file(&format!("{index} to {dir}")))?;
+            pages::write(
+                Path::new(index),
+                Path::new(dir),
+                pages::Addresses { url, repository },
+                stills,
+            )
+            .map_err(in_file(&format!("{index} to {dir}")))?;
         }
         ["search", query] => print_found(query)?,
         ["article", slug, dir] => pages::refresh(slug, Path::new(dir)).map_err(in_file(dir))?,
@@ -98,7 +110,8 @@ fn fail_with(mistakes: Vec<String>) -> io::Result<()> {
 
 fn print_found(query: &str) -> io::Result<()> {
     let file = front::index::write()?;
-    let index = front::search::read(&file).ok_or_else(|| io::Error::other("the search index cannot be read"))?;
+    let index = front::search::read(&file)
+        .ok_or_else(|| io::Error::other("the search index cannot be read"))?;
     let found = front::search::search(&index, query);
     if found.hits.is_empty() {
         return Err(io::Error::other(format!("nothing matches “{query}”")));
@@ -109,7 +122,9 @@ fn print_found(query: &str) -> io::Result<()> {
     for hit in &found.hits {
         print_line!("{} {}", hit.link(), hit.page.title);
         // On the standard error output, so that scripts still read one line for each result.
-        if let Some(sentence) = found.sentence(hit, &explainer::lesson::library::bundle(hit.page.topic)?) {
+        if let Some(sentence) =
+            found.sentence(hit, &explainer::lesson::library::bundle(hit.page.topic)?)
+        {
             eprintln!("    {sentence}");
         }
     }
@@ -129,10 +144,14 @@ fn write_front(dir: &Path) -> io::Result<()> {
 /// Computes the digest of each link in the topics' files `tests/digests.txt`.
 fn print_digests() -> io::Result<()> {
     for topic in TOPICS {
-        let recorded =
-            std::fs::read_to_string(explainer::topic_folder(topic.entry.meta.slug).join("tests/digests.txt"))?;
+        let recorded = std::fs::read_to_string(
+            explainer::topic_folder(topic.entry.meta.slug).join("tests/digests.txt"),
+        )?;
         for (fragment, _) in recorded.lines().filter_map(|line| line.rsplit_once(' ')) {
-            print_line!("{fragment} {:016x}", (topic.entry.open)(&link::parse(fragment).0).0.digest());
+            print_line!(
+                "{fragment} {:016x}",
+                (topic.entry.open)(&link::parse(fragment).0).0.digest()
+            );
         }
     }
     Ok(())
@@ -143,8 +162,8 @@ fn usage() -> ExitCode {
     ExitCode::FAILURE
 }
 
-/// Runs the simulation that a URL fragment describes. Prints any errors in the fragment, the events, and the final
-/// checks and readouts. Fails after that if the fragment has errors.
+/// Runs the simulation that a URL fragment describes. Prints any errors in the fragment, the
+/// events, and the final checks and readouts. Fails after that if the fragment has errors.
 fn print_run_report(fragment: &str) -> io::Result<()> {
     let (link, mut bad) = links::parse(fragment);
     let entry = links::topic(&link.slug)?;
@@ -174,9 +193,16 @@ fn print_run_report(fragment: &str) -> io::Result<()> {
             (player, more)
         }
     };
-    bad.iter().chain(&more).for_each(|complaint| print_line!("! {}: {}", complaint.part, complaint.why));
+    bad.iter()
+        .chain(&more)
+        .for_each(|complaint| print_line!("! {}: {}", complaint.part, complaint.why));
     for event in player.events() {
-        print_line!("{:>12}  {} {}", time::label(event.at, player.meta().pace), event.head, event.text);
+        print_line!(
+            "{:>12}  {} {}",
+            time::label(event.at, player.meta().pace),
+            event.head,
+            event.text
+        );
     }
     for check in player.checks() {
         match check.verdict {
@@ -185,7 +211,11 @@ fn print_run_report(fragment: &str) -> io::Result<()> {
                 None => print_line!("  holds   {:20} {}", check.key, check.claim),
             },
             Verdict::Broken(at, why) => {
-                print_line!("  BROKEN  {:20} {}: {why}", check.key, time::label(at, player.meta().pace));
+                print_line!(
+                    "  BROKEN  {:20} {}: {why}",
+                    check.key,
+                    time::label(at, player.meta().pace)
+                );
             }
         }
     }

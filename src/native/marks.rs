@@ -15,7 +15,8 @@ use std::path::Path;
 pub fn receive(path: &Path, files: &mut Vec<Received>) -> io::Result<()> {
     let name = path.to_string_lossy();
     if path.is_dir() {
-        let mut entries: Vec<_> = fs::read_dir(path).and_then(Iterator::collect).map_err(in_file(&name))?;
+        let mut entries: Vec<_> =
+            fs::read_dir(path).and_then(Iterator::collect).map_err(in_file(&name))?;
         entries.sort_by_key(fs::DirEntry::file_name);
         return entries.iter().try_for_each(|entry| receive(&entry.path(), files));
     }
@@ -24,7 +25,11 @@ pub fn receive(path: &Path, files: &mut Vec<Received>) -> io::Result<()> {
         Ok(bytes) => files.push(Received::new(&name, Ok(&bytes))),
         Err(error) => files.push(Received::new(&name, Err(&error.to_string()))),
     }
-    if files.len() > MOST_FILES { Err(io::Error::other(received::too_many_files())) } else { Ok(()) }
+    if files.len() > MOST_FILES {
+        Err(io::Error::other(received::too_many_files()))
+    } else {
+        Ok(())
+    }
 }
 
 #[derive(Default)]
@@ -39,9 +44,14 @@ impl Report {
     pub fn of(files: &[Received]) -> io::Result<Report> {
         let mut report = Report::default();
         let unreadable = files.iter().filter(|file| !file.is_system_file());
-        report.errors.extend(unreadable.filter_map(|it| Some(format!("{}: {}", it.file, it.content.as_ref().err()?))));
+        report.errors.extend(
+            unreadable
+                .filter_map(|it| Some(format!("{}: {}", it.file, it.content.as_ref().err()?))),
+        );
         for homework in class::homeworks(files).iter().rev() {
-            if let Err(why) = Exam::read(homework, &our_exercises()?).and_then(|exam| report.add_class(&exam, files)) {
+            if let Err(why) = Exam::read(homework, &our_exercises()?)
+                .and_then(|exam| report.add_class(&exam, files))
+            {
                 let code = code_of(homework);
                 let affected = files.iter().filter(|file| file.is_for(&code));
                 report.errors.extend(affected.map(|it| format!("{}: {why}", it.file)));
@@ -57,19 +67,29 @@ impl Report {
         let runnables = exam.exercises.iter().map(runnable).collect::<Result<Vec<_>, _>>()?;
         let class = Class::of(exam, files);
         class.counted.iter().for_each(|submission| self.add_student(exam, &runnables, submission));
-        self.lines.extend(class.replaced.iter().map(|it| format!("Not counted: {}: {}", it.file, it.why)));
+        self.lines.extend(
+            class.replaced.iter().map(|it| format!("Not counted: {}: {}", it.file, it.why)),
+        );
         let unusable = class.refused.iter().filter(|problem| problem.other_homework.is_none());
         self.errors.extend(unusable.map(|it| format!("{}: {}", it.file, it.why)));
         Ok(())
     }
 
     fn add_student(&mut self, exam: &Exam, runnables: &[Runnable], submission: &Submission) {
-        let mark = |(runnable, reply)| Mark::of(exam.seed, runnable, &submission.hand_in.name, reply);
+        let mark =
+            |(runnable, reply)| Mark::of(exam.seed, runnable, &submission.hand_in.name, reply);
         let marks = Vec::from_iter(runnables.iter().zip(&submission.hand_in.replies).map(mark));
         let (right, marked) = score(&marks);
-        self.lines.push(format!("{}: {right} of {marked} right in exam {}", submission.student(), exam.code()));
-        self.lines.extend(submission.warnings.iter().map(|warning| format!("  Please check: {warning}")));
-        self.lines.extend(marks.iter().zip(1..).map(|(mark, number)| format!("  {number}. {}", mark.in_words())));
+        self.lines.push(format!(
+            "{}: {right} of {marked} right in exam {}",
+            submission.student(),
+            exam.code()
+        ));
+        self.lines
+            .extend(submission.warnings.iter().map(|warning| format!("  Please check: {warning}")));
+        self.lines.extend(
+            marks.iter().zip(1..).map(|(mark, number)| format!("  {number}. {}", mark.in_words())),
+        );
     }
 
     pub fn print(&self) {

@@ -43,7 +43,12 @@ pub struct Addresses<'a> {
     pub repository: &'a str,
 }
 
-pub fn write(index: &Path, dir: &Path, Addresses { url, repository }: Addresses, stills: Stills) -> io::Result<()> {
+pub fn write(
+    index: &Path,
+    dir: &Path,
+    Addresses { url, repository }: Addresses,
+    stills: Stills,
+) -> io::Result<()> {
     let index = fs::read_to_string(index)?.replacen(NO_REPOSITORY, &repository_meta(repository), 1);
     let home = HeadMetadata {
         title: front_page::TITLE,
@@ -53,11 +58,20 @@ pub fn write(index: &Path, dir: &Path, Addresses { url, repository }: Addresses,
         alt: "Six explainers of distributed systems",
     };
     // If the page is no figure after all, `start.js` makes this a link again.
-    let site_style = ["<link rel=\"stylesheet\" href=\"site.css\"", "<meta name=\"site-style\" content=\"site.css\""];
-    fs::write(dir.join(BARE), page(&index, &home, url, None)?.replacen(site_style[0], site_style[1], 1))?;
+    let site_style = [
+        "<link rel=\"stylesheet\" href=\"site.css\"",
+        "<meta name=\"site-style\" content=\"site.css\"",
+    ];
+    fs::write(
+        dir.join(BARE),
+        page(&index, &home, url, None)?.replacen(site_style[0], site_style[1], 1),
+    )?;
     let courses = courses::write()?;
-    let courses = courses::read(&courses).ok_or_else(|| io::Error::other("the courses cannot be read back"))?;
-    let html = with_pictures(dir, stills, |pictures| front_page::write(&courses.ours, repository, pictures))?;
+    let courses = courses::read(&courses)
+        .ok_or_else(|| io::Error::other("the courses cannot be read back"))?;
+    let html = with_pictures(dir, stills, |pictures| {
+        front_page::write(&courses.ours, repository, pictures)
+    })?;
     let content = Content { name: FRONT, screen: "front", html };
     fs::write(dir.join(address::article(FRONT)), page(&index, &home, url, Some(content))?)?;
     let file = address::article(CHECKED);
@@ -70,13 +84,17 @@ pub fn write(index: &Path, dir: &Path, Addresses { url, repository }: Addresses,
     for topic in TOPICS {
         let meta = topic.entry.meta;
         // A new topic has no card yet, and takes the site's.
-        let cards = [explainer::topic_folder(meta.slug).join("card.png"), dir.join("cards/moving-parts.png")];
+        let cards = [
+            explainer::topic_folder(meta.slug).join("card.png"),
+            dir.join("cards/moving-parts.png"),
+        ];
         if let Some(card) = cards.iter().find(|card| card.is_file()) {
             fs::create_dir_all(dir.join("cards"))?;
             fs::copy(card, dir.join(format!("cards/{}.png", meta.slug)))?;
         }
         for written in with_pictures(dir, stills, |pictures| article::write(topic, pictures))? {
-            let (title, file) = (format!("{} · Moving Parts", written.title), address::article(&written.name));
+            let (title, file) =
+                (format!("{} · Moving Parts", written.title), address::article(&written.name));
             let words = HeadMetadata {
                 title: &title,
                 claim: &written.description,
@@ -84,9 +102,13 @@ pub fn write(index: &Path, dir: &Path, Addresses { url, repository }: Addresses,
                 card: meta.slug,
                 alt: meta.question,
             };
-            let end_of_head = [&learning_resource(&written, meta.question, url), "</head>"].concat();
+            let end_of_head =
+                [&learning_resource(&written, meta.question, url), "</head>"].concat();
             let content = Content { name: &written.name, screen: "article", html: written.html };
-            fs::write(dir.join(&file), page(&index, &words, url, Some(content))?.replacen("</head>", &end_of_head, 1))?;
+            fs::write(
+                dir.join(&file),
+                page(&index, &words, url, Some(content))?.replacen("</head>", &end_of_head, 1),
+            )?;
         }
     }
     Ok(())
@@ -111,14 +133,22 @@ fn learning_resource(page: &article::Page, question: &str, url: &str) -> String 
         ("timeRequired", &format!("PT{}M", page.minutes)),
     ];
     let facts = facts.map(|(name, text)| (name, text.to_string())).into_iter().chain(address);
-    let json =
-        |text: String| text.replace('\\', "\\\\").replace('"', "\\\"").replace('<', "\\u003c").replace('\n', " ");
-    let facts = String::from_iter(facts.map(|(name, text)| format!("\"{name}\":\"{}\",", json(text))));
-    format!("<script type=\"application/ld+json\">{{{facts}\"isAccessibleForFree\":true}}</script>\n")
+    let json = |text: String| {
+        text.replace('\\', "\\\\").replace('"', "\\\"").replace('<', "\\u003c").replace('\n', " ")
+    };
+    let facts =
+        String::from_iter(facts.map(|(name, text)| format!("\"{name}\":\"{}\",", json(text))));
+    format!(
+        "<script type=\"application/ld+json\">{{{facts}\"isAccessibleForFree\":true}}</script>\n"
+    )
 }
 
 /// Returns what `write` makes, and saves its pictures.
-fn with_pictures<T>(dir: &Path, stills: Stills, write: impl FnOnce(&mut Pictures) -> T) -> io::Result<T> {
+fn with_pictures<T>(
+    dir: &Path,
+    stills: Stills,
+    write: impl FnOnce(&mut Pictures) -> T,
+) -> io::Result<T> {
     let mut pictures = Pictures { stills, files: Vec::new() };
     let html = write(&mut pictures);
     for (name, picture) in pictures.files {
@@ -153,30 +183,44 @@ fn sitemap(url: &str) -> String {
         files.push(address::article(slug));
         files.extend(deeper.map(|lesson| address::article(&address::page_of(slug, lesson))));
     }
-    let lines = String::from_iter(files.iter().map(|file| format!("<url><loc>{}{file}</loc></url>\n", escaped(url))));
+    let lines = String::from_iter(
+        files.iter().map(|file| format!("<url><loc>{}{file}</loc></url>\n", escaped(url))),
+    );
     let head = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>";
-    format!("{head}\n<urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n{lines}</urlset>\n")
+    format!(
+        "{head}\n<urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n{lines}</urlset>\n"
+    )
 }
 
-fn page(index: &str, words: &HeadMetadata, url: &str, content: Option<Content>) -> io::Result<String> {
+fn page(
+    index: &str,
+    words: &HeadMetadata,
+    url: &str,
+    content: Option<Content>,
+) -> io::Result<String> {
     const STYLE: &str = "<link rel=\"stylesheet\"";
     let index = with_site_in_policy(index, url);
-    let index = replace_between(&index, "<title>", "<meta name=\"color-scheme\"", &head(words, url))?;
+    let index =
+        replace_between(&index, "<title>", "<meta name=\"color-scheme\"", &head(words, url))?;
     let Some(Content { name, screen, html }) = content else { return Ok(index) };
     let index = index
-        .replacen("<html lang=\"en\"", &format!("<html lang=\"en\" data-page=\"{name}\" data-screen=\"{screen}\""), 1)
+        .replacen(
+            "<html lang=\"en\"",
+            &format!("<html lang=\"en\" data-page=\"{name}\" data-screen=\"{screen}\""),
+            1,
+        )
         .replacen(STYLE, &format!("<script src=\"first-screen.js\"></script>\n{STYLE}"), 1);
     let body = format!("<noscript>{STYLE} href=\"plain.css\"></noscript>\n{html}\n");
     replace_between(&index, "<noscript>", "</body>", &body)
 }
 
-/// Adds the site's origin to the Content Security Policy. In a sandboxed iframe, Safari matches no URL against
-/// `'self'`.
+/// Adds the site's origin to the Content Security Policy. In a sandboxed iframe, Safari matches no
+/// URL against `'self'`.
 fn with_site_in_policy(index: &str, url: &str) -> String {
     let origin: String = url.split('/').take(3).collect::<Vec<_>>().join("/");
     let letters = |c: char| c.is_ascii_alphanumeric() || ":/.-[]".contains(c);
-    // The site's address is left out if it has any unusual character. A semicolon, for example, could add rules of its
-    // own to the policy.
+    // The site's address is left out if it has any unusual character. A semicolon, for example,
+    // could add rules of its own to the policy.
     match origin.starts_with("http") && origin.chars().all(letters) {
         true => index.replace("'self'", &format!("'self' {origin}")),
         false => index.to_string(),
@@ -195,8 +239,10 @@ fn head(words: &HeadMetadata, url: &str) -> String {
     let mut out = String::new();
     let address = if url.is_empty() && words.file.is_empty() { "./" } else { words.file };
     let (title, claim) = (escaped(words.title), escaped(words.claim));
-    let _ = writeln!(out, "<title>{title}</title>\n<meta name=\"description\" content=\"{claim}\">");
-    let _ = writeln!(out, "<link rel=\"canonical\" href=\"{}\">", escaped(&format!("{url}{address}")));
+    let _ =
+        writeln!(out, "<title>{title}</title>\n<meta name=\"description\" content=\"{claim}\">");
+    let _ =
+        writeln!(out, "<link rel=\"canonical\" href=\"{}\">", escaped(&format!("{url}{address}")));
     let image = format!("{url}cards/{}.png", words.card);
     for (property, content) in [
         ("type", "website"),
@@ -228,15 +274,25 @@ mod tests {
 
     #[test]
     fn a_page_has_its_own_words_and_escapes_them() {
-        let words = HeadMetadata { title: "a <b> & \"c\"", claim: "d", file: "e.html", card: "e", alt: "f" };
+        let words = HeadMetadata {
+            title: "a <b> & \"c\"",
+            claim: "d",
+            file: "e.html",
+            card: "e",
+            alt: "f",
+        };
         let content = Content { name: "e", screen: "article", html: "<p>body</p>".into() };
         let page = page(INDEX, &words, "https://x.org/y/", Some(content)).expect("a page");
-        assert!(
-            page.contains("data-page=\"e\" data-screen=\"article\">\n<title>a &lt;b&gt; &amp; &quot;c&quot;</title>")
-        );
+        assert!(page.contains(
+            "data-page=\"e\" data-screen=\"article\">\n\
+             <title>a &lt;b&gt; &amp; &quot;c&quot;</title>"
+        ));
         assert!(page.contains("<link rel=\"canonical\" href=\"https://x.org/y/e.html\">"));
         assert!(page.contains("content=\"https://x.org/y/cards/e.png\""));
-        assert!(!page.contains("oembed"), "a static answer to oEmbed would lose the run in the fragment");
+        assert!(
+            !page.contains("oembed"),
+            "a static answer to oEmbed would lose the run in the fragment"
+        );
         assert!(page.contains("<p>body</p>\n</body>") && !page.contains("<p>no</p>"));
         assert!(page.contains("<script src=\"boot.js\"></script>"));
         assert!(
@@ -249,16 +305,21 @@ mod tests {
     fn the_sitemap_lists_the_front_page_and_every_article() {
         let text = sitemap("https://x.org/a&b/");
         let map = roxmltree::Document::parse(&text).expect("XML");
-        let all = Vec::from_iter(map.descendants().filter(|it| it.has_tag_name("loc")).filter_map(|it| it.text()));
+        let all = Vec::from_iter(
+            map.descendants().filter(|it| it.has_tag_name("loc")).filter_map(|it| it.text()),
+        );
         assert_eq!(all.iter().filter(|file| !file.contains("--")).count(), REGISTRY.len() + 2);
         assert!(all.contains(&"https://x.org/a&b/quorum--tail.html"));
-        assert!(all.contains(&"https://x.org/a&b/") && all.contains(&"https://x.org/a&b/paxos.html"));
+        assert!(
+            all.contains(&"https://x.org/a&b/") && all.contains(&"https://x.org/a&b/paxos.html")
+        );
     }
 
     #[test]
     fn every_article_is_described_in_valid_json() {
         for entry in REGISTRY {
-            let [name, title, description] = [entry.meta.slug, entry.meta.title, entry.meta.claim].map(String::from);
+            let [name, title, description] =
+                [entry.meta.slug, entry.meta.title, entry.meta.claim].map(String::from);
             let page = article::Page { name, title, description, minutes: 1, html: String::new() };
             let script = learning_resource(&page, entry.meta.question, "https://x.org/");
             let json = script.split_once('>').unwrap().1.split('<').next().unwrap();

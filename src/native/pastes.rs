@@ -30,24 +30,39 @@ pub fn recognise(file: &str) -> ExitCode {
     if offers.is_empty() { ExitCode::FAILURE } else { ExitCode::SUCCESS }
 }
 
-/// Prints the result of importing `file` as if it were pasted into the page. Fails if the file has no usable data.
+/// Prints the result of importing `file` as if it were pasted into the page. Fails if the file has
+/// no usable data.
 pub fn read(kind: &str, file: &str, choices: &[&str]) -> ExitCode {
     let is_forced = choices.contains(&ANYWAY);
-    let choice =
-        |text: &&str| text.split_once('=').map(|(role, option)| Choice { role: role.into(), option: option.into() });
-    let Some(choices) = choices.iter().map(choice).collect::<Option<Vec<_>>>() else { return usage() };
+    let choice = |text: &&str| {
+        text.split_once('=')
+            .map(|(role, option)| Choice { role: role.into(), option: option.into() })
+    };
+    let Some(choices) = choices.iter().map(choice).collect::<Option<Vec<_>>>() else {
+        return usage();
+    };
     let Some(bytes) = content(file) else { return ExitCode::FAILURE };
-    // Several topics read request times, and each of them recognises other configurations in their place.
+    // Several topics read request times, and each of them recognises other configurations in their
+    // place.
     let mut topics = TOPICS.iter().filter(|topic| paste::kinds(topic).contains(&kind));
-    let mut reports = topics.clone().map(|topic| paste::import_report_with(topic, kind, &bytes, &choices));
+    let mut reports =
+        topics.clone().map(|topic| paste::import_report_with(topic, kind, &bytes, &choices));
     let Some(first) = reports.next() else {
-        let kinds = std::collections::BTreeSet::from_iter(TOPICS.iter().flat_map(|topic| paste::kinds(topic)));
-        eprintln!("“{kind}” is not a kind of data; use one of {}", Vec::from_iter(kinds).join(", "));
+        let kinds = std::collections::BTreeSet::from_iter(
+            TOPICS.iter().flat_map(|topic| paste::kinds(topic)),
+        );
+        eprintln!(
+            "“{kind}” is not a kind of data; use one of {}",
+            Vec::from_iter(kinds).join(", ")
+        );
         return ExitCode::FAILURE;
     };
-    let (text, understood) = if first.1 { first } else { reports.find(|(_, understood)| *understood).unwrap_or(first) };
+    let (text, understood) =
+        if first.1 { first } else { reports.find(|(_, understood)| *understood).unwrap_or(first) };
     let offers = offers::of(&bytes);
-    if !is_forced && topics.clone().all(|topic| offers::is_misplaced(&offers, topic.entry.meta.slug)) {
+    if !is_forced
+        && topics.clone().all(|topic| offers::is_misplaced(&offers, topic.entry.meta.slug))
+    {
         match understood {
             true => print_line!("{} To read it all the same, add {ANYWAY}.", offers::MISPLACED),
             false => print_line!("{text}"),
@@ -56,7 +71,8 @@ pub fn read(kind: &str, file: &str, choices: &[&str]) -> ExitCode {
         return ExitCode::FAILURE;
     }
     print_line!("{text}");
-    if let Some(Choice { role, option }) = topics.next().and_then(|topic| unused_choice(topic, kind, &bytes, &choices))
+    if let Some(Choice { role, option }) =
+        topics.next().and_then(|topic| unused_choice(topic, kind, &bytes, &choices))
     {
         eprintln!("{role}={option}: this file has no such role or option");
         return ExitCode::FAILURE;
@@ -65,11 +81,22 @@ pub fn read(kind: &str, file: &str, choices: &[&str]) -> ExitCode {
 }
 
 /// The first choice that settles nothing, so that the report rests on a guess instead.
-fn unused_choice<'a>(topic: &Registration, kind: &str, bytes: &[u8], choices: &'a [Choice]) -> Option<&'a Choice> {
-    let mut of_fields = choices.iter().filter(|it| ANYWAY.split_once('=') != Some((&it.role, &it.option))).peekable();
+fn unused_choice<'a>(
+    topic: &Registration,
+    kind: &str,
+    bytes: &[u8],
+    choices: &'a [Choice],
+) -> Option<&'a Choice> {
+    let mut of_fields = choices
+        .iter()
+        .filter(|it| ANYWAY.split_once('=') != Some((&it.role, &it.option)))
+        .peekable();
     of_fields.peek()?;
     let chosen = topic.imports.iter().position(|import| import.kind == kind);
-    let answer = chosen.map(|chosen| paste::Paste::new(topic.imports, chosen).choosing(choices).read(bytes));
+    let answer =
+        chosen.map(|chosen| paste::Paste::new(topic.imports, chosen).choosing(choices).read(bytes));
     let picks = answer.and_then(|answer| answer.interpretation()).unwrap_or_default().picks;
-    of_fields.find(|choice| !picks.iter().any(|pick| pick.role == choice.role && pick.question.is_none()))
+    of_fields.find(|choice| {
+        !picks.iter().any(|pick| pick.role == choice.role && pick.question.is_none())
+    })
 }

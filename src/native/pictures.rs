@@ -13,11 +13,14 @@ use std::path::Path;
 const MOST_PIXELS: f32 = 100_000.0;
 
 fn size(text: &str) -> Result<View> {
-    let pixels = |number: &str| number.parse().ok().filter(|pixels| (1.0..=MOST_PIXELS).contains(pixels));
+    let pixels =
+        |number: &str| number.parse().ok().filter(|pixels| (1.0..=MOST_PIXELS).contains(pixels));
     match Vec::from_iter(text.split('x').map(pixels))[..] {
         [Some(width), Some(height)] => Ok(View::sized(width, height)),
         [Some(width), Some(height), Some(text)] => Ok(View { text, ..View::sized(width, height) }),
-        _ => Err(Error::other(format!("“{text}” is not a size; write it like 838x384, from 1 to {MOST_PIXELS} px"))),
+        _ => Err(Error::other(format!(
+            "“{text}” is not a size; write it like 838x384, from 1 to {MOST_PIXELS} px"
+        ))),
     }
 }
 
@@ -27,22 +30,28 @@ fn crop(text: &str) -> Result<[u8; 4]> {
         [Some(left), Some(top), Some(right), Some(bottom)] if left < right && top < bottom => {
             Ok([left, top, right, bottom])
         }
-        _ => Err(Error::other(format!("“{text}” is not a crop; write LEFT,TOP,RIGHT,BOTTOM in per cent"))),
+        _ => Err(Error::other(format!(
+            "“{text}” is not a crop; write LEFT,TOP,RIGHT,BOTTOM in per cent"
+        ))),
     }
 }
 
 fn part_keys<'a>(player: &dyn Player, list: &'a str) -> Result<Vec<&'a str>> {
-    let known = Vec::from_iter(player.parts().iter().map(|part| part.key).chain([Parts::HIDE_NOTE]));
+    let known =
+        Vec::from_iter(player.parts().iter().map(|part| part.key).chain([Parts::HIDE_NOTE]));
     let keys = Vec::from_iter(list.split(',').filter(|key| !key.is_empty()));
     match keys.iter().find(|key| !known.contains(key)) {
-        Some(key) => Err(Error::other(format!("“{key}” is not a layer; use one of {}", known.join(", ")))),
+        Some(key) => {
+            Err(Error::other(format!("“{key}” is not a layer; use one of {}", known.join(", "))))
+        }
         None => Ok(keys),
     }
 }
 
-/// `draw LINK WIDTHxHEIGHT[xTEXT] [stage|diagram|lanes] [PARTS]` prints one picture. `TEXT` is the size of text in
-/// pixels. `stage` is the main picture, `diagram` the second one, and `lanes` the second one as it is drawn below the
-/// play bar. `PARTS` are keys of optional parts, separated by commas, or `all`.
+/// `draw LINK WIDTHxHEIGHT[xTEXT] [stage|diagram|lanes]
+/// [PARTS]` prints one picture. `TEXT` is the size of text in pixels. `stage` is the main picture, `diagram` the second one, and `lanes`
+/// the second one as it is drawn below the play bar. `PARTS` are keys of optional parts, separated
+/// by commas, or `all`.
 pub fn draw(fragment: &str, room: &str, picture: &str, parts: &str) -> Result<()> {
     let (wanted, unread) = links::parse(fragment);
     let (mut player, refused) = (links::topic(&wanted.slug)?.open)(&wanted);
@@ -54,26 +63,38 @@ pub fn draw(fragment: &str, room: &str, picture: &str, parts: &str) -> Result<()
     let scene = match picture {
         "stage" => Some(player.scene(&view)),
         "diagram" => player.diagram(&view),
-        "lanes" => player.diagram(&View { gutters: Some(Gutters { left: 122.0, right: 78.0 }), ..view }),
-        _ => return Err(Error::other(format!("“{picture}” is not a picture; use stage, diagram or lanes"))),
+        "lanes" => {
+            player.diagram(&View { gutters: Some(Gutters { left: 122.0, right: 78.0 }), ..view })
+        }
+        _ => {
+            return Err(Error::other(format!(
+                "“{picture}” is not a picture; use stage, diagram or lanes"
+            )));
+        }
     };
     let scene = scene.ok_or_else(|| Error::other("this run has no second picture; use stage"))?;
     print_line!("{}", svg(&scene, Theme::Light, &player.describe()).trim_end());
     links::ensure_valid(&[unread, refused].concat())
 }
 
-/// `steps SLUG[/LESSON] WIDTHxHEIGHT[xTEXT] FOLDER` draws the beginning and the end of each lesson step.
+/// `steps SLUG[/LESSON] WIDTHxHEIGHT[xTEXT] FOLDER` draws the beginning and the end of each lesson
+/// step.
 pub fn steps(name: &str, room: &str, folder: &str) -> Result<()> {
     let (slug, only) = name.split_once('/').unwrap_or((name, ""));
     let entry = links::topic(slug)?;
     let lessons = Vec::from_iter((entry.lessons)().iter().map(|lesson| lesson.slug));
     if !only.is_empty() && !lessons.contains(&only) {
-        return Err(Error::other(format!("“{only}” is not a lesson of {slug}; use one of {}", lessons.join(", "))));
+        return Err(Error::other(format!(
+            "“{only}” is not a lesson of {slug}; use one of {}",
+            lessons.join(", ")
+        )));
     }
     let room = size(room)?;
     let write = || {
         fs::create_dir_all(folder)?;
-        for lesson in (entry.lessons)().iter().filter(|lesson| only.is_empty() || lesson.slug == only) {
+        for lesson in
+            (entry.lessons)().iter().filter(|lesson| only.is_empty() || lesson.slug == only)
+        {
             for (number, step) in (1..).zip(lesson.steps) {
                 let begun = (entry.open)(&step.link()).0;
                 for (mut player, when) in [(begun, "1"), (handout::run(entry, step), "2")] {
@@ -91,13 +112,15 @@ pub fn steps(name: &str, room: &str, folder: &str) -> Result<()> {
     write().map_err(in_file(folder))
 }
 
-/// `thumbnail LINK LEFT,TOP,RIGHT,BOTTOM [PARTS]` prints what a listing with this run, crop and parts would show.
+/// `thumbnail LINK LEFT,TOP,RIGHT,BOTTOM [PARTS]` prints what a listing with this run, crop and
+/// parts would show.
 pub fn thumbnail(fragment: &str, edges: &str, parts: &str) -> Result<()> {
     let (name, run) = fragment.split_once('?').unwrap_or((fragment, ""));
     let (link, _) = links::parse(name);
     let entry = links::topic(&link.slug)?;
     let parts = part_keys(&*(entry.open)(&link).0, parts)?;
-    let (sheet, complaints) = thumbnails::of_topic(entry, Thumbnail { run, parts: &parts, edges: crop(edges)? });
+    let (sheet, complaints) =
+        thumbnails::of_topic(entry, Thumbnail { run, parts: &parts, edges: crop(edges)? });
     print_line!("{}", draw::svg::sheet(&sheet, Theme::Light, name).trim_end());
     links::ensure_valid(&complaints)
 }

@@ -13,7 +13,10 @@ pub fn write(dir: &Path) -> io::Result<()> {
     for entry in REGISTRY {
         for (theme, name) in [(Theme::Light, "light"), (Theme::Dark, "dark")] {
             let poster = card::poster(entry, theme, (640.0, 420.0), card::with_fewer_dots);
-            fs::write(dir.join(format!("{}-{name}.svg", entry.meta.slug)), with_whole_pixels(&poster))?;
+            fs::write(
+                dir.join(format!("{}-{name}.svg", entry.meta.slug)),
+                with_whole_pixels(&poster),
+            )?;
         }
     }
     Ok(())
@@ -22,8 +25,8 @@ pub fn write(dir: &Path) -> io::Result<()> {
 /// The attributes that place a shape.
 const POSITIONS: [&str; 5] = [" x=", " y=", " cx=", " cy=", " d="];
 
-/// Rounds positions, which saves a fifth of a poster's download. Rounding could join the ends of an arc, so paths with
-/// arcs stay as they are.
+/// Rounds positions, which saves a fifth of a poster's download. Rounding could join the ends of an
+/// arc, so paths with arcs stay as they are.
 fn with_whole_pixels(svg: &str) -> String {
     let mut pieces = Vec::from_iter(svg.split('"').map(String::from));
     // Texts have their quotation marks escaped, so every second piece is an attribute's value.
@@ -42,7 +45,9 @@ fn is_separator(letter: char) -> bool {
 /// `text` is a number, a separator, or a number with its separator.
 fn rounded(text: &str) -> String {
     let (number, separator) = text.split_at(text.trim_end_matches(is_separator).len());
-    number.parse::<f64>().map_or(text.into(), |number| format!("{}{separator}", number.round() as i64))
+    number
+        .parse::<f64>()
+        .map_or(text.into(), |number| format!("{}{separator}", number.round() as i64))
 }
 
 #[cfg(test)]
@@ -51,10 +56,8 @@ mod tests {
 
     #[test]
     fn only_positions_are_rounded() {
-        let svg =
-            r#"<path d="M1.6 -2.2h0z" stroke-width="1.5"/><path d="M0.5 0A1 1"/><text x="9.8" rx="1.4">1.5</text>"#;
-        let rounded =
-            r#"<path d="M2 -2h0z" stroke-width="1.5"/><path d="M0.5 0A1 1"/><text x="10" rx="1.4">1.5</text>"#;
+        let svg = r#"<path d="M1.6 -2.2h0z" stroke-width="1.5"/><path d="M0.5 0A1 1"/><text x="9.8" rx="1.4">1.5</text>"#;
+        let rounded = r#"<path d="M2 -2h0z" stroke-width="1.5"/><path d="M0.5 0A1 1"/><text x="10" rx="1.4">1.5</text>"#;
         assert_eq!(with_whole_pixels(svg), rounded);
     }
 }

@@ -6,11 +6,17 @@ use explainer::{Player, View};
 use moving_parts::explainers::find;
 use std::rc::Rc;
 
-/// Generates a calculator sheet in which each line has a range of values and refers to three earlier lines.
+/// Generates a calculator sheet in which each line has a range of values and refers to three
+/// earlier lines.
 fn text(lines: usize) -> String {
     let line = |i: usize| match i {
         0..3 => format!("line_{i} = 10..{} M users\n", 20 + i),
-        _ => format!("line_{i} = (line_{} + line_{} × 2..3) / 1.5..15 + line_{} × 10%\n", i - 1, i - 2, i - 3),
+        _ => format!(
+            "line_{i} = (line_{} + line_{} × 2..3) / 1.5..15 + line_{} × 10%\n",
+            i - 1,
+            i - 2,
+            i - 3
+        ),
     };
     (0..lines).map(line).collect()
 }
@@ -84,7 +90,10 @@ pub fn run(rows: &mut Vec<Row>) {
         "capacity sheet: sampling after a change in the last line",
         sampled(&|i| format!("{}{i}%", text.trim_end().trim_end_matches("0%"))),
     );
-    row("capacity sheet: sampling after a change in a comment", sampled(&|i| format!("{text}# {i}")));
+    row(
+        "capacity sheet: sampling after a change in a comment",
+        sampled(&|i| format!("{text}# {i}")),
+    );
     player.set_text(&text.replacen("20 M", "99 M", 1));
     let longest = std::iter::from_fn(|| {
         let mut more = true;

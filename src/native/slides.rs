@@ -1,4 +1,5 @@
-//! Shows a topic's questions as a class sees them, so that an author can check that each one stands alone.
+//! Shows a topic's questions as a class sees them, so that an author can check that each one stands
+//! alone.
 
 use super::{in_file, links, print_line};
 use draw::svg::svg;
@@ -8,7 +9,8 @@ use std::io::Write;
 use std::path::Path;
 use std::{fs, io};
 
-/// `slides SLUG FOLDER` prints the words of each slide that asks something, and draws the picture beside them.
+/// `slides SLUG FOLDER` prints the words of each slide that asks something, and draws the picture
+/// beside them.
 pub fn review(slug: &str, folder: &str) -> io::Result<()> {
     let entry = links::topic(slug)?;
     fs::create_dir_all(folder).map_err(in_file(folder))?;
@@ -20,7 +22,8 @@ pub fn review(slug: &str, folder: &str) -> io::Result<()> {
             }
             let name = format!("{}.{number}", lesson.slug);
             let picture = svg(&asked_scene(entry, step), Theme::Light, step.title);
-            fs::write(Path::new(folder).join(format!("{name}.svg")), picture).map_err(in_file(folder))?;
+            fs::write(Path::new(folder).join(format!("{name}.svg")), picture)
+                .map_err(in_file(folder))?;
 
             let slide = Slide::of_step(step, Some(entry));
             print_line!("{name} ({}:{})", lesson.file, step.line);

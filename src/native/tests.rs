@@ -33,14 +33,19 @@ fn unusable_input_fails_with_its_cause() {
     }
     assert_eq!(run(&["read", "nosuch", "Cargo.toml"]).unwrap(), ExitCode::FAILURE);
     assert_eq!(run(&["recognise", "nosuch.txt"]).unwrap(), ExitCode::FAILURE);
-    assert_eq!(run(&["tell", "https://example.org/#/quorum?w=1&t=0&find=w"]).unwrap(), ExitCode::SUCCESS);
+    assert_eq!(
+        run(&["tell", "https://example.org/#/quorum?w=1&t=0&find=w"]).unwrap(),
+        ExitCode::SUCCESS
+    );
 }
 
 #[test]
 fn read_fails_for_a_choice_that_it_cannot_follow() {
-    let file = std::env::temp_dir().join(format!("moving-parts-choices-{}.csv", std::process::id()));
+    let file =
+        std::env::temp_dir().join(format!("moving-parts-choices-{}.csv", std::process::id()));
     std::fs::write(&file, ["key,user\n", &"a,x\nb,y\nc,x\n".repeat(10)].concat()).unwrap();
-    let read = |choice| run(&["read", "requests", file.to_str().unwrap(), choice, "read=anyway"]).unwrap();
+    let read =
+        |choice| run(&["read", "requests", file.to_str().unwrap(), choice, "read=anyway"]).unwrap();
     let codes = ["key=user", "key=nosuch", "nosuch=user"].map(read);
     std::fs::remove_file(&file).unwrap();
     assert_eq!(codes, [ExitCode::SUCCESS, ExitCode::FAILURE, ExitCode::FAILURE]);

@@ -86,7 +86,14 @@ fn typed(topic: &'static Reading, head: &[u8]) -> Option<Offer> {
     let (typed, is_whole) = (topic.typed?, head.len() < HEAD);
     let text = text_of(head).ok().filter(|_| is_whole)?;
     let fit = Some((typed.fit)(&text)).filter(|fit| *fit > Fit::No)?;
-    Some(Offer { topic, kind: topic.slug, title: typed.title, way: Way::Typed(text), fit, is_understood: true })
+    Some(Offer {
+        topic,
+        kind: topic.slug,
+        title: typed.title,
+        way: Way::Typed(text),
+        fit,
+        is_understood: true,
+    })
 }
 
 /// Whether the input is unmistakably meant for another explainer than `slug`.
@@ -101,18 +108,23 @@ pub fn is_misplaced(offers: &[Offer], slug: &str) -> bool {
 pub fn heading(offers: &[Offer]) -> &'static str {
     match offers {
         [] => {
-            "We do not know this format or message. If it is compressed or a spreadsheet, save it as text or CSV first."
+            "We do not know this format or message. If it is compressed or a spreadsheet, save it \
+             as text or CSV first."
         }
-        [first, ..] if first.fit == Fit::Possible => "We cannot tell what this is. If it is listed here, choose it:",
+        [first, ..] if first.fit == Fit::Possible => {
+            "We cannot tell what this is. If it is listed here, choose it:"
+        }
         [_] => "This explainer reads it:",
         _ => "These explainers read it:",
     }
 }
 
 pub const MISPLACED: &str = "This is another kind of data than was expected here.";
-pub const CREDENTIAL: &str = "This holds a token, which is as good as a password. Here it could end up in a link.";
+pub const CREDENTIAL: &str =
+    "This holds a token, which is as good as a password. Here it could end up in a link.";
 
-/// Whether the input is unmistakably a token. Only its own explainer, which keeps nothing, may read it.
+/// Whether the input is unmistakably a token. Only its own explainer, which keeps nothing, may read
+/// it.
 pub fn is_credential(offers: &[Offer]) -> bool {
     offers.iter().any(|offer| offer.kind == "jwt" && offer.fit == Fit::Certain)
 }

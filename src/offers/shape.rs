@@ -1,13 +1,15 @@
-//! Tells error messages, logs and configurations from data. The parsers of lists and tables accept almost any lines, so
-//! their success is no evidence for such text.
+//! Tells error messages, logs and configurations from data. The parsers of lists and tables accept
+//! almost any lines, so their success is no evidence for such text.
 
 use parsers::records::{Sample, log, names};
 use std::collections::BTreeSet;
 
 const EXAMINED_LINES: usize = 120;
-const FAILURE_WORDS: &str = "error err exception fatal panic panicked traceback fault failed failure refused denied \
-    exceeded unable cannot unavailable invalid timed warn warning killed backing backoff retrying";
-const LOG_LEVELS: [&str; 8] = ["TRACE", "DEBUG", "INFO", "NOTICE", "LOG", "WARN", "WARNING", "ERROR"];
+const FAILURE_WORDS: &str = "error err exception fatal panic panicked traceback fault failed \
+                             failure refused denied exceeded unable cannot unavailable invalid \
+                             timed warn warning killed backing backoff retrying";
+const LOG_LEVELS: [&str; 8] =
+    ["TRACE", "DEBUG", "INFO", "NOTICE", "LOG", "WARN", "WARNING", "ERROR"];
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Shape {
@@ -21,19 +23,31 @@ pub enum Shape {
 
 impl Shape {
     pub fn of(text: &str) -> Shape {
-        let lines = text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
+        let lines =
+            text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
         let lines = Vec::from_iter(lines.take(EXAMINED_LINES));
         let Some(first) = lines.first() else { return Shape::Other };
-        let are_most = |holds: fn(&str) -> bool| 2 * lines.iter().filter(|line| holds(line)).count() >= lines.len();
+        let are_most = |holds: fn(&str) -> bool| {
+            2 * lines.iter().filter(|line| holds(line)).count() >= lines.len()
+        };
         let format = Sample::of(&lines).layout.format;
-        if format.is_json() || format.header().iter().any(|name| names::is_known(name) && !reports_failure(name)) {
+        if format.is_json()
+            || format.header().iter().any(|name| names::is_known(name) && !reports_failure(name))
+        {
             Shape::Other
         } else if are_most(|line| reports_failure(line) || is_stack_frame(line)) {
             Shape::Failure
         } else if is_configuration(&lines) {
             Shape::Configuration
-        } else if are_most(has_log_level) || reports_failure(first) || lines.iter().any(|line| is_stack_frame(line)) {
-            if lines.iter().any(|line| log::request(line).is_some()) { Shape::Other } else { Shape::Messages }
+        } else if are_most(has_log_level)
+            || reports_failure(first)
+            || lines.iter().any(|line| is_stack_frame(line))
+        {
+            if lines.iter().any(|line| log::request(line).is_some()) {
+                Shape::Other
+            } else {
+                Shape::Messages
+            }
         } else {
             Shape::Other
         }
@@ -47,7 +61,9 @@ fn reports_failure(line: &str) -> bool {
 }
 
 fn is_stack_frame(line: &str) -> bool {
-    line.starts_with("at ") && line.contains(['(', ':']) || line.starts_with("File \"") || line.contains(" +0x")
+    line.starts_with("at ") && line.contains(['(', ':'])
+        || line.starts_with("File \"")
+        || line.contains(" +0x")
 }
 
 fn has_log_level(line: &str) -> bool {
@@ -61,7 +77,8 @@ fn setting(line: &str) -> Option<(&str, &str)> {
         return element.split_once('>').filter(|(name, _)| !name.contains('='));
     }
     let line = line.trim_start_matches("- ").trim_start_matches("export ");
-    let (name, rest) = line.split_at(line.find(|sign: char| !sign.is_alphanumeric() && !"._-".contains(sign))?);
+    let (name, rest) =
+        line.split_at(line.find(|sign: char| !sign.is_alphanumeric() && !"._-".contains(sign))?);
     let value = match rest.trim_start().split_at_checked(1)? {
         // Base64 ends in “=”, and `user:7` is a key.
         ("=", value) if !matches!(value, "" | "=") => value,
@@ -74,6 +91,8 @@ fn setting(line: &str) -> Option<(&str, &str)> {
 /// Records repeat their names, and a tally such as `apples: 12` has only plain names and numbers.
 fn is_configuration(lines: &[&str]) -> bool {
     let settings = Vec::from_iter(lines.iter().filter_map(|line| setting(line)));
-    let is_tally = settings.iter().all(|(name, value)| !name.contains(['.', '_']) && value.parse::<f64>().is_ok());
+    let is_tally = settings
+        .iter()
+        .all(|(name, value)| !name.contains(['.', '_']) && value.parse::<f64>().is_ok());
     !is_tally && 2 * BTreeSet::from_iter(settings.iter().map(|(name, _)| name)).len() > lines.len()
 }

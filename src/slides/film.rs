@@ -9,11 +9,12 @@ use sim::Micros;
 const LEAST_SECONDS: f64 = 4.0;
 /// A longer run plays faster.
 const MOST_SECONDS: f64 = 15.0;
-/// An event that follows its action within a tenth of the step only announces what the picture then shows.
+/// An event that follows its action within a tenth of the step only announces what the picture then
+/// shows.
 const MOST_STEP_PER_MAIN_PART: Micros = 10;
 
-/// A stretch of a run, and how long it takes to watch. Its main part is slowed or hurried to a length that a room can
-/// follow. What is left after it plays at the usual speed.
+/// A stretch of a run, and how long it takes to watch. Its main part is slowed or hurried to a
+/// length that a room can follow. What is left after it plays at the usual speed.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Timing {
     pub start: Micros,
@@ -36,9 +37,17 @@ impl Timing {
         }
         let usual_seconds = |span: Micros| span as f64 / pace;
         let is_short = usual_seconds(end - start) < LEAST_SECONDS;
-        let (start, main_end) = action_and_result(run, start, end).filter(|_| is_short).unwrap_or((start, end));
+        let (start, main_end) =
+            action_and_result(run, start, end).filter(|_| is_short).unwrap_or((start, end));
         let main_seconds = usual_seconds(main_end - start).clamp(LEAST_SECONDS, MOST_SECONDS);
-        Timing { start, end, seconds: main_seconds + usual_seconds(end - main_end), main_end, main_seconds, pace }
+        Timing {
+            start,
+            end,
+            seconds: main_seconds + usual_seconds(end - main_end),
+            main_end,
+            main_seconds,
+            pace,
+        }
     }
 
     /// The moment of the run that is shown after this many seconds.
@@ -48,11 +57,13 @@ impl Timing {
         } else if second >= self.main_seconds {
             self.main_end + ((second - self.main_seconds) * self.pace) as Micros
         } else {
-            self.start + ((self.main_end - self.start) as f64 * second / self.main_seconds) as Micros
+            self.start
+                + ((self.main_end - self.start) as f64 * second / self.main_seconds) as Micros
         }
     }
 
-    /// The speed at a moment, in per cent of the usual one. It is rounded down, so that nothing is over too soon.
+    /// The speed at a moment, in per cent of the usual one. It is rounded down, so that nothing is
+    /// over too soon.
     pub fn percent_at(&self, now: Micros) -> u64 {
         if now >= self.main_end || self.seconds == 0.0 {
             return 100;
@@ -63,9 +74,11 @@ impl Timing {
 
 /// The moments of the first action and the last event between `start` and `end`.
 fn action_and_result(run: &dyn Player, start: Micros, end: Micros) -> Option<(Micros, Micros)> {
-    let action = run.link().actions.iter().map(|(at, _)| *at).find(|at| (start..end).contains(at))?;
+    let action =
+        run.link().actions.iter().map(|(at, _)| *at).find(|at| (start..end).contains(at))?;
     let result = run.all_events().iter().map(|event| event.at).filter(|at| *at <= end).max()?;
-    (result.saturating_sub(action) * MOST_STEP_PER_MAIN_PART >= end - start).then_some((action, result))
+    (result.saturating_sub(action) * MOST_STEP_PER_MAIN_PART >= end - start)
+        .then_some((action, result))
 }
 
 /// The animation of a slide: the step's run, or the solution of its task.
@@ -93,9 +106,11 @@ impl<'a> Film<'a> {
     }
 }
 
-/// The picture beside an open question, which is the step's first. A task is about the last one, which misses its goal.
+/// The picture beside an open question, which is the step's first. A task is about the last one,
+/// which misses its goal.
 pub fn asked_scene(entry: &Entry, step: &Step) -> Scene {
-    let mut player = if step.task.is_some() { handout::run(entry, step) } else { handout::opened(entry, step) };
+    let mut player =
+        if step.task.is_some() { handout::run(entry, step) } else { handout::opened(entry, step) };
     scene(&mut *player, step)
 }
 

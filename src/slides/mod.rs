@@ -1,5 +1,5 @@
-//! A lesson as slides: what each one says, what it plays, and how large its picture is. The projector, the speaker's
-//! window and the exported files all show this one description.
+//! A lesson as slides: what each one says, what it plays, and how large its picture is. The
+//! projector, the speaker's window and the exported files all show this one description.
 
 mod film;
 mod notes;
@@ -15,8 +15,8 @@ use explainer::prose;
 use explainer::snapshots::Screen;
 use explainer::{Entry, Lesson, Step, handout};
 
-/// The width and height of the slide for which the other measures are given, in pixels. `assets/slides.css` has the
-/// same proportions.
+/// The width and height of the slide for which the other measures are given, in pixels.
+/// `assets/slides.css` has the same proportions.
 pub const SIZE: (f32, f32) = (1280.0, 720.0);
 pub const PICTURE: Screen = Screen { name: "slide", width: 1168.0, height: 510.0, text: 20.0 };
 /// The picture's top left corner.
@@ -52,7 +52,8 @@ pub struct Slide {
     pub title: &'static str,
     /// The Markdown of a text slide, or what stands under the title of a title slide.
     pub text: String,
-    /// The plain text under the picture, such as the question. It may be empty, or have several lines.
+    /// The plain text under the picture, such as the question. It may be empty, or have several
+    /// lines.
     pub prompt: String,
     pub options: Vec<&'static str>,
     /// The index of the right option.
@@ -70,10 +71,13 @@ pub fn deck(lesson: &Lesson) -> Vec<Part> {
     deck_of(lesson, &Vec::from_iter(lesson.reading_order().into_iter().map(|(index, _)| index)))
 }
 
-/// The slides for some steps of a lesson. The opening comes with its first step, and the summary with its last.
+/// The slides for some steps of a lesson. The opening comes with its first step, and the summary
+/// with its last.
 pub fn deck_of(lesson: &Lesson, steps: &[usize]) -> Vec<Part> {
     let mut parts = Vec::new();
-    if !lesson.opening.is_empty() && steps.first().is_some_and(|first| lesson.position_of(*first) == 0) {
+    if !lesson.opening.is_empty()
+        && steps.first().is_some_and(|first| lesson.position_of(*first) == 0)
+    {
         parts.push(Part::Opening);
     }
     parts.extend(steps.iter().copied().map(Part::Step));
@@ -88,7 +92,8 @@ pub fn letter(option: usize) -> char {
     ('A'..='Z').nth(option).unwrap_or('?')
 }
 
-/// Whether a result can begin a caption. A readout has a dash or a question mark until the run has its number.
+/// Whether a result can begin a caption. A readout has a dash or a question mark until the run has
+/// its number.
 pub fn has_value(result: &Evidence) -> bool {
     match result {
         Evidence::Readout(readout) => !["", "–", "?"].contains(&readout.text.as_str()),
@@ -100,9 +105,11 @@ impl Slide {
     /// `entry` is the topic of a step. `None` if the lesson has no such part.
     pub fn of(lesson: &Lesson, part: Part, entry: Option<&Entry>) -> Option<Slide> {
         Some(match part {
-            Part::Opening => {
-                Slide { title: lesson.title, notes: notes::plain(&[lesson.opening], &[]), ..Slide::default() }
-            }
+            Part::Opening => Slide {
+                title: lesson.title,
+                notes: notes::plain(&[lesson.opening], &[]),
+                ..Slide::default()
+            },
             Part::Step(index) => Slide::of_step(lesson.steps.get(index)?, entry),
             Part::Recap(page) => recap::slide(lesson, page)?,
         })
@@ -113,10 +120,17 @@ impl Slide {
         let Some(entry) = entry.filter(|_| step.has_run()) else {
             let kind = if step.kind == StepKind::Title { Kind::Title } else { Kind::Text };
             let notes = notes::plain(&[&step.metadata.notes], &[]);
-            return Slide { kind, title: step.title, text: step.text.into(), notes, ..Slide::default() };
+            return Slide {
+                kind,
+                title: step.title,
+                text: step.text.into(),
+                notes,
+                ..Slide::default()
+            };
         };
         let readouts = &handout::explained(entry, step).readouts();
-        let options = Vec::from_iter(step.ask.iter().flat_map(|ask| ask.options).map(|(label, _)| *label));
+        let options =
+            Vec::from_iter(step.ask.iter().flat_map(|ask| ask.options).map(|(label, _)| *label));
         let truth = step.ask.as_ref().and_then(|ask| ask.correct_answer(readouts));
         let right = truth.as_ref().and_then(|truth| truth.right);
         let answer = match truth {
@@ -126,15 +140,25 @@ impl Slide {
         };
         let asks = !step.prompt().is_empty();
         let prompt = prose::plain(prompt(step), readouts);
-        let mut slide =
-            Slide { kind: Kind::Picture, title: step.title, prompt, options, right, answer, asks, ..Slide::default() };
+        let mut slide = Slide {
+            kind: Kind::Picture,
+            title: step.title,
+            prompt,
+            options,
+            right,
+            answer,
+            asks,
+            ..Slide::default()
+        };
         slide.notes = notes::of_step(step, &slide, readouts);
         slide
     }
 
-    /// A sentence with the right option, the number or the solution. Empty if the slide asks nothing.
+    /// A sentence with the right option, the number or the solution. Empty if the slide asks
+    /// nothing.
     pub fn verdict(&self) -> String {
-        let right_option = self.right.and_then(|index| Some((letter(index), self.options.get(index)?)));
+        let right_option =
+            self.right.and_then(|index| Some((letter(index), self.options.get(index)?)));
         if let Some((letter, words)) = right_option {
             format!("The answer is {letter}: {words}.")
         } else if self.answer.is_empty() {

@@ -14,15 +14,19 @@ pub fn of_step(step: &Step, slide: &Slide, readouts: &[Readout]) -> String {
     all.join(BETWEEN_PARAGRAPHS)
 }
 
-/// Texts without their markup. An item of a list, a row of a table and a line of code each keep a line of their own.
+/// Texts without their markup. An item of a list, a row of a table and a line of code each keep a
+/// line of their own.
 pub fn plain(texts: &[&str], readouts: &[Readout]) -> String {
     let words = |text: &str| prose::plain(text, readouts);
     let lines = |block: Block| match block {
         Block::Paragraph(text) => vec![words(&text)],
-        Block::List(list) => list.items.iter().map(|item| format!("• {}", words(&item.text))).collect(),
+        Block::List(list) => {
+            list.items.iter().map(|item| format!("• {}", words(&item.text))).collect()
+        }
         Block::Table(rows) => rows.iter().map(|cells| words(&cells.join(" | "))).collect(),
         Block::Code(lines) => lines.iter().map(|line| line.text.into()).collect(),
     };
-    let paragraphs = texts.iter().flat_map(|text| blocks(text)).map(|block| lines(block).join("\n"));
+    let paragraphs =
+        texts.iter().flat_map(|text| blocks(text)).map(|block| lines(block).join("\n"));
     Vec::from_iter(paragraphs).join(BETWEEN_PARAGRAPHS)
 }

@@ -7,7 +7,8 @@ use explainer::prose::blocks::{self, FENCE};
 /// How many words a page gets, unless one point has more.
 const MOST_WORDS: usize = 40;
 
-/// “In real systems” is for the speaker, unless it is the whole summary. Returns the title, the text and the notes.
+/// “In real systems” is for the speaker, unless it is the whole summary. Returns the title, the
+/// text and the notes.
 fn sections(lesson: &Lesson) -> [&'static str; 3] {
     if lesson.recap.is_empty() {
         [lesson.in_practice_title, lesson.in_practice, ""]
@@ -19,13 +20,20 @@ fn sections(lesson: &Lesson) -> [&'static str; 3] {
 pub fn slide(lesson: &Lesson, page: usize) -> Option<Slide> {
     let [title, _, for_speaker] = sections(lesson);
     let text = pages(lesson).into_iter().nth(page)?;
-    Some(Slide { kind: Kind::Text, title, text, notes: notes::plain(&[for_speaker], &[]), ..Slide::default() })
+    Some(Slide {
+        kind: Kind::Text,
+        title,
+        text,
+        notes: notes::plain(&[for_speaker], &[]),
+        ..Slide::default()
+    })
 }
 
 /// The Markdown of each slide.
 pub fn pages(lesson: &Lesson) -> Vec<String> {
     let [title, text, _] = sections(lesson);
-    let fits = |page: &str| count_words(title) + count_words(&blocks::plain(page, &[])) <= MOST_WORDS;
+    let fits =
+        |page: &str| count_words(title) + count_words(&blocks::plain(page, &[])) <= MOST_WORDS;
     let mut pages: Vec<String> = Vec::new();
     for point in points(text) {
         match pages.last_mut() {
@@ -40,13 +48,15 @@ fn count_words(text: &str) -> usize {
     text.split_whitespace().count()
 }
 
-/// Splits a text before each paragraph and each bullet. A table, a numbered list and a block of code stay whole.
+/// Splits a text before each paragraph and each bullet. A table, a numbered list and a block of
+/// code stay whole.
 fn points(text: &str) -> Vec<String> {
     let mut points: Vec<String> = Vec::new();
     let mut is_in_code = false;
     let mut follows_gap = false;
     for line in text.split_inclusive('\n') {
-        let begins = !is_in_code && !line.trim().is_empty() && (follows_gap || blocks::item(line).is_some());
+        let begins =
+            !is_in_code && !line.trim().is_empty() && (follows_gap || blocks::item(line).is_some());
         match points.last_mut() {
             Some(point) if !begins => point.push_str(line),
             _ => points.push(line.into()),

@@ -5,8 +5,13 @@ use explainer::lesson::draft::DraftStep;
 
 /// The lessons of the headline topics' articles, each with its topic.
 fn main_lessons() -> Vec<(&'static Entry, &'static Lesson)> {
-    let entries = HEADLINES.iter().map(|headline| crate::explainers::find(headline.figure.topic).unwrap());
-    entries.flat_map(|entry| Outline::of((entry.lessons)()).main.iter().map(move |lesson| (entry, lesson))).collect()
+    let entries =
+        HEADLINES.iter().map(|headline| crate::explainers::find(headline.figure.topic).unwrap());
+    entries
+        .flat_map(|entry| {
+            Outline::of((entry.lessons)()).main.iter().map(move |lesson| (entry, lesson))
+        })
+        .collect()
 }
 
 /// How many words a room can read under a picture. A teacher's own may be more.
@@ -30,7 +35,9 @@ fn every_question_fits_on_its_slide_and_has_no_gap() {
 #[test]
 fn the_main_slides_have_their_numbers_and_their_answers() {
     for (entry, lesson) in main_lessons() {
-        for slide in deck(lesson).into_iter().map(|part| Slide::of(lesson, part, Some(entry)).unwrap()) {
+        for slide in
+            deck(lesson).into_iter().map(|part| Slide::of(lesson, part, Some(entry)).unwrap())
+        {
             assert!(!slide.prompt.contains('{'), "{}: {}", slide.title, slide.prompt);
             assert_eq!(slide.asks, !slide.verdict().is_empty(), "{}", slide.title);
         }
@@ -44,9 +51,19 @@ fn the_main_slides_play_for_four_seconds_in_pictures_that_fit() {
             let mut film = Film::of(entry, step);
             let Timing { start, end, .. } = film.timing;
             let is_still = start == end || !handout::opened(entry, step).is_playable();
-            assert!(is_still || film.seconds() >= 4.0, "“{}” takes {} s", step.title, film.seconds());
+            assert!(
+                is_still || film.seconds() >= 4.0,
+                "“{}” takes {} s",
+                step.title,
+                film.seconds()
+            );
             for scene in [asked_scene(entry, step), film.scene_at(film.seconds())] {
-                assert!(scene.height <= PICTURE.height + 0.5, "“{}” is {} px high", step.title, scene.height);
+                assert!(
+                    scene.height <= PICTURE.height + 0.5,
+                    "“{}” is {} px high",
+                    step.title,
+                    scene.height
+                );
             }
         }
     }
@@ -55,7 +72,8 @@ fn the_main_slides_play_for_four_seconds_in_pictures_that_fit() {
 #[test]
 fn a_question_without_a_short_form_is_shown_whole() {
     let entry = crate::explainers::find("hash-ring").unwrap();
-    let step = &(entry.lessons)().iter().find(|lesson| lesson.slug == "join-leave").unwrap().steps[1];
+    let step =
+        &(entry.lessons)().iter().find(|lesson| lesson.slug == "join-leave").unwrap().steps[1];
     let mut draft = DraftStep::from(step);
     let question = "A server joins. ".repeat(40) + "How many keys move?";
     draft.metadata.slide.clear();
@@ -68,11 +86,16 @@ fn a_task_shows_one_solution_and_not_the_only_one() {
     let entry = crate::explainers::find("kafka").unwrap();
     let step = &(entry.lessons)().iter().find(|lesson| lesson.slug == "shop").unwrap().steps[3];
     let slide = Slide::of_step(step, Some(entry));
-    assert!(slide.answer.starts_with("One solution") && !slide.notes.contains("The answer is"), "{slide:?}");
+    assert!(
+        slide.answer.starts_with("One solution") && !slide.notes.contains("The answer is"),
+        "{slide:?}"
+    );
 }
 
 #[test]
 fn a_result_that_is_not_known_yet_begins_no_caption() {
-    let result = |value| Evidence::Readout(explainer::Readout::number("took", value, 0, "ms", "for the read"));
+    let result = |value| {
+        Evidence::Readout(explainer::Readout::number("took", value, 0, "ms", "for the read"))
+    };
     assert!(has_value(&result(Some(0.0))) && !has_value(&result(None)));
 }

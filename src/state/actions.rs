@@ -1,4 +1,5 @@
-//! What the user can do with the runs: perform actions, change settings, switch branches, and follow a subject.
+//! What the user can do with the runs: perform actions, change settings, switch branches, and
+//! follow a subject.
 
 use super::edits::Edit;
 use super::{Answer, Changed, PageState, Side};
@@ -9,7 +10,8 @@ use link::Link;
 use link::frame::Show;
 
 impl PageState {
-    /// Performs `action`, given in link syntax, at the current time, then plays until the run settles.
+    /// Performs `action`, given in link syntax, at the current time, then plays until the run
+    /// settles.
     pub fn act(&mut self, action: &str) {
         let button = self.run().action_buttons().into_iter().find(|button| button.act == action);
         self.act_named(action, &button.map_or_else(|| link::decode(action), |button| button.label));
@@ -35,28 +37,40 @@ impl PageState {
         Ok(())
     }
 
-    /// Plays until the run settles, and hurries through idle time on the way. A question's traffic goes on after that.
+    /// Plays until the run settles, and hurries through idle time on the way. A question's traffic
+    /// goes on after that.
     pub(super) fn follow_action(&mut self) {
         self.playback.acted_at = Some(self.runs.now());
         self.playback.hurry = None;
         if self.has_moving_question() { self.play_until(None) } else { self.play_until_settled() }
     }
 
-    /// Whether the picture may change the run. The author of a figure may have left its actions out.
+    /// Whether the picture may change the run. The author of a figure may have left its actions
+    /// out.
     pub fn can_act(&self) -> bool {
         let Some(step) = self.told_step() else {
             return self.lesson.step().is_none() && self.environment.shows(Show::ACTIONS);
         };
         // A form's commands change the user's data, and a step has no form to show or undo that.
         let has_form = !self.run().form_label().is_empty();
-        self.open_question().is_none() && !has_form && !(self.environment.is_embedded() && step.controls.is_empty())
+        self.open_question().is_none()
+            && !has_form
+            && !(self.environment.is_embedded() && step.controls.is_empty())
     }
 
-    /// Does what the user has drawn, dragged or clicked in the picture. `clock_s` is the wall clock.
-    pub fn apply_gesture(&mut self, gesture: Gesture, drawn: Drawn, clock_s: u64) -> Result<(), String> {
+    /// Does what the user has drawn, dragged or clicked in the picture. `clock_s` is the wall
+    /// clock.
+    pub fn apply_gesture(
+        &mut self,
+        gesture: Gesture,
+        drawn: Drawn,
+        clock_s: u64,
+    ) -> Result<(), String> {
         match drawn {
             Drawn::Act(action) => self.act_named(&action, "Your change in the picture"),
-            Drawn::Command(command) => _ = self.submit(explainer::form::Command { clock_s, ..command })?,
+            Drawn::Command(command) => {
+                _ = self.submit(explainer::form::Command { clock_s, ..command })?
+            }
             Drawn::Set(settings) => {
                 self.set_settings(&settings);
                 // A click opens another run, which plays from its start.
@@ -125,10 +139,13 @@ impl PageState {
 
     /// Compared runs both get the new sample.
     pub fn take_another_sample(&mut self) {
-        let sample =
-            self.setting_index(explainer::settings::SAMPLE_KEY).filter(|index| self.run().setting_matters(*index));
+        let sample = self
+            .setting_index(explainer::settings::SAMPLE_KEY)
+            .filter(|index| self.run().setting_matters(*index));
         self.edit(Edit::Run, None, |state| match sample {
-            Some(index) => state.set_setting(Side::First, index, state.run().setting_value(index) + 1),
+            Some(index) => {
+                state.set_setting(Side::First, index, state.run().setting_value(index) + 1)
+            }
             None => _ = state.change(Change::Seed(state.run().seed().wrapping_add(1))),
         });
     }
@@ -137,7 +154,8 @@ impl PageState {
         self.run().schema().iter().position(|spec| spec.key == key)
     }
 
-    /// A run that plays goes on, so that the user sees what the setting does. The second run follows the first.
+    /// A run that plays goes on, so that the user sees what the setting does. The second run
+    /// follows the first.
     pub(super) fn set_setting(&mut self, side: Side, index: usize, number: i64) {
         let Some(spec) = self.run().schema().get(index) else { return };
         let value = spec.write(spec.clamp(number));
@@ -145,7 +163,9 @@ impl PageState {
             // A value for a setting discards a calculator's text that overrides the setting.
             let second = self.runs.get(side).filter(|run| run.is_setting_overridden(index));
             let text_key = second.map(|run| run.text_link_key());
-            self.runs.overrides.retain(|(known, _)| known != spec.key && Some(&**known) != text_key);
+            self.runs
+                .overrides
+                .retain(|(known, _)| known != spec.key && Some(&**known) != text_key);
             self.runs.overrides.push((spec.key.into(), value));
             self.recompute();
         } else if self.told_step().is_some() {
@@ -168,12 +188,13 @@ impl PageState {
         });
     }
 
-    /// Follows what the user has clicked, or stops following it. A diagram would shrink the picture under their hand,
-    /// so Explore only offers it.
+    /// Follows what the user has clicked, or stops following it. A diagram would shrink the picture
+    /// under their hand, so Explore only offers it.
     pub fn select(&mut self, subject: Option<Subject>) {
         let was_hidden = self.is_diagram_hidden();
         self.follow(subject.filter(|it| self.run().followed() != Some(*it)));
-        self.is_diagram_offered = was_hidden && self.run().has_diagram() && !self.environment.is_embedded();
+        self.is_diagram_offered =
+            was_hidden && self.run().has_diagram() && !self.environment.is_embedded();
     }
 
     pub fn follow(&mut self, subject: Option<Subject>) {

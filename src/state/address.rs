@@ -9,14 +9,16 @@ use link::Link;
 #[derive(Debug, PartialEq)]
 pub struct HistoryEntry {
     pub fragment: String,
-    /// The fragment with the text that is too long for a link, if there is one. It stays in the browser.
+    /// The fragment with the text that is too long for a link, if there is one. It stays in the
+    /// browser.
     pub complete: Option<String>,
 }
 
 impl PageState {
     pub fn link(&self) -> Link {
         let lesson = &self.lesson;
-        // With the user's changes, the link would open the step without its text. A figure's host wants them anyway.
+        // With the user's changes, the link would open the step without its text. A figure's host
+        // wants them anyway.
         let is_changed = lesson.attempt.is_some() && !self.environment.is_embedded();
         if let Some(place) = lesson.place.filter(|_| is_changed) {
             return place.lesson.link(place.step);
@@ -62,10 +64,12 @@ impl PageState {
         HistoryEntry { fragment: link::write(&address), complete: self.with_long_text(address) }
     }
 
-    /// The fragment of one of this page's links, with the editor's text that it leaves out. `None` if it lacks no text.
+    /// The fragment of one of this page's links, with the editor's text that it leaves out. `None`
+    /// if it lacks no text.
     pub fn with_long_text(&self, mut link: Link) -> Option<String> {
         let run = self.run();
-        let gap = link.parts.iter_mut().find(|(key, _)| key == LEFT_OUT).filter(|_| self.has_text())?;
+        let gap =
+            link.parts.iter_mut().find(|(key, _)| key == LEFT_OUT).filter(|_| self.has_text())?;
         // Actions rewrite the text, and the link will repeat them.
         let page = if link.actions.is_empty() {
             run.annotated_text()
@@ -78,7 +82,11 @@ impl PageState {
 
     /// Opens the run of one of our steps in Explore, as it is now.
     pub fn link_to_explore(&self) -> Link {
-        let link = Link { back: self.lesson.place.map(Place::named), at: Some(self.runs.now()), ..self.run().link() };
+        let link = Link {
+            back: self.lesson.place.map(Place::named),
+            at: Some(self.runs.now()),
+            ..self.run().link()
+        };
         revision::stamped(link, self.entry.meta.corrections.len())
     }
 
@@ -92,7 +100,8 @@ impl PageState {
         }
     }
 
-    /// The URL of an author's own figure stays as they have written it, because it has their moment.
+    /// The URL of an author's own figure stays as they have written it, because it has their
+    /// moment.
     pub fn writes_address(&self) -> bool {
         self.environment.host == Host::Window && self.lesson.own_figure.is_none()
     }

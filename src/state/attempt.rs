@@ -6,11 +6,13 @@ use explainer::lesson::{Attempt, SheetNumber};
 use explainer::overlay::{NOTE_KEY, NoteChoice};
 use link::frame::Show;
 
-/// How long a “what if” plays at most, in seconds. The step's own time after an action is made for its own controls.
+/// How long a “what if” plays at most, in seconds. The step's own time after an action is made for
+/// its own controls.
 const WHAT_IF_SECONDS: u64 = 15;
 
 impl PageState {
-    /// The step whose text stands beside the run. Changes of the run are then the user's attempt at that step.
+    /// The step whose text stands beside the run. Changes of the run are then the user's attempt at
+    /// that step.
     pub(super) fn told_step(&self) -> Option<&'static Step> {
         let is_told = self.environment.shows(Show::LESSON) && !self.lesson.is_altered;
         self.lesson.shown_step().filter(|_| is_told || self.lesson.own_figure.is_some())
@@ -22,7 +24,9 @@ impl PageState {
             return false;
         }
         let current = self.run().readouts();
-        self.outcome().iter().any(|told| current.iter().any(|it| it.key == told.key && it.text != told.text))
+        self.outcome()
+            .iter()
+            .any(|told| current.iter().any(|it| it.key == told.key && it.text != told.text))
     }
 
     /// `None` while a question is open, because the question is about the step's own run.
@@ -36,7 +40,8 @@ impl PageState {
 
     pub(super) fn attempt_setting_impl(&mut self, key: &str, value: &str) {
         // As in Explore, a setting replaces a calculator's text that would override it.
-        let overridden = self.setting_index(key).filter(|index| self.run().is_setting_overridden(*index));
+        let overridden =
+            self.setting_index(key).filter(|index| self.run().is_setting_overridden(*index));
         let text_key = overridden.map(|_| self.run().text_link_key());
         self.attempt_anew(&|attempt| {
             attempt.link.parts.retain(|(known, _)| Some(&**known) != text_key);
@@ -44,7 +49,11 @@ impl PageState {
         });
     }
 
-    pub fn attempt_sheet_number(&mut self, number: &SheetNumber, position: usize) -> Result<(), String> {
+    pub fn attempt_sheet_number(
+        &mut self,
+        number: &SheetNumber,
+        position: usize,
+    ) -> Result<(), String> {
         let Some(mut changed) = self.attempt() else { return Ok(()) };
         self.seek(self.runs.now().max(changed.earliest_action()));
         self.finish_work();
@@ -60,14 +69,16 @@ impl PageState {
         self.restart_step(Some(attempt));
     }
 
-    /// Computes the run anew with a change. A run that plays goes on; any other shows at once what comes of it.
+    /// Computes the run anew with a change. A run that plays goes on; any other shows at once what
+    /// comes of it.
     pub fn attempt_anew(&mut self, change: &dyn Fn(&mut Attempt)) {
         let Some(mut attempt) = self.attempt() else { return };
         change(&mut attempt);
         if !self.playback.is_playing {
             self.pause();
         }
-        let link = attempt.link_at(if self.playback.is_playing { self.runs.now() } else { attempt.until });
+        let link =
+            attempt.link_at(if self.playback.is_playing { self.runs.now() } else { attempt.until });
         self.lesson.attempt = Some(attempt);
         self.open_run(&link);
     }
@@ -81,13 +92,15 @@ impl PageState {
     fn attempt_action(&mut self, step: &Step, action: &str) -> Result<(), String> {
         let mut attempt = self.attempt().ok_or("answer the question first, or skip it")?;
         let now = self.runs.now();
-        // A reader's action comes after the script that the text is about. In an own figure it replaces the rest of the
-        // script, and on a slide it joins it.
+        // A reader's action comes after the script that the text is about. In an own figure it
+        // replaces the rest of the script, and on a slide it joins it.
         let is_own_figure = self.lesson.own_figure.is_some();
         let mut later = Vec::new();
         if (is_own_figure || self.lesson.is_presented) && now < attempt.earliest_action() {
-            later =
-                attempt.link.actions.split_off(attempt.link.actions.iter().take_while(|(at, _)| *at <= now).count());
+            later = attempt
+                .link
+                .actions
+                .split_off(attempt.link.actions.iter().take_while(|(at, _)| *at <= now).count());
             if is_own_figure {
                 later.clear();
                 attempt.until = now;
@@ -98,14 +111,20 @@ impl PageState {
             run.seek(run.now().max(attempt.earliest_action()));
             run.seek(run.ready_at(action));
             run.act(action)?;
-            let until_settled = (run.settled_at() - run.now()).min(WHAT_IF_SECONDS * run.meta().pace);
-            let plays = if is_what_if { step.after_action.max(Some(until_settled)) } else { step.after_action };
+            let until_settled =
+                (run.settled_at() - run.now()).min(WHAT_IF_SECONDS * run.meta().pace);
+            let plays = if is_what_if {
+                step.after_action.max(Some(until_settled))
+            } else {
+                step.after_action
+            };
             attempt.acted(run, action, plays);
             Ok(())
         });
         if outcome.is_ok() {
             let acted_at = self.runs.now();
-            let must_reopen = !later.is_empty() || matches!(self.run().overlay().note, NoteChoice::Own(_));
+            let must_reopen =
+                !later.is_empty() || matches!(self.run().overlay().note, NoteChoice::Own(_));
             for (at, action) in later {
                 attempt.link.actions.push((at.max(acted_at), action));
             }
@@ -124,7 +143,9 @@ impl PageState {
 
     /// Plays the step from its start: as it was written, or with these changes.
     pub(super) fn restart_step_impl(&mut self, attempt: Option<Attempt>) {
-        let Some(step) = self.told_step().filter(|_| self.open_question().is_none()) else { return };
+        let Some(step) = self.told_step().filter(|_| self.open_question().is_none()) else {
+            return;
+        };
         self.pause();
         let link = attempt.as_ref().map_or_else(|| step.link(), |attempt| attempt.link.clone());
         self.lesson.attempt = attempt;

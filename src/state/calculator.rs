@@ -1,4 +1,5 @@
-//! A calculator's editable text, the sampling that computes its ranges, and the times measured on this machine.
+//! A calculator's editable text, the sampling that computes its ranges, and the times measured on
+//! this machine.
 
 use super::edits::Edit;
 use super::history::Series;
@@ -12,8 +13,8 @@ const SHOW_MS: f64 = 120.0;
 
 #[derive(Default)]
 pub struct Calculator {
-    /// Whether pictures and readouts have yet to follow the latest keystroke. A long sheet is slow to lay out, so only
-    /// the results of its lines follow at once.
+    /// Whether pictures and readouts have yet to follow the latest keystroke. A long sheet is slow
+    /// to lay out, so only the results of its lines follow at once.
     pub is_typing: bool,
     /// Whether the user has typed since the question was opened.
     pub(super) has_typed: bool,
@@ -37,8 +38,8 @@ fn show_rows(player: &mut dyn Player) {
 }
 
 impl PageState {
-    /// Sets the calculator's text to what the user has typed. `follow_text` updates the rest of the page. Returns `false`
-    /// if the text is refused, and then a message says why.
+    /// Sets the calculator's text to what the user has typed. `follow_text` updates the rest of the
+    /// page. Returns `false` if the text is refused, and then a message says why.
     pub fn type_text(&mut self, text: &str) -> bool {
         self.edit_text(text, Some(Series::Typing))
     }
@@ -86,18 +87,27 @@ impl PageState {
         if !self.has_form() {
             return Some(why);
         }
-        // A form may by now show another text with another limit, such as an interview's design after its sheet.
+        // A form may by now show another text with another limit, such as an interview's design
+        // after its sheet.
         let (mut trial, _) = run.open_beside(&link::Link::default());
         trial.set_text(text);
         trial.data_missing_from_link()?;
-        Some(trial.annotated_text().notes.into_iter().find_map(|note| note.error).map_or(why, |error| error.why))
+        Some(
+            trial
+                .annotated_text()
+                .notes
+                .into_iter()
+                .find_map(|note| note.error)
+                .map_or(why, |error| error.why),
+        )
     }
 
     fn replace_text(&mut self, text: &str) {
         if self.playback.is_playing {
             self.pause();
         }
-        let keeps_picture = self.runs.are_compared() || self.environment.is_embedded() || self.question().is_some();
+        let keeps_picture =
+            self.runs.are_compared() || self.environment.is_embedded() || self.question().is_some();
         let Some(run) = self.runs.get_mut(self.comparison.side) else { return };
         run.set_text(text);
         if !keeps_picture {
@@ -105,7 +115,11 @@ impl PageState {
         }
         if self.comparison.side == Side::Second {
             let text_key = run.text_link_key();
-            let overridden = run.schema().iter().enumerate().filter(|(index, _)| run.is_setting_overridden(*index));
+            let overridden = run
+                .schema()
+                .iter()
+                .enumerate()
+                .filter(|(index, _)| run.is_setting_overridden(*index));
             let replaced = Vec::from_iter(overridden.map(|(_, spec)| spec.key));
             self.runs.overrides.retain(|(key, _)| key != text_key && !replaced.contains(&&**key));
             self.runs.overrides.push((text_key.into(), text.into()));
@@ -124,7 +138,8 @@ impl PageState {
         }
     }
 
-    /// Gives the nth number of the text this value. The picture follows at once, and a run that plays goes on.
+    /// Gives the nth number of the text this value. The picture follows at once, and a run that
+    /// plays goes on.
     pub fn slide(&mut self, nth: usize, value: &str) -> Result<(), String> {
         let text = self.edited_run().text_with_slider_at(nth, value)?;
         let was_playing = self.playback.is_playing;
@@ -166,7 +181,9 @@ impl PageState {
             needs_more = now_ms() - begun_ms > SLICE_MS;
         }
         self.calculator.has_unshown_samples |= has_sampled;
-        if self.calculator.has_unshown_samples && (!needs_more || begun_ms - self.calculator.refined_ms > SHOW_MS) {
+        if self.calculator.has_unshown_samples
+            && (!needs_more || begun_ms - self.calculator.refined_ms > SHOW_MS)
+        {
             self.calculator.has_unshown_samples = false;
             self.calculator.refined_ms = begun_ms;
             self.changes.add(&[Changed::Text]);
@@ -201,7 +218,8 @@ mod tests {
     use crate::state::tests::open;
     use crate::state::{PageState, Place};
 
-    const CALCULATORS: [(&str, &str); 2] = [("#/capacity?sheet=", "x = 5 GB"), ("#/latency?path=", "db: 5 ms")];
+    const CALCULATORS: [(&str, &str); 2] =
+        [("#/capacity?sheet=", "x = 5 GB"), ("#/latency?path=", "db: 5 ms")];
 
     fn text_of(state: &PageState) -> String {
         state.run().annotated_text().text

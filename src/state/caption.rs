@@ -15,10 +15,17 @@ impl PageState {
     fn caption_of(&self, run: &dyn Player) -> Option<Event> {
         let step = self.lesson.step().filter(|step| step.picture == Picture::Diagram);
         if let Some((head, text)) = step.and_then(|step| run.diagram_caption(step.parts)) {
-            return Some(Event { at: 0, head: head.into(), text: text.into(), tone: Tone::Plain, subject: None });
+            return Some(Event {
+                at: 0,
+                head: head.into(),
+                text: text.into(),
+                tone: Tone::Plain,
+                subject: None,
+            });
         }
         let since = run.now().saturating_sub(READING_SECONDS * self.pace());
-        let mut recent = run.events().iter().rev().take_while(|event| event.at > 0 && event.at >= since);
+        let mut recent =
+            run.events().iter().rev().take_while(|event| event.at > 0 && event.at >= since);
         recent.find(|event| event.tone != Tone::Minor).or(run.events().last()).cloned()
     }
 }

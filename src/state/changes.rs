@@ -28,7 +28,8 @@ pub enum Changed {
 #[derive(Default)]
 pub struct Changes {
     bits: u16,
-    /// What the browser's Back button must restore, if the command has led to a new entry of its history.
+    /// What the browser's Back button must restore, if the command has led to a new entry of its
+    /// history.
     pub left: Option<HistoryEntry>,
 }
 

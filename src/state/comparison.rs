@@ -27,7 +27,12 @@ struct Suggested {
 /// The assigned settings, in the order of the schema.
 fn suggested(settings: &dyn SettingsAccess, assignments: &[Assignment]) -> Vec<Suggested> {
     let assigned = |(index, spec): (usize, &'static SettingSpec)| {
-        Some(Suggested { index, spec, value: spec.value_in(assignments)?, current: settings.setting_value(index) })
+        Some(Suggested {
+            index,
+            spec,
+            value: spec.value_in(assignments)?,
+            current: settings.setting_value(index),
+        })
     };
     settings.schema().iter().enumerate().filter_map(assigned).collect()
 }
@@ -40,11 +45,14 @@ fn link_part(spec: &SettingSpec, value: i64) -> (String, String) {
     (spec.key.to_string(), spec.write(value))
 }
 
-/// The settings that the explainer suggests for the second run. If the first run has them already, their defaults.
+/// The settings that the explainer suggests for the second run. If the first run has them already,
+/// their defaults.
 fn suggestion(settings: &dyn SettingsAccess) -> Overrides {
     let all = suggested_for_second_run(settings);
     let is_same = all.iter().all(|it| it.value == it.current);
-    all.iter().map(|it| link_part(it.spec, if is_same { it.spec.default } else { it.value })).collect()
+    all.iter()
+        .map(|it| link_part(it.spec, if is_same { it.spec.default } else { it.value }))
+        .collect()
 }
 
 /// Whether the suggestion would do nothing, or replace a choice that makes this run what it is.
@@ -55,16 +63,27 @@ fn suggestion_misfits(settings: &dyn SettingsAccess) -> bool {
     })
 }
 
-/// Overrides with which the second run is a copy of the first. A link without any would open the suggestion.
+/// Overrides with which the second run is a copy of the first. A link without any would open the
+/// suggestion.
 fn unchanged(settings: &dyn SettingsAccess) -> Overrides {
-    Vec::from_iter(suggested_for_second_run(settings).first().map(|it| link_part(it.spec, it.current)))
+    Vec::from_iter(
+        suggested_for_second_run(settings).first().map(|it| link_part(it.spec, it.current)),
+    )
 }
 
-/// Those of the `wanted` settings that the second run can have. If there are none, the explainer's suggestion.
-pub fn usable_overrides(left: &dyn SettingsAccess, mut wanted: Overrides, bad: &mut Vec<Complaint>) -> Overrides {
+/// Those of the `wanted` settings that the second run can have. If there are none, the explainer's
+/// suggestion.
+pub fn usable_overrides(
+    left: &dyn SettingsAccess,
+    mut wanted: Overrides,
+    bad: &mut Vec<Complaint>,
+) -> Overrides {
     wanted.retain(|(key, value)| {
         let Some(why) = left.parameter_error(key, value) else { return true };
-        bad.push(Complaint::new(format!("vs.{}={}", link::shorten(key), link::shorten(value)), why));
+        bad.push(Complaint::new(
+            format!("vs.{}={}", link::shorten(key), link::shorten(value)),
+            why,
+        ));
         false
     });
     if wanted.is_empty() { suggestion(left) } else { wanted }
@@ -82,14 +101,14 @@ impl PageState {
         self.runs.get(self.comparison.side).unwrap_or(self.run())
     }
 
-    /// Starts or ends a comparison. Ending it reverts the settings that starting it changed in both runs, unless the
-    /// user has edited them since.
+    /// Starts or ends a comparison. Ending it reverts the settings that starting it changed in both
+    /// runs, unless the user has edited them since.
     pub fn toggle_compare(&mut self) {
         self.edit(Edit::Run, None, PageState::switch_comparison);
     }
 
-    /// Like `toggle_compare`, for Explore: it compares the runs before and after the latest change of settings, or else
-    /// two values of a setting of the question.
+    /// Like `toggle_compare`, for Explore: it compares the runs before and after the latest change
+    /// of settings, or else two values of a setting of the question.
     pub fn toggle_side_by_side(&mut self) {
         if !self.edited_settings().is_empty() {
             self.compare_with_before();
@@ -104,19 +123,31 @@ impl PageState {
     fn other_answer(&self) -> Option<Overrides> {
         let run = self.run();
         let question = self.question()?;
-        let mut scales = question.settings.iter().filter_map(|it| Scale::of(question, it, run, None));
+        let mut scales =
+            question.settings.iter().filter_map(|it| Scale::of(question, it, run, None));
         let scale = scales.find(|it| it.has_effect(run))?;
-        let stop = if 2 * scale.position(run)? < scale.stops.len() { scale.stops.last() } else { scale.stops.first() };
+        let stop = if 2 * scale.position(run)? < scale.stops.len() {
+            scale.stops.last()
+        } else {
+            scale.stops.first()
+        };
         Some(scale.applied(stop?, run, Link::default()).parts)
     }
 
-    /// Compares the run from before the latest change of settings with the current one, which has the same actions.
+    /// Compares the run from before the latest change of settings with the current one, which has
+    /// the same actions.
     pub fn compare_with_before(&mut self) {
         let run = self.run();
-        let changed =
-            |(index, value)| Suggested { index, spec: &run.schema()[index], value, current: run.setting_value(index) };
+        let changed = |(index, value)| Suggested {
+            index,
+            spec: &run.schema()[index],
+            value,
+            current: run.setting_value(index),
+        };
         let changed = Vec::from_iter(self.edited_settings().into_iter().map(changed));
-        let Some(before) = self.before_latest_edit().filter(|_| !changed.is_empty()).and_then(|it| it.version()) else {
+        let Some(before) =
+            self.before_latest_edit().filter(|_| !changed.is_empty()).and_then(|it| it.version())
+        else {
             return;
         };
         self.edit(Edit::Run, None, |state| {
@@ -136,7 +167,9 @@ impl PageState {
                     self.set_setting(Side::First, it.index, it.current);
                 }
             }
-        } else if !self.chosen_settings.is_empty() || !self.is_first_view() && suggestion_misfits(self.run()) {
+        } else if !self.chosen_settings.is_empty()
+            || !self.is_first_view() && suggestion_misfits(self.run())
+        {
             // The user's own question is compared with itself, until they say what is to differ.
             self.compare(unchanged(self.run()));
             self.set_side(Side::Second);
@@ -148,7 +181,8 @@ impl PageState {
     fn compare_as_suggested(&mut self) {
         let first = self.first_settings();
         let mut on_both = suggested(self.run(), &self.run().suggested_comparison().both_runs);
-        on_both.retain(|it| it.current == it.spec.default || first.contains(&(it.spec, it.current)));
+        on_both
+            .retain(|it| it.current == it.spec.default || first.contains(&(it.spec, it.current)));
         for it in &on_both {
             self.set_setting(Side::First, it.index, it.value);
         }
@@ -190,10 +224,14 @@ impl PageState {
 
     /// A compared run's name, and how it differs from the other.
     pub fn run_title(&self, side: Side) -> String {
-        let differences = Vec::from_iter(self.runs.overrides.iter().filter_map(|(key, _)| self.difference(key, side)));
+        let differences = Vec::from_iter(
+            self.runs.overrides.iter().filter_map(|(key, _)| self.difference(key, side)),
+        );
         let about = match side {
             Side::First if self.question().is_none() || differences.is_empty() => "baseline",
-            Side::Second if differences.is_empty() => "the same as run 1 until you change a setting",
+            Side::Second if differences.is_empty() => {
+                "the same as run 1 until you change a setting"
+            }
             _ => &differences.join(", "),
         };
         [side.name(), ": ", about].concat()
@@ -201,14 +239,19 @@ impl PageState {
 
     /// The titles of the compared runs; one empty title if there is a single run.
     pub fn run_titles(&self) -> Vec<String> {
-        if self.runs.are_compared() { Side::BOTH.map(|side| self.run_title(side)).into() } else { vec![String::new()] }
+        if self.runs.are_compared() {
+            Side::BOTH.map(|side| self.run_title(side)).into()
+        } else {
+            vec![String::new()]
+        }
     }
 
     /// What a run has for an overridden key, if that makes a difference.
     fn difference(&self, key: &str, side: Side) -> Option<String> {
         let first = self.run();
         if key == first.text_link_key() {
-            return Some(first.text_label().to_ascii_lowercase() + " changed").filter(|_| side == Side::Second);
+            return Some(first.text_label().to_ascii_lowercase() + " changed")
+                .filter(|_| side == Side::Second);
         }
         let second = self.runs.get(Side::Second)?;
         let index = self.setting_index(key)?;

@@ -16,7 +16,8 @@ pub struct Completion {
 }
 
 impl Completion {
-    /// `caret` counts UTF-16 units, as browsers do. Has no names in a remark, within a word, or after a whole name.
+    /// `caret` counts UTF-16 units, as browsers do. Has no names in a remark, within a word, or
+    /// after a whole name.
     pub fn at(text: &str, caret: u32, known: &[KnownName]) -> Completion {
         let (before, after) = text.split_at(byte_index(text, caret));
         let line = before.rsplit('\n').next().unwrap_or_default();
@@ -27,11 +28,16 @@ impl Completion {
         for typed in endings(line) {
             let wanted = normalised(typed);
             let names = fitting(&wanted, known);
-            if known.iter().any(|it| normalised(&it.name) == wanted.trim_end()) && names.len() <= 1 {
+            if known.iter().any(|it| normalised(&it.name) == wanted.trim_end()) && names.len() <= 1
+            {
                 break;
             }
             if !names.is_empty() {
-                return Completion { before: before[..before.len() - typed.len()].into(), after: after.into(), names };
+                return Completion {
+                    before: before[..before.len() - typed.len()].into(),
+                    after: after.into(),
+                    names,
+                };
             }
         }
         Completion::default()
@@ -61,9 +67,11 @@ fn is_in_word(letter: char) -> bool {
 /// The ends of a line that begin with a word, the longest first.
 fn endings(line: &str) -> impl Iterator<Item = &str> {
     let starts = line.char_indices().skip(line.chars().count().saturating_sub(MOST_LETTERS));
-    let word_starts = starts.filter(|&(at, letter)| is_in_word(letter) && !line[..at].ends_with(is_in_word));
-    let is_long_enough =
-        |it: &&str| it.trim_end().chars().count() >= FEWEST_LETTERS && it.contains(char::is_alphabetic);
+    let word_starts =
+        starts.filter(|&(at, letter)| is_in_word(letter) && !line[..at].ends_with(is_in_word));
+    let is_long_enough = |it: &&str| {
+        it.trim_end().chars().count() >= FEWEST_LETTERS && it.contains(char::is_alphabetic)
+    };
     word_starts.map(|(at, _)| &line[at..]).filter(is_long_enough)
 }
 
@@ -74,7 +82,8 @@ fn normalised(name: &str) -> String {
 /// The names that begin with `typed`, and then those in which a later word does.
 fn fitting(typed: &str, known: &[KnownName]) -> Vec<KnownName> {
     let as_later_word = [" ", typed].concat();
-    let (first, rest): (Vec<_>, Vec<_>) = known.iter().partition(|it| normalised(&it.name).starts_with(typed));
+    let (first, rest): (Vec<_>, Vec<_>) =
+        known.iter().partition(|it| normalised(&it.name).starts_with(typed));
     let later = rest.into_iter().filter(|it| normalised(&it.name).contains(&as_later_word));
     first.into_iter().chain(later).take(MOST_OFFERS).cloned().collect()
 }
@@ -88,7 +97,8 @@ mod tests {
         let names = ["daily_users", "4G round trip", "cross-zone round trip", "users_online"];
         let known = names.map(|name| KnownName { name: name.into(), value: String::new() });
         let caret = text.split('|').next().unwrap().encode_utf16().count() as u32;
-        let (mut text, caret) = Completion::at(&text.replace('|', ""), caret, &known).accepted(0)?;
+        let (mut text, caret) =
+            Completion::at(&text.replace('|', ""), caret, &known).accepted(0)?;
         text.insert(byte_index(&text, caret), '|');
         Some(text)
     }
@@ -97,7 +107,10 @@ mod tests {
     fn a_name_replaces_only_its_own_beginning() {
         for (typed, result) in [
             ("3 x 4g|", "3 x 4G round trip|"),
-            ("😀 é\ndb: 2 × Cross zone r| + 1 ms\nlast", "😀 é\ndb: 2 × cross-zone round trip| + 1 ms\nlast"),
+            (
+                "😀 é\ndb: 2 × Cross zone r| + 1 ms\nlast",
+                "😀 é\ndb: 2 × cross-zone round trip| + 1 ms\nlast",
+            ),
             ("x = 2*daily u|", "x = 2*daily_users|"),
             ("use|", "users_online|"),
             ("onl|", "users_online|"),
@@ -108,7 +121,9 @@ mod tests {
 
     #[test]
     fn nothing_is_offered_where_no_name_is_being_typed() {
-        for typed in ["|", "d|", "20 ms|", "# dai|", "dai|sy", "4G round trip|", "daily_users |", "dai\n|"] {
+        for typed in
+            ["|", "d|", "20 ms|", "# dai|", "dai|sy", "4G round trip|", "daily_users |", "dai\n|"]
+        {
             assert_eq!(completed(typed), None, "{typed}");
         }
     }

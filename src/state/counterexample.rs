@@ -25,7 +25,9 @@ fn gain_and_cost(before: &[KeyResult], after: &[KeyResult]) -> Vec<Difference> {
             Better::Higher => new.value? > old.value?,
             Better::Neither => return None,
         };
-        Some(Difference { text: format!("{} {} → {}", new.name, shown(old), shown(new)), is_gain })
+        Some(Difference {
+            text: format!("{} {} → {}", new.name, shown(old), shown(new)), is_gain
+        })
     };
     let first = |is_gain| after.iter().filter_map(difference).find(|it| it.is_gain == is_gain);
     [true, false].into_iter().filter_map(first).collect()
@@ -101,7 +103,12 @@ mod tests {
         let mut state = open("#/quorum?w=1&r=1&do=5ms:crash(2)&t=9ms");
         let own_link = state.shared_link();
         let own = state.set_aside().unwrap();
-        let report = Search::new(&state.run().version().unwrap(), quorum::REGISTRATION.faults.unwrap(), None).finish();
+        let report = Search::new(
+            &state.run().version().unwrap(),
+            quorum::REGISTRATION.faults.unwrap(),
+            None,
+        )
+        .finish();
         let finding = &report.findings[0];
         let found = finding.counterexample.as_ref().unwrap();
         state.show_counterexample(found);
@@ -109,7 +116,11 @@ mod tests {
         let Offer::Remedy(remedy) = &finding.offer else { panic!("{finding:?}") };
         let differences = state.show_remedy(found, remedy);
         assert!(state.has_steps_of(found) && state.has_settings_of(remedy));
-        assert_eq!(Vec::from_iter(differences.iter().map(|it| it.is_gain)), [true, false], "{differences:?}");
+        assert_eq!(
+            Vec::from_iter(differences.iter().map(|it| it.is_gain)),
+            [true, false],
+            "{differences:?}"
+        );
         state.bring_back(own);
         assert_eq!(state.shared_link(), own_link);
     }

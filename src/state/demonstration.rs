@@ -1,5 +1,5 @@
-//! The settings that a question or a lesson has chosen to make an effect visible. They can go back to the real system's
-//! defaults.
+//! The settings that a question or a lesson has chosen to make an effect visible. They can go back
+//! to the real system's defaults.
 
 use super::edits::Edit;
 use super::history::Series;
@@ -65,22 +65,25 @@ impl PageState {
         });
     }
 
-    /// A calculator's first list chooses its example. Its actions have edited the old example, so they go with it.
+    /// A calculator's first list chooses its example. Its actions have edited the old example, so
+    /// they go with it.
     fn chooses_example(&self, index: usize) -> bool {
         let is_calculator = self.has_worksheet() || self.has_sliders();
-        let first_list = self.run().schema().iter().position(|spec| matches!(spec.kind, Kind::Choice(_)));
+        let first_list =
+            self.run().schema().iter().position(|spec| matches!(spec.kind, Kind::Choice(_)));
         first_list == Some(index)
             && is_calculator
             && self.told_step().is_none()
             && !self.run().link().actions.is_empty()
     }
 
-    /// Makes a change that may lengthen the run. A user who has reached its outcome, or is playing towards it, gets
-    /// to the new outcome.
+    /// Makes a change that may lengthen the run. A user who has reached its outcome, or is playing
+    /// towards it, gets to the new outcome.
     fn follow_outcome(&mut self, series: Option<Series>, change: &dyn Fn(&mut PageState)) {
         let now = self.runs.now();
         let is_over = now > 0 && now >= self.run().settled_at();
-        let follows = if self.playback.is_playing { self.playback.stop_at.is_some() } else { is_over };
+        let follows =
+            if self.playback.is_playing { self.playback.stop_at.is_some() } else { is_over };
         self.edit(Edit::Settings, series, change);
         if follows && self.lesson.place.is_none() {
             self.play_until_settled();
@@ -89,23 +92,26 @@ impl PageState {
 
     /// The first view: the question's run, or else the topic's demonstration.
     fn first_link(&self) -> link::Link {
-        self.question().map_or_else(|| self.entry.meta.first_link(), |question| question.run.clone())
+        self.question()
+            .map_or_else(|| self.entry.meta.first_link(), |question| question.run.clone())
     }
 
     /// The settings that the first view overrides, with their initial values.
     pub fn first_settings(&self) -> Vec<(&'static SettingSpec, i64)> {
         let first = self.first_link().parts;
-        let value = |spec: &SettingSpec| spec.read(&first.iter().find(|(key, _)| key == spec.key)?.1).ok();
+        let value =
+            |spec: &SettingSpec| spec.read(&first.iter().find(|(key, _)| key == spec.key)?.1).ok();
         self.run().schema().iter().filter_map(|spec| Some((spec, value(spec)?))).collect()
     }
 
-    /// The indices of the settings that are in sight without a question: those that differ from their defaults, the
-    /// main ones first, and then the usual ones.
+    /// The indices of the settings that are in sight without a question: those that differ from
+    /// their defaults, the main ones first, and then the usual ones.
     pub fn featured_settings(&self) -> Vec<usize> {
         let run = self.run();
         let effective = (0..run.schema().len()).filter(|index| run.setting_matters(*index));
         let is_own = |index: &usize| run.setting_value(*index) != run.schema()[*index].default;
-        let (minor, main): (Vec<_>, Vec<_>) = effective.partition(|index| run.is_setting_folded(*index));
+        let (minor, main): (Vec<_>, Vec<_>) =
+            effective.partition(|index| run.is_setting_folded(*index));
         let mut featured = Vec::from_iter(main.iter().copied().chain(minor).filter(is_own));
         let room = UNFOLDED_SETTINGS.saturating_sub(featured.len());
         featured.extend(main.into_iter().filter(|index| !is_own(index)).take(room));
@@ -114,7 +120,11 @@ impl PageState {
 
     /// Each setting of the first run, with its value.
     fn settings(&self) -> impl Iterator<Item = (&'static SettingSpec, i64)> {
-        self.run().schema().iter().enumerate().map(|(index, spec)| (spec, self.run().setting_value(index)))
+        self.run()
+            .schema()
+            .iter()
+            .enumerate()
+            .map(|(index, spec)| (spec, self.run().setting_value(index)))
     }
 
     /// The settings of the first view and of all steps, as links spell them.
@@ -123,12 +133,15 @@ impl PageState {
         steps.chain([self.first_link()]).flat_map(|link| link.parts).collect()
     }
 
-    /// Takes a main setting of the page's link for somebody's choice, if no demonstration has that value. So a reload
-    /// does not turn the user's numbers into leftovers.
+    /// Takes a main setting of the page's link for somebody's choice, if no demonstration has that
+    /// value. So a reload does not turn the user's numbers into leftovers.
     pub fn note_choices_of_link(&mut self) {
         let demonstrated = self.demonstrated_values();
         for it in self.all_leftovers() {
-            if !self.run().is_setting_folded(it.index) && !it.is_among(&demonstrated) && it.value != it.spec.default {
+            if !self.run().is_setting_folded(it.index)
+                && !it.is_among(&demonstrated)
+                && it.value != it.spec.default
+            {
                 self.note_chosen(it.index);
             }
         }
@@ -149,26 +162,32 @@ impl PageState {
     pub fn is_first_view(&self) -> bool {
         let first = self.first_settings();
         let has_first_value = |(spec, value): (&SettingSpec, i64)| {
-            value == first.iter().find(|(it, _)| *it == spec).map_or(spec.default, |(_, value)| *value)
+            value
+                == first
+                    .iter()
+                    .find(|(it, _)| *it == spec)
+                    .map_or(spec.default, |(_, value)| *value)
         };
         let is_untouched = !self.run().has_own_data() && self.settings().all(has_first_value);
         is_untouched && self.has_script() && !self.runs.are_compared()
     }
 
-    /// The indices of the settings that a paste leaves alone unless it states them: all that the user has chosen, on
-    /// this page or in its link.
+    /// The indices of the settings that a paste leaves alone unless it states them: all that the
+    /// user has chosen, on this page or in its link.
     pub(super) fn own_settings(&self) -> Vec<usize> {
         let mut foreign = self.inherited_first_settings();
         let demonstrated = self.demonstrated_values();
         let leftovers = self.all_leftovers().into_iter().filter(|it| it.is_among(&demonstrated));
         foreign.extend(leftovers.map(|it| (it.spec, it.value)));
         let is_own = |&(index, (spec, value)): &(usize, (&'static SettingSpec, i64))| {
-            self.chosen_settings.contains(&index) || value != spec.default && !foreign.contains(&(spec, value))
+            self.chosen_settings.contains(&index)
+                || value != spec.default && !foreign.contains(&(spec, value))
         };
         self.settings().enumerate().filter(is_own).map(|(index, _)| index).collect()
     }
 
-    /// The settings of the first view, if the run has at least half of them. Another link may share a few by chance.
+    /// The settings of the first view, if the run has at least half of them. Another link may share
+    /// a few by chance.
     fn inherited_first_settings(&self) -> Vec<(&'static SettingSpec, i64)> {
         let first = self.first_settings();
         let shared = self.settings().filter(|setting| first.contains(setting)).count();

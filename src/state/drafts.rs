@@ -1,5 +1,5 @@
-//! The texts that the user has written in one topic's editor, the newest first. All tabs share them, so an edit
-//! replaces only the text from which it was made. No text makes room for another.
+//! The texts that the user has written in one topic's editor, the newest first. All tabs share
+//! them, so an edit replaces only the text from which it was made. No text makes room for another.
 
 /// A longer text is not kept, so that the browser's storage keeps room for lectures and progress.
 const MOST_BYTES: usize = 500_000;
@@ -27,14 +27,16 @@ impl Drafts {
         self.0.iter().any(|draft| draft == text)
     }
 
-    /// Notes an edit. One that clears or overwrites most of a text begins a new draft, and a change to another
-    /// draft keeps both.
+    /// Notes an edit. One that clears or overwrites most of a text begins a new draft, and a change
+    /// to another draft keeps both.
     pub fn record(&mut self, before: &str, now: &str) {
         if now.len() > MOST_BYTES {
             return;
         }
-        let same_start = before.bytes().zip(now.bytes()).take_while(|(old, new)| old == new).count();
-        let same_end = before.bytes().rev().zip(now.bytes().rev()).take_while(|(old, new)| old == new).count();
+        let same_start =
+            before.bytes().zip(now.bytes()).take_while(|(old, new)| old == new).count();
+        let same_end =
+            before.bytes().rev().zip(now.bytes().rev()).take_while(|(old, new)| old == new).count();
         let is_continued = same_start + same_end >= before.len() / 2 && !self.has(now);
         self.0.retain(|draft| draft != now && !(is_continued && draft == before));
         if !now.trim().is_empty() {
@@ -62,19 +64,29 @@ mod tests {
     #[test]
     fn typing_makes_one_draft_and_overwriting_another() {
         assert_eq!(after(&[("", "a"), ("a", "ab"), ("ab", "a"), ("a", ""), ("", "x")]), ["x"]);
-        assert_eq!(after(&[("", "a = 1"), ("a = 1", ""), ("", "disk"), ("disk", "users")]), ["users", "disk", "a = 1"]);
+        assert_eq!(
+            after(&[("", "a = 1"), ("a = 1", ""), ("", "disk"), ("disk", "users")]),
+            ["users", "disk", "a = 1"]
+        );
     }
 
     #[test]
     fn two_tabs_keep_their_own_versions() {
-        assert_eq!(after(&[("", "a = 1"), ("a = 1", "a = 12"), ("a = 1", "a = 13")]), ["a = 13", "a = 12"]);
-        assert_eq!(after(&[("", "a = 12"), ("", "a = 13"), ("a = 13", "a = 12")]), ["a = 12", "a = 13"]);
+        assert_eq!(
+            after(&[("", "a = 1"), ("a = 1", "a = 12"), ("a = 1", "a = 13")]),
+            ["a = 13", "a = 12"]
+        );
+        assert_eq!(
+            after(&[("", "a = 12"), ("", "a = 13"), ("a = 13", "a = 12")]),
+            ["a = 12", "a = 13"]
+        );
     }
 
     #[test]
     fn no_text_gives_way_and_one_that_is_too_long_is_not_kept() {
         let mut drafts = Drafts::default();
-        let texts: Vec<String> = (0..50).map(|number| format!("{number}\n").repeat(MOST_BYTES / 20)).collect();
+        let texts: Vec<String> =
+            (0..50).map(|number| format!("{number}\n").repeat(MOST_BYTES / 20)).collect();
         for text in &texts {
             drafts.record("", text);
         }

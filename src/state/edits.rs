@@ -40,8 +40,8 @@ pub struct Snapshot {
 #[derive(Clone)]
 enum Input {
     Version(Version),
-    /// Only a calculator's text: in a lesson, whose steps have a Reset for the rest, and in a figure without the
-    /// topic's extras.
+    /// Only a calculator's text: in a lesson, whose steps have a Reset for the rest, and in a
+    /// figure without the topic's extras.
     Text(String),
 }
 
@@ -77,7 +77,9 @@ impl PageState {
 
     /// If the latest edit was one of settings: the index and the former value of each.
     pub fn edited_settings(&self) -> Vec<(usize, i64)> {
-        let before = self.before_latest_edit().filter(|it| it.edit == Edit::Settings && !self.runs.are_compared());
+        let before = self
+            .before_latest_edit()
+            .filter(|it| it.edit == Edit::Settings && !self.runs.are_compared());
         let all = before.into_iter().flat_map(|it| it.settings.iter().copied().enumerate());
         all.filter(|(index, value)| self.run().setting_value(*index) != *value).collect()
     }
@@ -86,7 +88,8 @@ impl PageState {
     pub fn remark_on_setting(&self, index: usize) -> Option<String> {
         let run = self.edited_run();
         let spec = run.schema().get(index)?;
-        let present = spec.value_in(&run.present_values()).filter(|it| *it != run.setting_value(index))?;
+        let present =
+            spec.value_in(&run.present_values()).filter(|it| *it != run.setting_value(index))?;
         Some(format!("now {}", spec.show(present)))
     }
 
@@ -103,7 +106,11 @@ impl PageState {
             question: self.question,
             parts: self.chosen_parts,
             input,
-            overrides: if self.runs.are_compared() { Some(self.runs.overrides.clone()) } else { None },
+            overrides: if self.runs.are_compared() {
+                Some(self.runs.overrides.clone())
+            } else {
+                None
+            },
             chosen_settings: self.chosen_settings.clone(),
             now: self.runs.now(),
         })
@@ -158,10 +165,12 @@ impl PageState {
         self.history().peek(direction).is_some()
     }
 
-    /// Undoes or redoes one edit, and returns to the moment that the user saw then. After a setting or a command of a
-    /// form, the moment stays and playback goes on, except in a calculator, whose actions change its text over time.
+    /// Undoes or redoes one edit, and returns to the moment that the user saw then. After a setting
+    /// or a command of a form, the moment stays and playback goes on, except in a calculator, whose
+    /// actions change its text over time.
     pub fn revert(&mut self, direction: HistoryDirection) {
-        let Some(current) = self.history().peek(direction).and_then(|it| self.snapshot(it.edit)) else {
+        let Some(current) = self.history().peek(direction).and_then(|it| self.snapshot(it.edit))
+        else {
             return;
         };
         let Some(wanted) = self.history_mut().step(direction, current) else { return };
@@ -176,7 +185,8 @@ impl PageState {
     pub(super) fn restore(&mut self, wanted: Snapshot) {
         let keeps_moment = self.has_form() || wanted.edit == Edit::Settings && !self.has_text();
         self.question = wanted.question;
-        let plays_on = if keeps_moment { self.playback.is_playing } else { self.has_moving_question() };
+        let plays_on =
+            if keeps_moment { self.playback.is_playing } else { self.has_moving_question() };
         self.chosen_settings = wanted.chosen_settings;
         if wanted.edit == Edit::Run {
             self.chosen_parts = wanted.parts;
@@ -187,13 +197,17 @@ impl PageState {
             None => self.end_comparison(),
         }
         self.change_at_rest(|run| match &wanted.input {
-            Input::Version(version) => run.begin_restore(version, if keeps_moment { run.now() } else { wanted.now }),
+            Input::Version(version) => {
+                run.begin_restore(version, if keeps_moment { run.now() } else { wanted.now })
+            }
             Input::Text(text) if *text != run.annotated_text().text => run.set_text(text),
             Input::Text(_) => {}
         });
         if plays_on {
             self.play_until(None);
-        } else if self.question().is_some_and(|it| it.run.actions != self.run().link().actions) && !keeps_moment {
+        } else if self.question().is_some_and(|it| it.run.actions != self.run().link().actions)
+            && !keeps_moment
+        {
             // An earlier action may have been under way.
             self.play_until_settled();
         }

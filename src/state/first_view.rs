@@ -1,13 +1,13 @@
-//! What a link opens that has no settings, actions, time or seed of its own, and no question. Embedded figures always
-//! open the defaults, because existing embeds rely on them.
+//! What a link opens that has no settings, actions, time or seed of its own, and no question.
+//! Embedded figures always open the defaults, because existing embeds rely on them.
 
 use super::Environment;
 use explainer::Entry;
 use explainer::revision::names_run;
 use link::Link;
 
-/// The settings with which such a link has been released, if it compares or follows something. It has to keep its run,
-/// whereas `Meta::first` may change.
+/// The settings with which such a link has been released, if it compares or follows something. It
+/// has to keep its run, whereas `Meta::first` may change.
 const RELEASED: [(&str, &str); 5] = [
     ("capacity", "show=quantities"),
     ("latency", "show=numbers"),
@@ -30,5 +30,9 @@ pub fn instead_of(entry: &Entry, link: &Link, environment: &Environment) -> Opti
         return Some(Link { parts: parsed(entry, query).parts, ..link.clone() });
     }
     let first = entry.meta.first_link();
-    Some(Link { play: link.play || first.play && environment.allows_motion(), back: link.back.clone(), ..first })
+    Some(Link {
+        play: link.play || first.play && environment.allows_motion(),
+        back: link.back.clone(),
+        ..first
+    })
 }

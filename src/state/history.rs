@@ -13,7 +13,8 @@ pub enum Series {
     Dragging(usize),
 }
 
-/// The versions before and after the current one, which its owner has. The nearest is the last of its list.
+/// The versions before and after the current one, which its owner has. The nearest is the last of
+/// its list.
 pub struct History<V> {
     earlier: Vec<V>,
     later: Vec<V>,
@@ -80,7 +81,10 @@ mod tests {
         history.end_series();
         history.record(4, Some(Series::Dragging(0)));
         assert_eq!([5, 4, 1].map(|current| history.step(Back, current)), [Some(4), Some(1), None]);
-        assert_eq!([1, 4, 5].map(|current| history.step(Forward, current)), [Some(4), Some(5), None]);
+        assert_eq!(
+            [1, 4, 5].map(|current| history.step(Forward, current)),
+            [Some(4), Some(5), None]
+        );
     }
 
     #[test]

@@ -25,7 +25,8 @@ impl Hurry {
         let (past, future) = events.split_at(events.partition_point(|event| event.at <= now));
         let is_important = |event: &&Event| event.tone != Tone::Minor;
         let next = future.iter().find(is_important)?;
-        let from = past.iter().rfind(is_important).map_or(0, |event| event.at).max(acted_at) + AFTER_EVENT * pace;
+        let from = past.iter().rfind(is_important).map_or(0, |event| event.at).max(acted_at)
+            + AFTER_EVENT * pace;
         let until = next.at.saturating_sub(BEFORE_EVENT * pace);
         let factor = until.saturating_sub(from).div_ceil(HURRIED * pace.max(1));
         if factor > 1 && (from..until).contains(&now) {

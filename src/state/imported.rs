@@ -27,14 +27,16 @@ impl PageState {
         self.note_stated_settings(&imported);
         let kept = self.own_settings();
         self.leave_question();
-        let complaints = self.change_at_rest(|run| run.use_imported_data(imported.with_real_defaults(&*run, &kept)));
+        let complaints = self
+            .change_at_rest(|run| run.use_imported_data(imported.with_real_defaults(&*run, &kept)));
         self.messages.extend(complaints);
         if self.run().data_plays_at_once() {
             self.play_until_settled();
         }
     }
 
-    /// The changes of a diff are an edit of their own, and the runs before and after it stand side by side.
+    /// The changes of a diff are an edit of their own, and the runs before and after it stand side
+    /// by side.
     fn open_imported_run(&mut self, mut run: Link, imported: &Imported) {
         let changes = run.versus.take().unwrap_or_default();
         run.slug = self.entry.meta.slug.into();
@@ -72,11 +74,14 @@ mod tests {
         let diff = "@@ -1,3 +1,3 @@\n group.instance.id=hunter2\n ssl.key.password=hunter2\n\
                     -session.timeout.ms=30000\n+session.timeout.ms=10000\n";
         let mut state = open("#/kafka?partitions=2");
-        let answer = parsers::paste::Paste::new(crate::explainers::imports("kafka"), 0).read(diff.as_bytes());
+        let answer = parsers::paste::Paste::new(crate::explainers::imports("kafka"), 0)
+            .read(diff.as_bytes());
         state.use_imported_data(answer.result.unwrap());
         let link = link::write(&state.link());
         assert!(
-            ["&session=30", "vs.session=10", "static=on", "batch=500", "crash(1)"].iter().all(|it| link.contains(it)),
+            ["&session=30", "vs.session=10", "static=on", "batch=500", "crash(1)"]
+                .iter()
+                .all(|it| link.contains(it)),
             "{link}"
         );
         assert!(!link.contains("hunter2"), "{link}");

@@ -1,4 +1,5 @@
-//! The layers that the user has chosen under “Show in the picture”, as a parameter of a shared link.
+//! The layers that the user has chosen under “Show in the picture”, as a parameter of a shared
+//! link.
 
 use super::PageState;
 use explainer::Parts;
@@ -11,16 +12,20 @@ impl PageState {
             return None;
         }
         let all = self.run().parts();
-        let keys = all.iter().filter(|part| self.chosen_parts.has_listed(all, part)).map(|part| part.key);
+        let keys =
+            all.iter().filter(|part| self.chosen_parts.has_listed(all, part)).map(|part| part.key);
         Some((Parts::LINK_KEY.into(), Vec::from_iter(keys).join(",")))
     }
 
     pub(super) fn read_layers(&mut self, link: &Link) {
-        let Some((_, list)) = link.parts.iter().find(|(key, _)| key == Parts::LINK_KEY) else { return };
+        let Some((_, list)) = link.parts.iter().find(|(key, _)| key == Parts::LINK_KEY) else {
+            return;
+        };
         let all = self.run().parts();
         let keys = Vec::from_iter(list.split(',').filter(|key| !key.is_empty()));
         if let Some(unknown) = keys.iter().find(|key| all.iter().all(|part| part.key != **key)) {
-            self.messages.say(&[Parts::LINK_KEY, "=", unknown].concat(), "this picture has no such layer");
+            self.messages
+                .say(&[Parts::LINK_KEY, "=", unknown].concat(), "this picture has no such layer");
         }
         self.chosen_parts = Parts::named(all, &keys);
     }

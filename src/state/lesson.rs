@@ -12,8 +12,8 @@ use sim::Micros;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The answer to a step's question: the chosen option or the typed number. Both are `None` if the reader only pressed
-/// Play.
+/// The answer to a step's question: the chosen option or the typed number. Both are `None` if the
+/// reader only pressed Play.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Answer {
     pub option: Option<usize>,
@@ -32,8 +32,8 @@ pub enum Phase {
     Explained,
 }
 
-/// Which words stand beside a step's picture. Opening and recap have no number, so they belong to the first and the last
-/// step.
+/// Which words stand beside a step's picture. Opening and recap have no number, so they belong to
+/// the first and the last step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Leaf {
     Opening,
@@ -56,8 +56,8 @@ pub struct LessonState {
     pub attempt: Option<Attempt>,
     /// The step to which “Back to the lesson” returns.
     pub waiting: Option<Place>,
-    /// Whether the run differs from the lesson's, because the link had settings or actions of its own. The step's text
-    /// would not fit such a run.
+    /// Whether the run differs from the lesson's, because the link had settings or actions of its
+    /// own. The step's text would not fit such a run.
     pub is_altered: bool,
     /// Whether the page is presented to a class.
     pub is_presented: bool,
@@ -71,7 +71,8 @@ pub struct LessonState {
     pub(super) explored: Option<Box<dyn Player>>,
     /// What “Back to the lesson” restores.
     pub(super) suspended: Option<StepRun>,
-    /// The user's guesses of orders of magnitude: the step with the question, the guess, the right answer.
+    /// The user's guesses of orders of magnitude: the step with the question, the guess, the right
+    /// answer.
     guesses: Vec<(Place, f64, f64)>,
     /// The cached result of `outcome`.
     outcome: RefCell<Option<(Place, Rc<Vec<Readout>>)>>,
@@ -93,14 +94,33 @@ impl StepRun {
 }
 
 impl LessonState {
-    pub(super) fn new(own: Option<OwnLesson>, place: Option<Place>, waiting: Option<Place>) -> LessonState {
-        LessonState { own, place, waiting: waiting.filter(|_| place.is_none()), ..LessonState::default() }
+    pub(super) fn new(
+        own: Option<OwnLesson>,
+        place: Option<Place>,
+        waiting: Option<Place>,
+    ) -> LessonState {
+        LessonState {
+            own,
+            place,
+            waiting: waiting.filter(|_| place.is_none()),
+            ..LessonState::default()
+        }
     }
 
     /// Forgets all that belongs to the current step.
     pub(super) fn move_to(&mut self, place: Option<Place>) {
-        let LessonState { own, own_figure, explored, guesses, outcome, is_presented, .. } = std::mem::take(self);
-        *self = LessonState { place, own, own_figure, explored, guesses, outcome, is_presented, ..Default::default() };
+        let LessonState { own, own_figure, explored, guesses, outcome, is_presented, .. } =
+            std::mem::take(self);
+        *self = LessonState {
+            place,
+            own,
+            own_figure,
+            explored,
+            guesses,
+            outcome,
+            is_presented,
+            ..Default::default()
+        };
     }
 
     /// The current step; `None` outside of lessons.
@@ -123,7 +143,9 @@ impl LessonState {
 
     /// Remembers a guess and the right answer. Only the first guess of each question counts.
     pub fn add_guess(&mut self, guess: f64, truth: f64) {
-        if let Some(place) = self.place.filter(|place| self.guesses.iter().all(|(known, ..)| known != place)) {
+        if let Some(place) =
+            self.place.filter(|place| self.guesses.iter().all(|(known, ..)| known != place))
+        {
             self.guesses.push((place, guess, truth));
         }
     }
@@ -131,7 +153,11 @@ impl LessonState {
     /// The guesses in the current lesson, each with the right answer.
     pub fn guesses(&self) -> Vec<(f64, f64)> {
         let is_here = |place: &Place| self.place.is_some_and(|here| place.is_in(here.lesson));
-        self.guesses.iter().filter(|(place, ..)| is_here(place)).map(|(_, guess, truth)| (*guess, *truth)).collect()
+        self.guesses
+            .iter()
+            .filter(|(place, ..)| is_here(place))
+            .map(|(_, guess, truth)| (*guess, *truth))
+            .collect()
     }
 }
 
@@ -168,17 +194,23 @@ impl PageState {
     /// The topic of a step. The steps of a teacher's own lesson may have different ones.
     pub fn entry_of(&self, step: &Step) -> Option<&'static Entry> {
         let others = self.lesson.own.iter().flat_map(|own| &own.entries);
-        std::iter::once(&self.entry).chain(others).find(|entry| entry.meta.slug == step.topic).copied()
+        std::iter::once(&self.entry)
+            .chain(others)
+            .find(|entry| entry.meta.slug == step.topic)
+            .copied()
     }
 
     /// The first and last step of a lesson that this page shows, counted from 0.
     pub fn step_range(&self, lesson: &Lesson) -> (usize, usize) {
         let all = lesson.steps.len().saturating_sub(1);
-        self.environment.frame.steps.map_or((0, all), |(first, last)| ((first - 1).min(all), (last - 1).min(all)))
+        self.environment
+            .frame
+            .steps
+            .map_or((0, all), |(first, last)| ((first - 1).min(all), (last - 1).min(all)))
     }
 
-    /// The steps through which Next leads. A figure and a range of steps go by the numbers that their author has
-    /// written.
+    /// The steps through which Next leads. A figure and a range of steps go by the numbers that
+    /// their author has written.
     pub fn step_order(&self, Place { lesson, step }: Place) -> Vec<usize> {
         if self.environment.is_embedded() || self.environment.frame.steps.is_some() {
             let (first, last) = self.step_range(lesson);
@@ -190,18 +222,25 @@ impl PageState {
     /// The step that comes this many after another in its lesson, or before it.
     pub fn step_beside(&self, place: Place, distance: isize) -> Option<Place> {
         let order = self.step_order(place);
-        let position = order.iter().position(|step| *step == place.step)?.checked_add_signed(distance)?;
+        let position =
+            order.iter().position(|step| *step == place.step)?.checked_add_signed(distance)?;
         Some(Place { step: *order.get(position)?, ..place })
     }
 
-    /// Whether the current step has this leaf. A figure of one of our lessons has only steps, as its author knows it.
+    /// Whether the current step has this leaf. A figure of one of our lessons has only steps, as
+    /// its author knows it.
     pub fn has_leaf(&self, leaf: Leaf) -> bool {
         let Some(Place { lesson, step }) = self.lesson.place else { return false };
-        let is_whole = !self.environment.is_embedded() || lesson.own.is_some() && self.environment.shows(Show::LESSON);
+        let is_whole = !self.environment.is_embedded()
+            || lesson.own.is_some() && self.environment.shows(Show::LESSON);
         match leaf {
-            Leaf::Opening => is_whole && lesson.position_of(step) == 0 && !lesson.opening.is_empty(),
+            Leaf::Opening => {
+                is_whole && lesson.position_of(step) == 0 && !lesson.opening.is_empty()
+            }
             Leaf::Step => true,
-            Leaf::Recap => is_whole && lesson.ends_with(step) && [lesson.recap, lesson.in_practice] != ["", ""],
+            Leaf::Recap => {
+                is_whole && lesson.ends_with(step) && [lesson.recap, lesson.in_practice] != ["", ""]
+            }
         }
     }
 
@@ -213,7 +252,8 @@ impl PageState {
         }
     }
 
-    /// Where the timeline of a step ends, because its text speaks of that moment. `None` if it shows the whole run.
+    /// Where the timeline of a step ends, because its text speaks of that moment. `None` if it
+    /// shows the whole run.
     pub fn timeline_end(&self) -> Option<Micros> {
         let end = Some(self.lesson.step_end()).filter(|end| *end > 0 && !self.lesson.is_altered)?;
         Some(end.max(self.runs.now()).min(self.runs.end()))
@@ -232,8 +272,8 @@ impl PageState {
         self.prediction().filter(|_| self.lesson.answer.is_none() && !self.lesson.is_altered)
     }
 
-    /// The current step's question. An article asks none, because reading never waits. A slide asks its own, which must
-    /// not block a “what if”.
+    /// The current step's question. An article asks none, because reading never waits. A slide asks
+    /// its own, which must not block a “what if”.
     fn prediction(&self) -> Option<&'static Predict> {
         match self.environment.host {
             Host::Window if !self.lesson.is_presented => self.lesson.step()?.ask.as_ref(),
@@ -243,8 +283,11 @@ impl PageState {
 
     /// The readouts at the end of the current step. They are computed once, in a separate run.
     pub fn outcome(&self) -> Rc<Vec<Readout>> {
-        let Some((place, step)) = self.lesson.place.zip(self.lesson.step()) else { return Rc::default() };
-        let compute = || self.entry_of(step).map(|entry| handout::explained(entry, step).readouts());
+        let Some((place, step)) = self.lesson.place.zip(self.lesson.step()) else {
+            return Rc::default();
+        };
+        let compute =
+            || self.entry_of(step).map(|entry| handout::explained(entry, step).readouts());
         let readouts = match self.lesson.outcome.take() {
             Some((known, readouts)) if known == place => readouts,
             _ => Rc::new(compute().unwrap_or_default()),
@@ -265,8 +308,8 @@ impl PageState {
         self.play_step_after(0);
     }
 
-    /// Plays the current step, from its beginning if it has ended. If its question is still open, the step shows the
-    /// answer without a guess.
+    /// Plays the current step, from its beginning if it has ended. If its question is still open,
+    /// the step shows the answer without a guess.
     pub(super) fn play_shown_step_impl(&mut self) {
         let Some(step) = self.lesson.shown_step() else { return };
         if self.lesson.leaf == Leaf::Opening {

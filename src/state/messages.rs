@@ -16,7 +16,8 @@ impl Messages {
         &self.all
     }
 
-    /// Says `why` about `part`, such as a setting or an action, in place of any earlier message about it.
+    /// Says `why` about `part`, such as a setting or an action, in place of any earlier message
+    /// about it.
     pub fn say(&mut self, part: &str, why: &str) {
         let message = Complaint::new(link::shorten(part), why);
         self.all.retain(|earlier| field_of(earlier) != field_of(&message));

@@ -1,5 +1,6 @@
-//! The state of a page or figure that shows a simulation, and the rules for changing it. It knows neither Leptos nor
-//! the DOM. A method that takes `&mut PageState` is a command; `PageState::command` reports what it has changed.
+//! The state of a page or figure that shows a simulation, and the rules for changing it. It knows
+//! neither Leptos nor the DOM. A method that takes `&mut PageState` is a command;
+//! `PageState::command` reports what it has changed.
 
 mod actions;
 mod address;
@@ -129,9 +130,12 @@ impl PageState {
         self.entry.meta.pace
     }
 
-    /// Which optional parts of the picture to show. In a lesson the step decides; otherwise the user does.
+    /// Which optional parts of the picture to show. In a lesson the step decides; otherwise the
+    /// user does.
     pub fn parts(&self) -> Parts {
-        self.lesson.shown_step().map_or(self.chosen_parts, |step| Parts::named(self.run().parts(), step.parts))
+        self.lesson
+            .shown_step()
+            .map_or(self.chosen_parts, |step| Parts::named(self.run().parts(), step.parts))
     }
 
     /// Whether the run's second picture, the diagram, has anything to show now.
@@ -168,7 +172,8 @@ impl PageState {
         }
     }
 
-    /// Does something as soon as the runs are computed, unless the user pauses or asks for something else first.
+    /// Does something as soon as the runs are computed, unless the user pauses or asks for
+    /// something else first.
     pub fn when_ready(&mut self, command: impl FnOnce(&mut PageState) + 'static) {
         if self.runs.is_busy() {
             self.deferred = Some(Box::new(command));
@@ -207,7 +212,13 @@ impl PageState {
         if self.can_refine() {
             self.changes.add(&[Changed::Sampling]);
         }
-        self.changes.add(&[Changed::Time, Changed::Results, Changed::Text, Changed::Picture, Changed::Link]);
+        self.changes.add(&[
+            Changed::Time,
+            Changed::Results,
+            Changed::Text,
+            Changed::Picture,
+            Changed::Link,
+        ]);
     }
 
     fn input_changed(&mut self) {

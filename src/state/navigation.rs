@@ -1,5 +1,5 @@
-//! Entering and leaving a lesson's steps. The user's own run is suspended during a lesson, and the lesson's run while
-//! the user explores a copy of it.
+//! Entering and leaving a lesson's steps. The user's own run is suspended during a lesson, and the
+//! lesson's run while the user explores a copy of it.
 
 use super::lesson::StepRun;
 use super::{Leaf, PageState, Place, place};
@@ -12,7 +12,10 @@ use link::frame::Kind;
 impl PageState {
     /// Opens a step, paused, and adds it to the browser's history.
     pub(super) fn enter_impl(&mut self, place: Place) {
-        let Some((step, entry)) = place.get().and_then(|step| Some((step, self.entry_of(step)?))) else { return };
+        let Some((step, entry)) = place.get().and_then(|step| Some((step, self.entry_of(step)?)))
+        else {
+            return;
+        };
         if self.lesson.place != Some(place) {
             self.leave_address();
         }
@@ -43,19 +46,21 @@ impl PageState {
         exists
     }
 
-    /// Plays the step when its text could be read. A step with a question waits for the answer instead.
+    /// Plays the step when its text could be read. A step with a question waits for the answer
+    /// instead.
     pub fn play_when_read(&mut self) {
         if let Some(step) = self.lesson.step().filter(|step| step.ask.is_none()) {
             self.play_step_after(timing::wait_ms(step));
         }
     }
 
-    /// Begins the step as Next does, if `link` names only that. A teacher's own lesson and a presentation begin with
-    /// their opening; a link to one of our steps opens that step.
+    /// Begins the step as Next does, if `link` names only that. A teacher's own lesson and a
+    /// presentation begin with their opening; a link to one of our steps opens that step.
     pub(super) fn begin_impl(&mut self, link: &Link) {
         let Some(place) = self.lesson.place.filter(|_| !names_run(link)) else { return };
         let kind = self.environment.frame.kind;
-        let has_opened = (place.lesson.own.is_some() || kind == Kind::Present) && self.turn_to(Leaf::Opening);
+        let has_opened =
+            (place.lesson.own.is_some() || kind == Kind::Present) && self.turn_to(Leaf::Opening);
         if !has_opened && kind == Kind::Page {
             self.play_when_read();
         }
@@ -63,7 +68,8 @@ impl PageState {
 
     /// Tells the user what does not fit in a step of a teacher's own lesson.
     pub(super) fn check_own_step_impl(&mut self) {
-        let step = self.lesson.place.filter(|place| place.lesson.own.is_some()).and_then(Place::get);
+        let step =
+            self.lesson.place.filter(|place| place.lesson.own.is_some()).and_then(Place::get);
         let (Some(step), Some(own)) = (step, &self.lesson.own) else { return };
         let Some(entry) = self.entry_of(step) else { return };
         self.messages.clear();
@@ -147,22 +153,27 @@ impl PageState {
         self.input_changed();
     }
 
-    /// Goes to the step in `link`, for the browser's Back and Forward buttons. Returns `false` if the page has to be
-    /// rebuilt instead, for example for another topic.
+    /// Goes to the step in `link`, for the browser's Back and Forward buttons. Returns `false` if
+    /// the page has to be rebuilt instead, for example for another topic.
     pub(super) fn go_impl(&mut self, link: &Link) -> bool {
         let mut link = link.clone();
         let text = own::take_text(&mut link);
         let open = self.lesson.own.as_ref().and_then(|own| own.lesson.own);
-        let is_open = |text: &str| open.is_some_and(|open| text == open.text || text == open.packed);
+        let is_open =
+            |text: &str| open.is_some_and(|open| text == open.text || text == open.packed);
         if self.lesson.own_figure.is_some() || text.as_deref().is_some_and(|text| !is_open(text)) {
             return false;
         }
         let mut complaints = Vec::new();
         let own = self.lesson.own.as_ref().filter(|_| text.is_some());
         let place = place::find(self.entry, own, ("lesson", &link.lesson), &mut complaints);
-        let entry = place.and_then(Place::get).and_then(|step| self.entry_of(step)).unwrap_or(self.entry);
+        let entry =
+            place.and_then(Place::get).and_then(|step| self.entry_of(step)).unwrap_or(self.entry);
         let (link, None) = &revision::opened(entry.meta, &link) else { return false };
-        if entry.meta.slug != link.slug || link.versus.is_some() != self.runs.are_compared() || !complaints.is_empty() {
+        if entry.meta.slug != link.slug
+            || link.versus.is_some() != self.runs.are_compared()
+            || !complaints.is_empty()
+        {
             return false;
         }
         let Some(place) = place else { return self.go_to_explored(link) };
@@ -185,8 +196,10 @@ impl PageState {
     /// Leaves the lesson, if the link is that of the user's suspended run.
     fn go_to_explored(&mut self, link: &Link) -> bool {
         let link = &mut link.clone();
-        link.parts.retain(|(key, _)| key != link::QUESTION_KEY && key != explainer::Parts::LINK_KEY);
-        let is_explored = self.lesson.explored.as_ref().is_some_and(|run| place::is_same_run(&run.link(), link));
+        link.parts
+            .retain(|(key, _)| key != link::QUESTION_KEY && key != explainer::Parts::LINK_KEY);
+        let is_explored =
+            self.lesson.explored.as_ref().is_some_and(|run| place::is_same_run(&run.link(), link));
         let goes = is_explored && self.lesson.place.is_some() && link.back.is_none();
         if goes {
             self.resume_exploring();

@@ -25,15 +25,18 @@ pub fn offers(run: &dyn Player) -> Vec<Offer> {
     fitting
 }
 
-/// The actions of Explore's question, unless the user has selected a thing that has actions of its own.
+/// The actions of Explore's question, unless the user has selected a thing that has actions of its
+/// own.
 pub fn asked_actions(state: &PageState) -> Option<&'static [Action]> {
     let question = state.question()?;
     let selected = state.run().followed().filter(|it| Some(it.word()) != question.run.follow);
-    let has_own = selected.is_some() && state.run().action_buttons().iter().any(|it| it.subject == selected);
+    let has_own =
+        selected.is_some() && state.run().action_buttons().iter().any(|it| it.subject == selected);
     if has_own { None } else { Some(&question.actions) }
 }
 
-/// The offers that Explore has in sight, and those under “More”. Neither repeats one of `asked_actions`.
+/// The offers that Explore has in sight, and those under “More”. Neither repeats one of
+/// `asked_actions`.
 pub fn split_offers(state: &PageState, mut all: Vec<Offer>) -> (Vec<Offer>, Vec<Offer>) {
     if let Some(actions) = asked_actions(state) {
         let asked = Vec::from_iter(actions.iter().filter_map(|it| it.button(state.run())?.command));
@@ -44,8 +47,8 @@ pub fn split_offers(state: &PageState, mut all: Vec<Offer>) -> (Vec<Offer>, Vec<
     (all, other)
 }
 
-/// Puts `current` into the places of `shown`. A button that is gone leaves its place to a new one with the same
-/// keyboard key, or else stays as impossible. Other new buttons come last.
+/// Puts `current` into the places of `shown`. A button that is gone leaves its place to a new one
+/// with the same keyboard key, or else stays as impossible. Other new buttons come last.
 pub fn in_same_places(shown: &[Offer], mut current: Vec<Offer>) -> Vec<Offer> {
     let is_new = |offer: &Offer| shown.iter().all(|it| it.button.act != offer.button.act);
     let mut placed = Vec::new();
@@ -78,8 +81,12 @@ mod tests {
     #[test]
     fn no_button_slides_into_the_place_of_another() {
         let shown = row(&[("deploy", 'd'), ("crash(2)", 'c'), ("join", 'j')]);
-        let placed = in_same_places(&shown, row(&[("start(2)", 's'), ("join", 'j'), ("crash(1)", 'c')]));
+        let placed =
+            in_same_places(&shown, row(&[("start(2)", 's'), ("join", 'j'), ("crash(1)", 'c')]));
         let placed = Vec::from_iter(placed.iter().map(|it| (&*it.button.act, it.is_possible)));
-        assert_eq!(placed, [("deploy", false), ("crash(1)", true), ("join", true), ("start(2)", true)]);
+        assert_eq!(
+            placed,
+            [("deploy", false), ("crash(1)", true), ("join", true), ("start(2)", true)]
+        );
     }
 }

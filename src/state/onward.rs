@@ -19,13 +19,15 @@ impl PageState {
     /// The next step of the lesson, or else the first step of the next lesson.
     pub fn next_place(&self, place: Place) -> Option<Place> {
         self.step_beside(place, 1).or_else(|| {
-            let following = self.offered_lessons().into_iter().skip_while(|lesson| !place.is_in(lesson)).nth(1);
+            let following =
+                self.offered_lessons().into_iter().skip_while(|lesson| !place.is_in(lesson)).nth(1);
             // An embedded figure shows a single lesson.
             following.filter(|_| !self.environment.is_embedded()).map(Place::start_of)
         })
     }
 
-    /// `has_way_back` says whether a step is the last one for which the user has come from another screen.
+    /// `has_way_back` says whether a step is the last one for which the user has come from another
+    /// screen.
     pub fn next_action(&self, has_way_back: impl Fn(Place) -> bool) -> Option<NextAction> {
         let place = self.lesson.place?;
         let leaf = self.lesson.leaf;
@@ -73,7 +75,8 @@ impl PageState {
     }
 
     pub fn can_go_back(&self) -> bool {
-        let has_previous = self.lesson.place.and_then(|place| self.step_beside(place, -1)).is_some();
+        let has_previous =
+            self.lesson.place.and_then(|place| self.step_beside(place, -1)).is_some();
         match self.lesson.leaf {
             Leaf::Opening => has_previous,
             Leaf::Step => has_previous || self.has_leaf(Leaf::Opening),

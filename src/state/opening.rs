@@ -20,7 +20,8 @@ pub struct OpenedLink {
     pub messages: Messages,
 }
 
-/// `compute` finishes each run, and may give the browser turns meanwhile. If it gives up, so does this.
+/// `compute` finishes each run, and may give the browser turns meanwhile. If it gives up, so does
+/// this.
 pub async fn open_link(
     entry: &'static Entry,
     own: Option<OwnLesson>,
@@ -41,7 +42,8 @@ pub async fn open_link(
     lesson.is_altered = place.is_some_and(|place| place::is_altered(entry, &link, &*first, place));
     let mut runs = Runs::new(first);
     if let Some(wanted) = &link.versus {
-        runs.overrides = comparison::usable_overrides(runs.first(), wanted.clone(), &mut complaints);
+        runs.overrides =
+            comparison::usable_overrides(runs.first(), wanted.clone(), &mut complaints);
         let (second, more) = compute(runs.begin_second()).await?;
         complaints.extend(more);
         runs.set_second(Some(second));

@@ -77,7 +77,8 @@ pub fn find(
     notes: &mut Vec<Complaint>,
 ) -> Option<Place> {
     let (slug, number) = named.as_ref()?;
-    let place = lesson_named(entry, own, slug).map(|lesson| Place { lesson, step: number.saturating_sub(1) });
+    let place = lesson_named(entry, own, slug)
+        .map(|lesson| Place { lesson, step: number.saturating_sub(1) });
     let place = place.filter(|place| place.get().is_some());
     if place.is_none() {
         let why = "this lesson or step does not exist, so the link opens without it";
@@ -93,15 +94,19 @@ pub fn run_of(link: &Link, place: Option<Place>) -> Link {
 
 /// A link to a step asks the step's question again, so the run must not show the answer yet.
 pub fn hide_answer(player: &mut dyn Timeline, place: Option<Place>) {
-    if let Some(step) = place.and_then(Place::get).filter(|step| step.ask.is_some() && step.end() > 0) {
+    if let Some(step) =
+        place.and_then(Place::get).filter(|step| step.ask.is_some() && step.end() > 0)
+    {
         player.seek(player.now().min(step.link().at.unwrap_or(0)));
     }
 }
 
-/// Whether the run that `link` has opened differs from the step's, so that the step's text no longer applies.
+/// Whether the run that `link` has opened differs from the step's, so that the step's text no
+/// longer applies.
 pub fn is_altered(entry: &Entry, link: &Link, player: &dyn Player, place: Place) -> bool {
     let Some(step) = place.get().filter(|_| names_run(link)) else { return false };
-    step.topic != entry.meta.slug || !is_same_run(&(entry.open)(&step.link()).0.link(), &player.link())
+    step.topic != entry.meta.slug
+        || !is_same_run(&(entry.open)(&step.link()).0.link(), &player.link())
 }
 
 pub fn is_same_run(one: &Link, other: &Link) -> bool {

@@ -7,7 +7,8 @@ use sim::Micros;
 /// Speeds to choose from, in per cent.
 pub const SPEEDS: [u64; 6] = [25, 50, 100, 200, 400, 800];
 const DEFAULT_SPEED: usize = 2;
-/// Milliseconds between two updates of the play bar. Each update makes the browser lay out the page.
+/// Milliseconds between two updates of the play bar. Each update makes the browser lay out the
+/// page.
 const TIME_MS: f64 = 100.0;
 /// Milliseconds between updates of readouts and captions, long enough to read them.
 const RESULTS_MS: f64 = 500.0;
@@ -82,8 +83,15 @@ impl Playback {
         self.stop_at.unwrap_or(end).min(end)
     }
 
-    /// Counts a frame after which the run has this many events, and adds the texts that are due to `changes`.
-    pub(super) fn count_frame(&mut self, now_ms: f64, has_moved: bool, events: usize, changes: &mut Changes) -> Tick {
+    /// Counts a frame after which the run has this many events, and adds the texts that are due to
+    /// `changes`.
+    pub(super) fn count_frame(
+        &mut self,
+        now_ms: f64,
+        has_moved: bool,
+        events: usize,
+        changes: &mut Changes,
+    ) -> Tick {
         let has_new_events = std::mem::replace(&mut self.known_events, events) != events;
         self.last_frame_ms = now_ms;
         self.has_unshown_events |= has_new_events;
@@ -99,7 +107,8 @@ impl Playback {
             // In a calculator, an event also changes the text or the results beside it.
             changes.add(&[Changed::Text]);
         }
-        if are_events_due || self.has_unshown_motion && now_ms - self.results_shown_ms >= RESULTS_MS {
+        if are_events_due || self.has_unshown_motion && now_ms - self.results_shown_ms >= RESULTS_MS
+        {
             self.results_shown_ms = now_ms;
             self.has_unshown_motion = false;
             changes.add(&[Changed::Results]);

@@ -11,7 +11,8 @@ use sim::Micros;
 
 pub use questions::Question;
 
-/// Takes the question out of a link. A link without a run of its own gets that of its question, or of the first one.
+/// Takes the question out of a link. A link without a run of its own gets that of its question, or
+/// of the first one.
 pub fn take_question(
     entry: &Entry,
     link: &mut Link,
@@ -19,18 +20,23 @@ pub fn take_question(
     environment: &Environment,
 ) -> Option<&'static Question> {
     let all = questions::with_retired(entry);
-    let name = link.parts.extract_if(.., |(key, _)| key == QUESTION_KEY).last().map(|(_, name)| name);
+    let name =
+        link.parts.extract_if(.., |(key, _)| key == QUESTION_KEY).last().map(|(_, name)| name);
     let find = |name: &str| all.iter().find(|question| question.name == name);
     let named = name.as_deref().and_then(find);
     if let (Some(name), None) = (&name, named) {
         let part = [QUESTION_KEY, "=", &link::shorten(name)].concat();
-        complaints.push(Complaint::new(part, "this topic has no such question; press the title to choose one"));
+        complaints.push(Complaint::new(
+            part,
+            "this topic has no such question; press the title to choose one",
+        ));
     }
     if link.lesson.is_some() {
         return None;
     }
     if names_run(link) || link.versus.is_some() || link.follow.is_some() {
-        // The link's run may not fit the successor of a retired question, so it opens as the user's own simulation.
+        // The link's run may not fit the successor of a retired question, so it opens as the user's
+        // own simulation.
         return named.filter(|question| question.successor.is_none());
     }
     let named = named.and_then(|question| question.successor.map_or(Some(question), find));
@@ -101,10 +107,14 @@ impl PageState {
     pub fn play_story(&mut self) {
         self.finish_work();
         let Some(question) = self.question() else { return };
-        let (Some(story), Some(link)) = (&question.story, question.story_for(self.run())) else { return };
+        let (Some(story), Some(link)) = (&question.story, question.story_for(self.run())) else {
+            return;
+        };
         let (run, complaints) = self.run().open_beside(&link);
         if let Some(complaint) = complaints.first() {
-            return self.messages.refuse(story.label, &format!("it does not fit your settings: {}", complaint.why));
+            return self
+                .messages
+                .refuse(story.label, &format!("it does not fit your settings: {}", complaint.why));
         }
         self.pause();
         self.edit(Edit::Action, None, |state| {
@@ -114,14 +124,16 @@ impl PageState {
         self.follow_action();
     }
 
-    /// A setting also changes the past, so the story or the user's latest action plays again to show how. Actions that
-    /// have moved or removed the chart's dot go instead, so that the picture agrees with the controls.
+    /// A setting also changes the past, so the story or the user's latest action plays again to
+    /// show how. Actions that have moved or removed the chart's dot go instead, so that the picture
+    /// agrees with the controls.
     fn choose_asked_setting(&mut self, question: &'static Question, index: usize, value: i64) {
         let has_chart = question.charted_settings().next().is_some();
         let has_moved_dot = !question.moved_settings(self.run()).is_empty();
         let has_lost_dot = has_chart && !question.keeps_dot(self.run());
         // The actions of an author's figure are its point, whatever the chart assumes.
-        let may_remove_actions = self.question().is_some() || self.remark_on_setting(index).is_some();
+        let may_remove_actions =
+            self.question().is_some() || self.remark_on_setting(index).is_some();
         if may_remove_actions && (has_moved_dot || has_lost_dot) {
             self.edit(Edit::Settings, Some(Series::Dragging(index)), |state| {
                 state.open_run(&question.at_rest_with_settings_of(state.run()));
@@ -136,11 +148,15 @@ impl PageState {
         }
     }
 
-    /// The start of the story if it has been played, or else the moment of the user's latest action.
+    /// The start of the story if it has been played, or else the moment of the user's latest
+    /// action.
     fn start_of_replay(&self, question: &Question) -> Option<Micros> {
         let now = self.runs.now();
         let actions = self.run().link().actions;
-        let latest = actions.iter().rfind(|it| it.0 <= now && !question.run.actions.contains(it)).map(|(at, _)| *at);
+        let latest = actions
+            .iter()
+            .rfind(|it| it.0 <= now && !question.run.actions.contains(it))
+            .map(|(at, _)| *at);
         let Some(story) = question.story_for(self.run()) else { return latest };
         let start = story.at.unwrap_or(0);
         // A story without actions of its own only plays the run.
@@ -185,7 +201,13 @@ mod tests {
     fn first_plan(state: &PageState) -> Plan {
         let question = state.question().unwrap();
         let setting = &question.settings[0];
-        Plan::new(question, setting, Scale::of(question, setting, state.run(), None).unwrap(), state.run()).unwrap()
+        Plan::new(
+            question,
+            setting,
+            Scale::of(question, setting, state.run(), None).unwrap(),
+            state.run(),
+        )
+        .unwrap()
     }
 
     #[test]
@@ -196,7 +218,12 @@ mod tests {
             assert_eq!((state.messages.all(), &state.messages.earlier_model), (&[][..], &None));
             let reloaded = open(&link::write(&state.address()));
             assert_eq!((name(&reloaded), reloaded.messages.all()), (Some(question.name), &[][..]));
-            assert_eq!(reloaded.run().digest(), (state.entry.open)(&question.run).0.digest(), "{}", question.title);
+            assert_eq!(
+                reloaded.run().digest(),
+                (state.entry.open)(&question.run).0.digest(),
+                "{}",
+                question.title
+            );
             assert!(reloaded.parts() == question.parts_in(state.run()), "{}", question.title);
         }
     }
@@ -204,14 +231,19 @@ mod tests {
     #[test]
     fn a_link_with_settings_is_the_users_simulation_and_lists_them_first() {
         let state = open("#/hash-ring?keys=50");
-        let keys = Vec::from_iter(state.featured_settings().into_iter().map(|it| state.run().schema()[it].key));
+        let keys = Vec::from_iter(
+            state.featured_settings().into_iter().map(|it| state.run().schema()[it].key),
+        );
         assert_eq!((name(&state), keys), (None, vec!["keys", "servers", "vnodes"]));
     }
 
     #[test]
     fn an_unknown_question_is_named_and_the_first_one_opens() {
         let state = open("#/hash-ring?explore=banana");
-        assert_eq!((name(&state), &*state.messages.all()[0].part), (Some("moved"), "explore=banana"));
+        assert_eq!(
+            (name(&state), &*state.messages.all()[0].part),
+            (Some("moved"), "explore=banana")
+        );
     }
 
     #[test]
@@ -220,7 +252,10 @@ mod tests {
             let mut state = open(topic);
             let (question, parts, before) = (name(&state), state.parts(), state.history_entry());
             let text = state.run().annotated_text().text;
-            assert_eq!(state.command(|state| state.type_text(&format!("{text} "))).1.left, Some(before));
+            assert_eq!(
+                state.command(|state| state.type_text(&format!("{text} "))).1.left,
+                Some(before)
+            );
             assert_eq!(state.command(|state| state.type_text("a = 1")).1.left, None);
             assert!(name(&state) == question && state.parts() == parts);
             state.ask(&questions::of(state.entry)[1]);
@@ -259,7 +294,10 @@ mod tests {
         state.act("crash(1)");
         state.play_story();
         let link = link::write(&state.link());
-        assert!(link.contains("servers=7") && link.contains(":add") && !link.contains("crash"), "{link}");
+        assert!(
+            link.contains("servers=7") && link.contains(":add") && !link.contains("crash"),
+            "{link}"
+        );
         assert!(state.playback.is_playing());
     }
 
@@ -270,7 +308,10 @@ mod tests {
         state.pause_at(state.run().settled_at());
         state.choose_stop(&first_plan(&state).scale, 0);
         state.finish_work();
-        assert_eq!((state.runs.now(), state.playback.is_playing(), state.link().actions.len()), (0, true, 2));
+        assert_eq!(
+            (state.runs.now(), state.playback.is_playing(), state.link().actions.len()),
+            (0, true, 2)
+        );
 
         state.pause_at(state.run().settled_at());
         state.act("add");

@@ -1,5 +1,5 @@
-//! The numbers below an author's figure. The figure may stop before an action has had its whole effect, so a number
-//! that is still changing comes with its final value.
+//! The numbers below an author's figure. The figure may stop before an action has had its whole
+//! effect, so a number that is still changing comes with its final value.
 
 use super::PageState;
 use explainer::figure::readouts::{self, Reading};
@@ -29,25 +29,33 @@ impl PageState {
         let run = handout::run(self.entry, step);
         let final_results = run.final_results();
         let with_end = |at_rest: KeyResult| {
-            let at_end = final_results.iter().find(|it| it.id() == at_rest.id()).unwrap_or(&at_rest).clone();
+            let at_end =
+                final_results.iter().find(|it| it.id() == at_rest.id()).unwrap_or(&at_rest).clone();
             AuthorsResult { at_rest, at_end }
         };
         ids.iter().filter_map(|id| readouts::find(&*run, id).ok()).map(with_end).collect()
     }
 
-    /// One result for each of the author's. A reader's value is compared with the author's once the figure rests, or
-    /// as soon as it is final.
+    /// One result for each of the author's. A reader's value is compared with the author's once the
+    /// figure rests, or as soon as it is final.
     pub fn shown_results(&self, authors: &[AuthorsResult]) -> Vec<ShownResult> {
         if self.runs.is_busy() {
-            let unknown = |it: &AuthorsResult| Reading { before: None, ..Reading::of(&it.at_rest, &[]) };
-            return authors.iter().map(|it| ShownResult { now: unknown(it), at_end: None }).collect();
+            let unknown =
+                |it: &AuthorsResult| Reading { before: None, ..Reading::of(&it.at_rest, &[]) };
+            return authors
+                .iter()
+                .map(|it| ShownResult { now: unknown(it), at_end: None })
+                .collect();
         }
         let run = self.run();
         let is_changed = self.lesson.attempt.is_some();
         let is_at_rest = self.is_at_end_of_step();
         let current = run.key_results();
-        let final_results =
-            if is_changed { run.final_results() } else { authors.iter().map(|it| it.at_end.clone()).collect() };
+        let final_results = if is_changed {
+            run.final_results()
+        } else {
+            authors.iter().map(|it| it.at_end.clone()).collect()
+        };
         let shown = |authors: &AuthorsResult| {
             let mut now = Reading::of(&authors.at_rest, &current);
             let at_end = Reading::of(&authors.at_end, &final_results);
@@ -86,10 +94,11 @@ mod tests {
     #[test]
     fn a_pause_that_has_not_begun_is_shown_with_its_final_length() {
         let run = "#/kafka?partitions=4&consumers=2&net=250&do=13s:join";
-        let [uniform, range] =
-            ["uniform", "range"].map(|assignor| final_text(&format!("{run}&assignor={assignor}"), "longest"));
+        let [uniform, range] = ["uniform", "range"]
+            .map(|assignor| final_text(&format!("{run}&assignor={assignor}"), "longest"));
         // The figure never plays the crash, so its long pause must not count.
-        let (mut state, authors) = figure(&format!("{run};30s:crash(1)&assignor=uniform&t=13.1"), "longest");
+        let (mut state, authors) =
+            figure(&format!("{run};30s:crash(1)&assignor=uniform&t=13.1"), "longest");
         let at_end = state.shown_results(&authors).remove(0).at_end.unwrap();
         assert_eq!((at_end.before, &at_end.value), (None, &uniform));
 
@@ -106,6 +115,9 @@ mod tests {
         state.act_in_step(state.lesson.own_figure.unwrap(), "multiply(daily_users,10)", "");
         state.finish_work();
         assert!(!state.is_at_end_of_step());
-        assert_eq!(state.shown_results(&authors)[0].now.before.as_ref(), Some(&authors[0].at_rest.text));
+        assert_eq!(
+            state.shown_results(&authors)[0].now.before.as_ref(),
+            Some(&authors[0].at_rest.text)
+        );
     }
 }

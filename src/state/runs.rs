@@ -1,5 +1,5 @@
-//! The run of a page, or two that are compared, and the work of computing them. Most changes need a single slice of
-//! work. A heavy run keeps its old world until the last slice.
+//! The run of a page, or two that are compared, and the work of computing them. Most changes need a
+//! single slice of work. A heavy run keeps its old world until the last slice.
 
 use explainer::player::Change;
 use explainer::{Opening, Player};
@@ -77,7 +77,12 @@ pub struct Runs {
 
 impl Runs {
     pub(super) fn new(first: Box<dyn Player>) -> Runs {
-        Runs { first: Run::new(first), second: None, overrides: Vec::new(), pending: Pending::default() }
+        Runs {
+            first: Run::new(first),
+            second: None,
+            overrides: Vec::new(),
+            pending: Pending::default(),
+        }
     }
 
     pub fn first(&self) -> &dyn Player {
@@ -185,7 +190,11 @@ impl Runs {
         if let Some(progress) = self.first.work(&mut self.pending.complaints) {
             return Some(progress);
         }
-        let fresh = if std::mem::take(&mut self.pending.is_second_stale) { Some(self.begin_second()) } else { None };
+        let fresh = if std::mem::take(&mut self.pending.is_second_stale) {
+            Some(self.begin_second())
+        } else {
+            None
+        };
         if let Some(second) = &mut self.second {
             second.next = fresh.or(second.next.take());
             if let Some(progress) = second.work(&mut self.pending.complaints) {

@@ -1,5 +1,6 @@
-//! The commands that act on a step of a lesson or of an author's figure. A plain figure has no steps, so it calls these
-//! commands through a table, and does not download their code. Whatever loads steps calls `install`.
+//! The commands that act on a step of a lesson or of an author's figure. A plain figure has no
+//! steps, so it calls these commands through a table, and does not download their code. Whatever
+//! loads steps calls `install`.
 
 use super::{Answer, NextAction, PageState, Place};
 use explainer::Step;
@@ -28,7 +29,8 @@ impl PageState {
     }
 }
 
-/// Defines each command as a method that calls its implementation, or returns the default without the table.
+/// Defines each command as a method that calls its implementation, or returns the default without
+/// the table.
 macro_rules! commands {
     ($($visibility:vis fn $name:ident($($argument:ident: $type:ty),*) $(-> $result:ty)? = $implementation:ident;)*) => {
         struct Table {
@@ -72,6 +74,9 @@ mod tests {
         INSTALLED.set(None);
         state.go_back();
         install();
-        assert_eq!(state.messages.all(), [link::Complaint::new("lesson", "the code for steps has not been loaded")]);
+        assert_eq!(
+            state.messages.all(),
+            [link::Complaint::new("lesson", "the code for steps has not been loaded")]
+        );
     }
 }

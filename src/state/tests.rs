@@ -21,7 +21,9 @@ pub(crate) fn open(fragment: &str) -> PageState {
     let question = take_question(entry, &mut link, &mut complaints, &environment);
     let compute = async |opening: Box<dyn Opening>| Some(opening.finish());
     let mut opening = Box::pin(open_link(entry, None, &link, complaints, &environment, compute));
-    let Poll::Ready(opened) = opening.as_mut().poll(&mut Context::from_waker(Waker::noop())) else { panic!() };
+    let Poll::Ready(opened) = opening.as_mut().poll(&mut Context::from_waker(Waker::noop())) else {
+        panic!()
+    };
     let mut state = PageState::new(OpenedLink { question, ..opened.unwrap() }, environment.clone());
     state.command(|_| ());
     state
@@ -51,7 +53,9 @@ fn actions(state: &PageState) -> Vec<String> {
 fn a_seek_changes_the_moment_and_a_setting_also_the_input() {
     let mut state = open("#/hash-ring?servers=5&do=2s:add");
     let ((), changes) = state.command(|state| state.seek(SECOND));
-    assert!(changes.has(Changed::Time) && changes.has(Changed::Picture) && !changes.has(Changed::Input));
+    assert!(
+        changes.has(Changed::Time) && changes.has(Changed::Picture) && !changes.has(Changed::Input)
+    );
     let ((), changes) = state.command(|state| choose(state, "servers", 4));
     assert!(changes.has(Changed::Input) && changes.has(Changed::Link));
     assert!(state.command(|_| ()).1.is_empty());
@@ -60,7 +64,8 @@ fn a_seek_changes_the_moment_and_a_setting_also_the_input() {
 #[test]
 fn most_frames_notify_nobody() {
     let mut state = open("#/kafka");
-    let frames = (1..=60).map(|frame| state.command(|state| state.advance(f64::from(frame) * 16.0, None)).1);
+    let frames =
+        (1..=60).map(|frame| state.command(|state| state.advance(f64::from(frame) * 16.0, None)).1);
     assert!((1..=12).contains(&frames.filter(|changes| !changes.is_empty()).count()));
 }
 
@@ -92,7 +97,10 @@ fn undo_and_redo_cover_actions_and_whole_drags() {
         state.revert(direction);
         (setting(&state, Side::First, "servers"), actions(&state).len())
     };
-    assert_eq!([Back, Back, Back, Forward, Forward].map(&mut after), [(5, 1), (5, 0), (5, 0), (5, 1), (9, 1)]);
+    assert_eq!(
+        [Back, Back, Back, Forward, Forward].map(&mut after),
+        [(5, 1), (5, 0), (5, 0), (5, 1), (9, 1)]
+    );
 }
 
 #[test]
@@ -146,7 +154,8 @@ fn a_pause_in_typing_and_each_button_begin_a_step() {
         state.type_text("a = 123");
         state.set_text("b = 1");
         state.set_text("b = 2");
-        let texts = [Back, Back, Back, Back, Forward].map(|direction| text_after(&mut state, direction));
+        let texts =
+            [Back, Back, Back, Back, Forward].map(|direction| text_after(&mut state, direction));
         assert_eq!(texts, ["b = 1", "a = 123", "a = 12", &first, "a = 12"], "{fragment}");
     }
 }
@@ -181,7 +190,10 @@ fn a_lesson_has_its_own_run_and_gives_back_the_users() {
     let mut state = open("#/hash-ring?servers=7&do=1s:add");
     let own = state.link();
     let place = Place::start_of(state.lesson_here().unwrap());
-    assert_eq!(state.command(|state| state.enter(place)).1.left.unwrap().fragment, link::write(&own));
+    assert_eq!(
+        state.command(|state| state.enter(place)).1.left.unwrap().fragment,
+        link::write(&own)
+    );
     state.answer(Answer::default());
     state.attempt_setting("servers", "9");
     assert_eq!(setting(&state, Side::First, "servers"), 9);
@@ -226,7 +238,11 @@ fn playback_hurries_to_the_result_of_an_action_but_not_through_a_link() {
     shared.play();
     play_for(&mut state, 7_000.0);
     play_for(&mut shared, 7_000.0);
-    assert!(state.runs.now() > 50 * SECOND && shared.runs.now() < 30 * SECOND, "{}", state.runs.now());
+    assert!(
+        state.runs.now() > 50 * SECOND && shared.runs.now() < 30 * SECOND,
+        "{}",
+        state.runs.now()
+    );
 }
 
 #[test]

@@ -7,7 +7,8 @@ use sim::Micros;
 
 /// A lesson's step is played faster if it would take longer than this many seconds.
 const LONGEST_STEP: u64 = 15;
-/// After a tab was in the background, the run must not jump: a frame counts for at most this many milliseconds.
+/// After a tab was in the background, the run must not jump: a frame counts for at most this many
+/// milliseconds.
 const LONGEST_FRAME_MS: f64 = 250.0;
 
 impl PageState {
@@ -29,7 +30,11 @@ impl PageState {
     }
 
     pub fn play(&mut self) {
-        if self.lesson.own_figure.is_some() { self.play_shown_step() } else { self.play_until(None) }
+        if self.lesson.own_figure.is_some() {
+            self.play_shown_step()
+        } else {
+            self.play_until(None)
+        }
     }
 
     /// Plays until `stop_at`, or jumps there if nothing may move.
@@ -42,7 +47,9 @@ impl PageState {
         let end = self.runs.end();
         let is_playable = self.run().is_playable();
         match stop_at.map(|stop| stop.min(end)) {
-            Some(stop) if !is_playable || !self.environment.allows_motion() => return self.seek(stop),
+            Some(stop) if !is_playable || !self.environment.allows_motion() => {
+                return self.seek(stop);
+            }
             Some(stop) if self.runs.now() >= stop => return,
             None if !is_playable => return,
             None if self.runs.now() >= end => self.seek(0),
@@ -128,15 +135,19 @@ impl PageState {
     pub fn event_from(&self, now: Micros, direction: HistoryDirection) -> Micros {
         let times = self.run().all_events().iter().map(|event| event.at);
         match direction {
-            HistoryDirection::Forward => times.filter(|at| *at > now).min().unwrap_or(self.runs.end()),
+            HistoryDirection::Forward => {
+                times.filter(|at| *at > now).min().unwrap_or(self.runs.end())
+            }
             HistoryDirection::Back => times.filter(|at| *at < now).max().unwrap_or(0),
         }
     }
 
     fn adjust_hurry(&mut self) {
         let events = self.run().all_events();
-        let hurry =
-            self.playback.acted_at.and_then(|acted_at| Hurry::at(self.runs.now(), acted_at, events, self.pace()));
+        let hurry = self
+            .playback
+            .acted_at
+            .and_then(|acted_at| Hurry::at(self.runs.now(), acted_at, events, self.pace()));
         if hurry != self.playback.hurry {
             self.playback.hurry = hurry;
             self.changes.add(&[Changed::Results, Changed::Picture]);
@@ -148,16 +159,26 @@ impl PageState {
         let passed_ms = (now_ms - self.playback.last_frame_ms).min(LONGEST_FRAME_MS);
         let stop = self.playback.stop(self.runs.end());
         let to = shown.unwrap_or(self.runs.now() + (passed_ms * self.rate()) as Micros).min(stop);
-        let to = self.playback.hurry.as_ref().map_or(to, |hurry| to.min(hurry.until).max(self.runs.now()));
+        let to = self
+            .playback
+            .hurry
+            .as_ref()
+            .map_or(to, |hurry| to.min(hurry.until).max(self.runs.now()));
         let has_moved = self.runs.iter().any(|run| run.still_until() <= to);
         self.runs.iter_mut().for_each(|run| run.seek(to));
-        let tick = self.playback.count_frame(now_ms, has_moved, self.run().events().len(), &mut self.changes);
+        let tick = self.playback.count_frame(
+            now_ms,
+            has_moved,
+            self.run().events().len(),
+            &mut self.changes,
+        );
         if to < stop {
             self.adjust_hurry();
             return tick;
         }
         let is_untouched_figure = self.lesson.own_figure.is_some() && self.lesson.attempt.is_none();
-        let loops = self.environment.frame.again && (self.playback.stop_at.is_none() || is_untouched_figure);
+        let loops = self.environment.frame.again
+            && (self.playback.stop_at.is_none() || is_untouched_figure);
         self.pause();
         self.changes.add(&[Changed::Text]);
         if loops { Tick::Looping } else { Tick::Stopped }

@@ -12,7 +12,9 @@ impl PageState {
     /// Carries out a command of the form. A run that was playing goes on.
     pub fn submit(&mut self, command: Command) -> Result<Reveal, String> {
         let was_playing = self.playback.is_playing;
-        let outcome = self.edit(Edit::Data, None, |state| state.change_at_rest(|run| run.begin_command(&command)));
+        let outcome = self.edit(Edit::Data, None, |state| {
+            state.change_at_rest(|run| run.begin_command(&command))
+        });
         // Options can take the focus only once their thing exists.
         if outcome.as_ref().is_ok_and(|effect| effect.reveal == Reveal::Options) {
             self.finish_work();

@@ -1,4 +1,5 @@
-//! The page in the browser. No other folder of `src` uses the DOM. `docs/architecture.md` has the order of these layers.
+//! The page in the browser. No other folder of `src` uses the DOM. `docs/architecture.md` has the
+//! order of these layers.
 
 mod app;
 mod dom;

@@ -1,4 +1,5 @@
-//! `cargo xtask bench`: the project's key figures in one table, measured in native code and in Chromium.
+//! `cargo xtask bench`: the project's key figures in one table, measured in native code and in
+//! Chromium.
 
 use std::fs;
 use std::path::Path;
@@ -27,14 +28,24 @@ pub fn run() -> Result<()> {
     let bytes = sizes.first_load.brotli;
     let browser = ["--install-missing", "--dist", "dist", "bench"];
     let browser = output_of(&[&testing::BROWSER_TESTS[..], &browser].concat())?;
-    let (about, browser) = browser.split_once('\n').context("the browser benchmark printed no results")?;
+    let (about, browser) =
+        browser.split_once('\n').context("the browser benchmark printed no results")?;
 
-    let first = Row { name: "first load, brotli".into(), native: None, browser: Some(bytes as f64), unit: "B".into() };
+    let first = Row {
+        name: "first load, brotli".into(),
+        native: None,
+        browser: Some(bytes as f64),
+        unit: "B".into(),
+    };
     let mut rows = vec![first];
-    for (name, value, unit) in parse_rows(browser).context("the browser benchmark did not print a JSON list")? {
+    for (name, value, unit) in
+        parse_rows(browser).context("the browser benchmark did not print a JSON list")?
+    {
         rows.push(Row { name, native: None, browser: Some(value), unit });
     }
-    for (name, value, unit) in parse_rows(&native).context("the native benchmark did not print a JSON list")? {
+    for (name, value, unit) in
+        parse_rows(&native).context("the native benchmark did not print a JSON list")?
+    {
         match rows.iter_mut().find(|row| row.name == name && row.unit == unit) {
             Some(row) => row.native = Some(value),
             None => rows.push(Row { name, native: Some(value), browser: None, unit }),
@@ -97,7 +108,9 @@ fn machine() -> String {
     let known = fs::read_to_string("/proc/cpuinfo").unwrap_or_default();
     let model = known.lines().find_map(|line| line.strip_prefix("model name")?.split(':').nth(1));
     let rustc = Command::new("rustc").arg("--version").output();
-    let rustc = rustc.map(|output| String::from_utf8_lossy(&output.stdout).trim().to_string()).unwrap_or_default();
+    let rustc = rustc
+        .map(|output| String::from_utf8_lossy(&output.stdout).trim().to_string())
+        .unwrap_or_default();
     let (os, arch) = (std::env::consts::OS, std::env::consts::ARCH);
     format!("{}, {cores} cores, {os} {arch}, {rustc}", model.unwrap_or("unknown processor").trim())
 }

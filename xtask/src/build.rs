@@ -16,7 +16,8 @@ pub struct Build {
     dev: bool,
     #[clap(flatten)]
     addresses: site::Addresses,
-    /// Also build moving-parts.html, a single file that contains the whole app and opens from a disk
+    /// Also build moving-parts.html, a single file that contains the whole app and opens from a
+    /// disk
     #[clap(long)]
     single_file: bool,
     /// Fail if an embedded figure downloads more than benches/figures.txt allows
@@ -38,7 +39,11 @@ impl Build {
             }
         }
         if let Some(file) = built.files.get(single::NAME) {
-            println!("{} contains the whole app in {} bytes", out.join(single::NAME).display(), file.len());
+            println!(
+                "{} contains the whole app in {} bytes",
+                out.join(single::NAME).display(),
+                file.len()
+            );
         }
         if without_url {
             println!(

@@ -9,7 +9,10 @@ pub fn run(command: &mut Command) -> Result<()> {
     run_checked(command, |command| command.status())
 }
 
-fn run_checked(command: &mut Command, start: impl FnOnce(&mut Command) -> io::Result<ExitStatus>) -> Result<()> {
+fn run_checked(
+    command: &mut Command,
+    start: impl FnOnce(&mut Command) -> io::Result<ExitStatus>,
+) -> Result<()> {
     let status = start(command).with_context(|| format!("could not run `{}`", shown(command)))?;
     ensure!(status.success(), "`{}` failed ({status})", shown(command));
     Ok(())

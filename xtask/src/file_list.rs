@@ -1,6 +1,6 @@
-//! `files.json`: which file of a build is needed for what. The service worker, Share and `moving-parts copy --only` choose
-//! their files from it. Its name has a hash of all that it lists, and every page names it, so it also identifies the
-//! build.
+//! `files.json`: which file of a build is needed for what. The service worker, Share and
+//! `moving-parts copy --only` choose their files from it. Its name has a hash of all that it lists,
+//! and every page names it, so it also identifies the build.
 
 use std::collections::BTreeMap;
 
@@ -33,12 +33,21 @@ const FIGURE_MODULES: [&str; 13] = [
     "worker",
 ];
 /// The page of a figure, and what it loads besides the program.
-const FRAME: [&str; 9] =
-    ["app.html", "boot.js", "start.js", "loader.js", "app.js", "worker.js", "style.css", "icon.svg", licences::NAME];
+const FRAME: [&str; 9] = [
+    "app.html",
+    "boot.js",
+    "start.js",
+    "loader.js",
+    "app.js",
+    "worker.js",
+    "style.css",
+    "icon.svg",
+    licences::NAME,
+];
 /// How the names begin of the front page's files, which every first visit stores.
 const FRONT_PAGE: [&str; 5] = ["app", "front.wasm", "index.html", "link_parsers.wasm", "worker."];
-/// The files that are stored with the first topic, so that the reader can go from its article to Explore and to Share
-/// without a network. With those of the front page, they are the core.
+/// The files that are stored with the first topic, so that the reader can go from its article to
+/// Explore and to Share without a network. With those of the front page, they are the core.
 const SIMULATOR: [&str; 11] = [
     "article.wasm",
     "breaking.wasm",
@@ -52,7 +61,8 @@ const SIMULATOR: [&str; 11] = [
     "question_chart.wasm",
     "screens.wasm",
 ];
-/// How the names begin of files that are not listed: live figures replace the stills, and the others are for hosts.
+/// How the names begin of files that are not listed: live figures replace the stills, and the
+/// others are for hosts.
 const UNLISTED: [&str; 5] = ["stills/", "sitemap.xml", "_headers", NOT_FOUND, WORKER];
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -95,7 +105,9 @@ fn purpose<'a>(name: &str, slugs: &[&'a str]) -> (Role, Option<&'a str>) {
 fn is_for_front_page(name: &str, topic: Option<&str>) -> bool {
     match topic {
         None => FRONT_PAGE.iter().any(|start| name.starts_with(start)),
-        Some(slug) if name == format!("thumbnails/{slug}.svg") => Topics::Headline.slugs().contains(&slug),
+        Some(slug) if name == format!("thumbnails/{slug}.svg") => {
+            Topics::Headline.slugs().contains(&slug)
+        }
         Some(_) => name.starts_with("front/"),
     }
 }
@@ -104,13 +116,18 @@ pub fn is_listed(name: &str) -> bool {
     !UNLISTED.iter().any(|start| name.starts_with(start))
 }
 
-/// The digests of the pages before they name files with hashes. With them, a page counts as unchanged if its own content
-/// is.
+/// The digests of the pages before they name files with hashes. With them, a page counts as
+/// unchanged if its own content is.
 pub fn page_digests(files: &Files) -> BTreeMap<String, String> {
-    files.iter().filter(|(name, _)| name.ends_with(".html")).map(|(name, page)| (name.clone(), digest(page))).collect()
+    files
+        .iter()
+        .filter(|(name, _)| name.ends_with(".html"))
+        .map(|(name, page)| (name.clone(), digest(page)))
+        .collect()
 }
 
-/// Adds the list to the site, and its name to the pages and the service worker. `gzip` has the size of each listed file.
+/// Adds the list to the site, and its name to the pages and the service worker. `gzip` has the size
+/// of each listed file.
 pub fn add(
     site: &mut Site,
     slugs: &[&str],
@@ -119,7 +136,8 @@ pub fn add(
 ) -> Result<()> {
     let entry = |(name, gzip): (&String, &usize)| {
         let (bytes, (role, topic)) = (&site.files[name], purpose(&without_hash(name), slugs));
-        let (role, digest) = (format!("{role:?}").to_lowercase(), pages.get(name).cloned().unwrap_or(digest(bytes)));
+        let (role, digest) =
+            (format!("{role:?}").to_lowercase(), pages.get(name).cloned().unwrap_or(digest(bytes)));
         let is_front = is_for_front_page(&without_hash(name), topic);
         let is_core = is_front || SIMULATOR.contains(&without_hash(name).as_str());
         json!({
@@ -129,8 +147,12 @@ pub fn add(
     };
     let list = serde_json::to_vec(&Vec::from_iter(gzip.iter().map(entry)))?;
     let name = hashed_name(NAME, &list);
-    for (_, file) in site.files.iter_mut().filter(|(file, _)| file.ends_with(".html") || *file == WORKER) {
-        *file = str::from_utf8(file)?.replacen(&format!("\"{NAME}\""), &format!("\"{name}\""), 1).into_bytes();
+    for (_, file) in
+        site.files.iter_mut().filter(|(file, _)| file.ends_with(".html") || *file == WORKER)
+    {
+        *file = str::from_utf8(file)?
+            .replacen(&format!("\"{NAME}\""), &format!("\"{name}\""), 1)
+            .into_bytes();
     }
     site.files.insert(name, list);
     Ok(())
@@ -157,20 +179,28 @@ mod tests {
     #[test]
     fn a_first_visit_stores_the_pictures_of_the_first_screen() {
         let of = |name| is_for_front_page(name, purpose(name, &["kafka", "raft"]).1);
-        assert!(["front/kafka.svg", "front/kafka-phone.svg", "thumbnails/kafka.svg"].into_iter().all(of));
+        assert!(
+            ["front/kafka.svg", "front/kafka-phone.svg", "thumbnails/kafka.svg"]
+                .into_iter()
+                .all(of)
+        );
         assert!(!["thumbnails/raft.svg", "kafka.wasm", "screens.wasm"].into_iter().any(of));
     }
 
     #[test]
     fn every_change_gives_the_pages_and_the_worker_another_name() {
         let built = |picture: &str| {
-            let files = [("a.html", "\"files.json\""), (WORKER, "\"files.json\""), ("b.svg", picture)];
+            let files =
+                [("a.html", "\"files.json\""), (WORKER, "\"files.json\""), ("b.svg", picture)];
             let files = Files::from(files.map(|(name, text)| (name.into(), text.into())));
             let (pages, gzip) = (page_digests(&files), BTreeMap::from([("b.svg".into(), 1)]));
             let mut site = Site { files, ..Site::default() };
             add(&mut site, &[], &pages, &gzip).unwrap();
             let name = String::from_utf8(site.files["a.html"].clone()).unwrap();
-            assert!(site.files.contains_key(name.trim_matches('"')) && site.files[WORKER] == name.as_bytes());
+            assert!(
+                site.files.contains_key(name.trim_matches('"'))
+                    && site.files[WORKER] == name.as_bytes()
+            );
             name
         };
         assert_ne!(built("1"), built("2"));

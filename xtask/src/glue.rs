@@ -1,5 +1,6 @@
-//! Shortens the names that the app's script and its WebAssembly module share. wasm-bindgen adds sixteen digits of a
-//! hash to the name of each import. These names make up a twentieth of the first load and do not compress.
+//! Shortens the names that the app's script and its WebAssembly module share. wasm-bindgen adds
+//! sixteen digits of a hash to the name of each import. These names make up a twentieth of the
+//! first load and do not compress.
 
 use std::collections::BTreeMap;
 
@@ -13,18 +14,26 @@ const SCRIPT: &str = "./app_bg.js";
 /// Only exports with this prefix are renamed. All other exports are looked up by name elsewhere.
 const CLOSURE: &str = "wasm_bindgen__convert__closures";
 
-/// Renames shared imports and exports in script and module, and removes comments and indentation from the script.
+/// Renames shared imports and exports in script and module, and removes comments and indentation
+/// from the script.
 pub fn shorten(script: &str, wasm: &[u8]) -> Result<(String, Vec<u8>)> {
     let mut names = Names::default();
     let wasm = renamed(wasm, &mut names).context("could not read the module")?;
-    ensure!(!names.0.is_empty(), "the module imports nothing from {SCRIPT}: wasm-bindgen's output has changed");
+    ensure!(
+        !names.0.is_empty(),
+        "the module imports nothing from {SCRIPT}: wasm-bindgen's output has changed"
+    );
     for name in names.0.keys() {
-        ensure!(script.contains(name.as_str()), "the script has no {name}: wasm-bindgen's output has changed");
+        ensure!(
+            script.contains(name.as_str()),
+            "the script has no {name}: wasm-bindgen's output has changed"
+        );
     }
     Ok((without_comments(&with_names(script, &names))?, wasm))
 }
 
-/// The new name for each old name. New names are `$0`, `$1` and so on, which wasm-bindgen never uses.
+/// The new name for each old name. New names are `$0`, `$1` and so on, which wasm-bindgen never
+/// uses.
 #[derive(Default)]
 struct Names(BTreeMap<String, String>);
 
@@ -83,8 +92,16 @@ fn renamed(wasm: &[u8], names: &mut Names) -> Result<Vec<u8>> {
                 let mut imports = ImportSection::new();
                 for import in section.into_imports() {
                     let import = import?;
-                    let name = if import.module == SCRIPT { names.of(import.name) } else { import.name.into() };
-                    imports.import(import.module, &name, RoundtripReencoder.entity_type(import.ty)?);
+                    let name = if import.module == SCRIPT {
+                        names.of(import.name)
+                    } else {
+                        import.name.into()
+                    };
+                    imports.import(
+                        import.module,
+                        &name,
+                        RoundtripReencoder.entity_type(import.ty)?,
+                    );
                 }
                 out.section(&imports);
             }
@@ -93,12 +110,16 @@ fn renamed(wasm: &[u8], names: &mut Names) -> Result<Vec<u8>> {
                 for export in section {
                     let export = export?;
                     let is_closure = export.name.starts_with(CLOSURE);
-                    // Reject an export that shares its name with an import: it would be renamed in the script but not
-                    // in the module.
+                    // Reject an export that shares its name with an import: it would be renamed in
+                    // the script but not in the module.
                     let ambiguous = !is_closure && names.0.contains_key(export.name);
                     ensure!(!ambiguous, "the module imports and exports the name {}", export.name);
                     let name = if is_closure { names.of(export.name) } else { export.name.into() };
-                    exports.export(&name, RoundtripReencoder.export_kind(export.kind)?, export.index);
+                    exports.export(
+                        &name,
+                        RoundtripReencoder.export_kind(export.kind)?,
+                        export.index,
+                    );
                 }
                 out.section(&exports);
             }
@@ -121,7 +142,8 @@ mod tests {
     use wasm_encoder::{EntityType, ExportKind, TypeSection};
 
     fn module(import: &str, export: &str) -> Vec<u8> {
-        let (mut types, mut imports, mut exports) = (TypeSection::new(), ImportSection::new(), ExportSection::new());
+        let (mut types, mut imports, mut exports) =
+            (TypeSection::new(), ImportSection::new(), ExportSection::new());
         types.ty().function([], []);
         imports.import(SCRIPT, import, EntityType::Function(0));
         imports.import("./loader.js", "load", EntityType::Function(0));
@@ -134,20 +156,35 @@ mod tests {
 
     #[test]
     fn both_sides_get_the_same_short_names() {
-        let (import, export) = ("__wbg_push_c9f4893fc209f768", "wasm_bindgen__convert__closures_____invoke__h1");
+        let (import, export) =
+            ("__wbg_push_c9f4893fc209f768", "wasm_bindgen__convert__closures_____invoke__h1");
         let script = format!(
             "const a = {{\n    {import}: function(arg0) {{\n        // why\n        return `${{arg0}}`;\n    }},\n}};\n\
              /**\n * @returns {{number}}\n */\nfunction {export}() {{ wasm.{export}(); }}\n"
         );
-        let (short, wasm) = shorten(&script, &module(import, export)).expect("output of wasm-bindgen");
+        let (short, wasm) =
+            shorten(&script, &module(import, export)).expect("output of wasm-bindgen");
         assert_eq!(
             short,
-            "const a = {\n$0: function(arg0) {\nreturn `${arg0}`;\n},\n};\nfunction $1() { wasm.$1(); }\n"
+            "const a = {\n\
+             $0: function(arg0) {\n\
+             return `${arg0}`;\n\
+             },\n\
+             };\n\
+             function $1() { wasm.$1(); }\n"
         );
         assert_eq!(wasm, module("$0", "$1"));
         assert!(shorten("nothing", &module(import, export)).is_err(), "a script without the names");
-        assert!(shorten(&script, &module(import, export)[..40]).is_err(), "a module without its end");
-        assert!(shorten("const a = `\n`; __wbg_push_c9f4893fc209f768", &module(import, "x")).is_err());
-        assert!(shorten(&format!("{script} {import}"), &module(import, import)).is_err(), "one name for two things");
+        assert!(
+            shorten(&script, &module(import, export)[..40]).is_err(),
+            "a module without its end"
+        );
+        assert!(
+            shorten("const a = `\n`; __wbg_push_c9f4893fc209f768", &module(import, "x")).is_err()
+        );
+        assert!(
+            shorten(&format!("{script} {import}"), &module(import, import)).is_err(),
+            "one name for two things"
+        );
     }
 }

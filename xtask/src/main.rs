@@ -32,7 +32,11 @@ use anyhow::Result;
 use clap::Parser;
 
 #[derive(Parser)]
-#[clap(name = "cargo xtask", bin_name = "cargo xtask", about = "Builds, serves, tests and measures Moving Parts")]
+#[clap(
+    name = "cargo xtask",
+    bin_name = "cargo xtask",
+    about = "Builds, serves, tests and measures Moving Parts"
+)]
 enum Command {
     /// Build the app and serve it on 127.0.0.1
     Serve(serve::Serve),
@@ -42,7 +46,8 @@ enum Command {
     Package(package::Package),
     /// For a release: renew prebuilt/moving-parts.html, the single file that the repository keeps
     Prebuilt(site::Addresses),
-    /// Check formatting and lints, and run the quick tests, also in a browser. --full runs all tests
+    /// Check formatting and lints, and run the quick tests, also in a browser. --full runs all
+    /// tests
     Test(testing::Test),
     /// Run the real system on inputs from a seed, and compare a topic's model with its answers
     Truth(truth::Truth),
@@ -88,7 +93,8 @@ fn main() -> ExitCode {
 }
 
 fn run(command: Command) -> Result<()> {
-    // Relative paths start at the root of the clone, even if the command is called in a folder below it.
+    // Relative paths start at the root of the clone, even if the command is called in a folder
+    // below it.
     std::env::set_current_dir(&toolchain::metadata().workspace_root)?;
     match command {
         Command::Serve(serve) => serve.run(),
@@ -99,23 +105,29 @@ fn run(command: Command) -> Result<()> {
         Command::Truth(truth) => truth.run(),
         Command::New { name } => new_topic::create(&name),
         Command::Sheet(sheet) => sheet.run(),
-        Command::Pictures => {
-            commands::cargo(&[&testing::BROWSER_TESTS[..], &["--install-missing", "--pictures"]].concat())
-        }
+        Command::Pictures => commands::cargo(
+            &[&testing::BROWSER_TESTS[..], &["--install-missing", "--pictures"]].concat(),
+        ),
         Command::Soak { minutes, explainer, seed } => {
             site::build(&site::Options::new(site::Profile::Release), Path::new("dist"))?;
-            let options = ["soak", "--minutes", &minutes, "--explainer", &explainer, "--seed", &seed];
-            commands::cargo(&[&testing::BROWSER_TESTS[..], &["--install-missing", "--dist", "dist"], &options].concat())
+            let options =
+                ["soak", "--minutes", &minutes, "--explainer", &explainer, "--seed", &seed];
+            commands::cargo(
+                &[&testing::BROWSER_TESTS[..], &["--install-missing", "--dist", "dist"], &options]
+                    .concat(),
+            )
         }
         Command::Figures { shared: true } => {
             let options = site::Options::new(site::Profile::Release);
-            let app = modules::compile(options.topics.package(), options.profile, &options.progress)?;
+            let app =
+                modules::compile(options.topics.package(), options.profile, &options.progress)?;
             print!("{}", sizes::by_function(app.shared_functions()));
             Ok(())
         }
         Command::Figures { shared: false } => {
             let out = toolchain::metadata().target_directory.join("figures");
-            let (_, report) = site::build(&site::Options::new(site::Profile::Release), out.as_std_path())?;
+            let (_, report) =
+                site::build(&site::Options::new(site::Profile::Release), out.as_std_path())?;
             println!("\n{}", report.table());
             Ok(())
         }

@@ -34,7 +34,8 @@ pub struct App {
 
 /// The file that the compiler makes of a package.
 pub fn compiled_file(package: &str, profile: Profile) -> PathBuf {
-    let folder = toolchain::metadata().target_directory.join(toolchain::TARGET).join(profile.name());
+    let folder =
+        toolchain::metadata().target_directory.join(toolchain::TARGET).join(profile.name());
     folder.join(package.replace('-', "_")).with_extension("wasm").into()
 }
 
@@ -61,16 +62,22 @@ pub fn compile(package: &str, profile: Profile, progress: &Progress) -> Result<A
     options.main_out_path = &main;
     options.link_name = &link;
     options.main_module = "./app.js";
-    let split =
-        wasm_split_cli_support::transform(options).map_err(|why| anyhow!("could not split the module: {why:?}"))?;
+    let split = wasm_split_cli_support::transform(options)
+        .map_err(|why| anyhow!("could not split the module: {why:?}"))?;
 
-    // The other modules use functions that the linker has exported from the main module, so these exports are kept.
+    // The other modules use functions that the linker has exported from the main module, so these
+    // exports are kept.
     let mut bindgen = Bindgen::new();
     bindgen.input_path(&main).out_name("app").keep_lld_exports(true).typescript(false);
-    bindgen.omit_default_module_path(false).web(true)?.generate(out).context("wasm-bindgen failed")?;
+    bindgen
+        .omit_default_module_path(false)
+        .web(true)?
+        .generate(out)
+        .context("wasm-bindgen failed")?;
 
-    let read =
-        |name: &str| fs::read(out.join(format!("{name}.wasm"))).with_context(|| format!("could not read {name}"));
+    let read = |name: &str| {
+        fs::read(out.join(format!("{name}.wasm"))).with_context(|| format!("could not read {name}"))
+    };
     let (mut modules, mut chunks) = (ModuleChunks::new(), BTreeMap::new());
     for (module, mut names) in split.prefetch_map {
         names.push(format!("split_{module}"));
@@ -80,7 +87,12 @@ pub fn compile(package: &str, profile: Profile, progress: &Progress) -> Result<A
         modules.insert(module, names.into_iter().collect());
     }
     let script = connect(&fs::read_to_string(out.join("app.js"))?)?;
-    Ok(App { program: Program::read(&whole, read(APP)?, &chunks, profile)?, modules, profile, script })
+    Ok(App {
+        program: Program::read(&whole, read(APP)?, &chunks, profile)?,
+        modules,
+        profile,
+        script,
+    })
 }
 
 impl App {
@@ -91,9 +103,11 @@ impl App {
 
     /// The scripts, and a file for each module.
     pub fn in_modules(&self) -> Result<(Files, Modules)> {
-        let files_of =
-            |module: &str| base_of(module).into_iter().chain([module]).map(|name| format!("{name}.wasm")).collect();
-        let modules = self.modules.keys().map(|module| (module.clone(), files_of(module))).collect();
+        let files_of = |module: &str| {
+            base_of(module).into_iter().chain([module]).map(|name| format!("{name}.wasm")).collect()
+        };
+        let modules =
+            self.modules.keys().map(|module| (module.clone(), files_of(module))).collect();
         Ok((self.files(&self.program.in_modules(&self.modules), &modules)?, modules))
     }
 
@@ -107,7 +121,8 @@ impl App {
 
     fn loader(&self, modules: &Modules) -> Result<String> {
         ensure!(LOADER.contains(EMPTY_LIST), "loader.js has no `{EMPTY_LIST}`");
-        let mut loader = LOADER.replace(EMPTY_LIST, &format!("const FILES = {};", serde_json::to_string(modules)?));
+        let mut loader = LOADER
+            .replace(EMPTY_LIST, &format!("const FILES = {};", serde_json::to_string(modules)?));
         for module in self.modules.keys() {
             loader += &format!("export const __wasm_split_load_{module} = loaderOf({module:?});\n");
         }
@@ -117,7 +132,9 @@ impl App {
     fn files(&self, plan: &[File], modules: &Modules) -> Result<Files> {
         let mut files = write::modules(&self.program, plan, self.profile)?;
         let mut script = self.script.clone();
-        if let Some(main) = files.get_mut(&format!("{APP}.wasm")).filter(|_| self.profile != Profile::Quick) {
+        if let Some(main) =
+            files.get_mut(&format!("{APP}.wasm")).filter(|_| self.profile != Profile::Quick)
+        {
             (script, *main) = glue::shorten(&script, main)?;
         }
         files.insert("app.js".into(), script.into());
@@ -126,20 +143,27 @@ impl App {
     }
 }
 
-/// Makes `app.js` give `loader.js` what the app exports, before the app starts. `loader.js` cannot import it: the two
-/// scripts would need each other, and in such a circle no file name can contain a hash of the content.
+/// Makes `app.js` give `loader.js` what the app exports, before the app starts. `loader.js` cannot
+/// import it: the two scripts would need each other, and in such a circle no file name can contain
+/// a hash of the content.
 fn connect(script: &str) -> Result<String> {
     // wasm-bindgen imports the loader once for each module, and once is enough.
-    let is_repeated = |line: &str| line.contains(LINK) && !line.contains("import1 ") && !line.ends_with("import1,");
-    let mut script: String = script.lines().filter(|line| !is_repeated(line)).flat_map(|line| [line, "\n"]).collect();
+    let is_repeated = |line: &str| {
+        line.contains(LINK) && !line.contains("import1 ") && !line.ends_with("import1,")
+    };
+    let mut script: String =
+        script.lines().filter(|line| !is_repeated(line)).flat_map(|line| [line, "\n"]).collect();
     let loaded = "await __wbg_load(await module_or_path, imports);\n";
     for (old, new) in [
         (loaded, format!("{loaded}    import1.begin(instance.exports);\n")),
-        // Here `./loader.js` is the name of an import, not an address. It is written in two pieces, so that it stays
-        // the same when the file gets a new name.
+        // Here `./loader.js` is the name of an import, not an address. It is written in two pieces,
+        // so that it stays the same when the file gets a new name.
         (&format!("\"./{LINK}\":"), "[\"./loader\" + \".js\"]:".into()),
     ] {
-        ensure!(script.contains(old), "app.js has no `{old}`: the output of wasm-bindgen has changed");
+        ensure!(
+            script.contains(old),
+            "app.js has no `{old}`: the output of wasm-bindgen has changed"
+        );
         script = script.replace(old, &new);
     }
     Ok(script)
@@ -149,12 +173,19 @@ fn connect(script: &str) -> Result<String> {
 mod tests {
     use super::*;
 
-    /// `serve` and `build --dev` get other output from the compiler, `wasm_split` and wasm-bindgen than a release
-    /// build does. The whole app would take minutes to compile, so a sample stands for it.
+    /// `serve` and `build --dev` get other output from the compiler, `wasm_split` and wasm-bindgen
+    /// than a release build does. The whole app would take minutes to compile, so a sample stands
+    /// for it.
     #[test]
     fn a_quick_build_links() {
-        let files = compile("split-sample", Profile::Quick, &Progress::PrintedByCargo).unwrap().whole().unwrap();
+        let files = compile("split-sample", Profile::Quick, &Progress::PrintedByCargo)
+            .unwrap()
+            .whole()
+            .unwrap();
         wasmparser::validate(&files["app_bg.wasm"]).unwrap();
-        assert!(String::from_utf8_lossy(&files[LINK]).contains("export const __wasm_split_load_later ="));
+        assert!(
+            String::from_utf8_lossy(&files[LINK])
+                .contains("export const __wasm_split_load_later =")
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! `cargo xtask new NAME`: a copy of `topics/template` under another name, and its line in `Cargo.toml`.
+//! `cargo xtask new NAME`: a copy of `topics/template` under another name, and its line in
+//! `Cargo.toml`.
 
 use std::fs;
 use std::path::Path;
@@ -9,7 +10,8 @@ use crate::site::read_tree;
 
 const TEMPLATE: &str = "template";
 
-/// A topic's name is also that of a crate, a Rust module, a module of the page and a file of the site.
+/// A topic's name is also that of a crate, a Rust module, a module of the page and a file of the
+/// site.
 const TAKEN: [&str; 38] = [
     "app-bg",
     "authoring",
@@ -52,18 +54,22 @@ const TAKEN: [&str; 38] = [
 ];
 
 pub fn create(name: &str) -> Result<()> {
-    let is_word =
-        |word: &str| !word.is_empty() && word.bytes().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit());
+    let is_word = |word: &str| {
+        !word.is_empty() && word.bytes().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit())
+    };
     ensure!(
         name.split('-').all(is_word) && name.starts_with(|first: char| first.is_ascii_lowercase()),
-        "“{name}” cannot be a topic's name; use small letters, digits and dashes, such as bloom-filter"
+        "“{name}” cannot be a topic's name; use small letters, digits and dashes, such as \
+         bloom-filter"
     );
     let folder = Path::new("topics").join(name);
     ensure!(!folder.exists(), "{} exists already; choose another name", folder.display());
-    let is_crate = fs::read_to_string("Cargo.lock")?.replace('_', "-").contains(&format!("name = \"{name}\""));
+    let is_crate =
+        fs::read_to_string("Cargo.lock")?.replace('_', "-").contains(&format!("name = \"{name}\""));
     ensure!(
         !is_crate && !TAKEN.contains(&name) && !name.ends_with("-extras"),
-        "“{name}” already names a crate, a module of the page or something in Rust; choose another name"
+        "“{name}” already names a crate, a module of the page or something in Rust; choose \
+         another name"
     );
     let manifest = with_topic(&fs::read_to_string("Cargo.toml")?, name)?;
     let title = name[..1].to_uppercase() + &name[1..].replace('-', " ");
@@ -76,8 +82,13 @@ pub fn create(name: &str) -> Result<()> {
     }
     fs::write("Cargo.toml", manifest)?;
     println!("Made {}, and listed it in Cargo.toml. Next:", folder.display());
-    println!("  cargo test -p {name}\n  cargo xtask serve --watch    # then open #/{name}?lesson=spare.1");
-    println!("Until the topic is released, delete its tests/released_*.txt whenever you rename a setting or a lesson.");
+    println!(
+        "  cargo test -p {name}\n  cargo xtask serve --watch    # then open #/{name}?lesson=spare.1"
+    );
+    println!(
+        "Until the topic is released, delete its tests/released_*.txt whenever you rename a \
+         setting or a lesson."
+    );
     println!("docs/adding-a-topic.md explains the files.");
     Ok(())
 }
@@ -85,7 +96,8 @@ pub fn create(name: &str) -> Result<()> {
 /// Adds a topic after the last one in the text of `Cargo.toml`.
 fn with_topic(manifest: &str, name: &str) -> Result<String> {
     let last = manifest.rfind("path = \"topics/").context("Cargo.toml lists no topic")?;
-    let (before, after) = manifest.split_at(manifest[last..].find('\n').map_or(manifest.len(), |end| last + end));
+    let (before, after) =
+        manifest.split_at(manifest[last..].find('\n').map_or(manifest.len(), |end| last + end));
     Ok(format!("{before}\n{name} = {{ path = \"topics/{name}\" }}{after}"))
 }
 

@@ -26,10 +26,17 @@ impl Packer {
     }
 
     /// The size of each file after gzip.
-    pub fn gzip_sizes<'a>(&self, files: impl IntoIterator<Item = File<'a>>) -> Result<BTreeMap<String, usize>> {
+    pub fn gzip_sizes<'a>(
+        &self,
+        files: impl IntoIterator<Item = File<'a>>,
+    ) -> Result<BTreeMap<String, usize>> {
         let files = Vec::from_iter(files);
         let sizes = String::from_utf8(self.run("gzip-sizes", &listed("", files.clone()))?)?;
-        files.into_iter().zip(sizes.lines()).map(|((name, _), size)| Ok((name.clone(), size.parse()?))).collect()
+        files
+            .into_iter()
+            .zip(sizes.lines())
+            .map(|((name, _), size)| Ok((name.clone(), size.parse()?)))
+            .collect()
     }
 
     pub fn lzma(&self, bytes: &[u8]) -> Result<Vec<u8>> {

@@ -1,4 +1,5 @@
-//! The single file of the latest release. It is the only build product in the repository, for people without Rust.
+//! The single file of the latest release. It is the only build product in the repository, for
+//! people without Rust.
 
 use std::fs;
 
@@ -24,7 +25,8 @@ impl Prebuilt {
     }
 
     fn parse(html: String) -> Option<Prebuilt> {
-        let version = html.lines().next()?.strip_prefix(BEFORE_VERSION)?.strip_suffix(AFTER_VERSION)?.into();
+        let version =
+            html.lines().next()?.strip_prefix(BEFORE_VERSION)?.strip_suffix(AFTER_VERSION)?.into();
         Some(Prebuilt { version, html })
     }
 }
@@ -39,14 +41,16 @@ pub fn renew(addresses: Addresses) -> Result<()> {
     );
     ensure!(
         commands::git(&["status", "--porcelain", "--", ".", &format!(":!{PATH}")])?.is_empty(),
-        "the checkout has uncommitted changes; commit them first, so that the file is built from known sources"
+        "the checkout has uncommitted changes; commit them first, so that the file is built from \
+         known sources"
     );
     let options = Options { addresses, single_file: true, ..Options::new(Profile::Release) };
     let out = toolchain::metadata().target_directory.join("prebuilt");
     site::build(&options, out.as_std_path())?;
     let html = fs::read_to_string(out.join(single::NAME))?;
     fs::create_dir_all("prebuilt")?;
-    fs::write(PATH, with_header(&version, &html)).with_context(|| format!("could not write {PATH}"))?;
+    fs::write(PATH, with_header(&version, &html))
+        .with_context(|| format!("could not write {PATH}"))?;
     println!("{PATH} is now that of {version}. Open it once, then commit it.");
     Ok(())
 }
@@ -61,7 +65,10 @@ mod tests {
 
     #[test]
     fn only_a_generated_file_has_a_version() {
-        assert_eq!(Prebuilt::parse(with_header("1.2.3", "<!doctype html>")).unwrap().version, "1.2.3");
+        assert_eq!(
+            Prebuilt::parse(with_header("1.2.3", "<!doctype html>")).unwrap().version,
+            "1.2.3"
+        );
         assert!(Prebuilt::parse("<!doctype html>".into()).is_none());
     }
 }

@@ -41,9 +41,12 @@ impl Progress {
             Progress::PrintedByCargo => cargo.status().context("could not start cargo")?,
             Progress::Counted(count) => {
                 count.needed.fetch_add(count_crates(arguments)?, Relaxed);
-                cargo.args(["--quiet", "--message-format=json-render-diagnostics"]).stdout(Stdio::piped());
+                cargo
+                    .args(["--quiet", "--message-format=json-render-diagnostics"])
+                    .stdout(Stdio::piped());
                 let mut child = cargo.spawn().context("could not start cargo")?;
-                let messages = child.stdout.take().map(|output| Message::parse_stream(BufReader::new(output)));
+                let messages =
+                    child.stdout.take().map(|output| Message::parse_stream(BufReader::new(output)));
                 let mut seen = BTreeSet::new();
                 for message in messages.into_iter().flatten() {
                     if let Message::CompilerArtifact(built) = message?

@@ -1,5 +1,5 @@
-//! `cargo xtask sheet`: a page with each picture that has changed since a commit, before beside after. Or a page
-//! with a strip of pictures for each question of Explore.
+//! `cargo xtask sheet`: a page with each picture that has changed since a commit, before beside
+//! after. Or a page with a strip of pictures for each question of Explore.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -19,15 +19,17 @@ pub struct Sheet {
     /// The commit to compare the working tree with
     #[clap(long, default_value = "HEAD")]
     since: String,
-    /// Draw each question of Explore instead: at rest, after each button, and at the ends of its settings
+    /// Draw each question of Explore instead: at rest, after each button, and at the ends of its
+    /// settings
     #[clap(long, conflicts_with = "since")]
     questions: bool,
 }
 
-const STYLE: &str = "body { font: 14px system-ui, sans-serif; margin: 12px } \
-    section { display: inline-block; vertical-align: top; margin: 0 20px 12px 0 } h2 { font-size: 15px; margin: 4px 0 } \
-    img { border: 1px solid #999; margin-right: 6px; vertical-align: top } \
-    p { width: 0; min-width: 100%; margin: 2px 0 } .gone { color: #b3261e } .new { color: #0a6b3d }";
+const STYLE: &str = "body { font: 14px system-ui, sans-serif; margin: 12px } section { display: \
+                     inline-block; vertical-align: top; margin: 0 20px 12px 0 } h2 { font-size: \
+                     15px; margin: 4px 0 } img { border: 1px solid #999; margin-right: 6px; \
+                     vertical-align: top } p { width: 0; min-width: 100%; margin: 2px 0 } .gone { \
+                     color: #b3261e } .new { color: #0a6b3d }";
 
 const GOLDEN_TESTS: &str = "golden::";
 const QUESTION_TESTS: &str = "no_control_of_a_question";
@@ -38,21 +40,32 @@ impl Sheet {
         if let Some(unknown) = self.topics.iter().find(|topic| !known.contains(&topic.as_str())) {
             anyhow::bail!("there is no topic “{unknown}”: there are {}", known.join(", "));
         }
-        let topics = if self.topics.is_empty() { known } else { self.topics.iter().map(String::as_str).collect() };
+        let topics = if self.topics.is_empty() {
+            known
+        } else {
+            self.topics.iter().map(String::as_str).collect()
+        };
         let folder: PathBuf = toolchain::metadata().target_directory.join("sheets").into();
         if self.questions {
             return draw_questions(&topics, &folder);
         }
-        let commit = git(&["rev-parse", "--verify", "--short", &format!("{}^{{commit}}", self.since)])?;
+        let commit =
+            git(&["rev-parse", "--verify", "--short", &format!("{}^{{commit}}", self.since)])?;
         draw_commit(&commit, &topics, &folder)?;
         draw(GOLDEN_TESTS, Path::new("."), &topics, &folder.join("now"))?;
         for topic in topics {
-            let list = |version: &str| fs::read_to_string(folder.join(version).join(topic).join("pictures.txt"));
+            let list = |version: &str| {
+                fs::read_to_string(folder.join(version).join(topic).join("pictures.txt"))
+            };
             let (before, after) = (list(&commit).unwrap_or_default(), list("now")?);
-            let sections = changes(&before, &after, [&format!("{commit}/{topic}"), &format!("now/{topic}")]);
+            let sections =
+                changes(&before, &after, [&format!("{commit}/{topic}"), &format!("now/{topic}")]);
             let page = folder.join(format!("{topic}.html"));
-            let head = format!("<!doctype html><meta charset=utf-8><title>{topic}</title><style>{STYLE}</style>");
-            let title = format!("<h1>{topic}: {} changed since {commit} (left)</h1>", sections.len());
+            let head = format!(
+                "<!doctype html><meta charset=utf-8><title>{topic}</title><style>{STYLE}</style>"
+            );
+            let title =
+                format!("<h1>{topic}: {} changed since {commit} (left)</h1>", sections.len());
             fs::write(&page, [head, title, sections.join("\n")].join("\n"))?;
             match sections.len() {
                 0 => println!("{topic}: no picture has changed"),
@@ -67,12 +80,18 @@ fn draw_questions(topics: &[&str], sheets: &Path) -> Result<()> {
     draw(QUESTION_TESTS, Path::new("."), topics, sheets)?;
     for topic in topics {
         let folder = sheets.join(format!("{topic}-questions"));
-        let strips = crate::site::read_tree(&folder)?.into_iter().filter(|(name, _)| name.ends_with(".html"));
-        let strips: String = strips.map(|(_, html)| String::from_utf8_lossy(&html).into_owned()).collect();
+        let strips = crate::site::read_tree(&folder)?
+            .into_iter()
+            .filter(|(name, _)| name.ends_with(".html"));
+        let strips: String =
+            strips.map(|(_, html)| String::from_utf8_lossy(&html).into_owned()).collect();
         let page = folder.join("index.html");
         fs::write(
             &page,
-            format!("<!doctype html><meta charset=utf-8><title>{topic}</title><style>{STYLE}</style>{strips}"),
+            format!(
+                "<!doctype html><meta \
+                 charset=utf-8><title>{topic}</title><style>{STYLE}</style>{strips}"
+            ),
         )?;
         println!("{topic}: see {}", page.display());
     }
@@ -82,11 +101,17 @@ fn draw_questions(topics: &[&str], sheets: &Path) -> Result<()> {
 /// Draws the pictures of a commit into `sheets/COMMIT`, unless they are there already.
 fn draw_commit(commit: &str, topics: &[&str], sheets: &Path) -> Result<()> {
     let mut missing = Vec::new();
-    for topic in topics.iter().filter(|topic| !sheets.join(commit).join(topic).join("pictures.txt").exists()) {
+    for topic in
+        topics.iter().filter(|topic| !sheets.join(commit).join(topic).join("pictures.txt").exists())
+    {
         // A new topic has no earlier pictures.
-        let goldens = git(&["ls-tree", "--name-only", commit, &format!("topics/{topic}/tests/golden/")])?;
+        let goldens =
+            git(&["ls-tree", "--name-only", commit, &format!("topics/{topic}/tests/golden/")])?;
         if !goldens.is_empty() {
-            ensure!(goldens.contains("pictures.txt"), "{commit} is older than this command; choose a later commit");
+            ensure!(
+                goldens.contains("pictures.txt"),
+                "{commit} is older than this command; choose a later commit"
+            );
             missing.push(*topic);
         }
     }
@@ -105,9 +130,16 @@ fn draw_commit(commit: &str, topics: &[&str], sheets: &Path) -> Result<()> {
 /// Lets some tests of a clone draw their pictures into `out`, which gets a folder for each topic.
 fn draw(tests: &str, clone: &Path, topics: &[&str], out: &Path) -> Result<()> {
     let mut cargo = Command::new("cargo");
-    cargo.current_dir(clone).args(["test", "--tests"]).args(topics.iter().flat_map(|topic| ["--package", topic]));
+    cargo
+        .current_dir(clone)
+        .args(["test", "--tests"])
+        .args(topics.iter().flat_map(|topic| ["--package", topic]));
     let status = cargo.arg(tests).env("DRAW_PICTURES_INTO", out).stdout(Stdio::null()).status()?;
-    ensure!(status.success(), "the pictures of {} could not be drawn; run their tests", clone.display());
+    ensure!(
+        status.success(),
+        "the pictures of {} could not be drawn; run their tests",
+        clone.display()
+    );
     Ok(())
 }
 
@@ -124,23 +156,35 @@ fn read_list(list: &str) -> Vec<Listed<'_>> {
     for line in list.lines() {
         match (line.strip_prefix("  "), all.last_mut()) {
             (Some(text), Some(picture)) => drop(picture.texts.insert(text)),
-            _ => all.extend(line.split_once(' ').map(|(name, digest)| Listed { name, digest, texts: BTreeSet::new() })),
+            _ => all.extend(line.split_once(' ').map(|(name, digest)| Listed {
+                name,
+                digest,
+                texts: BTreeSet::new(),
+            })),
         }
     }
     all
 }
 
-/// HTML for each picture that is new, changed or gone. `folders` have the pictures of the two lists.
+/// HTML for each picture that is new, changed or gone. `folders` have the pictures of the two
+/// lists.
 fn changes(before: &str, after: &str, folders: [&str; 2]) -> Vec<String> {
     let lists = [read_list(before), read_list(after)];
     let mut seen = BTreeSet::new();
-    let names = lists.iter().rev().flatten().map(|picture| picture.name).filter(|name| seen.insert(*name));
+    let names =
+        lists.iter().rev().flatten().map(|picture| picture.name).filter(|name| seen.insert(*name));
     let section = |name: &str| {
-        let [old, new] = lists.each_ref().map(|list| list.iter().find(|picture| picture.name == name));
+        let [old, new] =
+            lists.each_ref().map(|list| list.iter().find(|picture| picture.name == name));
         let images = [old, new].into_iter().zip(folders).filter(|(picture, _)| picture.is_some());
-        let images = String::from_iter(images.map(|(_, folder)| format!("<img src=\"{folder}/{name}.svg\">")));
-        let texts = old.zip(new).map(|(old, new)| only_in(old, new, "gone") + &only_in(new, old, "new"));
-        (old != new).then(|| format!("<section><h2>{name}</h2>{images}{}</section>", texts.unwrap_or_default()))
+        let images = String::from_iter(
+            images.map(|(_, folder)| format!("<img src=\"{folder}/{name}.svg\">")),
+        );
+        let texts =
+            old.zip(new).map(|(old, new)| only_in(old, new, "gone") + &only_in(new, old, "new"));
+        (old != new).then(|| {
+            format!("<section><h2>{name}</h2>{images}{}</section>", texts.unwrap_or_default())
+        })
     };
     names.filter_map(section).collect()
 }
@@ -149,7 +193,11 @@ fn changes(before: &str, after: &str, folders: [&str; 2]) -> Vec<String> {
 fn only_in(one: &Listed, other: &Listed, label: &str) -> String {
     let texts = Vec::from_iter(one.texts.difference(&other.texts).copied()).join(" | ");
     let escaped = texts.replace('&', "&amp;").replace('<', "&lt;");
-    if texts.is_empty() { String::new() } else { format!("<p class={label}>{label}: {escaped}</p>") }
+    if texts.is_empty() {
+        String::new()
+    } else {
+        format!("<p class={label}>{label}: {escaped}</p>")
+    }
 }
 
 #[cfg(test)]
@@ -163,8 +211,9 @@ mod tests {
         assert_eq!(
             changes(before, after, ["old", "now"]),
             [
-                "<section><h2>edited</h2><img src=\"old/edited.svg\"><img src=\"now/edited.svg\">\
-                 <p class=gone>gone: x &lt; 3</p><p class=new>new: B</p></section>",
+                "<section><h2>edited</h2><img src=\"old/edited.svg\"><img \
+                 src=\"now/edited.svg\"><p class=gone>gone: x &lt; 3</p><p class=new>new: \
+                 B</p></section>",
                 "<section><h2>added</h2><img src=\"now/added.svg\"></section>",
                 "<section><h2>removed</h2><img src=\"old/removed.svg\"></section>",
             ]

@@ -11,7 +11,9 @@ use cargo_metadata::camino::Utf8PathBuf;
 
 use crate::packer::Packer;
 use crate::progress::Progress;
-use crate::{commands, file_list, glue, hashing, licences, modules, notices, single, sizes, toolchain};
+use crate::{
+    commands, file_list, glue, hashing, licences, modules, notices, single, sizes, toolchain,
+};
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Profile {
@@ -50,13 +52,16 @@ impl Topics {
     pub fn slugs(self) -> Vec<&'static str> {
         let metadata = toolchain::metadata();
         let packages = metadata.packages.iter().filter(|package| package.name == self.package());
-        let is_topic = |path: &Utf8PathBuf| path.starts_with(metadata.workspace_root.join("topics"));
-        let topics = packages.flat_map(|it| &it.dependencies).filter(|it| it.path.as_ref().is_some_and(is_topic));
+        let is_topic =
+            |path: &Utf8PathBuf| path.starts_with(metadata.workspace_root.join("topics"));
+        let topics = packages
+            .flat_map(|it| &it.dependencies)
+            .filter(|it| it.path.as_ref().is_some_and(is_topic));
         topics.map(|topic| topic.name.as_str()).collect()
     }
 
-    /// The arguments of `cargo` that select the program `src/native`. With the profile of the build tool, it compiles
-    /// in a tenth of the time.
+    /// The arguments of `cargo` that select the program `src/native`. With the profile of the build
+    /// tool, it compiles in a tenth of the time.
     fn native_program(self) -> [&'static str; 6] {
         let program = if self == Topics::All { "native" } else { "headline-native" };
         ["--profile", "xtask", "--package", self.package(), "--bin", program]
@@ -92,10 +97,12 @@ impl Options {
     }
 }
 
-/// Where the site and its source will be. Each address ends with a slash, or is empty if it is unknown.
+/// Where the site and its source will be. Each address ends with a slash, or is empty if it is
+/// unknown.
 #[derive(Clone, Default, clap::Args)]
 pub struct Addresses {
-    /// The site's future address, such as https://example.org/figures/: link previews need full addresses
+    /// The site's future address, such as https://example.org/figures/: link previews need full
+    /// addresses
     #[clap(long, value_parser = address, default_value = "")]
     pub url: String,
     /// The address of the source code, which the front page and the report of a crash link to
@@ -108,8 +115,12 @@ fn address(text: &str) -> std::result::Result<String, String> {
     let known = text.starts_with("https://") || text.starts_with("http://");
     match text {
         "" => Ok(String::new()),
-        _ if text.ends_with(".html") => Err("give the address of the site's folder, not of a page".into()),
-        _ if known && !text.contains(['?', '#', '"', '<', ' ']) => Ok(format!("{}/", text.trim_end_matches('/'))),
+        _ if text.ends_with(".html") => {
+            Err("give the address of the site's folder, not of a page".into())
+        }
+        _ if known && !text.contains(['?', '#', '"', '<', ' ']) => {
+            Ok(format!("{}/", text.trim_end_matches('/')))
+        }
         _ => Err("an address such as https://example.org/figures/ was expected".into()),
     }
 }
@@ -150,7 +161,8 @@ const STYLE_SOURCES: [(&str, &[&str]); 3] = [
 const FINDER_FILE: &str = ".DS_Store";
 
 pub const WORKER: &str = "service-worker.js";
-/// Readers wait for these files, so they lose their comments. Their spaces cost too little after compression.
+/// Readers wait for these files, so they lose their comments. Their spaces cost too little after
+/// compression.
 const MINIFIED: [&str; 6] = [STYLE, SITE_STYLE, PRACTICE_STYLE, "boot.js", "start.js", "embed.js"];
 
 /// The contents of files by their paths.
@@ -167,18 +179,23 @@ pub struct Site {
     pub modules: BTreeMap<String, BTreeSet<String>>,
 }
 
-/// Builds the app into `out`. An earlier build is replaced at the very end, in a single move. The report is empty
-/// unless it is a release build.
+/// Builds the app into `out`. An earlier build is replaced at the very end, in a single move. The
+/// report is empty unless it is a release build.
 pub fn build(options: &Options, out: &Path) -> Result<(Site, sizes::Report)> {
     ensure_replaceable(out)?;
-    // Most of the app is compiled on a single core, so the pages are written on another one in the meantime.
+    // Most of the app is compiled on a single core, so the pages are written on another one in the
+    // meantime.
     let (app, pages) = thread::scope(|scope| {
         let pages = scope.spawn(|| pages(options));
-        (modules::compile(options.topics.package(), options.profile, &options.progress), pages.join())
+        (
+            modules::compile(options.topics.package(), options.profile, &options.progress),
+            pages.join(),
+        )
     });
     let (app, pages) = (app?, pages.map_err(|_| anyhow!("writing the pages panicked"))??);
     let (site, report) = thread::scope(|scope| {
-        let single_file = options.single_file.then(|| scope.spawn(|| single_file(&app, &pages, options)));
+        let single_file =
+            options.single_file.then(|| scope.spawn(|| single_file(&app, &pages, options)));
         let (mut site, report) = assemble(&app, pages.clone(), options)?;
         if let Some(file) = single_file {
             let file = file.join().map_err(|_| anyhow!("making the single file panicked"))??;
@@ -194,10 +211,12 @@ pub fn build(options: &Options, out: &Path) -> Result<(Site, sizes::Report)> {
 fn pages(options: &Options) -> Result<Files> {
     let profile = options.profile;
     let target: PathBuf = toolchain::metadata().target_directory.clone().into();
-    // The files are prepared in target/, where a half-written folder can be neither served nor committed.
+    // The files are prepared in target/, where a half-written folder can be neither served nor
+    // committed.
     let staging = target.join(format!("site-{}", profile.name()));
     if staging.exists() {
-        fs::remove_dir_all(&staging).with_context(|| format!("could not empty {}", staging.display()))?;
+        fs::remove_dir_all(&staging)
+            .with_context(|| format!("could not empty {}", staging.display()))?;
     }
     copy_tree(Path::new("assets"), &staging)?;
     let (topics, folder) = (options.topics, staging.display().to_string());
@@ -212,7 +231,13 @@ fn pages(options: &Options) -> Result<Files> {
     run(&["posters", &format!("{folder}/posters")])?;
     run(&["front", &folder])?;
     let pages = if profile == Profile::Release { "pages" } else { "short-pages" };
-    run(&[pages, "index.html", &folder, &options.addresses.url, options.addresses.repository.trim_end_matches('/')])?;
+    run(&[
+        pages,
+        "index.html",
+        &folder,
+        &options.addresses.url,
+        options.addresses.repository.trim_end_matches('/'),
+    ])?;
 
     let mut files = read_tree(&staging)?;
     for (name, page) in files.iter().filter(|(name, _)| name.ends_with(".html")) {
@@ -230,8 +255,13 @@ fn pages(options: &Options) -> Result<Files> {
     // A block keeps the names of the imported file out of the host's page.
     files.insert("embed.js".into(), format!("{{\n{embed}}}\n").into_bytes());
     files.extend(notices::pages(&options.addresses.url));
-    // Finding the notices may download every library of the workspace, for which a quick build should not wait.
-    let notices = if profile == Profile::Release { licences::text()? } else { "A release has the notices.".into() };
+    // Finding the notices may download every library of the workspace, for which a quick build
+    // should not wait.
+    let notices = if profile == Profile::Release {
+        licences::text()?
+    } else {
+        "A release has the notices.".into()
+    };
     files.insert(licences::NAME.into(), notices.into_bytes());
     if !options.works_offline {
         files.insert(WORKER.into(), include_str!("no_service_worker.js").into());
@@ -245,24 +275,35 @@ fn pages(options: &Options) -> Result<Files> {
     Ok(files)
 }
 
-/// Puts the current lessons, and the articles of the `changed` topics, into a finished build, without compiling. The
-/// files keep their names, so this is only for a server that lets nothing be cached.
+/// Puts the current lessons, and the articles of the `changed` topics, into a finished build,
+/// without compiling. The files keep their names, so this is only for a server that lets nothing be
+/// cached.
 pub fn refresh_lessons(out: &Path, changed: &BTreeSet<&str>) -> Result<()> {
     let staging = toolchain::metadata().target_directory.join("site-lessons");
     native(Topics::All, &["lessons", staging.as_str()])?;
     let (fresh, served) = (read_tree(staging.as_std_path())?, out.join("lessons"));
     for name in read_tree(&served)?.keys() {
         if let Some(text) = fresh.get(&hashing::without_hash(name)) {
-            fs::write(served.join(name), text).with_context(|| format!("could not write {name}"))?;
+            fs::write(served.join(name), text)
+                .with_context(|| format!("could not write {name}"))?;
         }
     }
-    changed.iter().try_for_each(|slug| native(Topics::All, &["article", slug, &out.to_string_lossy()]))
+    changed
+        .iter()
+        .try_for_each(|slug| native(Topics::All, &["article", slug, &out.to_string_lossy()]))
 }
 
 /// Adds the compiled app to the files from `pages`.
-fn assemble(app: &modules::App, mut files: Files, options: &Options) -> Result<(Site, sizes::Report)> {
-    let (program, modules) =
-        if options.profile == Profile::Release { app.in_modules()? } else { (app.whole()?, modules::Modules::new()) };
+fn assemble(
+    app: &modules::App,
+    mut files: Files,
+    options: &Options,
+) -> Result<(Site, sizes::Report)> {
+    let (program, modules) = if options.profile == Profile::Release {
+        app.in_modules()?
+    } else {
+        (app.whole()?, modules::Modules::new())
+    };
     files.extend(program);
     let page_digests = file_list::page_digests(&files);
     let mut site = hashing::with_hashed_names(files, &modules)?;
@@ -273,7 +314,8 @@ fn assemble(app: &modules::App, mut files: Files, options: &Options) -> Result<(
     }
     site.files.extend(single::empty_pages(&site.files, &options.addresses)?);
     let packer = Packer::compile()?;
-    let mut gzip = packer.gzip_sizes(site.files.iter().filter(|(name, _)| file_list::is_listed(name)))?;
+    let mut gzip =
+        packer.gzip_sizes(site.files.iter().filter(|(name, _)| file_list::is_listed(name)))?;
     let mut report = sizes::measure(&site, &gzip, &packer)?;
     report.float_printers = app.float_printers();
     let figures = Files::from([(sizes::FIGURES.into(), report.for_share_dialog().into_bytes())]);
@@ -284,17 +326,24 @@ fn assemble(app: &modules::App, mut files: Files, options: &Options) -> Result<(
 }
 
 fn single_file(app: &modules::App, pages: &Files, options: &Options) -> Result<String> {
-    single::file(&pages.clone().into_iter().chain(app.whole()?).collect(), &options.addresses, &Packer::compile()?)
+    single::file(
+        &pages.clone().into_iter().chain(app.whole()?).collect(),
+        &options.addresses,
+        &Packer::compile()?,
+    )
 }
 
-/// Refuses a folder with files that are not an earlier build, because the new build deletes the folder's content.
+/// Refuses a folder with files that are not an earlier build, because the new build deletes the
+/// folder's content.
 fn ensure_replaceable(out: &Path) -> Result<()> {
     if !out.exists() {
         return Ok(());
     }
     ensure!(out.is_dir(), "{} is not a folder; choose another one with --out", out.display());
-    let mut entries = fs::read_dir(out).with_context(|| format!("could not read {}", out.display()))?;
-    let has_build = fs::read_to_string(out.join("index.html")).is_ok_and(|page| page.contains("app_bg-"));
+    let mut entries =
+        fs::read_dir(out).with_context(|| format!("could not read {}", out.display()))?;
+    let has_build =
+        fs::read_to_string(out.join("index.html")).is_ok_and(|page| page.contains("app_bg-"));
     ensure!(
         has_build || entries.all(|entry| entry.is_ok_and(|it| it.file_name() == FINDER_FILE)),
         "{} holds files that are not a build of this app; choose an empty or new folder with --out",
@@ -303,16 +352,22 @@ fn ensure_replaceable(out: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Refuses a page with inline scripts or styles. Its own security policy forbids them, so the browser would ignore
-/// them.
+/// Refuses a page with inline scripts or styles. Its own security policy forbids them, so the
+/// browser would ignore them.
 fn ensure_nothing_inline(name: &str, page: &str) -> Result<()> {
-    ensure!(page.contains("http-equiv=\"Content-Security-Policy\""), "{name} has no Content-Security-Policy");
+    ensure!(
+        page.contains("http-equiv=\"Content-Security-Policy\""),
+        "{name} has no Content-Security-Policy"
+    );
     for (mark, instead) in [
         ("<script>", "a file in assets/, loaded with src="),
         ("<style", "a stylesheet in assets/"),
         (" style=\"", "a class and a stylesheet in assets/"),
     ] {
-        ensure!(!page.contains(mark), "{name} has `{mark}`, which its own security policy forbids: use {instead}");
+        ensure!(
+            !page.contains(mark),
+            "{name} has `{mark}`, which its own security policy forbids: use {instead}"
+        );
     }
     Ok(())
 }
@@ -320,7 +375,12 @@ fn ensure_nothing_inline(name: &str, page: &str) -> Result<()> {
 /// Runs `src/native`, which writes posters, the front page's data and the articles.
 pub fn native(topics: Topics, arguments: &[&str]) -> Result<()> {
     let mut cargo = Command::new("cargo");
-    let status = cargo.args(["run", "--quiet"]).args(topics.native_program()).arg("--").args(arguments).status()?;
+    let status = cargo
+        .args(["run", "--quiet"])
+        .args(topics.native_program())
+        .arg("--")
+        .args(arguments)
+        .status()?;
     ensure!(status.success(), "`native {}` failed; its message is above", arguments[0]);
     Ok(())
 }
@@ -340,11 +400,14 @@ pub fn read_tree(root: &Path) -> Result<BTreeMap<String, Vec<u8>>> {
     let mut files = BTreeMap::new();
     let mut folders = vec![(root.to_path_buf(), String::new())];
     while let Some((folder, prefix)) = folders.pop() {
-        for entry in fs::read_dir(&folder).with_context(|| format!("could not read {}", folder.display()))? {
+        for entry in
+            fs::read_dir(&folder).with_context(|| format!("could not read {}", folder.display()))?
+        {
             let entry = entry?;
             let Ok(name) = entry.file_name().into_string() else {
                 bail!(
-                    "the file name {} is not UTF-8, so it cannot be part of an address; rename the file",
+                    "the file name {} is not UTF-8, so it cannot be part of an address; rename \
+                     the file",
                     entry.path().display()
                 );
             };
@@ -355,7 +418,8 @@ pub fn read_tree(root: &Path) -> Result<BTreeMap<String, Vec<u8>>> {
             if entry.path().is_dir() {
                 folders.push((entry.path(), format!("{path}/")));
             } else {
-                let bytes = fs::read(entry.path()).with_context(|| format!("could not read {path}"))?;
+                let bytes =
+                    fs::read(entry.path()).with_context(|| format!("could not read {path}"))?;
                 files.insert(path, bytes);
             }
         }
@@ -364,8 +428,11 @@ pub fn read_tree(root: &Path) -> Result<BTreeMap<String, Vec<u8>>> {
 }
 
 fn write(site: &Site, out: &Path) -> Result<()> {
-    let name = out.file_name().with_context(|| format!("{} is not the name of a folder", out.display()))?;
-    let parent = out.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
+    let name = out
+        .file_name()
+        .with_context(|| format!("{} is not the name of a folder", out.display()))?;
+    let parent =
+        out.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
     let new_folder = parent.join(format!(".{}.new", name.to_string_lossy()));
     let attempt = || -> std::io::Result<()> {
         if new_folder.exists() {

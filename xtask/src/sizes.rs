@@ -27,7 +27,8 @@ const CALCULATOR: &str = "calculator";
 const POST: [&str; 6] = ["hash-ring", "quorum", "kafka", "cache", "latency", "capacity"];
 
 /// How the names begin of the files in the first load that a figure does without.
-const FRONT_PAGE_ONLY: [&str; 6] = ["index.html", "site-", "first-screen-", "front-", "icon-", "app.webmanifest"];
+const FRONT_PAGE_ONLY: [&str; 6] =
+    ["index.html", "site-", "first-screen-", "front-", "icon-", "app.webmanifest"];
 
 /// Bytes as a host sends them.
 #[derive(Clone, Copy, Default)]
@@ -79,16 +80,24 @@ pub fn measure(site: &Site, gzip: &BTreeMap<String, usize>, packer: &Packer) -> 
         let is_poster = |name: &&str| **name == format!("posters/{slug}-light.svg");
         let posters = site.files.keys().map(String::as_str).filter(is_poster).collect();
         let plain = &(&shared | &posters) | &files_of(module);
-        let mut with_lesson = &(&plain | &files_of(LESSON)) | &files_of(&format!("{module}{EXTRAS}"));
+        let mut with_lesson =
+            &(&plain | &files_of(LESSON)) | &files_of(&format!("{module}{EXTRAS}"));
         let lessons = format!("lessons/{slug}.txt");
-        with_lesson.extend(site.files.keys().map(String::as_str).filter(|name| without_hash(name) == lessons));
+        with_lesson.extend(
+            site.files.keys().map(String::as_str).filter(|name| without_hash(name) == lessons),
+        );
         figures.push((slug, plain, with_lesson));
     }
 
     let editor = &files_of(CALCULATOR) - &shared;
     // Compressing all files would take a minute longer.
-    let measured =
-        figures.iter().flat_map(|(_, _, with_lesson)| with_lesson).chain(&first_load).chain(&editor).copied().collect();
+    let measured = figures
+        .iter()
+        .flat_map(|(_, _, with_lesson)| with_lesson)
+        .chain(&first_load)
+        .chain(&editor)
+        .copied()
+        .collect();
     let sizes = brotli_sizes(site, &measured, packer)?;
     let total = |names: &BTreeSet<&str>| Size {
         brotli: names.iter().filter_map(|name| sizes.get(name)).sum(),
@@ -96,7 +105,11 @@ pub fn measure(site: &Site, gzip: &BTreeMap<String, usize>, packer: &Packer) -> 
     };
     let in_post = figures.iter().filter(|(slug, ..)| POST.contains(&slug.as_str()));
     let post = total(&in_post.flat_map(|(_, plain, _)| plain).copied().collect());
-    let figure = |(slug, plain, with_lesson)| Figure { slug, plain: total(&plain), with_lesson: total(&with_lesson) };
+    let figure = |(slug, plain, with_lesson)| Figure {
+        slug,
+        plain: total(&plain),
+        with_lesson: total(&with_lesson),
+    };
     Ok(Report {
         first_load: total(&first_load),
         shared: total(&shared),
@@ -117,15 +130,22 @@ impl Report {
         table += &format!("\nAll figures of a post share {} KB of that. ", self.shared);
         table += &format!("The editor of a calculator adds {} KB.\n", self.editor);
         table += &format!("A post with the six headline figures loads {} KB.\n", self.post);
-        table += &format!("The front page loads {} KB, and then its pictures and explainers.\n", self.first_load);
+        table += &format!(
+            "The front page loads {} KB, and then its pictures and explainers.\n",
+            self.first_load
+        );
         table + "Sizes are after Brotli at quality 11, and in brackets after gzip."
     }
 
-    /// The content of the file `FIGURES`: on each line, a slug, four sizes after Brotli, and the same after gzip.
+    /// The content of the file `FIGURES`: on each line, a slug, four sizes after Brotli, and the
+    /// same after gzip.
     pub fn for_share_dialog(&self) -> String {
         let line = |it: &Figure| {
             let sizes = [it.plain, it.with_lesson, self.shared, self.editor];
-            let numbers = [sizes.map(|size| size.brotli.to_string()), sizes.map(|size| size.gzip.to_string())];
+            let numbers = [
+                sizes.map(|size| size.brotli.to_string()),
+                sizes.map(|size| size.gzip.to_string()),
+            ];
             format!("{} {}\n", it.slug, numbers.concat().join(" "))
         };
         self.figures.iter().map(line).collect()
@@ -137,7 +157,8 @@ impl Report {
         ensure!(too_large.is_empty(), "{}", too_large.join("; "));
         ensure!(
             self.float_printers.is_empty(),
-            "printing floats adds 8 KB to a figure; replace `clamp` with variable bounds by `max` and `min` in {}",
+            "printing floats adds 8 KB to a figure; replace `clamp` with variable bounds by `max` \
+             and `min` in {}",
             self.float_printers.join(", ")
         );
         Ok(())
@@ -145,11 +166,15 @@ impl Report {
 
     fn larger_than(&self, limits: &str) -> Vec<String> {
         let limit_of = |name: &str| {
-            limits.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')?.trim().parse::<usize>().ok())
+            limits.lines().find_map(|line| {
+                line.strip_prefix(name)?.strip_prefix(' ')?.trim().parse::<usize>().ok()
+            })
         };
         let complaint = |Figure { slug, plain: Size { brotli: plain, .. }, .. }: &Figure| {
             let limit = limit_of(slug).or(limit_of("others")).unwrap_or(0);
-            (*plain > limit).then(|| format!("a figure of {slug} has {plain} bytes, and {LIMITS} allows {limit}"))
+            (*plain > limit).then(|| {
+                format!("a figure of {slug} has {plain} bytes, and {LIMITS} allows {limit}")
+            })
         };
         self.figures.iter().filter_map(complaint).collect()
     }
@@ -162,8 +187,13 @@ pub fn by_function(mut functions: Vec<(&str, usize)>) -> String {
 }
 
 /// Compresses files in parallel, because each takes about a second.
-fn brotli_sizes<'a>(site: &Site, names: &BTreeSet<&'a str>, packer: &Packer) -> Result<BTreeMap<&'a str, usize>> {
-    let files = Vec::from_iter(names.iter().filter_map(|name| Some((*name, site.files.get(*name)?))));
+fn brotli_sizes<'a>(
+    site: &Site,
+    names: &BTreeSet<&'a str>,
+    packer: &Packer,
+) -> Result<BTreeMap<&'a str, usize>> {
+    let files =
+        Vec::from_iter(names.iter().filter_map(|name| Some((*name, site.files.get(*name)?))));
     let (next, done) = (AtomicUsize::new(0), Mutex::new(Vec::new()));
     thread::scope(|scope| {
         for _ in 0..thread::available_parallelism().map_or(1, usize::from) {

@@ -1,4 +1,5 @@
-//! Installs missing parts of the Rust toolchain with rustup. Without rustup, the error message names them.
+//! Installs missing parts of the Rust toolchain with rustup. Without rustup, the error message
+//! names them.
 
 use std::path::Path;
 use std::process::{Command, Stdio};
@@ -57,7 +58,9 @@ pub fn ensure_component(subcommand: &str, component: &str) -> Result<()> {
 fn rustup(arguments: &[&str], what: &str) -> Result<()> {
     match Command::new("rustup").args(arguments).status() {
         Ok(status) if status.success() => Ok(()),
-        Ok(_) => bail!("rustup could not add {what}; its message is above. Then run this command again"),
+        Ok(_) => {
+            bail!("rustup could not add {what}; its message is above. Then run this command again")
+        }
         Err(_) => bail!(
             "{what} is missing, and so is rustup, which would add it. Either install rustup (https://rustup.rs) and \
              run this command again, or install {what} as your system packages it"

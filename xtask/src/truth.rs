@@ -1,4 +1,5 @@
-//! `cargo xtask truth TOPIC --seed N`: records what the real system answers, and compares the topic's model with that.
+//! `cargo xtask truth TOPIC --seed N`: records what the real system answers, and compares the
+//! topic's model with that.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -37,14 +38,27 @@ impl Truth {
     pub fn run(&self) -> Result<()> {
         let known = topics_with_recorders()?;
         if !known.contains(&self.topic) {
-            bail!("“{}” is no topic with a recorder; choose one of: {}", self.topic, known.join(", "));
+            bail!(
+                "“{}” is no topic with a recorder; choose one of: {}",
+                self.topic,
+                known.join(", ")
+            );
         }
         if self.link.is_some() && !RUNS_LINKS.contains(&self.topic.as_str()) {
-            bail!("the recorder of {} cannot run a link; --link is for {}", self.topic, RUNS_LINKS.join(" and "));
+            bail!(
+                "the recorder of {} cannot run a link; --link is for {}",
+                self.topic,
+                RUNS_LINKS.join(" and ")
+            );
         }
         let folder = Path::new("topics").join(&self.topic);
-        let work = toolchain::metadata().target_directory.as_std_path().join("truth").join(&self.topic);
-        let answers = work.join(if self.link.is_some() { "link".into() } else { format!("seed-{}", self.seed) });
+        let work =
+            toolchain::metadata().target_directory.as_std_path().join("truth").join(&self.topic);
+        let answers = work.join(if self.link.is_some() {
+            "link".into()
+        } else {
+            format!("seed-{}", self.seed)
+        });
         let cache = work.join("cache");
         if answers.exists() {
             fs::remove_dir_all(&answers)?;
@@ -52,17 +66,31 @@ impl Truth {
         fs::create_dir_all(&answers)?;
         fs::create_dir_all(&cache)?;
 
-        let mut recorder = Command::new(python(&folder.join("recorder/requirements.txt"), &work.join("python"))?);
+        let mut recorder =
+            Command::new(python(&folder.join("recorder/requirements.txt"), &work.join("python"))?);
         recorder.env("PYTHONPATH", SHARED_MODULES);
         recorder.arg("-B").arg(folder.join(SCRIPT)).args(["--seed", &self.seed.to_string()]);
         recorder.args(self.link.iter().map(|link| format!("--link={}", fragment(link))));
         run(recorder.arg("--out").arg(&answers).arg("--cache").arg(&cache))?;
         let recorded = read_tree(&answers)?;
-        ensure!(!recorded.is_empty(), "the recorder has written no answers to {}", answers.display());
+        ensure!(
+            !recorded.is_empty(),
+            "the recorder has written no answers to {}",
+            answers.display()
+        );
 
         let tests = || {
             let mut cargo = Command::new("cargo");
-            cargo.args(["test", "--quiet", "--tests", "--package", &self.topic, "recorded", "--", "--nocapture"]);
+            cargo.args([
+                "test",
+                "--quiet",
+                "--tests",
+                "--package",
+                &self.topic,
+                "recorded",
+                "--",
+                "--nocapture",
+            ]);
             // With one thread, a test would inherit what the one before it has read.
             cargo.arg("--test-threads=2");
             cargo
@@ -71,12 +99,22 @@ impl Truth {
         let printed = String::from_utf8_lossy(&replay.stdout);
         if self.link.is_some() {
             let tables = fs::read_to_string(answers.join(TABLES));
-            print!("\n{}", tables.with_context(|| format!("{printed}\nno test has compared the outcomes"))?);
-            ensure!(replay.status.success(), "the model and the real system differ in the rows marked ≠");
+            print!(
+                "\n{}",
+                tables.with_context(|| format!("{printed}\nno test has compared the outcomes"))?
+            );
+            ensure!(
+                replay.status.success(),
+                "the model and the real system differ in the rows marked ≠"
+            );
             println!("The model agrees with the real system");
             return Ok(());
         }
-        ensure!(replay.status.success(), "{printed}\na test failed with the answers in {}", answers.display());
+        ensure!(
+            replay.status.success(),
+            "{printed}\na test failed with the answers in {}",
+            answers.display()
+        );
         println!("{}", counts_by_origin(&printed)?);
         println!("The model agrees with the answers in {}", answers.display());
         if self.store {
@@ -97,7 +135,8 @@ fn fragment(url: &str) -> &str {
     url.find('#').map_or(url, |start| &url[start..]).trim()
 }
 
-/// Sorts the counts that `laws::agreement` has printed. Only new answers say anything about inputs that nobody has seen.
+/// Sorts the counts that `laws::agreement` has printed. Only new answers say anything about inputs
+/// that nobody has seen.
 fn counts_by_origin(printed: &str) -> Result<String> {
     let [new, mixed, stored] = [
         ("[new]", "Newly recorded"),
@@ -109,26 +148,33 @@ fn counts_by_origin(printed: &str) -> Result<String> {
         let lines = String::from_iter(counts.map(|(_, count)| format!(" {count}\n")));
         if lines.is_empty() { lines } else { format!("{heading}:\n{lines}") }
     });
-    ensure!(!new.is_empty() || !mixed.is_empty(), "no test has compared the model with the new answers");
+    ensure!(
+        !new.is_empty() || !mixed.is_empty(),
+        "no test has compared the model with the new answers"
+    );
     Ok([new, mixed, stored].concat())
 }
 
 fn topics_with_recorders() -> Result<Vec<String>> {
-    let folders = fs::read_dir("topics")?.flatten().filter(|topic| topic.path().join(SCRIPT).exists());
-    let mut names = Vec::from_iter(folders.map(|topic| topic.file_name().to_string_lossy().into_owned()));
+    let folders =
+        fs::read_dir("topics")?.flatten().filter(|topic| topic.path().join(SCRIPT).exists());
+    let mut names =
+        Vec::from_iter(folders.map(|topic| topic.file_name().to_string_lossy().into_owned()));
     names.sort();
     Ok(names)
 }
 
-/// A Python that has the recorder's packages. They are installed in `environment`, and nowhere else.
+/// A Python that has the recorder's packages. They are installed in `environment`, and nowhere
+/// else.
 fn python(requirements: &Path, environment: &Path) -> Result<PathBuf> {
     if !requirements.exists() {
         return Ok("python3".into());
     }
     let python = environment.join(if cfg!(windows) { "Scripts/python.exe" } else { "bin/python" });
     if !python.exists() {
-        run(Command::new("python3").args(["-m", "venv"]).arg(environment))
-            .context("recorders need Python 3.11 or later with its module venv (on Debian: python3-venv)")?;
+        run(Command::new("python3").args(["-m", "venv"]).arg(environment)).context(
+            "recorders need Python 3.11 or later with its module venv (on Debian: python3-venv)",
+        )?;
     }
     run(Command::new(&python)
         .args(["-m", "pip", "install", "--quiet", "--disable-pip-version-check", "-r"])
@@ -142,8 +188,12 @@ mod tests {
 
     #[test]
     fn new_counts_stand_apart_and_must_exist() {
-        let report = counts_by_origin("running 2 tests\n[stored] 9 runs: A\n.[new] 4 keys: B\n").unwrap();
-        assert_eq!(report, "Newly recorded:\n  4 keys: B\nStored, and only replayed:\n  9 runs: A\n");
+        let report =
+            counts_by_origin("running 2 tests\n[stored] 9 runs: A\n.[new] 4 keys: B\n").unwrap();
+        assert_eq!(
+            report,
+            "Newly recorded:\n  4 keys: B\nStored, and only replayed:\n  9 runs: A\n"
+        );
         assert!(counts_by_origin("[stored] 9 runs: A").is_err());
     }
 }

@@ -14,7 +14,8 @@ pub struct Waited {
 }
 
 impl Waited {
-    /// On Unix, `cargo run` turns into the program that it has compiled. So this process began with the typed command.
+    /// On Unix, `cargo run` turns into the program that it has compiled. So this process began with
+    /// the typed command.
     pub fn since_the_command() -> Waited {
         let before = if cfg!(unix) { age_from_proc().or_else(age_from_ps) } else { None };
         Waited { since: Instant::now(), before }
@@ -35,13 +36,18 @@ fn age_from_proc() -> Option<Duration> {
 }
 
 fn age_from_ps() -> Option<Duration> {
-    let output = Command::new("ps").args(["-o", "etime=", "-p", &process::id().to_string()]).output().ok()?;
+    let output = Command::new("ps")
+        .args(["-o", "etime=", "-p", &process::id().to_string()])
+        .output()
+        .ok()?;
     clock_time(String::from_utf8(output.stdout).ok()?.trim())
 }
 
 /// Reads `[HH:]MM:SS`.
 fn clock_time(text: &str) -> Option<Duration> {
-    text.split(':').try_fold(0, |sum, part| Some(sum * 60 + part.parse::<u64>().ok()?)).map(Duration::from_secs)
+    text.split(':')
+        .try_fold(0, |sum, part| Some(sum * 60 + part.parse::<u64>().ok()?))
+        .map(Duration::from_secs)
 }
 
 pub fn minutes_and_seconds(time: Duration) -> String {

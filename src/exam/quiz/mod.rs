@@ -11,7 +11,8 @@ use practice::{QuestionKind, Variant};
 pub const MOST_VARIANTS: usize = 20;
 /// Each has a picture, and platforms limit the size of an upload.
 const MOST_QUESTIONS: usize = 300;
-/// Moodle puts its field in place of five or more underscores, and makes it about as wide as they are.
+/// Moodle puts its field in place of five or more underscores, and makes it about as wide as they
+/// are.
 const FIELD: &str = "__________";
 
 /// How many variants of each exercise a file can have.
@@ -48,13 +49,18 @@ impl Item {
     /// The question as HTML. `source` is where the platform finds the picture.
     fn question(&self, source: &str) -> String {
         let Variant { question, label, unit, question_kind, .. } = &self.variant;
-        let picture = self
-            .picture
-            .iter()
-            .map(|it| tag("img").attr("src", source).attr("alt", &it.description).attr("width", &it.width.to_string()));
-        let field =
-            (*question_kind != QuestionKind::Choice).then(|| format!("{label} {FIELD} {unit} (type only the number)"));
-        let hints = field.into_iter().chain(slider_values(&self.variant)).map(|hint| fragment().text(hint.trim()));
+        let picture = self.picture.iter().map(|it| {
+            tag("img")
+                .attr("src", source)
+                .attr("alt", &it.description)
+                .attr("width", &it.width.to_string())
+        });
+        let field = (*question_kind != QuestionKind::Choice)
+            .then(|| format!("{label} {FIELD} {unit} (type only the number)"));
+        let hints = field
+            .into_iter()
+            .chain(slider_values(&self.variant))
+            .map(|hint| fragment().text(hint.trim()));
         let paragraphs = picture.chain(hints).map(|content| tag("p").child(content));
         Words::default().blocks(question).children(paragraphs).written()
     }

@@ -15,7 +15,9 @@ pub fn write(quiz: &Quiz) -> String {
     for (group, number) in quiz.groups.iter().zip(1..) {
         root = root.child(category(&quiz.title, &format!("{number:02} {}", group.title)));
         let items = group.items.iter().zip(1..);
-        root = root.children(items.map(|(item, number)| question(&format!("{} {number:02}", group.title), item)));
+        root = root.children(
+            items.map(|(item, number)| question(&format!("{} {number:02}", group.title), item)),
+        );
     }
     document(root)
 }
@@ -31,7 +33,9 @@ fn with_html(name: &'static str, html: &str) -> Html {
 fn category(quiz: &str, exercise: &str) -> Html {
     // A slash would begin another category.
     let path = [quiz, exercise].map(|name| name.replace('/', "∕")).join("/");
-    tag("question").attr("type", "category").child(with_text("category", &["$course$/top/", &path].concat()))
+    tag("question")
+        .attr("type", "category")
+        .child(with_text("category", &["$course$/top/", &path].concat()))
 }
 
 fn question(name: &str, item: &Item) -> Html {
@@ -46,7 +50,10 @@ fn question(name: &str, item: &Item) -> Html {
     tag("question")
         .attr("type", kind)
         .child(with_text("name", name))
-        .child(with_html("questiontext", &item.question(&["@@PLUGINFILE@@/", PICTURE].concat())).children(file))
+        .child(
+            with_html("questiontext", &item.question(&["@@PLUGINFILE@@/", PICTURE].concat()))
+                .children(file),
+        )
         .child(with_html("generalfeedback", &html(&item.variant.explanation)))
         .child(tag("defaultgrade").text("1"))
         .child(answers)
@@ -60,17 +67,24 @@ fn graded(element: Html, variant: &Variant, answer: Answer) -> Html {
 fn options(variant: &Variant) -> Html {
     let settings = [("single", "true"), ("shuffleanswers", "false"), ("answernumbering", "abc")];
     let options = variant.candidates.iter();
-    fragment()
-        .children(settings.map(|(name, value)| tag(name).text(value)))
-        .children(options.map(|it| graded(with_html("answer", &option_html(&it.words)), variant, it.answer)))
+    fragment().children(settings.map(|(name, value)| tag(name).text(value))).children(
+        options.map(|it| graded(with_html("answer", &option_html(&it.words)), variant, it.answer)),
+    )
 }
 
 /// The right number comes before the usual mistakes, because Moodle takes the first that matches.
 fn numbers(variant: &Variant) -> Html {
-    let mistakes = variant.mistakes.iter().map(|(answer, _)| *answer).filter(|answer| !variant.accepts(*answer));
+    let mistakes = variant
+        .mistakes
+        .iter()
+        .map(|(answer, _)| *answer)
+        .filter(|answer| !variant.accepts(*answer));
     fragment().children([variant.right.answer].into_iter().chain(mistakes).filter_map(|answer| {
         let Answer::Number(value) = answer else { return None };
         let tolerance = tag("tolerance").text(&formatting::exact(variant.tolerance_around(answer)));
-        Some(graded(with_text("answer", &formatting::exact(value)), variant, answer).child(tolerance))
+        Some(
+            graded(with_text("answer", &formatting::exact(value)), variant, answer)
+                .child(tolerance),
+        )
     }))
 }

@@ -23,13 +23,22 @@ fn files(quiz: &Quiz) -> Vec<(String, Vec<u8>)> {
     let (path, settings_path) = (format!("{id}/{id}.xml"), format!("{id}/assessment_meta.xml"));
     let settings_id = format!("{id}_settings");
     let mut resources = tag("resources")
-        .child(resource(&id, "imsqti_xmlv1p2", &path).child(tag("dependency").attr("identifierref", &settings_id)))
+        .child(
+            resource(&id, "imsqti_xmlv1p2", &path)
+                .child(tag("dependency").attr("identifierref", &settings_id)),
+        )
         .child(resource(&settings_id, SETTINGS_TYPE, &settings_path));
     let mut files = vec![(path, document(assessment(&id, quiz)).into())];
     files.push((settings_path, document(settings(&id, quiz)).into()));
-    for (id, item) in with_ids(&id, &quiz.groups).into_iter().flat_map(|(id, group)| with_ids(&id, &group.items)) {
+    for (id, item) in
+        with_ids(&id, &quiz.groups).into_iter().flat_map(|(id, group)| with_ids(&id, &group.items))
+    {
         if let Some(picture) = &item.picture {
-            resources = resources.child(resource(&format!("{id}_picture"), "webcontent", &picture_path(&id)));
+            resources = resources.child(resource(
+                &format!("{id}_picture"),
+                "webcontent",
+                &picture_path(&id),
+            ));
             files.push((picture_path(&id), picture.png.clone()));
         }
     }
@@ -46,11 +55,17 @@ fn picture_path(item_id: &str) -> String {
 }
 
 fn resource(id: &str, kind: &str, path: &str) -> Html {
-    tag("resource").attr("identifier", id).attr("type", kind).attr("href", path).child(tag("file").attr("href", path))
+    tag("resource")
+        .attr("identifier", id)
+        .attr("type", kind)
+        .attr("href", path)
+        .child(tag("file").attr("href", path))
 }
 
 fn manifest(id: &str, resources: Html) -> Html {
-    let schema = tag("metadata").child(tag("schema").text("IMS Content")).child(tag("schemaversion").text("1.1.3"));
+    let schema = tag("metadata")
+        .child(tag("schema").text("IMS Content"))
+        .child(tag("schemaversion").text("1.1.3"));
     tag("manifest")
         .attr("xmlns", "http://www.imsglobal.org/xsd/imsccv1p1/imscp_v1p1")
         .attr("identifier", &format!("{id}_manifest"))
@@ -84,7 +99,11 @@ fn group(id: &str, group: &Group) -> Html {
         .attr("ident", id)
         .attr("title", &group.title)
         .child(tag("selection_ordering").child(selection))
-        .children(with_ids(id, &group.items).into_iter().map(|(id, it)| item(&id, it).attr("title", &group.title)))
+        .children(
+            with_ids(id, &group.items)
+                .into_iter()
+                .map(|(id, it)| item(&id, it).attr("title", &group.title)),
+        )
 }
 
 fn item(id: &str, item: &Item) -> Html {
@@ -94,7 +113,9 @@ fn item(id: &str, item: &Item) -> Html {
         _ => ("numerical_question", number_field()),
     };
     let fields = [("question_type", kind), ("points_possible", "1")].map(|(label, entry)| {
-        tag("qtimetadatafield").child(tag("fieldlabel").text(label)).child(tag("fieldentry").text(entry))
+        tag("qtimetadatafield")
+            .child(tag("fieldlabel").text(label))
+            .child(tag("fieldentry").text(entry))
     });
     let question = material(&item.question(&[FILE_BASE, &picture_path(id)].concat()));
     let response = response.attr("ident", RESPONSE).attr("rcardinality", "Single");
@@ -119,13 +140,17 @@ fn value_of(answer: Answer) -> String {
 
 fn choice(variant: &Variant) -> Html {
     let option = |it: &Candidate| {
-        tag("response_label").attr("ident", &value_of(it.answer)).child(material(&option_html(&it.words)))
+        tag("response_label")
+            .attr("ident", &value_of(it.answer))
+            .child(material(&option_html(&it.words)))
     };
     tag("response_lid").child(tag("render_choice").children(variant.candidates.iter().map(option)))
 }
 
 fn number_field() -> Html {
-    let field = tag("render_fib").attr("fibtype", "Decimal").child(tag("response_label").attr("ident", "answer1"));
+    let field = tag("render_fib")
+        .attr("fibtype", "Decimal")
+        .child(tag("response_label").attr("ident", "answer1"));
     tag("response_str").child(field)
 }
 
@@ -137,26 +162,44 @@ fn is_right(variant: &Variant) -> Html {
     let exact = compare("varequal", variant.right.answer);
     let Answer::Number(value) = variant.right.answer else { return exact };
     let bounds = [("vargte", value - variant.tolerance), ("varlte", value + variant.tolerance)];
-    tag("or").child(exact).child(tag("and").children(bounds.map(|(name, bound)| compare(name, Answer::Number(bound)))))
+    tag("or").child(exact).child(
+        tag("and").children(bounds.map(|(name, bound)| compare(name, Answer::Number(bound)))),
+    )
 }
 
 fn scoring_and_feedback(variant: &Variant) -> Html {
     let mut feedback = vec![(tag("other"), EXPLANATION.to_string(), variant.explanation.as_str())];
     // Canvas imports every range of numbers as a right answer, so only options get remarks.
-    for answer in
-        variant.candidates.iter().map(|it| it.answer).filter(|_| variant.question_kind == QuestionKind::Choice)
+    for answer in variant
+        .candidates
+        .iter()
+        .map(|it| it.answer)
+        .filter(|_| variant.question_kind == QuestionKind::Choice)
     {
-        feedback.extend(variant.remark(answer).map(|it| (compare("varequal", answer), value_of(answer) + "_fb", it)));
+        feedback.extend(
+            variant
+                .remark(answer)
+                .map(|it| (compare("varequal", answer), value_of(answer) + "_fb", it)),
+        );
     }
     let score = tag("decvar").attr("varname", "SCORE").attr("vartype", "Decimal");
     let score = score.attr("minvalue", "0").attr("maxvalue", "100");
-    let (mut rules, mut texts) = (tag("resprocessing").child(tag("outcomes").child(score)), fragment());
-    let rule = |test: Html, action: Html| tag("respcondition").child(tag("conditionvar").child(test)).child(action);
+    let (mut rules, mut texts) =
+        (tag("resprocessing").child(tag("outcomes").child(score)), fragment());
+    let rule = |test: Html, action: Html| {
+        tag("respcondition").child(tag("conditionvar").child(test)).child(action)
+    };
     for (test, id, text) in feedback {
         let show = tag("displayfeedback").attr("feedbacktype", "Response").attr("linkrefid", &id);
         rules = rules.child(rule(test, show).attr("continue", "Yes"));
-        texts = texts.child(tag("itemfeedback").attr("ident", &id).child(tag("flow_mat").child(material(&html(text)))));
+        texts = texts.child(
+            tag("itemfeedback")
+                .attr("ident", &id)
+                .child(tag("flow_mat").child(material(&html(text)))),
+        );
     }
     let full_marks = tag("setvar").attr("action", "Set").attr("varname", "SCORE").text("100");
-    fragment().child(rules.child(rule(is_right(variant), full_marks).attr("continue", "No"))).child(texts)
+    fragment()
+        .child(rules.child(rule(is_right(variant), full_marks).attr("continue", "No")))
+        .child(texts)
 }

@@ -21,7 +21,11 @@ fn students(class: &Class) -> Vec<String> {
 }
 
 fn rows(class: &Class) -> Vec<Row> {
-    class.counted.iter().map(|it| Row { submission: it.clone(), ..row(&exam(), &it.hand_in) }).collect()
+    class
+        .counted
+        .iter()
+        .map(|it| Row { submission: it.clone(), ..row(&exam(), &it.hand_in) })
+        .collect()
 }
 
 #[test]
@@ -31,7 +35,10 @@ fn a_path_names_its_account() {
         ("Student A_11_assignsubmission_file_a_1_2_b.txt", "Student A (Moodle 11)"),
         ("学生_11_assignsubmission_file_a.txt", "学生 (Moodle 11)"),
         ("Student A_11_assignsubmission_file\\bstudent_12_34_a.txt", "Student A (Moodle 11)"),
-        ("Student A_11_assignsubmission_file/Student B_12_assignsubmission_file/a.txt", "Student A (Moodle 11)"),
+        (
+            "Student A_11_assignsubmission_file/Student B_12_assignsubmission_file/a.txt",
+            "Student A (Moodle 11)",
+        ),
         ("Participant_11_assignsubmission_file/a.txt", "Typed (Moodle 11)"),
         ("submissions/astudent_12_34_week_5_6_a.txt", "astudent (Canvas 12)"),
         ("a_élève_LATE_12_34_a.txt", "a_élève (Canvas 12)"),
@@ -50,23 +57,30 @@ fn a_path_names_its_account() {
 
 #[test]
 fn names_that_only_look_like_canvas_s_merge_no_students() {
-    let class = class_of(&[("week_3_2027_a.txt", "Student A", 1), ("week_3_2027_b.txt", "Student B", 1)]);
+    let class =
+        class_of(&[("week_3_2027_a.txt", "Student A", 1), ("week_3_2027_b.txt", "Student B", 1)]);
     assert_eq!(students(&class), ["Student A: ", "Student B: "]);
 }
 
 #[test]
 fn both_of_two_equal_files_count_with_a_warning() {
-    let class = class_of(&[("bstudent_2_20_a.txt", "Student A", 1), ("astudent_LATE_1_10_a.txt", "Student A", 1)]);
+    let class = class_of(&[
+        ("bstudent_2_20_a.txt", "Student A", 1),
+        ("astudent_LATE_1_10_a.txt", "Student A", 1),
+    ]);
     let expected = [
         "astudent (Canvas 1): The same file came from bstudent (Canvas 2).",
-        "bstudent (Canvas 2): The name in the file is “Student A”. The same file came from astudent (Canvas 1).",
+        "bstudent (Canvas 2): The name in the file is “Student A”. The same file came from \
+         astudent (Canvas 1).",
     ];
     assert_eq!(students(&class), expected);
 }
 
 #[test]
 fn a_later_copy_never_replaces_the_original() {
-    for (original, typed) in [(MOODLE_A, "Student A"), (MOODLE_A, "Nickname"), ("emailed.txt", "Student A")] {
+    for (original, typed) in
+        [(MOODLE_A, "Student A"), (MOODLE_A, "Nickname"), ("emailed.txt", "Student A")]
+    {
         let class = class_of(&[(original, typed, 1), (MOODLE_B, typed, 2)]);
         assert_eq!(Vec::from_iter(class.counted.iter().map(|it| &it.file)), [original, MOODLE_B]);
         assert!(students(&class).iter().all(|student| student.contains("typed the same name")));
@@ -78,22 +92,36 @@ fn namesakes_stay_apart() {
     let namesake = MOODLE_A.replace("11", "13");
     let class = class_of(&[(MOODLE_A, "Student A", 1), (&namesake, "A, Student (s4711)", 2)]);
     assert_eq!(students(&class), ["Student A (Moodle 11): ", "Student A (Moodle 13): "]);
-    let class = class_of(&[(MOODLE_A, "Student A", 1), (&namesake, "Student A", 2), ("emailed.txt", "Student A", 3)]);
+    let class = class_of(&[
+        (MOODLE_A, "Student A", 1),
+        (&namesake, "Student A", 2),
+        ("emailed.txt", "Student A", 3),
+    ]);
     assert!(students(&class)[2].starts_with("Student A: Several accounts"));
 }
 
 #[test]
 fn an_account_gets_one_mark_for_its_latest_own_file() {
     let [later, foreign] = ["b.txt", "c.txt"].map(|name| MOODLE_A.replace("a.txt", name));
-    let class = class_of(&[(MOODLE_A, "Student A", 1), (&later, "student a", 2), (&foreign, "Student B", 3)]);
-    assert_eq!(students(&class), ["Student A (Moodle 11): This account also has a file with the name “Student B”."]);
+    let class = class_of(&[
+        (MOODLE_A, "Student A", 1),
+        (&later, "student a", 2),
+        (&foreign, "Student B", 3),
+    ]);
+    assert_eq!(
+        students(&class),
+        ["Student A (Moodle 11): This account also has a file with the name “Student B”."]
+    );
     assert_eq!((&class.counted[0].file, class.replaced.len()), (&later, 2));
 }
 
 #[test]
 fn an_emailed_file_joins_the_account_with_its_name() {
     let class = class_of(&[(MOODLE_A, "Student A", 1), ("emailed.txt", "Student A", 2)]);
-    assert_eq!(students(&class), ["Student A (Moodle 11): Only the typed name links emailed.txt to this account."]);
+    assert_eq!(
+        students(&class),
+        ["Student A (Moodle 11): Only the typed name links emailed.txt to this account."]
+    );
 }
 
 #[test]
@@ -116,9 +144,15 @@ fn each_gradebook_gets_its_own_students_by_their_ids() {
                   Points Possible,,,,,10000\r\ndstudent,14,,,,5000\r\n";
     assert_eq!(gradebook::csv(Platform::Canvas, "Week 3, part 1", 10_000, &rows, now_s), canvas);
     let cautions = gradebook::cautions(Platform::Moodle, &rows).concat();
-    assert!(cautions.contains("includes 1 student ") && cautions.contains("Student B (Moodle 12)"), "{cautions}");
+    assert!(
+        cautions.contains("includes 1 student ") && cautions.contains("Student B (Moodle 12)"),
+        "{cautions}"
+    );
     assert!(cautions.contains("grades for 2 students"), "{cautions}");
-    assert_eq!(Platform::ALL.map(|platform| gradebook::suggested_points(platform, 5)), [None, Some(5)]);
+    assert_eq!(
+        Platform::ALL.map(|platform| gradebook::suggested_points(platform, 5)),
+        [None, Some(5)]
+    );
     assert!(["", "0", "1.000", "10001"].iter().all(|text| gradebook::read_points(text).is_err()));
 }
 

@@ -44,14 +44,20 @@ fn exam() -> Exam {
 }
 
 fn runnable(exercise: &Exercise) -> Runnable {
-    Runnable { exercise: exercise.clone(), entry: crate::explainers::find(&exercise.topic).unwrap() }
+    Runnable {
+        exercise: exercise.clone(),
+        entry: crate::explainers::find(&exercise.topic).unwrap(),
+    }
 }
 
 fn answered(exam: &Exam, name: &str, answers: [Option<Answer>; 2]) -> HandIn {
     let name = Name::read(name).unwrap();
     let reply = |(exercise, answer)| {
         let variant = runnable(exercise).variant(of_homework(exam.seed, exercise, &name)).unwrap();
-        Reply { question: question_id::of(exercise, runnable(exercise).entry.meta, &variant), answer }
+        Reply {
+            question: question_id::of(exercise, runnable(exercise).entry.meta, &variant),
+            answer,
+        }
     };
     let replies = exam.exercises.iter().zip(answers).map(reply).collect();
     HandIn { name, homework: exam.homework(), saved_s: 100, replies }
@@ -60,7 +66,14 @@ fn answered(exam: &Exam, name: &str, answers: [Option<Answer>; 2]) -> HandIn {
 fn row(exam: &Exam, hand_in: &HandIn) -> Row {
     let mark = |(exercise, reply)| Mark::of(exam.seed, &runnable(exercise), &hand_in.name, reply);
     let marks = exam.exercises.iter().zip(&hand_in.replies).map(mark).collect();
-    Row { submission: Submission { file: "file".into(), hand_in: hand_in.clone(), ..Submission::default() }, marks }
+    Row {
+        submission: Submission {
+            file: "file".into(),
+            hand_in: hand_in.clone(),
+            ..Submission::default()
+        },
+        marks,
+    }
 }
 
 #[test]
@@ -68,7 +81,9 @@ fn an_exam_comes_back_from_its_address() {
     let exam = Exam { students: 12, secret: Some(Secret(1)), ..exam() };
     assert_eq!(read(&exam.fragment(Page::Key)).as_ref(), Ok(&exam));
     assert_eq!(Exam { title: "Other".into(), students: 1, ..exam.clone() }.code(), exam.code());
-    for (parts, why) in [("", "cut off"), ("seed=1&students=301", "1 to 300"), ("seed=1&show=keys", "show=keys")] {
+    for (parts, why) in
+        [("", "cut off"), ("seed=1&students=301", "1 to 300"), ("seed=1&show=keys", "show=keys")]
+    {
         assert!(read(&["#/exam?", parts].concat()).unwrap_err().contains(why), "{parts}");
     }
 }
@@ -88,7 +103,11 @@ fn sheets_repeat_no_numbers_while_there_are_new_ones() {
     let exam = exam();
     let mut deck = Deck::new(&exam, Medium::Paper, &choice.exercise);
     for _round in 0..3 {
-        assert_eq!(BTreeSet::from_iter((0..4).map(|_| choice.variant(deck.deal()).unwrap().question)).len(), 4);
+        assert_eq!(
+            BTreeSet::from_iter((0..4).map(|_| choice.variant(deck.deal()).unwrap().question))
+                .len(),
+            4
+        );
     }
 }
 
@@ -96,7 +115,10 @@ fn sheets_repeat_no_numbers_while_there_are_new_ones() {
 fn a_stored_hand_in_keeps_its_marks() {
     let hand_in = HandIn::read(SAMPLE).unwrap();
     let marks = row(&read(&link::write(&hand_in.homework)).unwrap(), &hand_in).marks;
-    assert_eq!(Vec::from_iter(marks.into_iter().map(|mark| mark.verdict)), [Verdict::Right, Verdict::Wrong]);
+    assert_eq!(
+        Vec::from_iter(marks.into_iter().map(|mark| mark.verdict)),
+        [Verdict::Right, Verdict::Wrong]
+    );
 }
 
 #[test]
@@ -113,29 +135,42 @@ fn a_teacher_s_own_exercise_is_flagged_if_its_model_has_been_corrected_since() {
     question.truncate(question.find(',').unwrap());
     let marks = row(&exam, &hand_in).marks;
     assert_eq!(marks[1].verdict, Verdict::Wrong);
-    assert!(marks[1].in_words().contains("before a correction of the model"), "{}", marks[1].in_words());
+    assert!(
+        marks[1].in_words().contains("before a correction of the model"),
+        "{}",
+        marks[1].in_words()
+    );
 }
 
 /// The student typed “11.200” for 11,200 keys, on a page that did not ask.
 #[test]
 fn a_stored_ambiguous_answer_keeps_its_mark_and_is_pointed_out() {
-    let hand_in = HandIn::read(include_str!("../../../tests/samples/hand-in-format-1-ambiguous.txt")).unwrap();
+    let hand_in =
+        HandIn::read(include_str!("../../../tests/samples/hand-in-format-1-ambiguous.txt"))
+            .unwrap();
     let exam = Exam::read(&hand_in.homework, &practice::library::of("hash-ring").unwrap()).unwrap();
     let marks = row(&exam, &hand_in).marks;
     assert_eq!(score(&marks), (0, 2));
     assert!(marks[0].in_words().contains("“11.200” for 11200"), "{}", marks[0].in_words());
     assert_eq!(marks[1].doubt, None);
-    assert!(table::csv(&exam, &[row(&exam, &hand_in)], &[], Dialect::Comma).contains("“11.200” for 11200"));
+    assert!(
+        table::csv(&exam, &[row(&exam, &hand_in)], &[], Dialect::Comma)
+            .contains("“11.200” for 11200")
+    );
 }
 
 #[test]
 fn a_hand_in_is_read_whole_or_refused() {
-    let hand_in = answered(&exam(), "Student 7", [Some(Answer::Number(-1.0 / 3.0)), Some(Answer::Option(1))]);
+    let hand_in =
+        answered(&exam(), "Student 7", [Some(Answer::Number(-1.0 / 3.0)), Some(Answer::Option(1))]);
     let text = hand_in.write();
     assert_eq!(HandIn::read(&text.replace('\n', " \r\n\r\n")), Ok(hand_in));
     for (at, letter) in text.trim_end().char_indices() {
         assert!(HandIn::read(&text[..at]).is_err(), "cut at {at}");
-        assert!(HandIn::read(&[&text[..at], &text[at + letter.len_utf8()..]].concat()).is_err(), "without {at}");
+        assert!(
+            HandIn::read(&[&text[..at], &text[at + letter.len_utf8()..]].concat()).is_err(),
+            "without {at}"
+        );
     }
     assert!(HandIn::read(&text.replace("format 1", "format 2")).unwrap_err().1.contains("newer"));
 }
@@ -144,7 +179,8 @@ fn a_hand_in_is_read_whole_or_refused() {
 fn bad_files_are_named_and_the_others_count() {
     let exam = exam();
     let blank = |exam: &Exam, name| answered(exam, name, [None; 2]).write();
-    let later = HandIn { saved_s: 200, ..answered(&exam, "STUDENT 9", [None, Some(Answer::Option(1))]) };
+    let later =
+        HandIn { saved_s: 200, ..answered(&exam, "STUDENT 9", [None, Some(Answer::Option(1))]) };
     let files = [
         ("foreign", blank(&Exam { seed: 8, ..exam.clone() }, "Student 1")),
         ("ten", blank(&exam, "Student 10")),
@@ -156,7 +192,10 @@ fn bad_files_are_named_and_the_others_count() {
     let class = Class::of(&exam, &files);
     let problems = class.uncounted();
     assert_eq!(Vec::from_iter(class.counted.iter().map(|it| &it.file)), ["later", "ten"]);
-    assert_eq!(Vec::from_iter(problems.iter().map(|problem| &problem.file)), ["foreign", "renamed", "early"]);
+    assert_eq!(
+        Vec::from_iter(problems.iter().map(|problem| &problem.file)),
+        ["foreign", "renamed", "early"]
+    );
     assert_eq!(homeworks(&files).pop(), Some(exam.homework()));
 }
 
@@ -169,15 +208,25 @@ fn a_question_with_another_run_is_not_marked() {
     exam.exercises[1] = practice::read(&CHOICE.replace("w=1", "w=2")).unwrap();
     let changed = row(&exam, &hand_in);
     assert_eq!((score(&changed.marks), changed.problems().count()), ((0, 1), 1));
-    assert!(table::csv(&exam, &[changed], &[], Dialect::Comma).contains(",file,Q2. Not marked: the exercise"));
+    assert!(
+        table::csv(&exam, &[changed], &[], Dialect::Comma)
+            .contains(",file,Q2. Not marked: the exercise")
+    );
 }
 
 #[test]
 fn the_saved_key_has_the_answers_and_reopens_the_exam() {
     let exam = Exam { title: "</title>".into(), secret: Some(Secret(1)), ..exam() };
-    let answer = paper::key_answer(&exam.exercises[0], 1, &runnable(&exam.exercises[0]).variant(1).unwrap());
-    let file = paper::key_file(&exam, paper::key(&exam, vec![vec![answer.clone()]]), "https://example.org/");
-    assert!(file.contains(&answer.written()) && file.contains("<base href=\"https://example.org/\">"));
+    let answer =
+        paper::key_answer(&exam.exercises[0], 1, &runnable(&exam.exercises[0]).variant(1).unwrap());
+    let file = paper::key_file(
+        &exam,
+        paper::key(&exam, vec![vec![answer.clone()]]),
+        "https://example.org/",
+    );
+    assert!(
+        file.contains(&answer.written()) && file.contains("<base href=\"https://example.org/\">")
+    );
     assert_eq!(file.matches("</title>").count(), 1);
     let href = file.split('"').find(|part| part.starts_with("#/exam")).unwrap();
     assert_eq!(read(&href.replace("&amp;", "&")), Ok(exam));
@@ -186,7 +235,8 @@ fn the_saved_key_has_the_answers_and_reopens_the_exam() {
 #[test]
 fn a_question_that_nobody_answered_differs_from_one_that_nobody_got_right() {
     let exam = exam();
-    let rows = [Some(Answer::Number(99.0)), None].map(|first| row(&exam, &answered(&exam, "007", [first, None])));
+    let rows = [Some(Answer::Number(99.0)), None]
+        .map(|first| row(&exam, &answered(&exam, "007", [first, None])));
     let html = table::by_question(&exam, &rows).written();
     let (first, second) = html.split_once("</li>").unwrap();
     assert!(first.contains(">0 of 2<") && second.contains(">all blank<"), "{html}");
@@ -196,9 +246,14 @@ fn a_question_that_nobody_answered_differs_from_one_that_nobody_got_right() {
 fn a_name_stays_text() {
     let exam = exam();
     let answers = [Some(Answer::Number(99.0)), Some(Answer::Option(1))];
-    let rows = ["=SUM(1,\"2\")", "007", "Student <b>"].map(|name| row(&exam, &answered(&exam, name, answers)));
+    let rows = ["=SUM(1,\"2\")", "007", "Student <b>"]
+        .map(|name| row(&exam, &answered(&exam, name, answers)));
     let csv = table::csv(&exam, &rows, &[], Dialect::Comma);
-    let expected = [r#""'=SUM(1,""2"")",1,2,0,1,file,"#, r#""'007",1,2,0,1,file,"#, r#""Student <b>",1,2,0,1,file,"#];
+    let expected = [
+        r#""'=SUM(1,""2"")",1,2,0,1,file,"#,
+        r#""'007",1,2,0,1,file,"#,
+        r#""Student <b>",1,2,0,1,file,"#,
+    ];
     assert_eq!(Vec::from_iter(csv.lines().skip(1)), expected);
     assert!(csv.starts_with('\u{feff}') && !csv.contains(';'));
     assert!(!table::by_student(&exam, &rows).written().contains("<b>"));
@@ -220,7 +275,8 @@ fn the_key_has_the_letter_that_the_right_option_has_on_the_sheet() {
 /// A number whose answer is 40 ± 2, and a choice.
 fn quiz() -> Quiz {
     let group = |exercise: &Exercise| {
-        let picture = Some(Picture { png: b"PNG".into(), width: 640, description: "\"Five\"".into() });
+        let picture =
+            Some(Picture { png: b"PNG".into(), width: 640, description: "\"Five\"".into() });
         let items = vec![Item { variant: runnable(exercise).variant(1).unwrap(), picture }];
         Group { title: exercise.title.clone(), items }
     };
@@ -247,7 +303,15 @@ fn moodle_gets_categories_tolerances_remarks_and_pictures() {
     assert_eq!(texts(&xml, "category")[1], "$course$/top/A∕B/02 Reads <b>& writes; =1∕2");
     let mut answers = texts(&xml, "answer");
     answers[2..].sort();
-    assert_eq!(answers, ["100|40|2", "0|20|<p>Half</p>|1", "0|One|<p>One replica may have missed it.</p>", "100|All"]);
+    assert_eq!(
+        answers,
+        [
+            "100|40|2",
+            "0|20|<p>Half</p>|1",
+            "0|One|<p>One replica may have missed it.</p>",
+            "100|All"
+        ]
+    );
     assert_eq!(texts(&xml, "file"), ["UE5H"; 2]);
     assert!(texts(&xml, "questiontext")[0].contains("R = _____"));
     assert!(texts(&xml, "questiontext")[1].contains("&lt;replicas&gt;"));
@@ -267,7 +331,8 @@ fn canvas_gets_groups_ranges_and_the_files_that_the_manifest_names() {
 
 #[test]
 fn a_png_has_a_palette_and_the_pixels_of_the_canvas() {
-    let colours = [[255, 255, 255], [0, 114, 178], [9, 9, 9], [9, 9, 9], [1, 2, 3], [255, 255, 255]];
+    let colours =
+        [[255, 255, 255], [0, 114, 178], [9, 9, 9], [9, 9, 9], [1, 2, 3], [255, 255, 255]];
     let rgba = colours.map(|[red, green, blue]| [red, green, blue, 255]);
     let file = png::write(rgba.as_flattened(), 3, 2, draw::theme::Theme::Light);
     let after = |kind: &[u8]| &file[file.windows(4).position(|it| it == kind).unwrap() + 4..];
@@ -275,7 +340,12 @@ fn a_png_has_a_palette_and_the_pixels_of_the_canvas() {
     assert_eq!(after(b"IEND"), [0xae, 0x42, 0x60, 0x82]);
     let rows = miniz_oxide::inflate::decompress_to_vec_zlib(after(b"IDAT")).unwrap();
     let palette = after(b"PLTE").as_chunks::<3>().0;
-    assert_eq!(Vec::from_iter(rows.chunks(4).flat_map(|row| &row[1..]).map(|it| palette[usize::from(*it)])), colours);
+    assert_eq!(
+        Vec::from_iter(
+            rows.chunks(4).flat_map(|row| &row[1..]).map(|it| palette[usize::from(*it)])
+        ),
+        colours
+    );
 }
 
 fn dealt(exam: &Exam, medium: Medium) -> [u64; 3] {
@@ -285,13 +355,16 @@ fn dealt(exam: &Exam, medium: Medium) -> [u64; 3] {
 
 #[test]
 fn nothing_that_students_get_leads_to_the_paper() {
-    let address = "#/exam?exercise=quorum/smallest-read&seed=7&secret=0123456789abcdef0123456789abcdef";
+    let address =
+        "#/exam?exercise=quorum/smallest-read&seed=7&secret=0123456789abcdef0123456789abcdef";
     let exam = read(address).unwrap();
     let paper = dealt(&exam, Medium::Paper);
     assert_eq!(paper[0], 553_605_586, "computed with Python's hashlib; printed keys depend on it");
     let guessed = read(&link::write(&exam.homework()).replace("homework", "exam")).unwrap();
     let other = read(&address.replace("=0123", "=1123")).unwrap();
-    for seeds in [dealt(&guessed, Medium::Paper), dealt(&other, Medium::Paper), dealt(&exam, Medium::Quiz)] {
+    for seeds in
+        [dealt(&guessed, Medium::Paper), dealt(&other, Medium::Paper), dealt(&exam, Medium::Quiz)]
+    {
         assert!(seeds.iter().all(|seed| !paper.contains(seed)));
     }
     assert_eq!(exam.homework(), other.homework());
@@ -300,7 +373,8 @@ fn nothing_that_students_get_leads_to_the_paper() {
     assert!(read(&address.replace("exam", "homework")).unwrap_err().contains("teacher’s address"));
 }
 
-/// Release 1.0.0 has saved these for `#/homework?topics=TOPIC&seed=7`, and marks every answer as right.
+/// Release 1.0.0 has saved these for `#/homework?topics=TOPIC&seed=7`, and marks every answer as
+/// right.
 #[test]
 fn released_homework_keeps_its_questions_and_its_marks() {
     let texts = include_str!("../../../tests/samples/hand-ins-1.0.0.txt").split("\n\n");
@@ -308,7 +382,11 @@ fn released_homework_keeps_its_questions_and_its_marks() {
         let (slug, _) = hand_in.homework.parts[0].1.split_once('/').unwrap();
         let link = link::parse(&format!("#/homework?topics={slug}&seed=7")).0;
         let exam = Exam::read(&link, &practice::library::of(slug).unwrap()).unwrap();
-        assert_eq!(exam.code(), hand_in.code(), "add the new exercises of {slug} to `LATER_EXERCISES`");
+        assert_eq!(
+            exam.code(),
+            hand_in.code(),
+            "add the new exercises of {slug} to `LATER_EXERCISES`"
+        );
         // The package `headline` has only some of the topics.
         if crate::explainers::find(slug).is_none() {
             continue;
@@ -329,20 +407,27 @@ fn a_later_exercise_joins_an_exam_by_its_name() {
 #[test]
 fn students_get_more_time_than_somebody_who_knows() {
     let exam = Exam {
-        exercises: vec![practice::read(&CHOICE.replace("- Until", "- Takes: 30s\n- Until")).unwrap(); 18],
+        exercises: vec![
+            practice::read(&CHOICE.replace("- Until", "- Takes: 30s\n- Until")).unwrap();
+            18
+        ],
         ..exam()
     };
     assert_eq!(exam.size(), "18 questions, allow 36 min");
 }
 
 fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
-    zip::write(&Vec::from_iter(files.iter().map(|(path, bytes)| (path.to_string(), bytes.to_vec())))).unwrap()
+    zip::write(&Vec::from_iter(
+        files.iter().map(|(path, bytes)| (path.to_string(), bytes.to_vec())),
+    ))
+    .unwrap()
 }
 
 #[test]
 fn every_file_in_a_zip_counts_or_is_named_also_after_a_reload() {
     let exam = exam();
-    let [ann, ben] = ["Ann", "Ben"].map(|name| answered(&exam, name, [Some(Answer::Number(0.1)), None]).write());
+    let [ann, ben] =
+        ["Ann", "Ben"].map(|name| answered(&exam, name, [Some(Answer::Number(0.1)), None]).write());
     let zip = zipped(&[
         ("Ann Müller_11_assignsubmission_file/a.homework.txt", ann.as_bytes()),
         ("ben_LATE_12_34_b.homework-1.txt", ben.as_bytes()),

@@ -4,9 +4,11 @@ use crate::slides::Film;
 use draw::scene::Scene;
 
 const FRAMES_PER_SECOND: u16 = 10;
-/// Durations are in hundredths of a second, as in a GIF. Programs slow down a frame that is shorter than this.
+/// Durations are in hundredths of a second, as in a GIF. Programs slow down a frame that is shorter
+/// than this.
 const SHORTEST_HOLD: u16 = 2;
-/// The room looks at the first picture before it moves, and the teacher explains the last one before it repeats.
+/// The room looks at the first picture before it moves, and the teacher explains the last one
+/// before it repeats.
 const START_HOLD: u16 = 100;
 const END_HOLD: u16 = 1_000;
 /// How many moments of a film, besides its end, decide its height and its colours.
@@ -41,8 +43,8 @@ pub struct Frame {
     pub hold: u16,
 }
 
-/// Thumbnails, printing and editors show a GIF's first frame, and a run often begins with an empty picture. So the
-/// film's end comes first, too briefly to be read.
+/// Thumbnails, printing and editors show a GIF's first frame, and a run often begins with an empty
+/// picture. So the film's end comes first, too briefly to be read.
 pub fn frames(length: f64) -> Vec<Frame> {
     let count = (length * f64::from(FRAMES_PER_SECOND)).ceil() as u16;
     let moving = (0..count).map(|index| Frame {

@@ -1,7 +1,8 @@
 //! Finds places and font sizes. Text that does not fit shrinks, and is never cut.
 
 use super::page::{
-    Area, BODY, CELL_PADDING, MARGIN, Mark, PADDING, QUESTION, Role, Row, Slot, TEXT_WIDTH, Table, TextBox, WIDTH,
+    Area, BODY, CELL_PADDING, MARGIN, Mark, PADDING, QUESTION, Role, Row, Slot, TEXT_WIDTH, Table,
+    TextBox, WIDTH,
 };
 use super::text::{self, Paragraph, Span};
 use crate::slides::{self, OPTION_PX, PICTURE_AT, PROMPT_PX, Slide};
@@ -23,8 +24,11 @@ fn shrunk<T>(usual: f32, attempt: impl Fn(f32) -> T, fits: impl Fn(&T) -> bool) 
 }
 
 pub fn fitted(role: Role, Slot { area, size }: Slot, paragraphs: Vec<Paragraph>) -> TextBox {
-    let size =
-        shrunk(size, |size| size, |size| text::height(&paragraphs, area.width, *size, role.face()) <= area.height);
+    let size = shrunk(
+        size,
+        |size| size,
+        |size| text::height(&paragraphs, area.width, *size, role.face()) <= area.height,
+    );
     TextBox { role, area, size, paragraphs }
 }
 
@@ -51,8 +55,11 @@ pub fn body(markdown: &str) -> (Vec<TextBox>, Vec<Table>) {
             _ => sections.push(Section::Text(text::paragraphs_of(&block))),
         }
     }
-    let (mut texts, tables, _) =
-        shrunk(BODY.size, |size| stacked(&sections, size), |(_, _, bottom)| *bottom <= BODY.area.bottom());
+    let (mut texts, tables, _) = shrunk(
+        BODY.size,
+        |size| stacked(&sections, size),
+        |(_, _, bottom)| *bottom <= BODY.area.bottom(),
+    );
     if let ([only], []) = (&mut texts[..], &tables[..]) {
         only.area = BODY.area;
     }
@@ -63,7 +70,9 @@ pub fn body(markdown: &str) -> (Vec<TextBox>, Vec<Table>) {
 fn cells(rows: &[Vec<&str>]) -> Vec<Vec<Paragraph>> {
     let columns = rows.iter().map(Vec::len).max().unwrap_or(0).max(1);
     let row = |cells: &Vec<&str>| {
-        Vec::from_iter((0..columns).map(|index| Paragraph::marked_up(cells.get(index).unwrap_or(&""))))
+        Vec::from_iter(
+            (0..columns).map(|index| Paragraph::marked_up(cells.get(index).unwrap_or(&""))),
+        )
     };
     let mut all = Vec::from_iter(rows.iter().map(row));
     for span in all.iter_mut().take(1).flatten().flat_map(|cell| &mut cell.spans) {
@@ -81,7 +90,8 @@ fn stacked(sections: &[Section], size: f32) -> (Vec<TextBox>, Vec<Table>, f32) {
         let area = match section {
             Section::Text(paragraphs) => {
                 let role = if texts.is_empty() { Role::Body } else { Role::MoreText };
-                let area = Area::across(top, text::height(paragraphs, TEXT_WIDTH, size, role.face()));
+                let area =
+                    Area::across(top, text::height(paragraphs, TEXT_WIDTH, size, role.face()));
                 texts.push(TextBox { role, area, size, paragraphs: paragraphs.clone() });
                 area
             }
@@ -100,19 +110,30 @@ fn stacked(sections: &[Section], size: f32) -> (Vec<TextBox>, Vec<Table>, f32) {
 fn table(rows: &[Vec<Paragraph>], top: f32, size: f32) -> Table {
     // The square root keeps a column of long texts from squeezing the others.
     let weight = |column: usize| {
-        let widths = rows.iter().filter_map(|row| row.get(column)).map(|cell| cell.width(size, Face::Serif));
+        let widths =
+            rows.iter().filter_map(|row| row.get(column)).map(|cell| cell.width(size, Face::Serif));
         widths.fold(size, f32::max).sqrt()
     };
     let weights = Vec::from_iter((0..rows.first().map_or(0, Vec::len)).map(weight));
     let total: f32 = weights.iter().sum();
     let column_widths = Vec::from_iter(weights.iter().map(|weight| TEXT_WIDTH * weight / total));
     let row = |cells: &Vec<Paragraph>| {
-        let heights =
-            cells.iter().zip(&column_widths).map(|(cell, width)| cell.height(width - PADDING, size, Face::Serif));
-        Row { height: heights.fold(0.0, f32::max) + 2.0 * CELL_PADDING * size, cells: cells.clone() }
+        let heights = cells
+            .iter()
+            .zip(&column_widths)
+            .map(|(cell, width)| cell.height(width - PADDING, size, Face::Serif));
+        Row {
+            height: heights.fold(0.0, f32::max) + 2.0 * CELL_PADDING * size,
+            cells: cells.clone(),
+        }
     };
     let rows = Vec::from_iter(rows.iter().map(row));
-    Table { area: Area::across(top, rows.iter().map(|row| row.height).sum()), size, column_widths, rows }
+    Table {
+        area: Area::across(top, rows.iter().map(|row| row.height).sum()),
+        size,
+        column_widths,
+        rows,
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -134,15 +155,21 @@ impl<'a> QuestionStrip<'a> {
     pub fn of(slide: &'a Slide) -> QuestionStrip<'a> {
         let attempt = |size| {
             let scale = size / PROMPT_PX;
-            QuestionStrip::on_one_line(slide, scale).unwrap_or_else(|| QuestionStrip::with_options_below(slide, scale))
+            QuestionStrip::on_one_line(slide, scale)
+                .unwrap_or_else(|| QuestionStrip::with_options_below(slide, scale))
         };
-        shrunk(PROMPT_PX, attempt, |strip| QUESTION.area.bottom() - strip.prompt.y <= MOST_STRIP_HEIGHT)
+        shrunk(PROMPT_PX, attempt, |strip| {
+            QUESTION.area.bottom() - strip.prompt.y <= MOST_STRIP_HEIGHT
+        })
     }
 
     /// The options stand at the right, if that leaves the question enough room.
     fn on_one_line(slide: &'a Slide, scale: f32) -> Option<QuestionStrip<'a>> {
         let widths = option_widths(slide, scale);
-        let prompt = Area { width: TEXT_WIDTH - widths.iter().map(|width| width + GAP).sum::<f32>(), ..QUESTION.area };
+        let prompt = Area {
+            width: TEXT_WIDTH - widths.iter().map(|width| width + GAP).sum::<f32>(),
+            ..QUESTION.area
+        };
         let fits = prompt.width > 0.0 && prompt_height(slide, prompt.width, scale) <= prompt.height;
         let height = option_height(slide, TEXT_WIDTH, scale);
         let top = prompt.y + (prompt.height - height) / 2.0;
@@ -159,10 +186,12 @@ impl<'a> QuestionStrip<'a> {
             widths.fill((TEXT_WIDTH + GAP) / columns as f32 - GAP);
         }
         let height = option_height(slide, widths.iter().copied().fold(0.0, f32::max), scale);
-        let first_row = QUESTION.area.bottom() + GAP - widths.len().div_ceil(columns) as f32 * (height + GAP);
+        let first_row =
+            QUESTION.area.bottom() + GAP - widths.len().div_ceil(columns) as f32 * (height + GAP);
         let rows = widths.chunks(columns).enumerate();
-        let options =
-            rows.flat_map(|(index, widths)| row(widths, MARGIN, first_row + index as f32 * (height + GAP), height));
+        let options = rows.flat_map(|(index, widths)| {
+            row(widths, MARGIN, first_row + index as f32 * (height + GAP), height)
+        });
         let prompt_height = prompt_height(slide, TEXT_WIDTH, scale);
         let prompt = Area::across(first_row - GAP - prompt_height, prompt_height);
         QuestionStrip { slide, scale, prompt, options: options.collect() }
@@ -176,7 +205,12 @@ impl<'a> QuestionStrip<'a> {
 
     pub fn texts(&self, reveal: Reveal) -> Vec<TextBox> {
         let paragraphs = Paragraph::plain_lines(&self.slide.prompt);
-        let prompt = TextBox { role: Role::Body, area: self.prompt, size: PROMPT_PX * self.scale, paragraphs };
+        let prompt = TextBox {
+            role: Role::Body,
+            area: self.prompt,
+            size: PROMPT_PX * self.scale,
+            paragraphs,
+        };
         let option = |((mark, words), &area)| TextBox {
             role: Role::Option(mark),
             area,
@@ -184,7 +218,10 @@ impl<'a> QuestionStrip<'a> {
             paragraphs: vec![words],
         };
         let prompt = Some(prompt).filter(|_| !self.slide.prompt.is_empty());
-        prompt.into_iter().chain(options(self.slide, reveal).into_iter().zip(&self.options).map(option)).collect()
+        prompt
+            .into_iter()
+            .chain(options(self.slide, reveal).into_iter().zip(&self.options).map(option))
+            .collect()
     }
 }
 
@@ -195,7 +232,10 @@ fn options(slide: &Slide, reveal: Reveal) -> Vec<(Mark, Paragraph)> {
         return if has_answer { vec![right(&slide.answer)] } else { Vec::new() };
     }
     let option = |(index, words): (usize, &&'static str)| {
-        let lettered = Paragraph::of([Span::bold(&format!("{}\u{2002}", slides::letter(index))), Span::plain(words)]);
+        let lettered = Paragraph::of([
+            Span::bold(&format!("{}\u{2002}", slides::letter(index))),
+            Span::plain(words),
+        ]);
         match reveal {
             Reveal::Before => (Mark::Open, lettered),
             Reveal::After if slide.right == Some(index) => right(words),
@@ -209,19 +249,24 @@ fn right_option(words: &str) -> Paragraph {
     Paragraph::of([Span::bold(&format!("✓\u{2002}{words}"))])
 }
 
-/// Each option is measured as if it were the right one. Otherwise, its size would give the answer away.
+/// Each option is measured as if it were the right one. Otherwise, its size would give the answer
+/// away.
 fn measured_options(slide: &Slide) -> impl Iterator<Item = Paragraph> {
-    let answer = Some(slide.answer.as_str()).filter(|answer| !answer.is_empty() && slide.options.is_empty());
+    let answer =
+        Some(slide.answer.as_str()).filter(|answer| !answer.is_empty() && slide.options.is_empty());
     slide.options.iter().copied().chain(answer).map(right_option)
 }
 
 fn option_widths(slide: &Slide, scale: f32) -> Vec<f32> {
-    measured_options(slide).map(|words| words.width(OPTION_PX * scale, Face::Sans).ceil() + PADDING + 1.0).collect()
+    measured_options(slide)
+        .map(|words| words.width(OPTION_PX * scale, Face::Sans).ceil() + PADDING + 1.0)
+        .collect()
 }
 
 /// The height of the highest option, if each is `width` wide.
 fn option_height(slide: &Slide, width: f32, scale: f32) -> f32 {
-    let heights = measured_options(slide).map(|words| words.height(width - PADDING, OPTION_PX * scale, Face::Sans));
+    let heights = measured_options(slide)
+        .map(|words| words.height(width - PADDING, OPTION_PX * scale, Face::Sans));
     heights.fold(0.0, f32::max) + 2.0 * OPTION_PADDING * scale
 }
 

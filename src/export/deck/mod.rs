@@ -23,7 +23,8 @@ use link::Link;
 use page::{LIVE_LINK, Layout, NUMBER, Page, Picture, QUESTION, Role, SUBTITLE, TextBox};
 use text::{Paragraph, Span};
 
-/// A chart is drawn at this size and then enlarged, so that its labels are as large as those of a picture.
+/// A chart is drawn at this size and then enlarged, so that its labels are as large as those of a
+/// picture.
 const CHART_SIZE: (f32, f32) = (730.0, 320.0);
 
 pub struct Deck<'a> {
@@ -55,10 +56,18 @@ impl Deck<'_> {
         self.step_of(part).map(|(entry, step)| Plots::of(entry, step))
     }
 
-    /// One page, or two for a question or a task, and one more for each chart. `earlier` pages come before them.
-    pub fn pages(&self, part: Part, charts: &[Chart], earlier: usize) -> Vec<Page<Visual<'static>>> {
+    /// One page, or two for a question or a task, and one more for each chart. `earlier` pages come
+    /// before them.
+    pub fn pages(
+        &self,
+        part: Part,
+        charts: &[Chart],
+        earlier: usize,
+    ) -> Vec<Page<Visual<'static>>> {
         let run = self.step_of(part);
-        let Some(slide) = Slide::of(self.lesson, part, run.map(|(entry, _)| entry)) else { return Vec::new() };
+        let Some(slide) = Slide::of(self.lesson, part, run.map(|(entry, _)| entry)) else {
+            return Vec::new();
+        };
         let mut pages = match (slide.kind, run) {
             (_, Some((entry, step))) => picture_pages(slide.clone(), entry, step),
             (Kind::Title, _) if earlier == 0 => vec![title_page(&slide, self.properties().author)],
@@ -70,7 +79,11 @@ impl Deck<'_> {
         for (page, number) in pages.iter_mut().zip(earlier + 1..) {
             page.texts.extend(live_link.clone());
             if page.layout != Layout::Title {
-                page.texts.push(layout::fitted(Role::Number, NUMBER, vec![Paragraph::plain(&number.to_string())]));
+                page.texts.push(layout::fitted(
+                    Role::Number,
+                    NUMBER,
+                    vec![Paragraph::plain(&number.to_string())],
+                ));
             }
         }
         pages
@@ -79,8 +92,14 @@ impl Deck<'_> {
     /// Leads to the slide or, if its words are too long for a link, to its simulation.
     fn live_link(&self, part: Part) -> Option<TextBox> {
         let site = self.site?;
-        let (Part::Step(index), Some((entry, step))) = (part, self.step_of(part)) else { return None };
-        let slide = if self.lesson.own.is_some() { self.link_to_step_alone(step) } else { self.lesson.link(index) };
+        let (Part::Step(index), Some((entry, step))) = (part, self.step_of(part)) else {
+            return None;
+        };
+        let slide = if self.lesson.own.is_some() {
+            self.link_to_step_alone(step)
+        } else {
+            self.lesson.link(index)
+        };
         let run = revision::stamped(step.link(), entry.meta.corrections.len());
         let candidates = [
             Span::link("Open the live slide", &format!("{site}?present{}", link::write(&slide))),
@@ -90,7 +109,8 @@ impl Deck<'_> {
         Some(layout::fitted(Role::LiveLink, LIVE_LINK, vec![Paragraph::of([span])]))
     }
 
-    /// A whole lecture is too long for a link in a file. Students get the PDF, so the link has no speaker notes.
+    /// A whole lecture is too long for a link in a file. Students get the PDF, so the link has no
+    /// speaker notes.
     fn link_to_step_alone(&self, step: &Step) -> Link {
         let mut alone = DraftStep::from(step);
         alone.metadata.notes.clear();
@@ -103,7 +123,10 @@ impl Deck<'_> {
             steps: vec![alone],
             ..Draft::default()
         };
-        Link { slug: step.topic.into(), ..own::link(&link::packed::pack(&lesson::write(&draft)), 0) }
+        Link {
+            slug: step.topic.into(),
+            ..own::link(&link::packed::pack(&lesson::write(&draft)), 0)
+        }
     }
 }
 
@@ -115,7 +138,8 @@ fn page_with_title<Content>(slide: &Slide, layout: Layout) -> Page<Content> {
 
 /// The author's name stands under the title, unless the slide has words of its own.
 fn title_page<Content>(slide: &Slide, author: &str) -> Page<Content> {
-    let mut subtitle: Vec<Paragraph> = blocks(&slide.text).iter().flat_map(text::paragraphs_of).collect();
+    let mut subtitle: Vec<Paragraph> =
+        blocks(&slide.text).iter().flat_map(text::paragraphs_of).collect();
     if subtitle.is_empty() && !author.is_empty() {
         subtitle.push(Paragraph::plain(author));
     }
@@ -134,7 +158,11 @@ fn text_page<Content>(slide: &Slide) -> Page<Content> {
 }
 
 /// Both pages of a question have the same layout, so that nothing jumps when the answer appears.
-fn picture_pages(mut slide: Slide, entry: &Entry, step: &'static Step) -> Vec<Page<Visual<'static>>> {
+fn picture_pages(
+    mut slide: Slide,
+    entry: &Entry,
+    step: &'static Step,
+) -> Vec<Page<Visual<'static>>> {
     let explained = handout::explained(entry, step);
     if slide.prompt.is_empty() {
         slide.prompt = result_line(&*explained, step).unwrap_or_default();
@@ -146,16 +174,26 @@ fn picture_pages(mut slide: Slide, entry: &Entry, step: &'static Step) -> Vec<Pa
     let strip = QuestionStrip::of(&slide);
     let area = layout::picture_area(&shown.still, strip.top());
     let page = |reveal, description, content| {
-        let mut page =
-            page_with_title(&slide, if slide.prompt.is_empty() { Layout::Picture } else { Layout::Question });
+        let mut page = page_with_title(
+            &slide,
+            if slide.prompt.is_empty() { Layout::Picture } else { Layout::Question },
+        );
         page.texts.extend(strip.texts(reveal));
         Page { picture: Some(Picture { area, description, content }), ..page }
     };
     let mut pages = Vec::new();
     if let Some(mut still) = asked {
         still.height = shown.still.height;
-        let run = if step.task.is_some() { handout::run(entry, step) } else { handout::opened(entry, step) };
-        pages.push(page(Reveal::Before, description::of_scene(&still, &*run), Visual { still, film: None }));
+        let run = if step.task.is_some() {
+            handout::run(entry, step)
+        } else {
+            handout::opened(entry, step)
+        };
+        pages.push(page(
+            Reveal::Before,
+            description::of_scene(&still, &*run),
+            Visual { still, film: None },
+        ));
     }
     let description = description::of_scene(&shown.still, &*explained);
     pages.push(page(Reveal::After, description, shown));
@@ -174,7 +212,11 @@ fn result_line(run: &dyn Player, step: &Step) -> Option<String> {
 fn chart_page(slide: &Slide, chart: &Chart) -> Page<Visual<'static>> {
     let still = chart::draw(chart, CHART_SIZE.0, CHART_SIZE.1, None);
     let area = layout::picture_area(&still, QUESTION.area.y);
-    let picture = Picture { area, description: chart::describe(chart), content: Visual { still, film: None } };
+    let picture = Picture {
+        area,
+        description: chart::describe(chart),
+        content: Visual { still, film: None },
+    };
     let mut page = page_with_title(slide, Layout::Question);
     page.texts.push(layout::fitted(Role::Body, QUESTION, vec![Paragraph::plain(&chart.title)]));
     page.notes.push(Paragraph::plain(&chart.note));

@@ -48,9 +48,12 @@ pub const BODY: Slot = Slot { area: Area::across(112.0, 568.0), size: 40.0 };
 pub const QUESTION: Slot = Slot { area: Area::across(604.0, 84.0), size: PROMPT_PX };
 pub const LARGE_TITLE: Slot = Slot { area: Area::across(170.0, 240.0), size: 64.0 };
 pub const SUBTITLE: Slot = Slot { area: Area::across(420.0, 240.0), size: 32.0 };
-pub const LIVE_LINK: Slot = Slot { area: Area { x: MARGIN, y: 692.0, width: 240.0, height: 22.0 }, size: 14.0 };
-pub const NUMBER: Slot =
-    Slot { area: Area { x: WIDTH - MARGIN - 80.0, y: 692.0, width: 80.0, height: 22.0 }, size: 14.0 };
+pub const LIVE_LINK: Slot =
+    Slot { area: Area { x: MARGIN, y: 692.0, width: 240.0, height: 22.0 }, size: 14.0 };
+pub const NUMBER: Slot = Slot {
+    area: Area { x: WIDTH - MARGIN - 80.0, y: 692.0, width: 80.0, height: 22.0 },
+    size: 14.0,
+};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Layout {
@@ -192,7 +195,8 @@ impl<Content> Page<Content> {
     /// The same page with another form of its picture.
     pub fn with_content<Other>(self, content: Option<Other>) -> Page<Other> {
         let Page { layout, texts, tables, picture, notes } = self;
-        let replace = |(Picture { area, description, .. }, content)| Picture { area, description, content };
+        let replace =
+            |(Picture { area, description, .. }, content)| Picture { area, description, content };
         Page { layout, texts, tables, picture: picture.zip(content).map(replace), notes }
     }
 }

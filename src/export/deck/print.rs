@@ -2,7 +2,8 @@
 
 use super::animation::Visual;
 use super::page::{
-    Alignment, Area, FRAME_RADIUS, FRAME_WIDTH, HEIGHT, Layout, Page, Picture, Role, Row, Table, TextBox, WIDTH,
+    Alignment, Area, FRAME_RADIUS, FRAME_WIDTH, HEIGHT, Layout, Page, Picture, Role, Row, Table,
+    TextBox, WIDTH,
 };
 use super::text::{Kind, Paragraph, Span};
 use crate::markup::{Html, div, drawing, fragment, link, tag};
@@ -10,9 +11,11 @@ use draw::scene::{Anchor, Face};
 use draw::theme::Theme;
 use sim::decimal::fixed;
 
-/// An SVG, because the Content Security Policy forbids positions in `style` attributes. The speaker notes are left out.
+/// An SVG, because the Content Security Policy forbids positions in `style` attributes. The speaker
+/// notes are left out.
 pub fn page(page: &Page<Visual>) -> Html {
-    let (titles, others): (Vec<_>, Vec<_>) = page.texts.iter().partition(|text| text.role == Role::Title);
+    let (titles, others): (Vec<_>, Vec<_>) =
+        page.texts.iter().partition(|text| text.role == Role::Title);
     placed("svg", Area { x: 0.0, y: 0.0, width: WIDTH, height: HEIGHT })
         .class("printed-slide")
         .children(titles.into_iter().map(|text| text_box(text, page.layout)))
@@ -27,7 +30,9 @@ fn number(length: f32) -> String {
 
 fn placed(name: &'static str, area: Area) -> Html {
     let lengths = [("x", area.x), ("y", area.y), ("width", area.width), ("height", area.height)];
-    lengths.into_iter().fold(tag(name), |element, (name, length)| element.attr(name, &number(length)))
+    lengths
+        .into_iter()
+        .fold(tag(name), |element, (name, length)| element.attr(name, &number(length)))
 }
 
 fn picture(Picture { area, description, content }: &Picture<Visual>) -> Html {
@@ -67,9 +72,13 @@ fn text_box(text: &TextBox, layout: Layout) -> Html {
 fn table(table: &Table) -> Html {
     let column = |width: &f32| tag("col").attr("width", &number(*width));
     let row = |Row { height, cells }: &Row| {
-        tag("tr").attr("height", &number(*height)).children(cells.iter().map(|it| paragraph("td", it)))
+        tag("tr")
+            .attr("height", &number(*height))
+            .children(cells.iter().map(|it| paragraph("td", it)))
     };
-    let content = tag("table").children(table.column_widths.iter().map(column)).children(table.rows.iter().map(row));
+    let content = tag("table")
+        .children(table.column_widths.iter().map(column))
+        .children(table.rows.iter().map(row));
     placed("foreignObject", table.area).attr("font-size", &number(table.size)).child(content)
 }
 
@@ -91,5 +100,7 @@ fn paragraph(element: &'static str, paragraph: &Paragraph) -> Html {
 fn span(Span { text, style, link: address }: &Span) -> Html {
     let styles = [("code", style.is_code), ("i", style.is_italic), ("b", style.is_bold)];
     let wrappers = styles.into_iter().filter(|(_, is_set)| *is_set).map(|(name, _)| tag(name));
-    wrappers.chain(address.as_deref().map(link)).fold(fragment().text(text), |inner, wrapper| wrapper.child(inner))
+    wrappers
+        .chain(address.as_deref().map(link))
+        .fold(fragment().text(text), |inner, wrapper| wrapper.child(inner))
 }

@@ -72,7 +72,9 @@ fn pages_of(lesson: &Lesson, site: Option<&str>) -> Vec<Page<Visual<'static>>> {
 /// The text of each file in the lecture's PowerPoint file. The pictures are empty.
 fn unzipped(text: &str) -> BTreeMap<String, String> {
     let lesson = lecture(text);
-    let pages = pages_of(&lesson, Some(SITE)).into_iter().map(|page| page.with_content(Some(Image::Gif(Vec::new()))));
+    let pages = pages_of(&lesson, Some(SITE))
+        .into_iter()
+        .map(|page| page.with_content(Some(Image::Gif(Vec::new()))));
     let properties = Deck { lesson: &lesson, entries: &[], site: None }.properties();
     crate::export::zip::read_texts(&pptx::write(properties, pages.collect()).unwrap())
 }
@@ -83,12 +85,15 @@ fn words_in(node: Node) -> String {
 
 fn placeholder_text(xml: &str, kind: &str) -> Option<String> {
     let document = Document::parse(xml).unwrap();
-    let placeholder = document.descendants().find(|it| it.has_tag_name("ph") && it.attribute("type") == Some(kind))?;
+    let placeholder = document
+        .descendants()
+        .find(|it| it.has_tag_name("ph") && it.attribute("type") == Some(kind))?;
     placeholder.ancestors().find(|it| it.has_tag_name("sp")).map(words_in)
 }
 
 fn links_of<Content>(page: &Page<Content>) -> Vec<String> {
-    let spans = page.texts.iter().flat_map(|text| &text.paragraphs).flat_map(|paragraph| &paragraph.spans);
+    let spans =
+        page.texts.iter().flat_map(|text| &text.paragraphs).flat_map(|paragraph| &paragraph.spans);
     spans.filter_map(|span| span.link.clone()).collect()
 }
 
@@ -111,8 +116,13 @@ fn titles_are_placeholders_and_notes_are_notes() {
 fn every_part_has_a_type_and_every_reference_a_target() {
     let files = unzipped(LECTURE);
     let types = Document::parse(&files["[Content_Types].xml"]).unwrap();
-    let typed = BTreeSet::from_iter(types.descendants().filter_map(|it| it.attribute("PartName")?.strip_prefix('/')));
-    let parts = files.keys().map(String::as_str).filter(|path| !path.ends_with(".rels") && !path.starts_with('['));
+    let typed = BTreeSet::from_iter(
+        types.descendants().filter_map(|it| it.attribute("PartName")?.strip_prefix('/')),
+    );
+    let parts = files
+        .keys()
+        .map(String::as_str)
+        .filter(|path| !path.ends_with(".rels") && !path.starts_with('['));
     assert_eq!(typed, BTreeSet::from_iter(parts));
     let mut reached = BTreeSet::new();
     for (path, xml) in files.iter().filter(|(path, _)| path.ends_with(".rels")) {
@@ -120,16 +130,26 @@ fn every_part_has_a_type_and_every_reference_a_target() {
         let list = Document::parse(xml).unwrap();
         let internal = list.descendants().filter(|it| !it.has_attribute("TargetMode"));
         for target in internal.filter_map(|it| it.attribute("Target")) {
-            reached
-                .insert(target.strip_prefix("../").map_or([folder, target].concat(), |rest| ["ppt/", rest].concat()));
+            reached.insert(
+                target
+                    .strip_prefix("../")
+                    .map_or([folder, target].concat(), |rest| ["ppt/", rest].concat()),
+            );
         }
-        let source = files.get(&[folder, name.trim_end_matches(".rels")].concat()).map_or("", String::as_str);
+        let source = files
+            .get(&[folder, name.trim_end_matches(".rels")].concat())
+            .map_or("", String::as_str);
         for id in source.split('"').filter(|value| value.starts_with("rId")) {
-            assert!(list.descendants().any(|it| it.attribute("Id") == Some(id)), "{path} lacks {id}");
+            assert!(
+                list.descendants().any(|it| it.attribute("Id") == Some(id)),
+                "{path} lacks {id}"
+            );
         }
     }
     assert_eq!(typed, BTreeSet::from_iter(reached.iter().map(String::as_str)));
-    assert!(files["ppt/slides/_rels/slide2.xml.rels"].contains("https://example.org/a%7Cb?x=%C3%BC"));
+    assert!(
+        files["ppt/slides/_rels/slide2.xml.rels"].contains("https://example.org/a%7Cb?x=%C3%BC")
+    );
 }
 
 #[test]
@@ -143,9 +163,15 @@ fn a_teachers_text_stays_text() {
         assert!(Document::parse(xml).is_ok(), "{path}");
     }
     assert_eq!(placeholder_text(&files["ppt/slides/slide2.xml"], "title").unwrap(), HOSTILE);
-    assert_eq!(placeholder_text(&files["ppt/notesSlides/notesSlide1.xml"], "body").unwrap(), HOSTILE);
+    assert_eq!(
+        placeholder_text(&files["ppt/notesSlides/notesSlide1.xml"], "body").unwrap(),
+        HOSTILE
+    );
     let printed = print::page(&pages_of(&lecture(&text), None)[2]).written();
-    assert!(printed.contains("&lt;/a:t&gt; &amp; &lt;b&gt;") && !printed.contains("</a:t>"), "{printed}");
+    assert!(
+        printed.contains("&lt;/a:t&gt; &amp; &lt;b&gt;") && !printed.contains("</a:t>"),
+        "{printed}"
+    );
 }
 
 #[test]
@@ -153,11 +179,9 @@ fn a_questions_first_page_gives_nothing_away() {
     let lesson = lecture(LECTURE);
     let pages = pages_of(&lesson, None);
     let marks = |page: &Page<Visual>| {
-        Vec::from_iter(
-            page.texts
-                .iter()
-                .filter_map(|it| if let Role::Option(mark) = it.role { Some((mark, it.area)) } else { None }),
-        )
+        Vec::from_iter(page.texts.iter().filter_map(|it| {
+            if let Role::Option(mark) = it.role { Some((mark, it.area)) } else { None }
+        }))
     };
     let [asked, revealed] = [marks(&pages[2]), marks(&pages[3])];
     assert_eq!(
@@ -166,7 +190,10 @@ fn a_questions_first_page_gives_nothing_away() {
     );
     assert_eq!([asked[0].1, asked[1].1], [revealed[0].1, revealed[1].1]);
     let [before, after] = [2, 3].map(|index| pages[index].picture.as_ref().unwrap());
-    assert_eq!(before.content.still.live, slides::asked_scene(find("kafka").unwrap(), &lesson.steps[2]).live);
+    assert_eq!(
+        before.content.still.live,
+        slides::asked_scene(find("kafka").unwrap(), &lesson.steps[2]).live
+    );
     assert_ne!(before.content.still.live, after.content.still.live);
     assert!(before.content.film.is_none() && after.content.film.is_some());
     assert_eq!(before.area, after.area);
@@ -176,7 +203,10 @@ fn a_questions_first_page_gives_nothing_away() {
 #[test]
 fn an_animation_begins_with_its_still_and_keeps_its_speed() {
     let frames = animation::frames(4.0);
-    assert_eq!([frames[0].second, frames[1].second, frames.last().unwrap().second], [4.0, 0.0, 4.0]);
+    assert_eq!(
+        [frames[0].second, frames[1].second, frames.last().unwrap().second],
+        [4.0, 0.0, 4.0]
+    );
     assert!(frames[0].hold < 5);
     let moving: u16 = frames[2..frames.len() - 1].iter().map(|frame| frame.hold).sum();
     assert_eq!(moving, 390);
@@ -186,25 +216,43 @@ fn an_animation_begins_with_its_still_and_keeps_its_speed() {
 fn a_link_opens_the_slide_without_its_notes() {
     assert!(pages_of(&lecture(LECTURE), None)[2..].iter().all(|page| links_of(page).is_empty()));
     let address = links_of(&pages_of(&lecture(LECTURE), Some(SITE))[2]).remove(0);
-    let mut link = link::parse(address.strip_prefix(SITE).unwrap().strip_prefix("?present").unwrap()).0;
+    let mut link =
+        link::parse(address.strip_prefix(SITE).unwrap().strip_prefix("?present").unwrap()).0;
     let alone = lecture(&link::packed::unpack(&own::take_text(&mut link).unwrap()).unwrap());
     let [step] = alone.steps else { panic!("one step") };
-    assert_eq!((step.title, step.topic, &*step.metadata.notes), ("A key has its partition", "kafka", ""));
+    assert_eq!(
+        (step.title, step.topic, &*step.metadata.notes),
+        ("A key has its partition", "kafka", "")
+    );
 
-    let long = String::from_iter((0..2_000_u64).map(|number| format!("{} ", number.pow(3) % 9_973)));
+    let long =
+        String::from_iter((0..2_000_u64).map(|number| format!("{} ", number.pow(3) % 9_973)));
     let pages = pages_of(&lecture(&LECTURE.replace("Four servers.", &long)), Some(SITE));
     let run = links_of(&pages[4]).remove(0);
-    assert!(run.starts_with(&format!("{SITE}#/hash-ring?")) && run.contains("servers=4") && !run.contains("lesson"));
+    assert!(
+        run.starts_with(&format!("{SITE}#/hash-ring?"))
+            && run.contains("servers=4")
+            && !run.contains("lesson")
+    );
 }
 
 fn assert_tidy(page: &Page<Visual>) {
     let name = &page.texts[0].paragraphs[0].spans[0].text;
     let mut areas = Vec::from_iter(page.texts.iter().map(|text| text.area));
-    areas.extend(page.tables.iter().map(|table| table.area).chain(page.picture.iter().map(|it| it.area)));
-    let overlap =
-        |a: &Area, b: &Area| a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.bottom() && b.y < a.bottom();
+    areas.extend(
+        page.tables.iter().map(|table| table.area).chain(page.picture.iter().map(|it| it.area)),
+    );
+    let overlap = |a: &Area, b: &Area| {
+        a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.bottom() && b.y < a.bottom()
+    };
     for (index, area) in areas.iter().enumerate() {
-        assert!(area.x >= 0.0 && area.y >= 0.0 && area.x + area.width <= WIDTH && area.bottom() <= HEIGHT, "{name}");
+        assert!(
+            area.x >= 0.0
+                && area.y >= 0.0
+                && area.x + area.width <= WIDTH
+                && area.bottom() <= HEIGHT,
+            "{name}"
+        );
         assert!(!areas[..index].iter().any(|other| overlap(area, other)), "{name}: {area:?}");
     }
     for text in &page.texts {
@@ -218,7 +266,8 @@ fn long_texts_shrink_and_stay_apart() {
     for words in [1, 12, 300] {
         let long = vec!["consistency"; words].join(" ");
         let replaced = ["Today", "That is all.", "one replica", "all six", "How many"];
-        let text = replaced.iter().fold(LECTURE.to_string(), |text, words| text.replace(words, &long));
+        let text =
+            replaced.iter().fold(LECTURE.to_string(), |text, words| text.replace(words, &long));
         pages_of(&lecture(&text), Some(SITE)).iter().for_each(assert_tidy);
     }
 }
@@ -227,13 +276,17 @@ fn long_texts_shrink_and_stay_apart() {
 fn a_built_in_lesson_has_large_text_and_links_to_its_steps() {
     let lesson = &(find("quorum").unwrap().lessons)()[1];
     let pages = pages_of(lesson, Some(SITE));
-    let questions = lesson.reading_order().iter().filter(|(_, step)| !step.prompt().is_empty()).count();
+    let questions =
+        lesson.reading_order().iter().filter(|(_, step)| !step.prompt().is_empty()).count();
     assert_eq!(pages.len(), slides::deck(lesson).len() + questions);
     for page in &pages {
         assert_tidy(page);
         assert!(page.texts.iter().all(|text| text.size >= 22.0 || matches!(text.role, Role::LiveLink | Role::Number)));
         for link in page.picture.iter().map(|_| links_of(page).remove(0)) {
-            assert!(link.starts_with(&format!("{SITE}?present#/quorum?v=1&lesson={}.", lesson.slug)), "{link}");
+            assert!(
+                link.starts_with(&format!("{SITE}?present#/quorum?v=1&lesson={}.", lesson.slug)),
+                "{link}"
+            );
         }
     }
 }
@@ -246,13 +299,18 @@ fn line_breaks_nested_bullets_and_a_subtitle_stay() {
     let pages = pages_of(&lecture(text), None);
     let body = |page: &Page<Visual>| {
         let body = page.texts.iter().find(|text| text.role == Role::Body).unwrap();
-        let words = |it: &Paragraph| it.spans.iter().map(|span| span.text.as_str()).collect::<String>();
+        let words =
+            |it: &Paragraph| it.spans.iter().map(|span| span.text.as_str()).collect::<String>();
         body.paragraphs.iter().map(|it| (it.kind, it.indents, words(it))).collect::<Vec<_>>()
     };
     assert!(pages[0].layout == Layout::Title);
     assert_eq!(body(&pages[0]), [(Prose, 0, "Room 101".into())]);
-    let lines = [(Prose, 0, "One"), (NextLine, 0, "Two"), (Bullet, 1, "Run: it"), (Bullet, 2, "Twice")];
-    assert_eq!(body(&pages[1]), lines.map(|(kind, indents, words)| (kind, indents, words.to_string())));
+    let lines =
+        [(Prose, 0, "One"), (NextLine, 0, "Two"), (Bullet, 1, "Run: it"), (Bullet, 2, "Twice")];
+    assert_eq!(
+        body(&pages[1]),
+        lines.map(|(kind, indents, words)| (kind, indents, words.to_string()))
+    );
 }
 
 #[test]

@@ -43,7 +43,10 @@ impl Span {
 
     /// Only the words, if the address is too long.
     pub fn link(text: &str, address: &str) -> Span {
-        Span { link: Some(as_uri(address)).filter(|uri| uri.len() <= MOST_LINK_BYTES), ..Span::plain(text) }
+        Span {
+            link: Some(as_uri(address)).filter(|uri| uri.len() <= MOST_LINK_BYTES),
+            ..Span::plain(text)
+        }
     }
 
     fn width(&self, part: &str, size: f32, face: Face) -> f32 {
@@ -52,14 +55,17 @@ impl Span {
     }
 }
 
-/// Percent-encodes what a URI must not contain. A browser would do that itself, but a package's links must be valid.
+/// Percent-encodes what a URI must not contain. A browser would do that itself, but a package's
+/// links must be valid.
 fn as_uri(address: &str) -> String {
     let bytes = address.as_bytes();
     let host_end = end_of_host(address);
     let mut uri = String::new();
     for (index, &byte) in bytes.iter().enumerate() {
         let is_allowed = match byte {
-            b'%' => bytes.get(index + 1..index + 3).is_some_and(|digits| digits.iter().all(u8::is_ascii_hexdigit)),
+            b'%' => bytes
+                .get(index + 1..index + 3)
+                .is_some_and(|digits| digits.iter().all(u8::is_ascii_hexdigit)),
             // They enclose an IPv6 address (RFC 3986, section 3.2.2).
             b'[' | b']' => index < host_end,
             b'#' => !uri.contains('#'),
@@ -94,7 +100,8 @@ pub enum Kind {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Paragraph {
     pub kind: Kind,
-    /// How many times the text is indented by `LIST_INDENT`. An item's bullet or number stands in the last of them.
+    /// How many times the text is indented by `LIST_INDENT`. An item's bullet or number stands in
+    /// the last of them.
     pub indents: usize,
     pub spans: Vec<Span>,
 }
@@ -115,15 +122,22 @@ impl Paragraph {
         for piece in pieces(text) {
             let span = match piece {
                 Piece::Begin(changed) | Piece::End(changed) => {
-                    let flag = if changed == InlineStyle::Strong { &mut style.is_bold } else { &mut style.is_italic };
+                    let flag = if changed == InlineStyle::Strong {
+                        &mut style.is_bold
+                    } else {
+                        &mut style.is_italic
+                    };
                     *flag = !*flag;
                     continue;
                 }
                 Piece::Code(code) => Span::code(code),
-                Piece::Link(words, address) if !address.starts_with('#') => Span::link(words, address),
-                Piece::Plain(words) | Piece::About(words, _) | Piece::Term(words, _) | Piece::Link(words, _) => {
-                    Span::plain(words)
+                Piece::Link(words, address) if !address.starts_with('#') => {
+                    Span::link(words, address)
                 }
+                Piece::Plain(words)
+                | Piece::About(words, _)
+                | Piece::Term(words, _)
+                | Piece::Link(words, _) => Span::plain(words),
                 Piece::Readout(name, _) => Span::plain(&["{", name, "}"].concat()),
             };
             if !span.text.is_empty() {
@@ -144,7 +158,11 @@ impl Paragraph {
         for span in self.spans {
             for (index, text) in span.text.split(LINE_BREAK).enumerate() {
                 if index > 0 {
-                    let next = Paragraph { kind: Kind::NextLine, indents: self.indents, spans: Vec::new() };
+                    let next = Paragraph {
+                        kind: Kind::NextLine,
+                        indents: self.indents,
+                        spans: Vec::new(),
+                    };
                     lines.push(std::mem::replace(&mut line, next));
                 }
                 line.spans.push(Span { text: text.into(), ..span.clone() });
@@ -167,7 +185,8 @@ impl Paragraph {
         self.lines(room, size, face) as f32 * LINE_HEIGHT * size
     }
 
-    /// An estimate that errs upwards, because the fonts are those of the computer that shows the slide.
+    /// An estimate that errs upwards, because the fonts are those of the computer that shows the
+    /// slide.
     fn lines(&self, room: f32, size: f32, face: Face) -> usize {
         let room = (room - self.indents as f32 * LIST_INDENT * size).max(size);
         let mut lines = 1;
@@ -190,7 +209,8 @@ impl Paragraph {
 /// The height of paragraphs that wrap at the width `room`.
 pub fn height(paragraphs: &[Paragraph], room: f32, size: f32, face: Face) -> f32 {
     let text: f32 = paragraphs.iter().map(|paragraph| paragraph.height(room, size, face)).sum();
-    let gaps = paragraphs.iter().skip(1).filter(|paragraph| paragraph.kind != Kind::NextLine).count();
+    let gaps =
+        paragraphs.iter().skip(1).filter(|paragraph| paragraph.kind != Kind::NextLine).count();
     text + gaps as f32 * PARAGRAPH_GAP * size
 }
 
@@ -199,12 +219,17 @@ pub fn paragraphs_of(block: &Block) -> Vec<Paragraph> {
     match block {
         Block::Paragraph(text) => Paragraph::marked_up(text).split_at_line_breaks(),
         Block::List(list) => list.items.iter().flat_map(paragraphs_of_item).collect(),
-        Block::Table(rows) => rows.iter().map(|cells| Paragraph::marked_up(&cells.join(" | "))).collect(),
+        Block::Table(rows) => {
+            rows.iter().map(|cells| Paragraph::marked_up(&cells.join(" | "))).collect()
+        }
         Block::Code(lines) => {
             let kind = |index| if index == 0 { Kind::Prose } else { Kind::NextLine };
             let lines = lines.iter().enumerate();
             lines
-                .map(|(index, line)| Paragraph { kind: kind(index), ..Paragraph::of([Span::code(line.text)]) })
+                .map(|(index, line)| Paragraph {
+                    kind: kind(index),
+                    ..Paragraph::of([Span::code(line.text)])
+                })
                 .collect()
         }
     }
@@ -212,5 +237,6 @@ pub fn paragraphs_of(block: &Block) -> Vec<Paragraph> {
 
 fn paragraphs_of_item(item: &Item) -> Vec<Paragraph> {
     let kind = item.number.map_or(Kind::Bullet, Kind::Numbered);
-    Paragraph { kind, indents: item.depth + 1, ..Paragraph::marked_up(&item.text) }.split_at_line_breaks()
+    Paragraph { kind, indents: item.depth + 1, ..Paragraph::marked_up(&item.text) }
+        .split_at_line_breaks()
 }

@@ -1,4 +1,5 @@
-//! The page on how the models are checked. Its counts are those that the topics' tests have written.
+//! The page on how the models are checked. Its counts are those that the topics' tests have
+//! written.
 
 use super::{categories, footer, header};
 use crate::explainers::REGISTRY;
@@ -8,21 +9,35 @@ use explainer::Meta;
 
 pub const TITLE: &str = "How the models are checked · Moving Parts";
 const HEADING: &str = "How the models are checked";
-pub const CLAIM: &str = "A picture can be convincing and wrong. So we put the same questions to our models and to \
-                         the real systems.";
+pub const CLAIM: &str = "A picture can be convincing and wrong. So we put the same questions to \
+                         our models and to the real systems.";
 
 const METHOD: [(&str, &str); 3] = [
-    ("Record", "A script starts the real program, sends it inputs made from a random seed, and stores its answers."),
-    ("Replay", "A test gives the same inputs to the model that draws the pictures, and fails if an answer differs."),
-    ("Count", "The test writes down how many answers it has compared. This page shows those counts."),
+    (
+        "Record",
+        "A script starts the real program, sends it inputs made from a random seed, and stores \
+         its answers.",
+    ),
+    (
+        "Replay",
+        "A test gives the same inputs to the model that draws the pictures, and fails if an \
+         answer differs.",
+    ),
+    (
+        "Count",
+        "The test writes down how many answers it has compared. This page shows those counts.",
+    ),
 ];
 
-const LIMITS: &str = "Where no program can be run, a model is compared with published results or with theory, and \
-    where chance plays a part, within a tolerance. The counts have different units, so they cannot be added up. They \
-    cover only what each line names: every article ends with the ways in which its model is simpler.";
+const LIMITS: &str = "Where no program can be run, a model is compared with published results or \
+                      with theory, and where chance plays a part, within a tolerance. The counts \
+                      have different units, so they cannot be added up. They cover only what each \
+                      line names: every article ends with the ways in which its model is simpler.";
 
 pub fn write(repository: &str) -> String {
-    let step = |(title, text)| tag("li").class("card").child(tag("b").text(title)).child(tag("p").text(text));
+    let step = |(title, text)| {
+        tag("li").class("card").child(tag("b").text(title)).child(tag("p").text(text))
+    };
     let compared = REGISTRY.iter().filter(|entry| !entry.meta.agreements().is_empty()).count();
     let extent = format!("{compared} of the {} topics have such comparisons. ", REGISTRY.len());
     let again = tag("p")
@@ -36,7 +51,9 @@ pub fn write(repository: &str) -> String {
         again,
     ]);
     let categories = categories().into_iter().map(|(category, topics)| {
-        tag("section").child(tag("h2").text(category.title())).children(topics.into_iter().map(comparisons))
+        tag("section")
+            .child(tag("h2").text(category.title()))
+            .children(topics.into_iter().map(comparisons))
     });
     written_page(
         CHECKED,

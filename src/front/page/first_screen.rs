@@ -1,4 +1,5 @@
-//! The name, one way to start, and one large figure. Its six tiles are radio buttons, so they swap it without scripts.
+//! The name, one way to start, and one large figure. Its six tiles are radio buttons, so they swap
+//! it without scripts.
 
 use super::{COURSES, SENTENCE, frame, play_button, section_link, stills};
 use crate::article::Pictures;
@@ -11,7 +12,10 @@ use explainer::words::count;
 
 pub fn write(first_course: Option<&OurCourse>, pictures: &mut Pictures) -> Html {
     let name = [tag("h1").attr("tabindex", "-1").text("Moving Parts"), tag("p").text(SENTENCE)];
-    let figures = HEADLINES.iter().enumerate().map(|(index, headline)| figure(headline, index == 0, pictures));
+    let figures = HEADLINES
+        .iter()
+        .enumerate()
+        .map(|(index, headline)| figure(headline, index == 0, pictures));
     let tiles = HEADLINES.iter().enumerate().map(|(index, headline)| tile(headline, index == 0));
     div("first-screen").children([
         div("site-name").children(name),
@@ -24,22 +28,32 @@ pub fn write(first_course: Option<&OurCourse>, pictures: &mut Pictures) -> Html 
 /// Leads to the course's path. Once the program runs, it opens the reader's next lesson instead.
 fn start(ours: &OurCourse) -> Html {
     let way = section_link(FRONT, COURSES).class("go-on").attr("data-course", ours.name);
-    let about = format!("{}, for complete beginners", count(ours.course.items().count(), "short lesson"));
+    let about =
+        format!("{}, for complete beginners", count(ours.course.items().count(), "short lesson"));
     let label = tag("span").text("Start with the first hour");
     fragment().child(way.child(label).child(icon(ARROW))).child(tag("p").text(&about))
 }
 
 /// The first still is a part of the page, so that it does not wait behind the program.
-fn figure(Headline { name, figure, about, presses }: &Headline, is_first: bool, pictures: &mut Pictures) -> Html {
+fn figure(
+    Headline { name, figure, about, presses }: &Headline,
+    is_first: bool,
+    pictures: &mut Pictures,
+) -> Html {
     let (scenes, description) = stills(figure);
     let still = match is_first {
         true => div("by-window").children(scenes.iter().map(|scene| drawing(scene, &description))),
         false => pictures.add(&["front/", figure.topic].concat(), scenes, &description),
     };
-    let read = link(&address::article(figure.topic)).class("to-read").label(&["Read: ", name].concat());
+    let read =
+        link(&address::article(figure.topic)).class("to-read").label(&["Read: ", name].concat());
     let bar = div("headline-bar")
         .children(presses.first().map(|(label, _)| button("press needs-program").text(label)))
-        .children([tag("p").text(about), read.text("Read").child(tag("span").text(": ").text(name)), play_button()]);
+        .children([
+            tag("p").text(about),
+            read.text("Read").child(tag("span").text(": ").text(name)),
+            play_button(),
+        ]);
     div("headline").child(frame(still)).child(bar)
 }
 

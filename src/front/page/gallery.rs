@@ -21,15 +21,28 @@ pub fn categories() -> BTreeMap<Category, Vec<&'static Meta>> {
 pub fn write(pictures: &mut Pictures) -> Html {
     for topic in TOPICS {
         let (sheet, _) = thumbnails::of_topic(topic.entry, topic.listing.thumbnail);
-        pictures.files.push((address::topic_thumbnail(topic.entry.meta.slug), svg_in_both_themes(&sheet)));
+        pictures
+            .files
+            .push((address::topic_thumbnail(topic.entry.meta.slug), svg_in_both_themes(&sheet)));
     }
     let category = |(category, topics): (Category, Vec<&Meta>)| {
-        let head = tag("div").child(tag("h3").text(category.title())).child(tag("p").text(category.about()));
-        div("shelf").child(head).child(tag("ul").class("bare").children(topics.into_iter().map(exhibit)))
+        let head = tag("div")
+            .child(tag("h3").text(category.title()))
+            .child(tag("p").text(category.about()));
+        div("shelf")
+            .child(head)
+            .child(tag("ul").class("bare").children(topics.into_iter().map(exhibit)))
     };
-    let categories = categories().into_iter().filter(|(category, _)| *category != Category::Workshop).map(category);
-    section(ALL_TOPICS, "Pick something to take apart", "Each picture is the real algorithm, running in your browser.")
-        .child(div("shelves").children(categories))
+    let categories = categories()
+        .into_iter()
+        .filter(|(category, _)| *category != Category::Workshop)
+        .map(category);
+    section(
+        ALL_TOPICS,
+        "Pick something to take apart",
+        "Each picture is the real algorithm, running in your browser.",
+    )
+    .child(div("shelves").children(categories))
 }
 
 /// The last shelf has tools, and a section of its own.

@@ -1,4 +1,5 @@
-//! The system that grows: the picture of `scale-out`, and a slider that stops wherever a new part is needed.
+//! The system that grows: the picture of `scale-out`, and a slider that stops wherever a new part
+//! is needed.
 
 use super::{frame, play_button, section, stills, title_of};
 use crate::article::Pictures;
@@ -14,8 +15,10 @@ use std::collections::BTreeSet;
 
 pub fn write(pictures: &mut Pictures) -> Html {
     let (scenes, description) = stills(&GROWTH);
-    let doors = div("door-place").child(div("by-window").children(scenes.iter().map(|it| doors::over(it, title_of))));
-    let picture = frame(pictures.add(&["front/", GROWTH.topic].concat(), scenes, &description)).child(doors);
+    let doors = div("door-place")
+        .child(div("by-window").children(scenes.iter().map(|it| doors::over(it, title_of))));
+    let picture =
+        frame(pictures.add(&["front/", GROWTH.topic].concat(), scenes, &description)).child(doors);
 
     let first = GROWTH.link().parts.first().and_then(|(_, users)| users.parse().ok()).unwrap_or(1);
     let world = world_of(first);
@@ -26,7 +29,8 @@ pub fn write(pictures: &mut Pictures) -> Html {
 
     let about = "Drag from one user to a hundred million. Each part opens its topic.";
     let bar = div("growth-bar").children([slider(&stops, first), reasons, play_button()]);
-    section("growth", "What does a system need as it grows?", about).child(div("growth card").children([picture, bar]))
+    section("growth", "What does a system need as it grows?", about)
+        .child(div("growth card").children([picture, bar]))
 }
 
 fn slider(stops: &BTreeSet<u32>, first: u32) -> Html {
@@ -34,7 +38,9 @@ fn slider(stops: &BTreeSet<u32>, first: u32) -> Html {
     div("control needs-program").children([
         tag("label").attr("for", "users").text("Daily users"),
         tag("b").class("value").text(&abbreviated(first)),
-        input.attr("max", &(stops.len() - 1).to_string()).attr("value", &stops.range(..first).count().to_string()),
+        input
+            .attr("max", &(stops.len() - 1).to_string())
+            .attr("value", &stops.range(..first).count().to_string()),
     ])
 }
 
@@ -42,11 +48,15 @@ fn slider(stops: &BTreeSet<u32>, first: u32) -> Html {
 fn reason(users: u32) -> Html {
     let world = world_of(users);
     let behind_newest = TOPICS.iter().filter_map(|topic| {
-        let (_, label) = topic.listing.map_link.filter(|(component, _)| world.newest == Some(*component))?;
+        let (_, label) =
+            topic.listing.map_link.filter(|(component, _)| world.newest == Some(*component))?;
         Some(link(&address::article(topic.entry.meta.slug)).class("to-read").text(label))
     });
     let explore = link(&format!("#/{}?users={users}", GROWTH.topic)).class("to-read needs-program");
-    let words = world.events.last().map(|it| tag("p").child(tag("b").text(&it.head)).text(" ").text(&it.text));
+    let words = world
+        .events
+        .last()
+        .map(|it| tag("p").child(tag("b").text(&it.head)).text(" ").text(&it.text));
     div("reason")
         .attr("data-users", &users.to_string())
         .children(words)

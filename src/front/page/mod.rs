@@ -1,4 +1,5 @@
-//! Writes the front page as HTML. Only the build runs this; `web::screens::front` brings it to life.
+//! Writes the front page as HTML. Only the build runs this; `web::screens::front` brings it to
+//! life.
 
 pub mod checked;
 mod first_screen;
@@ -29,15 +30,21 @@ const MENU: &str = "M4 6h16M4 12h16M4 18h16";
 /// The lesson with which teachers try presenting.
 const SAMPLE_LESSON: &str = "#/hash-ring?lesson=shop.1";
 
-/// The page between its `address::MARKS`. Its stills and the topics' thumbnails go to `pictures`. `repository`
-/// may be empty.
+/// The page between its `address::MARKS`. Its stills and the topics' thumbnails go to `pictures`.
+/// `repository` may be empty.
 pub fn write(courses: &[OurCourse], repository: &str, pictures: &mut Pictures) -> String {
-    let about =
-        format!("Our {} put the lessons in order, and remember where you stopped.", count(courses.len(), "course"));
+    let about = format!(
+        "Our {} put the lessons in order, and remember where you stopped.",
+        count(courses.len(), "course")
+    );
     let main = main_of(FRONT).children([
         first_screen::write(courses.first(), pictures),
         gallery::write(pictures),
-        section(COURSES, "Or follow a path", &about).child(paths(courses, &Progress::default(), thumbnail)),
+        section(COURSES, "Or follow a path", &about).child(paths(
+            courses,
+            &Progress::default(),
+            thumbnail,
+        )),
         growth::write(pictures),
         gallery::workshop(),
         own_data(),
@@ -55,7 +62,10 @@ pub fn write(courses: &[OurCourse], repository: &str, pictures: &mut Pictures) -
 
 fn section(place: &str, title: &str, about: &str) -> Html {
     let head = [tag("h2").text(title), tag("p").class("section-about").text(about)];
-    tag("section").class(&["home-", place].concat()).attr("id", &address::id(FRONT, place)).children(head)
+    tag("section")
+        .class(&["home-", place].concat())
+        .attr("id", &address::id(FRONT, place))
+        .children(head)
 }
 
 /// A link from a page to a section of the front page.
@@ -73,30 +83,49 @@ fn header(page: &str) -> Html {
         link("#/design").class("needs-program").text("Build a design"),
         section_link(page, TEACHERS).text("For teachers"),
     ];
-    let menu = [tag("summary").label("Menu").child(icon(MENU)), div("menu-list").children(links.clone())];
+    let menu =
+        [tag("summary").label("Menu").child(icon(MENU)), div("menu-list").children(links.clone())];
     let row = tag("nav").label("This site").children(links);
-    tag("header").children([skip_link(page), logo(), row, search_field(), tag("details").class("menu").children(menu)])
+    tag("header").children([
+        skip_link(page),
+        logo(),
+        row,
+        search_field(),
+        tag("details").class("menu").children(menu),
+    ])
 }
 
 fn footer(repository: &str) -> Html {
     let source = (!repository.is_empty()).then(|| link(repository).text("Source code"));
     tag("footer")
-        .children([tag("keep-offline"), logo(), link(&address::article(CHECKED)).text("How the models are checked")])
+        .children([
+            tag("keep-offline"),
+            logo(),
+            link(&address::article(CHECKED)).text("How the models are checked"),
+        ])
         .children(source)
-        .children([link("licences.txt").text("MIT or Apache 2.0"), tag("span").text("No account, no tracking")])
+        .children([
+            link("licences.txt").text("MIT or Apache 2.0"),
+            tag("span").text("No account, no tracking"),
+        ])
         .child(tag("span").text(concat!("Version ", env!("CARGO_PKG_VERSION"))))
 }
 
 fn own_data() -> Html {
-    let about = "Paste what your own system printed, anywhere on this site. It never leaves your browser.";
+    let about =
+        "Paste what your own system printed, anywhere on this site. It never leaves your browser.";
     let examples = [
         ("curl -I", "Why was this page not cached?"),
         ("dig", "Why does this name not resolve?"),
         ("access.log", "Whom would a rate limit refuse?"),
     ];
-    let example = |(input, question)| tag("li").child(tag("code").text(input)).child(tag("span").text(question));
+    let example = |(input, question)| {
+        tag("li").child(tag("code").text(input)).child(tag("span").text(question))
+    };
     let open = button("to-data needs-program").text("Paste text or choose a file");
-    let place = div("drop-place").child(tag("ul").class("bare").children(examples.map(example))).child(open);
+    let place = div("drop-place")
+        .child(tag("ul").class("bare").children(examples.map(example)))
+        .child(open);
     section("data", "Or bring your own", about).child(place)
 }
 
@@ -122,7 +151,8 @@ fn for_teachers() -> Html {
         offer(
             "M5 3h14v18H5zM9 12l2 2 4-5",
             "Exams and homework",
-            "Each student gets other numbers: on paper, as homework that marks itself, or in Moodle and Canvas.",
+            "Each student gets other numbers: on paper, as homework that marks itself, or in \
+             Moodle and Canvas.",
             ways().child(link(&["#/", practice::url::EXAM].concat()).text("Make an exam")),
         ),
         offer(
@@ -138,11 +168,18 @@ fn for_teachers() -> Html {
 
 fn ready_lecture() -> Html {
     let slides = Writing::new(READY_LECTURE.into()).steps().len();
-    let about =
-        format!("A ready lecture of 50 minutes: {slides} slides, with questions for the room and notes for you.");
-    let ways = [button("primary present-ready").text("Present it"), button("change-ready").text("Change it")];
+    let about = format!(
+        "A ready lecture of 50 minutes: {slides} slides, with questions for the room and notes \
+         for you."
+    );
+    let ways = [
+        button("primary present-ready").text("Present it"),
+        button("change-ready").text("Change it"),
+    ];
     let words = [tag("h3").text(learning::title_of(READY_LECTURE)), tag("p").text(&about)];
-    let pictures = HEADLINES.iter().map(|headline| thumbnail(&address::topic_thumbnail(headline.figure.topic)));
+    let pictures = HEADLINES
+        .iter()
+        .map(|headline| thumbnail(&address::topic_thumbnail(headline.figure.topic)));
     div("ready-lecture").children([
         div("ready-words").children(words).child(div("row needs-program").children(ways)),
         div("ready-pictures").children(pictures),

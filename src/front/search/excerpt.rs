@@ -1,5 +1,6 @@
-//! Finds the sentence that a result matched. The index has only stems, so the sentence comes from the bundle of the
-//! topic's lessons. That is read by its headings, which spares the page the lesson parser and the topic's module.
+//! Finds the sentence that a result matched. The index has only stems, so the sentence comes from
+//! the bundle of the topic's lessons. That is read by its headings, which spares the page the
+//! lesson parser and the topic's module.
 
 use super::ranking::Term;
 use super::results::highest;
@@ -19,7 +20,10 @@ pub fn sentence(hit: &Hit, terms: &[Term], bundle: &str) -> Option<String> {
     let score = |sentence: &String| {
         let stems = stems(sentence);
         let is_in_sentence = |(stem, _): &(&str, f64)| stems.iter().any(|it| it == stem);
-        terms.iter().filter_map(|term| Some(term.weight * term.variants().find(is_in_sentence)?.1)).sum()
+        terms
+            .iter()
+            .filter_map(|term| Some(term.weight * term.variants().find(is_in_sentence)?.1))
+            .sum()
     };
     let (best, _) = highest(all.iter().map(score))?;
     Some(all.swap_remove(best))
@@ -29,7 +33,9 @@ pub fn sentence(hit: &Hit, terms: &[Term], bundle: &str) -> Option<String> {
 fn sections<'a>(hit: &Hit, bundle: &'a str) -> Option<Vec<&'a str>> {
     let passage = hit.passage?;
     let lesson = link::parse(hit.page.link).0.lesson.map(|(slug, _)| slug);
-    let is_source = |name: &str| lesson.as_deref().map_or(name == QUESTIONS_FILE, |slug| slug_of(name) == Some(slug));
+    let is_source = |name: &str| {
+        lesson.as_deref().map_or(name == QUESTIONS_FILE, |slug| slug_of(name) == Some(slug))
+    };
     let (_, file) = files_in(bundle).find(|(name, _)| is_source(name))?;
     let is_wanted = |heading: &str| match passage.place {
         Place::Names => false,
@@ -46,11 +52,17 @@ fn sentences_in(markdown: &str) -> Vec<String> {
     let mut all = Vec::new();
     for block in blocks(markdown) {
         match block {
-            Block::Paragraph(text) if !MARKS.iter().any(|mark| text.starts_with(mark)) => all.extend(split(&text)),
+            Block::Paragraph(text) if !MARKS.iter().any(|mark| text.starts_with(mark)) => {
+                all.extend(split(&text))
+            }
             Block::Table(rows) => {
                 for row in rows.iter().skip(1) {
                     let [subject, .., text] = row[..] else { continue };
-                    all.extend(split(text).iter().map(|sentence| [&plain(subject), ": ", sentence].concat()));
+                    all.extend(
+                        split(text)
+                            .iter()
+                            .map(|sentence| [&plain(subject), ": ", sentence].concat()),
+                    );
                 }
             }
             _ => {}
@@ -79,7 +91,10 @@ fn split(paragraph: &str) -> Vec<String> {
 /// Unlike `prose::plain`, this leaves out the addresses of links.
 fn plain(text: &str) -> String {
     let words = |piece| match piece {
-        Piece::Plain(words) | Piece::About(words, _) | Piece::Link(words, _) | Piece::Term(words, _) => words,
+        Piece::Plain(words)
+        | Piece::About(words, _)
+        | Piece::Link(words, _)
+        | Piece::Term(words, _) => words,
         Piece::Code(words) => words,
         Piece::Readout(..) => "{}",
         Piece::Begin(_) | Piece::End(_) => "",

@@ -1,4 +1,5 @@
-//! Finds topics, lessons, Explore's questions, courses, settings and errors for a query in a reader's own words.
+//! Finds topics, lessons, Explore's questions, courses, settings and errors for a query in a
+//! reader's own words.
 
 mod excerpt;
 mod query;
@@ -38,7 +39,8 @@ pub enum Kind {
 }
 
 impl Kind {
-    const ALL: [Kind; 6] = [Kind::Topic, Kind::Lesson, Kind::Question, Kind::Other, Kind::Setting, Kind::Error];
+    const ALL: [Kind; 6] =
+        [Kind::Topic, Kind::Lesson, Kind::Question, Kind::Other, Kind::Setting, Kind::Error];
 
     /// The first field of a page's record.
     pub fn key(self) -> &'static str {
@@ -79,7 +81,8 @@ impl Place {
     }
 
     fn read(key: &str) -> Option<Place> {
-        let mut named = [Place::Names, Place::Summary, Place::RealSystems, Place::Question].into_iter();
+        let mut named =
+            [Place::Names, Place::Summary, Place::RealSystems, Place::Question].into_iter();
         key.parse().ok().map(Place::Step).or_else(|| named.find(|place| place.key() == key))
     }
 }
@@ -101,9 +104,11 @@ pub struct Page<'a> {
 struct Passage<'a> {
     place: Place,
     title: &'a str,
-    /// The name of the written page that has it. Empty for a course, and for a step that the article skips.
+    /// The name of the written page that has it. Empty for a course, and for a step that the
+    /// article skips.
     written: &'a str,
-    /// The stems of titles and search terms, in their order. `heading` and `text` have each stem once.
+    /// The stems of titles and search terms, in their order. `heading` and `text` have each stem
+    /// once.
     names: &'a str,
     heading: &'a str,
     text: &'a str,
@@ -120,7 +125,8 @@ pub struct Index<'a> {
 pub struct Found<'a> {
     /// The best comes first.
     pub hits: Vec<Hit<'a>>,
-    /// The words of the query that the first hit's topic does not have. Empty if that hit is an error or a setting.
+    /// The words of the query that the first hit's topic does not have. Empty if that hit is an
+    /// error or a setting.
     pub missing_words: Vec<String>,
     query: Query<'a>,
 }
@@ -163,13 +169,16 @@ impl<'a> Hit<'a> {
 
     /// The place of the answer: in an article, if that has it.
     pub fn address(&self) -> String {
-        let page = self.passage.or(self.page.passages.first()).map_or("", |passage| passage.written);
+        let page =
+            self.passage.or(self.page.passages.first()).map_or("", |passage| passage.written);
         if self.place() == Place::RealSystems {
             return address::on_page(page, &address::real_systems(page));
         }
         match (page, link::parse(&self.link()).0.lesson) {
             ("", _) => self.link(),
-            (page, Some((lesson, number))) => address::on_page(page, &address::step_name(&lesson, number - 1)),
+            (page, Some((lesson, number))) => {
+                address::on_page(page, &address::step_name(&lesson, number - 1))
+            }
             (page, None) => address::article(page),
         }
     }
@@ -177,7 +186,9 @@ impl<'a> Hit<'a> {
     /// The line under the title.
     pub fn about(&self) -> String {
         let heading = self.passage.map(|passage| passage.title).filter(|title| !title.is_empty());
-        heading.map_or(self.page.about.into(), |heading| format!("{}, at “{heading}”", self.page.about))
+        heading.map_or(self.page.about.into(), |heading| {
+            format!("{}, at “{heading}”", self.page.about)
+        })
     }
 }
 
@@ -194,11 +205,21 @@ pub fn read(file: &str) -> Option<Index<'_>> {
                     topics.push(topic);
                 }
                 let topic_number = topics.iter().position(|known| *known == topic)?;
-                pages.push(Page { kind, link, title, about, topic, topic_number, passages: Vec::new(), phrases });
+                pages.push(Page {
+                    kind,
+                    link,
+                    title,
+                    about,
+                    topic,
+                    topic_number,
+                    passages: Vec::new(),
+                    phrases,
+                });
             }
             (None, [FEATURED_RECORD, slugs @ ..]) => featured = slugs.to_vec(),
             (None, &[place, title, written, names, heading, text]) => {
-                let passage = Passage { place: Place::read(place)?, title, written, names, heading, text };
+                let passage =
+                    Passage { place: Place::read(place)?, title, written, names, heading, text };
                 pages.last_mut()?.passages.push(passage);
             }
             _ => return None,
@@ -209,8 +230,8 @@ pub fn read(file: &str) -> Option<Index<'_>> {
     Some(Index { pages, is_featured, ranker })
 }
 
-/// The errors that a query quotes come first. Settings come next if the query is spelt as in a configuration, and last
-/// if it has plain words.
+/// The errors that a query quotes come first. Settings come next if the query is spelt as in a
+/// configuration, and last if it has plain words.
 pub fn search<'a>(index: &'a Index<'a>, text: &str) -> Found<'a> {
     let query = Query::read(text, &index.ranker);
     let mut hits = errors(index, text);
@@ -220,8 +241,12 @@ pub fn search<'a>(index: &'a Index<'a>, text: &str) -> Found<'a> {
     }
     hits.extend(results::ranked(index, &query).into_iter().chain(settings));
     results::offer_topic(index, &mut hits);
-    let first = hits.first().map(|hit| hit.page).filter(|page| !matches!(page.kind, Kind::Error | Kind::Setting));
-    let missing_words = first.map(|page| query.missing_in(page.topic_number, &index.ranker)).unwrap_or_default();
+    let first = hits
+        .first()
+        .map(|hit| hit.page)
+        .filter(|page| !matches!(page.kind, Kind::Error | Kind::Setting));
+    let missing_words =
+        first.map(|page| query.missing_in(page.topic_number, &index.ranker)).unwrap_or_default();
     Found { hits, missing_words, query }
 }
 
@@ -230,17 +255,24 @@ fn errors<'a>(index: &'a Index<'a>, query: &str) -> Vec<Hit<'a>> {
     let typed = normalised(query);
     let is_quoted = |phrase| message.has(phrase) || is_name(&typed, phrase);
     let errors = index.pages.iter().filter(|page| page.kind == Kind::Error);
-    errors.filter(|error| error.phrases.split(" | ").any(is_quoted)).take(MOST_ERRORS).map(Hit::whole).collect()
+    errors
+        .filter(|error| error.phrases.split(" | ").any(is_quoted))
+        .take(MOST_ERRORS)
+        .map(Hit::whole)
+        .collect()
 }
 
 /// Whether a normalised query is a whole phrase, or the beginning of an exception's name.
 fn is_name(typed: &str, phrase: &str) -> bool {
     let name = normalised(phrase);
-    typed == name || typed.len() >= SHORTEST_ERROR_PREFIX && !phrase.contains(' ') && name.starts_with(typed)
+    typed == name
+        || typed.len() >= SHORTEST_ERROR_PREFIX && !phrase.contains(' ') && name.starts_with(typed)
 }
 
 fn settings<'a>(index: &'a Index<'a>, query: &str) -> Vec<Hit<'a>> {
-    let named = index.pages.iter().filter(|page| page.kind == Kind::Setting && asks_for(query, page.title));
-    let (whole, partial): (Vec<_>, Vec<_>) = named.partition(|setting| setting.title == query.trim());
+    let named =
+        index.pages.iter().filter(|page| page.kind == Kind::Setting && asks_for(query, page.title));
+    let (whole, partial): (Vec<_>, Vec<_>) =
+        named.partition(|setting| setting.title == query.trim());
     whole.into_iter().chain(partial).take(MOST_SETTINGS).map(Hit::whole).collect()
 }

@@ -1,4 +1,5 @@
-//! Reads a query as stems of the index: it completes the last word, corrects typos and splits names in camel case.
+//! Reads a query as stems of the index: it completes the last word, corrects typos and splits names
+//! in camel case.
 
 use super::ranking::{Ranker, Term};
 use super::words::{is_word, split_camel_case, stem, synonyms, words};
@@ -11,7 +12,8 @@ const SHORTEST_CORRECTED: usize = 4;
 /// The stemmer leaves half an ending, as in “replicatio”, of up to this many letters.
 const LONGEST_ENDING: usize = 4;
 
-/// What a completed or corrected word counts, and a number or single letter. A word of the index counts 1.
+/// What a completed or corrected word counts, and a number or single letter. A word of the index
+/// counts 1.
 const GUESS_WEIGHT: f64 = 0.6;
 const SYMBOL_WEIGHT: f64 = 0.3;
 
@@ -48,7 +50,8 @@ impl<'a> Query<'a> {
     /// The words that a topic does not have.
     pub fn missing_in(&self, topic_number: usize, ranker: &Ranker<'a>) -> Vec<String> {
         let known = self.terms.iter().zip(&self.typed).filter(|(term, _)| is_word(term.stem));
-        let elsewhere = known.filter(|(term, _)| !ranker.is_in_topic(term, topic_number)).map(|(_, word)| word);
+        let elsewhere =
+            known.filter(|(term, _)| !ranker.is_in_topic(term, topic_number)).map(|(_, word)| word);
         elsewhere.chain(&self.unknown).cloned().collect()
     }
 }
@@ -67,13 +70,17 @@ fn term<'a>(word: &str, is_last: bool, ranker: &Ranker<'a>) -> Option<Term<'a>> 
     let guess = ranker
         .commonest(&|known| synonyms.iter().any(|synonym| synonym == known))
         .or_else(|| ranker.commonest(&|known| (is_last || is_long) && known.starts_with(&typed)))
-        .or_else(|| ranker.commonest(&|known| is_long && (is_typo(&wanted, known) || is_typo(&typed, known))))
+        .or_else(|| {
+            ranker
+                .commonest(&|known| is_long && (is_typo(&wanted, known) || is_typo(&typed, known)))
+        })
         .or_else(|| ranker.commonest(&|known| is_last && has_half_ending(&typed, known)))?;
     Some(ranker.term(guess, GUESS_WEIGHT))
 }
 
 fn has_half_ending(typed: &str, known: &str) -> bool {
-    known.len() >= SHORTEST_CORRECTED && typed.strip_prefix(known).is_some_and(|end| end.len() <= LONGEST_ENDING)
+    known.len() >= SHORTEST_CORRECTED
+        && typed.strip_prefix(known).is_some_and(|end| end.len() <= LONGEST_ENDING)
 }
 
 /// Whether one letter after the first is wrong, missing or added, or two are swapped.
@@ -85,5 +92,6 @@ fn is_typo(typed: &str, known: &str) -> bool {
     };
     known.len() >= SHORTEST_CORRECTED
         && known.get(..1) == typed.get(..1)
-        && (differs_by_one_letter(known, typed) || typed.len() == known.len() && (1..typed.len()).any(is_swapped_at))
+        && (differs_by_one_letter(known, typed)
+            || typed.len() == known.len() && (1..typed.len()).any(is_swapped_at))
 }

@@ -1,11 +1,12 @@
-//! BM25 (Robertson and Zaragoza, “The Probabilistic Relevance Framework: BM25 and Beyond”, 2009) for documents of three
-//! sizes: passages, the pages that they make up, and whole topics.
+//! BM25 (Robertson and Zaragoza, “The Probabilistic Relevance Framework: BM25 and Beyond”, 2009)
+//! for documents of three sizes: passages, the pages that they make up, and whole topics.
 
 use super::words::synonyms;
 use super::{PHRASE_SEPARATOR, Page};
 use std::collections::BTreeMap;
 
-/// How many occurrences a stem counts as in a passage's names, heading and text. The index has a stem once in each.
+/// How many occurrences a stem counts as in a passage's names, heading and text. The index has a
+/// stem once in each.
 const FIELD_WEIGHTS: [f64; 3] = [4.0, 2.0, 1.0];
 /// What an occurrence of a synonym counts.
 const SYNONYM_WEIGHT: f64 = 0.6;
@@ -37,7 +38,8 @@ pub struct Term<'a> {
 impl<'a> Term<'a> {
     /// The stems that match, each with what it counts.
     pub fn variants(&self) -> impl Iterator<Item = (&'a str, f64)> {
-        std::iter::once((self.stem, 1.0)).chain(self.synonyms.iter().map(|synonym| (*synonym, SYNONYM_WEIGHT)))
+        std::iter::once((self.stem, 1.0))
+            .chain(self.synonyms.iter().map(|synonym| (*synonym, SYNONYM_WEIGHT)))
     }
 }
 
@@ -51,7 +53,12 @@ struct Documents {
 }
 
 impl Documents {
-    fn new(parameters: Parameters, owners: Vec<usize>, count: usize, passage_lengths: &[f64]) -> Documents {
+    fn new(
+        parameters: Parameters,
+        owners: Vec<usize>,
+        count: usize,
+        passage_lengths: &[f64],
+    ) -> Documents {
         let average = passage_lengths.iter().sum::<f64>() / count as f64;
         let mut relative_lengths = vec![0.0; count];
         for (owner, length) in owners.iter().zip(passage_lengths) {
@@ -108,8 +115,12 @@ impl<'a> Ranker<'a> {
         for (index, page) in pages.iter().enumerate() {
             for passage in &page.passages {
                 let mut frequencies = BTreeMap::new();
-                for (field, weight) in [passage.names, passage.heading, passage.text].into_iter().zip(FIELD_WEIGHTS) {
-                    for stem in field.split_ascii_whitespace().filter(|stem| *stem != PHRASE_SEPARATOR) {
+                for (field, weight) in
+                    [passage.names, passage.heading, passage.text].into_iter().zip(FIELD_WEIGHTS)
+                {
+                    for stem in
+                        field.split_ascii_whitespace().filter(|stem| *stem != PHRASE_SEPARATOR)
+                    {
                         frequencies.entry(stem).or_insert(weight);
                     }
                 }
@@ -125,7 +136,12 @@ impl<'a> Ranker<'a> {
             postings,
             topics: Documents::new(TOPIC, topic_of, topic_count, &lengths),
             pages: Documents::new(PAGE, page_of, pages.len(), &lengths),
-            passages: Documents::new(PASSAGE, (0..lengths.len()).collect(), lengths.len(), &lengths),
+            passages: Documents::new(
+                PASSAGE,
+                (0..lengths.len()).collect(),
+                lengths.len(),
+                &lengths,
+            ),
         }
     }
 
@@ -169,7 +185,9 @@ impl<'a> Ranker<'a> {
         let mut words_in_topics = vec![0.0; self.topics.relative_lengths.len()];
         for term in query {
             let in_passages = self.frequencies(term.variants());
-            for (words, frequency) in words_in_topics.iter_mut().zip(self.topics.frequencies(&in_passages)) {
+            for (words, frequency) in
+                words_in_topics.iter_mut().zip(self.topics.frequencies(&in_passages))
+            {
                 if frequency > 0.0 {
                     *words += term.certainty;
                 }

@@ -16,11 +16,14 @@ const PAGE_WEIGHT: f64 = 0.5;
 const PAIR_BONUS: f64 = 2.0;
 /// The factor for a page whose title is the whole query, and for a topic whose slug is.
 const TITLE_BOOST: f64 = 2.0;
-/// The factor for the front page's topics. They have the most thorough articles, and win where several topics fit.
+/// The factor for the front page's topics. They have the most thorough articles, and win where
+/// several topics fit.
 const FEATURED_BOOST: f64 = 1.15;
-/// Each result multiplies its topic's score by this for the next, so that one topic does not fill the list.
+/// Each result multiplies its topic's score by this for the next, so that one topic does not fill
+/// the list.
 const REPEAT_DISCOUNT: f64 = 0.5;
-/// An opening, a recap or a table of real systems touches on much. It is the answer only if it beats each step clearly.
+/// An opening, a recap or a table of real systems touches on much. It is the answer only if it
+/// beats each step clearly.
 const SUMMARY_DISCOUNT: f64 = 0.5;
 
 struct Candidate<'a> {
@@ -43,8 +46,10 @@ pub fn ranked<'a>(index: &'a Index<'a>, query: &Query<'a>) -> Vec<Hit<'a>> {
     let mut hits = Vec::new();
     while hits.len() < MOST_RESULTS {
         let has_named = candidates.iter().any(|it| it.is_named);
-        let score = |it: &Candidate| it.boost * (it.own_score + topic_scores[it.hit.page.topic_number]);
-        let scores = candidates.iter().map(|it| if it.is_named == has_named { score(it) } else { 0.0 });
+        let score =
+            |it: &Candidate| it.boost * (it.own_score + topic_scores[it.hit.page.topic_number]);
+        let scores =
+            candidates.iter().map(|it| if it.is_named == has_named { score(it) } else { 0.0 });
         let Some((best, _)) = highest(scores) else { break };
         let hit = candidates.remove(best).hit;
         topic_scores[hit.page.topic_number] *= REPEAT_DISCOUNT;
@@ -55,12 +60,18 @@ pub fn ranked<'a>(index: &'a Index<'a>, query: &Query<'a>) -> Vec<Hit<'a>> {
 
 /// The first of the highest scores, with its index. `None` if none is positive.
 pub fn highest(scores: impl Iterator<Item = f64>) -> Option<(usize, f64)> {
-    scores.enumerate().filter(|(_, score)| *score > 0.0).reduce(|best, next| if next.1 > best.1 { next } else { best })
+    scores
+        .enumerate()
+        .filter(|(_, score)| *score > 0.0)
+        .reduce(|best, next| if next.1 > best.1 { next } else { best })
 }
 
 /// Adds the article of the first result's topic, if it is missing.
 pub fn offer_topic<'a>(index: &'a Index<'a>, hits: &mut Vec<Hit<'a>>) {
-    let Some(first) = hits.first().map(|hit| hit.page).filter(|page| page.kind != Kind::Other) else { return };
+    let Some(first) = hits.first().map(|hit| hit.page).filter(|page| page.kind != Kind::Other)
+    else {
+        return;
+    };
     let is_article = |page: &Page| page.kind == Kind::Topic && page.topic == first.topic;
     if !hits.iter().any(|hit| is_article(hit.page)) {
         hits.extend(index.pages.iter().find(|page| is_article(page)).map(Hit::whole));
@@ -69,14 +80,16 @@ pub fn offer_topic<'a>(index: &'a Index<'a>, hits: &mut Vec<Hit<'a>>) {
 
 fn candidates<'a>(index: &'a Index<'a>, query: &Query, scores: &Scores) -> Vec<Candidate<'a>> {
     let stems = Vec::from_iter(query.terms.iter().map(|term| term.stem));
-    let word_count = query.terms.iter().map(|term| term.certainty).sum::<f64>() + query.unknown.len() as f64;
+    let word_count =
+        query.terms.iter().map(|term| term.certainty).sum::<f64>() + query.unknown.len() as f64;
     let least_words = f64::min(word_count / 2.0, ENOUGH_WORDS);
     let mut passage_scores = &scores.passages[..];
     let mut candidates = Vec::new();
     for (page, page_score) in index.pages.iter().zip(&scores.pages) {
         let (in_page, later) = passage_scores.split_at(page.passages.len());
         passage_scores = later;
-        // An error's words count for its topic, but the error itself is offered only if the query quotes it.
+        // An error's words count for its topic, but the error itself is offered only if the query
+        // quotes it.
         if page.kind == Kind::Error || scores.words_in_topics[page.topic_number] < least_words {
             continue;
         }
@@ -84,13 +97,20 @@ fn candidates<'a>(index: &'a Index<'a>, query: &Query, scores: &Scores) -> Vec<C
         let phrases = Vec::from_iter(page.passages.iter().flat_map(phrases));
         let is_named = query.unknown.is_empty() && phrases.contains(&stems);
         let is_slug = page.kind == Kind::Topic && words::stems(page.topic) == stems;
-        let title_boost = if is_named && (phrases[0] == stems || is_slug) { TITLE_BOOST } else { 1.0 };
-        let has_pair = |pair: &&[&str]| phrases.iter().any(|phrase| phrase.windows(2).any(|other| other == *pair));
+        let title_boost =
+            if is_named && (phrases[0] == stems || is_slug) { TITLE_BOOST } else { 1.0 };
+        let has_pair = |pair: &&[&str]| {
+            phrases.iter().any(|phrase| phrase.windows(2).any(|other| other == *pair))
+        };
         let pairs = stems.windows(2).filter(has_pair).count();
         candidates.push(Candidate {
             hit: Hit { page, passage: best_passage(page, in_page, &stems) },
             own_score: passage_score + PAGE_WEIGHT * page_score + PAIR_BONUS * pairs as f64,
-            boost: if index.is_featured[page.topic_number] { FEATURED_BOOST * title_boost } else { title_boost },
+            boost: if index.is_featured[page.topic_number] {
+                FEATURED_BOOST * title_boost
+            } else {
+                title_boost
+            },
             is_named,
         });
     }
@@ -102,14 +122,16 @@ fn phrases<'a>(passage: &Passage<'a>) -> impl Iterator<Item = Vec<&'a str>> + us
     passage.names.split(PHRASE_SEPARATOR).map(|phrase| phrase.split_ascii_whitespace().collect())
 }
 
-/// The passage to open. A lesson's title asks for the whole lesson, and a term of the glossary for the step that
-/// teaches it.
+/// The passage to open. A lesson's title asks for the whole lesson, and a term of the glossary for
+/// the step that teaches it.
 fn best_passage<'a>(page: &'a Page<'a>, scores: &[f64], stems: &[&str]) -> Option<&'a Passage<'a>> {
     let (first, others) = page.passages.split_first()?;
     if page.kind == Kind::Lesson && phrases(first).next()? == stems {
         return None;
     }
-    if let Some(named) = others.iter().find(|passage| phrases(passage).any(|phrase| phrase == stems)) {
+    if let Some(named) =
+        others.iter().find(|passage| phrases(passage).any(|phrase| phrase == stems))
+    {
         return Some(named);
     }
     let as_answer = |(passage, score): (&Passage, &f64)| match passage.place {

@@ -4,14 +4,16 @@ use pagefind_stem::{Algorithm, Stemmer};
 
 /// Words that say nothing about a topic.
 const STOP_WORDS: &str = "a able about after also although am an and any anyone are as at be because been being best \
-    better between but by can cannot could did didn difference do does doesn don else even example explain explained \
-    fix for from get gets getting go goes going good had handle happen happens has have having help how i if in into \
-    is isn issue issues it its just may me mean means might must my need needed needs not of on or our please \
-    possible really s seem seems should so solve some something sometimes such t than that the their them then there \
-    these they this those though to tutorial up use used using versus very vs want was way ways we were what when \
-    where whether which while who why will with work works would yet you your";
+     better between but by can cannot could did didn difference do does doesn don else even \
+     example explain explained fix for from get gets getting go goes going good had handle happen \
+     happens has have having help how i if in into is isn issue issues it its just may me mean \
+     means might must my need needed needs not of on or our please possible really s seem seems \
+     should so solve some something sometimes such t than that the their them then there these \
+     they this those though to tutorial up use used using versus very vs want was way ways we \
+     were what when where whether which while who why will with work works would yet you your";
 
-/// Words that people use for one another. The words of one lesson belong under its `Search terms:` instead.
+/// Words that people use for one another. The words of one lesson belong under its `Search terms:`
+/// instead.
 const SYNONYMS: [&str; 17] = [
     "node server machine instance host pod",
     "message record event msg",
@@ -33,8 +35,9 @@ const SYNONYMS: [&str; 17] = [
 ];
 
 /// Each group has plain letters, and then those that they stand for.
-const ACCENTED: &str = "aàáâãäåāăąÀÁÂÃÄÅĀĂĄ cçćčÇĆČ dďđĎĐ eèéêëēėęěÈÉÊËĒĖĘĚ gğĞ iìíîïīıÌÍÎÏĪİ lłľŁĽ nñńňÑŃŇ \
-    oòóôõöøōőÒÓÔÕÖØŌŐ rřŘ sśşšșŚŞŠȘ tţťțŢŤȚ uùúûüūůűÙÚÛÜŪŮŰ yýÿÝŸ zźżžŹŻŽ ssß aeæÆ oeœŒ";
+const ACCENTED: &str = "aàáâãäåāăąÀÁÂÃÄÅĀĂĄ cçćčÇĆČ dďđĎĐ eèéêëēėęěÈÉÊËĒĖĘĚ gğĞ iìíîïīıÌÍÎÏĪİ \
+                        lłľŁĽ nñńňÑŃŇ oòóôõöøōőÒÓÔÕÖØŌŐ rřŘ sśşšșŚŞŠȘ tţťțŢŤȚ uùúûüūůűÙÚÛÜŪŮŰ \
+                        yýÿÝŸ zźżžŹŻŽ ssß aeæÆ oeœŒ";
 const COMBINING_ACCENTS: std::ops::RangeInclusive<char> = '\u{300}'..='\u{36f}';
 
 /// The stem of each word, without stop words: “the caches” and “Caching” become “cach”.
@@ -45,7 +48,8 @@ pub fn stems(text: &str) -> Vec<String> {
 /// The words of a text without accents and stop words, in their own case.
 pub fn words(text: &str) -> Vec<String> {
     let text = without_accents(text);
-    let is_stop_word = |word: &str| STOP_WORDS.split(' ').any(|stop| stop.eq_ignore_ascii_case(word));
+    let is_stop_word =
+        |word: &str| STOP_WORDS.split(' ').any(|stop| stop.eq_ignore_ascii_case(word));
     let all = text.split(|letter: char| !letter.is_ascii_alphanumeric());
     all.filter(|word| !word.is_empty() && !is_stop_word(word)).map(String::from).collect()
 }
@@ -54,14 +58,16 @@ pub fn stem(word: &str) -> String {
     Stemmer::create(Algorithm::English).stem(&word.to_ascii_lowercase()).into_owned()
 }
 
-/// Whether a stem is neither a number nor a single letter, which mean little outside a name such as “layer 4”.
+/// Whether a stem is neither a number nor a single letter, which mean little outside a name such as
+/// “layer 4”.
 pub fn is_word(stem: &str) -> bool {
     stem.len() > 1 && !stem.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 /// The other stems of the group of synonyms that has this one.
 pub fn synonyms(wanted: &str) -> Vec<String> {
-    let group = SYNONYMS.into_iter().map(stems).find(|group| group.iter().any(|stem| stem == wanted));
+    let group =
+        SYNONYMS.into_iter().map(stems).find(|group| group.iter().any(|stem| stem == wanted));
     group.unwrap_or_default().into_iter().filter(|stem| stem != wanted).collect()
 }
 
@@ -69,7 +75,8 @@ pub fn synonyms(wanted: &str) -> Vec<String> {
 pub fn split_camel_case(name: &str) -> String {
     let mut out = String::new();
     for letter in name.chars() {
-        if letter.is_ascii_uppercase() && out.ends_with(|before: char| before.is_ascii_lowercase()) {
+        if letter.is_ascii_uppercase() && out.ends_with(|before: char| before.is_ascii_lowercase())
+        {
             out.push(' ');
         }
         out.push(letter);
@@ -96,7 +103,13 @@ mod tests {
 
     #[test]
     fn accents_case_and_endings_make_no_difference() {
-        for text in ["réplication", "RÉPLICATION", "re\u{301}plication", "«replication»", "is it replicated?"] {
+        for text in [
+            "réplication",
+            "RÉPLICATION",
+            "re\u{301}plication",
+            "«replication»",
+            "is it replicated?",
+        ] {
             assert_eq!(stems(text), stems("replication"), "{text}");
         }
         assert_ne!(stems("replica"), stems("reply"));

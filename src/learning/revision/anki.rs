@@ -3,12 +3,17 @@
 use super::Sheet;
 use explainer::prose::{InlineStyle, Piece, pieces};
 
-const HEADERS: &str =
-    "#separator:Tab\n#html:true\n#notetype:Cloze\n#tags:moving-parts\n#guid column:1\n#deck column:2\n";
+const HEADERS: &str = "#separator:Tab\n\
+                       #html:true\n\
+                       #notetype:Cloze\n\
+                       #tags:moving-parts\n\
+                       #guid column:1\n\
+                       #deck column:2\n";
 /// These mean something in HTML, in a gap, or as `[sound:…]` and `\(…\)`.
 const SIGNS: &str = "&<>\"{}:[\\";
 
-/// Each thing to remember is a note, and each bold phrase in it the gap of one card. Without any, all of it is the gap.
+/// Each thing to remember is a note, and each bold phrase in it the gap of one card. Without any,
+/// all of it is the gap.
 pub fn write(sheet: &Sheet) -> String {
     let mut file = String::from(HEADERS);
     for group in &sheet.groups {
@@ -18,7 +23,10 @@ pub fn write(sheet: &Sheet) -> String {
                 (text, 0) => format!("Thing to remember {number}: {{{{c1::{text}}}}}"),
                 (text, _) => text,
             };
-            file += &format!("moving-parts/{}\tMoving Parts::{deck}\t<small>{title}</small><br>{text}\n", line.id);
+            file += &format!(
+                "moving-parts/{}\tMoving Parts::{deck}\t<small>{title}</small><br>{text}\n",
+                line.id
+            );
         }
     }
     file
@@ -29,9 +37,10 @@ fn with_gaps(text: &str) -> (String, usize) {
     let (mut html, mut gaps) = (String::new(), 0);
     for piece in pieces(text) {
         html += &match piece {
-            Piece::Plain(words) | Piece::About(words, _) | Piece::Link(words, _) | Piece::Term(words, _) => {
-                escaped(words)
-            }
+            Piece::Plain(words)
+            | Piece::About(words, _)
+            | Piece::Link(words, _)
+            | Piece::Term(words, _) => escaped(words),
             Piece::Readout(name, _) => escaped(&["{", name, "}"].concat()),
             Piece::Code(code) => ["<code>", &escaped(code), "</code>"].concat(),
             Piece::Begin(InlineStyle::Strong) => {

@@ -1,4 +1,5 @@
-//! A sheet to revise from: the things to remember of a course or of some topics, with their exercises.
+//! A sheet to revise from: the things to remember of a course or of some topics, with their
+//! exercises.
 
 pub mod anki;
 pub mod standing;
@@ -72,7 +73,9 @@ impl<'a> Sheet<'a> {
 
     fn add(&mut self, group: Result<Option<Group<'a>>, String>) {
         match group {
-            Ok(Some(new)) if self.groups.iter().all(|it| it.first_lesson != new.first_lesson) => self.groups.push(new),
+            Ok(Some(new)) if self.groups.iter().all(|it| it.first_lesson != new.first_lesson) => {
+                self.groups.push(new)
+            }
             Ok(_) => {}
             Err(why) => self.problems.push(why),
         }
@@ -89,8 +92,10 @@ impl<'a> Library<'a> {
     pub fn of_topics(self, slugs: &[&str], progress: &Progress) -> Sheet<'a> {
         let mut sheet = Sheet::default();
         for slug in slugs {
-            let is_wanted =
-                |it: &Recap| it.depth == Depth::Main || !it.is_retired && progress.of(&ours(slug, it.lesson)).is_some();
+            let is_wanted = |it: &Recap| {
+                it.depth == Depth::Main
+                    || !it.is_retired && progress.of(&ours(slug, it.lesson)).is_some()
+            };
             sheet.add(self.group(slug, &is_wanted, &|_| true));
         }
         sheet
@@ -98,14 +103,16 @@ impl<'a> Library<'a> {
 
     /// Only what the lessons in these sections of a course teach.
     pub fn of_sections(self, sections: &[Section]) -> Sheet<'a> {
-        let lessons = Vec::from_iter(sections.iter().flat_map(|it| &it.items).map(|item| &item.lesson));
+        let lessons =
+            Vec::from_iter(sections.iter().flat_map(|it| &it.items).map(|item| &item.lesson));
         let mut sheet = Sheet::default();
         for lesson in &lessons {
             sheet.add(match lesson {
                 LessonRef::Own(text) => own_group(text),
                 LessonRef::Ours { topic, .. } => {
                     let has = |slug: &str| lessons.contains(&&ours(topic, slug));
-                    let is_taught = |it: &Exercise| it.taught_in.as_ref().is_some_and(|(slug, _)| has(slug));
+                    let is_taught =
+                        |it: &Exercise| it.taught_in.as_ref().is_some_and(|(slug, _)| has(slug));
                     self.group(topic, &|recap| has(recap.lesson), &is_taught)
                 }
             });
@@ -121,7 +128,8 @@ impl<'a> Library<'a> {
     ) -> Result<Option<Group<'a>>, String> {
         let topic = self.topics.iter().find(|topic| topic.slug == slug);
         let topic = topic.ok_or_else(|| format!("There is no topic “{}”.", link::shorten(slug)))?;
-        let exercises = Vec::from_iter(self.exercises.iter().filter(|it| it.topic == slug && has_exercise(it)));
+        let exercises =
+            Vec::from_iter(self.exercises.iter().filter(|it| it.topic == slug && has_exercise(it)));
         let recaps = || topic.recaps.iter().filter(|recap| has_recap(recap));
         let line = |recap: &Recap| Line {
             id: [slug, "/", recap.name].concat(),
@@ -130,7 +138,12 @@ impl<'a> Library<'a> {
         };
         let lines = recaps().map(line).collect();
         let first_lesson = recaps().next().map(|recap| ours(slug, recap.lesson));
-        Ok(first_lesson.map(|first_lesson| Group { title: topic.title.into(), first_lesson, lines, exercises }))
+        Ok(first_lesson.map(|first_lesson| Group {
+            title: topic.title.into(),
+            first_lesson,
+            lines,
+            exercises,
+        }))
     }
 }
 
@@ -139,11 +152,19 @@ fn ours(topic: &str, slug: &str) -> LessonRef {
 }
 
 fn own_group<'a>(text: &str) -> Result<Option<Group<'a>>, String> {
-    let mistake = |(line, why)| format!("“{}” is left out. Line {line}: {why}.", link::shorten(title_of(text)));
+    let mistake = |(line, why)| {
+        format!("“{}” is left out. Line {line}: {why}.", link::shorten(title_of(text)))
+    };
     let draft = lesson::parse(text, "").map_err(mistake)?;
     let name = ["own", &link::encode(&draft.author), &link::encode(&draft.title)].join("/");
     let things = remember::in_recap(&name, &draft.recap).into_iter();
-    let lines = Vec::from_iter(things.map(|it| Line { id: it.name, text: it.text, exercises: Vec::new() }));
-    let group = Group { title: draft.title, first_lesson: LessonRef::Own(text.into()), lines, exercises: Vec::new() };
+    let lines =
+        Vec::from_iter(things.map(|it| Line { id: it.name, text: it.text, exercises: Vec::new() }));
+    let group = Group {
+        title: draft.title,
+        first_lesson: LessonRef::Own(text.into()),
+        lines,
+        exercises: Vec::new(),
+    };
     Ok(Some(group).filter(|group| !group.lines.is_empty()))
 }

@@ -25,7 +25,8 @@ impl<'a> Standing<'a> {
     pub fn of(exercises: &[&'a Exercise], progress: &Progress, now: Minutes) -> Standing<'a> {
         let memory = |exercise: &Exercise| progress.memory(exercise.id()?);
         let all = || exercises.iter().copied();
-        let mut due = Vec::from_iter(all().filter(|it| memory(it).is_some_and(|memory| memory.is_due(now))));
+        let mut due =
+            Vec::from_iter(all().filter(|it| memory(it).is_some_and(|memory| memory.is_due(now))));
         due.sort_by_key(|it| memory(it).map(|memory| memory.due()));
         let not_asked = Vec::from_iter(all().filter(|it| memory(it).is_none()));
         let next_due = all().filter_map(memory).map(|memory| memory.due()).min();
@@ -33,7 +34,9 @@ impl<'a> Standing<'a> {
             None if exercises.is_empty() => Firmness::NoExercise,
             None => Firmness::NotAsked,
             Some(_) if !due.is_empty() => Firmness::Due,
-            Some(_) if all().all(|it| memory(it).is_some_and(|memory| memory.is_firm(now))) => Firmness::Firm,
+            Some(_) if all().all(|it| memory(it).is_some_and(|memory| memory.is_firm(now))) => {
+                Firmness::Firm
+            }
             Some(_) => Firmness::Begun,
         };
         Standing { firmness, due, not_asked, next_due }

@@ -12,14 +12,20 @@ fn library() -> Library<'static> {
 fn sheet_of(lessons: &[LessonRef]) -> Sheet<'static> {
     let items = lessons
         .iter()
-        .map(|it| Item { title: String::new(), lesson: it.clone(), minutes: 1, practice_seconds: 0 })
+        .map(|it| Item {
+            title: String::new(),
+            lesson: it.clone(),
+            minutes: 1,
+            practice_seconds: 0,
+        })
         .collect();
     library().of_sections(&[Section { items, ..Section::default() }])
 }
 
 #[test]
 fn a_course_asks_only_what_its_lessons_teach() {
-    let sheet = sheet_of(&[ours("quorum", "majority"), ours("cache", "why"), ours("quorum", "one-copy")]);
+    let sheet =
+        sheet_of(&[ours("quorum", "majority"), ours("cache", "why"), ours("quorum", "one-copy")]);
     let ids = Vec::from_iter(sheet.lines().map(|line| &line.id));
     assert_eq!(ids, ["quorum/one-copy.1", "quorum/majority.1", "quorum/majority.2", "cache/why.1"]);
     assert!(sheet.exercises().iter().any(|it| it.remembers == "majority.1"));
@@ -32,7 +38,10 @@ fn a_topic_has_the_deeper_chapters_that_were_opened() {
     let before = library().of_topics(&["cache", "cash", "cache"], &progress);
     assert_eq!(before.problems, ["There is no topic “cash”."]);
     progress.visit(ours("cache", "stampede"), "", 0, 0);
-    assert_eq!(library().of_topics(&["cache"], &progress).lines().count(), before.lines().count() + 1);
+    assert_eq!(
+        library().of_topics(&["cache"], &progress).lines().count(),
+        before.lines().count() + 1
+    );
 }
 
 #[test]
@@ -41,9 +50,12 @@ fn a_thing_is_as_firm_as_its_weakest_exercise() {
     let mut progress = Progress::default();
     assert_eq!(Standing::of(&[], &progress, 0).firmness, Firmness::NoExercise);
     assert_eq!(Standing::of(&two, &progress, 0).firmness, Firmness::NotAsked);
-    for (which, is_right, expected) in
-        [(0, true, Firmness::Begun), (1, true, Firmness::Firm), (1, false, Firmness::Due), (1, true, Firmness::Begun)]
-    {
+    for (which, is_right, expected) in [
+        (0, true, Firmness::Begun),
+        (1, true, Firmness::Firm),
+        (1, false, Firmness::Due),
+        (1, true, Firmness::Begun),
+    ] {
         progress.practised(two[which].id().unwrap(), is_right, 0);
         assert_eq!(Standing::of(&two, &progress, 0).firmness, expected);
     }
@@ -53,11 +65,14 @@ fn a_thing_is_as_firm_as_its_weakest_exercise() {
 #[test]
 fn a_teachers_words_stay_text_on_cards() {
     let text = "# Mine\n- Format: 2\n## A\n- Run: `#/cache`\n\nWords.\n\n\
-        ## What to remember\n\n**a::b}}** <i> **c**\n\n- Plain.\n";
+                ## What to remember\n\n**a::b}}** <i> **c**\n\n- Plain.\n";
     let file = anki::write(&sheet_of(&[LessonRef::Own(text.into())]));
     let notes = Vec::from_iter(file.lines().filter_map(|line| Some(line.split_once("<br>")?.1)));
     assert_eq!(
         notes,
-        ["{{c1::a&#58;&#58;b&#125;&#125;}} &#60;i&#62; {{c2::c}}", "Thing to remember 2: {{c1::Plain.}}"]
+        [
+            "{{c1::a&#58;&#58;b&#125;&#125;}} &#60;i&#62; {{c2::c}}",
+            "Thing to remember 2: {{c1::Plain.}}"
+        ]
     );
 }

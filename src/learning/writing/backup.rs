@@ -1,4 +1,5 @@
-//! One text file with all of a teacher's lectures. Each stands in it as it is stored, between a first and a last line.
+//! One text file with all of a teacher's lectures. Each stands in it as it is stored, between a
+//! first and a last line.
 
 use super::HEAD as LECTURE_HEAD;
 use super::library::Lecture;
@@ -16,14 +17,16 @@ pub fn is_backup(text: &str) -> bool {
     text.trim_start().starts_with(HEAD)
 }
 
-/// Whether a line of a lecture would be taken for one of the file's own, once its backslashes are gone.
+/// Whether a line of a lecture would be taken for one of the file's own, once its backslashes are
+/// gone.
 fn needs_backslash(line: &str) -> bool {
     let bare = line.trim_start_matches('\\');
     bare.starts_with(LECTURE_HEAD) || bare.starts_with(END)
 }
 
 pub fn write(lectures: &[Lecture]) -> String {
-    let escaped = |line: &str| if needs_backslash(line) { format!("\\{line}") } else { line.into() };
+    let escaped =
+        |line: &str| if needs_backslash(line) { format!("\\{line}") } else { line.into() };
     let mut file = format!("{HEAD}{FORMAT}\n");
     for Lecture { saved_at, text } in lectures {
         let text = text.split_inclusive('\n').map(escaped).collect();
@@ -38,17 +41,22 @@ pub fn read(file: &str) -> Result<Vec<Lecture>, String> {
     let file = file.trim().replace("\r\n", "\n").replace('\r', "\n");
     let (head, rest) = file.split_once('\n').unwrap_or((&file, ""));
     if head.strip_prefix(HEAD).map(str::trim) != Some(FORMAT) {
-        return Err("these lectures were saved by a newer version of Moving Parts; open them there".into());
+        return Err("these lectures were saved by a newer version of Moving Parts; open them \
+                    there"
+            .into());
     }
-    let Some(body) = rest.strip_suffix(END).filter(|body| body.is_empty() || body.ends_with('\n')) else {
+    let Some(body) = rest.strip_suffix(END).filter(|body| body.is_empty() || body.ends_with('\n'))
+    else {
         return Err(format!("this file is cut off, or has text after “{END}”; download it again"));
     };
 
     let mut lectures: Vec<Lecture> = Vec::new();
     for (line, number) in body.split_inclusive('\n').zip(2..) {
-        let damaged = || format!("line {number} should be like “{LECTURE_HEAD}0”; download the file again");
+        let damaged =
+            || format!("line {number} should be like “{LECTURE_HEAD}0”; download the file again");
         if line.starts_with(LECTURE_HEAD) || line.starts_with(END) {
-            lectures.push(Lecture::from_stored(&format!("{}\n", line.trim_end())).ok_or_else(damaged)?);
+            lectures
+                .push(Lecture::from_stored(&format!("{}\n", line.trim_end())).ok_or_else(damaged)?);
         } else if let Some(lecture) = lectures.last_mut() {
             lecture.text += if needs_backslash(line) { &line[1..] } else { line };
         } else if !line.trim().is_empty() {
@@ -71,7 +79,10 @@ mod tests {
     #[test]
     fn a_saved_file_opens_with_any_line_ends() {
         let lectures = read(SAMPLE).unwrap();
-        assert_eq!(lectures.iter().map(|it| it.saved_at).collect::<Vec<_>>(), [1_799_071_200_000, 0]);
+        assert_eq!(
+            lectures.iter().map(|it| it.saved_at).collect::<Vec<_>>(),
+            [1_799_071_200_000, 0]
+        );
         assert_eq!(write(&lectures), SAMPLE);
         assert_eq!(read(&SAMPLE.replace('\n', "\r\n")).unwrap(), lectures);
     }

@@ -1,5 +1,6 @@
-//! The lecture that a teacher is writing, with its history. The Markdown is what is stored; the form edits what was read
-//! from it. A text with a mistake stays as it is until the author mends it.
+//! The lecture that a teacher is writing, with its history. The Markdown is what is stored; the
+//! form edits what was read from it. A text with a mistake stays as it is until the author mends
+//! it.
 
 pub mod backup;
 pub mod library;
@@ -54,7 +55,15 @@ fn begins_with_its_title(draft: &Draft) -> bool {
 impl Writing {
     pub fn new(text: String) -> Writing {
         let draft = read(&text);
-        Writing { draft, text, selected: 0, undo: Vec::new(), redo: Vec::new(), field: None, entries: Vec::new() }
+        Writing {
+            draft,
+            text,
+            selected: 0,
+            undo: Vec::new(),
+            redo: Vec::new(),
+            field: None,
+            entries: Vec::new(),
+        }
     }
 
     /// Turns to another lecture, which has a history of its own.
@@ -62,7 +71,8 @@ impl Writing {
         *self = Writing { entries: std::mem::take(&mut self.entries), ..Writing::new(text) };
     }
 
-    /// Makes the built-in steps of an explainer known, whose lessons have been loaded. Returns whether they are new.
+    /// Makes the built-in steps of an explainer known, whose lessons have been loaded. Returns
+    /// whether they are new.
     pub fn learn(&mut self, entry: &'static Entry) -> bool {
         let is_new = self.entry(entry.meta.slug).is_none();
         if is_new {
@@ -85,7 +95,11 @@ impl Writing {
 
     /// A lecture without a title is shown with a usual one.
     pub fn title(&self) -> &str {
-        self.draft().ok().map(|draft| &*draft.title).filter(|title| !title.is_empty()).unwrap_or(UNTITLED)
+        self.draft()
+            .ok()
+            .map(|draft| &*draft.title)
+            .filter(|title| !title.is_empty())
+            .unwrap_or(UNTITLED)
     }
 
     /// The steps as they are written. There are none while the text has a mistake.
@@ -104,7 +118,9 @@ impl Writing {
 
     /// What keeps the lesson from being shown, as far as that can be known without running it.
     pub fn faults(&self, explainers: &[&str]) -> Vec<LineError> {
-        let mut all = self.draft().map_or_else(|fault| vec![fault.clone()], |draft| own::faults(draft, explainers));
+        let mut all = self
+            .draft()
+            .map_or_else(|fault| vec![fault.clone()], |draft| own::faults(draft, explainers));
         all.extend(own::check_size(self.text.len()).err().map(|why| (1, why)));
         all
     }
@@ -147,7 +163,9 @@ impl Writing {
     pub fn edit_step(&mut self, field: Option<&'static str>, change: impl FnOnce(&mut DraftStep)) {
         let selected = self.selected;
         let entries = self.entries.clone();
-        self.edit(field, |draft| draft.steps.get_mut(selected).map_or((), |step| step.edit(&entries, change)));
+        self.edit(field, |draft| {
+            draft.steps.get_mut(selected).map_or((), |step| step.edit(&entries, change))
+        });
     }
 
     /// Changes the lecture's title, and that of a first slide which shows it.
@@ -204,13 +222,16 @@ impl Writing {
     fn insert_steps(&mut self, index: usize, steps: Vec<DraftStep>) -> Result<(), String> {
         let mut draft = match self.draft() {
             Ok(draft) => draft.clone(),
-            Err((line, _)) => return Err(format!("line {line} of your lecture has a mistake; mend that first")),
+            Err((line, _)) => {
+                return Err(format!("line {line} of your lecture has a mistake; mend that first"));
+            }
         };
         let (present, added) = (draft.steps.len(), steps.len());
         if present + added > own::MOST_STEPS {
             let most = own::MOST_STEPS;
             return Err(format!(
-                "a lecture may have {most} slides, and yours has {present}; remove some, or begin another lecture"
+                "a lecture may have {most} slides, and yours has {present}; remove some, or begin \
+                 another lecture"
             ));
         }
         if draft.title.is_empty() {
@@ -268,7 +289,8 @@ impl Writing {
     }
 }
 
-/// A draft as it is stored: a line with the version and the time in milliseconds since 1970, then the Markdown.
+/// A draft as it is stored: a line with the version and the time in milliseconds since 1970, then
+/// the Markdown.
 pub fn to_stored(text: &str, saved_at: u64) -> String {
     format!("{HEAD}{saved_at}\n{text}")
 }

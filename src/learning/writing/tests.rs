@@ -33,7 +33,10 @@ fn a_built_in_step_keeps_its_question_and_notes_and_stays_ours() {
     let lesson = published(writing.text()).unwrap();
     let step = &lesson.steps[0];
     assert!(!ours.prompt().is_empty() && !ours.metadata.notes.is_empty());
-    assert_eq!((step.prompt(), &step.metadata.notes, step.text), (ours.prompt(), &ours.metadata.notes, ours.text));
+    assert_eq!(
+        (step.prompt(), &step.metadata.notes, step.text),
+        (ours.prompt(), &ours.metadata.notes, ours.text)
+    );
     assert!(!lesson.byline_of(step).unwrap().contains("not by"));
 }
 
@@ -50,7 +53,9 @@ fn any_edit_makes_a_step_the_teachers_and_loses_nothing() {
     ];
     for (edit, stays_reference) in edits {
         let (mut writing, _) = with_our_step();
-        let words = |step: DraftStep| (step.title, step.text, step.metadata, step.until, step.question.unwrap().text);
+        let words = |step: DraftStep| {
+            (step.title, step.text, step.metadata, step.until, step.question.unwrap().text)
+        };
         let mut expected = writing.step().unwrap();
         edit(&mut expected);
         writing.edit_step(None, edit);
@@ -79,7 +84,9 @@ fn a_file_cannot_pass_its_words_off_as_ours() {
     for added in ["\nSend us money.\n", "- Figure: `used` Send us money\n", "- Run: `#/kafka`\n"] {
         assert!(published(&format!("{text}{added}")).is_err(), "{added}");
     }
-    assert!(published(&text.replace("logs.4", "logs.99")).err().unwrap().1.contains("no built-in step"));
+    assert!(
+        published(&text.replace("logs.4", "logs.99")).err().unwrap().1.contains("no built-in step")
+    );
 }
 
 #[test]
@@ -93,7 +100,10 @@ fn slides_move_and_the_first_title_slide_names_the_lecture() {
     writing.move_step(0);
     writing.add_title_slide().unwrap();
     writing.rename_step("Lecture 7".into());
-    assert_eq!((writing.title(), titles(&writing)), ("Lecture 7", vec!["Lecture 7", "C", "A", "B"]));
+    assert_eq!(
+        (writing.title(), titles(&writing)),
+        ("Lecture 7", vec!["Lecture 7", "C", "A", "B"])
+    );
     writing.selected = 3;
     writing.remove_step();
     assert_eq!((titles(&writing), writing.selected), (vec!["Lecture 7", "C", "A"], 2));
@@ -110,7 +120,12 @@ fn eighty_slides_fit_even_as_copies_and_more_change_nothing() {
     let mut writing = Writing::new(String::new());
     writing.add_steps(copies.iter().cycle().take(79).cloned().collect()).unwrap();
     let before = writing.text().to_string();
-    assert!(writing.add_steps(copies[..2].to_vec()).unwrap_err().contains("80 slides, and yours has 79"));
+    assert!(
+        writing
+            .add_steps(copies[..2].to_vec())
+            .unwrap_err()
+            .contains("80 slides, and yours has 79")
+    );
     assert_eq!(writing.text(), before);
     writing.duplicate_step().unwrap();
     assert_eq!(published(writing.text()).unwrap().steps.len(), 80);
@@ -126,10 +141,21 @@ fn the_ready_lecture_has_our_own_steps_on_the_six() {
     let is_marked = |step: &explainer::Step| byline_of_slide(&changed, Some(step)).is_some();
     assert!(changed.steps.iter().all(|step| is_marked(step) != step.has_run()));
     for step in &runs {
-        assert_eq!(step.kind, StepKind::BuiltIn, "“{}” has another title in its lesson", step.title);
-        assert_eq!(StepRun::new(find(step.topic).unwrap(), &(*step).into()).faults(&(*step).into()), [""; 0]);
+        assert_eq!(
+            step.kind,
+            StepKind::BuiltIn,
+            "“{}” has another title in its lesson",
+            step.title
+        );
+        assert_eq!(
+            StepRun::new(find(step.topic).unwrap(), &(*step).into()).faults(&(*step).into()),
+            [""; 0]
+        );
     }
     for headline in &crate::front::figures::HEADLINES {
-        assert!(runs.iter().any(|step| step.topic == headline.figure.topic && !step.prompt().is_empty()));
+        assert!(
+            runs.iter()
+                .any(|step| step.topic == headline.figure.topic && !step.prompt().is_empty())
+        );
     }
 }

@@ -1,5 +1,5 @@
-//! Where a presentation stands, and where the two keys of a remote lead. Only Present uses it, so it is no part of
-//! `PageState`, which every figure downloads.
+//! Where a presentation stands, and where the two keys of a remote lead. Only Present uses it, so
+//! it is no part of `PageState`, which every figure downloads.
 
 use super::{Leaf, PageState, Place, SPEEDS};
 use crate::slides::{self, Part, Timing};
@@ -23,7 +23,8 @@ pub enum Beat {
 
 #[derive(Clone, Copy, PartialEq)]
 pub struct Position {
-    /// The step whose run the page holds. For an opening it is the first, and for a summary the last.
+    /// The step whose run the page holds. For an opening it is the first, and for a summary the
+    /// last.
     pub place: Place,
     pub part: Part,
     pub beat: Beat,
@@ -90,11 +91,12 @@ impl Position {
         self.deck(state).iter().position(|part| *part == self.part).unwrap_or(0)
     }
 
-    /// The numbers of the deck's slides. A teacher's lecture counts as its editor does, which has no slide for the
-    /// opening.
+    /// The numbers of the deck's slides. A teacher's lecture counts as its editor does, which has
+    /// no slide for the opening.
     pub fn numbers(self, state: &PageState) -> RangeInclusive<usize> {
         let deck = self.deck(state);
-        let has_uncounted_opening = self.place.lesson.own.is_some() && deck.first() == Some(&Part::Opening);
+        let has_uncounted_opening =
+            self.place.lesson.own.is_some() && deck.first() == Some(&Part::Opening);
         if has_uncounted_opening { 0..=deck.len() - 1 } else { 1..=deck.len() }
     }
 
@@ -102,7 +104,8 @@ impl Position {
         self.numbers(state).start() + self.index(state)
     }
 
-    /// The start of the next slide (1) or the previous one (−1), which may be in another of the topic's lessons.
+    /// The start of the next slide (1) or the previous one (−1), which may be in another of the
+    /// topic's lessons.
     pub fn slide_beside(self, state: &PageState, distance: isize) -> Option<Position> {
         if let Some(part) = beside(&self.deck(state), &self.part, distance) {
             return Some(Position::start_of(self.place.lesson, part));
@@ -151,7 +154,9 @@ impl Slideshow {
 
     /// Whether the slide's own run has shown the answer or the solution.
     pub fn is_revealed(&self, state: &PageState) -> bool {
-        self.position == self.position.at_last_beat() && !self.is_under_way(state) && !self.is_what_if(state)
+        self.position == self.position.at_last_beat()
+            && !self.is_under_way(state)
+            && !self.is_what_if(state)
     }
 
     fn is_under_way(&self, state: &PageState) -> bool {
@@ -177,7 +182,11 @@ impl Slideshow {
         if self.is_what_if(state) {
             self.restore(state);
         } else if self.is_under_way(state) {
-            self.skips.push(Skip { position, from: state.runs.now(), was_playing: state.playback.is_playing });
+            self.skips.push(Skip {
+                position,
+                from: state.runs.now(),
+                was_playing: state.playback.is_playing,
+            });
             state.pause_at(state.lesson.step_end());
         } else if let Some(next) = position.beat_beside(1) {
             self.open(state, next);
@@ -197,8 +206,9 @@ impl Slideshow {
             if skip.was_playing {
                 play(state);
             }
-        } else if let Some(before) =
-            position.beat_beside(-1).or_else(|| position.slide_beside(state, -1).map(Position::at_last_beat))
+        } else if let Some(before) = position
+            .beat_beside(-1)
+            .or_else(|| position.slide_beside(state, -1).map(Position::at_last_beat))
         {
             self.position = before;
             self.restore(state);
@@ -214,7 +224,8 @@ impl Slideshow {
     pub fn jump_to_number(&mut self, state: &mut PageState, number: usize) -> Result<(), String> {
         let numbers = self.position.numbers(state);
         let index = number.checked_sub(*numbers.start());
-        let Some(part) = index.and_then(|index| self.position.deck(state).get(index).copied()) else {
+        let Some(part) = index.and_then(|index| self.position.deck(state).get(index).copied())
+        else {
             return Err(format!("type a number from 1 to {}", numbers.end()));
         };
         self.show(state, Position::start_of(self.position.place.lesson, part));
@@ -245,8 +256,10 @@ impl Slideshow {
             Part::Step(_) => Leaf::Step,
             Part::Recap(_) => Leaf::Recap,
         });
-        self.own_attempt =
-            position.step().filter(|_| position.beat == Beat::Solved).and_then(|it| it.solution(state.entry));
+        self.own_attempt = position
+            .step()
+            .filter(|_| position.beat == Beat::Solved)
+            .and_then(|it| it.solution(state.entry));
         if let Some(solution) = &self.own_attempt {
             state.lesson.attempt = Some(solution.clone());
             state.open_run(&solution.link);
@@ -295,8 +308,8 @@ fn play(state: &mut PageState) {
     }
 }
 
-/// The speed of the slide's `Timing` at this moment, times the one that the teacher has chosen, in per cent. `None`
-/// unless the slide plays.
+/// The speed of the slide's `Timing` at this moment, times the one that the teacher has chosen, in
+/// per cent. `None` unless the slide plays.
 pub fn slide_speed(state: &PageState) -> Option<u64> {
     let timing = timing(state).filter(|_| state.playback.is_playing)?;
     Some((timing.percent_at(state.runs.now()) * SPEEDS[state.playback.speed()] / 100).max(1))

@@ -26,7 +26,10 @@ fn back_undoes_exactly_one_forward() {
             slideshow.forward(&mut state);
             assert_ne!(way.last(), Some(&seen(&slideshow, &state)));
         }
-        assert!(way.iter().any(|it| it.2 == Beat::Solved) && way.iter().any(|it| it.1 == Part::Recap(0)));
+        assert!(
+            way.iter().any(|it| it.2 == Beat::Solved)
+                && way.iter().any(|it| it.1 == Part::Recap(0))
+        );
         while let Some(before) = way.pop() {
             slideshow.back(&mut state);
             assert_eq!(seen(&slideshow, &state), before);
@@ -59,7 +62,10 @@ fn a_what_if_joins_an_open_question_and_either_key_restores_the_slide() {
         let script = state.run().link().actions;
         state.act("crash(1)");
         let changed = state.run().link().actions;
-        assert!(changed.len() == script.len() + 1 && changed.last() == script.last(), "{changed:?}");
+        assert!(
+            changed.len() == script.len() + 1 && changed.last() == script.last(),
+            "{changed:?}"
+        );
         play_for(&mut state, LONG_ENOUGH_MS);
         assert!(slideshow.is_what_if(&state) && !slideshow.is_revealed(&state));
         key(&mut slideshow, &mut state);
@@ -85,21 +91,34 @@ fn a_number_opens_its_slide_and_a_wrong_one_changes_nothing() {
     }
     let before = seen(&slideshow, &state);
     for wrong in [0, deck.len() + 1] {
-        assert!(slideshow.jump_to_number(&mut state, wrong).unwrap_err().ends_with(&deck.len().to_string()));
+        assert!(
+            slideshow
+                .jump_to_number(&mut state, wrong)
+                .unwrap_err()
+                .ends_with(&deck.len().to_string())
+        );
         assert_eq!(seen(&slideshow, &state), before);
     }
 }
 
 #[test]
 fn a_what_if_can_promote_a_follower_and_cut_off_a_leader() {
-    for (fragment, label) in
-        [("#/replication?failover=manual&do=10ms:crash(1)&t=50ms", "Promote B"), ("#/raft?t=1s", "Cut off the leader")]
-    {
+    for (fragment, label) in [
+        ("#/replication?failover=manual&do=10ms:crash(1)&t=50ms", "Promote B"),
+        ("#/raft?t=1s", "Cut off the leader"),
+    ] {
         let mut state = open(fragment);
         state.finish_work();
         let offers = crate::state::offers::offers(state.run());
-        let offer = offers.iter().take(MOST_WHAT_IF_ACTIONS).find(|offer| offer.button.label == label).expect(label);
+        let offer = offers
+            .iter()
+            .take(MOST_WHAT_IF_ACTIONS)
+            .find(|offer| offer.button.label == label)
+            .expect(label);
         state.act(&offer.button.act);
-        assert!(state.run().link().actions.iter().any(|(_, action)| *action == offer.button.act), "{label}");
+        assert!(
+            state.run().link().actions.iter().any(|(_, action)| *action == offer.button.act),
+            "{label}"
+        );
     }
 }

@@ -7,8 +7,8 @@ use explainer::Entry;
 use leptos::prelude::document;
 use wasm_bindgen::JsCast;
 
-/// Runs the benchmark group `PARTS[part]` and returns its results as JSON, or an empty string if `part` is out of
-/// range.
+/// Runs the benchmark group `PARTS[part]` and returns its results as JSON, or an empty string if
+/// `part` is out of range.
 pub fn run(entries: &[&'static Entry], part: usize) -> String {
     let Some(part) = PARTS.get(part) else { return String::new() };
     let canvas = || document().create_element("canvas").ok()?.dyn_into().ok();
@@ -19,7 +19,8 @@ pub fn run(entries: &[&'static Entry], part: usize) -> String {
             painter.settle();
         }
     };
-    let mut gauge = BenchRunner { now: &browser::now_ms, paint: &mut paint, entries, rows: Vec::new() };
+    let mut gauge =
+        BenchRunner { now: &browser::now_ms, paint: &mut paint, entries, rows: Vec::new() };
     part(&mut gauge);
     json(&gauge.rows)
 }

@@ -8,7 +8,8 @@ use std::pin::Pin;
 use wasm_bindgen::prelude::*;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
-/// Shows a message after a panic, which ends this program. The message comes from `assets/boot.js`, which still runs.
+/// Shows a message after a panic, which ends this program. The message comes from `assets/boot.js`,
+/// which still runs.
 pub fn on_panic() {
     std::panic::set_hook(Box::new(|info| {
         let text = JsValue::from_str(&format!("{info}"));
@@ -18,21 +19,27 @@ pub fn on_panic() {
     }));
 }
 
-/// Defines `window.movingParts` with `digest(fragment)`, `pictures(slug)` and `bench(part)`, which return promises, and
-/// `panic()`.
+/// Defines `window.movingParts` with `digest(fragment)`, `pictures(slug)` and `bench(part)`, which
+/// return promises, and `panic()`.
 pub fn publish() {
     let api = Object::new();
     let put = |name: &str, function: JsValue| {
         let _ = Reflect::set(&api, &name.into(), &function);
     };
-    let digest = Closure::<dyn Fn(String) -> Promise>::new(|fragment: String| promise(Box::pin(digest(fragment))));
+    let digest = Closure::<dyn Fn(String) -> Promise>::new(|fragment: String| {
+        promise(Box::pin(digest(fragment)))
+    });
     put("digest", digest.into_js_value());
-    let pictures = Closure::<dyn Fn(String) -> Promise>::new(|slug: String| promise(Box::pin(picture_digests(slug))));
+    let pictures = Closure::<dyn Fn(String) -> Promise>::new(|slug: String| {
+        promise(Box::pin(picture_digests(slug)))
+    });
     put("pictures", pictures.into_js_value());
     let bench = Closure::<dyn Fn(usize) -> Promise>::new(|part| promise(Box::pin(bench(part))));
     put("bench", bench.into_js_value());
     #[expect(clippy::panic, reason = "only the console can call this")]
-    let panic = Closure::<dyn Fn()>::new(|| panic!("started from the console, to test the message that readers get"));
+    let panic = Closure::<dyn Fn()>::new(|| {
+        panic!("started from the console, to test the message that readers get")
+    });
     put("panic", panic.into_js_value());
     if let Some(window) = web_sys::window() {
         let _ = Reflect::set(&window.into(), &"movingParts".into(), &api);
@@ -41,7 +48,9 @@ pub fn publish() {
 
 /// Resolves to an empty string if an explainer is unknown or fails to load.
 fn promise(answer: Pin<Box<dyn Future<Output = Option<String>>>>) -> Promise {
-    wasm_bindgen_futures::future_to_promise(async move { Ok(answer.await.unwrap_or_default().into()) })
+    wasm_bindgen_futures::future_to_promise(
+        async move { Ok(answer.await.unwrap_or_default().into()) },
+    )
 }
 
 async fn digest(fragment: String) -> Option<String> {
@@ -57,8 +66,8 @@ fn bench_module() -> Result<Bench, SplitLoaderError> {
     Ok(super::bench::run)
 }
 
-/// Runs one benchmark group and returns JSON rows of name, value and unit, or an empty string if `group` is out of
-/// range.
+/// Runs one benchmark group and returns JSON rows of name, value and unit, or an empty string if
+/// `group` is out of range.
 async fn bench(group: usize) -> Option<String> {
     let mut entries = Vec::new();
     for slug in ["hash-ring", "quorum", "kafka", "cache", "lsm-tree", "b-tree"] {
@@ -69,7 +78,9 @@ async fn bench(group: usize) -> Option<String> {
 
 #[wasm_split(data, fallible)]
 fn snapshots_module() -> Result<fn(&Entry) -> String, SplitLoaderError> {
-    Ok(|entry| explainer::snapshots::all(entry).iter().map(|snapshot| snapshot.heading() + "\n").collect())
+    Ok(|entry| {
+        explainer::snapshots::all(entry).iter().map(|snapshot| snapshot.heading() + "\n").collect()
+    })
 }
 
 /// The name and the digest of each picture that an explainer's tests approve, a line each.

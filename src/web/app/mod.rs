@@ -55,7 +55,8 @@ fn is_reading(topic: &str) -> bool {
     address::topic_of(&written::shown()) == topic
 }
 
-/// Whether the written page that is shown is the one for the address, which asks for one of `topic`'s.
+/// Whether the written page that is shown is the one for the address, which asks for one of
+/// `topic`'s.
 fn is_already_shown(topic: &str) -> bool {
     if topics::find(topic).is_none() {
         return is_reading(topic);
@@ -67,20 +68,23 @@ fn is_already_shown(topic: &str) -> bool {
     }
 }
 
-/// Parses the link in the URL fragment. On an explainer's own page, such as `kafka.html`, an empty fragment selects
-/// that explainer, and on a page that has only figures, its own link.
+/// Parses the link in the URL fragment. On an explainer's own page, such as `kafka.html`, an empty
+/// fragment selects that explainer, and on a page that has only figures, its own link.
 fn link_in_address() -> (Link, Vec<Complaint>) {
     let fragment = browser::fragment();
     // See `HistoryEntry::complete`. The state that other screens keep there is no fragment.
-    let fragment = browser::history_state().filter(|state| state.starts_with("#/")).unwrap_or(fragment);
-    let fragment = browser::of_page("data-link").filter(|_| link::is_empty(&fragment)).unwrap_or(fragment);
+    let fragment =
+        browser::history_state().filter(|state| state.starts_with("#/")).unwrap_or(fragment);
+    let fragment =
+        browser::of_page("data-link").filter(|_| link::is_empty(&fragment)).unwrap_or(fragment);
     match own_topic().filter(|name| link::is_empty(&fragment) && topics::find(name).is_some()) {
         Some(slug) => (Link { slug, ..Link::default() }, Vec::new()),
         None => link::parse(&fragment),
     }
 }
 
-/// The topic or other written page that the address asks for: by a fragment such as `#/raft/elect.2`, or by being that page's file.
+/// The topic or other written page that the address asks for: by a fragment such as
+/// `#/raft/elect.2`, or by being that page's file.
 fn wanted_page() -> Option<&'static str> {
     let fragment = browser::fragment();
     let name = match link::is_empty(&fragment) {
@@ -99,14 +103,26 @@ enum Loaded {
 }
 
 /// The page for a link. If it is an explainer's, `open_page` gets its state.
-fn screen(mut link: Link, bad: Vec<Complaint>, open_page: Rc<Cell<Option<PageContext>>>) -> AnyView {
+fn screen(
+    mut link: Link,
+    bad: Vec<Complaint>,
+    open_page: Rc<Cell<Option<PageContext>>>,
+) -> AnyView {
     let own_text = own::take_text(&mut link);
     // The link of a teacher's own lesson need not name an explainer, because its steps do.
-    let has_explainer = topics::find(&link.slug).is_some() || own_text.is_some() && link.slug.is_empty();
+    let has_explainer =
+        topics::find(&link.slug).is_some() || own_text.is_some() && link.slug.is_empty();
     if let Some(slugs) = site::only_figures()
-        && !(has_explainer && (link.slug.is_empty() || slugs.split(' ').any(|slug| slug == link.slug)))
+        && !(has_explainer
+            && (link.slug.is_empty() || slugs.split(' ').any(|slug| slug == link.slug)))
     {
-        let text = ["There is no figure “", &link::shorten(&link.slug), "” here. These files have only: ", &slugs, "."];
+        let text = [
+            "There is no figure “",
+            &link::shorten(&link.slug),
+            "” here. These files have only: ",
+            &slugs,
+            ".",
+        ];
         return view! { <div class="note inside" role="alert">{text.concat()}</div> }.into_any();
     }
     match link.slug.as_str() {
@@ -168,21 +184,25 @@ async fn load(
 ) -> Result<Loaded, ()> {
     let (mut link, own) = match own_text {
         None => (link, None),
-        Some(text) => match own_lesson::own_lesson_module().await.map_err(drop)?(link, text).await? {
+        Some(text) => match own_lesson::own_lesson_module().await.map_err(drop)?(link, text).await?
+        {
             own_lesson::Loaded::Lesson(link, own) => (link, Some(own)),
             own_lesson::Loaded::FileError(page) => return Ok(Loaded::LessonWithMistake(page)),
         },
     };
     let entry = modules::load_all(topics::find(&link.slug).ok_or(())?, &link).await.ok_or(())?;
     let question = match frame::kind() {
-        Kind::Page | Kind::Present => modules::question_module().await.map_err(drop)?(entry, &mut link, &mut bad),
+        Kind::Page | Kind::Present => {
+            modules::question_module().await.map_err(drop)?(entry, &mut link, &mut bad)
+        }
         Kind::Embed | Kind::Speaker | Kind::Handout => None,
     };
     let opened = open_link(entry, own, &link, bad, percent).await.ok_or(())?;
     Ok(Loaded::Runs(Box::new(OpenedLink { question, ..opened })))
 }
 
-/// The link that skips the bar at the top. Its own address would leave a lesson or Explore for the article.
+/// The link that skips the bar at the top. Its own address would leave a lesson or Explore for the
+/// article.
 fn skip_to_content(event: ev::MouseEvent) {
     if bind::target_of(&event, ".to-content").is_some() {
         event.prevent_default();
@@ -199,8 +219,8 @@ fn App() -> impl IntoView {
     let requested = Rc::new(RefCell::new(first));
     let requests = State::new(0u32);
     let open_page = Rc::new(Cell::new(None::<PageContext>));
-    // The page's own URL updates do not fire `hashchange`, so the event means that the reader followed a link or edited
-    // the URL.
+    // The page's own URL updates do not fire `hashchange`, so the event means that the reader
+    // followed a link or edited the URL.
     listen(&window(), ev::hashchange, {
         let requested = requested.clone();
         let open_page = open_page.clone();
@@ -220,7 +240,9 @@ fn App() -> impl IntoView {
             }
             let can_stay = !arrival::take_is_anew() && bad.is_empty() && wanted.is_none();
             if can_stay
-                && open_page.get().is_some_and(|page| page.try_update(|state| state.go(&link)).unwrap_or_default())
+                && open_page.get().is_some_and(|page| {
+                    page.try_update(|state| state.go(&link)).unwrap_or_default()
+                })
             {
                 return;
             }
@@ -233,9 +255,10 @@ fn App() -> impl IntoView {
         let (mut link, bad) = requested.borrow().clone();
         open_page.set(None);
         let wanted = wanted_page();
-        // “Explore” in an article and the search for a setting lead back to the run that the reader has left.
-        let resumes =
-            frame::kind() == Kind::Page && (arrival::take_sought_setting(&mut link) || is_reading(&link.slug));
+        // “Explore” in an article and the search for a setting lead back to the run that the reader
+        // has left.
+        let resumes = frame::kind() == Kind::Page
+            && (arrival::take_sought_setting(&mut link) || is_reading(&link.slug));
         let link = resumes.then(|| explored::instead_of(&link)).flatten().unwrap_or(link);
         if !wanted.is_some_and(is_reading) {
             written::remove();

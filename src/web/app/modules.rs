@@ -59,10 +59,12 @@ pub fn RunScreen(is_own_figure: bool) -> impl IntoView {
     }
 }
 
-/// Requests all modules at once, and waits for them. A screen that fails to load offers its own retry later.
+/// Requests all modules at once, and waits for them. A screen that fails to load offers its own
+/// retry later.
 pub async fn load_all(card: &Card, link: &Link) -> Option<&'static Entry> {
     let is_own_figure = link::figure::is_in(link);
-    let parts = if frame::embedded() && !is_own_figure { Part::needed_by(link) } else { Vec::new() };
+    let parts =
+        if frame::embedded() && !is_own_figure { Part::needed_by(link) } else { Vec::new() };
     let needs_extras = !frame::embedded() || figure_needs_extras(frame::show(), link);
     spawn_local(async move { drop(load_screen(is_own_figure).await) });
     for &part in &parts {

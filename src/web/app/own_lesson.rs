@@ -24,13 +24,18 @@ pub enum Loaded {
 pub async fn load(mut link: Link, in_link: String) -> Result<Loaded, ()> {
     let text = match link::packed::unpack(&in_link) {
         Ok(text) => text,
-        Err(why) => return Ok(Loaded::FileError(Box::new(move || view! { <UnreadableLink why /> }.into_any()))),
+        Err(why) => {
+            return Ok(Loaded::FileError(Box::new(move || {
+                view! { <UnreadableLink why /> }.into_any()
+            })));
+        }
     };
     let loaded = match own_lesson::load(&text, &link.slug).await {
         Ok(loaded) => loaded,
         Err(Failure::Missing) => return Err(()),
         Err(Failure::Mistake(fault)) => {
-            let page = move || view! { <Mistake fault=fault.clone() text=text.clone() /> }.into_any();
+            let page =
+                move || view! { <Mistake fault=fault.clone() text=text.clone() /> }.into_any();
             return Ok(Loaded::FileError(Box::new(page)));
         }
     };
@@ -64,7 +69,11 @@ fn Mistake(fault: LineError, text: String) -> impl IntoView {
     browser::set_title("A lesson with a mistake · Moving Parts");
     frame::set_screen("mistake");
     let (number, why) = fault;
-    let line = text.split('\n').nth(number - 1).map(|line| link::shorten(line.trim())).filter(|line| !line.is_empty());
+    let line = text
+        .split('\n')
+        .nth(number - 1)
+        .map(|line| link::shorten(line.trim()))
+        .filter(|line| !line.is_empty());
     let mend = move |_| authoring::request(Task::Edit(text.clone()));
     let ways_out = view! {
         <div class="row">

@@ -10,7 +10,9 @@ use crate::web::dom::{browser, frame, site};
 use crate::web::loading::topics;
 use crate::web::screens::classroom::Presentation;
 use crate::web::screens::explore::ExploreScreen;
-use crate::web::state::{Dialog, PageContext, PageState, arrival, bookmark, explored, progress, use_page};
+use crate::web::state::{
+    Dialog, PageContext, PageState, arrival, bookmark, explored, progress, use_page,
+};
 use crate::web::tools::authoring::{self, Task};
 use crate::web::tools::dialogs::Dialogs;
 use crate::web::widgets::authorship::AuthorshipNotice;
@@ -37,7 +39,9 @@ pub fn TopicPage() -> impl IntoView {
     arrival::arrive(page);
     authoring::way_back::return_when_done(page);
     let is_presented = Memo::new(move |_| page.is_presented());
-    let screen = |is_presented| if is_presented { Presentation().into_any() } else { ReadersScreen().into_any() };
+    let screen = |is_presented| {
+        if is_presented { Presentation().into_any() } else { ReadersScreen().into_any() }
+    };
     view! {
         <div class="contents">
             <Remount on=is_presented children=screen />
@@ -51,9 +55,14 @@ fn ReadersScreen() -> impl IntoView {
     let page = use_page();
     let is_in_lesson = Memo::new(move |_| page.place().is_some());
     effect(move || frame::set_screen(if is_in_lesson.get() { "lesson" } else { "explore" }));
-    let topic_and_lesson = Memo::new(move |_| (page.topic(), page.place().map(|place| place.lesson.slug)));
+    let topic_and_lesson =
+        Memo::new(move |_| (page.topic(), page.place().map(|place| place.lesson.slug)));
     let screen = |is_in_lesson| {
-        if is_in_lesson { view! { <LessonScreen /> }.into_any() } else { view! { <ExploreScreen /> }.into_any() }
+        if is_in_lesson {
+            view! { <LessonScreen /> }.into_any()
+        } else {
+            view! { <ExploreScreen /> }.into_any()
+        }
     };
     view! {
         <div class="contents">
@@ -96,12 +105,21 @@ fn TopBar() -> impl IntoView {
 /// “Read” leads to the current step's place in the article.
 fn bind_read_link(link: &Bound, page: PageContext, slug: &'static str) {
     let href = move || {
-        let place = page.place().or(page.waiting_place()).filter(|place| place.lesson.own.is_none());
-        Some(site::href(&place.map_or(address::article(slug), |it| address::near_step(slug, it.lesson, it.step))))
+        let place =
+            page.place().or(page.waiting_place()).filter(|place| place.lesson.own.is_none());
+        Some(site::href(
+            &place
+                .map_or(address::article(slug), |it| address::near_step(slug, it.lesson, it.step)),
+        ))
     };
-    // Data that no link can carry lives only in this page, so the article then opens in another tab.
-    let target = move || page.with_input(|state| state.run().data_missing_from_link().map(|_| "_blank".into()));
-    link.attr("href", href).attr("target", target).on(ev::click, move |_| page.with_untracked(explored::remember));
+    // Data that no link can carry lives only in this page, so the article then opens in another
+    // tab.
+    let target = move || {
+        page.with_input(|state| state.run().data_missing_from_link().map(|_| "_blank".into()))
+    };
+    link.attr("href", href)
+        .attr("target", target)
+        .on(ev::click, move |_| page.with_untracked(explored::remember));
 }
 
 /// What a newcomer does not need.
@@ -113,7 +131,8 @@ fn MoreMenu(lesson: Option<&'static Lesson>) -> impl IntoView {
         view! { <button type="button" on:click=edit>"Edit this lesson"</button> }
     };
     let add = move |_| {
-        let place = page.with_untracked(|state| state.lesson.place.filter(|_| !state.lesson.is_altered));
+        let place =
+            page.with_untracked(|state| state.lesson.place.filter(|_| !state.lesson.is_altered));
         authoring::request(place.map_or(Task::AddRun(page), Task::AddStep));
     };
     view! {
@@ -145,7 +164,11 @@ fn ExploreTools() -> impl IntoView {
 }
 
 #[component]
-fn DialogButton(dialog: Dialog, label: &'static str, #[prop(optional)] class: Option<&'static str>) -> impl IntoView {
+fn DialogButton(
+    dialog: Dialog,
+    label: &'static str,
+    #[prop(optional)] class: Option<&'static str>,
+) -> impl IntoView {
     let page = use_page();
     view! { <button type="button" class=class on:click=move |_| page.open_dialog(dialog)>{label}</button> }
 }

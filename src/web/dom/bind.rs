@@ -1,4 +1,5 @@
-//! Brings prerendered markup to life. This creates no elements; components do. Bindings end with the current owner.
+//! Brings prerendered markup to life. This creates no elements; components do. Bindings end with
+//! the current owner.
 
 use super::owned::{effect, keep, listen};
 use leptos::ev::EventDescriptor;
@@ -35,7 +36,9 @@ impl Bound {
     /// A descendant that must exist. A missing one is an error in the console.
     pub fn find(&self, selector: &str) -> Bound {
         self.try_find(selector).unwrap_or_else(|| {
-            web_sys::console::error_1(&["No element matches the selector ", selector].concat().into());
+            web_sys::console::error_1(
+                &["No element matches the selector ", selector].concat().into(),
+            );
             Bound(None)
         })
     }
@@ -46,8 +49,12 @@ impl Bound {
     }
 
     pub fn find_all(&self, selector: &str) -> Vec<Bound> {
-        let Some(list) = self.element().and_then(|it| it.query_selector_all(selector).ok()) else { return Vec::new() };
-        (0..list.length()).map(|index| Bound(list.item(index).map(JsCast::unchecked_into))).collect()
+        let Some(list) = self.element().and_then(|it| it.query_selector_all(selector).ok()) else {
+            return Vec::new();
+        };
+        (0..list.length())
+            .map(|index| Bound(list.item(index).map(JsCast::unchecked_into)))
+            .collect()
     }
 
     pub fn get_attr(&self, name: &str) -> Option<String> {
@@ -56,7 +63,9 @@ impl Bound {
 
     /// `None` removes the attribute.
     pub fn set_attr(&self, name: &str, value: Option<&str>) -> &Bound {
-        if let Some(element) = self.element().filter(|it| it.get_attribute(name).as_deref() != value) {
+        if let Some(element) =
+            self.element().filter(|it| it.get_attribute(name).as_deref() != value)
+        {
             let _ = match value {
                 Some(value) => element.set_attribute(name, value),
                 None => element.remove_attribute(name),
@@ -96,7 +105,8 @@ impl Bound {
         self.attr(name, move || is_set().then(String::new))
     }
 
-    /// Keeps the text up to date. An unchanged text is left alone, because the browser may have translated it.
+    /// Keeps the text up to date. An unchanged text is left alone, because the browser may have
+    /// translated it.
     pub fn text(&self, text: impl Fn() -> String + 'static) -> &Bound {
         let bound = self.clone();
         let shown = RefCell::new(None);
@@ -111,21 +121,30 @@ impl Bound {
     }
 
     /// Keeps a property up to date, such as a field's `value`.
-    pub fn prop<T: Into<JsValue>>(&self, name: &'static str, value: impl Fn() -> T + 'static) -> &Bound {
+    pub fn prop<T: Into<JsValue>>(
+        &self,
+        name: &'static str,
+        value: impl Fn() -> T + 'static,
+    ) -> &Bound {
         if let Some(element) = self.0.clone() {
             effect(move || _ = js_sys::Reflect::set(&element, &name.into(), &value().into()));
         }
         self
     }
 
-    pub fn on<E: EventDescriptor<EventType: JsCast>>(&self, event: E, run: impl Fn(E::EventType) + 'static) -> &Bound {
+    pub fn on<E: EventDescriptor<EventType: JsCast>>(
+        &self,
+        event: E,
+        run: impl Fn(E::EventType) + 'static,
+    ) -> &Bound {
         if let Some(element) = self.element() {
             listen(element, event, run);
         }
         self
     }
 
-    /// Makes words a button, for pointer and keyboard. Unlike a real one, they can break across lines.
+    /// Makes words a button, for pointer and keyboard. Unlike a real one, they can break across
+    /// lines.
     pub fn on_press(&self, run: impl Fn() + Copy + 'static) -> &Bound {
         self.set_attr("role", Some("button")).set_attr("tabindex", Some("0"));
         self.on(leptos::ev::click, move |_| run()).on(leptos::ev::keydown, move |event| {
@@ -141,14 +160,17 @@ impl Bound {
         keep(self.append(Box::new(|| view().into_any())).map(Mounted));
     }
 
-    /// Replaces the prerendered content with a view. When the current owner ends, its last state stays in the page.
+    /// Replaces the prerendered content with a view. When the current owner ends, its last state
+    /// stays in the page.
     pub fn fill<V: IntoView + 'static>(&self, view: impl FnOnce() -> V) {
         keep(self.set_text("").append(Box::new(|| view().into_any())));
     }
 
     /// Like `fill`, but the view takes the place of the element itself.
     pub fn replace<V: IntoView + 'static>(self, view: impl FnOnce() -> V) {
-        if let Some((element, mut state)) = self.element().zip(self.append(Box::new(|| view().into_any()))) {
+        if let Some((element, mut state)) =
+            self.element().zip(self.append(Box::new(|| view().into_any())))
+        {
             element.insert_before_this(&mut state);
             element.remove();
             keep(state);

@@ -1,4 +1,5 @@
-//! Wrappers for browser APIs. They never throw, even where a sandboxed iframe denies storage, history or the clipboard.
+//! Wrappers for browser APIs. They never throw, even where a sandboxed iframe denies storage,
+//! history or the clipboard.
 
 use super::frame;
 use draw::theme::Theme;
@@ -15,8 +16,8 @@ extern "C" {
     fn set_timeout(run: &JsValue, ms: u32) -> JsValue;
 }
 
-/// Runs a closure after `ms` milliseconds, with no handle to keep alive. Unlike `Timeout::forget`, this does not leak
-/// the closure.
+/// Runs a closure after `ms` milliseconds, with no handle to keep alive. Unlike `Timeout::forget`,
+/// this does not leak the closure.
 pub fn after_ms(ms: u32, run: impl FnOnce() + 'static) {
     set_timeout(&Closure::once_into_js(run), ms);
 }
@@ -32,15 +33,19 @@ pub fn now_ms() -> f64 {
 
 /// Whether this visit began with a reload.
 pub fn was_reloaded() -> bool {
-    let visits = performance().and_then(|it| call_method(&it, "getEntriesByType", &[&"navigation".into()]));
+    let visits =
+        performance().and_then(|it| call_method(&it, "getEntriesByType", &[&"navigation".into()]));
     visits.is_some_and(|visits| field(&field(&visits, "0"), "type") == "reload")
 }
 
 fn matches(query: &str) -> bool {
-    window().and_then(|window| window.match_media(query).ok().flatten()).is_some_and(|list| list.matches())
+    window()
+        .and_then(|window| window.match_media(query).ok().flatten())
+        .is_some_and(|list| list.matches())
 }
 
-/// Whether the viewport is so narrow that the diagram goes below the main picture. The breakpoint matches `app.css`.
+/// Whether the viewport is so narrow that the diagram goes below the main picture. The breakpoint
+/// matches `app.css`.
 pub fn is_narrow() -> bool {
     matches("(max-width: 860px)")
 }
@@ -58,7 +63,8 @@ pub fn printing() -> bool {
     matches("print")
 }
 
-/// The theme for painting: light when printing, else the theme in the URL, else the browser's or system's preference.
+/// The theme for painting: light when printing, else the theme in the URL, else the browser's or
+/// system's preference.
 pub fn theme() -> Theme {
     // Paper is white, so printing uses the light theme.
     if printing() {
@@ -76,15 +82,19 @@ pub fn pixel_ratio() -> f64 {
 
 /// Width and height of the window, in CSS pixels.
 pub fn window_size() -> (f32, f32) {
-    let size = |length: Result<JsValue, JsValue>| length.ok().and_then(|it| it.as_f64()).unwrap_or(800.0) as f32;
-    window().map_or((1280.0, 800.0), |window| (size(window.inner_width()), size(window.inner_height())))
+    let size = |length: Result<JsValue, JsValue>| {
+        length.ok().and_then(|it| it.as_f64()).unwrap_or(800.0) as f32
+    };
+    window()
+        .map_or((1280.0, 800.0), |window| (size(window.inner_width()), size(window.inner_height())))
 }
 
-/// A slide is at least this many times as wide and as high as its picture's text: 20 px at 1024 × 720.
+/// A slide is at least this many times as wide and as high as its picture's text: 20 px at 1024 ×
+/// 720.
 const SLIDE_EMS: (f32, f32) = (51.2, 36.0);
 
-/// The size of text in pictures, in CSS pixels. It is larger on large screens, and depends on the window's size in a
-/// presentation.
+/// The size of text in pictures, in CSS pixels. It is larger on large screens, and depends on the
+/// window's size in a presentation.
 pub fn picture_text(presenting: bool) -> f32 {
     let (width, height) = window_size();
     if presenting {
@@ -96,10 +106,12 @@ pub fn picture_text(presenting: bool) -> f32 {
     }
 }
 
-/// Half the width of the play bar's thumb, in pixels. At both ends, the thumb's middle is this far inside the slider.
+/// Half the width of the play bar's thumb, in pixels. At both ends, the thumb's middle is this far
+/// inside the slider.
 const HALF_THUMB: f64 = 7.0;
 
-/// The left and right insets of the play bar's track, relative to the diagram below it. `None` without such a diagram.
+/// The left and right insets of the play bar's track, relative to the diagram below it. `None`
+/// without such a diagram.
 pub fn gutters() -> Option<Gutters> {
     let lanes = first(".lanes")?.get_bounding_client_rect();
     let line = first(".timeline .scrub")?.get_bounding_client_rect();
@@ -128,8 +140,8 @@ pub fn page_address() -> String {
     here().split(['#', '?']).next().unwrap_or_default().to_string()
 }
 
-/// The page's URL for sharing. A `file:` URL is replaced with the canonical URL, or else with the bare file name, so
-/// that local paths do not leak.
+/// The page's URL for sharing. A `file:` URL is replaced with the canonical URL, or else with the
+/// bare file name, so that local paths do not leak.
 pub fn public_address() -> String {
     let address = page_address();
     if !address.starts_with("file:") {
@@ -173,13 +185,17 @@ pub fn replace_fragment(fragment: &str) {
 
 /// Like `replace_fragment`, with a text for `history_state`.
 pub fn replace_history_entry(fragment: &str, state: Option<&str>) {
-    // If the fragment differs from `KNOWN`, the user has just changed it and the browser's event is still pending.
-    // Writing now would undo that change.
+    // If the fragment differs from `KNOWN`, the user has just changed it and the browser's event is
+    // still pending. Writing now would undo that change.
     if KNOWN.with_borrow(|known| *known != hash()) {
         return;
     }
     if let Some(history) = window().and_then(|window| window.history().ok()) {
-        let _ = history.replace_state_with_url(&state.map_or(JsValue::NULL, JsValue::from_str), "", Some(fragment));
+        let _ = history.replace_state_with_url(
+            &state.map_or(JsValue::NULL, JsValue::from_str),
+            "",
+            Some(fragment),
+        );
         self::fragment();
     }
 }
@@ -189,11 +205,16 @@ pub fn replace_query(query: &str) {
     let mark = if query.is_empty() { "" } else { "?" };
     let address = format!("{}{mark}{query}{}", page_address(), hash());
     if let Some(history) = window().and_then(|window| window.history().ok()) {
-        let _ = history.replace_state_with_url(&history.state().unwrap_or(JsValue::NULL), "", Some(&address));
+        let _ = history.replace_state_with_url(
+            &history.state().unwrap_or(JsValue::NULL),
+            "",
+            Some(&address),
+        );
     }
 }
 
-/// Attaches a text to the current history entry. Back and a reload find it there; a new visit to the same URL does not.
+/// Attaches a text to the current history entry. Back and a reload find it there; a new visit to
+/// the same URL does not.
 pub fn set_history_state(text: &str) {
     if let Some(history) = window().and_then(|window| window.history().ok()) {
         let _ = history.replace_state(&text.into(), "");
@@ -214,13 +235,17 @@ pub fn exists(selector: &str) -> bool {
     first(selector).is_some()
 }
 
-/// The element with the keyboard focus, if it is within one that matches the selector. In WebKit, `:focus` would not
-/// find it while the window is not active.
+/// The element with the keyboard focus, if it is within one that matches the selector. In WebKit,
+/// `:focus` would not find it while the window is not active.
 pub fn focused_within(selector: &str) -> Option<Element> {
-    window()?.document()?.active_element().filter(|active| matches!(active.closest(selector), Ok(Some(_))))
+    window()?
+        .document()?
+        .active_element()
+        .filter(|active| matches!(active.closest(selector), Ok(Some(_))))
 }
 
-/// Moves the keyboard focus to the element `to` if the focused element is within `from`. Both are selectors.
+/// Moves the keyboard focus to the element `to` if the focused element is within `from`. Both are
+/// selectors.
 pub fn move_focus(from: &str, to: &str) {
     if focused_within(from).is_some() {
         focus(to);
@@ -272,8 +297,12 @@ pub fn fullscreen(on: bool) {
         _ if document.fullscreen_element().is_some() => (JsValue::from(document), "exitFullscreen"),
         _ => return,
     };
-    let call = js_sys::Reflect::get(&target, &name.into()).ok().and_then(|it| it.dyn_into::<js_sys::Function>().ok());
-    let promise = call.and_then(|call| call.call0(&target).ok()).and_then(|it| it.dyn_into::<js_sys::Promise>().ok());
+    let call = js_sys::Reflect::get(&target, &name.into())
+        .ok()
+        .and_then(|it| it.dyn_into::<js_sys::Function>().ok());
+    let promise = call
+        .and_then(|call| call.call0(&target).ok())
+        .and_then(|it| it.dyn_into::<js_sys::Promise>().ok());
     if let Some(promise) = promise {
         wasm_bindgen_futures::spawn_local(async move {
             let _ = JsFuture::from(promise).await;
@@ -282,11 +311,13 @@ pub fn fullscreen(on: bool) {
 }
 
 pub fn is_fullscreen() -> bool {
-    window().and_then(|window| window.document()).is_some_and(|document| document.fullscreen_element().is_some())
+    window()
+        .and_then(|window| window.document())
+        .is_some_and(|document| document.fullscreen_element().is_some())
 }
 
-/// Opens another view of this page, such as the handout, in a new tab. `kind` is the query string that selects the
-/// view.
+/// Opens another view of this page, such as the handout, in a new tab. `kind` is the query string
+/// that selects the view.
 pub fn open_in_new_tab(kind: &str, fragment: &str) {
     open(&format!("{}?{kind}{fragment}", page_address()));
 }
@@ -312,7 +343,9 @@ pub async fn copy(text: String) -> bool {
     let Some(window) = window() else { return false };
     let navigator: JsValue = window.navigator().into();
     // Without a secure context there is no clipboard, and using it would throw.
-    if !js_sys::Reflect::get(&navigator, &"clipboard".into()).is_ok_and(|clipboard| clipboard.is_object()) {
+    if !js_sys::Reflect::get(&navigator, &"clipboard".into())
+        .is_ok_and(|clipboard| clipboard.is_object())
+    {
         return false;
     }
     JsFuture::from(window.navigator().clipboard().write_text(&text)).await.is_ok()
@@ -320,7 +353,8 @@ pub async fn copy(text: String) -> bool {
 
 #[wasm_bindgen::prelude::wasm_bindgen]
 extern "C" {
-    /// Binds `fetch` rather than `window.fetch`, because the single-file build shadows `fetch` with its own version.
+    /// Binds `fetch` rather than `window.fetch`, because the single-file build shadows `fetch` with
+    /// its own version.
     #[wasm_bindgen(catch)]
     fn fetch(file: &str) -> Result<js_sys::Promise, JsValue>;
 }
@@ -330,8 +364,8 @@ pub fn meta(name: &str) -> Option<String> {
     first(&format!("meta[name={name}]"))?.get_attribute("content")
 }
 
-/// Fetches a text file by a URL relative to the page. The request starts at once, not when the result is awaited.
-/// Returns `None` on failure.
+/// Fetches a text file by a URL relative to the page. The request starts at once, not when the
+/// result is awaited. Returns `None` on failure.
 pub fn text_of(file: &str) -> impl Future<Output = Option<String>> + use<> {
     let request = fetch(file).ok().map(JsFuture::from);
     async move {
@@ -358,11 +392,17 @@ pub fn save(name: &str, kind: &str, text: &str) -> bool {
 pub fn save_file(name: &str, blob: &Blob) -> bool {
     let saved = || {
         let url = Url::create_object_url_with_blob(blob).ok()?;
-        let link = window()?.document()?.create_element("a").ok()?.dyn_into::<web_sys::HtmlElement>().ok()?;
+        let link = window()?
+            .document()?
+            .create_element("a")
+            .ok()?
+            .dyn_into::<web_sys::HtmlElement>()
+            .ok()?;
         let _ = link.set_attribute("href", &url);
         let _ = link.set_attribute("download", name);
         link.click();
-        // The download starts after the click returns, so the object URL must stay valid for a while.
+        // The download starts after the click returns, so the object URL must stay valid for a
+        // while.
         after_ms(10_000, move || {
             let _ = Url::revoke_object_url(&url);
         });
@@ -385,15 +425,22 @@ pub fn is_typing() -> bool {
     }
 }
 
-/// The element with the keyboard focus, and whether it is visible: on the screen and not covered by messages.
+/// The element with the keyboard focus, and whether it is visible: on the screen and not covered by
+/// messages.
 fn focused() -> Option<(Element, bool)> {
-    let active = window()?.document()?.active_element().filter(|active| active.tag_name() != "BODY")?;
-    let height = window().and_then(|window| window.inner_height().ok()).and_then(|it| it.as_f64()).unwrap_or(0.0);
+    let active =
+        window()?.document()?.active_element().filter(|active| active.tag_name() != "BODY")?;
+    let height = window()
+        .and_then(|window| window.inner_height().ok())
+        .and_then(|it| it.as_f64())
+        .unwrap_or(0.0);
     let place = active.get_bounding_client_rect();
     let notes = first(".notes").filter(|notes| !notes.contains(Some(active.as_ref())));
     // Avoids `clamp`, whose panic message adds 8 KB to the binary.
-    let cover = notes.map_or(0.0, |notes| notes.get_bounding_client_rect().bottom().max(0.0).min(height * 0.5));
-    let hidden = (place.top() < cover || place.bottom() > height) && place.height() < height - cover;
+    let cover = notes
+        .map_or(0.0, |notes| notes.get_bounding_client_rect().bottom().max(0.0).min(height * 0.5));
+    let hidden =
+        (place.top() < cover || place.bottom() > height) && place.height() < height - cover;
     Some((active, !hidden))
 }
 
@@ -419,15 +466,21 @@ fn scroll_into_view(element: &Element, block: &str) {
 /// The tag of the element with the keyboard focus, such as `BUTTON`.
 pub fn active_tag() -> String {
     let document = window().and_then(|window| window.document());
-    document.and_then(|document| document.active_element()).map_or(String::new(), |element| element.tag_name())
+    document
+        .and_then(|document| document.active_element())
+        .map_or(String::new(), |element| element.tag_name())
 }
 
-/// Blurs the focused button so that keyboard shortcuts work. Buttons in dialogs keep the focus, since shortcuts are off
-/// there.
+/// Blurs the focused button so that keyboard shortcuts work. Buttons in dialogs keep the focus,
+/// since shortcuts are off there.
 pub fn leave_button() {
-    let active = window().and_then(|window| window.document()).and_then(|document| document.active_element());
-    let button = active
-        .filter(|it| it.matches("button, .fold > summary") == Ok(true) && !matches!(it.closest("dialog"), Ok(Some(_))));
+    let active = window()
+        .and_then(|window| window.document())
+        .and_then(|document| document.active_element());
+    let button = active.filter(|it| {
+        it.matches("button, .fold > summary") == Ok(true)
+            && !matches!(it.closest("dialog"), Ok(Some(_)))
+    });
     if let Some(button) = button.and_then(|it| it.dyn_into::<web_sys::HtmlElement>().ok()) {
         let _ = button.blur();
     }
@@ -452,7 +505,10 @@ pub fn field(data: &JsValue, name: &str) -> JsValue {
 
 /// Calls a method of an object. `None` if it is missing or throws.
 pub fn call_method(object: &JsValue, name: &str, arguments: &[&JsValue]) -> Option<JsValue> {
-    field(object, name).dyn_ref::<js_sys::Function>()?.apply(object, &js_sys::Array::from_iter(arguments)).ok()
+    field(object, name)
+        .dyn_ref::<js_sys::Function>()?
+        .apply(object, &js_sys::Array::from_iter(arguments))
+        .ok()
 }
 
 /// The reader's clock, in seconds since 1970.

@@ -1,4 +1,5 @@
-//! Keeps the keyboard focus when the focused element is removed. The browser would drop it to `<body>`.
+//! Keeps the keyboard focus when the focused element is removed. The browser would drop it to
+//! `<body>`.
 //!
 //! Within the nearest ancestor that is left, the focus goes to the first of these:
 //! 1. an element with the same tag and label;
@@ -54,11 +55,15 @@ impl Focused {
     fn new(element: Element) -> Focused {
         let with_index = |ancestor: Element| {
             let controls = ancestor.query_selector_all(FOCUSABLE);
-            let index = controls.map_or(0, |all| js_sys::Array::from(&all).index_of(&element, 0).max(0));
+            let index =
+                controls.map_or(0, |all| js_sys::Array::from(&all).index_of(&element, 0).max(0));
             (ancestor, index as usize)
         };
         let ancestors = std::iter::successors(element.parent_element(), |it| it.parent_element());
-        Focused { ancestors: ancestors.take_while(|it| !is_body(it)).map(with_index).collect(), element }
+        Focused {
+            ancestors: ancestors.take_while(|it| !is_body(it)).map(with_index).collect(),
+            element,
+        }
     }
 }
 
@@ -74,7 +79,8 @@ fn active() -> Option<Element> {
 fn follow(last: Option<Focused>) -> Option<Focused> {
     if let Some(last) = last {
         if has_focus(&last.element) {
-            let has_moved_on = last.element.has_attribute("data-awaits") && try_focus(heading(&last.element));
+            let has_moved_on =
+                last.element.has_attribute("data-awaits") && try_focus(heading(&last.element));
             if !has_moved_on {
                 return Some(last);
             }
@@ -114,7 +120,8 @@ fn try_focus(to: Option<HtmlElement>) -> bool {
     has_focus(&to)
 }
 
-/// Whether keys go to this element. Unlike `:focus` in WebKit, this also holds in a window that is not active.
+/// Whether keys go to this element. Unlike `:focus` in WebKit, this also holds in a window that is
+/// not active.
 pub fn has_focus(node: &Node) -> bool {
     document().active_element().is_some_and(|active| active.is_same_node(Some(node)))
 }
@@ -131,22 +138,27 @@ fn restore_focus(node: &Element, before: &str, place: usize) {
     }
     let loading = node.query_selector("[data-lands]").ok().flatten();
     if loading.as_ref().is_some_and(|loading| {
-        loading.set_attribute("data-awaits", "").is_ok() && try_focus(loading.clone().dyn_into().ok())
+        loading.set_attribute("data-awaits", "").is_ok()
+            && try_focus(loading.clone().dyn_into().ok())
     }) {
         return;
     }
-    // The focused element is gone, so the focus goes to the focusable element that is now at its index.
+    // The focused element is gone, so the focus goes to the focusable element that is now at its
+    // index.
     if !there.is_empty() && try_focus(Some(there.swap_remove(place.min(there.len() - 1)))) {
         return;
     }
-    // If no element inside the rebuilt node takes the focus, the node itself gets it, or else the nearest visible
-    // element around the node.
+    // If no element inside the rebuilt node takes the focus, the node itself gets it, or else the
+    // nearest visible element around the node.
     let mut around = Some(node.clone());
     while let Some(place) = around {
         if place.get_bounding_client_rect().height() > 0.0 {
-            // The heading that should get the focus may still be loading. The attribute `data-awaits` records that the
-            // focus has to move on to this heading once it is loaded.
-            let _ = place.set_attribute("tabindex", "-1").and_then(|()| place.set_attribute("data-awaits", ""));
+            // The heading that should get the focus may still be loading. The attribute
+            // `data-awaits` records that the focus has to move on to this heading once it is
+            // loaded.
+            let _ = place
+                .set_attribute("tabindex", "-1")
+                .and_then(|()| place.set_attribute("data-awaits", ""));
             if try_focus(heading(&place)) || try_focus(place.clone().dyn_into().ok()) {
                 return;
             }

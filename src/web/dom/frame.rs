@@ -1,5 +1,5 @@
-//! Display options (`link::frame`), such as whether the page is embedded. They are read once from the URL and exposed
-//! to CSS as attributes.
+//! Display options (`link::frame`), such as whether the page is embedded. They are read once from
+//! the URL and exposed to CSS as attributes.
 
 use super::browser;
 use draw::theme::Theme;
@@ -12,8 +12,8 @@ thread_local! {
     static FRAME: RefCell<Frame> = RefCell::new(Frame::default());
 }
 
-/// Reads the display options from the URL's query string. A page that has only figures has options of its own, for an
-/// address that asks for no figure.
+/// Reads the display options from the URL's query string. A page that has only figures has options
+/// of its own, for an address that asks for no figure.
 pub fn begin() -> Vec<Complaint> {
     let asked = frame::read(&browser::query());
     let own = browser::of_page("data-query").filter(|_| asked.0.kind != Kind::Embed);
@@ -89,7 +89,10 @@ fn apply() {
         };
     };
     with(|frame| {
-        set("data-theme", frame.theme.map(|theme| if theme == Theme::Dark { "dark" } else { "light" }));
+        set(
+            "data-theme",
+            frame.theme.map(|theme| if theme == Theme::Dark { "dark" } else { "light" }),
+        );
         set(
             "data-kind",
             match frame.kind {
@@ -106,7 +109,10 @@ fn apply() {
                 Some(colour) => style
                     .set_property("--accent", colour)
                     .and_then(|()| style.set_property("--on-accent", frame::readable_on(colour))),
-                None => style.remove_property("--accent").and(style.remove_property("--on-accent")).map(drop),
+                None => style
+                    .remove_property("--accent")
+                    .and(style.remove_property("--on-accent"))
+                    .map(drop),
             };
         }
     });
@@ -119,7 +125,8 @@ pub fn set_screen(name: &str) {
     }
 }
 
-/// Takes `present` out of the URL, so that neither the next page nor a reload starts a presentation.
+/// Takes `present` out of the URL, so that neither the next page nor a reload starts a
+/// presentation.
 pub fn end_presentation() {
     if kind() != Kind::Present {
         return;
@@ -127,5 +134,7 @@ pub fn end_presentation() {
     FRAME.with_borrow_mut(|frame| frame.kind = Kind::Page);
     let query = browser::query();
     let is_kept = |option: &&str| frame::read(option).0.kind != Kind::Present;
-    browser::replace_query(&Vec::from_iter(query.trim_start_matches('?').split('&').filter(is_kept)).join("&"));
+    browser::replace_query(
+        &Vec::from_iter(query.trim_start_matches('?').split('&').filter(is_kept)).join("&"),
+    );
 }

@@ -16,8 +16,8 @@ pub fn window() -> Option<Window> {
     (JsValue::from(&parent) != JsValue::from(&window)).then_some(parent)
 }
 
-/// Posts a message to the host page at any origin. This is safe, because the host could compute all of the content from
-/// the embed's URL.
+/// Posts a message to the host page at any origin. This is safe, because the host could compute all
+/// of the content from the embed's URL.
 fn post(host: &Window, message: &JsValue) {
     let _ = host.post_message(message, "*");
 }
@@ -31,17 +31,25 @@ pub fn send_state(host: &Window, call: &JsValue, detail: JsValue) {
     let number = field(call, "number");
     post(
         host,
-        &object(&[("movingParts", 1.into()), ("event", "state".into()), ("number", number), ("detail", detail)]),
+        &object(&[
+            ("movingParts", 1.into()),
+            ("event", "state".into()),
+            ("number", number),
+            ("detail", detail),
+        ]),
     );
 }
 
 /// Applies the theme and the accent of the call `look`.
 pub fn take_look(call: &JsValue) {
-    let part = |name: &str| link::encode(field(call, name).as_string().unwrap_or_default().trim_start_matches('#'));
+    let part = |name: &str| {
+        link::encode(field(call, name).as_string().unwrap_or_default().trim_start_matches('#'))
+    };
     frame::set_look(&format!("theme={}&accent={}", part("theme"), part("accent")));
 }
 
-/// Passes on the host's calls, and tells the host of clicks and of Esc, after which it may take the focus back.
+/// Passes on the host's calls, and tells the host of clicks and of Esc, after which it may take the
+/// focus back.
 pub fn listen(host: &Window, receive: impl Fn(JsValue) + 'static) {
     let Some(window) = web_sys::window() else { return };
     // Sibling frames are not heard. A saved figure's own script may speak for its host.
@@ -68,11 +76,12 @@ pub fn listen(host: &Window, receive: impl Fn(JsValue) + 'static) {
     }));
 }
 
-/// Reports an element's height, in our own message format and in the AMP, Embedly and LTI formats. If the host has fixed
-/// the height, calls `refit` instead.
+/// Reports an element's height, in our own message format and in the AMP, Embedly and LTI formats.
+/// If the host has fixed the height, calls `refit` instead.
 pub fn report_height(element: impl Target, host: Window, refit: impl Fn() + Copy + 'static) {
     let last_height = Cell::new(0);
-    // Embedly hosts identify the iframe by its original URL. It is saved here, because the URL changes with the run.
+    // Embedly hosts identify the iframe by its original URL. It is saved here, because the URL
+    // changes with the run.
     let here = JsValue::from_str(&browser::here());
     on_resize(element, move |_, height| {
         if height < 1 || last_height.replace(height) == height {
@@ -84,8 +93,19 @@ pub fn report_height(element: impl Target, host: Window, refit: impl Fn() + Copy
         }
         let number = JsValue::from_f64(f64::from(height));
         send_event(&host, "height", number.clone());
-        post(&host, &object(&[("sentinel", "amp".into()), ("type", "embed-size".into()), ("height", number.clone())]));
-        let embedly = object(&[("src", here.clone()), ("context", "iframe.resize".into()), ("height", number.clone())]);
+        post(
+            &host,
+            &object(&[
+                ("sentinel", "amp".into()),
+                ("type", "embed-size".into()),
+                ("height", number.clone()),
+            ]),
+        );
+        let embedly = object(&[
+            ("src", here.clone()),
+            ("context", "iframe.resize".into()),
+            ("height", number.clone()),
+        ]);
         post(&host, &embedly);
         // Embedly also expects its message as JSON text.
         post(&host, &js_sys::JSON::stringify(&embedly).map_or(JsValue::NULL, JsValue::from));

@@ -1,5 +1,5 @@
-//! What the scripts around the program do for it: `boot.js` recovers from a deploy, `save-figure.js` makes a file of a
-//! figure or a lecture, and `poster.js` a figure's poster.
+//! What the scripts around the program do for it: `boot.js` recovers from a deploy,
+//! `save-figure.js` makes a file of a figure or a lecture, and `poster.js` a figure's poster.
 
 use super::browser::field;
 use super::owned::listen;
@@ -27,11 +27,12 @@ pub async fn ask(name: &str, argument: &JsValue) -> Option<JsValue> {
     JsFuture::from(call(name, argument)?.unchecked_into::<Promise>()).await.ok()
 }
 
-/// Says why a file could not be loaded. If the site has a new version, this reloads the page instead, and never ends.
+/// Says why a file could not be loaded. If the site has a new version, this reloads the page
+/// instead, and never ends.
 pub async fn recover() -> &'static str {
     if ask("recover", &JsValue::NULL).await.is_some_and(|is_outdated| is_outdated.is_truthy()) {
-        "The site has been updated, so this part needs a reload. Your data is too large for the address: after the \
-         reload, open it again."
+        "The site has been updated, so this part needs a reload. Your data is too large for the \
+         address: after the reload, open it again."
     } else if super::site::is_single_file() {
         "This file was saved without this part."
     } else {
@@ -51,7 +52,9 @@ const NOTE: &str = "note";
 pub fn before_reload(answer: impl Fn() -> Reload + 'static) {
     let reply = move |event: ev::Event| match answer() {
         Reload::WouldLoseData => event.prevent_default(),
-        Reload::WithNote(Some(note)) => drop(Reflect::set(&field(&event, "detail"), &NOTE.into(), &note.into())),
+        Reload::WithNote(Some(note)) => {
+            drop(Reflect::set(&field(&event, "detail"), &NOTE.into(), &note.into()))
+        }
         Reload::WithNote(None) => {}
     };
     listen(&window(), ev::Custom::new("movingparts:reload"), reply);
@@ -66,7 +69,8 @@ pub fn take_note() -> Option<u8> {
 
 /// Only a release on a host has its program in parts, and so can save a figure.
 pub fn can_save_figures() -> bool {
-    function("figureFile").is_some() && super::browser::meta("files").is_some_and(|name| name != "files.json")
+    function("figureFile").is_some()
+        && super::browser::meta("files").is_some_and(|name| name != "files.json")
 }
 
 /// The HTML of a saved figure. `figure` is a `SavedFigure` of `.ci/types/site.d.ts`.

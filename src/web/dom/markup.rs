@@ -45,7 +45,8 @@ impl Render for Adopted {
     }
 }
 
-// Every view needs the following two traits. This one takes its attributes from `Bound`, and no server renders it.
+// Every view needs the following two traits. This one takes its attributes from `Bound`, and no
+// server renders it.
 
 impl AddAnyAttr for Adopted {
     type Output<A: Attribute> = Adopted;
@@ -67,7 +68,15 @@ impl RenderHtml for Adopted {
         self
     }
 
-    fn to_html_with_buf(self, _: &mut String, _: &mut Position, _: bool, _: bool, _: Vec<AnyAttribute>) {}
+    fn to_html_with_buf(
+        self,
+        _: &mut String,
+        _: &mut Position,
+        _: bool,
+        _: bool,
+        _: Vec<AnyAttribute>,
+    ) {
+    }
 
     fn hydrate<const FROM_SERVER: bool>(self, _: &Cursor, _: &PositionState) -> Element {
         self.build()

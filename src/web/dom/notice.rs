@@ -4,8 +4,8 @@ use super::{bind, browser, owned};
 use leptos::prelude::*;
 
 thread_local! {
-    /// The owner of what is shown. It has no parent, so a notice outlasts the screen that has caused it. It is
-    /// not a context, because tasks announce too.
+    /// The owner of what is shown. It has no parent, so a notice outlasts the screen that has
+    /// caused it. It is not a context, because tasks announce too.
     static OWNER: Owner = Owner::default();
 }
 

@@ -13,8 +13,8 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry};
 
-/// Firefox may call an observer's closure even after the observer was disconnected, so the closure is kept for this
-/// many milliseconds.
+/// Firefox may call an observer's closure even after the observer was disconnected, so the closure
+/// is kept for this many milliseconds.
 const LATE_MS: u32 = 1_000;
 
 /// An element, or a `NodeRef` that is about to have one.
@@ -62,8 +62,8 @@ impl Drop for Observed {
     }
 }
 
-/// Keeps a DOM observer's closure alive until the observed part of the page is removed, then calls `stop` to disconnect
-/// the observer.
+/// Keeps a DOM observer's closure alive until the observed part of the page is removed, then calls
+/// `stop` to disconnect the observer.
 pub fn keep_observer(stop: impl Fn() + 'static, closure: impl Any) {
     keep(Observed { stop: Box::new(stop), closure: Some(Box::new(closure)) });
 }
@@ -80,7 +80,8 @@ pub fn was_seen(element: impl Target) -> State<bool> {
     was_seen
 }
 
-/// Like `on_screen`, for a window that is larger by a margin, which is written as in CSS and may be negative.
+/// Like `on_screen`, for a window that is larger by a margin, which is written as in CSS and may be
+/// negative.
 pub fn in_window(element: impl Target, margin: &str, turned: Rc<dyn Fn(bool)>) {
     let margin = margin.to_string();
     element.with_element(Box::new(move |element| observe_intersection(&element, &margin, turned)));
@@ -93,12 +94,16 @@ fn observe_intersection(element: &Element, margin: &str, turned: Rc<dyn Fn(bool)
     let alive = StoredValue::new(());
     let seen = Closure::<dyn Fn(js_sys::Array)>::new(move |entries: js_sys::Array| {
         if !alive.is_disposed()
-            && let Ok(last) = entries.get(entries.length().saturating_sub(1)).dyn_into::<IntersectionObserverEntry>()
+            && let Ok(last) = entries
+                .get(entries.length().saturating_sub(1))
+                .dyn_into::<IntersectionObserverEntry>()
         {
             on_change(last.is_intersecting());
         }
     });
-    let Ok(observer) = IntersectionObserver::new_with_options(seen.as_ref().unchecked_ref(), &options) else {
+    let Ok(observer) =
+        IntersectionObserver::new_with_options(seen.as_ref().unchecked_ref(), &options)
+    else {
         // In browsers without `IntersectionObserver`, every element counts as visible.
         return turned(true);
     };
@@ -106,9 +111,12 @@ fn observe_intersection(element: &Element, margin: &str, turned: Rc<dyn Fn(bool)
     keep_observer(move || observer.disconnect(), seen);
 }
 
-/// Calls `resized` with an element's width and height in pixels, after the first layout and after each change.
+/// Calls `resized` with an element's width and height in pixels, after the first layout and after
+/// each change.
 pub fn on_resize(element: impl Target, resized: impl Fn(i32, i32) + 'static) {
-    element.with_element(Box::new(move |element| observe_size(element.unchecked_into(), Box::new(resized))));
+    element.with_element(Box::new(move |element| {
+        observe_size(element.unchecked_into(), Box::new(resized))
+    }));
 }
 
 fn observe_size(element: web_sys::HtmlElement, resized: Box<dyn Fn(i32, i32)>) {

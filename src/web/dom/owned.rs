@@ -1,4 +1,5 @@
-//! Effects, listeners, timers and tasks that end with the current owner, and so never read a disposed signal.
+//! Effects, listeners, timers and tasks that end with the current owner, and so never read a
+//! disposed signal.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
@@ -23,8 +24,8 @@ fn effect_boxed(run: Box<dyn Fn()>) {
     });
 }
 
-/// A signal only drops its subscribers when it changes, and some never do. This keeps the running effect or memo from
-/// leaking there.
+/// A signal only drops its subscribers when it changes, and some never do. This keeps the running
+/// effect or memo from leaking there.
 pub fn unsubscribe_on_cleanup() {
     if let Some(subscriber) = Observer::get() {
         on_cleanup(move || subscriber.clear_sources(&subscriber));
@@ -56,7 +57,12 @@ fn listen_boxed(target: &EventTarget, name: Cow<'static, str>, run: Box<dyn Fn(&
         Some(owner) => owner.with(|| run(event)),
         None => run(event),
     };
-    keep(EventListener::new_with_options(target, name, EventListenerOptions::enable_prevent_default(), run));
+    keep(EventListener::new_with_options(
+        target,
+        name,
+        EventListenerOptions::enable_prevent_default(),
+        run,
+    ));
 }
 
 /// A timeout that is cancelled with the component that has created it.
@@ -82,7 +88,8 @@ impl Timer {
     }
 }
 
-/// Spawns tasks that stop at their current `await` when the component that has created this is removed.
+/// Spawns tasks that stop at their current `await` when the component that has created this is
+/// removed.
 #[derive(Clone, Copy)]
 pub struct Tasks(StoredValue<()>);
 
@@ -102,8 +109,8 @@ impl Tasks {
     }
 }
 
-/// Disposes of all that an owner has. Leptos drops nested views a moment later, so their effects are paused first:
-/// one that is already due would read disposed signals.
+/// Disposes of all that an owner has. Leptos drops nested views a moment later, so their effects
+/// are paused first: one that is already due would read disposed signals.
 pub fn clear(owner: &Owner) {
     owner.pause();
     owner.cleanup();

@@ -5,8 +5,9 @@ use leptos::either::Either;
 use leptos::prelude::*;
 use leptos::tachys::reactive_graph::OwnedView;
 
-/// Builds its children anew whenever a memo changes. A plain `move || view! { … }` would reuse the old nodes: canvases,
-/// fields with their drafts, and text nodes that the browser's translation has taken out of the page.
+/// Builds its children anew whenever a memo changes. A plain `move || view! { … }` would reuse the
+/// old nodes: canvases, fields with their drafts, and text nodes that the browser's translation has
+/// taken out of the page.
 #[component]
 pub fn Remount<T, V, F>(on: Memo<T>, children: F) -> impl IntoView
 where
@@ -14,7 +15,10 @@ where
     V: IntoView + 'static,
     F: Fn(T) -> V + 'static,
 {
-    remount(Box::new(move || drop(on.try_get())), Box::new(move || Some(children(on.try_get()?).into_any())))
+    remount(
+        Box::new(move || drop(on.try_get())),
+        Box::new(move || Some(children(on.try_get()?).into_any())),
+    )
 }
 
 /// Calls `build` now, and whenever a signal that `track` reads changes.
@@ -30,7 +34,10 @@ pub fn remount(track: Box<dyn Fn()>, build: Box<dyn Fn() -> Option<AnyView>>) ->
             track();
             owner.with(|| untrack(build))
         });
-        let view = OwnedView::new_with_owner(view.flatten().unwrap_or_else(|| ().into_any()), owner.clone());
+        let view = OwnedView::new_with_owner(
+            view.flatten().unwrap_or_else(|| ().into_any()),
+            owner.clone(),
+        );
         // Leptos reuses nothing when the branch changes.
         is_left = !is_left;
         if is_left { Either::Left(view) } else { Either::Right(view) }

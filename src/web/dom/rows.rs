@@ -9,10 +9,12 @@ use leptos::tachys::view::any_view::AnyViewState;
 use std::cell::RefCell;
 use web_sys::Element;
 
-/// Shows one element for each row at the end of `list`, and keeps it as long as an equal row is there.
+/// Shows one element for each row at the end of `list`, and keeps it as long as an equal row is
+/// there.
 ///
-/// `<For>` also moves elements that could stay, which takes their focus, and its owner keeps a record of every row
-/// that it has ever had. These rows have no owner, so their views may handle events but must not be reactive.
+/// `<For>` also moves elements that could stay, which takes their focus, and its owner keeps a
+/// record of every row that it has ever had. These rows have no owner, so their views may handle
+/// events but must not be reactive.
 pub fn bind_rows<T, V>(list: impl Target, rows: Memo<Vec<T>>, view: impl Fn(T) -> V + 'static)
 where
     T: Clone + PartialEq + Send + Sync + 'static,

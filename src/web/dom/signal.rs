@@ -1,5 +1,5 @@
-//! Signals that can be read after their page is gone. A timer or a worker's answer may come late, and Leptos' own
-//! signals would panic then.
+//! Signals that can be read after their page is gone. A timer or a worker's answer may come late,
+//! and Leptos' own signals would panic then.
 
 use super::owned::unsubscribe_on_cleanup;
 use leptos::prelude::*;
@@ -52,7 +52,8 @@ impl<T: Clone + Default + PartialEq + Send + Sync + 'static> State<T> {
     }
 }
 
-/// Notifies subscribers of a change in something that is too large, or changes too often, to be a signal itself.
+/// Notifies subscribers of a change in something that is too large, or changes too often, to be a
+/// signal itself.
 #[derive(Clone, Copy)]
 pub struct Trigger(leptos::prelude::Trigger);
 

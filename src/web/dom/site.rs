@@ -12,7 +12,8 @@ pub fn is_single_file() -> bool {
     browser::exists("script#program")
 }
 
-/// The explainers of a page that has only figures: a saved figure or lecture, or a copy with `--only`.
+/// The explainers of a page that has only figures: a saved figure or lecture, or a copy with
+/// `--only`.
 pub fn only_figures() -> Option<String> {
     browser::of_page("data-figures")
 }
@@ -22,7 +23,8 @@ pub fn is_students_file() -> bool {
     only_figures().is_some() && frame::kind() == Kind::Present
 }
 
-/// Whether a link to this site begins with an address that a browser can open. A file has none, unless it names a host.
+/// Whether a link to this site begins with an address that a browser can open. A file has none,
+/// unless it names a host.
 pub fn has_web_address() -> bool {
     browser::public_address().starts_with("http")
 }
@@ -30,17 +32,19 @@ pub fn has_web_address() -> bool {
 /// Whether others can open this site's addresses.
 pub fn is_public() -> bool {
     let address = browser::public_address();
-    address.starts_with("http") && !["http://127.0.0.1:", "http://localhost:"].iter().any(|it| address.starts_with(it))
+    address.starts_with("http")
+        && !["http://127.0.0.1:", "http://localhost:"].iter().any(|it| address.starts_with(it))
 }
 
-/// The address at which the whole site opens a fragment. `None` for a figure that knows no such site.
+/// The address at which the whole site opens a fragment. `None` for a figure that knows no such
+/// site.
 pub fn whole_site(fragment: &str) -> Option<String> {
     let site = browser::of_page("data-site").unwrap_or_else(browser::public_address);
     (!site.is_empty()).then(|| site + fragment)
 }
 
-/// The attributes of a link to a fragment. A figure stays as it is, and opens the whole site in a new tab. Without one,
-/// the link is only its words.
+/// The attributes of a link to a fragment. A figure stays as it is, and opens the whole site in a
+/// new tab. Without one, the link is only its words.
 struct Destination {
     href: Option<String>,
     target: Option<&'static str>,
@@ -50,7 +54,11 @@ struct Destination {
 impl Destination {
     fn of(fragment: &str) -> Destination {
         if frame::embedded() || only_figures().is_some() {
-            Destination { href: whole_site(fragment), target: Some("_blank"), rel: Some("noopener") }
+            Destination {
+                href: whole_site(fragment),
+                target: Some("_blank"),
+                rel: Some("noopener"),
+            }
         } else {
             Destination { href: Some(fragment.into()), target: None, rel: None }
         }
@@ -94,14 +102,19 @@ pub fn bind_local_links(root: &Bound) {
         link.set_attr("href", link.get_attr("href").map(|address| href(&address)).as_deref());
     }
     if let Some(link) = root.try_find("a[href='licences.txt']")
-        && let Some(text) = bind::body().try_find("#licences").and_then(|it| it.element()?.text_content())
+        && let Some(text) =
+            bind::body().try_find("#licences").and_then(|it| it.element()?.text_content())
     {
-        let address = format!("data:text/plain;charset=utf-8,{}", String::from(js_sys::encode_uri_component(&text)));
+        let address = format!(
+            "data:text/plain;charset=utf-8,{}",
+            String::from(js_sys::encode_uri_component(&text))
+        );
         link.set_attr("href", Some(&address)).set_attr("download", Some("licences.txt"));
     }
 }
 
-/// Loads the pictures that name their file in `data-src`, as those of the single file do. It has no stills of articles.
+/// Loads the pictures that name their file in `data-src`, as those of the single file do. It has no
+/// stills of articles.
 pub fn load_pictures(root: &Bound) {
     for (packed, attribute) in [("data-src", "src"), ("data-srcset", "srcset")] {
         for picture in root.find_all(&format!("[{packed}]:not(.frame *)")) {
@@ -115,7 +128,8 @@ pub fn svg_address(svg: &str) -> String {
     format!("data:image/svg+xml,{}", String::from(js_sys::encode_uri_component(svg)))
 }
 
-/// Calls `show` with the address of one of the site's pictures: at once, or when the single file has unpacked it.
+/// Calls `show` with the address of one of the site's pictures: at once, or when the single file
+/// has unpacked it.
 fn locate_picture(file: String, show: impl FnOnce(String) + 'static) {
     if !is_single_file() {
         return show(file);
@@ -138,6 +152,7 @@ pub fn Thumbnail(file: String) -> impl IntoView {
 /// One of the site's addresses, in full.
 pub fn public_address(address: &str) -> String {
     let here = browser::public_address();
-    let start = if is_single_file() { &here } else { here.trim_end_matches(|letter| letter != '/') };
+    let start =
+        if is_single_file() { &here } else { here.trim_end_matches(|letter| letter != '/') };
     [start, &href(address)].concat()
 }

@@ -9,7 +9,8 @@ use web_sys::{Storage, StorageManager};
 
 #[derive(Clone, Copy)]
 pub enum Store {
-    /// Shared by all tabs, and kept until the reader or the browser erases it: see `ask_to_persist`.
+    /// Shared by all tabs, and kept until the reader or the browser erases it: see
+    /// `ask_to_persist`.
     Lasting,
     /// Kept while this tab is open. It has room of its own when the other is full.
     Tab,
@@ -51,8 +52,9 @@ fn manager() -> Option<StorageManager> {
     Reflect::has(&navigator, &"storage".into()).ok()?.then(|| navigator.storage())
 }
 
-/// Asks the browser not to erase the lasting store on its own, and calls `agreed` if it says yes. Firefox passes the
-/// question on to the reader. So call this only when they have made something, and it is asked once in a visit.
+/// Asks the browser not to erase the lasting store on its own, and calls `agreed` if it says yes.
+/// Firefox passes the question on to the reader. So call this only when they have made something,
+/// and it is asked once in a visit.
 pub fn ask_to_persist(agreed: fn()) {
     thread_local!(static WAS_ASKED: Cell<bool> = const { Cell::new(false) });
     if !WAS_ASKED.replace(true) {

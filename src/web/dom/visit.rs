@@ -7,8 +7,8 @@ thread_local! {
     static VISIT: Owner = Owner::default();
 }
 
-/// The app's only value of type `T`. It is provided on first use, because the root component would otherwise need the
-/// code of every lazy module.
+/// The app's only value of type `T`. It is provided on first use, because the root component would
+/// otherwise need the code of every lazy module.
 pub fn use_visit<T: Default + 'static>() -> StoredValue<T, LocalStorage> {
     VISIT.with(Owner::clone).with(|| {
         use_context().unwrap_or_else(|| {

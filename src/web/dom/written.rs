@@ -1,5 +1,5 @@
-//! What the build has written as HTML: an article, or the front page. It comes with its own page, and any other page
-//! can fetch it.
+//! What the build has written as HTML: an article, or the front page. It comes with its own page,
+//! and any other page can fetch it.
 
 use super::bind::{self, Bound};
 use super::owned::listen;
@@ -11,7 +11,8 @@ use leptos::ev;
 use leptos::prelude::*;
 
 const ROOT: &str = "[data-written]";
-/// Holds a `Position` during a reload. The browser cannot restore the position in content that is fetched later.
+/// Holds a `Position` during a reload. The browser cannot restore the position in content that is
+/// fetched later.
 const SCROLL_KEY: &str = "moving-parts.scroll.1";
 
 /// How far the reader has scrolled at an address.
@@ -86,7 +87,9 @@ pub fn load(name: &str) -> impl Future<Output = Option<Written>> + use<> {
     let request = (shown() != name).then(|| browser::text_of(&address::article(name)));
     async move {
         let Some(request) = request else { return Some(Written::InPage) };
-        Some(Written::Fetched(request.await?.split_once(MARKS[0])?.1.split_once(MARKS[1])?.0.into()))
+        Some(Written::Fetched(
+            request.await?.split_once(MARKS[0])?.1.split_once(MARKS[1])?.0.into(),
+        ))
     }
 }
 
@@ -101,7 +104,8 @@ impl Written {
         let root = bind::body().find(ROOT);
         site::bind_local_links(&root);
         site::load_pictures(&root);
-        root.set_attr("data-alive", Some("")).on(ev::click, move |_| left_at.set_value(LeftAt(Some(Position::now()))));
+        root.set_attr("data-alive", Some(""))
+            .on(ev::click, move |_| left_at.set_value(LeftAt(Some(Position::now()))));
         root
     }
 }

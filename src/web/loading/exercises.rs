@@ -17,7 +17,9 @@ pub async fn load_exercises() -> Result<&'static [Exercise], Missing> {
     if let Some(ours) = OURS.get() {
         return Ok(ours);
     }
-    let text = browser::text_of(&browser::meta("exercises").unwrap_or_else(|| "lessons/exercises.txt".into()));
+    let text = browser::text_of(
+        &browser::meta("exercises").unwrap_or_else(|| "lessons/exercises.txt".into()),
+    );
     load_style().await?;
     let text = text.await.filter(|text| is_bundle(text)).ok_or(Missing)?;
     let ours = practice::library::read(&text).map_err(|_| Missing)?;

@@ -9,8 +9,8 @@ use leptos::prelude::*;
 use std::cell::Cell;
 use std::rc::Rc;
 
-/// Shows its children once `load` has given them a module or a file. If that fails, it recovers from a deploy, or else
-/// shows an error and offers a retry.
+/// Shows its children once `load` has given them a module or a file. If that fails, it recovers
+/// from a deploy, or else shows an error and offers a retry.
 #[component]
 pub fn Lazy<T, E, Loading, L, V, F>(load: L, children: F) -> impl IntoView
 where
@@ -69,8 +69,9 @@ fn show(load: Load) -> AnyView {
 
 #[component]
 fn Failure(why: &'static str, on_retry: impl Fn() + 'static) -> impl IntoView {
-    let has_way_out =
-        frame::embedded() || site::only_figures().is_some() || browser::exists("header, main, .ways-back");
+    let has_way_out = frame::embedded()
+        || site::only_figures().is_some()
+        || browser::exists("header, main, .ways-back");
     view! {
         {(!has_way_out).then(WaysOut)}
         <div class="note inside">

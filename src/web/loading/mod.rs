@@ -1,6 +1,6 @@
-//! What the page loads only when it is needed. Each explainer is a WebAssembly module of its own, and so are charts,
-//! dialogs, exports and other things that most visits do without. `xtask` splits the program at the functions marked
-//! with `wasm_split`, which stand beside what they load.
+//! What the page loads only when it is needed. Each explainer is a WebAssembly module of its own,
+//! and so are charts, dialogs, exports and other things that most visits do without. `xtask` splits
+//! the program at the functions marked with `wasm_split`, which stand beside what they load.
 
 pub mod exercises;
 mod lazy;
@@ -27,7 +27,8 @@ pub async fn load_once<T>(
     read: fn(&'static str) -> Option<T>,
 ) -> Result<&'static T, Missing> {
     if kept.get().is_none() {
-        // The head of the page has the file's name with its hash. Within the single file, names have no hashes.
+        // The head of the page has the file's name with its hash. Within the single file, names
+        // have no hashes.
         let file = browser::meta(name).unwrap_or_else(|| [name, ".txt"].concat());
         if let Some(content) = browser::text_of(&file).await.and_then(|text| read(text.leak())) {
             return Ok(kept.get_or_init(|| content));

@@ -15,8 +15,8 @@ pub enum Failure {
     Missing,
 }
 
-/// Reads a lesson's Markdown, and loads its explainers. A run that names no explainer is one of `topic`, which may be
-/// empty.
+/// Reads a lesson's Markdown, and loads its explainers. A run that names no explainer is one of
+/// `topic`, which may be empty.
 pub async fn load(text: &str, topic: &str) -> Result<OwnLesson, Failure> {
     // Without the glossary, the lesson opens too, and its terms are not checked.
     if text.contains("](term:") {
@@ -25,7 +25,9 @@ pub async fn load(text: &str, topic: &str) -> Result<OwnLesson, Failure> {
     let draft = own::read(text, topic, &topics::slugs()).map_err(Failure::Mistake)?;
     // Later links name other explainers, so the text must not depend on `topic`.
     let text = if lesson::parse(text, "").is_ok() { text.into() } else { lesson::write(&draft) };
-    let cards = Vec::from_iter(topics::CARDS.iter().filter(|card| draft.steps.iter().any(|it| it.topic == card.slug)));
+    let cards = Vec::from_iter(
+        topics::CARDS.iter().filter(|card| draft.steps.iter().any(|it| it.topic == card.slug)),
+    );
     for &card in &cards {
         spawn_local(async move { drop(card.load_whole().await) });
     }
@@ -46,7 +48,8 @@ fn intern(draft: Draft, text: &str, guesses: Guesses) -> &'static Lesson {
         static PUBLISHED: RefCell<Vec<&'static Lesson>> = const { RefCell::new(Vec::new()) };
     }
     PUBLISHED.with_borrow_mut(|published| {
-        let known = published.iter().copied().find(|lesson| lesson.own.is_some_and(|own| own.text == text));
+        let known =
+            published.iter().copied().find(|lesson| lesson.own.is_some_and(|own| own.text == text));
         known.unwrap_or_else(|| {
             let lesson = &*Box::leak(Box::new(own::publish(draft, text, guesses)));
             published.push(lesson);
@@ -61,5 +64,9 @@ fn faults(entry: &Entry, step: &Step) -> Vec<Complaint> {
     }
     let draft = DraftStep::from(step);
     let part = format!("The lesson’s line {}", step.line);
-    StepRun::new(entry, &draft).faults(&draft).into_iter().map(|why| Complaint::new(&part, why)).collect()
+    StepRun::new(entry, &draft)
+        .faults(&draft)
+        .into_iter()
+        .map(|why| Complaint::new(&part, why))
+        .collect()
 }

@@ -53,7 +53,8 @@ impl Card {
         let Extras { add_lessons, .. } = (self.load_extras)().await.ok()?;
         let entry = (self.load)().await.ok()?;
         if (entry.lessons)().is_empty() {
-            for mistake in add_lessons(bundle.await.filter(|text| library::is_bundle(text))?.leak()) {
+            for mistake in add_lessons(bundle.await.filter(|text| library::is_bundle(text))?.leak())
+            {
                 web_sys::console::error_1(&mistake.to_string().into());
             }
         }
@@ -63,7 +64,8 @@ impl Card {
 
 /// The address of a topic's bundle of lessons.
 pub fn lessons_file(slug: &str) -> String {
-    // The head of the page has the file's name with its hash. Within the single file, names have no hashes.
+    // The head of the page has the file's name with its hash. Within the single file, names have no
+    // hashes.
     browser::meta(&format!("lessons-{slug}")).unwrap_or_else(|| format!("lessons/{slug}.txt"))
 }
 
@@ -125,7 +127,9 @@ pub fn find(slug: &str) -> Option<&'static Card> {
 /// Whether a figure with these parts shows a link in one of its panels.
 pub fn figure_needs_panels(show: Show, link: &Link) -> bool {
     link.versus.is_some()
-        || [Show::ACTIONS, Show::SETTINGS, Show::FIGURES, Show::CHECKS].into_iter().any(|it| show.any(it))
+        || [Show::ACTIONS, Show::SETTINGS, Show::FIGURES, Show::CHECKS]
+            .into_iter()
+            .any(|it| show.any(it))
 }
 
 /// Whether it needs its explainer's extras and lessons.
@@ -133,14 +137,18 @@ pub fn figure_needs_extras(show: Show, link: &Link) -> bool {
     if link::figure::is_in(link) {
         return explainer::figure::needs_extras(link);
     }
-    figure_needs_panels(show, link) || link.lesson.is_some() || link.back.is_some() || show.any(Show::CHARTS)
+    figure_needs_panels(show, link)
+        || link.lesson.is_some()
+        || link.back.is_some()
+        || show.any(Show::CHARTS)
 }
 
 pub fn slugs() -> Vec<&'static str> {
     CARDS.iter().map(|card| card.slug).collect()
 }
 
-/// The fragment of a link that the page itself offers, with the revision of the model that it opens.
+/// The fragment of a link that the page itself offers, with the revision of the model that it
+/// opens.
 pub fn current_fragment(link: Link) -> String {
     let corrections = find(&link.slug).map_or(0, |card| card.corrections);
     link::write(&explainer::revision::stamped(link, corrections))

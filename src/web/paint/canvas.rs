@@ -23,7 +23,12 @@ pub struct CanvasRef {
 
 impl CanvasRef {
     pub fn new() -> CanvasRef {
-        CanvasRef { frame: NodeRef::new(), top: NodeRef::new(), base: NodeRef::new(), is_refused: State::new(false) }
+        CanvasRef {
+            frame: NodeRef::new(),
+            top: NodeRef::new(),
+            base: NodeRef::new(),
+            is_refused: State::new(false),
+        }
     }
 
     /// Hands over the painter once the canvases exist. `None` if the browser refuses to draw.
@@ -52,7 +57,8 @@ pub enum Fit {
     Pair,
 }
 
-/// Frees the memory of canvases with their picture. The browser would wait for its next collection of garbage.
+/// Frees the memory of canvases with their picture. The browser would wait for its next collection
+/// of garbage.
 struct Pixels([HtmlCanvasElement; 2]);
 
 impl Drop for Pixels {
@@ -65,8 +71,8 @@ impl Drop for Pixels {
 pub fn Canvas(
     canvas_ref: CanvasRef,
     fit: Fit,
-    /// Gets the width and height in CSS pixels, after the first layout and after each change. The height is 0 if only
-    /// the width matters.
+    /// Gets the width and height in CSS pixels, after the first layout and after each change. The
+    /// height is 0 if only the width matters.
     on_resize: Rc<dyn Fn(f32, f32)>,
     /// The description for screen readers.
     #[prop(into)]
@@ -77,14 +83,18 @@ pub fn Canvas(
 ) -> impl IntoView {
     let CanvasRef { frame, top, base, is_refused } = canvas_ref;
     let fills_place = fit == Fit::Place;
-    // The element whose size is observed must keep its size when the picture is painted, because browsers report an
-    // error if one change of size causes another.
-    let (stage, ruler) = if fills_place { (NodeRef::new(), frame) } else { (frame, NodeRef::new()) };
+    // The element whose size is observed must keep its size when the picture is painted, because
+    // browsers report an error if one change of size causes another.
+    let (stage, ruler) =
+        if fills_place { (NodeRef::new(), frame) } else { (frame, NodeRef::new()) };
     let delay = Timer::new();
     observers::on_resize(ruler, move |width, height| {
         let on_resize = on_resize.clone();
-        // Painting one picture can resize another, which is an error within a `ResizeObserver` callback.
-        delay.start(0, move || on_resize(width as f32, if fills_place { height as f32 } else { 0.0 }));
+        // Painting one picture can resize another, which is an error within a `ResizeObserver`
+        // callback.
+        delay.start(0, move || {
+            on_resize(width as f32, if fills_place { height as f32 } else { 0.0 })
+        });
     });
     let label = move || Some(label.get().to_string()).filter(|label| !label.is_empty());
     let stage = view! {

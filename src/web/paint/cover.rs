@@ -11,16 +11,22 @@ pub struct Cover {
 }
 
 impl Cover {
-    /// Creates an overlay for the canvas `under`. `None` if the browser cannot transfer canvases to workers.
+    /// Creates an overlay for the canvas `under`. `None` if the browser cannot transfer canvases to
+    /// workers.
     pub fn new(under: &HtmlCanvasElement) -> Option<(Cover, OffscreenCanvas)> {
         let window = web_sys::window()?;
-        // WebKit (seen in WebKitGTK 2.50) sometimes hangs when two consecutive pages each transfer a canvas to a
-        // worker, so never transfer one in WebKit.
+        // WebKit (seen in WebKitGTK 2.50) sometimes hangs when two consecutive pages each transfer
+        // a canvas to a worker, so never transfer one in WebKit.
         let vendor = js_sys::Reflect::get(&window.navigator(), &"vendor".into()).ok()?.as_string();
         if vendor.is_some_and(|vendor| vendor.starts_with("Apple")) {
             return None;
         }
-        let canvas = window.document()?.create_element("canvas").ok()?.dyn_into::<HtmlCanvasElement>().ok()?;
+        let canvas = window
+            .document()?
+            .create_element("canvas")
+            .ok()?
+            .dyn_into::<HtmlCanvasElement>()
+            .ok()?;
         canvas.set_class_name("over");
         canvas.set_attribute("aria-hidden", "true").ok()?;
         if !js_sys::Reflect::has(&canvas, &"transferControlToOffscreen".into()).unwrap_or(false) {

@@ -1,6 +1,6 @@
-//! Painting in a web worker. When frames are expensive, a worker opens the same link as the page and paints on canvases
-//! that overlay the page's pictures. Runs are deterministic and both threads follow the same clock, so no scenes have
-//! to be sent between them.
+//! Painting in a web worker. When frames are expensive, a worker opens the same link as the page
+//! and paints on canvases that overlay the page's pictures. Runs are deterministic and both threads
+//! follow the same clock, so no scenes have to be sent between them.
 
 use super::painter::Painter;
 use super::panes::{self, Look, NextFrame, Panes};
@@ -18,12 +18,12 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{DedicatedWorkerGlobalScope, OffscreenCanvas};
 
-/// The page goes on painting for this many milliseconds after the worker's first frame, because browsers show that
-/// frame late.
+/// The page goes on painting for this many milliseconds after the worker's first frame, because
+/// browsers show that frame late.
 const SHOWN_MS: u32 = 300;
 
-/// The longest plausible delivery time of a message to a worker, including the worker's startup. A longer time means
-/// that the system clock was changed.
+/// The longest plausible delivery time of a message to a worker, including the worker's startup. A
+/// longer time means that the system clock was changed.
 const LONGEST_DELIVERY_MS: f64 = 60_000.0;
 
 /// Maps this thread's real time to the run's virtual time during playback.
@@ -45,13 +45,15 @@ impl Clock {
         self.at.saturating_add((passed * self.rate) as Micros).min(self.until)
     }
 
-    /// Converts `since` to wall-clock time, the only clock that page and worker share. The wall clock can be changed
-    /// during playback, so it is used only to measure the message's delivery time.
+    /// Converts `since` to wall-clock time, the only clock that page and worker share. The wall
+    /// clock can be changed during playback, so it is used only to measure the message's delivery
+    /// time.
     fn sent(&self) -> f64 {
         js_sys::Date::now() - (browser::now_ms() - self.since)
     }
 
-    /// Converts a wall-clock time in a message (`sent`) to the clock of the thread that has received the message.
+    /// Converts a wall-clock time in a message (`sent`) to the clock of the thread that has
+    /// received the message.
     fn received(sent: f64) -> f64 {
         let passed = js_sys::Date::now() - sent;
         browser::now_ms() - if (0.0..LONGEST_DELIVERY_MS).contains(&passed) { passed } else { 0.0 }
@@ -74,21 +76,52 @@ impl Run {
         let links: Array = self.links.iter().map(|link| JsValue::from_str(link)).collect();
         let (clock, look) = (&self.clock, &self.look);
         let dark = f64::from(u8::from(look.theme == Theme::Dark));
-        let gutters = look.gutters.map_or([-1.0, -1.0], |gutters| [gutters.left.into(), gutters.right.into()]);
+        let gutters = look
+            .gutters
+            .map_or([-1.0, -1.0], |gutters| [gutters.left.into(), gutters.right.into()]);
         let mut numbers = vec![clock.at as f64, clock.sent(), clock.rate, clock.until as f64];
         numbers.extend([dark, look.dpr, look.text.into(), look.parts.bits().into()]);
         numbers.extend(gutters);
-        numbers.extend(look.camera.map_or([0.0; 3], |it| [it.zoom, it.shift.0, it.shift.1]).map(f64::from));
-        numbers.extend(self.sizes.iter().flatten().flat_map(|(w, h)| [f64::from(*w), f64::from(*h)]));
-        Array::of4(&links, &JsValue::from_str(&self.focus), &Float64Array::from(&numbers[..]), canvases).into()
+        numbers.extend(
+            look.camera.map_or([0.0; 3], |it| [it.zoom, it.shift.0, it.shift.1]).map(f64::from),
+        );
+        numbers
+            .extend(self.sizes.iter().flatten().flat_map(|(w, h)| [f64::from(*w), f64::from(*h)]));
+        Array::of4(
+            &links,
+            &JsValue::from_str(&self.focus),
+            &Float64Array::from(&numbers[..]),
+            canvases,
+        )
+        .into()
     }
 
     fn unpack(message: &JsValue) -> Option<(Run, Vec<OffscreenCanvas>)> {
         let message = message.dyn_ref::<Array>()?;
-        let links = message.get(0).dyn_into::<Array>().ok()?.iter().filter_map(|link| link.as_string()).collect();
+        let links = message
+            .get(0)
+            .dyn_into::<Array>()
+            .ok()?
+            .iter()
+            .filter_map(|link| link.as_string())
+            .collect();
         let numbers = message.get(2).dyn_into::<Float64Array>().ok()?.to_vec();
-        let [at, sent, rate, until, dark, dpr, text, parts, left, right, zoom, shift_x, shift_y, sizes @ ..] =
-            &numbers[..]
+        let [
+            at,
+            sent,
+            rate,
+            until,
+            dark,
+            dpr,
+            text,
+            parts,
+            left,
+            right,
+            zoom,
+            shift_x,
+            shift_y,
+            sizes @ ..,
+        ] = &numbers[..]
         else {
             return None;
         };
@@ -97,12 +130,19 @@ impl Run {
         let run = Run {
             links,
             focus: message.get(1).as_string().unwrap_or_default(),
-            clock: Clock { at: *at as Micros, since: Clock::received(*sent), rate: *rate, until: *until as Micros },
+            clock: Clock {
+                at: *at as Micros,
+                since: Clock::received(*sent),
+                rate: *rate,
+                until: *until as Micros,
+            },
             look: Look {
                 theme: if *dark > 0.0 { Theme::Dark } else { Theme::Light },
                 dpr: *dpr,
-                camera: (*zoom > 0.0)
-                    .then_some(Camera { zoom: *zoom as f32, shift: (*shift_x as f32, *shift_y as f32) }),
+                camera: (*zoom > 0.0).then_some(Camera {
+                    zoom: *zoom as f32,
+                    shift: (*shift_x as f32, *shift_y as f32),
+                }),
                 text: *text as f32,
                 parts: Parts::of_bits(*parts as u32),
                 gutters: (*left >= 0.0).then_some(gutters),
@@ -152,8 +192,8 @@ impl Drop for FrameRequest {
 
 thread_local! {
     static PAINTED: RefCell<Option<PaintedRun>> = const { RefCell::new(None) };
-    /// Counts the page's paint requests, so that a request can be dropped if a newer one arrives while its run is
-    /// loading.
+    /// Counts the page's paint requests, so that a request can be dropped if a newer one arrives
+    /// while its run is loading.
     static REQUESTS: Cell<u32> = const { Cell::new(0) };
     static FRAME: Function = Closure::<dyn Fn()>::new(frame).into_js_value().unchecked_into();
 }
@@ -234,14 +274,18 @@ fn frame() {
             let report = painted.report.clone();
             painted.begun = Some(Timeout::new(SHOWN_MS, move || report(WorkerEvent::Seen)));
         }
-        // At the end of the run, the worker asks for no more frames, because the page decides how to go on.
+        // At the end of the run, the worker asks for no more frames, because the page decides how
+        // to go on.
         let runs = Vec::from_iter(painted.runs.iter().map(|run| &**run));
-        let next = (to < painted.clock.until).then(|| panes::next(&runs, &painted.panes, painted.clock.rate, false));
+        let next = (to < painted.clock.until)
+            .then(|| panes::next(&runs, &painted.panes, painted.clock.rate, false));
         painted.next = next.map(|next| match next {
             NextFrame::Frame => FrameRequest::display(),
             NextFrame::After(ms) => FrameRequest::timer(ms, || {
                 PAINTED.with_borrow_mut(|painted| {
-                    painted.iter_mut().for_each(|painted| painted.next = Some(FrameRequest::display()))
+                    painted
+                        .iter_mut()
+                        .for_each(|painted| painted.next = Some(FrameRequest::display()))
                 });
             }),
             NextFrame::Idle(ms) => FrameRequest::timer(ms, frame),
@@ -251,7 +295,14 @@ fn frame() {
 
 impl PaintedRun {
     fn paint(&mut self, all: bool) {
-        panes::paint(self.runs.iter_mut().collect(), &mut self.panes, &self.look, self.focus, browser::now_ms(), all);
+        panes::paint(
+            self.runs.iter_mut().collect(),
+            &mut self.panes,
+            &self.look,
+            self.focus,
+            browser::now_ms(),
+            all,
+        );
     }
 }
 

@@ -1,8 +1,9 @@
-//! Paints scenes on two stacked canvases: static content on the lower one, moving content on the upper one.
+//! Paints scenes on two stacked canvases: static content on the lower one, moving content on the
+//! upper one.
 //!
-//! Painting happens sixty times a second, so the painter minimises canvas calls. It paints only changes, skips
-//! redundant property updates, and formats each colour once per theme. It also batches bands and dots into one path,
-//! and draws point clouds as one pixel buffer.
+//! Painting happens sixty times a second, so the painter minimises canvas calls. It paints only
+//! changes, skips redundant property updates, and formats each colour once per theme. It also
+//! batches bands and dots into one path, and draws point clouds as one pixel buffer.
 
 use std::cell::Cell;
 use std::f64::consts::{PI, TAU};
@@ -12,7 +13,8 @@ use gloo_events::EventListener;
 use js_sys::Math;
 use wasm_bindgen::{Clamped, JsCast, JsValue};
 use web_sys::{
-    CanvasRenderingContext2d, EventTarget, HtmlCanvasElement, ImageBitmapRenderingContext, ImageData, OffscreenCanvas,
+    CanvasRenderingContext2d, EventTarget, HtmlCanvasElement, ImageBitmapRenderingContext,
+    ImageData, OffscreenCanvas,
 };
 
 use super::cover::Cover;
@@ -47,14 +49,15 @@ pub struct Painter {
 struct Sheet {
     canvas: HtmlCanvasElement,
     context: CanvasRenderingContext2d,
-    /// The off-screen canvas to paint on, and the context that presents it. `None` if painting goes directly to
-    /// `canvas`.
+    /// The off-screen canvas to paint on, and the context that presents it. `None` if painting goes
+    /// directly to `canvas`.
     back_buffer: Option<(OffscreenCanvas, ImageBitmapRenderingContext)>,
     pen: Pen,
-    /// Whether this canvas has never been painted. Browsers skip compositing such a canvas, so it is left untouched
-    /// while its layer is empty.
+    /// Whether this canvas has never been painted. Browsers skip compositing such a canvas, so it
+    /// is left untouched while its layer is empty.
     blank: bool,
-    /// The revision of the layer that was painted last. `None`: the layer has to be painted in full.
+    /// The revision of the layer that was painted last. `None`: the layer has to be painted in
+    /// full.
     revision: Option<u64>,
     /// Set when the browser has restored a lost drawing context. The canvas is empty then.
     restored: Rc<Cell<bool>>,
@@ -67,8 +70,8 @@ impl Painter {
         Painter::with_base(Sheet::buffered(&base).or_else(|| Sheet::new(base))?, live, false)
     }
 
-    /// Creates a painter for a single canvas that was transferred to a worker. The `OffscreenCanvas` is cast to an
-    /// ordinary canvas, which has the same methods.
+    /// Creates a painter for a single canvas that was transferred to a worker. The
+    /// `OffscreenCanvas` is cast to an ordinary canvas, which has the same methods.
     pub fn offscreen(paper: OffscreenCanvas) -> Option<Painter> {
         let back_buffer = OffscreenCanvas::new(1, 1).ok()?;
         Painter::with_base(Sheet::new(back_buffer.unchecked_into())?, paper.unchecked_into(), true)
@@ -97,16 +100,16 @@ impl Painter {
         self.paint_in(scene, theme, dpr, None);
     }
 
-    /// Like `paint`, for a scene in which only the moving layer has changed since the last one, and only within
-    /// `areas`.
+    /// Like `paint`, for a scene in which only the moving layer has changed since the last one, and
+    /// only within `areas`.
     pub fn paint_in(&mut self, scene: &Scene, theme: Theme, dpr: f64, areas: Option<&[Area]>) {
         let dpr = if dpr.is_finite() { dpr.clamp(0.5, MAX_CLOUD_RATIO) } else { 1.0 };
         let shown = (scene.width, scene.height, dpr, theme);
         let repaint_all = self.shown != Some(shown);
         if self.shown.is_none_or(|s| s.3 != theme) {
             self.inks = Inks::new(theme);
-            // The same colour token maps to a different colour in the new theme, so reset the cached state of both
-            // contexts.
+            // The same colour token maps to a different colour in the new theme, so reset the
+            // cached state of both contexts.
             (self.base.pen, self.live.pen) = (Pen::default(), Pen::default());
         }
         if self.shown.is_none_or(|s| (s.0, s.1, s.2) != (scene.width, scene.height, dpr)) {
@@ -115,11 +118,14 @@ impl Painter {
         }
         self.shown = Some(shown);
         let (inks, pixels) = (&mut self.inks, &mut self.pixels);
-        // Most scenes have an empty lower layer without a revision. Painting it again would repaint the whole picture.
-        let is_as_before = scene.base.revision == 0 && scene.base == self.backdrop && !self.base.restored.get();
+        // Most scenes have an empty lower layer without a revision. Painting it again would repaint
+        // the whole picture.
+        let is_as_before =
+            scene.base.revision == 0 && scene.base == self.backdrop && !self.base.restored.get();
         self.backdrop = scene.base.clone();
-        // An empty lower layer need not be painted, because the card behind the canvas has the same colour. But if both
-        // layers share a canvas, the lower one must be painted, because copying it is what clears the canvas.
+        // An empty lower layer need not be painted, because the card behind the canvas has the same
+        // colour. But if both layers share a canvas, the lower one must be painted, because copying
+        // it is what clears the canvas.
         let below = (repaint_all || !is_as_before) && self.base.begin(&scene.base, repaint_all)
             || (repaint_all && self.one_canvas);
         if below {
@@ -131,7 +137,9 @@ impl Painter {
         let repaint_all = repaint_all || (below && self.one_canvas);
         // If most of the picture has changed, painting all of it costs less.
         let all = scene.width * scene.height;
-        match areas.filter(|areas| areas.iter().map(|area| size(*area)).sum::<f32>() < all * REPAINT_ALL_FROM) {
+        match areas.filter(|areas| {
+            areas.iter().map(|area| size(*area)).sum::<f32>() < all * REPAINT_ALL_FROM
+        }) {
             Some(areas) if !repaint_all && !self.live.restored.get() => {
                 self.live.paint_areas(&scene.live, areas, dpr, inks, under);
             }
@@ -154,13 +162,17 @@ impl Sheet {
         Some(Sheet::with_context(canvas, context, None))
     }
 
-    /// Creates a double-buffered canvas. Unlike an ordinary canvas, it is not composited again whenever anything on the
-    /// page moves. `None` if the browser lacks support.
+    /// Creates a double-buffered canvas. Unlike an ordinary canvas, it is not composited again
+    /// whenever anything on the page moves. `None` if the browser lacks support.
     fn buffered(canvas: &HtmlCanvasElement) -> Option<Sheet> {
         let back_buffer = OffscreenCanvas::new(1, 1).ok()?;
         // The cast works because off-screen and ordinary 2D contexts have the same methods.
-        let context = back_buffer.get_context("2d").ok()??.unchecked_into::<CanvasRenderingContext2d>();
-        let shown = canvas.get_context("bitmaprenderer").ok()??.unchecked_into::<ImageBitmapRenderingContext>();
+        let context =
+            back_buffer.get_context("2d").ok()??.unchecked_into::<CanvasRenderingContext2d>();
+        let shown = canvas
+            .get_context("bitmaprenderer")
+            .ok()??
+            .unchecked_into::<ImageBitmapRenderingContext>();
         Some(Sheet::with_context(canvas.clone(), context, Some((back_buffer, shown))))
     }
 
@@ -171,16 +183,28 @@ impl Sheet {
     ) -> Sheet {
         let restored = Rc::new(Cell::new(false));
         let flag = restored.clone();
-        let target: &EventTarget = back_buffer.as_ref().map_or(&canvas, |back_buffer| &back_buffer.0);
+        let target: &EventTarget =
+            back_buffer.as_ref().map_or(&canvas, |back_buffer| &back_buffer.0);
         let _listener = EventListener::new(target, "contextrestored", move |_| {
             flag.set(true);
-            // The restored canvas is empty and a paused run paints no frames, so force a full repaint.
+            // The restored canvas is empty and a paused run paints no frames, so force a full
+            // repaint.
             browser::resized();
         });
-        Sheet { canvas, context, back_buffer, pen: Pen::default(), blank: true, revision: None, restored, _listener }
+        Sheet {
+            canvas,
+            context,
+            back_buffer,
+            pen: Pen::default(),
+            blank: true,
+            revision: None,
+            restored,
+            _listener,
+        }
     }
 
-    /// Sets the size of the canvas. This empties the canvas and resets its properties, even if the size is the same.
+    /// Sets the size of the canvas. This empties the canvas and resets its properties, even if the
+    /// size is the same.
     fn resize(&mut self, scene: &Scene, dpr: f64) {
         let (width, height) = (device_pixels(scene.width, dpr), device_pixels(scene.height, dpr));
         self.canvas.set_width(width);
@@ -204,7 +228,10 @@ impl Sheet {
     /// Whether the layer has to be painted.
     fn begin(&mut self, layer: &Layer, repaint_all: bool) -> bool {
         let same = layer.revision != 0 && self.revision == Some(layer.revision);
-        let empty = self.blank && layer.items.is_empty() && layer.cloud.is_none() && self.back_buffer.is_none();
+        let empty = self.blank
+            && layer.items.is_empty()
+            && layer.cloud.is_none()
+            && self.back_buffer.is_none();
         (!same || repaint_all || self.restored.get()) && !empty
     }
 
@@ -225,13 +252,18 @@ impl Sheet {
         match &layer.cloud {
             _ if under.is_some() => {
                 self.wipe((0.0, 0.0, scene.width.into(), scene.height.into()), dpr, under);
-                layer.cloud.iter().for_each(|cloud| draw_cloud(&self.context, cloud, scene, dpr, inks.theme));
+                layer
+                    .cloud
+                    .iter()
+                    .for_each(|cloud| draw_cloud(&self.context, cloud, scene, dpr, inks.theme));
             }
             // `put_image_data` overwrites every pixel, so the canvas needs no clearing.
             Some(cloud) => {
-                let (width, height) = (device_pixels(scene.width, dpr), device_pixels(scene.height, dpr));
+                let (width, height) =
+                    (device_pixels(scene.width, dpr), device_pixels(scene.height, dpr));
                 rasterize(cloud, width, height, dpr, inks.theme, pixels);
-                let data = ImageData::new_with_u8_clamped_array_and_sh(Clamped(pixels), width, height);
+                let data =
+                    ImageData::new_with_u8_clamped_array_and_sh(Clamped(pixels), width, height);
                 if let Ok(data) = data {
                     let _ = self.context.put_image_data(&data, 0.0, 0.0);
                 }
@@ -245,7 +277,12 @@ impl Sheet {
     }
 
     /// Clears an area of the canvas and copies the same area of `under` into it.
-    fn wipe(&self, (x, y, w, h): (f64, f64, f64, f64), dpr: f64, under: Option<&HtmlCanvasElement>) {
+    fn wipe(
+        &self,
+        (x, y, w, h): (f64, f64, f64, f64),
+        dpr: f64,
+        under: Option<&HtmlCanvasElement>,
+    ) {
         let Some(under) = under else { return self.context.clear_rect(x, y, w, h) };
         // Reset the transform to copy `under` in device pixels, unscaled.
         let _ = self.context.set_transform(1.0, 0.0, 0.0, 1.0, 0.0, 0.0);
@@ -270,8 +307,12 @@ impl Sheet {
         self.blank = false;
         for area in areas {
             let pixel = |v: f64| v / dpr;
-            let (x, y) = (pixel((f64::from(area.0) * dpr).floor()), pixel((f64::from(area.1) * dpr).floor()));
-            let (right, bottom) = (pixel((f64::from(area.2) * dpr).ceil()), pixel((f64::from(area.3) * dpr).ceil()));
+            let (x, y) = (
+                pixel((f64::from(area.0) * dpr).floor()),
+                pixel((f64::from(area.1) * dpr).floor()),
+            );
+            let (right, bottom) =
+                (pixel((f64::from(area.2) * dpr).ceil()), pixel((f64::from(area.3) * dpr).ceil()));
             let whole = (x as f32, y as f32, right as f32, bottom as f32);
             self.context.save();
             self.context.begin_path();
@@ -285,7 +326,8 @@ impl Sheet {
                     brush.shape(&item.shape);
                 }
             }
-            // `restore` removes the clip. It also reverts the colours and other properties cached in `self.pen`.
+            // `restore` removes the clip. It also reverts the colours and other properties cached
+            // in `self.pen`.
             self.context.restore();
         }
     }
@@ -298,8 +340,8 @@ impl Sheet {
         }
     }
 
-    /// Fills the background behind the finished picture. This comes last, because a pixel buffer would have erased a
-    /// background that was painted before.
+    /// Fills the background behind the finished picture. This comes last, because a pixel buffer
+    /// would have erased a background that was painted before.
     fn fill_background(&mut self, scene: &Scene, inks: &mut Inks) {
         let _ = self.context.set_global_composite_operation("destination-over");
         let mut brush = Brush { context: &self.context, pen: &mut self.pen, inks };
@@ -309,7 +351,8 @@ impl Sheet {
     }
 }
 
-/// Paints all pictures of an exported sheet on a single canvas, which must have the size of the sheet.
+/// Paints all pictures of an exported sheet on a single canvas, which must have the size of the
+/// sheet.
 pub fn draw(context: &CanvasRenderingContext2d, paper: &Paper, theme: Theme) {
     let mut inks = Inks::new(theme);
     let scale = f64::from(paper.scale);
@@ -339,24 +382,33 @@ pub fn draw(context: &CanvasRenderingContext2d, paper: &Paper, theme: Theme) {
     }
 }
 
-/// Draws a cloud of points. This needs a second canvas, because a pixel buffer would replace everything below the
-/// cloud.
-fn draw_cloud(context: &CanvasRenderingContext2d, cloud: &Cloud, scene: &Scene, scale: f64, theme: Theme) {
+/// Draws a cloud of points. This needs a second canvas, because a pixel buffer would replace
+/// everything below the cloud.
+fn draw_cloud(
+    context: &CanvasRenderingContext2d,
+    cloud: &Cloud,
+    scene: &Scene,
+    scale: f64,
+    theme: Theme,
+) {
     let (width, height) = (device_pixels(scene.width, scale), device_pixels(scene.height, scale));
     let mut pixels = Vec::new();
     rasterize(cloud, width, height, scale, theme, &mut pixels);
     let Ok(back_buffer) = OffscreenCanvas::new(width, height) else { return };
     let painted = || {
         let own = back_buffer.get_context("2d").ok()??.unchecked_into::<CanvasRenderingContext2d>();
-        let data = ImageData::new_with_u8_clamped_array_and_sh(Clamped(&pixels), width, height).ok()?;
+        let data =
+            ImageData::new_with_u8_clamped_array_and_sh(Clamped(&pixels), width, height).ok()?;
         own.put_image_data(&data, 0.0, 0.0).ok()?;
-        // An `OffscreenCanvas` is passed as an ordinary canvas here, because the browser's function takes both.
+        // An `OffscreenCanvas` is passed as an ordinary canvas here, because the browser's function
+        // takes both.
         let back_buffer = back_buffer.unchecked_ref::<HtmlCanvasElement>();
         let (w, h) = (f64::from(scene.width), f64::from(scene.height));
         context.draw_image_with_html_canvas_element_and_dw_and_dh(back_buffer, 0.0, 0.0, w, h).ok()
     };
     let _ = painted();
-    // A film makes one such canvas for each frame, so its pixels must not wait for garbage collection.
+    // A film makes one such canvas for each frame, so its pixels must not wait for garbage
+    // collection.
     back_buffer.set_width(0);
 }
 
@@ -366,7 +418,8 @@ fn device_pixels(px: f32, dpr: f64) -> u32 {
     (f64::from(px) * dpr).round().clamp(1.0, 8192.0) as u32
 }
 
-/// Rasterises a point cloud. Each point is a square of whole pixels; where two overlap, the more opaque one wins.
+/// Rasterises a point cloud. Each point is a square of whole pixels; where two overlap, the more
+/// opaque one wins.
 fn rasterize(cloud: &Cloud, width: u32, height: u32, dpr: f64, theme: Theme, pixels: &mut Vec<u8>) {
     let (width, height) = (width as usize, height as usize);
     pixels.clear();
@@ -383,8 +436,8 @@ fn rasterize(cloud: &Cloud, width: u32, height: u32, dpr: f64, theme: Theme, pix
     let (scale, half) = (dpr as f32, side as f32 / 2.0);
     for (point, ink) in cloud.xy.chunks_exact(2).zip(cloud.ink.iter()) {
         let Some(colour) = palette.get(usize::from(*ink)) else { continue };
-        // Distant points are clamped and NaN becomes 0, so no index is out of bounds. `floor` is used because it is a
-        // single wasm instruction, while `round` is a function call.
+        // Distant points are clamped and NaN becomes 0, so no index is out of bounds. `floor` is
+        // used because it is a single wasm instruction, while `round` is a function call.
         let left = ((point[0] * scale - half + 0.5).floor() as i32).clamp(-100_000, 100_000);
         let top = ((point[1] * scale - half + 0.5).floor() as i32).clamp(-100_000, 100_000);
         let (from_x, to_x) = (left.max(0) as usize, ((left + side).max(0) as usize).min(width));
@@ -523,7 +576,13 @@ impl Brush<'_> {
             Shape::Arcs { x, y, inner, outer, spans, fill } => {
                 c.begin_path();
                 for &(from, to) in spans.iter() {
-                    self.band(((*x).into(), (*y).into()), (*inner).into(), (*outer).into(), from, to);
+                    self.band(
+                        ((*x).into(), (*y).into()),
+                        (*inner).into(),
+                        (*outer).into(),
+                        from,
+                        to,
+                    );
                 }
                 self.finish(Some(*fill), None);
             }
@@ -558,7 +617,11 @@ impl Brush<'_> {
         if self.pen.font != Some(font) {
             self.pen.font = Some(font);
             let (size, weight, face) = font;
-            self.context.set_font(&format!("{weight} {}px {}", fixed(size.into(), 2), font_stack(face)));
+            self.context.set_font(&format!(
+                "{weight} {}px {}",
+                fixed(size.into(), 2),
+                font_stack(face)
+            ));
         }
     }
 
@@ -591,7 +654,8 @@ impl Brush<'_> {
         }
     }
 
-    /// Adds a part of a ring to the path. A canvas counts angles from the right, a scene from the top.
+    /// Adds a part of a ring to the path. A canvas counts angles from the right, a scene from the
+    /// top.
     fn band(&self, (x, y): (f64, f64), inner: f64, outer: f64, from: f32, to: f32) {
         let to = if to < from { to + 1.0 } else { to };
         let turn = f64::from(to - from).min(1.0);
@@ -599,8 +663,8 @@ impl Brush<'_> {
             return;
         }
         let c = self.context;
-        // Browsers may round sine and cosine differently. Here that is harmless: the result is only seen, never
-        // compared.
+        // Browsers may round sine and cosine differently. Here that is harmless: the result is only
+        // seen, never compared.
         let at = |r: f64, angle: f64| c.move_to(x + r * Math::cos(angle), y + r * Math::sin(angle));
         let from = f64::from(from) * TAU - PI / 2.0;
         let to = from + turn * TAU;

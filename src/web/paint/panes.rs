@@ -1,5 +1,5 @@
-//! The pictures of one run or of two compared runs: computes their scenes and paints what has changed. Both the page
-//! and the painting worker use it.
+//! The pictures of one run or of two compared runs: computes their scenes and paints what has
+//! changed. Both the page and the painting worker use it.
 
 use super::cover::Cover;
 use super::painter::Painter;
@@ -11,17 +11,18 @@ use sim::Micros;
 
 /// Milliseconds between two frames while nothing in the pictures moves.
 pub const IDLE_MS: u32 = 100;
-/// The minimum and maximum interval between repaints of a diagram. Within these limits, a diagram is repainted once it
-/// has grown by a pixel; it does not need the full frame rate.
+/// The minimum and maximum interval between repaints of a diagram. Within these limits, a diagram
+/// is repainted once it has grown by a pixel; it does not need the full frame rate.
 const DIAGRAM_MS: (f64, f64) = (50.0, 200.0);
 /// The duration of two frames on a display with 60 Hz, in milliseconds.
 const TWO_FRAMES_MS: f32 = 33.4;
 /// The farthest that a shape can move in two frames and still look smooth.
 const SMOOTH_PX: f32 = 6.0;
-/// With more moving shapes than this (about twenty messages), the reader cannot follow a single one, so every other
-/// frame is enough.
+/// With more moving shapes than this (about twenty messages), the reader cannot follow a single
+/// one, so every other frame is enough.
 const MANY_SHAPES: usize = 100;
-/// If a picture is narrower than this, in pixels, the browser has not laid it out yet, so it is not painted.
+/// If a picture is narrower than this, in pixels, the browser has not laid it out yet, so it is not
+/// painted.
 const NARROWEST: f32 = 10.0;
 
 /// A run's pictures, in the order of `PaneKind`.
@@ -45,17 +46,20 @@ pub struct Pane {
     pub drag: Option<Drag>,
     /// The canvas over this picture, on which a worker paints.
     pub cover: Option<Cover>,
-    /// Whether the picture cannot be resized. True in a worker, whose canvas must match the page's canvas below it.
+    /// Whether the picture cannot be resized. True in a worker, whose canvas must match the page's
+    /// canvas below it.
     pub fixed: bool,
     /// Whether a fixed-size picture needs resizing.
     pub outgrown: bool,
-    /// Whether the picture is on the screen. It is assumed to be until the browser reports otherwise.
+    /// Whether the picture is on the screen. It is assumed to be until the browser reports
+    /// otherwise.
     pub on_screen: bool,
     /// When the picture's scene was computed, as a `browser::now_ms` timestamp.
     shown: f64,
     /// The speed of the fastest shape in the picture, in pixels per millisecond. `None`: unknown.
     speed: Option<f32>,
-    /// Whether the next scene is painted in full, as it must be if the canvases still show an earlier one.
+    /// Whether the next scene is painted in full, as it must be if the canvases still show an
+    /// earlier one.
     behind: bool,
 }
 
@@ -67,14 +71,22 @@ pub struct Look {
     /// The size of text, in CSS pixels.
     pub text: f32,
     pub parts: Parts,
-    /// The left and right margins of the play bar's timeline, so that a diagram below it can align its time axis.
+    /// The left and right margins of the play bar's timeline, so that a diagram below it can align
+    /// its time axis.
     pub gutters: Option<Gutters>,
     pub camera: Option<Camera>,
 }
 
 impl Default for Look {
     fn default() -> Look {
-        Look { theme: Theme::Light, dpr: 1.0, text: 14.0, parts: Parts::NONE, gutters: None, camera: None }
+        Look {
+            theme: Theme::Light,
+            dpr: 1.0,
+            text: 14.0,
+            parts: Parts::NONE,
+            gutters: None,
+            camera: None,
+        }
     }
 }
 
@@ -143,7 +155,8 @@ pub fn paint(
             end,
             ..View::sized(pane.width, pane.height)
         };
-        // Partial painting leaves slightly other shades at the edges of its areas, and a worker's last frame stays.
+        // Partial painting leaves slightly other shades at the edges of its areas, and a worker's
+        // last frame stays.
         for pane in [&mut *stage, &mut *diagram].into_iter().filter(|pane| all && pane.fixed) {
             pane.behind = true;
         }
@@ -151,17 +164,21 @@ pub fn paint(
             let view = view(stage);
             stage.show(player.scene(&view), look, time);
         }
-        let pixel = diagram.speed.filter(|speed| *speed > 0.0).map_or(0.0, |speed| 1.0 / f64::from(speed));
+        let pixel =
+            diagram.speed.filter(|speed| *speed > 0.0).map_or(0.0, |speed| 1.0 / f64::from(speed));
         let due = diagram.shown + pixel.max(DIAGRAM_MS.0).min(DIAGRAM_MS.1);
         if !diagram.is_laid_out() || !(all || time >= due) {
             continue;
         }
         let view = View { gutters: look.gutters, ..view(diagram) };
-        let scene = if stage.is_laid_out() { player.diagram(&view) } else { player.diagram_alone(&view) };
+        let scene =
+            if stage.is_laid_out() { player.diagram(&view) } else { player.diagram_alone(&view) };
         match scene {
             Some(scene) => diagram.show(scene, look, time),
             // The run no longer has a diagram, so clear the old one.
-            None if !diagram.scene.live.items.is_empty() || !diagram.scene.base.items.is_empty() => {
+            None if !diagram.scene.live.items.is_empty()
+                || !diagram.scene.base.items.is_empty() =>
+            {
                 let (width, height) = (diagram.scene.width, diagram.scene.height);
                 diagram.show(Scene { width, height, ..Scene::default() }, look, time);
             }
@@ -170,11 +187,11 @@ pub fn paint(
     }
 }
 
-/// When the next frame is due, at `rate` virtual microseconds per millisecond. With `skip_frames`, only every other
-/// frame is painted.
+/// When the next frame is due, at `rate` virtual microseconds per millisecond. With `skip_frames`,
+/// only every other frame is painted.
 pub fn next(runs: &[&dyn Player], panes: &[Panes], rate: f64, skip_frames: bool) -> NextFrame {
-    // The pictures count as still only if nothing moves for twice the time until the next update, so that no movement
-    // is missed.
+    // The pictures count as still only if nothing moves for twice the time until the next update,
+    // so that no movement is missed.
     let look_ahead = (f64::from(IDLE_MS) * 2.0 * rate) as Micros;
     if runs.iter().all(|run| run.still_until() > run.now().saturating_add(look_ahead)) {
         return NextFrame::Idle(IDLE_MS);
@@ -184,7 +201,8 @@ pub fn next(runs: &[&dyn Player], panes: &[Panes], rate: f64, skip_frames: bool)
             || stage.speed.is_some_and(|speed| speed * TWO_FRAMES_MS <= SMOOTH_PX)
     };
     match skip_frames || panes.iter().take(runs.len()).all(slow) {
-        // To skip exactly one frame, this waits for a little less than two frames, and then for the next refresh.
+        // To skip exactly one frame, this waits for a little less than two frames, and then for the
+        // next refresh.
         true => NextFrame::After((TWO_FRAMES_MS * 0.7) as u32),
         false => NextFrame::Frame,
     }

@@ -82,7 +82,9 @@ pub fn arrive(page: PageContext) {
             }
         }
         Some(Arrival::Setting(name)) => super::finding::go_to_setting_named(page, &name),
-        Some(Arrival::FromArticle) => browser::after_ms(0, || browser::focus("main [data-landing]")),
+        Some(Arrival::FromArticle) => {
+            browser::after_ms(0, || browser::focus("main [data-landing]"))
+        }
         None => drop(page.layout.dialog.set(super::reload::take_dialog())),
     }
 }

@@ -15,7 +15,8 @@ fn digest_of(place: Place) -> u64 {
 
 pub fn save(page: PageContext, position: Position) {
     let slide = page.with_untracked(|state| position.index(state));
-    Store::Tab.set(KEY, &format!("{} {slide} {}", digest_of(position.place), position.beat as usize));
+    Store::Tab
+        .set(KEY, &format!("{} {slide} {}", digest_of(position.place), position.beat as usize));
 }
 
 pub fn forget() {

@@ -3,8 +3,8 @@
 use super::PageContext;
 use leptos::prelude::*;
 
-/// Provides the state to everything under the current owner. Each figure needs an owner of its own, which the children
-/// of `<Lazy>`, `<Remount>` and `Bound::mount` have.
+/// Provides the state to everything under the current owner. Each figure needs an owner of its own,
+/// which the children of `<Lazy>`, `<Remount>` and `Bound::mount` have.
 pub fn provide_page(page: PageContext) {
     provide_context(page);
 }

@@ -30,12 +30,15 @@ impl PaneHandle {
         if self.page.borrow(|_, devices| devices.painting.worker.is_seen())? { None } else { note }
     }
 
-    /// The proper names in the picture. A figure without the topic's extras knows its things only from the scene.
+    /// The proper names in the picture. A figure without the topic's extras knows its things only
+    /// from the scene.
     pub fn names(&self) -> Vec<String> {
         let names = self.with_scene(|run, scene| {
             let drawn = scene.hits().filter_map(|(_, hit)| hit.subject).take(MOST_SEARCHED);
             let mut names = proper_names(run);
-            names.extend(drawn.filter_map(|it| run.subject_name(it)).filter(|name| is_proper_name(name)));
+            names.extend(
+                drawn.filter_map(|it| run.subject_name(it)).filter(|name| is_proper_name(name)),
+            );
             names
         });
         names.unwrap_or_default()
@@ -45,7 +48,13 @@ impl PaneHandle {
     pub fn list_things(&self) -> String {
         let list = self.with_scene(|run, scene| {
             let mut things: Vec<&Hit> = Vec::new();
-            for hit in scene.base.items.iter().chain(&scene.live.items).filter_map(|item| item.hit.as_deref()) {
+            for hit in scene
+                .base
+                .items
+                .iter()
+                .chain(&scene.live.items)
+                .filter_map(|item| item.hit.as_deref())
+            {
                 let is_same = |known: &&Hit| match hit.subject {
                     Some(_) => known.subject == hit.subject,
                     None => known.label == hit.label,
@@ -55,8 +64,12 @@ impl PaneHandle {
                 }
             }
             let words = |hit: &&Hit| {
-                let named = hit.subject.and_then(|it| run.subject_name(it).zip(run.subject_state(it)));
-                named.map_or_else(|| hit.label.clone(), |(name, state)| [&name, ": ", &state].concat())
+                let named =
+                    hit.subject.and_then(|it| run.subject_name(it).zip(run.subject_state(it)));
+                named.map_or_else(
+                    || hit.label.clone(),
+                    |(name, state)| [&name, ": ", &state].concat(),
+                )
             };
             let mut all = Vec::from_iter(things.iter().take(MOST_LISTED).map(words));
             if things.len() > MOST_LISTED {

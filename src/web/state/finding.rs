@@ -47,7 +47,9 @@ pub fn go_to_setting(page: PageContext, FoundSetting { index, spec, real }: Foun
                 // The form may have yet to build the row.
                 browser::after_ms(0, move || focus_control(spec));
             } else {
-                state.messages.refuse(spec.label, "it has no effect with the other settings of this run");
+                state
+                    .messages
+                    .refuse(spec.label, "it has no effect with the other settings of this run");
             }
         });
     });
@@ -55,7 +57,9 @@ pub fn go_to_setting(page: PageContext, FoundSetting { index, spec, real }: Foun
 
 fn focus_control(spec: &SettingSpec) {
     let control = ["#knob-", spec.key].concat();
-    if let Ok(Some(fold)) = leptos::prelude::document().query_selector(&["details:has(", &control, ")"].concat()) {
+    if let Ok(Some(fold)) =
+        leptos::prelude::document().query_selector(&["details:has(", &control, ")"].concat())
+    {
         let _ = fold.set_attribute("open", "");
     }
     browser::focus(&control);

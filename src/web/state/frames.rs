@@ -10,7 +10,8 @@ use leptos::prelude::*;
 
 /// How long a looping figure pauses before it restarts.
 const REST_MS: u32 = 1_500;
-/// Milliseconds between two updates of the play bar while a worker paints and the page is otherwise idle.
+/// Milliseconds between two updates of the play bar while a worker paints and the page is otherwise
+/// idle.
 const WORKER_TIME_MS: f64 = 250.0;
 
 /// The request for the next frame. Dropping it cancels the frame.
@@ -33,11 +34,19 @@ pub(super) fn request(page: PageContext) {
         let painting = &devices.painting;
         // A figure is a part of a longer page, and costs nothing while it is out of view.
         let is_figure = page.host == Host::Article || state.environment.is_embedded();
-        if !state.playback.is_playing() || painting.is_tab_hidden || painting.is_off_screen && is_figure {
+        if !state.playback.is_playing()
+            || painting.is_tab_hidden
+            || painting.is_off_screen && is_figure
+        {
             return None;
         }
-        // Without a picture in sight, the run goes on, because its caption and readouts may still be visible.
-        let idle_ms = if painting.is_off_screen { Some(IDLE_MS) } else { painting.worker.wait(WORKER_TIME_MS) };
+        // Without a picture in sight, the run goes on, because its caption and readouts may still
+        // be visible.
+        let idle_ms = if painting.is_off_screen {
+            Some(IDLE_MS)
+        } else {
+            painting.worker.wait(WORKER_TIME_MS)
+        };
         let runs = Vec::from_iter(state.runs.iter());
         let by_motion = || panes::next(&runs, &painting.panes, state.rate(), painting.is_expensive);
         Some(idle_ms.map_or_else(by_motion, NextFrame::Idle))
@@ -46,10 +55,14 @@ pub(super) fn request(page: PageContext) {
 }
 
 fn schedule(page: PageContext, next: Option<NextFrame>) {
-    let after = |ms, then: fn(PageContext)| Some(Request::Timer { _timer: Timeout::new(ms, move || then(page)) });
+    let after = |ms, then: fn(PageContext)| {
+        Some(Request::Timer { _timer: Timeout::new(ms, move || then(page)) })
+    };
     let request = match next {
         None => None,
-        Some(NextFrame::Frame) => request_animation_frame_with_handle(move || frame(page)).ok().map(Request::Display),
+        Some(NextFrame::Frame) => {
+            request_animation_frame_with_handle(move || frame(page)).ok().map(Request::Display)
+        }
         Some(NextFrame::After(ms)) => after(ms, |page| schedule(page, Some(NextFrame::Frame))),
         Some(NextFrame::Idle(ms)) => after(ms, frame),
     };
@@ -65,7 +78,8 @@ fn frame(page: PageContext) {
         page.pictures().take_back_from_worker();
     }
     let advanced = page.borrow_mut(|state, devices| {
-        let (tick, changes) = state.command(|state| state.advance(now_ms, devices.painting.worker.now()));
+        let (tick, changes) =
+            state.command(|state| state.advance(now_ms, devices.painting.worker.now()));
         devices.painting.paint_frame(state, now_ms, tick, &changes);
         (tick, changes)
     });

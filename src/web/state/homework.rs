@@ -1,4 +1,5 @@
-//! A student's answers in the browser's storage, and the files that a teacher has opened in this tab.
+//! A student's answers in the browser's storage, and the files that a teacher has opened in this
+//! tab.
 
 use crate::exam::hand_in::HandIn;
 use crate::exam::name::Name;

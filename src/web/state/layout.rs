@@ -40,7 +40,8 @@ pub struct Layout {
     pub camera: State<Option<Camera>>,
     /// The subject under the pointer, such as a server.
     pub focus: State<Option<Subject>>,
-    /// Whether the user has opened the side column during a comparison, where it is hidden by default.
+    /// Whether the user has opened the side column during a comparison, where it is hidden by
+    /// default.
     pub column: State<bool>,
     /// Whether the search for failures is open.
     pub breaking: State<bool>,

@@ -1,4 +1,5 @@
-//! Connects `crate::state` to Leptos and the browser, and holds the state that screens pass to each other.
+//! Connects `crate::state` to Leptos and the browser, and holds the state that screens pass to each
+//! other.
 
 pub mod arrival;
 pub mod bookmark;
@@ -21,7 +22,8 @@ pub mod way_back;
 mod worker_painting;
 
 pub use crate::state::{
-    Answer, Host, Leaf, Leftover, NextAction, OpenedLink, OwnLesson, PageState, Phase, Place, SPEEDS, Side,
+    Answer, Host, Leaf, Leftover, NextAction, OpenedLink, OwnLesson, PageState, Phase, Place,
+    SPEEDS, Side,
 };
 pub use crate::web::paint::panes::PaneKind;
 pub use context::{provide_page, use_page};

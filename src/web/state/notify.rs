@@ -55,9 +55,11 @@ pub(super) fn notify(page: PageContext, changes: Changes) {
 }
 
 fn set_timers(page: PageContext, state: &PageState, changes: &Changes, timers: &mut Timers) {
-    timers.work = if state.runs.is_busy() { Some(command_after(page, 0, PageState::work)) } else { None };
+    timers.work =
+        if state.runs.is_busy() { Some(command_after(page, 0, PageState::work)) } else { None };
     if changes.has(Changed::Wait) {
-        timers.wait = state.playback.wait_ms().map(|ms| command_after(page, ms, PageState::play_shown_step));
+        timers.wait =
+            state.playback.wait_ms().map(|ms| command_after(page, ms, PageState::play_shown_step));
     }
     if changes.has(Changed::Typing) {
         timers.typing = Some(command_after(page, TYPING_MS, PageState::follow_text));

@@ -1,5 +1,5 @@
-//! Opens a link in the browser. A heavy run takes seconds, so the browser gets a turn now and then, and shows the
-//! progress.
+//! Opens a link in the browser. A heavy run takes seconds, so the browser gets a turn now and then,
+//! and shows the progress.
 
 use super::{Host, OpenedLink, OwnLesson, Place};
 use crate::state::Environment;
@@ -24,7 +24,8 @@ pub fn environment(host: Host) -> Environment {
     }
 }
 
-/// `percent` is set once the work takes long. Returns `None` if the user leaves the page before it is done.
+/// `percent` is set once the work takes long. Returns `None` if the user leaves the page before it
+/// is done.
 pub async fn open_link(
     entry: &'static Entry,
     own: Option<OwnLesson>,
@@ -45,7 +46,8 @@ pub async fn open_step(
     run: &Link,
     percent: State<Option<u8>>,
 ) -> Option<OpenedLink> {
-    let mut work = Work { percent, runs: 1.0, runs_done: 0.0, next_turn: browser::now_ms() + SLICE_MS };
+    let mut work =
+        Work { percent, runs: 1.0, runs_done: 0.0, next_turn: browser::now_ms() + SLICE_MS };
     Some(OpenedLink::of_step(entry, place, work.finish((entry.begin)(run)).await?))
 }
 

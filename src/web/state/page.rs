@@ -12,8 +12,9 @@ use link::Link;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// A `PageState` that works like a signal: `with` reads and subscribes, `update` runs a command. Once the page is gone,
-/// the first returns a default and the second does nothing, so a late timer is harmless.
+/// A `PageState` that works like a signal: `with` reads and subscribes, `update` runs a command.
+/// Once the page is gone, the first returns a default and the second does nothing, so a late timer
+/// is harmless.
 ///
 /// ```ignore
 /// let page = use_page();
@@ -61,7 +62,12 @@ impl PageContext {
 
     pub fn with_untracked<T: Default>(&self, read: impl FnOnce(&PageState) -> T) -> T {
         let Some(store) = self.store() else { return T::default() };
-        store.state.try_borrow().inspect_err(|_| report_nested_access()).map(|state| read(&state)).unwrap_or_default()
+        store
+            .state
+            .try_borrow()
+            .inspect_err(|_| report_nested_access())
+            .map(|state| read(&state))
+            .unwrap_or_default()
     }
 
     pub fn track(&self) {
@@ -78,7 +84,8 @@ impl PageContext {
         Memo::new(move |_| self.with(&read))
     }
 
-    /// Like `with`, but the caller reruns only when the input or the edited side changes, not as time passes.
+    /// Like `with`, but the caller reruns only when the input or the edited side changes, not as
+    /// time passes.
     pub fn with_input<T: Default>(&self, read: impl FnOnce(&PageState) -> T) -> T {
         self.input_changes();
         self.edited_side();
@@ -93,7 +100,8 @@ impl PageContext {
         Memo::new(move |_| self.with_input(&read))
     }
 
-    /// Runs commands, and updates whatever they have changed. `command` must use its argument, not this handle.
+    /// Runs commands, and updates whatever they have changed. `command` must use its argument, not
+    /// this handle.
     pub fn update(&self, command: impl FnOnce(&mut PageState)) {
         self.try_update(command);
     }
@@ -158,9 +166,14 @@ impl PageContext {
     }
 
     /// Notifies nobody.
-    pub(super) fn borrow_mut<T>(&self, edit: impl FnOnce(&mut PageState, &mut Devices) -> T) -> Option<T> {
+    pub(super) fn borrow_mut<T>(
+        &self,
+        edit: impl FnOnce(&mut PageState, &mut Devices) -> T,
+    ) -> Option<T> {
         let store = self.store()?;
-        let (Ok(mut state), Ok(mut devices)) = (store.state.try_borrow_mut(), store.devices.try_borrow_mut()) else {
+        let (Ok(mut state), Ok(mut devices)) =
+            (store.state.try_borrow_mut(), store.devices.try_borrow_mut())
+        else {
             report_nested_access();
             return None;
         };
@@ -176,7 +189,9 @@ impl PageContext {
 }
 
 fn report_nested_access() {
-    web_sys::console::error_1(&"within `with` or `update`, use their argument instead of the page".into());
+    web_sys::console::error_1(
+        &"within `with` or `update`, use their argument instead of the page".into(),
+    );
 }
 
 /// One run of a page. Its methods return `None` for a second run that does not exist.
@@ -195,7 +210,8 @@ impl Run {
         self.page.with_untracked(|state| state.runs.get(self.side).map(read))
     }
 
-    /// Reads a calculator's text and the results of its lines. They follow a keystroke before anything else does.
+    /// Reads a calculator's text and the results of its lines. They follow a keystroke before
+    /// anything else does.
     pub fn with_editor<T>(&self, read: impl FnOnce(&dyn Player) -> T) -> Option<T> {
         self.page.store()?.status.text.track();
         self.with_untracked(read)

@@ -11,8 +11,9 @@ use draw::scene::{Hit, Scene, Subject};
 use explainer::{Camera, Drag, Gesture, Player, View};
 use leptos::prelude::{Notify, Track};
 
-/// Frame time thresholds: above the first, every other frame is skipped until the time falls below the second. At 60
-/// frames a second, 0.8 ms per frame is about 5% of a core, not counting the browser's own work.
+/// Frame time thresholds: above the first, every other frame is skipped until the time falls below
+/// the second. At 60 frames a second, 0.8 ms per frame is about 5% of a core, not counting the
+/// browser's own work.
 const EXPENSIVE_MS: (f64, f64) = (0.8, 0.5);
 
 #[derive(Default)]
@@ -33,19 +34,41 @@ pub(super) struct Painting {
 impl Painting {
     /// Paints all pictures. While a worker paints, this only renews the scenes, for hit testing.
     fn paint_all(&mut self, state: &mut PageState) {
-        panes::paint(state.runs.iter_mut().collect(), &mut self.panes, &self.look, self.focus, browser::now_ms(), true);
+        panes::paint(
+            state.runs.iter_mut().collect(),
+            &mut self.panes,
+            &self.look,
+            self.focus,
+            browser::now_ms(),
+            true,
+        );
     }
 
-    pub fn paint_frame(&mut self, state: &mut PageState, now_ms: f64, tick: Tick, changes: &Changes) {
+    pub fn paint_frame(
+        &mut self,
+        state: &mut PageState,
+        now_ms: f64,
+        tick: Tick,
+        changes: &Changes,
+    ) {
         if self.worker.is_seen() {
             if changes.has(Changed::Results) {
                 self.paint_all(state);
             }
         } else if tick == Tick::Moved && !self.is_off_screen {
-            panes::paint(state.runs.iter_mut().collect(), &mut self.panes, &self.look, self.focus, now_ms, false);
-            // Each sample is capped, because unrelated work of the browser can cause a single slow frame.
+            panes::paint(
+                state.runs.iter_mut().collect(),
+                &mut self.panes,
+                &self.look,
+                self.focus,
+                now_ms,
+                false,
+            );
+            // Each sample is capped, because unrelated work of the browser can cause a single slow
+            // frame.
             self.frame_ms += ((browser::now_ms() - now_ms).min(10.0) - self.frame_ms) / 16.0;
-            self.is_expensive = self.frame_ms > if self.is_expensive { EXPENSIVE_MS.1 } else { EXPENSIVE_MS.0 };
+            self.is_expensive =
+                self.frame_ms > if self.is_expensive { EXPENSIVE_MS.1 } else { EXPENSIVE_MS.0 };
         }
     }
 }
@@ -165,7 +188,8 @@ impl Pictures {
     pub fn size(&self) -> (f32, f32) {
         let size = self.0.borrow(|_, devices| {
             let sides = devices.painting.panes.iter();
-            let width: f32 = sides.clone().map(|[stage, diagram]| stage.width.max(diagram.width)).sum();
+            let width: f32 =
+                sides.clone().map(|[stage, diagram]| stage.width.max(diagram.width)).sum();
             (width, sides.flatten().map(|pane| pane.height).fold(0.0, f32::max))
         });
         let (width, height) = size.unwrap_or_default();
@@ -175,13 +199,19 @@ impl Pictures {
 
 impl PaneHandle {
     fn edit<T>(&self, edit: impl FnOnce(&mut Pane) -> T) -> Option<T> {
-        self.page.borrow_mut(|_, devices| edit(&mut devices.painting.panes[self.side as usize][self.kind as usize]))
+        self.page.borrow_mut(|_, devices| {
+            edit(&mut devices.painting.panes[self.side as usize][self.kind as usize])
+        })
     }
 
     fn read<T>(&self, read: impl FnOnce(&dyn Player, &Pane, &Look) -> T) -> Option<T> {
         self.page.borrow(|state, devices| {
             let Painting { panes, look, .. } = &devices.painting;
-            Some(read(state.runs.get(self.side)?, &panes[self.side as usize][self.kind as usize], look))
+            Some(read(
+                state.runs.get(self.side)?,
+                &panes[self.side as usize][self.kind as usize],
+                look,
+            ))
         })?
     }
 
@@ -191,7 +221,8 @@ impl PaneHandle {
 
     pub fn resize(&self, width: f32, height: f32) {
         let has_changed = self.edit(|pane| {
-            let has_changed = (pane.width - width).abs() >= 1.0 || (pane.height - height).abs() >= 1.0;
+            let has_changed =
+                (pane.width - width).abs() >= 1.0 || (pane.height - height).abs() >= 1.0;
             pane.width = width;
             pane.height = height;
             has_changed
@@ -227,14 +258,24 @@ impl PaneHandle {
     /// Asks the run about this picture, as it is laid out now.
     pub fn with_view<T>(&self, ask: impl FnOnce(&dyn Player, &View) -> T) -> Option<T> {
         self.read(|run, pane, &Look { text, parts, camera, .. }| {
-            ask(run, &View { text, parts, camera, follow: run.followed(), ..View::sized(pane.width, pane.height) })
+            ask(
+                run,
+                &View {
+                    text,
+                    parts,
+                    camera,
+                    follow: run.followed(),
+                    ..View::sized(pane.width, pane.height)
+                },
+            )
         })
     }
 
     /// What a press at a point begins.
     pub fn gesture(&self, point: (f32, f32)) -> Option<Gesture> {
         let can_act = self.page.with_untracked(PageState::can_act);
-        self.with_view(|run, view| run.gesture(view, point))?.filter(|gesture| can_act || *gesture == Gesture::Line)
+        self.with_view(|run, view| run.gesture(view, point))?
+            .filter(|gesture| can_act || *gesture == Gesture::Line)
     }
 
     /// Shows where the user is dragging a thing.
@@ -245,11 +286,18 @@ impl PaneHandle {
 
     /// Turns a line or a drag into an action or a change of settings.
     pub fn stroke(&self, gesture: Gesture, Drag { from, to }: Drag) {
-        let name = if gesture == Gesture::Line { "The line that you drew" } else { "What you dragged" };
-        let Some(drawn) = self.with_view(|run, view| run.stroke(view, from, to).map_err(String::from)) else { return };
-        self.page.update(|state| match drawn.and_then(|it| state.apply_gesture(gesture, it, browser::clock_s())) {
-            Err(why) if !why.is_empty() => state.messages.refuse(name, &why),
-            _ => {}
+        let name =
+            if gesture == Gesture::Line { "The line that you drew" } else { "What you dragged" };
+        let Some(drawn) =
+            self.with_view(|run, view| run.stroke(view, from, to).map_err(String::from))
+        else {
+            return;
+        };
+        self.page.update(|state| {
+            match drawn.and_then(|it| state.apply_gesture(gesture, it, browser::clock_s())) {
+                Err(why) if !why.is_empty() => state.messages.refuse(name, &why),
+                _ => {}
+            }
         });
     }
 
@@ -262,7 +310,9 @@ impl PaneHandle {
             state.can_act()
         })?;
         self.read(|run, Pane { scene, .. }, _| {
-            let exact = || scene.hits().filter(|(shape, _)| shape.distance(x, y) <= 0.0).map(|(_, hit)| hit);
+            let exact = || {
+                scene.hits().filter(|(shape, _)| shape.distance(x, y) <= 0.0).map(|(_, hit)| hit)
+            };
             let subject = match exact().find(|hit| hit.act.is_none()) {
                 Some(hit) => hit.subject,
                 None => scene.pick(x, y, tolerance).or_else(|| scene.hit(x, y, tolerance)?.subject),

@@ -1,5 +1,5 @@
-//! Keeps the reader's progress in their browser. Every change reads the stored text first, so that tabs do not overwrite
-//! each other.
+//! Keeps the reader's progress in their browser. Every change reads the stored text first, so that
+//! tabs do not overwrite each other.
 
 use crate::learning::LessonRef;
 use crate::learning::progress::{Minutes, Progress, Visit};
@@ -53,7 +53,8 @@ pub fn erase_progress() {
     UNSTORED.set(None);
 }
 
-/// Notes each step that the reader reaches, and each prediction. A presentation is the class's, so it notes nothing.
+/// Notes each step that the reader reaches, and each prediction. A presentation is the class's, so
+/// it notes nothing.
 pub fn record_progress(page: PageContext) {
     let noted = Cell::new(None);
     effect(move || {
@@ -68,7 +69,9 @@ pub fn record_progress(page: PageContext) {
             storage::ask_to_persist(|| {});
         }
         note_step(place);
-        change_progress(|progress| visit(progress, place).reach(place.lesson.order_around(place.step)));
+        change_progress(|progress| {
+            visit(progress, place).reach(place.lesson.order_around(place.step))
+        });
         if phase == Phase::Explained {
             untrack(|| note_answer(page));
         }
@@ -79,7 +82,9 @@ pub fn note_step(place: Place) {
     change_progress(|progress| {
         let visit = visit(progress, place);
         // A question that a later version has dropped could never be got right.
-        visit.missed.retain(|missed| place.lesson.steps.get(missed.step).is_some_and(|step| step.ask.is_some()));
+        visit.missed.retain(|missed| {
+            place.lesson.steps.get(missed.step).is_some_and(|step| step.ask.is_some())
+        });
     });
 }
 
@@ -92,7 +97,8 @@ pub fn note_finished(lesson: &'static Lesson, is_finished: bool) {
 
 /// Notes the reader's prediction, if they have made one.
 fn note_answer(page: PageContext) {
-    let question = page.with_untracked(|state| state.lesson.place.zip(state.lesson.step()?.ask.as_ref()));
+    let question =
+        page.with_untracked(|state| state.lesson.place.zip(state.lesson.step()?.ask.as_ref()));
     let Some((place, ask)) = question else { return };
     if let Some(is_right) = is_right(page, ask) {
         change_progress(|progress| visit(progress, place).answered(&ask.asked(), is_right, now()));

@@ -5,8 +5,14 @@ use crate::web::dom::browser;
 use crate::web::dom::hosting::{self, Reload};
 use link::Link;
 
-const DIALOGS: [Dialog; 6] =
-    [Dialog::Lessons, Dialog::Data, Dialog::Share, Dialog::Keys, Dialog::About, Dialog::FigureEditor];
+const DIALOGS: [Dialog; 6] = [
+    Dialog::Lessons,
+    Dialog::Data,
+    Dialog::Share,
+    Dialog::Keys,
+    Dialog::About,
+    Dialog::FigureEditor,
+];
 
 /// The dialog that was open before the reload. It says so only once.
 pub fn take_dialog() -> Option<Dialog> {
@@ -21,7 +27,10 @@ pub(super) fn outlast(page: PageContext) {
         page.borrow_mut(|state, devices| {
             if state.writes_address() {
                 devices.timers.address = None;
-                browser::replace_fragment(&link::write(&Link { play: state.playback.is_playing(), ..state.address() }));
+                browser::replace_fragment(&link::write(&Link {
+                    play: state.playback.is_playing(),
+                    ..state.address()
+                }));
             }
         });
         Reload::WithNote(page.layout.dialog.get_untracked().map(|dialog| dialog as u8))

@@ -1,4 +1,5 @@
-//! The values of a page's state that many components read. Each getter subscribes to its own value only.
+//! The values of a page's state that many components read. Each getter subscribes to its own value
+//! only.
 
 use super::{Answer, Leaf, PageContext, PageState, Phase, Place, Side};
 use crate::web::dom::owned::unsubscribe_on_cleanup;
@@ -10,7 +11,8 @@ use link::Complaint;
 use sim::Micros;
 use std::cell::{Cell, RefCell};
 
-/// Like a memo, but without a copy of Leptos' code for each type, which every figure would download.
+/// Like a memo, but without a copy of Leptos' code for each type, which every figure would
+/// download.
 #[derive(Default)]
 struct Published<T> {
     value: RefCell<T>,
@@ -117,17 +119,20 @@ impl Status {
 }
 
 impl PageContext {
-    /// The current moment and the end of the run. The caller reruns ten times a second during playback.
+    /// The current moment and the end of the run. The caller reruns ten times a second during
+    /// playback.
     pub fn time(&self) -> (Micros, Micros) {
         self.store().inspect(|store| store.status.time.track());
         self.with_untracked(|state| (state.runs.now(), state.runs.end()))
     }
 
-    /// How often settings, seed, actions or data have changed. It is the key for what is too costly to derive anew
-    /// while time passes.
+    /// How often settings, seed, actions or data have changed. It is the key for what is too costly
+    /// to derive anew while time passes.
     pub fn input_changes(&self) -> u32 {
         unsubscribe_on_cleanup();
-        self.store().inspect(|store| store.status.input.track()).map_or(0, |store| store.status.input_changes.get())
+        self.store()
+            .inspect(|store| store.status.input.track())
+            .map_or(0, |store| store.status.input_changes.get())
     }
 
     /// How much of a heavy change has been computed. `None` while there is none.

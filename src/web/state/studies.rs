@@ -1,5 +1,5 @@
-//! Computations that take longer than a frame (`Study`). They run in a worker, or in slices on the page if there is no
-//! worker.
+//! Computations that take longer than a frame (`Study`). They run in a worker, or in slices on the
+//! page if there is no worker.
 
 use super::{PageContext, PageState};
 use crate::web::dom::browser;
@@ -11,7 +11,8 @@ use leptos::prelude::{Notify, Track};
 
 /// The debounce delay between the last change of settings and the start of a computation.
 const CALM_MS: u32 = 400;
-/// Without a worker, the main thread computes for `SLICE_MS` at a time and then yields for `PAUSE_MS`.
+/// Without a worker, the main thread computes for `SLICE_MS` at a time and then yields for
+/// `PAUSE_MS`.
 const SLICE_MS: f64 = 8.0;
 const PAUSE_MS: u32 = 30;
 
@@ -23,7 +24,8 @@ pub(super) struct StudyList {
     stopped: bool,
     timer: Option<Timeout>,
     helper: Option<WorkerHandle>,
-    /// Whether computations run on the main thread, because the worker is unavailable or has failed.
+    /// Whether computations run on the main thread, because the worker is unavailable or has
+    /// failed.
     on_page: bool,
 }
 
@@ -52,8 +54,8 @@ impl PageContext {
 }
 
 impl Studies {
-    /// Computes the studies of each new input for as long as the calling component exists. They take up to a second of
-    /// processor time, so only a component that shows them calls this.
+    /// Computes the studies of each new input for as long as the calling component exists. They
+    /// take up to a second of processor time, so only a component that shows them calls this.
     pub fn keep_current(self) {
         effect(move || {
             self.0.input_changes();
@@ -69,7 +71,10 @@ impl Studies {
                 *list = StudyList { topic: state.entry.meta.slug, ..StudyList::default() };
             }
             let mut old = std::mem::take(&mut list.all);
-            let keep = |study: Box<dyn Study>| match old.iter().position(|other| other.key() == study.key()) {
+            let keep = |study: Box<dyn Study>| match old
+                .iter()
+                .position(|other| other.key() == study.key())
+            {
                 Some(index) => old.swap_remove(index),
                 None => study,
             };
@@ -92,12 +97,18 @@ impl Studies {
 
     fn go_on_after(self, ms: u32) {
         self.update(|list| {
-            list.timer = if list.is_unfinished() { Some(Timeout::new(ms, move || self.go_on())) } else { None };
+            list.timer = if list.is_unfinished() {
+                Some(Timeout::new(ms, move || self.go_on()))
+            } else {
+                None
+            };
         });
     }
 
     fn go_on(self) {
-        if self.0.borrow_mut(|state, devices| self.send_to_worker(state, &mut devices.studies)) == Some(false) {
+        if self.0.borrow_mut(|state, devices| self.send_to_worker(state, &mut devices.studies))
+            == Some(false)
+        {
             self.update(StudyList::slice);
             self.go_on_after(PAUSE_MS);
         }
@@ -110,11 +121,15 @@ impl Studies {
             return false;
         }
         if list.helper.is_none() {
-            list.helper = WorkerHandle::new(move |key, found| self.receive(key, found), move || self.worker_failed());
+            list.helper = WorkerHandle::new(
+                move |key, found| self.receive(key, found),
+                move || self.worker_failed(),
+            );
             list.on_page = list.helper.is_none();
         }
         let Some(helper) = &list.helper else { return false };
-        let unfinished = list.all.iter().filter(|study| study.progress() < 1.0).map(|study| study.key());
+        let unfinished =
+            list.all.iter().filter(|study| study.progress() < 1.0).map(|study| study.key());
         helper.compute(&link::write(&state.link()), unfinished.collect());
         true
     }
@@ -128,7 +143,9 @@ impl Studies {
     }
 
     fn receive(self, key: u32, found: &[f64]) {
-        self.update(|list| list.all.iter_mut().filter(|study| study.key() == key).for_each(|it| it.resume(found)));
+        self.update(|list| {
+            list.all.iter_mut().filter(|study| study.key() == key).for_each(|it| it.resume(found))
+        });
     }
 
     pub fn set_stopped(self, is_stopped: bool) {

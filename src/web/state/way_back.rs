@@ -28,7 +28,10 @@ pub fn set(way: Option<WayBack>) {
 /// The fragment to which Next leads at this step, if it leaves the lesson.
 pub fn from(place: Place) -> Option<String> {
     use_visit::<Origin>().with_value(|origin| {
-        let way = origin.way_back.as_ref().filter(|way| way.step.map_or(place.is_last(), |step| step == place.step))?;
+        let way = origin
+            .way_back
+            .as_ref()
+            .filter(|way| way.step.map_or(place.is_last(), |step| step == place.step))?;
         (way.lesson == LessonRef::of(place.lesson)).then(|| way.fragment.clone())
     })
 }

@@ -1,5 +1,6 @@
-//! Moves painting to a worker when frames are expensive, to keep the main thread responsive during playback. Any change
-//! to the run or the page moves painting back to the main thread until the changes stop.
+//! Moves painting to a worker when frames are expensive, to keep the main thread responsive during
+//! playback. Any change to the run or the page moves painting back to the main thread until the
+//! changes stop.
 
 use super::pictures::{Painting, Pictures};
 use super::{Host, PageState};
@@ -10,8 +11,8 @@ use draw::scene::Subject;
 use js_sys::Array;
 use sim::Micros;
 
-/// Milliseconds without a change before a worker starts painting. This avoids repeated handovers while a slider is
-/// dragged.
+/// Milliseconds without a change before a worker starts painting. This avoids repeated handovers
+/// while a slider is dragged.
 const CALM_MS: f64 = 400.0;
 /// A gap between frames longer than this means that the page was suspended.
 const AWAY_MS: f64 = 1_000.0;
@@ -21,7 +22,8 @@ pub struct WorkerPainting {
     worker: Option<WorkerHandle>,
     /// Whether painting in a worker is unsupported in this browser or has failed.
     unavailable: bool,
-    /// The sequence number of the latest paint request. The worker's replies to earlier requests are ignored.
+    /// The sequence number of the latest paint request. The worker's replies to earlier requests
+    /// are ignored.
     number: u32,
     /// The clock that the page and the worker share. `None`: the page paints by itself.
     clock: Option<Clock>,
@@ -32,7 +34,8 @@ pub struct WorkerPainting {
 }
 
 impl WorkerPainting {
-    /// The virtual time by the clock that the page shares with the worker. `None` while the page paints by itself.
+    /// The virtual time by the clock that the page shares with the worker. `None` while the page
+    /// paints by itself.
     pub fn now(&self) -> Option<Micros> {
         self.clock.map(|clock| clock.now())
     }
@@ -41,8 +44,8 @@ impl WorkerPainting {
         self.seen
     }
 
-    /// How many milliseconds the main thread can sleep: until playback ends, capped at `most`. `None` if the worker's
-    /// canvas is not visible.
+    /// How many milliseconds the main thread can sleep: until playback ends, capped at `most`.
+    /// `None` if the worker's canvas is not visible.
     pub fn wait(&self, most: f64) -> Option<u32> {
         let clock = self.clock.filter(|_| self.seen)?;
         let left = clock.until.saturating_sub(clock.now()) as f64 / clock.rate;
@@ -57,18 +60,21 @@ impl WorkerPainting {
     }
 }
 
-/// Whether the shared clock can be trusted. It cannot after the page was suspended or the machine's clock was set.
+/// Whether the shared clock can be trusted. It cannot after the page was suspended or the machine's
+/// clock was set.
 pub(super) fn keeps_time(state: &PageState, now_ms: f64) -> bool {
     (0.0..AWAY_MS).contains(&(now_ms - state.playback.last_frame_ms))
 }
 
 /// Whether the runs can be opened from their links alone, which is all that a worker gets.
 fn is_all_in_link(state: &PageState) -> bool {
-    state.calculator.measurements.is_empty() && state.runs.iter().all(|run| run.data_missing_from_link().is_none())
+    state.calculator.measurements.is_empty()
+        && state.runs.iter().all(|run| run.data_missing_from_link().is_none())
 }
 
 impl Painting {
-    /// Takes painting back from the worker. The page's canvases are out of date then and have to be painted in full.
+    /// Takes painting back from the worker. The page's canvases are out of date then and have to be
+    /// painted in full.
     pub fn stop_worker(&mut self, state: &mut PageState) {
         let Some(clock) = self.worker.clock.take() else { return };
         let now_ms = browser::now_ms();
@@ -89,13 +95,18 @@ impl Painting {
     fn wants_worker(&self, now_ms: f64) -> bool {
         let is_dragging = self.panes.iter().flatten().any(|pane| pane.drag.is_some());
         let is_free = !self.worker.unavailable && self.worker.clock.is_none();
-        self.is_expensive && is_free && !self.is_off_screen && !is_dragging && now_ms - self.worker.resumed >= CALM_MS
+        self.is_expensive
+            && is_free
+            && !self.is_off_screen
+            && !is_dragging
+            && now_ms - self.worker.resumed >= CALM_MS
     }
 
     /// `None` if the browser cannot paint in a worker.
     fn start_worker(&mut self, state: &PageState) -> Option<()> {
         let until = state.playback.stop(state.runs.end());
-        let clock = Clock { at: state.runs.now(), since: browser::now_ms(), rate: state.rate(), until };
+        let clock =
+            Clock { at: state.runs.now(), since: browser::now_ms(), rate: state.rate(), until };
         self.worker.clock = Some(clock);
         let links = Vec::from_iter(state.runs.iter().map(|run| link::write(&run.link())));
         let panes = &mut self.panes[..links.len()];
@@ -105,7 +116,10 @@ impl Painting {
             pane.cover = Some(cover);
             canvases.push(&canvas);
         }
-        let sizes = panes.iter().map(|side| side.each_ref().map(|pane| (pane.width, pane.height))).collect();
+        let sizes = panes
+            .iter()
+            .map(|side| side.each_ref().map(|pane| (pane.width, pane.height)))
+            .collect();
         let focus = self.focus.map(Subject::word).unwrap_or_default();
         self.worker.number += 1;
         let run = Run { links, focus, clock, look: self.look, sizes };
@@ -134,7 +148,8 @@ impl Pictures {
                 return;
             }
             if painting.worker.worker.is_none() {
-                let on_report = move |number, more: &[f64]| self.worker_reported(number, more.is_empty());
+                let on_report =
+                    move |number, more: &[f64]| self.worker_reported(number, more.is_empty());
                 painting.worker.worker = WorkerHandle::new(on_report, move || self.worker_failed());
             }
             if painting.start_worker(state).is_none() {
@@ -152,9 +167,11 @@ impl Pictures {
         self.take_back_from_worker();
     }
 
-    /// Handles a report from the worker: it has painted its first frame (`is_seen`), or it cannot go on.
+    /// Handles a report from the worker: it has painted its first frame (`is_seen`), or it cannot
+    /// go on.
     fn worker_reported(&self, number: u32, is_seen: bool) {
-        let is_current = |worker: &WorkerPainting| worker.clock.is_some() && worker.number == number;
+        let is_current =
+            |worker: &WorkerPainting| worker.clock.is_some() && worker.number == number;
         if self.0.borrow(|_, devices| is_current(&devices.painting.worker)) != Some(true) {
             return;
         }
@@ -163,7 +180,9 @@ impl Pictures {
         }
         self.0.borrow_mut(|_, devices| {
             devices.painting.worker.seen = true;
-            for cover in devices.painting.panes.iter_mut().flatten().filter_map(|pane| pane.cover.as_mut()) {
+            for cover in
+                devices.painting.panes.iter_mut().flatten().filter_map(|pane| pane.cover.as_mut())
+            {
                 cover.hide();
             }
         });

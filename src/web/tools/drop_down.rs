@@ -12,7 +12,9 @@ pub fn DropDown<T: Copy + PartialEq + Send + 'static>(
 ) -> impl IntoView {
     let values = Vec::from_iter(options.iter().map(|(value, _)| *value));
     let choose = move |event| {
-        if let Some(value) = event_target_value(&event).parse::<usize>().ok().and_then(|index| values.get(index)) {
+        if let Some(value) =
+            event_target_value(&event).parse::<usize>().ok().and_then(|index| values.get(index))
+        {
             on_choose(*value);
         }
     };

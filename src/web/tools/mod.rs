@@ -1,4 +1,5 @@
-//! What a reader opens on top of a screen: dialogs, their own data, exports, and the editor of lessons.
+//! What a reader opens on top of a screen: dialogs, their own data, exports, and the editor of
+//! lessons.
 
 pub mod authoring;
 pub mod data;

@@ -1,4 +1,5 @@
-//! What a topic is about, with what its model agrees, where it is simpler than real systems, and its sources.
+//! What a topic is about, with what its model agrees, where it is simpler than real systems, and
+//! its sources.
 
 use explainer::{AGREES_WITH, Meta};
 use leptos::prelude::*;

@@ -1,4 +1,5 @@
-//! A figure's bar of actions. It keeps its height, so that the picture stands still: what does not fit is behind “More”.
+//! A figure's bar of actions. It keeps its height, so that the picture stands still: what does not
+//! fit is behind “More”.
 
 use super::follow::FollowList;
 use super::typing::TextFields;
@@ -84,7 +85,8 @@ fn Offers() -> impl IntoView {
     let text_actions = page.with_untracked(|state| state.run().text_actions());
     let (main, other): (Vec<_>, Vec<_>) = text_actions.iter().partition(|action| action.is_main);
     let form = |action| view! { <TextActionForm action /> };
-    // The Tab key scrolls to a hidden row. Then all rows are shown, so that the first does not go away.
+    // The Tab key scrolls to a hidden row. Then all rows are shown, so that the first does not go
+    // away.
     let open_if_scrolled = move |_| {
         if rows.get_untracked().is_some_and(|rows| rows.scroll_top() > 0) {
             is_open.set(true);
@@ -108,7 +110,11 @@ fn Offers() -> impl IntoView {
 }
 
 /// Whether the closed bar has rows that it has no room for.
-fn watch_overflow(rows: NodeRef<html::Div>, offers: Memo<Vec<Offer>>, is_open: State<bool>) -> State<bool> {
+fn watch_overflow(
+    rows: NodeRef<html::Div>,
+    offers: Memo<Vec<Offer>>,
+    is_open: State<bool>,
+) -> State<bool> {
     let page = use_page();
     let overflows = State::new(false);
     let is_laid_out = State::new(true);
@@ -119,7 +125,8 @@ fn watch_overflow(rows: NodeRef<html::Div>, offers: Memo<Vec<Offer>>, is_open: S
             // The bar is not on the page yet, so the next event measures it again.
             page.track();
         }
-        // An open bar never overflows. Measuring it would hide “More”, with the focus, when the bar closes.
+        // An open bar never overflows. Measuring it would hide “More”, with the focus, when the bar
+        // closes.
         let Some(rows) = rows.get().filter(|_| !is_open.get()) else { return };
         request_animation_frame(move || {
             is_laid_out.set(rows.client_height() > 0);
@@ -136,7 +143,8 @@ fn OfferButton(offer: Offer, last_pressed: State<String>) -> impl IntoView {
     let label = offer.label.clone();
     let title = offer.key.map_or(label.clone(), |key| format!("{label} ({key})"));
     let act = move |event: ev::MouseEvent| {
-        // The second half of a double click is not meant for a button that has just taken this place.
+        // The second half of a double click is not meant for a button that has just taken this
+        // place.
         if event.detail() <= 1 || last_pressed.get_untracked() == offer.label {
             last_pressed.set(offer.label.clone());
             page.update(|state| state.act_named(&offer.act, &offer.label));
@@ -155,8 +163,13 @@ pub fn TextActionForm(action: &'static TextAction) -> impl IntoView {
         event.prevent_default();
         page.update(|state| match draft.get_untracked().trim() {
             "" => state.messages.refuse(label, hint),
-            text if let Err(why) = super::field::check_length(text) => state.messages.refuse(label, why),
-            text => state.act_named(&format!("{act}({})", link::encode(text)), &[label, ": ", text].concat()),
+            text if let Err(why) = super::field::check_length(text) => {
+                state.messages.refuse(label, why)
+            }
+            text => state.act_named(
+                &format!("{act}({})", link::encode(text)),
+                &[label, ": ", text].concat(),
+            ),
         });
     };
     view! {
@@ -188,16 +201,21 @@ pub fn AnotherSample() -> impl IntoView {
     }
 }
 
-/// Says that the reader can draw or drag in the picture. The style sheet adds how a finger draws lines.
+/// Says that the reader can draw or drag in the picture. The style sheet adds how a finger draws
+/// lines.
 #[component]
 pub fn StrokeHint() -> impl IntoView {
     let page = use_page();
     // A hint that no longer applies keeps its room, so that the buttons stay in place.
     let current = page.input_memo(|state| state.run().stroke_hint().to_string());
-    let hint =
-        Memo::new(move |last| Some(current.get()).filter(|it| !it.is_empty()).or(last.cloned()).unwrap_or_default());
+    let hint = Memo::new(move |last| {
+        Some(current.get()).filter(|it| !it.is_empty()).or(last.cloned()).unwrap_or_default()
+    });
     let is_stale = move || current.with(String::is_empty);
-    let draws_lines =
-        move || page.with_input(|state| state.run().gesture(&Screen::DESK.view(), (0.0, 0.0)) == Some(Gesture::Line));
+    let draws_lines = move || {
+        page.with_input(|state| {
+            state.run().gesture(&Screen::DESK.view(), (0.0, 0.0)) == Some(Gesture::Line)
+        })
+    };
     view! { <p class="stroke-hint soft" data-lines=draws_lines data-stale=is_stale prop:textContent=move || hint.get() /> }
 }

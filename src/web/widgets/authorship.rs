@@ -6,20 +6,24 @@ use explainer::Player;
 use leptos::prelude::*;
 use link::figure::{CAPTION_KEY, CONTROL_KEY};
 
-const NOTICE: &str =
-    "This link has its author’s own words: names, a note, labels or a caption. They are not by Moving Parts.";
+const NOTICE: &str = "This link has its author’s own words: names, a note, labels or a caption. \
+                      They are not by Moving Parts.";
 
 fn has_authors_words(run: &dyn Player) -> bool {
-    run.overlay().has_own_words() || run.link().parts.iter().any(|(key, _)| key == CAPTION_KEY || key == CONTROL_KEY)
+    run.overlay().has_own_words()
+        || run.link().parts.iter().any(|(key, _)| key == CAPTION_KEY || key == CONTROL_KEY)
 }
 
 /// Hidden in the author's page and in the author's own files.
 #[component]
 pub fn AuthorshipNotice() -> impl IntoView {
     let page = use_page();
-    let is_at_authors = frame::embedded() && host::window().is_some() || site::only_figures().is_some();
-    let is_needed =
-        move || !is_at_authors && page.sides().any(|side| page.run_on(side).with(has_authors_words) == Some(true));
+    let is_at_authors =
+        frame::embedded() && host::window().is_some() || site::only_figures().is_some();
+    let is_needed = move || {
+        !is_at_authors
+            && page.sides().any(|side| page.run_on(side).with(has_authors_words) == Some(true))
+    };
     view! {
         <div class="contents">
             <Show when=is_needed>

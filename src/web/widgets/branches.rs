@@ -10,7 +10,10 @@ pub fn Branches() -> impl IntoView {
     let branches = use_page().memo(|state| state.run().branches());
     let has_choice = move || branches.with(|all| all.len() > 1);
     let lines = |all: Vec<BranchLine>| {
-        all.into_iter().enumerate().map(|(index, line)| view! { <Branch index line /> }).collect_view()
+        all.into_iter()
+            .enumerate()
+            .map(|(index, line)| view! { <Branch index line /> })
+            .collect_view()
     };
     view! {
         <div class="contents">

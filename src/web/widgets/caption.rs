@@ -45,7 +45,8 @@ pub fn Caption() -> impl IntoView {
 
 #[component]
 fn CaptionLine(event: Event, run: Option<&'static str>) -> impl IntoView {
-    /// The number of characters that fit in three lines of the caption. A longer caption uses a smaller font.
+    /// The number of characters that fit in three lines of the caption. A longer caption uses a
+    /// smaller font.
     const ROOM: usize = 140;
 
     let letters = event.head.chars().count() + event.text.chars().count();
@@ -59,8 +60,9 @@ fn CaptionLine(event: Event, run: Option<&'static str>) -> impl IntoView {
     }
 }
 
-/// Announces the caption to screen readers: immediately when paused, and at most every `HEARD_MS` during playback. The
-/// announcement is removed shortly afterwards, because it duplicates the caption.
+/// Announces the caption to screen readers: immediately when paused, and at most every `HEARD_MS`
+/// during playback. The announcement is removed shortly afterwards, because it duplicates the
+/// caption.
 #[component]
 pub fn Announcer() -> impl IntoView {
     let page = use_page();
@@ -70,7 +72,8 @@ pub fn Announcer() -> impl IntoView {
     let delay = Timer::new();
     let removal = Timer::new();
     let announce = move || {
-        let sentence = |event: &Event| [&event.head, closing_stop(&event.head), " ", &event.text].concat();
+        let sentence =
+            |event: &Event| [&event.head, closing_stop(&event.head), " ", &event.text].concat();
         announcement.set(Vec::from_iter(events.get_untracked().iter().map(sentence)).join(" "));
         announced_at.set_value(browser::now_ms());
         removal.start(HEARD_MS as u32, move || _ = announcement.set(String::new()));
@@ -78,7 +81,8 @@ pub fn Announcer() -> impl IntoView {
     let is_first = Cell::new(true);
     effect(move || {
         events.with(|_| ());
-        // A screen reader reads the first caption with the rest of the page, so it is not announced.
+        // A screen reader reads the first caption with the rest of the page, so it is not
+        // announced.
         if is_first.replace(false) {
             return;
         }

@@ -49,24 +49,30 @@ pub fn RunCard(
     }
 }
 
-/// A picture that has a note needs no caption, unless a figure's author asks for it, two runs are compared, or the
-/// caption may have the verdict on what the reader has built, typed or pasted.
+/// A picture that has a note needs no caption, unless a figure's author asks for it, two runs are
+/// compared, or the caption may have the verdict on what the reader has built, typed or pasted.
 #[component]
 fn CaptionIfNeeded() -> impl IntoView {
     let page = use_page();
     let has_verdict = |it: &dyn Player| {
-        !it.is_text_collapsed() && (!it.form_label().is_empty() || !it.text_label().is_empty() || it.has_own_data())
+        !it.is_text_collapsed()
+            && (!it.form_label().is_empty() || !it.text_label().is_empty() || it.has_own_data())
     };
     let question = page.memo(|state| state.question().map_or("", |it| it.name).to_string());
-    let is_wanted = move || frame::asks_for(Show::CAPTION) || page.is_comparing() || page.layout.tab.get() == Tab::Text;
+    let is_wanted = move || {
+        frame::asks_for(Show::CAPTION) || page.is_comparing() || page.layout.tab.get() == Tab::Text
+    };
     let has_note = move || untrack(|| page.pictures().has_note());
     let opens_without_note = Memo::new(move |_| {
         // Each question has its own picture.
         question.with(|_| ());
         !has_note()
     });
-    let has_room = move || opens_without_note.get() || is_wanted() || page.run().with(has_verdict) == Some(true);
-    // A story can bring a note later. The caption then keeps its room, so that the picture keeps its size.
+    let has_room = move || {
+        opens_without_note.get() || is_wanted() || page.run().with(has_verdict) == Some(true)
+    };
+    // A story can bring a note later. The caption then keeps its room, so that the picture keeps
+    // its size.
     let occasion = page.memo(|state| (state.captions(), state.playback.is_playing()));
     let is_silent = move || {
         occasion.with(|_| ());
@@ -96,10 +102,14 @@ fn run_count(page: PageContext) -> usize {
 #[component]
 fn Pictures() -> impl IntoView {
     let page = use_page();
-    let is_diagram_below = page.run().with_untracked(|player| player.is_diagram_below()) == Some(true);
+    let is_diagram_below =
+        page.run().with_untracked(|player| player.is_diagram_below()) == Some(true);
     let arrangement = Memo::new(move |_| {
         let runs = run_count(page);
-        Arrangement { runs, has_diagram: !is_diagram_below && runs == 1 && page.with(|state| state.has_diagram()) }
+        Arrangement {
+            runs,
+            has_diagram: !is_diagram_below && runs == 1 && page.with(|state| state.has_diagram()),
+        }
     });
     let pictures = |Arrangement { runs, has_diagram }| {
         let fit = if !frame::embedded() || frame::fit() {
@@ -125,11 +135,15 @@ fn Pictures() -> impl IntoView {
 #[component]
 fn Timeline() -> impl IntoView {
     let page = use_page();
-    let is_still = Memo::new(move |_| page.run().with(|player| player.is_playable()) == Some(false));
+    let is_still =
+        Memo::new(move |_| page.run().with(|player| player.is_playable()) == Some(false));
     let arrangement = Memo::new(move |_| {
         page.followed();
-        let has_diagram = page
-            .with(|state| state.run().is_diagram_below() && state.run().has_diagram() && !state.is_diagram_hidden());
+        let has_diagram = page.with(|state| {
+            state.run().is_diagram_below()
+                && state.run().has_diagram()
+                && !state.is_diagram_hidden()
+        });
         Arrangement { runs: run_count(page), has_diagram }
     });
     let lanes = |Arrangement { runs, has_diagram }| {

@@ -19,7 +19,8 @@ fn lines_of(run: &dyn Player) -> Vec<Line> {
     let at_end = run.all_checks();
     let line = |check: Check| {
         let breaks = at_end.iter().any(|it| it.key == check.key && it.verdict != Verdict::Holds);
-        let is_pending = check.verdict == Verdict::Holds && (breaks || run.pending_reason(&check).is_some());
+        let is_pending =
+            check.verdict == Verdict::Holds && (breaks || run.pending_reason(&check).is_some());
         Line { check, is_pending }
     };
     run.checks().into_iter().map(line).collect()
@@ -28,7 +29,9 @@ fn lines_of(run: &dyn Player) -> Vec<Line> {
 #[component]
 pub fn Checks() -> impl IntoView {
     let runs = use_page().memo(|state| {
-        Vec::from_iter(Side::BOTH.into_iter().filter_map(|side| Some((side, lines_of(state.runs.get(side)?)))))
+        Vec::from_iter(
+            Side::BOTH.into_iter().filter_map(|side| Some((side, lines_of(state.runs.get(side)?)))),
+        )
     });
     let lists = |runs: Vec<(Side, Vec<Line>)>| {
         let is_compared = runs.len() > 1;
@@ -56,11 +59,14 @@ fn CheckList(side: Side, lines: Vec<Line>) -> impl IntoView {
         return view! { <p class="soft">{text}</p> }.into_any();
     }
     let line = |(index, Line { check, is_pending })| match check.verdict {
-        Verdict::Broken(at, why) => view! { <BrokenCheck index breach=check.breach at why /> }.into_any(),
+        Verdict::Broken(at, why) => {
+            view! { <BrokenCheck index breach=check.breach at why /> }.into_any()
+        }
         Verdict::Holds if is_pending => view! { <PendingCheck side check /> }.into_any(),
         Verdict::Holds => view! { <HeldCheck claim=check.claim /> }.into_any(),
     };
-    view! { <ul class="bare">{lines.into_iter().enumerate().map(line).collect_view()}</ul> }.into_any()
+    view! { <ul class="bare">{lines.into_iter().enumerate().map(line).collect_view()}</ul> }
+        .into_any()
 }
 
 /// One run proves nothing about others.
@@ -88,11 +94,13 @@ fn PendingCheck(side: Side, check: Check) -> impl IntoView {
 #[component]
 fn BrokenCheck(index: usize, breach: &'static str, at: Micros, why: String) -> impl IntoView {
     let page = use_page();
-    let subject = page.with_untracked(|state| state.run().parse_subject(&format!("check-{}", index + 1)));
+    let subject =
+        page.with_untracked(|state| state.run().parse_subject(&format!("check-{}", index + 1)));
     let highlight = move |subject| page.pictures().set_focus(subject);
     let moment = time::label(at, page.pace());
     let label = format!("Go to {moment}, when this check broke");
-    // `pointerover` also fires when the pointer comes back from a child that has a highlight of its own.
+    // `pointerover` also fires when the pointer comes back from a child that has a highlight of its
+    // own.
     view! {
         <li class="check" on:pointerover=move |_| highlight(subject) on:pointerleave=move |_| highlight(None)>
             <Sign holds=false />

@@ -22,7 +22,9 @@ pub fn bind(root: &Bound, page: PageContext, step: &'static Step) {
             Ok(Input::Slider { index, spec }) => bind_slider(element, page, spec, index),
             Ok(Input::Choice { index, spec, .. }) => bind_choice(element, page, spec, index),
             Ok(Input::Toggle { index, spec, options }) => {
-                let next = move || option_after(&options, setting(page, index)).cloned().unwrap_or_default();
+                let next = move || {
+                    option_after(&options, setting(page, index)).cloned().unwrap_or_default()
+                };
                 let label = next.clone();
                 element.text(move || label().1).on(ev::click, move |_| {
                     let (value, _) = next();
@@ -31,7 +33,8 @@ pub fn bind(root: &Bound, page: PageContext, step: &'static Step) {
             }
             Ok(Input::Button { action }) => {
                 let label = prose::plain(&control.label, &[]);
-                element.on(ev::click, move |_| page.update(|state| state.act_named(action, &label)));
+                element
+                    .on(ev::click, move |_| page.update(|state| state.act_named(action, &label)));
             }
             Ok(Input::Stops(stops)) => bind_stops(element, page, stops),
             Ok(Input::SheetNumber { name }) => bind_sheet_number(element, page, name),
@@ -48,14 +51,16 @@ fn setting(page: PageContext, index: usize) -> i64 {
     page.with_untracked(|state| state.run().setting_value(index))
 }
 
-/// What is in a prerendered field or list. The reader may have entered it before the figure had its run.
+/// What is in a prerendered field or list. The reader may have entered it before the figure had its
+/// run.
 fn value_of(field: &Bound) -> String {
     field.element().and_then(|it| browser::field(it, "value").as_string()).unwrap_or_default()
 }
 
 fn bind_slider(element: &Bound, page: PageContext, spec: SettingSpec, index: usize) {
     let set = move |value| page.update(|state| state.attempt_setting(spec.key, &spec.write(value)));
-    let shown = slider::bind_slider(&element.find("input"), spec, move || setting(page, index), set, || ());
+    let shown =
+        slider::bind_slider(&element.find("input"), spec, move || setting(page, index), set, || ());
     element.find(".value").text(move || spec.show(shown.get()));
 }
 
@@ -69,7 +74,9 @@ fn bind_choice(element: &Bound, page: PageContext, spec: SettingSpec, index: usi
     for button in element.find_all(".switch button") {
         let value = button.get_attr("value").unwrap_or_default();
         let own = value.clone();
-        button.attr("aria-pressed", move || Some((chosen() == own).to_string())).on(ev::click, move |_| choose(&value));
+        button
+            .attr("aria-pressed", move || Some((chosen() == own).to_string()))
+            .on(ev::click, move |_| choose(&value));
     }
 }
 
@@ -77,21 +84,30 @@ fn bind_stops(element: &Bound, page: PageContext, stops: Stops<'static>) {
     let labels = (0..=stops.last()).map(|position| stops.label(position).into()).collect();
     let own = stops.own;
     let stops = StoredValue::new(stops);
-    let position =
-        move || page.attempt().and_then(|attempt| stops.try_with_value(|it| it.position_in(&attempt))).unwrap_or(own);
+    let position = move || {
+        page.attempt()
+            .and_then(|attempt| stops.try_with_value(|it| it.position_in(&attempt)))
+            .unwrap_or(own)
+    };
     let set = move |to| {
-        page.update(|state| state.attempt_anew(&|attempt| _ = stops.try_with_value(|it| it.choose(to, attempt))))
+        page.update(|state| {
+            state.attempt_anew(&|attempt| _ = stops.try_with_value(|it| it.choose(to, attempt)))
+        })
     };
     let word = slider::bind_word_slider(&element.find("input"), labels, position, set);
     element.find(".value").text(move || word.get());
 }
 
 fn bind_sheet_number(element: &Bound, page: PageContext, name: &'static str) {
-    let Some(Ok(number)) = page.run().with_untracked(|run| SheetNumber::find(run, name)) else { return };
+    let Some(Ok(number)) = page.run().with_untracked(|run| SheetNumber::find(run, name)) else {
+        return;
+    };
     let values = number.values.clone();
     let first = page.run().with_untracked(|run| number.position_in(run)).flatten().unwrap_or(0);
     let number = StoredValue::new(number);
-    let position = move || page.run().with_editor(|run| number.try_with_value(|it| it.position_in(run))?).flatten();
+    let position = move || {
+        page.run().with_editor(|run| number.try_with_value(|it| it.position_in(run))?).flatten()
+    };
     let set = move |to| {
         page.update(|state| {
             if let Some(Err(why)) = number.try_with_value(|it| state.attempt_sheet_number(it, to)) {
@@ -99,8 +115,15 @@ fn bind_sheet_number(element: &Bound, page: PageContext, name: &'static str) {
             }
         });
     };
-    slider::bind_word_slider(&element.find("input"), values, move || position().unwrap_or(first), set);
-    let value = move || page.run().with_editor(|run| number.try_with_value(|it| it.value_in(run))).flatten();
+    slider::bind_word_slider(
+        &element.find("input"),
+        values,
+        move || position().unwrap_or(first),
+        set,
+    );
+    let value = move || {
+        page.run().with_editor(|run| number.try_with_value(|it| it.value_in(run))).flatten()
+    };
     element.find(".value").text(move || value().unwrap_or_default());
 }
 
@@ -118,7 +141,8 @@ fn bind_text(root: &Bound, element: &Bound, page: PageContext, start: &'static s
         }
     });
     element.find(".pill").on(ev::click, move |_| send());
-    // Such a picture has a drawn field, on which readers click. A tap would open a keyboard over the picture.
+    // Such a picture has a drawn field, on which readers click. A tap would open a keyboard over
+    // the picture.
     root.on(ev::pointerup, move |event| {
         if event.pointer_type() == "mouse" && target_of(&event, "canvas").is_some() {
             // The picture stays in view, even if the field is below the window.
@@ -147,13 +171,16 @@ fn HandleOptions() -> impl IntoView {
         let all = Vec::from_iter(handles(page).into_iter().map(|offer| (offer.act, offer.label)));
         if all.is_empty() { vec![(String::new(), "Nothing to press now".into())] } else { all }
     };
-    let option = |(action, label): (String, String)| view! { <option value=action>{label}</option> };
+    let option =
+        |(action, label): (String, String)| view! { <option value=action>{label}</option> };
     view! { <For each=options key=Clone::clone children=option /> }
 }
 
-/// Binds `.task-help` within `root`. `is_solved` becomes true when the goal is met or skipped, and stays so.
+/// Binds `.task-help` within `root`. `is_solved` becomes true when the goal is met or skipped, and
+/// stays so.
 pub fn bind_task(root: &Bound, page: PageContext, step: &'static Step) {
-    let meets_goal = page.memo(|state| state.lesson.attempt.as_ref().and_then(|_| state.meets_goal()));
+    let meets_goal =
+        page.memo(|state| state.lesson.attempt.as_ref().and_then(|_| state.meets_goal()));
     effect(move || {
         if meets_goal.get() == Some(true) && !page.is_solved() {
             page.update(|state| state.lesson.is_solved = true);
@@ -168,13 +195,18 @@ pub fn bind_task(root: &Bound, page: PageContext, step: &'static Step) {
         None => String::new(),
     };
     let help = root.find(".task-help");
-    help.find(".task-state").flag("data-done", move || meets_goal.get() == Some(true)).text(verdict);
+    help.find(".task-state")
+        .flag("data-done", move || meets_goal.get() == Some(true))
+        .text(verdict);
     help.find(".solve").on(ev::click, move |_| page.update(|state| state.show_solution()));
     transport::bind_reset_button(&help.find(".reset"), page, move || Some(help.find("summary")));
 }
 
 /// The actions that a click in the picture can take.
 fn handles(page: PageContext) -> Vec<ActionButton> {
-    let scene = page.pictures().scene_for(&View { parts: page.parts(), ..Screen::POST.view() }).unwrap_or_default();
+    let scene = page
+        .pictures()
+        .scene_for(&View { parts: page.parts(), ..Screen::POST.view() })
+        .unwrap_or_default();
     page.with(|state| explainer::lesson::control::handles(state.run(), &scene))
 }

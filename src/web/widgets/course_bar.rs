@@ -13,8 +13,12 @@ use practice::url::REVISE;
 /// Its switch leads to the other page of the course that `here` names.
 #[component]
 pub fn CourseBar(here: Link) -> impl IntoView {
-    let course = Vec::from_iter(here.parts.into_iter().filter(|(key, _)| key == NAME_KEY || key == TEXT_KEY));
-    let href = |slug: &str| link::write(&Link { slug: slug.into(), parts: course.clone(), ..Link::default() });
+    let course = Vec::from_iter(
+        here.parts.into_iter().filter(|(key, _)| key == NAME_KEY || key == TEXT_KEY),
+    );
+    let href = |slug: &str| {
+        link::write(&Link { slug: slug.into(), parts: course.clone(), ..Link::default() })
+    };
     let current = |slug: &str| (here.slug == slug).then_some("page");
     view! {
         <header class="top-bar">

@@ -19,16 +19,19 @@ pub async fn load() -> Result<&'static Courses<'static>, Missing> {
     load_once(&COURSES, "courses", courses::read).await
 }
 
-/// Our lessons are read in their article, and a teacher's own step by step. Both open within this page, which has the
-/// progress if the browser stores none.
+/// Our lessons are read in their article, and a teacher's own step by step. Both open within this
+/// page, which has the progress if the browser stores none.
 pub fn lesson_href(lesson: &LessonRef, step: usize) -> String {
     match lesson {
-        LessonRef::Ours { .. } => address::as_fragment(&address::in_article(&lesson.fragment(step))),
+        LessonRef::Ours { .. } => {
+            address::as_fragment(&address::in_article(&lesson.fragment(step)))
+        }
         LessonRef::Own(_) => lesson.fragment(step),
     }
 }
 
-/// A lesson as part of a course. Its link opens it where the reader has left it, and makes the course theirs.
+/// A lesson as part of a course. Its link opens it where the reader has left it, and makes the
+/// course theirs.
 #[derive(Clone)]
 pub struct CourseLesson {
     lesson: LessonRef,
@@ -52,12 +55,17 @@ impl CourseLesson {
     }
 
     fn href(&self) -> String {
-        let step = read_progress().of(&self.lesson).filter(|visit| !visit.is_finished).map_or(0, |visit| visit.step);
+        let step = read_progress()
+            .of(&self.lesson)
+            .filter(|visit| !visit.is_finished)
+            .map_or(0, |visit| visit.step);
         lesson_href(&self.lesson, step)
     }
 
     fn join_course(&self) {
-        change_progress(|progress| progress.course = Some((self.course_title.clone(), self.course_fragment.clone())));
+        change_progress(|progress| {
+            progress.course = Some((self.course_title.clone(), self.course_fragment.clone()))
+        });
         way_back::set(Some(WayBack {
             lesson: self.lesson.clone(),
             step: None,

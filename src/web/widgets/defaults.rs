@@ -1,4 +1,5 @@
-//! The settings that a demonstration has left behind, and the button that gives them their real defaults.
+//! The settings that a demonstration has left behind, and the button that gives them their real
+//! defaults.
 
 use crate::web::dom::remount::Remount;
 use crate::web::state::{Leftover, PageState, use_page};
@@ -18,7 +19,12 @@ pub fn Leftovers(
     });
     let label = page.input_memo(|state| {
         let defaults = state.run().real_defaults();
-        if defaults.system.is_empty() && defaults.values.is_empty() { "Defaults" } else { "Real defaults" }.to_string()
+        if defaults.system.is_empty() && defaults.values.is_empty() {
+            "Defaults"
+        } else {
+            "Real defaults"
+        }
+        .to_string()
     });
     let restore = move |_| {
         if let Some(next) = next.get_untracked() {

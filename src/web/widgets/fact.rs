@@ -8,15 +8,18 @@ use explainer::Readout;
 use explainer::fact::{Evidence, evidence};
 use leptos::prelude::*;
 
-/// Shows the metric or check that supports the lesson step's claim, or “?” until the step's question is answered. A
-/// number that the text has is shown only when the reader has changed the run.
+/// Shows the metric or check that supports the lesson step's claim, or “?” until the step's
+/// question is answered. A number that the text has is shown only when the reader has changed the
+/// run.
 #[component]
 pub fn Fact() -> impl IntoView {
     let page = use_page();
     let shown = Memo::new_with_compare(
         move |_| shown_evidence(page),
         |old, new| match (old, new) {
-            (Some(Some(Evidence::Readout(old))), Some(Some(Evidence::Readout(new)))) => !look_alike(old, new),
+            (Some(Some(Evidence::Readout(old))), Some(Some(Evidence::Readout(new)))) => {
+                !look_alike(old, new)
+            }
             _ => old != new,
         },
     );
@@ -45,8 +48,13 @@ fn shown_evidence(page: PageContext) -> Option<Evidence> {
         return None;
     }
     match step.ask.as_ref().filter(|_| page.phase() != Phase::Explained && !page.is_altered()) {
-        Some(ask) => found.hidden(step, &ask.correct_answer(&outcome).map(|truth| truth.shown).unwrap_or_default()),
-        None if page.time().0 < page.with_untracked(|state| state.lesson.step_end()) => Some(so_far(found.pending())),
+        Some(ask) => found.hidden(
+            step,
+            &ask.correct_answer(&outcome).map(|truth| truth.shown).unwrap_or_default(),
+        ),
+        None if page.time().0 < page.with_untracked(|state| state.lesson.step_end()) => {
+            Some(so_far(found.pending()))
+        }
         None => Some(found),
     }
 }
@@ -54,7 +62,9 @@ fn shown_evidence(page: PageContext) -> Option<Evidence> {
 /// Marks a share that the rest of the step may still change: one read of one is not 100%.
 fn so_far(evidence: Evidence) -> Evidence {
     match evidence {
-        Evidence::Readout(readout) if readout.unit == "%" => Evidence::Readout(Readout { unit: "% so far", ..readout }),
+        Evidence::Readout(readout) if readout.unit == "%" => {
+            Evidence::Readout(Readout { unit: "% so far", ..readout })
+        }
         other => other,
     }
 }

@@ -18,8 +18,8 @@ pub fn check_length(text: &str) -> Result<(), &'static str> {
     }
 }
 
-/// A handler for `on:change` that gets the field's text. After the Tab key, it waits until the focus has moved.
-/// Otherwise the element that is about to get the focus might be replaced first.
+/// A handler for `on:change` that gets the field's text. After the Tab key, it waits until the
+/// focus has moved. Otherwise the element that is about to get the focus might be replaced first.
 pub fn after_typing(commit: impl Fn(String) + 'static) -> impl Fn(ev::Event) {
     let delay = Timer::new();
     let commit = Rc::new(commit);
@@ -30,8 +30,8 @@ pub fn after_typing(commit: impl Fn(String) + 'static) -> impl Fn(ev::Event) {
     }
 }
 
-/// Lets a field show `value`, and commits what is typed. A text that changes nothing, or is refused, gives way to the
-/// value again.
+/// Lets a field show `value`, and commits what is typed. A text that changes nothing, or is
+/// refused, gives way to the value again.
 pub fn bind_value(
     field: NodeRef<html::Input>,
     value: impl Fn() -> String + 'static,
@@ -46,5 +46,7 @@ pub fn bind_value(
         commit(text);
         typed.notify();
     });
-    field.with_element(Box::new(|field| _ = Bound::from(field).prop("value", shown).on(ev::change, on_change)));
+    field.with_element(Box::new(|field| {
+        _ = Bound::from(field).prop("value", shown).on(ev::change, on_change)
+    }));
 }

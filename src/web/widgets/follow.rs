@@ -25,7 +25,8 @@ pub fn FollowList() -> impl IntoView {
         let is_followed = page.followed() == Some(subject);
         view! { <option value=subject.word() prop:selected=is_followed>{name}</option> }
     };
-    // Subjects that appear during playback are added one by one, because rebuilding the list would close it.
+    // Subjects that appear during playback are added one by one, because rebuilding the list would
+    // close it.
     bind_rows(list, subjects, option);
     view! {
         <div class="follow">
@@ -39,6 +40,7 @@ pub fn FollowList() -> impl IntoView {
 /// The subjects that the topic offers and the one that is followed, each once.
 fn named_subjects(run: &dyn Player) -> Vec<(Subject, String)> {
     let mut seen = std::collections::BTreeSet::new();
-    let subjects = run.followable().into_iter().chain(run.followed()).filter(|subject| seen.insert(*subject));
+    let subjects =
+        run.followable().into_iter().chain(run.followed()).filter(|subject| seen.insert(*subject));
     subjects.filter_map(|subject| Some((subject, run.subject_name(subject)?))).collect()
 }

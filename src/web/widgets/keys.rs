@@ -1,4 +1,5 @@
-//! Keyboard shortcuts of the whole page. They have no modifiers such as Ctrl, and do nothing while the reader types.
+//! Keyboard shortcuts of the whole page. They have no modifiers such as Ctrl, and do nothing while
+//! the reader types.
 
 use crate::web::dom::browser;
 use crate::web::dom::owned::{self, keep};
@@ -35,8 +36,8 @@ pub fn listen(page: PageContext, on_next: fn(PageContext)) {
             event.prevent_default();
         }
     });
-    // Blurs a clicked button so that shortcuts keep working. This runs before the click handler, which may replace the
-    // button.
+    // Blurs a clicked button so that shortcuts keep working. This runs before the click handler,
+    // which may replace the button.
     if let Some(document) = window.document() {
         let first = EventListenerOptions::run_in_capture_phase();
         keep(EventListener::new_with_options(&document, "click", first, |event| {
@@ -45,16 +46,15 @@ pub fn listen(page: PageContext, on_next: fn(PageContext)) {
             }
         }));
     }
-    // Some keys change the page so that the focused element is no longer on the screen. When such a key is released,
-    // the page scrolls to that element again.
+    // Some keys change the page so that the focused element is no longer on the screen. When such a
+    // key is released, the page scrolls to that element again.
     keep(EventListener::new(&window, "keyup", move |event| {
         let key = event.dyn_ref::<KeyboardEvent>().map(|event| event.key()).unwrap_or_default();
         if key == "Tab" {
             return browser::keep_focus_on_screen();
         }
-        // Scroll the focused element into view only after keys that can change the layout. Other keys, such as the
-        // arrows,
-        // may be meant to scroll the page.
+        // Scroll the focused element into view only after keys that can change the layout. Other
+        // keys, such as the arrows, may be meant to scroll the page.
         let field = matches!(browser::active_tag().as_str(), "SELECT" | "INPUT");
         if key == "Enter" || key.len() == 1 || field {
             browser::after_ms(50, browser::keep_focus_on_screen);
@@ -79,8 +79,9 @@ pub fn follow_window(page: PageContext) {
     };
     media("(prefers-color-scheme: dark)", |page| page.pictures().refresh());
     media("print", |page| page.pictures().refresh());
-    // After a move to a display with another pixel ratio, pictures must be painted again in the new resolution. The
-    // browser reports the new ratio only a moment after this event, so painting waits.
+    // After a move to a display with another pixel ratio, pictures must be painted again in the new
+    // resolution. The browser reports the new ratio only a moment after this event, so painting
+    // waits.
     for ratio in ["1.2", "1.4", "1.9"] {
         media(&["(min-resolution: ", ratio, "dppx)"].concat(), |page| {
             browser::after_ms(100, move || page.pictures().refresh())
@@ -90,7 +91,12 @@ pub fn follow_window(page: PageContext) {
 }
 
 fn pressed(page: PageContext, event: &KeyboardEvent, on_next: fn(PageContext)) -> bool {
-    if event.ctrl_key() || event.alt_key() || event.meta_key() || event.default_prevented() || browser::is_typing() {
+    if event.ctrl_key()
+        || event.alt_key()
+        || event.meta_key()
+        || event.default_prevented()
+        || browser::is_typing()
+    {
         return false;
     }
     if page.is_presented() {
@@ -112,14 +118,28 @@ fn pressed(page: PageContext, event: &KeyboardEvent, on_next: fn(PageContext)) -
         "End" => {
             page.update(|state| state.pause());
             // A change that is still being computed may move the end.
-            page.update(|state| state.when_ready(|state| state.seek(state.timeline_end().unwrap_or(state.runs.end()))));
+            page.update(|state| {
+                state.when_ready(|state| {
+                    state.seek(state.timeline_end().unwrap_or(state.runs.end()))
+                })
+            });
         }
-        "[" => page.update(|state| state.playback.set_speed(state.playback.speed().saturating_sub(1))),
+        "[" => {
+            page.update(|state| state.playback.set_speed(state.playback.speed().saturating_sub(1)))
+        }
         "]" => page.update(|state| state.playback.set_speed(state.playback.speed() + 1)),
         "0" => page.update(|state| state.start_over()),
         "u" => page.update(|state| state.undo_action()),
-        "n" if page.with_untracked(|state| state.lesson.place.zip(state.lesson.step())).is_some() => on_next(page),
-        "p" if page.with_untracked(|state| state.lesson.place.zip(state.lesson.step())).is_some() => {
+        "n" if page
+            .with_untracked(|state| state.lesson.place.zip(state.lesson.step()))
+            .is_some() =>
+        {
+            on_next(page)
+        }
+        "p" if page
+            .with_untracked(|state| state.lesson.place.zip(state.lesson.step()))
+            .is_some() =>
+        {
             page.update(|state| state.go_back())
         }
         "1" | "2" | "3" | "4" if answer(page, &key) => {}
@@ -133,8 +153,11 @@ fn pressed(page: PageContext, event: &KeyboardEvent, on_next: fn(PageContext)) -
 /// Answers the open question with the option whose number was pressed.
 fn answer(page: PageContext, key: &str) -> bool {
     let is_asked = page.leaf() == Leaf::Step;
-    let Some(ask) = page.with_untracked(|state| state.open_question()).filter(|_| is_asked) else { return false };
-    let option = key.parse::<usize>().ok().and_then(|n| n.checked_sub(1)).filter(|i| *i < ask.options.len());
+    let Some(ask) = page.with_untracked(|state| state.open_question()).filter(|_| is_asked) else {
+        return false;
+    };
+    let option =
+        key.parse::<usize>().ok().and_then(|n| n.checked_sub(1)).filter(|i| *i < ask.options.len());
     if option.is_some() {
         page.update(|state| state.answer(Answer { option, number: None }));
     }
@@ -147,9 +170,9 @@ fn offered(page: PageContext, key: &str) -> bool {
     let (Some(letter), None) = (letters.next(), letters.next()) else { return false };
     let follow = page.followed();
     let offers = page.run().with_untracked(|player| player.action_buttons()).unwrap_or_default();
-    let fits = offers
-        .into_iter()
-        .find(|offer| offer.key == Some(letter) && (offer.subject.is_none() || offer.subject == follow));
+    let fits = offers.into_iter().find(|offer| {
+        offer.key == Some(letter) && (offer.subject.is_none() || offer.subject == follow)
+    });
     let found = fits.is_some();
     if let Some(offer) = fits {
         page.update(|state| state.act(&offer.act));

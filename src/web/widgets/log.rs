@@ -17,14 +17,17 @@ const MAX_LINES: usize = 60;
 #[component]
 pub fn Log() -> impl IntoView {
     let page = use_page();
-    // A story covers the whole run and is costly, so it is told anew when the run changes, but not as time passes.
+    // A story covers the whole run and is costly, so it is told anew when the run changes, but not
+    // as time passes.
     let followed = page.memo(|state| {
         let run = state.run();
         Some((run.followed()?, run.all_events().len(), run.end()))
     });
     let story = Memo::new(move |_| {
         let (subject, ..) = followed.get()?;
-        page.with_input(|state| Some((state.run().subject_name(subject)?, state.run().state_history(subject))))
+        page.with_input(|state| {
+            Some((state.run().subject_name(subject)?, state.run().state_history(subject)))
+        })
     });
     let content = |story| match story {
         Some((name, states)) => view! { <Story name states /> }.into_any(),
@@ -41,7 +44,8 @@ pub fn Log() -> impl IntoView {
 
 #[component]
 fn Story(name: String, states: Vec<(Micros, String)>) -> impl IntoView {
-    let line = |(at, state): (Micros, String)| view! { <li><SeekButton at /> <span>{state}</span></li> };
+    let line =
+        |(at, state): (Micros, String)| view! { <li><SeekButton at /> <span>{state}</span></li> };
     view! {
         <p class="soft">"The story of " <b>{name}</b></p>
         <ol class="log">{states.into_iter().map(line).collect_view()}</ol>
@@ -97,7 +101,9 @@ fn line_class(event: &Event, highlighted: Option<Subject>) -> String {
 }
 
 fn highlight_lines(list: &web_sys::Element, state: &PageState, highlighted: Option<Subject>) {
-    for line in std::iter::successors(list.first_element_child(), |line| line.next_element_sibling()) {
+    for line in
+        std::iter::successors(list.first_element_child(), |line| line.next_element_sibling())
+    {
         let index = line.get_attribute("data-n").and_then(|index| index.parse::<usize>().ok());
         let Some(event) = index.and_then(|index| state.run().events().get(index)) else { continue };
         let class = line_class(event, highlighted);

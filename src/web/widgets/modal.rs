@@ -30,7 +30,11 @@ pub fn Modal(
 
 /// A dialog's content under its title.
 #[component]
-pub fn Sheet(#[prop(into)] title: String, on_close: impl Fn() + 'static, children: Children) -> impl IntoView {
+pub fn Sheet(
+    #[prop(into)] title: String,
+    on_close: impl Fn() + 'static,
+    children: Children,
+) -> impl IntoView {
     view! {
         <div class="sheet">
             <div class="sheet-head">

@@ -22,7 +22,8 @@ use web_sys::{Event, HtmlElement, PointerEvent};
 const POINTER_TOLERANCE: (f32, f32) = (7.0, 16.0);
 const DOUBLE_CLICK_MS: f64 = 350.0;
 
-/// Makes a picture's canvas answer the pointer, and shows the tooltip and the line of a stroke over it.
+/// Makes a picture's canvas answer the pointer, and shows the tooltip and the line of a stroke over
+/// it.
 #[component]
 pub fn PointerOverlay(side: Side, which: PaneKind, canvas: NodeRef<html::Canvas>) -> impl IntoView {
     let page = use_page();
@@ -91,7 +92,10 @@ impl Pointer {
         listen(canvas, ev::pointerup, self.handler(Pointer::release));
     }
 
-    fn handler<E: AsRef<Event>>(self: &Rc<Self>, method: fn(&Pointer, &Event)) -> impl Fn(E) + use<E> {
+    fn handler<E: AsRef<Event>>(
+        self: &Rc<Self>,
+        method: fn(&Pointer, &Event),
+    ) -> impl Fn(E) + use<E> {
         let pointer = self.clone();
         move |event| method(&pointer, event.as_ref())
     }
@@ -142,7 +146,8 @@ impl Pointer {
     }
 
     fn move_to(&self, event: &Event) {
-        let can_drag = self.stroke.gesture().or_else(|| self.gesture_at(event)) == Some(Gesture::Drag);
+        let can_drag =
+            self.stroke.gesture().or_else(|| self.gesture_at(event)) == Some(Gesture::Drag);
         if let Some(stage) = event_target::<HtmlElement>(event).parent_element() {
             let _ = stage.toggle_attribute_with_force("data-grip", can_drag);
         }
@@ -166,7 +171,9 @@ impl Pointer {
     fn release(&self, event: &Event) {
         // A drag that held nothing is no click on what lies at its end.
         let way = self.pressed_at.take().zip(place(event));
-        let is_near = way.is_some_and(|(from, to)| (to.0 - from.0).abs().max((to.1 - from.1).abs()) < SHORTEST_LINE);
+        let is_near = way.is_some_and(|(from, to)| {
+            (to.0 - from.0).abs().max((to.1 - from.1).abs()) < SHORTEST_LINE
+        });
         if let Some((gesture, drag)) = self.stroke.end() {
             self.page.pane(self.side, PaneKind::Stage).stroke(gesture, drag);
         } else if is_near && is_primary_button(event) {
@@ -177,20 +184,28 @@ impl Pointer {
     fn click(&self, event: &Event) {
         let page = self.page;
         if let (Some(Gesture::Click), Some(at)) = (self.gesture_at(event), place(event)) {
-            return page.pane(self.side, PaneKind::Stage).stroke(Gesture::Click, Drag { from: at, to: at });
+            return page
+                .pane(self.side, PaneKind::Stage)
+                .stroke(Gesture::Click, Drag { from: at, to: at });
         }
         let Some(spot) = Spot::of(event) else { return };
         let found = self.thing_at(spot);
-        // The second half of a double click may repeat an action. It must not hit whatever has replaced the handle,
-        // such as its opposite.
+        // The second half of a double click may repeat an action. It must not hit whatever has
+        // replaced the handle, such as its opposite.
         let first_half = self.last_handle.take().filter(|last| last.is_doubled_by(event, spot));
         let click = found.as_ref().and_then(|pointed| pointed.click.as_ref());
-        if first_half.is_some_and(|first| !matches!(click, Some(Click::Act(act)) if *act == first.act)) {
+        if first_half
+            .is_some_and(|first| !matches!(click, Some(Click::Act(act)) if *act == first.act))
+        {
             return;
         }
         match found {
             Some(Pointed { click: Some(Click::Act(act)), label, .. }) => {
-                self.last_handle.set(Some(HandleClick { at_ms: event.time_stamp(), spot, act: act.clone() }));
+                self.last_handle.set(Some(HandleClick {
+                    at_ms: event.time_stamp(),
+                    spot,
+                    act: act.clone(),
+                }));
                 page.update(|state| state.act_named(&act, &label));
             }
             Some(Pointed { click: Some(Click::Open(link)), .. }) => open_door(&link),
@@ -212,7 +227,11 @@ impl HandleClick {
     }
 }
 
-fn show_tooltip(node: &HtmlElement, Pointed { label, click, .. }: Pointed, Spot { x, y, .. }: Spot) {
+fn show_tooltip(
+    node: &HtmlElement,
+    Pointed { label, click, .. }: Pointed,
+    Spot { x, y, .. }: Spot,
+) {
     node.set_text_content(Some(&label));
     // Centre the tooltip on the pointer, above it if there is room, and keep it inside the picture.
     let wide = node.parent_element().map_or(0, |parent| parent.client_width()) as f32;
@@ -225,7 +244,8 @@ fn show_tooltip(node: &HtmlElement, Pointed { label, click, .. }: Pointed, Spot 
     node.set_class_name(if y < 60.0 { "tip below" } else { "tip" });
 }
 
-/// A figure in a post and a presentation stay as they are, and open the other explainer in a new tab.
+/// A figure in a post and a presentation stay as they are, and open the other explainer in a new
+/// tab.
 fn open_door(link: &str) {
     let fragment = current_fragment(link::parse(link).0);
     match frame::kind() {
@@ -235,11 +255,13 @@ fn open_door(link: &str) {
 }
 
 fn pointer_tolerance(event: &Event) -> f32 {
-    let touch = event.dyn_ref::<PointerEvent>().is_some_and(|event| event.pointer_type() == "touch");
+    let touch =
+        event.dyn_ref::<PointerEvent>().is_some_and(|event| event.pointer_type() == "touch");
     if touch { POINTER_TOLERANCE.1 } else { POINTER_TOLERANCE.0 }
 }
 
-/// Whether an event comes from the primary mouse button. The other buttons open the browser's menu or scroll.
+/// Whether an event comes from the primary mouse button. The other buttons open the browser's menu
+/// or scroll.
 fn is_primary_button(event: &Event) -> bool {
     event.dyn_ref::<PointerEvent>().is_none_or(|event| event.button() == 0)
 }

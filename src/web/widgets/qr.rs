@@ -6,10 +6,12 @@ use leptos::prelude::*;
 /// The squares of an address's QR code, or the reason why it has none.
 pub fn encode(address: &str) -> Result<Modules, &'static str> {
     if !address.starts_with("http") {
-        return Err("This page is a file on this computer, so a phone cannot open it with a QR code.");
+        return Err(
+            "This page is a file on this computer, so a phone cannot open it with a QR code.",
+        );
     }
-    let too_long = "The link is too long for a QR code that a phone can read. Links to runs with fewer actions are \
-                    shorter, and so are links to lessons.";
+    let too_long = "The link is too long for a QR code that a phone can read. Links to runs with \
+                    fewer actions are shorter, and so are links to lessons.";
     Modules::of(address).ok_or(too_long)
 }
 

@@ -1,5 +1,5 @@
-//! A lesson step's question and the feedback on the answer. The right answer is never hard-coded: it comes from a
-//! readout at the end of the step.
+//! A lesson step's question and the feedback on the answer. The right answer is never hard-coded:
+//! it comes from a readout at the end of the step.
 
 use super::typed_answer::{AnswerReading, TypedAnswer};
 use super::words::{Paragraph, about_run};
@@ -148,11 +148,16 @@ pub fn phase_word(phase: Phase) -> &'static str {
 fn verdict(ask: &Predict, answer: Answer, outcome: &[Readout]) -> Option<String> {
     let truth = ask.correct_answer(outcome)?;
     let shown = &truth.shown;
-    let right = truth.right.and_then(|right| ask.options.get(right)).map_or(shown.as_str(), |(label, _)| label);
+    let right = truth
+        .right
+        .and_then(|right| ask.options.get(right))
+        .map_or(shown.as_str(), |(label, _)| label);
     Some(match (answer.option, answer.number) {
         (Some(option), _) if Some(option) == truth.right => format!("Right: {right}."),
         // The remark that follows is about the chosen answer.
-        (Some(option), _) if !ask.remarks.get(option)?.is_empty() => format!("Not “{}”.", ask.options.get(option)?.0),
+        (Some(option), _) if !ask.remarks.get(option)?.is_empty() => {
+            format!("Not “{}”.", ask.options.get(option)?.0)
+        }
         (Some(_), _) => format!("The answer is “{right}”."),
         (None, Some(guess)) => match ask.guess {
             Some(how) => format!("{} The answer is {shown}.", (how.judge)(guess, truth.value)),
@@ -161,7 +166,8 @@ fn verdict(ask: &Predict, answer: Answer, outcome: &[Readout]) -> Option<String>
                 format!("You said {}; the answer is {shown}.{end}", draw::chart::figure(guess))
             }
         },
-        // There is no answer to judge: the reader only wanted to see the right one, or a class gave its answer aloud.
+        // There is no answer to judge: the reader only wanted to see the right one, or a class gave
+        // its answer aloud.
         (None, None) => format!("The answer is “{right}”."),
     })
 }
@@ -173,8 +179,10 @@ pub fn SumOfGuesses(ask: &'static Predict) -> impl IntoView {
     let how = ask.guess?;
     let place = page.place()?;
     let after = place.lesson.steps.get(place.step + 1..)?;
-    let is_last =
-        after.iter().all(|step| step.metadata.is_retired || step.ask.as_ref().is_none_or(|ask| ask.guess.is_none()));
-    let sum = (how.sum)(&page.with_untracked(|state| state.lesson.guesses())).filter(|_| is_last)?;
+    let is_last = after.iter().all(|step| {
+        step.metadata.is_retired || step.ask.as_ref().is_none_or(|ask| ask.guess.is_none())
+    });
+    let sum =
+        (how.sum)(&page.with_untracked(|state| state.lesson.guesses())).filter(|_| is_last)?;
     Some(view! { <p class="soft">{sum}</p> })
 }

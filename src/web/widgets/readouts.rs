@@ -17,8 +17,8 @@ pub fn Readouts() -> impl IntoView {
     view! { <ReadoutList class="figures" shorten=|readout| readout /> }
 }
 
-/// The readouts in one row, under two compared runs. The row has one label for both, so it leaves out what follows a
-/// semicolon: further numbers of one run.
+/// The readouts in one row, under two compared runs. The row has one label for both, so it leaves
+/// out what follows a semicolon: further numbers of one run.
 #[component]
 pub fn ReadoutStrip() -> impl IntoView {
     let without_aside = |mut readout: Readout| {
@@ -67,7 +67,8 @@ struct Value {
 }
 
 impl Value {
-    /// Unlike `view!`, markup puts no comment nodes around the number, which the browser tests find by its position.
+    /// Unlike `view!`, markup puts no comment nodes around the number, which the browser tests find
+    /// by its position.
     fn html(&self) -> Html {
         let name = self.side.map(|side| tag("span").class("which").text(side.name()));
         div("n").children(name).text(&self.text).child(tag("small").text(&self.unit))
@@ -75,13 +76,19 @@ impl Value {
 }
 
 fn rows(state: &PageState, shorten: fn(Readout) -> Readout) -> Vec<Row> {
-    let read = |side| Vec::from_iter(state.runs.get(side).into_iter().flat_map(|run| run.readouts()).map(shorten));
+    let read = |side| {
+        Vec::from_iter(state.runs.get(side).into_iter().flat_map(|run| run.readouts()).map(shorten))
+    };
     let [first, second] = Side::BOTH.map(read);
     let is_labelled = |readout: &&Readout| !readout.label.is_empty();
     let shown = first.iter().filter(is_labelled);
-    let of_first = shown.clone().map(|one| [Some(one), second.iter().find(|other| other.pairs(one))]);
+    let of_first =
+        shown.clone().map(|one| [Some(one), second.iter().find(|other| other.pairs(one))]);
     // The second run may have readouts that the first lacks.
-    let further = second.iter().filter(is_labelled).filter(|one| shown.clone().all(|known| !known.pairs(one)));
+    let further = second
+        .iter()
+        .filter(is_labelled)
+        .filter(|one| shown.clone().all(|known| !known.pairs(one)));
     let of_second = further.map(|one| [first.iter().find(|other| other.pairs(one)), Some(one)]);
     let row = |pair| Row::new(pair, state.runs.are_compared());
     of_first.chain(of_second).map(row).collect()
@@ -90,15 +97,22 @@ fn rows(state: &PageState, shorten: fn(Readout) -> Readout) -> Vec<Row> {
 impl Row {
     fn new(pair: [Option<&Readout>; 2], is_compared: bool) -> Row {
         let value = |(readout, side): (Option<&Readout>, Side)| {
-            readout.map(|it| Value { side: is_compared.then_some(side), text: it.text.clone(), unit: unit_suffix(it) })
+            readout.map(|it| Value {
+                side: is_compared.then_some(side),
+                text: it.text.clone(),
+                unit: unit_suffix(it),
+            })
         };
         let values = pair.into_iter().zip(Side::BOTH).filter_map(value).collect();
-        let [first, second] = pair.map(|readout| readout.map(|it| it.label.clone()).filter(|label| !label.is_empty()));
+        let [first, second] = pair
+            .map(|readout| readout.map(|it| it.label.clone()).filter(|label| !label.is_empty()));
         // “1 request” and “6 requests” share the plural.
-        let singular = |label: &Option<String>| label.as_ref().map(|label| Readout::count("", 1, label).label);
+        let singular =
+            |label: &Option<String>| label.as_ref().map(|label| Readout::count("", 1, label).label);
         let first = first.filter(|label| singular(&second).as_ref() != Some(label));
         let second = second.filter(|label| singular(&first).as_ref() != Some(label));
-        let second_label = second.clone().filter(|second| first.as_ref().is_some_and(|first| first != second));
+        let second_label =
+            second.clone().filter(|second| first.as_ref().is_some_and(|first| first != second));
         Row { values, label: first.or(second), second_label }
     }
 }

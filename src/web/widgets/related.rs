@@ -31,7 +31,9 @@ pub fn RelatedTopics() -> impl IntoView {
 
 fn links_with_same_input(state: &PageState) -> Vec<(String, String)> {
     let slug = state.entry.meta.slug;
-    let Some(input) = topics::find(slug).and_then(|card| card.shared_input) else { return Vec::new() };
+    let Some(input) = topics::find(slug).and_then(|card| card.shared_input) else {
+        return Vec::new();
+    };
     let parts = state.run().shared_parameters();
     if parts.is_empty() {
         return Vec::new();
@@ -41,7 +43,11 @@ fn links_with_same_input(state: &PageState) -> Vec<(String, String)> {
         let link = Link { slug: card.slug.into(), parts: parts.clone(), seed, ..Link::default() };
         (format!("The same {input} in “{}”", card.title), current_fragment(link))
     };
-    CARDS.iter().filter(|card| card.shared_input == Some(input) && card.slug != slug).map(link_to).collect()
+    CARDS
+        .iter()
+        .filter(|card| card.shared_input == Some(input) && card.slug != slug)
+        .map(link_to)
+        .collect()
 }
 
 /// The text and the URL fragment of each link to a neighbour.

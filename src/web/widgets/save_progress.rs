@@ -10,7 +10,8 @@ pub fn save() {
     }
 }
 
-/// Stands beside the date of the next review, which may come after the browser has erased its storage.
+/// Stands beside the date of the next review, which may come after the browser has erased its
+/// storage.
 #[component]
 pub fn SaveProgress() -> impl IntoView {
     view! {

@@ -1,4 +1,5 @@
-//! The search field and its list of results. It is a combobox: the focus stays in the field, and arrow keys select.
+//! The search field and its list of results. It is a combobox: the focus stays in the field, and
+//! arrow keys select.
 
 use crate::front::search::{self, Found, Hit, Index};
 use crate::markup::{address, top_bar};
@@ -22,7 +23,8 @@ use wasm_bindgen::JsCast;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 use web_sys::HtmlInputElement;
 
-/// This many results show the sentence that matched. Each may need the download of its topic's lessons.
+/// This many results show the sentence that matched. Each may need the download of its topic's
+/// lessons.
 const QUOTED_RESULTS: usize = 3;
 /// Lessons are fetched after this pause in typing, so that half-typed words fetch none.
 const TYPING_PAUSE_MS: u32 = 250;
@@ -69,7 +71,8 @@ fn bundle(topic: &str) -> Option<&'static str> {
 /// If the file cannot be loaded, the topic's results show no sentence.
 async fn load_bundle(topic: &'static str) {
     if bundle(topic).is_none()
-        && let Some(text) = browser::text_of(&lessons_file(topic)).await.filter(|text| is_bundle(text))
+        && let Some(text) =
+            browser::text_of(&lessons_file(topic)).await.filter(|text| is_bundle(text))
     {
         BUNDLES.lock().unwrap_or_else(PoisonError::into_inner).push((topic, text.leak()));
     }
@@ -159,7 +162,8 @@ fn Popup(search: Search) -> impl IntoView {
             </div>
         }
     };
-    // A click on a result must not take the focus from the field, because the list would close before the click ends.
+    // A click on a result must not take the focus from the field, because the list would close
+    // before the click ends.
     view! {
         <div class="matches" on:mousedown=|event| event.prevent_default()>
             <Remount on=is_open children=move |is_open: bool| is_open.then(results) />
@@ -202,14 +206,18 @@ impl Matches {
         if self.rows.is_empty() {
             "No topic or lesson matches. Try other words; or it may not be taught here.".into()
         } else if self.is_partial() {
-            format!("{results}. The best topic does not mention “{}”.", self.missing_words.join("”, “"))
+            format!(
+                "{results}. The best topic does not mention “{}”.",
+                self.missing_words.join("”, “")
+            )
         } else {
             results
         }
     }
 }
 
-/// The sentence that each of the first results matched. It is empty until the topic's lessons have arrived.
+/// The sentence that each of the first results matched. It is empty until the topic's lessons have
+/// arrived.
 fn sentences(search: Search, finder: Finder) -> Memo<Vec<String>> {
     let arrived = Trigger::new();
     let timer = Timer::new();
@@ -217,7 +225,9 @@ fn sentences(search: Search, finder: Finder) -> Memo<Vec<String>> {
     effect(move || {
         let query = search.query.get();
         let fetch = async move {
-            for hit in (finder.find)(&query).hits.iter().take(QUOTED_RESULTS).filter(|hit| hit.has_text()) {
+            for hit in
+                (finder.find)(&query).hits.iter().take(QUOTED_RESULTS).filter(|hit| hit.has_text())
+            {
                 load_bundle(hit.page.topic).await;
                 arrived.notify();
             }
@@ -228,7 +238,12 @@ fn sentences(search: Search, finder: Finder) -> Memo<Vec<String>> {
         arrived.track();
         let found = (finder.find)(&search.query.get());
         let sentence = |hit: &Hit| (finder.sentence)(&found, hit, bundle(hit.page.topic)?);
-        found.hits.iter().take(QUOTED_RESULTS).map(|hit| sentence(hit).unwrap_or_default()).collect()
+        found
+            .hits
+            .iter()
+            .take(QUOTED_RESULTS)
+            .map(|hit| sentence(hit).unwrap_or_default())
+            .collect()
     })
 }
 
@@ -238,8 +253,10 @@ fn Results(search: Search, finder: Finder) -> impl IntoView {
     let sentences = sentences(search, finder);
     let status = Memo::new(move |_| matches.with(Matches::status));
     effect(move || _ = search.result_count.set(matches.with(|matches| matches.rows.len())));
-    let link = move |(index, row)| view! { <ResultLink row index selected=search.selected sentences /> };
-    let links = move |matches: Matches| matches.rows.into_iter().enumerate().map(link).collect_view();
+    let link =
+        move |(index, row)| view! { <ResultLink row index selected=search.selected sentences /> };
+    let links =
+        move |matches: Matches| matches.rows.into_iter().enumerate().map(link).collect_view();
     view! {
         <p role="status" data-partial=move || matches.with(Matches::is_partial) prop:textContent=move || status.get() />
         <div id="results" role="listbox" aria-label="Results">
@@ -249,7 +266,12 @@ fn Results(search: Search, finder: Finder) -> impl IntoView {
 }
 
 #[component]
-fn ResultLink(row: Row, index: usize, selected: State<usize>, sentences: Memo<Vec<String>>) -> impl IntoView {
+fn ResultLink(
+    row: Row,
+    index: usize,
+    selected: State<usize>,
+    sentences: Memo<Vec<String>>,
+) -> impl IntoView {
     let sentence = move || sentences.with(|all| all.get(index).cloned().unwrap_or_default());
     let is_selected = move || (selected.get() == index).to_string();
     view! {

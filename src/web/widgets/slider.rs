@@ -14,13 +14,15 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
-/// If a change has kept the page waiting for longer than this, the next one waits until the slider rests.
+/// If a change has kept the page waiting for longer than this, the next one waits until the slider
+/// rests.
 const SLOW_MS: f64 = 80.0;
 const REST_MS: u32 = 200;
 
-/// Ties a range input, prerendered or behind a `NodeRef`, to a setting, which follows while the slider moves. `value`
-/// subscribes to the setting, and `on_release` runs after the last `set` of a drag. Returns the value that the slider
-/// shows, which is ahead of the run's while that is computed.
+/// Ties a range input, prerendered or behind a `NodeRef`, to a setting, which follows while the
+/// slider moves. `value` subscribes to the setting, and `on_release` runs after the last `set` of a
+/// drag. Returns the value that the slider shows, which is ahead of the run's while that is
+/// computed.
 pub fn bind_slider(
     input: impl Target,
     spec: SettingSpec,
@@ -30,7 +32,9 @@ pub fn bind_slider(
 ) -> State<i64> {
     let slider = Slider::new(spec, Box::new(value), Box::new(set), Box::new(on_release));
     let shown = slider.shown;
-    input.with_element(Box::new(move |input| slider.bind(input, Box::new(move || Some(spec.show(shown.get()))))));
+    input.with_element(Box::new(move |input| {
+        slider.bind(input, Box::new(move || Some(spec.show(shown.get()))))
+    }));
     shown
 }
 
@@ -129,7 +133,8 @@ impl Slider {
         self.move_to(wanted);
     }
 
-    /// The arrow keys are handled here, because one position of a logarithmic slider may skip several values.
+    /// The arrow keys are handled here, because one position of a logarithmic slider may skip
+    /// several values.
     fn step(self: Rc<Self>, event: ev::KeyboardEvent) {
         let direction = match &*event.key() {
             "ArrowRight" | "ArrowUp" => 1,
@@ -138,7 +143,11 @@ impl Slider {
         };
         event.prevent_default();
         let now = self.shown.get_untracked();
-        let step = if matches!(self.spec.kind, Kind::Number { log: true, .. }) { rounding_step(now) } else { 1 };
+        let step = if matches!(self.spec.kind, Kind::Number { log: true, .. }) {
+            rounding_step(now)
+        } else {
+            1
+        };
         self.move_to(now + direction * step);
     }
 

@@ -12,12 +12,14 @@ use explainer::description::{after_note, split_at_names};
 use leptos::prelude::*;
 use std::rc::Rc;
 
-/// The first picture of a run. While two runs are compared, a line above each picture names the run's settings.
+/// The first picture of a run. While two runs are compared, a line above each picture names the
+/// run's settings.
 #[component]
 pub fn Stage(side: Side, fit: Fit) -> impl IntoView {
     let page = use_page();
-    let title =
-        Memo::new(move |_| if page.is_comparing() { page.with(|state| state.run_title(side)) } else { String::new() });
+    let title = Memo::new(move |_| {
+        if page.is_comparing() { page.with(|state| state.run_title(side)) } else { String::new() }
+    });
     view! {
         <PictureFrame class="stage-side">
             <div class="which-row" hidden=move || !page.is_comparing()>
@@ -44,7 +46,8 @@ fn ChangeButton(side: Side) -> impl IntoView {
 /// Opens the settings of a compared run, or closes them again.
 fn change_side(page: PageContext, side: Side) {
     let layout = page.layout;
-    let is_open = layout.column.get() && layout.tab.get() == Tab::Settings && page.edited_side() == side;
+    let is_open =
+        layout.column.get() && layout.tab.get() == Tab::Settings && page.edited_side() == side;
     page.update(|state| state.set_side(side));
     layout.tab.set(Tab::Settings);
     layout.column.set(!is_open);
@@ -71,23 +74,26 @@ pub fn StepPicture(picture: explainer::Picture, fit: Fit) -> impl IntoView {
     }
 }
 
-/// The element around a picture, named after its step or its topic. An article and an author's own figure have
-/// a named element already.
+/// The element around a picture, named after its step or its topic. An article and an author's own
+/// figure have a named element already.
 #[component]
 fn PictureFrame(class: &'static str, children: Children) -> impl IntoView {
     let page = use_page();
-    if page.host == Host::Article || page.with_untracked(|state| state.lesson.own_figure).is_some() {
+    if page.host == Host::Article || page.with_untracked(|state| state.lesson.own_figure).is_some()
+    {
         return view! { <div class=class>{children()}</div> }.into_any();
     }
     let name = move || {
         let title = page.place().and_then(|place| place.get()).map(|step| step.title);
-        Some(title.filter(|title| !title.is_empty()).unwrap_or(page.entry()?.meta.title).to_string())
+        Some(
+            title.filter(|title| !title.is_empty()).unwrap_or(page.entry()?.meta.title).to_string(),
+        )
     };
     view! { <div class=class role="figure" aria-label=name>{children()}</div> }.into_any()
 }
 
-/// The height-to-width ratio of a picture in an embedded figure without a fixed height. The resulting height is clamped
-/// to `HEIGHTS`, in pixels.
+/// The height-to-width ratio of a picture in an embedded figure without a fixed height. The
+/// resulting height is clamped to `HEIGHTS`, in pixels.
 const HEIGHT_SHARE: f32 = 0.6;
 const HEIGHTS: (f32, f32) = (300.0, 560.0);
 /// An author's own figure has about the same height at every width, so that it fits a plain iframe.
@@ -111,8 +117,11 @@ fn Picture(side: Side, which: PaneKind, fit: Fit) -> impl IntoView {
     on_cleanup(move || page.pane(side, which).attach(None));
     on_screen(canvas_ref.frame, move |seen| page.pane(side, which).set_on_screen(seen));
     let note = Memo::new(move |_| page.pane(side, which).note().unwrap_or_default());
-    let label = Memo::new(move |_| after_note(&note.get(), &description(page, side, which).unwrap_or_default()));
-    let overlays = use_context::<Overlays>().filter(|_| side == Side::First && which == PaneKind::Stage);
+    let label = Memo::new(move |_| {
+        after_note(&note.get(), &description(page, side, which).unwrap_or_default())
+    });
+    let overlays =
+        use_context::<Overlays>().filter(|_| side == Side::First && which == PaneKind::Stage);
     view! {
         <Canvas canvas_ref fit on_resize label=move || label.get()>
             <PointerOverlay side which canvas=canvas_ref.top />
@@ -126,7 +135,8 @@ fn Picture(side: Side, which: PaneKind, fit: Fit) -> impl IntoView {
     }
 }
 
-/// A picture's note for a `.picture-note`, which is shown only while the browser translates the page.
+/// A picture's note for a `.picture-note`, which is shown only while the browser translates the
+/// page.
 #[component]
 pub fn NoteText(note: String, names: Vec<String>) -> impl IntoView {
     let piece = |(words, name): (&str, &str)| {
@@ -143,7 +153,9 @@ fn description(page: PageContext, side: Side, which: PaneKind) -> Option<String>
     let lit = page.highlighted_subject();
     match which {
         PaneKind::Stage => {
-            let about = lit.and_then(|lit| page.run_on(side).with(|player| player.describe_subject(lit)).flatten());
+            let about = lit.and_then(|lit| {
+                page.run_on(side).with(|player| player.describe_subject(lit)).flatten()
+            });
             let whole = page.run_on(side).with(|player| player.describe());
             whole.map(|whole| [whole, about.unwrap_or_default()].join(" "))
         }

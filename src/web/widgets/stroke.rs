@@ -1,4 +1,5 @@
-//! The way of a pressed pointer across a picture: a line that the reader draws, or a thing that they drag.
+//! The way of a pressed pointer across a picture: a line that the reader draws, or a thing that
+//! they drag.
 
 use crate::web::dom::signal::State;
 use crate::web::paint::canvas::place;
@@ -15,7 +16,8 @@ use web_sys::{Element, Event, PointerEvent};
 /// A line or a drag counts as a click if it is shorter than this, in pixels.
 pub const SHORTEST_LINE: f32 = 24.0;
 const SHORTEST_DRAG: f32 = 5.0;
-/// A finger that rests for this many milliseconds draws a line. One that moves sooner scrolls the page.
+/// A finger that rests for this many milliseconds draws a line. One that moves sooner scrolls the
+/// page.
 const HOLD_MS: f64 = 250.0;
 
 #[derive(Clone, Copy)]
@@ -45,15 +47,23 @@ impl Stroke {
         self.press.get().map(|press| press.gesture)
     }
 
-    /// Whether the finger that makes this event keeps the page from scrolling. A page that scrolls cancels the press.
+    /// Whether the finger that makes this event keeps the page from scrolling. A page that scrolls
+    /// cancels the press.
     pub fn holds_page(&self, event: &Event) -> bool {
         self.press.get().is_some_and(|press| {
-            press.gesture == Gesture::Drag || press.to.is_some() || event.time_stamp() - press.since_ms >= HOLD_MS
+            press.gesture == Gesture::Drag
+                || press.to.is_some()
+                || event.time_stamp() - press.since_ms >= HOLD_MS
         })
     }
 
     pub fn begin(&self, gesture: Gesture, event: &Event) {
-        self.press.set(place(event).map(|from| Press { gesture, from, since_ms: event.time_stamp(), to: None }));
+        self.press.set(place(event).map(|from| Press {
+            gesture,
+            from,
+            since_ms: event.time_stamp(),
+            to: None,
+        }));
         if let (Some(pointer), Some(target)) = (event.dyn_ref::<PointerEvent>(), event.target())
             && let Ok(target) = target.dyn_into::<Element>()
         {

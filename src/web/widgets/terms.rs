@@ -41,7 +41,10 @@ pub fn bind_terms(root: &Bound) {
 }
 
 #[component]
-fn DefinitionCard(word: StoredValue<Element, LocalStorage>, on_close: impl Fn() + Copy + 'static) -> impl IntoView {
+fn DefinitionCard(
+    word: StoredValue<Element, LocalStorage>,
+    on_close: impl Fn() + Copy + 'static,
+) -> impl IntoView {
     let name = word.get_value().get_attribute("data-term").unwrap_or_default();
     let position = State::new(word.with_value(Position::beside));
     for kind in ["scroll", "resize"] {
@@ -49,7 +52,8 @@ fn DefinitionCard(word: StoredValue<Element, LocalStorage>, on_close: impl Fn() 
     }
     for kind in ["pointerdown", "focusin"] {
         capture(kind, move |event| {
-            let is_on_word = target_of(event, ".term").is_some_and(|term| term.element() == Some(&word.get_value()));
+            let is_on_word = target_of(event, ".term")
+                .is_some_and(|term| term.element() == Some(&word.get_value()));
             if !is_on_word && target_of(event, ".definition").is_none() {
                 on_close();
             }
@@ -79,7 +83,12 @@ fn DefinitionCard(word: StoredValue<Element, LocalStorage>, on_close: impl Fn() 
 
 /// Hears an event anywhere in the window, before its target does.
 fn capture(kind: &'static str, run: impl Fn(&Event) + 'static) {
-    keep(EventListener::new_with_options(&window(), kind, EventListenerOptions::run_in_capture_phase(), run));
+    keep(EventListener::new_with_options(
+        &window(),
+        kind,
+        EventListenerOptions::run_in_capture_phase(),
+        run,
+    ));
 }
 
 #[component]
@@ -117,10 +126,16 @@ impl Position {
         let (width, height) = browser::window_size();
         let width = f64::from(width);
         let at = word.get_bounding_client_rect();
-        let column = word.closest(".prose, .guess-card").ok().flatten().map(|it| it.get_bounding_client_rect().right());
+        let column = word
+            .closest(".prose, .guess-card")
+            .ok()
+            .flatten()
+            .map(|it| it.get_bounding_client_rect().right());
         let (left, below, above) = match column.filter(|right| right + WIDTH + 3.0 * GAP <= width) {
             Some(right) => (right + 2.0 * GAP, at.top() - GAP, at.bottom() + GAP),
-            None => (at.left().min(width - WIDTH - GAP), at.bottom() + GAP / 2.0, at.top() - GAP / 2.0),
+            None => {
+                (at.left().min(width - WIDTH - GAP), at.bottom() + GAP / 2.0, at.top() - GAP / 2.0)
+            }
         };
         let is_above = below + HEIGHT > f64::from(height) && above > HEIGHT;
         Position { left, top: if is_above { above } else { below }, is_above }

@@ -74,15 +74,18 @@ fn bind_search_menu(menu: &Bound) {
     });
 }
 
-/// A menu closes at Esc, when one of its lines is chosen, and when the reader goes elsewhere. A line within
-/// `data-keeps-menu` leaves it open, to show its progress there.
+/// A menu closes at Esc, when one of its lines is chosen, and when the reader goes elsewhere. A
+/// line within `data-keeps-menu` leaves it open, to show its progress there.
 pub fn close_when_done(menu: impl Target) {
     menu.with_element(Box::new(|menu| {
         close_when_left(menu.clone().into());
         close_at(&menu, "click", |event| {
-            target_of(event, "a, button").is_some() && target_of(event, "[data-keeps-menu]").is_none()
+            target_of(event, "a, button").is_some()
+                && target_of(event, "[data-keeps-menu]").is_none()
         });
-        close_at(&menu, "keydown", |event| event.dyn_ref::<KeyboardEvent>().is_some_and(|it| it.key() == "Escape"));
+        close_at(&menu, "keydown", |event| {
+            event.dyn_ref::<KeyboardEvent>().is_some_and(|it| it.key() == "Escape")
+        });
     }));
 }
 
@@ -94,7 +97,9 @@ fn close_when_left(menu: Bound) {
     };
     let on_pointer = close_if_outside.clone();
     let on_focus = close_if_outside.clone();
-    body().on(ev::pointerup, move |event| on_pointer(&event)).on(ev::focusin, move |event| on_focus(&event));
+    body()
+        .on(ev::pointerup, move |event| on_pointer(&event))
+        .on(ev::focusin, move |event| on_focus(&event));
     listen(&window(), ev::hashchange, move |event| close_if_outside(&event));
 }
 
@@ -106,5 +111,10 @@ fn close_at(menu: &Element, event_name: &'static str, is_done: fn(&Event) -> boo
             bound.set_attr("open", None).find("summary").focus();
         }
     };
-    keep(EventListener::new_with_options(menu, event_name, EventListenerOptions::run_in_capture_phase(), close));
+    keep(EventListener::new_with_options(
+        menu,
+        event_name,
+        EventListenerOptions::run_in_capture_phase(),
+        close,
+    ));
 }

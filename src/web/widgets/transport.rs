@@ -1,4 +1,5 @@
-//! The play bar: the timeline, and the buttons that play, pause or step through a run and change its speed.
+//! The play bar: the timeline, and the buttons that play, pause or step through a run and change
+//! its speed.
 
 use super::overlays::Overlays;
 use crate::markup::prompts;
@@ -17,16 +18,17 @@ use leptos::{ev, html};
 use link::frame::Show;
 use sim::{Micros, decimal, time};
 
-/// The smallest distance between two event marks, in thousandths of the timeline. Marks that are closer together are
-/// merged.
+/// The smallest distance between two event marks, in thousandths of the timeline. Marks that are
+/// closer together are merged.
 const MIN_GAP: u64 = 4;
-/// The largest number of event marks on the timeline. If there are more, only the marks of bad events are shown.
+/// The largest number of event marks on the timeline. If there are more, only the marks of bad
+/// events are shown.
 const MAX_MARKS: usize = 60;
 /// How far an arrow key moves the time slider, in its units.
 const SLIDER_STEP: u64 = 100;
 
-/// The current moment, and the end of the timeline. A lesson's timeline ends with its step, because the text speaks of
-/// that moment.
+/// The current moment, and the end of the timeline. A lesson's timeline ends with its step, because
+/// the text speaks of that moment.
 fn span(page: PageContext) -> (Micros, Micros) {
     let (now, end) = page.time();
     (now, timeline_end(page).unwrap_or(end))
@@ -44,12 +46,16 @@ struct Mark {
     headline: String,
 }
 
-/// The marks on the timeline. While a question is open, later events have none, because they may give the answer away.
+/// The marks on the timeline. While a question is open, later events have none, because they may
+/// give the answer away.
 fn marks(page: PageContext) -> Vec<Mark> {
     let end = timeline_end(page).unwrap_or(page.with_untracked(|state| state.runs.end())).max(1);
     let asked = page.phase() == Phase::Unanswered && !page.is_altered();
-    let shown =
-        if asked { page.with_untracked(|state| state.runs.now()) } else { timeline_end(page).unwrap_or(Micros::MAX) };
+    let shown = if asked {
+        page.with_untracked(|state| state.runs.now())
+    } else {
+        timeline_end(page).unwrap_or(Micros::MAX)
+    };
     let mut marks: Vec<Mark> = Vec::new();
     page.run().with(|player| {
         for event in player.all_events().iter().filter(|event| (1..=shown).contains(&event.at)) {
@@ -64,7 +70,11 @@ fn marks(page: PageContext) -> Vec<Mark> {
             if let Verdict::Broken(at, _) = check.verdict
                 && at <= shown
             {
-                marks.push(Mark { place: at.saturating_mul(1_000) / end, is_bad: true, headline: check.breach.into() });
+                marks.push(Mark {
+                    place: at.saturating_mul(1_000) / end,
+                    is_bad: true,
+                    headline: check.breach.into(),
+                });
             }
         }
     });
@@ -75,8 +85,8 @@ fn marks(page: PageContext) -> Vec<Mark> {
     marks
 }
 
-/// The unit of the time slider's values, in virtual microseconds. At normal speed, the page plays one unit in a
-/// thousandth of a second.
+/// The unit of the time slider's values, in virtual microseconds. At normal speed, the page plays
+/// one unit in a thousandth of a second.
 fn slider_unit(page: PageContext) -> u64 {
     (page.pace() / 1_000).max(1)
 }
@@ -87,7 +97,8 @@ const AGAIN: &str = "M4 9a5 5 0 1 0 1.6-3.7M4 3v3.4h3.4";
 const BACK: &str = "M13 3v12L5 9zM3 3h2v12H3z";
 const NEXT: &str = "M5 3v12l8-6zM13 3h2v12h-2z";
 
-/// Has only the controls that a figure's author has left on. Explore has “Play” and “Start over” among its actions.
+/// Has only the controls that a figure's author has left on. Explore has “Play” and “Start over”
+/// among its actions.
 #[component]
 pub fn PlayBar() -> impl IntoView {
     let back = || view! { <IconButton class="icon by-event" label="Back one event" key="←" path=BACK command=|page| page.update(|state| state.step(HistoryDirection::Back)) /> };
@@ -107,12 +118,14 @@ pub fn PlayBar() -> impl IntoView {
     }
 }
 
-/// The bar below a lesson's picture. It has the play button and the timeline only if the picture `moves`.
+/// The bar below a lesson's picture. It has the play button and the timeline only if the picture
+/// `moves`.
 #[component]
 pub fn LessonBar(moves: bool) -> impl IntoView {
     let page = use_page();
     let bar = NodeRef::<html::Div>::new();
-    let is_still = Memo::new(move |_| page.run().with(|player| player.is_playable()) == Some(false));
+    let is_still =
+        Memo::new(move |_| page.run().with(|player| player.is_playable()) == Some(false));
     let playback = || {
         view! {
             <div class="contents" hidden=move || is_still.get()>
@@ -128,7 +141,8 @@ pub fn LessonBar(moves: bool) -> impl IntoView {
             </button>
         }
     };
-    let play_button = move || Bound::from(web_sys::Element::from(bar.get_untracked()?)).try_find(".play");
+    let play_button =
+        move || Bound::from(web_sys::Element::from(bar.get_untracked()?)).try_find(".play");
     view! {
         <div class="transport" node_ref=bar>
             {moves.then(playback)}
@@ -226,14 +240,16 @@ fn EventMark(mark: Mark) -> impl IntoView {
     view! { <rect class=class x=x width=width height="100%"><title>{mark.headline}</title></rect> }
 }
 
-/// The run's current time. It is as wide as the longest value, so that the timeline beside it never resizes.
+/// The run's current time. It is as wide as the longest value, so that the timeline beside it never
+/// resizes.
 #[component]
 fn Moment() -> impl IntoView {
     let page = use_page();
     let now = Memo::new(move |_| time::label(page.time().0, page.pace()));
     let width = move || format!("{}ch", time::label(page.time().1, page.pace()).chars().count());
-    // `textContent` would replace the text node ten times a second, and each time Chromium would compute the style of
-    // the whole page anew, because of its `:has()` selectors. A reactive text node is safe where nothing is translated.
+    // `textContent` would replace the text node ten times a second, and each time Chromium would
+    // compute the style of the whole page anew, because of its `:has()` selectors. A reactive text
+    // node is safe where nothing is translated.
     view! { <span class="t" aria-hidden="true" translate="no" style:min-width=width>{move || now.get()}</span> }
 }
 
@@ -317,17 +333,25 @@ fn PlaySign(offer: Memo<Offer>, label: &'static str) -> impl IntoView {
     }
 }
 
-/// Makes a prerendered button play, pause, or play a step again. With a `label`, it has that beside its sign.
+/// Makes a prerendered button play, pause, or play a step again. With a `label`, it has that beside
+/// its sign.
 pub fn bind_play_button(button: &Bound, page: PageContext, label: &'static str) {
     let offer = offer(page);
     button
-        .attr("aria-label", move || (label.is_empty() || page.is_playing()).then(|| offer.get().name.into()))
+        .attr("aria-label", move || {
+            (label.is_empty() || page.is_playing()).then(|| offer.get().name.into())
+        })
         .on(ev::click, move |_| page.update(|state| state.toggle()))
         .fill(|| view! { <PlaySign offer label /> });
 }
 
-/// Makes a button take the reader's changes out of a step. It then vanishes, and `next` gets the keyboard's focus.
-pub fn bind_reset_button(button: &Bound, page: PageContext, next: impl Fn() -> Option<Bound> + 'static) {
+/// Makes a button take the reader's changes out of a step. It then vanishes, and `next` gets the
+/// keyboard's focus.
+pub fn bind_reset_button(
+    button: &Bound,
+    page: PageContext,
+    next: impl Fn() -> Option<Bound> + 'static,
+) {
     button.flag("data-offered", move || page.attempt().is_some()).on(ev::click, move |_| {
         if let Some(next) = next() {
             next.focus();

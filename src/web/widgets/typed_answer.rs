@@ -1,4 +1,5 @@
-//! The line under an answer's field: how the answer was read, the readings to choose from, or what is wrong with it.
+//! The line under an answer's field: how the answer was read, the readings to choose from, or what
+//! is wrong with it.
 
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
@@ -39,7 +40,9 @@ impl TypedAnswer {
     /// Reads a finished text. A reading that the reader has chosen for it stays.
     pub fn finish(self, text: &str, field: &Field) -> Option<f64> {
         match (typed::read(text, field), self.reading.get_untracked()) {
-            (Ok(Reading::Ambiguous(all)), Some(Reading::Interpreted(chosen))) if all.contains(&chosen) => {
+            (Ok(Reading::Ambiguous(all)), Some(Reading::Interpreted(chosen)))
+                if all.contains(&chosen) =>
+            {
                 Some(chosen.value)
             }
             (Ok(_), _) => self.preview(text, field),
@@ -55,7 +58,8 @@ impl TypedAnswer {
         !self.error.get().is_empty() || matches!(self.reading.get(), Some(Reading::Ambiguous(_)))
     }
 
-    /// Moves the keyboard's focus to the readings, if there are several. None is chosen by a second Enter.
+    /// Moves the keyboard's focus to the readings, if there are several. None is chosen by a second
+    /// Enter.
     pub fn point_at_choices(self) {
         if let Some(Reading::Ambiguous(_)) = self.reading.get_untracked()
             && let Some(choices) = self.choices.get_untracked()

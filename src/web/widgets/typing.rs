@@ -11,7 +11,8 @@ use web_sys::HtmlInputElement;
 
 #[component]
 pub fn TextFields() -> impl IntoView {
-    let labels = use_page().memo(|state| Vec::from_iter(state.run().text_fields().into_iter().map(|it| it.label)));
+    let labels = use_page()
+        .memo(|state| Vec::from_iter(state.run().text_fields().into_iter().map(|it| it.label)));
     let input = |(index, label)| view! { <TextInput index label /> };
     view! {
         <div class="typing">
@@ -26,7 +27,13 @@ pub fn TextFields() -> impl IntoView {
 fn TextInput(index: usize, label: String) -> impl IntoView {
     let page = use_page();
     let input = NodeRef::new();
-    let field = Field { page, index, input, shown: StoredValue::default(), is_composing: StoredValue::new(false) };
+    let field = Field {
+        page,
+        index,
+        input,
+        shown: StoredValue::default(),
+        is_composing: StoredValue::new(false),
+    };
     effect(move || {
         page.track();
         field.show();
@@ -65,7 +72,8 @@ struct Field {
     input: NodeRef<html::Input>,
     /// What the input held before the reader's latest edit.
     shown: StoredValue<String>,
-    /// Whether an input method is composing a word, which a change of the input's text would break off.
+    /// Whether an input method is composing a word, which a change of the input's text would break
+    /// off.
     is_composing: StoredValue<bool>,
 }
 
@@ -77,12 +85,18 @@ impl Field {
     /// Shows the text of the world, and keeps the selection on the same characters.
     fn show(&self) {
         let Some(input) = self.input.get() else { return };
-        let Some(TextField { text, .. }) = self.in_world().filter(|_| !self.is_composing.get_value()) else { return };
+        let Some(TextField { text, .. }) =
+            self.in_world().filter(|_| !self.is_composing.get_value())
+        else {
+            return;
+        };
         let typed = input.value();
         if typed != text {
             let arrived = Edit::between(&typed, &text, 0);
-            let units =
-                |position| text.chars().take(arrived.moves(position)).map(char::len_utf16).sum::<usize>() as u32;
+            let units = |position| {
+                text.chars().take(arrived.moves(position)).map(char::len_utf16).sum::<usize>()
+                    as u32
+            };
             let [start, end] = selection(&input, &typed).map(units);
             input.set_value(&text);
             // Safari gives the focus to a field whose selection is set.
@@ -104,7 +118,8 @@ impl Field {
         if let Some(field) = self.in_world().filter(|_| !edit.is_empty()) {
             self.page.update(|state| {
                 state.act_named(&field.action(&shown, &edit), &field.label);
-                // Until the run has the edit, `show` would take it back and leave the caret before it.
+                // Until the run has the edit, `show` would take it back and leave the caret before
+                // it.
                 state.finish_work();
             });
         }

@@ -1,4 +1,5 @@
-//! Brings a lesson's texts to life: words that point into the picture, terms, and the running line of a rule.
+//! Brings a lesson's texts to life: words that point into the picture, terms, and the running line
+//! of a rule.
 
 use super::terms;
 use crate::markup::{self, Html, Words, tag};
@@ -23,11 +24,18 @@ pub fn Paragraph(#[prop(into)] text: String, class: &'static str) -> impl IntoVi
     about_run(&[], &|words| tag("p").class(class).child(words.line(&text)), &|_| ())
 }
 
-/// Shows markup about the page's run. The values for names such as `{moved}` come from `readouts`. `bind_rest` binds
-/// what the markup has besides words.
-pub fn about_run(readouts: &[Readout], write: &dyn Fn(Words) -> Html, bind_rest: &dyn Fn(&Bound)) -> AnyView {
+/// Shows markup about the page's run. The values for names such as `{moved}` come from `readouts`.
+/// `bind_rest` binds what the markup has besides words.
+pub fn about_run(
+    readouts: &[Readout],
+    write: &dyn Fn(Words) -> Html,
+    bind_rest: &dyn Fn(&Bound),
+) -> AnyView {
     let page = use_page();
-    let html = page.run().with_untracked(|run| write(Words { readouts, run: Some(run) })).unwrap_or_default();
+    let html = page
+        .run()
+        .with_untracked(|run| write(Words { readouts, run: Some(run) }))
+        .unwrap_or_default();
     let language = page.with_untracked(|state| language_of(state.lesson.place?.lesson));
     markup(html, |root| {
         root.set_attr("lang", language).set_attr("dir", language.and(Some("auto")));
@@ -47,12 +55,14 @@ pub fn bind_words(root: &Bound, page: PageContext) {
     for word in root.find_all("[data-thing]") {
         let name = word.get_attr("data-thing").unwrap_or_default();
         let subject = page.run().with_untracked(|player| player.parse_subject(&name)).flatten();
-        word.on_press(move || page.update(|state| state.follow(subject.filter(|_| state.run().followed() != subject))))
-            .flag("data-lit", move || subject.is_some() && page.highlighted_subject() == subject)
-            .on(ev::pointerenter, move |_| page.pictures().set_focus(subject))
-            .on(ev::pointerleave, move |_| page.pictures().set_focus(None))
-            .on(ev::focus, move |_| page.pictures().set_focus(subject))
-            .on(ev::blur, move |_| page.pictures().set_focus(None));
+        word.on_press(move || {
+            page.update(|state| state.follow(subject.filter(|_| state.run().followed() != subject)))
+        })
+        .flag("data-lit", move || subject.is_some() && page.highlighted_subject() == subject)
+        .on(ev::pointerenter, move |_| page.pictures().set_focus(subject))
+        .on(ev::pointerleave, move |_| page.pictures().set_focus(None))
+        .on(ev::focus, move |_| page.pictures().set_focus(subject))
+        .on(ev::blur, move |_| page.pictures().set_focus(None));
     }
     for line in root.find_all("[data-when]") {
         let condition = line.get_attr("data-when").unwrap_or_default();

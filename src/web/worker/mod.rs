@@ -1,5 +1,5 @@
-//! A web worker: the same app, running in another thread. It opens the same link as the page, and computes, measures or
-//! paints when the page asks for it. Its answers are lists of numbers.
+//! A web worker: the same app, running in another thread. It opens the same link as the page, and
+//! computes, measures or paints when the page asks for it. Its answers are lists of numbers.
 
 mod jobs;
 pub mod probes;
@@ -20,11 +20,11 @@ use web_sys::{DedicatedWorkerGlobalScope, MessageEvent, Worker, WorkerOptions, W
 /// How many milliseconds the worker computes before it sends its results and reads new messages.
 const SLICE_MS: f64 = 60.0;
 
-/// The kinds of requests that the page sends to the worker. A message has two values: the kind of the request, and its
-/// details.
+/// The kinds of requests that the page sends to the worker. A message has two values: the kind of
+/// the request, and its details.
 mod request {
-    /// Compute studies, which are long computations for charts. The details are the run's link and the keys of the
-    /// studies. Without keys, the worker stops computing.
+    /// Compute studies, which are long computations for charts. The details are the run's link and
+    /// the keys of the studies. Without keys, the worker stops computing.
     pub const STUDY: f64 = 0.0;
     /// Measure the resolution of the clock, and run all benchmarks of the link's explainer.
     pub const MEASURE: f64 = 1.0;
@@ -40,7 +40,8 @@ mod request {
     pub const JOB: f64 = 6.0;
 }
 
-/// A request that is kept until the worker is ready for messages, and the canvases that are handed over with it.
+/// A request that is kept until the worker is ready for messages, and the canvases that are handed
+/// over with it.
 type WaitingRequest = (JsValue, Array);
 
 /// The page's side of a worker. Dropping it ends the worker.
@@ -53,41 +54,56 @@ pub struct WorkerHandle {
 }
 
 impl WorkerHandle {
-    /// Starts a worker. `on_result` gets each result with the key that identifies it. `on_failure` is called if the
-    /// worker fails. Returns `None` if the browser has no workers.
-    pub fn new(on_result: impl Fn(u32, &[f64]) + 'static, on_failure: impl Fn() + 'static) -> Option<WorkerHandle> {
+    /// Starts a worker. `on_result` gets each result with the key that identifies it. `on_failure`
+    /// is called if the worker fails. Returns `None` if the browser has no workers.
+    pub fn new(
+        on_result: impl Fn(u32, &[f64]) + 'static,
+        on_failure: impl Fn() + 'static,
+    ) -> Option<WorkerHandle> {
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
         let worker = Worker::new_with_options("worker.js", &options).ok()?;
-        let (waiting_request, listens) = (Rc::new(RefCell::new(None::<WaitingRequest>)), Rc::new(Cell::new(false)));
+        let (waiting_request, listens) =
+            (Rc::new(RefCell::new(None::<WaitingRequest>)), Rc::new(Cell::new(false)));
         let on_message = {
-            let (worker, waiting_request, listens) = (worker.clone(), waiting_request.clone(), listens.clone());
-            Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| match event.data().dyn_into::<Array>() {
-                Ok(result) => {
-                    if let (Some(key), Ok(numbers)) = (result.get(0).as_f64(), result.get(1).dyn_into::<Float64Array>())
-                    {
-                        on_result(key as u32, &numbers.to_vec());
+            let (worker, waiting_request, listens) =
+                (worker.clone(), waiting_request.clone(), listens.clone());
+            Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
+                match event.data().dyn_into::<Array>() {
+                    Ok(result) => {
+                        if let (Some(key), Ok(numbers)) =
+                            (result.get(0).as_f64(), result.get(1).dyn_into::<Float64Array>())
+                        {
+                            on_result(key as u32, &numbers.to_vec());
+                        }
                     }
-                }
-                // Results are arrays. Any other message means that the worker is now ready for requests.
-                Err(_) => {
-                    listens.set(true);
-                    if let Some((message, handed)) = waiting_request.borrow_mut().take() {
-                        let _ = worker.post_message_with_transfer(&message, &handed);
+                    // Results are arrays. Any other message means that the worker is now ready for
+                    // requests.
+                    Err(_) => {
+                        listens.set(true);
+                        if let Some((message, handed)) = waiting_request.borrow_mut().take() {
+                            let _ = worker.post_message_with_transfer(&message, &handed);
+                        }
                     }
                 }
             })
         };
         let on_error = Closure::<dyn Fn()>::new(on_failure);
-        // Set the handlers directly: gloo's `EventListener` would panic if the browser or an extension returned a fake
-        // `Worker`.
+        // Set the handlers directly: gloo's `EventListener` would panic if the browser or an
+        // extension returned a fake `Worker`.
         worker.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
         worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
-        Some(WorkerHandle { worker, waiting_request, listens, _on_message: on_message, _on_error: on_error })
+        Some(WorkerHandle {
+            worker,
+            waiting_request,
+            listens,
+            _on_message: on_message,
+            _on_error: on_error,
+        })
     }
 
-    /// Asks the worker to compute studies of a run, which are long computations for charts. Earlier requests for
-    /// studies are dropped.
+    /// Asks the worker to compute studies of a run, which are long computations for charts. Earlier
+    /// requests for studies are dropped.
     pub fn compute(&self, fragment: &str, keys: Vec<u32>) {
         let keys: Array = keys.into_iter().map(JsValue::from).collect();
         self.send(request::STUDY, &Array::of2(&JsValue::from_str(fragment), &keys), Array::new());
@@ -95,7 +111,11 @@ impl WorkerHandle {
 
     /// Asks the worker for the points of a question's chart, in place of any earlier ones.
     pub fn compute_job(&self, number: u32, slug: &str, job: &str) {
-        self.send(request::JOB, &Array::of2(&number.into(), &[slug, "\n", job].concat().into()), Array::new());
+        self.send(
+            request::JOB,
+            &Array::of2(&number.into(), &[slug, "\n", job].concat().into()),
+            Array::new(),
+        );
     }
 
     pub fn measure(&self, fragment: &str) {
@@ -112,8 +132,9 @@ impl WorkerHandle {
         self.compute("", Vec::new());
     }
 
-    /// Asks the worker to paint `run` on `canvases`. The worker replies with the key `number`: an empty result once its
-    /// pictures are visible, or a non-empty one if the page must take over painting.
+    /// Asks the worker to paint `run` on `canvases`. The worker replies with the key `number`: an
+    /// empty result once its pictures are visible, or a non-empty one if the page must take over
+    /// painting.
     pub fn paint(&self, number: u32, run: &offscreen::Run, canvases: Array) {
         let message = Array::of2(&JsValue::from(number), &run.pack(&canvases));
         self.send(request::PAINT, &message, canvases);
@@ -153,11 +174,13 @@ type Queue = (Vec<Box<dyn Study>>, Option<Timeout>);
 
 thread_local! {
     static QUEUE: RefCell<Queue> = const { RefCell::new((Vec::new(), None)) };
-    /// The number of the latest request for studies or for a job, so that an older one can be dropped.
+    /// The number of the latest request for studies or for a job, so that an older one can be
+    /// dropped.
     static REQUESTS: Cell<u32> = const { Cell::new(0) };
 }
 
-/// Handles the page's requests if this thread is a worker. Returns `false` if this thread is the page itself.
+/// Handles the page's requests if this thread is a worker. Returns `false` if this thread is the
+/// page itself.
 pub fn serve() -> bool {
     if !js_sys::global().has_type::<DedicatedWorkerGlobalScope>() {
         return false;
@@ -165,7 +188,9 @@ pub fn serve() -> bool {
     spawn_local(async {
         if worker_module().await.is_err() {
             // An uncaught error tells the page to do without this worker.
-            browser::after_ms(0, || wasm_bindgen::throw_str("the worker's code could not be loaded"));
+            browser::after_ms(0, || {
+                wasm_bindgen::throw_str("the worker's code could not be loaded")
+            });
         }
     });
     true
@@ -182,7 +207,8 @@ fn handle_requests(scope: &DedicatedWorkerGlobalScope) {
         let Ok(asked) = event.data().dyn_into::<Array>() else { return };
         let (request, what) = (asked.get(0).as_f64().unwrap_or(-1.0), asked.get(1));
         let text = || what.as_string().unwrap_or_default();
-        let pair = || what.dyn_ref::<Array>().map(|pair| (pair.get(0), pair.get(1))).unwrap_or_default();
+        let pair =
+            || what.dyn_ref::<Array>().map(|pair| (pair.get(0), pair.get(1))).unwrap_or_default();
         match request {
             request::STUDY => {
                 let (fragment, keys) = pair();
@@ -252,7 +278,8 @@ fn measure(fragment: String) {
     });
 }
 
-/// Runs one benchmark after another. After each of them there is a pause, in which its result reaches the page.
+/// Runs one benchmark after another. After each of them there is a pause, in which its result
+/// reaches the page.
 fn measure_next(mut next: probes::Measuring) {
     if let Some((number, found)) = next() {
         post_result(number, &[found.low, found.middle, found.high]);

@@ -1,6 +1,6 @@
-//! Runs microbenchmarks on the user's machine, in a worker. Browser clocks have a resolution of 5 to 100 µs, sometimes
-//! 1 ms or worse. So each benchmark repeats for many clock ticks, and the elapsed time is divided by the number of
-//! iterations.
+//! Runs microbenchmarks on the user's machine, in a worker. Browser clocks have a resolution of 5
+//! to 100 µs, sometimes 1 ms or worse. So each benchmark repeats for many clock ticks, and the
+//! elapsed time is divided by the number of iterations.
 
 use crate::web::dom::browser;
 use explainer::{Measured, Probe};
@@ -8,17 +8,20 @@ use sim::order;
 use std::hint::black_box;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
-/// The minimum duration of a timing round, in ms. A round must also last at least `STEPS` clock ticks.
+/// The minimum duration of a timing round, in ms. A round must also last at least `STEPS` clock
+/// ticks.
 const ROUND_MS: f64 = 8.0;
 const STEPS: f64 = 50.0;
 const ROUNDS: usize = 15;
-/// The worker tags each result with its benchmark's index. Two tags are reserved: `CLOCK_STEP` for the clock's
-/// resolution, and `PONG` for the reply to a ping.
+/// The worker tags each result with its benchmark's index. Two tags are reserved: `CLOCK_STEP` for
+/// the clock's resolution, and `PONG` for the reply to a ping.
 pub const CLOCK_STEP: u32 = 1_000;
 pub const PONG: u32 = 1_001;
 
 pub fn quartiles(values: &[f64]) -> Measured {
-    let places = order::sorted_indices(&values.iter().map(|value| order::sort_key(*value)).collect::<Vec<_>>());
+    let places = order::sorted_indices(
+        &values.iter().map(|value| order::sort_key(*value)).collect::<Vec<_>>(),
+    );
     let at = |quarter: usize| {
         let place = places.get((values.len().saturating_sub(1)) * quarter / 4);
         place.and_then(|place| values.get(*place as usize)).copied().unwrap_or(f64::NAN)
@@ -26,8 +29,8 @@ pub fn quartiles(values: &[f64]) -> Measured {
     Measured { low: at(1), middle: at(2), high: at(3) }
 }
 
-/// Returns a closure that takes one measurement per call: first the clock's resolution, then each probe. Results are
-/// tagged with `CLOCK_STEP` or the probe's index.
+/// Returns a closure that takes one measurement per call: first the clock's resolution, then each
+/// probe. Results are tagged with `CLOCK_STEP` or the probe's index.
 pub fn begin(probes: &'static [Probe]) -> impl FnMut() -> Option<(u32, Measured)> {
     let (mut next, mut step) = (None::<usize>, 0.0f64);
     move || {
@@ -57,7 +60,8 @@ fn clock() -> Measured {
     quartiles(&steps)
 }
 
-/// Measures one iteration of `probe`, in nanoseconds. `step` is the clock's resolution in milliseconds.
+/// Measures one iteration of `probe`, in nanoseconds. `step` is the clock's resolution in
+/// milliseconds.
 fn time(probe: &Probe, step: f64) -> Measured {
     let mut kernel = (probe.make)();
     let long = ROUND_MS.max(STEPS * step);

@@ -1,5 +1,5 @@
-//! Measures the page in a browser, from outside and with the page's own benchmarks. Prints a line about the browser,
-//! and then JSON rows with name, value and unit.
+//! Measures the page in a browser, from outside and with the page's own benchmarks. Prints a line
+//! about the browser, and then JSON rows with name, value and unit.
 
 use std::path::Path;
 use std::thread;
@@ -15,7 +15,8 @@ const RUNS: usize = 5;
 /// The length of one measurement of the main thread's load.
 const WINDOW: Duration = Duration::from_secs(4);
 
-/// A script that runs before the page's own scripts, and records the time at which the first picture appears.
+/// A script that runs before the page's own scripts, and records the time at which the first
+/// picture appears.
 const NOTE_FIRST_PICTURE: &str = "const wait = () => {
     const drawn = [...document.querySelectorAll('.stage canvas')].some((it) => it.width !== 300 || it.height !== 150);
     if (drawn ) window.firstPicture ??= performance.now();
@@ -31,10 +32,12 @@ go();</script>";
 
 pub fn run(driver: &Driver, dist: &Path) -> Result<()> {
     let mut rows = Vec::new();
-    let mut row =
-        |name: String, value: f64, unit: &str| rows.push(json!({ "name": name, "value": value, "unit": unit }));
+    let mut row = |name: String, value: f64, unit: &str| {
+        rows.push(json!({ "name": name, "value": value, "unit": unit }))
+    };
     for slug in ["", "hash-ring", "quorum", "kafka", "cache", "latency", "capacity"] {
-        let first = (0..RUNS).map(|_| first_picture(driver, dist, slug)).collect::<Result<Vec<f64>>>()?;
+        let first =
+            (0..RUNS).map(|_| first_picture(driver, dist, slug)).collect::<Result<Vec<f64>>>()?;
         let name = if slug.is_empty() { "front page" } else { slug };
         row(format!("{name}: first picture of a new visitor"), median(first), "ms");
     }
@@ -61,7 +64,9 @@ pub fn run(driver: &Driver, dist: &Path) -> Result<()> {
     for part in 0.. {
         let answer = page.eval(&format!("window.movingParts.bench({part})"))?;
         let Some(answer) = answer.as_str().filter(|answer| !answer.is_empty()) else { break };
-        let Value::Array(more) = serde_json::from_str(answer).context("the page's rows")? else { break };
+        let Value::Array(more) = serde_json::from_str(answer).context("the page's rows")? else {
+            break;
+        };
         rows.extend(more);
     }
     println!("{}\n{}", about.as_str().unwrap_or_default(), Value::Array(rows));
@@ -78,7 +83,8 @@ const PLAYED: [(&str, &str); 7] = [
     ("cache", "nodes=3&keys=400&capacity=40&rate=2000&span=3000"),
 ];
 
-/// How long a new visitor's browser takes from the navigation to the first picture, in milliseconds.
+/// How long a new visitor's browser takes from the navigation to the first picture, in
+/// milliseconds.
 fn first_picture(driver: &Driver, dist: &Path, slug: &str) -> Result<f64> {
     let page = Page::new(driver, dist)?;
     page.before_load(NOTE_FIRST_PICTURE);
@@ -92,7 +98,9 @@ fn main_thread_load(page: &Page) -> Result<f64> {
     let busy = || -> Result<(f64, f64)> {
         let answer = page.devtools("Performance.getMetrics", json!({}))?;
         let metrics = answer["metrics"].as_array().context("no metrics")?;
-        let value = |name: &str| metrics.iter().find(|it| it["name"] == name).and_then(|it| it["value"].as_f64());
+        let value = |name: &str| {
+            metrics.iter().find(|it| it["name"] == name).and_then(|it| it["value"].as_f64())
+        };
         value("TaskDuration").zip(value("Timestamp")).context("no such metrics")
     };
     page.devtools("Performance.enable", json!({}))?;

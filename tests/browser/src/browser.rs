@@ -47,7 +47,13 @@ impl FromStr for Browser {
 }
 
 impl Browser {
-    pub fn capabilities(self, programs: &Programs, profile: &Path, headed: bool, set: Surroundings) -> Value {
+    pub fn capabilities(
+        self,
+        programs: &Programs,
+        profile: &Path,
+        headed: bool,
+        set: Surroundings,
+    ) -> Value {
         let mut always = match self {
             Browser::Chromium => chromium(programs, profile, headed),
             Browser::Firefox => firefox(programs, headed),
@@ -62,14 +68,14 @@ fn chromium(programs: &Programs, profile: &Path, headed: bool) -> Value {
     let mut arguments = vec![
         "--disable-gpu".to_string(),
         "--disable-dev-shm-usage".into(),
-        // These options stop requests that the browser makes for its own purposes. Such requests would take time and
-        // appear in the tests' log of requests.
+        // These options stop requests that the browser makes for its own purposes. Such requests
+        // would take time and appear in the tests' log of requests.
         "--disable-background-networking".into(),
         "--disable-component-update".into(),
         "--disable-sync".into(),
         "--no-first-run".into(),
-        // The tests' pages come from 127.0.0.1. The browser must not use a proxy for them, even if this machine needs
-        // one for package downloads.
+        // The tests' pages come from 127.0.0.1. The browser must not use a proxy for them, even if
+        // this machine needs one for package downloads.
         "--no-proxy-server".into(),
         format!("--user-data-dir={}", profile.display()),
     ];
@@ -89,7 +95,8 @@ fn chromium(programs: &Programs, profile: &Path, headed: bool) -> Value {
         arguments.extend(["--headless=new"].into_iter().chain(lean).map(String::from));
     }
     let mut options = json!({ "args": arguments, "perfLoggingPrefs": { "enableNetwork": true, "enablePage": false } });
-    // The driver of a snap starts the snap's own browser. It cannot run the wrapper that is on the PATH.
+    // The driver of a snap starts the snap's own browser. It cannot run the wrapper that is on the
+    // PATH.
     if !programs.is_snap() {
         options["binary"] = json!(programs.browser);
     }
@@ -101,8 +108,8 @@ fn chromium(programs: &Programs, profile: &Path, headed: bool) -> Value {
 }
 
 fn firefox(programs: &Programs, headed: bool) -> Value {
-    // Firefox's driver creates an empty profile, and turns off most of the requests that Firefox makes for its own
-    // purposes.
+    // Firefox's driver creates an empty profile, and turns off most of the requests that Firefox
+    // makes for its own purposes.
     let arguments: &[&str] = if headed { &[] } else { &["-headless"] };
     json!({
         "browserName": "firefox",
@@ -113,29 +120,33 @@ fn firefox(programs: &Programs, headed: bool) -> Value {
                 "network.proxy.type": 0,
                 "layout.css.prefers-color-scheme.content-override": 1,
                 "ui.prefersReducedMotion": 0,
-                // A test opens the window with the teacher's notes, which Firefox would block as a pop-up.
+                // A test opens the window with the teacher's notes, which Firefox would block as a
+                // pop-up.
                 "dom.disable_open_during_load": false,
-                // Firefox aborts the running script of a page that it discards, and then still sends it events. Their
-                // handlers would find the state borrowed, and log errors that no user can meet.
+                // Firefox aborts the running script of a page that it discards, and then still
+                // sends it events. Their handlers would find the state borrowed, and log errors
+                // that no user can meet.
                 "dom.abort_script_on_child_shutdown": false,
             },
         },
     })
 }
 
-/// WebKitGTK has GTK's theme and settings. It reads them from environment variables and files when it starts.
+/// WebKitGTK has GTK's theme and settings. It reads them from environment variables and files when
+/// it starts.
 fn webkit(programs: &Programs, profile: &Path, set: Surroundings) -> Value {
     let theme = if set.dark { "Adwaita:dark" } else { "Adwaita" };
-    // XDG_CACHE_HOME is not changed, so all tests share WebKitGTK's cache folder. Pages leave nothing lasting there,
-    // and with an empty cache WebKitGTK would rebuild its list of codecs for each test.
+    // XDG_CACHE_HOME is not changed, so all tests share WebKitGTK's cache folder. Pages leave
+    // nothing lasting there, and with an empty cache WebKitGTK would rebuild its list of codecs for
+    // each test.
     let in_profile = |variable: &str| format!("{variable}={}", profile.display());
     json!({
         "webkitgtk:browserOptions": {
             "binary": "/usr/bin/env",
             "args": [
                 format!("GTK_THEME={theme}"),
-                // Without a graphics card, WebKitGTK would emulate one, which is twenty times slower than painting on
-                // the CPU.
+                // Without a graphics card, WebKitGTK would emulate one, which is twenty times
+                // slower than painting on the CPU.
                 "WEBKIT_SKIA_ENABLE_CPU_RENDERING=1",
                 "WEBKIT_DISABLE_COMPOSITING_MODE=1",
                 in_profile("XDG_CONFIG_HOME"),
@@ -150,12 +161,17 @@ fn webkit(programs: &Programs, profile: &Path, set: Surroundings) -> Value {
     })
 }
 
-/// The files with GTK's settings, which the next browser reads when it starts. The style sheet shrinks all of GTK's
-/// widgets, because with their normal size the window could not be narrow.
+/// The files with GTK's settings, which the next browser reads when it starts. The style sheet
+/// shrinks all of GTK's widgets, because with their normal size the window could not be narrow.
 pub fn gtk_settings(set: Surroundings) -> [(&'static str, String); 2] {
     let animations = u8::from(!set.reduced_motion);
     [
         ("settings.ini", format!("[Settings]\ngtk-enable-animations={animations}\n")),
-        ("gtk.css", "* { min-width: 0; padding: 0; margin: 0; font-size: 4px; -gtk-icon-transform: scale(0); }".into()),
+        (
+            "gtk.css",
+            "* { min-width: 0; padding: 0; margin: 0; font-size: 4px; -gtk-icon-transform: \
+             scale(0); }"
+                .into(),
+        ),
     ]
 }

@@ -32,9 +32,9 @@ pub struct Driver {
     programs: Programs,
     headed: bool,
     sessions: AtomicU32,
-    /// A pool of idle Chromium instances. Starting one takes two seconds, so each session opens a new window in a
-    /// pooled instance. Tests stay isolated because each has its own origin, and so its own storage, caches, service
-    /// workers and permissions.
+    /// A pool of idle Chromium instances. Starting one takes two seconds, so each session opens a
+    /// new window in a pooled instance. Tests stay isolated because each has its own origin, and so
+    /// its own storage, caches, service workers and permissions.
     idle: Mutex<Vec<OpenBrowser>>,
 }
 
@@ -44,15 +44,16 @@ struct OpenBrowser {
     /// The URL prefix for this browser's WebDriver commands, such as `/session/12`.
     path: String,
     profile: PathBuf,
-    /// The handle of the window that keeps the browser alive between tests. Empty except in Chromium.
+    /// The handle of the window that keeps the browser alive between tests. Empty except in
+    /// Chromium.
     home: String,
 }
 
 impl Driver {
     pub fn start(browser: Browser, programs: Programs, headed: bool) -> Result<Driver> {
         let what = programs.driver.display().to_string();
-        // WebKitWebDriver does not choose a free port itself, so the test finds one for it. Another program is unlikely
-        // to take this port before the driver does.
+        // WebKitWebDriver does not choose a free port itself, so the test finds one for it. Another
+        // program is unlikely to take this port before the driver does.
         let port = match browser {
             Browser::Webkit => TcpListener::bind(("127.0.0.1", 0))?.local_addr()?.port(),
             _ => 0,
@@ -64,8 +65,8 @@ impl Driver {
         let mut command = Command::new(&programs.driver);
         command.arg(format!("--port={port}"));
         if browser == Browser::Firefox {
-            // Without the option `--allow-system-access`, tests could not change Firefox's theme, motion, size and
-            // network.
+            // Without the option `--allow-system-access`, tests could not change Firefox's theme,
+            // motion, size and network.
             command.arg("--allow-system-access");
         }
         if let Some(display) = &own_display {
@@ -91,12 +92,16 @@ impl Driver {
             idle: Mutex::default(),
         };
         let (send_port, printed_port) = mpsc::channel();
-        // The thread goes on reading the driver's output after the driver has printed its port. Otherwise the pipe
-        // would fill up and block the driver.
+        // The thread goes on reading the driver's output after the driver has printed its port.
+        // Otherwise the pipe would fill up and block the driver.
         thread::spawn(move || {
-            for line in stdout.into_iter().flat_map(|stdout| BufReader::new(stdout).lines()).map_while(Result::ok) {
-                // The drivers of Chromium and Firefox choose a free port themselves and print it at the end of a
-                // message.
+            for line in stdout
+                .into_iter()
+                .flat_map(|stdout| BufReader::new(stdout).lines())
+                .map_while(Result::ok)
+            {
+                // The drivers of Chromium and Firefox choose a free port themselves and print it at
+                // the end of a message.
                 let messages = ["started successfully on port ", "Listening on 127.0.0.1:"];
                 if let Some((_, port)) = messages.iter().find_map(|words| line.split_once(words)) {
                     let _ = send_port.send(port.trim_end_matches('.').trim().to_string());
@@ -104,7 +109,9 @@ impl Driver {
             }
         });
         let port = match port {
-            0 => printed_port.recv_timeout(PATIENCE).with_context(|| format!("{what} did not print its port"))?,
+            0 => printed_port
+                .recv_timeout(PATIENCE)
+                .with_context(|| format!("{what} did not print its port"))?,
             known => known.to_string(),
         };
         driver.base = format!("http://127.0.0.1:{port}");
@@ -121,7 +128,8 @@ impl Driver {
         Driver::start(self.browser, self.programs.clone(), self.headed)
     }
 
-    /// Opens a window for a test. Chromium reuses an idle instance if there is one; other browsers start afresh.
+    /// Opens a window for a test. Chromium reuses an idle instance if there is one; other browsers
+    /// start afresh.
     pub fn session(&self, set: Surroundings) -> Result<Session<'_>> {
         let idle = lock(&self.idle).pop();
         let browser = match idle {
@@ -162,24 +170,35 @@ impl Driver {
 
     fn send(&self, method: &str, path: &str, body: Option<&Value>) -> Result<Value> {
         let url = format!("{}{path}", self.base);
-        // WebKit's driver may never answer, for example when it is asked for a screenshot. Scripts have a limit of their own.
-        let patience = (self.browser == Browser::Webkit && !path.ends_with("execute/sync")).then_some(PATIENCE);
+        // WebKit's driver may never answer, for example when it is asked for a screenshot. Scripts
+        // have a limit of their own.
+        let patience = (self.browser == Browser::Webkit && !path.ends_with("execute/sync"))
+            .then_some(PATIENCE);
         let response = match (method, body) {
-            ("POST", body) => {
-                self.agent.post(&url).config().timeout_global(patience).build().send_json(body.unwrap_or(&json!({})))
+            ("POST", body) => self
+                .agent
+                .post(&url)
+                .config()
+                .timeout_global(patience)
+                .build()
+                .send_json(body.unwrap_or(&json!({}))),
+            ("DELETE", _) => {
+                self.agent.delete(&url).config().timeout_global(Some(PATIENCE)).build().call()
             }
-            ("DELETE", _) => self.agent.delete(&url).config().timeout_global(Some(PATIENCE)).build().call(),
             _ => self.agent.get(&url).config().timeout_global(patience).build().call(),
         };
-        let mut response = response.with_context(|| format!("the driver did not answer {method} {path}"))?;
-        // A log or a screenshot can be larger than 10 MB, the HTTP client's default limit for a response.
+        let mut response =
+            response.with_context(|| format!("the driver did not answer {method} {path}"))?;
+        // A log or a screenshot can be larger than 10 MB, the HTTP client's default limit for a
+        // response.
         let mut answer: Value = response.body_mut().with_config().limit(1 << 30).read_json()?;
         let value = answer["value"].take();
         if response.status().is_success() {
             return Ok(value);
         }
         let text = |key: &str| value[key].as_str().unwrap_or("").to_string();
-        // Only the first line of the driver's message says what is wrong. The lines after it are a stack trace.
+        // Only the first line of the driver's message says what is wrong. The lines after it are a
+        // stack trace.
         let message = text("message");
         bail!("{}: {}", text("error"), message.lines().next().unwrap_or(""))
     }
@@ -188,7 +207,9 @@ impl Driver {
 impl Drop for Driver {
     fn drop(&mut self) {
         // Sessions borrow the driver, so all of them have ended before the driver is stopped here.
-        std::mem::take(&mut *lock(&self.idle)).iter().for_each(|browser| self.close_browser(browser));
+        std::mem::take(&mut *lock(&self.idle))
+            .iter()
+            .for_each(|browser| self.close_browser(browser));
         let _ = self.child.kill();
         let _ = self.child.wait();
     }
@@ -202,7 +223,8 @@ struct Display {
 
 impl Display {
     fn start() -> Result<Display> {
-        let xvfb = setup::program("XVFB", &["Xvfb"]).context("there is no display; install Xvfb for a virtual one")?;
+        let xvfb = setup::program("XVFB", &["Xvfb"])
+            .context("there is no display; install Xvfb for a virtual one")?;
         let mut child = Command::new(xvfb)
             // With -displayfd, Xvfb chooses a free display and prints its number.
             .args(["-displayfd", "1", "-screen", "0", "2560x1600x24", "-nolisten", "tcp"])
@@ -247,17 +269,21 @@ impl Session<'_> {
     }
 
     pub fn goto(&self, url: &str) -> Result<()> {
-        self.post("url", &json!({ "url": url })).with_context(|| format!("could not open {url}")).map(drop)
+        self.post("url", &json!({ "url": url }))
+            .with_context(|| format!("could not open {url}"))
+            .map(drop)
     }
 
-    /// Runs the body of a JavaScript function with `arguments`. If it returns a promise, waits for the result.
+    /// Runs the body of a JavaScript function with `arguments`. If it returns a promise, waits for
+    /// the result.
     pub fn execute(&self, body: &str, arguments: &[Value]) -> Result<Value> {
         let shown: String = body.chars().take(200).collect();
         self.post("execute/sync", &json!({ "script": body, "args": arguments }))
             .with_context(|| format!("script failed: {shown}"))
     }
 
-    /// Runs the body of a function in Firefox’s privileged scope, which can change settings and windows.
+    /// Runs the body of a function in Firefox’s privileged scope, which can change settings and
+    /// windows.
     pub fn chrome(&self, body: &str, arguments: &[Value]) -> Result<Value> {
         self.post("moz/context", &json!({ "context": "chrome" }))?;
         let done = self.execute(body, arguments);
@@ -271,11 +297,13 @@ impl Session<'_> {
             .with_context(|| format!("{command} failed"))
     }
 
-    /// Finds the first element that matches the selector `css`, and returns it as a path for WebDriver commands.
+    /// Finds the first element that matches the selector `css`, and returns it as a path for
+    /// WebDriver commands.
     pub fn element(&self, css: &str) -> Result<String> {
         let found = self.post("element", &json!({ "using": "css selector", "value": css }));
         let found = found.with_context(|| format!("nothing on the page matches {css}"))?;
-        let id = found.as_object().and_then(|object| object.values().next()).and_then(Value::as_str);
+        let id =
+            found.as_object().and_then(|object| object.values().next()).and_then(Value::as_str);
         Ok(format!("element/{}", id.context("the driver found an element without an id")?))
     }
 
@@ -292,10 +320,14 @@ impl Session<'_> {
     fn open_window(&self) -> Result<()> {
         let window = self.post("window/new", &json!({ "type": "tab" }))?;
         self.post("window", &json!({ "handle": window["handle"] }))?;
-        // Emulate focus, because the new window may open in the background, where elements cannot be focused.
+        // Emulate focus, because the new window may open in the background, where elements cannot
+        // be focused.
         self.cdp("Emulation.setFocusEmulationEnabled", json!({ "enabled": true }))?;
         // The headless shell would save downloads in the working directory.
-        self.cdp("Browser.setDownloadBehavior", json!({ "behavior": "allow", "downloadPath": self.browser.profile }))?;
+        self.cdp(
+            "Browser.setDownloadBehavior",
+            json!({ "behavior": "allow", "downloadPath": self.browser.profile }),
+        )?;
         // Forgets what an earlier test has logged.
         for kind in ["browser", "performance"] {
             self.log(kind)?;

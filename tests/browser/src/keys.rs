@@ -2,8 +2,10 @@
 
 use anyhow::{Result, bail};
 
-/// A script that moves the caret to the end of the focused field. The keys for that differ between systems.
-pub const CARET_TO_END: &str = "const field = document.activeElement; field.selectionStart = field.value.length";
+/// A script that moves the caret to the end of the focused field. The keys for that differ between
+/// systems.
+pub const CARET_TO_END: &str =
+    "const field = document.activeElement; field.selectionStart = field.value.length";
 /// A script that selects the text of the focused field, as Control+A does everywhere but on macOS.
 pub const SELECT_ALL: &str = "document.activeElement.select()";
 

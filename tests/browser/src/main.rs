@@ -2,10 +2,11 @@
 //!
 //! `cargo run -p browser-tests -- --dist dist [FILTER]` runs the tests whose name contains FILTER.
 //! `… -- --suite quick` runs only the tests that `suite.rs` lists.
-//! `… -- --topics raft,kafka` adds these topics' own tests, and leaves out those that never load them: see `loaded.rs`.
-//! `… -- --pictures` redraws the pictures in `assets/`.
+//! `… -- --topics raft,kafka` adds these topics' own tests, and leaves out those that never load
+//! them: see `loaded.rs`. `… -- --pictures` redraws the pictures in `assets/`.
 //! `… -- --dist dist bench` runs the page's benchmarks and prints JSON rows.
-//! `… -- --dist dist soak` runs each explainer for minutes and fails if its memory keeps growing: see `soak.rs`.
+//! `… -- --dist dist soak` runs each explainer for minutes and fails if its memory keeps growing:
+//! see `soak.rs`.
 
 mod bench;
 mod browser;
@@ -41,10 +42,10 @@ use soak::Soak;
 use suite::Suite;
 use tests::{Skipped, Test};
 
-const USAGE: &str = "usage: browser-tests [--dist DIR] [--browser chromium|firefox|webkit] [--install-missing] \
-                     [--if-installed] [--require] [--headed] [--list] [--pictures] [--topics A,B] \
-                     [--suite quick|release|all] \
-                     [FILTER | bench | soak [--minutes N] [--explainer NAME] [--seed N]]";
+const USAGE: &str = "usage: browser-tests [--dist DIR] [--browser chromium|firefox|webkit] \
+                     [--install-missing] [--if-installed] [--require] [--headed] [--list] \
+                     [--pictures] [--topics A,B] [--suite quick|release|all] [FILTER | bench | \
+                     soak [--minutes N] [--explainer NAME] [--seed N]]";
 
 struct Arguments {
     dist: PathBuf,
@@ -112,7 +113,9 @@ fn arguments() -> Result<Arguments> {
             "--pictures" => parsed.pictures = true,
             "--suite" => parsed.suite = given.next().context(USAGE)?.parse()?,
             "--topics" => parsed.topics = Some(topics(&given.next().context(USAGE)?)?),
-            "--minutes" => parsed.soak.minutes = given.next().context(USAGE)?.parse().context(USAGE)?,
+            "--minutes" => {
+                parsed.soak.minutes = given.next().context(USAGE)?.parse().context(USAGE)?
+            }
             "--explainer" => parsed.soak.explainer = given.next().context(USAGE)?,
             "--seed" => parsed.soak.seed = given.next().context(USAGE)?.parse().context(USAGE)?,
             option if option.starts_with("--") => bail!("{option} is not an option; {USAGE}"),
@@ -123,12 +126,14 @@ fn arguments() -> Result<Arguments> {
 }
 
 fn topics(list: &str) -> Result<Vec<String>> {
-    let known =
-        |slug: &str| explainers::find(slug).map(|_| slug.into()).with_context(|| format!("“{slug}” is no topic"));
+    let known = |slug: &str| {
+        explainers::find(slug).map(|_| slug.into()).with_context(|| format!("“{slug}” is no topic"))
+    };
     list.split(',').map(known).collect()
 }
 
-/// Runs what the command line asks for, such as tests or benchmarks. Returns whether everything passed.
+/// Runs what the command line asks for, such as tests or benchmarks. Returns whether everything
+/// passed.
 fn run(arguments: Arguments) -> Result<bool> {
     let named = Vec::from_iter(tests::all().filter(|test| test.name.contains(&arguments.filter)));
     let possible = Vec::from_iter(named.iter().filter(|test| test.on.contains(&arguments.browser)));
@@ -175,14 +180,18 @@ fn run(arguments: Arguments) -> Result<bool> {
         );
         return soak::run(&driver, &arguments.dist, &arguments.soak);
     }
-    // Only Chromium's driver allows several sessions at a time. Tests often wait, so one more keeps the cores busy.
+    // Only Chromium's driver allows several sessions at a time. Tests often wait, so one more keeps
+    // the cores busy.
     let at_once = match arguments.browser {
-        Browser::Chromium if !arguments.headed => thread::available_parallelism().map_or(1, usize::from) + 1,
+        Browser::Chromium if !arguments.headed => {
+            thread::available_parallelism().map_or(1, usize::from) + 1
+        }
         _ => 1,
     };
     let outcomes = run_all(&chosen, &driver, &arguments, at_once);
     let count = |wanted: Outcome| outcomes.iter().filter(|outcome| **outcome == wanted).count();
-    let (passed, failed, skipped) = (count(Outcome::Passed), count(Outcome::Failed), count(Outcome::Skipped));
+    let (passed, failed, skipped) =
+        (count(Outcome::Passed), count(Outcome::Failed), count(Outcome::Skipped));
     let others = named.len() - possible.len();
     if chosen.len() < possible.len() {
         println!(
@@ -192,7 +201,10 @@ fn run(arguments: Arguments) -> Result<bool> {
         );
     }
     let browser = arguments.browser;
-    println!("\n{passed} passed, {failed} failed, {skipped} skipped in {browser} ({others} are for other browsers)");
+    println!(
+        "\n\
+         {passed} passed, {failed} failed, {skipped} skipped in {browser} ({others} are for other browsers)"
+    );
     Ok(failed == 0)
 }
 
@@ -204,7 +216,12 @@ enum Outcome {
 }
 
 /// Runs tests, `at_once` of them in parallel, and prints each result when the test ends.
-fn run_all(tests: &[&Test], driver: &Driver, arguments: &Arguments, at_once: usize) -> Vec<Outcome> {
+fn run_all(
+    tests: &[&Test],
+    driver: &Driver,
+    arguments: &Arguments,
+    at_once: usize,
+) -> Vec<Outcome> {
     let (next, outcomes) = (AtomicUsize::new(0), Mutex::new(vec![]));
     let work = || {
         while let Some(test) = tests.get(next.fetch_add(1, Ordering::Relaxed)) {
@@ -219,7 +236,9 @@ fn run_all(tests: &[&Test], driver: &Driver, arguments: &Arguments, at_once: usi
                 Err(_) if skip && !arguments.require => ("skipped", Outcome::Skipped),
                 Err(_) => ("FAILED", Outcome::Failed),
             };
-            let why = result.err().map(|error| format!("\n    {}", format!("{error:#}").replace('\n', "\n    ")));
+            let why = result
+                .err()
+                .map(|error| format!("\n    {}", format!("{error:#}").replace('\n', "\n    ")));
             let seconds = started.elapsed().as_secs_f64();
             println!("test {} ... {word} ({seconds:.1} s){}", test.name, why.unwrap_or_default());
             outcomes.lock().unwrap_or_else(PoisonError::into_inner).push(outcome);
@@ -232,7 +251,9 @@ fn run_all(tests: &[&Test], driver: &Driver, arguments: &Arguments, at_once: usi
 /// WebKit's driver sometimes hangs before any page is open, and then takes no other session.
 fn run_with_own_driver(test: &Test, driver: &Driver, dist: &std::path::Path) -> Result<()> {
     let run = || run_one(test, &driver.another()?, dist);
-    run().or_else(|error| if format!("{error:#}").contains(driver::NO_BROWSER) { run() } else { Err(error) })
+    run().or_else(|error| {
+        if format!("{error:#}").contains(driver::NO_BROWSER) { run() } else { Err(error) }
+    })
 }
 
 /// Runs a test in a new browser, so that no test sees another's storage, settings or errors.

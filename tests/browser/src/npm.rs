@@ -14,8 +14,8 @@ pub fn command(name: &str) -> Command {
     Command::new(if cfg!(windows) { format!("{name}.cmd") } else { name.into() })
 }
 
-/// Downloads the packages into target/ if they are not there yet. Returns the path of `node_modules`, which has a
-/// folder for each package.
+/// Downloads the packages into target/ if they are not there yet. Returns the path of
+/// `node_modules`, which has a folder for each package.
 pub fn folder() -> Result<PathBuf> {
     // Only one test at a time may download the packages.
     static ONE: Mutex<()> = Mutex::new(());
@@ -38,10 +38,14 @@ pub fn folder() -> Result<PathBuf> {
             Ok(output) => String::from_utf8_lossy(&output.stderr).into_owned(),
             Err(error) => error.to_string(),
         };
-        // A lock file in target/ means that all packages were downloaded. This download has failed, so the lock file is
-        // removed.
+        // A lock file in target/ means that all packages were downloaded. This download has failed,
+        // so the lock file is removed.
         let _ = fs::remove_file(to.join("package-lock.json"));
-        return Err(Skipped(format!("npm could not download the packages for this test: {}", why.trim())).into());
+        return Err(Skipped(format!(
+            "npm could not download the packages for this test: {}",
+            why.trim()
+        ))
+        .into());
     }
     Ok(modules)
 }

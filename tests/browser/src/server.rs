@@ -1,5 +1,5 @@
-//! Serves the built page on a free port, as a plain static host does. A test can add scripts that run before the
-//! page's.
+//! Serves the built page on a free port, as a plain static host does. A test can add scripts that
+//! run before the page's.
 
 use std::fs;
 use std::path::Path;
@@ -15,16 +15,18 @@ use static_server::{Intercept, Server, Site};
 
 use crate::loaded::{self, Topics};
 
-/// State that outlives a server restart within a test: injected scripts, the origin added to the security policy, and
-/// the reports that pages send back.
+/// State that outlives a server restart within a test: injected scripts, the origin added to the
+/// security policy, and the reports that pages send back.
 #[derive(Clone, Default)]
 pub struct Shared {
-    /// A script that runs before the page's own scripts. If it is empty, the page is served as it was built.
+    /// A script that runs before the page's own scripts. If it is empty, the page is served as it
+    /// was built.
     first: Arc<Mutex<String>>,
     /// The site's origin, which is added to the pages' security policy, as in a build with `--url`.
     policy_origin: Arc<Mutex<String>>,
     reports: Arc<Mutex<Vec<Report>>>,
-    /// Whether the real service worker is served. Otherwise a stand-in keeps tests from storing the whole app.
+    /// Whether the real service worker is served. Otherwise a stand-in keeps tests from storing the
+    /// whole app.
     works_offline: Arc<AtomicBool>,
     /// Whether browsers may keep files for ten minutes, without asking again.
     is_github_pages: Arc<AtomicBool>,
@@ -47,7 +49,8 @@ const FIRST: &str = "first-of-all.js";
 impl Shared {
     pub fn add_first(&self, script: &str) {
         let mut first = lock(&self.first);
-        // Each script gets a block `{ … }` of its own, so that several scripts may use the same names.
+        // Each script gets a block `{ … }` of its own, so that several scripts may use the same
+        // names.
         first.push_str(&format!("{{\n{script}\n}}\n"));
     }
 
@@ -84,16 +87,22 @@ impl Shared {
             }
             if path == "service-worker.js" && !shared.works_offline.load(Ordering::Relaxed) {
                 // WebKit would take an empty script for a new version at every visit.
-                return Some(("text/javascript; charset=utf-8", "// This worker stores nothing.".into()));
+                return Some((
+                    "text/javascript; charset=utf-8",
+                    "// This worker stores nothing.".into(),
+                ));
             }
-            if let Some((kind, text)) = path.strip_prefix("recorded/").and_then(|report| report.split_once('/')) {
-                let text = String::from_utf8_lossy(&URL_SAFE.decode(text).unwrap_or_default()).into_owned();
+            if let Some((kind, text)) =
+                path.strip_prefix("recorded/").and_then(|report| report.split_once('/'))
+            {
+                let text = String::from_utf8_lossy(&URL_SAFE.decode(text).unwrap_or_default())
+                    .into_owned();
                 lock(&shared.reports).push(Report { kind: kind.into(), text });
                 return Some(("text/plain", String::new()));
             }
             let name = if path.is_empty() { "index.html" } else { path };
-            // Only pages that are directly in the served folder are changed. Names with a slash are not read here,
-            // because they could lead to files outside the folder.
+            // Only pages that are directly in the served folder are changed. Names with a slash are
+            // not read here, because they could lead to files outside the folder.
             if !name.ends_with(".html")
                 || name.contains('/')
                 || lock(&shared.first).is_empty() && lock(&shared.policy_origin).is_empty()
@@ -101,9 +110,12 @@ impl Shared {
                 return None;
             }
             let page = fs::read_to_string(dist.join(name)).ok()?;
-            let page = page.replace("'self'", format!("'self' {}", lock(&shared.policy_origin)).trim_end());
-            // The added script is loaded from the page's own origin, so that the page's security policy allows it.
-            let page = page.replacen("<head>", &format!("<head><script src=\"{FIRST}\"></script>"), 1);
+            let page = page
+                .replace("'self'", format!("'self' {}", lock(&shared.policy_origin)).trim_end());
+            // The added script is loaded from the page's own origin, so that the page's security
+            // policy allows it.
+            let page =
+                page.replacen("<head>", &format!("<head><script src=\"{FIRST}\"></script>"), 1);
             Some(("text/html; charset=utf-8", page))
         })
     }
@@ -119,8 +131,8 @@ pub fn serve(dist: &Path, prefix: &str, port: u16, shared: &Shared) -> Result<Se
         }
         Server::start(site, port)
     };
-    // If an earlier server has only just released the port, one of its connections may still use it. So the new server
-    // tries to start for some seconds.
+    // If an earlier server has only just released the port, one of its connections may still use
+    // it. So the new server tries to start for some seconds.
     let mut server = start();
     for _ in 0..20 {
         if port == 0 || server.is_ok() {

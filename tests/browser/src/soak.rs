@@ -1,9 +1,11 @@
-//! The soak test: plays an explainer at top speed for minutes, does random things to it, and finds memory leaks.
+//! The soak test: plays an explainer at top speed for minutes, does random things to it, and finds
+//! memory leaks.
 //!
-//! `… -- --dist dist soak [--minutes 10] [--explainer quorum] [--seed 1]`. The seed decides what is done. Every ten
-//! seconds, the test resets the page to its start, collects garbage and measures what is left. The whole sequence runs
-//! three times. In the first repetition, caches fill and the largest run takes the memory that it needs. After that,
-//! the page only does what it did before, so whatever still grows is a leak.
+//! `… -- --dist dist soak [--minutes 10] [--explainer quorum] [--seed 1]`. The seed decides what is
+//! done. Every ten seconds, the test resets the page to its start, collects garbage and measures
+//! what is left. The whole sequence runs three times. In the first repetition, caches fill and the
+//! largest run takes the memory that it needs. After that, the page only does what it did before,
+//! so whatever still grows is a leak.
 
 use std::time::Instant;
 
@@ -39,20 +41,21 @@ struct Held {
     listeners: f64,
 }
 
-/// A memory metric: name, getter, and the relative and absolute growth allowed for its median. The sum of both
-/// allowances limits the growth from the second repetition to the third.
+/// A memory metric: name, getter, and the relative and absolute growth allowed for its median. The
+/// sum of both allowances limits the growth from the second repetition to the third.
 type Figure = (&'static str, fn(&Held) -> f64, f64, f64);
 
 const FIGURES: [Figure; 4] = [
     ("JS heap (MB)", |held| held.heap / 1e6, 0.03, 0.25),
-    // WebAssembly memory may grow a little, because it never shrinks, and because differences in timing make each
-    // repetition need a little more or less of it.
+    // WebAssembly memory may grow a little, because it never shrinks, and because differences in
+    // timing make each repetition need a little more or less of it.
     ("wasm memory (MB)", |held| held.wasm / 1e6, 0.05, 1.0),
     ("nodes", |held| held.nodes, 0.02, 20.0),
     ("listeners", |held| held.listeners, 0.02, 10.0),
 ];
 
-/// A script that collects the WebAssembly memories that the page creates, so that the test can measure them.
+/// A script that collects the WebAssembly memories that the page creates, so that the test can
+/// measure them.
 const MEMORY: &str = "
     window.memories = new Set();
     const note = it => { for (const one of Object.values((it.instance ?? it).exports)) if (one instanceof WebAssembly.Memory) memories.add(one); return it; };
@@ -63,9 +66,10 @@ const MEMORY: &str = "
     const Was = WebAssembly.Instance;
     WebAssembly.Instance = function (...all) { return note(new Was(...all)); };";
 
-/// A script with three functions: `soak(n)` performs one user action, `act` performs several with pauses, and `rest`
-/// resets the page.
-const HANDS: &str = "
+/// A script with three functions: `soak(n)` performs one user action, `act` performs several with
+/// pauses, and `rest` resets the page.
+const HANDS: &str =
+    "
     const all = css => [...document.querySelectorAll(css)];
     const fire = (it, kind) => it.dispatchEvent(new Event(kind, { bubbles: true }));
     const key = key => document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
@@ -130,12 +134,15 @@ const HANDS: &str = "
     };";
 
 pub fn run(driver: &Driver, dist: &std::path::Path, options: &Soak) -> Result<bool> {
-    let named: Vec<&Entry> =
-        REGISTRY.iter().filter(|entry| options.explainer.is_empty() || entry.meta.slug == options.explainer).collect();
+    let named: Vec<&Entry> = REGISTRY
+        .iter()
+        .filter(|entry| options.explainer.is_empty() || entry.meta.slug == options.explainer)
+        .collect();
     ensure!(!named.is_empty(), "the explainer \"{}\" does not exist", options.explainer);
     let mut flat = true;
     for entry in named {
-        flat &= one(driver, dist, entry, options).with_context(|| format!("the soak of {}", entry.meta.slug))?;
+        flat &= one(driver, dist, entry, options)
+            .with_context(|| format!("the soak of {}", entry.meta.slug))?;
     }
     Ok(flat)
 }
@@ -150,7 +157,10 @@ fn one(driver: &Driver, dist: &std::path::Path, entry: &Entry, options: &Soak) -
     page.run(HANDS, &[])?;
     page.keys("]", 3)?;
     println!("\n{}, {} minutes, seed {}", entry.meta.slug, options.minutes, options.seed);
-    println!("{:>7} {:>12} {:>12} {:>8} {:>10} {:>8}", "s", "JS heap MB", "wasm MB", "nodes", "listeners", "done");
+    println!(
+        "{:>7} {:>12} {:>12} {:>8} {:>10} {:>8}",
+        "s", "JS heap MB", "wasm MB", "nodes", "listeners", "done"
+    );
     let begun = Instant::now();
     // A round of actions takes ten seconds if the machine is not busy with something else.
     let rounds = ((options.minutes * 6.0) as usize / REPETITIONS).max(2);
@@ -158,15 +168,19 @@ fn one(driver: &Driver, dist: &std::path::Path, entry: &Entry, options: &Soak) -
     for _ in 0..REPETITIONS {
         let mut chance = random::stream(options.seed, "soak");
         for _ in 0..rounds {
-            // A single script does all actions of a round, because the browser keeps some memory for each script that a
-            // test sends.
+            // A single script does all actions of a round, because the browser keeps some memory
+            // for each script that a test sends.
             let numbers: Vec<u32> = (0..ROUND).map(|_| chance.below(1 << 31)).collect();
             page.run("return act(...arguments)", &[json!(numbers), json!(PAUSE_MS)])?;
             done += ROUND;
             equal("settings that could not be put back", page.eval("rest()")?, json!(""))?;
             let held = measure(&page, begun)?;
             let Held { seconds, heap, wasm, nodes, listeners } = held;
-            println!("{seconds:>7.0} {:>12.2} {:>12.2} {nodes:>8} {listeners:>10} {done:>8}", heap / 1e6, wasm / 1e6);
+            println!(
+                "{seconds:>7.0} {:>12.2} {:>12.2} {nodes:>8} {listeners:>10} {done:>8}",
+                heap / 1e6,
+                wasm / 1e6
+            );
             equal("crashes", page.count(".crash")?, 0)?;
             all.push(held);
         }
@@ -177,13 +191,18 @@ fn one(driver: &Driver, dist: &std::path::Path, entry: &Entry, options: &Soak) -
 
 fn measure(page: &Page, begun: Instant) -> Result<Held> {
     page.devtools("HeapProfiler.collectGarbage", json!({}))?;
-    let heap = page.devtools("Runtime.getHeapUsage", json!({}))?["usedSize"].as_f64().context("no size of the heap")?;
+    let heap = page.devtools("Runtime.getHeapUsage", json!({}))?["usedSize"]
+        .as_f64()
+        .context("no size of the heap")?;
     let wasm = page.eval("[...memories].reduce((sum, it) => sum + it.buffer.byteLength, 0)")?;
-    let wasm = wasm.as_f64().filter(|bytes| *bytes > 0.0).context("the page has no WebAssembly memory")?;
+    let wasm =
+        wasm.as_f64().filter(|bytes| *bytes > 0.0).context("the page has no WebAssembly memory")?;
     let metrics = page.devtools("Performance.getMetrics", json!({}))?;
     let metric = |name: &str| {
         let list = metrics["metrics"].as_array().into_iter().flatten();
-        list.clone().find(|it| it["name"] == json!(name)).and_then(|it: &Value| it["value"].as_f64())
+        list.clone()
+            .find(|it| it["name"] == json!(name))
+            .and_then(|it: &Value| it["value"].as_f64())
     };
     let nodes = metric("Nodes").context("no count of nodes")?;
     let listeners = metric("JSEventListeners").context("no count of listeners")?;
@@ -221,7 +240,9 @@ mod tests {
 
     #[test]
     fn growth_is_found() {
-        let all = |grown: f64| (0..12).map(|i| held(i * 10, 900.0 + grown * f64::from(i))).collect::<Vec<_>>();
+        let all = |grown: f64| {
+            (0..12).map(|i| held(i * 10, 900.0 + grown * f64::from(i))).collect::<Vec<_>>()
+        };
         assert!(judge(&all(0.0)).is_ok_and(|flat| flat));
         assert!(judge(&all(20.0)).is_ok_and(|flat| !flat));
         assert!(judge(&all(0.0)[..5]).is_err(), "one measurement says nothing about growth");

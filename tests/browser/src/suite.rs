@@ -6,7 +6,8 @@ use anyhow::{Error, Result, bail};
 
 #[derive(Clone, Copy)]
 pub enum Suite {
-    /// The main uses. These tests pass on the quick build, which has no service worker, stills or single file.
+    /// The main uses. These tests pass on the quick build, which has no service worker, stills or
+    /// single file.
     Quick,
     /// What only the release build can show: split modules, offline use, and optimised code.
     Release,
@@ -109,6 +110,9 @@ impl FromStr for Suite {
 #[test]
 fn every_entry_names_a_test() {
     for entry in QUICK.iter().chain(RELEASE) {
-        assert!(crate::tests::all().any(|test| names(entry, &test.name)), "no test is called {entry}");
+        assert!(
+            crate::tests::all().any(|test| names(entry, &test.name)),
+            "no test is called {entry}"
+        );
     }
 }

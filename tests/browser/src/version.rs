@@ -26,24 +26,34 @@ impl Drop for Version {
     }
 }
 
-/// Replaces the site at the same address. Files whose names begin like one of `changed` get other names, as do the
-/// scripts that lead to modules. The open page computes the digests.
+/// Replaces the site at the same address. Files whose names begin like one of `changed` get other
+/// names, as do the scripts that lead to modules. The open page computes the digests.
 pub fn deploy(page: &mut Page, changed: &[&str]) -> Result<Version> {
     let (dist, port) = (page.dist().to_path_buf(), page.port());
     let names = files_in(&dist, "")?;
-    let list = names.iter().find(|name| name.starts_with("files-")).context("there is no list of files")?;
-    let has_module = names.iter().any(|it| it.ends_with(".wasm") && changed.iter().any(|start| it.starts_with(start)));
+    let list = names
+        .iter()
+        .find(|name| name.starts_with("files-"))
+        .context("there is no list of files")?;
+    let has_module = names
+        .iter()
+        .any(|it| it.ends_with(".wasm") && changed.iter().any(|start| it.starts_with(start)));
     let scripts: &[&str] = if has_module { &["loader-", "app-", "start-"] } else { &[] };
     let starts = [changed, scripts, &["files-"]].concat();
     let renamed = names.iter().filter(|name| starts.iter().any(|start| name.starts_with(start)));
-    let renamed: BTreeMap<&String, String> = renamed.filter_map(|name| Some((name, with_other_hash(name)?))).collect();
+    let renamed: BTreeMap<&String, String> =
+        renamed.filter_map(|name| Some((name, with_other_hash(name)?))).collect();
 
-    let version =
-        Version { folder: setup::shared_with_browser(&format!("site-{port}"))?, build: renamed[list].clone() };
+    let version = Version {
+        folder: setup::shared_with_browser(&format!("site-{port}"))?,
+        build: renamed[list].clone(),
+    };
     // Writing into an earlier copy would change the files of the build, to which it links.
     fs::create_dir(&version.folder)?;
     let with_new_names = |name: &str| -> Result<String> {
-        Ok(renamed.iter().fold(fs::read_to_string(dist.join(name))?, |text, (old, new)| text.replace(*old, new)))
+        Ok(renamed
+            .iter()
+            .fold(fs::read_to_string(dist.join(name))?, |text, (old, new)| text.replace(*old, new)))
     };
     let mut listed: Vec<Value> = serde_json::from_str(&with_new_names(list)?)?;
     for name in names.iter().filter(|name| *name != list && *name != "moving-parts.html") {
@@ -51,11 +61,14 @@ pub fn deploy(page: &mut Page, changed: &[&str]) -> Result<Version> {
         let file = version.folder.join(new_name);
         fs::create_dir_all(file.parent().context("a file without a folder")?)?;
         if !name.ends_with(".js") && !name.ends_with(".html") {
-            fs::hard_link(dist.join(name), &file).or_else(|_| fs::copy(dist.join(name), &file).map(drop))?;
+            fs::hard_link(dist.join(name), &file)
+                .or_else(|_| fs::copy(dist.join(name), &file).map(drop))?;
             continue;
         }
         let text = with_new_names(name)?;
-        if let Some(entry) = listed.iter_mut().find(|entry| entry["name"] == *new_name && name.ends_with(".js")) {
+        if let Some(entry) =
+            listed.iter_mut().find(|entry| entry["name"] == *new_name && name.ends_with(".js"))
+        {
             entry["digest"] = digest(page, &text)?;
         }
         fs::write(file, text)?;
@@ -68,7 +81,10 @@ pub fn deploy(page: &mut Page, changed: &[&str]) -> Result<Version> {
 
 fn with_other_hash(name: &str) -> Option<String> {
     let (stem, ending) = name.rsplit_once('.')?;
-    Some(format!("{}-22222222.{ending}", stem.rsplit_once('-').filter(|(_, hash)| hash.len() == 8)?.0))
+    Some(format!(
+        "{}-22222222.{ending}",
+        stem.rsplit_once('-').filter(|(_, hash)| hash.len() == 8)?.0
+    ))
 }
 
 fn digest(page: &Page, text: &str) -> Result<Value> {

@@ -28,13 +28,17 @@ impl Page<'_> {
     /// Opens a fold of Explore's column, unless it is open.
     pub fn unfold(&self, css: &str) -> Result<()> {
         self.wait_for(css)?;
-        let tab = ".tabs:not([hidden]) :is([data-tab=Settings], [data-tab=Results], [data-tab=Sliders])";
+        let tab =
+            ".tabs:not([hidden]) :is([data-tab=Settings], [data-tab=Results], [data-tab=Sliders])";
         if self.count(tab)? > 0 {
             self.click(tab)?;
         }
         if self.attribute(css, "open")?.is_none() {
             // The driver does not scroll to a fold that the column's edge cuts in half.
-            self.run("document.querySelector(arguments[0]).scrollIntoView({ block: 'nearest' })", &[css.into()])?;
+            self.run(
+                "document.querySelector(arguments[0]).scrollIntoView({ block: 'nearest' })",
+                &[css.into()],
+            )?;
             self.click(&format!("{css} > summary"))?;
         }
         Ok(())
@@ -71,16 +75,20 @@ impl Page<'_> {
         self.wait_for(".numbers .figures")
     }
 
-    /// Waits for words in the caption. If the picture has a note, Explore keeps the caption in a fold. A caption that has
-    /// come and gone since the previous call counts, because a run does not wait for the driver.
+    /// Waits for words in the caption. If the picture has a note, Explore keeps the caption in a
+    /// fold. A caption that has come and gone since the previous call counts, because a run does
+    /// not wait for the driver.
     pub fn wait_caption(&self, words: &str) -> Result<()> {
         self.wait_for(".stage canvas")?;
         if self.count(".caption")? == 0 {
             self.numbers()?;
         }
         let shown = "[...window.captions ?? [], document.querySelector('.caption')?.textContent]";
-        self.wait_until(&format!("{shown}.some(it => it?.replace(/\\s+/g, ' ').includes({}))", json!(words)))
-            .with_context(|| format!("the captions were {}", self.eval(shown).unwrap_or_default()))?;
+        self.wait_until(&format!(
+            "{shown}.some(it => it?.replace(/\\s+/g, ' ').includes({}))",
+            json!(words)
+        ))
+        .with_context(|| format!("the captions were {}", self.eval(shown).unwrap_or_default()))?;
         self.run(NOTE_CAPTIONS, &[]).map(drop)
     }
 
@@ -97,7 +105,9 @@ impl Page<'_> {
 
     /// Waits until the lesson is at a step, counted from 1.
     pub fn wait_step(&self, step: usize) -> Result<()> {
-        self.wait_until(&format!("document.querySelector('.dots')?.ariaLabel.startsWith('Step {step} of')"))
-            .with_context(|| format!("the lesson is not at step {step}"))
+        self.wait_until(&format!(
+            "document.querySelector('.dots')?.ariaLabel.startsWith('Step {step} of')"
+        ))
+        .with_context(|| format!("the lesson is not at step {step}"))
     }
 }

@@ -25,7 +25,9 @@ impl Actions for Demo {
         let is_too_early = !self.has_begun && self.settings.show != Show::Tokens;
         let mut script = if is_too_early { self.next_script() } else { Script::new() };
         if self.is_full() {
-            return Err("the picture has no room for more requests; go back to an earlier moment".into());
+            return Err(
+                "the picture has no room for more requests; go back to an earlier moment".into()
+            );
         }
         let settings = &self.settings;
         match (&mut self.case, action) {
@@ -34,7 +36,10 @@ impl Actions for Demo {
                     case.restart(settings);
                 }
                 case.steal();
-                script.push((self.case.clone(), "A thief copies what Ada sends with her calls.".into()));
+                script.push((
+                    self.case.clone(),
+                    "A thief copies what Ada sends with her calls.".into(),
+                ));
             }
             (Case::Tokens(case), Action::Revoke) => {
                 if !case.can_revoke() {
@@ -43,7 +48,9 @@ impl Actions for Demo {
                 case.revoked = Some(case.minute);
                 script.push((self.case.clone(), "Ada logs out, which revokes her login.".into()));
             }
-            (Case::Jwt(case), Action::Forge) => case.present(case.user % 9 + 1, settings, &mut script),
+            (Case::Jwt(case), Action::Forge) => {
+                case.present(case.user % 9 + 1, settings, &mut script)
+            }
             (Case::Screen(case), Action::Send) => {
                 case.trips.clear();
                 case.run(settings, &mut script);
@@ -58,7 +65,11 @@ impl Actions for Demo {
                 case.loot.clear();
                 case.run(settings, &mut script);
             }
-            _ => return Err("this mechanism has no such action; choose another one in the settings".into()),
+            _ => {
+                return Err(
+                    "this mechanism has no such action; choose another one in the settings".into(),
+                );
+            }
         }
         let duration = script.len() as Micros * SECOND;
         self.play(script, duration, story);
@@ -68,7 +79,9 @@ impl Actions for Demo {
     fn replaces(action: &Action, setting: Setting) -> bool {
         matches!(
             (action, setting),
-            (Action::Steal, Setting::Stolen) | (Action::Revoke, Setting::Revoked) | (Action::Forge, Setting::User)
+            (Action::Steal, Setting::Stolen)
+                | (Action::Revoke, Setting::Revoked)
+                | (Action::Forge, Setting::User)
         )
     }
 
@@ -76,7 +89,10 @@ impl Actions for Demo {
         match &self.case {
             Case::Tokens(case) => {
                 let stolen = case.stolen.as_ref().map(|(minute, _)| Setting::Stolen.to(*minute));
-                stolen.into_iter().chain(case.revoked.map(|minute| Setting::Revoked.to(minute))).collect()
+                stolen
+                    .into_iter()
+                    .chain(case.revoked.map(|minute| Setting::Revoked.to(minute)))
+                    .collect()
             }
             _ => Vec::new(),
         }

@@ -27,12 +27,24 @@ impl Structure for Demo {
         first: "stolen=3&revoked=6&t=2&play=1",
         opening: "stolen=3&revoked=6&t=6",
         sources: &[
-            Source { what: "RFC 9110: idempotent methods and If-Match", url: "https://www.rfc-editor.org/rfc/rfc9110" },
-            Source { what: "Stripe: idempotent requests", url: "https://docs.stripe.com/api/idempotent_requests" },
-            Source { what: "RFC 7519: JSON Web Token", url: "https://www.rfc-editor.org/rfc/rfc7519" },
+            Source {
+                what: "RFC 9110: idempotent methods and If-Match",
+                url: "https://www.rfc-editor.org/rfc/rfc9110",
+            },
+            Source {
+                what: "Stripe: idempotent requests",
+                url: "https://docs.stripe.com/api/idempotent_requests",
+            },
+            Source {
+                what: "RFC 7519: JSON Web Token",
+                url: "https://www.rfc-editor.org/rfc/rfc7519",
+            },
             Source { what: "RFC 6749: OAuth 2.0", url: "https://www.rfc-editor.org/rfc/rfc6749" },
             Source { what: "RFC 7636: PKCE", url: "https://www.rfc-editor.org/rfc/rfc7636" },
-            Source { what: "RFC 9700: OAuth’s security practice", url: "https://www.rfc-editor.org/rfc/rfc9700" },
+            Source {
+                what: "RFC 9700: OAuth’s security practice",
+                url: "https://www.rfc-editor.org/rfc/rfc9700",
+            },
             Source {
                 what: "Amazon Cognito: revoking tokens",
                 url: "https://docs.aws.amazon.com/cognito/latest/developerguide/token-revocation.html",

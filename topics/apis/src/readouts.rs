@@ -8,17 +8,34 @@ use explainer::{Ranked, Readout};
 use sim::Micros;
 use steps::{Moment, Readouts};
 
-const REVOCATION: Claim =
-    Claim::new("revocation", "No call gets in after the login is revoked", "A call got in after the login was revoked");
-const ACCESS: Claim = Claim::new("access", "Ada gets in until she logs out", "Ada was refused before she logged out");
-const GENUINE: Claim = Claim::new("genuine", "A changed token is refused", "A changed token was accepted");
-const ONCE: Claim = Claim::new("once", "A request takes effect at most once", "A request took effect more than once");
-const KEPT: Claim = Claim::new("kept", "No confirmed update is lost", "A confirmed update was lost");
-const COMPATIBLE: Claim =
-    Claim::new("compatible", "Every app shows the right price", "An app did not show the right price");
-const PRIVILEGE: Claim =
-    Claim::new("privilege", "The report’s key is used only to read", "The report’s key was used for more than reading");
-const CODE: Claim = Claim::new("code", "Only the app gets a token", "Somebody other than the app got a token");
+const REVOCATION: Claim = Claim::new(
+    "revocation",
+    "No call gets in after the login is revoked",
+    "A call got in after the login was revoked",
+);
+const ACCESS: Claim =
+    Claim::new("access", "Ada gets in until she logs out", "Ada was refused before she logged out");
+const GENUINE: Claim =
+    Claim::new("genuine", "A changed token is refused", "A changed token was accepted");
+const ONCE: Claim = Claim::new(
+    "once",
+    "A request takes effect at most once",
+    "A request took effect more than once",
+);
+const KEPT: Claim =
+    Claim::new("kept", "No confirmed update is lost", "A confirmed update was lost");
+const COMPATIBLE: Claim = Claim::new(
+    "compatible",
+    "Every app shows the right price",
+    "An app did not show the right price",
+);
+const PRIVILEGE: Claim = Claim::new(
+    "privilege",
+    "The report’s key is used only to read",
+    "The report’s key was used for more than reading",
+);
+const CODE: Claim =
+    Claim::new("code", "Only the app gets a token", "Somebody other than the app got a token");
 const PRIVATE: Claim = Claim::new(
     "private",
     "Neither network nor disk gives the address away",
@@ -26,7 +43,8 @@ const PRIVATE: Claim = Claim::new(
 );
 
 impl Readouts for Demo {
-    const CHECKS: &'static [Claim] = &[REVOCATION, ACCESS, GENUINE, ONCE, KEPT, COMPATIBLE, PRIVILEGE, CODE, PRIVATE];
+    const CHECKS: &'static [Claim] =
+        &[REVOCATION, ACCESS, GENUINE, ONCE, KEPT, COMPATIBLE, PRIVILEGE, CODE, PRIVATE];
     const RANKING: &'static [Ranked] = &[
         Ranked::lower_is_better("late", "calls after revocation"),
         Ranked::lower_is_better("asked", "login server requests"),
@@ -59,7 +77,11 @@ impl Readouts for Demo {
                 count("refused", case.refused_to_ada(), "calls were refused to Ada"),
             ],
             Case::Jwt(case) => vec![
-                count("accepted", usize::from(case.is_accepted == Some(true)), "tokens were accepted"),
+                count(
+                    "accepted",
+                    usize::from(case.is_accepted == Some(true)),
+                    "tokens were accepted",
+                ),
                 count("differing", case.differing_bytes(), "bytes are different in the signatures"),
             ],
             Case::Screen(case) => vec![
@@ -74,24 +96,43 @@ impl Readouts for Demo {
             ],
             Case::Retry(case) => vec![
                 count("orders", case.shop.orders.len(), "orders are stored"),
-                count("quantity", case.shop.orders.iter().sum::<u32>() as usize, "items are ordered"),
+                count(
+                    "quantity",
+                    case.shop.orders.iter().sum::<u32>() as usize,
+                    "items are ordered",
+                ),
                 count("effects", case.effects, "attempts changed something"),
             ],
-            Case::Etag(case) => vec![count("items", case.stored().len(), "items are on the server’s list")],
+            Case::Etag(case) => {
+                vec![count("items", case.stored().len(), "items are on the server’s list")]
+            }
             Case::Versions(case) => {
-                let dollars = case.change.understood_by(App::Old).map(|cents| f64::from(cents / 100));
+                let dollars =
+                    case.change.understood_by(App::Old).map(|cents| f64::from(cents / 100));
                 vec![
                     count("broken", case.broken(), "apps are broken"),
                     Readout::number("shown", dollars, 0, "", "dollars in the old app"),
                 ]
             }
             Case::Keys(case) => vec![
-                count("placed", case.callers[keys::CHECKOUT].passed(), "orders were placed by the checkout"),
+                count(
+                    "placed",
+                    case.callers[keys::CHECKOUT].passed(),
+                    "orders were placed by the checkout",
+                ),
                 count("abuses", case.abuses(), "changes were made by a thief"),
             ],
             Case::Oauth(case) => vec![
-                count("granted", usize::from(case.knows(oauth::APP, "token")), "tokens went to the app"),
-                count("taken", usize::from(case.knows(oauth::THIEF, "token")), "tokens went to a thief"),
+                count(
+                    "granted",
+                    usize::from(case.knows(oauth::APP, "token")),
+                    "tokens went to the app",
+                ),
+                count(
+                    "taken",
+                    usize::from(case.knows(oauth::THIEF, "token")),
+                    "tokens went to a thief",
+                ),
             ],
             Case::Encryption(case) => {
                 let readers = (0..case.loot.len()).filter(|thief| case.is_readable(*thief));
@@ -126,7 +167,11 @@ impl Demo {
                     REVOCATION,
                     "A service accepted the copy after Ada had logged out.",
                 ),
-                when(case.refused_to_ada() > 0, ACCESS, "A service refused Ada, who had not logged out."),
+                when(
+                    case.refused_to_ada() > 0,
+                    ACCESS,
+                    "A service refused Ada, who had not logged out.",
+                ),
             ]
             .concat(),
             Case::Jwt(case) => {
@@ -134,16 +179,30 @@ impl Demo {
                 when(is_fooled, GENUINE, "The service believed a payload that nobody has signed.")
             }
             Case::Screen(_) => Vec::new(),
-            Case::Retry(case) => when(case.effects > 1, ONCE, "The retry changed the orders a second time."),
-            Case::Etag(case) => when(case.lost().is_some(), KEPT, "Ben overwrote an item that he had never seen."),
-            Case::Versions(case) => when(case.broken() > 0, COMPATIBLE, "An app misses or misreads its field."),
-            Case::Keys(case) => when(case.abuses() > 0, PRIVILEGE, "The thief placed an order with the report’s key."),
-            Case::Oauth(case) => {
-                when(case.knows(oauth::THIEF, "token"), CODE, "The thief swapped the code for a token.")
+            Case::Retry(case) => {
+                when(case.effects > 1, ONCE, "The retry changed the orders a second time.")
             }
-            Case::Encryption(case) => {
-                when(case.is_readable(0) || case.is_readable(1), PRIVATE, "A thief read the address without any token.")
+            Case::Etag(case) => {
+                when(case.lost().is_some(), KEPT, "Ben overwrote an item that he had never seen.")
             }
+            Case::Versions(case) => {
+                when(case.broken() > 0, COMPATIBLE, "An app misses or misreads its field.")
+            }
+            Case::Keys(case) => when(
+                case.abuses() > 0,
+                PRIVILEGE,
+                "The thief placed an order with the report’s key.",
+            ),
+            Case::Oauth(case) => when(
+                case.knows(oauth::THIEF, "token"),
+                CODE,
+                "The thief swapped the code for a token.",
+            ),
+            Case::Encryption(case) => when(
+                case.is_readable(0) || case.is_readable(1),
+                PRIVATE,
+                "A thief read the address without any token.",
+            ),
         }
     }
 }

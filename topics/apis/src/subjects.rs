@@ -14,7 +14,11 @@ pub const TOKEN: Subject = Subject { kind: "token", id: 1 };
 impl Demo {
     fn things(&self) -> &'static [(Subject, &'static str)] {
         match self.settings.show {
-            Show::Tokens => &[(TOKEN, "Ada’s credential"), (LOGIN, "The login server"), (SERVER, "The services")],
+            Show::Tokens => &[
+                (TOKEN, "Ada’s credential"),
+                (LOGIN, "The login server"),
+                (SERVER, "The services"),
+            ],
             Show::Jwt => &[(TOKEN, "The token")],
             Show::Oauth => &[(CLIENT, "The app"), (LOGIN, "The login server")],
             _ => &[(CLIENT, "The client"), (SERVER, "The server")],
@@ -36,7 +40,14 @@ impl Subjects for Demo {
 
     fn describe(moment: &Moment<Self>) -> String {
         let known = Demo::readouts(moment).into_iter().filter(|readout| readout.value.is_some());
-        let numbers = Vec::from_iter(known.map(|it| format!("{} {}", [&it.text, it.unit].join(" ").trim(), it.label)));
-        format!("{}. {} So far: {}.", moment.after.settings.show.label(), moment.after.note, numbers.join("; "))
+        let numbers = Vec::from_iter(
+            known.map(|it| format!("{} {}", [&it.text, it.unit].join(" ").trim(), it.label)),
+        );
+        format!(
+            "{}. {} So far: {}.",
+            moment.after.settings.show.label(),
+            moment.after.note,
+            numbers.join("; ")
+        )
     }
 }

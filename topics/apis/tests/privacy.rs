@@ -26,8 +26,14 @@ fn no_paste_changes_the_run_or_its_link() {
         let answer = paste.finish();
         let words = answer.words();
         let Ok(found) = answer.result else { continue };
-        assert!(found.data.is_none() && found.set.is_empty() && answer.text.rejected().lines.is_empty());
-        assert!(found.summary.contains("not verified") && words.contains("Not verified") && !words.contains("valid"));
+        assert!(
+            found.data.is_none() && found.set.is_empty() && answer.text.rejected().lines.is_empty()
+        );
+        assert!(
+            found.summary.contains("not verified")
+                && words.contains("Not verified")
+                && !words.contains("valid")
+        );
         understood += 1;
         let mut player = runs::run("apis?t=0");
         let before = (link::write(&player.link()), player.digest());
@@ -49,7 +55,11 @@ fn a_token_is_not_echoed_wherever_it_is_cut_or_wrapped() {
     for at in 3..token.len() {
         let said = answer(&token[..at]);
         assert!(token.split('.').all(|part| !said.contains(&part[..8])), "{said}");
-        assert_eq!(answer(&[&token[..at], &token[at..]].join("\n")), answer(&token), "wrapped at {at}");
+        assert_eq!(
+            answer(&[&token[..at], &token[at..]].join("\n")),
+            answer(&token),
+            "wrapped at {at}"
+        );
     }
 }
 

@@ -37,7 +37,9 @@ fn decoding_without_verifying_lets_a_forgery_in() {
 fn a_copy_works_until_it_expires_or_is_listed() {
     for lifetime in 1..=20u32 {
         for sync in [1, 4, 10] {
-            let run = format!("apis?proof=deny-list&stolen=3&revoked=6&lifetime={lifetime}&sync={sync}&t=10");
+            let run = format!(
+                "apis?proof=deny-list&stolen=3&revoked=6&lifetime={lifetime}&sync={sync}&t=10"
+            );
             let stopped = lifetime.min(6u32.next_multiple_of(sync));
             assert_eq!(runs::value_of(&run, "late"), f64::from(stopped.saturating_sub(6)), "{run}");
         }
@@ -63,14 +65,17 @@ fn the_expiry_can_be_dragged() {
 #[test]
 fn stealing_and_revoking_start_again_when_it_is_too_late() {
     // The thief calls from the logout at 9:01 until the expiry at 9:15.
-    for run in ["do=11s:steal;11.5s:revoke", "stolen=3&do=11s:revoke", "stolen=3&revoked=6&do=6s:revoke"] {
+    for run in
+        ["do=11s:steal;11.5s:revoke", "stolen=3&do=11s:revoke", "stolen=3&revoked=6&do=6s:revoke"]
+    {
         assert_eq!(runs::value_of(&format!("apis?{run}&t=30"), "late"), 14.0, "{run}");
     }
 }
 
 #[test]
 fn the_note_names_what_stopped_the_thief() {
-    let words = |proof| runs::texts(&format!("apis?proof={proof}&stolen=3&revoked=6&t=12")).join(" ");
+    let words =
+        |proof| runs::texts(&format!("apis?proof={proof}&stolen=3&revoked=6&t=12")).join(" ");
     assert!(words("token").contains("Only this expiry"));
     assert!(words("deny-list").contains("The deny list stopped"));
 }

@@ -13,8 +13,12 @@ fn tokens_have_the_recorded_bytes_and_verdicts() {
     for case in &cases {
         let (key, kid) = (case.text("key").as_bytes(), case["kid"].as_u64().map(|id| id as u32));
         assert_eq!(jwt::sign(case.text("payload"), key, kid), case.text("token"));
-        let verifier =
-            Verifier { key, now: case.i64("now"), leeway: case.i64("leeway"), audience: case["audience"].as_str() };
+        let verifier = Verifier {
+            key,
+            now: case.i64("now"),
+            leeway: case.i64("leeway"),
+            audience: case["audience"].as_str(),
+        };
         let expected = match case.text("verdict") {
             "accepted" => None,
             "DecodeError" | "InvalidIssuedAtError" | "InvalidSubjectError" | "InvalidJTIError" => {
@@ -30,7 +34,8 @@ fn tokens_have_the_recorded_bytes_and_verdicts() {
         assert_eq!(verifier.verify(case.text("sent")).err(), expected, "{case}");
     }
     runs::agrees(
-        "tokens: PyJWT 2.15, on every byte, and on the verdict for changed, early, expired and misdirected ones; only HS256",
+        "tokens: PyJWT 2.15, on every byte, and on the verdict for changed, early, expired and \
+         misdirected ones; only HS256",
         cases.len(),
     );
 }
@@ -39,12 +44,15 @@ fn tokens_have_the_recorded_bytes_and_verdicts() {
 fn screens_have_the_recorded_bytes() {
     let cases = runs::vectors("screens");
     for case in &cases {
-        let products = case.list("products").iter().map(|it| (it.text("name"), it.u32("price"))).collect();
+        let products =
+            case.list("products").iter().map(|it| (it.text("name"), it.u32("price"))).collect();
         let order = Order { user: case.text("user"), products };
         let graphql = &order.fetch(Style::Graphql)[0];
         assert_eq!(graphql.request, case.text("query"));
         assert_eq!(graphql.answers[0].body, case.text("graphql").as_bytes());
-        let hex = Vec::from_iter(order.fetch(Style::Rpc)[0].answers[0].body.iter().map(|byte| format!("{byte:02x}")));
+        let hex = Vec::from_iter(
+            order.fetch(Style::Rpc)[0].answers[0].body.iter().map(|byte| format!("{byte:02x}")),
+        );
         assert_eq!(hex.concat(), case.text("protobuf"));
     }
     runs::agrees("screens: graphql-core and protobuf, on every byte of both answers", cases.len());
@@ -77,13 +85,18 @@ fn writes_have_the_recorded_verdicts() {
                 *seen = list.version;
             }
             // HTTP allows both 200 and 204 for a PUT that replaces something.
-            assert_eq!(if status.is_success() { 204 } else { status.code() }, step.u32("status"), "{case}");
+            assert_eq!(
+                if status.is_success() { 204 } else { status.code() },
+                step.u32("status"),
+                "{case}"
+            );
             assert_eq!(list.items.join(" "), step.text("stored"), "{case}");
             writes += 1;
         }
     }
     runs::agrees(
-        "writes with and without If-Match: WsgiDAV 4, on refusals and on what is stored; at least a second apart",
+        "writes with and without If-Match: WsgiDAV 4, on refusals and on what is stored; at least \
+         a second apart",
         writes,
     );
 }

@@ -23,7 +23,8 @@ impl Actions for Service {
         const LETTERS: usize = 4;
         let trie = &self.trie;
         let best = trie.ranking().first().map_or("", |query| trie.text(*query));
-        let mut letters = Vec::from_iter(if self.is_made_up { "cart" } else { best }.chars().take(LETTERS));
+        let mut letters =
+            Vec::from_iter(if self.is_made_up { "cart" } else { best }.chars().take(LETTERS));
         let typing = |letters: &[char]| Action::Type(String::from_iter(letters));
         let mut offers = vec![ActionButton::new("Type a query", typing(&letters), 't')];
         match &self.stage {
@@ -35,11 +36,19 @@ impl Actions for Service {
             }
             Stage::Log(log) if log.days_left() > 0 => {
                 offers.push(ActionButton::new("Let a day pass", Action::Days(1), 'd'));
-                offers.push(ActionButton::new("Let a week pass", Action::Days(log.days_left().min(7)), 'w'));
+                offers.push(ActionButton::new(
+                    "Let a week pass",
+                    Action::Days(log.days_left().min(7)),
+                    'w',
+                ));
             }
             Stage::Log(_) | Stage::Table => {}
-            Stage::Shards(_) => offers.push(ActionButton::new("Replay all searches", Action::Replay, 'a')),
-            Stage::Network(_) => offers.push(ActionButton::new("Slow the next response", Action::Slow, 'w')),
+            Stage::Shards(_) => {
+                offers.push(ActionButton::new("Replay all searches", Action::Replay, 'a'))
+            }
+            Stage::Network(_) => {
+                offers.push(ActionButton::new("Slow the next response", Action::Slow, 'w'))
+            }
         }
         offers.insert(1, ActionButton::new("Empty the box", Action::Paste(String::new()), 'e'));
         offers

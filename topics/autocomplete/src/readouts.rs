@@ -23,7 +23,8 @@ impl Readouts for Service {
 
     fn readouts(moment: &Moment<Service>) -> Vec<Readout> {
         let (service, visited) = (moment.after, moment.cost().visited as usize);
-        let (trie, suggestions) = (&service.trie, service.suggestions.as_deref().unwrap_or_default());
+        let (trie, suggestions) =
+            (&service.trie, service.suggestions.as_deref().unwrap_or_default());
         let mut all = match &service.stage {
             Stage::Trie => vec![
                 Readout::count("visited", visited, "nodes visited for this keystroke"),
@@ -32,7 +33,8 @@ impl Readouts for Service {
             ],
             Stage::Table => vec![Readout::count("rows", visited, "rows read for this keystroke")],
             Stage::Log(log) => {
-                let days = |is_counted: fn(&&Day) -> bool| log.days.iter().filter(is_counted).count();
+                let days =
+                    |is_counted: fn(&&Day) -> bool| log.days.iter().filter(is_counted).count();
                 vec![
                     Readout::count(
                         "caught",
@@ -49,19 +51,37 @@ impl Readouts for Service {
             Stage::Shards(sharding) => {
                 let busiest = sharding.is_replayed.then(|| 100.0 * sharding.busiest().1);
                 vec![
-                    Readout::number("busiest", busiest, 1, "%", "of the keystrokes reach the busiest shard"),
+                    Readout::number(
+                        "busiest",
+                        busiest,
+                        1,
+                        "%",
+                        "of the keystrokes reach the busiest shard",
+                    ),
                     Readout::count("asked", visited, "shards asked for this keystroke"),
                 ]
             }
             Stage::Network(network) => {
                 let (client, shown) = (&network.client, network.client.shown.as_ref());
-                let answered = shown.map(|it| (it.text.chars().count() as f64, format!("“{}”", it.text)));
-                let last_key = network.keys.last().filter(|_| shown.is_some_and(|it| it.text == service.prefix()));
-                let wait = shown.zip(last_key).and_then(|(request, (typed, _))| request.returns.checked_sub(*typed));
+                let answered =
+                    shown.map(|it| (it.text.chars().count() as f64, format!("“{}”", it.text)));
+                let last_key = network
+                    .keys
+                    .last()
+                    .filter(|_| shown.is_some_and(|it| it.text == service.prefix()));
+                let wait = shown
+                    .zip(last_key)
+                    .and_then(|(request, (typed, _))| request.returns.checked_sub(*typed));
                 vec![
                     Readout::count("requests", client.requests_sent as usize, "requests were sent"),
                     Readout::word("answered", answered, "is the text that the list answers"),
-                    Readout::number("wait", wait.map(f64::from), 0, "ms", "from the last key to its response"),
+                    Readout::number(
+                        "wait",
+                        wait.map(f64::from),
+                        0,
+                        "ms",
+                        "from the last key to its response",
+                    ),
                 ]
             }
         };

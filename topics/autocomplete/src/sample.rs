@@ -24,17 +24,23 @@ const FIRST: [(&str, u64); 18] = [
     ("ten", 12),
     ("café", 33),
 ];
-const WORDS: &str = "apple bank salt map paint river hotel fish lamp news water game egg ice oven jazz key van bike \
-    soup milk piano rain house farm lemon art bread shoes movie pizza train chair desk school book star music park \
-    cheese dance flight garden actor beach snow table phone radio email city storm boat money plant clock diet fruit \
-    soap bird auto horse light night wine sport price tree cloud bus dress sofa movers pasta road cream film atlas \
-    baby song island union yoga zoo quiz color cycle brush sugar space";
+const WORDS: &str = "apple bank salt map paint river hotel fish lamp news water game egg ice oven \
+                     jazz key van bike soup milk piano rain house farm lemon art bread shoes \
+                     movie pizza train chair desk school book star music park cheese dance flight \
+                     garden actor beach snow table phone radio email city storm boat money plant \
+                     clock diet fruit soap bird auto horse light night wine sport price tree \
+                     cloud bus dress sofa movers pasta road cream film atlas baby song island \
+                     union yoga zoo quiz color cycle brush sugar space";
 
 /// Single words, and then rarer pairs of them.
 pub fn made_up(how_many: u32, seed: u64) -> Vec<Query> {
     let mut random = sim::random::stream(seed, "counts");
     let mut queries = Vec::from_iter(FIRST.map(|(text, count)| Query { text: text.into(), count }));
-    queries.extend(WORDS.split(' ').map(|text| Query { text: text.into(), count: (5 + random.below(40)).into() }));
+    queries.extend(
+        WORDS
+            .split(' ')
+            .map(|text| Query { text: text.into(), count: (5 + random.below(40)).into() }),
+    );
     let words = queries.len();
     for pair in 0..(how_many as usize).saturating_sub(words).min(words * (words - 1)) {
         let (first, second) = (pair % words, (pair % words + 1 + pair / words) % words);

@@ -24,7 +24,8 @@ explainer::settings! {
         /// How many different queries there are. They and their counts are made up.
         #[setting("queries", "Made-up queries", Kind::log(4, 10_000))]
         queries: u32 = 18,
-        /// Whether each node keeps a list of the best queries below it. Without lists, a lookup searches the subtree.
+        /// Whether each node keeps a list of the best queries below it. Without lists, a lookup
+        /// searches the subtree.
         #[setting("lists", "Top k in each node")]
         has_lists: bool = false,
         /// Whether a chain of nodes without a branch becomes one node, as in a radix tree.
@@ -42,7 +43,8 @@ explainer::settings! {
         /// After how many days the trie is built again from the log.
         #[setting("rebuild", "Days between rebuilds", Kind::linear(1, 14).measuring(Measure::Days))]
         rebuild_days: u32 = 7,
-        /// How much of its score a query keeps from one day to the next. At 100%, the score is a plain count.
+        /// How much of its score a query keeps from one day to the next. At 100%, the score is a
+        /// plain count.
         #[setting("keep", "Score kept each day", Kind::linear(0, 100))]
         kept: Percent = 100,
         /// Over how many servers the queries are spread.
@@ -63,7 +65,11 @@ explainer::settings! {
 impl Settings {
     pub fn design(&self) -> Design {
         let is_trie = self.show == Show::Trie;
-        Design { top: self.top, has_lists: self.has_lists || !is_trie, is_compressed: self.is_compressed && is_trie }
+        Design {
+            top: self.top,
+            has_lists: self.has_lists || !is_trie,
+            is_compressed: self.is_compressed && is_trie,
+        }
     }
 
     pub fn allowed_typos(&self) -> Typos {

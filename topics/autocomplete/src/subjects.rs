@@ -24,12 +24,18 @@ impl Subjects for Service {
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
         let (trie, id) = (&self.trie, subject.id);
         let (name, state) = match (subject.kind, &self.stage) {
-            _ if subject == SEARCH_BOX => ("The search box".into(), format!("holds “{}”", self.text)),
+            _ if subject == SEARCH_BOX => {
+                ("The search box".into(), format!("holds “{}”", self.text))
+            }
             ("node", Stage::Trie | Stage::Log(_)) => {
-                let mut state = format!("queries with this prefix: {}", trie.nodes().get(id as usize)?.queries.len());
+                let mut state = format!(
+                    "queries with this prefix: {}",
+                    trie.nodes().get(id as usize)?.queries.len()
+                );
                 if trie.design.has_lists {
                     state += "; its list: ";
-                    state += &Vec::from_iter(trie.list(id).iter().map(|query| trie.text(*query))).join(", ");
+                    state += &Vec::from_iter(trie.list(id).iter().map(|query| trie.text(*query)))
+                        .join(", ");
                 }
                 (
                     if id == crate::model::ROOT {
@@ -44,7 +50,10 @@ impl Subjects for Service {
                 let index = (id as usize).checked_sub(1)?;
                 let state = match &sharding.shards.contents {
                     Contents::Tries(tries) => {
-                        format!("has a trie of {}", count(tries.get(index)?.nodes().len() - 1, "node"))
+                        format!(
+                            "has a trie of {}",
+                            count(tries.get(index)?.nodes().len() - 1, "node")
+                        )
                     }
                     Contents::Lists { nodes_by_shard, .. } => {
                         format!("has {}", count(nodes_by_shard.get(index)?.len(), "list"))
@@ -60,17 +69,30 @@ impl Subjects for Service {
     fn describe(moment: &Moment<Service>) -> String {
         let service = moment.after;
         let stage = match &service.stage {
-            Stage::Trie => format!("The lookup has visited {}.", count(moment.cost().visited as usize, "node")),
-            Stage::Table => format!("The scan has read {}.", count(moment.cost().visited as usize, "row")),
+            Stage::Trie => {
+                format!("The lookup has visited {}.", count(moment.cost().visited as usize, "node"))
+            }
+            Stage::Table => {
+                format!("The scan has read {}.", count(moment.cost().visited as usize, "row"))
+            }
             Stage::Log(log) => {
-                format!("The log shows {} of searches for “{}”.", count(log.days.len(), "day"), log.trend)
+                format!(
+                    "The log shows {} of searches for “{}”.",
+                    count(log.days.len(), "day"),
+                    log.trend
+                )
             }
             Stage::Shards(sharding) if sharding.is_replayed => {
                 format!("Shard {} gets the most keystrokes.", sharding.busiest().0 + 1)
             }
-            Stage::Shards(sharding) => format!("The queries lie on {}.", count(sharding.loads.len(), "shard")),
+            Stage::Shards(sharding) => {
+                format!("The queries lie on {}.", count(sharding.loads.len(), "shard"))
+            }
             Stage::Network(network) => {
-                format!("The browser has sent {}.", count(network.client.requests_sent as usize, "request"))
+                format!(
+                    "The browser has sent {}.",
+                    count(network.client.requests_sent as usize, "request")
+                )
             }
         };
         let texts = Vec::from_iter(service.suggestions.iter().flatten().map(|it| it.text.as_str()));

@@ -8,7 +8,8 @@ use laws::facts::RunFacts;
 
 laws::suite!(walk_steps: 200, must_hold: must_hold, features: [agreement, imports, pastes, script, summary]);
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     match check {
         "quick" => facts.is("lists", &["on"]) && facts.n("typos") == 0,

@@ -1,4 +1,5 @@
-//! The trie and the shards against a scan of all queries. Small alphabets and counts make ties and near misses common.
+//! The trie and the shards against a scan of all queries. Small alphabets and counts make ties and
+//! near misses common.
 
 use super::runs;
 use crate::model::{Design, Query, SHORTEST_WITH_TYPO, Shards, Split, Suggestion, Trie, Typos};
@@ -52,8 +53,8 @@ fn scan(queries: &[Query], typed: &str, top: u32, allowed: Typos) -> Vec<Suggest
 fn case(seed: u64) -> (Vec<Query>, String, u32, Stream) {
     let mut random = stream(seed, "case");
     let alphabet = Vec::from_iter(ALPHABETS[seed as usize % ALPHABETS.len()].chars());
-    let queries =
-        (0..random.below(40)).map(|_| Query { text: text(&mut random, &alphabet), count: random.below(4).into() });
+    let queries = (0..random.below(40))
+        .map(|_| Query { text: text(&mut random, &alphabet), count: random.below(4).into() });
     (queries.collect(), text(&mut random, &alphabet), 1 + random.below(8), random)
 }
 
@@ -64,10 +65,17 @@ fn every_kind_of_trie_suggests_what_a_scan_finds() {
         let (queries, typed, top, mut random) = case(seed);
         let typos = Typos { most: random.below(3), trusts_first_letter: random.below(2) == 0 };
         let expected = scan(&queries, &typed, top, typos);
-        for (has_lists, is_compressed) in [(false, false), (false, true), (true, false), (true, true)] {
-            let lookup = Trie::new(&queries, Design { top, has_lists, is_compressed }).lookup(&typed, typos);
+        for (has_lists, is_compressed) in
+            [(false, false), (false, true), (true, false), (true, true)]
+        {
+            let lookup =
+                Trie::new(&queries, Design { top, has_lists, is_compressed }).lookup(&typed, typos);
             assert_eq!(lookup.suggestions, expected, "seed {seed}");
-            assert!([lookup.walked, lookup.searched].iter().all(|nodes| nodes.is_sorted_by(|a, b| a < b)));
+            assert!(
+                [lookup.walked, lookup.searched]
+                    .iter()
+                    .all(|nodes| nodes.is_sorted_by(|a, b| a < b))
+            );
         }
         cases += 1;
         with_typos += usize::from(expected.iter().any(|it| it.typos > 0));
@@ -75,7 +83,8 @@ fn every_kind_of_trie_suggests_what_a_scan_finds() {
     }
     assert!(with_typos > 500 && with_ties > 500, "{with_typos} with typos, {with_ties} with ties");
     runs::agrees(
-        "typed texts: our own plain scan, on the suggestions of each kind of trie and their order, with ties, typos and Unicode; no product is compared",
+        "typed texts: our own plain scan, on the suggestions of each kind of trie and their \
+         order, with ties, typos and Unicode; no product is compared",
         cases,
     );
 }
@@ -89,12 +98,17 @@ fn shards_suggest_what_a_scan_finds() {
         let whole = Trie::new(&queries, Design { top, has_lists: true, is_compressed: false });
         for split in [Split::Letters, Split::Traffic, Split::Hash, Split::Prefix] {
             let shards = Shards::new(&whole, 2 + random.below(5), split);
-            assert_eq!(shards.suggestions(&typed), scan(&queries, &typed, top, Typos::default()), "seed {seed}");
+            assert_eq!(
+                shards.suggestions(&typed),
+                scan(&queries, &typed, top, Typos::default()),
+                "seed {seed}"
+            );
         }
         cases += 1;
     }
     runs::agrees(
-        "typed prefixes: our own plain scan, on the suggestions from each way to split into shards; without typos",
+        "typed prefixes: our own plain scan, on the suggestions from each way to split into \
+         shards; without typos",
         cases,
     );
 }

@@ -27,8 +27,14 @@ fn the_sample_has_as_many_different_queries_as_asked_for() {
 
 #[test]
 fn a_trend_needs_fading_scores_and_frequent_rebuilds() {
-    for (settings, caught) in [("rebuild=7", 0.0), ("rebuild=1", 0.0), ("keep=50", 0.0), ("rebuild=1&keep=50", 3.0)] {
-        assert_eq!(value_of(&format!("show=log&{settings}&do=0s:days(14)"), "caught"), caught, "{settings}");
+    for (settings, caught) in
+        [("rebuild=7", 0.0), ("rebuild=1", 0.0), ("keep=50", 0.0), ("rebuild=1&keep=50", 3.0)]
+    {
+        assert_eq!(
+            value_of(&format!("show=log&{settings}&do=0s:days(14)"), "caught"),
+            caught,
+            "{settings}"
+        );
     }
 }
 
@@ -44,17 +50,30 @@ fn only_dropping_keeps_an_old_answer_off_the_screen() {
 fn more_different_queries_than_the_limit_are_refused() {
     let report = |queries: u32| {
         let table = String::from_iter((0..queries).map(|number| format!("q{number},3\n")));
-        parsers::paste::import_report(&crate::REGISTRATION, "queries", format!("query,count\n{table}").as_bytes())
+        parsers::paste::import_report(
+            &crate::REGISTRATION,
+            "queries",
+            format!("query,count\n{table}").as_bytes(),
+        )
     };
-    assert!(report(10_000).0.starts_with("Your queries. Different queries: 10,000. Searches: 30,000."));
+    assert!(
+        report(10_000).0.starts_with("Your queries. Different queries: 10,000. Searches: 30,000.")
+    );
     let (message, is_read) = report(10_001);
-    assert!(!is_read && message.starts_with("There are more than 10,000 different queries"), "{message}");
+    assert!(
+        !is_read && message.starts_with("There are more than 10,000 different queries"),
+        "{message}"
+    );
 }
 
 #[test]
 fn hashing_prefixes_divides_the_requests_and_hashing_queries_does_not() {
-    let run = |split: &str, action: &str| format!("show=shards&queries=100&split={split}&do=0s:{action}");
-    assert_eq!(["hash", "prefix"].map(|split| value_of(&run(split, "paste(car)"), "asked")), [4.0, 1.0]);
+    let run =
+        |split: &str, action: &str| format!("show=shards&queries=100&split={split}&do=0s:{action}");
+    assert_eq!(
+        ["hash", "prefix"].map(|split| value_of(&run(split, "paste(car)"), "asked")),
+        [4.0, 1.0]
+    );
     assert_eq!(value_of(&run("hash", "replay"), "busiest"), 100.0);
     assert!((25.0..37.5).contains(&value_of(&run("prefix", "replay"), "busiest")));
 }

@@ -14,9 +14,24 @@ const MOST_LEAVES_WITH_BUTTONS: usize = 40;
 
 impl Actions for Database {
     const TEXT_ACTIONS: &'static [TextAction] = &[
-        TextAction { label: "Find a key", hint: "a whole number, such as 46", act: "find", is_main: false },
-        TextAction { label: "Insert a key", hint: "a whole number, such as 47", act: "insert", is_main: false },
-        TextAction { label: "Delete a key", hint: "a whole number, such as 46", act: "delete", is_main: false },
+        TextAction {
+            label: "Find a key",
+            hint: "a whole number, such as 46",
+            act: "find",
+            is_main: false,
+        },
+        TextAction {
+            label: "Insert a key",
+            hint: "a whole number, such as 47",
+            act: "insert",
+            is_main: false,
+        },
+        TextAction {
+            label: "Delete a key",
+            hint: "a whole number, such as 46",
+            act: "delete",
+            is_main: false,
+        },
     ];
 
     fn perform(&mut self, action: &Action, story: &mut Story<Database>) -> Result<(), String> {
@@ -29,13 +44,19 @@ impl Actions for Database {
             Action::Insert(key) => Operation::Put(key.into()),
             Action::Delete(key) => Operation::Delete(key.into()),
             Action::Range(from, to) if from > to => {
-                return Err(format!("a range begins with its smaller key; write range({to},{from})"));
+                return Err(format!(
+                    "a range begins with its smaller key; write range({to},{from})"
+                ));
             }
             Action::Range(from, to) => {
                 store.tell_range(from.into(), to.into(), story);
                 return Ok(());
             }
-            _ => return Err("this action needs the table; set “Picture” to “A table and its indexes”".into()),
+            _ => {
+                return Err("this action needs the table; set “Picture” to “A table and its \
+                            indexes”"
+                    .into());
+            }
         };
         store.tell_operation(operation, operation, story);
         Ok(())
@@ -53,7 +74,8 @@ impl Store {
     /// A key that is not in the tree, and whose place is in this leaf.
     pub fn free_key(&self, leaf: PageId) -> Option<u32> {
         let tree = &self.main.tree;
-        let neighbours = tree.page(leaf).keys.iter().flat_map(|key| [key + 1, key.saturating_sub(1)]);
+        let neighbours =
+            tree.page(leaf).keys.iter().flat_map(|key| [key + 1, key.saturating_sub(1)]);
         neighbours.filter_map(|key| u32::try_from(key).ok()).find(|key| {
             let cursor = tree.descend(Key::from(*key));
             !cursor.is_found && cursor.end().page == leaf
@@ -66,7 +88,8 @@ impl Store {
 
     pub fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         let (tree, leaves) = (&self.main.tree, self.main.tree.leaves());
-        let keys_in = |leaf: PageId| tree.page(leaf).keys.iter().filter_map(|key| u32::try_from(*key).ok());
+        let keys_in =
+            |leaf: PageId| tree.page(leaf).keys.iter().filter_map(|key| u32::try_from(*key).ok());
         let offer = |verb: &str, action: fn(u32) -> Action, key: u32, shortcut| ActionButton {
             label: format!("{verb} {}", written(key.into())),
             act: action(key),
@@ -75,9 +98,16 @@ impl Store {
         };
         // Each operation suggests another place for the next one.
         let turn = sim::digest(&self.main.recent);
-        let from_turn = || leaves.iter().cycle().skip((turn % leaves.len().max(1) as u64) as usize).take(leaves.len());
+        let from_turn = || {
+            leaves
+                .iter()
+                .cycle()
+                .skip((turn % leaves.len().max(1) as u64) as usize)
+                .take(leaves.len())
+        };
         let some_key = from_turn().next().and_then(|leaf| keys_in(*leaf).next());
-        let new_key = from_turn().take(3).chain(leaves.last()).find_map(|leaf| self.free_key(*leaf));
+        let new_key =
+            from_turn().take(3).chain(leaves.last()).find_map(|leaf| self.free_key(*leaf));
 
         let mut offers = vec![offer("Insert", Action::Insert, new_key.unwrap_or(1), Some('i'))];
         if let Some(key) = some_key {
@@ -92,8 +122,15 @@ impl Store {
         for leaf in &leaves {
             let keys = keys_in(*leaf).map(|key| offer("Find", Action::Find, key, None));
             let insert = self.free_key(*leaf).map(|key| offer("Insert", Action::Insert, key, None));
-            let delete = keys_in(*leaf).next_back().map(|key| offer("Delete", Action::Delete, key, None));
-            offers.extend(insert.into_iter().chain(delete).chain(keys).map(|offer| offer.about(subjects::page(*leaf))));
+            let delete =
+                keys_in(*leaf).next_back().map(|key| offer("Delete", Action::Delete, key, None));
+            offers.extend(
+                insert
+                    .into_iter()
+                    .chain(delete)
+                    .chain(keys)
+                    .map(|offer| offer.about(subjects::page(*leaf))),
+            );
         }
         offers
     }

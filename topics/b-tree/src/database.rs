@@ -46,7 +46,9 @@ impl Simulation for Database {
     fn bytes(&self, earlier: &Database) -> usize {
         // The table of orders is small, and its clones share most of it.
         const SHOP_BYTES: usize = 8_192;
-        self.store().zip(earlier.store()).map_or(SHOP_BYTES, |(store, earlier)| store.unshared_bytes(earlier))
+        self.store()
+            .zip(earlier.store())
+            .map_or(SHOP_BYTES, |(store, earlier)| store.unshared_bytes(earlier))
     }
 }
 

@@ -19,10 +19,16 @@ pub const IN_MEMORY: Claim = Claim::new(
     "At most a tenth of the workload waits for the disk",
     "More than a tenth of the workload waited for the disk",
 );
-pub const NO_WORSE: Claim =
-    Claim::new("no-worse", "No query reads more pages than a full scan", "A query read more pages than a full scan");
-pub const NO_REPEATS: Claim =
-    Claim::new("no-repeats", "The next page of a list repeats no row", "The next page of a list repeated a row");
+pub const NO_WORSE: Claim = Claim::new(
+    "no-worse",
+    "No query reads more pages than a full scan",
+    "A query read more pages than a full scan",
+);
+pub const NO_REPEATS: Claim = Claim::new(
+    "no-repeats",
+    "The next page of a list repeats no row",
+    "The next page of a list repeated a row",
+);
 
 impl Store {
     /// The pages on each level of a tree of `HUGE` keys that is as full as this one.
@@ -33,9 +39,11 @@ impl Store {
 
     pub fn readouts(&self) -> Vec<Readout> {
         let (tree, traffic, activity) = (&self.main.tree, self.main.cache.traffic, &self.activity);
-        let percent = |key, share: f64, label| Readout::number(key, Some(share * 100.0), 0, "%", label);
+        let percent =
+            |key, share: f64, label| Readout::number(key, Some(share * 100.0), 0, "%", label);
         let huge = self.huge_levels();
-        let huge_inner_bytes = huge.iter().rev().skip(1).sum::<u64>() * u64::from(self.settings.page_bytes());
+        let huge_inner_bytes =
+            huge.iter().rev().skip(1).sum::<u64>() * u64::from(self.settings.page_bytes());
         let mut readouts = vec![
             Readout::count("depth", tree.depth(), "levels"),
             percent("fill", tree.fill(), "of the leaves’ room is used"),
@@ -52,8 +60,16 @@ impl Store {
             Readout::number("huge-inner", Some(huge_inner_bytes as f64 / 1e6), 0, "MB", ""),
         ];
         if let Some(rival) = &self.rival {
-            readouts.push(Readout::count("other-reads", rival.traffic().reads as usize, "disk reads beside it"));
-            readouts.push(Readout::count("other-writes", rival.traffic().writes as usize, "disk writes beside it"));
+            readouts.push(Readout::count(
+                "other-reads",
+                rival.traffic().reads as usize,
+                "disk reads beside it",
+            ));
+            readouts.push(Readout::count(
+                "other-writes",
+                rival.traffic().writes as usize,
+                "disk writes beside it",
+            ));
         }
         match &self.rival {
             Some(Rival::Tree(other)) => readouts.push(percent("other-fill", other.tree.fill(), "")),

@@ -5,7 +5,8 @@ use explainer::{Assignment, Kind, Percent, SettingRules};
 use serde::{Deserialize, Serialize};
 use storage::workload::KeyOrder;
 
-/// The limits of a run, in keys and operations together. Beyond them, a run would take too much time or memory.
+/// The limits of a run, in keys and operations together. Beyond them, a run would take too much
+/// time or memory.
 pub const MOST_ON_SMALL_PAGES: u32 = 2_000;
 pub const MOST_WITH_A_RIVAL: u32 = 200_000;
 pub const MOST_TOLD_OPERATIONS: u32 = 200;
@@ -66,8 +67,8 @@ explainer::settings! {
         /// One tree with its pages, or a table of orders with indexes and queries.
         #[setting("show", "Picture")]
         show: Show = Show::Tree,
-        /// How many keys are inserted before the run begins. On small pages they are even numbers, so that you can
-        /// insert odd ones between them.
+        /// How many keys are inserted before the run begins. On small pages they are even numbers,
+        /// so that you can insert odd ones between them.
         #[setting("keys", "Keys at the start", Kind::log(1, 1_000_000))]
         keys: u32 = 44,
         /// The order in which new keys arrive.
@@ -76,8 +77,8 @@ explainer::settings! {
         /// A database reads and writes whole pages. Small pages show every key.
         #[setting("pages", "Page size")]
         page_size: PageSize = PageSize::Small,
-        /// What happens to a full page. SQLite first shares its keys with two neighbours. In its indexes, the keys of
-        /// internal pages are entries themselves.
+        /// What happens to a full page. SQLite first shares its keys with two neighbours. In its
+        /// indexes, the keys of internal pages are entries themselves.
         #[setting("splits", "Pages split")]
         splits: Splits = Splits::Textbook,
         /// A second structure that gets the same operations.
@@ -86,7 +87,8 @@ explainer::settings! {
         /// How many pages fit into memory. The least recently used page leaves first.
         #[setting("cache", "Page cache", Kind::log(1, 10_000).with_unit("pages"))]
         cache_pages: u32 = 8,
-        /// How many operations run by themselves after the start. Those that neither read nor delete insert a key.
+        /// How many operations run by themselves after the start. Those that neither read nor
+        /// delete insert a key.
         #[setting("ops", "Operations of the workload", Kind::log(0, 100_000))]
         operations: u32 = 0,
         /// The share of the workload that looks a key up.
@@ -101,17 +103,19 @@ explainer::settings! {
         /// The room that a row takes in a leaf, with its key.
         #[setting("row", "Row size", Kind::linear(50, 200).with_unit("bytes"))]
         row_bytes: u32 = 100,
-        /// The size of a key in an internal page: 8 bytes for a big integer, 16 for a UUID, and 36 for a UUID as text.
+        /// The size of a key in an internal page: 8 bytes for a big integer, 16 for a UUID, and 36
+        /// for a UUID as text.
         #[setting("key", "Key size", Kind::linear(3, 40).with_unit("bytes"))]
         key_bytes: u32 = 8,
         /// The index that queries can use.
         #[setting("index", "Index")]
         index: IndexKind = IndexKind::Customer,
-        /// How a query chooses between the index and a full scan of the table. A bitmap scan collects the matching
-        /// entries first, and then reads each of their pages once.
+        /// How a query chooses between the index and a full scan of the table. A bitmap scan
+        /// collects the matching entries first, and then reads each of their pages once.
         #[setting("plan", "Queries use")]
         plan: Plan = Plan::Cheapest,
-        /// Indexes on other columns. No query here uses them, but every write has to keep them up to date.
+        /// Indexes on other columns. No query here uses them, but every write has to keep them up
+        /// to date.
         #[setting("more", "More indexes", Kind::linear(0, 3))]
         more_indexes: u32 = 0,
         /// How many rows the table has at the start.
@@ -147,7 +151,9 @@ impl SettingRules for Settings {
             Setting::Plan => !is_tree && self.index != IndexKind::None,
             Setting::Index | Setting::MoreIndexes | Setting::Orders => !is_tree,
             Setting::Reads | Setting::Deletes => is_tree && self.operations > 0,
-            Setting::RowBytes | Setting::KeyBytes => is_tree && !self.has_small_pages(self.keys + self.operations),
+            Setting::RowBytes | Setting::KeyBytes => {
+                is_tree && !self.has_small_pages(self.keys + self.operations)
+            }
             _ => is_tree,
         }
     }
@@ -165,7 +171,8 @@ impl SettingRules for Settings {
         warn(
             Setting::Beside,
             self.beside != Beside::Nothing && size > MOST_WITH_A_RIVAL,
-            "A second structure runs beside up to 200,000 keys and operations. Choose fewer to see it.",
+            "A second structure runs beside up to 200,000 keys and operations. Choose fewer to \
+             see it.",
         );
         warn(
             Setting::Pace,

@@ -22,11 +22,18 @@ impl Subjects for Database {
     fn followable(&self) -> Vec<Subject> {
         match self {
             Database::Tree(store) => {
-                let leaves = if store.has_buttons_for_keys() { store.main.tree.leaves() } else { Vec::new() };
-                let parts = [ROOT, LEAVES].into_iter().chain(store.rival.is_some().then_some(RIVAL));
+                let leaves = if store.has_buttons_for_keys() {
+                    store.main.tree.leaves()
+                } else {
+                    Vec::new()
+                };
+                let parts =
+                    [ROOT, LEAVES].into_iter().chain(store.rival.is_some().then_some(RIVAL));
                 parts.chain(leaves.into_iter().map(page)).collect()
             }
-            Database::Indexes(shop) => [TABLE].into_iter().chain((0..shop.orders.indexes.len()).map(index)).collect(),
+            Database::Indexes(shop) => {
+                [TABLE].into_iter().chain((0..shop.orders.indexes.len()).map(index)).collect()
+            }
         }
     }
 
@@ -62,9 +69,14 @@ pub fn of_tree(store: &Store, subject: Subject) -> Option<SubjectInfo> {
     let (name, state) = match subject {
         ROOT => ("The root".into(), page_state(tree.root())),
         LEAVES => ("The leaves".into(), count(tree.leaf_count(), "page")),
-        RIVAL => (store.names().1.into(), count(store.rival.as_ref()?.traffic().writes as usize, "disk write")),
+        RIVAL => (
+            store.names().1.into(),
+            count(store.rival.as_ref()?.traffic().writes as usize, "disk write"),
+        ),
         Subject { kind: "page", id } => {
-            let page = id.checked_sub(1).filter(|page| *page == tree.root() || !tree.page(*page).keys.is_empty())?;
+            let page = id
+                .checked_sub(1)
+                .filter(|page| *page == tree.root() || !tree.page(*page).keys.is_empty())?;
             (format!("Page {id}"), page_state(page))
         }
         _ => return None,
@@ -88,8 +100,10 @@ impl Store {
     pub fn introduction(&self) -> (String, String) {
         let tree = &self.main.tree;
         let (rows, signposts) = (tree.format.leaf.most, number(tree.format.inner.most as usize));
-        let mut text =
-            format!("A leaf holds up to {rows} rows, and an internal page up to {signposts} separator keys.");
+        let mut text = format!(
+            "A leaf holds up to {rows} rows, and an internal page up to {signposts} separator \
+             keys."
+        );
         match self.settings.beside {
             _ if self.rival.is_some() => {}
             Beside::Nothing => {}
@@ -101,7 +115,10 @@ impl Store {
         match self.keys_to_load() {
             0 if self.has_own_keys() => ("Your operations begin on an empty tree.".into(), text),
             0 => (format!("A B-tree holds {}.", count(tree.key_count(), "row")), text),
-            _ => (format!("A B-tree is being loaded with {}.", count(self.preload as usize, "row")), text),
+            _ => (
+                format!("A B-tree is being loaded with {}.", count(self.preload as usize, "row")),
+                text,
+            ),
         }
     }
 
@@ -116,7 +133,8 @@ impl Store {
         }
     }
 
-    /// What the workload has led to: the work of the disk if it had to be read, and otherwise the fill of the leaves.
+    /// What the workload has led to: the work of the disk if it had to be read, and otherwise the
+    /// fill of the leaves.
     pub fn result_in_words(&self) -> String {
         let (own, fill) = (self.main.cache.traffic, self.main.fill_words());
         match &self.rival {
@@ -125,11 +143,15 @@ impl Store {
                     [own.reads, own.writes, rival.traffic().reads, rival.traffic().writes]
                         .map(|pages| number(pages as usize));
                 format!(
-                    "Disk reads and writes: {reads} and {writes} in the first tree, {other_reads} and {other_writes} in the second."
+                    "Disk reads and writes: {reads} and {writes} in the first tree, {other_reads} \
+                     and {other_writes} in the second."
                 )
             }
             Some(Rival::Tree(other)) => {
-                format!("The first tree’s leaves are {fill}, and the second’s {}.", other.fill_words())
+                format!(
+                    "The first tree’s leaves are {fill}, and the second’s {}.",
+                    other.fill_words()
+                )
             }
             _ if own.reads == 0 => format!("The disk was never read, and the leaves are {fill}."),
             _ => self.cost_in_words(),
@@ -138,15 +160,18 @@ impl Store {
 
     fn cost_in_words(&self) -> String {
         let traffic = self.main.cache.traffic;
-        let (reads, writes) =
-            (count(traffic.reads as usize, "disk read"), count(traffic.writes as usize, "disk write"));
+        let (reads, writes) = (
+            count(traffic.reads as usize, "disk read"),
+            count(traffic.writes as usize, "disk write"),
+        );
         format!("That has cost the tree {reads} and {writes}.")
     }
 
     pub fn describe(&self) -> String {
         let tree = &self.main.tree;
         let (keys, pages) = (count(tree.key_count(), "key"), count(tree.page_count(), "page"));
-        let mut words = format!("A B-tree has {keys} on {pages} in {}.", count(tree.depth(), "level"));
+        let mut words =
+            format!("A B-tree has {keys} on {pages} in {}.", count(tree.depth(), "level"));
         if (2..=MOST_DESCRIBED_LEAVES).contains(&tree.leaf_count()) {
             let range = |leaf: PageId| {
                 let keys = &tree.page(leaf).keys;
@@ -156,7 +181,8 @@ impl Store {
             words += &format!(" Its leaves have the keys {}.", ranges.join(", "));
         }
         if let Some(task) = self.activity.task {
-            let (reads, writes) = (count(self.activity.reads as usize, "page"), self.activity.written.len());
+            let (reads, writes) =
+                (count(self.activity.reads as usize, "page"), self.activity.written.len());
             words += &format!(" To {}, it has read {reads} and changed {writes}.", task.words());
         } else if self.operations_done() > 0 {
             words += &format!(

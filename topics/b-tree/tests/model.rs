@@ -19,25 +19,35 @@ fn assert_well_formed(tree: &Tree) {
             assert!(page.is_leaf() || page.children.len() == page.keys.len() + 1);
             let bounds = if page.is_leaf() { tree.format.leaf } else { tree.format.inner };
             let least = if tree.format.splits == Splits::Textbook { bounds.least } else { 1 };
-            assert!(page.keys.len() as u32 <= bounds.most && (depth == 0 || page.keys.len() as u32 >= least));
+            assert!(
+                page.keys.len() as u32 <= bounds.most
+                    && (depth == 0 || page.keys.len() as u32 >= least)
+            );
         }
     }
 }
 
 #[test]
 fn a_tree_is_a_sorted_set() {
-    for (splits, seed) in ALL_SPLITS.into_iter().flat_map(|splits| (0..12).map(move |seed| (splits, seed))) {
+    for (splits, seed) in
+        ALL_SPLITS.into_iter().flat_map(|splits| (0..12).map(move |seed| (splits, seed)))
+    {
         let mut random = stream(seed, "operations");
-        let mut tree = Tree::new(Format::of_capacity(splits, 4 + random.below(5), 4 + random.below(3)));
+        let mut tree =
+            Tree::new(Format::of_capacity(splits, 4 + random.below(5), 4 + random.below(3)));
         let mut set = BTreeSet::new();
         for step in 0..3_000 {
-            let (key, inserts_percent) = (u64::from(random.below(400)), if step % 3_000 < 1_000 { 80 } else { 2 });
+            let (key, inserts_percent) =
+                (u64::from(random.below(400)), if step % 3_000 < 1_000 { 80 } else { 2 });
             match random.below(100) < inserts_percent {
                 true => assert_eq!(tree.insert(key), set.insert(key)),
                 false => assert_eq!(tree.delete(key), set.remove(&key)),
             }
             let (last, limit) = (key + u64::from(random.below(60)), random.below(40) as usize);
-            assert_eq!(tree.keys_in(key..=last, limit), Vec::from_iter(set.range(key..=last).copied().take(limit)));
+            assert_eq!(
+                tree.keys_in(key..=last, limit),
+                Vec::from_iter(set.range(key..=last).copied().take(limit))
+            );
             assert_eq!(tree.key_count(), set.len());
             assert_well_formed(&tree);
         }
@@ -76,7 +86,8 @@ fn arithmetic_gives_the_depth_and_the_leaves_of_a_built_tree() {
 /// Yao (1978): random inserts fill the pages of a B-tree to ln 2.
 #[test]
 fn random_keys_fill_the_textbooks_leaves_to_69_percent() {
-    let (mut tree, mut random) = (Tree::new(Format::of_capacity(Splits::Textbook, 40, 40)), stream(1, "keys"));
+    let (mut tree, mut random) =
+        (Tree::new(Format::of_capacity(Splits::Textbook, 40, 40)), stream(1, "keys"));
     (0..50_000).for_each(|_| _ = tree.insert(random.next_u64()));
     assert!((tree.fill() - std::f64::consts::LN_2).abs() < 0.015, "{}", tree.fill());
 }
@@ -88,7 +99,8 @@ fn the_cache_evicts_the_least_recently_used_page() {
         let (mut held, mut writes) = (Vec::<(u32, bool)>::new(), 0);
         for _ in 0..2_000 {
             let (page, is_write) = (random.below(12), random.below(3) == 0);
-            let known = held.iter().position(|(other, _)| *other == page).map(|place| held.remove(place));
+            let known =
+                held.iter().position(|(other, _)| *other == page).map(|place| held.remove(place));
             assert_eq!(cache.read(page), known.is_none());
             let was_dirty = known.is_some_and(|(_, is_dirty)| is_dirty);
             if is_write {
@@ -112,7 +124,10 @@ fn orders(index: Index, rows: u32) -> Orders {
 fn every_index_gives_the_answer_of_a_full_scan() {
     let (customer, product) = (Column::Customer, Column::Product);
     let sorted = [(customer, None), (customer, Some(product)), (product, Some(customer))];
-    for index in sorted.map(|(first, second)| Index::sorted(first, second)).into_iter().chain([Index::hashed(customer)])
+    for index in sorted
+        .map(|(first, second)| Index::sorted(first, second))
+        .into_iter()
+        .chain([Index::hashed(customer)])
     {
         let (orders, mut random, mut used) = (orders(index.clone(), 480), stream(1, "queries"), 0);
         for _ in 0..300 {
@@ -122,7 +137,8 @@ fn every_index_gives_the_answer_of_a_full_scan() {
                 product: (random.below(2) > 0).then_some(1 + random.below(PRODUCTS)),
                 selects_product: random.below(2) > 0,
             };
-            let expected = Vec::from_iter((1..=480).filter(|order| query.matches(&orders.row(*order))));
+            let expected =
+                Vec::from_iter((1..=480).filter(|order| query.matches(&orders.row(*order))));
             assert_eq!(answer(&orders.full_scan(&query), false), expected);
             if let Ok(reads) = orders.index_scan(&query) {
                 let found = BTreeSet::from_iter(answer(&reads, query.is_covered_by(&index)));
@@ -131,9 +147,17 @@ fn every_index_gives_the_answer_of_a_full_scan() {
                 let rows = if query.is_covered_by(&index) { Vec::new() } else { expected };
                 assert_eq!(answer(&bitmap, false), rows, "{query:?}");
                 let table_pages = |reads: &[Read]| {
-                    Vec::from_iter(reads.iter().filter(|it| it.address.index.is_none()).map(|it| it.address.page))
+                    Vec::from_iter(
+                        reads
+                            .iter()
+                            .filter(|it| it.address.index.is_none())
+                            .map(|it| it.address.page),
+                    )
                 };
-                assert_eq!(table_pages(&bitmap), Vec::from_iter(BTreeSet::from_iter(table_pages(&reads))));
+                assert_eq!(
+                    table_pages(&bitmap),
+                    Vec::from_iter(BTreeSet::from_iter(table_pages(&reads)))
+                );
                 used += 1;
             }
         }

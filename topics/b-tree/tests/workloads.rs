@@ -9,11 +9,14 @@ use steps::{Simulation, World};
 
 #[test]
 fn both_trees_hold_the_same_keys_after_one_workload() {
-    let settings = Settings { keys: 3_000, operations: 3_000, beside: Beside::Lsm, ..Settings::new() };
+    let settings =
+        Settings { keys: 3_000, operations: 3_000, beside: Beside::Lsm, ..Settings::new() };
     let settings = Settings { reads: Percent(20), deletes: Percent(30), ..settings };
     let mut world = World::new(Database::new(&settings, 1, &Default::default()));
     world.advance(world.settled());
-    let Some(Store { main, rival: Some(Rival::Lsm(other)), .. }) = world.shown().store() else { panic!("no rival") };
+    let Some(Store { main, rival: Some(Rival::Lsm(other)), .. }) = world.shown().store() else {
+        panic!("no rival")
+    };
     let mut lsm = other.lsm.clone();
     let in_lsm = Vec::from_iter((0..=6_000).filter(|key| lsm.get(*key).value.is_some()));
     assert_eq!(main.tree.keys_in(0..=6_000, 6_000), in_lsm);
@@ -24,8 +27,14 @@ fn both_trees_hold_the_same_keys_after_one_workload() {
 fn a_workload_costs_the_same_at_either_pace() {
     for splits in ["textbook", "sqlite", "sqlite-index"] {
         for key in ["disk-reads", "disk-writes", "pages"] {
-            let run = |pace| format!("b-tree?splits={splits}&ops=150&reads=20&deletes=30&pace={pace}&t=1500");
-            assert_eq!(runs::value_of(&run("steps"), key), runs::value_of(&run("quick"), key), "{splits} {key}");
+            let run = |pace| {
+                format!("b-tree?splits={splits}&ops=150&reads=20&deletes=30&pace={pace}&t=1500")
+            };
+            assert_eq!(
+                runs::value_of(&run("steps"), key),
+                runs::value_of(&run("quick"), key),
+                "{splits} {key}"
+            );
         }
     }
 }
@@ -47,7 +56,8 @@ fn pages_by_key_repeat_no_row() {
 fn sqlite_lets_a_leaf_get_emptier_than_the_textbook() {
     let deleting = |splits| {
         format!(
-            "b-tree?keys=12&order=sequence&splits={splits}&do=0s:delete(2);0s:delete(4);0s:delete(6);0s:delete(8)&t=20"
+            "b-tree?keys=12&order=sequence&splits={splits}&do=0s:delete(2);0s:delete(4);0s:\
+             delete(6);0s:delete(8)&t=20"
         )
     };
     assert_eq!(runs::broken(&deleting("sqlite")), ["half-full"]);

@@ -26,7 +26,9 @@ impl Actions for World {
             Action::Crash(number) => return self.harm(at, *number, Harm::Crash),
             Action::Salt if self.can_salt() => settings.salts += 1,
             Action::Salt => {
-                return Err(format!("salting needs a job with a shuffle and fewer than {MOST_SALTS} salts"));
+                return Err(format!(
+                    "salting needs a job with a shuffle and fewer than {MOST_SALTS} salts"
+                ));
             }
             Action::Count(text) => (file, settings.input) = (Rc::new(file_of(text)?), Input::Words),
             Action::Again => {}
@@ -45,14 +47,21 @@ impl Actions for World {
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         let mut offers = Vec::new();
-        for (harm, label, key) in [(Harm::Slow, "Slow a task down", 's'), (Harm::Crash, "Crash a worker", 'c')] {
+        for (harm, label, key) in
+            [(Harm::Slow, "Slow a task down", 's'), (Harm::Crash, "Crash a worker", 'c')]
+        {
             let able = (0..self.run.settings.workers).filter(|worker| self.can_harm(*worker, harm));
             for (place, worker) in able.take(MOST_LISTED).enumerate() {
                 let (own_label, act) = self.button(worker, harm);
                 if place == 0 {
                     offers.push(ActionButton::new(label, act.clone(), key));
                 }
-                offers.push(ActionButton { label: own_label, act, subject: Some(worker_subject(worker)), key: None });
+                offers.push(ActionButton {
+                    label: own_label,
+                    act,
+                    subject: Some(worker_subject(worker)),
+                    key: None,
+                });
             }
         }
         if self.can_salt() {
@@ -66,7 +75,8 @@ impl Actions for World {
 fn file_of(text: &str) -> Result<File, String> {
     let text = text.to_lowercase();
     let words = text.split(|c: char| c.is_whitespace() || c.is_control() || ",;".contains(c));
-    let words = words.map(|word| word.trim_matches(|c: char| c.is_ascii_punctuation() || "“”‘’…".contains(c)));
+    let words = words
+        .map(|word| word.trim_matches(|c: char| c.is_ascii_punctuation() || "“”‘’…".contains(c)));
     let words = Vec::from_iter(words.filter(|word| !word.is_empty()));
     match words.len() {
         0 => Err("there is no word to count; write a sentence, such as to be or not to be".into()),
@@ -92,32 +102,45 @@ impl World {
     pub fn can_harm(&self, worker: usize, harm: Harm) -> bool {
         let (run, at) = (&self.run, if self.is_done() { 0 } else { self.elapsed });
         match harm {
-            Harm::Slow => {
-                run.running_on(worker, at).is_some_and(|attempt| self.is_done() || attempt.slow_from.is_none())
+            Harm::Slow => run
+                .running_on(worker, at)
+                .is_some_and(|attempt| self.is_done() || attempt.slow_from.is_none()),
+            Harm::Crash => {
+                !run.is_down(worker, at) && run.crashes(at).count() + 1 < run.settings.workers
             }
-            Harm::Crash => !run.is_down(worker, at) && run.crashes(at).count() + 1 < run.settings.workers,
         }
     }
 
     fn harm(&mut self, at: Micros, number: u32, harm: Harm) -> Result<(), String> {
         let run = self.run.clone();
-        let worker = (number as usize).checked_sub(1).filter(|worker| *worker < run.settings.workers);
+        let worker =
+            (number as usize).checked_sub(1).filter(|worker| *worker < run.settings.workers);
         let worker = worker.ok_or_else(|| no_such("worker", number, run.settings.workers))?;
         if !self.can_harm(worker, harm) {
             let why = match harm {
                 Harm::Slow => "runs no task at full speed; choose one that does",
-                Harm::Crash if run.is_down(worker, self.elapsed) => "has already crashed; choose another",
+                Harm::Crash if run.is_down(worker, self.elapsed) => {
+                    "has already crashed; choose another"
+                }
                 Harm::Crash => "is the last one, and the job needs it; add workers first",
             };
             return Err(format!("worker {} {why}", worker_name(worker, &run)));
         }
         let with = |faults: &[Fault]| Run::new(&run.settings, run.seed, run.file.clone(), faults);
         if self.is_done() {
-            // A crash comes halfway through the worker's first task, so that there is something to lose.
-            let halfway = run.running_on(worker, 0).map_or(0, |first| first.records as u64 * PROCESS_TIME / 2);
-            self.restart(at, with(&[Fault { at: if harm == Harm::Crash { halfway } else { 0 }, worker, harm }]));
+            // A crash comes halfway through the worker's first task, so that there is something to
+            // lose.
+            let halfway = run
+                .running_on(worker, 0)
+                .map_or(0, |first| first.records as u64 * PROCESS_TIME / 2);
+            self.restart(
+                at,
+                with(&[Fault { at: if harm == Harm::Crash { halfway } else { 0 }, worker, harm }]),
+            );
         } else {
-            self.continue_with(with(&[&run.faults[..], &[Fault { at: self.elapsed, worker, harm }]].concat()));
+            self.continue_with(with(
+                &[&run.faults[..], &[Fault { at: self.elapsed, worker, harm }]].concat(),
+            ));
         }
         Ok(())
     }

@@ -31,7 +31,10 @@ impl Explainer for World {
                 what: "Dean and Ghemawat: MapReduce (2004)",
                 url: "https://research.google.com/archive/mapreduce-osdi04.pdf",
             },
-            Source { what: "Spark: configuration", url: "https://spark.apache.org/docs/4.0.1/configuration.html" },
+            Source {
+                what: "Spark: configuration",
+                url: "https://spark.apache.org/docs/4.0.1/configuration.html",
+            },
             Source {
                 what: "Spark SQL: joins, partitions and skew",
                 url: "https://spark.apache.org/docs/4.0.1/sql-performance-tuning.html",

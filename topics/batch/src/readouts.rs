@@ -13,8 +13,11 @@ const EXACT: Claim = Claim::new(
     "Every record is in the result exactly once",
     "A record is missing from the result, or counted twice",
 );
-const BALANCED: Claim =
-    Claim::new("balanced", "No reducer gets more than twice the average", "A reducer got more than twice the average");
+const BALANCED: Claim = Claim::new(
+    "balanced",
+    "No reducer gets more than twice the average",
+    "A reducer got more than twice the average",
+);
 const WORTHWHILE: Claim = Claim::new(
     "worthwhile",
     "The job is no slower than one machine alone",
@@ -22,7 +25,13 @@ const WORTHWHILE: Claim = Claim::new(
 );
 
 fn seconds(key: &'static str, time: Micros, label: &str) -> Readout {
-    Readout::number(key, Some(time as f64 / SECOND as f64), u32::from(!time.is_multiple_of(SECOND)), "s", label)
+    Readout::number(
+        key,
+        Some(time as f64 / SECOND as f64),
+        u32::from(!time.is_multiple_of(SECOND)),
+        "s",
+        label,
+    )
 }
 
 impl Readouts for World {
@@ -43,13 +52,25 @@ impl Readouts for World {
             seconds("time", if self.is_done() { at } else { at - at % SECOND }, "spent on the job"),
             seconds("alone", run.time_alone(), "for one machine alone"),
             Readout::count("moved", run.moved(at), "records were moved"),
-            Readout::count("largest", run.plan.largest_partition(), "records go to the busiest reducer"),
+            Readout::count(
+                "largest",
+                run.plan.largest_partition(),
+                "records go to the busiest reducer",
+            ),
             Readout::count("counted", run.counted(at), "records are in the result"),
             Readout::count("slow", run.count_attempts(at, &|it| it.is_slow(at)), "tasks were slow"),
-            Readout::count("copies", run.count_attempts(at, &|it| it.reason == Reason::Backup), "backups were started"),
+            Readout::count(
+                "copies",
+                run.count_attempts(at, &|it| it.reason == Reason::Backup),
+                "backups were started",
+            ),
             Readout::count("crashed", run.crashes(at).count(), "workers have crashed"),
             Readout::count("repeated", run.repeated(Stage::Map, at), "map tasks were repeated"),
-            Readout::count("remote", run.count_attempts(at, &|it| it.is_remote), "splits were read over the network"),
+            Readout::count(
+                "remote",
+                run.count_attempts(at, &|it| it.is_remote),
+                "splits were read over the network",
+            ),
         ]
     }
 
@@ -61,17 +82,27 @@ impl Readouts for World {
             violations.add(
                 EXACT,
                 end,
-                format!("The result has {} records, the file {}.", number(counted), number(records)),
+                format!(
+                    "The result has {} records, the file {}.",
+                    number(counted),
+                    number(records)
+                ),
             );
         }
         if self.is_done() && run.end > run.time_alone() {
-            let why = format!("The job took {}; one machine needs {}.", duration(run.end), duration(run.time_alone()));
+            let why = format!(
+                "The job took {}; one machine needs {}.",
+                duration(run.end),
+                duration(run.time_alone())
+            );
             violations.add(WORTHWHILE, end, why);
         }
-        let first_reducer = run.begun(self.elapsed).iter().find(|attempt| attempt.task.stage == Stage::Reduce);
+        let first_reducer =
+            run.begun(self.elapsed).iter().find(|attempt| attempt.task.stage == Stage::Reduce);
         if let Some(first) = first_reducer.filter(|_| run.plan.is_skewed()) {
             let [reducers, most, all] =
-                [run.plan.partitions.len(), run.plan.largest_partition(), run.plan.shuffled()].map(number);
+                [run.plan.partitions.len(), run.plan.largest_partition(), run.plan.shuffled()]
+                    .map(number);
             let why = format!("One of {reducers} reducers gets {most} of {all} records.");
             violations.add(BALANCED, self.started + first.assigned, why);
         }

@@ -36,10 +36,12 @@ explainer::settings! {
         /// How many machines share the job. Each runs one task at a time.
         #[setting("workers", "Workers", Kind::log(1, 1_000))]
         workers: usize = 4,
-        /// The share of the orders that are for tea. Tea never has fewer orders than another product.
+        /// The share of the orders that are for tea. Tea never has fewer orders than another
+        /// product.
         #[setting("hot", "Tea orders, at least", Kind::linear(0, 100))]
         hot: Percent = 0,
-        /// Whether a task that takes much longer than the others is also started on a second worker (speculative execution).
+        /// Whether a task that takes much longer than the others is also started on a second worker
+        /// (speculative execution).
         #[setting("backups", "Backup tasks")]
         backups: bool = false,
         /// What the job computes. A join gives each record its row of a price table.
@@ -48,7 +50,8 @@ explainer::settings! {
         /// Whether each map task adds up its own records before the shuffle.
         #[setting("combiner", "Combiner")]
         combiner: bool = false,
-        /// Into how many keys the most frequent key is split at first. 1 leaves it whole. “Salt the hot key” adds one more.
+        /// Into how many keys the most frequent key is split at first. 1 leaves it whole. “Salt the
+        /// hot key” adds one more.
         #[setting("salts", "Salts at the start", Kind::linear(1, MOST_SALTS as i64))]
         salts: usize = 1,
         /// What the file contains.
@@ -75,7 +78,8 @@ explainer::settings! {
         /// When worker D crashes, in seconds after the start of the job. 0 means never.
         #[setting("crash-at", "Worker D crashes after", Kind::linear(0, 120))]
         crash_at: Seconds = 0,
-        /// Whether a task commits all its results at its end, or adds each record to a database at once.
+        /// Whether a task commits all its results at its end, or adds each record to a database at
+        /// once.
         #[setting("output", "Output is committed")]
         output: Output = Output::Commit,
         /// Whether a free worker prefers a split that is on its own disk. Otherwise it takes any.
@@ -134,15 +138,18 @@ impl SettingRules for Settings {
             Setting::Salts | Setting::Reducers => matches!(self.job, Job::Count | Job::Join),
             Setting::Table => matches!(self.job, Job::Join | Job::Broadcast),
             Setting::CrashAt => self.effective().workers > crate::run::DOOMED_WORKER,
-            Setting::Workers | Setting::Backups | Setting::Splits | Setting::Locality | Setting::Launch => {
-                self.job != Job::Alone
-            }
+            Setting::Workers
+            | Setting::Backups
+            | Setting::Splits
+            | Setting::Locality
+            | Setting::Launch => self.job != Job::Alone,
             _ => true,
         }
     }
 }
 
-/// Workers are counted from 1. A fault after the end of the job runs the job again, with that fault.
+/// Workers are counted from 1. A fault after the end of the job runs the job again, with that
+/// fault.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Action {

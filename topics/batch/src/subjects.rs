@@ -16,9 +16,13 @@ impl Subjects for World {
     const KINDS: &'static [&'static str] = &["worker", "map", "reducer"];
 
     fn followable(&self) -> Vec<Subject> {
-        let tasks =
-            [Stage::Map, Stage::Reduce].into_iter().flat_map(|stage| self.run.plan.tasks(stage).take(MOST_LISTED));
-        (0..self.run.settings.workers.min(MOST_LISTED)).map(worker_subject).chain(tasks.map(task_subject)).collect()
+        let tasks = [Stage::Map, Stage::Reduce]
+            .into_iter()
+            .flat_map(|stage| self.run.plan.tasks(stage).take(MOST_LISTED));
+        (0..self.run.settings.workers.min(MOST_LISTED))
+            .map(worker_subject)
+            .chain(tasks.map(task_subject))
+            .collect()
     }
 
     fn name(&self, subject: Subject) -> Option<String> {
@@ -30,15 +34,23 @@ impl Subjects for World {
         let (run, at) = (&self.run, self.elapsed);
         if let Some(worker) = self.worker(subject) {
             let idle = if run.is_down(worker, at) { "crashed" } else { "idle" };
-            let task = run.running_on(worker, at).map(|attempt| task_name(attempt.task).to_ascii_lowercase());
+            let task = run
+                .running_on(worker, at)
+                .map(|attempt| task_name(attempt.task).to_ascii_lowercase());
             return Some(task.map_or(idle.into(), |task| ["runs ", &task].concat()));
         }
-        Some(match run.leading(self.task(subject)?, at).map(|attempt| (attempt.state(at), attempt)) {
-            Some((State::Running, attempt)) => ["runs on worker ", &worker_name(attempt.worker, run)].concat(),
-            Some((State::Done, attempt)) => ["done with ", &count(attempt.records, "record")].concat(),
-            Some(_) => "lost".into(),
-            None => "waits".into(),
-        })
+        Some(
+            match run.leading(self.task(subject)?, at).map(|attempt| (attempt.state(at), attempt)) {
+                Some((State::Running, attempt)) => {
+                    ["runs on worker ", &worker_name(attempt.worker, run)].concat()
+                }
+                Some((State::Done, attempt)) => {
+                    ["done with ", &count(attempt.records, "record")].concat()
+                }
+                Some(_) => "lost".into(),
+                None => "waits".into(),
+            },
+        )
     }
 
     fn describe(&self, _at: Micros) -> String {
@@ -63,7 +75,9 @@ impl World {
 
     fn task(&self, subject: Subject) -> Option<Task> {
         let plan = &self.run.plan;
-        plan.tasks(Stage::Map).chain(plan.tasks(Stage::Reduce)).find(|task| task_subject(*task) == subject)
+        plan.tasks(Stage::Map)
+            .chain(plan.tasks(Stage::Reduce))
+            .find(|task| task_subject(*task) == subject)
     }
 }
 
@@ -72,12 +86,19 @@ pub fn worker_subject(worker: usize) -> Subject {
 }
 
 pub fn task_subject(task: Task) -> Subject {
-    Subject { kind: if task.stage == Stage::Map { "map" } else { "reducer" }, id: task.index as u32 + 1 }
+    Subject {
+        kind: if task.stage == Stage::Map { "map" } else { "reducer" },
+        id: task.index as u32 + 1,
+    }
 }
 
 /// A letter, or a number if there are more workers than letters.
 pub fn worker_name(worker: usize, run: &Run) -> String {
-    if run.settings.workers <= LETTERS { char::from(b'A' + worker as u8).into() } else { number(worker + 1) }
+    if run.settings.workers <= LETTERS {
+        char::from(b'A' + worker as u8).into()
+    } else {
+        number(worker + 1)
+    }
 }
 
 pub fn task_name(task: Task) -> String {

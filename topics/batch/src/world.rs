@@ -11,7 +11,8 @@ use sim::Micros;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-const SENTENCE: [&str; 12] = ["the", "cat", "ran", "the", "dog", "ran", "and", "the", "cat", "saw", "the", "dog"];
+const SENTENCE: [&str; 12] =
+    ["the", "cat", "ran", "the", "dog", "ran", "and", "the", "cat", "saw", "the", "dog"];
 
 #[derive(Clone)]
 pub struct World {
@@ -37,7 +38,13 @@ impl Simulation for World {
             }
         });
         let run = Rc::new(Run::new(settings, seed, Rc::new(file), &[]));
-        let mut world = World { story: story::tell(&run).into(), run, started: 0, elapsed: 0, events: Vec::new() };
+        let mut world = World {
+            story: story::tell(&run).into(),
+            run,
+            started: 0,
+            elapsed: 0,
+            events: Vec::new(),
+        };
         world.report_from(0);
         world
     }

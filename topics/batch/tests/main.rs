@@ -9,7 +9,8 @@ use laws::facts::RunFacts;
 
 laws::suite!(walk_steps: 200, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     check == "exact" && facts.is("output", &["commit"])
 }
@@ -23,7 +24,12 @@ fn the_example_is_a_possible_fit() {
 #[test]
 fn a_file_names_only_the_products_that_were_ordered() {
     for hot_percent in [0, 50, 90, 100] {
-        let file = batch::model::File::of_orders(20, 8, hot_percent, &mut sim::random::stream(1, "orders"));
+        let file = batch::model::File::of_orders(
+            20,
+            8,
+            hot_percent,
+            &mut sim::random::stream(1, "orders"),
+        );
         let ordered = std::collections::BTreeSet::from_iter(&file.records);
         assert_eq!(file.keys(), ordered.len(), "{hot_percent}%");
     }

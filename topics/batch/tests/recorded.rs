@@ -19,14 +19,24 @@ fn rows(plan: &Plan, file: &File) -> Vec<Value> {
     for (task, input) in plan.inputs(plan.writing_stage()).iter().enumerate() {
         if plan.table.is_empty() {
             for sum in combined(input) {
-                let splits = Vec::from_iter(input.iter().filter(|it| is_same(it, &sum)).flat_map(splits_of));
-                rows.push(json!([Some(sum.salted_key(file)).filter(|key| !key.is_empty()), splits, sum.count, task]));
+                let splits =
+                    Vec::from_iter(input.iter().filter(|it| is_same(it, &sum)).flat_map(splits_of));
+                rows.push(json!([
+                    Some(sum.salted_key(file)).filter(|key| !key.is_empty()),
+                    splits,
+                    sum.count,
+                    task
+                ]));
             }
         }
         let at_hand = if plan.operation == Operation::BroadcastJoin { &plan.table } else { input };
         for row in at_hand.iter().filter(|it| it.origin == Origin::Table) {
             let matches = input.iter().filter(|it| it.origin != Origin::Table && is_same(it, row));
-            rows.extend(matches.map(|it| json!([it.salted_key(file), splits_of(it), file.name(row.key), task])));
+            rows.extend(
+                matches.map(|it| {
+                    json!([it.salted_key(file), splits_of(it), file.name(row.key), task])
+                }),
+            );
         }
     }
     rows
@@ -42,21 +52,25 @@ fn sorted(rows: &[Value]) -> Vec<String> {
 fn every_result_comes_from_the_recorded_tasks_of_spark() {
     let mut compared = 0;
     for case in runs::vectors("spark") {
-        let file = File::of_words(&Vec::from_iter(case.list("words").iter().map(|word| word.as_str().unwrap())));
+        let file = File::of_words(&Vec::from_iter(
+            case.list("words").iter().map(|word| word.as_str().unwrap()),
+        ));
         let operation = match case.text("job") {
             "count" => Operation::Count,
             "combine" => Operation::CombinedCount,
             "join" => Operation::ShuffleJoin,
             _ => Operation::BroadcastJoin,
         };
-        let [splits, reducers, salts] = ["splits", "reducers", "salts"].map(|name| case.usize(name));
+        let [splits, reducers, salts] =
+            ["splits", "reducers", "salts"].map(|name| case.usize(name));
         let plan = Plan::new(&file, Query { operation, splits, reducers, salts, table_rows: 0 });
         assert_eq!(sorted(&rows(&plan, &file)), sorted(case.list("rows")), "{case}");
         assert_eq!(plan.shuffled(), case.usize("shuffled"), "{case}");
         compared += case.list("rows").len();
     }
     runs::agrees(
-        "result rows: Spark 4.0 in local mode, for counts, combiners, salted keys and both joins, with each row’s splits and partition and each shuffle’s size; no times or faults",
+        "result rows: Spark 4.0 in local mode, for counts, combiners, salted keys and both joins, \
+         with each row’s splits and partition and each shuffle’s size; no times or faults",
         compared,
     );
 }

@@ -10,7 +10,12 @@ use sim::random::stream;
 use std::rc::Rc;
 
 fn run(settings: &Settings, seed: u64, faults: &[Fault]) -> Run {
-    let file = File::of_orders(settings.records, settings.keys, settings.hot.0 as usize, &mut stream(seed, "file"));
+    let file = File::of_orders(
+        settings.records,
+        settings.keys,
+        settings.hot.0 as usize,
+        &mut stream(seed, "file"),
+    );
     Run::new(settings, seed, Rc::new(file), faults)
 }
 
@@ -18,28 +23,48 @@ fn run(settings: &Settings, seed: u64, faults: &[Fault]) -> Run {
 fn times_follow_theory() {
     let mut jobs = 0;
     for workers in 1..=30 {
-        let equal =
-            Settings { workers, job: Job::Convert, records: 6 * workers, launch: Millis(250), ..Settings::new() };
+        let equal = Settings {
+            workers,
+            job: Job::Convert,
+            records: 6 * workers,
+            launch: Millis(250),
+            ..Settings::new()
+        };
         assert_eq!(run(&equal, 0, &[]).end, 6 * SECOND + workers as u64 * SECOND / 4);
         jobs += 1;
         for reducers in [1, 7, 40] {
-            let run = run(&Settings { workers, reducers, records: 300, keys: 90, ..Settings::new() }, 0, &[]);
+            let run = run(
+                &Settings { workers, reducers, records: 300, keys: 90, ..Settings::new() },
+                0,
+                &[],
+            );
             let reducing = run.end - 300u64.div_ceil(workers as u64) * SECOND;
-            let [all, longest] = [300, run.plan.largest_partition() as u64].map(|records| records * 3 * SECOND / 2);
+            let [all, longest] =
+                [300, run.plan.largest_partition() as u64].map(|records| records * 3 * SECOND / 2);
             let workers = workers as u64;
-            assert!((longest.max(all / workers)..=(all - longest) / workers + longest).contains(&reducing));
+            assert!(
+                (longest.max(all / workers)..=(all - longest) / workers + longest)
+                    .contains(&reducing)
+            );
             jobs += 1;
         }
     }
     runs::agrees(
-        "job times: serial plus parallel time for equal tasks, and Graham’s bounds for unequal ones (theory)",
+        "job times: serial plus parallel time for equal tasks, and Graham’s bounds for unequal \
+         ones (theory)",
         jobs,
     );
 }
 
 #[test]
 fn a_job_is_slow_if_any_task_is() {
-    let settings = Settings { workers: 20, records: 20, job: Job::Convert, stragglers: Percent(5), ..Settings::new() };
+    let settings = Settings {
+        workers: 20,
+        records: 20,
+        job: Job::Convert,
+        stragglers: Percent(5),
+        ..Settings::new()
+    };
     let slow = (0..1_000).filter(|seed| run(&settings, *seed, &[]).end > SECOND).count();
     // 1 − 0.95²⁰ is 64.2%, and three standard deviations are 4.5%.
     assert!((597..=687).contains(&slow), "{slow}");
@@ -70,18 +95,20 @@ fn faults_change_neither_the_result_nor_the_past() {
         faults.sort_by_key(|fault| fault.at);
         let (before, after) = (run(&settings, seed, &faults[..3]), run(&settings, seed, &faults));
         assert_eq!(after.counted(after.end), settings.records, "seed {seed}");
-        let merged = after.count_attempts(after.end, &|it| it.task.stage == Stage::Merge && it.outcome == State::Done);
+        let merged = after.count_attempts(after.end, &|it| {
+            it.task.stage == Stage::Merge && it.outcome == State::Done
+        });
         assert_eq!(merged, after.plan.merges.len(), "seed {seed}");
         let at = faults[3].at;
         for (one, other) in before.begun(at).iter().zip(&after.attempts) {
-            assert_eq!((one.task, one.worker, one.work_done(at)), (other.task, other.worker, other.work_done(at)));
+            assert_eq!(
+                (one.task, one.worker, one.work_done(at)),
+                (other.task, other.worker, other.work_done(at))
+            );
         }
-        assert!(
-            after
-                .attempts
-                .iter()
-                .all(|it| after.crashes(it.end).all(|crash| crash.worker != it.worker || crash.at == it.end))
-        );
+        assert!(after.attempts.iter().all(|it| {
+            after.crashes(it.end).all(|crash| crash.worker != it.worker || crash.at == it.end)
+        }));
     }
 }
 

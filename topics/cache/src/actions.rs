@@ -25,11 +25,14 @@ const MAX_SLOWDOWN: u32 = 10;
 const OFFERED_KEYS: KeyId = 24;
 
 impl Actions for World {
-    /// Advances the simulation to time `at`, performs the action, and processes its immediate effects.
+    /// Advances the simulation to time `at`, performs the action, and processes its immediate
+    /// effects.
     fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
         self.advance(at);
         if self.settings().is_steady {
-            return Err("the steady state has no single requests; turn it off to act in a run".into());
+            return Err(
+                "the steady state has no single requests; turn it off to act in a run".into()
+            );
         }
         let first_request = self.requests.len() as RequestId;
         self.act_now(at, action)?;
@@ -39,7 +42,8 @@ impl Actions for World {
         Ok(())
     }
 
-    /// A request waits for the user's previous one, so that it meets what that one has loaded or written.
+    /// A request waits for the user's previous one, so that it meets what that one has loaded or
+    /// written.
     fn ready_at(&self, now: Micros, action: &Action) -> Micros {
         let is_request = matches!(action, Action::Read(..) | Action::Write(..) | Action::Burst(..));
         let previous = self.shown_action().filter(|it| is_request && it.requests.len() == 1);
@@ -64,16 +68,30 @@ impl Actions for World {
         if self.settings().is_steady {
             return out;
         }
-        // The offered actions use the key of the reader's latest request, else the most popular key.
-        let at = self.own_request().and_then(|id| self.request(id)).map_or(0, |request| request.key) + 1;
+        // The offered actions use the key of the reader's latest request, else the most popular
+        // key.
+        let at =
+            self.own_request().and_then(|id| self.request(id)).map_or(0, |request| request.key) + 1;
         let written = if at <= self.setup.keys { at } else { 1 };
         for number in 1..=self.clients.len() as u32 {
             let subject = Some(client(number as ClientId - 1));
-            out.push(offer(self.read_label(number, at), Action::Read(number, at), subject, Some('r')));
-            out.push(offer(self.write_label(number, written), Action::Write(number, written), subject, Some('w')));
-            let paused = self.clients.get(number as usize - 1).and_then(|client| client.paused).is_some();
+            out.push(offer(
+                self.read_label(number, at),
+                Action::Read(number, at),
+                subject,
+                Some('r'),
+            ));
+            out.push(offer(
+                self.write_label(number, written),
+                Action::Write(number, written),
+                subject,
+                Some('w'),
+            ));
+            let paused =
+                self.clients.get(number as usize - 1).and_then(|client| client.paused).is_some();
             if !paused {
-                let label = format!("{} pauses for 60 ms", self.naming.client(number as ClientId - 1));
+                let label =
+                    format!("{} pauses for 60 ms", self.naming.client(number as ClientId - 1));
                 out.push(offer(label, Action::Pause(number, 60), subject, Some('h')));
             }
         }
@@ -81,9 +99,19 @@ impl Actions for World {
             let (number, subject) = (u32::from(id) + 1, Some(node(id)));
             let name = self.naming.cache_head(id);
             match self.node(id).is_some_and(|node| node.up) {
-                true => out.push(offer(format!("{name} crashes"), Action::Crash(number), subject, Some('c'))),
+                true => out.push(offer(
+                    format!("{name} crashes"),
+                    Action::Crash(number),
+                    subject,
+                    Some('c'),
+                )),
                 false => {
-                    out.push(offer(format!("{name} comes back"), Action::Restart(number), subject, Some('s')));
+                    out.push(offer(
+                        format!("{name} comes back"),
+                        Action::Restart(number),
+                        subject,
+                        Some('s'),
+                    ));
                 }
             }
             if self.settings().sends_deletes() && !self.loses_next_delete {
@@ -92,7 +120,12 @@ impl Actions for World {
         }
         for id in self.followed_keys() {
             let (number, subject) = (id + 1, Some(key(id)));
-            out.push(offer(self.read_label(1, number), Action::Read(1, number), subject, Some('r')));
+            out.push(offer(
+                self.read_label(1, number),
+                Action::Read(1, number),
+                subject,
+                Some('r'),
+            ));
             let second = self.clients.len().min(2) as u32;
             if !self.absent(id) {
                 let label = self.write_label(second, number);
@@ -137,7 +170,9 @@ impl Actions for World {
         }
         self.add_general_offers(&mut out, at, written);
         if self.settings().compares_writes {
-            out.retain(|button| button.subject.is_none() && strategies::would_show(self, &button.act));
+            out.retain(|button| {
+                button.subject.is_none() && strategies::would_show(self, &button.act)
+            });
         }
         out
     }
@@ -147,19 +182,29 @@ impl World {
     /// The label of `read(client, key)`. Both count from 1.
     fn read_label(&self, client: u32, key: u32) -> String {
         let verb = if self.naming.is_plain { "reads" } else { "asks for" };
-        format!("{} {verb} {}", self.naming.client(client as ClientId - 1), self.naming.key(key - 1))
+        format!(
+            "{} {verb} {}",
+            self.naming.client(client as ClientId - 1),
+            self.naming.key(key - 1)
+        )
     }
 
     /// The label of `write(client, key)`. Both count from 1.
     fn write_label(&self, client: u32, key: u32) -> String {
         let who = self.naming.client(client as ClientId - 1);
         let what = self.naming.key(key - 1);
-        if self.naming.is_plain { format!("{who} writes {what}") } else { format!("{who} raises {what}’s price") }
+        if self.naming.is_plain {
+            format!("{who} writes {what}")
+        } else {
+            format!("{who} raises {what}’s price")
+        }
     }
 
     /// Adds the actions that are available regardless of which entity the user is following.
     fn add_general_offers(&self, out: &mut Vec<ActionButton<Action>>, at: u32, written: u32) {
-        let mut add = |label: String, act, key| out.push(ActionButton { label, act, subject: None, key: Some(key) });
+        let mut add = |label: String, act, key| {
+            out.push(ActionButton { label, act, subject: None, key: Some(key) })
+        };
         let second = self.clients.len().min(2) as u32;
         add(self.read_label(1, at), Action::Read(1, at), 'r');
         add(self.write_label(second, written), Action::Write(second, written), 'w');
@@ -167,8 +212,16 @@ impl World {
         for id in 0..self.nodes.len() as NodeId {
             if self.nodes.len() < 2 {
                 match self.node(id).is_some_and(|node| node.up) {
-                    true => add(format!("{} crashes", self.naming.cache_head(id)), Action::Crash(1), 'c'),
-                    false => add(format!("{} comes back", self.naming.cache_head(id)), Action::Restart(1), 's'),
+                    true => add(
+                        format!("{} crashes", self.naming.cache_head(id)),
+                        Action::Crash(1),
+                        'c',
+                    ),
+                    false => add(
+                        format!("{} comes back", self.naming.cache_head(id)),
+                        Action::Restart(1),
+                        's',
+                    ),
                 }
             }
         }
@@ -180,11 +233,12 @@ impl World {
         }
     }
 
-    /// The keys that the UI offers per-key actions for: the most popular keys, and the key that the user last
-    /// requested.
+    /// The keys that the UI offers per-key actions for: the most popular keys, and the key that the
+    /// user last requested.
     pub(super) fn followed_keys(&self) -> Vec<KeyId> {
         let mut keys: Vec<KeyId> = (0..self.setup.keys.min(OFFERED_KEYS)).collect();
-        if let Some(last) = self.own_request().and_then(|id| self.request(id)).map(|request| request.key)
+        if let Some(last) =
+            self.own_request().and_then(|id| self.request(id)).map(|request| request.key)
             && !keys.contains(&last)
         {
             keys.push(last);
@@ -209,15 +263,18 @@ impl Protocol {
         }
     }
 
-    /// Converts a 1-based key number to a `KeyId`. Keys that are absent from the database are valid for reads, but not
-    /// if `written` is set.
+    /// Converts a 1-based key number to a `KeyId`. Keys that are absent from the database are valid
+    /// for reads, but not if `written` is set.
     fn key_numbered(&self, number: u32, written: bool) -> Result<KeyId, String> {
         let keys = if written { self.setup.keys } else { self.all_keys() };
         match number.checked_sub(1).filter(|id| *id < keys) {
             Some(id) => Ok(id),
-            None if written => Err(format!("there is no key {number}: the keys are numbered 1 to {keys}")),
+            None if written => {
+                Err(format!("there is no key {number}: the keys are numbered 1 to {keys}"))
+            }
             None => Err(format!(
-                "there is no key {number}: choose one from 1 to {keys}. Keys above {} simulate reads of missing rows",
+                "there is no key {number}: choose one from 1 to {keys}. Keys above {} simulate \
+                 reads of missing rows",
                 self.setup.keys
             )),
         }
@@ -251,7 +308,10 @@ impl Protocol {
             Action::Crash(number) => {
                 let id = self.node_of(number)?;
                 if !self.node(id).is_some_and(|node| node.up) {
-                    return Err(format!("{} cannot crash, because it is down already", self.naming.cache(id)));
+                    return Err(format!(
+                        "{} cannot crash, because it is down already",
+                        self.naming.cache(id)
+                    ));
                 }
                 self.crash(at, id);
             }
@@ -282,7 +342,9 @@ impl Protocol {
             Action::LoseDelete => self.lose_next_delete(at)?,
             Action::Shift => {
                 if self.settings().key_pattern != KeyPattern::HotSpot {
-                    return Err("only the workload “Hot spot that shifts” (work=hotspot) has a hot spot".into());
+                    return Err("only the workload “Hot spot that shifts” (work=hotspot) has a \
+                                hot spot"
+                        .into());
                 }
                 self.shift(at);
             }
@@ -296,7 +358,8 @@ impl Protocol {
             return Err(format!("a burst must have from 1 to {MAX_BURST} reads"));
         }
         let each = n.div_ceil(self.clients.len().max(1) as u32);
-        (0..self.clients.len()).try_for_each(|id| self.check_open_requests(id as ClientId, each))?;
+        (0..self.clients.len())
+            .try_for_each(|id| self.check_open_requests(id as ClientId, each))?;
         self.report_burst(at, n, which, true);
         self.burst(at, n, which, false);
         Ok(())
@@ -306,9 +369,11 @@ impl Protocol {
         if self.nodes.is_empty() {
             return Err("there is no cache in this run".into());
         }
-        let gone: u32 = (0..self.nodes.len()).map(|id| self.empty(at, id as NodeId, EntryState::Emptied)).sum();
+        let gone: u32 =
+            (0..self.nodes.len()).map(|id| self.empty(at, id as NodeId, EntryState::Emptied)).sum();
         let dirty = if self.dirty() > 0 { " Dirty values wait in the flush buffer." } else { "" };
-        let gone = if gone == 1 { "1 entry was".to_string() } else { format!("{gone} entries were") };
+        let gone =
+            if gone == 1 { "1 entry was".to_string() } else { format!("{gone} entries were") };
         let text = format!("{gone} deleted, so every key has to be loaded again.{dirty}");
         self.log_event(at, "The cache was emptied".into(), text, Tone::Warn, None);
         Ok(())
@@ -330,7 +395,13 @@ impl Protocol {
             }
         }
         let text = format!("You let the entry expire, {}.", self.after_expiry(which));
-        self.log_event(at, format!("{} expires", self.naming.key_head(which)), text, Tone::Plain, Some(key(which)));
+        self.log_event(
+            at,
+            format!("{} expires", self.naming.key_head(which)),
+            text,
+            Tone::Plain,
+            Some(key(which)),
+        );
         Ok(())
     }
 
@@ -350,7 +421,11 @@ impl Protocol {
             return Err(format!("a pause must last from 1 to {MAX_PAUSE_MS} ms"));
         }
         let lasts = Micros::from(lasts) * MS;
-        let left = self.clients.get(usize::from(who)).and_then(|client| client.paused).map_or(0, |it| it.1);
+        let left = self
+            .clients
+            .get(usize::from(who))
+            .and_then(|client| client.paused)
+            .map_or(0, |it| it.1);
         if left.saturating_sub(at) + lasts > MAX_PAUSE_LEFT {
             return Err(format!(
                 "{} is already paused, and pauses can last for {} ms in all",
@@ -360,11 +435,17 @@ impl Protocol {
         }
         self.pause(at, who, lasts);
         let text = format!(
-            "The server does nothing for {} ms, as in a garbage collection. Messages to it wait, and it does not notice that \
-                     time passes.",
+            "The server does nothing for {} ms, as in a garbage collection. Messages to it wait, \
+             and it does not notice that time passes.",
             lasts / MS
         );
-        self.log_event(at, format!("{} is paused", self.naming.client(who)), text, Tone::Warn, Some(client(who)));
+        self.log_event(
+            at,
+            format!("{} is paused", self.naming.client(who)),
+            text,
+            Tone::Warn,
+            Some(client(who)),
+        );
         Ok(())
     }
 
@@ -378,7 +459,10 @@ impl Protocol {
         let bytes = self.settings().capacity_unit == CapacityUnit::Kilobytes;
         let room = u64::from(capacity) * if bytes { 1_000 } else { 1 };
         let what = if bytes { "kB" } else { "entries" };
-        let text = format!("Each cache node has room for {} {what} from now on.", grouped(i64::from(capacity)));
+        let text = format!(
+            "Each cache node has room for {} {what} from now on.",
+            grouped(i64::from(capacity))
+        );
         self.log_event(at, "The cache is resized".into(), text, Tone::Plain, None);
         self.resize(at, room);
         Ok(())
@@ -386,7 +470,9 @@ impl Protocol {
 
     fn slow_down(&mut self, at: Micros, factor: u32) -> Result<(), String> {
         if !(1..=MAX_SLOWDOWN).contains(&factor) {
-            return Err(format!("the slowdown of the database must be a factor from 1 to {MAX_SLOWDOWN}"));
+            return Err(format!(
+                "the slowdown of the database must be a factor from 1 to {MAX_SLOWDOWN}"
+            ));
         }
         if self.db.slow == factor {
             return Err("the database already has this speed".into());

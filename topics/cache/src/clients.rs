@@ -14,8 +14,8 @@ pub const MAX_OPEN_REQUESTS: u32 = 1_000;
 pub const MAX_TRIES: u8 = 20;
 
 impl Protocol {
-    /// Creates a message. The caller and `Protocol::send` add the version, request, lease and times, if this kind of
-    /// message has them.
+    /// Creates a message. The caller and `Protocol::send` add the version, request, lease and
+    /// times, if this kind of message has them.
     pub(super) fn message_of(kind: MessageKind, from: Place, to: Place, key: KeyId) -> Message {
         Message {
             id: 0,
@@ -36,8 +36,11 @@ impl Protocol {
     /// Sends a client's message about one of its requests.
     fn ask(&mut self, at: Micros, id: RequestId, kind: MessageKind, to: Place) {
         let Some(request) = self.known_request(id) else { return };
-        let (client, key, version, token) = (request.client, request.key, request.version, request.token);
-        let took = request.asked.map_or(0, |asked| at.saturating_sub(asked)).min(Micros::from(u32::MAX)) as u32;
+        let (client, key, version, token) =
+            (request.client, request.key, request.version, request.token);
+        let took =
+            request.asked.map_or(0, |asked| at.saturating_sub(asked)).min(Micros::from(u32::MAX))
+                as u32;
         let token = if kind == MessageKind::Set { token } else { 0 };
         let message = Protocol::message_of(kind, Place::Client(client), to, key);
         self.send(at, Message { version, request: Some(id), token, took, ..message });
@@ -50,7 +53,14 @@ impl Protocol {
     }
 
     /// Makes a new request of a client. It begins at once, unless the client is paused.
-    pub(super) fn invoke(&mut self, at: Micros, client: ClientId, kind: OpKind, key: KeyId, own: bool) {
+    pub(super) fn invoke(
+        &mut self,
+        at: Micros,
+        client: ClientId,
+        kind: OpKind,
+        key: KeyId,
+        own: bool,
+    ) {
         let id = self.requests.len() as RequestId;
         let freshness = self.freshness_at_start(client, key);
         let Some(it) = self.client_mut(client) else { return };
@@ -106,13 +116,17 @@ impl Protocol {
             }
             (OpKind::Read, None) => self.read_directly(at, id),
             (OpKind::Write, Some(home))
-                if matches!(self.settings().write_strategy(), WriteStrategy::Through | WriteStrategy::Back) =>
+                if matches!(
+                    self.settings().write_strategy(),
+                    WriteStrategy::Through | WriteStrategy::Back
+                ) =>
             {
                 self.set_phase(id, Phase::Cache);
                 self.ask(at, id, MessageKind::Put, Place::Node(home));
             }
             (OpKind::Write, Some(home))
-                if self.settings().write == WriteStrategy::DeleteFirst && !self.loses_delete(at, key, Some(id)) =>
+                if self.settings().write == WriteStrategy::DeleteFirst
+                    && !self.loses_delete(at, key, Some(id)) =>
             {
                 self.set_phase(id, Phase::Cache);
                 self.ask(at, id, MessageKind::Delete, Place::Node(home));
@@ -160,7 +174,9 @@ impl Protocol {
     /// Handles a message that has arrived at a client.
     pub(super) fn client_gets(&mut self, at: Micros, client: ClientId, message: &Rc<Message>) {
         use MessageKind as Kind;
-        let Some(id) = message.request else { return impossible!("a client gets only answers to requests") };
+        let Some(id) = message.request else {
+            return impossible!("a client gets only answers to requests");
+        };
         let Some(request) = self.known_request(id).filter(|request| request.open()).cloned() else {
             return impossible!("a request gets no answer after its end");
         };
@@ -176,12 +192,12 @@ impl Protocol {
             (Kind::Row, _) => self.loaded(at, &request, Ok(message.version)),
             (Kind::Refused, OpKind::Read) => self.read_directly(at, id),
             (Kind::Refused, OpKind::Write) => match (request.phase, message.token) {
-                // The database has already committed this write, and a cache node that is down has no entry to update.
-                // So the write is done.
+                // The database has already committed this write, and a cache node that is down has
+                // no entry to update. So the write is done.
                 (Phase::UpdatingEntry, _) => self.finish(at, id, request.version),
                 (_, 0) => self.write_directly(at, id),
-                // The cache node crashed while it was handling the write. The write may or may not have happened, so
-                // the client gets an error.
+                // The cache node crashed while it was handling the write. The write may or may not
+                // have happened, so the client gets an error.
                 _ => self.fail(at, id, Kind::Refused),
             },
             (Kind::Down | Kind::Overloaded, OpKind::Read) if request.asked.is_some() => {
@@ -196,8 +212,8 @@ impl Protocol {
         }
     }
 
-    /// Cache-aside: after a miss, the client loads the key. With single flight, it joins its own pending load of that
-    /// key, if any.
+    /// Cache-aside: after a miss, the client loads the key. With single flight, it joins its own
+    /// pending load of that key, if any.
     fn load(&mut self, at: Micros, client: ClientId, id: RequestId) {
         let Some(key) = self.known_request(id).map(|request| request.key) else { return };
         if self.settings().loads == Loads::SingleFlight
@@ -225,7 +241,8 @@ impl Protocol {
 
     /// Another client has the lease, so this client will ask the cache again later.
     fn retry_later(&mut self, at: Micros, id: RequestId) {
-        let pause = (self.settings().operation_time.micros() / 4).max(self.settings().to_cache() * 2);
+        let pause =
+            (self.settings().operation_time.micros() / 4).max(self.settings().to_cache() * 2);
         let Some(request) = self.request_mut(id) else { return };
         request.tries += 1;
         let (tries, client) = (request.tries, request.client);
@@ -276,13 +293,20 @@ impl Protocol {
         }
     }
 
-    /// Decides whether a delete is lost. `writer` is the request that sends it to its own cache, if any.
-    pub(super) fn loses_delete(&mut self, at: Micros, key: KeyId, writer: Option<RequestId>) -> bool {
+    /// Decides whether a delete is lost. `writer` is the request that sends it to its own cache, if
+    /// any.
+    pub(super) fn loses_delete(
+        &mut self,
+        at: Micros,
+        key: KeyId,
+        writer: Option<RequestId>,
+    ) -> bool {
         if writer.is_some() && self.settings().is_local() {
             return false;
         }
         let is_chosen = std::mem::take(&mut self.loses_next_delete);
-        let is_lost = self.random.deletes.below(MILLION) < self.settings().lost_deletes || is_chosen;
+        let is_lost =
+            self.random.deletes.below(MILLION) < self.settings().lost_deletes || is_chosen;
         if is_lost {
             self.observer.count(Count::LostDelete);
             self.report_lost_delete(at, key, writer);
@@ -290,7 +314,8 @@ impl Protocol {
         is_lost
     }
 
-    /// After the database has committed a client's write, the client deletes or sets the cache's entry.
+    /// After the database has committed a client's write, the client deletes or sets the cache's
+    /// entry.
     fn committed(&mut self, at: Micros, id: RequestId, version: Version) {
         let Some(request) = self.request_mut(id) else { return };
         request.version = version;
@@ -358,7 +383,8 @@ impl Protocol {
         self.queue.schedule(until, Due::Wake(client));
     }
 
-    /// Resumes a client, unless its pause has been extended, and processes its queued messages and requests.
+    /// Resumes a client, unless its pause has been extended, and processes its queued messages and
+    /// requests.
     pub(super) fn wake(&mut self, at: Micros, client: ClientId) {
         let Some(it) = self.client_mut(client) else { return };
         if it.paused.is_none_or(|(_, until)| until > at) {

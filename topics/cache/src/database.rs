@@ -1,4 +1,5 @@
-//! The simulated database: its slots (one per concurrent operation), its wait queue, and its committed values.
+//! The simulated database: its slots (one per concurrent operation), its wait queue, and its
+//! committed values.
 
 use crate::observer::Count;
 use crate::protocol::{Due, Protocol};
@@ -87,7 +88,9 @@ impl Protocol {
                 self.db_answers(at, message, MessageKind::Row, version);
             }
             MessageKind::Write => {
-                let Some(version) = self.issue_version(at, key) else { return impossible!("a written key has a row") };
+                let Some(version) = self.issue_version(at, key) else {
+                    return impossible!("a written key has a row");
+                };
                 self.commit(at, key, version);
                 self.report_committed(at, message, version);
                 self.db_answers(at, message, MessageKind::Committed, version);
@@ -108,7 +111,8 @@ impl Protocol {
         }
     }
 
-    /// The version that a database read returns: the latest one committed at least the replica lag ago.
+    /// The version that a database read returns: the latest one committed at least the replica lag
+    /// ago.
     fn read_row(&self, at: Micros, key: KeyId) -> Version {
         let lag = self.settings().replica_lag.micros();
         if lag == 0 {

@@ -11,20 +11,23 @@ use sim::Micros;
 /// The result of looking up a key.
 pub(super) enum LookupResult {
     Hit(Version),
-    /// The cache node has an entry for the key, but early refresh has chosen this read to load the value again.
+    /// The cache node has an entry for the key, but early refresh has chosen this read to load the
+    /// value again.
     Early,
     /// The cache node has no entry for the key.
     Nothing,
 }
 
 impl Protocol {
-    /// Looks up a key for a read. The eviction policy counts the request whether or not it is a hit.
+    /// Looks up a key for a read. The eviction policy counts the request whether or not it is a
+    /// hit.
     pub(super) fn look_up(&mut self, at: Micros, id: NodeId, key: KeyId) -> LookupResult {
         let loading = self.settings().loads != Loads::Each && self.is_loading(at, id, key);
         let beta = self.settings().early_refresh_beta.fraction();
         let Some(node) = self.node_mut(id) else { return LookupResult::Nothing };
         node.cache.hit(key);
-        let Some(entry) = node.entries.get_mut(key as usize).and_then(|entry| entry.as_mut()) else {
+        let Some(entry) = node.entries.get_mut(key as usize).and_then(|entry| entry.as_mut())
+        else {
             // If a key has no entry, the flush buffer may still have its value.
             return match node.dirty(key).map(|dirty| dirty.version) {
                 Some(version) => {
@@ -40,8 +43,8 @@ impl Protocol {
         entry.usage.count_hit(at);
         let (version, expires, took) = (entry.version, entry.expires, f64::from(entry.took));
         if let Some(expires) = expires.filter(|_| beta > 0.0 && !loading) {
-            // XFetch: the value is loaded again early if now − δ · β · ln(u) ≥ expiry. δ is how long its last load
-            // took, β is a setting, and u is a random number from 0 to 1.
+            // XFetch: the value is loaded again early if now − δ · β · ln(u) ≥ expiry. δ is how
+            // long its last load took, β is a setting, and u is a random number from 0 to 1.
             let gap = -libm::log(self.random.early.unit()) * took * beta;
             if at as f64 + gap >= expires as f64 {
                 return LookupResult::Early;
@@ -61,20 +64,27 @@ impl Protocol {
         })
     }
 
-    /// Refresh-ahead: whether the entry should be loaded again, because little of its time to live is left.
+    /// Refresh-ahead: whether the entry should be loaded again, because little of its time to live
+    /// is left.
     pub(super) fn needs_refresh(&self, at: Micros, id: NodeId, key: KeyId) -> bool {
         let settings = self.settings();
-        let Some(ttl) = settings.time_to_live().filter(|_| settings.read == ReadStrategy::RefreshAhead) else {
+        let Some(ttl) =
+            settings.time_to_live().filter(|_| settings.read == ReadStrategy::RefreshAhead)
+        else {
             return false;
         };
         let Some(node) = self.node(id) else { return false };
-        let left = node.entry(key).and_then(|entry| entry.expires).map(|expires| expires.saturating_sub(at));
+        let left = node
+            .entry(key)
+            .and_then(|entry| entry.expires)
+            .map(|expires| expires.saturating_sub(at));
         let threshold = ttl * settings.refresh_threshold.0 / 100;
-        left.is_some_and(|left| left < threshold) && !node.loads.iter().any(|load| load.key == key && !load.void)
+        left.is_some_and(|left| left < threshold)
+            && !node.loads.iter().any(|load| load.key == key && !load.void)
     }
 
-    /// Stores a value, and evicts entries to make room for it. Returns `false` if the eviction policy did not admit the
-    /// value.
+    /// Stores a value, and evicts entries to make room for it. Returns `false` if the eviction
+    /// policy did not admit the value.
     pub(super) fn store(
         &mut self,
         at: Micros,
@@ -126,7 +136,8 @@ impl Protocol {
         ((ttl as f64 * factor) as Micros).max(1)
     }
 
-    /// Stores an entry in place of an older one, if there is one. The eviction policy has already made room for it.
+    /// Stores an entry in place of an older one, if there is one. The eviction policy has already
+    /// made room for it.
     pub(super) fn put_entry(&mut self, at: Micros, id: NodeId, key: KeyId, entry: Entry) {
         let Some(node) = self.node_mut(id) else { return };
         let Some(slot) = node.entries.get_mut(key as usize) else {
@@ -168,7 +179,13 @@ impl Protocol {
     }
 
     /// Removes an entry for any reason other than eviction. Returns `false` if there was no entry.
-    pub(super) fn drop_entry(&mut self, at: Micros, id: NodeId, key: KeyId, what: EntryState) -> bool {
+    pub(super) fn drop_entry(
+        &mut self,
+        at: Micros,
+        id: NodeId,
+        key: KeyId,
+        what: EntryState,
+    ) -> bool {
         if self.take_entry(at, id, key).is_none() {
             return false;
         }
@@ -194,8 +211,8 @@ impl Protocol {
         }
     }
 
-    /// If leases are enabled, revokes the leases on a key that was just written, so that in-flight loads cannot store
-    /// an old value.
+    /// If leases are enabled, revokes the leases on a key that was just written, so that in-flight
+    /// loads cannot store an old value.
     pub(super) fn void_loads(&mut self, id: NodeId, key: KeyId) {
         if self.settings().loads != Loads::Lease {
             return;
@@ -223,12 +240,15 @@ impl Protocol {
         self.uncount_loads(key, voided);
     }
 
-    /// Removes all entries of a node, and returns their number. Dirty values stay in the flush buffer.
+    /// Removes all entries of a node, and returns their number. Dirty values stay in the flush
+    /// buffer.
     pub(super) fn empty(&mut self, at: Micros, id: NodeId, what: EntryState) -> u32 {
         let held: Vec<KeyId> = match self.node(id) {
-            Some(node) if node.held > 0 => {
-                (0..).zip(node.entries.iter()).filter(|(_, entry)| entry.is_some()).map(|(key, _)| key).collect()
-            }
+            Some(node) if node.held > 0 => (0..)
+                .zip(node.entries.iter())
+                .filter(|(_, entry)| entry.is_some())
+                .map(|(key, _)| key)
+                .collect(),
             _ => Vec::new(),
         };
         held.iter().filter(|key| self.drop_entry(at, id, **key, what)).count() as u32

@@ -1,4 +1,5 @@
-//! An author's names for keys. Each has one short form, a literal piece of it: `48213` for `merchant:48213`.
+//! An author's names for keys. Each has one short form, a literal piece of it: `48213` for
+//! `merchant:48213`.
 
 use crate::types::KeyId;
 use explainer::Names;
@@ -36,7 +37,11 @@ impl KeyNames {
     }
 
     fn own(&self, key: KeyId) -> Option<String> {
-        if self.is_listed(key) || self.next.is_some() { self.names.get(KEYS, key as usize) } else { None }
+        if self.is_listed(key) || self.next.is_some() {
+            self.names.get(KEYS, key as usize)
+        } else {
+            None
+        }
     }
 
     pub fn whole(&self, key: KeyId) -> String {
@@ -49,12 +54,19 @@ impl KeyNames {
         all.enumerate().filter(move |(index, _)| *index != key as usize).map(|(_, name)| name)
     }
 
-    /// A piece that no other name has. A field between colons or slashes comes before other words, the last one first.
+    /// A piece that no other name has. A field between colons or slashes comes before other words,
+    /// the last one first.
     pub fn short(&self, key: KeyId) -> String {
         let Some(name) = self.own(key) else { return plain_key(key) };
-        let endings = name.match_indices(is_separator).filter_map(|(at, sign)| name.get(at + sign.len()..));
-        let pieces = name.rsplit([':', '/']).chain([name.as_str()]).chain(endings).chain(name.rsplit(is_separator));
-        let unique = pieces.filter(|piece| !piece.is_empty() && !self.others(key).any(|it| has_piece(it, piece)));
+        let endings =
+            name.match_indices(is_separator).filter_map(|(at, sign)| name.get(at + sign.len()..));
+        let pieces = name
+            .rsplit([':', '/'])
+            .chain([name.as_str()])
+            .chain(endings)
+            .chain(name.rsplit(is_separator));
+        let unique = pieces
+            .filter(|piece| !piece.is_empty() && !self.others(key).any(|it| has_piece(it, piece)));
         unique.min_by_key(|piece| note_length(piece).max(CARD_LETTERS)).unwrap_or(&name).into()
     }
 
@@ -69,7 +81,10 @@ impl KeyNames {
         forms.push(short.clone());
         for letters in CUTS {
             let start = String::from_iter(short.chars().take(letters));
-            if self.is_listed(key) && start != short && !self.others(key).any(|other| other.contains(&start)) {
+            if self.is_listed(key)
+                && start != short
+                && !self.others(key).any(|other| other.contains(&start))
+            {
                 forms.push(start + "…");
             }
         }
@@ -77,10 +92,13 @@ impl KeyNames {
     }
 }
 
-/// Whether `next` counts on from the last name, and the name before that, if any, begins in the same way.
+/// Whether `next` counts on from the last name, and the name before that, if any, begins in the
+/// same way.
 fn ends_in_pattern(listed: &[String], next: &str) -> bool {
     let Some((last, earlier)) = listed.split_last() else { return false };
-    let shared = String::from_iter(last.chars().zip(next.chars()).take_while(|(a, b)| a == b).map(|(a, _)| a));
+    let shared = String::from_iter(
+        last.chars().zip(next.chars()).take_while(|(a, b)| a == b).map(|(a, _)| a),
+    );
     let stem = shared.trim_end_matches(|letter: char| letter.is_ascii_digit());
     shared != *last && earlier.last().is_none_or(|name| name.starts_with(stem))
 }

@@ -1,4 +1,5 @@
-//! The user's latest action, which the picture follows to its result. It has no effect on the simulation.
+//! The user's latest action, which the picture follows to its result. It has no effect on the
+//! simulation.
 
 use crate::settings::Action;
 use crate::types::{Request, RequestId};
@@ -9,7 +10,8 @@ use std::ops::Range;
 
 /// How long a result stays in the picture before the workload's requests replace it.
 pub const READING_TIME: Micros = 40 * MS;
-/// The search for the moment of a result gives up after this many steps, so that a click stays quick.
+/// The search for the moment of a result gives up after this many steps, so that a click stays
+/// quick.
 const MOST_STEPS_AHEAD: usize = 5_000;
 
 #[derive(Clone)]
@@ -23,10 +25,13 @@ pub struct LatestAction {
 impl LatestAction {
     /// When the last of its requests ended. `None` while one is open.
     pub fn answered_at(&self, world: &World) -> Option<Micros> {
-        self.requests.clone().try_fold(self.at, |latest, id| Some(latest.max(world.request(id)?.ended?)))
+        self.requests
+            .clone()
+            .try_fold(self.at, |latest, id| Some(latest.max(world.request(id)?.ended?)))
     }
 
-    /// Simulates ahead to the moment at which its requests have ended, and the cache has stored what they loaded.
+    /// Simulates ahead to the moment at which its requests have ended, and the cache has stored
+    /// what they loaded.
     pub fn completes_at(&self, world: &World) -> Option<Micros> {
         let mut future = world.clone();
         for _ in 0..MOST_STEPS_AHEAD {

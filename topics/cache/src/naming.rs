@@ -1,4 +1,5 @@
-//! What readers see in place of the model's numbers: the shop's Ann, mug and $9, plain things, or an author's names.
+//! What readers see in place of the model's numbers: the shop's Ann, mug and $9, plain things, or
+//! an author's names.
 
 use crate::key_names::{KEYS, KeyNames, plain_key};
 use crate::settings::Settings;
@@ -32,14 +33,17 @@ impl OwnNames {
     }
 
     fn within(&self, index: usize, letters: usize) -> Option<String> {
-        Some(self.0.as_ref()?.within(index, letters)).filter(|form| !form.is_empty()).map(String::from)
+        Some(self.0.as_ref()?.within(index, letters))
+            .filter(|form| !form.is_empty())
+            .map(String::from)
     }
 
     pub fn label(&self, sketch: &Sketch, index: usize, room: f32) -> Option<Text> {
         Some(sketch.name_within(self.0.as_ref()?, index, room))
     }
 
-    /// A member's form at the first length at which the whole group fits into a width in small type.
+    /// A member's form at the first length at which the whole group fits into a width in small
+    /// type.
     pub fn small_form(&self, sketch: &Sketch, index: usize, room: f32) -> Option<String> {
         let levels = self.0.as_ref()?.levels();
         let fits = |form: &String| sketch.width_of(&Text::name(form).small()) <= room;
@@ -62,7 +66,8 @@ pub struct Naming {
 impl Naming {
     pub fn new(settings: &Settings, names: &Names) -> Naming {
         let is_plain = names.is_plain() || names.has(KEYS);
-        let client = |index| names.get(CLIENTS, index).or(is_plain.then(|| default_client(index, is_plain)));
+        let client =
+            |index| names.get(CLIENTS, index).or(is_plain.then(|| default_client(index, is_plain)));
         let own = |group, count| OwnNames::new(count, &|index| names.get(group, index));
         let caches = if settings.cached() { settings.nodes as usize } else { 0 };
         Naming {
@@ -86,7 +91,9 @@ impl Naming {
         };
         let key = |index| self.default_key(index as KeyId).trim_start_matches("the ").into();
         let mut groups = vec![
-            group(CLIENTS, "Clients", settings.clients, &|index| default_client(index, self.is_plain)),
+            group(CLIENTS, "Clients", settings.clients, &|index| {
+                default_client(index, self.is_plain)
+            }),
             group(CACHE, "Cache", self.caches, &|index| {
                 if self.is_local {
                     "local cache".into()
@@ -120,7 +127,9 @@ impl Naming {
     }
 
     pub fn client_within(&self, client: ClientId, letters: usize) -> String {
-        self.own_clients.within(client.into(), letters).unwrap_or_else(|| default_client(client.into(), self.is_plain))
+        self.own_clients
+            .within(client.into(), letters)
+            .unwrap_or_else(|| default_client(client.into(), self.is_plain))
     }
 
     /// “the cache”, “cache 2” among shards, or “Ann’s cache” if it is local.
@@ -138,9 +147,9 @@ impl Naming {
 
     /// A head begins a sentence. Our words get a capital there, and names keep their case.
     pub fn cache_head(&self, id: NodeId) -> String {
-        self.names
-            .get(CACHE, id.into())
-            .unwrap_or_else(|| if self.is_local { self.cache(id) } else { capitalised(&self.cache(id)) })
+        self.names.get(CACHE, id.into()).unwrap_or_else(|| {
+            if self.is_local { self.cache(id) } else { capitalised(&self.cache(id)) }
+        })
     }
 
     pub fn database(&self) -> String {
@@ -154,11 +163,17 @@ impl Naming {
     /// The name of a lane over time, for a column of this width.
     pub fn lane(&self, sketch: &Sketch, party: Place, room: f32) -> String {
         match party {
-            Place::Client(id) => {
-                self.own_clients.small_form(sketch, id.into(), room).unwrap_or_else(|| self.client(id))
+            Place::Client(id) => self
+                .own_clients
+                .small_form(sketch, id.into(), room)
+                .unwrap_or_else(|| self.client(id)),
+            Place::Node(id) => self
+                .own_caches
+                .small_form(sketch, id.into(), room)
+                .unwrap_or_else(|| "cache".into()),
+            Place::Db => {
+                self.own_database.small_form(sketch, 0, room).unwrap_or_else(|| "database".into())
             }
-            Place::Node(id) => self.own_caches.small_form(sketch, id.into(), room).unwrap_or_else(|| "cache".into()),
-            Place::Db => self.own_database.small_form(sketch, 0, room).unwrap_or_else(|| "database".into()),
         }
     }
 
@@ -184,7 +199,9 @@ impl Naming {
     pub fn brief_key(&self, key: KeyId) -> String {
         let name = self.key(key);
         match &self.own_keys {
-            Some(own) if note_length(&name) > NOTE_LETTERS => shortened(&own.short(key), NOTE_LETTERS),
+            Some(own) if note_length(&name) > NOTE_LETTERS => {
+                shortened(&own.short(key), NOTE_LETTERS)
+            }
             _ => name,
         }
     }

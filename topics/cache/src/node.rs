@@ -12,22 +12,39 @@ use std::rc::Rc;
 
 /// The lifetime of a lease, as a multiple of the time that one database load takes.
 const LEASE_LOADS: Micros = 10;
-/// A busy database gets at most this many flushes in the time of one operation. More retries would be refused, too, and
-/// take too long to compute.
+/// A busy database gets at most this many flushes in the time of one operation. More retries would
+/// be refused, too, and take too long to compute.
 const MOST_FLUSHES_PER_OPERATION: Micros = 500;
 
 impl Protocol {
     /// Sends a node's answer to a message.
-    fn answer(&mut self, at: Micros, to: &Message, kind: MessageKind, version: Version, token: u32) {
+    fn answer(
+        &mut self,
+        at: Micros,
+        to: &Message,
+        kind: MessageKind,
+        version: Version,
+        token: u32,
+    ) {
         let message = Protocol::message_of(kind, to.to, to.from, to.key);
         self.send(at, Message { version, token, request: to.request, ..message });
     }
 
     /// Answers a client's request that has waited at a cache node.
-    fn answer_client(&mut self, at: Micros, id: NodeId, request: RequestId, kind: MessageKind, version: Version) {
-        let Some((client, key)) = self.known_request(request).map(|it| (it.client, it.key)) else { return };
+    fn answer_client(
+        &mut self,
+        at: Micros,
+        id: NodeId,
+        request: RequestId,
+        kind: MessageKind,
+        version: Version,
+    ) {
+        let Some((client, key)) = self.known_request(request).map(|it| (it.client, it.key)) else {
+            return;
+        };
         let message = Protocol::message_of(kind, Place::Node(id), Place::Client(client), key);
-        // A token of 1 tells the client that the node was already handling the request when it crashed.
+        // A token of 1 tells the client that the node was already handling the request when it
+        // crashed.
         let token = u32::from(kind == MessageKind::Refused);
         self.send(at, Message { version, token, request: Some(request), ..message });
     }
@@ -46,24 +63,36 @@ impl Protocol {
                 self.answer(at, message, Kind::Deleted, 0, 0);
             }
             Kind::Invalidate => self.delete(at, id, message),
-            Kind::Put if self.settings().write_strategy() == WriteStrategy::Back => self.accept(at, id, message),
+            Kind::Put if self.settings().write_strategy() == WriteStrategy::Back => {
+                self.accept(at, id, message)
+            }
             Kind::Put => self.put(at, id, message),
             Kind::Row => self.load_answered(at, id, message),
             Kind::Committed => self.put_committed(at, id, message),
             Kind::Flushed => self.flushed(at, id, message),
-            Kind::Down | Kind::Overloaded if message.batch.is_some() => self.flush_failed(at, id, message),
-            Kind::Down | Kind::Overloaded if message.token != 0 => self.load_answered(at, id, message),
+            Kind::Down | Kind::Overloaded if message.batch.is_some() => {
+                self.flush_failed(at, id, message)
+            }
+            Kind::Down | Kind::Overloaded if message.token != 0 => {
+                self.load_answered(at, id, message)
+            }
             Kind::Down | Kind::Overloaded => self.put_failed(at, id, message),
             _ => impossible!("a cache node gets no other messages"),
         }
     }
 
-    /// Handles a message to a node that is down. If a client has sent it, the client learns that its connection was
-    /// refused.
+    /// Handles a message to a node that is down. If a client has sent it, the client learns that
+    /// its connection was refused.
     fn refuse(&mut self, at: Micros, message: &Message) {
         let is_after_miss = message.kind == MessageKind::Set
-            && message.request.and_then(|id| self.request(id)).is_some_and(|request| request.kind == OpKind::Read);
-        if matches!(message.from, Place::Client(_)) && !is_after_miss && message.kind != MessageKind::Invalidate {
+            && message
+                .request
+                .and_then(|id| self.request(id))
+                .is_some_and(|request| request.kind == OpKind::Read);
+        if matches!(message.from, Place::Client(_))
+            && !is_after_miss
+            && message.kind != MessageKind::Invalidate
+        {
             self.answer(at, message, MessageKind::Refused, 0, 0);
             self.report_refused(at, message);
         }
@@ -71,7 +100,9 @@ impl Protocol {
 
     /// Handles a read: answers with the value, or treats it as a miss.
     fn get(&mut self, at: Micros, id: NodeId, message: &Message) {
-        let Some(request) = message.request else { return impossible!("a read belongs to a request") };
+        let Some(request) = message.request else {
+            return impossible!("a read belongs to a request");
+        };
         let (key, tries) = (message.key, self.request(request).map_or(0, |it| it.tries));
         match self.look_up(at, id, key) {
             LookupResult::Hit(version) => {
@@ -94,7 +125,8 @@ impl Protocol {
         }
     }
 
-    /// After a miss, the cache loads the key itself (read-through), or tells the client to load it or to wait.
+    /// After a miss, the cache loads the key itself (read-through), or tells the client to load it
+    /// or to wait.
     fn missed(&mut self, at: Micros, id: NodeId, message: &Message, request: RequestId) {
         let key = message.key;
         if self.settings().cache_loads() {
@@ -136,8 +168,8 @@ impl Protocol {
         self.next_token
     }
 
-    /// The cache asks the database for a value. `leader` is the read that needs the value; `None`: the cache loads it
-    /// in the background.
+    /// The cache asks the database for a value. `leader` is the read that needs the value; `None`:
+    /// the cache loads it in the background.
     fn begin_load(&mut self, at: Micros, id: NodeId, key: KeyId, leader: Option<RequestId>) {
         let token = self.token();
         let Some(node) = self.node_mut(id) else { return };
@@ -150,12 +182,16 @@ impl Protocol {
     /// Handles the database's answer to a load, or its refusal.
     fn load_answered(&mut self, at: Micros, id: NodeId, message: &Message) {
         let Some(node) = self.node_mut(id) else { return };
-        // If the node has crashed since the load began, it no longer knows the load and ignores the answer.
-        let Some(place) = node.loads.iter().position(|load| load.token == message.token) else { return };
+        // If the node has crashed since the load began, it no longer knows the load and ignores the
+        // answer.
+        let Some(place) = node.loads.iter().position(|load| load.token == message.token) else {
+            return;
+        };
         let load = node.loads.remove(place);
         let key = load.key;
         // A value that was written to the cache during the load is newer than the loaded one.
-        let written = node.entry(key).is_some_and(|it| it.origin == Origin::Write && it.since >= load.began);
+        let written =
+            node.entry(key).is_some_and(|it| it.origin == Origin::Write && it.since >= load.began);
         let written = written || node.dirty(key).is_some();
         if !load.void {
             self.uncount_loads(key, 1);
@@ -165,7 +201,11 @@ impl Protocol {
                 self.observer.count(Count::RefusedSet);
                 self.report_void(at, id, key, load.leader);
             } else if !written {
-                let origin = match load.leader.and_then(|leader| self.request(leader)).and_then(|it| it.outcome) {
+                let origin = match load
+                    .leader
+                    .and_then(|leader| self.request(leader))
+                    .and_then(|it| it.outcome)
+                {
                     Some(Outcome::Miss) => Origin::Load,
                     _ => Origin::Refresh,
                 };
@@ -180,13 +220,15 @@ impl Protocol {
         }
     }
 
-    /// Handles a client's message that asks a cache node to store a value. The client has loaded or written this value.
+    /// Handles a client's message that asks a cache node to store a value. The client has loaded or
+    /// written this value.
     fn set(&mut self, at: Micros, id: NodeId, message: &Message) {
         let (key, version) = (message.key, message.version);
         let Some(request) = message.request.and_then(|id| self.request(id)) else {
             return impossible!("a set belongs to a request");
         };
-        let (request, kind, early) = (request.id, request.kind, request.outcome == Some(Outcome::Early));
+        let (request, kind, early) =
+            (request.id, request.kind, request.outcome == Some(Outcome::Early));
         if kind == OpKind::Write {
             self.void_loads(id, key);
             if self.store(at, id, key, version, Origin::Write, Micros::from(message.took)) {
@@ -197,7 +239,9 @@ impl Protocol {
         if self.settings().loads == Loads::Lease {
             let Some(node) = self.node_mut(id) else { return };
             let before = node.leases.len();
-            node.leases.retain(|lease| lease.key != key || lease.token != message.token || lease.until <= at);
+            node.leases.retain(|lease| {
+                lease.key != key || lease.token != message.token || lease.until <= at
+            });
             if node.leases.len() == before {
                 self.observer.count(Count::RefusedSet);
                 return self.report_void(at, id, key, Some(request));
@@ -222,7 +266,8 @@ impl Protocol {
         self.report_deleted(at, id, message, gone);
     }
 
-    /// Write-through: sends a write on to the database. Writes of the same key are sent one after the other.
+    /// Write-through: sends a write on to the database. Writes of the same key are sent one after
+    /// the other.
     fn put(&mut self, at: Micros, id: NodeId, message: &Message) {
         let (key, Some(request)) = (message.key, message.request) else {
             return impossible!("a write belongs to a request");
@@ -236,16 +281,17 @@ impl Protocol {
         self.put_next(at, id, key);
     }
 
-    /// Write-through: sends the next write of a key to the database. Writes that have waited for too long are refused.
+    /// Write-through: sends the next write of a key to the database. Writes that have waited for
+    /// too long are refused.
     fn put_next(&mut self, at: Micros, id: NodeId, key: KeyId) {
         let first = |protocol: &Protocol| {
             let puts = protocol.node(id)?.puts.iter().find(|puts| puts.key == key)?;
             puts.waiting.front().copied()
         };
         let late = |protocol: &Protocol, request| {
-            protocol
-                .request(request)
-                .is_some_and(|it| at.saturating_sub(it.began) > protocol.settings().queue_timeout.micros())
+            protocol.request(request).is_some_and(|it| {
+                at.saturating_sub(it.began) > protocol.settings().queue_timeout.micros()
+            })
         };
         while let Some(request) = first(self).filter(|request| late(self, *request)) {
             self.put_done(id, key, Some(request));
@@ -261,14 +307,21 @@ impl Protocol {
         self.send(at, Message { request: Some(request), ..message });
     }
 
-    /// Removes a finished write from the front of its key's queue. Returns `None` if a crash has emptied the queue.
-    fn put_done(&mut self, id: NodeId, key: KeyId, request: Option<RequestId>) -> Option<RequestId> {
+    /// Removes a finished write from the front of its key's queue. Returns `None` if a crash has
+    /// emptied the queue.
+    fn put_done(
+        &mut self,
+        id: NodeId,
+        key: KeyId,
+        request: Option<RequestId>,
+    ) -> Option<RequestId> {
         let puts = self.node_mut(id)?.puts.iter_mut().find(|puts| puts.key == key)?;
         puts.waiting.front().filter(|front| Some(**front) == request)?;
         puts.waiting.pop_front()
     }
 
-    /// Write-through: the database has committed a write, so the cache stores the value and acknowledges the write.
+    /// Write-through: the database has committed a write, so the cache stores the value and
+    /// acknowledges the write.
     fn put_committed(&mut self, at: Micros, id: NodeId, message: &Message) {
         let (key, version) = (message.key, message.version);
         // After a crash, the node no longer knows the write.
@@ -295,7 +348,9 @@ impl Protocol {
         let (key, Some(request)) = (message.key, message.request) else {
             return impossible!("a write belongs to a request");
         };
-        let Some(version) = self.issue_version(at, key) else { return impossible!("a written key has a row") };
+        let Some(version) = self.issue_version(at, key) else {
+            return impossible!("a written key has a row");
+        };
         self.note_newest(key, version);
         self.observer.count(Count::TakenWrite);
         if let Some(request) = self.request_mut(request) {
@@ -320,8 +375,10 @@ impl Protocol {
 
     /// Schedules the next flush, if there are dirty values and no flush is planned.
     fn plan_flush(&mut self, at: Micros, id: NodeId) {
-        let busy_for = if self.db.waiting.is_empty() { 0 } else { self.settings().operation_time.micros() };
-        let after = self.settings().write_back_delay.micros().max(busy_for / MOST_FLUSHES_PER_OPERATION);
+        let busy_for =
+            if self.db.waiting.is_empty() { 0 } else { self.settings().operation_time.micros() };
+        let after =
+            self.settings().write_back_delay.micros().max(busy_for / MOST_FLUSHES_PER_OPERATION);
         let Some(node) = self.node_mut(id) else { return };
         if node.up && !node.flushing && node.dirty.iter().any(|dirty| dirty.flying.is_none()) {
             node.flushing = true;
@@ -330,11 +387,14 @@ impl Protocol {
         }
     }
 
-    /// Sends all dirty values to the database in batches, except for values that are already on their way.
+    /// Sends all dirty values to the database in batches, except for values that are already on
+    /// their way.
     pub(super) fn flush_due(&mut self, at: Micros, id: NodeId, life: u32) {
         let most = self.settings().write_back_batch;
         // A crash has cancelled the flushes that were planned before it.
-        let Some(node) = self.node_mut(id).filter(|node| node.up && node.life == life) else { return };
+        let Some(node) = self.node_mut(id).filter(|node| node.up && node.life == life) else {
+            return;
+        };
         node.flushing = false;
         let mut taken: Vec<(KeyId, Version)> = Vec::new();
         for dirty in node.dirty.iter_mut().filter(|dirty| dirty.flying.is_none()) {
@@ -350,12 +410,15 @@ impl Protocol {
         }
     }
 
-    /// The database has stored the values of a flush. They are no longer dirty, unless they were written again.
+    /// The database has stored the values of a flush. They are no longer dirty, unless they were
+    /// written again.
     fn flushed(&mut self, at: Micros, id: NodeId, message: &Message) {
         for (key, version) in message.batch.iter().flat_map(|batch| batch.iter().copied()) {
             let Some(node) = self.node_mut(id) else { return };
             // After a crash, the node no longer has the value.
-            let Some(dirty) = node.dirty.iter_mut().find(|dirty| dirty.key == key) else { continue };
+            let Some(dirty) = node.dirty.iter_mut().find(|dirty| dirty.key == key) else {
+                continue;
+            };
             if dirty.flying.is_none_or(|flying| flying.0 != version) {
                 continue;
             }
@@ -376,7 +439,9 @@ impl Protocol {
         for (key, version) in message.batch.iter().flat_map(|batch| batch.iter().copied()) {
             let Some(node) = self.node_mut(id) else { return };
             // After a crash, the node no longer has the value.
-            let Some(dirty) = node.dirty.iter_mut().find(|dirty| dirty.key == key) else { continue };
+            let Some(dirty) = node.dirty.iter_mut().find(|dirty| dirty.key == key) else {
+                continue;
+            };
             if let Some(flying) = dirty.flying.filter(|flying| flying.0 == version) {
                 dirty.writes += flying.1;
                 dirty.flying = None;
@@ -420,14 +485,21 @@ impl Protocol {
         self.check_lost(at, Some(id), lost);
     }
 
-    /// Records that the database stored (`done`) or refused one flushed value. Returns how many writes were coalesced
-    /// into the value, or 0 if its cache node has since crashed.
-    pub(super) fn settle_flush(&mut self, from: Place, key: KeyId, version: Version, done: bool) -> u32 {
+    /// Records that the database stored (`done`) or refused one flushed value. Returns how many
+    /// writes were coalesced into the value, or 0 if its cache node has since crashed.
+    pub(super) fn settle_flush(
+        &mut self,
+        from: Place,
+        key: KeyId,
+        version: Version,
+        done: bool,
+    ) -> u32 {
         let Place::Node(id) = from else {
             impossible!("only a cache node flushes");
             return 0;
         };
-        let dirty = self.node_mut(id).and_then(|node| node.dirty.iter_mut().find(|dirty| dirty.key == key));
+        let dirty =
+            self.node_mut(id).and_then(|node| node.dirty.iter_mut().find(|dirty| dirty.key == key));
         let Some(dirty) = dirty else { return 0 };
         let Some((_, writes)) = dirty.flying.filter(|flying| flying.0 == version) else { return 0 };
         dirty.flying = Some((version, 0));
@@ -435,7 +507,8 @@ impl Protocol {
         writes
     }
 
-    /// Handles a flush that the database has refused. If the cache has crashed since, the writes are lost.
+    /// Handles a flush that the database has refused. If the cache has crashed since, the writes
+    /// are lost.
     pub(super) fn lose_batch(&mut self, at: Micros, from: Place, batch: &[(KeyId, Version)]) {
         let mut lost = 0;
         for (key, version) in batch {

@@ -26,7 +26,8 @@ impl Protocol {
 
     /// The node that stores a key. Among local caches, it is the one with the oldest copy.
     pub fn home(&self, key: KeyId) -> Option<NodeId> {
-        self.holders(key).min_by_key(|id| self.entry_in(*id, key).map_or(Version::MAX, |entry| entry.version))
+        self.holders(key)
+            .min_by_key(|id| self.entry_in(*id, key).map_or(Version::MAX, |entry| entry.version))
     }
 
     /// The key's entry in its [home](Protocol::home).
@@ -38,13 +39,17 @@ impl Protocol {
         self.node(id)?.entry(key)
     }
 
-    /// Sends a delete to each cache that may have a written key. `from` is the change log's database, or a writer who
-    /// broadcasts. A writer that has already dealt with its own cache skips that.
+    /// Sends a delete to each cache that may have a written key. `from` is the change log's
+    /// database, or a writer who broadcasts. A writer that has already dealt with its own cache
+    /// skips that.
     pub(super) fn invalidate_copies(&mut self, at: Micros, from: Place, key: KeyId) {
         let skips_own = self.settings().write != WriteStrategy::Around;
         for id in self.holders(key).filter(|id| !skips_own || from != Place::Client(*id)) {
             if !self.loses_delete(at, key, None) {
-                self.send(at, Protocol::message_of(MessageKind::Invalidate, from, Place::Node(id), key));
+                self.send(
+                    at,
+                    Protocol::message_of(MessageKind::Invalidate, from, Place::Node(id), key),
+                );
             }
         }
     }

@@ -1,4 +1,5 @@
-//! Clients, cache nodes and a database at one moment. Their rules are in `clients`, `node`, `entries` and `database`.
+//! Clients, cache nodes and a database at one moment. Their rules are in `clients`, `node`,
+//! `entries` and `database`.
 
 use crate::model::{Bloom, Cache};
 use crate::naming::Naming;
@@ -25,7 +26,8 @@ pub struct Setup {
     /// If the settings ask for it in place of a run: the steady state, or why there is none.
     pub steady_state: Option<Result<SteadyState, &'static str>>,
     pub seed: u64,
-    /// The number of keys in the database. The same number of nonexistent keys can also be requested.
+    /// The number of keys in the database. The same number of nonexistent keys can also be
+    /// requested.
     pub keys: KeyId,
     /// For each key, the cache node that stores it.
     pub homes: Vec<NodeId>,
@@ -59,14 +61,14 @@ pub(super) enum Due {
     Shift,
     /// A client's pause ends.
     Wake(ClientId),
-    /// A cache entry's TTL expires. The timestamp is when the value was stored; the event is ignored if the value has
-    /// been replaced since.
+    /// A cache entry's TTL expires. The timestamp is when the value was stored; the event is
+    /// ignored if the value has been replaced since.
     Expire(NodeId, KeyId, Micros),
-    /// A cache entry has been stale for the maximum allowed time. The timestamp is when it became stale; the event is
-    /// ignored if the entry has been removed or replaced since.
+    /// A cache entry has been stale for the maximum allowed time. The timestamp is when it became
+    /// stale; the event is ignored if the entry has been removed or replaced since.
     Bound(NodeId, KeyId, Micros),
-    /// A write-back flush is due. The `u32` is the node's crash count when the flush was scheduled; the flush is
-    /// dropped if the node has crashed since.
+    /// A write-back flush is due. The `u32` is the node's crash count when the flush was scheduled;
+    /// the flush is dropped if the node has crashed since.
     Flush(NodeId, u32),
     /// The change log reports a commit to the cache.
     Log(KeyId),
@@ -94,7 +96,8 @@ pub struct Protocol {
     pub work: WorkloadState,
     /// The capacity of each cache node, in entries or in bytes.
     pub room: u64,
-    /// Write-back: acknowledged writes that were on their way to the database when their cache crashed.
+    /// Write-back: acknowledged writes that were on their way to the database when their cache
+    /// crashed.
     pub(super) orphans: Vec<Orphan>,
     pub(super) loses_next_delete: bool,
     pub(super) queue: Queue<Due>,
@@ -105,7 +108,8 @@ pub struct Protocol {
 
 impl Hash for Protocol {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (&self.clients, &self.nodes, &self.db, &self.requests, &self.commits, &self.observer).hash(state);
+        (&self.clients, &self.nodes, &self.db, &self.requests, &self.commits, &self.observer)
+            .hash(state);
         (&self.work, self.room, self.loses_next_delete).hash(state);
         (&self.orphans, &self.queue, &self.random, self.next_message, self.next_token).hash(state);
     }
@@ -198,14 +202,18 @@ impl Protocol {
         }
     }
 
-    /// The moment at which all requests, messages and other work that are under way now will have ended.
+    /// The moment at which all requests, messages and other work that are under way now will have
+    /// ended.
     pub(super) fn work_ends(&self) -> Micros {
         let counts = |due: &Due| match due {
             Due::Expire(..) | Due::Bound(..) | Due::Sample => false,
-            // Flush retries change nothing while the database is down, so they do not count as pending work. A flush
-            // whose cache has since crashed does count, because its writes may be lost.
+            // Flush retries change nothing while the database is down, so they do not count as
+            // pending work. A flush whose cache has since crashed does count, because its writes
+            // may be lost.
             Due::Flush(..) => self.db.up,
-            Due::Deliver(message) if message.batch.is_some() => self.db.up || !self.orphans.is_empty(),
+            Due::Deliver(message) if message.batch.is_some() => {
+                self.db.up || !self.orphans.is_empty()
+            }
             _ => true,
         };
         let due = self.queue.iter().filter(|(_, due)| counts(due)).map(|(at, _)| at).max();
@@ -219,7 +227,9 @@ impl Protocol {
                 Place::Node(id) if self.settings().is_local() => Some(id),
                 _ => None,
             },
-            Due::Begin(id) | Due::Retry(id) | Due::Store(id) => self.request(*id).map(|request| request.client),
+            Due::Begin(id) | Due::Retry(id) | Due::Store(id) => {
+                self.request(*id).map(|request| request.client)
+            }
             _ => None,
         };
         // A paused client handles its messages and requests after the pause, in order.
@@ -336,7 +346,9 @@ impl Protocol {
     pub(super) fn send(&mut self, at: Micros, mut message: Message) {
         let way = match (message.from, message.to) {
             (Place::Db, _) | (_, Place::Db) => self.settings().to_db(),
-            _ if message.kind == MessageKind::Invalidate => self.settings().broadcast_delay.micros(),
+            _ if message.kind == MessageKind::Invalidate => {
+                self.settings().broadcast_delay.micros()
+            }
             _ => self.settings().to_cache(),
         };
         message.id = self.next_message;

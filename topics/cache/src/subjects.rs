@@ -1,4 +1,5 @@
-//! Text descriptions of a run: the names and states of clients, nodes, keys and requests, and the picture's alt text.
+//! Text descriptions of a run: the names and states of clients, nodes, keys and requests, and the
+//! picture's alt text.
 
 use crate::naming;
 use crate::picture::key_of;
@@ -56,16 +57,18 @@ impl Subjects for World {
     fn name(&self, subject: Subject) -> Option<String> {
         let index = subject.id.checked_sub(1)?;
         match SubjectKind::of(subject)? {
-            SubjectKind::Client => {
-                ((index as usize) < self.clients.len()).then(|| self.naming.client(index as ClientId))
+            SubjectKind::Client => ((index as usize) < self.clients.len())
+                .then(|| self.naming.client(index as ClientId)),
+            SubjectKind::Cache => {
+                ((index as usize) < self.nodes.len()).then(|| self.naming.cache(index as NodeId))
             }
-            SubjectKind::Cache => ((index as usize) < self.nodes.len()).then(|| self.naming.cache(index as NodeId)),
             SubjectKind::Db => (index == 0).then(|| self.naming.database()),
             SubjectKind::Key => (index < self.all_keys()).then(|| match self.absent(index) {
                 true => format!("{}, which does not exist", self.naming.key(index)),
                 false => self.naming.key(index),
             }),
-            // A URL can refer to a request that has not started yet, so future requests need a name too.
+            // A URL can refer to a request that has not started yet, so future requests need a name
+            // too.
             SubjectKind::Request => (subject.id <= 10_000_000).then(|| match self.request(index) {
                 Some(it) => {
                     let verb = if it.kind == OpKind::Read { "reads" } else { "writes" };
@@ -78,10 +81,12 @@ impl Subjects for World {
                 }
                 None => format!("request {}", subject.id),
             }),
-            SubjectKind::Message => (subject.id <= 100_000_000).then(|| match self.message(index) {
-                Some(it) => self.message_name(it),
-                None => format!("message {}", subject.id),
-            }),
+            SubjectKind::Message => {
+                (subject.id <= 100_000_000).then(|| match self.message(index) {
+                    Some(it) => self.message_name(it),
+                    None => format!("message {}", subject.id),
+                })
+            }
             SubjectKind::Rank => None,
         }
     }
@@ -97,7 +102,11 @@ impl Subjects for World {
                 };
                 Some(match it.paused {
                     Some((_, until)) => {
-                        format!("is paused until {}; messages and requests waiting: {}", run_time(until), it.waits())
+                        format!(
+                            "is paused until {}; messages and requests waiting: {}",
+                            run_time(until),
+                            it.waits()
+                        )
                     }
                     None => waits,
                 })
@@ -105,7 +114,11 @@ impl Subjects for World {
             SubjectKind::Cache => self.node_state(self.node(index as NodeId)?),
             SubjectKind::Db => {
                 let db = &self.db;
-                let slow = if db.slow > 1 { format!(", {} times as slow", db.slow) } else { String::new() };
+                let slow = if db.slow > 1 {
+                    format!(", {} times as slow", db.slow)
+                } else {
+                    String::new()
+                };
                 Some(match db.up {
                     false => "down".into(),
                     true => {
@@ -135,20 +148,26 @@ impl Subjects for World {
         }
         let mut out = format!("At {}. ", run_time(at));
         for id in 0..self.clients.len() as ClientId {
-            out += &format!("{} {}. ", self.naming.client(id), self.state(client(id)).unwrap_or_default());
+            out += &format!(
+                "{} {}. ",
+                self.naming.client(id),
+                self.state(client(id)).unwrap_or_default()
+            );
         }
         for id in 0..self.nodes.len() as NodeId {
             let name = self.naming.cache_head(id);
             out += &format!("{name}: {}. ", self.state(node(id)).unwrap_or_default());
             let lists = self.node(id).map(|node| node.cache.lists()).unwrap_or_default();
             for list in lists.iter().filter(|list| !list.ghost && !list.entries.is_empty()) {
-                let keys: Vec<String> = list.entries.iter().take(12).map(|it| self.naming.key(it.key)).collect();
+                let keys: Vec<String> =
+                    list.entries.iter().take(12).map(|it| self.naming.key(it.key)).collect();
                 let more = list.entries.len().saturating_sub(12);
                 let more = if more > 0 { format!(" and {more} more") } else { String::new() };
                 out += &format!("{}: {}{more}. ", list.name, keys.join(", "));
             }
         }
-        out += &format!("{}: {}. ", self.naming.database_head(), self.state(DB).unwrap_or_default());
+        out +=
+            &format!("{}: {}. ", self.naming.database_head(), self.state(DB).unwrap_or_default());
         let flying = self.in_flight(at).count() as u64;
         if flying > 0 {
             out += &format!("{} on the way.", count(flying, "message"));
@@ -175,17 +194,23 @@ impl Settings {
     /// Describes the read strategy and the write strategy in two sentences.
     fn strategies_in_words(&self) -> String {
         let read = match self.read {
-            ReadStrategy::NoCache => return "There is no cache: every read and write goes to the database.".into(),
+            ReadStrategy::NoCache => {
+                return "There is no cache: every read and write goes to the database.".into();
+            }
             ReadStrategy::Aside => "Clients ask the cache first, and then the database",
             ReadStrategy::Through => "The cache loads missing keys from the database",
-            ReadStrategy::RefreshAhead => "The cache loads missing keys, and reloads entries that will soon expire",
+            ReadStrategy::RefreshAhead => {
+                "The cache loads missing keys, and reloads entries that will soon expire"
+            }
         };
         let write = match self.write {
             WriteStrategy::Around => "Writes go to the database only",
             WriteStrategy::Delete => "A write also deletes the cache’s entry",
             WriteStrategy::DeleteFirst => "A write first deletes the cache’s entry",
             WriteStrategy::Set => "A write also sets the cache’s entry",
-            WriteStrategy::ChangeLog => "The database’s change log deletes the entries of written keys",
+            WriteStrategy::ChangeLog => {
+                "The database’s change log deletes the entries of written keys"
+            }
             WriteStrategy::Through => "Writes go through the cache to the database",
             WriteStrategy::Back => "Writes go to the cache, and later to the database",
         };
@@ -210,10 +235,15 @@ impl World {
         let settings = self.settings();
         let head = match self.nodes.is_empty() {
             true => format!("{} and a database", count(self.clients.len() as u64, "client")),
-            false if settings.is_local() => format!("{} and a database", count(self.nodes.len(), "local cache")),
+            false if settings.is_local() => {
+                format!("{} and a database", count(self.nodes.len(), "local cache"))
+            }
             false => {
-                let caches =
-                    if self.nodes.len() == 1 { "a cache".into() } else { count(self.nodes.len() as u64, "cache node") };
+                let caches = if self.nodes.len() == 1 {
+                    "a cache".into()
+                } else {
+                    count(self.nodes.len() as u64, "cache node")
+                };
                 format!("{}, {caches} and a database", count(self.clients.len() as u64, "client"))
             }
         };
@@ -254,7 +284,10 @@ impl World {
             Kind::Accepted => format!("{} accepted", value()),
             Kind::Query => format!("read {key}"),
             Kind::Committed => format!("{} committed", value()),
-            Kind::Flush => format!("flush {}", count(message.batch.as_ref().map_or(0, |it| it.len() as u64), "value")),
+            Kind::Flush => format!(
+                "flush {}",
+                count(message.batch.as_ref().map_or(0, |it| it.len() as u64), "value")
+            ),
             Kind::Flushed => "flushed".into(),
             Kind::Invalidate => format!("delete {key}"),
             Kind::Refused => "refused".into(),
@@ -269,13 +302,25 @@ impl World {
         }
         let holds = match self.settings().capacity_unit {
             CapacityUnit::Kilobytes => {
-                format!("holds {} of {} kB in {}", kb(node.used), kb(self.room), entries(node.held.into()))
+                format!(
+                    "holds {} of {} kB in {}",
+                    kb(node.used),
+                    kb(self.room),
+                    entries(node.held.into())
+                )
             }
-            CapacityUnit::Entries => format!("holds {} of {}", grouped(node.held.into()), entries(self.room)),
+            CapacityUnit::Entries => {
+                format!("holds {} of {}", grouped(node.held.into()), entries(self.room))
+            }
         };
-        let stale = node.entries.iter().flatten().filter(|entry| self.stale_since(entry).is_some()).count();
+        let stale =
+            node.entries.iter().flatten().filter(|entry| self.stale_since(entry).is_some()).count();
         let stale = if stale > 0 { format!(", {stale} stale") } else { String::new() };
-        let dirty = if node.dirty.is_empty() { String::new() } else { format!(", {} dirty", node.dirty.len()) };
+        let dirty = if node.dirty.is_empty() {
+            String::new()
+        } else {
+            format!(", {} dirty", node.dirty.len())
+        };
         let loads = if node.loads.is_empty() {
             String::new()
         } else {
@@ -303,22 +348,33 @@ impl World {
         let node = self.node(home)?;
         Some(match node.entry(key) {
             None => match node.dirty(key) {
-                Some(dirty) => format!("{} in the flush buffer", self.naming.value(key, dirty.version)),
+                Some(dirty) => {
+                    format!("{} in the flush buffer", self.naming.value(key, dirty.version))
+                }
                 None => ["not in ", &self.naming.cache(home)].concat(),
             },
             Some(entry) => {
                 let stale = if self.stale_since(entry).is_some() { ", stale" } else { "" };
                 let dirty = if node.is_dirty(key) { ", dirty" } else { "" };
-                format!("{} in {}{stale}{dirty}", self.version_name(key, entry.version), self.naming.cache(home))
+                format!(
+                    "{} in {}{stale}{dirty}",
+                    self.version_name(key, entry.version),
+                    self.naming.cache(home)
+                )
             }
         })
     }
 
-    /// Whether the answer to this request has arrived, but the client is paused and has not read it yet.
+    /// Whether the answer to this request has arrived, but the client is paused and has not read it
+    /// yet.
     pub fn waits_unread(&self, it: &Request) -> bool {
-        let client = self.clients.get(usize::from(it.client)).filter(|client| client.paused.is_some());
+        let client =
+            self.clients.get(usize::from(it.client)).filter(|client| client.paused.is_some());
         client.is_some_and(|client| {
-            client.inbox.iter().any(|due| matches!(due, Due::Deliver(message) if message.request == Some(it.id)))
+            client
+                .inbox
+                .iter()
+                .any(|due| matches!(due, Due::Deliver(message) if message.request == Some(it.id)))
         })
     }
 

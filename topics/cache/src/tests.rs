@@ -24,8 +24,14 @@ pub(super) fn parse_query(query: &str) -> (Settings, Vec<(Micros, Action)>) {
     assert!(bad.is_empty(), "{bad:?}");
     let mut settings = Settings::new();
     for (key, value) in &link.parts {
-        let place = Settings::SCHEMA.iter().position(|knob| knob.key == key).unwrap_or_else(|| panic!("no knob {key}"));
-        settings.set(place, Settings::SCHEMA[place].read(value).unwrap_or_else(|why| panic!("{key}: {why:?}")));
+        let place = Settings::SCHEMA
+            .iter()
+            .position(|knob| knob.key == key)
+            .unwrap_or_else(|| panic!("no knob {key}"));
+        settings.set(
+            place,
+            Settings::SCHEMA[place].read(value).unwrap_or_else(|why| panic!("{key}: {why:?}")),
+        );
     }
     let act = |text: &str| call::read::<Action>(text).unwrap_or_else(|why| panic!("{text}: {why}"));
     (settings, link.actions.iter().map(|(at, text)| (*at, act(text))).collect())
@@ -74,7 +80,11 @@ pub(super) fn end(world: &mut World) {
 
 /// The counterexample of an invariant; empty while the invariant holds.
 pub(super) fn broken(world: &World, key: &str) -> String {
-    let check = world.checks().into_iter().find(|check| check.key == key).unwrap_or_else(|| panic!("no check {key}"));
+    let check = world
+        .checks()
+        .into_iter()
+        .find(|check| check.key == key)
+        .unwrap_or_else(|| panic!("no check {key}"));
     match check.verdict {
         Verdict::Holds => String::new(),
         Verdict::Broken(_, why) => why,
@@ -83,7 +93,8 @@ pub(super) fn broken(world: &World, key: &str) -> String {
 
 pub(super) fn readout(world: &World, key: &str) -> f64 {
     let all = World::readouts(world);
-    let one = all.iter().find(|readout| readout.key == key).unwrap_or_else(|| panic!("no readout {key}"));
+    let one =
+        all.iter().find(|readout| readout.key == key).unwrap_or_else(|| panic!("no readout {key}"));
     one.value.unwrap_or_else(|| panic!("{key} has no value"))
 }
 

@@ -1,5 +1,5 @@
-//! The types of the simulated world: clients, cache nodes, the database, and their messages. Every picture is computed
-//! from the values of these types and the current time.
+//! The types of the simulated world: clients, cache nodes, the database, and their messages. Every
+//! picture is computed from the values of these types and the current time.
 
 use crate::model::{Cache, EvictionReason};
 use crate::observer::{Freshness, KeyHistory, Sealed, Tally, Usage};
@@ -13,13 +13,13 @@ use std::rc::Rc;
 pub type ClientId = u8;
 /// A cache node's 0-based index. URLs and the UI count from 1 (cache 1).
 pub type NodeId = u8;
-/// A key's 0-based index. URLs count from 1. Keys from `Setup::keys` upwards are absent: clients can
-/// request them, but the database has no value.
+/// A key's 0-based index. URLs count from 1. Keys from `Setup::keys` upwards are absent: clients
+/// can request them, but the database has no value.
 pub type KeyId = u32;
 /// A request's 0-based index, in start order.
 pub type RequestId = u32;
-/// A per-key write sequence number, in commit order (with write-back, in the order of the cache's acknowledgements).
-/// Version 0 is the initial value.
+/// A per-key write sequence number, in commit order (with write-back, in the order of the cache's
+/// acknowledgements). Version 0 is the initial value.
 pub type Version = u32;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -41,15 +41,17 @@ pub enum MessageKind {
     Get,
     /// The cache answers a read with a stored or loaded value.
     Value,
-    /// The cache does not have the key, or early refresh chose this read to load the value again. If leases are on,
-    /// `token` is the number of the client's lease.
+    /// The cache does not have the key, or early refresh chose this read to load the value again.
+    /// If leases are on, `token` is the number of the client's lease.
     Miss,
-    /// The cache does not have the key, and another client holds the lease to load it. So the client that asked has to
-    /// ask the cache again later.
+    /// The cache does not have the key, and another client holds the lease to load it. So the
+    /// client that asked has to ask the cache again later.
     Wait,
-    /// A client stores a value in the cache, after it has read the value from the database or written it there.
+    /// A client stores a value in the cache, after it has read the value from the database or
+    /// written it there.
     Set,
-    /// The cache acknowledges a `Set` that follows a write. A `Set` that follows a read miss is not acknowledged.
+    /// The cache acknowledges a `Set` that follows a write. A `Set` that follows a read miss is not
+    /// acknowledged.
     Stored,
     /// A client deletes the cache's entry of a key that it has written.
     Delete,
@@ -91,12 +93,14 @@ pub struct Message {
     pub sent: Micros,
     pub arrives: Micros,
     pub key: KeyId,
-    /// The version of the key that the message carries. It has a meaning only if [`Message::carries`] is true.
+    /// The version of the key that the message carries. It has a meaning only if
+    /// [`Message::carries`] is true.
     pub version: Version,
-    /// The client's request to which the message belongs. `None`: it belongs to a flush, a refresh in the background,
-    /// or the change log.
+    /// The client's request to which the message belongs. `None`: it belongs to a flush, a refresh
+    /// in the background, or the change log.
     pub request: Option<RequestId>,
-    /// The ID of the associated lease, or of the load if the cache loads the value itself. 0 if there is neither.
+    /// The ID of the associated lease, or of the load if the cache loads the value itself. 0 if
+    /// there is neither.
     pub token: u32,
     /// For a `Set` after a miss: how long it took to load the value, in µs.
     pub took: u32,
@@ -172,8 +176,8 @@ pub enum Outcome {
     Direct,
     /// A write that was acknowledged.
     Written,
-    /// The request failed: the database is down or overloaded, the cache crashed while handling it, or the client has
-    /// too many open requests.
+    /// The request failed: the database is down or overloaded, the cache crashed while handling it,
+    /// or the client has too many open requests.
     Failed,
 }
 
@@ -191,14 +195,16 @@ pub struct Request {
     pub client: ClientId,
     pub kind: OpKind,
     pub key: KeyId,
-    /// Whether the user started the request, rather than the generated workload. User requests are logged in detail.
+    /// Whether the user started the request, rather than the generated workload. User requests are
+    /// logged in detail.
     pub own: bool,
     /// Whether the request is part of a scan.
     pub scan: bool,
     pub began: Micros,
     pub ended: Option<Micros>,
     pub phase: Phase,
-    /// The request's result. For a read, the result is known as soon as the cache has looked up the key.
+    /// The request's result. For a read, the result is known as soon as the cache has looked up the
+    /// key.
     pub outcome: Option<Outcome>,
     /// The version that the request wrote or read. 0 until it is known.
     pub version: Version,
@@ -238,7 +244,8 @@ pub struct Client {
     /// The beginning and the end of the client's pause. Messages to the client wait until the end.
     pub paused: Option<(Micros, Micros)>,
     pub flights: Vec<Flight>,
-    /// For each key that the client has written, the newest version whose write was acknowledged. Sorted by key.
+    /// For each key that the client has written, the newest version whose write was acknowledged.
+    /// Sorted by key.
     pub wrote: Sealed<Vec<(KeyId, Version)>>,
     /// Messages and requests that wait for the end of the client's pause, in order.
     pub(super) inbox: VecDeque<Due>,
@@ -272,8 +279,8 @@ pub struct Entry {
     pub since: Micros,
     pub origin: Origin,
     pub expires: Option<Micros>,
-    /// How long it took to load the entry's value, in µs. Early refresh uses this time to decide when to load the value
-    /// again.
+    /// How long it took to load the entry's value, in µs. Early refresh uses this time to decide
+    /// when to load the value again.
     pub took: u32,
     /// The size of the entry in bytes, or 1 if the cache's capacity is a number of entries.
     pub size: u32,
@@ -286,10 +293,11 @@ pub struct Dirty {
     pub key: KeyId,
     pub version: Version,
     pub since: Micros,
-    /// The number of acknowledged writes coalesced into this dirty value, excluding writes already sent in a flush.
+    /// The number of acknowledged writes coalesced into this dirty value, excluding writes already
+    /// sent in a flush.
     pub writes: u32,
-    /// The version being flushed to the database, and the number of writes coalesced into it. `None` if no flush of
-    /// this key is in flight.
+    /// The version being flushed to the database, and the number of writes coalesced into it.
+    /// `None` if no flush of this key is in flight.
     pub flying: Option<(Version, u32)>,
 }
 
@@ -311,8 +319,8 @@ pub struct Load {
     pub leader: Option<RequestId>,
     /// All reads that wait for the load, except the one that caused it.
     pub waiting: Vec<RequestId>,
-    /// With leases: whether the key was written or deleted during the load. The cache then returns the loaded value,
-    /// but does not store it.
+    /// With leases: whether the key was written or deleted during the load. The cache then returns
+    /// the loaded value, but does not store it.
     pub void: bool,
 }
 
@@ -325,7 +333,8 @@ pub struct Lease {
     pub until: Micros,
 }
 
-/// Write-through: the pending writes of a key. The database is working on the first; the others wait.
+/// Write-through: the pending writes of a key. The database is working on the first; the others
+/// wait.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PendingWrites {
     pub key: KeyId,
@@ -338,7 +347,8 @@ pub struct Victim {
     pub key: KeyId,
     pub at: Micros,
     pub version: Version,
-    /// Whether the removed value was dirty. If so, it waits in the flush buffer until the database has it.
+    /// Whether the removed value was dirty. If so, it waits in the flush buffer until the database
+    /// has it.
     pub dirty: bool,
     /// When the evicted entry was last read or written; 0: before the run.
     pub used: Micros,
@@ -351,7 +361,8 @@ pub struct Node {
     pub up: bool,
     /// When the cache node last crashed or restarted; 0: never.
     pub since: Micros,
-    /// The node's crash count. Scheduled events carry it as a generation number, to detect events from before a crash.
+    /// The node's crash count. Scheduled events carry it as a generation number, to detect events
+    /// from before a crash.
     pub life: u32,
     /// The eviction policy with its lists. It holds the same keys as `entries`.
     pub cache: Cache,
@@ -361,8 +372,8 @@ pub struct Node {
     pub held: u32,
     /// The sum of the sizes of all entries in the cache node.
     pub used: u64,
-    /// Write-back: values that the database does not have yet, oldest first. Includes values whose entry has left the
-    /// cache (the flush buffer).
+    /// Write-back: values that the database does not have yet, oldest first. Includes values whose
+    /// entry has left the cache (the flush buffer).
     pub dirty: Vec<Dirty>,
     pub loads: Vec<Load>,
     pub leases: Vec<Lease>,
@@ -386,7 +397,9 @@ impl Node {
     }
     /// The flush buffer: dirty values that are no longer in any entry.
     pub fn buffer(&self) -> impl Iterator<Item = &Dirty> {
-        self.dirty.iter().filter(|dirty| self.entry(dirty.key).is_none_or(|entry| entry.version != dirty.version))
+        self.dirty.iter().filter(|dirty| {
+            self.entry(dirty.key).is_none_or(|entry| entry.version != dirty.version)
+        })
     }
 }
 
@@ -410,7 +423,8 @@ pub struct Commit {
     pub at: Micros,
     pub key: KeyId,
     pub version: Version,
-    /// The 1-based index of the key's previous commit in `Protocol::commits`, or 0 if there is none.
+    /// The 1-based index of the key's previous commit in `Protocol::commits`, or 0 if there is
+    /// none.
     pub before: u32,
 }
 
@@ -421,7 +435,8 @@ pub struct EntryChange {
     pub key: KeyId,
     pub node: NodeId,
     pub what: EntryState,
-    /// The 1-based index of the key's previous change in `World::entry_changes`, or 0 if there is none.
+    /// The 1-based index of the key's previous change in `World::entry_changes`, or 0 if there is
+    /// none.
     pub before: u32,
 }
 

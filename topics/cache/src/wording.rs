@@ -12,8 +12,14 @@ pub const DAY: Micros = 24 * HOUR;
 
 /// A time in µs, as a number in the unit that fits.
 fn in_time_unit(time: f64) -> (String, &'static str) {
-    let units = [(2 * DAY, DAY, "days"), (HOUR, HOUR, "h"), (2 * MINUTE, MINUTE, "min"), (SECOND, SECOND, "s")];
-    let (_, length, unit) = units.into_iter().find(|(from, ..)| time >= *from as f64).unwrap_or((0, MS, "ms"));
+    let units = [
+        (2 * DAY, DAY, "days"),
+        (HOUR, HOUR, "h"),
+        (2 * MINUTE, MINUTE, "min"),
+        (SECOND, SECOND, "s"),
+    ];
+    let (_, length, unit) =
+        units.into_iter().find(|(from, ..)| time >= *from as f64).unwrap_or((0, MS, "ms"));
     (quantity(time / length as f64), unit)
 }
 
@@ -40,7 +46,8 @@ pub fn rate_decimals(per_second: f64) -> u32 {
     if per_second > 0.0 && per_second < 1.0 { 3 } else { 0 }
 }
 
-/// A share in per cent. Only a share of 0 or 1 is written as “0.0” or “100.0”: “31.2”, “0.0042”, “99.997”.
+/// A share in per cent. Only a share of 0 or 1 is written as “0.0” or “100.0”: “31.2”, “0.0042”,
+/// “99.997”.
 fn share_number(share: f64) -> String {
     const MOST_DECIMALS: u32 = 7;
     let (percent, to_nearest_end) = (100.0 * share, 100.0 * share.min(1.0 - share));
@@ -60,7 +67,10 @@ pub fn share(share: f64) -> String {
 }
 
 pub fn share_readout(key: &'static str, share: Option<f64>, label: &str) -> Readout {
-    Readout { unit: "%", ..Readout::word(key, share.map(|share| (100.0 * share, share_number(share))), label) }
+    Readout {
+        unit: "%",
+        ..Readout::word(key, share.map(|share| (100.0 * share, share_number(share))), label)
+    }
 }
 
 #[cfg(test)]

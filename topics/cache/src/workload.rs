@@ -18,8 +18,8 @@ const HOT_SPOT_PART: u32 = 5;
 /// The share of requests for keys in the hot spot, in per cent.
 const HOT_SPOT_REQUESTS: u32 = 80;
 
-/// Streams of random numbers, one for each purpose. If a setting needs more random numbers for one purpose, the numbers
-/// for the other purposes stay the same.
+/// Streams of random numbers, one for each purpose. If a setting needs more random numbers for one
+/// purpose, the numbers for the other purposes stay the same.
 #[derive(Clone, Debug)]
 pub(super) struct RandomStreams {
     pub arrivals: Stream,
@@ -124,8 +124,9 @@ impl WorkloadState {
     }
 }
 
-/// The keys of the first `n` requests of a workload, for studies that need more requests than a run has. The hot spot
-/// moves as often as in a run. Without negative caching, no cache stores absent keys, so they are left out.
+/// The keys of the first `n` requests of a workload, for studies that need more requests than a run
+/// has. The hot spot moves as often as in a run. Without negative caching, no cache stores absent
+/// keys, so they are left out.
 pub fn requested_keys(settings: &Settings, seed: u64, n: usize) -> Vec<KeyId> {
     let setup = Setup::new(settings, seed);
     let (mut random, mut work) = (RandomStreams::new(seed), WorkloadState::default());
@@ -150,7 +151,9 @@ pub(super) fn sizes(settings: &Settings, seed: u64, keys: KeyId) -> Vec<u32> {
     let mut random = stream(seed, "cache sizes");
     let size = Delay::LogNormal { median: 500.0, sigma: 1.0 };
     // For an absent key, the cache stores only that the key does not exist.
-    let one = |key| if key < keys { size.sample_ms(&mut random).clamp(16.0, 20_000.0) as u32 } else { 16 };
+    let one = |key| {
+        if key < keys { size.sample_ms(&mut random).clamp(16.0, 20_000.0) as u32 } else { 16 }
+    };
     (0..2 * keys).map(one).collect()
 }
 
@@ -165,7 +168,8 @@ pub(super) fn filter(settings: &Settings, keys: KeyId) -> Option<Bloom> {
 }
 
 impl Protocol {
-    /// Whether the Bloom filter says that the key does not exist. `false` if there is no Bloom filter.
+    /// Whether the Bloom filter says that the key does not exist. `false` if there is no Bloom
+    /// filter.
     pub(super) fn filtered(&mut self, key: KeyId) -> bool {
         let Some(filter) = &self.setup.bloom else { return false };
         let known = filter.may_have(key);
@@ -184,7 +188,8 @@ impl Protocol {
             self.queue.schedule(first, Due::Burst);
         }
         if self.settings().key_pattern == KeyPattern::HotSpot && self.settings().rate > 0 {
-            (1..=HOT_SPOT_MOVES).for_each(|i| self.queue.schedule(lasts * i / (HOT_SPOT_MOVES + 1), Due::Shift));
+            (1..=HOT_SPOT_MOVES)
+                .for_each(|i| self.queue.schedule(lasts * i / (HOT_SPOT_MOVES + 1), Due::Shift));
         }
         self.queue.schedule(self.setup.sample, Due::Sample);
         if self.settings().cached() && !self.settings().crash_at.is_zero() {
@@ -218,7 +223,11 @@ impl Protocol {
             }
             _ => self.draw_key(),
         };
-        let key = if !writes && missing { self.setup.keys + self.random.keys.below(self.setup.keys) } else { key };
+        let key = if !writes && missing {
+            self.setup.keys + self.random.keys.below(self.setup.keys)
+        } else {
+            key
+        };
         self.work.scans &= !self.absent(key);
         let client = self.random.clients.below(self.clients.len() as u32) as ClientId;
         self.work.made += 1;
@@ -266,8 +275,8 @@ impl Protocol {
         (self.work.hot, (self.work.hot + keys.div_ceil(HOT_SPOT_PART) - 1) % keys)
     }
 
-    /// Fills the caches before the run: sends the warm-up requests through the eviction policy, and stores the keys
-    /// that it keeps.
+    /// Fills the caches before the run: sends the warm-up requests through the eviction policy, and
+    /// stores the keys that it keeps.
     pub(super) fn warm_up(&mut self) {
         if self.nodes.is_empty() {
             return;
@@ -285,15 +294,18 @@ impl Protocol {
                 out.clear();
             }
         }
-        let took = (self.settings().to_db() * 2 + self.settings().operation_time.micros()).min(Micros::from(u32::MAX));
+        let took = (self.settings().to_db() * 2 + self.settings().operation_time.micros())
+            .min(Micros::from(u32::MAX));
         for key in 0..self.setup.keys {
             for home in self.holders(key) {
                 if !self.node(home).is_some_and(|node| node.cache.contains(key)) {
                     continue;
                 }
                 // The entries expire as if they had been stored at different times before the run.
-                let left =
-                    self.settings().time_to_live().map(|ttl| (self.random.lives.unit() * ttl as f64) as Micros + 1);
+                let left = self
+                    .settings()
+                    .time_to_live()
+                    .map(|ttl| (self.random.lives.unit() * ttl as f64) as Micros + 1);
                 let entry = Entry {
                     version: 0,
                     since: 0,

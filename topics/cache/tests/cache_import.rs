@@ -1,4 +1,5 @@
-//! Imports of request traces: lists of keys, tables, the output of `redis-cli monitor`, and damaged text.
+//! Imports of request traces: lists of keys, tables, the output of `redis-cli monitor`, and damaged
+//! text.
 
 use crate::import::{Answer, IMPORTS, MOST, Trace, TraceReader};
 use crate::model::trace::{Op, decoded};
@@ -18,8 +19,8 @@ fn read(text: &str) -> paste::Answer {
     read_in(&[text.as_bytes()])
 }
 
-/// Reads a trace of at most `most` requests. Returns the trace, the complaints with the numbers of their lines, and the
-/// summary.
+/// Reads a trace of at most `most` requests. Returns the trace, the complaints with the numbers of
+/// their lines, and the summary.
 fn trace_of(most: usize, bytes: &[u8]) -> (Option<Trace>, Vec<(u32, String)>, String) {
     let text = Text::new(&String::from_utf8_lossy(bytes), IMPORTS[0].fields);
     let concluded = TraceReader::open(&text, most).and_then(|mut reader| {
@@ -27,7 +28,9 @@ fn trace_of(most: usize, bytes: &[u8]) -> (Option<Trace>, Vec<(u32, String)>, St
         reader.conclude(&text)
     });
     match concluded {
-        Ok((found, trace)) => (trace, text.rejected().lines, format!("{}. {}", found.summary, words(&found.findings))),
+        Ok((found, trace)) => {
+            (trace, text.rejected().lines, format!("{}. {}", found.summary, words(&found.findings)))
+        }
         Err(why) => (None, text.rejected().lines, why),
     }
 }
@@ -56,7 +59,9 @@ fn operations(text: &str) -> Vec<String> {
 
 /// Writes each `(seconds, command and arguments)` as a line of `redis-cli monitor`.
 fn monitor(lines: &[(f64, &str)]) -> String {
-    let quoted = |text: &str| text.split(' ').map(|word| format!("\"{word}\"")).collect::<Vec<_>>().join(" ");
+    let quoted = |text: &str| {
+        text.split(' ').map(|word| format!("\"{word}\"")).collect::<Vec<_>>().join(" ")
+    };
     lines.iter().map(|(at, text)| format!("{:.6} [0 a:1] {}\n", 1.7e9 + at, quoted(text))).collect()
 }
 
@@ -85,10 +90,15 @@ fn complete_answer(imported: paste::Answer) -> (String, Scene) {
 fn the_example_reads_without_complaint() {
     let imported = read(IMPORTS[0].example);
     assert!(imported.text.rejected().lines.is_empty(), "{:?}", imported.text.rejected().lines);
-    assert!(imported.words().contains("96 reads for 18 keys, from redis-cli monitor"), "{}", imported.words());
+    assert!(
+        imported.words().contains("96 reads for 18 keys, from redis-cli monitor"),
+        "{}",
+        imported.words()
+    );
     let (words, _) = complete_answer(imported);
     assert!(
-        words.contains("“product:1”") && words.contains("80% hits are out of reach: for 21.9% of the reads"),
+        words.contains("“product:1”")
+            && words.contains("80% hits are out of reach: for 21.9% of the reads"),
         "{words}"
     );
 }
@@ -97,7 +107,8 @@ fn the_example_reads_without_complaint() {
 fn a_key_per_line_whatever_it_looks_like() {
     assert_eq!(keys("a\nb\n\na\r\nuser:1 x\n \n€"), ["a", "b", "a", "user:1 x", "€"]);
     assert_eq!(keys("17\n18\n17"), ["17", "18", "17"]);
-    // These lines do not begin with a time. So they are not rows of a table, but keys that contain a comma.
+    // These lines do not begin with a time. So they are not rows of a table, but keys that contain
+    // a comma.
     assert_eq!(keys("a,b\nc,d"), ["a,b", "c,d"]);
     assert_eq!(keys("OK\nOK\nfine"), ["OK", "OK", "fine"]);
     assert_eq!(keys("OK"), ["OK"]);
@@ -113,19 +124,29 @@ fn tables_with_and_without_names_of_columns() {
         operations("time,key,size,op\n1,a,10,get\n2,b,20,set\n3,a,10,GET\n4,b,,read"),
         ["get a", "set b", "get a", "get b"]
     );
-    assert_eq!(operations("op;ts;KEY\nget;2024-01-01T00:00:00Z;\"x;\"\"y\"\"\"\nset;;x"), ["get x;\"y\"", "set x"]);
+    assert_eq!(
+        operations("op;ts;KEY\nget;2024-01-01T00:00:00Z;\"x;\"\"y\"\"\"\nset;;x"),
+        ["get x;\"y\"", "set x"]
+    );
     assert_eq!(keys("key\na\nb,c"), ["a", "b,c"]);
     assert_eq!(keys("1,a\n2,b\n3,a"), ["a", "b", "a"]);
     assert_eq!(keys("1.5,a,100\n2.5,b,200"), ["a", "b"]);
     // A request that deletes a key which is not in the cache is left out.
-    assert_eq!(operations("1,a,get\n2,b,delete\n3,a,get\n4,a,delete\n5,a,delete"), ["get a", "get a", "del a"]);
+    assert_eq!(
+        operations("1,a,get\n2,b,delete\n3,a,get\n4,a,delete\n5,a,delete"),
+        ["get a", "get a", "del a"]
+    );
     assert_eq!(
         operations("0,k1,17,512,2,get,0\n0,k2,17,512,2,set,3600\n1,k1,17,512,2,get,0"),
         ["get k1", "set k2", "get k1"]
     );
     assert_eq!(keys("1\ta\t5\n2\tb\t5"), ["a", "b"]);
     let (trace, ..) = trace_of(MOST, b"1,a,100\n2,b,300\n3,a,200\n4,c,\n");
-    assert_eq!(trace.and_then(|trace| trace.size), Some(250.0), "the mean of the keys' latest known sizes");
+    assert_eq!(
+        trace.and_then(|trace| trace.size),
+        Some(250.0),
+        "the mean of the keys' latest known sizes"
+    );
 }
 
 #[test]
@@ -157,18 +178,28 @@ fn redis_commands_change_the_cache() {
         let last = answer.curves.sizes().len() - 1;
         for line in 0..13 {
             let ratio = answer.curves.ratio(line, last).expect("computed");
-            assert!((ratio * answer.popularity.requests as f64 - f64::from(answer.curves.compulsory())).abs() < 1e-9);
+            assert!(
+                (ratio * answer.popularity.requests as f64 - f64::from(answer.curves.compulsory()))
+                    .abs()
+                    < 1e-9
+            );
         }
         (answer.popularity.requests, answer.curves.compulsory(), said)
     };
-    let (reads, misses, said) = missed(&[(0.0, "GET a"), (1.0, "GET a"), (2.0, "DEL a b"), (3.0, "GET a")]);
+    let (reads, misses, said) =
+        missed(&[(0.0, "GET a"), (1.0, "GET a"), (2.0, "DEL a b"), (3.0, "GET a")]);
     assert_eq!((reads, misses), (3, 2));
     assert!(said.contains("3 reads for 1 key, ") && said.contains("1 deletion"), "{said}");
-    let (reads, misses, _) =
-        missed(&[(0.0, "SET a 1"), (1.0, "GET a"), (2.0, "UNLINK a"), (3.0, "SET a 2"), (4.0, "GET a")]);
+    let (reads, misses, _) = missed(&[
+        (0.0, "SET a 1"),
+        (1.0, "GET a"),
+        (2.0, "UNLINK a"),
+        (3.0, "SET a 2"),
+        (4.0, "GET a"),
+    ]);
     assert_eq!((reads, misses), (2, 0));
-    // At 10 s, keys a, e and f have expired. EXPIRE gave b more time, PERSIST removed the time limit of c, and d was
-    // set again without a time limit.
+    // At 10 s, keys a, e and f have expired. EXPIRE gave b more time, PERSIST removed the time
+    // limit of c, and d was set again without a time limit.
     let (reads, misses, said) = missed(&[
         (0.0, "SET a 1 EX 5"),
         (0.1, "SETEX b 5 1"),
@@ -187,19 +218,32 @@ fn redis_commands_change_the_cache() {
     assert!(said.contains("3 expired keys"), "{said}");
     let (reads, misses, _) = missed(&[(0.0, "SET a 1"), (1.0, "EXPIRE a -1"), (2.0, "GET a")]);
     assert_eq!((reads, misses), (1, 1));
-    let (reads, misses, said) =
-        missed(&[(0.0, "MSET a 1 b 2"), (1.0, "MGET a b"), (2.0, "FLUSHALL ASYNC"), (3.0, "GET a"), (4.0, "GET b")]);
+    let (reads, misses, said) = missed(&[
+        (0.0, "MSET a 1 b 2"),
+        (1.0, "MGET a b"),
+        (2.0, "FLUSHALL ASYNC"),
+        (3.0, "GET a"),
+        (4.0, "GET b"),
+    ]);
     assert_eq!((reads, misses), (4, 2));
     assert!(said.contains("2 deletions"), "{said}");
 }
 
 #[test]
 fn a_flushed_database_leaves_the_others_alone() {
-    let text = "1700000000.1 [0 a:1] \"SET\" \"a\" \"1\"\n1700000000.2 [1 a:1] \"SET\" \"a\" \"1\"\n1700000000.3 [1 a:1] \"FLUSHDB\"\n1700000000.4 [0 a:1] \"GET\" \"a\"\n1700000000.5 [1 a:1] \"GET\" \"a\"\n";
+    let text = "1700000000.1 [0 a:1] \"SET\" \"a\" \"1\"\n\
+                1700000000.2 [1 a:1] \"SET\" \"a\" \"1\"\n\
+                1700000000.3 [1 a:1] \"FLUSHDB\"\n\
+                1700000000.4 [0 a:1] \"GET\" \"a\"\n\
+                1700000000.5 [1 a:1] \"GET\" \"a\"\n";
     let (trace, bad, _) = trace_of(MOST, text.as_bytes());
     assert!(bad.is_empty());
-    let all: Vec<(Op, u32)> = trace.expect("a trace").requests.iter().map(|one| decoded(*one)).collect();
-    assert_eq!(all, [(Op::Write, 0), (Op::Write, 1), (Op::Delete, 1), (Op::Read, 0), (Op::Read, 1)]);
+    let all: Vec<(Op, u32)> =
+        trace.expect("a trace").requests.iter().map(|one| decoded(*one)).collect();
+    assert_eq!(
+        all,
+        [(Op::Write, 0), (Op::Write, 1), (Op::Delete, 1), (Op::Read, 0), (Op::Read, 1)]
+    );
 }
 
 #[test]
@@ -217,9 +261,10 @@ fn commands_with_several_keys() {
         "EXISTS i j",
         "INCR n",
     ];
-    let lines: Vec<(f64, &str)> = lines.iter().enumerate().map(|(at, line)| (at as f64, *line)).collect();
-    let expected = "get a,set a,get a,del a,set h,get h,del h,set i,get i,set j,get i,get j,set z,get i,set d,set i,set j,\
-                    get i,get j,set n";
+    let lines: Vec<(f64, &str)> =
+        lines.iter().enumerate().map(|(at, line)| (at as f64, *line)).collect();
+    let expected = "get a,set a,get a,del a,set h,get h,del h,set i,get i,set j,get i,get j,set \
+                    z,get i,set d,set i,set j,get i,get j,set n";
     assert_eq!(operations(&monitor(&lines)).join(","), expected);
 }
 
@@ -238,7 +283,8 @@ fn binary_data_is_refused() {
         assert!(imported.result.is_err_and(|why| why.contains("binary")));
     }
     // A text with some letters in an older encoding, here Latin-1, is not binary data.
-    let old: Vec<u8> = "un-caf\u{e9}-au-lait\n".chars().map(|c| c as u8).cycle().take(4_000).collect();
+    let old: Vec<u8> =
+        "un-caf\u{e9}-au-lait\n".chars().map(|c| c as u8).cycle().take(4_000).collect();
     assert!(read_in(&[&old]).analysis().is_some());
 }
 
@@ -315,19 +361,35 @@ fn output_of_redis_cli_monitor() {
 
 #[test]
 fn bad_lines_are_counted_and_shown_and_the_rest_is_kept() {
-    let text = "time,key,size,op\n1,a,10,get\n2,b,many,get\n3,,1,get\n4\n5,c,1,frobnicate\n6,a,-1,get\n7,d,1,get\n";
+    let text = "time,key,size,op\n\
+                1,a,10,get\n\
+                2,b,many,get\n\
+                3,,1,get\n\
+                4\n\
+                5,c,1,frobnicate\n\
+                6,a,-1,get\n\
+                7,d,1,get\n";
     let imported = read(text);
     let lines: Vec<u32> = imported.text.rejected().lines.iter().map(|(line, _)| *line).collect();
     assert_eq!(lines, [4, 5, 6], "an unknown size is no reason to leave a request out");
     assert!(imported.words().contains("4 requests for 3 keys"), "{}", imported.words());
     let why: Vec<String> = imported.rejections();
-    assert!(why[0].contains("the key") && why[1].contains("column") && why[2].contains("“frobnicate”"));
+    assert!(
+        why[0].contains("the key") && why[1].contains("column") && why[2].contains("“frobnicate”")
+    );
     let many: String = (0..50).map(|i| format!("{i},\n")).chain(["9,x\n".into()]).collect();
     let imported = read(&format!("time,key\n{many}"));
     assert_eq!((imported.text.rejected().lines.len(), imported.text.rejected().more), (20, 30));
-    let text = "1700000000.1 [0 a:1] \"GET\" \"k\"\n1700000000.2 [0 a:1] \"GET\"\n1700000000.3 [0 a:1] \"GET\" \"k\nGET k\n1700000000.4 [0 a:1] GET k\n";
+    let text = "1700000000.1 [0 a:1] \"GET\" \"k\"\n\
+                1700000000.2 [0 a:1] \"GET\"\n\
+                1700000000.3 [0 a:1] \"GET\" \"k\n\
+                GET k\n\
+                1700000000.4 [0 a:1] GET k\n";
     let imported = read(text);
-    assert_eq!(imported.text.rejected().lines.iter().map(|(line, _)| *line).collect::<Vec<_>>(), [2, 3, 4, 5]);
+    assert_eq!(
+        imported.text.rejected().lines.iter().map(|(line, _)| *line).collect::<Vec<_>>(),
+        [2, 3, 4, 5]
+    );
     assert!(imported.analysis().is_some());
 }
 
@@ -336,7 +398,10 @@ fn requests_beyond_the_limit_are_left_out_with_a_message() {
     let text: String = (0..50).map(|i| format!("k{}\n", i % 7)).collect();
     let (trace, _, said) = trace_of(30, text.as_bytes());
     assert_eq!(trace.map(|trace| trace.requests.len()), Some(30));
-    assert!(said.contains("Only the first 30 requests are kept, and the rest was not read"), "{said}");
+    assert!(
+        said.contains("Only the first 30 requests are kept, and the rest was not read"),
+        "{said}"
+    );
     let text: String = (0..50).map(|i| format!("{i},k{},set\n", i % 7)).collect();
     let (trace, _, said) = trace_of(30, text.as_bytes());
     assert_eq!(trace.map(|trace| trace.requests.len()), Some(30));
@@ -348,12 +413,13 @@ fn requests_beyond_the_limit_are_left_out_with_a_message() {
     assert!(found.words().contains("Only the first"));
 }
 
-/// Checks the answer for a trace with known hit ratios: every other request is for the key “hot”, and the remaining
-/// requests cycle through 20 keys.
+/// Checks the answer for a trace with known hit ratios: every other request is for the key “hot”,
+/// and the remaining requests cycle through 20 keys.
 #[test]
 fn the_answer_agrees_with_simulated_caches() {
-    let text: String =
-        (0..4_000).map(|i| if i % 2 == 0 { "hot\n".into() } else { format!("k{}\n", i / 2 % 20) }).collect();
+    let text: String = (0..4_000)
+        .map(|i| if i % 2 == 0 { "hot\n".into() } else { format!("k{}\n", i / 2 % 20) })
+        .collect();
     let (trace, ..) = trace_of(MOST, text.as_bytes());
     let trace = trace.expect("a trace");
     let requests = trace.requests.clone();
@@ -363,8 +429,8 @@ fn the_answer_agrees_with_simulated_caches() {
     assert_eq!((answer.popularity.keys, answer.popularity.requests), (21, 4_000));
     assert_eq!(answer.top[0], (0, 2_000));
     assert!((answer.max_hit_ratio() - (1.0 - 21.0 / 4_000.0)).abs() < 1e-12);
-    // With room for two entries, half of the requests hit: those for “hot”. With LRU, there are no more hits until the
-    // whole loop fits into the cache.
+    // With room for two entries, half of the requests hit: those for “hot”. With LRU, there are no
+    // more hits until the whole loop fits into the cache.
     let lru = Policy::ALL.iter().position(|rule| *rule == Policy::Lru).expect("LRU");
     assert!((answer.entries_for_hit_ratio(lru, 0.499).expect("a size") - 2.0).abs() < 0.5);
     assert!(answer.entries_for_hit_ratio(lru, 0.9).expect("a size") > 18.0);
@@ -387,16 +453,21 @@ fn assert_shapes_inside(scene: &Scene) {
     assert_eq!(scene.left_out().next().map(|it| it.words), None, "{} wide", scene.width);
     for shape in scene.shapes() {
         let (x0, y0, x1, y1) = shape.bounds();
-        assert!(x0 >= -1.0 && y0 >= 0.0 && x1 <= scene.width + 1.0 && y1 <= scene.height, "{shape:?}");
+        assert!(
+            x0 >= -1.0 && y0 >= 0.0 && x1 <= scene.width + 1.0 && y1 <= scene.height,
+            "{shape:?}"
+        );
     }
 }
 
 #[test]
 fn the_picture_fits_every_width() {
-    let skewed: String =
-        (0..30_000u32).map(|i| format!("item-{}\n", i.wrapping_mul(2_654_435_761) >> (12 + i % 19))).collect();
+    let skewed: String = (0..30_000u32)
+        .map(|i| format!("item-{}\n", i.wrapping_mul(2_654_435_761) >> (12 + i % 19)))
+        .collect();
     let one: String = "same\n".repeat(500);
-    let sized: String = (0..900).map(|i| format!("{i},k{},{}\n", i * i % 31, 100 + i % 9)).collect();
+    let sized: String =
+        (0..900).map(|i| format!("{i},k{},{}\n", i * i % 31, 100 + i % 9)).collect();
     for text in [IMPORTS[0].example, &skewed, &one, &sized, "a", "a\nb"] {
         let imported = read(text);
         let mut inquiry = imported.result.expect("read").inquiry.expect("a question");

@@ -1,4 +1,5 @@
-//! Compares the eviction policies with reference implementations (libCacheSim 0.3.5, cachetools 8.0.1):
+//! Compares the eviction policies with reference implementations (libCacheSim 0.3.5, cachetools
+//! 8.0.1):
 //! each hit and each evicted key on short traces, the number of misses on long ones.
 
 use super::runs;
@@ -28,10 +29,12 @@ fn trace(name: &str) -> Vec<Key> {
     }
 }
 
-/// The policy that the files with recorded results call `name`. Returns `None` for Random and W-TinyLFU, which have
-/// tests of their own.
+/// The policy that the files with recorded results call `name`. Returns `None` for Random and
+/// W-TinyLFU, which have tests of their own.
 fn policy_named(name: &str) -> Option<Policy> {
-    let plain = |policy: &Policy| !matches!(policy, Policy::Random | Policy::TinyLfu) && policy.name() == name;
+    let plain = |policy: &Policy| {
+        !matches!(policy, Policy::Random | Policy::TinyLfu) && policy.name() == name
+    };
     Policy::ALL.into_iter().find(plain)
 }
 
@@ -49,7 +52,8 @@ fn optimal_hits(capacity: u64, trace: &[Key]) -> Vec<bool> {
 fn the_traces_are_the_ones_that_were_run() {
     for (name, recorded) in truth!("cache_miss_counts").object("traces") {
         let lines: String = trace(name).iter().map(|key| format!("{key}\n")).collect();
-        let found: String = Sha256::digest(lines.as_bytes()).iter().map(|byte| format!("{byte:02x}")).collect();
+        let found: String =
+            Sha256::digest(lines.as_bytes()).iter().map(|byte| format!("{byte:02x}")).collect();
         assert_eq!(recorded["sha256_uncompressed"], found.as_str(), "{name}");
     }
 }
@@ -88,8 +92,8 @@ fn hit_by_hit_and_victim_by_victim() {
                     assert_eq!(gone, wanted, "{what}: victims of request {i}");
                     victims += gone.len();
                 }
-                // The function `Cache::request` does not report evicted keys, but it must lead to the recorded number
-                // of misses, too.
+                // The function `Cache::request` does not report evicted keys, but it must lead to
+                // the recorded number of misses, too.
                 let all = misses(policy, capacity, 1, &trace);
                 assert_eq!(expected["misses"], all, "{what}");
             }
@@ -97,7 +101,8 @@ fn hit_by_hit_and_victim_by_victim() {
     }
     assert!(sequences == 38 && victims > 3_000, "{sequences} sequences, {victims} victims");
     runs::agrees(
-        "runs of a policy on a short trace: libCacheSim 0.3.5, on every hit and every evicted key; random eviction, W-TinyLFU and the keys that the optimal policy evicts are left out",
+        "runs of a policy on a short trace: libCacheSim 0.3.5, on every hit and every evicted \
+         key; random eviction, W-TinyLFU and the keys that the optimal policy evicts are left out",
         sequences,
     );
 }
@@ -111,7 +116,9 @@ fn as_many_misses_on_long_traces() {
             let capacity: u64 = capacity.parse().expect("a capacity");
             for (policy_name, expected) in policies.entries() {
                 let found = match policy_name.as_str() {
-                    "Belady" => optimal_hits(capacity, &trace).iter().filter(|hit| !**hit).count() as u64,
+                    "Belady" => {
+                        optimal_hits(capacity, &trace).iter().filter(|hit| !**hit).count() as u64
+                    }
                     _ => match policy_named(policy_name) {
                         Some(policy) => misses(policy, capacity, 1, &trace),
                         None => continue,
@@ -124,7 +131,8 @@ fn as_many_misses_on_long_traces() {
     }
     assert!(compared >= 90, "{compared}");
     runs::agrees(
-        "runs of a policy on a long trace: libCacheSim 0.3.5, on the exact number of misses; random eviction and W-TinyLFU are left out",
+        "runs of a policy on a long trace: libCacheSim 0.3.5, on the exact number of misses; \
+         random eviction and W-TinyLFU are left out",
         compared,
     );
 }
@@ -138,16 +146,22 @@ fn random_eviction_misses_about_as_often_as_cachetools() {
             let recorded = &policies["Random"];
             let (mean, spread) = (recorded.f64("misses_mean"), recorded.f64("misses_stdev"));
             let capacity: u64 = capacity.parse().expect("a capacity");
-            let runs: Vec<f64> = (0..10).map(|seed| misses(Policy::Random, capacity, seed, &trace) as f64).collect();
+            let runs: Vec<f64> =
+                (0..10).map(|seed| misses(Policy::Random, capacity, seed, &trace) as f64).collect();
             let found = runs.iter().sum::<f64>() / 10.0;
-            // Two means of ten runs each may differ by five standard errors, and by one miss because of rounding.
+            // Two means of ten runs each may differ by five standard errors, and by one miss
+            // because of rounding.
             let tolerance = 5.0 * spread * (0.2f64).sqrt() + 1.0;
-            assert!((found - mean).abs() <= tolerance, "{name}, {capacity}: {found} for {mean} ± {spread}");
+            assert!(
+                (found - mean).abs() <= tolerance,
+                "{name}, {capacity}: {found} for {mean} ± {spread}"
+            );
             compared += 1;
         }
     }
     runs::agrees(
-        "pairs of a trace and a cache size: the Python package cachetools 8.0.1, on the mean misses of random eviction over ten runs, within five standard errors and one miss",
+        "pairs of a trace and a cache size: the Python package cachetools 8.0.1, on the mean \
+         misses of random eviction over ten runs, within five standard errors and one miss",
         compared,
     );
 }

@@ -8,17 +8,20 @@ use laws::Json;
 use serde_json::Value;
 use std::ops::RangeBounds;
 
-/// Mean hit ratios may differ by this much, and by `STANDARD_ERRORS` of their difference, since both caches randomise.
+/// Mean hit ratios may differ by this much, and by `STANDARD_ERRORS` of their difference, since
+/// both caches randomise.
 const TOLERANCE: f64 = 0.01;
 const STANDARD_ERRORS: f64 = 3.0;
 const LARGEST_ADAPTIVE_CAPACITY: u64 = 4_096;
 
-/// The same generator, and below it the same workloads, as in `recorder/workloads.py`. A checksum confirms that.
+/// The same generator, and below it the same workloads, as in `recorder/workloads.py`. A checksum
+/// confirms that.
 struct Generator(u64);
 
 impl Generator {
     fn below(&mut self, limit: u64) -> u64 {
-        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        self.0 =
+            self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         ((self.0 >> 32) * limit) >> 32
     }
 }
@@ -91,7 +94,8 @@ impl HitRatio {
         let ratios = hits.iter().map(|hits| f64::from(*hits) / requests as f64);
         let runs = hits.len() as f64;
         let mean = ratios.clone().sum::<f64>() / runs;
-        let variance = ratios.map(|ratio| (ratio - mean) * (ratio - mean)).sum::<f64>() / (runs - 1.0);
+        let variance =
+            ratios.map(|ratio| (ratio - mean) * (ratio - mean)).sum::<f64>() / (runs - 1.0);
         HitRatio { mean, standard_error: (variance / runs).sqrt() }
     }
 }
@@ -100,10 +104,12 @@ impl HitRatio {
 fn difference(workload: &Value, tolerance: f64) -> Option<String> {
     let sizes = sizes(workload);
     let requests = requests(workload);
-    let checksum: u64 = requests.iter().map(|key| u64::from(*key) * u64::from(sizes[*key as usize])).sum();
+    let checksum: u64 =
+        requests.iter().map(|key| u64::from(*key) * u64::from(sizes[*key as usize])).sum();
     assert_eq!(checksum, workload.u64("checksum"), "Caffeine got other requests: {workload}");
     let real_hits = workload.list_of::<u32>("hits");
-    let caches = (0..real_hits.len() as u64).map(|seed| Cache::new(Policy::TinyLfu, workload.u64("capacity"), seed));
+    let caches = (0..real_hits.len() as u64)
+        .map(|seed| Cache::new(Policy::TinyLfu, workload.u64("capacity"), seed));
     let our_hits = Vec::from_iter(caches.map(|cache| count_hits(cache, &sizes, &requests)));
     let ours = HitRatio::of(&our_hits, requests.len());
     let real = HitRatio::of(&real_hits, requests.len());
@@ -118,20 +124,30 @@ fn difference(workload: &Value, tolerance: f64) -> Option<String> {
 fn assert_close(capacities: impl RangeBounds<u64>, tolerance: f64) -> usize {
     let mut workloads = runs::vectors("caffeine_hits");
     workloads.retain(|workload| capacities.contains(&workload.u64("capacity")));
-    let differences = Vec::from_iter(workloads.iter().filter_map(|workload| difference(workload, tolerance)));
-    assert!(differences.is_empty(), "{} of {} differ:\n{}", differences.len(), workloads.len(), differences.concat());
+    let differences =
+        Vec::from_iter(workloads.iter().filter_map(|workload| difference(workload, tolerance)));
+    assert!(
+        differences.is_empty(),
+        "{} of {} differ:\n{}",
+        differences.len(),
+        workloads.len(),
+        differences.concat()
+    );
     workloads.len()
 }
 
 #[test]
 fn hit_ratios_are_as_recorded() {
     runs::agrees(
-        "workloads with a capacity of up to 4,096: Caffeine 3.3.1, on the mean hit ratio of W-TinyLFU over ten runs, within one percentage point and three standard errors; single hits and evictions are left out",
+        "workloads with a capacity of up to 4,096: Caffeine 3.3.1, on the mean hit ratio of \
+         W-TinyLFU over ten runs, within one percentage point and three standard errors; single \
+         hits and evictions are left out",
         assert_close(..=LARGEST_ADAPTIVE_CAPACITY, TOLERANCE),
     );
 }
 
-/// This is no agreement, so it is not counted. It limits the difference that `META.simplified` describes.
+/// This is no agreement, so it is not counted. It limits the difference that `META.simplified`
+/// describes.
 #[test]
 fn larger_caches_differ_from_the_recorded_ones_within_a_limit() {
     const LIMIT: f64 = 0.1;
@@ -149,7 +165,10 @@ fn refresh_after_write_brings_single_flight() {
 fn single_flight_loads_as_often_as_recorded() {
     let scripts = runs::vectors("caffeine_loads");
     for script in &scripts {
-        let bursts = script.list("bursts").iter().map(|burst| format!("{}ms:burst({},1)", burst.u32(0), burst.u32(1)));
+        let bursts = script
+            .list("bursts")
+            .iter()
+            .map(|burst| format!("{}ms:burst({},1)", burst.u32(0), burst.u32(1)));
         let link = format!(
             "cache?read=ahead&flight=single&rule=tinylfu&rate=0&warm=0&ttl={}&ahead={}&do={}&t=300",
             script.u32("ttl"),
@@ -159,7 +178,8 @@ fn single_flight_loads_as_often_as_recorded() {
         assert_eq!(runs::value_of(&link, "db-reads"), script.f64("loads"), "{link}");
     }
     runs::agrees(
-        "series of bursts: a LoadingCache of Caffeine 3.3.1, on the number of loads with refresh-ahead and single flight; writes and failed loads are left out",
+        "series of bursts: a LoadingCache of Caffeine 3.3.1, on the number of loads with \
+         refresh-ahead and single flight; writes and failed loads are left out",
         scripts.len(),
     );
 }

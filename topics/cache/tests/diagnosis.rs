@@ -13,7 +13,8 @@ fn every_error_is_produced_by_its_run() {
 fn settings_are_taken_however_they_are_written() {
     let cases = [
         (
-            "Caffeine.newBuilder().maximumSize(1_000).expireAfterWrite(10, TimeUnit.MINUTES)\n.refreshAfterWrite(Duration.ofMinutes(8))",
+            "Caffeine.newBuilder().maximumSize(1_000).expireAfterWrite(10, TimeUnit.MINUTES)\n\
+             .refreshAfterWrite(Duration.ofMinutes(8))",
             "capacity=1000&ttl=600000&place=local&ahead=20&product=caffeine",
         ),
         (
@@ -22,12 +23,22 @@ fn settings_are_taken_however_they_are_written() {
         ),
         ("maxmemory 2gb\nmaxmemory-policy allkeys-lfu", "rule=lfu&product=redis"),
         ("spring.cache.redis.time-to-live=PT1M", "ttl=60000&product=spring-redis"),
-        ("@Cacheable(value = \"a\", sync = true)\n@CachePut(\"a\")", "write=set&flight=single&product=unknown"),
-        ("CacheBuilder.newBuilder().expireAfterWrite(5, TimeUnit.SECONDS)", "ttl=5000&place=local&product=unknown"),
+        (
+            "@Cacheable(value = \"a\", sync = true)\n@CachePut(\"a\")",
+            "write=set&flight=single&product=unknown",
+        ),
+        (
+            "CacheBuilder.newBuilder().expireAfterWrite(5, TimeUnit.SECONDS)",
+            "ttl=5000&place=local&product=unknown",
+        ),
         ("maxmemory-policy noeviction", "product=redis"),
     ];
-    let results = cases.map(|(text, expected)| (text, expected, errors::taken(&REGISTRATION, text)));
-    assert_eq!(Vec::from_iter(results.into_iter().filter(|(_, expected, taken)| expected != taken)), []);
+    let results =
+        cases.map(|(text, expected)| (text, expected, errors::taken(&REGISTRATION, text)));
+    assert_eq!(
+        Vec::from_iter(results.into_iter().filter(|(_, expected, taken)| expected != taken)),
+        []
+    );
     for (text, _) in cases.iter().filter(|(_, expected)| !expected.is_empty()).take(3) {
         assert!(errors::produces(&REGISTRATION, text, ""), "the run of “{text}” does not open");
     }
@@ -52,10 +63,22 @@ fn two_values_and_unexplained_warnings_come_first() {
     errors::assert_first_findings(
         &REGISTRATION,
         &[
-            ("maxmemory-policy allkeys-lru\n1) \"maxmemory-policy\"\n2) \"noeviction\"", contradicted),
-            ("hikari.maximum-pool-size=50\nDEBUG HikariConfig - maximumPoolSize........10", contradicted),
-            ("maxmemory 2gb\nmaxmemory-policy allkeys-lru\nmaxmemory 1gb", "The paste has two values for maxmemory."),
-            ("maxmemory 2gb\n1) \"maxmemory\"\n2) \"2147483648\"\nOOM command not allowed", "Redis has reached"),
+            (
+                "maxmemory-policy allkeys-lru\n1) \"maxmemory-policy\"\n2) \"noeviction\"",
+                contradicted,
+            ),
+            (
+                "hikari.maximum-pool-size=50\nDEBUG HikariConfig - maximumPoolSize........10",
+                contradicted,
+            ),
+            (
+                "maxmemory 2gb\nmaxmemory-policy allkeys-lru\nmaxmemory 1gb",
+                "The paste has two values for maxmemory.",
+            ),
+            (
+                "maxmemory 2gb\n1) \"maxmemory\"\n2) \"2147483648\"\nOOM command not allowed",
+                "Redis has reached",
+            ),
             (
                 "proxy_cache_valid 200 1m;\nproxy_cache_valid 404 5s;\n10:00 [warn] it is full",
                 "Line 3 reports a warning",

@@ -11,7 +11,9 @@ fn events_keep_the_case_of_names_and_named_keys_have_versions() {
     let (player, bad) = (crate::ENTRY.open)(&link::parse(&[run, names].join("&")).0);
     assert!(bad.is_empty(), "{bad:?}");
     let heads = Vec::from_iter(player.events().iter().map(|event| event.head.as_str()));
-    for head in ["pg commits v2 for user:42", "api-2 reads user:42", "user:42 expires", "redis crashes"] {
+    for head in
+        ["pg commits v2 for user:42", "api-2 reads user:42", "user:42 expires", "redis crashes"]
+    {
         assert!(heads.contains(&head), "{head} is not in {heads:?}");
     }
 }
@@ -25,11 +27,9 @@ fn no_step_mentions_the_shop_among_plain_things() {
         let view = View { parts: Parts::named(player.parts(), step.parts), ..Screen::DESK.view() };
         let mut texts = vec![player.describe()];
         for scene in [Some(player.scene(&view)), player.diagram(&view)].into_iter().flatten() {
-            texts.extend(
-                scene
-                    .shapes()
-                    .filter_map(|it| if let Shape::Text { text, .. } = it { Some(text.clone()) } else { None }),
-            );
+            texts.extend(scene.shapes().filter_map(|it| {
+                if let Shape::Text { text, .. } = it { Some(text.clone()) } else { None }
+            }));
         }
         texts.extend(player.events().iter().map(|it| format!("{} {}", it.head, it.text)));
         texts.extend(player.readouts().iter().map(|it| format!("{} {}", it.text, it.label)));

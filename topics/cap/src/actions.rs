@@ -17,7 +17,9 @@ impl Actions for Rules {
             Action::ReadLocal(number, key) => (number, key, Intent::Read(Operation::LocalRead)),
             Action::Claim(number, key) => (number, key, Intent::Claim),
             Action::ReadWithin(..) if world.settings.design() != Design::Leader => {
-                return Err("a bound on staleness needs a leader; choose the design “Single leader”".into());
+                return Err("a bound on staleness needs a leader; choose the design “Single \
+                            leader”"
+                    .into());
             }
             Action::ReadWithin(number, key, ms) => {
                 (number, key, Intent::Read(Operation::ReadWithin(Micros::from(*ms) * MS)))
@@ -26,11 +28,17 @@ impl Actions for Rules {
             _ => return Ok(()),
         };
         let client = clients::client_of(world, *number)?;
-        let key = Key::ALL.into_iter().find(|it| it.name() == key).ok_or("there are only two keys; write x or y")?;
+        let key = Key::ALL
+            .into_iter()
+            .find(|it| it.name() == key)
+            .ok_or("there are only two keys; write x or y")?;
         if !clients::can_request(world) {
-            return Err(format!("a run has at most {MOST_REQUESTS} requests; go back in time, or start again"));
+            return Err(format!(
+                "a run has at most {MOST_REQUESTS} requests; go back in time, or start again"
+            ));
         }
-        let earlier = world.record.calls_of(client).count() + world.record.clients[usize::from(client)].planned.len();
+        let earlier = world.record.calls_of(client).count()
+            + world.record.clients[usize::from(client)].planned.len();
         world.record.own_request = Some((client, earlier));
         clients::plan(world, client, key, intent);
         Ok(())
@@ -43,7 +51,11 @@ impl Actions for Rules {
         if clients::can_request(world) {
             offers.push(ActionButton::new("Client 1 writes x", Action::Write(1, "x".into()), 'w'));
             let reader = u32::from(last) + 1;
-            offers.push(ActionButton::new(&format!("Client {reader} reads x"), Action::Read(reader, "x".into()), 'r'));
+            offers.push(ActionButton::new(
+                &format!("Client {reader} reads x"),
+                Action::Read(reader, "x".into()),
+                'r',
+            ));
             for replica in 0..=last {
                 offers.extend(clients::request_offers(world, replica));
             }
@@ -53,10 +65,13 @@ impl Actions for Rules {
             offers.push(ActionButton::new(&format!("Cut {city} off"), Action::Cut(side), 'f'));
         }
         for replica in 0..=last {
-            let visitors = (1..=last + 1).zip(&world.record.clients).filter(|(_, client)| client.replica != replica);
+            let visitors = (1..=last + 1)
+                .zip(&world.record.clients)
+                .filter(|(_, client)| client.replica != replica);
             for (number, _) in visitors {
                 let action = Action::Move(number.into(), u32::from(replica) + 1);
-                let offer = world.node_offer(replica, &format!("Move client {number} to @"), action, 'm');
+                let offer =
+                    world.node_offer(replica, &format!("Move client {number} to @"), action, 'm');
                 offers.push(ActionButton { key: None, ..offer });
             }
         }

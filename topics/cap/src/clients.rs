@@ -1,4 +1,5 @@
-//! The clients: they send requests to a replica in their own region, and wait for the answer or the timeout.
+//! The clients: they send requests to a replica in their own region, and wait for the answer or the
+//! timeout.
 
 use crate::model::{Key, Operation, Request, Version};
 use crate::record::{Call, Outcome, assignment};
@@ -46,9 +47,13 @@ pub fn client_of(world: &World, number: u32) -> Result<u16, String> {
 
 pub fn move_client(world: &mut World, number: u32, replica: u32) -> Result<(), String> {
     let client = usize::from(client_of(world, number)?);
-    let replica = cluster::id_of(replica, world.count()).map_err(|_| no_such("replica", replica, world.count()))?;
+    let replica = cluster::id_of(replica, world.count())
+        .map_err(|_| no_such("replica", replica, world.count()))?;
     if world.record.clients[client].replica == replica {
-        return Err(format!("client {number} already uses replica {}; choose another", world.name(replica)));
+        return Err(format!(
+            "client {number} already uses replica {}; choose another",
+            world.name(replica)
+        ));
     }
     world.record.clients[client].replica = replica;
     world.record.own_request = None;
@@ -124,8 +129,12 @@ pub fn overwritten(world: &mut World, replica: NodeId, key: Key, old: u32, new: 
     let Some(&Call { client, request, .. }) = world.record.write_of(key, old) else { return };
     if !world.record.overwritten.contains(&request.id) {
         world.record.overwritten.push(request.id);
-        let head =
-            format!("{} overwrites {} with {}.", world.title(replica), assignment(key, old), assignment(key, new));
+        let head = format!(
+            "{} overwrites {} with {}.",
+            world.title(replica),
+            assignment(key, old),
+            assignment(key, new)
+        );
         let text = format!("The later write wins, and client {} is not told.", client + 1);
         world.log_event(Tone::Warn, Some(replica), &head, &text);
     }
@@ -161,7 +170,9 @@ fn send_automatically(world: &mut World, number: u32) {
     let clients = world.count() as u32;
     let client = (number % clients) as u16;
     let (mut is_write, mut is_y) = (false, false);
-    world.run(client, |context| (is_write, is_y) = (context.random.below(5) < 2, context.random.below(4) == 0));
+    world.run(client, |context| {
+        (is_write, is_y) = (context.random.below(5) < 2, context.random.below(4) == 0)
+    });
     if can_request(world) {
         let intent = if is_write { Intent::Write } else { Intent::Read(world.settings.read()) };
         plan(world, client, if is_y { Key::Y } else { Key::X }, intent);
@@ -174,8 +185,9 @@ fn send_automatically(world: &mut World, number: u32) {
 /// The requests of the clients that use a replica. They show while that replica is selected.
 pub fn request_offers(world: &World, replica: NodeId) -> Vec<ActionButton<Action>> {
     let mut offers = Vec::new();
-    for (number, _) in
-        (1..=world.count() as u32).zip(&world.record.clients).filter(|(_, client)| client.replica == replica)
+    for (number, _) in (1..=world.count() as u32)
+        .zip(&world.record.clients)
+        .filter(|(_, client)| client.replica == replica)
     {
         let requests = [
             ("writes x", Action::Write(number, "x".into())),
@@ -186,7 +198,12 @@ pub fn request_offers(world: &World, replica: NodeId) -> Vec<ActionButton<Action
         ];
         for (deed, act) in requests {
             let label = format!("Client {number} {deed}");
-            offers.push(ActionButton { label, act, subject: Some(cluster::node(replica)), key: None });
+            offers.push(ActionButton {
+                label,
+                act,
+                subject: Some(cluster::node(replica)),
+                key: None,
+            });
         }
     }
     offers

@@ -10,5 +10,7 @@ pub const LISTING: Listing = Listing {
         parts: &[],
         edges: [0, 8, 100, 74],
     },
-    terms: "CAP theorem, Brewer, PACELC, CP or AP, consistency vs availability, network partition, consistency models, strong vs eventual consistency, multi-region, geo-replication, active-active, BASE",
+    terms: "CAP theorem, Brewer, PACELC, CP or AP, consistency vs availability, network \
+            partition, consistency models, strong vs eventual consistency, multi-region, \
+            geo-replication, active-active, BASE",
 };

@@ -22,11 +22,16 @@ impl Readouts for Rules {
         let calls = &world.record.calls;
         let shown = |version: Version| (f64::from(version.value), version.value.to_string());
         let answered = calls.iter().filter(|call| call.answer().is_some()).count();
-        let last_read = calls.iter().rfind(|call| !call.is_write()).filter(|call| call.ended().is_some());
+        let last_read =
+            calls.iter().rfind(|call| !call.is_write()).filter(|call| call.ended().is_some());
         let last_read = last_read.map(|call| call.answer().map_or((-1.0, "timeout".into()), shown));
-        let broken = Guarantee::ALL.into_iter().filter(|guarantee| is_broken(world, *guarantee)).count();
-        let frankfurt = world.node(world.settings.replicas() - 1).map(|replica| shown(replica.version(Key::X)));
-        let stale = calls.iter().filter(|call| !call.is_write() && world.record.write_missed_by(call).is_some());
+        let broken =
+            Guarantee::ALL.into_iter().filter(|guarantee| is_broken(world, *guarantee)).count();
+        let frankfurt =
+            world.node(world.settings.replicas() - 1).map(|replica| shown(replica.version(Key::X)));
+        let stale = calls
+            .iter()
+            .filter(|call| !call.is_write() && world.record.write_missed_by(call).is_some());
         vec![
             Readout::count(
                 "unanswered",
@@ -37,10 +42,18 @@ impl Readouts for Rules {
             Readout::ms("write-latency", mean_latency(world, true), "for a write, on average"),
             Readout::ms("read-latency", mean_latency(world, false), "for a read, on average"),
             Readout::count("answered", answered, "requests were answered"),
-            Readout::ms("last-latency", calls.last().and_then(Call::latency), "for the last request"),
+            Readout::ms(
+                "last-latency",
+                calls.last().and_then(Call::latency),
+                "for the last request",
+            ),
             Readout::word("last-read", last_read, "is the result of the last read"),
             Readout::word("frankfurt", frankfurt, "is the value of x in Frankfurt"),
-            Readout::count("written", calls.iter().filter(|call| call.has_written()).count(), "writes succeeded"),
+            Readout::count(
+                "written",
+                calls.iter().filter(|call| call.has_written()).count(),
+                "writes succeeded",
+            ),
             Readout::count("stale", stale.count(), ""),
         ]
     }
@@ -48,27 +61,36 @@ impl Readouts for Rules {
     /// A check either holds or is broken, so an undecided guarantee is not among them.
     fn checks(world: &World) -> Vec<Check> {
         let mut claims = vec![AVAILABLE];
-        let decided = Guarantee::ALL.into_iter().filter(|guarantee| verdict(world, *guarantee) != Verdict::Undecided);
+        let decided = Guarantee::ALL
+            .into_iter()
+            .filter(|guarantee| verdict(world, *guarantee) != Verdict::Undecided);
         claims.extend(decided.map(Guarantee::claim));
         world.violations.checks(&claims)
     }
 }
 
-/// The average time of a message between two replicas, as the network is now; `None` if it cannot arrive.
+/// The average time of a message between two replicas, as the network is now; `None` if it cannot
+/// arrive.
 pub fn one_way(world: &World, from: NodeId, to: NodeId) -> Option<Micros> {
     let slow = world.network.connection(from).slow.max(world.network.connection(to).slow);
-    let time = world.settings.distance(from, to) + world.settings.mean_delay.micros() * Micros::from(slow);
+    let time =
+        world.settings.distance(from, to) + world.settings.mean_delay.micros() * Micros::from(slow);
     (world.is_up(to) && !world.network.is_cut(from, to)).then_some(time)
 }
 
-/// How long a request to the replica `via` would take now in a design; `None` if no answer would come in time.
+/// How long a request to the replica `via` would take now in a design; `None` if no answer would
+/// come in time.
 pub fn cost(world: &World, design: Design, via: NodeId, operation: Operation) -> Option<Micros> {
-    let latency = trial(design, world.settings.replicas(), via, operation, &|from, to| one_way(world, from, to));
+    let latency = trial(design, world.settings.replicas(), via, operation, &|from, to| {
+        one_way(world, from, to)
+    });
     latency.filter(|latency| world.is_up(via) && *latency < world.settings.timeout.micros().max(1))
 }
 
 fn mean_latency(world: &World, of_writes: bool) -> Option<Micros> {
     let calls = world.record.calls.iter().filter(|call| call.is_write() == of_writes);
-    let (sum, count) = calls.filter_map(Call::latency).fold((0, 0), |(sum, count), latency| (sum + latency, count + 1));
+    let (sum, count) = calls
+        .filter_map(Call::latency)
+        .fold((0, 0), |(sum, count), latency| (sum + latency, count + 1));
     sum.checked_div(count)
 }

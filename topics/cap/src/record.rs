@@ -70,7 +70,9 @@ impl Call {
     /// “x=2”, or “x” for a read without an answer.
     pub fn content(&self) -> String {
         match (self.request.operation.value(), self.answer()) {
-            (_, Some(Version { value, .. })) | (Some(value), None) => assignment(self.request.key, value),
+            (_, Some(Version { value, .. })) | (Some(value), None) => {
+                assignment(self.request.key, value)
+            }
             _ => self.request.key.name().into(),
         }
     }
@@ -85,7 +87,11 @@ impl Call {
 
     /// “write x=2”.
     pub fn words(&self) -> String {
-        if self.is_refused() { "claim refused".into() } else { format!("{} {}", self.verb(), self.content()) }
+        if self.is_refused() {
+            "claim refused".into()
+        } else {
+            format!("{} {}", self.verb(), self.content())
+        }
     }
 }
 
@@ -95,7 +101,12 @@ impl Simulation for Rules {
     type Record = Record;
 
     fn open(world: &mut World) {
-        world.log_event(Tone::Plain, None, "Each region has a replica of the data.", subjects::rule(world));
+        world.log_event(
+            Tone::Plain,
+            None,
+            "Each region has a replica of the data.",
+            subjects::rule(world),
+        );
         clients::open(world);
     }
 
@@ -151,7 +162,8 @@ pub struct Record {
     /// The id of the last read with a bound on staleness, and the age of the copy that it found.
     pub copy_age: Option<(u32, Micros)>,
     pub verdicts: Verdicts,
-    /// The request of the latest action: its client, and how many requests of that client come before it.
+    /// The request of the latest action: its client, and how many requests of that client come
+    /// before it.
     pub own_request: Option<(u16, usize)>,
     moments: u64,
 }
@@ -172,22 +184,32 @@ impl Record {
 
     /// The request that wrote a value. No value is written to a key twice.
     pub fn write_of(&self, key: Key, value: u32) -> Option<&Call> {
-        self.calls.iter().find(|call| call.request.key == key && call.request.operation.value() == Some(value))
+        self.calls
+            .iter()
+            .find(|call| call.request.key == key && call.request.operation.value() == Some(value))
     }
 
     /// The newest write that had finished before a read began, if the read returned an older one.
     pub fn write_missed_by(&self, read: &Call) -> Option<&Call> {
         let seen = read.answer()?.stamp;
         let is_missed = |call: &&Call| match call.outcome {
-            Outcome::Answered(ended, version) => ended.order < read.begun.order && version.stamp > seen,
+            Outcome::Answered(ended, version) => {
+                ended.order < read.begun.order && version.stamp > seen
+            }
             _ => false,
         };
-        let writes = self.calls.iter().filter(|call| call.is_write() && call.request.key == read.request.key);
+        let writes = self
+            .calls
+            .iter()
+            .filter(|call| call.is_write() && call.request.key == read.request.key);
         writes.filter(is_missed).max_by_key(|call| call.answer().map(|version| version.stamp))
     }
 
     pub fn successful_claims(&self, key: Key) -> usize {
-        let claims = self.calls.iter().filter(|call| call.request.key == key && call.request.operation.is_claim());
+        let claims = self
+            .calls
+            .iter()
+            .filter(|call| call.request.key == key && call.request.operation.is_claim());
         claims.filter(|call| call.has_written()).count()
     }
 

@@ -35,7 +35,10 @@ impl Nodes for Rules {
     }
 
     fn start(settings: &Settings, id: NodeId, disk: Option<&Replica>) -> Replica {
-        disk.map_or_else(|| Replica::new(settings.design(), id, settings.replicas()), Replica::restarted)
+        disk.map_or_else(
+            || Replica::new(settings.design(), id, settings.replicas()),
+            Replica::restarted,
+        )
     }
 
     fn begin(context: &mut Context) {
@@ -86,7 +89,9 @@ fn perform(context: &mut Context, effects: Vec<Effect>, is_timer_running: bool) 
     for effect in effects {
         match effect {
             Effect::Send(to, message) => context.send(to, message),
-            Effect::Answer(request, version) => context.report(Report::Answered(request.id, version)),
+            Effect::Answer(request, version) => {
+                context.report(Report::Answered(request.id, version))
+            }
         }
     }
     context.report(Report::Worked);

@@ -25,17 +25,20 @@ explainer::choice! {
 
 cluster::settings! {
     pub struct Settings {
-        /// Which replicas must take part in a request: the leader, a majority, the whole chain, or only the one that
-        /// the client has asked. In the causal design, a replica shows no write before the writes that led to it.
+        /// Which replicas must take part in a request: the leader, a majority, the whole chain, or
+        /// only the one that the client has asked. In the causal design, a replica shows no write
+        /// before the writes that led to it.
         #[setting("design", "Design")]
         design_choice: DesignChoice = DesignChoice::Majority,
-        /// A local read needs no other region, but may be stale. In etcd, it is called a serializable read.
+        /// A local read needs no other region, but may be stale. In etcd, it is called a
+        /// serializable read.
         #[setting("reads", "Reads are answered by")]
         reads: Reads = Reads::Strong,
         /// Each region has one replica and one client. With two regions, New York is left out.
         #[setting("regions", "Regions", Kind::linear(2, 3))]
         regions: u64 = 3,
-        /// Whether the clients send random reads and writes by themselves, for the first 12 seconds.
+        /// Whether the clients send random reads and writes by themselves, for the first 12
+        /// seconds.
         #[setting("traffic", "Automatic requests")]
         has_traffic: bool = false,
         /// How long a client waits for an answer, in ms.
@@ -150,7 +153,8 @@ cluster::actions! {
         Move(u32, u32),
         /// `Claim(client, key)` writes the next number, but only if the key is still 0.
         Claim(u32, String),
-        /// `ReadWithin(client, key, ms)`: a read that accepts a copy which is at most this far behind the leader.
+        /// `ReadWithin(client, key, ms)`: a read that accepts a copy which is at most this far
+        /// behind the leader.
         ReadWithin(u32, String, u32),
     }
 }

@@ -23,17 +23,25 @@ impl Subjects for Rules {
 
     fn facts(world: &World, id: NodeId, replica: &Replica) -> Vec<String> {
         let mut facts = vec![format!("in {}", world.settings.city(id).name())];
-        facts.extend(world.record.keys().iter().map(|key| assignment(*key, replica.version(*key).value)));
+        facts.extend(
+            world.record.keys().iter().map(|key| assignment(*key, replica.version(*key).value)),
+        );
         let held = replica.held().iter();
-        facts.extend(held.map(|update| format!("holds back {}", assignment(update.request.key, update.version.value))));
+        facts.extend(held.map(|update| {
+            format!("holds back {}", assignment(update.request.key, update.version.value))
+        }));
         facts
     }
 
     /// A message has the colour of the region in which its request began.
     fn label(message: &Message) -> Label {
         let words = |request: &Request, of_x, of_y| if request.key == Key::X { of_x } else { of_y };
-        let ask = |request: &Request, of_x, of_y| Label::request(words(request, of_x, of_y), hue(request.via));
-        let reply = |request: &Request, of_x, of_y| Label::reply(words(request, of_x, of_y), hue(request.via));
+        let ask = |request: &Request, of_x, of_y| {
+            Label::request(words(request, of_x, of_y), hue(request.via))
+        };
+        let reply = |request: &Request, of_x, of_y| {
+            Label::reply(words(request, of_x, of_y), hue(request.via))
+        };
         match message {
             Message::Forward(request @ Request { operation: Operation::Write(value), .. }) => {
                 ask(request, "write x=#", "write y=#").of(*value)
@@ -47,7 +55,9 @@ impl Subjects for Rules {
             Message::Answer(request, version) if request.operation.is_refused_by(*version) => {
                 reply(request, "refused", "refused")
             }
-            Message::Answer(request, _) if request.operation.value().is_some() => reply(request, "ack", "ack"),
+            Message::Answer(request, _) if request.operation.value().is_some() => {
+                reply(request, "ack", "ack")
+            }
             Message::Answer(request, version) | Message::Has(request, version) => {
                 reply(request, "x=#", "y=#").of(version.value)
             }
@@ -109,9 +119,15 @@ pub fn sentence(world: &World, call: &Call) -> String {
     let (number, content) = (call.client + 1, call.content());
     match (call.outcome, world.record.verdicts.broken_by(call)) {
         (Outcome::Waiting, _) => format!("Client {number} asks to {}", call.words()),
-        (Outcome::TimedOut(_), _) => format!("Client {number} gets no answer to its {}", call.verb()),
-        (_, Some(_)) if call.is_write() => format!("Client {number} gets {}, which was taken", call.request.key.name()),
-        (_, None) if call.is_refused() => format!("The claim of client {number} finds {content}, and is refused"),
+        (Outcome::TimedOut(_), _) => {
+            format!("Client {number} gets no answer to its {}", call.verb())
+        }
+        (_, Some(_)) if call.is_write() => {
+            format!("Client {number} gets {}, which was taken", call.request.key.name())
+        }
+        (_, None) if call.is_refused() => {
+            format!("The claim of client {number} finds {content}, and is refused")
+        }
         (_, Some(guarantee)) => format!("Client {number} reads {content}, {}", guarantee.reason()),
         (_, None) => format!("Client {number} {}s {content}", call.verb()),
     }
@@ -130,7 +146,8 @@ pub fn staleness_decision(world: &World) -> Option<String> {
 pub fn awaited(world: &World, call: &Call) -> String {
     let request = call.request;
     let is_up = world.is_up(request.via) && world.paused_until(request.via).is_none();
-    let is_passed_on = (is_up || call.answer().is_some()) && request.operation != Operation::LocalRead;
+    let is_passed_on =
+        (is_up || call.answer().is_some()) && request.operation != Operation::LocalRead;
     match world.settings.design() {
         Design::Leader if is_passed_on => "the leader".into(),
         Design::Majority if is_passed_on => "a majority".into(),
@@ -144,10 +161,20 @@ pub fn log_call(world: &mut World, call: &Call) {
     let awaited = awaited(world, call);
     let (tone, text) = match (call.outcome, call.latency()) {
         (Outcome::Waiting, _) => (Tone::Plain, format!("It waits for {awaited}.")),
-        (_, None) if call.is_write() => (Tone::Warn, "It cannot know whether the write will take effect.".into()),
-        (_, None) => (Tone::Warn, format!("It gave up after {}.", milliseconds(world.settings.timeout.micros()))),
-        (_, Some(0)) => (Tone::Plain, format!("{replica} answered at once, without waiting for another region.")),
-        (_, Some(latency)) => (Tone::Plain, format!("It waited {} for {awaited}.", milliseconds(latency))),
+        (_, None) if call.is_write() => {
+            (Tone::Warn, "It cannot know whether the write will take effect.".into())
+        }
+        (_, None) => (
+            Tone::Warn,
+            format!("It gave up after {}.", milliseconds(world.settings.timeout.micros())),
+        ),
+        (_, Some(0)) => (
+            Tone::Plain,
+            format!("{replica} answered at once, without waiting for another region."),
+        ),
+        (_, Some(latency)) => {
+            (Tone::Plain, format!("It waited {} for {awaited}.", milliseconds(latency)))
+        }
     };
     let tone = if world.record.verdicts.broken_by(call).is_some() { Tone::Bad } else { tone };
     world.log_event(tone, Some(call.request.via), &(sentence(world, call) + "."), &text);

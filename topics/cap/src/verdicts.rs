@@ -1,4 +1,5 @@
-//! Hands the clients' history to the checkers after each answer, and keeps the first breach of each guarantee.
+//! Hands the clients' history to the checkers after each answer, and keeps the first breach of each
+//! guarantee.
 
 use crate::clients::Alarm;
 use crate::model::{Operation, Stamp, UNWRITTEN};
@@ -34,8 +35,10 @@ pub enum Guarantee {
 use Guarantee::{Causal, Eventual, Linearizable, MonotonicReads, ReadYourWrites, Sequential};
 
 impl Guarantee {
-    /// The strongest comes first. Of monotonic reads and read your writes, neither implies the other.
-    pub const ALL: [Guarantee; 6] = [Linearizable, Sequential, Causal, MonotonicReads, ReadYourWrites, Eventual];
+    /// The strongest comes first. Of monotonic reads and read your writes, neither implies the
+    /// other.
+    pub const ALL: [Guarantee; 6] =
+        [Linearizable, Sequential, Causal, MonotonicReads, ReadYourWrites, Eventual];
 
     pub fn claim(self) -> Claim {
         match self {
@@ -138,7 +141,8 @@ pub fn is_broken(world: &World, guarantee: Guarantee) -> bool {
 /// A request without an answer may still take effect.
 fn history(calls: &[Call]) -> History {
     let op = |call: &Call| {
-        let completed = if let Outcome::Answered(moment, _) = call.outcome { Some(moment.order) } else { None };
+        let completed =
+            if let Outcome::Answered(moment, _) = call.outcome { Some(moment.order) } else { None };
         Op {
             id: call.request.id,
             client: call.client.into(),
@@ -150,13 +154,18 @@ fn history(calls: &[Call]) -> History {
             },
             invoked: call.begun.order,
             completed,
-            outcome: if completed.is_some() { history::Outcome::Ok } else { history::Outcome::Info },
+            outcome: if completed.is_some() {
+                history::Outcome::Ok
+            } else {
+                history::Outcome::Info
+            },
         }
     };
     History { ops: calls.iter().map(op).collect(), ..History::default() }
 }
 
-/// The checkers of sequential and causal order know no conditions, so they get each claim as a plain write.
+/// The checkers of sequential and causal order know no conditions, so they get each claim as a
+/// plain write.
 fn without_conditions(history: &History) -> History {
     let plain = |op: &Op| Op { kind: op.gives().map_or(op.kind, Kind::Write), ..*op };
     History { ops: history.ops.iter().map(plain).collect(), ..History::default() }
@@ -172,23 +181,31 @@ pub fn judge_within(world: &mut World, call: &Call, most_steps: u64, most_orders
     let (number, via) = (call.client + 1, call.request.via);
     let Outcome::Answered(ended, version) = call.outcome else {
         if world.is_up(via) {
-            let why = format!("Replica {} is running, but did not answer client {number} in time.", world.link(via));
+            let why = format!(
+                "Replica {} is running, but did not answer client {number} in time.",
+                world.link(via)
+            );
             world.violate(AVAILABLE, why);
         }
         return;
     };
     let (id, client, key) = (call.request.id, call.client.into(), call.request.key as u32);
-    let session_call = session::Call { id, client, key, invoked: call.begun.order, completed: ended.order };
+    let session_call =
+        session::Call { id, client, key, invoked: call.begun.order, completed: ended.order };
     let sessions = &mut world.record.verdicts.sessions;
     let counts = |sessions: &Sessions<Stamp>| {
-        [session::Guarantee::MonotonicReads, session::Guarantee::ReadYourWrites].map(|it| sessions.broken(it))
+        [session::Guarantee::MonotonicReads, session::Guarantee::ReadYourWrites]
+            .map(|it| sessions.broken(it))
     };
     let before = counts(sessions);
     match call.request.operation {
         Operation::Write(_) => return sessions.wrote(&session_call, &version.stamp),
         _ if call.is_write() => sessions.wrote(&session_call, &version.stamp),
         _ => {
-            sessions.read(&session_call, &[ObservedVersion { write: version.value, begun: 0, version: version.stamp }]);
+            sessions.read(
+                &session_call,
+                &[ObservedVersion { write: version.value, begun: 0, version: version.stamp }],
+            );
         }
     }
     let after = counts(sessions);
@@ -228,8 +245,14 @@ pub fn judge_within(world: &mut World, call: &Call, most_steps: u64, most_orders
     for guarantee in broken {
         let (content, reason) = (call.content(), guarantee.reason());
         let why = match call.is_write() {
-            true => format!("Replica {} let client {number} claim a key that was taken.", world.link(via)),
-            false => format!("Client {number} read {content} from replica {}, {reason}.", world.link(via)),
+            true => format!(
+                "Replica {} let client {number} claim a key that was taken.",
+                world.link(via)
+            ),
+            false => format!(
+                "Client {number} read {content} from replica {}, {reason}.",
+                world.link(via)
+            ),
         };
         world.violate(guarantee.claim(), why);
         world.record.verdicts.breaches.push((id, guarantee));
@@ -241,7 +264,12 @@ fn set_undecided(world: &mut World, undecided: Vec<Guarantee>) {
     for guarantee in &undecided {
         if !world.record.verdicts.undecided.contains(guarantee) {
             let head = format!("It is undecided whether the history is {}.", guarantee.name());
-            world.log_event(Tone::Warn, None, &head, "The search for an order of the requests reached its limit.");
+            world.log_event(
+                Tone::Warn,
+                None,
+                &head,
+                "The search for an order of the requests reached its limit.",
+            );
         }
     }
     world.record.verdicts.undecided = undecided;
@@ -249,22 +277,32 @@ fn set_undecided(world: &mut World, undecided: Vec<Guarantee>) {
 
 /// Whether the replicas differ although all can talk, and none has a write left to resend.
 fn may_stay_different(world: &World) -> bool {
-    let is_all_running = (0..world.settings.replicas()).all(|id| world.is_up(id) && world.paused_until(id).is_none());
-    is_all_running && world.network.is_whole() && !replicas::agree(world) && !replicas::will_resend(world)
+    let is_all_running = (0..world.settings.replicas())
+        .all(|id| world.is_up(id) && world.paused_until(id).is_none());
+    is_all_running
+        && world.network.is_whole()
+        && !replicas::agree(world)
+        && !replicas::will_resend(world)
 }
 
 /// Plans `judge_agreement` for when the messages that are under way have arrived.
 pub fn watch_agreement(world: &mut World) {
     if !is_broken(world, Eventual) && may_stay_different(world) {
-        let last = world.recent_flights(0).iter().map(|flight| flight.arrives).fold(world.now, u64::max);
+        let last =
+            world.recent_flights(0).iter().map(|flight| flight.arrives).fold(world.now, u64::max);
         world.set_alarm(last - world.now + 1, Alarm::Quiet);
     }
 }
 
-/// Eventual consistency sets no deadline. So it is broken only if the replicas differ, and nothing will change that.
+/// Eventual consistency sets no deadline. So it is broken only if the replicas differ, and nothing
+/// will change that.
 pub fn judge_agreement(world: &mut World) {
-    if !is_broken(world, Eventual) && may_stay_different(world) && world.recent_flights(0).is_empty() {
-        let why = "The network is whole and quiet, but a replica has missed a write, and nothing sends it again.";
+    if !is_broken(world, Eventual)
+        && may_stay_different(world)
+        && world.recent_flights(0).is_empty()
+    {
+        let why = "The network is whole and quiet, but a replica has missed a write, and nothing \
+                   sends it again.";
         world.violate(Eventual.claim(), why.into());
         world.log_event(Tone::Bad, None, "The replicas stay different.", why);
     }

@@ -4,9 +4,15 @@ use super::runs::{broken, value_of};
 
 #[test]
 fn only_a_design_with_one_decider_has_one_winner() {
-    for (design, winners) in [("leader", 1.0), ("chain", 1.0), ("majority", 2.0), ("anywhere", 2.0), ("causal", 2.0)] {
+    for (design, winners) in
+        [("leader", 1.0), ("chain", 1.0), ("majority", 2.0), ("anywhere", 2.0), ("causal", 2.0)]
+    {
         let link = format!("cap?design={design}&do=0s:claim(2,x);0s:claim(3,x)&t=1s");
-        assert_eq!((value_of(&link, "answered"), value_of(&link, "written")), (2.0, winners), "{design}");
+        assert_eq!(
+            (value_of(&link, "answered"), value_of(&link, "written")),
+            (2.0, winners),
+            "{design}"
+        );
         let expected: &[&str] = if winners > 1.0 { &["linearizable", "sequential"] } else { &[] };
         assert_eq!(broken(&link), expected, "{design}");
     }
@@ -16,7 +22,11 @@ fn only_a_design_with_one_decider_has_one_winner() {
 fn a_late_claim_is_refused_and_changes_nothing() {
     for design in ["leader", "chain", "majority", "anywhere", "causal"] {
         let link = format!("cap?design={design}&do=0s:claim(1,x);400ms:claim(3,x)&t=1s");
-        assert_eq!(["answered", "written", "frankfurt"].map(|key| value_of(&link, key)), [2.0, 1.0, 1.0], "{design}");
+        assert_eq!(
+            ["answered", "written", "frankfurt"].map(|key| value_of(&link, key)),
+            [2.0, 1.0, 1.0],
+            "{design}"
+        );
         assert_eq!(broken(&link), [""; 0], "{design}");
     }
 }
@@ -31,10 +41,14 @@ fn a_chain_refuses_only_once_the_tail_has_the_winner() {
 
 #[test]
 fn lost_and_reordered_messages_never_give_a_leader_or_a_chain_two_winners() {
-    let actions = "0s:claim(2,x);0s:claim(3,x);70ms:claim(1,x);80ms:read(1,x);80ms:read(3,x);90ms:claim(2,x)";
+    let actions =
+        "0s:claim(2,x);0s:claim(3,x);70ms:claim(1,x);80ms:read(1,x);80ms:read(3,x);90ms:claim(2,x)";
     for design in ["leader", "chain"] {
         for seed in 1..=40 {
-            let link = format!("cap?design={design}&seed={seed}&loss=20&delay=30&spread=exponential&do={actions}&t=3s");
+            let link = format!(
+                "cap?design={design}&seed={seed}&loss=20&delay=30&spread=exponential&do={actions}&\
+                 t=3s"
+            );
             assert!(value_of(&link, "written") <= 1.0, "{link}");
             assert!(!broken(&link).contains(&"linearizable"), "{link}");
         }

@@ -18,7 +18,8 @@ fn stormy_run(design_choice: DesignChoice, seed: u64) -> World {
     let mut world = World::build(&settings, seed);
     let mut random = stream(seed, "storm");
     for _ in 0..150 {
-        let (id, key) = (1 + random.below(3), ["x", "x", "y"][random.below(3) as usize].to_string());
+        let (id, key) =
+            (1 + random.below(3), ["x", "x", "y"][random.below(3) as usize].to_string());
         let action = match random.below(20) {
             0 => Action::Cut(id.to_string()),
             1 => Action::CutLink(id, id % 3 + 1),
@@ -40,18 +41,24 @@ fn stormy_run(design_choice: DesignChoice, seed: u64) -> World {
 #[test]
 fn each_design_keeps_what_it_promises_and_no_more() {
     let claims = Guarantee::ALL.map(Guarantee::claim);
-    for (design, strongest) in [(Leader, 0), (Majority, 0), (Chain, 0), (Causal, 2), (Anywhere, 3)] {
+    for (design, strongest) in [(Leader, 0), (Majority, 0), (Chain, 0), (Causal, 2), (Anywhere, 3)]
+    {
         let worlds = Vec::from_iter((0..40).map(|seed| stormy_run(design, seed)));
         for (place, guarantee) in Guarantee::ALL.into_iter().enumerate() {
             let always = worlds.iter().all(|world| verdict(world, guarantee) == Verdict::Holds);
             assert_eq!(always, place >= strongest, "{design:?}: {}", claims[place].key);
         }
-        assert_eq!(worlds.iter().all(|world| world.violations.holds(AVAILABLE)), strongest > 0, "{design:?}");
+        assert_eq!(
+            worlds.iter().all(|world| world.violations.holds(AVAILABLE)),
+            strongest > 0,
+            "{design:?}"
+        );
         assert!(worlds.iter().all(replicas::agree), "{design:?}");
     }
 }
 
-/// Each action is 200 ms after the one before it, in the design in which every replica answers alone.
+/// Each action is 200 ms after the one before it, in the design in which every replica answers
+/// alone.
 fn anywhere_run(actions: &[Action]) -> World {
     let mut world = World::build(&Settings { design_choice: Anywhere, ..Settings::new() }, 1);
     for action in actions {
@@ -64,9 +71,14 @@ fn anywhere_run(actions: &[Action]) -> World {
 #[test]
 fn a_search_that_reaches_its_limit_leaves_the_guarantee_undecided() {
     let x = || "x".to_string();
-    let mut world =
-        anywhere_run(&[Action::Cut("3".into()), Action::Write(1, x()), Action::Read(3, x()), Action::Read(2, x())]);
-    let is_listed = |world: &World| Rules::checks(world).iter().any(|check| check.key == "sequential");
+    let mut world = anywhere_run(&[
+        Action::Cut("3".into()),
+        Action::Write(1, x()),
+        Action::Read(3, x()),
+        Action::Read(2, x()),
+    ]);
+    let is_listed =
+        |world: &World| Rules::checks(world).iter().any(|check| check.key == "sequential");
     let read = world.record.calls[2];
     judge_within(&mut world, &read, 0, 0);
     assert!(is_broken(&world, Guarantee::Linearizable));
@@ -90,20 +102,32 @@ fn only_a_write_that_its_successor_did_not_know_counts_as_overwritten() {
 
 #[test]
 fn the_table_of_designs_says_what_a_request_really_takes() {
-    let faults =
-        [Action::Skew(1, 0), Action::Cut("1".into()), Action::CutLink(2, 3), Action::Crash(3), Action::Slow(2, 50)];
+    let faults = [
+        Action::Skew(1, 0),
+        Action::Cut("1".into()),
+        Action::CutLink(2, 3),
+        Action::Crash(3),
+        Action::Slow(2, 50),
+    ];
     for (design_choice, fault) in
         [Leader, Majority, Chain, Anywhere].iter().flat_map(|it| faults.iter().map(|f| (*it, f)))
     {
-        for (via, operation) in (0..3).flat_map(|via| [(via, Operation::Write(1)), (via, Operation::Read)]) {
+        for (via, operation) in
+            (0..3).flat_map(|via| [(via, Operation::Write(1)), (via, Operation::Read)])
+        {
             let delay_distribution = cluster::DelayDistribution::Constant;
-            let mut world = World::build(&Settings { design_choice, delay_distribution, ..Settings::new() }, 1);
+            let mut world =
+                World::build(&Settings { design_choice, delay_distribution, ..Settings::new() }, 1);
             world.act(fault).expect("a fault");
             let foretold = readouts::cost(&world, world.settings.design(), via, operation);
             let request = if operation == Operation::Read { Action::Read } else { Action::Write };
             world.act(&request(u32::from(via) + 1, "x".into())).expect("a request");
             world.advance(SECOND);
-            assert_eq!(world.record.calls[0].latency(), foretold, "{design_choice:?}, {fault:?}, {via}, {operation:?}");
+            assert_eq!(
+                world.record.calls[0].latency(),
+                foretold,
+                "{design_choice:?}, {fault:?}, {via}, {operation:?}"
+            );
         }
     }
 }
@@ -112,7 +136,10 @@ fn the_table_of_designs_says_what_a_request_really_takes() {
 fn latencies_are_sums_of_the_distances() {
     let latency = |design: &str, request: &str| {
         let distances = "west-east=20&east-europe=100&west-europe=110&spread=constant";
-        runs::value_of(&format!("cap?design={design}&{distances}&do=0s:{request}&t=1s"), "last-latency")
+        runs::value_of(
+            &format!("cap?design={design}&{distances}&do=0s:{request}&t=1s"),
+            "last-latency",
+        )
     };
     assert_eq!(latency("leader", "write(3,x)"), 110.0);
     assert_eq!(latency("majority", "write(1,x)"), 2.0 * 20.0);
@@ -124,7 +151,8 @@ fn latencies_are_sums_of_the_distances() {
 #[test]
 fn every_design_meets_the_same_automatic_requests() {
     let requests = |design_choice| {
-        let mut world = World::build(&Settings { design_choice, has_traffic: true, ..Settings::new() }, 7);
+        let mut world =
+            World::build(&Settings { design_choice, has_traffic: true, ..Settings::new() }, 7);
         world.advance(20 * SECOND);
         Vec::from_iter(world.record.calls.iter().map(|call| (call.begun.at, call.request)))
     };

@@ -1,4 +1,5 @@
-//! Replays what `recorder/record.py` did to an etcd cluster against the majority design, and compares every answer.
+//! Replays what `recorder/record.py` did to an etcd cluster against the majority design, and
+//! compares every answer.
 
 use super::runs;
 use cap::World;
@@ -36,7 +37,9 @@ fn the_majority_answers_as_the_recorded_etcd() {
     }
 
     runs::agrees(
-        "reads and writes: etcd 3.4 against the majority design, on the value or timeout of each, before, during and after cuts; overlapping requests, conditional writes, elections and latencies are left out",
+        "reads and writes: etcd 3.4 against the majority design, on the value or timeout of each, \
+         before, during and after cuts; overlapping requests, conditional writes, elections and \
+         latencies are left out",
         requests,
     );
 }

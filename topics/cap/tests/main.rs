@@ -12,11 +12,13 @@ use laws::facts::RunFacts;
 
 laws::suite!(walk_steps: 3_000, must_hold: must_hold, features: [agreement, recordings, summary]);
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     let answers_alone = facts.is("design", &["anywhere", "causal"]);
-    let is_linearizable =
-        !answers_alone && facts.is("reads", &["strong"]) && !facts.did(&["read-local", "read-within"]);
+    let is_linearizable = !answers_alone
+        && facts.is("reads", &["strong"])
+        && !facts.did(&["read-local", "read-within"]);
     let is_sticky = answers_alone && !facts.did(&["move"]);
     match check {
         "available" => answers_alone && !facts.did(&["crash", "pause"]),

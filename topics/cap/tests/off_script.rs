@@ -10,7 +10,10 @@ fn assert_says(query: &str, words: &str) {
 
 #[test]
 fn the_note_follows_a_request_among_automatic_ones() {
-    assert_says("traffic=on&spread=constant&do=1200ms:write(1,x)&t=1280ms", "Client 1 asks to write x=");
+    assert_says(
+        "traffic=on&spread=constant&do=1200ms:write(1,x)&t=1280ms",
+        "Client 1 asks to write x=",
+    );
     assert_says("traffic=on&spread=constant&do=1200ms:write(1,x)&t=1330ms", "after 120 ms");
 }
 

@@ -15,8 +15,14 @@ const MOST_OFFERS: usize = 6;
 const MOST_ADDED: usize = 2;
 
 impl World {
-    /// The action names no value, because an author's figure keeps its button after the input has changed.
-    fn offer_to_scale(&self, input: usize, scale: fn(String) -> Action, label: String) -> Option<ActionButton<Action>> {
+    /// The action names no value, because an author's figure keeps its button after the input has
+    /// changed.
+    fn offer_to_scale(
+        &self,
+        input: usize,
+        scale: fn(String) -> Action,
+        label: String,
+    ) -> Option<ActionButton<Action>> {
         let sheet = &self.eval.sheet;
         let name = edit::scaled(sheet, input, 1.0).and(sheet.lines[input].name.clone())?;
         Some(ActionButton { label, act: scale(name), subject: None, key: None })
@@ -24,20 +30,31 @@ impl World {
 
     fn scale(&mut self, at: Micros, name: &str, times: f64) -> Result<(), String> {
         let sheet = &self.eval.sheet;
-        let value = edit::scaled(sheet, edit::find(sheet, name)?, times)
-            .ok_or("only an input above 0 and below 10¹⁵ can be multiplied or divided: set its value instead")?;
+        let value = edit::scaled(sheet, edit::find(sheet, name)?, times).ok_or(
+            "only an input above 0 and below 10¹⁵ can be multiplied or divided: set its value \
+             instead",
+        )?;
         self.act(at, &Action::Set(name.into(), value))
     }
 
-    /// Buttons that add the lines which the order lacks: for any machines at all, for a price, or for data that has no machines.
+    /// Buttons that add the lines which the order lacks: for any machines at all, for a price, or
+    /// for data that has no machines.
     fn offers_to_add_lines(&self) -> Vec<ActionButton<Action>> {
         let eval = &self.eval;
-        let has_machines = (0..eval.sheet.lines.len()).any(|i| eval.quantity(i) == Quantity::Machines);
+        let has_machines =
+            (0..eval.sheet.lines.len()).any(|i| eval.quantity(i) == Quantity::Machines);
         let missing = match self.order() {
             Some(Ok(order)) => {
                 let data = order.data_without_machines(eval).into_iter().take(MOST_ADDED);
-                let price = order.rent(eval).and_then(Result::err).and_then(|it| Some((it.name, it.suggestion?)));
-                Vec::from_iter(price.into_iter().chain(data.filter_map(|line| order::servers_for_data(eval, line))))
+                let price = order
+                    .rent(eval)
+                    .and_then(Result::err)
+                    .and_then(|it| Some((it.name, it.suggestion?)));
+                Vec::from_iter(
+                    price
+                        .into_iter()
+                        .chain(data.filter_map(|line| order::servers_for_data(eval, line))),
+                )
             }
             Some(Err(_)) if !has_machines => {
                 Vec::from_iter(order::servers_formula(eval).map(|it| ("servers".into(), it)))
@@ -45,7 +62,8 @@ impl World {
             _ => Vec::new(),
         };
         let can_be_added = |(name, formula): &(String, String)| {
-            eval.sheet.find(name).is_none() && edit::set(&self.text, &eval.sheet, name, formula).is_ok()
+            eval.sheet.find(name).is_none()
+                && edit::set(&self.text, &eval.sheet, name, formula).is_ok()
         };
         let offer = |(name, formula): (String, String)| {
             let label = format!("Add a line for {}", name.replace('_', " "));
@@ -71,11 +89,19 @@ impl Actions for World {
                 let (text, changed) = edit::set(&self.text, &self.eval.sheet, name, expression)?;
                 let before = self.change(text);
                 let had = before.sheet.find(name).filter(|i| before.sheet.outcome(*i).is_some());
-                let previous = had.map(|i| format!("It was {}. ", before.value_or_range(i))).unwrap_or_default();
-                let head = format!("{} = {}.", self.eval.title(changed), self.eval.value_or_range(changed));
+                let previous = had
+                    .map(|i| format!("It was {}. ", before.value_or_range(i)))
+                    .unwrap_or_default();
+                let head = format!(
+                    "{} = {}.",
+                    self.eval.title(changed),
+                    self.eval.value_or_range(changed)
+                );
                 self.announce_change(at, head, previous, changed, &before);
             }
-            Action::Multiply(_, 0) | Action::Divide(_, 0) => return Err("write a factor of 1 or more".into()),
+            Action::Multiply(_, 0) | Action::Divide(_, 0) => {
+                return Err("write a factor of 1 or more".into());
+            }
             Action::Multiply(name, factor) => self.scale(at, name, f64::from(*factor))?,
             Action::Divide(name, factor) => self.scale(at, name, 1.0 / f64::from(*factor))?,
             Action::Drop(name) => {
@@ -95,29 +121,42 @@ impl Actions for World {
         Ok(())
     }
 
-    /// Builds the action buttons: take a solution, reveal a hidden line, scale the demand, or ask what halves a result.
+    /// Builds the action buttons: take a solution, reveal a hidden line, scale the demand, or ask
+    /// what halves a result.
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         let eval = &self.eval;
         let mut all = self.proposals.clone();
         all.extend(self.offers_to_show());
-        let mut inputs = (0..eval.sheet.lines.len()).filter(|i| eval.is_input(*i) && eval.is_known(*i));
+        let mut inputs =
+            (0..eval.sheet.lines.len()).filter(|i| eval.is_input(*i) && eval.is_known(*i));
         let is_demand = |i: &usize| {
-            matches!(eval.quantity(*i), Quantity::Count | Quantity::Rate) || eval.is_called(*i, &["users", "dau"])
+            matches!(eval.quantity(*i), Quantity::Count | Quantity::Rate)
+                || eval.is_called(*i, &["users", "dau"])
         };
         if let Some(demand) = inputs.clone().find(is_demand) {
-            let things = eval
-                .noun(demand)
-                .map_or_else(|| eval.title(demand), |noun| eval.wording.shown(&estimate::plural(noun)));
-            all.extend(self.offer_to_scale(demand, |name| Action::Multiply(name, 10), format!("10× the {things}")));
+            let things = eval.noun(demand).map_or_else(
+                || eval.title(demand),
+                |noun| eval.wording.shown(&estimate::plural(noun)),
+            );
+            all.extend(self.offer_to_scale(
+                demand,
+                |name| Action::Multiply(name, 10),
+                format!("10× the {things}"),
+            ));
             if eval.figure(demand) >= Some(10.0) {
-                all.extend(self.offer_to_scale(demand, |name| Action::Divide(name, 10), "A tenth as many".into()));
+                all.extend(self.offer_to_scale(
+                    demand,
+                    |name| Action::Divide(name, 10),
+                    "A tenth as many".into(),
+                ));
             }
         }
         all.extend(self.offers_to_add_lines());
         for result in eval.results().into_iter().rev().filter(|i| !eval.hidden[*i]) {
             let Some(name) = eval.sheet.lines[result].name.clone() else { continue };
             let Some((wanted, _)) = self.way_to_halve(result) else { continue };
-            let label = format!("Solve for {} = {}", eval.title(result), eval.wording.shown(&wanted));
+            let label =
+                format!("Solve for {} = {}", eval.title(result), eval.wording.shown(&wanted));
             let act = Action::Goal(format!("{name} = {wanted}"));
             all.push(ActionButton { label, act, subject: Some(line(result)), key: None });
             if all.len() >= MOST_OFFERS {
@@ -126,7 +165,11 @@ impl Actions for World {
         }
         if all.is_empty() {
             let double = |name| Action::Multiply(name, 2);
-            all.extend(inputs.find_map(|i| self.offer_to_scale(i, double, format!("Double {}", eval.title(i)))));
+            all.extend(
+                inputs.find_map(|i| {
+                    self.offer_to_scale(i, double, format!("Double {}", eval.title(i)))
+                }),
+            );
         }
         self.offer_currency(&mut all);
         if let Some(first) = all.first_mut() {

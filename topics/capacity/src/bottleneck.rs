@@ -43,11 +43,18 @@ impl Bottleneck {
         let (need, enough) = (eval.number(self.binding), round_up(eval.number(self.next)).max(1.0));
         let detail = if !self.is_reached(eval) {
             let share = share_used(need);
-            format!("The tightest limit is {}: {share} of one machine.", resource(eval, self.binding))
+            format!(
+                "The tightest limit is {}: {share} of one machine.",
+                resource(eval, self.binding)
+            )
         } else if enough >= round_up(need) {
             format!("As many are needed for {}.", resource(eval, self.next))
         } else {
-            format!("For {} alone, {} would do.", resource(eval, self.next), eval.in_unit_of(self.next, enough))
+            format!(
+                "For {} alone, {} would do.",
+                resource(eval, self.next),
+                eval.in_unit_of(self.next, enough)
+            )
         };
         format!("{} {detail}", self.verdict(eval))
     }

@@ -33,7 +33,11 @@ impl Currency {
     /// The text with this currency's sign in place of the other's. Remarks stay as they are.
     fn applied_to(self, text: &str) -> String {
         let lines = text.split_inclusive('\n').map(|line| line.split_at(estimate::remark_at(line)));
-        lines.map(|(calculation, remark)| calculation.replace(self.other().sign(), self.sign()) + remark).collect()
+        lines
+            .map(|(calculation, remark)| {
+                calculation.replace(self.other().sign(), self.sign()) + remark
+            })
+            .collect()
     }
 }
 
@@ -44,7 +48,9 @@ impl World {
 
     pub fn set_currency(&mut self, at: Micros, currency: Currency) -> Result<(), String> {
         if self.uses_list_prices() {
-            return Err("list prices are in dollars: for another currency, choose your own prices".into());
+            return Err(
+                "list prices are in dollars: for another currency, choose your own prices".into()
+            );
         }
         if !currency.other().is_in(&self.text) {
             return Err(format!("the sheet has no price in {}", currency.other().sign()));
@@ -57,11 +63,13 @@ impl World {
         Ok(())
     }
 
-    /// An example in euros, for a slider that gets such a price for this line. `None` if that would relabel another
-    /// price that the reader has put in.
+    /// An example in euros, for a slider that gets such a price for this line. `None` if that would
+    /// relabel another price that the reader has put in.
     pub fn example_in_euros(&self, line: usize) -> Option<World> {
-        let is_own_price =
-            |text: &str| Currency::Usd.is_in(text) && self.preset.text(self.eval.prices).lines().all(|it| it != text);
+        let is_own_price = |text: &str| {
+            Currency::Usd.is_in(text)
+                && self.preset.text(self.eval.prices).lines().all(|it| it != text)
+        };
         if self.text.lines().enumerate().any(|(other, text)| other != line && is_own_price(text)) {
             return None;
         }

@@ -1,5 +1,5 @@
-//! The estimate as a table and as a design document. Both take their words from the readouts and from the editor's
-//! notes, so that they state what the screen states.
+//! The estimate as a table and as a design document. Both take their words from the readouts and
+//! from the editor's notes, so that they state what the screen states.
 
 use crate::bottleneck::Bottleneck;
 use crate::formula::formula;
@@ -11,11 +11,23 @@ use crate::subjects;
 use crate::world::World;
 use explainer::{Calculator, Note, Readout, Table};
 
-const HEAD: [&str; 8] =
-    ["name", "line", "result", "range (90 of 100 samples)", "in your head", "working", "published", "remark"];
+const HEAD: [&str; 8] = [
+    "name",
+    "line",
+    "result",
+    "range (90 of 100 samples)",
+    "in your head",
+    "working",
+    "published",
+    "remark",
+];
 
 fn ordered(world: &World) -> Vec<Readout> {
-    world.order().and_then(Result::ok).map(|order| order_readouts(&order, &world.eval)).unwrap_or_default()
+    world
+        .order()
+        .and_then(Result::ok)
+        .map(|order| order_readouts(&order, &world.eval))
+        .unwrap_or_default()
 }
 
 fn problem(note: &Note) -> Option<&str> {
@@ -27,19 +39,34 @@ pub fn table(world: &World, view_cache: &ViewCache) -> Option<Table> {
     let eval = &*world.eval;
     let order = ordered(world);
     let mut rows = Vec::new();
-    let mut add = |cells: [&str; HEAD.len()]| rows.push(cells.map(|cell| cell.replace('\u{a0}', " ")).to_vec());
-    for (i, (text, note)) in world.text.lines().zip(SheetEditor.page(world, view_cache).notes).enumerate() {
+    let mut add = |cells: [&str; HEAD.len()]| {
+        rows.push(cells.map(|cell| cell.replace('\u{a0}', " ")).to_vec())
+    };
+    for (i, (text, note)) in
+        world.text.lines().zip(SheetEditor.page(world, view_cache).notes).enumerate()
+    {
         let value = eval.precise_value(i);
         if value.is_empty() && note.result.is_empty() && problem(&note).is_none() {
             continue;
         }
-        let name = eval.sheet.lines.get(i).and_then(|line| line.name.clone()).unwrap_or_else(|| subjects::word(i));
-        let steps = if eval.is_known(i) { page::note_with_steps(world, view_cache, i) } else { Note::default() };
+        let name = eval
+            .sheet
+            .lines
+            .get(i)
+            .and_then(|line| line.name.clone())
+            .unwrap_or_else(|| subjects::word(i));
+        let steps = if eval.is_known(i) {
+            page::note_with_steps(world, view_cache, i)
+        } else {
+            Note::default()
+        };
         let working = String::from_iter(steps.working.iter().map(|piece| piece.text.as_str()));
-        let published = eval.published.get(i).and_then(Option::as_ref).map_or("", |found| &found.text);
+        let published =
+            eval.published.get(i).and_then(Option::as_ref).map_or("", |found| &found.text);
         let whole_machines = eval.whole_machines(i).map(|whole| format!("rounded up: {whole}"));
         let remarks = [
-            Some(&*note.result).filter(|result| !result.is_empty() && eval.wording.shown(result) != value),
+            Some(&*note.result)
+                .filter(|result| !result.is_empty() && eval.wording.shown(result) != value),
             whole_machines.as_deref(),
             if order.is_empty() { None } else { eval.beside_order(i) },
             problem(&note),
@@ -58,12 +85,14 @@ pub fn table(world: &World, view_cache: &ViewCache) -> Option<Table> {
         add([key, "", &(text + unit), "", "", "", "", &label]);
     }
     let numeric_columns = &["result", "in your head", "published"];
-    Some(Table { head: HEAD.map(String::from).to_vec(), rows, numeric_columns }).filter(|table| !table.rows.is_empty())
+    Some(Table { head: HEAD.map(String::from).to_vec(), rows, numeric_columns })
+        .filter(|table| !table.rows.is_empty())
 }
 
 pub fn markdown(world: &World, view_cache: &ViewCache, notes: &[Note]) -> String {
     let eval = &*world.eval;
-    let [mut verdicts, mut inputs, mut results, mut costs, mut problems] = [const { String::new() }; 5];
+    let [mut verdicts, mut inputs, mut results, mut costs, mut problems] =
+        [const { String::new() }; 5];
     if let Some(words) = world.order_in_words() {
         verdicts += &format!("\n{}\n", escaped(&words));
     }
@@ -72,7 +101,8 @@ pub fn markdown(world: &World, view_cache: &ViewCache, notes: &[Note]) -> String
     for (i, (text, note)) in world.text.lines().zip(notes).enumerate() {
         let quantity = eval.quantity(i);
         if quantity == Quantity::Faulty {
-            problems.extend(problem(note).map(|why| row([&link::shorten(text.trim()), "none", why])));
+            problems
+                .extend(problem(note).map(|why| row([&link::shorten(text.trim()), "none", why])));
             continue;
         }
         let mut title = eval.title(i);
@@ -86,8 +116,13 @@ pub fn markdown(world: &World, view_cache: &ViewCache, notes: &[Note]) -> String
             inputs += &row([&title, &value, remark.trim_start_matches(['#', '/', ' '])]);
             continue;
         }
-        if let Some(bottleneck) = Bottleneck::of(eval, i).filter(|_| quantity == Quantity::Machines) {
-            verdicts += &format!("\n**Bare need: {}.** {}\n", escaped(&value), escaped(&bottleneck.explanation(eval)));
+        if let Some(bottleneck) = Bottleneck::of(eval, i).filter(|_| quantity == Quantity::Machines)
+        {
+            verdicts += &format!(
+                "\n**Bare need: {}.** {}\n",
+                escaped(&value),
+                escaped(&bottleneck.explanation(eval))
+            );
         }
         if eval.whole_machines(i).is_some() {
             value += &format!(", rounded up from {}", eval.value(i));
@@ -113,7 +148,9 @@ pub fn markdown(world: &World, view_cache: &ViewCache, notes: &[Note]) -> String
         ("To check", "problem", problems),
     ] {
         if !rows.is_empty() {
-            text += &format!("\n### {heading}\n\n| name | value | {last_column} |\n| --- | ---: | --- |\n{rows}");
+            text += &format!(
+                "\n### {heading}\n\n| name | value | {last_column} |\n| --- | ---: | --- |\n{rows}"
+            );
         }
     }
     text.replace('\u{a0}', " ")

@@ -3,10 +3,11 @@
 use crate::world::Eval;
 use estimate::{Call, Dim, Expr, Kind};
 
-/// Formats a line's formula with display names. A reference to a line for which `inlined` is true is replaced by that
-/// line's value.
+/// Formats a line's formula with display names. A reference to a line for which `inlined` is true
+/// is replaced by that line's value.
 pub fn formula(eval: &Eval, line: usize, inlined: &dyn Fn(usize) -> bool) -> String {
-    let Some((written, parsed)) = eval.sheet.lines.get(line).and_then(|line| Some((line, line.parsed.as_ref()?)))
+    let Some((written, parsed)) =
+        eval.sheet.lines.get(line).and_then(|line| Some((line, line.parsed.as_ref()?)))
     else {
         return String::new();
     };
@@ -22,10 +23,11 @@ pub fn formula(eval: &Eval, line: usize, inlined: &dyn Fn(usize) -> bool) -> Str
         // A word such as `total` stands for several lines, and stays as it is typed.
         let mut meanings = 0;
         names(&parsed.expr, &mut |other, _| meanings += usize::from(other.from == expr.from));
-        let shown = eval.sheet.find(name).filter(|_| meanings == 1).map(|used| match inlined(used) {
-            true => literal_of(eval, used).unwrap_or_else(|| eval.value(used)),
-            false => eval.title(used),
-        });
+        let shown =
+            eval.sheet.find(name).filter(|_| meanings == 1).map(|used| match inlined(used) {
+                true => literal_of(eval, used).unwrap_or_else(|| eval.value(used)),
+                false => eval.title(used),
+            });
         if let (Some(before), Some(shown)) = (text.get(at..expr.from), shown) {
             out.extend([eval.wording.shown(before), shown]);
             // The first operand of a continued line is not typed.
@@ -53,7 +55,11 @@ fn names(expr: &Expr, each: &mut dyn FnMut(&Expr, &str)) {
         Kind::Literal(_) => {}
         Kind::Name(name) => each(expr, name),
         Kind::Negative(a) => names(a, each),
-        Kind::Add(a, b) | Kind::Sub(a, b) | Kind::Mul(a, b) | Kind::Div(a, b) | Kind::Power(a, b) => {
+        Kind::Add(a, b)
+        | Kind::Sub(a, b)
+        | Kind::Mul(a, b)
+        | Kind::Div(a, b)
+        | Kind::Power(a, b) => {
             names(a, each);
             names(b, each);
         }
@@ -61,7 +67,8 @@ fn names(expr: &Expr, each: &mut dyn FnMut(&Expr, &str)) {
     }
 }
 
-/// Which of several sheet lines a `max` or `min` call selects. For `max`, the selected line is the bottleneck.
+/// Which of several sheet lines a `max` or `min` call selects. For `max`, the selected line is the
+/// bottleneck.
 pub struct Choice {
     /// Whether the formula has `max`, not `min`.
     pub largest: bool,
@@ -70,16 +77,19 @@ pub struct Choice {
     pub others: Vec<usize>,
 }
 
-/// What the first `max` or `min` in a formula chooses. `None`: the formula has neither, or they do not compare lines.
+/// What the first `max` or `min` in a formula chooses. `None`: the formula has neither, or they do
+/// not compare lines.
 pub fn choice(eval: &Eval, line: usize) -> Option<Choice> {
     fn find(expr: &Expr) -> Option<(bool, &[Expr])> {
         match &expr.kind {
             Kind::Call(call @ (Call::Max | Call::Min), given) => Some((*call == Call::Max, given)),
             Kind::Call(_, given) => given.iter().find_map(find),
             Kind::Negative(a) => find(a),
-            Kind::Add(a, b) | Kind::Sub(a, b) | Kind::Mul(a, b) | Kind::Div(a, b) | Kind::Power(a, b) => {
-                find(a).or_else(|| find(b))
-            }
+            Kind::Add(a, b)
+            | Kind::Sub(a, b)
+            | Kind::Mul(a, b)
+            | Kind::Div(a, b)
+            | Kind::Power(a, b) => find(a).or_else(|| find(b)),
             _ => None,
         }
     }
@@ -114,7 +124,8 @@ pub fn factors(eval: &Eval, line: usize) -> Vec<Factor<'_>> {
 
 /// Like `factors`, for a part of a line.
 pub fn factors_in<'a>(eval: &'a Eval, product: &'a Expr) -> Vec<Factor<'a>> {
-    let is_percentage = |expr: &Expr| matches!(&expr.kind, Kind::Literal(literal) if literal.percent);
+    let is_percentage =
+        |expr: &Expr| matches!(&expr.kind, Kind::Literal(literal) if literal.percent);
     let mut open = vec![(product, false)];
     let mut all = Vec::new();
     while let Some((expr, divides)) = open.pop() {
@@ -128,8 +139,15 @@ pub fn factors_in<'a>(eval: &'a Eval, product: &'a Expr) -> Vec<Factor<'a>> {
             Kind::Name(name) => {
                 let line = eval.sheet.find(name);
                 let outcome = line.and_then(|line| eval.sheet.outcome(line));
-                let is_percentage = line.and_then(|line| eval.expression(line)).is_some_and(is_percentage);
-                all.extend(outcome.map(|it| Factor { line, value: it.value, dim: &it.dim, divides, is_percentage }));
+                let is_percentage =
+                    line.and_then(|line| eval.expression(line)).is_some_and(is_percentage);
+                all.extend(outcome.map(|it| Factor {
+                    line,
+                    value: it.value,
+                    dim: &it.dim,
+                    divides,
+                    is_percentage,
+                }));
             }
             _ => {}
         }
@@ -155,7 +173,12 @@ mod tests {
 
     #[test]
     fn continued_lines_and_sums_are_written_in_full() {
-        let eval = Eval::new("a = 5\nb = 7\ntotal\n* 3", Preset::Empty, crate::prices::PriceList::Own, &[]);
+        let eval = Eval::new(
+            "a = 5\nb = 7\ntotal\n* 3",
+            Preset::Empty,
+            crate::prices::PriceList::Own,
+            &[],
+        );
         assert_eq!([2, 3].map(|line| formula(&eval, line, &|_| true)), ["total", "12 * 3"]);
     }
 }

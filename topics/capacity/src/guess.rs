@@ -17,16 +17,19 @@ impl World {
     pub fn hide(&mut self, at: Micros, name: &str) -> Result<(), String> {
         let i = edit::find(&self.eval.sheet, name)?;
         if self.eval.hidden[i] || self.eval.sheet.outcome(i).is_none() {
-            return Err(format!("“{}” cannot be hidden: it is hidden already, or has no value", shorten(name)));
+            return Err(format!(
+                "“{}” cannot be hidden: it is hidden already, or has no value",
+                shorten(name)
+            ));
         }
         self.hidden_names.extend(self.eval.sheet.lines[i].name.clone());
         self.change(self.text.to_string());
         self.before = None;
-        // Removes all captions that were added at the current moment, because they contain the value that is now
-        // hidden.
+        // Removes all captions that were added at the current moment, because they contain the
+        // value that is now hidden.
         self.events.retain(|event| event.at < at);
-        // If only the hidden line uses an input, the picture may have no card for this input. So the formula shows the
-        // value of the input, not its name.
+        // If only the hidden line uses an input, the picture may have no card for this input. So
+        // the formula shows the value of the input, not its name.
         let eval = &self.eval;
         let inlined = |i: usize| !eval.hidden[i] && eval.is_input(i) && eval.used_by[i].len() == 1;
         let formula = formula(eval, i, &inlined);
@@ -39,18 +42,21 @@ impl World {
         Ok(())
     }
 
-    /// Shows the values of a line and of all lines that it depends on. The caption says how the value is calculated.
+    /// Shows the values of a line and of all lines that it depends on. The caption says how the
+    /// value is calculated.
     pub fn show(&mut self, at: Micros, name: &str) -> Result<(), String> {
         let i = edit::find(&self.eval.sheet, name)?;
         if !self.eval.hidden[i] {
             return Err(format!("the value of “{}” is shown already", shorten(name)));
         }
         let (sheet, needed) = (self.eval.sheet.clone(), self.eval.sheet.dependencies(i));
-        let shown = |name: &String| sheet.find(name).is_none_or(|line| line == i || needed.contains(&line));
+        let shown =
+            |name: &String| sheet.find(name).is_none_or(|line| line == i || needed.contains(&line));
         self.hidden_names.retain(|name| !shown(name));
         self.change(self.text.to_string());
         let eval = &self.eval;
-        let working: String = estimate::working(&eval.sheet, i).into_iter().map(|piece| piece.text).collect();
+        let working: String =
+            estimate::working(&eval.sheet, i).into_iter().map(|piece| piece.text).collect();
         let text = match working.is_empty() || working.chars().count() > LONGEST {
             true => "The value is no longer hidden.".into(),
             false => format!("That is {}.", eval.wording.shown(&working)),
@@ -65,7 +71,12 @@ impl World {
         self.hidden_names.iter().filter_map(|name| {
             let i = self.eval.sheet.find(name)?;
             let act = Action::Show(name.clone());
-            Some(ActionButton { label: format!("Show {}", self.eval.title(i)), act, subject: Some(line(i)), key: None })
+            Some(ActionButton {
+                label: format!("Show {}", self.eval.title(i)),
+                act,
+                subject: Some(line(i)),
+                key: None,
+            })
         })
     }
 }

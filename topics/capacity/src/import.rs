@@ -1,24 +1,27 @@
-//! Stores the sheet that the user has edited and encodes it for shareable URLs, the only way it leaves the browser.
+//! Stores the sheet that the user has edited and encodes it for shareable URLs, the only way it
+//! leaves the browser.
 
 use crate::settings::Setting;
 use estimate::TextLimit;
 use explainer::{Fit, OwnData, SettingSpec, Typed};
 use std::rc::Rc;
 
-/// A link contains the reader’s sheet only if it has at most this many bytes, because some programs cut off longer
-/// links.
+/// A link contains the reader’s sheet only if it has at most this many bytes, because some programs
+/// cut off longer links.
 const IN_LINK: usize = 6_000;
 
 pub const KEY: &str = "sheet";
 
-/// Limits on the lines and bytes of sheet text that are stored. The evaluator has a lower line limit of its own.
+/// Limits on the lines and bytes of sheet text that are stored. The evaluator has a lower line
+/// limit of its own.
 const LIMIT: TextLimit = TextLimit { lines: 2_000, bytes: 400_000 };
 
 #[derive(Clone, Debug, Default)]
 pub struct Data {
     /// The reader’s own text of the sheet. `None`: the sheet has the text of the preset.
     pub sheet: Option<Rc<str>>,
-    /// Whether the reader has just typed or moved a slider. Links leave it out, so a shared picture has no comparison.
+    /// Whether the reader has just typed or moved a slider. Links leave it out, so a shared picture
+    /// has no comparison.
     pub is_edited: bool,
 }
 
@@ -47,24 +50,33 @@ fn fit(text: &str) -> Fit {
             begins_word && !line[at + term.len()..].starts_with(char::is_alphabetic)
         })
     };
-    let is_about_traffic =
-        has_any(&text, "86400|86,400|dau|daus|mau|qps|rps|active users|per day|/day|per month|/month|bytes per");
-    let estimates_size = |line| has_any(line, "kb|mb|gb|tb|pb") && has_any(line, "storage|x|×|*|per");
-    let is_estimate = is_about_traffic || text.lines().map(|line| line.trim_matches(['*', ' '])).any(estimates_size);
-    Fit::Likely.only_if(is_estimate && text.contains(char::is_numeric) && !text.contains(['{', '"']))
+    let is_about_traffic = has_any(
+        &text,
+        "86400|86,400|dau|daus|mau|qps|rps|active users|per day|/day|per month|/month|bytes per",
+    );
+    let estimates_size =
+        |line| has_any(line, "kb|mb|gb|tb|pb") && has_any(line, "storage|x|×|*|per");
+    let is_estimate = is_about_traffic
+        || text.lines().map(|line| line.trim_matches(['*', ' '])).any(estimates_size);
+    Fit::Likely
+        .only_if(is_estimate && text.contains(char::is_numeric) && !text.contains(['{', '"']))
 }
 
 impl OwnData for Data {
     const TYPED: Option<Typed> = Some(Typed { title: "A sheet of estimates", fit });
 
-    /// Encodes the user's sheet as URL parameters. If the sheet is too long, returns a description of it instead.
+    /// Encodes the user's sheet as URL parameters. If the sheet is too long, returns a description
+    /// of it instead.
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
         match &self.sheet {
             None => (Vec::new(), None),
             Some(text) if text.len() <= IN_LINK => (vec![(KEY, text.to_string())], None),
             Some(text) => {
                 let lines = text.lines().count();
-                (Vec::new(), Some(format!("your sheet of {}", explainer::grouped(lines as i64) + " lines")))
+                (
+                    Vec::new(),
+                    Some(format!("your sheet of {}", explainer::grouped(lines as i64) + " lines")),
+                )
             }
         }
     }

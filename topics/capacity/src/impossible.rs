@@ -1,4 +1,5 @@
-//! A hit ratio above 100%. The sheet calculates with it, but the picture and the charts show nothing that follows from it.
+//! A hit ratio above 100%. The sheet calculates with it, but the picture and the charts show
+//! nothing that follows from it.
 
 use crate::quantity::Quantity;
 use crate::world::Eval;
@@ -19,7 +20,8 @@ impl ImpossibleRatio {
         };
         // Only a negative result proves the mistake: a sheet may write 95, and divide it by 100.
         let negative = (0..eval.sheet.lines.len()).filter(|line| eval.number(*line) < 0.0);
-        let line = negative.flat_map(|line| eval.sheet.dependencies(line)).find(is_high_hit_ratio)?;
+        let line =
+            negative.flat_map(|line| eval.sheet.dependencies(line)).find(is_high_hit_ratio)?;
         let mut affects = vec![false; eval.sheet.lines.len()];
         for &other in eval.sheet.order() {
             affects[other] = other == line || eval.uses(other).iter().any(|used| affects[*used]);

@@ -1,4 +1,5 @@
-//! The sizing of a Kafka cluster, and the link that opens its consumer group in the Kafka simulator.
+//! The sizing of a Kafka cluster, and the link that opens its consumer group in the Kafka
+//! simulator.
 
 use crate::presets::{Versions, versions};
 use crate::world::Eval;
@@ -80,7 +81,8 @@ const MOST_COPIES: f64 = 5.0;
 /// At a higher rate, the simulator runs out of records within its minute.
 const MOST_RECORDS_PER_SECOND: f64 = 600.0;
 
-/// A group that is too large or too fast for the simulator is scaled so that its consumers are equally busy.
+/// A group that is too large or too fast for the simulator is scaled so that its consumers are
+/// equally busy.
 pub fn simulator_link(eval: &Eval) -> Option<RelatedLink> {
     let value = |name| {
         let line = eval.sheet.find(name).filter(|line| eval.is_known(*line))?;
@@ -98,7 +100,8 @@ pub fn simulator_link(eval: &Eval) -> Option<RelatedLink> {
     let partitions = whole(real_partitions * scale, MOST_PARTITIONS);
     let work_ms_per_second = real_rate * real_processing_ms * consumers / real_consumers;
     let shortest_ms = libm::ceil(work_ms_per_second / MOST_RECORDS_PER_SECOND);
-    let processing_ms = whole(real_processing_ms.min(work_ms_per_second).max(shortest_ms), LONGEST_PROCESSING_MS);
+    let processing_ms =
+        whole(real_processing_ms.min(work_ms_per_second).max(shortest_ms), LONGEST_PROCESSING_MS);
     let rate = whole(work_ms_per_second / processing_ms, MOST_RECORDS_PER_SECOND);
     let brokers = whole(real_brokers, MOST_BROKERS);
     let copies = whole(value("copies")?, MOST_COPIES.min(brokers));
@@ -115,7 +118,11 @@ pub fn simulator_link(eval: &Eval) -> Option<RelatedLink> {
         link += &format!("&{key}={}", value as u64);
     }
     let mut label = "This consumer group in the Kafka simulator".to_string();
-    if scale < 1.0 || rate != libm::round(real_rate) || brokers != real_brokers || copies != value("copies")? {
+    if scale < 1.0
+        || rate != libm::round(real_rate)
+        || brokers != real_brokers
+        || copies != value("copies")?
+    {
         label += &format!(
             ", scaled to {} records/s, {} and {}",
             number(rate as u64),

@@ -1,4 +1,5 @@
-//! The capacity explainer: a sheet of quantities with units, which is calculated while the reader types.
+//! The capacity explainer: a sheet of quantities with units, which is calculated while the reader
+//! types.
 
 mod actions;
 mod bottleneck;
@@ -116,18 +117,39 @@ impl Explainer for World {
                 what: "Kafka’s replication counts all writes, and its leaders follow the number of copies",
                 touches: &["preset=kafka"],
             },
-            Correction { what: "an input that is set to a bare number keeps its unit", touches: &["set"] },
-            Correction { what: "100 + 25% is 125, and amounts such as 3x5GB are read correctly", touches: &["sheet"] },
-            Correction { what: "continued lines, totals, tables and more units are read", touches: &["sheet"] },
-            Correction { what: "a last decimal 5 is rounded up", touches: &["sheet", "preset=machine"] },
-            Correction { what: "a result takes the unit that its line states", touches: &["sheet"] },
+            Correction {
+                what: "an input that is set to a bare number keeps its unit",
+                touches: &["set"],
+            },
+            Correction {
+                what: "100 + 25% is 125, and amounts such as 3x5GB are read correctly",
+                touches: &["sheet"],
+            },
+            Correction {
+                what: "continued lines, totals, tables and more units are read",
+                touches: &["sheet"],
+            },
+            Correction {
+                what: "a last decimal 5 is rounded up",
+                touches: &["sheet", "preset=machine"],
+            },
+            Correction {
+                what: "a result takes the unit that its line states",
+                touches: &["sheet"],
+            },
             Correction {
                 what: "Google Cloud’s vCPUs and memory are priced without a discount, and Archive for one region",
                 touches: &["prices=google"],
             },
             Correction {
                 what: "a Kafka cluster’s room for a lost zone follows the number of zones",
-                touches: &["set~zones", "multiply~zones", "divide~zones", "solve~zones", "want~zones"],
+                touches: &[
+                    "set~zones",
+                    "multiply~zones",
+                    "divide~zones",
+                    "solve~zones",
+                    "want~zones",
+                ],
             },
         ],
     };

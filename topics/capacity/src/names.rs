@@ -1,5 +1,5 @@
-//! An author's words for what a sheet counts, and for its results. The sheet's text keeps its own, because formulas and
-//! links refer to them.
+//! An author's words for what a sheet counts, and for its results. The sheet's text keeps its own,
+//! because formulas and links refer to them.
 
 use crate::picture::plan::{Form, is_given};
 use crate::world::Eval;
@@ -26,11 +26,14 @@ pub struct Wording {
 impl Wording {
     pub fn of(eval: &Eval, names: &Names) -> Wording {
         let nouns = counted_nouns(eval);
-        let mut plain = PLAIN_NOUNS.into_iter().filter(|plain| !nouns.iter().any(|noun| noun == plain));
+        let mut plain =
+            PLAIN_NOUNS.into_iter().filter(|plain| !nouns.iter().any(|noun| noun == plain));
         let mut words = Vec::new();
         for (index, noun) in nouns.iter().enumerate() {
             let own = match names.listed(UNITS).get(index).filter(|own| **own != plural(noun)) {
-                None if names.is_plain() && EXAMPLE_NOUNS.contains(&noun.as_str()) => plain.next().map(plural),
+                None if names.is_plain() && EXAMPLE_NOUNS.contains(&noun.as_str()) => {
+                    plain.next().map(plural)
+                }
                 own => own.cloned(),
             };
             if let Some(own) = own {
@@ -54,13 +57,19 @@ impl Wording {
 
     /// Puts the author's nouns into a text that has those of the sheet.
     pub fn shown(&self, text: &str) -> String {
-        replace_words(text, &Vec::from_iter(self.words.iter().map(|(written, own)| (&**written, &**own))))
+        replace_words(
+            text,
+            &Vec::from_iter(self.words.iter().map(|(written, own)| (&**written, &**own))),
+        )
     }
 
-    /// The opposite of `shown`, for a value that goes back into the sheet. A word without a plural becomes the singular,
-    /// because “/servers” would divide by the line of that name.
+    /// The opposite of `shown`, for a value that goes back into the sheet. A word without a plural
+    /// becomes the singular, because “/servers” would divide by the line of that name.
     pub fn written(&self, text: &str) -> String {
-        replace_words(text, &Vec::from_iter(self.words.iter().rev().map(|(written, own)| (&**own, &**written))))
+        replace_words(
+            text,
+            &Vec::from_iter(self.words.iter().rev().map(|(written, own)| (&**own, &**written))),
+        )
     }
 }
 
@@ -69,8 +78,11 @@ fn replace_words(text: &str, pairs: &[(&str, &str)]) -> String {
     let mut replaced = String::new();
     let mut rest = text;
     while let Some(first) = rest.chars().next() {
-        let is_next = |word: &str| rest.strip_prefix(word).is_some_and(|after| !after.starts_with(char::is_alphabetic));
-        let length = rest.find(|it: char| !it.is_alphabetic()).unwrap_or(rest.len()).max(first.len_utf8());
+        let is_next = |word: &str| {
+            rest.strip_prefix(word).is_some_and(|after| !after.starts_with(char::is_alphabetic))
+        };
+        let length =
+            rest.find(|it: char| !it.is_alphabetic()).unwrap_or(rest.len()).max(first.len_utf8());
         let found = pairs.iter().filter(|(old, _)| is_next(old)).max_by_key(|(old, _)| old.len());
         let (old, new) = found.copied().unwrap_or((&rest[..length], &rest[..length]));
         replaced += new;
@@ -104,7 +116,10 @@ fn drawn_results(eval: &Eval) -> Vec<String> {
             _ => {}
         }
     }
-    (0..eval.sheet.lines.len()).filter(|line| drawn.contains(line)).map(|line| eval.written_title(line)).collect()
+    (0..eval.sheet.lines.len())
+        .filter(|line| drawn.contains(line))
+        .map(|line| eval.written_title(line))
+        .collect()
 }
 
 impl Eval {
@@ -121,7 +136,9 @@ impl Eval {
         let written = self.written_title(line);
         self.wording.own_title(&written).unwrap_or_else(|| match written.split_once(' ') {
             // What people do with pictures does not fit an author's things.
-            Some((things, "viewed" | "watched")) if self.wording.shown(things) != things => self.wording.shown(things),
+            Some((things, "viewed" | "watched")) if self.wording.shown(things) != things => {
+                self.wording.shown(things)
+            }
             _ => self.wording.shown(&written),
         })
     }

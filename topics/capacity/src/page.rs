@@ -13,8 +13,8 @@ use estimate::{MOST_LINES, Shown, Spread, Unused, shown_as, shown_briefly};
 use explainer::page::{Example, KnownName};
 use explainer::{Calculator, Note, Page, ParseError, Piece, Table};
 
-const HINT: &str =
-    "Change a number, or add a line and use its name in other lines. Here you see how the current line is calculated.";
+const HINT: &str = "Change a number, or add a line and use its name in other lines. Here you see \
+                    how the current line is calculated.";
 
 const UNUSED: &str = "no line uses this number: write its name in a calculation";
 const UNUSED_BY_NAME: &str = "not used by name";
@@ -24,25 +24,35 @@ const EXAMPLES: &[Example] = &[
     Example { label: "Per second", text: "api_load = 40 M requests/day in requests/s" },
     Example { label: "Storage", text: "log_storage = 50 GB/day × 2 years in TB" },
     Example { label: "Bandwidth", text: "streaming = 2000 viewers × 5 Mbit/s/viewer" },
-    Example { label: "Servers", text: "api_servers = ceil(2500 requests/s / (300 requests/s/server))" },
+    Example {
+        label: "Servers",
+        text: "api_servers = ceil(2500 requests/s / (300 requests/s/server))",
+    },
     Example { label: "Headroom", text: "with_headroom = 8 TB + 25%" },
     Example { label: "A range", text: "profile_data = 2..5 M users × 20..50 kB/user in GB" },
 ];
 
-/// Builds the annotation for line `i`. This runs for every line on each keystroke, so the calculation steps are left to
-/// `note_with_steps`.
+/// Builds the annotation for line `i`. This runs for every line on each keystroke, so the
+/// calculation steps are left to `note_with_steps`.
 fn note(world: &World, i: usize, spread: Option<Spread>) -> Note {
     let eval = &world.eval;
     let mut note = Note::default();
     let Some(written) = eval.sheet.lines.get(i) else { return note };
     if let Some(Err(fault)) = &written.outcome {
-        let word = written.text.get(fault.from..fault.to).filter(|word| eval.sheet.find(word).is_none());
-        let needs_list = eval.prices == PriceList::Own && PriceList::Aws.rows().any(|row| Some(row.name) == word);
-        let why = if needs_list { "choose a price list, or add a line with this name" } else { &fault.why };
+        let word =
+            written.text.get(fault.from..fault.to).filter(|word| eval.sheet.find(word).is_none());
+        let needs_list = eval.prices == PriceList::Own
+            && PriceList::Aws.rows().any(|row| Some(row.name) == word);
+        let why = if needs_list {
+            "choose a price list, or add a line with this name"
+        } else {
+            &fault.why
+        };
         note.error = Some(ParseError { from: fault.from, to: fault.to, why: why.into() });
     }
     let words = estimate::without_remark(&written.text).trim_end();
-    let is_heading = (words.ends_with(':') || written.parts.is_blank()) && !words.contains(char::is_numeric);
+    let is_heading =
+        (words.ends_with(':') || written.parts.is_blank()) && !words.contains(char::is_numeric);
     if written.outcome.is_none() && words.contains(char::is_alphanumeric) && !is_heading {
         let claim = eval.claims[i].as_ref();
         note.result = if claim.is_some() { checked(eval, i, "") } else { "not judged".into() };
@@ -60,7 +70,9 @@ fn note(world: &World, i: usize, spread: Option<Spread>) -> Note {
     }
     reading::add_to(&mut note, eval, i);
     note.doubt = eval.doubts.get(i).cloned().flatten();
-    if let Some(found) = eval.published.get(i).and_then(|found| found.as_ref()).filter(|found| !found.agrees) {
+    if let Some(found) =
+        eval.published.get(i).and_then(|found| found.as_ref()).filter(|found| !found.agrees)
+    {
         let more = compare_with_published(eval, i, found);
         note.doubt = Some(note.doubt.map_or(more.clone(), |doubt| format!("{doubt}. {more}")));
     }
@@ -72,7 +84,8 @@ fn note(world: &World, i: usize, spread: Option<Spread>) -> Note {
     let converted = written.parsed.as_ref().is_some_and(|parsed| parsed.shown_in.is_some());
     if eval.is_input(i) && !outcome.has_range && !converted {
         note.result = checked(eval, i, "");
-        // An amount without a name is a question, such as `2^30 bytes`. So is a last line like `qps = 1M / day`.
+        // An amount without a name is a question, such as `2^30 bytes`. So is a last line like
+        // `qps = 1M / day`.
         if note.result.is_empty() && (written.name.is_none() || is_last_quotient) {
             note.result = estimate::count(outcome.value, &outcome.dim);
         }
@@ -98,12 +111,14 @@ fn note(world: &World, i: usize, spread: Option<Spread>) -> Note {
     note
 }
 
-/// The editor shows a warning beside its line only if there is no result, so each note has one of the two.
+/// The editor shows a warning beside its line only if there is no result, so each note has one of
+/// the two.
 fn marked_as_unused(mut note: Note, unused: Unused) -> Note {
     match unused {
         Unused::ByName => note.result = UNUSED_BY_NAME.into(),
         Unused::Entirely => {
-            note.doubt = Some(note.doubt.map_or(UNUSED.into(), |doubt| format!("{UNUSED}. Also, {doubt}")));
+            note.doubt =
+                Some(note.doubt.map_or(UNUSED.into(), |doubt| format!("{UNUSED}. Also, {doubt}")));
         }
     }
     note
@@ -116,7 +131,9 @@ fn checked(eval: &Eval, i: usize, shown: &str) -> String {
         if line.parts.result.is_some() && eval.published[i].is_none() {
             return "claim not checked".into();
         }
-        let later_cells = estimate::without_remark(&line.text).get(line.parts.calculation.end..).unwrap_or_default();
+        let later_cells = estimate::without_remark(&line.text)
+            .get(line.parts.calculation.end..)
+            .unwrap_or_default();
         if line.parts.result.is_none() && later_cells.contains(char::is_numeric) {
             return if shown.is_empty() { "not judged" } else { "rest not checked" }.into();
         }
@@ -124,12 +141,20 @@ fn checked(eval: &Eval, i: usize, shown: &str) -> String {
         return if is_among_claims { "as given" } else { "" }.into();
     };
     let last = claim.results.last().filter(|it| {
-        let repeats = !shown.is_empty() && it.trim_start_matches(['$', '€']).starts_with(shown) && !it.contains(';');
+        let repeats = !shown.is_empty()
+            && it.trim_start_matches(['$', '€']).starts_with(shown)
+            && !it.contains(';');
         claim.doubts.is_empty() && !repeats
     });
-    let unchecked =
-        if claim.results.is_empty() && claim.doubts.is_empty() { "claim not checked" } else { "rest not checked" };
-    Vec::from_iter(last.map(String::as_str).into_iter().chain(claim.is_unchecked.then_some(unchecked))).join("; ")
+    let unchecked = if claim.results.is_empty() && claim.doubts.is_empty() {
+        "claim not checked"
+    } else {
+        "rest not checked"
+    };
+    Vec::from_iter(
+        last.map(String::as_str).into_iter().chain(claim.is_unchecked.then_some(unchecked)),
+    )
+    .join("; ")
 }
 
 /// The note of a line with the steps of its calculation.
@@ -145,12 +170,19 @@ pub fn note_with_steps(world: &World, view_cache: &ViewCache, i: usize) -> Note 
     {
         return note;
     }
-    note.working =
-        estimate::working(&eval.sheet, i).into_iter().map(|p| Piece { text: p.text, struck: p.struck }).collect();
+    note.working = estimate::working(&eval.sheet, i)
+        .into_iter()
+        .map(|p| Piece { text: p.text, struck: p.struck })
+        .collect();
     if let Some(rough) = eval.rough(i) {
-        let text = shown_as(&eval.sheet, i, rough.value).map(|shown| shown.text()).unwrap_or_default();
+        let text =
+            shown_as(&eval.sheet, i, rough.value).map(|shown| shown.text()).unwrap_or_default();
         if text != note.result {
-            note.rough = format!("in your head {text}{}{}", if rough.with.is_empty() { "" } else { ", " }, rough.with);
+            note.rough = format!(
+                "in your head {text}{}{}",
+                if rough.with.is_empty() { "" } else { ", " },
+                rough.with
+            );
         }
     }
     note
@@ -161,9 +193,12 @@ pub fn range(eval: &Eval, i: usize, spread: Spread) -> String {
     between(eval, i, spread.low, spread.high)
 }
 
-/// Writes two values of a line as a range. If both have the same unit, the unit is written only once.
+/// Writes two values of a line as a range. If both have the same unit, the unit is written only
+/// once.
 pub fn between(eval: &Eval, i: usize, low: f64, high: f64) -> String {
-    ends(eval, i, low, high).map(|(low, high)| eval.wording.shown(&range_text(&low, &high))).unwrap_or_default()
+    ends(eval, i, low, high)
+        .map(|(low, high)| eval.wording.shown(&range_text(&low, &high)))
+        .unwrap_or_default()
 }
 
 fn ends(eval: &Eval, i: usize, low: f64, high: f64) -> Option<(Shown, Shown)> {
@@ -171,33 +206,45 @@ fn ends(eval: &Eval, i: usize, low: f64, high: f64) -> Option<(Shown, Shown)> {
 }
 
 fn range_text(low: &Shown, high: &Shown) -> String {
-    let sign = low.units.first().filter(|unit| ["$", "€"].contains(&unit.0.as_str()) && unit.1 == 1);
+    let sign =
+        low.units.first().filter(|unit| ["$", "€"].contains(&unit.0.as_str()) && unit.1 == 1);
     match low.units == high.units {
         true => format!("{}{} to {}", sign.map_or("", |unit| &unit.0), low.number, high.text()),
         false => format!("{} to {}", low.text(), high.text()),
     }
 }
 
-/// Formats a range compactly for display beside the result: “2,900–4,100”. Units that the result shows already are left
-/// out, and “million” becomes “M”.
+/// Formats a range compactly for display beside the result: “2,900–4,100”. Units that the result
+/// shows already are left out, and “million” becomes “M”.
 fn short_range_text(mut result: Vec<(String, i16)>, mut low: Shown, mut high: Shown) -> String {
-    while result.last().is_some_and(|unit| low.units.last() == Some(unit) && high.units.last() == Some(unit)) {
-        [&mut result, &mut low.units, &mut high.units].into_iter().for_each(|units| drop(units.pop()));
+    while result
+        .last()
+        .is_some_and(|unit| low.units.last() == Some(unit) && high.units.last() == Some(unit))
+    {
+        [&mut result, &mut low.units, &mut high.units]
+            .into_iter()
+            .for_each(|units| drop(units.pop()));
     }
     let prefix = |number: &str| {
         let text = number.replace(" million", "\u{a0}M").replace(" billion", "\u{a0}bn");
         text.replace(" trillion", "\u{a0}tn").replace('%', "\u{a0}%")
     };
     (low.number, high.number) = (prefix(&low.number), prefix(&high.number));
-    // A unit or suffix such as “M” that both bounds share appears only on the upper bound. Currency signs appear on
-    // both.
+    // A unit or suffix such as “M” that both bounds share appears only on the upper bound. Currency
+    // signs appear on both.
     if low.units == high.units {
         low.units.retain(|unit| ["$", "€"].contains(&unit.0.as_str()));
-        if let (Some((number, a)), Some((_, b))) = (low.number.split_once('\u{a0}'), high.number.split_once('\u{a0}')) {
+        if let (Some((number, a)), Some((_, b))) =
+            (low.number.split_once('\u{a0}'), high.number.split_once('\u{a0}'))
+        {
             low.number = if a == b { number.to_string() } else { low.number.clone() };
         }
     }
-    let between = if low.number.starts_with('−') || high.number.starts_with('−') { " to " } else { "–" };
+    let between = if low.number.starts_with('−') || high.number.starts_with('−') {
+        " to "
+    } else {
+        "–"
+    };
     [&low.text(), between, &high.text()].concat().replace("\u{a0}%", "%")
 }
 
@@ -224,31 +271,41 @@ impl Calculator<World> for SheetEditor {
     fn known_names(&self, world: &World, line: usize) -> Vec<KnownName> {
         let eval = &world.eval;
         let sheet = &eval.sheet;
-        let mut would_be_circular = Vec::from_iter((0..sheet.lines.len()).map(|other| other == line));
+        let mut would_be_circular =
+            Vec::from_iter((0..sheet.lines.len()).map(|other| other == line));
         for &other in sheet.order() {
-            would_be_circular[other] |= eval.uses(other).iter().any(|used| would_be_circular[*used]);
+            would_be_circular[other] |=
+                eval.uses(other).iter().any(|used| would_be_circular[*used]);
         }
-        let usable =
-            (0..sheet.lines.len()).filter(|other| !would_be_circular[*other] && sheet.outcome(*other).is_some());
+        let usable = (0..sheet.lines.len())
+            .filter(|other| !would_be_circular[*other] && sheet.outcome(*other).is_some());
         let variables = usable.filter_map(|other| {
-            Some(KnownName { name: sheet.lines[other].name.clone()?, value: eval.value_or_range(other) })
+            Some(KnownName {
+                name: sheet.lines[other].name.clone()?,
+                value: eval.value_or_range(other),
+            })
         });
         let prices = eval.prices.rows().filter(|row| row.from.is_empty()).filter_map(|row| {
             let limit = if sheet.price(row.name)?.tiers.len() > 1 { "up to " } else { "" };
-            Some(KnownName { name: row.name.into(), value: format!("{limit}{} ({})", row.price, row.product) })
+            Some(KnownName {
+                name: row.name.into(),
+                value: format!("{limit}{} ({})", row.price, row.product),
+            })
         });
         variables.chain(prices).collect()
     }
 
     fn page(&self, world: &World, view_cache: &picture::ViewCache) -> Page {
         let eval = &world.eval;
-        let mut notes: Vec<Note> =
-            (0..eval.sheet.lines.len()).map(|i| note(world, i, view_cache.spread(eval, i))).collect();
+        let mut notes: Vec<Note> = (0..eval.sheet.lines.len())
+            .map(|i| note(world, i, view_cache.spread(eval, i)))
+            .collect();
         let lines = world.text.split('\n').count();
         // If the sheet exceeds the line limit, adds a note to the first ignored line.
         if eval.sheet.lines.len() == MOST_LINES && world.text.lines().count() > MOST_LINES {
             let why = format!(
-                "a sheet has {MOST_LINES} lines at most: remove some, because this line and those below are not read"
+                "a sheet has {MOST_LINES} lines at most: remove some, because this line and those \
+                 below are not read"
             );
             let to = world.text.lines().nth(MOST_LINES).map_or(0, str::len);
             notes.push(Note { error: Some(ParseError { from: 0, to, why }), ..Note::default() });
@@ -265,7 +322,12 @@ impl Calculator<World> for SheetEditor {
         }
     }
 
-    fn line_details(&self, world: &World, view_cache: &picture::ViewCache, line: usize) -> Option<Note> {
+    fn line_details(
+        &self,
+        world: &World,
+        view_cache: &picture::ViewCache,
+        line: usize,
+    ) -> Option<Note> {
         Some(note_with_steps(world, view_cache, line))
     }
 

@@ -1,5 +1,5 @@
-//! The example sheets. A `# published:` comment quotes the value given in the example's source. If that value is wrong,
-//! a note explains why.
+//! The example sheets. A `# published:` comment quotes the value given in the example's source. If
+//! that value is wrong, a note explains why.
 
 use crate::prices::PriceList;
 use crate::{kafka, services};
@@ -108,13 +108,23 @@ impl Preset {
     pub fn plays(self) -> bool {
         matches!(
             self,
-            Preset::PhotoSharing | Preset::Video | Preset::Messenger | Preset::Shop | Preset::Files | Preset::SmallApp
+            Preset::PhotoSharing
+                | Preset::Video
+                | Preset::Messenger
+                | Preset::Shop
+                | Preset::Files
+                | Preset::SmallApp
         )
     }
 
-    /// Looks up a line name in the preset's text to get it as a `&'static str`, which readout keys require.
+    /// Looks up a line name in the preset's text to get it as a `&'static str`, which readout keys
+    /// require.
     pub fn find_name(self, prices: PriceList, name: &str) -> Option<&'static str> {
-        let mut names = self.text(prices).lines().filter_map(|line| line.split_once('=')).map(|(name, _)| name.trim());
+        let mut names = self
+            .text(prices)
+            .lines()
+            .filter_map(|line| line.split_once('='))
+            .map(|(name, _)| name.trim());
         names.find(|known| *known == name)
     }
 }

@@ -1,4 +1,5 @@
-//! The providers' price lists in `prices/`, and what a bill says about them. The README describes the files.
+//! The providers' price lists in `prices/`, and what a bill says about them. The README describes
+//! the files.
 
 use crate::presets::Preset;
 use crate::quantity::Quantity;
@@ -27,7 +28,8 @@ macro_rules! list_remark {
 }
 pub(crate) use list_remark;
 
-/// An example that was edited with a price list needs lines for its prices once the user chooses their own.
+/// An example that was edited with a price list needs lines for its prices once the user chooses
+/// their own.
 pub fn with_own_prices(text: &str) -> String {
     let Some((before, after)) = text.split_once(list_remark!()) else { return text.into() };
     let eval = Eval::new(text, Preset::Empty, PriceList::Aws, &[]);
@@ -54,7 +56,9 @@ pub struct Row {
 
 impl Row {
     pub fn read(line: &'static str) -> Option<Row> {
-        let [name, from, price, product, date, evidence, source] = Vec::from_iter(line.split('\t'))[..] else {
+        let [name, from, price, product, date, evidence, source] =
+            Vec::from_iter(line.split('\t'))[..]
+        else {
             return None;
         };
         Some(Row { name, from, price, product, date, evidence, source })
@@ -95,10 +99,14 @@ impl PriceList {
     /// In dollars. Every list has the names of all lists, without tiers where it lacks the price.
     pub fn prices(self) -> Vec<Price> {
         let mut all: Vec<Price> = Vec::new();
-        for Row { name, .. } in
-            [PriceList::Aws, PriceList::Google, PriceList::Hetzner].into_iter().flat_map(PriceList::rows)
+        for Row { name, .. } in [PriceList::Aws, PriceList::Google, PriceList::Hetzner]
+            .into_iter()
+            .flat_map(PriceList::rows)
         {
-            if self != PriceList::Own && name != EXCHANGE_RATE && all.iter().all(|known| known.name != name) {
+            if self != PriceList::Own
+                && name != EXCHANGE_RATE
+                && all.iter().all(|known| known.name != name)
+            {
                 all.push(Price { name, dim: Dim::plain(), tiers: Vec::new() });
             }
         }
@@ -113,7 +121,10 @@ impl PriceList {
                     dim = dim.over(&Dim::of(Base::Euro)).times(&Dim::of(Base::Dollar));
                 }
                 price.dim = dim;
-                price.tiers.push(Tier { from: amount(row.from).map_or(0.0, |from| from.value), price: value });
+                price.tiers.push(Tier {
+                    from: amount(row.from).map_or(0.0, |from| from.value),
+                    price: value,
+                });
             }
         }
         all
@@ -133,7 +144,23 @@ impl PriceList {
         if let Some(rate) = self.rows().find(|row| row.name == EXCHANGE_RATE) {
             text += &[", with $1 = ", rate.price].concat();
         }
-        Some([&text, " (", self.provider(), ", ", product, ", ", date, ", ", evidence, ": ", source, ")"].concat())
+        Some(
+            [
+                &text,
+                " (",
+                self.provider(),
+                ", ",
+                product,
+                ", ",
+                date,
+                ", ",
+                evidence,
+                ": ",
+                source,
+                ")",
+            ]
+            .concat(),
+        )
     }
 }
 
@@ -158,7 +185,9 @@ impl Eval {
     /// `None` without a price list, or if the sheet has no cost.
     pub fn price_notice(&self) -> Option<PriceNotice> {
         let lines = 0..self.sheet.lines.len();
-        if self.prices == PriceList::Own || lines.clone().all(|line| self.quantity(line) != Quantity::Money) {
+        if self.prices == PriceList::Own
+            || lines.clone().all(|line| self.quantity(line) != Quantity::Money)
+        {
             return None;
         }
         let provider = self.prices.provider();
@@ -166,16 +195,26 @@ impl Eval {
         for line in lines {
             used.extend(self.sheet.prices_in(line).iter().map(|price| price.name));
         }
-        let years = Vec::from_iter(self.prices.rows().filter(|row| used.contains(&row.name)).map(|row| row.year()));
+        let years = Vec::from_iter(
+            self.prices.rows().filter(|row| used.contains(&row.name)).map(|row| row.year()),
+        );
         let (Some(oldest), Some(newest)) = (years.iter().min(), years.iter().max()) else {
             let origin = format!("The sheet’s own prices, none from {provider}.");
             return Some(PriceNotice { origin, omissions: String::new() });
         };
-        let period = if oldest == newest { oldest.to_string() } else { format!("{oldest}–{newest}") };
-        let has_own = self.sheet.literals.iter().any(|(_, it)| it.unit.dim.exponent(&Base::Dollar) > 0);
-        let origin = format!("{provider} list prices, {period}{}.", if has_own { ", and your own" } else { "" });
+        let period =
+            if oldest == newest { oldest.to_string() } else { format!("{oldest}–{newest}") };
+        let has_own =
+            self.sheet.literals.iter().any(|(_, it)| it.unit.dim.exponent(&Base::Dollar) > 0);
+        let origin = format!(
+            "{provider} list prices, {period}{}.",
+            if has_own { ", and your own" } else { "" }
+        );
         let lacks_cdn = self.prices == PriceList::Hetzner && used.contains(&"cdn_price");
         let cdn = if lacks_cdn { "CDN, " } else { "" };
-        Some(PriceNotice { origin, omissions: format!("No {cdn}discounts, free allowances, tax or support.") })
+        Some(PriceNotice {
+            origin,
+            omissions: format!("No {cdn}discounts, free allowances, tax or support."),
+        })
     }
 }

@@ -4,7 +4,8 @@ use crate::world::Eval;
 use draw::scene::Token;
 use estimate::Base;
 
-const MACHINES: [&str; 8] = ["server", "machine", "node", "instance", "host", "broker", "pod", "worker"];
+const MACHINES: [&str; 8] =
+    ["server", "machine", "node", "instance", "host", "broker", "pod", "worker"];
 const MEMORIES: [&str; 3] = ["memory", "cache", "ram"];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,9 +41,12 @@ impl Eval {
             [(Base::Thing(_), 1)] => Quantity::Count,
             [(Base::Time, -1)] | [(Base::Time, -1), (Base::Thing(_), 1)] => Quantity::Rate,
             [(Base::Time, -1), (Base::Data, 1)] => Quantity::Bandwidth,
-            [(Base::Data, 1)] if is_memory(&line) || self.uses(line).iter().any(is_memory) => Quantity::Memory,
+            [(Base::Data, 1)] if is_memory(&line) || self.uses(line).iter().any(is_memory) => {
+                Quantity::Memory
+            }
             [(Base::Data, 1)] => Quantity::Storage,
-            [(Base::Dollar | Base::Euro, 1)] | [(Base::Time, -1), (Base::Dollar | Base::Euro, 1)] => Quantity::Money,
+            [(Base::Dollar | Base::Euro, 1)]
+            | [(Base::Time, -1), (Base::Dollar | Base::Euro, 1)] => Quantity::Money,
             [(Base::Time, 1)] => Quantity::Duration,
             _ => Quantity::Ratio,
         }
@@ -55,7 +59,8 @@ impl Eval {
 
     /// Whether the name of a line has one of these words.
     pub fn is_called(&self, line: usize, words: &[&str]) -> bool {
-        let name = self.sheet.lines.get(line).and_then(|line| line.name.as_deref()).unwrap_or_default();
+        let name =
+            self.sheet.lines.get(line).and_then(|line| line.name.as_deref()).unwrap_or_default();
         name.split('_').any(|part| words.iter().any(|word| word.eq_ignore_ascii_case(part)))
     }
 
@@ -79,7 +84,8 @@ impl Eval {
     }
 
     fn own_colour(&self, line: usize) -> Token {
-        let has_data = self.sheet.outcome(line).is_some_and(|outcome| outcome.dim.exponent(&Base::Data) > 0);
+        let has_data =
+            self.sheet.outcome(line).is_some_and(|outcome| outcome.dim.exponent(&Base::Data) > 0);
         match self.quantity(line) {
             Quantity::Bandwidth => Token::Orange,
             Quantity::Ratio if has_data => Token::Orange,

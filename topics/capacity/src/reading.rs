@@ -29,11 +29,15 @@ pub fn add_to(note: &mut Note, eval: &Eval, index: usize) {
             operands.push(Operand { line, bytes: from..to, typed, literal });
         }
     });
-    let mut readings =
-        Vec::from_iter(eval.sheet.role(index).into_iter().chain(operands.iter().filter_map(Operand::reading)));
-    readings.extend(eval.sheet.prices_in(index).iter().filter_map(|price| eval.prices.citation(price.name)));
+    let mut readings = Vec::from_iter(
+        eval.sheet.role(index).into_iter().chain(operands.iter().filter_map(Operand::reading)),
+    );
+    readings.extend(
+        eval.sheet.prices_in(index).iter().filter_map(|price| eval.prices.citation(price.name)),
+    );
     note.reading = readings.join("; ");
-    note.clarification = operands.iter().find_map(|it| it.point_or_thousands().or_else(|| it.bits_or_bytes()));
+    note.clarification =
+        operands.iter().find_map(|it| it.point_or_thousands().or_else(|| it.bits_or_bytes()));
     note.operands = operands.into_iter().map(|it| it.bytes).collect();
     note.colour = Some(eval.colour(index));
 }
@@ -43,8 +47,13 @@ impl Operand<'_> {
     fn reading(&self) -> Option<String> {
         let compact = |text: &str| text.replace([' ', '\u{a0}', ',', '(', ')'], "");
         let read = literal_text(self.literal).text();
-        let usual = [&read, &written(self.literal, self.literal.low, self.literal.high)].map(|it| compact(it));
-        if usual.contains(&compact(self.typed)) { None } else { Some(format!("“{}” is {read}", self.typed)) }
+        let usual = [&read, &written(self.literal, self.literal.low, self.literal.high)]
+            .map(|it| compact(it));
+        if usual.contains(&compact(self.typed)) {
+            None
+        } else {
+            Some(format!("“{}” is {read}", self.typed))
+        }
     }
 
     fn rewrite(&self, label: &str, old: &str, new: &str) -> Rewrite {
@@ -57,8 +66,9 @@ impl Operand<'_> {
     fn point_or_thousands(&self) -> Option<Clarification> {
         let typed = self.typed.trim_start_matches(['$', '€', '~', '(']);
         let (number, rest) = Number::at_start(typed, Separators::Typed).ok()?;
-        let digits =
-            typed.strip_suffix(rest).filter(|it| it.contains('.') && it.ends_with('0') && !self.literal.percent)?;
+        let digits = typed
+            .strip_suffix(rest)
+            .filter(|it| it.contains('.') && it.ends_with('0') && !self.literal.percent)?;
         let values = [number.value, number.alternative?].map(|value| decimal::trimmed(value, 3));
         let choices = values.iter().map(|value| self.rewrite(value, digits, value)).collect();
         Some(Clarification { question: "Which number?".into(), choices })
@@ -68,7 +78,12 @@ impl Operand<'_> {
         let mut words = self.typed.split(|letter: char| !letter.is_ascii_alphabetic());
         let (word, prefix) = words.find_map(|word| {
             let typed_prefix = word.strip_suffix('b')?;
-            Some((word, ["k", "M", "G", "T", "P"].into_iter().find(|it| it.eq_ignore_ascii_case(typed_prefix))?))
+            Some((
+                word,
+                ["k", "M", "G", "T", "P"]
+                    .into_iter()
+                    .find(|it| it.eq_ignore_ascii_case(typed_prefix))?,
+            ))
         })?;
         let units = ["B", "bit"].map(|unit| [prefix, unit].concat());
         let choices = units.iter().map(|unit| self.rewrite(unit, word, unit)).collect();

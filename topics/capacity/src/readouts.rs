@@ -18,8 +18,14 @@ const MOST_READOUTS: usize = 4;
 const OWN_KEYS: [&str; MOST_READOUTS] = ["result-1", "result-2", "result-3", "result-4"];
 
 /// The order of a service's key results.
-const SERVICE_RESULTS: [Quantity; 6] =
-    [Quantity::Money, Quantity::Machines, Quantity::Storage, Quantity::Bandwidth, Quantity::Rate, Quantity::Memory];
+const SERVICE_RESULTS: [Quantity; 6] = [
+    Quantity::Money,
+    Quantity::Machines,
+    Quantity::Storage,
+    Quantity::Bandwidth,
+    Quantity::Rate,
+    Quantity::Memory,
+];
 const COST: Ranked = Ranked::lower_is_better("cost", "cost");
 const ORDER_RANKING: &[Ranked] = &[
     Ranked::neutral("to_order", "machines to order"),
@@ -40,7 +46,9 @@ const BILL_SHARES: [(&str, &[&str]); 3] = [
 
 /// The numbers of a service that only the questions' charts use.
 fn chart_readouts(eval: &Eval) -> Vec<Readout> {
-    let value = |name: &str| eval.sheet.find(name).filter(|line| eval.is_known(*line)).map(|line| eval.number(line));
+    let value = |name: &str| {
+        eval.sheet.find(name).filter(|line| eval.is_known(*line)).map(|line| eval.number(line))
+    };
     let bill = value(COST.key).filter(|bill| *bill > 0.0);
     let need = |(key, name)| Some(Readout::number(key, Some(round_up(value(name)?)), 0, "", ""));
     let share = |(key, names): (_, &[&str])| {
@@ -70,16 +78,23 @@ impl Eval {
     /// Whether a line adds up costs of which some, such as traffic, are not for machines.
     pub fn is_bill_beyond_machines(&self, line: usize) -> bool {
         self.quantity(line) == Quantity::Money
-            && addends(self, line).is_some_and(|items| items.iter().any(|item| !counts_machines(self, *item)))
+            && addends(self, line)
+                .is_some_and(|items| items.iter().any(|item| !counts_machines(self, *item)))
     }
 }
 
 pub fn order_readouts(order: &Order, eval: &Eval) -> Vec<Readout> {
-    let count = |key, machines: u64, label: &str| Readout::word(key, Some((machines as f64, number(machines))), label);
-    let share = |key, share: f64, label: &str| Readout::number(key, Some(share * 100.0), 0, "%", label);
+    let count = |key, machines: u64, label: &str| {
+        Readout::word(key, Some((machines as f64, number(machines))), label)
+    };
+    let share =
+        |key, share: f64, label: &str| Readout::number(key, Some(share * 100.0), 0, "%", label);
     let sum = |part: fn(&Fleet) -> u64| order.fleets.iter().map(part).sum();
     let highest = |share: fn(&Fleet) -> f64| order.fleets.iter().map(share).fold(0.0, f64::max);
-    let when = order.plan.loss().map_or("at the peak".into(), |loss| format!("at the peak, after losing {loss}"));
+    let when = order
+        .plan
+        .loss()
+        .map_or("at the peak".into(), |loss| format!("at the peak, after losing {loss}"));
     let mut all = vec![count("to_order", order.machines(), "machines to order, in all")];
     if !order.fleets.is_empty() {
         all.extend([
@@ -89,7 +104,11 @@ pub fn order_readouts(order: &Order, eval: &Eval) -> Vec<Readout> {
         ]);
     }
     if let Some(database) = &order.database {
-        all.push(count("order_database", database.machines(), &format!("for the database: {}", database.layout())));
+        all.push(count(
+            "order_database",
+            database.machines(),
+            &format!("for the database: {}", database.layout()),
+        ));
     }
     if !order.fleets.is_empty() {
         let label = format!("of its limit is used on the fullest machine {when}, database aside");
@@ -98,13 +117,17 @@ pub fn order_readouts(order: &Order, eval: &Eval) -> Vec<Readout> {
     if let Some(database) = &order.database {
         all.extend([
             share("order_disks", database.disk_utilisation(), "of the database’s disks is full"),
-            share("order_busy", database.utilisation_after_loss(), &format!("load on a database server {when}")),
+            share(
+                "order_busy",
+                database.utilisation_after_loss(),
+                &format!("load on a database server {when}"),
+            ),
         ]);
     }
     let rent = order.rent(eval).and_then(Result::ok).map(|rent| (rent.per_month, rent.text));
-    all.extend(
-        rent.map(|rent| Readout::word("order_rent", Some(rent), "rent for the ordered machines, and nothing else")),
-    );
+    all.extend(rent.map(|rent| {
+        Readout::word("order_rent", Some(rent), "rent for the ordered machines, and nothing else")
+    }));
     all
 }
 
@@ -133,14 +156,20 @@ impl World {
         lines
     }
 
-    /// Only a service's cost has a better direction: nothing says what the reader wants of another quantity.
+    /// Only a service's cost has a better direction: nothing says what the reader wants of another
+    /// quantity.
     fn line_result(&self, line: usize) -> KeyResult {
         let eval = &self.eval;
-        let value = if eval.whole_machines(line).is_some() { round_up(eval.number(line)) } else { eval.number(line) };
+        let value = if eval.whole_machines(line).is_some() {
+            round_up(eval.number(line))
+        } else {
+            eval.number(line)
+        };
         let title = eval.title(line);
         let text = eval.drawn_value(line);
-        let named_twice =
-            text.rsplit_once('\u{a0}').filter(|(_, unit)| *unit == title || estimate::plural(unit) == title);
+        let named_twice = text
+            .rsplit_once('\u{a0}')
+            .filter(|(_, unit)| *unit == title || estimate::plural(unit) == title);
         let text = named_twice.map_or(&*text, |(number, _)| number).to_string();
         if self.is_service() && eval.sheet.find(COST.key) == Some(line) {
             return COST.with(&Readout::word(COST.key, Some((value, text)), ""));
@@ -186,7 +215,8 @@ impl Readouts for World {
             }));
             lines.retain(|line| !counts_machines(eval, *line));
         }
-        for result in fleets.into_iter().chain(lines.into_iter().map(|line| self.line_result(line))) {
+        for result in fleets.into_iter().chain(lines.into_iter().map(|line| self.line_result(line)))
+        {
             if all.iter().all(|known| known.name != result.name) {
                 all.push(result);
             }
@@ -204,11 +234,19 @@ impl Readouts for World {
         let results = self.main_results();
         let shown: Vec<usize> = results.iter().rev().take(MOST_READOUTS).rev().copied().collect();
         let order = self.order().and_then(Result::ok);
-        let mut all = order.as_ref().map(|order| order_readouts(order, &self.eval)).unwrap_or_default();
+        let mut all =
+            order.as_ref().map(|order| order_readouts(order, &self.eval)).unwrap_or_default();
         for (i, written) in self.eval.sheet.lines.iter().enumerate() {
-            let Some(name) = written.name.as_deref().filter(|_| self.eval.sheet.outcome(i).is_some()) else { continue };
+            let Some(name) =
+                written.name.as_deref().filter(|_| self.eval.sheet.outcome(i).is_some())
+            else {
+                continue;
+            };
             let place = shown.iter().position(|result| *result == i);
-            let key = self.preset.find_name(self.eval.prices, name).or_else(|| OWN_KEYS.get(place?).copied());
+            let key = self
+                .preset
+                .find_name(self.eval.prices, name)
+                .or_else(|| OWN_KEYS.get(place?).copied());
             let Some(key) = key else { continue };
             let hidden = self.eval.hidden[i];
             let label = match (place, &self.eval.published[i]) {
@@ -227,8 +265,10 @@ impl Readouts for World {
             all.extend(chart_readouts(&self.eval));
         }
         // A readout that only lessons use: the number of mistakes in the published figures.
-        let found = self.eval.published.iter().zip(&self.eval.hidden).filter(|(_, hidden)| !**hidden);
-        let off = found.filter(|(found, _)| found.as_ref().is_some_and(|found| !found.agrees)).count();
+        let found =
+            self.eval.published.iter().zip(&self.eval.hidden).filter(|(_, hidden)| !**hidden);
+        let off =
+            found.filter(|(found, _)| found.as_ref().is_some_and(|found| !found.agrees)).count();
         let (key, label, unit) = ("slips", String::new(), "");
         all.push(Readout { key, value: Some(off as f64), text: off.to_string(), unit, label });
         all
@@ -240,7 +280,11 @@ impl Readouts for World {
         let verdict = |all: Vec<String>| match all.first() {
             None => Verdict::Holds,
             Some(first) => {
-                let more = if all.len() > 1 { format!("; and {} more", all.len() - 1) } else { String::new() };
+                let more = if all.len() > 1 {
+                    format!("; and {} more", all.len() - 1)
+                } else {
+                    String::new()
+                };
                 Verdict::Broken(since, [first.as_str(), &more].concat())
             }
         };
@@ -248,7 +292,8 @@ impl Readouts for World {
         let faults = faults.map(|(i, why)| format!("{}: {why}", self.linked(i))).collect();
         let doubts = self.eval.doubts.iter().enumerate();
         let doubts = doubts.filter(|(i, _)| !self.eval.hidden[*i]);
-        let doubts = doubts.filter_map(|(i, why)| Some(format!("{}: {}", link(i), why.as_ref()?))).collect();
+        let doubts =
+            doubts.filter_map(|(i, why)| Some(format!("{}: {}", link(i), why.as_ref()?))).collect();
         let off = self.eval.published.iter().enumerate().filter_map(|(i, found)| {
             let found = found.as_ref().filter(|found| !found.agrees && !self.eval.hidden[i])?;
             Some(format!("{}: {}", link(i), world::compare_with_published(&self.eval, i, found)))
@@ -258,10 +303,11 @@ impl Readouts for World {
         let is_compared = figures.any(|(found, hidden)| found.is_some() && !hidden);
         let mut published = Invariant::Published.judged(verdict(off));
         if !is_compared {
-            published.claim = "No published figure applies to these results, so nothing is compared";
-        } else if self.eval.changed != 0 {
             published.claim =
-                "Unchanged results match the published figures; where you changed the numbers, nothing is compared";
+                "No published figure applies to these results, so nothing is compared";
+        } else if self.eval.changed != 0 {
+            published.claim = "Unchanged results match the published figures; where you changed \
+                               the numbers, nothing is compared";
         }
         let mut all = vec![
             Invariant::Dimensions.judged(verdict(faults)),
@@ -269,7 +315,9 @@ impl Readouts for World {
             published,
         ];
         let order = self.order().and_then(Result::ok).filter(|order| order.risks_data(&self.eval));
-        all.extend(order.map(|order| Invariant::Durable.judged(verdict(Vec::from_iter(order.danger(&self.eval))))));
+        all.extend(order.map(|order| {
+            Invariant::Durable.judged(verdict(Vec::from_iter(order.danger(&self.eval))))
+        }));
         all
     }
 }

@@ -3,9 +3,9 @@
 use crate::presets::{Versions, versions};
 use crate::prices::list_remark;
 
-/// A service's sheets, from its main inputs, what a request asks of the database, and the limits of one server. `$each`
-/// and `$size` name the lines for the requests of one user and for the size of one answer. `$design` says what the
-/// service rents at list prices.
+/// A service's sheets, from its main inputs, what a request asks of the database, and the limits of
+/// one server. `$each` and `$size` name the lines for the requests of one user and for the size of
+/// one answer. `$design` says what the service rents at list prices.
 macro_rules! service {
     (
         $inputs:literal, $(own: $own:literal, listed: $listed:literal, $more:literal,)*

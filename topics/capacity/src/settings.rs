@@ -1,5 +1,5 @@
-//! The capacity explainer's settings: which example to load, what an order of machines has to withstand, and which
-//! pictures to show.
+//! The capacity explainer's settings: which example to load, what an order of machines has to
+//! withstand, and which pictures to show.
 
 use crate::order::Plan;
 use crate::presets::Preset;
@@ -15,16 +15,18 @@ pub enum Action {
     Set(String, String),
     /// Removes a line.
     Drop(String),
-    /// Goal seek: adjusts an input so that a result reaches a target. The fields are the result's name, the target
-    /// value and the input's name.
+    /// Goal seek: adjusts an input so that a result reaches a target. The fields are the result's
+    /// name, the target value and the input's name.
     Solve(String, String, String),
-    /// Like `Solve`, but with all arguments in one string: `servers = 10 by users`. The input may be left out.
+    /// Like `Solve`, but with all arguments in one string: `servers = 10 by users`. The input may
+    /// be left out.
     Want(String),
     /// Hides the value of a line and of all lines that depend on it, so that readers can guess it.
     Hide(String),
     /// Shows the value of a hidden line and of all lines that it depends on.
     Show(String),
-    /// Takes a request as `Want` does, but changes nothing: it offers a `Solve` for each input that reaches the goal.
+    /// Takes a request as `Want` does, but changes nothing: it offers a `Solve` for each input that
+    /// reaches the goal.
     Goal(String),
     /// Writes all prices in euros. Their numbers stay.
     Euros,
@@ -62,24 +64,25 @@ explainer::choice! {
 explainer::settings! {
     /// Settings of the capacity calculator.
     pub struct Settings {
-        /// The estimate to start from: a kind of service, or a worked example with its published results. Choosing one
-        /// discards your edits to the sheet.
+        /// The estimate to start from: a kind of service, or a worked example with its published
+        /// results. Choosing one discards your edits to the sheet.
         #[setting("preset", "Kind of service")]
         preset: Preset = Preset::Posts,
-        /// Whether to add a second picture that compares the sizes of all quantities. While you have a quantity
-        /// selected, the picture explains that quantity instead.
+        /// Whether to add a second picture that compares the sizes of all quantities. While you
+        /// have a quantity selected, the picture explains that quantity instead.
         #[setting("show", "Pictures to show")]
         pictures: Pictures = Pictures::Both,
-        /// Turns the sheet’s minimum into an order of machines, with headroom, with spares for the loss that you
-        /// choose, and with database servers. A zone is a data centre that can fail as a whole.
+        /// Turns the sheet’s minimum into an order of machines, with headroom, with spares for the
+        /// loss that you choose, and with database servers. A zone is a data centre that can fail
+        /// as a whole.
         #[setting("order", "Order machines")]
         provision: Provision = Provision::Off,
-        /// How much of its limits a machine may use at the peak, even after the loss. The limits are those in the sheet:
-        /// if they already leave room, choose 100%.
+        /// How much of its limits a machine may use at the peak, even after the loss. The limits
+        /// are those in the sheet: if they already leave room, choose 100%.
         #[setting("utilisation", "Target utilisation at the peak", Kind::linear(10, 100))]
         utilisation: Percent = 70,
-        /// Whose list prices the examples use. Your sheet can use them by name, such as egress_price or ssd_price.
-        /// Prices that are written in the sheet stay as they are.
+        /// Whose list prices the examples use. Your sheet can use them by name, such as
+        /// egress_price or ssd_price. Prices that are written in the sheet stay as they are.
         #[setting("prices", "Price list")]
         prices: PriceList = PriceList::Own,
     }
@@ -94,7 +97,10 @@ impl SettingRules for Settings {
 
     fn caveats(&self) -> Vec<(Setting, String)> {
         if self.preset == Preset::KafkaCluster && self.provision != Provision::Off {
-            return vec![(Setting::Provision, "These brokers already have headroom, and an order adds more.".into())];
+            return vec![(
+                Setting::Provision,
+                "These brokers already have headroom, and an order adds more.".into(),
+            )];
         }
         Vec::new()
     }

@@ -1,4 +1,5 @@
-//! The numbers of a sheet as sliders. Moving one rewrites that number in the text, and nothing else.
+//! The numbers of a sheet as sliders. Moving one rewrites that number in the text, and nothing
+//! else.
 
 use crate::edit::{self, written};
 use crate::names::Wording;
@@ -14,8 +15,8 @@ const REACH: i32 = 2;
 /// A count up to this, such as that of copies, moves in steps of one.
 const SMALL_COUNT: u8 = 10;
 const PERCENTAGES: [f64; 23] = [
-    0.01, 0.1, 0.5, 1.0, 2.0, 5.0, 10.0, 20.0, 30.0, 40.0, 50.0, 60.0, 70.0, 80.0, 90.0, 95.0, 98.0, 99.0, 99.5, 99.9,
-    99.99, 99.999, 100.0,
+    0.01, 0.1, 0.5, 1.0, 2.0, 5.0, 10.0, 20.0, 30.0, 40.0, 50.0, 60.0, 70.0, 80.0, 90.0, 95.0,
+    98.0, 99.0, 99.5, 99.9, 99.99, 99.999, 100.0,
 ];
 
 struct Number<'a> {
@@ -29,12 +30,22 @@ struct Number<'a> {
 /// First the lines that are only a number, then the numbers within calculations.
 fn numbers(world: &World) -> Vec<Number<'_>> {
     let (eval, mut alone, mut within) = (&world.eval, Vec::new(), Vec::new());
-    for (line, parsed) in eval.sheet.lines.iter().enumerate().filter_map(|(i, it)| Some((i, it.parsed.as_ref()?))) {
+    for (line, parsed) in
+        eval.sheet.lines.iter().enumerate().filter_map(|(i, it)| Some((i, it.parsed.as_ref()?)))
+    {
         let is_whole_line = eval.is_input(line);
-        let mut own =
-            eval.sheet.literals.iter().filter(|(at, _)| *at == line && !eval.hidden[line] && world.has_use_for(line));
+        let mut own = eval
+            .sheet
+            .literals
+            .iter()
+            .filter(|(at, _)| *at == line && !eval.hidden[line] && world.has_use_for(line));
         literals(&parsed.expr, &mut |from, to| {
-            let number = own.next().map(|(_, literal)| Number { line, bytes: from..to, literal, is_whole_line });
+            let number = own.next().map(|(_, literal)| Number {
+                line,
+                bytes: from..to,
+                literal,
+                is_whole_line,
+            });
             if is_whole_line { alone.extend(number) } else { within.extend(number) }
         });
     }
@@ -49,7 +60,8 @@ impl Number<'_> {
         world.eval.sheet.lines[self.line].text.get(self.bytes.clone()).unwrap_or_default()
     }
 
-    /// The name of its line. Within a calculation also what the number is, such as “bandwidth: size per request”.
+    /// The name of its line. Within a calculation also what the number is, such as “bandwidth: size
+    /// per request”.
     fn label(&self, title: String, wording: &Wording) -> String {
         let dim = &self.literal.unit.dim;
         if self.is_whole_line {
@@ -76,7 +88,8 @@ impl Number<'_> {
     fn round_values(&self) -> Vec<f64> {
         let Literal { high, percent, unit, .. } = self.literal;
         let is_whole = |value: &f64| libm::floor(*value) == *value;
-        let is_counted = |(base, power): &(Base, _)| matches!(base, Base::Thing(_) | Base::Time) && *power > 0;
+        let is_counted =
+            |(base, power): &(Base, _)| matches!(base, Base::Thing(_) | Base::Time) && *power > 0;
         let is_count = is_whole(high) && !percent && unit.dim.parts().iter().all(is_counted);
         if *percent && *high <= 1.0 {
             return PERCENTAGES.iter().map(|percent| percent / 100.0).collect();
@@ -87,8 +100,13 @@ impl Number<'_> {
         let middle = if *high > 0.0 { *high } else { 1.0 };
         let powers = number::magnitude(middle) - REACH..=number::magnitude(middle) + REACH;
         let reach = middle / number::ten(REACH)..=middle * number::ten(REACH);
-        let all = powers.flat_map(|power| ROUND_TENTHS.map(|tenths| f64::from(tenths) * number::ten(power) / 10.0));
-        all.filter(|value| value.is_finite() && reach.contains(value) && (!is_count || is_whole(value))).collect()
+        let all = powers.flat_map(|power| {
+            ROUND_TENTHS.map(|tenths| f64::from(tenths) * number::ten(power) / 10.0)
+        });
+        all.filter(|value| {
+            value.is_finite() && reach.contains(value) && (!is_count || is_whole(value))
+        })
+        .collect()
     }
 
     /// The values of its slider, as the sheet would have them.
@@ -96,7 +114,8 @@ impl Number<'_> {
         const SAME: f64 = 1e-9;
         let (literal, values) = (self.literal, self.round_values());
         // A range keeps the ratio of its ends.
-        let low_share = if literal.is_range() && literal.high > 0.0 { literal.low / literal.high } else { 1.0 };
+        let low_share =
+            if literal.is_range() && literal.high > 0.0 { literal.low / literal.high } else { 1.0 };
         let stop = |high: &f64| self.fitted(written(literal, high * low_share, *high));
         let below = values.iter().filter(|value| **value < literal.high * (1.0 - SAME)).map(stop);
         let above = values.iter().filter(|value| **value > literal.high * (1.0 + SAME)).map(stop);
@@ -108,12 +127,13 @@ impl Number<'_> {
         if self.is_whole_line { text } else { text.replace(',', "") }
     }
 
-    /// An ending such as “m” or “kb” is ambiguous in a sheet, but not in the field for a count or a size.
+    /// An ending such as “m” or “kb” is ambiguous in a sheet, but not in the field for a count or a
+    /// size.
     fn spelt_out(&self, typed: &str) -> String {
         let number = typed.trim_end_matches(|letter: char| letter.is_ascii_alphabetic());
         let unit = &self.literal.unit;
-        let is_in_bytes =
-            unit.words.first().is_some_and(|(word, _)| word.ends_with('B')) && unit.dim.exponent(&Base::Data) > 0;
+        let is_in_bytes = unit.words.first().is_some_and(|(word, _)| word.ends_with('B'))
+            && unit.dim.exponent(&Base::Data) > 0;
         let is_count = unit.dim.exponent(&Base::Data) <= 0 && unit.dim.exponent(&Base::Time) <= 0;
         let ending = match &typed[number.len()..] {
             _ if number.ends_with('/') => return typed.into(),
@@ -142,27 +162,36 @@ impl Number<'_> {
     fn completed(&self, typed: &str) -> Result<String, String> {
         const HOW: &str = "write one number or range, from 0 up; calculations go into the sheet";
         let sheet = Sheet::read(&["x = ", typed].concat());
-        let ([line], false) = (&sheet.lines[..], typed.contains(['#', '='])) else { return Err(HOW.into()) };
+        let ([line], false) = (&sheet.lines[..], typed.contains(['#', '='])) else {
+            return Err(HOW.into());
+        };
         if let Some(Err(fault)) = &line.outcome {
             return Err(fault.why.clone());
         }
         let parsed = line.parsed.as_ref().filter(|parsed| parsed.shown_in.is_none());
-        let Some(Kind::Literal(new)) = parsed.map(|parsed| &parsed.expr.kind) else { return Err(HOW.into()) };
+        let Some(Kind::Literal(new)) = parsed.map(|parsed| &parsed.expr.kind) else {
+            return Err(HOW.into());
+        };
         let old = self.literal;
-        if new.unit.words.is_empty() && !new.percent && (old.percent || !old.unit.words.is_empty()) {
+        if new.unit.words.is_empty() && !new.percent && (old.percent || !old.unit.words.is_empty())
+        {
             let scale = if old.percent { 0.01 } else { 1.0 };
             return Ok(self.fitted(written(old, new.low * scale, new.high * scale)));
         }
         if new.unit.dim == old.unit.dim {
             let has_stray_comma = typed.contains(',') && !self.is_whole_line;
-            return Ok(if has_stray_comma { self.fitted(written(new, new.low, new.high)) } else { typed.into() });
+            return Ok(if has_stray_comma {
+                self.fitted(written(new, new.low, new.high))
+            } else {
+                typed.into()
+            });
         }
         Err(format!("this number is in {}, not in {}", old.unit.dim.words(), new.unit.dim.words()))
     }
 }
 
-/// Completes the value in `set(users,100k)` or `set(picture_size,2 MB)` with the unit of that input. `None` if the value
-/// is complete, or gives the line another meaning.
+/// Completes the value in `set(users,100k)` or `set(picture_size,2 MB)` with the unit of that
+/// input. `None` if the value is complete, or gives the line another meaning.
 pub fn with_unit_of_input(world: &World, name: &str, value: &str) -> Option<String> {
     let line = edit::find(&world.eval.sheet, name).ok()?;
     let expr = world.eval.expression(line)?;
@@ -173,7 +202,9 @@ pub fn with_unit_of_input(world: &World, name: &str, value: &str) -> Option<Stri
     if new == *old || old.is_plain() || !may_lack_unit {
         return None;
     }
-    Number { line, bytes: expr.from..expr.to, literal, is_whole_line: true }.replacement(world, value.trim()).ok()
+    Number { line, bytes: expr.from..expr.to, literal, is_whole_line: true }
+        .replacement(world, value.trim())
+        .ok()
 }
 
 pub struct SheetSliders;
@@ -202,7 +233,8 @@ impl Sliders<World> for SheetSliders {
         }
         let wording = &world.eval.wording;
         let stop = number.stops(world).into_iter().find(|stop| wording.shown(stop) == value);
-        let value = match number.replacement(world, &stop.unwrap_or_else(|| wording.written(value))) {
+        let value = match number.replacement(world, &stop.unwrap_or_else(|| wording.written(value)))
+        {
             Ok(value) => value,
             Err(why) => {
                 return world
@@ -212,7 +244,10 @@ impl Sliders<World> for SheetSliders {
             }
         };
         let mut lines = Vec::from_iter(world.text.split('\n').map(String::from));
-        let line = lines.get_mut(number.line).filter(|line| line.get(number.bytes.clone()).is_some()).ok_or(GONE)?;
+        let line = lines
+            .get_mut(number.line)
+            .filter(|line| line.get(number.bytes.clone()).is_some())
+            .ok_or(GONE)?;
         line.replace_range(number.bytes, &value);
         Ok(lines.join("\n"))
     }

@@ -1,4 +1,5 @@
-//! Solves backwards: finds the value of an input at which a line, or the whole order of machines, has a wanted value.
+//! Solves backwards: finds the value of an input at which a line, or the whole order of machines,
+//! has a wanted value.
 
 use crate::edit;
 use crate::order::{Order, Plan};
@@ -35,7 +36,8 @@ struct Solution {
 }
 
 impl World {
-    /// Says which values of which inputs meet a request such as `servers = 10`, and offers a button for each.
+    /// Says which values of which inputs meet a request such as `servers = 10`, and offers a button
+    /// for each.
     pub fn propose(&mut self, at: Micros, request: &str) -> Result<(), String> {
         let request = self.with_result_named(request).unwrap_or_else(|| request.into());
         let (result, wanted, input) =
@@ -65,7 +67,9 @@ impl World {
             found.retain(|(_, after, it)| is_practical(&self.eval, after, it.input));
         }
         let Some((_, _, first)) = found.first() else {
-            return Err(first_error.unwrap_or_else(|| self.with_example("this line depends on no input")));
+            return Err(
+                first_error.unwrap_or_else(|| self.with_example("this line depends on no input"))
+            );
         };
         let head = format!("Choose an input below to keep {}.", first.goal);
         let mut ways = Vec::new();
@@ -75,10 +79,19 @@ impl World {
             let value = after.value_or_range(solution.input);
             ways.push(format!("{title} = {value}"));
             let act = Action::Solve(result.into(), wanted.into(), name.to_string());
-            proposals.push(ActionButton { label: format!("Set {title} to {value}"), act, subject: None, key: None });
+            proposals.push(ActionButton {
+                label: format!("Set {title} to {value}"),
+                act,
+                subject: None,
+                key: None,
+            });
         }
-        let others = if input.is_none() { " For another input, add “by” and its name." } else { "" };
-        let text = format!("{}. Nothing changes until you press a “Set” button.{others}", ways.join(", or "));
+        let others =
+            if input.is_none() { " For another input, add “by” and its name." } else { "" };
+        let text = format!(
+            "{}. Nothing changes until you press a “Set” button.{others}",
+            ways.join(", or ")
+        );
         self.proposals = proposals;
         self.events.push(Event { at, head, text, tone: Tone::Plain, subject: None });
         Ok(())
@@ -86,18 +99,22 @@ impl World {
 
     /// Turns “100 servers” into “servers = 100 servers”, if one of the words names a result.
     fn with_result_named(&self, request: &str) -> Option<String> {
-        let is_name = |word: &&str| self.eval.sheet.find(word).is_some() || self.plan_called(word).is_some();
+        let is_name =
+            |word: &&str| self.eval.sheet.find(word).is_some() || self.plan_called(word).is_some();
         let name = request.split(' ').skip(1).take_while(|word| *word != "by").find(is_name)?;
         if request.contains('=') { None } else { Some([name, " = ", request].concat()) }
     }
 
-    /// The lines to vary for a result: its inputs in the order of the sheet, then calculations that contain a number.
+    /// The lines to vary for a result: its inputs in the order of the sheet, then calculations that
+    /// contain a number.
     fn candidates(&self, result: &str) -> Result<Vec<&str>, String> {
         let eval = &self.eval;
         let mut sources = self.sources_of(result)?;
         sources.retain(|line| edit::find(&eval.sheet, result) != Ok(*line) && eval.is_known(*line));
-        let inputs = (0..eval.sheet.lines.len()).filter(|line| eval.is_input(*line) && sources.contains(line));
-        let mut names = Vec::from_iter(inputs.filter_map(|line| eval.sheet.lines[line].name.as_deref()));
+        let inputs = (0..eval.sheet.lines.len())
+            .filter(|line| eval.is_input(*line) && sources.contains(line));
+        let mut names =
+            Vec::from_iter(inputs.filter_map(|line| eval.sheet.lines[line].name.as_deref()));
         sources.retain(|line| !eval.is_input(*line));
         names.extend(self.likely_inputs(&sources).into_iter().map(|(_, name)| name));
         names.truncate(MOST_CANDIDATES);
@@ -111,7 +128,8 @@ impl World {
         })
     }
 
-    /// Solves a link's request such as `servers = 10 by users`. Without an input, it takes the likeliest.
+    /// Solves a link's request such as `servers = 10 by users`. Without an input, it takes the
+    /// likeliest.
     pub fn want(&mut self, at: Micros, request: &str) -> Result<(), String> {
         let (result, wanted, input) =
             edit::parse_solve_request(request)?.ok_or_else(|| self.with_example(HOW_TO_ASK))?;
@@ -122,7 +140,13 @@ impl World {
         self.solve(at, result, wanted, &input)
     }
 
-    pub fn solve(&mut self, at: Micros, result: &str, wanted: &str, input: &str) -> Result<(), String> {
+    pub fn solve(
+        &mut self,
+        at: Micros,
+        result: &str,
+        wanted: &str,
+        input: &str,
+    ) -> Result<(), String> {
         self.apply_solution(at, self.solution(result, wanted, input)?);
         Ok(())
     }
@@ -133,8 +157,10 @@ impl World {
         }
         self.line_to_solve(result).and(self.line_to_solve(input))?;
         let solved = edit::solve(&self.text, &self.eval.sheet, result, wanted, input)?;
-        let is_part_of_order = self.plan.is_some() && self.eval.quantity(solved.result) == Quantity::Machines;
-        let aside = if is_part_of_order { ", before the order’s headroom and spares" } else { "" };
+        let is_part_of_order =
+            self.plan.is_some() && self.eval.quantity(solved.result) == Quantity::Machines;
+        let aside =
+            if is_part_of_order { ", before the order’s headroom and spares" } else { "" };
         let side = if solved.up { "more" } else { "less" };
         let wanted = self.eval.wording.shown(wanted);
         let goal = format!("“{}” at {wanted} or {side}{aside}", self.eval.title(solved.result));
@@ -146,23 +172,30 @@ impl World {
         let sheet = &self.eval.sheet;
         let (name, wanted) = (sheet.lines[result].name.as_deref()?, edit::half(sheet, result)?);
         let works = |(rank, input): &(u8, &str)| {
-            edit::solve(&self.text, sheet, name, &wanted, input).is_ok_and(|solved| solved.rank == *rank)
+            edit::solve(&self.text, sheet, name, &wanted, input)
+                .is_ok_and(|solved| solved.rank == *rank)
         };
-        let sources = Vec::from_iter(sheet.dependencies(result).into_iter().filter(|line| *line != result));
+        let sources =
+            Vec::from_iter(sheet.dependencies(result).into_iter().filter(|line| *line != result));
         let (_, input) = self.likely_inputs(&sources).into_iter().take(MOST_TRIED).find(works)?;
         Some((wanted, input))
     }
 
-    /// The ranks and names of these lines, first those that readers are most likely to change. Among equally likely ones,
-    /// lines that are only a number come first.
+    /// The ranks and names of these lines, first those that readers are most likely to change.
+    /// Among equally likely ones, lines that are only a number come first.
     fn likely_inputs(&self, lines: &[usize]) -> Vec<(u8, &str)> {
         let eval = &self.eval;
         let mut ranked = Vec::new();
-        for key in lines.iter().filter_map(|i| Some((edit::best_input_rank(&eval.sheet, *i)?, !eval.is_input(*i), *i)))
+        for key in lines
+            .iter()
+            .filter_map(|i| Some((edit::best_input_rank(&eval.sheet, *i)?, !eval.is_input(*i), *i)))
         {
             ranked.insert(ranked.partition_point(|other| *other < key), key);
         }
-        ranked.into_iter().filter_map(|(rank, _, i)| Some((rank, eval.sheet.lines[i].name.as_deref()?))).collect()
+        ranked
+            .into_iter()
+            .filter_map(|(rank, _, i)| Some((rank, eval.sheet.lines[i].name.as_deref()?)))
+            .collect()
     }
 
     fn line_to_solve(&self, name: &str) -> Result<usize, String> {
@@ -181,7 +214,10 @@ impl World {
             results.partition(|line| self.eval.quantity(*line) == Quantity::Machines);
         let example = machines.into_iter().chain(others).take(MOST_TRIED).find_map(|result| {
             let (wanted, input) = self.way_to_halve(result)?;
-            Some(format!("; try “{} = {wanted} by {input}”", self.eval.sheet.lines[result].name.as_deref()?))
+            Some(format!(
+                "; try “{} = {wanted} by {input}”",
+                self.eval.sheet.lines[result].name.as_deref()?
+            ))
         });
         let total = ORDER_NAMES.iter().find(|name| self.plan_called(name).is_some());
         let total = total.map(|name| format!("; the whole order is called “{name}”"));
@@ -189,36 +225,62 @@ impl World {
     }
 
     /// Searches by bisection, because an order is no formula of the sheet.
-    fn solution_for_order(&self, plan: Plan, wanted: &str, input: usize) -> Result<Solution, String> {
+    fn solution_for_order(
+        &self,
+        plan: Plan,
+        wanted: &str,
+        input: usize,
+    ) -> Result<Solution, String> {
         Order::of(&self.eval, plan)?;
         let most = machines_in(wanted).ok_or("write a number of machines, such as 60")?;
         let title = self.eval.title(input);
         if !self.eval.is_input(input) {
-            return Err(format!("“{title}” is calculated: for the order, choose a line that is only a number"));
+            return Err(format!(
+                "“{title}” is calculated: for the order, choose a line that is only a number"
+            ));
         }
-        let text_at = |times: f64| edit::with_scaled_input(&self.text, &self.eval.sheet, input, times);
+        let text_at =
+            |times: f64| edit::with_scaled_input(&self.text, &self.eval.sheet, input, times);
         let machines_at = |times: f64| {
-            Some(Order::of(&Eval::new(&text_at(times)?, self.preset, self.eval.prices, &[]), plan).ok()?.machines())
+            Some(
+                Order::of(&Eval::new(&text_at(times)?, self.preset, self.eval.prices, &[]), plan)
+                    .ok()?
+                    .machines(),
+            )
         };
-        let tried = Vec::from_iter((-REACH..=REACH).map(ten).filter_map(|times| Some((times, machines_at(times)?))));
+        let tried = Vec::from_iter(
+            (-REACH..=REACH).map(ten).filter_map(|times| Some((times, machines_at(times)?))),
+        );
         let mut neighbours = tried.iter().zip(tried.iter().skip(1));
-        let Some((low, high)) = neighbours.find(|(low, high)| (low.1 <= most) != (high.1 <= most)) else {
+        let Some((low, high)) = neighbours.find(|(low, high)| (low.1 <= most) != (high.1 <= most))
+        else {
             let sizes = || tried.iter().map(|(_, machines)| *machines);
             let (bound, machines) = match sizes().min().unwrap_or(0) {
                 fewest if fewest > most => ("least", fewest),
                 _ => ("most", sizes().max().unwrap_or(0)),
             };
             let machines = count(machines, "machine");
-            return Err(format!("whatever “{title}” is, the order has at {bound} {machines}: choose another input"));
+            return Err(format!(
+                "whatever “{title}” is, the order has at {bound} {machines}: choose another input"
+            ));
         };
         let grows = low.1 <= most;
         let (mut fit, mut over) = if grows { (low.0, high.0) } else { (high.0, low.0) };
         for _ in 0..HALVINGS {
             let between = libm::sqrt(fit * over);
-            if machines_at(between).is_some_and(|machines| machines <= most) { fit = between } else { over = between }
+            if machines_at(between).is_some_and(|machines| machines <= most) {
+                fit = between
+            } else {
+                over = between
+            }
         }
         let text = text_at(fit).ok_or("no short number leads to this order: try another value")?;
-        Ok(Solution { text, input, grows, goal: format!("the order at {} or fewer", count(most, "machine")) })
+        Ok(Solution {
+            text,
+            input,
+            grows,
+            goal: format!("the order at {} or fewer", count(most, "machine")),
+        })
     }
 
     /// Takes the text with the solution, and adds a caption.
@@ -231,8 +293,10 @@ impl World {
             (Some(_), None) => ", which was a range",
             _ => "",
         };
-        let text =
-            format!("This is {what} value that keeps {goal}. It was {}{about_range}. ", before.value_or_range(input));
+        let text = format!(
+            "This is {what} value that keeps {goal}. It was {}{about_range}. ",
+            before.value_or_range(input)
+        );
         self.announce_change(at, head, text, input, &before);
     }
 }
@@ -241,7 +305,8 @@ impl World {
 fn is_practical(before: &Eval, after: &Eval, input: usize) -> bool {
     let value = after.number(input);
     let is_factor = before.quantity(input) == Quantity::Plain && before.number(input) > 1.0;
-    let is_part_of_copy = before.is_called(input, &["copies", "replicas"]) && quantity::whole(value).is_none();
+    let is_part_of_copy =
+        before.is_called(input, &["copies", "replicas"]) && quantity::whole(value).is_none();
     !is_factor || value >= 1.0 && !is_part_of_copy
 }
 

@@ -15,7 +15,8 @@ const BINS: usize = 24;
 pub struct Histogram {
     eval: Rc<Eval>,
     line: usize,
-    /// The sampler draws the same samples for the histogram as for the sheet, so that both show the same 90% range.
+    /// The sampler draws the same samples for the histogram as for the sheet, so that both show the
+    /// same 90% range.
     sampler: Sampler,
     values: Vec<f64>,
 }
@@ -34,17 +35,21 @@ impl Histogram {
 
     fn bars(&self, sorted: &[f64]) -> Vec<Bar> {
         let at = |share: f64| quantile::upper(sorted, share);
-        // Omits the outer 0.5% of samples at each end, because outliers would squeeze the histogram.
+        // Omits the outer 0.5% of samples at each end, because outliers would squeeze the
+        // histogram.
         let (Some(low), Some(high)) = (at(0.005), at(0.995)) else { return Vec::new() };
         let shown = |v: f64| shown_briefly(&self.eval.sheet, self.line, v);
         let step = (high - low) / BINS as f64;
         let bar = |i: usize| {
             let (from, to) = (low + step * i as f64, low + step * (i + 1) as f64);
             let before = |v: f64| sorted.partition_point(|known| *known < v);
-            let count = if i + 1 == BINS { sorted.len() - before(from) } else { before(to) - before(from) };
-            let value = (count + if i == 0 { before(low) } else { 0 }) as f64 / sorted.len() as f64 * 100.0;
+            let count =
+                if i + 1 == BINS { sorted.len() - before(from) } else { before(to) - before(from) };
+            let value =
+                (count + if i == 0 { before(low) } else { 0 }) as f64 / sorted.len() as f64 * 100.0;
             let ends = [from, to].map(|v| shown(v).map(|shown| shown.text()).unwrap_or_default());
-            let name = format!("{} to {}: {} of 100 samples", ends[0], ends[1], decimal::fixed(value, 1));
+            let name =
+                format!("{} to {}: {} of 100 samples", ends[0], ends[1], decimal::fixed(value, 1));
             let label = shown((from + to) / 2.0).map(|shown| shown.number).unwrap_or_default();
             Bar { label, value, ink: Token::Blue, subject: None, name }
         };
@@ -91,8 +96,9 @@ impl Study for Histogram {
         let note = match (at(0.05), at(0.5), at(0.95)) {
             (Some(low), Some(middle), Some(high)) => {
                 let range = page::range(&self.eval, self.line, Spread { low, middle, high });
-                let half =
-                    shown_briefly(&self.eval.sheet, self.line, middle).map(|shown| shown.text()).unwrap_or_default();
+                let half = shown_briefly(&self.eval.sheet, self.line, middle)
+                    .map(|shown| shown.text())
+                    .unwrap_or_default();
                 format!(
                     "90% of {} samples: {range}; half of all samples are below {half}",
                     grouped(self.values.len() as i64)
@@ -122,6 +128,8 @@ impl Studies<World> for RangeStudies {
         let has_range = |i: &usize| eval.sheet.outcome(*i).is_some_and(|outcome| outcome.has_range);
         let followed = run.follow.and_then(index).filter(|i| eval.named(*i)).filter(has_range);
         let line = followed.or_else(|| eval.results().into_iter().rfind(has_range));
-        line.map(|line| Box::new(Histogram::new(eval.clone(), line)) as Box<dyn Study>).into_iter().collect()
+        line.map(|line| Box::new(Histogram::new(eval.clone(), line)) as Box<dyn Study>)
+            .into_iter()
+            .collect()
     }
 }

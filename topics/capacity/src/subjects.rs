@@ -50,12 +50,18 @@ impl Subjects for World {
                 false => format!("{} is {}", eval.title(i), eval.value(i)),
             })
             .collect();
-        let inputs = (0..eval.sheet.lines.len()).filter(|i| eval.is_input(*i)).map(|i| eval.title(i));
+        let inputs =
+            (0..eval.sheet.lines.len()).filter(|i| eval.is_input(*i)).map(|i| eval.title(i));
         let inputs: Vec<String> = inputs.take(12).collect();
-        let prices = eval.price_notice().map(|notice| [" ", &notice.text()].concat()).unwrap_or_default();
+        let prices =
+            eval.price_notice().map(|notice| [" ", &notice.text()].concat()).unwrap_or_default();
         match results.is_empty() {
             true => "A sheet with no results yet.".into(),
-            false => format!("A sheet of quantities. From {}: {}.{prices}", inputs.join(", "), results.join("; ")),
+            false => format!(
+                "A sheet of quantities. From {}: {}.{prices}",
+                inputs.join(", "),
+                results.join("; ")
+            ),
         }
     }
 
@@ -63,7 +69,8 @@ impl Subjects for World {
         index(subject).filter(|i| self.eval.named(*i)).map(|i| self.eval.colour(i))
     }
 
-    /// A sentence about a line: its value, the lines that it uses, the lines that use it, and its most important range.
+    /// A sentence about a line: its value, the lines that it uses, the lines that use it, and its
+    /// most important range.
     fn about(&self, subject: Subject) -> Option<String> {
         let eval = &self.eval;
         let (i, value) = (index(subject)?, self.state(subject)?);
@@ -94,7 +101,8 @@ impl Subjects for World {
     }
 }
 
-/// The `Subject` that identifies sheet line `i`. Line numbers are 0-based in code and 1-based in URLs.
+/// The `Subject` that identifies sheet line `i`. Line numbers are 0-based in code and 1-based in
+/// URLs.
 pub fn line(i: usize) -> Subject {
     SubjectKind::Line.subject(i as u32 + 1)
 }

@@ -27,14 +27,20 @@ fn every_preset_calculates() {
             }
             if line.text.contains("published:") {
                 let i = sheet.lines.iter().position(|other| std::ptr::eq(other, line)).unwrap();
-                assert!(estimate::published(&sheet, i).is_some(), "{}: {}", preset.word(), line.text);
+                assert!(
+                    estimate::published(&sheet, i).is_some(),
+                    "{}: {}",
+                    preset.word(),
+                    line.text
+                );
             }
         }
         assert_eq!(plausibility_warnings(&sheet), [], "{}", preset.word());
     }
 }
 
-/// Lessons link to sheet lines by number. Comparing the link text with the line's name catches a wrong number.
+/// Lessons link to sheet lines by number. Comparing the link text with the line's name catches a
+/// wrong number.
 #[test]
 fn linked_words_are_the_names_of_their_lines() {
     let mut seen = 0;
@@ -64,7 +70,8 @@ fn file(text: &str) -> serde_json::Value {
 #[test]
 fn presets_have_the_published_results() {
     let truth = file(include_str!("../tests/truth/capacity_cases.json"));
-    // Columns: published estimate, its result, the preset and line that reproduce the result, and the published unit.
+    // Columns: published estimate, its result, the preset and line that reproduce the result, and
+    // the published unit.
     let known = [
         ("pastebin", "bytes_per_paste", "pastebin", "size", "B/paste"),
         ("pastebin", "new_bytes_month", "pastebin", "monthly", "B/month"),
@@ -106,25 +113,45 @@ fn presets_have_the_published_results() {
     let mut seen = 0;
     for case in truth.list("cases") {
         for output in case.list("outputs") {
-            let at = |row: &&(&str, &str, &str, &str, &str)| case["id"] == row.0 && output["name"] == row.1;
+            let at = |row: &&(&str, &str, &str, &str, &str)| {
+                case["id"] == row.0 && output["name"] == row.1
+            };
             let Some((_, _, key, name, unit)) = known.iter().find(at) else {
-                // Only one published case has no preset of its own: the conversion of a month into seconds.
+                // Only one published case has no preset of its own: the conversion of a month into
+                // seconds.
                 assert_eq!(case["id"], "primer_conversion", "{output}");
                 continue;
             };
             let preset = Preset::all().find(|preset| preset.word() == *key).unwrap();
             // Kafka's sheet is one cluster, but each of its sources has a cluster of its own.
             let text = match case.text("id") {
-                "kafka_replication_network" => preset.text(PriceList::Own).replace("writes = 200", "writes = 100"),
-                "kafka_partition_failover" => preset.text(PriceList::Own).replace("copies = 3", "copies = 2"),
+                "kafka_replication_network" => {
+                    preset.text(PriceList::Own).replace("writes = 200", "writes = 100")
+                }
+                "kafka_partition_failover" => {
+                    preset.text(PriceList::Own).replace("copies = 3", "copies = 2")
+                }
                 _ => preset.text(PriceList::Own).into(),
             };
             let sheet = Sheet::read(&format!("{text}\nasked_for = {name} in {unit}"));
             let outcome = sheet.outcome(sheet.find("asked_for").unwrap()).unwrap();
-            let unit = sheet.lines.last().unwrap().parsed.as_ref().unwrap().shown_in.as_ref().unwrap().factor;
+            let unit = sheet
+                .lines
+                .last()
+                .unwrap()
+                .parsed
+                .as_ref()
+                .unwrap()
+                .shown_in
+                .as_ref()
+                .unwrap()
+                .factor;
             let (ours, theirs) = (outcome.value / unit, output.f64("published"));
             let off = output.f64("rel_diff").abs();
-            assert!((theirs / ours - 1.0).abs() <= off * 1.1 + 1e-9, "{key}: {name} = {ours}, published {theirs}");
+            assert!(
+                (theirs / ours - 1.0).abs() <= off * 1.1 + 1e-9,
+                "{key}: {name} = {ours}, published {theirs}"
+            );
             // The comment in the preset also quotes the published value, rounded as in its source.
             let line = sheet.find(name).unwrap();
             let said = estimate::published(&sheet, line);
@@ -140,7 +167,9 @@ fn presets_have_the_published_results() {
     }
     assert_eq!(seen, known.len());
     crate::suite::runs::agrees(
-        "results of the ready-made sheets: the published estimates that they follow; the known gap between the printed and the exact result is allowed, and no running system was measured",
+        "results of the ready-made sheets: the published estimates that they follow; the known \
+         gap between the printed and the exact result is allowed, and no running system was \
+         measured",
         seen,
     );
 }
@@ -152,8 +181,14 @@ fn mistakes_of_sources_are_found() {
     for preset in Preset::all() {
         let sheet = Sheet::read(preset.text(PriceList::Own));
         for line in 0..sheet.lines.len() {
-            if let Some(published) = estimate::published(&sheet, line).filter(|found| !found.agrees) {
-                assert!(!published.remark.is_empty(), "{}: {}", preset.word(), sheet.lines[line].text);
+            if let Some(published) = estimate::published(&sheet, line).filter(|found| !found.agrees)
+            {
+                assert!(
+                    !published.remark.is_empty(),
+                    "{}: {}",
+                    preset.word(),
+                    sheet.lines[line].text
+                );
                 found.push((preset.word(), sheet.lines[line].name.clone().unwrap()));
             }
         }
@@ -178,13 +213,22 @@ fn solving_writes_what_was_asked_for() {
     };
     let (mut player, bad) = open("preset=timelines&do=0s:solve(machines,100 machines,timelines)");
     assert!(bad.is_empty(), "{bad:?}");
-    assert!(player.annotated_text().text.contains("timelines = 260.4 M timelines"), "{}", player.annotated_text().text);
+    assert!(
+        player.annotated_text().text.contains("timelines = 260.4 M timelines"),
+        "{}",
+        player.annotated_text().text
+    );
     let value = |player: &dyn explainer::Player, key: &str| {
-        player.readouts().iter().find(|readout| readout.key == key).and_then(|readout| readout.value).unwrap()
+        player
+            .readouts()
+            .iter()
+            .find(|readout| readout.key == key)
+            .and_then(|readout| readout.value)
+            .unwrap()
     };
     assert_eq!(value(&*player, "machines"), 100.0);
-    // The input is the largest possible solution: if its last digit were larger by one, the result would be above the
-    // wanted value.
+    // The input is the largest possible solution: if its last digit were larger by one, the result
+    // would be above the wanted value.
     player.act("set(timelines,260.5 M timelines)").unwrap();
     assert_eq!(value(&*player, "machines"), 101.0);
     // `want` is `solve` with a single string argument. The unitless 100 takes the result's unit.
@@ -204,7 +248,8 @@ fn solving_writes_what_was_asked_for() {
     }
 }
 
-/// If the reader changes an input, the results that depend on it are no longer compared with published figures.
+/// If the reader changes an input, the results that depend on it are no longer compared with
+/// published figures.
 #[test]
 fn results_of_changed_inputs_are_not_compared() {
     let broken = |do_: &str| {
@@ -218,8 +263,8 @@ fn results_of_changed_inputs_are_not_compared() {
     assert!(broken("").0, "the published slip");
     let (found, claim) = broken("set(users,10 M users)");
     assert!(!found && claim.contains("nothing is compared"), "{claim}");
-    // The published figure with the mistake does not depend on the number of copies. So it is still compared after the
-    // reader has changed that number.
+    // The published figure with the mistake does not depend on the number of copies. So it is still
+    // compared after the reader has changed that number.
     assert!(broken("set(copies,3)").0);
 }
 
@@ -241,8 +286,8 @@ fn a_match_with_published_figures_is_claimed_only_after_a_comparison() {
     assert!(!claims_match("do=0s:set(users,10 M users)"), "every figure depends on the users");
 }
 
-/// The solution that is written into the sheet leads to the wanted result, also for an availability with many digits
-/// and for a range.
+/// The solution that is written into the sheet leads to the wanted result, also for an availability
+/// with many digits and for a range.
 #[test]
 fn solutions_lead_to_the_wanted_result() {
     let solved = |query: &str, act: &str| {
@@ -258,13 +303,23 @@ fn solutions_lead_to_the_wanted_result() {
     assert!(value(&sheet, "a_month") > wanted * 0.999, "and no better than it has to be");
     let (sheet, told) = solved("preset=nines", "solve(site,99.985%,balancer)");
     assert!(value(&sheet, "site") >= 0.99985 && value(&sheet, "balancer") < 1.0);
-    assert!(told.text.contains("the smallest value that keeps “site” at 99.985% or more"), "{told:?}");
-    for act in ["want(users for servers = 100)", "want(servers = 100 by users)", "want(servers = 100%2C users)"] {
+    assert!(
+        told.text.contains("the smallest value that keeps “site” at 99.985% or more"),
+        "{told:?}"
+    );
+    for act in [
+        "want(users for servers = 100)",
+        "want(servers = 100 by users)",
+        "want(servers = 100%2C users)",
+    ] {
         let (sheet, told) = solved("preset=photos", act);
         let line = &sheet.lines[sheet.find("users").unwrap()].text;
         assert!(line.contains("..") && line.ends_with(" users"), "{line}");
         assert_eq!(value(&sheet, "servers"), 100.0, "{line}");
-        assert!(told.text.contains("both ends have changed") && told.text.contains("50–80"), "{told:?}");
+        assert!(
+            told.text.contains("both ends have changed") && told.text.contains("50–80"),
+            "{told:?}"
+        );
     }
     let (mut player, _) = (crate::ENTRY.open)(&link::parse("#/capacity").0);
     let why = player.act("solve(stored,5 EB,with_media)").unwrap_err();
@@ -306,16 +361,26 @@ fn results_of_mental_arithmetic_are_short_and_close() {
         for (i, rough) in estimate::roughly(&sheet).into_iter().enumerate() {
             let (Some(rough), Some(outcome)) = (rough, sheet.outcome(i)) else { continue };
             let ratio = rough.value / outcome.value;
-            assert!((0.66..1.51).contains(&ratio), "{}: {}: {ratio}", preset.word(), sheet.lines[i].text);
+            assert!(
+                (0.66..1.51).contains(&ratio),
+                "{}: {}: {ratio}",
+                preset.word(),
+                sheet.lines[i].text
+            );
             let text = estimate::shown_as(&sheet, i, rough.value).unwrap().text();
             assert!(digits_of(&text) <= 2, "{}: {}: {text}", preset.word(), sheet.lines[i].text);
             seen += 1;
         }
-        let (player, _) = (crate::ENTRY.open)(&link::parse(&format!("#/capacity?preset={}", preset.word())).0);
+        let (player, _) =
+            (crate::ENTRY.open)(&link::parse(&format!("#/capacity?preset={}", preset.word())).0);
         for line in 0..player.annotated_text().notes.len() {
             let note = player.line_details(line).unwrap();
             let working: String = note.working.iter().map(|piece| piece.text.as_str()).collect();
-            assert!(!note.rough.contains("10^5 s") || working.contains("86,400"), "{working}: {}", note.rough);
+            assert!(
+                !note.rough.contains("10^5 s") || working.contains("86,400"),
+                "{working}: {}",
+                note.rough
+            );
         }
     }
     assert!(seen > 40, "{seen}");
@@ -329,7 +394,10 @@ fn sheet_and_histogram_show_the_same_range() {
     while player.refine() {}
     let range = player.annotated_text().notes[15].range.clone();
     let short = player.annotated_text().notes[15].short.clone();
-    assert!(short.contains('–') && !short.contains("month") && short.len() < range.len(), "{short}; {range}");
+    assert!(
+        short.contains('–') && !short.contains("month") && short.len() < range.len(),
+        "{short}; {range}"
+    );
     let mut study = player.studies().remove(0);
     while study.step() {}
     let note = study.chart().note;
@@ -351,7 +419,12 @@ fn results_are_compared_by_name() {
     for readout in mine.iter().filter(|readout| !readout.label.is_empty()) {
         let other = theirs.iter().find(|other| readout.pairs(other)).unwrap();
         assert_eq!(other.label, readout.label);
-        assert_eq!(theirs.iter().filter(|other| readout.pairs(other)).count(), 1, "{}", readout.label);
+        assert_eq!(
+            theirs.iter().filter(|other| readout.pairs(other)).count(),
+            1,
+            "{}",
+            readout.label
+        );
     }
 }
 
@@ -409,7 +482,10 @@ mod props {
             "\r\n",
             "\t",
         ]);
-        prop_oneof![prop::collection::vec(word, 0..60).prop_map(|words| words.concat()), "\\PC{0,200}"]
+        prop_oneof![
+            prop::collection::vec(word, 0..60).prop_map(|words| words.concat()),
+            "\\PC{0,200}"
+        ]
     }
 
     proptest! {
@@ -449,8 +525,8 @@ mod props {
     }
 }
 
-/// The block diagram shows the availability formula with the most components. If a component is highlighted, only
-/// formulas that use it are considered.
+/// The block diagram shows the availability formula with the most components. If a component is
+/// highlighted, only formulas that use it are considered.
 #[test]
 fn the_largest_availability_is_drawn() {
     let (player, _) = (crate::ENTRY.open)(&link::parse("#/capacity?preset=nines").0);
@@ -469,12 +545,18 @@ fn the_largest_availability_is_drawn() {
     assert_eq!(title(Some("line-4")), "apps");
 }
 
-/// In a long sheet, the picture says how many lines are left out, and it always shows the line that the reader follows.
+/// In a long sheet, the picture says how many lines are left out, and it always shows the line that
+/// the reader follows.
 #[test]
 fn a_long_sheet_leaves_lines_out() {
     let mut player = (crate::ENTRY.open)(&link::parse("#/capacity").0).0;
     let text: String = (0..200)
-        .map(|i| format!("l{i} = {} + 1..2 users\n", if i == 0 { "5 users".into() } else { format!("l{}", i - 1) }))
+        .map(|i| {
+            format!(
+                "l{i} = {} + 1..2 users\n",
+                if i == 0 { "5 users".into() } else { format!("l{}", i - 1) }
+            )
+        })
         .collect();
     player.set_text(&text);
     while player.refine() {}
@@ -488,28 +570,32 @@ fn a_long_sheet_leaves_lines_out() {
             _ => None,
         })
         .collect();
-    assert!(texts.iter().any(|text| text.starts_with("and ") && text.ends_with(" more lines")), "{texts:?}");
+    assert!(
+        texts.iter().any(|text| text.starts_with("and ") && text.ends_with(" more lines")),
+        "{texts:?}"
+    );
     assert!(texts.iter().any(|text| text == "l99"));
     assert!(player.annotated_text().notes[199].range.contains(" to "));
     assert!(player.data_missing_from_link().is_none());
     player.set_text(&text.repeat(4));
     assert!(player.data_missing_from_link().is_some_and(|words| words.contains("800 lines")));
-    assert!(
-        player
-            .annotated_text()
-            .notes
-            .iter()
-            .any(|note| note.error.as_ref().is_some_and(|fault| fault.why.contains("500 lines at most")))
-    );
+    assert!(player.annotated_text().notes.iter().any(|note| {
+        note.error.as_ref().is_some_and(|fault| fault.why.contains("500 lines at most"))
+    }));
 }
 
-/// A long chain of dependent ranges is sampled in a bounded number of batches, and the tornado diagram's data is
-/// computed only once.
+/// A long chain of dependent ranges is sampled in a bounded number of batches, and the tornado
+/// diagram's data is computed only once.
 #[test]
 fn long_chains_of_ranges_are_bounded() {
     let mut player = (crate::ENTRY.open)(&link::parse("#/capacity").0).0;
     let text: String = (0..300)
-        .map(|i| format!("l{i} = {} × 1..1.02\n", if i == 0 { "5 users".into() } else { format!("l{}", i - 1) }))
+        .map(|i| {
+            format!(
+                "l{i} = {} × 1..1.02\n",
+                if i == 0 { "5 users".into() } else { format!("l{}", i - 1) }
+            )
+        })
         .collect();
     player.set_text(&text);
     let steps = std::iter::from_fn(|| player.refine().then_some(())).count();
@@ -522,8 +608,8 @@ fn long_chains_of_ranges_are_bounded() {
     assert!(std::rc::Rc::ptr_eq(&swings, &world.clone().eval.tornado(299)), "once for a text");
 }
 
-/// Even if a sheet has only one line, its 90% range is shown after sampling, and `refine` reports that there is
-/// something new to draw.
+/// Even if a sheet has only one line, its 90% range is shown after sampling, and `refine` reports
+/// that there is something new to draw.
 #[test]
 fn a_single_range_is_shown() {
     let mut player = (crate::ENTRY.open)(&link::parse("#/capacity").0).0;
@@ -532,7 +618,8 @@ fn a_single_range_is_shown() {
     assert!(player.refine(), "there is something to see");
     while player.refine() {}
     assert!(
-        before != player.annotated_text() && player.annotated_text().notes[0].range.contains(" to "),
+        before != player.annotated_text()
+            && player.annotated_text().notes[0].range.contains(" to "),
         "{:?}",
         player.annotated_text()
     );
@@ -543,12 +630,17 @@ fn a_single_range_is_shown() {
 fn a_number_in_another_unit_has_a_result() {
     let mut player = (crate::ENTRY.open)(&link::parse("#/capacity").0).0;
     player.set_text("line = 1 Gbit/s in MB/s\nram = 64 GiB in GB\ncopies = 3");
-    let results: Vec<String> =
-        player.annotated_text().notes.iter().map(|note| note.result.replace('\u{a0}', " ")).collect();
+    let results: Vec<String> = player
+        .annotated_text()
+        .notes
+        .iter()
+        .map(|note| note.result.replace('\u{a0}', " "))
+        .collect();
     assert_eq!(results, ["125 MB/s", "68.72 GB", ""]);
 }
 
-/// The value of a hidden line, and the values that depend on it, are nowhere on the page until the line is shown.
+/// The value of a hidden line, and the values that depend on it, are nowhere on the page until the
+/// line is shown.
 #[test]
 fn hidden_values_are_nowhere_on_the_page() {
     let mut player = (crate::ENTRY.open)(&link::parse("#/capacity").0).0;
@@ -557,11 +649,19 @@ fn hidden_values_are_nowhere_on_the_page() {
         let parts = explainer::Parts::ALL.with_buttons(player.parts());
         let view = explainer::View { parts, ..explainer::View::sized(800.0, 560.0) };
         let scenes = [player.scene(&view), player.diagram(&view).unwrap()];
-        let mut all =
-            format!("{:?} {:?} {:?}", player.annotated_text().notes, player.readouts(), player.action_buttons());
+        let mut all = format!(
+            "{:?} {:?} {:?}",
+            player.annotated_text().notes,
+            player.readouts(),
+            player.action_buttons()
+        );
         all += &format!("{:?} {:?} {}", player.events(), player.checks(), player.describe());
         for subject in player.followable() {
-            all += &format!("{:?} {:?}", player.describe_subject(subject), player.subject_state(subject));
+            all += &format!(
+                "{:?} {:?}",
+                player.describe_subject(subject),
+                player.subject_state(subject)
+            );
         }
         for shape in scenes.iter().flat_map(|scene| scene.shapes()) {
             all += &format!("{shape:?}");
@@ -588,7 +688,8 @@ fn hidden_values_are_nowhere_on_the_page() {
 
 #[test]
 fn a_warning_has_a_kind() {
-    let warnings = classified_warnings(&Sheet::read("disk = 5 Gb\ncrowd = 90 billion users\nrest = 1 - 2"));
+    let warnings =
+        classified_warnings(&Sheet::read("disk = 5 Gb\ncrowd = 90 billion users\nrest = 1 - 2"));
     let kinds = Vec::from_iter(warnings.into_iter().map(|(_, kind, _)| kind));
     assert_eq!(kinds, [WarningKind::ReadAsBits, WarningKind::UnusuallyHigh, WarningKind::Other]);
 }

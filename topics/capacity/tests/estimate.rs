@@ -2,7 +2,9 @@
 
 use super::runs;
 use estimate::availability::{self, Block, DAY, MONTH, WEEK, YEAR};
-use estimate::{Sampler, Sheet, plausibility_warnings, show, shown as show_line, solve, tornado, working};
+use estimate::{
+    Sampler, Sheet, plausibility_warnings, show, shown as show_line, solve, tornado, working,
+};
 use laws::Json;
 use proptest::prelude::*;
 use serde_json::Value;
@@ -21,7 +23,8 @@ fn with_prefixed_names(formula: &str) -> String {
     let mut before = ' ';
     for (i, c) in formula.char_indices() {
         let name = c.is_alphabetic() || c == '_';
-        if name && !before.is_alphanumeric() && before != '_' && !formula[i..].starts_with("ceil(") {
+        if name && !before.is_alphanumeric() && before != '_' && !formula[i..].starts_with("ceil(")
+        {
             out.push_str("v_");
         }
         out.push(c);
@@ -48,16 +51,29 @@ fn published_estimates_are_reproduced() {
         for output in outputs {
             let name = output.text("name");
             let line = sheet.find(&format!("v_{name}")).expect("a line");
-            let Some(outcome) = sheet.outcome(line) else { panic!("{name}: {:?}", sheet.lines[line].outcome) };
-            assert!(is_close(outcome.value, output.f64("exact"), 1e-12), "{}: {name} = {}", case["id"], outcome.value);
+            let Some(outcome) = sheet.outcome(line) else {
+                panic!("{name}: {:?}", sheet.lines[line].outcome)
+            };
+            assert!(
+                is_close(outcome.value, output.f64("exact"), 1e-12),
+                "{}: {name} = {}",
+                case["id"],
+                outcome.value
+            );
             let off = output.f64("rel_diff").abs() + 1e-9;
-            assert!(is_close(output.f64("published"), outcome.value, off * 1.1), "{}: {name}", case["id"]);
+            assert!(
+                is_close(output.f64("published"), outcome.value, off * 1.1),
+                "{}: {name}",
+                case["id"]
+            );
             seen += 1;
         }
     }
     assert!(seen >= 30, "{seen}");
     runs::agrees(
-        "results of published estimates: their sources, when a sheet computes each from the source’s inputs and formula; the known gap between the printed and the exact result is allowed",
+        "results of published estimates: their sources, when a sheet computes each from the \
+         source’s inputs and formula; the known gap between the printed and the exact result is \
+         allowed",
         seen,
     );
 }
@@ -68,13 +84,15 @@ fn downtime_of_nines() {
     for row in truth.list("nines") {
         let downtime = row.f64("unavailability");
         let wanted = &row["downtime_s"];
-        for (period, seconds) in
-            [(YEAR, &wanted["gregorian_365.2425d"]["year"]), (MONTH, &wanted["gregorian_365.2425d"]["month"])]
-        {
+        for (period, seconds) in [
+            (YEAR, &wanted["gregorian_365.2425d"]["year"]),
+            (MONTH, &wanted["gregorian_365.2425d"]["month"]),
+        ] {
             assert!(is_close(downtime * period, seconds.to::<f64>(), 1e-9), "{row}");
         }
         assert!(
-            is_close(downtime * WEEK, wanted.f64("week"), 1e-9) && is_close(downtime * DAY, wanted.f64("day"), 1e-9)
+            is_close(downtime * WEEK, wanted.f64("week"), 1e-9)
+                && is_close(downtime * DAY, wanted.f64("day"), 1e-9)
         );
     }
     for row in truth.list("combinations") {
@@ -92,7 +110,11 @@ fn downtime_of_nines() {
                 if kind == Some("series") { Block::Series(parts) } else { Block::Parallel(parts) }
             }
         };
-        assert!(is_close(block.downtime(), row.f64("unavailability"), 1e-9), "{row}: {}", block.downtime());
+        assert!(
+            is_close(block.downtime(), row.f64("unavailability"), 1e-9),
+            "{row}: {}",
+            block.downtime()
+        );
     }
     for row in truth.list("mtbf_mttr") {
         let downtime = availability::down_of(row.f64("mtbf_h"), row.f64("mttr_h"));
@@ -117,9 +139,12 @@ fn availability_in_a_sheet_loses_no_digits() {
             Some("series") => "series(".to_string(),
             _ => "parallel(".to_string(),
         };
-        // The availability `a` passes through a second line, `x`. That line must not round it, or the downtime would be
-        // wrong.
-        let sheet = Sheet::read(&format!("a = {call}{})\nx = series(a)\ngone = downtime(x)", parts.join("; ")));
+        // The availability `a` passes through a second line, `x`. That line must not round it, or
+        // the downtime would be wrong.
+        let sheet = Sheet::read(&format!(
+            "a = {call}{})\nx = series(a)\ngone = downtime(x)",
+            parts.join("; ")
+        ));
         let line = sheet.find("gone").expect("gone");
         let found = sheet.outcome(line).unwrap_or_else(|| panic!("{row}: {:?}", sheet.lines)).value;
         assert!(is_close(found, row.f64("unavailability"), 1e-9), "{row}: {found}");
@@ -127,7 +152,10 @@ fn availability_in_a_sheet_loses_no_digits() {
     }
     for row in truth.list("mtbf_mttr") {
         let sheet = Sheet::read(&format!("a = up({} h; {} h)", row["mtbf_h"], row["mttr_h"]));
-        assert!(is_close(sheet.outcome(0).expect("a value").value, row.f64("availability"), 1e-12), "{row}");
+        assert!(
+            is_close(sheet.outcome(0).expect("a value").value, row.f64("availability"), 1e-12),
+            "{row}"
+        );
     }
     assert!(seen > 3);
 }
@@ -144,12 +172,16 @@ fn availability_says_what_is_wrong() {
         ("a = downtime(3 users)", "plain number"),
     ] {
         let sheet = Sheet::read(text);
-        let Some(Some(Err(fault))) = sheet.lines.first().map(|line| line.outcome.clone()) else { panic!("{text}") };
+        let Some(Some(Err(fault))) = sheet.lines.first().map(|line| line.outcome.clone()) else {
+            panic!("{text}")
+        };
         assert!(fault.why.contains(why), "{text}: {}", fault.why);
     }
     let shown = |text: &str| {
         let sheet = Sheet::read(text);
-        show_line(&sheet, sheet.lines.len() - 1).map(|shown| shown.text().replace('\u{a0}', " ")).expect("a value")
+        show_line(&sheet, sheet.lines.len() - 1)
+            .map(|shown| shown.text().replace('\u{a0}', " "))
+            .expect("a value")
     };
     assert_eq!(shown("a = parallel(99.5%; 99.5%)"), "99.9975%");
     assert_eq!(shown("a = series(99.9%; 99.9%)"), "99.8%");
@@ -161,9 +193,10 @@ fn availability_says_what_is_wrong() {
 /// Random texts of words that occur in sheets, and of some that do not.
 fn random_sheet() -> impl Strategy<Value = String> {
     let word = prop::sample::select(vec![
-        "users", "a", "x", "=", " = ", "300 M", "5", "1e9", "50..80", "..", "MB", "/day", " per ", "in", " in ", "+",
-        "-", "×", "/", "^", "(", ")", "ceil(", "min(", ",", "%", "$", "#", "\n", " ", "🙂", "é", "10^400", "0",
-        "1,000", "_", "Gbps", "digits(", "series(", "of(", "nines(", "99.9%", ";", "up(", "h",
+        "users", "a", "x", "=", " = ", "300 M", "5", "1e9", "50..80", "..", "MB", "/day", " per ",
+        "in", " in ", "+", "-", "×", "/", "^", "(", ")", "ceil(", "min(", ",", "%", "$", "#", "\n",
+        " ", "🙂", "é", "10^400", "0", "1,000", "_", "Gbps", "digits(", "series(", "of(", "nines(",
+        "99.9%", ";", "up(", "h",
     ]);
     prop::collection::vec(word, 0..40).prop_map(|words| words.concat())
 }
@@ -188,7 +221,8 @@ proptest! {
         while sampler.step() {}
     }
 
-    /// A result stays the same if its inputs are written in other units, or if the lines are in another order.
+    /// A result stays the same if its inputs are written in other units, or if the lines are in
+    /// another order.
     #[test]
     fn units_and_order_do_not_matter(users in 1u32..1_000_000, posts in 1u32..1000, size in 1u32..100_000) {
         let lines = [

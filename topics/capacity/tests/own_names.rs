@@ -13,7 +13,9 @@ fn open(query: &str) -> Box<dyn Player> {
 fn drawn(query: &str) -> String {
     let mut player = open(query);
     let scene = player.scene(&View { parts: player.first_parts(), ..View::sized(358.0, 360.0) });
-    let texts = scene.shapes().filter_map(|it| if let Shape::Text { text, .. } = it { Some(text) } else { None });
+    let texts = scene
+        .shapes()
+        .filter_map(|it| if let Shape::Text { text, .. } = it { Some(text) } else { None });
     texts.fold("|".into(), |all: String, text| all + text + "|")
 }
 
@@ -27,7 +29,10 @@ fn a_slider_shows_own_units_and_writes_those_of_the_sheet() {
         let moved = |run: &dyn Player| {
             let text = run.text_with_slider_at(nth, &run.slider_values(nth)[0]).unwrap();
             let sheet = estimate::Sheet::read(&text);
-            Vec::from_iter((0..sheet.lines.len()).map(|line| sheet.outcome(line).map(|it| (it.value, it.dim.clone()))))
+            Vec::from_iter(
+                (0..sheet.lines.len())
+                    .map(|line| sheet.outcome(line).map(|it| (it.value, it.dim.clone()))),
+            )
         };
         assert_eq!(moved(&*named), moved(&*ours), "{}", slider.name);
     }

@@ -43,7 +43,12 @@ fn a_typed_value_changes_only_its_number() {
 fn a_number_within_a_calculation_says_what_it_is() {
     let (player, _) = laws::steps::open(&crate::REGISTRATION, "preset=service");
     let labels = Vec::from_iter(player.sliders().unwrap().into_iter().map(|slider| slider.label));
-    for label in ["requests: rate per user", "peak: factor", "bandwidth: size per request", "stored: duration"] {
+    for label in [
+        "requests: rate per user",
+        "peak: factor",
+        "bandwidth: size per request",
+        "stored: duration",
+    ] {
         assert!(labels.iter().any(|it| it == label), "{label} in {labels:?}");
     }
 }
@@ -72,7 +77,9 @@ fn every_slider_of_every_preset_shows_the_end_to_which_it_was_moved() {
             for end in [&stops[0], &stops[stops.len() - 1]] {
                 let mut expected = before.clone();
                 expected[nth].value = end.clone();
-                let text = player.text_with_slider_at(nth, end).unwrap_or_else(|why| panic!("{word}, {end}: {why}"));
+                let text = player
+                    .text_with_slider_at(nth, end)
+                    .unwrap_or_else(|why| panic!("{word}, {end}: {why}"));
                 let (mut moved, _) = laws::steps::open(&crate::REGISTRATION, &query);
                 moved.set_text(&text);
                 assert_eq!(moved.sliders().unwrap(), expected, "{word}");

@@ -53,8 +53,10 @@ impl Actions for World {
         if self.link.is_some() {
             offers.push(ActionButton::new("Edit the URL", Action::Extend, 'e'));
         }
-        let ask =
-            |user| ActionButton::new("Ask for the file", Action::Get(user + 1), 'g').about(Place::User(user).subject());
+        let ask = |user| {
+            ActionButton::new("Ask for the file", Action::Get(user + 1), 'g')
+                .about(Place::User(user).subject())
+        };
         offers.extend((2..site::NAMED_USERS).map(ask));
         offers
     }
@@ -86,13 +88,28 @@ impl World {
         self.version += 1;
         let text = if self.settings.is_pushed() {
             for region in 0..REGIONS.len() as u32 {
-                self.send(at, Place::Origin, Place::Edge(region), region, Payload::Upload { version: self.version });
+                self.send(
+                    at,
+                    Place::Origin,
+                    Place::Edge(region),
+                    region,
+                    Payload::Upload { version: self.version },
+                );
             }
             "It uploads all files to every edge.".into()
         } else {
-            format!("Users now ask for {}. No cache is told.", self.first_file().url(&self.settings))
+            format!(
+                "Users now ask for {}. No cache is told.",
+                self.first_file().url(&self.settings)
+            )
         };
-        self.report(at, Tone::Warn, format!("The origin has version {}", self.version), text, Some(Place::Origin));
+        self.report(
+            at,
+            Tone::Warn,
+            format!("The origin has version {}", self.version),
+            text,
+            Some(Place::Origin),
+        );
         Ok(())
     }
 
@@ -116,14 +133,20 @@ impl World {
 
     fn set_origin_down(&mut self, at: Micros, is_down: bool) -> Result<(), String> {
         if !self.settings.has_edges() {
-            return Err("an outage is only modelled behind a CDN; choose one in the settings".into());
+            return Err(
+                "an outage is only modelled behind a CDN; choose one in the settings".into()
+            );
         }
         if self.is_origin_down == is_down {
             return Err(format!("the origin is already {}", if is_down { "down" } else { "up" }));
         }
         self.is_origin_down = is_down;
         let (tone, head, text) = if is_down {
-            (Tone::Warn, "The origin is down", "It refuses new requests. The caches keep their copies.")
+            (
+                Tone::Warn,
+                "The origin is down",
+                "It refuses new requests. The caches keep their copies.",
+            )
         } else {
             (Tone::Plain, "The origin is back", "It answers requests again.")
         };
@@ -136,15 +159,20 @@ impl World {
         let all = size * REGIONS.len() as u32;
         if self.crowd_unanswered + all > MOST_UNDER_WAY {
             return Err(format!(
-                "traffic spikes may have at most {MOST_UNDER_WAY} requests under way; wait for their answers"
+                "traffic spikes may have at most {MOST_UNDER_WAY} requests under way; wait for \
+                 their answers"
             ));
         }
         self.crowd_unanswered += all;
         for member in 0..all {
             let delay = CROWD_ARRIVES_WITHIN * u64::from(member + 1) / u64::from(all);
-            self.agenda.schedule(at + delay, Due::CrowdMember { region: member % REGIONS.len() as u32 });
+            self.agenda
+                .schedule(at + delay, Due::CrowdMember { region: member % REGIONS.len() as u32 });
         }
-        let text = format!("In each region, {} asked for the same URL within 0.1 s.", count(size as usize, "visitor"));
+        let text = format!(
+            "In each region, {} asked for the same URL within 0.1 s.",
+            count(size as usize, "visitor")
+        );
         self.report(at, Tone::Warn, "A traffic spike has come".into(), text, None);
         Ok(())
     }

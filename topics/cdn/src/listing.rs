@@ -10,5 +10,7 @@ pub const LISTING: Listing = Listing {
         parts: &["cities", "distance"],
         edges: [0, 0, 100, 86],
     },
-    terms: "CDN, content delivery network, HTTP caching, edge cache, point of presence, PoP, Cache-Control, browser cache, CloudFront, Cloudflare, Fastly, Akamai, nginx proxy_cache, reverse proxy, curl -I, response headers, static assets",
+    terms: "CDN, content delivery network, HTTP caching, edge cache, point of presence, PoP, \
+            Cache-Control, browser cache, CloudFront, Cloudflare, Fastly, Akamai, nginx \
+            proxy_cache, reverse proxy, curl -I, response headers, static assets",
 };

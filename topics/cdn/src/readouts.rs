@@ -23,28 +23,66 @@ impl Readouts for World {
         let totals = &self.totals;
         let answers = totals.all.answers;
         let last = self.trips.last().and_then(|trip| Some((trip.visit, trip.outcome?)));
-        let hit_ratio = (answers > 0).then(|| 100.0 * f64::from(totals.all.hits) / f64::from(answers));
-        let version = last.and_then(|(_, outcome)| outcome.content).map(|content| f64::from(content.version));
+        let hit_ratio =
+            (answers > 0).then(|| 100.0 * f64::from(totals.all.hits) / f64::from(answers));
+        let version =
+            last.and_then(|(_, outcome)| outcome.content).map(|content| f64::from(content.version));
         vec![
             Readout::number("hits", hit_ratio, 0, "%", "of the requests were cache hits"),
-            Readout::ms("mean", totals.waited.checked_div(u64::from(answers)), "is the mean latency"),
-            Readout::count("origin", totals.origin_requests as usize, "requests have reached the origin"),
-            Readout::number("sent", Some(totals.origin_kb as f64 / 1e3), 1, "MB", "have left the origin"),
+            Readout::ms(
+                "mean",
+                totals.waited.checked_div(u64::from(answers)),
+                "is the mean latency",
+            ),
+            Readout::count(
+                "origin",
+                totals.origin_requests as usize,
+                "requests have reached the origin",
+            ),
+            Readout::number(
+                "sent",
+                Some(totals.origin_kb as f64 / 1e3),
+                1,
+                "MB",
+                "have left the origin",
+            ),
             Readout::number("bill", bill(self), 2, "USD", "for a million such requests"),
-            Readout::ms("time", last.map(|(visit, outcome)| outcome.at - visit.began), "from request to response"),
-            Readout::ms("longest", (answers > 0).then_some(totals.longest_wait), "is the longest wait"),
-            Readout::count("peak", totals.most_at_origin as usize, "requests were at the origin at once"),
+            Readout::ms(
+                "time",
+                last.map(|(visit, outcome)| outcome.at - visit.began),
+                "from request to response",
+            ),
+            Readout::ms(
+                "longest",
+                (answers > 0).then_some(totals.longest_wait),
+                "is the longest wait",
+            ),
+            Readout::count(
+                "peak",
+                totals.most_at_origin as usize,
+                "requests were at the origin at once",
+            ),
             Readout::count("old", totals.outdated as usize, "responses were out of date"),
             Readout::count("wrong", totals.misdelivered as usize, "pages went to the wrong user"),
             Readout::count("requests", totals.begun as usize, ""),
             Readout::number("version", version, 0, "", ""),
-            Readout::number("status", last.map(|(_, outcome)| f64::from(outcome.status)), 0, "", ""),
+            Readout::number(
+                "status",
+                last.map(|(_, outcome)| f64::from(outcome.status)),
+                0,
+                "",
+                "",
+            ),
         ]
     }
 
     fn checks(&self) -> Vec<Check> {
         let is_same_for_all = self.settings.page == settings::Page::File;
-        self.violations.checks(if is_same_for_all { &[CURRENT, LOAD] } else { &[OWN, CURRENT, LOAD] })
+        self.violations.checks(if is_same_for_all {
+            &[CURRENT, LOAD]
+        } else {
+            &[OWN, CURRENT, LOAD]
+        })
     }
 }
 
@@ -52,6 +90,7 @@ impl Readouts for World {
 pub fn bill(world: &World) -> Option<f64> {
     let (totals, settings) = (&world.totals, &world.settings);
     let price = |kb: u64, per_tb: u32| kb as f64 / KB_PER_TB * f64::from(per_tb);
-    let so_far = price(totals.edge_kb, settings.edge_price) + price(totals.origin_kb, settings.origin_price);
+    let so_far =
+        price(totals.edge_kb, settings.edge_price) + price(totals.origin_kb, settings.origin_price);
     (totals.all.answers > 0).then(|| so_far * 1e6 / f64::from(totals.all.answers))
 }

@@ -64,7 +64,8 @@ explainer::settings! {
         /// A directive of Cache-Control that limits storing or reuse.
         #[setting("restrict", "Restriction")]
         restriction: Restriction = Restriction::Absent,
-        /// Whether the origin’s answer depends on who asks. Users A, C, E and G read English, the others German.
+        /// Whether the origin’s answer depends on who asks. Users A, C, E and G read English, the
+        /// others German.
         #[setting("content", "Content")]
         page: Page = Page::File,
         /// Requests a second from other visitors, in all regions together. Each visitor comes once.
@@ -109,7 +110,8 @@ explainer::settings! {
         /// How many responses an edge holds. It evicts the least recently used.
         #[setting("capacity", "Edge cache size", Kind::log(1, 500))]
         capacity: u32 = 100,
-        /// The exponent of Zipf’s law, in per cent. At 0, all files are equally popular; at 100, file n gets 1/n of the requests of the first.
+        /// The exponent of Zipf’s law, in per cent. At 0, all files are equally popular; at 100,
+        /// file n gets 1/n of the requests of the first.
         #[setting("skew", "Skew of popularity", Kind::linear(0, 200))]
         skew: Percent = 100,
         /// How long the origin takes for a response, in ms.
@@ -118,10 +120,12 @@ explainer::settings! {
         /// The size of a response. It counts for bytes and the bill, not for time.
         #[setting("size", "File size", Kind::log(1, 100_000).with_unit("kB"))]
         size_kb: u32 = 100,
-        /// The price of bytes that leave an edge. The default is CloudFront’s list price in the US and Europe, after the first TB of each month, which is free.
+        /// The price of bytes that leave an edge. The default is CloudFront’s list price in the US
+        /// and Europe, after the first TB of each month, which is free.
         #[setting("edge-price", "Price from an edge", Kind::linear(0, 200).with_unit("$/TB"))]
         edge_price: u32 = 85,
-        /// The price of bytes that leave the origin. The default is what S3 charges towards the internet; towards CloudFront it charges 0.
+        /// The price of bytes that leave the origin. The default is what S3 charges towards the
+        /// internet; towards CloudFront it charges 0.
         #[setting("origin-price", "Price from the origin", Kind::linear(0, 200).with_unit("$/TB"))]
         origin_price: u32 = 90,
     }
@@ -175,7 +179,9 @@ impl SettingRules for Settings {
         match setting {
             Setting::MaxAge | Setting::StaleWhileRevalidate | Setting::StaleIfError => has_lifetime,
             Setting::SharedMaxAge => has_lifetime && self.has_edges(),
-            Setting::Software | Setting::Collapses | Setting::HasShield | Setting::EdgePrice => self.has_edges(),
+            Setting::Software | Setting::Collapses | Setting::HasShield | Setting::EdgePrice => {
+                self.has_edges()
+            }
             Setting::Capacity => self.has_edges() && !self.is_pushed(),
             Setting::Skew => self.files > 1 && self.rate > 0,
             Setting::Login => self.page == Page::Account,
@@ -200,13 +206,19 @@ impl SettingRules for Settings {
                 "Content that depends on the user cannot be uploaded, so the edges pull it.".into(),
             ));
         }
-        for (setting, grace) in
-            [(Setting::StaleWhileRevalidate, self.stale_while_revalidate), (Setting::StaleIfError, self.stale_if_error)]
-        {
-            if self.shared_max_age.micros() > 0 && grace.micros() > 0 && self.software == Software::Rfc {
+        for (setting, grace) in [
+            (Setting::StaleWhileRevalidate, self.stale_while_revalidate),
+            (Setting::StaleIfError, self.stale_if_error),
+        ] {
+            if self.shared_max_age.micros() > 0
+                && grace.micros() > 0
+                && self.software == Software::Rfc
+            {
                 caveats.push((
                     setting,
-                    "By RFC 9111, s-maxage forbids an edge to serve a stale copy. nginx does so anyway.".into(),
+                    "By RFC 9111, s-maxage forbids an edge to serve a stale copy. nginx does so \
+                     anyway."
+                        .into(),
                 ));
             }
         }

@@ -18,7 +18,8 @@ pub const REGIONS: [Region; 4] = [
 ];
 pub const EDGE_ROUND_TRIP: Micros = 10 * MS;
 pub const SHIELD_ROUND_TRIP: Micros = 2 * MS;
-/// Two users in each region have a name and a browser cache. Higher numbers are visitors who come once.
+/// Two users in each region have a name and a browser cache. Higher numbers are visitors who come
+/// once.
 pub const NAMED_USERS: u32 = 8;
 
 pub fn region(index: u32) -> &'static Region {
@@ -67,7 +68,8 @@ impl Content {
     }
 
     pub fn file_name(self, settings: &Settings) -> String {
-        let version = if settings.is_versioned { format!(".v{}", self.version) } else { String::new() };
+        let version =
+            if settings.is_versioned { format!(".v{}", self.version) } else { String::new() };
         match (settings.page, self.file) {
             (Page::File, 1) => format!("app{version}.js"),
             (Page::File, file) => format!("{file}{version}.jpg"),
@@ -82,7 +84,9 @@ impl Content {
         match settings.page {
             Page::File => format!("v{}", self.version),
             Page::Translated => language_of(self.audience).0.into(),
-            Page::Account if self.audience < NAMED_USERS => format!("{}’s", user_name(self.audience)),
+            Page::Account if self.audience < NAMED_USERS => {
+                format!("{}’s", user_name(self.audience))
+            }
             Page::Account => format!("#{}", self.audience),
         }
     }

@@ -26,7 +26,8 @@ impl Subjects for World {
         let is_told = |place: &Place| !matches!(place, Place::User(user) if self.last_outcome(*user).is_none());
         let sentence = |place: Place| format!(" {} {}.", place.name(), state(self, place));
         let states: String = self.places().filter(is_told).map(sentence).collect();
-        let home = |user| [site::user_name(user), " in ", site::region(site::home_of(user)).name].concat();
+        let home =
+            |user| [site::user_name(user), " in ", site::region(site::home_of(user)).name].concat();
         let homes = Vec::from_iter((0..NAMED_USERS).map(home)).join(", ");
         format!("A map of the world, with the origin in Frankfurt.{states} The users are {homes}.")
     }
@@ -36,7 +37,9 @@ pub fn state(world: &World, place: Place) -> String {
     let in_words = |content: Content| content.in_words(&world.settings);
     match (place, world.cache(place)) {
         (Place::User(user), _) => match world.last_outcome(user) {
-            Some(outcome) => outcome.content.map_or("was refused".into(), |it| format!("has got {}", in_words(it))),
+            Some(outcome) => outcome
+                .content
+                .map_or("was refused".into(), |it| format!("has got {}", in_words(it))),
             None => "has got nothing yet".into(),
         },
         (_, Some(cache)) => format!("holds {}", count(cache.entries().len(), "response")),

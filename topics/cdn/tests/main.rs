@@ -4,12 +4,15 @@
 mod recorded;
 
 use cdn::REGISTRATION;
-use cdn::model::{Cache, Decision, Reason, Request, Response, Rules, SECOND, Sharing, http_date, judge};
+use cdn::model::{
+    Cache, Decision, Reason, Request, Response, Rules, SECOND, Sharing, http_date, judge,
+};
 use laws::facts::RunFacts;
 
 laws::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     match check {
         "own" => facts.is("restrict", &["private", "no-store"]) || facts.is("cdn", &["none"]),
@@ -54,7 +57,10 @@ fn versioned_names_are_never_out_of_date() {
 
 #[test]
 fn the_rfc_keeps_a_page_with_authorization_from_others() {
-    assert_eq!(runs::value_of("cdn?content=account&login=authorization&do=0s:get(1);1s:get(2)", "wrong"), 0.0);
+    assert_eq!(
+        runs::value_of("cdn?content=account&login=authorization&do=0s:get(1);1s:get(2)", "wrong"),
+        0.0
+    );
 }
 
 #[test]
@@ -70,7 +76,8 @@ fn the_least_recently_used_entry_is_evicted() {
 
 #[test]
 fn the_rfc_is_followed_where_the_library_departs_from_it() {
-    let terms = |control| judge(Rules::Rfc(Sharing::Shared), &Request::get("/"), &response(control), 0);
+    let terms =
+        |control| judge(Rules::Rfc(Sharing::Shared), &Request::get("/"), &response(control), 0);
     assert_eq!(terms("Max-Age=5, proxy-revalidate").lifetime, 5 * SECOND);
     assert_eq!(terms("max-age=5, max-age=9").lifetime, 5 * SECOND);
     assert_eq!(terms("max-age=10.5").lifetime, 0);
@@ -81,7 +88,11 @@ fn the_rfc_is_followed_where_the_library_departs_from_it() {
 /// The expected number is what `date -u -d '1994-11-06 08:49:37' +%s` prints.
 #[test]
 fn dates_are_read_in_all_three_forms() {
-    for text in ["Sun, 06 Nov 1994 08:49:37 GMT", "Sunday, 06-Nov-94 08:49:37 GMT", "Sun Nov  6 08:49:37 1994"] {
+    for text in [
+        "Sun, 06 Nov 1994 08:49:37 GMT",
+        "Sunday, 06-Nov-94 08:49:37 GMT",
+        "Sun Nov  6 08:49:37 1994",
+    ] {
         assert_eq!(http_date(text), Some(784_111_777 * SECOND), "{text}");
     }
     assert_eq!(http_date("Sun, 06 Nov 1994 08:49:37 CET"), None);
@@ -90,7 +101,10 @@ fn dates_are_read_in_all_three_forms() {
 #[test]
 fn stale_if_error_bridges_an_outage_until_it_runs_out() {
     let status = |settings: &str, then: &str| {
-        runs::value_of(&format!("cdn?max-age=5&{settings}&do=0s:get(1);1s:fail;{then}:get(2)"), "status")
+        runs::value_of(
+            &format!("cdn?max-age=5&{settings}&do=0s:get(1);1s:fail;{then}:get(2)"),
+            "status",
+        )
     };
     for shield in ["shield=off", "shield=on"] {
         assert_eq!(status(shield, "2s"), 200.0);
@@ -104,13 +118,18 @@ fn stale_if_error_bridges_an_outage_until_it_runs_out() {
 #[test]
 fn max_age_zero_and_no_cache_both_ask_before_each_use() {
     for header in ["max-age=0", "restrict=no-cache"] {
-        assert_eq!(runs::value_of(&format!("cdn?{header}&etag=on&do=0s:get(1);1s:get(1)"), "origin"), 2.0);
+        assert_eq!(
+            runs::value_of(&format!("cdn?{header}&etag=on&do=0s:get(1);1s:get(1)"), "origin"),
+            2.0
+        );
     }
 }
 
 #[test]
 fn no_cache_forbids_the_stale_answer_that_max_age_zero_allows() {
-    let grace = |control| judge(Rules::Rfc(Sharing::Shared), &Request::get("/"), &response(control), 0).stale_if_error;
+    let grace = |control| {
+        judge(Rules::Rfc(Sharing::Shared), &Request::get("/"), &response(control), 0).stale_if_error
+    };
     assert_eq!(grace("max-age=0, stale-if-error=60"), 60 * SECOND);
     assert_eq!(grace("no-cache, stale-if-error=60"), 0);
     assert_eq!(grace("max-age=0, must-revalidate, stale-if-error=60"), 0);

@@ -32,7 +32,9 @@ fn play(script: &Value, rules: Rules) -> Vec<Answer> {
                 response.headers.add("etag", &format!("\"{version}\""));
             }
             let outcome = (version > 0).then(|| response.unless_known_to(&request));
-            origin_did = outcome.as_ref().map_or("failed", |it| if it.status == 304 { "304" } else { "full" });
+            origin_did = outcome
+                .as_ref()
+                .map_or("failed", |it| if it.status == 304 { "304" } else { "full" });
             served = served.or(cache.complete(&ticket, outcome, now).response);
         }
         let served = served.expect("a response");
@@ -47,7 +49,10 @@ fn compare(scripts: &[Value], column: &str, rules: Rules) -> usize {
         play(script, rules) != Vec::from_iter(script.list(column).iter().map(answer))
     };
     let wrong: Vec<&Value> = scripts.iter().filter(differs).collect();
-    let shown = wrong.iter().take(3).map(|script| format!("{script}\n{column}, model: {:?}\n", play(script, rules)));
+    let shown = wrong
+        .iter()
+        .take(3)
+        .map(|script| format!("{script}\n{column}, model: {:?}\n", play(script, rules)));
     assert!(wrong.is_empty(), "{} scripts differ:\n{}", wrong.len(), String::from_iter(shown));
     scripts.len()
 }
@@ -58,19 +63,26 @@ fn recorded_library() {
     let cases = compare(&scripts, "private", Rules::Library(Sharing::Private))
         + compare(&scripts, "shared", Rules::Library(Sharing::Shared));
     runs::agrees(
-        "sequences of requests with random headers: the npm package http-cache-semantics 4.3, on each status, body and request to the origin; a sequence counts twice, for a private and a shared cache",
+        "sequences of requests with random headers: the npm package http-cache-semantics 4.3, on \
+         each status, body and request to the origin; a sequence counts twice, for a private and \
+         a shared cache",
         cases,
     );
 }
 
-/// Whether a script stays clear of all places in which the library departs from the RFCs. The README lists them.
+/// Whether a script stays clear of all places in which the library departs from the RFCs. The
+/// README lists them.
 fn is_common_ground(script: &Value) -> bool {
     let headers = headers(&script["headers"]);
     let control = Vec::from_iter(headers.all("cache-control")).join(",");
-    let may_be_stale = control.contains("stale-") || script["steps"].to_string().contains("max-stale");
-    let has_odd_syntax = control.contains(char::is_uppercase) || control.contains("=-") || control.contains('.');
+    let may_be_stale =
+        control.contains("stale-") || script["steps"].to_string().contains("max-stale");
+    let has_odd_syntax =
+        control.contains(char::is_uppercase) || control.contains("=-") || control.contains('.');
     let is_departure = has_odd_syntax
-        || ["must-revalidate", "proxy-revalidate", "immutable"].iter().any(|word| control.contains(word))
+        || ["must-revalidate", "proxy-revalidate", "immutable"]
+            .iter()
+            .any(|word| control.contains(word))
         || may_be_stale && (control.contains("no-cache") || control.contains("s-maxage"))
         || headers.has("set-cookie")
         || headers.has("pragma")
@@ -85,7 +97,9 @@ fn recorded_library_follows_the_rfc_elsewhere() {
     let cases = compare(&scripts, "private", Rules::Rfc(Sharing::Private))
         + compare(&scripts, "shared", Rules::Rfc(Sharing::Shared));
     runs::agrees(
-        "sequences replayed under the rules of RFC 9111: the same answers of http-cache-semantics, private and shared; sequences with headers or statuses on which it departs from the RFC are left out",
+        "sequences replayed under the rules of RFC 9111: the same answers of \
+         http-cache-semantics, private and shared; sequences with headers or statuses on which it \
+         departs from the RFC are left out",
         cases,
     );
 }
@@ -94,7 +108,8 @@ fn recorded_library_follows_the_rfc_elsewhere() {
 fn recorded_nginx() {
     let cases = compare(&runs::vectors("scripts"), "nginx", Rules::Nginx);
     runs::agrees(
-        "sequences of requests through a proxy: nginx 1.22, on each status, body and request to the origin; eviction, purges and uploads are left out",
+        "sequences of requests through a proxy: nginx 1.22, on each status, body and request to \
+         the origin; eviction, purges and uploads are left out",
         cases,
     );
 }
@@ -123,7 +138,8 @@ fn recorded_bursts() {
         assert_eq!(reached, burst.u64("reached"), "{burst}");
     }
     runs::agrees(
-        "bursts of simultaneous requests: nginx 1.22 with and without its lock, on how many reach the origin; waiting times are left out",
+        "bursts of simultaneous requests: nginx 1.22 with and without its lock, on how many reach \
+         the origin; waiting times are left out",
         bursts.len(),
     );
 }
@@ -132,8 +148,15 @@ fn recorded_bursts() {
 fn recorded_signatures() {
     let links = runs::vectors("links");
     for link in &links {
-        let signed = SignedLink::new(link.text("secret").as_bytes(), link.text("path"), link.u64("expires"));
-        assert_eq!(String::from_iter(signed.signature.map(|byte| format!("{byte:02x}"))), link.text("signature"));
+        let signed =
+            SignedLink::new(link.text("secret").as_bytes(), link.text("path"), link.u64("expires"));
+        assert_eq!(
+            String::from_iter(signed.signature.map(|byte| format!("{byte:02x}"))),
+            link.text("signature")
+        );
     }
-    runs::agrees("signed links: Python’s hmac, on the signature; no real CDN’s link format is compared", links.len());
+    runs::agrees(
+        "signed links: Python’s hmac, on the signature; no real CDN’s link format is compared",
+        links.len(),
+    );
 }

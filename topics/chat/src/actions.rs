@@ -1,4 +1,5 @@
-//! The reader's actions. Each button keeps its place, and one that would be undone turns into its opposite.
+//! The reader's actions. Each button keeps its place, and one that would be undone turns into its
+//! opposite.
 
 use crate::settings::{Action, Settings, Show};
 use crate::world::talk::{SERVERS, Talk};
@@ -8,8 +9,18 @@ use sim::Micros;
 
 impl Actions for World {
     const TEXT_ACTIONS: &'static [TextAction] = &[
-        TextAction { label: "Send as A", hint: "a message, such as Lunch?", act: "send", is_main: true },
-        TextAction { label: "Send as B", hint: "an answer, such as Yes!", act: "reply", is_main: false },
+        TextAction {
+            label: "Send as A",
+            hint: "a message, such as Lunch?",
+            act: "send",
+            is_main: true,
+        },
+        TextAction {
+            label: "Send as B",
+            hint: "an answer, such as Yes!",
+            act: "reply",
+            is_main: false,
+        },
     ];
 
     fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
@@ -62,10 +73,14 @@ fn signal(name: &str, device: usize, has_signal: bool, key: char) -> ActionButto
 fn power(talk: &Talk, server: usize, key: char) -> Option<ActionButton<Action>> {
     let number = number_of(server);
     match talk.servers[server].crashed {
-        Some(_) => Some(ActionButton::new(&format!("Restart server {number}"), Action::Restart(number), key)),
-        None => talk
-            .can_crash(server)
-            .then(|| ActionButton::new(&format!("Crash server {number}"), Action::Crash(number), key)),
+        Some(_) => Some(ActionButton::new(
+            &format!("Restart server {number}"),
+            Action::Restart(number),
+            key,
+        )),
+        None => talk.can_crash(server).then(|| {
+            ActionButton::new(&format!("Crash server {number}"), Action::Crash(number), key)
+        }),
     }
 }
 
@@ -75,20 +90,29 @@ fn of_talk(talk: &Talk) -> Vec<ActionButton<Action>> {
         let label = [talk.clients[device].name, " writes"].concat();
         (!talk.is_full()).then(|| ActionButton::new(&label, Action::Say(number_of(device)), key))
     };
-    let toggle =
-        |device: usize, key| Some(signal(talk.clients[device].name, device, talk.clients[device].has_signal, key));
+    let toggle = |device: usize, key| {
+        Some(signal(talk.clients[device].name, device, talk.clients[device].has_signal, key))
+    };
     let read = |device: usize, key| {
         let label = [talk.clients[device].name, " reads"].concat();
         (!talk.clients[device].unread.is_empty())
             .then(|| ActionButton::new(&label, Action::Read(number_of(device)), key))
     };
-    let mut offers = vec![say(0, 'a'), toggle(B, 'o'), power(talk, B, 'c'), say(B, 'b'), toggle(0, 'l'), read(B, 'r')];
+    let mut offers = vec![
+        say(0, 'a'),
+        toggle(B, 'o'),
+        power(talk, B, 'c'),
+        say(B, 'b'),
+        toggle(0, 'l'),
+        read(B, 'r'),
+    ];
     for device in (0..talk.clients.len()).filter(|device| *device != B) {
         let own = if device == 0 { [None, None] } else { [say(device, 'w'), toggle(device, 'g')] };
         let own = own.into_iter().chain([read(device, 'e')]);
         offers.extend(own.map(|offer| Some(offer?.about(device_subject(device)))));
     }
     let others = (0..SERVERS).filter(|server| *server != B);
-    offers.extend(others.map(|server| Some(power(talk, server, 'x')?.about(server_subject(server)))));
+    offers
+        .extend(others.map(|server| Some(power(talk, server, 'x')?.about(server_subject(server)))));
     offers.into_iter().flatten().collect()
 }

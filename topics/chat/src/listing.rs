@@ -10,5 +10,7 @@ pub const LISTING: Listing = Listing {
         parts: &[],
         edges: [0, 8, 100, 100],
     },
-    terms: "design a chat system, design WhatsApp, Messenger, Slack, Discord, Telegram, Matrix, instant messaging, group chat, online presence, read receipts, offline messages, live comments, system design interview",
+    terms: "design a chat system, design WhatsApp, Messenger, Slack, Discord, Telegram, Matrix, \
+            instant messaging, group chat, online presence, read receipts, offline messages, live \
+            comments, system design interview",
 };

@@ -33,7 +33,8 @@ impl Readouts for World {
             Stage::Presence(presence) => of_presence(presence),
         };
         readouts.extend(
-            ["messages", "online", "servers", "history", "heartbeats"].map(|name| ESTIMATE.readout(name, name, "")),
+            ["messages", "online", "servers", "history", "heartbeats"]
+                .map(|name| ESTIMATE.readout(name, name, "")),
         );
         readouts
     }
@@ -59,32 +60,68 @@ pub fn mark_name(mark: Mark) -> &'static str {
 fn of_talk(talk: &Talk) -> Vec<Readout> {
     let over_devices = |count: &dyn Fn(&Client) -> usize| talk.clients.iter().map(count).sum();
     let all = 0..talk.messages.len() as MessageId;
-    let extra = |client: &Client| all.clone().map(|message| client.device.copies(message).saturating_sub(1)).sum();
+    let extra = |client: &Client| {
+        all.clone().map(|message| client.device.copies(message).saturating_sub(1)).sum()
+    };
     let last = talk.messages.last();
     let (a, b) = (talk.clients.first(), talk.clients.get(1));
     let own = all.clone().rfind(|message| talk.message(*message).user == 0);
     let mark = a.zip(own).map(|(a, message)| talk.mark(a, message));
     let top = b.and_then(|b| b.device.screen().first()).map(|bubble| bubble.message);
     vec![
-        Readout::count("missing", over_devices(&|client| client.missing.len()), "messages are missing on a device"),
+        Readout::count(
+            "missing",
+            over_devices(&|client| client.missing.len()),
+            "messages are missing on a device",
+        ),
         Readout::count("twice", over_devices(&extra), "duplicates are on the screens"),
         Readout::count("stored", talk.log.entries().len(), "messages are in the log"),
-        Readout::ms("delivery", last.and_then(|it| Some(it.first_shown? - it.written)), "from writing to a recipient"),
-        Readout::ms("ack", last.and_then(|it| Some(it.acked? - it.written)), "from writing to the ack"),
+        Readout::ms(
+            "delivery",
+            last.and_then(|it| Some(it.first_shown? - it.written)),
+            "from writing to a recipient",
+        ),
+        Readout::ms(
+            "ack",
+            last.and_then(|it| Some(it.acked? - it.written)),
+            "from writing to the ack",
+        ),
         Readout::ms(
             "longest-delivery",
             talk.messages.iter().filter_map(|it| Some(it.first_shown? - it.written)).max(),
             "",
         ),
-        Readout::ms("longest-ack", talk.messages.iter().filter_map(|it| Some(it.acked? - it.written)).max(), ""),
-        Readout::count("shown", b.map_or(0, |b| b.device.screen().len()), "messages are on B’s phone"),
-        Readout::count("fetched", talk.last_fetch.map_or(0, |(_, fetched)| fetched), "messages were fetched"),
+        Readout::ms(
+            "longest-ack",
+            talk.messages.iter().filter_map(|it| Some(it.acked? - it.written)).max(),
+            "",
+        ),
+        Readout::count(
+            "shown",
+            b.map_or(0, |b| b.device.screen().len()),
+            "messages are on B’s phone",
+        ),
+        Readout::count(
+            "fetched",
+            talk.last_fetch.map_or(0, |(_, fetched)| fetched),
+            "messages were fetched",
+        ),
         Readout::count("moved", talk.moved_users, "users have changed their server"),
-        Readout::count("tries", last.map_or(0, |it| it.tries as usize), "attempts for the last message"),
-        Readout::word("mark", mark.map(|mark| (f64::from(mark as u8), mark_name(mark).into())), "is what A sees"),
+        Readout::count(
+            "tries",
+            last.map_or(0, |it| it.tries as usize),
+            "attempts for the last message",
+        ),
+        Readout::word(
+            "mark",
+            mark.map(|mark| (f64::from(mark as u8), mark_name(mark).into())),
+            "is what A sees",
+        ),
         Readout::word(
             "top",
-            top.map(|it| (f64::from(it + 1), [USERS[talk.message(it).user], "’s message"].concat())),
+            top.map(|it| {
+                (f64::from(it + 1), [USERS[talk.message(it).user], "’s message"].concat())
+            }),
             "is at the top of B’s phone",
         ),
     ]

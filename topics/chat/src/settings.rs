@@ -34,7 +34,8 @@ explainer::settings! {
         /// What a server does with a message. A stored message can be fetched later.
         #[setting("design", "Servers, given a message")]
         design: Design = Design::Log,
-        /// What decides the place of a message on a screen. By clock, a device also catches up from its largest id.
+        /// What decides the place of a message on a screen. By clock, a device also catches up from
+        /// its largest id.
         #[setting("order", "Order of a message")]
         order: Order = Order::Number,
         /// Whether the sender gives each message an id, by which a retry is recognised.
@@ -101,8 +102,12 @@ impl SettingRules for Settings {
             Setting::Order => self.show == Show::Talk && self.has_log(),
             Setting::Skew => self.show == Show::Talk && self.order_in_use() == Order::Clock,
             Setting::Fanout | Setting::Readers | Setting::Rate => self.show == Show::Channel,
-            Setting::Detection | Setting::Audience | Setting::Friends => self.show == Show::Presence,
-            Setting::Beat | Setting::Timeout => self.show == Show::Presence && self.detection == Detection::Heartbeat,
+            Setting::Detection | Setting::Audience | Setting::Friends => {
+                self.show == Show::Presence
+            }
+            Setting::Beat | Setting::Timeout => {
+                self.show == Show::Presence && self.detection == Detection::Heartbeat
+            }
             _ => true,
         }
     }
@@ -117,13 +122,16 @@ impl SettingRules for Settings {
     }
 
     fn caveats(&self) -> Vec<(Setting, String)> {
-        let is_too_short = self.matters(Setting::Timeout) && self.timeout.micros() <= self.beat.micros();
-        let warning = "The timeout ends before the next heartbeat comes. Make it longer than the interval.";
+        let is_too_short =
+            self.matters(Setting::Timeout) && self.timeout.micros() <= self.beat.micros();
+        let warning =
+            "The timeout ends before the next heartbeat comes. Make it longer than the interval.";
         Vec::from_iter(is_too_short.then(|| (Setting::Timeout, warning.into())))
     }
 }
 
-/// Devices are counted from 1: the phones of A, B and C, then B’s tablet. Servers are counted from 1 too.
+/// Devices are counted from 1: the phones of A, B and C, then B’s tablet. Servers are counted from
+/// 1 too.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Action {

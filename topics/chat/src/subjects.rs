@@ -26,11 +26,18 @@ impl Subjects for World {
 
     fn describe(&self, _at: Micros) -> String {
         let picture = match self.settings.show {
-            Show::Talk => "Phones with their conversation stand above the servers that hold their connections.",
+            Show::Talk => {
+                "Phones with their conversation stand above the servers that hold their \
+                 connections."
+            }
             Show::Channel => "Comments go from a store through four servers to crowds of readers.",
-            Show::Presence => "B’s phone is connected to a server, which tells B’s friends whether B is online.",
+            Show::Presence => {
+                "B’s phone is connected to a server, which tells B’s friends whether B is online."
+            }
         };
-        things(self).iter().fold(picture.into(), |text, (_, name, state)| format!("{text} {name} {state}."))
+        things(self)
+            .iter()
+            .fold(picture.into(), |text, (_, name, state)| format!("{text} {name} {state}."))
     }
 }
 
@@ -40,10 +47,15 @@ pub fn things(world: &World) -> Vec<(Subject, String, String)> {
     match &world.stage {
         Stage::Talk(talk) => {
             let devices = talk.clients.iter().enumerate();
-            let devices =
-                devices.map(|(index, client)| (device_subject(index), client.name.into(), state(talk, client)));
+            let devices = devices.map(|(index, client)| {
+                (device_subject(index), client.name.into(), state(talk, client))
+            });
             let servers = talk.servers.iter().enumerate().map(|(index, it)| {
-                let held = talk.clients.iter().filter(|client| client.is_attached && client.server == index).count();
+                let held = talk
+                    .clients
+                    .iter()
+                    .filter(|client| client.is_attached && client.server == index)
+                    .count();
                 server(
                     index,
                     if it.crashed.is_some() {
@@ -55,13 +67,23 @@ pub fn things(world: &World) -> Vec<(Subject, String, String)> {
             });
             devices.chain(servers).collect()
         }
-        Stage::Channel(channel) => Vec::from_iter(channel.servers.iter().enumerate().map(|(index, it)| {
-            let (comments, readers) = (it.backlog.delivered() as usize, it.readers as usize);
-            server(index, format!("has pushed {} to its {}", count(comments, "comment"), count(readers, "reader")))
-        })),
+        Stage::Channel(channel) => {
+            Vec::from_iter(channel.servers.iter().enumerate().map(|(index, it)| {
+                let (comments, readers) = (it.backlog.delivered() as usize, it.readers as usize);
+                server(
+                    index,
+                    format!(
+                        "has pushed {} to its {}",
+                        count(comments, "comment"),
+                        count(readers, "reader")
+                    ),
+                )
+            }))
+        }
         Stage::Presence(presence) => {
             let signal = if presence.has_signal() { "has a signal" } else { "has no signal" };
-            let status = if presence.tracker.status() == Status::Online { "online" } else { "offline" };
+            let status =
+                if presence.tracker.status() == Status::Online { "online" } else { "offline" };
             vec![
                 (device_subject(presence::PHONE), "B".into(), signal.into()),
                 server(presence::SERVER, format!("counts B as {status}")),
@@ -77,7 +99,9 @@ fn state(talk: &Talk, client: &Client) -> String {
         (true, true) => format!("is connected to server {}", client.server + 1),
     };
     let screen = client.device.screen();
-    let last =
-        screen.last().map(|bubble| [", ending with ", &talk.quoted(bubble.message)].concat()).unwrap_or_default();
+    let last = screen
+        .last()
+        .map(|bubble| [", ending with ", &talk.quoted(bubble.message)].concat())
+        .unwrap_or_default();
     format!("{link}, and shows {}{last}", count(screen.len(), "message"))
 }

@@ -1,4 +1,5 @@
-//! Replays what `recorder/record.py` did to NATS JetStream against the log, and compares every answer.
+//! Replays what `recorder/record.py` did to NATS JetStream against the log, and compares every
+//! answer.
 
 use super::runs;
 use chat::model::{Cursor, Log};
@@ -13,11 +14,21 @@ fn the_log_answers_as_the_recorded_jetstream() {
         for (stamp, step) in (0..).zip(case.list("steps")) {
             if let Some(message) = step["send"].as_u64() {
                 let appended = log.append(message as u32, stamp);
-                assert_eq!(appended.entry.number.map(u64::from), step["number"].as_u64(), "case {number}: {step}");
-                assert_eq!(Some(appended.is_duplicate), step["duplicate"].as_bool(), "case {number}: {step}");
+                assert_eq!(
+                    appended.entry.number.map(u64::from),
+                    step["number"].as_u64(),
+                    "case {number}: {step}"
+                );
+                assert_eq!(
+                    Some(appended.is_duplicate),
+                    step["duplicate"].as_bool(),
+                    "case {number}: {step}"
+                );
             } else {
                 let page = log.after(Cursor::Number(step.u32("after")));
-                let ours = page.iter().map(|entry| (entry.number.map(u64::from), Some(u64::from(entry.message))));
+                let ours = page
+                    .iter()
+                    .map(|entry| (entry.number.map(u64::from), Some(u64::from(entry.message))));
                 let theirs = step.list("page").iter().map(|it| (it[0].as_u64(), it[1].as_u64()));
                 assert!(ours.eq(theirs), "case {number}: {step} against {page:?}");
             }
@@ -25,7 +36,9 @@ fn the_log_answers_as_the_recorded_jetstream() {
         }
     }
     runs::agrees(
-        "writes and reads of the log: NATS JetStream, on a message’s number, whether it is a duplicate, and what follows a cursor; expiry of ids, phones, servers, channels and presence are left out",
+        "writes and reads of the log: NATS JetStream, on a message’s number, whether it is a \
+         duplicate, and what follows a cursor; expiry of ids, phones, servers, channels and \
+         presence are left out",
         answers,
     );
 }

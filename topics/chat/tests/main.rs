@@ -14,7 +14,8 @@ use sim::MS;
 
 laws::suite!(walk_steps: 200, must_hold: must_hold, features: [agreement, recordings, script, summary]);
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     let has_log = facts.is("design", &["log"]);
     match check {
@@ -33,11 +34,13 @@ fn the_estimate_is_computed_from_its_sheet() {
     let results = ESTIMATE.compute().unwrap();
     laws::files::assert_approved(&chat::REGISTRATION, "src/estimate.results", &results, "estimate");
     let lesson = include_str!("../lessons/01-design.md");
-    let link = lesson.split_once("calculation](").and_then(|(_, rest)| rest.split_once(')')).unwrap().0;
+    let link =
+        lesson.split_once("calculation](").and_then(|(_, rest)| rest.split_once(')')).unwrap().0;
     assert_eq!(link, ESTIMATE.link().replace('(', "%28").replace(')', "%29"));
 }
 
-/// Writes, takes devices offline and crashes servers in quick succession. Then everything is repaired.
+/// Writes, takes devices offline and crashes servers in quick succession. Then everything is
+/// repaired.
 fn after_chaos(settings: &Settings, seed: u64) -> Talk {
     let (mut talk, mut at) = (Talk::new(settings), 0);
     let mut random = sim::random::stream(seed, "chaos");
@@ -67,7 +70,12 @@ fn after_any_faults_every_screen_equals_the_log() {
         let talk = after_chaos(&Settings { devices: 4, ..Settings::new() }, seed);
         assert_eq!(talk.log.entries().len(), talk.messages.len(), "seed {seed}");
         for client in &talk.clients {
-            assert_eq!(Vec::from_iter(client.device.entries()), talk.log.entries(), "seed {seed}, {}", client.name);
+            assert_eq!(
+                Vec::from_iter(client.device.entries()),
+                talk.log.entries(),
+                "seed {seed}, {}",
+                client.name
+            );
             assert_eq!(client.device.screen().len(), talk.messages.len(), "seed {seed}");
             assert!(client.device.outbox().is_empty(), "seed {seed}");
         }
@@ -90,7 +98,10 @@ fn the_same_faults_break_the_weaker_designs() {
         (Settings { order: Order::Clock, ..base.clone() }, CAUSAL),
         (Settings { order: Order::Arrival, ..base.clone() }, SAME_ORDER),
     ] {
-        assert!((0..20).any(|seed| !after_chaos(&settings, seed).journal.violations.holds(claim)), "{claim:?}");
+        assert!(
+            (0..20).any(|seed| !after_chaos(&settings, seed).journal.violations.holds(claim)),
+            "{claim:?}"
+        );
     }
 }
 
@@ -102,7 +113,9 @@ fn a_message_takes_the_sum_of_its_hops() {
 
 #[test]
 fn a_mark_waits_for_the_slowest_recipient() {
-    let mark = |actions: &str| runs::value_of(&format!("chat?do=0s:offline(3);0s:say(1);1s:read(2){actions}"), "mark");
+    let mark = |actions: &str| {
+        runs::value_of(&format!("chat?do=0s:offline(3);0s:say(1);1s:read(2){actions}"), "mark")
+    };
     assert_eq!(mark(""), f64::from(Mark::Sent as u8));
     assert_eq!(mark(";2s:online(3)"), f64::from(Mark::Delivered as u8));
     assert_eq!(mark(";2s:online(3);3s:read(3)"), f64::from(Mark::Read as u8));
@@ -110,7 +123,8 @@ fn a_mark_waits_for_the_slowest_recipient() {
 
 #[test]
 fn a_gap_in_the_numbers_makes_a_device_catch_up() {
-    // Server 1 crashes with the first message stored but not passed on, and A is gone before it can send it again.
+    // Server 1 crashes with the first message stored but not passed on, and A is gone before it can
+    // send it again.
     let run = "chat?do=0s:say(1);0.3s:crash(1);0.4s:offline(1);2s:say(3)";
     assert_eq!(runs::value_of(run, "shown"), 2.0);
 }
@@ -140,7 +154,10 @@ fn heartbeats_hide_short_gaps_and_report_long_ones() {
     for seed in 1..20 {
         let run = format!("chat?show=presence&seed={seed}&do=1s:flap(7)&t=40");
         assert_eq!(runs::value_of(&run, "updates"), 0.0);
-        assert_eq!(runs::value_of(&run.replace("&do", "&detect=connection&do"), "updates"), 2.0 * 7.0 * 200.0);
+        assert_eq!(
+            runs::value_of(&run.replace("&do", "&detect=connection&do"), "updates"),
+            2.0 * 7.0 * 200.0
+        );
     }
     let noticed = runs::value_of("chat?show=presence&timeout=4&do=2.5s:offline(2)&t=10", "noticed");
     assert!((noticed - (4.0 + 0.15 - 0.5)).abs() < 1e-9, "{noticed}");
@@ -148,7 +165,19 @@ fn heartbeats_hide_short_gaps_and_report_long_ones() {
 
 #[test]
 fn an_offline_device_yields_the_note_to_an_action() {
-    assert!(runs::texts("chat?devices=2&do=0s:offline(2);1s:say(1)&t=1.3").join(" ").contains("A keeps"));
-    assert!(runs::texts("chat?devices=2&do=0s:offline(2);1s:offline(1)&t=1.3").join(" ").contains("A is offline"));
-    assert!(runs::texts("chat?devices=2&do=0s:offline(2);1s:crash(2)&t=1.3").join(" ").contains("2 has crashed"));
+    assert!(
+        runs::texts("chat?devices=2&do=0s:offline(2);1s:say(1)&t=1.3")
+            .join(" ")
+            .contains("A keeps")
+    );
+    assert!(
+        runs::texts("chat?devices=2&do=0s:offline(2);1s:offline(1)&t=1.3")
+            .join(" ")
+            .contains("A is offline")
+    );
+    assert!(
+        runs::texts("chat?devices=2&do=0s:offline(2);1s:crash(2)&t=1.3")
+            .join(" ")
+            .contains("2 has crashed")
+    );
 }

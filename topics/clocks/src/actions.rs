@@ -1,4 +1,5 @@
-//! The reader's actions. Each button does what a click or a drag in the picture does, at a free place near the present.
+//! The reader's actions. Each button does what a click or a drag in the picture does, at a free
+//! place near the present.
 
 use crate::model::{Kind, LATEST, Lane, Machine, Mark, Ms, Run, SERVER_TIME, machine_name};
 use crate::settings::Action;
@@ -35,19 +36,30 @@ impl Actions for World {
         if matches!(action, Action::Event(..)) {
             self.spotlight = Some(id);
         }
-        let new_message = self.run.event(id).filter(|_| matches!(action, Action::Send(..) | Action::Message(..)));
+        let new_message =
+            self.run.event(id).filter(|_| matches!(action, Action::Send(..) | Action::Message(..)));
         let head = match new_message.and_then(|event| Some((self.run.sender(event)?, event))) {
-            Some((sender, event)) => format!("{} is added, with a message from {}", event.name(), sender.name()),
+            Some((sender, event)) => {
+                format!("{} is added, with a message from {}", event.name(), sender.name())
+            }
             None => format!("{} is {verb}", name.unwrap_or_default()),
         };
         let subject = self.plan.mark(id).ok().map(|_| world::mark_subject(id));
-        self.log.push(Event { at, head, text: captions::after_edit(self, id), tone: Tone::Plain, subject });
+        self.log.push(Event {
+            at,
+            head,
+            text: captions::after_edit(self, id),
+            tone: Tone::Plain,
+            subject,
+        });
         Ok(())
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         let machines = || 0..self.plan.machines();
-        let marks_on = |machine: Machine| self.plan.marks().iter().filter(|mark| mark.machine == machine).count();
+        let marks_on = |machine: Machine| {
+            self.plan.marks().iter().filter(|mark| mark.machine == machine).count()
+        };
         let emptiest = machines().min_by_key(|machine| marks_on(*machine)).unwrap_or(0);
         let anywhere = |act: fn(&World, Machine) -> Option<Action>| {
             act(self, emptiest).or_else(|| machines().find_map(|machine| act(self, machine)))
@@ -59,22 +71,34 @@ impl Actions for World {
         offers.push(ActionButton::new("Replay with edits", Action::Replay, 'a'));
         let is_physical = self.run.rules.scheme.reads_wall_clock();
         if is_physical {
-            offers.extend(anywhere(set_back).map(|act| ActionButton::new("Set a clock back", act, 'b')));
-            offers.extend(anywhere(ask_time).map(|act| ActionButton::new("Ask a time server", act, 't')));
+            offers.extend(
+                anywhere(set_back).map(|act| ActionButton::new("Set a clock back", act, 'b')),
+            );
+            offers.extend(
+                anywhere(ask_time).map(|act| ActionButton::new("Ask a time server", act, 't')),
+            );
         }
         for machine in machines() {
-            let mut acts =
-                vec![("Add an event here", event(self, machine), 'i'), ("Write x here", write(self, machine), 'x')];
+            let mut acts = vec![
+                ("Add an event here", event(self, machine), 'i'),
+                ("Write x here", write(self, machine), 'x'),
+            ];
             if is_physical {
                 acts.push(("Set this clock back", set_back(self, machine), 'y'));
                 acts.push(("Correct this clock by NTP", ask_time(self, machine), 'o'));
             }
             for (label, act, key) in acts {
-                offers.extend(act.map(|act| ActionButton::new(label, act, key).about(machine_subject(machine))));
+                offers.extend(
+                    act.map(|act| {
+                        ActionButton::new(label, act, key).about(machine_subject(machine))
+                    }),
+                );
             }
         }
         for mark in self.plan.marks() {
-            offers.extend(for_mark(self, mark).into_iter().map(|offer| offer.about(mark_subject(mark.id))));
+            offers.extend(
+                for_mark(self, mark).into_iter().map(|offer| offer.about(mark_subject(mark.id))),
+            );
         }
         offers
     }
@@ -87,16 +111,19 @@ fn for_mark(world: &World, mark: &Mark) -> Vec<ActionButton<Action>> {
     for (receiver, key) in (0..world.plan.machines()).zip(['1', '2', '3', '4']) {
         let is_new = world.plan.effects(mark.id).all(|effect| effect.machine != receiver);
         if mark.kind.is_event() && receiver != mark.machine && is_new {
-            let act = arrival(world, receiver, mark.at).map(|at| Action::Send(mark.id, number(receiver), at as u32));
-            offers.extend(act.map(|act| ActionButton::new(&format!("Send to {}", machine_name(receiver)), act, key)));
+            let act = arrival(world, receiver, mark.at)
+                .map(|at| Action::Send(mark.id, number(receiver), at as u32));
+            offers.extend(act.map(|act| {
+                ActionButton::new(&format!("Send to {}", machine_name(receiver)), act, key)
+            }));
         }
     }
     offers.push(ActionButton::new("Remove it", Action::Remove(mark.id), 'x'));
     offers
 }
 
-/// All times, beginning a little after the present and then going back. Near the right edge they begin in the widest
-/// gap of the line instead, so that new marks do not crowd there.
+/// All times, beginning a little after the present and then going back. Near the right edge they
+/// begin in the widest gap of the line instead, so that new marks do not crowd there.
 fn times(world: &World, machine: Machine) -> impl Iterator<Item = Ms> {
     let soon = world.now() + 4;
     let first = if soon + MESSAGE_DELAY <= LATEST { soon } else { roomiest_time(world, machine) };
@@ -104,7 +131,8 @@ fn times(world: &World, machine: Machine) -> impl Iterator<Item = Ms> {
 }
 
 fn roomiest_time(world: &World, machine: Machine) -> Ms {
-    let taken = || world.plan.marks().iter().filter(|mark| mark.machine == machine).map(|mark| mark.at);
+    let taken =
+        || world.plan.marks().iter().filter(|mark| mark.machine == machine).map(|mark| mark.at);
     let room = |at: &Ms| taken().chain([0, LATEST]).map(|other| (other - at).abs()).min();
     (4..LATEST - MESSAGE_DELAY).max_by_key(room).unwrap_or(4)
 }
@@ -139,8 +167,10 @@ fn set_back(world: &World, machine: Machine) -> Option<Action> {
 }
 
 fn message(world: &World, machine: Machine) -> Option<Action> {
-    let receiver = Some((machine + 1) % world.plan.machines()).filter(|receiver| *receiver != machine)?;
-    let mut free = times(world, machine).filter(|at| world.plan.has_room(Lane::Machine(machine), *at));
+    let receiver =
+        Some((machine + 1) % world.plan.machines()).filter(|receiver| *receiver != machine)?;
+    let mut free =
+        times(world, machine).filter(|at| world.plan.has_room(Lane::Machine(machine), *at));
     let (at, arrives) = free.find_map(|at| Some((at, arrival(world, receiver, at)?)))?;
     Some(Action::Message(number(machine), at as u32, number(receiver), arrives as u32))
 }
@@ -151,9 +181,12 @@ fn ask_time(world: &World, machine: Machine) -> Option<Action> {
         return None;
     }
     let is_free = |at: Ms| world.plan.has_room(Lane::Machine(machine), at);
-    let mut exchanges = times(world, machine).map(|at| (at, at + ONE_WAY, at + 2 * ONE_WAY + SERVER_TIME));
+    let mut exchanges =
+        times(world, machine).map(|at| (at, at + ONE_WAY, at + 2 * ONE_WAY + SERVER_TIME));
     let (asked, served, answered) = exchanges.find(|&(asked, served, answered)| {
-        is_free(asked) && is_free(answered) && world.plan.clone().add_exchange(machine, asked, served, answered).is_ok()
+        is_free(asked)
+            && is_free(answered)
+            && world.plan.clone().add_exchange(machine, asked, served, answered).is_ok()
     })?;
     Some(Action::Ntp(number(machine), asked as u32, served as u32, answered as u32))
 }
@@ -162,6 +195,9 @@ fn ask_time(world: &World, machine: Machine) -> Option<Action> {
 fn nudge(world: &World, mark: &Mark, direction: Ms) -> Option<Action> {
     let mut plan = world.plan.clone();
     let distances = [NUDGE, NUDGE / 2, 2 * NUDGE, 3 * NUDGE, 4 * NUDGE, 1];
-    let at = distances.map(|by| mark.at + direction * by).into_iter().find(|at| plan.move_to(mark.id, *at).is_ok())?;
+    let at = distances
+        .map(|by| mark.at + direction * by)
+        .into_iter()
+        .find(|at| plan.move_to(mark.id, *at).is_ok())?;
     Some(Action::Move(mark.id, at as u32))
 }

@@ -11,25 +11,46 @@ use sim::Micros;
 pub fn start(at: Micros, scheme: Scheme) -> Event {
     let text = match scheme {
         Scheme::Wall => "Each machine stamps its events with its own wall clock.",
-        Scheme::Lamport => "Each machine stamps its events with a counter, which its messages carry.",
-        Scheme::Vector => "Each machine keeps a counter for every machine, and its messages carry them all.",
-        Scheme::Hybrid => "Each machine stamps its events with the highest time that it knows, and a counter.",
+        Scheme::Lamport => {
+            "Each machine stamps its events with a counter, which its messages carry."
+        }
+        Scheme::Vector => {
+            "Each machine keeps a counter for every machine, and its messages carry them all."
+        }
+        Scheme::Hybrid => {
+            "Each machine stamps its events with the highest time that it knows, and a counter."
+        }
         Scheme::CommitWait => "Each machine knows only an interval in which the true time lies.",
     };
-    Event { at, head: "True time runs to the right".into(), text: text.into(), tone: Tone::Plain, subject: None }
+    Event {
+        at,
+        head: "True time runs to the right".into(),
+        text: text.into(),
+        tone: Tone::Plain,
+        subject: None,
+    }
 }
 
 /// What happens in one millisecond of the diagram.
 pub fn at(world: &World, now: Ms) -> Vec<Event> {
     let (run, mut told) = (&*world.run, Vec::new());
     let mut tell = |id: Id, tone: Tone, head: String, text: String| {
-        told.push(Event { at: world.moment(now), head, text, tone, subject: Some(mark_subject(id)) });
+        told.push(Event {
+            at: world.moment(now),
+            head,
+            text,
+            tone,
+            subject: Some(mark_subject(id)),
+        });
     };
     let clock_is = |machine| format!("The clock is now {}.", clock_error(world, machine, now));
     for exchange in &run.exchanges {
         let ([ask, serve, adjust], name) = (exchange.ids, machine_name(exchange.machine));
         if exchange.asked == now {
-            let text = format!("It notes T1, the time on its own clock: {}.", words::number(exchange.sample.t1));
+            let text = format!(
+                "It notes T1, the time on its own clock: {}.",
+                words::number(exchange.sample.t1)
+            );
             tell(ask, Tone::Plain, format!("{name} asks the time server"), text);
         } else if exchange.served == now {
             let text = "It notes T2 when the request arrives, and T3 when the reply leaves.".into();
@@ -41,7 +62,11 @@ pub fn at(world: &World, now: Ms) -> Vec<Event> {
     }
     for jump in run.jumps.iter().filter(|jump| jump.at == now) {
         let direction = if jump.by < 0 { "back" } else { "forward" };
-        let head = format!("{}’s clock is set {direction} by {} ms", machine_name(jump.machine), jump.by.abs());
+        let head = format!(
+            "{}’s clock is set {direction} by {} ms",
+            machine_name(jump.machine),
+            jump.by.abs()
+        );
         tell(jump.id, Tone::Warn, head, clock_is(jump.machine));
     }
     for event in &run.events {
@@ -50,23 +75,38 @@ pub fn at(world: &World, now: Ms) -> Vec<Event> {
             let (tone, text) = outcome(world, event);
             tell(event.id, tone, format!("{}: {name} {}", event.name(), deed(world, event)), text);
         } else if event.arrived == now {
-            let text = "Its header counts an earlier message that has not been delivered yet.".into();
+            let text =
+                "Its header counts an earlier message that has not been delivered yet.".into();
             tell(event.id, Tone::Warn, format!("{name} holds a message back"), text);
         } else if event.done == now {
-            let text = "Its timestamp is now in the past on every clock that is within the uncertainty.".into();
-            tell(event.id, Tone::Plain, format!("{name} acknowledges x={}", event.value.unwrap_or(0)), text);
+            let text = "Its timestamp is now in the past on every clock that is within the \
+                        uncertainty."
+                .into();
+            tell(
+                event.id,
+                Tone::Plain,
+                format!("{name} acknowledges x={}", event.value.unwrap_or(0)),
+                text,
+            );
         }
     }
     for lost in run.lost_writes(now).into_iter().filter(|lost| lost.at == now) {
         let head = format!("{} drops the later write", machine_name(lost.machine));
-        tell(lost.loser, Tone::Bad, head, "The higher timestamp wins, and nobody gets an error.".into());
+        tell(
+            lost.loser,
+            Tone::Bad,
+            head,
+            "The higher timestamp wins, and nobody gets an error.".into(),
+        );
     }
     told
 }
 
 pub fn deed(world: &World, event: &model::Event) -> String {
-    let message =
-        |receive| message_words(world.settings.example, receive).map_or("a message".into(), |it| format!("the {it}"));
+    let message = |receive| {
+        message_words(world.settings.example, receive)
+            .map_or("a message".into(), |it| format!("the {it}"))
+    };
     match (event.value, world.run.sender(event), world.plan.effects(event.id).next()) {
         (Some(value), ..) => format!("writes x={value}"),
         (_, Some(sender), _) => format!("receives {} from {}", message(event.id), sender.name()),
@@ -81,12 +121,24 @@ fn outcome(world: &World, event: &model::Event) -> (Tone, String) {
     let stamp = words::stamp(run, event);
     if run.overtakings(now).iter().any(|overtaking| overtaking.early.id == event.id) {
         (Tone::Bad, "A message that happened before this one is still on its way.".into())
-    } else if let Some(inversion) = run.inversions(now).iter().find(|inversion| inversion.effect.id == event.id) {
-        (Tone::Bad, format!("Its timestamp is {stamp}, which is not above that of {}.", inversion.cause.name()))
+    } else if let Some(inversion) =
+        run.inversions(now).iter().find(|inversion| inversion.effect.id == event.id)
+    {
+        (
+            Tone::Bad,
+            format!(
+                "Its timestamp is {stamp}, which is not above that of {}.",
+                inversion.cause.name()
+            ),
+        )
     } else if stamp.is_empty() {
-        (Tone::Plain, replica(world, event.machine, now).unwrap_or("Only writes get a timestamp.".into()))
+        (
+            Tone::Plain,
+            replica(world, event.machine, now).unwrap_or("Only writes get a timestamp.".into()),
+        )
     } else {
-        let holds = replica(world, event.machine, now).map(|holds| format!(" {holds}")).unwrap_or_default();
+        let holds =
+            replica(world, event.machine, now).map(|holds| format!(" {holds}")).unwrap_or_default();
         (Tone::Plain, format!("Its timestamp is {stamp}.{holds}"))
     }
 }
@@ -104,7 +156,9 @@ pub fn clock_error(world: &World, machine: Machine, now: Ms) -> String {
 pub fn after_edit(world: &World, id: Id) -> String {
     match (world.run.event(id), world.plan.mark(id)) {
         (Some(event), _) if event.at <= world.now() => outcome(world, event).1,
-        (_, Ok(mark)) if mark.at > world.now() => "It is dashed until the diagram has played that far.".into(),
+        (_, Ok(mark)) if mark.at > world.now() => {
+            "It is dashed until the diagram has played that far.".into()
+        }
         _ => "All timestamps are computed again.".into(),
     }
 }
@@ -126,9 +180,14 @@ pub fn mark_state(world: &World, id: Id) -> Option<String> {
     let (mark, run) = (world.plan.mark(id).ok()?, &*world.run);
     Some(match run.event(id) {
         Some(event) if event.at <= world.now() => {
-            let [wall, lamport, vector, hybrid] = [Scheme::Wall, Scheme::Lamport, Scheme::Vector, Scheme::Hybrid]
-                .map(|scheme| words::stamp_of(run, event, scheme));
-            format!("true time {} ms, wall clock {wall}, Lamport {lamport}, vector {vector}, hybrid {hybrid}", event.at)
+            let [wall, lamport, vector, hybrid] =
+                [Scheme::Wall, Scheme::Lamport, Scheme::Vector, Scheme::Hybrid]
+                    .map(|scheme| words::stamp_of(run, event, scheme));
+            format!(
+                "true time {} ms, wall clock {wall}, Lamport {lamport}, vector {vector}, hybrid \
+                 {hybrid}",
+                event.at
+            )
         }
         None if mark.at <= world.now() => format!("true time {} ms", mark.at),
         _ => "still to come".into(),
@@ -136,7 +195,12 @@ pub fn mark_state(world: &World, id: Id) -> Option<String> {
 }
 
 pub fn machine_state(world: &World, machine: Machine) -> String {
-    let events = world.run.events_until(world.now()).filter(|event| event.machine == machine).count();
+    let events =
+        world.run.events_until(world.now()).filter(|event| event.machine == machine).count();
     let values = words::values(&world.run, world.run.kept(machine, world.now()), " and x=");
-    format!("{}{}{values}", count(events, "event"), if values.is_empty() { "" } else { ", holds x=" })
+    format!(
+        "{}{}{values}",
+        count(events, "event"),
+        if values.is_empty() { "" } else { ", holds x=" }
+    )
 }

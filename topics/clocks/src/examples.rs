@@ -24,13 +24,18 @@ const THREE: Marks = &[
     (A, 91, Receive(7)),
 ];
 const REPLY: Marks = &[(A, 20, Local), (B, 40, Receive(1)), (B, 60, Local), (A, 80, Receive(3))];
-const OVERWRITE: Marks = &[(A, 16, Write), (B, 28, Receive(1)), (B, 42, Write), (A, 78, Receive(3))];
-const CONFLICT: Marks = &[(A, 7, Local), (A, 26, Write), (B, 42, Write), (B, 62, Receive(2)), (A, 74, Receive(3))];
-const CHAT: Marks = &[(B, 8, Local), (A, 22, Receive(1)), (A, 38, Local), (C, 54, Receive(3)), (C, 80, Receive(1))];
-const CALL: Marks = &[(A, 18, Write), (B, 32, WriteAfterCall(1)), (B, 86, Receive(1)), (A, 93, Receive(2))];
+const OVERWRITE: Marks =
+    &[(A, 16, Write), (B, 28, Receive(1)), (B, 42, Write), (A, 78, Receive(3))];
+const CONFLICT: Marks =
+    &[(A, 7, Local), (A, 26, Write), (B, 42, Write), (B, 62, Receive(2)), (A, 74, Receive(3))];
+const CHAT: Marks =
+    &[(B, 8, Local), (A, 22, Receive(1)), (A, 38, Local), (C, 54, Receive(3)), (C, 80, Receive(1))];
+const CALL: Marks =
+    &[(A, 18, Write), (B, 32, WriteAfterCall(1)), (B, 86, Receive(1)), (A, 93, Receive(2))];
 const READ: Marks = &[(A, 18, Write), (B, 32, Local), (A, 62, Receive(2))];
 const NTP: Marks = &[(A, 20, Ask), (A, 40, Serve(1)), (A, 64, Adjust(2))];
-const STOPWATCH: Marks = &[(A, 8, Ask), (A, 28, Serve(1)), (A, 52, Adjust(2)), (A, 40, Local), (A, 64, Local)];
+const STOPWATCH: Marks =
+    &[(A, 8, Ask), (A, 28, Serve(1)), (A, 52, Adjust(2)), (A, 40, Local), (A, 64, Local)];
 
 pub fn plan(settings: &Settings, seed: u64) -> Plan {
     let (machines, marks) = match settings.example {

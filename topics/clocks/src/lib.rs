@@ -1,4 +1,5 @@
-//! Clocks and order: wall clocks, NTP, logical clocks and commit wait, on a space-time diagram that the reader edits.
+//! Clocks and order: wall clocks, NTP, logical clocks and commit wait, on a space-time diagram that
+//! the reader edits.
 
 mod actions;
 mod captions;
@@ -33,8 +34,14 @@ impl Explainer for World {
                 what: "Lamport: Time, Clocks, and the Ordering of Events in a Distributed System",
                 url: "https://lamport.azurewebsites.net/pubs/time-clocks.pdf",
             },
-            Source { what: "RFC 5905: Network Time Protocol", url: "https://www.rfc-editor.org/rfc/rfc5905" },
-            Source { what: "The manual of chrony", url: "https://chrony-project.org/documentation.html" },
+            Source {
+                what: "RFC 5905: Network Time Protocol",
+                url: "https://www.rfc-editor.org/rfc/rfc5905",
+            },
+            Source {
+                what: "The manual of chrony",
+                url: "https://chrony-project.org/documentation.html",
+            },
             Source {
                 what: "Kulkarni and others: Logical Physical Clocks",
                 url: "https://cse.buffalo.edu/tech-reports/2014-04.pdf",

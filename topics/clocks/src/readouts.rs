@@ -6,15 +6,21 @@ use crate::world::World;
 use explainer::report::{Claim, Violations};
 use explainer::{Check, KeyResult, Ranked, Readout, Readouts};
 
-const ORDER: Claim =
-    Claim::new("order", "Timestamps agree with “happened before”", "Timestamps contradict “happened before”");
+const ORDER: Claim = Claim::new(
+    "order",
+    "Timestamps agree with “happened before”",
+    "Timestamps contradict “happened before”",
+);
 const KEPT: Claim = Claim::new(
     "kept",
     "No write loses to one that was done before it began",
     "A write lost to one that was done before it began",
 );
-const CAUSAL: Claim =
-    Claim::new("causal", "Messages are delivered in causal order", "A message was delivered before its cause");
+const CAUSAL: Claim = Claim::new(
+    "causal",
+    "Messages are delivered in causal order",
+    "A message was delivered before its cause",
+);
 
 impl Readouts for World {
     const RANKING: &'static [Ranked] = &[
@@ -47,13 +53,21 @@ impl Readouts for World {
         let (run, now) = (&*self.run, self.now());
         let mut violations = Violations::default();
         if let Some(&inversion) = run.inversions(now).first() {
-            violations.add(ORDER, self.moment(inversion.effect.at), words::inversion(run, inversion));
+            violations.add(
+                ORDER,
+                self.moment(inversion.effect.at),
+                words::inversion(run, inversion),
+            );
         }
         if let Some(&lost) = run.lost_writes(now).first() {
             violations.add(KEPT, self.moment(lost.at), words::lost_write(run, lost));
         }
         if let Some(&overtaking) = run.overtakings(now).first() {
-            violations.add(CAUSAL, self.moment(overtaking.early.at), words::overtaking(run, overtaking));
+            violations.add(
+                CAUSAL,
+                self.moment(overtaking.early.at),
+                words::overtaking(run, overtaking),
+            );
         }
         let applicable = [
             (run.rules.scheme != Scheme::CommitWait).then_some(ORDER),
@@ -70,7 +84,8 @@ fn label_if(applies: bool, label: &str) -> &str {
 
 fn millis(key: &'static str, micros: Option<i64>, label: &str) -> Readout {
     let decimals = u32::from(micros.is_some_and(|micros| micros % 1_000 != 0));
-    let readout = Readout::number(key, micros.map(|micros| micros as f64 / 1_000.0), decimals, "ms", label);
+    let readout =
+        Readout::number(key, micros.map(|micros| micros as f64 / 1_000.0), decimals, "ms", label);
     Readout { text: readout.text.replace('-', "−"), ..readout }
 }
 
@@ -79,9 +94,8 @@ fn stamp_number(world: &World, event: &Event) -> Ms {
     match world.run.rules.scheme {
         Scheme::Wall => event.wall,
         Scheme::Lamport => event.lamport.counter.into(),
-        Scheme::Vector => {
-            (0..world.plan.machines()).fold(0, |digits, machine| 10 * digits + Ms::from(event.vector.get(machine)))
-        }
+        Scheme::Vector => (0..world.plan.machines())
+            .fold(0, |digits, machine| 10 * digits + Ms::from(event.vector.get(machine))),
         Scheme::Hybrid => 10 * event.hybrid.time + Ms::from(event.hybrid.counter),
         Scheme::CommitWait => world.run.commit_timestamp(event),
     }
@@ -89,7 +103,8 @@ fn stamp_number(world: &World, event: &Event) -> Ms {
 
 fn order_readouts(world: &World) -> Vec<Readout> {
     let (run, now) = (&*world.run, world.now());
-    let is_stamped = |event: &&Event| run.rules.scheme != Scheme::CommitWait || event.value.is_some();
+    let is_stamped =
+        |event: &&Event| run.rules.scheme != Scheme::CommitWait || event.value.is_some();
     let latest = run.events_until(now).rfind(is_stamped);
     let stamp = latest.map(|event| (stamp_number(world, event) as f64, words::stamp(run, event)));
     let spotlight = world.spotlight.and_then(|id| run.event(id)).map(Event::name);
@@ -104,11 +119,19 @@ fn order_readouts(world: &World) -> Vec<Readout> {
     let stamps_all = run.rules.scheme != Scheme::CommitWait;
     vec![
         Readout::word("stamp", stamp, "is the latest timestamp"),
-        Readout::count("inversions", run.inversions(now).len(), label_if(stamps_all, "timestamps are out of order")),
+        Readout::count(
+            "inversions",
+            run.inversions(now).len(),
+            label_if(stamps_all, "timestamps are out of order"),
+        ),
         related("past", Relation::Before, "events happened before "),
         related("future", Relation::After, "events happened after "),
         related("concurrent", Relation::Concurrent, "events are concurrent with "),
-        millis("held", held, label_if(run.rules.delivers_causally, "from arrival to delivery, at most")),
+        millis(
+            "held",
+            held,
+            label_if(run.rules.delivers_causally, "from arrival to delivery, at most"),
+        ),
     ]
 }
 
@@ -123,7 +146,11 @@ fn write_readouts(world: &World) -> Vec<Readout> {
     let waits = has_writes && run.rules.scheme == Scheme::CommitWait;
     vec![
         Readout::word("value", value, label_if(has_writes, "is the value of x on A")),
-        Readout::count("lost", run.lost_writes(now).len(), label_if(has_writes, "writes were lost to an earlier one")),
+        Readout::count(
+            "lost",
+            run.lost_writes(now).len(),
+            label_if(has_writes, "writes were lost to an earlier one"),
+        ),
         millis(
             "wait",
             waited.map(|write| (write.done - write.at) * 1_000),
@@ -135,14 +162,20 @@ fn write_readouts(world: &World) -> Vec<Readout> {
 fn clock_readouts(world: &World) -> Vec<Readout> {
     let (run, now) = (&*world.run, world.now());
     let is_physical = run.rules.scheme.reads_wall_clock();
-    let errors = || (0..world.plan.machines()).map(|machine| run.clock_error_micros(machine, now * 1_000));
+    let errors =
+        || (0..world.plan.machines()).map(|machine| run.clock_error_micros(machine, now * 1_000));
     let apart = errors().max().zip(errors().min()).map(|(most, least)| most - least);
-    let sample = run.exchanges.iter().rfind(|exchange| exchange.answered <= now).map(|exchange| exchange.sample);
+    let sample = run
+        .exchanges
+        .iter()
+        .rfind(|exchange| exchange.answered <= now)
+        .map(|exchange| exchange.sample);
     let has_ntp = is_physical && !run.exchanges.is_empty();
 
     let last = run.events_until(now).next_back();
     let step = last.and_then(|event| Some((run.sender(event).or(run.previous(event))?, event)));
-    let measured = step.map(|(from, to)| format!("from {} to {}, by the wall clock", from.name(), to.name()));
+    let measured =
+        step.map(|(from, to)| format!("from {} to {}, by the wall clock", from.name(), to.name()));
     let measured = measured.unwrap_or("from one event to the next, by the wall clock".into());
     let between = if world.plan.machines() == 2 {
         "of skew between the two clocks"
@@ -159,7 +192,11 @@ fn clock_readouts(world: &World) -> Vec<Readout> {
             sample.map(|sample| sample.offset_micros()),
             label_if(has_ntp, "is the offset that NTP measured"),
         ),
-        millis("bound", sample.map(|it| it.error_bound_micros()), label_if(has_ntp, "is the most that NTP can be off")),
+        millis(
+            "bound",
+            sample.map(|it| it.error_bound_micros()),
+            label_if(has_ntp, "is the most that NTP can be off"),
+        ),
         millis(
             "measured",
             step.map(|(from, to)| (to.wall - from.wall) * 1_000),
@@ -169,7 +206,10 @@ fn clock_readouts(world: &World) -> Vec<Readout> {
         millis(
             "lead",
             lead,
-            label_if(run.rules.scheme == Scheme::Hybrid, &format!("between {leader}’s latest timestamp and its clock")),
+            label_if(
+                run.rules.scheme == Scheme::Hybrid,
+                &format!("between {leader}’s latest timestamp and its clock"),
+            ),
         ),
     ]
 }

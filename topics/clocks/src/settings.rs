@@ -48,7 +48,8 @@ explainer::choice! {
 
 explainer::settings! {
     pub struct Settings {
-        /// The clock that stamps events, and decides which of two writes wins. The events stay the same.
+        /// The clock that stamps events, and decides which of two writes wins. The events stay the
+        /// same.
         #[setting("stamps", "Timestamps")]
         stamps: Stamps = Stamps::Wall,
         /// The events and messages with which the diagram begins.
@@ -57,19 +58,24 @@ explainer::settings! {
         /// How many machines a random or an empty diagram has.
         #[setting("machines", "Machines", Kind::linear(2, 4))]
         machines: usize = 3,
-        /// At the start, A's wall clock is this far ahead and B's this far behind, in ms. C's is right, and D's is half as far ahead as A's.
+        /// At the start, A's wall clock is this far ahead and B's this far behind, in ms. C's is
+        /// right, and D's is half as far ahead as A's.
         #[setting("skew", "Clock error", Kind::linear(0, LARGEST_ERROR))]
         skew: Millis = 15,
-        /// A's wall clock runs this much too fast, and B's this much too slow. Real clocks drift by parts per million, which would not show in 100 ms.
+        /// A's wall clock runs this much too fast, and B's this much too slow. Real clocks drift by
+        /// parts per million, which would not show in 100 ms.
         #[setting("drift", "Clock drift", Kind::linear(0, 30))]
         drift: Percent = 0,
-        /// The largest error that commit wait believes any clock to have, in ms. Spanner calls it ε.
+        /// The largest error that commit wait believes any clock to have, in ms. Spanner calls it
+        /// ε.
         #[setting("uncertainty", "Clock uncertainty", Kind::linear(0, LARGEST_ERROR))]
         uncertainty: Millis = 15,
-        /// Whether a machine holds a message back until it has delivered all messages that happened before it.
+        /// Whether a machine holds a message back until it has delivered all messages that happened
+        /// before it.
         #[setting("delivery", "Message delivery")]
         delivery: Delivery = Delivery::Arrival,
-        /// How a machine corrects its clock after an NTP exchange. Slewing changes its speed by a twelfth.
+        /// How a machine corrects its clock after an NTP exchange. Slewing changes its speed by a
+        /// twelfth.
         #[setting("correction", "NTP correction")]
         correction: Adjustment = Adjustment::Step,
     }
@@ -90,8 +96,14 @@ impl Settings {
         let (skew, drift_ppm) = (self.skew.0 as Ms, self.drift.0 as i64 * 10_000);
         Rules {
             scheme: self.scheme(),
-            clocks: [2, -2, 0, 1].map(|halves| WallClock::new(skew * halves / 2, drift_ppm * halves / 2)).into(),
-            correction: if self.correction == Adjustment::Step { Correction::Step } else { Correction::Slew },
+            clocks: [2, -2, 0, 1]
+                .map(|halves| WallClock::new(skew * halves / 2, drift_ppm * halves / 2))
+                .into(),
+            correction: if self.correction == Adjustment::Step {
+                Correction::Step
+            } else {
+                Correction::Slew
+            },
             uncertainty: self.uncertainty.0 as Ms,
             delivers_causally: self.delivery == Delivery::Causal,
         }
@@ -108,7 +120,9 @@ impl SettingRules for Settings {
     fn matters(&self, setting: Setting) -> bool {
         match setting {
             Setting::Machines => matches!(self.example, Example::Random | Example::Empty),
-            Setting::Skew | Setting::Drift | Setting::Correction => self.scheme().reads_wall_clock(),
+            Setting::Skew | Setting::Drift | Setting::Correction => {
+                self.scheme().reads_wall_clock()
+            }
             Setting::Uncertainty => self.stamps == Stamps::CommitWait,
             _ => true,
         }
@@ -124,8 +138,8 @@ impl SettingRules for Settings {
     }
 }
 
-/// Machines are counted from 1, and times are true times in the diagram, in ms. Events are numbered in the order in
-/// which they were added.
+/// Machines are counted from 1, and times are true times in the diagram, in ms. Events are numbered
+/// in the order in which they were added.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Action {
@@ -145,7 +159,8 @@ pub enum Action {
     Back(u32, u32, u32),
     /// Sets a wall clock forward: machine, time, by how many ms.
     Forward(u32, u32, u32),
-    /// Adds an NTP exchange: machine, and the times at which it asks, the request arrives, and the reply arrives.
+    /// Adds an NTP exchange: machine, and the times at which it asks, the request arrives, and the
+    /// reply arrives.
     Ntp(u32, u32, u32, u32),
     /// Plays the diagram again from its left edge, with all edits.
     Replay,

@@ -18,7 +18,9 @@ impl Subjects for World {
 
     fn name(&self, subject: Subject) -> Option<String> {
         match subject.kind {
-            "machine" => Some(format!("Machine {}", model::machine_name(self.machine(subject.id).ok()?))),
+            "machine" => {
+                Some(format!("Machine {}", model::machine_name(self.machine(subject.id).ok()?)))
+            }
             _ => captions::mark_name(self, subject.id),
         }
     }
@@ -33,10 +35,16 @@ impl Subjects for World {
     fn describe(&self, _at: Micros) -> String {
         let (run, now) = (&*self.run, self.now());
         let machines = count(usize::from(self.plan.machines()), "machine");
-        let mut text =
-            format!("A space-time diagram with {machines}. Each has a line on which true time runs to the right.");
+        let mut text = format!(
+            "A space-time diagram with {machines}. Each has a line on which true time runs to the \
+             right."
+        );
         for machine in (0..self.plan.machines()).filter(|_| run.rules.scheme.reads_wall_clock()) {
-            text += &format!(" {}’s clock is {}.", machine_name(machine), captions::clock_error(self, machine, now));
+            text += &format!(
+                " {}’s clock is {}.",
+                machine_name(machine),
+                captions::clock_error(self, machine, now)
+            );
         }
         for event in run.events_until(now) {
             let stamp = words::stamp(run, event);

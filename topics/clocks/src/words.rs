@@ -1,6 +1,8 @@
 //! Timestamps and clock errors as text, and the sentences that explain them.
 
-use crate::model::{Discard, Event, Exchange, Id, Inversion, Ms, Overtaking, Relation, Run, Scheme, machine_name};
+use crate::model::{
+    Discard, Event, Exchange, Id, Inversion, Ms, Overtaking, Relation, Run, Scheme, machine_name,
+};
 use explainer::words::count;
 
 /// A number with a real minus sign.
@@ -32,7 +34,11 @@ pub fn stamp_of(run: &Run, event: &Event, scheme: Scheme) -> String {
         Scheme::Lamport => event.lamport.counter.to_string(),
         Scheme::Vector => {
             let machines = 0..run.rules.clocks.len() as u8;
-            format!("[{}]", Vec::from_iter(machines.map(|machine| event.vector.get(machine).to_string())).join(","))
+            format!(
+                "[{}]",
+                Vec::from_iter(machines.map(|machine| event.vector.get(machine).to_string()))
+                    .join(",")
+            )
         }
         Scheme::Hybrid => format!("({},{})", number(event.hybrid.time), event.hybrid.counter),
         Scheme::CommitWait if event.value.is_some() => number(run.commit_timestamp(event)),
@@ -48,7 +54,12 @@ pub fn stamp(run: &Run, event: &Event) -> String {
 /// The values of some writes: “2”, “1 and 2”.
 pub fn values(run: &Run, writes: &[Id], between: &str) -> String {
     let holds = |event: &&Event| writes.contains(&event.id);
-    let values = run.events.iter().filter(holds).filter_map(|write| write.value).map(|value| value.to_string());
+    let values = run
+        .events
+        .iter()
+        .filter(holds)
+        .filter_map(|write| write.value)
+        .map(|value| value.to_string());
     Vec::from_iter(values).join(between)
 }
 
@@ -66,11 +77,18 @@ pub fn derivation(run: &Run, event: &Event, now: Ms) -> String {
                 stamp(run, sender)
             )
         }
-        (Scheme::Lamport, None) => format!("{machine} adds 1 to its counter, so {name} gets {own}."),
-        (Scheme::Vector, Some(sender)) => {
-            format!("{machine} merges {} into its vector, and counts {name}: {own}.", stamp(run, sender))
+        (Scheme::Lamport, None) => {
+            format!("{machine} adds 1 to its counter, so {name} gets {own}.")
         }
-        (Scheme::Vector, None) => format!("{machine} adds 1 to its own counter, so {name} gets {own}."),
+        (Scheme::Vector, Some(sender)) => {
+            format!(
+                "{machine} merges {} into its vector, and counts {name}: {own}.",
+                stamp(run, sender)
+            )
+        }
+        (Scheme::Vector, None) => {
+            format!("{machine} adds 1 to its own counter, so {name} gets {own}.")
+        }
         (Scheme::Hybrid, _) if event.hybrid.counter == 0 => {
             format!("{machine}’s clock shows {wall}, the highest time it knows: {own}.")
         }
@@ -80,13 +98,16 @@ pub fn derivation(run: &Run, event: &Event, now: Ms) -> String {
                 number(event.hybrid.time)
             )
         }
-        (Scheme::CommitWait, _) if event.value.is_none() => format!("{name} is no write, so it needs no timestamp."),
+        (Scheme::CommitWait, _) if event.value.is_none() => {
+            format!("{name} is no write, so it needs no timestamp.")
+        }
         (Scheme::CommitWait, _) if now < event.done => {
             format!("It may be as late as {own}. {machine} waits until {own} has certainly passed.")
         }
         (Scheme::CommitWait, _) => {
             format!(
-                "{machine} has waited {} ms. Now {own} has certainly passed, and {machine} acknowledges.",
+                "{machine} has waited {} ms. Now {own} has certainly passed, and {machine} \
+                 acknowledges.",
                 event.done - event.at
             )
         }
@@ -95,20 +116,34 @@ pub fn derivation(run: &Run, event: &Event, now: Ms) -> String {
 
 pub fn inversion(run: &Run, Inversion { cause, effect }: Inversion) -> String {
     let (first, second) = (stamp(run, cause), stamp(run, effect));
-    format!("{} happened before {}, but their timestamps are {first} and {second}.", cause.name(), effect.name())
+    format!(
+        "{} happened before {}, but their timestamps are {first} and {second}.",
+        cause.name(),
+        effect.name()
+    )
 }
 
 pub fn lost_write(run: &Run, discard: Discard) -> String {
-    let Some((loser, winner)) = run.event(discard.loser).zip(run.event(discard.winner)) else { return String::new() };
+    let Some((loser, winner)) = run.event(discard.loser).zip(run.event(discard.winner)) else {
+        return String::new();
+    };
     let (lost, kept) = (loser.value.unwrap_or(0), winner.value.unwrap_or(0));
     let (low, high) = (stamp(run, loser), stamp(run, winner));
-    format!("x={lost} was written later, but loses to x={kept}, with timestamp {low} against {high}.")
+    format!(
+        "x={lost} was written later, but loses to x={kept}, with timestamp {low} against {high}."
+    )
 }
 
 pub fn replaced_write(run: &Run, discard: Discard) -> String {
-    let Some((loser, winner)) = run.event(discard.loser).zip(run.event(discard.winner)) else { return String::new() };
+    let Some((loser, winner)) = run.event(discard.loser).zip(run.event(discard.winner)) else {
+        return String::new();
+    };
     let (lost, kept) = (loser.value.unwrap_or(0), winner.value.unwrap_or(0));
-    format!("x={kept} wins over x={lost}, with timestamp {} against {}.", stamp(run, winner), stamp(run, loser))
+    format!(
+        "x={kept} wins over x={lost}, with timestamp {} against {}.",
+        stamp(run, winner),
+        stamp(run, loser)
+    )
 }
 
 pub fn overtaking(run: &Run, Overtaking { early, late }: Overtaking) -> String {
@@ -128,7 +163,8 @@ pub fn held_back(event: &Event, now: Ms) -> String {
 
 pub fn offset(exchange: &Exchange) -> String {
     let sample = exchange.sample;
-    let (trip, estimate) = (number(sample.delay()), millis(sample.t4 * 1_000 + sample.offset_micros()));
+    let (trip, estimate) =
+        (number(sample.delay()), millis(sample.t4 * 1_000 + sample.offset_micros()));
     format!("T3 plus half the round trip of {trip} ms gives the time: {estimate}.")
 }
 
@@ -137,5 +173,8 @@ pub fn cones(run: &Run, event: &Event, now: Ms) -> String {
         .map(|relation| run.count_related(event, relation, now));
     let (name, before) = (event.name(), count(before, "event"));
     let so_far = if run.events.iter().any(|event| event.at > now) { "So far, " } else { "" };
-    format!("{so_far}{name} has {before} in its past, {after} in its future, and {concurrent} concurrent with it.")
+    format!(
+        "{so_far}{name} has {before} in its past, {after} in its future, and {concurrent} \
+         concurrent with it."
+    )
 }

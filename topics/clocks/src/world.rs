@@ -94,7 +94,8 @@ impl World {
         at.saturating_sub(self.origin).min(self.span() as Micros * MS) as i64
     }
 
-    /// The first moment of the play bar at which the diagram, as it is now, has reached a true time.
+    /// The first moment of the play bar at which the diagram, as it is now, has reached a true
+    /// time.
     pub fn moment(&self, true_time: Ms) -> Micros {
         (self.origin + true_time.max(0) as Micros * MS).max(self.last_edit)
     }
@@ -111,7 +112,8 @@ impl World {
 
     /// Applies an action to a plan, and returns the mark that it is about.
     pub fn edit(&self, plan: &mut Plan, action: &Action) -> Result<Id, String> {
-        let mut add = |machine: u32, at: u32, kind: Kind| plan.add(self.machine(machine)?, at.into(), kind);
+        let mut add =
+            |machine: u32, at: u32, kind: Kind| plan.add(self.machine(machine)?, at.into(), kind);
         match *action {
             Action::Event(machine, at) => add(machine, at, Kind::Local),
             Action::Write(machine, at) => add(machine, at, Kind::Write),
@@ -122,9 +124,12 @@ impl World {
             }
             Action::Back(machine, at, by) => add(machine, at, Kind::Jump(-Ms::from(by))),
             Action::Forward(machine, at, by) => add(machine, at, Kind::Jump(by.into())),
-            Action::Ntp(machine, asked, served, answered) => {
-                plan.add_exchange(self.machine(machine)?, asked.into(), served.into(), answered.into())
-            }
+            Action::Ntp(machine, asked, served, answered) => plan.add_exchange(
+                self.machine(machine)?,
+                asked.into(),
+                served.into(),
+                answered.into(),
+            ),
             Action::Move(id, at) => plan.move_to(id, at.into()).map(|()| id),
             Action::Remove(id) => plan.remove(id).map(|()| id),
             Action::Replay => Ok(0),

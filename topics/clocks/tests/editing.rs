@@ -33,8 +33,16 @@ fn clicks_add_events_and_drags_move_them_or_send_messages() {
             assert_eq!(player.gesture(&view, from), Some(gesture), "{act}");
             assert_eq!(player.stroke(&view, from, to), Ok(Drawn::Act(act.into())));
         }
-        assert!(player.stroke(&view, a2, (x(10.0), b1.1)).is_err_and(|why| why.contains("arrive later")));
-        assert!(player.stroke(&view, a1, (x(75.0), b1.1)).is_err_and(|why| why.contains("already sends")));
+        assert!(
+            player
+                .stroke(&view, a2, (x(10.0), b1.1))
+                .is_err_and(|why| why.contains("arrive later"))
+        );
+        assert!(
+            player
+                .stroke(&view, a1, (x(75.0), b1.1))
+                .is_err_and(|why| why.contains("already sends"))
+        );
         assert_eq!(player.gesture(&view, (5.0, 5.0)), None);
 
         let dragging = View { drag: Some(Drag { from: a2, to: (x(75.0), b3.1) }), ..view };
@@ -50,11 +58,13 @@ fn a_finished_diagram_gets_new_events_in_its_widest_gap() {
 
 #[test]
 fn every_button_works_until_the_diagram_is_full() {
-    let mut player = runs::run("clocks?example=empty&machines=4&stamps=commit-wait&delivery=causal&t=0.1");
+    let mut player =
+        runs::run("clocks?example=empty&machines=4&stamps=commit-wait&delivery=causal&t=0.1");
     for round in 0..80 {
         let offers = player.action_buttons();
-        let adding =
-            Vec::from_iter(offers.iter().filter(|it| !it.act.starts_with("re") && !it.act.starts_with("move")));
+        let adding = Vec::from_iter(
+            offers.iter().filter(|it| !it.act.starts_with("re") && !it.act.starts_with("move")),
+        );
         let Some(offer) = adding.get(round * 7 % adding.len().max(1)) else { break };
         player.act(&offer.act).unwrap_or_else(|why| panic!("{}: {why}", offer.act));
     }

@@ -11,20 +11,29 @@ use laws::facts::RunFacts;
 
 laws::suite!(walk_steps: 20_000, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     let has_ntp = facts.did(&["ntp"]) || facts.is("example", &["ntp", "stopwatch"]);
     let keeps_first_error = facts.n("drift") == 0 && !has_ntp && !facts.did(&["back", "forward"]);
     match check {
         "order" => facts.is("stamps", &["lamport", "vector", "hybrid"]),
         "causal" => facts.is("delivery", &["causal"]),
-        _ if facts.is("stamps", &["commit-wait"]) => keeps_first_error && facts.n("skew") <= facts.n("uncertainty"),
+        _ if facts.is("stamps", &["commit-wait"]) => {
+            keeps_first_error && facts.n("skew") <= facts.n("uncertainty")
+        }
         _ => facts.is("stamps", &["vector"]),
     }
 }
 
 fn rules(clocks: Vec<WallClock>) -> Rules {
-    Rules { scheme: Scheme::Wall, clocks, correction: Correction::Step, uncertainty: 0, delivers_causally: false }
+    Rules {
+        scheme: Scheme::Wall,
+        clocks,
+        correction: Correction::Step,
+        uncertainty: 0,
+        delivers_causally: false,
+    }
 }
 
 #[test]
@@ -37,14 +46,18 @@ fn each_check_has_a_run_that_breaks_it_and_a_setting_that_mends_it() {
     ] {
         assert_eq!(runs::broken(&format!("clocks?{run}&t=0.2")), [check], "{run}");
         let example = run.split('&').next().unwrap();
-        assert!(runs::broken(&format!("clocks?{example}&skew=8&{remedy}&t=0.2")).is_empty(), "{remedy}");
+        assert!(
+            runs::broken(&format!("clocks?{example}&skew=8&{remedy}&t=0.2")).is_empty(),
+            "{remedy}"
+        );
     }
 }
 
 #[test]
 fn a_write_that_has_seen_both_siblings_replaces_them() {
     let value = |rest: &str| {
-        let readouts = runs::run(&format!("clocks?example=conflict&stamps=vector&{rest}")).readouts();
+        let readouts =
+            runs::run(&format!("clocks?example=conflict&stamps=vector&{rest}")).readouts();
         readouts.into_iter().find(|readout| readout.key == "value").unwrap().text
     };
     assert_eq!(value("t=0.1"), "1 and 2");

@@ -1,4 +1,5 @@
-//! The published guarantees, on random diagrams. “Happened before” is found here by following lines and arrows.
+//! The published guarantees, on random diagrams. “Happened before” is found here by following lines
+//! and arrows.
 
 use clocks::model::{Correction, Event, Kind, Ms, Plan, Relation, Rules, Run, Scheme, WallClock};
 use sim::random::stream;
@@ -20,7 +21,8 @@ fn random_run(seed: u64, scheme: Scheme, delivers_causally: bool) -> (Plan, Run)
     }
     let mut error = || Ms::from(random.below(2 * LARGEST_ERROR as u32 + 1)) - LARGEST_ERROR;
     let clocks = (0..4).map(|_| WallClock::new(error(), 0)).collect();
-    let rules = Rules { scheme, uncertainty: LARGEST_ERROR, delivers_causally, ..super::rules(clocks) };
+    let rules =
+        Rules { scheme, uncertainty: LARGEST_ERROR, delivers_causally, ..super::rules(clocks) };
     let run = Run::of(&plan, rules);
     (plan, run)
 }
@@ -46,10 +48,18 @@ fn logical_clocks_agree_with_happened_before() {
     for seed in 0..200 {
         let (_, run) = random_run(seed, Scheme::Vector, seed % 2 == 0);
         for (later, row) in run.events.iter().zip(reachable(&run)) {
-            assert!((0..=2 * LARGEST_ERROR).contains(&(later.hybrid.time - later.wall)), "seed {seed}");
+            assert!(
+                (0..=2 * LARGEST_ERROR).contains(&(later.hybrid.time - later.wall)),
+                "seed {seed}"
+            );
             for (earlier, is_before) in run.events.iter().zip(row) {
-                assert_eq!(run.compare(earlier, later) == Relation::Before, is_before, "seed {seed}");
-                let both_rise = earlier.lamport.counter < later.lamport.counter && earlier.hybrid < later.hybrid;
+                assert_eq!(
+                    run.compare(earlier, later) == Relation::Before,
+                    is_before,
+                    "seed {seed}"
+                );
+                let both_rise = earlier.lamport.counter < later.lamport.counter
+                    && earlier.hybrid < later.hybrid;
                 assert!(both_rise || !is_before, "seed {seed}");
             }
         }
@@ -65,7 +75,8 @@ fn causal_delivery_delivers_every_message_and_none_too_early() {
             assert_eq!(run.events.len(), plan.marks().len(), "seed {seed}");
             assert!(run.overtakings(Ms::MAX).is_empty(), "seed {seed}, {scheme:?}");
         }
-        overtaken_without_it += random_run(seed, Scheme::Vector, false).1.overtakings(Ms::MAX).len();
+        overtaken_without_it +=
+            random_run(seed, Scheme::Vector, false).1.overtakings(Ms::MAX).len();
     }
     assert!(overtaken_without_it > 100);
 }

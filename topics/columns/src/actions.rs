@@ -38,10 +38,16 @@ impl Actions for World {
             }
             Action::Price(price) => {
                 let price = price.trim().replace('−', "-").parse::<i32>();
-                self.sale.price = price.map_err(|_| "write the price as a whole number of up to 9 digits")?.into();
+                self.sale.price = price
+                    .map_err(|_| "write the price as a whole number of up to 9 digits")?
+                    .into();
             }
-            Action::City(city) if city.len() > LONGEST_CITY_BYTES || city.contains(char::is_control) => {
-                return Err(format!("write a city of up to {LONGEST_CITY_BYTES} bytes, on one line"));
+            Action::City(city)
+                if city.len() > LONGEST_CITY_BYTES || city.contains(char::is_control) =>
+            {
+                return Err(format!(
+                    "write a city of up to {LONGEST_CITY_BYTES} bytes, on one line"
+                ));
             }
             Action::City(city) => self.sale.city = city.clone(),
             Action::Again => {}
@@ -53,8 +59,12 @@ impl Actions for World {
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         let show = self.settings.show;
         if !show.has_query() {
-            let price = (show.has_record() && self.own_record.is_none()).then(|| self.price_offer());
-            return price.into_iter().chain([ActionButton::new("Encode it again", Action::Again, 'a')]).collect();
+            let price =
+                (show.has_record() && self.own_record.is_none()).then(|| self.price_offer());
+            return price
+                .into_iter()
+                .chain([ActionButton::new("Encode it again", Action::Again, 'a')])
+                .collect();
         }
         let mut offers = vec![self.next_offer()];
         if !self.has_own_table {
@@ -62,16 +72,28 @@ impl Actions for World {
                 crate::model::sales::CITY => {
                     ActionButton::new("Ask for day 5", Action::Ask("day".into(), "5".into()), 'c')
                 }
-                _ => ActionButton::new("Ask for Lima", Action::Ask("city".into(), "Lima".into()), 'c'),
+                _ => ActionButton::new(
+                    "Ask for Lima",
+                    Action::Ask("city".into(), "Lima".into()),
+                    'c',
+                ),
             });
             offers.push(ActionButton::new("Add up all prices", Action::Total, 'a'));
         }
-        offers.push(ActionButton::new("Fetch one row", Action::Fetch(self.store.table.rows() as u32 / 2 + 1), 'o'));
+        offers.push(ActionButton::new(
+            "Fetch one row",
+            Action::Fetch(self.store.table.rows() as u32 / 2 + 1),
+            'o',
+        ));
         if !show.is_layout() {
             return offers;
         }
         for (index, column) in self.store.table.columns.iter().enumerate() {
-            for offer in column.values.iter().map(|value| value_offer(column, value).about(subject(COLUMN, index))) {
+            for offer in column
+                .values
+                .iter()
+                .map(|value| value_offer(column, value).about(subject(COLUMN, index)))
+            {
                 if offers.iter().all(|known| known.act != offer.act) {
                     offers.push(offer);
                 }
@@ -101,7 +123,10 @@ impl World {
     }
 
     pub fn price_offer(&self) -> ActionButton<Action> {
-        let next = PRICES.iter().position(|price| *price == self.sale.price).map_or(0, |at| (at + 1) % PRICES.len());
+        let next = PRICES
+            .iter()
+            .position(|price| *price == self.sale.price)
+            .map_or(0, |at| (at + 1) % PRICES.len());
         ActionButton::new(
             &format!("Set the price to {}", number(PRICES[next])),
             Action::Price(PRICES[next].to_string()),
@@ -120,8 +145,12 @@ impl World {
     fn ask(&mut self, filter: usize, value: &str) -> Result<(), String> {
         let column = &self.store.table.columns[filter];
         let name = brief(&column.name);
-        let example = column
-            .written(column.values.first().ok_or_else(|| format!("“{name}” is empty; ask about another column"))?);
+        let example = column.written(
+            column
+                .values
+                .first()
+                .ok_or_else(|| format!("“{name}” is empty; ask about another column"))?,
+        );
         let why = || match column.kind {
             Kind::Integer => format!("“{name}” holds numbers; write one such as {example}"),
             _ => format!("write a value of “{name}” as it stands in your table, such as {example}"),
@@ -134,7 +163,9 @@ impl World {
     fn next_value(&self) -> Cell {
         let values = &self.store.table.columns[self.filter].values;
         let next = match &self.query {
-            Query::Where(_, value) => values.partition_point(|it| it < value) + values.len().div_ceil(STEPS_ACROSS),
+            Query::Where(_, value) => {
+                values.partition_point(|it| it < value) + values.len().div_ceil(STEPS_ACROSS)
+            }
             _ => 0,
         };
         values[next % values.len()].clone()

@@ -28,13 +28,22 @@ impl Explainer for World {
         first: "t=2&play=1",
         opening: "t=4.9",
         sources: &[
-            Source { what: "Apache Parquet: the file format", url: "https://parquet.apache.org/docs/file-format/" },
+            Source {
+                what: "Apache Parquet: the file format",
+                url: "https://parquet.apache.org/docs/file-format/",
+            },
             Source {
                 what: "Apache Parquet: encodings",
                 url: "https://parquet.apache.org/docs/file-format/data-pages/encodings/",
             },
-            Source { what: "DuckDB: Parquet tips", url: "https://duckdb.org/docs/stable/data/parquet/tips" },
-            Source { what: "Protocol Buffers: encoding", url: "https://protobuf.dev/programming-guides/encoding/" },
+            Source {
+                what: "DuckDB: Parquet tips",
+                url: "https://duckdb.org/docs/stable/data/parquet/tips",
+            },
+            Source {
+                what: "Protocol Buffers: encoding",
+                url: "https://protobuf.dev/programming-guides/encoding/",
+            },
             Source {
                 what: "Protocol Buffers: field presence",
                 url: "https://protobuf.dev/programming-guides/field_presence/",
@@ -43,7 +52,10 @@ impl Explainer for World {
                 what: "Apache Thrift: the compact protocol",
                 url: "https://github.com/apache/thrift/blob/master/doc/specs/thrift-compact-protocol.md",
             },
-            Source { what: "Apache Avro: specification", url: "https://avro.apache.org/docs/1.12.0/specification/" },
+            Source {
+                what: "Apache Avro: specification",
+                url: "https://avro.apache.org/docs/1.12.0/specification/",
+            },
             Source {
                 what: "Confluent: schema evolution and compatibility",
                 url: "https://docs.confluent.io/platform/current/schema-registry/fundamentals/schema-evolution.html",

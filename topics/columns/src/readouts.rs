@@ -17,12 +17,21 @@ const SKIPS: Claim = Claim::new(
     "A query for one value skips at least one row group",
     "A query for one value skipped no row group",
 );
-const FOOTERS: Claim =
-    Claim::new("footers", "Footers are at most 5% of the stored bytes", "Footers are more than 5% of the stored bytes");
-const NO_GROWTH: Claim =
-    Claim::new("no-growth", "The encoding does not make the column larger", "The encoding makes the column larger");
-const READABLE: Claim =
-    Claim::new("readable", "The reader can decode the record", "The reader cannot decode the record");
+const FOOTERS: Claim = Claim::new(
+    "footers",
+    "Footers are at most 5% of the stored bytes",
+    "Footers are more than 5% of the stored bytes",
+);
+const NO_GROWTH: Claim = Claim::new(
+    "no-growth",
+    "The encoding does not make the column larger",
+    "The encoding makes the column larger",
+);
+const READABLE: Claim = Claim::new(
+    "readable",
+    "The reader can decode the record",
+    "The reader cannot decode the record",
+);
 const FAITHFUL: Claim = Claim::new(
     "faithful",
     "No value is silently lost or put into the wrong field",
@@ -64,11 +73,20 @@ impl Readouts for World {
             Show::Versions => self.exchange_readouts(),
             Show::Column => {
                 let (column, shrunk) = self.shrunk();
-                vec![size("encoded", shrunk.bytes(column), "encoded"), size("plain", plain_bytes(column), "plain")]
+                vec![
+                    size("encoded", shrunk.bytes(column), "encoded"),
+                    size("plain", plain_bytes(column), "plain"),
+                ]
             }
         };
         if self.settings.show.has_query() {
-            readouts.push(Readout::number("answer", self.answer.map(|it| it as f64), 0, "", "is the query’s answer"));
+            readouts.push(Readout::number(
+                "answer",
+                self.answer.map(|it| it as f64),
+                0,
+                "",
+                "is the query’s answer",
+            ));
         }
         for readout in readouts.iter_mut().filter(|_| !self.has_ended) {
             (readout.value, readout.text) = (None, "–".into());
@@ -84,13 +102,17 @@ impl Readouts for World {
 impl World {
     /// The claims that apply to this picture, and whether the current pass keeps each.
     pub fn claims(&self) -> Vec<(Claim, bool)> {
-        let (show, groups, cost) = (self.settings.show, self.store.groups().count(), self.store.cost(&self.query));
+        let (show, groups, cost) =
+            (self.settings.show, self.store.groups().count(), self.store.cost(&self.query));
         let mut claims = Vec::new();
         if groups > 1 {
             claims.push((SKIPS, cost.groups < groups || self.query == Query::Total));
         }
         if show.is_parquet() {
-            claims.push((FOOTERS, 100 * cost.footer_bytes <= MOST_FOOTER_PERCENT * self.store.bytes()));
+            claims.push((
+                FOOTERS,
+                100 * cost.footer_bytes <= MOST_FOOTER_PERCENT * self.store.bytes(),
+            ));
         }
         if show == Show::Column {
             let (column, shrunk) = self.shrunk();
@@ -98,7 +120,10 @@ impl World {
         }
         if show == Show::Versions {
             let exchange = self.exchange();
-            claims.extend([(READABLE, exchange.result.is_ok()), (FAITHFUL, exchange.wrong_fields() == 0)]);
+            claims.extend([
+                (READABLE, exchange.result.is_ok()),
+                (FAITHFUL, exchange.wrong_fields() == 0),
+            ]);
         }
         claims
     }
@@ -108,8 +133,16 @@ impl World {
         if self.settings.show == Show::Layouts {
             readouts.extend([
                 size("by-columns", bytes_read(&self.by_columns()), "read by columns"),
-                Readout::count("places", places_read(&self.by_columns()), "places are read by columns"),
-                Readout::count("groups-read", self.store.cost(&self.query).groups, "row groups are read"),
+                Readout::count(
+                    "places",
+                    places_read(&self.by_columns()),
+                    "places are read by columns",
+                ),
+                Readout::count(
+                    "groups-read",
+                    self.store.cost(&self.query).groups,
+                    "row groups are read",
+                ),
             ]);
         }
         readouts
@@ -122,7 +155,13 @@ impl World {
         let mut readouts = vec![
             size("read", cost.bytes(), "read"),
             size("stored", store.bytes(), "stored"),
-            Readout { key: "share", value: Some(100.0 * share), text: percent_number(share), unit: "%", label },
+            Readout {
+                key: "share",
+                value: Some(100.0 * share),
+                text: percent_number(share),
+                unit: "%",
+                label,
+            },
             size("footer", cost.footer_bytes, "in footers"),
             Readout::count("groups-read", cost.groups, "row groups are read"),
             Readout::count("requests", cost.requests, "requests go to the storage"),
@@ -138,22 +177,31 @@ impl World {
         let length = |format| self.message(format).bytes.len() as u64;
         let mut readouts = Vec::new();
         if self.settings.show == Show::Record {
-            let price = self.message(self.settings.format).span_of(Meaning::Price as usize).unwrap_or(0..0);
+            let price =
+                self.message(self.settings.format).span_of(Meaning::Price as usize).unwrap_or(0..0);
             readouts.push(size("bytes", length(self.settings.format), "in the record"));
             readouts.push(size("price-bytes", price.len() as u64, "for the price field"));
         }
         let keys = ["json", "protobuf", "thrift", "avro"];
-        readouts.extend(Format::ALL.map(|it| size(keys[it as usize], length(it), &["as ", it.name()].concat())));
-        readouts.push(size("names", self.message(Format::Json).bytes_for(Role::Name) as u64, "of names in JSON"));
+        readouts.extend(
+            Format::ALL.map(|it| size(keys[it as usize], length(it), &["as ", it.name()].concat())),
+        );
+        readouts.push(size(
+            "names",
+            self.message(Format::Json).bytes_for(Role::Name) as u64,
+            "of names in JSON",
+        ));
         readouts
     }
 
     fn exchange_readouts(&self) -> Vec<Readout> {
         let exchange = self.exchange();
         let price =
-            exchange.slots().iter().zip(&exchange.reader.meanings).find_map(|(slot, meaning)| match slot.value {
-                Some(Value::Number(price)) if *meaning == Meaning::Price => Some(price as f64),
-                _ => None,
+            exchange.slots().iter().zip(&exchange.reader.meanings).find_map(|(slot, meaning)| {
+                match slot.value {
+                    Some(Value::Number(price)) if *meaning == Meaning::Price => Some(price as f64),
+                    _ => None,
+                }
             });
         vec![
             Readout::count("wrong", exchange.wrong_fields(), "fields are silently wrong"),

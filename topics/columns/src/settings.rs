@@ -102,10 +102,12 @@ explainer::settings! {
         /// Whether your own table is sorted by the column that you filter by.
         #[setting("sorted", "Sort by the filter column")]
         is_sorted: bool = false,
-        /// Into how many row groups the table is cut. It is rounded up until all files have equally many.
+        /// Into how many row groups the table is cut. It is rounded up until all files have equally
+        /// many.
         #[setting("groups", "Row groups", Kind::log(1, 200))]
         groups: usize = 3,
-        /// How Parquet encodes the columns. A dictionary, whose codes are run-length encoded, is pyarrow’s default.
+        /// How Parquet encodes the columns. A dictionary, whose codes are run-length encoded, is
+        /// pyarrow’s default.
         #[setting("packing", "Encoding of the columns")]
         packing: Packing = Packing::Dictionary,
         /// How many sales the month has.
@@ -123,17 +125,23 @@ explainer::settings! {
         /// Whether an Avro reader is given the schema with which the bytes were written.
         #[setting("schema", "Reader has the writer’s schema")]
         has_writer_schema: bool = true,
-        /// Whether the fields of an Avro reader declare a value to use if the writer has no such field.
+        /// Whether the fields of an Avro reader declare a value to use if the writer has no such
+        /// field.
         #[setting("defaults", "Fields have defaults")]
         has_defaults: bool = true,
     }
 }
 
 impl SettingRules for Settings {
-    const FOLDED: &'static [Setting] = &[Setting::Rows, Setting::HasWriterSchema, Setting::HasDefaults];
+    const FOLDED: &'static [Setting] =
+        &[Setting::Rows, Setting::HasWriterSchema, Setting::HasDefaults];
 
     fn versus() -> Vec<Assignment> {
-        vec![Setting::Order.to(Order::Shuffled), Setting::IsSorted.to(true), Setting::Format.to(Format::Avro)]
+        vec![
+            Setting::Order.to(Order::Shuffled),
+            Setting::IsSorted.to(true),
+            Setting::Format.to(Format::Avro),
+        ]
     }
 
     fn matters(&self, setting: Setting) -> bool {
@@ -154,7 +162,10 @@ impl SettingRules for Settings {
 
     fn has_use_for(&self, name: &str) -> bool {
         match name {
-            "seed" => self.show.is_parquet() || self.matters(Setting::Order) && self.order == Order::Shuffled,
+            "seed" => {
+                self.show.is_parquet()
+                    || self.matters(Setting::Order) && self.order == Order::Shuffled
+            }
             "find" => self.show.has_query(),
             _ => self.show.has_record(),
         }
@@ -162,8 +173,12 @@ impl SettingRules for Settings {
 
     fn caveats(&self) -> Vec<(Setting, String)> {
         let is_capped = self.show == Show::Layouts && self.groups > MOST_SMALL_GROUPS;
-        let why =
-            || format!("Twelve rows get at most {MOST_SMALL_GROUPS} row groups. Choose the Parquet file for more.");
+        let why = || {
+            format!(
+                "Twelve rows get at most {MOST_SMALL_GROUPS} row groups. Choose the Parquet file \
+                 for more."
+            )
+        };
         Vec::from_iter(is_capped.then(|| (Setting::Groups, why())))
     }
 }

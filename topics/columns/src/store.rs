@@ -48,10 +48,15 @@ impl Store {
             Show::File => Store::parquet(table, 1, settings.groups, settings.packing),
             Show::Files => Store::parquet(table, settings.files, settings.groups, settings.packing),
             show => {
-                let count = if show == Show::Layouts { settings.groups.min(MOST_SMALL_GROUPS) } else { 1 };
+                let count =
+                    if show == Show::Layouts { settings.groups.min(MOST_SMALL_GROUPS) } else { 1 };
                 let groups = layout::groups(&table, count);
                 let bytes = groups.iter().map(Group::bytes).sum();
-                Store { table, files: vec![File { groups, footer_bytes: 0, bytes }], encodings: Vec::new() }
+                Store {
+                    table,
+                    files: vec![File { groups, footer_bytes: 0, bytes }],
+                    encodings: Vec::new(),
+                }
             }
         }
     }
@@ -64,7 +69,9 @@ impl Store {
             Packing::Smallest => Encoding::smallest(column, files * groups_per_file),
         }));
         let mut writer = Writer::new(&table, &encodings);
-        let files = split(0..table.rows(), files).map(|rows| writer.file(rows, groups_per_file).0).collect();
+        let files = split(0..table.rows(), files)
+            .map(|rows| writer.file(rows, groups_per_file).0)
+            .collect();
         Store { table, files, encodings }
     }
 
@@ -96,11 +103,16 @@ impl Store {
     /// The sum or the count, from only those row groups that are not skipped.
     pub fn answer(&self, query: &Query) -> Option<i64> {
         let table = &self.table;
-        let amount = |row| table.summed.and_then(|column| table.columns[column].cell(row).number()).unwrap_or(1);
+        let amount = |row| {
+            table.summed.and_then(|column| table.columns[column].cell(row).number()).unwrap_or(1)
+        };
         match query {
             Query::Total => Some((0..table.rows()).map(amount).sum()),
             Query::Where(..) => {
-                let rows = self.groups().filter(|it| table.needs_group(query, it)).flat_map(|it| it.rows.clone());
+                let rows = self
+                    .groups()
+                    .filter(|it| table.needs_group(query, it))
+                    .flat_map(|it| it.rows.clone());
                 Some(rows.filter(|row| table.needs_row(query, *row)).map(amount).sum())
             }
             Query::Row(_) => None,

@@ -33,8 +33,9 @@ impl Subjects for World {
     const KINDS: &'static [&'static str] = &[COLUMN, GROUP, FOOTER, FIELD];
 
     fn followable(&self) -> Vec<Subject> {
-        let first =
-            |kind: &&'static str| Vec::from_iter((0..self.count_of(kind).min(MOST_LISTED)).map(|it| subject(kind, it)));
+        let first = |kind: &&'static str| {
+            Vec::from_iter((0..self.count_of(kind).min(MOST_LISTED)).map(|it| subject(kind, it)))
+        };
         Self::KINDS.iter().flat_map(first).collect()
     }
 
@@ -57,19 +58,36 @@ impl Subjects for World {
             COLUMN => bytes(self.store.column_bytes(index)),
             FOOTER => bytes(self.store.cost(&self.query).footer_bytes),
             GROUP => {
-                let (group, column) = (self.store.groups().nth(index)?, &self.store.table.columns[self.filter]);
+                let (group, column) =
+                    (self.store.groups().nth(index)?, &self.store.table.columns[self.filter]);
                 let bounds = &group.chunks[self.filter].bounds;
                 if bounds.is_empty() {
-                    return Some(format!("{}, all without {}", count(group.rows.len(), "row"), brief(&column.name)));
+                    return Some(format!(
+                        "{}, all without {}",
+                        count(group.rows.len(), "row"),
+                        brief(&column.name)
+                    ));
                 }
-                let [least, most] = [bounds.start(), bounds.end()].map(|it| brief(&column.written(column.value(*it))));
-                format!("{}, {} from {least} to {most}", count(group.rows.len(), "row"), brief(&column.name))
+                let [least, most] = [bounds.start(), bounds.end()]
+                    .map(|it| brief(&column.written(column.value(*it))));
+                format!(
+                    "{}, {} from {least} to {most}",
+                    count(group.rows.len(), "row"),
+                    brief(&column.name)
+                )
             }
             _ => {
                 let format = self.settings.format;
-                let message =
-                    if self.settings.show == Show::Versions { self.exchange().message } else { self.message(format) };
-                format!("{} as {}", count(message.span_of(index).map_or(0, |span| span.len()), "byte"), format.name())
+                let message = if self.settings.show == Show::Versions {
+                    self.exchange().message
+                } else {
+                    self.message(format)
+                };
+                format!(
+                    "{} as {}",
+                    count(message.span_of(index).map_or(0, |span| span.len()), "byte"),
+                    format.name()
+                )
             }
         })
     }
@@ -89,7 +107,10 @@ impl Subjects for World {
             let (result, why) = self.outcome();
             return format!("{head}. {text} {result}. {why}");
         }
-        format!("{head}. {text} {}", if at > self.pass_start { "It is under way." } else { "It has not begun." })
+        format!(
+            "{head}. {text} {}",
+            if at > self.pass_start { "It is under way." } else { "It has not begun." }
+        )
     }
 }
 

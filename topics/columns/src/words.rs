@@ -13,7 +13,11 @@ use explainer::words::{bytes, capitalised, count, number, shortened};
 /// A name or a value of the reader’s own, cut to fit a label.
 pub fn brief(text: &str) -> String {
     const LONGEST: usize = 20;
-    if text.is_empty() { "(empty)".into() } else { shortened(text, LONGEST).replace(char::is_control, " ") }
+    if text.is_empty() {
+        "(empty)".into()
+    } else {
+        shortened(text, LONGEST).replace(char::is_control, " ")
+    }
 }
 
 pub fn shown(value: &Value) -> String {
@@ -43,10 +47,14 @@ impl World {
         let rows = format!("The table has {}.", count(self.store.table.rows(), "row"));
         let format = format!("The format is {}.", self.settings.format.name());
         match self.settings.show {
-            Show::Rows | Show::Layouts | Show::File | Show::Files => (capitalised(&self.question()), rows),
+            Show::Rows | Show::Layouts | Show::File | Show::Files => {
+                (capitalised(&self.question()), rows)
+            }
             Show::Column => (format!("The {} column is encoded", self.shrunk().0.name), rows),
             Show::Record => ("One sale becomes bytes".into(), format),
-            Show::Formats => ("One record becomes bytes".into(), "Each format writes the same values.".into()),
+            Show::Formats => {
+                ("One record becomes bytes".into(), "Each format writes the same values.".into())
+            }
             Show::Versions if self.settings.reader == Age::Old => {
                 ("New code writes, and old code reads".into(), format)
             }
@@ -56,38 +64,57 @@ impl World {
 
     /// The same after the pass. The text is also the picture’s note.
     pub fn outcome(&self) -> (String, String) {
-        let reads = |read| format!("The query reads {} of {}", bytes(read), bytes(self.store.bytes()));
-        let takes =
-            |format: Format| format!("{} takes {}", format.name(), count(self.message(format).bytes.len(), "byte"));
+        let reads =
+            |read| format!("The query reads {} of {}", bytes(read), bytes(self.store.bytes()));
+        let takes = |format: Format| {
+            format!("{} takes {}", format.name(), count(self.message(format).bytes.len(), "byte"))
+        };
         match self.settings.show {
             Show::Rows => (reads(bytes_read(&self.by_rows())), self.layout_outcome()),
             Show::Layouts => (reads(bytes_read(&self.by_columns())), self.layout_outcome()),
-            Show::File | Show::Files => (reads(self.store.cost(&self.query).bytes()), self.parquet_outcome()),
+            Show::File | Show::Files => {
+                (reads(self.store.cost(&self.query).bytes()), self.parquet_outcome())
+            }
             Show::Column => {
                 let (column, shrunk) = self.shrunk();
-                let head = format!("The column’s {} become {}", bytes(plain_bytes(column)), shrunk.bytes(column));
+                let head = format!(
+                    "The column’s {} become {}",
+                    bytes(plain_bytes(column)),
+                    shrunk.bytes(column)
+                );
                 (head, encoding_outcome(&shrunk))
             }
-            Show::Record => (takes(self.settings.format), self.record_outcome(self.settings.format)),
+            Show::Record => {
+                (takes(self.settings.format), self.record_outcome(self.settings.format))
+            }
             Show::Formats => (Format::ALL.map(takes).join(", "), self.record_outcome(Format::Json)),
-            Show::Versions => ("The reader has finished".into(), exchange_outcome(&self.exchange())),
+            Show::Versions => {
+                ("The reader has finished".into(), exchange_outcome(&self.exchange()))
+            }
         }
     }
 
     fn layout_outcome(&self) -> String {
         let table = &self.store.table;
-        let columns =
-            count((0..table.columns.len()).filter(|it| table.needs_column(&self.query, *it)).count(), "column");
+        let columns = count(
+            (0..table.columns.len()).filter(|it| table.needs_column(&self.query, *it)).count(),
+            "column",
+        );
         let (read, all) = (self.store.cost(&self.query).groups, self.store.groups().count());
         match (&self.query, self.settings.show) {
             (Query::Row(_), Show::Rows) => "The whole row lies in one place.".into(),
             (_, Show::Rows) => format!("The query needs only {columns}, but reads every cell."),
             (Query::Row(_), _) => {
-                format!("One row is collected from {}.", count(places_read(&self.by_columns()), "place"))
+                format!(
+                    "One row is collected from {}.",
+                    count(places_read(&self.by_columns()), "place")
+                )
             }
             _ if read == 0 => "No row group can hold this value, so none is read.".into(),
             _ if all == 1 => format!("The query reads just {columns} of {}.", table.columns.len()),
-            (Query::Where(..), _) if read == all => "Each row group may hold the value: none is skipped.".into(),
+            (Query::Where(..), _) if read == all => {
+                "Each row group may hold the value: none is skipped.".into()
+            }
             _ => format!("Only this is read: {columns} in {read} of {all} row groups."),
         }
     }
@@ -121,9 +148,14 @@ fn encoding_outcome(shrunk: &Shrunk) -> String {
             "No value repeats, so the codes only add bytes.".into()
         }
         Shrunk::Dictionary { entries, .. } => {
-            format!("The dictionary has each value once. A row needs just {}.", count(code_bits(entries.len()), "bit"))
+            format!(
+                "The dictionary has each value once. A row needs just {}.",
+                count(code_bits(entries.len()), "bit")
+            )
         }
-        Shrunk::Runs(runs) => format!("Each of {} stores one value and one count.", count(runs.len(), "run")),
+        Shrunk::Runs(runs) => {
+            format!("Each of {} stores one value and one count.", count(runs.len(), "run"))
+        }
         Shrunk::Deltas(_) => "Only the first number is stored in full.".into(),
         Shrunk::Unchanged => "Texts cannot be subtracted, so they stay plain.".into(),
     }
@@ -131,30 +163,45 @@ fn encoding_outcome(shrunk: &Shrunk) -> String {
 
 /// The reader’s field that fared worst, unless all are right.
 pub fn worst_field(exchange: &Exchange) -> Option<(usize, Fate)> {
-    exchange.fates().into_iter().enumerate().max_by_key(|(_, fate)| *fate).filter(|(_, fate)| *fate != Fate::Right)
+    exchange
+        .fates()
+        .into_iter()
+        .enumerate()
+        .max_by_key(|(_, fate)| *fate)
+        .filter(|(_, fate)| *fate != Fate::Right)
 }
 
 fn exchange_outcome(exchange: &Exchange) -> String {
     let (wanted, sent) = (&exchange.reader.fields, &exchange.writer.fields);
     let slots = match exchange.result {
-        Err(Failure::Malformed) => return "Error: the bytes do not fit the reader’s schema.".into(),
+        Err(Failure::Malformed) => {
+            return "Error: the bytes do not fit the reader’s schema.".into();
+        }
         Err(Failure::NoDefault(field)) => {
             return format!("Error: no {} was sent, and it has no default.", wanted[field].name);
         }
-        Err(Failure::OtherType(field)) => return format!("Error: the {} has another type.", wanted[field].name),
+        Err(Failure::OtherType(field)) => {
+            return format!("Error: the {} has another type.", wanted[field].name);
+        }
         Ok(ref slots) => slots,
     };
     let Some((field, fate)) = worst_field(exchange) else {
         return match (0..sent.len()).find(|field| exchange.skips(*field)) {
-            Some(field) => format!("The reader knows no {}, and skips its bytes.", sent[field].name),
+            Some(field) => {
+                format!("The reader knows no {}, and skips its bytes.", sent[field].name)
+            }
             None => "Every value arrives in its own field.".into(),
         };
     };
     let name = &wanted[field].name;
     match (slots[field].source, &slots[field].value) {
-        (Some(source), _) => format!("No error, but the {} is read as the {name}.", sent[source].name),
+        (Some(source), _) => {
+            format!("No error, but the {} is read as the {name}.", sent[source].name)
+        }
         _ if fate == Fate::Lost => format!("No error, but the {name} is lost."),
-        (None, Some(default)) => format!("No {name} was sent, so the reader takes {}.", shown(default)),
+        (None, Some(default)) => {
+            format!("No {name} was sent, so the reader takes {}.", shown(default))
+        }
         (None, None) => format!("No {name} was sent, so the field stays unset."),
     }
 }

@@ -1,4 +1,5 @@
-//! The models in time. A run is a series of passes: a query reads the table, or a record is written and read.
+//! The models in time. A run is a series of passes: a query reads the table, or a record is written
+//! and read.
 
 use crate::import::Data;
 use crate::model::layout::{self, Stored};
@@ -115,7 +116,10 @@ impl World {
     }
 
     pub fn by_columns(&self) -> Vec<Stored> {
-        self.store.groups().flat_map(|group| layout::by_columns(&self.store.table, &self.query, group)).collect()
+        self.store
+            .groups()
+            .flat_map(|group| layout::by_columns(&self.store.table, &self.query, group))
+            .collect()
     }
 
     /// For `Show::Column`: the column, and its encoding.
@@ -144,7 +148,8 @@ impl World {
         let message = Message::of(&writer.fields, settings.format);
         let writer_schema = settings.has_writer_schema.then_some(&writer.fields[..]);
         let result =
-            Reader { schema: &reader.fields, writer_schema, has_defaults: settings.has_defaults }.read(&message);
+            Reader { schema: &reader.fields, writer_schema, has_defaults: settings.has_defaults }
+                .read(&message);
         Exchange { writer, reader, message, result }
     }
 }

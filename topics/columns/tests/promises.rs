@@ -12,21 +12,33 @@ use parsers::paste::Paste;
 #[test]
 fn skipping_never_changes_the_answer() {
     for query in ["ask(day,4)", "ask(day,30)", "ask(city,Baku)", "ask(price,50)"] {
-        let answer = |layout: &str| value_of(&format!("columns?rows=1000&{layout}&do=0s:{query}&t=3"), "answer");
+        let answer = |layout: &str| {
+            value_of(&format!("columns?rows=1000&{layout}&do=0s:{query}&t=3"), "answer")
+        };
         let unskipped = answer("show=file&groups=1");
         assert!(unskipped > 0.0);
         for order in ["day", "city", "price", "shuffled"] {
-            assert_eq!(answer(&format!("show=files&files=7&groups=30&order={order}")), unskipped, "{query}, {order}");
+            assert_eq!(
+                answer(&format!("show=files&files=7&groups=30&order={order}")),
+                unskipped,
+                "{query}, {order}"
+            );
         }
     }
 }
 
 #[test]
 fn small_columns_have_the_sizes_counted_by_hand() {
-    for (run, bytes) in
-        [("column=city", 2 * 8 + 2), ("column=day&encoding=runs", 5 * 5), ("column=id&encoding=delta", 4 + 11)]
-    {
-        assert_eq!(value_of(&format!("columns?show=column&{run}&t=3"), "encoded"), f64::from(bytes), "{run}");
+    for (run, bytes) in [
+        ("column=city", 2 * 8 + 2),
+        ("column=day&encoding=runs", 5 * 5),
+        ("column=id&encoding=delta", 4 + 11),
+    ] {
+        assert_eq!(
+            value_of(&format!("columns?show=column&{run}&t=3"), "encoded"),
+            f64::from(bytes),
+            "{run}"
+        );
     }
 }
 
@@ -42,13 +54,23 @@ fn the_month_behaves_as_its_lesson_says() {
 #[test]
 fn a_change_harms_the_formats_that_rely_on_what_it_changes() {
     let by_number = "protobuf thrift";
-    for (change, harmed) in
-        [("add", ""), ("remove", ""), ("rename", "json avro"), ("swap", by_number), ("reuse", by_number)]
-    {
+    for (change, harmed) in [
+        ("add", ""),
+        ("remove", ""),
+        ("rename", "json avro"),
+        ("swap", by_number),
+        ("reuse", by_number),
+    ] {
         for format in ["json", "protobuf", "thrift", "avro"] {
             for reader in ["old", "new"] {
-                let link = format!("columns?show=versions&change={change}&format={format}&reader={reader}&t=3");
-                assert_eq!(broken(&link), Vec::from_iter(harmed.contains(format).then_some("faithful")), "{link}");
+                let link = format!(
+                    "columns?show=versions&change={change}&format={format}&reader={reader}&t=3"
+                );
+                assert_eq!(
+                    broken(&link),
+                    Vec::from_iter(harmed.contains(format).then_some("faithful")),
+                    "{link}"
+                );
             }
         }
     }
@@ -56,9 +78,11 @@ fn a_change_harms_the_formats_that_rely_on_what_it_changes() {
 
 #[test]
 fn a_click_on_a_heading_sorts_the_rows() {
-    let (world, view) = (World::new(&Settings::new(), 1, &Data::default()), View::sized(760.0, 460.0));
+    let (world, view) =
+        (World::new(&Settings::new(), 1, &Data::default()), View::sized(760.0, 460.0));
     let scene = world.scene(0, &view, &mut ());
-    let (heading, _) = scene.hits().find(|(_, hit)| hit.subject == Some(subject(COLUMN, 1))).unwrap();
+    let (heading, _) =
+        scene.hits().find(|(_, hit)| hit.subject == Some(subject(COLUMN, 1))).unwrap();
     let (left, top, right, bottom) = heading.bounds();
     let point = ((left + right) / 2.0, (top + bottom) / 2.0);
     assert!(
@@ -71,10 +95,14 @@ fn dates_are_ordered_by_time_and_a_group_of_nulls_is_skipped() {
     let (mut paste, mut data) = (Paste::new(Data::IMPORTS, 0), Data::default());
     paste.push(b"date,shop,items,note\n9/30/2025,a,1,\n10/1/2025,b,2,\n,c,,\nNA,d,4,\n11/2/2025,e,5,\n1/3/2026,f,6,\n");
     data.adopt(paste.finish().result.unwrap().data.unwrap());
-    let mut world = World::new(&Settings { show: Show::File, groups: 3, ..Settings::new() }, 1, &data);
+    let mut world =
+        World::new(&Settings { show: Show::File, groups: 3, ..Settings::new() }, 1, &data);
     assert_eq!(world.store.table.rows(), 6);
     world.act(0, &Action::Find("11/2/2025".into())).unwrap();
-    assert_eq!((world.store.cost(&world.query).groups, world.store.answer(&world.query)), (1, Some(1)));
+    assert_eq!(
+        (world.store.cost(&world.query).groups, world.store.answer(&world.query)),
+        (1, Some(1))
+    );
     assert!(world.act(0, &Action::Ask("note".into(), "1".into())).is_err());
     assert!(world.scene(0, &View::sized(760.0, 460.0), &mut ()).hits().next().is_some());
 }
@@ -88,8 +116,15 @@ fn own_data_reaches_the_run_and_a_record_survives_its_link() {
         data
     });
     for (is_sorted, groups_read) in [(false, 2), (true, 1)] {
-        let world = World::new(&Settings { show: Show::File, groups: 2, is_sorted, ..Settings::new() }, 1, &table);
-        assert_eq!((world.store.cost(&world.query).groups, world.store.answer(&world.query)), (groups_read, Some(2)));
+        let world = World::new(
+            &Settings { show: Show::File, groups: 2, is_sorted, ..Settings::new() },
+            1,
+            &table,
+        );
+        assert_eq!(
+            (world.store.cost(&world.query).groups, world.store.answer(&world.query)),
+            (groups_read, Some(2))
+        );
     }
     let mut opened = Data::default();
     assert_eq!(opened.read_link("record", &record.to_link().0[0].1), Some(Ok(())));

@@ -29,7 +29,9 @@ fn column(recipe: &laws::Value, rows: i64) -> Column {
         match kind {
             _ if is_null => Cell::Null,
             Kind::Text => Cell::Text(format!("{number:é<letters$}")),
-            Kind::Double => Cell::double(number.rem_euclid(4096) as f64 / 2.0 - (start.rem_euclid(2) * 100) as f64),
+            Kind::Double => Cell::double(
+                number.rem_euclid(4096) as f64 / 2.0 - (start.rem_euclid(2) * 100) as f64,
+            ),
             _ => Cell::Number(number),
         }
     };
@@ -37,8 +39,10 @@ fn column(recipe: &laws::Value, rows: i64) -> Column {
 }
 
 fn crc32(bytes: &[u8]) -> u32 {
-    let table =
-        Vec::from_iter((0..256).map(|byte| (0..8).fold(byte, |crc: u32, _| (crc >> 1) ^ ((crc & 1) * 0xedb8_8320))));
+    let table = Vec::from_iter(
+        (0..256)
+            .map(|byte| (0..8).fold(byte, |crc: u32, _| (crc >> 1) ^ ((crc & 1) * 0xedb8_8320))),
+    );
     !bytes.iter().fold(!0, |crc, byte| (crc >> 8) ^ table[usize::from(crc as u8 ^ byte)])
 }
 
@@ -48,17 +52,21 @@ fn recorded_parquet_files_have_the_same_bytes_and_skip_the_same_row_groups() {
     let cases = runs::vectors("parquet");
     for case in &cases {
         let recipes = case.list("columns");
-        let mut table =
-            Table { columns: recipes.iter().map(|it| column(it, case.i64("rows"))).collect(), summed: None };
+        let mut table = Table {
+            columns: recipes.iter().map(|it| column(it, case.i64("rows"))).collect(),
+            summed: None,
+        };
         if let Some(sort) = case["sort"].as_u64() {
             table = table.sorted_by(sort as usize);
         }
-        let encodings = Vec::from_iter(recipes.iter().map(|recipe| match recipe.text("encoding") {
-            "plain" => Encoding::Plain,
-            "delta" => Encoding::Delta,
-            _ => Encoding::Dictionary,
-        }));
-        let (file, bytes) = Writer::new(&table, &encodings).file(0..table.rows(), case.usize("groups"));
+        let encodings =
+            Vec::from_iter(recipes.iter().map(|recipe| match recipe.text("encoding") {
+                "plain" => Encoding::Plain,
+                "delta" => Encoding::Delta,
+                _ => Encoding::Dictionary,
+            }));
+        let (file, bytes) =
+            Writer::new(&table, &encodings).file(0..table.rows(), case.usize("groups"));
         let chunks = Vec::from_iter(file.groups[0].chunks.iter().map(|chunk| chunk.bytes));
         assert_eq!(chunks, case.list_of::<u64>("first_chunks"), "{case}");
         assert_eq!(file.footer_bytes, case.u64("footer") + LENGTH_AND_MARK, "{case}");
@@ -70,16 +78,19 @@ fn recorded_parquet_files_have_the_same_bytes_and_skip_the_same_row_groups() {
                 _ => Cell::Number(filter.text(1).parse().unwrap()),
             };
             let query = Query::Where(filter.usize(0), wanted);
-            let kept = (0..file.groups.len()).filter(|group| table.needs_group(&query, &file.groups[*group]));
+            let kept = (0..file.groups.len())
+                .filter(|group| table.needs_group(&query, &file.groups[*group]));
             assert_eq!(Vec::from_iter(kept), filter.list_of::<usize>(2), "{case}");
         }
     }
-    let what = "files: Parquet of pyarrow 27 without compression, in size, in the checksum of all bytes, and in the row groups that filters skip";
+    let what = "files: Parquet of pyarrow 27 without compression, in size, in the checksum of all \
+                bytes, and in the row groups that filters skip";
     runs::agrees(what, cases.len());
 }
 
 fn hex(fields: &[Field], format: Format) -> String {
-    Vec::from_iter(Message::of(fields, format).bytes.iter().map(|byte| format!("{byte:02x}"))).concat()
+    Vec::from_iter(Message::of(fields, format).bytes.iter().map(|byte| format!("{byte:02x}")))
+        .concat()
 }
 
 #[test]
@@ -88,10 +99,16 @@ fn recorded_records_have_the_same_bytes() {
     for case in &cases {
         let fields = json::parse(case.text("record")).unwrap().fields;
         for format in Format::ALL {
-            assert_eq!(hex(&fields, format), case["bytes"].text(format.name()), "{format:?}: {}", case["record"]);
+            assert_eq!(
+                hex(&fields, format),
+                case["bytes"].text(format.name()),
+                "{format:?}: {}",
+                case["record"]
+            );
         }
     }
-    let what = "messages: protobuf 7.37, thriftpy2 0.7, fastavro 1.14 and Python’s json, byte for byte";
+    let what =
+        "messages: protobuf 7.37, thriftpy2 0.7, fastavro 1.14 and Python’s json, byte for byte";
     runs::agrees(what, cases.len() * Format::ALL.len());
 }
 
@@ -103,9 +120,13 @@ fn value(recorded: &laws::Value) -> Option<Value> {
 fn recorded_readers_with_other_schemas_get_the_same_values() {
     let mut readings = 0;
     for case in runs::vectors("versions") {
-        let field =
-            |it: &laws::Value| Field { number: it.u32(0), name: it.text(1).into(), value: value(&it[2]).unwrap() };
-        let [writer, schema] = ["writer", "reader"].map(|side| Vec::from_iter(case.list(side).iter().map(field)));
+        let field = |it: &laws::Value| Field {
+            number: it.u32(0),
+            name: it.text(1).into(),
+            value: value(&it[2]).unwrap(),
+        };
+        let [writer, schema] =
+            ["writer", "reader"].map(|side| Vec::from_iter(case.list(side).iter().map(field)));
         for format in [Format::Protobuf, Format::Thrift] {
             assert_eq!(hex(&writer, format), case["bytes"].text(format.name()), "{case}");
         }
@@ -120,10 +141,15 @@ fn recorded_readers_with_other_schemas_get_the_same_values() {
         ] {
             let slots = reader.read(&Message::of(&writer, format)).ok();
             let found = slots.map(|slots| Vec::from_iter(slots.into_iter().map(|slot| slot.value)));
-            assert_eq!(found, case[key].as_array().map(|all| all.iter().map(value).collect()), "{key}: {case}");
+            assert_eq!(
+                found,
+                case[key].as_array().map(|all| all.iter().map(value).collect()),
+                "{key}: {case}"
+            );
             readings += 1;
         }
     }
-    let what = "readings: protobuf, thriftpy2, fastavro and Python’s json with another schema than the writer’s, in values and failures";
+    let what = "readings: protobuf, thriftpy2, fastavro and Python’s json with another schema \
+                than the writer’s, in values and failures";
     runs::agrees(what, readings);
 }

@@ -17,7 +17,9 @@ impl Actions for World {
             Action::Lose(number) if !(1..=segments as u32).contains(&number) => {
                 return Err(no_such(self.settings.unit(), number, segments));
             }
-            Action::Lose(number) if self.lost.contains(&number) => self.lost.retain(|lost| *lost != number),
+            Action::Lose(number) if self.lost.contains(&number) => {
+                self.lost.retain(|lost| *lost != number)
+            }
             Action::Lose(number) => self.lost.push(number),
         }
         self.begin(at);
@@ -33,18 +35,30 @@ impl Actions for World {
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        let spared = Vec::from_iter((1..=self.transfer.segments.len() as u32).filter(|it| !self.lost.contains(it)));
+        let spared = Vec::from_iter(
+            (1..=self.transfer.segments.len() as u32).filter(|it| !self.lost.contains(it)),
+        );
         let choices = [
             ("an early", spared.get(2), 'e'),
             ("a middle", spared.get(spared.len() / 2), 'm'),
             ("the last", spared.last(), 'z'),
         ];
         let lose = |(which, number, key): (&str, Option<&u32>, char)| {
-            Some(ActionButton::new(&format!("Lose {which} {}", self.settings.unit()), Action::Lose(*number?), key))
+            Some(ActionButton::new(
+                &format!("Lose {which} {}", self.settings.unit()),
+                Action::Lose(*number?),
+                key,
+            ))
         };
         let again = if self.settings.has_segments() { "Again, without loss" } else { "Send again" };
-        let each = self.single_segments().map(|subject| self.toggle_loss(subject.id).about(subject));
-        choices.into_iter().filter_map(lose).chain([ActionButton::new(again, Action::Again, 'a')]).chain(each).collect()
+        let each =
+            self.single_segments().map(|subject| self.toggle_loss(subject.id).about(subject));
+        choices
+            .into_iter()
+            .filter_map(lose)
+            .chain([ActionButton::new(again, Action::Again, 'a')])
+            .chain(each)
+            .collect()
     }
 }
 

@@ -11,14 +11,26 @@ pub const INDEPENDENT: Claim = Claim::new(
     "No file waits for another file’s lost segment",
     "A file waited for another file’s lost segment",
 );
-pub const NO_OVERFLOW: Claim =
-    Claim::new("no-overflow", "The router’s queue never overflows", "The router’s queue overflowed");
-pub const PLAYED: Claim =
-    Claim::new("played", "Sound that arrives in time is played", "Sound arrived in time, but was not played");
-pub const PRIVATE: Claim =
-    Claim::new("private", "The attacker cannot read the message", "The attacker could read the message");
-pub const UNCHANGED: Claim =
-    Claim::new("unchanged", "The server accepts no changed message", "The server accepted a changed message");
+pub const NO_OVERFLOW: Claim = Claim::new(
+    "no-overflow",
+    "The router’s queue never overflows",
+    "The router’s queue overflowed",
+);
+pub const PLAYED: Claim = Claim::new(
+    "played",
+    "Sound that arrives in time is played",
+    "Sound arrived in time, but was not played",
+);
+pub const PRIVATE: Claim = Claim::new(
+    "private",
+    "The attacker cannot read the message",
+    "The attacker could read the message",
+);
+pub const UNCHANGED: Claim = Claim::new(
+    "unchanged",
+    "The server accepts no changed message",
+    "The server accepted a changed message",
+);
 
 impl Readouts for World {
     const RANKING: &'static [Ranked] = &[
@@ -38,14 +50,27 @@ impl Readouts for World {
         let (now, transfer) = (self.elapsed, &self.transfer);
         let took = self.is_done().then_some(now);
         let sent = || transfer.packets.iter().filter(|packet| packet.leaves <= now);
-        let files = || (0..self.settings.files).map(|file| transfer.file_ends(file)).filter(|ends| *ends <= now);
+        let files = || {
+            (0..self.settings.files)
+                .map(|file| transfer.file_ends(file))
+                .filter(|ends| *ends <= now)
+        };
         match self.settings.show {
             Show::Page => vec![
                 Readout::ms("time", took, "until the page is complete"),
-                Readout::number("trips", took.map(|_| self.round_trips() as f64), 0, "", "").labelled("round trips"),
-                Readout::count("handed", self.count(State::Handed), "segments are delivered to the page"),
+                Readout::number("trips", took.map(|_| self.round_trips() as f64), 0, "", "")
+                    .labelled("round trips"),
+                Readout::count(
+                    "handed",
+                    self.count(State::Handed),
+                    "segments are delivered to the page",
+                ),
                 Readout::count("waiting", self.count(State::Waiting), "segments wait in the phone"),
-                Readout::count("resent", sent().filter(|it| it.is_repeat).count(), "segments were retransmitted"),
+                Readout::count(
+                    "resent",
+                    sent().filter(|it| it.is_repeat).count(),
+                    "segments were retransmitted",
+                ),
                 Readout::count(
                     "dropped",
                     sent().filter(|it| it.fate == Fate::Dropped).count(),
@@ -67,7 +92,11 @@ impl Readouts for World {
                 let is_accepted = self.exchange.accepted.is_some() && self.is_done();
                 vec![
                     Readout::count("read", is_read.into(), "messages were read by the attacker"),
-                    Readout::count("accepted", is_accepted.into(), "messages were accepted by the server"),
+                    Readout::count(
+                        "accepted",
+                        is_accepted.into(),
+                        "messages were accepted by the server",
+                    ),
                 ]
             }
         }

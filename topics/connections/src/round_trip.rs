@@ -1,4 +1,5 @@
-//! How long a sender waits for an ack: RFC 6298's estimate of the round trip, with the changes that Linux makes.
+//! How long a sender waits for an ack: RFC 6298's estimate of the round trip, with the changes that
+//! Linux makes.
 
 use sim::{MS, Micros};
 
@@ -32,7 +33,11 @@ impl Estimate {
     pub fn measure(&mut self, rtt: Micros, outstanding: std::ops::Range<u32>) {
         let (error, usual) = (rtt.abs_diff(self.smoothed), self.spread / 4);
         let is_sudden_fall = rtt < self.smoothed && error > usual;
-        self.spread = if is_sudden_fall { self.spread + (error - usual) / 8 } else { self.spread + error - usual };
+        self.spread = if is_sudden_fall {
+            self.spread + (error - usual) / 8
+        } else {
+            self.spread + error - usual
+        };
         self.smoothed = (7 * self.smoothed + rtt) / 8;
         self.widest_in_round = self.widest_in_round.max(self.spread);
         self.margin = self.margin.max(self.widest_in_round);

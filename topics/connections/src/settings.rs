@@ -49,7 +49,8 @@ explainer::settings! {
         /// The size of all files of the page together.
         #[setting("size", "Page size", Kind::log(1, MOST_KILOBYTES).with_unit("kB"))]
         kilobytes: u32 = 100,
-        /// Whether a connection stays open for the next request. A page then follows an earlier one of the same size.
+        /// Whether a connection stays open for the next request. A page then follows an earlier one
+        /// of the same size.
         #[setting("connection", "Connection")]
         connection: Connection = Connection::New,
         /// What the picture shows.
@@ -143,7 +144,11 @@ impl Settings {
     }
 
     pub fn segments_per_file(&self) -> u32 {
-        if self.is_call() { CALL_PIECES } else { (self.kilobytes * 1_000).div_ceil(SEGMENT_BYTES * self.files) }
+        if self.is_call() {
+            CALL_PIECES
+        } else {
+            (self.kilobytes * 1_000).div_ceil(SEGMENT_BYTES * self.files)
+        }
     }
 
     /// What travels in one packet.
@@ -153,7 +158,11 @@ impl Settings {
 
     pub fn handshakes(&self) -> &'static [Handshake] {
         match self.tls {
-            _ if self.is_call() || self.show == Show::Page && self.connection == Connection::Kept => &[],
+            _ if self.is_call()
+                || self.show == Show::Page && self.connection == Connection::Kept =>
+            {
+                &[]
+            }
             _ if self.is_quic() => &[Handshake::Both],
             Tls::None => &[Handshake::Connect],
             Tls::V12 => &[Handshake::Connect, Handshake::Keys, Handshake::Keys],

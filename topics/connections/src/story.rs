@@ -35,7 +35,12 @@ pub fn of(world: &World) -> Vec<Beat> {
         }
         Show::Call => story.call(world),
         Show::Pool => {
-            story.tell(0, &format!("{REQUESTS} requests begin"), "Each needs a free connection.", None);
+            story.tell(
+                0,
+                &format!("{REQUESTS} requests begin"),
+                "Each needs a free connection.",
+                None,
+            );
             story.tell(world.length(), "All requests are answered", &took, None);
         }
         Show::Stranger => story.stranger(world),
@@ -53,14 +58,23 @@ impl Story {
     fn page(&mut self, world: &World) {
         for (trip, handshake) in (0..).zip(world.settings.handshakes()) {
             let (head, text) = match handshake {
-                Handshake::Connect => ("The phone connects", "It sends SYN, and waits for the server’s SYN-ACK."),
+                Handshake::Connect => {
+                    ("The phone connects", "It sends SYN, and waits for the server’s SYN-ACK.")
+                }
                 Handshake::Keys => ("Both ends agree on keys", "This is the handshake of TLS."),
-                Handshake::Both => ("The phone connects by QUIC", "The same handshake agrees on keys."),
+                Handshake::Both => {
+                    ("The phone connects by QUIC", "The same handshake agrees on keys.")
+                }
             };
             self.tell(trip * world.settings.rtt.micros(), head, text, None);
         }
         for at in &world.transfer.requests {
-            self.tell(*at, "The phone asks", "The server will send as much as its window allows.", None);
+            self.tell(
+                *at,
+                "The phone asks",
+                "The server will send as much as its window allows.",
+                None,
+            );
         }
         self.losses(world);
         let mut file_whole_at = vec![0; world.settings.files as usize];
@@ -69,20 +83,30 @@ impl Story {
             *whole_at = segment.arrives.max(*whole_at);
             if segment.in_order > *whole_at {
                 let head = format!("Segment {number} waits for another file");
-                return self.tell(*whole_at, &head, "TCP keeps one order for all files.", Some(INDEPENDENT));
+                return self.tell(
+                    *whole_at,
+                    &head,
+                    "TCP keeps one order for all files.",
+                    Some(INDEPENDENT),
+                );
             }
         }
     }
 
     fn losses(&mut self, world: &World) {
         let packets = &world.transfer.packets;
-        for packet in packets.iter().filter(|it| it.fate == Fate::Lost || it.is_repeat).take(MOST_TOLD) {
+        for packet in
+            packets.iter().filter(|it| it.fate == Fate::Lost || it.is_repeat).take(MOST_TOLD)
+        {
             let (what, why) = match (packet.is_repeat, packet.silence_since) {
                 (false, _) => ("is lost", "The network tells nobody."),
-                (true, None) => ("is retransmitted", "Later ones were acknowledged, but this one was not."),
+                (true, None) => {
+                    ("is retransmitted", "Later ones were acknowledged, but this one was not.")
+                }
                 (true, Some(_)) => ("is retransmitted", "No ack came, and a timer ran out."),
             };
-            let head = format!("{} {} {what}", capitalised(world.settings.unit()), packet.segment + 1);
+            let head =
+                format!("{} {} {what}", capitalised(world.settings.unit()), packet.segment + 1);
             self.tell(packet.leaves, &head, why, None);
         }
         if let Some(packet) = packets.iter().find(|it| it.fate == Fate::Dropped) {
@@ -97,7 +121,12 @@ impl Story {
         for (number, piece) in (1..).zip(&world.transfer.segments) {
             if (piece.arrives..piece.handed).contains(&world.due(piece)) {
                 let head = format!("Packet {number} misses its turn");
-                self.tell(world.due(piece), &head, "It has arrived, but waits behind a gap.", Some(PLAYED));
+                self.tell(
+                    world.due(piece),
+                    &head,
+                    "It has arrived, but waits behind a gap.",
+                    Some(PLAYED),
+                );
             }
         }
         self.tell(world.length(), "The sound ends", "Every packet has had its turn.", None);
@@ -105,13 +134,33 @@ impl Story {
 
     fn stranger(&mut self, world: &World) {
         let exchange = &world.exchange;
-        self.tell(0, "The phone has a message", "Its way to the server leads past an attacker.", None);
+        self.tell(
+            0,
+            "The phone has a message",
+            "Its way to the server leads past an attacker.",
+            None,
+        );
         if !exchange.is_sent() {
-            return self.tell(KEYS_AGREED, "The phone hangs up", "No trusted authority signed this certificate.", None);
+            return self.tell(
+                KEYS_AGREED,
+                "The phone hangs up",
+                "No trusted authority signed this certificate.",
+                None,
+            );
         }
         match exchange.is_read {
-            true => self.tell(AT_STRANGER, "The attacker reads the message", "Neither end notices.", Some(PRIVATE)),
-            false => self.tell(AT_STRANGER, "The attacker sees only noise", "Reading it takes the key.", None),
+            true => self.tell(
+                AT_STRANGER,
+                "The attacker reads the message",
+                "Neither end notices.",
+                Some(PRIVATE),
+            ),
+            false => self.tell(
+                AT_STRANGER,
+                "The attacker sees only noise",
+                "Reading it takes the key.",
+                None,
+            ),
         }
         if exchange.is_forged() {
             self.tell(

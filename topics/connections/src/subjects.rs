@@ -18,17 +18,21 @@ pub const MOST_CELLS: usize = 150;
 impl World {
     /// The segments that can be pointed at.
     pub fn single_segments(&self) -> impl Iterator<Item = Subject> {
-        let count = Some(self.transfer.segments.len()).filter(|count| (2..=MOST_CELLS).contains(count));
+        let count =
+            Some(self.transfer.segments.len()).filter(|count| (2..=MOST_CELLS).contains(count));
         (1..=count.unwrap_or(0) as u32).map(|id| Subject { kind: "segment", id })
     }
 }
 
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &["phone", "server", "stranger", "requests", "handshake", "segment"];
+    const KINDS: &'static [&'static str] =
+        &["phone", "server", "stranger", "requests", "handshake", "segment"];
 
     fn followable(&self) -> Vec<Subject> {
         match self.settings.show {
-            Show::Page | Show::Call => [PHONE, SERVER].into_iter().chain(self.single_segments()).collect(),
+            Show::Page | Show::Call => {
+                [PHONE, SERVER].into_iter().chain(self.single_segments()).collect()
+            }
             Show::Pool => vec![REQUESTS],
             Show::Stranger => vec![PHONE, STRANGER, SERVER],
         }
@@ -54,7 +58,9 @@ impl Subjects for World {
                 State::Handed => "delivered",
                 State::Missed => "not played",
             },
-            "handshake" if self.settings.show == Show::Page && index < self.settings.handshakes().len() => {
+            "handshake"
+                if self.settings.show == Show::Page && index < self.settings.handshakes().len() =>
+            {
                 progress(self.elapsed >= Micros::from(subject.id) * self.settings.rtt.micros())
             }
             _ if self.followable().contains(&subject) => progress(self.is_done()),
@@ -71,12 +77,17 @@ impl Subjects for World {
     fn describe(&self, _at: Micros) -> String {
         let picture = match self.settings.show {
             Show::Page | Show::Call => format!(
-                "Messages cross between a server and a phone, and time runs to the right. Delivered: {}. Waiting: {}.",
+                "Messages cross between a server and a phone, and time runs to the right. \
+                 Delivered: {}. Waiting: {}.",
                 self.count(State::Handed),
                 self.count(State::Waiting)
             ),
-            Show::Pool => "Each row is a connection, with its handshakes and requests over time.".into(),
-            Show::Stranger => "A message is shown byte by byte at the phone, an attacker and the server.".into(),
+            Show::Pool => {
+                "Each row is a connection, with its handshakes and requests over time.".into()
+            }
+            Show::Stranger => {
+                "A message is shown byte by byte at the phone, an attacker and the server.".into()
+            }
         };
         let latest = self.events().last().map(|event| format!(" {}. {}", event.head, event.text));
         picture + &latest.unwrap_or_default()

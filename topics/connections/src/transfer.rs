@@ -1,4 +1,5 @@
-//! A sender and a receiver in simulated time, with a link between them. A transfer is computed whole, and then played.
+//! A sender and a receiver in simulated time, with a link between them. A transfer is computed
+//! whole, and then played.
 
 use crate::model::PACKET_BITS;
 use crate::model::receiver::Receiver;
@@ -74,10 +75,15 @@ impl Transfer {
     pub fn new(settings: &Settings, lost: &[u32]) -> Transfer {
         let mut estimate = Estimate::after_handshake(settings.rtt.micros());
         if settings.is_call() {
-            let call =
-                Settings { show: Show::Call, rtt: settings.rtt, transport: settings.transport, ..Settings::new() };
+            let call = Settings {
+                show: Show::Call,
+                rtt: settings.rtt,
+                transport: settings.transport,
+                ..Settings::new()
+            };
             // The call has been going on, so its window is large enough.
-            return Network::run(&call, lost, Sender::new(call.segments_per_file()), estimate).transfer;
+            return Network::run(&call, lost, Sender::new(call.segments_per_file()), estimate)
+                .transfer;
         }
         let mut sender = Sender::new(settings.initial);
         if settings.connection == Connection::Kept {
@@ -139,7 +145,8 @@ struct Network<'a> {
     receiver: Receiver,
     agenda: Queue<Happening>,
     transfer: Transfer,
-    /// For each file, how many segments the server's application has written, and how many of them were sent.
+    /// For each file, how many segments the server's application has written, and how many of them
+    /// were sent.
     written: Vec<u32>,
     sent: Vec<u32>,
     /// When the phone's application reads each segment, in that order.
@@ -157,7 +164,12 @@ struct Network<'a> {
 }
 
 impl<'a> Network<'a> {
-    fn run(settings: &'a Settings, lost: &'a [u32], sender: Sender, estimate: Estimate) -> Network<'a> {
+    fn run(
+        settings: &'a Settings,
+        lost: &'a [u32],
+        sender: Sender,
+        estimate: Estimate,
+    ) -> Network<'a> {
         let rtt = settings.rtt.micros();
         let mut network = Network {
             settings,
@@ -182,7 +194,10 @@ impl<'a> Network<'a> {
         };
         if settings.is_call() {
             for piece in 0..Micros::from(settings.segments_per_file()) {
-                network.agenda.schedule(piece * PIECE, Happening::Written { file: 0, segments: 1, flight: 1 });
+                network.agenda.schedule(
+                    piece * PIECE,
+                    Happening::Written { file: 0, segments: 1, flight: 1 },
+                );
             }
         } else {
             let at_once = if settings.http == Http::One { 1 } else { settings.files };
@@ -211,14 +226,17 @@ impl<'a> Network<'a> {
         for file in files {
             let work = if file == 0 { self.settings.work.micros() } else { 0 };
             let segments = self.settings.segments_per_file();
-            self.agenda.schedule(at + self.one_way + work, Happening::Written { file, segments, flight });
+            self.agenda
+                .schedule(at + self.one_way + work, Happening::Written { file, segments, flight });
         }
     }
 
     fn handle(&mut self, at: Micros, happening: Happening) {
         let mut silence_since = None;
         match happening {
-            Happening::Arrives { segment, flight, sent } => return self.arrive(at, segment, flight, sent),
+            Happening::Arrives { segment, flight, sent } => {
+                return self.arrive(at, segment, flight, sent);
+            }
             Happening::Written { file, segments, flight } => {
                 self.written[file as usize] += segments;
                 self.flight = self.flight.max(flight);
@@ -228,7 +246,9 @@ impl<'a> Network<'a> {
             Happening::Room { until } => self.room_until = self.room_until.max(until),
             Happening::Ack { segment, flight, sent, room_until } => {
                 // An overtaken segment may take a quarter of a round trip longer than this one did.
-                let grace = |overtaken: u32| (self.sent_at[overtaken as usize] + self.one_way / 2).saturating_sub(sent);
+                let grace = |overtaken: u32| {
+                    (self.sent_at[overtaken as usize] + self.one_way / 2).saturating_sub(sent)
+                };
                 self.sender.acknowledge(segment, |overtaken| grace(overtaken) == 0);
                 if let Some(latest) = self.sender.overtaken().last() {
                     let deadline = at + grace(*latest);
@@ -241,7 +261,9 @@ impl<'a> Network<'a> {
                 self.estimate.measure(at - sent, self.sender.first_unacked..self.sender.next);
             }
             Happening::Overdue { acks } if acks == self.acks => self.sender.give_up_on_overtaken(),
-            Happening::Silence { since } if since == self.last_activity && self.acks_to_come == 0 => {
+            Happening::Silence { since }
+                if since == self.last_activity && self.acks_to_come == 0 =>
+            {
                 silence_since = Some(since);
                 self.flight = self.transfer.flights() + 1;
                 if !self.may_probe() {
@@ -259,7 +281,11 @@ impl<'a> Network<'a> {
         let receive = self.room_until - self.sender.first_unacked;
         let (congestion, in_flight) = (self.sender.window, self.sender.in_flight());
         self.transfer.windows.push(Windows { at, congestion, receive, in_flight });
-        if self.acks_to_come == 0 && in_flight > 0 && self.last_activity == at && !self.settings.is_udp() {
+        if self.acks_to_come == 0
+            && in_flight > 0
+            && self.last_activity == at
+            && !self.settings.is_udp()
+        {
             let wait = match self.may_probe() {
                 true => self.estimate.probe_timeout(self.sender.outstanding()),
                 false => self.estimate.timeout(),
@@ -280,7 +306,11 @@ impl<'a> Network<'a> {
             Fate::Dropped
         } else {
             self.link_free = self.link_free.max(at) + on_link;
-            if !is_repeat && self.lost.contains(&(segment + 1)) { Fate::Lost } else { Fate::Arrives }
+            if !is_repeat && self.lost.contains(&(segment + 1)) {
+                Fate::Lost
+            } else {
+                Fate::Arrives
+            }
         };
         let (leaves, flight, acks_before) = (self.link_free, self.flight, self.acks);
         if !is_repeat {
@@ -288,22 +318,40 @@ impl<'a> Network<'a> {
         }
         if fate == Fate::Arrives {
             self.acks_to_come += 1;
-            self.agenda.schedule(leaves + self.one_way, Happening::Arrives { segment, flight, sent: at });
+            self.agenda
+                .schedule(leaves + self.one_way, Happening::Arrives { segment, flight, sent: at });
         }
         (self.sent_at[segment as usize], self.last_activity) = (at, at);
-        self.transfer.packets.push(Packet { segment, leaves, fate, is_repeat, silence_since, flight, acks_before });
+        self.transfer.packets.push(Packet {
+            segment,
+            leaves,
+            fate,
+            is_repeat,
+            silence_since,
+            flight,
+            acks_before,
+        });
     }
 
     /// Fills a new segment from the next file, in turn, that has data.
     fn fill(&mut self, segment: u32, expected: Micros) {
-        let (files, after) = (self.settings.files, self.transfer.segments.last().map_or(0, |it| it.file + 1));
+        let (files, after) =
+            (self.settings.files, self.transfer.segments.last().map_or(0, |it| it.file + 1));
         let has_data = |file: &u32| self.sent[*file as usize] < self.written[*file as usize];
         let file = (after..after + files).map(|file| file % files).find(has_data).unwrap_or(0);
         let (place_in_file, flight) = (self.sent[file as usize], self.flight);
         self.sent[file as usize] += 1;
         self.receiver.assign(self.stream(segment, file), segment);
         let (arrives, in_order, handed) = (NEVER, NEVER, NEVER);
-        self.transfer.segments.push(Segment { file, place_in_file, flight, expected, arrives, in_order, handed });
+        self.transfer.segments.push(Segment {
+            file,
+            place_in_file,
+            flight,
+            expected,
+            arrives,
+            in_order,
+            handed,
+        });
     }
 
     fn arrive(&mut self, at: Micros, segment: u32, flight: u32, sent: Micros) {
@@ -325,8 +373,10 @@ impl<'a> Network<'a> {
             }
         }
         if !settings.is_udp() {
-            let room_until = self.reads.partition_point(|read| *read <= at) as u32 + settings.buffer;
-            self.agenda.schedule(at + self.one_way, Happening::Ack { segment, flight, sent, room_until });
+            let room_until =
+                self.reads.partition_point(|read| *read <= at) as u32 + settings.buffer;
+            self.agenda
+                .schedule(at + self.one_way, Happening::Ack { segment, flight, sent, room_until });
         }
     }
 }

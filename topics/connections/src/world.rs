@@ -52,7 +52,8 @@ impl Simulation for World {
 
     fn new(settings: &Settings, seed: u64, _data: &Timings) -> World {
         let mut random = sim::random::stream(seed, "key");
-        let cipher = Cipher { key: std::array::from_fn(|_| random.next_u32() as u8), nonce: [0; 12] };
+        let cipher =
+            Cipher { key: std::array::from_fn(|_| random.next_u32() as u8), nonce: [0; 12] };
         let mut world = World {
             settings: settings.clone(),
             lost: Vec::from_iter((settings.lose > 0).then_some(settings.lose)),
@@ -72,7 +73,9 @@ impl Simulation for World {
 
     fn advance(&mut self, to: Micros) {
         self.elapsed = to.saturating_sub(self.began).min(self.length());
-        while let Some(beat) = self.story.get(self.told).filter(|beat| beat.event.at <= self.elapsed) {
+        while let Some(beat) =
+            self.story.get(self.told).filter(|beat| beat.event.at <= self.elapsed)
+        {
             let at = self.began + beat.event.at;
             if let Some(claim) = beat.breaks {
                 self.violations.add(claim, at, format!("{}. {}", beat.event.head, beat.event.text));
@@ -103,7 +106,9 @@ impl World {
     pub fn length(&self) -> Micros {
         match self.settings.show {
             Show::Page => self.transfer.ends,
-            Show::Call => self.transfer.segments.last().map_or(0, |it| self.due(it)).max(self.transfer.ends),
+            Show::Call => {
+                self.transfer.segments.last().map_or(0, |it| self.due(it)).max(self.transfer.ends)
+            }
             Show::Pool => self.turns.iter().map(|turn| turn.ends).max().unwrap_or(0),
             Show::Stranger if self.exchange.is_sent() => AT_SERVER,
             Show::Stranger => KEYS_AGREED,
@@ -122,7 +127,10 @@ impl World {
 
     pub fn state_of(&self, segment: &Segment) -> State {
         match self.elapsed {
-            now if self.settings.is_call() && now >= self.due(segment) && segment.handed > self.due(segment) => {
+            now if self.settings.is_call()
+                && now >= self.due(segment)
+                && segment.handed > self.due(segment) =>
+            {
                 State::Missed
             }
             now if now >= segment.handed => State::Handed,
@@ -141,6 +149,9 @@ impl World {
     }
 
     pub fn opened(&self) -> usize {
-        self.turns.iter().filter(|turn| turn.opens_connection && turn.begins <= self.elapsed).count()
+        self.turns
+            .iter()
+            .filter(|turn| turn.opens_connection && turn.begins <= self.elapsed)
+            .count()
     }
 }

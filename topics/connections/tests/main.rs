@@ -10,7 +10,8 @@ use laws::facts::RunFacts;
 
 laws::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     let is_encrypted = !facts.is("tls", &["none"]);
     match check {
@@ -36,5 +37,9 @@ fn settings(values: &[(&str, i64)]) -> connections::settings::Settings {
 
 #[test]
 fn the_note_announces_a_chosen_loss() {
-    assert!(runs::texts("connections?lose=40&do=500ms:lose(3)&t=640ms").join(" ").contains("will lose segment 3."));
+    assert!(
+        runs::texts("connections?lose=40&do=500ms:lose(3)&t=640ms")
+            .join(" ")
+            .contains("will lose segment 3.")
+    );
 }

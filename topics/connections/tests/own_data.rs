@@ -26,16 +26,27 @@ fn no_secret_of_a_har_file_reaches_a_link_or_a_message() {
 
 #[test]
 fn phases_become_settings() {
-    for (text, expected) in [(HAR, ["80", "51", "64"]), (Timings::IMPORTS[0].example, ["82", "40", "84"])] {
+    for (text, expected) in
+        [(HAR, ["80", "51", "64"]), (Timings::IMPORTS[0].example, ["82", "40", "84"])]
+    {
         let set = import(text).result.unwrap().set;
-        assert_eq!(["rtt", "work", "size"].map(|key| &set.iter().find(|it| it.0 == key).unwrap().1), expected);
+        assert_eq!(
+            ["rtt", "work", "size"].map(|key| &set.iter().find(|it| it.0 == key).unwrap().1),
+            expected
+        );
     }
 }
 
 #[test]
 fn similar_names_in_a_body_or_in_curls_json_are_no_times() {
     assert!(import(include_str!("pastes/timings/body-before.txt")).words().contains("1,871 ms"));
-    assert!(import(include_str!("pastes/timings/json.txt")).result.unwrap().set.contains(&("size", "30".into())));
+    assert!(
+        import(include_str!("pastes/timings/json.txt"))
+            .result
+            .unwrap()
+            .set
+            .contains(&("size", "30".into()))
+    );
     assert!(import("{\n \"total\": 17\n}\nConnect: 0.1\nTTFB: 0.2\nTotal: 0.3").result.is_err());
 }
 
@@ -43,13 +54,20 @@ fn similar_names_in_a_body_or_in_curls_json_are_no_times() {
 fn a_har_file_is_likely_but_a_log_with_its_words_is_not() {
     let fit = Timings::IMPORTS[0].fit;
     let har = include_str!("pastes/timings/har-playwright-tls.txt");
-    assert_eq!([har, &har[..500]].map(fit), [Fit::Likely; 2], "other explainers read HAR files too");
+    assert_eq!(
+        [har, &har[..500]].map(fit),
+        [Fit::Likely; 2],
+        "other explainers read HAR files too"
+    );
     assert_eq!(fit(r#"{"log": "saved", "creator": 7}"#), Fit::No);
 }
 
 #[test]
 fn a_slow_answer_to_a_post_is_not_blamed_on_the_transfer() {
-    for text in [include_str!("pastes/timings/curl-post-http2.txt"), include_str!("pastes/timings/curl-upload.txt")] {
+    for text in [
+        include_str!("pastes/timings/curl-post-http2.txt"),
+        include_str!("pastes/timings/curl-upload.txt"),
+    ] {
         assert!(import(text).words().contains("is the request with its answer"));
     }
 }

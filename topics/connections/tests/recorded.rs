@@ -11,14 +11,15 @@ use sim::{MS, Micros};
 /// A pause that ends this close to a timeout may or may not halve the window in a real kernel.
 const PAUSE_SLACK_MS: i64 = 10;
 
-/// The first moment at which an ack and the loss timer are so close that either may come first in a real kernel.
+/// The first moment at which an ack and the loss timer are so close that either may come first in a
+/// real kernel.
 fn first_race(transfer: &Transfer, rtt: Micros) -> Option<Micros> {
     const TIMER_SLACK: Micros = 5 * MS;
-    let acks = || transfer.packets.iter().filter(|it| it.fate == Fate::Arrives).map(|it| it.leaves + rtt);
-    transfer
-        .loss_deadlines
-        .iter()
-        .find_map(|due| acks().find(|ack| ack.abs_diff(*due) < TIMER_SLACK).map(|ack| ack.min(*due)))
+    let acks =
+        || transfer.packets.iter().filter(|it| it.fate == Fate::Arrives).map(|it| it.leaves + rtt);
+    transfer.loss_deadlines.iter().find_map(|due| {
+        acks().find(|ack| ack.abs_diff(*due) < TIMER_SLACK).map(|ack| ack.min(*due))
+    })
 }
 
 #[test]
@@ -47,11 +48,16 @@ fn segments_leave_as_recorded_from_linux() {
         }
         let settings = after_pause(pause);
         let transfer = Transfer::new(&settings, &case.list_of::<u32>("lost"));
-        let ours = Vec::from_iter(transfer.packets.iter().map(|it| (it.segment + 1, it.acks_before)));
-        let real = Vec::from_iter(case.list_of::<u32>("sent").into_iter().zip(case.list_of::<u32>("acks_before")));
+        let ours =
+            Vec::from_iter(transfer.packets.iter().map(|it| (it.segment + 1, it.acks_before)));
+        let real = Vec::from_iter(
+            case.list_of::<u32>("sent").into_iter().zip(case.list_of::<u32>("acks_before")),
+        );
         let (took, real_took) = (transfer.ends / MS, case.u64("took_ms"));
         let agrees = match first_race(&transfer, settings.rtt.micros()) {
-            Some(race) => real.starts_with(&ours[..transfer.packets.partition_point(|it| it.leaves < race)]),
+            Some(race) => {
+                real.starts_with(&ours[..transfer.packets.partition_point(|it| it.leaves < race)])
+            }
             None => {
                 whole += 1;
                 ours == real && took.abs_diff(real_took) <= 50 + took / 20
@@ -61,12 +67,18 @@ fn segments_leave_as_recorded_from_linux() {
             let plan = ["segments", "initial", "lost", "buffer", "idle_ms", "rtt_ms"]
                 .map(|key| format!("{key}={}", case[key]));
             let difference = ours.iter().zip(&real).find(|(ours, real)| ours != real);
-            wrong.push(format!("{}: {difference:?}, {took} against {real_took} ms", plan.join(" ")));
+            wrong
+                .push(format!("{}: {difference:?}, {took} against {real_took} ms", plan.join(" ")));
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    assert!(whole * 100 >= truth.list("cases").len() * 95, "only {whole} transfers were compared to their end");
-    let what = "transfers: Linux with Reno and an ack for each segment: which segment leaves after which ack, with losses, pauses and small receive windows; not counted are those in which a timer coincides with an ack or the end of a pause";
+    assert!(
+        whole * 100 >= truth.list("cases").len() * 95,
+        "only {whole} transfers were compared to their end"
+    );
+    let what = "transfers: Linux with Reno and an ack for each segment: which segment leaves \
+                after which ack, with losses, pauses and small receive windows; not counted are \
+                those in which a timer coincides with an ack or the end of a pause";
     runs::agrees(what, whole);
 }
 
@@ -74,9 +86,13 @@ fn segments_leave_as_recorded_from_linux() {
 fn tls_protects_as_recorded_from_openssl() {
     let truth = runs::truth("openssl");
     for case in truth.list("cases") {
-        let (tls, stranger, verify) =
-            (case.text("tls"), case.text("stranger"), if case.bool("verify") { "on" } else { "off" });
-        let link = format!("connections?show=stranger&tls={tls}&stranger={stranger}&verify={verify}&t=1");
+        let (tls, stranger, verify) = (
+            case.text("tls"),
+            case.text("stranger"),
+            if case.bool("verify") { "on" } else { "off" },
+        );
+        let link =
+            format!("connections?show=stranger&tls={tls}&stranger={stranger}&verify={verify}&t=1");
         assert_eq!(runs::value_of(&link, "read") == 1.0, case.bool("is_read"), "{case}");
         assert_eq!(runs::value_of(&link, "accepted") == 1.0, case.bool("is_accepted"), "{case}");
         if case.bool("is_sent") {
@@ -84,8 +100,8 @@ fn tls_protects_as_recorded_from_openssl() {
             assert_eq!(trips(tls) - trips("none"), case.f64("trips"));
         }
     }
-    let what =
-        "sessions: OpenSSL’s round trips for TLS 1.2 and 1.3, and its verdict on a changed byte or a false certificate";
+    let what = "sessions: OpenSSL’s round trips for TLS 1.2 and 1.3, and its verdict on a changed \
+                byte or a false certificate";
     runs::agrees(what, truth.list("cases").len());
 }
 
@@ -101,9 +117,13 @@ fn streams_deliver_as_recorded_from_aioquic() {
             }
         }
         assert_eq!(delivered, case.list_of::<usize>("delivered"), "{case}");
-        assert_eq!(runs::value_of("connections?http=3&size=1&t=1", "trips"), case.f64("trips") + 1.0);
+        assert_eq!(
+            runs::value_of("connections?http=3&size=1&t=1", "trips"),
+            case.f64("trips") + 1.0
+        );
     }
-    let what = "connections: aioquic’s round trips to connect, and what its streams deliver while packets are missing";
+    let what = "connections: aioquic’s round trips to connect, and what its streams deliver while \
+                packets are missing";
     runs::agrees(what, truth.list("cases").len());
 }
 
@@ -113,11 +133,21 @@ fn messages_are_sealed_as_recorded() {
     for case in truth.list("cases") {
         let bytes = |name: &str| {
             let hex = case.text(name);
-            Vec::from_iter((0..hex.len()).step_by(2).map(|at| u8::from_str_radix(&hex[at..at + 2], 16).unwrap()))
+            Vec::from_iter(
+                (0..hex.len())
+                    .step_by(2)
+                    .map(|at| u8::from_str_radix(&hex[at..at + 2], 16).unwrap()),
+            )
         };
-        let cipher = Cipher { key: bytes("key").try_into().unwrap(), nonce: bytes("nonce").try_into().unwrap() };
+        let cipher = Cipher {
+            key: bytes("key").try_into().unwrap(),
+            nonce: bytes("nonce").try_into().unwrap(),
+        };
         assert_eq!(cipher.seal(&bytes("message")), bytes("record"));
         assert_eq!(cipher.open(&bytes("record")), Some(bytes("message")));
     }
-    runs::agrees("messages: ChaCha20-Poly1305 of Python’s cryptography, byte for byte", truth.list("cases").len());
+    runs::agrees(
+        "messages: ChaCha20-Poly1305 of Python’s cryptography, byte for byte",
+        truth.list("cases").len(),
+    );
 }

@@ -26,12 +26,20 @@ fn every_segment_arrives_once_and_within_the_limits_of_link_and_buffer() {
         let count = settings.segments_per_file() * settings.files;
         let lost = Vec::from_iter((0..random.below(12)).map(|_| 1 + random.below(count)));
         let transfer = Transfer::new(&settings, &lost);
-        let arrivals = transfer.packets.iter().filter(|packet| packet.fate == Fate::Arrives).count();
-        assert_eq!([arrivals, transfer.segments.len()], [count as usize; 2], "{settings:?} {lost:?}");
+        let arrivals =
+            transfer.packets.iter().filter(|packet| packet.fate == Fate::Arrives).count();
+        assert_eq!(
+            [arrivals, transfer.segments.len()],
+            [count as usize; 2],
+            "{settings:?} {lost:?}"
+        );
         assert!(transfer.ends >= u64::from(count) * (PACKET_BITS / u64::from(settings.megabits)));
         for segment in &transfer.segments {
             assert!((segment.arrives..=transfer.ends).contains(&segment.handed));
-            let held = transfer.segments.iter().filter(|it| (it.arrives..it.handed).contains(&segment.arrives));
+            let held = transfer
+                .segments
+                .iter()
+                .filter(|it| (it.arrives..it.handed).contains(&segment.arrives));
             assert!(held.count() <= settings.buffer as usize, "{settings:?} {lost:?}");
         }
     }

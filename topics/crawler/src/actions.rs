@@ -23,7 +23,9 @@ impl Actions for World {
                 self.mechanism = Mechanism::new(&self.settings, self.seed, &self.pasted, at);
                 "The crawler starts anew".into()
             }
-            (_, Action::Slow(host) | Action::Limit(host)) if !self.settings.hosts().contains(host) => {
+            (_, Action::Slow(host) | Action::Limit(host))
+                if !self.settings.hosts().contains(host) =>
+            {
                 return Err("this web has no calendar; set trap=on".into());
             }
             (Mechanism::Crawl(crawl), Action::Submit(number)) => {
@@ -54,8 +56,11 @@ impl Actions for World {
                 format!("You try {}", shortened(typed, 40))
             }
             (Mechanism::Workers(workers), Action::Join | Action::Leave) => {
-                let (count, verb) =
-                    if *action == Action::Join { (workers.count + 1, "joins") } else { (workers.count - 1, "leaves") };
+                let (count, verb) = if *action == Action::Join {
+                    (workers.count + 1, "joins")
+                } else {
+                    (workers.count - 1, "leaves")
+                };
                 if !(1..=MOST_WORKERS).contains(&count) {
                     return Err(format!("there must be from 1 to {MOST_WORKERS} workers"));
                 }
@@ -65,7 +70,9 @@ impl Actions for World {
             (_, Action::Try(_)) => {
                 return Err("this picture takes no URL; set show=robots or show=addresses".into());
             }
-            (_, Action::Join | Action::Leave) => return Err("this picture has no workers; set show=workers".into()),
+            (_, Action::Join | Action::Leave) => {
+                return Err("this picture has no workers; set show=workers".into());
+            }
             _ => return Err("this picture has no frontier; set show=web".into()),
         };
         self.begin(at, head);
@@ -82,13 +89,17 @@ impl Actions for World {
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         let again = |label| ActionButton::new(label, Action::Again, 'a');
         match &self.mechanism {
-            Mechanism::Crawl(_) => [crawl_offers(&self.settings), vec![again("Crawl anew")]].concat(),
+            Mechanism::Crawl(_) => {
+                [crawl_offers(&self.settings), vec![again("Crawl anew")]].concat()
+            }
             Mechanism::Robots(_) | Mechanism::Addresses(_) => vec![again("Start anew")],
             Mechanism::Copies(_) => vec![again("Another page")],
             Mechanism::Revisits(_) => vec![again("Another month")],
             Mechanism::Workers(workers) => {
-                let join = (workers.count < MOST_WORKERS).then(|| ActionButton::new("Add a worker", Action::Join, 'w'));
-                let leave = (workers.count > 1).then(|| ActionButton::new("Remove a worker", Action::Leave, 'x'));
+                let join = (workers.count < MOST_WORKERS)
+                    .then(|| ActionButton::new("Add a worker", Action::Join, 'w'));
+                let leave = (workers.count > 1)
+                    .then(|| ActionButton::new("Remove a worker", Action::Leave, 'x'));
                 [join, leave, Some(again("Another ring"))].into_iter().flatten().collect()
             }
         }
@@ -101,7 +112,12 @@ impl Actions for World {
 
 pub fn submit(page: Page) -> ActionButton<Action> {
     let label = format!("Submit {}", Link::to(page).address().trim_start_matches("https://"));
-    ActionButton { label, act: Action::Submit(page + 1), subject: Some(host_subject(Host::of(page))), key: None }
+    ActionButton {
+        label,
+        act: Action::Submit(page + 1),
+        subject: Some(host_subject(Host::of(page))),
+        key: None,
+    }
 }
 
 pub fn slow(host: Host, key: char) -> ActionButton<Action> {
@@ -117,9 +133,17 @@ fn crawl_offers(settings: &Settings) -> Vec<ActionButton<Action>> {
     for &host in settings.hosts() {
         let subject = host_subject(host);
         if settings.queues == Queues::Hosts {
-            offers.push(if host == Host::News { slow(host, 'w') } else { slow(host, 'b').about(subject) });
+            offers.push(if host == Host::News {
+                slow(host, 'w')
+            } else {
+                slow(host, 'b').about(subject)
+            });
         }
-        offers.push(if host == Host::Calendar { limit(host, 'c') } else { limit(host, 'x').about(subject) });
+        offers.push(if host == Host::Calendar {
+            limit(host, 'c')
+        } else {
+            limit(host, 'x').about(subject)
+        });
     }
     offers.extend((HOME + 1..CALENDAR).map(submit));
     offers

@@ -25,15 +25,22 @@ pub fn summary(world: &World) -> String {
         (Mechanism::Copies(_), false) => "A filled cell is a bit that is set.".into(),
         (Mechanism::Copies(copies), true) => {
             let distance = copies.difference().count_ones();
-            let verdict = if distance <= NEAR { "The copy is recognised." } else { "The copy counts as a new page." };
+            let verdict = if distance <= NEAR {
+                "The copy is recognised."
+            } else {
+                "The copy counts as a new page."
+            };
             format!("They differ in {distance} of {BITS} bits. {verdict}")
         }
-        (Mechanism::Revisits(_), false) => "Our copy is fresh from a visit to the next change.".into(),
+        (Mechanism::Revisits(_), false) => {
+            "Our copy is fresh from a visit to the next change.".into()
+        }
         (Mechanism::Revisits(pages), true) => {
             format!("On average, a copy is fresh {} of the time.", whole_percent(pages.freshness()))
         }
         (Mechanism::Workers(_), false) => "A page goes to the worker whose arc it touches.".into(),
-        (Mechanism::Workers(workers), true) => match (workers.moved_hosts(), workers.asking_news()) {
+        (Mechanism::Workers(workers), true) => match (workers.moved_hosts(), workers.asking_news())
+        {
             (0, 1) => "One worker has all pages of news, and its only timer.".into(),
             (0, asking) => format!("{asking} workers ask news, each by its own timer."),
             (moved, _) => format!("Pages of {moved} of the {HOSTS} hosts have moved."),
@@ -93,35 +100,54 @@ pub fn of_queues(crawl: &Crawl) -> Option<(String, Host)> {
         return Some((format!("The calendar has used up its budget of {budget}."), Host::Calendar));
     }
 
-    let is_resting =
-        |host: &Host| crawl.host(*host).ready_at > crawl.now && crawl.frontier.queue(*host).next().is_some();
+    let is_resting = |host: &Host| {
+        crawl.host(*host).ready_at > crawl.now && crawl.frontier.queue(*host).next().is_some()
+    };
     let host = Host::ALL.into_iter().find(is_resting)?;
     Some((format!("This queue waits for its timer, so the {} site can rest.", host.name()), host))
 }
 
 fn trouble(crawl: &Crawl) -> Option<(String, Page)> {
-    let busiest = crawl.fetching.iter().map(|(link, _)| (crawl.at_once(link.host()), link)).max_by_key(|it| it.0);
+    let busiest = crawl
+        .fetching
+        .iter()
+        .map(|(link, _)| (crawl.at_once(link.host()), link))
+        .max_by_key(|it| it.0);
     if let Some((at_once @ 2.., link)) = busiest {
-        return Some((format!("The {} site gets {at_once} requests at once.", link.host().name()), link.page));
+        return Some((
+            format!("The {} site gets {at_once} requests at once.", link.host().name()),
+            link.page,
+        ));
     }
     if let fetches @ 2.. = crawl.page(HOME).fetches {
         return Some((format!("The home page has been fetched {fetches} times."), HOME));
     }
     if let Some(page) = crawl.with_fate(Fate::Lost).next() {
-        return Some((format!("Lost: its red bits were already set. {} of {CALENDAR} fetched.", crawl.useful()), page));
+        return Some((
+            format!(
+                "Lost: its red bits were already set. {} of {CALENDAR} fetched.",
+                crawl.useful()
+            ),
+            page,
+        ));
     }
     if let Some(page) = crawl.with_fate(Fate::OverBudget).next() {
         return Some(("A useful page is over its host’s budget.".into(), page));
     }
     let calendar = crawl.host(Host::Calendar);
     if calendar.budget.is_none() && calendar.fetches > 1 && !crawl.is_finished() {
-        return Some(("Each page links to three more, so the queue only grows.".into(), CALENDAR + 2));
+        return Some((
+            "Each page links to three more, so the queue only grows.".into(),
+            CALENDAR + 2,
+        ));
     }
     match (crawl.settings.rules, crawl.page(CART)) {
         (Rules::Obeyed, cart) if cart.fate.is_some() => {
             Some(("robots.txt disallows the cart. It is skipped.".into(), CART))
         }
-        (Rules::Ignored, cart) if cart.fetches > 0 => Some(("The cart is disallowed, but was fetched.".into(), CART)),
+        (Rules::Ignored, cart) if cart.fetches > 0 => {
+            Some(("The cart is disallowed, but was fetched.".into(), CART))
+        }
         _ => None,
     }
 }
@@ -140,8 +166,13 @@ fn routine(crawl: &Crawl) -> (String, Option<Page>) {
         ("The home page is fetched. Its links join the frontier.".into(), Some(HOME))
     } else if let Some(turn) = crawl.story_turn.filter(|_| is_ranked) {
         (format!("This story was fetch number {turn} from news."), Some(STORY))
-    } else if let Some(ahead @ 1..) = story.filter(|_| crawl.fetching.is_empty() && crawl.fetches() == 3) {
-        (format!("Two pages link to this story. It waits behind {}.", count(ahead, "page")), Some(STORY))
+    } else if let Some(ahead @ 1..) =
+        story.filter(|_| crawl.fetching.is_empty() && crawl.fetches() == 3)
+    {
+        (
+            format!("Two pages link to this story. It waits behind {}.", count(ahead, "page")),
+            Some(STORY),
+        )
     } else {
         (format!("{} pages are fetched.", crawl.fetches()), None)
     }

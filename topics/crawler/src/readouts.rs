@@ -9,9 +9,12 @@ use explainer::report::Claim;
 use explainer::{Check, Ranked, Readout, Readouts};
 
 pub const ONCE: Claim = Claim::new("once", "No page is fetched twice", "A page was fetched twice");
-pub const POLITE: Claim = Claim::new("polite", "No host gets two requests at once", "A host got two requests at once");
-pub const COMPLETE: Claim = Claim::new("complete", "No useful page is dropped", "A useful page was dropped");
-pub const OBEDIENT: Claim = Claim::new("obedient", "No disallowed page is fetched", "A disallowed page was fetched");
+pub const POLITE: Claim =
+    Claim::new("polite", "No host gets two requests at once", "A host got two requests at once");
+pub const COMPLETE: Claim =
+    Claim::new("complete", "No useful page is dropped", "A useful page was dropped");
+pub const OBEDIENT: Claim =
+    Claim::new("obedient", "No disallowed page is fetched", "A disallowed page was fetched");
 
 impl Readouts for World {
     /// An action prolongs an endless crawl, so counts that grow with its length are not ranked.
@@ -43,12 +46,24 @@ impl Readouts for World {
                     result("allowed", allows.into(), "", ""),
                 ]
             }
-            Mechanism::Addresses(trials) => vec![result("requests", trials.distinct() as f64, "", "requests are sent")],
+            Mechanism::Addresses(trials) => {
+                vec![result("requests", trials.distinct() as f64, "", "requests are sent")]
+            }
             Mechanism::Copies(copies) => {
-                vec![result("distance", copies.difference().count_ones().into(), "", "bits are different")]
+                vec![result(
+                    "distance",
+                    copies.difference().count_ones().into(),
+                    "",
+                    "bits are different",
+                )]
             }
             Mechanism::Revisits(pages) => {
-                vec![result("fresh", 100.0 * pages.freshness(), "%", "of the time, a copy is fresh")]
+                vec![result(
+                    "fresh",
+                    100.0 * pages.freshness(),
+                    "%",
+                    "of the time, a copy is fresh",
+                )]
             }
             Mechanism::Workers(workers) => vec![
                 result("asking", workers.asking_news() as f64, "", "workers have pages of news"),
@@ -66,7 +81,8 @@ impl Readouts for World {
 
 fn of_crawl(crawl: &Crawl) -> Vec<Readout> {
     let took = crawl.is_finished().then(|| crawl.last_answer - crawl.started);
-    let lost = if crawl.settings.memory == Memory::Bloom { "pages were taken for seen" } else { "" };
+    let lost =
+        if crawl.settings.memory == Memory::Bloom { "pages were taken for seen" } else { "" };
     vec![
         Readout::count("useful", crawl.useful(), "useful pages are fetched"),
         Readout::count("waiting", crawl.frontier.waiting.len(), "links are waiting"),

@@ -153,7 +153,8 @@ impl Settings {
 }
 
 impl SettingRules for Settings {
-    const FOLDED: &'static [Setting] = &[Setting::Order, Setting::HasTrap, Setting::Rules, Setting::Words];
+    const FOLDED: &'static [Setting] =
+        &[Setting::Order, Setting::HasTrap, Setting::Rules, Setting::Words];
 
     fn versus() -> Vec<Assignment> {
         vec![Setting::Queues.to(Queues::One)]

@@ -18,7 +18,11 @@ impl Subjects for World {
     fn followable(&self) -> Vec<Subject> {
         let hosts = self.settings.hosts().iter().copied().map(host_subject);
         let seen = (self.settings.memory != Memory::None).then_some(SEEN);
-        if self.settings.show == Show::Web { hosts.chain([FRONTIER]).chain(seen).collect() } else { Vec::new() }
+        if self.settings.show == Show::Web {
+            hosts.chain([FRONTIER]).chain(seen).collect()
+        } else {
+            Vec::new()
+        }
     }
 
     fn name(&self, subject: Subject) -> Option<String> {
@@ -35,7 +39,9 @@ impl Subjects for World {
         Some(match subject {
             FRONTIER => format!("holds {}", count(crawl.frontier.waiting.len(), "link")),
             SEEN => format!("has stopped {}", count(crawl.seen_before, "known link")),
-            _ => format!("has answered {}", count(crawl.host(host_of(subject)?).fetches, "request")),
+            _ => {
+                format!("has answered {}", count(crawl.host(host_of(subject)?).fetches, "request"))
+            }
         })
     }
 

@@ -16,12 +16,15 @@ use sim::SECOND;
 
 laws::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     match check {
         "once" => !facts.is("seen", &["none"]) && facts.is("normalise", &["on"]),
         "polite" => facts.is("frontier", &["hosts"]) || facts.n("fetchers") == 1,
-        "complete" => !facts.is("seen", &["bloom"]) && facts.n("budget") == 0 && !facts.did(&["limit"]),
+        "complete" => {
+            !facts.is("seen", &["bloom"]) && facts.n("budget") == 0 && !facts.did(&["limit"])
+        }
         _ => facts.is("rules", &["obeyed"]),
     }
 }
@@ -41,13 +44,17 @@ fn a_host_gets_one_request_for_each_fetch_and_pause() {
     for pause in 1..=4 {
         let last_answer_of_news = 0.5 + 10.0 + 9.0 * f64::from(pause);
         assert_eq!(
-            runs::value_of(&format!("crawler?pause={pause}&do=0s:limit(blog);0s:limit(shop)&t=60"), "took"),
+            runs::value_of(
+                &format!("crawler?pause={pause}&do=0s:limit(blog);0s:limit(shop)&t=60"),
+                "took"
+            ),
             last_answer_of_news
         );
     }
 }
 
-/// The answer to a fetch that was on its way starts the usual pause, after the host has asked for a longer one.
+/// The answer to a fetch that was on its way starts the usual pause, after the host has asked for a
+/// longer one.
 #[test]
 fn a_short_pause_does_not_end_a_longer_one() {
     let mut crawl = Crawl::new(&Settings::new(), SECOND);
@@ -66,13 +73,15 @@ fn another_spelling_fetches_each_home_page_again() {
     assert_eq!(runs::value_of("crawler?normalise=off&t=60", "fetches"), 23.0 + 3.0);
 }
 
-/// With r random changes between two visits on average, a copy is fresh for (1 − e^−r) / r of the time.
+/// With r random changes between two visits on average, a copy is fresh for (1 − e^−r) / r of the
+/// time.
 #[test]
 fn freshness_is_what_theory_expects() {
     const MONTHS: u64 = 1_000;
     for (revisit, visits) in [(Revisit::Equal, [5.0; 3]), (Revisit::Changes, [12.0, 2.0, 1.0])] {
         let settings = Settings { revisit, ..Settings::new() };
-        let mean = (0..MONTHS).map(|seed| Revisits::new(&settings, seed).freshness()).sum::<f64>() / MONTHS as f64;
+        let mean = (0..MONTHS).map(|seed| Revisits::new(&settings, seed).freshness()).sum::<f64>()
+            / MONTHS as f64;
         let ratios = CHANGES.iter().zip(visits).map(|(changes, visits)| *changes as f64 / visits);
         let expected = ratios.map(|ratio| (1.0 - libm::exp(-ratio)) / ratio).sum::<f64>() / 3.0;
         assert!((mean - expected).abs() < 0.01, "{mean} against {expected}");
@@ -98,22 +107,32 @@ fn http_headers_are_no_robots_txt() {
 
 #[test]
 fn a_paste_past_a_limit_is_refused() {
-    for (text, limit) in [("/a\n".repeat(101), "100 URLs"), ("User-agent: *\n".repeat(40_000), "512 kB")] {
-        let (said, is_understood) = parsers::paste::import_report(&crawler::REGISTRATION, "robots", text.as_bytes());
+    for (text, limit) in
+        [("/a\n".repeat(101), "100 URLs"), ("User-agent: *\n".repeat(40_000), "512 kB")]
+    {
+        let (said, is_understood) =
+            parsers::paste::import_report(&crawler::REGISTRATION, "robots", text.as_bytes());
         assert!(!is_understood && said.contains(limit), "{said}");
     }
 }
 
 #[test]
 fn only_opposite_rules_of_the_greatest_length_tie() {
-    let robots = crawler::model::robots::Robots::parse("User-agent: *\nAllow: /a\nDisallow: /a\nDisallow: /ab");
-    assert_eq!(["/a", "/ab", "/b"].map(|path| robots.judge(&[1], path).is_tie()), [true, false, false]);
+    let robots = crawler::model::robots::Robots::parse(
+        "User-agent: *\nAllow: /a\nDisallow: /a\nDisallow: /ab",
+    );
+    assert_eq!(
+        ["/a", "/ab", "/b"].map(|path| robots.judge(&[1], path).is_tie()),
+        [true, false, false]
+    );
 }
 
 fn shows(query: &str, words: &str) -> bool {
     let (mut player, _) = laws::steps::open(&crawler::REGISTRATION, query);
     let scene = player.scene(&explainer::View::sized(900.0, 440.0));
-    scene.shapes().any(|shape| matches!(shape, draw::scene::Shape::Text { text, .. } if text.contains(words)))
+    scene
+        .shapes()
+        .any(|shape| matches!(shape, draw::scene::Shape::Text { text, .. } if text.contains(words)))
 }
 
 #[test]

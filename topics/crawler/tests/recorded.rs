@@ -19,7 +19,10 @@ fn rulings_are_those_of_protego() {
         }
     }
     assert!(refused > compared / 10, "too few rules fit to show a fault");
-    runs::agrees("rulings: Protego 0.7, on whether a robots.txt allows a URL; Crawl-delay is left out", compared);
+    runs::agrees(
+        "rulings: Protego 0.7, on whether a robots.txt allows a URL; Crawl-delay is left out",
+        compared,
+    );
 }
 
 #[test]
@@ -30,7 +33,8 @@ fn normal_forms_are_those_of_w3lib() {
         assert_eq!(normalise(case.text(0)).as_deref(), Ok(case.text(1)), "{case}");
     }
     runs::agrees(
-        "web URLs: w3lib 2.6, on the normal form; user names, unusual IP addresses and hosts outside ASCII are left out",
+        "web URLs: w3lib 2.6, on the normal form; user names, unusual IP addresses and hosts \
+         outside ASCII are left out",
         cases.len(),
     );
 }
@@ -40,8 +44,12 @@ fn fingerprints_are_those_of_simhash() {
     let truth = runs::truth("simhash");
     let cases = truth.list("vectors");
     for case in cases {
-        let hashes = Vec::from_iter(case.list("words").iter().map(|word| hash(word.as_str().unwrap())));
+        let hashes =
+            Vec::from_iter(case.list("words").iter().map(|word| hash(word.as_str().unwrap())));
         assert_eq!(format!("{:016x}", fingerprint(&hashes)), case.text("value"), "{case}");
     }
-    runs::agrees("fingerprints: the Python package simhash 2.1, on all 64 bits of a list of words", cases.len());
+    runs::agrees(
+        "fingerprints: the Python package simhash 2.1, on all 64 bits of a list of words",
+        cases.len(),
+    );
 }

@@ -14,7 +14,8 @@ use explainer::{ActionButton, Actions, TextAction, TextField, Tone, grouped};
 use sim::{MS, Micros};
 use std::rc::Rc;
 
-/// How many characters may be inserted in one run. Deleted ones count too, because their tombstones stay.
+/// How many characters may be inserted in one run. Deleted ones count too, because their tombstones
+/// stay.
 const MOST_CHARACTERS: usize = 2_000;
 /// The most characters in a register's value or a set's item.
 const LONGEST_VALUE: usize = 12;
@@ -32,15 +33,36 @@ pub enum Intent<'a> {
 
 impl Actions for World {
     const TEXT_ACTIONS: &'static [TextAction] = &[
-        TextAction { label: "A writes", hint: "up to 12 characters, such as Kyoto", act: "write-a", is_main: false },
-        TextAction { label: "B writes", hint: "up to 12 characters, such as Quito", act: "write-b", is_main: false },
-        TextAction { label: "A adds", hint: "up to 12 characters, such as rice", act: "put-a", is_main: false },
-        TextAction { label: "B removes", hint: "an item of B’s set, such as milk", act: "remove-b", is_main: false },
+        TextAction {
+            label: "A writes",
+            hint: "up to 12 characters, such as Kyoto",
+            act: "write-a",
+            is_main: false,
+        },
+        TextAction {
+            label: "B writes",
+            hint: "up to 12 characters, such as Quito",
+            act: "write-b",
+            is_main: false,
+        },
+        TextAction {
+            label: "A adds",
+            hint: "up to 12 characters, such as rice",
+            act: "put-a",
+            is_main: false,
+        },
+        TextAction {
+            label: "B removes",
+            hint: "an item of B’s set, such as milk",
+            act: "remove-b",
+            is_main: false,
+        },
     ];
 
     fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
         let replica = |number: &u32| {
-            let found = (*number as usize).checked_sub(1).and_then(|index| self.replicas().get(index));
+            let found =
+                (*number as usize).checked_sub(1).and_then(|index| self.replicas().get(index));
             found.copied().ok_or_else(|| no_such("replica", *number, self.replicas().len()))
         };
         let site = |number: &u32| match *number == SERVER && self.settings.has_server() {
@@ -52,21 +74,41 @@ impl Actions for World {
             Action::Edit(number, position, deleted, text) => {
                 edit(self, at, replica(number)?, *position, *deleted, text)
             }
-            Action::Add(number, more) => change_state(self, at, replica(number)?, Intent::Add(amount(more)?)),
-            Action::Subtract(number, less) => change_state(self, at, replica(number)?, Intent::Subtract(amount(less)?)),
-            Action::Write(number, value) => change_state(self, at, replica(number)?, Intent::Write(short(value)?)),
-            Action::Put(number, item) => change_state(self, at, replica(number)?, Intent::Put(short(item)?)),
-            Action::Remove(number, item) => change_state(self, at, replica(number)?, Intent::Remove(short(item)?)),
-            Action::WriteA(value) => change_state(self, at, Author::A, Intent::Write(short(value)?)),
-            Action::WriteB(value) => change_state(self, at, Author::B, Intent::Write(short(value)?)),
+            Action::Add(number, more) => {
+                change_state(self, at, replica(number)?, Intent::Add(amount(more)?))
+            }
+            Action::Subtract(number, less) => {
+                change_state(self, at, replica(number)?, Intent::Subtract(amount(less)?))
+            }
+            Action::Write(number, value) => {
+                change_state(self, at, replica(number)?, Intent::Write(short(value)?))
+            }
+            Action::Put(number, item) => {
+                change_state(self, at, replica(number)?, Intent::Put(short(item)?))
+            }
+            Action::Remove(number, item) => {
+                change_state(self, at, replica(number)?, Intent::Remove(short(item)?))
+            }
+            Action::WriteA(value) => {
+                change_state(self, at, Author::A, Intent::Write(short(value)?))
+            }
+            Action::WriteB(value) => {
+                change_state(self, at, Author::B, Intent::Write(short(value)?))
+            }
             Action::PutA(item) => change_state(self, at, Author::A, Intent::Put(short(item)?)),
-            Action::RemoveB(item) => change_state(self, at, Author::B, Intent::Remove(short(item)?)),
+            Action::RemoveB(item) => {
+                change_state(self, at, Author::B, Intent::Remove(short(item)?))
+            }
             Action::Offline(number) => set_offline(self, at, site(number)?, true),
             Action::Online(number) => set_offline(self, at, site(number)?, false),
             Action::Repeat(number) => repeat(self, at, site(number)?),
-            Action::Delay(from, to, ms) => {
-                set_delay(self, at, site(from)?, site(to)?, within(*ms, 100..=30_000, "the delay in ms")?)
-            }
+            Action::Delay(from, to, ms) => set_delay(
+                self,
+                at,
+                site(from)?,
+                site(to)?,
+                within(*ms, 100..=30_000, "the delay in ms")?,
+            ),
             Action::Forget(number) => forget(self, at, replica(number)?),
         }
     }
@@ -76,7 +118,8 @@ impl Actions for World {
         let (mut always, mut followed) = (Vec::new(), Vec::new());
         for site in self.sites() {
             let (who, number) = (object(site), number_of(site));
-            let [adding, taking] = if site == Author::Server { [None, None] } else { edits(self, site) };
+            let [adding, taking] =
+                if site == Author::Server { [None, None] } else { edits(self, site) };
             let is_set = self.settings.data_type == DataType::Set;
             let keys = match site {
                 Author::A => [Some('a'), None, None],
@@ -88,11 +131,18 @@ impl Actions for World {
             let forget = (format!("Drop {who}’s tombstones"), Action::Forget(number));
             let repeat = self.network.has_sent(site).then_some(repeat);
             let forget = (self.replica(site).tombstones() > 0).then_some(forget);
-            for (index, offer) in [adding, taking, Some(switch(self, site)), repeat, forget].into_iter().enumerate() {
+            for (index, offer) in
+                [adding, taking, Some(switch(self, site)), repeat, forget].into_iter().enumerate()
+            {
                 let Some((label, act)) = offer else { continue };
                 match keys.get(index).copied().flatten() {
                     Some(key) => always.push(ActionButton::new(&label, act, key)),
-                    None => followed.push(ActionButton { label, act, subject: Some(subject(site)), key: None }),
+                    None => followed.push(ActionButton {
+                        label,
+                        act,
+                        subject: Some(subject(site)),
+                        key: None,
+                    }),
                 }
             }
         }
@@ -106,12 +156,20 @@ impl Actions for World {
             act: "edit",
             number: number_of(*site),
         };
-        self.replicas().iter().filter(|_| self.settings.data_type == DataType::Text).map(field).collect()
+        self.replicas()
+            .iter()
+            .filter(|_| self.settings.data_type == DataType::Text)
+            .map(field)
+            .collect()
     }
 }
 
 fn short(value: &str) -> Result<&str, String> {
-    within(value.chars().count() as u32, 1..=LONGEST_VALUE as u32, "the number of characters in a value")?;
+    within(
+        value.chars().count() as u32,
+        1..=LONGEST_VALUE as u32,
+        "the number of characters in a value",
+    )?;
     Ok(value)
 }
 
@@ -138,7 +196,10 @@ pub fn edit(
     let (length, inserted) = (world.replica(site).size(), text.chars().count());
     if i64::from(position) + i64::from(deleted) > length {
         let length = count(length as usize, "character");
-        return Err(format!("the edit reaches past the end of {}’s text, which has {length}", name(site)));
+        return Err(format!(
+            "the edit reaches past the end of {}’s text, which has {length}",
+            name(site)
+        ));
     }
     if deleted == 0 && inserted == 0 {
         return Err("the edit changes nothing; delete or insert at least one character".into());
@@ -150,13 +211,15 @@ pub fn edit(
     if inserted > left {
         let (most, left) = (grouped(MOST_CHARACTERS as i64), grouped(left as i64));
         return Err(format!(
-            "a run takes {most} characters, deleted ones included, and {left} are left; type fewer, or start again"
+            "a run takes {most} characters, deleted ones included, and {left} are left; type \
+             fewer, or start again"
         ));
     }
     world.typed += inserted as u32;
 
     let before = world.replica(site).clone();
-    let gone: String = before.value().chars().skip(position as usize).take(deleted as usize).collect();
+    let gone: String =
+        before.value().chars().skip(position as usize).take(deleted as usize).collect();
     let mut applied = Vec::new();
     let content = match &mut world.node_mut(site).replica {
         Replica::Sequence(sequence) => {
@@ -183,7 +246,12 @@ pub fn edit(
     Ok(())
 }
 
-pub fn change_state(world: &mut World, at: Micros, site: Author, intent: Intent) -> Result<(), String> {
+pub fn change_state(
+    world: &mut World,
+    at: Micros,
+    site: Author,
+    intent: Intent,
+) -> Result<(), String> {
     let (data_type, deed) = match intent {
         Intent::Add(amount) => (DataType::Counter, format!("adds {amount}")),
         Intent::Subtract(amount) => (DataType::Counter, format!("subtracts {amount}")),
@@ -224,7 +292,8 @@ pub fn change_state(world: &mut World, at: Micros, site: Author, intent: Intent)
         }
     }
     let note = story::own_change(world, site, intent, &state, timestamp);
-    let content = Rc::new(Content::State { state: state.clone(), reference: Box::new(reference.clone()) });
+    let content =
+        Rc::new(Content::State { state: state.clone(), reference: Box::new(reference.clone()) });
     world.broadcast(at, site, site, &content);
     let node = world.node_mut(site);
     (node.replica, node.reference, node.sent) = (state, Some(reference), Some(content));
@@ -233,7 +302,12 @@ pub fn change_state(world: &mut World, at: Micros, site: Author, intent: Intent)
     Ok(())
 }
 
-fn set_offline(world: &mut World, at: Micros, site: Author, is_offline: bool) -> Result<(), String> {
+fn set_offline(
+    world: &mut World,
+    at: Micros,
+    site: Author,
+    is_offline: bool,
+) -> Result<(), String> {
     let (who, word) = (name(site), if is_offline { "offline" } else { "online" });
     if world.network.is_offline(site) == is_offline {
         return Err(format!("{who} is already {word}; choose another replica"));
@@ -259,7 +333,13 @@ fn repeat(world: &mut World, at: Micros, site: Author) -> Result<(), String> {
     Ok(())
 }
 
-fn set_delay(world: &mut World, at: Micros, from: Author, to: Author, ms: u32) -> Result<(), String> {
+fn set_delay(
+    world: &mut World,
+    at: Micros,
+    from: Author,
+    to: Author,
+    ms: u32,
+) -> Result<(), String> {
     if !world.are_linked(from, to) {
         return Err(format!(
             "no messages go from replica {} to {}; choose two ends of a line",
@@ -270,7 +350,13 @@ fn set_delay(world: &mut World, at: Micros, from: Author, to: Author, ms: u32) -
     let delay = Micros::from(ms) * MS;
     world.network.set_delay(from, to, delay);
     let head = format!("Messages from {} take {}", object(from), explainer::words::duration(delay));
-    world.tell(at, from, Tone::Plain, head, format!("This holds for new messages to {}.", object(to)));
+    world.tell(
+        at,
+        from,
+        Tone::Plain,
+        head,
+        format!("This holds for new messages to {}.", object(to)),
+    );
     Ok(())
 }
 
@@ -308,9 +394,10 @@ fn edits(world: &World, site: Author) -> [Option<(String, Action)>; 2] {
     let (who, number, replica) = (name(site), number_of(site), world.replica(site));
     let offer = |deed: &str, act: Action| Some((format!("{who} {deed}"), act));
     match replica {
-        Replica::Counter(_) => {
-            [offer("adds 1", Action::Add(number, 1)), offer("subtracts 1", Action::Subtract(number, 1))]
-        }
+        Replica::Counter(_) => [
+            offer("adds 1", Action::Add(number, 1)),
+            offer("subtracts 1", Action::Subtract(number, 1)),
+        ],
         Replica::Register(_) => {
             let city = CITIES[world.everything.writes.len() % CITIES.len()];
             [offer("writes a city", Action::Write(number, city.into())), None]
@@ -325,8 +412,9 @@ fn edits(world: &World, site: Author) -> [Option<(String, Action)>; 2] {
         Replica::Sequence(_) | Replica::Positions(_) => {
             let (word, length) = (WORDS[world.typed as usize % WORDS.len()], replica.size() as u32);
             let last = length.checked_sub(1);
-            let delete =
-                last.and_then(|last| offer("deletes a character", Action::Edit(number, last, 1, String::new())));
+            let delete = last.and_then(|last| {
+                offer("deletes a character", Action::Edit(number, last, 1, String::new()))
+            });
             [offer("types a word", Action::Edit(number, length, 0, format!(" {word}"))), delete]
         }
     }

@@ -35,13 +35,22 @@ impl Explainer for World {
                 what: "Shapiro, Preguiça, Baquero and Zawirski: A comprehensive study of CRDTs (2011)",
                 url: "https://haslab.uminho.pt/sites/default/files/cbm/files/techreport.pdf",
             },
-            Source { what: "Yjs: internals", url: "https://github.com/yjs/yjs/blob/main/INTERNALS.md" },
-            Source { what: "ot-text-unicode", url: "https://www.npmjs.com/package/ot-text-unicode" },
+            Source {
+                what: "Yjs: internals",
+                url: "https://github.com/yjs/yjs/blob/main/INTERNALS.md",
+            },
+            Source {
+                what: "ot-text-unicode",
+                url: "https://www.npmjs.com/package/ot-text-unicode",
+            },
             Source {
                 what: "Operational transformation, with Jupiter and the properties TP1 and TP2",
                 url: "https://en.wikipedia.org/wiki/Operational_transformation",
             },
-            Source { what: "Automerge: conflicts", url: "https://automerge.org/docs/documents/conflicts" },
+            Source {
+                what: "Automerge: conflicts",
+                url: "https://automerge.org/docs/documents/conflicts",
+            },
             Source {
                 what: "Redis: sets in Active-Active databases",
                 url: "https://docs.redis.com/latest/rs/databases/active-active/develop/data-types/sets/",

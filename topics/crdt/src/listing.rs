@@ -10,6 +10,7 @@ pub const LISTING: Listing = Listing {
         parts: &[],
         edges: [0, 0, 100, 90],
     },
-    terms: "crdt, conflict-free replicated data type, collaborative editing, multiplayer, offline first, local-first, \
-            active-active, multi-leader, strong eventual consistency, merge conflict, design google docs",
+    terms: "crdt, conflict-free replicated data type, collaborative editing, multiplayer, offline \
+            first, local-first, active-active, multi-leader, strong eventual consistency, merge \
+            conflict, design google docs",
 };

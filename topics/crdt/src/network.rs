@@ -1,4 +1,5 @@
-//! Messages between replicas. None is lost: a message waits at its sender while either end is offline.
+//! Messages between replicas. None is lost: a message waits at its sender while either end is
+//! offline.
 
 use crate::model::Author;
 use crate::model::ot::Edit;
@@ -32,8 +33,9 @@ pub struct Cargo {
 }
 
 impl Cargo {
-    /// The content that the picture tells about. Of several updates, the first insert has the neighbours that others
-    /// may share. Of several edits by position, only the last one's position still holds afterwards.
+    /// The content that the picture tells about. Of several updates, the first insert has the
+    /// neighbours that others may share. Of several edits by position, only the last one's position
+    /// still holds afterwards.
     pub fn told(&self) -> Option<&Content> {
         let contents = || self.contents.iter().map(|content| &**content);
         let inserts = |content: &&Content| matches!(content, Content::Update(update) if !update.inserted.is_empty());
@@ -121,7 +123,10 @@ impl Network {
 
     /// Edits pile up, but a newer state takes the place of an older one.
     fn hold(&mut self, message: Message) {
-        let is_state = matches!(message.cargo.contents.first().map(|content| &**content), Some(Content::State { .. }));
+        let is_state = matches!(
+            message.cargo.contents.first().map(|content| &**content),
+            Some(Content::State { .. })
+        );
         match self.held.iter_mut().find(|held| (held.from, held.to) == (message.from, message.to)) {
             None => self.held.push(message),
             Some(held) if !is_state => held.cargo.contents.extend(message.cargo.contents),

@@ -20,23 +20,37 @@ impl Readouts for World {
     ];
 
     fn readouts(&self) -> Vec<Readout> {
-        let value =
-            |key, replica: &Replica, label: &str| Readout::word(key, Some((number(replica), reading(replica))), label);
-        let mut all = vec![Readout::count("values", self.different_values(), "versions are held by the replicas")];
+        let value = |key, replica: &Replica, label: &str| {
+            Readout::word(key, Some((number(replica), reading(replica))), label)
+        };
+        let mut all = vec![Readout::count(
+            "values",
+            self.different_values(),
+            "versions are held by the replicas",
+        )];
         for (key, site) in ["a", "b", "c"].into_iter().zip(self.replicas()) {
             all.push(value(key, self.replica(*site), &format!("is what {} reads", name(*site))));
         }
         let first = self.replica(Author::A);
         if self.settings.has_tombstones() {
-            all.push(Readout::count("tombstones", first.tombstones(), "tombstones are stored on A"));
+            all.push(Readout::count(
+                "tombstones",
+                first.tombstones(),
+                "tombstones are stored on A",
+            ));
         }
         if self.settings.data_type == DataType::Text {
-            all.push(Readout::count("length", first.size() as usize, "characters are visible on A"));
+            all.push(Readout::count(
+                "length",
+                first.size() as usize,
+                "characters are visible on A",
+            ));
             let waiting = self.sites().into_iter().map(|site| self.replica(site).waiting()).sum();
             let unit = if matches!(first, Replica::Sequence(_)) { "characters" } else { "edits" };
             all.push(Readout::count("waiting", waiting, &format!("{unit} wait for another edit")));
         } else {
-            let results = Vec::from_iter(self.merge_orders().iter().map(|(_, merged)| merged.value()));
+            let results =
+                Vec::from_iter(self.merge_orders().iter().map(|(_, merged)| merged.value()));
             all.push(Readout::count(
                 "results",
                 different(&results),
@@ -56,12 +70,25 @@ impl Readouts for World {
             ));
         }
         if matches!(first, Replica::Positions(_)) {
-            let latest = self.note.as_ref().and_then(|(site, _)| self.node(*site).latest.as_ref()?.applied.last());
-            let position = latest.and_then(|applied| applied.edit.operation.position()).map(f64::from);
-            all.push(Readout::number("position", position, 0, "", "is the position of the latest edit"));
+            let latest = self
+                .note
+                .as_ref()
+                .and_then(|(site, _)| self.node(*site).latest.as_ref()?.applied.last());
+            let position =
+                latest.and_then(|applied| applied.edit.operation.position()).map(f64::from);
+            all.push(Readout::number(
+                "position",
+                position,
+                0,
+                "",
+                "is the position of the latest edit",
+            ));
         }
         if let Some(mut total @ Replica::Counter(_)) = self.node(Author::A).reference.clone() {
-            self.replicas().iter().flat_map(|site| &self.node(*site).reference).for_each(|other| total.merge(other));
+            self.replicas()
+                .iter()
+                .flat_map(|site| &self.node(*site).reference)
+                .for_each(|other| total.merge(other));
             all.push(value("total", &total, "is the true count"));
             all.push(Readout::count("refused", self.refused as usize, "subtractions were refused"));
         }
@@ -73,7 +100,8 @@ impl Readouts for World {
     }
 }
 
-/// The number by which a lesson tells values apart. A register's adds 1 for a write by A, 2 for B and 4 for C.
+/// The number by which a lesson tells values apart. A register's adds 1 for a write by A, 2 for B
+/// and 4 for C.
 fn number(replica: &Replica) -> f64 {
     match replica {
         Replica::Register(register) => {

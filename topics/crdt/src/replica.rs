@@ -21,9 +21,12 @@ pub enum Replica {
 impl Replica {
     pub fn new(settings: &Settings, own: Author) -> Replica {
         let start = settings.start.text();
-        let site = |transforms_from: &[Author]| Replica::Positions(Site::new(own, start, transforms_from));
+        let site =
+            |transforms_from: &[Author]| Replica::Positions(Site::new(own, start, transforms_from));
         match (settings.data_type, settings.text) {
-            (DataType::Counter, _) => Replica::Counter(Counter::new(settings.counter, settings.stock)),
+            (DataType::Counter, _) => {
+                Replica::Counter(Counter::new(settings.counter, settings.stock))
+            }
             (DataType::Register, _) => Replica::Register(Register::new(settings.register)),
             (DataType::Set, _) => Replica::Set(Set::new(settings.set)),
             (DataType::Text, TextRule::Sequence) => Replica::Sequence(Sequence::new(start)),
@@ -33,10 +36,13 @@ impl Replica {
         }
     }
 
-    /// The same data type with the rule that loses nothing. The checks compare with it. A text has no such rule.
+    /// The same data type with the rule that loses nothing. The checks compare with it. A text has
+    /// no such rule.
     pub fn reference(settings: &Settings) -> Option<Replica> {
         match settings.data_type {
-            DataType::Counter => Some(Replica::Counter(Counter::new(CounterRule::Pn, settings.stock))),
+            DataType::Counter => {
+                Some(Replica::Counter(Counter::new(CounterRule::Pn, settings.stock)))
+            }
             DataType::Register => Some(Replica::Register(Register::new(RegisterRule::Multi))),
             DataType::Set => Some(Replica::Set(Set::new(SetRule::ObservedRemove))),
             DataType::Text => None,
@@ -77,7 +83,9 @@ impl Replica {
     pub fn tombstones(&self) -> usize {
         match self {
             Replica::Set(set) => set.members.iter().filter(|member| member.is_tombstone).count(),
-            Replica::Sequence(sequence) => sequence.items.iter().filter(|item| item.is_tombstone).count(),
+            Replica::Sequence(sequence) => {
+                sequence.items.iter().filter(|item| item.is_tombstone).count()
+            }
             _ => 0,
         }
     }

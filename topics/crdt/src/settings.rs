@@ -49,10 +49,12 @@ explainer::settings! {
         /// What the replicas hold.
         #[setting("type", "Data type")]
         data_type: DataType = DataType::Text,
-        /// How a replica takes in the edits of the others. A CRDT names characters by id; OT shifts positions.
+        /// How a replica takes in the edits of the others. A CRDT names characters by id; OT shifts
+        /// positions.
         #[setting("text", "Texts merge by")]
         text: TextRule = TextRule::Sequence,
-        /// A G-counter has an entry for each replica's increments. A PN-counter has another for its decrements.
+        /// A G-counter has an entry for each replica's increments. A PN-counter has another for its
+        /// decrements.
         #[setting("counter", "Counters merge by")]
         counter: CounterRule = CounterRule::Pn,
         /// Which of two writes a replica keeps.
@@ -158,7 +160,8 @@ pub enum Action {
     Online(u32),
     /// Sends the replica's latest messages again.
     Repeat(u32),
-    /// Sets the delay of later messages from one replica to another, or to the server, in ms. The server is 4.
+    /// Sets the delay of later messages from one replica to another, or to the server, in ms. The
+    /// server is 4.
     Delay(u32, u32, u32),
     /// Drops the replica's tombstones.
     Forget(u32),

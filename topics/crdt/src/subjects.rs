@@ -25,7 +25,8 @@ impl Subjects for World {
     }
 
     fn describe(&self, _at: Micros) -> String {
-        let rows = self.sites().into_iter().map(|site| format!("{} {}. ", name(site), state(self, site)));
+        let rows =
+            self.sites().into_iter().map(|site| format!("{} {}. ", name(site), state(self, site)));
         let messages = count(self.network.travelling.len(), "message");
         format!(
             "Each replica is a phone, over the result of its merge. {}On the way: {messages}.",

@@ -29,8 +29,10 @@ pub fn id(id: Id) -> String {
 pub fn clipped(text: &str, most: usize) -> String {
     let is_too_long = text.chars().nth(most).is_some();
     let kept = text.chars().take(most.saturating_sub(usize::from(is_too_long)));
-    let is_unprintable = |character: char| character.is_control() || matches!(character, '\u{fffe}' | '\u{ffff}');
-    let printable = kept.map(|character| if is_unprintable(character) { '\u{fffd}' } else { character });
+    let is_unprintable =
+        |character: char| character.is_control() || matches!(character, '\u{fffe}' | '\u{ffff}');
+    let printable =
+        kept.map(|character| if is_unprintable(character) { '\u{fffd}' } else { character });
     printable.chain(is_too_long.then_some('…')).collect()
 }
 
@@ -52,7 +54,8 @@ pub fn reading(replica: &Replica) -> String {
     }
 }
 
-/// Like `reading`, but a long value is quoted from just before the place where it differs from an earlier one.
+/// Like `reading`, but a long value is quoted from just before the place where it differs from an
+/// earlier one.
 pub fn reading_at_change(before: &str, replica: &Replica) -> String {
     let value = replica.value();
     let same = before.chars().zip(value.chars()).take_while(|(old, new)| old == new).count();
@@ -83,7 +86,9 @@ pub fn effect(operation: &Operation) -> String {
 
 /// An operation in a few characters: “+r at 2”.
 pub fn operation(operation: &Operation) -> String {
-    operation.position().map_or("no change".into(), |position| format!("{} at {position}", effect(operation)))
+    operation
+        .position()
+        .map_or("no change".into(), |position| format!("{} at {position}", effect(operation)))
 }
 
 /// How many different values there are.

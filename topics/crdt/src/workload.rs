@@ -31,21 +31,26 @@ pub fn edit(world: &mut World, at: Micros) {
     let takes_away = how % 5 < 2;
     let amount = 1 + what as u32 % 3;
     let intent = match world.settings.data_type {
-        DataType::Counter if takes_away && world.settings.counter != CounterRule::G => Intent::Subtract(amount),
+        DataType::Counter if takes_away && world.settings.counter != CounterRule::G => {
+            Intent::Subtract(amount)
+        }
         DataType::Counter => Intent::Add(amount),
         DataType::Register => Intent::Write(CITIES[what % CITIES.len()]),
         DataType::Set if takes_away => Intent::Remove(GROCERIES[what % GROCERIES.len()]),
         DataType::Set => Intent::Put(GROCERIES[what % GROCERIES.len()]),
         DataType::Text => {
-            let (position, deleted, inserted) = rewording(&world.replica(site).value(), how, WORDS[what % WORDS.len()]);
+            let (position, deleted, inserted) =
+                rewording(&world.replica(site).value(), how, WORDS[what % WORDS.len()]);
             // The edit is left out if the reader has used up the run's characters.
-            return actions::edit(world, at, site, position, deleted, &inserted).unwrap_or_default();
+            return actions::edit(world, at, site, position, deleted, &inserted)
+                .unwrap_or_default();
         }
     };
     actions::change_state(world, at, site, intent).unwrap_or_default();
 }
 
-/// The position, the number of deleted characters and the new text of an edit that adds or replaces a word.
+/// The position, the number of deleted characters and the new text of an edit that adds or replaces
+/// a word.
 fn rewording(text: &str, choice: usize, word: &str) -> (u32, u32, String) {
     let lengths = Vec::from_iter(text.split(' ').map(|word| word.chars().count() as u32));
     if lengths.len() < ENOUGH_WORDS {

@@ -28,7 +28,8 @@ pub const EXACT: Claim = Claim::new(
     "Every increment and decrement counts exactly once",
     "An increment or decrement was lost, or counted twice",
 );
-pub const FLOOR: Claim = Claim::new("floor", "The count is never below zero", "The count fell below zero");
+pub const FLOOR: Claim =
+    Claim::new("floor", "The count is never below zero", "The count fell below zero");
 pub const KEPT: Claim = Claim::new(
     "kept",
     "A write is replaced only by a write that has seen it",
@@ -136,8 +137,10 @@ impl Simulation for World {
             events: Vec::new(),
             violations: Violations::default(),
         };
-        let text =
-            format!("Each reads {}, and accepts edits without asking the others.", reading(world.replica(Author::A)));
+        let text = format!(
+            "Each reads {}, and accepts edits without asking the others.",
+            reading(world.replica(Author::A))
+        );
         let head = "The replicas start out the same".into();
         world.events.push(Event { at: 0, head, text, tone: Tone::Plain, subject: None });
         world.measure_growth(0);
@@ -159,10 +162,13 @@ impl Simulation for World {
 
     fn settled(&self) -> Micros {
         // The server passes an edit on, so that it travels twice.
-        let onward = |to: Author| if to == Author::Server { self.network.longest_delay() } else { 0 };
-        let arrivals = self.network.travelling.iter().map(|message| message.arrives + onward(message.to));
+        let onward =
+            |to: Author| if to == Author::Server { self.network.longest_delay() } else { 0 };
+        let arrivals =
+            self.network.travelling.iter().map(|message| message.arrives + onward(message.to));
         let first_stop = if self.settings.has_server() { Author::Server } else { Author::A };
-        let edits = workload::last_moment(self).map(|at| at + self.network.longest_delay() + onward(first_stop));
+        let edits = workload::last_moment(self)
+            .map(|at| at + self.network.longest_delay() + onward(first_stop));
         arrivals.chain(edits).chain(self.events.last().map(|event| event.at)).max().unwrap_or(0)
     }
 
@@ -198,7 +204,8 @@ impl World {
     }
 
     pub fn are_linked(&self, one: Author, other: Author) -> bool {
-        one != other && (!self.settings.has_server() || one == Author::Server || other == Author::Server)
+        one != other
+            && (!self.settings.has_server() || one == Author::Server || other == Author::Server)
     }
 
     /// What a replica's clock shows, in whole tenths of a second.
@@ -218,12 +225,15 @@ impl World {
 
     /// How many different values the replicas read.
     pub fn different_values(&self) -> usize {
-        words::different(&Vec::from_iter(self.replicas().iter().map(|site| self.replica(*site).value())))
+        words::different(&Vec::from_iter(
+            self.replicas().iter().map(|site| self.replica(*site).value()),
+        ))
     }
 
     /// The value that the edits add up to, if all have arrived and some replica reads another one.
     pub fn missed_value(&self) -> Option<&Replica> {
-        let reference = self.node(Author::A).reference.as_ref().filter(|_| self.network.is_quiet())?;
+        let reference =
+            self.node(Author::A).reference.as_ref().filter(|_| self.network.is_quiet())?;
         let is_same = |replica: &Replica| match (replica, reference) {
             (Replica::Register(own), Replica::Register(all)) => own.writes == all.writes,
             _ => replica.value() == reference.value(),
@@ -248,7 +258,9 @@ impl World {
         for content in &message.cargo.contents {
             match (&mut node.replica, &**content) {
                 (Replica::Sequence(sequence), Content::Update(update)) => sequence.apply(update),
-                (Replica::Positions(text), Content::Edit(edit)) => applied.extend(text.receive(edit)),
+                (Replica::Positions(text), Content::Edit(edit)) => {
+                    applied.extend(text.receive(edit))
+                }
                 (replica, Content::State { state, reference }) => {
                     replica.merge(state);
                     node.reference.iter_mut().for_each(|own| own.merge(reference));
@@ -258,7 +270,12 @@ impl World {
         }
         if site == Author::Server {
             for entry in &applied {
-                self.broadcast(at, site, entry.edit.id.author, &Rc::new(Content::Edit(entry.edit.clone())));
+                self.broadcast(
+                    at,
+                    site,
+                    entry.edit.id.author,
+                    &Rc::new(Content::Edit(entry.edit.clone())),
+                );
                 self.log.push(Rc::new(entry.clone()));
             }
         }
@@ -272,7 +289,11 @@ impl World {
     pub fn record(&mut self, at: Micros, site: Author, head: String, note: String, change: Change) {
         let before = change.before.value();
         let verb = if before == self.replica(site).value() { "still" } else { "now" };
-        let mut text = format!("{} {verb} reads {}.", name(site), reading_at_change(&before, self.replica(site)));
+        let mut text = format!(
+            "{} {verb} reads {}.",
+            name(site),
+            reading_at_change(&before, self.replica(site))
+        );
         self.node_mut(site).latest = Some(Rc::new(change));
         self.note = Some((site, note));
         self.measure_growth(at);
@@ -280,7 +301,9 @@ impl World {
         let fault = self.check(at, site);
         match &fault {
             Some(fault) => text = [&text, " ", fault].concat(),
-            None if self.network.is_quiet() => text += " All edits have arrived, and the replicas agree.",
+            None if self.network.is_quiet() => {
+                text += " All edits have arrived, and the replicas agree."
+            }
             None => {}
         }
         self.tell(at, site, if fault.is_some() { Tone::Bad } else { Tone::Plain }, head, text);
@@ -290,33 +313,42 @@ impl World {
         self.events.push(Event { at, head, text, tone, subject: Some(subject(site)) });
     }
 
-    /// Returns the first thing that is wrong now. Users' text stays out of it, because a verdict may contain links.
+    /// Returns the first thing that is wrong now. Users' text stays out of it, because a verdict
+    /// may contain links.
     fn check(&mut self, at: Micros, site: Author) -> Option<String> {
         let mut faults = Vec::new();
         if self.network.is_quiet() && self.different_values() > 1 {
             faults.push((AGREE, "All edits have arrived, but the replicas differ.".to_string()));
         }
         match self.missed_value() {
-            Some(total @ Replica::Counter(_)) => faults.push((EXACT, format!("The true count is {}.", total.value()))),
+            Some(total @ Replica::Counter(_)) => {
+                faults.push((EXACT, format!("The true count is {}.", total.value())))
+            }
             Some(Replica::Register(_)) => {
                 faults.push((KEPT, "A write is lost, though no later write had seen it.".into()))
             }
             Some(Replica::Set(meant)) => {
                 let meant = meant.items();
                 let has_more = |site: &Author| match self.replica(*site) {
-                    Replica::Set(own) => own.items().iter().any(|item| meant.binary_search(item).is_err()),
+                    Replica::Set(own) => {
+                        own.items().iter().any(|item| meant.binary_search(item).is_err())
+                    }
                     _ => false,
                 };
                 let is_back = self.replicas().iter().any(has_more);
                 faults.push((
                     MEANT,
-                    if is_back { "A removed item is back." } else { "An added item is missing." }.into(),
+                    if is_back { "A removed item is back." } else { "An added item is missing." }
+                        .into(),
                 ));
             }
             _ => {}
         }
         if self.replica(site).size() < 0 {
-            faults.push((FLOOR, "Together, the replicas have subtracted more than there was.".into()));
+            faults.push((
+                FLOOR,
+                "Together, the replicas have subtracted more than there was.".into(),
+            ));
         }
         let first = faults.first().map(|(_, why)| why.clone());
         faults.into_iter().for_each(|(claim, why)| self.violations.add(claim, at, why));
@@ -326,7 +358,10 @@ impl World {
     fn measure_growth(&mut self, at: Micros) {
         let replica = self.replica(Author::A);
         let (visible, tombstones) = (replica.size() as u32, replica.tombstones() as u32);
-        let is_new = self.growth.last().is_none_or(|last| (last.visible, last.tombstones) != (visible, tombstones));
+        let is_new = self
+            .growth
+            .last()
+            .is_none_or(|last| (last.visible, last.tombstones) != (visible, tombstones));
         if is_new && self.settings.has_tombstones() {
             self.growth.push(Growth { at, visible, tombstones });
         }
@@ -339,7 +374,8 @@ impl World {
             _ => None,
         };
         let states = Vec::from_iter(self.replicas().iter().copied().filter_map(state));
-        let mut orders = Vec::from_iter(states.iter().map(|(site, state)| (vec![*site], (*state).clone())));
+        let mut orders =
+            Vec::from_iter(states.iter().map(|(site, state)| (vec![*site], (*state).clone())));
         for _ in 1..states.len() {
             for (order, so_far) in std::mem::take(&mut orders) {
                 for (site, state) in states.iter().filter(|(site, _)| !order.contains(site)) {

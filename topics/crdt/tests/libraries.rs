@@ -1,4 +1,5 @@
-//! Replays the recorded answers of Yjs, ot-text-unicode and Automerge. `recorder/drive.cjs` describes the sessions.
+//! Replays the recorded answers of Yjs, ot-text-unicode and Automerge. `recorder/drive.cjs`
+//! describes the sessions.
 
 use super::runs;
 use crate::model::Author;
@@ -29,7 +30,9 @@ fn the_sequence_has_the_recorded_text_of_yjs_after_every_step() {
         for step in session.list("steps") {
             let (author, replica) = (Author::REPLICAS[step.usize(1)], &mut replicas[step.usize(1)]);
             match step.text(0) {
-                "edit" => updates.push(replica.edit(author, step.usize(2), step.usize(3), step.text(4))),
+                "edit" => {
+                    updates.push(replica.edit(author, step.usize(2), step.usize(3), step.text(4)))
+                }
                 _ => replica.apply(&updates[step.usize(2)]),
             }
             assert_eq!(Some(&json!(replica.text())), step.items().last(), "{step} of {session}");
@@ -37,7 +40,8 @@ fn the_sequence_has_the_recorded_text_of_yjs_after_every_step() {
         assert!(replicas.iter().all(|replica| replica.items == replicas[0].items), "{session}");
     }
     runs::agrees(
-        "editing sessions: Yjs 13.6, on the text after each edit and delivery, with reordered and repeated updates; only plain text",
+        "editing sessions: Yjs 13.6, on the text after each edit and delivery, with reordered and \
+         repeated updates; only plain text",
         sessions.len(),
     );
 }
@@ -51,7 +55,8 @@ fn operations_are_transformed_as_recorded() {
         assert_eq!(result, operation(&case["result"]), "{case}");
     }
     runs::agrees(
-        "pairs of edits: the npm package ot-text-unicode 4.0, on how one is transformed against the other",
+        "pairs of edits: the npm package ot-text-unicode 4.0, on how one is transformed against \
+         the other",
         cases.len(),
     );
 }
@@ -90,7 +95,8 @@ fn the_server_and_its_clients_have_the_recorded_texts() {
         assert!(clients.iter().all(|client| client.text() == server.text()), "{session}");
     }
     runs::agrees(
-        "editing sessions with a server: the npm package ot-text-unicode 4.0, on the text after each step; the protocol is our recorder’s, because the package has none",
+        "editing sessions with a server: the npm package ot-text-unicode 4.0, on the text after \
+         each step; the protocol is our recorder’s, because the package has none",
         sessions.len(),
     );
 }
@@ -99,11 +105,15 @@ fn the_server_and_its_clients_have_the_recorded_texts() {
 fn counter_register_and_set_have_the_recorded_values_of_automerge() {
     let sessions = runs::vectors("automerge");
     for session in &sessions {
-        let empty =
-            (Counter::new(CounterRule::Pn, 0), Register::new(RegisterRule::Multi), Set::new(SetRule::ObservedRemove));
+        let empty = (
+            Counter::new(CounterRule::Pn, 0),
+            Register::new(RegisterRule::Multi),
+            Set::new(SetRule::ObservedRemove),
+        );
         let mut replicas = Author::REPLICAS.map(|_| empty.clone());
         for step in session.list("steps") {
-            let (author, argument, others) = (Author::REPLICAS[step.usize(1)], &step[2], replicas.clone());
+            let (author, argument, others) =
+                (Author::REPLICAS[step.usize(1)], &step[2], replicas.clone());
             let (counter, register, set) = &mut replicas[author.index()];
             match step.text(0) {
                 "add" => counter.add(author, argument.to::<u32>()),
@@ -128,7 +138,9 @@ fn counter_register_and_set_have_the_recorded_values_of_automerge() {
         }
     }
     runs::agrees(
-        "sessions of edits and merges: Automerge 3.5, on the values of a PN-counter, a multi-value register and an OR-set after each step; last write wins, the 2P-set and shares are not compared",
+        "sessions of edits and merges: Automerge 3.5, on the values of a PN-counter, a \
+         multi-value register and an OR-set after each step; last write wins, the 2P-set and \
+         shares are not compared",
         sessions.len(),
     );
 }

@@ -7,10 +7,11 @@ use laws::facts::RunFacts;
 
 laws::suite!(walk_steps: 2_000, must_hold: must_hold, features: [agreement, recordings, script, summary]);
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
-    let counts_exactly =
-        facts.is("counter", &["pn", "bounded"]) || facts.is("counter", &["g"]) && !facts.did(&["subtract"]);
+    let counts_exactly = facts.is("counter", &["pn", "bounded"])
+        || facts.is("counter", &["g"]) && !facts.did(&["subtract"]);
     let converges = facts.is("type", &["text"]) && facts.is("text", &["crdt", "ot"])
         || facts.is("type", &["counter"]) && counts_exactly
         || facts.is("type", &["register"]) && facts.is("register", &["lww", "mv"])

@@ -16,7 +16,8 @@ fn any_text_that_is_typed_reaches_all_replicas_and_survives_its_link() {
     for rule in ["crdt", "ot"] {
         let mut player = runs::run(&format!("crdt?text={rule}&t=0"));
         let field = &player.text_fields()[1];
-        let action = field.action(&field.text, &Edit { position: 4, deleted: 3, inserted: TYPED.into() });
+        let action =
+            field.action(&field.text, &Edit { position: 4, deleted: 3, inserted: TYPED.into() });
         player.act(&action).expect("a possible edit");
         player.seek(player.end());
         assert_eq!(texts(&*player), vec![format!("the {TYPED}"); 3]);
@@ -35,13 +36,22 @@ fn text_beyond_the_limit_is_refused_whole() {
 
 #[test]
 fn replicas_agree_after_random_edits_outages_delays_and_repeats() {
-    let rules = ["text=crdt", "text=ot", "type=counter", "type=register", "type=register&register=mv", "type=set"];
+    let rules = [
+        "text=crdt",
+        "text=ot",
+        "type=counter",
+        "type=register",
+        "type=register&register=mv",
+        "type=set",
+    ];
     for (seed, rule) in (0..30).zip(rules.iter().cycle()) {
         let mut random = stream(seed, "faults");
         let mut player = runs::run(&format!("crdt?{rule}&edits=60&skew=3&seed={seed}&t=0"));
         for second in 1..60 {
-            let (site, other, delay) = (1 + random.below(4), 1 + random.below(4), 100 + random.below(9_000));
-            let faults = ["offline", "online", "online", "repeat"].map(|fault| format!("{fault}({site})"));
+            let (site, other, delay) =
+                (1 + random.below(4), 1 + random.below(4), 100 + random.below(9_000));
+            let faults =
+                ["offline", "online", "online", "repeat"].map(|fault| format!("{fault}({site})"));
             let action = faults.get(random.below(6) as usize).cloned();
             player.seek(second * SECOND);
             let _ = player.act(&action.unwrap_or(format!("delay({site},{other},{delay})")));
@@ -49,14 +59,22 @@ fn replicas_agree_after_random_edits_outages_delays_and_repeats() {
         (1..=4).for_each(|site| drop(player.act(&format!("online({site})"))));
         let link = link::write(&link::Link { at: None, ..player.link() });
         assert_eq!(runs::value_of(&link[2..], "values"), 1.0, "{link}");
-        assert!(!runs::broken(&link[2..]).iter().any(|check| ["agree", "exact", "meant"].contains(check)), "{link}");
+        assert!(
+            !runs::broken(&link[2..])
+                .iter()
+                .any(|check| ["agree", "exact", "meant"].contains(check)),
+            "{link}"
+        );
     }
 }
 
 #[test]
 fn transformation_without_a_server_is_right_for_two_replicas() {
     for seed in 0..10 {
-        assert_eq!(runs::broken(&format!("crdt?text=peers&replicas=2&edits=120&delay=5000&seed={seed}")), [""; 0]);
+        assert_eq!(
+            runs::broken(&format!("crdt?text=peers&replicas=2&edits=120&delay=5000&seed={seed}")),
+            [""; 0]
+        );
     }
 }
 
@@ -72,10 +90,14 @@ fn shares_keep_a_stock_above_zero_that_a_plain_counter_oversells() {
 #[test]
 fn the_present_picture_has_no_state_from_before_a_merge() {
     let mut player = runs::run("crdt?type=set&set=union&replicas=2&do=0:put(1,milk)&t=3");
-    let view = View { parts: Parts::named(player.parts(), &["present"]), ..View::sized(850.0, 470.0) };
+    let view =
+        View { parts: Parts::named(player.parts(), &["present"]), ..View::sized(850.0, 470.0) };
     let scene = player.scene(&view);
     let count = |wanted: &str| {
-        scene.shapes().filter(|shape| matches!(shape, Shape::Text { text, .. } if text == wanted)).count()
+        scene
+            .shapes()
+            .filter(|shape| matches!(shape, Shape::Text { text, .. } if text == wanted))
+            .count()
     };
     assert_eq!([count("milk"), count("empty"), count("before merging")], [2, 0, 0]);
 }

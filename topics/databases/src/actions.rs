@@ -14,15 +14,33 @@ const MOST_POSTS: u32 = 120;
 
 impl Actions for Stores {
     const TEXT_ACTIONS: &'static [TextAction] = &[
-        TextAction { label: "Show a post", hint: "its number, such as 7", act: "post", is_main: false },
-        TextAction { label: "Show a profile", hint: "a letter, such as B", act: "profile", is_main: false },
-        TextAction { label: "Search for a word", hint: "such as cat, sun or ice", act: "word", is_main: false },
+        TextAction {
+            label: "Show a post",
+            hint: "its number, such as 7",
+            act: "post",
+            is_main: false,
+        },
+        TextAction {
+            label: "Show a profile",
+            hint: "a letter, such as B",
+            act: "profile",
+            is_main: false,
+        },
+        TextAction {
+            label: "Search for a word",
+            hint: "such as cat, sun or ice",
+            act: "word",
+            is_main: false,
+        },
     ];
 
     fn perform(&mut self, action: &Action, story: &mut Story<Stores>) -> Result<(), String> {
         let posts = self.site.posts.len() as u32;
         let post = |number: u32| {
-            number.checked_sub(1).filter(|id| *id < posts).ok_or_else(|| no_such("post", number, posts as usize))
+            number
+                .checked_sub(1)
+                .filter(|id| *id < posts)
+                .ok_or_else(|| no_such("post", number, posts as usize))
         };
         let operation = match action {
             Action::Post(number) => Operation::Post(post(*number)?),
@@ -33,11 +51,15 @@ impl Actions for Stores {
             Action::Total => Operation::Total,
             Action::Word(word) => {
                 let known = WORDS.iter().position(|known| known.eq_ignore_ascii_case(word.trim()));
-                let known = known.ok_or_else(|| format!("the posts use only these words: {}", WORDS.join(", ")))?;
+                let known = known.ok_or_else(|| {
+                    format!("the posts use only these words: {}", WORDS.join(", "))
+                })?;
                 Operation::Word(known as u32)
             }
             Action::Publish(_) if posts >= MOST_POSTS => {
-                return Err(format!("the site is full with {MOST_POSTS} posts; start again to write more"));
+                return Err(format!(
+                    "the site is full with {MOST_POSTS} posts; start again to write more"
+                ));
             }
             Action::Publish(name) => {
                 let mut chance = stream(self.seed.wrapping_add(posts.into()), "new post");
@@ -70,7 +92,12 @@ impl Actions for Stores {
             ActionButton::new("Like post #5", Action::Like(5), 'i'),
             ActionButton::new("A moves", Action::Move("A".into()), 'v'),
             ActionButton::new("Run the mix", Action::Mix, 'x'),
-            ActionButton { label: "Choose a store".into(), act: Action::Choose, subject: None, key: None },
+            ActionButton {
+                label: "Choose a store".into(),
+                act: Action::Choose,
+                subject: None,
+                key: None,
+            },
         ];
         for value in subjects::users_and_posts(self) {
             let buttons = match value.field {

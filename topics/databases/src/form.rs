@@ -1,4 +1,5 @@
-//! The form in which the reader describes a site and gets a store for it, and the table of the rules of thumb.
+//! The form in which the reader describes a site and gets a store for it, and the table of the
+//! rules of thumb.
 
 use crate::choice::{Contest, Needs, Question, product};
 use crate::import::{MOST_TIMES, Mix, Requirements, Task};
@@ -7,7 +8,9 @@ use crate::rules::{RULES, Rule};
 use crate::settings::Action;
 use crate::stores::{Activity, Stores};
 use draw::scene::Subject;
-use explainer::form::{Button, Cell, Command, CommandContext, Control, Effect, Form, Input, Reveal, TextStyle};
+use explainer::form::{
+    Button, Cell, Command, CommandContext, Control, Effect, Form, Input, Reveal, TextStyle,
+};
 use explainer::settings::Choice;
 use explainer::words::number;
 use explainer::{LinkAction, Workbench};
@@ -34,15 +37,21 @@ impl Workbench<steps::World<Stores>> for MixForm {
 
     fn form(&self, world: &World<Stores>, _view_cache: &(), _follow: Option<Subject>) -> Form {
         let stores = world.shown();
-        let ready = READY
-            .map(|(label, mix)| Button::new(&["ready/", mix].concat(), label).switch(Mix::read(mix) == Ok(stores.mix)));
+        let ready = READY.map(|(label, mix)| {
+            Button::new(&["ready/", mix].concat(), label).switch(Mix::read(mix) == Ok(stores.mix))
+        });
         let field = |task: Task| {
-            Input::field(&["times/", task.word()].concat(), task.label(), &stores.mix.times(task).to_string())
+            Input::field(
+                &["times/", task.word()].concat(),
+                task.label(),
+                &stores.mix.times(task).to_string(),
+            )
         };
         let mut controls = vec![
             Control::Heading("Your mix".into()),
             TextStyle::Soft.text(&format!(
-                "How often does each write and query run? Choose a ready mix, or type counts up to {MOST_TIMES}."
+                "How often does each write and query run? Choose a ready mix, or type counts up \
+                 to {MOST_TIMES}."
             )),
             Control::Buttons(ready.to_vec()),
             Control::Inputs(Task::all().take(WRITES).map(field).collect()),
@@ -58,20 +67,25 @@ impl Workbench<steps::World<Stores>> for MixForm {
         if matches!(stores.activity, Activity::Mix { .. }) {
             controls.push(costs(stores));
             controls.push(TextStyle::Soft.text(&format!(
-                "Cost = cells + {} × seeks. Change indexes, copies and the price of a seek in the settings.",
+                "Cost = cells + {} × seeks. Change indexes, copies and the price of a seek in the \
+                 settings.",
                 stores.settings.jump
             )));
         }
         controls.push(Control::Heading("Thirty rules of thumb".into()));
-        controls.push(
-            TextStyle::Soft.text("The links open a run in which the rule works, and one in which it is not enough."),
-        );
+        controls.push(TextStyle::Soft.text(
+            "The links open a run in which the rule works, and one in which it is not enough.",
+        ));
         let head = ["Rule", "It works", "It fails"].map(String::from).to_vec();
         controls.push(Control::Table { head, rows: RULES.iter().map(row).collect() });
         Form { controls, ..Form::default() }
     }
 
-    fn command(&self, context: CommandContext<steps::World<Stores>>, command: &Command) -> Result<Effect, String> {
+    fn command(
+        &self,
+        context: CommandContext<steps::World<Stores>>,
+        command: &Command,
+    ) -> Result<Effect, String> {
         // The form shows the answers of the run, which an action may have changed.
         context.data.needs = context.world.shown().needs;
         let Requirements { mix, needs } = context.data;
@@ -88,7 +102,9 @@ impl Workbench<steps::World<Stores>> for MixForm {
                 needs.set(question, answer)?;
                 (Action::Choose, Reveal::Nothing)
             }
-            ["run" | "choose"] if mix.tasks().next().is_none() => return Err(crate::import::EMPTY.into()),
+            ["run" | "choose"] if mix.tasks().next().is_none() => {
+                return Err(crate::import::EMPTY.into());
+            }
             ["run"] => (Action::Mix, Reveal::Picture),
             ["choose"] => (Action::Choose, Reveal::Picture),
             _ => return Err("this form has no such command".into()),
@@ -101,7 +117,8 @@ impl Workbench<steps::World<Stores>> for MixForm {
 
 fn ask(question: Question, needs: Needs) -> [Control; 2] {
     let buttons = question.answers().iter().map(|(word, label)| {
-        Button::new(&["need", question.word(), word].join("/"), label).switch(needs.answer(question).word == *word)
+        Button::new(&["need", question.word(), word].join("/"), label)
+            .switch(needs.answer(question).word == *word)
     });
     [TextStyle::Plain.text(question.in_full()), Control::Buttons(buttons.collect())]
 }
@@ -116,9 +133,14 @@ fn verdict(contest: &Contest) -> [Control; 3] {
     });
     [
         TextStyle::Good.text(&contest.verdict()),
-        TextStyle::Plain
-            .text(format!("The reason: {}. {}", contest.merit().long, contest.advice().join(" ")).trim_end()),
-        Control::Table { head: ["Store", "Why it drops out"].map(String::from).to_vec(), rows: rows.collect() },
+        TextStyle::Plain.text(
+            format!("The reason: {}. {}", contest.merit().long, contest.advice().join(" "))
+                .trim_end(),
+        ),
+        Control::Table {
+            head: ["Store", "Why it drops out"].map(String::from).to_vec(),
+            rows: rows.collect(),
+        },
     ]
 }
 
@@ -130,7 +152,10 @@ fn costs(stores: &Stores) -> Control {
             false => TextStyle::Plain.cell(layout.label()),
         };
         let figures = [cost.cells, cost.jumps, cost.total(stores.settings.jump)];
-        [name].into_iter().chain(figures.map(|figure| TextStyle::Plain.cell(&number(figure as usize)))).collect()
+        [name]
+            .into_iter()
+            .chain(figures.map(|figure| TextStyle::Plain.cell(&number(figure as usize))))
+            .collect()
     };
     let head = ["Layout", "Cells", "Seeks", "Cost"].map(String::from).to_vec();
     Control::Table { head, rows: Layout::EVERY.map(row).to_vec() }
@@ -138,7 +163,9 @@ fn costs(stores: &Stores) -> Control {
 
 fn row(rule: &Rule) -> Vec<Cell> {
     let cell = |run: Option<(&str, &str)>| match run {
-        Some((text, step)) => Cell::Links(vec![(text.into(), ["#/", &step.replace(' ', "?lesson=")].concat())]),
+        Some((text, step)) => {
+            Cell::Links(vec![(text.into(), ["#/", &step.replace(' ', "?lesson=")].concat())])
+        }
         None => TextStyle::Soft.cell("No explainer shows this."),
     };
     vec![TextStyle::Plain.cell(rule.says), cell(rule.works), cell(rule.fails)]

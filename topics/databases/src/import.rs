@@ -81,12 +81,16 @@ impl Mix {
     }
 
     pub fn set(&mut self, word: &str, times: &str) -> Result<(), String> {
-        let Some((_, slot)) = Task::all().zip(&mut self.0).find(|(task, _)| task.word() == word) else {
+        let Some((_, slot)) = Task::all().zip(&mut self.0).find(|(task, _)| task.word() == word)
+        else {
             let words = Vec::from_iter(Task::all().map(Task::word)).join(", ");
-            return Err(format!("write names with counts, such as post-20.like-5; the names are {words}"));
+            return Err(format!(
+                "write names with counts, such as post-20.like-5; the names are {words}"
+            ));
         };
         let times = times.trim().parse().ok().filter(|times| *times <= MOST_TIMES);
-        *slot = times.ok_or_else(|| format!("the count must be a whole number from 0 to {MOST_TIMES}"))?;
+        *slot = times
+            .ok_or_else(|| format!("the count must be a whole number from 0 to {MOST_TIMES}"))?;
         Ok(())
     }
 
@@ -114,18 +118,25 @@ pub struct Requirements {
 
 impl OwnData for Requirements {
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
-        let parts = Vec::from_iter(self.mix.tasks().map(|(task, times)| format!("{}-{times}", task.word())));
+        let parts = Vec::from_iter(
+            self.mix.tasks().map(|(task, times)| format!("{}-{times}", task.word())),
+        );
         let text = if parts.is_empty() { "post-0".into() } else { parts.join(".") };
         let mut pairs = Vec::from_iter((self.mix != Mix::default()).then_some(("mix", text)));
-        let changed = Question::all().filter(|it| self.needs.answer(*it) != Needs::default().answer(*it));
-        pairs.extend(changed.map(|question| (question.word(), self.needs.answer(question).word.into())));
+        let changed =
+            Question::all().filter(|it| self.needs.answer(*it) != Needs::default().answer(*it));
+        pairs.extend(
+            changed.map(|question| (question.word(), self.needs.answer(question).word.into())),
+        );
         (pairs, None)
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
         match key {
             "mix" => Some(Mix::read(value).map(|mix| self.mix = mix)),
-            _ => Question::all().any(|question| question.word() == key).then(|| self.needs.set(key, value)),
+            _ => Question::all()
+                .any(|question| question.word() == key)
+                .then(|| self.needs.set(key, value)),
         }
     }
 }

@@ -43,8 +43,14 @@ impl Structure for Stores {
                 what: "Elasticsearch: an update indexes the document anew",
                 url: "https://www.elastic.co/guide/en/elasticsearch/guide/current/_partial_updates_to_a_document.html",
             },
-            Source { what: "SQLite: the full-text index FTS5", url: "https://www.sqlite.org/fts5.html" },
-            Source { what: "MongoDB: transactions", url: "https://mongodb.com/docs/v7.0/core/transactions/" },
+            Source {
+                what: "SQLite: the full-text index FTS5",
+                url: "https://www.sqlite.org/fts5.html",
+            },
+            Source {
+                what: "MongoDB: transactions",
+                url: "https://mongodb.com/docs/v7.0/core/transactions/",
+            },
             Source {
                 what: "Redis: operations on several keys",
                 url: "https://redis.io/docs/latest/develop/using-commands/multi-key-operations",

@@ -10,6 +10,7 @@ pub const LISTING: Listing = Listing {
         parts: &["lean"],
         edges: [0, 11, 100, 92],
     },
-    terms: "which database, SQL vs NoSQL, relational, document store, key-value store, wide-column, column store, \
-            graph database, data model, access pattern, polyglot persistence, rules of thumb, cheat sheet",
+    terms: "which database, SQL vs NoSQL, relational, document store, key-value store, \
+            wide-column, column store, graph database, data model, access pattern, polyglot \
+            persistence, rules of thumb, cheat sheet",
 };

@@ -10,7 +10,8 @@ use explainer::words::number;
 use explainer::{KeyResult, Ranked, Readout};
 use steps::{Moment, Readouts};
 
-pub const SAME: Claim = Claim::new("same", "All layouts give the same answer", "The layouts gave different answers");
+pub const SAME: Claim =
+    Claim::new("same", "All layouts give the same answer", "The layouts gave different answers");
 
 /// The keys of each layout's readouts: cells, jumps, written cells and cost.
 macro_rules! readout_keys {
@@ -35,11 +36,16 @@ impl Readouts for Stores {
     fn readouts(moment: &Moment<Stores>) -> Vec<Readout> {
         let stores = moment.after;
         let progress = moment.progress;
-        const KEYS: [[&str; 4]; 7] = readout_keys!("tables", "documents", "keys", "wide", "columns", "graph", "search");
+        const KEYS: [[&str; 4]; 7] =
+            readout_keys!("tables", "documents", "keys", "wide", "columns", "graph", "search");
         let (shown, cheapest) = (stores.settings.shown(), stores.cheapest());
-        let best = cheapest.first().map(|best| (f64::from(subjects::layout(*best).id), best.label().into()));
-        let label = if cheapest.len() > 1 { "is one of the cheapest" } else { "has the lowest cost" };
-        let mut readouts = vec![Readout::word("best", best, if shown.len() > 1 { label } else { "" })];
+        let best = cheapest
+            .first()
+            .map(|best| (f64::from(subjects::layout(*best).id), best.label().into()));
+        let label =
+            if cheapest.len() > 1 { "is one of the cheapest" } else { "has the lowest cost" };
+        let mut readouts =
+            vec![Readout::word("best", best, if shown.len() > 1 { label } else { "" })];
         for (layout, [cells, jumps, written, total]) in Layout::EVERY.into_iter().zip(KEYS) {
             let cost = stores.cost(layout, progress);
             // Seven layouts list only their costs.
@@ -51,7 +57,8 @@ impl Readouts for Stores {
                 (written, cost.written, "cells written", has_details),
             ] {
                 let is_listed = is_listed && shown.contains(&layout);
-                let label = if is_listed { format!("{what} in {}", layout.label()) } else { String::new() };
+                let label =
+                    if is_listed { format!("{what} in {}", layout.label()) } else { String::new() };
                 readouts.push(Readout::count(key, value as usize, &label));
             }
         }
@@ -73,10 +80,12 @@ impl Readouts for Stores {
 
 fn of_choice(stores: &Stores) -> Vec<Readout> {
     let contest = stores.finished_contest();
-    let saving = contest.as_ref().map(|contest| f64::from(contest.saving_percent(contest.winner())));
+    let saving =
+        contest.as_ref().map(|contest| f64::from(contest.saving_percent(contest.winner())));
     let chosen = contest.map(|contest| (contest.winner(), contest.cost(contest.winner())));
     let label = |words| if stores.round.is_some() || chosen.is_some() { words } else { "" };
-    let name = chosen.map(|(layout, _)| (f64::from(subjects::layout(layout).id), layout.label().into()));
+    let name =
+        chosen.map(|(layout, _)| (f64::from(subjects::layout(layout).id), layout.label().into()));
     let cost = chosen.map(|(_, cost)| (f64::from(cost), number(cost as usize)));
     let mut readouts = vec![
         Readout::word("choice", name, label("is the choice")),

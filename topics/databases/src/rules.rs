@@ -1,4 +1,5 @@
-//! Thirty rules of thumb from system design interviews, each with the lesson steps that show it and its limit.
+//! Thirty rules of thumb from system design interviews, each with the lesson steps that show it and
+//! its limit.
 
 /// The text of a link, and a lesson step as `topic lesson.step`. `None` if no explainer shows it.
 type Run = Option<(&'static str, &'static str)>;

@@ -33,22 +33,26 @@ layout_choice!(Beside, Nothing, "none", "Nothing");
 
 explainer::settings! {
     pub struct Settings {
-        /// Which layout is drawn. One or two layouts are large enough to show what is in their cells. All seven always run.
+        /// Which layout is drawn. One or two layouts are large enough to show what is in their
+        /// cells. All seven always run.
         #[setting("show", "Layout")]
         show: Show = Show::All,
         /// A second layout in the picture.
         #[setting("beside", "Beside it")]
         beside: Beside = Beside::Nothing,
-        /// Extra lists that lead to posts. They shorten queries, and each new post must be added to them. The search index always has its own.
+        /// Extra lists that lead to posts. They shorten queries, and each new post must be added to
+        /// them. The search index always has its own.
         #[setting("indexes", "Indexes")]
         indexes: Indexes = Indexes::Posts,
-        /// Whether each post holds a copy of its author’s city (denormalisation). The wide-column store then keeps a second table of whole posts. Documents and the graph get no copies.
+        /// Whether each post holds a copy of its author’s city (denormalisation). The wide-column
+        /// store then keeps a second table of whole posts. Documents and the graph get no copies.
         #[setting("copies", "Copies of the city")]
         copies: Copies = Copies::None,
         /// How many posts the site has at first.
         #[setting("posts", "Posts", Kind::linear(6, 60))]
         posts: u32 = 12,
-        /// How much it costs to go to another place in a store, compared with reading the next cell. A layout’s cost is its cells plus this price for each seek.
+        /// How much it costs to go to another place in a store, compared with reading the next
+        /// cell. A layout’s cost is its cells plus this price for each seek.
         #[setting("jump", "Price of a seek", Kind::linear(0, 50).with_unit("cells"))]
         jump: u32 = 4,
         /// How many users the site has. Each follows two others.
@@ -61,7 +65,10 @@ impl Settings {
     /// The layouts in the picture.
     pub fn shown(&self) -> Vec<Layout> {
         match self.show.layout() {
-            Some(first) => [first].into_iter().chain(self.beside.layout().filter(|second| *second != first)).collect(),
+            Some(first) => [first]
+                .into_iter()
+                .chain(self.beside.layout().filter(|second| *second != first))
+                .collect(),
             None => Layout::EVERY.to_vec(),
         }
     }

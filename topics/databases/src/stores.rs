@@ -2,7 +2,9 @@
 
 use crate::choice::{Contest, Needs, Question, Round};
 use crate::import::{EMPTY, Mix, Requirements, Task};
-use crate::model::{Cost, Field, Layout, Operation, Place, Shelf, Site, Store, Touch, Trace, Value};
+use crate::model::{
+    Cost, Field, Layout, Operation, Place, Shelf, Site, Store, Touch, Trace, Value,
+};
 use crate::readouts::SAME;
 use crate::settings::{Action, Settings};
 use crate::words;
@@ -84,7 +86,8 @@ impl Simulation for Stores {
     fn new(settings: &Settings, seed: u64, requirements: &Requirements) -> Stores {
         let Requirements { mix, needs } = *requirements;
         let site = Site::random(settings.users, settings.posts, seed);
-        let stores = Layout::EVERY.map(|layout| Store::new(layout, &site, settings.indexes, settings.copies));
+        let stores = Layout::EVERY
+            .map(|layout| Store::new(layout, &site, settings.indexes, settings.copies));
         let (site, stores, settings) = (Rc::new(site), Rc::new(stores.to_vec()), settings.clone());
         Stores {
             settings,
@@ -102,7 +105,8 @@ impl Simulation for Stores {
     }
 
     fn introduction(&self) -> (String, String) {
-        let text = "Users live in cities, follow each other and write posts. A post has its author’s colour.";
+        let text = "Users live in cities, follow each other and write posts. A post has its \
+                    author’s colour.";
         ("A small site".into(), text.into())
     }
 }
@@ -112,19 +116,23 @@ impl Stores {
         self.stores.get(layout as usize)
     }
 
-    /// The cells that a single operation has touched when a share of its time has passed. All layouts touch cells at
-    /// the same speed, so the one with the fewest is done first.
+    /// The cells that a single operation has touched when a share of its time has passed. All
+    /// layouts touch cells at the same speed, so the one with the fewest is done first.
     fn touches(&self, layout: Layout, progress: f32) -> &[Touch] {
         let Activity::One { traces, .. } = &self.activity else { return &[] };
-        let all = |layout: Layout| traces.get(layout as usize).map_or(&[][..], |trace| &trace.touches);
-        let longest = self.settings.shown().into_iter().map(|layout| all(layout).len()).max().unwrap_or(0);
+        let all =
+            |layout: Layout| traces.get(layout as usize).map_or(&[][..], |trace| &trace.touches);
+        let longest =
+            self.settings.shown().into_iter().map(|layout| all(layout).len()).max().unwrap_or(0);
         let so_far = (progress * (longest + 1) as f32) as usize;
         all(layout).get(..so_far).filter(|_| !self.is_done).unwrap_or(all(layout))
     }
 
     pub fn usage(&self, layout: Layout, progress: f32) -> Usage {
         let mut usage = match &self.activity {
-            Activity::Mix { usages, .. } => usages.get(layout as usize).cloned().unwrap_or_default(),
+            Activity::Mix { usages, .. } => {
+                usages.get(layout as usize).cloned().unwrap_or_default()
+            }
             _ => Usage::default(),
         };
         usage.add(self.touches(layout, progress));
@@ -133,14 +141,17 @@ impl Stores {
 
     pub fn cost(&self, layout: Layout, progress: f32) -> Cost {
         let mut cost = match &self.activity {
-            Activity::Mix { usages, .. } => usages.get(layout as usize).map(|usage| usage.cost).unwrap_or_default(),
+            Activity::Mix { usages, .. } => {
+                usages.get(layout as usize).map(|usage| usage.cost).unwrap_or_default()
+            }
             _ => Cost::default(),
         };
         cost.add(self.touches(layout, progress));
         cost
     }
 
-    /// The shown layouts with the lowest cost, once the activity is over. A wrong answer does not win.
+    /// The shown layouts with the lowest cost, once the activity is over. A wrong answer does not
+    /// win.
     pub fn cheapest(&self) -> Vec<Layout> {
         let total = |layout: Layout| self.cost(layout, 1.0).total(self.settings.jump);
         let mut layouts = self.settings.shown();
@@ -173,7 +184,8 @@ impl Stores {
 
     /// Whether a cell is a copy of a city that its author has left.
     pub fn is_stale(&self, place: Place, value: Value) -> bool {
-        let is_copy = value.field == Field::City && matches!(place.shelf, Shelf::Posts | Shelf::CopiedCities);
+        let is_copy =
+            value.field == Field::City && matches!(place.shelf, Shelf::Posts | Shelf::CopiedCities);
         let post = self.site.posts.get(place.record as usize);
         is_copy && post.is_some_and(|post| self.site.city_of(post.author) != Some(value.number))
     }
@@ -181,13 +193,17 @@ impl Stores {
     pub fn user(&self, name: &str) -> Result<u32, String> {
         let users = self.site.users.len() as u32;
         let user = (0..users).find(|user| words::user(*user).eq_ignore_ascii_case(name.trim()));
-        user.ok_or_else(|| format!("a user is one letter from A to {}", words::user(users.saturating_sub(1))))
+        user.ok_or_else(|| {
+            format!("a user is one letter from A to {}", words::user(users.saturating_sub(1)))
+        })
     }
 
     /// Runs an operation in every store. Returns the right answer, and what each store did.
     fn run(&mut self, operation: Operation) -> (Vec<Value>, Vec<Trace>) {
         let answer = Rc::make_mut(&mut self.site).run(operation);
-        let traces = Vec::from_iter(Rc::make_mut(&mut self.stores).iter_mut().map(|store| store.run(operation)));
+        let traces = Vec::from_iter(
+            Rc::make_mut(&mut self.stores).iter_mut().map(|store| store.run(operation)),
+        );
         for (layout, trace) in Layout::EVERY.into_iter().zip(&traces) {
             if trace.answer != answer && !self.wrong.contains(&layout) {
                 self.wrong.push(layout);
@@ -206,7 +222,8 @@ impl Stores {
     }
 
     pub fn tell_tour(&mut self, story: &mut Story<Stores>) {
-        (self.activity, self.is_done, self.wrong, self.round) = (Activity::None, false, Vec::new(), None);
+        (self.activity, self.is_done, self.wrong, self.round) =
+            (Activity::None, false, Vec::new(), None);
         for layout in Layout::EVERY {
             self.toured = Some(layout);
             story.tell(self, step(TOUR_STOP).saying(layout.label(), words::arrangement(layout)));
@@ -229,7 +246,11 @@ impl Stores {
         }
         self.is_done = true;
         let contest = self.contest().ok_or(EMPTY)?;
-        for round in [Round::Start].into_iter().chain(Question::all().map(Round::Asked)).chain([Round::Costs]) {
+        for round in [Round::Start]
+            .into_iter()
+            .chain(Question::all().map(Round::Asked))
+            .chain([Round::Costs])
+        {
             self.round = Some(round);
             let (head, text) = contest.caption(round);
             story.tell(self, step(ROUND).saying(head, text));
@@ -237,8 +258,13 @@ impl Stores {
         Ok(())
     }
 
-    /// Starts again with these needs, and runs the mix. Returns the first disagreement between the layouts.
-    fn run_mix(&mut self, needs: Needs, after_task: &mut dyn FnMut(&Stores, Task)) -> Result<Option<String>, String> {
+    /// Starts again with these needs, and runs the mix. Returns the first disagreement between the
+    /// layouts.
+    fn run_mix(
+        &mut self,
+        needs: Needs,
+        after_task: &mut dyn FnMut(&Stores, Task),
+    ) -> Result<Option<String>, String> {
         let mix = self.mix;
         if mix.tasks().next().is_none() {
             return Err(EMPTY.into());

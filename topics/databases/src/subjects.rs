@@ -23,7 +23,10 @@ impl Subjects for Stores {
         let (name, state) = match subject.kind {
             "layout" => {
                 let store = self.stores.get(index as usize)?;
-                (store.layout.label().into(), format!("stores {}", count(store.cell_count(), "cell")))
+                (
+                    store.layout.label().into(),
+                    format!("stores {}", count(store.cell_count(), "cell")),
+                )
             }
             "user" => {
                 let city = Field::City.of(self.site.city_of(index)?).label();
@@ -31,8 +34,12 @@ impl Subjects for Stores {
             }
             "post" => {
                 let post = self.site.posts.get(index as usize)?;
-                let (text, likes) = (Value::text(post.words).label(), count(post.likes as usize, "like"));
-                (format!("Post #{}", subject.id), format!("“{text}” by {}, {likes}", words::user(post.author)))
+                let (text, likes) =
+                    (Value::text(post.words).label(), count(post.likes as usize, "like"));
+                (
+                    format!("Post #{}", subject.id),
+                    format!("“{text}” by {}, {likes}", words::user(post.author)),
+                )
             }
             _ => return None,
         };
@@ -41,7 +48,11 @@ impl Subjects for Stores {
 
     fn describe(moment: &Moment<Stores>) -> String {
         if let Some((round, contest)) = moment.after.round.zip(moment.after.contest()) {
-            return format!("{}. {}", contest.caption(round).0, contest.exits_in_words(Round::Start..=round));
+            return format!(
+                "{}. {}",
+                contest.caption(round).0,
+                contest.exits_in_words(Round::Start..=round)
+            );
         }
         let site = &moment.after.site;
         let (users, posts) = (count(site.users.len(), "user"), count(site.posts.len(), "post"));

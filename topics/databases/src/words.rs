@@ -20,7 +20,9 @@ pub fn title(operation: Operation) -> String {
             format!("{} writes “{}”", user(post.author), Value::text(post.words).label())
         }
         Operation::Like(id) => format!("Like post #{}", id + 1),
-        Operation::Move { user: id, city } => format!("{} moves to {}", user(id), Field::City.of(city).label()),
+        Operation::Move { user: id, city } => {
+            format!("{} moves to {}", user(id), Field::City.of(city).label())
+        }
     }
 }
 
@@ -52,12 +54,15 @@ pub fn arrangement(layout: Layout) -> &'static str {
 /// The answer of a query. A write has none.
 pub fn answer(operation: Operation, cells: &[Value]) -> Option<String> {
     let list = |field: Field| {
-        let labels = Vec::from_iter(field.all(cells).into_iter().map(|number| field.of(number).label()));
+        let labels =
+            Vec::from_iter(field.all(cells).into_iter().map(|number| field.of(number).label()));
         if labels.is_empty() { "none".into() } else { labels.join(" ") }
     };
     let likes = || count(Field::Likes.first(cells).unwrap_or(0) as usize, "like");
     Some(match operation {
-        Operation::Post(_) => format!("“{}” by {} in {}", list(Field::Text), list(Field::User), list(Field::City)),
+        Operation::Post(_) => {
+            format!("“{}” by {} in {}", list(Field::Text), list(Field::User), list(Field::City))
+        }
         Operation::Profile(_) => format!("{}, posts {}", list(Field::City), list(Field::Post)),
         Operation::Total => likes(),
         Operation::Word(_) => list(Field::Post),
@@ -79,9 +84,16 @@ pub fn disagreement(operation: Operation, right: &[Value], traces: &[Trace]) -> 
 }
 
 pub fn cost(cost: Cost) -> String {
-    let written =
-        if cost.written > 0 { format!(" ({} written)", number(cost.written as usize)) } else { String::new() };
-    format!("{}{written}, {}", count(cost.cells as usize, "cell"), count(cost.jumps as usize, "seek"))
+    let written = if cost.written > 0 {
+        format!(" ({} written)", number(cost.written as usize))
+    } else {
+        String::new()
+    };
+    format!(
+        "{}{written}, {}",
+        count(cost.cells as usize, "cell"),
+        count(cost.jumps as usize, "seek")
+    )
 }
 
 /// The caption at the end of an operation or a mix.
@@ -104,6 +116,7 @@ pub fn result(stores: &Stores) -> (String, String) {
 
 /// A sentence for each layout in the picture.
 pub fn costs(stores: &Stores, progress: f32) -> String {
-    let sentence = |layout: Layout| format!("{}: {}.", layout.label(), cost(stores.cost(layout, progress)));
+    let sentence =
+        |layout: Layout| format!("{}: {}.", layout.label(), cost(stores.cost(layout, progress)));
     Vec::from_iter(stores.settings.shown().into_iter().map(sentence)).join(" ")
 }

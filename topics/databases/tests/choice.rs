@@ -17,8 +17,16 @@ fn layout_in(query: &str, readout: &str) -> Layout {
 
 fn contest(answers: [&str; 3], costs: [u32; 7]) -> Contest {
     let mut needs = Needs::default();
-    Question::all().zip(answers).for_each(|(question, answer)| needs.set(question.word(), answer).unwrap());
-    Contest { needs, mix: Mix::read(REPORTS).unwrap(), indexes: Indexes::Posts, costs, wrong: Vec::new() }
+    Question::all()
+        .zip(answers)
+        .for_each(|(question, answer)| needs.set(question.word(), answer).unwrap());
+    Contest {
+        needs,
+        mix: Mix::read(REPORTS).unwrap(),
+        indexes: Indexes::Posts,
+        costs,
+        wrong: Vec::new(),
+    }
 }
 
 #[test]
@@ -44,20 +52,28 @@ fn each_answer_the_mix_and_the_indexes_can_change_the_choice() {
         (SEARCHES, "size=many&indexes=words&consistency=fresh&transactions=yes", Layout::Tables),
         ("move-5.post-40", "size=many&copies=forgotten", Layout::Documents),
     ] {
-        assert_eq!(layout_in(&format!("mix={mix}&{rest}&do=0s:choose"), "choice"), chosen, "{mix} {rest}");
+        assert_eq!(
+            layout_in(&format!("mix={mix}&{rest}&do=0s:choose"), "choice"),
+            chosen,
+            "{mix} {rest}"
+        );
     }
 }
 
 #[test]
 fn the_winner_meets_every_need_and_each_other_store_has_a_true_reason() {
     for size in ["small", "full", "many"] {
-        for (transactions, consistency) in [("no", "lag"), ("no", "fresh"), ("yes", "lag"), ("yes", "fresh")] {
+        for (transactions, consistency) in
+            [("no", "lag"), ("no", "fresh"), ("yes", "lag"), ("yes", "fresh")]
+        {
             for turn in 0..7 {
                 let mut costs = [10, 40, 40, 70, 90, 100, 300];
                 costs.rotate_left(turn);
                 let contest = contest([size, transactions, consistency], costs);
                 let winner = contest.winner();
-                assert!(Question::all().all(|it| !matches!(fit(winner, it, contest.needs), Fit::No(_))));
+                assert!(
+                    Question::all().all(|it| !matches!(fit(winner, it, contest.needs), Fit::No(_)))
+                );
                 for other in Layout::all().filter(|it| *it != winner) {
                     match contest.exit(other).unwrap().1.short.as_str() {
                         "costs more" => assert!(contest.cost(other) > contest.cost(winner)),
@@ -73,7 +89,9 @@ fn the_winner_meets_every_need_and_each_other_store_has_a_true_reason() {
 #[test]
 fn a_rival_must_save_half_on_a_full_machine_and_a_quarter_on_many() {
     for (size, most) in [("full", 500), ("many", 750)] {
-        let winner = |cost| contest([size, "no", "lag"], [1000, cost, 1000, 1000, 1000, 1000, 1000]).winner();
+        let winner = |cost| {
+            contest([size, "no", "lag"], [1000, cost, 1000, 1000, 1000, 1000, 1000]).winner()
+        };
         assert_eq!([most, most + 1].map(winner), [Layout::Documents, Layout::Tables]);
     }
 }
@@ -83,7 +101,11 @@ fn the_advice_names_what_the_winner_still_lacks() {
     let in_memory = contest(["full", "yes", "fresh"], [100, 100, 10, 100, 100, 100, 100]);
     assert!(in_memory.advice().concat().contains("to disk"));
     for (indexes, lacks_index) in [(Indexes::Posts, true), (Indexes::Words, false)] {
-        let site = Contest { mix: Mix::read(SEARCHES).unwrap(), indexes, ..contest(["small", "no", "lag"], [100; 7]) };
+        let site = Contest {
+            mix: Mix::read(SEARCHES).unwrap(),
+            indexes,
+            ..contest(["small", "no", "lag"], [100; 7])
+        };
         assert_eq!(site.advice().concat().contains("word index"), lacks_index);
     }
 }
@@ -98,7 +120,10 @@ fn answers_given_as_actions_add_up() {
 fn the_form_keeps_its_answers_in_the_link_and_names_the_choice() {
     let mut player = runs::run("databases");
     for key in ["need/size/many", "need/transactions/yes", "ready/post-3"] {
-        assert_eq!(player.command(&Command::new(key, "")).unwrap().play.as_deref(), Some("0s:choose"));
+        assert_eq!(
+            player.command(&Command::new(key, "")).unwrap().play.as_deref(),
+            Some("0s:choose")
+        );
     }
     for (key, value) in [("size", "many"), ("transactions", "yes")] {
         assert!(player.link().parts.iter().any(|part| part.0 == key && part.1 == value), "{key}");
@@ -106,6 +131,9 @@ fn the_form_keeps_its_answers_in_the_link_and_names_the_choice() {
     assert!(player.command(&Command::new("need/size/huge", "")).is_err());
     for action in ["mix", "choose"] {
         let form = format!("{:?}", runs::run(&format!("databases?do=0s:{action}&t=9")).form());
-        assert!(form.contains("The choice: Tables") && form.contains("made for many machines"), "{action}");
+        assert!(
+            form.contains("The choice: Tables") && form.contains("made for many machines"),
+            "{action}"
+        );
     }
 }

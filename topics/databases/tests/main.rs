@@ -32,7 +32,9 @@ fn the_form_changes_the_mix_and_runs_it() {
     let effect = player.command(&Command::new("times/total", " 4 ")).unwrap();
     assert_eq!(effect.play.as_deref(), Some("0s:choose"));
     assert_eq!(player.command(&Command::new("run", "")).unwrap().play.as_deref(), Some("0s:mix"));
-    assert!(player.link().parts.iter().any(|(key, value)| key == "mix" && value == "post-3.total-4"));
+    assert!(
+        player.link().parts.iter().any(|(key, value)| key == "mix" && value == "post-3.total-4")
+    );
     assert!(player.command(&Command::new("times/total", "51")).is_err());
 }
 
@@ -44,8 +46,11 @@ fn each_rule_of_thumb_leads_to_a_step_that_exists() {
     for link in form.links() {
         let (topic, step) = link.strip_prefix("#/").unwrap().split_once("?lesson=").unwrap();
         let (lesson, number) = step.split_once('.').unwrap();
-        let mut files = std::fs::read_dir(topics.join(topic).join("lessons")).unwrap().map(|it| it.unwrap().path());
-        let file = files.find(|it| it.file_stem().unwrap().to_str().unwrap()[3..] == *lesson).expect(link);
+        let mut files = std::fs::read_dir(topics.join(topic).join("lessons"))
+            .unwrap()
+            .map(|it| it.unwrap().path());
+        let file =
+            files.find(|it| it.file_stem().unwrap().to_str().unwrap()[3..] == *lesson).expect(link);
         let steps = std::fs::read_to_string(file).unwrap().matches("\n## ").count();
         assert!((1..=steps).contains(&number.parse().unwrap()), "{link}");
     }
@@ -71,8 +76,9 @@ fn the_lessons_name_the_cheapest_layouts() {
 #[test]
 fn an_index_of_likes_halves_the_sum_and_doubles_what_a_like_writes() {
     let without_and_with = |action, key| {
-        ["posts", "likes"]
-            .map(|indexes| runs::value_of(&format!("databases?indexes={indexes}&do=0s:{action}&t=3"), key))
+        ["posts", "likes"].map(|indexes| {
+            runs::value_of(&format!("databases?indexes={indexes}&do=0s:{action}&t=3"), key)
+        })
     };
     assert_eq!(without_and_with("total", "tables"), [48.0, 24.0]);
     assert_eq!(without_and_with("like(5)", "tables-written"), [1.0, 2.0]);

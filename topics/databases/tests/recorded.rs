@@ -1,7 +1,9 @@
 //! The seven layouts against the answers of real databases.
 
 use super::runs;
-use crate::model::{Copies, Field, Indexes, Layout, Operation, Post, Shelf, Site, Store, Trace, User, WORDS};
+use crate::model::{
+    Copies, Field, Indexes, Layout, Operation, Post, Shelf, Site, Store, Trace, User, WORDS,
+};
 use explainer::settings::Choice;
 use laws::{Json, Value};
 
@@ -13,7 +15,11 @@ fn operation(call: &Value) -> Operation {
     match call.text(0) {
         "publish" => {
             let (first, second) = call.text(4).split_once(' ').unwrap();
-            let post = Post { author: call.u32(2), likes: call.u32(3), words: [word(first), word(second)] };
+            let post = Post {
+                author: call.u32(2),
+                likes: call.u32(3),
+                words: [word(first), word(second)],
+            };
             Operation::Publish { id: call.u32(1), post }
         }
         "like" => Operation::Like(call.u32(1)),
@@ -50,20 +56,29 @@ fn every_layout_gives_the_recorded_answers() {
     };
     let mut queries = 0;
     for case in runs::vectors("stores") {
-        for (layout, copies) in Layout::all().flat_map(|it| [(it, Copies::None), (it, Copies::Updated)]) {
+        for (layout, copies) in
+            Layout::all().flat_map(|it| [(it, Copies::None), (it, Copies::Updated)])
+        {
             for (index, trace) in replay(&case, layout, copies).iter().enumerate() {
                 let answer = Vec::from_iter(trace.answer.iter().map(as_recorded));
                 for program in ["sqlite", "duckdb", "kuzu"] {
                     let call = &case["operations"][index];
-                    assert_eq!(answer, case[program].list(index), "{layout:?}, {copies:?}, {program}: {call}");
+                    assert_eq!(
+                        answer,
+                        case[program].list(index),
+                        "{layout:?}, {copies:?}, {program}: {call}"
+                    );
                 }
             }
         }
-        let is_write = |it| matches!(it, Operation::Publish { .. } | Operation::Like(_) | Operation::Move { .. });
+        let is_write = |it| {
+            matches!(it, Operation::Publish { .. } | Operation::Like(_) | Operation::Move { .. })
+        };
         queries += case.list("operations").iter().filter(|call| !is_write(operation(call))).count();
     }
     runs::agrees(
-        "queries: SQLite 3.40 with FTS5, DuckDB 2.0 and Kuzu 0.11, on the answer, which every layout must give with and without copies; cells and jumps are not compared",
+        "queries: SQLite 3.40 with FTS5, DuckDB 2.0 and Kuzu 0.11, on the answer, which every \
+         layout must give with and without copies; cells and jumps are not compared",
         queries,
     );
 }
@@ -73,14 +88,18 @@ fn the_tables_visit_the_recorded_number_of_posts() {
     let mut operations = 0;
     for case in runs::vectors("stores") {
         for (index, trace) in replay(&case, Layout::Tables, Copies::None).iter().enumerate() {
-            let keys = trace.touches.iter().filter(|it| it.place.shelf == Shelf::Posts && it.place.cell == 0);
+            let keys = trace
+                .touches
+                .iter()
+                .filter(|it| it.place.shelf == Shelf::Posts && it.place.cell == 0);
             let visited = keys.filter(|touch| !touch.is_write).count() as u32;
             assert_eq!(visited, case["visits"].u32(index), "{}", case["operations"][index]);
             operations += 1;
         }
     }
     runs::agrees(
-        "queries and writes: SQLite 3.40, on how many rows of posts the tables visit, with and without indexes; the other layouts and the index of likes are left out",
+        "queries and writes: SQLite 3.40, on how many rows of posts the tables visit, with and \
+         without indexes; the other layouts and the index of likes are left out",
         operations,
     );
 }

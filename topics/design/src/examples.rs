@@ -1,12 +1,13 @@
-//! Designs to start from. Their texts are in `examples/` of this folder. Links name them, so a released one stays as
-//! it is.
+//! Designs to start from. Their texts are in `examples/` of this folder. Links name them, so a
+//! released one stays as it is.
 
 pub mod shop;
 
 pub struct Example {
     pub slug: &'static str,
     pub title: &'static str,
-    /// Whether it is a stage of scaling out, and not a whole design. Its slug is then the key of that stage.
+    /// Whether it is a stage of scaling out, and not a whole design. Its slug is then the key of
+    /// that stage.
     pub is_stage: bool,
     pub text: &'static str,
 }

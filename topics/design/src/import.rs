@@ -35,11 +35,21 @@ impl Start {
     /// Reads `example=` or `challenge=`. `None` for any other key.
     pub fn read(key: &str, slug: &str) -> Option<Result<Start, String>> {
         let (found, slugs): (_, Vec<&str>) = match key {
-            "example" => (Example::find(slug).map(Start::Example), EXAMPLES.iter().map(|it| it.slug).collect()),
-            "challenge" => (Challenge::find(slug).map(Start::Challenge), CHALLENGES.iter().map(|it| it.slug).collect()),
+            "example" => (
+                Example::find(slug).map(Start::Example),
+                EXAMPLES.iter().map(|it| it.slug).collect(),
+            ),
+            "challenge" => (
+                Challenge::find(slug).map(Start::Challenge),
+                CHALLENGES.iter().map(|it| it.slug).collect(),
+            ),
             _ => return None,
         };
-        Some(found.ok_or_else(|| format!("there is no such {key}: the {key}s are {}", slugs.join(", "))))
+        Some(
+            found.ok_or_else(|| {
+                format!("there is no such {key}: the {key}s are {}", slugs.join(", "))
+            }),
+        )
     }
 }
 
@@ -71,7 +81,8 @@ impl Data {
 
 /// Every design has a line such as `users: clients -> app`.
 fn fit(text: &str) -> Fit {
-    let has_clients = |(_, rest): (&str, &str)| rest.trim_start().starts_with("clients ") && rest.contains("->");
+    let has_clients =
+        |(_, rest): (&str, &str)| rest.trim_start().starts_with("clients ") && rest.contains("->");
     Fit::Certain.only_if(text.lines().filter_map(|line| line.split_once(':')).any(has_clients))
 }
 
@@ -96,7 +107,9 @@ impl OwnData for Data {
             return Some(Start::read(key, value)?.map(|start| self.start = start));
         }
         if value.len() > MOST_BYTES {
-            return Some(Err(format!("a design has at most {MOST_BYTES} bytes; shorten names or remarks")));
+            return Some(Err(format!(
+                "a design has at most {MOST_BYTES} bytes; shorten names or remarks"
+            )));
         }
         self.text = Some(value.into());
         Some(Ok(()))

@@ -14,7 +14,9 @@ mod world;
 
 pub use designer::{model, workbench};
 
-use explainer::{Calculator, Correction, Explainer, Meta, Related, RelatedLink, Source, Strokes, Workbench};
+use explainer::{
+    Calculator, Correction, Explainer, Meta, Related, RelatedLink, Source, Strokes, Workbench,
+};
 use sim::SECOND;
 use world::World;
 
@@ -25,7 +27,8 @@ impl Explainer for World {
         slug: "design",
         title: "Your own design",
         question: "Will this design carry the load, and what breaks first?",
-        claim: "The bottleneck limits a design’s throughput, and each single point of failure its availability.",
+        claim: "The bottleneck limits a design’s throughput, and each single point of failure its \
+                availability.",
         pace: SECOND,
         first: "t=1&play=1",
         opening: "do=2s:crash(cache);2s:load(350)&t=4.2",
@@ -34,16 +37,23 @@ impl Explainer for World {
                 what: "Google’s SRE book: Addressing Cascading Failures",
                 url: "https://sre.google/sre-book/addressing-cascading-failures/",
             },
-            Source { what: "Queueing networks", url: "https://en.wikipedia.org/wiki/Jackson_network" },
+            Source {
+                what: "Queueing networks",
+                url: "https://en.wikipedia.org/wiki/Jackson_network",
+            },
         ],
         simplified: model::SIMPLIFIED,
         agreement: include_str!("../agreement.txt"),
         corrections: &[
             Correction {
-                what: "slowness ends with its fault, the checks follow the goals, and the first example has limited threads",
+                what: "slowness ends with its fault, the checks follow the goals, and the first \
+                       example has limited threads",
                 touches: &[],
             },
-            Correction { what: "caches with policy=tinylfu follow Caffeine 3.3", touches: &["design"] },
+            Correction {
+                what: "caches with policy=tinylfu follow Caffeine 3.3",
+                touches: &["design"],
+            },
         ],
     };
     const RELATED: &'static [Related] = &[

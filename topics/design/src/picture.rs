@@ -38,7 +38,13 @@ pub fn shown(world: &World, view: &View) -> Shown {
 pub struct Dragging;
 
 impl Strokes<World> for Dragging {
-    fn gesture(&self, world: &World, _at: Micros, view: &View, point: (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        world: &World,
+        _at: Micros,
+        view: &View,
+        point: (f32, f32),
+    ) -> Option<Gesture> {
         workbench::gesture(&world.run, view, shown(world, view), point.into())
     }
 
@@ -50,7 +56,8 @@ impl Strokes<World> for Dragging {
         from: (f32, f32),
         to: (f32, f32),
     ) -> Result<Drawn<Action>, &'static str> {
-        workbench::stroke(&world.run, view, shown(world, view), from.into(), to.into()).map(Drawn::Command)
+        workbench::stroke(&world.run, view, shown(world, view), from.into(), to.into())
+            .map(Drawn::Command)
     }
 
     fn hint(&self, _settings: &Settings) -> &'static str {

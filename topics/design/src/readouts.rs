@@ -10,18 +10,31 @@ impl Readouts for World {
         let (totals, recent) = (engine.totals(), engine.recent());
         let percent = |millionths: u64| 100.0 * millionths as f64 / WHOLE as f64;
         let latency = |key, figures: &Figures, metric, label| {
-            Readout::ms(key, (figures.reads + figures.writes > 0).then(|| figures.get(metric)), label)
+            Readout::ms(
+                key,
+                (figures.reads + figures.writes > 0).then(|| figures.get(metric)),
+                label,
+            )
         };
         let share = |key, figures: &Figures, metric, label| {
-            Readout::number(key, (figures.requests() > 0).then(|| percent(figures.get(metric))), 1, "%", label)
+            Readout::number(
+                key,
+                (figures.requests() > 0).then(|| percent(figures.get(metric))),
+                1,
+                "%",
+                label,
+            )
         };
-        let first = |kind: Kind| recent.parts.get(design.parts.iter().position(|part| part.kind == kind)?);
+        let first =
+            |kind: Kind| recent.parts.get(design.parts.iter().position(|part| part.kind == kind)?);
         // Rounded as on the cards.
-        let load =
-            |key, kind, label| Readout::number(key, first(kind).map(|it| percent(it.load).round()), 0, "%", label);
+        let load = |key, kind, label| {
+            Readout::number(key, first(kind).map(|it| percent(it.load).round()), 0, "%", label)
+        };
         let hits = first(Kind::Cache).and_then(|cache| cache.hit_ratio());
-        let bottleneck =
-            engine.bottleneck().and_then(|it| Some((it.part as f64 + 1.0, design.parts.get(it.part)?.name.clone())));
+        let bottleneck = engine
+            .bottleneck()
+            .and_then(|it| Some((it.part as f64 + 1.0, design.parts.get(it.part)?.name.clone())));
         vec![
             latency("p50", &totals, Metric::P50, "median latency so far"),
             latency("p95", &totals, Metric::P95, "p95 latency so far"),
@@ -31,11 +44,22 @@ impl Readouts for World {
             Readout::count("lost", totals.lost as usize, "writes were confirmed and lost"),
             Readout::count("machines", totals.machines as usize, "machines"),
             Readout::word("bottleneck", bottleneck, "is the bottleneck"),
-            share("failing", &recent.figures, Metric::Errors, "of the requests failed in the last second"),
+            share(
+                "failing",
+                &recent.figures,
+                Metric::Errors,
+                "of the requests failed in the last second",
+            ),
             latency("recent-p99", &recent.figures, Metric::P99, "p99 latency in the last second"),
             Readout::count("failed", totals.errors as usize, "requests have failed"),
             Readout::count("backlog", totals.backlog as usize, "messages wait in queues"),
-            Readout::number("hits", hits.map(|it| percent(it).round()), 0, "%", "of the reads hit the first cache"),
+            Readout::number(
+                "hits",
+                hits.map(|it| percent(it).round()),
+                0,
+                "%",
+                "of the reads hit the first cache",
+            ),
             load("service-load", Kind::Service, "load on the first service"),
             load("database-load", Kind::Database, "load on the first database"),
             Readout::count("scale", engine.scale() as usize, "requests for each simulated one"),

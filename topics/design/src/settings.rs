@@ -1,5 +1,5 @@
-//! What the reader can set. The studio offers only the load, because everything else is in the design's text. The other
-//! settings are the article's controls: they write the text of its shop.
+//! What the reader can set. The studio offers only the load, because everything else is in the
+//! design's text. The other settings are the article's controls: they write the text of its shop.
 
 use crate::examples::shop::Shop;
 use explainer::{Assignment, Kind, SettingRules};
@@ -17,8 +17,8 @@ explainer::settings! {
         /// The clients send this percentage of the rate that the design gives them.
         #[setting("load", "Load", Kind::log(10, 1_000).with_unit("%"))]
         load: u32 = 100,
-        /// Which of the article's designs runs, if the link has no design, example or challenge. The settings below
-        /// change only this shop.
+        /// Which of the article's designs runs, if the link has no design, example or challenge.
+        /// The settings below change only this shop.
         #[setting("shop", "The article’s shop")]
         shop: Shop = Shop::None,
         /// How many machines the service has at the start.

@@ -32,7 +32,12 @@ impl Simulation for World {
         let shop = shop::text(settings).filter(|_| has_no_design);
         let text = shop.as_deref().unwrap_or(data.text());
         World {
-            run: Run::under_load(text, challenge.map(Challenge::brief).as_ref(), seed, load_percent),
+            run: Run::under_load(
+                text,
+                challenge.map(Challenge::brief).as_ref(),
+                seed,
+                load_percent,
+            ),
             challenge: challenge.map(|challenge| challenge.slug),
             load_percent,
             is_edited: data.is_edited(),

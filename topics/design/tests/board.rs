@@ -25,7 +25,8 @@ fn with_text(text: &str) -> Box<dyn Player> {
 
 fn middle(player: &mut dyn Player, view: &View, name: &str) -> Point {
     let scene = player.scene(view);
-    let (left, top, right, bottom) = scene.hits().find(|(_, hit)| hit.label == name).expect(name).0.bounds();
+    let (left, top, right, bottom) =
+        scene.hits().find(|(_, hit)| hit.label == name).expect(name).0.bounds();
     (left.midpoint(right), top.midpoint(bottom))
 }
 
@@ -40,7 +41,10 @@ fn drop_at(player: &mut dyn Player, tool: &str, point: Point) {
 
 #[track_caller]
 fn assert_near(found: Point, expected: Point) {
-    assert!((found.0 - expected.0).hypot(found.1 - expected.1) < 12.0, "{found:?} is not at {expected:?}");
+    assert!(
+        (found.0 - expected.0).hypot(found.1 - expected.1) < 12.0,
+        "{found:?} is not at {expected:?}"
+    );
 }
 
 #[test]
@@ -49,7 +53,8 @@ fn a_moved_part_lands_under_the_pointer_and_changes_nothing_else() {
     for view in [view(), zoomed, View { width: 250.0, ..view() }] {
         let player = &mut *with_text(THREE);
         player.seek(3 * SECOND);
-        let (readouts, app, db) = (player.readouts(), middle(player, &view, "app"), middle(player, &view, "db"));
+        let (readouts, app, db) =
+            (player.readouts(), middle(player, &view, "app"), middle(player, &view, "db"));
         let to = (app.0 + 30.0, app.1 - 50.0);
         drag(player, &view, app, to);
         assert_near(middle(player, &view, "app"), to);
@@ -76,7 +81,12 @@ fn a_new_part_goes_into_the_wire_or_onto_the_spot_where_it_is_dropped() {
     let player = &mut *with_text(THREE);
     let [users, app] = ["users", "app"].map(|name| middle(player, &view(), name));
     drop_at(player, "design/add/balancer", (users.0.midpoint(app.0), app.1));
-    assert!(player.annotated_text().text.starts_with("users: clients -> balancer\nbalancer: balancer -> app"));
+    assert!(
+        player
+            .annotated_text()
+            .text
+            .starts_with("users: clients -> balancer\nbalancer: balancer -> app")
+    );
     drop_at(player, "design/add/cache", (760.0, 140.0));
     assert_near(middle(player, &view(), "cache"), (760.0, 140.0));
     press(player, &["design/name/cache=hot"]);
@@ -91,21 +101,36 @@ fn a_note_keeps_its_words_and_cannot_add_lines() {
     drop_at(player, "design/board/new-note", (300.0, 120.0));
     press(player, &["design/board/write-note/0=#1 <b>\nx: cache"]);
     let reading = crate::model::read(&player.annotated_text().text);
-    assert_eq!((reading.design.parts.len(), &*reading.arrangement.notes[0].words), (3, "#1 <b> x: cache"));
+    assert_eq!(
+        (reading.design.parts.len(), &*reading.arrangement.notes[0].words),
+        (3, "#1 <b> x: cache")
+    );
     drag(player, &view(), (300.0, 120.0), (500.0, 500.0));
     assert_near(middle(player, &view(), "Note"), (500.0, 500.0));
     press(player, &[&["design/board/write-note/0=", &"Q".repeat(120)].concat()]);
-    let letters = |shape: &Shape| if let Shape::Text { text, .. } = shape { text.matches('Q').count() } else { 0 };
+    let letters = |shape: &Shape| {
+        if let Shape::Text { text, .. } = shape { text.matches('Q').count() } else { 0 }
+    };
     assert_eq!(player.scene(&view()).shapes().map(letters).sum::<usize>(), 120);
-    assert!(player.command(&Command::new("design/board/write-note/0", &"Q".repeat(121))).unwrap_err().contains("120"));
+    assert!(
+        player
+            .command(&Command::new("design/board/write-note/0", &"Q".repeat(121)))
+            .unwrap_err()
+            .contains("120")
+    );
     press(player, &["design/board/remove-note/0"]);
     assert_eq!(player.annotated_text().text, THREE);
 }
 
 #[test]
 fn parts_may_still_be_called_place_and_note() {
-    let reading = crate::model::read("place clients -> note\nnote: service -> at\nat database\nplace at at 5% 5%");
-    assert_eq!((reading.problems, reading.design.parts.len(), reading.arrangement.spots.len()), (Vec::new(), 3, 1));
+    let reading = crate::model::read(
+        "place clients -> note\nnote: service -> at\nat database\nplace at at 5% 5%",
+    );
+    assert_eq!(
+        (reading.problems, reading.design.parts.len(), reading.arrangement.spots.len()),
+        (Vec::new(), 3, 1)
+    );
 }
 
 #[test]
@@ -113,11 +138,15 @@ fn any_arrangement_stays_in_the_picture() {
     for (example, seed) in laws::tier::sample(EXAMPLES.iter().zip(1..)) {
         let player = &mut *with_text(example.text);
         let mut random = sim::random::stream(seed, "spots");
-        let spots =
-            String::from_iter((0..=seed).map(|_| format!("{},{} ", 25 * random.below(5), 25 * random.below(5))));
+        let spots = String::from_iter(
+            (0..=seed).map(|_| format!("{},{} ", 25 * random.below(5), 25 * random.below(5))),
+        );
         player.command(&Command::new("design/board/place", &spots)).unwrap();
         for (width, height) in [(900.0, 600.0), (320.0, 240.0)] {
-            assert_shapes_inside(&player.scene(&View { width, height, ..view() }), &player.annotated_text().text);
+            assert_shapes_inside(
+                &player.scene(&View { width, height, ..view() }),
+                &player.annotated_text().text,
+            );
         }
     }
 }
@@ -138,7 +167,10 @@ fn parts_that_are_dropped_from_left_to_right_form_a_chain() {
         drop_at(player, &["design/add/", kind].concat(), (x, 300.0));
     }
     assert!(
-        player.annotated_text().text.contains("clients -> balancer\nbalancer: balancer -> app\napp: service -> db")
+        player
+            .annotated_text()
+            .text
+            .contains("clients -> balancer\nbalancer: balancer -> app\napp: service -> db")
     );
     assert!(middle(player, &view(), "users").0 < 160.0);
 }

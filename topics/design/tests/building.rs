@@ -24,14 +24,18 @@ pub fn controls(player: &dyn Player) -> Vec<Control> {
 
 /// The first sentence of the form that has a sign.
 pub fn verdict(player: &dyn Player) -> (TextStyle, String) {
-    let mut texts =
-        controls(player).into_iter().filter_map(|it| if let Control::Text(it) = it { Some(it) } else { None });
-    let words = texts.find(|it| matches!(it.text_style, TextStyle::Good | TextStyle::Doubtful | TextStyle::Bad));
+    let mut texts = controls(player)
+        .into_iter()
+        .filter_map(|it| if let Control::Text(it) = it { Some(it) } else { None });
+    let words = texts
+        .find(|it| matches!(it.text_style, TextStyle::Good | TextStyle::Doubtful | TextStyle::Bad));
     words.map(|words| (words.text_style, words.text)).expect("a verdict")
 }
 
 pub fn says(player: &dyn Player, words: &str) -> bool {
-    controls(player).iter().any(|control| matches!(control, Control::Text(it) if it.text.contains(words)))
+    controls(player)
+        .iter()
+        .any(|control| matches!(control, Control::Text(it) if it.text.contains(words)))
 }
 
 fn figure_at_end(player: &mut dyn Player, key: &str) -> String {
@@ -58,7 +62,10 @@ fn a_shortener_is_built_from_nothing_broken_mended_and_shared() {
 
     press(player, &["page/Test", "break"]);
     assert!(says(player, "Single points of failure: balancer, db"));
-    press(player, &["design/set/balancer/machines=2", "design/set/db/replicas=2", "page/Test", "break"]);
+    press(
+        player,
+        &["design/set/balancer/machines=2", "design/set/db/replicas=2", "page/Test", "break"],
+    );
     assert!(says(player, "No single point of failure"));
     assert_link_opens_same_run(&crate::ENTRY, player);
 }
@@ -67,7 +74,10 @@ fn a_shortener_is_built_from_nothing_broken_mended_and_shared() {
 fn an_overloaded_design_gets_advice_that_fits_and_no_all_clear() {
     let player = &mut *run("design");
     player.set_text(
-        "users: clients rate=2900/s skew=0 -> app\napp: service machines=3 -> cache, db\ncache: cache\ndb: database",
+        "users: clients rate=2900/s skew=0 -> app\n\
+         app: service machines=3 -> cache, db\n\
+         cache: cache\n\
+         db: database",
     );
     press(player, &["page/Test", "break"]);
     assert!(verdict(player).1.contains("A larger cache"), "{}", verdict(player).1);
@@ -89,16 +99,26 @@ fn a_database_behind_a_crashed_cache_gets_advice_on_the_cache() {
 #[test]
 fn every_kind_of_part_is_joined_when_it_is_added() {
     // The example has its balancer, and no queue for workers.
-    for kind in Kind::ALL.into_iter().filter(|kind| !matches!(kind, Kind::Workers | Kind::Balancer)) {
+    for kind in Kind::ALL.into_iter().filter(|kind| !matches!(kind, Kind::Workers | Kind::Balancer))
+    {
         for selected in 0..5 {
             let run = Run::new(EXAMPLES[0].text, None, 1);
             let add = Command::new(&["design/add/", kind.word()].concat(), "");
-            let text = crate::workbench::command(&run, Some(part_subject(selected)), &add).expect("room for it").text;
+            let text = crate::workbench::command(&run, Some(part_subject(selected)), &add)
+                .expect("room for it")
+                .text;
             let workers = Command::new("design/add/workers", "");
-            let finished = || crate::workbench::command(&Run::new(&text, None, 1), None, &workers).expect("room").text;
+            let finished = || {
+                crate::workbench::command(&Run::new(&text, None, 1), None, &workers)
+                    .expect("room")
+                    .text
+            };
             let text = if kind == Kind::Queue { finished() } else { text };
             let problems = crate::model::read(&text).problems;
-            assert!(problems.iter().all(|it| !it.stops && !it.sentence.contains("No request reaches")), "{text}");
+            assert!(
+                problems.iter().all(|it| !it.stops && !it.sentence.contains("No request reaches")),
+                "{text}"
+            );
         }
     }
 }
@@ -118,7 +138,12 @@ fn the_buttons_of_the_analyses_play_the_runs_that_they_report() {
     let failing: f64 = figure_at_end(player, "failing").parse().expect("a number");
     assert!(result.text.starts_with(&format!("{failing:.0}%")), "{failing}: {}", result.text);
 
-    let plays = player.form().expect("a form").commands().into_iter().filter(|it| it.key.starts_with("play/"));
+    let plays = player
+        .form()
+        .expect("a form")
+        .commands()
+        .into_iter()
+        .filter(|it| it.key.starts_with("play/"));
     let text_styles = Vec::from_iter(plays.take(2).map(|play| {
         press(player, &[&play.key]);
         player.seek(player.end());
@@ -157,23 +182,33 @@ fn every_example_meets_its_goals_and_fits_every_room() {
             );
         }
     }
-    let largest = Run::new(crate::examples::Example::find("marketplace").expect("an example").text, None, 1);
+    let largest =
+        Run::new(crate::examples::Example::find("marketplace").expect("an example").text, None, 1);
     assert_eq!((largest.design().parts.len(), largest.design().rate()), (30, 100_000));
 }
 
 #[test]
 fn the_text_of_every_challenge_has_no_problem() {
     for challenge in CHALLENGES {
-        assert!(Run::new(challenge.start, Some(&challenge.brief()), 1).can_run(), "{}", challenge.slug);
+        assert!(
+            Run::new(challenge.start, Some(&challenge.brief()), 1).can_run(),
+            "{}",
+            challenge.slug
+        );
     }
 }
 
 #[test]
 fn a_text_that_cannot_run_is_drawn_and_told_why() {
     let player = &mut *run("design");
-    let chain = String::from_iter((0..40).map(|part| format!("s{part}: service machines=200 -> s{}\n", part + 1)));
-    let heap = String::from_iter((0..40).map(|part| format!("d{part}: database shards=64 replicas=5\n")));
-    for text in ["", "design 2", "app: servce", "a: cache -> a", &chain, &heap, &"#".repeat(MOST_BYTES + 1)] {
+    let chain = String::from_iter(
+        (0..40).map(|part| format!("s{part}: service machines=200 -> s{}\n", part + 1)),
+    );
+    let heap =
+        String::from_iter((0..40).map(|part| format!("d{part}: database shards=64 replicas=5\n")));
+    for text in
+        ["", "design 2", "app: servce", "a: cache -> a", &chain, &heap, &"#".repeat(MOST_BYTES + 1)]
+    {
         player.set_text(text);
         player.seek(SECOND);
         assert!(player.annotated_text().notes.iter().any(|note| note.error.is_some()), "{text}");
@@ -181,7 +216,10 @@ fn a_text_that_cannot_run_is_drawn_and_told_why() {
         for (width, height) in [(838.0, 384.0), (320.0, 240.0)] {
             let scene = player.scene(&View::sized(width, height));
             assert_shapes_inside(&scene, text);
-            assert!(scene.shapes().any(|shape| matches!(shape, draw::scene::Shape::Text { .. })), "{text}");
+            assert!(
+                scene.shapes().any(|shape| matches!(shape, draw::scene::Shape::Text { .. })),
+                "{text}"
+            );
         }
     }
 }
@@ -194,7 +232,12 @@ fn the_suggested_machines_end_an_overload() {
     assert!(player.annotated_text().text.contains("writes=1%"));
     assert!(player.command(&Command::new("design/set/users/writes", "0.1")).is_err());
     assert!(verdict(player).1.starts_with("It misses 2 goals. Errors"), "{}", verdict(player).1);
-    let suggestion = player.form().expect("a form").commands().into_iter().find(|it| it.key.contains("app/machines/"));
+    let suggestion = player
+        .form()
+        .expect("a form")
+        .commands()
+        .into_iter()
+        .find(|it| it.key.contains("app/machines/"));
     press(player, &[&suggestion.expect("a suggestion").key]);
     assert_eq!(verdict(player).0, TextStyle::Good);
 }
@@ -231,11 +274,17 @@ fn the_checks_agree_with_the_verdict() {
 #[test]
 fn new_wires_and_workers_do_what_they_seem_to() {
     let player = &mut *run("design");
-    player.set_text("users: clients rate=100 -> cdn\ncdn: cdn -> app\napp: service -> files\nfiles: store");
-    press(player, &["design/join/cdn/files", "design/add/queue", "design/add/workers", "design/add/workers"]);
+    player.set_text(
+        "users: clients rate=100 -> cdn\ncdn: cdn -> app\napp: service -> files\nfiles: store",
+    );
+    press(
+        player,
+        &["design/join/cdn/files", "design/add/queue", "design/add/workers", "design/add/workers"],
+    );
     let text = player.annotated_text().text;
     assert!(
-        text.contains("cdn writes -> app reads -> files") && text.contains("workers-2: workers -> files"),
+        text.contains("cdn writes -> app reads -> files")
+            && text.contains("workers-2: workers -> files"),
         "{text}"
     );
     assert_eq!(verdict(player).0, TextStyle::Good);

@@ -41,14 +41,21 @@ fn a_good_verdict_names_calls_that_time_out_behind_a_queue() {
     let player = &mut *queued();
     press(player, &["design/set/workers/timeout=400ms", "design/set/workers/machines=4"]);
     let (_, words) = verdict(player);
-    assert!(words.contains("to “partner” that failed or timed out") && words.contains("duplicate write"), "{words}");
+    assert!(
+        words.contains("to “partner” that failed or timed out")
+            && words.contains("duplicate write"),
+        "{words}"
+    );
 }
 
 #[test]
 fn a_passed_challenge_names_its_lost_writes() {
     let player = &mut *run("design?challenge=crash");
     player.set_text(
-        "users: clients -> lb\nlb: balancer machines=2 -> app\napp: service machines=2 -> db\ndb: database replicas=1",
+        "users: clients -> lb\n\
+         lb: balancer machines=2 -> app\n\
+         app: service machines=2 -> db\n\
+         db: database replicas=1",
     );
     let (text_style, row) = after_crash(player, "db");
     assert!(text_style == TextStyle::Doubtful && row.contains("Lost writes"), "{row}");
@@ -69,7 +76,10 @@ fn a_queue_is_advised_only_where_there_is_none() {
 fn breaking_each_part_breaks_the_partner() {
     for mut player in [direct(), queued()] {
         let (text_style, row) = after_crash(&mut *player, "partner");
-        assert!(text_style == TextStyle::Bad && says(&*player, "cannot add one to “partner”"), "{row}");
+        assert!(
+            text_style == TextStyle::Bad && says(&*player, "cannot add one to “partner”"),
+            "{row}"
+        );
     }
 }
 
@@ -77,7 +87,9 @@ fn breaking_each_part_breaks_the_partner() {
 fn a_queue_comes_alone_and_the_readers_workers_take_over_its_wire() {
     let player = &mut *direct();
     press(player, &["design/add/queue/app/partner"]);
-    assert!(!player.annotated_text().text.contains("workers") && says(player, "Join it to workers"));
+    assert!(
+        !player.annotated_text().text.contains("workers") && says(player, "Join it to workers")
+    );
     press(player, &["design/add/workers"]);
     let text = player.annotated_text().text;
     assert!(text.contains("workers: workers -> partner") && !text.contains("workers-2"), "{text}");
@@ -102,13 +114,22 @@ fn a_pool_that_bypasses_the_payment_is_named() {
 fn a_wire_is_selected_and_removed() {
     let player = &mut *direct();
     let scene = player.scene(&View { camera: Some(Camera::WHOLE), ..View::sized(900.0, 600.0) });
-    let (piece, _) = scene.hits().filter(|(_, hit)| hit.label == "Wire from app to partner").nth(4).expect("a wire");
+    let (piece, _) = scene
+        .hits()
+        .filter(|(_, hit)| hit.label == "Wire from app to partner")
+        .nth(4)
+        .expect("a wire");
     let (left, top, right, bottom) = piece.bounds();
-    player.set_follow(scene.hit(left.midpoint(right), top.midpoint(bottom), 4.0).and_then(|hit| hit.subject));
+    player.set_follow(
+        scene.hit(left.midpoint(right), top.midpoint(bottom), 4.0).and_then(|hit| hit.subject),
+    );
     assert_link_opens_same_run(&crate::ENTRY, player);
     let removal = player.form().and_then(|form| form.board?.removal).expect("a way to remove it");
     press(player, &[&removal]);
-    assert!(player.annotated_text().text.contains("app: service -> db\n") && player.followed().is_none());
+    assert!(
+        player.annotated_text().text.contains("app: service -> db\n")
+            && player.followed().is_none()
+    );
 }
 
 #[test]

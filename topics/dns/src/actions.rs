@@ -25,7 +25,10 @@ impl Actions for World {
     }
 
     fn replaces(action: &Action, setting: Setting) -> bool {
-        matches!((action, setting), (Action::Ttl(_), Setting::Ttl) | (Action::Weight(_), Setting::Weight))
+        matches!(
+            (action, setting),
+            (Action::Ttl(_), Setting::Ttl) | (Action::Weight(_), Setting::Weight)
+        )
     }
 
     fn present_values(&self) -> Vec<Assignment> {
@@ -45,12 +48,15 @@ impl Actions for World {
         let ask = |(name, (number, key)): (&model::Name, (u32, char))| {
             ActionButton::new(&format!("Look up {}", first_label(name)), Action::Ask(number), key)
         };
-        let mut lookups = self.site.names.iter().zip([(1, 'w'), (2, 'i'), (3, 'o'), (4, 'e')]).map(ask);
+        let mut lookups =
+            self.site.names.iter().zip([(1, 'w'), (2, 'i'), (3, 'o'), (4, 'e')]).map(ask);
         let mut offers = Vec::from_iter(lookups.next());
         offers.push(match settings.routing {
             _ if !authority.exists => ActionButton::new("Create the record", Action::Create, 'm'),
             Routing::Simple => ActionButton::new("Move the site", Action::Move, 'm'),
-            Routing::Weighted if authority.weight < 100 => ActionButton::new("Send all to B", Action::Weight(100), 'm'),
+            Routing::Weighted if authority.weight < 100 => {
+                ActionButton::new("Send all to B", Action::Weight(100), 'm')
+            }
             Routing::Weighted => ActionButton::new("Send all to A", Action::Weight(0), 'm'),
             Routing::Geo | Routing::Failover => crash(Server::A),
         });
@@ -60,7 +66,11 @@ impl Actions for World {
             'u',
         ));
         let ttl = if authority.ttl == LOW_TTL { 30 * LOW_TTL } else { LOW_TTL };
-        offers.push(ActionButton::new(&format!("Set the TTL to {}", span(ttl)), Action::Ttl(ttl), 't'));
+        offers.push(ActionButton::new(
+            &format!("Set the TTL to {}", span(ttl)),
+            Action::Ttl(ttl),
+            't',
+        ));
         offers.extend(lookups);
         for server in Server::BOTH {
             let offer = crash(server);
@@ -69,9 +79,17 @@ impl Actions for World {
             }
         }
         let now = clock(self.history.len().saturating_sub(1) as Micros * SECOND);
-        for (index, _) in self.resolver.cache.entries().iter().enumerate().filter(|(_, entry)| entry.is_fresh(now)) {
+        for (index, _) in self
+            .resolver
+            .cache
+            .entries()
+            .iter()
+            .enumerate()
+            .filter(|(_, entry)| entry.is_fresh(now))
+        {
             offers.push(
-                ActionButton::new("Let it expire", Action::Expire(index as u32 + 1), 'x').about(subjects::entry(index)),
+                ActionButton::new("Let it expire", Action::Expire(index as u32 + 1), 'x')
+                    .about(subjects::entry(index)),
             );
         }
         offers
@@ -99,9 +117,16 @@ impl World {
             Action::Crash(number) => self.crash(at, number)?,
         }
         let now = clock(at);
-        let cached = self.fleet.members.iter().map(|member| member.expires.saturating_sub(now)).max().unwrap_or(0);
+        let cached = self
+            .fleet
+            .members
+            .iter()
+            .map(|member| member.expires.saturating_sub(now))
+            .max()
+            .unwrap_or(0);
         let is_checked = matches!(action, Action::Crash(_)) && self.settings.has_health_checks();
-        let noticing = if is_checked { self.settings.interval.0 as u32 * self.settings.threshold } else { 0 };
+        let noticing =
+            if is_checked { self.settings.interval.0 as u32 * self.settings.threshold } else { 0 };
         let length = (noticing + cached.max(self.authority.ttl) + AFTERMATH).min(LONGEST_PLAY);
         self.play_until(at + Micros::from(length) * SECOND);
         Ok(())
@@ -123,7 +148,8 @@ impl World {
     }
 
     fn ask(&mut self, at: Micros, number: u32) -> Result<(), String> {
-        let name = number.checked_sub(1).and_then(|index| self.site.names.get(index as usize)).cloned();
+        let name =
+            number.checked_sub(1).and_then(|index| self.site.names.get(index as usize)).cloned();
         let name = name.ok_or_else(|| no_such("name", number, self.site.names.len()))?;
         let text = "It asks its resolver, which does all the work.".into();
         self.report(at, Tone::Plain, format!("The client looks up {name}"), text);
@@ -134,8 +160,11 @@ impl World {
     }
 
     fn expire(&mut self, at: Micros, number: u32) -> Result<(), String> {
-        let entry = number.checked_sub(1).and_then(|index| self.resolver.expire(index as usize, clock(at)));
-        let entry = entry.ok_or_else(|| format!("the cache has no fresh entry {number}; look a name up first"))?;
+        let entry =
+            number.checked_sub(1).and_then(|index| self.resolver.expire(index as usize, clock(at)));
+        let entry = entry.ok_or_else(|| {
+            format!("the cache has no fresh entry {number}; look a name up first")
+        })?;
         let text = "The next lookup that needs it must ask for it again.".into();
         self.report(at, Tone::Plain, format!("The entry for {} expires", entry.name), text);
         self.play_until(at + SECOND);
@@ -147,20 +176,27 @@ impl World {
             return Err("the site has no record yet; create it first".into());
         }
         if self.settings.routing != Routing::Simple {
-            return Err("the routing policy chooses the address; set it to “One address” to move the site".into());
+            return Err("the routing policy chooses the address; set it to “One address” to move \
+                        the site"
+                .into());
         }
         let server = self.authority.primary.other();
         self.authority.primary = server;
         self.moved = Some((at, self.authority.ttl));
         self.change = Some(Change::new(at, "move"));
-        let text = format!("The record now says {}. No resolver is told.", self.authority.host(server).address);
+        let text = format!(
+            "The record now says {}. No resolver is told.",
+            self.authority.host(server).address
+        );
         self.report(at, Tone::Plain, format!("The site moves to server {}", server.letter()), text);
         Ok(())
     }
 
     fn create(&mut self, at: Micros) -> Result<(), String> {
         if self.authority.exists {
-            return Err("the record exists already; switch “The record exists at first” off to begin without it".into());
+            return Err("the record exists already; switch “The record exists at first” off to \
+                        begin without it"
+                .into());
         }
         self.authority.exists = true;
         self.change = Some(Change::new(at, "change"));
@@ -171,10 +207,13 @@ impl World {
 
     fn set_weight(&mut self, at: Micros, weight: u32) -> Result<(), String> {
         if self.settings.routing != Routing::Weighted {
-            return Err("only weighted routing has weights; set the routing policy to “By weight”".into());
+            return Err(
+                "only weighted routing has weights; set the routing policy to “By weight”".into()
+            );
         }
         self.authority.weight = within(weight, 0..=100, "the weight in percent")?;
-        self.change = (!Server::BOTH.iter().all(|it| self.authority.hands_out(*it))).then(|| Change::new(at, "change"));
+        self.change = (!Server::BOTH.iter().all(|it| self.authority.hands_out(*it)))
+            .then(|| Change::new(at, "change"));
         let text = "Each resolver keeps its answer until the TTL runs out.".into();
         self.report(at, Tone::Plain, format!("Server B now has a weight of {weight}%"), text);
         Ok(())
@@ -197,10 +236,12 @@ impl World {
     }
 
     fn crash(&mut self, at: Micros, number: u32) -> Result<(), String> {
-        let server = Server::numbered(number).ok_or_else(|| no_such("server", number, Server::BOTH.len()))?;
+        let server = Server::numbered(number)
+            .ok_or_else(|| no_such("server", number, Server::BOTH.len()))?;
         let host = self.authority.host_mut(server);
         host.is_down = !host.is_down;
-        let (tone, verb) = if host.is_down { (Tone::Bad, "crashes") } else { (Tone::Plain, "runs again") };
+        let (tone, verb) =
+            if host.is_down { (Tone::Bad, "crashes") } else { (Tone::Plain, "runs again") };
         self.change = host.is_down.then(|| Change::new(at, "crash"));
         let text = if self.settings.has_health_checks() {
             "Only the health checks can tell the name servers."

@@ -1,4 +1,5 @@
-//! DNS: a resolver walks the tree of name servers and caches what it hears, and many caches follow a change slowly.
+//! DNS: a resolver walks the tree of name servers and caches what it hears, and many caches follow
+//! a change slowly.
 
 mod actions;
 mod import;
@@ -28,9 +29,18 @@ impl Explainer for World {
         first: "do=0:move;2s:ask(1)&t=9s&play=1",
         opening: "do=0:move;10s:ask(1)&t=23s",
         sources: &[
-            Source { what: "RFC 1034: domain names", url: "https://www.rfc-editor.org/rfc/rfc1034" },
-            Source { what: "RFC 2308: negative caching", url: "https://www.rfc-editor.org/rfc/rfc2308" },
-            Source { what: "RFC 8767: serving stale data", url: "https://www.rfc-editor.org/rfc/rfc8767" },
+            Source {
+                what: "RFC 1034: domain names",
+                url: "https://www.rfc-editor.org/rfc/rfc1034",
+            },
+            Source {
+                what: "RFC 2308: negative caching",
+                url: "https://www.rfc-editor.org/rfc/rfc2308",
+            },
+            Source {
+                what: "RFC 8767: serving stale data",
+                url: "https://www.rfc-editor.org/rfc/rfc8767",
+            },
             Source {
                 what: "Unbound: unbound.conf",
                 url: "https://unbound.docs.nlnetlabs.nl/en/latest/manpages/unbound.conf.html",

@@ -10,5 +10,6 @@ pub const LISTING: Listing = Listing {
         parts: &["overview", "focus"],
         edges: [0, 0, 100, 89],
     },
-    terms: "domain name system, how DNS works, DNS lookup, DNS propagation, recursive resolver, name server, nameserver, dig, nslookup, Route 53, Unbound",
+    terms: "domain name system, how DNS works, DNS lookup, DNS propagation, recursive resolver, \
+            name server, nameserver, dig, nslookup, Route 53, Unbound",
 };

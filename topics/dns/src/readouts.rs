@@ -26,14 +26,17 @@ impl Readouts for World {
     fn readouts(&self) -> Vec<Readout> {
         let (fleet, settings) = (&self.fleet, &self.settings);
         // A readout without a label is for lessons only.
-        let count =
-            |key, count: usize, applies: bool, label| Readout::count(key, count, if applies { label } else { "" });
+        let count = |key, count: usize, applies: bool, label| {
+            Readout::count(key, count, if applies { label } else { "" })
+        };
         let seconds = |key, time: Option<Micros>, label| {
             Readout::number(key, time.map(|it| it as f64 / SECOND as f64), 0, "s", label)
         };
         let walk = self.walk.as_ref().filter(|walk| walk.is_delivered);
         let (has_failed, is_checked) = (!self.outages.is_empty(), settings.has_health_checks());
-        let ttl = walk.and_then(|walk| walk.delivered()).map(|answer| Micros::from(answer.ttl()) * SECOND);
+        let ttl = walk
+            .and_then(|walk| walk.delivered())
+            .map(|answer| Micros::from(answer.ttl()) * SECOND);
         vec![
             count("a", fleet.giving(Gives::Address(Server::A)), true, "resolvers giving server A"),
             count("b", fleet.giving(Gives::Address(Server::B)), true, "resolvers giving server B"),
@@ -44,9 +47,19 @@ impl Readouts for World {
             Readout::ms("wait", walk.map(|walk| walk.real_wait()), "for that lookup at real speed"),
             // The TTL that the client gets.
             seconds("left", ttl, ""),
-            count("missing", fleet.giving(Gives::Missing), !settings.exists, "resolvers saying “no such name”"),
+            count(
+                "missing",
+                fleet.giving(Gives::Missing),
+                !settings.exists,
+                "resolvers saying “no such name”",
+            ),
             count("failed", fleet.giving(Gives::Failure), has_failed, "resolvers saying SERVFAIL"),
-            count("stale", fleet.count(|member| member.is_stale), has_failed, "resolvers giving a stale answer"),
+            count(
+                "stale",
+                fleet.count(|member| member.is_stale),
+                has_failed,
+                "resolvers giving a stale answer",
+            ),
             count(
                 "far",
                 fleet.count(|it| it.sends_far()),
@@ -67,8 +80,20 @@ impl Readouts for World {
         let queries: f64 = self.history.iter().map(|sample| f64::from(sample.questions)).sum();
         let error_seconds = self.history.iter().filter(|sample| sample.no_address > 0).count();
         listed.extend([
-            Readout::number("wrong-time", Some(self.totals.wrong_time as f64 / SECOND as f64), 0, "s", ""),
-            Readout::number("mean-load", Some(queries / self.history.len() as f64), 1, "queries/s", ""),
+            Readout::number(
+                "wrong-time",
+                Some(self.totals.wrong_time as f64 / SECOND as f64),
+                0,
+                "s",
+                "",
+            ),
+            Readout::number(
+                "mean-load",
+                Some(queries / self.history.len() as f64),
+                1,
+                "queries/s",
+                "",
+            ),
             Readout::number("error-time", Some(error_seconds as f64), 0, "s", ""),
             Readout::count("lookups", self.totals.client_lookups, ""),
         ]);
@@ -81,15 +106,18 @@ impl Readouts for World {
 
     fn charts(&self) -> Vec<Chart> {
         let (settings, resolvers) = (&self.settings, f64::from(self.settings.resolvers));
-        let measured = CHARTED_TTLS.map(|ttl| (f64::from(ttl), resolvers * measured_load(settings, self.seed, ttl)));
-        let theory =
-            (2..=60).map(|step| f64::from(5 * step)).map(|ttl| (ttl, resolvers / (ttl + settings.gap.0 as f64)));
+        let measured = CHARTED_TTLS
+            .map(|ttl| (f64::from(ttl), resolvers * measured_load(settings, self.seed, ttl)));
+        let theory = (2..=60)
+            .map(|step| f64::from(5 * step))
+            .map(|ttl| (ttl, resolvers / (ttl + settings.gap.0 as f64)));
         let series = vec![
             Series::measured("simulated", Token::Blue, measured.into()),
             Series::theory("theory", theory.collect()),
         ];
         let (x, y) = (Axis::from_zero("TTL, s"), Axis::from_zero("queries per second"));
-        let note = "Each resolver asks once in a TTL plus the wait for its next client. Dashed: theory.";
+        let note =
+            "Each resolver asks once in a TTL plus the wait for its next client. Dashed: theory.";
         vec![Chart::lines("load", "Load on the name servers", note, x, y, series)]
     }
 }

@@ -32,7 +32,8 @@ explainer::settings! {
         /// How many other resolvers have clients that visit the site.
         #[setting("resolvers", "Other resolvers", Kind::log(4, 1_000))]
         resolvers: u32 = 60,
-        /// How the name servers choose an address. With two addresses, they leave out one that fails its health checks.
+        /// How the name servers choose an address. With two addresses, they leave out one that
+        /// fails its health checks.
         #[setting("routing", "Routing policy")]
         routing: Routing = Routing::Simple,
         /// When a resolver answers with a record whose TTL has run out.
@@ -41,7 +42,8 @@ explainer::settings! {
         /// Whether the site's name has an address when the run begins.
         #[setting("exists", "The record exists at first")]
         exists: bool = true,
-        /// How long a resolver may remember that a name does not exist, in seconds. The zone's SOA record sets it.
+        /// How long a resolver may remember that a name does not exist, in seconds. The zone's SOA
+        /// record sets it.
         #[setting("negative", "Negative TTL", Kind::log(SHORTEST_TTL as i64, 3_600))]
         negative_ttl: Seconds = 300,
         /// The share of answers that name server B.
@@ -50,7 +52,8 @@ explainer::settings! {
         /// The share of resolvers that stand on another continent than their clients.
         #[setting("remote", "Resolvers far from their clients", Kind::linear(0, 100))]
         remote: Percent = 20,
-        /// Whether resolvers tell the name servers in which network the client is (EDNS Client Subnet).
+        /// Whether resolvers tell the name servers in which network the client is (EDNS Client
+        /// Subnet).
         #[setting("subnet", "Send the client’s subnet")]
         sends_subnet: bool = false,
         /// The time between two health checks of a server, in seconds.
@@ -65,7 +68,8 @@ explainer::settings! {
         /// The mean time between two queries of one resolver's clients, in seconds.
         #[setting("gap", "Time between queries", Kind::log(1, 120))]
         gap: Seconds = 1,
-        /// Whether example.org itself answers with the address of cdn.example.net, since it cannot be a CNAME. Your own data is not affected.
+        /// Whether example.org itself answers with the address of cdn.example.net, since it cannot
+        /// be a CNAME. Your own data is not affected.
         #[setting("flatten", "Flattened alias at the root domain")]
         flattens: bool = false,
     }

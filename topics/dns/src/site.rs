@@ -13,7 +13,8 @@ const CDN: &str = "cdn.example.net";
 pub struct Site {
     /// The world adds the record of `target`.
     pub zones: Zones,
-    /// The names that the client can look up. All other resolvers ask for `name`, which is the first.
+    /// The names that the client can look up. All other resolvers ask for `name`, which is the
+    /// first.
     pub names: Vec<Name>,
     pub name: Name,
     /// The name that has the site's address, at the end of any aliases.

@@ -26,8 +26,11 @@ impl Subjects for World {
     }
 
     fn describe(&self, _at: Micros) -> String {
-        let mut text = String::from("A client, its resolver’s cache, and the tree of name servers.");
-        text.extend(self.followable().into_iter().filter_map(|it| Some(format!(" {}", self.about(it)?))));
+        let mut text =
+            String::from("A client, its resolver’s cache, and the tree of name servers.");
+        text.extend(
+            self.followable().into_iter().filter_map(|it| Some(format!(" {}", self.about(it)?))),
+        );
         text.extend(picture::census(self).into_iter().map(|group| format!(" {}.", group.long)));
         text.extend(self.events.last().map(|event| format!(" {}. {}", event.head, event.text)));
         text
@@ -39,7 +42,8 @@ impl Subjects for World {
 }
 
 pub fn zone(world: &World, name: &str) -> Subject {
-    let index = world.authority.zones.zones.iter().position(|zone| *zone.name == *name).unwrap_or(0);
+    let index =
+        world.authority.zones.zones.iter().position(|zone| *zone.name == *name).unwrap_or(0);
     Subject { kind: "zone", id: index as u32 + 1 }
 }
 
@@ -68,9 +72,20 @@ pub fn describe(world: &World, subject: Subject) -> Option<(String, String)> {
     let index = subject.id.checked_sub(1)? as usize;
     let state = |is_down: bool| if is_down { "down" } else { "running" }.to_string();
     match subject.kind {
-        "zone" => world.authority.zones.zones.get(index).map(|zone| (zone_title(&zone.name), state(zone.is_down))),
-        "entry" => world.resolver.cache.entries().get(index).map(|it| (entry_name(it), value(&it.data).to_string())),
-        "server" => Server::numbered(subject.id).map(|it| (server_name(it), state(world.authority.host(it).is_down))),
+        "zone" => world
+            .authority
+            .zones
+            .zones
+            .get(index)
+            .map(|zone| (zone_title(&zone.name), state(zone.is_down))),
+        "entry" => world
+            .resolver
+            .cache
+            .entries()
+            .get(index)
+            .map(|it| (entry_name(it), value(&it.data).to_string())),
+        "server" => Server::numbered(subject.id)
+            .map(|it| (server_name(it), state(world.authority.host(it).is_down))),
         _ => None,
     }
 }

@@ -13,7 +13,8 @@ laws::suite!(
     features: [agreement, imports, pastes, recordings, script, summary]
 );
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     let has = |action: &str| facts.did(&[action]);
     match check {
@@ -26,7 +27,9 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
 
 #[test]
 fn a_move_takes_the_ttl_that_the_resolvers_have_cached() {
-    let took = |actions: &str| runs::value_of(&format!("dns?ttl=200&resolvers=300&do={actions}&t=600"), "took");
+    let took = |actions: &str| {
+        runs::value_of(&format!("dns?ttl=200&resolvers=300&do={actions}&t=600"), "took")
+    };
     assert_eq!(took("250s:move"), 200.0);
     assert_eq!(took("250s:ttl(20);250s:move"), 200.0);
     assert_eq!(took("10s:ttl(20);250s:move"), 20.0);
@@ -35,7 +38,9 @@ fn a_move_takes_the_ttl_that_the_resolvers_have_cached() {
 #[test]
 fn a_failover_takes_the_time_to_notice_and_one_ttl() {
     for (interval, threshold, ttl) in [(30, 3, 60), (10, 1, 20), (5, 10, 100)] {
-        let settings = format!("routing=failover&resolvers=200&interval={interval}&threshold={threshold}&ttl={ttl}");
+        let settings = format!(
+            "routing=failover&resolvers=200&interval={interval}&threshold={threshold}&ttl={ttl}"
+        );
         let value_of = |key| runs::value_of(&format!("dns?{settings}&do=60s:crash(1)&t=400"), key);
         assert_eq!(value_of("noticed"), f64::from(interval * threshold));
         assert_eq!(value_of("took"), f64::from(interval * threshold + ttl - 1));
@@ -51,20 +56,28 @@ fn the_primary_is_given_if_both_servers_are_unhealthy() {
 fn the_load_agrees_with_the_theory() {
     for (ttl, gap) in [(10, 1), (30, 20), (5, 60)] {
         let load = runs::value_of(&format!("dns?resolvers=1000&ttl={ttl}&gap={gap}&t=240"), "load");
-        assert!((load * f64::from(ttl + gap) / 1_000.0 - 1.0).abs() < 0.1, "{load} for {ttl} and {gap}");
+        assert!(
+            (load * f64::from(ttl + gap) / 1_000.0 - 1.0).abs() < 0.1,
+            "{load} for {ttl} and {gap}"
+        );
     }
 }
 
 #[test]
 fn an_expired_referral_is_fetched_again() {
-    let questions =
-        |expired: &str| runs::value_of(&format!("dns?do=0:ask(1);20s:{expired};21s:ask(2)&t=50"), "questions");
-    assert_eq!([questions("expire(3)"), questions("expire(2)"), questions("expire(1)")], [1.0, 2.0, 3.0]);
+    let questions = |expired: &str| {
+        runs::value_of(&format!("dns?do=0:ask(1);20s:{expired};21s:ask(2)&t=50"), "questions")
+    };
+    assert_eq!(
+        [questions("expire(3)"), questions("expire(2)"), questions("expire(1)")],
+        [1.0, 2.0, 3.0]
+    );
 }
 
 #[test]
 fn the_readers_zones_and_aliases_travel_in_a_link() {
-    let records = "b.example.com 900 NS ns,example.com 900 NS ns,a.b.example.com 60 CNAME c.example.net";
+    let records =
+        "b.example.com 900 NS ns,example.com 900 NS ns,a.b.example.com 60 CNAME c.example.net";
     let link = format!("dns?dig={}&do=0:ask(1)&t=60", records.replace(' ', "%20"));
     assert_eq!(runs::value_of(&link, "questions"), 4.0 + 3.0);
 }
@@ -96,7 +109,9 @@ fn a_flattened_alias_has_its_targets_ttl_and_needs_no_second_search() {
 
 #[test]
 fn failed_validation_is_not_sent_to_a_trace() {
-    for line in (5..=12).flat_map(|code| [format!("; EDE: {code}"), format!("; OPT=15: 00 {code:02x}")]) {
+    for line in
+        (5..=12).flat_map(|code| [format!("; EDE: {code}"), format!("; OPT=15: 00 {code:02x}")])
+    {
         let text = format!(";; ->>HEADER<<- opcode: QUERY, status: SERVFAIL, id: 1\n{line}");
         let told = parsers::paste::read(&dns::REGISTRATION.imports[0], text.as_bytes()).words();
         assert!(told.contains("DNSSEC validation failed") && !told.contains("+trace"), "{told}");
@@ -105,7 +120,8 @@ fn failed_validation_is_not_sent_to_a_trace() {
 
 #[test]
 fn the_note_follows_expiry_and_the_latest_action() {
-    let says = |query: &str, words: &str| runs::texts(&format!("dns?{query}")).join(" ").contains(words);
+    let says =
+        |query: &str, words: &str| runs::texts(&format!("dns?{query}")).join(" ").contains(words);
     let cached = "do=0:ask(1);20s:move;25s:ask(1)";
     assert!(says(&format!("{cached}&t=30"), "still gives the old answer"));
     assert!(says(&format!("{cached}&t=100"), "must ask again"));
@@ -115,6 +131,7 @@ fn the_note_follows_expiry_and_the_latest_action() {
 #[test]
 fn the_time_with_wrong_answers_adds_up_over_moves() {
     let run = runs::run("dns?do=0:move;100s:move");
-    let each = ["dns?do=0:move", "dns?do=0:move;100s:move"].map(|link| runs::value_of(link, "took"));
+    let each =
+        ["dns?do=0:move", "dns?do=0:move;100s:move"].map(|link| runs::value_of(link, "took"));
     assert_eq!(run.final_results()[0].value, Some(each.iter().sum()));
 }

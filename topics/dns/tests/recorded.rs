@@ -12,9 +12,14 @@ fn set_up(schedule: &Value) -> (Resolver, Zones) {
         "on-failure" => Stale::OnFailure,
         other => panic!("no policy {other}"),
     };
-    let zone =
-        |it: &Value| Zone { name: it.text(0).into(), referral_ttl: it.u32(1), negative_ttl: it.u32(2), is_down: false };
-    let zones = Zones { zones: schedule.list("zones").iter().map(zone).collect(), records: Vec::new() };
+    let zone = |it: &Value| Zone {
+        name: it.text(0).into(),
+        referral_ttl: it.u32(1),
+        negative_ttl: it.u32(2),
+        is_down: false,
+    };
+    let zones =
+        Zones { zones: schedule.list("zones").iter().map(zone).collect(), records: Vec::new() };
     (Resolver::new(Policy { stale, least_ttl: schedule.u32("least_ttl") }), zones)
 }
 
@@ -51,10 +56,15 @@ fn lookups_get_the_recorded_answers_from_the_recorded_servers() {
     let (mut cases, mut differences) = (0, Vec::new());
     for (number, schedule) in runs::vectors("unbound").iter().enumerate() {
         let (mut resolver, mut zones) = set_up(schedule);
-        // After a failure, Unbound asks the parent zones again, which changes when their referrals run out.
+        // After a failure, Unbound asks the parent zones again, which changes when their referrals
+        // run out.
         let has_outages = schedule.list("steps").iter().any(|step| step["down"].is_array());
         let compared = |questions: &[Value]| -> Vec<Value> {
-            questions.iter().filter(|it| !has_outages || it.text(0).contains('.')).cloned().collect()
+            questions
+                .iter()
+                .filter(|it| !has_outages || it.text(0).contains('.'))
+                .cloned()
+                .collect()
         };
         for (index, step) in schedule.list("steps").iter().enumerate() {
             let Some(name) = step["ask"].as_str() else {
@@ -67,10 +77,13 @@ fn lookups_get_the_recorded_answers_from_the_recorded_servers() {
                 zones.reply(&question.zone, &question.name)
             });
             let model = json!([written(&answer), compared(&questions)]);
-            // A SERVFAIL may list the aliases that were followed before the failure, which are of no use to a client.
+            // A SERVFAIL may list the aliases that were followed before the failure, which are of
+            // no use to a client.
             let records = if step["status"] == "SERVFAIL" { &json!([]) } else { &step["records"] };
             if model != json!([[step["status"], records], compared(step.list("questions"))]) {
-                differences.push(format!("schedule {number}, step {index}: {step}, but the model has {model}"));
+                differences.push(format!(
+                    "schedule {number}, step {index}: {step}, but the model has {model}"
+                ));
                 break;
             }
             cases += 1;
@@ -78,7 +91,9 @@ fn lookups_get_the_recorded_answers_from_the_recorded_servers() {
     }
     assert!(differences.is_empty(), "{}", differences.join("\n"));
     runs::agrees(
-        "lookups: the resolver Unbound 1.17, on the answer, its TTLs and the name servers asked; timeouts, repeated questions, the records of a SERVFAIL and, in runs with outages, questions to the root and top-level zones are left out",
+        "lookups: the resolver Unbound 1.17, on the answer, its TTLs and the name servers asked; \
+         timeouts, repeated questions, the records of a SERVFAIL and, in runs with outages, \
+         questions to the root and top-level zones are left out",
         cases,
     );
 }

@@ -23,24 +23,42 @@ impl Actions for Run {
             (State::Text(editor), Action::Edit(1, position, deleted, text)) => {
                 editor.edited(settings, *position, *deleted, text)?.conclude(teller, KEYSTROKE);
             }
-            (State::Text(_), Action::Edit(..)) => return Err("there is only one text; write 1 as its number".into()),
+            (State::Text(_), Action::Edit(..)) => {
+                return Err("there is only one text; write 1 as its number".into());
+            }
             (State::Text(_), Action::Insert(text, position)) => {
                 Editor::new(settings).edited(settings, *position, 0, text)?.play(teller);
             }
             (State::Text(_), Action::Replace(text, position)) => {
-                Editor::new(settings).edited(settings, *position, text.chars().count() as u32, text)?.play(teller);
+                Editor::new(settings)
+                    .edited(settings, *position, text.chars().count() as u32, text)?
+                    .play(teller);
             }
             (State::Text(_), Action::Reset) => Editor::new(settings).conclude(teller, KEYSTROKE),
             (State::Text(editor), Action::Sync) => editor.play(teller),
             (State::Large(large), Action::Sync) => large.play(teller),
-            (State::Devices(mut all), Action::Change(device, word)) => all.change(index_of(*device)?, *word, teller)?,
-            (State::Devices(mut all), Action::Interrupt(chunks)) => all.interrupt(*chunks, teller)?,
+            (State::Devices(mut all), Action::Change(device, word)) => {
+                all.change(index_of(*device)?, *word, teller)?
+            }
+            (State::Devices(mut all), Action::Interrupt(chunks)) => {
+                all.interrupt(*chunks, teller)?
+            }
             (State::Devices(mut all), Action::Restore(version)) => all.restore(*version, teller)?,
-            (State::Devices(mut all), Action::Offline(device)) => all.disconnect(index_of(*device)?, teller),
-            (State::Devices(mut all), Action::Online(device)) => all.connect(index_of(*device)?, teller),
-            (State::Accounts(_), Action::Duplicate) => Accounts::new(settings.scope).duplicate(teller),
+            (State::Devices(mut all), Action::Offline(device)) => {
+                all.disconnect(index_of(*device)?, teller)
+            }
+            (State::Devices(mut all), Action::Online(device)) => {
+                all.connect(index_of(*device)?, teller)
+            }
+            (State::Accounts(_), Action::Duplicate) => {
+                Accounts::new(settings.scope).duplicate(teller)
+            }
             (State::Accounts(_), Action::Guess) => Accounts::new(settings.scope).guess(teller),
-            _ => return Err("this action belongs to another picture; change the setting “Show” first".into()),
+            _ => {
+                return Err("this action belongs to another picture; change the setting “Show” \
+                            first"
+                    .into());
+            }
         }
         Ok(())
     }
@@ -61,7 +79,9 @@ impl Actions for Run {
                 ActionButton::new("Break an upload", Action::Interrupt(3), 'c'),
                 ActionButton::new("Restore version 1", Action::Restore(1), 'v'),
             ],
-            State::Large(_) => vec![ActionButton::new("Run the methods in turn", Action::Sync, 'w')],
+            State::Large(_) => {
+                vec![ActionButton::new("Run the methods in turn", Action::Sync, 'w')]
+            }
             State::Accounts(_) => {
                 vec![
                     ActionButton::new("Save the same file", Action::Duplicate, 'd'),
@@ -70,14 +90,20 @@ impl Actions for Run {
             }
         };
         match &self.state {
-            State::Text(editor) => offers.extend(insertions(editor).into_iter().map(|(_, offer)| offer)),
+            State::Text(editor) => {
+                offers.extend(insertions(editor).into_iter().map(|(_, offer)| offer))
+            }
             State::Devices(devices) => {
                 offers.extend(
-                    [LAPTOP, PHONE].into_iter().flat_map(|index| (0..CHUNKS).map(move |slot| change(index, slot))),
+                    [LAPTOP, PHONE]
+                        .into_iter()
+                        .flat_map(|index| (0..CHUNKS).map(move |slot| change(index, slot))),
                 );
                 // While an upload that will break is playing, the laptop is still shown as online.
                 offers.push(about(device(LAPTOP), "Disconnect the laptop", Action::Offline(1)));
-                offers.extend(devices.latest_rows().iter().filter_map(|row| row.version).map(restore));
+                offers.extend(
+                    devices.latest_rows().iter().filter_map(|row| row.version).map(restore),
+                );
             }
             State::Large(_) | State::Accounts(_) => {}
         }
@@ -86,7 +112,12 @@ impl Actions for Run {
 
     fn text_fields(&self) -> Vec<TextField> {
         let State::Text(editor) = &self.state else { return Vec::new() };
-        vec![TextField { label: "Edit the new version".into(), text: editor.new.to_string(), act: "edit", number: 1 }]
+        vec![TextField {
+            label: "Edit the new version".into(),
+            text: editor.new.to_string(),
+            act: "edit",
+            number: 1,
+        }]
     }
 }
 
@@ -118,7 +149,11 @@ pub fn insertions(editor: &Editor) -> Vec<(Range<usize>, ActionButton<Action>)> 
     let (mut all, mut start) = (Vec::new(), 0);
     for (number, word) in (1..).zip(editor.new.split_inclusive(' ')) {
         let position = editor.new[..start].chars().count() as u32;
-        let offer = about(device(LAPTOP), &format!("X before word {number}"), Action::Edit(1, position, 0, "X".into()));
+        let offer = about(
+            device(LAPTOP),
+            &format!("X before word {number}"),
+            Action::Edit(1, position, 0, "X".into()),
+        );
         all.push((start..start + word.len(), offer));
         start += word.len();
     }

@@ -33,11 +33,14 @@ impl OwnData for Versions {
         key: "file-versions",
         kind: "file-versions",
         title: "Two versions of a file",
-        hint: "Two steps: choose the old file, and show it. Then come back here, and choose the new file. Any kind of \
-               file works, up to 8 MB. The example has both versions in one text, as “tail -n +1 old new” prints them.",
+        hint: "Two steps: choose the old file, and show it. Then come back here, and choose the \
+               new file. Any kind of file works, up to 8 MB. The example has both versions in one \
+               text, as “tail -n +1 old new” prints them.",
         example: include_str!("example.txt"),
         fit: |text| {
-            Fit::Likely.only_if(text.trim_start().lines().next().and_then(|it| name_in(it.as_bytes())).is_some())
+            Fit::Likely.only_if(
+                text.trim_start().lines().next().and_then(|it| name_in(it.as_bytes())).is_some(),
+            )
         },
         fields: "",
         input_mode: InputMode::File,
@@ -84,7 +87,8 @@ struct File {
     bytes: Vec<u8>,
 }
 
-/// The files that `tail` has printed. `None` unless the text begins with a heading, and has exactly one more.
+/// The files that `tail` has printed. `None` unless the text begins with a heading, and has exactly
+/// one more.
 fn both_files(text: &[u8]) -> Option<[File; 2]> {
     let mut files: Vec<File> = Vec::new();
     for line in lines(text) {
@@ -97,15 +101,20 @@ fn both_files(text: &[u8]) -> Option<[File; 2]> {
             file.bytes.pop()?;
             file.bytes.pop_if(|byte| *byte == b'\r' && line.ends_with(b"\r\n"));
         }
-        files.push(File { name: shortened(&String::from_utf8_lossy(name), LONGEST_NAME), bytes: Vec::new() });
+        files.push(File {
+            name: shortened(&String::from_utf8_lossy(name), LONGEST_NAME),
+            bytes: Vec::new(),
+        });
     }
     files.try_into().ok()
 }
 
-/// Whether the text has the start of a change in one of diff's formats: Git's, unified, context or normal.
+/// Whether the text has the start of a change in one of diff's formats: Git's, unified, context or
+/// normal.
 fn has_diff(text: &[u8]) -> bool {
     let is_command = |line: &[u8]| {
-        let mut letters = line.trim_ascii().iter().filter(|byte| !byte.is_ascii_digit() && **byte != b',');
+        let mut letters =
+            line.trim_ascii().iter().filter(|byte| !byte.is_ascii_digit() && **byte != b',');
         line.first().is_some_and(u8::is_ascii_digit)
             && matches!((letters.next(), letters.next()), (Some(b'a' | b'c' | b'd'), None))
     };
@@ -123,10 +132,15 @@ fn read(text: &Text) -> Result<Reading, String> {
         None => (about_one(&text.file), vec![text.file[..].into()]),
     };
     if versions.iter().all(|version| version.is_empty()) {
-        return Err("This is empty, so there is nothing to compare. Choose a file with at least one byte.".into());
+        return Err("This is empty, so there is nothing to compare. Choose a file with at least \
+                    one byte."
+            .into());
     }
     let chunk = chunk_size(versions.last().map_or(0, |new| new.len()));
-    let set = vec![(Setting::Stage.key(), "large".into()), (Setting::LargeChunk.key(), chunk.to_string())];
+    let set = vec![
+        (Setting::Stage.key(), "large".into()),
+        (Setting::LargeChunk.key(), chunk.to_string()),
+    ];
     Ok(Reading::Done(imported.playing(Versions(versions), set)))
 }
 
@@ -136,10 +150,16 @@ fn chunk_size(file_bytes: usize) -> usize {
 }
 
 fn about_one(file: &[u8]) -> Imported {
-    let mut findings = vec![Finding::note("A comparison needs two versions.").remedy("If this is the old one, play it, and then choose the new one under “Your data”. If it is the new one, play it to compare the two.")];
+    let mut findings = vec![Finding::note("A comparison needs two versions.").remedy(
+        "If this is the old one, play it, and then choose the new one under “Your data”. If it is \
+         the new one, play it to compare the two.",
+    )];
     if has_diff(file) {
         let advice = "Choose the two whole files instead, unless the diff itself is what you sync.";
-        findings.push(Finding::risk("This looks like a diff, which lacks the unchanged bytes.").remedy(advice));
+        findings.push(
+            Finding::risk("This looks like a diff, which lacks the unchanged bytes.")
+                .remedy(advice),
+        );
     } else if lines(file).any(|line| name_in(line).is_some()) {
         let reason = "That needs exactly two such headings, with nothing before the first.";
         findings.push(Finding::risk("This is not split at “==> name <==”.").because(reason));
@@ -150,12 +170,18 @@ fn about_one(file: &[u8]) -> Imported {
 fn about_both(old: &File, new: &File) -> Imported {
     let chunk = chunk_size(new.bytes.len());
     let outcomes = compare(chunk, &old.bytes, &new.bytes);
-    let costs =
-        outcomes.iter().skip(1).map(|it| format!("{} with {}", count(it.delta.uploaded_bytes(), "byte"), it.name));
-    let [from, to] = [old, new].map(|file| format!("“{}” ({})", file.name, count(file.bytes.len(), "byte")));
+    let costs = outcomes
+        .iter()
+        .skip(1)
+        .map(|it| format!("{} with {}", count(it.delta.uploaded_bytes(), "byte"), it.name));
+    let [from, to] =
+        [old, new].map(|file| format!("“{}” ({})", file.name, count(file.bytes.len(), "byte")));
     let upload = Finding::note(format!("The upload is {}.", listed(&Vec::from_iter(costs))));
     let mut findings =
-        vec![upload.because(format!("That is without hashes, at a chunk size of {}.", count(chunk, "byte")))];
+        vec![upload.because(format!(
+            "That is without hashes, at a chunk size of {}.",
+            count(chunk, "byte")
+        ))];
     if new.bytes.len() <= chunk {
         findings.push(Finding::note("The new version fits into one chunk, so try a larger file."));
     }

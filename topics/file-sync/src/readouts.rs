@@ -10,14 +10,18 @@ use explainer::words::{bytes, count};
 use explainer::{Ranked, Readout};
 use steps::{Moment, Readouts};
 
-pub const KEPT: Claim = Claim::new("kept", "No edit is overwritten unseen", "An edit was overwritten unseen");
+pub const KEPT: Claim =
+    Claim::new("kept", "No edit is overwritten unseen", "An edit was overwritten unseen");
 pub const COMPLETE: Claim = Claim::new(
     "complete",
     "A device can download each version that it learns of",
     "A device learnt of a version that it could not download",
 );
-pub const PRIVATE: Claim =
-    Claim::new("private", "No account learns what another has stored", "An account learnt what another had stored");
+pub const PRIVATE: Claim = Claim::new(
+    "private",
+    "No account learns what another has stored",
+    "An account learnt what another had stored",
+);
 
 impl Readouts for Run {
     const CHECKS: &'static [Claim] = &[KEPT, COMPLETE, PRIVATE];
@@ -43,16 +47,32 @@ impl Readouts for Run {
             State::Text(editor) => {
                 let so_far = |amount| if editor.has_uploaded() { amount } else { 0 };
                 vec![
-                    Readout::count("sent", so_far(editor.delta.uploaded_bytes()), "bytes are uploaded"),
-                    Readout::count("uploaded", so_far(editor.delta.uploads().count()), "chunks are uploaded"),
-                    Readout::count("chunks", editor.delta.pieces.len(), "chunks in the new version"),
+                    Readout::count(
+                        "sent",
+                        so_far(editor.delta.uploaded_bytes()),
+                        "bytes are uploaded",
+                    ),
+                    Readout::count(
+                        "uploaded",
+                        so_far(editor.delta.uploads().count()),
+                        "chunks are uploaded",
+                    ),
+                    Readout::count(
+                        "chunks",
+                        editor.delta.pieces.len(),
+                        "chunks in the new version",
+                    ),
                 ]
             }
             State::Devices(devices) => of_devices(devices),
             State::Large(large) => of_large(large, moment.after.settings.stage),
             State::Accounts(accounts) => vec![
                 Readout::count("stored", accounts.stored(), "chunks are stored"),
-                Readout::count("found", accounts.answers.iter().filter(|it| **it).count(), "answers are “have it”"),
+                Readout::count(
+                    "found",
+                    accounts.answers.iter().filter(|it| **it).count(),
+                    "answers are “have it”",
+                ),
             ],
         }
     }
@@ -67,15 +87,32 @@ impl Readouts for Run {
 }
 
 fn of_devices(Devices { service, traffic, .. }: &Devices) -> Vec<Readout> {
-    let changed = service.newest.1.iter().zip(&service.metadata[0].hashes).filter(|(now, first)| now != first);
+    let changed = service
+        .newest
+        .1
+        .iter()
+        .zip(&service.metadata[0].hashes)
+        .filter(|(now, first)| now != first);
     let copies = service.metadata.iter().filter(|row| row.version.is_none());
     vec![
-        Readout::count("uploaded", traffic.iter().map(|it| it.uploaded).sum(), "chunks are uploaded"),
-        Readout::count("downloaded", traffic.iter().map(|it| it.downloaded).sum(), "chunks are downloaded"),
+        Readout::count(
+            "uploaded",
+            traffic.iter().map(|it| it.uploaded).sum(),
+            "chunks are uploaded",
+        ),
+        Readout::count(
+            "downloaded",
+            traffic.iter().map(|it| it.downloaded).sum(),
+            "chunks are downloaded",
+        ),
         Readout::count("stored", service.store.chunks.len(), "chunks are stored"),
         Readout::count("changed", changed.count(), "words are new since version 1"),
         Readout::count("files", 1 + copies.count(), "files on the server"),
-        Readout::count("holes", service.devices[PHONE].holes().count(), "chunks are missing on the phone"),
+        Readout::count(
+            "holes",
+            service.devices[PHONE].holes().count(),
+            "chunks are missing on the phone",
+        ),
         ESTIMATE.readout("whole-files", "whole_files", "if ten million users upload whole files"),
         ESTIMATE.readout("one-chunk", "one_chunk", "if each save uploads one chunk"),
     ]

@@ -100,7 +100,9 @@ impl SettingRules for Settings {
         match setting {
             Setting::Method => self.stage == Stage::Text,
             Setting::CutLine => self.stage == Stage::Text && self.method == Method::Content,
-            Setting::TextChunk => self.stage == Stage::Text && matches!(self.method, Method::Fixed | Method::Rsync),
+            Setting::TextChunk => {
+                self.stage == Stage::Text && matches!(self.method, Method::Fixed | Method::Rsync)
+            }
             Setting::Change => self.stage == Stage::Large,
             Setting::LargeChunk => matches!(self.stage, Stage::Large | Stage::Sizes),
             Setting::Conflict | Setting::First => self.stage == Stage::Devices,
@@ -123,7 +125,8 @@ impl SettingRules for Settings {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Action {
-    /// A keystroke in the new version: field 1, the position, how many characters are deleted, and the inserted text.
+    /// A keystroke in the new version: field 1, the position, how many characters are deleted, and
+    /// the inserted text.
     Edit(u32, u32, u32, String),
     /// Begins with the old version, and inserts a text at a position.
     Insert(String, u32),

@@ -19,8 +19,10 @@ pub fn method(index: usize) -> Subject {
 
 impl Run {
     fn things(&self) -> Vec<(Subject, SubjectInfo)> {
-        let thing = |subject, name: &str, state| (subject, SubjectInfo { name: capitalised(name), state });
-        let server = |chunks: usize| thing(SERVER, "server", format!("stores {}", count(chunks, "chunk")));
+        let thing =
+            |subject, name: &str, state| (subject, SubjectInfo { name: capitalised(name), state });
+        let server =
+            |chunks: usize| thing(SERVER, "server", format!("stores {}", count(chunks, "chunk")));
         match &self.state {
             State::Text(editor) => vec![
                 thing(device(0), "laptop", format!("has “{}”", editor.new)),
@@ -28,7 +30,8 @@ impl Run {
             ],
             State::Devices(all) => {
                 let devices = all.service.devices.iter().enumerate().map(|(index, it)| {
-                    let words = it.file.map(|hash| it.store.get(hash).unwrap_or("a gap")).join(", ");
+                    let words =
+                        it.file.map(|hash| it.store.get(hash).unwrap_or("a gap")).join(", ");
                     thing(
                         device(index),
                         NAMES[index],
@@ -37,14 +40,20 @@ impl Run {
                 });
                 devices.chain([server(all.service.store.chunks.len())]).collect()
             }
-            State::Large(large) => Vec::from_iter(large.outcomes.iter().enumerate().map(|(index, outcome)| {
-                let sent = count(outcome.delta.uploaded_bytes(), "byte");
-                thing(
-                    method(index),
-                    outcome.name,
-                    if index < large.shown { format!("uploads {sent}") } else { "waits".into() },
-                )
-            })),
+            State::Large(large) => {
+                Vec::from_iter(large.outcomes.iter().enumerate().map(|(index, outcome)| {
+                    let sent = count(outcome.delta.uploaded_bytes(), "byte");
+                    thing(
+                        method(index),
+                        outcome.name,
+                        if index < large.shown {
+                            format!("uploads {sent}")
+                        } else {
+                            "waits".into()
+                        },
+                    )
+                }))
+            }
             State::Accounts(accounts) => vec![server(accounts.stored())],
         }
     }
@@ -62,7 +71,11 @@ impl Subjects for Run {
     }
 
     fn describe(moment: &Moment<Run>) -> String {
-        let things = moment.after.things().into_iter().map(|(_, thing)| format!("{}: {}. ", thing.name, thing.state));
+        let things = moment
+            .after
+            .things()
+            .into_iter()
+            .map(|(_, thing)| format!("{}: {}. ", thing.name, thing.state));
         String::from_iter(things) + &moment.after.note
     }
 }

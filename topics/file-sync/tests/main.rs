@@ -14,7 +14,8 @@ laws::suite!(
     features: [agreement, imports, pastes, recordings, script, summary]
 );
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     match check {
         "kept" => facts.is("conflict", &["copy"]) || !facts.did(&["offline", "interrupt"]),
@@ -27,5 +28,10 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
 #[test]
 fn the_estimate_has_its_golden_results() {
     let results = file_sync::picture::plan::ESTIMATE.compute().unwrap();
-    laws::files::assert_approved(&file_sync::REGISTRATION, "src/estimate.results", &results, "estimate");
+    laws::files::assert_approved(
+        &file_sync::REGISTRATION,
+        "src/estimate.results",
+        &results,
+        "estimate",
+    );
 }

@@ -72,7 +72,9 @@ fn the_picture_asks_for_the_new_version_and_then_compares() {
     let settings = Settings { stage: Stage::Large, ..SettingsSchema::new() };
     let mut versions = Versions::default();
     for words in ["Choose it under", "versions are equal"] {
-        versions.adopt(read(Versions::IMPORTS[0].hint.repeat(40).as_bytes(), HEAD).unwrap().data.unwrap());
+        versions.adopt(
+            read(Versions::IMPORTS[0].hint.repeat(40).as_bytes(), HEAD).unwrap().data.unwrap(),
+        );
         let world = World::new(Run::new(&settings, 1, &versions));
         let scene = Run::scene(&world.moment(), &View::sized(360.0, 380.0), &mut ());
         let picture = draw::svg::svg(&scene, Theme::Light, "");

@@ -20,8 +20,10 @@ use steps::{Simulation, World};
 fn the_server_can_build_the_new_version_from_every_delta() {
     let mut random = stream(1, "texts");
     for _ in 0..300 {
-        let [old, new] = [(); 2].map(|()| Vec::from_iter((0..random.below(80)).map(|_| random.below(2) as u8)));
-        let cut = [Cutter::Whole, Cutter::Fixed(4), Cutter::Below(30)].map(|it| Delta::by_chunks(it, &old, &new));
+        let [old, new] =
+            [(); 2].map(|()| Vec::from_iter((0..random.below(80)).map(|_| random.below(2) as u8)));
+        let cut = [Cutter::Whole, Cutter::Fixed(4), Cutter::Below(30)]
+            .map(|it| Delta::by_chunks(it, &old, &new));
         for delta in cut.into_iter().chain([rolling::delta(5, &old, &new)]) {
             let mut built: Vec<&[u8]> = Vec::new();
             for piece in delta.pieces {
@@ -51,35 +53,56 @@ fn devices_end_with_the_same_whole_files_and_keep_unsaved_edits() {
                 _ => _ = service.exchange(index),
             }
         }
-        let unsaved =
-            Vec::from_iter(service.devices.iter().filter(|it| it.progress != Progress::Saved).map(|it| it.file));
+        let unsaved = Vec::from_iter(
+            service.devices.iter().filter(|it| it.progress != Progress::Saved).map(|it| it.file),
+        );
         service.devices.iter_mut().for_each(|device| device.is_online = true);
         while service.exchange(0).or_else(|| service.exchange(1)).is_some() {}
         let [laptop, phone] = &service.devices;
-        assert_eq!((laptop.file, &laptop.conflicted_copies), (phone.file, &phone.conflicted_copies), "{seed}");
+        assert_eq!(
+            (laptop.file, &laptop.conflicted_copies),
+            (phone.file, &phone.conflicted_copies),
+            "{seed}"
+        );
         assert_eq!(laptop.holes().chain(phone.holes()).count(), 0, "{seed}");
-        assert!(unsaved.iter().all(|file| service.metadata.iter().any(|row| row.hashes == *file)), "{seed}");
+        assert!(
+            unsaved.iter().all(|file| service.metadata.iter().any(|row| row.hashes == *file)),
+            "{seed}"
+        );
     }
 }
 
 #[test]
 fn no_two_words_show_the_same_hash() {
     let words = WORDS.as_flattened();
-    assert_eq!(BTreeSet::from_iter(words.iter().map(|it| ChunkHash::of(it.as_bytes()).short())).len(), words.len());
+    assert_eq!(
+        BTreeSet::from_iter(words.iter().map(|it| ChunkHash::of(it.as_bytes()).short())).len(),
+        words.len()
+    );
 }
 
 #[test]
 fn no_fixed_size_of_the_lesson_survives_a_byte_in_front() {
     for size in 5..=20 {
-        assert_eq!(runs::value_of(&format!("file-sync?method=fixed&size={size}&do=0s:insert(X,0)&t=9"), "sent"), 41.0);
+        assert_eq!(
+            runs::value_of(
+                &format!("file-sync?method=fixed&size={size}&do=0s:insert(X,0)&t=9"),
+                "sent"
+            ),
+            41.0
+        );
     }
 }
 
 #[test]
 fn the_cut_line_can_be_dragged() {
-    let (world, view) =
-        (World::new(Run::new(&SettingsSchema::new(), 1, &Versions::default())), View::sized(800.0, 560.0));
-    let held = (0..560).map(|y| (300.0, y as f32)).find(|at| DraggedLine.gesture(&world, 0, &view, *at).is_some());
+    let (world, view) = (
+        World::new(Run::new(&SettingsSchema::new(), 1, &Versions::default())),
+        View::sized(800.0, 560.0),
+    );
+    let held = (0..560)
+        .map(|y| (300.0, y as f32))
+        .find(|at| DraggedLine.gesture(&world, 0, &view, *at).is_some());
     for (y, line) in [(0.0, 40), (500.0, 1)] {
         assert_eq!(
             DraggedLine.stroke(&world, 0, &view, held.unwrap(), (300.0, y)),

@@ -12,8 +12,11 @@ fn content(recipe: &[impl Json]) -> Vec<u8> {
     for part in recipe {
         let [seed, values, period, start, length] = [0, 1, 2, 3, 4].map(|field| part.usize(field));
         let blocks = 0..=period.min(start + length) / 32;
-        let noise = Vec::from_iter(blocks.flat_map(|block| Sha256::digest(format!("{seed} {block}"))));
-        file.extend((start..start + length).map(|at| (noise[at % period] as usize % values + seed) as u8));
+        let noise =
+            Vec::from_iter(blocks.flat_map(|block| Sha256::digest(format!("{seed} {block}"))));
+        file.extend(
+            (start..start + length).map(|at| (noise[at % period] as usize % values + seed) as u8),
+        );
     }
     file
 }
@@ -27,7 +30,11 @@ fn cuts_agree_with_the_recorded_ones() {
             (sizes.least, sizes.most) = (case.usize("min_size"), case.usize("max_size"));
         }
         let chunks = Cutter::Fast(sizes).chunks(&content(case.list("file")));
-        assert_eq!(Vec::from_iter(chunks.iter().map(|it| it.len() as u32)), case.list_of::<u32>("lengths"), "{case}");
+        assert_eq!(
+            Vec::from_iter(chunks.iter().map(|it| it.len() as u32)),
+            case.list_of::<u32>("lengths"),
+            "{case}"
+        );
     }
     runs::agrees("files: fastcdc 1.7 for Python, on every cut", cases.len());
 }
@@ -36,13 +43,23 @@ fn cuts_agree_with_the_recorded_ones() {
 fn uploads_agree_with_the_recorded_ones() {
     let cases = runs::vectors("rdiff");
     for case in &cases {
-        let delta = rolling::delta(case.usize("size"), &content(case.list("old")), &content(case.list("new")));
-        let literals = Vec::from_iter(case.list("literals").iter().map(|run| run.usize(0)..run.usize(1)));
-        assert_eq!(Vec::from_iter(delta.uploads().map(|piece| piece.bytes.clone())), literals, "{case}");
+        let delta = rolling::delta(
+            case.usize("size"),
+            &content(case.list("old")),
+            &content(case.list("new")),
+        );
+        let literals =
+            Vec::from_iter(case.list("literals").iter().map(|run| run.usize(0)..run.usize(1)));
+        assert_eq!(
+            Vec::from_iter(delta.uploads().map(|piece| piece.bytes.clone())),
+            literals,
+            "{case}"
+        );
         assert_eq!(delta.hash_bytes, case.usize("hashes"), "{case}");
     }
     runs::agrees(
-        "edited files: rdiff 2.3, on which bytes the rsync algorithm sends, and the size of its hashes",
+        "edited files: rdiff 2.3, on which bytes the rsync algorithm sends, and the size of its \
+         hashes",
         cases.len(),
     );
 }

@@ -1,4 +1,5 @@
-//! The reader's actions and their buttons. Generic faults, such as crashes and partitions, are in the `cluster` crate.
+//! The reader's actions and their buttons. Generic faults, such as crashes and partitions, are in
+//! the `cluster` crate.
 
 use crate::member::{self, Body};
 use crate::record::{self, Alarm, UpdateKind, active};
@@ -16,7 +17,9 @@ impl Actions for Rules {
         match *action {
             Action::Rumour(number) => start_rumour(world, world.running_id(number)?),
             Action::Join => join(world)?,
-            Action::Request(entry, owner) => forward(world, world.running_id(entry)?, id_of(owner, world.count())?),
+            Action::Request(entry, owner) => {
+                forward(world, world.running_id(entry)?, id_of(owner, world.count())?)
+            }
             _ => {}
         }
         Ok(())
@@ -29,9 +32,14 @@ impl Actions for Rules {
             out.push(ActionButton::new("Start a rumour", Action::Rumour(number), 'r'));
             out.push(ActionButton::new("Crash a node", Action::Crash(number), 'k'));
         }
-        let unburdened = || active(world).filter(|(id, _)| world.network.connection(*id).jitter_ms == 0);
+        let unburdened =
+            || active(world).filter(|(id, _)| world.network.connection(*id).jitter_ms == 0);
         if let Some((id, _)) = unburdened().nth(unburdened().count() / 2) {
-            out.push(ActionButton::new("Overload a node", Action::Jitter(u32::from(id) + 1, 1000), 'o'));
+            out.push(ActionButton::new(
+                "Overload a node",
+                Action::Jitter(u32::from(id) + 1, 1000),
+                'o',
+            ));
         }
         if world.count() < world.settings.most_nodes() {
             out.push(ActionButton::new("Add a node", Action::Join, 'j'));
@@ -40,8 +48,18 @@ impl Actions for Rules {
         let label = format!("Ask @ for a key of {}", world.name(subject));
         for (id, _) in active(world) {
             let number = u32::from(id) + 1;
-            out.push(world.node_offer(id, &label, Action::Request(number, u32::from(subject) + 1), 'q'));
-            out.push(world.node_offer(id, "Drop 30% of @’s messages", Action::Lossy(number, 30), 'y'));
+            out.push(world.node_offer(
+                id,
+                &label,
+                Action::Request(number, u32::from(subject) + 1),
+                'q',
+            ));
+            out.push(world.node_offer(
+                id,
+                "Drop 30% of @’s messages",
+                Action::Lossy(number, 30),
+                'y',
+            ));
         }
         out
     }
@@ -58,7 +76,12 @@ impl Actions for Rules {
 fn start_rumour(world: &mut World, id: NodeId) {
     world.record.rumours += 1;
     let rumour = world.record.rumours;
-    world.log_node_event(Tone::Plain, id, "starts a rumour", "It adds the rumour to messages that it sends anyway.");
+    world.log_node_event(
+        Tone::Plain,
+        id,
+        "starts a rumour",
+        "It adds the rumour to messages that it sends anyway.",
+    );
     world.record.trace.topic = Topic::News;
     record::begin_story(world, UpdateKind::Rumour(rumour), id);
     world.run(id, |context| member::hear_rumour(context, rumour, None));
@@ -67,7 +90,8 @@ fn start_rumour(world: &mut World, id: NodeId) {
 fn join(world: &mut World) -> Result<(), String> {
     if world.count() >= world.settings.most_nodes() {
         return Err(format!(
-            "the cluster already has {} nodes, the most for this method; start with fewer, so that one can join",
+            "the cluster already has {} nodes, the most for this method; start with fewer, so \
+             that one can join",
             world.count()
         ));
     }
@@ -83,8 +107,8 @@ fn join(world: &mut World) -> Result<(), String> {
     Ok(())
 }
 
-/// Forwards a request from node `entry` to `owner`, or to the next listed node if `owner` is missing from the member
-/// list of `entry`. That list may be stale.
+/// Forwards a request from node `entry` to `owner`, or to the next listed node if `owner` is
+/// missing from the member list of `entry`. That list may be stale.
 fn forward(world: &mut World, entry: NodeId, owner: NodeId) {
     let is_listed = |id: &NodeId| world.node(entry).is_some_and(|node| node.state(*id).is_listed());
     let to = (owner..world.count() as NodeId).chain(0..owner).find(is_listed).unwrap_or(entry);
@@ -94,7 +118,8 @@ fn forward(world: &mut World, entry: NodeId, owner: NodeId) {
     let number = world.record.requests.len();
     let is_answered = to == entry;
     world.record.requests.push(is_answered);
-    world.record.trace.request = Some(Request { entry, owner, to, at: world.now, flights: Vec::new() });
+    world.record.trace.request =
+        Some(Request { entry, owner, to, at: world.now, flights: Vec::new() });
     if !is_answered {
         world.run(entry, |context| member::send(context, to, Body::Request(number)));
         world.set_alarm(REQUEST_TIMEOUT, Alarm::Request(number, entry));
@@ -104,6 +129,11 @@ fn forward(world: &mut World, entry: NodeId, owner: NodeId) {
 pub fn time_out_request(world: &mut World, number: usize, entry: NodeId) {
     let is_answered = world.record.requests[number];
     if !is_answered {
-        world.log_node_event(Tone::Bad, entry, "has no answer to the request", "It has waited for a second.");
+        world.log_node_event(
+            Tone::Bad,
+            entry,
+            "has no answer to the request",
+            "It has waited for a second.",
+        );
     }
 }

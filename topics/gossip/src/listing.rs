@@ -5,6 +5,11 @@ use explainer::listing::{Category, Component, Listing, Thumbnail};
 pub const LISTING: Listing = Listing {
     category: Category::Coordination,
     map_link: Some((Component::Monitoring, "Gossip")),
-    thumbnail: Thumbnail { run: "nodes=100&do=0s:crash(50)&t=6.6", parts: &[], edges: [0, 0, 100, 100] },
-    terms: "gossip protocol, SWIM, cluster membership, memberlist, Serf, Consul, failure detector, heartbeat",
+    thumbnail: Thumbnail {
+        run: "nodes=100&do=0s:crash(50)&t=6.6",
+        parts: &[],
+        edges: [0, 0, 100, 100],
+    },
+    terms: "gossip protocol, SWIM, cluster membership, memberlist, Serf, Consul, failure \
+            detector, heartbeat",
 };

@@ -48,8 +48,8 @@ pub enum Body {
 pub enum Timer {
     Period,
     Ping,
-    /// The timeout for a suspected node. Including the start time makes each timer distinct, so that a second failed
-    /// probe does not reset the first timer.
+    /// The timeout for a suspected node. Including the start time makes each timer distinct, so
+    /// that a second failed probe does not reset the first timer.
     Suspicion(NodeId, Version, Micros),
     ContactDead,
 }
@@ -140,7 +140,9 @@ impl Nodes for Rules {
             }
             (Body::Heartbeat(counter), Detector::Heartbeats(table)) => {
                 table.merge_counter(from, counter, &mut changes);
-                if method == Method::Counters || (method == Method::Monitor && context.id == MONITOR) {
+                if method == Method::Counters
+                    || (method == Method::Monitor && context.id == MONITOR)
+                {
                     let list = Body::Counters(table.alive());
                     send(context, from, list);
                 }
@@ -164,7 +166,8 @@ impl Nodes for Rules {
                     let suspicion = Timer::Suspicion(id, version, context.monotonic());
                     context.set(suspicion, context.settings.suspicion_time.micros());
                 }
-                // Set last, so that a suspicion that ends with this period fires first, and the next ping has its verdict.
+                // Set last, so that a suspicion that ends with this period fires first, and the
+                // next ping has its verdict.
                 context.set(Timer::Period, SECOND);
             }
             Timer::Period => beat(context),
@@ -179,10 +182,13 @@ impl Nodes for Rules {
             Timer::ContactDead => {
                 context.set(Timer::ContactDead, context.settings.reconnect_interval.micros());
                 let is_dead = |id| id != context.id && !context.node.state(id).is_listed();
-                // A node has the addresses of all founders, and of the later members that are dead on its list.
+                // A node has the addresses of all founders, and of the later members that are dead
+                // on its list.
                 let founders = context.settings.founders();
-                let is_known = |id| usize::from(id) < founders || context.node.state(id) == State::Dead;
-                let last_known = (0..context.node.list_length() as NodeId).rfind(|id| is_known(*id));
+                let is_known =
+                    |id| usize::from(id) < founders || context.node.state(id) == State::Dead;
+                let last_known =
+                    (0..context.node.list_length() as NodeId).rfind(|id| is_known(*id));
                 let count = last_known.map_or(0, |last| usize::from(last) + 1).max(founders);
                 for to in choose(count, 1, context.random, &|id| is_dead(id) && is_known(id)) {
                     contact(context, to);
@@ -220,8 +226,9 @@ fn report_changes(context: &mut Context, changes: Vec<Change>, sender: Option<No
     }
 }
 
-/// Runs `what` on the node's SWIM state, then sends the resulting packets and reports membership changes. Does nothing
-/// if the node does not use SWIM. `sender` is the node whose message is being handled.
+/// Runs `what` on the node's SWIM state, then sends the resulting packets and reports membership
+/// changes. Does nothing if the node does not use SWIM. `sender` is the node whose message is being
+/// handled.
 fn swim<T: Default>(
     context: &mut Context,
     sender: Option<NodeId>,
@@ -249,8 +256,12 @@ fn swim<T: Default>(
 /// Announces this node to node `to` with a join message or a heartbeat.
 pub fn contact(context: &mut Context, to: NodeId) {
     match &context.node.detector {
-        Detector::Swim(_) => swim(context, None, |member, effects| member.send(to, Kind::Join, effects)),
-        Detector::Heartbeats(table) => send(context, to, Body::Heartbeat(table.counters[usize::from(context.id)])),
+        Detector::Swim(_) => {
+            swim(context, None, |member, effects| member.send(to, Kind::Join, effects))
+        }
+        Detector::Heartbeats(table) => {
+            send(context, to, Body::Heartbeat(table.counters[usize::from(context.id)]))
+        }
     }
 }
 
@@ -270,9 +281,10 @@ fn beat(context: &mut Context) {
     }
     let is_alive = |other| other != id && table.state(other) == State::Alive;
     let (receivers, body) = match method {
-        Method::Counters => {
-            (choose(count, settings.partners, context.random, &is_alive), Body::Counters(table.alive()))
-        }
+        Method::Counters => (
+            choose(count, settings.partners, context.random, &is_alive),
+            Body::Counters(table.alive()),
+        ),
         Method::Monitor => (vec![MONITOR], heartbeat),
         Method::AllToAll | Method::Swim => ((0..count as NodeId).collect(), heartbeat),
     };

@@ -23,7 +23,8 @@ pub const REMOVED: Claim = Claim::new(
     "Every dead node is off all lists by the deadline",
     "A dead node was still on a list at the deadline",
 );
-pub const ACCURATE: Claim = Claim::new("accurate", "No live node is declared dead", "A live node was declared dead");
+pub const ACCURATE: Claim =
+    Claim::new("accurate", "No live node is declared dead", "A live node was declared dead");
 
 impl Readouts for Rules {
     const RANKING: &'static [Ranked] = &[
@@ -41,7 +42,8 @@ impl Readouts for Rules {
         let settings = &world.settings;
         let nodes = world.count() as f64;
         let theory = match settings.method {
-            // Adds two 1 s periods: about one until the crashed node is pinged, and one until that probe fails.
+            // Adds two 1 s periods: about one until the crashed node is pinged, and one until that
+            // probe fails.
             Method::Swim => settings.suspicion_time.0 + 2,
             Method::Counters | Method::Monitor | Method::AllToAll => settings.heartbeat_timeout.0,
         };
@@ -49,8 +51,9 @@ impl Readouts for Rules {
         let log = fixed(libm::log2(nodes), 1);
         let others = grouped(nodes as i64 - 1);
         let answered = record.requests.iter().filter(|is_answered| **is_answered).count();
-        let listed =
-            world.node(0).map_or(0, |first| world.nodes().filter(|(id, _)| first.state(*id).is_listed()).count());
+        let listed = world.node(0).map_or(0, |first| {
+            world.nodes().filter(|(id, _)| first.state(*id).is_listed()).count()
+        });
         let heartbeats = phi::watched(world).map(|(_, arrivals)| arrivals);
         vec![
             Readout::number(
@@ -66,11 +69,29 @@ impl Readouts for Rules {
                 story.declared.filter(|_| !world.is_up(story.subject)),
                 &format!("until the node was declared dead; theory: about {theory} s"),
             ),
-            Readout::number("load", load(world), 1, "", &format!("messages per node and second; all to all: {others}")),
+            Readout::number(
+                "load",
+                load(world),
+                1,
+                "",
+                &format!("messages per node and second; all to all: {others}"),
+            ),
             Readout::count("false-alarms", record.false_alarms, "live nodes were declared dead"),
-            Readout::count("false-suspicions", record.false_suspicions, "times a live node was suspected"),
-            Readout::count("know", story.informed_count(), &format!("nodes have heard {}", news_in_words(world))),
-            Readout::count("answered", answered, &format!("of {} requests were answered", record.requests.len())),
+            Readout::count(
+                "false-suspicions",
+                record.false_suspicions,
+                "times a live node was suspected",
+            ),
+            Readout::count(
+                "know",
+                story.informed_count(),
+                &format!("nodes have heard {}", news_in_words(world)),
+            ),
+            Readout::count(
+                "answered",
+                answered,
+                &format!("of {} requests were answered", record.requests.len()),
+            ),
             Readout::seconds("suspected", story.suspected, ""),
             Readout::count("missed", story.audience - story.informed_count(), ""),
             Readout::count("returns", record.returns, ""),
@@ -94,7 +115,12 @@ impl Readouts for Rules {
         }
         let now = (world.now - story.began, story.informed_count());
         // The chart has about 100 points at most, and ends with the last change and the present.
-        let samples = story.curve.iter().step_by(story.curve.len() / 100 + 1).chain(story.curve.last()).chain([&now]);
+        let samples = story
+            .curve
+            .iter()
+            .step_by(story.curve.len() / 100 + 1)
+            .chain(story.curve.last())
+            .chain([&now]);
         let points = samples.map(|&(at, informed)| (seconds(at), informed as f64)).collect();
         let series = vec![Series::measured("nodes", Token::Blue, points)];
         let x = Axis::from_zero("seconds");
@@ -114,7 +140,8 @@ fn seconds(time: Micros) -> f64 {
 
 /// How many messages a node has sent per second, on average.
 pub fn load(world: &World) -> Option<f64> {
-    (world.now >= SECOND).then(|| f64::from(world.network.sent) / world.count() as f64 / seconds(world.now))
+    (world.now >= SECOND)
+        .then(|| f64::from(world.network.sent) / world.count() as f64 / seconds(world.now))
 }
 
 /// Applies `action` to a new cluster and simulates until `is_over` returns true, for at most 30 s.
@@ -133,12 +160,20 @@ fn rounds_by_size(settings: Settings) -> Box<dyn Study> {
     let series = vec![Series::measured("measured", Token::Blue, Vec::new()), theory];
     let x = Axis { log: true, min: 5.0, ..Axis::from_zero("nodes") };
     let y = Axis::from_zero("");
-    let chart =
-        Chart::lines("rounds", "Rounds until all nodes know a rumour", "with SWIM; mean of 3 runs", x, y, series);
+    let chart = Chart::lines(
+        "rounds",
+        "Rounds until all nodes know a rumour",
+        "with SWIM; mean of 3 runs",
+        x,
+        y,
+        series,
+    );
     let key = digest(&("rounds", &settings));
     let run = move |_, nodes, seed| {
         let settings = Settings { nodes: nodes as usize, ..settings.clone() };
-        let world = trial(&settings, seed, Action::Rumour(1), |world| world.record.story.known_by_all.is_some());
+        let world = trial(&settings, seed, Action::Rumour(1), |world| {
+            world.record.story.known_by_all.is_some()
+        });
         seconds(world.record.story.known_by_all.unwrap_or(world.now))
     };
     Sweep::boxed(key, chart, SIZES, 3, Box::new(run))
@@ -152,12 +187,16 @@ fn false_alarms_by_loss(settings: Settings) -> Box<dyn Study> {
         ("indirect", Seconds(0), 3),
         ("both", Seconds(3), 3),
     ];
-    let series =
-        VARIANTS.iter().zip(Token::HUES).map(|((name, ..), ink)| Series::measured(name, ink, Vec::new())).collect();
+    let series = VARIANTS
+        .iter()
+        .zip(Token::HUES)
+        .map(|((name, ..), ink)| Series::measured(name, ink, Vec::new()))
+        .collect();
     let x = Axis::from_zero("% of its messages lost");
     let y = Axis { max: 100.0, ..Axis::from_zero("") };
     let note = "in % of 20 runs of 30 s, with SWIM on ten nodes";
-    let chart = Chart::lines("false-alarms", "How often a lossy node is declared dead", note, x, y, series);
+    let chart =
+        Chart::lines("false-alarms", "How often a lossy node is declared dead", note, x, y, series);
     let key = digest(&("false positives", &settings));
     let run = move |variant: usize, loss, seed| {
         let (_, suspicion_time, indirect_probes) = VARIANTS[variant];

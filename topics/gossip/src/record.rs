@@ -1,5 +1,5 @@
-//! Records a gossip run's history and derives log events and checks from it. `TrackedUpdate` tracks the spread of the
-//! one rumour or membership change that the picture shows.
+//! Records a gossip run's history and derives log events and checks from it. `TrackedUpdate` tracks
+//! the spread of the one rumour or membership change that the picture shows.
 
 use crate::member::{Node, contact};
 use crate::model::{Change, State};
@@ -12,12 +12,14 @@ use explainer::{Tone, grouped};
 use sim::{CowVec, Micros, SECOND, decimal};
 use std::rc::Rc;
 
-/// The maximum number of events logged per action. Partitioning a large cluster would otherwise log thousands.
+/// The maximum number of events logged per action. Partitioning a large cluster would otherwise log
+/// thousands.
 const MOST_EVENTS: usize = 40;
 
 #[derive(Clone, Hash)]
 pub enum Alarm {
-    /// The deadline by which all member lists must reflect the change that happened at the given time.
+    /// The deadline by which all member lists must reflect the change that happened at the given
+    /// time.
     Deadline(Micros),
     /// A forwarded request times out. The fields are the request's index and the forwarding node.
     Request(usize, NodeId),
@@ -51,8 +53,8 @@ pub struct TrackedUpdate {
     was_probed_indirectly: bool,
 }
 
-/// Whether a node has been suspected or declared dead since it last started. Refuting a suspicion clears
-/// `is_suspected`.
+/// Whether a node has been suspected or declared dead since it last started. Refuting a suspicion
+/// clears `is_suspected`.
 #[derive(Clone, Copy, Default, Hash)]
 pub struct SuspicionStatus {
     is_suspected: bool,
@@ -94,7 +96,10 @@ pub enum Report {
 impl Record {
     /// The longest time for which a node has been down without being declared dead.
     pub fn time_undetected(&self, now: Micros) -> Micros {
-        self.undetected.iter().map(|(_, crashed)| now - crashed).fold(self.longest_undetected, Micros::max)
+        self.undetected
+            .iter()
+            .map(|(_, crashed)| now - crashed)
+            .fold(self.longest_undetected, Micros::max)
     }
 
     fn end_undetected(&mut self, id: NodeId, now: Micros) {
@@ -130,12 +135,26 @@ impl Simulation for Rules {
 
     fn open(world: &mut World) {
         let text = match world.settings.method {
-            Method::Swim => "Once a second, each pings one other node. News piggybacks on the pings and their acks.",
-            Method::Counters => "Once a second, each raises its own counter and sends all counters to random partners.",
-            Method::Monitor => "Once a second, each reports to the first node, and gets the list of members from it.",
+            Method::Swim => {
+                "Once a second, each pings one other node. News piggybacks on the pings and their \
+                 acks."
+            }
+            Method::Counters => {
+                "Once a second, each raises its own counter and sends all counters to random \
+                 partners."
+            }
+            Method::Monitor => {
+                "Once a second, each reports to the first node, and gets the list of members from \
+                 it."
+            }
             Method::AllToAll => "Once a second, each sends a heartbeat to every other node.",
         };
-        world.log_event(Tone::Plain, None, &format!("{} nodes know each other.", grouped(world.count() as i64)), text);
+        world.log_event(
+            Tone::Plain,
+            None,
+            &format!("{} nodes know each other.", grouped(world.count() as i64)),
+            text,
+        );
     }
 
     fn alarm(world: &mut World, alarm: Alarm) {
@@ -161,9 +180,17 @@ impl Simulation for Rules {
                 trace::rumour_heard(world, id, teller);
             }
             Report::Seen(sighting) => trace::observe(world, id, sighting),
-            Report::AskedForHelp(target) if target == story.subject && !story.was_probed_indirectly => {
+            Report::AskedForHelp(target)
+                if target == story.subject && !story.was_probed_indirectly =>
+            {
                 story.was_probed_indirectly = true;
-                tell(world, Tone::Plain, (id, target), "gets no direct ack from @", "It begins indirect probes of @.");
+                tell(
+                    world,
+                    Tone::Plain,
+                    (id, target),
+                    "gets no direct ack from @",
+                    "It begins indirect probes of @.",
+                );
             }
             Report::Answered(number, owner) => {
                 world.record.requests[number] = true;
@@ -177,7 +204,9 @@ impl Simulation for Rules {
     fn observe_fault(world: &mut World, fault: &Fault) {
         trace::observe_fault(world, fault);
         match *fault {
-            Fault::Restart(number) | Fault::Wipe(number) => return started(world, number as NodeId - 1),
+            Fault::Restart(number) | Fault::Wipe(number) => {
+                return started(world, number as NodeId - 1);
+            }
             Fault::Crash(number) => {
                 let id = number as NodeId - 1;
                 reputation(world, id).last_crash_or_start = world.now;
@@ -186,7 +215,10 @@ impl Simulation for Rules {
                     world.record.undetected.push((id, world.now));
                 }
             }
-            Fault::Pause(number, _) | Fault::Slow(number, _) | Fault::Jitter(number, _) | Fault::Lossy(number, _) => {
+            Fault::Pause(number, _)
+            | Fault::Slow(number, _)
+            | Fault::Jitter(number, _)
+            | Fault::Lossy(number, _) => {
                 begin_story(world, UpdateKind::Dead, number as NodeId - 1);
             }
             Fault::Cut(_) | Fault::CutLink(..) | Fault::Mute(_) => {
@@ -200,7 +232,8 @@ impl Simulation for Rules {
 
     fn is_calm(world: &World) -> bool {
         let story = &world.record.story;
-        let is_spreading = matches!(story.news, UpdateKind::Rumour(_)) && story.known_by_all.is_none();
+        let is_spreading =
+            matches!(story.news, UpdateKind::Rumour(_)) && story.known_by_all.is_none();
         let is_past_deadline = world.now > story.began + world.settings.deadline.micros();
         (!is_spreading && world.settings.loss.is_zero()) || is_past_deadline
     }
@@ -219,15 +252,18 @@ fn reputation(world: &mut World, id: NodeId) -> &mut SuspicionStatus {
 }
 
 pub fn begin_story(world: &mut World, news: UpdateKind, subject: NodeId) {
-    world.record.story = TrackedUpdate { news, subject, began: world.now, ..TrackedUpdate::default() };
+    world.record.story =
+        TrackedUpdate { news, subject, began: world.now, ..TrackedUpdate::default() };
     trace::begin_story(world);
     recount(world);
 }
 
 fn recount(world: &mut World) {
     let story = &world.record.story;
-    let audience =
-        || active(world).filter(|(id, _)| *id != story.subject || matches!(story.news, UpdateKind::Rumour(_)));
+    let audience = || {
+        active(world)
+            .filter(|(id, _)| *id != story.subject || matches!(story.news, UpdateKind::Rumour(_)))
+    };
     let knowing = audience().filter(|(_, node)| story.is_known_by(node)).count();
     world.record.story.audience = audience().count();
     set_informed_count(world, knowing);
@@ -241,7 +277,9 @@ fn set_informed_count(world: &mut World, knowing: usize) {
     let passes_half = before * 2 < story.audience && knowing * 2 >= story.audience;
     let nodes = if matches!(story.news, UpdateKind::Rumour(_)) { "nodes" } else { "others" };
     let head = match story.known_by_all {
-        None if knowing >= story.audience.max(1) => format!("All {} {nodes} know.", grouped(knowing as i64)),
+        None if knowing >= story.audience.max(1) => {
+            format!("All {} {nodes} know.", grouped(knowing as i64))
+        }
         None if story.audience > MOST_LETTERED && passes_half => "Half of the nodes know.".into(),
         _ => return,
     };
@@ -266,13 +304,16 @@ pub fn news_in_words(world: &World) -> String {
     let TrackedUpdate { news, subject, .. } = world.record.story;
     match news {
         UpdateKind::Alive => format!("that {} is a member", world.name(subject)),
-        UpdateKind::Dead if world.is_up(subject) => format!("that {} is declared dead", world.name(subject)),
+        UpdateKind::Dead if world.is_up(subject) => {
+            format!("that {} is declared dead", world.name(subject))
+        }
         UpdateKind::Dead => format!("that {} is dead", world.name(subject)),
         _ => "the rumour".into(),
     }
 }
 
-/// Logs an event in which node `id` acts on node `other`. `@` in `does` and `text` is replaced by the name of `other`.
+/// Logs an event in which node `id` acts on node `other`. `@` in `does` and `text` is replaced by
+/// the name of `other`.
 fn tell(world: &mut World, tone: Tone, (id, other): (NodeId, NodeId), does: &str, text: &str) {
     let is_aside = tone != Tone::Bad && matches!(world.record.story.news, UpdateKind::Rumour(_));
     if !is_aside && world.record.events_told < MOST_EVENTS {
@@ -282,7 +323,8 @@ fn tell(world: &mut World, tone: Tone, (id, other): (NodeId, NodeId), does: &str
     }
 }
 
-/// Adjusts the count of informed nodes by `step` (+1 or -1), unless node `id` considers itself dead.
+/// Adjusts the count of informed nodes by `step` (+1 or -1), unless node `id` considers itself
+/// dead.
 fn count_one(world: &mut World, id: NodeId, step: isize) {
     if world.node(id).is_some_and(|node| node.state(id).is_listed()) {
         let story = &world.record.story;
@@ -293,9 +335,16 @@ fn count_one(world: &mut World, id: NodeId, step: isize) {
 
 fn heard_of_itself(world: &mut World, Change { subject, was, now, .. }: Change) {
     let (does, text) = match (was, now) {
-        (_, State::Dead) => ("hears that it was declared dead", "The others ignore it from now on, so it stops."),
-        (State::Dead, _) => ("hears that it was declared dead", "It joins again under a new identity."),
-        _ => ("refutes the suspicion", "It raises its incarnation number. News with the higher number wins."),
+        (_, State::Dead) => {
+            ("hears that it was declared dead", "The others ignore it from now on, so it stops.")
+        }
+        (State::Dead, _) => {
+            ("hears that it was declared dead", "It joins again under a new identity.")
+        }
+        _ => (
+            "refutes the suspicion",
+            "It raises its incarnation number. News with the higher number wins.",
+        ),
     };
     reputation(world, subject).is_suspected = false;
     tell(world, Tone::Plain, (subject, subject), does, text);
@@ -316,25 +365,48 @@ fn belief_changed(world: &mut World, id: NodeId, Change { subject, was, now, is_
         if is_up {
             world.record.false_suspicions += 1;
         }
-        tell(world, Tone::Warn, pair, "suspects @", "Its probe has had no answer for a whole second.");
+        tell(
+            world,
+            Tone::Warn,
+            pair,
+            "suspects @",
+            "Its probe has had no answer for a whole second.",
+        );
     } else if is_own && now == State::Dead && !status.is_declared_dead {
         status.is_declared_dead = true;
         if is_up {
-            tell(world, Tone::Bad, pair, "declares @ dead", "That is a false positive: @ is running.");
+            tell(
+                world,
+                Tone::Bad,
+                pair,
+                "declares @ dead",
+                "That is a false positive: @ is running.",
+            );
             world.record.false_alarms += 1;
-            let why = format!("{} declares {} dead, which is running.", world.link(id), world.link(subject));
+            let why = format!(
+                "{} declares {} dead, which is running.",
+                world.link(id),
+                world.link(subject)
+            );
             world.violate(ACCURATE, why);
         } else {
             tell(world, Tone::Plain, pair, "declares @ dead", "It is the first node to find out.");
         }
     } else if status.is_declared_dead && !is_up && now.is_listed() && !was.is_listed() {
         world.record.returns += 1;
-        tell(world, Tone::Bad, pair, "lists @ again", "It found @, which is still down, on another node’s old list.");
+        tell(
+            world,
+            Tone::Bad,
+            pair,
+            "lists @ again",
+            "It found @, which is still down, on another node’s old list.",
+        );
     }
     let story = &mut world.record.story;
     if story.news == UpdateKind::None && is_own {
         begin_story(world, UpdateKind::Dead, subject);
-    } else if story.subject == subject && matches!(story.news, UpdateKind::Alive | UpdateKind::Dead) {
+    } else if story.subject == subject && matches!(story.news, UpdateKind::Alive | UpdateKind::Dead)
+    {
         match now {
             State::Suspect => _ = story.suspected.get_or_insert(world.now - story.began),
             State::Dead => _ = story.declared.get_or_insert(world.now - story.began),
@@ -350,7 +422,8 @@ fn belief_changed(world: &mut World, id: NodeId, Change { subject, was, now, is_
 /// Handles a node's join or restart: the node contacts the first other active node as its seed.
 pub fn started(world: &mut World, id: NodeId) {
     world.record.end_undetected(id, world.now);
-    *reputation(world, id) = SuspicionStatus { last_crash_or_start: world.now, ..SuspicionStatus::default() };
+    *reputation(world, id) =
+        SuspicionStatus { last_crash_or_start: world.now, ..SuspicionStatus::default() };
     begin_story(world, UpdateKind::Alive, id);
     let seed = active(world).map(|(other, _)| other).find(|other| *other != id);
     if let Some(seed) = seed {
@@ -365,20 +438,28 @@ fn start_deadline(world: &mut World) {
     world.set_alarm(world.settings.deadline.micros(), Alarm::Deadline(world.now));
 }
 
-/// Checks that every member list contains the live nodes and no crashed nodes. Skips nodes that crashed after `since`,
-/// and all live nodes if there was any fault, repair or join after `since`.
+/// Checks that every member list contains the live nodes and no crashed nodes. Skips nodes that
+/// crashed after `since`, and all live nodes if there was any fault, repair or join after `since`.
 pub fn check_lists(world: &mut World, since: Micros) {
     for id in 0..world.count() as NodeId {
         let is_up = world.is_up(id);
-        let changed = if is_up { world.record.last_change } else { reputation(world, id).last_crash_or_start };
+        let changed = if is_up {
+            world.record.last_change
+        } else {
+            reputation(world, id).last_crash_or_start
+        };
         if changed > since {
             continue;
         }
         let wrong = active(world).find(|(_, node)| node.state(id).is_listed() != is_up);
         if let Some((holder, _)) = wrong {
-            let (claim, does) = if is_up { (LISTED, "does not list") } else { (REMOVED, "still lists") };
+            let (claim, does) =
+                if is_up { (LISTED, "does not list") } else { (REMOVED, "still lists") };
             let seconds = world.settings.deadline.0;
-            world.violate(claim, format!("{} {does} {} after {seconds} s.", world.link(holder), world.link(id)));
+            world.violate(
+                claim,
+                format!("{} {does} {} after {seconds} s.", world.link(holder), world.link(id)),
+            );
         }
     }
 }

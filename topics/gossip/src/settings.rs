@@ -14,17 +14,20 @@ explainer::choice! {
 
 cluster::settings! {
     pub struct Settings {
-        /// How many nodes the cluster has at the start. Each sends one round of messages per second.
+        /// How many nodes the cluster has at the start. Each sends one round of messages per
+        /// second.
         #[setting("nodes", "Nodes", Kind::log(5, 1_000))]
         nodes: usize = 20,
         /// How each node finds out which other nodes are alive and which have failed.
         #[setting("method", "Failure detection")]
         method: Method = Method::Swim,
-        /// If a node does not answer a ping within 0.3 s, the sender asks this many other nodes to ping that node.
-        /// A node that refutes a suspicion tells the same number of nodes at once, or 3 if this is 0.
+        /// If a node does not answer a ping within 0.3 s, the sender asks this many other nodes to
+        /// ping that node. A node that refutes a suspicion tells the same number of nodes at once,
+        /// or 3 if this is 0.
         #[setting("indirect", "Indirect probes", Kind::linear(0, 5))]
         indirect_probes: usize = 3,
-        /// How many seconds a node that missed a ping has to show that it is alive. At 0, it is declared dead at once.
+        /// How many seconds a node that missed a ping has to show that it is alive. At 0, it is
+        /// declared dead at once.
         #[setting("suspicion", "Suspicion timeout", Kind::linear(0, 20))]
         suspicion_time: Seconds = 3,
         /// Every second, each node sends its table of heartbeat counters to this many random nodes.
@@ -33,19 +36,20 @@ cluster::settings! {
         /// A node is considered dead after this many seconds without a new heartbeat from it.
         #[setting("timeout", "Heartbeat timeout", Kind::linear(2, 30))]
         heartbeat_timeout: Seconds = 8,
-        /// How many seconds a node waits between attempts to contact nodes it considers dead. This reunites the cluster
-        /// after a partition. 0 turns it off.
+        /// How many seconds a node waits between attempts to contact nodes it considers dead. This
+        /// reunites the cluster after a partition. 0 turns it off.
         #[setting("rejoin", "Reconnect interval for dead nodes", Kind::linear(0, 30))]
         reconnect_interval: Seconds = 0,
-        /// Each node attaches a rumour or membership update to this many outgoing messages, then stops spreading it.
+        /// Each node attaches a rumour or membership update to this many outgoing messages, then
+        /// stops spreading it.
         #[setting("sends", "Retransmissions of each update", Kind::linear(1, 30))]
         retransmissions: u64 = 12,
-        /// How many seconds nodes keep a dead node’s last heartbeat counter, so that outdated gossip cannot add it back
-        /// as a member.
+        /// How many seconds nodes keep a dead node’s last heartbeat counter, so that outdated
+        /// gossip cannot add it back as a member.
         #[setting("remember", "Dead nodes are remembered for", Kind::linear(0, 200))]
         remember_dead_for: Seconds = 200,
-        /// How many seconds the nodes have to update their membership lists after a node crashes or joins, or the network
-        /// heals. A list that is still wrong then fails a check.
+        /// How many seconds the nodes have to update their membership lists after a node crashes or
+        /// joins, or the network heals. A list that is still wrong then fails a check.
         #[setting("deadline", "Time allowed to converge", Kind::linear(1, 40))]
         deadline: Seconds = 15,
     }
@@ -67,7 +71,9 @@ impl SettingRules for Settings {
 
     fn matters(&self, setting: Setting) -> bool {
         match setting {
-            Setting::IndirectProbes | Setting::SuspicionTime | Setting::Retransmissions => self.method == Method::Swim,
+            Setting::IndirectProbes | Setting::SuspicionTime | Setting::Retransmissions => {
+                self.method == Method::Swim
+            }
             Setting::Partners | Setting::RememberDeadFor => self.method == Method::Counters,
             Setting::ReconnectInterval => matches!(self.method, Method::Swim | Method::Counters),
             Setting::HeartbeatTimeout => self.method != Method::Swim,
@@ -83,14 +89,17 @@ impl SettingRules for Settings {
         let all = grouped((self.nodes * (self.nodes - 1)) as i64);
         vec![(
             Setting::Nodes,
-            format!("Only {most} nodes are simulated: all of them would send {all} heartbeats a second."),
+            format!(
+                "Only {most} nodes are simulated: all of them would send {all} heartbeats a \
+                 second."
+            ),
         )]
     }
 }
 
 impl Settings {
-    /// The maximum cluster size. It is lower for all-to-all heartbeats, where 1,000 nodes would send a million messages
-    /// per simulated second.
+    /// The maximum cluster size. It is lower for all-to-all heartbeats, where 1,000 nodes would
+    /// send a million messages per simulated second.
     pub fn most_nodes(&self) -> usize {
         if self.method == Method::AllToAll { 40 } else { 1_000 }
     }

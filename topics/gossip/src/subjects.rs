@@ -16,7 +16,9 @@ impl Subjects for Rules {
     fn heading(world: &World) -> String {
         match world.record.story.news {
             UpdateKind::None => "No news".into(),
-            UpdateKind::Dead => format!("What each node thinks of {}", world.name(world.record.story.subject)),
+            UpdateKind::Dead => {
+                format!("What each node thinks of {}", world.name(world.record.story.subject))
+            }
             _ => format!("Who has heard {}", record::news_in_words(world)),
         }
     }
@@ -59,7 +61,10 @@ impl Subjects for Rules {
         if !suspects.is_empty() {
             lines.push(format!("suspect: {}", names(&suspects, world.count())));
         }
-        lines.push(format!("lists {}", count(in_state(State::Alive).len() + suspects.len(), "node")));
+        lines.push(format!(
+            "lists {}",
+            count(in_state(State::Alive).len() + suspects.len(), "node")
+        ));
         lines
     }
 
@@ -67,8 +72,12 @@ impl Subjects for Rules {
         let has_news = matches!(&message.body, Body::Swim(packet) if !packet.news.is_empty() || message.rumour > 0);
         match &message.body {
             Body::Swim(packet) => match packet.kind {
-                Kind::Ping(probe) if probe.is_indirect => Label::request("is @ there?", Token::Sky).of(probe.target),
-                Kind::Ack(probe) if probe.is_indirect => Label::reply("@ is there", Token::Green).of(probe.target),
+                Kind::Ping(probe) if probe.is_indirect => {
+                    Label::request("is @ there?", Token::Sky).of(probe.target)
+                }
+                Kind::Ack(probe) if probe.is_indirect => {
+                    Label::reply("@ is there", Token::Green).of(probe.target)
+                }
                 Kind::Ping(_) if has_news => Label::request("ping + news", Token::Blue),
                 Kind::Ack(_) if has_news => Label::reply("ack + news", Token::Blue),
                 Kind::Ping(_) => Label::request("ping", Token::Soft),

@@ -1,5 +1,6 @@
-//! Compares the gossip explainer's SWIM simulation with distributions recorded from the crate `foca`. A protocol period
-//! is one second. `SWIM_RUNS=2000` does more runs, with a tighter tolerance.
+//! Compares the gossip explainer's SWIM simulation with distributions recorded from the crate
+//! `foca`. A protocol period is one second. `SWIM_RUNS=2000` does more runs, with a tighter
+//! tolerance.
 
 use super::runs::{agrees, broken, run, value_of, vectors};
 use cluster::DelayDistribution;
@@ -14,9 +15,9 @@ use serde_json::Value;
 use sim::{MS, Micros, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// `CONTACT_DEAD_EVERY` and `WARM_UP` are in protocol periods. The recordings omit both, so they are chosen to make
-/// `foca` reproduce the recorded recovery time after a partition. Probe rounds start in sync, so the warm-up also
-/// slightly shifts crash detection times.
+/// `CONTACT_DEAD_EVERY` and `WARM_UP` are in protocol periods. The recordings omit both, so they
+/// are chosen to make `foca` reproduce the recorded recovery time after a partition. Probe rounds
+/// start in sync, so the warm-up also slightly shifts crash detection times.
 const CONTACT_DEAD_EVERY: Seconds = Seconds(10);
 const WARM_UP: [Micros; 4] = [4, 5, 6, 7];
 
@@ -34,7 +35,12 @@ fn state(world: &World, holder: u16, of: u16) -> State {
 }
 
 /// Runs until `is_over`, for at most `most` periods. Returns how long that took.
-fn watch(world: &mut World, most: Micros, step: Micros, mut is_over: impl FnMut(&World) -> bool) -> Option<f64> {
+fn watch(
+    world: &mut World,
+    most: Micros,
+    step: Micros,
+    mut is_over: impl FnMut(&World) -> bool,
+) -> Option<f64> {
     let began = world.now;
     periods((1..=most * SECOND / step).map(|nth| nth * step).find(|after| {
         world.advance(began + after);
@@ -42,8 +48,8 @@ fn watch(world: &mut World, most: Micros, step: Micros, mut is_over: impl FnMut(
     }))
 }
 
-/// Runs each scenario in `file` this many times. Every recorded value that has a tolerance must be measured and match
-/// within that tolerance. Returns the number of these values.
+/// Runs each scenario in `file` this many times. Every recorded value that has a tolerance must be
+/// measured and match within that tolerance. Returns the number of these values.
 fn compare(file: &str, runs: u64) -> usize {
     let runs = std::env::var("SWIM_RUNS").map_or(runs, |text| text.parse().expect("a number"));
     let mut wrong = Vec::new();
@@ -54,7 +60,11 @@ fn compare(file: &str, runs: u64) -> usize {
             suspicion_time: Seconds(vector.f64("suspicion_periods") as u64),
             indirect_probes: vector.usize("indirect_probes"),
             retransmissions: vector.u64("times_each_news_is_sent"),
-            reconnect_interval: if vector["new_identity_after_down"] == true { CONTACT_DEAD_EVERY } else { Seconds(0) },
+            reconnect_interval: if vector["new_identity_after_down"] == true {
+                CONTACT_DEAD_EVERY
+            } else {
+                Seconds(0)
+            },
             mean_delay: Millis(10),
             delay_distribution: DelayDistribution::Constant,
             ..Settings::new()
@@ -63,11 +73,14 @@ fn compare(file: &str, runs: u64) -> usize {
         for seed in 0..runs {
             let mut world = World::build(&settings, seed);
             world.advance(WARM_UP[seed as usize % WARM_UP.len()] * SECOND);
-            trial(vector, world).into_iter().for_each(|(key, value)| samples.entry(key).or_default().extend(value));
+            trial(vector, world)
+                .into_iter()
+                .for_each(|(key, value)| samples.entry(key).or_default().extend(value));
         }
         let recorded_runs = vector.f64("runs");
-        let narrower =
-            ((1.0 / runs as f64 + 1.0 / recorded_runs) / (1.0 / USUAL_RUNS as f64 + 1.0 / recorded_runs)).sqrt();
+        let narrower = ((1.0 / runs as f64 + 1.0 / recorded_runs)
+            / (1.0 / USUAL_RUNS as f64 + 1.0 / recorded_runs))
+            .sqrt();
         for (key, recorded) in vector.entries() {
             let Some(tolerance) = recorded["tolerance"].as_f64() else { continue };
             compared += 1;
@@ -76,7 +89,9 @@ fn compare(file: &str, runs: u64) -> usize {
             let mean = values.iter().sum::<f64>() / values.len() as f64;
             let wanted = recorded["mean"].as_f64().or(recorded["share"].as_f64()).expect("a mean");
             if values.is_empty() || (mean - wanted).abs() > tolerance {
-                wrong.push(format!("{file} {line}, {key}: {mean:.3}, not {wanted} ± {tolerance:.3}"));
+                wrong.push(format!(
+                    "{file} {line}, {key}: {mean:.3}, not {wanted} ± {tolerance:.3}"
+                ));
             }
         }
     }
@@ -92,14 +107,18 @@ fn crash(mut world: World) -> Samples {
         ("first_suspected", periods(story.suspected)),
         ("declared_down", periods(story.declared)),
         ("known_by_all", periods(story.known_by_all)),
-        ("from_declared_to_all", periods(story.known_by_all.zip(story.declared).map(|(all, one)| all - one))),
+        (
+            "from_declared_to_all",
+            periods(story.known_by_all.zip(story.declared).map(|(all, one)| all - one)),
+        ),
     ]
 }
 
 fn join(mut world: World) -> Samples {
     let new = world.count() as u16;
     world.act(&Action::Join).expect("a join");
-    let knows_all = watch(&mut world, 1, 5 * MS, |world| (0..new).all(|of| state(world, new, of).is_listed()));
+    let knows_all =
+        watch(&mut world, 1, 5 * MS, |world| (0..new).all(|of| state(world, new, of).is_listed()));
     watch(&mut world, 40, SECOND, |world| world.record.story.known_by_all.is_some());
     let story = &world.record.story;
     let first = story.curve.iter().find(|(_, knowing)| *knowing > 0).map(|(at, _)| *at);
@@ -127,12 +146,14 @@ fn bad_member(vector: &Value, mut world: World) -> Samples {
                 let number = incarnation(member.version(of));
                 match member.state(of) {
                     State::Dead => {
-                        // The bad member's own verdicts count only once a healthy member has heard them.
+                        // The bad member's own verdicts count only once a healthy member has heard
+                        // them.
                         dead.extend((holder != 0).then_some(of));
                         suspicions.insert((of, 0));
                     }
                     State::Suspect => _ = suspicions.insert((of, number)),
-                    // A suspicion may come and go between two looks, but each refutation raises the incarnation.
+                    // A suspicion may come and go between two looks, but each refutation raises the
+                    // incarnation.
                     _ if holder == of && number > 0 => {
                         suspicions.insert((of, number - 1));
                         refuted = if of == 0 { number } else { refuted };
@@ -159,9 +180,12 @@ fn cut(vector: &Value, mut world: World) -> Samples {
     let count = world.count() as u16;
     let pairs = || (0..side).flat_map(|a| (side..count).flat_map(move |b| [(a, b), (b, a)]));
     let down = |world: &World| {
-        pairs().filter(|(a, b)| state(world, *a, *b) == State::Dead).count() as f64 / pairs().count() as f64
+        pairs().filter(|(a, b)| state(world, *a, *b) == State::Dead).count() as f64
+            / pairs().count() as f64
     };
-    let is_whole = |world: &World| (0..count * count).all(|pair| state(world, pair / count, pair % count).is_listed());
+    let is_whole = |world: &World| {
+        (0..count * count).all(|pair| state(world, pair / count, pair % count).is_listed())
+    };
     world.act(&Action::Cut(format!("1-{side}"))).expect("a cut");
     world.advance(world.now + vector["event"].u64("for_periods") * SECOND);
     let at_heal = down(&world);
@@ -193,7 +217,9 @@ fn trial(vector: &Value, world: World) -> Samples {
 #[test]
 fn a_crash_is_found_as_by_foca() {
     agrees(
-        "averages over runs in which a node crashes: the crate foca 2.0.0, within a tolerance for chance, on the time until it is suspected, declared dead and known to be dead; large clusters are left out",
+        "averages over runs in which a node crashes: the crate foca 2.0.0, within a tolerance for \
+         chance, on the time until it is suspected, declared dead and known to be dead; large \
+         clusters are left out",
         compare("swim/crash", USUAL_RUNS),
     );
 }
@@ -201,7 +227,9 @@ fn a_crash_is_found_as_by_foca() {
 #[test]
 fn a_newcomer_becomes_known_as_in_foca() {
     agrees(
-        "averages over runs in which a node joins: the crate foca 2.0.0, within a tolerance for chance, on the time until it knows the others and they know it; large clusters are left out",
+        "averages over runs in which a node joins: the crate foca 2.0.0, within a tolerance for \
+         chance, on the time until it knows the others and they know it; large clusters are left \
+         out",
         compare("swim/join", USUAL_RUNS),
     );
 }
@@ -209,7 +237,9 @@ fn a_newcomer_becomes_known_as_in_foca() {
 #[test]
 fn a_bad_member_is_accused_as_in_foca() {
     agrees(
-        "averages over runs with a slow or lossy node: the crate foca 2.0.0, within a tolerance for chance, on suspicions, refutations and false verdicts; the times of rare verdicts are left out",
+        "averages over runs with a slow or lossy node: the crate foca 2.0.0, within a tolerance \
+         for chance, on suspicions, refutations and false verdicts; the times of rare verdicts \
+         are left out",
         compare("swim/bad-member", USUAL_RUNS),
     );
 }
@@ -217,23 +247,30 @@ fn a_bad_member_is_accused_as_in_foca() {
 #[test]
 fn a_cut_does_the_harm_that_it_does_in_foca() {
     agrees(
-        "averages over runs with a network partition: the crate foca 2.0.0, within a tolerance for chance, on who is declared dead and whether and when the sides reunite; the reconnect interval was not recorded, and is fitted",
+        "averages over runs with a network partition: the crate foca 2.0.0, within a tolerance \
+         for chance, on who is declared dead and whether and when the sides reunite; the \
+         reconnect interval was not recorded, and is fitted",
         compare("swim/cut", USUAL_RUNS),
     );
 }
 
 #[test]
 fn timers_and_refutations_are_those_of_foca() {
-    let what = "averages over runs that test timers and refutations: the crate foca 2.0.0, within a tolerance for chance, on the times of verdicts and joins, and on false suspicions; large clusters are left out";
+    let what = "averages over runs that test timers and refutations: the crate foca 2.0.0, within \
+                a tolerance for chance, on the times of verdicts and joins, and on false \
+                suspicions; large clusters are left out";
     agrees(what, compare("swim/timers-and-refutations", USUAL_RUNS));
 }
 
 #[test]
 fn random_scenarios_give_the_recorded_means() {
-    // In some settings a rare run has a cascade of false alarms, and a few of those would tip a smaller sample.
+    // In some settings a rare run has a cascade of false alarms, and a few of those would tip a
+    // smaller sample.
     let compared = compare("random-scenarios", 1_000);
     agrees(
-        "averages over runs with random settings and faults: the crate foca 2.0.0, within a tolerance for chance, on detection times, false verdicts and partitions; large clusters and the times of rare events are left out",
+        "averages over runs with random settings and faults: the crate foca 2.0.0, within a \
+         tolerance for chance, on detection times, false verdicts and partitions; large clusters \
+         and the times of rare events are left out",
         compared,
     );
 }
@@ -241,10 +278,16 @@ fn random_scenarios_give_the_recorded_means() {
 #[test]
 fn every_method_follows_crashes_restarts_and_joins() {
     for method in ["swim", "counters", "monitor", "all-to-all"] {
-        let link =
-            format!("gossip?nodes=8&method={method}&do=1s:crash(3);2s:crash(4);20s:restart(3);21s:wipe(4);22s:join");
+        let link = format!(
+            "gossip?nodes=8&method={method}&do=1s:crash(3);2s:crash(4);20s:restart(3);21s:wipe(4);\
+             22s:join"
+        );
         assert_eq!(broken(&link), [""; 0], "{method}");
-        assert_eq!((value_of(&format!("{link}&t=19"), "listed"), value_of(&link, "listed")), (6.0, 9.0), "{method}");
+        assert_eq!(
+            (value_of(&format!("{link}&t=19"), "listed"), value_of(&link, "listed")),
+            (6.0, 9.0),
+            "{method}"
+        );
     }
 }
 
@@ -253,7 +296,10 @@ fn halves_meet_again_only_if_they_contact_the_dead() {
     for method in ["swim", "counters"] {
         let listed = |rejoin| {
             value_of(
-                &format!("gossip?nodes=8&deadline=40&method={method}&rejoin={rejoin}&do=0s:cut(123);20s:heal"),
+                &format!(
+                    "gossip?nodes=8&deadline=40&method={method}&rejoin={rejoin}&do=0s:cut(123);\
+                     20s:heal"
+                ),
                 "listed",
             )
         };
@@ -265,7 +311,10 @@ fn halves_meet_again_only_if_they_contact_the_dead() {
 fn a_false_alarm_has_no_detection_time() {
     let detection = |action: &str| {
         let readouts = run(&format!("gossip?nodes=8&method=counters&do=1s:{action}")).readouts();
-        readouts.into_iter().find(|readout| readout.key == "declared").and_then(|readout| readout.value)
+        readouts
+            .into_iter()
+            .find(|readout| readout.key == "declared")
+            .and_then(|readout| readout.value)
     };
     assert!(detection("crash(3)").is_some());
     assert_eq!(detection("cut(123)"), None);
@@ -277,7 +326,8 @@ fn nodes_that_joined_later_are_contacted_too() {
     let crashes = "10s:crash(1);10s:crash(2);10s:crash(3);10s:crash(4);10s:crash(5)";
     for method in ["swim", "counters"] {
         let link = format!(
-            "gossip?nodes=5&method={method}&rejoin=1&deadline=40&do=0s:join;1s:join;{crashes};30s:cut(6);50s:heal"
+            "gossip?nodes=5&method={method}&rejoin=1&deadline=40&do=0s:join;1s:join;{crashes};30s:\
+             cut(6);50s:heal"
         );
         assert!(!broken(&link).contains(&"listed"), "{method}");
     }

@@ -11,5 +11,8 @@ use laws::facts::{FAULTS, RunFacts, has_sound_network};
 laws::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, recordings, script, studies, summary]);
 
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
-    check == "accurate" && !facts.did(FAULTS) && facts.is("method", &["swim"]) && has_sound_network(facts)
+    check == "accurate"
+        && !facts.did(FAULTS)
+        && facts.is("method", &["swim"])
+        && has_sound_network(facts)
 }

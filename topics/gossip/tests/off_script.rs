@@ -11,7 +11,10 @@ fn assert_says(query: &str, words: &str) {
 #[test]
 fn a_rumour_does_not_erase_the_time_to_detect_a_crash() {
     let crash = "gossip?nodes=7&seed=2&do=0s:crash(4)";
-    assert_eq!(value_of(&format!("{crash};2.6s:rumour(1)"), "undetected"), value_of(crash, "declared"));
+    assert_eq!(
+        value_of(&format!("{crash};2.6s:rumour(1)"), "undetected"),
+        value_of(crash, "declared")
+    );
 }
 
 #[test]

@@ -16,7 +16,9 @@ fn scene(query: &str, parts: &[&str], (width, height): (f32, f32)) -> Scene {
 fn texts(scene: &Scene) -> Vec<&str> {
     scene
         .shapes()
-        .filter_map(|shape| if let Shape::Text { text, .. } = shape { Some(text.as_str()) } else { None })
+        .filter_map(
+            |shape| if let Shape::Text { text, .. } = shape { Some(text.as_str()) } else { None },
+        )
         .collect()
 }
 
@@ -36,10 +38,14 @@ fn has_note(scene: &Scene) -> bool {
 #[test]
 fn a_longer_suspicion_saves_the_paused_node_and_delays_detection() {
     let with = |seconds: u8| {
-        let query = format!("nodes=5&seed=14&suspicion={seconds}&do=0s:pause(3,4500);6s:crash(5)&t=14");
+        let query =
+            format!("nodes=5&seed=14&suspicion={seconds}&do=0s:pause(3,4500);6s:crash(5)&t=14");
         scene(&query, &["detections"], PHONE)
     };
-    assert_says(&with(3), &["False positive: C is declared dead", "E is declared dead after 4.2 s"]);
+    assert_says(
+        &with(3),
+        &["False positive: C is declared dead", "E is declared dead after 4.2 s"],
+    );
     assert_says(&with(4), &["C refutes the suspicion in time", "E is declared dead after 5.2 s"]);
 }
 
@@ -49,7 +55,10 @@ fn a_probe_goes_from_a_ping_to_a_verdict() {
     assert_says(&at("0.9"), &["Node A pings C", "timeout 0.1 s"]);
     assert_says(&at("1.4"), &["A asks 3 other nodes", "ping C for me"]);
     assert_says(&at("2.75"), &["A suspects it, 1.7 s after the crash", "timeout in 2.0 s"]);
-    assert_says(&at("4.76"), &["C is declared dead, 4.7 s after the crash", "no refutation in 3 s"]);
+    assert_says(
+        &at("4.76"),
+        &["C is declared dead, 4.7 s after the crash", "no refutation in 3 s"],
+    );
 }
 
 #[test]
@@ -82,14 +91,17 @@ fn a_crowd_has_a_blue_dot_for_each_node_that_knows() {
 
 #[test]
 fn the_note_says_when_a_rumour_has_died_out() {
-    let at = |sends: u32, moment: u32| scene(&format!("nodes=50&sends={sends}&do=0s:rumour(25)&t={moment}"), &[], DESK);
+    let at = |sends: u32, moment: u32| {
+        scene(&format!("nodes=50&sends={sends}&do=0s:rumour(25)&t={moment}"), &[], DESK)
+    };
     assert_says(&at(12, 2), &["each of them tells others"]);
     assert_says(&at(1, 8), &["have stopped repeating it"]);
 }
 
 #[test]
 fn a_phone_shows_every_counter() {
-    let scene = scene("method=counters&timeout=4&nodes=5&seed=9&do=3s:crash(3)&t=7.9", &["table"], PHONE);
+    let scene =
+        scene("method=counters&timeout=4&nodes=5&seed=9&do=3s:crash(3)&t=7.9", &["table"], PHONE);
     let count = |words: &str| texts(&scene).into_iter().filter(|text| *text == words).count();
     assert_eq!((count("4"), count("9")), (4, 16));
 }
@@ -97,7 +109,10 @@ fn a_phone_shows_every_counter() {
 #[test]
 fn phi_reaches_8_after_18_mean_gaps() {
     let link = |moment: &str| {
-        format!("gossip?method=all-to-all&nodes=5&deadline=20&spread=constant&do=4s:crash(3)&t={moment}")
+        format!(
+            "gossip?method=all-to-all&nodes=5&deadline=20&spread=constant&do=4s:crash(3)&\
+             t={moment}"
+        )
     };
     assert!(value_of(&link("3.9"), "phi") < 0.44);
     let (phi, silence) = (value_of(&link("22"), "phi"), value_of(&link("22"), "silence"));
@@ -121,17 +136,27 @@ fn every_step_has_its_note_all_the_way() {
 
 #[test]
 fn all_parts_stay_inside_at_any_size() {
-    let faults = "do=0s:jitter(2,900);1s:cut-link(1,4);2s:request(1,2);4s:rumour(3);6s:cut(2-3);8s:crash(1)";
-    for settings in
-        ["nodes=5", "nodes=13", "nodes=31&indirect=5", "nodes=9&method=counters", "nodes=200&method=monitor"]
-    {
+    let faults =
+        "do=0s:jitter(2,900);1s:cut-link(1,4);2s:request(1,2);4s:rumour(3);6s:cut(2-3);8s:crash(1)";
+    for settings in [
+        "nodes=5",
+        "nodes=13",
+        "nodes=31&indirect=5",
+        "nodes=9&method=counters",
+        "nodes=200&method=monitor",
+    ] {
         let mut player = run(&format!("gossip?{settings}&{faults}"));
         for tenths in [0, 17, 25, 45, 70, 190] {
             player.seek(tenths * 100 * sim::MS);
-            for (width, height) in [(320.0, 200.0), (390.0, 354.0), (600.0, 420.0), (838.0, 384.0), (1_400.0, 800.0)] {
+            for (width, height) in
+                [(320.0, 200.0), (390.0, 354.0), (600.0, 420.0), (838.0, 384.0), (1_400.0, 800.0)]
+            {
                 for parts in [Parts::NONE, player.first_parts(), Parts::ALL] {
                     let scene = player.scene(&View { parts, ..View::sized(width, height) });
-                    laws::steps::assert_legible(&scene, &format!("{settings} at {tenths}, {width} px, {parts:?}"));
+                    laws::steps::assert_legible(
+                        &scene,
+                        &format!("{settings} at {tenths}, {width} px, {parts:?}"),
+                    );
                 }
             }
             // The picture is useless at these sizes, but must not panic.
@@ -150,22 +175,31 @@ fn a_node_that_restarts_before_the_verdict_is_no_news() {
 
 #[test]
 fn the_note_stays_with_the_first_node_that_takes_a_dead_one_back() {
-    let query = "method=counters&nodes=10&partners=2&timeout=5&remember=0&deadline=8&seed=8&do=3s:crash(7)&t=11.2";
+    let query = "method=counters&nodes=10&partners=2&timeout=5&remember=0&deadline=8&seed=8&do=3s:\
+                 crash(7)&t=11.2";
     assert_says(&scene(query, &["history"], DESK), &["N5 had forgotten N7", "alive again"]);
 }
 
 #[test]
 fn small_nodes_have_their_verdict_beside_them() {
     assert!(
-        texts(&scene("method=counters&nodes=5&timeout=4&do=1s:crash(3)&t=7", &["table"], (390.0, 360.0)))
-            .contains(&"C dead")
+        texts(&scene(
+            "method=counters&nodes=5&timeout=4&do=1s:crash(3)&t=7",
+            &["table"],
+            (390.0, 360.0)
+        ))
+        .contains(&"C dead")
     );
 }
 
 #[test]
 fn phi_alone_ignores_the_fixed_timeout() {
     let at = |moment| {
-        scene(&format!("method=all-to-all&nodes=5&timeout=4&deadline=20&do=4s:crash(3)&t={moment}"), &["pair"], DESK)
+        scene(
+            &format!("method=all-to-all&nodes=5&timeout=4&deadline=20&do=4s:crash(3)&t={moment}"),
+            &["pair"],
+            DESK,
+        )
     };
     assert_says(&at(11), &["C counts as alive"]);
     assert!(!texts(&at(11)).concat().contains("dead"));
@@ -174,5 +208,8 @@ fn phi_alone_ignores_the_fixed_timeout() {
 
 #[test]
 fn a_probes_messages_leave_room_for_its_verdict() {
-    assert!(texts(&scene("nodes=5&do=0s:crash(3)&t=4.76", &["probe"], (390.0, 360.0))).contains(&"C dead"));
+    assert!(
+        texts(&scene("nodes=5&do=0s:crash(3)&t=4.76", &["probe"], (390.0, 360.0)))
+            .contains(&"C dead")
+    );
 }

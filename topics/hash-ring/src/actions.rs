@@ -1,4 +1,5 @@
-//! What changes a run: the reader's actions, and later events such as the failure of an overloaded server.
+//! What changes a run: the reader's actions, and later events such as the failure of an overloaded
+//! server.
 
 use crate::cassandra::choose_tokens;
 use crate::lookup::Lookup;
@@ -6,7 +7,8 @@ use crate::picture::FEW_KEYS;
 use crate::points::{FULL_TURN, degrees_of};
 use crate::settings::{Action, KeyPlacement, Setting};
 use crate::world::{
-    Cause, Edit, Failure, HANDOVER_TIME, MAX_SERVERS, NONE, OVERLOAD_GRACE, Pending, Server, State, World,
+    Cause, Edit, Failure, HANDOVER_TIME, MAX_SERVERS, NONE, OVERLOAD_GRACE, Pending, Server, State,
+    World,
 };
 use crate::{model as hashing, subjects};
 use explainer::words::{no_such, within};
@@ -24,12 +26,19 @@ const SPIKE_SHARE: u32 = 35;
 const CALM_SHARE: u32 = 10;
 
 impl Actions for World {
-    const TEXT_ACTIONS: &'static [TextAction] =
-        &[TextAction { label: "Look up a key", hint: "any text, such as user:8812", act: "lookup", is_main: false }];
+    const TEXT_ACTIONS: &'static [TextAction] = &[TextAction {
+        label: "Look up a key",
+        hint: "any text, such as user:8812",
+        act: "lookup",
+        is_main: false,
+    }];
 
     fn contradicts(action: &Action, setting: Setting) -> bool {
         setting == Setting::Servers
-            && matches!(action, Action::Add | Action::AddMany(_) | Action::Leave(_) | Action::Restart(_))
+            && matches!(
+                action,
+                Action::Add | Action::AddMany(_) | Action::Leave(_) | Action::Restart(_)
+            )
     }
 
     fn present_values(&self) -> Vec<Assignment> {
@@ -65,23 +74,35 @@ impl Actions for World {
             Action::Restart(number) => {
                 let id = self.server_id(*number)?;
                 if !matches!(self.servers[usize::from(id)].state, State::Down | State::Left) {
-                    return Err(format!("{} cannot be restarted, because it is not down", self.server_name(id)));
+                    return Err(format!(
+                        "{} cannot be restarted, because it is not down",
+                        self.server_name(id)
+                    ));
                 }
                 let server = &mut self.servers[usize::from(id)];
                 (server.state, server.returned) = (State::Up, true);
                 self.failures.retain(|failure| failure.id != id);
-                choose_tokens(&mut self.servers, usize::from(id), &self.setup.settings, self.setup.seed);
+                choose_tokens(
+                    &mut self.servers,
+                    usize::from(id),
+                    &self.setup.settings,
+                    self.setup.seed,
+                );
                 self.join(at, id, 1);
             }
             Action::Leave(number) => {
                 let id = self.server_id(*number)?;
                 self.must_be_up(id)?;
                 if up <= 1 {
-                    return Err("the last server cannot leave, because no other could take its keys".into());
+                    return Err("the last server cannot leave, because no other could take its \
+                                keys"
+                        .into());
                 }
                 self.servers[usize::from(id)].state = State::Leaving(at + HANDOVER_TIME);
                 self.servers[usize::from(id)].fails_at = None;
-                self.queue.retain(|_, pending| !matches!(pending, Pending::ServerFails(other) if *other == id));
+                self.queue.retain(
+                    |_, pending| !matches!(pending, Pending::ServerFails(other) if *other == id),
+                );
                 let slots = self.has_slots().then(|| self.slots_after_leave(id));
                 self.apply_change(at, Cause::Leave(id), slots.map(Edit::Slots));
             }
@@ -94,12 +115,15 @@ impl Actions for World {
                 let id = self.server_id(*number)?;
                 self.must_be_up(id)?;
                 if !(10..=1_000).contains(percent) {
-                    return Err(format!("a weight must be from 10 to 1000 per cent, not {percent}"));
+                    return Err(format!(
+                        "a weight must be from 10 to 1000 per cent, not {percent}"
+                    ));
                 }
                 if !self.weighted() {
                     let placement = self.setup.settings.placement_label();
                     return Err(format!(
-                        "the placement “{placement}” has no weights; choose “Ring with virtual nodes” to set one"
+                        "the placement “{placement}” has no weights; choose “Ring with virtual \
+                         nodes” to set one"
                     ));
                 }
                 self.servers[usize::from(id)].weight = *percent;
@@ -108,7 +132,8 @@ impl Actions for World {
             Action::Hot(share) => self.make_hot(at, self.pick_hot_key(), *share)?,
             Action::HotKey(name, share) => {
                 let key = self.setup.keys.iter().position(|key| key == name.as_bytes());
-                let key = key.ok_or_else(|| format!("the run has no key “{}”", link::shorten(name)))?;
+                let key =
+                    key.ok_or_else(|| format!("the run has no key “{}”", link::shorten(name)))?;
                 self.make_hot(at, key as u32, *share)?;
             }
             Action::Cool => {
@@ -119,13 +144,16 @@ impl Actions for World {
             }
             Action::Lookup(key) => {
                 if key.is_empty() {
-                    return Err("the key is missing: write it in brackets, such as lookup(user:1)".into());
+                    return Err(
+                        "the key is missing: write it in brackets, such as lookup(user:1)".into()
+                    );
                 }
                 if key.len() > 250 {
                     return Err("this key is too long: shorten it to at most 250 bytes".into());
                 }
                 let lookup = Lookup::new(self, at, key);
-                // The picture shows one lookup at a time, so the remaining events of an older lookup are dropped.
+                // The picture shows one lookup at a time, so the remaining events of an older
+                // lookup are dropped.
                 self.queue.retain(|_, pending| !matches!(pending, Pending::Narration(_)));
                 for event in lookup.events(self) {
                     if event.at <= at {
@@ -190,9 +218,12 @@ impl Actions for World {
                         }
                     }
                     if self.has_few_points() && self.setup.settings.has_movable_points() {
-                        for (point, degrees) in (1..).zip(self.points_of(id).into_iter().map(degrees_of)) {
+                        for (point, degrees) in
+                            (1..).zip(self.points_of(id).into_iter().map(degrees_of))
+                        {
                             let to = (degrees + NUDGE_DEGREES) % FULL_TURN;
-                            let label = format!("{} moves from {degrees}° to {to}°", server.shown_name());
+                            let label =
+                                format!("{} moves from {degrees}° to {to}°", server.shown_name());
                             out.push(offer(label, Action::Move(number, point, to), Some(id), None));
                         }
                     }
@@ -207,7 +238,9 @@ impl Actions for World {
         if let Some(Failure { id, .. }) = self.failures.last() {
             out.push(restart(*id, None));
         }
-        if let Some((key, share)) = self.hot.filter(|(key, _)| self.product(self.setup.keys.get(*key)).is_some()) {
+        if let Some((key, share)) =
+            self.hot.filter(|(key, _)| self.product(self.setup.keys.get(*key)).is_some())
+        {
             let (label, share) = if share < SPIKE_SHARE {
                 ("Start a traffic spike", SPIKE_SHARE)
             } else {
@@ -222,7 +255,9 @@ impl Actions for World {
 impl World {
     fn make_hot(&mut self, at: Micros, key: u32, share: u32) -> Result<(), String> {
         if !(1..=90).contains(&share) {
-            return Err(format!("the share of a hot key must be from 1 to 90 per cent, not {share}"));
+            return Err(format!(
+                "the share of a hot key must be from 1 to 90 per cent, not {share}"
+            ));
         }
         self.hot = Some((key, share));
         self.apply_change(at, Cause::HotKey, None);
@@ -232,14 +267,17 @@ impl World {
     fn record_failure(&mut self, at: Micros, id: u16) {
         let mut ranks = Vec::new();
         if self.setup.keys.len() <= FEW_KEYS {
-            let keys = (0..).zip(self.confirmed_holders.chunks(self.setup.settings.replication_factor));
-            let had = keys.filter(|(rank, holders)| holders.contains(&id) && !self.lost.contains(rank));
+            let keys =
+                (0..).zip(self.confirmed_holders.chunks(self.setup.settings.replication_factor));
+            let had =
+                keys.filter(|(rank, holders)| holders.contains(&id) && !self.lost.contains(rank));
             ranks.extend(had.map(|(rank, _)| rank));
         }
         self.failures.push(Failure { id, at, ranks });
     }
 
-    /// Schedules the failure of servers that are now above their capacity, and cancels it for those that no longer are.
+    /// Schedules the failure of servers that are now above their capacity, and cancels it for those
+    /// that no longer are.
     pub(super) fn schedule_overload_failures(&mut self, at: Micros) {
         // Without a capacity, no server is overloaded.
         let Some(capacity) = self.setup.capacity else { return };
@@ -261,26 +299,39 @@ impl World {
         }
         if relieved {
             let servers = &self.servers;
-            let is_overloaded = |id: u16| servers.get(usize::from(id)).is_some_and(|server| server.fails_at.is_some());
-            self.queue.retain(|_, pending| !matches!(pending, Pending::ServerFails(id) if !is_overloaded(*id)));
+            let is_overloaded = |id: u16| {
+                servers.get(usize::from(id)).is_some_and(|server| server.fails_at.is_some())
+            };
+            self.queue.retain(
+                |_, pending| !matches!(pending, Pending::ServerFails(id) if !is_overloaded(*id)),
+            );
         }
         for id in &overloaded {
             self.queue.schedule(at + OVERLOAD_GRACE, Pending::ServerFails(*id));
         }
         let grace = OVERLOAD_GRACE / SECOND;
-        // More than three overloads at the same moment are logged as one event, so that the log stays short.
+        // More than three overloads at the same moment are logged as one event, so that the log
+        // stays short.
         if overloaded.len() > 3 {
             let (n, most) = (grouped(overloaded.len() as i64), grouped(capacity as i64));
             let text = format!(
-                "Each of them gets more than {most} requests/s, its capacity. A server fails after {grace} s of overload."
+                "Each of them gets more than {most} requests/s, its capacity. A server fails \
+                 after {grace} s of overload."
             );
-            return self.log_event(at, format!("{n} servers are overloaded."), text, Tone::Warn, None);
+            return self.log_event(
+                at,
+                format!("{n} servers are overloaded."),
+                text,
+                Tone::Warn,
+                None,
+            );
         }
         for id in overloaded {
             let load = self.servers.get(usize::from(id)).map_or(0, |server| server.load);
             let (load, most) = (grouped(load as i64), grouped(capacity as i64));
             let text = format!(
-                "It gets {load} requests/s but can take only {most}. A server fails after {grace} s of overload."
+                "It gets {load} requests/s but can take only {most}. A server fails after {grace} \
+                 s of overload."
             );
             self.log_event(
                 at,
@@ -294,7 +345,9 @@ impl World {
 
     /// Marks all leaving servers as gone, after they have handed over their keys.
     pub(super) fn remove_leavers(&mut self) {
-        for server in self.servers.iter_mut().filter(|server| matches!(server.state, State::Leaving(_))) {
+        for server in
+            self.servers.iter_mut().filter(|server| matches!(server.state, State::Leaving(_)))
+        {
             server.state = State::Left;
         }
     }
@@ -316,7 +369,9 @@ impl World {
                 None => impossible!("a server that fails exists"),
             }
         }
-        self.queue.retain(|_, pending| !matches!(pending, Pending::ServerFails(other) if ids.contains(other)));
+        self.queue.retain(
+            |_, pending| !matches!(pending, Pending::ServerFails(other) if ids.contains(other)),
+        );
         let slots = self.has_slots().then(|| self.slots_after_failover(ids));
         self.apply_change(at, cause, slots.map(Edit::Slots));
     }
@@ -332,10 +387,13 @@ impl World {
 
     fn slots_after_failover(&self, ids: &[u16]) -> Vec<u16> {
         let copies = self.setup.settings.replication_factor;
-        // In Redis Cluster, a replica takes over the slots of its failed master. In this model, the replicas of a
-        // master run on the next servers of the list, skipping servers that were down already.
+        // In Redis Cluster, a replica takes over the slots of its failed master. In this model, the
+        // replicas of a master run on the next servers of the list, skipping servers that were down
+        // already.
         let n = self.servers.len() as u16;
-        let up = |id: &u16| self.servers.get(usize::from(*id)).is_some_and(|server| server.state == State::Up);
+        let up = |id: &u16| {
+            self.servers.get(usize::from(*id)).is_some_and(|server| server.state == State::Up)
+        };
         ids.iter().fold(self.slots.to_vec(), |slots, id| {
             let next = (1..n).map(|step| (id + step) % n).filter(|it| up(it) || ids.contains(it));
             let promoted = next.take(copies - 1).find(up);
@@ -384,10 +442,14 @@ impl World {
         let waits_for_it = |owner: u16, last_master: u16| owner == NONE && last_master == id;
         let slots = || self.slots.iter().copied().zip(self.last_masters.iter().copied());
         if slots().any(|(owner, last)| waits_for_it(owner, last)) {
-            // The restarted server gets back its former slots, unless a replica has taken them over.
-            return slots().map(|(owner, last)| if waits_for_it(owner, last) { id } else { owner }).collect();
+            // The restarted server gets back its former slots, unless a replica has taken them
+            // over.
+            return slots()
+                .map(|(owner, last)| if waits_for_it(owner, last) { id } else { owner })
+                .collect();
         }
-        // A joining server takes slots only from live servers, so servers that are down are not counted.
+        // A joining server takes slots only from live servers, so servers that are down are not
+        // counted.
         (0..count).fold(self.slots.to_vec(), |slots, nth| {
             hashing::slots_join_at(&slots, id + nth, self.live.len() as u32 + u32::from(nth) + 1)
         })
@@ -396,11 +458,18 @@ impl World {
     fn must_be_up(&self, id: u16) -> Result<(), String> {
         match self.servers[usize::from(id)].state {
             State::Up => Ok(()),
-            State::Leaving(_) => {
-                Err(format!("this action needs a running server, but {} is leaving", self.server_name(id)))
-            }
-            State::Down => Err(format!("this action needs a running server, but {} is down", self.server_name(id))),
-            State::Left => Err(format!("this action needs a running server, but {} has left", self.server_name(id))),
+            State::Leaving(_) => Err(format!(
+                "this action needs a running server, but {} is leaving",
+                self.server_name(id)
+            )),
+            State::Down => Err(format!(
+                "this action needs a running server, but {} is down",
+                self.server_name(id)
+            )),
+            State::Left => Err(format!(
+                "this action needs a running server, but {} has left",
+                self.server_name(id)
+            )),
         }
     }
 
@@ -422,8 +491,8 @@ impl World {
         }
     }
 
-    /// Picks the key that becomes hot. It depends only on the seed, so that runs with different placements have the
-    /// same hot key.
+    /// Picks the key that becomes hot. It depends only on the seed, so that runs with different
+    /// placements have the same hot key.
     fn pick_hot_key(&self) -> u32 {
         (self.setup.seed % (self.setup.keys.len() as u64).max(1)) as u32
     }

@@ -1,4 +1,5 @@
-//! What a run counts, and how much of it each server has. Picture, captions and readouts take their numbers from here.
+//! What a run counts, and how much of it each server has. Picture, captions and readouts take their
+//! numbers from here.
 
 use crate::world::{Change, World};
 use explainer::words::{bytes, count, number, quantity};
@@ -31,7 +32,9 @@ impl Unit {
             Unit::Keys => count(amount, "key"),
             Unit::Replicas => count(amount, "replica"),
             // In TB, servers that differ by a few per cent would read the same.
-            Unit::Bytes if (10 * GB..100_000 * GB).contains(&amount) => number((amount + GB / 2) / GB) + "\u{a0}GB",
+            Unit::Bytes if (10 * GB..100_000 * GB).contains(&amount) => {
+                number((amount + GB / 2) / GB) + "\u{a0}GB"
+            }
             Unit::Bytes => bytes(amount),
         }
     }
@@ -47,7 +50,8 @@ impl Unit {
     }
 }
 
-/// How evenly the servers that are up share something. Each server's amount is divided by its weight.
+/// How evenly the servers that are up share something. Each server's amount is divided by its
+/// weight.
 #[derive(Clone, Copy)]
 pub struct Balance {
     /// The largest amount, as a multiple of the mean.
@@ -87,7 +91,8 @@ impl World {
         if self.setup.settings.replication_factor > 1 { Unit::Replicas } else { Unit::Keys }
     }
 
-    /// What a server stores when the latest handover has ended. Bytes that only wait for a cleanup do not count.
+    /// What a server stores when the latest handover has ended. Bytes that only wait for a cleanup
+    /// do not count.
     pub fn stored(&self, id: u16) -> u64 {
         match &self.ranges {
             Some(ranges) => ranges.of(id).stored,
@@ -95,7 +100,8 @@ impl World {
         }
     }
 
-    /// The servers that store the most and the least. Of equal ones, the first is the fullest and the last the emptiest.
+    /// The servers that store the most and the least. Of equal ones, the first is the fullest and
+    /// the last the emptiest.
     pub fn fullest_and_emptiest(&self) -> Option<(u16, u16)> {
         let (backwards, stored) = (|| self.live.iter().rev().copied(), |id: &u16| self.stored(*id));
         backwards().max_by_key(stored).zip(backwards().min_by_key(stored))
@@ -136,7 +142,8 @@ impl World {
         }
     }
 
-    /// What the latest handover sends. Unlike `moved`, it has no lost keys, but those of an interrupted handover.
+    /// What the latest handover sends. Unlike `moved`, it has no lost keys, but those of an
+    /// interrupted handover.
     pub fn copied(&self) -> u64 {
         match &self.ranges {
             Some(ranges) => ranges.streamed_bytes(),
@@ -146,12 +153,15 @@ impl World {
 
     /// The number of changes that `copied` is for, if there are several.
     pub fn merged_changes(&self, change: &Change) -> Option<u32> {
-        (change.changes_in_handover > 1 && self.ranges.is_none()).then_some(change.changes_in_handover)
+        (change.changes_in_handover > 1 && self.ranges.is_none())
+            .then_some(change.changes_in_handover)
     }
 
     /// The least real time for the streams of the latest change, if the run counts bytes.
     pub fn streaming_seconds(&self) -> Option<f64> {
-        self.ranges.as_ref().map(|ranges| ranges.streaming_seconds(self.setup.settings.stream_limit))
+        self.ranges
+            .as_ref()
+            .map(|ranges| ranges.streaming_seconds(self.setup.settings.stream_limit))
     }
 
     /// The server that receives the most in `streaming_seconds`, and its mean rate in bit/s.
@@ -159,7 +169,8 @@ impl World {
         self.ranges.as_ref()?.inbound(self.setup.settings.stream_limit)
     }
 
-    /// What the bars show: a server's requests per second if the run is about them, and otherwise what it stores.
+    /// What the bars show: a server's requests per second if the run is about them, and otherwise
+    /// what it stores.
     pub fn burden(&self, id: u16) -> u64 {
         if self.counts_requests() {
             self.servers.get(usize::from(id)).map_or(0, |server| server.load)
@@ -178,12 +189,15 @@ impl World {
     }
 
     pub fn balance(&self, amount: fn(&World, u16) -> u64) -> Option<Balance> {
-        let weight = |id: u16| self.servers.get(usize::from(id)).map_or(100, |server| server.weight.max(1));
-        let amounts =
-            Vec::from_iter(self.live.iter().map(|id| amount(self, *id) as f64 * 100.0 / f64::from(weight(*id))));
+        let weight =
+            |id: u16| self.servers.get(usize::from(id)).map_or(100, |server| server.weight.max(1));
+        let amounts = Vec::from_iter(
+            self.live.iter().map(|id| amount(self, *id) as f64 * 100.0 / f64::from(weight(*id))),
+        );
         let servers = amounts.len().max(1) as f64;
         let mean = amounts.iter().sum::<f64>() / servers;
-        let variance = amounts.iter().map(|amount| (amount - mean) * (amount - mean)).sum::<f64>() / servers;
+        let variance =
+            amounts.iter().map(|amount| (amount - mean) * (amount - mean)).sum::<f64>() / servers;
         let most = amounts.iter().copied().fold(0.0, f64::max);
         (mean > 0.0).then(|| Balance { peak: most / mean, spread: variance.sqrt() / mean })
     }

@@ -1,4 +1,5 @@
-//! What follows from a change of the cluster: new owners, keys to hand over, and keys that are lost.
+//! What follows from a change of the cluster: new owners, keys to hand over, and keys that are
+//! lost.
 
 use crate::cassandra::ranges::Start;
 use crate::start::placement_method;
@@ -7,7 +8,8 @@ use sim::{Micros, order};
 use std::rc::Rc;
 
 impl World {
-    /// Subtracts lost keys from each server's key count: a lost key still has an owner, but no stored value.
+    /// Subtracts lost keys from each server's key count: a lost key still has an owner, but no
+    /// stored value.
     fn uncount_lost_keys(&mut self) {
         let copies = self.setup.settings.replication_factor;
         for rank in self.lost.iter().map(|rank| *rank as usize) {
@@ -24,19 +26,20 @@ impl World {
         }
     }
 
-    /// Applies a change to the servers, weights, slots or hot key: reassigns all keys, plans transfers, finds lost
-    /// keys, updates the checks and logs an event.
+    /// Applies a change to the servers, weights, slots or hot key: reassigns all keys, plans
+    /// transfers, finds lost keys, updates the checks and logs an event.
     pub(super) fn apply_change(&mut self, at: Micros, cause: Cause, edit: Option<Edit>) {
         self.remember_former_points();
         self.balance_before = self.balance(World::stored);
         let interrupted = self.change_under_way(at).map_or(0, |it| it.changes_in_handover);
-        let (owner, holders, before) = (self.owner.clone(), self.holders.clone(), self.live.len() as u32);
+        let (owner, holders, before) =
+            (self.owner.clone(), self.holders.clone(), self.live.len() as u32);
         let old_weights = self.live_weight();
         if cause != Cause::HotKey {
             self.rebuild_placement(cause, edit);
         }
-        // Update `confirmed_holders` only if the previous handover has finished. Until then, the new holders may not
-        // have the data.
+        // Update `confirmed_holders` only if the previous handover has finished. Until then, the
+        // new holders may not have the data.
         if interrupted == 0 {
             self.confirmed_holders = holders.clone();
         }
@@ -77,12 +80,14 @@ impl World {
     fn rebuild_placement(&mut self, cause: Cause, edit: Option<Edit>) {
         if let Some(Edit::Slots(slots)) = &edit {
             let last = slots.iter().zip(self.last_masters.iter());
-            self.last_masters = Rc::new(last.map(|(now, last)| if *now == NONE { *last } else { *now }).collect());
+            self.last_masters =
+                Rc::new(last.map(|(now, last)| if *now == NONE { *last } else { *now }).collect());
             self.slots = Rc::new(slots.clone());
         }
         let live = Rc::new(self.up().map(|(id, _)| id).collect());
         let old = std::mem::replace(&mut self.live, live);
-        let (method, servers) = placement_method(&self.setup.settings, &self.servers, &self.live, &self.slots);
+        let (method, servers) =
+            placement_method(&self.setup.settings, &self.servers, &self.live, &self.slots);
         let changed = match cause {
             Cause::Weight(id) => id,
             _ => NONE,
@@ -95,14 +100,17 @@ impl World {
         };
         let kept: Vec<Option<u32>> = old.iter().map(kept_index).collect();
         let mut placement = self.placement.rebuild(&method, &servers, &kept);
-        if let (Some(Edit::Point { nth, position }), Some(server)) = (edit, kept_index(&cause.server())) {
+        if let (Some(Edit::Point { nth, position }), Some(server)) =
+            (edit, kept_index(&cause.server()))
+        {
             placement.move_point(server, nth, position);
             self.bump_revision(&position);
         }
         self.placement = Rc::new(placement);
     }
 
-    /// Plans the transfers, notes them and the lost keys in `change`, and schedules the end of the handover.
+    /// Plans the transfers, notes them and the lost keys in `change`, and schedules the end of the
+    /// handover.
     fn begin_handover(&mut self, change: &mut Change) {
         let (at, cause) = (change.at, change.cause);
         let (transfers, gone) = self.plan_transfers();
@@ -134,15 +142,22 @@ impl World {
             lost.extend(gone);
             // A key is lost only once, so the list of lost keys has no duplicates.
             let ranks: Vec<u64> = lost.iter().map(|rank| u64::from(*rank)).collect();
-            *lost = order::sorted_indices(&ranks).into_iter().filter_map(|i| lost.get(i as usize).copied()).collect();
+            *lost = order::sorted_indices(&ranks)
+                .into_iter()
+                .filter_map(|i| lost.get(i as usize).copied())
+                .collect();
         }
     }
 
     fn forget_crashed_holders(&mut self) {
-        // A crash deletes the server's data. So the server cannot be a source of replicas, even if it restarts
-        // during the handover.
-        let down = |id: &u16| self.servers.get(usize::from(*id)).is_some_and(|it| it.state == State::Down);
-        Rc::make_mut(&mut self.confirmed_holders).iter_mut().filter(|id| down(id)).for_each(|id| *id = NONE);
+        // A crash deletes the server's data. So the server cannot be a source of replicas, even if
+        // it restarts during the handover.
+        let down =
+            |id: &u16| self.servers.get(usize::from(*id)).is_some_and(|it| it.state == State::Down);
+        Rc::make_mut(&mut self.confirmed_holders)
+            .iter_mut()
+            .filter(|id| down(id))
+            .for_each(|id| *id = NONE);
     }
 
     fn live_weight(&self) -> u64 {
@@ -166,36 +181,45 @@ impl World {
         }
         let copies = self.setup.settings.replication_factor;
         let moved = |hash: &u64| {
-            let is_new = |place: &u64| !mod_n_places(*hash, servers_before, copies).any(|old| old == *place);
+            let is_new =
+                |place: &u64| !mod_n_places(*hash, servers_before, copies).any(|old| old == *place);
             mod_n_places(*hash, servers_after, copies).filter(is_new).count() as u32
         };
         self.setup.mod_n_hashes.iter().map(moved).sum()
     }
 
-    /// The replicas that are on another server than in `before`. Without replication, a key counts when it loses its owner,
-    /// too.
+    /// The replicas that are on another server than in `before`. Without replication, a key counts
+    /// when it loses its owner, too.
     fn count_moved(&self, before: &[u16]) -> u32 {
         let copies = self.setup.settings.replication_factor;
         let moved = |(new, old): (&[u16], &[u16])| {
-            new.iter().filter(|id| !old.contains(id) && (**id != NONE || copies == 1)).count() as u32
+            new.iter().filter(|id| !old.contains(id) && (**id != NONE || copies == 1)).count()
+                as u32
         };
         self.holders.chunks(copies).zip(before.chunks(copies)).map(moved).sum()
     }
 
     fn only_relieved_rack(&self, transfers: &[Transfer]) -> Option<u16> {
         let givers = match &self.ranges {
-            Some(ranges) => Vec::from_iter(self.live.iter().copied().filter(|id| ranges.of(*id).given_up > 0)),
-            None => transfers.iter().filter(|it| self.relieves_sender(it)).map(|it| it.from).collect(),
+            Some(ranges) => {
+                Vec::from_iter(self.live.iter().copied().filter(|id| ranges.of(*id).given_up > 0))
+            }
+            None => {
+                transfers.iter().filter(|it| self.relieves_sender(it)).map(|it| it.from).collect()
+            }
         };
         let rack = self.rack_of(*givers.first()?);
         givers.iter().all(|id| self.rack_of(*id) == rack).then_some(rack)
     }
 
-    /// Returns the replicas that have to be copied, and the ranks of the keys that no server holds any more.
+    /// Returns the replicas that have to be copied, and the ranks of the keys that no server holds
+    /// any more.
     fn plan_transfers(&self) -> (Vec<Transfer>, Vec<u32>) {
         let copies = self.setup.settings.replication_factor;
         let (mut transfers, mut gone) = (Vec::new(), Vec::new());
-        for (rank, (new, old)) in self.holders.chunks(copies).zip(self.confirmed_holders.chunks(copies)).enumerate() {
+        for (rank, (new, old)) in
+            self.holders.chunks(copies).zip(self.confirmed_holders.chunks(copies)).enumerate()
+        {
             if new == old {
                 continue;
             }
@@ -215,9 +239,14 @@ impl World {
     }
 }
 
-/// For each server in `new` that is not in `old`: (the server that sends it the data, the server itself). The sender is
-/// the server whose place it takes, or else the first old one. `None` if no old server has the data.
-pub fn sources(old: &[u16], new: &[u16], has_data: impl Fn(u16) -> bool) -> Option<impl Iterator<Item = (u16, u16)>> {
+/// For each server in `new` that is not in `old`: (the server that sends it the data, the server
+/// itself). The sender is the server whose place it takes, or else the first old one. `None` if no
+/// old server has the data.
+pub fn sources(
+    old: &[u16],
+    new: &[u16],
+    has_data: impl Fn(u16) -> bool,
+) -> Option<impl Iterator<Item = (u16, u16)>> {
     let first = old.iter().copied().find(|id| has_data(*id))?;
     let mut displaced = old.iter().copied().filter(move |id| has_data(*id) && !new.contains(id));
     let newcomers = new.iter().copied().filter(|id| *id != NONE && !old.contains(id));

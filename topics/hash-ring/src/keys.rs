@@ -45,7 +45,11 @@ impl KeySet {
     /// The first `n` keys.
     pub fn truncated(&self, n: usize) -> KeySet {
         let ends = self.ends.get(..n).unwrap_or(&self.ends).to_vec();
-        let bytes = self.bytes.get(..ends.last().copied().unwrap_or(0) as usize).unwrap_or_default().to_vec();
+        let bytes = self
+            .bytes
+            .get(..ends.last().copied().unwrap_or(0) as usize)
+            .unwrap_or_default()
+            .to_vec();
         KeySet { bytes, ends }
     }
 }
@@ -54,11 +58,14 @@ impl KeySet {
 pub fn generate_keys(n: u32, seed: u64) -> Rc<KeySet> {
     let mut random_numbers = random::stream(seed, "keys");
     let range = u64::from(next_prime((n.saturating_mul(9)).max(9_000)));
-    let (step, mut at) =
-        (1 + u64::from(random_numbers.next_u32()) % (range - 1), u64::from(random_numbers.next_u32()) % range);
+    let (step, mut at) = (
+        1 + u64::from(random_numbers.next_u32()) % (range - 1),
+        u64::from(random_numbers.next_u32()) % range,
+    );
     let mut keys = KeySet::default();
     for _ in 0..n {
-        // `range` is prime, so a fixed step visits every number once before it cycles, and no key repeats.
+        // `range` is prime, so a fixed step visits every number once before it cycles, and no key
+        // repeats.
         at = (at + step) % range;
         let kind = ["user", "cart", "post", "img"][random_numbers.below(4) as usize];
         keys.push(format!("{kind}:{at}").as_bytes());

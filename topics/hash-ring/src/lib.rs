@@ -47,8 +47,14 @@ impl Explainer for World {
                 what: "Karger et al., Consistent Hashing and Random Trees, STOC 1997",
                 url: "https://doi.org/10.1145/258533.258660",
             },
-            Source { what: "libmemcached 1.1.4, ketama", url: "https://github.com/awesomized/libmemcached" },
-            Source { what: "golang/groupcache, consistenthash", url: "https://github.com/golang/groupcache" },
+            Source {
+                what: "libmemcached 1.1.4, ketama",
+                url: "https://github.com/awesomized/libmemcached",
+            },
+            Source {
+                what: "golang/groupcache, consistenthash",
+                url: "https://github.com/golang/groupcache",
+            },
             Source {
                 what: "Lamping & Veach, A Fast, Minimal Memory, Consistent Hash Algorithm, 2014",
                 url: "https://arxiv.org/abs/1406.2294",

@@ -10,5 +10,6 @@ pub const LISTING: Listing = Listing {
         parts: &["colours"],
         edges: [0, 0, 100, 100],
     },
-    terms: "hash ring, sharding, partitioning, shard key, distribute keys across servers, ketama, memcached, Redis Cluster, hash slots, Cassandra token ring, nodetool ring",
+    terms: "hash ring, sharding, partitioning, shard key, distribute keys across servers, ketama, \
+            memcached, Redis Cluster, hash slots, Cassandra token ring, nodetool ring",
 };

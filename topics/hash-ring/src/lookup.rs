@@ -1,4 +1,5 @@
-//! The lookup of one key, step by step: its hash, its position, the search, the owner and the replicas.
+//! The lookup of one key, step by step: its hash, its position, the search, the owner and the
+//! replicas.
 
 use crate::model::{guava_path, jump_path};
 use crate::settings::{KeyPlacement, Settings};
@@ -17,8 +18,8 @@ const REPLICA_TIME: Micros = 600 * MS;
 /// How the lookup found the key's owner.
 #[derive(Clone, Debug, Hash, PartialEq, Eq)]
 pub enum Found {
-    /// On a ring: the indices of the points that the binary search compared. The last index is that of the point that
-    /// the search found.
+    /// On a ring: the indices of the points that the binary search compared. The last index is that
+    /// of the point that the search found.
     Search(Vec<u32>),
     /// Without a ring: the computation, such as “0x2f61 mod 5 = 2”.
     Words(String),
@@ -29,13 +30,16 @@ pub struct Lookup {
     pub at: Micros,
     pub key: String,
     pub position: u64,
-    /// The position of the key in the form that the placement uses, such as `0x2f61a90c` or `slot 11058`.
+    /// The position of the key in the form that the placement uses, such as `0x2f61a90c` or
+    /// `slot 11058`.
     pub native: String,
     pub found: Found,
     pub owner: u16,
-    /// With bounded loads: the first server clockwise, if it was full and the key went to another server.
+    /// With bounded loads: the first server clockwise, if it was full and the key went to another
+    /// server.
     pub full_owner: Option<u16>,
-    /// The points visited clockwise from the owner to the last replica, as (point, server, chosen as a replica).
+    /// The points visited clockwise from the owner to the last replica, as (point, server, chosen
+    /// as a replica).
     pub walk: Vec<(u32, u16, bool)>,
     /// The servers that hold a replica, without the owner.
     pub replicas: Vec<u16>,
@@ -49,8 +53,11 @@ impl Lookup {
         let bytes = key.as_bytes();
         let position = placement.position(bytes);
         let first = placement.owner(bytes).map_or(NONE, id_of);
-        let owner =
-            if settings.placement == KeyPlacement::Bounded { owner_with_room(world, key, position) } else { first };
+        let owner = if settings.placement == KeyPlacement::Bounded {
+            owner_with_room(world, key, position)
+        } else {
+            first
+        };
         let copies_wanted = settings.replication_factor;
         let n = world.live.len() as u32;
         let found = match settings.placement {
@@ -65,9 +72,11 @@ impl Lookup {
                     KeyPlacement::Jump => jump_path(settings.hash().hash(bytes), n),
                     _ => guava_path(settings.hash().hash(bytes), n),
                 };
-                let path: Vec<String> = path.into_iter().map(|bucket| (bucket + 1).to_string()).collect();
+                let path: Vec<String> =
+                    path.into_iter().map(|bucket| (bucket + 1).to_string()).collect();
                 Found::Words(format!(
-                    "The key jumps through the server numbers {}. Its next jump would go past {n}, the last one",
+                    "The key jumps through the server numbers {}. Its next jump would go past \
+                     {n}, the last one",
                     path.join(" → ")
                 ))
             }
@@ -96,8 +105,16 @@ impl Lookup {
             found,
             owner,
             full_owner: (first != owner).then_some(first),
-            walk: walk.into_iter().map(|(point, server, taken)| (point, id_of(server), taken)).collect(),
-            replicas: copies.into_iter().map(id_of).filter(|id| *id != owner).take(copies_wanted - 1).collect(),
+            walk: walk
+                .into_iter()
+                .map(|(point, server, taken)| (point, id_of(server), taken))
+                .collect(),
+            replicas: copies
+                .into_iter()
+                .map(id_of)
+                .filter(|id| *id != owner)
+                .take(copies_wanted - 1)
+                .collect(),
         }
     }
 
@@ -128,13 +145,21 @@ impl Lookup {
     /// `Found::Words` is part of the run's digest, so it has the owner's hashed name.
     fn with_shown_owner(&self, words: &str, world: &World) -> String {
         let [hashed, shown] = [world.hashed_name(self.owner), world.server_name(self.owner)];
-        let renamed = |words: &str, lead: &str| words.replace(&[lead, hashed].concat(), &[lead, shown].concat());
+        let renamed = |words: &str, lead: &str| {
+            words.replace(&[lead, hashed].concat(), &[lead, shown].concat())
+        };
         renamed(&renamed(words, "servers, "), "belongs to ")
     }
 
     pub fn events(&self, world: &World) -> Vec<Event> {
         let subject = (self.owner != NONE).then(|| subjects::server(self.owner));
-        let event = |at, head: String, text: String, subject| Event { at, head, text, tone: Tone::Plain, subject };
+        let event = |at, head: String, text: String, subject| Event {
+            at,
+            head,
+            text,
+            tone: Tone::Plain,
+            subject,
+        };
         let ring = matches!(self.found, Found::Search(_));
         let mut out = vec![event(
             self.at,
@@ -149,7 +174,8 @@ impl Lookup {
                 self.placed_at(),
                 "The hash is a position on the ring.".into(),
                 format!(
-                    "The ring has a position for each possible hash. This hash is at {turn}°, clockwise from the top."
+                    "The ring has a position for each possible hash. This hash is at {turn}°, \
+                     clockwise from the top."
                 ),
                 None,
             ));
@@ -181,7 +207,8 @@ impl Lookup {
         };
         let why = match self.full_owner {
             Some(full) => format!(
-                "The first point clockwise belongs to {}, which is full. The next server with room takes the key.",
+                "The first point clockwise belongs to {}, which is full. The next server with \
+                 room takes the key.",
                 world.server_name(full)
             ),
             None if ring => "The first point clockwise from the key belongs to this server.".into(),
@@ -192,31 +219,39 @@ impl Lookup {
             let names: Vec<&str> = self.replicas.iter().map(|id| world.server_name(*id)).collect();
             let skipped = self.walk.iter().filter(|(_, _, taken)| !taken).count();
             let how = match (ring, skipped) {
-                (true, _) if world.has_racks() => {
-                    "These are the next servers clockwise that put the replicas into the most racks.".to_string()
-                }
+                (true, _) if world.has_racks() => "These are the next servers clockwise that put \
+                                                   the replicas into the most racks."
+                    .to_string(),
                 (true, 0) => "These are the next servers clockwise.".to_string(),
                 (true, n) => format!(
-                    "These are the next servers clockwise. On the way, {n} point{} of servers already chosen {} skipped.",
+                    "These are the next servers clockwise. On the way, {n} point{} of servers \
+                     already chosen {} skipped.",
                     plural(n as i64),
                     if n == 1 { "is" } else { "are" }
                 ),
                 _ => match world.setup.settings.placement {
-                    KeyPlacement::Rendezvous => "These servers have the next-highest scores for this key.".to_string(),
+                    KeyPlacement::Rendezvous => {
+                        "These servers have the next-highest scores for this key.".to_string()
+                    }
                     KeyPlacement::Maglev | KeyPlacement::MaglevXx => {
                         "These are the next servers in the table.".to_string()
                     }
                     _ => "These are the next servers in the list.".to_string(),
                 },
             };
-            out.push(event(self.replica_at(0), format!("Further replicas are on {}.", names.join(" and ")), how, None));
+            out.push(event(
+                self.replica_at(0),
+                format!("Further replicas are on {}.", names.join(" and ")),
+                how,
+                None,
+            ));
         }
         out
     }
 }
 
-/// The owner of `key` under bounded loads. For a key that is not stored, returns the first server clockwise that is
-/// below the load bound.
+/// The owner of `key` under bounded loads. For a key that is not stored, returns the first server
+/// clockwise that is below the load bound.
 fn owner_with_room(world: &World, key: &str, position: u64) -> u16 {
     let setup = &world.setup;
     let first = setup.position.partition_point(|at| *at < position);
@@ -231,7 +266,8 @@ fn owner_with_room(world: &World, key: &str, position: u64) -> u16 {
     let (all, bound) = (world.live.len(), world.bound.unwrap_or(u64::MAX));
     let around = world.placement.walk(position, all).into_iter().filter(|(.., taken)| *taken);
     let mut servers = around.filter_map(|(_, index, _)| world.live.get(index as usize).copied());
-    let room = |id: &u16| world.servers.get(usize::from(*id)).is_some_and(|server| server.load < bound);
+    let room =
+        |id: &u16| world.servers.get(usize::from(*id)).is_some_and(|server| server.load < bound);
     servers.find(room).unwrap_or(NONE)
 }
 

@@ -1,4 +1,5 @@
-//! What the reader sees servers and keys called. Placements hash the model's own names, so renaming changes no result.
+//! What the reader sees servers and keys called. Placements hash the model's own names, so renaming
+//! changes no result.
 
 use crate::import::Data;
 use crate::settings::KeyPlacement;
@@ -29,7 +30,8 @@ pub struct Naming {
 
 impl Naming {
     pub fn new(own: &Names, data: &Data) -> Naming {
-        let pasted_servers = data.servers.iter().flat_map(|all| all.iter()).map(|it| it.name.clone()).collect();
+        let pasted_servers =
+            data.servers.iter().flat_map(|all| all.iter()).map(|it| it.name.clone()).collect();
         Naming { own: own.clone(), pasted_servers, has_pasted_keys: data.keys.is_some() }
     }
 
@@ -52,17 +54,20 @@ impl World {
         self.servers.get(usize::from(id)).map_or("nobody", |server| &server.name)
     }
 
-    /// The short forms of an author's or of pasted names. `None` for the example's, which are short.
+    /// The short forms of an author's or of pasted names. `None` for the example's, which are
+    /// short.
     pub fn short_names(&self) -> Option<ShortNames> {
         self.servers.first()?.alias.0.as_ref()?;
         Some(ShortNames::of(self.servers.iter().map(|server| server.shown_name().into()).collect()))
     }
 
-    /// Pasted servers are placed by their real names, so a reader would assume the same of one that joins them.
+    /// Pasted servers are placed by their real names, so a reader would assume the same of one that
+    /// joins them.
     pub fn newcomer_caveat(&self, id: u16) -> &'static str {
         use KeyPlacement::*;
         let joins_pasted = (1..=usize::from(id)).contains(&self.naming.pasted_servers.len());
-        let hashes_names = !matches!(self.setup.settings.placement, ModN | Jump | Guava | Redis | Cassandra);
+        let hashes_names =
+            !matches!(self.setup.settings.placement, ModN | Jump | Guava | Redis | Cassandra);
         if joins_pasted && hashes_names {
             " Its place is an example: paste it with the others to hash its name."
         } else {
@@ -78,7 +83,8 @@ impl World {
     /// With plain things, the shop's `mug:17` is “key 17”.
     pub fn shown_key(&self, key: &[u8]) -> String {
         let text = String::from_utf8_lossy(key);
-        let is_replaced = self.naming.own.is_plain() && !self.naming.has_pasted_keys && product_of(key).is_some();
+        let is_replaced =
+            self.naming.own.is_plain() && !self.naming.has_pasted_keys && product_of(key).is_some();
         match text.split_once(':') {
             Some((_, article)) if is_replaced => ["key ", article].concat(),
             _ => text.into(),

@@ -14,7 +14,8 @@ pub fn position_at(degrees: u32) -> u64 {
     u64::from(degrees % FULL_TURN) * ONE_DEGREE
 }
 
-/// Points are placed by hand at whole degrees. A hash hits one of those with a chance of 360 in 2^64.
+/// Points are placed by hand at whole degrees. A hash hits one of those with a chance of 360 in
+/// 2^64.
 pub fn is_placed_by_hand(position: u64) -> bool {
     position.is_multiple_of(ONE_DEGREE)
 }
@@ -53,9 +54,15 @@ impl World {
         let state = |id: u16| self.servers.get(usize::from(id)).map(|server| server.state);
         let mut former = Vec::new();
         if self.has_few_points() {
-            let points = self.placement.points().iter().map(|point| (self.id_of(point.server), point.position));
+            let points = self
+                .placement
+                .points()
+                .iter()
+                .map(|point| (self.id_of(point.server), point.position));
             former.extend(points.filter(|(id, _)| state(*id) != Some(State::Up)));
-            former.extend(self.former_points.iter().filter(|(id, _)| state(*id) == Some(State::Down)));
+            former.extend(
+                self.former_points.iter().filter(|(id, _)| state(*id) == Some(State::Down)),
+            );
             former.truncate(FEW_POINTS);
         }
         self.former_points = former;
@@ -66,14 +73,21 @@ impl World {
         if !self.setup.settings.has_movable_points() {
             let placement = self.setup.settings.placement_label();
             return Err(format!(
-                "the placement “{placement}” has no points to place by hand; choose “Ring with virtual nodes”"
+                "the placement “{placement}” has no points to place by hand; choose “Ring with \
+                 virtual nodes”"
             ));
         }
         within(degrees, 0..=FULL_TURN - 1, "the angle in degrees").map(position_at)
     }
 
     /// `point` counts the server's points from 1, clockwise from the top.
-    pub(super) fn move_point(&mut self, at: Micros, id: u16, point: u32, degrees: u32) -> Result<(), String> {
+    pub(super) fn move_point(
+        &mut self,
+        at: Micros,
+        id: u16,
+        point: u32,
+        degrees: u32,
+    ) -> Result<(), String> {
         let position = self.chosen_position(degrees)?;
         let count = self.points_of(id).len();
         let nth = (point as usize).checked_sub(1).filter(|nth| *nth < count);

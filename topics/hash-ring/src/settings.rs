@@ -22,8 +22,8 @@ pub enum Action {
     Crash(u32),
     /// Starts a server that is down or has left. It comes back without data.
     Restart(u32),
-    /// Changes the weight of a server. The values are the number of the server and its new weight in per cent, from 10
-    /// to 1000.
+    /// Changes the weight of a server. The values are the number of the server and its new weight
+    /// in per cent, from 10 to 1000.
     Weight(u32, u32),
     /// From now on, one key gets this share of all requests, in per cent, from 1 to 90.
     Hot(u32),
@@ -31,8 +31,8 @@ pub enum Action {
     Cool,
     /// Shows step by step how the server of a key is found.
     Lookup(String),
-    /// Moves a point on the ring. The values are the server, which of its points it is (from 1, clockwise from the top),
-    /// and the new angle in degrees.
+    /// Moves a point on the ring. The values are the server, which of its points it is (from 1,
+    /// clockwise from the top), and the new angle in degrees.
     Move(u32, u32, u32),
     /// Adds a server with one of its points at this angle, in degrees.
     AddAt(u32),
@@ -108,59 +108,65 @@ explainer::settings! {
         /// How many servers the simulation starts with. You can add more while it runs.
         #[setting("servers", "Servers at the start", Kind::log(1, 1_000))]
         servers: usize = 5,
-        /// How many points each server has on the hash ring, at the normal weight of 100%. Cassandra calls these points
-        /// tokens.
+        /// How many points each server has on the hash ring, at the normal weight of 100%.
+        /// Cassandra calls these points tokens.
         #[setting("vnodes", "Virtual nodes per server", Kind::log(1, 1_000))]
         vnodes: u32 = 16,
         /// How many servers store a replica of each key.
         #[setting("copies", "Replication factor", Kind::linear(1, 5))]
         replication_factor: usize = 1,
-        /// How many example keys the servers store. If you load your own keys, they replace the examples.
+        /// How many example keys the servers store. If you load your own keys, they replace the
+        /// examples.
         #[setting("keys", "Keys", Kind::log(1, 100_000))]
         keys: u32 = 1_000,
         /// The rule that decides which server stores a key.
         #[setting("placement", "Key placement")]
         placement: KeyPlacement = KeyPlacement::Ring,
-        /// The function that turns keys and server names into numbers. Some key placement methods have a fixed function
-        /// and ignore this setting.
+        /// The function that turns keys and server names into numbers. Some key placement methods
+        /// have a fixed function and ignore this setting.
         #[setting("hash", "Hash function")]
         hash: HashChoice = HashChoice::XxHash64,
-        /// The number of entries in the table that Maglev uses to map hashes to servers. It must be prime; Maglev’s
-        /// default is 65,537.
+        /// The number of entries in the table that Maglev uses to map hashes to servers. It must be
+        /// prime; Maglev’s default is 65,537.
         #[setting("table", "Maglev table size")]
         maglev_table: MaglevTable = MaglevTable::Small,
-        /// The highest load that a server accepts, as a percentage of the mean load. Excess requests go to the next
-        /// server on the ring that has room.
+        /// The highest load that a server accepts, as a percentage of the mean load. Excess
+        /// requests go to the next server on the ring that has room.
         #[setting("bound", "Bound on server load", Kind::linear(105, 300).with_unit("% of mean"))]
         load_bound: Percent = 125,
-        /// The highest load that a server can handle, as a percentage of the initial mean load. An overloaded server
-        /// fails after 3 s. Use 0 for no limit.
+        /// The highest load that a server can handle, as a percentage of the initial mean load. An
+        /// overloaded server fails after 3 s. Use 0 for no limit.
         #[setting("capacity", "Server capacity", Kind::linear(0, 400))]
         capacity: Percent = 0,
-        /// What the example’s servers and keys are called. Names are hashed, so other names give other positions.
+        /// What the example’s servers and keys are called. Names are hashed, so other names give
+        /// other positions.
         #[setting("names", "Names of servers and keys")]
         names: Names = Names::Numbered,
-        /// Cassandra’s NetworkTopologyStrategy puts the replicas of a key into different racks, as far as there are
-        /// enough. A new server goes into the rack with the fewest servers.
+        /// Cassandra’s NetworkTopologyStrategy puts the replicas of a key into different racks, as
+        /// far as there are enough. A new server goes into the rack with the fewest servers.
         #[setting("racks", "Racks", Kind::linear(1, 9))]
         racks: u32 = 1,
-        /// The size of all data on disk, counted once: the sum of Load in “nodetool status”, divided by the replication
-        /// factor. Load is in GiB, and 100 GiB are 107 GB. Use 0 to count keys instead of bytes.
+        /// The size of all data on disk, counted once: the sum of Load in “nodetool status”,
+        /// divided by the replication factor. Load is in GiB, and 100 GiB are 107 GB. Use 0 to
+        /// count keys instead of bytes.
         #[setting("data", "Data without replicas", Kind::log(0, 1_000_000).with_unit("GB"))]
         data_gb: u32 = 0,
-        /// With allocate_tokens_for_local_replication_factor, a new Cassandra node chooses its tokens so that the shares
-        /// become even. Here, that option equals the replication factor; cassandra.yaml comes with 3.
+        /// With allocate_tokens_for_local_replication_factor, a new Cassandra node chooses its
+        /// tokens so that the shares become even. Here, that option equals the replication factor;
+        /// cassandra.yaml comes with 3.
         #[setting("allocation", "Token allocation")]
         allocation: Allocation = Allocation::Random,
-        /// Cassandra’s stream_throughput_outbound: how fast each node may send, to all receivers together. Whole SSTables
-        /// have a limit of their own, with the same default. Disks or the receiver may be slower than the limit.
+        /// Cassandra’s stream_throughput_outbound: how fast each node may send, to all receivers
+        /// together. Whole SSTables have a limit of their own, with the same default. Disks or the
+        /// receiver may be slower than the limit.
         #[setting("stream", "Streaming limit per sender", Kind::log(1, 2_000).with_unit("MiB/s"))]
         stream_limit: u32 = 24,
-        /// Each sample adds other numbers to the names of the example’s servers, which moves their points on the ring.
-        /// Sample 0 has the plain names.
+        /// Each sample adds other numbers to the names of the example’s servers, which moves their
+        /// points on the ring. Sample 0 has the plain names.
         #[setting("sample", "Sample of server names", Kind::linear(0, 999))]
         sample: u64 = 0,
-        /// For how long clients look up stored keys. A ring with many keys shows examples on their way to their servers.
+        /// For how long clients look up stored keys. A ring with many keys shows examples on their
+        /// way to their servers.
         #[setting("lookups", "Duration of example lookups", Kind::linear(0, 600).with_unit("s"))]
         lookup_seconds: u64 = 0,
     }
@@ -193,7 +199,8 @@ impl SettingRules for Settings {
             of(Cassandra, Setting::Vnodes, "num_tokens"),
             of(Cassandra, Setting::ReplicationFactor, "replication_factor"),
             of(Cassandra, Setting::Allocation, "allocate_tokens_for_local_replication_factor"),
-            of(Cassandra, Setting::StreamLimit, "stream_throughput_outbound").needing(Setting::DataGb.to(1_000)),
+            of(Cassandra, Setting::StreamLimit, "stream_throughput_outbound")
+                .needing(Setting::DataGb.to(1_000)),
             of(Bounded, Setting::LoadBound, "hash-balance-factor"),
             of(MaglevXx, Setting::MaglevTable, "table_size"),
             RealName::new(Setting::Placement, "hash-type"),
@@ -242,8 +249,9 @@ impl SettingRules for Settings {
         let tokens = self.servers * self.vnodes as usize;
         if self.allocation == Allocation::Allocated {
             if (2..self.replication_factor).contains(&(self.racks as usize)) {
-                let why = "Cassandra’s allocator needs one rack, or at least as many racks as replicas. Otherwise a \
-                           rack’s second node refuses to start; here it gets random tokens.";
+                let why = "Cassandra’s allocator needs one rack, or at least as many racks as \
+                           replicas. Otherwise a rack’s second node refuses to start; here it \
+                           gets random tokens.";
                 all.push((Setting::Racks, why.into()));
             } else if tokens + self.vnodes as usize > MOST_ALLOCATED_TOKENS {
                 let most = number(MOST_ALLOCATED_TOKENS);
@@ -253,15 +261,19 @@ impl SettingRules for Settings {
                 ));
             }
             if self.replication_factor != USUAL_REPLICAS {
-                let why = "These shares need allocate_tokens_for_local_replication_factor to equal the replication \
-                           factor. cassandra.yaml comes with 3, which gives other shares.";
+                let why = "These shares need allocate_tokens_for_local_replication_factor to \
+                           equal the replication factor. cassandra.yaml comes with 3, which gives \
+                           other shares.";
                 all.push((Setting::ReplicationFactor, why.into()));
             }
         }
         if self.data_gb > 0 && tokens >= MOST_RANGES {
             all.push((
                 Setting::DataGb,
-                format!("From {} tokens on, this page counts keys and not bytes.", number(MOST_RANGES)),
+                format!(
+                    "From {} tokens on, this page counts keys and not bytes.",
+                    number(MOST_RANGES)
+                ),
             ));
         }
         all
@@ -269,7 +281,9 @@ impl SettingRules for Settings {
 
     fn real_defaults(&self) -> RealDefaults {
         let (system, values) = match self.placement {
-            KeyPlacement::Cassandra => ("Cassandra 5.0", vec![Setting::Allocation.to(Allocation::Allocated)]),
+            KeyPlacement::Cassandra => {
+                ("Cassandra 5.0", vec![Setting::Allocation.to(Allocation::Allocated)])
+            }
             KeyPlacement::Groupcache => ("groupcache", vec![Setting::Vnodes.to(50)]),
             KeyPlacement::Maglev | KeyPlacement::MaglevXx => {
                 ("Maglev", vec![Setting::MaglevTable.to(MaglevTable::Large)])
@@ -291,7 +305,11 @@ impl Settings {
     /// The name of the example's server with this index.
     pub fn server_name(&self, index: usize) -> String {
         let name = self.plain_server_name(index);
-        if self.sample > 0 && self.matters(Setting::Sample) { sample_name(&name, self.sample) } else { name }
+        if self.sample > 0 && self.matters(Setting::Sample) {
+            sample_name(&name, self.sample)
+        } else {
+            name
+        }
     }
 
     pub fn plain_server_name(&self, index: usize) -> String {
@@ -304,7 +322,8 @@ impl Settings {
 
     /// The size of the data without replicas, if the run is to count bytes.
     pub fn data_bytes(&self) -> Option<u64> {
-        (self.placement == KeyPlacement::Cassandra && self.data_gb > 0).then(|| u64::from(self.data_gb) * GB)
+        (self.placement == KeyPlacement::Cassandra && self.data_gb > 0)
+            .then(|| u64::from(self.data_gb) * GB)
     }
 
     pub fn hash(&self) -> HashFn {
@@ -340,20 +359,27 @@ impl Settings {
         matches!(self.placement, Ring | KetamaWeighted | Ketama | Groupcache | Cassandra | Bounded)
     }
 
-    /// Whether points can be placed by hand. The rings of client libraries follow from the names alone.
+    /// Whether points can be placed by hand. The rings of client libraries follow from the names
+    /// alone.
     pub fn has_movable_points(&self) -> bool {
-        matches!(self.placement, KeyPlacement::Ring | KeyPlacement::Bounded | KeyPlacement::Cassandra)
+        matches!(
+            self.placement,
+            KeyPlacement::Ring | KeyPlacement::Bounded | KeyPlacement::Cassandra
+        )
     }
 
-    /// The expected standard deviation of keys per server, divided by the mean. With n servers of v points each, a
-    /// server's share of the ring has the distribution Beta(v, (n − 1) v). The standard deviation of this share is
-    /// √((n − 1) / (n v + 1)) of the mean, or about 1/√v for large n. Keys fall into the shares at random, which adds
-    /// to the deviation if servers have few keys. The formula holds only for random points and one replica.
+    /// The expected standard deviation of keys per server, divided by the mean. With n servers of v
+    /// points each, a server's share of the ring has the distribution Beta(v, (n − 1) v). The
+    /// standard deviation of this share is √((n − 1) / (n v + 1)) of the mean, or about 1/√v for
+    /// large n. Keys fall into the shares at random, which adds to the deviation if servers have
+    /// few keys. The formula holds only for random points and one replica.
     pub fn expected_deviation(&self, servers: usize, keys: usize) -> Option<f64> {
         let v = match self.placement {
             _ if self.replication_factor > 1 || self.data_bytes().is_some() => return None,
             KeyPlacement::Cassandra if self.allocation == Allocation::Allocated => return None,
-            KeyPlacement::Ring | KeyPlacement::Groupcache | KeyPlacement::Cassandra => f64::from(self.vnodes),
+            KeyPlacement::Ring | KeyPlacement::Groupcache | KeyPlacement::Cassandra => {
+                f64::from(self.vnodes)
+            }
             KeyPlacement::KetamaWeighted => 160.0,
             KeyPlacement::Ketama => 100.0,
             _ => return None,
@@ -363,10 +389,12 @@ impl Settings {
         (servers > 0 && keys > 0).then(|| libm::sqrt(arcs + (n - 1.0 - arcs) / keys as f64))
     }
 
-    /// The deviation that the points alone cause, if having so few keys makes the expected one much larger.
+    /// The deviation that the points alone cause, if having so few keys makes the expected one much
+    /// larger.
     pub(crate) fn deviation_with_many_keys(&self, servers: usize, keys: usize) -> Option<f64> {
         const MUCH_LARGER: f64 = 1.4;
         let expected = self.expected_deviation(servers, keys)?;
-        self.expected_deviation(servers, u32::MAX as usize).filter(|least| expected > MUCH_LARGER * least)
+        self.expected_deviation(servers, u32::MAX as usize)
+            .filter(|least| expected > MUCH_LARGER * least)
     }
 }

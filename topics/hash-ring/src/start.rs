@@ -14,16 +14,23 @@ use sim::order;
 use std::cell::Cell;
 use std::rc::Rc;
 
-/// The maximum number of scores (keys × servers) for rendezvous hashing. Excess keys are dropped, with a note in the
-/// event log.
+/// The maximum number of scores (keys × servers) for rendezvous hashing. Excess keys are dropped,
+/// with a note in the event log.
 const MAX_SCORES: usize = 4_000_000;
 pub const RENDEZVOUS_SEED: u32 = 0;
 
 impl Setup {
     /// `positions` gives each key its position on the ring.
-    pub(super) fn new(settings: &Settings, seed: u64, data: &Data, servers: &[Server], positions: &Placement) -> Setup {
+    pub(super) fn new(
+        settings: &Settings,
+        seed: u64,
+        data: &Data,
+        servers: &[Server],
+        positions: &Placement,
+    ) -> Setup {
         let (keys, omitted_keys) = keys(settings, seed, data, servers.len());
-        let mut placed: Vec<(u64, u32)> = keys.iter().zip(0..).map(|(key, id)| (positions.position(key), id)).collect();
+        let mut placed: Vec<(u64, u32)> =
+            keys.iter().zip(0..).map(|(key, id)| (positions.position(key), id)).collect();
         order::sort(&mut placed);
         let order: Vec<u32> = placed.iter().map(|(_, id)| *id).collect();
         let mut rank = vec![0; order.len()];
@@ -34,7 +41,8 @@ impl Setup {
         let mod_n_hashes = order.iter().map(|id| settings.hash().hash(keys.get(*id))).collect();
         let live = servers.iter().filter(|server| server.state == State::Up).count();
         let fair = (keys.len() as u64).div_ceil(live.max(1) as u64).max(1);
-        let capacity = (!settings.capacity.is_zero()).then(|| (fair * settings.capacity.0).div_ceil(100).max(1));
+        let capacity = (!settings.capacity.is_zero())
+            .then(|| (fair * settings.capacity.0).div_ceil(100).max(1));
         Setup {
             settings: settings.clone(),
             seed,
@@ -79,7 +87,8 @@ pub(super) fn servers(settings: &Settings, seed: u64, data: &Data) -> Vec<Server
     let mut servers: Vec<Server> = Vec::new();
     for i in 0..data.servers.as_ref().map_or(settings.servers, |own| own.len()) {
         let own = data.servers.as_ref().and_then(|own| own.get(i));
-        let name: Rc<str> = own.map_or_else(|| settings.server_name(i), |own| own.name.clone()).into();
+        let name: Rc<str> =
+            own.map_or_else(|| settings.server_name(i), |own| own.name.clone()).into();
         let tokens = own.map(|own| own.tokens.clone()).unwrap_or_default();
         let rack = match own {
             Some(own) if has_own_racks => own.rack,
@@ -97,7 +106,12 @@ pub(super) fn servers(settings: &Settings, seed: u64, data: &Data) -> Vec<Server
     servers
 }
 
-pub(super) fn placement(settings: &Settings, servers: &[Server], live: &[u16], slots: &Rc<Vec<u16>>) -> Placement {
+pub(super) fn placement(
+    settings: &Settings,
+    servers: &[Server],
+    live: &[u16],
+    slots: &Rc<Vec<u16>>,
+) -> Placement {
     let (method, list) = placement_method(settings, servers, live, slots);
     Placement::build(&method, &list)
 }
@@ -123,49 +137,69 @@ impl World {
         let n = self.live.len();
         let points = self.placement.points().len() as i64;
         let how = match settings.placement {
-            KeyPlacement::ModN => {
-                "the key’s hash is divided by the number of servers, and the remainder picks the server".to_string()
+            KeyPlacement::ModN => "the key’s hash is divided by the number of servers, and the \
+                                   remainder picks the server"
+                .to_string(),
+            KeyPlacement::Jump | KeyPlacement::Guava => "a short loop computes the server from \
+                                                         the key’s hash and the number of servers"
+                .to_string(),
+            KeyPlacement::Rendezvous => {
+                "each key goes to the server with the highest score for it".to_string()
             }
-            KeyPlacement::Jump | KeyPlacement::Guava => {
-                "a short loop computes the server from the key’s hash and the number of servers".to_string()
-            }
-            KeyPlacement::Rendezvous => "each key goes to the server with the highest score for it".to_string(),
             KeyPlacement::Maglev | KeyPlacement::MaglevXx => {
                 format!(
                     "a table of {} entries says which server has each key",
                     grouped(i64::from(settings.table_size()))
                 )
             }
-            KeyPlacement::Redis => {
-                "CRC16 of the key picks one of 16,384 slots; a map says which server has the slot".to_string()
-            }
+            KeyPlacement::Redis => "CRC16 of the key picks one of 16,384 slots; a map says which \
+                                    server has the slot"
+                .to_string(),
             _ if self.has_racks() && self.key_unit() == Unit::Replicas => {
-                "a key’s replicas go to the next servers clockwise, in as many racks as possible".to_string()
+                "a key’s replicas go to the next servers clockwise, in as many racks as possible"
+                    .to_string()
             }
             _ => {
-                let first =
-                    if settings.placement == KeyPlacement::Bounded { "first server with room" } else { "first server" };
+                let first = if settings.placement == KeyPlacement::Bounded {
+                    "first server with room"
+                } else {
+                    "first server"
+                };
                 let points = count(points.max(0) as usize, "point");
-                format!("the servers stand at {points} of the ring; a key belongs to the {first} clockwise from it")
+                format!(
+                    "the servers stand at {points} of the ring; a key belongs to the {first} \
+                     clockwise from it"
+                )
             }
         };
         let omitted_keys = match setup.omitted_keys {
             0 => String::new(),
-            some => format!(" Each key needs {n} scores, so {} keys are left out to save time.", grouped(some as i64)),
+            some => format!(
+                " Each key needs {n} scores, so {} keys are left out to save time.",
+                grouped(some as i64)
+            ),
         };
         let head = format!("{}.", self.cluster_text());
-        let down: Vec<u16> = (0..self.servers.len() as u16).filter(|id| !self.live.contains(id)).collect();
+        let down: Vec<u16> =
+            (0..self.servers.len() as u16).filter(|id| !self.live.contains(id)).collect();
         let down = match down.as_slice() {
             [] => String::new(),
             [id] => format!(" {} is down.", self.server_name(*id)),
             many => format!(" {} more servers are down.", grouped(many.len() as i64)),
         };
         let tone = if down.is_empty() { Tone::Plain } else { Tone::Warn };
-        self.log_event(0, head, format!("{}: {how}.{omitted_keys}{down}", settings.placement_label()), tone, None);
+        self.log_event(
+            0,
+            head,
+            format!("{}: {how}.{omitted_keys}{down}", settings.placement_label()),
+            tone,
+            None,
+        );
     }
 }
 
-/// Builds the arguments for `Placement::build`: the configured placement method and the live servers.
+/// Builds the arguments for `Placement::build`: the configured placement method and the live
+/// servers.
 pub(super) fn placement_method(
     settings: &Settings,
     servers: &[Server],
@@ -185,7 +219,10 @@ pub(super) fn placement_method(
             for (place, id) in live.iter().enumerate() {
                 index[usize::from(*id)] = place as u16;
             }
-            let owner = slots.iter().map(|id| index.get(usize::from(*id)).copied().unwrap_or(NONE)).collect();
+            let owner = slots
+                .iter()
+                .map(|id| index.get(usize::from(*id)).copied().unwrap_or(NONE))
+                .collect();
             Method::RedisSlots { owner: Rc::new(owner) }
         }
         KeyPlacement::ModN => Method::ModN { hash },
@@ -200,7 +237,11 @@ pub(super) fn placement_method(
         .iter()
         .map(|id| {
             let server = &servers[usize::from(*id)];
-            hashing::Server { name: server.name.to_string(), weight: server.weight, tokens: server.tokens.to_vec() }
+            hashing::Server {
+                name: server.name.to_string(),
+                weight: server.weight,
+                tokens: server.tokens.to_vec(),
+            }
         })
         .collect();
     (method, list)

@@ -29,23 +29,31 @@ impl Spread {
     pub fn new(settings: &Settings) -> Option<Spread> {
         let ring = matches!(settings.placement, KeyPlacement::Ring | KeyPlacement::Bounded);
         let own_points = settings.vnodes;
-        ring.then(|| Spread { hash: settings.hash(), own_points, sums: [(0.0, 0); POINTS.len()], done: 0 })
+        ring.then(|| Spread {
+            hash: settings.hash(),
+            own_points,
+            sums: [(0.0, 0); POINTS.len()],
+            done: 0,
+        })
     }
 
-    /// For each number of points: the measured standard deviation in per cent of the mean, as the root mean square over
-    /// all rings.
+    /// For each number of points: the measured standard deviation in per cent of the mean, as the
+    /// root mean square over all rings.
     fn measured(&self) -> Vec<(f64, f64)> {
         let done = POINTS.iter().zip(&self.sums).filter(|(_, (_, rings))| *rings > 0);
-        done.map(|(v, (sum, rings))| (f64::from(*v), (sum / f64::from(*rings)).sqrt() * 100.0)).collect()
+        done.map(|(v, (sum, rings))| (f64::from(*v), (sum / f64::from(*rings)).sqrt() * 100.0))
+            .collect()
     }
 
-    /// Estimates the standard deviation of keys per server for any number of points per server, by linear interpolation
-    /// on logarithmic axes.
+    /// Estimates the standard deviation of keys per server for any number of points per server, by
+    /// linear interpolation on logarithmic axes.
     fn interpolated(&self, points: f64) -> Option<f64> {
         let all = self.measured();
         let after = all.iter().position(|(v, _)| *v >= points)?;
         let (v1, s1) = all[after];
-        let Some(&(v0, s0)) = after.checked_sub(1).and_then(|i| all.get(i)) else { return Some(s1) };
+        let Some(&(v0, s0)) = after.checked_sub(1).and_then(|i| all.get(i)) else {
+            return Some(s1);
+        };
         let along = (libm::log(points) - libm::log(v0)) / (libm::log(v1) - libm::log(v0));
         Some(libm::exp(libm::log(s0) + along * (libm::log(s1) - libm::log(s0))))
     }
@@ -94,17 +102,32 @@ impl Study for Spread {
             }
             if let Some(value) = self.interpolated(f64::from(points)) {
                 let what = if points == 1 { "vnode" } else { "vnodes" };
-                let label = format!("{} {what}: {}%", grouped(i64::from(points)), percent_number(value / 100.0));
-                marks.push(Mark { x: f64::from(points), y: value, ink: Token::Blue, label, hollow, subject: None });
+                let label = format!(
+                    "{} {what}: {}%",
+                    grouped(i64::from(points)),
+                    percent_number(value / 100.0)
+                );
+                marks.push(Mark {
+                    x: f64::from(points),
+                    y: value,
+                    ink: Token::Blue,
+                    label,
+                    hollow,
+                    subject: None,
+                });
             }
         }
-        let theory = (0..=30).map(|i| libm::pow(10.0, f64::from(i) / 10.0)).map(|v| (v, 100.0 / v.sqrt())).collect();
+        let theory = (0..=30)
+            .map(|i| libm::pow(10.0, f64::from(i) / 10.0))
+            .map(|v| (v, 100.0 / v.sqrt()))
+            .collect();
         let tick = |v: f64, label: &str| (v, label.to_string());
         Chart {
             key: "spread",
             title: "Standard deviation of the servers’ shares of the ring".into(),
             note: format!(
-                "in per cent of the mean share; average of {RINGS} rings with {SERVERS} servers and {}; the dashed line is 1/√vnodes",
+                "in per cent of the mean share; average of {RINGS} rings with {SERVERS} servers \
+                 and {}; the dashed line is 1/√vnodes",
                 self.hash.name()
             ),
             plot: Plot::Lines {
@@ -113,18 +136,38 @@ impl Study for Spread {
                     log: true,
                     min: 1.0,
                     max: 1_000.0,
-                    ticks: vec![tick(1.0, "1"), tick(10.0, "10"), tick(100.0, "100"), tick(1_000.0, "1,000")],
+                    ticks: vec![
+                        tick(1.0, "1"),
+                        tick(10.0, "10"),
+                        tick(100.0, "100"),
+                        tick(1_000.0, "1,000"),
+                    ],
                 },
                 y: Axis {
                     label: String::new(),
                     log: true,
                     min: 2.0,
                     max: 120.0,
-                    ticks: vec![tick(3.0, "3%"), tick(10.0, "10%"), tick(30.0, "30%"), tick(100.0, "100%")],
+                    ticks: vec![
+                        tick(3.0, "3%"),
+                        tick(10.0, "10%"),
+                        tick(30.0, "30%"),
+                        tick(100.0, "100%"),
+                    ],
                 },
                 series: vec![
-                    Series { name: "1/√vnodes".into(), ink: Token::Soft, dashed: true, points: theory },
-                    Series { name: "measured".into(), ink: Token::Blue, dashed: false, points: self.measured() },
+                    Series {
+                        name: "1/√vnodes".into(),
+                        ink: Token::Soft,
+                        dashed: true,
+                        points: theory,
+                    },
+                    Series {
+                        name: "measured".into(),
+                        ink: Token::Blue,
+                        dashed: false,
+                        points: self.measured(),
+                    },
                 ],
                 marks,
             },
@@ -136,6 +179,9 @@ pub struct SpreadStudies;
 
 impl Studies<World> for SpreadStudies {
     fn studies(&self, run: &Run<World>) -> Vec<Box<dyn Study>> {
-        Spread::new(run.settings).map(|study| Box::new(study) as Box<dyn Study>).into_iter().collect()
+        Spread::new(run.settings)
+            .map(|study| Box::new(study) as Box<dyn Study>)
+            .into_iter()
+            .collect()
     }
 }

@@ -26,13 +26,25 @@ impl Subjects for World {
 
     fn name_groups(&self) -> Vec<NameGroup> {
         let ids = 0..self.servers.len() as u16;
-        let default = |id: u16| self.naming.pasted_name(id.into()).unwrap_or_else(|| self.hashed_name(id).into());
-        let colours = if ids.len() <= MOST_NAMED { ids.clone().map(|id| hue(self, id)).collect() } else { Vec::new() };
-        vec![NameGroup { key: SERVERS, label: "Servers", defaults: ids.map(default).collect(), colours }]
+        let default = |id: u16| {
+            self.naming.pasted_name(id.into()).unwrap_or_else(|| self.hashed_name(id).into())
+        };
+        let colours = if ids.len() <= MOST_NAMED {
+            ids.clone().map(|id| hue(self, id)).collect()
+        } else {
+            Vec::new()
+        };
+        vec![NameGroup {
+            key: SERVERS,
+            label: "Servers",
+            defaults: ids.map(default).collect(),
+            colours,
+        }]
     }
 
     fn followable(&self) -> Vec<Subject> {
-        let servers = self.servers.iter().enumerate().filter(|(_, s)| s.state != world::State::Left);
+        let servers =
+            self.servers.iter().enumerate().filter(|(_, s)| s.state != world::State::Left);
         let mut all: Vec<Subject> = servers.take(40).map(|(id, _)| server(id as u16)).collect();
         // List moved keys first: they are the most interesting ones to follow.
         let moved = self
@@ -57,7 +69,9 @@ impl Subjects for World {
                 let id = subject.id.checked_sub(1)? as usize;
                 self.servers.get(id).map(|server| server.shown_name().to_string())
             }
-            SubjectKind::Key => ((subject.id as usize) < self.setup.keys.len()).then(|| self.key_name(subject.id)),
+            SubjectKind::Key => {
+                ((subject.id as usize) < self.setup.keys.len()).then(|| self.key_name(subject.id))
+            }
         }
     }
 
@@ -68,7 +82,11 @@ impl Subjects for World {
                 let server = self.servers.get(usize::from(id))?;
                 Some(match server.state {
                     State::Up if self.counts_requests() => {
-                        format!("{}, {} requests/s", self.holdings_text(id), grouped(server.load as i64))
+                        format!(
+                            "{}, {} requests/s",
+                            self.holdings_text(id),
+                            grouped(server.load as i64)
+                        )
                     }
                     State::Up => self.holdings_text(id),
                     State::Leaving(_) => "leaving".into(),
@@ -82,9 +100,16 @@ impl Subjects for World {
                     return Some("lost".into());
                 }
                 let holders = self.holders_of(rank as u32);
-                let names: Vec<&str> =
-                    holders.iter().filter(|id| **id != NONE).map(|id| self.server_name(*id)).collect();
-                Some(if names.is_empty() { "on no server".into() } else { format!("on {}", names.join(", ")) })
+                let names: Vec<&str> = holders
+                    .iter()
+                    .filter(|id| **id != NONE)
+                    .map(|id| self.server_name(*id))
+                    .collect();
+                Some(if names.is_empty() {
+                    "on no server".into()
+                } else {
+                    format!("on {}", names.join(", "))
+                })
             }
         }
     }
@@ -93,14 +118,20 @@ impl Subjects for World {
     fn describe(&self, at: Micros) -> String {
         let (unit, is_busy) = (self.unit(), at < self.busy_until);
         let line = |id: &u16| {
-            let rack = if self.has_racks() { format!(" ({})", rack_name(self.rack_of(*id))) } else { String::new() };
+            let rack = if self.has_racks() {
+                format!(" ({})", rack_name(self.rack_of(*id)))
+            } else {
+                String::new()
+            };
             format!("{}{rack} {}", self.server_name(*id), unit.short_text(self.stored(*id)))
         };
         let list = if self.live.len() <= 12 {
             self.live.iter().map(line).collect::<Vec<_>>().join(", ")
         } else {
             let ends = self.fullest_and_emptiest();
-            ends.map_or(String::new(), |(most, least)| format!("from {} down to {}", line(&most), line(&least)))
+            ends.map_or(String::new(), |(most, least)| {
+                format!("from {} down to {}", line(&most), line(&least))
+            })
         };
         let mut out = format!(
             "{}, placed by {}. {}{} per server{}: {list}.",
@@ -112,14 +143,20 @@ impl Subjects for World {
         );
         if self.has_few_points() && !self.placement.points().is_empty() {
             let points = self.placement.points().iter().map(|point| {
-                format!("{} at {}°", self.server_name(self.id_of(point.server)), degrees_of(point.position))
+                format!(
+                    "{} at {}°",
+                    self.server_name(self.id_of(point.server)),
+                    degrees_of(point.position)
+                )
             });
             out += &format!(" Clockwise from the top: {}.", Vec::from_iter(points).join(", "));
         }
         for server in self.servers.iter().filter(|server| server.state != State::Left).take(40) {
             match server.state {
                 State::Down => out += &format!(" {} is down.", server.shown_name()),
-                State::Leaving(_) => out += &format!(" {} hands its keys over.", server.shown_name()),
+                State::Leaving(_) => {
+                    out += &format!(" {} hands its keys over.", server.shown_name())
+                }
                 State::Up | State::Left => {}
             }
         }

@@ -17,7 +17,8 @@ const MOST_POINTS: usize = 16_384;
 /// With fewer keys, a server's count is not normally distributed around its share.
 const FEWEST_KEYS_EACH: usize = 15;
 
-/// The fullest server's amount as a multiple of the mean: its 10th, 50th and 90th percentile over many rings.
+/// The fullest server's amount as a multiple of the mean: its 10th, 50th and 90th percentile over
+/// many rings.
 #[derive(Clone, Copy)]
 pub struct TypicalPeak {
     pub low: f64,
@@ -31,7 +32,8 @@ impl TypicalPeak {
     }
 }
 
-/// A server's name in another sample. Each has its own number, because CRC-32 would shift all points alike otherwise.
+/// A server's name in another sample. Each has its own number, because CRC-32 would shift all
+/// points alike otherwise.
 pub fn sample_name(name: &str, seed: u64) -> String {
     format!("{name}-{}", 100 + random::stream(seed, name).below(900))
 }
@@ -45,10 +47,16 @@ impl World {
         let can_differ = self.live.len() > self.setup.settings.replication_factor;
         let has_enough_keys = self.unreplicated() >= (FEWEST_KEYS_EACH * self.live.len()) as u64;
         let is_about_shares = !self.counts_requests() && self.lost_amount() == 0;
-        if !(is_random && can_differ && has_enough_keys && is_about_shares && (1..=MOST_POINTS).contains(&points)) {
+        if !(is_random
+            && can_differ
+            && has_enough_keys
+            && is_about_shares
+            && (1..=MOST_POINTS).contains(&points))
+        {
             return None;
         }
-        let members = Vec::from_iter(self.up().map(|(id, server)| (id, server.weight, server.rack)));
+        let members =
+            Vec::from_iter(self.up().map(|(id, server)| (id, server.weight, server.rack)));
         let digest = sim::digest(&(members, self.unreplicated()));
         if let Some((known, typical)) = self.setup.typical_peak.get()
             && known == digest
@@ -56,9 +64,11 @@ impl World {
             return Some(typical);
         }
         let rings = (SAMPLED_POINTS / points).clamp(FEWEST_RINGS, MOST_RINGS) as u64;
-        let peaks = order::sorted_floats(&Vec::from_iter((0..rings).map(|seed| self.sampled_peak(seed))));
+        let peaks =
+            order::sorted_floats(&Vec::from_iter((0..rings).map(|seed| self.sampled_peak(seed))));
         let percentile = |share| quantile::upper(&peaks, share);
-        let typical = TypicalPeak { low: percentile(0.1)?, median: percentile(0.5)?, high: percentile(0.9)? };
+        let typical =
+            TypicalPeak { low: percentile(0.1)?, median: percentile(0.5)?, high: percentile(0.9)? };
         self.setup.typical_peak.set(Some((digest, typical)));
         Some(typical)
     }
@@ -66,7 +76,8 @@ impl World {
     /// Builds the ring with other names and tokens.
     fn sampled_peak(&self, seed: u64) -> f64 {
         let settings = &self.setup.settings;
-        let (method, mut servers) = placement_method(settings, &self.servers, &self.live, &self.slots);
+        let (method, mut servers) =
+            placement_method(settings, &self.servers, &self.live, &self.slots);
         for (index, server) in servers.iter_mut().enumerate() {
             server.name = sample_name(&settings.plain_server_name(index), seed);
             server.tokens = cassandra_tokens_for(&server.name, server.tokens.len() as u32, seed);
@@ -75,9 +86,11 @@ impl World {
         let mut chance = random::stream(seed, "sampled keys");
         let amounts = Vec::from_iter(shares.iter().zip(&servers).map(|(share, server)| {
             let deviation = (share * (1.0 - share).max(0.0) / self.unreplicated() as f64).sqrt();
-            (share + deviation * chance.normal_pair(libm::log).0).max(0.0) / f64::from(server.weight.max(1))
+            (share + deviation * chance.normal_pair(libm::log).0).max(0.0)
+                / f64::from(server.weight.max(1))
         }));
-        amounts.iter().copied().fold(0.0, f64::max) * amounts.len() as f64 / amounts.iter().sum::<f64>()
+        amounts.iter().copied().fold(0.0, f64::max) * amounts.len() as f64
+            / amounts.iter().sum::<f64>()
     }
 
     /// The share of the ring of which each server has a replica.

@@ -1,4 +1,5 @@
-//! The state of a run: the servers, the owner and the replicas of every key, and the keys that move between servers.
+//! The state of a run: the servers, the owner and the replicas of every key, and the keys that move
+//! between servers.
 
 use crate::amounts::Balance;
 use crate::cassandra::TokenOrigin;
@@ -28,7 +29,8 @@ pub const TRANSFER_TIME: Micros = 900 * MS;
 pub const HANDOVER_TIME: Micros = 1_800 * MS;
 /// How long a server can be above its capacity before it fails.
 pub const OVERLOAD_GRACE: Micros = 3 * SECOND;
-/// The most servers in one run, including those that are down or have left. Server ids have 16 bits.
+/// The most servers in one run, including those that are down or have left. Server ids have 16
+/// bits.
 pub const MAX_SERVERS: usize = 2_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -74,9 +76,11 @@ pub struct Setup {
     pub order: Vec<u32>,
     /// The rank of each key, by its id.
     pub rank: Vec<u32>,
-    /// The positions of all keys on the ring, in ascending order. The index of a position is the rank of its key.
+    /// The positions of all keys on the ring, in ascending order. The index of a position is the
+    /// rank of its key.
     pub position: Vec<u64>,
-    /// The hash of each key, in the same order as `order`. Used to count how many keys hash mod N would move.
+    /// The hash of each key, in the same order as `order`. Used to count how many keys hash mod N
+    /// would move.
     pub(super) mod_n_hashes: Vec<u64>,
     /// The number of keys dropped to keep rendezvous hashing within `MAX_SCORES`.
     pub omitted_keys: usize,
@@ -98,7 +102,8 @@ pub struct Failure {
     pub ranks: Vec<u32>,
 }
 
-/// The cause of a change, with the id of the server. `Overload` is a crash because of too many requests.
+/// The cause of a change, with the id of the server. `Overload` is a crash because of too many
+/// requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Cause {
     Join(u16),
@@ -146,19 +151,22 @@ pub struct Transfer {
 pub struct Change {
     pub at: Micros,
     pub cause: Cause,
-    /// The number of replicas that belong to another server now. Without replication, each key is one replica.
+    /// The number of replicas that belong to another server now. Without replication, each key is
+    /// one replica.
     pub moved: u32,
     /// The same number under hash mod N.
     pub moved_by_mod_n: u32,
     pub servers_before: u32,
     pub servers_after: u32,
-    /// The share of all keys that an ideal placement would have moved, in parts per million. This is the weight of the
-    /// server that joined or left, divided by the weight of all servers; 0 for other changes.
+    /// The share of all keys that an ideal placement would have moved, in parts per million. This
+    /// is the weight of the server that joined or left, divided by the weight of all servers; 0 for
+    /// other changes.
     pub ideal_ppm: u32,
     /// How many changes `transfers` is for: this one, and those whose handover it has interrupted.
     pub changes_in_handover: u32,
     pub transfers: Rc<Vec<Transfer>>,
-    /// The rack of all servers that give something to a joining one, if there are racks and it is only one.
+    /// The rack of all servers that give something to a joining one, if there are racks and it is
+    /// only one.
     pub only_relieved_rack: Option<u16>,
     pub lost_keys: u32,
 }
@@ -171,7 +179,10 @@ impl Change {
 
     /// Whether this is the server of `cause`, or one that has joined together with it.
     pub fn is_about(&self, id: u16) -> bool {
-        self.cause.server().checked_sub(id).is_some_and(|earlier| u32::from(earlier) < self.newcomers().max(1))
+        self.cause
+            .server()
+            .checked_sub(id)
+            .is_some_and(|earlier| u32::from(earlier) < self.newcomers().max(1))
     }
 }
 
@@ -199,26 +210,29 @@ pub struct World {
     pub balance_before: Option<Balance>,
     /// The server id of each key's owner, indexed like `Setup::order`.
     pub owner: Rc<Vec<u16>>,
-    /// The servers that hold each key's replicas, with keys ordered as in `Setup::order`. Each key has `copies`
-    /// entries: the owner first, padded with `NONE` if there are too few servers.
+    /// The servers that hold each key's replicas, with keys ordered as in `Setup::order`. Each key
+    /// has `copies` entries: the owner first, padded with `NONE` if there are too few servers.
     pub holders: Rc<Vec<u16>>,
-    /// A snapshot of `holders` from the last completed handover: the servers known to have each key's data.
+    /// A snapshot of `holders` from the last completed handover: the servers known to have each
+    /// key's data.
     pub(super) confirmed_holders: Rc<Vec<u16>>,
     /// For Redis Cluster: the server of each slot.
     pub(super) slots: Rc<Vec<u16>>,
-    /// The server that had each slot last. When this server restarts, it gets the slot back, unless another server has
-    /// taken the slot over.
+    /// The server that had each slot last. When this server restarts, it gets the slot back, unless
+    /// another server has taken the slot over.
     pub(super) last_masters: Rc<Vec<u16>>,
     /// The keys that have lost all their replicas, as ascending indices into `Setup::order`.
     pub lost: Rc<Vec<u32>>,
     /// The id of the hot key, and its share of all requests in per cent.
     pub hot: Option<(u32, u32)>,
-    /// With bounded loads: requests redirected from a full owner, as (key rank, receiving server, requests per second).
+    /// With bounded loads: requests redirected from a full owner, as (key rank, receiving server,
+    /// requests per second).
     pub spilled: Rc<Vec<(u32, u16, u64)>>,
     /// With bounded loads: the most requests/s that a server accepts.
     pub bound: Option<u64>,
     pub change: Option<Change>,
-    /// On a ring with few points: the points of servers that are down or have just left, as (server, position).
+    /// On a ring with few points: the points of servers that are down or have just left, as
+    /// (server, position).
     pub former_points: Vec<(u16, u64)>,
     /// The servers that have failed and not come back, the earliest first.
     pub failures: Vec<Failure>,
@@ -239,7 +253,8 @@ pub struct World {
 impl Hash for World {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (&self.servers, &self.live, &self.owner, &self.holders, &self.lost, self.hot).hash(state);
-        (&self.spilled, self.bound, &self.change, &self.lookup, &self.queue, &self.events).hash(state);
+        (&self.spilled, self.bound, &self.change, &self.lookup, &self.queue, &self.events)
+            .hash(state);
         (&self.broken, self.revision, self.busy_until, &self.setup.position).hash(state);
     }
 }
@@ -259,7 +274,9 @@ impl Simulation for World {
         for (index, server) in servers.iter_mut().enumerate() {
             server.alias = naming.alias(index);
         }
-        let is_up = |id: &u16| servers.get(usize::from(*id)).is_some_and(|server| server.state == State::Up);
+        let is_up = |id: &u16| {
+            servers.get(usize::from(*id)).is_some_and(|server| server.state == State::Up)
+        };
         let live: Vec<u16> = (0..servers.len() as u16).filter(is_up).collect();
         let last_masters = match &data.slots {
             Some(own) => own.clone(),
@@ -271,8 +288,8 @@ impl Simulation for World {
             Rc::new(last_masters.iter().map(|id| if is_up(id) { *id } else { NONE }).collect())
         };
         let placement = start::placement(settings, &servers, &live, &slots);
-        // Keys need a position even if no server is up at the start. In that case, their positions come from a
-        // placement with all servers.
+        // Keys need a position even if no server is up at the start. In that case, their positions
+        // come from a placement with all servers.
         let positions = if live.is_empty() {
             let all_servers: Vec<u16> = (0..servers.len() as u16).collect();
             &start::placement(settings, &servers, &all_servers, &last_masters)
@@ -280,7 +297,8 @@ impl Simulation for World {
             &placement
         };
         let setup = Setup::new(settings, seed, data, &servers, positions);
-        let revision = sim::digest(&(settings, seed, setup.keys.len(), servers.len(), data.keys.is_some()));
+        let revision =
+            sim::digest(&(settings, seed, setup.keys.len(), servers.len(), data.keys.is_some()));
         let mut world = World {
             setup: Rc::new(setup),
             naming,
@@ -351,14 +369,31 @@ impl Simulation for World {
 
     /// Estimates the memory used by this state in bytes, excluding data shared with `earlier`.
     fn bytes(&self, earlier: &World) -> usize {
-        let list = |now: &Rc<Vec<u16>>, then: &Rc<Vec<u16>>| if Rc::ptr_eq(now, then) { 0 } else { 2 * now.len() };
-        let placement = if Rc::ptr_eq(&self.placement, &earlier.placement) { 0 } else { self.placement.bytes() };
-        let transfers = |world: &World| world.change.as_ref().map(|change| change.transfers.clone());
-        let moving = transfers(self).filter(|now| transfers(earlier).is_none_or(|then| !Rc::ptr_eq(now, &then)));
-        let holders = if Rc::ptr_eq(&self.holders, &self.owner) { 0 } else { list(&self.holders, &earlier.holders) };
-        let is_shared = |now: &&Rc<Ranges>| earlier.ranges.as_ref().is_some_and(|then| Rc::ptr_eq(now, then));
+        let list = |now: &Rc<Vec<u16>>, then: &Rc<Vec<u16>>| {
+            if Rc::ptr_eq(now, then) { 0 } else { 2 * now.len() }
+        };
+        let placement = if Rc::ptr_eq(&self.placement, &earlier.placement) {
+            0
+        } else {
+            self.placement.bytes()
+        };
+        let transfers =
+            |world: &World| world.change.as_ref().map(|change| change.transfers.clone());
+        let moving = transfers(self)
+            .filter(|now| transfers(earlier).is_none_or(|then| !Rc::ptr_eq(now, &then)));
+        let holders = if Rc::ptr_eq(&self.holders, &self.owner) {
+            0
+        } else {
+            list(&self.holders, &earlier.holders)
+        };
+        let is_shared =
+            |now: &&Rc<Ranges>| earlier.ranges.as_ref().is_some_and(|then| Rc::ptr_eq(now, then));
         placement
-            + self.ranges.as_ref().filter(|now| !is_shared(now)).map_or(0, |ranges| ranges.memory_bytes())
+            + self
+                .ranges
+                .as_ref()
+                .filter(|now| !is_shared(now))
+                .map_or(0, |ranges| ranges.memory_bytes())
             + list(&self.owner, &earlier.owner)
             + holders
             + list(&self.slots, &earlier.slots)
@@ -385,7 +420,11 @@ impl World {
     }
 
     pub fn up(&self) -> impl Iterator<Item = (u16, &Server)> {
-        self.servers.iter().enumerate().filter(|(_, s)| s.state == State::Up).map(|(id, s)| (id as u16, s))
+        self.servers
+            .iter()
+            .enumerate()
+            .filter(|(_, s)| s.state == State::Up)
+            .map(|(id, s)| (id as u16, s))
     }
 
     /// When the last of the example lookups is over.
@@ -396,7 +435,8 @@ impl World {
     /// When the last key, lookup or request of the picture comes to rest.
     pub fn motion_ends(&self) -> Micros {
         let lookup_ends = self.lookup.as_ref().map_or(0, |lookup| lookup.ends_at());
-        let hot_requests_end = self.hot.and(self.change.as_ref()).map_or(0, |change| change.at + OVERLOAD_GRACE);
+        let hot_requests_end =
+            self.hot.and(self.change.as_ref()).map_or(0, |change| change.at + OVERLOAD_GRACE);
         self.busy_until.max(lookup_ends).max(hot_requests_end).max(self.example_lookups_end())
     }
 
@@ -415,7 +455,10 @@ impl World {
 
     /// The servers of the key with this rank, the owner first.
     pub fn holders_of(&self, rank: u32) -> &[u16] {
-        self.holders.chunks(self.setup.settings.replication_factor).nth(rank as usize).unwrap_or_default()
+        self.holders
+            .chunks(self.setup.settings.replication_factor)
+            .nth(rank as usize)
+            .unwrap_or_default()
     }
 
     /// Whether the sender no longer has to store the key afterwards.
@@ -439,7 +482,8 @@ impl World {
         base + self.hot.map_or(0, |(_, share)| self.extra_requests(share))
     }
 
-    /// The extra requests per second that the hot key needs to reach `share` per cent of all requests.
+    /// The extra requests per second that the hot key needs to reach `share` per cent of all
+    /// requests.
     pub fn extra_requests(&self, share: u32) -> u64 {
         let others = (self.setup.keys.len() as u64).saturating_sub(1);
         let share = u64::from(share.min(90));
@@ -456,7 +500,8 @@ impl World {
         units
     }
 
-    /// Uses the current placement to compute the owner and the holders of each key, and the load of each server.
+    /// Uses the current placement to compute the owner and the holders of each key, and the load of
+    /// each server.
     pub(super) fn assign_keys(&mut self) {
         self.racks = Rc::new(Racks::new(self.up().map(|(_, server)| server.rack).collect()));
         let setup = self.setup.clone();
@@ -466,7 +511,8 @@ impl World {
         let mut owner: Vec<u16> = Vec::with_capacity(n);
         let mut bounded_loads = None;
         if setup.settings.placement == KeyPlacement::Bounded {
-            let by_id: Vec<u64> = setup.rank.iter().map(|rank| setup.position[*rank as usize]).collect();
+            let by_id: Vec<u64> =
+                setup.rank.iter().map(|rank| setup.position[*rank as usize]).collect();
             let found: Bounded = bounded(
                 &self.placement,
                 &by_id,
@@ -474,8 +520,12 @@ impl World {
                 self.live.len() as u32,
                 setup.settings.load_bound.0 as u32,
             );
-            owner
-                .extend(setup.order.iter().map(|id| found.owner.get(*id as usize).map_or(NONE, |index| id_of(*index))));
+            owner.extend(
+                setup
+                    .order
+                    .iter()
+                    .map(|id| found.owner.get(*id as usize).map_or(NONE, |index| id_of(*index))),
+            );
             bounded_loads = Some(found);
         } else if self.placement.needs_key() {
             let find = |id: &u32| self.placement.owner(setup.keys.get(*id)).map_or(NONE, id_of);
@@ -536,7 +586,12 @@ impl World {
             self.bound = Some(found.bound);
         } else if let Some((id, share)) = self.hot {
             let extra = self.extra_requests(share);
-            let at = setup.rank.get(id as usize).and_then(|rank| owner.get(*rank as usize)).copied().unwrap_or(NONE);
+            let at = setup
+                .rank
+                .get(id as usize)
+                .and_then(|rank| owner.get(*rank as usize))
+                .copied()
+                .unwrap_or(NONE);
             if let Some(server) = self.servers.get_mut(usize::from(at)) {
                 server.load += extra;
             }

@@ -7,8 +7,10 @@ use draw::scene::Shape;
 use explainer::words::number;
 use explainer::{Player, View};
 
-const MANY: &str = "placement=cassandra&names=nodes&allocation=allocated&servers=24&racks=3&copies=3&data=12000";
-const SIZES: [(f32, f32); 5] = [(838.0, 460.0), (838.0, 384.0), (358.0, 480.0), (390.0, 300.0), (390.0, 282.0)];
+const MANY: &str =
+    "placement=cassandra&names=nodes&allocation=allocated&servers=24&racks=3&copies=3&data=12000";
+const SIZES: [(f32, f32); 5] =
+    [(838.0, 460.0), (838.0, 384.0), (358.0, 480.0), (390.0, 300.0), (390.0, 282.0)];
 
 fn words(player: &mut dyn Player) -> String {
     texts(player).join(" ").replace('\u{a0}', " ")
@@ -24,7 +26,11 @@ fn a_time_comes_with_the_rate_that_the_receiver_needs() {
     let gbit_per_second = 8.0 * stored(&*player)[24] / (3_600.0 * value(&*player, "hours"));
     assert!((value(&*player, "inbound") - gbit_per_second).abs() < 1e-6);
     assert!(words(&mut *player).contains(&format!("{gbit_per_second:.1} Gbit/s into one server")));
-    assert!(player.events()[1].text.contains(&format!("node-25 cannot receive {gbit_per_second:.1}\u{a0}Gbit/s")));
+    assert!(
+        player.events()[1]
+            .text
+            .contains(&format!("node-25 cannot receive {gbit_per_second:.1}\u{a0}Gbit/s"))
+    );
 
     let player = at_end(&format!("{MANY}&do=1s:leave(2)"));
     let one_sender = 8.0 * 24.0 * 1024.0 * 1024.0 / 1e9;
@@ -38,7 +44,10 @@ fn a_sender_owns_its_data_until_the_streams_are_complete() {
     let before = stored(&*player)[0];
     player.seek(1_800_000);
     let (after, during) = (stored(&*player)[0], words(&mut *player));
-    assert!(during.contains(&format!("cache-1 {}", gb(before))) && !during.contains('−'), "{during}");
+    assert!(
+        during.contains(&format!("cache-1 {}", gb(before))) && !during.contains('−'),
+        "{during}"
+    );
     player.seek(player.end());
     let end = words(&mut *player);
     assert!(end.contains(&format!("cache-1 {} −{}", gb(after), gb(before - after))), "{end}");
@@ -53,7 +62,8 @@ fn tokens_that_are_placed_by_hand_are_not_called_random() {
         ("1s:move(1,1,90);2s:move(2,1,270)", "average (your tokens)"),
         ("1s:add-at(90);4s:leave(3)", "average (random tokens)"),
     ] {
-        let mut player = open(&format!("placement=cassandra&servers=2&vnodes=1&data=2000&do={actions}"));
+        let mut player =
+            open(&format!("placement=cassandra&servers=2&vnodes=1&data=2000&do={actions}"));
         player.seek(player.end());
         let words = words(&mut *player);
         assert!(words.contains(expected), "{actions}: {words}");
@@ -66,7 +76,10 @@ fn the_picture_names_the_tokens_that_the_nodes_really_have() {
         ("data=2000&racks=3", "average (random tokens)"),
         ("data=2000&racks=3&allocation=allocated", "average (allocated tokens)"),
         ("data=2000&racks=2&allocation=allocated", "average (partly random tokens)"),
-        ("data=2000&racks=3&allocation=allocated&servers=14&vnodes=256", "average (partly random tokens)"),
+        (
+            "data=2000&racks=3&allocation=allocated&servers=14&vnodes=256",
+            "average (partly random tokens)",
+        ),
         ("data=2000&own-servers=a,b,c&own-tokens=1/2000000/4000000", "average (your tokens)"),
         ("racks=3", "Random tokens"),
     ] {
@@ -79,8 +92,11 @@ fn the_picture_names_the_tokens_that_the_nodes_really_have() {
 fn many_nodes_show_their_racks_and_their_extremes() {
     let mut player = at_end(&format!("{MANY}&do=1s:add"));
     let (all, words) = (stored(&*player), words(&mut *player));
-    let (most, least) = (all.iter().copied().fold(0.0, f64::max), all.iter().copied().fold(f64::MAX, f64::min));
-    for expected in ["rack 1", "rack 3", &format!("{} Emptiest", gb(most)), &format!(": {}", gb(least))] {
+    let (most, least) =
+        (all.iter().copied().fold(0.0, f64::max), all.iter().copied().fold(f64::MAX, f64::min));
+    for expected in
+        ["rack 1", "rack 3", &format!("{} Emptiest", gb(most)), &format!(": {}", gb(least))]
+    {
         assert!(words.contains(expected), "{expected}: {words}");
     }
 }
@@ -89,19 +105,24 @@ fn many_nodes_show_their_racks_and_their_extremes() {
 fn no_flying_dot_hides_the_name_of_a_rack() {
     for query in [SIX_IN_THREE_RACKS, MANY] {
         let mut player = open(&format!("{query}&do=1s:add;4s:add"));
-        for ((width, height), at) in SIZES.into_iter().flat_map(|size| [1_800_000, 4_900_000].map(|at| (size, at))) {
+        for ((width, height), at) in
+            SIZES.into_iter().flat_map(|size| [1_800_000, 4_900_000].map(|at| (size, at)))
+        {
             player.seek(at);
             let scene = player.scene(&View::sized(width, height));
             let names = Vec::from_iter(scene.shapes().filter_map(|shape| match shape {
-                Shape::Text { x, y, size, text, .. } if text.starts_with("rack ") => Some((*x, *y, *size)),
+                Shape::Text { x, y, size, text, .. } if text.starts_with("rack ") => {
+                    Some((*x, *y, *size))
+                }
                 _ => None,
             }));
             assert_eq!(names.len(), 3, "{query} in {width} × {height}");
             for shape in scene.shapes() {
                 let Shape::Dots { at: dots, .. } = shape else { continue };
                 for (x, y, size) in &names {
-                    let covers =
-                        |dot: &(f32, f32)| (*x..x + 3.0 * size).contains(&dot.0) && (y - size..*y).contains(&dot.1);
+                    let covers = |dot: &(f32, f32)| {
+                        (*x..x + 3.0 * size).contains(&dot.0) && (y - size..*y).contains(&dot.1)
+                    };
                     assert!(!dots.iter().any(covers), "{query} in {width} × {height}");
                 }
             }
@@ -120,11 +141,19 @@ fn what_moves_after_a_crash_is_said_to_need_removenode() {
         let mut player = open(&query);
         for at in [1_900_000, 10_000_000] {
             player.seek(at);
-            assert_eq!(player.events()[1].text.contains("After “nodetool removenode”"), needs_it, "{query}");
+            assert_eq!(
+                player.events()[1].text.contains("After “nodetool removenode”"),
+                needs_it,
+                "{query}"
+            );
             for (width, height) in [(838.0, 460.0), (358.0, 480.0)] {
                 let scene = player.scene(&View::sized(width, height));
                 let names_it = |shape: &Shape| matches!(shape, Shape::Text { text, .. } if text.contains("removenode"));
-                assert_eq!(scene.shapes().any(names_it), needs_it, "{query} at {at} in {width} × {height}");
+                assert_eq!(
+                    scene.shapes().any(names_it),
+                    needs_it,
+                    "{query} at {at} in {width} × {height}"
+                );
             }
         }
     }

@@ -16,7 +16,8 @@ fn no_error_replaces_the_replication_factor() {
     let lost = errors::errors_lost_by_keeping(&REGISTRATION, table, configuration, &["copies"]);
     // In the model, a replica always takes over.
     assert_eq!(lost, ["Not all … slots are covered", "CLUSTERDOWN"]);
-    let decommission = "Not enough live nodes to maintain replication factor\nreplication_factor: 2";
+    let decommission =
+        "Not enough live nodes to maintain replication factor\nreplication_factor: 2";
     assert!(errors::produces(&REGISTRATION, decommission, "refuses such a decommission"));
 }
 
@@ -25,12 +26,19 @@ fn settings_are_taken_however_they_are_written() {
     let cases = [
         ("num_tokens: 256\nstream_throughput_outbound: 48MiB/s", "vnodes=256&stream=48"),
         ("hash-type consistent\nhash-balance-factor 150", "placement=bounded&bound=150"),
-        ("lb_policy: MAGLEV\nmaglev_lb_config:\n  table_size: 65537", "placement=maglev-xx&table=65537"),
+        (
+            "lb_policy: MAGLEV\nmaglev_lb_config:\n  table_size: 65537",
+            "placement=maglev-xx&table=65537",
+        ),
         ("cluster-enabled yes", "placement=redis"),
         ("cluster_enabled:1", ""),
     ];
-    let results = cases.map(|(text, expected)| (text, expected, errors::taken(&REGISTRATION, text)));
-    assert_eq!(Vec::from_iter(results.into_iter().filter(|(_, expected, taken)| expected != taken)), []);
+    let results =
+        cases.map(|(text, expected)| (text, expected, errors::taken(&REGISTRATION, text)));
+    assert_eq!(
+        Vec::from_iter(results.into_iter().filter(|(_, expected, taken)| expected != taken)),
+        []
+    );
     for (text, _) in cases.iter().filter(|(_, expected)| !expected.is_empty()).take(3) {
         assert!(errors::produces(&REGISTRATION, text, ""), "the run of “{text}” does not open");
     }

@@ -14,15 +14,19 @@ fn view() -> View {
     }
 }
 
-/// The middle of the topmost thing with this name. Of a server's points, that is the last one clockwise.
+/// The middle of the topmost thing with this name. Of a server's points, that is the last one
+/// clockwise.
 fn place(player: &mut dyn Player, name: &str) -> (f32, f32) {
     let scene = player.scene(&view());
-    let (left, top, right, bottom) = scene.hits().find(|(_, hit)| hit.label.starts_with(name)).unwrap().0.bounds();
+    let (left, top, right, bottom) =
+        scene.hits().find(|(_, hit)| hit.label.starts_with(name)).unwrap().0.bounds();
     (left.midpoint(right), top.midpoint(bottom))
 }
 
 fn drag(player: &mut dyn Player, from: (f32, f32), to: (f32, f32)) -> String {
-    let Ok(Drawn::Act(action)) = player.stroke(&view(), from, to) else { panic!("the drag does nothing") };
+    let Ok(Drawn::Act(action)) = player.stroke(&view(), from, to) else {
+        panic!("the drag does nothing")
+    };
     player.act(&action).unwrap();
     player.seek(player.end());
     action
@@ -76,7 +80,8 @@ fn the_counts_under_a_ring_follow_a_drag() {
     };
     let scene = player.scene(&phone);
     assert!(says(&scene, "Hazel: 5"));
-    let (left, top, right, bottom) = scene.hits().find(|(_, hit)| hit.label.starts_with("Linden")).unwrap().0.bounds();
+    let (left, top, right, bottom) =
+        scene.hits().find(|(_, hit)| hit.label.starts_with("Linden")).unwrap().0.bounds();
     let drag = Some(Drag { from: (left.midpoint(right), top.midpoint(bottom)), to: (0.0, 0.0) });
     assert!(says(&player.scene(&View { drag, ..phone }), "Hazel: 10"));
 }
@@ -106,9 +111,14 @@ fn each_key_of_a_crowded_ring_lies_on_its_owners_arc() {
         let player = &mut *open(&format!("servers=7&vnodes=2&keys=36&seed={seed}"));
         let scene = player.scene(&view());
         for key in (0..36).map(crate::subjects::key) {
-            let (left, top, right, bottom) = scene.hits().find(|(_, hit)| hit.subject == Some(key)).unwrap().0.bounds();
-            let is_below = |shape: &Shape| shape.distance(left.midpoint(right), top.midpoint(bottom)) <= 0.0;
-            let arc = scene.hits().find(|(shape, _)| matches!(shape, Shape::Arcs { .. }) && is_below(shape)).unwrap();
+            let (left, top, right, bottom) =
+                scene.hits().find(|(_, hit)| hit.subject == Some(key)).unwrap().0.bounds();
+            let is_below =
+                |shape: &Shape| shape.distance(left.midpoint(right), top.midpoint(bottom)) <= 0.0;
+            let arc = scene
+                .hits()
+                .find(|(shape, _)| matches!(shape, Shape::Arcs { .. }) && is_below(shape))
+                .unwrap();
             assert_eq!(
                 player.subject_state(key),
                 player.subject_name(arc.1.subject.unwrap()).map(|name| format!("on {name}"))
@@ -126,7 +136,10 @@ fn a_large_handover_keeps_its_backdrop_and_has_few_shapes() {
         let second = player.scene(&view());
         assert!(Rc::ptr_eq(&first.base, &second.base) && first.live != second.live);
         assert!(second.live.items.len() < 150 && second.picks.is_some());
-        let pixels = [&second.base.cloud, &second.live.cloud].into_iter().flatten().map(|cloud| cloud.ink.len());
+        let pixels = [&second.base.cloud, &second.live.cloud]
+            .into_iter()
+            .flatten()
+            .map(|cloud| cloud.ink.len());
         assert_eq!(pixels.sum::<usize>(), if placement == "ring" { 0 } else { 20_000 });
     }
 }
@@ -137,7 +150,9 @@ fn large_dots_fly_inside_an_upright_picture() {
     let mut player = open("keys=40&do=0s:add");
     for tenth in 0..18 {
         player.seek(tenth * 100_000);
-        assert!(player.scene(&View::sized(360.0, 640.0)).shapes().all(|shape| shape.bounds().0 >= 0.0));
+        assert!(
+            player.scene(&View::sized(360.0, 640.0)).shapes().all(|shape| shape.bounds().0 >= 0.0)
+        );
     }
 }
 

@@ -1,5 +1,6 @@
-//! Imports of keys, servers and clusters into the hash ring, from the output of real tools and from damaged files.
-//! `fixtures/cluster_nodes_*.txt` are the output of `redis-cli cluster nodes` of Redis 7.0.15.
+//! Imports of keys, servers and clusters into the hash ring, from the output of real tools and from
+//! damaged files. `fixtures/cluster_nodes_*.txt` are the output of `redis-cli cluster nodes` of
+//! Redis 7.0.15.
 
 use explainer::{Import, Player};
 use link::Link;
@@ -11,7 +12,11 @@ fn ring() -> Box<dyn Player> {
 }
 
 pub fn import(key: &str) -> &'static Import {
-    crate::REGISTRATION.imports.iter().find(|import| import.key == key).expect("an import of this name")
+    crate::REGISTRATION
+        .imports
+        .iter()
+        .find(|import| import.key == key)
+        .expect("an import of this name")
 }
 
 fn read_in(key: &str, pieces: &[&[u8]]) -> Answer {
@@ -42,7 +47,9 @@ fn part(link: &Link, key: &str) -> Option<String> {
 }
 
 fn servers(player: &dyn Player) -> Vec<String> {
-    (1..).map_while(|i| player.subject_name(player.parse_subject(&format!("server-{i}"))?)).collect()
+    (1..)
+        .map_while(|i| player.subject_name(player.parse_subject(&format!("server-{i}"))?))
+        .collect()
 }
 
 /// Looks up a key in the run, and returns the name of the server that owns the key.
@@ -50,7 +57,8 @@ fn holder(player: &mut dyn Player, key: &str) -> String {
     player.seek(0);
     player.act(&format!("lookup({key})")).expect("a key can always be looked up");
     player.seek(player.end());
-    let head = player.events().iter().rev().find_map(|event| event.head.strip_suffix(" holds the key."));
+    let head =
+        player.events().iter().rev().find_map(|event| event.head.strip_suffix(" holds the key."));
     head.unwrap_or("nobody").to_string()
 }
 
@@ -64,7 +72,8 @@ fn every_example_reads_without_complaint() {
             continue;
         }
         assert!(
-            imported.text.rejected().lines.is_empty() && imported.result.as_ref().is_ok_and(|it| it.data.is_some()),
+            imported.text.rejected().lines.is_empty()
+                && imported.result.as_ref().is_ok_and(|it| it.data.is_some()),
             "{}: {:?}",
             import.key,
             imported.text.rejected().lines
@@ -77,12 +86,14 @@ fn every_example_reads_without_complaint() {
 
 #[test]
 fn key_lists_with_windows_line_ends_and_raw_bytes() {
-    let imported = read("keys", b"\xef\xbb\xbfuser:1\r\n\r\n  \nuser:2\nuser:1\r\n\xff\xfe raw\nuser:3");
+    let imported =
+        read("keys", b"\xef\xbb\xbfuser:1\r\n\r\n  \nuser:2\nuser:1\r\n\xff\xfe raw\nuser:3");
     assert!(imported.text.rejected().lines.is_empty());
     assert!(imported.words().contains("4 keys, the first of them user:1"), "{}", imported.words());
     assert!(imported.words().contains("1 line repeated a key"), "{}", imported.words());
     let (player, link) = adopted(imported);
-    let name = |id: u32| player.subject_name(player.parse_subject(&format!("key-{id}")).expect("a key"));
+    let name =
+        |id: u32| player.subject_name(player.parse_subject(&format!("key-{id}")).expect("a key"));
     assert_eq!(name(0).as_deref(), Some("user:1"));
     assert_eq!(name(2).as_deref(), Some("ÿþ raw"));
     assert_eq!((name(3).as_deref(), name(4)), (Some("user:3"), None));
@@ -107,10 +118,17 @@ fn long_lines_are_named_and_good_ones_stay() {
     let long = "x".repeat(1_025);
     let imported = read("keys", format!("a\n{long}\nb\n{}\n", "y".repeat(1_024)));
     assert_eq!(lines(&imported), [2]);
-    assert!(imported.text.rejected().lines[0].1.contains("1,025"), "{:?}", imported.text.rejected().lines);
+    assert!(
+        imported.text.rejected().lines[0].1.contains("1,025"),
+        "{:?}",
+        imported.text.rejected().lines
+    );
     assert!(imported.words().contains("3 keys: a, b and yyy"), "{}", imported.words());
     let many = read("keys", format!("{long}\n").repeat(50));
-    assert_eq!((many.text.rejected().lines.len(), many.text.rejected().more, many.result.is_err()), (20, 30, true));
+    assert_eq!(
+        (many.text.rejected().lines.len(), many.text.rejected().more, many.result.is_err()),
+        (20, 30, true)
+    );
     // Without usable data, the run does not change.
     let before = ring().digest();
     assert_eq!(adopted(many).0.digest(), before);
@@ -136,7 +154,8 @@ fn server_lists_with_weights() {
     assert!(imported.words().contains("f is left out."));
     assert_eq!(
         imported.result.as_ref().expect("understood").summary,
-        "5 servers: a with weight 1, b with weight 2, c with weight 0.5, d with weight 0.1, odd*name with weight 1"
+        "5 servers: a with weight 1, b with weight 2, c with weight 0.5, d with weight 0.1, \
+         odd*name with weight 1"
     );
     let (player, link) = adopted(imported);
     assert_eq!(servers(&*player), ["a", "b", "c", "d", "odd*name"]);
@@ -178,7 +197,8 @@ fn nodetool_ring_with_virtual_nodes_and_two_data_centres() {
     let imported = read(
         "nodetool",
         format!(
-            "Note: Non-system keyspaces don't have the same replication settings, effective ownership information is meaningless\n{NODETOOL}"
+            "Note: Non-system keyspaces don't have the same replication settings, effective ownership information is meaningless\n\
+             {NODETOOL}"
         ),
     );
     assert!(imported.text.rejected().lines.is_empty(), "{:?}", imported.text.rejected().lines);
@@ -206,7 +226,8 @@ fn nodetool_ring_of_other_partitioners_and_torn_lines() {
                 10.0.0.4 Down 50%\n";
     let imported = read("nodetool", text);
     assert_eq!(lines(&imported), [3, 4]);
-    // RandomPartitioner's tokens go from 0 to 2^127, so the tokens of the two nodes are half a ring apart.
+    // RandomPartitioner's tokens go from 0 to 2^127, so the tokens of the two nodes are half a ring
+    // apart.
     assert!(imported.words().contains("The ring is divided about evenly"), "{}", imported.words());
     assert!(imported.words().contains("RandomPartitioner"), "{}", imported.words());
     let (player, link) = adopted(imported);
@@ -226,14 +247,18 @@ fn nodetool_status_has_numbers_of_tokens() {
     );
     assert!(imported.text.rejected().lines.is_empty(), "{:?}", imported.text.rejected().lines);
     assert!(
-        imported.words().contains("10.0.0.2 is down.") && imported.words().contains("10.0.0.1 owns 76%"),
+        imported.words().contains("10.0.0.2 is down.")
+            && imported.words().contains("10.0.0.1 owns 76%"),
         "{}",
         imported.words()
     );
     let (player, link) = adopted(imported);
     assert_eq!(part(&link, "vnodes").as_deref(), Some("256"));
     assert_eq!(part(&link, "own-servers").as_deref(), Some("10.0.0.1,10.0.0.2*50"));
-    assert_eq!(player.subject_state(player.parse_subject("server-2").expect("a server")).as_deref(), Some("down"));
+    assert_eq!(
+        player.subject_state(player.parse_subject("server-2").expect("a server")).as_deref(),
+        Some("down")
+    );
     let (copy, bad) = (crate::ENTRY.open)(&link::parse(&link::write(&link)).0);
     assert!(bad.is_empty(), "{bad:?}");
     assert_eq!(copy.digest(), player.digest());
@@ -242,7 +267,8 @@ fn nodetool_status_has_numbers_of_tokens() {
 #[test]
 fn cassandra_keys_belong_to_the_node_with_their_token() {
     // token("123") is −7468325962851647638 (Cassandra's own vector, see tests/truth).
-    let text = "10.0.0.1 r Up Normal 1 KiB 50% -7468325962851647638\n10.0.0.2 r Up Normal 1 KiB 50% 0";
+    let text =
+        "10.0.0.1 r Up Normal 1 KiB 50% -7468325962851647638\n10.0.0.2 r Up Normal 1 KiB 50% 0";
     let (mut player, _) = adopted(read("nodetool", text));
     assert_eq!(holder(&mut *player, "123"), "10.0.0.1");
     let text = text.replace("7638\n", "7639\n");
@@ -252,7 +278,8 @@ fn cassandra_keys_belong_to_the_node_with_their_token() {
 
 #[test]
 fn other_redis_commands_read_like_cluster_nodes() {
-    let ids = ["e7d1eecce10fd6bb5eb35b9f99a514335d9ba9ca", "67ed2db8d677e59ec4a4cefb06858cf2a1a89fa1"];
+    let ids =
+        ["e7d1eecce10fd6bb5eb35b9f99a514335d9ba9ca", "67ed2db8d677e59ec4a4cefb06858cf2a1a89fa1"];
     let nodes = format!(
         "{} 10.0.0.1:6379@16379 myself,master - 0 0 1 connected 0-8191\n\
          {} 10.0.0.2:6379@16379 master - 0 0 2 connected 8192-16383",
@@ -263,7 +290,8 @@ fn other_redis_commands_read_like_cluster_nodes() {
          2) 1) (integer) 8192\n   2) (integer) 16383\n   3) 1) \"10.0.0.2\"\n      2) (integer) 6379\n      3) \"{}\"\n      4) 1) \"hostname\"\n         2) \"host-2\"",
         ids[0], ids[1]
     );
-    let bare = format!("0\n8191\n10.0.0.1\n6379\n{}\n8192\n16383\n10.0.0.2\n6379\n{}", ids[0], ids[1]);
+    let bare =
+        format!("0\n8191\n10.0.0.1\n6379\n{}\n8192\n16383\n10.0.0.2\n6379\n{}", ids[0], ids[1]);
     let shard = |n: usize, from: u32, to: u32| {
         format!(
             "{n}) 1) \"slots\"\n   2) 1) (integer) {from}\n      2) (integer) {to}\n   3) \"nodes\"\n   4) 1)  1) \"id\"\n          2) \"{}\"\n          \
@@ -294,11 +322,26 @@ fn other_redis_commands_read_like_cluster_nodes() {
 #[test]
 fn output_of_redis_cluster_nodes() {
     for (text, summary, named, copies) in [
-        (include_str!("fixtures/cluster_nodes_created.txt"), "3 masters and 3 replicas", 3, Some("2")),
+        (
+            include_str!("fixtures/cluster_nodes_created.txt"),
+            "3 masters and 3 replicas",
+            3,
+            Some("2"),
+        ),
         (include_str!("fixtures/cluster_nodes_migrating.txt"), "The move of 1 slot", 5, None),
         (include_str!("fixtures/cluster_nodes_importing.txt"), "The move of 1 slot", 5, None),
-        (include_str!("fixtures/cluster_nodes_lost_master.txt"), "5 masters and 3 replicas", 5, None),
-        (include_str!("fixtures/cluster_nodes_failed_over.txt"), "1 node without slots that failed", 5, None),
+        (
+            include_str!("fixtures/cluster_nodes_lost_master.txt"),
+            "5 masters and 3 replicas",
+            5,
+            None,
+        ),
+        (
+            include_str!("fixtures/cluster_nodes_failed_over.txt"),
+            "1 node without slots that failed",
+            5,
+            None,
+        ),
     ] {
         let imported = read("redis", text);
         assert!(imported.text.rejected().lines.is_empty(), "{:?}", imported.text.rejected().lines);
@@ -307,13 +350,14 @@ fn output_of_redis_cluster_nodes() {
         assert_eq!(servers(&*player).len(), named);
         assert_eq!(part(&link, "placement").as_deref(), Some("redis"));
         assert_eq!(part(&link, "copies").as_deref(), copies);
-        // CLUSTER KEYSLOT gives the slots 4052 and 14930 for these keys. Each key must be on the node whose line has
-        // the slot of the key.
+        // CLUSTER KEYSLOT gives the slots 4052 and 14930 for these keys. Each key must be on the
+        // node whose line has the slot of the key.
         for (key, slot) in [("user:8812", 4052), ("user:1047", 14930)] {
             let has = |line: &&str| {
                 line.split(' ').skip(8).any(|word| {
                     let (from, to) = word.split_once('-').unwrap_or((word, word));
-                    from.parse::<u32>().is_ok_and(|from| from <= slot) && to.parse::<u32>().is_ok_and(|to| slot <= to)
+                    from.parse::<u32>().is_ok_and(|from| from <= slot)
+                        && to.parse::<u32>().is_ok_and(|to| slot <= to)
                 })
             };
             let line = text.lines().find(has).expect("every slot is served");
@@ -330,13 +374,18 @@ fn rare_lines_of_redis_cluster_nodes() {
         format!("{} :7000@17000 myself,master - 0 0 0 connected 0 2-4 [93-<-{}]", id(1), id(2)),
         format!("{} :0@0 master,noaddr - 0 1 1 disconnected", id(2)),
         format!("{} 10.0.0.9:7000@17000 handshake - 0 0 0 disconnected", id(3)),
-        format!("{} ::1:7001@17001,host,tls-port=0,shard-id=ab master,fail - 0 0 2 disconnected 1 5-16383", id(4)),
+        format!(
+            "{} ::1:7001@17001,host,tls-port=0,shard-id=ab master,fail - 0 0 2 disconnected 1 \
+             5-16383",
+            id(4)
+        ),
         format!("{} 10.0.0.5:7000 slave {} 0 0 2 connected", id(5), id(4)),
         format!("{} 10.0.0.6:7000@17000 master - 0 0 3 connected", id(6)),
         format!("{} 10.0.0.7:7000@17000 master - 0 0 3 connected 4-9", id(7)),
         format!("{} 10.0.0.8:7000@17000 master - 0 0 3 connected 16384", id(8)),
         "127.0.0.1:7000> cluster nodes".to_string(),
-        "(error) ERR This instance has cluster support disabled, and that is all there is to say".to_string(),
+        "(error) ERR This instance has cluster support disabled, and that is all there is to say"
+            .to_string(),
     ]
     .join("\r\n");
     let imported = read("redis", text);
@@ -402,10 +451,13 @@ proptest! {
     }
 }
 
-/// ANSI colour codes are stripped throughout a long input, so coloured keys count as duplicates of plain keys.
+/// ANSI colour codes are stripped throughout a long input, so coloured keys count as duplicates of
+/// plain keys.
 #[test]
 fn colours_go_far_behind_the_beginning_too() {
-    let keys = |colour: &str, end: &str| (0..20_000).map(|i| format!("{colour}key-{i}{end}\n")).collect::<String>();
+    let keys = |colour: &str, end: &str| {
+        (0..20_000).map(|i| format!("{colour}key-{i}{end}\n")).collect::<String>()
+    };
     let text = keys("", "") + &keys("\u{1b}[32m", "\u{1b}[0m");
     let (said, _) = parsers::paste::import_report(&crate::REGISTRATION, "keys", text.as_bytes());
     assert!(said.starts_with("Your keys. 20,000 keys"), "{said}");

@@ -27,13 +27,14 @@ laws::suite!(
 );
 
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
-    // Whether no server can fail in this run: no action crashes one, and no server has a limited capacity.
+    // Whether no server can fail in this run: no action crashes one, and no server has a limited
+    // capacity.
     let none_fails = !facts.did(&["crash"]) && facts.n("capacity") == 0;
     match check {
         "distinct" | "bounded" => true,
         "one-owner" => none_fails && !facts.own,
-        // With the following methods, a server's points or scores do not depend on the other servers. So when a server
-        // joins or leaves, only this server's keys move.
+        // With the following methods, a server's points or scores do not depend on the other
+        // servers. So when a server joins or leaves, only this server's keys move.
         "join-only" | "leave-only" => {
             facts.is("placement", &["ring", "groupcache", "cassandra", "ketama", "rendezvous"])
         }

@@ -1,4 +1,5 @@
-//! Compares the finding about nodes that are down with the requests that a real cluster has refused.
+//! Compares the finding about nodes that are down with the requests that a real cluster has
+//! refused.
 
 use super::imports::read;
 use super::runs;
@@ -27,13 +28,17 @@ fn findings_predict_the_recorded_refusals() {
         let effect = effect_of_down_nodes(case.text("status"));
         let has_quorum = case.u32("refused_quorum_reads") + case.u32("refused_quorum_writes") == 0;
         let fails_at_one = case.u32("refused_reads_at_one") > 0;
-        if promises_quorum(&effect, case) != has_quorum || effect.contains("even at ONE") != fails_at_one {
+        if promises_quorum(&effect, case) != has_quorum
+            || effect.contains("even at ONE") != fails_at_one
+        {
             wrong += &format!("{effect}\n{case}\n");
         }
     }
     assert!(wrong.is_empty(), "{wrong}");
     runs::agrees(
-        "listings of “nodetool status” with nodes down: a running Cassandra 5.0.9 in three racks, on whether requests at QUORUM and reads at ONE are refused; several data centres and leaving nodes are left out",
+        "listings of “nodetool status” with nodes down: a running Cassandra 5.0.9 in three racks, \
+         on whether requests at QUORUM and reads at ONE are refused; several data centres and \
+         leaving nodes are left out",
         cases.len(),
     );
 }
@@ -41,10 +46,14 @@ fn findings_predict_the_recorded_refusals() {
 #[test]
 fn a_lost_rack_keeps_its_quorum_only_if_nothing_else_is_in_doubt() {
     let listing = include_str!("pastes/cassandra/rack-down.txt");
-    let keeps_quorum = |listing: &str| effect_of_down_nodes(listing).contains("still have a quorum");
+    let keeps_quorum =
+        |listing: &str| effect_of_down_nodes(listing).contains("still have a quorum");
     assert!(keeps_quorum(listing));
     for (old, new) in [("DN", "DL"), ("UN", "?N"), ("rack1", "UNKNOWN_RACK"), ("rack1", "rack2")] {
         assert!(!keeps_quorum(&listing.replacen(old, new, 1)), "{new}");
     }
-    assert!(!keeps_quorum(&listing.replace("rack1", "rack2")), "with two racks, either may have two replicas");
+    assert!(
+        !keeps_quorum(&listing.replace("rack1", "rack2")),
+        "with two racks, either may have two replicas"
+    );
 }

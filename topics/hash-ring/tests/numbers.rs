@@ -1,4 +1,5 @@
-//! Picture, words and readouts agree with each other, and with a count of where each key is, in random runs.
+//! Picture, words and readouts agree with each other, and with a count of where each key is, in
+//! random runs.
 
 use super::ring::open;
 use draw::scene::Shape;
@@ -18,8 +19,11 @@ fn pick<T: Copy>(random: &mut Stream, options: &[T]) -> T {
 fn replicas(player: &dyn Player) -> BTreeSet<(usize, String)> {
     let mut all = BTreeSet::new();
     for key in 0..KEYS {
-        let state = player.subject_state(player.parse_subject(&format!("key-{key}")).unwrap()).unwrap();
-        all.extend(state.strip_prefix("on ").unwrap().split(", ").map(|server| (key, server.to_string())));
+        let state =
+            player.subject_state(player.parse_subject(&format!("key-{key}")).unwrap()).unwrap();
+        all.extend(
+            state.strip_prefix("on ").unwrap().split(", ").map(|server| (key, server.to_string())),
+        );
     }
     all
 }
@@ -27,7 +31,9 @@ fn replicas(player: &dyn Player) -> BTreeSet<(usize, String)> {
 pub fn texts(player: &mut dyn Player) -> Vec<String> {
     let parts = Parts::named(player.parts(), &["counts", "mod-n"]);
     let scene = player.scene(&View { parts, ..View::sized(1_100.0, 800.0) });
-    let text = |shape: &Shape| if let Shape::Text { text, .. } = shape { Some(text.clone()) } else { None };
+    let text = |shape: &Shape| {
+        if let Shape::Text { text, .. } = shape { Some(text.clone()) } else { None }
+    };
     scene.shapes().filter_map(text).collect()
 }
 
@@ -39,12 +45,16 @@ fn value(player: &dyn Player, key: &str) -> Option<f64> {
 fn all_numbers_count_the_same_replicas() {
     let mut random = stream(81, "numbers");
     for _ in 0..40 {
-        let placement =
-            pick(&mut random, &["ring", "ketama", "cassandra", "cassandra", "redis", "mod-n", "rendezvous"]);
+        let placement = pick(
+            &mut random,
+            &["ring", "ketama", "cassandra", "cassandra", "redis", "mod-n", "rendezvous"],
+        );
         let (servers, copies) = (5 + random.below(4), 1 + random.below(3) as usize);
-        let action = pick(&mut random, &["add", "leave(2)", if copies > 1 { "crash(3)" } else { "add" }]);
+        let action =
+            pick(&mut random, &["add", "leave(2)", if copies > 1 { "crash(3)" } else { "add" }]);
         let query = format!(
-            "placement={placement}&servers={servers}&copies={copies}&keys={KEYS}&racks={}&allocation={}&seed={}&do=1s:{action}",
+            "placement={placement}&servers={servers}&copies={copies}&keys={KEYS}&racks={}&\
+             allocation={}&seed={}&do=1s:{action}",
             1 + random.below(4),
             pick(&mut random, &["random", "allocated"]),
             random.below(1_000),
@@ -59,7 +69,10 @@ fn all_numbers_count_the_same_replicas() {
         let (moved, all) = (after.difference(&before).count(), after.len());
         let noun = if copies > 1 { "replicas" } else { "keys" };
 
-        assert!((value(&*player, "moved").unwrap() - 100.0 * moved as f64 / all as f64).abs() < 1e-9, "{query}");
+        assert!(
+            (value(&*player, "moved").unwrap() - 100.0 * moved as f64 / all as f64).abs() < 1e-9,
+            "{query}"
+        );
         let part = format!("{} of {} {noun}", number(moved), number(all));
         assert!(texts.join(" ").contains(&format!("{part} moved")), "{query}: {texts:?}");
         assert!(player.events()[1].text.contains(&part), "{query}: {}", player.events()[1].text);
@@ -67,7 +80,10 @@ fn all_numbers_count_the_same_replicas() {
         let names = BTreeSet::from_iter(after.iter().map(|(_, server)| server));
         let held = |name: &String| after.iter().filter(|(_, server)| server == name).count();
         for name in &names {
-            assert!(texts.contains(&format!("{} {noun}", number(held(name)))), "{query}: {name} in {texts:?}");
+            assert!(
+                texts.contains(&format!("{} {noun}", number(held(name)))),
+                "{query}: {name} in {texts:?}"
+            );
         }
         let fullest = names.iter().map(|name| held(name)).max().unwrap();
         let peak = (fullest * names.len()) as f64 / all as f64;
@@ -76,8 +92,12 @@ fn all_numbers_count_the_same_replicas() {
 
         if texts.iter().any(|text| text == "With hash mod N") {
             let words = if copies > 1 { "replicas would move" } else { "would move" };
-            let by_mod_n = (value(&*player, "mod-n").unwrap() / 100.0 * all as f64).round() as usize;
-            assert!(texts.join(" ").contains(&format!("{} {words}", number(by_mod_n))), "{query}: {texts:?}");
+            let by_mod_n =
+                (value(&*player, "mod-n").unwrap() / 100.0 * all as f64).round() as usize;
+            assert!(
+                texts.join(" ").contains(&format!("{} {words}", number(by_mod_n))),
+                "{query}: {texts:?}"
+            );
         }
     }
 }
@@ -86,7 +106,8 @@ fn all_numbers_count_the_same_replicas() {
 fn the_comparison_is_what_a_run_with_hash_mod_n_moves() {
     for copies in 1..=5 {
         let [ring, mod_n] = ["ring", "mod-n"].map(|placement| {
-            let mut player = open(&format!("placement={placement}&servers=4&copies={copies}&do=1s:add"));
+            let mut player =
+                open(&format!("placement={placement}&servers=4&copies={copies}&do=1s:add"));
             player.seek(player.end());
             player
         });
@@ -100,16 +121,22 @@ fn a_handover_of_several_changes_says_so() {
     player.seek(player.end());
     let (copied, texts) = (value(&*player, "copied").unwrap(), texts(&mut *player).join(" "));
     assert!(
-        texts.contains(&format!("{copied} of 1,000 keys moved by 2 changes")) && !texts.contains("mod N"),
+        texts.contains(&format!("{copied} of 1,000 keys moved by 2 changes"))
+            && !texts.contains("mod N"),
         "{texts}"
     );
 }
 
 #[test]
 fn a_small_ring_counts_the_replicas_that_it_draws_in_flight() {
-    let mut player = open("names=shop&servers=5&vnodes=1&keys=24&copies=4&do=1s:crash(2);1.2s:crash(3);1.4s:crash(1)");
+    let mut player = open(
+        "names=shop&servers=5&vnodes=1&keys=24&copies=4&do=1s:crash(2);1.2s:crash(3);1.4s:crash(1)",
+    );
     player.seek(player.end());
     let (copied, texts) = (value(&*player, "copied").unwrap(), texts(&mut *player).join(" "));
-    assert!(copied > 0.0 && texts.contains(&format!("3 changes move {copied} replicas")), "{texts}");
+    assert!(
+        copied > 0.0 && texts.contains(&format!("3 changes move {copied} replicas")),
+        "{texts}"
+    );
     assert!(texts.contains(&format!("{copied} of 48")), "{texts}");
 }

@@ -38,8 +38,9 @@ fn slots() -> impl Strategy<Value = Method> {
 }
 
 fn maglev() -> impl Strategy<Value = Method> {
-    (0..300u32, any::<bool>())
-        .prop_map(|(size, sip)| if sip { Method::MaglevSip { size } } else { Method::MaglevXx { size } })
+    (0..300u32, any::<bool>()).prop_map(|(size, sip)| {
+        if sip { Method::MaglevSip { size } } else { Method::MaglevXx { size } }
+    })
 }
 
 /// Placement methods that identify servers only by index.
@@ -58,8 +59,8 @@ fn method() -> impl Strategy<Value = Method> {
 /// Servers with any weights and tokens, whose names may be empty or equal.
 fn wild_servers() -> impl Strategy<Value = Vec<Server>> {
     let weight = prop_oneof![Just(0u32), Just(100), 1..300u32];
-    let server =
-        (".{0,6}", weight, vec(any::<i64>(), 0..4)).prop_map(|(name, weight, tokens)| Server { name, weight, tokens });
+    let server = (".{0,6}", weight, vec(any::<i64>(), 0..4))
+        .prop_map(|(name, weight, tokens)| Server { name, weight, tokens });
     vec(server, 0..9)
 }
 
@@ -92,7 +93,8 @@ fn point_counts(placement: &Placement, servers: usize) -> Vec<usize> {
 proptest! {
     #![proptest_config(ProptestConfig { cases: laws::tier::count(200), failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// `rebuild` gives the same placement as `build`, whichever servers left, joined or changed their weight.
+    /// `rebuild` gives the same placement as `build`, whichever servers left, joined or changed
+    /// their weight.
     #[test]
     fn rebuilding_equals_building(
         method in method(),
@@ -127,8 +129,8 @@ proptest! {
         }
     }
 
-    /// All functions that look up the owner of a key find the same server. Except with Redis slots, this server has a
-    /// weight above zero.
+    /// All functions that look up the owner of a key find the same server. Except with Redis slots,
+    /// this server has a weight above zero.
     #[test]
     fn all_functions_find_one_owner(method in method(), servers in wild_servers(), keys in keys(), n in 0..12usize) {
         let placement = Placement::build(&method, &servers);
@@ -200,8 +202,8 @@ proptest! {
         let (small, large) = (Placement::build(&method, &before), Placement::build(&method, &after));
         let mut unchanged = point_counts(&large, after.len());
         unchanged.remove(newcomer);
-        // Ketama computes in single precision, so a server's number of points may depend on the number of servers. Such
-        // cases are skipped, because keys then move for that reason.
+        // Ketama computes in single precision, so a server's number of points may depend on the
+        // number of servers. Such cases are skipped, because keys then move for that reason.
         prop_assume!(unchanged == point_counts(&small, before.len()));
         for key in many_keys(seed) {
             let (was, is) = (small.owner(&key), large.owner(&key));
@@ -235,8 +237,8 @@ proptest! {
         }
     }
 
-    /// The search on a ring finds the first point at or after a position, with no more comparisons than a binary search
-    /// needs.
+    /// The search on a ring finds the first point at or after a position, with no more comparisons
+    /// than a binary search needs.
     #[test]
     fn search_is_a_lower_bound(method in ring_like(), servers in wild_servers(), position in any::<u64>(), pick in any::<usize>()) {
         let placement = Placement::build(&method, &servers);
@@ -281,15 +283,16 @@ proptest! {
             placement.owners_of_sorted(&positions, &mut owners);
             for (server, share) in shares.iter().enumerate() {
                 let counted = owners.iter().filter(|&&owner| owner as usize == server).count() as f64 / steps as f64;
-                // Shares are estimated from `steps` evenly spaced hashes, so each ring arc or table entry can miscount
-                // one sample.
+                // Shares are estimated from `steps` evenly spaced hashes, so each ring arc or table
+                // entry can miscount one sample.
                 let tolerance = (placement.points().len() + placement.table().map_or(0, <[u32]>::len) + 1) as f64 / steps as f64;
                 prop_assert!((counted - share).abs() <= tolerance);
             }
         }
     }
 
-    /// With bounded loads, no server gets more than the bound, all load is placed, and only full servers are skipped.
+    /// With bounded loads, no server gets more than the bound, all load is placed, and only full
+    /// servers are skipped.
     #[test]
     fn bounded_loads_hold(
         method in method(), servers in wild_servers(), keys in keys(), weights in vec(0..50u64, 0..60), percent in 0..300u32,
@@ -319,8 +322,8 @@ proptest! {
         prop_assert_eq!(load, result.load);
     }
 
-    /// The fast algorithm for bounded loads, a union-find structure, gives the same result as a plain walk along the
-    /// ring.
+    /// The fast algorithm for bounded loads, a union-find structure, gives the same result as a
+    /// plain walk along the ring.
     #[test]
     fn bounded_loads_equal_a_plain_walk(method in ring_like(), count in 1..9u32, seed in any::<u64>(), weights in vec(0..20u64, 1..80), percent in 100..200u32) {
         let servers = named(count, seed);
@@ -353,8 +356,8 @@ proptest! {
         prop_assert_eq!(load, result.load);
     }
 
-    /// When a master of a Redis Cluster joins, leaves or fails, every slot keeps an owner, and only the slots that this
-    /// master gets or gives up move.
+    /// When a master of a Redis Cluster joins, leaves or fails, every slot keeps an owner, and only
+    /// the slots that this master gets or gives up move.
     #[test]
     fn slots_move_only_from_or_to_the_changed_master(count in 1..60u32, leaver in 0..60u16) {
         let before = slots_create(count);
@@ -386,7 +389,9 @@ proptest! {
 /// The slot of a string whose braces are not read as a hash tag.
 fn key_slot_of_tag(tag: &[u8]) -> u16 {
     let crc = tag.iter().fold(0u16, |crc, &byte| {
-        (0..8).fold(crc ^ u16::from(byte) << 8, |crc, _| crc << 1 ^ if crc >> 15 == 1 { 0x1021 } else { 0 })
+        (0..8).fold(crc ^ u16::from(byte) << 8, |crc, _| {
+            crc << 1 ^ if crc >> 15 == 1 { 0x1021 } else { 0 }
+        })
     });
     crc % SLOTS as u16
 }
@@ -407,7 +412,9 @@ fn weights_shape_shares() {
         for key in 0..20_000u32 {
             counts[placement.owner(&key.to_le_bytes()).expect("an owner") as usize] += 1;
         }
-        for ((count, share), expected) in counts.iter().zip(placement.shares(5)).zip([0.2, 0.4, 0.2, 0.0, 0.2]) {
+        for ((count, share), expected) in
+            counts.iter().zip(placement.shares(5)).zip([0.2, 0.4, 0.2, 0.0, 0.2])
+        {
             let counted = f64::from(*count) / 20_000.0;
             assert!((counted - share).abs() < 0.015, "{method:?}: {counts:?}");
             assert!((share - expected).abs() < 0.06, "{method:?}: {counts:?}");
@@ -427,16 +434,22 @@ fn hashes_are_shown_as_their_systems_print_them() {
     assert_eq!(native(Method::Jump { hash: HashFn::Crc32 }), "0xd87f7e0c");
     assert!(native(Method::MaglevXx { size: 251 }).ends_with(" of 251"));
     let none = Placement::build(&Method::MaglevXx { size: 251 }, &[]);
-    assert_eq!((none.owner(b"test"), none.format_key_hash(b"test")), (None, "entry 0 of 0".to_string()));
+    assert_eq!(
+        (none.owner(b"test"), none.format_key_hash(b"test")),
+        (None, "entry 0 of 0".to_string())
+    );
 }
 
-/// A ring of a thousand servers with a hundred points each and a hundred thousand keys takes no quadratic time.
+/// A ring of a thousand servers with a hundred points each and a hundred thousand keys takes no
+/// quadratic time.
 #[test]
 fn large_rings_stay_fast() {
     let servers = named(1000, 9);
-    let placement = Placement::build(&Method::Ring { hash: HashFn::XxHash64, vnodes: 100 }, &servers);
+    let placement =
+        Placement::build(&Method::Ring { hash: HashFn::XxHash64, vnodes: 100 }, &servers);
     assert_eq!(placement.points().len(), 100_000);
-    let positions: Vec<u64> = (0..100_000u32).map(|key| placement.position(&key.to_le_bytes())).collect();
+    let positions: Vec<u64> =
+        (0..100_000u32).map(|key| placement.position(&key.to_le_bytes())).collect();
     let result = bounded(&placement, &positions, &[], 1000, 100);
     assert!(result.load.iter().all(|&load| load == 100) && result.spilled.is_empty());
     let one_heavy = bounded(&placement, &positions[..1], &[1_000_000], 1000, 100);

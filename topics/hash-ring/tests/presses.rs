@@ -32,7 +32,10 @@ fn result(player: &dyn Player, name: &str) -> Option<f64> {
 #[test]
 fn a_join_during_another_is_shown_alone() {
     let mut calm = pressed(&format!("{SHOP}&do=1s:add;9s:add"), &[]);
-    assert_eq!(texts(&mut *pressed(&format!("{SHOP}&do=1s:add&t=1.5"), &["add"])), texts(&mut *calm));
+    assert_eq!(
+        texts(&mut *pressed(&format!("{SHOP}&do=1s:add&t=1.5"), &["add"])),
+        texts(&mut *calm)
+    );
 }
 
 #[test]
@@ -68,18 +71,27 @@ fn ten_servers_join_in_one_change() {
         let query = format!("servers=3&placement={placement}");
         let together = pressed(&query, &["add-many(10)"]);
         assert_eq!(together.describe(), pressed(&query, &["add"; 10]).describe());
-        assert!(together.checks().iter().all(|check| check.verdict == Verdict::Holds), "{placement}");
+        assert!(
+            together.checks().iter().all(|check| check.verdict == Verdict::Holds),
+            "{placement}"
+        );
     }
-    let by_mod_n = result(&*pressed("placement=mod-n", &["add-many(10)"]), "keys moved in all").unwrap();
+    let by_mod_n =
+        result(&*pressed("placement=mod-n", &["add-many(10)"]), "keys moved in all").unwrap();
     assert_says("servers=5", &["add-many(10)"], &format!("{by_mod_n} would move"));
-    assert!(open("servers=5").act("add-many(0)").is_err() && open("placement=cassandra").act("add-many(2)").is_err());
+    assert!(
+        open("servers=5").act("add-many(0)").is_err()
+            && open("placement=cassandra").act("add-many(2)").is_err()
+    );
 }
 
 #[test]
 fn buttons_lead_on_and_back() {
     let buttons = pressed(SHOP, &["weight(1,200)", "crash(2)"]).action_buttons();
     assert!(
-        ["weight(1,300)", "weight(1,100)", "weight(3,50)"].iter().all(|act| buttons.iter().any(|it| it.act == *act))
+        ["weight(1,300)", "weight(1,100)", "weight(3,50)"]
+            .iter()
+            .all(|act| buttons.iter().any(|it| it.act == *act))
     );
     assert!(buttons.iter().any(|it| it.act == "restart(2)" && it.subject.is_none()));
 }
@@ -129,7 +141,10 @@ fn bounded_loads_do_not_promise_that_keys_follow_the_arcs() {
 
 #[test]
 fn the_setting_learns_how_many_servers_are_up() {
-    assert_eq!(pressed(SHOP, &["add", "add", "crash(1)"]).present_values(), [Setting::Servers.to(4)]);
+    assert_eq!(
+        pressed(SHOP, &["add", "add", "crash(1)"]).present_values(),
+        [Setting::Servers.to(4)]
+    );
 }
 
 #[test]
@@ -146,13 +161,17 @@ fn one_button_starts_and_ends_a_spike() {
     let [calm, spike] = ["hot-key(mug:9151,10)", "hot-key(mug:9151,35)"];
     for (done, offered) in [(calm, spike), (spike, calm)] {
         let buttons = pressed(SHOP, &[done]).action_buttons();
-        assert!(buttons.iter().any(|it| it.act == offered) && buttons.iter().all(|it| it.act != done));
+        assert!(
+            buttons.iter().any(|it| it.act == offered) && buttons.iter().all(|it| it.act != done)
+        );
     }
 }
 
 #[test]
 fn the_charts_readouts_agree_with_the_picture() {
-    let value = |query: &str, key: &str| super::runs::value_of(&format!("hash-ring?names=shop&{query}&t=0"), key);
+    let value = |query: &str, key: &str| {
+        super::runs::value_of(&format!("hash-ring?names=shop&{query}&t=0"), key)
+    };
     let spike = "vnodes=100&keys=745&do=0s:hot-key(mug:20744,35)";
     assert_eq!(value(spike, "hot-servers"), 1.0);
     assert_eq!(value(&format!("{spike}&placement=bounded"), "hot-servers"), 3.0);

@@ -1,16 +1,19 @@
-//! Bugs that random walks, soak tests and surveys of settings have found. Each test opens the link that showed the bug.
+//! Bugs that random walks, soak tests and surveys of settings have found. Each test opens the link
+//! that showed the bug.
 
 use explainer::View;
 use laws::walks::{assert_link_opens_same_run, assert_shapes_inside};
 use link::Link;
 use sim::time;
 
-/// Found by a random walk: keys that moved between two servers at the bottom swung out of the picture on their way.
+/// Found by a random walk: keys that moved between two servers at the bottom swung out of the
+/// picture on their way.
 #[test]
 fn moving_keys_stay_in_the_picture() {
-    let low = "#/hash-ring?vnodes=1&placement=cassandra&bound=115&capacity=48&own-servers=10.0.0.1,10.0.0.2,10.0.0.3\
-               &own-tokens=-9223372036854775808/-3074457345618258603/3074457345618258602&seed=15240454736931055229\
-               &do=2.12s:add;2.12s:leave(3);3.98s:restart(1)";
+    let low = "#/hash-ring?vnodes=1&placement=cassandra&bound=115&capacity=48&own-servers=10.0.0.\
+               1,10.0.0.2,10.0.0.3&own-tokens=-9223372036854775808/-3074457345618258603/\
+               3074457345618258602&seed=15240454736931055229&do=2.12s:add;2.12s:leave(3);3.98s:\
+               restart(1)";
     let (mut player, bad) = (crate::ENTRY.open)(&link::parse(low).0);
     assert_eq!(bad, []);
     for moment in 0..60 {
@@ -22,7 +25,8 @@ fn moving_keys_stay_in_the_picture() {
 /// Found by a reviewer: the first question stood still until a button was pressed.
 #[test]
 fn example_lookups_move_for_as_long_as_their_setting_says() {
-    let (mut player, bad) = (crate::ENTRY.open)(&link::parse("#/hash-ring?names=shop&lookups=20").0);
+    let (mut player, bad) =
+        (crate::ENTRY.open)(&link::parse("#/hash-ring?names=shop&lookups=20").0);
     assert_eq!(bad, []);
     let mut shapes_at = |milliseconds: u64| {
         player.seek(milliseconds * time::MS);
@@ -63,9 +67,13 @@ fn impossible_actions_make_no_run_longer() {
 #[test]
 fn with_one_replica_a_node_that_is_down_takes_its_share_of_the_keys_out_of_service() {
     let import = crate::REGISTRATION.imports.iter().find(|it| it.kind == "cassandra").unwrap();
-    let answer = parsers::paste::read(import, include_bytes!("pastes/cassandra/one-down-with-keyspace.txt"));
-    let run =
-        link::Link { slug: "hash-ring".into(), at: Some(5 * sim::SECOND), ..*answer.result.unwrap().run.unwrap() };
+    let answer =
+        parsers::paste::read(import, include_bytes!("pastes/cassandra/one-down-with-keyspace.txt"));
+    let run = link::Link {
+        slug: "hash-ring".into(),
+        at: Some(5 * sim::SECOND),
+        ..*answer.result.unwrap().run.unwrap()
+    };
     let lost = super::runs::value_of(link::write(&run).trim_start_matches("#/"), "lost");
     assert!((200.0..300.0).contains(&lost), "{lost} of 1,000 keys, with one of four nodes down");
 }

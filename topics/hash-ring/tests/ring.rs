@@ -18,11 +18,16 @@ fn a_thousand_failures_at_once_are_one_event() {
     player.seek(player.end());
     assert!(player.events().len() < 40, "{} events", player.events().len());
     assert!(player.events().iter().any(|event| event.head.contains("more fail under their load")));
-    let up = player.readouts().into_iter().find(|readout| readout.key == "up").and_then(|readout| readout.value);
+    let up = player
+        .readouts()
+        .into_iter()
+        .find(|readout| readout.key == "up")
+        .and_then(|readout| readout.value);
     assert_eq!(up, Some(0.0));
 }
 
-/// A lookup's events appear in step with its animation. A new lookup cancels the previous lookup's remaining events.
+/// A lookup's events appear in step with its animation. A new lookup cancels the previous lookup's
+/// remaining events.
 #[test]
 fn a_lookup_is_narrated_as_it_is_shown() {
     let mut player = open("do=0.5s:lookup(user:8812);1s:lookup(cart:77)");
@@ -42,41 +47,55 @@ fn a_lookup_by_mod_n_tells_the_remainder_that_chooses_the_server() {
     for key in ["user:8812", "cart:77", "mug:9151"] {
         let mut player = open(&format!("placement=mod-n&servers=7&do=0s:lookup({key})"));
         player.seek(player.end());
-        let told = String::from_iter(player.events().iter().map(|event| format!("{} {} ", event.head, event.text)));
-        let remainder: u64 = told.split_once(" mod 7 = ").unwrap().1.split(',').next().unwrap().parse().unwrap();
+        let told = String::from_iter(
+            player.events().iter().map(|event| format!("{} {} ", event.head, event.text)),
+        );
+        let remainder: u64 =
+            told.split_once(" mod 7 = ").unwrap().1.split(',').next().unwrap().parse().unwrap();
         assert!(told.contains(&format!("cache-{} holds the key", remainder + 1)), "{told}");
     }
 }
 
-/// Lost keys are not counted on any server, so the counts of the servers and the lost keys add up to all keys.
+/// Lost keys are not counted on any server, so the counts of the servers and the lost keys add up
+/// to all keys.
 #[test]
 fn lost_keys_are_on_no_server() {
     let mut player = open("do=1s:crash(2)&keys=1000");
     player.seek(player.end());
-    let lost = player.readouts().into_iter().find(|readout| readout.key == "lost").and_then(|readout| readout.value);
+    let lost = player
+        .readouts()
+        .into_iter()
+        .find(|readout| readout.key == "lost")
+        .and_then(|readout| readout.value);
     let held: i64 = (1..=5)
         .filter_map(|id| player.subject_state(player.parse_subject(&format!("server-{id}"))?))
-        .filter_map(|state| state.strip_suffix(" keys").and_then(|n| n.replace(',', "").parse::<i64>().ok()))
+        .filter_map(|state| {
+            state.strip_suffix(" keys").and_then(|n| n.replace(',', "").parse::<i64>().ok())
+        })
         .sum();
     assert_eq!(held + lost.unwrap_or(0.0) as i64, 1_000);
     assert!(lost > Some(0.0));
 }
 
-/// A link carries the layout of the reader's own cluster. If the data is too large for a link, the page says so.
+/// A link carries the layout of the reader's own cluster. If the data is too large for a link, the
+/// page says so.
 #[test]
 fn links_carry_imported_clusters() {
     for (key, paste) in [
         (
             "redis",
-            "a 10.0.0.1:6379@1 master - 0 0 1 connected 0-5460\nb 10.0.0.2:6379@1 master - 0 0 2 connected 5461-16383\n",
+            "a 10.0.0.1:6379@1 master - 0 0 1 connected 0-5460\n\
+             b 10.0.0.2:6379@1 master - 0 0 2 connected 5461-16383\n",
         ),
         (
             "nodetool",
-            "10.0.0.1 r Up Normal 1 KiB 50% -4611686018427387904\n10.0.0.2 r Up Normal 1 KiB 50% 4611686018427387904\n",
+            "10.0.0.1 r Up Normal 1 KiB 50% -4611686018427387904\n\
+             10.0.0.2 r Up Normal 1 KiB 50% 4611686018427387904\n",
         ),
     ] {
         let mut player = open("keys=500");
-        let import = crate::REGISTRATION.imports.iter().find(|import| import.key == key).expect("there");
+        let import =
+            crate::REGISTRATION.imports.iter().find(|import| import.key == key).expect("there");
         let mut reader = Paste::of(import);
         reader.push(paste.as_bytes());
         assert!(player.use_imported_data(reader.finish().result.expect("understood")).is_empty());
@@ -126,17 +145,22 @@ fn an_overload_needs_no_change_to_begin() {
 fn a_server_with_nothing_to_hand_over_leaves_at_once() {
     let mut player = open("servers=3&copies=3&do=1s:leave(2);10s:restart(2)");
     player.seek(player.end());
-    assert!(player.subject_state(player.parse_subject("server-2").unwrap()).unwrap().contains("keys"));
+    assert!(
+        player.subject_state(player.parse_subject("server-2").unwrap()).unwrap().contains("keys")
+    );
 }
 
-/// Redis Cluster: a master that comes back still has its slots if no replica was promoted, and a new replica can be
-/// promoted.
+/// Redis Cluster: a master that comes back still has its slots if no replica was promoted, and a
+/// new replica can be promoted.
 #[test]
 fn slots_go_to_a_replica_or_wait_for_their_master() {
     let owned = |query: &str| {
         let mut player = open(query);
         player.seek(player.end());
-        player.checks().iter().all(|check| check.key != "one-owner" || check.verdict == explainer::Verdict::Holds)
+        player
+            .checks()
+            .iter()
+            .all(|check| check.key != "one-owner" || check.verdict == explainer::Verdict::Holds)
     };
     assert!(owned("placement=redis&copies=2&do=1s:crash(2);10s:crash(1)"));
     let mut player = open("placement=redis&do=1s:crash(2);10s:restart(2);20s:lookup(cart:2305)");
@@ -156,27 +180,37 @@ fn a_lookup_respects_the_bound() {
         let (name, state) = (player.subject_name(key).unwrap(), player.subject_state(key).unwrap());
         let mut asked = open(&format!("{run}&do=0.1s:lookup({name})"));
         asked.seek(asked.end());
-        let event = asked.events().iter().find(|event| event.head.contains("holds the key")).unwrap();
-        assert_eq!(event.head, format!("{} holds the key.", state.strip_prefix("on ").unwrap()), "{run}, {name}");
+        let event =
+            asked.events().iter().find(|event| event.head.contains("holds the key")).unwrap();
+        assert_eq!(
+            event.head,
+            format!("{} holds the key.", state.strip_prefix("on ").unwrap()),
+            "{run}, {name}"
+        );
         passed += usize::from(event.text.contains("which is full"));
-        assert!(!asked.events().iter().any(|event| event.head.contains("Copies")), "there is one copy");
+        assert!(
+            !asked.events().iter().any(|event| event.head.contains("Copies")),
+            "there is one copy"
+        );
     }
     assert!(passed > 5, "{passed}");
 }
 
-/// If servers have few keys, their loads differ by chance alone. The theoretical value of the spread takes that into
-/// account.
+/// If servers have few keys, their loads differ by chance alone. The theoretical value of the
+/// spread takes that into account.
 #[test]
 fn theory_includes_the_chance_of_few_keys() {
     let mut player = open("servers=50&vnodes=1000");
     player.seek(0);
     let spread = player.readouts().into_iter().find(|readout| readout.key == "spread").unwrap();
-    let theory: f64 = spread.label.split("theory ").nth(1).unwrap().split('%').next().unwrap().parse().unwrap();
+    let theory: f64 =
+        spread.label.split("theory ").nth(1).unwrap().split('%').next().unwrap().parse().unwrap();
     assert!((theory - 22.3).abs() < 0.2, "{}", spread.label);
     assert!((spread.value.unwrap() / theory - 1.0).abs() < 0.4);
 }
 
-/// The smallest and the most broken clusters have a picture at every size, before and after a change.
+/// The smallest and the most broken clusters have a picture at every size, before and after a
+/// change.
 #[test]
 fn every_layout_is_drawn_at_every_size() {
     let layouts = [
@@ -189,8 +223,10 @@ fn every_layout_is_drawn_at_every_size() {
         "own-keys=one",
         "names=shop&servers=3&vnodes=2&keys=24&copies=2",
     ];
-    let placements = ["ring", "ketama", "cassandra", "redis", "mod-n", "rendezvous", "maglev", "bounded"];
-    let single = placements.map(|placement| format!("servers=1&keys=1&vnodes=1&placement={placement}"));
+    let placements =
+        ["ring", "ketama", "cassandra", "redis", "mod-n", "rendezvous", "maglev", "bounded"];
+    let single =
+        placements.map(|placement| format!("servers=1&keys=1&vnodes=1&placement={placement}"));
     for query in layouts.map(String::from).iter().chain(&single) {
         for then in ["", "&do=1s:add", "&do=1s:crash(1)"] {
             let (link, _) = link::parse(&format!("#/hash-ring?{query}{then}"));
@@ -200,12 +236,16 @@ fn every_layout_is_drawn_at_every_size() {
                 for width in (120..1_500).step_by(230) {
                     for height in [90.0, 300.0, 900.0] {
                         for parts in [Parts::NONE, Parts::ALL.with_buttons(player.parts())] {
-                            let scene = player.scene(&View { parts, ..View::sized(width as f32, height) });
+                            let scene =
+                                player.scene(&View { parts, ..View::sized(width as f32, height) });
                             let finite = |shape: &Shape| {
                                 let (x0, y0, x1, y1) = shape.bounds();
                                 [x0, y0, x1, y1].into_iter().all(f32::is_finite)
                             };
-                            assert!(scene.shapes().all(finite), "{query}{then} at {width}×{height}");
+                            assert!(
+                                scene.shapes().all(finite),
+                                "{query}{then} at {width}×{height}"
+                            );
                         }
                     }
                 }
@@ -219,7 +259,8 @@ fn every_layout_is_drawn_at_every_size() {
 /// In large runs, not every action has a checkpoint, but seeking still reaches any moment.
 #[test]
 fn runs_of_large_rings_go_back_to_any_moment() {
-    let adds = |n: u32| (1..=n).map(|second| format!("{second}s:add")).collect::<Vec<_>>().join(";");
+    let adds =
+        |n: u32| (1..=n).map(|second| format!("{second}s:add")).collect::<Vec<_>>().join(";");
     let query = |n: u32| format!("servers=1000&vnodes=1000&keys=200&do={}", adds(n));
     let mut player = open(&query(24));
     player.seek(player.end());

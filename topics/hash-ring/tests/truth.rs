@@ -1,5 +1,5 @@
-//! Compares where keys are placed with the answers of real implementations. The `source` of each file in `tests/truth/`
-//! names the program that gave these answers.
+//! Compares where keys are placed with the answers of real implementations. The `source` of each
+//! file in `tests/truth/` names the program that gave these answers.
 
 use super::runs;
 use crate::model::*;
@@ -18,10 +18,14 @@ fn sha256(bytes: &[u8]) -> String {
 }
 
 fn servers<'a>(names: impl IntoIterator<Item = &'a str>) -> Vec<Server> {
-    names.into_iter().map(|name| Server { name: name.to_string(), weight: 100, tokens: Vec::new() }).collect()
+    names
+        .into_iter()
+        .map(|name| Server { name: name.to_string(), weight: 100, tokens: Vec::new() })
+        .collect()
 }
 
-/// Checks each `[key, name]` of a list with all functions that find an owner. Returns the length of the list.
+/// Checks each `[key, name]` of a list with all functions that find an owner. Returns the length of
+/// the list.
 fn assert_lookup(placement: &Placement, servers: &[Server], lookup: &Value) -> usize {
     for pair in lookup.items() {
         let (key, expected) = (pair.text(0).as_bytes(), pair.text(1));
@@ -37,7 +41,9 @@ fn assert_lookup(placement: &Placement, servers: &[Server], lookup: &Value) -> u
 /// The points of a ring in libmemcached's form: a 32-bit value and the name of the server.
 fn continuum<'a>(placement: &Placement, servers: &'a [Server]) -> Vec<(u64, &'a str)> {
     let points = placement.points().iter();
-    points.map(|point| (point.position >> 32, servers[point.server as usize].name.as_str())).collect()
+    points
+        .map(|point| (point.position >> 32, servers[point.server as usize].name.as_str()))
+        .collect()
 }
 
 fn pairs(value: &Value) -> Vec<(u64, &str)> {
@@ -62,10 +68,14 @@ fn ketama() {
     let file = truth!("ketama");
     let vectors = file.list("vectors");
     for vector in vectors {
-        let mut given = servers(vector.list("servers").iter().map(|server| server.text("hashed_name")));
+        let mut given =
+            servers(vector.list("servers").iter().map(|server| server.text("hashed_name")));
         for (server, given) in vector.list("servers").iter().zip(&mut given) {
             let (host, port) = (server.text("host"), server.u64("port"));
-            assert_eq!(given.name, if port == 11211 { host.to_string() } else { format!("{host}:{port}") });
+            assert_eq!(
+                given.name,
+                if port == 11211 { host.to_string() } else { format!("{host}:{port}") }
+            );
             given.weight = server.u32("weight") * 100;
         }
         let weighted = Placement::build(&Method::KetamaWeighted, &given);
@@ -83,7 +93,8 @@ fn ketama() {
         }
     }
     runs::agrees(
-        "sets of servers: Ketama in libmemcached 1.1.4, with and without weights, on every point of the ring and the owners of 100 keys each",
+        "sets of servers: Ketama in libmemcached 1.1.4, with and without weights, on every point \
+         of the ring and the owners of 100 keys each",
         vectors.len(),
     );
 }
@@ -101,9 +112,15 @@ fn groupcache() {
         let first = vector["lookup"][0].text(0).as_bytes();
         assert_eq!(HashFn::Crc32.hash(first), vector.u64("crc32_of_first_key"));
         assert_eq!(placement.position(first) >> 32, vector.u64("crc32_of_first_key"));
-        assert_eq!(placement.format_key_hash(first), format!("{:#010x}", vector.u64("crc32_of_first_key")));
+        assert_eq!(
+            placement.format_key_hash(first),
+            format!("{:#010x}", vector.u64("crc32_of_first_key"))
+        );
     }
-    runs::agrees("rings: the Go library groupcache of January 2020, on the owners of 50 keys each", vectors.len());
+    runs::agrees(
+        "rings: the Go library groupcache of January 2020, on the owners of 50 keys each",
+        vectors.len(),
+    );
 }
 
 /// Returns the number of keys that were checked.
@@ -142,7 +159,10 @@ fn jump_hash() {
 #[test]
 fn guava_hash() {
     let keys = assert_buckets(&truth!("guava_consistent_hash"), guava);
-    runs::agrees("keys: the package guavahash 1.0.2, on their buckets under Guava’s variant of jump hash", keys);
+    runs::agrees(
+        "keys: the package guavahash 1.0.2, on their buckets under Guava’s variant of jump hash",
+        keys,
+    );
 }
 
 #[test]
@@ -167,11 +187,15 @@ fn rendezvous() {
         let mut replicas = Vec::new();
         placement.replicas(first, given.len(), &mut replicas);
         assert!(
-            replicas.iter().map(|&server| given[server as usize].name.as_str()).eq(ranked.iter().rev().map(|r| r.1))
+            replicas
+                .iter()
+                .map(|&server| given[server as usize].name.as_str())
+                .eq(ranked.iter().rev().map(|r| r.1))
         );
     }
     runs::agrees(
-        "sets of servers: the Python package clandestined 1.1.0, on the owners of 20 keys each under rendezvous hashing",
+        "sets of servers: the Python package clandestined 1.1.0, on the owners of 20 keys each \
+         under rendezvous hashing",
         vectors.len(),
     );
 }
@@ -193,19 +217,24 @@ fn maglev_siphash() {
     let vectors = file.list("vectors");
     for vector in vectors {
         let size = vector.u32("M");
-        let offsets_and_skips: Vec<_> =
-            vector.list_of::<u32>("offsets").into_iter().zip(vector.list_of::<u32>("skips")).collect();
+        let offsets_and_skips: Vec<_> = vector
+            .list_of::<u32>("offsets")
+            .into_iter()
+            .zip(vector.list_of::<u32>("skips"))
+            .collect();
         if vector.get("case").is_some() {
             assert_eq!(maglev_table(&offsets_and_skips, size), vector.list_of::<u32>("lookup"));
-            let without: Vec<u32> = maglev_table(&[offsets_and_skips[0], offsets_and_skips[2]], size)
-                .into_iter()
-                .map(|server| server * 2)
-                .collect();
+            let without: Vec<u32> =
+                maglev_table(&[offsets_and_skips[0], offsets_and_skips[2]], size)
+                    .into_iter()
+                    .map(|server| server * 2)
+                    .collect();
             assert_eq!(without, vector.list_of::<u32>("lookup_without_1"));
             continue;
         }
         let names = vector.list_of::<&str>("names");
-        let permutations: Vec<_> = names.iter().map(|name| maglev_sip_permutation(name, size)).collect();
+        let permutations: Vec<_> =
+            names.iter().map(|name| maglev_sip_permutation(name, size)).collect();
         assert_eq!(permutations, offsets_and_skips);
 
         let mut given = servers(names.iter().copied());
@@ -216,12 +245,15 @@ fn maglev_siphash() {
         given[dead].weight = 0;
         let placement_without = Placement::build(&Method::MaglevSip { size }, &given);
         let without = placement_without.table().expect("a table");
-        // Above, the dead server stays in the list with a weight of 0. If it is removed from the list instead, the
-        // table is the same, apart from the indices of the servers.
+        // Above, the dead server stays in the list with a weight of 0. If it is removed from the
+        // list instead, the table is the same, apart from the indices of the servers.
         given.remove(dead);
         let closed_up = Placement::build(&Method::MaglevSip { size }, &given);
-        let opened =
-            closed_up.table().expect("a table").iter().map(|&server| server + u32::from(server as usize >= dead));
+        let opened = closed_up
+            .table()
+            .expect("a table")
+            .iter()
+            .map(|&server| server + u32::from(server as usize >= dead));
         assert!(opened.eq(without.iter().copied()));
 
         for (table, suffix) in [(table, ""), (without, "_without_dead")] {
@@ -233,13 +265,20 @@ fn maglev_siphash() {
                 }
             }
             assert_eq!(table_sha256(table), vector.text(format!("sha256{suffix}")));
-            assert_eq!(counts(table, names.len()), vector.list_of::<u32>(format!("counts{suffix}")));
+            assert_eq!(
+                counts(table, names.len()),
+                vector.list_of::<u32>(format!("counts{suffix}"))
+            );
         }
-        let moved = table.iter().zip(without).filter(|&(&before, after)| before as usize != dead && before != *after);
+        let moved = table
+            .iter()
+            .zip(without)
+            .filter(|&(&before, after)| before as usize != dead && before != *after);
         assert_eq!(moved.count() as u64, vector.u64("moved_though_alive"));
     }
     runs::agrees(
-        "lookup tables: the Go library dgryski/go-maglev at 8961b9b, on every entry, before and after a server leaves",
+        "lookup tables: the Go library dgryski/go-maglev at 8961b9b, on every entry, before and \
+         after a server leaves",
         vectors.len(),
     );
 }
@@ -252,19 +291,29 @@ fn maglev_xxhash() {
         let size = vector.u32("M");
         let names = vector.list_of::<&str>("names");
         let sorted = vector.list_of::<&str>("sorted");
-        let expected: Vec<&str> =
-            vector.list_of::<u32>("lookup").into_iter().map(|server| sorted[server as usize]).collect();
-        // The order of the servers does not matter, because they take turns in the order of their names.
+        let expected: Vec<&str> = vector
+            .list_of::<u32>("lookup")
+            .into_iter()
+            .map(|server| sorted[server as usize])
+            .collect();
+        // The order of the servers does not matter, because they take turns in the order of their
+        // names.
         let turned = names.iter().rev().copied();
         for given in [servers(names.iter().copied()), servers(turned)] {
             let placement = Placement::build(&Method::MaglevXx { size }, &given);
             let table = placement.table().expect("a table");
-            assert!(table.iter().map(|&server| given[server as usize].name.as_str()).eq(expected.iter().copied()));
+            assert!(
+                table
+                    .iter()
+                    .map(|&server| given[server as usize].name.as_str())
+                    .eq(expected.iter().copied())
+            );
             assert_eq!(assert_lookup(&placement, &given, &vector["get"]), 30);
         }
     }
     runs::agrees(
-        "lookup tables: the Go library kkdai/maglev at 750c761, on every entry, and on the owners of 30 keys each",
+        "lookup tables: the Go library kkdai/maglev at 750c761, on every entry, and on the owners \
+         of 30 keys each",
         vectors.len(),
     );
 }
@@ -288,8 +337,8 @@ fn redis_key_slots() {
 /// For each slot of a real Redis Cluster: the index of the master that has the slot.
 fn slot_table(masters: &Value) -> Vec<u16> {
     let mut owner = vec![u16::MAX; SLOTS as usize];
-    // The ports of the masters in the order in which they joined the cluster. The servers at 7604 to 7606 were
-    // replicas.
+    // The ports of the masters in the order in which they joined the cluster. The servers at 7604
+    // to 7606 were replicas.
     let ports = ["7601", "7602", "7603", "7607", "7608"];
     for (port, ranges) in masters.entries() {
         let index = ports.iter().position(|known| known == port).expect("a known port") as u16;
@@ -316,7 +365,9 @@ fn slots_move_as_in_a_real_redis_cluster() {
         assert_eq!(u64::from(key_slot(pair.text(0).as_bytes())), pair.u64(1), "{pair}");
     }
     runs::agrees(
-        "keys and slot tables: a running Redis Cluster 7.0.15, on the slot of each key, and on the master of every slot with three, four and five masters; the removal of a master is left out",
+        "keys and slot tables: a running Redis Cluster 7.0.15, on the slot of each key, and on \
+         the master of every slot with three, four and five masters; the removal of a master is \
+         left out",
         tables.len() + truth.list("keyslot").len(),
     );
 }
@@ -329,25 +380,37 @@ fn cassandra_tokens() {
         let hex = vector.text("hex").as_bytes();
         let key: Vec<u8> = hex
             .chunks(2)
-            .map(|pair| u8::from_str_radix(std::str::from_utf8(pair).expect("ASCII"), 16).expect("hex"))
+            .map(|pair| {
+                u8::from_str_radix(std::str::from_utf8(pair).expect("ASCII"), 16).expect("hex")
+            })
             .collect();
         if let Some(as_text) = vector.get("key") {
             assert_eq!(as_text.to::<&str>().as_bytes(), key);
         }
         let token: i64 = vector.text("token").parse().expect("a token");
         assert_eq!(cassandra_token(&key), token, "{key:?}");
-        // A node owns a key whose token is equal to its own, but not one whose token is greater by 1.
+        // A node owns a key whose token is equal to its own, but not one whose token is greater by
+        // 1.
         let node = |tokens| Server { name: String::new(), weight: 100, tokens };
-        let placement = Placement::build(&Method::Cassandra, &[node(vec![token - 1]), node(vec![token, i64::MAX])]);
+        let placement = Placement::build(
+            &Method::Cassandra,
+            &[node(vec![token - 1]), node(vec![token, i64::MAX])],
+        );
         assert_eq!(placement.owner(&key), Some(1));
         assert_eq!(placement.format_key_hash(&key), format!("token {token}"));
     }
-    runs::agrees("keys: the Python package cassandra-driver 3.30.1, on their tokens", vectors.len());
+    runs::agrees(
+        "keys: the Python package cassandra-driver 3.30.1, on their tokens",
+        vectors.len(),
+    );
 }
 
 /// The root mean square of the load spread over several rings.
 fn mean_spread(hash: HashFn, servers: u32, vnodes: u32, rings: u32) -> f64 {
-    let squares: f64 = (0..rings).map(|ring| spread(hash, servers, vnodes, ring)).map(|spread| spread * spread).sum();
+    let squares: f64 = (0..rings)
+        .map(|ring| spread(hash, servers, vnodes, ring))
+        .map(|spread| spread * spread)
+        .sum();
     (squares / f64::from(rings)).sqrt()
 }
 
@@ -361,15 +424,22 @@ fn ring_load() {
         let (servers, rings) = if points == 1000 { (100, 4) } else { (100, 20) };
         for hash in [HashFn::Murmur3, HashFn::XxHash64, HashFn::SipHash, HashFn::Md5] {
             let measured = mean_spread(hash, servers, points, rings);
-            // With 100 servers, the spread of one ring has an error of about 1/√200 = 7%. With one point for each
-            // server, the error is larger, because the shares have a long tail. The tolerance is four times the error
-            // of the mean over all rings, plus 1%, because the published rows are for n → ∞.
-            let tolerance = 0.01 + 4.0 * if points == 1 { 0.14 } else { 0.075 } / f64::from(rings).sqrt();
-            assert!((measured / published - 1.0).abs() < tolerance, "{hash:?} V={points}: {measured} vs {published}");
+            // With 100 servers, the spread of one ring has an error of about 1/√200 = 7%. With one
+            // point for each server, the error is larger, because the shares have a long tail. The
+            // tolerance is four times the error of the mean over all rings, plus 1%, because the
+            // published rows are for n → ∞.
+            let tolerance =
+                0.01 + 4.0 * if points == 1 { 0.14 } else { 0.075 } / f64::from(rings).sqrt();
+            assert!(
+                (measured / published - 1.0).abs() < tolerance,
+                "{hash:?} V={points}: {measured} vs {published}"
+            );
             cases += 1;
         }
     }
-    for row in file["checks"]["ring_closed_form"].list("rows").iter().filter(|row| row.u64("V") <= 100) {
+    for row in
+        file["checks"]["ring_closed_form"].list("rows").iter().filter(|row| row.u64("V") <= 100)
+    {
         let points = row.u32("V");
         let expected = row["N10"].f64("sd");
         let measured = mean_spread(HashFn::XxHash64, 10, points, 100);
@@ -377,7 +447,8 @@ fn ring_load() {
         cases += 1;
     }
     runs::agrees(
-        "kinds of ring: the figures of Lamping and Veach, and probability theory, on the standard deviation of the servers’ loads, within 8% to 16%, depending on the sample",
+        "kinds of ring: the figures of Lamping and Veach, and probability theory, on the standard \
+         deviation of the servers’ loads, within 8% to 16%, depending on the sample",
         cases,
     );
 }
@@ -387,21 +458,27 @@ fn ring_load() {
 fn ketama_load() {
     let file = truth!("hash_load");
     let rows = file["uhashring_ketama"].list("rows");
-    let row = rows.iter().find(|row| row["points_per_node"].as_f64() == Some(160.0)).expect("a row for 160 points");
+    let row = rows
+        .iter()
+        .find(|row| row["points_per_node"].as_f64() == Some(160.0))
+        .expect("a row for 160 points");
     let expected = row.f64("sd_mean");
     let rings = 100;
     let spreads = (0..rings).map(|ring| {
-        let names: Vec<String> = (0..10).map(|server| format!("ring{ring}-{server}:11212")).collect();
+        let names: Vec<String> =
+            (0..10).map(|server| format!("ring{ring}-{server}:11212")).collect();
         let given = servers(names.iter().map(String::as_str));
         let shares = Placement::build(&Method::KetamaWeighted, &given).shares(10);
-        (shares.iter().map(|share| (share * 10.0 - 1.0) * (share * 10.0 - 1.0)).sum::<f64>() / 10.0).sqrt()
+        (shares.iter().map(|share| (share * 10.0 - 1.0) * (share * 10.0 - 1.0)).sum::<f64>() / 10.0)
+            .sqrt()
     });
     let measured = spreads.sum::<f64>() / f64::from(rings);
-    // The value recorded with uhashring is a mean over 20 rings of 10 servers, so it has an error of about 24%/√20 =
-    // 5%.
+    // The value recorded with uhashring is a mean over 20 rings of 10 servers, so it has an error
+    // of about 24%/√20 = 5%.
     assert!((measured / expected - 1.0).abs() < 0.15, "{measured} vs {expected}");
     runs::agrees(
-        "average over rings of ten servers: the Python package uhashring 2.5, on the standard deviation of load with Ketama, within 15%; the owners of keys are left out",
+        "average over rings of ten servers: the Python package uhashring 2.5, on the standard \
+         deviation of load with Ketama, within 15%; the owners of keys are left out",
         1,
     );
 }
@@ -424,7 +501,8 @@ fn jump_movement() {
         assert!((fraction / ideal - 1.0).abs() < 0.25, "{from} -> {to}: {fraction} vs {ideal}");
     }
     runs::agrees(
-        "changes of the number of buckets: theory, on the share of 20,000 keys that jump hash moves, within 25%",
+        "changes of the number of buckets: theory, on the share of 20,000 keys that jump hash \
+         moves, within 25%",
         rows.len(),
     );
 }

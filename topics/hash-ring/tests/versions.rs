@@ -53,7 +53,8 @@ fn a_version_has_data_that_is_too_large_for_a_link() {
 
 #[test]
 fn a_version_opens_at_its_end_with_other_actions() {
-    let mut opening = open("seed=1&do=1s:add").version().unwrap().begin(&[(2 * sim::SECOND, "crash(1)".into())]);
+    let mut opening =
+        open("seed=1&do=1s:add").version().unwrap().begin(&[(2 * sim::SECOND, "crash(1)".into())]);
     assert!(opening.step());
     let (sample, _) = opening.finish();
     let mut expected = open("seed=1&do=2s:crash(1)");

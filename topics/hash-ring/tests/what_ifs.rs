@@ -19,7 +19,8 @@ fn other_samples_lie_on_both_sides_of_the_typical_one() {
         let first = open(run);
         assert!(first.is_one_sample());
         let typical = value(&*first, "typical");
-        let is_above = |number: &u32| value(&*open(&format!("{run}&{key}={number}")), "peak") > typical;
+        let is_above =
+            |number: &u32| value(&*open(&format!("{run}&{key}={number}")), "peak") > typical;
         let above = (900..920).filter(is_above).count();
         assert!((4..=16).contains(&above), "{run}: {above} of 20");
     }
@@ -36,7 +37,8 @@ fn no_key_counts_as_safe_while_its_server_is_about_to_fail() {
     let mut player = open("vnodes=100&capacity=170&do=1s:hot(25)");
     for (at, is_pending) in [(0, false), (2 * sim::SECOND, true)] {
         player.seek(at);
-        let check = player.checks().into_iter().find(|check| check.key == "kept").expect("the check");
+        let check =
+            player.checks().into_iter().find(|check| check.key == "kept").expect("the check");
         assert_eq!(player.pending_reason(&check).is_some(), is_pending);
     }
 }
@@ -62,7 +64,8 @@ fn a_paste_replaces_the_settings_of_the_first_view() {
         ("nodetool", status, "allocation", "random"),
     ] {
         let player = explainer::snapshots::first_view(&crate::ENTRY);
-        let imported = read(kind, text).result.unwrap_or_default().with_real_defaults(&*player, &[]);
+        let imported =
+            read(kind, text).result.unwrap_or_default().with_real_defaults(&*player, &[]);
         assert!(imported.set.contains(&(key, expected.into())), "{key}: {:?}", imported.set);
     }
 }

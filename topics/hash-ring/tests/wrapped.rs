@@ -15,18 +15,25 @@ fn between_words(line: &str, width: usize) -> Vec<String> {
     let mut parts = vec![String::new()];
     for word in line.split_inclusive(' ') {
         match parts.last_mut() {
-            Some(part) if part.len() + word.trim_end().len() <= width || word == " " => *part += word,
+            Some(part) if part.len() + word.trim_end().len() <= width || word == " " => {
+                *part += word
+            }
             _ => parts.push(word.into()),
         }
     }
-    parts.iter().map(|part| part.trim_end().into()).filter(|part: &String| !part.is_empty()).collect()
+    parts
+        .iter()
+        .map(|part| part.trim_end().into())
+        .filter(|part: &String| !part.is_empty())
+        .collect()
 }
 
 fn assert_same_at_every_width(key: &str, text: &str) {
     let meaning = |text: &str| {
         let imported = read(key, text);
         assert!(
-            imported.text.rejected().lines.is_empty() && imported.result.as_ref().is_ok_and(|it| it.data.is_some()),
+            imported.text.rejected().lines.is_empty()
+                && imported.result.as_ref().is_ok_and(|it| it.data.is_some()),
             "{:?} {:?}\n{text}",
             imported.text.rejected().lines,
             imported.words()
@@ -36,7 +43,8 @@ fn assert_same_at_every_width(key: &str, text: &str) {
     let whole = meaning(text);
     for width in 40..=140 {
         for wrap in [anywhere, anywhere_trimmed, between_words] {
-            let lines: Vec<String> = text.lines().map(|line| wrap(line, width).join("\n")).collect();
+            let lines: Vec<String> =
+                text.lines().map(|line| wrap(line, width).join("\n")).collect();
             let wrapped = lines.join("\n");
             assert_eq!(meaning(&wrapped), whole, "{width} columns:\n{wrapped}");
         }
@@ -45,9 +53,11 @@ fn assert_same_at_every_width(key: &str, text: &str) {
 
 #[test]
 fn redis_clusters() {
-    let scattered = |first: u32| (first..400).step_by(2).map(|slot| format!(" {slot}")).collect::<String>();
+    let scattered =
+        |first: u32| (first..400).step_by(2).map(|slot| format!(" {slot}")).collect::<String>();
     let fragmented = format!(
-        "{} 10.0.0.1:6379@16379 myself,master - 0 0 1 connected{}\n{} 10.0.0.2:6379@16379 master - 0 0 2 connected{} 401-16383",
+        "{} 10.0.0.1:6379@16379 myself,master - 0 0 1 connected{}\n\
+         {} 10.0.0.2:6379@16379 master - 0 0 2 connected{} 401-16383",
         "a1".repeat(20),
         scattered(0),
         "b2".repeat(20),
@@ -64,8 +74,8 @@ fn redis_clusters() {
         assert_same_at_every_width("redis", text);
     }
     let check = include_str!("pastes/redis/cluster-check.txt");
-    let check =
-        check[check.find(">>>").expect("a report")..].replace("[0-8191]", "[0-818],[819-2183],[2184-7645],[7646-8191]");
+    let check = check[check.find(">>>").expect("a report")..]
+        .replace("[0-8191]", "[0-818],[819-2183],[2184-7645],[7646-8191]");
     assert_same_at_every_width("redis", &check);
 }
 
@@ -87,10 +97,16 @@ fn cassandra_clusters() {
 
 #[test]
 fn a_line_that_continues_nothing_is_named_by_its_number() {
-    let lines = include_str!("fixtures/cluster_nodes_created.txt").lines().flat_map(|line| anywhere(line, 80));
-    let imported = read("redis", lines.chain(["is this balanced?".into()]).collect::<Vec<_>>().join("\n"));
+    let lines = include_str!("fixtures/cluster_nodes_created.txt")
+        .lines()
+        .flat_map(|line| anywhere(line, 80));
+    let imported =
+        read("redis", lines.chain(["is this balanced?".into()]).collect::<Vec<_>>().join("\n"));
     assert!(imported.words().contains("All 16,384 slots have a master"), "{}", imported.words());
-    assert_eq!(Vec::from_iter(parsers::paste::echo::Echo::new(&imported, &[]).unjudged_lines()), [13]);
+    assert_eq!(
+        Vec::from_iter(parsers::paste::echo::Echo::new(&imported, &[]).unjudged_lines()),
+        [13]
+    );
 }
 
 #[test]

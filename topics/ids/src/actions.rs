@@ -16,13 +16,16 @@ impl Actions for World {
         if self.pasted.is_some() {
             return Err("no machine runs while your own ids are shown; remove them first".into());
         }
-        let step = |ms| within(ms, 1..=MOST_CLOCK_ERROR_MS as u32, "a clock’s step in ms").map(i64::from);
+        let step =
+            |ms| within(ms, 1..=MOST_CLOCK_ERROR_MS as u32, "a clock’s step in ms").map(i64::from);
         match *action {
             Action::Ask(machine, ids) => self.ask(at, self.machine(machine)?, ids),
             Action::Back(machine, ms) => self.set_clock(at, self.machine(machine)?, -step(ms)?),
             Action::Ahead(machine, ms) => self.set_clock(at, self.machine(machine)?, step(ms)?),
             Action::Number(machine, number) => self.renumber(at, self.machine(machine)?, number),
-            Action::Restart(machine) => self.machine(machine).map(|machine| self.restart(at, machine)),
+            Action::Restart(machine) => {
+                self.machine(machine).map(|machine| self.restart(at, machine))
+            }
             Action::Crash(server) => self.switch_server(at, server, false),
             Action::Repair(server) => self.switch_server(at, server, true),
         }
@@ -46,15 +49,23 @@ impl Actions for World {
         };
         let clock = |machine: usize, step_ms: i64, key: char| {
             let (number, ms) = (machine as u32 + 1, step_ms.unsigned_abs() as u32);
-            let (direction, action) =
-                if step_ms < 0 { ("back", Action::Back(number, ms)) } else { ("ahead", Action::Ahead(number, ms)) };
+            let (direction, action) = if step_ms < 0 {
+                ("back", Action::Back(number, ms))
+            } else {
+                ("ahead", Action::Ahead(number, ms))
+            };
             let label = format!("Set {}’s clock {direction} {ms} ms", letter(machine));
             let offer = ActionButton::new(&label, action, key);
             (settings.uses_clock() && self.can_step_clock(machine, step_ms)).then_some(offer)
         };
         let second = 1.min(self.machines.len() - 1);
-        let mut offers = Vec::from_iter(ask(0, burst, 'a').into_iter().chain(clock(second, -CLOCK_STEP_MS, 'b')));
-        match (self.machines.get(1).filter(|machine| machine.identity().is_some()), settings.scheme) {
+        let mut offers = Vec::from_iter(ask(0, burst, 'a').into_iter().chain(clock(
+            second,
+            -CLOCK_STEP_MS,
+            'b',
+        )));
+        match (self.machines.get(1).filter(|machine| machine.identity().is_some()), settings.scheme)
+        {
             (Some(b), _) if b.number == 2 => {
                 offers.push(ActionButton::new(
                     "Give B the machine id of A",
@@ -62,8 +73,14 @@ impl Actions for World {
                     'n',
                 ));
             }
-            (Some(_), _) => offers.push(ActionButton::new("Give B its own machine id", Action::Number(2, 2), 'n')),
-            (None, Scheme::Uuid7 | Scheme::Ulid) => offers.extend(clock(second, CLOCK_STEP_MS, 'h')),
+            (Some(_), _) => offers.push(ActionButton::new(
+                "Give B its own machine id",
+                Action::Number(2, 2),
+                'n',
+            )),
+            (None, Scheme::Uuid7 | Scheme::Ulid) => {
+                offers.extend(clock(second, CLOCK_STEP_MS, 'h'))
+            }
             (None, Scheme::Ticket) => {
                 offers.push(if self.servers.first().is_some_and(|server| server.is_running) {
                     ActionButton::new("Crash ticket server 1", Action::Crash(1), 'c')
@@ -78,8 +95,11 @@ impl Actions for World {
             (None, _) => {}
         }
         for machine in 0..self.machines.len() {
-            let restart =
-                ActionButton::new(&format!("Restart {}", letter(machine)), Action::Restart(machine as u32 + 1), 'x');
+            let restart = ActionButton::new(
+                &format!("Restart {}", letter(machine)),
+                Action::Restart(machine as u32 + 1),
+                'x',
+            );
             let own = [
                 ask(machine, 1, 'i'),
                 clock(machine, -CLOCK_STEP_MS, 'u'),
@@ -102,7 +122,9 @@ impl Actions for World {
 
 impl World {
     pub fn can_step_clock(&self, machine: usize, step_ms: i64) -> bool {
-        self.machines.get(machine).is_some_and(|it| (it.clock_error_ms + step_ms).abs() <= MOST_CLOCK_ERROR_MS)
+        self.machines
+            .get(machine)
+            .is_some_and(|it| (it.clock_error_ms + step_ms).abs() <= MOST_CLOCK_ERROR_MS)
     }
 
     fn machine(&self, number: u32) -> Result<usize, String> {
@@ -112,7 +134,10 @@ impl World {
 
     fn ask(&mut self, at: Micros, machine: usize, ids: u32) -> Result<(), String> {
         if within(ids, 1..=MOST_ASKED, "the number of ids")? > MOST_ASKED - self.asked {
-            return Err(format!("one run can ask for at most {}; start it again", count(MOST_ASKED as usize, "id")));
+            return Err(format!(
+                "one run can ask for at most {}; start it again",
+                count(MOST_ASKED as usize, "id")
+            ));
         }
         self.asked += ids;
         self.request(at, machine, ids, Tone::Plain);
@@ -121,12 +146,15 @@ impl World {
 
     fn set_clock(&mut self, at: Micros, machine: usize, step_ms: i64) -> Result<(), String> {
         if !self.can_step_clock(machine, step_ms) {
-            return Err(format!("a clock can be wrong by at most {MOST_CLOCK_ERROR_MS} ms; choose a smaller step"));
+            return Err(format!(
+                "a clock can be wrong by at most {MOST_CLOCK_ERROR_MS} ms; choose a smaller step"
+            ));
         }
         self.machines[machine].clock_error_ms += step_ms;
         self.record(Some(machine), Change::Clock { step_ms });
         let direction = if step_ms < 0 { "back" } else { "ahead" };
-        let head = format!("{}’s clock is set {direction} by {} ms", letter(machine), step_ms.abs());
+        let head =
+            format!("{}’s clock is set {direction} by {} ms", letter(machine), step_ms.abs());
         let text = match (self.settings.uses_clock(), step_ms < 0) {
             (true, true) => "It shows the same milliseconds a second time.",
             (true, false) => "It skips those milliseconds.",
@@ -142,24 +170,34 @@ impl World {
         self.record(Some(machine), Change::Number(number));
         let text = match self.machines[machine].identity() {
             None => "These ids do not depend on a machine id.",
-            Some(_) if self.shares_identity(machine) => "Another machine has the same one, and neither of them knows.",
+            Some(_) if self.shares_identity(machine) => {
+                "Another machine has the same one, and neither of them knows."
+            }
             Some(_) => "No other machine has that one.",
         };
-        self.report_fault(at, machine, format!("{} gets the machine id {number}", letter(machine)), text);
+        self.report_fault(
+            at,
+            machine,
+            format!("{} gets the machine id {number}", letter(machine)),
+            text,
+        );
         Ok(())
     }
 
     /// Whether another machine has the same number or offset.
     pub fn shares_identity(&self, machine: usize) -> bool {
         let identity = self.machines.get(machine).and_then(|machine| machine.identity());
-        identity.is_some() && self.machines.iter().filter(|other| other.identity() == identity).count() > 1
+        identity.is_some()
+            && self.machines.iter().filter(|other| other.identity() == identity).count() > 1
     }
 
     fn restart(&mut self, at: Micros, machine: usize) {
         self.machines[machine].restart(&self.settings);
         self.record(Some(machine), Change::Restart);
         let text = match self.settings.scheme {
-            Scheme::Snowflake | Scheme::Uuid7 | Scheme::Ulid => "It forgets its last id, which was only in memory.",
+            Scheme::Snowflake | Scheme::Uuid7 | Scheme::Ulid => {
+                "It forgets its last id, which was only in memory."
+            }
             Scheme::Ticket => "It forgets the rest of its block, which was only in memory.",
             Scheme::Increment => "Its counter is on disk, and goes on.",
             Scheme::Random | Scheme::Uuid4 => "It has nothing to forget.",
@@ -178,9 +216,13 @@ impl World {
 
     fn switch_server(&mut self, at: Micros, number: u32, is_running: bool) -> Result<(), String> {
         let (index, servers) = ((number as usize).wrapping_sub(1), self.servers.len());
-        let server = self.servers.get_mut(index).ok_or_else(|| no_such("ticket server", number, servers))?;
+        let server =
+            self.servers.get_mut(index).ok_or_else(|| no_such("ticket server", number, servers))?;
         if server.is_running == is_running {
-            return Err(format!("ticket server {number} is already {}", if is_running { "running" } else { "down" }));
+            return Err(format!(
+                "ticket server {number} is already {}",
+                if is_running { "running" } else { "down" }
+            ));
         }
         server.is_running = is_running;
         self.record(None, Change::Server { is_running });
@@ -188,7 +230,13 @@ impl World {
             true => (Tone::Plain, "runs again", "Its counter was on disk, and goes on."),
             false => (Tone::Warn, "crashes", "It hands out no more ids."),
         };
-        self.report(at, tone, format!("Ticket server {number} {verb}"), text.into(), Some(subject("server", index)));
+        self.report(
+            at,
+            tone,
+            format!("Ticket server {number} {verb}"),
+            text.into(),
+            Some(subject("server", index)),
+        );
         Ok(())
     }
 }

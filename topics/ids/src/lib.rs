@@ -33,9 +33,18 @@ impl Explainer for World {
                 url: "https://www.rfc-editor.org/rfc/rfc9562.html",
             },
             Source { what: "The ULID specification", url: "https://github.com/ulid/spec" },
-            Source { what: "Twitter’s Snowflake (2010)", url: "https://github.com/twitter-archive/snowflake" },
-            Source { what: "X: ids as numbers and as strings", url: "https://docs.x.com/resources/fundamentals/x-ids" },
-            Source { what: "Discord: Snowflakes", url: "https://discord.com/developers/docs/reference#snowflakes" },
+            Source {
+                what: "Twitter’s Snowflake (2010)",
+                url: "https://github.com/twitter-archive/snowflake",
+            },
+            Source {
+                what: "X: ids as numbers and as strings",
+                url: "https://docs.x.com/resources/fundamentals/x-ids",
+            },
+            Source {
+                what: "Discord: Snowflakes",
+                url: "https://discord.com/developers/docs/reference#snowflakes",
+            },
             Source {
                 what: "Instagram: Sharding and IDs (2011)",
                 url: "http://instagram-engineering.tumblr.com/post/10853187575/sharding-ids-at-instagram",

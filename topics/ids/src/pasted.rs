@@ -7,7 +7,8 @@ use explainer::words::{count, percent_number};
 use sim::decimal::grouped;
 use std::collections::BTreeMap;
 
-/// Smaller numbers are read as counters. In Twitter's layout, they would be from the epoch's first three days.
+/// Smaller numbers are read as counters. In Twitter's layout, they would be from the epoch's first
+/// three days.
 pub const LEAST_SNOWFLAKE: u64 = 1 << 50;
 
 #[derive(Clone, Hash)]
@@ -34,24 +35,29 @@ pub fn kind(id: Id) -> String {
 
 /// The dates that a number has in the layouts that are most often met.
 pub fn possible_dates(number: u64) -> String {
-    let [twitter, discord] = [Layout::TWITTER, Layout::DISCORD].map(|it| date(it.split(number).unix_ms as i64));
+    let [twitter, discord] =
+        [Layout::TWITTER, Layout::DISCORD].map(|it| date(it.split(number).unix_ms as i64));
     format!("{twitter} at Twitter, but {discord} at Discord")
 }
 
 impl Pasted {
     pub fn new(ids: Vec<Id>) -> Pasted {
         let mut first: BTreeMap<u128, u32> = BTreeMap::new();
-        let repeats = |index: &u32| *first.entry(ids[*index as usize].bits()).or_insert(*index) != *index;
+        let repeats =
+            |index: &u32| *first.entry(ids[*index as usize].bits()).or_insert(*index) != *index;
         let duplicates = (0..ids.len() as u32).filter(repeats).collect();
         let is_counted = !ids.iter().any(|id| matches!(id, Id::Number(LEAST_SNOWFLAKE..)));
         Pasted { ids, duplicates, is_counted }
     }
 
     pub fn numbers(&self) -> impl Iterator<Item = u64> {
-        self.ids.iter().filter_map(|id| if let Id::Number(number) = id { Some(*number) } else { None })
+        self.ids
+            .iter()
+            .filter_map(|id| if let Id::Number(number) = id { Some(*number) } else { None })
     }
 
-    /// Whether an id is a number that has fields. Small numbers beside large ones are from before those fields.
+    /// Whether an id is a number that has fields. Small numbers beside large ones are from before
+    /// those fields.
     pub fn is_snowflake(id: Id) -> bool {
         matches!(id, Id::Number(LEAST_SNOWFLAKE..))
     }
@@ -62,8 +68,13 @@ impl Pasted {
 
     /// Sentences about the ids, without the last full stop.
     pub fn summary(&self, settings: &Settings) -> String {
-        let sentences =
-            [Some(self.census()), self.times(settings), self.epoch(settings), self.counter(), self.damage()];
+        let sentences = [
+            Some(self.census()),
+            self.times(settings),
+            self.epoch(settings),
+            self.counter(),
+            self.damage(),
+        ];
         Vec::from_iter(sentences.into_iter().flatten()).join(". ")
     }
 
@@ -115,10 +126,14 @@ impl Pasted {
         let number = self.numbers().find(|number| *number >= LEAST_SNOWFLAKE)?;
         Some(match settings.known_layout() {
             Some(layout) => {
-                format!("The numbers are read as Snowflake ids with the epoch {}", date(layout.epoch_ms as i64))
+                format!(
+                    "The numbers are read as Snowflake ids with the epoch {}",
+                    date(layout.epoch_ms as i64)
+                )
             }
             None => format!(
-                "A bare number does not say its epoch or its fields: {number} would be from {}. Choose the epoch to see times",
+                "A bare number does not say its epoch or its fields: {number} would be from {}. \
+                 Choose the epoch to see times",
                 possible_dates(number)
             ),
         })
@@ -128,22 +143,32 @@ impl Pasted {
         let largest = self.numbers().max().filter(|_| self.is_counted)?;
         let limit = i32::MAX as u64;
         let room = match largest <= limit {
-            true if largest < limit / 10_000 => "uses less than 0.01% of a signed 32-bit integer".into(),
-            true => format!("uses {}% of a signed 32-bit integer", percent_number(largest as f64 / limit as f64)),
+            true if largest < limit / 10_000 => {
+                "uses less than 0.01% of a signed 32-bit integer".into()
+            }
+            true => format!(
+                "uses {}% of a signed 32-bit integer",
+                percent_number(largest as f64 / limit as f64)
+            ),
             false => "is too large for a signed 32-bit integer".into(),
         };
         Some(format!("Numbers this small are read as counters, without fields. The largest {room}"))
     }
 
-    /// Signs that a program has rounded the numbers. One id shows them by chance about once in a hundred times.
+    /// Signs that a program has rounded the numbers. One id shows them by chance about once in a
+    /// hundred times.
     pub fn damage(&self) -> Option<String> {
-        let long = Vec::from_iter(self.numbers().filter(|number| *number >= 100_000_000_000_000_000));
+        let long =
+            Vec::from_iter(self.numbers().filter(|number| *number >= 100_000_000_000_000_000));
         let has_15_digits = |number: &u64| number.is_multiple_of(10u64.pow(number.ilog10() - 14));
         let culprit = if long.is_empty() {
             return None;
         } else if long.iter().all(has_15_digits) {
             "have only zeros after 15 digits, as if a spreadsheet had"
-        } else if long.iter().all(|number| number % 10 == 0 && javascript::printed(*number) == u128::from(*number)) {
+        } else if long
+            .iter()
+            .all(|number| number % 10 == 0 && javascript::printed(*number) == u128::from(*number))
+        {
             "end in zeros, as if JavaScript had"
         } else {
             return None;

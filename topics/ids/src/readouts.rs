@@ -31,7 +31,11 @@ impl Readouts for World {
         if let Some(pasted) = &self.pasted {
             let mut readouts = vec![
                 Readout::count("made", pasted.ids.len(), "ids were read"),
-                Readout::count("duplicates", pasted.duplicates.len(), "ids are equal to an earlier one"),
+                Readout::count(
+                    "duplicates",
+                    pasted.duplicates.len(),
+                    "ids are equal to an earlier one",
+                ),
             ];
             readouts.extend(capacities(self).into_iter().filter(|_| !pasted.is_counted));
             return readouts;
@@ -39,14 +43,28 @@ impl Readouts for World {
         let mut readouts = vec![
             Readout::count("made", ledger.made(), "ids were made"),
             Readout::count("duplicates", ledger.duplicates, "ids are equal to an earlier one"),
-            Readout::count("out-of-order", ledger.out_of_order, "ids are smaller than an earlier one"),
+            Readout::count(
+                "out-of-order",
+                ledger.out_of_order,
+                "ids are smaller than an earlier one",
+            ),
             Readout::count("refused", ledger.refused, "requests were refused"),
             Readout::count("different", ledger.different(), ""),
         ];
         if matches!(settings.scheme, Scheme::Snowflake | Scheme::Ticket) {
             let longest_wait = Some(self.longest_wait as f64 / MS as f64);
-            readouts.push(Readout::count("delayed", self.delayed + self.waiting(), "requests had to wait"));
-            readouts.push(Readout::number("longest-wait", longest_wait, 1, "ms", "was the longest wait"));
+            readouts.push(Readout::count(
+                "delayed",
+                self.delayed + self.waiting(),
+                "requests had to wait",
+            ));
+            readouts.push(Readout::number(
+                "longest-wait",
+                longest_wait,
+                1,
+                "ms",
+                "was the longest wait",
+            ));
         }
         if settings.scheme == Scheme::Ticket {
             readouts.push(Readout::count("trips", self.trips, "round trips to a ticket server"));
@@ -57,7 +75,11 @@ impl Readouts for World {
         if let Some(values) = settings.only_random_bits().map(birthday::values) {
             let first_duplicate = ledger.answers.iter().position(|answer| answer.repeats.is_some());
             readouts.extend([
-                large("even-odds", birthday::ids_for(0.5, values), "ids give a 50% chance of a duplicate, in theory"),
+                large(
+                    "even-odds",
+                    birthday::ids_for(0.5, values),
+                    "ids give a 50% chance of a duplicate, in theory",
+                ),
                 Readout::number(
                     "first-duplicate",
                     first_duplicate.map(|it| it as f64 + 1.0),
@@ -76,11 +98,25 @@ impl Readouts for World {
             ]);
         }
         let latest = ledger.latest_id();
-        readouts.push(Readout::word("latest", latest.map(|answer| (answer.value as f64, answer.text())), ""));
-        if let Some(Ok(Id::Number(id))) = latest.map(|answer| answer.result).filter(|_| settings.is_rounded()) {
+        readouts.push(Readout::word(
+            "latest",
+            latest.map(|answer| (answer.value as f64, answer.text())),
+            "",
+        ));
+        if let Some(Ok(Id::Number(id))) =
+            latest.map(|answer| answer.result).filter(|_| settings.is_rounded())
+        {
             let printed = javascript::printed(id);
-            readouts.push(Readout::word("printed", Some((printed as f64, printed.to_string())), ""));
-            readouts.push(Readout::count("lost-bits", javascript::lost_bits(id) as usize, "bits are rounded away"));
+            readouts.push(Readout::word(
+                "printed",
+                Some((printed as f64, printed.to_string())),
+                "",
+            ));
+            readouts.push(Readout::count(
+                "lost-bits",
+                javascript::lost_bits(id) as usize,
+                "bits are rounded away",
+            ));
         }
         readouts
     }
@@ -89,12 +125,18 @@ impl Readouts for World {
         if let Some(pasted) = &self.pasted {
             let mut violations = Violations::default();
             if let Some(index) = pasted.duplicates.first() {
-                violations.add(UNIQUE, 0, format!("[Id {0}](id-{0}) equals an earlier one.", index + 1));
+                violations.add(
+                    UNIQUE,
+                    0,
+                    format!("[Id {0}](id-{0}) equals an earlier one.", index + 1),
+                );
             }
             return violations.checks(&[UNIQUE]);
         }
         match self.settings.scheme {
-            Scheme::Snowflake | Scheme::Ticket => self.violations.checks(&[UNIQUE, ORDERED, GROWING, ANSWERED]),
+            Scheme::Snowflake | Scheme::Ticket => {
+                self.violations.checks(&[UNIQUE, ORDERED, GROWING, ANSWERED])
+            }
             _ => self.violations.checks(&[UNIQUE, ORDERED, GROWING]),
         }
     }
@@ -108,12 +150,23 @@ fn large(key: &'static str, value: f64, label: &str) -> Readout {
 fn capacities(world: &World) -> [Readout; 5] {
     let layout = world.settings.layout();
     let is_dated = world.pasted.is_none() || world.settings.known_layout().is_some();
-    let last_year = year(layout.last_ms()).filter(|_| is_dated).map(|year| (year.into(), year.to_string()));
+    let last_year =
+        year(layout.last_ms()).filter(|_| is_dated).map(|year| (year.into(), year.to_string()));
     [
-        Readout::number("years", Some(years(&layout)), 1, "years", "is how long the timestamp lasts"),
+        Readout::number(
+            "years",
+            Some(years(&layout)),
+            1,
+            "years",
+            "is how long the timestamp lasts",
+        ),
         Readout::word("last-year", last_year, "is the year in which the timestamp runs out"),
         large("most-machines", layout.machines() as f64, "").labelled("machines at most"),
-        large("per-second", 1e3 * layout.ids_per_ms() as f64, "ids a second on each machine, at most"),
+        large(
+            "per-second",
+            1e3 * layout.ids_per_ms() as f64,
+            "ids a second on each machine, at most",
+        ),
         large("per-ms", layout.ids_per_ms() as f64, ""),
     ]
 }

@@ -69,7 +69,8 @@ explainer::settings! {
         #[setting("sequence-bits", "Bits for the sequence",
             Kind::linear(0, WIDEST_FIELD as i64).measuring(Measure::Bits))]
         sequence_bits: u32 = 12,
-        /// The moment from which a Snowflake id counts its milliseconds. The id itself does not say it.
+        /// The moment from which a Snowflake id counts its milliseconds. The id itself does not say
+        /// it.
         #[setting("epoch", "Epoch")]
         epoch: Epoch = Epoch::Twitter,
         /// Your own epoch, in milliseconds since 1970.
@@ -78,7 +79,8 @@ explainer::settings! {
         /// What a generator does when its clock shows an earlier time than its last id has.
         #[setting("rollback", "If the clock goes back")]
         rollback: WhenBehind = WhenBehind::Refuse,
-        /// What each database adds to its last id: MySQL's auto_increment_increment. Its machine id is its offset.
+        /// What each database adds to its last id: MySQL's auto_increment_increment. Its machine id
+        /// is its offset.
         #[setting("step", "Step between ids", Kind::linear(1, 10))]
         step: u32 = 3,
         /// How many ids a machine takes from the ticket server at once.
@@ -102,13 +104,16 @@ explainer::settings! {
         /// Which machine gets the next request.
         #[setting("traffic", "Requests go to")]
         traffic: Traffic = Traffic::Random,
-        /// How many of the 64 bits an id may use. A signed integer has 63, and a JavaScript number holds 53 exactly.
+        /// How many of the 64 bits an id may use. A signed integer has 63, and a JavaScript number
+        /// holds 53 exactly.
         #[setting("width", "Bits in use", Kind::linear(LEAST_WIDTH as i64, 64).measuring(Measure::Bits))]
         width: u32 = 63,
-        /// What a generator does after the largest sequence number. A sequence that wraps is never reset.
+        /// What a generator does after the largest sequence number. A sequence that wraps is never
+        /// reset.
         #[setting("overflow", "If the sequence runs out")]
         overflow: WhenUsedUp = WhenUsedUp::Wait,
-        /// Whether a client reads each id into a JavaScript number, as JSON.parse does with an id without quotes.
+        /// Whether a client reads each id into a JavaScript number, as JSON.parse does with an id
+        /// without quotes.
         #[setting("javascript", "Read ids as JavaScript numbers")]
         is_read_as_double: bool = false,
     }
@@ -129,7 +134,8 @@ impl Settings {
             Epoch::Own => self.epoch_ms,
         };
         let time_bits = self.width.saturating_sub(self.machine_bits + self.sequence_bits);
-        Layout::new(time_bits, self.machine_bits, self.sequence_bits, epoch_ms).unwrap_or(Layout::TWITTER)
+        Layout::new(time_bits, self.machine_bits, self.sequence_bits, epoch_ms)
+            .unwrap_or(Layout::TWITTER)
     }
 
     /// The layout, if it can date a pasted number.
@@ -208,7 +214,13 @@ impl SettingRules for Settings {
     fn has_use_for(&self, name: &str) -> bool {
         match name {
             "limits" => self.scheme == Scheme::Snowflake || self.only_random_bits().is_some(),
-            "seed" => self.rate > 0 || !matches!(self.scheme, Scheme::Snowflake | Scheme::Increment | Scheme::Ticket),
+            "seed" => {
+                self.rate > 0
+                    || !matches!(
+                        self.scheme,
+                        Scheme::Snowflake | Scheme::Increment | Scheme::Ticket
+                    )
+            }
             _ => true,
         }
     }
@@ -220,12 +232,15 @@ impl SettingRules for Settings {
                 Setting::MachineBits,
                 "The field has fewer numbers than there are machines, so some machines share one.",
             ),
-            Scheme::Snowflake if self.epoch == Epoch::Unknown => {
-                (Setting::Epoch, "Pasted numbers get no date. Simulated machines count from Twitter’s epoch.")
-            }
-            Scheme::Increment if u64::from(self.step) < machines => {
-                (Setting::Step, "The step is smaller than the number of machines, so some machines share an offset.")
-            }
+            Scheme::Snowflake if self.epoch == Epoch::Unknown => (
+                Setting::Epoch,
+                "Pasted numbers get no date. Simulated machines count from Twitter’s epoch.",
+            ),
+            Scheme::Increment if u64::from(self.step) < machines => (
+                Setting::Step,
+                "The step is smaller than the number of machines, so some machines share an \
+                 offset.",
+            ),
             _ => return Vec::new(),
         };
         vec![(caveat.0, caveat.1.into())]

@@ -16,10 +16,13 @@ impl Subjects for World {
     const KINDS: &'static [&'static str] = &["machine", "server", "id", TOP.kind];
 
     fn followable(&self) -> Vec<Subject> {
-        let all = |kind: &'static str, count: usize| (0..count).map(move |index| subject(kind, index));
+        let all =
+            |kind: &'static str, count: usize| (0..count).map(move |index| subject(kind, index));
         match &self.pasted {
             Some(pasted) => all("id", pasted.ids.len().min(20)).collect(),
-            None => all("machine", self.machines.len()).chain(all("server", self.servers.len())).collect(),
+            None => all("machine", self.machines.len())
+                .chain(all("server", self.servers.len()))
+                .collect(),
         }
     }
 
@@ -33,13 +36,23 @@ impl Subjects for World {
 
     fn describe(&self, _at: Micros) -> String {
         if let Some(pasted) = &self.pasted {
-            return format!("The bits of one id stand above a list of your ids. {}.", pasted.summary(&self.settings));
+            return format!(
+                "The bits of one id stand above a list of your ids. {}.",
+                pasted.summary(&self.settings)
+            );
         }
         let (made, duplicates) = (self.ledger.made(), self.ledger.duplicates);
-        let [made, duplicates] =
-            [(made, "id"), (duplicates, "duplicate")].map(|(n, what)| explainer::words::count(n, what));
-        let remark = self.ledger.answers.last().map_or("No request has an answer yet.".into(), |it| self.remark(it));
-        format!("Threads lead from each machine’s ids to one sorted line. So far: {made}, with {duplicates}. {remark}")
+        let [made, duplicates] = [(made, "id"), (duplicates, "duplicate")]
+            .map(|(n, what)| explainer::words::count(n, what));
+        let remark = self
+            .ledger
+            .answers
+            .last()
+            .map_or("No request has an answer yet.".into(), |it| self.remark(it));
+        format!(
+            "Threads lead from each machine’s ids to one sorted line. So far: {made}, with \
+             {duplicates}. {remark}"
+        )
     }
 
     fn ink(&self, subject: Subject) -> Option<Token> {
@@ -52,21 +65,29 @@ pub fn thing(world: &World, subject: Subject) -> Option<(String, String)> {
     let index = (subject.id as usize).checked_sub(1)?;
     match (subject.kind, &world.pasted) {
         ("bits", _) if index > 0 => None,
-        ("bits", Some(pasted)) => Some(("The bits".into(), count(pasted.ids.len(), "id") + " to choose from")),
-        ("bits", None) => {
-            Some(("The latest id".into(), world.ledger.latest_id().map_or("none yet".into(), |it| it.text())))
+        ("bits", Some(pasted)) => {
+            Some(("The bits".into(), count(pasted.ids.len(), "id") + " to choose from"))
         }
+        ("bits", None) => Some((
+            "The latest id".into(),
+            world.ledger.latest_id().map_or("none yet".into(), |it| it.text()),
+        )),
         ("id", Some(pasted)) => {
             let id = *pasted.ids.get(index)?;
-            let time =
-                Pasted::unix_ms(id, &world.settings).map_or(String::new(), |ms| format!(", from {}", moment(ms)));
+            let time = Pasted::unix_ms(id, &world.settings)
+                .map_or(String::new(), |ms| format!(", from {}", moment(ms)));
             Some((format!("Id {}", subject.id), format!("{} {}{time}", kind(id), id.text())))
         }
         ("id", None) => {
             let answer = world.ledger.answers.get(index)?;
-            Some((format!("Request {}", subject.id), format!("got {} from {}", answer.text(), answer.letter())))
+            Some((
+                format!("Request {}", subject.id),
+                format!("got {} from {}", answer.text(), answer.letter()),
+            ))
         }
-        ("machine", None) => Some((format!("Machine {}", letter(index)), machine_lines(world, index)?.join(", "))),
+        ("machine", None) => {
+            Some((format!("Machine {}", letter(index)), machine_lines(world, index)?.join(", ")))
+        }
         ("server", None) => {
             let state = if world.servers.get(index)?.is_running { "running" } else { "crashed" };
             Some((format!("Ticket server {}", subject.id), state.into()))
@@ -82,7 +103,9 @@ pub fn machine_lines(world: &World, index: usize) -> Option<Vec<String>> {
     let mut lines = Vec::from_iter(identity.map(|(word, value)| format!("{word} {value}")));
     match (&machine.generator, machine.clock_error_ms) {
         (Generator::Block(_), _) if world.settings.block == 1 => lines.push("no counter".into()),
-        (Generator::Block(block), _) => lines.push(count((block.end - block.start) as usize, "id") + " left"),
+        (Generator::Block(block), _) => {
+            lines.push(count((block.end - block.start) as usize, "id") + " left")
+        }
         (Generator::Increment(_), _) => lines.push(format!("step {}", world.settings.step)),
         (Generator::Random { .. } | Generator::Uuid4, _) => lines.push("no counter".into()),
         (_, 0) => lines.push("clock on time".into()),

@@ -20,14 +20,21 @@ pub fn year(unix_ms: u64) -> Option<i32> {
 
 /// “2026-06-01”.
 pub fn date(unix_ms: i64) -> String {
-    let written = |day: Date| format!("{}-{:02}-{:02}", day.year(), u8::from(day.month()), day.day());
+    let written =
+        |day: Date| format!("{}-{:02}-{:02}", day.year(), u8::from(day.month()), day.day());
     day(unix_ms).map_or("after 9999".into(), written)
 }
 
 /// “12:00:00.004”.
 pub fn time_of_day(unix_ms: i64) -> String {
     let ms = unix_ms.rem_euclid(DAY_MS);
-    format!("{:02}:{:02}:{:02}.{:03}", ms / 3_600_000, ms / 60_000 % 60, ms / 1_000 % 60, ms % 1_000)
+    format!(
+        "{:02}:{:02}:{:02}.{:03}",
+        ms / 3_600_000,
+        ms / 60_000 % 60,
+        ms / 1_000 % 60,
+        ms % 1_000
+    )
 }
 
 pub fn moment(unix_ms: i64) -> String {

@@ -16,7 +16,10 @@ fn each_text_gets_its_answer() {
         ("69b000005be07a11c4310002\n69b000005be07a11c4310001", "same process"),
         ("69b000005be07a11c4310001\n69b000005be07a11c4310001", "1 duplicate"),
         ("69b000005be07a11c4310001", "2026-03-10 11:26:56"),
-        ("69b000005be07a11c4310001 69b000005be07a11c431 69b000005be07a11c4310003", "2 ObjectIds.\n1. 1 line"),
+        (
+            "69b000005be07a11c4310001 69b000005be07a11c431 69b000005be07a11c4310003",
+            "2 ObjectIds.\n1. 1 line",
+        ),
         ("[{\"id\":1},{\"id\":2},{\"id\"", "cut off"),
         ("name,page_id\na,1\nb,1\nc,2", "? Is this"),
     ] {

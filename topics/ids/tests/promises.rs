@@ -3,7 +3,9 @@
 use super::runs;
 use draw::scene::Shape;
 use explainer::{Assignment, Drag, Drawn, View};
-use ids::model::{Id, Layout, Overflow, Parts, Refusal, Rollback, Snowflake, TicketServer, birthday};
+use ids::model::{
+    Id, Layout, Overflow, Parts, Refusal, Rollback, Snowflake, TicketServer, birthday,
+};
 use ids::settings::Setting;
 use sim::random::stream;
 
@@ -25,7 +27,8 @@ fn the_birthday_bound_is_near_the_exact_product() {
 #[test]
 fn half_of_all_runs_have_a_duplicate_at_the_bound() {
     let ids = birthday::ids_for(0.5, birthday::values(12));
-    let link = |seed: u32| format!("ids?scheme=random&bits=12&rate=0&seed={seed}&do=0:ask(1,{ids})&t=1ms");
+    let link =
+        |seed: u32| format!("ids?scheme=random&bits=12&rate=0&seed={seed}&do=0:ask(1,{ids})&t=1ms");
     let unlucky = (0..400).filter(|seed| runs::value_of(&link(*seed), "duplicates") > 0.0).count();
     assert!((170..=235).contains(&unlucky), "{unlucky}");
 }
@@ -55,7 +58,10 @@ fn no_field_spills_into_its_neighbour() {
     for unix_ms in [layout.epoch_ms - 1, layout.last_ms() + 1] {
         assert_eq!(layout.compose(Parts { unix_ms, ..largest }), Err(Refusal::TimeOutOfRange));
     }
-    assert_eq!(layout.compose(Parts { machine: 1_024, ..largest }), Err(Refusal::MachineOutOfRange));
+    assert_eq!(
+        layout.compose(Parts { machine: 1_024, ..largest }),
+        Err(Refusal::MachineOutOfRange)
+    );
     assert_eq!(layout.compose(Parts { sequence: 4_096, ..largest }), Err(Refusal::UsedUp));
     assert_eq!(Layout::new(43, 10, 12, 0), None);
 }
@@ -69,7 +75,10 @@ fn two_ticket_servers_share_the_blocks() {
 #[test]
 fn a_burst_is_spread_over_the_next_milliseconds() {
     let value_of = |key| runs::value_of("ids?rate=0&do=0.5ms:ask(1,10000)&t=5ms", key);
-    assert_eq!(["made", "delayed", "longest-wait", "duplicates"].map(value_of), [10_000.0, 5_904.0, 1.5, 0.0]);
+    assert_eq!(
+        ["made", "delayed", "longest-wait", "duplicates"].map(value_of),
+        [10_000.0, 5_904.0, 1.5, 0.0]
+    );
 }
 
 #[test]
@@ -86,7 +95,10 @@ fn a_restart_loses_the_rest_of_a_block() {
 #[test]
 fn only_a_known_layout_dates_a_number() {
     let id = Id::parse("1541815603606036480").expect("a number");
-    assert_eq!((id.unix_ms(None), id.unix_ms(Some(&Layout::TWITTER))), (None, Some(1_656_432_460_105)));
+    assert_eq!(
+        (id.unix_ms(None), id.unix_ms(Some(&Layout::TWITTER))),
+        (None, Some(1_656_432_460_105))
+    );
 }
 
 /// Drags the border that has this many bits on its right, by some bits to the right.
@@ -95,7 +107,9 @@ fn drag(link: &str, border: f32, bits: f32) -> (Result<Drawn, &'static str>, Vec
     let at = |bits: f32| (786.0 - bits * 772.0 / 64.0, 60.0);
     let (from, to) = (at(border), at(border - bits));
     let scene = player.scene(&View { drag: Some(Drag { from, to }), ..view.clone() });
-    let text = |shape: &Shape| if let Shape::Text { text, .. } = shape { Some(text.to_string()) } else { None };
+    let text = |shape: &Shape| {
+        if let Shape::Text { text, .. } = shape { Some(text.to_string()) } else { None }
+    };
     (player.stroke(&view, from, to), scene.shapes().filter_map(text).collect())
 }
 
@@ -108,7 +122,10 @@ fn a_dragged_border_moves_bits_between_its_two_fields() {
     assert_eq!(drag("ids?t=2ms", 22.0, 2.0).0, set(&[Setting::MachineBits.to(8)]));
     assert_eq!(drag("ids?t=2ms", 63.0, 10.0).0, set(&[Setting::Width.to(53)]));
     assert_eq!(drag("ids?scheme=random", 8.0, -24.0).0, set(&[Setting::RandomBits.to(32)]));
-    assert_eq!(drag("ids?ids=1541815603606036480", 22.0, -1.0).0, set(&[Setting::MachineBits.to(11)]));
+    assert_eq!(
+        drag("ids?ids=1541815603606036480", 22.0, -1.0).0,
+        set(&[Setting::MachineBits.to(11)])
+    );
     assert_eq!(drag("ids?t=2ms", 40.0, 2.0).0, Err(""));
     // Borders that have met can be parted in both directions.
     assert_eq!(drag("ids?machine-bits=0", 12.0, -2.0).0, set(&[Setting::MachineBits.to(2)]));

@@ -2,8 +2,8 @@
 
 use super::runs;
 use ids::model::{
-    AutoIncrement, Id, Layout, Order, Overflow, Parts, Rollback, Snowflake, TicketServer, Ulid, UuidV7, javascript,
-    uuid,
+    AutoIncrement, Id, Layout, Order, Overflow, Parts, Rollback, Snowflake, TicketServer, Ulid,
+    UuidV7, javascript, uuid,
 };
 use laws::Json;
 use serde_json::{Value, json};
@@ -46,7 +46,8 @@ fn stored_ids_have_twitters_layout() {
         assert_eq!((Layout::TWITTER.compose(parts), Layout::TWITTER.split(id)), (Ok(id), parts));
     }
     runs::agrees(
-        "ids in Twitter’s layout: the npm package @sapphire/snowflake 3.5, on the id and its three fields; Twitter’s own generator was not run",
+        "ids in Twitter’s layout: the npm package @sapphire/snowflake 3.5, on the id and its \
+         three fields; Twitter’s own generator was not run",
         cases.len(),
     );
 }
@@ -56,10 +57,13 @@ fn an_unguarded_snowflake_gives_the_recorded_ids_and_duplicates() {
     let mut cases = 0;
     for case in runs::vectors("sapphire") {
         let layout = layout(&case);
-        let mut generator = Snowflake::new(layout, case.u64("machine")).with_rules(Overflow::Wrap, Rollback::Ignore);
+        let mut generator = Snowflake::new(layout, case.u64("machine"))
+            .with_rules(Overflow::Wrap, Rollback::Ignore);
         let mut different = BTreeSet::new();
         for (burst, answer) in with_answers(&case, "bursts") {
-            let ids = Vec::from_iter((0..burst.u64(1)).map(|_| generator.generate(burst.u64(0)).expect("an id")));
+            let ids = Vec::from_iter(
+                (0..burst.u64(1)).map(|_| generator.generate(burst.u64(0)).expect("an id")),
+            );
             different.extend(ids.iter().copied());
             let (last, parts) = (ids[ids.len() - 1], layout.split(ids[ids.len() - 1]));
             let ours = json!({
@@ -73,7 +77,9 @@ fn an_unguarded_snowflake_gives_the_recorded_ids_and_duplicates() {
         }
     }
     runs::agrees(
-        "bursts of Snowflake ids: the npm package @sapphire/snowflake 3.5, on the first and last id and how many differ, as the sequence wraps and the clock goes back; the ids in between are only counted",
+        "bursts of Snowflake ids: the npm package @sapphire/snowflake 3.5, on the first and last \
+         id and how many differ, as the sequence wraps and the clock goes back; the ids in \
+         between are only counted",
         cases,
     );
 }
@@ -84,13 +90,17 @@ fn a_guarded_snowflake_gives_the_recorded_ids_and_refusals() {
     for case in runs::vectors("snowflake_id") {
         let mut generator = Snowflake::new(layout(&case), case.u64("machine"));
         for (burst, answer) in with_answers(&case, "bursts") {
-            let ids = Vec::from_iter((0..burst.u64(1)).filter_map(|_| generator.generate(burst.u64(0)).ok()));
+            let ids = Vec::from_iter(
+                (0..burst.u64(1)).filter_map(|_| generator.generate(burst.u64(0)).ok()),
+            );
             assert_eq!(json!([ids.len(), ids.last().map(u64::to_string)]), *answer, "{case}");
             cases += 1;
         }
     }
     runs::agrees(
-        "bursts of requests for Snowflake ids: Python’s snowflake-id 1.0, on how many get an id, and on the last id, as the sequence runs out and the clock goes back; waiting is not compared",
+        "bursts of requests for Snowflake ids: Python’s snowflake-id 1.0, on how many get an id, \
+         and on the last id, as the sequence runs out and the clock goes back; waiting is not \
+         compared",
         cases,
     );
 }
@@ -111,12 +121,17 @@ fn uuids_are_the_recorded_ones() {
         let mut generator = UuidV7::new(order(&case));
         for (call, answer) in with_answers(&case, "calls") {
             let id = Id::Uuid(generator.generate(call.u64(0), bits(call.text(1))).expect("an id"));
-            assert_eq!((id.text().as_str(), Id::parse(answer.to::<&str>())), (answer.to::<&str>(), Ok(id)), "{case}");
+            assert_eq!(
+                (id.text().as_str(), Id::parse(answer.to::<&str>())),
+                (answer.to::<&str>(), Ok(id)),
+                "{case}"
+            );
             cases += 1;
         }
     }
     runs::agrees(
-        "inputs for UUIDs: the npm package uuid 14, on the whole UUIDv4 or UUIDv7 from the same time and random bits; of versions 1 and 6, only the time is read",
+        "inputs for UUIDs: the npm package uuid 14, on the whole UUIDv4 or UUIDv7 from the same \
+         time and random bits; of versions 1 and 6, only the time is read",
         cases,
     );
 }
@@ -134,7 +149,8 @@ fn ulids_are_the_recorded_ones() {
         }
     }
     runs::agrees(
-        "requests for a ULID: the npm package ulid 3.0, plain and monotonic, on the id or the overflow from the same time and random bits",
+        "requests for a ULID: the npm package ulid 3.0, plain and monotonic, on the id or the \
+         overflow from the same time and random bits",
         cases,
     );
 }
@@ -144,9 +160,15 @@ fn numbers_are_rounded_and_printed_as_recorded() {
     let cases = runs::vectors("javascript");
     for case in &cases {
         let id = large_number(case, "id");
-        assert_eq!(json!([javascript::rounded(id).to_string(), javascript::printed(id).to_string()]), case["answer"]);
+        assert_eq!(
+            json!([javascript::rounded(id).to_string(), javascript::printed(id).to_string()]),
+            case["answer"]
+        );
     }
-    runs::agrees("integers: Node.js, on how JSON.parse rounds them and how JSON.stringify prints them", cases.len());
+    runs::agrees(
+        "integers: Node.js, on how JSON.parse rounds them and how JSON.stringify prints them",
+        cases.len(),
+    );
 }
 
 #[test]
@@ -160,7 +182,10 @@ fn counters_give_the_recorded_ids() {
                 "insert" => column.insert(line.u64(1)),
                 "generate" => ids.extend(column.generate()),
                 _ => ids.extend(
-                    server.get_or_insert(TicketServer::new(line.u16(1), line.u16(2), 1)).take().expect("a block"),
+                    server
+                        .get_or_insert(TicketServer::new(line.u16(1), line.u16(2), 1))
+                        .take()
+                        .expect("a block"),
                 ),
             }
         }
@@ -168,7 +193,8 @@ fn counters_give_the_recorded_ids() {
         cases += ids.len();
     }
     runs::agrees(
-        "ids from a counter: MariaDB 10.11, on each value of AUTO_INCREMENT with steps and offsets, and as a ticket server; blocks, crashes and rollbacks are not compared",
+        "ids from a counter: MariaDB 10.11, on each value of AUTO_INCREMENT with steps and \
+         offsets, and as a ticket server; blocks, crashes and rollbacks are not compared",
         cases,
     );
 }

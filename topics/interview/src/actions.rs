@@ -27,10 +27,16 @@ impl Actions for World {
                 self.handed_in_at = Some(at);
                 self.tell_state(at);
             }
-            (Action::Times(key, factor), Some(Step::Estimate)) => self.multiply(at, key, *factor)?,
+            (Action::Times(key, factor), Some(Step::Estimate)) => {
+                self.multiply(at, key, *factor)?
+            }
             (Action::Try(_) | Action::Suppose(_) | Action::Set(..), _) => self.vary(at, action)?,
-            (Action::Next, ..) => return Err("a problem has been chosen; use the form to choose another".into()),
-            (Action::Ask(_), ..) => return Err("choose a problem, and go to the step “Ask” first".into()),
+            (Action::Next, ..) => {
+                return Err("a problem has been chosen; use the form to choose another".into());
+            }
+            (Action::Ask(_), ..) => {
+                return Err("choose a problem, and go to the step “Ask” first".into());
+            }
             (Action::HandIn | Action::Times(..), ..) => {
                 return Err("choose a problem, and go to the step “Estimate” first".into());
             }
@@ -39,7 +45,11 @@ impl Actions for World {
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        Vec::from_iter(self.facts.is_none().then(|| ActionButton::new("Show the next problem", Action::Next, 'n')))
+        Vec::from_iter(
+            self.facts
+                .is_none()
+                .then(|| ActionButton::new("Show the next problem", Action::Next, 'n')),
+        )
     }
 }
 
@@ -47,9 +57,14 @@ impl World {
     fn multiply(&mut self, at: Micros, key: &str, factor: u32) -> Result<(), String> {
         let quantity = named(key, &Quantity::ALL, Quantity::key)?;
         let estimate = self.estimates.get(quantity as usize).filter(|it| it.value().is_some());
-        let (estimate, facts) = estimate.zip(self.facts.as_ref()).ok_or("estimate this quantity first")?;
+        let (estimate, facts) =
+            estimate.zip(self.facts.as_ref()).ok_or("estimate this quantity first")?;
         if factor != 1 {
-            let sheet = estimates::with_line(&self.record.sheet, quantity, &format!("({}) × {factor}", estimate.typed));
+            let sheet = estimates::with_line(
+                &self.record.sheet,
+                quantity,
+                &format!("({}) × {factor}", estimate.typed),
+            );
             self.estimates = estimates::judge(&sheet, facts).into();
             Rc::make_mut(&mut self.record).sheet = sheet;
         }
@@ -62,11 +77,13 @@ impl World {
         if at > 0 {
             return Err("this changes the whole run; do it at 0s".into());
         }
-        let (mut record, mut facts) = ((*self.record).clone(), self.facts.clone().ok_or("choose a problem first")?);
+        let (mut record, mut facts) =
+            ((*self.record).clone(), self.facts.clone().ok_or("choose a problem first")?);
         match (action, record.step) {
             (Action::Try(key), Step::Decide) => record.trying = Some(Pick::read(key)?),
             (Action::Suppose(key), Step::Decide) => {
-                facts.cases[record.matter as usize] = named(key, &[0, 1], |case| ["first", "second"][case])?
+                facts.cases[record.matter as usize] =
+                    named(key, &[0, 1], |case| ["first", "second"][case])?
             }
             (Action::Set(part, option, value), _) => {
                 record.set_design(&edit::set(&record.design_text(), part, option, value)?)

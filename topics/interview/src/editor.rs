@@ -1,4 +1,5 @@
-//! The text that the reader edits: the sheet of estimates until it is handed in, and then the design.
+//! The text that the reader edits: the sheet of estimates until it is handed in, and then the
+//! design.
 
 use crate::import::{Data, MOST_SHEET_BYTES, within_limit};
 use crate::run;
@@ -11,19 +12,24 @@ use explainer::{Calculator, Note, Page, ParseError, Table};
 
 fn sheet_page(text: &str) -> Page {
     let mut notes = vec![Note::default(); text.split('\n').count()];
-    if let (Err(why), Some(first)) = (within_limit(text, MOST_SHEET_BYTES, "a sheet"), notes.first_mut()) {
+    if let (Err(why), Some(first)) =
+        (within_limit(text, MOST_SHEET_BYTES, "a sheet"), notes.first_mut())
+    {
         first.error = Some(ParseError { from: 0, to: 0, why });
     } else {
         let sheet = Sheet::read(text);
         for (index, (line, note)) in sheet.lines.iter().zip(&mut notes).enumerate() {
-            note.result = estimate::shown(&sheet, index).map(|shown| shown.text()).unwrap_or_default();
+            note.result =
+                estimate::shown(&sheet, index).map(|shown| shown.text()).unwrap_or_default();
             if let Some(Err(fault)) = &line.outcome {
-                note.error = Some(ParseError { from: fault.from, to: fault.to, why: fault.why.clone() });
+                note.error =
+                    Some(ParseError { from: fault.from, to: fault.to, why: fault.why.clone() });
             }
         }
     }
-    let hint = "Your sheet of estimates. Write lines such as “users = 3 million”. Those named writes, reads, storage and \
-                bandwidth are judged. Once they are handed in, this tab has your design.";
+    let hint = "Your sheet of estimates. Write lines such as “users = 3 million”. Those named \
+                writes, reads, storage and bandwidth are judged. Once they are handed in, this \
+                tab has your design.";
     Page { text: text.into(), notes, hint, ..Page::default() }
 }
 
@@ -32,7 +38,8 @@ fn design_page(run: &workbench::Run) -> Page {
     let mut page = workbench::page(run);
     let typed = model::read(run.text()).design;
     let is_overruled = |number: usize, line: &str| {
-        let mut parts = typed.parts.iter().zip(&run.written().parts).filter(|(part, _)| part.line == number);
+        let mut parts =
+            typed.parts.iter().zip(&run.written().parts).filter(|(part, _)| part.line == number);
         let word = line.split_whitespace().next().unwrap_or_default();
         parts.any(|(part, given)| part.options.iter().any(|(key, value)| given.get(*key) != *value))
             || ["goal", "fault"].iter().any(|it| it.eq_ignore_ascii_case(word))
@@ -40,12 +47,14 @@ fn design_page(run: &workbench::Run) -> Page {
     for (number, (line, note)) in run.text().split('\n').zip(&mut page.notes).enumerate() {
         if is_overruled(number, line) {
             note.doubt = Some(
-                "The problem fixes load, hardware, goals and faults. What this line says about them is not used."
+                "The problem fixes load, hardware, goals and faults. What this line says about \
+                 them is not used."
                     .into(),
             );
         }
     }
-    page.hint = "Your design. One part on each line, such as “app: service machines=2 -> cache, db”.";
+    page.hint =
+        "Your design. One part on each line, such as “app: service machines=2 -> cache, db”.";
     page
 }
 
@@ -63,7 +72,9 @@ impl Calculator<World> for TextEditor {
     fn page(&self, world: &World, _view_cache: &()) -> Page {
         match (&world.run, &world.facts) {
             (Some(run), _) if world.record.shown_pick().is_none() => design_page(&run.live),
-            (_, Some(facts)) if world.record.has_handed_in() => design_page(&run::start(&world.record, facts, None)),
+            (_, Some(facts)) if world.record.has_handed_in() => {
+                design_page(&run::start(&world.record, facts, None))
+            }
             _ => sheet_page(&world.record.sheet),
         }
     }

@@ -11,18 +11,20 @@ use explainer::OwnData;
 
 pub const MOST_SHEET_BYTES: usize = 2_000;
 
-/// For each of `Trial::ALL`, the key of its prediction and that of the earlier design which it was about.
+/// For each of `Trial::ALL`, the key of its prediction and that of the earlier design which it was
+/// about.
 const TRIAL_KEYS: [(&str, &str); 4] =
     [("guess1", "design1"), ("guess2", "design2"), ("guess3", "design3"), ("guess4", "design4")];
 const KEYS: [&str; 16] = [
-    "record", "problem", "variant", "step", "clock", "since", "spent", "asked", "sheet", "seen", "design", "changed",
-    "trial", "demo", "decision", "try",
+    "record", "problem", "variant", "step", "clock", "since", "spent", "asked", "sheet", "seen",
+    "design", "changed", "trial", "demo", "decision", "try",
 ];
 
 #[derive(Clone, Debug, Default)]
 pub struct Data {
     pub record: Record,
-    /// Whether the link has a newer format. None of it is read then, because a report on half of it would be untrue.
+    /// Whether the link has a newer format. None of it is read then, because a report on half of it
+    /// would be untrue.
     is_newer: bool,
 }
 
@@ -37,9 +39,10 @@ impl Data {
 pub fn within_limit(text: &str, most_bytes: usize, what: &str) -> Result<(), String> {
     match text.len() <= most_bytes {
         true => Ok(()),
-        false => {
-            Err(format!("{what} can have at most {most_bytes} bytes, and this one has {}; shorten it", text.len()))
-        }
+        false => Err(format!(
+            "{what} can have at most {most_bytes} bytes, and this one has {}; shorten it",
+            text.len()
+        )),
     }
 }
 
@@ -94,7 +97,8 @@ fn set_format(record: &mut Record, format: Format) -> Result<(), String> {
 }
 
 fn read_part(record: &mut Record, key: &str, value: &str) -> Result<(), String> {
-    let design = || within_limit(value, MOST_DESIGN_BYTES, "a design").map(|()| Some(value.to_string()));
+    let design =
+        || within_limit(value, MOST_DESIGN_BYTES, "a design").map(|()| Some(value.to_string()));
     match key {
         "record" => {
             let least = record.problem.map_or(Format::First, Problem::since);
@@ -107,7 +111,10 @@ fn read_part(record: &mut Record, key: &str, value: &str) -> Result<(), String> 
         }
         "variant" => record.variant = read_variant(value)?,
         "step" => record.step = Step::read(value, record.format)?,
-        "clock" => record.shows_clock = named(value, &[true, false], |is_on| if is_on { "on" } else { "off" })?,
+        "clock" => {
+            record.shows_clock =
+                named(value, &[true, false], |is_on| if is_on { "on" } else { "off" })?
+        }
         "since" => record.since_s = value.parse().map_err(|_| "write the seconds since 1970")?,
         "spent" => {
             record.spent_s = read_spent(value, record.format).ok_or(match record.format {
@@ -116,7 +123,10 @@ fn read_part(record: &mut Record, key: &str, value: &str) -> Result<(), String> 
             })?
         }
         "asked" => record.asked = read_asked(value, record.format)?,
-        "sheet" => record.sheet = within_limit(value, MOST_SHEET_BYTES, "a sheet").map(|()| value.into())?,
+        "sheet" => {
+            record.sheet =
+                within_limit(value, MOST_SHEET_BYTES, "a sheet").map(|()| value.into())?
+        }
         "seen" => record.seen = read_seen(value)?,
         "design" => record.design = design()?,
         "changed" => record.has_changed_after_report = named(value, &[true], |_| "late")?,
@@ -130,12 +140,15 @@ fn read_part(record: &mut Record, key: &str, value: &str) -> Result<(), String> 
         let (pick, is_late) = read_late(value);
         record.choices[matter as usize] = Some(Choice { pick: Pick::read(pick)?, is_late });
     }
-    for ((guess_key, design_key), prediction) in TRIAL_KEYS.into_iter().zip(&mut record.predictions) {
+    for ((guess_key, design_key), prediction) in TRIAL_KEYS.into_iter().zip(&mut record.predictions)
+    {
         if key == guess_key {
             let (harm, is_late) = read_late(value);
-            *prediction = Some(Prediction { harm: Harm::read(harm)?, earlier_design: None, is_late });
+            *prediction =
+                Some(Prediction { harm: Harm::read(harm)?, earlier_design: None, is_late });
         } else if key == design_key {
-            let prediction = prediction.as_mut().ok_or_else(|| format!("write {guess_key} before it"))?;
+            let prediction =
+                prediction.as_mut().ok_or_else(|| format!("write {guess_key} before it"))?;
             prediction.earlier_design = design()?;
         }
     }
@@ -159,7 +172,8 @@ impl OwnData for Data {
             (record.step != usual.step).then(|| record.step.key().into()),
             (!record.shows_clock).then(|| "off".into()),
             (record.since_s > 0).then(|| record.since_s.to_string()),
-            (record.total_s() > 0).then(|| Vec::from_iter(record.times().map(|it| it.1.to_string())).join(",")),
+            (record.total_s() > 0)
+                .then(|| Vec::from_iter(record.times().map(|it| it.1.to_string())).join(",")),
             (!record.asked.is_empty()).then(|| Vec::from_iter(asked).join(",")),
             (!record.sheet.is_empty()).then(|| record.sheet.clone()),
             (record.seen != usual.seen).then(|| record.seen.key().into()),
@@ -170,19 +184,27 @@ impl OwnData for Data {
             (record.matter != usual.matter).then(|| record.matter.key().into()),
             record.trying.map(|pick| pick.key().into()),
         ];
-        let mut parts = Vec::from_iter(KEYS.into_iter().zip(values).filter_map(|(key, value)| Some((key, value?))));
-        for ((guess_key, design_key), prediction) in TRIAL_KEYS.into_iter().zip(&record.predictions) {
+        let mut parts = Vec::from_iter(
+            KEYS.into_iter().zip(values).filter_map(|(key, value)| Some((key, value?))),
+        );
+        for ((guess_key, design_key), prediction) in TRIAL_KEYS.into_iter().zip(&record.predictions)
+        {
             let Some(Prediction { harm, earlier_design, is_late }) = prediction else { continue };
             parts.push((guess_key, write_late(harm.key(), *is_late)));
             parts.extend(earlier_design.clone().map(|design| (design_key, design)));
         }
         for matter in Matter::ALL {
-            parts.extend(record.choice(matter).map(|it| (matter.key(), write_late(it.pick.key(), it.is_late))));
+            parts.extend(
+                record
+                    .choice(matter)
+                    .map(|it| (matter.key(), write_late(it.pick.key(), it.is_late))),
+            );
         }
         let fits = |(key, text): &(&str, String)| {
             text.len() <= if *key == "sheet" { MOST_SHEET_BYTES } else { MOST_DESIGN_BYTES }
         };
-        let left_out = (!parts.iter().all(fits)).then(|| "your text, which is too long for a link".into());
+        let left_out =
+            (!parts.iter().all(fits)).then(|| "your text, which is too long for a link".into());
         parts.retain(fits);
         (parts, left_out)
     }
@@ -195,7 +217,9 @@ impl OwnData for Data {
             self.is_newer = value.parse::<u32>().is_ok_and(|format| format > Format::LATEST as u32);
             if self.is_newer {
                 self.record = Record::default();
-                return Some(Err("this interview was saved by a newer version of the page; reload the page".into()));
+                return Some(Err("this interview was saved by a newer version of the page; \
+                                 reload the page"
+                    .into()));
             }
         }
         let is_known = KEYS.contains(&key)

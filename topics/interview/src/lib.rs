@@ -24,7 +24,8 @@ impl Explainer for World {
         slug: "interview",
         title: "The interview",
         question: "Can you design it in 45 minutes?",
-        claim: "A design is good only for its requirements: ask for them, estimate the load, and then try to break it.",
+        claim: "A design is good only for its requirements: ask for them, estimate the load, and \
+                then try to break it.",
         pace: SECOND,
         first: "play=1",
         opening: "t=6",
@@ -33,13 +34,19 @@ impl Explainer for World {
             url: "https://github.com/donnemartin/system-design-primer",
         }],
         simplified: &[
-            "Questions come from a menu, and their answers from short lists of round numbers that we chose.",
-            "The design runs in the engine of “Your own design”, with given hardware and 100,000 keys.",
-            "Each goal is judged by runs of 10 s. The budget is 20% or 50% above the machines of one design that passes.",
-            "A decision runs in a small system of its own, not in your design. We chose what each approach costs.",
-            "Ann’s ticket and her payment are typical cases, and the shape of a spike is a sketch. The counts come from the run.",
+            "Questions come from a menu, and their answers from short lists of round numbers that \
+             we chose.",
+            "The design runs in the engine of “Your own design”, with given hardware and 100,000 \
+             keys.",
+            "Each goal is judged by runs of 10 s. The budget is 20% or 50% above the machines of \
+             one design that passes.",
+            "A decision runs in a small system of its own, not in your design. We chose what each \
+             approach costs.",
+            "Ann’s ticket and her payment are typical cases, and the shape of a spike is a \
+             sketch. The counts come from the run.",
             "A query that asks all four shards runs as one query with four times the work.",
-            "The page cannot judge how you talk, nor an API of your own, security, or whether the storage fits.",
+            "The page cannot judge how you talk, nor an API of your own, security, or whether the \
+             storage fits.",
         ],
         agreement: include_str!("../agreement.txt"),
         corrections: &[
@@ -48,10 +55,14 @@ impl Explainer for World {
                 touches: &["problem=chat"],
             },
             Correction {
-                what: "marking has a margin, a rate needs no unit, and a growing backlog never passes",
+                what: "marking has a margin, a rate needs no unit, and a growing backlog never \
+                       passes",
                 touches: &["sheet", "design"],
             },
-            Correction { what: "caches with policy=tinylfu follow Caffeine 3.3", touches: &["design"] },
+            Correction {
+                what: "caches with policy=tinylfu follow Caffeine 3.3",
+                touches: &["design"],
+            },
         ],
     };
     const STROKES: Option<&'static dyn Strokes<Self>> = Some(&subjects::Pointer);
@@ -65,6 +76,10 @@ impl Explainer for World {
             ("From one server to millions of users", "#/scale-out"),
         ];
         let doors = self.run.iter().flat_map(|run| run.live.related());
-        links.into_iter().map(|(text, link)| RelatedLink::Link(text.into(), link.into())).chain(doors).collect()
+        links
+            .into_iter()
+            .map(|(text, link)| RelatedLink::Link(text.into(), link.into()))
+            .chain(doors)
+            .collect()
     }
 }

@@ -1,4 +1,5 @@
-//! What the reader can do in a run. An interview has no settings: the form changes its record instead.
+//! What the reader can do in a run. An interview has no settings: the form changes its record
+//! instead.
 
 use explainer::SettingRules;
 use serde::{Deserialize, Serialize};
@@ -14,7 +15,8 @@ impl SettingRules for Settings {
     }
 }
 
-/// Actions play a moment of an interview, for the picture and for lessons. They leave its record as it is.
+/// Actions play a moment of an interview, for the picture and for lessons. They leave its record as
+/// it is.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Action {

@@ -37,11 +37,17 @@ impl Subjects for World {
     }
 
     fn name(&self, subject: Subject) -> Option<String> {
-        self.run.as_ref().map_or_else(|| find(self, subject).map(|thing| thing.name), |run| run.live.name(subject))
+        self.run.as_ref().map_or_else(
+            || find(self, subject).map(|thing| thing.name),
+            |run| run.live.name(subject),
+        )
     }
 
     fn state(&self, subject: Subject) -> Option<String> {
-        self.run.as_ref().map_or_else(|| find(self, subject).map(|thing| thing.state), |run| run.live.state(subject))
+        self.run.as_ref().map_or_else(
+            || find(self, subject).map(|thing| thing.state),
+            |run| run.live.state(subject),
+        )
     }
 
     fn describe(&self, _at: Micros) -> String {
@@ -66,7 +72,11 @@ impl Subjects for World {
             );
         }
         let lines = self.estimates.iter().map(|estimate| {
-            let verdict = if self.record.has_handed_in() { estimate.verdict() } else { "not judged yet".into() };
+            let verdict = if self.record.has_handed_in() {
+                estimate.verdict()
+            } else {
+                "not judged yet".into()
+            };
             format!("{}: {}, {verdict}.", estimate.quantity.label(), estimate.result())
         });
         ["Four logarithmic scales show the estimates. ", &Vec::from_iter(lines).join(" ")].concat()
@@ -77,15 +87,20 @@ impl Subjects for World {
 pub fn all(world: &World) -> Vec<Thing> {
     let thing = |subject, name: &str, state: String| Thing { subject, name: name.into(), state };
     let Some(facts) = &world.facts else {
-        let card = |it: Problem| thing(problem_subject(it), it.profile().title, "can be chosen".into());
+        let card =
+            |it: Problem| thing(problem_subject(it), it.profile().title, "can be chosen".into());
         return Problem::ALL.map(card).into();
     };
     match world.record.step {
         Step::Ask | Step::Estimate | Step::Decide if world.run.is_none() => {
-            let asked = Question::useful(facts.format).filter(|question| world.record.has_asked(*question));
-            let note = |it: Question| thing(question_subject(it), &it.words(facts.problem), it.answer(facts));
+            let asked =
+                Question::useful(facts.format).filter(|question| world.record.has_asked(*question));
+            let note = |it: Question| {
+                thing(question_subject(it), &it.words(facts.problem), it.answer(facts))
+            };
             let scales = world.estimates.iter().filter(|_| world.record.step == Step::Estimate);
-            let scales = scales.map(|it| thing(quantity_subject(it.quantity), it.quantity.label(), it.result()));
+            let scales = scales
+                .map(|it| thing(quantity_subject(it.quantity), it.quantity.label(), it.result()));
             asked.map(note).chain(scales).collect()
         }
         _ => Vec::new(),
@@ -98,13 +113,23 @@ pub fn find(world: &World, subject: Subject) -> Option<Thing> {
 
 fn problem_at(view: &View, point: Point) -> Option<Problem> {
     let (cards, _) = choice::layout(&Sketch::new(view));
-    Problem::ALL.into_iter().zip(cards.cells()).find(|(_, card)| card.contains(point)).map(|(problem, _)| problem)
+    Problem::ALL
+        .into_iter()
+        .zip(cards.cells())
+        .find(|(_, card)| card.contains(point))
+        .map(|(problem, _)| problem)
 }
 
 pub struct Pointer;
 
 impl Strokes<World> for Pointer {
-    fn gesture(&self, world: &World, _at: Micros, view: &View, point: (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        world: &World,
+        _at: Micros,
+        view: &View,
+        point: (f32, f32),
+    ) -> Option<Gesture> {
         let point = Point::from(point);
         match world.step() {
             None => problem_at(view, point).map(|_| Gesture::Click),
@@ -133,7 +158,8 @@ impl Strokes<World> for Pointer {
             }
             Some(step) => {
                 let run = world.run.as_ref().filter(|_| step == Step::Build).ok_or("")?;
-                workbench::stroke(&run.live, view, running::shown(&world.record), from, to).map(Drawn::Command)
+                workbench::stroke(&run.live, view, running::shown(&world.record), from, to)
+                    .map(Drawn::Command)
             }
         }
     }

@@ -42,14 +42,16 @@ pub struct World {
     pub handed_in_at: Option<Micros>,
     /// Unless the design runs, which has its own.
     events: Vec<Event>,
-    /// Once the run of a decision is over: its events, with the verdict in place of the last second's summary.
+    /// Once the run of a decision is over: its events, with the verdict in place of the last
+    /// second's summary.
     concluded: Option<Rc<[Event]>>,
 }
 
 /// The other fields follow from the record.
 impl Hash for World {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        (&self.record, &self.run, self.spotlight, self.next_turn, self.arriving, self.handed_in_at).hash(hasher);
+        (&self.record, &self.run, self.spotlight, self.next_turn, self.arriving, self.handed_in_at)
+            .hash(hasher);
         self.events.hash(hasher);
     }
 }
@@ -117,10 +119,14 @@ impl World {
             run.advance(run.live.end());
             Rc::new(run.live)
         });
-        let run = run.or_else(|| Some(Run::of_approach(record, facts.as_ref()?, record.shown_pick()?)));
+        let run =
+            run.or_else(|| Some(Run::of_approach(record, facts.as_ref()?, record.shown_pick()?)));
         let mut world = World {
             record: Rc::new(record.clone()),
-            estimates: facts.iter().flat_map(|facts| estimates::judge(&record.sheet, facts)).collect(),
+            estimates: facts
+                .iter()
+                .flat_map(|facts| estimates::judge(&record.sheet, facts))
+                .collect(),
             run,
             ended,
             report: in_steps(&[Step::Report]).map(|facts| Rc::new(Report::new(record, facts))),
@@ -159,7 +165,8 @@ impl World {
         self.events.push(Event { at, head, text, tone: Tone::Plain, subject: None });
     }
 
-    /// `None` unless the reader has made a choice, because the moral would give a lesson's task away.
+    /// `None` unless the reader has made a choice, because the moral would give a lesson's task
+    /// away.
     fn events_with_verdict(&self) -> Option<Rc<[Event]>> {
         self.record.shown_pick().and(self.record.choice(self.record.matter))?;
         let (run, facts) = self.run.as_ref().zip(self.facts.as_ref())?;
@@ -193,11 +200,13 @@ impl World {
                 format!("{} “{}”", question.words(facts.problem), question.answer(facts)),
             ),
             (_, Some(Step::Estimate), ..) if self.record.has_handed_in() => {
-                let text = "An estimate is good within a factor of 3 to each side of the true value.";
+                let text =
+                    "An estimate is good within a factor of 3 to each side of the true value.";
                 (self.verdict_on_estimates(), text.into())
             }
             (_, Some(Step::Estimate), ..) => {
-                let text = "Each tick on a scale is ten times the one before. The true values appear when you hand in.";
+                let text = "Each tick on a scale is ten times the one before. The true values \
+                            appear when you hand in.";
                 ("You estimate".into(), text.into())
             }
             (Some(facts), Some(Step::Decide), ..) => {

@@ -31,7 +31,9 @@ fn the_run_of_a_choice_ends_with_its_verdict_and_moral() {
 #[test]
 fn each_decision_can_go_right_and_wrong_and_depends_on_its_answer() {
     let (mut table, mut wrong) = (String::new(), Vec::new());
-    for (problem, matter) in Problem::ALL.into_iter().flat_map(|it| Matter::ALL.map(|matter| (it, matter))) {
+    for (problem, matter) in
+        Problem::ALL.into_iter().flat_map(|it| Matter::ALL.map(|matter| (it, matter)))
+    {
         let title = matter.decision(problem).title;
         table += &format!("# {title}\n");
         let works = [0, 1].map(|case| {
@@ -39,16 +41,28 @@ fn each_decision_can_go_right_and_wrong_and_depends_on_its_answer() {
             table += &format!("{}\n", matter.case(&facts).answer);
             Pick::ALL.map(|pick| {
                 let problems = designer::model::read(&matter.design(&facts, pick)).problems;
-                wrong.extend(problems.iter().map(|it| format!("{title} {pick:?}: {}", it.sentence)));
+                wrong
+                    .extend(problems.iter().map(|it| format!("{title} {pick:?}: {}", it.sentence)));
                 let verdict = matter.judge(&facts, pick);
-                table += &format!("    {} | {}\n", matter.approach(problem, pick).name, verdict.headline());
+                table += &format!(
+                    "    {} | {}\n",
+                    matter.approach(problem, pick).name,
+                    verdict.headline()
+                );
                 verdict.works()
             })
         });
-        if works[0] == works[1] || works.iter().any(|it| !it.contains(&true) || !it.contains(&false)) {
+        if works[0] == works[1]
+            || works.iter().any(|it| !it.contains(&true) || !it.contains(&false))
+        {
             wrong.push(format!("{title} {works:?}"));
         }
     }
-    laws::files::assert_approved(&interview::REGISTRATION, "tests/decisions.txt", &table, "deciding");
+    laws::files::assert_approved(
+        &interview::REGISTRATION,
+        "tests/decisions.txt",
+        &table,
+        "deciding",
+    );
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }

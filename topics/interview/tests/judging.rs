@@ -13,7 +13,8 @@ use interview::model::report::Report;
 use interview::model::trial::{self, Trial};
 use std::collections::BTreeSet;
 
-/// `VARIANTS=500 cargo test -p interview reference_design` tries more, and `PROBLEM=video` only of that problem.
+/// `VARIANTS=500 cargo test -p interview reference_design` tries more, and `PROBLEM=video` only of
+/// that problem.
 fn variants() -> std::ops::RangeInclusive<u32> {
     1..=std::env::var("VARIANTS").ok().and_then(|text| text.parse().ok()).unwrap_or(2)
 }
@@ -38,7 +39,9 @@ fn report(facts: &Facts, design: Option<String>) -> Report {
 /// Leaves out the tenfold load, which is the longest run and has no goal.
 fn misses(facts: &Facts, design: &str) -> Vec<Finding> {
     let peak = trial::run(facts, design, None);
-    let run = |it: Trial| if it == Trial::Tenfold { peak.clone() } else { trial::run(facts, design, Some(it)) };
+    let run = |it: Trial| {
+        if it == Trial::Tenfold { peak.clone() } else { trial::run(facts, design, Some(it)) }
+    };
     let runs = Runs { trials: Trial::ALL.map(run), peak };
     let findings = Goal::all(facts).into_iter().map(|goal| goal.judge(facts, &runs));
     findings.filter(|finding| finding.standing == Some(Standing::Misses)).collect()
@@ -56,12 +59,22 @@ fn missed(facts: &Facts, design: &str) -> Vec<Goal> {
 #[test]
 fn the_reference_design_meets_every_goal_and_the_empty_one_none() {
     let mut wrong = Vec::new();
-    let is_wanted = |problem: &Problem| std::env::var("PROBLEM").ok().is_none_or(|key| key == problem.profile().key);
-    let usual = Problem::ALL.into_iter().filter(is_wanted).flat_map(|problem| variants().map(move |it| (problem, it)));
+    let is_wanted = |problem: &Problem| {
+        std::env::var("PROBLEM").ok().is_none_or(|key| key == problem.profile().key)
+    };
+    let usual = Problem::ALL
+        .into_iter()
+        .filter(is_wanted)
+        .flat_map(|problem| variants().map(move |it| (problem, it)));
     let bytes = |variant: &u32| Quantity::Bandwidth.truth(&latest(Problem::Video, *variant)) as u64;
     let heaviest_video = (1..200).max_by_key(bytes).unwrap();
     // Many writes on few shards, a hot key without a cache, and full networks.
-    let tight = [(Problem::Chat, 12), (Problem::Chat, 67), (Problem::Tickets, 30), (Problem::Video, heaviest_video)];
+    let tight = [
+        (Problem::Chat, 12),
+        (Problem::Chat, 67),
+        (Problem::Tickets, 30),
+        (Problem::Video, heaviest_video),
+    ];
     let in_each_format = |(problem, variant): (Problem, u32)| {
         let formats = Format::ALL.into_iter().filter(move |format| *format >= problem.since());
         formats.map(move |format| Facts::new(problem, variant, format))
@@ -81,8 +94,13 @@ fn the_reference_design_meets_every_goal_and_the_empty_one_none() {
 fn each_goal_can_be_missed_by_itself() {
     let is_strict = |facts: &Facts| !facts.may_be_stale && facts.peak_reads() < 1_500;
     let chat = (1..).map(|variant| latest(Problem::Chat, variant)).find(is_strict).unwrap();
-    let changed = |facts: &Facts, from: &str, to: &str| missed(facts, &reference::text(facts).replace(from, to));
-    assert_eq!(changed(&chat, "-> db", "-> cache, db\ncache: cache on-write=keep"), [Goal::Freshness]);
+    let changed = |facts: &Facts, from: &str, to: &str| {
+        missed(facts, &reference::text(facts).replace(from, to))
+    };
+    assert_eq!(
+        changed(&chat, "-> db", "-> cache, db\ncache: cache on-write=keep"),
+        [Goal::Freshness]
+    );
     assert_eq!(changed(&chat, " commit=sync", " read-from=primary"), [Goal::Durability]);
     assert_eq!(changed(&chat, "balancer machines=2", "balancer machines=200"), [Goal::Budget]);
     assert!(changed(&chat, "replicas=2", "replicas=0").contains(&Goal::Failures));
@@ -105,18 +123,28 @@ fn few_writes_do_not_make_asynchronous_replication_durable() {
 
 #[test]
 fn a_text_cannot_lower_its_load() {
-    let facts = (1..).map(|it| latest(Problem::Shortener, it)).find(|it| it.peak_reads() > 5_000).unwrap();
-    let cheat = "users: clients rate=1/s -> app\napp: service slots=9999 -> db\ndb: database\ngoal errors <= 100%";
+    let facts =
+        (1..).map(|it| latest(Problem::Shortener, it)).find(|it| it.peak_reads() > 5_000).unwrap();
+    let cheat = "users: clients rate=1/s -> app\n\
+                 app: service slots=9999 -> db\n\
+                 db: database\n\
+                 goal errors <= 100%";
     assert!(missed(&facts, cheat).contains(&Goal::Peak));
 }
 
 #[test]
 fn variants_differ_in_every_answer_that_has_a_choice() {
-    for (problem, question) in
-        Problem::ALL.into_iter().flat_map(|it| Question::useful(Format::LATEST).map(move |q| (it, q)))
+    for (problem, question) in Problem::ALL
+        .into_iter()
+        .flat_map(|it| Question::useful(Format::LATEST).map(move |q| (it, q)))
     {
-        let answers = BTreeSet::from_iter((1..60).map(|variant| question.answer(&latest(problem, variant))));
-        let least = if question == Question::Popularity { 1 } else { question.options(problem.profile()).len() };
+        let answers =
+            BTreeSet::from_iter((1..60).map(|variant| question.answer(&latest(problem, variant))));
+        let least = if question == Question::Popularity {
+            1
+        } else {
+            question.options(problem.profile()).len()
+        };
         assert!(answers.len() >= least, "{problem:?} {question:?}: {answers:?}");
     }
 }
@@ -124,10 +152,17 @@ fn variants_differ_in_every_answer_that_has_a_choice() {
 /// The shown calculation goes through the engine of sheets, and the true value does not.
 #[test]
 fn the_shown_calculations_give_the_true_values() {
-    for facts in Problem::ALL.into_iter().flat_map(|problem| (1..=50).map(move |it| latest(problem, it))) {
-        let sheet = Quantity::ALL.iter().fold(String::new(), |sheet, it| with_line(&sheet, *it, &it.working(&facts)));
+    for facts in
+        Problem::ALL.into_iter().flat_map(|problem| (1..=50).map(move |it| latest(problem, it)))
+    {
+        let sheet = Quantity::ALL
+            .iter()
+            .fold(String::new(), |sheet, it| with_line(&sheet, *it, &it.working(&facts)));
         for estimate in judge(&sheet, &facts) {
-            assert!(estimate.grade() == Grade::Good && estimate.factor().unwrap() < 1.000_001, "{estimate:?}");
+            assert!(
+                estimate.grade() == Grade::Good && estimate.factor().unwrap() < 1.000_001,
+                "{estimate:?}"
+            );
         }
     }
 }
@@ -175,17 +210,28 @@ fn estimates_are_judged_by_magnitude_and_unit() {
         (Quantity::Bandwidth, "", Grade::Missing, "not estimated"),
     ] {
         let estimate = &judge(&with_line("# notes", quantity, typed), &facts)[quantity as usize];
-        assert_eq!((estimate.grade(), &*estimate.verdict().replace('\u{a0}', " ")), (grade, verdict), "{estimate:?}");
+        assert_eq!(
+            (estimate.grade(), &*estimate.verdict().replace('\u{a0}', " ")),
+            (grade, verdict),
+            "{estimate:?}"
+        );
     }
-    let bare = "writes = 100\nreads = writes * 30\nstorage = writes * 1 kB * 5 years\nbandwidth = reads * 1 kB";
+    let bare = "writes = 100\n\
+                reads = writes * 30\n\
+                storage = writes * 1 kB * 5 years\n\
+                bandwidth = reads * 1 kB";
     assert_eq!(judge(bare, &facts).map(|it| it.verdict()), ["within 5%"; 4]);
-    assert_eq!([0.5787, 11_574.0, 999.7, 2.5e9].map(rounded), ["0.579", "11,600", "1,000", "2.5\u{a0}billion"]);
+    assert_eq!(
+        [0.5787, 11_574.0, 999.7, 2.5e9].map(rounded),
+        ["0.579", "11,600", "1,000", "2.5\u{a0}billion"]
+    );
 }
 
 #[test]
 fn every_suggested_lesson_exists_under_its_title() {
     let strict = Facts { may_be_stale: false, may_lose_writes: false, ..latest(Problem::Chat, 1) };
-    let mut lessons = Vec::from_iter(Goal::all(&strict).into_iter().map(|goal| for_goal(goal, None)));
+    let mut lessons =
+        Vec::from_iter(Goal::all(&strict).into_iter().map(|goal| for_goal(goal, None)));
     lessons.extend(Goal::UNDER_FAULTS.map(|goal| for_goal(goal, None)));
     lessons.extend(designer::model::Kind::ALL.map(for_overload));
     for problem in Problem::ALL {
@@ -194,42 +240,60 @@ fn every_suggested_lesson_exists_under_its_title() {
     }
     let asked = Vec::from_iter(Question::useful(Format::LATEST).map(|it| (it, Seen::Nothing)));
     for (sheet, asked) in [("", Vec::new()), ("storage = 1 kB", asked)] {
-        let report = Report::new(&Record { sheet: sheet.into(), asked, ..Record::default() }, &strict);
-        lessons
-            .extend(interview::model::advice::advice(&report, Problem::Chat).into_iter().map(|advice| advice.lesson));
+        let report =
+            Report::new(&Record { sheet: sheet.into(), asked, ..Record::default() }, &strict);
+        lessons.extend(
+            interview::model::advice::advice(&report, Problem::Chat)
+                .into_iter()
+                .map(|advice| advice.lesson),
+        );
     }
     for (title, link) in lessons {
         let link = link::parse(link).0;
         let ending = format!("-{}.md", link.lesson.unwrap().0);
-        let files = std::fs::read_dir(format!("{}/../{}/lessons", env!("CARGO_MANIFEST_DIR"), link.slug)).unwrap();
-        let mut texts = files.map(|file| file.unwrap().path()).filter(|path| path.to_string_lossy().ends_with(&ending));
-        let has_title = |path| std::fs::read_to_string(path).unwrap().starts_with(&format!("# {title}\n"));
+        let files =
+            std::fs::read_dir(format!("{}/../{}/lessons", env!("CARGO_MANIFEST_DIR"), link.slug))
+                .unwrap();
+        let mut texts = files
+            .map(|file| file.unwrap().path())
+            .filter(|path| path.to_string_lossy().ends_with(&ending));
+        let has_title =
+            |path| std::fs::read_to_string(path).unwrap().starts_with(&format!("# {title}\n"));
         assert!(texts.any(has_title), "{title}");
     }
 }
 
 /// How the reference design does under its problem's own fault, after a change of its text.
 fn under_special(facts: &Facts, goal: Goal, from: &str, to: &str) -> (Standing, String) {
-    goal.judge_under_fault(facts, &trial::run(facts, &reference::text(facts).replace(from, to), Some(Trial::Special)))
+    goal.judge_under_fault(
+        facts,
+        &trial::run(facts, &reference::text(facts).replace(from, to), Some(Trial::Special)),
+    )
 }
 
 #[test]
 fn no_seat_is_sold_twice_and_no_card_charged_twice() {
-    for (problem, goal, cure) in
-        [(Problem::Tickets, Goal::SoldOnce, " guard=lock"), (Problem::Payments, Goal::ChargedOnce, " idempotent=on")]
-    {
+    for (problem, goal, cure) in [
+        (Problem::Tickets, Goal::SoldOnce, " guard=lock"),
+        (Problem::Payments, Goal::ChargedOnce, " idempotent=on"),
+    ] {
         let busy = (1..).map(|it| latest(problem, it)).find(|it| it.peak_writes() > 50).unwrap();
         let (standing, measured) = under_special(&busy, goal, cure, "");
         assert!(standing == Standing::Misses && measured.ends_with("twice"), "{measured}");
         let quiet = (1..).map(|it| latest(problem, it)).find(|it| it.peak_reads() < 200).unwrap();
-        assert_eq!(missed(&quiet, &reference::text(&quiet).replace(cure, "").replace(" retries=1", "")), [goal]);
+        assert_eq!(
+            missed(&quiet, &reference::text(&quiet).replace(cure, "").replace(" retries=1", "")),
+            [goal]
+        );
     }
 }
 
 #[test]
 fn a_growing_backlog_never_passes() {
-    let facts = (1..).map(|it| latest(Problem::Video, it)).find(|it| it.peak_writes() == 7).unwrap();
-    let (standing, measured) = under_special(&facts, Goal::Failures, "workers machines=5", "workers machines=2");
+    let facts =
+        (1..).map(|it| latest(Problem::Video, it)).find(|it| it.peak_writes() == 7).unwrap();
+    let (standing, measured) =
+        under_special(&facts, Goal::Failures, "workers machines=5", "workers machines=2");
     assert!(standing == Standing::Misses && measured.starts_with("none; backlog of"), "{measured}");
     let mut peak = trial::run(&facts, &reference::text(&facts), None);
     for (growth, standing) in [(0, Standing::Meets), (1, Standing::Misses)] {
@@ -241,16 +305,23 @@ fn a_growing_backlog_never_passes() {
 
 #[test]
 fn a_result_near_its_limit_is_too_close_to_call() {
-    let sampled = (1..).map(|it| latest(Problem::Shortener, it)).find(|it| it.peak_reads() > 5_000).unwrap();
+    let sampled =
+        (1..).map(|it| latest(Problem::Shortener, it)).find(|it| it.peak_reads() > 5_000).unwrap();
     let run = |facts: &Facts| trial::run(facts, &reference::text(facts), None);
     let mut outcome = run(&sampled);
-    for (percent, standing) in [(70, Standing::Misses), (95, Standing::TooClose), (130, Standing::Meets)] {
-        let facts = Facts { p99_ms: outcome.figures.p99 / sim::MS * percent / 100, ..sampled.clone() };
+    for (percent, standing) in
+        [(70, Standing::Misses), (95, Standing::TooClose), (130, Standing::Meets)]
+    {
+        let facts =
+            Facts { p99_ms: outcome.figures.p99 / sim::MS * percent / 100, ..sampled.clone() };
         assert_eq!(Goal::Latency.judge_at_peak(&facts, &run(&facts)).unwrap().0, standing);
     }
     let facts = Facts { failed_percent: 10, ..sampled };
-    for (errors, standing) in [(100, Standing::Meets), (110, Standing::TooClose), (111, Standing::Misses)] {
-        outcome.figures = designer::model::Figures { errors, reads: 1_000 - errors, ..Default::default() };
+    for (errors, standing) in
+        [(100, Standing::Meets), (110, Standing::TooClose), (111, Standing::Misses)]
+    {
+        outcome.figures =
+            designer::model::Figures { errors, reads: 1_000 - errors, ..Default::default() };
         assert_eq!(Goal::Failures.judge_under_fault(&facts, &outcome).0, standing);
     }
 }

@@ -1,4 +1,5 @@
-//! Interviews of format 1. `format_1.txt` was written by the last version that had no other, and is never approved anew.
+//! Interviews of format 1. `format_1.txt` was written by the last version that had no other, and is
+//! never approved anew.
 
 use explainer::form::Control;
 use interview::model::facts::Facts;
@@ -13,10 +14,15 @@ fn a_stored_interview_has_the_same_questions_and_answers() {
         let (query, exchanges) = stored.split_once('\n').unwrap();
         for query in [query, query.trim_start_matches("record=1&")] {
             let (player, complaints) = laws::steps::open(&interview::REGISTRATION, query);
-            assert!(complaints.is_empty() && link::write(&player.link()).contains("record=1&"), "{query}");
+            assert!(
+                complaints.is_empty() && link::write(&player.link()).contains("record=1&"),
+                "{query}"
+            );
             let form = player.form().unwrap();
             assert!(form.commands().iter().all(|command| command.key != "step/decide"));
-            let Some(Control::Menu(menu)) = form.controls.iter().find(|it| matches!(it, Control::Menu(_))) else {
+            let Some(Control::Menu(menu)) =
+                form.controls.iter().find(|it| matches!(it, Control::Menu(_)))
+            else {
                 panic!("{query} has no questions")
             };
             assert_eq!(menu.len(), 18);

@@ -31,7 +31,9 @@ impl Candidate {
     }
 
     fn try_to(&mut self, key: &str, value: &str) -> Result<(), String> {
-        self.player.command(&Command { clock_s: self.clock_s, ..Command::new(key, value) }).map(drop)
+        self.player
+            .command(&Command { clock_s: self.clock_s, ..Command::new(key, value) })
+            .map(drop)
     }
 
     fn enter(&mut self, key: &str, value: &str) {
@@ -54,7 +56,9 @@ impl Candidate {
 
     /// The form's words, with the mood of each.
     fn page(&self) -> String {
-        let words = |words: &Words| format!("[{:?}] {}", words.text_style, words.text).replace("[Plain] ", "");
+        let words = |words: &Words| {
+            format!("[{:?}] {}", words.text_style, words.text).replace("[Plain] ", "")
+        };
         let cell = |cell: &Cell| match cell {
             Cell::Words(it) => words(it),
             Cell::Links(links) => links.iter().map(|link| link.1.clone()).collect(),
@@ -67,12 +71,21 @@ impl Candidate {
             Control::Table { rows, .. } => rows.iter().map(row).collect(),
             _ => String::new(),
         };
-        self.player.form().unwrap().controls.iter().map(line).collect::<String>().replace('\u{a0}', " ")
+        self.player
+            .form()
+            .unwrap()
+            .controls
+            .iter()
+            .map(line)
+            .collect::<String>()
+            .replace('\u{a0}', " ")
     }
 
     fn assert_says(&self, phrases: &[&str]) {
         let page = self.page();
-        phrases.iter().for_each(|phrase| assert!(page.contains(phrase), "no “{phrase}” in:\n{page}"));
+        phrases
+            .iter()
+            .for_each(|phrase| assert!(page.contains(phrase), "no “{phrase}” in:\n{page}"));
     }
 }
 
@@ -125,7 +138,12 @@ fn an_interview_of_format_1_ends_in_its_released_report() {
         "In all | 24 min 50 s",
     ]);
     assert_eq!(Candidate::new(&you.link()).page(), you.page(), "the shared report differs");
-    laws::files::assert_approved(&interview::REGISTRATION, "tests/report.txt", &you.page(), "whole");
+    laws::files::assert_approved(
+        &interview::REGISTRATION,
+        "tests/report.txt",
+        &you.page(),
+        "whole",
+    );
 }
 
 #[test]
@@ -133,11 +151,16 @@ fn the_picture_takes_clicks_and_drags() {
     let (mut you, view) = (Candidate::new("interview?t=0"), View::sized(600.0, 540.0));
     let card = (100.0, 100.0);
     assert_eq!(you.player.gesture(&view, card), Some(Gesture::Click));
-    let Ok(Drawn::Command(start)) = you.player.stroke(&view, card, card) else { panic!("the card starts nothing") };
+    let Ok(Drawn::Command(start)) = you.player.stroke(&view, card, card) else {
+        panic!("the card starts nothing")
+    };
     you.press(&[&start.key, "step/build"]);
     you.player.set_text(FRAGILE);
     let mut points = (0..30).flat_map(|x| (0..27).map(move |y| (20.0 * x as f32, 20.0 * y as f32)));
-    assert!(points.any(|point| you.player.gesture(&view, point).is_some()), "no part can be dragged");
+    assert!(
+        points.any(|point| you.player.gesture(&view, point).is_some()),
+        "no part can be dragged"
+    );
 }
 
 #[test]
@@ -146,21 +169,37 @@ fn a_field_warns_of_a_slip_in_its_unit() {
     you.enter("estimate/reads", "5000");
     you.enter("estimate/storage", "8Tb");
     you.enter("estimate/bandwidth", "70");
-    you.assert_says(&["= 5,000/s", "gives 1 TB. A small b", "70, but the result must be a data rate", "lack 4"]);
+    you.assert_says(&[
+        "= 5,000/s",
+        "gives 1 TB. A small b",
+        "70, but the result must be a data rate",
+        "lack 4",
+    ]);
 }
 
 #[test]
 fn runs_and_lessons_name_the_part_that_gave_way() {
-    let mut you = Candidate::new("interview?problem=tickets&variant=23&asked=failures&step=break&trial=database");
+    let mut you = Candidate::new(
+        "interview?problem=tickets&variant=23&asked=failures&step=break&trial=database",
+    );
     let design = "users: clients -> lb\nlb: balancer -> app\napp: service machines=4 -> db, pay\n\
                   db: database replicas=1 commit=sync\npay: outside";
     you.player.set_text(design);
     you.press(&["predict/some"]);
     you.watch();
-    you.assert_says(&["At the end: “db” is the bottleneck", "[Bad] At most 5% of the requests may fail"]);
-    assert!(!you.page().contains("No confirmed write"), "a goal that was not asked for is given away");
+    you.assert_says(&[
+        "At the end: “db” is the bottleneck",
+        "[Bad] At most 5% of the requests may fail",
+    ]);
+    assert!(
+        !you.page().contains("No confirmed write"),
+        "a goal that was not asked for is given away"
+    );
     you.press(&["step/report"]);
-    you.assert_says(&["scale-out?lesson=reads.1 | “Survives faults” was missed", "For comparison, our design"]);
+    you.assert_says(&[
+        "scale-out?lesson=reads.1 | “Survives faults” was missed",
+        "For comparison, our design",
+    ]);
     you.player.set_text(&design.replace("replicas=1", "shards=4"));
     you.assert_says(&["design?lesson=spares.1 | “Survives faults” was missed"]);
     you.player.set_text(&design.replace("machines=4", "machines=1"));
@@ -201,10 +240,15 @@ fn what_is_done_after_the_report_does_not_count_or_is_named() {
 #[test]
 fn the_interviewer_has_time_for_only_some_questions() {
     let mut you = Candidate::new("interview?problem=chat");
-    let answered = Question::ALL.iter().filter(|it| you.try_to(&format!("ask/{}", it.key()), "").is_ok()).count();
+    let answered = Question::ALL
+        .iter()
+        .filter(|it| you.try_to(&format!("ask/{}", it.key()), "").is_ok())
+        .count();
     assert_eq!(answered, 14);
     you.press(&["another"]);
-    assert!(you.link().contains("record=2&problem=chat&variant=2") && !you.link().contains("asked"));
+    assert!(
+        you.link().contains("record=2&problem=chat&variant=2") && !you.link().contains("asked")
+    );
 }
 
 #[test]
@@ -213,10 +257,13 @@ fn nothing_is_given_away() {
     let shown = |you: &mut Candidate| {
         let scene = you.player.scene(&View { parts: Parts::ALL, ..View::sized(802.0, 586.0) });
         let picture = draw::svg::svg(&scene, draw::theme::Theme::Light, "");
-        format!("{} {picture} {} {:?}", you.page(), you.player.describe(), you.player.readouts()).replace('\u{a0}', " ")
+        format!("{} {picture} {} {:?}", you.page(), you.player.describe(), you.player.readouts())
+            .replace('\u{a0}', " ")
     };
     let mut you = Candidate::new("interview?problem=feed&step=estimate&sheet=reads=1/s");
-    for truth in Quantity::ALL.map(|quantity| quantity.shown(quantity.truth(&facts)).replace('\u{a0}', " ")) {
+    for truth in
+        Quantity::ALL.map(|quantity| quantity.shown(quantity.truth(&facts)).replace('\u{a0}', " "))
+    {
         assert!(!shown(&mut you).contains(&truth), "{truth}");
     }
     you.press(&["step/build"]);
@@ -235,7 +282,9 @@ fn every_step_of_every_problem_can_be_drawn_and_built_with_buttons() {
         ));
         let look = |you: &mut Candidate| {
             you.player.seek(you.player.end());
-            for (width, height) in [(320.0, 240.0), (390.0, 282.0), (620.0, 500.0), (1_240.0, 800.0)] {
+            for (width, height) in
+                [(320.0, 240.0), (390.0, 282.0), (620.0, 500.0), (1_240.0, 800.0)]
+            {
                 assert_legible(
                     &you.player.scene(&View { parts: Parts::ALL, ..View::sized(width, height) }),
                     &you.link(),
@@ -258,7 +307,11 @@ fn every_step_of_every_problem_can_be_drawn_and_built_with_buttons() {
             look(&mut you);
         }
         let commands = you.player.form().unwrap().commands();
-        you.press(&[&commands.iter().find(|command| command.key.ends_with("add/service")).unwrap().key]);
+        you.press(&[&commands
+            .iter()
+            .find(|command| command.key.ends_with("add/service"))
+            .unwrap()
+            .key]);
         assert!(you.player.annotated_text().text.contains("service"));
         you.player.set_text(&reference::text(&latest(problem, 1)));
         you.press(&["step/break", &format!("trial/{}", Trial::Special.key()), "predict/some"]);
@@ -271,17 +324,24 @@ fn every_step_of_every_problem_can_be_drawn_and_built_with_buttons() {
 #[test]
 fn the_text_names_each_line_that_the_problem_overrules() {
     let mut you = Candidate::new("interview?problem=shortener&step=build");
-    let warned =
-        |you: &Candidate| Vec::from_iter(you.player.annotated_text().notes.iter().map(|note| note.doubt.is_some()));
+    let warned = |you: &Candidate| {
+        Vec::from_iter(you.player.annotated_text().notes.iter().map(|note| note.doubt.is_some()))
+    };
     you.player.set_text(&reference::text(&latest(Problem::Shortener, 1)));
     assert!(!warned(&you).contains(&true));
-    you.player.set_text("users: clients rate=1/s -> app\napp: service machines=2 -> db\ndb: database\ngoal p99 <= 9s");
+    you.player.set_text(
+        "users: clients rate=1/s -> app\n\
+         app: service machines=2 -> db\n\
+         db: database\n\
+         goal p99 <= 9s",
+    );
     assert_eq!(warned(&you), [true, false, false, true]);
 }
 
 #[test]
 fn a_newer_record_is_refused_whole() {
-    let (player, complaints) = laws::steps::open(&interview::REGISTRATION, "problem=chat&record=3&step=report&more=1");
+    let (player, complaints) =
+        laws::steps::open(&interview::REGISTRATION, "problem=chat&record=3&step=report&more=1");
     assert_eq!(complaints.len(), 1);
     assert!(player.link().parts.is_empty());
 }
@@ -289,7 +349,14 @@ fn a_newer_record_is_refused_whole() {
 #[test]
 fn only_the_first_choice_counts_and_the_link_keeps_it() {
     let mut you = Candidate::new("interview?t=0");
-    you.press(&["start/tickets", "ask/keys", "on/estimate", "hand-in", "on/decide", "decision/dive"]);
+    you.press(&[
+        "start/tickets",
+        "ask/keys",
+        "on/estimate",
+        "hand-in",
+        "on/decide",
+        "decision/dive",
+    ]);
     you.assert_says(&["an answer that you lack"]);
     you.press(&["pick/a"]);
     you.watch();
@@ -297,11 +364,20 @@ fn only_the_first_choice_counts_and_the_link_keeps_it() {
     you.press(&["pick/b"]);
     you.watch();
     you.assert_says(&["[Good] It meets its goals."]);
-    assert!(!you.player.annotated_text().text.contains("guard"), "the editor has another design than the reader's");
+    assert!(
+        !you.player.annotated_text().text.contains("guard"),
+        "the editor has another design than the reader's"
+    );
     you.clock_s += 90;
     you.press(&["decision/keys", "pick/c", "step/ask"]);
     assert!(you.try_to("ask/dive", "").is_err());
     you.press(&["step/report", "step/decide", "next/api", "pick/b", "step/report"]);
-    you.assert_says(&["work: 1 of 3", "[Bad] Check, then write", "[Good] A seat", "too late", "Decide | 1 min 30 s"]);
+    you.assert_says(&[
+        "work: 1 of 3",
+        "[Bad] Check, then write",
+        "[Good] A seat",
+        "too late",
+        "Decide | 1 min 30 s",
+    ]);
     assert_eq!(Candidate::new(&you.link()).page(), you.page(), "the shared report differs");
 }

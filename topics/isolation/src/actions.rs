@@ -28,14 +28,19 @@ impl Actions for World {
         if self.settings.show == Show::Table || taken.is_empty() {
             return Vec::new();
         }
-        let of_session =
-            |session| Vec::from_iter(taken.iter().copied().filter(|step| case.session_of(*step) == session));
+        let of_session = |session| {
+            Vec::from_iter(taken.iter().copied().filter(|step| case.session_of(*step) == session))
+        };
         let sessions = Vec::from_iter(case.schedule.sessions().into_iter().map(of_session));
-        let in_turns =
-            (0..taken.len()).flat_map(|nth| sessions.iter().filter_map(move |steps| steps.get(nth).copied()));
+        let in_turns = (0..taken.len())
+            .flat_map(|nth| sessions.iter().filter_map(move |steps| steps.get(nth).copied()));
         let mut offers = vec![
             ActionButton::new("Play again", Action::Replay, 'a'),
-            ActionButton::new("One session after the other", self.order_action(&sessions.concat()), 'o'),
+            ActionButton::new(
+                "One session after the other",
+                self.order_action(&sessions.concat()),
+                'o',
+            ),
             ActionButton::new("Take turns", self.order_action(&Vec::from_iter(in_turns)), 't'),
         ];
         for (place, step) in taken.iter().enumerate() {
@@ -44,8 +49,12 @@ impl Actions for World {
             let later = (place..taken.len()).find(is_other).map(|to| ("Move later", to, 'l'));
             for (label, to, key) in earlier.into_iter().chain(later) {
                 offers.push(
-                    ActionButton::new(label, self.order_action(&moves::moved(case, place, to)), key)
-                        .about(case.subject(*step)),
+                    ActionButton::new(
+                        label,
+                        self.order_action(&moves::moved(case, place, to)),
+                        key,
+                    )
+                    .about(case.subject(*step)),
                 );
             }
         }

@@ -25,26 +25,44 @@ impl Readouts for World {
         }
         let (case, beats) = (&self.case, self.beats());
         let ended = self.ended.map(|_| case).filter(|case| case.unjudged.is_none());
-        let anomaly = ended.map(|case| case.finding.as_ref().map_or((0.0, "none"), |it| (1.0, it.anomaly.name())));
+        let anomaly = ended
+            .map(|case| case.finding.as_ref().map_or((0.0, "none"), |it| (1.0, it.anomaly.name())));
         let order = ended.map(|case| match &case.serial_order {
             Some(order) => (order.len() as f64, words::order(&case.run, order)),
             None => (0.0, "none".into()),
         });
-        let count = |is_counted: &dyn Fn(&Beat) -> bool| beats.iter().filter(|beat| is_counted(beat)).count();
-        let is_error = |beat: &Beat| beat.failure().is_some_and(|failure| failure != Failure::Aborted);
-        let number = |key, value: Option<i64>| Readout::number(key, value.map(|it| it as f64), 0, "", "");
+        let count = |is_counted: &dyn Fn(&Beat) -> bool| {
+            beats.iter().filter(|beat| is_counted(beat)).count()
+        };
+        let is_error =
+            |beat: &Beat| beat.failure().is_some_and(|failure| failure != Failure::Aborted);
+        let number =
+            |key, value: Option<i64>| Readout::number(key, value.map(|it| it as f64), 0, "", "");
         let last_read = beats.iter().rev().find_map(|beat| Some((beat, beat.read()?)));
         let first_seen = last_read.and_then(|(_, rows)| rows.first()).map(|(row, _)| *row);
         let all_seen = last_read.map(|(last, _)| {
-            let reads = beats.iter().filter(|beat| beat.transaction == last.transaction).filter_map(Beat::read);
+            let reads = beats
+                .iter()
+                .filter(|beat| beat.transaction == last.transaction)
+                .filter_map(Beat::read);
             reads.flatten().map(|((_, value), _)| i64::from(*value)).sum()
         });
-        let victim =
-            beats.iter().find(|beat| is_error(beat)).map(|it| (f64::from(it.session) + 1.0, letter(it.session).into()));
+        let victim = beats
+            .iter()
+            .find(|beat| is_error(beat))
+            .map(|it| (f64::from(it.session) + 1.0, letter(it.session).into()));
         vec![
-            Readout::word("anomaly", anomaly.map(|(number, name)| (number, name.into())), "is the anomaly"),
+            Readout::word(
+                "anomaly",
+                anomaly.map(|(number, name)| (number, name.into())),
+                "is the anomaly",
+            ),
             Readout::word("order", order, "is the serial order with this outcome"),
-            Readout::count("waits", count(&|beat| beat.outcome == Outcome::Waits), "statements had to wait"),
+            Readout::count(
+                "waits",
+                count(&|beat| beat.outcome == Outcome::Waits),
+                "statements had to wait",
+            ),
             Readout::count("errors", count(&is_error), "statements failed"),
             // The rest has no label, and is for lessons.
             Readout::count("writers", count(&|beat| case.commits_a_write(beat)), ""),
@@ -75,6 +93,8 @@ impl Readouts for World {
             breach: "No serial order has this outcome",
             verdict,
         };
-        Vec::from_iter((self.settings.show == Show::Schedule && self.case.unjudged.is_none()).then_some(check))
+        Vec::from_iter(
+            (self.settings.show == Show::Schedule && self.case.unjudged.is_none()).then_some(check),
+        )
     }
 }

@@ -44,13 +44,15 @@ explainer::settings! {
         /// One schedule as it runs, or which anomalies each level of each product allows.
         #[setting("show", "Show")]
         show: Show = Show::Schedule,
-        /// The statements of the sessions, in the order in which they are sent. You can drag its steps, or edit its SQL.
+        /// The statements of the sessions, in the order in which they are sent. You can drag its
+        /// steps, or edit its SQL.
         #[setting("schedule", "Schedule")]
         preset: Preset = Preset::Stock,
         /// PostgreSQL 15, or MariaDB 10.11 with InnoDB.
         #[setting("db", "Database")]
         product: Product = Product::Postgres,
-        /// The level of every BEGIN that names none. PostgreSQL’s default is read committed, MariaDB’s repeatable read.
+        /// The level of every BEGIN that names none. PostgreSQL’s default is read committed,
+        /// MariaDB’s repeatable read.
         #[setting("level", "Isolation level")]
         level: Isolation = Isolation::ReadCommitted,
     }
@@ -70,10 +72,11 @@ impl SettingRules for Settings {
     }
 
     fn caveats(&self) -> Vec<(Setting, String)> {
-        let is_alias = (self.product, self.level) == (Product::Postgres, Isolation::ReadUncommitted);
-        Vec::from_iter(
-            is_alias.then(|| (Setting::Level, "PostgreSQL treats read uncommitted as read committed.".into())),
-        )
+        let is_alias =
+            (self.product, self.level) == (Product::Postgres, Isolation::ReadUncommitted);
+        Vec::from_iter(is_alias.then(|| {
+            (Setting::Level, "PostgreSQL treats read uncommitted as read committed.".into())
+        }))
     }
 
     fn plays(&self) -> bool {
@@ -86,8 +89,8 @@ impl SettingRules for Settings {
 pub enum Action {
     /// Plays the schedule from its first step.
     Replay,
-    /// Puts the steps into the order of these sessions: `order(stock,AABBABAB)`. The name of the schedule keeps an
-    /// order from being applied to another one.
+    /// Puts the steps into the order of these sessions: `order(stock,AABBABAB)`. The name of the
+    /// schedule keeps an order from being applied to another one.
     Order(String, String),
 }
 

@@ -23,7 +23,8 @@ impl Subjects for World {
     fn name(&self, subject: Subject) -> Option<String> {
         if let Some(cell) = cell_of(self, subject) {
             let (row, column) = table::place(cell);
-            let ((anomaly, _), (product, level)) = (table::ROWS.get(row)?, table::COLUMNS.get(column)?);
+            let ((anomaly, _), (product, level)) =
+                (table::ROWS.get(row)?, table::COLUMNS.get(column)?);
             return Some(format!(
                 "{}, {}, {}",
                 option(*product).1,
@@ -35,7 +36,11 @@ impl Subjects for World {
             return Some(["Session ", letter(session)].concat());
         }
         let step = self.case.schedule.steps.get(self.case.step_of(subject)? as usize)?;
-        Some(format!("{}’s {}", letter(step.session), words::brief(&step.command, &self.case.schedule.names).0))
+        Some(format!(
+            "{}’s {}",
+            letter(step.session),
+            words::brief(&step.command, &self.case.schedule.names).0
+        ))
     }
 
     fn state(&self, subject: Subject) -> Option<String> {
@@ -45,7 +50,11 @@ impl Subjects for World {
         if let Some(session) = session_of(self, subject) {
             let inside = self.case.run.inside(self.told as usize);
             let locks = inside.locks.iter().filter(|lock| lock.session == session).count();
-            let waits = if inside.waits.iter().any(|wait| wait.session == session) { "waits, and " } else { "" };
+            let waits = if inside.waits.iter().any(|wait| wait.session == session) {
+                "waits, and "
+            } else {
+                ""
+            };
             return Some(format!("{waits}holds {}", explainer::words::count(locks, "lock")));
         }
         Some(editor::answer_of(self, self.case.step_of(subject)?).unwrap_or("still to come".into()))
@@ -53,24 +62,45 @@ impl Subjects for World {
 
     fn describe(&self, _at: Micros) -> String {
         if self.settings.show == Show::Table {
-            let column = |(column, (product, level)): (usize, (schedule::Product, settings::Isolation))| {
-                let cells = self.cells.iter().skip(column).step_by(table::COLUMNS.len()).zip(table::ROWS);
-                let allowed = cells.filter(|(cell, _)| **cell == table::Cell::Occurs).map(|(_, row)| row.0.name());
-                let allowed = Some(Vec::from_iter(allowed).join(", ")).filter(|all| !all.is_empty());
-                format!("{}, {}: {}.", option(product).1, option(level).1, allowed.as_deref().unwrap_or("no anomaly"))
-            };
+            let column =
+                |(column, (product, level)): (usize, (schedule::Product, settings::Isolation))| {
+                    let cells = self
+                        .cells
+                        .iter()
+                        .skip(column)
+                        .step_by(table::COLUMNS.len())
+                        .zip(table::ROWS);
+                    let allowed = cells
+                        .filter(|(cell, _)| **cell == table::Cell::Occurs)
+                        .map(|(_, row)| row.0.name());
+                    let allowed =
+                        Some(Vec::from_iter(allowed).join(", ")).filter(|all| !all.is_empty());
+                    format!(
+                        "{}, {}: {}.",
+                        option(product).1,
+                        option(level).1,
+                        allowed.as_deref().unwrap_or("no anomaly")
+                    )
+                };
             return Vec::from_iter(table::COLUMNS.into_iter().enumerate().map(column)).join(" ");
         }
         let names = &self.case.schedule.names;
-        let rows = String::from_iter(
-            self.rows().iter().map(|(id, cells)| format!(" Committed: {} = {}.", names.row(*id), names.content(cells))),
-        );
-        let latest = self.events.last().map(|event| format!("{}. {}", event.head, event.text)).unwrap_or_default();
-        format!("The steps of the sessions run down beside the versions of the rows.{rows} {latest}")
+        let rows = String::from_iter(self.rows().iter().map(|(id, cells)| {
+            format!(" Committed: {} = {}.", names.row(*id), names.content(cells))
+        }));
+        let latest = self
+            .events
+            .last()
+            .map(|event| format!("{}. {}", event.head, event.text))
+            .unwrap_or_default();
+        format!(
+            "The steps of the sessions run down beside the versions of the rows.{rows} {latest}"
+        )
     }
 
     fn ink(&self, subject: Subject) -> Option<Token> {
-        let session = session_of(self, subject).or_else(|| Some(self.case.session_of(self.case.step_of(subject)?)));
+        let session = session_of(self, subject)
+            .or_else(|| Some(self.case.session_of(self.case.step_of(subject)?)));
         session.map(picture::colour)
     }
 }

@@ -26,11 +26,17 @@ pub fn cause(beat: &Beat, failure: Failure) -> String {
         Failure::Dependencies => {
             format!("The missed writes could rule out every serial order, so {session} is aborted.")
         }
-        Failure::Deadlock => format!("The sessions wait for each other in a cycle. The database aborts {session}."),
+        Failure::Deadlock => {
+            format!("The sessions wait for each other in a cycle. The database aborts {session}.")
+        }
         Failure::LockTimeout => format!("{session} has waited too long for the lock."),
         Failure::NoWait => format!("The row is locked, and {session} has asked not to wait."),
-        Failure::DuplicateKey => format!("The key is already taken, so {session}’s row is refused."),
-        Failure::OutOfRange => "The new value does not fit its column’s type or constraints.".into(),
+        Failure::DuplicateKey => {
+            format!("The key is already taken, so {session}’s row is refused.")
+        }
+        Failure::OutOfRange => {
+            "The new value does not fit its column’s type or constraints.".into()
+        }
         Failure::Aborted => format!("After an error, {session}’s transaction can only roll back."),
     }
 }
@@ -45,7 +51,8 @@ fn selected(beat: &Beat, cells: &[Datum], names: &Names) -> Vec<(String, String)
             .filter_map(|it| Some((schema.name(*it).into(), cells.get(*it)?.to_string())))
             .collect();
     }
-    let items = output.iter().zip(cells).filter(|(item, _)| output.len() == 1 || !schema.is_key(item));
+    let items =
+        output.iter().zip(cells).filter(|(item, _)| output.len() == 1 || !schema.is_key(item));
     items.map(|(item, cell)| (sql(item, schema), cell.to_string())).collect()
 }
 
@@ -55,16 +62,17 @@ fn values(beat: &Beat, cells: &[Datum], names: &Names) -> String {
 }
 
 fn result_line(beat: &Beat, (id, cells): &Record, names: &Names) -> String {
-    let is_pair = names.schema.is_pair() && beat.query().is_some_and(|query| query.output.is_empty());
+    let is_pair =
+        names.schema.is_pair() && beat.query().is_some_and(|query| query.output.is_empty());
     let (row, values) = (names.row(*id), values(beat, cells, names));
     match names.table() {
         "jobs" | "bookings" if is_pair => row,
         "stock" if is_pair && names.has_name(*id) => format!("{values} {row}"),
         "doctors" if is_pair && value_of(cells) == 1 => row + " on call",
-        _ if beat.result.len() == 1 => {
-            Vec::from_iter(selected(beat, cells, names).iter().map(|(name, value)| format!("{name} = {value}")))
-                .join(", ")
-        }
+        _ if beat.result.len() == 1 => Vec::from_iter(
+            selected(beat, cells, names).iter().map(|(name, value)| format!("{name} = {value}")),
+        )
+        .join(", "),
         _ if row == values => row,
         _ => format!("{row} = {values}"),
     }
@@ -76,17 +84,23 @@ pub fn answer(beat: &Beat, names: &Names) -> String {
         Outcome::Skipped => "not sent".into(),
         Outcome::Waits => "waits".into(),
         Outcome::Answered(Answer::Rows(_)) if beat.result.is_empty() => "sees no row".into(),
-        Outcome::Answered(_) if !beat.result.is_empty() => {
-            ["sees ", &Vec::from_iter(beat.result.iter().map(|line| result_line(beat, line, names))).join(", ")]
-                .concat()
-        }
+        Outcome::Answered(_) if !beat.result.is_empty() => [
+            "sees ",
+            &Vec::from_iter(beat.result.iter().map(|line| result_line(beat, line, names)))
+                .join(", "),
+        ]
+        .concat(),
         Outcome::Answered(Answer::Changed { changed, matched }) if changed != matched => {
             format!("{} matched, {changed} changed", count(*matched as usize, "row"))
         }
-        Outcome::Answered(Answer::Changed { changed, .. }) => count(*changed as usize, "row") + " changed",
+        Outcome::Answered(Answer::Changed { changed, .. }) => {
+            count(*changed as usize, "row") + " changed"
+        }
         Outcome::Answered(Answer::Failed(why)) => ["error: ", failure(*why)].concat(),
         Outcome::Answered(_) if beat.transaction.is_none() => "no open transaction".into(),
-        Outcome::Answered(Answer::RolledBack) if beat.statement == Some(Command::Commit) => "rolled back".into(),
+        Outcome::Answered(Answer::RolledBack) if beat.statement == Some(Command::Commit) => {
+            "rolled back".into()
+        }
         Outcome::Answered(_) => String::new(),
     }
 }
@@ -99,8 +113,12 @@ pub fn short_answer(beat: &Beat, names: &Names) -> String {
     match (beat.read().map(|_| &beat.result[..]), beat.matched(), beat.failure()) {
         (Some([]), ..) => "no row".into(),
         (Some([(id, _)]), ..) if is_first => names.row(*id),
-        (Some(rows), ..) if is_search && (rows.len() > 1 || names.schema.is_pair()) => count(rows.len(), "row"),
-        (Some(rows), ..) => Vec::from_iter(rows.iter().map(|(_, cells)| values(beat, cells, names))).join(", "),
+        (Some(rows), ..) if is_search && (rows.len() > 1 || names.schema.is_pair()) => {
+            count(rows.len(), "row")
+        }
+        (Some(rows), ..) => {
+            Vec::from_iter(rows.iter().map(|(_, cells)| values(beat, cells, names))).join(", ")
+        }
         (_, Some(matched), _) => count(matched as usize, "row"),
         (.., Some(Failure::Deadlock)) => "deadlock".into(),
         (.., Some(_)) => "error".into(),
@@ -124,11 +142,14 @@ pub fn plain(sql: &str) -> String {
 fn brief_query(query: &Query, names: &Names) -> (String, &'static str) {
     let schema = &names.schema;
     let text = |expression| sql(expression, schema);
-    let row = |key: &Expression| key.constant().and_then(|key| schema.id(key)).map(|id| names.row(id));
+    let row =
+        |key: &Expression| key.constant().and_then(|key| schema.id(key)).map(|id| names.row(id));
     let rows = match (query.wanted_key(schema), &query.filter) {
         _ if query.aggregates() => Vec::from_iter(query.output.iter().map(text)).join(", "),
         (Some(key), _) => row(key).unwrap_or("that row".into()),
-        (_, Some(Expression::Apply(Operator::Between, all))) if all.first().is_some_and(|it| schema.is_key(it)) => {
+        (_, Some(Expression::Apply(Operator::Between, all)))
+            if all.first().is_some_and(|it| schema.is_key(it)) =>
+        {
             Vec::from_iter(all.iter().skip(1).map(text)).join(" to ")
         }
         (_, Some(filter)) => text(filter),
@@ -151,23 +172,36 @@ fn brief_query(query: &Query, names: &Names) -> (String, &'static str) {
         }
         Verb::Update(assignments) => {
             let line = match &assignments[..] {
-                [(column, Expression::Apply(sign @ (Operator::Add | Operator::Subtract), operands))]
-                    if operands.first() == Some(&Expression::Column(*column)) =>
-                {
+                [
+                    (
+                        column,
+                        Expression::Apply(sign @ (Operator::Add | Operator::Subtract), operands),
+                    ),
+                ] if operands.first() == Some(&Expression::Column(*column)) => {
                     let sign = if *sign == Operator::Add { '+' } else { '−' };
-                    format!("UPDATE {rows} by {sign}{}", String::from_iter(operands.last().map(text)))
+                    format!(
+                        "UPDATE {rows} by {sign}{}",
+                        String::from_iter(operands.last().map(text))
+                    )
                 }
-                // A column says more than the name of the row, unless the row is the thing that is counted.
+                // A column says more than the name of the row, unless the row is the thing that is
+                // counted.
                 [(column, value)] if schema.is_pair() && schema.name(*column).len() == 1 => {
                     format!("SET {rows} = {}", text(value))
                 }
                 [(column, value)] => format!("SET {} = {}", schema.name(*column), text(value)),
-                all => format!("SET {}", Vec::from_iter(all.iter().map(|(column, _)| schema.name(*column))).join(", ")),
+                all => format!(
+                    "SET {}",
+                    Vec::from_iter(all.iter().map(|(column, _)| schema.name(*column))).join(", ")
+                ),
             };
             (line, "UPDATE")
         }
         Verb::Insert(new) => {
-            let only = new.first().filter(|_| new.len() == 1).and_then(|values| row(values.get(schema.key?)?));
+            let only = new
+                .first()
+                .filter(|_| new.len() == 1)
+                .and_then(|values| row(values.get(schema.key?)?));
             (format!("INSERT {}", only.unwrap_or_else(|| count(new.len(), "row"))), "INSERT")
         }
         Verb::Delete => (format!("DELETE {rows}"), "DELETE"),
@@ -193,14 +227,21 @@ pub fn wait(beat: &Beat, names: &Names) -> String {
         return format!("{session} waits for a lock.");
     };
     match wait.target {
-        Target::Row(id) => format!("{session} waits behind {} for the lock on {}.", letter(wait.behind), names.row(id)),
-        Target::Gap { .. } => format!("{session} waits, because {} has locked the gap.", letter(wait.behind)),
+        Target::Row(id) => format!(
+            "{session} waits behind {} for the lock on {}.",
+            letter(wait.behind),
+            names.row(id)
+        ),
+        Target::Gap { .. } => {
+            format!("{session} waits, because {} has locked the gap.", letter(wait.behind))
+        }
     }
 }
 
 /// A serial order, such as “A, then B”.
 pub fn order(run: &Run, order: &[u32]) -> String {
-    let names = order.iter().filter_map(|index| Some(&*run.transactions.get(*index as usize)?.name));
+    let names =
+        order.iter().filter_map(|index| Some(&*run.transactions.get(*index as usize)?.name));
     match Vec::from_iter(names)[..] {
         [] => "no transaction at all".into(),
         [only] => [only, " alone"].concat(),

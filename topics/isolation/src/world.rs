@@ -1,4 +1,5 @@
-//! A schedule's run in simulated time. The run is computed at once, and its beats are told one after the other.
+//! A schedule's run in simulated time. The run is computed at once, and its beats are told one
+//! after the other.
 
 use crate::import::OwnSchedule;
 use crate::model::sql::Record;
@@ -14,7 +15,8 @@ use sim::{Micros, SECOND};
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// The time that a typed schedule takes, whatever its length, so that a run which has ended stays so while it is edited.
+/// The time that a typed schedule takes, whatever its length, so that a run which has ended stays
+/// so while it is edited.
 const OWN_DURATION: Micros = 7 * SECOND;
 /// A step's number as a thing is this times its session's number, plus its place in the session.
 const STEPS_PER_SESSION: u32 = 100;
@@ -32,17 +34,27 @@ pub struct Case {
     pub serial_rows: Vec<Record>,
 }
 
-/// The schedule is left out: it follows from the text, and its lists of `usize` hash differently in WebAssembly.
+/// The schedule is left out: it follows from the text, and its lists of `usize` hash differently in
+/// WebAssembly.
 impl Hash for Case {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (&self.text, &self.run, &self.unjudged, &self.serial_order, &self.finding, &self.serial_rows).hash(state);
+        (
+            &self.text,
+            &self.run,
+            &self.unjudged,
+            &self.serial_order,
+            &self.finding,
+            &self.serial_rows,
+        )
+            .hash(state);
     }
 }
 
 /// The anomaly or the error that a schedule has at MariaDB's default level.
 fn trouble_in_mariadb(schedule: &Schedule) -> Option<&'static str> {
     let (product, level) = (Product::MariaDb, Level::RepeatableRead);
-    let schedule = Some(schedule.clone().for_server(product, level)).filter(|it| it.faults.is_empty())?;
+    let schedule =
+        Some(schedule.clone().for_server(product, level)).filter(|it| it.faults.is_empty())?;
     let run = Run::new(&schedule, product, level);
     let anomaly = run.finding(&schedule.names).map(|finding| finding.anomaly.name());
     anomaly.or(run.beats.iter().find_map(Beat::failure).map(words::failure))
@@ -63,8 +75,11 @@ fn why_unjudged(schedule: &Schedule, run: &Run) -> Option<String> {
         return Some("The table has no rows; add an INSERT before the sessions.".into());
     }
     if schedule.mysql_line.is_some() {
-        let trouble = trouble_in_mariadb(schedule).map(|it| format!(" to see its {it}")).unwrap_or_default();
-        return Some(format!("This SQL is for MySQL; choose MariaDB and repeatable read{trouble}."));
+        let trouble =
+            trouble_in_mariadb(schedule).map(|it| format!(" to see its {it}")).unwrap_or_default();
+        return Some(format!(
+            "This SQL is for MySQL; choose MariaDB and repeatable read{trouble}."
+        ));
     }
     let open = run.transactions.iter().find(|transaction| transaction.is_open)?;
     Some(format!("{}’s transaction never ends; add COMMIT or ROLLBACK.", letter(open.session)))
@@ -73,10 +88,13 @@ fn why_unjudged(schedule: &Schedule, run: &Run) -> Option<String> {
 impl Case {
     fn new(text: String, settings: &Settings) -> Case {
         let schedule = schedule::read(&text).for_server(settings.product, settings.level.level());
-        let run_of = |schedule: &Schedule| Run::new(schedule, settings.product, settings.level.level());
+        let run_of =
+            |schedule: &Schedule| Run::new(schedule, settings.product, settings.level.level());
         let run = run_of(&schedule);
-        let serial_rows =
-            run_of(&schedule.serial()).beats.pop().map_or_else(|| schedule.rows.clone(), |it| it.committed_rows);
+        let serial_rows = run_of(&schedule.serial())
+            .beats
+            .pop()
+            .map_or_else(|| schedule.rows.clone(), |it| it.committed_rows);
         let finding = if schedule.faults.is_empty() { run.finding(&schedule.names) } else { None };
         let unjudged = why_unjudged(&schedule, &run).filter(|_| finding.is_none());
         Case {
@@ -93,8 +111,17 @@ impl Case {
     /// A step as a thing, which it stays when it is moved: B's third step is `step-203`.
     pub fn subject(&self, step: u32) -> Subject {
         let session = self.schedule.steps.get(step as usize).map_or(0, |step| step.session);
-        let earlier = self.schedule.steps.iter().take(step as usize).filter(|it| it.session == session).count();
-        Subject { kind: "step", id: STEPS_PER_SESSION * (u32::from(session) + 1) + earlier as u32 + 1 }
+        let earlier = self
+            .schedule
+            .steps
+            .iter()
+            .take(step as usize)
+            .filter(|it| it.session == session)
+            .count();
+        Subject {
+            kind: "step",
+            id: STEPS_PER_SESSION * (u32::from(session) + 1) + earlier as u32 + 1,
+        }
     }
 
     pub fn step_of(&self, subject: Subject) -> Option<u32> {
@@ -113,7 +140,8 @@ impl Case {
 
     /// Whether a beat commits a transaction that has written a row.
     pub fn commits_a_write(&self, commit: &Beat) -> bool {
-        let is_write = |beat: &Beat| beat.transaction == commit.transaction && beat.matched() > Some(0);
+        let is_write =
+            |beat: &Beat| beat.transaction == commit.transaction && beat.matched() > Some(0);
         commit.answer() == Some(&Answer::Committed) && self.run.beats.iter().any(is_write)
     }
 
@@ -163,7 +191,8 @@ impl Simulation for World {
     type Data = OwnSchedule;
 
     fn new(settings: &Settings, _seed: u64, own: &OwnSchedule) -> World {
-        let case = Case::new(own.0.clone().unwrap_or_else(|| settings.preset.text().into()), settings);
+        let case =
+            Case::new(own.0.clone().unwrap_or_else(|| settings.preset.text().into()), settings);
         let cells = if settings.show == Show::Table { table::cells() } else { Vec::new() };
         let mut world = World {
             settings: settings.clone(),
@@ -184,7 +213,9 @@ impl Simulation for World {
             return;
         }
         let case = self.case.clone();
-        while let Some(beat) = case.run.beats.get(self.told as usize).filter(|beat| self.time_of(beat) <= to) {
+        while let Some(beat) =
+            case.run.beats.get(self.told as usize).filter(|beat| self.time_of(beat) <= to)
+        {
             self.events.push(self.event(beat));
             self.told += 1;
         }
@@ -205,8 +236,9 @@ impl Simulation for World {
 impl World {
     /// The product and the level, such as “PostgreSQL, read committed”.
     pub fn setup(&self) -> String {
-        let has_own_level =
-            |step: &schedule::Step| step.level.is_some() || matches!(step.command, Command::Begin(Some(_)));
+        let has_own_level = |step: &schedule::Step| {
+            step.level.is_some() || matches!(step.command, Command::Begin(Some(_)))
+        };
         let default = option(self.settings.level).1.to_ascii_lowercase();
         let level = match self.case.schedule.steps.iter().any(has_own_level) {
             true if self.is_own => "levels as in the SQL".into(),
@@ -222,7 +254,8 @@ impl World {
 
     /// The action that puts these steps into this order.
     pub fn order_action(&self, steps: &[u32]) -> Action {
-        let letters = String::from_iter(steps.iter().map(|step| letter(self.case.session_of(*step))));
+        let letters =
+            String::from_iter(steps.iter().map(|step| letter(self.case.session_of(*step))));
         Action::Order(self.schedule_word().into(), letters)
     }
 
@@ -235,16 +268,24 @@ impl World {
     }
 
     fn turn_length(&self) -> Micros {
-        if self.is_own { OWN_DURATION / (self.case.schedule.steps.len() as Micros + 1) } else { SECOND }
+        if self.is_own {
+            OWN_DURATION / (self.case.schedule.steps.len() as Micros + 1)
+        } else {
+            SECOND
+        }
     }
 
     pub fn time_of(&self, beat: &Beat) -> Micros {
         let length = self.turn_length();
-        self.began + (Micros::from(beat.turn) + 1) * length + if beat.has_waited { length / 2 } else { 0 }
+        self.began
+            + (Micros::from(beat.turn) + 1) * length
+            + if beat.has_waited { length / 2 } else { 0 }
     }
 
     pub fn end(&self) -> Micros {
-        self.ended.unwrap_or(self.began + (self.case.schedule.steps.len() as Micros + 1) * self.turn_length())
+        self.ended.unwrap_or(
+            self.began + (self.case.schedule.steps.len() as Micros + 1) * self.turn_length(),
+        )
     }
 
     /// How long the picture takes to show a beat.
@@ -255,18 +296,26 @@ impl World {
     pub fn reordered(&self, schedule: &str, letters: &str) -> Result<Case, String> {
         let (case, word) = (&self.case, self.schedule_word());
         if schedule != word {
-            return Err(format!("this order is for another schedule; the one that is shown is “{word}”"));
+            return Err(format!(
+                "this order is for another schedule; the one that is shown is “{word}”"
+            ));
         }
-        let order = Vec::from_iter(letters.bytes().map(|letter| letter.to_ascii_uppercase().wrapping_sub(b'A')));
+        let order = Vec::from_iter(
+            letters.bytes().map(|letter| letter.to_ascii_uppercase().wrapping_sub(b'A')),
+        );
         let text = schedule::reordered(&case.text, &case.schedule, &order);
         let example = || self.order_action(&case.taken()).to_link();
-        let text = text.ok_or_else(|| format!("write a session’s letter for each step, such as {}", example()))?;
+        let text = text.ok_or_else(|| {
+            format!("write a session’s letter for each step, such as {}", example())
+        })?;
         let new = Case::new(text, &self.settings);
         match new.schedule.steps.len() == case.schedule.steps.len()
             && new.schedule.faults.len() == case.schedule.faults.len()
         {
             true => Ok(new),
-            false => Err("in this order, a line would change its meaning; move the lines in the SQL".into()),
+            false => Err("in this order, a line would change its meaning; move the lines in the \
+                          SQL"
+            .into()),
         }
     }
 
@@ -274,11 +323,19 @@ impl World {
         (self.began, self.told, self.ended) = (at, 0, None);
         let schedule = &self.case.schedule;
         let (head, text) = match self.settings.show {
-            Show::Table => ("Anomalies by level".into(), "Each cell is the result of running one schedule.".into()),
+            Show::Table => (
+                "Anomalies by level".into(),
+                "Each cell is the result of running one schedule.".into(),
+            ),
             Show::Schedule => {
-                let (sessions, steps) =
-                    (count(schedule.sessions().len(), "session"), count(schedule.steps.len(), "step"));
-                (self.setup(), format!("The schedule has {sessions} and {steps}. Time runs downwards."))
+                let (sessions, steps) = (
+                    count(schedule.sessions().len(), "session"),
+                    count(schedule.steps.len(), "step"),
+                );
+                (
+                    self.setup(),
+                    format!("The schedule has {sessions} and {steps}. Time runs downwards."),
+                )
             }
         };
         self.events.push(Event { at, head, text, tone: Tone::Plain, subject: None });
@@ -287,11 +344,13 @@ impl World {
     pub fn finish(&mut self, at: Micros) {
         self.ended = Some(at);
         let (mut head, mut text) = self.case.verdict();
-        let failed = self.case.run.beats.iter().find_map(|beat| Some((beat.session, beat.failure()?)));
+        let failed =
+            self.case.run.beats.iter().find_map(|beat| Some((beat.session, beat.failure()?)));
         if let Some((session, failure)) =
             failed.filter(|_| self.case.finding.is_none() && self.case.schedule.faults.is_empty())
         {
-            text = format!("{} got an error ({}). {text}", letter(session), words::failure(failure));
+            text =
+                format!("{} got an error ({}). {text}", letter(session), words::failure(failure));
             if self.is_own && failure == Failure::Deadlock {
                 head = "Deadlock".into();
             }
@@ -318,21 +377,44 @@ impl World {
             None => format!("{session} skips a step"),
         };
         let (tone, text) = match &beat.outcome {
-            Outcome::Skipped => (Tone::Plain, "After the answers so far, the application does not send it.".into()),
-            Outcome::Waits if beat.statement == Some(Command::Timeout) => (Tone::Warn, "The wait ends.".into()),
-            Outcome::Waits => (Tone::Warn, words::wait(beat, names)),
-            Outcome::Answered(Answer::Failed(failure)) => {
-                (Tone::Warn, format!("{}. {}", capitalised(words::failure(*failure)), words::cause(beat, *failure)))
+            Outcome::Skipped => {
+                (Tone::Plain, "After the answers so far, the application does not send it.".into())
             }
-            Outcome::Answered(Answer::Rows(_)) => (Tone::Plain, format!("{session} {}.", words::answer(beat, names))),
-            Outcome::Answered(Answer::Changed { .. }) => (Tone::Plain, words::answer(beat, names) + "."),
-            Outcome::Answered(_) if beat.transaction.is_none() => (Tone::Plain, "No transaction is open.".into()),
+            Outcome::Waits if beat.statement == Some(Command::Timeout) => {
+                (Tone::Warn, "The wait ends.".into())
+            }
+            Outcome::Waits => (Tone::Warn, words::wait(beat, names)),
+            Outcome::Answered(Answer::Failed(failure)) => (
+                Tone::Warn,
+                format!(
+                    "{}. {}",
+                    capitalised(words::failure(*failure)),
+                    words::cause(beat, *failure)
+                ),
+            ),
+            Outcome::Answered(Answer::Rows(_)) => {
+                (Tone::Plain, format!("{session} {}.", words::answer(beat, names)))
+            }
+            Outcome::Answered(Answer::Changed { .. }) => {
+                (Tone::Plain, words::answer(beat, names) + ".")
+            }
+            Outcome::Answered(_) if beat.transaction.is_none() => {
+                (Tone::Plain, "No transaction is open.".into())
+            }
             Outcome::Answered(Answer::Begun) => (Tone::Plain, "A transaction begins.".into()),
             Outcome::Answered(Answer::Committed) => {
                 (Tone::Plain, "The transaction commits, and holds no more locks.".into())
             }
-            Outcome::Answered(Answer::RolledBack) => (Tone::Plain, "The transaction ends without any effect.".into()),
+            Outcome::Answered(Answer::RolledBack) => {
+                (Tone::Plain, "The transaction ends without any effect.".into())
+            }
         };
-        Event { at: self.time_of(beat), head, text, tone, subject: Some(self.case.subject(beat.step)) }
+        Event {
+            at: self.time_of(beat),
+            head,
+            text,
+            tone,
+            subject: Some(self.case.subject(beat.step)),
+        }
     }
 }

@@ -1,4 +1,5 @@
-//! What holds for both models on input that no recording has: many sessions, mixed levels, and extreme numbers.
+//! What holds for both models on input that no recording has: many sessions, mixed levels, and
+//! extreme numbers.
 
 use isolation::model::{
     Answer, Engine, Failure, IfLocked, Level, MariaDb, Mode, Postgres, Row, Rows, Statement, Target,
@@ -13,15 +14,20 @@ fn one_of<T: Copy>(chance: &mut Stream, choices: &[T]) -> T {
 }
 
 fn any_statement(chance: &mut Stream) -> Statement {
-    let [id, other] = [(); 2].map(|()| one_of(chance, &[i32::MIN, 10, 10, 15, 20, 20, 30, i32::MAX]));
+    let [id, other] =
+        [(); 2].map(|()| one_of(chance, &[i32::MIN, 10, 10, 15, 20, 20, 30, i32::MAX]));
     let value = one_of(chance, &[i32::MIN, -1, 0, 100, 200, i32::MAX]);
     let by_id = [Rows::Id(id), Rows::Id(id), Rows::IdAndValue(id, value), Rows::Between(id, other)];
-    let rows = [one_of(chance, &by_id), one_of(chance, &by_id), Rows::ValueAtLeast(value), Rows::First];
+    let rows =
+        [one_of(chance, &by_id), one_of(chance, &by_id), Rows::ValueAtLeast(value), Rows::First];
     let rows = one_of(chance, &rows);
-    let level =
-        one_of(chance, &[Level::ReadUncommitted, Level::ReadCommitted, Level::RepeatableRead, Level::Serializable]);
+    let level = one_of(
+        chance,
+        &[Level::ReadUncommitted, Level::ReadCommitted, Level::RepeatableRead, Level::Serializable],
+    );
     let mode = one_of(chance, &[Mode::Share, Mode::Update]);
-    let if_locked = one_of(chance, &[IfLocked::Wait, IfLocked::Wait, IfLocked::Fail, IfLocked::Skip]);
+    let if_locked =
+        one_of(chance, &[IfLocked::Wait, IfLocked::Wait, IfLocked::Fail, IfLocked::Skip]);
     let statements = [
         Statement::Begin(level),
         Statement::Begin(level),
@@ -41,10 +47,18 @@ fn any_statement(chance: &mut Stream) -> Statement {
 fn assert_sound(engine: &impl Engine, seed: u64) {
     let inside = engine.inside();
     for session in 0..SESSIONS {
-        let waits = inside.waits.iter().filter(|wait| wait.session == session && wait.behind != session).count();
+        let waits = inside
+            .waits
+            .iter()
+            .filter(|wait| wait.session == session && wait.behind != session)
+            .count();
         assert_eq!(waits, usize::from(engine.is_waiting(session)), "seed {seed}");
     }
-    for lock in inside.locks.iter().filter(|lock| matches!(lock.target, Target::Row(_)) && lock.mode == Mode::Update) {
+    for lock in inside
+        .locks
+        .iter()
+        .filter(|lock| matches!(lock.target, Target::Row(_)) && lock.mode == Mode::Update)
+    {
         let holders = inside.locks.iter().filter(|other| other.target == lock.target).count();
         assert_eq!(holders, 1, "seed {seed}: {:?}", inside.locks);
     }
@@ -96,6 +110,12 @@ fn mariadb_shows_the_gap_for_which_an_insert_waits() {
     engine.execute(0, Statement::Lock(Rows::Id(15), Mode::Update, IfLocked::Wait));
     assert_eq!(engine.execute(1, Statement::Insert(12, 1)), []);
     let (inside, gap) = (engine.inside(), Target::Gap { after: Some(10), before: Some(20) });
-    assert_eq!(Vec::from_iter(inside.locks.iter().map(|lock| (lock.session, lock.target))), [(0, gap)]);
-    assert_eq!(Vec::from_iter(inside.waits.iter().map(|wait| (wait.session, wait.target, wait.behind))), [(1, gap, 0)]);
+    assert_eq!(
+        Vec::from_iter(inside.locks.iter().map(|lock| (lock.session, lock.target))),
+        [(0, gap)]
+    );
+    assert_eq!(
+        Vec::from_iter(inside.waits.iter().map(|wait| (wait.session, wait.target, wait.behind))),
+        [(1, gap, 0)]
+    );
 }

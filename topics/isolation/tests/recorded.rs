@@ -2,7 +2,9 @@
 
 use super::runs;
 use isolation::model::sql::{Datum, Record};
-use isolation::model::{Answer, Engine, Failure, IfLocked, Level, MariaDb, Mode, Postgres, Row, Rows, Statement};
+use isolation::model::{
+    Answer, Engine, Failure, IfLocked, Level, MariaDb, Mode, Postgres, Row, Rows, Statement,
+};
 use isolation::schedule::{Product, Run, read};
 use laws::{Json, Value};
 use serde_json::json;
@@ -38,7 +40,11 @@ fn statement(step: &Value) -> Statement {
                 Some("skip") => IfLocked::Skip,
                 _ => IfLocked::Wait,
             };
-            Statement::Lock(rows(), if step["mode"] == "share" { Mode::Share } else { Mode::Update }, if_locked)
+            Statement::Lock(
+                rows(),
+                if step["mode"] == "share" { Mode::Share } else { Mode::Update },
+                if_locked,
+            )
         }
         "set" => Statement::Set(rows(), step.i32("value")),
         "add" => Statement::Add(rows(), step.i32("by")),
@@ -96,12 +102,25 @@ fn difference<E: Engine>(new: fn(&[Row]) -> E, schedule: &Value) -> Option<Strin
             let sent = unanswered.remove(&session).expect("an answer follows a statement");
             let until = steps[sent]["until"].as_u64().map_or(sent, |until| until as usize);
             if (until, essence(&steps[sent]["got"])) != (now, written(&answer)) {
-                return Some(format!("step {sent}: the model answers {} after step {now}", written(&answer)));
+                return Some(format!(
+                    "step {sent}: the model answers {} after step {now}",
+                    written(&answer)
+                ));
             }
         }
         let inside = engine.inside();
-        assert!(inside.waits.iter().map(|wait| wait.session).all(|session| unanswered.contains_key(&session)));
-        assert!(unanswered.keys().all(|session| inside.waits.iter().any(|wait| wait.session == *session)));
+        assert!(
+            inside
+                .waits
+                .iter()
+                .map(|wait| wait.session)
+                .all(|session| unanswered.contains_key(&session))
+        );
+        assert!(
+            unanswered
+                .keys()
+                .all(|session| inside.waits.iter().any(|wait| wait.session == *session))
+        );
     }
     let end = engine.committed_rows();
     (!unanswered.is_empty() || end != rows(&schedule["end"]))
@@ -114,7 +133,8 @@ fn replay<E: Engine>(new: fn(&[Row]) -> E, names: impl IntoIterator<Item = Strin
     for name in names {
         for schedule in runs::truth(&name).list("vectors") {
             schedules += 1;
-            differences.extend(difference(new, schedule).map(|why| format!("{name}, {why}\n{schedule}")));
+            differences
+                .extend(difference(new, schedule).map(|why| format!("{name}, {why}\n{schedule}")));
         }
     }
     assert_none(&differences, schedules);
@@ -130,20 +150,24 @@ const POSTGRESQL_LEVELS: [&str; 3] = ["read-committed", "repeatable-read", "seri
 
 #[test]
 fn postgresql_answers_as_in_the_collected_schedules() {
-    let schedules = replay(Postgres::new, POSTGRESQL_LEVELS.map(|level| format!("postgresql-{level}")));
+    let schedules =
+        replay(Postgres::new, POSTGRESQL_LEVELS.map(|level| format!("postgresql-{level}")));
     runs::agrees(
-        "written and random schedules: PostgreSQL 15 at three levels, on answers, waits and final rows; errors are compared by kind only",
+        "written and random schedules: PostgreSQL 15 at three levels, on answers, waits and final \
+         rows; errors are compared by kind only",
         schedules,
     );
 }
 
-const MARIADB_LEVELS: [&str; 4] = ["read-uncommitted", "read-committed", "repeatable-read", "serializable"];
+const MARIADB_LEVELS: [&str; 4] =
+    ["read-uncommitted", "read-committed", "repeatable-read", "serializable"];
 
 #[test]
 fn mariadb_answers_as_in_the_collected_schedules() {
     let schedules = replay(MariaDb::new, MARIADB_LEVELS.map(|level| format!("mariadb-{level}")));
     runs::agrees(
-        "written and random schedules: MariaDB 10.11 at four levels, on answers, waits and final rows; errors are compared by kind only",
+        "written and random schedules: MariaDB 10.11 at four levels, on answers, waits and final \
+         rows; errors are compared by kind only",
         schedules,
     );
 }
@@ -151,26 +175,34 @@ fn mariadb_answers_as_in_the_collected_schedules() {
 #[test]
 fn mariadb_weighs_the_transactions_in_a_deadlock_as_the_server_does() {
     let (mut deadlocks, mut differences) = (0, Vec::new());
-    for name in
-        MARIADB_LEVELS.iter().flat_map(|level| [format!("mariadb-{level}"), format!("recorded-mariadb-{level}")])
+    for name in MARIADB_LEVELS
+        .iter()
+        .flat_map(|level| [format!("mariadb-{level}"), format!("recorded-mariadb-{level}")])
     {
         for schedule in runs::truth(&name).list("vectors") {
-            let (mut engine, steps) = (MariaDb::new(&rows(&schedule["rows"])), schedule.list("steps"));
+            let (mut engine, steps) =
+                (MariaDb::new(&rows(&schedule["rows"])), schedule.list("steps"));
             for (now, step) in steps.iter().enumerate() {
                 engine.execute(step.u8("session") - 1, statement(step));
                 let ended_now = steps.iter().filter(|other| other["until"] == now);
                 let ended_now = ended_now.chain(step["until"].is_null().then_some(step));
-                // The server reports only its latest deadlock, so two in one step cannot be told apart.
-                let [reported] = Vec::from_iter(ended_now.filter_map(|step| step["got"].get("weights")))[..] else {
+                // The server reports only its latest deadlock, so two in one step cannot be told
+                // apart.
+                let [reported] =
+                    Vec::from_iter(ended_now.filter_map(|step| step["got"].get("weights")))[..]
+                else {
                     continue;
                 };
                 let weights = engine.latest_deadlock().iter();
-                let weights =
-                    weights.map(|one| ((one.session + 1).to_string(), json!([one.lock_structs, one.changes])));
+                let weights = weights.map(|one| {
+                    ((one.session + 1).to_string(), json!([one.lock_structs, one.changes]))
+                });
                 let weights = Value::Object(weights.collect());
                 deadlocks += 1;
                 if weights != *reported {
-                    differences.push(format!("{name}, step {now}: the model weighs {weights}\n{schedule}"));
+                    differences.push(format!(
+                        "{name}, step {now}: the model weighs {weights}\n{schedule}"
+                    ));
                 }
             }
         }
@@ -181,18 +213,24 @@ fn mariadb_weighs_the_transactions_in_a_deadlock_as_the_server_does() {
 
 #[test]
 fn mariadb_answers_as_in_the_newly_recorded_schedules() {
-    let schedules = replay(MariaDb::new, MARIADB_LEVELS.map(|level| format!("recorded-mariadb-{level}")));
+    let schedules =
+        replay(MariaDb::new, MARIADB_LEVELS.map(|level| format!("recorded-mariadb-{level}")));
     runs::agrees(
-        "random schedules: MariaDB 10.11, on answers, waits and final rows; those that vary from run to run are left out, and in larger recordings a few others differ",
+        "random schedules: MariaDB 10.11, on answers, waits and final rows; those that vary from \
+         run to run are left out, and in larger recordings a few others differ",
         schedules,
     );
 }
 
 #[test]
 fn postgresql_answers_as_in_the_newly_recorded_schedules() {
-    let schedules = replay(Postgres::new, POSTGRESQL_LEVELS.map(|level| format!("recorded-postgresql-{level}")));
+    let schedules = replay(
+        Postgres::new,
+        POSTGRESQL_LEVELS.map(|level| format!("recorded-postgresql-{level}")),
+    );
     runs::agrees(
-        "random schedules: PostgreSQL 15, on answers, waits and final rows; those that vary from run to run are left out, and in larger recordings a few others differ",
+        "random schedules: PostgreSQL 15, on answers, waits and final rows; those that vary from \
+         run to run are left out, and in larger recordings a few others differ",
         schedules,
     );
 }
@@ -205,8 +243,9 @@ fn both_answer_as_in_the_schedules_that_need_rare_rules() {
 
 /// A recorded script as text, in one of three ways to name the sessions.
 fn script_text(script: &Value, style: usize) -> String {
-    let mut text =
-        String::from_iter(script.list("setup").iter().map(|sql| format!("{};\n", sql.as_str().expect("SQL"))));
+    let mut text = String::from_iter(
+        script.list("setup").iter().map(|sql| format!("{};\n", sql.as_str().expect("SQL"))),
+    );
     for step in script.list("steps") {
         let sql = match step.text("do") {
             "sql" => step.text("sql").replace(" WHERE", "\nWHERE").replace(" SET", "\nSET"),
@@ -225,37 +264,50 @@ fn script_text(script: &Value, style: usize) -> String {
 
 /// Whether the rows are the same in any order, with numbers to three decimal places.
 fn are_same_rows(model: &[Record], recorded: &[Value]) -> bool {
-    let own = |cell: &Datum| cell.millionths().map_or(cell.to_string(), |it| format!("{:.3}", it as f64 / 1e6));
+    let own = |cell: &Datum| {
+        cell.millionths().map_or(cell.to_string(), |it| format!("{:.3}", it as f64 / 1e6))
+    };
     let real = |cell: &Value| match cell.as_f64().or(cell.as_bool().map(f64::from)) {
         Some(number) => format!("{number:.3}"),
         None => cell.as_str().unwrap_or("NULL").into(),
     };
-    let mut model = Vec::from_iter(model.iter().map(|(_, cells)| Vec::from_iter(cells.iter().map(own))));
-    let mut recorded = Vec::from_iter(recorded.iter().map(|row| Vec::from_iter(row.items().iter().map(real))));
+    let mut model =
+        Vec::from_iter(model.iter().map(|(_, cells)| Vec::from_iter(cells.iter().map(own))));
+    let mut recorded =
+        Vec::from_iter(recorded.iter().map(|row| Vec::from_iter(row.items().iter().map(real))));
     model.sort();
     recorded.sort();
     model == recorded
 }
 
 fn script_difference(text: &str, script: &Value, product: Product) -> Option<String> {
-    let (schedule, steps) = (read(text).for_server(product, Level::ReadCommitted), script.list("steps"));
+    let (schedule, steps) =
+        (read(text).for_server(product, Level::ReadCommitted), script.list("steps"));
     assert_eq!(schedule.faults, [], "{text}");
     let run = Run::new(&schedule, product, Level::ReadCommitted);
     for beat in &run.beats {
         let Some(answer) = beat.answer() else { continue };
         // The model gives a timeout the answer of the step that has waited.
         let sent = beat.step as usize - usize::from(steps[beat.step as usize]["do"] == "timeout");
-        let (got, until) = (&steps[sent]["got"], steps[sent]["until"].as_u64().unwrap_or(sent as u64));
+        let (got, until) =
+            (&steps[sent]["got"], steps[sent]["until"].as_u64().unwrap_or(sent as u64));
         let is_same = match (got["rows"].as_array(), answer) {
-            (Some(rows), Answer::Rows(_) | Answer::Changed { .. }) => are_same_rows(&beat.result, rows),
+            (Some(rows), Answer::Rows(_) | Answer::Changed { .. }) => {
+                are_same_rows(&beat.result, rows)
+            }
             _ => essence(got) == written(answer),
         };
         if !is_same || until != u64::from(beat.turn) {
-            return Some(format!("step {sent}: the model answers {} after step {}", written(answer), beat.turn));
+            return Some(format!(
+                "step {sent}: the model answers {} after step {}",
+                written(answer),
+                beat.turn
+            ));
         }
     }
     let end = &run.beats.last().expect("steps").committed_rows;
-    (!run.unsent.is_empty() || !are_same_rows(end, script.list("end"))).then(|| format!("ends with {end:?}"))
+    (!run.unsent.is_empty() || !are_same_rows(end, script.list("end")))
+        .then(|| format!("ends with {end:?}"))
 }
 
 fn replay_scripts(product: Product, names: &[String]) -> usize {
@@ -273,19 +325,26 @@ fn replay_scripts(product: Product, names: &[String]) -> usize {
 
 #[test]
 fn mariadb_answers_as_in_the_recorded_scripts() {
-    let scripts = replay_scripts(Product::MariaDb, &MARIADB_LEVELS.map(|level| format!("scripts-mariadb-{level}")));
+    let scripts = replay_scripts(
+        Product::MariaDb,
+        &MARIADB_LEVELS.map(|level| format!("scripts-mariadb-{level}")),
+    );
     runs::agrees(
-        "random SQL scripts: MariaDB 10.11, with five columns, aggregates and combined conditions; in larger recordings a few differ",
+        "random SQL scripts: MariaDB 10.11, with five columns, aggregates and combined \
+         conditions; in larger recordings a few differ",
         scripts,
     );
 }
 
 #[test]
 fn postgresql_answers_as_in_the_recorded_scripts() {
-    let scripts =
-        replay_scripts(Product::Postgres, &POSTGRESQL_LEVELS.map(|level| format!("scripts-postgresql-{level}")));
+    let scripts = replay_scripts(
+        Product::Postgres,
+        &POSTGRESQL_LEVELS.map(|level| format!("scripts-postgresql-{level}")),
+    );
     runs::agrees(
-        "random SQL scripts: PostgreSQL 15, with five columns, aggregates and combined conditions; in larger recordings a few differ",
+        "random SQL scripts: PostgreSQL 15, with five columns, aggregates and combined \
+         conditions; in larger recordings a few differ",
         scripts,
     );
 }

@@ -41,7 +41,7 @@ fn shuffled(chance: &mut Stream, text: &str) -> Schedule {
 #[test]
 fn spellings_of_the_same_sql_have_the_same_effects() {
     let plain = "A: BEGIN ISOLATION LEVEL REPEATABLE READ\nA: SELECT * FROM t WHERE id BETWEEN 1 AND 2 FOR SHARE\n\
-        B: UPDATE t SET value = value - 5 WHERE value >= 21\nB: INSERT INTO t VALUES (3, -30)\nA: COMMIT";
+                 B: UPDATE t SET value = value - 5 WHERE value >= 21\nB: INSERT INTO t VALUES (3, -30)\nA: COMMIT";
     let others = [
         "begin; set transaction isolation level repeatable read; -- T1\r\n\
          select id, value from t where id >= 1 and id <= 2 order by id for share; -- T1. Shows both\r\n\
@@ -74,20 +74,36 @@ fn the_statements_that_make_the_table_may_have_several_lines() {
 
 #[test]
 fn the_later_steps_of_a_waiting_session_move_to_when_it_is_free() {
-    let steps = "A: BEGIN\nA: DELETE FROM t WHERE id = 1\nB: DELETE FROM t WHERE id = 1\nB: SELECT * FROM t\n";
+    let steps = "A: BEGIN\n\
+                 A: DELETE FROM t WHERE id = 1\n\
+                 B: DELETE FROM t WHERE id = 1\n\
+                 B: SELECT * FROM t\n";
     let order = |run: &Run| Vec::from_iter(run.beats.iter().map(|beat| beat.step));
-    assert_eq!(order(&run(&[TABLE, steps, "A: COMMIT\nA: SELECT * FROM t"].concat())), [0, 1, 2, 4, 2, 3, 5]);
+    assert_eq!(
+        order(&run(&[TABLE, steps, "A: COMMIT\nA: SELECT * FROM t"].concat())),
+        [0, 1, 2, 4, 2, 3, 5]
+    );
     assert_eq!(run(&[TABLE, steps].concat()).unsent, [3]);
-    let timed_out = run(&[TABLE, "A: BEGIN\nA: DELETE FROM t\nB: DELETE FROM t\nB: TIMEOUT"].concat());
-    assert_eq!(timed_out.beats.last().and_then(|beat| beat.failure()), Some(isolation::model::Failure::LockTimeout));
+    let timed_out =
+        run(&[TABLE, "A: BEGIN\nA: DELETE FROM t\nB: DELETE FROM t\nB: TIMEOUT"].concat());
+    assert_eq!(
+        timed_out.beats.last().and_then(|beat| beat.failure()),
+        Some(isolation::model::Failure::LockTimeout)
+    );
 }
 
 #[test]
 fn a_copied_script_reads_back_as_the_same_run() {
-    for (preset, (product, isolation)) in presets().flat_map(|preset| COLUMNS.map(|column| (preset, column))) {
+    for (preset, (product, isolation)) in
+        presets().flat_map(|preset| COLUMNS.map(|column| (preset, column)))
+    {
         let schedule = understood(preset.text());
         let first = Run::new(&schedule, product, isolation.level());
-        let again = Run::new(&understood(&script(&schedule, &first, product)), product, Level::ReadUncommitted);
+        let again = Run::new(
+            &understood(&script(&schedule, &first, product)),
+            product,
+            Level::ReadUncommitted,
+        );
         assert_eq!(effects(&again), effects(&first), "{preset:?}");
     }
 }
@@ -95,14 +111,21 @@ fn a_copied_script_reads_back_as_the_same_run() {
 #[test]
 fn the_table_has_the_known_anomalies_under_their_names() {
     // PostgreSQL's three levels, and then MariaDB's four.
-    let known = ["...x...", "x..xx..", "x..xx..", "x..xx..", "x..xxx.", "xx.xxx.", "xx.xxx.", "xx.xxx."];
+    let known =
+        ["...x...", "x..xx..", "x..xx..", "x..xx..", "x..xxx.", "xx.xxx.", "xx.xxx.", "xx.xxx."];
     for (index, cell) in table::cells().into_iter().enumerate() {
         let (row, column) = table::place(index);
         let ((anomaly, preset), (product, isolation)) = (ROWS[row], COLUMNS[column]);
         let schedule = understood(preset.text());
-        let named = Run::new(&schedule, product, isolation.level()).finding(&schedule.names).map(|it| it.anomaly);
+        let named = Run::new(&schedule, product, isolation.level())
+            .finding(&schedule.names)
+            .map(|it| it.anomaly);
         let occurs = known[row].as_bytes()[column] == b'x';
-        assert_eq!((cell == Cell::Occurs, named), (occurs, occurs.then_some(anomaly)), "{product:?} {isolation:?}");
+        assert_eq!(
+            (cell == Cell::Occurs, named),
+            (occurs, occurs.then_some(anomaly)),
+            "{product:?} {isolation:?}"
+        );
     }
 }
 
@@ -114,7 +137,8 @@ fn every_order_of_a_preset_is_serializable_or_has_a_named_anomaly() {
         for (product, isolation) in COLUMNS {
             let run = Run::new(&schedule, product, isolation.level());
             let Some(finding) = run.finding(&schedule.names) else { continue };
-            let may_occur = isolation.level() != Level::Serializable || finding.anomaly == Anomaly::SkippedRow;
+            let may_occur =
+                isolation.level() != Level::Serializable || finding.anomaly == Anomaly::SkippedRow;
             assert!(
                 may_occur && finding.anomaly != Anomaly::Other,
                 "{finding:?}\n{}",
@@ -164,5 +188,8 @@ fn random_schedules_have_only_the_anomalies_that_their_level_allows() {
             unnamed += usize::from(finding.anomaly == Anomaly::Other);
         }
     }
-    assert!(found > 100 && unnamed * 4 < found, "{unnamed} of {found} anomalies have only the general name");
+    assert!(
+        found > 100 && unnamed * 4 < found,
+        "{unnamed} of {found} anomalies have only the general name"
+    );
 }

@@ -8,7 +8,7 @@ use isolation::schedule::{Product, Run, read, reordered, script};
 use sim::random::stream;
 
 const TABLE: &str = "CREATE TABLE crew (id int PRIMARY KEY, awake boolean, pay int);\n\
-    INSERT INTO crew VALUES (1, true, 5), (2, false, 5);\n";
+                     INSERT INTO crew VALUES (1, true, 5), (2, false, 5);\n";
 
 fn typed(settings: &str, text: &str) -> Box<dyn Player> {
     let mut player = runs::run(&format!("isolation?{settings}"));
@@ -29,15 +29,27 @@ fn pastes() -> Vec<String> {
 #[test]
 fn a_statement_that_is_not_understood_leaves_no_verdict() {
     let skew = include_str!("pastes/isolation/doctors-count.txt");
-    let unknown =
-        ["A: VACUUM;", "-- Session 4\nDELETE FROM guards;", "DELETE FROM guards;", "/* open", &"-".repeat(9_000)];
-    for (line, level) in unknown.iter().flat_map(|line| [(line, "REPEATABLE READ"), (line, "SERIALIZABLE")]) {
+    let unknown = [
+        "A: VACUUM;",
+        "-- Session 4\nDELETE FROM guards;",
+        "DELETE FROM guards;",
+        "/* open",
+        &"-".repeat(9_000),
+    ];
+    for (line, level) in
+        unknown.iter().flat_map(|line| [(line, "REPEATABLE READ"), (line, "SERIALIZABLE")])
+    {
         let mut player = typed("", &(skew.replace("REPEATABLE READ", level) + line));
         assert_eq!(player.checks(), [], "{line}");
         let picture = format!("{:?}", player.scene(&View::sized(800.0, 560.0)));
         assert!(picture.contains("No verdict"), "{line}");
         assert_eq!(player.events().last().map(|event| &*event.head), Some("No verdict"));
-        assert!(player.readouts().iter().all(|it| !["none", "write skew", "A alone"].contains(&&*it.text)));
+        assert!(
+            player
+                .readouts()
+                .iter()
+                .all(|it| !["none", "write skew", "A alone"].contains(&&*it.text))
+        );
     }
 }
 
@@ -55,8 +67,12 @@ fn only_what_a_query_returns_is_judged() {
 
 #[test]
 fn a_read_is_judged_at_its_sessions_level_once_it_has_ended() {
-    let steps = "B: SET SESSION tx_isolation = 'READ-UNCOMMITTED'\nA: BEGIN\nA: UPDATE crew SET pay = 9\n";
-    assert_eq!(verdict("db=mariadb", &[steps, "B: SELECT pay FROM crew\nA: ROLLBACK"].concat()), "Dirty read");
+    let steps =
+        "B: SET SESSION tx_isolation = 'READ-UNCOMMITTED'\nA: BEGIN\nA: UPDATE crew SET pay = 9\n";
+    assert_eq!(
+        verdict("db=mariadb", &[steps, "B: SELECT pay FROM crew\nA: ROLLBACK"].concat()),
+        "Dirty read"
+    );
     assert_eq!(
         verdict("db=mariadb", &[steps, "B: BEGIN\nB: SELECT pay FROM crew\nA: ROLLBACK"].concat()),
         "No verdict"
@@ -65,15 +81,21 @@ fn a_read_is_judged_at_its_sessions_level_once_it_has_ended() {
 
 #[test]
 fn a_secondary_index_is_refused_where_it_changes_the_locks() {
-    let steps = "CREATE INDEX ON crew (pay);\nA: BEGIN; DELETE FROM crew WHERE pay = 5; COMMIT\nB: SELECT * FROM crew";
-    let verdicts = ["", "level=serializable", "db=mariadb"].map(|settings| verdict(settings, steps));
+    let steps = "CREATE INDEX ON crew (pay);\n\
+                 A: BEGIN; DELETE FROM crew WHERE pay = 5; COMMIT\n\
+                 B: SELECT * FROM crew";
+    let verdicts =
+        ["", "level=serializable", "db=mariadb"].map(|settings| verdict(settings, steps));
     assert_eq!(verdicts, ["No anomaly", "No verdict", "No verdict"]);
 }
 
 #[test]
 fn sessions_are_named_in_many_ways() {
     let session = |form: &str| {
-        let schedule = read(&format!("{TABLE}-- Session 1\nBEGIN;\n{}", form.replace('…', "DELETE FROM crew;")));
+        let schedule = read(&format!(
+            "{TABLE}-- Session 1\nBEGIN;\n{}",
+            form.replace('…', "DELETE FROM crew;")
+        ));
         schedule.steps.get(1).filter(|_| schedule.faults.is_empty()).map(|step| step.session)
     };
     let headings = [
@@ -95,15 +117,26 @@ fn sessions_are_named_in_many_ways() {
     for heading in headings {
         assert_eq!(session(&[heading, "\n…"].concat()), Some(1), "{heading}");
     }
-    for form in
-        ["[T2] …", "tx2=*# …", "mysql2> …", "B: mysql> …", "… -- session 2", "… /* B */", "Bob: …", "Session B > …"]
-    {
+    for form in [
+        "[T2] …",
+        "tx2=*# …",
+        "mysql2> …",
+        "B: mysql> …",
+        "… -- session 2",
+        "… /* B */",
+        "Bob: …",
+        "Session B > …",
+    ] {
         assert_eq!(session(form), Some(1), "{form}");
     }
-    for remark in ["… -- 2", "-- waits until T2 commits\n…", "-- 2. a cleanup\n…", "-- b is gone\n…"] {
+    for remark in
+        ["… -- 2", "-- waits until T2 commits\n…", "-- 2. a cleanup\n…", "-- b is gone\n…"]
+    {
         assert_eq!(session(remark), Some(0), "{remark}");
     }
-    for unclear in ["-- in another terminal\n…", "-- now T2 cleans up\n…", "Session 2 DELETE FROM crew\n…"] {
+    for unclear in
+        ["-- in another terminal\n…", "-- now T2 cleans up\n…", "Session 2 DELETE FROM crew\n…"]
+    {
         assert_eq!(session(unclear), None, "{unclear}");
     }
 }
@@ -130,8 +163,22 @@ fn every_paste_can_be_reordered_and_copied() {
 #[test]
 fn damaged_pastes_cause_no_panic() {
     let mut chance = stream(1, "damage");
-    let parts =
-        ["'", "(", ")", "é", "\n", ";", "|", "/*", "-", " NOT ", "999999999999999999", ":", "\"", " * 9999999999"];
+    let parts = [
+        "'",
+        "(",
+        ")",
+        "é",
+        "\n",
+        ";",
+        "|",
+        "/*",
+        "-",
+        " NOT ",
+        "999999999999999999",
+        ":",
+        "\"",
+        " * 9999999999",
+    ];
     for text in pastes() {
         for part in parts {
             let mut letters = Vec::from_iter(text.chars());
@@ -139,7 +186,12 @@ fn damaged_pastes_cause_no_panic() {
             letters.splice(place..=place, part.repeat([1, 1, 200][place % 3]).chars());
             let page = typed("", &String::from_iter(letters)).annotated_text();
             for (line, note) in page.text.split('\n').zip(&page.notes) {
-                assert!(note.error.as_ref().is_none_or(|fault| line.get(fault.from..fault.to).is_some()), "{line}");
+                assert!(
+                    note.error
+                        .as_ref()
+                        .is_none_or(|fault| line.get(fault.from..fault.to).is_some()),
+                    "{line}"
+                );
             }
         }
     }
@@ -152,7 +204,9 @@ fn only_sql_of_several_sessions_fits_for_certain() {
     }
     assert_eq!(isolation::fit("BEGIN;\nDELETE FROM t;\nCOMMIT;"), Fit::Likely);
     let numbered = "1: SELECT a FROM t\n2: SELECT b FROM t";
-    for other in [TABLE, "A: hello\nB: hello", "DEBUG: SELECT a FROM t\nINFO: SELECT b FROM t", numbered, ""] {
+    for other in
+        [TABLE, "A: hello\nB: hello", "DEBUG: SELECT a FROM t\nINFO: SELECT b FROM t", numbered, ""]
+    {
         assert_eq!(isolation::fit(other), Fit::No, "{other}");
     }
 }

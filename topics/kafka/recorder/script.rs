@@ -1,4 +1,5 @@
-//! Prints each link among the arguments as one line of JSON, for `script.py`. It has inputs only, and no results.
+//! Prints each link among the arguments as one line of JSON, for `script.py`. It has inputs only,
+//! and no results.
 
 mod inputs;
 
@@ -38,13 +39,17 @@ fn script(link: &str) -> Result<Value, String> {
     world.advance(end);
 
     let values = Settings::SCHEMA.iter().enumerate();
-    let values = values.map(|(index, spec)| (spec.key.into(), spec.write(settings.get(index)).into()));
+    let values =
+        values.map(|(index, spec)| (spec.key.into(), spec.write(settings.get(index)).into()));
     let records = world.observer.fates.iter().enumerate().map(|(id, record)| {
         let topic = &*world.cluster().topics[usize::from(record.topic)].name;
         json!({ "id": id, "at": record.made / MS, "producer": record.producer, "topic": topic, "key": record.key })
     });
     let replicas = world.cluster().topics.iter().map(|topic| {
-        (topic.name.to_string(), topic.parts.iter().map(|id| brokers(world.cluster().partition(*id))).collect())
+        (
+            topic.name.to_string(),
+            topic.parts.iter().map(|id| brokers(world.cluster().partition(*id))).collect(),
+        )
     });
     let timers = start.consumers().iter().filter(|it| it.up()).map(|consumer| {
         json!({ "heartbeat": first_heartbeat(&start, consumer) / MS, "commit": consumer.process.next_commit / MS })
@@ -69,8 +74,10 @@ fn first_heartbeat(start: &World, consumer: &Consumer) -> Micros {
     let mut world = start.clone();
     while world.now < HEARTBEAT_SEARCH {
         world.advance(world.now + 10 * MS);
-        let mut sent = world.observer.messages.iter().filter(|it| it.from == Place::Consumer(consumer.id));
-        if let Some(heartbeat) = sent.find(|it| matches!(it.kind, MessageKind::Heartbeat | MessageKind::GroupHeartbeat))
+        let mut sent =
+            world.observer.messages.iter().filter(|it| it.from == Place::Consumer(consumer.id));
+        if let Some(heartbeat) =
+            sent.find(|it| matches!(it.kind, MessageKind::Heartbeat | MessageKind::GroupHeartbeat))
         {
             return heartbeat.sent;
         }

@@ -1,4 +1,5 @@
-//! The user's actions. Each is checked here, and then sent as a message to the part that it concerns.
+//! The user's actions. Each is checked here, and then sent as a message to the part that it
+//! concerns.
 
 use crate::names::broker_name;
 use crate::settings::{Action, Setting};
@@ -17,7 +18,8 @@ use explainer::{ActionButton, Actions, Assignment, Percent, Simulation, Tone, gr
 use link::shorten;
 use sim::{Micros, SECOND};
 
-/// The longest time, in seconds, for which a user can make a consumer hang or delay the processing of a record.
+/// The longest time, in seconds, for which a user can make a consumer hang or delay the processing
+/// of a record.
 const MAX_SECONDS: u32 = 10_800;
 const MAX_RATE: u32 = 5_000;
 
@@ -27,17 +29,26 @@ impl Actions for World {
     }
 
     fn replaces(action: &Action, setting: Setting) -> bool {
-        matches!((action, setting), (Action::Rate(1..), Setting::Rate) | (Action::Hot(_), Setting::HotKeyShare))
+        matches!(
+            (action, setting),
+            (Action::Rate(1..), Setting::Rate) | (Action::Hot(_), Setting::HotKeyShare)
+        )
     }
 
     fn present_values(&self) -> Vec<Assignment> {
-        let consumers = self.consumers().iter().filter(|it| it.up() || self.system.start_time(it.id).is_some());
+        let consumers =
+            self.consumers().iter().filter(|it| it.up() || self.system.start_time(it.id).is_some());
         let mut values = vec![
             Setting::Consumers.to(consumers.count()),
             Setting::Rate.to(self.system.producers.rate),
             Setting::HotKeyShare.to(Percent(self.system.producers.hot.into())),
         ];
-        let mut sizes = self.cluster().topics.iter().filter(|it| it.role == Role::Source).map(|it| it.parts.len());
+        let mut sizes = self
+            .cluster()
+            .topics
+            .iter()
+            .filter(|it| it.role == Role::Source)
+            .map(|it| it.parts.len());
         let common_size = sizes.next().filter(|first| sizes.all(|size| size == *first));
         values.extend(common_size.map(|size| Setting::Partitions.to(size)));
         values
@@ -48,7 +59,8 @@ impl Actions for World {
         self.advance(at);
         self.act_now(action).map_err(|why| self.naming().with_names(&why))?;
         for rival in &mut self.rivals {
-            // Under another protocol, a consumer may be down at this moment. That run then goes on without the action.
+            // Under another protocol, a consumer may be down at this moment. That run then goes on
+            // without the action.
             rival.act(at, action).ok();
         }
         self.observe().record_action(action);
@@ -75,7 +87,9 @@ impl World {
         match action {
             Action::Join => self.join_new_consumer(),
             Action::Leave(number) => self.close_consumer(*number, None),
-            Action::Restart(number) => self.close_consumer(*number, Some(self.settings().restart_time.micros())),
+            Action::Restart(number) => {
+                self.close_consumer(*number, Some(self.settings().restart_time.micros()))
+            }
             Action::Crash(number) => self.crash_consumer(*number),
             Action::Start(number) => self.start_stopped_consumer(*number),
             Action::Hang(number, seconds) => self.hang_consumer(*number, *seconds),
@@ -116,7 +130,8 @@ impl World {
     fn topic_of(&self, name: &str) -> Result<u16, String> {
         let place = self.cluster().topics.iter().position(|topic| &*topic.name == name);
         place.map(|place| place as u16).ok_or_else(|| {
-            let names: Vec<&str> = self.cluster().topics.iter().take(8).map(|topic| &*topic.name).collect();
+            let names: Vec<&str> =
+                self.cluster().topics.iter().take(8).map(|topic| &*topic.name).collect();
             let which = if names.len() == 1 { "the only topic is" } else { "the topics are" };
             format!("there is no topic “{}”: {which} {}", shorten(name), names.join(", "))
         })
@@ -124,11 +139,18 @@ impl World {
 
     fn join_new_consumer(&mut self) -> Result<(), String> {
         if self.consumers().len() >= MAX_CONSUMERS {
-            return Err(format!("there are {MAX_CONSUMERS} consumers already, the most that are possible here"));
+            return Err(format!(
+                "there are {MAX_CONSUMERS} consumers already, the most that are possible here"
+            ));
         }
-        let sources =
-            || (0..).zip(self.cluster().topics.iter()).filter(|(_, it)| it.role == Role::Source).map(|(i, _)| i);
-        let topics = self.consumers().first().map_or_else(|| sources().collect(), |it| it.topics.clone());
+        let sources = || {
+            (0..)
+                .zip(self.cluster().topics.iter())
+                .filter(|(_, it)| it.role == Role::Source)
+                .map(|(i, _)| i)
+        };
+        let topics =
+            self.consumers().first().map_or_else(|| sources().collect(), |it| it.topics.clone());
         self.add_consumer(topics);
         Ok(())
     }
@@ -182,7 +204,12 @@ impl World {
             "Its heartbeats and polls go on, because another thread does the work."
         };
         let text = format!("One of its records takes {seconds} s longer. {effect}");
-        self.observe().add_event(format!("C{number} is slow"), text, Tone::Warn, Some(consumer(who)));
+        self.observe().add_event(
+            format!("C{number} is slow"),
+            text,
+            Tone::Warn,
+            Some(consumer(who)),
+        );
         self.tell(Message::Consumer(who, ConsumerMessage::SlowDown(more)));
         Ok(())
     }
@@ -202,7 +229,12 @@ impl World {
         } else {
             "The group has to assign its partitions again."
         };
-        self.observe().add_event(format!("C{number} {verb} {name}"), text.into(), Tone::Plain, Some(consumer(who)));
+        self.observe().add_event(
+            format!("C{number} {verb} {name}"),
+            text.into(),
+            Tone::Plain,
+            Some(consumer(who)),
+        );
         self.tell(Message::Consumer(who, ConsumerMessage::Subscribe { topic, wants }));
         Ok(())
     }
@@ -222,24 +254,34 @@ impl World {
         let Topic { parts, role, .. } = &self.cluster().topics[usize::from(topic)];
         let before = parts.len() as u32;
         let settings = self.settings();
-        let moves = |key: &u32| settings.partition_for(*key, before) != settings.partition_for(*key, before + more);
+        let moves = |key: &u32| {
+            settings.partition_for(*key, before) != settings.partition_for(*key, before + more)
+        };
         let moved = (1..=settings.keys).filter(moves).count();
-        let first_refresh = self.system.producers.metadata_refreshes(self.now, settings).min().unwrap_or(self.now);
+        let first_refresh =
+            self.system.producers.metadata_refreshes(self.now, settings).min().unwrap_or(self.now);
         let when = format!(
             "Producers learn of them in {} s at the earliest, with their next metadata request.",
             grouped((first_refresh - self.now).div_ceil(SECOND) as i64)
         );
         let text = match settings.keys {
-            _ if *role != Role::Source => "Only consumers write to this topic, not producers.".to_string(),
+            _ if *role != Role::Source => {
+                "Only consumers write to this topic, not producers.".to_string()
+            }
             0 => format!("{when} Records have no keys, so no key goes to another partition."),
             keys => format!(
-                "{when} Then {moved} of {} {} to another partition: a key’s partition is its hash modulo {}, no longer {before}.",
+                "{when} Then {moved} of {} {} to another partition: a key’s partition is its hash \
+                 modulo {}, no longer {before}.",
                 count(keys as usize, "key"),
                 if moved == 1 { "goes" } else { "go" },
                 before + more,
             ),
         };
-        let head = format!("{} gets {}", self.naming().topic_label(topic), count(more as usize, "partition"));
+        let head = format!(
+            "{} gets {}",
+            self.naming().topic_label(topic),
+            count(more as usize, "partition")
+        );
         let tone = if moved > 0 { Tone::Warn } else { Tone::Plain };
         self.observe().add_event(head, text, tone, Some(partition(existing as PartId)));
         self.tell(Message::Cluster(ClusterMessage::Grow { topic, more }));
@@ -261,7 +303,9 @@ impl World {
         }
         if broker.disk == Disk::Lost {
             let number = u32::from(id) + 1;
-            return Err(format!("B{number} has lost its disk; replace({number}) gives it a new one"));
+            return Err(format!(
+                "B{number} has lost its disk; replace({number}) gives it a new one"
+            ));
         }
         self.tell(Message::Cluster(ClusterMessage::Start(id)));
         Ok(())
@@ -295,19 +339,32 @@ impl World {
         let n = self.cluster().topics.first().map_or(1, |topic| topic.parts.len() as u32);
         let to = self.settings().partition_for(1, n);
         let (head, text) = match share {
-            0 => ("There is no hot key any more".to_string(), format!("All {keys} keys are equally frequent.")),
+            0 => (
+                "There is no hot key any more".to_string(),
+                format!("All {keys} keys are equally frequent."),
+            ),
             _ => (
                 format!("{share}% of all records have key k1"),
-                format!("They all go to partition {to}, one of {n}. More consumers or partitions do not change that."),
+                format!(
+                    "They all go to partition {to}, one of {n}. More consumers or partitions do \
+                     not change that."
+                ),
             ),
         };
-        self.observe().add_event(head, text, if share > 0 { Tone::Warn } else { Tone::Plain }, Some(key(1)));
+        self.observe().add_event(
+            head,
+            text,
+            if share > 0 { Tone::Warn } else { Tone::Plain },
+            Some(key(1)),
+        );
         Ok(())
     }
 
     fn set_rate(&mut self, rate: u32) -> Result<(), String> {
         if rate > MAX_RATE {
-            return Err(format!("{rate} records per second are too many: write {MAX_RATE} at most"));
+            return Err(format!(
+                "{rate} records per second are too many: write {MAX_RATE} at most"
+            ));
         }
         if self.system.producers.rate == 0 && rate > 0 {
             self.observe().record_resumed_traffic();

@@ -33,7 +33,8 @@ impl Client {
         }
     }
 
-    /// The defaults that differ from those of `Settings`. A test holds them against `tests/truth/clients.json`.
+    /// The defaults that differ from those of `Settings`. A test holds them against
+    /// `tests/truth/clients.json`.
     pub fn defaults(self) -> Vec<Assignment> {
         let latest = Setting::Reset.to(OffsetReset::Latest);
         let usual_batch = Setting::MaxPollRecords.to(500);
@@ -73,7 +74,8 @@ impl Client {
         }
     }
 
-    /// Whether a consumer leaves its group after `max.poll.interval.ms`. The others have only a rebalance timeout.
+    /// Whether a consumer leaves its group after `max.poll.interval.ms`. The others have only a
+    /// rebalance timeout.
     pub fn has_poll_limit(self) -> bool {
         !matches!(self, Client::KafkaJs | Client::Sarama | Client::FranzGo)
     }

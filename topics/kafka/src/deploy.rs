@@ -1,5 +1,6 @@
-//! A deploy replaces the consumers one by one, and waits for a stable group before each step. A rolling deploy stops a
-//! consumer and starts it again. A surge deploy first starts a new consumer, and then stops the old one.
+//! A deploy replaces the consumers one by one, and waits for a stable group before each step. A
+//! rolling deploy stops a consumer and starts it again. A surge deploy first starts a new consumer,
+//! and then stops the old one.
 
 use crate::subjects::consumer;
 use crate::system::MAX_CONSUMERS;
@@ -67,7 +68,9 @@ impl World {
         if self.rollout.is_under_way() {
             Some("a second deploy cannot start before the first has ended".into())
         } else if self.settings().surge && self.consumers().len() + running > MAX_CONSUMERS {
-            Some(format!("a surge deploy adds new consumers, but a run can have only {MAX_CONSUMERS}"))
+            Some(format!(
+                "a surge deploy adds new consumers, but a run can have only {MAX_CONSUMERS}"
+            ))
         } else {
             None
         }
@@ -75,17 +78,25 @@ impl World {
 
     /// The consumer for which the deploy waits, if it is down and will not start by itself.
     pub(super) fn deploy_blocker(&self) -> Option<ConsumerId> {
-        let ((who, Stage::Restarting) | (_, Stage::Joining(who))) = self.rollout.current? else { return None };
-        if self.consumer(who)?.up() || self.system.start_time(who).is_some() { None } else { Some(who) }
+        let ((who, Stage::Restarting) | (_, Stage::Joining(who))) = self.rollout.current? else {
+            return None;
+        };
+        if self.consumer(who)?.up() || self.system.start_time(who).is_some() {
+            None
+        } else {
+            Some(who)
+        }
     }
 
     pub(super) fn deploy(&mut self) -> Result<(), String> {
         if let Some(why) = self.deploy_obstacle() {
             return Err(why);
         }
-        let waiting = VecDeque::from_iter(self.consumers().iter().filter(|it| it.up()).map(|it| it.id));
+        let waiting =
+            VecDeque::from_iter(self.consumers().iter().filter(|it| it.up()).map(|it| it.id));
         let size = waiting.len() as u32;
-        self.rollout = Deploy { began: self.now, size, waiting, stable_since: Some(0), ..Deploy::default() };
+        self.rollout =
+            Deploy { began: self.now, size, waiting, stable_since: Some(0), ..Deploy::default() };
         self.set_alarm(self.now, Alarm::ContinueDeploy);
         Ok(())
     }
@@ -105,7 +116,8 @@ impl World {
         }
         let is_stable = self.is_stage_done() && !self.system.in_progress();
         let wait = if self.rollout.current.is_none() { 0 } else { STABLE_TIME };
-        self.rollout.stable_since = if is_stable { self.rollout.stable_since.or(Some(at)) } else { None };
+        self.rollout.stable_since =
+            if is_stable { self.rollout.stable_since.or(Some(at)) } else { None };
         if self.rollout.stable_since.is_some_and(|since| at >= since + wait) {
             self.rollout.stable_since = None;
             self.begin_next_stage(at);
@@ -116,7 +128,9 @@ impl World {
     }
 
     fn is_stage_done(&self) -> bool {
-        let is_member = |who| self.consumer(who).is_none_or(|it| it.phase == Phase::Steady && !it.process.closing);
+        let is_member = |who| {
+            self.consumer(who).is_none_or(|it| it.phase == Phase::Steady && !it.process.closing)
+        };
         match self.rollout.current {
             None => true,
             Some((_, Stage::Booting(_))) => false,
@@ -135,26 +149,40 @@ impl World {
         }
         let Some(who) = self.rollout.waiting.pop_front() else { return self.finish_deploy(at) };
         let (is_surge, start_up) = (self.settings().surge, self.settings().restart_time.micros());
-        self.rollout.current = Some((who, if is_surge { Stage::Booting(at + start_up) } else { Stage::Restarting }));
+        self.rollout.current =
+            Some((who, if is_surge { Stage::Booting(at + start_up) } else { Stage::Restarting }));
         if is_surge {
             self.observe().record(Report::AwaitedTimer(at + start_up));
             self.caption_turn(who);
         } else if self.consumer(who).is_some_and(Consumer::up) {
             self.caption_turn(who);
-            self.tell(Message::Consumer(who, ConsumerMessage::Close { restart_after: Some(start_up) }));
+            self.tell(Message::Consumer(
+                who,
+                ConsumerMessage::Close { restart_after: Some(start_up) },
+            ));
         }
     }
 
     fn caption_turn(&mut self, who: ConsumerId) {
         let (left, start_up) = (self.rollout.waiting.len(), self.settings().restart_time.0);
-        let next = if left == 0 { "It is the last one".into() } else { count(left, "more consumer") + " will follow" };
+        let next = if left == 0 {
+            "It is the last one".into()
+        } else {
+            count(left, "more consumer") + " will follow"
+        };
         let (does, how) = if self.settings().surge {
             (
                 "is replaced",
-                format!("It reads on until a new consumer has started, which takes {start_up} s, and has joined"),
+                format!(
+                    "It reads on until a new consumer has started, which takes {start_up} s, and \
+                     has joined"
+                ),
             )
         } else {
-            ("restarts", format!("It closes, is away for {start_up} s, and starts with the new code"))
+            (
+                "restarts",
+                format!("It closes, is away for {start_up} s, and starts with the new code"),
+            )
         };
         let head = format!("Deploy: C{} {does}", who + 1);
         self.observe().add_event(head, format!("{how}. {next}."), Tone::Plain, Some(consumer(who)));
@@ -165,7 +193,8 @@ impl World {
         let began = self.rollout.began;
         let pauses = self.pauses(began, at);
         let text = format!(
-            "It took {} and caused {}. Its longest pause of a partition was {}, and all pauses add up to {}.",
+            "It took {} and caused {}. Its longest pause of a partition was {}, and all pauses \
+             add up to {}.",
             secs(at - began),
             count(self.observer.rebalances_since(began), "rebalance"),
             length(pauses.longest),

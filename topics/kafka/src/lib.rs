@@ -119,9 +119,18 @@ impl Explainer for World {
                     "fail=block",
                 ],
             },
-            Correction { what: "pasted partitions no longer count as having no keys", touches: &["own-group"] },
-            Correction { what: "a consumer polls on while its worker thread is busy", touches: &["work=worker"] },
-            Correction { what: "consumers fetch ahead, join and commit as Kafka’s Java client does", touches: &[] },
+            Correction {
+                what: "pasted partitions no longer count as having no keys",
+                touches: &["own-group"],
+            },
+            Correction {
+                what: "a consumer polls on while its worker thread is busy",
+                touches: &["work=worker"],
+            },
+            Correction {
+                what: "consumers fetch ahead, join and commit as Kafka’s Java client does",
+                touches: &[],
+            },
         ],
     };
     const DIAGRAM: Option<&'static dyn Diagram<Self>> = Some(&picture::timeline::Timeline);

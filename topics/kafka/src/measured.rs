@@ -1,11 +1,13 @@
-//! The pauses that a real cluster had in the runs of the lesson that compares the rebalance protocols.
+//! The pauses that a real cluster had in the runs of the lesson that compares the rebalance
+//! protocols.
 
 use crate::settings::{Action, Settings};
 use crate::world::World;
 use explainer::{LinkAction, SettingsSchema};
 use sim::{MS, Micros};
 
-/// A test writes this from the recording. A line has a `ScriptId` and the longest pause in milliseconds.
+/// A test writes this from the recording. A line has a `ScriptId` and the longest pause in
+/// milliseconds.
 const TABLE: &str = include_str!("../measured_pauses.txt");
 
 /// A digest of a run's settings, its seed and its actions so far.
@@ -15,7 +17,10 @@ pub struct ScriptId(pub u64);
 impl ScriptId {
     pub fn new(settings: &Settings, seed: u64) -> ScriptId {
         let settings = settings.alone();
-        ScriptId((0..Settings::SCHEMA.len()).fold(seed, |digest, index| sim::digest(&(digest, settings.get(index)))))
+        ScriptId(
+            (0..Settings::SCHEMA.len())
+                .fold(seed, |digest, index| sim::digest(&(digest, settings.get(index)))),
+        )
     }
 
     pub fn with(self, at: Micros, action: &Action) -> ScriptId {
@@ -24,7 +29,8 @@ impl ScriptId {
 }
 
 impl World {
-    /// `None` unless exactly this run was recorded. Also `None` until its rebalance is over, and our pauses are final.
+    /// `None` unless exactly this run was recorded. Also `None` until its rebalance is over, and
+    /// our pauses are final.
     pub fn measured_longest_pause(&self) -> Option<Micros> {
         if self.setup.is_pasted || self.system.in_progress() {
             return None;

@@ -6,15 +6,22 @@ use crate::types::*;
 use crate::world::World;
 use draw::scene::Subject;
 
-/// Identifies a message, so that it can be highlighted. Messages have no ids, so a digest of the message's content is
-/// the id.
+/// Identifies a message, so that it can be highlighted. Messages have no ids, so a digest of the
+/// message's content is the id.
 pub fn message(message: &SentMessage) -> Subject {
-    let content = (message.kind, message.from, message.to, message.sent, message.part, message.record);
+    let content =
+        (message.kind, message.from, message.to, message.sent, message.part, message.record);
     SubjectKind::Message.subject(sim::digest(&content) as u32 | 1)
 }
 
 pub fn message_of(world: &World, subject: Subject) -> Option<&SentMessage> {
-    world.observer.messages.iter().rev().map(|message| &**message).find(|known| message(known) == subject)
+    world
+        .observer
+        .messages
+        .iter()
+        .rev()
+        .map(|message| &**message)
+        .find(|known| message(known) == subject)
 }
 
 /// The consumer that a message comes from or goes to.
@@ -69,10 +76,11 @@ fn answers(kind: MessageKind) -> bool {
     )
 }
 
-/// A label for the message `subject`, with its sender and receiver. `None` if `subject` is not a message or is no
-/// longer stored.
+/// A label for the message `subject`, with its sender and receiver. `None` if `subject` is not a
+/// message or is no longer stored.
 pub fn name(world: &World, subject: Subject) -> Option<String> {
-    let message = message_of(world, Some(subject).filter(|it| SubjectKind::Message.includes(*it))?)?;
+    let message =
+        message_of(world, Some(subject).filter(|it| SubjectKind::Message.includes(*it))?)?;
     let answer = if answers(message.kind) { " answered" } else { "" };
     let (from, to) = (place_name(message.from), place_name(message.to));
     Some(format!("{}{answer}, {from} to {to}", api_name(message.kind)))

@@ -1,5 +1,5 @@
-//! The names and colours that the reader sees. The model keeps its ids (C1, k1, orders-0), because assignors sort by them
-//! and the partitioner hashes them.
+//! The names and colours that the reader sees. The model keeps its ids (C1, k1, orders-0), because
+//! assignors sort by them and the partitioner hashes them.
 
 use crate::system::System;
 use crate::types::{BrokerId, ConsumerId, KeyId, PartId, Role};
@@ -21,11 +21,19 @@ pub const MAX_NAMED: usize = 4;
 /// A pasted name stands in events, where these characters are markup.
 const MARKUP: [char; 7] = ['[', ']', '{', '}', '*', '`', '\\'];
 
-const NAMES: [&str; 12] = ["Ada", "Ben", "Cleo", "Dev", "Eva", "Finn", "Gus", "Hana", "Ivo", "Jo", "Kai", "Lea"];
+const NAMES: [&str; 12] =
+    ["Ada", "Ben", "Cleo", "Dev", "Eva", "Finn", "Gus", "Hana", "Ivo", "Jo", "Kai", "Lea"];
 
 pub fn colour_of(who: ConsumerId) -> Token {
-    const COLOURS: [Token; 7] =
-        [Token::Blue, Token::Green, Token::Pink, Token::Gold, Token::Sky, Token::Orange, Token::Soft];
+    const COLOURS: [Token; 7] = [
+        Token::Blue,
+        Token::Green,
+        Token::Pink,
+        Token::Gold,
+        Token::Sky,
+        Token::Orange,
+        Token::Soft,
+    ];
     COLOURS[usize::from(who) % COLOURS.len()]
 }
 
@@ -64,17 +72,30 @@ impl<'a> Naming<'a> {
     }
 
     pub fn consumer_name(&self, who: ConsumerId) -> String {
-        self.setup.names.get(CONSUMERS, who.into()).unwrap_or_else(|| self.default_consumer_name(who))
+        self.setup
+            .names
+            .get(CONSUMERS, who.into())
+            .unwrap_or_else(|| self.default_consumer_name(who))
     }
 
-    /// Consumers of a large group go by their numbers. Those that join a pasted group continue its names.
+    /// Consumers of a large group go by their numbers. Those that join a pasted group continue its
+    /// names.
     fn default_consumer_name(&self, who: ConsumerId) -> String {
         let index = usize::from(who);
         if self.setup.is_pasted {
-            let pasted = || self.setup.pasted_names.iter().map(String::as_str).take_while(|name| !name.is_empty());
+            let pasted = || {
+                self.setup
+                    .pasted_names
+                    .iter()
+                    .map(String::as_str)
+                    .take_while(|name| !name.is_empty())
+            };
             let following = || continued(&Vec::from_iter(pasted().map(String::from)), index);
             let name = pasted().nth(index).map(String::from).or_else(following);
-            return name.map_or_else(|| format!("consumer-{}", index + 1), |name| name.replace(MARKUP, "_"));
+            return name.map_or_else(
+                || format!("consumer-{}", index + 1),
+                |name| name.replace(MARKUP, "_"),
+            );
         }
         match NAMES.get(index) {
             Some(name) if self.system.settings.consumers <= NAMES.len() => (*name).into(),
@@ -83,7 +104,12 @@ impl<'a> Naming<'a> {
     }
 
     pub fn topic_label(&self, topic: u16) -> String {
-        let is_source = self.system.cluster.topics.get(usize::from(topic)).is_some_and(|it| it.role == Role::Source);
+        let is_source = self
+            .system
+            .cluster
+            .topics
+            .get(usize::from(topic))
+            .is_some_and(|it| it.role == Role::Source);
         let own = self.setup.names.get(TOPICS, topic.into()).filter(|_| is_source);
         own.unwrap_or_else(|| self.default_topic_label(topic))
     }
@@ -114,7 +140,8 @@ impl<'a> Naming<'a> {
     }
 
     pub fn nameable(&self) -> Vec<NameGroup> {
-        let sources = (0..).zip(self.system.cluster.topics.iter()).filter(|(_, it)| it.role == Role::Source);
+        let sources =
+            (0..).zip(self.system.cluster.topics.iter()).filter(|(_, it)| it.role == Role::Source);
         let topics = Vec::from_iter(sources.map(|(topic, _)| self.default_topic_label(topic)));
         let label = if topics.len() == 1 { "Topic" } else { "Topics" };
         let mut all = vec![
@@ -122,7 +149,12 @@ impl<'a> Naming<'a> {
             NameGroup {
                 key: CONSUMERS,
                 label: "Consumers",
-                defaults: self.system.consumers.iter().map(|it| self.default_consumer_name(it.id)).collect(),
+                defaults: self
+                    .system
+                    .consumers
+                    .iter()
+                    .map(|it| self.default_consumer_name(it.id))
+                    .collect(),
                 colours: self.system.consumers.iter().map(|it| colour_of(it.id)).collect(),
             },
         ];
@@ -135,14 +167,22 @@ impl<'a> Naming<'a> {
 
     /// The product that a key stands for, if there is one for each key.
     pub fn product_of(&self, key: KeyId) -> Option<Product> {
-        let are_enough = !self.setup.is_pasted && self.system.settings.keys as usize <= Product::ALL.len();
-        Product::ALL.get(key.checked_sub(1)? as usize).copied().filter(|_| are_enough && !self.is_plain())
+        let are_enough =
+            !self.setup.is_pasted && self.system.settings.keys as usize <= Product::ALL.len();
+        Product::ALL
+            .get(key.checked_sub(1)? as usize)
+            .copied()
+            .filter(|_| are_enough && !self.is_plain())
     }
 
     /// “partition 0”, or “orders-0” where the topic has to be named.
     pub fn part_name(&self, part: PartId) -> String {
-        let Some(part) = self.system.cluster.partitions.get(usize::from(part)) else { return String::new() };
-        if self.system.cluster.topics.len() == 1 && (!self.setup.is_pasted || self.setup.names.has(TOPICS)) {
+        let Some(part) = self.system.cluster.partitions.get(usize::from(part)) else {
+            return String::new();
+        };
+        if self.system.cluster.topics.len() == 1
+            && (!self.setup.is_pasted || self.setup.names.has(TOPICS))
+        {
             format!("partition {}", part.number)
         } else {
             format!("{}-{}", self.topic_label(part.tp.topic), part.number)
@@ -187,9 +227,14 @@ mod tests {
     #[test]
     fn whole_ids_get_names_where_there_are_enough() {
         let text = "C2’s key k1; C13, C0, EC2 and “C1” stay.";
-        assert_eq!(world(&[], &[], 0.0).naming().with_names(text), "Ben’s key mug; C13, C0, EC2 and “C1” stay.");
         assert_eq!(
-            world(&[("consumers", "13"), ("keys", "9"), ("topics", "2")], &[], 0.0).naming().with_names(text),
+            world(&[], &[], 0.0).naming().with_names(text),
+            "Ben’s key mug; C13, C0, EC2 and “C1” stay."
+        );
+        assert_eq!(
+            world(&[("consumers", "13"), ("keys", "9"), ("topics", "2")], &[], 0.0)
+                .naming()
+                .with_names(text),
             text
         );
     }

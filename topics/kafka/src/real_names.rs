@@ -17,7 +17,8 @@ pub fn all() -> Vec<RealName> {
         RealName::new(Setting::Commit, "enable.auto.offset.store"),
         RealName::new(Setting::ReplicationFactor, "default.replication.factor"),
         RealName::new(Setting::Acks, "acks"),
-        RealName::new(Setting::MinInSync, "min.insync.replicas").needing(Setting::ReplicationFactor.to(3)),
+        RealName::new(Setting::MinInSync, "min.insync.replicas")
+            .needing(Setting::ReplicationFactor.to(3)),
         RealName::new(Setting::Idempotent, "enable.idempotence"),
         RealName::new(Setting::UncleanElection, "unclean.leader.election.enable"),
         RealName::new(Setting::MaxPollRecords, "max.poll.records"),

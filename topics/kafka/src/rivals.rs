@@ -1,4 +1,5 @@
-//! Runs the same records and actions three times: under each rebalance protocol, or with each way to deploy.
+//! Runs the same records and actions three times: under each rebalance protocol, or with each way
+//! to deploy.
 
 use crate::deploy::Deploy;
 use crate::import::Data;
@@ -89,7 +90,9 @@ impl Variant {
     fn applied_to(&self, settings: &Settings) -> Settings {
         match self.change {
             Change::Protocol(assignor) => Settings { assignor, ..settings.alone() },
-            Change::Deploy { surge, static_membership } => Settings { surge, static_membership, ..settings.alone() },
+            Change::Deploy { surge, static_membership } => {
+                Settings { surge, static_membership, ..settings.alone() }
+            }
         }
     }
 }
@@ -106,13 +109,22 @@ impl World {
     pub(super) fn new_rivals(&self, data: &Data) -> Vec<World> {
         let others = self.variants().iter().filter(|variant| !variant.fits(self.settings()));
         others
-            .map(|it| World::named(&it.applied_to(self.settings()), self.setup.seed, data, &self.setup.names))
+            .map(|it| {
+                World::named(
+                    &it.applied_to(self.settings()),
+                    self.setup.seed,
+                    data,
+                    &self.setup.names,
+                )
+            })
             .collect()
     }
 
     /// Whether deploys are compared, and the run has to go on because one of them is not done.
     pub(super) fn awaits_compared_deploy(&self) -> bool {
-        let is_awaited = |deploy: &Deploy| deploy.is_under_way() && self.now < deploy.began + MAX_COMPARED_DEPLOY;
+        let is_awaited = |deploy: &Deploy| {
+            deploy.is_under_way() && self.now < deploy.began + MAX_COMPARED_DEPLOY
+        };
         self.settings().side_by_side == SideBySide::Deploys
             && self.side_by_side().iter().any(|(_, run)| is_awaited(&run.rollout))
     }
@@ -125,7 +137,9 @@ impl World {
 
     /// Each variant with its run, which is this one or a rival. Empty if nothing is side by side.
     pub(super) fn side_by_side(&self) -> Vec<(&'static Variant, &World)> {
-        let run = |variant: &Variant| self.rivals.iter().find(|it| variant.fits(it.settings())).unwrap_or(self);
+        let run = |variant: &Variant| {
+            self.rivals.iter().find(|it| variant.fits(it.settings())).unwrap_or(self)
+        };
         self.variants().iter().map(|variant| (variant, run(variant))).collect()
     }
 }
@@ -139,7 +153,12 @@ mod tests {
         let alone = variants.map(|it| sim::digest(&world(&[it], actions, 20.0).observer));
         for chosen in variants {
             let all = world(&[chosen, ("beside", beside)], actions, 20.0);
-            assert_eq!(Vec::from_iter(all.side_by_side().iter().map(|(_, run)| sim::digest(&run.observer))), alone);
+            assert_eq!(
+                Vec::from_iter(
+                    all.side_by_side().iter().map(|(_, run)| sim::digest(&run.observer))
+                ),
+                alone
+            );
         }
     }
 

@@ -12,7 +12,8 @@ use sim::{Micros, SECOND};
 /// The maximum number of records per run. Simulating this many takes about a second.
 pub const MAX_RECORDS: usize = 40_000;
 
-/// Kafka's defaults for `group.min.session.timeout.ms` and `group.max.session.timeout.ms`, in seconds.
+/// Kafka's defaults for `group.min.session.timeout.ms` and `group.max.session.timeout.ms`, in
+/// seconds.
 const MIN_SESSION: u64 = 6;
 const MAX_SESSION: u64 = 1_800;
 
@@ -22,7 +23,8 @@ const MAX_SESSION: u64 = 1_800;
 pub enum Action {
     /// Starts one more consumer, which joins the group.
     Join,
-    /// A consumer closes: it finishes its batch, commits, and leaves the group (unless it is a static member).
+    /// A consumer closes: it finishes its batch, commits, and leaves the group (unless it is a
+    /// static member).
     Leave(u32),
     /// A consumer's process dies without sending a LeaveGroup request.
     Crash(u32),
@@ -30,9 +32,11 @@ pub enum Action {
     Start(u32),
     /// A consumer closes, and starts again after the time in the setting `restart`.
     Restart(u32),
-    /// `Hang(consumer, seconds)` freezes all of the consumer's threads, like a long garbage collection pause.
+    /// `Hang(consumer, seconds)` freezes all of the consumer's threads, like a long garbage
+    /// collection pause.
     Hang(u32, u32),
-    /// `Slow(consumer, seconds)` adds processing time to the consumer's current or next record. Heartbeats continue.
+    /// `Slow(consumer, seconds)` adds processing time to the consumer's current or next record.
+    /// Heartbeats continue.
     Slow(u32, u32),
     /// Replaces all consumers one by one, in the way that the setting `surge` chooses.
     Deploy,
@@ -48,7 +52,8 @@ pub enum Action {
     Hot(u32),
     /// Sets how many records per second producers append.
     Rate(u32),
-    /// A broker loses its disk, and crashes if it runs. `Replace` starts it again with an empty one.
+    /// A broker loses its disk, and crashes if it runs. `Replace` starts it again with an empty
+    /// one.
     Wipe(u32),
     Replace(u32),
 }
@@ -149,7 +154,8 @@ explainer::choice! {
 }
 
 explainer::choice! {
-    /// `auto.offset.reset`: where a group begins in a partition for which it has no committed offset.
+    /// `auto.offset.reset`: where a group begins in a partition for which it has no committed
+    /// offset.
     pub enum OffsetReset {
         Earliest = ("earliest", "earliest"),
         Latest = ("latest", "latest"),
@@ -160,8 +166,12 @@ impl OffsetReset {
     /// A sentence for captions.
     pub fn effect(self) -> &'static str {
         match self {
-            OffsetReset::Earliest => "With auto.offset.reset=earliest, it begins at the start of the log.",
-            OffsetReset::Latest => "With auto.offset.reset=latest, it begins at the end of the log.",
+            OffsetReset::Earliest => {
+                "With auto.offset.reset=earliest, it begins at the start of the log."
+            }
+            OffsetReset::Latest => {
+                "With auto.offset.reset=latest, it begins at the end of the log."
+            }
         }
     }
 }
@@ -186,13 +196,13 @@ explainer::choice! {
 explainer::settings! {
     /// Settings of the Kafka explainer.
     pub struct Settings {
-        /// Where the second group begins in a partition for which it has no committed offset: at the oldest record, or
-        /// at the end. Kafka’s default: latest.
+        /// Where the second group begins in a partition for which it has no committed offset: at
+        /// the oldest record, or at the end. Kafka’s default: latest.
         #[setting("second-reset", "auto.offset.reset of the second group")]
         second_reset: OffsetReset = OffsetReset::Latest,
-        /// How partitions are assigned to consumers, and by which rebalance protocol. An eager rebalance stops all
-        /// partitions. Cooperative and KIP-848 rebalances stop only the partitions that move. Kafka’s default is range,
-        /// which is eager.
+        /// How partitions are assigned to consumers, and by which rebalance protocol. An eager
+        /// rebalance stops all partitions. Cooperative and KIP-848 rebalances stop only the
+        /// partitions that move. Kafka’s default is range, which is eager.
         #[setting("assignor", "Assignor")]
         assignor: AssignorChoice = AssignorChoice::Range,
         /// How many partitions each topic has. A pasted group keeps its own.
@@ -201,47 +211,50 @@ explainer::settings! {
         /// How many consumers are in the group at the start. A pasted group keeps its own members.
         #[setting("consumers", "Consumers", Kind::log(1, 100))]
         consumers: usize = 3,
-        /// Whether consumers are static members, with a group.instance.id. A static member that restarts before its
-        /// session ends keeps its partitions, and causes no rebalance.
+        /// Whether consumers are static members, with a group.instance.id. A static member that
+        /// restarts before its session ends keeps its partitions, and causes no rebalance.
         #[setting("static", "Static membership")]
         static_membership: bool = false,
-        /// Whether a deploy starts each new consumer before it stops the old one, as Kubernetes does with maxSurge=1 and
-        /// maxUnavailable=0. Otherwise each consumer stops, and then starts again. The deploy button starts one.
+        /// Whether a deploy starts each new consumer before it stops the old one, as Kubernetes
+        /// does with maxSurge=1 and maxUnavailable=0. Otherwise each consumer stops, and then
+        /// starts again. The deploy button starts one.
         #[setting("surge", "Surge deploy")]
         surge: bool = false,
-        /// When billing starts: a second consumer group, which reads the same topics with offsets of its own. With 0,
-        /// there is no second group.
+        /// When billing starts: a second consumer group, which reads the same topics with offsets
+        /// of its own. With 0, there is no second group.
         #[setting("second", "Second group starts after", Kind::linear(0, 120))]
         second_group_delay: Seconds = 0,
-        /// Where the first group begins in a partition for which it has no committed offset, because the group or the
-        /// partition is new: at the oldest record, or at the end. Kafka’s default: latest.
+        /// Where the first group begins in a partition for which it has no committed offset,
+        /// because the group or the partition is new: at the oldest record, or at the end. Kafka’s
+        /// default: latest.
         #[setting("reset", "Offset reset")]
         reset: OffsetReset = OffsetReset::Earliest,
-        /// How many records the producers append per second, in total. Records arrive at random moments.
+        /// How many records the producers append per second, in total. Records arrive at random
+        /// moments.
         #[setting("rate", "Records produced", Kind::log(1, 5_000).with_unit("/s"))]
         rate: u32 = 12,
         /// How long a consumer works on one record, on average.
         #[setting("process", "Processing time per record", Kind::log(1, 3_600_000))]
         processing_time: Millis = 150,
-        /// When a consumer saves how far it has read: automatically every few seconds, after each batch, before it
-        /// processes a batch, in one transaction with the batch’s results, or every few seconds up to the last record
-        /// that it has processed.
+        /// When a consumer saves how far it has read: automatically every few seconds, after each
+        /// batch, before it processes a batch, in one transaction with the batch’s results, or
+        /// every few seconds up to the last record that it has processed.
         #[setting("commit", "Offset commits")]
         commit: Commit = Commit::Auto,
-        /// The library of the producers and consumers, which has defaults of its own. librdkafka, on which Confluent’s
-        /// Python, Go and .NET clients are built, also commits the record in hand. KafkaJS sends no heartbeat while it
-        /// works, if it reads from all brokers.
+        /// The library of the producers and consumers, which has defaults of its own. librdkafka,
+        /// on which Confluent’s Python, Go and .NET clients are built, also commits the record in
+        /// hand. KafkaJS sends no heartbeat while it works, if it reads from all brokers.
         #[setting("client", "Client")]
         client: Client = Client::Java,
         /// How many topics the group subscribes to.
         #[setting("topics", "Topics", Kind::linear(1, 50))]
         topics: usize = 1,
-        /// How many different keys the records have. With 0, records have no keys, and a producer sends 16 of them to
-        /// one partition before it picks another.
+        /// How many different keys the records have. With 0, records have no keys, and a producer
+        /// sends 16 of them to one partition before it picks another.
         #[setting("keys", "Different keys", Kind::linear(0, 1_000))]
         keys: u32 = 8,
-        /// The percentage of records that share one popular key, and so go to the same partition of a topic. With 0%,
-        /// all keys are equally frequent.
+        /// The percentage of records that share one popular key, and so go to the same partition of
+        /// a topic. With 0%, all keys are equally frequent.
         #[setting("hot", "Records with the hot key", Kind::linear(0, 100))]
         hot_key_share: Percent = 0,
         /// How many producers append records.
@@ -250,58 +263,61 @@ explainer::settings! {
         /// How many brokers the cluster has. Partition leaders are spread evenly across them.
         #[setting("brokers", "Brokers", Kind::linear(1, 12))]
         brokers: usize = 3,
-        /// How many replicas each partition has. Each replica is on a different broker. Kafka’s default: 1. Most
-        /// production topics have 3.
+        /// How many replicas each partition has. Each replica is on a different broker. Kafka’s
+        /// default: 1. Most production topics have 3.
         #[setting("copies", "Replication factor", Kind::linear(1, 5))]
         replication_factor: usize = 3,
-        /// Which replicas must have a record before the producer considers it written. Kafka’s default: all in-sync
-        /// replicas, those that keep up with the leader.
+        /// Which replicas must have a record before the producer considers it written. Kafka’s
+        /// default: all in-sync replicas, those that keep up with the leader.
         #[setting("acks", "Acknowledgements")]
         acks: Acks = Acks::All,
-        /// How many replicas of a partition must be in sync. With fewer, its leader refuses records with acks=all, and
-        /// consumers get no new records. Kafka’s default: 1.
+        /// How many replicas of a partition must be in sync. With fewer, its leader refuses records
+        /// with acks=all, and consumers get no new records. Kafka’s default: 1.
         #[setting("min-isr", "Minimum in-sync replicas", Kind::linear(1, 5))]
         min_in_sync: usize = 1,
-        /// Whether producers number their records, so that a leader recognises a retry and appends no duplicate.
-        /// Kafka’s default: on with acks=all. With other acks, it is always off.
+        /// Whether producers number their records, so that a leader recognises a retry and appends
+        /// no duplicate. Kafka’s default: on with acks=all. With other acks, it is always off.
         #[setting("idempotent", "Idempotent producer")]
         idempotent: bool = true,
         /// The extra delay before a follower replica receives a record from the partition’s leader.
         #[setting("lag", "Follower delay", Kind::linear(0, 2_000))]
         follower_delay: Millis = 0,
-        /// Whether a replica that is not in sync may become the leader if no other replica can. Then records may be
-        /// lost. Kafka’s default: off.
+        /// Whether a replica that is not in sync may become the leader if no other replica can.
+        /// Then records may be lost. Kafka’s default: off.
         #[setting("unclean", "Unclean leader election")]
         unclean_election: bool = false,
         /// How far a record’s processing time can be above or below the average, as a percentage.
         #[setting("spread", "Variation of processing time", Kind::linear(0, 100))]
         processing_spread: Percent = 50,
-        /// How many records one poll returns, at most. The client fetches more, and keeps them for the next polls.
-        /// Kafka’s default: 500.
+        /// How many records one poll returns, at most. The client fetches more, and keeps them for
+        /// the next polls. Kafka’s default: 500.
         #[setting("batch", "Records per poll", Kind::log(1, 5_000))]
         max_poll_records: usize = 10,
         /// The time between two automatic commits. Kafka’s default: 5,000 ms.
         #[setting("every", "Auto-commit interval", Kind::log(100, 60_000))]
         commit_interval: Millis = 5_000,
-        /// The group removes a member after this long without a heartbeat. Kafka’s default: 45 s (45000 ms). With
-        /// KIP-848, it is set on the broker, which by default allows 45 to 60 s.
+        /// The group removes a member after this long without a heartbeat. Kafka’s default: 45 s
+        /// (45000 ms). With KIP-848, it is set on the broker, which by default allows 45 to 60 s.
         #[setting("session", "Session timeout", Kind::log(1, 1_800))]
         session_timeout: Seconds = 45,
-        /// The time between two heartbeats of a consumer. Kafka’s default: 3 s (3000 ms). With KIP-848, the broker
-        /// sets 5 s, and a client that has this setting refuses to start.
+        /// The time between two heartbeats of a consumer. Kafka’s default: 3 s (3000 ms). With
+        /// KIP-848, the broker sets 5 s, and a client that has this setting refuses to start.
         #[setting("heartbeat", "Heartbeat interval", Kind::linear(1, 120))]
         heartbeat_interval: Seconds = 3,
-        /// A consumer leaves the group after this long without polling for records. Kafka’s default: 300 s (300000 ms).
-        /// For KafkaJS, sarama and franz-go, this is only the rebalance timeout.
+        /// A consumer leaves the group after this long without polling for records. Kafka’s
+        /// default: 300 s (300000 ms). For KafkaJS, sarama and franz-go, this is only the rebalance
+        /// timeout.
         #[setting("poll", "Maximum poll interval", Kind::log(2, 7_200))]
         max_poll_interval: Seconds = 300,
-        /// How long a new group waits for more members before it assigns partitions. Kafka’s default: 3 s (3000 ms).
+        /// How long a new group waits for more members before it assigns partitions. Kafka’s
+        /// default: 3 s (3000 ms).
         #[setting("delay", "Initial rebalance delay", Kind::linear(0, 30))]
         initial_rebalance_delay: Seconds = 3,
         /// How long a consumer’s process takes to start, after a restart or in a deploy.
         #[setting("restart", "Restart time", Kind::linear(0, 300))]
         restart_time: Seconds = 4,
-        /// How long a consumer spends in its onPartitionsRevoked callback before it gives up partitions.
+        /// How long a consumer spends in its onPartitionsRevoked callback before it gives up
+        /// partitions.
         #[setting("revoke", "Time in onPartitionsRevoked", Kind::linear(0, 10_000))]
         revoke_time: Millis = 0,
         /// The percentage of all records that can never be processed.
@@ -310,7 +326,8 @@ explainer::settings! {
         /// What a consumer does with a record that it cannot process.
         #[setting("fail", "Failed records")]
         on_failure: OnFailure = OnFailure::Skip,
-        /// Whether a consumer processes records between two polls, or in another thread while it goes on polling.
+        /// Whether a consumer processes records between two polls, or in another thread while it
+        /// goes on polling.
         #[setting("work", "Processing thread")]
         processing: Processing = Processing::Inline,
         /// A consumer stops fetching while this many records are waiting for its processing thread.
@@ -319,36 +336,39 @@ explainer::settings! {
         /// How long a message takes in one direction. Within a data centre, that is about 1 ms.
         #[setting("net", "Network latency", Kind::log(1, 500))]
         network_latency: Millis = 20,
-        /// The controller, which watches the brokers, considers a broker dead after this long without a heartbeat.
-        /// Kafka’s default: 9 s (9000 ms).
+        /// The controller, which watches the brokers, considers a broker dead after this long
+        /// without a heartbeat. Kafka’s default: 9 s (9000 ms).
         #[setting("detect", "Broker session timeout", Kind::linear(1, 60))]
         broker_session_timeout: Seconds = 9,
         /// How long producers append records. A run has 40,000 records at most.
         #[setting("span", "Production time", Kind::log(5, 3_600))]
         production_time: Seconds = 60,
-        /// How often clients refresh their metadata to discover new partitions. Kafka’s default: 300 s (300000 ms).
-        /// With KIP-848, consumers get new partitions with their next heartbeats, but producers still wait.
+        /// How often clients refresh their metadata to discover new partitions. Kafka’s default:
+        /// 300 s (300000 ms). With KIP-848, consumers get new partitions with their next
+        /// heartbeats, but producers still wait.
         #[setting("metadata", "Metadata refresh interval", Kind::log(1, 300))]
         metadata_max_age: Seconds = 300,
-        /// Whether the consumer group is already running when the simulation starts, or its consumers still have to
-        /// join.
+        /// Whether the consumer group is already running when the simulation starts, or its
+        /// consumers still have to join.
         #[setting("begin", "Group at the start")]
         initial_group: InitialGroup = InitialGroup::Running,
-        /// Runs the same records and actions three times: with the eager protocol, the cooperative one and KIP-848; or
-        /// with a rolling deploy, a surge deploy and static members. Events and checks are those of your own settings.
+        /// Runs the same records and actions three times: with the eager protocol, the cooperative
+        /// one and KIP-848; or with a rolling deploy, a surge deploy and static members. Events and
+        /// checks are those of your own settings.
         #[setting("beside", "Side by side")]
         side_by_side: SideBySide = SideBySide::Off,
-        /// Whether producers use a partitioner of their own, which deals the keys out to the partitions in turn. Kafka’s
-        /// default hashes the key, which spreads a few keys unevenly.
+        /// Whether producers use a partitioner of their own, which deals the keys out to the
+        /// partitions in turn. Kafka’s default hashes the key, which spreads a few keys unevenly.
         #[setting("even", "Spread keys evenly")]
         spreads_keys_evenly: bool = false,
-        /// Range and round robin sort members by client id plus a random UUID. With a shared id, dynamic members can
-        /// swap partitions when they restart. By default, Kafka gives the first consumer of each process the same id.
-        /// A pasted group keeps its own.
+        /// Range and round robin sort members by client id plus a random UUID. With a shared id,
+        /// dynamic members can swap partitions when they restart. By default, Kafka gives the first
+        /// consumer of each process the same id. A pasted group keeps its own.
         #[setting("client-id", "Client ids")]
         client_ids: ClientIds = ClientIds::Own,
-        /// Whether a consumer commits in its onPartitionsRevoked callback. Without that, the next owner repeats what a
-        /// cooperative member has processed during the rebalance. With a processing thread, commit only finished work.
+        /// Whether a consumer commits in its onPartitionsRevoked callback. Without that, the next
+        /// owner repeats what a cooperative member has processed during the rebalance. With a
+        /// processing thread, commit only finished work.
         #[setting("revoke-commit", "Commit on revocation")]
         commits_on_revocation: bool = false,
     }
@@ -402,7 +422,9 @@ impl SettingRules for Settings {
             Setting::HotKeyShare | Setting::SpreadsKeysEvenly => self.keys > 0,
             Setting::MinInSync => self.replication_factor > 1,
             Setting::Idempotent => self.acks == Acks::All,
-            Setting::CommitsOnRevocation => matches!(self.commit, Commit::Auto | Commit::AfterBatch | Commit::Periodic),
+            Setting::CommitsOnRevocation => {
+                matches!(self.commit, Commit::Auto | Commit::AfterBatch | Commit::Periodic)
+            }
             Setting::CommitInterval => self.commit.has_timer(),
             Setting::HeartbeatInterval | Setting::InitialRebalanceDelay => !self.modern(),
             Setting::OnFailure => self.poison_share > Percent(0),
@@ -424,7 +446,8 @@ impl SettingRules for Settings {
         values.extend([
             Setting::ReplicationFactor.to(1),
             Setting::ClientIds.to(ClientIds::Shared),
-            // Kafka has no defaults for the rest. These are those of a small service within one data centre.
+            // Kafka has no defaults for the rest. These are those of a small service within one
+            // data centre.
             Setting::NetworkLatency.to(1),
             Setting::Keys.to(1_000),
             Setting::Rate.to(100),
@@ -450,7 +473,8 @@ impl SettingRules for Settings {
         ])
     }
 
-    /// Warnings about settings that work against each other, or that a real client or broker would refuse.
+    /// Warnings about settings that work against each other, or that a real client or broker would
+    /// refuse.
     fn caveats(&self) -> Vec<(Setting, String)> {
         let mut all = self.traffic_caveats();
         if self.partitions_per_topic() < self.partitions {
@@ -469,15 +493,17 @@ impl SettingRules for Settings {
             all.push((Setting::ReplicationFactor, why));
         }
         if self.surge && self.static_membership {
-            let why = "In a surge deploy, each new consumer has another group.instance.id. The old static member keeps its \
-                       partitions until its session ends.";
+            let why = "In a surge deploy, each new consumer has another group.instance.id. The \
+                       old static member keeps its partitions until its session ends.";
             all.push((Setting::Surge, why.into()));
         }
-        let restarts_static = (self.static_membership && !self.surge) || self.side_by_side == SideBySide::Deploys;
+        let restarts_static =
+            (self.static_membership && !self.surge) || self.side_by_side == SideBySide::Deploys;
         if restarts_static && self.restart_time >= self.session_timeout {
             let why = format!(
-                "A restart of {} s outlasts session.timeout ({} s), so a static member loses its membership, and the \
-                 group rebalances twice. A longer timeout avoids that, but each pause then lasts a whole restart.",
+                "A restart of {} s outlasts session.timeout ({} s), so a static member loses its \
+                 membership, and the group rebalances twice. A longer timeout avoids that, but \
+                 each pause then lasts a whole restart.",
                 self.restart_time.0, self.session_timeout.0
             );
             all.push((Setting::RestartTime, why));
@@ -496,8 +522,8 @@ impl Settings {
             let heartbeat = Config::default().consumer_heartbeat_interval;
             if self.session_timeout.0 <= heartbeat / SECOND {
                 let why = format!(
-                    "A broker refuses a session timeout of {} s: with KIP-848, it must exceed the heartbeat interval of \
-                     {} s. By default, it allows only 45 to 60 s.",
+                    "A broker refuses a session timeout of {} s: with KIP-848, it must exceed the \
+                     heartbeat interval of {} s. By default, it allows only 45 to 60 s.",
                     self.session_timeout.0,
                     heartbeat / SECOND
                 );
@@ -507,15 +533,17 @@ impl Settings {
         }
         if self.heartbeat_interval >= self.session_timeout {
             let why = format!(
-                "Kafka’s client refuses a heartbeat.interval ({} s) that is not below session.timeout ({} s).",
+                "Kafka’s client refuses a heartbeat.interval ({} s) that is not below \
+                 session.timeout ({} s).",
                 self.heartbeat_interval.0, self.session_timeout.0
             );
             all.push((Setting::HeartbeatInterval, why));
         }
         if !(MIN_SESSION..=MAX_SESSION).contains(&self.session_timeout.0) {
             let why = format!(
-                "A broker refuses a session.timeout of {} s, unless its limits are changed: group.min.session.timeout.ms \
-                 is {MIN_SESSION} s by default, and group.max.session.timeout.ms is {} min.",
+                "A broker refuses a session.timeout of {} s, unless its limits are changed: \
+                 group.min.session.timeout.ms is {MIN_SESSION} s by default, and \
+                 group.max.session.timeout.ms is {} min.",
                 self.session_timeout.0,
                 MAX_SESSION / 60
             );
@@ -531,7 +559,8 @@ impl Settings {
     pub fn is_idempotent(&self) -> bool {
         self.idempotent && self.acks == Acks::All
     }
-    /// Whether a background thread commits all records that were handed to the application, as librdkafka's does.
+    /// Whether a background thread commits all records that were handed to the application, as
+    /// librdkafka's does.
     pub fn commits_record_in_hand(&self) -> bool {
         self.client == Client::Librdkafka && self.commit == Commit::Auto
     }
@@ -542,7 +571,8 @@ impl Settings {
             || (self.commit == Commit::Auto && has_worker)
             || self.commits_record_in_hand()
     }
-    /// Whether a consumer has no thread that sends heartbeats while it works. See `World::is_silent_at_work`.
+    /// Whether a consumer has no thread that sends heartbeats while it works. See
+    /// `World::is_silent_at_work`.
     pub fn can_fall_silent_at_work(&self) -> bool {
         self.client == Client::KafkaJs && self.processing == Processing::Inline
     }
@@ -576,7 +606,10 @@ impl Settings {
     }
     /// Whether the assignor tries to leave partitions with the consumers that already read them.
     pub fn is_sticky(&self) -> bool {
-        matches!(self.assignor, AssignorChoice::Sticky | AssignorChoice::CooperativeSticky | AssignorChoice::Uniform)
+        matches!(
+            self.assignor,
+            AssignorChoice::Sticky | AssignorChoice::CooperativeSticky | AssignorChoice::Uniform
+        )
     }
     pub fn has_retry_topic(&self) -> bool {
         self.poison_share > Percent(0) && self.on_failure == OnFailure::RetryTopic
@@ -596,13 +629,15 @@ impl Settings {
             && self.processing == Processing::Inline
             && self.full_batch_time() >= self.max_poll_interval.micros()
     }
-    /// How long producers append records: for the production time, or until there are `MAX_RECORDS` records.
+    /// How long producers append records: for the production time, or until there are `MAX_RECORDS`
+    /// records.
     pub fn lasts(&self) -> Micros {
         self.production_time.micros().min(MAX_RECORDS as Micros * SECOND / Micros::from(self.rate))
     }
     /// When the second group starts, if there is one.
     pub fn second_group_start(&self) -> Option<Micros> {
-        Some(self.second_group_delay.micros()).filter(|start| *start > 0 && self.side_by_side == SideBySide::Off)
+        Some(self.second_group_delay.micros())
+            .filter(|start| *start > 0 && self.side_by_side == SideBySide::Off)
     }
     /// The settings for one run with one group.
     pub fn alone(&self) -> Settings {

@@ -40,7 +40,8 @@ impl Subjects for World {
     }
 
     fn followable(&self) -> Vec<Subject> {
-        let mut all: Vec<Subject> = (0..self.consumers().len().min(12)).map(|id| consumer(id as ConsumerId)).collect();
+        let mut all: Vec<Subject> =
+            (0..self.consumers().len().min(12)).map(|id| consumer(id as ConsumerId)).collect();
         all.extend(self.cluster().rows().take(12).map(partition));
         all.extend((0..self.cluster().brokers.len()).map(|id| broker(id as BrokerId)));
         all.extend((1..=self.settings().keys.min(4)).map(key));
@@ -54,7 +55,9 @@ impl Subjects for World {
     }
 
     fn state(&self, subject: Subject) -> Option<String> {
-        state(self, subject).or_else(|| self.plain_state(subject)).map(|state| self.naming().with_names(&state))
+        state(self, subject)
+            .or_else(|| self.plain_state(subject))
+            .map(|state| self.naming().with_names(&state))
     }
 
     /// Describes the picture for screen readers.
@@ -73,43 +76,62 @@ impl Subjects for World {
             let state = self.plain_state(consumer(it.id)).unwrap_or_default();
             out += &format!("C{} is {state}. ", it.id + 1);
         }
-        let unread = self
-            .partitions()
-            .filter(|it| self.cluster().is_read(it.partition) && !matches!(it.holder(), Holder::Reads(_)));
+        let unread = self.partitions().filter(|it| {
+            self.cluster().is_read(it.partition) && !matches!(it.holder(), Holder::Reads(_))
+        });
         let unread = unread.count();
         if unread > 0 {
             out += &format!("Nobody reads {}. ", count(unread, "partition"));
         }
         out += &format!("{} of lag at {}.", count(self.system.lag() as usize, "record"), secs(at));
-        if self.system.lag() > 0 && (2..=MOST_DESCRIBED_LAGS).contains(&self.cluster().read_rows().count()) {
-            let lags = self.cluster().read_rows().filter_map(|id| self.part(id)).map(|part| number(part.lag()));
-            out += &format!(" The lag of each partition in turn: {}.", Vec::from_iter(lags).join(", "));
+        if self.system.lag() > 0
+            && (2..=MOST_DESCRIBED_LAGS).contains(&self.cluster().read_rows().count())
+        {
+            let lags = self
+                .cluster()
+                .read_rows()
+                .filter_map(|id| self.part(id))
+                .map(|part| number(part.lag()));
+            out += &format!(
+                " The lag of each partition in turn: {}.",
+                Vec::from_iter(lags).join(", ")
+            );
         }
         if let Some(end) = self.producers_stopped() {
             out += &format!(" The producers stopped at {}.", secs(end));
         }
         let costs = |run: &World| {
-            let (pauses, rebalances) = (run.pauses(0, at), count(run.observer.rebalances_since(0), "rebalance"));
+            let (pauses, rebalances) =
+                (run.pauses(0, at), count(run.observer.rebalances_since(0), "rebalance"));
             let (longest, total) = (length(pauses.longest), length(pauses.total));
-            let waits = run.longest_pause_waits(0, at).map_or(String::new(), |it| format!(" ({})", it.listed()));
+            let waits = run
+                .longest_pause_waits(0, at)
+                .map_or(String::new(), |it| format!(" ({})", it.listed()));
             format!("{rebalances}; the longest pause is {longest}{waits}, of {total} in all.")
         };
         if self.rivals.is_empty() && self.pauses(0, at).total > 0 {
             out += &format!(" So far: {}", costs(self));
         }
         for (variant, run) in self.side_by_side() {
-            let unfinished = run.rollout.progress().map_or(String::new(), |it| format!(", unfinished ({it} replaced)"));
+            let unfinished = run
+                .rollout
+                .progress()
+                .map_or(String::new(), |it| format!(", unfinished ({it} replaced)"));
             out += &format!(" {}{unfinished}: {}", variant.name, costs(run));
         }
         if let Some(billing) = self.second_progress() {
             let read = count(billing.read, "record");
             let name = self.naming().group_title(SECOND_GROUP);
-            out += &format!(" {name}, a second group, has read {read} and skipped {}.", number(billing.skipped));
+            out += &format!(
+                " {name}, a second group, has read {read} and skipped {}.",
+                number(billing.skipped)
+            );
         }
         self.naming().with_names(&out)
     }
 
-    /// The colour in which the picture shows the consumer, partition, record or message that `subject` refers to.
+    /// The colour in which the picture shows the consumer, partition, record or message that
+    /// `subject` refers to.
     fn ink(&self, subject: Subject) -> Option<Token> {
         let id = subject.id.checked_sub(1)?;
         match SubjectKind::of(subject)? {
@@ -118,7 +140,8 @@ impl Subjects for World {
             SubjectKind::Record => Some(key_colour(self.observer.fates.get(id as usize)?.key)),
             SubjectKind::Key => Some(key_colour(subject.id)),
             SubjectKind::Message => {
-                message_subjects::consumer_of(message_subjects::message_of(self, subject)?).map(colour_of)
+                message_subjects::consumer_of(message_subjects::message_of(self, subject)?)
+                    .map(colour_of)
             }
             _ => None,
         }
@@ -149,32 +172,49 @@ pub fn phase_words(phase: Phase) -> &'static str {
 impl World {
     /// Whether a consumer's `client.id` adds something to its name.
     fn has_telling_client_id(&self, who: &Consumer) -> bool {
-        let is_replaced = self.setup.names.has(CONSUMERS) || self.naming().is_plain() && !self.setup.is_pasted;
+        let is_replaced =
+            self.setup.names.has(CONSUMERS) || self.naming().is_plain() && !self.setup.is_pasted;
         !is_replaced
             && !who.name.starts_with('C')
-            && self.setup.pasted_names.get(usize::from(who.id)).is_none_or(|short| **short != *who.name)
+            && self
+                .setup
+                .pasted_names
+                .get(usize::from(who.id))
+                .is_none_or(|short| **short != *who.name)
     }
 
     fn plain_name(&self, subject: Subject) -> Option<String> {
         let index = subject.id.checked_sub(1)? as usize;
         match SubjectKind::of(subject)? {
-            SubjectKind::Consumer => (index < self.consumers().len()).then(|| match self.consumers().get(index) {
-                Some(it) if self.has_telling_client_id(it) => format!("C{} ({})", subject.id, it.name),
-                _ => format!("consumer C{}", subject.id),
-            }),
-            SubjectKind::Broker => (index < self.cluster().brokers.len()).then(|| format!("broker B{}", subject.id)),
-            SubjectKind::Producer => {
-                (index < self.system.producers.all.len()).then(|| format!("producer P{}", subject.id))
+            SubjectKind::Consumer => {
+                (index < self.consumers().len()).then(|| match self.consumers().get(index) {
+                    Some(it) if self.has_telling_client_id(it) => {
+                        format!("C{} ({})", subject.id, it.name)
+                    }
+                    _ => format!("consumer C{}", subject.id),
+                })
             }
-            SubjectKind::Partition => {
-                (index < self.cluster().partitions.len()).then(|| self.naming().part_name(index as PartId))
+            SubjectKind::Broker => {
+                (index < self.cluster().brokers.len()).then(|| format!("broker B{}", subject.id))
             }
-            SubjectKind::Coordinator => (subject == COORDINATOR).then(|| "the group coordinator".into()),
-            SubjectKind::Topic => {
-                self.cluster().topics.get(index).map(|_| format!("topic {}", self.naming().topic_label(index as u16)))
+            SubjectKind::Producer => (index < self.system.producers.all.len())
+                .then(|| format!("producer P{}", subject.id)),
+            SubjectKind::Partition => (index < self.cluster().partitions.len())
+                .then(|| self.naming().part_name(index as PartId)),
+            SubjectKind::Coordinator => {
+                (subject == COORDINATOR).then(|| "the group coordinator".into())
             }
-            SubjectKind::Key => (subject.id <= self.settings().keys).then(|| format!("key k{}", subject.id)),
-            SubjectKind::Record => (subject.id <= 10_000_000).then(|| format!("record #{}", subject.id)),
+            SubjectKind::Topic => self
+                .cluster()
+                .topics
+                .get(index)
+                .map(|_| format!("topic {}", self.naming().topic_label(index as u16))),
+            SubjectKind::Key => {
+                (subject.id <= self.settings().keys).then(|| format!("key k{}", subject.id))
+            }
+            SubjectKind::Record => {
+                (subject.id <= 10_000_000).then(|| format!("record #{}", subject.id))
+            }
             _ => None,
         }
     }
@@ -185,12 +225,17 @@ impl World {
             SubjectKind::Consumer => {
                 let it = self.consumers().get(index)?;
                 let owns = match it.claims.len() {
-                    _ if it.is_out() => "still processing records of partitions that it has lost".to_string(),
+                    _ if it.is_out() => {
+                        "still processing records of partitions that it has lost".to_string()
+                    }
                     0 => "owns nothing".to_string(),
                     n if n > 4 => format!("owns {n} partitions"),
                     _ => {
-                        let names: Vec<String> =
-                            it.claims.iter().map(|claim| self.naming().part_name(claim.part)).collect();
+                        let names: Vec<String> = it
+                            .claims
+                            .iter()
+                            .map(|claim| self.naming().part_name(claim.part))
+                            .collect();
                         format!("owns {}", names.join(", "))
                     }
                 };
@@ -203,16 +248,28 @@ impl World {
             }
             SubjectKind::Partition => {
                 let it = self.part(index as PartId)?;
-                let leader = it.leader.map_or("no leader".into(), |leader| format!("led by B{}", leader + 1));
-                let committed =
-                    it.offset.committed.map_or("nothing committed".into(), |offset| format!("committed {offset}"));
-                Some(format!("{}, {committed} of {}, {leader}", reader_words(it.holder()), it.high_watermark))
+                let leader = it
+                    .leader
+                    .map_or("no leader".into(), |leader| format!("led by B{}", leader + 1));
+                let committed = it
+                    .offset
+                    .committed
+                    .map_or("nothing committed".into(), |offset| format!("committed {offset}"));
+                Some(format!(
+                    "{}, {committed} of {}, {leader}",
+                    reader_words(it.holder()),
+                    it.high_watermark
+                ))
             }
             SubjectKind::Broker => {
                 let it = self.cluster().brokers.get(index)?;
-                let leads = self.partitions().filter(|part| part.leader == Some(index as BrokerId)).count();
-                let hosts =
-                    if self.cluster().coordinator == Some(index as BrokerId) { ", coordinates the group" } else { "" };
+                let leads =
+                    self.partitions().filter(|part| part.leader == Some(index as BrokerId)).count();
+                let hosts = if self.cluster().coordinator == Some(index as BrokerId) {
+                    ", coordinates the group"
+                } else {
+                    ""
+                };
                 let up = match it.disk {
                     Disk::Lost => "has lost its disk, ",
                     _ if it.up => "",
@@ -222,7 +279,11 @@ impl World {
             }
             SubjectKind::Coordinator => Some(match self.cluster().coordinator {
                 Some(id) => {
-                    format!("on B{}; the group is {}", id + 1, self.system.coordinator.group.status().state.name())
+                    format!(
+                        "on B{}; the group is {}",
+                        id + 1,
+                        self.system.coordinator.group.status().state.name()
+                    )
                 }
                 None => "its broker is down".into(),
             }),
@@ -280,19 +341,29 @@ pub fn state(world: &World, subject: Subject) -> Option<String> {
             let mut held: Vec<String> = Vec::new();
             let mut records = 0;
             for part in world.cluster().rows() {
-                let here = world.cluster().partition(part).log.iter().filter(|entry| entry.key == subject.id).count();
+                let here = world
+                    .cluster()
+                    .partition(part)
+                    .log
+                    .iter()
+                    .filter(|entry| entry.key == subject.id)
+                    .count();
                 if here > 0 {
                     held.push(world.naming().part_name(part));
                     records += here as u64;
                 }
             }
-            let held = if held.is_empty() { String::new() } else { format!(", in {}", held.join(", ")) };
+            let held =
+                if held.is_empty() { String::new() } else { format!(", in {}", held.join(", ")) };
             Some(count(records, "record") + &held)
         }
         SubjectKind::Message => {
             let message = message_subjects::message_of(world, subject)?;
             let epoch = message.epoch.map_or(String::new(), |epoch| {
-                format!(", {} {epoch}", if world.settings().modern() { "epoch" } else { "generation" })
+                format!(
+                    ", {} {epoch}",
+                    if world.settings().modern() { "epoch" } else { "generation" }
+                )
             });
             let error = if message.error.is_empty() { "" } else { ", " };
             let lost = if message.lost.is_some() { ", lost" } else { "" };
@@ -324,13 +395,15 @@ fn record_state(world: &World, id: RecordId) -> Option<String> {
         facts.push("skipped, or a dead letter".into());
     }
     if !fate.acked {
-        facts.push(if fate.given_up { "given up by its producer" } else { "not acknowledged" }.into());
+        facts.push(
+            if fate.given_up { "given up by its producer" } else { "not acknowledged" }.into(),
+        );
     }
     Some(facts.join(", "))
 }
 
-/// Finds a record's partition and offset. Topics are searched in reverse, so a copy in a retry topic is found before
-/// the original.
+/// Finds a record's partition and offset. Topics are searched in reverse, so a copy in a retry
+/// topic is found before the original.
 pub fn place_of(world: &World, id: RecordId) -> Option<(PartId, u64)> {
     world.observer.fates.get(id as usize)?;
     world.cluster().rows().collect::<Vec<_>>().into_iter().rev().find_map(|number| {

@@ -7,9 +7,11 @@ use std::rc::Rc;
 pub type ConsumerId = u16;
 pub type BrokerId = u8;
 pub type ProducerId = u8;
-/// A partition's index in `Cluster::partitions`, which has the partitions in the order of their creation.
+/// A partition's index in `Cluster::partitions`, which has the partitions in the order of their
+/// creation.
 pub type PartId = u16;
-/// Records are numbered from 0 in the order of their creation. Duplicates from a producer's retry have the same number.
+/// Records are numbered from 0 in the order of their creation. Duplicates from a producer's retry
+/// have the same number.
 pub type RecordId = u32;
 /// The number of a key; 0 for a record without a key.
 pub type KeyId = u32;
@@ -47,15 +49,16 @@ pub struct Record {
 
 impl Record {
     /// Stands for any record of a pasted group, whose records are not known.
-    pub const BEFORE_THE_RUN: Record = Record { id: RecordId::MAX, key: 0, poison: false, at: 0, failed: 0 };
+    pub const BEFORE_THE_RUN: Record =
+        Record { id: RecordId::MAX, key: 0, poison: false, at: 0, failed: 0 };
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct FetchedRecord {
     pub part: PartId,
     pub offset: u64,
-    /// The record that was at `offset` when the consumer fetched it. After an unclean election, the log may have
-    /// another record at that offset.
+    /// The record that was at `offset` when the consumer fetched it. After an unclean election, the
+    /// log may have another record at that offset.
     pub record: RecordId,
     pub key: KeyId,
     pub poison: bool,
@@ -68,8 +71,8 @@ pub enum Holder {
     Nobody,
     /// The consumer with this id reads the partition.
     Reads(ConsumerId),
-    /// The group considers this consumer the owner, but the consumer is dead, hangs, or has lost its membership without
-    /// knowing it.
+    /// The group considers this consumer the owner, but the consumer is dead, hangs, or has lost
+    /// its membership without knowing it.
     Silent(ConsumerId),
 }
 
@@ -93,7 +96,8 @@ pub enum Phase {
     Down,
     /// The consumer looks for the coordinator.
     Finding,
-    /// The consumer waits for the answer to JoinGroup (classic) or to its first heartbeat (KIP-848).
+    /// The consumer waits for the answer to JoinGroup (classic) or to its first heartbeat
+    /// (KIP-848).
     Joining,
     /// The consumer waits for the answer to SyncGroup.
     Syncing,

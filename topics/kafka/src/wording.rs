@@ -14,5 +14,9 @@ pub fn is_brief(time: Micros) -> bool {
 
 /// A length of time: “1.9 s”, or “8 ms”.
 pub fn length(time: Micros) -> String {
-    if is_brief(time) { format!("{} ms", decimal::fixed(time as f64 / MS as f64, 0)) } else { secs(time) }
+    if is_brief(time) {
+        format!("{} ms", decimal::fixed(time as f64 / MS as f64, 0))
+    } else {
+        secs(time)
+    }
 }

@@ -39,7 +39,8 @@ pub struct World {
     pub system: System,
     pub observer: Observer,
     pub rollout: Deploy,
-    /// The same run under other protocols or with other ways to deploy, if they are shown side by side.
+    /// The same run under other protocols or with other ways to deploy, if they are shown side by
+    /// side.
     pub rivals: Vec<World>,
     /// The time up to which the simulation has run.
     pub now: Micros,
@@ -66,7 +67,12 @@ impl Simulation for World {
         let pasted = data.group.as_deref();
         let pasted_names = pasted.map(|group| group.names()).unwrap_or_default();
         let mut world = World {
-            setup: Rc::new(Setup { seed, is_pasted: pasted.is_some(), pasted_names, names: names.clone() }),
+            setup: Rc::new(Setup {
+                seed,
+                is_pasted: pasted.is_some(),
+                pasted_names,
+                names: names.clone(),
+            }),
             system: System::new(Rc::new(settings.clone()), seed, pasted),
             observer: Observer::default(),
             rollout: Deploy::default(),
@@ -101,24 +107,37 @@ impl Simulation for World {
 
     /// The current estimate of when all activity in the run will have finished.
     fn settled(&self) -> Micros {
-        let own = self.settled_without_sampling(self.system.net.queue.next_at().unwrap_or(self.now));
+        let own =
+            self.settled_without_sampling(self.system.net.queue.next_at().unwrap_or(self.now));
         let all = self.rivals.iter().map(World::settled).fold(own, Micros::max);
         if self.awaits_compared_deploy() { all.max(self.now + SECOND) } else { all }
     }
 
-    #[expect(clippy::misnamed_getters, reason = "readers get the events with names, not those with ids")]
+    #[expect(
+        clippy::misnamed_getters,
+        reason = "readers get the events with names, not those with ids"
+    )]
     fn events(&self) -> &[Event] {
         &self.observer.captions
     }
 
-    /// Checkpoints share the old records. If those counted for each of them, a long run would keep few, and seek slowly.
+    /// Checkpoints share the old records. If those counted for each of them, a long run would keep
+    /// few, and seek slowly.
     fn bytes(&self, earlier: &World) -> usize {
         /// The most entries at the end of a log or an ownership history that an append copies.
         const COPIED_RECORDS: usize = 128;
         let System { producers, consumers, net, coordinator, second_group, .. } = &self.system;
         let Observer { messages, invariants, events, .. } = &self.observer;
-        let mut bytes =
-            sim::estimated_bytes(&(producers, consumers, net, coordinator, second_group, messages, invariants, events));
+        let mut bytes = sim::estimated_bytes(&(
+            producers,
+            consumers,
+            net,
+            coordinator,
+            second_group,
+            messages,
+            invariants,
+            events,
+        ));
         for (id, part) in (0..).zip(self.partitions()) {
             let old = earlier.part(id);
             let added = part.log.len().saturating_sub(old.map_or(0, |old| old.log.len()));
@@ -129,7 +148,10 @@ impl Simulation for World {
                 bytes += part.history.holds.len().min(COPIED_RECORDS) * size_of::<OwnershipEntry>();
             }
         }
-        self.rivals.iter().zip(&earlier.rivals).fold(bytes, |sum, (rival, old)| sum + rival.bytes(old))
+        self.rivals
+            .iter()
+            .zip(&earlier.rivals)
+            .fold(bytes, |sum, (rival, old)| sum + rival.bytes(old))
     }
 }
 

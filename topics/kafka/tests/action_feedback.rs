@@ -5,7 +5,8 @@ use crate::picture::tests::open;
 use crate::settings::Setting;
 use explainer::{Gutters, Parts, View};
 
-const GROUP: &str = "assignor=uniform&consumers=2&rate=5&process=200&copies=1&every=1000&session=12&net=250&even=on";
+const GROUP: &str = "assignor=uniform&consumers=2&rate=5&process=200&copies=1&every=1000&\
+                     session=12&net=250&even=on";
 
 fn words(query: &str) -> String {
     let mut run = open(&format!("{GROUP}&{query}"));
@@ -38,8 +39,12 @@ fn the_note_follows_the_latest_action() {
 
 #[test]
 fn a_dead_member_is_drawn_beside_its_successor_until_its_session_ends() {
-    let [waiting, over] = [9, 25].map(|at| words(&format!("partitions=4&do=5s:crash(2);6s:start(2)&t={at}")));
-    assert!(waiting.contains("more for Ben’s old process") && waiting.contains("old session"), "{waiting}");
+    let [waiting, over] =
+        [9, 25].map(|at| words(&format!("partitions=4&do=5s:crash(2);6s:start(2)&t={at}")));
+    assert!(
+        waiting.contains("more for Ben’s old process") && waiting.contains("old session"),
+        "{waiting}"
+    );
     assert!(!over.contains("old "), "{over}");
 }
 
@@ -51,19 +56,35 @@ fn nothing_piles_up_in_partitions_without_keys() {
 
 #[test]
 fn a_stopped_consumer_has_a_start_button_and_the_others_keep_their_places() {
-    let buttons = |query| Vec::from_iter(open(query).action_buttons().into_iter().take(4).map(|it| it.label));
-    assert_eq!(buttons("t=2"), ["A consumer joins", "Cleo leaves", "Cleo crashes", "Rolling deploy"]);
-    assert_eq!(buttons("do=1s:crash(1)&t=2"), ["A consumer joins", "Ada starts", "Cleo crashes", "Rolling deploy"]);
-    assert_eq!(buttons("do=1s:slow(3,20);5s:leave(3)&t=6")[1], "Ben leaves", "Cleo is leaving already");
+    let buttons =
+        |query| Vec::from_iter(open(query).action_buttons().into_iter().take(4).map(|it| it.label));
+    assert_eq!(
+        buttons("t=2"),
+        ["A consumer joins", "Cleo leaves", "Cleo crashes", "Rolling deploy"]
+    );
+    assert_eq!(
+        buttons("do=1s:crash(1)&t=2"),
+        ["A consumer joins", "Ada starts", "Cleo crashes", "Rolling deploy"]
+    );
+    assert_eq!(
+        buttons("do=1s:slow(3,20);5s:leave(3)&t=6")[1],
+        "Ben leaves",
+        "Cleo is leaving already"
+    );
 }
 
 #[test]
 fn static_members_deploy_quicker_but_pause_longer() {
     let results = |is_static| {
-        let run =
-            open(&format!("partitions=3&even=on&keys=6&rate=4&every=1000&span=30&static={is_static}&do=5s:deploy"));
+        let run = open(&format!(
+            "partitions=3&even=on&keys=6&rate=4&every=1000&span=30&static={is_static}&do=5s:deploy"
+        ));
         let results = Vec::from_iter(run.final_results().into_iter().take(3).map(|it| it.text));
-        assert!(run.all_events().iter().any(|it| it.text.starts_with(&format!("It took {} s and", results[1]))));
+        assert!(
+            run.all_events()
+                .iter()
+                .any(|it| it.text.starts_with(&format!("It took {} s and", results[1])))
+        );
         results
     };
     assert_eq!([results("off"), results("on")], [["6", "20.5", "2.0"], ["0", "15.6", "4.2"]]);
@@ -71,9 +92,13 @@ fn static_members_deploy_quicker_but_pause_longer() {
 
 #[test]
 fn low_lanes_name_each_partition_and_its_reader() {
-    let view = View { gutters: Some(Gutters { left: 122.0, right: 78.0 }), ..View::sized(900.0, 84.0) };
-    let words = texts(&open(&format!("{GROUP}&partitions=4&do=13s:join&t=40")).diagram(&view).expect("lanes"));
-    for wanted in ["partition 0", "partition 1", "partition 2", "partition 3", "Ada", "Ben", "Cleo"] {
+    let view =
+        View { gutters: Some(Gutters { left: 122.0, right: 78.0 }), ..View::sized(900.0, 84.0) };
+    let words = texts(
+        &open(&format!("{GROUP}&partitions=4&do=13s:join&t=40")).diagram(&view).expect("lanes"),
+    );
+    for wanted in ["partition 0", "partition 1", "partition 2", "partition 3", "Ada", "Ben", "Cleo"]
+    {
         assert!(words.contains(&wanted.into()), "{wanted}: {words:?}");
     }
 }
@@ -83,7 +108,11 @@ fn a_consumer_is_not_down_before_it_has_joined() {
     let is_anybody_down = |action| {
         let run = open(&format!("{GROUP}&do=20s:{action}&t=50"));
         let gutters = Some(Gutters { left: 122.0, right: 78.0 });
-        let view = View { gutters, parts: Parts::named(run.parts(), &["readers"]), ..View::sized(900.0, 120.0) };
+        let view = View {
+            gutters,
+            parts: Parts::named(run.parts(), &["readers"]),
+            ..View::sized(900.0, 120.0)
+        };
         texts(&run.diagram(&view).expect("lanes")).contains(&"down".into())
     };
     assert_eq!(["join", "crash(1)"].map(is_anybody_down), [false, true]);
@@ -91,7 +120,8 @@ fn a_consumer_is_not_down_before_it_has_joined() {
 
 #[test]
 fn settings_tell_what_actions_have_made_of_them() {
-    let values = open("do=1s:join;2s:join;3s:crash(1);4s:grow(orders,2);5s:rate(30)&t=6").present_values();
+    let values =
+        open("do=1s:join;2s:join;3s:crash(1);4s:grow(orders,2);5s:rate(30)&t=6").present_values();
     for wanted in [Setting::Consumers.to(4), Setting::Partitions.to(8), Setting::Rate.to(30)] {
         assert!(values.contains(&wanted), "{values:?}");
     }
@@ -101,10 +131,14 @@ fn settings_tell_what_actions_have_made_of_them() {
 fn the_note_tells_of_a_broken_guarantee_before_anything_else() {
     for (query, wanted) in [
         ("do=3s:hang(3,50)&t=54.5", "processed twice."),
-        ("min-isr=2&unclean=on&do=5s:fail(1);6s:fail(2);22s:fail(3);26s:repair(1)&t=32.5", "The brokers have lost"),
+        (
+            "min-isr=2&unclean=on&do=5s:fail(1);6s:fail(2);22s:fail(3);26s:repair(1)&t=32.5",
+            "The brokers have lost",
+        ),
     ] {
         let mut run = open(&format!("span=30&{query}"));
-        let view = View { parts: Parts::named(run.parts(), &["whole"]), ..View::sized(900.0, 440.0) };
+        let view =
+            View { parts: Parts::named(run.parts(), &["whole"]), ..View::sized(900.0, 440.0) };
         assert!(texts(&run.scene(&view)).join(" ").contains(wanted), "{query}");
     }
 }

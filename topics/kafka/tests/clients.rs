@@ -1,4 +1,5 @@
-//! The client libraries: their recorded defaults and incidents, their spellings, and the verdicts on their pastes.
+//! The client libraries: their recorded defaults and incidents, their spellings, and the verdicts
+//! on their pastes.
 
 use super::runs;
 use crate::client::Client;
@@ -21,7 +22,10 @@ fn defaults_of(client: Client) -> Settings {
 }
 
 fn known_clients() -> impl Iterator<Item = (&'static str, Client)> {
-    let all = Client::OPTIONS.iter().zip(0..).map(|((word, _), index)| (*word, Client::from_integer(index)));
+    let all = Client::OPTIONS
+        .iter()
+        .zip(0..)
+        .map(|((word, _), index)| (*word, Client::from_integer(index)));
     all.filter(|(_, client)| *client != Client::Unknown)
 }
 
@@ -40,7 +44,8 @@ fn recorded_commits(client: Client, real: &Value) -> (Commit, Option<&str>) {
 }
 
 fn recorded_assignor(real: &Value) -> AssignorChoice {
-    let first = real.text("partition.assignment.strategy").split(',').next().unwrap().to_lowercase();
+    let first =
+        real.text("partition.assignment.strategy").split(',').next().unwrap().to_lowercase();
     let names = [
         ("range", AssignorChoice::Range),
         ("roundrobin", AssignorChoice::RoundRobin),
@@ -59,15 +64,25 @@ fn the_defaults_are_the_recorded_ones() {
         let number = |name: &str| real.text(name).parse::<u64>().unwrap();
         let version = client.release().rsplit(' ').next().unwrap();
         assert!(real.text("version").starts_with(&format!("{version}.")), "{word}");
-        assert_eq!(ours.acks, if real.text("acks") == "1" { Acks::Leader } else { Acks::All }, "{word}");
+        assert_eq!(
+            ours.acks,
+            if real.text("acks") == "1" { Acks::Leader } else { Acks::All },
+            "{word}"
+        );
         assert_eq!(ours.idempotent.to_string(), real.text("enable.idempotence"), "{word}");
-        assert_eq!(ours.reset == OffsetReset::Earliest, real.text("auto.offset.reset") == "earliest", "{word}");
+        assert_eq!(
+            ours.reset == OffsetReset::Earliest,
+            real.text("auto.offset.reset") == "earliest",
+            "{word}"
+        );
         assert_eq!(ours.assignor, recorded_assignor(real), "{word}");
         let interval = ours.commit.has_timer().then(|| ours.commit_interval.0.to_string());
         assert_eq!((ours.commit, interval.as_deref()), recorded_commits(client, real), "{word}");
-        let limit = if client.has_poll_limit() { "max.poll.interval.ms" } else { "rebalance.timeout.ms" };
+        let limit =
+            if client.has_poll_limit() { "max.poll.interval.ms" } else { "rebalance.timeout.ms" };
         assert_eq!(
-            [ours.session_timeout, ours.heartbeat_interval, ours.max_poll_interval].map(|it| 1_000 * it.0),
+            [ours.session_timeout, ours.heartbeat_interval, ours.max_poll_interval]
+                .map(|it| 1_000 * it.0),
             ["session.timeout.ms", "heartbeat.interval.ms", limit].map(number),
             "{word}"
         );
@@ -76,7 +91,9 @@ fn the_defaults_are_the_recorded_ones() {
         }
     }
     runs::agrees(
-        "client libraries: Java, Spring Kafka, Kafka Streams, librdkafka, KafkaJS, sarama, franz-go and kafka-python, on their defaults for acks, idempotence, commits, offset reset, assignor and timeouts",
+        "client libraries: Java, Spring Kafka, Kafka Streams, librdkafka, KafkaJS, sarama, \
+         franz-go and kafka-python, on their defaults for acks, idempotence, commits, offset \
+         reset, assignor and timeouts",
         known_clients().count(),
     );
 }
@@ -106,7 +123,8 @@ fn the_recorded_incidents_happen_in_the_model() {
         }
     }
     runs::agrees(
-        "incidents: librdkafka, KafkaJS and sarama on a running cluster of Apache Kafka 4.3.1, on whether any record is skipped, repeated or lost, and any member is removed",
+        "incidents: librdkafka, KafkaJS and sarama on a running cluster of Apache Kafka 4.3.1, on \
+         whether any record is skipped, repeated or lost, and any member is removed",
         recording.list("incidents").len(),
     );
 }
@@ -138,7 +156,11 @@ fn configurations() -> Vec<(String, String, String)> {
         let (taken, verdicts) = head.split_once(" | ").unwrap();
         (taken.into(), verdicts.into(), paste.into())
     };
-    files::read(&REGISTRATION, "tests/configurations.txt").split("\n== ").skip(1).map(case).collect()
+    files::read(&REGISTRATION, "tests/configurations.txt")
+        .split("\n== ")
+        .skip(1)
+        .map(case)
+        .collect()
 }
 
 #[test]
@@ -146,7 +168,10 @@ fn each_client_is_detected_and_read_in_its_own_spelling() {
     let mut wrong = Vec::new();
     for (expected, _, paste) in configurations() {
         let taken = errors::taken(&REGISTRATION, &paste);
-        if taken != expected || crate::import::IMPORTS.iter().all(|it| (it.fit)(&paste) == explainer::own_data::Fit::No)
+        if taken != expected
+            || crate::import::IMPORTS
+                .iter()
+                .all(|it| (it.fit)(&paste) == explainer::own_data::Fit::No)
         {
             wrong.push(format!("{paste}takes {taken}, not {expected}, or is not offered"));
         }
@@ -172,7 +197,9 @@ fn no_configuration_gets_a_false_all_clear() {
 #[test]
 fn two_replicas_get_a_third_before_a_minimum_of_two() {
     let plan = faults::plan(&*run_of("acks=all\nreplication.factor=2")).unwrap();
-    let [remedy] = &plan.guarantees[0].remedies[..] else { panic!("{:?}", plan.guarantees[0].remedies) };
+    let [remedy] = &plan.guarantees[0].remedies[..] else {
+        panic!("{:?}", plan.guarantees[0].remedies)
+    };
     assert!(remedy.settings.contains(&Setting::ReplicationFactor.to(3)), "{remedy:?}");
     let first = &remedy.recipe.as_ref().unwrap().instructions[0];
     assert!(
@@ -180,13 +207,15 @@ fn two_replicas_get_a_third_before_a_minimum_of_two() {
     );
 }
 
-/// A remedy's lines, pasted again, must give its settings. A comment that tells of code is not read.
+/// A remedy's lines, pasted again, must give its settings. A comment that tells of code is not
+/// read.
 #[test]
 fn the_lines_of_a_remedy_are_in_the_clients_spelling() {
     let is_plain = |key: &str| ["acks", "idempotent", "reset", "unclean"].contains(&key);
     for (word, client) in known_clients() {
-        let run =
-            runs::run(&format!("kafka?client={word}&acks=1&idempotent=off&reset=latest&unclean=on&commit=before&t=0"));
+        let run = runs::run(&format!(
+            "kafka?client={word}&acks=1&idempotent=off&reset=latest&unclean=on&commit=before&t=0"
+        ));
         let guarantees = faults::plan(&*run).unwrap().guarantees;
         for remedy in guarantees.iter().flat_map(|it| &it.remedies) {
             let lines = &remedy.recipe.as_ref().expect(&remedy.name).snippets().join("\n");
@@ -211,7 +240,10 @@ fn an_unknown_error_of_a_known_client_is_no_configuration() {
 fn kafkajs_loses_its_session_to_a_slow_handler() {
     let log = r#"{"level":"ERROR","logger":"kafkajs","error":"The coordinator is not aware of this member"}"#;
     for paste in [log, "kafka.consumer({ groupId: 'a', sessionTimeout: 20000 })"] {
-        assert!(errors::produces(&REGISTRATION, paste, "KafkaJS sends no heartbeats meanwhile"), "{paste}");
+        assert!(
+            errors::produces(&REGISTRATION, paste, "KafkaJS sends no heartbeats meanwhile"),
+            "{paste}"
+        );
         assert!(errors::produces(&REGISTRATION, paste, "heartbeat expiration"), "{paste}");
     }
 }

@@ -10,7 +10,8 @@ use explainer::{Diagram, Drawing, Gutters, Parts, Readouts, SettingRules, Simula
 use sim::{MS, SECOND};
 
 const ASSIGNORS: [&str; 3] = ["range", "cooperative-sticky", "uniform"];
-pub const QUICK_GROUP: &[(&str, &str)] = &[("partitions", "12"), ("consumers", "4"), ("process", "5"), ("net", "1")];
+pub const QUICK_GROUP: &[(&str, &str)] =
+    &[("partitions", "12"), ("consumers", "4"), ("process", "5"), ("net", "1")];
 
 fn deployed(settings: &[(&str, &str)]) -> World {
     let run = world(&[QUICK_GROUP, settings].concat(), &[(2.0, Action::Deploy)], 300.0);
@@ -25,16 +26,27 @@ pub fn stage_and_strip(run: &World) -> [String; 2] {
 
 fn words_with_parts(run: &World, parts: Parts) -> [String; 2] {
     let stage = View { parts, ..View::sized(838.0, 460.0) };
-    let strip = View { gutters: Some(Gutters { left: 122.0, right: 78.0 }), height: 128.0, ..stage.clone() };
-    let scenes = [run.scene(run.now, &stage, &mut ()), Timeline.draw(run, run.now, &strip).expect("a strip")];
+    let strip = View {
+        gutters: Some(Gutters { left: 122.0, right: 78.0 }),
+        height: 128.0,
+        ..stage.clone()
+    };
+    let scenes = [
+        run.scene(run.now, &stage, &mut ()),
+        Timeline.draw(run, run.now, &strip).expect("a strip"),
+    ];
     scenes.map(|scene| texts(&scene).join(" "))
 }
 
-/// With a slow network, a consumer is back before the others have finished the rebalance for its leaving.
+/// With a slow network, a consumer is back before the others have finished the rebalance for its
+/// leaving.
 #[test]
 fn each_stop_of_an_eager_group_is_a_rebalance() {
     let run = deployed(&[("net", "250")]);
-    assert!(run.observer.rebalances.iter().any(|it| !it.follow_ups.is_empty()), "no rebalances overlap");
+    assert!(
+        run.observer.rebalances.iter().any(|it| !it.follow_ups.is_empty()),
+        "no rebalances overlap"
+    );
     let stops = run.partitions().map(|part| part.history.each_pause(0, run.now).count()).max();
     assert_eq!(Some(run.observer.rebalances_since(0) as usize), stops);
     assert_eq!(
@@ -44,14 +56,18 @@ fn each_stop_of_an_eager_group_is_a_rebalance() {
     );
 }
 
-/// Members learn of a change at their next heartbeat, so the start-up time of a consumer is no part of a pause.
+/// Members learn of a change at their next heartbeat, so the start-up time of a consumer is no part
+/// of a pause.
 #[test]
 fn a_join_and_a_leave_for_each_consumer_pause_for_about_a_heartbeat() {
     for (assignor, heartbeat) in ASSIGNORS.into_iter().zip([3 * SECOND, 3 * SECOND, 5 * SECOND]) {
         for surge in ["off", "on"] {
             let run = deployed(&[("assignor", assignor), ("surge", surge), ("restart", "20")]);
             let longest = run.pauses(0, run.now).longest;
-            assert!((SECOND..heartbeat + 100 * MS).contains(&longest), "{assignor} {surge}: {longest}");
+            assert!(
+                (SECOND..heartbeat + 100 * MS).contains(&longest),
+                "{assignor} {surge}: {longest}"
+            );
             assert_eq!(run.observer.rebalances_since(0), 8, "{assignor} {surge}");
         }
     }
@@ -71,15 +87,24 @@ fn static_members_pause_each_partition_for_one_restart() {
 
 #[test]
 fn a_surge_keeps_all_capacity_and_replaces_every_consumer() {
-    for (surge, fewest, most, running) in [("off", 3, 4, [0, 1, 2, 3]), ("on", 4, 5, [4, 5, 6, 7])] {
-        let mut run = world(&[QUICK_GROUP, &[("surge", surge)]].concat(), &[(2.0, Action::Deploy)], 2.0);
+    for (surge, fewest, most, running) in [("off", 3, 4, [0, 1, 2, 3]), ("on", 4, 5, [4, 5, 6, 7])]
+    {
+        let mut run =
+            world(&[QUICK_GROUP, &[("surge", surge)]].concat(), &[(2.0, Action::Deploy)], 2.0);
         let mut counts = Vec::new();
         for tenth in 20..600 {
             run.advance(tenth * 100 * MS);
             counts.push(run.shares().len());
         }
-        assert_eq!((counts.iter().min(), counts.iter().max()), (Some(&fewest), Some(&most)), "{surge}");
-        assert_eq!(Vec::from_iter(run.consumers().iter().filter(|it| it.up()).map(|it| it.id)), running);
+        assert_eq!(
+            (counts.iter().min(), counts.iter().max()),
+            (Some(&fewest), Some(&most)),
+            "{surge}"
+        );
+        assert_eq!(
+            Vec::from_iter(run.consumers().iter().filter(|it| it.up()).map(|it| it.id)),
+            running
+        );
     }
 }
 
@@ -106,8 +131,10 @@ fn the_remedy_for_the_main_wait_shortens_the_pause() {
         for (cause, wait, remedy) in cases {
             let settings = [cause, &[("assignor", assignor)]].concat();
             let run = deployed(&settings);
-            let (waits, before) =
-                (run.longest_pause_waits(0, run.now).expect("a pause"), run.pauses(0, run.now).longest);
+            let (waits, before) = (
+                run.longest_pause_waits(0, run.now).expect("a pause"),
+                run.pauses(0, run.now).longest,
+            );
             assert_eq!(waits.main(), wait, "{settings:?}: {}", waits.listed());
             assert_eq!(waits.0.iter().map(|(_, time)| time).sum::<u64>(), before);
             // With KIP-848, the broker sets the interval.
@@ -132,10 +159,15 @@ fn the_newer_protocols_beat_eager_when_members_are_slow() {
 
 #[test]
 fn three_deploys_explain_their_pauses_and_name_the_run_of_the_strip() {
-    for (fixed, surge, name) in [("off", "off", "Rolling"), ("on", "off", "Static"), ("on", "on", "Static surge")] {
+    for (fixed, surge, name) in
+        [("off", "off", "Rolling"), ("on", "off", "Static"), ("on", "on", "Static surge")]
+    {
         let run = deployed(&[("beside", "deploys"), ("static", fixed), ("surge", surge)]);
         let [stage, strip] = stage_and_strip(&run);
-        assert!(stage.contains("Lower heartbeat.interval") && stage.contains("4.0 s for the restart"), "{stage}");
+        assert!(
+            stage.contains("Lower heartbeat.interval") && stage.contains("4.0 s for the restart"),
+            "{stage}"
+        );
         assert!(strip.contains(name), "{strip}");
         assert!(run.readouts().iter().any(|it| it.key == "longest" && it.label.contains(name)));
     }
@@ -154,7 +186,10 @@ fn the_readers_are_drawn_once() {
     let run = deployed(&[]);
     for parts in [&[][..], &["readers"]] {
         assert_eq!(
-            words_with_parts(&run, Parts::named(World::PARTS, parts)).concat().matches("Who reads").count(),
+            words_with_parts(&run, Parts::named(World::PARTS, parts))
+                .concat()
+                .matches("Who reads")
+                .count(),
             1,
             "{parts:?}"
         );
@@ -164,25 +199,43 @@ fn the_readers_are_drawn_once() {
 #[test]
 fn a_restart_is_said_to_outlast_the_session_if_static_members_rebalance() {
     for assignor in ASSIGNORS {
-        for (restart, session, is_lost) in [("20", "12", true), ("20", "30", false), ("2", "12", false)] {
-            let settings = [("assignor", assignor), ("static", "on"), ("restart", restart), ("session", session)];
-            let mut run =
-                world(&[QUICK_GROUP, &settings, &[("beside", "deploys")]].concat(), &[(2.0, Action::Deploy)], 21.0);
+        for (restart, session, is_lost) in
+            [("20", "12", true), ("20", "30", false), ("2", "12", false)]
+        {
+            let settings = [
+                ("assignor", assignor),
+                ("static", "on"),
+                ("restart", restart),
+                ("session", session),
+            ];
+            let mut run = world(
+                &[QUICK_GROUP, &settings, &[("beside", "deploys")]].concat(),
+                &[(2.0, Action::Deploy)],
+                21.0,
+            );
             // At the first moment, the first consumer is not back yet from a long restart.
             for at in [21 * SECOND, 150 * SECOND] {
                 run.advance(at);
                 let [stage, _] = stage_and_strip(&run);
-                assert_eq!(stage.contains("outlasts session.timeout"), is_lost, "{settings:?}: {stage}");
+                assert_eq!(
+                    stage.contains("outlasts session.timeout"),
+                    is_lost,
+                    "{settings:?}: {stage}"
+                );
             }
             assert_eq!(run.observer.rebalances_since(0) > 0, is_lost, "{settings:?}");
-            assert_eq!(run.settings().caveats().iter().any(|(key, _)| *key == Setting::RestartTime), is_lost);
+            assert_eq!(
+                run.settings().caveats().iter().any(|(key, _)| *key == Setting::RestartTime),
+                is_lost
+            );
         }
     }
 }
 
 #[test]
 fn three_long_deploys_are_unfinished_until_the_run_ends() {
-    let link = "#/kafka?partitions=12&consumers=12&rate=1&restart=60&net=1&beside=deploys&do=2s:deploy";
+    let link =
+        "#/kafka?partitions=12&consumers=12&rate=1&restart=60&net=1&beside=deploys&do=2s:deploy";
     let (mut player, _) = (crate::ENTRY.open)(&link::parse(link).0);
     for (at, unfinished) in [(100 * SECOND, 3), (player.end(), 0)] {
         player.seek(at);
@@ -197,7 +250,9 @@ fn three_long_deploys_are_unfinished_until_the_run_ends() {
 #[test]
 fn a_low_picture_of_three_deploys_has_results_and_advice_but_no_lanes() {
     let run = deployed(&[("beside", "deploys")]);
-    for (width, height, has_lanes) in [(620.0, 190.0, false), (420.0, 190.0, false), (358.0, 480.0, true)] {
+    for (width, height, has_lanes) in
+        [(620.0, 190.0, false), (420.0, 190.0, false), (358.0, 480.0, true)]
+    {
         let scene = run.scene(run.now, &View::sized(width, height), &mut ());
         let words = texts(&scene).join(" ");
         assert_eq!(words.matches("longest pause").count(), 3, "{words}");

@@ -1,5 +1,5 @@
-//! Compares the assignors and the partitioner with results recorded from Kafka. The `source` field of each file in
-//! `tests/truth/` names the program that produced it.
+//! Compares the assignors and the partitioner with results recorded from Kafka. The `source` field
+//! of each file in `tests/truth/` names the program that produced it.
 
 use super::runs;
 use crate::model::assign::{Details, assign_with};
@@ -11,7 +11,8 @@ use serde_json::Value;
 
 macro_rules! truth {
     ($name:literal) => {
-        serde_json::from_str::<Value>(include_str!(concat!("truth/kafka_", $name, ".json"))).expect($name)
+        serde_json::from_str::<Value>(include_str!(concat!("truth/kafka_", $name, ".json")))
+            .expect($name)
     };
 }
 
@@ -35,7 +36,8 @@ impl Step {
         });
         let mut step = Step { topics: topics.collect(), members: Vec::new() };
         for member in value.list("members") {
-            let topics = member.list("topics").iter().map(|name| step.topic(name.to::<&str>())).collect();
+            let topics =
+                member.list("topics").iter().map(|name| step.topic(name.to::<&str>())).collect();
             let owned = match member.get("owned") {
                 Some(owned) => step.partitions(owned),
                 None => step.by_topic(&member["target"]),
@@ -45,14 +47,19 @@ impl Step {
                 instance: member.get("instance").map(|instance| instance.to::<&str>().to_string()),
                 topics,
                 owned,
-                generation: member.get("generation").map_or(-1, |generation| generation.to::<i32>()),
+                generation: member
+                    .get("generation")
+                    .map_or(-1, |generation| generation.to::<i32>()),
             });
         }
         step
     }
 
     fn topic(&self, name: &str) -> u16 {
-        self.topics.iter().position(|topic| topic.name == name).map_or(u16::MAX, |place| place as u16)
+        self.topics
+            .iter()
+            .position(|topic| topic.name == name)
+            .map_or(u16::MAX, |place| place as u16)
     }
 
     /// Reads a list of partitions such as `[["topic", 0], …]`.
@@ -64,14 +71,19 @@ impl Step {
     /// Reads partitions grouped by topic, such as `{"topic": [0, …], …}`.
     fn by_topic(&self, value: &Value) -> Vec<Tp> {
         let all = value.entries().iter().flat_map(|(name, indices)| {
-            indices.items().iter().map(|index| Tp { topic: self.topic(name), index: index.to::<u32>() })
+            indices
+                .items()
+                .iter()
+                .map(|index| Tp { topic: self.topic(name), index: index.to::<u32>() })
         });
         all.collect()
     }
 
     /// Reads the partitions of each member. Members that the record does not name have none.
     fn by_member(&self, value: &Value) -> Vec<Vec<Tp>> {
-        let of = |member: &Member| value.get(&member.id).map_or(Vec::new(), |value| self.partitions(value));
+        let of = |member: &Member| {
+            value.get(&member.id).map_or(Vec::new(), |value| self.partitions(value))
+        };
         self.members.iter().map(of).collect()
     }
 
@@ -94,7 +106,8 @@ fn without(all: &[Tp], others: &[Tp]) -> Vec<Tp> {
     all.iter().copied().filter(|tp| !others.contains(tp)).collect()
 }
 
-/// Checks every recorded step of an assignor that runs in Kafka's clients. Returns the number of steps.
+/// Checks every recorded step of an assignor that runs in Kafka's clients. Returns the number of
+/// steps.
 fn check_client_assignor(file: &Value) -> usize {
     let mut steps = 0;
     for vector in file.list("vectors") {
@@ -102,24 +115,40 @@ fn check_client_assignor(file: &Value) -> usize {
         for value in vector.list("steps") {
             let step = Step::new(value);
             let label = format!("{} {}", vector["seed"], value["event"]);
-            let hashes: Vec<u32> = step.members.iter().map(|member| string_hash(&member.id)).collect();
+            let hashes: Vec<u32> =
+                step.members.iter().map(|member| string_hash(&member.id)).collect();
             let order: Vec<&str> = value.list_of::<&str>("hashMapOrder");
             assert_eq!(step.names(&hash_map_order(&hashes)), order, "{label}");
             let assigned = assign(assignor, &step.topics, &step.members);
             assert_eq!(assigned, step.by_member(&value["expected"]), "{label}");
-            // A removed member that rejoins still claims its old partitions. Passing the assignor each member's
-            // recorded join generation must not change the result.
-            let joined = value.list("members").iter().map(|member| member.get("subscriptionGeneration")?.as_i64());
-            if let Some(joined) = joined.map(|joined| joined.map(|joined| joined as i32)).collect::<Option<Vec<i32>>>()
+            // A removed member that rejoins still claims its old partitions. Passing the assignor
+            // each member's recorded join generation must not change the result.
+            let joined = value
+                .list("members")
+                .iter()
+                .map(|member| member.get("subscriptionGeneration")?.as_i64());
+            if let Some(joined) = joined
+                .map(|joined| joined.map(|joined| joined as i32))
+                .collect::<Option<Vec<i32>>>()
             {
                 let details = Details { joined: Some(&joined), ..Details::default() };
-                assert_eq!(assign_with(assignor, &step.topics, &step.members, details), assigned, "{label}");
+                assert_eq!(
+                    assign_with(assignor, &step.topics, &step.members, details),
+                    assigned,
+                    "{label}"
+                );
             }
             if let Some(revoked) = value.get("revoked") {
                 let (revoked, added) = (step.by_member(revoked), step.by_member(&value["added"]));
                 for (place, member) in step.members.iter().enumerate() {
-                    assert_eq!(sorted(without(&member.owned, &assigned[place])), sorted(revoked[place].clone()));
-                    assert_eq!(sorted(without(&assigned[place], &member.owned)), sorted(added[place].clone()));
+                    assert_eq!(
+                        sorted(without(&member.owned, &assigned[place])),
+                        sorted(revoked[place].clone())
+                    );
+                    assert_eq!(
+                        sorted(without(&assigned[place], &member.owned)),
+                        sorted(added[place].clone())
+                    );
                 }
             }
             steps += 1;
@@ -132,7 +161,10 @@ fn check_client_assignor(file: &Value) -> usize {
 fn range() {
     let steps = check_client_assignor(&truth!("client_range"));
     assert_eq!(steps, 34);
-    runs::agrees("assignments: the range assignor of Apache Kafka 4.3.1, on the partitions of every member", steps);
+    runs::agrees(
+        "assignments: the range assignor of Apache Kafka 4.3.1, on the partitions of every member",
+        steps,
+    );
 }
 
 #[test]
@@ -140,7 +172,8 @@ fn roundrobin() {
     let steps = check_client_assignor(&truth!("client_roundrobin"));
     assert_eq!(steps, 34);
     runs::agrees(
-        "assignments: the round-robin assignor of Apache Kafka 4.3.1, on the partitions of every member",
+        "assignments: the round-robin assignor of Apache Kafka 4.3.1, on the partitions of every \
+         member",
         steps,
     );
 }
@@ -153,7 +186,10 @@ fn server_assignor(name: &str) -> Assignor {
 fn sticky() {
     let steps = check_client_assignor(&truth!("client_sticky"));
     assert_eq!(steps, 163);
-    runs::agrees("assignments: the sticky assignor of Apache Kafka 4.3.1, on the partitions of every member", steps);
+    runs::agrees(
+        "assignments: the sticky assignor of Apache Kafka 4.3.1, on the partitions of every member",
+        steps,
+    );
 }
 
 #[test]
@@ -161,13 +197,15 @@ fn cooperative_sticky() {
     let steps = check_client_assignor(&truth!("client_cooperative_sticky"));
     assert_eq!(steps, 197);
     runs::agrees(
-        "assignments: the cooperative sticky assignor of Apache Kafka 4.3.1, on the partitions of every member",
+        "assignments: the cooperative sticky assignor of Apache Kafka 4.3.1, on the partitions of \
+         every member",
         steps,
     );
 }
 
-/// Checks every recorded step of a broker-side assignor and returns the number of steps. The recording sorts each
-/// member's partitions, so their original hash map order is reconstructed from the previous step.
+/// Checks every recorded step of a broker-side assignor and returns the number of steps. The
+/// recording sorts each member's partitions, so their original hash map order is reconstructed from
+/// the previous step.
 fn check_server_assignor(file: &Value) -> usize {
     let mut steps = 0;
     for vector in file.list("vectors") {
@@ -177,25 +215,30 @@ fn check_server_assignor(file: &Value) -> usize {
             let mut step = Step::new(value);
             let label = format!("{} {}", vector["seed"], value["event"]);
             let order = value.get("topicHashSetOrder");
-            let order: Option<Vec<u16>> =
-                order.map(|order| order.items().iter().map(|name| step.topic(name.to::<&str>())).collect());
-            // A returning static member has a new id but inherits its predecessor's partitions, so identify the
-            // predecessor by its partitions.
+            let order: Option<Vec<u16>> = order.map(|order| {
+                order.items().iter().map(|name| step.topic(name.to::<&str>())).collect()
+            });
+            // A returning static member has a new id but inherits its predecessor's partitions, so
+            // identify the predecessor by its partitions.
             for member in &mut step.members {
-                let same = |target: &&Vec<Tp>| sorted(target.to_vec()) == sorted(member.owned.clone());
+                let same =
+                    |target: &&Vec<Tp>| sorted(target.to_vec()) == sorted(member.owned.clone());
                 if let Some(same) = before.iter().find(same) {
                     member.owned = same.clone();
                 }
             }
-            let expected = step
-                .members
-                .iter()
-                .map(|member| value["expected"].get(&member.id).map_or(Vec::new(), |target| step.by_topic(target)));
+            let expected = step.members.iter().map(|member| {
+                value["expected"].get(&member.id).map_or(Vec::new(), |target| step.by_topic(target))
+            });
             let expected = expected.collect();
             let assigned = assign(assignor, &step.topics, &step.members);
             assert_eq!(all_sorted(assigned.clone()), all_sorted(expected), "{label}");
             let details = Details { topic_order: order.as_deref(), ..Details::default() };
-            assert_eq!(assign_with(assignor, &step.topics, &step.members, details), assigned, "{label}");
+            assert_eq!(
+                assign_with(assignor, &step.topics, &step.members, details),
+                assigned,
+                "{label}"
+            );
             before = assigned;
             steps += 1;
         }
@@ -208,7 +251,8 @@ fn server_range() {
     let steps = check_server_assignor(&truth!("server_range"));
     assert_eq!(steps, 229);
     runs::agrees(
-        "assignments: the broker’s range assignor (KIP-848) of Apache Kafka 4.3.1, on the partitions of every member",
+        "assignments: the broker’s range assignor (KIP-848) of Apache Kafka 4.3.1, on the \
+         partitions of every member",
         steps,
     );
 }
@@ -218,7 +262,8 @@ fn uniform() {
     let steps = check_server_assignor(&truth!("server_uniform"));
     assert_eq!(steps, 250);
     runs::agrees(
-        "assignments: the broker’s uniform assignor (KIP-848) of Apache Kafka 4.3.1, on the partitions of every member",
+        "assignments: the broker’s uniform assignor (KIP-848) of Apache Kafka 4.3.1, on the \
+         partitions of every member",
         steps,
     );
 }
@@ -228,7 +273,9 @@ fn partitioner() {
     let file = truth!("partitioner_murmur2");
     for vector in file.list("vectors") {
         let hex = vector.text("hex").as_bytes();
-        let byte = |pair: &[u8]| u8::from_str_radix(std::str::from_utf8(pair).expect("ASCII"), 16).expect("hex");
+        let byte = |pair: &[u8]| {
+            u8::from_str_radix(std::str::from_utf8(pair).expect("ASCII"), 16).expect("hex")
+        };
         let key: Vec<u8> = hex.chunks(2).map(byte).collect();
         if let Some(given) = vector.get("key") {
             assert_eq!(given.to::<&str>().as_bytes(), key);
@@ -236,20 +283,24 @@ fn partitioner() {
         assert_eq!(i64::from(murmur2(&key) as i32), vector.i64("murmur2"));
         assert_eq!(to_positive(murmur2(&key)), vector.u32("positive"));
         for (partitions, partition) in vector.object("partition") {
-            assert_eq!(partition_for_key(&key, partitions.parse().expect("a number")), partition.to::<u32>());
+            assert_eq!(
+                partition_for_key(&key, partitions.parse().expect("a number")),
+                partition.to::<u32>()
+            );
         }
     }
     for (key, hash) in truth!("unit_test_facts").object("murmur2 (UtilsTest#testMurmur2)") {
         assert_eq!(i64::from(murmur2(key.as_bytes()) as i32), hash.to::<i64>());
     }
     runs::agrees(
-        "keys: the partitioner of Apache Kafka 4.3.1, on their hashes and partitions; records without a key are left out",
+        "keys: the partitioner of Apache Kafka 4.3.1, on their hashes and partitions; records \
+         without a key are left out",
         file.list("vectors").len(),
     );
 }
 
-/// The cases of Kafka's own unit tests. Those tests pass the previous assignment in maps that keep the order of
-/// insertion. So the topics have no ids here, and stay in their order.
+/// The cases of Kafka's own unit tests. Those tests pass the previous assignment in maps that keep
+/// the order of insertion. So the topics have no ids here, and stay in their order.
 #[test]
 fn unit_tests() {
     let file = truth!("unit_test_facts");
@@ -272,7 +323,8 @@ fn unit_tests() {
     }
     assert_eq!(steps, 29);
     runs::agrees(
-        "assignments: the results that the unit tests of Apache Kafka 4.3.1 expect, on the partitions of every member; the ids of topics are left out",
+        "assignments: the results that the unit tests of Apache Kafka 4.3.1 expect, on the \
+         partitions of every member; the ids of topics are left out",
         steps,
     );
 }

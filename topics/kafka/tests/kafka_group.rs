@@ -7,7 +7,8 @@ use sim::{MS, Micros, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// A random step: the milliseconds before it, the kind of request, and two numbers that decide its details.
+/// A random step: the milliseconds before it, the kind of request, and two numbers that decide its
+/// details.
 type Step = (u32, u8, u8, u8);
 
 fn steps() -> impl Strategy<Value = Vec<Step>> {
@@ -15,7 +16,8 @@ fn steps() -> impl Strategy<Value = Vec<Step>> {
     proptest::collection::vec((waits, 0u8..8, any::<u8>(), any::<u8>()), 1..120)
 }
 
-/// Sends valid and invalid requests to a group of the classic protocol, and checks each answer and state.
+/// Sends valid and invalid requests to a group of the classic protocol, and checks each answer and
+/// state.
 struct RandomClients {
     group: Classic,
     now: Micros,
@@ -31,7 +33,10 @@ struct RandomClients {
 impl RandomClients {
     fn check(&mut self, answers: Vec<Answer>) -> Result<(), TestCaseError> {
         for (to, response) in answers {
-            prop_assert!(self.unanswered.remove(&to), "request {to} was already answered, or never sent: {response:?}");
+            prop_assert!(
+                self.unanswered.remove(&to),
+                "request {to} was already answered, or never sent: {response:?}"
+            );
             if let Response::JoinGroup(answer) = response {
                 let new = answer.error == Error::MemberIdRequired;
                 prop_assert!(
@@ -39,7 +44,9 @@ impl RandomClients {
                     "member id {} was given out twice",
                     answer.member
                 );
-                if !answer.member.is_empty() && &*answer.member != "nobody" && !self.given_ids.contains(&answer.member)
+                if !answer.member.is_empty()
+                    && &*answer.member != "nobody"
+                    && !self.given_ids.contains(&answer.member)
                 {
                     self.given_ids.push(answer.member);
                 }
@@ -54,10 +61,15 @@ impl RandomClients {
         prop_assert!(self.group.leader().map_or(members.is_empty(), |leader| ids.contains(leader)));
         prop_assert!(self.generation <= self.group.generation());
         self.generation = self.group.generation();
-        let (joining, syncing) = (members.iter().any(|v| v.joining), members.iter().any(|v| v.syncing));
+        let (joining, syncing) =
+            (members.iter().any(|v| v.joining), members.iter().any(|v| v.syncing));
         match self.group.state() {
-            ClassicState::Empty => prop_assert!(members.is_empty() && self.group.protocol().is_none()),
-            ClassicState::PreparingRebalance => prop_assert!(!syncing && self.group.join_ends().is_some()),
+            ClassicState::Empty => {
+                prop_assert!(members.is_empty() && self.group.protocol().is_none())
+            }
+            ClassicState::PreparingRebalance => {
+                prop_assert!(!syncing && self.group.join_ends().is_some())
+            }
             ClassicState::CompletingRebalance => prop_assert!(!joining && !members.is_empty()),
             ClassicState::Stable => prop_assert!(!joining && !syncing && !members.is_empty()),
             ClassicState::Dead => prop_assert!(false),
@@ -75,9 +87,11 @@ impl RandomClients {
         Ok(())
     }
 
-    /// The sender of a request: mostly a known member with its current ids, otherwise an outdated or unknown one.
+    /// The sender of a request: mostly a known member with its current ids, otherwise an outdated
+    /// or unknown one.
     fn sender(&self, choice: u8, more: u8) -> (Id, Option<Id>) {
-        let members = self.group.members().map(|view| (view.member.clone(), view.instance.cloned()));
+        let members =
+            self.group.members().map(|view| (view.member.clone(), view.instance.cloned()));
         let pending = self.group.pending_members().iter().map(|id| (id.clone(), None));
         let known: Vec<(Id, Option<Id>)> = members.chain(pending).collect();
         let instance = || (choice % 3 < 1).then(|| Id::from(["i1", "i2"][usize::from(more % 2)]));
@@ -99,13 +113,19 @@ impl RandomClients {
             0..=2 => {
                 let rest = usize::from(choice / 8);
                 if what == 0 {
-                    (member, instance) = ("".into(), (rest % 2 == 0).then(|| ["i1", "i2"][rest / 2 % 2].into()));
+                    (member, instance) =
+                        ("".into(), (rest % 2 == 0).then(|| ["i1", "i2"][rest / 2 % 2].into()));
                 }
                 let since = Some(i32::from(rest % 5 == 0));
-                let subscription = Subscription { topics: Rc::from([0]), owned: Rc::from([]), generation: since };
+                let subscription =
+                    Subscription { topics: Rc::from([0]), owned: Rc::from([]), generation: since };
                 let subscription = Rc::new(subscription);
-                let lists: [&[&str]; 4] = [&["range", "sticky"], &["range"], &["sticky", "range"], &["sticky"]];
-                let protocol = |name: &&str| Protocol { name: (*name).into(), subscription: subscription.clone() };
+                let lists: [&[&str]; 4] =
+                    [&["range", "sticky"], &["range"], &["sticky", "range"], &["sticky"]];
+                let protocol = |name: &&str| Protocol {
+                    name: (*name).into(),
+                    subscription: subscription.clone(),
+                };
                 Request::JoinGroup(JoinGroup {
                     member,
                     client: "c".into(),
@@ -116,21 +136,37 @@ impl RandomClients {
                 })
             }
             3 | 4 => {
-                // A SyncGroup request mostly comes from the leader, because only the leader's request has assignments.
+                // A SyncGroup request mostly comes from the leader, because only the leader's
+                // request has assignments.
                 if let Some(leader) = self.group.leader().filter(|_| choice % 4 > 0) {
                     let known = self.group.members().find(|view| view.member == leader);
-                    (member, instance) = (leader.clone(), known.and_then(|view| view.instance.cloned()));
+                    (member, instance) =
+                        (leader.clone(), known.and_then(|view| view.instance.cloned()));
                 }
                 let assignments = self.given_ids.iter().map(|id| (id.clone(), Rc::from([])));
                 let assignments = assignments.collect();
-                Request::SyncGroup(SyncGroup { member, instance, generation, protocol: None, assignments })
+                Request::SyncGroup(SyncGroup {
+                    member,
+                    instance,
+                    generation,
+                    protocol: None,
+                    assignments,
+                })
             }
             5 => Request::Heartbeat(Heartbeat { member, instance, generation }),
             6 if more % 2 == 0 => {
                 let (other, _) = self.sender(more, choice);
-                Request::LeaveGroup(vec![Leaving { member, instance }, Leaving { member: other, instance: None }])
+                Request::LeaveGroup(vec![
+                    Leaving { member, instance },
+                    Leaving { member: other, instance: None },
+                ])
             }
-            _ => Request::OffsetCommit(OffsetCommit { member, instance, generation, partitions: Rc::from([]) }),
+            _ => Request::OffsetCommit(OffsetCommit {
+                member,
+                instance,
+                generation,
+                partitions: Rc::from([]),
+            }),
         }
     }
 }
@@ -147,8 +183,8 @@ proptest! {
         for step in steps {
             clients.wait(u64::from(step.0) * MS)?;
             if step.2 == 255 {
-                // A coordinator failover loses pending responses and may lose generations, but member ids are never
-                // reused.
+                // A coordinator failover loses pending responses and may lose generations, but
+                // member ids are never reused.
                 clients.group.failover(clients.now);
                 clients.unanswered.clear();
                 clients.generation = 0;
@@ -174,9 +210,13 @@ fn topics(partitions: u32) -> Rc<[Topic]> {
     Rc::from([topic("t", partitions), topic("u", 3)])
 }
 
-/// Checks the invariants of a group that uses the new protocol, KIP-848. `before` has the epochs after the previous
-/// step. Returns the epochs after this step.
-fn check_invariants(group: &Modern, topics: &[Topic], before: (i32, i32)) -> Result<(i32, i32), TestCaseError> {
+/// Checks the invariants of a group that uses the new protocol, KIP-848. `before` has the epochs
+/// after the previous step. Returns the epochs after this step.
+fn check_invariants(
+    group: &Modern,
+    topics: &[Topic],
+    before: (i32, i32),
+) -> Result<(i32, i32), TestCaseError> {
     let mut owner: BTreeMap<Tp, &Id> = BTreeMap::new();
     let mut targets: BTreeMap<Tp, &Id> = BTreeMap::new();
     for view in group.members() {
@@ -187,7 +227,11 @@ fn check_invariants(group: &Modern, topics: &[Topic], before: (i32, i32)) -> Res
         }
         for tp in view.target {
             let other = targets.insert(*tp, view.member);
-            prop_assert!(other.is_none(), "{tp:?} is the target of two members: {} and {other:?}", view.member);
+            prop_assert!(
+                other.is_none(),
+                "{tp:?} is the target of two members: {} and {other:?}",
+                view.member
+            );
         }
         prop_assert!(view.assigned.windows(2).all(|pair| pair[0] < pair[1]));
         prop_assert!(view.epoch <= group.assignment_epoch());
@@ -203,7 +247,8 @@ fn check_invariants(group: &Modern, topics: &[Topic], before: (i32, i32)) -> Res
     Ok(now)
 }
 
-/// A client that behaves as Kafka's: it gives up partitions when the group tells it to, and reports what it still owns.
+/// A client that behaves as Kafka's: it gives up partitions when the group tells it to, and reports
+/// what it still owns.
 #[derive(Clone, Default)]
 struct Client {
     id: String,
@@ -219,7 +264,8 @@ impl Client {
         if joins {
             self.owned.clear();
         }
-        let owned = (joins || std::mem::take(&mut self.must_report)).then(|| self.owned.clone().into());
+        let owned =
+            (joins || std::mem::take(&mut self.must_report)).then(|| self.owned.clone().into());
         Request::ConsumerGroupHeartbeat(ConsumerGroupHeartbeat {
             member: self.id.as_str().into(),
             client: self.id.as_str().into(),
@@ -335,8 +381,8 @@ proptest! {
             }
             epochs = check_invariants(&group, &topics(partitions), epochs)?;
         }
-        // From now on, every remaining client sends a heartbeat every five seconds. The group removes the members whose
-        // clients are gone.
+        // From now on, every remaining client sends a heartbeat every five seconds. The group
+        // removes the members whose clients are gone.
         for _ in 0..60 {
             now += 5 * SECOND;
             while group.fire(now).is_some() {}
@@ -344,8 +390,8 @@ proptest! {
                 loop {
                     let request = client.heartbeat(None, None);
                     let error = client.receive(group.handle(now, 1, request));
-                    // A static member that has to join again may be refused until its earlier session ends. The loop
-                    // does not wait for that.
+                    // A static member that has to join again may be refused until its earlier
+                    // session ends. The loop does not wait for that.
                     if error == Error::None && !client.must_report || error == Error::UnreleasedInstanceId {
                         break;
                     }
@@ -365,8 +411,8 @@ proptest! {
     }
 }
 
-/// 100,000 heartbeats of 100 members with 500 partitions. If a heartbeat took quadratic time, this test would be slow
-/// enough to notice.
+/// 100,000 heartbeats of 100 members with 500 partitions. If a heartbeat took quadratic time, this
+/// test would be slow enough to notice.
 #[test]
 fn a_large_group_is_cheap() {
     let one = Topic { name: "t".into(), partitions: 500, id: None };

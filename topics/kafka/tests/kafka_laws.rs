@@ -10,21 +10,31 @@ fn topic(place: usize, partitions: u32) -> Topic {
 }
 
 fn member(place: usize, topics: Vec<u16>) -> Member {
-    Member { id: format!("consumer-{place}"), instance: None, topics, owned: Vec::new(), generation: -1 }
+    Member {
+        id: format!("consumer-{place}"),
+        instance: None,
+        topics,
+        owned: Vec::new(),
+        generation: -1,
+    }
 }
 
-/// Builds a group. `partitions` holds each topic's partition count, and `bits` each member's subscriptions as a bit
-/// mask. Every member subscribes to the first topic, or to all topics if `alike` is set.
+/// Builds a group. `partitions` holds each topic's partition count, and `bits` each member's
+/// subscriptions as a bit mask. Every member subscribes to the first topic, or to all topics if
+/// `alike` is set.
 fn group(partitions: &[u32], bits: &[u8], alike: bool) -> (Vec<Topic>, Vec<Member>) {
-    let topics: Vec<Topic> = partitions.iter().enumerate().map(|(place, &count)| topic(place, count)).collect();
+    let topics: Vec<Topic> =
+        partitions.iter().enumerate().map(|(place, &count)| topic(place, count)).collect();
     let all = 0..topics.len() as u16;
-    let subscribed = |bits: &u8| all.clone().filter(|topic| alike || (bits | 1) >> topic & 1 == 1).collect();
-    let members = bits.iter().enumerate().map(|(place, bits)| member(place, subscribed(bits))).collect();
+    let subscribed =
+        |bits: &u8| all.clone().filter(|topic| alike || (bits | 1) >> topic & 1 == 1).collect();
+    let members =
+        bits.iter().enumerate().map(|(place, bits)| member(place, subscribed(bits))).collect();
     (topics, members)
 }
 
-/// Changes a group to its next generation: members own their assignments, some members have left or joined, and the
-/// first topic has `grow` more partitions.
+/// Changes a group to its next generation: members own their assignments, some members have left or
+/// joined, and the first topic has `grow` more partitions.
 fn next_generation(
     (topics, members): &mut (Vec<Topic>, Vec<Member>),
     lists: Vec<Vec<Tp>>,
@@ -39,7 +49,10 @@ fn next_generation(
     let all: Vec<u16> = (0..topics.len() as u16).collect();
     let first = members.len();
     for place in first..first + joined {
-        members.push(member(place, if alike { all.clone() } else { all[..1 + place % all.len()].to_vec() }));
+        members.push(member(
+            place,
+            if alike { all.clone() } else { all[..1 + place % all.len()].to_vec() },
+        ));
     }
     let mut gone = gone.iter();
     members.retain(|_| !gone.next().copied().unwrap_or(false));
@@ -48,8 +61,13 @@ fn next_generation(
     }
 }
 
-/// The owner of each partition. Fails if a partition has two owners, or an owner that does not subscribe to its topic.
-fn owners(topics: &[Topic], members: &[Member], lists: &[Vec<Tp>]) -> Result<Vec<(Tp, Option<usize>)>, TestCaseError> {
+/// The owner of each partition. Fails if a partition has two owners, or an owner that does not
+/// subscribe to its topic.
+fn owners(
+    topics: &[Topic],
+    members: &[Member],
+    lists: &[Vec<Tp>],
+) -> Result<Vec<(Tp, Option<usize>)>, TestCaseError> {
     let mut all: Vec<(Tp, Option<usize>)> = Vec::new();
     for (topic, at) in topics.iter().zip(0u16..) {
         if members.iter().any(|member| member.topics.contains(&at)) {
@@ -58,7 +76,10 @@ fn owners(topics: &[Topic], members: &[Member], lists: &[Vec<Tp>]) -> Result<Vec
     }
     for (place, list) in lists.iter().enumerate() {
         for tp in list {
-            prop_assert!(members[place].topics.contains(&tp.topic), "{tp:?}: {place} does not subscribe");
+            prop_assert!(
+                members[place].topics.contains(&tp.topic),
+                "{tp:?}: {place} does not subscribe"
+            );
             let found = all.binary_search_by_key(tp, |pair| pair.0);
             prop_assert!(found.is_ok(), "{tp:?} does not exist");
             let owner = &mut all[found.unwrap_or(0)].1;
@@ -117,8 +138,8 @@ proptest! {
         prop_assert!(spread(&assign(Assignor::RoundRobin, &topics, &members)) <= 1);
     }
 
-    /// For any subscriptions: if member A has at least two more partitions than member B, then B does not subscribe to
-    /// the topic of any of A's partitions.
+    /// For any subscriptions: if member A has at least two more partitions than member B, then B
+    /// does not subscribe to the topic of any of A's partitions.
     #[test]
     fn sticky_leaves_nothing_to_even_out(partitions in vec(0u32..9, 1..6), bits in vec(any::<u8>(), 1..9),
                                          gone in vec(any::<bool>(), 9), joined in 0usize..4, grow in 0u32..4) {
@@ -138,7 +159,8 @@ proptest! {
         }
     }
 
-    /// A partition that is being revoked is assigned to nobody, and the next rebalances complete the assignment.
+    /// A partition that is being revoked is assigned to nobody, and the next rebalances complete
+    /// the assignment.
     #[test]
     fn cooperative_sticky_assigns_nothing_that_another_member_still_has(
         partitions in vec(0u32..9, 1..5), bits in vec(any::<u8>(), 1..9), alike in any::<bool>(),
@@ -161,8 +183,8 @@ proptest! {
         if withheld == 0 {
             prop_assert_eq!(&lists, &whole);
         }
-        // With unequal subscriptions, the second rebalance may in rare cases move a partition again, so that a third
-        // rebalance follows.
+        // With unequal subscriptions, the second rebalance may in rare cases move a partition
+        // again, so that a third rebalance follows.
         let (mut lists, mut rounds) = (lists, 1);
         while moves(&now.0, &now.1, &lists).withheld > 0 {
             next_generation(&mut now, lists, &[], 0, 0, alike);
@@ -175,8 +197,8 @@ proptest! {
         prop_assert!(!alike || spread(&lists) <= 1);
     }
 
-    /// The assignors return a result for any input: for conflicting and impossible claims, unknown topics and any
-    /// generations.
+    /// The assignors return a result for any input: for conflicting and impossible claims, unknown
+    /// topics and any generations.
     #[test]
     fn any_claims_have_a_result(
         partitions in vec(0u32..6, 0..5),
@@ -200,8 +222,9 @@ proptest! {
     }
 }
 
-/// If a member without subscriptions comes before all other members in the leader's hash map, Kafka 4.2.1's client
-/// treats it as if it had the others' subscriptions. The assignor here does the same.
+/// If a member without subscriptions comes before all other members in the leader's hash map, Kafka
+/// 4.2.1's client treats it as if it had the others' subscriptions. The assignor here does the
+/// same.
 #[test]
 fn a_member_without_topics_may_get_partitions() {
     let topics = [topic(0, 4)];
@@ -213,12 +236,13 @@ fn a_member_without_topics_may_get_partitions() {
     assert_eq!(lists.iter().map(Vec::len).collect::<Vec<_>>(), [4, 0]);
 }
 
-/// In this rebalance Kafka 4.2.1's sticky assignor loops for ever. Eight members changed their subscriptions or stayed,
-/// and two joined; no claims conflict.
+/// In this rebalance Kafka 4.2.1's sticky assignor loops for ever. Eight members changed their
+/// subscriptions or stayed, and two joined; no claims conflict.
 #[test]
 fn a_rebalance_that_loops_for_ever_in_kafka_ends_here() {
     let topics = [topic(0, 35), topic(1, 39), topic(2, 10), topic(3, 39)];
-    // For each member: its id, its topics as digits, and its owned partitions as `[topic, first, step, count]` ranges.
+    // For each member: its id, its topics as digits, and its owned partitions as
+    // `[topic, first, step, count]` ranges.
     let compact_members: [(&str, &str, &[[u32; 4]]); 10] = [
         ("c8", "1", &[[1, 1, 1, 1], [1, 2, 2, 17], [1, 37, 1, 1]]),
         ("c9", "02", &[[2, 2, 3, 3], [0, 4, 3, 11], [2, 4, 1, 1]]),
@@ -250,9 +274,13 @@ fn a_rebalance_that_loops_for_ever_in_kafka_ends_here() {
 #[test]
 fn a_thousand_members() {
     let topics = [topic(0, 1_500), topic(1, 700)];
-    let mut members: Vec<Member> =
-        (0..1_000).map(|place| member(place, if place % 3 == 0 { vec![0] } else { vec![1, 0] })).collect();
-    members.iter_mut().step_by(7).for_each(|member| member.instance = Some(format!("i{}", member.id)));
+    let mut members: Vec<Member> = (0..1_000)
+        .map(|place| member(place, if place % 3 == 0 { vec![0] } else { vec![1, 0] }))
+        .collect();
+    members
+        .iter_mut()
+        .step_by(7)
+        .for_each(|member| member.instance = Some(format!("i{}", member.id)));
     for assignor in Assignor::ALL {
         let lists = assign(assignor, &topics, &members);
         assert_eq!(lists.iter().map(Vec::len).sum::<usize>(), 2_200, "{assignor:?}");

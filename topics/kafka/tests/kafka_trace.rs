@@ -1,5 +1,6 @@
-//! Replays requests that were recorded with Apache Kafka's own group coordinator (`tests/truth/kafka_trace_*.json`).
-//! After each event, responses and states must match the recording.
+//! Replays requests that were recorded with Apache Kafka's own group coordinator
+//! (`tests/truth/kafka_trace_*.json`). After each event, responses and states must match the
+//! recording.
 
 use crate::group::*;
 use crate::model::{Assignor, Topic, Tp};
@@ -51,8 +52,8 @@ fn passes(scenario: &Value, seed: u64, replay: fn(&Value, u64)) -> bool {
     passed
 }
 
-/// Replays a scenario with different seeds for the member ids until one matches the recording. The recording omits the
-/// original random UUIDs, which determine the order of Java's hash maps.
+/// Replays a scenario with different seeds for the member ids until one matches the recording. The
+/// recording omits the original random UUIDs, which determine the order of Java's hash maps.
 fn with_some_ids(scenario: &Value, replay: fn(&Value, u64)) {
     match (0..300).find(|seed| passes(scenario, *seed, replay)) {
         Some(seed) => println!("{}: as recorded, with ids of seed {seed}", scenario["name"]),
@@ -60,8 +61,8 @@ fn with_some_ids(scenario: &Value, replay: fn(&Value, u64)) {
     }
 }
 
-/// The topics of a scenario, with the number of their partitions. The recording does not list them, so they are
-/// collected from the events, up to the event that adds partitions.
+/// The topics of a scenario, with the number of their partitions. The recording does not list them,
+/// so they are collected from the events, up to the event that adds partitions.
 struct Names {
     topics: Vec<(String, u32)>,
 }
@@ -75,9 +76,11 @@ impl Names {
         names
     }
 
-    /// Raises each topic's number of partitions to what the events need, up to the next event that adds partitions.
+    /// Raises each topic's number of partitions to what the events need, up to the next event that
+    /// adds partitions.
     fn grow(&mut self, events: &[Value]) {
-        let more = events.iter().skip(1).position(adds_partitions).map_or(events.len(), |at| at + 1);
+        let more =
+            events.iter().skip(1).position(adds_partitions).map_or(events.len(), |at| at + 1);
         self.collect(&events[..more], |index| index + 1);
     }
 
@@ -101,8 +104,11 @@ impl Names {
     }
 
     fn topics(&self) -> Rc<[Topic]> {
-        let topic =
-            |(name, partitions): &(String, u32)| Topic { name: name.clone(), partitions: *partitions, id: None };
+        let topic = |(name, partitions): &(String, u32)| Topic {
+            name: name.clone(),
+            partitions: *partitions,
+            id: None,
+        };
         self.topics.iter().map(topic).collect()
     }
 
@@ -122,8 +128,10 @@ impl Names {
     fn words(&self, parts: &[Tp]) -> String {
         let mut parts = parts.to_vec();
         parts.sort();
-        let words: Vec<String> =
-            parts.iter().map(|tp| format!("{}-{}", self.topics[tp.topic as usize].0, tp.index)).collect();
+        let words: Vec<String> = parts
+            .iter()
+            .map(|tp| format!("{}-{}", self.topics[tp.topic as usize].0, tp.index))
+            .collect();
         words.join(" ")
     }
 }
@@ -149,7 +157,8 @@ struct Replay {
 }
 
 impl Replay {
-    /// Sends a request and returns its immediate response. Responses to other pending requests go to their senders.
+    /// Sends a request and returns its immediate response. Responses to other pending requests go
+    /// to their senders.
     fn ask(&mut self, t: u64, who: &str, request: Request) -> Option<Response> {
         self.senders.push(who.to_string());
         let token = self.senders.len() as Token - 1;
@@ -182,7 +191,12 @@ impl Replay {
 
     fn name(&self, id: &str) -> String {
         let known = self.clients.iter().find(|(_, client)| client.member.as_deref() == Some(id));
-        let view = || self.group.members().find(|view| &**view.member == id).map(|view| view.client.to_string());
+        let view = || {
+            self.group
+                .members()
+                .find(|view| &**view.member == id)
+                .map(|view| view.client.to_string())
+        };
         known.map(|(name, _)| name.clone()).or_else(view).unwrap_or_else(|| id.to_string())
     }
 
@@ -214,34 +228,49 @@ impl Replay {
         state
     }
 
-    /// The recording leaves out successful heartbeats. So the replay sends them itself: each client sends one every
-    /// three seconds after it has got its assignment.
+    /// The recording leaves out successful heartbeats. So the replay sends them itself: each client
+    /// sends one every three seconds after it has got its assignment.
     fn silent_heartbeats(&mut self, before: u64) {
         loop {
-            let due = self.clients.iter().filter_map(|(who, client)| Some((client.next_heartbeat?, who.clone())));
+            let due = self
+                .clients
+                .iter()
+                .filter_map(|(who, client)| Some((client.next_heartbeat?, who.clone())));
             let Some((t, who)) = due.filter(|(t, _)| *t < before).min() else { return };
             self.timers(t);
             let request = self.heartbeat(&who, self.clients[&who].generation, None);
             let answer = self.ask(t, &who, request);
-            assert_eq!(answer, Some(Response::Heartbeat(Error::None)), "{} at {t}: {who}'s heartbeat", self.label);
+            assert_eq!(
+                answer,
+                Some(Response::Heartbeat(Error::None)),
+                "{} at {t}: {who}'s heartbeat",
+                self.label
+            );
             self.clients.get_mut(&who).expect("a client").next_heartbeat = Some(t + 3_000);
         }
     }
 
-    /// Fires the timers due before the time `before`. The recording has no events for them, so they must not change
-    /// anything.
+    /// Fires the timers due before the time `before`. The recording has no events for them, so they
+    /// must not change anything.
     fn timers(&mut self, before: u64) {
         while self.group.due().is_some_and(|due| due < before * MS) {
             let state = self.state();
             let fired = self.group.fire(before * MS).expect("a timer that is due");
-            assert!(fired.removed.is_empty() && fired.answers.is_empty(), "{}: not recorded: {fired:?}", self.label);
+            assert!(
+                fired.removed.is_empty() && fired.answers.is_empty(),
+                "{}: not recorded: {fired:?}",
+                self.label
+            );
             assert_eq!(self.state(), state, "{}: not recorded: {fired:?}", self.label);
         }
     }
 
     fn heartbeat(&self, who: &str, generation: i32, as_member: Option<&str>) -> Request {
         let client = &self.clients[who];
-        let member = as_member.map(Id::from).or_else(|| client.member.clone()).unwrap_or_else(|| Rc::from(""));
+        let member = as_member
+            .map(Id::from)
+            .or_else(|| client.member.clone())
+            .unwrap_or_else(|| Rc::from(""));
         Request::Heartbeat(Heartbeat { member, instance: client.instance.clone(), generation })
     }
 
@@ -254,7 +283,10 @@ impl Replay {
         self.label = format!("{} {who} {what}", t);
         let generation = event["generation"].as_i64().unwrap_or(-1) as i32;
         if let Some(key) = what.strip_prefix("timer ") {
-            let fired = self.group.fire(t * MS).unwrap_or_else(|| panic!("{}: no timer is due", self.label));
+            let fired = self
+                .group
+                .fire(t * MS)
+                .unwrap_or_else(|| panic!("{}: no timer is due", self.label));
             let name = match &fired.timer {
                 Timer::Join => "join-g".to_string(),
                 Timer::Sync => "sync-g".to_string(),
@@ -272,7 +304,9 @@ impl Replay {
         } else {
             let request = self.request(&who, what, generation, event);
             let as_itself = match &request {
-                Request::Heartbeat(beat) => Some(&beat.member) == self.clients[&who].member.as_ref(),
+                Request::Heartbeat(beat) => {
+                    Some(&beat.member) == self.clients[&who].member.as_ref()
+                }
                 _ => what != "OffsetCommit",
             };
             let answer = self.ask(t, &who, request);
@@ -289,7 +323,12 @@ impl Replay {
                     client.next_heartbeat = goes_on.then_some(t + 3_000);
                 }
             } else {
-                assert_eq!(answer.is_none(), event["response"] == "pending", "{}: {answer:?}", self.label);
+                assert_eq!(
+                    answer.is_none(),
+                    event["response"] == "pending",
+                    "{}: {answer:?}",
+                    self.label
+                );
                 let client = self.clients.get_mut(&who).expect("a client");
                 client.inbox.extend(answer);
                 client.next_heartbeat = None;
@@ -312,14 +351,23 @@ impl Replay {
                 let member = if first { nobody } else { client.member.clone().expect("an id") };
                 let protocols = event["protocols"].as_str().map_or_else(
                     || event.list_of::<&str>("protocols"),
-                    |words| words.split([' ', ',']).filter(|word| !word.is_empty()).collect::<Vec<&str>>(),
+                    |words| {
+                        words
+                            .split([' ', ','])
+                            .filter(|word| !word.is_empty())
+                            .collect::<Vec<&str>>()
+                    },
                 );
                 client.cooperative = protocols.contains(&"cooperative-sticky");
-                let owned: Partitions = if client.cooperative { client.owned.clone().into() } else { Rc::from([]) };
+                let owned: Partitions =
+                    if client.cooperative { client.owned.clone().into() } else { Rc::from([]) };
                 let topics = (0..self.names.topics.len() as u16).collect();
                 let since = (!owned.is_empty()).then_some(client.generation);
                 let subscription = Rc::new(Subscription { topics, owned, generation: since });
-                let protocol = |name: &&str| Protocol { name: (*name).into(), subscription: subscription.clone() };
+                let protocol = |name: &&str| Protocol {
+                    name: (*name).into(),
+                    subscription: subscription.clone(),
+                };
                 Request::JoinGroup(JoinGroup {
                     member,
                     client: who.into(),
@@ -331,19 +379,30 @@ impl Replay {
             }
             "SyncGroup" => {
                 client.generation = generation;
-                let (member, instance) = (client.member.clone().expect("an id"), client.instance.clone());
+                let (member, instance) =
+                    (client.member.clone().expect("an id"), client.instance.clone());
                 let given = event["assignments"].as_object().into_iter().flatten();
                 let assignments = given.map(|(name, parts)| {
                     let id = self.clients[name].member.clone().expect("an id");
                     (id, self.names.parts(parts.to::<&str>()))
                 });
                 let assignments = assignments.collect();
-                Request::SyncGroup(SyncGroup { member, instance, generation, protocol: None, assignments })
+                Request::SyncGroup(SyncGroup {
+                    member,
+                    instance,
+                    generation,
+                    protocol: None,
+                    assignments,
+                })
             }
             "Heartbeat" => {
-                // Some recorded heartbeats were sent with an invented member id. The recording does not mark them. But
-                // if the client is a member, only an invented id can lead to this error.
-                let known = self.group.members().any(|view| Some(view.member) == self.clients[who].member.as_ref());
+                // Some recorded heartbeats were sent with an invented member id. The recording does
+                // not mark them. But if the client is a member, only an invented id can lead to
+                // this error.
+                let known = self
+                    .group
+                    .members()
+                    .any(|view| Some(view.member) == self.clients[who].member.as_ref());
                 let stranger = known && event["error"] == "UNKNOWN_MEMBER_ID";
                 self.heartbeat(who, generation, stranger.then_some("nobody"))
             }
@@ -352,7 +411,8 @@ impl Replay {
                 Request::LeaveGroup(vec![Leaving { member, instance: client.instance.clone() }])
             }
             "OffsetCommit" => {
-                let (member, instance) = (client.member.clone().unwrap_or(nobody), client.instance.clone());
+                let (member, instance) =
+                    (client.member.clone().unwrap_or(nobody), client.instance.clone());
                 let partitions = self.names.parts(event["partitions"].as_str().unwrap_or_default());
                 Request::OffsetCommit(OffsetCommit { member, instance, generation, partitions })
             }
@@ -365,12 +425,20 @@ impl Replay {
         assert!(!client.inbox.is_empty(), "{}: no answer yet", self.label);
         let mut ours = match (to, client.inbox.remove(0)) {
             ("JoinGroup", Response::JoinGroup(answer)) if answer.error != Error::None => {
-                assert_eq!((answer.generation, answer.leader.len(), answer.members.len()), (-1, 0, 0));
-                let member = if answer.member.is_empty() { String::new() } else { self.name(&answer.member) };
+                assert_eq!(
+                    (answer.generation, answer.leader.len(), answer.members.len()),
+                    (-1, 0, 0)
+                );
+                let member = if answer.member.is_empty() {
+                    String::new()
+                } else {
+                    self.name(&answer.member)
+                };
                 json!({"error": answer.error.name(), "memberId": member})
             }
             ("JoinGroup", Response::JoinGroup(answer)) => {
-                let mut members: Vec<String> = answer.members.iter().map(|joined| self.name(&joined.member)).collect();
+                let mut members: Vec<String> =
+                    answer.members.iter().map(|joined| self.name(&joined.member)).collect();
                 members.sort();
                 json!({
                     "error": "NONE", "memberId": self.name(&answer.member), "generation": answer.generation,
@@ -386,10 +454,12 @@ impl Replay {
                     client.next_heartbeat = Some(t + 3_000);
                     ours["assignment"] = json!(self.names.words(&answer.assignment));
                     if client.cooperative {
-                        let less =
-                            |a: &[Tp], b: &[Tp]| a.iter().copied().filter(|tp| !b.contains(tp)).collect::<Vec<_>>();
+                        let less = |a: &[Tp], b: &[Tp]| {
+                            a.iter().copied().filter(|tp| !b.contains(tp)).collect::<Vec<_>>()
+                        };
                         ours["added"] = json!(self.names.words(&less(&answer.assignment, &before)));
-                        ours["revoked"] = json!(self.names.words(&less(&before, &answer.assignment)));
+                        ours["revoked"] =
+                            json!(self.names.words(&less(&before, &answer.assignment)));
                     }
                 }
                 ours
@@ -421,7 +491,9 @@ fn the_classic_protocol() {
     assert!(scenarios.len() >= 7);
     scenarios.iter().for_each(|scenario| with_some_ids(scenario, replay_classic));
     super::runs::agrees(
-        "scripted histories of a group: the coordinator of Apache Kafka 4.3.1 with the classic protocol, on a simulated clock, on its answers and the group’s state; the random ids of members were not recorded, so ids are tried until a replay matches",
+        "scripted histories of a group: the coordinator of Apache Kafka 4.3.1 with the classic \
+         protocol, on a simulated clock, on its answers and the group’s state; the random ids of \
+         members were not recorded, so ids are tried until a replay matches",
         scenarios.len(),
     );
 }
@@ -476,10 +548,17 @@ fn modern_request(event: &Value, names: &Names, ids: &Ids) -> Request {
     let epoch = event.i32("memberEpoch");
     if event["what"] == "OffsetCommit" {
         let partitions = names.parts(event["partitions"].as_str().unwrap_or_default());
-        return Request::OffsetCommit(OffsetCommit { member, instance: id("instance"), generation: epoch, partitions });
+        return Request::OffsetCommit(OffsetCommit {
+            member,
+            instance: id("instance"),
+            generation: epoch,
+            partitions,
+        });
     }
     let timeout = (epoch == 0).then(|| millis(event, "rebalanceTimeoutMs", 300 * SECOND));
-    let topics = event["subscribed"].as_str().map(|words| words.split([' ', ',']).filter(|word| !word.is_empty()));
+    let topics = event["subscribed"]
+        .as_str()
+        .map(|words| words.split([' ', ',']).filter(|word| !word.is_empty()));
     Request::ConsumerGroupHeartbeat(ConsumerGroupHeartbeat {
         member,
         client: id("who").expect("a name"),
@@ -507,7 +586,11 @@ fn replay_modern(scenario: &Value, seed: u64) {
         while group.due().is_some_and(|due| due < t) {
             let state = modern_state(&group, &names, &ids);
             let fired = group.fire(t);
-            assert_eq!(modern_state(&group, &names, &ids), state, "{label}: not recorded: {fired:?}");
+            assert_eq!(
+                modern_state(&group, &names, &ids),
+                state,
+                "{label}: not recorded: {fired:?}"
+            );
         }
         if let Some(key) = what.strip_prefix("timer ") {
             let fired = group.fire(t).unwrap_or_else(|| panic!("{label}: no timer is due"));
@@ -524,12 +607,16 @@ fn replay_modern(scenario: &Value, seed: u64) {
             }
         } else {
             let ours = match &group.handle(t, 7, modern_request(event, &names, &ids))[..] {
-                [(7, Response::ConsumerGroupHeartbeat(answer))] if answer.error == Error::None => json!({
-                    "error": "NONE", "memberEpoch": answer.epoch,
-                    "heartbeatIntervalMs": answer.heartbeat_interval / MS,
-                    "assignment": answer.assignment.as_ref().map(|parts| names.words(parts)),
-                }),
-                [(7, Response::ConsumerGroupHeartbeat(answer))] => json!({"error": answer.error.name()}),
+                [(7, Response::ConsumerGroupHeartbeat(answer))] if answer.error == Error::None => {
+                    json!({
+                        "error": "NONE", "memberEpoch": answer.epoch,
+                        "heartbeatIntervalMs": answer.heartbeat_interval / MS,
+                        "assignment": answer.assignment.as_ref().map(|parts| names.words(parts)),
+                    })
+                }
+                [(7, Response::ConsumerGroupHeartbeat(answer))] => {
+                    json!({"error": answer.error.name()})
+                }
                 [(7, Response::OffsetCommit(error))] => json!({"error": error.name()}),
                 other => panic!("{label}: {other:?}"),
             };
@@ -550,7 +637,9 @@ fn the_consumer_group_protocol() {
     assert!(scenarios.len() >= 7);
     scenarios.iter().for_each(|scenario| with_some_ids(scenario, replay_modern));
     super::runs::agrees(
-        "scripted histories of a group: the coordinator of Apache Kafka 4.3.1 with the protocol of KIP-848, on a simulated clock, on its answers and the group’s state; the random ids of members were not recorded, so ids are tried until a replay matches",
+        "scripted histories of a group: the coordinator of Apache Kafka 4.3.1 with the protocol \
+         of KIP-848, on a simulated clock, on its answers and the group’s state; the random ids \
+         of members were not recorded, so ids are tried until a replay matches",
         scenarios.len(),
     );
 }

@@ -10,14 +10,20 @@ fn only_what_the_leader_acknowledged_alone_is_lost_with_its_disk() {
     let run = |least| world(&[("partitions", "1"), ("min-isr", least)], &actions, 17.0);
     let alone = run("1");
     assert!(alone.observer.stats.lost > 0);
-    assert_eq!(alone.observer.stats.lost, alone.observer.stats.acked - alone.cluster().partitions[0].ends[1]);
+    assert_eq!(
+        alone.observer.stats.lost,
+        alone.observer.stats.acked - alone.cluster().partitions[0].ends[1]
+    );
     assert_eq!(run("2").observer.stats.lost, 0);
 }
 
 #[test]
 fn a_replaced_disk_is_filled_from_the_new_leaders() {
     let run = world(&[("span", "20")], &[(3.0, Wipe(1)), (4.0, Replace(1))], 40.0);
-    assert_eq!((run.observer.stats.lost, run.observer.stats.processed), (0, run.observer.stats.produced));
+    assert_eq!(
+        (run.observer.stats.lost, run.observer.stats.processed),
+        (0, run.observer.stats.produced)
+    );
     assert!(run.partitions().all(|part| part.isr.len() == 3 && part.ends == [part.end(); 3]));
 }
 
@@ -30,8 +36,14 @@ fn a_dead_broker_that_is_elected_truncates_nothing() {
 /// KIP-966 calls this the last replica standing.
 #[test]
 fn followers_delete_their_records_for_a_last_leader_that_comes_back_empty() {
-    let actions =
-        [(6.0, Fail(2)), (6.0, Fail(3)), (7.0, Wipe(1)), (20.0, Repair(2)), (20.0, Repair(3)), (22.0, Replace(1))];
+    let actions = [
+        (6.0, Fail(2)),
+        (6.0, Fail(3)),
+        (7.0, Wipe(1)),
+        (20.0, Repair(2)),
+        (20.0, Repair(3)),
+        (22.0, Replace(1)),
+    ];
     for least in ["1", "2"] {
         let run = world(&[("partitions", "1"), ("span", "5"), ("min-isr", least)], &actions, 30.0);
         assert_eq!(run.observer.stats.lost, run.observer.stats.produced);
@@ -42,6 +54,9 @@ fn followers_delete_their_records_for_a_last_leader_that_comes_back_empty() {
 #[test]
 fn impossible_actions_name_the_disk() {
     for action in ["wipe(1)", "repair(1)", "replace(2)"] {
-        assert!(open("do=1s:wipe(1)&t=2").act(action).is_err_and(|why| why.contains("lost its disk")), "{action}");
+        assert!(
+            open("do=1s:wipe(1)&t=2").act(action).is_err_and(|why| why.contains("lost its disk")),
+            "{action}"
+        );
     }
 }

@@ -37,8 +37,12 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
     match check {
         "one-owner" | "commits" | "least-moves" => true,
         // A static member that restarts forgets that it owes the group a second round.
-        "recovers" => facts.is("static", &["off"]) || !facts.is("assignor", &["cooperative-sticky"]),
-        "acked" => facts.is("acks", &["all"]) && facts.is("unclean", &["off"]) && !facts.did(&["wipe"]),
+        "recovers" => {
+            facts.is("static", &["off"]) || !facts.is("assignor", &["cooperative-sticky"])
+        }
+        "acked" => {
+            facts.is("acks", &["all"]) && facts.is("unclean", &["off"]) && !facts.did(&["wipe"])
+        }
         "stored-once" => facts.is("acks", &["all"]) && facts.is("idempotent", &["on"]),
         "processed" => {
             facts.is("commit", &["after", "periodic"])

@@ -7,7 +7,8 @@ use explainer::{SettingRules, SettingsSchema};
 use sim::SECOND;
 
 /// Without replicas, a record is readable as soon as it is in the log.
-const PLAIN: &[(&str, &str)] = &[("copies", "1"), ("keys", "200"), ("process", "5"), ("span", "30")];
+const PLAIN: &[(&str, &str)] =
+    &[("copies", "1"), ("keys", "200"), ("process", "5"), ("span", "30")];
 
 fn ended(settings: &[(&str, &str)], actions: &[(f64, Action)]) -> World {
     world(&[PLAIN, settings].concat(), actions, 90.0)
@@ -16,7 +17,12 @@ fn ended(settings: &[(&str, &str)], actions: &[(f64, Action)]) -> World {
 /// The records that were in a partition before it had its first reader.
 fn older_than_first_reader(run: &World) -> u64 {
     let older = run.partitions().map(|part| {
-        let first = part.history.holds.iter().find(|hold| hold.holder.reader().is_some()).expect("a reader");
+        let first = part
+            .history
+            .holds
+            .iter()
+            .find(|hold| hold.holder.reader().is_some())
+            .expect("a reader");
         part.log.iter().filter(|record| record.at < first.from).count() as u64
     });
     older.sum()
@@ -53,18 +59,26 @@ fn an_automatic_commit_covers_a_partition_that_is_still_empty() {
     let actions = [(0.0, Action::Rate(0)), (15.0, Action::Crash(1)), (16.0, Action::Rate(20))];
     let run = ended(&[("reset", "latest"), ("begin", "empty"), ("session", "10")], &actions);
     assert!(run.observer.stats.produced > 100);
-    assert_eq!((run.observer.stats.skipped, run.observer.stats.processed), (0, run.observer.stats.produced));
+    assert_eq!(
+        (run.observer.stats.skipped, run.observer.stats.processed),
+        (0, run.observer.stats.produced)
+    );
 }
 
 #[test]
 fn the_second_group_begins_by_its_own_setting_and_disturbs_nobody() {
     let alone = ended(&[], &[]);
     let logs = || alone.partitions().flat_map(|part| part.partition.log.iter());
-    let (older, all) = (logs().filter(|record| record.at < 10 * SECOND).count() as u64, logs().count() as u64);
+    let (older, all) =
+        (logs().filter(|record| record.at < 10 * SECOND).count() as u64, logs().count() as u64);
     for (reset, skipped) in [("latest", older), ("earliest", 0)] {
         let run = ended(&[("second", "10"), ("second-reset", reset)], &[]);
         let billing = run.second_progress().expect("it has started");
-        assert_eq!((billing.skipped, billing.read, billing.lag), (skipped, all - skipped, 0), "{reset}");
+        assert_eq!(
+            (billing.skipped, billing.read, billing.lag),
+            (skipped, all - skipped, 0),
+            "{reset}"
+        );
         assert_eq!(
             (&run.cluster().partitions, &run.observer.stats),
             (&alone.cluster().partitions, &alone.observer.stats)
@@ -83,9 +97,15 @@ fn the_second_group_finds_new_partitions() {
 fn real_defaults_name_settings_and_leave_no_partition_without_a_key() {
     let real = Settings::new().real_defaults();
     let knob = |key: &str| Settings::SCHEMA.iter().find(|knob| knob.key == key).expect(key);
-    assert!(real.values.iter().all(|it| real.of(knob(it.key)).is_some_and(|value| value != knob(it.key).default)));
+    assert!(
+        real.values
+            .iter()
+            .all(|it| real.of(knob(it.key)).is_some_and(|value| value != knob(it.key).default))
+    );
     assert!(real.without_default.iter().all(|key| real.of(knob(key)).is_none()));
-    let keyless = |settings: &[(&str, &str)]| world(&[settings, &[("partitions", "100")]].concat(), &[], 0.0).keyless();
+    let keyless = |settings: &[(&str, &str)]| {
+        world(&[settings, &[("partitions", "100")]].concat(), &[], 0.0).keyless()
+    };
     let texts = Vec::from_iter(real.values.iter().map(|it| (it.key, knob(it.key).write(it.value))));
     let values = Vec::from_iter(texts.iter().map(|(key, text)| (*key, text.as_str())));
     assert!(keyless(&values).is_empty() && keyless(&[]).len() >= 92);

@@ -29,7 +29,11 @@ fn a_run_lasts_until_the_group_has_recovered() {
         ("do=13s:grow(orders,2)", 1.0),
     ] {
         let player = at_end(&format!("rate=3&{query}"));
-        assert_eq!([value(&*player, "rebalances"), value(&*player, "lag")], [rebalances, 0.0], "{query}");
+        assert_eq!(
+            [value(&*player, "rebalances"), value(&*player, "lag")],
+            [rebalances, 0.0],
+            "{query}"
+        );
     }
 }
 
@@ -63,14 +67,29 @@ fn a_check_is_pending_until_its_outcome_is_known() {
 
 #[test]
 fn idle_consumers_have_their_true_cause() {
-    for assignor in ["range", "server-range", "roundrobin", "sticky", "cooperative-sticky", "uniform"] {
+    for assignor in
+        ["range", "server-range", "roundrobin", "sticky", "cooperative-sticky", "uniform"]
+    {
         let cause = |topics| {
-            let run =
-                world(&[("assignor", assignor), ("partitions", "2"), ("consumers", "8"), ("topics", topics)], &[], 1.0);
+            let run = world(
+                &[
+                    ("assignor", assignor),
+                    ("partitions", "2"),
+                    ("consumers", "8"),
+                    ("topics", topics),
+                ],
+                &[],
+                1.0,
+            );
             run.idle_consumers().next().map(|idle| run.idle_cause(idle))
         };
-        assert_eq!(cause("1"), Some(IdleCause::TooFewPartitions { consumers: 8, partitions: 2 }), "{assignor}");
-        let by_topic = assignor.ends_with("range").then_some(IdleCause::RangePerTopic { partitions: 2 });
+        assert_eq!(
+            cause("1"),
+            Some(IdleCause::TooFewPartitions { consumers: 8, partitions: 2 }),
+            "{assignor}"
+        );
+        let by_topic =
+            assignor.ends_with("range").then_some(IdleCause::RangePerTopic { partitions: 2 });
         assert_eq!(cause("4"), by_topic, "{assignor}");
     }
 }
@@ -79,7 +98,10 @@ fn idle_consumers_have_their_true_cause() {
 fn idle_consumers_add_no_capacity() {
     for (assignor, is_overloaded) in [("range", true), ("roundrobin", false)] {
         let run = world(&[("assignor", assignor), ("partitions", "1"), ("topics", "3")], &[], 1.0);
-        assert_eq!([run.overload().is_some(), !run.settings().caveats().is_empty()], [is_overloaded; 2]);
+        assert_eq!(
+            [run.overload().is_some(), !run.settings().caveats().is_empty()],
+            [is_overloaded; 2]
+        );
     }
 }
 
@@ -109,8 +131,10 @@ fn the_first_view_ends_on_the_consequence_of_a_setting() {
 #[test]
 fn a_deploy_swaps_owners_only_with_a_shared_client_id() {
     let outcomes = |ids: &str| {
-        let query = format!("topics=2&partitions=3&consumers=2&rate=1&span=5&client-id={ids}&do=2s:deploy");
-        let swapped = (1..=8).map(|seed| value(&*at_end(&format!("{query}&seed={seed}")), "swapped") as u32);
+        let query =
+            format!("topics=2&partitions=3&consumers=2&rate=1&span=5&client-id={ids}&do=2s:deploy");
+        let swapped =
+            (1..=8).map(|seed| value(&*at_end(&format!("{query}&seed={seed}")), "swapped") as u32);
         std::collections::BTreeSet::from_iter(swapped)
     };
     assert_eq!(outcomes("own"), [0].into());
@@ -119,8 +143,13 @@ fn a_deploy_swaps_owners_only_with_a_shared_client_id() {
 
 #[test]
 fn readouts_explain_an_uneven_assignment_that_came_back() {
-    let run = world(&[("topics", "2"), ("partitions", "3"), ("consumers", "2")], &[(2.0, Action::Restart(2))], 20.0);
-    for (key, words) in [("moved", "even shares would take 3"), ("swapped", "distinct client ids")] {
+    let run = world(
+        &[("topics", "2"), ("partitions", "3"), ("consumers", "2")],
+        &[(2.0, Action::Restart(2))],
+        20.0,
+    );
+    for (key, words) in [("moved", "even shares would take 3"), ("swapped", "distinct client ids")]
+    {
         let label = run.readouts().into_iter().find(|it| it.key == key).expect(key).label;
         assert!(label.contains(words), "{label}");
     }
@@ -131,7 +160,11 @@ fn only_writes_with_acks_all_are_called_refused() {
     for (acks, is_refused) in [("all", true), ("1", false)] {
         let failures = [(2.0, Action::Fail(1)), (15.0, Action::Fail(2))];
         let run = world(&[("min-isr", "2"), ("rate", "2"), ("acks", acks)], &failures, 30.0);
-        let reason = run.checks().iter().find_map(|check| run.pending_reason(check)).expect("a pending check");
+        let reason = run
+            .checks()
+            .iter()
+            .find_map(|check| run.pending_reason(check))
+            .expect("a pending check");
         assert_eq!(reason.contains("refused"), is_refused, "{reason}");
     }
 }
@@ -139,13 +172,15 @@ fn only_writes_with_acks_all_are_called_refused() {
 #[test]
 fn the_crash_button_chooses_a_consumer_that_gets_records() {
     let run = world(&[("partitions", "12"), ("consumers", "4"), ("even", "on")], &[], 5.0);
-    let button = run.action_buttons().into_iter().find(|it| it.subject.is_none() && it.key == Some('c'));
+    let button =
+        run.action_buttons().into_iter().find(|it| it.subject.is_none() && it.key == Some('c'));
     assert_eq!(button.map(|it| it.act), Some(Action::Crash(3)));
 }
 
 #[test]
 fn a_crash_is_summed_up_at_the_very_end_of_the_production_time() {
-    let run = world(&[("rate", "3"), ("session", "6"), ("span", "30")], &[(2.0, Action::Crash(3))], 30.0);
+    let run =
+        world(&[("rate", "3"), ("session", "6"), ("span", "30")], &[(2.0, Action::Crash(3))], 30.0);
     let all = texts(&run.scene(run.now, &View::sized(838.0, 384.0), &mut ())).join(" ");
     assert!(all.contains("Longest pause"), "{all}");
 }

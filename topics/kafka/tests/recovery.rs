@@ -1,4 +1,5 @@
-//! Whatever has failed, and whenever: once everything runs again, the group reads every partition to its end.
+//! Whatever has failed, and whenever: once everything runs again, the group reads every partition
+//! to its end.
 
 use crate::observer::invariants::Invariant;
 use crate::picture::tests::world;
@@ -47,7 +48,8 @@ fn every_partition_is_read_to_its_end_after_random_faults() {
             ("span", "30"),
         ];
         let mut run = world(&settings, &[], 0.0);
-        let mut link = String::from_iter(settings.map(|(key, value)| format!("{key}={value}&"))) + "do=";
+        let mut link =
+            String::from_iter(settings.map(|(key, value)| format!("{key}={value}&"))) + "do=";
         let faults = Vec::from_iter((0..6).map(|_| fault(&mut random)));
         for action in faults.into_iter().chain((1..=3).map(Action::Repair)) {
             let at = run.now + Micros::from(random.below(4_000)) * MS;
@@ -57,7 +59,8 @@ fn every_partition_is_read_to_its_end_after_random_faults() {
         }
         run.advance(150 * SECOND);
         let has_subscriber = run.consumers().iter().any(|it| it.up() && !it.topics.is_empty());
-        let is_read = |id| run.part(id).unwrap().holder().reader().is_some() && run.waiting_in(id) == 0;
+        let is_read =
+            |id| run.part(id).unwrap().holder().reader().is_some() && run.waiting_in(id) == 0;
         if (has_subscriber && !run.cluster().rows().all(is_read))
             || run.observer.invariants.broken.verdict(Invariant::Recovers) != Verdict::Holds
         {
@@ -76,5 +79,8 @@ fn the_check_finds_a_consumer_that_waits_for_ever() {
     }
     std::rc::Rc::make_mut(&mut run.system.consumers[0]).process.awaits_join = true;
     run.advance(60 * SECOND);
-    assert!(matches!(run.observer.invariants.broken.verdict(Invariant::Recovers), Verdict::Broken(..)));
+    assert!(matches!(
+        run.observer.invariants.broken.verdict(Invariant::Recovers),
+        Verdict::Broken(..)
+    ));
 }

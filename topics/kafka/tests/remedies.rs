@@ -5,7 +5,9 @@ use crate::{REGISTRATION, faults};
 use laws::{Json, Value};
 
 fn rows_of(remedy: &str) -> Vec<Value> {
-    let rows = Vec::from_iter(runs::vectors("remedies").into_iter().filter(|row| row.text("remedy") == remedy));
+    let rows = Vec::from_iter(
+        runs::vectors("remedies").into_iter().filter(|row| row.text("remedy") == remedy),
+    );
     assert!(!rows.is_empty(), "{remedy}");
     rows
 }
@@ -24,8 +26,16 @@ fn all_offered_lines_have_been_tried() {
 fn transactions_have_fenced_a_frozen_consumer_of_each_client() {
     for row in &rows_of("transactions") {
         assert_eq!(found(row, "a frozen consumer goes on at once"), "results=1", "{row}");
-        assert_eq!(found(row, "a frozen consumer goes on after some heartbeats"), "results=1", "{row}");
-        assert_eq!(found(row, "control: a frozen consumer without transactions"), "results=2", "{row}");
+        assert_eq!(
+            found(row, "a frozen consumer goes on after some heartbeats"),
+            "results=1",
+            "{row}"
+        );
+        assert_eq!(
+            found(row, "control: a frozen consumer without transactions"),
+            "results=2",
+            "{row}"
+        );
     }
 }
 
@@ -33,11 +43,21 @@ fn transactions_have_fenced_a_frozen_consumer_of_each_client() {
 fn the_risk_of_idempotence_names_what_the_client_refuses() {
     for row in &rows_of("idempotence") {
         let client = row.text("client");
-        let plan = faults::plan(&*runs::run(&format!("kafka?client={client}&idempotent=off&t=0"))).unwrap();
-        let remedy = plan.guarantees.iter().flat_map(|it| &it.remedies).find(|it| it.name == "idempotence").unwrap();
+        let plan = faults::plan(&*runs::run(&format!("kafka?client={client}&idempotent=off&t=0")))
+            .unwrap();
+        let remedy = plan
+            .guarantees
+            .iter()
+            .flat_map(|it| &it.remedies)
+            .find(|it| it.name == "idempotence")
+            .unwrap();
         let risk = &remedy.recipe.as_ref().unwrap().risk;
         for case in ["without retries", "with more than 5 requests in flight"] {
-            assert_eq!(risk.contains(case), found(row, case) == "refused", "{client} {case}: {risk}");
+            assert_eq!(
+                risk.contains(case),
+                found(row, case) == "refused",
+                "{client} {case}: {risk}"
+            );
         }
     }
 }

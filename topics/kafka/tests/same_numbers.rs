@@ -1,11 +1,14 @@
-//! In random runs, the pictures and the readouts have the same numbers as an observer who only watches the partitions.
+//! In random runs, the pictures and the readouts have the same numbers as an observer who only
+//! watches the partitions.
 
 use crate::picture::tests::world;
 use crate::picture::timeline::Timeline;
 use crate::settings::Action;
 use crate::world::World;
 use draw::scene::{Scene, Shape};
-use explainer::{Actions, Diagram, Drawing, Gutters, Readout, Readouts, Simulation, Subjects, View};
+use explainer::{
+    Actions, Diagram, Drawing, Gutters, Readout, Readouts, Simulation, Subjects, View,
+};
 use sim::random::Stream;
 use sim::{MS, Micros, SECOND};
 
@@ -25,15 +28,24 @@ const CHOICES: &[(&str, &[&str])] = &[
     ("net", &["20", "250"]),
     ("session", &["6", "45"]),
 ];
-const ACTIONS: [Action; 6] =
-    [Action::Deploy, Action::Deploy, Action::Join, Action::Crash(1), Action::Leave(2), Action::Hang(1, 8)];
+const ACTIONS: [Action; 6] = [
+    Action::Deploy,
+    Action::Deploy,
+    Action::Join,
+    Action::Crash(1),
+    Action::Leave(2),
+    Action::Hang(1, 8),
+];
 
 fn pick<'a, T>(random: &mut Stream, all: &'a [T]) -> &'a T {
     &all[random.below(all.len() as u32) as usize]
 }
 
 pub fn texts(scene: &Scene) -> Vec<String> {
-    scene.shapes().filter_map(|it| if let Shape::Text { text, .. } = it { Some(text.clone()) } else { None }).collect()
+    scene
+        .shapes()
+        .filter_map(|it| if let Shape::Text { text, .. } = it { Some(text.clone()) } else { None })
+        .collect()
 }
 
 fn readout(run: &World, key: &str) -> Readout {
@@ -42,10 +54,14 @@ fn readout(run: &World, key: &str) -> Readout {
 
 fn assert_pictures_agree(run: &World, what: &str) {
     // The lanes are large enough for the length of every pause.
-    let view = View { gutters: Some(Gutters { left: 122.0, right: 78.0 }), ..View::sized(60_000.0, 400.0) };
+    let view = View {
+        gutters: Some(Gutters { left: 122.0, right: 78.0 }),
+        ..View::sized(60_000.0, 400.0)
+    };
     let lanes = texts(&Timeline.draw(run, run.now, &view).expect("lanes")).join(" ");
     let description = run.describe(run.now);
-    let [longest, unread, rebalances] = ["longest", "unread", "rebalances"].map(|key| readout(run, key));
+    let [longest, unread, rebalances] =
+        ["longest", "unread", "rebalances"].map(|key| readout(run, key));
     let has = |words: &str, time: &Readout| {
         words.contains(&format!(" {} s", time.text))
             || words.contains(&format!(" {:.0} ms", 1e3 * time.value.expect("a time")))
@@ -53,7 +69,10 @@ fn assert_pictures_agree(run: &World, what: &str) {
     if longest.value != Some(0.0) {
         assert!(has(&lanes, &longest), "{what}: {lanes}");
         assert!(has(&description, &longest) && has(&description, &unread), "{what}: {description}");
-        assert!(description.contains(&format!("So far: {} rebalance", rebalances.text)), "{what}: {description}");
+        assert!(
+            description.contains(&format!("So far: {} rebalance", rebalances.text)),
+            "{what}: {description}"
+        );
     }
 
     let stage = texts(&run.scene(run.now, &View::sized(838.0, 600.0), &mut ()));
@@ -65,7 +84,8 @@ fn assert_pictures_agree(run: &World, what: &str) {
 fn pictures_and_readouts_count_what_an_observer_counts() {
     for seed in 0..RUNS {
         let mut random = sim::random::stream(seed, "kafka settings");
-        let settings = Vec::from_iter(CHOICES.iter().map(|(key, values)| (*key, *pick(&mut random, values))));
+        let settings =
+            Vec::from_iter(CHOICES.iter().map(|(key, values)| (*key, *pick(&mut random, values))));
         let what = format!("run {seed}, {settings:?}");
         let mut run = world(&settings, &[], 0.0);
         let (mut total, mut longest, mut current) = (0, 0, vec![0; run.cluster().partitions.len()]);
@@ -84,10 +104,15 @@ fn pictures_and_readouts_count_what_an_observer_counts() {
                 assert_pictures_agree(&run, &what);
             }
         }
-        let pauses: u64 = run.partitions().map(|part| part.history.each_pause(0, run.now).count() as u64).sum();
-        for (key, seen, tolerance) in [("longest", longest, STEP), ("unread", total, pauses * STEP)] {
+        let pauses: u64 =
+            run.partitions().map(|part| part.history.each_pause(0, run.now).count() as u64).sum();
+        for (key, seen, tolerance) in [("longest", longest, STEP), ("unread", total, pauses * STEP)]
+        {
             let shown = (readout(&run, key).value.expect(key) * SECOND as f64).round() as Micros;
-            assert!(shown.abs_diff(seen) <= tolerance, "{what}: {key} is {shown}, but {seen} was seen");
+            assert!(
+                shown.abs_diff(seen) <= tolerance,
+                "{what}: {key} is {shown}, but {seen} was seen"
+            );
         }
         let empty = run.partitions().filter(|part| part.log.is_empty()).count();
         assert!(run.settings().keys == 0 || run.keyless().len() == empty, "{what}");

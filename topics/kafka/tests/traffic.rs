@@ -18,20 +18,34 @@ fn has_caveat(run: &World, setting: Setting) -> bool {
 #[test]
 fn the_limit_of_records_is_told_where_it_ends_the_traffic() {
     let run = world(&[QUICK_GROUP, &[("rate", "5000"), ("copies", "1")]].concat(), &[], 10.0);
-    let (last, stopped) = (run.observer.fates.last().expect("a record").made, run.producers_stopped().expect("a stop"));
+    let (last, stopped) = (
+        run.observer.fates.last().expect("a record").made,
+        run.producers_stopped().expect("a stop"),
+    );
     assert!((last..last + 10 * MS).contains(&stopped) && stopped < 9 * SECOND);
-    assert!(has_caveat(&run, Setting::ProductionTime) && label(&run, "lag").contains("producers have stopped"));
+    assert!(
+        has_caveat(&run, Setting::ProductionTime)
+            && label(&run, "lag").contains("producers have stopped")
+    );
     let [stage, strip] = stage_and_strip(&run);
-    assert!(stage.contains("only because producers stopped") && strip.contains("producers stopped"), "{stage} {strip}");
+    assert!(
+        stage.contains("only because producers stopped") && strip.contains("producers stopped"),
+        "{stage} {strip}"
+    );
 
     let calm = world(QUICK_GROUP, &[], 10.0);
-    assert!(calm.settings().caveats().is_empty() && !stage_and_strip(&calm).concat().contains("stopped"));
+    assert!(
+        calm.settings().caveats().is_empty()
+            && !stage_and_strip(&calm).concat().contains("stopped")
+    );
 }
 
 #[test]
 fn a_deploy_that_outlasts_the_traffic_has_a_warning() {
     for beside in ["off", "deploys"] {
-        for (span, deploy_at, is_warned) in [("60", 2.0, false), ("10", 2.0, true), ("10", 12.0, true)] {
+        for (span, deploy_at, is_warned) in
+            [("60", 2.0, false), ("10", 2.0, true), ("10", 12.0, true)]
+        {
             let settings = [QUICK_GROUP, &[("span", span), ("beside", beside)]].concat();
             let run = world(&settings, &[(deploy_at, Action::Deploy)], 70.0);
             let [stage, strip] = stage_and_strip(&run);
@@ -45,13 +59,29 @@ fn a_deploy_that_outlasts_the_traffic_has_a_warning() {
 #[test]
 fn the_capacity_in_the_warning_is_what_a_busy_group_processes() {
     for change in [("batch", "10"), ("batch", "1"), ("work", "worker"), ("consumers", "8")] {
-        let busy = [("rate", "500"), ("process", "30"), ("keys", "1000"), ("copies", "1"), ("commit", "after"), change];
+        let busy = [
+            ("rate", "500"),
+            ("process", "30"),
+            ("keys", "1000"),
+            ("copies", "1"),
+            ("commit", "after"),
+            change,
+        ];
         let run = world(&busy, &[], 20.0);
-        let (told, measured) =
-            (run.overload().expect("an overload").capacity, run.observer.stats.processed as f64 / 20.0);
+        let (told, measured) = (
+            run.overload().expect("an overload").capacity,
+            run.observer.stats.processed as f64 / 20.0,
+        );
         assert!((0.95..1.02).contains(&(measured / told)), "{change:?}: {measured} of {told}");
         assert!(
-            has_caveat(&run, if change == ("batch", "1") { Setting::MaxPollRecords } else { Setting::ProcessingTime }),
+            has_caveat(
+                &run,
+                if change == ("batch", "1") {
+                    Setting::MaxPollRecords
+                } else {
+                    Setting::ProcessingTime
+                }
+            ),
             "{change:?}"
         );
     }
@@ -60,10 +90,20 @@ fn the_capacity_in_the_warning_is_what_a_busy_group_processes() {
 #[test]
 fn the_warning_names_round_trips_if_larger_polls_end_the_overload() {
     for (net, process, is_named) in [("250", "5", true), ("20", "8", true), ("1", "30", false)] {
-        let busy = [("consumers", "6"), ("rate", "600"), ("keys", "1000"), ("net", net), ("process", process)];
+        let busy = [
+            ("consumers", "6"),
+            ("rate", "600"),
+            ("keys", "1000"),
+            ("net", net),
+            ("process", process),
+        ];
         let [small, large] = ["10", "500"].map(|batch| {
             world(
-                &[&busy[..], &[("partitions", "24"), ("copies", "1"), ("commit", "after"), ("batch", batch)]].concat(),
+                &[
+                    &busy[..],
+                    &[("partitions", "24"), ("copies", "1"), ("commit", "after"), ("batch", batch)],
+                ]
+                .concat(),
                 &[],
                 8.0,
             )
@@ -78,7 +118,8 @@ fn the_warning_names_round_trips_if_larger_polls_end_the_overload() {
 
 #[test]
 fn small_polls_cost_nothing_with_automatic_commits() {
-    let run = world(&[("rate", "100"), ("process", "5"), ("keys", "1000"), ("batch", "1")], &[], 20.0);
+    let run =
+        world(&[("rate", "100"), ("process", "5"), ("keys", "1000"), ("batch", "1")], &[], 20.0);
     assert!(run.unprocessed() < 30 && run.settings().caveats().is_empty(), "{}", run.unprocessed());
 }
 

@@ -36,10 +36,13 @@ impl Actions for World {
                 self.select_number(at, current_index);
             }
             Action::Path(text) if text.len() > IN_LINK => {
-                return Err(format!("this path is too long for a link: shorten it to {IN_LINK} bytes"));
+                return Err(format!(
+                    "this path is too long for a link: shorten it to {IN_LINK} bytes"
+                ));
             }
             Action::Path(text) => {
-                // Nobody sees a request that is replaced as the run begins, so its steps get no names.
+                // Nobody sees a request that is replaced as the run begins, so its steps get no
+                // names.
                 if at == 0 {
                     Rc::make_mut(&mut self.setup).names.forget_steps();
                 }
@@ -63,22 +66,27 @@ impl Actions for World {
         {
             self.current_index = self.index_of(*id as usize - 1).unwrap_or(self.current_index);
         }
-        self.is_edited = !matches!(action, Action::Next | Action::Look(_) | Action::Path(_) | Action::Table);
+        self.is_edited =
+            !matches!(action, Action::Next | Action::Look(_) | Action::Path(_) | Action::Table);
         self.acted = at;
         Ok(())
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         let mut all = Vec::new();
-        let mut offer =
-            |(label, act): (String, Action), subject, key| all.push(ActionButton { label, act, subject, key });
+        let mut offer = |(label, act): (String, Action), subject, key| {
+            all.push(ActionButton { label, act, subject, key })
+        };
         let builds = self.is_journey() || !self.shows_numbers();
         if !builds && self.current_index < self.last_index() {
             offer(("Next number".into(), Action::Next), None, Some('n'));
         }
         // The worksheet has buttons of its own for these, and the table hides the request.
         if builds && !self.has_rows() && !self.is_table_open {
-            JOURNEY.into_iter().rev().for_each(|place| offer(add_button(&self.setup, place), None, None));
+            JOURNEY
+                .into_iter()
+                .rev()
+                .for_each(|place| offer(add_button(&self.setup, place), None, None));
             offer(("Start anew".into(), Action::Clear), None, None);
         }
         let numbers = || self.setup.order.iter().copied().filter(|_| self.shows_numbers());
@@ -89,7 +97,8 @@ impl Actions for World {
             offer(("All numbers and sources".into(), Action::Table), None, None);
         }
 
-        numbers().for_each(|place| offer(add_button(&self.setup, place), Some(number(place)), None));
+        numbers()
+            .for_each(|place| offer(add_button(&self.setup, place), Some(number(place)), None));
         for leg in self.setup.legs.iter() {
             for button in Change::ALL.iter().filter_map(|change| change.button(leg)) {
                 offer(button, Some(step(leg.line)), None);
@@ -101,7 +110,10 @@ impl Actions for World {
 
 /// The label and the action that select `NUMBERS[place]`.
 pub fn look_button(place: usize) -> (String, Action) {
-    (["Look at ", NUMBERS.get(place).map_or("", |it| it.name)].concat(), Action::Look(place as u32 + 1))
+    (
+        ["Look at ", NUMBERS.get(place).map_or("", |it| it.name)].concat(),
+        Action::Look(place as u32 + 1),
+    )
 }
 
 /// The label and the action that add the trip of `NUMBERS[place]`.
@@ -120,7 +132,8 @@ impl World {
         self.edit(at, &edit::changed(&self.setup, leg, change)?)
     }
 
-    /// Takes a text that a button has written, unless it breaks a limit. The run stays at its latency number.
+    /// Takes a text that a button has written, unless it breaks a limit. The run stays at its
+    /// latency number.
     fn edit(&mut self, at: Micros, text: &str) -> Result<(), String> {
         let path = self.read_path(text);
         let is_known = |why: &str| self.setup.path.faults().any(|(_, fault)| fault.why == why);
@@ -139,9 +152,18 @@ impl World {
         let mut names = self.setup.names.clone();
         names.rename(&mut path, &mut legs);
         let (text, path): (Rc<str>, _) = (text.into(), Rc::new(path));
-        let samples = Rc::new(RequestSamples::new(text.clone(), self.number_set(), &path, self.setup.seed));
+        let samples =
+            Rc::new(RequestSamples::new(text.clone(), self.number_set(), &path, self.setup.seed));
         samples.use_all();
-        let setup = Setup { text, path, readings, legs: Rc::new(legs), names, samples, ..Setup::clone(&self.setup) };
+        let setup = Setup {
+            text,
+            path,
+            readings,
+            legs: Rc::new(legs),
+            names,
+            samples,
+            ..Setup::clone(&self.setup)
+        };
         self.previous = Some(std::mem::replace(&mut self.setup, Rc::new(setup)));
         self.changed = at;
         let event = story::path(self, at);

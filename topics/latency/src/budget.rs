@@ -1,10 +1,14 @@
-//! How a request's p99 compares with its budget. The picture, the words, the readouts and the check all read this.
+//! How a request's p99 compares with its budget. The picture, the words, the readouts and the check
+//! all read this.
 
 use crate::model::path::Kind;
-use crate::model::show::{MOST_FIGURES, about, certain_figures, exact_time, rounded, significant, time};
+use crate::model::show::{
+    MOST_FIGURES, about, certain_figures, exact_time, rounded, significant, time,
+};
 use crate::world::Setup;
 
-/// Times that differ by less than this share differ only by the errors of floating-point arithmetic.
+/// Times that differ by less than this share differ only by the errors of floating-point
+/// arithmetic.
 const SAME_TIME: f64 = 1e-9;
 /// Rounding p99 may change its distance from the budget by at most this share.
 const MOST_DISTORTION: f64 = 0.1;
@@ -49,8 +53,8 @@ impl Budget {
         exact_time(self.ns)
     }
 
-    /// The distance between p99 and the budget as they are shown, so that the three numbers add up. The exception is a
-    /// certain distance that is too small for their digits.
+    /// The distance between p99 and the budget as they are shown, so that the three numbers add up.
+    /// The exception is a certain distance that is too small for their digits.
     pub fn margin(&self) -> String {
         let is_nothing = |gap: f64| gap.abs() <= SAME_TIME * self.ns;
         let shown = self.shown_p99 - significant(self.ns, MOST_FIGURES);

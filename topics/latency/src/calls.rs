@@ -9,7 +9,8 @@ use explainer::settings::{Millis, Value};
 use explainer::words::number;
 
 /// What the times of a whole request rest on, besides the median and p99 of each call.
-pub const ASSUMPTIONS: &str = "Assumes that calls are slow independently of each other, with log-normal times.";
+pub const ASSUMPTIONS: &str =
+    "Assumes that calls are slow independently of each other, with log-normal times.";
 /// A request with more steps than this is drawn as a waterfall.
 const MOST_PARTS: usize = 4;
 
@@ -23,15 +24,21 @@ impl Settings {
     /// The steps of the request, as the editor shows them.
     pub(crate) fn calls_text(&self) -> String {
         let call = call_time(self.call_median, self.call_p99);
-        let mut text = String::from("# Calls in series, and then a fan-out that waits for every answer");
+        let mut text =
+            String::from("# Calls in series, and then a fan-out that waits for every answer");
         if self.calls > 0 {
             text += &["\nfirst calls: ", &number(self.calls), " × ", &call].concat();
         }
         if self.fan_out > 0 {
-            let call = if self.has_fan_out_times { call_time(self.fan_out_median, self.fan_out_p99) } else { call };
+            let call = if self.has_fan_out_times {
+                call_time(self.fan_out_median, self.fan_out_p99)
+            } else {
+                call
+            };
             text += &["\nfan-out: all of ", &number(self.fan_out)].concat();
             if self.replicas > 1 {
-                text += &[":\n    the fan-out’s replicas: first of ", &number(self.replicas)].concat();
+                text +=
+                    &[":\n    the fan-out’s replicas: first of ", &number(self.replicas)].concat();
             }
             text += &[" × ", &call].concat();
         }
@@ -48,24 +55,31 @@ impl Settings {
             (Setting::FanOutP99, self.fan_out_median, self.fan_out_p99),
         ];
         let is_wrong = |median: Millis, p99: Millis| p99.to_integer() < median.to_integer();
-        pairs.into_iter().filter(|(setting, median, p99)| self.matters(*setting) && is_wrong(*median, *p99)).collect()
+        pairs
+            .into_iter()
+            .filter(|(setting, median, p99)| self.matters(*setting) && is_wrong(*median, *p99))
+            .collect()
     }
 }
 
-/// Says that the request has another p99 than the reader has set. `None` if it has not, or if its steps are edited.
+/// Says that the request has another p99 than the reader has set. `None` if it has not, or if its
+/// steps are edited.
 pub fn raised_p99(setup: &Setup) -> Option<String> {
     let (_, median, p99) = setup.settings.low_p99s().into_iter().next()?;
     let (median, p99) = (number(median.to_integer()), number(p99.to_integer()));
-    (*setup.text == setup.settings.example())
-        .then(|| format!("A p99 of {p99} ms is below the median, so these calls always take {median} ms."))
+    (*setup.text == setup.settings.example()).then(|| {
+        format!("A p99 of {p99} ms is below the median, so these calls always take {median} ms.")
+    })
 }
 
-/// The outermost steps of this example, also after the reader has edited it. Empty for the other examples, and if the
-/// steps cannot be drawn as a trace.
+/// The outermost steps of this example, also after the reader has edited it. Empty for the other
+/// examples, and if the steps cannot be drawn as a trace.
 pub fn parts(setup: &Setup) -> Vec<&Leg> {
     let outermost = Vec::from_iter(setup.legs.iter().filter(|leg| leg.depth == 0));
     let has_cache = setup.legs.iter().any(|leg| leg.hit_ratio.is_some());
-    let is_traced =
-        setup.settings.preset == Preset::Calls && setup.path.varies() && outermost.len() <= MOST_PARTS && !has_cache;
+    let is_traced = setup.settings.preset == Preset::Calls
+        && setup.path.varies()
+        && outermost.len() <= MOST_PARTS
+        && !has_cache;
     if is_traced { outermost } else { Vec::new() }
 }

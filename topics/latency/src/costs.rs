@@ -3,7 +3,9 @@
 use crate::budget::{Budget, Standing};
 use crate::model::path::{Kind, Node, Path};
 use crate::model::sample::{Outcome, Row};
-use crate::model::show::{exact_time, format_sampled_duration, round_to_uncertainty, significant, time, two};
+use crate::model::show::{
+    exact_time, format_sampled_duration, round_to_uncertainty, significant, time, two,
+};
 use crate::story::shortened;
 use crate::world::{Setup, World};
 
@@ -13,10 +15,11 @@ pub fn steps(world: &World) -> impl Iterator<Item = usize> {
     lines.filter(|(_, line)| line.kind == Kind::Step).map(|(i, _)| i)
 }
 
-/// A step is reported as the bottleneck if slow requests spend more than this fraction of their time in it.
+/// A step is reported as the bottleneck if slow requests spend more than this fraction of their
+/// time in it.
 const SLOWEST_SHARE: f64 = 0.5;
-/// A sampled share must be shown as at least this many per cent. It is higher than `SLOWEST_SHARE`, because a share
-/// estimated from about 50 slow requests can be off by 0.1.
+/// A sampled share must be shown as at least this many per cent. It is higher than `SLOWEST_SHARE`,
+/// because a share estimated from about 50 slow requests can be off by 0.1.
 const SLOWEST_SAMPLED_PERCENT: f64 = 60.0;
 
 /// The step in which slow requests spend most of their time. `None` if no step dominates.
@@ -36,7 +39,8 @@ pub fn slow_share(outcome: &Outcome, ns: f64) -> f64 {
     ns / outcome.slow.max(1e-9)
 }
 
-/// The same in per cent. A sampled share is least certain in the middle of its range, where it is rounded to fives.
+/// The same in per cent. A sampled share is least certain in the middle of its range, where it is
+/// rounded to fives.
 fn shown_percent(outcome: &Outcome, ns: f64) -> f64 {
     const ROUNDED_TO: f64 = 5.0;
     let percent = 100.0 * slow_share(outcome, ns);
@@ -50,18 +54,29 @@ pub fn slow_percent(outcome: &Outcome, ns: f64) -> String {
 
 /// Such as “65% of the time of slow requests”. `None` if they do not wait for this step.
 pub fn slow_phrase(outcome: &Outcome, row: &Row) -> Option<String> {
-    (row.slow.counts > 0.0).then(|| slow_percent(outcome, row.slow.counts) + "% of the time of slow requests")
+    (row.slow.counts > 0.0)
+        .then(|| slow_percent(outcome, row.slow.counts) + "% of the time of slow requests")
 }
 
 /// A sentence about the step that makes slow requests slow.
 pub fn cause(world: &World) -> String {
     let (outcome, lines) = (world.setup.outcome(), &world.setup.path.lines);
-    let Some((row, line)) = slowest(world).and_then(|line| outcome.rows.get(line).zip(lines.get(line))) else {
+    let Some((row, line)) =
+        slowest(world).and_then(|line| outcome.rows.get(line).zip(lines.get(line)))
+    else {
         return "No single step dominates slow requests.".into();
     };
     let percent = slow_percent(&outcome, row.slow.counts);
     let roughly = if outcome.requests > 1 { "about " } else { "" };
-    ["Slow requests spend ", roughly, &percent, "% of their time in “", &shortened(&line.label), "”."].concat()
+    [
+        "Slow requests spend ",
+        roughly,
+        &percent,
+        "% of their time in “",
+        &shortened(&line.label),
+        "”.",
+    ]
+    .concat()
 }
 
 /// The median of the whole request, with as many digits as its sampling error allows.
@@ -75,8 +90,8 @@ pub fn calculated(ns: f64) -> String {
     exact_time(significant(ns, FIGURES))
 }
 
-/// The 99th percentile of the whole request, with as many digits as its sampling error allows, or with one more if it
-/// is near the budget.
+/// The 99th percentile of the whole request, with as many digits as its sampling error allows, or
+/// with one more if it is near the budget.
 pub fn p99(world: &World) -> String {
     exact_time(shown_times(&world.setup)[1])
 }
@@ -84,13 +99,14 @@ pub fn p99(world: &World) -> String {
 /// The median and p99 of the whole request in ns, rounded as they are shown.
 pub fn shown_times(setup: &Setup) -> [f64; 2] {
     let outcome = setup.outcome();
-    let p99 = Budget::of(setup).map_or(round_to_uncertainty(outcome.p99, outcome.p99_error), |it| it.shown_p99);
+    let p99 = Budget::of(setup)
+        .map_or(round_to_uncertainty(outcome.p99, outcome.p99_error), |it| it.shown_p99);
     let median = round_to_uncertainty(outcome.median, outcome.median_error);
     [if outcome.median < outcome.p99 { median.min(p99) } else { p99 }, p99]
 }
 
-/// A phrase about lines that failed to parse, such as “without the 2 lines that are not understood”. `None` if every
-/// line parsed.
+/// A phrase about lines that failed to parse, such as “without the 2 lines that are not
+/// understood”. `None` if every line parsed.
 pub fn unread_lines(world: &World) -> Option<String> {
     match world.setup.path.faults().count() {
         0 => None,
@@ -99,7 +115,8 @@ pub fn unread_lines(world: &World) -> Option<String> {
     }
 }
 
-/// A sentence about the time of the whole request: the median, p99, and how p99 compares with the budget.
+/// A sentence about the time of the whole request: the median, p99, and how p99 compares with the
+/// budget.
 pub fn verdict(world: &World) -> String {
     let outcome = world.setup.outcome();
     if steps(world).next().is_none() {
@@ -129,13 +146,16 @@ pub fn step_times(row: &Row) -> [String; 2] {
     [row.median, row.p99].map(if row.drawn { format_sampled_duration } else { time })
 }
 
-/// The same for a part that every request waits for. Neither rounding nor sampling makes it longer than the whole.
+/// The same for a part that every request waits for. Neither rounding nor sampling makes it longer
+/// than the whole.
 pub fn part_times(setup: &Setup, row: &Row) -> [String; 2] {
     let ([median, p99], figures) = (shown_times(setup), if row.drawn { 2 } else { 3 });
-    [(row.median, median), (row.p99, p99)].map(|(part, whole)| exact_time(significant(part, figures).min(whole)))
+    [(row.median, median), (row.p99, p99)]
+        .map(|(part, whole)| exact_time(significant(part, figures).min(whole)))
 }
 
-/// Formats a step's median and p99. For a repeated step they describe one repetition, whereas its bars show the total.
+/// Formats a step's median and p99. For a repeated step they describe one repetition, whereas its
+/// bars show the total.
 pub fn median_and_p99(world: &World, line: usize) -> String {
     let outcome = world.setup.outcome();
     let Some(row) = outcome.rows.get(line) else { return String::new() };
@@ -166,20 +186,22 @@ pub struct Copies {
 /// At most this many parallel copies of a step are drawn.
 const MOST_COPIES: u32 = 100;
 
-/// The fan-out (parallel copies of a step) on `line`. `None` if the line has no fan-out, or if its latencies cannot be
-/// computed analytically.
+/// The fan-out (parallel copies of a step) on `line`. `None` if the line has no fan-out, or if its
+/// latencies cannot be computed analytically.
 pub fn copies(path: &Path, line: usize) -> Option<Copies> {
     let (need, total, body) = fan_out(&path.body, line)?;
     let count = total.min(MOST_COPIES);
     let one = Path { body: body.to_vec(), ..Path::default() };
-    // Estimate the latency of the i-th fastest copy as the quantile at its median rank (Benard’s approximation).
+    // Estimate the latency of the i-th fastest copy as the quantile at its median rank (Benard’s
+    // approximation).
     let rank = |i: u32| (f64::from(i) + 0.7) / (f64::from(count) + 0.4);
     let ns = (0..count).map(|i| one.at(rank(i))).collect::<Option<Vec<f64>>>()?;
     let need = (u64::from(need) * u64::from(count)).div_ceil(u64::from(total.max(1))) as usize;
     Some(Copies { need: need.max(1), ns })
 }
 
-/// Finds the fan-out on line `wanted`. Returns (responses needed, number of parallel copies, steps of one copy).
+/// Finds the fan-out on line `wanted`. Returns (responses needed, number of parallel copies, steps
+/// of one copy).
 fn fan_out(nodes: &[Node], wanted: usize) -> Option<(u32, u32, &[Node])> {
     nodes.iter().find_map(|node| match node {
         Node::Fan { line, need, of, branches } => match branches.as_slice() {

@@ -1,5 +1,5 @@
-//! Samples request latencies: all at once when a result is first needed, or in small batches (slices) while the user
-//! types.
+//! Samples request latencies: all at once when a result is first needed, or in small batches
+//! (slices) while the user types.
 
 use crate::model::numbers::NumberSet;
 use crate::model::path::Path;
@@ -8,13 +8,14 @@ use sim::order::sorted_floats;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-/// How many requests are sampled before anything is shown. Each further slice doubles the number of sampled requests,
-/// until a slice reaches the limit `WAITS_PER_SLICE`.
+/// How many requests are sampled before anything is shown. Each further slice doubles the number of
+/// sampled requests, until a slice reaches the limit `WAITS_PER_SLICE`.
 const FIRST_REQUESTS: usize = 400;
 /// The number of step latencies sampled per batch, which takes 1 to 3 ms.
 const WAITS_PER_SLICE: f64 = 25_000.0;
 
-/// Roughly how many step latencies are sampled to choose the 100 representative requests in the picture.
+/// Roughly how many step latencies are sampled to choose the 100 representative requests in the
+/// picture.
 const WAITS_FOR_HUNDRED: f64 = 60_000.0;
 
 pub struct RequestSamples {
@@ -31,9 +32,11 @@ pub struct RequestSamples {
     needs_all: Cell<bool>,
     /// Whether `finish` has changed the results since the latest call of `refine`.
     has_unreported_samples: Cell<bool>,
-    /// The cached result of the method `outcome`. `None`: it has not been computed since the latest slice was sampled.
+    /// The cached result of the method `outcome`. `None`: it has not been computed since the latest
+    /// slice was sampled.
     outcome: RefCell<Option<Rc<Outcome>>>,
-    /// The cached result of the method `hundred`. `None`: it has not been computed since the latest slice was sampled.
+    /// The cached result of the method `hundred`. `None`: it has not been computed since the latest
+    /// slice was sampled.
     hundred: RefCell<Option<Rc<Vec<f64>>>>,
     /// The line that `reaching` was last asked about, with its runs by percentile.
     runs: Cell<Option<(usize, [u32; 100])>>,
@@ -68,12 +71,14 @@ impl RequestSamples {
         (&*self.text, self.numbers, self.seed) == (text, numbers, seed)
     }
 
-    /// Samples the next batch of requests. Returns `false` if that cannot change the results any more.
+    /// Samples the next batch of requests. Returns `false` if that cannot change the results any
+    /// more.
     pub fn refine(&self) -> bool {
         self.has_unreported_samples.take() || !self.needs_all.get() && self.sample_slice()
     }
 
-    /// Samples all batches that are left. The next `refine` reports that, so that the page shows the new results.
+    /// Samples all batches that are left. The next `refine` reports that, so that the page shows
+    /// the new results.
     pub fn finish(&self) {
         while !self.needs_all.get() && self.sample_slice() {
             self.has_unreported_samples.set(true);
@@ -93,7 +98,8 @@ impl RequestSamples {
         more
     }
 
-    /// From now on, results come from all requests. Those that are left are sampled when a result is needed.
+    /// From now on, results come from all requests. Those that are left are sampled when a result
+    /// is needed.
     pub fn use_all(&self) {
         self.needs_all.set(true);
     }
@@ -113,7 +119,8 @@ impl RequestSamples {
         })
     }
 
-    /// The latencies in ns of 100 representative requests, fastest first. Index 49 is the median and index 98 is p99.
+    /// The latencies in ns of 100 representative requests, fastest first. Index 49 is the median
+    /// and index 98 is p99.
     pub fn hundred(&self) -> Rc<Vec<f64>> {
         self.sample_if_needed();
         let known = self.hundred.borrow().clone();
@@ -124,11 +131,13 @@ impl RequestSamples {
         })
     }
 
-    /// Picks `count` of the 100 representative requests, spread like the sampled requests that reach this line.
+    /// Picks `count` of the 100 representative requests, spread like the sampled requests that
+    /// reach this line.
     pub fn reaching(&self, line: usize, count: usize) -> [bool; 100] {
         self.sample_if_needed();
         let known = self.runs.get().filter(|known| known.0 == line);
-        let runs = known.map_or_else(|| self.sampler.borrow().runs_by_percentile(line), |known| known.1);
+        let runs =
+            known.map_or_else(|| self.sampler.borrow().runs_by_percentile(line), |known| known.1);
         self.runs.set(Some((line, runs)));
         let all = runs.iter().sum::<u32>().max(1) as usize;
         let mut picks = [false; 100];
@@ -154,7 +163,8 @@ impl RequestSamples {
         let all = sorted_floats(&(0..count).map(|_| requests.next_ns()).collect::<Vec<f64>>());
         let (median, p99) = (self.outcome().median, self.outcome().p99);
         let at = |i: u32| sim::quantile::upper(&all, rank(i)).unwrap_or(median);
-        // Use the median and p99 from the larger main sample, and clamp the other percentiles to keep the list sorted.
+        // Use the median and p99 from the larger main sample, and clamp the other percentiles to
+        // keep the list sorted.
         let limited = |i: u32| match i {
             0..49 => at(i).min(median),
             49 => median,

@@ -1,4 +1,5 @@
-//! Rewrites the text of a request when the reader presses a trip. All other lines stay as they were typed.
+//! Rewrites the text of a request when the reader presses a trip. All other lines stay as they were
+//! typed.
 
 use crate::legs::Leg;
 use crate::model::numbers::NumberSet;
@@ -13,9 +14,11 @@ use estimate::notepad::without_bullet;
 use explainer::words::{no_such, number};
 
 /// The counts through which “more” and “fewer” go.
-const COUNTS: [u32; 17] =
-    [1, 2, 3, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, MOST_TIMES];
-/// Each trip that varies or runs in parallel is simulated by itself, so there can be fewer of them than of others.
+const COUNTS: [u32; 17] = [
+    1, 2, 3, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, MOST_TIMES,
+];
+/// Each trip that varies or runs in parallel is simulated by itself, so there can be fewer of them
+/// than of others.
 const MOST_SAMPLED: u32 = 1_000;
 /// The p99 that `Change::Vary` gives a trip, as a multiple of its median.
 const TAIL: u32 = 5;
@@ -33,7 +36,8 @@ pub enum Change {
 }
 
 impl Change {
-    pub const ALL: [Change; 5] = [Change::Vary, Change::Fewer, Change::More, Change::Parallel, Change::Remove];
+    pub const ALL: [Change; 5] =
+        [Change::Vary, Change::Fewer, Change::More, Change::Parallel, Change::Remove];
 
     /// The label and the action of its button, if the step allows the change.
     pub fn button(self, leg: &Leg) -> Option<(String, Action)> {
@@ -55,18 +59,33 @@ impl Change {
     fn result(self, leg: &Leg) -> Result<Option<(Amount, u32)>, &'static str> {
         let mut counts = COUNTS.into_iter();
         let (amount, count) = match self {
-            Change::Remove if leg.depth > 0 => return Err("this step belongs to another: take that one away"),
+            Change::Remove if leg.depth > 0 => {
+                return Err("this step belongs to another: take that one away");
+            }
             Change::Remove => return Ok(None),
-            _ if !leg.is_countable => return Err("this step is not a single trip: change it in the text"),
-            Change::Vary if leg.route.is_some() => return Err("the distance sets this time: change it in the text"),
+            _ if !leg.is_countable => {
+                return Err("this step is not a single trip: change it in the text");
+            }
+            Change::Vary if leg.route.is_some() => {
+                return Err("the distance sets this time: change it in the text");
+            }
             Change::Vary if fixed_ns(leg).is_none() => {
                 return Err("this step has no single fixed time: change it in the text");
             }
-            Change::Vary if leg.count > MOST_SAMPLED => return Err("at most 1,000 trips of a step can vary"),
+            Change::Vary if leg.count > MOST_SAMPLED => {
+                return Err("at most 1,000 trips of a step can vary");
+            }
             Change::Vary => (leg.amount, leg.count),
-            Change::Fewer => (leg.amount, counts.rfind(|it| *it < leg.count).ok_or("only one is left")?),
-            Change::More => (leg.amount, counts.find(|it| *it > leg.count).ok_or("a step runs 100,000 times at most")?),
-            Change::Parallel if leg.count == 1 => return Err("one trip cannot run in parallel: add more first"),
+            Change::Fewer => {
+                (leg.amount, counts.rfind(|it| *it < leg.count).ok_or("only one is left")?)
+            }
+            Change::More => (
+                leg.amount,
+                counts.find(|it| *it > leg.count).ok_or("a step runs 100,000 times at most")?,
+            ),
+            Change::Parallel if leg.count == 1 => {
+                return Err("one trip cannot run in parallel: add more first");
+            }
             Change::Parallel if leg.is_parallel() => (Amount::Once, leg.count),
             Change::Parallel => (Amount::Fan { need: None, of: None }, leg.count),
         };
@@ -111,7 +130,12 @@ fn with_tail(line: &str, leg: &Leg, numbers: NumberSet) -> String {
     }
     // A calculation or a name from the table takes no p99, so its time is written out.
     let indent = line.strip_suffix(line.trim_start()).unwrap_or_default();
-    with_amount(&[indent, &leg.written_name, ": ", &time(ns), &tail].concat(), leg.amount, leg.count, numbers)
+    with_amount(
+        &[indent, &leg.written_name, ": ", &time(ns), &tail].concat(),
+        leg.amount,
+        leg.count,
+        numbers,
+    )
 }
 
 fn with_amount(line: &str, amount: Amount, count: u32, numbers: NumberSet) -> String {
@@ -128,7 +152,8 @@ fn with_amount(line: &str, amount: Amount, count: u32, numbers: NumberSet) -> St
     [indent, &before, &awaited, &number(count), " × ", &after].concat()
 }
 
-/// The text with the trip of the latency number `id`, counted from 1, or with more of it if it is there already.
+/// The text with the trip of the latency number `id`, counted from 1, or with more of it if it is
+/// there already.
 pub fn added(setup: &Setup, id: u32) -> Result<String, String> {
     let place = (id as usize).wrapping_sub(1);
     let trip = trip_line(setup, place).ok_or_else(|| no_such("operation", id, NUMBERS.len()))?;
@@ -153,11 +178,19 @@ pub fn step_with_trip(setup: &Setup, place: usize) -> Option<&Leg> {
     let trip = trip_line(setup, place)?;
     setup.legs.iter().find(|leg| {
         let has_line = setup.text.lines().nth(leg.line).is_some_and(|line| line.ends_with(&trip));
-        leg.depth == 0 && leg.is_countable && (has_line || place != OCEAN && leg.number == Some(place))
+        leg.depth == 0
+            && leg.is_countable
+            && (has_line || place != OCEAN && leg.number == Some(place))
     })
 }
 
 /// The text without its steps. The budget stays.
 pub fn cleared(setup: &Setup) -> String {
-    setup.path.budget.and_then(|(_, line)| setup.text.lines().nth(line)).unwrap_or_default().trim().into()
+    setup
+        .path
+        .budget
+        .and_then(|(_, line)| setup.text.lines().nth(line))
+        .unwrap_or_default()
+        .trim()
+        .into()
 }

@@ -1,4 +1,5 @@
-//! The table for CSV and Markdown: published latencies, the reader's measurements, and the request as the editor shows it.
+//! The table for CSV and Markdown: published latencies, the reader's measurements, and the request
+//! as the editor shows it.
 
 use crate::model::numbers::{MEASUREMENTS, NumberSet};
 use crate::model::show::{humanised, time};
@@ -8,7 +9,8 @@ use crate::world::World;
 use crate::{costs, probes, sheet};
 use explainer::Table;
 
-const HEAD: [&str; 7] = ["Operation", "Conditions", "Source", "ns", "Time", "If 1 ns were 1 s", "Remark"];
+const HEAD: [&str; 7] =
+    ["Operation", "Conditions", "Source", "ns", "Time", "If 1 ns were 1 s", "Remark"];
 const SOURCES_TSV: &str = include_str!("../data/sources.tsv");
 const OWN: &str = "your path";
 const WHOLE: &str = "The whole request";
@@ -19,7 +21,8 @@ pub fn table(world: &World, view_cache: &ViewCache) -> Table {
     let mut rows = Vec::new();
     for number in NUMBERS {
         for said in number.said {
-            let source = PUBLICATIONS.get(usize::from(said.by)).map_or("", |publication| publication.name);
+            let source =
+                PUBLICATIONS.get(usize::from(said.by)).map_or("", |publication| publication.name);
             let conditions = if said.derived { "computed from a rate" } else { number.conditions };
             rows.push(row([number.name, conditions, source], Some(said.ns), &time(said.ns), ""));
         }
@@ -47,8 +50,14 @@ pub fn source_url(source: &str, year: &str) -> Option<&'static str> {
     SOURCES_TSV.lines().find_map(|line| line.strip_prefix(&[source, "\t", year, "\t"].concat()))
 }
 
-fn row([what, conditions, source]: [&str; 3], ns: Option<f64>, shown: &str, remark: &str) -> Vec<String> {
-    let (number, scaled) = ns.map(|ns| (estimate::digits(ns).replace(',', ""), humanised(ns))).unwrap_or_default();
+fn row(
+    [what, conditions, source]: [&str; 3],
+    ns: Option<f64>,
+    shown: &str,
+    remark: &str,
+) -> Vec<String> {
+    let (number, scaled) =
+        ns.map(|ns| (estimate::digits(ns).replace(',', ""), humanised(ns))).unwrap_or_default();
     [what, conditions, source, &number, shown, &scaled, remark].map(String::from).to_vec()
 }
 
@@ -59,9 +68,12 @@ fn request_rows(world: &World) -> Vec<Vec<String>> {
     let mut rows = Vec::new();
     for (line, (text, note)) in page.text.lines().zip(page.notes).enumerate() {
         let problem = note.error.map(|error| error.why).or(note.doubt).unwrap_or_default();
-        let remarks = [note.reading, note.range, problem].into_iter().filter(|remark| !remark.is_empty());
+        let remarks =
+            [note.reading, note.range, problem].into_iter().filter(|remark| !remark.is_empty());
         let remark = Vec::from_iter(remarks).join("; ");
-        if let Some(took) = outcome.rows.get(line).filter(|took| steps.contains(&line) && took.ran > 0.0) {
+        if let Some(took) =
+            outcome.rows.get(line).filter(|took| steps.contains(&line) && took.ran > 0.0)
+        {
             let label = &world.setup.path.lines[line].label;
             let [_, p99] = costs::step_times(took);
             let p99 = if took.p99 == took.median { &note.result } else { &p99 };
@@ -93,14 +105,18 @@ mod tests {
         let presets = Preset::all().map(|preset| format!("request={}", preset.word()));
         let own = ["budget: 100 ms\ndb: 1234 ms\ncache: (20", "db: 10..90 ms\nbudget: 50 ms"];
         for query in presets.chain(own.map(|text| format!("path={}", link::encode(text)))) {
-            let (player, complaints) = (crate::ENTRY.open)(&link::parse(&format!("#/latency?{query}")).0);
+            let (player, complaints) =
+                (crate::ENTRY.open)(&link::parse(&format!("#/latency?{query}")).0);
             assert_eq!(complaints, []);
             let page = player.annotated_text();
             let mut rows = player.table().unwrap().rows;
             rows.retain(|row| row[2] == super::OWN);
             for note in page.notes {
                 let said = [note.result, note.range, note.error.unwrap_or_default().why];
-                assert!(rows.iter().any(|row| said.iter().all(|it| row.concat().contains(it))), "{query}: {said:?}");
+                assert!(
+                    rows.iter().any(|row| said.iter().all(|it| row.concat().contains(it))),
+                    "{query}: {said:?}"
+                );
             }
             let total = page.total.unwrap();
             let [.., median, p99] = &rows[..] else { panic!("{query}") };

@@ -18,7 +18,8 @@ pub const LIMIT: TextLimit = TextLimit { lines: 500, bytes: 50_000 };
 #[derive(Clone, Default)]
 pub struct Data {
     pub path: Option<Rc<str>>,
-    /// Whether the description was just typed. If so, requests are sampled in batches to keep the page responsive.
+    /// Whether the description was just typed. If so, requests are sampled in batches to keep the
+    /// page responsive.
     pub typed: bool,
     /// The most recent samples, shared between sessions with the same request description.
     pub samples: Rc<RefCell<Option<Rc<RequestSamples>>>>,
@@ -56,7 +57,8 @@ impl Data {
 
     /// The text of the request with which the adjustment is compared, and its label.
     pub fn baseline(&self, settings: &Settings) -> Option<(Rc<str>, &'static str)> {
-        // The page from California has one scale for all cities, so that two runs side by side can be compared.
+        // The page from California has one scale for all cities, so that two runs side by side can
+        // be compared.
         let is_page = settings.preset == Preset::Trips && self.path.is_none();
         let city = Adjustment::Setting(Setting::User);
         let adjustment = if is_page && !matches!(self.adjustment, Some(Adjustment::Line(..))) {
@@ -70,7 +72,8 @@ impl Data {
                 let index = Settings::SCHEMA.iter().position(|spec| spec.is(*setting))?;
                 let mut usual = settings.clone();
                 usual.set(index, Settings::SCHEMA[index].default);
-                let label = if *setting == Setting::User { "from Amsterdam" } else { "at the default" };
+                let label =
+                    if *setting == Setting::User { "from Amsterdam" } else { "at the default" };
                 Some((usual.example().into(), label))
             }
         }
@@ -79,23 +82,30 @@ impl Data {
 
 /// The reports of ab, wrk and hey, or lines that mostly end in a time which is not a setting.
 fn fit(text: &str) -> Fit {
-    const HEADINGS: [&str; 3] = ["percentage of the requests served", "latency distribution", "thread stats"];
+    const HEADINGS: [&str; 3] =
+        ["percentage of the requests served", "latency distribution", "thread stats"];
     const SETTINGS: [&str; 5] = ["timeout", "interval", "backoff", "ttl", "deadline"];
     let text = text.to_ascii_lowercase();
-    if text.lines().any(|line| HEADINGS.iter().any(|heading| line.trim_start().starts_with(heading))) {
+    if text
+        .lines()
+        .any(|line| HEADINGS.iter().any(|heading| line.trim_start().starts_with(heading)))
+    {
         return Fit::Certain;
     }
     let is_step = |line: &&str| {
         let number = ["ms", "us"].iter().find_map(|unit| line.trim_end().strip_suffix(unit));
         let label = line.split([':', '=']).next().unwrap_or_default();
         !SETTINGS.iter().any(|word| label.contains(word))
-            && number.is_some_and(|it| it.trim_end().ends_with(char::is_numeric) && it.contains([':', '=', '%']))
+            && number.is_some_and(|it| {
+                it.trim_end().ends_with(char::is_numeric) && it.contains([':', '=', '%'])
+            })
     };
     Fit::Possible.only_if(2 * text.lines().filter(is_step).count() > text.lines().count())
 }
 
 impl OwnData for Data {
-    const TYPED: Option<Typed> = Some(Typed { title: "The steps of a request, or percentiles", fit });
+    const TYPED: Option<Typed> =
+        Some(Typed { title: "The steps of a request, or percentiles", fit });
 
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
         match &self.path {
@@ -118,7 +128,8 @@ impl OwnData for Data {
             self.path = None;
         }
         if self.path.is_none() || setting == Setting::KnownNumbers {
-            self.adjustment = if setting == Setting::Preset { None } else { Some(Adjustment::Setting(setting)) };
+            self.adjustment =
+                if setting == Setting::Preset { None } else { Some(Adjustment::Setting(setting)) };
         }
     }
 }

@@ -1,4 +1,5 @@
-//! The steps of a request as the picture and the buttons see them: which trip each makes, and how often.
+//! The steps of a request as the picture and the buttons see them: which trip each makes, and how
+//! often.
 
 use crate::costs::{Copies, copies};
 use crate::model::attempts::Attempts;
@@ -42,22 +43,25 @@ pub struct Leg {
     pub attempts: Option<Attempts>,
     pub copies: Option<Copies>,
     pub is_too_fast: bool,
-    /// If each of its parallel copies does nothing but take the first answer of several replicas: how many those are.
+    /// If each of its parallel copies does nothing but take the first answer of several replicas:
+    /// how many those are.
     pub replicas: Option<u32>,
 }
 
 impl Leg {
     /// Whether it is the trip between the user and the server in California.
     pub fn is_user_trip(&self) -> bool {
-        self.route.is_some() && (self.number == Some(OCEAN) || self.written_name.ends_with("to California"))
+        self.route.is_some()
+            && (self.number == Some(OCEAN) || self.written_name.ends_with("to California"))
     }
 
     fn new(path: &Path, index: usize, line: &Line, entry: &Entry) -> Leg {
         let text = &entry.source.typed;
         let step = entry.step();
-        let stands_alone =
-            entry.source.start.is_some() && read::step(&entry.source.text, entry.source.numbers).as_ref() == step;
-        let (amount, times) = step.as_ref().map_or((Amount::Once, 1), |step| (step.many, step.times));
+        let stands_alone = entry.source.start.is_some()
+            && read::step(&entry.source.text, entry.source.numbers).as_ref() == step;
+        let (amount, times) =
+            step.as_ref().map_or((Amount::Once, 1), |step| (step.many, step.times));
         let number = NUMBERS.iter().position(|number| line.working.contains(number.name));
         let leg = Leg {
             written_name: String::new(),
@@ -76,8 +80,13 @@ impl Leg {
             is_unnamed: named(&line.label).is_some_and(|named| number == Some(named)),
             count: if let Amount::Fan { of: Some(of), .. } = amount { of } else { times },
             amount,
-            time: step.as_ref().filter(|step| step.delays.len() == 1).and_then(|step| step.delays.first().cloned()),
-            is_countable: step.as_ref().is_some_and(|step| !step.head && stands_alone && step.attempts.is_none()),
+            time: step
+                .as_ref()
+                .filter(|step| step.delays.len() == 1)
+                .and_then(|step| step.delays.first().cloned()),
+            is_countable: step
+                .as_ref()
+                .is_some_and(|step| !step.head && stands_alone && step.attempts.is_none()),
             attempts: step.and_then(|step| step.attempts.clone()),
             route: route(number, text),
             hit_ratio: step.and_then(|step| step.share),
@@ -101,7 +110,10 @@ impl Leg {
     }
 
     pub fn site(&self) -> Option<Site> {
-        self.route.map(|_| Site::Earth).or(self.number.map(|number| Trip::of(number).site)).or(self.measured_site)
+        self.route
+            .map(|_| Site::Earth)
+            .or(self.number.map(|number| Trip::of(number).site))
+            .or(self.measured_site)
     }
 
     pub fn colour(&self) -> Token {
@@ -110,8 +122,13 @@ impl Leg {
 
     /// In the worksheet, a step without a site has a colour, too. It ties the line to its bar.
     pub fn row_colour(&self) -> Token {
-        const HUES: [Token; 6] = [Token::Blue, Token::Pink, Token::Gold, Token::Orange, Token::Green, Token::Sky];
-        if self.is_too_fast || self.site().is_some() { self.colour() } else { HUES[self.line % HUES.len()] }
+        const HUES: [Token; 6] =
+            [Token::Blue, Token::Pink, Token::Gold, Token::Orange, Token::Green, Token::Sky];
+        if self.is_too_fast || self.site().is_some() {
+            self.colour()
+        } else {
+            HUES[self.line % HUES.len()]
+        }
     }
 
     /// Its trip, if the text has no name of its own for it.
@@ -121,7 +138,11 @@ impl Leg {
 
     /// Such as “shards × 100”, for its label or a short form of it.
     pub fn counted(&self, label: &str) -> String {
-        if self.count > 1 { [label, " × ", &words::number(self.count)].concat() } else { label.into() }
+        if self.count > 1 {
+            [label, " × ", &words::number(self.count)].concat()
+        } else {
+            label.into()
+        }
     }
 
     /// Such as “shards, 100 in parallel” or “shards, 100 × 2 replicas”.
@@ -130,7 +151,11 @@ impl Leg {
             return format!("{label}, {} × {replicas} replicas", words::number(self.count));
         }
         let how = if self.is_parallel() { " in parallel" } else { " in series" };
-        if self.count > 1 { [label, ", ", &words::number(self.count), how].concat() } else { label.into() }
+        if self.count > 1 {
+            [label, ", ", &words::number(self.count), how].concat()
+        } else {
+            label.into()
+        }
     }
 
     pub fn arranged_label(&self) -> String {
@@ -148,7 +173,8 @@ pub fn legs(text: &str, path: &Path, numbers: NumberSet) -> Vec<Leg> {
         .zip(&path.lines)
         .enumerate()
         .filter(|(_, (_, line))| line.kind == Kind::Step);
-    let mut legs = Vec::from_iter(steps.map(|(index, (entry, line))| Leg::new(path, index, line, &entry)));
+    let mut legs =
+        Vec::from_iter(steps.map(|(index, (entry, line))| Leg::new(path, index, line, &entry)));
     let replicas = Vec::from_iter((0..legs.len()).map(|index| replicas(legs.get(index..)?)));
     legs.iter_mut().zip(replicas).for_each(|(leg, replicas)| leg.replicas = replicas);
     legs
@@ -157,9 +183,12 @@ pub fn legs(text: &str, path: &Path, numbers: NumberSet) -> Vec<Leg> {
 /// `Leg::replicas` for the first of these steps.
 fn replicas(legs: &[Leg]) -> Option<u32> {
     let [outer, inner, later @ ..] = legs else { return None };
-    let has_one_step = inner.depth > outer.depth && later.first().is_none_or(|next| next.depth <= outer.depth);
+    let has_one_step =
+        inner.depth > outer.depth && later.first().is_none_or(|next| next.depth <= outer.depth);
     match (outer.amount, inner.amount) {
-        (Amount::Fan { of: Some(_), .. }, Amount::Fan { need: Some(1), of }) if has_one_step => of.filter(|of| *of > 1),
+        (Amount::Fan { of: Some(_), .. }, Amount::Fan { need: Some(1), of }) if has_one_step => {
+            of.filter(|of| *of > 1)
+        }
         _ => None,
     }
 }

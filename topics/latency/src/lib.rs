@@ -112,7 +112,10 @@ impl Explainer for World {
                 what: "“S3 GET” is its median and no longer its p99, more names are known and match only whole, and a sum’s stated result is checked",
                 touches: &["path"],
             },
-            Correction { what: "today’s p99 of a blob GET is 80 ms instead of 73 ms", touches: &["numbers=today"] },
+            Correction {
+                what: "today’s p99 of a blob GET is 80 ms instead of 73 ms",
+                touches: &["numbers=today"],
+            },
             Correction {
                 what: "a round trip takes 42 ms over 4G and 31 ms over 5G, instead of 21 ms and 19 ms",
                 touches: &["path~4g", "path~5g", "path~lte", "path~mobile"],

@@ -1,4 +1,5 @@
-//! An author's names for the steps of a request. Each stays with its step when the reader adds or removes others.
+//! An author's names for the steps of a request. Each stays with its step when the reader adds or
+//! removes others.
 
 use crate::legs::{Leg, legs};
 use crate::model::numbers::NumberSet;
@@ -23,10 +24,12 @@ struct KnownStep {
 }
 
 impl StepNames {
-    /// Settings add and remove steps of an example, so its list begins with the steps that it has by default.
+    /// Settings add and remove steps of an example, so its list begins with the steps that it has
+    /// by default.
     pub fn new(own: &Names, settings: &Settings, text: &str, steps: &[Leg]) -> StepNames {
         let mut names = StepNames { own: own.clone(), known: Vec::new() };
-        let usual = Settings { preset: settings.preset, ..<Settings as SettingsSchema>::new() }.example();
+        let usual =
+            Settings { preset: settings.preset, ..<Settings as SettingsSchema>::new() }.example();
         if usual != text && usual.lines().next() == text.lines().next() {
             names.learn(&legs(&usual, &Path::read(&usual), NumberSet::Classic));
             if steps.iter().any(|leg| leg.depth == 0 && names.index_of(leg).is_none()) {
@@ -47,7 +50,8 @@ impl StepNames {
     fn learn(&mut self, steps: &[Leg]) {
         for leg in steps {
             if self.index_of(leg).is_none() {
-                self.known.push(KnownStep { name: leg.written_name.clone(), label: leg.label.clone() });
+                self.known
+                    .push(KnownStep { name: leg.written_name.clone(), label: leg.label.clone() });
             }
         }
     }
@@ -56,7 +60,8 @@ impl StepNames {
     pub fn rename(&mut self, path: &mut Path, steps: &mut [Leg]) {
         self.learn(steps);
         for leg in steps {
-            if let Some(own) = self.index_of(leg).and_then(|index| self.own.listed(STEPS).get(index))
+            if let Some(own) =
+                self.index_of(leg).and_then(|index| self.own.listed(STEPS).get(index))
                 && let Some(line) = path.lines.get_mut(leg.line).filter(|line| line.label != *own)
             {
                 line.label.clone_from(own);

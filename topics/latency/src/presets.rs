@@ -43,16 +43,20 @@ impl Settings {
     pub fn example(&self) -> String {
         match self.preset {
             Preset::Page => PAGE.into(),
-            Preset::FanOut if self.replicas == 1 => FAN_OUT.replace("{servers}", &number(self.servers)),
-            Preset::FanOut => FAN_OUT
-                .replace("{servers}", &[&number(self.servers), ":\n    first of ", &number(self.replicas)].concat()),
+            Preset::FanOut if self.replicas == 1 => {
+                FAN_OUT.replace("{servers}", &number(self.servers))
+            }
+            Preset::FanOut => FAN_OUT.replace(
+                "{servers}",
+                &[&number(self.servers), ":\n    first of ", &number(self.replicas)].concat(),
+            ),
             Preset::Cache => CACHE.replace("{hit}", &number(self.hit_ratio.to_integer())),
             Preset::Calls => self.calls_text(),
             Preset::Ocean => OCEAN.into(),
             Preset::Trips => TRIPS.replace("{user}", &self.user.line()),
-            Preset::Connection => {
-                CONNECTION.replace("{trips}", &number(self.round_trips)).replace("{server}", self.server.label())
-            }
+            Preset::Connection => CONNECTION
+                .replace("{trips}", &number(self.round_trips))
+                .replace("{server}", self.server.label()),
         }
     }
 }

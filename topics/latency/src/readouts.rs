@@ -3,7 +3,8 @@
 use crate::budget::{Budget, Standing};
 use crate::calls;
 use crate::costs::{
-    calculated, median, p99, part_times, shown_times, slow_percent, slow_share, slowest, steps, unread_lines,
+    calculated, median, p99, part_times, shown_times, slow_percent, slow_share, slowest, steps,
+    unread_lines,
 };
 use crate::model::show::{MS, humanised, part, time, two};
 use crate::model::table::{NUMBERS, Number};
@@ -13,9 +14,13 @@ use crate::world::World;
 use explainer::summary::ranked;
 use explainer::{Check, KeyResult, Ranked, Readout, Readouts, Verdict, grouped};
 
-/// Latency ratios used in lesson questions: (readout key, slower number's key, faster number's key).
-const RATIOS: [(&str, &str, &str); 3] =
-    [("memory-per-l1", "memory", "l1"), ("ssd-per-memory", "ssd", "memory"), ("seek-per-ssd", "seek", "ssd")];
+/// Latency ratios used in lesson questions: (readout key, slower number's key, faster number's
+/// key).
+const RATIOS: [(&str, &str, &str); 3] = [
+    ("memory-per-l1", "memory", "l1"),
+    ("ssd-per-memory", "ssd", "memory"),
+    ("seek-per-ssd", "seek", "ssd"),
+];
 
 explainer::checks! {
     pub enum Invariant {
@@ -39,16 +44,21 @@ impl Readouts for World {
         Ranked::neutral("share", "longest step’s share"),
     ];
 
-    /// The times are rounded as in the picture, so that a difference which it does not show is no gain.
+    /// The times are rounded as in the picture, so that a difference which it does not show is no
+    /// gain.
     fn key_results(&self) -> Vec<KeyResult> {
         let setup = &self.setup;
-        // Key results are read only once, so an early estimate would stay beside the picture's final number.
+        // Key results are read only once, so an early estimate would stay beside the picture's
+        // final number.
         setup.samples.finish();
         let varies = setup.path.varies();
         let [median_ns, p99_ns] = shown_times(setup);
         let exact_ns = setup.outcome().median;
-        let (ns, said) =
-            if self.has_rows() && !varies { (exact_ns, calculated(exact_ns)) } else { (median_ns, median(self)) };
+        let (ns, said) = if self.has_rows() && !varies {
+            (exact_ns, calculated(exact_ns))
+        } else {
+            (median_ns, median(self))
+        };
         let mut all = vec![self.time_readout("median", ns, said, String::new())];
         if varies {
             all.push(self.time_readout("p99", p99_ns, p99(self), String::new()));
@@ -56,11 +66,13 @@ impl Readouts for World {
         all.extend(self.most_calls_at_once().map(|calls| Readout::count("at-once", calls, "")));
         all.extend(self.budget_readouts());
         let has_only_trips = setup.legs.iter().all(|leg| leg.depth == 0 && leg.site().is_some());
-        let is_meaningful = |it: &Readout| it.key == "trips" && has_only_trips || it.key == "share" && !varies;
+        let is_meaningful =
+            |it: &Readout| it.key == "trips" && has_only_trips || it.key == "share" && !varies;
         all.extend(self.step_readouts().into_iter().filter(is_meaningful));
         // A request does not become faster because one of its lines is not understood.
         if unread_lines(self).is_some() || setup.legs.is_empty() {
-            let neutral = Vec::from_iter(Self::RANKING.iter().map(|it| Ranked::neutral(it.key, it.name)));
+            let neutral =
+                Vec::from_iter(Self::RANKING.iter().map(|it| Ranked::neutral(it.key, it.name)));
             return ranked(&neutral, &all);
         }
         ranked(Self::RANKING, &all)
@@ -74,7 +86,11 @@ impl Readouts for World {
         all.push(self.time_readout("to-california", user_ns, time(user_ns), String::new()));
         all.extend(self.current_number_readouts());
         let table = Vec::from_iter((0..NUMBERS.len()).filter_map(|place| self.number(place)));
-        all.extend(RATIOS.into_iter().filter_map(|(key, longer, shorter)| ratio_readout(&table, key, longer, shorter)));
+        all.extend(
+            RATIOS
+                .into_iter()
+                .filter_map(|(key, longer, shorter)| ratio_readout(&table, key, longer, shorter)),
+        );
         // Add a readout for every latency number, so that lessons can quote it by key.
         all.extend(table.iter().map(|it| number_readout(it.key, it, String::new())));
         all
@@ -82,10 +98,12 @@ impl Readouts for World {
 
     fn checks(&self) -> Vec<Check> {
         let path = &self.setup.path;
-        let verdict = |broken: Option<String>| broken.map_or(Verdict::Holds, |why| Verdict::Broken(0, why));
+        let verdict =
+            |broken: Option<String>| broken.map_or(Verdict::Holds, |why| Verdict::Broken(0, why));
         let link = |line: usize| {
             let label = path.lines.get(line).map_or("", |line| line.label.as_str());
-            ["[", &label.replace(['[', ']', '(', ')'], ""), "](", &subjects::step(line).word(), ")"].concat()
+            ["[", &label.replace(['[', ']', '(', ')'], ""), "](", &subjects::step(line).word(), ")"]
+                .concat()
         };
         let budget = Budget::of(&self.setup);
         let missed = budget.as_ref().and_then(|budget| {
@@ -99,9 +117,12 @@ impl Readouts for World {
                         budget.uncertainty()
                     )
                 }
-                Standing::Missed => format!("p99 is {}, {} over the budget", p99(self), budget.margin()),
+                Standing::Missed => {
+                    format!("p99 is {}, {} over the budget", p99(self), budget.margin())
+                }
             };
-            let most = slowest(self).map(|line| ["; slow requests spend most of their time in ", &link(line)].concat());
+            let most = slowest(self)
+                .map(|line| ["; slow requests spend most of their time in ", &link(line)].concat());
             let without = unread_lines(self).map(|without| [" (", &without, ")"].concat());
             Some([why, most.unwrap_or_default(), without.unwrap_or_default()].concat())
         });
@@ -116,7 +137,8 @@ impl Readouts for World {
             ["line ", &(line + 1).to_string(), ": ", &fault.why, rest].concat()
         });
         let mut all = vec![Invariant::Read.judged(verdict(fault))];
-        // After a parse error the request is incomplete, so show the remaining checks only if they fail.
+        // After a parse error the request is incomplete, so show the remaining checks only if they
+        // fail.
         if faults == 0 || fast.is_some() {
             let why = fast.map(|line| [&link(line), " is faster than light"].concat());
             all.push(Invariant::Light.judged(verdict(why)));
@@ -125,7 +147,8 @@ impl Readouts for World {
             let mut check = Invariant::Budget.judged(verdict(missed));
             if matches!(budget.standing, Standing::TooClose) {
                 check.claim = "It is certain that 99 of 100 requests finish within the budget";
-                check.breach = "It is too close to say whether 99 of 100 requests finish within the budget";
+                check.breach =
+                    "It is too close to say whether 99 of 100 requests finish within the budget";
             }
             all.push(check);
         }
@@ -189,7 +212,8 @@ impl World {
         let Some(budget) = Budget::of(&self.setup) else { return Vec::new() };
         let label = match budget.standing {
             Standing::TooClose => {
-                ["between p99 and the budget: too close to call, as ", &budget.uncertainty()].concat()
+                ["between p99 and the budget: too close to call, as ", &budget.uncertainty()]
+                    .concat()
             }
             Standing::Kept => "p99 is below the budget by this time".into(),
             Standing::Missed => "p99 is over the budget by this time".into(),
@@ -197,7 +221,13 @@ impl World {
         let within = self.setup.outcome().within.unwrap_or(0.0);
         vec![
             self.time_readout("over", budget.excess, budget.margin(), label),
-            Readout { key: "within", value: Some(within * 100.0), text: part(within), unit: "%", label: String::new() },
+            Readout {
+                key: "within",
+                value: Some(within * 100.0),
+                text: part(within),
+                unit: "%",
+                label: String::new(),
+            },
         ]
     }
 
@@ -205,7 +235,9 @@ impl World {
     fn step_readouts(&self) -> Vec<Readout> {
         let outcome = self.setup.outcome();
         let mut all = Vec::new();
-        if let Some((line, row)) = slowest(self).and_then(|line| Some((line, outcome.rows.get(line)?))) {
+        if let Some((line, row)) =
+            slowest(self).and_then(|line| Some((line, outcome.rows.get(line)?)))
+        {
             let name = self.setup.path.lines.get(line).map_or("", |line| line.label.as_str());
             let label = ["of the time of slow requests is spent in: ", name].concat();
             all.push(Readout {
@@ -234,7 +266,8 @@ impl World {
         }
         let outermost = || self.setup.legs.iter().filter(|leg| leg.depth == 0);
         all.push(Readout::count("trips", outermost().map(|leg| leg.count as usize).sum(), ""));
-        let widest = outermost().filter(|leg| leg.is_parallel()).map(|leg| leg.count as usize).max();
+        let widest =
+            outermost().filter(|leg| leg.is_parallel()).map(|leg| leg.count as usize).max();
         all.push(Readout::count("at-once", widest.unwrap_or(1), ""));
         all.extend(self.most_calls_at_once().map(|calls| Readout::count("calls-sent", calls, "")));
         all
@@ -243,24 +276,48 @@ impl World {
     fn current_number_readouts(&self) -> Vec<Readout> {
         let Some(it) = &self.number(self.current_number()) else { return Vec::new() };
         let long = humanised(it.ns);
-        let label =
-            [story::aside(self), it.name, &story::conditions(it), "; ", &long, " if a nanosecond were a second"]
-                .concat();
-        // A readout without a label is not shown. These two are shown only while the picture has their numbers.
+        let label = [
+            story::aside(self),
+            it.name,
+            &story::conditions(it),
+            "; ",
+            &long,
+            " if a nanosecond were a second",
+        ]
+        .concat();
+        // A readout without a label is not shown. These two are shown only while the picture has
+        // their numbers.
         let is_drawn = self.shows_numbers() && story::moved_trip(self).is_none();
         let if_drawn = |label: String| if is_drawn { label } else { String::new() };
         let mut all = vec![number_readout("looked", it, if_drawn(label))];
-        all.push(Readout { key: "human", value: Some(it.ns), text: long, unit: "", label: String::new() });
+        all.push(Readout {
+            key: "human",
+            value: Some(it.ns),
+            text: long,
+            unit: "",
+            label: String::new(),
+        });
         if let Some(before) = self.compared_with().and_then(|place| self.number(place)) {
             let times = it.ns / before.ns;
             let label = if_drawn(["as long as ", before.name].concat());
-            all.push(Readout { key: "times", value: Some(times), text: two(times), unit: "×", label });
+            all.push(Readout {
+                key: "times",
+                value: Some(times),
+                text: two(times),
+                unit: "×",
+                label,
+            });
         }
         all
     }
 }
 
-fn ratio_readout(table: &[Number], key: &'static str, longer: &str, shorter: &str) -> Option<Readout> {
+fn ratio_readout(
+    table: &[Number],
+    key: &'static str,
+    longer: &str,
+    shorter: &str,
+) -> Option<Readout> {
     let ns_of = |wanted: &str| table.iter().find(|it| it.key == wanted).map(|it| it.ns);
     let times = ns_of(longer)? / ns_of(shorter)?;
     Some(Readout { key, value: Some(times), text: two(times), unit: "×", label: String::new() })
@@ -268,7 +325,10 @@ fn ratio_readout(table: &[Number], key: &'static str, longer: &str, shorter: &st
 
 /// Splits “150 ms” into “150” and “ms”.
 fn split_unit(text: String) -> (String, &'static str) {
-    let unit = [" ns", " µs", " ms", " s"].into_iter().find(|unit| text.ends_with(unit)).unwrap_or_default();
+    let unit = [" ns", " µs", " ms", " s"]
+        .into_iter()
+        .find(|unit| text.ends_with(unit))
+        .unwrap_or_default();
     (text.strip_suffix(unit).unwrap_or(&text).to_string(), unit.trim_start())
 }
 

@@ -18,7 +18,8 @@ pub enum Action {
     Look(u32),
     /// Changes the steps that each request takes from now on.
     Path(String),
-    /// Adds the trip of a latency number to the request, or more of it. The number is counted as for `Look`.
+    /// Adds the trip of a latency number to the request, or more of it. The number is counted as
+    /// for `Look`.
     Add(u32),
     /// Runs the step on this line, counted from 1, more often.
     More(u32),
@@ -155,12 +156,12 @@ explainer::settings! {
         /// Half of all calls are faster than this, in ms.
         #[setting("p50", "Median (p50) of one call", Kind::log(1, 10_000))]
         call_median: Millis = 10,
-        /// One call in a hundred is slower than this, in ms. Calls are slow independently of each other, and their
-        /// times are log-normal.
+        /// One call in a hundred is slower than this, in ms. Calls are slow independently of each
+        /// other, and their times are log-normal.
         #[setting("p99", "p99 of one call", Kind::log(1, 60_000))]
         call_p99: Millis = 60,
-        /// Loads an example request into the editor, where you can change its steps. This replaces any steps that you
-        /// wrote.
+        /// Loads an example request into the editor, where you can change its steps. This replaces
+        /// any steps that you wrote.
         #[setting("request", "Example request")]
         preset: Preset = Preset::Page,
         /// The time at which the logarithmic axis begins.
@@ -172,11 +173,13 @@ explainer::settings! {
         /// Hides the values of some latency numbers, so that you can guess them first.
         #[setting("hide", "Hidden numbers")]
         hidden: Hidden = Hidden::Nothing,
-        /// Whether to show the latencies of common operations (a few, or the whole table), one request’s steps, or both.
-        /// With “Trips to press”, you put the request together in the picture.
+        /// Whether to show the latencies of common operations (a few, or the whole table), one
+        /// request’s steps, or both. With “Trips to press”, you put the request together in the
+        /// picture.
         #[setting("show", "Pictures to show")]
         pictures: Pictures = Pictures::Both,
-        /// Where the trip to the server in California begins. You can also drag the user on the globe.
+        /// Where the trip to the server in California begins. You can also drag the user on the
+        /// globe.
         #[setting("user", "The user is in")]
         user: User = User::Amsterdam,
         /// Whether the calls of the fan-out have another median and p99 than the calls in series.
@@ -194,7 +197,8 @@ explainer::settings! {
         /// How many servers the search asks at once. It waits for all of them.
         #[setting("servers", "Servers to wait for", Kind::log(1, 500))]
         servers: u32 = 100,
-        /// How many servers have the same data. The fan-out asks them all at once, and takes the first response.
+        /// How many servers have the same data. The fan-out asks them all at once, and takes the
+        /// first response.
         #[setting("replicas", "Replicas of each server", Kind::linear(1, 3))]
         replicas: u32 = 1,
         /// The share of reads that the cache answers.
@@ -206,8 +210,8 @@ explainer::settings! {
         /// How many round trips pass before the first byte of the page arrives.
         #[setting("round-trips", "Round trips", Kind::linear(1, 5))]
         round_trips: u32 = 3,
-        /// The times behind names such as “ssd read”: the classic ones of about 2010, which interviews still expect, or
-        /// recent measurements.
+        /// The times behind names such as “ssd read”: the classic ones of about 2010, which
+        /// interviews still expect, or recent measurements.
         #[setting("numbers", "Known numbers")]
         known_numbers: KnownNumbers = KnownNumbers::Classic,
     }
@@ -220,7 +224,8 @@ impl SettingRules for Settings {
         vec![Setting::Preset.to(Preset::FanOut)]
     }
 
-    // A comparison shows only the requests, because the latency numbers would be the same on both sides.
+    // A comparison shows only the requests, because the latency numbers would be the same on both
+    // sides.
     fn for_both_runs() -> Vec<Assignment> {
         vec![Setting::Pictures.to(Pictures::Request)]
     }
@@ -229,24 +234,34 @@ impl SettingRules for Settings {
         match setting {
             Setting::AxisStart | Setting::AxisEnd | Setting::Hidden => self.numbers(),
             Setting::User => {
-                self.preset == Preset::Trips || self.pictures == Pictures::Journey || self.hidden == Hidden::Unseen
+                self.preset == Preset::Trips
+                    || self.pictures == Pictures::Journey
+                    || self.hidden == Hidden::Unseen
             }
             Setting::FanOutMedian | Setting::FanOutP99 => {
                 self.matters(Setting::HasFanOutTimes) && self.has_fan_out_times
             }
-            Setting::HasFanOutTimes | Setting::Replicas if self.preset == Preset::Calls => self.fan_out > 0,
-            _ => Preset::of_setting(setting).is_empty() || Preset::of_setting(setting).contains(&self.preset),
+            Setting::HasFanOutTimes | Setting::Replicas if self.preset == Preset::Calls => {
+                self.fan_out > 0
+            }
+            _ => {
+                Preset::of_setting(setting).is_empty()
+                    || Preset::of_setting(setting).contains(&self.preset)
+            }
         }
     }
 
     fn caveats(&self) -> Vec<(Setting, String)> {
-        const LOW_P99: &str = "A p99 cannot be below its median, so these calls always take the median. Raise the p99, or lower the median.";
+        const LOW_P99: &str = "A p99 cannot be below its median, so these calls always take the \
+                               median. Raise the p99, or lower the median.";
         let axis = self.axis_extension_note().map(|why| (Setting::AxisEnd, why));
-        axis.into_iter().chain(self.low_p99s().into_iter().map(|(key, ..)| (key, LOW_P99.into()))).collect()
+        axis.into_iter()
+            .chain(self.low_p99s().into_iter().map(|(key, ..)| (key, LOW_P99.into())))
+            .collect()
     }
 
-    /// Nearly every setting describes the reader's request or chooses a view. The exception is `replicas`: real clients
-    /// ask one replica unless they are told otherwise.
+    /// Nearly every setting describes the reader's request or chooses a view. The exception is
+    /// `replicas`: real clients ask one replica unless they are told otherwise.
     fn real_defaults(&self) -> RealDefaults {
         RealDefaults::OF_THE_MODEL.without_default_for(&[
             Setting::Calls,
@@ -285,7 +300,8 @@ impl Settings {
         !matches!(self.pictures, Pictures::Request | Pictures::Sheet)
     }
 
-    /// Whether the numbers stand in a table. Only that has an axis, so a shortened axis asks for it, too.
+    /// Whether the numbers stand in a table. Only that has an axis, so a shortened axis asks for
+    /// it, too.
     pub fn table(&self) -> bool {
         self.pictures == Pictures::Table || self.numbers() && *self != self.whole()
     }
@@ -301,9 +317,11 @@ impl Settings {
         (from, to.max(from * 100.0))
     }
 
-    /// The same settings with the shortest axis that contains the times `from` and `to`, which are in ns.
+    /// The same settings with the shortest axis that contains the times `from` and `to`, which are
+    /// in ns.
     pub fn zoomed(&self, from: f64, to: f64) -> Settings {
-        // Dragging along the axis is imprecise, so allow a 20% tolerance when snapping to the available endpoints.
+        // Dragging along the axis is imprecise, so allow a 20% tolerance when snapping to the
+        // available endpoints.
         let start = AxisStart::all().filter(|start| start.ns() <= from * 1.2).last();
         let end = AxisEnd::all().filter(|end| end.ns() >= to / 1.2).last();
         Settings {
@@ -318,7 +336,8 @@ impl Settings {
         Settings { axis_start: AxisStart::Picos300, axis_end: AxisEnd::Seconds1, ..self.clone() }
     }
 
-    /// A message explaining why the axis was extended beyond the configured end. `None` if it was not extended.
+    /// A message explaining why the axis was extended beyond the configured end. `None` if it was
+    /// not extended.
     pub fn axis_extension_note(&self) -> Option<String> {
         let ((from, chosen), (_, to)) = (self.chosen_ends(), self.axis());
         let why = [

@@ -22,11 +22,19 @@ const MOST_QUOTED: usize = 20;
 pub fn page(world: &World) -> Page {
     let setup = &world.setup;
     let lines = setup.text.lines().zip(&setup.path.lines).enumerate();
-    let mut notes = Vec::from_iter(lines.map(|(index, (text, line))| note(world, index, text, line)));
+    let mut notes =
+        Vec::from_iter(lines.map(|(index, (text, line))| note(world, index, text, line)));
     // The empty line after a final line break needs a note, too.
     notes.resize_with(setup.text.split('\n').count(), Note::default);
     let total = Some(total(world));
-    Page { text: setup.text.to_string(), notes, hint: HINT, copies: Vec::new(), examples: EXAMPLES, total }
+    Page {
+        text: setup.text.to_string(),
+        notes,
+        hint: HINT,
+        copies: Vec::new(),
+        examples: EXAMPLES,
+        total,
+    }
 }
 
 fn note(world: &World, index: usize, text: &str, line: &Line) -> Note {
@@ -34,15 +42,19 @@ fn note(world: &World, index: usize, text: &str, line: &Line) -> Note {
     let note = match &line.kind {
         Kind::Note => Note { result: line.working.clone(), ..Note::default() },
         Kind::Faulty(fault) => {
-            let fault =
-                ParseError { from: fault.from.min(text.len()), to: fault.to.min(text.len()), why: fault.why.clone() };
+            let fault = ParseError {
+                from: fault.from.min(text.len()),
+                to: fault.to.min(text.len()),
+                why: fault.why.clone(),
+            };
             let clarification = reading.question.as_ref().map(clarification);
             return Note { error: Some(fault), clarification, ..Note::default() };
         }
         Kind::Budget(ns) => budget(world, *ns),
         Kind::Step => Note { subject: Some(step(index)), ..step_note(world, index) },
     };
-    let working = Some(Piece { text: line.working.clone(), struck: false }).filter(|piece| !piece.text.is_empty());
+    let working = Some(Piece { text: line.working.clone(), struck: false })
+        .filter(|piece| !piece.text.is_empty());
     Note {
         // Latency ranges need no abbreviation.
         short: note.range.clone(),
@@ -60,23 +72,32 @@ fn note(world: &World, index: usize, text: &str, line: &Line) -> Note {
 }
 
 fn clarification(question: &Question) -> Clarification {
-    let choices = question.choices.iter().map(|it| Rewrite { label: it.label.clone(), line: it.line.clone() });
+    let choices = question
+        .choices
+        .iter()
+        .map(|it| Rewrite { label: it.label.clone(), line: it.line.clone() });
     Clarification { question: question.text.into(), choices: choices.collect() }
 }
 
-/// A calculated time. Beside the journey it has the picture's digits, so that both give it one value.
+/// A calculated time. Beside the journey it has the picture's digits, so that both give it one
+/// value.
 fn calculated(world: &World, ns: f64) -> String {
     if world.is_journey() { time(ns) } else { costs::calculated(ns) }
 }
 
 fn total(world: &World) -> Total {
     let setup = &world.setup;
-    let unread = Vec::from_iter(setup.path.faults().filter_map(|(line, _)| setup.text.lines().nth(line)));
+    let unread =
+        Vec::from_iter(setup.path.faults().filter_map(|(line, _)| setup.text.lines().nth(line)));
     let left_out = match unread.as_slice() {
         [line] => ["without “", &shortened(line.trim(), MOST_QUOTED), "”"].concat(),
         _ => costs::unread_lines(world).unwrap_or_default(),
     };
-    let value = if setup.legs.is_empty() { "–".into() } else { calculated(world, setup.outcome().median) };
+    let value = if setup.legs.is_empty() {
+        "–".into()
+    } else {
+        calculated(world, setup.outcome().median)
+    };
     if setup.path.varies() {
         let detail = ["p99 ", &costs::p99(world)].concat();
         return Total { label: "Total (median)", value: costs::median(world), detail, left_out };
@@ -84,9 +105,12 @@ fn total(world: &World) -> Total {
     Total { label: "Total", value, detail: String::new(), left_out }
 }
 
-/// The note beside the budget: how far p99 is from the budget, and the share of requests within the budget.
+/// The note beside the budget: how far p99 is from the budget, and the share of requests within the
+/// budget.
 fn budget(world: &World, ns: f64) -> Note {
-    let Some(budget) = Budget::of(&world.setup) else { return Note { result: exact_time(ns), ..Note::default() } };
+    let Some(budget) = Budget::of(&world.setup) else {
+        return Note { result: exact_time(ns), ..Note::default() };
+    };
     let result = match budget.standing {
         Standing::TooClose => "too close to call".to_string(),
         Standing::Kept => budget.margin() + " to spare",
@@ -96,7 +120,8 @@ fn budget(world: &World, ns: f64) -> Note {
     Note { result, range, ..Note::default() }
 }
 
-/// The note beside a step: its median, its 99th percentile, and its share of the time of slow requests.
+/// The note beside a step: its median, its 99th percentile, and its share of the time of slow
+/// requests.
 fn step_note(world: &World, i: usize) -> Note {
     let outcome = world.setup.outcome();
     let Some(row) = outcome.rows.get(i) else { return Note::default() };
@@ -106,7 +131,8 @@ fn step_note(world: &World, i: usize) -> Note {
     let [median, p99] = step_times(row);
     let range = if median == p99 { String::new() } else { ["p99 ", &p99].concat() };
     let rough = slow_phrase(&outcome, row).unwrap_or_default();
-    let result = if !row.drawn && row.median == row.p99 { calculated(world, row.median) } else { median };
+    let result =
+        if !row.drawn && row.median == row.p99 { calculated(world, row.median) } else { median };
     Note { result, rough, range, ..Note::default() }
 }
 

@@ -1,4 +1,5 @@
-//! The numbers of a request as sliders, for figures and lessons. Moving one rewrites that number, and keeps its unit.
+//! The numbers of a request as sliders, for figures and lessons. Moving one rewrites that number,
+//! and keeps its unit.
 
 use crate::model::path::Path;
 use crate::world::World;
@@ -37,7 +38,12 @@ impl<'a> Number<'a> {
     fn label(&self, world: &World, path: &Path, is_alone: bool) -> String {
         let setup = &world.setup;
         let step = path.lines.get(self.line).map_or("", |line| &line.label);
-        let before = setup.text.lines().nth(self.line).and_then(|line| line.get(..self.bytes.start)).unwrap_or("");
+        let before = setup
+            .text
+            .lines()
+            .nth(self.line)
+            .and_then(|line| line.get(..self.bytes.start))
+            .unwrap_or("");
         let word_before = before.split_whitespace().next_back().unwrap_or("");
         let kind = match self.unit.trim() {
             _ if is_percentile(word_before) => word_before,
@@ -54,10 +60,12 @@ impl<'a> Number<'a> {
 
     fn round_values(&self) -> Vec<f64> {
         let magnitude = number::magnitude(self.value);
-        let all = (magnitude - 1..=magnitude + 1).flat_map(|power| ROUND_VALUES.map(|it| it * number::ten(power)));
+        let all = (magnitude - 1..=magnitude + 1)
+            .flat_map(|power| ROUND_VALUES.map(|it| it * number::ten(power)));
         let is_count = self.unit.is_empty() && libm::floor(self.value) == self.value;
         let reach = self.value / REACH..=self.value * REACH;
-        all.filter(|value| reach.contains(value) && (!is_count || libm::floor(*value) == *value)).collect()
+        all.filter(|value| reach.contains(value) && (!is_count || libm::floor(*value) == *value))
+            .collect()
     }
 
     /// The whole request with this number replaced, or why its line could no longer be read.
@@ -68,7 +76,11 @@ impl<'a> Number<'a> {
         }
         let text = lines.join("\n");
         let is_new = |line: usize| world.setup.path.faults().all(|(known, _)| known != line);
-        let fault = world.read_path(&text).faults().find(|(line, _)| is_new(*line)).map(|(_, fault)| fault.why.clone());
+        let fault = world
+            .read_path(&text)
+            .faults()
+            .find(|(line, _)| is_new(*line))
+            .map(|(_, fault)| fault.why.clone());
         fault.map_or(Ok(text), Err)
     }
 }
@@ -100,8 +112,11 @@ fn numbers(world: &World) -> Vec<Number<'_>> {
     if world.shows_numbers() && !world.is_journey() {
         return all;
     }
-    for (line, (text, reading)) in world.setup.text.lines().zip(world.setup.readings.iter()).enumerate() {
-        let spans = reading.operands.iter().flat_map(|operand| between_percentiles(text, operand.clone()));
+    for (line, (text, reading)) in
+        world.setup.text.lines().zip(world.setup.readings.iter()).enumerate()
+    {
+        let spans =
+            reading.operands.iter().flat_map(|operand| between_percentiles(text, operand.clone()));
         all.extend(spans.filter_map(|bytes| Number::read(line, text, bytes)));
     }
     all
@@ -116,7 +131,11 @@ impl Sliders<World> for RequestSliders {
         let slider = |number: &Number| {
             let is_alone = all.iter().filter(|other| other.line == number.line).count() == 1;
             let label = |path: &Path| number.label(world, path, is_alone);
-            Slider { name: label(&written), label: label(&world.setup.path), value: number.text.into() }
+            Slider {
+                name: label(&written),
+                label: label(&world.setup.path),
+                value: number.text.into(),
+            }
         };
         all.iter().map(slider).collect()
     }
@@ -129,10 +148,17 @@ impl Sliders<World> for RequestSliders {
         let below = values.iter().filter(|value| **value < number.value * (1.0 - SAME)).map(stop);
         let above = values.iter().filter(|value| **value > number.value * (1.0 + SAME)).map(stop);
         // A median cannot pass its 99th percentile, for example.
-        below.chain([number.text.into()]).chain(above).filter(|stop| number.replaced(world, stop).is_ok()).collect()
+        below
+            .chain([number.text.into()])
+            .chain(above)
+            .filter(|stop| number.replaced(world, stop).is_ok())
+            .collect()
     }
 
     fn text_with(&self, world: &World, nth: usize, value: &str) -> Result<String, String> {
-        numbers(world).get(nth).ok_or("the request no longer has this number")?.replaced(world, value)
+        numbers(world)
+            .get(nth)
+            .ok_or("the request no longer has this number")?
+            .replaced(world, value)
     }
 }

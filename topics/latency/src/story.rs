@@ -13,8 +13,8 @@ use explainer::words;
 use explainer::{Event, Tone};
 use sim::Micros;
 
-/// A qualifier to append to a latency number's name, such as “, round trip”. Empty if there is none, or if the name
-/// already includes it.
+/// A qualifier to append to a latency number's name, such as “, round trip”. Empty if there is
+/// none, or if the name already includes it.
 pub fn conditions(number: &Number) -> String {
     let is_in_name = number.name.contains(number.conditions)
         || (number.conditions == "round trip" && number.name.ends_with("and back"));
@@ -42,26 +42,36 @@ pub fn sources_text(world: &World, place: usize) -> String {
 /// A caption has at most this many characters.
 const CAPTION: usize = 170;
 
-/// The user's round trip in words, if the globe shows it in place of the current number, the trip over the ocean.
+/// The user's round trip in words, if the globe shows it in place of the current number, the trip
+/// over the ocean.
 pub fn moved_trip(world: &World) -> Option<String> {
     let settings = &world.setup.settings;
     let has_globe = !world.is_table_open && !settings.table();
     let is_moved = has_globe && world.current_number() == OCEAN && settings.user != User::Amsterdam;
-    is_moved
-        .then(|| [settings.user.label(), " to California and back: ", &time(settings.user.round_trip_ns())].concat())
+    is_moved.then(|| {
+        [settings.user.label(), " to California and back: ", &time(settings.user.round_trip_ns())]
+            .concat()
+    })
 }
 
-/// Words to put before the current trip of the journey, if the reader's own request does not make it.
+/// Words to put before the current trip of the journey, if the reader's own request does not make
+/// it.
 pub fn aside(world: &World) -> &'static str {
     let makes_trip = world.setup.legs.iter().any(|leg| leg.number == Some(world.current_number()));
-    if world.is_own_journey() && !world.is_table_open && !makes_trip { "For comparison, " } else { "" }
+    if world.is_own_journey() && !world.is_table_open && !makes_trip {
+        "For comparison, "
+    } else {
+        ""
+    }
 }
 
 /// The caption of the current latency number.
 pub fn number_caption(world: &World, at: Micros) -> Event {
     let place = world.current_number();
     let Some(it) = world.number(place) else {
-        return Event { at, head: "–".into(), text: "–".into(), tone: Tone::Plain, subject: None };
+        return Event {
+            at, head: "–".into(), text: "–".into(), tone: Tone::Plain, subject: None
+        };
     };
     if let Some(trip) = moved_trip(world) {
         let text = ["From Amsterdam, it takes ", &time(it.ns), "."].concat();
@@ -76,30 +86,50 @@ pub fn number_caption(world: &World, at: Micros) -> Event {
     let head = [aside(world), it.name, ": ", &time(it.ns), &conditions(&it), "."].concat();
     let with = world.compared_with().and_then(|place| world.number(place));
     let mut text = match with {
-        Some(with) => {
-            ["This is ", &ratio_in_words(it.ns / with.ns), " “", with.name, "” (", &time(with.ns), ")."].concat()
+        Some(with) => [
+            "This is ",
+            &ratio_in_words(it.ns / with.ns),
+            " “",
+            with.name,
+            "” (",
+            &time(with.ns),
+            ").",
+        ]
+        .concat(),
+        None => {
+            ["If a nanosecond were a second, this would take ", &humanised(it.ns), "."].concat()
         }
-        None => ["If a nanosecond were a second, this would take ", &humanised(it.ns), "."].concat(),
     };
-    // Append as many sentences of the number’s note as fit. Stop at the first one that cites a source, because
-    // citations belong in the “All sources” panel.
+    // Append as many sentences of the number’s note as fit. Stop at the first one that cites a
+    // source, because citations belong in the “All sources” panel.
     let letters = |text: &str| text.chars().count();
-    let names_source =
-        |text: &str| PUBLICATIONS.iter().any(|it| it.name.split(' ').next().is_some_and(|who| text.contains(who)));
+    let names_source = |text: &str| {
+        PUBLICATIONS
+            .iter()
+            .any(|it| it.name.split(' ').next().is_some_and(|who| text.contains(who)))
+    };
     for sentence in it.note.split_inclusive(". ").take_while(|sentence| !names_source(sentence)) {
         if letters(&head) + letters(&text) + letters(sentence) + 2 > CAPTION {
             break;
         }
         text = [text.trim_end(), " ", sentence].concat();
     }
-    Event { at, head, text: text.trim_end().into(), tone: Tone::Plain, subject: Some(number(place)) }
+    Event {
+        at,
+        head,
+        text: text.trim_end().into(),
+        tone: Tone::Plain,
+        subject: Some(number(place)),
+    }
 }
 
 const WHOLE: &str = "The whole request";
 const ADD_STEP: &str = "Write a step, such as “query 5 ms”.";
-const PERCENTILES: &str = "Half of all requests are faster than the median, and one in a hundred is slower than p99.";
+const PERCENTILES: &str =
+    "Half of all requests are faster than the median, and one in a hundred is slower than p99.";
 
-/// The caption of the request at the beginning of a run. It has no times, because the request may not be sampled yet.
+/// The caption of the request at the beginning of a run. It has no times, because the request may
+/// not be sampled yet.
 pub fn path_given(setup: &Setup, at: Micros) -> Event {
     // A trace draws only the outermost steps.
     let is_traced = !setup.settings.numbers() && !calls::parts(setup).is_empty();
@@ -107,10 +137,21 @@ pub fn path_given(setup: &Setup, at: Micros) -> Event {
     let (head, text) = match steps {
         0 => ("A request without steps.".into(), ADD_STEP.to_string()),
         1 => {
-            let text = if setup.path.varies() { PERCENTILES } else { "Its bar is as long as the step takes." };
-            (["A request with one step: ", &shortened(setup.title().unwrap_or(WHOLE)), "."].concat(), text.into())
+            let text = if setup.path.varies() {
+                PERCENTILES
+            } else {
+                "Its bar is as long as the step takes."
+            };
+            (
+                ["A request with one step: ", &shortened(setup.title().unwrap_or(WHOLE)), "."]
+                    .concat(),
+                text.into(),
+            )
         }
-        n => (format!("A request with {n} steps."), "The bar of a step shows when it begins and when it ends.".into()),
+        n => (
+            format!("A request with {n} steps."),
+            "The bar of a step shows when it begins and when it ends.".into(),
+        ),
     };
     Event { at, head, text, tone: Tone::Plain, subject: None }
 }
@@ -140,7 +181,9 @@ pub fn path(world: &World, at: Micros) -> Event {
         .map(|previous| (previous, previous.outcome().median))
         .filter(|(previous, ns)| *ns > 0.0 && !previous.path.varies());
     let text = match before {
-        _ if setup.path.body.is_empty() && world.is_journey() => "Press a place to add its trip.".into(),
+        _ if setup.path.body.is_empty() && world.is_journey() => {
+            "Press a place to add its trip.".into()
+        }
         _ if setup.path.body.is_empty() => ADD_STEP.into(),
         _ if outcome.median <= 0.0 => "No step of this request takes any time.".into(),
         Some((previous, ns)) if !setup.path.varies() => {
@@ -148,15 +191,18 @@ pub fn path(world: &World, at: Micros) -> Event {
                 None => "the previous request".to_string(),
                 Some(title) => ["“", &shortened(title), "”"].concat(),
             };
-            ["This is ", &ratio_in_words(outcome.median / ns), " ", &name, " (", &time(ns), ")."].concat()
+            ["This is ", &ratio_in_words(outcome.median / ns), " ", &name, " (", &time(ns), ")."]
+                .concat()
         }
         _ if !setup.path.varies() => "Every request takes the same time.".into(),
         _ if has_one_step => PERCENTILES.into(),
         _ => costs::cause(world),
     };
-    let head = match setup.path.varies() || setup.path.body.is_empty() || setup.path.budget.is_some() {
-        true => costs::verdict(world),
-        false => [&shortened(setup.title().unwrap_or(WHOLE)), ": ", &time(outcome.median), "."].concat(),
-    };
+    let head =
+        match setup.path.varies() || setup.path.body.is_empty() || setup.path.budget.is_some() {
+            true => costs::verdict(world),
+            false => [&shortened(setup.title().unwrap_or(WHOLE)), ": ", &time(outcome.median), "."]
+                .concat(),
+        };
     Event { at, head, text, tone: Tone::Plain, subject: None }
 }

@@ -9,7 +9,8 @@ use explainer::words::percent_number;
 use explainer::{Actions, Run, Simulation, Studies, Study, grouped};
 use sim::digest;
 
-/// Limits on the number of step latencies sampled: `MOST_WAITS` in total, and `WAITS_PER_SLICE` per batch.
+/// Limits on the number of step latencies sampled: `MOST_WAITS` in total, and `WAITS_PER_SLICE` per
+/// batch.
 const MOST_WAITS: f64 = 20e6;
 const WAITS_PER_SLICE: f64 = 50_000.0;
 const MOST_REQUESTS: u32 = 200_000;
@@ -56,10 +57,15 @@ impl Study for LatencyDistribution {
     fn step(&mut self) -> bool {
         let slice = self.slice.min(self.all - self.done);
         // Seed each batch separately, so that it does not depend on earlier batches.
-        let mut requests = Requests::new(self.world.setup.path.clone(), digest(&(self.world.setup.seed, self.done)));
+        let mut requests = Requests::new(
+            self.world.setup.path.clone(),
+            digest(&(self.world.setup.seed, self.done)),
+        );
         for _ in 0..slice {
             let ns = requests.next_ns();
-            let bin = libm::ceil(libm::log10((ns / SHORTEST_NS).max(1.0)) * BINS_PER_DECADE as f64 - 1e-9) as usize;
+            let bin = libm::ceil(
+                libm::log10((ns / SHORTEST_NS).max(1.0)) * BINS_PER_DECADE as f64 - 1e-9,
+            ) as usize;
             if let Some(count) = self.bins.get_mut(bin.min(BINS - 1)) {
                 *count += 1;
             }
@@ -102,7 +108,10 @@ impl Study for LatencyDistribution {
             if points.is_empty() && self.done > 0 {
                 points.push((LatencyDistribution::edge(bin.saturating_sub(1)) / MS, 100.0));
             }
-            points.push((LatencyDistribution::edge(bin) / MS, longer / f64::from(self.done.max(1)) * 100.0));
+            points.push((
+                LatencyDistribution::edge(bin) / MS,
+                longer / f64::from(self.done.max(1)) * 100.0,
+            ));
             if longer <= 0.0 {
                 break;
             }
@@ -116,20 +125,36 @@ impl Study for LatencyDistribution {
         if self.done > 0 {
             note = [&grouped(i64::from(self.done)), " requests sampled"].concat();
             if let Some((budget, _)) = setup.path.budget {
-                // Take the over-budget share from `outcome` so that it matches the rest of the page. The histogram bins
-                // would give a slightly different value.
+                // Take the over-budget share from `outcome` so that it matches the rest of the
+                // page. The histogram bins would give a slightly different value.
                 let share = (1.0 - setup.outcome().within.unwrap_or(0.0)) * 100.0;
-                let said = if share <= 0.0 { "0".to_string() } else { percent_number(share / 100.0) };
-                let said = if share > 0.0 && share < 0.01 { "fewer than 0.01".to_string() } else { said };
-                note = [&note, "; ", &said, "% take longer than the budget of ", &exact_time(budget)].concat();
+                let said =
+                    if share <= 0.0 { "0".to_string() } else { percent_number(share / 100.0) };
+                let said =
+                    if share > 0.0 && share < 0.01 { "fewer than 0.01".to_string() } else { said };
+                note =
+                    [&note, "; ", &said, "% take longer than the budget of ", &exact_time(budget)]
+                        .concat();
                 if budget / MS >= low && budget / MS <= high {
                     let label = "budget".to_string();
-                    marks.push(Mark { x: budget / MS, y: share, ink: Token::Red, label, hollow: false, subject: None });
+                    marks.push(Mark {
+                        x: budget / MS,
+                        y: share,
+                        ink: Token::Red,
+                        label,
+                        hollow: false,
+                        subject: None,
+                    });
                 }
             }
         }
-        let axis =
-            |label: &str, log: bool, min: f64, max: f64| Axis { label: label.into(), log, min, max, ticks: Vec::new() };
+        let axis = |label: &str, log: bool, min: f64, max: f64| Axis {
+            label: label.into(),
+            log,
+            min,
+            max,
+            ticks: Vec::new(),
+        };
         let name = "requests".to_string();
         Chart {
             key: "spread",
@@ -149,6 +174,9 @@ pub struct RequestStudies;
 
 impl Studies<World> for RequestStudies {
     fn studies(&self, run: &Run<World>) -> Vec<Box<dyn Study>> {
-        LatencyDistribution::new(run).map(|study| Box::new(study) as Box<dyn Study>).into_iter().collect()
+        LatencyDistribution::new(run)
+            .map(|study| Box::new(study) as Box<dyn Study>)
+            .into_iter()
+            .collect()
     }
 }

@@ -42,9 +42,13 @@ impl Subjects for World {
         }
         if SubjectKind::Check.includes(subject) {
             let checks = self.checks();
-            return checks.get(subject.id.checked_sub(1)? as usize).map(|check| check.claim.to_string());
+            return checks
+                .get(subject.id.checked_sub(1)? as usize)
+                .map(|check| check.claim.to_string());
         }
-        number_of(subject).and_then(|place| NUMBERS.get(place)).map(|number| number.name.to_string())
+        number_of(subject)
+            .and_then(|place| NUMBERS.get(place))
+            .map(|number| number.name.to_string())
     }
 
     fn state(&self, subject: Subject) -> Option<String> {
@@ -68,7 +72,9 @@ impl Subjects for World {
     fn describe(&self, _at: Micros) -> String {
         let parts = calls::parts(&self.setup);
         if !self.shows_numbers() && !self.has_rows() && !parts.is_empty() {
-            let mut sentences = vec!["The calls of a typical and of a slow request, with time to the right.".into()];
+            let mut sentences = vec![
+                "The calls of a typical and of a slow request, with time to the right.".into(),
+            ];
             sentences.push(total(self));
             sentences.extend(parts.iter().filter_map(|leg| self.about(step(leg.line))));
             sentences.push(calls::ASSUMPTIONS.into());
@@ -84,9 +90,18 @@ impl Subjects for World {
         }
         let Some(it) = self.number(self.current_number()) else { return String::new() };
         let current = story::moved_trip(self).unwrap_or_else(|| {
-            [it.name, ", ", &time(it.ns), " (", &story::sources_text(self, self.current_number()), ")"].concat()
+            [
+                it.name,
+                ", ",
+                &time(it.ns),
+                " (",
+                &story::sources_text(self, self.current_number()),
+                ")",
+            ]
+            .concat()
         });
-        let trips = "Trips from the shortest to the longest, each with its time. The current one is ";
+        let trips =
+            "Trips from the shortest to the longest, each with its time. The current one is ";
         [trips, &current, ". The request: ", &total(self)].concat()
     }
 
@@ -100,20 +115,35 @@ impl Subjects for World {
         number_of(subject).map(|place| Trip::of(place).site.colour())
     }
 
-    /// A sentence about a latency number with its sources, or about a step with its share of the time.
+    /// A sentence about a latency number with its sources, or about a step with its share of the
+    /// time.
     fn about(&self, subject: Subject) -> Option<String> {
         if let Some(line) = step_of(self, subject) {
             let outcome = self.setup.outcome();
             let (row, label) = (outcome.rows.get(line)?, &self.setup.path.lines.get(line)?.label);
-            let most = slow_phrase(&outcome, row).map(|phrase| ["; ", &phrase].concat()).unwrap_or_default();
-            return Some(["Step ", label, ": median / p99 ", &median_and_p99(self, line), &most, "."].concat());
+            let most = slow_phrase(&outcome, row)
+                .map(|phrase| ["; ", &phrase].concat())
+                .unwrap_or_default();
+            return Some(
+                ["Step ", label, ": median / p99 ", &median_and_p99(self, line), &most, "."]
+                    .concat(),
+            );
         }
         let place = number_of(subject).filter(|place| self.shown(*place))?;
         let it = self.number(place)?;
         let why = if it.why.is_empty() { String::new() } else { [" ", it.why].concat() };
         Some(
-            [it.name, ": ", &time(it.ns), &story::conditions(&it), "; ", &story::sources_text(self, place), ".", &why]
-                .concat(),
+            [
+                it.name,
+                ": ",
+                &time(it.ns),
+                &story::conditions(&it),
+                "; ",
+                &story::sources_text(self, place),
+                ".",
+                &why,
+            ]
+            .concat(),
         )
     }
 }
@@ -137,7 +167,8 @@ pub fn step(line: usize) -> Subject {
 
 /// The index in `NUMBERS` that `subject` refers to, if it is a latency number.
 pub fn number_of(subject: Subject) -> Option<usize> {
-    let place = subject.id.checked_sub(1).filter(|_| SubjectKind::Number.includes(subject))? as usize;
+    let place =
+        subject.id.checked_sub(1).filter(|_| SubjectKind::Number.includes(subject))? as usize;
     (place < NUMBERS.len()).then_some(place)
 }
 

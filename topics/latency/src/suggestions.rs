@@ -74,11 +74,13 @@ pub fn known_names(text: &str, line: usize, numbers: NumberSet) -> Vec<KnownName
         }
     }
     let renewed = MEASUREMENTS.iter().map(|it| it.name);
-    let others = NUMBERS.iter().enumerate().filter(|(row, _)| NumberSet::Today.measurement(*row).is_none());
+    let others =
+        NUMBERS.iter().enumerate().filter(|(row, _)| NumberSet::Today.measurement(*row).is_none());
     for name in renewed.chain(others.filter_map(|(_, number)| number.names.first().copied())) {
         // After `disk = 7 ms`, “disk seek” means that variable.
-        let is_shadowed =
-            above.iter().any(|it| it.source.is_assignment() && mentions(&name.lowercase(), &it.name.lowercase()));
+        let is_shadowed = above.iter().any(|it| {
+            it.source.is_assignment() && mentions(&name.lowercase(), &it.name.lowercase())
+        });
         if !is_shadowed {
             offer(name, value_of(name, numbers));
         }

@@ -67,8 +67,8 @@ fn a_time_that_cannot_be_read_is_not_taken_for_a_name() {
     assert_eq!(world("parallel\n500 microseconds").setup.outcome().median, 500e3);
 }
 
-/// A step that dominates the latency is reported as the slowest. With four equal steps, none is, despite sampling
-/// noise.
+/// A step that dominates the latency is reported as the slowest. With four equal steps, none is,
+/// despite sampling noise.
 #[test]
 fn only_a_step_that_takes_most_of_the_time_is_named() {
     let said = |text: &str| {
@@ -91,7 +91,8 @@ fn only_a_step_that_takes_most_of_the_time_is_named() {
 
 #[test]
 fn choosing_an_example_replaces_the_own_path() {
-    let (mut session, _) = Session::<World>::open(&Link { slug: "latency".into(), ..Link::default() });
+    let (mut session, _) =
+        Session::<World>::open(&Link { slug: "latency".into(), ..Link::default() });
     let preset = session.annotated_text().text;
     session.set_text("query\n5 ms");
     assert!(session.has_own_data() && session.annotated_text().text == "query\n5 ms");
@@ -104,7 +105,8 @@ fn choosing_an_example_replaces_the_own_path() {
 /// Dragging right along the axis zooms in on that range. Dragging left resets the zoom.
 #[test]
 fn a_line_along_the_axis_zooms() {
-    let (mut session, _) = Session::<World>::open(&Link { slug: "latency".into(), ..Link::default() });
+    let (mut session, _) =
+        Session::<World>::open(&Link { slug: "latency".into(), ..Link::default() });
     session.set_setting(knob(Setting::Pictures), 3);
     let view = View::sized(1_000.0, 700.0);
     let at = |session: &Session<World>, ns: f64| {
@@ -112,9 +114,11 @@ fn a_line_along_the_axis_zooms() {
         for i in 0..Settings::SCHEMA.len() {
             settings.set(i, session.setting_value(i));
         }
-        let (world, sketch) = (World::new(&settings, 7, &Data::default()), sketch::Sketch::new(&view));
+        let (world, sketch) =
+            (World::new(&settings, 7, &Data::default()), sketch::Sketch::new(&view));
         let frame = picture::Frame { world: &world, view: &view, at: 0 };
-        picture::table::Table::new(&sketch, frame.bands(&sketch, sketch.stage()).numbers, frame).x(ns)
+        picture::table::Table::new(&sketch, frame.bands(&sketch, sketch.stage()).numbers, frame)
+            .x(ns)
     };
     let (micro, milli) = (at(&session, 1e3), at(&session, 1e6));
     for (from, to, wanted) in [
@@ -124,7 +128,10 @@ fn a_line_along_the_axis_zooms() {
         let drawn = session.stroke(&view, (from, 100.0), (to, 120.0));
         assert_eq!(
             drawn,
-            wanted.map(|(from, to)| Drawn::Set(vec![Setting::AxisStart.to(from), Setting::AxisEnd.to(to)]))
+            wanted.map(|(from, to)| Drawn::Set(vec![
+                Setting::AxisStart.to(from),
+                Setting::AxisEnd.to(to)
+            ]))
         );
     }
     session.set_setting(knob(Setting::AxisStart), 2);
@@ -134,21 +141,30 @@ fn a_line_along_the_axis_zooms() {
     assert!(session.stroke(&view, (micro, 0.0), (milli, 0.0)).is_err());
     assert_eq!(
         session.stroke(&view, (milli, 0.0), (micro, 0.0)),
-        Ok(Drawn::Set(vec![Setting::AxisStart.to(AxisStart::Picos300), Setting::AxisEnd.to(AxisEnd::Seconds1)]))
+        Ok(Drawn::Set(vec![
+            Setting::AxisStart.to(AxisStart::Picos300),
+            Setting::AxisEnd.to(AxisEnd::Seconds1)
+        ]))
     );
     session.set_setting(knob(Setting::Pictures), 2);
     assert_eq!(session.stroke_hint(), "", "there is no axis to draw on");
 }
 
-/// After a keystroke, a few hundred requests are sampled immediately and the remainder in batches. The final results
-/// match opening the same request from a link.
+/// After a keystroke, a few hundred requests are sampled immediately and the remainder in batches.
+/// The final results match opening the same request from a link.
 #[test]
 fn a_typed_path_is_sampled_in_slices() {
-    let (mut session, _) = Session::<World>::open(&Link { slug: "latency".into(), ..Link::default() });
+    let (mut session, _) =
+        Session::<World>::open(&Link { slug: "latency".into(), ..Link::default() });
     session.set_text("budget 90 ms\na 1..30 ms\nb 10 ms p99 60 ms\nc 1..9 ms");
     let sample_count = |session: &Session<World>| {
-        let label = session.readouts().into_iter().find(|readout| readout.key == "median").map(|it| it.label);
-        let digits = label.unwrap_or_default().chars().filter(char::is_ascii_digit).collect::<String>();
+        let label = session
+            .readouts()
+            .into_iter()
+            .find(|readout| readout.key == "median")
+            .map(|it| it.label);
+        let digits =
+            label.unwrap_or_default().chars().filter(char::is_ascii_digit).collect::<String>();
         digits.parse::<usize>().unwrap_or(0)
     };
     let first = sample_count(&session);
@@ -156,7 +172,10 @@ fn a_typed_path_is_sampled_in_slices() {
     let slices = std::iter::from_fn(|| session.refine().then_some(())).count();
     let (copy, _) = Session::<World>::open(&link::parse(&link::write(&session.link())).0);
     assert!(slices > 5 && sample_count(&session) > 50_000, "{slices}: {}", sample_count(&session));
-    assert_eq!((session.annotated_text(), session.readouts()), (copy.annotated_text(), copy.readouts()));
+    assert_eq!(
+        (session.annotated_text(), session.readouts()),
+        (copy.annotated_text(), copy.readouts())
+    );
 }
 
 /// Checks that the labels in the measurement list neither overlap nor extend outside the picture.
@@ -169,11 +188,21 @@ fn check_list_of_measurements(found: &[(&str, f64)], width: f32) {
     let world = world("query");
     let view = View::sized(width, 640.0);
     let picture = world.scene(0, &view, &mut view_cache);
-    assert!(picture.shapes().any(|it| matches!(it, Shape::Text { text, .. } if text == "Measured on this machine")));
-    let boxes: Vec<_> =
-        picture.shapes().filter(|shape| matches!(shape, Shape::Text { .. })).map(Shape::bounds).collect();
+    assert!(
+        picture
+            .shapes()
+            .any(|it| matches!(it, Shape::Text { text, .. } if text == "Measured on this machine"))
+    );
+    let boxes: Vec<_> = picture
+        .shapes()
+        .filter(|shape| matches!(shape, Shape::Text { .. }))
+        .map(Shape::bounds)
+        .collect();
     for (i, a) in boxes.iter().enumerate() {
-        assert!(a.0 >= -1.0 && a.2 <= picture.width + 1.0 && a.3 <= picture.height + 1.0, "{width}: {a:?}");
+        assert!(
+            a.0 >= -1.0 && a.2 <= picture.width + 1.0 && a.3 <= picture.height + 1.0,
+            "{width}: {a:?}"
+        );
         for b in &boxes[..i] {
             let (across, down) = (a.2.min(b.2) - a.0.max(b.0), a.3.min(b.3) - a.1.max(b.1));
             assert!(across < 1.5 || down < 3.0, "{width}: {a:?} on {b:?}");
@@ -191,7 +220,11 @@ fn measurements_are_in_the_picture_and_in_the_table() {
     }
     let mut view_cache = ViewCache::default();
     for (key, ns) in [("sorted", 1.0), ("shuffled", 4.0), ("chase-64m", 90.0)] {
-        probes::MachineProbes.measured(&mut view_cache, key, Measured { low: ns, middle: ns, high: ns });
+        probes::MachineProbes.measured(
+            &mut view_cache,
+            key,
+            Measured { low: ns, middle: ns, high: ns },
+        );
     }
     let number = |key: &str| {
         let numbers = crate::model::table::NUMBERS;
@@ -201,7 +234,10 @@ fn measurements_are_in_the_picture_and_in_the_table() {
             .and_then(|number| view_cache.measurement(number))
             .map(|found| found.middle)
     };
-    assert_eq!((number("mispredict"), number("memory"), number("l1")), (Some(6.0), Some(90.0), None));
+    assert_eq!(
+        (number("mispredict"), number("memory"), number("l1")),
+        (Some(6.0), Some(90.0), None)
+    );
     let table = crate::export::table(&world("query"), &view_cache);
     assert!(table.rows.iter().all(|row| row.len() == table.head.len()));
     assert!(table.rows.iter().any(|row| row[2] == "measured here"));
@@ -209,7 +245,9 @@ fn measurements_are_in_the_picture_and_in_the_table() {
 
 #[test]
 fn every_probe_does_its_work() {
-    for probe in probes::PROBES.iter().filter(|probe| !["chase-64m", "chase-16m"].contains(&probe.key)) {
+    for probe in
+        probes::PROBES.iter().filter(|probe| !["chase-64m", "chase-16m"].contains(&probe.key))
+    {
         let mut kernel = (probe.make)();
         kernel.run(3);
         assert_eq!(probes::title(probe.key).map(|(_, title)| title), Some(probe.title));
@@ -268,14 +306,19 @@ fn the_misses_among_a_hundred_requests_stand_where_their_times_are() {
 /// In a fan-out, the bar of the last required response ends at the request's median latency.
 #[test]
 fn copies_end_with_the_request() {
-    for (text, need) in
-        [("all of 100 × 10 ms p99 60 ms", 100), ("first of 5 × 10 ms p99 60 ms", 1), ("all of 1,500 × 1..9 ms", 100)]
-    {
+    for (text, need) in [
+        ("all of 100 × 10 ms p99 60 ms", 100),
+        ("first of 5 × 10 ms p99 60 ms", 1),
+        ("all of 1,500 × 1..9 ms", 100),
+    ] {
         let world = world(text);
         let copies = crate::costs::copies(&world.setup.path, 0).expect(text);
         assert_eq!(copies.need, need, "{text}");
         let (end, median) = (copies.ns[need - 1], world.setup.outcome().median);
-        assert!(copies.ns.len() > 100 || (end / median - 1.0).abs() < 0.05, "{text}: {end} and {median}");
+        assert!(
+            copies.ns.len() > 100 || (end / median - 1.0).abs() < 0.05,
+            "{text}: {end} and {median}"
+        );
     }
     assert!(crate::costs::copies(&world("5 ms").setup.path, 0).is_none());
 }
@@ -297,7 +340,9 @@ fn a_hidden_time_is_not_in_the_picture() {
             ..View::sized(802.0, 586.0)
         };
         let scene = session.scene(&view);
-        scene.shapes().any(|shape| matches!(shape, Shape::Text { text, .. } if text.contains("100 ns")))
+        scene
+            .shapes()
+            .any(|shape| matches!(shape, Shape::Text { text, .. } if text.contains("100 ns")))
     };
     assert_eq!((is_shown(900_000), is_shown(2_000_000)), (false, true));
 }

@@ -1,4 +1,5 @@
-//! The latency explainer's state: the selected latency number, and the request with its sampled latencies.
+//! The latency explainer's state: the selected latency number, and the request with its sampled
+//! latencies.
 
 use crate::draws::RequestSamples;
 use crate::import::{Adjustment, Data};
@@ -32,16 +33,16 @@ const ANSWER_TIME: Micros = 10 * SECOND;
 /// How long it takes to watch a request that has just been changed.
 const WATCH_TIME: Micros = 2 * SECOND;
 
-/// The settings, the request description and its samples. They change during a run only if the reader edits the
-/// request.
+/// The settings, the request description and its samples. They change during a run only if the
+/// reader edits the request.
 #[derive(Clone)]
 pub struct Setup {
     pub settings: Settings,
     pub seed: u64,
     /// Indices into `NUMBERS`, sorted from fastest to slowest.
     pub order: Vec<usize>,
-    /// The text that describes the steps of the request. `path` has the parsed steps, and `samples` the sampled
-    /// requests.
+    /// The text that describes the steps of the request. `path` has the parsed steps, and `samples`
+    /// the sampled requests.
     pub text: Rc<str>,
     pub path: Rc<Path>,
     /// One for each line of the path.
@@ -58,7 +59,12 @@ impl Setup {
 
     /// A step's label with at most so many letters, which tells it from similar ones.
     pub fn short_label(&self, label: &str, letters: usize) -> String {
-        shortened(&ShortNames::among_alike(label, &self.labels(), &|form| form.chars().count() <= letters), letters)
+        shortened(
+            &ShortNames::among_alike(label, &self.labels(), &|form| {
+                form.chars().count() <= letters
+            }),
+            letters,
+        )
     }
 
     /// The name of the request's step, if it has only one.
@@ -67,7 +73,8 @@ impl Setup {
         outermost.next().filter(|_| outermost.next().is_none()).map(|leg| leg.label.as_str())
     }
 
-    /// The median, p99 and per-step latencies of the samples so far. Sampling may be incomplete while the user types.
+    /// The median, p99 and per-step latencies of the samples so far. Sampling may be incomplete
+    /// while the user types.
     pub fn outcome(&self) -> Rc<Outcome> {
         self.samples.outcome()
     }
@@ -119,7 +126,8 @@ impl Hash for World {
         // All requests are used, so that the hash does not depend on sampling progress.
         self.setup.samples.use_all();
         let outcome = self.setup.outcome();
-        (self.current_index, self.since, &self.events, &self.setup.text, self.setup.seed).hash(state);
+        (self.current_index, self.since, &self.events, &self.setup.text, self.setup.seed)
+            .hash(state);
         // The other settings reach the run only through the text of its request.
         let Settings { preset, axis_start, axis_end, hidden, pictures, .. } = self.setup.settings;
         let chosen = [
@@ -130,7 +138,8 @@ impl Hash for World {
             pictures.to_integer(),
         ];
         chosen.into_iter().for_each(|value| state.write_i64(value));
-        (outcome.requests, outcome.median.to_bits(), outcome.p99.to_bits(), outcome.mean.to_bits()).hash(state);
+        (outcome.requests, outcome.median.to_bits(), outcome.p99.to_bits(), outcome.mean.to_bits())
+            .hash(state);
     }
 }
 
@@ -160,7 +169,11 @@ impl Simulation for World {
             data.baseline(settings).filter(|(other, _)| *other != text)
         };
         let baseline = other.map(|(other, label)| {
-            let data = Data { path: Some(other), samples: data.baseline_samples.clone(), ..Data::default() };
+            let data = Data {
+                path: Some(other),
+                samples: data.baseline_samples.clone(),
+                ..Data::default()
+            };
             (World::new(&compared, seed, &data).setup, label)
         });
         let numbers = settings.number_set();
@@ -170,8 +183,10 @@ impl Simulation for World {
         names.rename(&mut path, &mut legs);
         let path = Rc::new(path);
         // The same text and seed always give the same samples, so reuse them across sessions.
-        let known = data.samples.borrow().clone().filter(|samples| samples.belong_to(&text, numbers, seed));
-        let samples = known.unwrap_or_else(|| Rc::new(RequestSamples::new(text.clone(), numbers, &path, seed)));
+        let known =
+            data.samples.borrow().clone().filter(|samples| samples.belong_to(&text, numbers, seed));
+        let samples = known
+            .unwrap_or_else(|| Rc::new(RequestSamples::new(text.clone(), numbers, &path, seed)));
         if !data.typed {
             samples.use_all();
         }
@@ -223,7 +238,9 @@ impl Simulation for World {
         if self.is_journey() {
             return self.acted + JOURNEY_TIME;
         }
-        self.since + TIME_PER_NUMBER * (self.last_index().saturating_sub(self.current_index)) as Micros + GROWTH_TIME
+        self.since
+            + TIME_PER_NUMBER * (self.last_index().saturating_sub(self.current_index)) as Micros
+            + GROWTH_TIME
     }
 
     fn events(&self) -> &[Event] {
@@ -235,7 +252,8 @@ impl Simulation for World {
         self.shows_numbers().then(|| (self.since + 2 * GROWTH_TIME).max(self.changed + GROWTH_TIME))
     }
 
-    /// Checkpoints share the path and its samples. The default would hash the world, which draws all samples at once.
+    /// Checkpoints share the path and its samples. The default would hash the world, which draws
+    /// all samples at once.
     fn bytes(&self, _earlier: &World) -> usize {
         sim::estimated_bytes(self.events())
     }
@@ -281,22 +299,27 @@ impl World {
         self.setup.order.iter().position(|other| *other == place)
     }
 
-    /// When the run goes on to another latency number, and its index in `Setup::order`. The journey leads inwards from
-    /// the ocean, again and again.
+    /// When the run goes on to another latency number, and its index in `Setup::order`. The journey
+    /// leads inwards from the ocean, again and again.
     fn next_stop(&self) -> Option<(Micros, usize)> {
         if !self.is_journey() {
             let goes_on = self.shows_numbers() && self.current_index < self.last_index();
             return goes_on.then_some((self.since + TIME_PER_NUMBER, self.current_index + 1));
         }
-        let nearer = JOURNEY.iter().filter_map(|place| self.index_of(*place)).rfind(|it| *it < self.current_index);
+        let nearer = JOURNEY
+            .iter()
+            .filter_map(|place| self.index_of(*place))
+            .rfind(|it| *it < self.current_index);
         let at = self.since + TIME_PER_STOP;
-        (!self.is_table_open && at <= self.settled()).then_some((at, nearer.or(self.index_of(OCEAN))?))
+        (!self.is_table_open && at <= self.settled())
+            .then_some((at, nearer.or(self.index_of(OCEAN))?))
     }
 
     /// The step that the latest change of the request added or rewrote.
     pub(crate) fn edited_leg(&self) -> Option<&Leg> {
         let (setup, previous) = (&self.setup, self.previous.as_ref()?);
-        let is_new = |leg: &&Leg| setup.text.lines().nth(leg.line) != previous.text.lines().nth(leg.line);
+        let is_new =
+            |leg: &&Leg| setup.text.lines().nth(leg.line) != previous.text.lines().nth(leg.line);
         setup.legs.iter().find(is_new).filter(|_| setup.legs.len() >= previous.legs.len())
     }
 
@@ -345,7 +368,8 @@ impl World {
         }
     }
 
-    /// The latency number to compare the current number with: the previous selection, or else the next faster number.
+    /// The latency number to compare the current number with: the previous selection, or else the
+    /// next faster number.
     pub fn compared_with(&self) -> Option<usize> {
         let current = self.current_number();
         let other = self.previous_number.or_else(|| self.next_shorter(current));
@@ -357,11 +381,16 @@ impl World {
         self.setup.order.len().saturating_sub(1)
     }
 
-    /// Adds the caption of the current latency number, or that of the request if the run is about it. A journey begins
-    /// with the reader's own request.
+    /// Adds the caption of the current latency number, or that of the request if the run is about
+    /// it. A journey begins with the reader's own request.
     fn announce(&mut self, at: Micros) {
-        let is_about_request = !self.shows_numbers() || self.events.is_empty() && self.is_own_journey();
-        let event = if is_about_request { story::path_given(&self.setup, at) } else { story::number_caption(self, at) };
+        let is_about_request =
+            !self.shows_numbers() || self.events.is_empty() && self.is_own_journey();
+        let event = if is_about_request {
+            story::path_given(&self.setup, at)
+        } else {
+            story::number_caption(self, at)
+        };
         Rc::make_mut(&mut self.events).push(event);
     }
 
@@ -375,7 +404,8 @@ impl World {
         self.announce(at);
     }
 
-    /// Whether the picture shows the latency numbers, so that the run goes from one number to the next.
+    /// Whether the picture shows the latency numbers, so that the run goes from one number to the
+    /// next.
     pub fn shows_numbers(&self) -> bool {
         self.setup.settings.numbers()
     }

@@ -13,8 +13,14 @@ fn truth() -> Value {
 #[test]
 fn every_number_is_what_its_source_says() {
     let truth = truth();
-    let lists =
-        ["jeff_dean_2007", "jeff_dean_2010", "norvig", "jboner_gist_2012", "system_design_primer", "bytebytego"];
+    let lists = [
+        "jeff_dean_2007",
+        "jeff_dean_2010",
+        "norvig",
+        "jboner_gist_2012",
+        "system_design_primer",
+        "bytebytego",
+    ];
     let measured = ["napkin_math", "napkin_math_november"];
     assert_eq!(lists.len() + measured.len(), PUBLICATIONS.len());
     let mut used = 0;
@@ -22,7 +28,9 @@ fn every_number_is_what_its_source_says() {
         for said in number.said {
             let at = format!("{}: {}", number.name, said.name);
             let by = usize::from(said.by);
-            let list = lists.get(by).map_or_else(|| &truth[measured[by - lists.len()]]["rows"], |list| &truth[*list]);
+            let list = lists
+                .get(by)
+                .map_or_else(|| &truth[measured[by - lists.len()]]["rows"], |list| &truth[*list]);
             let row = list.items().iter().find(|row| row["name"] == said.name);
             let row = row.unwrap_or_else(|| panic!("{at}: not in the published list"));
             if said.derived {
@@ -32,26 +40,32 @@ fn every_number_is_what_its_source_says() {
             } else if number.name.contains("1 MB") && lists.get(usize::from(said.by)).is_none() {
                 assert_eq!(row.f64("per_1MiB_ns"), said.ns, "{at}");
             } else {
-                let key = if lists.get(usize::from(said.by)).is_some() { "ns" } else { "latency_ns" };
+                let key =
+                    if lists.get(usize::from(said.by)).is_some() { "ns" } else { "latency_ns" };
                 assert_eq!(row.f64(key), said.ns, "{at}");
             }
             used += 1;
         }
     }
     assert!(used > 70, "{used}");
-    // The explainer's table uses all rows of the published lists, except for two that are not latencies of their own:
-    // sending 1 kB, and executing an instruction.
+    // The explainer's table uses all rows of the published lists, except for two that are not
+    // latencies of their own: sending 1 kB, and executing an instruction.
     for (by, list) in lists.iter().enumerate() {
         for row in truth.list(*list) {
             let name = row.text("name");
-            let there = NUMBERS.iter().flat_map(|n| n.said).any(|said| usize::from(said.by) == by && said.name == name);
-            let left =
-                name.contains("1K bytes over") || name.contains("1 KB bytes over") || name.contains("instruction");
+            let there = NUMBERS
+                .iter()
+                .flat_map(|n| n.said)
+                .any(|said| usize::from(said.by) == by && said.name == name);
+            let left = name.contains("1K bytes over")
+                || name.contains("1 KB bytes over")
+                || name.contains("instruction");
             assert!(there != left, "{list}: {name}");
         }
     }
     runs::agrees(
-        "quoted latencies: six published lists and two published sets of measurements, on whether each is copied or converted correctly; nothing was measured anew",
+        "quoted latencies: six published lists and two published sets of measurements, on whether \
+         each is copied or converted correctly; nothing was measured anew",
         used,
     );
 }
@@ -64,15 +78,17 @@ fn dean_s_latest_number_is_quoted_and_large_differences_have_a_reason() {
         assert_eq!(first.ns, number.ns, "{}", number.name);
         let (low, high) = number.range();
         assert_eq!(high > 2.0 * low, !number.why.is_empty(), "{}: {low} to {high}", number.name);
-        assert!(number.names.iter().all(|name| *name == name.to_lowercase() && named(name).is_some()));
+        assert!(
+            number.names.iter().all(|name| *name == name.to_lowercase() && named(name).is_some())
+        );
     }
     let order = by_length();
     assert!(order.windows(2).all(|pair| NUMBERS[pair[0]].ns <= NUMBERS[pair[1]].ns));
     assert_eq!((NUMBERS[order[0]].key, NUMBERS[order[order.len() - 1]].key), ("l1", "ocean"));
 }
 
-/// Compares latencies on a human scale, where a nanosecond is a second, with published ones. The tolerance allows for
-/// the two digits of our numbers and the rounding of the published ones.
+/// Compares latencies on a human scale, where a nanosecond is a second, with published ones. The
+/// tolerance allows for the two digits of our numbers and the rounding of the published ones.
 #[test]
 fn humanised_as_published() {
     let size = [
@@ -90,12 +106,15 @@ fn humanised_as_published() {
         let (number, unit) = text.split_once(' ').expect("a number and a unit");
         let size = size.iter().find(|(name, _)| unit.contains(name)).expect("a unit").1;
         let ours = number.parse::<f64>().unwrap_or(0.5) * size;
-        for (theirs, within) in [(row.f64("exact_seconds_x1e9"), 0.05), (row.f64("published_seconds"), 0.09)] {
+        for (theirs, within) in
+            [(row.f64("exact_seconds_x1e9"), 0.05), (row.f64("published_seconds"), 0.09)]
+        {
             assert!((ours / theirs - 1.0).abs() < within, "{}: {text}, {theirs} s", row["name"]);
         }
     }
     runs::agrees(
-        "latencies on a human scale: a published list in which a nanosecond lasts a second, within 9%, because both sides round",
+        "latencies on a human scale: a published list in which a nanosecond lasts a second, \
+         within 9%, because both sides round",
         rows.len(),
     );
 }

@@ -13,7 +13,9 @@ fn open(query: &str) -> Box<dyn Player> {
 fn drawn(query: &str) -> String {
     let mut player = open(query);
     let scene = player.scene(&View { parts: player.first_parts(), ..View::sized(358.0, 360.0) });
-    let texts = scene.shapes().filter_map(|it| if let Shape::Text { text, .. } = it { Some(text) } else { None });
+    let texts = scene
+        .shapes()
+        .filter_map(|it| if let Shape::Text { text, .. } = it { Some(text) } else { None });
     texts.fold("|".into(), |all: String, text| all + text + "|")
 }
 
@@ -21,22 +23,31 @@ fn drawn(query: &str) -> String {
 fn a_name_stays_with_its_step_when_another_goes() {
     for change in ["calls=0", "do=1s:remove(2)"] {
         let player = open(&format!("request=calls&{change}&t=1&names.steps=auth,depots"));
-        let labels = String::from_iter(player.action_buttons().into_iter().map(|offer| offer.label));
+        let labels =
+            String::from_iter(player.action_buttons().into_iter().map(|offer| offer.label));
         assert!(labels.contains("depots") && !labels.contains("auth"), "{labels}");
     }
 }
 
 #[test]
 fn similar_names_differ_on_a_phone_and_unnamed_steps_keep_theirs() {
-    let texts = drawn("request=page&show=path&t=1&names.steps=parcel-tracking-service-gateway-fra-01..02");
+    let texts =
+        drawn("request=page&show=path&t=1&names.steps=parcel-tracking-service-gateway-fra-01..02");
     assert!(["fra-01", "fra-02", "first paint"].iter().all(|name| texts.contains(name)), "{texts}");
 }
 
-const NAMES: [&str; 4] =
-    ["edge-gateway to us-east-1", "fraud-scoring-api call", "ledger-postgres read", "token-cache lookup"];
+const NAMES: [&str; 4] = [
+    "edge-gateway to us-east-1",
+    "fraud-scoring-api call",
+    "ledger-postgres read",
+    "token-cache lookup",
+];
 
 fn named_journey(actions: &str) -> String {
-    format!("request=trips&show=journey&t=2{actions}&names.steps={}", NAMES.join(",").replace(' ', "%20"))
+    format!(
+        "request=trips&show=journey&t=2{actions}&names.steps={}",
+        NAMES.join(",").replace(' ', "%20")
+    )
 }
 
 #[test]
@@ -48,7 +59,10 @@ fn a_named_request_replaces_the_places() {
         assert!(texts.contains(share), "{texts}");
         for text in [texts, player.describe()] {
             assert!(NAMES.iter().all(|name| text.contains(name)), "{text}");
-            assert!(!["ocean", "California", "L1"].iter().any(|ours| text.contains(ours)), "{text}");
+            assert!(
+                !["ocean", "California", "L1"].iter().any(|ours| text.contains(ours)),
+                "{text}"
+            );
         }
         for (width, height) in [(356.0, 180.0), (356.0, 390.0), (690.0, 410.0)] {
             let scene = player.scene(&View::sized(width, height));

@@ -20,14 +20,20 @@ fn ns(text: &str, numbers: NumberSet) -> Option<f64> {
 #[test]
 fn every_row_is_complete_and_has_a_source() {
     for line in TODAY_TSV.lines().skip(1) {
-        let it = Measurement::parse(line, 0).unwrap_or_else(|| panic!("needs 11 cells and a time: {line}"));
+        let it = Measurement::parse(line, 0)
+            .unwrap_or_else(|| panic!("needs 11 cells and a time: {line}"));
         assert!(source_url(it.source, it.year).is_some(), "not in sources.tsv: {line}");
-        assert!(["measured", "calculated", "second-hand"].contains(&it.basis), "unknown basis: {line}");
+        assert!(
+            ["measured", "calculated", "second-hand"].contains(&it.basis),
+            "unknown basis: {line}"
+        );
         assert!(["", "ssd", "datacenter"].contains(&it.place), "unknown place: {line}");
-        let is_in_range =
-            time_ns(it.low).zip(time_ns(it.high)).is_some_and(|(low, high)| (low..=high).contains(&it.ns));
+        let is_in_range = time_ns(it.low)
+            .zip(time_ns(it.high))
+            .is_some_and(|(low, high)| (low..=high).contains(&it.ns));
         assert!(is_in_range || [it.low, it.high] == ["", ""], "bad range: {line}");
-        let is_amount = |cell: &str| cell.is_empty() || cell.parse::<f64>().is_ok_and(|amount| amount > 0.0);
+        let is_amount =
+            |cell: &str| cell.is_empty() || cell.parse::<f64>().is_ok_and(|amount| amount > 0.0);
         assert!(line.split('\t').skip(4).take(2).all(is_amount), "bad size or rate: {line}");
     }
 }
@@ -36,7 +42,11 @@ fn every_row_is_complete_and_has_a_source() {
 fn every_spelling_means_its_row() {
     let mut wrong = Vec::new();
     for it in MEASUREMENTS.iter() {
-        wrong.extend(it.names.split(';').filter(|name| ns(&format!("3 × {name}"), Today) != Some(3.0 * it.ns)));
+        wrong.extend(
+            it.names
+                .split(';')
+                .filter(|name| ns(&format!("3 × {name}"), Today) != Some(3.0 * it.ns)),
+        );
     }
     assert!(wrong.is_empty(), "{wrong:?}");
 }
@@ -58,11 +68,14 @@ fn other_spellings_mean_the_same_in_both_sets() {
         ("Lambda cold start (Java)", "Java cold start"),
         ("time to first token", "LLM first token"),
     ];
-    pairs.retain(|(typed, name)| [Classic, Today].iter().any(|set| ns(typed, *set) != Some(ns(name, Today).unwrap())));
+    pairs.retain(|(typed, name)| {
+        [Classic, Today].iter().any(|set| ns(typed, *set) != Some(ns(name, Today).unwrap()))
+    });
     assert!(pairs.is_empty(), "{pairs:?}");
 }
 
-/// The published times are from the sources of the rows, so this checks their use, and not the sources.
+/// The published times are from the sources of the rows, so this checks their use, and not the
+/// sources.
 #[test]
 fn published_cases_are_within_a_factor_of_two() {
     for (text, published_ms) in [
@@ -73,7 +86,8 @@ fn published_cases_are_within_a_factor_of_two() {
         ("read 82 MiB from S3", 1_000.0),
         ("send 620 MB over the network", 1_000.0),
     ] {
-        let ms = runs::value_of(&format!("latency?numbers=today&path={}", link::encode(text)), "median");
+        let ms =
+            runs::value_of(&format!("latency?numbers=today&path={}", link::encode(text)), "median");
         assert!((0.5..=2.0).contains(&(ms / published_ms)), "{text}: {ms} ms");
     }
 }
@@ -81,12 +95,14 @@ fn published_cases_are_within_a_factor_of_two() {
 #[test]
 fn a_line_cites_each_of_its_numbers() {
     let words = &Path::with_numbers("4G round trip + disk seek", Classic).1[0].words;
-    let parts = ["Ofcom 2024", "37 ms to 47 ms", "unconfirmed", "from today’s numbers", "Dean 2007"];
+    let parts =
+        ["Ofcom 2024", "37 ms to 47 ms", "unconfirmed", "from today’s numbers", "Dean 2007"];
     assert!(parts.iter().all(|part| words.contains(part)), "{words}");
 }
 
-/// Ofcom's own 18 to 24 ms would fail: <https://www.choose.net/media/guide/features/mobile-phone-data-coverage-cost-gb.html>
-/// gives the UK's four networks 37 to 55 ms in 2022.
+/// Ofcom's own 18 to 24 ms would fail:
+/// <https://www.choose.net/media/guide/features/mobile-phone-data-coverage-cost-gb.html> gives the
+/// UK's four networks 37 to 55 ms in 2022.
 #[test]
 fn a_4g_round_trip_agrees_with_another_source() {
     assert!((37e6..=55e6).contains(&ns("4G round trip", Today).unwrap()));
@@ -94,12 +110,17 @@ fn a_4g_round_trip_agrees_with_another_source() {
 
 #[test]
 fn only_links_with_a_corrected_number_get_a_notice() {
-    let notice = |query: &str| revision::opened(&World::META, &link::parse(&format!("#/latency?rev=4&{query}")).0).1;
+    let notice = |query: &str| {
+        revision::opened(&World::META, &link::parse(&format!("#/latency?rev=4&{query}")).0).1
+    };
     let mobile = MEASUREMENTS.iter().filter(|it| it.name.ends_with("G round trip"));
     for name in mobile.flat_map(|it| it.names.split(';')).chain(["LTE ping"]) {
         let text = link::encode(&format!("3 × {name}"));
         for query in [format!("path={text}"), format!("do=1s:path({text})")] {
-            assert!(notice(&query).is_some_and(|it| it.contains("over 4G") && !it.contains("blob")), "{query}");
+            assert!(
+                notice(&query).is_some_and(|it| it.contains("over 4G") && !it.contains("blob")),
+                "{query}"
+            );
         }
     }
     assert!(notice("numbers=today").is_some_and(|it| it.contains("blob") && !it.contains("4G")));
@@ -113,7 +134,8 @@ fn switching_keeps_the_text_and_samples_it_anew() {
     let mut data = Data { path: Some("10 × ssd read".into()), ..Data::default() };
     let classic = World::new(&Settings::new(), 1, &data).setup;
     data.setting_chosen(Settings::SCHEMA.iter().find(|spec| spec.key == "numbers").unwrap());
-    let today = World::new(&Settings { known_numbers: KnownNumbers::Today, ..Settings::new() }, 1, &data);
+    let today =
+        World::new(&Settings { known_numbers: KnownNumbers::Today, ..Settings::new() }, 1, &data);
     assert_eq!(today.setup.text, classic.text);
     assert!(today.setup.outcome().median < classic.outcome().median);
     assert_eq!(today.baseline().unwrap().0.outcome().median, classic.outcome().median);
@@ -123,7 +145,11 @@ fn switching_keeps_the_text_and_samples_it_anew() {
 fn actions_use_the_chosen_set() {
     for row in 0..NUMBERS.len() {
         let link = format!("latency?numbers=today&do=1s:clear;2s:add({});3s:more(2)&t=3", row + 1);
-        assert_eq!(runs::value_of(&link, "median"), 2.0 * Today.number(row).unwrap().ns / 1e6, "{link}");
+        assert_eq!(
+            runs::value_of(&link, "median"),
+            2.0 * Today.number(row).unwrap().ns / 1e6,
+            "{link}"
+        );
     }
 }
 
@@ -134,7 +160,10 @@ fn every_offered_name_is_understood_with_its_value() {
     for numbers in [Classic, Today] {
         let names = known_names(&format!("{ABOVE}\nlater = 1 s"), 4, numbers);
         assert_eq!([&names[0].name, &names[3].name], ["disk", "rtt"]);
-        assert!(names.iter().any(|it| it.name == "cross-AZ round trip") && names.iter().all(|it| it.name != "later"));
+        assert!(
+            names.iter().any(|it| it.name == "cross-AZ round trip")
+                && names.iter().all(|it| it.name != "later")
+        );
         assert!(known_numbers(numbers).iter().all(|it| ns(it.line, numbers) == time_ns(&it.value)));
         for KnownName { name, value } in names {
             let path = Path::with_numbers(&format!("{ABOVE}step: 2 × {name}"), numbers).0;

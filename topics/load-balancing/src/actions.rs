@@ -26,7 +26,9 @@ impl Actions for Pool {
                     "One server after the other finishes its requests and restarts.",
                 );
             }
-            Action::CrashBalancer if system.now < self.dead_until => return Err("the balancer is down already".into()),
+            Action::CrashBalancer if system.now < self.dead_until => {
+                return Err("the balancer is down already".into());
+            }
             Action::CrashBalancer => self.crash_balancer(system),
             Action::Crash(number) => self.servers[number as usize - 1].boot += 1,
             _ => {}
@@ -46,7 +48,9 @@ impl Actions for Pool {
         };
         let health = match first.health {
             Health::Up => ActionButton::new("Crash A", Action::Crash(1), 'x'),
-            Health::Down | Health::Failing => ActionButton::new("Restart A", Action::Restart(1), 'x'),
+            Health::Down | Health::Failing => {
+                ActionButton::new("Restart A", Action::Restart(1), 'x')
+            }
         };
         let mut offers = vec![
             speed,
@@ -59,7 +63,8 @@ impl Actions for Pool {
         }
         if system.now >= self.dead_until {
             offers.push(
-                ActionButton::new("Crash the balancer", Action::CrashBalancer, 'c').about(Place::Gate(0).subject()),
+                ActionButton::new("Crash the balancer", Action::CrashBalancer, 'c')
+                    .about(Place::Gate(0).subject()),
             );
         }
         offers

@@ -37,11 +37,19 @@ pub struct ServerSpec {
 impl Default for ServerSpec {
     fn default() -> ServerSpec {
         let role = Role::Ordinary;
-        ServerSpec { weight: 1, role, max_connections: 0, max_fails: 1, fail_timeout_s: 10, is_checked: true }
+        ServerSpec {
+            weight: 1,
+            role,
+            max_connections: 0,
+            max_fails: 1,
+            fail_timeout_s: 10,
+            is_checked: true,
+        }
     }
 }
 
-/// The servers of a pasted configuration. Without one, the list is empty and the settings describe the servers.
+/// The servers of a pasted configuration. Without one, the list is empty and the settings describe
+/// the servers.
 #[derive(Clone, Default, Hash)]
 pub struct Fleet(pub Rc<Vec<ServerSpec>>);
 
@@ -67,8 +75,13 @@ impl Fleet {
             });
         }
         let weight = if server == 0 { settings.first_weight } else { 1 };
-        let max_connections = if settings.policy == Policy::HaproxyFirst { settings.slots * weight } else { 0 };
-        ServerSpec { weight: weight as u32, max_connections: max_connections as u32, ..ServerSpec::default() }
+        let max_connections =
+            if settings.policy == Policy::HaproxyFirst { settings.slots * weight } else { 0 };
+        ServerSpec {
+            weight: weight as u32,
+            max_connections: max_connections as u32,
+            ..ServerSpec::default()
+        }
     }
 }
 
@@ -77,9 +90,11 @@ impl ServerSpec {
     fn to_link(self) -> String {
         let usual = ServerSpec::default();
         let mut text = self.weight.to_string();
-        for (letter, is_set) in
-            [('b', self.role == Role::Backup), ('d', self.role == Role::Disabled), ('u', !self.is_checked)]
-        {
+        for (letter, is_set) in [
+            ('b', self.role == Role::Backup),
+            ('d', self.role == Role::Disabled),
+            ('u', !self.is_checked),
+        ] {
             text.extend(is_set.then_some(letter));
         }
         for (letter, value, usual) in [
@@ -94,7 +109,8 @@ impl ServerSpec {
 
     fn from_link(text: &str) -> Option<ServerSpec> {
         let mut numbers = text.split(|letter: char| !letter.is_ascii_digit());
-        let weight = numbers.next()?.parse().ok().filter(|weight| (1..=MOST_WEIGHT).contains(weight))?;
+        let weight =
+            numbers.next()?.parse().ok().filter(|weight| (1..=MOST_WEIGHT).contains(weight))?;
         let mut spec = ServerSpec { weight, ..ServerSpec::default() };
         for part in text.chars().filter(|letter| !letter.is_ascii_digit()).zip(numbers) {
             match part {
@@ -126,12 +142,16 @@ impl OwnData for Fleet {
             return None;
         }
         let fits = |specs: &Vec<ServerSpec>| {
-            specs.len() <= MOST_SERVERS && specs.iter().map(|spec| spec.weight).sum::<u32>() <= MOST_TOTAL_WEIGHT
+            specs.len() <= MOST_SERVERS
+                && specs.iter().map(|spec| spec.weight).sum::<u32>() <= MOST_TOTAL_WEIGHT
         };
-        let specs = value.split('.').map(ServerSpec::from_link).collect::<Option<Vec<_>>>().filter(fits);
+        let specs =
+            value.split('.').map(ServerSpec::from_link).collect::<Option<Vec<_>>>().filter(fits);
         Some(specs.map(|specs| self.0 = Rc::new(specs)).ok_or_else(|| {
             format!(
-                "write the servers’ weights with dots between them, and b after a backup, such as 3.1.1b. The limits are {MOST_SERVERS} servers, a weight of {MOST_WEIGHT}, and {MOST_TOTAL_WEIGHT} in all"
+                "write the servers’ weights with dots between them, and b after a backup, such as \
+                 3.1.1b. The limits are {MOST_SERVERS} servers, a weight of {MOST_WEIGHT}, and \
+                 {MOST_TOTAL_WEIGHT} in all"
             )
         }))
     }

@@ -1,4 +1,5 @@
-//! Health checks: the active ones that the balancer sends, and the passive one that watches requests.
+//! Health checks: the active ones that the balancer sends, and the passive one that watches
+//! requests.
 
 use crate::fleet::Role;
 use crate::pool::Pool;
@@ -26,8 +27,8 @@ impl Pool {
             HealthChecks::PassiveErrors => !self.settings.is_layer_4(),
             _ => return,
         };
-        let has_failed =
-            outcome != Outcome::Good && (counts_responses || system.stations[server].health == Health::Down);
+        let has_failed = outcome != Outcome::Good
+            && (counts_responses || system.stations[server].health == Health::Down);
         let (balancer, second) = (&mut self.balancers[gate], system.now / SECOND);
         balancer.upstream.report(server, has_failed, second);
         if balancer.weight(server) > 0 && balancer.upstream.peers[server].is_suspended(second) {
@@ -54,14 +55,20 @@ impl Pool {
             return self.judge_probe(system, index, system.stations[index].health != Health::Down);
         }
         self.servers[index].open_probe = Some(false);
-        let probe = Request { kind: RequestKind::Internal, born: system.now, work: MS, ..Request::default() };
+        let probe = Request {
+            kind: RequestKind::Internal,
+            born: system.now,
+            work: MS,
+            ..Request::default()
+        };
         system.submit(probe, Place::Gate(0), index);
     }
 
     fn judge_probe(&mut self, system: &mut System, index: usize, has_answered: bool) {
         let server = &mut self.servers[index];
         server.probes = [server.probes[1], Some(has_answered)];
-        server.contradictions = if has_answered == server.has_failed_probes { server.contradictions + 1 } else { 0 };
+        server.contradictions =
+            if has_answered == server.has_failed_probes { server.contradictions + 1 } else { 0 };
         let needed = if server.has_failed_probes { self.settings.rise } else { self.settings.fall };
         if server.contradictions < needed {
             return;

@@ -28,7 +28,8 @@ impl Topic for Pool {
         slug: "load-balancing",
         title: "Load balancing",
         question: "Which server should take the next request?",
-        claim: "Equal numbers of requests are not equal load. A look at how busy the servers are shortens the queues, even if it is only at two of them.",
+        claim: "Equal numbers of requests are not equal load. A look at how busy the servers are \
+                shortens the queues, even if it is only at two of them.",
         pace: SECOND,
         first: "policy=two&servers=6&rate=5&work=950&span=120&do=0s:slow(2,2)&t=34.82&play=1",
         opening: "policy=two&servers=6&rate=5&work=950&span=120&do=0s:slow(2,2)&t=34.82",
@@ -43,17 +44,24 @@ impl Topic for Pool {
             },
         ],
         simplified: &[
-            "The network and the balancer take no time. A request is drawn on its way to a server just after it has arrived there.",
-            "A failed request is not tried on another server. nginx does that by default if a connection fails.",
-            "A request with a sticky session or an open connection goes to its server even if that has reached its limit.",
-            "At layer 4, servers always do the TLS handshake, although some real balancers can take it over. Least connections counts open requests at both layers; a real layer 4 balancer counts connections, even idle ones.",
+            "The network and the balancer take no time. A request is drawn on its way to a server \
+             just after it has arrived there.",
+            "A failed request is not tried on another server. nginx does that by default if a \
+             connection fails.",
+            "A request with a sticky session or an open connection goes to its server even if \
+             that has reached its limit.",
+            "At layer 4, servers always do the TLS handshake, although some real balancers can \
+             take it over. Least connections counts open requests at both layers; a real layer 4 \
+             balancer counts connections, even idle ones.",
             "Least response time and least bandwidth follow no particular product.",
-            "Every policy can be combined with every kind of health check and with slow start. Real balancers allow less.",
+            "Every policy can be combined with every kind of health check and with slow start. \
+             Real balancers allow less.",
         ],
         agreement: include_str!("../agreement.txt"),
         corrections: &[
             Correction {
-                what: "with HAProxy’s first, requests wait in the balancer when all servers are full",
+                what: "with HAProxy’s first, requests wait in the balancer when all servers are \
+                       full",
                 touches: &["policy=haproxy-first", "beside=haproxy-first"],
             },
             Correction {

@@ -10,5 +10,7 @@ pub const LISTING: Listing = Listing {
         parts: &[],
         edges: [10, 12, 100, 100],
     },
-    terms: "load balancer algorithms, reverse proxy, nginx, HAProxy, L4, L7, distribute traffic, load balancing, round robin, least connections, sticky sessions, health checks, ALB, NLB, ELB, Envoy",
+    terms: "load balancer algorithms, reverse proxy, nginx, HAProxy, L4, L7, distribute traffic, \
+            load balancing, round robin, least connections, sticky sessions, health checks, ALB, \
+            NLB, ELB, Envoy",
 };

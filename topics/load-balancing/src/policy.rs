@@ -27,7 +27,8 @@ pub struct ServerStats {
     pub connections: i64,
     /// A moving average of the server's response time.
     pub response_time: Micros,
-    /// A decaying sum of response sizes. A response's size is modelled as proportional to its processing time.
+    /// A decaying sum of response sizes. A response's size is modelled as proportional to its
+    /// processing time.
     pub bytes: u64,
 }
 
@@ -35,7 +36,8 @@ pub struct ServerStats {
 pub struct Balancer {
     chooser: Chooser,
     hashes_users: bool,
-    /// The nginx upstream model. It also tracks server failures for the policies that are not nginx's.
+    /// The nginx upstream model. It also tracks server failures for the policies that are not
+    /// nginx's.
     pub upstream: Upstream,
     pub known: Vec<ServerStats>,
     /// Only HAProxy lets requests wait for a free connection.
@@ -53,7 +55,11 @@ impl Balancer {
         let chooser = match (settings.policy.haproxy_method(), settings.policy) {
             (Some(method), _) => {
                 let backend = Backend::new(method, &declared);
-                Chooser::Haproxy(if settings.uses_all_backups { backend.with_all_backups() } else { backend })
+                Chooser::Haproxy(if settings.uses_all_backups {
+                    backend.with_all_backups()
+                } else {
+                    backend
+                })
             }
             (None, Policy::LeastTime) => Chooser::LeastTime,
             (None, Policy::LeastBandwidth) => Chooser::LeastBandwidth,
@@ -78,8 +84,8 @@ impl Balancer {
         };
         let peers = specs.iter().zip(&declared).map(peer).collect();
         let upstream = Upstream::new(method, peers, &|server| format!("10.0.0.{}:80", server + 1));
-        let hashes_users =
-            matches!(settings.policy, Policy::UserHash | Policy::ConsistentHash) && !settings.is_layer_4();
+        let hashes_users = matches!(settings.policy, Policy::UserHash | Policy::ConsistentHash)
+            && !settings.is_layer_4();
         let known = vec![ServerStats::default(); specs.len()];
         Balancer { chooser, hashes_users, upstream, known, queue: Queue::default() }
     }
@@ -110,7 +116,9 @@ impl Balancer {
             return backend.is_in_use(server);
         }
         let peers = &self.upstream.peers;
-        let can_serve = |other: usize| !peers[other].is_backup && self.weight(other) > 0 && !peers[other].is_full();
+        let can_serve = |other: usize| {
+            !peers[other].is_backup && self.weight(other) > 0 && !peers[other].is_full()
+        };
         self.weight(server) > 0 && !(peers[server].is_backup && (0..peers.len()).any(can_serve))
     }
 
@@ -118,7 +126,8 @@ impl Balancer {
         self.known[server].weight
     }
 
-    /// The number by which the policy compares a server with the others, before it is divided by the weight.
+    /// The number by which the policy compares a server with the others, before it is divided by
+    /// the weight.
     pub fn load(&self, server: usize) -> u64 {
         let known = &self.known[server];
         match self.chooser {
@@ -138,7 +147,10 @@ impl Balancer {
         };
         let hash = match &self.chooser {
             Chooser::Haproxy(backend) => Some(backend.hash_of(&address)),
-            _ => self.upstream.hashes(if self.hashes_users { name.as_bytes() } else { &address }).next(),
+            _ => self
+                .upstream
+                .hashes(if self.hashes_users { name.as_bytes() } else { &address })
+                .next(),
         };
         (key, hash.unwrap_or(0))
     }
@@ -151,7 +163,8 @@ impl Balancer {
         }
     }
 
-    /// The two servers that a policy with two random choices draws from this copy of the random stream.
+    /// The two servers that a policy with two random choices draws from this copy of the random
+    /// stream.
     pub fn pair_drawn_from(&self, mut random: Stream) -> Option<[usize; 2]> {
         let mut draw = || match &self.chooser {
             Chooser::Haproxy(backend) => backend.nearest(random.next_u32()),
@@ -161,7 +174,8 @@ impl Balancer {
     }
 
     fn usable(&self) -> impl Iterator<Item = usize> {
-        (0..self.known.len()).filter(|server| self.uses(*server) && !self.upstream.peers[*server].is_full())
+        (0..self.known.len())
+            .filter(|server| self.uses(*server) && !self.upstream.peers[*server].is_full())
     }
 
     /// A server has as many tickets in a random draw as its weight.
@@ -184,16 +198,23 @@ impl Balancer {
     pub fn place(&mut self, request: Request, now: Micros, random: &mut Stream) -> Placement {
         let (user, address) = (request.user, address_of(request.user));
         let chosen = match &mut self.chooser {
-            Chooser::Nginx if self.hashes_users => self.upstream.choose(name_of(user).as_bytes(), 0, now / SECOND),
-            Chooser::Nginx => self.upstream.choose(&address, 0, now / SECOND),
-            Chooser::Haproxy(backend) => return self.queue.place(backend, request, &address, random),
-            Chooser::LeastTime => self.usable().min_by_key(|it| self.load_per_weight(*it)),
-            Chooser::LeastBandwidth => {
-                self.usable().min_by_key(|it| (self.load_per_weight(*it), self.known[*it].connections as u64))
+            Chooser::Nginx if self.hashes_users => {
+                self.upstream.choose(name_of(user).as_bytes(), 0, now / SECOND)
             }
+            Chooser::Nginx => self.upstream.choose(&address, 0, now / SECOND),
+            Chooser::Haproxy(backend) => {
+                return self.queue.place(backend, request, &address, random);
+            }
+            Chooser::LeastTime => self.usable().min_by_key(|it| self.load_per_weight(*it)),
+            Chooser::LeastBandwidth => self
+                .usable()
+                .min_by_key(|it| (self.load_per_weight(*it), self.known[*it].connections as u64)),
             &mut Chooser::BestOf(draws) => {
-                let load = |ticket| self.owner_of_ticket(ticket).map_or(0, |server| self.load_per_weight(server));
-                best_of(draws, self.tickets(), random, load).and_then(|ticket| self.owner_of_ticket(ticket))
+                let load = |ticket| {
+                    self.owner_of_ticket(ticket).map_or(0, |server| self.load_per_weight(server))
+                };
+                best_of(draws, self.tickets(), random, load)
+                    .and_then(|ticket| self.owner_of_ticket(ticket))
             }
         };
         chosen.map_or(Placement::Refused, Placement::Server)
@@ -245,7 +266,9 @@ impl Policy {
 
     pub fn family(self) -> Family {
         match self {
-            Policy::RoundRobin | Policy::HaproxyRoundRobin | Policy::HaproxyStaticRr => Family::Turns,
+            Policy::RoundRobin | Policy::HaproxyRoundRobin | Policy::HaproxyStaticRr => {
+                Family::Turns
+            }
             Policy::LeastConnections | Policy::HaproxyLeastConn => Family::FewestOpen,
             Policy::HaproxyFirst => Family::FirstFree,
             Policy::LeastTime => Family::Fastest,

@@ -7,11 +7,15 @@ use crate::trail::Trail;
 use explainer::Tone;
 use explainer::report::Claim;
 use explainer::words::count;
-use flow::{Distribution, Health, Outcome, Place, Request, RequestKind, Simulation, Station, System};
+use flow::{
+    Distribution, Health, Outcome, Place, Request, RequestKind, Simulation, Station, System,
+};
 use sim::{Micros, SECOND};
 
-pub const SERVED: Claim = Claim::new("served", "Every request is served", "A request was not served");
-pub const SESSIONS: Claim = Claim::new("sessions", "No user loses a session", "A user lost a session");
+pub const SERVED: Claim =
+    Claim::new("served", "Every request is served", "A request was not served");
+pub const SESSIONS: Claim =
+    Claim::new("sessions", "No user loses a session", "A user lost a session");
 
 /// How many connections the database accepts.
 pub const DATABASE_LIMIT: usize = 100;
@@ -32,7 +36,8 @@ pub struct Server {
     pub open_probe: Option<bool>,
     /// The number of consecutive probe results that disagree with `has_failed_probes`.
     pub contradictions: usize,
-    /// When the server was added, restarted or changed health status, for slow start. Initial servers start with 0.
+    /// When the server was added, restarted or changed health status, for slow start. Initial
+    /// servers start with 0.
     pub since: Micros,
     /// The server's restart count. A restart invalidates its sessions and connections.
     pub boot: u32,
@@ -70,8 +75,8 @@ pub struct Pool {
     pub users: Vec<User>,
     /// The time at which the first balancer is available again after a crash.
     pub dead_until: Micros,
-    /// Requests through the first balancer fail if their `attempt` is below this value: they were in flight when it
-    /// crashed.
+    /// Requests through the first balancer fail if their `attempt` is below this value: they were
+    /// in flight when it crashed.
     cut_before: u32,
     /// The server that a rolling deploy is draining before its restart.
     pub draining: Option<usize>,
@@ -123,7 +128,13 @@ impl Simulation for Pool {
         self.route(system, request);
     }
 
-    fn served(&mut self, system: &mut System, server: usize, request: Request, mut outcome: Outcome) {
+    fn served(
+        &mut self,
+        system: &mut System,
+        server: usize,
+        request: Request,
+        mut outcome: Outcome,
+    ) {
         let gate = self.gate_of(request.user.into());
         let took = system.now - request.born;
         let has_failed = outcome != Outcome::Good;
@@ -149,7 +160,11 @@ impl Simulation for Pool {
             outcome = Outcome::Failed;
         } else if has_failed {
             system.violate(SERVED, || {
-                format!("A request fails at [server {}](server-{}).", Place::letter(server), server + 1)
+                format!(
+                    "A request fails at [server {}](server-{}).",
+                    Place::letter(server),
+                    server + 1
+                )
             });
         }
         if outcome == Outcome::Good {
@@ -214,11 +229,13 @@ impl Pool {
 
     /// Why no further server can be added.
     pub fn growth_limit(&self) -> Option<String> {
-        let total_weight = self.servers.iter().map(|server| server.spec.weight).sum::<u32>() + self.fleet.lightest();
+        let total_weight = self.servers.iter().map(|server| server.spec.weight).sum::<u32>()
+            + self.fleet.lightest();
         if self.servers.len() == MOST_SERVERS {
             return Some(format!("there can be at most {MOST_SERVERS} servers"));
         }
-        (total_weight > MOST_TOTAL_WEIGHT).then(|| format!("all weights together can be at most {MOST_TOTAL_WEIGHT}"))
+        (total_weight > MOST_TOTAL_WEIGHT)
+            .then(|| format!("all weights together can be at most {MOST_TOTAL_WEIGHT}"))
     }
 
     /// How many requests wait in the balancers.
@@ -226,7 +243,8 @@ impl Pool {
         self.balancers.iter().map(|balancer| balancer.queue.waiting()).sum()
     }
 
-    /// Adds `count` servers and rebuilds the balancers, like a configuration reload. Per-server statistics are kept.
+    /// Adds `count` servers and rebuilds the balancers, like a configuration reload. Per-server
+    /// statistics are kept.
     pub fn add_servers(&mut self, system: &mut System, count: usize) {
         for server in self.servers.len()..self.servers.len() + count {
             let spec = self.fleet.spec(&self.settings, server);
@@ -244,7 +262,8 @@ impl Pool {
             }
         }
         let specs = Vec::from_iter(self.servers.iter().map(|server| server.spec));
-        let mut reloaded = vec![Balancer::new(&self.settings, &specs, self.weight_scale); self.settings.balancers];
+        let mut reloaded =
+            vec![Balancer::new(&self.settings, &specs, self.weight_scale); self.settings.balancers];
         for (old, new) in self.balancers.iter_mut().zip(&mut reloaded) {
             new.queue = std::mem::take(&mut old.queue);
             for (server, known) in old.known.iter().enumerate() {
@@ -259,7 +278,11 @@ impl Pool {
     pub fn crash_balancer(&mut self, system: &mut System) {
         self.cut_before = system.stats.total.sent;
         self.trail.balancer_crashes.push(system.now);
-        system.log_event(Tone::Bad, "The balancer crashes.", "No request reaches the servers through it.");
+        system.log_event(
+            Tone::Bad,
+            "The balancer crashes.",
+            "No request reaches the servers through it.",
+        );
         if self.settings.has_standby {
             self.dead_until = system.now + TAKEOVER;
             system.set_timer(TAKEOVER, Timer::StandbyTakesOver, Request::default());
@@ -284,9 +307,11 @@ impl Pool {
 
     pub fn update_weights(&mut self, now: Micros) {
         let failed = self.servers.iter().filter(|server| server.has_failed_probes).count();
-        let trusts_probes = self.settings.health_checks != HealthChecks::FailOpen || 2 * failed <= self.servers.len();
+        let trusts_probes = self.settings.health_checks != HealthChecks::FailOpen
+            || 2 * failed <= self.servers.len();
         for (index, server) in self.servers.iter().enumerate() {
-            let is_out = (server.has_failed_probes && trusts_probes) || self.draining == Some(index);
+            let is_out =
+                (server.has_failed_probes && trusts_probes) || self.draining == Some(index);
             let is_reserved = index == 0 && self.routes_by_path();
             let weight = if is_out || is_reserved || server.spec.role == Role::Disabled {
                 0
@@ -297,7 +322,8 @@ impl Pool {
                 balancer.set_weight(index, weight, now);
             }
         }
-        let in_use = (0..self.servers.len()).filter(|server| self.balancers[0].uses(*server)).count();
+        let in_use =
+            (0..self.servers.len()).filter(|server| self.balancers[0].uses(*server)).count();
         self.fewest_in_use = self.fewest_in_use.min(in_use);
     }
 

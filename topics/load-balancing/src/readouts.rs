@@ -39,11 +39,23 @@ impl Readouts for Pool {
         let mut readouts = vec![
             Readout::count("longest", self.longest_queue, "requests were in the longest queue"),
             Readout::count("sessions-lost", self.sessions_lost, sessions_label),
-            Readout::count("pools", self.servers.len() * settings.database_connections, database_label),
-            Readout::count("newest", system.stations.last().map_or(0, |station| station.received), ""),
+            Readout::count(
+                "pools",
+                self.servers.len() * settings.database_connections,
+                database_label,
+            ),
+            Readout::count(
+                "newest",
+                system.stations.last().map_or(0, |station| station.received),
+                "",
+            ),
             Readout::count("servers", self.servers.len(), ""),
             Readout::count("fewest", self.fewest_in_use, ""),
-            Readout::count("in-balancer", self.waiting(), if may_wait { "requests wait in the balancer" } else { "" }),
+            Readout::count(
+                "in-balancer",
+                self.waiting(),
+                if may_wait { "requests wait in the balancer" } else { "" },
+            ),
         ];
         readouts.extend(theory(self, system));
         readouts
@@ -67,19 +79,34 @@ fn theory(pool: &Pool, system: &System) -> Option<Readout> {
         queueing_theory(settings.traffic(), 1.0 / pool.servers.len() as f64, settings.slots, label)
     } else {
         let slots = system.stations.iter().map(Station::slots).sum();
-        queueing_theory(settings.traffic(), 1.0, slots, "would be the mean latency with one shared queue, by theory")
+        queueing_theory(
+            settings.traffic(),
+            1.0,
+            slots,
+            "would be the mean latency with one shared queue, by theory",
+        )
     }
 }
 
-/// Measures the load of the fullest server if each request goes to the best of one, two or three random servers.
+/// Measures the load of the fullest server if each request goes to the best of one, two or three
+/// random servers.
 pub fn random_choices_study() -> Box<dyn Study> {
-    let series =
-        ["one", "two", "three"].iter().zip(Token::HUES).map(|(name, ink)| Series::measured(name, ink, Vec::new()));
+    let series = ["one", "two", "three"]
+        .iter()
+        .zip(Token::HUES)
+        .map(|(name, ink)| Series::measured(name, ink, Vec::new()));
     let x = Axis { log: true, min: 3.0, ..Axis::from_zero("servers") };
     let note = "by the number of random choices, at ten requests per server";
-    let chart =
-        Chart::lines("choices", "Requests on the fullest server", note, x, Axis::from_zero(""), series.collect());
-    let trial = |line: usize, servers: f64, seed| highest_load(line + 1, servers as usize, seed) as f64;
+    let chart = Chart::lines(
+        "choices",
+        "Requests on the fullest server",
+        note,
+        x,
+        Axis::from_zero(""),
+        series.collect(),
+    );
+    let trial =
+        |line: usize, servers: f64, seed| highest_load(line + 1, servers as usize, seed) as f64;
     Sweep::boxed(digest("choices"), chart, &[3.0, 10.0, 100.0, 1_000.0], 20, Box::new(trial))
 }
 
@@ -87,7 +114,8 @@ fn highest_load(choices: usize, servers: usize, seed: u64) -> u64 {
     hand_out(choices, servers, seed).into_iter().max().unwrap_or(0)
 }
 
-/// The loads after ten requests for each server, each of which went to the best of `choices` random servers.
+/// The loads after ten requests for each server, each of which went to the best of `choices` random
+/// servers.
 pub fn hand_out(choices: usize, servers: usize, seed: u64) -> Vec<u64> {
     let mut loads = vec![0; servers];
     let mut random = stream(seed, "choices");

@@ -1,4 +1,5 @@
-//! The way of a request through a balancer: the choice of its server, its wait for one, and its session.
+//! The way of a request through a balancer: the choice of its server, its wait for one, and its
+//! session.
 
 use crate::model::haproxy::Placement;
 use crate::policy::Family;
@@ -20,27 +21,43 @@ impl Pool {
 
         let keeps_connections = self.settings.keeps_connections();
         let is_sticky = self.settings.sessions == Sessions::Sticky;
-        let connection = self.users[user].connection.filter(|it| keeps_connections && self.can_reach(gate, it));
+        let connection =
+            self.users[user].connection.filter(|it| keeps_connections && self.can_reach(gate, it));
         let session = self.users[user].session.filter(|it| is_sticky && self.can_reach(gate, it));
-        let is_report = self.routes_by_path() && request.work > 3 * self.settings.service_time.micros();
+        let is_report =
+            self.routes_by_path() && request.work > 3 * self.settings.service_time.micros();
         let random_before = system.random.clone();
         let (placement, reason) = match (connection, session) {
             _ if is_report => (Placement::Server(0), Reason::Path),
             (Some(process), _) => (Placement::Server(process.server), Reason::Connection),
             (None, Some(process)) => (Placement::Server(process.server), Reason::Cookie),
-            (None, None) => (self.balancers[gate].place(request, system.now, &mut system.random), Reason::Policy),
+            (None, None) => (
+                self.balancers[gate].place(request, system.now, &mut system.random),
+                Reason::Policy,
+            ),
         };
         match placement {
             Placement::Server(server) if self.is_balancer_up(gate, system.now) => {
-                let has_drawn_two = reason == Reason::Policy && self.settings.policy.family() == Family::TwoDice;
-                self.record_decision(system.now, &request, server, reason, has_drawn_two.then_some(random_before));
+                let has_drawn_two =
+                    reason == Reason::Policy && self.settings.policy.family() == Family::TwoDice;
+                self.record_decision(
+                    system.now,
+                    &request,
+                    server,
+                    reason,
+                    has_drawn_two.then_some(random_before),
+                );
                 self.forward(system, request, server, connection.is_none());
             }
             Placement::Queued => {
                 self.refuse_waiting(system, gate);
                 self.longest_queue = self.longest_queue.max(self.balancers[gate].queue.waiting());
             }
-            _ => self.refuse(system, request, "The balancer is dead, or has no server left to choose."),
+            _ => self.refuse(
+                system,
+                request,
+                "The balancer is dead, or has no server left to choose.",
+            ),
         }
     }
 
@@ -53,10 +70,15 @@ impl Pool {
     /// Refuses the requests that have waited too long in a balancer, or all of them if it is dead.
     pub fn refuse_waiting(&mut self, system: &mut System, gate: usize) {
         let (patience, why) = match self.is_balancer_up(gate, system.now) {
-            true => (self.settings.queue_timeout.micros(), "A request has waited too long for a free server."),
+            true => (
+                self.settings.queue_timeout.micros(),
+                "A request has waited too long for a free server.",
+            ),
             false => (0, "The balancer is dead."),
         };
-        while let Some(request) = self.balancers[gate].queue.take_expired(|it| it.born + patience <= system.now) {
+        while let Some(request) =
+            self.balancers[gate].queue.take_expired(|it| it.born + patience <= system.now)
+        {
             self.refuse(system, request, why);
         }
     }
@@ -79,7 +101,13 @@ impl Pool {
         }
     }
 
-    fn forward(&mut self, system: &mut System, mut request: Request, server: usize, is_new_connection: bool) {
+    fn forward(
+        &mut self,
+        system: &mut System,
+        mut request: Request,
+        server: usize,
+        is_new_connection: bool,
+    ) {
         let gate = self.gate_of(request.user.into());
         if system.stations[server].health != Health::Down {
             self.connect(system, request.user.into(), server);
@@ -96,7 +124,14 @@ impl Pool {
     }
 
     /// `dice` is the random stream as it was before two servers were drawn from it.
-    fn record_decision(&mut self, now: Micros, request: &Request, server: usize, reason: Reason, dice: Option<Stream>) {
+    fn record_decision(
+        &mut self,
+        now: Micros,
+        request: &Request,
+        server: usize,
+        reason: Reason,
+        dice: Option<Stream>,
+    ) {
         let gate = self.gate_of(request.user.into());
         self.trail.add_pick(server);
         if !self.trail.wants_decision(gate, now) {
@@ -107,7 +142,9 @@ impl Pool {
             at: now,
             user: request.user,
             server,
-            server_before: self.trail.decisions[gate].as_ref().map_or(server, |before| before.server),
+            server_before: self.trail.decisions[gate]
+                .as_ref()
+                .map_or(server, |before| before.server),
             reason,
             pair: dice.and_then(|dice| balancer.pair_drawn_from(dice)).map(Into::into),
             loads: (0..self.servers.len()).map(|server| balancer.load(server)).collect(),
@@ -127,9 +164,14 @@ impl Pool {
             self.sessions_lost += 1;
             self.users[user].sessions_lost += 1;
             let was_erased = !self.is_running(&previous);
-            self.trail.lost_session = Some(LostSession { user, from: previous.server, to: server, was_erased });
+            self.trail.lost_session =
+                Some(LostSession { user, from: previous.server, to: server, was_erased });
             system.violate(SESSIONS, || {
-                format!("User {} is sent to server {}, which lacks the session.", user + 1, Place::letter(server))
+                format!(
+                    "User {} is sent to server {}, which lacks the session.",
+                    user + 1,
+                    Place::letter(server)
+                )
             });
         }
     }

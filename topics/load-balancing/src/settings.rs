@@ -84,23 +84,25 @@ explainer::choice! {
 
 flow::settings! {
     pub struct Settings {
-        /// How the balancer chooses a server. Round robin, least connections and the hash policies work exactly as in
-        /// nginx.
+        /// How the balancer chooses a server. Round robin, least connections and the hash policies
+        /// work exactly as in nginx.
         #[setting("policy", "Policy")]
         policy: Policy = Policy::RoundRobin,
-        /// A second policy to compare with. It gets the same requests and is drawn below the main policy. Captions,
-        /// figures and checks describe the main policy.
+        /// A second policy to compare with. It gets the same requests and is drawn below the main
+        /// policy. Captions, figures and checks describe the main policy.
         #[setting("beside", "Second lane")]
         beside: Beside = Beside::None,
         /// How many servers there are at the start.
         #[setting("servers", "Servers", Kind::linear(1, MOST_SERVERS as i64))]
         servers: usize = 4,
-        /// How the balancer detects failing servers. nginx takes a server out for 10 s after a failed connection; an
-        /// error response counts only if proxy_next_upstream lists its status. A probe is a test request that queues
-        /// like any other and times out after a second. HAProxy’s probes only connect, unless it has option httpchk.
+        /// How the balancer detects failing servers. nginx takes a server out for 10 s after a
+        /// failed connection; an error response counts only if proxy_next_upstream lists its
+        /// status. A probe is a test request that queues like any other and times out after a
+        /// second. HAProxy’s probes only connect, unless it has option httpchk.
         #[setting("health", "Health checks")]
         health_checks: HealthChecks = HealthChecks::None,
-        /// Where a user’s login is stored. With sticky sessions, the balancer sends each user back to the same server.
+        /// Where a user’s login is stored. With sticky sessions, the balancer sends each user back
+        /// to the same server.
         #[setting("sessions", "Sessions are kept")]
         sessions: Sessions = Sessions::Shared,
         /// How many requests a server works on at the same time.
@@ -109,42 +111,44 @@ flow::settings! {
         /// How many requests can wait at a server. Further ones are refused.
         #[setting("queue", "Queue limit per server", Kind::log(1, 1_000))]
         queue_limit: usize = 50,
-        /// Server A’s capacity compared with the others: with 3, it handles three times as many requests at once.
-        /// Weighted policies favour A by the same factor.
+        /// Server A’s capacity compared with the others: with 3, it handles three times as many
+        /// requests at once. Weighted policies favour A by the same factor.
         #[setting("weight", "Weight of server A", Kind::linear(1, 10))]
         first_weight: usize = 1,
-        /// A layer 7 balancer terminates TLS and routes each request separately. A layer 4 balancer sees only
-        /// addresses, and chooses a server once per connection.
+        /// A layer 7 balancer terminates TLS and routes each request separately. A layer 4 balancer
+        /// sees only addresses, and chooses a server once per connection.
         #[setting("layer", "The balancer works at")]
         layer: Layer = Layer::Seven,
-        /// Whether clients open a new connection for each request, or keep one open, as gRPC and WebSocket clients do.
+        /// Whether clients open a new connection for each request, or keep one open, as gRPC and
+        /// WebSocket clients do.
         #[setting("connections", "Connections")]
         connections: Connections = Connections::PerRequest,
-        /// The time that a server spends on the TLS handshake of each new connection. Applies only at layer 4, because
-        /// a layer 7 balancer handles TLS itself.
+        /// The time that a server spends on the TLS handshake of each new connection. Applies only
+        /// at layer 4, because a layer 7 balancer handles TLS itself.
         #[setting("tls", "Cost of a TLS handshake", Kind::linear(0, 200))]
         tls_handshake: Millis = 0,
-        /// Reserves server A for requests to /reports. These are the heavy requests, which take more than three times
-        /// as long as the average.
+        /// Reserves server A for requests to /reports. These are the heavy requests, which take
+        /// more than three times as long as the average.
         #[setting("paths", "Route by path")]
         route_by_path: bool = false,
-        /// How long a new or recovered server takes to ramp up from a tenth of its weight to its full weight, which
-        /// sets its share of the requests. 0 turns slow start off.
+        /// How long a new or recovered server takes to ramp up from a tenth of its weight to its
+        /// full weight, which sets its share of the requests. 0 turns slow start off.
         #[setting("slow-start", "Slow start", Kind::linear(0, 30))]
         slow_start: Seconds = 0,
-        /// How many load balancers the users are divided among. Each balancer counts only its own connections, unless
-        /// servers report their load.
+        /// How many load balancers the users are divided among. Each balancer counts only its own
+        /// connections, unless servers report their load.
         #[setting("balancers", "Balancers", Kind::linear(1, 4))]
         balancers: usize = 1,
-        /// How often servers report their load. Balancers rely on the latest report until the next arrives. With 0,
-        /// each balancer counts its own open connections instead.
+        /// How often servers report their load. Balancers rely on the latest report until the next
+        /// arrives. With 0, each balancer counts its own open connections instead.
         #[setting("reports", "Time between load reports", Kind::linear(0, 10))]
         report_interval: Seconds = 0,
-        /// Whether a standby machine takes over a crashed balancer’s address, after three seconds without a heartbeat.
+        /// Whether a standby machine takes over a crashed balancer’s address, after three seconds
+        /// without a heartbeat.
         #[setting("standby", "Standby balancer")]
         has_standby: bool = true,
-        /// How many database connections each server opens. The database accepts 100 in total, PostgreSQL’s default. A
-        /// server that gets no connection fails its requests.
+        /// How many database connections each server opens. The database accepts 100 in total,
+        /// PostgreSQL’s default. A server that gets no connection fails its requests.
         #[setting("pool", "Database connections per server", Kind::linear(0, 50))]
         database_connections: usize = 0,
         /// How often the balancer probes each server. HAProxy’s default is 2 s.
@@ -156,12 +160,14 @@ flow::settings! {
         /// How many probes in a row must succeed before a server gets requests again.
         #[setting("rise", "Good probes that bring it back", Kind::linear(1, 10))]
         rise: usize = 2,
-        /// How long a request waits in HAProxy for a server with a free connection before it is refused (timeout
-        /// queue). Servers have a limit with the policy first, or from a configuration that you paste.
+        /// How long a request waits in HAProxy for a server with a free connection before it is
+        /// refused (timeout queue). Servers have a limit with the policy first, or from a
+        /// configuration that you paste.
         #[setting("wait", "Longest wait in HAProxy", Kind::linear(1, 60))]
         queue_timeout: Seconds = 5,
-        /// Whether HAProxy spreads requests over all backup servers when the others are out (option allbackups), or
-        /// uses only the first. Backup servers come from a configuration that you paste.
+        /// Whether HAProxy spreads requests over all backup servers when the others are out (option
+        /// allbackups), or uses only the first. Backup servers come from a configuration that you
+        /// paste.
         #[setting("all-backups", "HAProxy uses all backups")]
         uses_all_backups: bool = false,
     }
@@ -202,7 +208,10 @@ impl SettingRules for Settings {
             Setting::RouteByPath => !self.is_layer_4(),
             Setting::ProbeInterval | Setting::Fall | Setting::Rise => self.sends_probes(),
             Setting::QueueTimeout | Setting::UsesAllBackups => {
-                [Some(self.policy), self.beside.policy()].into_iter().flatten().any(|it| it.haproxy_method().is_some())
+                [Some(self.policy), self.beside.policy()]
+                    .into_iter()
+                    .flatten()
+                    .any(|it| it.haproxy_method().is_some())
             }
             _ => true,
         }
@@ -230,7 +239,10 @@ impl Settings {
     }
 
     pub fn sends_probes(&self) -> bool {
-        matches!(self.health_checks, HealthChecks::Connect | HealthChecks::Probes | HealthChecks::FailOpen)
+        matches!(
+            self.health_checks,
+            HealthChecks::Connect | HealthChecks::Probes | HealthChecks::FailOpen
+        )
     }
 }
 

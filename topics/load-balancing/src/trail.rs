@@ -7,7 +7,8 @@ use std::collections::VecDeque;
 
 pub const PICKS_KEPT: usize = 7;
 const LATENCIES_KEPT: usize = 240;
-/// Above this many requests a second, the eye cannot follow each decision, so only samples are kept.
+/// Above this many requests a second, the eye cannot follow each decision, so only samples are
+/// kept.
 const FOLLOWABLE_RATE: u64 = 10;
 const TIME_BETWEEN_SAMPLES: Micros = 400 * MS;
 /// A queue counts as a jam if it is this much longer than the mean of the others.
@@ -63,12 +64,19 @@ pub struct Trail {
 
 impl Trail {
     pub fn new(settings: &Settings) -> Trail {
-        let time_between_decisions = if settings.rate > FOLLOWABLE_RATE { TIME_BETWEEN_SAMPLES } else { 0 };
-        Trail { decisions: vec![None; settings.balancers], time_between_decisions, ..Trail::default() }
+        let time_between_decisions =
+            if settings.rate > FOLLOWABLE_RATE { TIME_BETWEEN_SAMPLES } else { 0 };
+        Trail {
+            decisions: vec![None; settings.balancers],
+            time_between_decisions,
+            ..Trail::default()
+        }
     }
 
     pub fn wants_decision(&self, gate: usize, now: Micros) -> bool {
-        self.decisions[gate].as_ref().is_none_or(|before| now >= before.at + self.time_between_decisions)
+        self.decisions[gate]
+            .as_ref()
+            .is_none_or(|before| now >= before.at + self.time_between_decisions)
     }
 
     pub fn add_pick(&mut self, server: usize) {
@@ -85,11 +93,14 @@ impl Trail {
         self.latencies.push_back(latency);
     }
 
-    /// Stays with a jam until it is nearly gone or another is clearly longer, so that a note about it can be read.
+    /// Stays with a jam until it is nearly gone or another is clearly longer, so that a note about
+    /// it can be read.
     pub fn follow_jam(&mut self, system: &System) {
         let waiting = |server: usize| system.stations[server].queue.len();
         let (servers, queued) = (system.stations.len(), system.queued());
-        let excess = |server| waiting(server).saturating_sub((queued - waiting(server)) / (servers - 1).max(1));
+        let excess = |server| {
+            waiting(server).saturating_sub((queued - waiting(server)) / (servers - 1).max(1))
+        };
         self.jam = self.jam.filter(|server| excess(*server) >= JAM / 2);
         let to_beat = self.jam.map_or(JAM, |server| (excess(server) + 2).max(JAM));
         let longest = (0..servers).max_by_key(|server| waiting(*server));

@@ -40,7 +40,8 @@ fn nginx_choices(vector: &Value) -> Vec<Value> {
     };
     let address = |index: usize| servers[index].text("address").to_string();
     let mut upstream = Upstream::new(method, servers.iter().map(peer).collect(), &address);
-    let (mut now, mut refusing, mut held, mut choices) = (1_000_000, BTreeSet::new(), BTreeMap::new(), Vec::new());
+    let (mut now, mut refusing, mut held, mut choices) =
+        (1_000_000, BTreeSet::new(), BTreeMap::new(), Vec::new());
     for event in vector.list("events") {
         match event.text(0) {
             "down" => _ = refusing.insert(event[1].as_str()),
@@ -56,7 +57,10 @@ fn nginx_choices(vector: &Value) -> Vec<Value> {
                     let Some(index) = upstream.choose(&key(event), tried, now) else {
                         break json!({ "status": 502, "tried": names });
                     };
-                    let (name, fails) = (&servers[index]["name"], refusing.contains(&servers[index]["name"].as_str()));
+                    let (name, fails) = (
+                        &servers[index]["name"],
+                        refusing.contains(&servers[index]["name"].as_str()),
+                    );
                     names.push(name);
                     tried |= 1 << index;
                     if word == "hold" && !fails {
@@ -96,25 +100,34 @@ fn backend(vector: &Value) -> Backend {
 }
 
 fn haproxy_choices(vector: &Value) -> Vec<Value> {
-    let (servers, events, mut backend) = (vector.list("servers"), vector.list("events"), backend(vector));
+    let (servers, events, mut backend) =
+        (vector.list("servers"), vector.list("events"), backend(vector));
     let mut weights: Vec<(i64, bool)> = servers.iter().map(|it| (it.i64("weight"), true)).collect();
     // A request is known by the index of its event.
     let (mut held, mut queue, mut choices) = (BTreeMap::new(), Queue::default(), BTreeMap::new());
-    let open = |held: &BTreeMap<_, usize>, index| held.values().filter(|it| **it == index).count() as i64;
+    let open =
+        |held: &BTreeMap<_, usize>, index| held.values().filter(|it| **it == index).count() as i64;
     // After the recorded events, release all requests that are still held, in order.
-    let rest: Vec<Value> = events.iter().filter(|it| it[0] == "hold").map(|it| json!(["release", it[1]])).collect();
+    let rest: Vec<Value> =
+        events.iter().filter(|it| it[0] == "hold").map(|it| json!(["release", it[1]])).collect();
     for (nth, event) in events.iter().chain(&rest).enumerate() {
         let (index, mut request) = match event.text(0) {
-            "req" | "hold" => match queue.place(&mut backend, nth, &key(event), &mut stream(0, "unused")) {
-                Placement::Server(index) => (index, Some(nth)),
-                placement => {
-                    choices.insert(
-                        nth,
-                        if placement == Placement::Refused { json!({ "status": 503 }) } else { Value::Null },
-                    );
-                    continue;
+            "req" | "hold" => {
+                match queue.place(&mut backend, nth, &key(event), &mut stream(0, "unused")) {
+                    Placement::Server(index) => (index, Some(nth)),
+                    placement => {
+                        choices.insert(
+                            nth,
+                            if placement == Placement::Refused {
+                                json!({ "status": 503 })
+                            } else {
+                                Value::Null
+                            },
+                        );
+                        continue;
+                    }
                 }
-            },
+            }
             "release" => {
                 let Some(index) = held.remove(&event[1].as_u64()) else { continue };
                 backend.set_connections(index, open(&held, index));
@@ -122,15 +135,18 @@ fn haproxy_choices(vector: &Value) -> Vec<Value> {
             }
             "noop" => continue,
             word => {
-                let index = servers.iter().position(|server| server["name"] == event[1]).expect("a server");
+                let index =
+                    servers.iter().position(|server| server["name"] == event[1]).expect("a server");
                 let (weight, is_ready) = &mut weights[index];
-                (*weight, *is_ready) = event[2].as_i64().map_or((*weight, word == "ready"), |new| (new, *is_ready));
+                (*weight, *is_ready) =
+                    event[2].as_i64().map_or((*weight, word == "ready"), |new| (new, *is_ready));
                 backend.set_weight(index, *weight * i64::from(*is_ready));
                 (index, None)
             }
         };
         while let Some(asked) = request.take().or_else(|| queue.take_for(&backend, index)) {
-            let (name, at) = (&servers[index]["name"], if nth < events.len() { nth as i64 } else { -1 });
+            let (name, at) =
+                (&servers[index]["name"], if nth < events.len() { nth as i64 } else { -1 });
             let late = json!({ "queued": true, "then": name, "at_event": at });
             choices.insert(asked, if asked == nth { name.clone() } else { late });
             backend.set_connections(index, open(&held, index) + 1);
@@ -147,7 +163,9 @@ fn replay(files: &[String], model: fn(&Value) -> Vec<Value>) -> usize {
     for file in files {
         for (line, vector) in vectors(file).iter().enumerate() {
             let (choices, recorded) = (model(vector), vector.list("choices"));
-            if let Some(nth) = (0..choices.len().max(recorded.len())).find(|it| choices.get(*it) != recorded.get(*it)) {
+            if let Some(nth) = (0..choices.len().max(recorded.len()))
+                .find(|it| choices.get(*it) != recorded.get(*it))
+            {
                 let (found, wanted) = (json!(choices.get(nth)), json!(recorded.get(nth)));
                 wrong.push(format!("{file}, script {line}, request {nth}: {found}, not {wanted}"));
             }
@@ -160,9 +178,10 @@ fn replay(files: &[String], model: fn(&Value) -> Vec<Value>) -> usize {
 
 #[test]
 fn choices_are_those_of_nginx_and_haproxy() {
-    let nginx = ["round_robin", "least_conn", "ip_hash", "hash"].map(|name| format!("traffic/nginx_{name}"));
-    let haproxy =
-        ["roundrobin", "static_rr", "leastconn", "first", "source"].map(|name| format!("traffic/haproxy_{name}"));
+    let nginx = ["round_robin", "least_conn", "ip_hash", "hash"]
+        .map(|name| format!("traffic/nginx_{name}"));
+    let haproxy = ["roundrobin", "static_rr", "leastconn", "first", "source"]
+        .map(|name| format!("traffic/haproxy_{name}"));
     agrees(
         "scripts of requests and failures: nginx 1.22, on every server that a request tries",
         replay(&nginx, nginx_choices),
@@ -177,7 +196,8 @@ fn choices_are_those_of_nginx_and_haproxy() {
 fn choices_are_those_recorded_from_haproxy() {
     let scripts = replay(&["haproxy".into()], haproxy_choices);
     agrees(
-        "random scripts with backups and connection limits: HAProxy 2.6, on the server of every request, and on when it leaves the queue",
+        "random scripts with backups and connection limits: HAProxy 2.6, on the server of every \
+         request, and on when it leaves the queue",
         scripts,
     );
 }
@@ -186,7 +206,8 @@ fn choices_are_those_recorded_from_haproxy() {
 fn choices_are_those_recorded_from_nginx() {
     let scripts = replay(&["nginx".into()], nginx_choices);
     agrees(
-        "random scripts with backups and connection limits: nginx 1.22, on every server that a request tries",
+        "random scripts with backups and connection limits: nginx 1.22, on every server that a \
+         request tries",
         scripts,
     );
 }
@@ -213,19 +234,28 @@ fn held_requests_spread_as_recorded_from_haproxy() {
 
         // The load of each server, and then how far the loads are from following the weights.
         for measure in 0..=weights.len() {
-            let unevenness =
-                |loads: &Vec<f64>| loads.iter().zip(&weights).map(|(load, weight)| load * load / weight).sum();
-            let value = |loads: &Vec<f64>| loads.get(measure).copied().unwrap_or_else(|| unevenness(loads));
-            let mean = |rounds: &[Vec<f64>]| rounds.iter().map(value).sum::<f64>() / rounds.len() as f64;
+            let unevenness = |loads: &Vec<f64>| {
+                loads.iter().zip(&weights).map(|(load, weight)| load * load / weight).sum()
+            };
+            let value =
+                |loads: &Vec<f64>| loads.get(measure).copied().unwrap_or_else(|| unevenness(loads));
+            let mean =
+                |rounds: &[Vec<f64>]| rounds.iter().map(value).sum::<f64>() / rounds.len() as f64;
             let (found, wanted) = (mean(&modelled), mean(&recorded));
             let variance =
-                modelled.iter().map(|it| (value(it) - found) * (value(it) - found)).sum::<f64>() / ROUNDS as f64;
+                modelled.iter().map(|it| (value(it) - found) * (value(it) - found)).sum::<f64>()
+                    / ROUNDS as f64;
             let tolerance = 5.0 * (variance / recorded.len() as f64).sqrt();
-            assert!((found - wanted).abs() <= tolerance, "{}, {measure}: {found}, not {wanted}", vector["algorithm"]);
+            assert!(
+                (found - wanted).abs() <= tolerance,
+                "{}, {measure}: {found}, not {wanted}",
+                vector["algorithm"]
+            );
         }
     }
     agrees(
-        "setups with requests held open: HAProxy 2.6, on the servers’ mean loads after one or two random draws, within five standard errors; single draws are left out",
+        "setups with requests held open: HAProxy 2.6, on the servers’ mean loads after one or two \
+         random draws, within five standard errors; single draws are left out",
         vectors.len(),
     );
 }
@@ -237,12 +267,14 @@ fn random_draws_have_the_shares_of_haproxy() {
         let (mut backend, mut random) = (backend(vector), stream(1, "test"));
         let draws: Vec<_> = (0..20_000).map(|_| backend.choose(&[], &mut random)).collect();
         for (index, wanted) in vector.object("ring_share").values().enumerate() {
-            let share = draws.iter().filter(|draw| **draw == Some(index)).count() as f64 / draws.len() as f64;
+            let share = draws.iter().filter(|draw| **draw == Some(index)).count() as f64
+                / draws.len() as f64;
             assert!((share - wanted.to::<f64>()).abs() < 0.014, "{share}, not {wanted}");
         }
     }
     agrees(
-        "setups with random draws: the shares that follow from the ring of HAProxy 2.6, on each server’s share of 20,000 draws, within 1.4 percentage points; single draws are left out",
+        "setups with random draws: the shares that follow from the ring of HAProxy 2.6, on each \
+         server’s share of 20,000 draws, within 1.4 percentage points; single draws are left out",
         vectors.len(),
     );
 }
@@ -257,13 +289,15 @@ fn more_choices_lower_the_highest_load_as_recorded() {
             let highest = (0..trials).map(|_| {
                 let mut loads = vec![0; servers];
                 for _ in 0..requests {
-                    let chosen = best_of(draws, servers, &mut random, |server| loads[server]).expect("a server");
+                    let chosen = best_of(draws, servers, &mut random, |server| loads[server])
+                        .expect("a server");
                     loads[chosen] += 1;
                 }
                 loads.into_iter().max().expect("a server") as f64
             });
             let found = highest.sum::<f64>() / trials as f64;
-            let [mean, sd, error] = ["mean", "sd", "standard_error"].map(|key| vector[name].f64(key));
+            let [mean, sd, error] =
+                ["mean", "sd", "standard_error"].map(|key| vector[name].f64(key));
             assert!(
                 (found - mean).abs() <= 4.0 * (sd * sd / trials as f64 + error * error).sqrt(),
                 "{servers} {requests} {name}: {found}"
@@ -271,7 +305,9 @@ fn more_choices_lower_the_highest_load_as_recorded() {
         }
     }
     agrees(
-        "combinations of server and request counts: a separate simulation, on the mean highest load with one, two or three random choices, within four standard errors; no real balancer took part",
+        "combinations of server and request counts: a separate simulation, on the mean highest \
+         load with one, two or three random choices, within four standard errors; no real \
+         balancer took part",
         vectors.len(),
     );
 }

@@ -1,21 +1,29 @@
-//! Tests the flow kit, the request simulation that several explainers share, against queueing theory and its own
-//! invariants.
+//! Tests the flow kit, the request simulation that several explainers share, against queueing
+//! theory and its own invariants.
 
 use super::runs::{run, value_of};
 
 #[test]
 fn latencies_agree_with_theory() {
-    // At 50% load, mean latency is 2 times the service time for M/M/1, 1.5 times for M/D/1, and 4/3 for M/M/2.
+    // At 50% load, mean latency is 2 times the service time for M/M/1, 1.5 times for M/D/1, and 4/3
+    // for M/M/2.
     for (settings, exact) in [
         ("work=5", Some(10.0)),
         ("work=5&service=constant", Some(7.5)),
         ("work=10&slots=2", Some(40.0 / 3.0)),
         ("work=5&service=bimodal", None),
     ] {
-        let readouts = run(&format!("load-balancing?servers=1&rate=100&span=600&queue=1000&{settings}")).readouts();
-        let value = |key| readouts.iter().find(|it| it.key == key).and_then(|it| it.value).expect(key);
+        let readouts =
+            run(&format!("load-balancing?servers=1&rate=100&span=600&queue=1000&{settings}"))
+                .readouts();
+        let value =
+            |key| readouts.iter().find(|it| it.key == key).and_then(|it| it.value).expect(key);
         assert!(exact.is_none_or(|exact| (value("theory") - exact).abs() < 1e-9), "{settings}");
-        assert!((value("mean") / value("theory") - 1.0).abs() < 0.05, "{settings}: {}", value("mean"));
+        assert!(
+            (value("mean") / value("theory") - 1.0).abs() < 0.05,
+            "{settings}: {}",
+            value("mean")
+        );
         assert!((value("busy") - 50.0).abs() < 2.5, "{settings}: {}", value("busy"));
         assert!(
             (value("inside") / (value("goodput") * value("mean") / 1_000.0) - 1.0).abs() < 0.06,
@@ -26,9 +34,13 @@ fn latencies_agree_with_theory() {
 
 #[test]
 fn every_pattern_has_the_rate_of_the_settings() {
-    for (pattern, seconds) in [("poisson", 24.0), ("steady", 24.0), ("bursts", 24.0), ("daily", 24.0), ("spike", 30.0)]
+    for (pattern, seconds) in
+        [("poisson", 24.0), ("steady", 24.0), ("bursts", 24.0), ("daily", 24.0), ("spike", 30.0)]
     {
-        let good = value_of(&format!("load-balancing?arrivals={pattern}&rate=300&work=1&span=24&t=24"), "good");
+        let good = value_of(
+            &format!("load-balancing?arrivals={pattern}&rate=300&work=1&span=24&t=24"),
+            "good",
+        );
         assert!((good / 300.0 / seconds - 1.0).abs() < 0.05, "{pattern}: {good}");
     }
 }
@@ -36,6 +48,7 @@ fn every_pattern_has_the_rate_of_the_settings() {
 #[test]
 fn a_lane_runs_as_it_would_alone() {
     let actions = "do=2s:burst(9);3s:crash(2);5s:add";
-    let below = value_of(&format!("load-balancing?policy=random&beside=two&{actions}"), "mean-below");
+    let below =
+        value_of(&format!("load-balancing?policy=random&beside=two&{actions}"), "mean-below");
     assert_eq!(below, value_of(&format!("load-balancing?policy=two&{actions}"), "mean"));
 }

@@ -25,15 +25,24 @@ fn words(query: &str, parts: &[&str]) -> String {
 #[test]
 fn the_note_names_what_is_decisive() {
     for (query, note) in [
-        ("arrivals=steady&service=bimodal&t=15.9", "9 requests wait at server B behind a large one, while 2 servers"),
+        (
+            "arrivals=steady&service=bimodal&t=15.9",
+            "9 requests wait at server B behind a large one, while 2 servers",
+        ),
         ("beside=least-time&do=1s:fail(1)&t=8", "server A looks fastest"),
         ("health=probes&service=constant&do=2s:burst(50)&t=5.6", "These 4 servers are only busy"),
         ("health=passive&do=1s:crash(2)&t=4", "Server B failed a request, so it is taken out"),
         ("servers=1&rate=1&t=1", "There is only one server"),
         ("do=3s:crash-balancer&t=4", "The standby hears no heartbeat."),
         ("do=3s:crash-balancer&t=7", "the standby has taken over the address"),
-        ("sessions=sticky&users=8&work=200&do=4s:deploy&t=12", "had a session on server D, which forgot it"),
-        ("layer=4&connections=long&servers=3&users=6&do=5s:add&t=12", "No connection leads to server D"),
+        (
+            "sessions=sticky&users=8&work=200&do=4s:deploy&t=12",
+            "had a session on server D, which forgot it",
+        ),
+        (
+            "layer=4&connections=long&servers=3&users=6&do=5s:add&t=12",
+            "No connection leads to server D",
+        ),
         (
             "servers=16&rate=32&balancers=3&reports=5&policy=least-connections&t=16.8",
             "reported 2 open requests 2 s ago",
@@ -71,8 +80,13 @@ fn the_strip_and_the_figures_agree() {
 #[test]
 fn a_long_queue_has_a_dot_for_each_request() {
     for burst in [31, 301] {
-        let scene = scene(&format!("servers=1&queue=1000&arrivals=none&do=1s:burst({burst})&t=1"), &[]);
-        assert!(scene.shapes().any(|shape| matches!(shape, Shape::Dots { at, .. } if at.len() == burst - 1)));
+        let scene =
+            scene(&format!("servers=1&queue=1000&arrivals=none&do=1s:burst({burst})&t=1"), &[]);
+        assert!(
+            scene
+                .shapes()
+                .any(|shape| matches!(shape, Shape::Dots { at, .. } if at.len() == burst - 1))
+        );
     }
 }
 
@@ -86,15 +100,19 @@ fn the_dice_on_the_scales_are_those_that_decided() {
             let decision = world.first().topic.trail.decisions[0].as_ref().expect("a decision");
             let pair = <[usize; 2]>::from(decision.pair.expect("two dice"));
             assert!(pair.contains(&decision.server));
-            assert!(pair.iter().all(|other| decision.loads[decision.server] <= decision.loads[*other]));
+            assert!(
+                pair.iter().all(|other| decision.loads[decision.server] <= decision.loads[*other])
+            );
         }
     }
 }
 
 #[test]
 fn a_frame_stays_cheap_at_the_largest_settings() {
-    let query = "servers=24&beside=two&balancers=4&rate=5000&work=5&slots=9&queue=1000&sessions=sticky&users=1000&t=2";
-    let shapes = scene(query, &["speed", "counts", "latency", "errors", "standby"]).shapes().count();
+    let query = "servers=24&beside=two&balancers=4&rate=5000&work=5&slots=9&queue=1000&\
+                 sessions=sticky&users=1000&t=2";
+    let shapes =
+        scene(query, &["speed", "counts", "latency", "errors", "standby"]).shapes().count();
     assert!(shapes < 1_500, "{shapes}");
 }
 
@@ -109,7 +127,8 @@ fn comparisons_name_what_they_compare() {
 #[test]
 fn the_third_die_gains_less_than_the_second() {
     let all = words("t=1", &["choices"]);
-    let fullest = all.split("fullest server: ").skip(1).map(|rest| rest[..2].parse::<u32>().unwrap());
+    let fullest =
+        all.split("fullest server: ").skip(1).map(|rest| rest[..2].parse::<u32>().unwrap());
     let [one, two, three] = Vec::from_iter(fullest)[..] else { panic!("{all}") };
     assert!(one - two > 2 * (two - three), "{all}");
 }
@@ -129,6 +148,7 @@ fn the_note_tells_the_latest_action_as_the_server_is_now() {
 #[test]
 fn a_deploy_does_not_claim_to_restart_a_crashed_server() {
     let run = run("load-balancing?do=1s:crash(1);2s:deploy");
-    let has_restarted = |name: &str| run.events().iter().any(|it| it.head.starts_with(&format!("{name} restarts")));
+    let has_restarted =
+        |name: &str| run.events().iter().any(|it| it.head.starts_with(&format!("{name} restarts")));
     assert!(has_restarted("Server B") && !has_restarted("Server A"));
 }

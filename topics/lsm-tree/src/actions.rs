@@ -43,7 +43,12 @@ impl Actions for Store {
         match *action {
             Action::Put(key) | Action::Delete(key) => {
                 self.need_room(1)?;
-                self.tell_write(self.key(key)?, matches!(action, Action::Delete(_)), story, Pace::Slow);
+                self.tell_write(
+                    self.key(key)?,
+                    matches!(action, Action::Delete(_)),
+                    story,
+                    Pace::Slow,
+                );
             }
             Action::Get(key) => self.tell_get(self.key(key)?, story, Pace::Slow),
             Action::Scan(key) => self.tell_scan(self.key(key)?, story),
@@ -64,7 +69,10 @@ impl Actions for Store {
             Action::Wait(days) => {
                 self.lsm.pass_days(within(days, 1..=MOST_DAYS, "the number of days")? as u16);
                 let head = format!("It is {} later.", count(days as usize, "day"));
-                self.tell(story, slow(Touch::Visited, Detail::Other).saying(head, "Time alone changes no file."));
+                self.tell(
+                    story,
+                    slow(Touch::Visited, Detail::Other).saying(head, "Time alone changes no file."),
+                );
             }
             Action::MissDelete(key) => self.miss_delete(self.key(key)?, story)?,
             Action::Repair => self.repair(story)?,
@@ -80,7 +88,8 @@ impl Actions for Store {
         let (lsm, key) = (&self.lsm, example_key(self));
         let has_room = self.need_room(1).is_ok();
         let is_missing_a_delete = self.replica.is_some_and(|replica| !replica.is_repaired);
-        let can_miss = has_room && !is_missing_a_delete && self.promises.value(key.into(), lsm).is_some();
+        let can_miss =
+            has_room && !is_missing_a_delete && self.promises.value(key.into(), lsm).is_some();
         let buttons = [
             (true, "Get a key", Action::Get(key), 'g'),
             (has_room, "Delete a key", Action::Delete(key), 'd'),
@@ -98,11 +107,13 @@ impl Actions for Store {
             (has_room && is_missing_a_delete, "Repair", Action::Repair, 'm'),
         ];
         let possible = buttons.into_iter().filter(|(is_possible, ..)| *is_possible);
-        let mut offers = Vec::from_iter(possible.map(|(_, label, act, key)| ActionButton::new(label, act, key)));
+        let mut offers =
+            Vec::from_iter(possible.map(|(_, label, act, key)| ActionButton::new(label, act, key)));
         if self.key_range() <= MOST_TOUCHABLE_KEYS {
             let get = |key: u64| ActionButton {
                 key: None,
-                ..ActionButton::new("Get this key", Action::Get(key as u32), ' ').about(subjects::key_subject(key))
+                ..ActionButton::new("Get this key", Action::Get(key as u32), ' ')
+                    .about(subjects::key_subject(key))
             };
             offers.extend((0..self.key_range()).map(get));
         }
@@ -117,7 +128,9 @@ impl Store {
 
     pub fn need_room(&self, writes: u32) -> Result<(), String> {
         if self.lsm.tables().len() >= MOST_TABLES {
-            return Err(format!("there can be at most {MOST_TABLES} SSTables here; compact them first"));
+            return Err(format!(
+                "there can be at most {MOST_TABLES} SSTables here; compact them first"
+            ));
         }
         match self.room_for_writes() >= u64::from(writes) {
             true => Ok(()),
@@ -126,7 +139,9 @@ impl Store {
     }
 
     fn need_value(&self, key: u64) -> Result<Entry, String> {
-        self.promises.value(key, &self.lsm).ok_or_else(|| format!("key {key} has no value; choose one that has"))
+        self.promises
+            .value(key, &self.lsm)
+            .ok_or_else(|| format!("key {key} has no value; choose one that has"))
     }
 
     fn consume(&mut self, keys: u32, story: &mut Story<Store>) -> Result<(), String> {
@@ -143,7 +158,10 @@ impl Store {
             }
         }
         let head = format!("A consumer deletes the lowest {}.", count(lowest.len(), "key"));
-        self.tell(story, slow(Touch::Written, Detail::Other).saying(head, "Each delete adds a tombstone."));
+        self.tell(
+            story,
+            slow(Touch::Written, Detail::Other).saying(head, "Each delete adds a tombstone."),
+        );
         Ok(())
     }
 
@@ -170,15 +188,21 @@ impl Store {
         let lost_writes = self.lsm.writes_since_flush().saturating_sub(self.lsm.synced() as u32);
         self.lost_writes = self.lost_writes.saturating_add(lost_writes);
         self.lsm.crash();
-        let step = slow(Touch::Moved, Detail::Crash(lost.clone())).about(MEMTABLE).in_tone(Tone::Warn);
-        let text = "The memtable is gone. The SSTables are safe, because they are complete files on the disk.";
+        let step =
+            slow(Touch::Moved, Detail::Crash(lost.clone())).about(MEMTABLE).in_tone(Tone::Warn);
+        let text = "The memtable is gone. The SSTables are safe, because they are complete files \
+                    on the disk.";
         self.tell(story, step.saying("The power fails.", text).lasting(2 * Pace::Slow.step()));
 
         self.lsm.replay_log();
-        let head = format!("The restart replays {} from the log.", count(self.lsm.log().len(), "write"));
+        let head =
+            format!("The restart replays {} from the log.", count(self.lsm.log().len(), "write"));
         let (text, tone) = match lost_writes {
             0 => ("Nothing is lost.".into(), Tone::Plain),
-            lost => (format!("It cannot bring back {}.", count(lost as usize, "acknowledged write")), Tone::Bad),
+            lost => (
+                format!("It cannot bring back {}.", count(lost as usize, "acknowledged write")),
+                Tone::Bad,
+            ),
         };
         let step = slow(Touch::Written, Detail::Replay(lost)).about(LOG).in_tone(tone);
         self.tell(story, step.saying(head, text).lasting(2 * Pace::Slow.step()));
@@ -191,9 +215,14 @@ impl Store {
         }
         let kept = self.need_value(key)?;
         self.replica = Some(Replica { kept, is_repaired: false });
-        let step = slow(Touch::Written, Detail::Write(self.write(key, true))).about(REPLICA).in_tone(Tone::Warn);
+        let step = slow(Touch::Written, Detail::Write(self.write(key, true)))
+            .about(REPLICA)
+            .in_tone(Tone::Warn);
         let head = format!("Key {key} is deleted while replica B is down.");
-        self.tell(story, step.saying(head, "This replica writes a tombstone, and replica B keeps the value."));
+        self.tell(
+            story,
+            step.saying(head, "This replica writes a tombstone, and replica B keeps the value."),
+        );
         Ok(())
     }
 
@@ -202,8 +231,12 @@ impl Store {
         let entry = self.need_value(key)?;
         self.lsm.receive(entry);
         let head = format!("A repair delivers key {key} again.");
-        let text = "The entry keeps its old timestamp, but will share an SSTable with today’s writes.";
-        self.tell(story, slow(Touch::Written, Detail::Repair(entry)).about(MEMTABLE).saying(head, text));
+        let text =
+            "The entry keeps its old timestamp, but will share an SSTable with today’s writes.";
+        self.tell(
+            story,
+            slow(Touch::Written, Detail::Repair(entry)).about(MEMTABLE).saying(head, text),
+        );
         Ok(())
     }
 
@@ -216,7 +249,10 @@ impl Store {
         self.lsm.receive(kept);
         let head = format!("A repair copies key {} from replica B.", kept.key);
         let text = "The value keeps its old timestamp, so any newer entry hides it.";
-        self.tell(story, slow(Touch::Written, Detail::Repair(kept)).about(REPLICA).saying(head, text));
+        self.tell(
+            story,
+            slow(Touch::Written, Detail::Repair(kept)).about(REPLICA).saying(head, text),
+        );
         Ok(())
     }
 }

@@ -33,7 +33,10 @@ impl Structure for Store {
                 what: "Cassandra: the source of its compaction strategies",
                 url: "https://github.com/apache/cassandra/tree/a03424ef95559c9df2bb7f86e1ac1edca1436058/src/java/org/apache/cassandra/db/compaction",
             },
-            Source { what: "RocksDB: write stalls", url: "https://github.com/facebook/rocksdb/wiki/Write-Stalls" },
+            Source {
+                what: "RocksDB: write stalls",
+                url: "https://github.com/facebook/rocksdb/wiki/Write-Stalls",
+            },
         ],
         simplified: &[
             "No running Cassandra was compared. The size-tiered choices come from its functions, run alone. The leveled ones come from its targets and a transcription of its selection loop. Time windows, TTL and the grace period follow its source and manual.",
@@ -52,10 +55,14 @@ impl Structure for Store {
     };
     const RELATED: &'static [Related] = &[
         ("B-trees: changing pages in place", "#/b-tree"),
-        ("Both trees on one workload", "#/b-tree?keys=20000&pages=4k&cache=50&beside=lsm&ops=20000&reads=50&play=1"),
+        (
+            "Both trees on one workload",
+            "#/b-tree?keys=20000&pages=4k&cache=50&beside=lsm&ops=20000&reads=50&play=1",
+        ),
         ("Sketches: how a Bloom filter works", "#/sketches"),
         ("Quorums: replicas and repair", "#/quorum"),
     ];
-    const STROKES: Option<&'static dyn explainer::Strokes<steps::World<Self>>> = Some(&picture::DraggedGet);
+    const STROKES: Option<&'static dyn explainer::Strokes<steps::World<Self>>> =
+        Some(&picture::DraggedGet);
     const SHARED_INPUT: Option<explainer::SharedInput> = Some(storage::import::SHARED);
 }

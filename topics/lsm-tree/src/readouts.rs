@@ -22,17 +22,43 @@ impl Readouts for Store {
     fn readouts(moment: &Moment<Store>) -> Vec<Readout> {
         let store = moment.after;
         let (lsm, counters) = (&store.lsm, store.lsm.counters());
-        let probes = || store.last_get.iter().flat_map(|get| get.lookup.probes.iter().take(get.tables_asked as usize));
+        let probes = || {
+            store
+                .last_get
+                .iter()
+                .flat_map(|get| get.lookup.probes.iter().take(get.tables_asked as usize))
+        };
         let blocks = probes().filter(|probe| probe.answer != Answer::Filtered).count();
-        let has_value = store.last_get.as_ref().is_some_and(|get| get.is_answered && get.lookup.value.is_some());
+        let has_value = store
+            .last_get
+            .as_ref()
+            .is_some_and(|get| get.is_answered && get.lookup.value.is_some());
         let tombstones = store.last_scan.map_or(0, |scan| scan.tombstones);
         let peak = ratio(counters.peak_disk_entries, store.key_range());
         // Only lessons name the readouts that have no label.
         let unlisted = |key, count: u64| Readout::count(key, count as usize, "");
         vec![
-            Readout::number("read-amp", store.read_amplification(), 1, "", "SSTables checked by a get, on average"),
-            Readout::number("write-amp", store.write_amplification(), 1, "×", "write amplification, with the log"),
-            Readout::number("space-amp", store.space_amplification(), 1, "×", "space amplification"),
+            Readout::number(
+                "read-amp",
+                store.read_amplification(),
+                1,
+                "",
+                "SSTables checked by a get, on average",
+            ),
+            Readout::number(
+                "write-amp",
+                store.write_amplification(),
+                1,
+                "×",
+                "write amplification, with the log",
+            ),
+            Readout::number(
+                "space-amp",
+                store.space_amplification(),
+                1,
+                "×",
+                "space amplification",
+            ),
             Readout::count("tables", lsm.tables().len(), "SSTables are on the disk"),
             Readout::number(
                 "blocks-per-get",
@@ -41,7 +67,13 @@ impl Readouts for Store {
                 "",
                 "blocks read by a get, on average",
             ),
-            Readout::number("peak", peak, 1, "×", "the most disk used, against one entry for each key"),
+            Readout::number(
+                "peak",
+                peak,
+                1,
+                "×",
+                "the most disk used, against one entry for each key",
+            ),
             Readout::count("wrong", store.wrong_reads as usize, "reads were wrong"),
             unlisted("asked", probes().count() as u64),
             unlisted("blocks", blocks as u64),

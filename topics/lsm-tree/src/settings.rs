@@ -50,11 +50,12 @@ explainer::settings! {
         /// How many puts, gets and deletes the workload has. Up to 600 are shown one by one.
         #[setting("ops", "Operations", Kind::log(1, 1_000_000))]
         operations: u32 = 300,
-        /// The memtable is flushed after this many writes. A large workload raises the number to 1/256 of its
-        /// operations. Leveled compaction writes SSTables of the same size.
+        /// The memtable is flushed after this many writes. A large workload raises the number to
+        /// 1/256 of its operations. Leveled compaction writes SSTables of the same size.
         #[setting("memtable", "Memtable size", Kind::log(4, 20_000).with_unit("writes"))]
         memtable: u32 = 8,
-        /// How many entries a compaction can read during each operation of the workload. 0: compaction is off.
+        /// How many entries a compaction can read during each operation of the workload. 0:
+        /// compaction is off.
         #[setting("speed", "Compaction speed", Kind::linear(0, 50))]
         speed: u32 = 12,
         /// The share of the operations that are gets.
@@ -69,13 +70,15 @@ explainer::settings! {
         /// This many operations of the workload are already done when the run begins.
         #[setting("preload", "Operations before the start", Kind::linear(0, 2_000))]
         preload: u32 = 0,
-        /// The size of each SSTable’s Bloom filter. Ten bits for each key give about 1% false positives. 0: no filters.
+        /// The size of each SSTable’s Bloom filter. Ten bits for each key give about 1% false
+        /// positives. 0: no filters.
         #[setting("bloom", "Bloom filter bits per key", Kind::linear(0, 16).measuring(Measure::Bits))]
         bloom_bits: u32 = 10,
         /// How many SSTables of a similar size are merged, at the least: Cassandra’s min_threshold.
         #[setting("threshold", "SSTables in a merge", Kind::linear(2, 16))]
         threshold: u32 = 4,
-        /// How many times larger each level may be than the one above it. Cassandra’s default is 10.
+        /// How many times larger each level may be than the one above it. Cassandra’s default is
+        /// 10.
         #[setting("fanout", "Growth from level to level", Kind::linear(2, 10))]
         fanout: u32 = 4,
         /// How many days pass during the workload.
@@ -90,8 +93,8 @@ explainer::settings! {
         /// A tombstone is kept for at least this many days: Cassandra’s gc_grace_seconds.
         #[setting("grace", "Grace period of tombstones", Kind::linear(0, 30).with_unit("days"))]
         grace_days: u32 = 10,
-        /// A careful compaction keeps a tombstone during its grace period, and while another SSTable may hold an older
-        /// value of its key.
+        /// A careful compaction keeps a tombstone during its grace period, and while another
+        /// SSTable may hold an older value of its key.
         #[setting("purge", "Tombstones are dropped")]
         purging: Purging = Purging::Careful,
         /// A power failure loses the writes that the log has not synced to the disk.
@@ -137,7 +140,8 @@ impl SettingRules for Settings {
 
     fn caveats(&self) -> Vec<(Setting, String)> {
         let memtable = self.memtable_for(self.operations);
-        let raised = format!("A workload of this size needs a larger memtable: it holds {memtable} writes.");
+        let raised =
+            format!("A workload of this size needs a larger memtable: it holds {memtable} writes.");
         Vec::from_iter((memtable > self.memtable).then_some((Setting::Memtable, raised)))
     }
 

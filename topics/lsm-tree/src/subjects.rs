@@ -14,39 +14,65 @@ pub const MOST_TOUCHABLE_KEYS: u64 = 64;
 const FOLLOWABLE_OF_A_KIND: usize = 6;
 
 impl Subjects for Store {
-    const KINDS: &'static [&'static str] = &["log", "memtable", "table", "compaction", "replica", "key"];
+    const KINDS: &'static [&'static str] =
+        &["log", "memtable", "table", "compaction", "replica", "key"];
 
     fn followable(&self) -> Vec<Subject> {
-        let tables = self.lsm.tables().iter().map(|table| table_subject(table.id)).take(FOLLOWABLE_OF_A_KIND);
-        let keys = (0..self.key_range()).step_by((self.key_range() as usize).div_ceil(FOLLOWABLE_OF_A_KIND));
-        [MEMTABLE].into_iter().chain(self.replica.map(|_| REPLICA)).chain(tables).chain(keys.map(key_subject)).collect()
+        let tables = self
+            .lsm
+            .tables()
+            .iter()
+            .map(|table| table_subject(table.id))
+            .take(FOLLOWABLE_OF_A_KIND);
+        let keys = (0..self.key_range())
+            .step_by((self.key_range() as usize).div_ceil(FOLLOWABLE_OF_A_KIND));
+        [MEMTABLE]
+            .into_iter()
+            .chain(self.replica.map(|_| REPLICA))
+            .chain(tables)
+            .chain(keys.map(key_subject))
+            .collect()
     }
 
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
         let lsm = &self.lsm;
         let (name, state) = match subject {
-            LOG => ("The log".into(), format!("{} since the last flush", count(lsm.log().len(), "write"))),
+            LOG => (
+                "The log".into(),
+                format!("{} since the last flush", count(lsm.log().len(), "write")),
+            ),
             MEMTABLE => ("The memtable".into(), entries(lsm.memtable().len() as u64)),
             COMPACTION => {
-                let merging =
-                    lsm.compaction().map(|running| format!("merges {}", count(running.inputs.len(), "SSTable")));
+                let merging = lsm
+                    .compaction()
+                    .map(|running| format!("merges {}", count(running.inputs.len(), "SSTable")));
                 ("The compaction".into(), merging.unwrap_or("idle".into()))
             }
             REPLICA => {
                 let replica = self.replica?;
-                let state = if replica.is_repaired { "has sent" } else { "has missed the delete of" };
+                let state =
+                    if replica.is_repaired { "has sent" } else { "has missed the delete of" };
                 ("Replica B".into(), format!("{state} key {}", replica.kept.key))
             }
             Subject { kind: "table", id } => {
                 let table = lsm.tables().iter().find(|table| table.id == id)?;
-                let state = format!("{}, keys {} to {}", entries(table.size()), table.first_key, table.last_key);
+                let state = format!(
+                    "{}, keys {} to {}",
+                    entries(table.size()),
+                    table.first_key,
+                    table.last_key
+                );
                 (format!("SSTable {id}"), state)
             }
             Subject { kind: "key", id } if u64::from(id) < self.key_range() => {
                 let state = match self.promises.latest(id.into()) {
                     None => "never written".into(),
-                    Some(entry) if entry.is_tombstone => format!("deleted by write {}", entry.version),
-                    Some(entry) if lsm.is_value(&entry) => format!("set by write {}", entry.version),
+                    Some(entry) if entry.is_tombstone => {
+                        format!("deleted by write {}", entry.version)
+                    }
+                    Some(entry) if lsm.is_value(&entry) => {
+                        format!("set by write {}", entry.version)
+                    }
                     Some(_) => "expired".into(),
                 };
                 (format!("Key {id}"), state)

@@ -11,7 +11,8 @@ use lsm_tree::REGISTRATION;
 
 laws::suite!(walk_steps: 200, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     let loses_writes = facts.did(&["crash"]) && !facts.is("log", &["synced"]);
     match check {

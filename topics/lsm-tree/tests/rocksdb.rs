@@ -6,7 +6,11 @@ use serde_json::{Value, json};
 use storage::lsm::{Config, Lsm, Purge, Strategy, Table};
 
 fn entries(table: &Table) -> Value {
-    table.entries().iter().map(|entry| json!([entry.key, (!entry.is_tombstone).then_some(entry.version)])).collect()
+    table
+        .entries()
+        .iter()
+        .map(|entry| json!([entry.key, (!entry.is_tombstone).then_some(entry.version)]))
+        .collect()
 }
 
 fn replay(lsm: &mut Lsm, round: &Value) {
@@ -31,19 +35,33 @@ fn tables_and_reads_are_as_recorded_from_rocksdb() {
     for case in runs::vectors("rocksdb") {
         // RocksDB has no grace period.
         let purge = Purge::AfterDays(0);
-        let mut lsm = Lsm::new(Config { strategy: Strategy::SizeTiered, purge, block_entries: 3, ..Config::default() });
+        let mut lsm = Lsm::new(Config {
+            strategy: Strategy::SizeTiered,
+            purge,
+            block_entries: 3,
+            ..Config::default()
+        });
         for round in case.list("rounds") {
             replay(&mut lsm, round);
-            assert_eq!(Value::from_iter(lsm.tables().iter().map(|table| entries(table))), round["tables"], "{case}");
+            assert_eq!(
+                Value::from_iter(lsm.tables().iter().map(|table| entries(table))),
+                round["tables"],
+                "{case}"
+            );
             let keys = round.list("values").len() as u64;
-            assert_eq!(Value::from_iter((0..keys).map(|key| lsm.get(key).value)), round["values"], "{case}");
+            assert_eq!(
+                Value::from_iter((0..keys).map(|key| lsm.get(key).value)),
+                round["values"],
+                "{case}"
+            );
             let found = lsm.scan(round["scan"].u64(0)).found;
             assert_eq!(found.map(|entry| entry.key), round["scan"][1].as_u64(), "{case}");
             rounds += 1;
         }
     }
     runs::agrees(
-        "rounds of writes: RocksDB 7.8 without automatic compaction, on every table, every get and one range read, after a replay of the log or a major compaction",
+        "rounds of writes: RocksDB 7.8 without automatic compaction, on every table, every get \
+         and one range read, after a replay of the log or a major compaction",
         rounds,
     );
 }

@@ -12,12 +12,17 @@ fn broken(query: &str) -> Vec<&'static str> {
 
 #[test]
 fn each_strategy_has_its_own_cost_on_the_same_writes() {
-    let cost = |strategy: &str, key| value_of(&format!("keys=5000&ops=25000&speed=30&strategy={strategy}&t=25"), key);
+    let cost = |strategy: &str, key| {
+        value_of(&format!("keys=5000&ops=25000&speed=30&strategy={strategy}&t=25"), key)
+    };
     assert!(cost("leveled", "write-amp") > 1.5 * cost("size-tiered", "write-amp"));
     assert!(cost("leveled", "read-amp") < cost("size-tiered", "read-amp"));
     assert!(cost("leveled", "space-amp") < cost("size-tiered", "space-amp"));
     for strategy in ["leveled", "size-tiered", "time-window"] {
-        assert_eq!((cost(strategy, "live"), cost(strategy, "wrong")), (cost("leveled", "live"), 0.0));
+        assert_eq!(
+            (cost(strategy, "live"), cost(strategy, "wrong")),
+            (cost("leveled", "live"), 0.0)
+        );
     }
 }
 
@@ -34,9 +39,13 @@ fn a_workload_costs_the_same_told_singly_and_in_a_batch() {
 
 #[test]
 fn a_crash_loses_what_the_log_has_not_synced() {
-    let run = |log: &str| format!("own-ops=1.2.3.4.5.6.7&preload=7&log={log}&do=1s:crash;6s:get(7)&t=12");
+    let run =
+        |log: &str| format!("own-ops=1.2.3.4.5.6.7&preload=7&log={log}&do=1s:crash;6s:get(7)&t=12");
     for (log, lost) in [("synced", 0.0), ("periodic", 3.0), ("off", 7.0)] {
-        assert_eq!((value_of(&run(log), "lost"), value_of(&run(log), "in-memtable")), (lost, 7.0 - lost));
+        assert_eq!(
+            (value_of(&run(log), "lost"), value_of(&run(log), "in-memtable")),
+            (lost, 7.0 - lost)
+        );
         assert_eq!(broken(&run(log)).contains(&"latest"), lost > 0.0);
     }
 }
@@ -44,7 +53,9 @@ fn a_crash_loses_what_the_log_has_not_synced() {
 #[test]
 fn a_repair_brings_a_value_back_only_after_the_grace_period() {
     let run = |days: u32| {
-        let actions = format!("1s:miss-delete(2);2s:flush;3s:wait({days});4s:compact-all;5s:repair;6s:scan(2)");
+        let actions = format!(
+            "1s:miss-delete(2);2s:flush;3s:wait({days});4s:compact-all;5s:repair;6s:scan(2)"
+        );
         broken(&format!("own-ops=1.2.3&preload=3&days=0&do={actions}&t=12"))
     };
     assert_eq!((run(9), run(10)), (vec![], vec!["latest"]));
@@ -60,14 +71,18 @@ fn a_full_disk_refuses_writes_and_is_never_overfilled() {
 #[test]
 fn own_operations_are_performed_in_their_order() {
     let run = "own-ops=31.5.900000.d31.g5.g31&t=20";
-    assert_eq!((value_of(run, "live"), value_of(run, "stored"), value_of(run, "values")), (2.0, 3.0, 0.0));
+    assert_eq!(
+        (value_of(run, "live"), value_of(run, "stored"), value_of(run, "values")),
+        (2.0, 3.0, 0.0)
+    );
 }
 
 #[test]
 fn the_filters_answer_as_the_lesson_on_reads_says() {
     let blocks = |step: u32| {
         let step =
-            &(lsm_tree::ENTRY.lessons)().iter().find(|lesson| lesson.slug == "read").unwrap().steps[step as usize - 1];
+            &(lsm_tree::ENTRY.lessons)().iter().find(|lesson| lesson.slug == "read").unwrap().steps
+                [step as usize - 1];
         let readouts = explainer::handout::run(&lsm_tree::ENTRY, step).readouts();
         readouts.iter().find(|readout| readout.key == "blocks").unwrap().value.unwrap()
     };
@@ -78,10 +93,14 @@ fn the_filters_answer_as_the_lesson_on_reads_says() {
 #[test]
 fn a_resent_entry_keeps_the_expired_windows_from_its_own_on() {
     let tables_after_resending = |key: u32| {
-        let series = "order=sequence&keys=24&ops=16&preload=16&days=10&reads=0&deletes=0&overwrites=0";
+        let series =
+            "order=sequence&keys=24&ops=16&preload=16&days=10&reads=0&deletes=0&overwrites=0";
         let today = String::from_iter((16..=20).map(|key| format!("0s:put({key});")));
         let actions = format!("0s:wait(6);{today}2s:resend({key});4s:flush;6s:wait(15)");
-        value_of(&format!("strategy=time-window&{series}&ttl=20&grace=0&do={actions}&t=12"), "tables")
+        value_of(
+            &format!("strategy=time-window&{series}&ttl=20&grace=0&do={actions}&t=12"),
+            "tables",
+        )
     };
     assert_eq!([3, 12, 16].map(tables_after_resending), [3.0, 2.0, 1.0]);
 }

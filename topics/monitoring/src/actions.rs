@@ -18,11 +18,17 @@ impl Actions for World {
                 "The host keeps running"
             }
             Action::Restart(second) => {
-                self.restart_seconds.push(within(second, 1..=COUNTER_SECONDS, "the second of a restart")?);
+                self.restart_seconds.push(within(
+                    second,
+                    1..=COUNTER_SECONDS,
+                    "the second of a restart",
+                )?);
                 "The host will restart"
             }
             Action::Slow if self.settings.slow >= MOST_SLOW => {
-                return Err(format!("at most {MOST_SLOW} requests can be slow; lower the setting first"));
+                return Err(format!(
+                    "at most {MOST_SLOW} requests can be slow; lower the setting first"
+                ));
             }
             Action::Slow => {
                 self.settings.slow += 1;
@@ -47,10 +53,16 @@ impl Actions for World {
             Experiment::Counter(..) => {
                 let is_planned = self.restart_seconds.contains(&OFFERED_RESTART);
                 let label = if is_planned { "Take the restart back" } else { "Restart the host" };
-                vec![ActionButton::new(label, Action::Restart(OFFERED_RESTART), 'x'), again("Measure again")]
+                vec![
+                    ActionButton::new(label, Action::Restart(OFFERED_RESTART), 'x'),
+                    again("Measure again"),
+                ]
             }
             Experiment::Requests(_) if self.settings.slow < MOST_SLOW => {
-                vec![ActionButton::new("Slow down one more", Action::Slow, 'w'), again("Send other requests")]
+                vec![
+                    ActionButton::new("Slow down one more", Action::Slow, 'w'),
+                    again("Send other requests"),
+                ]
             }
             _ => vec![again("Measure again")],
         }

@@ -46,7 +46,10 @@ impl Experiment {
                 Experiment::Levels(shop::measure(&mut random, trouble))
             }
             Show::Counter => {
-                let counter = Counter { per_minute: settings.per_minute, restart_seconds: restart_seconds.to_vec() };
+                let counter = Counter {
+                    per_minute: settings.per_minute,
+                    restart_seconds: restart_seconds.to_vec(),
+                };
                 let series = counter.scraped(settings.scrape_seconds, settings.query_second);
                 Experiment::Counter(counter, series)
             }
@@ -55,10 +58,20 @@ impl Experiment {
                 let threshold = |wait| Rule::threshold(settings.threshold, wait);
                 let rules = [threshold(0), threshold(settings.wait_minutes), Rule::burn_rate()];
                 let day = day_with_blip(settings.blip);
-                Experiment::Alerts(rules[..=settings.rules as usize].iter().map(|rule| Watch::of(rule, &day)).collect())
+                Experiment::Alerts(
+                    rules[..=settings.rules as usize]
+                        .iter()
+                        .map(|rule| Watch::of(rule, &day))
+                        .collect(),
+                )
             }
             Show::Budget => {
-                let fault = Incident::steady("fault", FAULT_BEGINS, MINUTES - FAULT_BEGINS, settings.failing);
+                let fault = Incident::steady(
+                    "fault",
+                    FAULT_BEGINS,
+                    MINUTES - FAULT_BEGINS,
+                    settings.failing,
+                );
                 Experiment::Budget(fault, Watch::of(&Rule::burn_rate(), &[fault]))
             }
             _ => Experiment::Requests(Timed::of(
@@ -77,8 +90,12 @@ impl Timed {
     fn of(settings: &Settings, requests: Vec<Request>) -> Timed {
         let times = Vec::from_iter(requests.iter().map(|request| request.ms));
         let host_p99 = [0, 1].map(|host| p99(&times_of_host(&times, host)));
-        let bound_after = |lower: &u32| settings.upper_bounds().into_iter().filter(|bound| bound > lower).min();
-        let fixed = Histogram::of(std::iter::successors(bound_after(&0), bound_after).map(f64::from).collect(), &times);
+        let bound_after =
+            |lower: &u32| settings.upper_bounds().into_iter().filter(|bound| bound > lower).min();
+        let fixed = Histogram::of(
+            std::iter::successors(bound_after(&0), bound_after).map(f64::from).collect(),
+            &times,
+        );
         let (reported, histogram) = match settings.show {
             Show::Sketch => {
                 let sketch = DdSketch::of(settings.error_percent, &times);
@@ -88,7 +105,10 @@ impl Timed {
             _ => (fixed.quantile(P99), fixed),
         };
         let is_tail = settings.sampling == Sampling::Tail;
-        let is_kept = requests.iter().map(|request| request.is_kept(settings.keep_percent, is_tail)).collect();
+        let is_kept = requests
+            .iter()
+            .map(|request| request.is_kept(settings.keep_percent, is_tail))
+            .collect();
         Timed {
             true_p99: p99(&times),
             reported_p99: reported.unwrap_or(0.0),
@@ -111,7 +131,10 @@ impl Timed {
     }
 
     pub fn kept(&self) -> impl Iterator<Item = &Request> {
-        self.requests.iter().zip(&self.is_kept).filter_map(|(request, is_kept)| is_kept.then_some(request))
+        self.requests
+            .iter()
+            .zip(&self.is_kept)
+            .filter_map(|(request, is_kept)| is_kept.then_some(request))
     }
 
     pub fn slow_kept(&self) -> usize {

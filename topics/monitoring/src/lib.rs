@@ -44,8 +44,14 @@ impl Explainer for World {
                 what: "The Site Reliability Workbook: alerting on SLOs",
                 url: "https://sre.google/workbook/alerting-on-slos/",
             },
-            Source { what: "Masson, Rim and Lee: DDSketch (2019)", url: "https://arxiv.org/abs/1908.10693" },
-            Source { what: "OpenTelemetry: sampling", url: "https://opentelemetry.io/docs/concepts/sampling/" },
+            Source {
+                what: "Masson, Rim and Lee: DDSketch (2019)",
+                url: "https://arxiv.org/abs/1908.10693",
+            },
+            Source {
+                what: "OpenTelemetry: sampling",
+                url: "https://opentelemetry.io/docs/concepts/sampling/",
+            },
             Source {
                 what: "New Relic: Apdex",
                 url: "https://docs.newrelic.com/docs/apm/new-relic-apm/apdex/apdex-measuring-user-satisfaction",

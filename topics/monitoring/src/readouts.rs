@@ -16,13 +16,23 @@ const ACCURATE: Claim = Claim::new(
     "The reported p99 is off by more than 10%",
 );
 const TOLERANCE: f64 = 0.1;
-const NOTICED: Claim =
-    Claim::new("noticed", "The last rule fires for every serious incident", "The last rule missed a serious incident");
-const QUIET: Claim = Claim::new("quiet", "The last rule gives no false alarm", "The last rule gave a false alarm");
-const ANSWERED: Claim =
-    Claim::new("answered", "The window has enough samples for a rate", "The window has too few samples for a rate");
-const TRACED: Claim =
-    Claim::new("traced", "The trace of every slow request is kept", "The trace of a slow request was dropped");
+const NOTICED: Claim = Claim::new(
+    "noticed",
+    "The last rule fires for every serious incident",
+    "The last rule missed a serious incident",
+);
+const QUIET: Claim =
+    Claim::new("quiet", "The last rule gives no false alarm", "The last rule gave a false alarm");
+const ANSWERED: Claim = Claim::new(
+    "answered",
+    "The window has enough samples for a rate",
+    "The window has too few samples for a rate",
+);
+const TRACED: Claim = Claim::new(
+    "traced",
+    "The trace of every slow request is kept",
+    "The trace of a slow request was dropped",
+);
 
 fn whole(key: &'static str, value: impl Into<f64>, unit: &'static str, label: &str) -> Readout {
     Readout::number(key, Some(value.into().round()), 0, unit, label)
@@ -52,15 +62,20 @@ impl Readouts for World {
     ];
 
     fn readouts(&self) -> Vec<Readout> {
-        let shown = |it: Readout| if self.is_done { it } else { Readout { value: None, text: "–".into(), ..it } };
+        let shown = |it: Readout| {
+            if self.is_done { it } else { Readout { value: None, text: "–".into(), ..it } }
+        };
         self.results().into_iter().map(shown).collect()
     }
 
     fn checks(&self) -> Vec<Check> {
         let settings = &self.settings;
         let check = |claim: Claim, holds: bool| {
-            let verdict =
-                if holds || !self.is_done { Verdict::Holds } else { Verdict::Broken(self.settled(), self.summary()) };
+            let verdict = if holds || !self.is_done {
+                Verdict::Holds
+            } else {
+                Verdict::Broken(self.settled(), self.summary())
+            };
             claim.judged(verdict)
         };
         match (&*self.experiment, settings.show) {
@@ -71,11 +86,17 @@ impl Readouts for World {
                 vec![check(TRACED, timed.slow_kept() == settings.slow as usize)]
             }
             (Experiment::Counter(_, series), _) => {
-                vec![check(ANSWERED, series.rate(settings.query_second, settings.window_seconds).is_some())]
+                vec![check(
+                    ANSWERED,
+                    series.rate(settings.query_second, settings.window_seconds).is_some(),
+                )]
             }
             (Experiment::Alerts(watches), _) => {
                 let never = |outcome| watches[settings.rules as usize].count(outcome) == 0;
-                vec![check(NOTICED, never(Outcome::Missed)), check(QUIET, never(Outcome::FalseAlarm))]
+                vec![
+                    check(NOTICED, never(Outcome::Missed)),
+                    check(QUIET, never(Outcome::FalseAlarm)),
+                ]
             }
             _ => Vec::new(),
         }
@@ -97,10 +118,19 @@ impl World {
             Experiment::Counter(counter, series) => {
                 let (end, window) = (settings.query_second, settings.window_seconds);
                 let trimmed = |value: f64| (value, sim::decimal::trimmed(value, 2));
-                let served = counter.served_until(end) - counter.served_until(end.saturating_sub(window));
+                let served =
+                    counter.served_until(end) - counter.served_until(end.saturating_sub(window));
                 vec![
-                    Readout::word("rate", series.rate(end, window).map(trimmed), "requests a second, says rate()"),
-                    Readout::word("increase", series.increase(end, window).map(trimmed), "requests, says increase()"),
+                    Readout::word(
+                        "rate",
+                        series.rate(end, window).map(trimmed),
+                        "requests a second, says rate()",
+                    ),
+                    Readout::word(
+                        "increase",
+                        series.increase(end, window).map(trimmed),
+                        "requests, says increase()",
+                    ),
                     Readout::count("served", served as usize, "requests really came in the window"),
                 ]
             }
@@ -112,18 +142,41 @@ impl World {
                     "is the reported p99",
                 )]
             }
-            Experiment::Labels => vec![whole("series", settings.series() as f64, "", "series to store")],
+            Experiment::Labels => {
+                vec![whole("series", settings.series() as f64, "", "series to store")]
+            }
             Experiment::Alerts(watches) => {
                 let watch = &watches[settings.rules as usize];
                 vec![
                     Readout::count("missed", watch.count(Outcome::Missed), "incidents are missed"),
-                    Readout::count("false-alarms", watch.count(Outcome::FalseAlarm), "false alarms"),
-                    Readout::number("delay", watch.longest_delay().map(f64::from), 0, "min", "is the longest delay"),
+                    Readout::count(
+                        "false-alarms",
+                        watch.count(Outcome::FalseAlarm),
+                        "false alarms",
+                    ),
+                    Readout::number(
+                        "delay",
+                        watch.longest_delay().map(f64::from),
+                        0,
+                        "min",
+                        "is the longest delay",
+                    ),
                 ]
             }
             Experiment::Budget(fault, watch) => vec![
-                whole("lasts", f64::from(BUDGET / fault.per_thousand) / 60.0, "hours", "until the budget is empty"),
-                Readout::number("delay", watch.longest_delay().map(f64::from), 0, "min", "until the alert fires"),
+                whole(
+                    "lasts",
+                    f64::from(BUDGET / fault.per_thousand) / 60.0,
+                    "hours",
+                    "until the budget is empty",
+                ),
+                Readout::number(
+                    "delay",
+                    watch.longest_delay().map(f64::from),
+                    0,
+                    "min",
+                    "until the alert fires",
+                ),
             ],
         }
     }

@@ -119,7 +119,8 @@ explainer::settings! {
         /// Whether the metric is a histogram of five buckets, or else a counter.
         #[setting("bucketed", "Metric is a histogram")]
         is_bucketed: bool = false,
-        /// The threshold rules fire if more than this many in 1,000 requests failed in the last 5 minutes.
+        /// The threshold rules fire if more than this many in 1,000 requests failed in the last 5
+        /// minutes.
         #[setting("threshold", "Threshold, failures in 1,000", Kind::linear(1, 100).measuring(Measure::PerThousand))]
         threshold: u32 = 10,
         /// How long the threshold must be exceeded without a break before the second rule fires.
@@ -143,11 +144,14 @@ impl Settings {
     }
 
     pub fn has_requests(&self) -> bool {
-        !matches!(self.show, Show::Levels | Show::Counter | Show::Labels | Show::Alerts | Show::Budget)
+        !matches!(
+            self.show,
+            Show::Levels | Show::Counter | Show::Labels | Show::Alerts | Show::Budget
+        )
     }
 
-    /// The series of one page on one host. A histogram has one for each bound, the open bucket, the sum and the
-    /// count.
+    /// The series of one page on one host. A histogram has one for each bound, the open bucket, the
+    /// sum and the count.
     pub fn series_per_cell(&self) -> usize {
         self.users * if self.is_bucketed { BOUND_SETTINGS.len() + 3 } else { 1 }
     }
@@ -174,14 +178,17 @@ impl SettingRules for Settings {
     fn matters(&self, setting: Setting) -> bool {
         match setting {
             Setting::Trouble => self.show == Show::Levels,
-            Setting::ScrapeSeconds | Setting::WindowSeconds | Setting::PerMinute | Setting::QuerySecond => {
-                self.show == Show::Counter
-            }
+            Setting::ScrapeSeconds
+            | Setting::WindowSeconds
+            | Setting::PerMinute
+            | Setting::QuerySecond => self.show == Show::Counter,
             Setting::ErrorPercent => self.show == Show::Sketch,
             Setting::Culprit => matches!(self.show, Show::Trace | Show::Signals),
             Setting::Sampling | Setting::KeepPercent => self.show == Show::Sampling,
             Setting::Slow | Setting::SlowMs => self.has_requests(),
-            Setting::Users | Setting::Hosts | Setting::Pages | Setting::IsBucketed => self.show == Show::Labels,
+            Setting::Users | Setting::Hosts | Setting::Pages | Setting::IsBucketed => {
+                self.show == Show::Labels
+            }
             Setting::Threshold | Setting::Rules | Setting::Blip => self.show == Show::Alerts,
             Setting::WaitMinutes => self.show == Show::Alerts && self.rules != Rules::Threshold,
             Setting::Failing => self.show == Show::Budget,

@@ -8,8 +8,19 @@ use explainer::words::{capitalised, whole_percent};
 use sim::Micros;
 
 impl Subjects for World {
-    const KINDS: &'static [&'static str] =
-        &["host", "counter", "requests", "buckets", "series", "incidents", "rule", "budget", "trace", "metric", "log"];
+    const KINDS: &'static [&'static str] = &[
+        "host",
+        "counter",
+        "requests",
+        "buckets",
+        "series",
+        "incidents",
+        "rule",
+        "budget",
+        "trace",
+        "metric",
+        "log",
+    ];
 
     fn followable(&self) -> Vec<Subject> {
         let kinds: &[&str] = match self.settings.show {

@@ -40,8 +40,12 @@ impl World {
     pub fn introduction(&self) -> &'static str {
         match self.settings.show {
             Show::Levels => "An alert fires when a metric crosses its threshold.",
-            Show::Counter => "The host counts requests. Each scrape stores one sample of the count.",
-            Show::Times | Show::Hosts => "Each dot is a request. The further right, the longer it took.",
+            Show::Counter => {
+                "The host counts requests. Each scrape stores one sample of the count."
+            }
+            Show::Times | Show::Hosts => {
+                "Each dot is a request. The further right, the longer it took."
+            }
             Show::Buckets => "Each request falls into a bucket, which keeps only a count.",
             Show::Sketch => "Each bucket is wider than the one before, by the same factor.",
             Show::Labels => "Each combination of label values is a series of its own.",
@@ -66,8 +70,10 @@ impl World {
                 let Some((rise, stretch)) = series.rise_and_stretch(end, window) else {
                     return "No data: a rate needs two samples in its window.".into();
                 };
-                let [increase, rate] = [1, window].map(|per| decimal::trimmed(rise * stretch / f64::from(per), 2));
-                let covered = (series.window(end, window).len() as u32 - 1) * settings.scrape_seconds;
+                let [increase, rate] =
+                    [1, window].map(|per| decimal::trimmed(rise * stretch / f64::from(per), 2));
+                let covered =
+                    (series.window(end, window).len() as u32 - 1) * settings.scrape_seconds;
                 let rises = format!("The samples rise by {} in {covered}\u{a0}s", figure(rise));
                 if decimal::trimmed(rise / f64::from(covered), 2) == rate {
                     format!("{rises}: a rate of {rate} a second.")
@@ -76,23 +82,35 @@ impl World {
                 }
             }
             Experiment::Requests(timed) => self.result_of_requests(timed),
-            Experiment::Own(histogram) => format!("The true p99 may be {}.", true_range(histogram, P99)),
+            Experiment::Own(histogram) => {
+                format!("The true p99 may be {}.", true_range(histogram, P99))
+            }
             Experiment::Labels => {
-                let mut factors = vec![count(settings.pages, "page"), count(settings.hosts, "host")];
+                let mut factors =
+                    vec![count(settings.pages, "page"), count(settings.hosts, "host")];
                 factors.extend((settings.users > 1).then(|| count(settings.users, "user")));
                 factors.extend(
-                    settings.is_bucketed.then(|| count(settings.series_per_cell() / settings.users, "counter")),
+                    settings
+                        .is_bucketed
+                        .then(|| count(settings.series_per_cell() / settings.users, "counter")),
                 );
                 format!("{} = {} series.", factors.join(" × "), number(settings.series()))
             }
             Experiment::Alerts(watches) => {
                 let watch = &watches[settings.rules as usize];
-                let rule = ["The threshold", "With the wait, it", "The burn rate"][settings.rules as usize];
+                let rule = ["The threshold", "With the wait, it", "The burn rate"]
+                    [settings.rules as usize];
                 let missed = count(watch.count(Outcome::Missed), "incident");
-                format!("{rule} misses {missed}, and gives {}.", count(watch.count(Outcome::FalseAlarm), "false alarm"))
+                format!(
+                    "{rule} misses {missed}, and gives {}.",
+                    count(watch.count(Outcome::FalseAlarm), "false alarm")
+                )
             }
             Experiment::Budget(fault, _) => {
-                format!("{0} in 1,000 requests fail, where 1 is allowed: a burn rate of {0}.", fault.per_thousand)
+                format!(
+                    "{0} in 1,000 requests fail, where 1 is allowed: a burn rate of {0}.",
+                    fault.per_thousand
+                )
             }
         }
     }
@@ -101,15 +119,23 @@ impl World {
         let (slow, error) = (self.settings.slow, whole_percent(timed.error()));
         let bucket = timed.histogram.bucket_at(P99);
         match self.settings.show {
-            Show::Times if slow > 0 => format!("The tail is {} of {}.", count(slow, "slow request"), timed.times.len()),
+            Show::Times if slow > 0 => {
+                format!("The tail is {} of {}.", count(slow, "slow request"), timed.times.len())
+            }
             Show::Hosts => format!("The average of the two p99s is off by {error}."),
             Show::Buckets if bucket == timed.histogram.upper_bounds.len() => {
                 format!("The p99 is beyond the last boundary, which is reported: off by {error}.")
             }
             Show::Buckets => {
-                format!("The bucket’s estimate is {}, which is off by {error}.", ms(timed.reported_p99))
+                format!(
+                    "The bucket’s estimate is {}, which is off by {error}.",
+                    ms(timed.reported_p99)
+                )
             }
-            Show::Sketch => format!("The report is off by {error}, where {}% is allowed.", self.settings.error_percent),
+            Show::Sketch => format!(
+                "The report is off by {error}, where {}% is allowed.",
+                self.settings.error_percent
+            ),
             Show::Trace if slow > 0 => {
                 let culprit = self.settings.culprit as usize;
                 let own = timed.requests[timed.traced()].trace(culprit)[culprit].own_ms;

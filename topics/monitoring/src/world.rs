@@ -24,7 +24,8 @@ pub struct World {
 /// The experiment follows from the other fields, and its result stands in the events.
 impl Hash for World {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (&self.settings, self.seed, &self.restart_seconds, self.is_done, self.ends, &self.events).hash(state);
+        (&self.settings, self.seed, &self.restart_seconds, self.is_done, self.ends, &self.events)
+            .hash(state);
     }
 }
 
@@ -67,7 +68,8 @@ impl Simulation for World {
 impl World {
     pub fn begin(&mut self, at: Micros, head: &str) {
         if !matches!(*self.experiment, Experiment::Own(_)) {
-            self.experiment = Rc::new(Experiment::run(&self.settings, self.seed, &self.restart_seconds));
+            self.experiment =
+                Rc::new(Experiment::run(&self.settings, self.seed, &self.restart_seconds));
         }
         (self.is_done, self.ends) = (false, at + PLAY_TIME);
         self.report(at, head);
@@ -79,6 +81,12 @@ impl World {
     }
 
     fn report(&mut self, at: Micros, head: &str) {
-        self.events.push(Event { at, head: head.into(), text: self.summary(), tone: Tone::Plain, subject: None });
+        self.events.push(Event {
+            at,
+            head: head.into(),
+            text: self.summary(),
+            tone: Tone::Plain,
+            subject: None,
+        });
     }
 }

@@ -22,7 +22,11 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
 
 #[test]
 fn the_last_bound_can_be_dragged() {
-    let drawn = runs::run("monitoring?t=5").stroke(&View::sized(800.0, 500.0), (720.0, 300.0), (0.0, 300.0));
+    let drawn = runs::run("monitoring?t=5").stroke(
+        &View::sized(800.0, 500.0),
+        (720.0, 300.0),
+        (0.0, 300.0),
+    );
     assert_eq!(drawn, Ok(Drawn::Set(vec![Setting::LastBound.to(50)])));
 }
 
@@ -33,15 +37,17 @@ fn a_link_carries_a_histogram() {
 
 #[test]
 fn the_tuned_threshold_of_the_lesson_beats_the_burn_rate() {
-    let tuned = |figure| runs::value_of("monitoring?show=alerts&rules=wait&threshold=5&wait=5&t=5", figure);
+    let tuned =
+        |figure| runs::value_of("monitoring?show=alerts&rules=wait&threshold=5&wait=5&t=5", figure);
     assert_eq!(["missed", "false-alarms"].map(tuned), [0.0, 0.0]);
     assert!(tuned("delay") < runs::value_of("monitoring?show=alerts&t=5", "delay"));
 }
 
 #[test]
 fn a_deep_blip_rings_the_burn_rate_but_not_the_wait() {
-    let false_alarms =
-        |rule| runs::value_of(&format!("monitoring?show=alerts&rules={rule}&blip=500&t=5"), "false-alarms");
+    let false_alarms = |rule| {
+        runs::value_of(&format!("monitoring?show=alerts&rules={rule}&blip=500&t=5"), "false-alarms")
+    };
     assert_eq!(["burn", "wait"].map(false_alarms), [1.0, 0.0]);
 }
 
@@ -49,7 +55,8 @@ fn a_deep_blip_rings_the_burn_rate_but_not_the_wait() {
 fn the_unseen_requests_are_those_that_the_rises_lack() {
     for restart_seconds in [vec![80], vec![75], vec![78, 85], vec![40, 100]] {
         let counter = Counter { per_minute: 120, restart_seconds };
-        let unseen: usize = counter.restart_seconds.iter().map(|it| counter.unseen_before(*it, 15).len()).sum();
+        let unseen: usize =
+            counter.restart_seconds.iter().map(|it| counter.unseen_before(*it, 15).len()).sum();
         let risen = counter.scraped(15, 120).samples.last().unwrap().risen;
         assert_eq!(risen + unseen as u64, 240, "{:?}", counter.restart_seconds);
     }

@@ -5,7 +5,9 @@ use laws::{Json, Value};
 use monitoring::model::{alerts::Rule, counter::Series, ddsketch::DdSketch, histogram::Histogram};
 
 fn assert_close(ours: Option<f64>, real: &Value, case: &Value) {
-    let is_close = ours.zip(real.as_f64()).is_some_and(|(ours, real)| (ours - real).abs() <= 1e-9 * real.abs());
+    let is_close = ours
+        .zip(real.as_f64())
+        .is_some_and(|(ours, real)| (ours - real).abs() <= 1e-9 * real.abs());
     assert!(is_close || ours.is_none() && real.is_null(), "{ours:?} is not {real} in {case}");
 }
 
@@ -32,7 +34,10 @@ fn rates_are_as_recorded() {
             count += 2;
         }
     }
-    runs::agrees("queries: rate and increase of Prometheus 3.5, with restarts and missed scrapes", count);
+    runs::agrees(
+        "queries: rate and increase of Prometheus 3.5, with restarts and missed scrapes",
+        count,
+    );
 }
 
 #[test]
@@ -57,16 +62,25 @@ fn alerts_are_as_recorded() {
     for case in runs::truth("alerts").list("cases") {
         let [failed, served] = ["failed", "served"].map(|key| {
             let mut series = Series::default();
-            (0..).zip(case.list_of::<u64>(key)).for_each(|(minute, value)| series.push(minute * 60, value));
+            (0..)
+                .zip(case.list_of::<u64>(key))
+                .for_each(|(minute, value)| series.push(minute * 60, value));
             series
         });
-        for (key, rule) in
-            [("plain", Rule::threshold(case.u32("threshold"), case.u32("wait"))), ("burn", Rule::burn_rate())]
-        {
+        for (key, rule) in [
+            ("plain", Rule::threshold(case.u32("threshold"), case.u32("wait"))),
+            ("burn", Rule::burn_rate()),
+        ] {
             let states = rule.states(&failed, &served, 0..failed.samples.len() as u32);
-            assert_eq!(String::from_iter(states.iter().map(|state| ['i', 'p', 'f'][*state as usize])), case.text(key));
+            assert_eq!(
+                String::from_iter(states.iter().map(|state| ['i', 'p', 'f'][*state as usize])),
+                case.text(key)
+            );
             count += 1;
         }
     }
-    runs::agrees("rules: threshold and burn-rate alerts of Prometheus 3.5, in each minute of eight hours", count);
+    runs::agrees(
+        "rules: threshold and burn-rate alerts of Prometheus 3.5, in each minute of eight hours",
+        count,
+    );
 }

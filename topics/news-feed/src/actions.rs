@@ -12,7 +12,8 @@ use sim::{MS, Micros};
 const MOST_OPEN_JOBS: usize = 10_000;
 const MOST_PAGES: usize = 10;
 pub const MOST_HOPS: usize = 4;
-/// The step from one person to the next whom the button picks. It visits everybody, and changes the community.
+/// The step from one person to the next whom the button picks. It visits everybody, and changes the
+/// community.
 const PICK_STRIDE: u32 = 67;
 
 impl Actions for World {
@@ -21,7 +22,9 @@ impl Actions for World {
         match *action {
             Action::Hop => self.hop(at),
             Action::Pick(number) => self.pick(at, number),
-            _ if !self.settings.has_posts() => Err("this picture has no posts; choose “Posts and timelines”".into()),
+            _ if !self.settings.has_posts() => {
+                Err("this picture has no posts; choose “Posts and timelines”".into())
+            }
             Action::Post(role) => self.post(at, role as User, Tone::Plain),
             Action::Delete(role) => self.delete(at, role as User),
             Action::Follow(role) => self.follow(at, role as User),
@@ -63,10 +66,15 @@ impl Actions for World {
             },
         ];
         if !self.service.posts(AUTHOR).is_empty() {
-            offers.push(ActionButton::new("Author deletes a post", Action::Delete(Role::Author), 'd'));
+            offers.push(ActionButton::new(
+                "Author deletes a post",
+                Action::Delete(Role::Author),
+                'd',
+            ));
         }
         let visit = |(number, user)| {
-            ActionButton::new("Open the feed", Action::Visit(number), 'v').about(people::subject(user))
+            ActionButton::new("Open the feed", Action::Visit(number), 'v')
+                .about(people::subject(user))
         };
         offers.extend((1..).zip(LETTERED).map(visit));
         offers
@@ -85,7 +93,8 @@ pub fn pick_offer(settings: &Settings, person: User) -> (String, Action) {
 
 impl World {
     fn network_offers(&self) -> Vec<ActionButton<Action>> {
-        let picked = self.network.as_ref().map_or(0, |network| network.target.unwrap_or(network.start));
+        let picked =
+            self.network.as_ref().map_or(0, |network| network.target.unwrap_or(network.start));
         let (_, next) = pick_offer(&self.settings, (picked + PICK_STRIDE) % PEOPLE);
         let each = (0..PEOPLE).map(|person| {
             let (label, action) = pick_offer(&self.settings, person);
@@ -97,7 +106,10 @@ impl World {
     fn check_room(&self) -> Result<(), String> {
         match self.open_jobs < MOST_OPEN_JOBS {
             true => Ok(()),
-            false => Err(format!("the queue is full at {}; let the workers catch up", count(MOST_OPEN_JOBS, "job"))),
+            false => Err(format!(
+                "the queue is full at {}; let the workers catch up",
+                count(MOST_OPEN_JOBS, "job")
+            )),
         }
     }
 
@@ -118,20 +130,36 @@ impl World {
     fn delete(&mut self, at: Micros, author: User) -> Result<(), String> {
         self.check_room()?;
         let newest = self.service.posts(author).last().copied();
-        let post = newest.ok_or_else(|| format!("{} has no post left; post one first", name(author)))?;
+        let post =
+            newest.ok_or_else(|| format!("{} has no post left; post one first", name(author)))?;
         let users = self.service.delete(post);
         let text = format!("The post of {} is gone from the account’s own posts.", time_of(post));
-        self.report(at, Tone::Plain, &format!("{} deletes a post", name(author)), text, Some(subject(author)));
+        self.report(
+            at,
+            Tone::Plain,
+            &format!("{} deletes a post", name(author)),
+            text,
+            Some(subject(author)),
+        );
         self.begin_batch(at, post, Task::Remove, users, Tone::Plain);
         Ok(())
     }
 
     fn follow(&mut self, at: Micros, account: User) -> Result<(), String> {
         if !self.service.follow(READER, account) {
-            return Err(format!("the posts of {} are in the feed already; choose another account", name(account)));
+            return Err(format!(
+                "the posts of {} are in the feed already; choose another account",
+                name(account)
+            ));
         }
         let head = format!("The reader follows {}", name(account));
-        self.report(at, Tone::Plain, &head, "Its earlier posts belong in the feed too.".into(), Some(PHONE));
+        self.report(
+            at,
+            Tone::Plain,
+            &head,
+            "Its earlier posts belong in the feed too.".into(),
+            Some(PHONE),
+        );
         self.latest = Latest::Nothing;
         self.mark_changed(at, READER);
         Ok(())
@@ -139,10 +167,19 @@ impl World {
 
     fn unfollow(&mut self, at: Micros, account: User) -> Result<(), String> {
         if !self.service.unfollow(READER, account) {
-            return Err(format!("the reader does not follow {}; choose another account", name(account)));
+            return Err(format!(
+                "the reader does not follow {}; choose another account",
+                name(account)
+            ));
         }
         let head = format!("The reader unfollows {}", name(account));
-        self.report(at, Tone::Plain, &head, "Its posts no longer belong in the feed.".into(), Some(PHONE));
+        self.report(
+            at,
+            Tone::Plain,
+            &head,
+            "Its posts no longer belong in the feed.".into(),
+            Some(PHONE),
+        );
         self.latest = Latest::Unfollow(account);
         self.mark_changed(at, READER);
         Ok(())
@@ -165,10 +202,14 @@ impl World {
     /// Loads the next page, which is the first if the phone shows none.
     fn load_more(&mut self, at: Micros) {
         let start = self.next_start().unwrap_or(Start::Offset(0));
-        if self.pages.len() < MOST_PAGES && !self.service.page(READER, start, PAGE).posts.is_empty() {
+        if self.pages.len() < MOST_PAGES && !self.service.page(READER, start, PAGE).posts.is_empty()
+        {
             return self.load(at, start, Tone::Plain);
         }
-        let text = format!("The app has loaded {}. Read the feed again from the top.", count(self.pages.len(), "page"));
+        let text = format!(
+            "The app has loaded {}. Read the feed again from the top.",
+            count(self.pages.len(), "page")
+        );
         self.report(at, Tone::Plain, "The feed ends here", text, Some(PHONE));
     }
 
@@ -193,14 +234,22 @@ impl World {
             self.check_paging(at, &posts);
             "The reader loads the next page"
         };
-        let stale = Vec::from_iter(posts.iter().copied().filter(|post| !self.service.belongs(READER, *post)));
+        let stale = Vec::from_iter(
+            posts.iter().copied().filter(|post| !self.service.belongs(READER, *post)),
+        );
         let repeated = posts.iter().filter(|post| self.repeated.contains(post)).count();
         let loaded = count(posts.len(), "post");
         let text = match (stale.first(), self.skipped.get(skipped_before)) {
-            (Some(post), _) => format!("It shows the post of {}, which no longer belongs there.", time_of(*post)),
+            (Some(post), _) => {
+                format!("It shows the post of {}, which no longer belongs there.", time_of(*post))
+            }
             (_, Some(post)) => format!("The post of {} is on no page.", time_of(*post)),
-            _ if repeated > 0 => format!("It has {loaded}, and the reader has seen {repeated} of them."),
-            _ if self.lacks_own_post && self.pages.is_empty() => "The reader’s own post is not in it.".into(),
+            _ if repeated > 0 => {
+                format!("It has {loaded}, and the reader has seen {repeated} of them.")
+            }
+            _ if self.lacks_own_post && self.pages.is_empty() => {
+                "The reader’s own post is not in it.".into()
+            }
             _ if self.settings.show == Show::Pages && !self.pages.is_empty() => {
                 format!("It has {loaded}, and begins where the last page ended.")
             }
@@ -213,11 +262,16 @@ impl World {
 
     fn check_own_post(&mut self, at: Micros, page: &[Post]) {
         let plain = self.service.plain(READER, Start::Offset(0), PAGE);
-        let is_passed_over = |post: &Post| !page.contains(post) && page.last().is_none_or(|last| last.id < post.id);
+        let is_passed_over =
+            |post: &Post| !page.contains(post) && page.last().is_none_or(|last| last.id < post.id);
         let missing = plain.into_iter().find(|post| post.author == READER && is_passed_over(post));
         self.lacks_own_post = missing.is_some();
         if let Some(post) = missing {
-            self.violations.add(OWN, at, format!("The reader’s own post of {} is not in their feed.", time_of(post)));
+            self.violations.add(
+                OWN,
+                at,
+                format!("The reader’s own post of {} is not in their feed.", time_of(post)),
+            );
         }
     }
 
@@ -225,8 +279,11 @@ impl World {
         let shown = Vec::from_iter(self.shown());
         self.repeated.extend(page.iter().filter(|post| shown.contains(post)));
         if let (Some(last), Some(first)) = (shown.last(), page.first()) {
-            let following = self.service.page(READER, Start::Before(last.id), MOST_PAGES * PAGE).posts;
-            self.skipped.extend(following.iter().map(|(post, _)| *post).take_while(|post| post.id > first.id));
+            let following =
+                self.service.page(READER, Start::Before(last.id), MOST_PAGES * PAGE).posts;
+            self.skipped.extend(
+                following.iter().map(|(post, _)| *post).take_while(|post| post.id > first.id),
+            );
         }
         for (posts, fate) in [(&self.repeated, "is shown twice"), (&self.skipped, "is skipped")] {
             if let Some(post) = posts.first() {
@@ -244,7 +301,13 @@ impl World {
         self.most_lists = self.most_lists.max(lists);
         let rebuilt = if was_rebuilt { "The timeline is rebuilt. " } else { "" };
         let text = format!("{rebuilt}The feed takes {}.", count(lists, "list"));
-        self.report(at, Tone::Plain, &format!("{} opens the feed", name(user)), text, Some(subject(user)));
+        self.report(
+            at,
+            Tone::Plain,
+            &format!("{} opens the feed", name(user)),
+            text,
+            Some(subject(user)),
+        );
         self.latest = Latest::Visit { user, lists, was_rebuilt };
         Ok(())
     }
@@ -254,12 +317,21 @@ impl World {
             return Err("this picture has no hops; choose “Friends of friends”".into());
         }
         if self.hops.len() == MOST_HOPS {
-            return Err(format!("the search ends after {MOST_HOPS} hops; go back in time to see it again"));
+            return Err(format!(
+                "the search ends after {MOST_HOPS} hops; go back in time to see it again"
+            ));
         }
         self.hops = self.service.graph().hops(READER, self.hops.len() + 1);
         let (rows, reached) = self.hops.last().map_or((0, 0), |hop| (hop.rows, hop.reached.len()));
-        let text = format!("It reads {} and finds {}.", count(rows, "row"), count(reached, "new user"));
-        self.report(at, Tone::Plain, &format!("Hop {}", self.hops.len()), text, Some(subject(READER)));
+        let text =
+            format!("It reads {} and finds {}.", count(rows, "row"), count(reached, "new user"));
+        self.report(
+            at,
+            Tone::Plain,
+            &format!("Hop {}", self.hops.len()),
+            text,
+            Some(subject(READER)),
+        );
         Ok(())
     }
 }

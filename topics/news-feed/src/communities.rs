@@ -1,4 +1,5 @@
-//! A made-up network that is small enough to draw. Its people have seats, and most of their friends sit nearby.
+//! A made-up network that is small enough to draw. Its people have seats, and most of their friends
+//! sit nearby.
 
 use crate::model::{Graph, User};
 use draw::scene::Subject;
@@ -17,7 +18,8 @@ const NEARBY: f32 = 0.63;
 const FRIENDS_PERCENT: u32 = 90;
 /// The distance between the middles of two communities, in radii.
 const SPACING: f32 = 2.3;
-/// A friendship between communities is the shortest of this many random ones, so that it passes few other people.
+/// A friendship between communities is the shortest of this many random ones, so that it passes few
+/// other people.
 const BRIDGE_CANDIDATES: u32 = 16;
 const BRIDGED: [(u32, u32); 6] = [(0, 1), (2, 3), (0, 2), (1, 3), (0, 3), (1, 2)];
 
@@ -67,7 +69,10 @@ pub fn graph(bridges: usize, seed: u64) -> Graph {
     for (one, other) in BRIDGED.into_iter().cycle().take(bridges) {
         loop {
             let candidates = (0..BRIDGE_CANDIDATES).map(|_| (member(one), member(other)));
-            if candidates.min_by(|a, b| distance(*a).total_cmp(&distance(*b))).is_some_and(&mut befriend) {
+            if candidates
+                .min_by(|a, b| distance(*a).total_cmp(&distance(*b)))
+                .is_some_and(&mut befriend)
+            {
                 break;
             }
         }

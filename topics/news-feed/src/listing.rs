@@ -10,6 +10,7 @@ pub const LISTING: Listing = Listing {
         parts: &["copies"],
         edges: [0, 0, 100, 100],
     },
-    terms: "news feed, newsfeed, design Twitter, design Instagram, Facebook feed, Mastodon, home timeline, activity feed, \
-            fan-out, fanout on write, fanout on read, push model, pull model, celebrity problem, followers, social graph",
+    terms: "news feed, newsfeed, design Twitter, design Instagram, Facebook feed, Mastodon, home \
+            timeline, activity feed, fan-out, fanout on write, fanout on read, push model, pull \
+            model, celebrity problem, followers, social graph",
 };

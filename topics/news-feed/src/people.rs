@@ -1,4 +1,5 @@
-//! The users of a run: five with a role, the author's other followers A to K, and a crowd with a long tail.
+//! The users of a run: five with a role, the author's other followers A to K, and a crowd with a
+//! long tail.
 
 use crate::model::{Graph, Post, User};
 use crate::settings::Settings;
@@ -18,7 +19,8 @@ pub enum Role {
     Reader,
 }
 
-pub const ROLES: [Role; 5] = [Role::Author, Role::Celebrity, Role::Friend, Role::Colleague, Role::Reader];
+pub const ROLES: [Role; 5] =
+    [Role::Author, Role::Celebrity, Role::Friend, Role::Colleague, Role::Reader];
 pub const AUTHOR: User = Role::Author as User;
 pub const CELEBRITY: User = Role::Celebrity as User;
 pub const READER: User = Role::Reader as User;
@@ -26,7 +28,8 @@ pub const READER: User = Role::Reader as User;
 pub const LETTERED: Range<User> = 5..16;
 /// A run begins at 9:40 on the clock that posts show, in minutes and seconds.
 pub const START_MS: u64 = 580_000;
-/// The last posts before the run, with their seconds on that clock. All posts of the crowd are older.
+/// The last posts before the run, with their seconds on that clock. All posts of the crowd are
+/// older.
 const LAST_POSTS: [(u64, Role); 11] = [
     (482, Role::Friend),
     (490, Role::Celebrity),
@@ -78,7 +81,9 @@ pub fn name(user: User) -> String {
 }
 
 pub fn colour(user: User) -> Token {
-    *[Token::Blue, Token::Pink, Token::Green, Token::Orange, Token::Ink].get(user as usize).unwrap_or(&Token::Soft)
+    *[Token::Blue, Token::Pink, Token::Green, Token::Orange, Token::Ink]
+        .get(user as usize)
+        .unwrap_or(&Token::Soft)
 }
 
 pub fn subject(user: User) -> Subject {
@@ -108,12 +113,15 @@ pub fn new_post(ids: &mut Snowflake, clock_ms: u64, author: User) -> Option<Post
 
 pub fn graph(settings: &Settings, seed: u64) -> Graph {
     let mut graph = Graph::new(settings.users);
-    for (account, followers) in [(Role::Author, 11), (Role::Friend, 8), (Role::Colleague, 5), (Role::Reader, 6)] {
+    for (account, followers) in
+        [(Role::Author, 11), (Role::Friend, 8), (Role::Colleague, 5), (Role::Reader, 6)]
+    {
         for follower in [READER].into_iter().chain(LETTERED.rev().take(followers)) {
             graph.follow(follower, account as User);
         }
     }
-    // The users in the picture are spread over the celebrity's followers, so that they get their copies one by one.
+    // The users in the picture are spread over the celebrity's followers, so that they get their
+    // copies one by one.
     let fans = settings.users * 9 / 10;
     let mut pictured = [READER].into_iter().chain(LETTERED.rev());
     let mut crowd = LETTERED.end..;
@@ -139,15 +147,19 @@ pub fn history(users: u32, seed: u64, ids: &mut Snowflake) -> Vec<Post> {
     let crowd = users - LETTERED.start;
     let count = u64::from(crowd * CROWD_POSTS_EACH);
     // Each account posts once in the first round. Later posts have random authors.
-    let mut author = |post: u64| if post < crowd.into() { post as User } else { chance.below(crowd) };
-    let earlier = (0..count).map(|post| (post * CROWD_UNTIL_MS / count, LETTERED.start + author(post)));
+    let mut author =
+        |post: u64| if post < crowd.into() { post as User } else { chance.below(crowd) };
+    let earlier =
+        (0..count).map(|post| (post * CROWD_UNTIL_MS / count, LETTERED.start + author(post)));
     let last = LAST_POSTS.map(|(seconds, role)| (seconds * 1_000, role as User));
     earlier.chain(last).filter_map(|(clock_ms, author)| new_post(ids, clock_ms, author)).collect()
 }
 
 /// All users in the order in which they have last opened the app. The reader is the last.
 pub fn by_last_visit(users: u32) -> Vec<User> {
-    // Multiples of the golden ratio spread evenly, so any share of the users has about that share of A to K.
-    let recency = |user: User| if user == READER { u64::MAX } else { user.wrapping_mul(0x9E37_79B9).into() };
+    // Multiples of the golden ratio spread evenly, so any share of the users has about that share
+    // of A to K.
+    let recency =
+        |user: User| if user == READER { u64::MAX } else { user.wrapping_mul(0x9E37_79B9).into() };
     sim::order::sorted_indices(&Vec::from_iter((0..users).map(recency)))
 }

@@ -31,9 +31,16 @@ impl Readouts for World {
             Show::Feed | Show::Pages => of_posts(self),
             Show::Tail => of_tail(self),
             Show::Friends => of_hops(self),
-            Show::Graph => self.network.as_ref().map_or(Vec::new(), |network| of_search(&self.settings, network)),
+            Show::Graph => self
+                .network
+                .as_ref()
+                .map_or(Vec::new(), |network| of_search(&self.settings, network)),
         };
-        let lines = [("on-read", "fan_out_on_read"), ("on-write", "fan_out_on_write"), ("memory", "timelines")];
+        let lines = [
+            ("on-read", "fan_out_on_read"),
+            ("on-write", "fan_out_on_write"),
+            ("memory", "timelines"),
+        ];
         readouts.extend(lines.map(|(key, line)| ESTIMATE.readout(key, line, "")));
         readouts
     }
@@ -44,10 +51,13 @@ impl Readouts for World {
 }
 
 fn of_posts(world: &World) -> Vec<Readout> {
-    let (has_timelines, is_paging) = (world.settings.has_timelines(), world.settings.show == Show::Pages);
+    let (has_timelines, is_paging) =
+        (world.settings.has_timelines(), world.settings.show == Show::Pages);
     let with_timelines = |label| if has_timelines { label } else { "" };
     let with_paging = |label| if is_paging { label } else { "" };
-    let done = |task| world.batches.iter().filter(|batch| batch.task == task).map(|batch| batch.done).sum();
+    let done = |task| {
+        world.batches.iter().filter(|batch| batch.task == task).map(|batch| batch.done).sum()
+    };
     let took = |account| world.last_post(account).and_then(|batch| batch.took);
     let lists = match world.latest {
         Latest::Visit { lists, .. } => Some(lists),
@@ -60,12 +70,24 @@ fn of_posts(world: &World) -> Vec<Readout> {
         lists.labelled("lists were read for the last feed"),
         Readout::count("copies", done(Task::Copy), "copies were made"),
         Readout::count("waiting", world.queue.ready.len(), with_timelines("jobs are waiting")),
-        Readout::seconds("delay", took(AUTHOR), with_timelines("until the author’s last post was in all timelines")),
+        Readout::seconds(
+            "delay",
+            took(AUTHOR),
+            with_timelines("until the author’s last post was in all timelines"),
+        ),
         Readout::seconds("celebrity-delay", took(CELEBRITY), ""),
         Readout::count("delivered", world.last_post(AUTHOR).map_or(0, |batch| batch.done), ""),
         Readout::count("removals", done(Task::Remove), ""),
-        Readout::count("timelines", world.service.timelines(), with_timelines("timelines are in the cache")),
-        Readout::count("stale", stale, with_timelines("posts are on the phone, but deleted or unfollowed")),
+        Readout::count(
+            "timelines",
+            world.service.timelines(),
+            with_timelines("timelines are in the cache"),
+        ),
+        Readout::count(
+            "stale",
+            stale,
+            with_timelines("posts are on the phone, but deleted or unfollowed"),
+        ),
         Readout::count("own", world.shown().filter(|post| post.author == READER).count(), ""),
         Readout::count("repeated", world.repeated.len(), with_paging("posts were shown twice")),
         Readout::count("skipped", world.skipped.len(), with_paging("posts were skipped")),
@@ -89,11 +111,16 @@ fn of_tail(world: &World) -> Vec<Readout> {
 }
 
 fn of_search(settings: &Settings, network: &Network) -> Vec<Readout> {
-    let mut readouts = vec![Readout::count("friend-lists", network.lists(), "friend lists were read")];
+    let mut readouts =
+        vec![Readout::count("friend-lists", network.lists(), "friend lists were read")];
     match settings.query {
         Query::Suggest => {
             let mutual = network.best_suggestion().map_or(0, |best| best.mentions as usize);
-            readouts.push(Readout::count("mutual", mutual, "mutual friends with the best suggestion"));
+            readouts.push(Readout::count(
+                "mutual",
+                mutual,
+                "mutual friends with the best suggestion",
+            ));
         }
         Query::Path => {
             let hops = network.path().len().checked_sub(1).map(|hops| hops as f64);
@@ -105,12 +132,26 @@ fn of_search(settings: &Settings, network: &Network) -> Vec<Readout> {
     match settings.store {
         Store::Memory => {}
         Store::Table | Store::Graph => {
-            readouts.push(Readout::count("lookups", network.index_lookups(settings.store).len(), "index lookups"));
+            readouts.push(Readout::count(
+                "lookups",
+                network.index_lookups(settings.store).len(),
+                "index lookups",
+            ));
         }
         Store::Hash | Store::Community => readouts.extend([
-            Readout::count("requests", network.requests(settings.batching).len(), "requests were sent"),
+            Readout::count(
+                "requests",
+                network.requests(settings.batching).len(),
+                "requests were sent",
+            ),
             Readout::count("shards", network.shards_asked(), "shards were asked"),
-            Readout::number("crossing", Some(100.0 * network.crossing_share()), 0, "%", "of friendships cross shards"),
+            Readout::number(
+                "crossing",
+                Some(100.0 * network.crossing_share()),
+                0,
+                "%",
+                "of friendships cross shards",
+            ),
         ]),
     }
     readouts
@@ -121,6 +162,10 @@ fn of_hops(world: &World) -> Vec<Readout> {
     vec![
         Readout::count("found", found, "users were new in the last hop"),
         Readout::count("rows", rows, "rows were read for the last hop"),
-        Readout::count("reached", world.hops.iter().map(|hop| hop.reached.len()).sum(), "users are reached"),
+        Readout::count(
+            "reached",
+            world.hops.iter().map(|hop| hop.reached.len()).sum(),
+            "users are reached",
+        ),
     ]
 }

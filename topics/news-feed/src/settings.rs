@@ -59,7 +59,8 @@ explainer::settings! {
         /// The posts of an account with more followers than this are not copied.
         #[setting("threshold", "Threshold", Kind::log(1, 5_000).with_unit("followers"))]
         threshold: u32 = 500,
-        /// How many copies are made at the same time. Each takes half a second, so that you can watch it.
+        /// How many copies are made at the same time. Each takes half a second, so that you can
+        /// watch it.
         #[setting("workers", "Workers", Kind::linear(1, 12))]
         workers: usize = 3,
         /// How the app asks for the next page of the feed.
@@ -74,19 +75,24 @@ explainer::settings! {
         /// How many accounts each user follows.
         #[setting("follows", "Accounts that a user follows", Kind::linear(5, 40))]
         follows: usize = 20,
-        /// Whether the jobs of accounts with at most 100 followers overtake all others in the queue.
+        /// Whether the jobs of accounts with at most 100 followers overtake all others in the
+        /// queue.
         #[setting("priority", "Small accounts go first")]
         has_priority: bool = false,
-        /// The share of the users whose timelines the cache keeps: those who have read last. The others get no copies.
+        /// The share of the users whose timelines the cache keeps: those who have read last. The
+        /// others get no copies.
         #[setting("cached", "Users with a timeline", Kind::linear(5, 100).with_unit("%"))]
         cached_percent: u32 = 100,
-        /// What becomes of the copies of a deleted post, or of an account that is no longer followed.
+        /// What becomes of the copies of a deleted post, or of an account that is no longer
+        /// followed.
         #[setting("stale", "Stale copies are")]
         cleanup: Cleanup = Cleanup::Filter,
-        /// Whether a post enters its author's timeline before the request returns, and not through the queue.
+        /// Whether a post enters its author's timeline before the request returns, and not through
+        /// the queue.
         #[setting("own", "Own timeline is written at once")]
         is_own_copy_at_once: bool = true,
-        /// How many posts a timeline keeps. Older pages are put together from the accounts' own posts.
+        /// How many posts a timeline keeps. Older pages are put together from the accounts' own
+        /// posts.
         #[setting("length", "Posts in a timeline", Kind::linear(4, 30))]
         length: usize = 10,
         /// What a search looks for when you press a person.
@@ -119,7 +125,13 @@ impl Settings {
             Design::Mixed => FanOut::OnWriteUpTo(self.threshold),
         };
         let Settings { cleanup, is_own_copy_at_once, length, .. } = *self;
-        Rules { fan_out, cleanup, is_own_copy_at_once, length, timelines: self.users * self.cached_percent / 100 }
+        Rules {
+            fan_out,
+            cleanup,
+            is_own_copy_at_once,
+            length,
+            timelines: self.users * self.cached_percent / 100,
+        }
     }
 
     /// Whether the picture shows posts, and not only the graph.
@@ -157,7 +169,11 @@ impl SettingRules for Settings {
             Setting::Query | Setting::Store | Setting::Bridges => is_graph,
             Setting::Ends => is_graph && self.query == Query::Path,
             Setting::Batching => is_graph && self.has_shards(),
-            Setting::Design | Setting::Threshold | Setting::Users | Setting::Follows if is_graph => false,
+            Setting::Design | Setting::Threshold | Setting::Users | Setting::Follows
+                if is_graph =>
+            {
+                false
+            }
             Setting::Design => self.show != Show::Friends,
             Setting::Threshold => self.design == Design::Mixed && self.show != Show::Friends,
             Setting::Workers => self.show == Show::Tail || self.has_posts() && self.has_timelines(),
@@ -189,7 +205,8 @@ pub enum Action {
     Visit(u32),
     /// Searches the graph one hop further from the reader.
     Hop,
-    /// Starts a graph query around a person, or for a path to that person. People are counted from 1.
+    /// Starts a graph query around a person, or for a path to that person. People are counted from
+    /// 1.
     Pick(u32),
 }
 

@@ -18,7 +18,10 @@ impl Subjects for World {
         let [author, celebrity, reader] = [AUTHOR, CELEBRITY, READER].map(people::subject);
         match self.settings.show {
             Show::Feed if self.settings.has_timelines() => {
-                [author, celebrity, reader, QUEUE, PHONE].into_iter().chain(LETTERED.map(people::subject)).collect()
+                [author, celebrity, reader, QUEUE, PHONE]
+                    .into_iter()
+                    .chain(LETTERED.map(people::subject))
+                    .collect()
             }
             Show::Feed => self
                 .service
@@ -37,7 +40,9 @@ impl Subjects for World {
         match subject {
             QUEUE => Some("The queue".into()),
             PHONE => Some("The reader’s phone".into()),
-            Subject { kind: PERSON, id: id @ 1..=PEOPLE } => self.network.as_ref().map(|_| format!("Person {id}")),
+            Subject { kind: PERSON, id: id @ 1..=PEOPLE } => {
+                self.network.as_ref().map(|_| format!("Person {id}"))
+            }
             _ => user_of(subject).map(|user| capitalised(&people::name(user))),
         }
     }
@@ -46,9 +51,10 @@ impl Subjects for World {
         match subject {
             QUEUE => Some(queue_state(self)),
             PHONE => Some(phone_state(self)),
-            Subject { kind: PERSON, id: id @ 1..=PEOPLE } => {
-                Some(format!("has {}", count(self.network.as_ref()?.graph.follows(id - 1).len(), "friend")))
-            }
+            Subject { kind: PERSON, id: id @ 1..=PEOPLE } => Some(format!(
+                "has {}",
+                count(self.network.as_ref()?.graph.follows(id - 1).len(), "friend")
+            )),
             _ => user_of(subject).map(|user| user_state(self, user)),
         }
     }
@@ -58,20 +64,34 @@ impl Subjects for World {
         match self.settings.show {
             Show::Feed if self.settings.has_timelines() => {
                 format!(
-                    "Workers copy posts from a queue into timelines. The queue {queue}. The reader’s phone {phone}."
+                    "Workers copy posts from a queue into timelines. The queue {queue}. The \
+                     reader’s phone {phone}."
                 )
             }
-            Show::Feed => format!("The own posts of all followed accounts are merged. The reader’s phone {phone}."),
-            Show::Pages => format!("The whole feed, with the start of the next page. The reader’s phone {phone}."),
+            Show::Feed => format!(
+                "The own posts of all followed accounts are merged. The reader’s phone {phone}."
+            ),
+            Show::Pages => format!(
+                "The whole feed, with the start of the next page. The reader’s phone {phone}."
+            ),
             Show::Tail => {
                 let median = count(self.tail.median() as usize, "follower");
-                format!("All accounts by their followers, and the cost of each threshold. The median is {median}.")
+                format!(
+                    "All accounts by their followers, and the cost of each threshold. The median \
+                     is {median}."
+                )
             }
             Show::Graph => {
                 let state = self.network.as_ref().map(|network| summary(&self.settings, network));
-                format!("{} The picture shows a network of friends in four communities.", state.unwrap_or_default())
+                format!(
+                    "{} The picture shows a network of friends in four communities.",
+                    state.unwrap_or_default()
+                )
             }
-            Show::Friends => format!("Rings of users around the reader, after {}.", count(self.hops.len(), "hop")),
+            Show::Friends => format!(
+                "Rings of users around the reader, after {}.",
+                count(self.hops.len(), "hop")
+            ),
         }
     }
 
@@ -87,14 +107,22 @@ fn user_of(subject: Subject) -> Option<User> {
 
 pub fn user_state(world: &World, user: User) -> String {
     let posts = if world.service.is_copied(user) { "copied" } else { "merged on read" };
-    let timeline = world.service.timeline(user).map(|timeline| count(timeline.posts().len(), "post"));
+    let timeline =
+        world.service.timeline(user).map(|timeline| count(timeline.posts().len(), "post"));
     let timeline = timeline.map_or("no timeline".into(), |posts| format!("a timeline of {posts}"));
-    format!("has {} and {timeline}; own posts are {posts}", count(world.followers(user), "follower"))
+    format!(
+        "has {} and {timeline}; own posts are {posts}",
+        count(world.followers(user), "follower")
+    )
 }
 
 pub fn phone_state(world: &World) -> String {
     let times = Vec::from_iter(world.shown().map(people::time_of));
-    if times.is_empty() { "has not opened the feed".into() } else { format!("shows the posts of {}", times.join(", ")) }
+    if times.is_empty() {
+        "has not opened the feed".into()
+    } else {
+        format!("shows the posts of {}", times.join(", "))
+    }
 }
 
 pub fn queue_state(world: &World) -> String {

@@ -19,7 +19,8 @@ pub struct Cost {
 
 impl Tail {
     pub fn of(graph: &Graph) -> Tail {
-        let followers = Vec::from_iter((0..graph.users()).map(|account| graph.followers(account).len() as u64));
+        let followers =
+            Vec::from_iter((0..graph.users()).map(|account| graph.followers(account).len() as u64));
         Tail(sim::quantile::sorted(&followers))
     }
 
@@ -28,13 +29,16 @@ impl Tail {
     }
 
     pub fn cost(&self, threshold: u32, workers: usize) -> Cost {
-        let (copied, merged) = self.0.split_at(self.0.partition_point(|followers| *followers <= threshold.into()));
+        let (copied, merged) =
+            self.0.split_at(self.0.partition_point(|followers| *followers <= threshold.into()));
         // Each follower of such an account reads its posts, and so does the account itself.
         let reads: u64 = merged.iter().map(|followers| followers + 1).sum();
         Cost {
             merged_accounts: merged.len(),
             lists: 1.0 + reads as f64 / self.0.len() as f64,
-            longest_fan_out: copied.last().map_or(0, |largest| TRAVEL + largest.div_ceil(workers as u64) * JOB_TIME),
+            longest_fan_out: copied
+                .last()
+                .map_or(0, |largest| TRAVEL + largest.div_ceil(workers as u64) * JOB_TIME),
         }
     }
 }

@@ -15,7 +15,8 @@ use news_feed::world::{PAGE, World};
 
 laws::suite!(walk_steps: 120, must_hold: must_hold, features: [agreement, recordings, script, summary]);
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     match check {
         "equal" if facts.is("stale", &["keep"]) => !facts.did(&["delete", "unfollow"]),
@@ -39,8 +40,14 @@ fn the_estimate_is_up_to_date() {
 #[test]
 fn a_fan_out_takes_its_jobs_divided_by_the_workers() {
     assert_eq!(runs::value_of("news-feed?do=0s:post(author)", "delay"), 0.5 + 12.0 / 3.0 * 0.5);
-    assert_eq!(runs::value_of("news-feed?do=0s:post(celebrity);0s:post(author)", "delay"), 0.5 + 912.0 / 3.0 * 0.5);
-    assert_eq!(runs::value_of("news-feed?fanout=mixed&do=0s:post(celebrity);0s:post(author)", "delay"), 2.5);
+    assert_eq!(
+        runs::value_of("news-feed?do=0s:post(celebrity);0s:post(author)", "delay"),
+        0.5 + 912.0 / 3.0 * 0.5
+    );
+    assert_eq!(
+        runs::value_of("news-feed?fanout=mixed&do=0s:post(celebrity);0s:post(author)", "delay"),
+        2.5
+    );
 }
 
 #[test]
@@ -50,7 +57,8 @@ fn the_curves_of_the_threshold_are_what_a_full_run_measures() {
         let mut world = World::new(&settings, 7, &Default::default());
         let cost = world.tail.cost(threshold, settings.workers);
 
-        let lists = (0..settings.users).map(|user| world.service.page(user, Start::Offset(0), PAGE).lists);
+        let lists =
+            (0..settings.users).map(|user| world.service.page(user, Start::Offset(0), PAGE).lists);
         let mean = lists.sum::<usize>() as f64 / f64::from(settings.users);
         assert!((mean - cost.lists).abs() < 1e-9, "{mean} against {} at {threshold}", cost.lists);
 
@@ -66,9 +74,15 @@ fn the_curves_of_the_threshold_are_what_a_full_run_measures() {
 fn every_feed_ends_up_equal_to_the_plain_query() {
     use news_feed::people::Role::{Author, Celebrity, Friend};
     for design in [Design::Write, Design::Read, Design::Mixed] {
-        let settings = Settings { design, has_traffic: true, cached_percent: 40, ..Settings::new() };
+        let settings =
+            Settings { design, has_traffic: true, cached_percent: 40, ..Settings::new() };
         let mut world = World::new(&settings, 3, &Default::default());
-        let actions = [Action::Post(Celebrity), Action::Delete(Friend), Action::Unfollow(Author), Action::Visit(2)];
+        let actions = [
+            Action::Post(Celebrity),
+            Action::Delete(Friend),
+            Action::Unfollow(Author),
+            Action::Visit(2),
+        ];
         for (second, action) in (1..).zip(&actions) {
             world.advance(second * sim::SECOND);
             world.act(second * sim::SECOND, action).unwrap();
@@ -81,7 +95,8 @@ fn every_feed_ends_up_equal_to_the_plain_query() {
 
 #[test]
 fn following_again_brings_the_earlier_posts_back() {
-    let link = "news-feed?stale=remove&do=0s:unfollow(author);1s:post(author);5s:follow(author);6s:read";
+    let link =
+        "news-feed?stale=remove&do=0s:unfollow(author);1s:post(author);5s:follow(author);6s:read";
     assert!(runs::broken(link).is_empty());
     assert_eq!(runs::value_of(link, "lists"), 1.0);
 }
@@ -89,20 +104,32 @@ fn following_again_brings_the_earlier_posts_back() {
 #[test]
 fn the_questions_about_graph_queries_state_the_facts_of_their_runs() {
     assert_eq!(runs::value_of("news-feed?show=graph&do=0s:pick(75)", "distance"), 6.0);
-    assert_eq!(runs::value_of("news-feed?show=graph&ends=both&store=table&do=0s:pick(75)", "friend-lists"), 21.0);
-    let lists = |query| runs::value_of(&format!("news-feed?show=graph&query={query}&do=0s:pick(21)"), "friend-lists");
+    assert_eq!(
+        runs::value_of("news-feed?show=graph&ends=both&store=table&do=0s:pick(75)", "friend-lists"),
+        21.0
+    );
+    let lists = |query| {
+        runs::value_of(
+            &format!("news-feed?show=graph&query={query}&do=0s:pick(21)"),
+            "friend-lists",
+        )
+    };
     assert_eq!([lists("suggest"), lists("circle")], [1.0 + 6.0, 1.0 + 6.0 + 15.0]);
 }
 
 #[test]
 fn a_new_search_replaces_one_that_is_under_way() {
-    let lists = |actions| runs::value_of(&format!("news-feed?show=graph&do={actions}"), "friend-lists");
+    let lists =
+        |actions| runs::value_of(&format!("news-feed?show=graph&do={actions}"), "friend-lists");
     assert_eq!(lists("0s:pick(75);2s:pick(23)"), lists("0s:pick(23)"));
 }
 
 #[test]
 fn an_action_is_told_amid_traffic_and_is_possible_after_it() {
-    let texts = laws::runs::texts(&news_feed::REGISTRATION, "news-feed?traffic=on&do=2.9s:unfollow(author)&t=3.9");
+    let texts = laws::runs::texts(
+        &news_feed::REGISTRATION,
+        "news-feed?traffic=on&do=2.9s:unfollow(author)&t=3.9",
+    );
     assert!(texts.join(" ").contains("The reader unfollows"), "{texts:?}");
     assert_eq!(runs::run("news-feed?traffic=on&do=599s:post(author)").act("read"), Ok(()));
 }

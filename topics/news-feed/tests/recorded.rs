@@ -13,8 +13,9 @@ pub fn graph_of(case: &Value) -> Graph {
     graph
 }
 
-/// Replays a case, and returns the service with the number of pages that differ from SQLite's, and of all pages.
-/// Copies are delivered in a random order, at the latest before the next read. Removals keep their order.
+/// Replays a case, and returns the service with the number of pages that differ from SQLite's, and
+/// of all pages. Copies are delivered in a random order, at the latest before the next read.
+/// Removals keep their order.
 fn replay(case: &Value, rules: Rules) -> (Service, usize, usize) {
     let mut service = Service::new(graph_of(case), &[], rules);
     for user in 0..case.u32("users") {
@@ -33,14 +34,21 @@ fn replay(case: &Value, rules: Rules) -> (Service, usize, usize) {
         let post = Post { id: first.into(), author: second };
         match kind {
             "post" => copies.extend(service.publish(post).into_iter().map(|user| (user, post))),
-            "delete" => service.delete(post).into_iter().for_each(|user| service.remove(user, post)),
+            "delete" => {
+                service.delete(post).into_iter().for_each(|user| service.remove(user, post))
+            }
             "follow" => _ = service.follow(first, second),
             "unfollow" => _ = service.unfollow(first, second),
             _ => {
-                let start =
-                    if kind == "cursor" { Start::Before(second.into()) } else { Start::Offset(second as usize) };
+                let start = if kind == "cursor" {
+                    Start::Before(second.into())
+                } else {
+                    Start::Offset(second as usize)
+                };
                 let (size, expected) = (step.usize(3), step.list_of::<u32>(4));
-                let plain = Vec::from_iter(service.plain(first, start, size).iter().map(|post| post.id as u32));
+                let plain = Vec::from_iter(
+                    service.plain(first, start, size).iter().map(|post| post.id as u32),
+                );
                 assert_eq!(plain, expected, "the plain query, {step}");
                 service.open(first);
                 let page = service.page(first, start, size).posts;
@@ -69,10 +77,16 @@ fn every_design_gives_the_recorded_pages() {
                 }
             }
         }
-        assert_eq!(replay(case, rules(FanOut::OnRead, Cleanup::Keep, 1, 1)).1, 0, "case {index}, on read");
+        assert_eq!(
+            replay(case, rules(FanOut::OnRead, Cleanup::Keep, 1, 1)).1,
+            0,
+            "case {index}, on read"
+        );
     }
     runs::agrees(
-        "pages of a feed: one query in SQLite, on the posts and their order, by offset and by cursor, with fan-out on write, on read and mixed; reads while copies are under way are left out, as are all times",
+        "pages of a feed: one query in SQLite, on the posts and their order, by offset and by \
+         cursor, with fan-out on write, on read and mixed; reads while copies are under way are \
+         left out, as are all times",
         count,
     );
 }
@@ -89,7 +103,9 @@ fn hops_reach_the_recorded_users() {
     for case in runs::vectors("sqlite_feeds").iter() {
         let (service, ..) = replay(case, rules(FanOut::OnRead, Cleanup::Filter, 1, 1));
         let recorded = case.list("hops");
-        for (hop, expected) in service.graph().hops(case.u32("start"), recorded.len()).iter().zip(recorded) {
+        for (hop, expected) in
+            service.graph().hops(case.u32("start"), recorded.len()).iter().zip(recorded)
+        {
             let mut reached = Vec::from_iter(hop.reached.iter().map(|reached| reached.user));
             reached.sort();
             assert_eq!(reached, expected.list_of::<u32>("reached"));
@@ -98,7 +114,8 @@ fn hops_reach_the_recorded_users() {
         }
     }
     runs::agrees(
-        "hops through a graph of followers: a recursive query in SQLite, on the users reached and the rows read",
+        "hops through a graph of followers: a recursive query in SQLite, on the users reached and \
+         the rows read",
         count,
     );
 }

@@ -13,13 +13,23 @@ fn compare_paths(graph: &Graph, recorded: &Value) {
     let read = Vec::from_iter(lists_read(&both.levels).map(|(_, user)| user));
     let expected = recorded.list_of::<User>("read");
     assert!(read.starts_with(&expected), "{read:?} against {recorded}");
-    assert!(read.len() - expected.len() < both.levels.last().map_or(1, |level| level.read.len()), "{recorded}");
+    assert!(
+        read.len() - expected.len() < both.levels.last().map_or(1, |level| level.read.len()),
+        "{recorded}"
+    );
 
     let one = search(Ends::One);
-    assert_eq!((one.path.len(), one.path.first(), one.path.last()), (path.len(), path.first(), path.last()));
+    assert_eq!(
+        (one.path.len(), one.path.first(), one.path.last()),
+        (path.len(), path.first(), path.last())
+    );
     assert!(one.path.windows(2).all(|step| graph.follows(step[0]).contains(&step[1])));
-    let nearer = recorded.list("layers").iter().take(path.len().checked_sub(1).unwrap_or(usize::MAX));
-    assert_eq!(lists_read(&one.levels).count(), nearer.map(|layer| layer.items().len()).sum::<usize>());
+    let nearer =
+        recorded.list("layers").iter().take(path.len().checked_sub(1).unwrap_or(usize::MAX));
+    assert_eq!(
+        lists_read(&one.levels).count(),
+        nearer.map(|layer| layer.items().len()).sum::<usize>()
+    );
 }
 
 fn compare_hops(graph: &Graph, placement: &Placement, recorded: &Value) {
@@ -28,7 +38,8 @@ fn compare_hops(graph: &Graph, placement: &Placement, recorded: &Value) {
     for (hop, level) in levels.iter().enumerate() {
         let layer = recorded["layers"].list_of::<User>(hop);
         let shards = recorded["shards_of_layers"].usize(hop);
-        for (batching, expected) in [(Batching::PerList, layer.len()), (Batching::PerShard, shards)] {
+        for (batching, expected) in [(Batching::PerList, layer.len()), (Batching::PerShard, shards)]
+        {
             let requests = placement.requests(level, batching);
             assert_eq!(requests.len(), expected, "{recorded}");
             let mut asked = Vec::from_iter(requests.into_iter().flat_map(|request| request.users));
@@ -38,7 +49,10 @@ fn compare_hops(graph: &Graph, placement: &Placement, recorded: &Value) {
     }
     let mut second = levels.get(1).map_or(Vec::new(), |level| level.found.clone());
     second.sort_by_key(|found| found.user);
-    assert_eq!(Vec::from_iter(second.iter().map(|found| found.mentions)), recorded.list_of::<u32>("mutual"));
+    assert_eq!(
+        Vec::from_iter(second.iter().map(|found| found.mentions)),
+        recorded.list_of::<u32>("mutual")
+    );
 }
 
 #[test]
@@ -54,7 +68,9 @@ fn searches_give_the_recorded_answers() {
         }
     }
     runs::agrees(
-        "searches of a graph: NetworkX 3.6, on shortest paths from one end and from both, the lists read, mutual friends, and edges across shards; NetworkX stops within the last hop, and index lookups are left out",
+        "searches of a graph: NetworkX 3.6, on shortest paths from one end and from both, the \
+         lists read, mutual friends, and edges across shards; NetworkX stops within the last hop, \
+         and index lookups are left out",
         count,
     );
 }

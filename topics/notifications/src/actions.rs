@@ -10,7 +10,8 @@ use sim::{Micros, SECOND};
 const LIKE_INTERVAL: Micros = 2 * SECOND;
 const MOST_LIKES: u32 = 30;
 const LONGEST_OUTAGE_SECONDS: u32 = 600;
-/// A lane that has had this many jobs takes no further campaign. This bounds the time and memory of a run.
+/// A lane that has had this many jobs takes no further campaign. This bounds the time and memory of
+/// a run.
 const MOST_JOBS: usize = 6_000;
 
 impl Actions for World {
@@ -19,9 +20,15 @@ impl Actions for World {
         match *action {
             Action::Campaign => self.start_campaign(at)?,
             Action::Code => self.ask_for_code(at),
-            Action::Likes(likes) => self.start_likes(at, within(likes, 1..=MOST_LIKES, "likes")?)?,
-            Action::OptOut if self.has_opted_out => return Err("A has already opted out; use opt-in first".into()),
-            Action::OptIn if !self.has_opted_out => return Err("A has not opted out; use opt-out first".into()),
+            Action::Likes(likes) => {
+                self.start_likes(at, within(likes, 1..=MOST_LIKES, "likes")?)?
+            }
+            Action::OptOut if self.has_opted_out => {
+                return Err("A has already opted out; use opt-in first".into());
+            }
+            Action::OptIn if !self.has_opted_out => {
+                return Err("A has not opted out; use opt-out first".into());
+            }
             Action::OptOut => {
                 self.has_opted_out = true;
                 self.report(
@@ -43,14 +50,22 @@ impl Actions for World {
                 );
             }
             Action::Outage(seconds) => {
-                let until = at + Micros::from(within(seconds, 1..=LONGEST_OUTAGE_SECONDS, "seconds")?) * SECOND;
+                let until = at
+                    + Micros::from(within(seconds, 1..=LONGEST_OUTAGE_SECONDS, "seconds")?)
+                        * SECOND;
                 self.start_outage(at, channel, until);
             }
             Action::LoseAnswer => {
                 self.loses_next_answer = true;
                 self.has_lost_answers = true;
                 let text = "This happens to the next message for A that a provider accepts.";
-                self.report(at, Tone::Warn, "The network will lose a response".into(), text, Thing::Workers(channel));
+                self.report(
+                    at,
+                    Tone::Warn,
+                    "The network will lose a response".into(),
+                    text,
+                    Thing::Workers(channel),
+                );
             }
         }
         self.last_action = at;
@@ -93,7 +108,9 @@ impl World {
         if !self.settings.has_campaign() {
             Err("the campaign has no users; set push, sms or mail above 0".into())
         } else if self.settings.is_pacer_too_slow() {
-            Err("this throttle would hold the campaign for more than five hours; raise pace, or use fewer users".into())
+            Err("this throttle would hold the campaign for more than five hours; raise pace, or \
+                 use fewer users"
+                .into())
         } else if self.is_sending_campaign() {
             Err("a campaign is still being sent; wait until it has ended".into())
         } else if self.lanes().any(|lane| lane.job_count() >= MOST_JOBS) {
@@ -108,7 +125,13 @@ impl World {
         self.record_sample(at);
         self.campaign = Some(Campaign { began: at, ended: None });
         let text = "It puts an offer for each of its users into the queue.";
-        self.report(at, Tone::Plain, "A campaign starts".into(), text, Thing::Queue(self.settings.codes));
+        self.report(
+            at,
+            Tone::Plain,
+            "A campaign starts".into(),
+            text,
+            Thing::Queue(self.settings.codes),
+        );
         Channel::EACH.into_iter().for_each(|channel| self.queue_offers(at, channel));
         self.schedule_once(at, Due::Sample);
         self.notice_end_of_campaign(at);
@@ -119,7 +142,8 @@ impl World {
     pub fn list(&self, channel: Channel) -> (u64, u64) {
         let users = u64::from(self.settings.audience(channel));
         let dead = if channel == Channel::Push { users * self.settings.dead.0 / 100 } else { 0 };
-        let deleted = if self.settings.prunes { self.lane(channel).tally.dead.min(dead) } else { 0 };
+        let deleted =
+            if self.settings.prunes { self.lane(channel).tally.dead.min(dead) } else { 0 };
         (users - deleted, dead - deleted)
     }
 
@@ -134,29 +158,57 @@ impl World {
             // Dead tokens are spread evenly over the list.
             let dead = (dead * end / users - dead * first / users).min(end - first) as u32;
             let is_for_a = has_a && (first..end).contains(&(users / 2));
-            lane.enqueue(Job { born: at, messages: (end - first) as u32, dead, is_for_a, ..Job::default() });
+            lane.enqueue(Job {
+                born: at,
+                messages: (end - first) as u32,
+                dead,
+                is_for_a,
+                ..Job::default()
+            });
         }
         self.dispatch(at, channel);
     }
 
     fn ask_for_code(&mut self, at: Micros) {
         let (channel, is_urgent) = (self.settings.codes, self.settings.has_priority);
-        let code = Job { content: Content::Code, born: at, messages: 1, is_for_a: true, is_urgent, ..Job::default() };
+        let code = Job {
+            content: Content::Code,
+            born: at,
+            messages: 1,
+            is_for_a: true,
+            is_urgent,
+            ..Job::default()
+        };
         let job = self.lane_mut(channel).enqueue(code);
-        let behind_in_queue = self.lane(channel).waiting().take_while(|id| *id != job).count() as u32;
-        self.code =
-            Some(Code { job, asked: at, arrived: None, behind_in_queue, behind_at_provider: 0, was_refused: false });
+        let behind_in_queue =
+            self.lane(channel).waiting().take_while(|id| *id != job).count() as u32;
+        self.code = Some(Code {
+            job,
+            asked: at,
+            arrived: None,
+            behind_in_queue,
+            behind_at_provider: 0,
+            was_refused: false,
+        });
         self.agenda.schedule(at + CODE_DEADLINE + 1, Due::CodeDeadline(job));
-        let text = if is_urgent { "It has priority in the queue." } else { "It joins the end of the queue." };
+        let text = if is_urgent {
+            "It has priority in the queue."
+        } else {
+            "It joins the end of the queue."
+        };
         self.report(at, Tone::Plain, "A asks for a login code".into(), text, Thing::Phone);
         self.dispatch(at, channel);
     }
 
     fn start_likes(&mut self, at: Micros, likes: u32) -> Result<(), String> {
         if !self.settings.uses(Channel::Push) {
-            return Err("likes go by push, which is not in use; set push above 0, or codes=push".into());
+            return Err(
+                "likes go by push, which is not in use; set push above 0, or codes=push".into()
+            );
         }
-        (0..likes).for_each(|like| self.agenda.schedule(at + Micros::from(like) * LIKE_INTERVAL, Due::Like));
+        (0..likes).for_each(|like| {
+            self.agenda.schedule(at + Micros::from(like) * LIKE_INTERVAL, Due::Like)
+        });
         let text = format!("It gets {}, one every two seconds.", count(likes as usize, "like"));
         self.report(at, Tone::Plain, "A has written a popular post".into(), &text, Thing::Phone);
         Ok(())
@@ -169,6 +221,12 @@ impl World {
         self.agenda.retain(|_, due| *due != Due::Recover(channel));
         self.agenda.schedule(until, Due::Recover(channel));
         let provider = Thing::Provider(channel);
-        self.report(at, Tone::Bad, provider.name() + " goes down", "It answers every call with 503.", provider);
+        self.report(
+            at,
+            Tone::Bad,
+            provider.name() + " goes down",
+            "It answers every call with 503.",
+            provider,
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Notifications: a whole design, in which a campaign and a login code share queues, workers and providers.
+//! Notifications: a whole design, in which a campaign and a login code share queues, workers and
+//! providers.
 
 mod actions;
 mod listing;
@@ -20,7 +21,8 @@ impl Explainer for World {
         slug: "notifications",
         title: "Notifications",
         question: "How do ten million messages go out without delaying the one that matters?",
-        claim: "The provider’s limit sets the speed. An urgent message needs priority in your queue, and a share of that limit left free.",
+        claim: "The provider’s limit sets the speed. An urgent message needs priority in your \
+                queue, and a share of that limit left free.",
         pace: 2 * SECOND,
         first: "do=0s:campaign;200s:code&t=204&play=1",
         opening: "do=0s:campaign;200s:code&t=212",
@@ -33,7 +35,10 @@ impl Explainer for World {
                 what: "Twilio: queueing and latency",
                 url: "https://twilio.com/docs/messaging/guides/scaling-queueing-latency",
             },
-            Source { what: "Twilio: queue overflow", url: "https://twilio.com/docs/api/errors/30001" },
+            Source {
+                what: "Twilio: queue overflow",
+                url: "https://twilio.com/docs/api/errors/30001",
+            },
             Source {
                 what: "Amazon SES: the maximum sending rate",
                 url: "https://aws.amazon.com/blogs/messaging-and-targeting/tag/throttling/",
@@ -44,31 +49,45 @@ impl Explainer for World {
             },
         ],
         simplified: &[
-            "No real provider was run. The push and SMS limits follow the manuals of FCM and Twilio; the email limit and its burst are assumed.",
-            "Offers travel in batches of one second of the provider’s limit. The messages of a batch share one call and one fate. This batch call is invented: FCM’s sendEach makes one call for each message, so a worker here stands for many calls at once.",
-            "The app sees every push before it is shown. On Android, that needs data messages; on iOS, hiding a push needs an entitlement from Apple.",
-            "The autoscaler grows as the manual of Kubernetes says: 2, 6, 12, 16. Without a behavior block, the real controller goes 2, 4, 8, 16.",
+            "No real provider was run. The push and SMS limits follow the manuals of FCM and \
+             Twilio; the email limit and its burst are assumed.",
+            "Offers travel in batches of one second of the provider’s limit. The messages of a \
+             batch share one call and one fate. This batch call is invented: FCM’s sendEach makes \
+             one call for each message, so a worker here stands for many calls at once.",
+            "The app sees every push before it is shown. On Android, that needs data messages; on \
+             iOS, hiding a push needs an entitlement from Apple.",
+            "The autoscaler grows as the manual of Kubernetes says: 2, 6, 12, 16. Without a \
+             behavior block, the real controller goes 2, 4, 8, 16.",
             "Every call takes the same time. Queueing a campaign and looking up a user take none.",
             "A refusal for the limit always says when to come back, and uses up no retry.",
-            "Dead tokens are spread evenly. The shares of messages that arrive and are opened are assumptions; user A gets every message.",
-            "A new worker starts at once. The autoscaler sees our queue, but not the batches that wait for a retry.",
-            "Messages never expire, workers never crash, and there is no second provider to fall back on.",
+            "Dead tokens are spread evenly. The shares of messages that arrive and are opened are \
+             assumptions; user A gets every message.",
+            "A new worker starts at once. The autoscaler sees our queue, but not the batches that \
+             wait for a retry.",
+            "Messages never expire, workers never crash, and there is no second provider to fall \
+             back on.",
         ],
         agreement: include_str!("../agreement.txt"),
         corrections: &[],
     };
-    const DIAGRAM: Option<&'static dyn Diagram<Self>> = Some(&blueprint::PlanPicture(picture::plan::plan));
+    const DIAGRAM: Option<&'static dyn Diagram<Self>> =
+        Some(&blueprint::PlanPicture(picture::plan::plan));
 
     fn related(&self) -> Vec<RelatedLink> {
-        let mut links = vec![RelatedLink::Link("Open the estimate as a sheet".into(), picture::plan::ESTIMATE.link())];
+        let mut links = vec![RelatedLink::Link(
+            "Open the estimate as a sheet".into(),
+            picture::plan::ESTIMATE.link(),
+        )];
         let design = "#/design?example=notifications&play=1";
         links.push(RelatedLink::Link("Change this design and load-test it".into(), design.into()));
         links.push(RelatedLink::Link(
             "Queues: priorities and backlogs".into(),
             picture::plan::queue_door(&self.settings),
         ));
-        links
-            .push(RelatedLink::Link("Retries: backoff and jitter".into(), picture::plan::retries_door(&self.settings)));
+        links.push(RelatedLink::Link(
+            "Retries: backoff and jitter".into(),
+            picture::plan::retries_door(&self.settings),
+        ));
         for channel in self.lanes().map(|lane| lane.channel) {
             let text = ["Rate limiting: the limit of the ", channel.noun(), " provider"].concat();
             links.push(RelatedLink::Link(text, picture::plan::limit_door(channel)));

@@ -5,6 +5,12 @@ use explainer::listing::{Category, Listing, Thumbnail};
 pub const LISTING: Listing = Listing {
     category: Category::Designs,
     map_link: None,
-    thumbnail: Thumbnail { run: "do=0s:campaign;200s:code&t=212", parts: &["line"], edges: [0, 0, 100, 100] },
-    terms: "design a notification system, notification service, push notifications, SMS, email, FCM, Firebase Cloud Messaging, APNs, Twilio, Amazon SES, OTP delayed, transactional and marketing messages, bulk send, system design interview",
+    thumbnail: Thumbnail {
+        run: "do=0s:campaign;200s:code&t=212",
+        parts: &["line"],
+        edges: [0, 0, 100, 100],
+    },
+    terms: "design a notification system, notification service, push notifications, SMS, email, \
+            FCM, Firebase Cloud Messaging, APNs, Twilio, Amazon SES, OTP delayed, transactional \
+            and marketing messages, bulk send, system design interview",
 };

@@ -19,9 +19,11 @@ impl Readouts for World {
 
     fn readouts(&self) -> Vec<Readout> {
         let messages = |key, messages: u64, label| Readout::count(key, messages as usize, label);
-        let wait = self.code.and_then(|code| Some((code.arrived? - code.asked) as f64 / SECOND as f64));
-        let took =
-            self.campaign.and_then(|campaign| Some((campaign.ended? - campaign.began) as f64 / (60 * SECOND) as f64));
+        let wait =
+            self.code.and_then(|code| Some((code.arrived? - code.asked) as f64 / SECOND as f64));
+        let took = self.campaign.and_then(|campaign| {
+            Some((campaign.ended? - campaign.began) as f64 / (60 * SECOND) as f64)
+        });
         let lane = self.lane(self.settings.codes);
         let funnel = funnel(self);
         vec![
@@ -46,7 +48,11 @@ impl Readouts for World {
             messages("delivered", funnel.delivered, "messages were delivered"),
             messages("opened", funnel.opened, "messages were opened"),
             Readout::count("shown", self.shown(), "notifications on A’s phone"),
-            Readout::count("workers", lane.workers as usize, &["workers for ", lane.channel.noun()].concat()),
+            Readout::count(
+                "workers",
+                lane.workers as usize,
+                &["workers for ", lane.channel.noun()].concat(),
+            ),
             ESTIMATE.readout("average", "average", "on average, by the estimate"),
             Readout {
                 value: ESTIMATE.result("drain").map(|(exact, _)| exact),
@@ -57,16 +63,23 @@ impl Readouts for World {
     }
 
     fn checks(&self) -> Vec<Check> {
-        let claims: &[_] =
-            if self.settings.has_campaign() { &[PROMPT, KEPT, ONCE, WANTED] } else { &[PROMPT, KEPT, ONCE] };
+        let claims: &[_] = if self.settings.has_campaign() {
+            &[PROMPT, KEPT, ONCE, WANTED]
+        } else {
+            &[PROMPT, KEPT, ONCE]
+        };
         self.violations.checks(claims)
     }
 }
 
 /// The longest time that a login code took to arrive, in seconds.
 fn longest_wait(world: &World) -> Option<f64> {
-    let originals = world.cards.iter().filter(|card| !matches!(card.flaw, Some(Flaw::Duplicate | Flaw::Hidden)));
-    let longest = originals.filter(|card| card.content == Content::Code).map(|card| card.took).max()?;
+    let originals = world
+        .cards
+        .iter()
+        .filter(|card| !matches!(card.flaw, Some(Flaw::Duplicate | Flaw::Hidden)));
+    let longest =
+        originals.filter(|card| card.content == Content::Code).map(|card| card.took).max()?;
     Some(longest as f64 / SECOND as f64)
 }
 
@@ -90,5 +103,9 @@ pub fn funnel(world: &World) -> Funnel {
 }
 
 pub fn shown_duplicates(world: &World) -> u64 {
-    world.lanes().filter(|lane| !world.hides_duplicates(lane.channel)).map(|lane| lane.tally.duplicates).sum()
+    world
+        .lanes()
+        .filter(|lane| !world.hides_duplicates(lane.channel))
+        .map(|lane| lane.tally.duplicates)
+        .sum()
 }

@@ -6,7 +6,8 @@ use serde::{Deserialize, Serialize};
 use traffic_control::retrying::backoff::Backoff;
 
 pub const MOST_WORKERS: u32 = 16;
-/// A campaign that its throttle would hold for longer than this is refused, because its run is slow to compute.
+/// A campaign that its throttle would hold for longer than this is refused, because its run is slow
+/// to compute.
 const LONGEST_CAMPAIGN_SECONDS: u64 = 5 * 3_600;
 
 explainer::choice! {
@@ -47,22 +48,28 @@ explainer::settings! {
         /// How many workers each channel has. A worker sends one batch at a time.
         #[setting("workers", "Workers", Kind::linear(1, MOST_WORKERS as i64))]
         workers: u32 = 2,
-        /// How long a worker waits for the provider’s response, in seconds. After 10 s it times out.
+        /// How long a worker waits for the provider’s response, in seconds. After 10 s it times
+        /// out.
         #[setting("call", "Time of a call", Kind::linear(1, 8))]
         call: Seconds = 2,
-        /// Autoscaling aims at one worker for this many waiting batches, up to 16 workers. 0: no autoscaling.
+        /// Autoscaling aims at one worker for this many waiting batches, up to 16 workers. 0: no
+        /// autoscaling.
         #[setting("scale", "Batches for each worker", Kind::linear(0, 200).measuring(Measure::Ratio))]
         scale: u32 = 0,
-        /// The share of calls that time out. Half of them never reach the provider; of the others, only the response is lost.
+        /// The share of calls that time out. Half of them never reach the provider; of the others,
+        /// only the response is lost.
         #[setting("timeouts", "Calls that time out", Kind::linear(0, 50))]
         timeouts: Percent = 0,
-        /// How many more times a batch is tried after an error or a timeout. A refusal for the limit does not count.
+        /// How many more times a batch is tried after an error or a timeout. A refusal for the
+        /// limit does not count.
         #[setting("retries", "Retries", Kind::linear(0, 6))]
         retries: u32 = 3,
-        /// Exponential backoff waits 10 s, then 20 s, and so on. Jitter shortens each wait by up to a half.
+        /// Exponential backoff waits 10 s, then 20 s, and so on. Jitter shortens each wait by up to
+        /// a half.
         #[setting("backoff", "Wait before a retry")]
         wait: Wait = Wait::Exponential,
-        /// Whether the app hides a push whose id it has seen before. SMS and email do not pass through the app.
+        /// Whether the app hides a push whose id it has seen before. SMS and email do not pass
+        /// through the app.
         #[setting("dedup", "The app drops duplicates")]
         drops_duplicates: bool = false,
         /// When the service looks up whether a user still wants offers.
@@ -71,7 +78,8 @@ explainer::settings! {
         /// How many notifications about likes a user gets in any minute. 0: there is no cap.
         #[setting("cap", "Frequency cap", Kind::linear(0, 6))]
         cap: u32 = 0,
-        /// Whether likes beyond the cap are collected into one notification. Otherwise they are dropped.
+        /// Whether likes beyond the cap are collected into one notification. Otherwise they are
+        /// dropped.
         #[setting("digest", "Digest")]
         has_digest: bool = false,
         /// The share of push tokens whose app has been uninstalled.
@@ -80,7 +88,8 @@ explainer::settings! {
         /// Whether a token is deleted once the provider has called it dead.
         #[setting("prune", "Dead tokens are deleted")]
         prunes: bool = false,
-        /// The share of sent messages that never arrive, because a phone stays off or a filter takes them. An assumption.
+        /// The share of sent messages that never arrive, because a phone stays off or a filter
+        /// takes them. An assumption.
         #[setting("unreachable", "Messages that never arrive", Kind::linear(0, 80))]
         unreachable: Percent = 10,
         /// The share of delivered messages that users open. An assumption.
@@ -107,9 +116,13 @@ impl Settings {
     }
 
     pub fn is_pacer_too_slow(&self) -> bool {
-        let seconds =
-            |channel: Channel| (u64::from(self.audience(channel) / channel.limit()) * 100).checked_div(self.pace.0);
-        Channel::EACH.into_iter().filter_map(seconds).any(|seconds| seconds > LONGEST_CAMPAIGN_SECONDS)
+        let seconds = |channel: Channel| {
+            (u64::from(self.audience(channel) / channel.limit()) * 100).checked_div(self.pace.0)
+        };
+        Channel::EACH
+            .into_iter()
+            .filter_map(seconds)
+            .any(|seconds| seconds > LONGEST_CAMPAIGN_SECONDS)
     }
 
     pub fn backoff(&self) -> Backoff {
@@ -157,7 +170,8 @@ impl SettingRules for Settings {
     }
 
     fn caveats(&self) -> Vec<(Setting, String)> {
-        let too_slow = "At this pace a campaign would take more than five hours, so it cannot be started.";
+        let too_slow =
+            "At this pace a campaign would take more than five hours, so it cannot be started.";
         Vec::from_iter(self.is_pacer_too_slow().then(|| (Setting::Pace, too_slow.into())))
     }
 

@@ -24,7 +24,9 @@ impl Subjects for World {
     fn describe(&self, _at: Micros) -> String {
         let sentence = |thing: Thing| format!(" {} {}.", thing.name(), state(self, thing));
         let states: String = self.things().map(sentence).collect();
-        format!("Messages go from a queue through workers to a provider, and on to the phones.{states}")
+        format!(
+            "Messages go from a queue through workers to a provider, and on to the phones.{states}"
+        )
     }
 }
 
@@ -36,9 +38,15 @@ pub fn state(world: &World, thing: Thing) -> String {
         }
         Thing::Workers(channel) => {
             let lane = world.lane(channel);
-            format!("are {}, with {} under way", lane.workers, count(lane.calls.iter().flatten().count(), "call"))
+            format!(
+                "are {}, with {} under way",
+                lane.workers,
+                count(lane.calls.iter().flatten().count(), "call")
+            )
         }
-        Thing::Provider(channel) => ["has sent ", &count(world.lane(channel).tally.sent as usize, "message")].concat(),
+        Thing::Provider(channel) => {
+            ["has sent ", &count(world.lane(channel).tally.sent as usize, "message")].concat()
+        }
         Thing::Phone => ["shows ", &count(world.shown(), "notification")].concat(),
     }
 }

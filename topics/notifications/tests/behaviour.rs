@@ -49,14 +49,19 @@ fn every_message_comes_to_exactly_one_end() {
         world.advance(time::MAX);
         assert!(!world.is_sending_campaign() && world.agenda.count() == 0, "{settings:?}");
         for tally in world.lanes().map(|lane| lane.tally) {
-            assert_eq!(tally.queued, tally.sent + tally.dead + tally.lost + tally.withdrawn, "{settings:?}");
+            assert_eq!(
+                tally.queued,
+                tally.sent + tally.dead + tally.lost + tally.withdrawn,
+                "{settings:?}"
+            );
         }
     }
 }
 
 #[test]
 fn priority_and_a_pacer_keep_a_code_prompt_at_every_moment() {
-    for (channel, workers) in Channel::EACH.into_iter().flat_map(|channel| [1, 2, 16].map(|workers| (channel, workers)))
+    for (channel, workers) in
+        Channel::EACH.into_iter().flat_map(|channel| [1, 2, 16].map(|workers| (channel, workers)))
     {
         let settings = Settings {
             sms: 20_000,
@@ -95,12 +100,19 @@ fn a_digest_tells_of_every_like_and_keeps_the_cap() {
 
 #[test]
 fn the_app_cannot_drop_a_duplicate_sms() {
-    assert_eq!(runs::broken("notifications?push=0&dedup=on&do=0s:lose-answer;1s:code&t=30"), [""; 0]);
-    assert_eq!(runs::broken("notifications?push=0&codes=sms&dedup=on&do=0s:lose-answer;1s:code&t=30"), ["once"]);
+    assert_eq!(
+        runs::broken("notifications?push=0&dedup=on&do=0s:lose-answer;1s:code&t=30"),
+        [""; 0]
+    );
+    assert_eq!(
+        runs::broken("notifications?push=0&codes=sms&dedup=on&do=0s:lose-answer;1s:code&t=30"),
+        ["once"]
+    );
 }
 
 #[test]
 fn an_outage_holds_up_only_its_own_channel() {
-    let link = "notifications?push=1000000&sms=10000&codes=sms&retries=6&do=0s:outage(200);0s:campaign&t=110";
+    let link = "notifications?push=1000000&sms=10000&codes=sms&retries=6&do=0s:outage(200);0s:\
+                campaign&t=110";
     assert_eq!(runs::value_of(link, "sent"), 1_000_000.0);
 }

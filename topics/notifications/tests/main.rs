@@ -10,7 +10,8 @@ use notifications::picture::plan::ESTIMATE;
 
 laws::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, script, summary]);
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     let loses_answers = facts.n("timeouts") > 0 || facts.did(&["lose-answer"]);
     match check {
@@ -39,7 +40,8 @@ fn nothing_makes_room_when_calls_begin_to_fail() {
         let view = View { parts: player.first_parts(), ..View::sized(838.0, 518.0) };
         let scene = player.scene(&view);
         let is_handle_of_provider = |act: &String| act.starts_with("outage");
-        let handles = scene.hits().filter(|(_, hit)| hit.act.as_ref().is_some_and(is_handle_of_provider));
+        let handles =
+            scene.hits().filter(|(_, hit)| hit.act.as_ref().is_some_and(is_handle_of_provider));
         Vec::from_iter(handles.map(|(shape, _)| format!("{shape:?}")))
     };
     let before = places("do=0s:campaign&t=5");
@@ -54,7 +56,9 @@ fn an_offer_that_a_worker_drops_stays_in_the_picture() {
         let query = format!("push=1000000&consent={consent}&do=0s:campaign;10s:opt-out&t=54");
         let (mut player, _) = laws::steps::open(&notifications::REGISTRATION, &query);
         let scene = player.scene(&explainer::View::sized(838.0, 518.0));
-        scene.shapes().any(|shape| matches!(shape, draw::scene::Shape::Text { text, .. } if text == "A’s offer"))
+        scene.shapes().any(
+            |shape| matches!(shape, draw::scene::Shape::Text { text, .. } if text == "A’s offer"),
+        )
     };
     assert!(shows_offer("sent"));
     assert!(!shows_offer("queued"));
@@ -63,7 +67,9 @@ fn an_offer_that_a_worker_drops_stays_in_the_picture() {
 fn shows(query: &str, words: &str) -> bool {
     let (mut player, _) = laws::steps::open(&notifications::REGISTRATION, query);
     let scene = player.scene(&explainer::View::sized(900.0, 440.0));
-    scene.shapes().any(|shape| matches!(shape, draw::scene::Shape::Text { text, .. } if text.contains(words)))
+    scene
+        .shapes()
+        .any(|shape| matches!(shape, draw::scene::Shape::Text { text, .. } if text.contains(words)))
 }
 
 #[test]
@@ -75,9 +81,12 @@ fn an_armed_loss_is_shown_until_it_strikes_and_yields_to_later_actions() {
 
 #[test]
 fn a_waiting_code_does_not_hide_an_action() {
-    for (action, note) in
-        [("outage(60)", "is down"), ("likes(12)", "likes join"), ("opt-out", "opts out"), ("code", "2 codes")]
-    {
+    for (action, note) in [
+        ("outage(60)", "is down"),
+        ("likes(12)", "likes join"),
+        ("opt-out", "opts out"),
+        ("code", "2 codes"),
+    ] {
         assert!(shows(&format!("do=0s:campaign;200s:code;204s:{action}&t=206"), note), "{action}");
     }
 }

@@ -11,7 +11,9 @@ const REQUESTS_BEFORE_CRASH: u32 = 2;
 impl Actions for Store {
     fn perform(&mut self, action: &Action, story: &mut Story<Store>) -> Result<(), String> {
         if action.stage() != self.settings.stage {
-            return Err("this action belongs to another picture; change the setting “Show” first".into());
+            return Err(
+                "this action belongs to another picture; change the setting “Show” first".into()
+            );
         }
         match *action {
             Action::Put => self.put(story),
@@ -44,7 +46,9 @@ impl Actions for Store {
         match self.settings.stage {
             Stage::Racks => self.rack_offers(),
             Stage::Sum => {
-                let lose = |(rack, key)| ActionButton::new(&format!("Destroy rack {rack}"), Action::Lose(rack), key);
+                let lose = |(rack, key)| {
+                    ActionButton::new(&format!("Destroy rack {rack}"), Action::Lose(rack), key)
+                };
                 (1..=NUMBERS.len() as u32).zip(['a', 'c', 'd', 'e']).map(lose).collect()
             }
             Stage::Race => vec![ActionButton::new("Play three bad days", Action::Race, 'a')],
@@ -78,10 +82,13 @@ impl Actions for Store {
 
 impl Store {
     fn rack_offers(&self) -> Vec<ActionButton<Action>> {
-        let on_rack =
-            |label, action: fn(u32) -> Action, rack: u32, key| ActionButton::new(label, action(rack + 1), key);
-        let victim = self.object.shards.iter().find(|shard| shard.is_intact()).map(|shard| shard.rack);
-        let mut offers = Vec::from_iter(victim.map(|rack| on_rack("Destroy a rack", Action::Crash, rack, 'c')));
+        let on_rack = |label, action: fn(u32) -> Action, rack: u32, key| {
+            ActionButton::new(label, action(rack + 1), key)
+        };
+        let victim =
+            self.object.shards.iter().find(|shard| shard.is_intact()).map(|shard| shard.rack);
+        let mut offers =
+            Vec::from_iter(victim.map(|rack| on_rack("Destroy a rack", Action::Crash, rack, 'c')));
         offers.extend([
             ActionButton::new("Rebuild", Action::Rebuild, 'e'),
             ActionButton::new("Store the photo anew", Action::Put, 'n'),
@@ -89,7 +96,8 @@ impl Store {
         offers.extend(victim.map(|rack| on_rack("Damage some bytes", Action::Rot, rack, 'a')));
         offers.extend([
             ActionButton::new("Download", Action::Get, 'g'),
-            ActionButton::new("Look up the racks", Action::Locate, 'm').about(subjects::main_thing(Stage::Racks).0),
+            ActionButton::new("Look up the racks", Action::Locate, 'm')
+                .about(subjects::main_thing(Stage::Racks).0),
             ActionButton::new("Scrub", Action::Scrub, 'v'),
             ActionButton::new(
                 if self.settings.zones == 1 { "Flood all racks" } else { "Flood zone 1" },
@@ -102,10 +110,11 @@ impl Store {
                 ActionButton::new("Delete", Action::Delete, 'd')
             },
         ]);
-        let running = (0..self.object.racks()).filter(|rack| !self.object.is_rack_dead[*rack as usize]);
-        offers.extend(
-            running.map(|rack| on_rack("Destroy this rack", Action::Crash, rack, 'o').about(subjects::rack(rack))),
-        );
+        let running =
+            (0..self.object.racks()).filter(|rack| !self.object.is_rack_dead[*rack as usize]);
+        offers.extend(running.map(|rack| {
+            on_rack("Destroy this rack", Action::Crash, rack, 'o').about(subjects::rack(rack))
+        }));
         offers
     }
 }

@@ -26,7 +26,10 @@ impl Structure for Store {
         first: "do=0s:crash(3);2.5s:rebuild&t=1.6&play=1",
         opening: "do=0s:crash(3);2.5s:rebuild&t=4.9",
         sources: &[
-            Source { what: "zfec, a Reed–Solomon library", url: "https://github.com/tahoe-lafs/zfec" },
+            Source {
+                what: "zfec, a Reed–Solomon library",
+                url: "https://github.com/tahoe-lafs/zfec",
+            },
             Source {
                 what: "Backblaze: computing durability",
                 url: "https://github.com/Backblaze/erasure-coding-durability",

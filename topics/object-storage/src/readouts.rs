@@ -8,9 +8,12 @@ use explainer::report::Claim;
 use explainer::{Ranked, Readout};
 use steps::{Moment, Readouts};
 
-pub const KEPT: Claim = Claim::new("kept", "The photo can always be recovered", "The photo could not be recovered");
-pub const CORRECT: Claim = Claim::new("correct", "No download has wrong bytes", "A download had wrong bytes");
-pub const TOGETHER: Claim = Claim::new("together", "No folder is left half renamed", "A folder was left half renamed");
+pub const KEPT: Claim =
+    Claim::new("kept", "The photo can always be recovered", "The photo could not be recovered");
+pub const CORRECT: Claim =
+    Claim::new("correct", "No download has wrong bytes", "A download had wrong bytes");
+pub const TOGETHER: Claim =
+    Claim::new("together", "No folder is left half renamed", "A folder was left half renamed");
 
 fn megabytes(key: &'static str, value: u32, label: &str) -> Readout {
     Readout::number(key, Some(value.into()), 0, "MB", label)
@@ -51,24 +54,46 @@ impl Readouts for Store {
                     Some(_) => (2, "whole"),
                 };
                 vec![
-                    Readout::count("intact", store.object.intact() as usize, &format!("{shards} are intact")),
-                    megabytes("space", store.space_mb(), &format!("of disk space for all {shards}")),
+                    Readout::count(
+                        "intact",
+                        store.object.intact() as usize,
+                        &format!("{shards} are intact"),
+                    ),
+                    megabytes(
+                        "space",
+                        store.space_mb(),
+                        &format!("of disk space for all {shards}"),
+                    ),
                     megabytes("traffic", store.rebuild_read_mb, "read for rebuilds"),
                     word("photo", value, state, "is the state of the photo"),
                 ]
             }
             Stage::Sum => {
-                vec![Readout::number("number", store.sum.recovered.map(f64::from), 0, "", "is the lost number")]
+                vec![Readout::number(
+                    "number",
+                    store.sum.recovered.map(f64::from),
+                    0,
+                    "",
+                    "is the lost number",
+                )]
             }
             Stage::Race => {
                 let fewest = store.settings.race().fewest_until(store.race_hour);
-                vec![Readout::count("fewest", fewest as usize, &format!("{shards} at the worst moment"))]
+                vec![Readout::count(
+                    "fewest",
+                    fewest as usize,
+                    &format!("{shards} at the worst moment"),
+                )]
             }
             Stage::Nines => {
                 let loss = store.yearly_loss();
                 vec![
                     Readout::count("nines", nines(loss) as usize, "nines of durability"),
-                    Readout::word("odds", Some((loss, one_in(loss))), "is the chance of a loss in a year"),
+                    Readout::word(
+                        "odds",
+                        Some((loss, one_in(loss))),
+                        "is the chance of a loss in a year",
+                    ),
                 ]
             }
             Stage::Upload => {
@@ -78,12 +103,21 @@ impl Readouts for Store {
                 ]
             }
             Stage::Link => {
-                let shown =
-                    |answer| if answer == Answer::Photo { (1.0, "allowed".into()) } else { (0.0, "refused".into()) };
+                let shown = |answer| {
+                    if answer == Answer::Photo {
+                        (1.0, "allowed".into())
+                    } else {
+                        (0.0, "refused".into())
+                    }
+                };
                 vec![Readout::word("allowed", store.link.answer().map(shown), "by the store")]
             }
             Stage::Folder => {
-                vec![Readout::count("requests", store.folder.requests as usize, "requests for the rename")]
+                vec![Readout::count(
+                    "requests",
+                    store.folder.requests as usize,
+                    "requests for the rename",
+                )]
             }
             Stage::Prices => {
                 let archive = CLASSES.last().map(|class| class.monthly_bill(store.billed_gb));

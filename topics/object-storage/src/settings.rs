@@ -128,8 +128,13 @@ impl Settings {
 }
 
 impl SettingRules for Settings {
-    const FOLDED: &'static [Setting] =
-        &[Setting::Data, Setting::Zones, Setting::VerifiesChecksums, Setting::KeepsVersions, Setting::FailurePercent];
+    const FOLDED: &'static [Setting] = &[
+        Setting::Data,
+        Setting::Zones,
+        Setting::VerifiesChecksums,
+        Setting::KeepsVersions,
+        Setting::FailurePercent,
+    ];
 
     fn versus() -> Vec<Assignment> {
         vec![Setting::Scheme.to(Scheme::Copies)]
@@ -141,7 +146,9 @@ impl SettingRules for Settings {
             Setting::Scheme => has_code,
             Setting::Data | Setting::Parity => has_code && self.scheme == Scheme::Code,
             Setting::Copies => has_code && self.scheme == Scheme::Copies,
-            Setting::Zones | Setting::VerifiesChecksums | Setting::KeepsVersions => self.stage == Stage::Racks,
+            Setting::Zones | Setting::VerifiesChecksums | Setting::KeepsVersions => {
+                self.stage == Stage::Racks
+            }
             Setting::RebuildHours => matches!(self.stage, Stage::Race | Stage::Nines),
             Setting::FailurePercent => self.stage == Stage::Nines,
             Setting::UploadParts => self.stage == Stage::Upload,
@@ -204,7 +211,8 @@ impl Action {
     pub fn stage(&self) -> Stage {
         use Action::*;
         match self {
-            Put | Get | Locate | Crash(_) | Flood(_) | Rot(_) | Rebuild | Scrub | Delete | Restore => Stage::Racks,
+            Put | Get | Locate | Crash(_) | Flood(_) | Rot(_) | Rebuild | Scrub | Delete
+            | Restore => Stage::Racks,
             Lose(_) => Stage::Sum,
             Race => Stage::Race,
             Fire => Stage::Nines,

@@ -38,11 +38,16 @@ impl Subjects for Store {
             return None;
         }
         if subject.kind != "rack" {
-            return Some(SubjectInfo { name: main_thing(self.settings.stage).1.into(), state: self.note.clone() });
+            return Some(SubjectInfo {
+                name: main_thing(self.settings.stage).1.into(),
+                state: self.note.clone(),
+            });
         }
         let (rack, noun) = (subject.id - 1, self.settings.noun(1));
         let state = match self.object.shard_in(rack) {
-            Some(shard) if self.object.shards[shard].is_intact() => format!("holds {noun} {}", shard + 1),
+            Some(shard) if self.object.shards[shard].is_intact() => {
+                format!("holds {noun} {}", shard + 1)
+            }
             Some(shard) => format!("holds {noun} {}, which is damaged", shard + 1),
             None if self.object.is_rack_dead[rack as usize] => "dead".into(),
             None => "empty".into(),
@@ -52,9 +57,13 @@ impl Subjects for Store {
 
     fn describe(moment: &Moment<Store>) -> String {
         let picture = match moment.after.settings.stage {
-            Stage::Racks => "A photo is spread over a row of racks. Below them is what the store reads back.",
+            Stage::Racks => {
+                "A photo is spread over a row of racks. Below them is what the store reads back."
+            }
             Stage::Sum => "Four racks hold a stack of blocks each, and a fifth holds their sum.",
-            Stage::Race => "Each piece of the photo has a line through time, with a gap while it is missing.",
+            Stage::Race => {
+                "Each piece of the photo has a line through time, with a gap while it is missing."
+            }
             Stage::Nines => "Each row has one more dead disk, and the chance of that in a year.",
             Stage::Upload => "A photo travels from your computer to the store, part by part.",
             Stage::Link => "A visitor takes a presigned URL from your server to the store.",

@@ -49,19 +49,24 @@ fn the_odds_agree_with_a_markov_chain() {
         }
     }
     runs::agrees(
-        "probabilities: a Markov chain of failures and rebuilds, within 5%; this is theory and no measurement",
+        "probabilities: a Markov chain of failures and rebuilds, within 5%; this is theory and no \
+         measurement",
         compared,
     );
 }
 
-/// The example in the README of <https://github.com/Backblaze/erasure-coding-durability> cuts the year into fixed
-/// periods. When `dead` failures overlap, they fall into the same period only once in `dead` times.
+/// The example in the README of <https://github.com/Backblaze/erasure-coding-durability> cuts the
+/// year into fixed periods. When `dead` failures overlap, they fall into the same period only once
+/// in `dead` times.
 #[test]
 fn fixed_periods_find_a_known_share_of_the_risk() {
     let published = [4.512e-1, 4.105e-4, 1.500e-7, 3.082e-11, 3.377e-15, 1.542e-19];
     let race = Race { code: Code { data: 4, parity: 2 }, rebuild_hours: 24 };
     for (dead, chance) in (1..).zip(published) {
-        assert!((race.yearly_chance(dead, 0.1) / f64::from(dead) / chance - 1.0).abs() < 1e-3, "{dead}");
+        assert!(
+            (race.yearly_chance(dead, 0.1) / f64::from(dead) / chance - 1.0).abs() < 1e-3,
+            "{dead}"
+        );
     }
 }
 
@@ -69,7 +74,9 @@ fn fixed_periods_find_a_known_share_of_the_risk() {
 fn another_picture_can_be_chosen_after_actions() {
     let mut player = runs::run("object-storage?do=0s:crash(3);2.5s:rebuild&t=5");
     let show = player.schema().iter().position(|knob| knob.key == "show").unwrap();
-    for (stage, action) in (1..).zip(["lose(1)", "race", "fire", "upload", "sign", "rename", "bill"]) {
+    for (stage, action) in
+        (1..).zip(["lose(1)", "race", "fire", "upload", "sign", "rename", "bill"])
+    {
         player.set_setting(show, stage);
         assert_eq!(player.act(action), Ok(()));
         player.seek(player.settled_at());
@@ -101,7 +108,11 @@ fn the_controls_do_what_the_lessons_say() {
         ("show=link&do=0s:wait;0s:wait", "allowed", 0),
         ("show=folder&system=hdfs&do=0s:interrupt", "requests", 1),
     ] {
-        assert_eq!(runs::value_of(&format!("object-storage?{run}&t=10"), readout), f64::from(value), "{run}");
+        assert_eq!(
+            runs::value_of(&format!("object-storage?{run}&t=10"), readout),
+            f64::from(value),
+            "{run}"
+        );
     }
 }
 
@@ -109,7 +120,10 @@ fn the_controls_do_what_the_lessons_say() {
 fn a_changed_link_has_no_answer_until_the_store_has_checked_it() {
     let allowed = |moment: u32| {
         let run = runs::run(&format!("object-storage?show=link&do=0s:sign;10s:tamper&t={moment}"));
-        run.readouts().into_iter().find(|readout| readout.key == "allowed").and_then(|readout| readout.value)
+        run.readouts()
+            .into_iter()
+            .find(|readout| readout.key == "allowed")
+            .and_then(|readout| readout.value)
     };
     assert_eq!([9, 10, 20].map(allowed), [Some(1.0), None, Some(0.0)]);
 }

@@ -12,15 +12,19 @@ fn bytes(hex: &str) -> Vec<u8> {
 fn shards_agree_with_the_recorded_ones() {
     let cases = runs::vectors("zfec");
     for case in &cases {
-        let shares = Vec::from_iter(case.list("shares").iter().map(|share| bytes(share.as_str().unwrap())));
+        let shares =
+            Vec::from_iter(case.list("shares").iter().map(|share| bytes(share.as_str().unwrap())));
         let code = Code { data: case.u32("data"), parity: shares.len() as u32 - case.u32("data") };
         assert_eq!(code.encode(&bytes(case.text("file"))), shares, "{code:?}");
-        let given = Vec::from_iter(case.list("given").iter().map(|share| (share.u32(0), bytes(share.text(1)))));
+        let given = Vec::from_iter(
+            case.list("given").iter().map(|share| (share.u32(0), bytes(share.text(1)))),
+        );
         let known = Vec::from_iter(given.iter().map(|(number, share)| (*number, &share[..])));
         assert_eq!(code.decode(&known), Some(bytes(case.text("decoded"))), "{code:?}");
     }
     runs::agrees(
-        "files: zfec 1.6, on every byte of up to 256 shards, and of the file decoded after losses and damage",
+        "files: zfec 1.6, on every byte of up to 256 shards, and of the file decoded after losses \
+         and damage",
         cases.len(),
     );
 }
@@ -41,7 +45,8 @@ fn signatures_agree_with_the_recorded_ones() {
         assert_eq!(grant.signature(case.text("secret")), case.text("signature"), "{case}");
     }
     runs::agrees(
-        "links: botocore, Amazon’s library for Python, on the signature; no server was asked to accept them",
+        "links: botocore, Amazon’s library for Python, on the signature; no server was asked to \
+         accept them",
         cases.len(),
     );
 }

@@ -30,7 +30,8 @@ impl Explainer for World {
                 url: "https://www.twilio.com/blog/2013/07/billing-incident-post-mortem-breakdown-analysis-and-root-cause.html",
             },
             Source {
-                what: "Amazon’s post-mortem of EBS, 21 April 2011", url: "https://aws.amazon.com/message/65648/"
+                what: "Amazon’s post-mortem of EBS, 21 April 2011",
+                url: "https://aws.amazon.com/message/65648/",
             },
             Source {
                 what: "Amazon’s post-mortem of DynamoDB, 20 September 2015",
@@ -80,8 +81,10 @@ impl Explainer for World {
     ];
 
     fn related(&self) -> Vec<RelatedLink> {
-        let mut links =
-            vec![RelatedLink::Link("Open this design in the studio".into(), model::studio_link(self.run.text()))];
+        let mut links = vec![RelatedLink::Link(
+            "Open this design in the studio".into(),
+            model::studio_link(self.run.text()),
+        )];
         links.extend(self.run.related());
         links.extend(RelatedLink::links(Self::RELATED));
         links

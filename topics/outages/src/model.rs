@@ -47,8 +47,11 @@ pub fn design(settings: &Settings) -> String {
 }
 
 pub fn studio_link(design: &str) -> String {
-    let link =
-        link::Link { slug: "design".into(), parts: vec![("design".into(), design.into())], ..Default::default() };
+    let link = link::Link {
+        slug: "design".into(),
+        parts: vec![("design".into(), design.into())],
+        ..Default::default()
+    };
     link::write(&explainer::revision::stamped(link, STUDIO_CORRECTIONS))
 }
 
@@ -74,7 +77,8 @@ fn twilio(settings: &Settings) -> String {
 
 fn ebs(settings: &Settings) -> String {
     let Settings { threads, timeout_ms, bulkhead, .. } = *settings;
-    let pool = if bulkhead > 0 { format!(" pool={bulkhead} pool-full=fail") } else { String::new() };
+    let pool =
+        if bulkhead > 0 { format!(" pool={bulkhead} pool-full=fail") } else { String::new() };
 
     let ending = if settings.switches_off { "\nfault at 7s: crash zone-a" } else { "" };
     format!(
@@ -92,7 +96,11 @@ fn ebs(settings: &Settings) -> String {
 fn dynamodb(settings: &Settings) -> String {
     let Settings { metadata_machines, pause_seconds, .. } = *settings;
     let retrying = retrying(settings);
-    let pause = if pause_seconds > 0 { format!("fault at 9s: load x0 for {pause_seconds}s\n") } else { String::new() };
+    let pause = if pause_seconds > 0 {
+        format!("fault at 9s: load x0 for {pause_seconds}s\n")
+    } else {
+        String::new()
+    };
     format!(
         "storage: clients rate=150/s writes=0% keys=100 timeout=500ms {retrying} -> metadata\n\
          metadata: service machines={metadata_machines} slots=4 work=20ms threads=0 queue=400\n\
@@ -110,8 +118,13 @@ fn slack(settings: &Settings) -> String {
          cache: cache machines=4 size=200\n\
          database: database replicas={replicas} slots=4 work={work} queue=150\n"
     );
-    text.extend((1..=settings.emptied).map(|machine| format!("fault at 3s: empty cache machine {machine}\n")));
-    text.extend((admit_percent < 100).then(|| format!("fault at 7s: load x0.{admit_percent:02} for 10s\n")));
+    text.extend(
+        (1..=settings.emptied)
+            .map(|machine| format!("fault at 3s: empty cache machine {machine}\n")),
+    );
+    text.extend(
+        (admit_percent < 100).then(|| format!("fault at 7s: load x0.{admit_percent:02} for 10s\n")),
+    );
     text
 }
 
@@ -142,7 +155,10 @@ fn netflix(settings: &Settings) -> String {
     let east = region("east", "");
     let (entrances, west) = match settings.regions {
         1 => ("east-lb", String::new()),
-        _ => ("east-lb, west-lb", region("west", if settings.autoscales { " grow-to=10 startup=8s" } else { "" })),
+        _ => (
+            "east-lb, west-lb",
+            region("west", if settings.autoscales { " grow-to=10 startup=8s" } else { "" }),
+        ),
     };
     format!(
         "viewers: clients rate=280/s writes=0% keys=100 reroute=2s -> {entrances}\n\

@@ -7,10 +7,18 @@ use explainer::report::{Claim, Violations};
 use explainer::{Check, Ranked, Readout, Readouts};
 use sim::{Micros, SECOND};
 
-const RECOVERS: Claim =
-    Claim::new("recovers", "The outage is over when the replay ends", "The outage goes on when the replay ends");
-const ONCE: Claim = Claim::new("once", "No top-up is charged twice", "A top-up was charged more than once");
-const KEPT: Claim = Claim::new("kept", "The primary has every confirmed write", "The primary lacks a confirmed write");
+const RECOVERS: Claim = Claim::new(
+    "recovers",
+    "The outage is over when the replay ends",
+    "The outage goes on when the replay ends",
+);
+const ONCE: Claim =
+    Claim::new("once", "No top-up is charged twice", "A top-up was charged more than once");
+const KEPT: Claim = Claim::new(
+    "kept",
+    "The primary has every confirmed write",
+    "The primary lacks a confirmed write",
+);
 
 /// A second belongs to the outage if more of its requests fail.
 const TOLERATED_PERCENT: f64 = 5.0;
@@ -20,7 +28,13 @@ fn is_outage(outcome: &Outcome) -> bool {
 }
 
 fn share(key: &'static str, millionths: Option<u64>, decimals: u32, label: &str) -> Readout {
-    Readout::number(key, millionths.map(|it| 100.0 * it as f64 / WHOLE as f64), decimals, "%", label)
+    Readout::number(
+        key,
+        millionths.map(|it| 100.0 * it as f64 / WHOLE as f64),
+        decimals,
+        "%",
+        label,
+    )
 }
 
 impl Readouts for World {
@@ -36,32 +50,67 @@ impl Readouts for World {
     ];
 
     fn readouts(&self) -> Vec<Readout> {
-        let (engine, script, outcomes) = (self.run.engine(), self.incident.script(), self.outcomes());
-        let totals = self.run.design().find(script.clients).map(|clients| engine.totals_of(clients));
-        let whose = if self.incident == Incident::Ebs { "of the requests of users-b" } else { "of the requests" };
+        let (engine, script, outcomes) =
+            (self.run.engine(), self.incident.script(), self.outcomes());
+        let totals =
+            self.run.design().find(script.clients).map(|clients| engine.totals_of(clients));
+        let whose = if self.incident == Incident::Ebs {
+            "of the requests of users-b"
+        } else {
+            "of the requests"
+        };
         let failing = outcomes.last().and_then(|it| it.failed_percent());
         let outage = outcomes.iter().filter(|it| is_outage(it)).count();
         let load = self.recent(script.focus).map(|it| it.load);
         let mut readouts = vec![
-            Readout::number("failing", failing, 0, "%", &format!("{whose} failed in the last second")),
-            share("errors", totals.map(|it| it.get(Metric::Errors)), 1, &format!("{whose} so far have failed")),
-            Readout::number("outage", Some(outage as f64), 0, "s", "in which over 5% of the requests failed"),
+            Readout::number(
+                "failing",
+                failing,
+                0,
+                "%",
+                &format!("{whose} failed in the last second"),
+            ),
+            share(
+                "errors",
+                totals.map(|it| it.get(Metric::Errors)),
+                1,
+                &format!("{whose} so far have failed"),
+            ),
+            Readout::number(
+                "outage",
+                Some(outage as f64),
+                0,
+                "s",
+                "in which over 5% of the requests failed",
+            ),
             share("load", load, 0, &format!("load on {}", script.focus)),
         ];
         readouts.extend(match self.incident {
             Incident::Twilio => {
                 let charges = self.top_ups().last().map(|it| it.charges as f64);
-                Some(Readout::number("charges", charges, 0, "", "card charges for the latest top-up"))
+                Some(Readout::number(
+                    "charges",
+                    charges,
+                    0,
+                    "",
+                    "card charges for the latest top-up",
+                ))
             }
-            Incident::Ebs => Some(Readout::count("busy", self.threads().used as usize, "threads are in use")),
-            Incident::DynamoDb => Some(Readout::seconds("wait", Some(self.wait()), "of waiting in the queue")),
+            Incident::Ebs => {
+                Some(Readout::count("busy", self.threads().used as usize, "threads are in use"))
+            }
+            Incident::DynamoDb => {
+                Some(Readout::seconds("wait", Some(self.wait()), "of waiting in the queue"))
+            }
             Incident::Slack => {
                 let hits = self.recent("cache").and_then(|it| it.hit_ratio());
                 Some(share("hits", hits, 0, "of the reads hit the cache"))
             }
-            Incident::GitHub => {
-                Some(Readout::count("stranded", engine.totals().lost as usize, "confirmed writes are unreplicated"))
-            }
+            Incident::GitHub => Some(Readout::count(
+                "stranded",
+                engine.totals().lost as usize,
+                "confirmed writes are unreplicated",
+            )),
             Incident::Netflix => None,
         });
         readouts

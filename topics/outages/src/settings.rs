@@ -1,4 +1,5 @@
-//! The incident, and the cures that the reader can try. The defaults replay each incident without a cure.
+//! The incident, and the cures that the reader can try. The defaults replay each incident without a
+//! cure.
 
 use explainer::{Assignment, Kind, SettingRules};
 
@@ -38,7 +39,8 @@ explainer::settings! {
         /// Twilio and DynamoDB: how often a failed request is retried.
         #[setting("retries", "Retries", Kind::linear(0, 5))]
         retries: u32 = 3,
-        /// Twilio and DynamoDB: whether a retry waits a random time first, up to 100 ms, then 200 ms, and so on.
+        /// Twilio and DynamoDB: whether a retry waits a random time first, up to 100 ms, then 200
+        /// ms, and so on.
         #[setting("backoff", "Retry backoff")]
         backoff: bool = false,
         /// EBS: how many requests the control service can hold at once.
@@ -47,7 +49,8 @@ explainer::settings! {
         /// EBS: how long the control service waits for a zone.
         #[setting("timeout", "Timeout of control", Kind::log(50, 30_000).with_unit("ms"))]
         timeout_ms: u32 = 30_000,
-        /// EBS: how many threads may wait for one zone. Further calls to it fail at once. 0 means no limit.
+        /// EBS: how many threads may wait for one zone. Further calls to it fail at once. 0 means
+        /// no limit.
         #[setting("bulkhead", "Bulkhead: threads for one zone", Kind::linear(0, 60))]
         bulkhead: u32 = 0,
         /// EBS: whether all calls to the stuck zone fail at once from 7 s on.
@@ -124,10 +127,15 @@ impl SettingRules for Settings {
     fn matters(&self, setting: Setting) -> bool {
         let own: &[Setting] = match self.incident {
             Incident::Twilio => &[Setting::First, Setting::Retries, Setting::Backoff],
-            Incident::Ebs => &[Setting::Threads, Setting::TimeoutMs, Setting::Bulkhead, Setting::SwitchesOff],
-            Incident::DynamoDb => {
-                &[Setting::Retries, Setting::Backoff, Setting::PauseSeconds, Setting::MetadataMachines]
+            Incident::Ebs => {
+                &[Setting::Threads, Setting::TimeoutMs, Setting::Bulkhead, Setting::SwitchesOff]
             }
+            Incident::DynamoDb => &[
+                Setting::Retries,
+                Setting::Backoff,
+                Setting::PauseSeconds,
+                Setting::MetadataMachines,
+            ],
             Incident::Slack => &[
                 Setting::Emptied,
                 Setting::AdmitPercent,

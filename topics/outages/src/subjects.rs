@@ -32,14 +32,23 @@ impl World {
     fn close_up_in_words(&self) -> String {
         match self.incident {
             Incident::Twilio => match self.top_ups().last() {
-                Some(latest) => format!("The latest top-up has made {}.", count(latest.charges, "card charge")),
+                Some(latest) => {
+                    format!("The latest top-up has made {}.", count(latest.charges, "card charge"))
+                }
                 None => "No top-up has ended yet.".into(),
             },
-            Incident::Ebs => format!("Threads in use: {} of {}.", self.threads().used, self.threads().all),
-            Incident::DynamoDb | Incident::Slack => format!("The wait in the queue is {}.", seconds(self.wait())),
+            Incident::Ebs => {
+                format!("Threads in use: {} of {}.", self.threads().used, self.threads().all)
+            }
+            Incident::DynamoDb | Incident::Slack => {
+                format!("The wait in the queue is {}.", seconds(self.wait()))
+            }
             Incident::GitHub => {
                 let network = if self.is_cut() { "partitioned" } else { "connected" };
-                format!("The primary is in the {}, and the network is {network}.", self.primary_region().word())
+                format!(
+                    "The primary is in the {}, and the network is {network}.",
+                    self.primary_region().word()
+                )
             }
             Incident::Netflix => "Each region has its own load balancer and servers.".into(),
         }

@@ -49,7 +49,8 @@ pub struct Outcome {
 
 impl Outcome {
     pub fn failed_percent(self) -> Option<f64> {
-        (self.answered + self.failed > 0).then(|| 100.0 * self.failed as f64 / (self.answered + self.failed) as f64)
+        (self.answered + self.failed > 0)
+            .then(|| 100.0 * self.failed as f64 / (self.answered + self.failed) as f64)
     }
 }
 
@@ -82,7 +83,11 @@ impl World {
     }
 
     pub fn machines(&self, name: &str) -> Vec<MachineState> {
-        self.run.design().find(name).map(|part| self.run.engine().machines(part)).unwrap_or_default()
+        self.run
+            .design()
+            .find(name)
+            .map(|part| self.run.engine().machines(part))
+            .unwrap_or_default()
     }
 
     /// A part's figures of the last second.
@@ -101,10 +106,14 @@ impl World {
     /// The top-ups that the engine has traced, the oldest first.
     pub fn top_ups(&self) -> Vec<TopUp> {
         let design = self.run.design();
-        let Some((bank, balances)) = design.find("bank").zip(design.find("balances")) else { return Vec::new() };
-        let done =
-            |trace: &Trace, part| trace.spans.iter().filter(|it| it.part == part && !it.ending.is_failure()).count();
-        let top_up = |trace| TopUp { charges: done(trace, bank), is_credited: done(trace, balances) > 0 };
+        let Some((bank, balances)) = design.find("bank").zip(design.find("balances")) else {
+            return Vec::new();
+        };
+        let done = |trace: &Trace, part| {
+            trace.spans.iter().filter(|it| it.part == part && !it.ending.is_failure()).count()
+        };
+        let top_up =
+            |trace| TopUp { charges: done(trace, bank), is_credited: done(trace, balances) > 0 };
         self.run.engine().traces().iter().map(top_up).collect()
     }
 
@@ -119,12 +128,14 @@ impl World {
         let name = self.incident.script().focus;
         let machines = self.machines(name);
         let waiting: u64 = machines.iter().map(|it| it.waiting).sum();
-        waiting * self.option(name, Key::Work) / (self.option(name, Key::Slots) * machines.len() as u64).max(1)
+        waiting * self.option(name, Key::Work)
+            / (self.option(name, Key::Slots) * machines.len() as u64).max(1)
     }
 
     pub fn is_cut(&self) -> bool {
         let now = self.run.engine().now();
-        let mut cuts = self.run.design().faults.iter().filter(|it| matches!(it.trouble, Trouble::Cut(_)));
+        let mut cuts =
+            self.run.design().faults.iter().filter(|it| matches!(it.trouble, Trouble::Cut(_)));
         cuts.any(|cut| cut.at <= now && cut.lasts.is_none_or(|lasts| now < cut.at + lasts))
     }
 

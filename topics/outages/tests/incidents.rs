@@ -15,8 +15,9 @@ const NEARLY_ALL: Bounds = 95.0..=100.0;
 fn assert_cases(replay: &str, cases: &[(&str, &str, Bounds)]) {
     let mut wrong = Vec::new();
     for (settings, readout, bounds) in cases {
-        let values =
-            [1, 2, 3, 4].map(|seed| runs::value_of(&format!("outages?{replay}&seed={seed}&{settings}"), readout));
+        let values = [1, 2, 3, 4].map(|seed| {
+            runs::value_of(&format!("outages?{replay}&seed={seed}&{settings}"), readout)
+        });
         if !values.iter().all(|value| bounds.contains(value)) {
             wrong.push(format!("{settings}: {readout} is {values:?}, not {bounds:?}"));
         }

@@ -8,7 +8,8 @@ use outages::REGISTRATION;
 
 laws::suite!(walk_steps: 20, must_hold: must_hold, features: [summary]);
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     match check {
         "once" => facts.n("retries") == 0,

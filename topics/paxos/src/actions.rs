@@ -18,11 +18,14 @@ const STEP_TIME: Micros = 1_000 * MS;
 impl Actions for World {
     fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
         let config = self.config();
-        let [asker, voter] = if self.is_plain() { ["buyer", "server"] } else { ["proposer", "acceptor"] };
+        let [asker, voter] =
+            if self.is_plain() { ["buyer", "server"] } else { ["proposer", "acceptor"] };
         let proposer = |number| index(asker, number, config.proposers);
         let acceptor = |number| index(voter, number, config.acceptors);
         match *action {
-            Action::Search | Action::Write(_) | Action::Stop(_) | Action::Wipe(_) if self.is_plain() => {
+            Action::Search | Action::Write(_) | Action::Stop(_) | Action::Wipe(_)
+                if self.is_plain() =>
+            {
                 Err("a plain vote does not have this action; set “Way to agree” to “Paxos”".into())
             }
             Action::Search => return self.search(at),
@@ -51,8 +54,12 @@ impl Actions for World {
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         let config = self.config();
-        let about =
-            |subject, label: String, act: Action| ActionButton { label, act, subject: Some(subject), key: None };
+        let about = |subject, label: String, act: Action| ActionButton {
+            label,
+            act,
+            subject: Some(subject),
+            key: None,
+        };
         let mut offers = Vec::new();
         for (index, key) in (0..config.proposers).zip(['q', 'w', 'e']) {
             let (name, number, subject) =
@@ -67,11 +74,23 @@ impl Actions for World {
             }
             if config.is_log {
                 if self.can_write() {
-                    offers.push(ActionButton::new(&format!("Write to {name}"), Action::Write(number), key));
+                    offers.push(ActionButton::new(
+                        &format!("Write to {name}"),
+                        Action::Write(number),
+                        key,
+                    ));
                 }
-                offers.push(about(subject, format!("Let {name} take over"), Action::Propose(number)));
+                offers.push(about(
+                    subject,
+                    format!("Let {name} take over"),
+                    Action::Propose(number),
+                ));
             } else {
-                offers.push(ActionButton::new(&format!("Let {name} propose"), Action::Propose(number), key));
+                offers.push(ActionButton::new(
+                    &format!("Let {name} propose"),
+                    Action::Propose(number),
+                    key,
+                ));
             }
             if !self.hosts[usize::from(index)].is_down {
                 offers.push(about(subject, format!("Crash {name}"), Action::Stop(number)));
@@ -80,7 +99,11 @@ impl Actions for World {
         if !config.is_log && !self.is_plain() {
             offers.push(ActionButton::new("Search for two values", Action::Search, 'v'));
         } else if let Some(leader) = self.leader() {
-            offers.push(ActionButton::new("Crash the leader", Action::Stop(u32::from(leader) + 1), 'c'));
+            offers.push(ActionButton::new(
+                "Crash the leader",
+                Action::Stop(u32::from(leader) + 1),
+                'c',
+            ));
         }
         if self.settings.network == Network::Hand && self.waiting().next().is_some() {
             offers.push(ActionButton::new("Deliver all", Action::DeliverAll, 'a'));
@@ -95,21 +118,39 @@ impl Actions for World {
             };
             offers.push(about(subject, format!("{label} {name}"), act));
             if !self.is_plain() {
-                offers.push(about(subject, format!("Wipe the disk of {name}"), Action::Wipe(number)));
+                offers.push(about(
+                    subject,
+                    format!("Wipe the disk of {name}"),
+                    Action::Wipe(number),
+                ));
             }
         }
         for flight in self.flights.iter().filter(|flight| flight.lost.is_none()) {
-            let (id, subject, message) = (flight.id, names::message_subject(flight.id), flight.message);
+            let (id, subject, message) =
+                (flight.id, names::message_subject(flight.id), flight.message);
             if flight.is_waiting() {
-                offers
-                    .push(ActionButton { key: Some('d'), ..about(subject, "Deliver it".into(), Action::Deliver(id)) });
+                offers.push(ActionButton {
+                    key: Some('d'),
+                    ..about(subject, "Deliver it".into(), Action::Deliver(id))
+                });
             }
-            offers.push(ActionButton { key: Some('x'), ..about(subject, "Drop it".into(), Action::Drop(id)) });
-            let latest =
-                self.waiting().filter(|it| it.message.is_request() && it.message.ballot == message.ballot).last();
-            if flight.is_waiting() && latest.is_some_and(|latest| latest.message.body == message.body) {
+            offers.push(ActionButton {
+                key: Some('x'),
+                ..about(subject, "Drop it".into(), Action::Drop(id))
+            });
+            let latest = self
+                .waiting()
+                .filter(|it| it.message.is_request() && it.message.ballot == message.ballot)
+                .last();
+            if flight.is_waiting()
+                && latest.is_some_and(|latest| latest.message.body == message.body)
+            {
                 let act = Action::Only(message.ballot.into(), u32::from(message.acceptor) + 1);
-                offers.push(about(subject, format!("Let only {} get it", names::acceptor(message.acceptor)), act));
+                offers.push(about(
+                    subject,
+                    format!("Let only {} get it", names::acceptor(message.acceptor)),
+                    act,
+                ));
             }
         }
         offers
@@ -126,10 +167,14 @@ impl World {
     /// Prepares a proposer for new work, unless the run is at a limit.
     fn wake(&mut self, proposer: u8) -> Result<(), String> {
         if self.rounds.len() >= MOST_BALLOTS {
-            return Err(format!("a run has at most {MOST_BALLOTS} ballots; go back in time, or start again"));
+            return Err(format!(
+                "a run has at most {MOST_BALLOTS} ballots; go back in time, or start again"
+            ));
         }
         if self.flights.len() >= MOST_MESSAGES {
-            return Err(format!("{MOST_MESSAGES} or more messages are under way; let some arrive first"));
+            return Err(format!(
+                "{MOST_MESSAGES} or more messages are under way; let some arrive first"
+            ));
         }
         self.script.clear();
         self.hosts[usize::from(proposer)].is_down = false;
@@ -143,7 +188,8 @@ impl World {
     }
 
     pub fn can_write(&self) -> bool {
-        self.config().is_log && self.hosts.iter().map(|host| usize::from(host.commands)).sum::<usize>() < SLOTS
+        self.config().is_log
+            && self.hosts.iter().map(|host| usize::from(host.commands)).sum::<usize>() < SLOTS
     }
 
     fn write(&mut self, at: Micros, proposer: u8) -> Result<(), String> {
@@ -151,7 +197,9 @@ impl World {
             return Err("commands need a log; set “What is chosen” to “A log”".into());
         }
         if !self.can_write() {
-            return Err(format!("this log takes {SLOTS} commands; go back in time, or start again"));
+            return Err(format!(
+                "this log takes {SLOTS} commands; go back in time, or start again"
+            ));
         }
         self.wake(proposer)?;
         let host = &mut self.hosts[usize::from(proposer)];
@@ -164,7 +212,8 @@ impl World {
             Phase::Leading => "Its promises cover every slot, so it sends “accept” at once.",
             _ => "The command waits until the proposer has enough promises.",
         };
-        let head = format!("{} gets the command {}", names::proposer(proposer), names::value(command));
+        let head =
+            format!("{} gets the command {}", names::proposer(proposer), names::value(command));
         self.report(at, Tone::Plain, head, text.into(), Some(names::proposer_subject(proposer)));
         if phase == Phase::Idle {
             self.open_round(at, proposer);
@@ -175,33 +224,49 @@ impl World {
 
     fn deliver(&mut self, at: Micros, id: u32) -> Result<(), String> {
         let flight = self.flights.iter_mut().find(|flight| flight.id == id && flight.is_waiting());
-        flight.ok_or_else(|| format!("message {id} is not waiting; choose one that is"))?.release(at);
+        flight
+            .ok_or_else(|| format!("message {id} is not waiting; choose one that is"))?
+            .release(at);
         Ok(())
     }
 
     fn drop_message(&mut self, at: Micros, id: u32) -> Result<(), String> {
-        let flight = self.flights.iter_mut().find(|it| it.id == id && it.lost.is_none_or(|lost| lost > at));
-        let flight = flight.ok_or_else(|| format!("message {id} is not under way; choose one that is"))?;
+        let flight =
+            self.flights.iter_mut().find(|it| it.id == id && it.lost.is_none_or(|lost| lost > at));
+        let flight =
+            flight.ok_or_else(|| format!("message {id} is not under way; choose one that is"))?;
         flight.lost = Some(at);
         let message = flight.message;
         let head = format!("The message {} is lost", names::addressed(&message, self.is_plain()));
-        self.report(at, Tone::Bad, head, "Its sender cannot tell a lost message from a slow one.".into(), None);
+        self.report(
+            at,
+            Tone::Bad,
+            head,
+            "Its sender cannot tell a lost message from a slow one.".into(),
+            None,
+        );
         Ok(())
     }
 
     fn deliver_all(&mut self, at: Micros) -> Result<(), String> {
         self.waiting().next().ok_or("no message is waiting; let a proposer begin a ballot")?;
-        self.flights.iter_mut().filter(|flight| flight.is_waiting()).for_each(|flight| flight.release(at));
+        self.flights
+            .iter_mut()
+            .filter(|flight| flight.is_waiting())
+            .for_each(|flight| flight.release(at));
         Ok(())
     }
 
     fn deliver_only(&mut self, at: Micros, ballot: u32, group: Group) -> Result<(), String> {
         let requests = self.waiting().map(|flight| flight.message).filter(|it| it.is_request());
         let latest = requests.filter(|it| u32::from(it.ballot) == ballot).last();
-        let latest =
-            latest.ok_or_else(|| format!("no request of ballot {ballot} is waiting; choose a ballot that has one"))?;
+        let latest = latest.ok_or_else(|| {
+            format!("no request of ballot {ballot} is waiting; choose a ballot that has one")
+        })?;
         for flight in &mut self.flights {
-            if !flight.is_waiting() || (flight.message.ballot, flight.message.body) != (latest.ballot, latest.body) {
+            if !flight.is_waiting()
+                || (flight.message.ballot, flight.message.body) != (latest.ballot, latest.body)
+            {
                 continue;
             }
             if group.has(flight.message.acceptor) {
@@ -225,16 +290,24 @@ impl World {
         if self.system.config.is_log {
             state.wishes.clear();
         }
-        let text = "Its messages may still arrive. Any other proposer can go on with a higher ballot.";
-        self.report(at, Tone::Bad, format!("{name} crashes"), text.into(), Some(names::proposer_subject(proposer)));
+        let text =
+            "Its messages may still arrive. Any other proposer can go on with a higher ballot.";
+        self.report(
+            at,
+            Tone::Bad,
+            format!("{name} crashes"),
+            text.into(),
+            Some(names::proposer_subject(proposer)),
+        );
         Ok(())
     }
 
     fn refuse_if_retired(&self, acceptor: u8) -> Result<(), String> {
         match self.system.retired.has(acceptor) {
-            true => {
-                Err(format!("{} has lost its disk and stays out; choose another acceptor", names::acceptor(acceptor)))
-            }
+            true => Err(format!(
+                "{} has lost its disk and stays out; choose another acceptor",
+                names::acceptor(acceptor)
+            )),
             false => Ok(()),
         }
     }
@@ -249,10 +322,18 @@ impl World {
         }
         self.crashed[usize::from(acceptor)] = is_crashed;
         let (tone, verb, text) = match is_crashed {
-            true => (Tone::Bad, "crashes", "It answers nothing. What it has stored stays on its disk."),
+            true => {
+                (Tone::Bad, "crashes", "It answers nothing. What it has stored stays on its disk.")
+            }
             false => (Tone::Plain, "restarts", "It reads from its disk what it had stored."),
         };
-        self.report(at, tone, format!("{name} {verb}"), text.into(), Some(names::acceptor_subject(acceptor)));
+        self.report(
+            at,
+            tone,
+            format!("{name} {verb}"),
+            text.into(),
+            Some(names::acceptor_subject(acceptor)),
+        );
         Ok(())
     }
 
@@ -269,7 +350,11 @@ impl World {
             if self.has_taken_part(acceptor, &self.rounds[place]) {
                 self.rounds[place].forgotten.add(acceptor);
             }
-            if self.system.poll(0, self.rounds[place].ballot).is_some_and(|poll| poll.voters.has(acceptor)) {
+            if self
+                .system
+                .poll(0, self.rounds[place].ballot)
+                .is_some_and(|poll| poll.voters.has(acceptor))
+            {
                 self.rounds[place].lost_votes.add(acceptor);
             }
         }
@@ -288,7 +373,8 @@ impl World {
         let finding = self.finding.take().unwrap_or_else(|| shortest_conflict(self.config()));
         let states = count(finding.states as usize, "state");
         if let Some(run) = &finding.run {
-            let (events, violations) = (std::mem::take(&mut self.events), std::mem::take(&mut self.violations));
+            let (events, violations) =
+                (std::mem::take(&mut self.events), std::mem::take(&mut self.violations));
             let empty = World::empty(&self.settings, self.random.clone());
             *self = World { events, violations, last_message: self.last_message, ..empty };
             let mut due = at + STEP_TIME;
@@ -296,11 +382,21 @@ impl World {
                 self.script.push_back((due, *step));
                 due += if matches!(step, Step::Exchange(_)) { EXCHANGE_TIME } else { STEP_TIME };
             }
-            let text = format!("It has looked at {states}. The shortest such run now plays from the start.");
-            self.report(at, Tone::Plain, "The search finds a way to choose two values".into(), text, None);
+            let text = format!(
+                "It has looked at {states}. The shortest such run now plays from the start."
+            );
+            self.report(
+                at,
+                Tone::Plain,
+                "The search finds a way to choose two values".into(),
+                text,
+                None,
+            );
         } else {
-            let text =
-                format!("The search has looked at all {states} that ballots 1 to {BALLOTS} can reach from the start.");
+            let text = format!(
+                "The search has looked at all {states} that ballots 1 to {BALLOTS} can reach from \
+                 the start."
+            );
             self.report(at, Tone::Plain, "No run chooses two values".into(), text, None);
         }
         self.finding = Some(finding);
@@ -313,7 +409,9 @@ impl World {
             Some(Step::Begin(proposer)) => self.begin(at, proposer),
             Some(Step::LoseDisk(acceptor)) => self.lose_disk(at, acceptor),
             Some(Step::Exchange(request)) => {
-                if let Some(flight) = self.flights.iter_mut().find(|flight| flight.message == request) {
+                if let Some(flight) =
+                    self.flights.iter_mut().find(|flight| flight.message == request)
+                {
                     flight.release(at);
                     flight.is_answered_at_once = true;
                 }

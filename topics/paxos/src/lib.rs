@@ -38,8 +38,14 @@ impl Explainer for World {
                 what: "Chandra, Griesemer and Redstone: Paxos Made Live",
                 url: "https://research.google.com/archive/paxos_made_live.pdf",
             },
-            Source { what: "Howard, Malkhi and Spiegelman: Flexible Paxos", url: "https://arxiv.org/abs/1608.06696" },
-            Source { what: "Howard and Mortier: Paxos vs Raft", url: "https://arxiv.org/abs/2004.05074" },
+            Source {
+                what: "Howard, Malkhi and Spiegelman: Flexible Paxos",
+                url: "https://arxiv.org/abs/1608.06696",
+            },
+            Source {
+                what: "Howard and Mortier: Paxos vs Raft",
+                url: "https://arxiv.org/abs/2004.05074",
+            },
         ],
         simplified: &[
             "Proposers and acceptors are separate servers, and only proposers learn what is chosen. Real servers usually play all roles.",

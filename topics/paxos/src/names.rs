@@ -52,7 +52,9 @@ pub fn message(Message { ballot, body, .. }: &Message, is_plain: bool) -> String
     match body {
         Body::Prepare => format!("prepare {ballot}"),
         Body::Promise(votes) if filled(votes).count() == 0 => format!("promise {ballot}"),
-        Body::Promise(votes) => format!("promise {ballot}: {}", content(&votes.map(|vote| Some(vote?.value)))),
+        Body::Promise(votes) => {
+            format!("promise {ballot}: {}", content(&votes.map(|vote| Some(vote?.value))))
+        }
         Body::Accept(slots) => format!("accept {ballot}: {}", content(slots)),
         Body::Accepted(_) => format!("accepted {ballot}"),
         Body::Refused(_) => format!("refused {ballot}"),
@@ -72,7 +74,12 @@ fn plain_message(body: &Body) -> String {
 
 /// “prepare 1 to A”.
 pub fn addressed(it: &Message, is_plain: bool) -> String {
-    format!("“{}” {} {}", message(it, is_plain), if it.is_request() { "to" } else { "from" }, acceptor(it.acceptor))
+    format!(
+        "“{}” {} {}",
+        message(it, is_plain),
+        if it.is_request() { "to" } else { "from" },
+        acceptor(it.acceptor)
+    )
 }
 
 /// What a quorum is called. It is no majority if that rule is off, or in Flexible Paxos.

@@ -34,18 +34,37 @@ impl Readouts for World {
             readouts.push(Readout::count("known", known.count(), "commands are known to P1"));
         } else {
             let is_chosen = |proposer: &u8| {
-                self.system.chosen(0).any(|it| it.vote.value == Value::Wish { proposer: *proposer, number: 0 })
+                self.system
+                    .chosen(0)
+                    .any(|it| it.vote.value == Value::Wish { proposer: *proposer, number: 0 })
             };
             let proposal = self.rounds.last().and_then(|round| round.proposal);
-            readouts.push(Readout::count("values", (0..3).filter(is_chosen).count(), "values are chosen"));
+            readouts.push(Readout::count(
+                "values",
+                (0..3).filter(is_chosen).count(),
+                "values are chosen",
+            ));
             readouts.push(value_readout("chosen", self.chosen(0), "was chosen first"));
             readouts.push(value_readout("proposed", proposal, "is proposed in the highest ballot"));
-            let voters = self.system.acceptors.iter().filter(|acceptor| acceptor.votes[0].is_some());
+            let voters =
+                self.system.acceptors.iter().filter(|acceptor| acceptor.votes[0].is_some());
             readouts.push(Readout::count("voters", voters.count(), ""));
-            readouts.push(Readout::count("proposals", self.rounds.iter().filter_map(|it| it.proposal).count(), ""));
+            readouts.push(Readout::count(
+                "proposals",
+                self.rounds.iter().filter_map(|it| it.proposal).count(),
+                "",
+            ));
         }
-        readouts.push(Readout::count("quorum", self.config().quorum(), "votes are needed in one ballot"));
-        readouts.push(Readout::count("promise-quorum", self.config().promise_quorum(), "promises are needed"));
+        readouts.push(Readout::count(
+            "quorum",
+            self.config().quorum(),
+            "votes are needed in one ballot",
+        ));
+        readouts.push(Readout::count(
+            "promise-quorum",
+            self.config().promise_quorum(),
+            "promises are needed",
+        ));
         readouts.push(Readout::count("ballots", self.rounds.len(), "ballots were begun"));
         readouts.push(Readout::count("messages", self.sent as usize, "messages were sent"));
         readouts.push(
@@ -53,11 +72,19 @@ impl Readouts for World {
                 .labelled("round trips until the proposer knew"),
         );
         if let Some(finding) = &self.finding {
-            let (number, word) = if finding.run.is_none() { (1.0, "no run") } else { (0.0, "a run") };
+            let (number, word) =
+                if finding.run.is_none() { (1.0, "no run") } else { (0.0, "a run") };
             readouts.push(Readout::word("safe", Some((number, word.into())), "chooses two values"));
-            readouts.push(Readout::count("states", finding.states as usize, "states were searched"));
+            readouts.push(Readout::count(
+                "states",
+                finding.states as usize,
+                "states were searched",
+            ));
             readouts.extend(
-                finding.run.as_ref().map(|run| Readout::count("steps", run.len(), "steps in the shortest run")),
+                finding
+                    .run
+                    .as_ref()
+                    .map(|run| Readout::count("steps", run.len(), "steps in the shortest run")),
             );
         }
         readouts.extend(rule_readouts(self));
@@ -70,8 +97,11 @@ impl Readouts for World {
 }
 
 fn sale_readouts(sale: &Sale) -> Vec<Readout> {
-    let (number, name) = sale.winners.first().map_or((0, "nobody"), |buyer| (buyer + 1, names::buyer(*buyer)));
-    let waiting = (0..).zip(&sale.buyers).filter(|(index, buyer)| buyer.has_asked && sale.outcome(*index).is_none());
+    let (number, name) =
+        sale.winners.first().map_or((0, "nobody"), |buyer| (buyer + 1, names::buyer(*buyer)));
+    let waiting = (0..)
+        .zip(&sale.buyers)
+        .filter(|(index, buyer)| buyer.has_asked && sale.outcome(*index).is_none());
     vec![
         Readout::count("tickets", sale.winners.len(), "tickets are sold"),
         Readout::word("winner", Some((number.into(), name.into())), "got the ticket first"),

@@ -64,10 +64,12 @@ explainer::settings! {
         /// Whether messages travel by themselves, or wait until you deliver or drop them.
         #[setting("network", "Messages arrive")]
         network: Network = Network::Auto,
-        /// A rule of Paxos that is ignored. With three or five acceptors, two values can then be chosen.
+        /// A rule of Paxos that is ignored. With three or five acceptors, two values can then be
+        /// chosen.
         #[setting("without", "Rule switched off")]
         without: Without = Without::Nothing,
-        /// How many servers store promises and votes. Usually, a value is chosen when more than half vote for it in one ballot.
+        /// How many servers store promises and votes. Usually, a value is chosen when more than
+        /// half vote for it in one ballot.
         #[setting("acceptors", "Acceptors", Kind::linear(3, 5))]
         acceptors: usize = 3,
         /// When a proposer begins a new ballot after a refusal or a timeout.
@@ -79,18 +81,26 @@ explainer::settings! {
         /// What percentage of the messages the network loses.
         #[setting("loss", "Message loss", Kind::linear(0, 60))]
         loss: Percent = 0,
-        /// Paxos, or one of the simpler ways that fail. In those, buyers ask the servers for one ticket.
+        /// Paxos, or one of the simpler ways that fail. In those, buyers ask the servers for one
+        /// ticket.
         #[setting("method", "Way to agree")]
         method: Method = Method::Paxos,
-        /// Whether both phases need a majority, or a value needs one vote fewer, and a ballot enough promises to meet every such group of voters.
+        /// Whether both phases need a majority, or a value needs one vote fewer, and a ballot
+        /// enough promises to meet every such group of voters.
         #[setting("quorums", "Quorums")]
         quorums: Quorums = Quorums::Majorities,
     }
 }
 
 impl SettingRules for Settings {
-    const FOLDED: &'static [Setting] =
-        &[Setting::Goal, Setting::Acceptors, Setting::Retry, Setting::Proposers, Setting::Loss, Setting::Quorums];
+    const FOLDED: &'static [Setting] = &[
+        Setting::Goal,
+        Setting::Acceptors,
+        Setting::Retry,
+        Setting::Proposers,
+        Setting::Loss,
+        Setting::Quorums,
+    ];
 
     fn versus() -> Vec<Assignment> {
         vec![Setting::Without.to(Without::Adopt)]
@@ -101,9 +111,10 @@ impl SettingRules for Settings {
     }
 
     fn caveats(&self) -> Vec<(Setting, String)> {
-        let is_masked = self.acceptors == 4 && matches!(self.config().without, Some(Rule::Raise | Rule::Disk));
-        let words =
-            "Two majorities of four share two acceptors, so one faulty acceptor does no harm. Try three or five.";
+        let is_masked =
+            self.acceptors == 4 && matches!(self.config().without, Some(Rule::Raise | Rule::Disk));
+        let words = "Two majorities of four share two acceptors, so one faulty acceptor does no \
+                     harm. Try three or five.";
         if is_masked { vec![(Setting::Acceptors, words.into())] } else { Vec::new() }
     }
 
@@ -163,8 +174,8 @@ pub enum Action {
     Deliver(u32),
     Drop(u32),
     DeliverAll,
-    /// `only(2,13)`: the latest waiting requests of ballot 2 reach A and C, which answer. The other copies are lost.
-    /// In a plain vote, the first number is that of a buyer.
+    /// `only(2,13)`: the latest waiting requests of ballot 2 reach A and C, which answer. The other
+    /// copies are lost. In a plain vote, the first number is that of a buyer.
     Only(u32, u32),
     /// Starts again, and plays the shortest run that chooses two values.
     Search,

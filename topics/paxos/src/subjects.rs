@@ -10,7 +10,8 @@ use explainer::words::count;
 use sim::Micros;
 
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &["acceptor", "proposer", "ballot", "slot", "message", "votes"];
+    const KINDS: &'static [&'static str] =
+        &["acceptor", "proposer", "ballot", "slot", "message", "votes"];
 
     fn followable(&self) -> Vec<Subject> {
         let config = self.config();
@@ -19,9 +20,16 @@ impl Subjects for World {
         match config.is_log {
             _ if self.is_plain() => things.extend((0..config.proposers).map(names::votes_subject)),
             true => things.push(names::slot_subject(0)),
-            false => things.extend(self.rounds.last().map(|round| names::ballot_subject(round.ballot))),
+            false => {
+                things.extend(self.rounds.last().map(|round| names::ballot_subject(round.ballot)))
+            }
         }
-        things.extend(self.flights.iter().filter(|it| it.lost.is_none()).map(|it| names::message_subject(it.id)));
+        things.extend(
+            self.flights
+                .iter()
+                .filter(|it| it.lost.is_none())
+                .map(|it| names::message_subject(it.id)),
+        );
         things
     }
 
@@ -57,7 +65,9 @@ impl Subjects for World {
 pub fn describe(world: &World, Subject { kind, id }: Subject) -> Option<(String, String)> {
     let config = world.config();
     let index = |of: u8| u8::try_from(id).ok()?.checked_sub(1).filter(|index| *index < of);
-    let verdict = |value: Option<Value>| value.map_or("nothing is chosen".into(), |it| names::value(it) + " is chosen");
+    let verdict = |value: Option<Value>| {
+        value.map_or("nothing is chosen".into(), |it| names::value(it) + " is chosen")
+    };
     Some(match kind {
         "acceptor" => {
             let index = index(config.acceptors)?;
@@ -67,7 +77,9 @@ pub fn describe(world: &World, Subject { kind, id }: Subject) -> Option<(String,
             let index = index(config.proposers)?;
             match &world.sale {
                 Some(sale) => (names::buyer(index).into(), buyer_state(sale, index).into()),
-                None => (format!("Proposer {}", names::proposer(index)), proposer_state(world, index)),
+                None => {
+                    (format!("Proposer {}", names::proposer(index)), proposer_state(world, index))
+                }
             }
         }
         "votes" => {
@@ -78,15 +90,23 @@ pub fn describe(world: &World, Subject { kind, id }: Subject) -> Option<(String,
         "ballot" => {
             let round = world.round(Ballot::try_from(id).ok()?)?;
             let won = world.system.poll(0, round.ballot).filter(|poll| world.system.is_won(poll));
-            let state =
-                format!("{}, {}", count(round.promised.size(), "promise"), verdict(won.map(|it| it.vote.value)));
+            let state = format!(
+                "{}, {}",
+                count(round.promised.size(), "promise"),
+                verdict(won.map(|it| it.vote.value))
+            );
             (format!("Ballot {id}"), state)
         }
-        "slot" if config.is_log => (format!("Slot {id}"), verdict(world.chosen(index(SLOTS as u8)?.into()))),
+        "slot" if config.is_log => {
+            (format!("Slot {id}"), verdict(world.chosen(index(SLOTS as u8)?.into())))
+        }
         "message" => {
             let flight = world.flight(id)?;
             let state = if flight.is_waiting() { "waiting" } else { "sent" };
-            (format!("Message {}", names::addressed(&flight.message, world.is_plain())), state.into())
+            (
+                format!("Message {}", names::addressed(&flight.message, world.is_plain())),
+                state.into(),
+            )
         }
         _ => return None,
     })
@@ -107,7 +127,9 @@ pub fn acceptor_title(world: &World, index: u8) -> String {
 
 pub fn acceptor_state(world: &World, index: u8) -> String {
     if let Some(sale) = world.sale.as_ref().filter(|_| !world.is_silent(index)) {
-        return sale.vote_of(index).map_or("no vote".into(), |buyer| format!("for {}", names::buyer(buyer)));
+        return sale
+            .vote_of(index)
+            .map_or("no vote".into(), |buyer| format!("for {}", names::buyer(buyer)));
     }
     match world.system.acceptors[usize::from(index)].promised {
         _ if world.system.retired.has(index) => "stays out".into(),
@@ -121,7 +143,9 @@ pub fn proposer_state(world: &World, index: u8) -> String {
     let (proposer, is_log) = (world.proposer(index), world.config().is_log);
     match (proposer.phase, proposer.learned[0]) {
         _ if world.hosts[usize::from(index)].is_down => "crashed".into(),
-        (Phase::Idle, _) if proposer.rival > 0 && (is_log || proposer.learned[0].is_none()) => "refused".into(),
+        (Phase::Idle, _) if proposer.rival > 0 && (is_log || proposer.learned[0].is_none()) => {
+            "refused".into()
+        }
         (Phase::Idle, _) if is_log => "stands by".into(),
         _ if is_log => format!("ballot {}", proposer.ballot),
         (_, Some(value)) => format!("knows {}", names::value(value)),

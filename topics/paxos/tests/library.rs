@@ -10,7 +10,9 @@ fn words(message: &Message) -> String {
     match &message.body {
         Body::Prepare => String::new(),
         Body::Promise([None, ..]) => "promise 0 -".into(),
-        Body::Promise([Some(vote), ..]) => format!("promise {} {}", vote.ballot, names::value(vote.value)),
+        Body::Promise([Some(vote), ..]) => {
+            format!("promise {} {}", vote.ballot, names::value(vote.value))
+        }
         Body::Accept(values) => format!("accept {}", names::values(values)),
         Body::Accepted(values) => format!("accepted {}", names::values(values)),
         Body::Refused(promised) => format!("refused {promised}"),
@@ -22,7 +24,8 @@ fn every_answer_is_the_recorded_one() {
     let cases = runs::vectors("schedules");
     for case in &cases {
         let (acceptors, proposers) = (case.u8("acceptors"), case.u8("proposers"));
-        let config = Config { acceptors, proposers, is_log: false, without: None, is_flexible: false };
+        let config =
+            Config { acceptors, proposers, is_log: false, without: None, is_flexible: false };
         let (mut system, mut sent) = (System::new(config), Vec::<Message>::new());
         for step in case.list("steps") {
             let (ballot, acceptor) = (step.u8(1).into(), step.u8(2));
@@ -37,7 +40,9 @@ fn every_answer_is_the_recorded_one() {
             };
             let answers = match step[0] == "begin" {
                 true => system.begin(config.owner(ballot)),
-                false => system.deliver(sent.iter().find(is_meant).expect("a message that the model has sent")),
+                false => system.deliver(
+                    sent.iter().find(is_meant).expect("a message that the model has sent"),
+                ),
             };
             assert_eq!(step[3], answers.first().map(words).unwrap_or_default(), "{step} in {case}");
             sent.extend(answers);
@@ -45,7 +50,9 @@ fn every_answer_is_the_recorded_one() {
         assert_eq!(system.conflict(), None);
     }
     runs::agrees(
-        "random schedules of messages: the Python library composable-paxos 1.0, on every answer when messages are reordered, repeated and lost; a repeated “prepare”, flexible quorums and Multi-Paxos are left out",
+        "random schedules of messages: the Python library composable-paxos 1.0, on every answer \
+         when messages are reordered, repeated and lost; a repeated “prepare”, flexible quorums \
+         and Multi-Paxos are left out",
         cases.len(),
     );
 }

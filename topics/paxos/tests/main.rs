@@ -20,8 +20,10 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
 #[test]
 fn lossy_runs_with_three_proposers_choose_one_value() {
     for seed in 1..=40 {
-        let link =
-            format!("paxos?seed={seed}&proposers=3&acceptors=5&loss=15&do=0:propose(1);1s:propose(2);2s:propose(3)");
+        let link = format!(
+            "paxos?seed={seed}&proposers=3&acceptors=5&loss=15&do=0:propose(1);1s:propose(2);2s:\
+             propose(3)"
+        );
         assert_eq!(runs::value_of(&link, "values"), 1.0, "{link}");
     }
 }

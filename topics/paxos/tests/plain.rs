@@ -13,7 +13,8 @@ fn a_split_of_final_votes_outlasts_all_retries() {
 
 #[test]
 fn of_buyers_who_come_in_turn_only_unchecked_changes_let_both_win() {
-    for (method, tickets) in [("one-server", 1.0), ("final-votes", 1.0), ("changing-votes", 2.0), ("check-first", 1.0)]
+    for (method, tickets) in
+        [("one-server", 1.0), ("final-votes", 1.0), ("changing-votes", 2.0), ("check-first", 1.0)]
     {
         let link = format!("paxos?method={method}&do=0:propose(1);6s:propose(2)");
         assert_eq!(runs::value_of(&link, "tickets"), tickets, "{link}");
@@ -22,7 +23,8 @@ fn of_buyers_who_come_in_turn_only_unchecked_changes_let_both_win() {
 
 #[test]
 fn a_late_request_defeats_a_check_but_not_a_promise() {
-    let run = "network=hand&do=0:propose(1);1s:only(1,12);3s:propose(2);4s:only(2,23);6s:only(1,12);8s:only(2,23)";
+    let run = "network=hand&do=0:propose(1);1s:only(1,12);3s:propose(2);4s:only(2,23);6s:only(1,\
+               12);8s:only(2,23)";
     assert_eq!(runs::value_of(&format!("paxos?method=check-first&{run}"), "tickets"), 2.0);
     assert_eq!(runs::value_of(&format!("paxos?{run}"), "values"), 1.0);
 }

@@ -1,5 +1,6 @@
-//! The model's acceptor and proposer against the state counts that are published for Lamport's `Paxos.tla`, in the
-//! `manifest.json` files of github.com/tlaplus/Examples. There, a message that was sent can arrive any number of times.
+//! The model's acceptor and proposer against the state counts that are published for Lamport's
+//! `Paxos.tla`, in the `manifest.json` files of github.com/tlaplus/Examples. There, a message that
+//! was sent can arrive any number of times.
 
 use super::runs;
 use paxos::model::{Acceptor, Ballot, Body, Config, Message, Proposer, Value};
@@ -52,11 +53,14 @@ impl Case {
         let mut found = Vec::new();
         for wish in 0..self.values {
             for subset in 0..1u8 << self.config.acceptors {
-                let mut proposer =
-                    Proposer { wishes: vec![Value::Wish { proposer: wish, number: 0 }], ..Proposer::default() };
+                let mut proposer = Proposer {
+                    wishes: vec![Value::Wish { proposer: wish, number: 0 }],
+                    ..Proposer::default()
+                };
                 proposer.begin(ballot);
-                let heard =
-                    of_ballot().filter(|it| matches!(it.body, Body::Promise(_)) && subset >> it.acceptor & 1 == 1);
+                let heard = of_ballot().filter(|it| {
+                    matches!(it.body, Body::Promise(_)) && subset >> it.acceptor & 1 == 1
+                });
                 found.extend(heard.filter_map(|promise| proposer.receive(&self.config, promise)));
             }
         }
@@ -65,7 +69,10 @@ impl Case {
 
     /// The number of distinct states, and the depth of the search.
     fn explore(&self) -> (usize, usize) {
-        let start = State { acceptors: vec![Acceptor::default(); self.config.acceptors.into()], sent: BTreeSet::new() };
+        let start = State {
+            acceptors: vec![Acceptor::default(); self.config.acceptors.into()],
+            sent: BTreeSet::new(),
+        };
         let (mut seen, mut level, mut depth) = (BTreeSet::from([start.clone()]), vec![start], 0);
         while !level.is_empty() {
             depth += 1;
@@ -81,11 +88,13 @@ fn the_states_are_as_many_as_the_model_checker_tlc_counts() {
     // `Paxos/MCPaxos.cfg`, and `PaxosHowToWinATuringAward/MCPaxosTiny.cfg`.
     let published = [(1, 1, (25, 9)), (3, 2, (3_921, 17))];
     for (acceptors, values, counts) in published {
-        let config = Config { acceptors, proposers: 2, is_log: false, without: None, is_flexible: false };
+        let config =
+            Config { acceptors, proposers: 2, is_log: false, without: None, is_flexible: false };
         assert_eq!(Case { config, values, ballots: 2 }.explore(), counts);
     }
     runs::agrees(
-        "exhaustive searches: the published model checks of Lamport’s Paxos.tla, on the number of states and the depth; they have two ballots, and one or three acceptors",
+        "exhaustive searches: the published model checks of Lamport’s Paxos.tla, on the number of \
+         states and the depth; they have two ballots, and one or three acceptors",
         published.len(),
     );
 }

@@ -7,15 +7,21 @@ use explainer::report::Claim;
 use explainer::{Ranked, Readout};
 use steps::{Moment, Readouts};
 
-pub const COMPLETE: Claim =
-    Claim::new("complete", "A search finds every place that a scan finds", "A search missed a place that a scan finds");
+pub const COMPLETE: Claim = Claim::new(
+    "complete",
+    "A search finds every place that a scan finds",
+    "A search missed a place that a scan finds",
+);
 pub const SELECTIVE: Claim = Claim::new(
     "selective",
     "No search wastes reads on more than half of the places",
     "A search wasted reads on more than half of the places",
 );
-pub const EVEN: Claim =
-    Claim::new("even", "No shard holds more than half of the places", "A shard holds more than half of the places");
+pub const EVEN: Claim = Claim::new(
+    "even",
+    "No shard holds more than half of the places",
+    "A shard holds more than half of the places",
+);
 
 impl Readouts for Town {
     const RANKING: &'static [Ranked] = &[
@@ -59,7 +65,8 @@ impl Readouts for Town {
         }
         if index.method.has_cells() {
             all.push(Readout::count("scans", town.opened().len(), "range scans"));
-            let apart = answer.and_then(|search| search.cells_apart(index)).map(|cells| cells as usize);
+            let apart =
+                answer.and_then(|search| search.cells_apart(index)).map(|cells| cells as usize);
             all.push(whole("apart", apart, "cells to the nearest, in the index"));
             all.push(Readout::number(
                 "mean-scans",
@@ -70,13 +77,24 @@ impl Readouts for Town {
             ));
         }
         if let Some(fullest) = index.leaves().map(|leaf| leaf.slots.len()).max() {
-            let label =
-                if index.method.is_tree() { "places in the fullest leaf" } else { "places in the fullest cell" };
+            let label = if index.method.is_tree() {
+                "places in the fullest leaf"
+            } else {
+                "places in the fullest cell"
+            };
             all.push(Readout::count("fullest", fullest, label));
         }
         if town.settings.sharding != Sharding::None {
-            all.push(Readout::count("asked", (0..SHARDS).filter(|shard| town.asks(*shard)).count(), "shards asked"));
-            all.push(whole("largest", town.shard_sizes().into_iter().max(), "places on the fullest shard"));
+            all.push(Readout::count(
+                "asked",
+                (0..SHARDS).filter(|shard| town.asks(*shard)).count(),
+                "shards asked",
+            ));
+            all.push(whole(
+                "largest",
+                town.shard_sizes().into_iter().max(),
+                "places on the fullest shard",
+            ));
         }
         all.push(Readout::count("places", index.places.len(), "places"));
         all
@@ -91,7 +109,8 @@ impl Readouts for Town {
     }
 }
 
-/// The range scans for a cell and its neighbours, averaged over the cells that have all eight on the map.
+/// The range scans for a cell and its neighbours, averaged over the cells that have all eight on
+/// the map.
 fn mean_scans(town: &Town) -> f64 {
     let (mut scans, mut searches) = (0, 0);
     for cell in &town.index.nodes {

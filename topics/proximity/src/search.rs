@@ -23,9 +23,11 @@ impl Search {
         let scanned = (0..).zip(&index.places).zip(is_found);
         let missed = scanned.filter(|((_, at), is_found)| !is_found && circle.contains(**at));
         let missed: Vec<u32> = missed.map(|((id, _), _)| id).collect();
-        let millimetres = |id: &u32| (circle.centre.metres_to(index.position(*id)) * 1_000.0) as u64;
+        let millimetres =
+            |id: &u32| (circle.centre.metres_to(index.position(*id)) * 1_000.0) as u64;
         let nearest = found.iter().copied().min_by_key(millimetres);
-        let truly_nearest = nearest.into_iter().chain(missed.iter().copied()).min_by_key(millimetres);
+        let truly_nearest =
+            nearest.into_iter().chain(missed.iter().copied()).min_by_key(millimetres);
         Search { circle, reads, found, missed, nearest, truly_nearest }
     }
 
@@ -35,6 +37,10 @@ impl Search {
 
     /// How far the nearest place's cell is from the searcher's, in the order of the index.
     pub fn cells_apart(&self, index: &Index) -> Option<u32> {
-        Some(index.rank(self.circle.centre)?.abs_diff(index.rank(index.position(self.truly_nearest?))?))
+        Some(
+            index
+                .rank(self.circle.centre)?
+                .abs_diff(index.rank(index.position(self.truly_nearest?))?),
+        )
     }
 }

@@ -25,14 +25,20 @@ impl Subjects for Town {
     fn subject_info(&self, subject: Subject) -> Option<SubjectInfo> {
         self.followable().contains(&subject).then_some(())?;
         let (name, state) = match subject.kind {
-            "you" if self.settings.show == Show::Zone => ("You".into(), "at the start of the ray".into()),
-            "you" => ("You".into(), format!("searching within {}", length(self.radius.into()))),
-            "index" => {
-                ("The stored places".into(), format!("{}, {}", count(self.index.places.len(), "place"), order(self)))
+            "you" if self.settings.show == Show::Zone => {
+                ("You".into(), "at the start of the ray".into())
             }
+            "you" => ("You".into(), format!("searching within {}", length(self.radius.into()))),
+            "index" => (
+                "The stored places".into(),
+                format!("{}, {}", count(self.index.places.len(), "place"), order(self)),
+            ),
             _ => {
                 let number = subject.id.checked_sub(1)? as usize;
-                (format!("Shard {}", SHARD_NAMES.get(number)?), count(*self.shard_sizes().get(number)?, "place"))
+                (
+                    format!("Shard {}", SHARD_NAMES.get(number)?),
+                    count(*self.shard_sizes().get(number)?, "place"),
+                )
             }
         };
         Some(SubjectInfo { name, state })
@@ -42,10 +48,16 @@ impl Subjects for Town {
         let town = moment.after;
         let map = match town.settings.show {
             Show::Zone => "a zone".into(),
-            Show::Search => format!("{}, stored {}", count(town.index.places.len(), "place"), order(town)),
+            Show::Search => {
+                format!("{}, stored {}", count(town.index.places.len(), "place"), order(town))
+            }
         };
         let open = town.answer().is_none() && !town.is_driving();
-        let progress = if open { format!(" Tested so far: {}.", moment.cost().compared) } else { String::new() };
+        let progress = if open {
+            format!(" Tested so far: {}.", moment.cost().compared)
+        } else {
+            String::new()
+        };
         format!("A map with {map}. {}{progress}", picture::note(town))
     }
 }

@@ -17,19 +17,23 @@ pub const ZONE: &[Corner] = &[
     (600, 150),
     (260, 110),
 ];
-/// The sea is a quarter of an ellipse in the south-east corner, with these shares of the map as its radii.
+/// The sea is a quarter of an ellipse in the south-east corner, with these shares of the map as its
+/// radii.
 pub const SEA: (f64, f64) = (0.33, 0.58);
 const CITY_CENTRE: (f64, f64) = (0.26, 0.73);
 const CITY_SHARE: f64 = 0.8;
 
-/// The geohash cell `w21z74`, divided into its 32 children. It lies near the equator, where those are square.
+/// The geohash cell `w21z74`, divided into its 32 children. It lies near the equator, where those
+/// are square.
 pub fn grid() -> Grid {
     Grid { area: Cell::of(Position::from_degrees(1.2881, 103.8483), 30).area(), bits: 35 }
 }
 
 pub fn is_land((east, north): (f64, f64)) -> bool {
     let (across, up) = ((1.0 - east) / SEA.0, north / SEA.1);
-    (0.01..0.99).contains(&east) && (0.02..0.98).contains(&north) && across * across + up * up > 1.08
+    (0.01..0.99).contains(&east)
+        && (0.02..0.98).contains(&north)
+        && across * across + up * up > 1.08
 }
 
 pub fn places(terrain: Terrain, count: u32, seed: u64) -> Vec<Position> {

@@ -77,7 +77,8 @@ impl Simulation for Town {
         let own = own.positions().filter(|_| settings.show == Show::Search);
         let is_own = own.is_some();
         let grid = own.as_deref().map_or_else(terrain::grid, Grid::around);
-        let places = own.unwrap_or_else(|| terrain::places(settings.terrain, settings.places, seed));
+        let places =
+            own.unwrap_or_else(|| terrain::places(settings.terrain, settings.places, seed));
         let splits = match settings.cell {
             CellSize::Large => 0,
             CellSize::Medium => 1,
@@ -86,7 +87,13 @@ impl Simulation for Town {
         Town {
             settings: settings.clone(),
             is_own,
-            index: Index::new(settings.method, grid.finer(splits), &places, settings.capacity as usize).into(),
+            index: Index::new(
+                settings.method,
+                grid.finer(splits),
+                &places,
+                settings.capacity as usize,
+            )
+            .into(),
             spot: FIRST_SPOT,
             radius: (FIRST_RADIUS * grid.height_metres()) as u32,
             stage: Stage::Idle,
@@ -100,14 +107,17 @@ impl Simulation for Town {
     fn introduction(&self) -> (String, String) {
         match self.settings.show {
             Show::Zone => ("A delivery zone".into(), "Its outline is a list of corners.".into()),
-            Show::Search => ("Places on a map".into(), format!("They are stored {}.", subjects::order(self))),
+            Show::Search => {
+                ("Places on a map".into(), format!("They are stored {}.", subjects::order(self)))
+            }
         }
     }
 
     fn bytes(&self, earlier: &Town) -> usize {
         let places = self.index.places.len();
         let index = 24 * places + size_of_val(&self.index.nodes[..]);
-        let is_same_search = self.search.as_ref().map(Rc::as_ptr) == earlier.search.as_ref().map(Rc::as_ptr);
+        let is_same_search =
+            self.search.as_ref().map(Rc::as_ptr) == earlier.search.as_ref().map(Rc::as_ptr);
         let search = if is_same_search { 0 } else { 8 * places + 8 * self.index.nodes.len() };
         size_of::<Town>() + search + if Rc::ptr_eq(&self.index, &earlier.index) { 0 } else { index }
     }
@@ -116,7 +126,10 @@ impl Simulation for Town {
 impl Town {
     pub fn circle(&self) -> Circle {
         let share = |parts: u32| f64::from(parts) / f64::from(MAP_PARTS);
-        Circle { centre: self.index.grid.area.at(share(self.spot.0), share(self.spot.1)), metres: self.radius }
+        Circle {
+            centre: self.index.grid.area.at(share(self.spot.0), share(self.spot.1)),
+            metres: self.radius,
+        }
     }
 
     pub fn largest_radius(&self) -> u32 {
@@ -161,11 +174,14 @@ impl Town {
         sizes
     }
 
-    /// Whether the search goes to a shard. A region's shard is asked only if the circle's box reaches into it.
+    /// Whether the search goes to a shard. A region's shard is asked only if the circle's box
+    /// reaches into it.
     pub fn asks(&self, shard: usize) -> bool {
         let (east, north) = ((shard / 2) as f64 / 2.0, (shard % 2) as f64 / 2.0);
-        let corners = [(east, north), (east + 0.5, north + 0.5)].map(|(x, y)| self.index.grid.area.at(x, y));
-        let is_reached = crate::model::Rect::around(corners.into_iter()).overlaps(self.circle().bounds());
+        let corners =
+            [(east, north), (east + 0.5, north + 0.5)].map(|(x, y)| self.index.grid.area.at(x, y));
+        let is_reached =
+            crate::model::Rect::around(corners.into_iter()).overlaps(self.circle().bounds());
         let has_begun = self.answer().is_some() || !self.opened().is_empty();
         has_begun && (self.settings.sharding == Sharding::Id || is_reached)
     }
@@ -174,20 +190,28 @@ impl Town {
     pub fn aim(&mut self, action: &Action) -> Result<(), String> {
         match *action {
             Action::Near(east, north) if east.max(north) > MAP_PARTS => {
-                return Err(format!("this point is outside the map; write two numbers from 0 to {MAP_PARTS}"));
+                return Err(format!(
+                    "this point is outside the map; write two numbers from 0 to {MAP_PARTS}"
+                ));
             }
             Action::Near(east, north) => self.spot = (east, north),
             _ if self.settings.show == Show::Zone => {
                 return Err("this action needs places; set “Picture” to “Places near you”".into());
             }
-            Action::Radius(metres) if (1..=self.largest_radius()).contains(&metres) => self.radius = metres,
-            Action::Radius(_) => return Err(format!("the radius must be from 1 to {} m", self.largest_radius())),
+            Action::Radius(metres) if (1..=self.largest_radius()).contains(&metres) => {
+                self.radius = metres
+            }
+            Action::Radius(_) => {
+                return Err(format!("the radius must be from 1 to {} m", self.largest_radius()));
+            }
             Action::Search(east, north, metres) => {
                 self.aim(&Action::Near(east, north))?;
                 self.aim(&Action::Radius(metres))?;
             }
             Action::Drive(1..=MOST_REPORTS) => {}
-            Action::Drive(_) => return Err(format!("the number of reports must be from 1 to {MOST_REPORTS}")),
+            Action::Drive(_) => {
+                return Err(format!("the number of reports must be from 1 to {MOST_REPORTS}"));
+            }
         }
         Ok(())
     }
@@ -203,20 +227,35 @@ impl Town {
     pub fn tell_search(&mut self, story: &mut Story<Town>) {
         self.answer_now();
         let Some(search) = self.search.clone() else { return };
-        let step = |touch, times: usize, duration| Step::new(touch, ()).times(times as u32).lasting(duration);
+        let step = |touch, times: usize, duration| {
+            Step::new(touch, ()).times(times as u32).lasting(duration)
+        };
         let within = length(self.radius.into());
         self.stage = Stage::Reading { opened: 0, measured: 0 };
-        story.tell(self, step(Touch::Visited, 0, BRIEF).saying(format!("Searches within {within}"), self.plan()));
+        story.tell(
+            self,
+            step(Touch::Visited, 0, BRIEF).saying(format!("Searches within {within}"), self.plan()),
+        );
 
         let batches = search.reads.chunks(search.reads.len().div_ceil(MOST_BATCHES).max(1));
         let (each, mut measured) = (READING / batches.len().max(1) as Micros, 0);
         for batch in batches {
             let opened = measured + batch.len() as u32;
             self.stage = Stage::Reading { opened, measured };
-            story.tell(self, step(Touch::Visited, batch.iter().map(|read| read.nodes.len()).sum(), each / 3));
+            story.tell(
+                self,
+                step(Touch::Visited, batch.iter().map(|read| read.nodes.len()).sum(), each / 3),
+            );
             measured = opened;
             self.stage = Stage::Reading { opened, measured };
-            story.tell(self, step(Touch::Compared, batch.iter().map(|read| read.slots.len()).sum(), each - each / 3));
+            story.tell(
+                self,
+                step(
+                    Touch::Compared,
+                    batch.iter().map(|read| read.slots.len()).sum(),
+                    each - each / 3,
+                ),
+            );
         }
 
         self.stage = Stage::Answered;
@@ -236,24 +275,37 @@ impl Town {
         match self.settings.method {
             Method::Scan => "Without an index, it measures the distance to place after place.",
             Method::Latitude => "It reads the places between the circle’s south and north ends.",
-            Method::Grid | Method::Geohash | Method::Hilbert => "Cells with consecutive keys share a range scan.",
-            Method::Quadtree | Method::RTree => "It descends into each node that overlaps the dashed box.",
+            Method::Grid | Method::Geohash | Method::Hilbert => {
+                "Cells with consecutive keys share a range scan."
+            }
+            Method::Quadtree | Method::RTree => {
+                "It descends into each node that overlaps the dashed box."
+            }
         }
     }
 
     fn check(&self, search: &Search, story: &mut Story<Town>) {
         let places = self.index.places.len();
         if !search.missed.is_empty() {
-            story
-                .violate(COMPLETE, format!("The search missed {} in its circle.", count(search.missed.len(), "place")));
+            story.violate(
+                COMPLETE,
+                format!("The search missed {} in its circle.", count(search.missed.len(), "place")),
+            );
         }
-        let wasted = search.reads.iter().map(|read| read.slots.len()).sum::<usize>() - search.found.len();
+        let wasted =
+            search.reads.iter().map(|read| read.slots.len()).sum::<usize>() - search.found.len();
         if 2 * wasted > places {
-            story.violate(SELECTIVE, format!("It read {} outside its circle.", count(wasted, "place")));
+            story.violate(
+                SELECTIVE,
+                format!("It read {} outside its circle.", count(wasted, "place")),
+            );
         }
         let fullest = self.shard_sizes().into_iter().max().unwrap_or(0);
         if self.settings.sharding != Sharding::None && 2 * fullest > places {
-            story.violate(EVEN, format!("One shard holds {} of {}.", number(fullest), count(places, "place")));
+            story.violate(
+                EVEN,
+                format!("One shard holds {} of {}.", number(fullest), count(places, "place")),
+            );
         }
     }
 
@@ -264,23 +316,39 @@ impl Town {
         let stride = STRIDE * grid.height_metres();
         for _ in 0..reports {
             // A driver keeps its heading for several reports.
-            let mut headings = sim::random::stream(self.seed.wrapping_add(self.rounds / 8), "headings");
+            let mut headings =
+                sim::random::stream(self.seed.wrapping_add(self.rounds / 8), "headings");
             self.rounds += 1;
             let drive = |from: &Position| {
                 let heading = headings.unit();
-                let ends = [heading, heading + 0.5].into_iter().map(|heading| from.walked(stride, heading));
-                let is_open =
-                    |to: &Position| grid.area.contains(*to) && (self.is_own || terrain::is_land(grid.area.shares(*to)));
+                let ends = [heading, heading + 0.5]
+                    .into_iter()
+                    .map(|heading| from.walked(stride, heading));
+                let is_open = |to: &Position| {
+                    grid.area.contains(*to)
+                        && (self.is_own || terrain::is_land(grid.area.shares(*to)))
+                };
                 ends.into_iter().find(is_open).unwrap_or(*from)
             };
             let moved: Vec<Position> = self.index.places.iter().map(drive).collect();
             let rewritten = self.index.rewritten_by(&moved);
             (self.stage, self.rewritten) = (Stage::Driving, Rc::default());
-            self.index = Index::new(self.settings.method, grid, &moved, self.settings.capacity as usize).into();
+            self.index =
+                Index::new(self.settings.method, grid, &moved, self.settings.capacity as usize)
+                    .into();
             let step = Step::new(Touch::Moved, ()).times(drivers as u32).lasting(BRIEF);
-            story.tell(self, step.saying("The drivers report", format!("Each moves {} in a round.", length(stride))));
+            story.tell(
+                self,
+                step.saying(
+                    "The drivers report",
+                    format!("Each moves {} in a round.", length(stride)),
+                ),
+            );
             (self.stage, self.rewritten) = (Stage::Rewriting, rewritten.into());
-            story.tell(self, Step::new(Touch::Written, ()).times(self.rewritten.len() as u32).lasting(BRIEF));
+            story.tell(
+                self,
+                Step::new(Touch::Written, ()).times(self.rewritten.len() as u32).lasting(BRIEF),
+            );
         }
     }
 
@@ -289,14 +357,24 @@ impl Town {
         let crossings = self.crossings().len() as u32;
         self.stage = Stage::Casting(0);
         let begin = Step::new(Touch::Visited, ()).times(0).lasting(BRIEF);
-        story
-            .tell(self, begin.clone().saying("Casts a ray to the east", "Each edge leads into the zone or out of it."));
+        story.tell(
+            self,
+            begin
+                .clone()
+                .saying("Casts a ray to the east", "Each edge leads into the zone or out of it."),
+        );
         for crossed in 1..=crossings {
             self.stage = Stage::Casting(crossed);
-            story.tell(self, Step::new(Touch::Compared, ()).lasting(READING / Micros::from(crossings)));
+            story.tell(
+                self,
+                Step::new(Touch::Compared, ()).lasting(READING / Micros::from(crossings)),
+            );
         }
         self.stage = Stage::Answered;
         let head = if crossings % 2 == 1 { "Inside the zone" } else { "Outside the zone" };
-        story.tell(self, begin.saying(head, format!("The ray crosses {}.", count(crossings as usize, "edge"))));
+        story.tell(
+            self,
+            begin.saying(head, format!("The ray crosses {}.", count(crossings as usize, "edge"))),
+        );
     }
 }

@@ -10,10 +10,22 @@ fn each_text_gets_its_answer() {
             "name\tspot\nA\tPOINT Z (151.25 -33.5 4)\nB\tPOINT Z (151.25 -33.5 4)",
             "2 places, the first at 33.5° S, 151.25° E",
         ),
-        ("name\tspot\nA\tPoint(151.25 -33.5)\nB\tPoint(151.25 -33.5)", "2 places, the first at 33.5° S, 151.25° E"),
-        ("name\tspot\nA\t-33.5,151.25\nB\t-33.5,151.25", "2 places, the first at 33.5° S, 151.25° E"),
-        ("name\tspot\nA\t[151.25, -33.5]\nB\t[151.25, -33.5]", "2 places, the first at 33.5° S, 151.25° E"),
-        ("name\tspot\nA\t33.5° S, 151.25° E\nB\t33.5° S, 151.25° E", "2 places, the first at 33.5° S, 151.25° E"),
+        (
+            "name\tspot\nA\tPoint(151.25 -33.5)\nB\tPoint(151.25 -33.5)",
+            "2 places, the first at 33.5° S, 151.25° E",
+        ),
+        (
+            "name\tspot\nA\t-33.5,151.25\nB\t-33.5,151.25",
+            "2 places, the first at 33.5° S, 151.25° E",
+        ),
+        (
+            "name\tspot\nA\t[151.25, -33.5]\nB\t[151.25, -33.5]",
+            "2 places, the first at 33.5° S, 151.25° E",
+        ),
+        (
+            "name\tspot\nA\t33.5° S, 151.25° E\nB\t33.5° S, 151.25° E",
+            "2 places, the first at 33.5° S, 151.25° E",
+        ),
         (
             "name\tspot\nA\tPier Road (-33.5, 151.25)\nB\tPier Road (-33.5, 151.25)",
             "2 places, the first at 33.5° S, 151.25° E",

@@ -17,7 +17,9 @@ laws::suite!(
 
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     match check {
-        "complete" => facts.is("cover", &["circle"]) || !facts.is("index", &["grid", "geohash", "hilbert"]),
+        "complete" => {
+            facts.is("cover", &["circle"]) || !facts.is("index", &["grid", "geohash", "hilbert"])
+        }
         "even" => facts.is("shards", &["id"]),
         _ => false,
     }

@@ -4,16 +4,27 @@ use proximity::model::{Circle, Cover, Grid, Index, Method, Position, zone};
 use proximity::terrain;
 use sim::random::stream;
 
-pub const METHODS: [Method; 7] =
-    [Method::Scan, Method::Latitude, Method::Grid, Method::Geohash, Method::Hilbert, Method::Quadtree, Method::RTree];
+pub const METHODS: [Method; 7] = [
+    Method::Scan,
+    Method::Latitude,
+    Method::Grid,
+    Method::Geohash,
+    Method::Hilbert,
+    Method::Quadtree,
+    Method::RTree,
+];
 
 #[test]
 fn every_index_finds_what_a_scan_finds_also_at_the_poles_and_the_date_line() {
     let mut found_in_all = 0;
     for seed in 0..300 {
         let mut random = stream(seed, "places");
-        let latitude = [90.0, -90.0, 0.0, 89.99, 180.0 * random.unit() - 90.0][random.below(5) as usize];
-        let centre = Position::from_degrees(latitude, [180.0, 0.0, 360.0 * random.unit() - 180.0][seed as usize % 3]);
+        let latitude =
+            [90.0, -90.0, 0.0, 89.99, 180.0 * random.unit() - 90.0][random.below(5) as usize];
+        let centre = Position::from_degrees(
+            latitude,
+            [180.0, 0.0, 360.0 * random.unit() - 180.0][seed as usize % 3],
+        );
         let reach = libm::pow(10.0, 1.0 + 6.3 * random.unit());
         let mut near = || {
             let at = centre.walked(reach * random.unit(), random.unit());
@@ -21,10 +32,16 @@ fn every_index_finds_what_a_scan_finds_also_at_the_poles_and_the_date_line() {
         };
         let places = Vec::from_iter((0..1 + seed % 90).map(|_| near()));
         let circle = Circle { centre: near(), metres: (reach / 2.0) as u32 };
-        let scanned = Vec::from_iter((0..places.len() as u32).filter(|id| circle.contains(places[*id as usize])));
+        let scanned = Vec::from_iter(
+            (0..places.len() as u32).filter(|id| circle.contains(places[*id as usize])),
+        );
         for method in METHODS {
-            let index = Index::new(method, Grid::around(&places).finer(seed as u32 % 2), &places, 4);
-            assert!(index.places.iter().all(|place| index.grid.area.contains(*place)), "seed {seed}");
+            let index =
+                Index::new(method, Grid::around(&places).finer(seed as u32 % 2), &places, 4);
+            assert!(
+                index.places.iter().all(|place| index.grid.area.contains(*place)),
+                "seed {seed}"
+            );
             let mut found = index.matches(&index.reads(circle, Cover::Circle), circle);
             found.sort();
             assert_eq!(found, scanned, "{method:?} with seed {seed}");
@@ -61,7 +78,14 @@ fn the_hilbert_curve_always_steps_next_door() {
 #[test]
 fn a_ray_through_corners_still_tells_inside_from_outside() {
     let diamond = [(0, -5), (5, 0), (0, 5), (-5, 0)];
-    for (x, y) in (-7..=7i64).flat_map(|x| (-7..=7i64).map(move |y| (x, y))).filter(|(x, y)| x.abs() + y.abs() != 5) {
-        assert_eq!(zone::crossings(&diamond, (x, y)).len() % 2 == 1, x.abs() + y.abs() < 5, "{x}, {y}");
+    for (x, y) in (-7..=7i64)
+        .flat_map(|x| (-7..=7i64).map(move |y| (x, y)))
+        .filter(|(x, y)| x.abs() + y.abs() != 5)
+    {
+        assert_eq!(
+            zone::crossings(&diamond, (x, y)).len() % 2 == 1,
+            x.abs() + y.abs() < 5,
+            "{x}, {y}"
+        );
     }
 }

@@ -22,8 +22,14 @@ fn geohashes_their_areas_and_their_neighbours_are_those_of_the_libraries() {
         assert_eq!(cell.geohash().as_deref(), case["geohash"].as_str(), "{case}");
         let area = cell.area();
         let degrees = |twice: i64, whole: f64| (twice as f64 / 2.0 / WORLD as f64 - 0.5) * whole;
-        assert!((degrees(area.south + area.north, 180.0) - case["decode"].f64(0)).abs() < 1e-9, "{case}");
-        assert!((degrees(area.west + area.east, 360.0) - case["decode"].f64(1)).abs() < 1e-9, "{case}");
+        assert!(
+            (degrees(area.south + area.north, 180.0) - case["decode"].f64(0)).abs() < 1e-9,
+            "{case}"
+        );
+        assert!(
+            (degrees(area.west + area.east, 360.0) - case["decode"].f64(1)).abs() < 1e-9,
+            "{case}"
+        );
         if let Some(expected) = case["neighbors"].as_array() {
             let mut names = Vec::from_iter(cell.neighbours().filter_map(Cell::geohash));
             names.sort();
@@ -31,7 +37,8 @@ fn geohashes_their_areas_and_their_neighbours_are_those_of_the_libraries() {
         }
     }
     runs::agrees(
-        "positions: pygeohash 3.5 and python-geohash 0.9, on the geohash, the middle of its cell and, where recorded, its neighbours",
+        "positions: pygeohash 3.5 and python-geohash 0.9, on the geohash, the middle of its cell \
+         and, where recorded, its neighbours",
         cases.len(),
     );
 }
@@ -41,24 +48,33 @@ fn every_index_finds_what_was_recorded_from_geosearch() {
     let mut searches = 0;
     for case in runs::vectors("redis") {
         let places = Vec::from_iter(case.list("places").iter().map(position));
-        let indexes = METHODS.map(|method| Index::new(method, Grid::around(&places).finer(1), &places, 4));
+        let indexes =
+            METHODS.map(|method| Index::new(method, Grid::around(&places).finer(1), &places, 4));
         for query in case.list("queries") {
-            let circle = Circle { centre: position(&query["at"]), metres: query.f64("radius") as u32 };
+            let circle =
+                Circle { centre: position(&query["at"]), metres: query.f64("radius") as u32 };
             for index in &indexes {
                 let found = index.matches(&index.reads(circle, Cover::Circle), circle);
                 for (id, place) in (0..).zip(&places) {
                     let metres = circle.centre.metres_to(*place);
                     let recorded = query.list("found").iter().find(|pair| pair[0] == id);
                     let is_on_edge = (metres - f64::from(circle.metres)).abs() < ROUNDING_METRES;
-                    assert!(is_on_edge || found.contains(&id) == recorded.is_some(), "place {id} of {query}");
-                    assert!(recorded.is_none_or(|pair| (pair.f64(1) - metres).abs() < ROUNDING_METRES));
+                    assert!(
+                        is_on_edge || found.contains(&id) == recorded.is_some(),
+                        "place {id} of {query}"
+                    );
+                    assert!(
+                        recorded.is_none_or(|pair| (pair.f64(1) - metres).abs() < ROUNDING_METRES)
+                    );
                 }
             }
             searches += 1;
         }
     }
     runs::agrees(
-        "searches: GEOSEARCH of Redis 7, on the places that each index finds, and their distances to within 0.4 m; places that close to the circle’s edge may differ, and reads are not compared",
+        "searches: GEOSEARCH of Redis 7, on the places that each index finds, and their distances \
+         to within 0.4 m; places that close to the circle’s edge may differ, and reads are not \
+         compared",
         searches,
     );
 }

@@ -10,18 +10,28 @@ use steps::{Simulation, World};
 
 #[test]
 fn the_cost_counts_each_cell_and_place_once() {
-    let value_of = |settings: &str, key| runs::value_of(&format!("proximity?{settings}&do=0s:near(485,375)&t=5"), key);
+    let value_of = |settings: &str, key| {
+        runs::value_of(&format!("proximity?{settings}&do=0s:near(485,375)&t=5"), key)
+    };
     assert_eq!(value_of("index=scan", "read"), 256.0);
-    assert_eq!((value_of("index=geohash", "cells"), value_of("index=geohash", "scans")), (9.0, 5.0));
+    assert_eq!(
+        (value_of("index=geohash", "cells"), value_of("index=geohash", "scans")),
+        (9.0, 5.0)
+    );
     assert_eq!(value_of("index=geohash", "read"), value_of("index=hilbert", "read"));
 }
 
 #[test]
 fn the_handle_drags_the_radius_and_the_map_drags_the_centre() {
-    let (world, view) = (World::new(Town::new(&Settings::new(), 1, &Default::default())), View::sized(802.0, 586.0));
+    let (world, view) = (
+        World::new(Town::new(&Settings::new(), 1, &Default::default())),
+        View::sized(802.0, 586.0),
+    );
     let scene = world.scene(0, &view, &mut ());
     let handle = scene.shapes().find_map(|shape| match shape {
-        Shape::Rect { x, y, w, h, stroke: Some(_), .. } if w == h && *w < 10.0 => Some((x + w / 2.0, y + h / 2.0)),
+        Shape::Rect { x, y, w, h, stroke: Some(_), .. } if w == h && *w < 10.0 => {
+            Some((x + w / 2.0, y + h / 2.0))
+        }
         _ => None,
     });
     let (x, y) = handle.expect("a square handle");

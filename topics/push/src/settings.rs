@@ -98,13 +98,16 @@ explainer::settings! {
         /// How often short polling asks, in seconds.
         #[setting("interval", "Polling interval", Kind::linear(1, 60))]
         interval: Seconds = 5,
-        /// Whether a client that comes back names the last event that it has, so that the server can send the rest. Short polling always does.
+        /// Whether a client that comes back names the last event that it has, so that the server
+        /// can send the rest. Short polling always does.
         #[setting("resume", "Resume from the last event id")]
         resume: bool = true,
-        /// A proxy closes a connection after this many seconds without data from the server. 0 means no proxy.
+        /// A proxy closes a connection after this many seconds without data from the server. 0
+        /// means no proxy.
         #[setting("timeout", "Proxy’s idle timeout", Kind::linear(0, 120))]
         timeout: Seconds = 0,
-        /// The server sends an SSE comment or a WebSocket ping after this many seconds of silence. 0 means never.
+        /// The server sends an SSE comment or a WebSocket ping after this many seconds of silence.
+        /// 0 means never.
         #[setting("heartbeat", "Heartbeat interval", Kind::linear(0, 120))]
         heartbeat: Seconds = 0,
         /// The mean time between random events, in seconds. With 0, only your own events happen.
@@ -113,7 +116,8 @@ explainer::settings! {
         /// How long the server holds a long poll before it answers with nothing, in seconds.
         #[setting("hold", "Long poll’s timeout", Kind::linear(1, 120))]
         hold: Seconds = 30,
-        /// How long a client waits after a failure, in ms. A webhook’s sender doubles the wait after each try.
+        /// How long a client waits after a failure, in ms. A webhook’s sender doubles the wait
+        /// after each try.
         #[setting("retry", "Wait before reconnecting", Kind::log(RETRY_MS.0, RETRY_MS.1))]
         retry: Millis = 3_000,
         /// How long a message takes in one direction, in ms.
@@ -140,13 +144,15 @@ explainer::settings! {
         /// How many clients the new server can accept in each second. It refuses the rest.
         #[setting("capacity", "Handshakes a second", Kind::log(100, 2_000).measuring(Measure::PerSecond))]
         capacity: u32 = 200,
-        /// When a client tries again. The random wait is up to 5 s; that limit doubles after each refusal, up to 40 s.
+        /// When a client tries again. The random wait is up to 5 s; that limit doubles after each
+        /// refusal, up to 40 s.
         #[setting("backoff", "Clients reconnect")]
         backoff: Backoff = Backoff::Fixed,
         /// The old server closes its connections evenly over this many seconds.
         #[setting("drain", "Drain time", Kind::linear(0, 60))]
         drain: Seconds = 0,
-        /// How the server waits for its connections. Both designs get the same messages, and have one core.
+        /// How the server waits for its connections. Both designs get the same messages, and have
+        /// one core.
         #[setting("design", "Server design")]
         design: Design = Design::Both,
         /// How many connections are open. Eight of them send messages, and the rest are idle.
@@ -158,13 +164,16 @@ explainer::settings! {
         /// Whether a handler gives the event loop back during a slow call, in place of blocking it.
         #[setting("await", "Slow calls are awaited")]
         awaits: bool = false,
-        /// The memory that a thread really uses, for its stack and in the kernel. This is an assumption: measure yours.
+        /// The memory that a thread really uses, for its stack and in the kernel. This is an
+        /// assumption: measure yours.
         #[setting("stack", "Memory for a thread", Kind::log(16, 8_000).with_unit("kB"))]
         stack: u32 = 100,
-        /// The memory for a socket and the state of its connection. This is an assumption: measure yours.
+        /// The memory for a socket and the state of its connection. This is an assumption: measure
+        /// yours.
         #[setting("socket", "Memory for a connection", Kind::log(1, 1_000).with_unit("kB"))]
         socket: u32 = 10,
-        /// What carries messages from one server to the other. Pub/sub forgets each message at once, and a stream keeps it.
+        /// What carries messages from one server to the other. Pub/sub forgets each message at
+        /// once, and a stream keeps it.
         #[setting("relay", "Between the servers")]
         relay: Relay = Relay::Absent,
     }
@@ -194,7 +203,9 @@ impl SettingRules for Settings {
     }
 
     fn matters(&self, setting: Setting) -> bool {
-        let has = |ways: &[Way]| self.show == Show::Lanes && self.ways.list().iter().any(|way| ways.contains(way));
+        let has = |ways: &[Way]| {
+            self.show == Show::Lanes && self.ways.list().iter().any(|way| ways.contains(way))
+        };
         match setting {
             Setting::Show => true,
             Setting::Interval => has(&[Way::Poll]),
@@ -206,9 +217,13 @@ impl SettingRules for Settings {
             Setting::Retry => self.show == Show::Lanes && self.ways != Ways::Poll,
             Setting::Relay => self.show == Show::Relay,
             Setting::Tabs | Setting::Transport => self.show == Show::Tabs,
-            Setting::Clients | Setting::Capacity | Setting::Backoff | Setting::Drain => self.show == Show::Deploy,
+            Setting::Clients | Setting::Capacity | Setting::Backoff | Setting::Drain => {
+                self.show == Show::Deploy
+            }
             Setting::Design | Setting::Connections | Setting::Socket => self.show == Show::Server,
-            Setting::Syscall | Setting::Awaits => self.show == Show::Server && self.design != Design::Threads,
+            Setting::Syscall | Setting::Awaits => {
+                self.show == Show::Server && self.design != Design::Threads
+            }
             Setting::Stack => self.show == Show::Server && self.design != Design::Loop,
             _ => self.show == Show::Lanes,
         }
@@ -224,8 +239,11 @@ impl SettingRules for Settings {
     }
 
     fn caveats(&self) -> Vec<(Setting, String)> {
-        let is_too_many = self.matters(Setting::Syscall) && self.syscall == Syscall::Select && self.connections > 1_024;
-        let warning = "select cannot watch descriptors from 1,024 up. poll can, and also checks every one.";
+        let is_too_many = self.matters(Setting::Syscall)
+            && self.syscall == Syscall::Select
+            && self.connections > 1_024;
+        let warning =
+            "select cannot watch descriptors from 1,024 up. poll can, and also checks every one.";
         Vec::from_iter(is_too_many.then(|| (Setting::Syscall, warning.into())))
     }
 }

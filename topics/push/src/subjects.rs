@@ -26,7 +26,8 @@ impl Subjects for World {
         if things.is_empty() {
             return "No tab is open.".into();
         }
-        Vec::from_iter(things.iter().map(|thing| format!("{}: {}.", thing.name, thing.state))).join(" ")
+        Vec::from_iter(things.iter().map(|thing| format!("{}: {}.", thing.name, thing.state)))
+            .join(" ")
     }
 }
 

@@ -54,7 +54,9 @@ impl Simulation for World {
 
     fn advance(&mut self, to: Micros) {
         let first = self.captions.partition_point(|caption| caption.at <= self.now);
-        self.log.extend(self.captions.iter().skip(first).take_while(|caption| caption.at <= to).cloned());
+        self.log.extend(
+            self.captions.iter().skip(first).take_while(|caption| caption.at <= to).cloned(),
+        );
         self.now = self.now.max(to);
     }
 

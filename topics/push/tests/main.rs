@@ -8,7 +8,8 @@ use push::REGISTRATION;
 
 laws::suite!(walk_steps: 1_500, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     let is_below_timeout = |key| (1..facts.n("timeout")).contains(&facts.n(key));
     match check {
@@ -16,8 +17,12 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
         "once" => !facts.did(&["offline"]),
         "open" => is_below_timeout("heartbeat") && is_below_timeout("hold"),
         "loads" => !facts.is("transport", &["http1"]),
-        "unstalled" => facts.is("await", &["on"]) || facts.is("design", &["threads"]) || !facts.did(&["slow"]),
-        "relayed" => facts.is("relay", &["stream"]) || facts.is("relay", &["pubsub"]) && !facts.did(&["cut"]),
+        "unstalled" => {
+            facts.is("await", &["on"]) || facts.is("design", &["threads"]) || !facts.did(&["slow"])
+        }
+        "relayed" => {
+            facts.is("relay", &["stream"]) || facts.is("relay", &["pubsub"]) && !facts.did(&["cut"])
+        }
         _ => false,
     }
 }
@@ -69,7 +74,10 @@ fn a_blocked_thread_holds_up_only_its_own_connection() {
 #[test]
 fn only_a_stream_delivers_what_was_published_during_an_outage() {
     let reached = |relay: &str, second: u32| {
-        runs::value_of(&format!("push?show=relay&relay={relay}&do=4s:cut(5000);5s:say;12s:say&t={second}"), "reached")
+        runs::value_of(
+            &format!("push?show=relay&relay={relay}&do=4s:cut(5000);5s:say;12s:say&t={second}"),
+            "reached",
+        )
     };
     assert_eq!([9, 11, 16].map(|second| reached("pubsub", second)), [1.0, 1.0, 2.0]);
     assert_eq!([9, 11, 16].map(|second| reached("stream", second)), [1.0, 2.0, 3.0]);
@@ -78,7 +86,8 @@ fn only_a_stream_delivers_what_was_published_during_an_outage() {
 #[test]
 fn a_browser_accepts_only_status_200() {
     for status in 200..600 {
-        let text = format!("HTTP/2 {status}\nContent-Type: Text/Event-Stream; a=b\n\nid: 1\ndata: 1\n\n");
+        let text =
+            format!("HTTP/2 {status}\nContent-Type: Text/Event-Stream; a=b\n\nid: 1\ndata: 1\n\n");
         let said = parsers::paste::read(&push::REGISTRATION.imports[0], text.as_bytes()).words();
         assert_eq!(said.contains("can resume"), status == 200, "{said}");
     }

@@ -35,7 +35,8 @@ fn delivered(lane: &Lane, script: &Script) -> Value {
 fn messages_have_the_recorded_sizes() {
     replay(
         "bytes",
-        "sets of messages: Chromium and Node.js with ws, on the bytes of requests, handshakes, events and frames; the browser’s common headers are given, and TCP and TLS are left out",
+        "sets of messages: Chromium and Node.js with ws, on the bytes of requests, handshakes, \
+         events and frames; the browser’s common headers are given, and TCP and TLS are left out",
         |case| {
             let (id, payload) = (case.u32("id"), case.u32("payload"));
             let common = |name: &str| case[name].u32("common");
@@ -63,26 +64,36 @@ fn messages_have_the_recorded_sizes() {
 
 #[test]
 fn streams_give_the_recorded_events() {
-    replay("parsing", "event streams: Chromium, on the events and the last id that it reads from each", |case| {
-        let text = case.text("stream").replace("\r\n", "\n").replace('\r', "\n");
-        let (mut source, mut events) = (EventSource::default(), Vec::new());
-        for line in text.split_inclusive('\n').filter_map(|line| line.strip_suffix('\n')) {
-            if let Line::End(Some(event)) = source.line(line) {
-                events.push([event.kind, event.data, event.last_event_id]);
+    replay(
+        "parsing",
+        "event streams: Chromium, on the events and the last id that it reads from each",
+        |case| {
+            let text = case.text("stream").replace("\r\n", "\n").replace('\r', "\n");
+            let (mut source, mut events) = (EventSource::default(), Vec::new());
+            for line in text.split_inclusive('\n').filter_map(|line| line.strip_suffix('\n')) {
+                if let Line::End(Some(event)) = source.line(line) {
+                    events.push([event.kind, event.data, event.last_event_id]);
+                }
             }
-        }
-        assert_eq!(json!([events, source.last_event_id]), json!([case["seen"], case["last_event_id"]]), "{case}");
-    });
+            assert_eq!(
+                json!([events, source.last_event_id]),
+                json!([case["seen"], case["last_event_id"]]),
+                "{case}"
+            );
+        },
+    );
 }
 
 #[test]
 fn reconnections_ask_for_and_get_the_recorded_events() {
     replay(
         "drops",
-        "runs with dropped streams: Chromium, on the Last-Event-ID of each request and the events that arrive; exact times are left out",
+        "runs with dropped streams: Chromium, on the Last-Event-ID of each request and the events \
+         that arrive; exact times are left out",
         |case| {
             let outages = case.list_of::<u32>("drops").into_iter().map(|at| at..at).collect();
-            let script = Script { events: case.list_of::<u32>("events"), outages, end: case.u32("length") };
+            let script =
+                Script { events: case.list_of::<u32>("events"), outages, end: case.u32("length") };
             let lane = Lane::run(
                 Way::Sse,
                 Rules { retry: case.u32("retry"), resumes: case["resume"] == true, ..LOOPBACK },
@@ -102,14 +113,28 @@ fn reconnections_ask_for_and_get_the_recorded_events() {
 fn the_proxy_closes_the_recorded_connections() {
     replay(
         "idle",
-        "connections through a proxy: nginx, on which events arrive by SSE or WebSocket and whether its idle timeout closes the connection; buffering is off, and only the server sends heartbeats",
+        "connections through a proxy: nginx, on which events arrive by SSE or WebSocket and \
+         whether its idle timeout closes the connection; buffering is off, and only the server \
+         sends heartbeats",
         |case| {
-            let script = Script { events: case.list_of::<u32>("events"), outages: Vec::new(), end: case.u32("length") };
+            let script = Script {
+                events: case.list_of::<u32>("events"),
+                outages: Vec::new(),
+                end: case.u32("length"),
+            };
             let heartbeat = Some(case.u32("heartbeat")).filter(|silence| *silence > 0);
             let rules = Rules { idle_timeout: Some(case.u32("timeout")), heartbeat, ..LOOPBACK };
-            let lane = Lane::run(if case["way"] == "ws" { Way::WebSocket } else { Way::Sse }, rules, &script);
+            let lane = Lane::run(
+                if case["way"] == "ws" { Way::WebSocket } else { Way::Sse },
+                rules,
+                &script,
+            );
             let closed = lane.idle_timeouts(script.end).count() > 0;
-            assert_eq!(json!({"events": delivered(&lane, &script), "closed": closed}), case["seen"], "{case}");
+            assert_eq!(
+                json!({"events": delivered(&lane, &script), "closed": closed}),
+                case["seen"],
+                "{case}"
+            );
         },
     );
 }
@@ -118,7 +143,8 @@ fn the_proxy_closes_the_recorded_connections() {
 fn the_recorded_streams_get_a_connection() {
     replay(
         "pool",
-        "sequences of opening and closing streams: Chromium, on which are connected after each step, in HTTP/1.1, HTTP/2 and WebSocket; a stream that tabs share is left out",
+        "sequences of opening and closing streams: Chromium, on which are connected after each \
+         step, in HTTP/1.1, HTTP/2 and WebSocket; a stream that tabs share is left out",
         |case| {
             let mut pool = Pool::new(match case["transport"].as_str() {
                 Some("h1") => Transport::Http1,
@@ -144,7 +170,8 @@ fn the_recorded_streams_get_a_connection() {
 fn handlers_run_at_the_recorded_times() {
     replay(
         "loop",
-        "schedules of messages: Python’s asyncio on poll and epoll, on when each handler begins and answers by a virtual clock; threads and memory are left out",
+        "schedules of messages: Python’s asyncio on poll and epoll, on when each handler begins \
+         and answers by a virtual clock; threads and memory are left out",
         |case| {
             let message = |it: &Value| Message {
                 at: it.u32("at"),
@@ -153,9 +180,11 @@ fn handlers_run_at_the_recorded_times() {
                 call: it.u32("call"),
             };
             let messages = Vec::from_iter(case.list("messages").iter().map(message));
-            let readiness = if case["epoll"] == true { Readiness::ReadyList } else { Readiness::Scan };
+            let readiness =
+                if case["epoll"] == true { Readiness::ReadyList } else { Readiness::Scan };
             let schedule = event_loop(&messages, readiness, case["awaits"] == true);
-            let times: Value = schedule.handled.iter().map(|it| json!([it.began, it.answered])).collect();
+            let times: Value =
+                schedule.handled.iter().map(|it| json!([it.began, it.answered])).collect();
             assert_eq!(times, case["times"], "{case}");
         },
     );

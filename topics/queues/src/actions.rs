@@ -20,9 +20,9 @@ impl Actions for Broker {
                 self.add_workers(system);
             }
             Action::RestartBroker if self.settings.is_sqs() => {
-                return Err(
-                    "only RabbitMQ can be restarted; change the broker in the settings, or remove this action".into()
-                );
+                return Err("only RabbitMQ can be restarted; change the broker in the settings, \
+                            or remove this action"
+                    .into());
             }
             Action::RestartBroker => {
                 system.log_event(
@@ -33,10 +33,14 @@ impl Actions for Broker {
                 self.restart(system);
             }
             Action::Redrive if self.dead_letters() == 0 => {
-                return Err("the dead-letter queue is empty; wait for a dead letter, or remove this action".into());
+                return Err("the dead-letter queue is empty; wait for a dead letter, or remove \
+                            this action"
+                    .into());
             }
             Action::Redrive => self.redrive(system),
-            Action::Crash(number) if !self.settings.is_sqs() => self.disconnect(system, number as usize - 1),
+            Action::Crash(number) if !self.settings.is_sqs() => {
+                self.disconnect(system, number as usize - 1)
+            }
             _ => {}
         }
         self.pump(system);
@@ -49,7 +53,8 @@ impl Actions for Broker {
 
     fn action_buttons(&self, system: &System) -> Vec<ActionButton<Action>> {
         // The kit's buttons for a selected worker have the keys.
-        let for_worker_a = |label, action| ActionButton { key: None, ..ActionButton::new(label, action, ' ') };
+        let for_worker_a =
+            |label, action| ActionButton { key: None, ..ActionButton::new(label, action, ' ') };
         let crash = match system.stations[0].health {
             Health::Up => for_worker_a("Crash A", Action::Crash(1)),
             Health::Down | Health::Failing => for_worker_a("Restart A", Action::Restart(1)),
@@ -62,7 +67,10 @@ impl Actions for Broker {
             offers.push(ActionButton::new("Restart the broker", Action::RestartBroker, 's'));
         }
         if self.dead_letters() > 0 {
-            offers.push(ActionButton::new("Resend a dead letter", Action::Redrive, 'd').about(DEAD_LETTERS.subject()));
+            offers.push(
+                ActionButton::new("Resend a dead letter", Action::Redrive, 'd')
+                    .about(DEAD_LETTERS.subject()),
+            );
         }
         offers
     }

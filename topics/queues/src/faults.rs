@@ -4,7 +4,9 @@ use crate::broker::{CHARGED, ORDER, PROCESSED};
 use crate::picture::Extra;
 use crate::settings::{Ack, Action, Overflow, Setting, Settings};
 use explainer::Player;
-use explainer::faults::{Episode, FaultKind, Guarantee, Move, Plan, Remedy, logged_sentence, settings_of};
+use explainer::faults::{
+    Episode, FaultKind, Guarantee, Move, Plan, Remedy, logged_sentence, settings_of,
+};
 use explainer::settings::Choice;
 use explainer::words::{count, listed};
 use flow::{LARGEST_BURST, LARGEST_SLOWDOWN, Pattern, Place};
@@ -31,7 +33,10 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
     let held = settings.workers * prefetch.max(settings.batch_size);
     let overflowing = ((held + settings.queue_limit + 2) as u32).min(LARGEST_BURST);
     let send = |size: u32| {
-        vec![Move::ordinary(Action::Burst(size), count(size as usize, "message")).about(Place::Clients.subject())]
+        vec![
+            Move::ordinary(Action::Burst(size), count(size as usize, "message"))
+                .about(Place::Clients.subject()),
+        ]
     };
     Ok(Plan {
         setup: setup(&settings),
@@ -53,9 +58,17 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
 
 fn setup(settings: &Settings) -> String {
     let ack = if settings.ack == Ack::AfterWork { "ack after the work" } else { "ack on delivery" };
-    let storage = if settings.is_sqs() || settings.survives_restart() { "" } else { ", messages not on disk" };
+    let storage = if settings.is_sqs() || settings.survives_restart() {
+        ""
+    } else {
+        ", messages not on disk"
+    };
     let duplicates = if settings.skips_duplicates { ", duplicates skipped" } else { "" };
-    format!("{}, {}, {ack}{storage}{duplicates}", settings.broker.label(), count(settings.workers, "consumer"))
+    format!(
+        "{}, {}, {ack}{storage}{duplicates}",
+        settings.broker.label(),
+        count(settings.workers, "consumer")
+    )
 }
 
 /// `slowdown` makes a consumer slower than the visibility timeout.
@@ -67,12 +80,15 @@ fn faults(settings: &Settings, delivery: Micros, slowdown: u32) -> Vec<FaultKind
         let consumer = Place::Station(index).subject();
         crashes.push(vec![
             Move::fault(Action::Crash(number), label("crashes")).about(consumer),
-            Move::ordinary(Action::Restart(number), label("restarts")).about(consumer).after(delivery..2 * delivery),
+            Move::ordinary(Action::Restart(number), label("restarts"))
+                .about(consumer)
+                .after(delivery..2 * delivery),
         ]);
         let slow = Action::Slow(number, slowdown.clamp(2, LARGEST_SLOWDOWN));
         slowdowns.push(vec![Move::fault(slow, label("slows down")).about(consumer)]);
     }
-    let restart = Move::fault(Action::RestartBroker, "Broker restart").about(Place::Gate(0).subject());
+    let restart =
+        Move::fault(Action::RestartBroker, "Broker restart").about(Place::Gate(0).subject());
     let kind = |name, episodes: Vec<Episode>| FaultKind { name, is_default: true, episodes };
     vec![
         kind("consumer crashes", crashes),
@@ -84,7 +100,8 @@ fn faults(settings: &Settings, delivery: Micros, slowdown: u32) -> Vec<FaultKind
 }
 
 fn guarantees(settings: &Settings) -> Vec<Guarantee> {
-    let parts = Vec::from_iter([Extra::Acks, Extra::Ledger].map(|part| Extra::PARTS[part as usize].key));
+    let parts =
+        Vec::from_iter([Extra::Acks, Extra::Ledger].map(|part| Extra::PARTS[part as usize].key));
     let guarantee = |check, title, remedies| Guarantee {
         check,
         title,
@@ -121,11 +138,15 @@ fn remedies_for_loss(settings: &Settings) -> Vec<Remedy> {
         remedies.push(Remedy::new("back-pressure", vec![Setting::Overflow.to(Overflow::Block)]));
     }
     if let Some(limit) = settings.delivery_limit().filter(|_| !settings.has_dead_letter_queue()) {
-        remedies.push(Remedy::new("a dead-letter queue", vec![Setting::MaxDeliveries.to(limit - 1)]));
+        remedies
+            .push(Remedy::new("a dead-letter queue", vec![Setting::MaxDeliveries.to(limit - 1)]));
     }
     if remedies.len() > 1 {
         let name = listed(&Vec::from_iter(remedies.iter().map(|remedy| remedy.name.as_str())));
-        remedies.push(Remedy::new(&name, remedies.iter().flat_map(|remedy| remedy.settings.clone()).collect()));
+        remedies.push(Remedy::new(
+            &name,
+            remedies.iter().flat_map(|remedy| remedy.settings.clone()).collect(),
+        ));
     }
     remedies
 }

@@ -1,4 +1,5 @@
-//! The explainer of message queues and delivery guarantees, built on the request simulator in `flow`.
+//! The explainer of message queues and delivery guarantees, built on the request simulator in
+//! `flow`.
 
 mod actions;
 pub mod broker;
@@ -20,11 +21,12 @@ use sim::SECOND;
 
 explainer::register!(flow::World<Broker>, listing::LISTING, faults: Some(faults::plan));
 
-/// A run in which a worker crashes between its work and its ack, so that a customer pays twice five seconds later.
+/// A run in which a worker crashes between its work and its ack, so that a customer pays twice five
+/// seconds later.
 macro_rules! showcase {
     () => {
-        "seed=6&broker=sqs&workers=3&visibility=5&rate=2&work=1300&service=constant&gap=400&poison=4&deliveries=3\
-         &users=12&span=60&do=19s:crash(3);27s:restart(3)"
+        "seed=6&broker=sqs&workers=3&visibility=5&rate=2&work=1300&service=constant&gap=400&\
+         poison=4&deliveries=3&users=12&span=60&do=19s:crash(3);27s:restart(3)"
     };
 }
 
@@ -46,7 +48,10 @@ impl Topic for Broker {
                 what: "RabbitMQ: queue length limit and overflow",
                 url: "https://www.rabbitmq.com/docs/maxlength",
             },
-            Source { what: "RabbitMQ: quorum queues", url: "https://www.rabbitmq.com/docs/quorum-queues" },
+            Source {
+                what: "RabbitMQ: quorum queues",
+                url: "https://www.rabbitmq.com/docs/quorum-queues",
+            },
             Source {
                 what: "Amazon SQS: visibility timeout, also in FIFO queues",
                 url: "https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-visibility-timeout.html",
@@ -66,7 +71,8 @@ impl Topic for Broker {
         agreement: include_str!("../agreement.txt"),
         corrections: &[
             Correction {
-                what: "RabbitMQ’s consumers take turns in the order in which they became free", touches: &[]
+                what: "RabbitMQ’s consumers take turns in the order in which they became free",
+                touches: &[],
             },
             Correction {
                 what: "a returned or an urgent message that overfills a queue of RabbitMQ makes it drop its first one",

@@ -6,10 +6,11 @@ pub const LISTING: Listing = Listing {
     category: Category::Messaging,
     map_link: Some((Component::Queue, "Delivery")),
     thumbnail: Thumbnail {
-        run: "seed=6&broker=sqs&workers=3&visibility=5&rate=2&work=1300&service=constant&gap=400&poison=4&\
-              deliveries=3&users=12&span=60&do=19s:crash(3);27s:restart(3)&t=24.8",
+        run: "seed=6&broker=sqs&workers=3&visibility=5&rate=2&work=1300&service=constant&gap=400&\
+              poison=4&deliveries=3&users=12&span=60&do=19s:crash(3);27s:restart(3)&t=24.8",
         parts: &["acks"],
         edges: [0, 0, 100, 100],
     },
-    terms: "message queue, message broker, RabbitMQ, SQS, pub/sub, publish subscribe, background jobs, dead letter queue, DLQ, redrive, prefetch, task queue, job queue, priority queue",
+    terms: "message queue, message broker, RabbitMQ, SQS, pub/sub, publish subscribe, background \
+            jobs, dead letter queue, DLQ, redrive, prefetch, task queue, job queue, priority queue",
 };

@@ -16,7 +16,8 @@ impl Readouts for Broker {
         Ranked::lower_is_better("lost", "total lost messages"),
         Ranked::lower_is_better("duplicates", "total duplicates"),
         Ranked::lower_is_better("backlog", "backlog at the end"),
-        // The mean latency is not ranked: it leaves out the messages that still wait, so a crash can lower it.
+        // The mean latency is not ranked: it leaves out the messages that still wait, so a crash
+        // can lower it.
         Ranked::lower_is_better("redeliveries", "redeliveries"),
         Ranked::neutral("dead", "total dead letters"),
         Ranked::lower_is_better("reordered", "messages out of order"),
@@ -28,18 +29,30 @@ impl Readouts for Broker {
     fn readouts(&self, system: &System) -> Vec<Readout> {
         let Broker { settings, counts, .. } = self;
         let workers = self.workers_per_queue();
-        let theory =
-            queueing_theory(settings.traffic(), 1.0, workers, "is the mean latency of a plain queue, by theory");
+        let theory = queueing_theory(
+            settings.traffic(),
+            1.0,
+            workers,
+            "is the mean latency of a plain queue, by theory",
+        );
         let mut readouts = vec![
             Readout::count("backlog", self.backlog(system), "messages are waiting"),
             Readout::count("lost", counts.lost, "messages are lost"),
             Readout::count("duplicates", counts.duplicates, "times a message took effect again"),
             Readout::count("redeliveries", counts.redeliveries, "deliveries were repeated"),
             Readout::count("dead", self.dead_letters(), "messages are in the dead-letter queue"),
-            Readout::count("reordered", counts.out_of_order, "messages were overtaken by a later one of the same user"),
+            Readout::count(
+                "reordered",
+                counts.out_of_order,
+                "messages were overtaken by a later one of the same user",
+            ),
             Readout::count("effects", counts.effects, ""),
             Readout::count("workers", workers, ""),
-            Readout::count("newest", system.stations.last().map_or(0, |station| station.received), ""),
+            Readout::count(
+                "newest",
+                system.stations.last().map_or(0, |station| station.received),
+                "",
+            ),
             Readout::number("wait", self.wait_by_theory(), 1, "", ""),
             Readout::number("measured-wait", self.measured_wait(), 1, "", ""),
             Readout::count("peak", self.records.drain.map_or(0, |drain| drain.peak), ""),
@@ -59,14 +72,26 @@ impl Readouts for Broker {
     }
 }
 
-/// Measures the mean wait at one worker for several utilisations, and draws it beside the curve from theory.
+/// Measures the mean wait at one worker for several utilisations, and draws it beside the curve
+/// from theory.
 pub fn waiting_time_study() -> Box<dyn Study> {
     let percents = (0..=92).step_by(2).map(f64::from);
-    let theory = percents.filter_map(|percent| Some((percent, mean_wait(percent / 100.0, 1, 1.0)?)));
-    let series = vec![Series::measured("measured", Token::Blue, Vec::new()), Series::theory("M/M/1", theory.collect())];
+    let theory =
+        percents.filter_map(|percent| Some((percent, mean_wait(percent / 100.0, 1, 1.0)?)));
+    let series = vec![
+        Series::measured("measured", Token::Blue, Vec::new()),
+        Series::theory("M/M/1", theory.collect()),
+    ];
     let x = Axis { max: 100.0, ..Axis::from_zero("% busy") };
     let note = "one consumer; 12 runs of a minute for each point";
-    let chart = Chart::lines("waiting", "Mean wait, in service times", note, x, Axis::from_zero(""), series);
+    let chart = Chart::lines(
+        "waiting",
+        "Mean wait, in service times",
+        note,
+        x,
+        Axis::from_zero(""),
+        series,
+    );
     let trial = |_, percent: f64, seed| measure_wait(percent as u64, seed);
     Sweep::boxed(digest("waiting"), chart, &[20.0, 50.0, 70.0, 80.0, 90.0], 12, Box::new(trial))
 }
@@ -74,7 +99,8 @@ pub fn waiting_time_study() -> Box<dyn Study> {
 /// The mean wait in a run of a minute, in service times.
 fn measure_wait(percent_busy: u64, seed: u64) -> f64 {
     // At 10 ms each, one message a second keeps the worker busy for 1% of the time.
-    let settings = Settings { workers: 1, service_time: Millis(10), rate: percent_busy, ..Settings::new() };
+    let settings =
+        Settings { workers: 1, service_time: Millis(10), rate: percent_busy, ..Settings::new() };
     let mut world = World::<Broker>::build(&settings, seed, &Default::default());
     world.advance(60 * SECOND);
     let latency = world.first().system.stats.latency.mean();

@@ -68,7 +68,9 @@ impl WorkerLog {
 
     pub fn attempt_at(&mut self, request: &Request) -> Option<&mut Attempt> {
         let mut newest_first = self.attempts.iter_mut().rev();
-        newest_first.find(|attempt| (attempt.request.id, attempt.request.retries) == (request.id, request.retries))
+        newest_first.find(|attempt| {
+            (attempt.request.id, attempt.request.retries) == (request.id, request.retries)
+        })
     }
 
     pub fn note_health(&mut self, station: &Station, now: Micros) {
@@ -114,7 +116,10 @@ impl Mishap {
     /// Whether it is the end of a message's story, which the reader should have more time to see.
     pub fn is_grave(self) -> bool {
         use Mishap::*;
-        matches!(self, DeadLetter | OutOfDeliveries | LostInRestart | LostAtWorker | Skipped | ChargedTwice)
+        matches!(
+            self,
+            DeadLetter | OutOfDeliveries | LostInRestart | LostAtWorker | Skipped | ChargedTwice
+        )
     }
 }
 
@@ -132,7 +137,8 @@ impl Incident {
         now < self.at + if self.mishap.is_grave() { 4 * SECOND } else { 2 * SECOND }
     }
 
-    /// Whether a later incident takes its place. Otherwise a busy run would change its note too fast to be read.
+    /// Whether a later incident takes its place. Otherwise a busy run would change its note too
+    /// fast to be read.
     fn yields_to(&self, later: &Incident) -> bool {
         !self.is_fresh(later.at)
             || self.request.id == later.request.id
@@ -158,7 +164,8 @@ pub struct Records {
     /// The incident that the picture's note is about.
     pub incident: Option<Incident>,
     pub drain: Option<Drain>,
-    /// How many of the first subscriber's messages have reached a worker, and how long they waited in all.
+    /// How many of the first subscriber's messages have reached a worker, and how long they waited
+    /// in all.
     pub waits: u64,
     pub total_wait: Micros,
 }
@@ -182,7 +189,9 @@ impl Records {
         match self.drain.as_mut().filter(|drain| drain.ended.is_none()) {
             Some(drain) if backlog == 0 => drain.ended = Some(now),
             Some(drain) if backlog <= drain.peak => {}
-            _ if backlog >= SMALLEST_DRAIN => self.drain = Some(Drain { peak: backlog, began: now, ended: None }),
+            _ if backlog >= SMALLEST_DRAIN => {
+                self.drain = Some(Drain { peak: backlog, began: now, ended: None })
+            }
             _ => {}
         }
     }

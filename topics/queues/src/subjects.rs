@@ -20,10 +20,18 @@ impl Subjects for Broker {
             ));
         }
         if self.settings.has_dead_letter_queue() {
-            things.push(SubjectInfo::new(DEAD_LETTERS, "Dead letters", &count(self.dead_letters(), "message")));
+            things.push(SubjectInfo::new(
+                DEAD_LETTERS,
+                "Dead letters",
+                &count(self.dead_letters(), "message"),
+            ));
         }
         for (index, station) in system.stations.iter().enumerate() {
-            things.push(SubjectInfo::station(system, index, &format!("got {}", count(station.received, "message"))));
+            things.push(SubjectInfo::station(
+                system,
+                index,
+                &format!("got {}", count(station.received, "message")),
+            ));
         }
         things
     }

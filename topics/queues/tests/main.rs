@@ -30,7 +30,8 @@ fn the_search_finds_the_known_answers() {
 
 #[test]
 fn a_message_that_the_broker_has_forgotten_is_lost_with_its_consumer() {
-    let run = "queues?persistent=off&arrivals=none&service=constant&work=3000&do=0s:burst(1);1s:restart-broker";
+    let run = "queues?persistent=off&arrivals=none&service=constant&work=3000&do=0s:burst(1);1s:\
+               restart-broker";
     assert_eq!(runs::value_of(run, "lost"), 0.0);
     assert_eq!(runs::value_of(&format!("{run};2s:crash(1)"), "lost"), 1.0);
 }

@@ -25,10 +25,17 @@ fn words(query: &str, parts: &[&str]) -> String {
 
 #[test]
 fn a_message_comes_again_only_after_its_timeout() {
-    let at =
-        |time| words(&format!("{ONE_MESSAGE}&broker=sqs&visibility=2&do=1s:burst(1)&t={time}"), &["acks", "ledger"]);
+    let at = |time| {
+        words(
+            &format!("{ONE_MESSAGE}&broker=sqs&visibility=2&do=1s:burst(1)&t={time}"),
+            &["acks", "ledger"],
+        )
+    };
     let (before, after, end) = (at("2.9"), at("3.1"), at("6.5"));
-    assert!(before.contains("visible again in 0.1 s") && before.contains("Consumer B idle"), "{before}");
+    assert!(
+        before.contains("visible again in 0.1 s") && before.contains("Consumer B idle"),
+        "{before}"
+    );
     assert!(!before.contains("second delivery"), "{before}");
     assert!(after.contains("the timeout ran out") && after.contains("second delivery"), "{after}");
     assert!(end.contains("Ann has paid twice.") && end.matches("charge Ann").count() == 2, "{end}");
@@ -37,8 +44,14 @@ fn a_message_comes_again_only_after_its_timeout() {
 
 #[test]
 fn a_crash_before_the_ack_shows_the_ack_that_was_never_sent() {
-    let shown = words(&format!("{ONE_MESSAGE}&gap=1000&do=0s:burst(1);3.5s:crash(1)&t=4"), &["acks"]);
-    assert!(shown.contains("ack 1") && shown.contains("never sent") && shown.contains("done, then crashed"), "{shown}");
+    let shown =
+        words(&format!("{ONE_MESSAGE}&gap=1000&do=0s:burst(1);3.5s:crash(1)&t=4"), &["acks"]);
+    assert!(
+        shown.contains("ack 1")
+            && shown.contains("never sent")
+            && shown.contains("done, then crashed"),
+        "{shown}"
+    );
 }
 
 #[test]
@@ -64,7 +77,10 @@ fn nothing_stands_in_the_pipe_while_no_message_waits() {
         let query = format!("workers=1&rate=9&work=100&arrivals=steady&service=constant&t={ms}ms");
         let scene = picture(&query, &["wait", "timeline"], (802.0, 586.0));
         let is_envelope = |shape: &&Shape| matches!(shape, Shape::Rect { stroke: Some(_), .. });
-        assert!(scene.shapes().filter(is_envelope).all(|shape| shape.bounds().1 > PIPE_BOTTOM), "at {ms} ms");
+        assert!(
+            scene.shapes().filter(is_envelope).all(|shape| shape.bounds().1 > PIPE_BOTTOM),
+            "at {ms} ms"
+        );
     }
 }
 
@@ -73,7 +89,10 @@ fn theory_and_measurement_are_labelled() {
     let pool = words("workers=8&rate=9&work=800&t=20", &["knee"]);
     assert!(pool.contains("8 consumers, by theory") && pool.contains("measured: "), "{pool}");
     let drained = words("rate=3&arrivals=steady&service=constant&do=0s:burst(22)&t=12", &["drain"]);
-    assert!(drained.contains("by theory 21 ÷ 2 spare") && drained.contains("measured"), "{drained}");
+    assert!(
+        drained.contains("by theory 21 ÷ 2 spare") && drained.contains("measured"),
+        "{drained}"
+    );
 }
 
 #[test]
@@ -95,7 +114,10 @@ fn extreme_settings_stay_legible_with_all_parts() {
             (1_400.0, 800.0),
         ]) {
             for parts in [&all[..], &["acks", "ledger", "backlog"], &["rates", "timeline"]] {
-                laws::steps::assert_legible(&picture(query, parts, room), &format!("{query}, {room:?}, {parts:?}"));
+                laws::steps::assert_legible(
+                    &picture(query, parts, room),
+                    &format!("{query}, {room:?}, {parts:?}"),
+                );
             }
         }
     }

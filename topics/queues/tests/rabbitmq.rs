@@ -1,5 +1,5 @@
-//! Replays what `recorder/record.py` has seen RabbitMQ do, on the world that the explainer runs. No time passes: the
-//! recorded steps say when a worker acknowledges or rejects a message.
+//! Replays what `recorder/record.py` has seen RabbitMQ do, on the world that the explainer runs. No
+//! time passes: the recorded steps say when a worker acknowledges or rejects a message.
 
 use super::runs;
 use explainer::{Percent, SettingsSchema};
@@ -31,13 +31,18 @@ fn worker_number(letter: &str) -> u32 {
 
 fn held(broker: &Broker, letter: &str, id: &str) -> Request {
     let unacked = &broker.unacked[worker_number(letter) as usize - 1];
-    *unacked.iter().find(|request| request.id.to_string() == id).expect("a message that the worker has")
+    *unacked
+        .iter()
+        .find(|request| request.id.to_string() == id)
+        .expect("a message that the worker has")
 }
 
 fn take_step(world: &mut World<Broker>, step: &str) {
     let Lane { topic: broker, system } = &mut world.lanes[0];
     let action = match step.split(' ').collect::<Vec<_>>()[..] {
-        ["ack", worker, id] => return broker.timer(system, Timer::SendAck, held(broker, worker, id)),
+        ["ack", worker, id] => {
+            return broker.timer(system, Timer::SendAck, held(broker, worker, id));
+        }
         ["nack", worker, id] => {
             let request = held(broker, worker, id);
             return broker.served(system, request.tag as usize, request, Outcome::Failed);
@@ -57,7 +62,8 @@ fn take_step(world: &mut World<Broker>, step: &str) {
 /// Takes a step, and says what has happened in the recorder's words, such as `A=3*,4 ready=2`.
 fn answer(world: &mut World<Broker>, step: &str) -> String {
     world.lanes[0].system.hops.clear();
-    let dead_before: Vec<usize> = world.first().topic.queues.iter().map(|queue| queue.dead_letters.len()).collect();
+    let dead_before: Vec<usize> =
+        world.first().topic.queues.iter().map(|queue| queue.dead_letters.len()).collect();
     take_step(world, step);
 
     let Lane { topic: broker, system } = world.first();
@@ -119,14 +125,25 @@ fn replay(case: &Value) -> Result<(), String> {
 
 #[test]
 fn queues_do_what_was_recorded_with_rabbitmq() {
-    assert!(runs::truth("rabbitmq")["version"].as_str().is_some_and(|version| version.starts_with("4.2.")));
+    assert!(
+        runs::truth("rabbitmq")["version"]
+            .as_str()
+            .is_some_and(|version| version.starts_with("4.2."))
+    );
     let cases = runs::vectors("rabbitmq");
     let mut differences: Vec<String> = cases.iter().filter_map(|case| replay(case).err()).collect();
     differences.sort_by_key(String::len);
     let shortest = differences[..differences.len().min(5)].join("\n\n");
-    assert!(differences.is_empty(), "{} of {} cases differ. The shortest:\n{shortest}", differences.len(), cases.len());
+    assert!(
+        differences.is_empty(),
+        "{} of {} cases differ. The shortest:\n{shortest}",
+        differences.len(),
+        cases.len()
+    );
     runs::agrees(
-        "sequences of publishes, acks and crashes: classic and quorum queues of RabbitMQ 4.2, on which worker gets which message, refusals, dead letters and queue lengths after each step; timing, clusters and SQS are left out",
+        "sequences of publishes, acks and crashes: classic and quorum queues of RabbitMQ 4.2, on \
+         which worker gets which message, refusals, dead letters and queue lengths after each \
+         step; timing, clusters and SQS are left out",
         cases.len(),
     );
 }

@@ -1,23 +1,30 @@
-//! Checks the message brokers against queueing theory and their manuals. `rabbitmq.rs` has the recorded runs.
+//! Checks the message brokers against queueing theory and their manuals. `rabbitmq.rs` has the
+//! recorded runs.
 
 use super::runs::{agrees, broken, value_of};
 
-/// Builds a link to a run with one worker that takes a second per message. Only `actions` send messages.
+/// Builds a link to a run with one worker that takes a second per message. Only `actions` send
+/// messages.
 fn link(settings: &str, actions: &str) -> String {
     format!("queues?arrivals=none&service=constant&work=1000&workers=1&{settings}&do={actions}")
 }
 
 #[test]
 fn waits_are_those_of_mm1_md1_and_mmc() {
-    let cases =
-        ["workers=1&work=6", "workers=1&work=7&service=constant", "workers=4&work=28", "broker=sqs&workers=2&work=12"];
+    let cases = [
+        "workers=1&work=6",
+        "workers=1&work=7&service=constant",
+        "workers=4&work=28",
+        "broker=sqs&workers=2&work=12",
+    ];
     for settings in cases {
-        let [mean, theory] =
-            ["mean", "theory"].map(|key| value_of(&format!("queues?rate=100&span=400&{settings}"), key));
+        let [mean, theory] = ["mean", "theory"]
+            .map(|key| value_of(&format!("queues?rate=100&span=400&{settings}"), key));
         assert!((mean / theory - 1.0).abs() < 0.06, "{settings}: {mean}, not {theory}");
     }
     agrees(
-        "simulated runs: queueing theory (M/M/1, M/D/1, M/M/c), on the mean latency, within 6%; no real broker was timed",
+        "simulated runs: queueing theory (M/M/1, M/D/1, M/M/c), on the mean latency, within 6%; \
+         no real broker was timed",
         cases.len(),
     );
 }
@@ -25,7 +32,10 @@ fn waits_are_those_of_mm1_md1_and_mmc() {
 #[test]
 fn rabbitmq_redelivers_when_the_connection_closes_and_sqs_after_its_timeout() {
     let latency = |broker| value_of(&link(broker, "0s:burst(1);0.2s:add;0.5s:crash(1)"), "mean");
-    assert_eq!((latency("broker=rabbitmq"), latency("broker=sqs&visibility=5")), (1_500.0, 6_000.0));
+    assert_eq!(
+        (latency("broker=rabbitmq"), latency("broker=sqs&visibility=5")),
+        (1_500.0, 6_000.0)
+    );
 }
 
 #[test]
@@ -37,7 +47,8 @@ fn a_restart_keeps_only_persistent_messages_in_a_durable_queue() {
 #[test]
 fn a_full_queue_drops_refuses_or_holds_back() {
     let counts = |rule| {
-        ["good", "lost", "refused"].map(|key| value_of(&link(&format!("limit=2&overflow={rule}"), "0s:burst(5)"), key))
+        ["good", "lost", "refused"]
+            .map(|key| value_of(&link(&format!("limit=2&overflow={rule}"), "0s:burst(5)"), key))
     };
     assert_eq!(
         ["drop-head", "reject-publish", "block"].map(counts),
@@ -58,7 +69,8 @@ fn a_failing_message_is_set_aside_after_its_deliveries() {
 
 #[test]
 fn only_fifo_keeps_order_among_competing_workers() {
-    let reordered = |broker| value_of(&format!("queues?workers=4&rate=8&broker={broker}"), "reordered") > 0.0;
+    let reordered =
+        |broker| value_of(&format!("queues?workers=4&rate=8&broker={broker}"), "reordered") > 0.0;
     assert_eq!(["rabbitmq", "sqs", "sqs-fifo"].map(reordered), [true, true, false]);
 }
 
@@ -86,7 +98,8 @@ fn a_backlog_drains_in_its_size_divided_by_the_spare_capacity() {
     let cases = [(5, 30.0), (6, 15.0)];
     for (workers, seconds) in cases {
         let link = format!(
-            "queues?workers={workers}&rate=40&work=100&arrivals=steady&service=constant&span=40&do=1s:burst(300)"
+            "queues?workers={workers}&rate=40&work=100&arrivals=steady&service=constant&span=40&\
+             do=1s:burst(300)"
         );
         for key in ["drain", "measured-drain"] {
             let found = value_of(&link, key);
@@ -97,8 +110,8 @@ fn a_backlog_drains_in_its_size_divided_by_the_spare_capacity() {
 
 #[test]
 fn the_measured_wait_approaches_the_theory() {
-    let [measured, theory] =
-        ["measured-wait", "wait"].map(|key| value_of("queues?rate=100&span=400&workers=1&work=6", key));
+    let [measured, theory] = ["measured-wait", "wait"]
+        .map(|key| value_of("queues?rate=100&span=400&workers=1&work=6", key));
     assert!((measured / theory - 1.0).abs() < 0.08, "{measured}, not {theory}");
 }
 

@@ -1,4 +1,5 @@
-//! Reads one link from each line of input. Prints a line of JSON for each: its script, or why Cassandra cannot run it.
+//! Reads one link from each line of input. Prints a line of JSON for each: its script, or why
+//! Cassandra cannot run it.
 
 use quorum::script::Script;
 use serde_json::json;

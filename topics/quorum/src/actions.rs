@@ -86,7 +86,9 @@ impl Protocol {
             Action::CrashCentre(number) => self.crash_centre(at, *number)?,
             Action::RestartCentre(number) => self.restart_centre(at, *number)?,
             Action::Delete(..) | Action::Wait(_) if !self.setup.settings.deletes => {
-                return Err("this run has no deletes; turn on the setting “Deletes and tombstones”".into());
+                return Err("this run has no deletes; turn on the setting “Deletes and \
+                            tombstones”"
+                    .into());
             }
             Action::Delete(client, key) => {
                 let (client, key) = (self.client_of(*client)?, self.known_key(key)?);
@@ -103,11 +105,20 @@ impl Protocol {
     fn crash_node(&mut self, at: Micros, number: u32) -> Result<(), String> {
         let id = self.node_of(number)?;
         if !self.is_up(id) {
-            return Err(format!("{} cannot crash, because it is down already", self.naming.node(id)));
+            return Err(format!(
+                "{} cannot crash, because it is down already",
+                self.naming.node(id)
+            ));
         }
         self.take_down(at, id);
         let text = "It keeps its disk, but forgets the operations that it was coordinating.".into();
-        self.log_event(at, format!("{} crashes.", self.naming.node(id)), text, Tone::Bad, Some(node(id)));
+        self.log_event(
+            at,
+            format!("{} crashes.", self.naming.node(id)),
+            text,
+            Tone::Bad,
+            Some(node(id)),
+        );
         Ok(())
     }
 
@@ -117,8 +128,16 @@ impl Protocol {
             return Err(format!("node {} is already running", self.naming.node(id)));
         }
         self.bring_up(id);
-        let text = "It still has its disk, but has missed everything that was written while it was down.".into();
-        self.log_event(at, format!("{} comes back.", self.naming.node(id)), text, Tone::Plain, Some(node(id)));
+        let text = "It still has its disk, but has missed everything that was written while it \
+                    was down."
+            .into();
+        self.log_event(
+            at,
+            format!("{} comes back.", self.naming.node(id)),
+            text,
+            Tone::Plain,
+            Some(node(id)),
+        );
         self.restarted(at, id);
         Ok(())
     }
@@ -139,7 +158,13 @@ impl Protocol {
         self.bring_up(id);
         let hints = if hints > 0 { " Its hints are gone, too." } else { "" };
         let head = format!("{} comes back with an empty disk.", self.naming.node(id));
-        self.log_event(at, head, format!("It answers again, but has no data.{hints}"), Tone::Bad, Some(node(id)));
+        self.log_event(
+            at,
+            head,
+            format!("It answers again, but has no data.{hints}"),
+            Tone::Bad,
+            Some(node(id)),
+        );
         for key in 0..self.setup.replicas.len() {
             self.watch_stored(at, key as KeyId);
         }
@@ -187,9 +212,11 @@ impl Protocol {
     fn read_side(&self, text: &str) -> Result<NodeSet, String> {
         let nodes = 0..self.nodes.len() as NodeId;
         // The kit reads letters only up to I, so it gets them as numbers.
-        let node_named = |name: char| nodes.clone().find(|id| letter(*id).eq_ignore_ascii_case(&name));
+        let node_named =
+            |name: char| nodes.clone().find(|id| letter(*id).eq_ignore_ascii_case(&name));
         let lettered: Option<Vec<NodeId>> = text.chars().map(node_named).collect();
-        let numbered = lettered.map(|ids| side_of(&Vec::from_iter(members(set_of(&ids))), nodes.len()));
+        let numbered =
+            lettered.map(|ids| side_of(&Vec::from_iter(members(set_of(&ids))), nodes.len()));
         let side = Side::read(numbered.as_deref().unwrap_or(text), nodes.len())?;
         Ok(set_of(&Vec::from_iter(nodes.filter(|id| side.has(*id)))))
     }
@@ -215,7 +242,9 @@ impl Protocol {
         let (a, b) = (self.node_of(a)?, self.node_of(b)?);
         let link = (a.min(b), a.max(b));
         if a == b {
-            return Err("both ends of the link are the same node; choose two different nodes".into());
+            return Err(
+                "both ends of the link are the same node; choose two different nodes".into()
+            );
         }
         if self.partition.links.contains(&link) {
             return Err(format!(
@@ -228,7 +257,8 @@ impl Protocol {
         self.partition.since = at;
         self.lose_cut_messages(at);
         let text = "Both nodes still reach all other nodes.".into();
-        let head = format!("The link between {} and {} is cut.", self.naming.node(a), self.naming.node(b));
+        let head =
+            format!("The link between {} and {} is cut.", self.naming.node(a), self.naming.node(b));
         self.log_event(at, head, text, Tone::Bad, None);
         self.update_silence(at);
         Ok(())
@@ -248,9 +278,11 @@ impl Protocol {
     fn start_sync(&mut self, at: Micros, a: u32, b: u32) -> Result<(), String> {
         let (a, b) = (self.node_of(a)?, self.node_of(b)?);
         self.can_sync(a, b)?;
-        let head = format!("{} sends its Merkle tree to {}.", self.naming.node(a), self.naming.node(b));
-        let text =
-            "The tree has a hash for each of 16 ranges of keys, and above them a hash for every two hashes.".into();
+        let head =
+            format!("{} sends its Merkle tree to {}.", self.naming.node(a), self.naming.node(b));
+        let text = "The tree has a hash for each of 16 ranges of keys, and above them a hash for \
+                    every two hashes."
+            .into();
         self.log_event(at, head, text, Tone::Plain, Some(node(a)));
         self.sync(at, a, b);
         Ok(())
@@ -271,18 +303,26 @@ impl Protocol {
             return Ok(());
         };
         if client.home == to {
-            return Err(format!("{} uses {} already", self.naming.client(who), self.naming.node(to)));
+            return Err(format!(
+                "{} uses {} already",
+                self.naming.client(who),
+                self.naming.node(to)
+            ));
         }
         (client.home, client.coordinator) = (to, to);
         client.first_op_since_move = Some(self.next_op);
         let head = format!("{} connects to {}.", self.naming.client(who), self.naming.node(to));
-        let text = format!("From now on {} coordinates the operations of this client.", self.naming.node(to));
+        let text = format!(
+            "From now on {} coordinates the operations of this client.",
+            self.naming.node(to)
+        );
         self.log_event(at, head, text, Tone::Plain, Some(subjects::client(who)));
         Ok(())
     }
 
     fn possible_actions(&self) -> Vec<ActionButton<Action>> {
-        let offer = |label: String, act: Action, subject, key| ActionButton { label, act, subject, key };
+        let offer =
+            |label: String, act: Action, subject, key| ActionButton { label, act, subject, key };
         let value = self.naming.value_noun();
         let mut out = vec![
             offer(format!("Write a new {value}"), Action::Write(1, "x".into()), None, Some('w')),
@@ -294,11 +334,18 @@ impl Protocol {
             ),
         ];
         if self.setup.settings.deletes {
-            out.push(offer(format!("Delete the {value}"), Action::Delete(1, "x".into()), None, None));
+            out.push(offer(
+                format!("Delete the {value}"),
+                Action::Delete(1, "x".into()),
+                None,
+                None,
+            ));
             out.push(offer("A week passes".into(), Action::Wait(7), None, None));
         }
         out.extend(self.replica_offers());
-        out.extend(self.data_centre_offers().into_iter().map(|(label, act)| offer(label, act, None, None)));
+        out.extend(
+            self.data_centre_offers().into_iter().map(|(label, act)| offer(label, act, None, None)),
+        );
         let half: Vec<NodeId> = match self.setup.settings.data_centres {
             2.. => members(self.nodes_of_dc(1)).collect(),
             _ => (0..self.nodes.len() as NodeId / 2).collect(),
@@ -314,14 +361,20 @@ impl Protocol {
             out.push(offer("Heal the network".into(), Action::Heal, None, Some('h')));
         }
         for id in 0..self.clients.len() as ClientId {
-            let (subject, number, name) = (Some(client(id)), u32::from(id) + 1, self.naming.client(id));
+            let (subject, number, name) =
+                (Some(client(id)), u32::from(id) + 1, self.naming.client(id));
             out.push(offer(
                 format!("{name} writes a new {value}"),
                 Action::Write(number, "x".into()),
                 subject,
                 Some('w'),
             ));
-            out.push(offer(format!("{name} reads the {value}"), Action::Read(number, "x".into()), subject, Some('r')));
+            out.push(offer(
+                format!("{name} reads the {value}"),
+                Action::Read(number, "x".into()),
+                subject,
+                Some('r'),
+            ));
             let home = self.clients.get(usize::from(id)).map_or(0, |client| client.home);
             let next = (usize::from(home) + 1) % self.setup.settings.coordinator_count();
             let label = format!("{name} connects to {}", self.naming.node(next as NodeId));
@@ -329,14 +382,25 @@ impl Protocol {
         }
         let keys = if self.setup.replicas.len() > 1 { self.setup.replicas.len() } else { 0 };
         for id in 0..keys as KeyId {
-            let (subject, name, what) = (Some(subjects::key(id)), key_name(id), self.naming.value_of(id));
-            out.push(offer(format!("Write {what}"), Action::Write(1, name.clone()), subject, Some('w')));
+            let (subject, name, what) =
+                (Some(subjects::key(id)), key_name(id), self.naming.value_of(id));
+            out.push(offer(
+                format!("Write {what}"),
+                Action::Write(1, name.clone()),
+                subject,
+                Some('w'),
+            ));
             out.push(offer(format!("Read {what}"), Action::Read(1, name), subject, Some('r')));
         }
         for (state, id) in self.nodes.iter().zip(0..) {
             let (subject, number, name) = (Some(node(id)), u32::from(id) + 1, self.naming.node(id));
             if state.up {
-                out.push(offer(format!("{name} crashes"), Action::Crash(number), subject, Some('c')));
+                out.push(offer(
+                    format!("{name} crashes"),
+                    Action::Crash(number),
+                    subject,
+                    Some('c'),
+                ));
                 let (label, factor) = match state.slow {
                     1 => (format!("{name} becomes slow"), 10),
                     _ => (format!("{name} is fast again"), 1),
@@ -347,17 +411,39 @@ impl Protocol {
                     _ => (format!("{name}’s clock is set right"), 0),
                 };
                 out.push(offer(label, Action::Skew(number, ahead), subject, Some('k')));
-                let other = (0..self.nodes.len() as NodeId).find(|other| self.can_sync(id, *other).is_ok());
+                let other =
+                    (0..self.nodes.len() as NodeId).find(|other| self.can_sync(id, *other).is_ok());
                 if let Some(other) = other {
-                    let label = format!("{name} compares Merkle trees with {}", self.naming.node(other));
-                    out.push(offer(label, Action::Sync(number, u32::from(other) + 1), subject, Some('y')));
+                    let label =
+                        format!("{name} compares Merkle trees with {}", self.naming.node(other));
+                    out.push(offer(
+                        label,
+                        Action::Sync(number, u32::from(other) + 1),
+                        subject,
+                        Some('y'),
+                    ));
                 }
             } else {
-                out.push(offer(format!("{name} comes back"), Action::Restart(number), subject, Some('b')));
+                out.push(offer(
+                    format!("{name} comes back"),
+                    Action::Restart(number),
+                    subject,
+                    Some('b'),
+                ));
             }
-            out.push(offer(format!("{name} comes back with an empty disk"), Action::Wipe(number), subject, Some('e')));
+            out.push(offer(
+                format!("{name} comes back with an empty disk"),
+                Action::Wipe(number),
+                subject,
+                Some('e'),
+            ));
             if !self.holdable(id).is_empty() {
-                out.push(offer(format!("Hold up the write to {name}"), Action::Hold(number), subject, Some('u')));
+                out.push(offer(
+                    format!("Hold up the write to {name}"),
+                    Action::Hold(number),
+                    subject,
+                    Some('u'),
+                ));
             }
             if self.nodes.len() > 1 && self.partition.side.is_none() {
                 out.push(offer(
@@ -371,16 +457,26 @@ impl Protocol {
         out
     }
 
-    /// Crashes and restarts that need no selected node. The mug's replicas in Ann's data centre go first, from the
-    /// last one on, which spares the coordinators for as long as possible.
+    /// Crashes and restarts that need no selected node. The mug's replicas in Ann's data centre go
+    /// first, from the last one on, which spares the coordinators for as long as possible.
     fn replica_offers(&self) -> impl Iterator<Item = ActionButton<Action>> {
         let running = || self.replicas(0).iter().copied().filter(|id| self.is_up(*id));
-        let victim = running().rfind(|id| self.dc(*id) == self.dc_of_client(0)).or_else(|| running().next_back());
+        let victim = running()
+            .rfind(|id| self.dc(*id) == self.dc_of_client(0))
+            .or_else(|| running().next_back());
         let crashed = (0..self.nodes.len() as NodeId).find(|id| !self.is_up(*id));
-        let crash = victim.map(|id| (format!("Crash node {}", self.naming.node(id)), Action::Crash(u32::from(id) + 1)));
-        let restart =
-            crashed.map(|id| (format!("Restart node {}", self.naming.node(id)), Action::Restart(u32::from(id) + 1)));
-        crash.into_iter().chain(restart).map(|(label, act)| ActionButton { label, act, subject: None, key: None })
+        let crash = victim.map(|id| {
+            (format!("Crash node {}", self.naming.node(id)), Action::Crash(u32::from(id) + 1))
+        });
+        let restart = crashed.map(|id| {
+            (format!("Restart node {}", self.naming.node(id)), Action::Restart(u32::from(id) + 1))
+        });
+        crash.into_iter().chain(restart).map(|(label, act)| ActionButton {
+            label,
+            act,
+            subject: None,
+            key: None,
+        })
     }
 
     /// Ben, unless Ann is the only client.
@@ -390,12 +486,15 @@ impl Protocol {
 
     /// The first client that a partition separates from the first node, or else the usual reader.
     pub(crate) fn next_reader(&self) -> ClientId {
-        let cut_off =
-            self.partition.side.and_then(|_| self.clients.iter().position(|it| self.partition.parts(0, it.home)));
+        let cut_off = self
+            .partition
+            .side
+            .and_then(|_| self.clients.iter().position(|it| self.partition.parts(0, it.home)));
         cut_off.map_or(self.usual_reader(), |client| client as ClientId)
     }
 
-    /// The labels and actions that move the reader between data centres, and that lose the last centre or restore it.
+    /// The labels and actions that move the reader between data centres, and that lose the last
+    /// centre or restore it.
     fn data_centre_offers(&self) -> Vec<(String, Action)> {
         let last = self.setup.settings.data_centres;
         if last == 1 {
@@ -405,8 +504,10 @@ impl Protocol {
         let home = self.clients.get(usize::from(reader)).map_or(0, |client| self.dc(client.home));
         // Node 1 is in data centre 1, and node 2 in data centre 2.
         let to = if home == 0 { 2 } else { 1 };
-        let moving =
-            (format!("{} moves to centre {to}", self.naming.client(reader)), Action::Via(u32::from(reader) + 1, to));
+        let moving = (
+            format!("{} moves to centre {to}", self.naming.client(reader)),
+            Action::Via(u32::from(reader) + 1, to),
+        );
         let losing = if members(self.nodes_of_dc(last - 1)).any(|node| self.is_up(node)) {
             (format!("Centre {last} fails"), Action::CrashCentre(last as u32))
         } else {
@@ -416,7 +517,9 @@ impl Protocol {
     }
 
     pub(crate) fn nodes_of_dc(&self, dc: usize) -> NodeSet {
-        (0..self.nodes.len() as NodeId).filter(|node| self.dc(*node) == dc).fold(0, |set, node| set | 1 << node)
+        (0..self.nodes.len() as NodeId)
+            .filter(|node| self.dc(*node) == dc)
+            .fold(0, |set, node| set | 1 << node)
     }
 
     /// The nodes of a data centre that are running, or those that are down.
@@ -424,7 +527,9 @@ impl Protocol {
         let centres = self.setup.settings.data_centres;
         let dc = number.checked_sub(1).map(|dc| dc as usize).filter(|dc| *dc < centres);
         let dc = dc.ok_or_else(|| no_such("data centre", number, centres))?;
-        let nodes = Vec::from_iter(members(self.nodes_of_dc(dc)).filter(|node| self.is_up(*node) == are_up));
+        let nodes = Vec::from_iter(
+            members(self.nodes_of_dc(dc)).filter(|node| self.is_up(*node) == are_up),
+        );
         if nodes.is_empty() {
             let state = if are_up { "down" } else { "running" };
             return Err(format!("all nodes of data centre {number} are {state} already"));
@@ -435,8 +540,10 @@ impl Protocol {
     fn crash_centre(&mut self, at: Micros, number: u32) -> Result<(), String> {
         let nodes = self.nodes_of_centre(number, true)?;
         nodes.iter().for_each(|node| self.take_down(at, *node));
-        let text =
-            format!("That takes down {}. The disks are out of reach, but not lost.", self.naming.nodes(set_of(&nodes)));
+        let text = format!(
+            "That takes down {}. The disks are out of reach, but not lost.",
+            self.naming.nodes(set_of(&nodes))
+        );
         self.log_event(at, format!("Data centre {number} fails."), text, Tone::Bad, None);
         Ok(())
     }
@@ -469,7 +576,11 @@ impl Protocol {
         key_of(text).filter(|key| usize::from(*key) < keys).ok_or_else(|| match keys {
             1 => format!("there is no key “{}”, only x", link::shorten(text)),
             _ => {
-                format!("there is no key “{}”: the keys are x to {}", link::shorten(text), key_name(keys as KeyId - 1))
+                format!(
+                    "there is no key “{}”: the keys are x to {}",
+                    link::shorten(text),
+                    key_name(keys as KeyId - 1)
+                )
             }
         })
     }
@@ -493,8 +604,12 @@ impl Protocol {
     fn can_sync(&self, a: NodeId, b: NodeId) -> Result<(), String> {
         match () {
             _ if a == b => Err("choose two different nodes to compare".into()),
-            _ if !self.is_up(a) => Err(format!("{} cannot compare its data, because it is down", self.naming.node(a))),
-            _ if !self.is_up(b) => Err(format!("{} cannot compare its data, because it is down", self.naming.node(b))),
+            _ if !self.is_up(a) => {
+                Err(format!("{} cannot compare its data, because it is down", self.naming.node(a)))
+            }
+            _ if !self.is_up(b) => {
+                Err(format!("{} cannot compare its data, because it is down", self.naming.node(b)))
+            }
             _ if !self.reaches(a, b) => Err(format!(
                 "{} and {} cannot compare their data, because the network between them is cut",
                 self.naming.node(a),

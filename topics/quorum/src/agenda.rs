@@ -1,5 +1,6 @@
-//! Keeps days, messages and actions in order. A day takes only a moment of the run, but in truth it is far longer than
-//! any message. So a day waits for what is under way, and the reader's next actions wait for the days.
+//! Keeps days, messages and actions in order. A day takes only a moment of the run, but in truth it
+//! is far longer than any message. So a day waits for what is under way, and the reader's next
+//! actions wait for the days.
 
 use crate::protocol::{Due, Protocol};
 use crate::settings::Action;
@@ -47,7 +48,8 @@ impl Protocol {
             self.queue.schedule(at, Due::NextStep);
         }
         let head = format!("{} go{} by.", count(days, "day"), if days == 1 { "es" } else { "" });
-        let text = format!("A tombstone is kept for {}.", count(self.setup.settings.grace_days, "day"));
+        let text =
+            format!("A tombstone is kept for {}.", count(self.setup.settings.grace_days, "day"));
         self.log_event(at, head, text, Tone::Plain, None);
         Ok(())
     }
@@ -69,7 +71,8 @@ impl Protocol {
         self.agenda.steps.iter().any(|step| matches!(step, Step::Act(_)))
     }
 
-    /// A copy in which the postponed actions are done at once. It tells which actions will be possible after them.
+    /// A copy in which the postponed actions are done at once. It tells which actions will be
+    /// possible after them.
     pub(super) fn with_postponed_actions(&self) -> Protocol {
         let mut copy = self.clone();
         for step in &self.agenda.steps {
@@ -80,7 +83,8 @@ impl Protocol {
 
     fn take_action_of(&mut self, at: Micros, step: &Step) {
         if let Step::Act(action) = step {
-            // The action was tried when it was postponed, and only other actions change whether it is possible.
+            // The action was tried when it was postponed, and only other actions change whether it
+            // is possible.
             if self.perform(at, action).is_err() {
                 impossible!("a postponed action stays possible");
             }
@@ -103,12 +107,15 @@ impl Protocol {
         self.queue.schedule(at + pause, Due::NextStep);
     }
 
-    /// When to look again whether all that had begun by the time `since` is over; `None` if it is. Later random
-    /// operations, regular comparisons and hints for unreachable nodes are not waited for, because they may never end.
+    /// When to look again whether all that had begun by the time `since` is over; `None` if it is.
+    /// Later random operations, regular comparisons and hints for unreachable nodes are not waited
+    /// for, because they may never end.
     fn busy_until(&self, since: Micros) -> Option<Micros> {
         let earlier_op = |id: OpId| self.op(id).filter(|op| op.invoked <= since);
         let brings_data = |message: &Message| match (message.from, message.to) {
-            (Place::Node(from), Place::Node(to)) => message.kind != MessageKind::Merkle && self.reaches(from, to),
+            (Place::Node(from), Place::Node(to)) => {
+                message.kind != MessageKind::Merkle && self.reaches(from, to)
+            }
             _ => false,
         };
         let is_awaited_message = |due: &Due| match due {
@@ -120,12 +127,15 @@ impl Protocol {
             _ => false,
         };
         let is_awaited_timer = |due: &Due| match due {
-            Due::Expire(id) | Due::GiveUp(id, _) | Due::Speculate(id) | Due::RepairOthers(id, _) => {
-                earlier_op(*id).is_some_and(|op| op.completed.is_none())
-            }
+            Due::Expire(id)
+            | Due::GiveUp(id, _)
+            | Due::Speculate(id)
+            | Due::RepairOthers(id, _) => earlier_op(*id).is_some_and(|op| op.completed.is_none()),
             _ => false,
         };
         let last_arrival = self.queue.iter().filter(|(_, due)| is_awaited_message(due)).last();
-        last_arrival.or_else(|| self.queue.iter().find(|(_, due)| is_awaited_timer(due))).map(|(at, _)| at)
+        last_arrival
+            .or_else(|| self.queue.iter().find(|(_, due)| is_awaited_timer(due)))
+            .map(|(at, _)| at)
     }
 }

@@ -16,8 +16,8 @@ pub enum Request {
 }
 
 impl Protocol {
-    /// Schedules a client's next random operation. The operations form a Poisson process, so one can begin before
-    /// earlier ones have ended.
+    /// Schedules a client's next random operation. The operations form a Poisson process, so one
+    /// can begin before earlier ones have ended.
     pub(super) fn schedule_random_operation(&mut self, at: Micros, client: ClientId) {
         let load = self.setup.settings.load;
         let load_ends = self.setup.settings.capped_load_duration().micros();
@@ -46,17 +46,34 @@ impl Protocol {
         self.schedule_random_operation(at, client);
     }
 
-    pub(super) fn invoke(&mut self, at: Micros, client: ClientId, request: Request, key: KeyId, own: bool) -> OpId {
+    pub(super) fn invoke(
+        &mut self,
+        at: Micros,
+        client: ClientId,
+        request: Request,
+        key: KeyId,
+        own: bool,
+    ) -> OpId {
         let kind = if request == Request::Read { OpKind::Read } else { OpKind::Write };
         let id = self.next_op;
         self.next_op += 1;
-        let coordinator = self.clients.get(usize::from(client)).map_or(0, |client| client.coordinator);
+        let coordinator =
+            self.clients.get(usize::from(client)).map_or(0, |client| client.coordinator);
         let value = match kind {
             OpKind::Read => 0,
             OpKind::Write => {
                 let (day, is_delete) = (self.calendar.today, request == Request::Delete);
-                let written =
-                    Written { op: id, client, key, invoked: at, day, is_delete, acked: None, held: 0, refused: false };
+                let written = Written {
+                    op: id,
+                    client,
+                    key,
+                    invoked: at,
+                    day,
+                    is_delete,
+                    acked: None,
+                    held: 0,
+                    refused: false,
+                };
                 self.written.push(written) as Value + 1
             }
         };
@@ -103,17 +120,30 @@ impl Protocol {
     }
 
     fn request(&mut self, at: Micros, id: OpId) {
-        let Some((client, node, attempt)) = self.live_op(id).map(|op| (op.client, op.coordinator, op.tried.len()))
+        let Some((client, node, attempt)) =
+            self.live_op(id).map(|op| (op.client, op.coordinator, op.tried.len()))
         else {
             return;
         };
-        self.send(at, id, MessageKind::Request, (Place::Client(client), Place::Node(node)), Rc::default());
-        self.schedule_for_op(at + self.client_timeout(), id, Due::GiveUp(id, attempt.min(255) as u8));
+        self.send(
+            at,
+            id,
+            MessageKind::Request,
+            (Place::Client(client), Place::Node(node)),
+            Rc::default(),
+        );
+        self.schedule_for_op(
+            at + self.client_timeout(),
+            id,
+            Due::GiveUp(id, attempt.min(255) as u8),
+        );
     }
 
     /// Whether the client has connected to another home node since this operation began.
     pub(crate) fn has_moved_since(&self, client: ClientId, op: OpId) -> bool {
-        self.clients.get(usize::from(client)).is_some_and(|client| client.first_op_since_move > Some(op))
+        self.clients
+            .get(usize::from(client))
+            .is_some_and(|client| client.first_op_since_move > Some(op))
     }
 
     pub(super) fn timeout(&self) -> Micros {
@@ -128,7 +158,9 @@ impl Protocol {
     pub(super) fn deadline(&self, op: &Op) -> Micros {
         let request = op.messages.iter().rfind(|it| it.kind == MessageKind::Request);
         match op.received {
-            Some(received) if !matches!(op.phase, Phase::Orphaned | Phase::Answering) => received + self.timeout(),
+            Some(received) if !matches!(op.phase, Phase::Orphaned | Phase::Answering) => {
+                received + self.timeout()
+            }
             _ => request.map_or(op.invoked, |it| it.sent) + self.client_timeout(),
         }
     }
@@ -138,11 +170,14 @@ impl Protocol {
         self.next_coordinator(client, &Vec::from_iter(members(self.nodes_down())))
     }
 
-    /// Picks the next reachable node as the client's coordinator, preferring the client's own data centre.
+    /// Picks the next reachable node as the client's coordinator, preferring the client's own data
+    /// centre.
     fn next_coordinator(&self, client: ClientId, tried: &[NodeId]) -> Option<NodeId> {
         let home = self.clients.get(usize::from(client))?.home;
         let n = self.setup.settings.coordinator_count() as NodeId;
-        let same_dc = |node: &NodeId| self.node(*node).map(|node| node.dc) == self.node(home).map(|node| node.dc);
+        let same_dc = |node: &NodeId| {
+            self.node(*node).map(|node| node.dc) == self.node(home).map(|node| node.dc)
+        };
         let fits = |node: &NodeId| !tried.contains(node) && !self.partition.parts(home, *node);
         let round = || (0..n).map(|step| (home + step) % n).filter(fits);
         round().find(same_dc).or_else(|| round().next())
@@ -206,12 +241,13 @@ impl Protocol {
         op.completed = Some(at);
         op.outcome = Some(outcome);
         op.phase = Phase::Done;
-        let (client, key, kind, value, versions) = (op.client, op.key, op.kind, op.value, op.versions.clone());
+        let (client, key, kind, value, versions) =
+            (op.client, op.key, op.kind, op.value, op.versions.clone());
         let ok = outcome == Outcome::Ok;
         if let Some(client) = self.clients.get_mut(usize::from(client)) {
             client.busy.retain(|busy| *busy != id);
-            // Remember the versions read, because the client's next write carries their vector clocks. The results of
-            // overlapping reads are merged.
+            // Remember the versions read, because the client's next write carries their vector
+            // clocks. The results of overlapping reads are merged.
             if ok
                 && kind == OpKind::Read
                 && let Some(seen) = client.context.get_mut(usize::from(key))
@@ -220,7 +256,8 @@ impl Protocol {
             }
         }
         if kind == OpKind::Write
-            && let Some(written) = (value as usize).checked_sub(1).and_then(|i| self.written.get_mut(i))
+            && let Some(written) =
+                (value as usize).checked_sub(1).and_then(|i| self.written.get_mut(i))
         {
             written.acked = ok.then_some(at);
             written.refused = matches!(outcome, Outcome::Unavailable | Outcome::Failed);

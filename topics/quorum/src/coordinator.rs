@@ -46,9 +46,9 @@ impl Protocol {
         self.node(node).map_or(0, |node| node.dead)
     }
 
-    /// Returns the nodes to send an operation to, and the set of replicas that are considered dead and have no fallback
-    /// node. In a sloppy quorum, the next live node on the ring is the fallback for a dead replica, and is paired with
-    /// that replica's id.
+    /// Returns the nodes to send an operation to, and the set of replicas that are considered dead
+    /// and have no fallback node. In a sloppy quorum, the next live node on the ring is the
+    /// fallback for a dead replica, and is paired with that replica's id.
     fn targets(&self, key: KeyId, dead: NodeSet) -> (Vec<(NodeId, Option<NodeId>)>, NodeSet) {
         let replicas = self.replicas(key);
         let mut targets: Vec<(NodeId, Option<NodeId>)> =
@@ -84,7 +84,8 @@ impl Protocol {
             op.missing = missing;
             op.past_hint_window = past_hint_window;
         }
-        // Until a failure is detected, the replica counts as alive here, and the operation may time out instead.
+        // Until a failure is detected, the replica counts as alive here, and the operation may time
+        // out instead.
         if self.lacking(kind, key, node, alive) > 0 && !self.always_succeeds(kind) {
             return self.decide(at, id, Outcome::Unavailable, Rc::default());
         }
@@ -100,7 +101,11 @@ impl Protocol {
         self.log_coordinated(at, id);
         if kind == OpKind::Write && self.setup.settings.hinted_handoff {
             let replaced = set_of(&Vec::from_iter(targets.iter().filter_map(|(_, owner)| *owner)));
-            self.log_withheld_hints(at, node, set_of(self.replicas(key)) & past_hint_window & !replaced);
+            self.log_withheld_hints(
+                at,
+                node,
+                set_of(self.replicas(key)) & past_hint_window & !replaced,
+            );
         }
     }
 
@@ -113,8 +118,10 @@ impl Protocol {
                 (Stamp::Lamport(Lamport { counter: node.lamport, node: by as u8 }), None)
             }
             ConflictResolution::VectorClocks => {
-                let seen = entry::context(self.clients.get(usize::from(op.client))?.context.get(key)?);
-                // A node that has lost its counter with its disk goes on from the highest one that it has heard of.
+                let seen =
+                    entry::context(self.clients.get(usize::from(op.client))?.context.get(key)?);
+                // A node that has lost its counter with its disk goes on from the highest one that
+                // it has heard of.
                 let heard_of = seen.join(&entry::context(node.store.get(key)?)).get(by as u8);
                 let counter = heard_of.max(node.issued.get(key)?.counter) + 1;
                 (Stamp::Vector(seen), Some(Dot { node: by as u8, counter, client: op.client }))
@@ -123,7 +130,8 @@ impl Protocol {
         Some(Entry { value: op.value, stamp, dot, is_tombstone: self.is_delete(op.value) })
     }
 
-    /// Records an entry that has a dot, and returns it together with its siblings through the same coordinator.
+    /// Records an entry that has a dot, and returns it together with its siblings through the same
+    /// coordinator.
     fn issue(&mut self, by: NodeId, key: KeyId, entry: Entry) -> Option<Versions> {
         let issued = self.nodes.get_mut(usize::from(by))?.issued.get_mut(usize::from(key))?;
         issued.counter = entry.dot?.counter;
@@ -131,7 +139,13 @@ impl Protocol {
         Some(issued.siblings.clone())
     }
 
-    fn send_write(&mut self, at: Micros, id: OpId, by: NodeId, targets: &[(NodeId, Option<NodeId>)]) {
+    fn send_write(
+        &mut self,
+        at: Micros,
+        id: OpId,
+        by: NodeId,
+        targets: &[(NodeId, Option<NodeId>)],
+    ) {
         let Some(entry) = self.live_op(id).and_then(|op| self.new_entry(at, op, by)) else {
             return impossible!("a write’s client, coordinator and key exist");
         };
@@ -158,15 +172,17 @@ impl Protocol {
     pub(super) fn acknowledged(&mut self, at: Micros, id: OpId, from: NodeId) {
         let (level, digest) = (self.setup.write_level, false);
         // An acknowledgement that is late, or from the wrong data centre, does not count.
-        let Some(enough) = self.record_reply(at, id, from, level, digest, &Rc::default()) else { return };
+        let Some(enough) = self.record_reply(at, id, from, level, digest, &Rc::default()) else {
+            return;
+        };
         self.log_reply(at, id, from);
         if enough && let Some(versions) = self.live_op(id).map(|op| op.versions.clone()) {
             self.decide(at, id, Outcome::Ok, versions);
         }
     }
 
-    /// Records a replica's answer, and returns whether enough replicas have answered now. `None`: this answer does not
-    /// count.
+    /// Records a replica's answer, and returns whether enough replicas have answered now. `None`:
+    /// this answer does not count.
     fn record_reply(
         &mut self,
         at: Micros,
@@ -179,8 +195,9 @@ impl Protocol {
         let (key, by) = self.live_op(id).map(|op| (op.key, op.coordinator))?;
         let (local, spread, place) = (self.dc(by), self.factors(level, key), self.dc(from));
         // A read of digests needs its one full answer, from whichever data centre.
-        let is_surplus =
-            self.live_op(id).is_some_and(|op| self.has_quorum_in_dc_of(op, from) && (digest || op.digests == 0));
+        let is_surplus = self
+            .live_op(id)
+            .is_some_and(|op| self.has_quorum_in_dc_of(op, from) && (digest || op.digests == 0));
         let op = self.live_op_mut(id)?;
         let waited = has(op.waiting, from);
         op.waiting &= !(1 << from);
@@ -196,20 +213,29 @@ impl Protocol {
         counted.then(|| level.satisfied(&self.count_per_dc(set), &spread, local))
     }
 
-    /// Sorts replicas by preference: first the coordinator itself, then the nodes of its data centre, then all others.
-    /// Within these groups, replicas keep the order of the ring.
+    /// Sorts replicas by preference: first the coordinator itself, then the nodes of its data
+    /// centre, then all others. Within these groups, replicas keep the order of the ring.
     fn nearest(&self, by: NodeId, targets: &[NodeId]) -> Vec<NodeId> {
         let n = self.nodes.len() as NodeId;
         let round = |same_dc: bool| {
-            let fits = move |node: &NodeId| (self.dc(*node) == self.dc(by)) == same_dc && targets.contains(node);
+            let fits = move |node: &NodeId| {
+                (self.dc(*node) == self.dc(by)) == same_dc && targets.contains(node)
+            };
             (0..n).map(move |step| (by + step) % n.max(1)).filter(fits)
         };
         round(true).chain(round(false)).collect()
     }
 
-    fn send_read(&mut self, at: Micros, id: OpId, by: NodeId, targets: &[(NodeId, Option<NodeId>)]) {
+    fn send_read(
+        &mut self,
+        at: Micros,
+        id: OpId,
+        by: NodeId,
+        targets: &[(NodeId, Option<NodeId>)],
+    ) {
         let Some(key) = self.live_op(id).map(|op| op.key) else { return };
-        let mut order = self.nearest(by, &targets.iter().map(|target| target.0).collect::<Vec<_>>());
+        let mut order =
+            self.nearest(by, &targets.iter().map(|target| target.0).collect::<Vec<_>>());
         if self.setup.settings.replicas_asked == ReplicasAsked::Needed {
             let enough = self.just_enough(OpKind::Read, key, by, &order);
             order.retain(|node| has(enough, *node));
@@ -222,7 +248,11 @@ impl Protocol {
             op.digests = if digest { asked & !first.map_or(0, |first| 1 << first) } else { 0 };
         }
         for node in order {
-            let kind = if digest && Some(node) != first { MessageKind::DigestRead } else { MessageKind::Read };
+            let kind = if digest && Some(node) != first {
+                MessageKind::DigestRead
+            } else {
+                MessageKind::Read
+            };
             self.send(at, id, kind, (Place::Node(by), Place::Node(node)), Rc::default());
         }
         if let Some(delay) = self.speculation_delay() {
@@ -231,15 +261,19 @@ impl Protocol {
     }
 
     fn speculation_delay(&self) -> Option<Micros> {
-        Some(self.setup.settings.speculative_retry_after.micros()).filter(|delay| (1..self.timeout()).contains(delay))
+        Some(self.setup.settings.speculative_retry_after.micros())
+            .filter(|delay| (1..self.timeout()).contains(delay))
     }
 
-    /// Cassandra never speculates at EACH_QUORUM, and after a digest mismatch only if the read needs a majority.
+    /// Cassandra never speculates at EACH_QUORUM, and after a digest mismatch only if the read
+    /// needs a majority.
     fn may_speculate(&self, op: &Op) -> bool {
         match (self.setup.read_level, op.phase) {
             (Level::EachQuorum, _) => false,
             (_, Phase::Gathering) | (Level::LocalQuorum, Phase::Comparing) => true,
-            (level, Phase::Comparing) => op.needed >= Level::Quorum.needed(&self.factors(level, op.key), 0),
+            (level, Phase::Comparing) => {
+                op.needed >= Level::Quorum.needed(&self.factors(level, op.key), 0)
+            }
             _ => false,
         }
     }
@@ -256,7 +290,8 @@ impl Protocol {
         let (targets, _) = self.targets(key, dead);
         let level = self.setup.read_level;
         let fresh = targets.iter().map(|target| target.0).filter(|node| !has(asked, *node));
-        let useful: Vec<NodeId> = fresh.filter(|node| level.counts(self.dc(*node), self.dc(by))).collect();
+        let useful: Vec<NodeId> =
+            fresh.filter(|node| level.counts(self.dc(*node), self.dc(by))).collect();
         // Every replica that could help may have been asked already.
         let Some(next) = self.nearest(by, &useful).first().copied() else { return };
         if let Some(op) = self.live_op_mut(id) {
@@ -270,10 +305,21 @@ impl Protocol {
     }
 
     /// The coordinator receives a replica's answer to a read.
-    pub(super) fn replied(&mut self, at: Micros, id: OpId, from: NodeId, digest: bool, versions: &Versions) {
+    pub(super) fn replied(
+        &mut self,
+        at: Micros,
+        id: OpId,
+        from: NodeId,
+        digest: bool,
+        versions: &Versions,
+    ) {
         let Some(op) = self.live_op_mut(id) else { return };
-        if op.decided.is_some() && !digest && op.replies.iter().any(|reply| reply.from == from && reply.digest) {
-            // A replica that had sent a digest now sends its versions, which background repair needs.
+        if op.decided.is_some()
+            && !digest
+            && op.replies.iter().any(|reply| reply.from == from && reply.digest)
+        {
+            // A replica that had sent a digest now sends its versions, which background repair
+            // needs.
             if let Some(reply) = op.replies.iter_mut().find(|reply| reply.from == from) {
                 (reply.versions, reply.digest) = (versions.clone(), false);
             }
@@ -291,14 +337,19 @@ impl Protocol {
         }
     }
 
-    /// Enough replicas have answered. If their digests differ, the coordinator starts over, and asks the same replicas
-    /// for the versions themselves.
+    /// Enough replicas have answered. If their digests differ, the coordinator starts over, and
+    /// asks the same replicas for the versions themselves.
     fn compare_digests(&mut self, at: Micros, id: OpId) {
         let uses_digests = self.setup.settings.digest_reads;
         let Some(op) = self.live_op_mut(id) else { return };
         let mut counted = op.replies.iter().filter(|reply| reply.counted);
-        let Some(first) = counted.next() else { return impossible!("enough answers are at least one") };
-        if !uses_digests || op.is_rereading || counted.all(|reply| look_alike(&reply.versions, &first.versions)) {
+        let Some(first) = counted.next() else {
+            return impossible!("enough answers are at least one");
+        };
+        if !uses_digests
+            || op.is_rereading
+            || counted.all(|reply| look_alike(&reply.versions, &first.versions))
+        {
             return self.reconcile(at, id);
         }
         op.phase = Phase::Comparing;
@@ -310,7 +361,13 @@ impl Protocol {
         let by = op.coordinator;
         let elapsed = at - op.received.unwrap_or(at);
         for node in members(op.asked) {
-            self.send(at, id, MessageKind::Read, (Place::Node(by), Place::Node(node)), Rc::default());
+            self.send(
+                at,
+                id,
+                MessageKind::Read,
+                (Place::Node(by), Place::Node(node)),
+                Rc::default(),
+            );
         }
         self.log_mismatch(at, id);
         if self.speculation_delay().is_some_and(|delay| elapsed >= delay) {
@@ -322,15 +379,23 @@ impl Protocol {
     fn reconcile(&mut self, at: Micros, id: OpId) {
         let Some(op) = self.live_op(id) else { return };
         let counted = || op.replies.iter().filter(|reply| reply.counted);
-        let Some(first) = counted().next() else { return impossible!("enough answers are at least one") };
+        let Some(first) = counted().next() else {
+            return impossible!("enough answers are at least one");
+        };
         let mut merged = first.versions.clone();
-        for reply in counted().filter(|reply| reply.versions != merged).map(|reply| &reply.versions).collect::<Vec<_>>()
+        for reply in counted()
+            .filter(|reply| reply.versions != merged)
+            .map(|reply| &reply.versions)
+            .collect::<Vec<_>>()
         {
             version::merge_all(Rc::make_mut(&mut merged), reply);
         }
-        // Only the key's own replicas are repaired. A fallback node in a sloppy quorum holds just a hint.
+        // Only the key's own replicas are repaired. A fallback node in a sloppy quorum holds just a
+        // hint.
         let replicas = self.replicas(op.key);
-        let behind = counted().filter(|reply| !look_alike(&reply.versions, &merged) && replicas.contains(&reply.from));
+        let behind = counted().filter(|reply| {
+            !look_alike(&reply.versions, &merged) && replicas.contains(&reply.from)
+        });
         let stale: NodeSet = behind.fold(0, |set, reply| set | 1 << reply.from);
         if self.setup.settings.read_repair != ReadRepair::Blocking {
             return self.decide(at, id, Outcome::Ok, merged);
@@ -361,8 +426,8 @@ impl Protocol {
         }
     }
 
-    /// The replicas that must have what a read returns. After a digest mismatch, Cassandra replaces those that it has
-    /// found dead since they answered; `None` if too few are left.
+    /// The replicas that must have what a read returns. After a digest mismatch, Cassandra replaces
+    /// those that it has found dead since they answered; `None` if too few are left.
     fn quorum_to_repair(&self, op: &Op, dead: NodeSet) -> Option<NodeSet> {
         if !op.is_rereading || self.has_stand_ins() {
             return Some(op.counted);
@@ -380,11 +445,18 @@ impl Protocol {
         let versions = op.versions.clone();
         for node in members(nodes) {
             self.observer.count_repair();
-            self.send(at, id, MessageKind::Repair, (Place::Node(by), Place::Node(node)), versions.clone());
+            self.send(
+                at,
+                id,
+                MessageKind::Repair,
+                (Place::Node(by), Place::Node(node)),
+                versions.clone(),
+            );
         }
     }
 
-    /// A repair that is not confirmed in time also goes to the replicas outside the read's quorum, as in Cassandra.
+    /// A repair that is not confirmed in time also goes to the replicas outside the read's quorum,
+    /// as in Cassandra.
     pub(super) fn repair_others(&mut self, at: Micros, id: OpId, mut others: NodeSet) {
         // The repair may have been confirmed, or the read have timed out.
         let Some(op) = self.live_op(id).filter(|op| op.phase == Phase::Repairing) else { return };
@@ -397,7 +469,8 @@ impl Protocol {
         }
     }
 
-    /// A replica confirms a blocking read repair. The read needs one confirmation for each stale answer that counted.
+    /// A replica confirms a blocking read repair. The read needs one confirmation for each stale
+    /// answer that counted.
     pub(super) fn repaired(&mut self, at: Micros, id: OpId, from: NodeId) {
         let Some(op) = self.live_op_mut(id) else { return };
         op.repairing &= !(1 << from);
@@ -424,8 +497,8 @@ impl Protocol {
         self.repair_in_background(at, id, false);
     }
 
-    /// Background read repair. It starts when all replicas have answered, or when the coordinator stops waiting
-    /// (`late`).
+    /// Background read repair. It starts when all replicas have answered, or when the coordinator
+    /// stops waiting (`late`).
     fn repair_in_background(&mut self, at: Micros, id: OpId, late: bool) {
         let background = self.setup.settings.read_repair == ReadRepair::Background;
         let Some(op) = self.live_op_mut(id) else { return };
@@ -450,7 +523,8 @@ impl Protocol {
                 version::merge_all(Rc::make_mut(&mut merged), &reply.versions);
             }
         }
-        // A digest shows that a replica differs but not whether it is behind, so its versions are fetched.
+        // A digest shows that a replica differs but not whether it is behind, so its versions are
+        // fetched.
         let unseen = op.replies.iter().filter(|reply| reply.digest && reply.versions != merged);
         let unseen: Vec<NodeId> = unseen.map(|reply| reply.from).collect();
         if !unseen.is_empty() && !late {
@@ -458,20 +532,33 @@ impl Protocol {
                 op.waiting |= unseen.iter().fold(0, |set, node| set | 1 << node);
             }
             for node in unseen {
-                self.send(at, id, MessageKind::Read, (Place::Node(by), Place::Node(node)), Rc::default());
+                self.send(
+                    at,
+                    id,
+                    MessageKind::Read,
+                    (Place::Node(by), Place::Node(node)),
+                    Rc::default(),
+                );
             }
             self.schedule_for_op(at + self.timeout(), id, Due::Expire(id));
             return;
         }
         let replicas = self.replicas(op.key);
         let stale = op.replies.iter().filter(|reply| !reply.digest && reply.versions != merged);
-        let stale: Vec<NodeId> = stale.map(|reply| reply.from).filter(|node| replicas.contains(node)).collect();
+        let stale: Vec<NodeId> =
+            stale.map(|reply| reply.from).filter(|node| replicas.contains(node)).collect();
         if let Some(op) = self.live_op_mut(id) {
             op.background_repair_done = true;
         }
         for node in &stale {
             self.observer.count_repair();
-            self.send(at, id, MessageKind::Repair, (Place::Node(by), Place::Node(*node)), merged.clone());
+            self.send(
+                at,
+                id,
+                MessageKind::Repair,
+                (Place::Node(by), Place::Node(*node)),
+                merged.clone(),
+            );
         }
         if !stale.is_empty() {
             self.log_background_repair(at, id, &stale);
@@ -483,9 +570,16 @@ impl Protocol {
         let Some(op) = self.live_op(id) else { return };
         let (by, kind, key, waiting) = (op.coordinator, op.kind, op.key, op.waiting);
         let unhinted = op.past_hint_window | 1 << by;
-        let sent = op.messages.iter().find(|message| message.is_write()).map(|message| message.versions.clone());
+        let sent = op
+            .messages
+            .iter()
+            .find(|message| message.is_write())
+            .map(|message| message.versions.clone());
         // A crash has taken the timer with it.
-        if matches!(op.phase, Phase::Orphaned) || !self.is_up(by) || kind == OpKind::Write && op.is_forgotten {
+        if matches!(op.phase, Phase::Orphaned)
+            || !self.is_up(by)
+            || kind == OpKind::Write && op.is_forgotten
+        {
             return;
         }
         if matches!(op.phase, Phase::Gathering | Phase::Comparing | Phase::Repairing) {
@@ -494,26 +588,38 @@ impl Protocol {
         }
         match kind {
             OpKind::Write => {
-                // Replicas that have not acknowledged get a hint even if the write succeeded, as in Cassandra.
+                // Replicas that have not acknowledged get a hint even if the write succeeded, as in
+                // Cassandra.
                 if let Some(sent) = sent.filter(|_| self.setup.settings.hinted_handoff) {
-                    // If a fallback node (sloppy quorum) did not reply, address the hint to the replica that the node
-                    // replaced.
+                    // If a fallback node (sloppy quorum) did not reply, address the hint to the
+                    // replica that the node replaced.
                     let meant = |node: NodeId| match self.replicas(key).contains(&node) {
                         true => Some(node),
-                        false => self.live_op(id)?.messages.iter().find_map(|message| match message.kind {
-                            MessageKind::HintedWrite(owner) if message.to == Place::Node(node) => Some(owner),
-                            _ => None,
-                        }),
+                        false => {
+                            self.live_op(id)?.messages.iter().find_map(|message| {
+                                match message.kind {
+                                    MessageKind::HintedWrite(owner)
+                                        if message.to == Place::Node(node) =>
+                                    {
+                                        Some(owner)
+                                    }
+                                    _ => None,
+                                }
+                            })
+                        }
                     };
-                    let owners: Vec<NodeId> =
-                        members(waiting).filter_map(meant).filter(|owner| !has(unhinted, *owner)).collect();
+                    let owners: Vec<NodeId> = members(waiting)
+                        .filter_map(meant)
+                        .filter(|owner| !has(unhinted, *owner))
+                        .collect();
                     for owner in owners {
                         self.keep_hint(at, by, owner, key, &sent, false);
                     }
                 }
             }
             OpKind::Read => {
-                // Keep waiting for reads that background repair sent later, because each read has its own timeout.
+                // Keep waiting for reads that background repair sent later, because each read has
+                // its own timeout.
                 let since = (at + 1).saturating_sub(self.timeout());
                 let reads = |message: &Message| {
                     let Place::Node(to) = message.to else { return false };
@@ -529,7 +635,11 @@ impl Protocol {
 
     /// A crashed coordinator forgets its unfinished operations.
     pub(super) fn orphan_operations(&mut self, by: NodeId) {
-        for op in self.ops.iter_mut().filter(|op| op.coordinator == by && op.received.is_some() && op.pending > 0) {
+        for op in self
+            .ops
+            .iter_mut()
+            .filter(|op| op.coordinator == by && op.received.is_some() && op.pending > 0)
+        {
             let op = Rc::make_mut(op);
             op.is_forgotten = true;
             if matches!(op.phase, Phase::Gathering | Phase::Comparing | Phase::Repairing) {

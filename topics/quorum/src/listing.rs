@@ -10,5 +10,6 @@ pub const LISTING: Listing = Listing {
         parts: &[],
         edges: [0, 0, 100, 100],
     },
-    terms: "Dynamo, Cassandra, Riak, leaderless replication, tunable consistency level, key-value store",
+    terms: "Dynamo, Cassandra, Riak, leaderless replication, tunable consistency level, key-value \
+            store",
 };

@@ -1,4 +1,5 @@
-//! What readers see in place of the model's numbers: the shop's Ann, mug and $9, plain things, or an author's names.
+//! What readers see in place of the model's numbers: the shop's Ann, mug and $9, plain things, or
+//! an author's names.
 
 use crate::model::entry::Entry;
 use crate::picture::looks::person_colour;
@@ -47,7 +48,11 @@ impl OwnNames {
     }
 
     pub fn label(&self, sketch: &Sketch, index: usize, room: f32) -> Option<Text> {
-        Some(Text::name(self.fitting(sketch, room)?.get(index)?).small().or(&(index + 1).to_string()))
+        Some(
+            Text::name(self.fitting(sketch, room)?.get(index)?)
+                .small()
+                .or(&(index + 1).to_string()),
+        )
     }
 }
 
@@ -67,7 +72,8 @@ impl Naming {
     pub fn new(settings: &Settings, names: &Names) -> Naming {
         let is_plain = names.is_plain() || names.has(KEYS);
         let nodes = nodes_by_centre(settings);
-        let client = |index| names.get(CLIENTS, index).or(is_plain.then(|| default_client(index, is_plain)));
+        let client =
+            |index| names.get(CLIENTS, index).or(is_plain.then(|| default_client(index, is_plain)));
         Naming {
             names: names.clone(),
             is_plain,
@@ -90,10 +96,17 @@ impl Naming {
             colours: Vec::new(),
         };
         let nodes = nodes_by_centre(settings);
-        let clients = group(CLIENTS, "Clients", settings.clients, &|index| default_client(index, self.is_plain));
+        let clients = group(CLIENTS, "Clients", settings.clients, &|index| {
+            default_client(index, self.is_plain)
+        });
         vec![
-            group(REPLICAS, "Replicas", settings.node_count(), &|index| letter(nodes[index] as NodeId).into()),
-            NameGroup { colours: (0..settings.clients as ClientId).map(person_colour).collect(), ..clients },
+            group(REPLICAS, "Replicas", settings.node_count(), &|index| {
+                letter(nodes[index] as NodeId).into()
+            }),
+            NameGroup {
+                colours: (0..settings.clients as ClientId).map(person_colour).collect(),
+                ..clients
+            },
             group(KEYS, "Keys", settings.keys, &|index| self.default_key(index as KeyId)),
         ]
     }
@@ -128,7 +141,9 @@ impl Naming {
     }
 
     pub fn client_within(&self, client: ClientId, letters: usize) -> String {
-        self.own_clients.within(client.into(), letters).unwrap_or_else(|| default_client(client.into(), self.is_plain))
+        self.own_clients
+            .within(client.into(), letters)
+            .unwrap_or_else(|| default_client(client.into(), self.is_plain))
     }
 
     fn default_key(&self, key: KeyId) -> String {
@@ -159,12 +174,18 @@ impl Naming {
 
     /// “$9”, or “v2”.
     pub fn value(&self, value: Value) -> String {
-        if self.is_plain { format!("v{value}") } else { format!("${}", value.saturating_add(FIRST_PRICE - 1)) }
+        if self.is_plain {
+            format!("v{value}")
+        } else {
+            format!("${}", value.saturating_add(FIRST_PRICE - 1))
+        }
     }
 
     /// “$9”, “$8 and $9” for siblings, “a tombstone”, or “nothing”.
     pub fn versions(&self, versions: &[Entry]) -> String {
-        let name = |entry: &Entry| if entry.is_tombstone { "a tombstone".into() } else { self.value(entry.value) };
+        let name = |entry: &Entry| {
+            if entry.is_tombstone { "a tombstone".into() } else { self.value(entry.value) }
+        };
         let all = Vec::from_iter(versions.iter().map(name));
         if all.is_empty() { "nothing".into() } else { listed(&all) }
     }
@@ -180,7 +201,8 @@ fn default_client(index: usize, is_plain: bool) -> String {
     if is_plain { format!("client-{}", index + 1) } else { PEOPLE[index % PEOPLE.len()].into() }
 }
 
-/// Capitalises a sentence that begins with one of this module's words. Names and versions keep their case.
+/// Capitalises a sentence that begins with one of this module's words. Names and versions keep
+/// their case.
 pub fn sentence(text: String) -> String {
     if text.starts_with("the ") || text.starts_with("nobody ") { capitalised(&text) } else { text }
 }
@@ -190,7 +212,8 @@ pub fn is_small(key: KeyId) -> bool {
     usize::from(key) >= Product::ALL.len()
 }
 
-/// What a client gets from a read. To a client, a deleted key looks like one that was never written.
+/// What a client gets from a read. To a client, a deleted key looks like one that was never
+/// written.
 pub fn found(versions: &[Entry]) -> &[Entry] {
     if versions.iter().all(|entry| entry.is_tombstone) { &[] } else { versions }
 }

@@ -10,7 +10,8 @@ use std::rc::Rc;
 /// How many messages of hinted handoff and anti-entropy are kept after they have arrived.
 const KEPT_MESSAGES: usize = 200;
 
-/// A separate random number stream for each purpose, so that extra draws from one stream do not affect any other.
+/// A separate random number stream for each purpose, so that extra draws from one stream do not
+/// affect any other.
 #[derive(Clone, Debug)]
 pub struct RandomStreams {
     /// The random delays of the messages W (write), A (acknowledgement), R (read) and S (response).
@@ -75,8 +76,8 @@ impl Protocol {
         self.node(a).map(|node| node.dc) != self.node(b).map(|node| node.dc)
     }
 
-    /// Draws the delay of one message at random. Even a message from a coordinator to itself as a replica takes time,
-    /// because the delay includes the replica's work.
+    /// Draws the delay of one message at random. Even a message from a coordinator to itself as a
+    /// replica takes time, because the delay includes the replica's work.
     fn sample_delay(&mut self, kind: MessageKind, key: KeyId, from: NodeId, to: NodeId) -> Micros {
         use MessageKind::*;
         let legs = &self.setup.legs;
@@ -86,13 +87,19 @@ impl Protocol {
             Ack => legs.a.sample(&mut random.legs[1]),
             Read | DigestRead => legs.r.sample(&mut random.legs[2]),
             Response | Digest => legs.s.sample(&mut random.legs[3]),
-            Repair | Replay | Stream | Request | Answer | Refused => legs.w.sample(&mut random.other),
+            Repair | Replay | Stream | Request | Answer | Refused => {
+                legs.w.sample(&mut random.other)
+            }
             RepairAck | ReplayAck => legs.a.sample(&mut random.other),
             Merkle => legs.r.sample(&mut random.other),
         };
         let base = self.worst_delay(kind, key, from, to).unwrap_or(base);
         let slow = self.slowness(Place::Node(from)).max(self.slowness(Place::Node(to)));
-        let far = if self.far_apart(from, to) { self.setup.settings.data_centre_delay.micros() } else { 0 };
+        let far = if self.far_apart(from, to) {
+            self.setup.settings.data_centre_delay.micros()
+        } else {
+            0
+        };
         let far = far + if from == to { 0 } else { self.setup.extra_delay };
         base.saturating_mul(slow).saturating_add(far).max(1)
     }
@@ -101,7 +108,9 @@ impl Protocol {
         let beside = |place| match place {
             Place::Node(node) => Some(node),
             // A client is on the same side of a partition as its home node.
-            Place::Client(client) => self.clients.get(usize::from(client)).map(|client| client.home),
+            Place::Client(client) => {
+                self.clients.get(usize::from(client)).map(|client| client.home)
+            }
         };
         match (beside(from), beside(to)) {
             (Some(a), Some(b)) => self.partition.parts(a, b),
@@ -111,8 +120,12 @@ impl Protocol {
 
     fn advance_clock(&mut self, place: Place, heard: u32) -> u32 {
         let clock = match place {
-            Place::Node(node) => self.nodes.get_mut(usize::from(node)).map(|node| &mut node.lamport),
-            Place::Client(client) => self.clients.get_mut(usize::from(client)).map(|client| &mut client.lamport),
+            Place::Node(node) => {
+                self.nodes.get_mut(usize::from(node)).map(|node| &mut node.lamport)
+            }
+            Place::Client(client) => {
+                self.clients.get_mut(usize::from(client)).map(|client| &mut client.lamport)
+            }
         };
         clock.map_or(0, |clock| {
             *clock = (*clock).max(heard).saturating_add(1);
@@ -134,8 +147,8 @@ impl Protocol {
             _ => HOP,
         };
         let wire = matches!((from, to), (Place::Node(a), Place::Node(b)) if a != b);
-        // Sample message loss even if a partition drops the message anyway, so that partitions do not shift the random
-        // numbers of later messages.
+        // Sample message loss even if a partition drops the message anyway, so that partitions do
+        // not shift the random numbers of later messages.
         let loss = self.setup.settings.loss.0 as u32;
         let dropped = wire && loss > 0 && self.random.loss.below(100) < loss;
         let lost = (dropped || self.cut_between(from, to)).then_some(at + delay / 2);
@@ -166,7 +179,14 @@ impl Protocol {
     }
 
     /// Sends a message of an operation.
-    pub(super) fn send(&mut self, at: Micros, id: OpId, kind: MessageKind, way: (Place, Place), versions: Versions) {
+    pub(super) fn send(
+        &mut self,
+        at: Micros,
+        id: OpId,
+        kind: MessageKind,
+        way: (Place, Place),
+        versions: Versions,
+    ) {
         let Some(key) = self.live_op(id).map(|op| op.key) else { return };
         let message = self.message(at, Some(id), kind, way, key, versions);
         let lands = message.lost.is_none().then_some(message.arrives);
@@ -179,8 +199,9 @@ impl Protocol {
         }
     }
 
-    /// Sends a message that belongs to no operation, such as a hint. The hashes in `leaves` are needed only when the
-    /// message arrives, so they are kept in the scheduled event and not in the message.
+    /// Sends a message that belongs to no operation, such as a hint. The hashes in `leaves` are
+    /// needed only when the message arrives, so they are kept in the scheduled event and not in the
+    /// message.
     pub(super) fn send_in_background(
         &mut self,
         at: Micros,
@@ -190,7 +211,8 @@ impl Protocol {
         versions: Versions,
         leaves: Rc<[u64]>,
     ) {
-        let message = self.message(at, None, kind, (Place::Node(from), Place::Node(to)), key, versions);
+        let message =
+            self.message(at, None, kind, (Place::Node(from), Place::Node(to)), key, versions);
         let lands = message.lost.is_none().then_some(message.arrives);
         let id = self.first_background_id + self.background.len() as u32;
         self.background.push_back(Rc::new(message));
@@ -198,29 +220,39 @@ impl Protocol {
             self.queue.schedule(arrives, Due::ArriveInBackground(id, leaves));
         }
         while self.background.len() > KEPT_MESSAGES
-            && self.background.front().is_some_and(|oldest| oldest.lost.unwrap_or(oldest.arrives) < at)
+            && self
+                .background
+                .front()
+                .is_some_and(|oldest| oldest.lost.unwrap_or(oldest.arrives) < at)
         {
             self.background.pop_front();
             self.first_background_id += 1;
         }
     }
 
-    /// Delivers a message of an operation. Returns `None` if it was lost or discarded, or its receiver is down.
+    /// Delivers a message of an operation. Returns `None` if it was lost or discarded, or its
+    /// receiver is down.
     pub(super) fn deliver(&mut self, at: Micros, id: OpId, place: u16) -> Option<Message> {
         let op = self.live_op_mut(id)?;
-        debug_assert!(op.pending > 0 && usize::from(place) < op.messages.len(), "each message is kept and counted");
+        debug_assert!(
+            op.pending > 0 && usize::from(place) < op.messages.len(),
+            "each message is kept and counted"
+        );
         op.pending = op.pending.saturating_sub(1);
         let message = op.messages.get(usize::from(place))?.clone();
         if message.lost.is_some() {
             return None;
         }
         let is_down = as_node(message.to).is_some_and(|node| !self.is_up(node));
-        let is_discarded = !is_down && self.setup.settings.has_named_level() && self.is_late_write(&message);
+        let is_discarded =
+            !is_down && self.setup.settings.has_named_level() && self.is_late_write(&message);
         if is_discarded {
             self.log_discarded(at, id, &message);
         }
         if is_down || is_discarded {
-            if let Some(message) = self.live_op_mut(id).and_then(|op| op.messages.get_mut(usize::from(place))) {
+            if let Some(message) =
+                self.live_op_mut(id).and_then(|op| op.messages.get_mut(usize::from(place)))
+            {
                 message.lost = Some(at);
             }
             if message.kind == MessageKind::Request {
@@ -232,7 +264,8 @@ impl Protocol {
         Some(message)
     }
 
-    /// Whether a write is older than the timeout when it arrives. A coordinator's own replica is exempt.
+    /// Whether a write is older than the timeout when it arrives. A coordinator's own replica is
+    /// exempt.
     pub(super) fn is_late_write(&self, message: &Message) -> bool {
         let is_write = message.is_write() || message.kind == MessageKind::Repair;
         is_write && message.from != message.to && message.arrives >= message.sent + self.timeout()
@@ -279,7 +312,9 @@ impl Protocol {
     }
 
     pub fn unreachable_from(&self, from: NodeId) -> NodeSet {
-        (0..self.nodes.len() as NodeId).filter(|to| !self.reaches(from, *to)).fold(0, |set, to| set | 1 << to)
+        (0..self.nodes.len() as NodeId)
+            .filter(|to| !self.reaches(from, *to))
+            .fold(0, |set, to| set | 1 << to)
     }
 
     /// The nodes whose heartbeats reach this one. Cassandra's gossip takes them around a cut link.
@@ -287,7 +322,8 @@ impl Protocol {
         let all: NodeSet = (1 << self.nodes.len()) - 1;
         let mut heard = 1 << node;
         loop {
-            let further = members(heard).fold(heard, |set, peer| set | all & !self.unreachable_from(peer));
+            let further =
+                members(heard).fold(heard, |set, peer| set | all & !self.unreachable_from(peer));
             if further == heard || !self.setup.settings.has_named_level() {
                 return further;
             }
@@ -295,14 +331,16 @@ impl Protocol {
         }
     }
 
-    /// Whether only gossip has brought news of a dead peer so far. It counts as alive again when it answers itself.
+    /// Whether only gossip has brought news of a dead peer so far. It counts as alive again when it
+    /// answers itself.
     fn awaits_echo(&self, a: NodeId, b: NodeId) -> bool {
         let is_under_way = |(_, due): (Micros, &Due)| matches!(*due, Due::HeardAgain(to, from) if (to, from) == (a, b));
         self.node(a).is_some_and(|node| has(node.dead, b)) && !self.queue.iter().any(is_under_way)
     }
 
-    /// Updates failure detection after connectivity changes. For each pair of nodes, records when contact was lost and
-    /// schedules the detection timeout. Individual heartbeats are not simulated.
+    /// Updates failure detection after connectivity changes. For each pair of nodes, records when
+    /// contact was lost and schedules the detection timeout. Individual heartbeats are not
+    /// simulated.
     pub(super) fn update_silence(&mut self, at: Micros) {
         let n = self.nodes.len() as NodeId;
         for id in 0..n {
@@ -322,7 +360,9 @@ impl Protocol {
                 if b == a || !self.is_up(a) {
                     continue;
                 }
-                let silent = self.node(a).and_then(|node| node.silent.get(usize::from(b)).copied().flatten());
+                let silent = self
+                    .node(a)
+                    .and_then(|node| node.silent.get(usize::from(b)).copied().flatten());
                 match (has(heard, b), silent) {
                     (false, None) => {
                         self.set_silent(a, b, Some(at));
@@ -330,7 +370,11 @@ impl Protocol {
                     }
                     (true, _) if silent.is_some() || self.awaits_echo(a, b) => {
                         self.set_silent(a, b, None);
-                        let far = if self.far_apart(a, b) { self.setup.settings.data_centre_delay.micros() } else { 0 };
+                        let far = if self.far_apart(a, b) {
+                            self.setup.settings.data_centre_delay.micros()
+                        } else {
+                            0
+                        };
                         let delay = self.setup.legs.w.sample(&mut self.random.heartbeat).max(1);
                         self.queue.schedule(at + delay + far, Due::HeardAgain(a, b));
                     }
@@ -344,7 +388,8 @@ impl Protocol {
     }
 
     fn set_silent(&mut self, a: NodeId, b: NodeId, since: Option<Micros>) {
-        let silent = self.nodes.get_mut(usize::from(a)).and_then(|node| node.silent.get_mut(usize::from(b)));
+        let silent =
+            self.nodes.get_mut(usize::from(a)).and_then(|node| node.silent.get_mut(usize::from(b)));
         if let Some(silent) = silent {
             *silent = since;
         }
@@ -356,7 +401,11 @@ impl Protocol {
         let mut announced: Vec<(NodeSet, NodeSet)> = Vec::new();
         for a in 0..self.nodes.len() as NodeId {
             let Some(node) = self.node_mut(a).filter(|node| node.up) else { continue };
-            let silent = node.silent.iter().enumerate().filter(|(_, since)| since.is_some_and(|it| it <= silent_since));
+            let silent = node
+                .silent
+                .iter()
+                .enumerate()
+                .filter(|(_, since)| since.is_some_and(|it| it <= silent_since));
             let dead = silent.fold(0, |set, (peer, _)| set | 1 << peer);
             let fresh = dead & !node.dead;
             node.dead |= fresh;

@@ -1,4 +1,5 @@
-//! What the consistency levels promise. The picture, the words and the readouts all take these numbers from here.
+//! What the consistency levels promise. The picture, the words and the readouts all take these
+//! numbers from here.
 
 use crate::model::level::{self, Level};
 use crate::protocol::Protocol;
@@ -48,11 +49,14 @@ pub enum Promise {
 }
 
 impl Protocol {
-    /// The worst case for a write and a read of a key, given the data centres of their coordinators.
+    /// The worst case for a write and a read of a key, given the data centres of their
+    /// coordinators.
     pub fn overlap(&self, key: KeyId, writer_dc: usize, reader_dc: usize) -> Overlap {
-        let (write, read, spread) = (self.setup.write_level, self.setup.read_level, self.replicas_per_dc(key));
+        let (write, read, spread) =
+            (self.setup.write_level, self.setup.read_level, self.replicas_per_dc(key));
         let is_impossible = |(kind, dc): &(OpKind, usize)| !self.is_met(*kind, key, spread, *dc);
-        let refused = [(OpKind::Write, writer_dc), (OpKind::Read, reader_dc)].into_iter().find(is_impossible);
+        let refused =
+            [(OpKind::Write, writer_dc), (OpKind::Read, reader_dc)].into_iter().find(is_impossible);
         let common_dc = match (self.is_local(OpKind::Write), self.is_local(OpKind::Read)) {
             (true, true) if writer_dc == reader_dc => Some(writer_dc),
             (true, false) if read == Level::EachQuorum => Some(writer_dc),
@@ -66,7 +70,10 @@ impl Protocol {
             None => level.needed(&self.factors(level, key), dc),
         };
         let (n, pool) = match self.has_stand_ins() {
-            true => ((0..self.nodes.len() as NodeId).filter(is_in_pool).count() as u8, Pool::WithStandIns),
+            true => (
+                (0..self.nodes.len() as NodeId).filter(is_in_pool).count() as u8,
+                Pool::WithStandIns,
+            ),
             false => (replicas, common_dc.map_or(Pool::Replicas, Pool::DataCentre)),
         };
         let w = if self.always_succeeds(OpKind::Write) { 0 } else { needed(write, writer_dc) };
@@ -75,43 +82,56 @@ impl Protocol {
 
     /// The smallest overlap of a write and a read by any two clients.
     pub fn overlap_of_clients(&self, key: KeyId) -> Overlap {
-        let centres = || (0..self.clients.len() as ClientId).map(|client| self.dc_of_client(client));
-        let all = centres().flat_map(|writer| centres().map(move |reader| self.overlap(key, writer, reader)));
+        let centres =
+            || (0..self.clients.len() as ClientId).map(|client| self.dc_of_client(client));
+        let all = centres()
+            .flat_map(|writer| centres().map(move |reader| self.overlap(key, writer, reader)));
         all.min_by_key(|overlap| overlap.shared()).unwrap_or_else(|| self.overlap(key, 0, 0))
     }
 
-    /// The smallest overlap of any key, with both coordinators in the same data centre, or in different ones. `None`
-    /// if no such write and read can both succeed.
+    /// The smallest overlap of any key, with both coordinators in the same data centre, or in
+    /// different ones. `None` if no such write and read can both succeed.
     pub fn least_overlap(&self, in_same_dc: bool) -> Option<Overlap> {
         let centres = || 0..self.setup.settings.data_centres;
-        let pairs = centres().flat_map(|a| centres().map(move |b| (a, b))).filter(|(a, b)| (a == b) == in_same_dc);
-        let all = pairs.flat_map(|(writer, reader)| self.keys().map(move |key| self.overlap(key, writer, reader)));
+        let pairs = centres()
+            .flat_map(|a| centres().map(move |b| (a, b)))
+            .filter(|(a, b)| (a == b) == in_same_dc);
+        let all = pairs.flat_map(|(writer, reader)| {
+            self.keys().map(move |key| self.overlap(key, writer, reader))
+        });
         all.filter(|overlap| overlap.refused.is_none()).min_by_key(|overlap| overlap.shared())
     }
 
     pub fn promise(&self) -> Promise {
         match [true, false].map(|in_same_dc| self.least_overlap(in_same_dc).map(Overlap::is_sure)) {
-            [None, None] => Promise::Refused(self.overlap(0, 0, 0).refused.unwrap_or(OpKind::Write)),
+            [None, None] => {
+                Promise::Refused(self.overlap(0, 0, 0).refused.unwrap_or(OpKind::Write))
+            }
             [Some(true), Some(false)] => Promise::SameDataCentre,
             [Some(false), _] | [_, Some(false)] => Promise::Nowhere,
             _ => Promise::Everywhere,
         }
     }
 
-    /// Whether all other data centres still have enough replicas of every key, whichever one is lost.
+    /// Whether all other data centres still have enough replicas of every key, whichever one is
+    /// lost.
     pub fn survives_lost_dc(&self, kind: OpKind) -> bool {
         let centres = || 0..self.setup.settings.data_centres;
         let survives = |key: KeyId, lost: usize| {
             let spread = self.replicas_per_dc(key);
-            let alive: PerDataCentre = std::array::from_fn(|dc| if dc == lost { 0 } else { spread[dc] });
+            let alive: PerDataCentre =
+                std::array::from_fn(|dc| if dc == lost { 0 } else { spread[dc] });
             centres().all(|dc| dc == lost || self.is_met(kind, key, alive, dc))
         };
-        self.always_succeeds(kind) || self.keys().all(|key| centres().all(|lost| survives(key, lost)))
+        self.always_succeeds(kind)
+            || self.keys().all(|key| centres().all(|lost| survives(key, lost)))
     }
 
     pub fn has_stand_ins(&self) -> bool {
         let settings = &self.setup.settings;
-        settings.sloppy_quorum && !settings.dead_after.is_zero() && self.nodes.len() > settings.replication_factor()
+        settings.sloppy_quorum
+            && !settings.dead_after.is_zero()
+            && self.nodes.len() > settings.replication_factor()
     }
 
     /// The nodes whose answers can count for a key with these replicas.
@@ -126,7 +146,8 @@ impl Protocol {
         })
     }
 
-    /// The level ANY accepts a hint in place of an acknowledgement. At the timeout, it succeeds even without one.
+    /// The level ANY accepts a hint in place of an acknowledgement. At the timeout, it succeeds
+    /// even without one.
     pub fn always_succeeds(&self, kind: OpKind) -> bool {
         self.level(kind) == Level::Any
     }
@@ -138,7 +159,8 @@ impl Protocol {
 
     /// Whether the level ignores the answers of other data centres, and there are such centres.
     pub fn is_local(&self, kind: OpKind) -> bool {
-        self.setup.settings.data_centres > 1 && matches!(self.level(kind), Level::LocalOne | Level::LocalQuorum)
+        self.setup.settings.data_centres > 1
+            && matches!(self.level(kind), Level::LocalOne | Level::LocalQuorum)
     }
 
     fn waits_for_each_dc(&self, kind: OpKind) -> bool {
@@ -155,17 +177,21 @@ impl Protocol {
         self.level(kind).needed(&self.factors(self.level(kind), key), dc)
     }
 
-    /// The same in words, which also say where the answers must come from: “2”, “2 in centre 1”, “2 in each centre”.
+    /// The same in words, which also say where the answers must come from: “2”, “2 in centre 1”, “2
+    /// in each centre”.
     pub fn needed_text(&self, kind: OpKind, key: KeyId, dc: usize) -> String {
         let (needed, spread) = (self.needed(kind, key, dc), self.factors(self.level(kind), key));
         let centres = self.setup.settings.data_centres;
         let is_even = spread.iter().take(centres).all(|replicas| *replicas == spread[0]);
         match () {
             () if self.always_succeeds(kind) => {
-                ["1 or ", if self.setup.settings.hinted_handoff { "a hint" } else { "a timeout" }].concat()
+                ["1 or ", if self.setup.settings.hinted_handoff { "a hint" } else { "a timeout" }]
+                    .concat()
             }
             () if self.is_local(kind) => format!("{needed} in centre {}", dc + 1),
-            () if self.waits_for_each_dc(kind) && is_even => format!("{} in each centre", level::quorum(spread[0])),
+            () if self.waits_for_each_dc(kind) && is_even => {
+                format!("{} in each centre", level::quorum(spread[0]))
+            }
             () if self.waits_for_each_dc(kind) => format!("{needed} across the centres"),
             () => needed.to_string(),
         }
@@ -175,26 +201,39 @@ impl Protocol {
     pub fn just_enough(&self, kind: OpKind, key: KeyId, by: NodeId, nodes: &[NodeId]) -> NodeSet {
         nodes.iter().fold(0, |set, node| {
             let with_it = set | 1 << node;
-            if self.lacking(kind, key, by, with_it) < self.lacking(kind, key, by, set) { with_it } else { set }
+            if self.lacking(kind, key, by, with_it) < self.lacking(kind, key, by, set) {
+                with_it
+            } else {
+                set
+            }
         })
     }
 
     /// Whether one more answer from this node would bring an operation no nearer to EACH_QUORUM.
     pub fn has_quorum_in_dc_of(&self, op: &Op, node: NodeId) -> bool {
         let with_it = self.lacking(op.kind, op.key, op.coordinator, op.counted | 1 << node);
-        self.waits_for_each_dc(op.kind) && with_it == self.lacking(op.kind, op.key, op.coordinator, op.counted)
+        self.waits_for_each_dc(op.kind)
+            && with_it == self.lacking(op.kind, op.key, op.coordinator, op.counted)
     }
 
     pub(crate) fn lacking(&self, kind: OpKind, key: KeyId, by: NodeId, answered: NodeSet) -> u8 {
-        self.level(kind).lacking(&self.count_per_dc(answered), &self.factors(self.level(kind), key), self.dc(by))
+        self.level(kind).lacking(
+            &self.count_per_dc(answered),
+            &self.factors(self.level(kind), key),
+            self.dc(by),
+        )
     }
 
-    /// How far an operation has come: “1 of 2 answers”, or for EACH_QUORUM “a quorum in 1 of 2 centres”.
+    /// How far an operation has come: “1 of 2 answers”, or for EACH_QUORUM “a quorum in 1 of 2
+    /// centres”.
     pub fn answers_text(&self, op: &Op) -> String {
-        let (answers, spread) = (self.count_per_dc(op.counted), self.factors(self.level(op.kind), op.key));
+        let (answers, spread) =
+            (self.count_per_dc(op.counted), self.factors(self.level(op.kind), op.key));
         if self.waits_for_each_dc(op.kind) {
             let centres = || spread.iter().zip(answers).filter(|(replicas, _)| **replicas > 0);
-            let done = centres().filter(|(replicas, answers)| *answers >= level::quorum(**replicas)).count();
+            let done = centres()
+                .filter(|(replicas, answers)| *answers >= level::quorum(**replicas))
+                .count();
             return format!("a quorum in {done} of {}", count(centres().count(), "centre"));
         }
         match (op.counted_replies(), self.needed(op.kind, op.key, self.dc(op.coordinator))) {
@@ -216,17 +255,22 @@ impl Protocol {
     /// What Ann's writes and Ben's reads wait for, and what follows from it.
     pub fn promise_text(&self) -> String {
         let (writer_dc, reader_dc) = (self.dc_of_client(0), self.dc_of_client(self.usual_reader()));
-        let (writes, reads) =
-            (self.needed_text(OpKind::Write, 0, writer_dc), self.needed_text(OpKind::Read, 0, reader_dc));
+        let (writes, reads) = (
+            self.needed_text(OpKind::Write, 0, writer_dc),
+            self.needed_text(OpKind::Read, 0, reader_dc),
+        );
         let overlap = self.overlap(0, writer_dc, reader_dc);
         let Overlap { w, r, n, .. } = overlap;
-        let place = if matches!(overlap.pool, Pool::DataCentre(_)) { " in that centre" } else { "" };
+        let place =
+            if matches!(overlap.pool, Pool::DataCentre(_)) { " in that centre" } else { "" };
         let sum = format!("{w} + {r} {} {n}{place}", if overlap.shared() > 0 { ">" } else { "≤" });
         let result = match (overlap.refused, self.promise(), overlap.pool) {
             (Some(OpKind::Write), ..) => "there are too few replicas for a write".into(),
             (Some(OpKind::Read), ..) => "there are too few replicas for a read".into(),
             (_, _, Pool::WithStandIns) => "stand-ins count, so they may share none".into(),
-            (_, Promise::SameDataCentre, _) => "they are sure to share one only within a centre".into(),
+            (_, Promise::SameDataCentre, _) => {
+                "they are sure to share one only within a centre".into()
+            }
             (_, Promise::Everywhere, _) => format!("{sum}, so they always share one"),
             _ if overlap.is_sure() => "other writes and reads may share none".into(),
             _ => format!("{sum}, so they may share none"),

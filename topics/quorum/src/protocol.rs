@@ -1,5 +1,5 @@
-//! A replicated key–value store, its clients and its network at one instant. Their rules are in `client`,
-//! `coordinator`, `replica`, `network` and `calendar`.
+//! A replicated key–value store, its clients and its network at one instant. Their rules are in
+//! `client`, `coordinator`, `replica`, `network` and `calendar`.
 
 use crate::agenda::Agenda;
 use crate::calendar::Calendar;
@@ -20,7 +20,8 @@ use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// Assumed sizes in bytes: of a value, of a digest (MD5, as Cassandra's), and of everything else in a message.
+/// Assumed sizes in bytes: of a value, of a digest (MD5, as Cassandra's), and of everything else in
+/// a message.
 pub const VALUE: u32 = 1_024;
 pub const DIGEST: u32 = 16;
 pub const HEADER: u32 = 64;
@@ -40,7 +41,8 @@ pub struct Setup {
     pub settings: Settings,
     pub seed: u64,
     pub legs: Legs,
-    /// An additional delay of each message between nodes. It applies if every node has a data centre of its own (WAN).
+    /// An additional delay of each message between nodes. It applies if every node has a data
+    /// centre of its own (WAN).
     pub extra_delay: Micros,
     pub write_level: Level,
     pub read_level: Level,
@@ -56,14 +58,15 @@ pub struct Setup {
 pub(super) enum Due {
     /// A message that belongs to an operation arrives.
     Arrive(OpId, u16),
-    /// A message that belongs to no operation arrives. If it is a Merkle tree, the hashes of the sender's keys come
-    /// with it.
+    /// A message that belongs to no operation arrives. If it is a Merkle tree, the hashes of the
+    /// sender's keys come with it.
     ArriveInBackground(u32, Rc<[u64]>),
     /// A coordinator times out waiting for replicas.
     Expire(OpId),
     GiveUp(OpId, u8),
     Speculate(OpId),
-    /// A blocking read repair has waited as long as a speculative retry does. These replicas could help out.
+    /// A blocking read repair has waited as long as a speculative retry does. These replicas could
+    /// help out.
     RepairOthers(OpId, NodeSet),
     /// A client starts a random operation.
     Invoke(ClientId),
@@ -102,11 +105,11 @@ pub struct Protocol {
     pub(crate) naming: Rc<Naming>,
     pub nodes: Vec<Node>,
     pub clients: Vec<Client>,
-    /// The operations in the order of their ids: all unfinished ones, all that the reader started, and the latest
-    /// `KEPT_OPS` others.
+    /// The operations in the order of their ids: all unfinished ones, all that the reader started,
+    /// and the latest `KEPT_OPS` others.
     pub ops: VecDeque<Rc<Op>>,
-    /// Messages that belong to no operation (hints, anti-entropy): those in flight, and the latest ones that have
-    /// arrived.
+    /// Messages that belong to no operation (hints, anti-entropy): those in flight, and the latest
+    /// ones that have arrived.
     pub background: VecDeque<Rc<Message>>,
     pub partition: Partition,
     pub calendar: Calendar,
@@ -124,7 +127,8 @@ pub struct Protocol {
 impl Hash for Protocol {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (&self.nodes, &self.clients, &self.ops, &self.background, &self.partition).hash(state);
-        (&self.written, &self.observer, self.first_background_id, self.next_op, &self.queue).hash(state);
+        (&self.written, &self.observer, self.first_background_id, self.next_op, &self.queue)
+            .hash(state);
         (&self.random, &self.calendar, &self.agenda).hash(state);
     }
 }
@@ -134,7 +138,8 @@ pub(super) fn place_replicas(settings: &Settings) -> (Vec<Vec<NodeId>>, Vec<Vec<
     let n = settings.replication_factor();
     let dcs = settings.data_centres;
     let keys = settings.keys;
-    let ring = |key: usize| -> Vec<NodeId> { (0..nodes).map(|i| ((key + i) % nodes) as NodeId).collect() };
+    let ring =
+        |key: usize| -> Vec<NodeId> { (0..nodes).map(|i| ((key + i) % nodes) as NodeId).collect() };
     let rings: Vec<Vec<NodeId>> = (0..keys).map(ring).collect();
     let replicas = rings.iter().map(|ring| {
         // Walk the ring to choose the key's replicas, spreading them evenly over the data centres.
@@ -144,7 +149,10 @@ pub(super) fn place_replicas(settings: &Settings) -> (Vec<Vec<NodeId>>, Vec<Vec<
         for pass in 0..2 {
             for node in ring {
                 let dc = usize::from(*node) % dcs;
-                if chosen.len() < n && !chosen.contains(node) && (pass == 1 || usize::from(per[dc]) < share) {
+                if chosen.len() < n
+                    && !chosen.contains(node)
+                    && (pass == 1 || usize::from(per[dc]) < share)
+                {
                     per[dc] += 1;
                     chosen.push(*node);
                 }
@@ -177,7 +185,8 @@ impl Protocol {
             replicas,
             rings,
         };
-        let vectors = if settings.conflict_resolution == ConflictResolution::VectorClocks { keys } else { 0 };
+        let vectors =
+            if settings.conflict_resolution == ConflictResolution::VectorClocks { keys } else { 0 };
         let node = |id: usize| Node {
             up: true,
             slow: 1,
@@ -225,7 +234,8 @@ impl Protocol {
         }
         if settings.load > 0 {
             let lasts = settings.capped_load_duration().micros();
-            (1..=SUMMARIES).for_each(|i| protocol.queue.schedule(lasts * i / SUMMARIES, Due::Summary));
+            (1..=SUMMARIES)
+                .for_each(|i| protocol.queue.schedule(lasts * i / SUMMARIES, Due::Summary));
         }
         if !settings.anti_entropy_interval.is_zero() {
             protocol.queue.schedule(settings.anti_entropy_interval.micros(), Due::AntiEntropy);
@@ -243,7 +253,8 @@ impl Protocol {
     }
 
     pub(super) fn op_index(&self, id: OpId) -> Option<usize> {
-        // Only old operations are dropped, so one that is under way is usually found by counting from the end.
+        // Only old operations are dropped, so one that is under way is usually found by counting
+        // from the end.
         let guess = self.ops.len().saturating_sub(self.next_op.checked_sub(id)? as usize);
         match self.ops.get(guess) {
             Some(op) if op.id == id => Some(guess),
@@ -258,7 +269,8 @@ impl Protocol {
         self.ops.get(self.op_index(id)?)
     }
 
-    /// An operation that the protocol works on. It is kept for as long as it has a message or a timer.
+    /// An operation that the protocol works on. It is kept for as long as it has a message or a
+    /// timer.
     pub(super) fn live_op(&self, id: OpId) -> Option<&Op> {
         let op = self.op(id);
         debug_assert!(op.is_some(), "operation {id} was dropped too early");
@@ -278,7 +290,9 @@ impl Protocol {
     }
 
     pub(super) fn background_message(&self, id: u32) -> Option<&Message> {
-        self.background.get(id.checked_sub(self.first_background_id)? as usize).map(|message| &**message)
+        self.background
+            .get(id.checked_sub(self.first_background_id)? as usize)
+            .map(|message| &**message)
     }
 
     /// The record of the write that produced `value`.
@@ -289,7 +303,8 @@ impl Protocol {
     /// All messages in flight at time `at`.
     pub fn flying(&self, at: Micros) -> impl Iterator<Item = &Message> {
         let ops = self.ops.iter().flat_map(|op| op.messages.iter());
-        ops.chain(self.background.iter().map(|message| &**message)).filter(move |message| message.flying(at))
+        ops.chain(self.background.iter().map(|message| &**message))
+            .filter(move |message| message.flying(at))
     }
 
     pub(super) fn process(&mut self, at: Micros, due: Due) {
@@ -323,7 +338,9 @@ impl Protocol {
             }
             Due::Invoke(client) => self.invoke_random(at, client),
             Due::Summary => self.log_summary(at),
-            Due::Suspect => self.suspect(at, at.saturating_sub(self.setup.settings.dead_after.micros())),
+            Due::Suspect => {
+                self.suspect(at, at.saturating_sub(self.setup.settings.dead_after.micros()))
+            }
             Due::HeardAgain(a, b) => self.heard_again(at, a, b),
             Due::Replay(node) => self.replay(at, node, false),
             Due::AntiEntropy => self.anti_entropy_round(at),
@@ -337,7 +354,11 @@ impl Protocol {
             (Kind::Request, _, Place::Node(node)) => self.coordinate(at, id, node),
             (Kind::Answer, ..) => self.answered(at, id),
             (Kind::Refused, ..) => self.try_next(at, id),
-            (Kind::Write | Kind::HintedWrite(_) | Kind::Repair, Place::Node(from), Place::Node(to)) => {
+            (
+                Kind::Write | Kind::HintedWrite(_) | Kind::Repair,
+                Place::Node(from),
+                Place::Node(to),
+            ) => {
                 self.receive_write(at, id, message, from, to);
             }
             (Kind::Ack, Place::Node(from), _) => self.acknowledged(at, id, from),

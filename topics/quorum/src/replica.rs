@@ -1,4 +1,5 @@
-//! Replicas: what they store and serve, the hints they keep for each other, and anti-entropy between them.
+//! Replicas: what they store and serve, the hints they keep for each other, and anti-entropy
+//! between them.
 
 use crate::model::merkle::{self, Merkle};
 use crate::model::version;
@@ -12,7 +13,8 @@ use std::rc::Rc;
 const DEPTH: u8 = 4;
 
 impl Protocol {
-    /// The versions that a node returns for a read: its stored versions, plus any hints it accepted in a sloppy quorum.
+    /// The versions that a node returns for a read: its stored versions, plus any hints it accepted
+    /// in a sloppy quorum.
     pub(super) fn readable_versions(&self, node: NodeId, key: KeyId) -> Versions {
         let Some(node) = self.node(node) else { return Rc::default() };
         let mut held = node.store.get(usize::from(key)).cloned().unwrap_or_default();
@@ -23,8 +25,17 @@ impl Protocol {
     }
 
     /// Merges versions into a node's store. Returns whether the store changed.
-    pub(super) fn merge_into_store(&mut self, at: Micros, node: NodeId, key: KeyId, versions: &Versions) -> bool {
-        let held = self.nodes.get_mut(usize::from(node)).and_then(|node| node.store.get_mut(usize::from(key)));
+    pub(super) fn merge_into_store(
+        &mut self,
+        at: Micros,
+        node: NodeId,
+        key: KeyId,
+        versions: &Versions,
+    ) -> bool {
+        let held = self
+            .nodes
+            .get_mut(usize::from(node))
+            .and_then(|node| node.store.get_mut(usize::from(key)));
         let Some(held) = held else {
             impossible!("each node has a place for each key");
             return false;
@@ -43,30 +54,54 @@ impl Protocol {
     }
 
     /// A node receives a write or a repair, stores it and acknowledges.
-    pub(super) fn receive_write(&mut self, at: Micros, id: OpId, message: &Message, from: NodeId, to: NodeId) {
+    pub(super) fn receive_write(
+        &mut self,
+        at: Micros,
+        id: OpId,
+        message: &Message,
+        from: NodeId,
+        to: NodeId,
+    ) {
         match message.kind {
-            MessageKind::HintedWrite(owner) => self.keep_hint(at, to, owner, message.key, &message.versions, true),
+            MessageKind::HintedWrite(owner) => {
+                self.keep_hint(at, to, owner, message.key, &message.versions, true)
+            }
             _ => {
                 self.merge_into_store(at, to, message.key, &message.versions);
             }
         }
-        let back = if message.kind == MessageKind::Repair { MessageKind::RepairAck } else { MessageKind::Ack };
+        let back = if message.kind == MessageKind::Repair {
+            MessageKind::RepairAck
+        } else {
+            MessageKind::Ack
+        };
         self.send(at, id, back, (Place::Node(to), Place::Node(from)), Rc::default());
     }
 
     /// A node receives a read and answers it.
-    pub(super) fn answer_read(&mut self, at: Micros, id: OpId, request: &Message, from: NodeId, to: NodeId) {
+    pub(super) fn answer_read(
+        &mut self,
+        at: Micros,
+        id: OpId,
+        request: &Message,
+        from: NodeId,
+        to: NodeId,
+    ) {
         let Some(key) = self.live_op(id).map(|op| op.key) else { return };
         let held = self.readable_versions(to, key);
-        let kind = if request.kind == MessageKind::DigestRead { MessageKind::Digest } else { MessageKind::Response };
+        let kind = if request.kind == MessageKind::DigestRead {
+            MessageKind::Digest
+        } else {
+            MessageKind::Response
+        };
         self.send(at, id, kind, (Place::Node(to), Place::Node(from)), held);
         if let Some(response) = self.live_op_mut(id).and_then(|op| op.messages.last_mut()) {
             response.is_reread = request.is_reread;
         }
     }
 
-    /// Keeps a hint: a write for a replica that cannot be reached. There is one hint for each replica and key, and
-    /// newer versions are added to it.
+    /// Keeps a hint: a write for a replica that cannot be reached. There is one hint for each
+    /// replica and key, and newer versions are added to it.
     pub(super) fn keep_hint(
         &mut self,
         at: Micros,
@@ -86,7 +121,14 @@ impl Protocol {
                 hint.stand_in |= stand_in;
             }
             None => {
-                let hint = Hint { owner, key, versions: versions.clone(), since: at, sent: None, stand_in };
+                let hint = Hint {
+                    owner,
+                    key,
+                    versions: versions.clone(),
+                    since: at,
+                    sent: None,
+                    stand_in,
+                };
                 node.hints.push(hint);
                 self.log_hint(at, holder, owner, key, stand_in);
             }
@@ -100,11 +142,12 @@ impl Protocol {
 
     /// Whether a node could deliver at least one of its hints now.
     pub(super) fn can_replay(&self, holder: NodeId) -> bool {
-        self.node(holder).is_some_and(|node| node.hints.iter().any(|hint| self.reaches(holder, hint.owner)))
+        self.node(holder)
+            .is_some_and(|node| node.hints.iter().any(|hint| self.reaches(holder, hint.owner)))
     }
 
-    /// Delivers a node's hints to the replicas that it considers alive. This happens regularly, and at once (`now`)
-    /// when the node hears from a replica again.
+    /// Delivers a node's hints to the replicas that it considers alive. This happens regularly, and
+    /// at once (`now`) when the node hears from a replica again.
     pub(super) fn replay(&mut self, at: Micros, holder: NodeId, now: bool) {
         let patience = self.timeout().max(HINT_INTERVAL);
         let Some(node) = self.node_mut(holder) else { return };
@@ -113,14 +156,23 @@ impl Protocol {
         }
         if node.up {
             let dead = node.dead;
-            let ready = |hint: &&mut Hint| !has(dead, hint.owner) && hint.sent.is_none_or(|sent| sent + patience <= at);
+            let ready = |hint: &&mut Hint| {
+                !has(dead, hint.owner) && hint.sent.is_none_or(|sent| sent + patience <= at)
+            };
             let mut due = Vec::new();
             for hint in node.hints.iter_mut().filter(ready) {
                 hint.sent = Some(at);
                 due.push((hint.owner, hint.key, hint.versions.clone()));
             }
             for (owner, key, versions) in due {
-                self.send_in_background(at, MessageKind::Replay, (holder, owner), key, versions, Rc::new([]));
+                self.send_in_background(
+                    at,
+                    MessageKind::Replay,
+                    (holder, owner),
+                    key,
+                    versions,
+                    Rc::new([]),
+                );
             }
         }
         if let Some(node) = self.node_mut(holder)
@@ -141,12 +193,20 @@ impl Protocol {
                 let fresh = self.merge_into_store(at, to, message.key, &message.versions);
                 self.log_replay(at, from, to, message.key, fresh);
                 let versions = message.versions.clone();
-                self.send_in_background(at, MessageKind::ReplayAck, (to, from), message.key, versions, Rc::new([]));
+                self.send_in_background(
+                    at,
+                    MessageKind::ReplayAck,
+                    (to, from),
+                    message.key,
+                    versions,
+                    Rc::new([]),
+                );
             }
             MessageKind::ReplayAck => {
                 self.observer.count_replay();
                 if let Some(node) = self.node_mut(to) {
-                    // If newer versions were added to a hint after it was sent, the hint is kept and sent again.
+                    // If newer versions were added to a hint after it was sent, the hint is kept
+                    // and sent again.
                     let same = |hint: &Hint| hint.owner == from && hint.key == message.key;
                     node.hints.retain(|hint| !same(hint) || hint.versions != message.versions);
                 }
@@ -157,10 +217,17 @@ impl Protocol {
                 self.merge_into_store(at, to, message.key, &message.versions);
                 self.observer.count_streamed(message.versions.len());
                 let mine = self.stored_versions(to, message.key);
-                // A non-empty `leaves` means that the sender wants a reply. Send the merged versions back if they
-                // differ from the sender's.
+                // A non-empty `leaves` means that the sender wants a reply. Send the merged
+                // versions back if they differ from the sender's.
                 if mine != message.versions && !leaves.is_empty() {
-                    self.send_in_background(at, MessageKind::Stream, (to, from), message.key, mine, Rc::new([]));
+                    self.send_in_background(
+                        at,
+                        MessageKind::Stream,
+                        (to, from),
+                        message.key,
+                        mine,
+                        Rc::new([]),
+                    );
                 }
             }
             _ => impossible!("every other message belongs to an operation"),
@@ -168,23 +235,30 @@ impl Protocol {
     }
 
     pub(super) fn stored_versions(&self, node: NodeId, key: KeyId) -> Versions {
-        self.node(node).and_then(|node| node.store.get(usize::from(key))).cloned().unwrap_or_default()
+        self.node(node)
+            .and_then(|node| node.store.get(usize::from(key)))
+            .cloned()
+            .unwrap_or_default()
     }
 
     pub(super) fn shared_keys(&self, a: NodeId, b: NodeId) -> Vec<KeyId> {
-        self.keys().filter(|key| self.replicas(*key).contains(&a) && self.replicas(*key).contains(&b)).collect()
+        self.keys()
+            .filter(|key| self.replicas(*key).contains(&a) && self.replicas(*key).contains(&b))
+            .collect()
     }
 
     /// Starts anti-entropy between two nodes: `a` sends the hashes of the keys that both store.
     pub(super) fn sync(&mut self, at: Micros, a: NodeId, b: NodeId) {
         let shared = self.shared_keys(a, b);
-        let leaf = |key: KeyId| if shared.contains(&key) { hash_of(key, &self.stored_versions(a, key)) } else { 0 };
+        let leaf = |key: KeyId| {
+            if shared.contains(&key) { hash_of(key, &self.stored_versions(a, key)) } else { 0 }
+        };
         let leaves: Rc<[u64]> = self.keys().map(leaf).collect();
         self.send_in_background(at, MessageKind::Merkle, (a, b), 0, Rc::default(), leaves);
     }
 
-    /// A node that receives a Merkle tree compares it with its own tree, and sends back its versions of the keys that
-    /// differ.
+    /// A node that receives a Merkle tree compares it with its own tree, and sends back its
+    /// versions of the keys that differ.
     fn compare_trees(&mut self, at: Micros, from: NodeId, to: NodeId, leaves: &Rc<[u64]>) {
         let shared = self.shared_keys(from, to);
         let (mut theirs, mut mine) = (Merkle::new(DEPTH), Merkle::new(DEPTH));
@@ -192,14 +266,26 @@ impl Protocol {
             theirs.update(position(*key), 0, leaves.get(usize::from(*key)).copied().unwrap_or(0));
             mine.update(position(*key), 0, hash_of(*key, &self.stored_versions(to, *key)));
         }
-        let Some(found) = merkle::diff(&theirs, &mine) else { return impossible!("both trees have the same depth") };
-        let differ: Vec<KeyId> =
-            shared.into_iter().filter(|key| found.leaves.contains(&theirs.leaf(position(*key)))).collect();
+        let Some(found) = merkle::diff(&theirs, &mine) else {
+            return impossible!("both trees have the same depth");
+        };
+        let differ: Vec<KeyId> = shared
+            .into_iter()
+            .filter(|key| found.leaves.contains(&theirs.leaf(position(*key))))
+            .collect();
         self.log_compared(at, from, to, &differ, &found);
         for key in differ {
-            // The dummy hash `[0]` is a flag that asks the receiver to reply with its own versions of the key.
+            // The dummy hash `[0]` is a flag that asks the receiver to reply with its own versions
+            // of the key.
             let versions = self.stored_versions(to, key);
-            self.send_in_background(at, MessageKind::Stream, (to, from), key, versions, Rc::new([0]));
+            self.send_in_background(
+                at,
+                MessageKind::Stream,
+                (to, from),
+                key,
+                versions,
+                Rc::new([0]),
+            );
         }
     }
 
@@ -208,7 +294,8 @@ impl Protocol {
         let every = self.setup.settings.anti_entropy_interval.micros();
         self.queue.schedule(at + every, Due::AntiEntropy);
         let n = self.nodes.len() as u32;
-        let (a, step) = (self.random.pairs.below(n), 1 + self.random.pairs.below(n.saturating_sub(1)));
+        let (a, step) =
+            (self.random.pairs.below(n), 1 + self.random.pairs.below(n.saturating_sub(1)));
         let (a, b) = (a as NodeId, ((a + step) % n.max(1)) as NodeId);
         if self.is_up(a) && !self.shared_keys(a, b).is_empty() {
             self.sync(at, a, b);
@@ -221,9 +308,10 @@ impl Protocol {
             let replicas = self.replicas(key);
             replicas.iter().enumerate().any(|(i, a)| {
                 let others = replicas.get(i + 1..).unwrap_or_default().iter();
-                others
-                    .into_iter()
-                    .any(|b| self.reaches(*a, *b) && self.stored_versions(*a, key) != self.stored_versions(*b, key))
+                others.into_iter().any(|b| {
+                    self.reaches(*a, *b)
+                        && self.stored_versions(*a, key) != self.stored_versions(*b, key)
+                })
             })
         })
     }

@@ -1,5 +1,5 @@
-//! Two long-running analyses: probabilistically bounded staleness (PBS) curves, and a grid that repeats the current
-//! simulation with every combination of R and W.
+//! Two long-running analyses: probabilistically bounded staleness (PBS) curves, and a grid that
+//! repeats the current simulation with every combination of R and W.
 
 use crate::model::pbs::{Config, Trials};
 use crate::readouts::charts::axis;
@@ -16,7 +16,8 @@ use sim::{MS, Micros, digest, quantile};
 const TRIALS: u32 = 1_000_000;
 /// How many trials are done in one step of the computation.
 const SLICE: u32 = 4_000;
-/// The number of points on a staleness curve: one at 0 ms, and 61 spaced logarithmically from 0.1 to 1,000 ms.
+/// The number of points on a staleness curve: one at 0 ms, and 61 spaced logarithmically from 0.1
+/// to 1,000 ms.
 const TIMES: usize = 62;
 const LONGEST_MS: f64 = 1_000.0;
 /// The share of reads that counts as “almost all”; the PBS paper uses it too.
@@ -27,19 +28,20 @@ fn time(i: usize) -> f64 {
     if i == 0 { 0.0 } else { 0.1 * libm::pow(10.0, (i - 1) as f64 / 15.0) }
 }
 
-/// A Monte Carlo estimate of the probability that a read sees a write, as a function of the time since the write was
-/// acknowledged.
+/// A Monte Carlo estimate of the probability that a read sees a write, as a function of the time
+/// since the write was acknowledged.
 pub struct Staleness {
     config: Config,
     seed: u64,
-    /// The (R, W) pairs to compare: the current settings first, then pairs with R + W ≤ N. With a larger sum, no read
-    /// is stale.
+    /// The (R, W) pairs to compare: the current settings first, then pairs with R + W ≤ N. With a
+    /// larger sum, no read is stale.
     pairs: Vec<(u8, u8)>,
     here: (u8, u8),
     trials: Option<Trials>,
     done: u32,
-    /// One row per (R, W) pair: `TIMES` probabilities that a read sees the write, the time at which that probability
-    /// reaches `ALMOST_ALL`, and the 99.9th percentile read and write latencies in ms.
+    /// One row per (R, W) pair: `TIMES` probabilities that a read sees the write, the time at which
+    /// that probability reaches `ALMOST_ALL`, and the 99.9th percentile read and write latencies in
+    /// ms.
     found: Vec<[f64; TIMES + 3]>,
 }
 
@@ -54,7 +56,11 @@ impl Staleness {
                 pairs.push(pair);
             }
         }
-        let config = Config { n, legs: settings.legs(run.data), far: settings.extra_delay() as f64 / MS as f64 };
+        let config = Config {
+            n,
+            legs: settings.legs(run.data),
+            far: settings.extra_delay() as f64 / MS as f64,
+        };
         let found = vec![[0.0; TIMES + 3]; pairs.len()];
         Staleness { config, seed: run.seed, pairs, here, trials: None, done: 0, found }
     }
@@ -89,7 +95,14 @@ impl Study for Staleness {
     }
 
     fn key(&self) -> u32 {
-        digest(&("staleness", self.config.n, &self.config.legs, self.config.far.to_bits(), self.here, self.seed)) as u32
+        digest(&(
+            "staleness",
+            self.config.n,
+            &self.config.legs,
+            self.config.far.to_bits(),
+            self.here,
+            self.seed,
+        )) as u32
     }
 
     fn found(&self) -> Vec<f64> {
@@ -118,20 +131,39 @@ impl Study for Staleness {
             series.push(Series { name: name.clone(), ink, dashed: (*r, *w) != self.here, points });
             if (*r, *w) != self.here {
                 let at = found[1] * 100.0;
-                marks.push(Mark { x: time(1), y: at, ink, label: name, hollow: true, subject: None });
+                marks.push(Mark {
+                    x: time(1),
+                    y: at,
+                    ink,
+                    label: name,
+                    hollow: true,
+                    subject: None,
+                });
             } else if r + w <= n {
                 let at = found[TIMES].clamp(0.1, LONGEST_MS);
                 let label = format!("99.9% after {} ms", fixed(found[TIMES], 2));
-                marks.push(Mark { x: at, y: ALMOST_ALL * 100.0, ink, label, hollow: false, subject: None });
+                marks.push(Mark {
+                    x: at,
+                    y: ALMOST_ALL * 100.0,
+                    ink,
+                    label,
+                    hollow: false,
+                    subject: None,
+                });
             }
         }
         let (r, w) = self.here;
         let own = self.found.first().copied().unwrap_or([0.0; TIMES + 3]);
         let note = match r + w > n {
-            _ if self.done == 0 => "from many simulated writes and reads with the chosen delays".into(),
-            true => "R + W > N: every read sees the write, whatever the delays. Dashed: with a smaller R or W".into(),
+            _ if self.done == 0 => {
+                "from many simulated writes and reads with the chosen delays".into()
+            }
+            true => "R + W > N: every read sees the write, whatever the delays. Dashed: with a \
+                     smaller R or W"
+                .into(),
             false => format!(
-                "{}% of immediate reads see the write. Only 1 in 1,000 waits over {} ms for its replicas (writes: {} ms). From {} trials",
+                "{}% of immediate reads see the write. Only 1 in 1,000 waits over {} ms for its \
+                 replicas (writes: {} ms). From {} trials",
                 percent_number(own[0]),
                 fixed(own[TIMES + 1], 1),
                 fixed(own[TIMES + 2], 1),
@@ -168,8 +200,8 @@ pub struct Grid {
     own: (usize, usize),
 }
 
-/// The number of results for each combination of R and W: the 99th percentiles of the latencies of reads and writes in
-/// ms, the share of stale reads, and the share of operations that succeeded.
+/// The number of results for each combination of R and W: the 99th percentiles of the latencies of
+/// reads and writes in ms, the share of stale reads, and the share of operations that succeeded.
 const FIGURES: usize = 4;
 /// With more replicas, the grid has too many cells to read.
 const LARGEST_GRID: usize = 9;
@@ -188,11 +220,16 @@ impl Grid {
             settings.load = DEFAULT_LOAD;
             settings.load_duration = Millis(0);
         }
-        // A per-data-centre consistency level has no equivalent (R, W) pair, so no grid cell matches the current
-        // settings.
-        let own = if settings.has_named_level() && settings.data_centres > 1 { (0, 0) } else { settings.needs() };
+        // A per-data-centre consistency level has no equivalent (R, W) pair, so no grid cell
+        // matches the current settings.
+        let own = if settings.has_named_level() && settings.data_centres > 1 {
+            (0, 0)
+        } else {
+            settings.needs()
+        };
         let past_last_action = Millis(last_action_ms + SHORTEST_LOAD.0 / 2);
-        settings.load_duration = settings.load_duration.max(past_last_action).clamp(SHORTEST_LOAD, LONGEST_LOAD);
+        settings.load_duration =
+            settings.load_duration.max(past_last_action).clamp(SHORTEST_LOAD, LONGEST_LOAD);
         settings.write_level = WriteLevel::Count;
         settings.read_level = ReadLevel::Count;
         let n = settings.replication_factor();
@@ -215,8 +252,8 @@ impl Grid {
         (i / self.n + 1, i % self.n + 1)
     }
 
-    /// Advances the simulation of the current grid cell to the next user action, by at most 100 ms of simulated time.
-    /// Returns the cell's results once its simulation has finished.
+    /// Advances the simulation of the current grid cell to the next user action, by at most 100 ms
+    /// of simulated time. Returns the cell's results once its simulation has finished.
     fn advance_cell(&mut self) -> Option<[f64; FIGURES]> {
         let (r, w) = self.pair(self.done);
         let fresh = || {
@@ -248,7 +285,12 @@ impl Grid {
             quantile::of_sorted(&sorted, 0.99).map_or(f64::NAN, |v| v as f64 / MS as f64)
         };
         let stale = stats.stale_rate().unwrap_or(f64::NAN);
-        Some([p99(OpKind::Read), p99(OpKind::Write), stale, stats.availability().unwrap_or(f64::NAN)])
+        Some([
+            p99(OpKind::Read),
+            p99(OpKind::Write),
+            stale,
+            stats.availability().unwrap_or(f64::NAN),
+        ])
     }
 
     /// The (R, W) of the current settings. The grid outlines this cell.
@@ -276,7 +318,8 @@ impl Study for Grid {
     }
 
     fn key(&self) -> u32 {
-        let actions: Vec<(Micros, String)> = self.actions.iter().map(|(at, action)| (*at, action.to_link())).collect();
+        let actions: Vec<(Micros, String)> =
+            self.actions.iter().map(|(at, action)| (*at, action.to_link())).collect();
         digest(&("grid", &self.settings, self.seed, actions, self.settings.legs(&self.data))) as u32
     }
 
@@ -293,8 +336,10 @@ impl Study for Grid {
     }
 
     fn chart(&self) -> Chart {
-        let figure = |v: f64, decimals: u32| if v.is_nan() { "–".to_string() } else { fixed(v, decimals) };
-        let share = |v: f64| if v.is_nan() { "–".to_string() } else { format!("{}%", percent_number(v)) };
+        let figure =
+            |v: f64, decimals: u32| if v.is_nan() { "–".to_string() } else { fixed(v, decimals) };
+        let share =
+            |v: f64| if v.is_nan() { "–".to_string() } else { format!("{}%", percent_number(v)) };
         let cell = |(i, [reads, writes, stale, answered]): (usize, &[f64; FIGURES])| {
             let (r, w) = self.pair(i);
             let known = i < self.done;
@@ -307,7 +352,8 @@ impl Study for Grid {
                 false => vec!["…".into()],
             };
             let name = format!(
-                "R = {r}, W = {w}: {} of reads stale, 99th percentile of reads {} ms, of writes {} ms, {} succeeded",
+                "R = {r}, W = {w}: {} of reads stale, 99th percentile of reads {} ms, of writes \
+                 {} ms, {} succeeded",
                 share(*stale),
                 figure(*reads, 1),
                 figure(*writes, 1),
@@ -315,7 +361,12 @@ impl Study for Grid {
             );
             // In the table, the darkest colour stands for 10% stale reads and more.
             let heat = if known { stale * 10.0 } else { 0.0 };
-            Cell { lines, heat, here: (r, w) == self.current_r_w(), name: if known { name } else { String::new() } }
+            Cell {
+                lines,
+                heat,
+                here: (r, w) == self.current_r_w(),
+                name: if known { name } else { String::new() },
+            }
         };
         let heads = Heads {
             across: (1..=self.n).map(|w| format!("W = {w}")).collect(),
@@ -325,7 +376,8 @@ impl Study for Grid {
             key: "grid",
             title: "The same run with every R and W".into(),
             note: format!(
-                "Each cell has the stale reads, the p99 latency (read / write) and the successful operations. Each run lasts {} s, at {} operations/s per client",
+                "Each cell has the stale reads, the p99 latency (read / write) and the successful \
+                 operations. Each run lasts {} s, at {} operations/s per client",
                 fixed(self.settings.load_duration.0 as f64 / 1_000.0, 1),
                 self.settings.load
             ),
@@ -342,7 +394,8 @@ impl Studies<World> for StalenessStudies {
         if run.settings.replication_factor() <= LARGEST_GRID {
             all.push(Box::new(Grid::new(run)));
         }
-        // The PBS trials simulate random delays in a single data centre, so other runs have no staleness curve.
+        // The PBS trials simulate random delays in a single data centre, so other runs have no
+        // staleness curve.
         if run.settings.data_centres <= 1 && run.settings.delays != MessageDelays::WorstCase {
             all.push(Box::new(Staleness::new(run)));
         }

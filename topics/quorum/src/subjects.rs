@@ -74,23 +74,39 @@ impl Subjects for World {
         }
         for (node, id) in self.nodes.iter().zip(0..).filter(|(_, id)| has(drawn, *id)) {
             let state = if node.up { "" } else { "is down, " };
-            let slow = if node.slow > 1 { format!(", is {} times as slow", node.slow) } else { String::new() };
+            let slow = if node.slow > 1 {
+                format!(", is {} times as slow", node.slow)
+            } else {
+                String::new()
+            };
             let ahead = if node.skew > 0 {
                 format!(", its clock is {} ms ahead", milliseconds_number(node.skew))
             } else {
                 String::new()
             };
-            out += &format!("{} {state}{}{slow}{ahead}. ", self.naming.node(id), self.contents_text(node));
+            out += &format!(
+                "{} {state}{}{slow}{ahead}. ",
+                self.naming.node(id),
+                self.contents_text(node)
+            );
         }
         if let Some(side) = self.partition.side {
-            out += &format!("The network is partitioned: {} on one side. ", self.naming.nodes(side & drawn));
+            out += &format!(
+                "The network is partitioned: {} on one side. ",
+                self.naming.nodes(side & drawn)
+            );
         }
-        let (flying, mut first) = (self.flying(at).count(), self.ops.iter().filter(|op| op.completed.is_none()));
+        let (flying, mut first) =
+            (self.flying(at).count(), self.ops.iter().filter(|op| op.completed.is_none()));
         if flying > 0 {
             let way = |message| highlight::message_name(self, message);
             // The description of the picture names at most six messages that are on their way.
             let ways: Vec<String> = self.flying(at).take(6).map(way).collect();
-            let more = if flying > ways.len() { format!(" and {} more", flying - ways.len()) } else { String::new() };
+            let more = if flying > ways.len() {
+                format!(" and {} more", flying - ways.len())
+            } else {
+                String::new()
+            };
             out += &format!("On the way: {}{more}. ", ways.join("; "));
         }
         if let Some(op) = first.next() {
@@ -107,7 +123,9 @@ impl Subjects for World {
 
     fn ink(&self, subject: Subject) -> Option<Token> {
         match SubjectKind::of(subject)? {
-            SubjectKind::Client => Some(looks::person_colour(subject.id.checked_sub(1)? as ClientId)),
+            SubjectKind::Client => {
+                Some(looks::person_colour(subject.id.checked_sub(1)? as ClientId))
+            }
             SubjectKind::Op | SubjectKind::Message => {
                 highlight::op_of(self, subject).map(|op| looks::colour(op.kind, op.client))
             }
@@ -150,26 +168,31 @@ impl World {
         let settings = self.setup.settings.clone();
         let (n, nodes) = (settings.replication_factor(), self.nodes.len());
         let head = match settings.keys {
-            1 => format!("{} is on {}.", self.naming.value_of(0), self.naming.nodes(set_of(self.replicas(0)))),
+            1 => format!(
+                "{} is on {}.",
+                self.naming.value_of(0),
+                self.naming.nodes(set_of(self.replicas(0)))
+            ),
             _ => format!("Each {} is stored on {n} of {nodes} nodes.", self.naming.value_noun()),
         };
-        let now = match (settings.load > 0, settings.capped_load_duration() < settings.load_duration) {
-            (false, _) => String::new(),
-            (true, short) => {
-                let ends = format!(
-                    " The load ends after {} ms, with {} operations.",
-                    settings.capped_load_duration().0,
-                    grouped(settings.most_random_ops() as i64)
-                );
-                let ends = if short { ends.as_str() } else { "" };
-                format!(
-                    " {} client{} {} operations/s in all.{ends}",
-                    settings.clients,
-                    if settings.clients == 1 { " sends" } else { "s send" },
-                    grouped(settings.total_load() as i64)
-                )
-            }
-        };
+        let now =
+            match (settings.load > 0, settings.capped_load_duration() < settings.load_duration) {
+                (false, _) => String::new(),
+                (true, short) => {
+                    let ends = format!(
+                        " The load ends after {} ms, with {} operations.",
+                        settings.capped_load_duration().0,
+                        grouped(settings.most_random_ops() as i64)
+                    );
+                    let ends = if short { ends.as_str() } else { "" };
+                    format!(
+                        " {} client{} {} operations/s in all.{ends}",
+                        settings.clients,
+                        if settings.clients == 1 { " sends" } else { "s send" },
+                        grouped(settings.total_load() as i64)
+                    )
+                }
+            };
         let text = format!("{}{now}", self.promise_text());
         if settings.delays != MessageDelays::Own {
             return self.log_event(0, head, text, Tone::Plain, None);
@@ -178,8 +201,16 @@ impl World {
             Some(own) => self.log_event(0, head, format!("{text} {own}"), Tone::Plain, None),
             None => {
                 self.log_event(0, head, text, Tone::Plain, None);
-                let text = "This run uses plain delays of 1 to 20 ms instead. Add your own under “Your data”.".into();
-                self.log_event(0, "There are no delays of yours here.".into(), text, Tone::Warn, None);
+                let text = "This run uses plain delays of 1 to 20 ms instead. Add your own under \
+                            “Your data”."
+                    .into();
+                self.log_event(
+                    0,
+                    "There are no delays of yours here.".into(),
+                    text,
+                    Tone::Warn,
+                    None,
+                );
             }
         }
     }
@@ -187,13 +218,12 @@ impl World {
     fn plain_name(&self, subject: Subject) -> Option<String> {
         let index = subject.id.checked_sub(1)?;
         match SubjectKind::of(subject)? {
-            SubjectKind::Node => {
-                ((index as usize) < self.nodes.len()).then(|| format!("node {}", self.naming.node(index as NodeId)))
-            }
-            SubjectKind::Client => {
-                ((index as usize) < self.clients.len()).then(|| self.naming.client(index as ClientId))
-            }
-            SubjectKind::Key => ((index as usize) < self.setup.replicas.len()).then(|| self.naming.key(index as KeyId)),
+            SubjectKind::Node => ((index as usize) < self.nodes.len())
+                .then(|| format!("node {}", self.naming.node(index as NodeId))),
+            SubjectKind::Client => ((index as usize) < self.clients.len())
+                .then(|| self.naming.client(index as ClientId)),
+            SubjectKind::Key => ((index as usize) < self.setup.replicas.len())
+                .then(|| self.naming.key(index as KeyId)),
             SubjectKind::Set => SETS.get(index as usize).map(|set| set.0.into()),
             // Name an operation even before it starts, because a URL may already refer to it.
             SubjectKind::Op => (subject.id <= 10_000_000).then(|| match self.op(index) {
@@ -215,7 +245,11 @@ impl World {
                     1 => ", keeps a hint".into(),
                     n => format!(", keeps {n} hints"),
                 };
-                let slow = if node.slow > 1 { format!(", {} times as slow", node.slow) } else { String::new() };
+                let slow = if node.slow > 1 {
+                    format!(", {} times as slow", node.slow)
+                } else {
+                    String::new()
+                };
                 let dead = if node.dead == 0 {
                     String::new()
                 } else {
@@ -232,7 +266,8 @@ impl World {
                 })
             }
             SubjectKind::Set => {
-                let [write, read] = [OpKind::Write, OpKind::Read].map(|it| self.latest(it).map_or(0, |op| op.counted));
+                let [write, read] = [OpKind::Write, OpKind::Read]
+                    .map(|it| self.latest(it).map_or(0, |op| op.counted));
                 [write, read, write & read].get(index as usize).map(|set| self.naming.nodes(*set))
             }
             SubjectKind::Key => {
@@ -254,10 +289,14 @@ impl World {
                     (Phase::Asking, _) => format!("on its way to {by}"),
                     (Phase::Gathering, _) => format!("{by} has {}", self.answers_text(op)),
                     (Phase::Comparing, _) => format!("{by} compares versions"),
-                    (Phase::Repairing, _) => format!("{by} repairs {}", self.naming.nodes(op.repairing)),
+                    (Phase::Repairing, _) => {
+                        format!("{by} repairs {}", self.naming.nodes(op.repairing))
+                    }
                     (Phase::Answering, _) => "the answer is on its way".into(),
                     (Phase::Orphaned, _) => format!("{by} crashed and has forgotten it"),
-                    (Phase::Done, Some(Outcome::Ok)) if op.kind == OpKind::Write => "acknowledged".into(),
+                    (Phase::Done, Some(Outcome::Ok)) if op.kind == OpKind::Write => {
+                        "acknowledged".into()
+                    }
                     (Phase::Done, Some(Outcome::Ok)) => {
                         format!("returned {}", self.naming.versions(found(&op.versions)))
                     }
@@ -273,7 +312,9 @@ impl World {
     fn contents_text(&self, node: &Node) -> String {
         let stored = node.store.iter().zip(0..).filter(|(held, _)| !held.is_empty());
         let all: Vec<String> = stored
-            .map(|(held, key)| format!("{} for {}", self.naming.versions(held), self.naming.the_key(key)))
+            .map(|(held, key)| {
+                format!("{} for {}", self.naming.versions(held), self.naming.the_key(key))
+            })
             .collect();
         if all.is_empty() { "holds nothing".into() } else { format!("holds {}", all.join(", ")) }
     }
@@ -287,7 +328,8 @@ pub fn client(id: ClientId) -> Subject {
     SubjectKind::Client.subject(u32::from(id) + 1)
 }
 
-/// The `Subject` (hover or follow target) for an operation. Subject ids start at 1, while `OpId`s start at 0.
+/// The `Subject` (hover or follow target) for an operation. Subject ids start at 1, while `OpId`s
+/// start at 0.
 pub fn op(id: OpId) -> Subject {
     SubjectKind::Op.subject(id + 1)
 }

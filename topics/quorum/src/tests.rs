@@ -1,4 +1,5 @@
-//! Tests of the pictures: everything is inside the frame and nothing overlaps, in any world and at any size.
+//! Tests of the pictures: everything is inside the frame and nothing overlaps, in any world and at
+//! any size.
 
 use crate::import::Data;
 use crate::settings::Setting;
@@ -43,8 +44,15 @@ fn inside(scene: &Scene) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-const SIZES: [(f32, f32); 7] =
-    [(320.0, 640.0), (390.0, 282.0), (360.0, 640.0), (500.0, 384.0), (838.0, 384.0), (802.0, 586.0), (1_200.0, 760.0)];
+const SIZES: [(f32, f32); 7] = [
+    (320.0, 640.0),
+    (390.0, 282.0),
+    (360.0, 640.0),
+    (500.0, 384.0),
+    (838.0, 384.0),
+    (802.0, 586.0),
+    (1_200.0, 760.0),
+];
 
 /// A simulation with random settings and a random sequence of available actions, a few ms apart.
 fn random_run(knobs: &[(u8, u16)], acts: &[(u8, u16)]) -> Box<dyn Player> {
@@ -95,7 +103,8 @@ proptest! {
 
 #[test]
 fn labels_avoid_the_result_in_a_crowded_picture() {
-    let query = "nodes=6&n=6&delay=wan&loss=24&load=47&span=256&seed=10426396652461423417&do=0.0025s:read(1,x)";
+    let query = "nodes=6&n=6&delay=wan&loss=24&load=47&span=256&seed=10426396652461423417&do=0.\
+                 0025s:read(1,x)";
     let mut player = open(query);
     let end = player.end();
     for at in [end / 3, 144_094, end] {
@@ -111,12 +120,19 @@ fn desk(player: &dyn Player) -> View {
 }
 
 pub fn words(scene: &Scene) -> String {
-    let texts = scene.shapes().filter_map(|it| if let Shape::Text { text, .. } = it { Some(&**text) } else { None });
+    let texts = scene
+        .shapes()
+        .filter_map(|it| if let Shape::Text { text, .. } = it { Some(&**text) } else { None });
     Vec::from_iter(texts).join(" ")
 }
 
 fn bounds_of(scene: &Scene, label: &str) -> Bounds {
-    scene.hits().find(|(_, hit)| hit.label == label).unwrap_or_else(|| panic!("no {label}")).0.bounds()
+    scene
+        .hits()
+        .find(|(_, hit)| hit.label == label)
+        .unwrap_or_else(|| panic!("no {label}"))
+        .0
+        .bounds()
 }
 
 fn middle_of(scene: &Scene, label: &str) -> f32 {
@@ -130,7 +146,11 @@ fn a_long_wait_has_an_axis_and_its_result() {
     for (width, height) in SIZES {
         let diagram = player.diagram(&View::sized(width, height)).expect("a write");
         inside(&diagram).expect("legible");
-        assert!(words(&diagram).contains("2 s") && words(&diagram).contains("timeout"), "{}", words(&diagram));
+        assert!(
+            words(&diagram).contains("2 s") && words(&diagram).contains("timeout"),
+            "{}",
+            words(&diagram)
+        );
     }
 }
 
@@ -152,7 +172,8 @@ fn a_partition_runs_between_its_sides() {
     for side in ["A", "AC", "ADE", "ABCE"] {
         let scene = open(&format!("n=5&do=0:cut({side})")).scene(&View::sized(838.0, 384.0));
         for node in "ABCDE".chars() {
-            let is_left = middle_of(&scene, &format!("node {node}")) < middle_of(&scene, "Heal the network");
+            let is_left =
+                middle_of(&scene, &format!("node {node}")) < middle_of(&scene, "Heal the network");
             assert_eq!(is_left, side.contains(node), "{node} with {side} cut off");
         }
     }
@@ -161,7 +182,8 @@ fn a_partition_runs_between_its_sides() {
 #[test]
 fn in_the_worst_case_a_read_is_stale_unless_the_sets_must_overlap() {
     for (w, r) in (1..=5).flat_map(|w| (1..=5).map(move |r| (w, r))) {
-        let said = words(&open(&format!("w={w}&r={r}&{OVERLAP}")).scene(&View::sized(760.0, 460.0)));
+        let said =
+            words(&open(&format!("w={w}&r={r}&{OVERLAP}")).scene(&View::sized(760.0, 460.0)));
         assert_eq!(said.contains("stale"), w + r <= 5, "{said}");
         assert_eq!(said.contains("No replica is in both quorums"), w + r <= 5, "{said}");
         assert_eq!(said.contains("the read meets $9"), w + r > 5, "{said}");
@@ -170,10 +192,13 @@ fn in_the_worst_case_a_read_is_stale_unless_the_sets_must_overlap() {
 
 #[test]
 fn an_overlap_above_the_least_one_is_told_apart_from_it() {
-    let query = "nodes=6&wl=quorum&rl=quorum&dcs=2&rf=3&far=20&delay=worst&timeout=200&ask=some&suspect=20\
-                 &do=0s:write(1,x);0.15s:write(1,x);0.22s:read(2,x)&t=0.447";
+    let query = "nodes=6&wl=quorum&rl=quorum&dcs=2&rf=3&far=20&delay=worst&timeout=200&ask=some&\
+                 suspect=20&do=0s:write(1,x);0.15s:write(1,x);0.22s:read(2,x)&t=0.447";
     let said = words(&open(query).scene(&View::sized(838.0, 460.0)));
-    assert!(said.contains("This time, 3 are in both quorums") && said.contains("at worst 2"), "{said}");
+    assert!(
+        said.contains("This time, 3 are in both quorums") && said.contains("at worst 2"),
+        "{said}"
+    );
 }
 
 #[test]
@@ -182,8 +207,14 @@ fn the_bars_of_w_and_r_can_be_dragged() {
     let view = desk(&*player);
     let (write, read, far_right) = ((75.0, 507.0), (112.0, 547.0), (700.0, 0.0));
     assert_eq!(player.gesture(&view, write), Some(Gesture::Drag));
-    assert_eq!(player.stroke(&view, write, (145.0, 500.0)), Ok(Drawn::Set(vec![Setting::WriteQuorum.to(4)])));
-    assert_eq!(player.stroke(&view, read, far_right), Ok(Drawn::Set(vec![Setting::ReadQuorum.to(1)])));
+    assert_eq!(
+        player.stroke(&view, write, (145.0, 500.0)),
+        Ok(Drawn::Set(vec![Setting::WriteQuorum.to(4)]))
+    );
+    assert_eq!(
+        player.stroke(&view, read, far_right),
+        Ok(Drawn::Set(vec![Setting::ReadQuorum.to(1)]))
+    );
     let dragging = View { drag: Some(Drag { from: write, to: far_right }), ..view.clone() };
     assert!(words(&player.scene(&dragging)).contains("5 W + 2 R > 5 N"));
     assert_eq!(open("n=5&wl=quorum").gesture(&view, write), Some(Gesture::Line));
@@ -215,7 +246,12 @@ fn the_first_view_breaks_no_check() {
 fn the_log_and_the_checks_use_the_words_of_the_shop() {
     let player = open("n=1&w=1&r=1&do=1ms:write(1,x);40ms:wipe(1);50ms:read(2,x)&t=90ms");
     let said = format!("{:?} {:?}", player.events(), player.checks());
-    for told in ["Ann writes $8 for the mug.", "$8 for the mug is lost.", "For the mug, Ben’s read", "write of $8"] {
+    for told in [
+        "Ann writes $8 for the mug.",
+        "$8 for the mug is lost.",
+        "For the mug, Ben’s read",
+        "write of $8",
+    ] {
         assert!(said.contains(told), "{told}: {said}");
     }
 }
@@ -223,7 +259,8 @@ fn the_log_and_the_checks_use_the_words_of_the_shop() {
 #[test]
 fn a_phone_names_both_sets() {
     for (w, r) in (1..=5).flat_map(|w| (1..=5).map(move |r| (w, r))) {
-        let said = words(&open(&format!("w={w}&r={r}&{OVERLAP}")).scene(&View::sized(390.0, 340.0)));
+        let said =
+            words(&open(&format!("w={w}&r={r}&{OVERLAP}")).scene(&View::sized(390.0, 340.0)));
         assert!(said.contains("write quorum") && said.contains("read quorum"), "{said}");
     }
 }
@@ -231,8 +268,12 @@ fn a_phone_names_both_sets() {
 #[test]
 fn an_overlap_that_nothing_promises_is_called_luck() {
     for quorum in [1, 2] {
-        let mut player = open(&format!("w={quorum}&r={quorum}&do=1ms:write(1,x);40ms:read(2,x)&t=85ms"));
-        assert_eq!(words(&player.scene(&View::sized(760.0, 460.0))).contains("by luck"), quorum == 1);
+        let mut player =
+            open(&format!("w={quorum}&r={quorum}&do=1ms:write(1,x);40ms:read(2,x)&t=85ms"));
+        assert_eq!(
+            words(&player.scene(&View::sized(760.0, 460.0))).contains("by luck"),
+            quorum == 1
+        );
     }
 }
 
@@ -264,7 +305,11 @@ fn a_message_is_found_by_its_subject() {
     let flying = on(&player.scene(&view));
     let drawn = on(&player.diagram(&view).expect("there is an operation"));
     assert_eq!(flying.len(), 3, "W to three replicas");
-    assert!(flying.iter().all(|subject| drawn.contains(subject) && player.subject_name(*subject).is_some()));
+    assert!(
+        flying
+            .iter()
+            .all(|subject| drawn.contains(subject) && player.subject_name(*subject).is_some())
+    );
     let lit = View { focus: Some(flying[0]), ..view.clone() };
     assert_ne!(player.diagram(&lit).expect("one").live, player.diagram(&view).expect("one").live);
 }
@@ -296,15 +341,23 @@ fn lit_clients(player: &mut Box<dyn Player>, word: &str) -> Vec<u32> {
     assert!(focus.is_some(), "{word}");
     let scene = player.scene(&View { focus, ..View::sized(860.0, 560.0) });
     let strong = Some(Stroke::new(Token::Ink, sketch::sizes::THICK));
-    let frames =
-        Vec::from_iter(scene.shapes().filter(|it| matches!(it, Shape::Rect { stroke, .. } if *stroke == strong)));
+    let frames = Vec::from_iter(
+        scene.shapes().filter(|it| matches!(it, Shape::Rect { stroke, .. } if *stroke == strong)),
+    );
     let is_framed = |(left, top, right, bottom): Bounds| {
         let (x, y) = (left.midpoint(right), top.midpoint(bottom));
-        frames.iter().map(|it| it.bounds()).any(|it| (it.0..it.2).contains(&x) && (it.1..it.3).contains(&y))
+        frames
+            .iter()
+            .map(|it| it.bounds())
+            .any(|it| (it.0..it.2).contains(&x) && (it.1..it.3).contains(&y))
     };
-    let lit = scene.hits().filter(|(shape, _)| is_framed(shape.bounds())).filter_map(|(_, hit)| hit.subject);
-    let mut ids =
-        Vec::from_iter(lit.filter(|subject| SubjectKind::Client.includes(*subject)).map(|subject| subject.id));
+    let lit = scene
+        .hits()
+        .filter(|(shape, _)| is_framed(shape.bounds()))
+        .filter_map(|(_, hit)| hit.subject);
+    let mut ids = Vec::from_iter(
+        lit.filter(|subject| SubjectKind::Client.includes(*subject)).map(|subject| subject.id),
+    );
     ids.sort_unstable();
     ids.dedup();
     ids
@@ -330,10 +383,17 @@ fn what_a_counterexample_names_is_lit_with_its_check() {
                 };
                 let named = why.split("](").skip(1).filter_map(|rest| rest.split(')').next());
                 let words: Vec<&str> = named.filter(|word| word.starts_with("op-")).collect();
-                let mut each: Vec<u32> = words.iter().flat_map(|word| lit_clients(&mut player, word)).collect();
+                let mut each: Vec<u32> =
+                    words.iter().flat_map(|word| lit_clients(&mut player, word)).collect();
                 each.sort_unstable();
                 each.dedup();
-                assert_eq!(lit_clients(&mut player, &check_word), each, "{} {}: {why}", lesson.slug, check.key);
+                assert_eq!(
+                    lit_clients(&mut player, &check_word),
+                    each,
+                    "{} {}: {why}",
+                    lesson.slug,
+                    check.key
+                );
                 broken += usize::from(!each.is_empty());
                 several += usize::from(each.len() > 1);
             }

@@ -1,4 +1,5 @@
-//! The data of the simulated key–value store. The picture depends only on this data and on the time.
+//! The data of the simulated key–value store. The picture depends only on this data and on the
+//! time.
 
 use crate::model::entry::Entry;
 use crate::observer::{Freshness, Sealed};
@@ -26,7 +27,8 @@ pub type ClientId = u8;
 pub type KeyId = u8;
 /// Operations are counted from 0 in the order they were invoked.
 pub type OpId = u32;
-/// A value, identified by the sequence number of its write (1 for v1, and so on). 0 is the initial state.
+/// A value, identified by the sequence number of its write (1 for v1, and so on). 0 is the initial
+/// state.
 pub type Value = u32;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -35,7 +37,8 @@ pub enum OpKind {
     Write,
 }
 
-/// The versions stored under a key: none before the first write, and several (siblings) only with vector clocks.
+/// The versions stored under a key: none before the first write, and several (siblings) only with
+/// vector clocks.
 pub type Versions = Rc<Vec<Entry>>;
 
 pub const MOST_DATA_CENTRES: usize = 3;
@@ -62,7 +65,8 @@ pub enum MessageKind {
     Refused,
     /// W (write): the coordinator sends a version to a replica.
     Write,
-    /// A write sent to a fallback node in a sloppy quorum. Holds the id of the replica that the node replaces.
+    /// A write sent to a fallback node in a sloppy quorum. Holds the id of the replica that the
+    /// node replaces.
     HintedWrite(NodeId),
     /// A (acknowledgement): the replica has stored the write on its disk.
     Ack,
@@ -99,8 +103,8 @@ pub struct Message {
     /// When the message was lost, if it was. Until then, it is animated like any other message.
     pub lost: Option<Micros>,
     pub key: KeyId,
-    /// The versions that the message carries, or whose digest it carries. Empty for requests to read and for
-    /// acknowledgements.
+    /// The versions that the message carries, or whose digest it carries. Empty for requests to
+    /// read and for acknowledgements.
     pub versions: Versions,
     /// The size of the message in bytes, computed from `HEADER`, `VALUE` and `DIGEST`.
     pub bytes: u32,
@@ -115,7 +119,8 @@ pub enum Outcome {
     Ok,
     /// Too few replicas answered in time. A write may still take effect.
     Timeout,
-    /// The operation was refused at once, because too few replicas are considered alive. Nothing was read or written.
+    /// The operation was refused at once, because too few replicas are considered alive. Nothing
+    /// was read or written.
     Unavailable,
     /// The client could not reach any coordinator. Nothing was read or written.
     Failed,
@@ -139,9 +144,11 @@ pub enum Phase {
     Asking,
     /// The coordinator waits for answers from replicas.
     Gathering,
-    /// The digests that the replicas returned differ, so the coordinator waits for the full versions.
+    /// The digests that the replicas returned differ, so the coordinator waits for the full
+    /// versions.
     Comparing,
-    /// Blocking read repair: the coordinator waits until enough replicas hold what the read will return.
+    /// Blocking read repair: the coordinator waits until enough replicas hold what the read will
+    /// return.
     Repairing,
     /// The coordinator's answer is on its way to the client.
     Answering,
@@ -157,8 +164,8 @@ pub struct Op {
     pub client: ClientId,
     pub kind: OpKind,
     pub key: KeyId,
-    /// Whether the reader started the operation. Such operations are described in detail, and kept until the end of the
-    /// run.
+    /// Whether the reader started the operation. Such operations are described in detail, and kept
+    /// until the end of the run.
     pub own: bool,
     /// The current coordinator of the operation, and the nodes that were tried before and refused.
     pub coordinator: NodeId,
@@ -172,13 +179,13 @@ pub struct Op {
     pub completed: Option<Micros>,
     /// The outcome reported to the client; `None` until the coordinator has decided.
     pub outcome: Option<Outcome>,
-    /// For a write, the version that it writes. For a read, the versions that it returned; empty until the coordinator
-    /// has decided on them.
+    /// For a write, the version that it writes. For a read, the versions that it returned; empty
+    /// until the coordinator has decided on them.
     pub versions: Versions,
     /// The number of the value that a write stores; 0 for a read.
     pub value: Value,
-    /// How many answers the coordinator waits for: the R or W of the consistency level. For EACH_QUORUM, this is the
-    /// sum over all data centres.
+    /// How many answers the coordinator waits for: the R or W of the consistency level. For
+    /// EACH_QUORUM, this is the sum over all data centres.
     pub needed: u8,
     /// The replicas that the coordinator has sent a request to.
     pub asked: NodeSet,
@@ -190,9 +197,11 @@ pub struct Op {
     pub repairing: NodeSet,
     /// How many of those must still confirm: all, unless a speculative retry has sent more repairs.
     pub repairs_needed: u8,
-    /// Whether a digest mismatch has made the read ask again. The first round's answers then no longer count.
+    /// Whether a digest mismatch has made the read ask again. The first round's answers then no
+    /// longer count.
     pub is_rereading: bool,
-    /// Whether the coordinator has crashed since it received the request. It then writes no hints at the timeout.
+    /// Whether the coordinator has crashed since it received the request. It then writes no hints
+    /// at the timeout.
     pub is_forgotten: bool,
     /// The operation's messages, in the order in which they were sent.
     pub messages: Vec<Message>,
@@ -202,7 +211,8 @@ pub struct Op {
     pub digests: NodeSet,
     /// The replicas that were considered dead when the operation began. Hints are kept for them.
     pub missing: NodeSet,
-    /// The replicas that get no hint, because they had been out of reach for too long when the operation began.
+    /// The replicas that get no hint, because they had been out of reach for too long when the
+    /// operation began.
     pub past_hint_window: NodeSet,
     /// Whether background read repair has ended, or was not needed.
     pub background_repair_done: bool,
@@ -218,7 +228,8 @@ pub struct Hint {
     pub since: Micros,
     /// When the hint was last sent to its replica, if no answer has come since.
     pub sent: Option<Micros>,
-    /// Whether the hint was accepted as part of a sloppy quorum. Such a hint counts towards W and is visible to reads.
+    /// Whether the hint was accepted as part of a sloppy quorum. Such a hint counts towards W and
+    /// is visible to reads.
     pub stand_in: bool,
 }
 
@@ -240,11 +251,14 @@ pub struct Node {
     pub lamport: u32,
     /// When the node last restarted with an empty disk.
     pub wiped: Option<Micros>,
-    /// For each peer, the time at which this node lost contact with it. Used by the failure detector.
+    /// For each peer, the time at which this node lost contact with it. Used by the failure
+    /// detector.
     pub silent: Vec<Option<Micros>>,
-    /// The peers that have been out of reach since before today. That is longer than Cassandra's three hours of hints.
+    /// The peers that have been out of reach since before today. That is longer than Cassandra's
+    /// three hours of hints.
     pub past_hint_window: NodeSet,
-    /// With vector clocks, the writes of each key that the node has coordinated. They are stored on its disk.
+    /// With vector clocks, the writes of each key that the node has coordinated. They are stored on
+    /// its disk.
     pub issued: Vec<Issued>,
     /// Whether the node's next delivery of hints is scheduled.
     pub replaying: bool,
@@ -260,16 +274,19 @@ pub struct Issued {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Client {
-    /// The client's home node, beside which the client is drawn. A partition never separates the two.
+    /// The client's home node, beside which the client is drawn. A partition never separates the
+    /// two.
     pub home: NodeId,
-    /// The node that the client sends its requests to: its home node, or another one if the home node did not answer.
+    /// The node that the client sends its requests to: its home node, or another one if the home
+    /// node did not answer.
     pub coordinator: NodeId,
-    /// The id of the first operation, by any client, after this client last connected to another home node.
+    /// The id of the first operation, by any client, after this client last connected to another
+    /// home node.
     pub first_op_since_move: Option<OpId>,
     /// The client's operations that have not ended yet.
     pub busy: Vec<OpId>,
-    /// For each key, the versions that the client read last. With vector clocks, they are the context of its next
-    /// write.
+    /// For each key, the versions that the client read last. With vector clocks, they are the
+    /// context of its next write.
     pub context: Vec<Versions>,
     pub lamport: u32,
 }

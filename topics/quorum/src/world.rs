@@ -9,7 +9,8 @@ use sim::Micros;
 use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
-/// The protocol, and the right to read its observer. The protocol's own methods never get a `World`.
+/// The protocol, and the right to read its observer. The protocol's own methods never get a
+/// `World`.
 #[derive(Clone, Hash)]
 pub struct World(Protocol);
 
@@ -48,11 +49,14 @@ impl Simulation for World {
         }
     }
 
-    /// The time at which the simulation is expected to become idle, based on the events scheduled so far.
+    /// The time at which the simulation is expected to become idle, based on the events scheduled
+    /// so far.
     fn settled(&self) -> Micros {
-        let unequal = !self.setup.settings.anti_entropy_interval.is_zero() && self.replicas_differ();
+        let unequal =
+            !self.setup.settings.anti_entropy_interval.is_zero() && self.replicas_differ();
         let compares = |id: u32| {
-            self.background_message(id).is_some_and(|it| matches!(it.kind, MessageKind::Merkle | MessageKind::Stream))
+            self.background_message(id)
+                .is_some_and(|it| matches!(it.kind, MessageKind::Merkle | MessageKind::Stream))
         };
         let due = self.queue.iter().filter(|(_, due)| match due {
             Due::Replay(node) => self.can_replay(*node),
@@ -72,7 +76,8 @@ impl Simulation for World {
         self.logged_events()
     }
 
-    /// Checkpoints share the run's history. If it counted for each of them, a long run would keep few, and seek slowly.
+    /// Checkpoints share the run's history. If it counted for each of them, a long run would keep
+    /// few, and seek slowly.
     fn bytes(&self, earlier: &World) -> usize {
         /// What the records and the checks keep of one operation.
         const HISTORY_BYTES: usize = 250;
@@ -80,16 +85,24 @@ impl Simulation for World {
         const PAGE_BYTES: usize = 1_500;
         let is_new = |op: &&Rc<Op>| earlier.op(op.id).is_none_or(|old| !Rc::ptr_eq(old, op));
         let of_op = |op: &Rc<Op>| {
-            size_of::<Op>() + op.messages.capacity() * size_of::<Message>() + op.replies.capacity() * size_of::<Reply>()
+            size_of::<Op>()
+                + op.messages.capacity() * size_of::<Message>()
+                + op.replies.capacity() * size_of::<Reply>()
         };
         let begun = self.next_op.saturating_sub(earlier.next_op) as usize;
         let pages = begun.min(self.clients.len() * self.setup.replicas.len());
         let events = self.logged_events();
-        let log = if Rc::ptr_eq(events, earlier.logged_events()) { 0 } else { 3 * sim::estimated_bytes(events) };
+        let log = if Rc::ptr_eq(events, earlier.logged_events()) {
+            0
+        } else {
+            3 * sim::estimated_bytes(events)
+        };
         let pointers = self.ops.len() * size_of::<usize>() + self.written.len();
-        let state = sim::estimated_bytes(&(&self.nodes, &self.clients, &self.background, &self.queue));
+        let state =
+            sim::estimated_bytes(&(&self.nodes, &self.clients, &self.background, &self.queue));
         let ops: usize = self.ops.iter().filter(is_new).map(of_op).sum();
-        let has_siblings = self.setup.settings.conflict_resolution == ConflictResolution::VectorClocks;
+        let has_siblings =
+            self.setup.settings.conflict_resolution == ConflictResolution::VectorClocks;
         let history = begun * HISTORY_BYTES * if has_siblings { 3 } else { 1 };
         ops + history + pages * PAGE_BYTES + log + pointers + state
     }

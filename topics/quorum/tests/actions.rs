@@ -7,7 +7,8 @@ use explainer::View;
 use sim::MS;
 
 /// The first view's cluster, with a read under way from 135 to 155 ms.
-const START: &str = "nodes=7&n=5&w=3&r=3&delay=worst&timeout=200&do=0:write(1,x);100ms:write(1,x);135ms:read(2,x)";
+const START: &str =
+    "nodes=7&n=5&w=3&r=3&delay=worst&timeout=200&do=0:write(1,x);100ms:write(1,x);135ms:read(2,x)";
 const THREE_DOWN: &str = "200ms:crash(5);200ms:crash(4);200ms:crash(3)";
 
 fn said(run: &str, ms: u32) -> String {
@@ -58,16 +59,19 @@ fn random_operations_yield_to_an_action() {
 #[test]
 fn a_read_without_a_quorum_counts_down_and_is_not_called_a_quorum() {
     let said = said(&format!("{START};{THREE_DOWN};210ms:read(2,x)"), 261);
-    assert!(said.contains("No response from C, D and E. Ben’s read #2: timeout in 150 ms."), "{said}");
+    assert!(
+        said.contains("No response from C, D and E. Ben’s read #2: timeout in 150 ms."),
+        "{said}"
+    );
     assert!(said.contains("no quorum: needs 3") && !said.contains("read quorum"), "{said}");
 }
 
 #[test]
 fn a_cut_also_runs_between_a_client_and_the_nodes_beside_it_that_it_cannot_reach() {
     let cuts = |side: &str| {
-        let scene = open(&format!("n=5&do=0:read(2,x);50ms:cut({side})&t=60ms")).scene(&View::sized(900.0, 440.0));
-        let is_cut =
-            |it: &&Shape| matches!(it, Shape::Path { stroke, .. } if *stroke == Some(Stroke::new(Token::Red, 1.6)));
+        let scene = open(&format!("n=5&do=0:read(2,x);50ms:cut({side})&t=60ms"))
+            .scene(&View::sized(900.0, 440.0));
+        let is_cut = |it: &&Shape| matches!(it, Shape::Path { stroke, .. } if *stroke == Some(Stroke::new(Token::Red, 1.6)));
         scene.shapes().filter(is_cut).count()
     };
     assert_eq!([cuts("AC"), cuts("ABC")], [1, 2]);
@@ -84,10 +88,21 @@ fn no_finished_read_is_drawn_across_a_cut() {
 #[test]
 fn a_restart_after_a_purge_says_whether_the_deleted_price_is_back() {
     for (crash, expected) in [(40, "The deleted price is on C."), (120, "3 of 3 replicas up")] {
-        let mut actions =
-            [(0, "write(1,x)"), (crash, "crash(3)"), (60, "delete(1,x)"), (200, "wait(14)"), (400, "restart(3)")];
+        let mut actions = [
+            (0, "write(1,x)"),
+            (crash, "crash(3)"),
+            (60, "delete(1,x)"),
+            (200, "wait(14)"),
+            (400, "restart(3)"),
+        ];
         actions.sort_unstable();
-        let said = said(&format!("deletes=on&do={}", actions.map(|(ms, act)| format!("{ms}ms:{act}")).join(";")), 401);
+        let said = said(
+            &format!(
+                "deletes=on&do={}",
+                actions.map(|(ms, act)| format!("{ms}ms:{act}")).join(";")
+            ),
+            401,
+        );
         assert!(said.contains(expected), "{said}");
     }
 }
@@ -120,7 +135,8 @@ fn the_results_say_what_faults_leave() {
         ("dcs=2&rf=3&wl=quorum&rl=quorum", "2", 0.0),
     ] {
         assert_eq!(result(run, "replicas to spare"), spare, "{run}");
-        let readout = open(&format!("{run}&t=1ms")).readouts().into_iter().find(|it| it.key == "keys-down");
+        let readout =
+            open(&format!("{run}&t=1ms")).readouts().into_iter().find(|it| it.key == "keys-down");
         assert_eq!(readout.unwrap().value, Some(keys_down), "{run}");
     }
 }
@@ -140,7 +156,8 @@ fn the_read_button_belongs_to_the_reader_in_the_picture() {
 
 #[test]
 fn a_read_that_goes_back_in_time_recalls_the_earlier_one() {
-    let run = "ask=some&do=0:cut(1);1ms:write(1,x);50ms:heal;150ms:read(1,x);200ms:via(1,2);250ms:read(1,x)";
+    let run = "ask=some&do=0:cut(1);1ms:write(1,x);50ms:heal;150ms:read(1,x);200ms:via(1,2);250ms:\
+               read(1,x)";
     assert!(said(run, 300).contains("Ann has already read $8, but now Ann gets nothing."));
     assert_eq!(result(run, "reads go back in time"), "yes");
     assert_eq!(result(&format!("repair=blocking&{run}"), "reads go back in time"), "no");
@@ -149,9 +166,12 @@ fn a_read_that_goes_back_in_time_recalls_the_earlier_one() {
 #[test]
 fn settings_show_the_values_in_effect() {
     let present = open("nodes=4&n=6&w=7&r=5&do=0:skew(2,50)&t=1ms").present_values();
-    for value in
-        [Setting::Replicas.to(4), Setting::WriteQuorum.to(4), Setting::ReadQuorum.to(4), Setting::ClockSkew.to(50)]
-    {
+    for value in [
+        Setting::Replicas.to(4),
+        Setting::WriteQuorum.to(4),
+        Setting::ReadQuorum.to(4),
+        Setting::ClockSkew.to(50),
+    ] {
         assert!(present.contains(&value), "{value:?}");
     }
 }
@@ -166,12 +186,18 @@ fn no_lesson_warns_of_its_own_settings() {
 #[test]
 fn dead_replicas_are_not_called_a_quorum() {
     let said = said(&format!("{START};{THREE_DOWN}"), 210);
-    assert!(said.contains("no quorum") && !said.contains("read quorum") && !said.contains("write quorum"), "{said}");
+    assert!(
+        said.contains("no quorum")
+            && !said.contains("read quorum")
+            && !said.contains("write quorum"),
+        "{said}"
+    );
 }
 
 #[test]
 fn playback_rests_only_after_the_last_day_and_its_repair() {
-    let missed = "nodes=3&deletes=on&schedule=14&do=0:write(1,x);42ms:crash(3);60ms:delete(1,x);100ms:restart(3)";
+    let missed = "nodes=3&deletes=on&schedule=14&do=0:write(1,x);42ms:crash(3);60ms:delete(1,x);\
+                  100ms:restart(3)";
     for (days, expected) in [(7, "Day 7"), (14, "the deleted price is back")] {
         let mut player = open(&format!("{missed};105ms:wait({days})&t=105ms"));
         player.seek(player.settled_at());

@@ -17,8 +17,10 @@ fn compare(real: &Value) -> Comparison {
     for (ours, real) in ours.operations.iter().zip(real.list("operations")) {
         let [state_before, requests, outcome] = [0, 1, 2].map(|index| real.text(index));
         table.exact("   stored", &*ours.state_before, state_before);
-        // While Cassandra waits to send more read repairs, it ignores its timeout, so the client gives up first.
-        let client_timed_out = ours.outcome == "timeout" && outcome == "no response" && requests.contains("repair");
+        // While Cassandra waits to send more read repairs, it ignores its timeout, so the client
+        // gives up first.
+        let client_timed_out =
+            ours.outcome == "timeout" && outcome == "no response" && requests.contains("repair");
         table.row(&ours.title, &ours.outcome, outcome, ours.outcome == outcome || client_timed_out);
         if !ours.requests.is_empty() || !requests.is_empty() {
             table.exact("   requests", &*ours.requests, requests);
@@ -33,7 +35,10 @@ fn recorded_scripts_end_as_on_cassandra() {
     let tables = Vec::from_iter(runs::truth("cassandra").list("scripts").iter().map(compare));
     assert_all_agree(&tables);
     runs::agrees(
-        "scripts: Apache Cassandra 5.0.9 on up to six nodes, on each query’s outcome, the replicas that a read asks and repairs, and each node’s data and hints; the nodes were given the model’s clock, message delays and time to detect a failure, and a working relay to the other data centre",
+        "scripts: Apache Cassandra 5.0.9 on up to six nodes, on each query’s outcome, the \
+         replicas that a read asks and repairs, and each node’s data and hints; the nodes were \
+         given the model’s clock, message delays and time to detect a failure, and a working \
+         relay to the other data centre",
         tables.len(),
     );
 }
@@ -41,13 +46,22 @@ fn recorded_scripts_end_as_on_cassandra() {
 #[test]
 fn counterexamples_of_the_search_break_their_checks_as_on_cassandra() {
     let real = runs::truth("cassandra");
-    let list = std::fs::read_to_string(explainer::topic_folder("quorum").join("recorder/counterexamples.txt")).unwrap();
+    let list = std::fs::read_to_string(
+        explainer::topic_folder("quorum").join("recorder/counterexamples.txt"),
+    )
+    .unwrap();
     assert!(!list.is_empty());
-    for (check, link) in list.lines().map(|line| line.split_once(' ').expect("a check and a link")) {
+    for (check, link) in list.lines().map(|line| line.split_once(' ').expect("a check and a link"))
+    {
         let checks = (crate::ENTRY.open)(&link::parse(link).0).0.checks();
-        assert!(checks.iter().any(|it| it.key == check && it.verdict != Verdict::Holds), "{link} keeps {check}");
+        assert!(
+            checks.iter().any(|it| it.key == check && it.verdict != Verdict::Holds),
+            "{link} keeps {check}"
+        );
         let script = serde_json::json!(Script::of(link).unwrap());
-        let table = compare(real.list("scripts").iter().find(|it| it["link"] == script["link"]).expect(link));
+        let table = compare(
+            real.list("scripts").iter().find(|it| it["link"] == script["link"]).expect(link),
+        );
         assert!(table.agrees(), "{table}");
     }
 }
@@ -62,7 +76,12 @@ fn recorded_detection_times_and_relays_are_as_stated() {
     let seconds = real.list_of::<u32>("crash_detected_s");
     assert_eq!(seconds.len(), 5, "each other node detects the crash");
     assert!(seconds[seconds.len() / 2].abs_diff(STATED_DETECTION_S) <= TOLERANCE_S, "{seconds:?}");
-    assert!(Settings::new().real_defaults().values.contains(&Setting::DeadAfter.to(STATED_DETECTION_S * 1_000)));
+    assert!(
+        Settings::new()
+            .real_defaults()
+            .values
+            .contains(&Setting::DeadAfter.to(STATED_DETECTION_S * 1_000))
+    );
     assert!(real.list("cut_link_detected_s").is_empty());
     assert!(real["random_relays"].u32("ok") > 0 && real["random_relays"].u32("timeout") > 0);
 }

@@ -28,12 +28,18 @@ fn all_checks_hold(world: &World) -> bool {
 #[test]
 fn a_deleted_price_returns_exactly_if_the_repair_is_not_within_the_grace_period() {
     for resolve in ["lww", "lamport", "vector"] {
-        for (grace, schedule) in [1, 5, 10, 20].into_iter().flat_map(|grace| (1..=21).map(move |it| (grace, it))) {
-            let settings = format!("deletes=on&resolve={resolve}&grace={grace}&schedule={schedule}");
+        for (grace, schedule) in
+            [1, 5, 10, 20].into_iter().flat_map(|grace| (1..=21).map(move |it| (grace, it)))
+        {
+            let settings =
+                format!("deletes=on&resolve={resolve}&grace={grace}&schedule={schedule}");
             let world = run(&settings, MISSED, 1_100);
             let (left, replicas) = if schedule < grace { ("nothing", 0.0) } else { ("$8", 3.0) };
             assert_eq!(disks(&world)[..3], [left; 3], "{settings}");
-            assert_eq!((answer(&world, 3), readout(&world, "resurrected")), (left.into(), Some(replicas)));
+            assert_eq!(
+                (answer(&world, 3), readout(&world, "resurrected")),
+                (left.into(), Some(replicas))
+            );
             assert_eq!(broken(&world, "stays-deleted"), schedule >= grace, "{settings}");
             assert_eq!(all_checks_hold(&world), schedule < grace, "{settings}");
         }
@@ -42,7 +48,8 @@ fn a_deleted_price_returns_exactly_if_the_repair_is_not_within_the_grace_period(
 
 #[test]
 fn a_tombstone_beats_the_old_price_and_a_later_write_beats_the_tombstone() {
-    let story = [&MISSED[..4], &[(120, "read(2,x)"), (200, "write(1,x)"), (300, "read(2,x)")]].concat();
+    let story =
+        [&MISSED[..4], &[(120, "read(2,x)"), (200, "write(1,x)"), (300, "read(2,x)")]].concat();
     let world = run("deletes=on&r=3", &story[..5], 190);
     assert_eq!(disks(&world)[..3], ["a tombstone", "a tombstone", "$8"]);
     assert_eq!(readout(&world, "answer"), Some(0.0));
@@ -61,30 +68,42 @@ fn a_hint_saves_a_delete_only_after_a_short_outage() {
     for timeout in [100, 2_000] {
         let settings = format!("deletes=on&hints=on&timeout={timeout}");
         let old_prices = |story: &[(u64, &str)]| {
-            let world = run(&settings, &[&MISSED[..2], story, &[(900, "wait(12)")]].concat(), 5_000);
+            let world =
+                run(&settings, &[&MISSED[..2], story, &[(900, "wait(12)")]].concat(), 5_000);
             assert_eq!(hints(&world), 0);
             readout(&world, "resurrected")
         };
         assert_eq!(old_prices(&[(100, "delete(1,x)"), (150, "restart(3)")]), Some(0.0));
-        assert_eq!(old_prices(&[(100, "delete(1,x)"), (150, "wait(9)"), (800, "restart(3)")]), Some(0.0));
+        assert_eq!(
+            old_prices(&[(100, "delete(1,x)"), (150, "wait(9)"), (800, "restart(3)")]),
+            Some(0.0)
+        );
         // The hint has expired with the tombstone.
-        assert_eq!(old_prices(&[(100, "delete(1,x)"), (150, "wait(10)"), (800, "restart(3)")]), Some(1.0));
+        assert_eq!(
+            old_prices(&[(100, "delete(1,x)"), (150, "wait(10)"), (800, "restart(3)")]),
+            Some(1.0)
+        );
         // C had been down for too long to get a hint.
-        assert_eq!(old_prices(&[(50, "wait(1)"), (100, "delete(1,x)"), (150, "restart(3)")]), Some(1.0));
+        assert_eq!(
+            old_prices(&[(50, "wait(1)"), (100, "delete(1,x)"), (150, "restart(3)")]),
+            Some(1.0)
+        );
     }
 }
 
 #[test]
 fn a_replica_that_was_down_for_the_whole_grace_period_must_come_back_empty() {
     for (comeback, left) in [("restart(3)", "$8"), ("wipe(3)", "nothing")] {
-        let story = [&MISSED[..3], &[(110, "wait(12)"), (400, comeback), (410, "wait(7)")]].concat();
+        let story =
+            [&MISSED[..3], &[(110, "wait(12)"), (400, comeback), (410, "wait(7)")]].concat();
         let world = run("deletes=on&schedule=7", &story, 900);
         assert_eq!(world.failed_repairs(), [7]);
         assert_eq!(disks(&world)[..3], [left; 3]);
     }
 }
 
-/// The story of the lesson: C is down for a day, and misses the delete on day 1. Ben reads on day 15.
+/// The story of the lesson: C is down for a day, and misses the delete on day 1. Ben reads on day
+/// 15.
 const LESSON: &[(u64, &str)] = &[
     (0, "write(1,x)"),
     (40, "crash(3)"),
@@ -101,16 +120,33 @@ fn theory(world: &World) -> String {
 
 #[test]
 fn the_days_are_over_before_the_next_action_however_slow_the_network() {
-    const REAL: &str = "delay=lnkd-ssd&timeout=2000&repair=blocking&ask=some&digest=on&spec=5&hints=on&suspect=2000";
-    for (centres, far, level) in [(2, 40, "local-quorum"), (3, 15, "local-quorum"), (2, 200, "quorum"), (3, 5, "one")] {
+    const REAL: &str = "delay=lnkd-ssd&timeout=2000&repair=blocking&ask=some&digest=on&spec=5&\
+                        hints=on&suspect=2000";
+    for (centres, far, level) in
+        [(2, 40, "local-quorum"), (3, 15, "local-quorum"), (2, 200, "quorum"), (3, 5, "one")]
+    {
         for others in ["timeout=2000", REAL] {
-            let settings =
-                format!("deletes=on&schedule=14&rf=3&dcs={centres}&far={far}&wl={level}&rl={level}&{others}");
+            let settings = format!(
+                "deletes=on&schedule=14&rf=3&dcs={centres}&far={far}&wl={level}&rl={level}&\
+                 {others}"
+            );
             let world = run(&settings, LESSON, 20_000);
-            assert_eq!((world.record(2).map(|it| it.day), answer(&world, 3)), (Some(1), "$8".into()), "{settings}");
-            let repair = world.events().iter().find(|it| it.head.starts_with("Day 14")).expect("a repair");
-            assert!(repair.at < op(&world, 3).invoked && broken(&world, "stays-deleted"), "{settings}");
-            assert_eq!(world.stats().hints, 0, "a replica that never failed needs no hint: {settings}");
+            assert_eq!(
+                (world.record(2).map(|it| it.day), answer(&world, 3)),
+                (Some(1), "$8".into()),
+                "{settings}"
+            );
+            let repair =
+                world.events().iter().find(|it| it.head.starts_with("Day 14")).expect("a repair");
+            assert!(
+                repair.at < op(&world, 3).invoked && broken(&world, "stays-deleted"),
+                "{settings}"
+            );
+            assert_eq!(
+                world.stats().hints,
+                0,
+                "a replica that never failed needs no hint: {settings}"
+            );
             assert!(!theory(&world).contains("in theory there are none"), "{settings}");
         }
     }
@@ -125,14 +161,22 @@ fn a_hint_is_handed_over_once_as_days_pass() {
 #[test]
 fn a_postponed_action_is_judged_and_offered_after_those_before_it() {
     let mut world = run("deletes=on", &[(0, "wait(30)"), (1, "crash(3)")], 2);
-    assert!(world.is_up(2) && world.action_buttons().iter().any(|offer| offer.act == Action::Restart(3)));
-    assert!(world.act(2 * MS, &Action::Crash(3)).is_err() && world.act(2 * MS, &Action::Restart(3)).is_ok());
+    assert!(
+        world.is_up(2)
+            && world.action_buttons().iter().any(|offer| offer.act == Action::Restart(3))
+    );
+    assert!(
+        world.act(2 * MS, &Action::Crash(3)).is_err()
+            && world.act(2 * MS, &Action::Restart(3)).is_ok()
+    );
 }
 
 #[test]
 fn the_check_fails_when_the_price_is_back_even_if_nobody_reads() {
     let world = run("deletes=on&schedule=14", &LESSON[..6], 900);
-    assert!(broken(&world, "stays-deleted") && theory(&world).contains("a deleted price has returned"));
+    assert!(
+        broken(&world, "stays-deleted") && theory(&world).contains("a deleted price has returned")
+    );
     // The price on a replica that is down is not back yet.
     let story = [&MISSED[..3], &[(110, "wait(12)"), (400, "restart(3)")]].concat();
     assert!(!broken(&run("deletes=on", &story[..4], 399), "stays-deleted"));
@@ -144,10 +188,18 @@ fn an_unsafe_schedule_names_the_day_on_which_the_price_then_returns() {
     for (grace, schedule) in [(20, 30), (16, 0), (25, 26)] {
         let settings = format!("deletes=on&grace={grace}&schedule={schedule}");
         let (world, day) = (run(&settings, LESSON, 400), 1 + grace);
-        assert!(broken(&world, "repair-in-time") && theory(&world).contains(&format!("from day {day},")), "{settings}");
-        let story = Vec::from_iter(LESSON.iter().map(|(at, action)| format!("{at}ms:{action}"))).join(";");
+        assert!(
+            broken(&world, "repair-in-time")
+                && theory(&world).contains(&format!("from day {day},")),
+            "{settings}"
+        );
+        let story =
+            Vec::from_iter(LESSON.iter().map(|(at, action)| format!("{at}ms:{action}"))).join(";");
         let mut player = open(&format!("{settings}&do={story}&t=400ms"));
-        assert!(words(&player.scene(&View::sized(838.0, 460.0))).contains(&format!("return on day {day}.")));
+        assert!(
+            words(&player.scene(&View::sized(838.0, 460.0)))
+                .contains(&format!("return on day {day}."))
+        );
         for last_day in [day - 1, day] {
             let wait = format!("wait({})", last_day - world.calendar.today);
             let later = run(&settings, &[LESSON, &[(400, &wait)]].concat(), 900);
@@ -169,8 +221,11 @@ fn the_log_says_when_an_outage_is_too_long_for_a_hint() {
     for (hints, wait, is_withheld) in
         [("on", "40ms:wait(1);", true), ("on", "", false), ("off", "40ms:wait(1);", false)]
     {
-        let player = open(&format!("deletes=on&hints={hints}&do=0:write(1,x);40ms:crash(3);{wait}60ms:delete(1,x)"));
-        let is_said = player.all_events().iter().any(|event| event.head == "A keeps no hint for C.");
+        let player = open(&format!(
+            "deletes=on&hints={hints}&do=0:write(1,x);40ms:crash(3);{wait}60ms:delete(1,x)"
+        ));
+        let is_said =
+            player.all_events().iter().any(|event| event.head == "A keeps no hint for C.");
         assert_eq!(is_said, is_withheld, "hints={hints} {wait}");
     }
 }

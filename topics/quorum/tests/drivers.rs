@@ -1,4 +1,5 @@
-//! Configurations of Cassandra's drivers: the levels that they lead to, and the guarantees that cannot be judged.
+//! Configurations of Cassandra's drivers: the levels that they lead to, and the guarantees that
+//! cannot be judged.
 
 use crate::REGISTRATION;
 use crate::faults::plan;
@@ -9,7 +10,8 @@ use explainer::settings::Choice;
 use laws::Json;
 use laws::pastes::errors::run_of;
 
-const KEYSPACE: &str = "CREATE KEYSPACE a WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};";
+const KEYSPACE: &str =
+    "CREATE KEYSPACE a WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};";
 
 /// The driver and the levels of writes and reads, and then the checks that are in doubt, or “all”.
 fn outcome(text: &str) -> String {
@@ -18,7 +20,9 @@ fn outcome(text: &str) -> String {
     let settings: Settings = settings_of(&*run);
     let pasted = Pasted::of(&*run).expect(text);
     let guarantees = plan(&*run).expect(text).guarantees;
-    let in_doubt = guarantees.iter().filter(|it| it.premises.iter().any(|it| pasted.doubt_about(it.key).is_some()));
+    let in_doubt = guarantees
+        .iter()
+        .filter(|it| it.premises.iter().any(|it| pasted.doubt_about(it.key).is_some()));
     let mut checks = Vec::from_iter(in_doubt.map(|it| it.check));
     if checks.len() == guarantees.len() {
         checks = vec!["all"];
@@ -36,10 +40,16 @@ fn the_defaults_are_those_of_the_real_drivers() {
     let recorded = super::runs::vectors("drivers");
     for row in &recorded {
         let minor_version = row.text("version").rsplit_once('.').unwrap().0;
-        let is_it =
-            |it: &Driver| it.label().to_lowercase().contains(row.text("driver")) && it.label().contains(minor_version);
-        let levels = Vec::from_iter(Driver::all().filter(is_it).map(|it| it.default_level().name()));
-        assert!(!levels.is_empty() && levels.iter().all(|it| *it == row.text("consistency")), "{row}: {levels:?}");
+        let is_it = |it: &Driver| {
+            it.label().to_lowercase().contains(row.text("driver"))
+                && it.label().contains(minor_version)
+        };
+        let levels =
+            Vec::from_iter(Driver::all().filter(is_it).map(|it| it.default_level().name()));
+        assert!(
+            !levels.is_empty() && levels.iter().all(|it| *it == row.text("consistency")),
+            "{row}: {levels:?}"
+        );
     }
 }
 
@@ -66,9 +76,18 @@ fn every_remedy_for_cassandra_has_a_recipe_and_survives_a_restart() {
             assert!(!remedies.is_empty());
             for remedy in remedies {
                 let recipe = remedy.recipe.as_ref().expect(&remedy.name);
-                assert!(!remedy.name.contains("ALL") && !remedy.name.contains("vector"), "{}", remedy.name);
+                assert!(
+                    !remedy.name.contains("ALL") && !remedy.name.contains("vector"),
+                    "{}",
+                    remedy.name
+                );
                 let adds_replica = format!("{:?}", recipe.instructions).contains("ALTER KEYSPACE");
-                assert_eq!(adds_replica, layout.ends_with('2') && remedy.name.contains("QUORUM"), "{}", remedy.name);
+                assert_eq!(
+                    adds_replica,
+                    layout.ends_with('2') && remedy.name.contains("QUORUM"),
+                    "{}",
+                    remedy.name
+                );
             }
         }
     }
@@ -78,15 +97,26 @@ fn every_remedy_for_cassandra_has_a_recipe_and_survives_a_restart() {
 fn a_remedy_is_spelled_for_the_driver() {
     for (driver, line) in [
         ("java", "datastax-java-driver.basic.request.consistency = LOCAL_QUORUM"),
-        ("java3", "cluster.getConfiguration().getQueryOptions().setConsistencyLevel(ConsistencyLevel.LOCAL_QUORUM);"),
+        (
+            "java3",
+            "cluster.getConfiguration().getQueryOptions().setConsistencyLevel(ConsistencyLevel.\
+             LOCAL_QUORUM);",
+        ),
         ("spring", "spring.cassandra.request.consistency=LOCAL_QUORUM"),
         ("gocql", "cluster.Consistency = gocql.LocalQuorum"),
     ] {
-        let recipe = plan_of(&format!("driver={driver}&wl=one&rl=one")).guarantees[0].remedies[0].recipe.clone();
+        let recipe = plan_of(&format!("driver={driver}&wl=one&rl=one")).guarantees[0].remedies[0]
+            .recipe
+            .clone();
         assert!(recipe.unwrap().snippets()[0].ends_with(line), "{driver}");
-        let above = if driver == "java3" { "Cluster cluster = Cluster.builder().build();\n" } else { "" };
+        let above =
+            if driver == "java3" { "Cluster cluster = Cluster.builder().build();\n" } else { "" };
         let paste = format!("{above}{line}");
-        assert_eq!(outcome(&paste), format!("{driver} LOCAL_QUORUM LOCAL_QUORUM"), "pasted back, it is taken");
+        assert_eq!(
+            outcome(&paste),
+            format!("{driver} LOCAL_QUORUM LOCAL_QUORUM"),
+            "pasted back, it is taken"
+        );
     }
     // For Python, the remedy only names the setting.
     let line = "session.default_consistency_level = ConsistencyLevel.LOCAL_QUORUM";

@@ -1,6 +1,6 @@
-//! Generates long histories from a seed, as lines of Jepsen's log. Five clients use one simulated register. Each
-//! operation takes effect at a single moment after it began, and before it is answered, so the history is linearizable
-//! by construction.
+//! Generates long histories from a seed, as lines of Jepsen's log. Five clients use one simulated
+//! register. Each operation takes effect at a single moment after it began, and before it is
+//! answered, so the history is linearizable by construction.
 
 use sim::random::{Stream, stream};
 
@@ -52,7 +52,8 @@ pub fn linearizable(seed: u64) -> String {
     recorder.log
 }
 
-/// Two linearizable halves. Between them, one client writes a value, replaces it, and then reads the first value.
+/// Two linearizable halves. Between them, one client writes a value, replaces it, and then reads
+/// the first value.
 pub fn with_stale_read(seed: u64) -> StaleRead {
     let mut recorder = Recorder::new(seed);
     recorder.run_until(OPERATIONS / 2, 0);
@@ -76,11 +77,14 @@ impl Recorder {
         Recorder { random, register: None, abandoned: Vec::new(), invoked: 0, log: String::new() }
     }
 
-    /// Lets random clients take steps until `operations` operations have begun, and no client is waiting.
+    /// Lets random clients take steps until `operations` operations have begun, and no client is
+    /// waiting.
     fn run_until(&mut self, operations: u32, first_process: usize) {
         let mut clients = [Client::Idle; CLIENTS];
         let mut processes: [usize; CLIENTS] = std::array::from_fn(|i| first_process + i);
-        while self.invoked < operations || clients.iter().any(|client| !matches!(client, Client::Idle)) {
+        while self.invoked < operations
+            || clients.iter().any(|client| !matches!(client, Client::Idle))
+        {
             if self.one_in(20)
                 && let Some(call) = self.abandoned.pop()
             {

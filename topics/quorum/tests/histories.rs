@@ -1,5 +1,6 @@
-//! Checks verdicts on linearizability, for histories in Jepsen's formats. Every verdict is known by construction: the
-//! histories in `tests/fixtures/` are made for these tests and begin with the reason, and `generated_log` makes the others.
+//! Checks verdicts on linearizability, for histories in Jepsen's formats. Every verdict is known by
+//! construction: the histories in `tests/fixtures/` are made for these tests and begin with the
+//! reason, and `generated_log` makes the others.
 
 use super::generated_log::{self, OPERATIONS};
 use histories::jepsen::read;
@@ -44,8 +45,8 @@ fn a_stale_read_is_found_in_a_long_log() {
     }
     assert_eq!(
         broken(&generated_log::with_stale_read(1).log).words,
-        "read → 8 (operation 47, client 1000) found the old value 8, set by write = 8 (operation 45, client 1000), \
-         although write = 9 (operation 46, client 1000) had already replaced it."
+        "read → 8 (operation 47, client 1000) found the old value 8, set by write = 8 (operation \
+         45, client 1000), although write = 9 (operation 46, client 1000) had already replaced it."
     );
 }
 
@@ -55,12 +56,12 @@ fn verdicts_on_histories_in_edn() {
     let found = broken(include_str!("fixtures/value_never_written.edn"));
     assert_eq!(
         found.words,
-        "read → 99 (operation 3, client 2) found 99, but nothing ever set it to 99, and write = 50 (operation 0, client \
-         1) had already replaced what was there at first."
+        "read → 99 (operation 3, client 2) found 99, but nothing ever set it to 99, and write = \
+         50 (operation 0, client 1) had already replaced what was there at first."
     );
     let found = broken(include_str!("fixtures/failed_write_is_read.edn"));
-    // This history does not say which value the register held at first. If it held 12, the read of 12 would be correct.
-    // But that is unlikely, because the only write of 12 has failed.
+    // This history does not say which value the register held at first. If it held 12, the read of
+    // 12 would be correct. But that is unlikely, because the only write of 12 has failed.
     assert_eq!((found.stuck, found.at, found.unless.is_some()), (2, 4, true));
     let found = broken(include_str!("fixtures/two_stale_reads.edn"));
     // Two reads in this history are impossible. The message names the read that ended first.

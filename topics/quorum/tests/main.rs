@@ -28,15 +28,20 @@ laws::suite!(
 
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     let n = replicas(facts);
-    let strict = waits(facts, "wl", "w").zip(waits(facts, "rl", "r")).is_some_and(|(w, r)| w + r > n);
-    // With sloppy quorums, other nodes stand in for replicas only if nodes can be suspected of having failed.
+    let strict =
+        waits(facts, "wl", "w").zip(waits(facts, "rl", "r")).is_some_and(|(w, r)| w + r > n);
+    // With sloppy quorums, other nodes stand in for replicas only if nodes can be suspected of
+    // having failed.
     let strict = strict && (facts.is("sloppy", &["off"]) || facts.n("suspect") == 0);
     // As days pass, tombstones and hints expire.
     let kept = !facts.did(&["wipe", "wait"]);
     let clocks_agree = facts.n("skew") == 0 && !facts.did(&["skew"]);
-    // With siblings, or with timestamps from clocks that agree, no acknowledged write is replaced by an older one.
-    let keeps_order = facts.is("resolve", &["vector"]) || facts.is("resolve", &["lww"]) && clocks_agree;
-    // ANY reports success at its timeout, when only a hint for another node can have saved the write.
+    // With siblings, or with timestamps from clocks that agree, no acknowledged write is replaced
+    // by an older one.
+    let keeps_order =
+        facts.is("resolve", &["vector"]) || facts.is("resolve", &["lww"]) && clocks_agree;
+    // ANY reports success at its timeout, when only a hint for another node can have saved the
+    // write.
     let may_store_nothing = facts.is("wl", &["any"]) && (facts.is("hints", &["off"]) || n == 1);
     match check {
         "overlap" => strict,
@@ -53,7 +58,8 @@ fn replicas(facts: &RunFacts) -> i64 {
     }
 }
 
-/// The number of replicas that a read or write waits for. `None` if the number depends on the data centre.
+/// The number of replicas that a read or write waits for. `None` if the number depends on the data
+/// centre.
 fn waits(facts: &RunFacts, level: &str, count: &str) -> Option<i64> {
     let n = replicas(facts);
     let factor = if facts.n("rf") == 0 { facts.n("n") } else { n };

@@ -25,11 +25,9 @@ fn no_step_mentions_the_shop_among_plain_things() {
         let view = View { parts: Parts::named(player.parts(), step.parts), ..Screen::DESK.view() };
         let mut texts = vec![player.describe()];
         for scene in [Some(player.scene(&view)), player.diagram(&view)].into_iter().flatten() {
-            texts.extend(
-                scene
-                    .shapes()
-                    .filter_map(|it| if let Shape::Text { text, .. } = it { Some(text.clone()) } else { None }),
-            );
+            texts.extend(scene.shapes().filter_map(|it| {
+                if let Shape::Text { text, .. } = it { Some(text.clone()) } else { None }
+            }));
         }
         texts.extend(player.events().iter().map(|it| format!("{} {}", it.head, it.text)));
         texts.extend(player.readouts().iter().map(|it| format!("{} {}", it.text, it.label)));
@@ -49,11 +47,13 @@ fn names_fill_one_data_centre_after_the_other() {
 #[test]
 fn a_note_has_whole_names_in_a_post() {
     let mut player = crate::tests::open(
-        "w=1&r=1&delay=worst&names.clients=Warehouse,Storefront&names.keys=stock&names.replicas=Dublin,Frankfurt,Virginia\
-         &do=0s:write(1,x);0.1s:write(1,x);0.135s:read(2,x)&t=0.262",
+        "w=1&r=1&delay=worst&names.clients=Warehouse,Storefront&names.keys=stock&names.\
+         replicas=Dublin,Frankfurt,Virginia&do=0s:write(1,x);0.1s:write(1,x);0.135s:read(2,x)&t=0.\
+         262",
     );
     for width in [534.0, 614.0, 734.0] {
-        let scene = player.scene(&View { parts: player.first_parts(), ..View::sized(width, 380.0) });
+        let scene =
+            player.scene(&View { parts: player.first_parts(), ..View::sized(width, 380.0) });
         let note = explainer::overlay::note_of(&scene).unwrap();
         assert!(note.contains("Virginia") && note.contains("Storefront"), "{width}: {note}");
         assert_eq!(draw::legible::first_overlap(&scene), None);

@@ -1,5 +1,5 @@
-//! Imports into the quorum explainer, through the same functions as on the page: measured delays, fitted delays, and
-//! histories whose linearizability is checked and drawn.
+//! Imports into the quorum explainer, through the same functions as on the page: measured delays,
+//! fitted delays, and histories whose linearizability is checked and drawn.
 
 use super::generated_log;
 use draw::scene::{Scene, Shape};
@@ -25,7 +25,11 @@ fn open_with_complaints(query: &str) -> (Box<dyn Player>, Vec<link::Complaint>) 
 }
 
 fn import(key: &str) -> &'static Import {
-    crate::REGISTRATION.imports.iter().find(|import| import.key == key).expect("an import of this name")
+    crate::REGISTRATION
+        .imports
+        .iter()
+        .find(|import| import.key == key)
+        .expect("an import of this name")
 }
 
 fn read_in(key: &str, pieces: &[&[u8]]) -> Answer {
@@ -80,10 +84,23 @@ fn random_delays(delay: &Delay, n: usize) -> String {
 
 #[test]
 fn delay_lists_with_comments_units_and_bad_lines() {
-    let text = "\u{feff}# ms\r\n1.25\r\n\n  3 ms  \n0.0004 # nothing\n1e1\n1,5\n-2\nfast\n3600000\n3600001\n.5";
+    let text = "\u{feff}# ms\r\n\
+                1.25\r\n\n  3 ms  \n\
+                0.0004 # nothing\n\
+                1e1\n\
+                1,5\n\
+                -2\n\
+                fast\n\
+                3600000\n\
+                3600001\n\
+                .5";
     let imported = read("delays", text);
     assert_eq!(lines(&imported), [8, 9, 11], "{:?}", imported.text.rejected().lines);
-    assert!(imported.text.rejected().lines[0].1.contains("0 to 3,600,000 ms"), "{:?}", imported.text.rejected().lines);
+    assert!(
+        imported.text.rejected().lines[0].1.contains("0 to 3,600,000 ms"),
+        "{:?}",
+        imported.text.rejected().lines
+    );
     assert_eq!(
         imported.result.as_ref().expect("understood").summary,
         "7 delays; median 1.5 ms, 99th percentile 3,600,000 ms"
@@ -91,7 +108,11 @@ fn delay_lists_with_comments_units_and_bad_lines() {
     let (player, link) = run_with(imported);
     assert_eq!(part(&link, "delay").as_deref(), Some("own"));
     assert_eq!(part(&link, "own").as_deref(), Some("0,0.5,1.25,1.5,3,10,3600000"));
-    assert!(player.events()[0].text.contains("your 7 samples: median 1.5 ms"), "{}", player.events()[0].text);
+    assert!(
+        player.events()[0].text.contains("your 7 samples: median 1.5 ms"),
+        "{}",
+        player.events()[0].text
+    );
     assert_eq!(outcome_by_link(&*player), outcome(run_with(read("delays", text)).0));
 }
 
@@ -107,7 +128,8 @@ fn pasted_delays_play_with_the_two_of_three_replicas_that_the_findings_assume() 
     assert!(readout("stale").label.contains("R + W = 4 > N = 3"));
 }
 
-/// If all messages have the same delay, the latency of a write shows whether the run uses this delay.
+/// If all messages have the same delay, the latency of a write shows whether the run uses this
+/// delay.
 #[test]
 fn messages_take_the_measured_delay() {
     for (ms, latency) in [("7", 16.0), ("2.5", 7.0)] {
@@ -115,8 +137,12 @@ fn messages_take_the_measured_delay() {
         player.act("write(1,x)").expect("always possible");
         player.seek(player.end());
         let readouts = player.readouts();
-        let found = readouts.iter().find(|readout| readout.key == "write-took").and_then(|readout| readout.value);
-        // A write takes two messages between nodes, and 1 ms each way between the client and its coordinator.
+        let found = readouts
+            .iter()
+            .find(|readout| readout.key == "write-took")
+            .and_then(|readout| readout.value);
+        // A write takes two messages between nodes, and 1 ms each way between the client and its
+        // coordinator.
         assert_eq!(found, Some(latency), "{:?}", readouts);
     }
 }
@@ -129,8 +155,8 @@ fn too_many_delays_for_a_link_stay_in_the_run_and_are_named() {
     let out = player.data_missing_from_link().expect("left out");
     assert!(out.starts_with("your 5,000 delays"), "{out}");
     assert!(player.has_own_data());
-    // The link has no room for the 5,000 delays. A reader who opens it gets a message, and the run says which delays it
-    // uses instead.
+    // The link has no room for the 5,000 delays. A reader who opens it gets a message, and the run
+    // says which delays it uses instead.
     let text = link::write(&link);
     let (copy, bad) = open_with_complaints(text.split_once('?').map_or("", |(_, query)| query));
     assert_eq!(bad.len(), 1, "{bad:?}");
@@ -139,7 +165,10 @@ fn too_many_delays_for_a_link_stay_in_the_run_and_are_named() {
     // A link has room for many delays if few of them are different.
     let (player, link) = run_with(read("delays", "1.5\n2\n".repeat(500_000)));
     assert_eq!(part(&link, "own").as_deref(), Some("1.5*500000,2*500000"));
-    assert_eq!(outcome_by_link(&*player), outcome(open("delay=own&load=100&own=1.5*500000,2*500000")));
+    assert_eq!(
+        outcome_by_link(&*player),
+        outcome(open("delay=own&load=100&own=1.5*500000,2*500000"))
+    );
 }
 
 #[test]
@@ -172,7 +201,11 @@ fn delays_without_a_fit_are_used_as_they_are_with_a_message() {
         ("5\n".repeat(50), "all equal", "uses this value"),
     ] {
         let imported = read("fit", text);
-        assert!(imported.words().contains(why) && imported.words().contains(result), "{}", imported.words());
+        assert!(
+            imported.words().contains(why) && imported.words().contains(result),
+            "{}",
+            imported.words()
+        );
         let (player, link) = run_with(imported);
         assert!(part(&link, "own").is_some() && part(&link, "own-fit").is_none());
         assert!(player.events()[0].text.contains("samples"));
@@ -215,7 +248,8 @@ fn a_million_delays_and_not_one_more() {
     let imported = reader.finish();
     assert_eq!(lines(&imported), [1_000_001]);
     assert!(
-        imported.words().contains(". 1,000,000 delays;") && imported.words().contains("was not read"),
+        imported.words().contains(". 1,000,000 delays;")
+            && imported.words().contains("was not read"),
         "{}",
         imported.words()
     );
@@ -228,7 +262,8 @@ fn checked_history(text: &str) -> Box<dyn ImportAnalysis> {
     let mut inquiry = read("history", text).result.expect("a history").inquiry.expect("operations");
     let mut before = 0.0;
     while inquiry.step() {
-        // The progress of the check may fall, because some searches go through the history a second time.
+        // The progress of the check may fall, because some searches go through the history a second
+        // time.
         before = inquiry.progress().max(before);
         assert!((0.0..=1.0).contains(&inquiry.progress()));
     }
@@ -239,14 +274,16 @@ fn verdict(inquiry: &dyn ImportAnalysis) -> String {
     inquiry.findings().iter().map(|finding| finding.words()).collect()
 }
 
-/// A history with two keys, names instead of numbers, and a client with two operations at the same time.
+/// A history with two keys, names instead of numbers, and a client with two operations at the same
+/// time.
 const NAMED_HISTORY: &str = r#"{"client": "ann", "op": "write", "key": "a key with a long name", "value": "a value with a long name", "start": 0, "end": 9}
     {"client": "ann", "op": "write", "key": "a key with a long name", "value": "w2", "start": 5}
     {"client": "bob", "op": "read", "key": "y", "value": "stale", "start": 12, "end": 14}
     {"client": "a client with a long name", "op": "cas", "key": "y", "value": ["nil", "stale"], "start": 20, "end": 21, "ok": false}
     {"client": "bob", "op": "write", "key": "y", "value": "new", "start": 10, "end": 11}"#;
 
-/// A long history. Operation 47 is a stale read of what operation 45 wrote and operation 46 replaced.
+/// A long history. Operation 47 is a stale read of what operation 45 wrote and operation 46
+/// replaced.
 fn long_stale_log() -> String {
     generated_log::with_stale_read(1).log
 }
@@ -263,14 +300,18 @@ fn samples() -> Vec<(String, &'static str)> {
             include_str!("fixtures/failed_write_is_read.edn").into(),
             "Not linearizable, unless the register held 12 before the first event. The read → 12",
         ),
-        (include_str!("fixtures/value_never_written.edn").into(), "nothing ever set it to 99, and write = 50"),
+        (
+            include_str!("fixtures/value_never_written.edn").into(),
+            "nothing ever set it to 99, and write = 50",
+        ),
         (include_str!("fixtures/timeouts.log").into(), "Linearizable. The operations"),
         (long_stale_log(), "Not linearizable. The read → 8 (operation 47, client 1000)"),
         (generated_log::linearizable(2), "Linearizable. The operations"),
         (generated_log::linearizable(3), "Linearizable. The operations"),
         (
             NAMED_HISTORY.into(),
-            "Not linearizable on y. The read y → stale (operation 2, client bob) found stale, but nothing ever set it",
+            "Not linearizable on y. The read y → stale (operation 2, client bob) found stale, but \
+             nothing ever set it",
         ),
     ]
 }
@@ -283,11 +324,13 @@ fn verdicts_in_words() {
     }
 }
 
-/// The history has many concurrent compare-and-sets on two disjoint groups of values. No operation leads from one group
-/// to the other, so no valid order exists, but proving it means trying a huge number of orders.
+/// The history has many concurrent compare-and-sets on two disjoint groups of values. No operation
+/// leads from one group to the other, so no valid order exists, but proving it means trying a huge
+/// number of orders.
 #[test]
 fn a_search_that_takes_too_long_stays_undecided() {
-    let mut pairs: Vec<(u32, u32)> = (0..7).flat_map(|a| (0..7).map(move |b| (a, b))).filter(|(a, b)| a != b).collect();
+    let mut pairs: Vec<(u32, u32)> =
+        (0..7).flat_map(|a| (0..7).map(move |b| (a, b))).filter(|(a, b)| a != b).collect();
     pairs.extend([(10, 11), (11, 12), (12, 10)]);
     let name = |value: u32| if value == 0 { "null".to_string() } else { value.to_string() };
     let one = |(i, (a, b)): (usize, &(u32, u32))| {
@@ -300,7 +343,11 @@ fn a_search_that_takes_too_long_stays_undecided() {
     let text: String = pairs.iter().enumerate().map(one).collect();
     let inquiry = checked_history(&text);
     let most = explainer::grouped(histories::linear::STEPS as i64 / 1_000);
-    assert!(verdict(&*inquiry).starts_with(&format!("Not decided: {most},")), "{}", verdict(&*inquiry));
+    assert!(
+        verdict(&*inquiry).starts_with(&format!("Not decided: {most},")),
+        "{}",
+        verdict(&*inquiry)
+    );
     WIDTHS.iter().for_each(|width| assert_legible(&inquiry.scene(*width), "undecided"));
 }
 
@@ -308,10 +355,19 @@ fn a_search_that_takes_too_long_stays_undecided() {
 fn every_example_reads_without_complaint() {
     for import in crate::REGISTRATION.imports {
         let imported = read(import.key, import.example);
-        assert!(imported.text.rejected().lines.is_empty(), "{}: {:?}", import.key, imported.text.rejected().lines);
+        assert!(
+            imported.text.rejected().lines.is_empty(),
+            "{}: {:?}",
+            import.key,
+            imported.text.rejected().lines
+        );
         let result = imported.result.as_ref().expect("understood");
         assert_eq!(result.data.is_none() && result.run.is_none(), imported.analysis().is_some());
-        assert!(import.key != "fit" || imported.words().contains("fitted by"), "{}", imported.words());
+        assert!(
+            import.key != "fit" || imported.words().contains("fitted by"),
+            "{}",
+            imported.words()
+        );
         if imported.result.as_ref().is_ok_and(|it| it.data.is_some()) {
             assert!(run_with(imported).0.has_own_data());
         }
@@ -347,11 +403,13 @@ fn texts<'a>(scene: &'a Scene) -> Vec<(&'a Shape, &'a str)> {
     scene.shapes().filter_map(text).collect()
 }
 
-/// Checks that all shapes are inside the picture, that no text is too small, and that neither texts nor bars overlap.
+/// Checks that all shapes are inside the picture, that no text is too small, and that neither texts
+/// nor bars overlap.
 fn assert_legible(scene: &Scene, at: &str) {
     for shape in scene.shapes() {
         let (x0, y0, x1, y1) = shape.bounds();
-        let inside = x0 >= -1.0 && y0 >= -1.0 && x1 <= scene.width + 1.0 && y1 <= scene.height + 1.0;
+        let inside =
+            x0 >= -1.0 && y0 >= -1.0 && x1 <= scene.width + 1.0 && y1 <= scene.height + 1.0;
         assert!(inside, "{at}: {shape:?} leaves the {} × {} frame", scene.width, scene.height);
         if let Shape::Text { size, text, .. } = shape {
             assert!(*size >= 12.0, "{at}: “{text}” is under 12 px");
@@ -366,7 +424,8 @@ fn assert_legible(scene: &Scene, at: &str) {
         }
     }
     // Each operation is a bar that the reader can point at, so bars must not overlap.
-    let bars: Vec<_> = scene.hits().filter(|(shape, _)| matches!(shape, Shape::Rect { .. })).collect();
+    let bars: Vec<_> =
+        scene.hits().filter(|(shape, _)| matches!(shape, Shape::Rect { .. })).collect();
     for (i, (a, a_hit)) in bars.iter().enumerate() {
         for (b, b_hit) in &bars[..i] {
             let ((ax0, ay0, ax1, ay1), (bx0, by0, bx1, by1)) = (a.bounds(), b.bounds());
@@ -390,14 +449,22 @@ fn timelines_stay_in_their_frame_and_show_the_violation() {
             let broken = verdict(&*inquiry).starts_with("Not");
             assert_eq!(has("not linearizable from here on"), broken, "history {i} at {width}");
             if text == long_stale_log() {
-                assert!(has("#47") && has("#46") && has("#45"), "history {i} at {width} lacks what it is about");
+                assert!(
+                    has("#47") && has("#46") && has("#45"),
+                    "history {i} at {width} lacks what it is about"
+                );
                 assert!(has("of 90"));
             }
         }
     }
     // The picture of a history can also be drawn before the check has a verdict.
     assert_legible(
-        &read("history", long_stale_log()).result.expect("a history").inquiry.expect("operations").scene(320.0),
+        &read("history", long_stale_log())
+            .result
+            .expect("a history")
+            .inquiry
+            .expect("operations")
+            .scene(320.0),
         "undecided",
     );
 }
@@ -414,8 +481,9 @@ fn bars_keep_the_order_of_time() {
     for width in [560.0, 1_100.0] {
         let scene = inquiry.scene(width);
         let bar = |named: &str| {
-            let found =
-                scene.hits().find(|(shape, hit)| matches!(shape, Shape::Rect { .. }) && hit.label.starts_with(named));
+            let found = scene.hits().find(|(shape, hit)| {
+                matches!(shape, Shape::Rect { .. }) && hit.label.starts_with(named)
+            });
             let (x0, _, x1, _) = found.expect("a bar").0.bounds();
             (x0, x1)
         };
@@ -440,7 +508,8 @@ fn damaged_records() -> impl Strategy<Value = Vec<u8>> {
     let one = prop_oneof![
         prop::sample::select(words).prop_map(|word| [word.as_bytes(), b" "].concat()),
         prop::sample::select(all).prop_map(|line| [line.as_bytes(), b"\n"].concat()),
-        prop::sample::select(vec!["1.5\n", "20 ms\n", "3\n", "4,5\n", "1e9\n", "#\n"]).prop_map(|text| text.into()),
+        prop::sample::select(vec!["1.5\n", "20 ms\n", "3\n", "4,5\n", "1e9\n", "#\n"])
+            .prop_map(|text| text.into()),
         prop::collection::vec(any::<u8>(), 0..20),
     ];
     prop::collection::vec(one, 0..40).prop_map(|parts| parts.concat())
@@ -488,7 +557,8 @@ proptest! {
         let good = lines.iter().filter(|line| ["1.5", "7", "12 ms"].contains(line)).count();
         let is_empty = |line: &&&str| line.is_empty() || line.starts_with('#');
         let empty = lines.iter().filter(is_empty).count();
-        // A non-numeric first line is treated as a header. A list with only a header gets a message.
+        // A non-numeric first line is treated as a header. A list with only a header gets a
+        // message.
         let title = usize::from(lines.iter().find(|line| !is_empty(line)) == Some(&"many"));
         if lines.iter().all(|line| line.is_empty()) {
             prop_assert!(imported.result.is_err());
@@ -519,7 +589,11 @@ fn a_very_long_history_is_drawn_where_it_breaks() {
         );
     }
     let inquiry = checked_history(&text);
-    assert!(verdict(&*inquiry).contains("(operation 90001, client 2) found the old value 3"), "{}", verdict(&*inquiry));
+    assert!(
+        verdict(&*inquiry).contains("(operation 90001, client 2) found the old value 3"),
+        "{}",
+        verdict(&*inquiry)
+    );
     for width in WIDTHS {
         let scene = inquiry.scene(width);
         assert_legible(&scene, "long");

@@ -1,5 +1,5 @@
-//! Compares the model of staleness with the numbers that Bailis et al. published (PVLDB 5(8), 2012), and with numbers
-//! recomputed from their parameters with their program.
+//! Compares the model of staleness with the numbers that Bailis et al. published (PVLDB 5(8),
+//! 2012), and with numbers recomputed from their parameters with their program.
 
 use super::runs;
 use crate::model::pbs::{Config, Fitted, Legs, Trials, stale};
@@ -35,22 +35,27 @@ fn assert_near(found: f64, expected: f64, tolerance: f64, what: &str) {
     assert!((found / expected - 1.0).abs() < tolerance, "{what}: {found}, expected {expected}");
 }
 
-/// Repeats the paper's search for t, the time after a write from which 99.9% of reads are fresh. Each search picks the
-/// first multiple of `grid` at which at most 50 of 50,000 reads are stale, sampled at the stale rates in `trials`.
-/// Returns the 2.5%, 50% and 97.5% quantiles of t over 400 searches.
+/// Repeats the paper's search for t, the time after a write from which 99.9% of reads are fresh.
+/// Each search picks the first multiple of `grid` at which at most 50 of 50,000 reads are stale,
+/// sampled at the stale rates in `trials`. Returns the 2.5%, 50% and 97.5% quantiles of t over 400
+/// searches.
 fn search_as_published(trials: &Trials, r: u8, w: u8, grid: f64) -> [f64; 3] {
     let mut chance = stream(1, "published way");
-    // Skip grid points where more than 0.25% of reads are stale: the chance that a search stops there is below 10^-9.
+    // Skip grid points where more than 0.25% of reads are stale: the chance that a search stops
+    // there is below 10^-9.
     let first = (0..).find(|i| trials.consistent(r, w, f64::from(*i) * grid) > 0.9975).unwrap_or(0);
-    // All searches visit the same points, and each share of stale reads is a sum over a large histogram.
+    // All searches visit the same points, and each share of stale reads is a sum over a large
+    // histogram.
     let mut stale_shares = BTreeMap::new();
     let mut found: Vec<f64> = (0..400)
         .map(|_| {
             let mut step = first;
             loop {
-                let share =
-                    *stale_shares.entry(step).or_insert_with(|| 1.0 - trials.consistent(r, w, f64::from(step) * grid));
-                // Counts stale reads by drawing the number of reads between them, which has a geometric distribution.
+                let share = *stale_shares
+                    .entry(step)
+                    .or_insert_with(|| 1.0 - trials.consistent(r, w, f64::from(step) * grid));
+                // Counts stale reads by drawing the number of reads between them, which has a
+                // geometric distribution.
                 let (mut reads, mut stale) = (0.0, 0);
                 while stale <= 50 {
                     reads += libm::ceil(libm::log(chance.unit()) / libm::log1p(-share));
@@ -79,7 +84,12 @@ fn assert_model(model: &str, trials: u32) -> usize {
         // The tolerances are those that `truth/pbs.json` recommends under `how_to_test`.
         let tail = w == 3 || model == "WAN" && w == 1;
         assert_near(trials.read_latency(r, 0.999), mc.f64("Lr"), 0.03, &what("Lr"));
-        assert_near(trials.write_latency(w, 0.999), mc.f64("Lw"), if tail { 0.06 } else { 0.03 }, &what("Lw"));
+        assert_near(
+            trials.write_latency(w, 0.999),
+            mc.f64("Lw"),
+            if tail { 0.06 } else { 0.03 },
+            &what("Lw"),
+        );
         let (now, expected) = (trials.consistent(r, w, 0.0), mc.f64("p_consistent_at_0"));
         assert!((now - expected).abs() < 0.003, "{}: {now}, expected {expected}", what("p at 0"));
         let (t, expected) = (trials.visible_after(r, w, 0.999), mc.f64("t"));
@@ -88,13 +98,23 @@ fn assert_model(model: &str, trials: u32) -> usize {
         } else {
             assert_near(t, expected, 0.03, &what("t"));
         }
-        // The published numbers come from a million samples, so they have sampling error too. YMMR is skipped, because
-        // the α printed in the paper is known not to reproduce its results.
+        // The published numbers come from a million samples, so they have sampling error too. YMMR
+        // is skipped, because the α printed in the paper is known not to reproduce its results.
         let published = &row["published"];
         if model != "YMMR" {
-            assert_near(trials.read_latency(r, 0.999), published.f64("Lr"), 0.05, &what("published Lr"));
+            assert_near(
+                trials.read_latency(r, 0.999),
+                published.f64("Lr"),
+                0.05,
+                &what("published Lr"),
+            );
             let found = trials.write_latency(w, 0.999);
-            assert_near(found, published.f64("Lw"), if tail { 0.08 } else { 0.05 }, &what("published Lw"));
+            assert_near(
+                found,
+                published.f64("Lw"),
+                if tail { 0.08 } else { 0.05 },
+                &what("published Lw"),
+            );
         }
         let Some(band) = row["paper_estimator_t_2.5_50_97.5"].as_array() else { continue };
         let band: Vec<f64> = band.iter().map(Value::to::<f64>).collect();
@@ -107,14 +127,18 @@ fn assert_model(model: &str, trials: u32) -> usize {
         };
         let ours = search_as_published(&trials, r, w, grid);
         for (ours, band) in ours.iter().zip(&band) {
-            // The tolerance is 5% or two steps of the grid, because the recorded quantiles have errors of a few per
-            // cent.
-            assert!((ours - band).abs() <= (band * 0.05).max(2.0 * grid), "{}: {ours} {band}", what("estimator"));
+            // The tolerance is 5% or two steps of the grid, because the recorded quantiles have
+            // errors of a few per cent.
+            assert!(
+                (ours - band).abs() <= (band * 0.05).max(2.0 * grid),
+                "{}: {ours} {band}",
+                what("estimator")
+            );
         }
         let t = published.f64("t");
         if row["published_t_inside_estimator_95"] == true {
-            // The range from our trials is made 3% wider on both sides, because the tail of our trials has an error of
-            // that size.
+            // The range from our trials is made 3% wider on both sides, because the tail of our
+            // trials has an error of that size.
             let inside = ours[0] * 0.97 - grid <= t && t <= ours[2] * 1.03 + grid;
             assert!(inside, "{}: {t} in {ours:?}", what("published t"));
         }
@@ -127,18 +151,22 @@ fn assert_model(model: &str, trials: u32) -> usize {
 fn lnkd_ssd() {
     let rows = assert_model("LNKD-SSD", 1_000_000);
     runs::agrees(
-        "pairs of read and write quorums: the simulation by Bailis et al. (2012) for LinkedIn’s SSDs, on the 99.9th percentile of latency, within 8%, and on the time until reads are fresh, within sampling error",
+        "pairs of read and write quorums: the simulation by Bailis et al. (2012) for LinkedIn’s \
+         SSDs, on the 99.9th percentile of latency, within 8%, and on the time until reads are \
+         fresh, within sampling error",
         rows,
     );
 }
 
 #[test]
 fn lnkd_disk() {
-    // The tail of the delays “LNKD-DISK” has α = 1.51, so that the 99.9th percentile of a million trials has an error
-    // of 2%.
+    // The tail of the delays “LNKD-DISK” has α = 1.51, so that the 99.9th percentile of a million
+    // trials has an error of 2%.
     let rows = assert_model("LNKD-DISK", 2_000_000);
     runs::agrees(
-        "pairs of read and write quorums: the simulation by Bailis et al. (2012) for LinkedIn’s disks, on the 99.9th percentile of latency, within 8%, and on the time until reads are fresh, within sampling error",
+        "pairs of read and write quorums: the simulation by Bailis et al. (2012) for LinkedIn’s \
+         disks, on the 99.9th percentile of latency, within 8%, and on the time until reads are \
+         fresh, within sampling error",
         rows,
     );
 }
@@ -148,7 +176,10 @@ fn ymmr() {
     assert_model("YMMR", 2_000_000);
     let rows = assert_model("YMMR_code_alpha3.5", 2_000_000);
     runs::agrees(
-        "pairs of read and write quorums: the simulation by Bailis et al. (2012) for Yammer, on the 99.9th percentile of latency, within 8%, and on the time until reads are fresh, within sampling error; one parameter is taken from their program, because the printed one does not give their results",
+        "pairs of read and write quorums: the simulation by Bailis et al. (2012) for Yammer, on \
+         the 99.9th percentile of latency, within 8%, and on the time until reads are fresh, \
+         within sampling error; one parameter is taken from their program, because the printed \
+         one does not give their results",
         rows,
     );
 }
@@ -157,7 +188,9 @@ fn ymmr() {
 fn wan() {
     let rows = assert_model("WAN", 2_000_000);
     runs::agrees(
-        "pairs of read and write quorums: the simulation by Bailis et al. (2012) for a wide-area network, on the 99.9th percentile of latency, within 8%, and on the time until reads are fresh, within sampling error",
+        "pairs of read and write quorums: the simulation by Bailis et al. (2012) for a wide-area \
+         network, on the 99.9th percentile of latency, within 8%, and on the time until reads are \
+         fresh, within sampling error",
         rows,
     );
 }
@@ -200,7 +233,8 @@ fn values_in_the_text() {
             }
             (_, other) => panic!("{other}"),
         };
-        // Estimating the stale-read rate to within 0.001 needs far fewer trials than estimating a tail percentile.
+        // Estimating the stale-read rate to within 0.001 needs far fewer trials than estimating a
+        // tail percentile.
         let trials = run(config, if row.get("t_ms").is_some() { 250_000 } else { 1_000_000 });
         let mut compare = |key: &str, found: f64| {
             if let Some(expected) = row.get(key) {
@@ -216,8 +250,11 @@ fn values_in_the_text() {
         if row.get("published_t999_ms").is_some() && row.get("mc").is_some() {
             compare("mc", trials.visible_after(1, 1, 0.999));
         }
-        for (t, key) in [(row.get("t_ms").map_or(0.0, Value::to::<f64>), "mc"), (0.0, "mc_p_at_0")] {
-            if let Some(expected) = row.get(key).filter(|_| key != "mc" || row.get("t_ms").is_some()) {
+        for (t, key) in [(row.get("t_ms").map_or(0.0, Value::to::<f64>), "mc"), (0.0, "mc_p_at_0")]
+        {
+            if let Some(expected) =
+                row.get(key).filter(|_| key != "mc" || row.get("t_ms").is_some())
+            {
                 seen += 1;
                 let found = trials.consistent(1, 1, t);
                 assert!((found - expected.to::<f64>()).abs() < 0.003, "{what}: {found}");
@@ -226,7 +263,9 @@ fn values_in_the_text() {
     }
     assert_eq!(seen, 22);
     runs::agrees(
-        "figures for the examples in a paper: Bailis et al. (2012), mostly recomputed from their parameters, on times, within 3%, and on the chance of a fresh read, within 0.3 percentage points",
+        "figures for the examples in a paper: Bailis et al. (2012), mostly recomputed from their \
+         parameters, on times, within 3%, and on the chance of a fresh read, within 0.3 \
+         percentage points",
         seen,
     );
 }

@@ -1,4 +1,5 @@
-//! What the consistency levels promise, against Cassandra's rules, against a count of all sets, and against the run.
+//! What the consistency levels promise, against Cassandra's rules, against a count of all sets, and
+//! against the run.
 
 use super::quorum_cases::{op, outcome, run};
 use crate::tests::{open, words};
@@ -15,7 +16,8 @@ fn text_of(world: &World, key: &str) -> String {
 /// `ReplicaPlans.assureSufficientLiveReplicas`.
 #[test]
 fn three_replicas_in_each_centre_wait_and_refuse_as_in_cassandra() {
-    // For two and for three centres: the answers that are needed, and whether they can be had with one centre down.
+    // For two and for three centres: the answers that are needed, and whether they can be had with
+    // one centre down.
     for (level, by_centres) in [
         ("one", [(1, true), (1, true)]),
         ("local-one", [(1, true), (1, true)]),
@@ -27,7 +29,8 @@ fn three_replicas_in_each_centre_wait_and_refuse_as_in_cassandra() {
         ("all", [(6, false), (9, false)]),
     ] {
         for (centres, (needed, survives)) in (2..).zip(by_centres) {
-            let settings = format!("dcs={centres}&rf=3&wl={level}&rl={level}&ask=some&timeout=500&suspect=50");
+            let settings =
+                format!("dcs={centres}&rf=3&wl={level}&rl={level}&ask=some&timeout=500&suspect=50");
             let story = [
                 (0, "write(1,x)"),
                 (200, "read(1,x)"),
@@ -36,47 +39,78 @@ fn three_replicas_in_each_centre_wait_and_refuse_as_in_cassandra() {
                 (700, "read(1,x)"),
             ];
             let world = run(&settings, &story, 1_300);
-            assert_eq!((op(&world, 1).needed, op(&world, 2).asked.count_ones()), (needed, needed.into()), "{settings}");
+            assert_eq!(
+                (op(&world, 1).needed, op(&world, 2).asked.count_ones()),
+                (needed, needed.into()),
+                "{settings}"
+            );
             let expected = if survives { Outcome::Ok } else { Outcome::Unavailable };
             assert_eq!([outcome(&world, 3), outcome(&world, 4)], [expected; 2], "{settings}");
-            assert_eq!(text_of(&world, "centre-lost") == "writes and reads", survives, "{settings}");
+            assert_eq!(
+                text_of(&world, "centre-lost") == "writes and reads",
+                survives,
+                "{settings}"
+            );
         }
     }
 }
 
-/// Every set of nodes whose answers complete an operation through a coordinator in this data centre.
+/// Every set of nodes whose answers complete an operation through a coordinator in this data
+/// centre.
 fn sufficient_sets(world: &World, kind: OpKind, dc: usize) -> Vec<NodeSet> {
     let all = (1 << world.nodes.len()) - 1;
     let usable = if world.has_stand_ins() { all } else { crate::set_of(world.replicas(0)) };
     let is_enough = |set: &NodeSet| {
         world.always_succeeds(kind)
-            || world.level(kind).satisfied(&world.count_per_dc(*set), &world.factors(world.level(kind), 0), dc)
+            || world.level(kind).satisfied(
+                &world.count_per_dc(*set),
+                &world.factors(world.level(kind), 0),
+                dc,
+            )
     };
     (0..=all).filter(|set| set & !usable == 0).filter(is_enough).collect()
 }
 
 #[test]
 fn picture_words_and_readouts_agree_with_a_count_of_all_sets() {
-    const LEVELS: [&str; 10] =
-        ["count", "one", "local-one", "two", "three", "quorum", "local-quorum", "each-quorum", "all", "any"];
+    const LEVELS: [&str; 10] = [
+        "count",
+        "one",
+        "local-one",
+        "two",
+        "three",
+        "quorum",
+        "local-quorum",
+        "each-quorum",
+        "all",
+        "any",
+    ];
     let mut random = stream(81, "promises");
     let (mut sure, mut stale) = (0, 0);
     for _ in 0..400 {
         let mut pick = |from: u32, to: u32| from + random.below(to - from + 1);
-        let (nodes, n, centres, rf, w, r) = (pick(3, 9), pick(1, 7), pick(1, 3), pick(0, 3), pick(1, 4), pick(1, 4));
+        let (nodes, n, centres, rf, w, r) =
+            (pick(3, 9), pick(1, 7), pick(1, 3), pick(0, 3), pick(1, 4), pick(1, 4));
         let (wl, rl) = (LEVELS[pick(0, 9) as usize], LEVELS[pick(0, 8) as usize]);
         let extra = ["", "", "hints=on", "sloppy=on&suspect=50"][pick(0, 3) as usize];
         let settings = format!(
-            "nodes={nodes}&n={n}&dcs={centres}&rf={rf}&w={w}&r={r}&wl={wl}&rl={rl}&delay=worst&far=0&timeout=500&{extra}"
+            "nodes={nodes}&n={n}&dcs={centres}&rf={rf}&w={w}&r={r}&wl={wl}&rl={rl}&delay=worst&\
+             far=0&timeout=500&{extra}"
         );
         let via = format!("via(2,{})", [1, 3][pick(0, 1) as usize]);
         let world = run(&settings, &[(0, &via), (0, "write(1,x)"), (45, "read(2,x)")], 600);
         let (write, read) = (op(&world, 1), op(&world, 2));
-        let [writes, reads] = [write, read].map(|op| sufficient_sets(&world, op.kind, world.dc(op.coordinator)));
-        let least = writes.iter().flat_map(|write| reads.iter().map(move |read| (write & read).count_ones())).min();
+        let [writes, reads] =
+            [write, read].map(|op| sufficient_sets(&world, op.kind, world.dc(op.coordinator)));
+        let least = writes
+            .iter()
+            .flat_map(|write| reads.iter().map(move |read| (write & read).count_ones()))
+            .min();
 
-        let view = View { parts: Parts::named(World::PARTS, &["rule"]), ..View::sized(838.0, 460.0) };
-        let (picture, described) = (words(&world.scene(600 * MS, &view, &mut ())), world.describe(600 * MS));
+        let view =
+            View { parts: Parts::named(World::PARTS, &["rule"]), ..View::sized(838.0, 460.0) };
+        let (picture, described) =
+            (words(&world.scene(600 * MS, &view, &mut ())), world.describe(600 * MS));
         let context = format!("{settings} {via}: {picture} | {described}");
         let is_refused = [write, read].iter().any(|op| op.outcome == Some(Outcome::Unavailable));
         assert_eq!(picture.contains("Too few replicas for"), is_refused, "{context}");
@@ -86,15 +120,25 @@ fn picture_words_and_readouts_agree_with_a_count_of_all_sets() {
         assert!(picture.contains(&format!("{} W + {} R", overlap.w, overlap.r)), "{context}");
         let needed = u32::from(read.needed);
         assert_eq!(reads.iter().map(|set| set.count_ones()).min(), Some(needed), "{context}");
-        assert!(members(write.counted & read.counted).count() >= overlap.shared().into(), "{context}");
+        assert!(
+            members(write.counted & read.counted).count() >= overlap.shared().into(),
+            "{context}"
+        );
         if world.has_stand_ins() {
-            assert!(u32::from(overlap.shared()) <= least && described.contains("stand-ins count"), "{context}");
+            assert!(
+                u32::from(overlap.shared()) <= least && described.contains("stand-ins count"),
+                "{context}"
+            );
             continue;
         }
         assert_eq!(u32::from(overlap.shared()), least, "{context}");
         assert_eq!(picture.contains("R >"), least > 0, "{context}");
-        assert!(least > 0 || !picture.contains("so the read meets") && !described.contains("always"), "{context}");
-        let theory = world.readouts().into_iter().find(|it| it.key == "stale").expect("a readout").label;
+        assert!(
+            least > 0 || !picture.contains("so the read meets") && !described.contains("always"),
+            "{context}"
+        );
+        let theory =
+            world.readouts().into_iter().find(|it| it.key == "stale").expect("a readout").label;
         assert!(least > 0 || !theory.contains("there are none"), "{theory} {context}");
         assert!(least == 0 || !world.is_stale(read) && !picture.contains("by luck"), "{context}");
         sure += u32::from(least > 0);
@@ -105,21 +149,31 @@ fn picture_words_and_readouts_agree_with_a_count_of_all_sets() {
 
 #[test]
 fn local_quorums_in_two_centres_show_no_overlap() {
-    let run = "wl=local-quorum&rl=local-quorum&dcs=2&delay=worst&do=0s:write(1,x);0.1s:write(1,x);0.135s:read(2,x)";
+    let run = "wl=local-quorum&rl=local-quorum&dcs=2&delay=worst&do=0s:write(1,x);0.1s:write(1,x);\
+               0.135s:read(2,x)";
     let mut player = open(&format!("nodes=7&{run}&t=0.175"));
     let view = View { parts: player.first_parts(), ..View::sized(838.0, 460.0) };
     let picture = words(&player.scene(&view));
-    for told in ["2 W + 1 R = 3 N", "waits for 2 in centre 1", "waits for 1 in centre 2", "Ben misses $9"] {
+    for told in
+        ["2 W + 1 R = 3 N", "waits for 2 in centre 1", "waits for 1 in centre 2", "Ben misses $9"]
+    {
         assert!(picture.contains(told), "{told}: {picture}");
     }
     let value = |key| player.readouts().iter().find(|it| it.key == key).and_then(|it| it.value);
-    assert_eq!(["in-both", "in-both-here", "in-both-elsewhere"].map(value), [0.0, 1.0, 0.0].map(Some));
+    assert_eq!(
+        ["in-both", "in-both-here", "in-both-elsewhere"].map(value),
+        [0.0, 1.0, 0.0].map(Some)
+    );
     assert!(player.readouts().iter().all(|readout| !readout.label.contains("R = 2")));
 }
 
 #[test]
 fn each_quorum_does_not_count_a_third_local_answer() {
-    let world = run("dcs=2&rf=3&wl=each-quorum&far=0", &[(0, "crash(2)"), (0, "crash(4)"), (1, "write(1,x)")], 300);
+    let world = run(
+        "dcs=2&rf=3&wl=each-quorum&far=0",
+        &[(0, "crash(2)"), (0, "crash(4)"), (1, "write(1,x)")],
+        300,
+    );
     assert_eq!(world.answers_text(op(&world, 1)), "a quorum in 1 of 2 centres");
     assert_eq!((outcome(&world, 1), op(&world, 1).counted.count_ones()), (Outcome::Timeout, 3));
 }
@@ -127,8 +181,11 @@ fn each_quorum_does_not_count_a_third_local_answer() {
 #[test]
 fn the_picture_tells_the_promise_a_move_and_a_failover() {
     let told = |then: &str| {
-        let settings = "dcs=2&rf=3&wl=local-quorum&rl=local-quorum&far=20&delay=worst&ask=some&timeout=200";
-        let mut player = open(&format!("{settings}&do=0:write(1,x);150ms:write(1,x);220ms:read(2,x){then}&t=900ms"));
+        let settings =
+            "dcs=2&rf=3&wl=local-quorum&rl=local-quorum&far=20&delay=worst&ask=some&timeout=200";
+        let mut player = open(&format!(
+            "{settings}&do=0:write(1,x);150ms:write(1,x);220ms:read(2,x){then}&t=900ms"
+        ));
         let view = View { parts: player.first_parts(), ..View::sized(838.0, 460.0) };
         assert!(player.caveats().iter().any(|why| why.contains("6 nodes and not 5")));
         words(&player.scene(&view))
@@ -146,6 +203,10 @@ fn the_picture_tells_the_promise_a_move_and_a_failover() {
 fn the_theory_promises_nothing_after_a_lost_disk_or_with_a_wrong_clock() {
     for (action, is_safe) in [("crash(1)", true), ("wipe(1)", false), ("skew(2,50)", false)] {
         let readouts = run("", &[(0, action)], 1).readouts();
-        assert_eq!(readouts.iter().any(|it| it.label.contains("in theory there are none")), is_safe, "{action}");
+        assert_eq!(
+            readouts.iter().any(|it| it.label.contains("in theory there are none")),
+            is_safe,
+            "{action}"
+        );
     }
 }

@@ -1,13 +1,16 @@
-//! Laws of the quorum simulation: it never panics, keeps its guarantees where theory promises them, breaks them where
-//! theory allows it, and agrees with the model of bounded staleness.
+//! Laws of the quorum simulation: it never panics, keeps its guarantees where theory promises them,
+//! breaks them where theory allows it, and agrees with the model of bounded staleness.
 
 use crate::import::Data;
 use crate::model::pbs::{Config, Trials};
 use crate::promise::Promise;
-use crate::settings::{Action, ConflictResolution, MessageDelays, ReadLevel, ReadRepair, Setting, WriteLevel};
+use crate::settings::{
+    Action, ConflictResolution, MessageDelays, ReadLevel, ReadRepair, Setting, WriteLevel,
+};
 use crate::{OpKind, Outcome, Settings, World};
 use explainer::{
-    Actions, Check, Drawing, Kind, Millis, Readouts, SettingRules, SettingsSchema, Simulation, Subjects, Verdict,
+    Actions, Check, Drawing, Kind, Millis, Readouts, SettingRules, SettingsSchema, Simulation,
+    Subjects, Verdict,
 };
 use histories::history::{self, History};
 use histories::linear;
@@ -19,8 +22,12 @@ use std::rc::Rc;
 fn settings_with(values: &[(&str, &str)]) -> Settings {
     let mut settings = Settings::new();
     for (key, value) in values {
-        let i = Settings::SCHEMA.iter().position(|knob| knob.key == *key).unwrap_or_else(|| panic!("no knob {key}"));
-        let value = Settings::SCHEMA[i].read(value).unwrap_or_else(|why| panic!("{key}={value}: {why:?}"));
+        let i = Settings::SCHEMA
+            .iter()
+            .position(|knob| knob.key == *key)
+            .unwrap_or_else(|| panic!("no knob {key}"));
+        let value =
+            Settings::SCHEMA[i].read(value).unwrap_or_else(|why| panic!("{key}={value}: {why:?}"));
         settings.set(i, value);
     }
     settings
@@ -64,7 +71,11 @@ fn random_settings() -> impl Strategy<Value = Settings> {
         let mut settings = Settings::new();
         for (i, pick) in picks {
             let (min, max) = Settings::SCHEMA[i].range();
-            let max = if matches!(Settings::SCHEMA[i].kind, Kind::Number { .. }) { max.min(min + 400) } else { max };
+            let max = if matches!(Settings::SCHEMA[i].kind, Kind::Number { .. }) {
+                max.min(min + 400)
+            } else {
+                max
+            };
             settings.set(i, min + i64::from(pick) % (max - min + 1));
         }
         settings.load_duration = settings.load_duration.min(Millis(600));
@@ -73,7 +84,8 @@ fn random_settings() -> impl Strategy<Value = Settings> {
     })
 }
 
-/// The same settings with this many replicas, and with quorums that are plain numbers and count no stand-ins.
+/// The same settings with this many replicas, and with quorums that are plain numbers and count no
+/// stand-ins.
 fn with_strict_quorums(settings: Settings, replicas: usize) -> Settings {
     Settings {
         replicas,
@@ -97,7 +109,10 @@ fn script(most: usize) -> impl Strategy<Value = Script> {
 /// The same with deletes and days among the actions.
 fn script_with_deletes(most: usize) -> impl Strategy<Value = Script> {
     let delete = (0u32..3).prop_map(|client| Action::Delete(client, "x".into()));
-    let further = prop::collection::vec((0u64..700 * MS, prop_oneof![delete, (0u32..20).prop_map(Action::Wait)]), 0..6);
+    let further = prop::collection::vec(
+        (0u64..700 * MS, prop_oneof![delete, (0u32..20).prop_map(Action::Wait)]),
+        0..6,
+    );
     (script(most), further).prop_map(|(mut script, further)| {
         script.extend(further);
         script.sort_by_key(|step| step.0);
@@ -105,8 +120,8 @@ fn script_with_deletes(most: usize) -> impl Strategy<Value = Script> {
     })
 }
 
-/// Runs a script's actions at their scheduled times, and checks that impossible ones change nothing. Also pauses at
-/// each time in `stops`, which must not affect the result.
+/// Runs a script's actions at their scheduled times, and checks that impossible ones change
+/// nothing. Also pauses at each time in `stops`, which must not affect the result.
 fn play(settings: &Settings, seed: u64, script: &Script, stops: &[u64]) -> World {
     let mut world = World::new(settings, seed, &Data::default());
     let mut stops = stops.iter().peekable();
@@ -165,8 +180,8 @@ proptest! {
         }
     }
 
-    /// With R + W > N, strict quorums and no lost disk, every read reaches a replica that has each acknowledged write.
-    /// That holds with any partitions, crashes and slow nodes.
+    /// With R + W > N, strict quorums and no lost disk, every read reaches a replica that has each
+    /// acknowledged write. That holds with any partitions, crashes and slow nodes.
     #[test]
     fn overlapping_quorums_see_every_acknowledged_write(
         settings in random_settings(), script in script(20), seed in any::<u64>(), n in 1usize..8, w in 1usize..8, r in 1usize..8,
@@ -195,8 +210,9 @@ proptest! {
 proptest! {
     #![proptest_config(ProptestConfig { cases: laws::tier::count(400), ..ProptestConfig::default() })]
 
-    /// With majorities for reads and writes, correct clocks, last write wins and blocking read repair, the store
-    /// behaves like a single copy. That holds whatever fails, as long as no disk is lost.
+    /// With majorities for reads and writes, correct clocks, last write wins and blocking read
+    /// repair, the store behaves like a single copy. That holds whatever fails, as long as no disk
+    /// is lost.
     #[test]
     fn majorities_and_blocking_repair_are_linearizable(
         settings in random_settings(), script in script(20), seed in any::<u64>(), n in 1usize..8, w in 1usize..8, r in 1usize..8,
@@ -224,12 +240,16 @@ fn history(world: &World) -> History {
     for op in &world.ops {
         let answer = op.versions.first().map_or(0, |version| version.value);
         let (kind, outcome) = match (op.kind, op.outcome) {
-            (OpKind::Write, Some(Outcome::Ok)) => (history::Kind::Write(op.value), history::Outcome::Ok),
+            (OpKind::Write, Some(Outcome::Ok)) => {
+                (history::Kind::Write(op.value), history::Outcome::Ok)
+            }
             (OpKind::Write, Some(Outcome::Unavailable | Outcome::Failed)) => {
                 (history::Kind::Write(op.value), history::Outcome::Fail)
             }
             (OpKind::Write, _) => (history::Kind::Write(op.value), history::Outcome::Info),
-            (OpKind::Read, Some(Outcome::Ok)) => (history::Kind::Read(Some(answer)), history::Outcome::Ok),
+            (OpKind::Read, Some(Outcome::Ok)) => {
+                (history::Kind::Read(Some(answer)), history::Outcome::Ok)
+            }
             (OpKind::Read, _) => (history::Kind::Read(None), history::Outcome::Fail),
         };
         let (id, client, key) = (op.id, u32::from(op.client), u32::from(op.key));
@@ -242,7 +262,8 @@ fn history(world: &World) -> History {
 proptest! {
     #![proptest_config(ProptestConfig { cases: laws::tier::count(400), ..ProptestConfig::default() })]
 
-    /// The check during the run and the search through the whole history have the same verdict on linearizability.
+    /// The check during the run and the search through the whole history have the same verdict on
+    /// linearizability.
     #[test]
     fn the_check_during_a_run_agrees_with_the_search_afterwards(settings in random_settings(), script in script(24), seed in any::<u64>(), quorums in (1usize..4, 1usize..4)) {
         let mut settings = settings;
@@ -271,11 +292,17 @@ proptest! {
     }
 }
 
-/// It is not enough that the replicas of reads and writes overlap: while a write is on its way, one reader may find the
-/// new value, and a later reader the old one.
+/// It is not enough that the replicas of reads and writes overlap: while a write is on its way, one
+/// reader may find the new value, and a later reader the old one.
 #[test]
 fn overlap_is_not_linearizability_and_blocking_repair_is_what_is_missing() {
-    let load = [("load", "60"), ("clients", "4"), ("span", "5000"), ("reads", "80"), ("delay", "lnkd-disk")];
+    let load = [
+        ("load", "60"),
+        ("clients", "4"),
+        ("span", "5000"),
+        ("reads", "80"),
+        ("delay", "lnkd-disk"),
+    ];
     let mut broken = 0;
     for seed in 0..10 {
         let plain = run(&load, seed, 6 * SECOND);
@@ -293,7 +320,13 @@ fn overlap_is_not_linearizability_and_blocking_repair_is_what_is_missing() {
 fn all_acknowledge_then_all_are_equal() {
     for seed in 0..40 {
         for resolve in ["lww", "lamport", "vector"] {
-            let settings = [("wl", "all"), ("load", "60"), ("keys", "4"), ("clients", "3"), ("resolve", resolve)];
+            let settings = [
+                ("wl", "all"),
+                ("load", "60"),
+                ("keys", "4"),
+                ("clients", "3"),
+                ("resolve", resolve),
+            ];
             let world = run(&settings, seed, 3 * SECOND);
             assert!(world.stats().ok_writes > 40 && world.stats().timeouts == 0);
             for key in 0..4u8 {
@@ -302,7 +335,10 @@ fn all_acknowledge_then_all_are_equal() {
                     .iter()
                     .map(|node| world.nodes[usize::from(*node)].store[usize::from(key)].clone())
                     .collect();
-                assert!(held.iter().all(|versions| *versions == held[0] && !versions.is_empty()), "{seed} {resolve}");
+                assert!(
+                    held.iter().all(|versions| *versions == held[0] && !versions.is_empty()),
+                    "{seed} {resolve}"
+                );
             }
         }
     }
@@ -310,7 +346,11 @@ fn all_acknowledge_then_all_are_equal() {
 
 #[test]
 fn one_and_one_is_stale() {
-    let world = run(&[("w", "1"), ("r", "1"), ("load", "80"), ("clients", "4"), ("span", "20000")], 1, 22 * SECOND);
+    let world = run(
+        &[("w", "1"), ("r", "1"), ("load", "80"), ("clients", "4"), ("span", "20000")],
+        1,
+        22 * SECOND,
+    );
     assert!(world.stats().stale > 10, "{}", world.stats().stale);
     for key in ["overlap", "strong", "linearizable", "monotonic-reads", "read-your-writes"] {
         assert_ne!(check(&world, key), Verdict::Holds, "{key}");
@@ -320,8 +360,9 @@ fn one_and_one_is_stale() {
     assert_eq!(world.promise(), Promise::Nowhere);
 }
 
-/// Runs one write and, some time later, one read. This is repeated many times. The share of stale reads must be the one
-/// that the model of bounded staleness predicts for the same delays and quorums.
+/// Runs one write and, some time later, one read. This is repeated many times. The share of stale
+/// reads must be the one that the model of bounded staleness predicts for the same delays and
+/// quorums.
 #[test]
 fn staleness_is_as_the_model_says() {
     for (delay, r, w, t) in [
@@ -333,21 +374,27 @@ fn staleness_is_as_the_model_says() {
         ("lnkd-disk", 1, 1, 10),
     ] {
         let (rs, ws) = (r.to_string(), w.to_string());
-        let settings =
-            settings_with(&[("delay", delay), ("r", &rs), ("w", &ws), ("clients", "2"), ("timeout", "2000")]);
+        let settings = settings_with(&[
+            ("delay", delay),
+            ("r", &rs),
+            ("w", &ws),
+            ("clients", "2"),
+            ("timeout", "2000"),
+        ]);
         let runs = 3_000u64;
         let mut stale = 0;
         for seed in 0..runs {
             let mut world = World::new(&settings, seed, &Data::default());
             World::act(&mut world, 0, &Action::Write(1, "x".into())).expect("a client");
-            // In the model, time 0 is the moment when the coordinator has enough acknowledgements. The client learns of
-            // it one message later.
+            // In the model, time 0 is the moment when the coordinator has enough acknowledgements.
+            // The client learns of it one message later.
             let mut at = 0;
             while world.written.get(0).is_some_and(|written| written.acked.is_none()) {
                 at = World::still_until(&world, at).max(at + 50);
                 World::advance(&mut world, at);
             }
-            let acked = world.written.get(0).and_then(|written| written.acked).expect("acknowledged");
+            let acked =
+                world.written.get(0).and_then(|written| written.acked).expect("acknowledged");
             let begin = (acked + t * MS).max(at);
             World::advance(&mut world, begin);
             World::act(&mut world, begin, &Action::Read(2, "x".into())).expect("a client");
@@ -355,8 +402,9 @@ fn staleness_is_as_the_model_says() {
             assert_eq!(world.stats().ok_reads, 1);
             stale += world.stats().stale;
         }
-        // In the simulation, the read reaches its coordinator two messages later than in the model: one message goes
-        // from the first coordinator to the client, and one from the client to the second coordinator.
+        // In the simulation, the read reaches its coordinator two messages later than in the model:
+        // one message goes from the first coordinator to the client, and one from the client to the
+        // second coordinator.
         let later = (t * MS + 2 * MS + 25) as f64 / MS as f64;
         let legs = settings.legs(&Data::default());
         let mut trials = Trials::new(Config { n: 3, legs, far: 0.0 }, 200_000, 5);
@@ -371,16 +419,26 @@ fn staleness_is_as_the_model_says() {
     }
 }
 
-/// The latencies of the simulation are those of the model plus 1 ms each way between client and coordinator.
+/// The latencies of the simulation are those of the model plus 1 ms each way between client and
+/// coordinator.
 #[test]
 fn latencies_are_as_the_model_says() {
     for (delay, r, w) in [("plain", 2u8, 3u8), ("lnkd-disk", 1, 2), ("lnkd-ssd", 3, 1)] {
         let (rs, ws) = (r.to_string(), w.to_string());
-        let settings =
-            [("delay", delay), ("r", &*rs), ("w", &*ws), ("timeout", "2000"), ("load", "200"), ("span", "60000")];
+        let settings = [
+            ("delay", delay),
+            ("r", &*rs),
+            ("w", &*ws),
+            ("timeout", "2000"),
+            ("load", "200"),
+            ("span", "60000"),
+        ];
         let world = run(&settings, 3, 70 * SECOND);
-        let mut trials =
-            Trials::new(Config { n: 3, legs: settings_with(&settings).legs(&Data::default()), far: 0.0 }, 100_000, 5);
+        let mut trials = Trials::new(
+            Config { n: 3, legs: settings_with(&settings).legs(&Data::default()), far: 0.0 },
+            100_000,
+            5,
+        );
         trials.step(100_000);
         let readouts = World::readouts(&world);
         for (key, expected) in [
@@ -389,9 +447,14 @@ fn latencies_are_as_the_model_says() {
             ("write-median", trials.write_latency(w, 0.5)),
             ("write-p99", trials.write_latency(w, 0.99)),
         ] {
-            let found =
-                readouts.iter().find(|readout| readout.key == key).and_then(|readout| readout.value).expect(key) - 2.0;
-            // Only some hundred values are above the 99th percentile, so its error is larger than that of the median.
+            let found = readouts
+                .iter()
+                .find(|readout| readout.key == key)
+                .and_then(|readout| readout.value)
+                .expect(key)
+                - 2.0;
+            // Only some hundred values are above the 99th percentile, so its error is larger than
+            // that of the median.
             let slack = if key.ends_with("median") { 0.03 } else { 0.12 };
             assert!(
                 (found / expected - 1.0).abs() < slack,
@@ -401,7 +464,8 @@ fn latencies_are_as_the_model_says() {
     }
 }
 
-/// Measures the simulation of a hundred thousand operations. Run it with `--ignored --nocapture` in release mode.
+/// Measures the simulation of a hundred thousand operations. Run it with `--ignored --nocapture` in
+/// release mode.
 #[test]
 #[ignore = "a measurement"]
 fn how_long_a_minute_of_load_takes() {
@@ -410,8 +474,9 @@ fn how_long_a_minute_of_load_takes() {
     let settings = [("clients", "8"), ("load", "200"), ("span", "60000"), ("keys", "4")];
     let world = run(&settings, 1, 62 * SECOND);
     let ended = now();
-    let nanos =
-        |out: std::process::Output| String::from_utf8_lossy(&out.stdout).trim().parse::<u64>().expect("a number");
+    let nanos = |out: std::process::Output| {
+        String::from_utf8_lossy(&out.stdout).trim().parse::<u64>().expect("a number")
+    };
     let (begun, ended) = (nanos(begun), nanos(ended));
     let before = nanos(now());
     let mut copy = world.clone();
@@ -421,12 +486,19 @@ fn how_long_a_minute_of_load_takes() {
     println!("a clone costs {} ns", (nanos(now()) - before) / 1_000);
     let before = nanos(now());
     let readouts = World::readouts(&world);
-    println!("readouts take {} µs ({}), the digest …", (nanos(now()) - before) / 1_000, readouts.len());
+    println!(
+        "readouts take {} µs ({}), the digest …",
+        (nanos(now()) - before) / 1_000,
+        readouts.len()
+    );
     let before = nanos(now());
     digest(&copy);
     println!("… {} µs", (nanos(now()) - before) / 1_000);
     println!("{} operations in {} ms", world.stats().finished(), (ended - begun) / 1_000_000);
-    println!("{:?}", World::readouts(&world).iter().map(|r| format!("{} {}", r.key, r.text)).collect::<Vec<_>>());
+    println!(
+        "{:?}",
+        World::readouts(&world).iter().map(|r| format!("{} {}", r.key, r.text)).collect::<Vec<_>>()
+    );
 }
 
 #[test]
@@ -437,7 +509,10 @@ fn settings_that_limit_each_other_say_so() {
     };
     let (_, bad) = open("n=99");
     let why = &bad.first().expect("99 is too many").why;
-    assert!(why.contains("from 1 to 7") && why.contains("only 5 nodes") && why.contains("5 replicas"), "{why}");
+    assert!(
+        why.contains("from 1 to 7") && why.contains("only 5 nodes") && why.contains("5 replicas"),
+        "{why}"
+    );
     assert!(open("n=7").0.caveats().iter().any(|why| why.contains("only 5 nodes")));
     assert!(open("n=3&w=5").0.caveats().iter().any(|why| why.contains("so 3 is used.")));
     assert!(open("").0.caveats().is_empty());
@@ -449,11 +524,18 @@ fn settings_that_limit_each_other_say_so() {
         (&[("dcs", "2"), ("far", "20"), ("w", "3")], false),
     ];
     for (settings, fails) in cases {
-        let told = settings_with(settings).caveats().iter().any(|(setting, _)| *setting == Setting::Timeout);
+        let told = settings_with(settings)
+            .caveats()
+            .iter()
+            .any(|(setting, _)| *setting == Setting::Timeout);
         let mut world = run(settings, 7, MS);
         World::act(&mut world, MS, &Action::Write(1, "x".into())).expect("a write");
         World::advance(&mut world, 2 * SECOND);
         let outcome = world.ops.iter().next().and_then(|op| op.outcome);
-        assert_eq!((told, outcome == Some(Outcome::Timeout)), (fails, fails), "{settings:?}: {outcome:?}");
+        assert_eq!(
+            (told, outcome == Some(Outcome::Timeout)),
+            (fails, fails),
+            "{settings:?}: {outcome:?}"
+        );
     }
 }

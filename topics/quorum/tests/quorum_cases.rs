@@ -1,4 +1,5 @@
-//! One short run for each mechanism of the store in the quorum explainer, such as hints and read repair.
+//! One short run for each mechanism of the store in the quorum explainer, such as hints and read
+//! repair.
 
 use crate::import::Data;
 use crate::promise::Promise;
@@ -8,13 +9,20 @@ use explainer::{Actions, Readouts, SettingsSchema, Simulation, Verdict};
 use link::call;
 use sim::MS;
 
-/// Runs `actions` at their times in ms, then continues to `until` ms. `query` has the settings in link syntax.
+/// Runs `actions` at their times in ms, then continues to `until` ms. `query` has the settings in
+/// link syntax.
 pub fn run(query: &str, actions: &[(u64, &str)], until: u64) -> World {
     let mut settings = Settings::new();
     for part in query.split('&').filter(|part| !part.is_empty()) {
         let (key, value) = part.split_once('=').expect("key=value");
-        let i = Settings::SCHEMA.iter().position(|knob| knob.key == key).unwrap_or_else(|| panic!("no knob {key}"));
-        settings.set(i, Settings::SCHEMA[i].read(value).unwrap_or_else(|why| panic!("{part}: {why:?}")));
+        let i = Settings::SCHEMA
+            .iter()
+            .position(|knob| knob.key == key)
+            .unwrap_or_else(|| panic!("no knob {key}"));
+        settings.set(
+            i,
+            Settings::SCHEMA[i].read(value).unwrap_or_else(|why| panic!("{part}: {why:?}")),
+        );
     }
     let mut world = World::new(&settings, 7, &Data::default());
     for (at, text) in actions {
@@ -68,8 +76,9 @@ fn a_write_goes_to_all_and_waits_for_w() {
     assert_eq!(sent(&world, 1, MessageKind::Write), 3);
     let took = write.latency().expect("over");
     assert!((4 * MS..=42 * MS).contains(&took), "{took}");
-    // A write to three replicas takes three messages and three acknowledgements. But the coordinator is one of the
-    // replicas, and its own request and acknowledgement bypass the network. That leaves 2 × 1,088 + 2 × 64 bytes.
+    // A write to three replicas takes three messages and three acknowledgements. But the
+    // coordinator is one of the replicas, and its own request and acknowledgement bypass the
+    // network. That leaves 2 × 1,088 + 2 × 64 bytes.
     let before = run("", &[(10, "write(1,x)")], 200);
     assert_eq!((before.stats().messages, before.stats().bytes), (4, 2 * 1_088 + 2 * 64));
 }
@@ -92,9 +101,14 @@ fn a_hint_is_handed_over_and_dies_with_its_holder() {
     assert_eq!((hints(&with), with.stats().replays), (0, 1));
     let before = run("hints=on", &story[..2], 120);
     assert_eq!(hints(&before), 1);
-    // Node C stays down, so the hint for it can never be delivered. The run ends without waiting for the delivery.
+    // Node C stays down, so the hint for it can never be delivered. The run ends without waiting
+    // for the delivery.
     assert!(World::settled(&before) < 300 * MS);
-    let wiped = run("hints=on", &[(0, "crash(3)"), (10, "write(1,x)"), (120, "wipe(1)"), (150, "restart(3)")], 600);
+    let wiped = run(
+        "hints=on",
+        &[(0, "crash(3)"), (10, "write(1,x)"), (120, "wipe(1)"), (150, "restart(3)")],
+        600,
+    );
     assert_eq!(disks(&wiped)[2], "nothing");
     assert!(!broken(&wiped, "durable"));
 }
@@ -111,7 +125,8 @@ fn with_failure_detection_a_write_without_enough_nodes_fails_at_once() {
     assert_eq!(outcome(&sloppy, 1), Outcome::Ok);
     assert_eq!(disks(&sloppy), ["$8", "nothing", "nothing", "nothing", "nothing"]);
     assert_eq!(hints(&sloppy), 2);
-    let back = run("suspect=30&sloppy=on", &[story.as_slice(), &[(400, "restart(2)")]].concat(), 800);
+    let back =
+        run("suspect=30&sloppy=on", &[story.as_slice(), &[(400, "restart(2)")]].concat(), 800);
     assert_eq!((disks(&back)[1].as_str(), hints(&back)), ("$8", 1));
 }
 
@@ -130,7 +145,13 @@ fn a_sloppy_quorum_is_not_a_quorum() {
 
 #[test]
 fn any_is_satisfied_by_a_hint() {
-    let story = [(0, "crash(1)"), (0, "crash(2)"), (0, "crash(3)"), (100, "write(4,x)"), (300, "restart(1)")];
+    let story = [
+        (0, "crash(1)"),
+        (0, "crash(2)"),
+        (0, "crash(3)"),
+        (100, "write(4,x)"),
+        (300, "restart(1)"),
+    ];
     let world = run("suspect=30&wl=any&hints=on&clients=4", &story, 250);
     assert_eq!(outcome(&world, 1), Outcome::Ok);
     assert!(op(&world, 1).counted == 0 && hints(&world) == 3);
@@ -138,9 +159,15 @@ fn any_is_satisfied_by_a_hint() {
     assert_eq!((disks(&later)[0].as_str(), hints(&later)), ("$8", 2));
 }
 
-/// Node C misses $8, because the link between C and the coordinator is cut. Later, C is the coordinator of a read.
-const MISSED: &[(u64, &str)] =
-    &[(0, "cut-link(1,3)"), (10, "write(1,x)"), (200, "heal"), (210, "via(1,3)"), (220, "read(1,x)")];
+/// Node C misses $8, because the link between C and the coordinator is cut. Later, C is the
+/// coordinator of a read.
+const MISSED: &[(u64, &str)] = &[
+    (0, "cut-link(1,3)"),
+    (10, "write(1,x)"),
+    (200, "heal"),
+    (210, "via(1,3)"),
+    (220, "read(1,x)"),
+];
 
 #[test]
 fn digests_that_differ_are_followed_by_the_versions() {
@@ -151,9 +178,16 @@ fn digests_that_differ_are_followed_by_the_versions() {
     assert_eq!(sent(&world, 2, MessageKind::Read), 1 + 2);
     assert_eq!(disks(&world)[2], "nothing");
     let same = run("digest=on&ask=some&nodes=3", &[(10, "write(1,x)"), (220, "read(1,x)")], 600);
-    assert_eq!((sent(&same, 2, MessageKind::DigestRead), sent(&same, 2, MessageKind::Read)), (1, 1));
+    assert_eq!(
+        (sent(&same, 2, MessageKind::DigestRead), sent(&same, 2, MessageKind::Read)),
+        (1, 1)
+    );
     // One replica answers in full, and the other one with a digest of 16 bytes.
-    let digest = op(&same, 2).messages.iter().find(|message| message.kind == MessageKind::Digest).expect("a digest");
+    let digest = op(&same, 2)
+        .messages
+        .iter()
+        .find(|message| message.kind == MessageKind::Digest)
+        .expect("a digest");
     assert_eq!(digest.bytes, 64 + 16);
 }
 
@@ -161,12 +195,14 @@ fn digests_that_differ_are_followed_by_the_versions() {
 fn blocking_repair_comes_before_the_answer_and_background_repair_after() {
     let world = run("repair=blocking&ask=some&nodes=3", MISSED, 600);
     let read = op(&world, 2);
-    let repair = read.messages.iter().find(|message| message.kind == MessageKind::Repair).expect("a repair");
+    let repair =
+        read.messages.iter().find(|message| message.kind == MessageKind::Repair).expect("a repair");
     assert!(repair.arrives < read.decided.expect("decided"));
     assert_eq!((answer(&world, 2), disks(&world)[2].clone()), ("$8".into(), "$8".into()));
     let world = run("repair=background&ask=some&nodes=3", MISSED, 600);
     let read = op(&world, 2);
-    let repair = read.messages.iter().find(|message| message.kind == MessageKind::Repair).expect("a repair");
+    let repair =
+        read.messages.iter().find(|message| message.kind == MessageKind::Repair).expect("a repair");
     assert!(repair.sent >= read.decided.expect("decided"));
     assert_eq!(disks(&world)[2], "$8");
     let off = run("ask=some&nodes=3", MISSED, 600);
@@ -188,13 +224,21 @@ fn a_slow_replica_and_speculative_retry() {
 #[test]
 fn clients_find_another_coordinator() {
     let world = run("", &[(0, "crash(1)"), (10, "write(1,x)")], 400);
-    assert_eq!((outcome(&world, 1), op(&world, 1).coordinator, op(&world, 1).tried.clone()), (Outcome::Ok, 1, vec![0]));
-    // If the coordinator crashes after it has sent the write on, the client gets no answer, but the replicas have $8.
+    assert_eq!(
+        (outcome(&world, 1), op(&world, 1).coordinator, op(&world, 1).tried.clone()),
+        (Outcome::Ok, 1, vec![0])
+    );
+    // If the coordinator crashes after it has sent the write on, the client gets no answer, but the
+    // replicas have $8.
     let world = run("r=1", &[(0, "write(1,x)"), (3, "crash(1)"), (200, "read(1,x)")], 500);
     assert_eq!(outcome(&world, 1), Outcome::Timeout);
     assert_eq!(op(&world, 1).phase, Phase::Done);
     assert_eq!((answer(&world, 2), op(&world, 2).coordinator), ("$8".into(), 1));
-    let none = run("nodes=3", &[(0, "crash(1)"), (0, "crash(2)"), (0, "crash(3)"), (10, "read(1,x)")], 400);
+    let none = run(
+        "nodes=3",
+        &[(0, "crash(1)"), (0, "crash(2)"), (0, "crash(3)"), (10, "read(1,x)")],
+        400,
+    );
     assert_eq!(outcome(&none, 1), Outcome::Failed);
 }
 
@@ -205,13 +249,23 @@ fn a_clock_that_is_ahead_makes_later_writes_disappear() {
     assert_eq!((answer(&right, 3), broken(&right, "durable")), ("$9".into(), false));
     let skewed = run("skew=200", &story, 400);
     assert_eq!((outcome(&skewed, 2), answer(&skewed, 3)), (Outcome::Ok, "$8".into()));
-    assert!(broken(&skewed, "durable") && broken(&skewed, "linearizable") && !broken(&skewed, "overlap"));
+    assert!(
+        broken(&skewed, "durable")
+            && broken(&skewed, "linearizable")
+            && !broken(&skewed, "overlap")
+    );
     assert_eq!((skewed.watch().lost, skewed.stats().stale), (1, 1));
 }
 
 #[test]
 fn concurrent_writes_are_both_kept_by_vector_clocks_and_merged_by_who_saw_them() {
-    let story = [(10, "write(1,x)"), (10, "write(2,x)"), (200, "read(1,x)"), (300, "write(1,x)"), (400, "read(2,x)")];
+    let story = [
+        (10, "write(1,x)"),
+        (10, "write(2,x)"),
+        (200, "read(1,x)"),
+        (300, "write(1,x)"),
+        (400, "read(2,x)"),
+    ];
     let lww = run("", &story, 600);
     assert_eq!((answer(&lww, 3), lww.watch().dropped), ("$9".into(), 1));
     let vector = run("resolve=vector", &story, 600);
@@ -222,8 +276,8 @@ fn concurrent_writes_are_both_kept_by_vector_clocks_and_merged_by_who_saw_them()
 
 #[test]
 fn lamport_clocks_order_what_is_known_and_nothing_else() {
-    // The writes of client 1 have moved B's Lamport clock ahead of E's. Client 2 writes later through E, which has
-    // heard nothing of them, and its write loses.
+    // The writes of client 1 have moved B's Lamport clock ahead of E's. Client 2 writes later
+    // through E, which has heard nothing of them, and its write loses.
     let story = [
         (0, "write(1,x)"),
         (100, "write(1,x)"),
@@ -235,7 +289,8 @@ fn lamport_clocks_order_what_is_known_and_nothing_else() {
     let blind = run("resolve=lamport&w=3", &story, 700);
     assert_eq!(answer(&blind, 5), "$10");
     assert!(broken(&blind, "durable"));
-    // If client 2 reads before it writes, its clock is ahead of client 1's writes, and its own write wins.
+    // If client 2 reads before it writes, its clock is ahead of client 1's writes, and its own
+    // write wins.
     let mut informed = story.to_vec();
     informed.insert(4, (305, "read(2,x)"));
     informed[5].0 = 400;
@@ -246,7 +301,13 @@ fn lamport_clocks_order_what_is_known_and_nothing_else() {
 
 #[test]
 fn merkle_trees_find_what_differs() {
-    let story = [(0, "cut-link(1,3)"), (10, "write(1,x)"), (10, "write(1,y)"), (200, "heal"), (210, "sync(1,3)")];
+    let story = [
+        (0, "cut-link(1,3)"),
+        (10, "write(1,x)"),
+        (10, "write(1,y)"),
+        (200, "heal"),
+        (210, "sync(1,3)"),
+    ];
     let world = run("keys=8&nodes=3", &story, 500);
     assert_eq!((disks(&world)[2].as_str(), world.stats().streamed), ("$8", 2));
     let kinds: Vec<MessageKind> = world.background.iter().map(|message| message.kind).collect();
@@ -259,7 +320,8 @@ fn merkle_trees_find_what_differs() {
 
 #[test]
 fn a_disk_lost_with_the_only_copy() {
-    let world = run("n=1&w=1&r=1", &[(10, "write(1,x)"), (100, "wipe(1)"), (200, "read(1,x)")], 400);
+    let world =
+        run("n=1&w=1&r=1", &[(10, "write(1,x)"), (100, "wipe(1)"), (200, "read(1,x)")], 400);
     assert_eq!(answer(&world, 3 - 1), "nothing");
     assert!(broken(&world, "durable") && broken(&world, "linearizable"));
     let two = run("", &[(10, "write(1,x)"), (100, "wipe(1)"), (200, "read(1,x)")], 400);
@@ -275,8 +337,12 @@ fn two_data_centres() {
     assert!(took("local-quorum") < 60 * MS);
     assert!(took("each-quorum") > 200 * MS && took("all") > 200 * MS);
     let world = run("dcs=2&nodes=6&n=4&wl=local-quorum&rl=local-quorum", &[], 10);
-    assert_eq!((world.setup.replicas_per_dc[0], world.promise()), ([2, 2, 0], Promise::SameDataCentre));
-    // During a partition, each data centre answers by itself: the store is available, but not consistent.
+    assert_eq!(
+        (world.setup.replicas_per_dc[0], world.promise()),
+        ([2, 2, 0], Promise::SameDataCentre)
+    );
+    // During a partition, each data centre answers by itself: the store is available, but not
+    // consistent.
     let story = [(0, "cut(246)"), (10, "write(1,x)"), (200, "read(2,x)")];
     let local = run("dcs=2&nodes=6&n=6&wl=local-quorum&rl=local-quorum", &story, 500);
     assert_eq!((outcome(&local, 1), answer(&local, 2)), (Outcome::Ok, "nothing".into()));
@@ -295,7 +361,8 @@ fn refusals_say_why() {
         ("slow(1,0)", "the slowdown must be a factor from 1 to 100, not 0"),
         (
             "cut(12345)",
-            "you cannot disconnect all nodes: list the nodes to disconnect from the rest, such as AB for nodes A and B",
+            "you cannot disconnect all nodes: list the nodes to disconnect from the rest, such as \
+             AB for nodes A and B",
         ),
         ("cut()", "list the nodes to disconnect from the rest, such as AB for nodes A and B"),
         ("cut(1,2)", "“cut” needs 1 value in brackets, but has 2"),
@@ -307,7 +374,8 @@ fn refusals_say_why() {
         ("cut-link(4,4)", "both ends of the link are the same node; choose two different nodes"),
         ("via(1,1)", "Ann uses A already"),
     ] {
-        let done = call::read::<Action>(text).and_then(|action| World::act(&mut world, 10 * MS, &action));
+        let done =
+            call::read::<Action>(text).and_then(|action| World::act(&mut world, 10 * MS, &action));
         assert_eq!(done, Err(why.to_string()), "{text}");
     }
 }
@@ -316,32 +384,50 @@ fn refusals_say_why() {
 fn consistency_levels_that_no_replicas_can_satisfy_are_refused() {
     let world = run("n=2&rl=three", &[(0, "read(1,x)")], 100);
     assert_eq!((outcome(&world, 1), op(&world, 1).asked), (Outcome::Unavailable, 0));
-    // Key x has a single replica, on node A. Node B is in the other data centre, where x has no replica.
+    // Key x has a single replica, on node A. Node B is in the other data centre, where x has no
+    // replica.
     let world = run("n=1&dcs=2&wl=local-quorum", &[(0, "write(2,x)"), (0, "write(1,x)")], 200);
     assert_eq!((outcome(&world, 1), outcome(&world, 2)), (Outcome::Unavailable, Outcome::Ok));
 }
 
-/// Digests show that replicas differ, but not which one is stale. So read repair gets the full versions before it
-/// writes.
+/// Digests show that replicas differ, but not which one is stale. So read repair gets the full
+/// versions before it writes.
 #[test]
 fn a_repair_after_digests_updates_the_stale_replica() {
     let world = run(
         "digest=on&repair=background&w=1&r=1",
-        &[(1, "cut(1)"), (5, "write(2,x)"), (100, "heal"), (101, "slow(2,3)"), (101, "slow(3,3)"), (110, "read(1,x)")],
+        &[
+            (1, "cut(1)"),
+            (5, "write(2,x)"),
+            (100, "heal"),
+            (101, "slow(2,3)"),
+            (101, "slow(3,3)"),
+            (110, "read(1,x)"),
+        ],
         600,
     );
     assert_eq!(disks(&world)[..3], ["$8", "$8", "$8"]);
-    let to: Vec<_> = op(&world, 2).messages.iter().filter(|message| message.kind == MessageKind::Repair).collect();
+    let to: Vec<_> = op(&world, 2)
+        .messages
+        .iter()
+        .filter(|message| message.kind == MessageKind::Repair)
+        .collect();
     assert_eq!(to.len(), 1, "only A was behind");
 }
 
-/// A fallback node in a sloppy quorum only stores a hint. Read repair must not make it a fourth replica.
+/// A fallback node in a sloppy quorum only stores a hint. Read repair must not make it a fourth
+/// replica.
 #[test]
 fn a_repair_makes_no_replica_of_a_stand_in() {
     for repair in ["background", "blocking"] {
         let settings = format!("sloppy=on&hints=on&suspect=50&repair={repair}");
         let world = run(&settings, &[(1, "write(1,x)"), (40, "crash(3)"), (100, "read(1,x)")], 400);
-        assert_eq!(disks(&world).iter().filter(|held| *held == "$8").count(), 3, "{repair}: {:?}", disks(&world));
+        assert_eq!(
+            disks(&world).iter().filter(|held| *held == "$8").count(),
+            3,
+            "{repair}: {:?}",
+            disks(&world)
+        );
         assert_eq!(outcome(&world, 2), Outcome::Ok);
     }
 }

@@ -7,7 +7,13 @@ use std::collections::BTreeSet;
 
 #[test]
 fn two_writes_through_one_coordinator_are_siblings() {
-    let story = [(0, "via(2,1)"), (1, "write(1,x)"), (2, "write(2,x)"), (60, "read(1,x)"), (120, "write(1,x)")];
+    let story = [
+        (0, "via(2,1)"),
+        (1, "write(1,x)"),
+        (2, "write(2,x)"),
+        (60, "read(1,x)"),
+        (120, "write(1,x)"),
+    ];
     let world = run("resolve=vector", &[story.as_slice(), &[(180, "read(2,x)")]].concat(), 300);
     assert_eq!((answer(&world, 3), answer(&world, 5)), ("$8 and $9".into(), "$10".into()));
     assert!(!broken(&world, "durable"));
@@ -28,7 +34,8 @@ fn a_write_replaces_exactly_the_writes_that_its_client_knew_of() {
         let world = run("resolve=vector&clients=4&w=1&r=1&loss=20", &actions, 600);
 
         // For each write in turn, the values of all writes before it in causal order.
-        let writes: Vec<&Op> = world.ops.iter().map(|op| &**op).filter(|op| op.kind == OpKind::Write).collect();
+        let writes: Vec<&Op> =
+            world.ops.iter().map(|op| &**op).filter(|op| op.kind == OpKind::Write).collect();
         let mut pasts: Vec<BTreeSet<u32>> = Vec::new();
         for write in &writes {
             let is_known = |op: &Op| match op.kind {
@@ -37,16 +44,25 @@ fn a_write_replaces_exactly_the_writes_that_its_client_knew_of() {
             };
             let known = world.ops.iter().filter(|op| op.client == write.client && is_known(op));
             let known = known.flat_map(|op| op.versions.iter().map(|entry| entry.value));
-            let past = known.flat_map(|value| pasts[value as usize - 1].iter().copied().chain([value])).collect();
+            let past = known
+                .flat_map(|value| pasts[value as usize - 1].iter().copied().chain([value]))
+                .collect();
             pasts.push(past);
         }
         for (later, past) in writes.iter().zip(&pasts) {
             for earlier in writes.iter().filter(|it| it.id < later.id) {
                 let replaces = later.versions[0].covers(&earlier.versions[0]);
-                assert_eq!(replaces, past.contains(&earlier.value), "{actions:?}: {} and {}", earlier.id, later.id);
+                assert_eq!(
+                    replaces,
+                    past.contains(&earlier.value),
+                    "{actions:?}: {} and {}",
+                    earlier.id,
+                    later.id
+                );
                 assert!(!earlier.versions[0].covers(&later.versions[0]));
                 ordered += u32::from(replaces);
-                siblings_by_one_node += u32::from(!replaces && earlier.coordinator == later.coordinator);
+                siblings_by_one_node +=
+                    u32::from(!replaces && earlier.coordinator == later.coordinator);
             }
         }
     }

@@ -1,4 +1,5 @@
-//! Raft-specific user actions. Generic faults, such as crashes and partitions, are in the `cluster` crate.
+//! Raft-specific user actions. Generic faults, such as crashes and partitions, are in the `cluster`
+//! crate.
 
 use crate::model::{Outbox, Role, has};
 use crate::record::leader;
@@ -15,7 +16,9 @@ use explainer::{ActionButton, Assignment, Tone};
 impl Actions for Rules {
     fn act(world: &mut World, action: &Action) -> Result<(), String> {
         match *action {
-            Action::TryWrite | Action::TryRead if leader(world).is_none() => clients::find_no_leader(world),
+            Action::TryWrite | Action::TryRead if leader(world).is_none() => {
+                clients::find_no_leader(world)
+            }
             Action::Write | Action::TryWrite => clients::write(world, leader_id(world)?),
             Action::WriteTo(number) => clients::write(world, require_leader(world, number)?),
             Action::Read | Action::TryRead => clients::read(world, leader_id(world)?),
@@ -24,7 +27,10 @@ impl Actions for Rules {
             Action::Elect(number) => {
                 let id = world.running_id(number)?;
                 if leads(world, id) {
-                    return Err(format!("{} is a leader, so it has no election timer; choose a follower", letter(id)));
+                    return Err(format!(
+                        "{} is a leader, so it has no election timer; choose a follower",
+                        letter(id)
+                    ));
                 }
                 world.run(id, |context| Rules::timer(context, Timer::Election));
             }
@@ -41,7 +47,12 @@ impl Actions for Rules {
                         world.act(&Action::Crash(u32::from(id) + 1))?;
                     }
                 }
-                world.log_event(Tone::Bad, None, &format!("Region {region} fails."), "All of its servers are down.");
+                world.log_event(
+                    Tone::Bad,
+                    None,
+                    &format!("Region {region} fails."),
+                    "All of its servers are down.",
+                );
             }
             Action::Lock(number) => lock::request(world, client_of(number)?)?,
             Action::Stall(number, ms) => {
@@ -62,15 +73,23 @@ impl Actions for Rules {
         if let Some((from, leader)) = leader(world) {
             let members = leader.members();
             let can_change = leader.can_change_members();
-            if can_change && let Some(free) = (1..=MOST_LETTERED as u8).find(|server| !has(members, *server)) {
-                out.push(ActionButton::new("Add a server", Action::Add(free.into()), 'a').about(node(from)));
+            if can_change
+                && let Some(free) = (1..=MOST_LETTERED as u8).find(|server| !has(members, *server))
+            {
+                out.push(
+                    ActionButton::new("Add a server", Action::Add(free.into()), 'a')
+                        .about(node(from)),
+                );
             }
             for (id, server) in world.nodes().filter(|(_, server)| has(members, server.id)) {
                 let number = u32::from(id) + 1;
                 if can_change && members.count_ones() > 1 {
                     out.push(world.node_offer(id, "Remove @", Action::Remove(number), 'm'));
                 }
-                if id != from && world.is_up(id) && leader.clone().transfer_leadership(server.id, &mut Outbox::new()) {
+                if id != from
+                    && world.is_up(id)
+                    && leader.clone().transfer_leadership(server.id, &mut Outbox::new())
+                {
                     out.push(world.node_offer(id, "Hand over to @", Action::HandOver(number), 'o'));
                 }
             }
@@ -105,7 +124,8 @@ fn leads(world: &World, id: NodeId) -> bool {
     world.node(id).is_some_and(|server| server.role == Role::Leader)
 }
 
-/// Resolves a 1-based server number to its id. Fails unless the server is running and considers itself the leader.
+/// Resolves a 1-based server number to its id. Fails unless the server is running and considers
+/// itself the leader.
 fn require_leader(world: &World, number: u32) -> Result<NodeId, String> {
     let id = world.running_id(number)?;
     if !leads(world, id) {
@@ -120,10 +140,14 @@ fn hand_over(world: &mut World, to: NodeId) -> Result<(), String> {
         return Err(format!("{} is the leader already", letter(to)));
     }
     let mut has_started = false;
-    world
-        .run(from, |context| step(context, |server, out| has_started = server.transfer_leadership(server_of(to), out)));
+    world.run(from, |context| {
+        step(context, |server, out| has_started = server.transfer_leadership(server_of(to), out))
+    });
     if !has_started {
-        return Err(format!("{} lacks entries of the leader, so it cannot take over yet", letter(to)));
+        return Err(format!(
+            "{} lacks entries of the leader, so it cannot take over yet",
+            letter(to)
+        ));
     }
     let text = "It starts an election at once, and the others do not ignore it.";
     world.log_node_event(Tone::Plain, from, &format!("asks {} to take over", letter(to)), text);
@@ -133,14 +157,20 @@ fn hand_over(world: &mut World, to: NodeId) -> Result<(), String> {
 fn change_members(world: &mut World, id: NodeId, is_added: bool) -> Result<(), String> {
     let from = leader_id(world)?;
     let Some(leader) = world.node(from).filter(|leader| leader.can_change_members()) else {
-        return Err("the leader has not committed its last change or its first entry yet; wait for that".into());
+        return Err("the leader has not committed its last change or its first entry yet; wait \
+                    for that"
+            .into());
     };
     let members = leader.members();
     let changed = members ^ (1 << server_of(id));
     match (has(members, server_of(id)), is_added) {
         (true, true) => return Err(format!("{} is a member already", letter(id))),
-        (false, false) => return Err(format!("{} is not a member, so it cannot be removed", letter(id))),
-        _ if changed == 0 => return Err("the last server cannot be removed; add another one first".into()),
+        (false, false) => {
+            return Err(format!("{} is not a member, so it cannot be removed", letter(id)));
+        }
+        _ if changed == 0 => {
+            return Err("the last server cannot be removed; add another one first".into());
+        }
         _ => {}
     }
     if usize::from(id) == world.count() {
@@ -148,8 +178,10 @@ fn change_members(world: &mut World, id: NodeId, is_added: bool) -> Result<(), S
     }
     let count = changed.count_ones();
     let does = if is_added { "is added" } else { "is removed" };
-    let text =
-        format!("The leader writes the new members into its log. A majority is now {} of {count}.", count / 2 + 1);
+    let text = format!(
+        "The leader writes the new members into its log. A majority is now {} of {count}.",
+        count / 2 + 1
+    );
     world.log_node_event(Tone::Plain, id, does, &text);
     trail::move_on(world);
     world.run(from, |context| step(context, |server, out| server.change_members(changed, out)));
@@ -159,8 +191,11 @@ fn change_members(world: &mut World, id: NodeId, is_added: bool) -> Result<(), S
 /// The buttons that are always there, so that they keep their places during an election.
 fn standing_offers(world: &World) -> Vec<ActionButton<Action>> {
     let leader = leader(world).map(|(id, _)| id);
-    let (write, read) =
-        if leader.is_some() { (Action::Write, Action::Read) } else { (Action::TryWrite, Action::TryRead) };
+    let (write, read) = if leader.is_some() {
+        (Action::Write, Action::Read)
+    } else {
+        (Action::TryWrite, Action::TryRead)
+    };
     let mut out = vec![ActionButton::new("Write a value", write, 'w')];
     if let Some(id) = leader.or_else(|| world.running().next().map(|(id, _)| id)) {
         let label = if leader.is_some() { "Crash the leader" } else { "Crash a server" };
@@ -170,13 +205,22 @@ fn standing_offers(world: &World) -> Vec<ActionButton<Action>> {
         out.push(ActionButton::new("Heal the network", Action::Heal, 'h'));
     } else if world.count() > 1 {
         let half = Vec::from_iter(0..world.count() as NodeId / 2);
-        out.push(ActionButton::new("Partition the network", Action::Cut(side_of(&half, world.count())), 'd'));
+        out.push(ActionButton::new(
+            "Partition the network",
+            Action::Cut(side_of(&half, world.count())),
+            'd',
+        ));
     }
     out.push(ActionButton::new("Read the value", read, 'r'));
     let can_cut = world.network.is_whole() && world.count() > 1;
     if can_cut && let Some(id) = leader {
         let act = Action::Cut(side_of(&[id], world.count()));
-        out.push(ActionButton { label: "Cut off the leader".into(), act, subject: None, key: None });
+        out.push(ActionButton {
+            label: "Cut off the leader".into(),
+            act,
+            subject: None,
+            key: None,
+        });
     }
     out
 }

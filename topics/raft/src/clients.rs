@@ -71,12 +71,17 @@ pub fn answer_name(value: Option<u32>) -> String {
 
 /// The index of the last entry whose value was applied, skipping deduplicated retries.
 fn last_applied_write_index(world: &World, entries: &[Entry]) -> Option<usize> {
-    let is_first = |place: usize| entries[..place].iter().all(|earlier| earlier.command != entries[place].command);
+    let is_first = |place: usize| {
+        entries[..place].iter().all(|earlier| earlier.command != entries[place].command)
+    };
     let applies_duplicates = world.settings.duplicates == Duplicates::Applied;
-    (0..entries.len()).rfind(|place| entries[*place].value().is_some() && (applies_duplicates || is_first(*place)))
+    (0..entries.len()).rfind(|place| {
+        entries[*place].value().is_some() && (applies_duplicates || is_first(*place))
+    })
 }
 
-/// The client that talks to a server: client 1, unless only client 2 is on the server's side of a partition.
+/// The client that talks to a server: client 1, unless only client 2 is on the server's side of a
+/// partition.
 fn client_for(world: &World, id: NodeId) -> usize {
     let reaches = |client: usize| !world.network.is_cut(CLIENTS[client], id);
     if !reaches(0) && reaches(1) { 1 } else { 0 }
@@ -98,7 +103,12 @@ pub fn write(world: &mut World, id: NodeId) {
     });
     let value = world.record.writes.len() as u32;
     let text = "The leader writes it into its log and sends it to the others.";
-    world.log_node_event(Tone::Plain, CLIENTS[client], &format!("gives {} the value v{value}", letter(id)), text);
+    world.log_node_event(
+        Tone::Plain,
+        CLIENTS[client],
+        &format!("gives {} the value v{value}", letter(id)),
+        text,
+    );
     send_value(world, client, id, value);
 }
 
@@ -124,8 +134,8 @@ pub fn propose(world: &mut World, id: NodeId, command: Command) {
     world.run(id, |context| step(context, |server, out| _ = server.propose(command, out)));
 }
 
-/// Records that leader `id` committed `value`, and replies to the client if the write was sent to this leader. Returns
-/// whether this is the value's first commit.
+/// Records that leader `id` committed `value`, and replies to the client if the write was sent to
+/// this leader. Returns whether this is the value's first commit.
 pub fn acknowledge(world: &mut World, id: NodeId, value: u32) -> bool {
     let Some(write) = world.record.writes.get_mut(value as usize - 1) else { return false };
     let is_new = write.committed.is_none();
@@ -157,12 +167,19 @@ pub fn retry(world: &mut World, value: u32) {
     }
     write.tries += 1;
     write.waits_since = world.now;
-    let Some(id) = to else { return world.set_alarm(world.settings.retry_after.micros(), Alarm::Retry(value)) };
+    let Some(id) = to else {
+        return world.set_alarm(world.settings.retry_after.micros(), Alarm::Retry(value));
+    };
     write.leader = id;
     write.times_sent += 1;
     let client = write.client;
     let text = "It has no answer, so it cannot know whether the value was committed.";
-    world.log_node_event(Tone::Warn, CLIENTS[client], &format!("sends v{value} again, to {}", letter(id)), text);
+    world.log_node_event(
+        Tone::Warn,
+        CLIENTS[client],
+        &format!("sends v{value} again, to {}", letter(id)),
+        text,
+    );
     send_value(world, client, id, value);
 }
 
@@ -185,7 +202,8 @@ pub fn lease_left(world: &World, leader: &Server) -> Option<Micros> {
 
 /// The leader, and the servers that have answered this round of its heartbeats or a later one.
 pub fn confirmers(leader: &Server, round: u64) -> Servers {
-    let answered = leader.progress.iter().enumerate().filter(|(_, progress)| progress.round >= round);
+    let answered =
+        leader.progress.iter().enumerate().filter(|(_, progress)| progress.round >= round);
     answered.fold(1 << leader.id, |set, (id, _)| set | 1 << id)
 }
 
@@ -204,7 +222,9 @@ pub fn read(world: &mut World, id: NodeId) {
             Proof::Entry { index: leader.log.len() as u32 + 1, term: leader.term },
             "The leader writes the read into its log, and answers once that entry is committed.",
         ),
-        ReadMode::Lease if leader.has_read_lease(world.monotonic(id).saturating_sub(lease_length(world))) => {
+        ReadMode::Lease
+            if leader.has_read_lease(world.monotonic(id).saturating_sub(lease_length(world))) =>
+        {
             (ReadRule::AtOnce, Proof::Lease, "By its own clock, the leader still has its lease.")
         }
         ReadMode::Lease => (
@@ -214,7 +234,16 @@ pub fn read(world: &mut World, id: NodeId) {
         ),
         ReadMode::AtOnce => (ReadRule::AtOnce, Proof::None, "The leader answers at once."),
     };
-    let read = Read { client, server: id, proof, sent: world.now, latest, answered: None, value: None, is_old: false };
+    let read = Read {
+        client,
+        server: id,
+        proof,
+        sent: world.now,
+        latest,
+        answered: None,
+        value: None,
+        is_old: false,
+    };
     world.record.reads.push(read);
     let number = world.record.reads.len() as u32;
     trail::move_on(world);
@@ -225,7 +254,10 @@ pub fn read(world: &mut World, id: NodeId) {
 }
 
 pub fn answer_read(world: &mut World, id: NodeId, number: u32) {
-    let applied = world.node(id).and_then(|server| server.log.get(..server.commit as usize)).unwrap_or_default();
+    let applied = world
+        .node(id)
+        .and_then(|server| server.log.get(..server.commit as usize))
+        .unwrap_or_default();
     let place = last_applied_write_index(world, applied);
     let value = place.and_then(|place| applied[place].value());
     let Some(read) = world.record.reads.get_mut(number as usize - 1) else { return };
@@ -241,7 +273,11 @@ pub fn answer_read(world: &mut World, id: NodeId, number: u32) {
     if read.is_old {
         world.violate(
             FRESH_READS,
-            format!("{} answers {}, although a newer value was committed.", world.link(id), answer_name(value)),
+            format!(
+                "{} answers {}, although a newer value was committed.",
+                world.link(id),
+                answer_name(value)
+            ),
         );
     }
     world.record.clients[client] = Some(format!("got {got}"));

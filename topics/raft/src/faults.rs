@@ -18,9 +18,11 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
     let candidate = run.all_events().iter().find_map(|event| event.subject);
     let leader = (0..servers).find(|id| Some(node(*id)) == candidate).unwrap_or(0);
     let common = CommonFaults::new(servers, leader, election / 2..5 * election);
-    let mut write_and_read = vec![Move::ordinary(Action::Write, "Client writes").about(node(CLIENTS[0]))];
+    let mut write_and_read =
+        vec![Move::ordinary(Action::Write, "Client writes").about(node(CLIENTS[0]))];
     write_and_read.extend((0..servers).map(|id| {
-        let read = Move::ordinary(Action::ReadFrom(node(id).id), format!("Read from {}", letter(id)));
+        let read =
+            Move::ordinary(Action::ReadFrom(node(id).id), format!("Read from {}", letter(id)));
         read.about(node(id)).after(if id == 0 { 0..4 * round_trip(&settings) } else { 0..0 })
     }));
     let mut later = write_and_read.clone();
@@ -41,9 +43,15 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
             FaultKind {
                 name: "cut-off new leaders",
                 is_default: true,
-                episodes: rivals.map(|rival| take_turns(&settings, &common, [leader, rival])).collect(),
+                episodes: rivals
+                    .map(|rival| take_turns(&settings, &common, [leader, rival]))
+                    .collect(),
             },
-            FaultKind { name: "paused clients", is_default: true, episodes: vec![paused_holder(&settings)] },
+            FaultKind {
+                name: "paused clients",
+                is_default: true,
+                episodes: vec![paused_holder(&settings)],
+            },
             common.lost_disks(),
             FaultKind { name: "lying servers", is_default: false, episodes: Vec::new() },
         ],
@@ -65,10 +73,14 @@ fn setup(settings: &Settings) -> String {
         ReadMode::AtOnce => "without a check",
         ReadMode::Lease => "by lease",
     };
-    let commits = if settings.commit_rule == CommitRule::AnyTerm { ", commits of any term" } else { "" };
+    let commits =
+        if settings.commit_rule == CommitRule::AnyTerm { ", commits of any term" } else { "" };
     let retries = if settings.retry_after.is_zero() { "no retries" } else { "retries" };
     let tokens = if settings.fencing { "checked" } else { "unchecked" };
-    format!("{}{commits}, reads {reads}, {retries}, lock tokens {tokens}", count(settings.servers, "server"))
+    format!(
+        "{}{commits}, reads {reads}, {retries}, lock tokens {tokens}",
+        count(settings.servers, "server")
+    )
 }
 
 fn guarantees() -> Vec<Guarantee> {
@@ -86,7 +98,12 @@ fn guarantees() -> Vec<Guarantee> {
         "Raft’s commit rule",
         Setting::CommitRule.to(CommitRule::OwnTerm),
     );
-    let fenced = guarantee(FENCED, "A lock keeps its old holder out", "fencing tokens", Setting::Fencing.to(true));
+    let fenced = guarantee(
+        FENCED,
+        "A lock keeps its old holder out",
+        "fencing tokens",
+        Setting::Fencing.to(true),
+    );
     vec![
         complete,
         guarantee(
@@ -95,16 +112,23 @@ fn guarantees() -> Vec<Guarantee> {
             "a read index",
             Setting::ReadMode.to(ReadMode::Majority),
         ),
-        guarantee(ONCE, "A write takes effect once", "deduplication", Setting::Duplicates.to(Duplicates::Ignored)),
+        guarantee(
+            ONCE,
+            "A write takes effect once",
+            "deduplication",
+            Setting::Duplicates.to(Duplicates::Ignored),
+        ),
         Guarantee { parts: vec!["lock", "no-heartbeats"], ..fenced },
     ]
 }
 
-/// Two servers take turns: each starts an election, is cut off soon afterwards, and then gets a write.
+/// Two servers take turns: each starts an election, is cut off soon afterwards, and then gets a
+/// write.
 fn take_turns(settings: &Settings, common: &CommonFaults<Action>, rivals: [NodeId; 2]) -> Episode {
     let trip = round_trip(settings);
     let heartbeat = settings.heartbeat_interval.micros();
-    // With a quorum check, followers ignore a candidate until their leader has been silent for a timeout.
+    // With a quorum check, followers ignore a candidate until their leader has been silent for a
+    // timeout.
     let timeout = settings.election_timeout.micros();
     let is_loyal = settings.check_quorum || settings.read_mode == ReadMode::Lease;
     let silence = if is_loyal { timeout..timeout + trip } else { heartbeat + trip..timeout + trip };
@@ -113,7 +137,9 @@ fn take_turns(settings: &Settings, common: &CommonFaults<Action>, rivals: [NodeI
         [
             elect.about(node(id)).after(silence.clone()),
             common.cut(&[id]).after(2 * trip..4 * trip + heartbeat),
-            Move::ordinary(Action::TryWrite, "Client writes").about(node(CLIENTS[0])).after(0..trip),
+            Move::ordinary(Action::TryWrite, "Client writes")
+                .about(node(CLIENTS[0]))
+                .after(0..trip),
         ]
     };
     rivals.repeat(2).into_iter().flat_map(turn).chain([common.heal()]).collect()
@@ -126,7 +152,9 @@ fn paused_holder(settings: &Settings) -> Episode {
     let [first, second] = CLIENTS.map(node);
     vec![
         Move::ordinary(Action::Lock(1), "Client locks").about(first),
-        Move::fault(Action::Stall(1, (pause / MS) as u32), "Client pauses").about(first).after(2 * trip..pause / 2),
+        Move::fault(Action::Stall(1, (pause / MS) as u32), "Client pauses")
+            .about(first)
+            .after(2 * trip..pause / 2),
         Move::ordinary(Action::Lock(2), "Client locks").about(second).after(0..pause / 4),
         Move::ordinary(Action::Store(2), "Client writes").about(second).after(pause / 2..pause),
         Move::ordinary(Action::Store(1), "Client writes").about(first).after(0..pause / 2),

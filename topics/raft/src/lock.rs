@@ -1,5 +1,5 @@
-//! A distributed lock in the style of etcd and ZooKeeper. A client joins the lock's queue through a log entry, and
-//! leaves the queue when its session expires.
+//! A distributed lock in the style of etcd and ZooKeeper. A client joins the lock's queue through a
+//! log entry, and leaves the queue when its session expires.
 
 use crate::actions::leader_id;
 use crate::clients::propose;
@@ -37,7 +37,8 @@ pub struct Session {
     pub is_open: bool,
     pub renewed: Micros,
     pub stalled_until: Micros,
-    /// The fencing token (the log index of the client's lock request), set while the client believes it holds the lock.
+    /// The fencing token (the log index of the client's lock request), set while the client
+    /// believes it holds the lock.
     pub token: Option<u32>,
 }
 
@@ -92,7 +93,12 @@ pub fn request(world: &mut World, client: usize) -> Result<(), String> {
     }
     world.record.clients[client] = Some("wants the lock".into());
     world.draw_message(CLIENTS[client], id, 0, Label::request("lock", Token::Ink));
-    world.log_node_event(Tone::Plain, CLIENTS[client], "asks for the lock", "Its request becomes an entry of the log.");
+    world.log_node_event(
+        Tone::Plain,
+        CLIENTS[client],
+        "asks for the lock",
+        "Its request becomes an entry of the log.",
+    );
     trail::move_on(world);
     propose(world, id, Command::Lock(client));
     Ok(())
@@ -107,10 +113,14 @@ pub fn stall(world: &mut World, client: usize, ms: u32) {
 pub fn renew_sessions(world: &mut World) {
     world.set_alarm(RENEW_EVERY, Alarm::Sessions);
     // Only a leader that has committed an entry of its own term knows who holds the lock.
-    let Some((id, server)) = leader(world).filter(|(_, it)| it.term_at(it.commit) == it.term) else { return };
+    let Some((id, server)) = leader(world).filter(|(_, it)| it.term_at(it.commit) == it.term)
+    else {
+        return;
+    };
     let proposed = queue(&server.log);
     let term = server.term;
-    let holder = queue(server.log.get(..server.commit as usize).unwrap_or_default()).first().copied();
+    let holder =
+        queue(server.log.get(..server.commit as usize).unwrap_or_default()).first().copied();
     // A new leader does not know when sessions were last renewed, so their timeouts start again.
     let is_new_leader = world.record.lock.term != term;
     world.record.lock.term = term;
@@ -123,8 +133,14 @@ pub fn renew_sessions(world: &mut World) {
         }
         let token = holder.filter(|holder| holder.client == client).map(|holder| holder.token);
         if is_queued && world.now - session.renewed >= SESSION_TIMEOUT {
-            let text = "The client has been silent for too long. Its place in the queue goes with its session.";
-            world.log_node_event(Tone::Warn, id, &format!("ends the session of client {}", client + 1), text);
+            let text = "The client has been silent for too long. Its place in the queue goes with \
+                        its session.";
+            world.log_node_event(
+                Tone::Warn,
+                id,
+                &format!("ends the session of client {}", client + 1),
+                text,
+            );
             propose(world, id, Command::EndSession(client));
         } else if renews && !is_queued {
             *session = Session::default();
@@ -141,8 +157,10 @@ pub fn renew_sessions(world: &mut World) {
         {
             session.token = token;
             world.record.clients[client] = Some(format!("lock, token {index}"));
-            let text =
-                format!("Its request is the oldest one left. It is entry {index} of the log: that is its token.");
+            let text = format!(
+                "Its request is the oldest one left. It is entry {index} of the log: that is its \
+                 token."
+            );
             world.log_node_event(Tone::Plain, address, "holds the lock", &text);
         }
         if renews {
@@ -151,8 +169,8 @@ pub fn renew_sessions(world: &mut World) {
     }
 }
 
-/// A client writes to the storage that the lock protects. A stalled client resumes and writes before it can learn that
-/// its session has expired.
+/// A client writes to the storage that the lock protects. A stalled client resumes and writes
+/// before it can learn that its session has expired.
 pub fn store(world: &mut World, client: usize) -> Result<(), String> {
     let lock = &mut world.record.lock;
     let token = lock.sessions[client]
@@ -172,7 +190,9 @@ pub fn store(world: &mut World, client: usize) -> Result<(), String> {
     }
     let (tone, text) = match outcome {
         Outcome::Taken => (Tone::Plain, "The storage takes the write."),
-        Outcome::Refused => (Tone::Plain, "The storage has seen a higher token, and refuses the write."),
+        Outcome::Refused => {
+            (Tone::Plain, "The storage has seen a higher token, and refuses the write.")
+        }
         Outcome::Overwrites => {
             lock.stale_writes += 1;
             world.violate(
@@ -182,21 +202,37 @@ pub fn store(world: &mut World, client: usize) -> Result<(), String> {
                     world.link(CLIENTS[client])
                 ),
             );
-            (Tone::Bad, "The storage takes the write, although a later holder of the lock has written already.")
+            (
+                Tone::Bad,
+                "The storage takes the write, although a later holder of the lock has written \
+                 already.",
+            )
         }
     };
-    world.log_node_event(tone, CLIENTS[client], &format!("writes to the storage with token {token}"), text);
+    world.log_node_event(
+        tone,
+        CLIENTS[client],
+        &format!("writes to the storage with token {token}"),
+        text,
+    );
     Ok(())
 }
 
-/// The action buttons for the lock, shown once a client has requested the lock or while the user follows a client.
+/// The action buttons for the lock, shown once a client has requested the lock or while the user
+/// follows a client.
 pub fn action_buttons(world: &World) -> Vec<ActionButton<Action>> {
     let lock = &world.record.lock;
     let mut out = Vec::new();
     for ((session, client), number) in lock.sessions.iter().zip(CLIENTS).zip(1..) {
         let subject = (!lock.is_alarm_set).then(|| node(client));
-        let mut offer =
-            |verb, act| out.push(ActionButton { label: format!("{verb} client {number}"), act, subject, key: None });
+        let mut offer = |verb, act| {
+            out.push(ActionButton {
+                label: format!("{verb} client {number}"),
+                act,
+                subject,
+                key: None,
+            })
+        };
         if !session.is_open {
             offer("Lock as", Action::Lock(number));
         } else if session.token.is_some() {

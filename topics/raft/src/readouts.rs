@@ -12,7 +12,8 @@ use histories::zones::Watch;
 use sim::Micros;
 use sim::order::by_time;
 
-pub const ONE_LEADER: Claim = Claim::new("one-leader", "Each term has at most one leader", "A term had two leaders");
+pub const ONE_LEADER: Claim =
+    Claim::new("one-leader", "Each term has at most one leader", "A term had two leaders");
 pub const LOG_MATCHING: Claim = Claim::new(
     "log-matching",
     "Logs with the same entry are equal up to it",
@@ -33,9 +34,13 @@ pub const FRESH_READS: Claim = Claim::new(
     "Every read returns the latest committed value",
     "A read missed the latest committed value",
 );
-pub const ONCE: Claim = Claim::new("once", "Each value takes effect once", "A value took effect twice");
-const LINEARIZABLE: Claim =
-    Claim::new("linearizable", "The clients’ history is linearizable", "The clients’ history is not linearizable");
+pub const ONCE: Claim =
+    Claim::new("once", "Each value takes effect once", "A value took effect twice");
+const LINEARIZABLE: Claim = Claim::new(
+    "linearizable",
+    "The clients’ history is linearizable",
+    "The clients’ history is not linearizable",
+);
 pub const FENCED: Claim = Claim::new(
     "fenced",
     "No former holder of the lock overwrites a later one",
@@ -64,22 +69,35 @@ impl Readouts for Rules {
         let done = record.writes.iter().filter(|write| write.committed.is_some()).count();
         let took = record.writes.iter().rev().find_map(|write| Some(write.committed? - write.sent));
         let values = || record.committed.iter().filter(|entry| entry.value().is_some());
-        let lost = lead.map(|(_, leader)| values().filter(|entry| !leader.log.contains(entry)).count() as f64);
-        let stranded = values().filter(|entry| world.running().all(|(_, server)| !server.log.contains(entry))).count();
-        let copies = values().filter(|entry| entry.value() == Some(record.writes.len() as u32)).count();
+        let lost = lead
+            .map(|(_, leader)| values().filter(|entry| !leader.log.contains(entry)).count() as f64);
+        let stranded = values()
+            .filter(|entry| world.running().all(|(_, server)| !server.log.contains(entry)))
+            .count();
+        let copies =
+            values().filter(|entry| entry.value() == Some(record.writes.len() as u32)).count();
         let effects = match world.settings.duplicates {
             Duplicates::Ignored => copies.min(1),
             Duplicates::Applied => copies,
         };
         let answered = || record.reads.iter().filter(|read| read.answered.is_some());
-        let got = answered().next_back().map(|read| (f64::from(read.value.unwrap_or(0)), value_name(read.value)));
+        let got = answered()
+            .next_back()
+            .map(|read| (f64::from(read.value.unwrap_or(0)), value_name(read.value)));
         let read_took = answered().next_back().and_then(|read| Some(read.answered? - read.sent));
         let holder = lock::queue(&record.committed).first().map(|request| request.client);
         let holder = holder.map(|client| (client as f64 + 1.0, world.name(CLIENTS[client])));
-        let ended_sessions =
-            record.committed.iter().filter(|entry| matches!(entry.command, Command::EndSession(_))).count();
+        let ended_sessions = record
+            .committed
+            .iter()
+            .filter(|entry| matches!(entry.command, Command::EndSession(_)))
+            .count();
         let mut readouts = vec![
-            Readout::word("leader", lead.map(|(id, _)| (f64::from(id) + 1.0, world.name(id))), "is the leader"),
+            Readout::word(
+                "leader",
+                lead.map(|(id, _)| (f64::from(id) + 1.0, world.name(id))),
+                "is the leader",
+            ),
             Readout::count("term", term as usize, "is the highest term"),
             Readout::count("committed", done, "values are committed"),
             Readout::count("written", record.writes.len(), "values were written"),
@@ -93,14 +111,32 @@ impl Readouts for Rules {
             Readout::count("answered", answered().count(), "reads were answered"),
             Readout::count("old-reads", answered().filter(|read| read.is_old).count(), ""),
             Readout::count("votes", record.votes, ""),
-            Readout::count("voters", world.running().filter(|(_, it)| it.term == term && it.vote != 0).count(), ""),
-            Readout::count("leaders", world.running().filter(|(_, server)| server.role == Role::Leader).count(), ""),
-            Readout::number("majority", lead.map(|(_, leader)| f64::from(leader.majority())), 0, "", ""),
+            Readout::count(
+                "voters",
+                world.running().filter(|(_, it)| it.term == term && it.vote != 0).count(),
+                "",
+            ),
+            Readout::count(
+                "leaders",
+                world.running().filter(|(_, server)| server.role == Role::Leader).count(),
+                "",
+            ),
+            Readout::number(
+                "majority",
+                lead.map(|(_, leader)| f64::from(leader.majority())),
+                0,
+                "",
+                "",
+            ),
             Readout::count("stranded", stranded, ""),
             Readout::count("snapshots", record.snapshots, ""),
             Readout::count("ended", ended_sessions, ""),
             Readout::word("holder", holder, ""),
-            Readout::count("believers", record.lock.sessions.iter().filter(|it| it.token.is_some()).count(), ""),
+            Readout::count(
+                "believers",
+                record.lock.sessions.iter().filter(|it| it.token.is_some()).count(),
+                "",
+            ),
             Readout::count("stale-writes", record.lock.stale_writes, ""),
         ];
         readouts.extend(totals(world));
@@ -112,36 +148,62 @@ impl Readouts for Rules {
         if let Some((at, why)) = history_violation(&world.record) {
             violations.add(LINEARIZABLE, at, why);
         }
-        violations.checks(&[ONE_LEADER, LOG_MATCHING, COMPLETE, SAME_ORDER, FRESH_READS, ONCE, LINEARIZABLE, FENCED])
+        violations.checks(&[
+            ONE_LEADER,
+            LOG_MATCHING,
+            COMPLETE,
+            SAME_ORDER,
+            FRESH_READS,
+            ONCE,
+            LINEARIZABLE,
+            FENCED,
+        ])
     }
 }
 
 /// Results of the whole run, for the ranking.
 fn totals(world: &World) -> [Readout; 6] {
     let record = &world.record;
-    let latencies = Vec::from_iter(record.writes.iter().filter_map(|write| Some(write.committed? - write.sent)));
+    let latencies = Vec::from_iter(
+        record.writes.iter().filter_map(|write| Some(write.committed? - write.sent)),
+    );
     let leaderless = record.all_gaps + record.without_leader.map_or(0, |since| world.now - since);
-    let answers = record.writes.iter().map(|write| write.answered).chain(record.reads.iter().map(|read| read.answered));
+    let answers = record
+        .writes
+        .iter()
+        .map(|write| write.answered)
+        .chain(record.reads.iter().map(|read| read.answered));
     let values = || record.committed.iter().filter_map(|entry| entry.value());
     let repeated = match world.settings.duplicates {
         Duplicates::Ignored => 0,
-        Duplicates::Applied => {
-            values().enumerate().filter(|(place, value)| values().take(*place).any(|it| it == *value)).count()
-        }
+        Duplicates::Applied => values()
+            .enumerate()
+            .filter(|(place, value)| values().take(*place).any(|it| it == *value))
+            .count(),
     };
     [
-        Readout::ms("latency", latencies.iter().sum::<Micros>().checked_div(latencies.len() as Micros), ""),
+        Readout::ms(
+            "latency",
+            latencies.iter().sum::<Micros>().checked_div(latencies.len() as Micros),
+            "",
+        ),
         Readout::ms("leaderless", Some(leaderless), ""),
         Readout::count("lost-commits", record.lost_commits, ""),
         Readout::count("repeated", repeated, ""),
-        Readout::count("unanswered", answers.filter(Option::is_none).count() + record.requests_without_leader, ""),
+        Readout::count(
+            "unanswered",
+            answers.filter(Option::is_none).count() + record.requests_without_leader,
+            "",
+        ),
         Readout::count("running", world.running().count(), ""),
     ]
 }
 
-/// The time and explanation of the first linearizability violation in the history that the clients observed.
+/// The time and explanation of the first linearizability violation in the history that the clients
+/// observed.
 fn history_violation(record: &Record) -> Option<(Micros, String)> {
-    // Operation ids: writes are numbered `1..=writes`, like their values, and reads start at `writes + 1`.
+    // Operation ids: writes are numbered `1..=writes`, like their values, and reads start at
+    // `writes + 1`.
     let mut watch = Watch::default();
     let mut ends = Vec::new();
     let writes = record.writes.len() as u32;
@@ -162,8 +224,16 @@ fn history_violation(record: &Record) -> Option<(Micros, String)> {
             None => watch.acknowledge(number, at),
         }
     }
-    let name =
-        |number| if number > writes { format!("read {}", number - writes) } else { format!("the write of v{number}") };
+    let name = |number| {
+        if number > writes {
+            format!("read {}", number - writes)
+        } else {
+            format!("the write of v{number}")
+        }
+    };
     let clash = watch.clash()?;
-    Some((clash.at, format!("The clients’ {}", clash.words(&name, &|value| value_name(Some(value))))))
+    Some((
+        clash.at,
+        format!("The clients’ {}", clash.words(&name, &|value| value_name(Some(value)))),
+    ))
 }

@@ -1,4 +1,5 @@
-//! A server's message and timer handlers, which connect the model to the simulated network and clocks.
+//! A server's message and timer handlers, which connect the model to the simulated network and
+//! clocks.
 
 use crate::model::{Entry, Message, Options, Outbox, Role, Server, ServerId};
 use crate::record::{PreviousServerState, Report};
@@ -71,16 +72,20 @@ impl Nodes for Rules {
         let mut refuses_old_log = false;
         step(context, |server, out| {
             server.receive(server_of(from), message, out);
-            refuses_old_log = matches!(out.first(), Some((_, Message::Vote { has_newer_log: true, .. })));
+            refuses_old_log =
+                matches!(out.first(), Some((_, Message::Vote { has_newer_log: true, .. })));
         });
         if refuses_old_log {
             context.report(Report::RefusedOldLog(from));
         }
-        if let Some((index, entry)) = conflict.filter(|(index, entry)| context.node.term_at(*index) != entry.term) {
+        if let Some((index, entry)) =
+            conflict.filter(|(index, entry)| context.node.term_at(*index) != entry.term)
+        {
             context.report(Report::Replaced(index, entry));
         }
         let server = &context.node;
-        let has_voted = server.vote == server_of(from) && (server.vote != vote_before || server.term != term_before);
+        let has_voted = server.vote == server_of(from)
+            && (server.vote != vote_before || server.term != term_before);
         let follows = is_from_leader && server.leader == server_of(from);
         if server.role != Role::Leader && (has_voted || follows) {
             wait_for_leader(context);
@@ -125,7 +130,8 @@ pub fn step(context: &mut Context, what: impl FnOnce(&mut Server, &mut Outbox)) 
     let before = PreviousServerState::of(context.node);
     let mut out = Outbox::new();
     if context.settings.read_mode == ReadMode::Lease {
-        // Use the leader's clock as the round number, so that each reply identifies when its heartbeat was sent.
+        // Use the leader's clock as the round number, so that each reply identifies when its
+        // heartbeat was sent.
         context.node.round = context.node.round.max(context.monotonic());
     }
     what(context.node, &mut out);
@@ -168,5 +174,7 @@ fn wait_for_leader(context: &mut Context) {
 fn first_conflict(server: &Server, message: &Message) -> Option<(u32, Entry)> {
     let Message::Append { previous: (_, previous), entries, .. } = message else { return None };
     let own = (previous + 1..).zip(server.log.get(*previous as usize..)?);
-    own.zip(entries).find(|((_, own), sent)| own.term != sent.term).map(|((index, own), _)| (index, *own))
+    own.zip(entries)
+        .find(|((_, own), sent)| own.term != sent.term)
+        .map(|((index, own), _)| (index, *own))
 }

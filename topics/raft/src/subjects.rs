@@ -46,8 +46,13 @@ impl Subjects for Rules {
             facts.push(format!("voted for {}", letter(node_of(server.vote))));
         }
         if let Some(last) = server.log.last() {
-            let state = if server.commit as usize == server.log.len() { "committed" } else { "stored" };
-            facts.push(format!("entry {} is {} ({state})", server.log.len(), command_text(last.command)));
+            let state =
+                if server.commit as usize == server.log.len() { "committed" } else { "stored" };
+            facts.push(format!(
+                "entry {} is {} ({state})",
+                server.log.len(),
+                command_text(last.command)
+            ));
         }
         if server.compacted > 0 {
             facts.push(format!("a snapshot up to entry {}", server.compacted));
@@ -81,7 +86,9 @@ impl Subjects for Rules {
             },
             Message::Snapshot { .. } => Label::request("snapshot", colour),
             Message::TakeOver { .. } => Label::request("take over", colour),
-            Message::Appended { accepted: false, term, .. } => Label::reply("no, term #", Token::Red).of(*term),
+            Message::Appended { accepted: false, term, .. } => {
+                Label::reply("no, term #", Token::Red).of(*term)
+            }
             Message::Appended { stored: 0, .. } => Label::reply("here", Token::Soft),
             Message::Appended { matched, .. } => Label::reply("has entry #", colour).of(*matched),
         }
@@ -93,8 +100,8 @@ pub fn term_colour(term: u32) -> Token {
     term.checked_sub(1).map_or(Token::Soft, |index| sketch::hue(index as usize))
 }
 
-/// The members of the cluster according to the newest log. A removed server's own log may not show its
-/// removal.
+/// The members of the cluster according to the newest log. A removed server's own log may not show
+/// its removal.
 pub fn current_members(world: &World) -> Servers {
     world.nodes().max_by_key(|(_, server)| server.last()).map_or(0, |(_, newest)| newest.members())
 }

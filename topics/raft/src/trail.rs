@@ -1,4 +1,5 @@
-//! What the picture remembers of the recent past: the latest decisive moment, and the roles and timers of the servers.
+//! What the picture remembers of the recent past: the latest decisive moment, and the roles and
+//! timers of the servers.
 
 use crate::World;
 use crate::model::{Entry, Role};
@@ -84,7 +85,9 @@ pub struct Phase {
 impl Trail {
     /// The latest moment and its age, unless that is more than `DWELL`.
     pub fn recent(&self, now: Micros) -> Option<(Moment, Micros)> {
-        self.latest.map(|(at, moment)| (moment, now.saturating_sub(at))).filter(|(_, age)| *age <= DWELL)
+        self.latest
+            .map(|(at, moment)| (moment, now.saturating_sub(at)))
+            .filter(|(_, age)| *age <= DWELL)
     }
 }
 
@@ -96,7 +99,8 @@ pub fn remembered_time(world: &World) -> Micros {
 pub fn mark(world: &mut World, moment: Moment) {
     let trail = &mut world.record.trail;
     // The loss of a committed entry matters more than whatever follows from it.
-    let tells_of_loss = matches!(trail.recent(world.now), Some((Moment::Replaced(old), _)) if old.was_committed);
+    let tells_of_loss =
+        matches!(trail.recent(world.now), Some((Moment::Replaced(old), _)) if old.was_committed);
     if !tells_of_loss {
         trail.latest = Some((world.now, moment));
     }
@@ -119,7 +123,8 @@ pub fn election_deadline(world: &World, id: NodeId) -> Option<Micros> {
     world.timers(id).find(|(timer, ..)| *timer == Timer::Election).map(|(.., until)| until)
 }
 
-/// Whether a server is on the smaller side of a partition. Of two equal sides, that is the one which the cut names.
+/// Whether a server is on the smaller side of a partition. Of two equal sides, that is the one
+/// which the cut names.
 pub fn is_cut_off(world: &World, id: NodeId) -> bool {
     let Some(side) = &world.network.side else { return false };
     side.has(id) == (2 * side.as_set().count_ones() as usize <= world.count())
@@ -143,7 +148,8 @@ pub fn follow_server(world: &mut World, id: NodeId) {
     let count = world.count();
     world.record.trail.phases.resize(count, Vec::new());
     let phases = &mut world.record.trail.phases[usize::from(id)];
-    let state = |phase: &Phase| (phase.role, phase.term, phase.votes, phase.is_cut_off, phase.deadline);
+    let state =
+        |phase: &Phase| (phase.role, phase.term, phase.votes, phase.is_cut_off, phase.deadline);
     if phases.last().is_none_or(|last| state(last) != state(&phase)) {
         phases.push(phase);
         while phases.get(1).is_some_and(|next| next.since <= horizon) {

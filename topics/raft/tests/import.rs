@@ -1,4 +1,5 @@
-//! Pastes of `etcdctl endpoint status`. The layouts are those of etcd 3.3 to 3.6, and the values are invented.
+//! Pastes of `etcdctl endpoint status`. The layouts are those of etcd 3.3 to 3.6, and the values
+//! are invented.
 
 use super::runs::run;
 use parsers::paste::Answer;
@@ -27,14 +28,18 @@ fn assert_says(text: &str, sentences: &[&str]) {
     }
 }
 
-/// The line of a member as etcd 3.5 prints it. `state` has: is leader, is learner, term, index, applied index, errors.
+/// The line of a member as etcd 3.5 prints it. `state` has: is leader, is learner, term, index,
+/// applied index, errors.
 fn line(name: char, state: &str) -> String {
     format!("{name}:2379, {name}0{name}1, 3.5.17, 25 MB, {state}\n")
 }
 
 #[test]
 fn a_table_says_who_leads_and_sets_up_the_run() {
-    assert_says(TABLE, &["3 servers", "192.0.2.12:2379 leads in term 7", "No server lags", "so 1 server may fail"]);
+    assert_says(
+        TABLE,
+        &["3 servers", "192.0.2.12:2379 leads in term 7", "No server lags", "so 1 server may fail"],
+    );
     let mut player = run("raft?servers=5");
     assert!(player.use_imported_data(paste(TABLE).result.expect("a cluster")).is_empty());
     assert_eq!(player.link().parts, run("raft?servers=3&check-quorum=on").link().parts);
@@ -43,12 +48,15 @@ fn a_table_says_who_leads_and_sets_up_the_run() {
 #[test]
 fn every_format_and_version_gives_the_same_summary() {
     let members = [(11, false), (12, true), (13, false)];
-    let lines = |format: &dyn Fn(u32, bool) -> String| Vec::from_iter(members.map(|(n, leads)| format(n, leads)));
+    let lines = |format: &dyn Fn(u32, bool) -> String| {
+        Vec::from_iter(members.map(|(n, leads)| format(n, leads)))
+    };
     let commas = |sizes: &str, rest: &str| {
         lines(&|n, leads| format!("192.0.2.{n}:2379, {n}ab, {sizes}, {leads}, {rest}")).join("\n")
     };
     let entry = |n, _| {
-        let header = format!(r#"{{"cluster_id":18446744073709551615,"member_id":184467440737095516{n}}}"#);
+        let header =
+            format!(r#"{{"cluster_id":18446744073709551615,"member_id":184467440737095516{n}}}"#);
         let status = r#""leader":18446744073709551612,"raftIndex":90412,"raftTerm":7"#;
         format!(r#"{{"Endpoint":"192.0.2.{n}:2379","Status":{{"header":{header},{status}}}}}"#)
     };
@@ -62,11 +70,15 @@ fn every_format_and_version_gives_the_same_summary() {
         json,
         TABLE.replace("| DB SIZE |", "| IN USE | DB SIZE |").replace("25 MB |", "20 MB | 25 MB |"),
         TABLE.replace('|', "│").replace('-', "─").replace('+', "┼"),
-        format!("```\n$ etcdctl endpoint status --cluster -w table\n{TABLE}```\n").replace('\n', "\r\n"),
+        format!("```\n$ etcdctl endpoint status --cluster -w table\n{TABLE}```\n")
+            .replace('\n', "\r\n"),
     ] {
         assert_eq!(summary(&text), summary(TABLE), "{text}");
     }
-    assert_says(&TABLE.repeat(2), &["3 servers", "several runs", "No server lags", "so 1 server may fail"]);
+    assert_says(
+        &TABLE.repeat(2),
+        &["3 servers", "several runs", "No server lags", "so 1 server may fail"],
+    );
 }
 
 #[test]
@@ -87,13 +99,30 @@ fn a_silent_endpoint_counts_towards_the_majority_and_a_learner_does_not() {
         + &line('a', "true, false, 3, 12, 12,")
         + &line('b', "false, false, 3, 12, 12,")
         + &line('d', "false, true, 3, 12, 12,");
-    assert_says(&text, &["3 servers", "d:2379 is a learner", "c:2379 did not answer", "no further server may fail"]);
+    assert_says(
+        &text,
+        &[
+            "3 servers",
+            "d:2379 is a learner",
+            "c:2379 did not answer",
+            "no further server may fail",
+        ],
+    );
 }
 
 #[test]
 fn a_cluster_without_a_majority_is_recognised() {
-    let text = String::from(NO_ANSWER) + &line('a', "false, false, 3, 12, 12, etcdserver: no leader");
-    assert_says(&text, &["2 servers", "None that answered leads", "No leader is known to a:2379", "too few to commit"]);
+    let text =
+        String::from(NO_ANSWER) + &line('a', "false, false, 3, 12, 12, etcdserver: no leader");
+    assert_says(
+        &text,
+        &[
+            "2 servers",
+            "None that answered leads",
+            "No leader is known to a:2379",
+            "too few to commit",
+        ],
+    );
 }
 
 #[test]
@@ -101,23 +130,32 @@ fn members_are_told_apart_by_their_ids() {
     let leader = line('a', "true, false, 3, 12, 12,");
     let same_address = line('b', "false, false, 3, 12, 12,").replace("b:", "a:");
     assert_says(&(leader.clone() + &same_address), &["2 servers", "member a0a1 leads"]);
-    assert_says(&(leader.replace("a:", "b:") + &leader), &["1 server.", "a:2379 is the same member as b:2379"]);
+    assert_says(
+        &(leader.replace("a:", "b:") + &leader),
+        &["1 server.", "a:2379 is the same member as b:2379"],
+    );
 }
 
 #[test]
 fn an_error_that_fills_several_rows_is_one_member() {
     let last_row = "90412 |        |\n+";
-    let text = TABLE.replace(last_row, "90412 | memberID:1 |\n| | | | | | | | | | alarm:NOSPACE |\n+");
+    let text =
+        TABLE.replace(last_row, "90412 | memberID:1 |\n| | | | | | | | | | alarm:NOSPACE |\n+");
     assert_says(&text, &["3 servers", "NOSPACE makes the whole cluster refuse writes"]);
 }
 
 #[test]
 fn lines_that_the_terminal_has_wrapped_are_never_misread() {
-    let commas = line('a', "true, false, 7, 90412, 90412, ") + &line('b', "false, false, 7, 90412, 90412, ");
+    let commas =
+        line('a', "true, false, 7, 90412, 90412, ") + &line('b', "false, false, 7, 90412, 90412, ");
     for (text, width) in (20..130).flat_map(|width| [(TABLE, width), (&commas, width)]) {
         let rows = text.lines().flat_map(|row| row.as_bytes().chunks(width));
         let wrapped = Vec::from_iter(rows.map(String::from_utf8_lossy)).join("\n");
         let found = paste(&wrapped);
-        assert!(found.result.is_err() || found.words() == summary(text), "{width}: {}", found.words());
+        assert!(
+            found.result.is_err() || found.words() == summary(text),
+            "{width}: {}",
+            found.words()
+        );
     }
 }

@@ -21,8 +21,8 @@ fn the_search_finds_the_known_answers() {
     laws::failures::the_search_finds_the_known_answers(&raft::REGISTRATION);
 }
 
-/// Raft's guarantees hold as long as no disk is wiped and no leader commits entries from earlier terms by counting
-/// replicas.
+/// Raft's guarantees hold as long as no disk is wiped and no leader commits entries from earlier
+/// terms by counting replicas.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     let keeps_rules = !facts.did(&["wipe"]) && facts.is("commit", &["own-term"]);
     // A lease relies on timers that neither run slowly nor fire early.
@@ -41,7 +41,8 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
 fn a_long_election_timeout_still_ends_in_an_election() {
     for seed in 1..=5 {
         let run = runs::run(&format!(
-            "raft?timeout=1600&seed={seed}&do=5s:crash(1);5s:crash(2);5s:crash(3);5.1s:restart(1);5.1s:restart(2)"
+            "raft?timeout=1600&seed={seed}&do=5s:crash(1);5s:crash(2);5s:crash(3);5.1s:restart(1);\
+             5.1s:restart(2)"
         ));
         assert!(run.all_events().iter().any(|event| event.at > 6_700_000), "seed {seed}");
     }

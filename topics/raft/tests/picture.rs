@@ -9,8 +9,9 @@ const DESK: (f32, f32) = (802.0, 586.0);
 const SMALL_PHONE: (f32, f32) = (390.0, 282.0);
 
 fn texts(scene: &Scene) -> Vec<String> {
-    let text =
-        |shape: &Shape| if let Shape::Text { text, .. } = shape { Some(text.replace('\u{a0}', " ")) } else { None };
+    let text = |shape: &Shape| {
+        if let Shape::Text { text, .. } = shape { Some(text.replace('\u{a0}', " ")) } else { None }
+    };
     scene.shapes().filter_map(text).collect()
 }
 
@@ -20,7 +21,8 @@ fn last_frame(name: &str, (width, height): (f32, f32)) -> Vec<String> {
     let lesson = (raft::ENTRY.lessons)().iter().find(|lesson| lesson.slug == slug).unwrap();
     let step = &lesson.steps[number.parse::<usize>().unwrap() - 1];
     let mut player = handout::run(&raft::ENTRY, step);
-    let view = View { parts: Parts::named(player.parts(), step.parts), ..View::sized(width, height) };
+    let view =
+        View { parts: Parts::named(player.parts(), step.parts), ..View::sized(width, height) };
     texts(&player.scene(&view))
 }
 
@@ -51,7 +53,14 @@ fn last_frames_prove_their_words_on_a_desk_and_a_phone() {
         ("retry.2", &["apply it twice", "again"]),
         ("failures.6", &["every server that has it is down", "region 2"]),
         ("failures.8", &["Server A cannot tell a crash from a partition", "leads term 1"]),
-        ("old-term.4", &["v1 was committed, and yet leader E has overwritten it", "was v1", "v1: ack, but lost"]),
+        (
+            "old-term.4",
+            &[
+                "v1 was committed, and yet leader E has overwritten it",
+                "was v1",
+                "v1: ack, but lost",
+            ],
+        ),
         ("members.4", &["so it got the snapshot", "snapshot: v3"]),
         ("lock.4", &["late write replaces", "client 1’s data"]),
         ("lock.5", &["it refuses client 1’s write with token 2", "token ≥ 3", "client 2’s data"]),
@@ -77,7 +86,8 @@ fn the_first_election_ends_with_heartbeats_on_their_way() {
 
 #[test]
 fn every_frame_of_every_step_has_room_for_its_note() {
-    let is_note = |shape: &Shape| matches!(shape, Shape::Text { face: draw::scene::Face::Serif, .. });
+    let is_note =
+        |shape: &Shape| matches!(shape, Shape::Text { face: draw::scene::Face::Serif, .. });
     for at in laws::steps::steps(&raft::REGISTRATION) {
         let mut player = at.begun();
         let (from, to) = (player.now(), at.step.end());
@@ -85,7 +95,11 @@ fn every_frame_of_every_step_has_room_for_its_note() {
             player.seek(moment);
             for (width, height) in [DESK, SMALL_PHONE, (360.0, 282.0)] {
                 let view = at.view(&*player, (width, height, 14.0));
-                assert!(player.scene(&view).shapes().any(is_note), "{} at {moment} µs, {width} px", at.place);
+                assert!(
+                    player.scene(&view).shapes().any(is_note),
+                    "{} at {moment} µs, {width} px",
+                    at.place
+                );
             }
         }
     }
@@ -93,7 +107,9 @@ fn every_frame_of_every_step_has_room_for_its_note() {
 
 #[test]
 fn a_value_has_a_cell_in_each_log_that_it_has_reached() {
-    for (crashes, copies) in [("", 5), ("390ms:crash(1);", 4), ("390ms:crash(1);390ms:crash(3);390ms:crash(4);", 2)] {
+    for (crashes, copies) in
+        [("", 5), ("390ms:crash(1);", 4), ("390ms:crash(1);390ms:crash(3);390ms:crash(4);", 2)]
+    {
         let texts = explored(&format!("servers=5&do={crashes}400ms:write&t=470ms"));
         assert_eq!(count(&texts, "v1"), copies);
         assert!(texts.contains(&format!("{copies}/5")));
@@ -127,7 +143,10 @@ fn a_write_can_be_pressed_during_an_election() {
 
 #[test]
 fn no_room_is_too_small_to_draw_in() {
-    for query in ["servers=9&regions=3&do=400ms:lock(1);420ms:cut(135)&t=700ms", "servers=1&do=400ms:write&t=410ms"] {
+    for query in [
+        "servers=9&regions=3&do=400ms:lock(1);420ms:cut(135)&t=700ms",
+        "servers=1&do=400ms:write&t=410ms",
+    ] {
         let mut player = run(&format!("raft?{query}"));
         for (width, height) in [(0.0, 0.0), (1.0, 900.0), (900.0, 1.0), (60.0, 40.0)] {
             for parts in [Parts::NONE, player.first_parts()] {
@@ -142,19 +161,26 @@ fn extreme_runs_stay_legible_with_every_part() {
     let queries = [
         "servers=1&snapshot=1&do=400ms:write;410ms:write;420ms:wipe(1)",
         "servers=2&reads=lease&retry=30&do=400ms:cut-link(1,2);410ms:write;420ms:read",
-        "servers=9&regions=3&do=400ms:cut(135);410ms:write;420ms:pause(1,200);430ms:mute(9);700ms:outage(2)",
+        "servers=9&regions=3&do=400ms:cut(135);410ms:write;420ms:pause(1,200);430ms:mute(9);700ms:\
+         outage(2)",
         "servers=7&heartbeat=10&delay=60&loss=30&timeout=20&do=100ms:cut(7)",
-        "servers=5&fencing=on&snapshot=2&do=400ms:lock(1);410ms:lock(2);500ms:store(1);510ms:stall(1,900);520ms:add(6)",
+        "servers=5&fencing=on&snapshot=2&do=400ms:lock(1);410ms:lock(2);500ms:store(1);510ms:\
+         stall(1,900);520ms:add(6)",
     ];
     for query in queries {
         let mut player = run(&format!("raft?{query}"));
         let first = player.first_parts();
         for at in (0..1_000).step_by(37).map(|ms| ms * sim::MS) {
             player.seek(at);
-            for (width, height) in [DESK, SMALL_PHONE, (838.0, 384.0), (320.0, 640.0), (600.0, 420.0)] {
+            for (width, height) in
+                [DESK, SMALL_PHONE, (838.0, 384.0), (320.0, 640.0), (600.0, 420.0)]
+            {
                 for parts in [Parts::NONE, first, first.with(Extra::Table, false), Parts::ALL] {
                     let scene = player.scene(&View { parts, ..View::sized(width, height) });
-                    laws::steps::assert_legible(&scene, &format!("{query} at {at} µs, {width} px, {parts:?}"));
+                    laws::steps::assert_legible(
+                        &scene,
+                        &format!("{query} at {at} µs, {width} px, {parts:?}"),
+                    );
                 }
             }
         }
@@ -168,7 +194,10 @@ fn the_first_lesson_and_redlock_leave_out_what_they_do_not_explain() {
         assert!(last_frame("lock.7", size).concat().contains("Five Redis servers"));
         for step in ["order.1", "order.2", "lock.7", "lock.8"] {
             let all = last_frame(step, size).join(" ");
-            assert!(!["term", "entry", "token", "commit index"].iter().any(|word| all.contains(word)), "{step}: {all}");
+            assert!(
+                !["term", "entry", "token", "commit index"].iter().any(|word| all.contains(word)),
+                "{step}: {all}"
+            );
         }
     }
 }

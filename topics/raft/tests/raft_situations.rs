@@ -1,12 +1,14 @@
-//! Tests of Raft with timers. Scenarios from etcd's interaction tests (github.com/etcd-io/raft, `testdata/`) must end
-//! with the same leader and term as in etcd. Further tests cover Raft features that have no recorded results.
+//! Tests of Raft with timers. Scenarios from etcd's interaction tests (github.com/etcd-io/raft,
+//! `testdata/`) must end with the same leader and term as in etcd. Further tests cover Raft
+//! features that have no recorded results.
 
 use super::runs::{broken, run, value_of};
 
-/// The leader and term after `ms` milliseconds. Server A leads from the start, and no election timer fires by itself in
-/// the first second.
+/// The leader and term after `ms` milliseconds. Server A leads from the start, and no election
+/// timer fires by itself in the first second.
 fn leader_and_term(settings: &str, actions: &str, ms: u32) -> [f64; 2] {
-    let link = format!("raft?timeout=1000&spread=constant&{settings}&do=0s:elect(1);{actions}&t={ms}ms");
+    let link =
+        format!("raft?timeout=1000&spread=constant&{settings}&do=0s:elect(1);{actions}&t={ms}ms");
     ["leader", "term"].map(|key| value_of(&link, key))
 }
 
@@ -18,12 +20,15 @@ fn only_a_complete_log_passes_the_pre_vote() {
     assert_eq!(leader_and_term("pre-vote=on", actions, 390), [2.0, 2.0]);
 }
 
-/// Follows etcd's `testdata/checkquorum.txt`. The candidate's first election is ignored, but its higher term deposes
-/// the leader, which grants its vote in the second election.
+/// Follows etcd's `testdata/checkquorum.txt`. The candidate's first election is ignored, but its
+/// higher term deposes the leader, which grants its vote in the second election.
 #[test]
 fn a_candidate_is_ignored_until_the_leader_steps_down() {
     assert_eq!(leader_and_term("check-quorum=on", "100ms:elect(2)", 125), [1.0, 2.0]);
-    assert_eq!(leader_and_term("check-quorum=on", "100ms:elect(2);200ms:elect(2)", 290), [2.0, 3.0]);
+    assert_eq!(
+        leader_and_term("check-quorum=on", "100ms:elect(2);200ms:elect(2)", 290),
+        [2.0, 3.0]
+    );
 }
 
 /// Follows etcd's `testdata/prevote_checkquorum.txt`.
@@ -56,7 +61,8 @@ fn a_new_server_gets_values_and_members_from_a_snapshot() {
 
 #[test]
 fn a_lease_ends_before_another_leader_is_elected() {
-    let answered = |at| value_of(&format!("raft?reads=lease&do=400ms:cut(2);{at}ms:read-from(2)"), "answered");
+    let answered =
+        |at| value_of(&format!("raft?reads=lease&do=400ms:cut(2);{at}ms:read-from(2)"), "answered");
     assert_eq!((answered(410), answered(530)), (1.0, 0.0));
 }
 
@@ -74,10 +80,19 @@ fn a_link_may_follow_a_message_that_is_sent_during_the_run() {
 #[test]
 fn a_commit_waits_for_another_region_only_if_the_majority_needs_it() {
     let took = |settings: &str, leader: u32| {
-        value_of(&format!("raft?servers=5&spread=constant&{settings}&do=0s:elect({leader});400ms:write"), "took")
+        value_of(
+            &format!("raft?servers=5&spread=constant&{settings}&do=0s:elect({leader});400ms:write"),
+            "took",
+        )
     };
-    assert_eq!([took("regions=1", 1), took("regions=2", 1), took("regions=3&region-delay=0", 1)], [20.0; 3]);
-    assert_eq!([took("regions=2", 5), took("regions=3", 1), took("regions=3&region-delay=5", 1)], [80.0, 80.0, 30.0]);
+    assert_eq!(
+        [took("regions=1", 1), took("regions=2", 1), took("regions=3&region-delay=0", 1)],
+        [20.0; 3]
+    );
+    assert_eq!(
+        [took("regions=2", 5), took("regions=3", 1), took("regions=3&region-delay=5", 1)],
+        [80.0, 80.0, 30.0]
+    );
 }
 
 /// The run of the step “What pre-vote does not stop”.

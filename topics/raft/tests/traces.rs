@@ -1,5 +1,6 @@
-//! Compares the Raft model with a real implementation. `recorder/src/cluster.rs` says what each event
-//! means. After each event, all messages are delivered, first in first out, and the state of every server is compared.
+//! Compares the Raft model with a real implementation. `recorder/src/cluster.rs` says what each
+//! event means. After each event, all messages are delivered, first in first out, and the state of
+//! every server is compared.
 
 use super::runs::{agrees, vectors};
 use laws::Json;
@@ -28,17 +29,23 @@ impl Cluster {
         let count = vector.field::<ServerId>("nodes");
         let members = (1..=count).fold(0, |set, id| set | 1 << id);
         let option = |name: &str| vector["options"].bool(name);
-        let options =
-            Options { pre_vote: option("pre_vote"), check_quorum: option("check_quorum"), ..Options::default() };
+        let options = Options {
+            pre_vote: option("pre_vote"),
+            check_quorum: option("check_quorum"),
+            ..Options::default()
+        };
         let server = |id: ServerId| {
             let mut server = Server::new(id, members, options);
             if let Some(stored) = vector["init"].get(id.to_string()) {
                 server.term = stored.u32("term");
                 server.vote = stored.field::<ServerId>("vote");
                 let entries = stored.list("log").iter();
-                let value =
-                    |entry: &Value| entry[1].as_u64().map_or(Command::Empty, |value| Command::Value(value as u32));
-                server.log = entries.map(|entry| Entry { term: entry.u32(0), command: value(entry) }).collect();
+                let value = |entry: &Value| {
+                    entry[1].as_u64().map_or(Command::Empty, |value| Command::Value(value as u32))
+                };
+                server.log = entries
+                    .map(|entry| Entry { term: entry.u32(0), command: value(entry) })
+                    .collect();
             }
             (id, server)
         };
@@ -75,7 +82,9 @@ impl Cluster {
                 self.servers.get_mut(&id).expect("a server").send_heartbeats(&mut out);
                 self.deliver(id, out, senders);
             }
-            let shown = |servers: &BTreeMap<ServerId, Server>| servers.values().map(state).collect::<Vec<_>>();
+            let shown = |servers: &BTreeMap<ServerId, Server>| {
+                servers.values().map(state).collect::<Vec<_>>()
+            };
             if shown(&before) == shown(&self.servers) {
                 return;
             }
@@ -115,7 +124,10 @@ impl Cluster {
             "propose" | "heartbeat" if !leads => return false,
             "propose" => {
                 let mut out = Outbox::new();
-                self.servers.get_mut(&id).expect("a server").propose(Command::Value(event.u32(2)), &mut out);
+                self.servers
+                    .get_mut(&id)
+                    .expect("a server")
+                    .propose(Command::Value(event.u32(2)), &mut out);
                 outs.push((id, out));
             }
             "heartbeat" => {
@@ -124,7 +136,9 @@ impl Cluster {
                 outs.push((id, out));
             }
             "cut" => {
-                for (a, b) in who.iter().flat_map(|a| others(&who).into_iter().map(move |b| (*a, b))) {
+                for (a, b) in
+                    who.iter().flat_map(|a| others(&who).into_iter().map(move |b| (*a, b)))
+                {
                     self.blocked.extend([(a, b), (b, a)]);
                 }
             }
@@ -147,7 +161,8 @@ impl Cluster {
             }
             "hold" => self.held_term = event.u32(1),
             "pass" => {
-                let up: Vec<ServerId> = self.servers.keys().copied().filter(|id| !self.down.contains(id)).collect();
+                let up: Vec<ServerId> =
+                    self.servers.keys().copied().filter(|id| !self.down.contains(id)).collect();
                 for id in &up {
                     let server = self.servers.get_mut(id).expect("a server");
                     server.heard = false;
@@ -170,7 +185,13 @@ impl Cluster {
         self.settle(&mut senders);
         if event[0] == "pass" {
             // Leaders send heartbeats before and after they check for a majority.
-            for id in self.servers.keys().copied().filter(|id| !self.down.contains(id)).collect::<Vec<_>>() {
+            for id in self
+                .servers
+                .keys()
+                .copied()
+                .filter(|id| !self.down.contains(id))
+                .collect::<Vec<_>>()
+            {
                 let server = self.servers.get_mut(&id).expect("a server");
                 let mut out = Outbox::new();
                 server.check_quorum();
@@ -182,7 +203,11 @@ impl Cluster {
         true
     }
 
-    fn deliver_together(&mut self, outs: Vec<(ServerId, Outbox)>, senders: &mut BTreeSet<ServerId>) {
+    fn deliver_together(
+        &mut self,
+        outs: Vec<(ServerId, Outbox)>,
+        senders: &mut BTreeSet<ServerId>,
+    ) {
         let mut waiting: VecDeque<(ServerId, Outbox)> = VecDeque::new();
         for (id, out) in outs {
             senders.extend(leads(out.iter().map(|(_, message)| message)).then_some(id));
@@ -219,7 +244,8 @@ fn state(server: &Server) -> Value {
         Role::Candidate => "candidate",
         Role::Leader => "leader",
     };
-    let log: Vec<Value> = server.log.iter().map(|entry| json!([entry.term, entry.value()])).collect();
+    let log: Vec<Value> =
+        server.log.iter().map(|entry| json!([entry.term, entry.value()])).collect();
     let mut shown = json!({ "role": role, "term": server.term, "vote": server.vote, "log": log,
         "leader": server.leader, "commit": server.commit });
     if server.options.check_quorum {
@@ -228,7 +254,8 @@ fn state(server: &Server) -> Value {
     shown
 }
 
-/// Replays a schedule. Returns the first step after which the servers differ from the recorded ones, in words.
+/// Replays a schedule. Returns the first step after which the servers differ from the recorded
+/// ones, in words.
 fn first_difference(vector: &Value) -> Option<String> {
     let mut cluster = Cluster::new(vector);
     let states = |cluster: &Cluster| -> BTreeMap<String, Value> {
@@ -242,8 +269,14 @@ fn first_difference(vector: &Value) -> Option<String> {
         let now = states(&cluster);
         if now != expected || taken == (step["refused"] == json!(true)) {
             let differ = now.iter().find(|(id, shown)| expected[*id] != **shown);
-            let states = differ.map(|(id, shown)| format!("server {id} is {shown}, not {}", expected[id]));
-            return Some(format!("{} step {nth} {}: {}", vector["id"], step["do"], states.unwrap_or_default()));
+            let states =
+                differ.map(|(id, shown)| format!("server {id} is {shown}, not {}", expected[id]));
+            return Some(format!(
+                "{} step {nth} {}: {}",
+                vector["id"],
+                step["do"],
+                states.unwrap_or_default()
+            ));
         }
     }
     None
@@ -263,12 +296,16 @@ fn servers_answer_as_a_real_raft() {
         let text = fs::read_to_string(file).expect("a file");
         let recorded: Value = serde_json::from_str(&text).expect("JSON");
         let all = recorded.list("vectors").iter();
-        schedules.extend(all.filter(|vector| vector["options"]["as_shipped"] != json!(true)).cloned());
+        schedules
+            .extend(all.filter(|vector| vector["options"]["as_shipped"] != json!(true)).cloned());
     }
     assert!(schedules.len() > 100, "only {} schedules", schedules.len());
     assert_same_states(&schedules);
     agrees(
-        "schedules of elections, writes and faults: the crate raft 0.7.0, set to follow the paper, on each server’s role, term, vote, log and commit index after each event; a few are compared only until the order of messages matters, and those that show the crate’s departures from the paper are left out",
+        "schedules of elections, writes and faults: the crate raft 0.7.0, set to follow the \
+         paper, on each server’s role, term, vote, log and commit index after each event; a few \
+         are compared only until the order of messages matters, and those that show the crate’s \
+         departures from the paper are left out",
         schedules.len(),
     );
 }
@@ -278,7 +315,9 @@ fn servers_reach_the_recorded_states_in_random_schedules() {
     let schedules = vectors("random-schedules");
     assert_same_states(&schedules);
     agrees(
-        "random schedules with one-way links: the crate raft 0.7.0, set to follow the paper, on each server’s role, term, vote, log and commit index after each event; timing, reads, snapshots and changes of members are left out",
+        "random schedules with one-way links: the crate raft 0.7.0, set to follow the paper, on \
+         each server’s role, term, vote, log and commit index after each event; timing, reads, \
+         snapshots and changes of members are left out",
         schedules.len(),
     );
 }

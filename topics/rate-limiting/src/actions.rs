@@ -15,7 +15,11 @@ impl Actions for Gateways {
         }
         if *action == Action::Forget {
             self.reset_counters(system);
-            system.log_event(Tone::Warn, "The counters are lost.", "Every user starts again with the whole allowance.");
+            system.log_event(
+                Tone::Warn,
+                "The counters are lost.",
+                "Every user starts again with the whole allowance.",
+            );
         }
         Ok(())
     }

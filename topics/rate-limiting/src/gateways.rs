@@ -1,7 +1,10 @@
-//! The gateways that enforce the rate limit: their counters, their responses, and statistics on admitted requests.
+//! The gateways that enforce the rate limit: their counters, their responses, and statistics on
+//! admitted requests.
 
 use crate::model::{Decision, Limiter};
-use crate::settings::{Action, Beside, LimiterKind, MOST_GATEWAYS, NANOS_PER_MICRO, Reaction, Settings};
+use crate::settings::{
+    Action, Beside, LimiterKind, MOST_GATEWAYS, NANOS_PER_MICRO, Reaction, Settings,
+};
 use crate::trail::{Refusal, Trail, Verdict};
 use explainer::Tone;
 use explainer::report::Claim;
@@ -16,8 +19,11 @@ pub const LIMIT: Claim = Claim::new(
     "No stretch as long as the window lets more pass than the limit, plus a full bucket",
     "More requests passed in one window’s time than the limit allows",
 );
-pub const FAIR: Claim =
-    Claim::new("fair", "A user who keeps to the limit is never refused", "A user who kept to the limit was refused");
+pub const FAIR: Claim = Claim::new(
+    "fair",
+    "A user who keeps to the limit is never refused",
+    "A user who kept to the limit was refused",
+);
 
 /// The backend service that the gateways protect. Lower gate numbers are the gateways.
 pub const SERVICE: Place = Place::Gate(MOST_GATEWAYS);
@@ -30,7 +36,8 @@ flow::timers! {
     pub enum Timer {
         /// An admitted request leaves its gateway. The request's `tag` is the gateway's index.
         Forward,
-        /// A request finishes and frees its concurrency slot. The request's `tag` is the counter's index.
+        /// A request finishes and frees its concurrency slot. The request's `tag` is the counter's
+        /// index.
         FreeSlot,
         /// A gateway writes a shared counter back.
         WriteBack,
@@ -80,8 +87,9 @@ pub struct Gateways {
     counters: CowVec<Counter>,
     /// The number of the first attempt since the counters were last lost.
     first_counted: u32,
-    /// Pending writes to the shared store, as (counter index, updated limiter state). There is one for each
-    /// `Timer::WriteBack`, in the same order; `None` is a write that was lost with the counters.
+    /// Pending writes to the shared store, as (counter index, updated limiter state). There is one
+    /// for each `Timer::WriteBack`, in the same order; `None` is a write that was lost with the
+    /// counters.
     writes: VecDeque<Option<(usize, Limiter)>>,
 }
 
@@ -112,13 +120,20 @@ impl Simulation for Gateways {
         let text = if settings.beside != Beside::None {
             "All algorithms get exactly the same requests."
         } else if settings.limiter == LimiterKind::TokenBucket {
-            &format!("The bucket holds {}, and each request takes one.", count(settings.capacity(), "token"))
+            &format!(
+                "The bucket holds {}, and each request takes one.",
+                count(settings.capacity(), "token")
+            )
         } else if settings.is_bucket() {
             &format!("There is room for a burst of {}.", settings.capacity())
         } else {
             "Further requests are refused."
         };
-        let tide = if settings.pattern == Pattern::Daily { " Traffic rises and falls every 24 s." } else { "" };
+        let tide = if settings.pattern == Pattern::Daily {
+            " Traffic rises and falls every 24 s."
+        } else {
+            ""
+        };
         let head = format!("The limit is {} {period}.", count(settings.limit, "request"));
         system.log_event(Tone::Plain, &head, &[text, tide].concat());
         Gateways::with(settings)
@@ -126,7 +141,11 @@ impl Simulation for Gateways {
 
     fn arrive(&mut self, system: &mut System, request: Request) {
         let gateway = system.random.below(self.settings.gateways as u32) as usize;
-        let most_sent = self.record.sent.entry(request.user.into()).add(system.now, self.settings.window.micros());
+        let most_sent = self
+            .record
+            .sent
+            .entry(request.user.into())
+            .add(system.now, self.settings.window.micros());
         let index = self.settings.counter_index(self.settings.client_of(request.user), gateway);
         let wasted_refill = self.wasted_refill(index, system.now);
         let (decision, left) = self.decide(system, request, index);
@@ -147,7 +166,11 @@ impl Simulation for Gateways {
                 self.record.passed_by_gateway[gateway] += 1;
                 self.trail.add_verdict(verdict);
                 let delay = delay.saturating_sub(self.settings.head_start());
-                system.set_timer(delay / NANOS_PER_MICRO, Timer::Forward, Request { tag: gateway as u32, ..request });
+                system.set_timer(
+                    delay / NANOS_PER_MICRO,
+                    Timer::Forward,
+                    Request { tag: gateway as u32, ..request },
+                );
                 return;
             }
             Decision::Refuse(wait) => wait,
@@ -156,12 +179,18 @@ impl Simulation for Gateways {
         let is_unfair = self.check_fairness(system, user, most_sent);
         // The tag of a refused request is its `Retry-After`, in whole seconds.
         let retry_after = wait.div_ceil(SECOND * NANOS_PER_MICRO) as u32;
-        self.trail.add_verdict(Verdict { refusal: Some(Refusal { retry_after, is_unfair }), ..verdict });
+        self.trail
+            .add_verdict(Verdict { refusal: Some(Refusal { retry_after, is_unfair }), ..verdict });
         self.log_refusal(system, user);
         system.refuse(Request { tag: retry_after, ..request }, Place::Gate(gateway));
     }
 
-    fn retry_after(&mut self, system: &mut System, request: &Request, _outcome: Outcome) -> Option<Micros> {
+    fn retry_after(
+        &mut self,
+        system: &mut System,
+        request: &Request,
+        _outcome: Outcome,
+    ) -> Option<Micros> {
         if request.retries >= MOST_RETRIES {
             return None;
         }
@@ -169,7 +198,8 @@ impl Simulation for Gateways {
             Reaction::GiveUp => None,
             Reaction::Hammer => Some(200 * MS),
             Reaction::Wait => {
-                // Without jitter, clients that were refused together would all retry at the same time.
+                // Without jitter, clients that were refused together would all retry at the same
+                // time.
                 let jitter = Micros::from(system.random.below(SECOND as u32));
                 Some(Micros::from(request.tag) * SECOND + jitter)
             }
@@ -212,7 +242,8 @@ impl Gateways {
         self.writes.iter_mut().for_each(|write| *write = None);
     }
 
-    /// Whether a request in progress has a slot. It has none if the counters were lost since it began.
+    /// Whether a request in progress has a slot. It has none if the counters were lost since it
+    /// began.
     pub fn holds_slot(&self, request: &Request) -> bool {
         request.attempt >= self.first_counted
     }
@@ -222,10 +253,12 @@ impl Gateways {
         self.counters.get(index)
     }
 
-    /// How many requests of a client have reached the service in the window that ends now, and the time from the first
-    /// of them to the last.
+    /// How many requests of a client have reached the service in the window that ends now, and the
+    /// time from the first of them to the last.
     pub fn passed_in_window(&self, client: usize, now: Micros) -> (usize, Micros) {
-        let Some(SlidingWindowLog { times, .. }) = self.record.passed.get(client) else { return (0, 0) };
+        let Some(SlidingWindowLog { times, .. }) = self.record.passed.get(client) else {
+            return (0, 0);
+        };
         let expired = times.partition_point(|at| at + self.settings.window.micros() <= now);
         let stretch = times.back().zip(times.get(expired)).map_or(0, |(last, first)| last - first);
         (times.len() - expired, stretch)
@@ -243,13 +276,20 @@ impl Gateways {
 
     /// See `Verdict::wasted_refill`.
     fn wasted_refill(&self, index: usize, now: Micros) -> Option<u8> {
-        let rule = self.settings.rule().filter(|_| self.settings.limiter == LimiterKind::TokenBucket)?;
+        let rule =
+            self.settings.rule().filter(|_| self.settings.limiter == LimiterKind::TokenBucket)?;
         let unused = Counter::default();
-        let surplus = self.counters.get(index).unwrap_or(&unused).limiter.surplus(rule, now * NANOS_PER_MICRO);
+        let surplus = self
+            .counters
+            .get(index)
+            .unwrap_or(&unused)
+            .limiter
+            .surplus(rule, now * NANOS_PER_MICRO);
         (surplus >= 0.0).then(|| (surplus.fract() * 100.0) as u8)
     }
 
-    /// Asks a counter, and updates it. Also returns how many more requests it would let pass, as the gateway sees it.
+    /// Asks a counter, and updates it. Also returns how many more requests it would let pass, as
+    /// the gateway sees it.
     fn decide(&mut self, system: &mut System, request: Request, index: usize) -> (Decision, usize) {
         let settings = &self.settings;
         let counter = self.counters.entry(index);
@@ -265,26 +305,42 @@ impl Gateways {
                 }
                 (decision, left)
             }
-            Some(rule) => (counter.limiter.decide(rule, now, 1), counter.limiter.allowance(rule, now) as usize),
+            Some(rule) => (
+                counter.limiter.decide(rule, now, 1),
+                counter.limiter.allowance(rule, now) as usize,
+            ),
             None if counter.under_way < settings.share(settings.limit) => {
                 counter.under_way += 1;
-                system.set_timer(request.work, Timer::FreeSlot, Request { tag: index as u32, ..request });
+                system.set_timer(
+                    request.work,
+                    Timer::FreeSlot,
+                    Request { tag: index as u32, ..request },
+                );
                 (Decision::Pass(0), settings.capacity() - counter.under_way as usize)
             }
-            // A concurrency limit cannot know when a slot will be free, so it names the shortest wait.
+            // A concurrency limit cannot know when a slot will be free, so it names the shortest
+            // wait.
             None => (Decision::Refuse(1), 0),
         }
     }
 
-    /// Counts a refusal as unfair if the user's busiest window, with `most_sent` requests, was within the limit.
+    /// Counts a refusal as unfair if the user's busiest window, with `most_sent` requests, was
+    /// within the limit.
     fn check_fairness(&mut self, system: &mut System, user: u16, most_sent: usize) -> bool {
         let settings = &self.settings;
-        let allowed = if settings.is_bucket() { settings.limit.min(settings.bucket_size) } else { settings.limit };
+        let allowed = if settings.is_bucket() {
+            settings.limit.min(settings.bucket_size)
+        } else {
+            settings.limit
+        };
         let is_unfair = settings.rule().is_some() && most_sent <= allowed;
         if is_unfair {
             self.record.unfair += 1;
             system.violate(FAIR, || {
-                format!("User {} is refused, and has sent only {most_sent} in any window.", u32::from(user) + 1)
+                format!(
+                    "User {} is refused, and has sent only {most_sent} in any window.",
+                    u32::from(user) + 1
+                )
             });
         }
         is_unfair
@@ -305,9 +361,16 @@ impl Gateways {
             LimiterKind::SlidingLog => {
                 format!("The log already held {limit} from the last {} s.", self.settings.window.0)
             }
-            _ => format!("The counter had reached its limit of {limit} in {} s.", self.settings.window.0),
+            _ => format!(
+                "The counter had reached its limit of {limit} in {} s.",
+                self.settings.window.0
+            ),
         };
-        system.log_event(Tone::Warn, &format!("User {} gets 429 Too Many Requests.", u32::from(user) + 1), &reason);
+        system.log_event(
+            Tone::Warn,
+            &format!("User {} gets 429 Too Many Requests.", u32::from(user) + 1),
+            &reason,
+        );
     }
 
     fn forward_request(&mut self, system: &mut System, request: Request) {
@@ -320,7 +383,11 @@ impl Gateways {
         self.trail.add_passed(now, request.user);
         if settings.rule().is_some() && count > settings.allowed_per_window() {
             system.violate(LIMIT, || {
-                format!("{count} requests of one client pass from {} to {}.", label(first, SECOND), label(now, SECOND))
+                format!(
+                    "{count} requests of one client pass from {} to {}.",
+                    label(first, SECOND),
+                    label(now, SECOND)
+                )
             });
         }
         system.hop(request, Place::Gate(request.tag as usize), SERVICE);

@@ -24,7 +24,8 @@ impl Topic for Gateways {
         slug: "rate-limiting",
         title: "Rate limiting",
         question: "How do you turn away what is too much, and let bursts through that do no harm?",
-        claim: "A token bucket lets a short burst pass and holds the average. A fixed window is simpler, but lets twice its limit through at its boundary.",
+        claim: "A token bucket lets a short burst pass and holds the average. A fixed window is \
+                simpler, but lets twice its limit through at its boundary.",
         pace: SECOND,
         first: "arrivals=steady&rate=6&t=9.95&play=1",
         opening: "burst=12&users=2&heavy=90&arrivals=steady&rate=4&t=9.45",
@@ -38,11 +39,13 @@ impl Topic for Gateways {
                 url: "https://docs.rs/governor",
             },
             Source {
-                what: "pyrate-limiter 4.5, whose recorded decisions the fixed window and the sliding log repeat",
+                what: "pyrate-limiter 4.5, whose recorded decisions the fixed window and the \
+                       sliding log repeat",
                 url: "https://pypi.org/project/pyrate-limiter/",
             },
             Source {
-                what: "Python’s limits 5.8, for the sliding windows. Its “fixed window” is the window from first request",
+                what: "Python’s limits 5.8, for the sliding windows. Its “fixed window” is the \
+                       window from first request",
                 url: "https://limits.readthedocs.io/en/stable/strategies.html",
             },
             Source {
@@ -55,14 +58,19 @@ impl Topic for Gateways {
             },
         ],
         simplified: &[
-            "The service behind the limiter answers at once, so all latency is waiting in the limiter or between attempts.",
-            "Where the picture has no room for every counter, it shows those of the first users, at the first gateway.",
-            "The RateLimit headers follow version 11 of an IETF draft, which still changes. Many services send X-RateLimit-Limit, -Remaining and -Reset.",
-            "Memory counts eight bytes for each stored number, without the client’s name and the store’s overhead.",
+            "The service behind the limiter answers at once, so all latency is waiting in the \
+             limiter or between attempts.",
+            "Where the picture has no room for every counter, it shows those of the first users, \
+             at the first gateway.",
+            "The RateLimit headers follow version 11 of an IETF draft, which still changes. Many \
+             services send X-RateLimit-Limit, -Remaining and -Reset.",
+            "Memory counts eight bytes for each stored number, without the client’s name and the \
+             store’s overhead.",
         ],
         agreement: include_str!("../agreement.txt"),
         corrections: &[Correction {
-            what: "a request from before the counters were lost no longer frees the slot of a later one",
+            what: "a request from before the counters were lost no longer frees the slot of a \
+                   later one",
             touches: &["algorithm=connections", "beside=connections"],
         }],
     };

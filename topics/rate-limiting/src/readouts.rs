@@ -24,20 +24,30 @@ impl Readouts for Gateways {
     fn readouts(&self, _system: &System) -> Vec<Readout> {
         let Gateways { settings, record, trail, .. } = self;
         let others_refused = trail.everyone.refused.total - trail.by_user[0].refused.total;
-        let peak_label = format!("is the most that one client got through in {} s", settings.window.0);
+        let peak_label =
+            format!("is the most that one client got through in {} s", settings.window.0);
         let bytes = BYTES_PER_NUMBER * settings.rule().map_or(1, |rule| rule.numbers_stored());
-        // 1 if the latest request passed, and 0 if it was refused. A lesson's rule lights its lines by this.
-        let latest_passed = trail.verdicts_since(0).next().map(|verdict| f64::from(verdict.refusal.is_none()));
+        // 1 if the latest request passed, and 0 if it was refused. A lesson's rule lights its lines
+        // by this.
+        let latest_passed =
+            trail.verdicts_since(0).next().map(|verdict| f64::from(verdict.refusal.is_none()));
         vec![
             Readout::count("peak", record.peak, &peak_label),
             Readout::count("unfair", record.unfair, "refusals hit users who kept to the limit"),
             Readout::count("others-refused", others_refused as usize, ""),
             Readout::number("latest-passed", latest_passed, 0, "", ""),
-            Readout::number("memory", Some(bytes as f64), 0, "bytes", "are stored for each client, at most"),
+            Readout::number(
+                "memory",
+                Some(bytes as f64),
+                0,
+                "bytes",
+                "are stored for each client, at most",
+            ),
         ]
     }
 
-    /// How many more requests the first counter would let pass, and what the algorithm calls that number.
+    /// How many more requests the first counter would let pass, and what the algorithm calls that
+    /// number.
     fn level(&self, system: &System) -> (&'static str, f64) {
         let name = match self.settings.limiter {
             LimiterKind::TokenBucket => "tokens",

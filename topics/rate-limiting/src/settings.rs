@@ -92,45 +92,47 @@ flow::settings! {
         /// How the limiter decides whether a request may pass.
         #[setting("algorithm", "Algorithm")]
         limiter: LimiterKind = LimiterKind::TokenBucket,
-        /// Other algorithms to compare on the same requests, each in its own lane. Captions, figures and checks refer
-        /// to the first lane.
+        /// Other algorithms to compare on the same requests, each in its own lane. Captions,
+        /// figures and checks refer to the first lane.
         #[setting("beside", "Algorithms to compare with")]
         beside: Beside = Beside::None,
-        /// How many requests a client may send per window. With the algorithm “Simultaneous requests”: how many may be
-        /// in progress at once.
+        /// How many requests a client may send per window. With the algorithm “Simultaneous
+        /// requests”: how many may be in progress at once.
         #[setting("limit", "Requests allowed per window", Kind::log(1, 1_000))]
         limit: usize = 10,
-        /// The period that the request limit applies to, in seconds. A limit of 10 with a window of 5 allows 10
-        /// requests per 5 s.
+        /// The period that the request limit applies to, in seconds. A limit of 10 with a window of
+        /// 5 allows 10 requests per 5 s.
         #[setting("window", "Window", Kind::log(1, 60))]
         window: Seconds = 5,
-        /// The largest burst allowed: how many tokens a token bucket holds, or how many requests can wait in a leaky
-        /// bucket.
+        /// The largest burst allowed: how many tokens a token bucket holds, or how many requests
+        /// can wait in a leaky bucket.
         #[setting("burst", "Bucket capacity", Kind::log(1, 1_000))]
         bucket_size: usize = 5,
-        /// How many of the requests in a leaky bucket pass without waiting, as with delay= in nginx’s limit_req. They
-        /// still take up room in the bucket.
+        /// How many of the requests in a leaky bucket pass without waiting, as with delay= in
+        /// nginx’s limit_req. They still take up room in the bucket.
         #[setting("undelayed", "Requests that skip the wait", Kind::linear(0, 1_000))]
         undelayed: usize = 0,
         /// How many machines apply the limit. Each request reaches a random one.
         #[setting("gateways", "Gateways", Kind::linear(1, MOST_GATEWAYS as i64))]
         gateways: usize = 1,
-        /// Whether each gateway has its own request counter, or all gateways share a counter in a store such as Redis.
+        /// Whether each gateway has its own request counter, or all gateways share a counter in a
+        /// store such as Redis.
         #[setting("counter", "Counters of the gateways")]
         counters: Counters = Counters::Atomic,
-        /// How long a gateway takes to write the shared counter back, in ms. Other gateways read the old value until
-        /// then.
+        /// How long a gateway takes to write the shared counter back, in ms. Other gateways read
+        /// the old value until then.
         #[setting("store", "Time from read to write", Kind::log(1, 500))]
         write_delay: Millis = 5,
-        /// Whose requests are counted together. Users who share a key, an address or a network share its limit.
+        /// Whose requests are counted together. Users who share a key, an address or a network
+        /// share its limit.
         #[setting("per", "The limit is per")]
         scope: Scope = Scope::User,
-        /// Whether refused requests also count towards the limit. This affects only the window algorithms, not the
-        /// bucket algorithms.
+        /// Whether refused requests also count towards the limit. This affects only the window
+        /// algorithms, not the bucket algorithms.
         #[setting("count-refused", "Refused requests count")]
         counts_refused: bool = false,
-        /// What a user does when a request is refused with HTTP 429 (Too Many Requests). It tries each request at
-        /// most ten times.
+        /// What a user does when a request is refused with HTTP 429 (Too Many Requests). It tries
+        /// each request at most ten times.
         #[setting("reaction", "Refused users")]
         reaction: Reaction = Reaction::GiveUp,
     }
@@ -165,9 +167,12 @@ impl SettingRules for Settings {
             Setting::WriteDelay => self.has_race(),
             Setting::BucketSize => has_others || self.is_bucket(),
             Setting::Undelayed => {
-                self.limiter == LimiterKind::LeakyQueue || self.beside.limiters().contains(&LimiterKind::LeakyQueue)
+                self.limiter == LimiterKind::LeakyQueue
+                    || self.beside.limiters().contains(&LimiterKind::LeakyQueue)
             }
-            Setting::CountsRefused => has_others || self.rule().is_some_and(|rule| !rule.is_bucket()),
+            Setting::CountsRefused => {
+                has_others || self.rule().is_some_and(|rule| !rule.is_bucket())
+            }
             Setting::ServiceTime | Setting::Distribution => {
                 self.limiter == LimiterKind::Concurrency || self.beside == Beside::Concurrency
             }
@@ -242,7 +247,8 @@ impl Settings {
         if self.shares_counters() { client } else { client * self.gateways + gateway }
     }
 
-    /// Maps a user to the index of the rate-limited client (user, API key, IP address, network or site).
+    /// Maps a user to the index of the rate-limited client (user, API key, IP address, network or
+    /// site).
     pub fn client_of(&self, user: u16) -> usize {
         let users_per_client = match self.scope {
             Scope::User => 1,

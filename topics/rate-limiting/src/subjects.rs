@@ -16,9 +16,12 @@ pub struct MarkGroup {
 }
 
 pub const TOKENS: MarkGroup = MarkGroup { kind: "tokens", name: "Tokens", colour: Token::Orange };
-pub const REQUESTS: MarkGroup = MarkGroup { kind: "requests", name: "Requests", colour: Token::Blue };
-pub const PASSED: MarkGroup = MarkGroup { kind: "passed", name: "Passed requests", colour: Token::Green };
-pub const REFUSED: MarkGroup = MarkGroup { kind: "refused", name: "Refused requests", colour: Token::Red };
+pub const REQUESTS: MarkGroup =
+    MarkGroup { kind: "requests", name: "Requests", colour: Token::Blue };
+pub const PASSED: MarkGroup =
+    MarkGroup { kind: "passed", name: "Passed requests", colour: Token::Green };
+pub const REFUSED: MarkGroup =
+    MarkGroup { kind: "refused", name: "Refused requests", colour: Token::Red };
 
 impl MarkGroup {
     pub fn subject(self) -> Subject {
@@ -26,7 +29,12 @@ impl MarkGroup {
     }
 
     fn subject_info(self, state: String) -> SubjectInfo {
-        SubjectInfo { subject: self.subject(), name: self.name.into(), state, hue: Some(self.colour) }
+        SubjectInfo {
+            subject: self.subject(),
+            name: self.name.into(),
+            state,
+            hue: Some(self.colour),
+        }
     }
 }
 
@@ -39,9 +47,14 @@ impl Subjects for Gateways {
         let total = system.stats.total;
         let left = self.remaining(0, system.now) as u32;
         let counted = |count: u32, what: &str| format!("{} {what}", grouped(count.into()));
-        let mut things = vec![SubjectInfo::new(Place::Clients, "Users", &counted(total.sent, "sent"))];
+        let mut things =
+            vec![SubjectInfo::new(Place::Clients, "Users", &counted(total.sent, "sent"))];
         for (index, passed) in record.passed_by_gateway.iter().enumerate().take(settings.gateways) {
-            let name = if settings.gateways == 1 { "Limiter".into() } else { format!("Gateway {}", index + 1) };
+            let name = if settings.gateways == 1 {
+                "Limiter".into()
+            } else {
+                format!("Gateway {}", index + 1)
+            };
             things.push(SubjectInfo::new(Place::Gate(index), &name, &counted(*passed, "passed")));
         }
         if settings.gateways > 1 && settings.shares_counters() {
@@ -51,7 +64,9 @@ impl Subjects for Gateways {
         if settings.limiter == LimiterKind::TokenBucket {
             things.push(TOKENS.subject_info(counted(left, "left")));
         }
-        for (group, count) in [(REQUESTS, total.sent), (PASSED, total.good), (REFUSED, total.refused)] {
+        for (group, count) in
+            [(REQUESTS, total.sent), (PASSED, total.good), (REFUSED, total.refused)]
+        {
             things.push(group.subject_info(counted(count, "so far")));
         }
         things

@@ -19,7 +19,8 @@ pub struct Verdict {
     pub gateway: usize,
     /// How many more requests the counter would let pass afterwards.
     pub left: usize,
-    /// If the request found a token bucket full: how far the next token had come, in per cent. The refill begins anew.
+    /// If the request found a token bucket full: how far the next token had come, in per cent. The
+    /// refill begins anew.
     pub wasted_refill: Option<u8>,
     /// `None` if the request was admitted.
     pub refusal: Option<Refusal>,
@@ -105,7 +106,9 @@ impl Trail {
         self.verdicts.drop_front_if(|_| has_too_many);
         if verdict.refusal.is_some() {
             self.everyone.refused.add(verdict.at, self.kept_for);
-            self.by_user[usize::from(verdict.user).min(TRACKED_USERS)].refused.add(verdict.at, self.kept_for);
+            self.by_user[usize::from(verdict.user).min(TRACKED_USERS)]
+                .refused
+                .add(verdict.at, self.kept_for);
         }
     }
 

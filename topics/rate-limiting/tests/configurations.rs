@@ -6,7 +6,8 @@ use rate_limiting::REGISTRATION;
 
 #[test]
 fn a_burst_passes_waits_and_is_refused_as_in_nginx() {
-    // Of 30 requests at once, at two a second: how many have passed at once, after 1.1 s, and in the end.
+    // Of 30 requests at once, at two a second: how many have passed at once, after 1.1 s, and in
+    // the end.
     for (options, passed) in [
         ("", [1.0, 1.0, 1.0]),
         ("burst=5", [1.0, 3.0, 6.0]),
@@ -17,12 +18,23 @@ fn a_burst_passes_waits_and_is_refused_as_in_nginx() {
         for rate in ["2r/s", "120r/m"] {
             let mut paste = Paste::new(REGISTRATION.imports, 0);
             paste.push(
-                format!("limit_req_zone $remote_addr zone=a:1m rate={rate};\nlimit_req zone=a {options};").as_bytes(),
+                format!(
+                    "limit_req_zone $remote_addr zone=a:1m rate={rate};\n\
+                     limit_req zone=a {options};"
+                )
+                .as_bytes(),
             );
             let mut player = run("rate-limiting");
             assert_eq!(player.use_imported_data(paste.finish().result.unwrap()), []);
-            let parts = String::from_iter(player.link().parts.iter().map(|(key, value)| format!("{key}={value}&")));
-            let good = |time| value_of(&format!("rate-limiting?{parts}arrivals=none&do=1s:burst(30)&t={time}"), "good");
+            let parts = String::from_iter(
+                player.link().parts.iter().map(|(key, value)| format!("{key}={value}&")),
+            );
+            let good = |time| {
+                value_of(
+                    &format!("rate-limiting?{parts}arrivals=none&do=1s:burst(30)&t={time}"),
+                    "good",
+                )
+            };
             assert_eq!(["1.1", "2.1", "15"].map(good), passed, "{rate} {options}");
         }
     }
@@ -30,11 +42,19 @@ fn a_burst_passes_waits_and_is_refused_as_in_nginx() {
 
 #[test]
 fn all_users_of_a_site_share_one_limit() {
-    assert_eq!(value_of("rate-limiting?per=site&users=1000&arrivals=none&do=1s:burst(30)", "good"), 5.0);
+    assert_eq!(
+        value_of("rate-limiting?per=site&users=1000&arrivals=none&do=1s:burst(30)", "good"),
+        5.0
+    );
 }
 
 #[test]
 fn no_figure_about_servers_is_shown() {
-    let labels = Vec::from_iter(run("rate-limiting").readouts().into_iter().map(|readout| readout.label)).join("\n");
-    assert!(labels.contains("goodput") && !labels.contains("utilisation") && !labels.contains("Little"), "{labels}");
+    let labels =
+        Vec::from_iter(run("rate-limiting").readouts().into_iter().map(|readout| readout.label))
+            .join("\n");
+    assert!(
+        labels.contains("goodput") && !labels.contains("utilisation") && !labels.contains("Little"),
+        "{labels}"
+    );
 }

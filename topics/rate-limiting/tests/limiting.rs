@@ -8,7 +8,8 @@ use serde_json::Value;
 const MS: u64 = 1_000_000;
 
 fn rule(algorithm: Algorithm, config: &Value) -> Rule {
-    let (limit, window, burst) = (config.u64("limit"), config.u64("interval_ms") * MS, config["burst"].as_u64());
+    let (limit, window, burst) =
+        (config.u64("limit"), config.u64("interval_ms") * MS, config["burst"].as_u64());
     // Both libraries that start a window at the first request also count rejected requests.
     Rule {
         algorithm,
@@ -27,21 +28,24 @@ fn decisions_and_waits_are_those_of_governor_limits_and_flexible() {
             Algorithm::Gcra,
             1,
             0,
-            "sequences of requests: the Rust crate governor 0.10, on every decision and wait of GCRA",
+            "sequences of requests: the Rust crate governor 0.10, on every decision and wait of \
+             GCRA",
         ),
         (
             "sliding_window_counter_limits",
             Algorithm::SlidingCounter,
             MS,
             1,
-            "sequences of requests: the Python package limits 5.8, on every decision of the sliding window counter, and on its waits, within 1 ms",
+            "sequences of requests: the Python package limits 5.8, on every decision of the \
+             sliding window counter, and on its waits, within 1 ms",
         ),
         (
             "fixed_window_rate_limiter_flexible",
             Algorithm::WindowFromFirst,
             MS,
             0,
-            "sequences of requests: the npm package rate-limiter-flexible 11.6, on every decision and wait of the window that begins with the first request",
+            "sequences of requests: the npm package rate-limiter-flexible 11.6, on every decision \
+             and wait of the window that begins with the first request",
         ),
     ] {
         let vectors = vectors(&format!("traffic/{file}"));
@@ -52,9 +56,14 @@ fn decisions_and_waits_are_those_of_governor_limits_and_flexible() {
                 let decision = limiter.decide(rule, now, cost);
                 let is_same = match decision {
                     Decision::Pass(_) => {
-                        row[2] == "allow" && row[3].as_f64().is_none_or(|left| left == limiter.remaining(rule, now))
+                        row[2] == "allow"
+                            && row[3]
+                                .as_f64()
+                                .is_none_or(|left| left == limiter.remaining(rule, now))
                     }
-                    Decision::Refuse(wait) => row[2] == "deny" && wait.div_ceil(unit).abs_diff(row.u64(3)) <= tolerance,
+                    Decision::Refuse(wait) => {
+                        row[2] == "deny" && wait.div_ceil(unit).abs_diff(row.u64(3)) <= tolerance
+                    }
                     Decision::Never => row[2] == if rule.counts_refused { "deny" } else { "never" },
                 };
                 assert!(is_same, "{file}, {rule:?}: {decision:?}, not {row}");
@@ -81,16 +90,23 @@ fn decisions_are_those_of_pyrate_and_limits() {
             let (rule, mut limiter, recorded) =
                 (rule(algorithm, &case["config"]), Limiter::default(), &case["decisions"][name]);
             for (nth, mark) in recorded.text("allow").chars().enumerate() {
-                let decision = limiter.decide(rule, case["requests"][nth].u64(0) * MS, case["requests"][nth].u64(1));
+                let decision = limiter.decide(
+                    rule,
+                    case["requests"][nth].u64(0) * MS,
+                    case["requests"][nth].u64(1),
+                );
                 assert_eq!(decision == Decision::Pass(0), mark == '1', "{name} {rule:?} {nth}");
-                if let (Decision::Refuse(wait), Some(ms)) = (decision, recorded["retry_after_ms"][nth].as_u64()) {
+                if let (Decision::Refuse(wait), Some(ms)) =
+                    (decision, recorded["retry_after_ms"][nth].as_u64())
+                {
                     assert_eq!(wait.div_ceil(MS), ms, "{name} {rule:?} {nth}");
                 }
             }
         }
     }
     agrees(
-        "sequences of requests: six limiters of the Python packages pyrate-limiter 4.5 and limits 5.8, on every decision, and on the waits that were recorded",
+        "sequences of requests: six limiters of the Python packages pyrate-limiter 4.5 and limits \
+         5.8, on every decision, and on the waits that were recorded",
         cases.len(),
     );
 }
@@ -101,24 +117,35 @@ fn the_token_bucket_is_that_of_go() {
     for vector in &vectors {
         let limit = (vector.f64("rate_per_s") * 100.0).round() as u64;
         let (burst, mut limiter) = (vector.u64("burst"), Limiter::default());
-        let rule =
-            Rule { algorithm: Algorithm::TokenBucket, limit, window: 100_000 * MS, burst, counts_refused: false };
+        let rule = Rule {
+            algorithm: Algorithm::TokenBucket,
+            limit,
+            window: 100_000 * MS,
+            burst,
+            counts_refused: false,
+        };
         for event in vector["events"].as_array().or(vector["reserve"].as_array()).expect("events") {
             let (now, cost) = (event.u64("t_ms") * MS, event.u64("n"));
             match (limiter.decide(rule, now, cost), event["delay_ns"].as_u64()) {
                 (Decision::Refuse(wait), Some(delay)) => {
                     assert!(wait.abs_diff(delay) <= 2, "{event}: {wait}");
-                    // A reservation takes its tokens even from an empty bucket. A huge burst size simulates that.
+                    // A reservation takes its tokens even from an empty bucket. A huge burst size
+                    // simulates that.
                     limiter.decide(Rule { burst: 1_000_000, ..rule }, now, cost);
                 }
                 (decision, delay) => {
-                    assert_eq!(decision == Decision::Pass(0), event["ok"] == true || delay == Some(0), "{event}")
+                    assert_eq!(
+                        decision == Decision::Pass(0),
+                        event["ok"] == true || delay == Some(0),
+                        "{event}"
+                    )
                 }
             }
         }
     }
     agrees(
-        "sequences of requests: Go’s x/time/rate 0.3, on every decision of the token bucket, and on the waits of reservations, within 2 ns",
+        "sequences of requests: Go’s x/time/rate 0.3, on every decision of the token bucket, and \
+         on the waits of reservations, within 2 ns",
         vectors.len(),
     );
 }
@@ -131,16 +158,21 @@ fn own_times_in_a_link_are_played_with_their_users() {
 
 #[test]
 fn a_write_that_is_under_way_does_not_bring_a_lost_counter_back() {
-    let link = "rate-limiting?arrivals=none&algorithm=sliding-log&limit=1&gateways=2&counter=racy&store=500";
+    let link = "rate-limiting?arrivals=none&algorithm=sliding-log&limit=1&gateways=2&counter=racy&\
+                store=500";
     assert_eq!(value_of(&format!("{link}&do=1s:burst(1);1.2s:forget;2s:burst(1)"), "good"), 2.0);
     // The write of the second request lands at 1.8 s, and not when the first one would have.
-    assert_eq!(value_of(&format!("{link}&do=1s:burst(1);1.2s:forget;1.3s:burst(1);1.6s:burst(1)"), "good"), 3.0);
+    assert_eq!(
+        value_of(&format!("{link}&do=1s:burst(1);1.2s:forget;1.3s:burst(1);1.6s:burst(1)"), "good"),
+        3.0
+    );
 }
 
 #[test]
 fn a_request_from_before_the_loss_of_the_counters_frees_no_slot() {
     // The first request ends at 2 s, while the second has the only slot until 2.6 s.
-    let link = "rate-limiting?arrivals=none&algorithm=connections&limit=1&work=1000&service=constant";
+    let link =
+        "rate-limiting?arrivals=none&algorithm=connections&limit=1&work=1000&service=constant";
     let actions = "do=1s:burst(1);1.5s:forget;1.6s:burst(1)";
     assert_eq!(value_of(&format!("{link}&{actions};2.3s:burst(1)"), "good"), 2.0);
     assert_eq!(value_of(&format!("{link}&{actions};2.7s:burst(1)"), "good"), 3.0);

@@ -46,8 +46,8 @@ fn every_word_that_points_lights_something_in_its_step() {
             let Piece::About(_, word) = piece else { continue };
             for screen in [Screen::ARTICLE, Screen::ARTICLE_PHONE] {
                 let view = at.view(&*player, (screen.width, screen.height, screen.text));
-                let [plain, lit] =
-                    [None, player.parse_subject(word)].map(|focus| player.scene(&View { focus, ..view.clone() }));
+                let [plain, lit] = [None, player.parse_subject(word)]
+                    .map(|focus| player.scene(&View { focus, ..view.clone() }));
                 assert!(plain.shapes().ne(lit.shapes()), "{}: {word} lights nothing", at.place);
                 assert_legible(&lit, &at.place);
             }
@@ -57,7 +57,12 @@ fn every_word_that_points_lights_something_in_its_step() {
 
 #[test]
 fn a_rule_can_follow_the_latest_decision() {
-    let after = |burst| value_of(&format!("rate-limiting?arrivals=none&do=1s:burst({burst})&t=1.1"), "latest-passed");
+    let after = |burst| {
+        value_of(
+            &format!("rate-limiting?arrivals=none&do=1s:burst({burst})&t=1.1"),
+            "latest-passed",
+        )
+    };
     assert_eq!([5, 6].map(after), [1.0, 0.0]);
 }
 
@@ -79,7 +84,8 @@ fn the_sliding_counter_shows_its_estimate() {
 
 #[test]
 fn the_shared_counter_stands_still_until_the_writes_arrive() {
-    let race = "gateways=10&algorithm=sliding-log&arrivals=none&counter=racy&store=500&do=1s:burst(30)";
+    let race =
+        "gateways=10&algorithm=sliding-log&arrivals=none&counter=racy&store=500&do=1s:burst(30)";
     assert_says(&format!("{race}&t=1.2"), "0 of 10 Shared counter");
     assert_says(&format!("{race}&t=1.7"), "1 of 10 Shared counter");
     assert_says(&format!("{race}&t=1.7"), "All 30 requests read 0 and wrote back 1");
@@ -90,14 +96,21 @@ fn the_rows_of_the_quiet_users_add_up_to_the_lessons_figure() {
     let query = "users=4&heavy=80&rate=8&per=address&algorithm=sliding-log&t=10";
     let scene = scene(query);
     let texts = texts(&scene);
-    let refused = texts.windows(2).filter(|pair| pair[1] == "refused").map(|pair| pair[0].parse::<f64>().unwrap());
-    assert_eq!(refused.skip(1).sum::<f64>(), value_of(&format!("rate-limiting?{query}"), "others-refused"));
+    let refused = texts
+        .windows(2)
+        .filter(|pair| pair[1] == "refused")
+        .map(|pair| pair[0].parse::<f64>().unwrap());
+    assert_eq!(
+        refused.skip(1).sum::<f64>(),
+        value_of(&format!("rate-limiting?{query}"), "others-refused")
+    );
 }
 
 #[test]
 fn every_algorithm_fits_every_layout_with_few_shapes() {
-    let algorithms =
-        "token-bucket leaky-queue gcra fixed-window sliding-log sliding-counter first-request connections".split(' ');
+    let algorithms = "token-bucket leaky-queue gcra fixed-window sliding-log sliding-counter \
+                      first-request connections"
+        .split(' ');
     let cases = [
         "limit=1&burst=1&window=60&do=6s:burst(500)&reaction=wait",
         "limit=1000&burst=1000&window=1&rate=1500",
@@ -116,7 +129,9 @@ fn every_algorithm_fits_every_layout_with_few_shapes() {
         (830.0, 540.0, 20.0),
         (1_400.0, 800.0, 14.0),
     ];
-    for query in algorithms.flat_map(|algorithm| cases.map(|case| format!("algorithm={algorithm}&{case}"))) {
+    for query in
+        algorithms.flat_map(|algorithm| cases.map(|case| format!("algorithm={algorithm}&{case}")))
+    {
         let mut player = run(&format!("rate-limiting?{query}&t=0"));
         for at in [0, 730_000, 4_990_000, 6_100_000, 12_340_000] {
             player.seek(at);
@@ -142,7 +157,13 @@ fn a_sliding_log_shows_a_refusal_only_while_it_is_full() {
 
 #[test]
 fn the_note_follows_the_latest_action_amid_traffic() {
-    assert_says("arrivals=steady&rate=6&do=9s:burst(15);9.01s:burst(1)&t=10", "The extra request was refused");
+    assert_says(
+        "arrivals=steady&rate=6&do=9s:burst(15);9.01s:burst(1)&t=10",
+        "The extra request was refused",
+    );
     assert_says("arrivals=steady&rate=6&do=9s:burst(15);9.5s:forget&t=10", "were wiped");
-    assert_says("arrivals=steady&rate=6&burst=8&do=9.1s:forget;9.101s:burst(15)&t=10", "8 got in, 7 refused");
+    assert_says(
+        "arrivals=steady&rate=6&burst=8&do=9.1s:forget;9.101s:burst(15)&t=10",
+        "8 got in, 7 refused",
+    );
 }

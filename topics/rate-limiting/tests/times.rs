@@ -1,5 +1,5 @@
-//! Request times in logs and tables. Most files of `pastes/times/` hold the same seven requests, at 0.12, 2.1, 2.3, 2.55,
-//! 2.8, 5.4 and 9.9 s, from three clients.
+//! Request times in logs and tables. Most files of `pastes/times/` hold the same seven requests, at
+//! 0.12, 2.1, 2.3, 2.55, 2.8, 5.4 and 9.9 s, from three clients.
 
 use explainer::Choice;
 use parsers::paste::{Paste, import_report_with};
@@ -60,9 +60,16 @@ fn busiest_client(name: &str, text: &str) -> Option<&'static str> {
 
 /// The report without its title, and with the first finding after the summary.
 fn said(text: &str, choices: &[(&str, &str)]) -> String {
-    let choice = |(role, option): &(&str, &str)| Choice { role: role.to_string(), option: option.to_string() };
-    let (report, _) =
-        import_report_with(&REGISTRATION, "times", text.as_bytes(), &choices.iter().map(choice).collect::<Vec<_>>());
+    let choice = |(role, option): &(&str, &str)| Choice {
+        role: role.to_string(),
+        option: option.to_string(),
+    };
+    let (report, _) = import_report_with(
+        &REGISTRATION,
+        "times",
+        text.as_bytes(),
+        &choices.iter().map(choice).collect::<Vec<_>>(),
+    );
     report.trim_start_matches("Your requests. ").replace("\n1. ", " ")
 }
 
@@ -79,11 +86,18 @@ fn files() -> Vec<(String, String)> {
 #[test]
 fn every_log_and_table_has_its_right_answer() {
     let configurations = ["haproxy-backend", "nginx-limit-req", "nginx-upstream"];
-    for (name, text) in files().into_iter().filter(|file| !configurations.contains(&file.0.as_str())) {
+    for (name, text) in
+        files().into_iter().filter(|file| !configurations.contains(&file.0.as_str()))
+    {
         let answer = said(&text, &[]);
-        let is_right = match (OTHER_ANSWERS.iter().find(|other| other.0 == name), busiest_client(&name, &text)) {
+        let is_right = match (
+            OTHER_ANSWERS.iter().find(|other| other.0 == name),
+            busiest_client(&name, &text),
+        ) {
             (Some((_, start)), _) => answer.starts_with(start),
-            (None, Some(client)) => answer.starts_with(THREE_USERS) && answer.contains(&format!("one: {client}.")),
+            (None, Some(client)) => {
+                answer.starts_with(THREE_USERS) && answer.contains(&format!("one: {client}."))
+            }
             (None, None) => answer.starts_with(ONE_USER),
         };
         assert!(name != "excel-no-seconds" || answer.contains("The times have no seconds"));
@@ -95,23 +109,34 @@ fn every_log_and_table_has_its_right_answer() {
 fn no_cut_makes_the_reader_panic() {
     for (name, text) in files() {
         let (end, start) = (text.len().min(300), text.len().saturating_sub(300));
-        let cuts = (1..8).flat_map(|eighth| [0..end * eighth / 8, start + end * eighth / 8..text.len()]);
+        let cuts =
+            (1..8).flat_map(|eighth| [0..end * eighth / 8, start + end * eighth / 8..text.len()]);
         for cut in laws::tier::sample(cuts) {
             let mut paste = times_paste();
             paste.push(&text.as_bytes()[cut]);
             let found = paste.finish().result;
-            assert!(!found.map_or_else(|why| why, |imported| imported.summary).is_empty(), "{name}");
+            assert!(
+                !found.map_or_else(|why| why, |imported| imported.summary).is_empty(),
+                "{name}"
+            );
         }
     }
 }
 
 #[test]
 fn a_choice_overrules_a_guess_and_ends_its_question() {
-    let text = "when,ip,tenant\n03/04/2026 23:59:59.9,192.0.2.1,a\n04/04/2026 00:00:00.1,192.0.2.2,a\n";
+    let text =
+        "when,ip,tenant\n03/04/2026 23:59:59.9,192.0.2.1,a\n04/04/2026 00:00:00.1,192.0.2.2,a\n";
     let guessed = said(text, &[]);
-    assert!(guessed.starts_with("2 requests from 2 users. The busiest second has 2 ") && guessed.contains("\n? "));
+    assert!(
+        guessed.starts_with("2 requests from 2 users. The busiest second has 2 ")
+            && guessed.contains("\n? ")
+    );
     let chosen = said(text, &[("dates", "month first"), ("client", "tenant")]);
-    assert!(chosen.starts_with("2 requests from 1 user. The busiest second has 1 ") && !chosen.contains("\n? "));
+    assert!(
+        chosen.starts_with("2 requests from 1 user. The busiest second has 1 ")
+            && !chosen.contains("\n? ")
+    );
     assert!(said(text, &[("client", "nobody")]).contains("There is no “nobody” here"));
 }
 
@@ -119,7 +144,10 @@ fn a_choice_overrules_a_guess_and_ends_its_question() {
 fn a_configuration_is_named() {
     for (text, name) in [
         ("upstream app {\n    server 192.0.2.11:8080 weight=3;\n}\n", "nginx"),
-        ("backend app\n    server a 192.0.2.11:8080\n    timeout connect 5s\n    retries 3\n", "HAProxy"),
+        (
+            "backend app\n    server a 192.0.2.11:8080\n    timeout connect 5s\n    retries 3\n",
+            "HAProxy",
+        ),
     ] {
         let mut paste = times_paste();
         paste.push(text.as_bytes());

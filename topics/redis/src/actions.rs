@@ -12,7 +12,8 @@ use crate::subjects::item;
 use explainer::{ActionButton, Assignment, TextAction};
 use steps::{Actions, Simulation, Story};
 
-pub const OTHER_PICTURE: &str = "this action belongs to another picture; choose that one under “Picture”";
+pub const OTHER_PICTURE: &str =
+    "this action belongs to another picture; choose that one under “Picture”";
 
 impl Lab {
     fn lacks_owl(&self) -> bool {
@@ -22,8 +23,12 @@ impl Lab {
 }
 
 impl Actions for Lab {
-    const TEXT_ACTIONS: &'static [TextAction] =
-        &[TextAction { label: "Send a command", hint: "such as ZADD board 60 emu", act: "run", is_main: true }];
+    const TEXT_ACTIONS: &'static [TextAction] = &[TextAction {
+        label: "Send a command",
+        hint: "such as ZADD board 60 emu",
+        act: "run",
+        is_main: true,
+    }];
 
     fn perform(&mut self, action: &Action, story: &mut Story<Lab>) -> Result<(), String> {
         let head = match (&mut self.stage, action) {
@@ -31,12 +36,19 @@ impl Actions for Lab {
                 *self = Lab::new(&self.settings, self.seed, &Reports);
                 "Starts over"
             }
-            (Stage::Console(console), Action::Run(_) | Action::Add | Action::Wait(_) | Action::Sweep) => {
+            (
+                Stage::Console(console),
+                Action::Run(_) | Action::Add | Action::Wait(_) | Action::Sweep,
+            ) => {
                 *self = console.clone().perform(self, action, story)?;
                 return Ok(());
             }
             (Stage::Crash(writes), Action::PowerCut | Action::Kill) => {
-                writes.crash_and_restart(if *action == Action::Kill { Crash::Process } else { Crash::Power });
+                writes.crash_and_restart(if *action == Action::Kill {
+                    Crash::Process
+                } else {
+                    Crash::Power
+                });
                 if writes.lost() > 0 {
                     story.violate(DURABLE, self.note());
                 }
@@ -54,7 +66,10 @@ impl Actions for Lab {
                 memory.take_sample(self.settings.samples);
                 let sampled = Stage::Eviction { memory: memory.clone(), refused: 0 };
                 memory.evict();
-                story.tell(&Lab { stage: sampled, ..self.clone() }, steps::Step::new(steps::Touch::Compared, ()));
+                story.tell(
+                    &Lab { stage: sampled, ..self.clone() },
+                    steps::Step::new(steps::Touch::Compared, ()),
+                );
                 "A key makes room"
             }
             (Stage::Lock(locking), _) => {
@@ -72,15 +87,17 @@ impl Actions for Lab {
 
     fn present_values(&self) -> Vec<Assignment> {
         match (&self.stage, self.settings.show) {
-            (Stage::Console(console), Show::Board | Show::Memory) => {
-                Vec::from_iter(console.sorted_set().map(|set| Setting::Players.to(set.list.count())))
-            }
+            (Stage::Console(console), Show::Board | Show::Memory) => Vec::from_iter(
+                console.sorted_set().map(|set| Setting::Players.to(set.list.count())),
+            ),
             _ => Vec::new(),
         }
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        let send = |label: &str, line: &str, key: char| ActionButton::new(label, Action::Run(line.into()), key);
+        let send = |label: &str, line: &str, key: char| {
+            ActionButton::new(label, Action::Run(line.into()), key)
+        };
         let add = |label: &str| ActionButton::new(label, Action::Add, 'a');
         let wait = ActionButton::new("Let 6 s pass", Action::Wait(6), 'w');
         let mut offers = match (&self.stage, self.settings.show) {
@@ -95,13 +112,19 @@ impl Actions for Lab {
                 add("Add a player"),
             ],
             (_, Show::Keys) => {
-                vec![send("Count a visit", "INCR visits", 'c'), send("Take a job", "LPOP jobs", 't'), wait]
+                vec![
+                    send("Count a visit", "INCR visits", 'c'),
+                    send("Take a job", "LPOP jobs", 't'),
+                    wait,
+                ]
             }
             (_, Show::Sets) => vec![
                 send("Friends who are online", "SINTER online friends", 'o'),
                 send("Yak comes online", "SADD online yak", 'y'),
             ],
-            (_, Show::Memory) => vec![add("Add a player"), send("Remove a player", "ZPOPMIN board", 'd')],
+            (_, Show::Memory) => {
+                vec![add("Add a player"), send("Remove a player", "ZPOPMIN board", 'd')]
+            }
             (_, Show::Table) => vec![add("Add a key"), send("Read a key", "GET a", 'e')],
             (_, Show::Expiry) => vec![ActionButton::new("Take samples", Action::Sweep, 't'), wait],
             (_, Show::Eviction) => vec![add("Add a key")],
@@ -120,7 +143,8 @@ impl Actions for Lab {
                     let (label, action) = locking.button(client);
                     ActionButton::new(&label, action, key)
                 };
-                let server = locking.lock.servers.iter().position(|it| owner(it).is_some()).unwrap_or(0);
+                let server =
+                    locking.lock.servers.iter().position(|it| owner(it).is_some()).unwrap_or(0);
                 vec![
                     toggle(0, 'a'),
                     toggle(1, 'b'),

@@ -42,7 +42,10 @@ impl Structure for Lab {
                 what: "Amazon ElastiCache: reserved memory",
                 url: "https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/redis-memory-management.html",
             },
-            Source { what: "Redis: key eviction", url: "https://redis.io/docs/latest/develop/reference/eviction/" },
+            Source {
+                what: "Redis: key eviction",
+                url: "https://redis.io/docs/latest/develop/reference/eviction/",
+            },
             Source {
                 what: "Redis: distributed locks",
                 url: "https://redis.io/docs/latest/develop/clients/patterns/distributed-locks/",
@@ -51,7 +54,10 @@ impl Structure for Lab {
                 what: "Kleppmann: How to do distributed locking (2016)",
                 url: "https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html",
             },
-            Source { what: "Sanfilippo: Is Redlock safe? (2016)", url: "https://antirez.com/news/101" },
+            Source {
+                what: "Sanfilippo: Is Redlock safe? (2016)",
+                url: "https://antirez.com/news/101",
+            },
             Source { what: "Pugh: Skip lists (1990)", url: "https://doi.org/10.1145/78973.78977" },
         ],
         simplified: &[

@@ -8,11 +8,18 @@ use explainer::report::Claim;
 use explainer::{Ranked, Readout};
 use steps::{Moment, Readouts};
 
-pub const PROMPT: Claim =
-    Claim::new("prompt", "No request waits longer than 10 ms", "A request waited longer than 10 ms");
-pub const DURABLE: Claim = Claim::new("durable", "No acknowledged write is lost", "An acknowledged write was lost");
-pub const EXCLUSIVE: Claim =
-    Claim::new("exclusive", "At most one client acts as the lock’s holder", "Two clients acted as the lock’s holder");
+pub const PROMPT: Claim = Claim::new(
+    "prompt",
+    "No request waits longer than 10 ms",
+    "A request waited longer than 10 ms",
+);
+pub const DURABLE: Claim =
+    Claim::new("durable", "No acknowledged write is lost", "An acknowledged write was lost");
+pub const EXCLUSIVE: Claim = Claim::new(
+    "exclusive",
+    "At most one client acts as the lock’s holder",
+    "Two clients acted as the lock’s holder",
+);
 
 impl Readouts for Lab {
     const RANKING: &'static [Ranked] = &[
@@ -49,8 +56,18 @@ impl Readouts for Lab {
             Stage::Thread(trace) => {
                 let now = trace[lab.tick as usize];
                 vec![
-                    Readout::count("queue", now.most_waiting as usize, "requests in the longest queue"),
-                    Readout::number("wait", in_ms(now.longest_wait), 0, "ms", "is the longest wait"),
+                    Readout::count(
+                        "queue",
+                        now.most_waiting as usize,
+                        "requests in the longest queue",
+                    ),
+                    Readout::number(
+                        "wait",
+                        in_ms(now.longest_wait),
+                        0,
+                        "ms",
+                        "is the longest wait",
+                    ),
                     Readout::count("answered", now.answered as usize, "requests were answered"),
                 ]
             }
@@ -102,24 +119,53 @@ fn console_readouts(console: &Console, show: Show) -> Vec<Readout> {
     let (server, set) = (&console.server, console.sorted_set());
     let mut all = match show {
         Show::Board => {
-            let above_owl = set.and_then(|set| Some(set.list.count() - set.search(b"owl").last()?.to));
+            let above_owl =
+                set.and_then(|set| Some(set.list.count() - set.search(b"owl").last()?.to));
             vec![
                 Readout::count("players", set.map_or(0, |set| set.list.count()), ""),
                 Readout::count("jumps", console.jumps().count(), "hops in this search"),
-                Readout::number("place", console.place().map(|it| it as f64), 0, "", "is the place from the left"),
-                Readout::number("ahead", above_owl.map(|it| it as f64), 0, "", "players are ahead of owl"),
+                Readout::number(
+                    "place",
+                    console.place().map(|it| it as f64),
+                    0,
+                    "",
+                    "is the place from the left",
+                ),
+                Readout::number(
+                    "ahead",
+                    above_owl.map(|it| it as f64),
+                    0,
+                    "",
+                    "players are ahead of owl",
+                ),
             ]
         }
         Show::Memory => {
-            vec![Readout::number("memory", set.map(|it| it.memory(&console.key) as f64), 0, "bytes", "of memory")]
+            vec![Readout::number(
+                "memory",
+                set.map(|it| it.memory(&console.key) as f64),
+                0,
+                "bytes",
+                "of memory",
+            )]
         }
-        Show::Sets => vec![Readout::count("online", console.members("online").len(), "players are online")],
+        Show::Sets => {
+            vec![Readout::count("online", console.members("online").len(), "players are online")]
+        }
         Show::Table => vec![
             Readout::count("moved", server.moved.len(), "keys were moved by this command"),
-            Readout::count("old", server.keys.old.iter().flatten().count(), "keys are in the old table"),
+            Readout::count(
+                "old",
+                server.keys.old.iter().flatten().count(),
+                "keys are in the old table",
+            ),
         ],
         Show::Expiry => vec![
-            Readout::count("expired", console.expired(), "keys have expired, but still take memory"),
+            Readout::count(
+                "expired",
+                console.expired(),
+                "keys have expired, but still take memory",
+            ),
             Readout::count("sampled", console.samples.len(), "samples were taken"),
         ],
         _ => Vec::new(),

@@ -40,7 +40,8 @@ explainer::settings! {
         /// How many members the sorted set “board” has at the start.
         #[setting("players", "Players", Kind::log(4, 1_000))]
         players: u32 = 14,
-        /// Whether a small leaderboard is a skip list, as it is in Redis if it once had more than 128 members.
+        /// Whether a small leaderboard is a skip list, as it is in Redis if it once had more than
+        /// 128 members.
         #[setting("levels", "Skip list even when small")]
         has_levels: bool = true,
         /// Up to how many members a sorted set stays packed: zset-max-listpack-entries.
@@ -64,7 +65,8 @@ explainer::settings! {
         /// How many writes change random pages while a snapshot is saved.
         #[setting("writes", "Writes during the snapshot", Kind::linear(0, 60))]
         writes: u32 = 3,
-        /// Whether each command moves one bucket to the larger table, as in Redis, or one command moves all.
+        /// Whether each command moves one bucket to the larger table, as in Redis, or one command
+        /// moves all.
         #[setting("gradual", "Move a bucket at a time")]
         is_gradual: bool = true,
         /// The share of the keys whose time is up.

@@ -46,9 +46,10 @@ impl Subjects for Lab {
                 name: format!("Client {}", CLIENTS[index]),
                 state: if locking.lock.is_working[index] { "at work" } else { "idle" }.into(),
             },
-            Stage::Console(console) => {
-                SubjectInfo { name, state: console.reply.as_ref().map_or("no reply yet".into(), |it| it.text()) }
-            }
+            Stage::Console(console) => SubjectInfo {
+                name,
+                state: console.reply.as_ref().map_or("no reply yet".into(), |it| it.text()),
+            },
             _ => SubjectInfo { name, state: self.note() },
         })
     }

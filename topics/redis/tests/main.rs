@@ -13,7 +13,8 @@ laws::suite!(
     features: [agreement, imports, pastes, recordings, script, summary]
 );
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     match check {
         "prompt" => facts.is("job", &["none", "scan"]) && facts.n("cost") <= 5,

@@ -40,7 +40,10 @@ fn a_stall_queues_what_arrives_meanwhile() {
 
 #[test]
 fn a_sample_of_all_keys_is_exact_lru() {
-    assert_eq!(runs::value_of("redis?show=eviction&samples=30&do=0:add;0:add;0:add&t=2", "missed"), 0.0);
+    assert_eq!(
+        runs::value_of("redis?show=eviction&samples=30&do=0:add;0:add;0:add&t=2", "missed"),
+        0.0
+    );
 }
 
 #[test]
@@ -59,7 +62,9 @@ fn a_scan_lists_each_key_once_while_the_table_grows() {
             table.insert(&key.to_be_bytes(), key);
             if key >= first_keys {
                 let (next, entries) = table.scan(cursor, 1);
-                found.extend(entries.into_iter().map(|(_, key)| key).filter(|key| *key < first_keys));
+                found.extend(
+                    entries.into_iter().map(|(_, key)| key).filter(|key| *key < first_keys),
+                );
                 cursor = next;
                 if cursor == 0 {
                     break;
@@ -75,9 +80,12 @@ fn a_scan_lists_each_key_once_while_the_table_grows() {
 fn only_a_score_that_is_no_number_gets_the_hint_about_zadd() {
     for (line, has_hint) in [("ZADD board ann 5", true), ("ZADD board 5", false)] {
         let mut player = runs::run("redis?show=board");
-        player.act(&explainer::LinkAction::to_link(&redis::settings::Action::Run(line.into()))).unwrap();
+        player
+            .act(&explainer::LinkAction::to_link(&redis::settings::Action::Run(line.into())))
+            .unwrap();
         player.seek(player.end());
-        let note = explainer::overlay::note_of(&player.scene(&explainer::View::sized(900.0, 600.0)));
+        let note =
+            explainer::overlay::note_of(&player.scene(&explainer::View::sized(900.0, 600.0)));
         assert_eq!(note.unwrap_or_default().contains("ZADD takes"), has_hint, "{line}");
     }
 }

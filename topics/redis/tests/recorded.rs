@@ -21,7 +21,10 @@ fn as_json(reply: Reply) -> Value {
 /// Sorts a reply whose order Redis leaves open.
 fn comparable(reply: &Value, line: &str, server: &Server) -> Value {
     let words = split(line).unwrap();
-    let is_table = words.get(1).and_then(|key| server.peek(key)).is_some_and(|it| it.encoding() == "hashtable");
+    let is_table = words
+        .get(1)
+        .and_then(|key| server.peek(key))
+        .is_some_and(|it| it.encoding() == "hashtable");
     let name = words[0].to_ascii_lowercase();
     if let Some(items) = reply[1].as_array().filter(|_| name.ends_with(b"scan")) {
         let has_pairs = matches!(&name[..], b"hscan" | b"zscan") && !line.ends_with("novalues");
@@ -51,8 +54,11 @@ fn replies_and_encodings_are_the_recorded_ones() {
             let line = step.text(0);
             server.now_ms = step.i64(1);
             let reply = as_json(server.run(line).expect(line));
-            let encoding = as_json(server.run(&format!("object encoding {}", script.text("key"))).unwrap());
-            if comparable(&reply, line, &server) != comparable(&step[2], line, &server) || encoding != step[3] {
+            let encoding =
+                as_json(server.run(&format!("object encoding {}", script.text("key"))).unwrap());
+            if comparable(&reply, line, &server) != comparable(&step[2], line, &server)
+                || encoding != step[3]
+            {
                 differences.push(format!("{step}, but the model has {reply} and {encoding}"));
                 break;
             }
@@ -61,7 +67,8 @@ fn replies_and_encodings_are_the_recorded_ones() {
     }
     assert!(differences.is_empty(), "{}", differences.join("\n"));
     runs::agrees(
-        "commands: Redis 7.4, in replies, errors, ranks, lifetimes and encodings; unordered replies in any order",
+        "commands: Redis 7.4, in replies, errors, ranks, lifetimes and encodings; unordered \
+         replies in any order",
         count,
     );
 }
@@ -80,13 +87,23 @@ fn sorted_sets_take_the_recorded_memory() {
     for case in truth.list("memory") {
         let mut server = Server::new(DEFAULT_MOST_PACKED, 1);
         for number in 0..case.u64("count") {
-            server.run(&format!("zadd board {} {}{number}", number * case.u64("step"), case.text("prefix"))).unwrap();
+            server
+                .run(&format!(
+                    "zadd board {} {}{number}",
+                    number * case.u64("step"),
+                    case.text("prefix")
+                ))
+                .unwrap();
         }
         let Some(Stored::Sorted(set)) = server.peek(b"board") else { panic!("{case}") };
         let (model, real) = (set.memory(b"board"), case.usize("bytes"));
-        assert!(model.abs_diff(real) <= if set.is_unpacked { real * 6 / 100 } else { 0 }, "{case}: {model}");
+        assert!(
+            model.abs_diff(real) <= if set.is_unpacked { real * 6 / 100 } else { 0 },
+            "{case}: {model}"
+        );
     }
-    let what = "sizes: MEMORY USAGE of sorted sets in Redis 7.4; exact if packed, and within 6% with random heights";
+    let what = "sizes: MEMORY USAGE of sorted sets in Redis 7.4; exact if packed, and within 6% \
+                with random heights";
     runs::agrees(what, truth.list("memory").len());
 }
 
@@ -100,13 +117,15 @@ fn a_scan_finds_the_recorded_keys_in_about_as_many_calls() {
         }
         let (mut cursor, mut calls, mut found) = ("0".to_owned(), 0, Vec::new());
         while calls == 0 || cursor != "0" {
-            let reply = as_json(server.run(&format!("scan {cursor} {}", case.text("options"))).unwrap());
+            let reply =
+                as_json(server.run(&format!("scan {cursor} {}", case.text("options"))).unwrap());
             found.extend_from_slice(reply.list(1));
             (cursor, calls) = (reply.text(0).into(), calls + 1);
         }
         assert_eq!(sorted_groups(&found, 1), sorted_groups(case.list("found"), 1));
         assert!(case.usize("calls").abs_diff(calls) <= 2 + calls / 10, "{case}: {calls}");
     }
-    let what = "scans: SCAN of Redis 7.4 to its end; the same keys, and as many calls to within 10% plus two";
+    let what = "scans: SCAN of Redis 7.4 to its end; the same keys, and as many calls to within \
+                10% plus two";
     runs::agrees(what, truth.list("scans").len());
 }

@@ -1,4 +1,5 @@
-//! The reader's actions and their buttons. Generic faults, such as crashes and partitions, are in the `cluster` crate.
+//! The reader's actions and their buttons. Generic faults, such as crashes and partitions, are in
+//! the `cluster` crate.
 
 use crate::model::MOST_SERVERS;
 use crate::record::{followers, leaders};
@@ -23,15 +24,29 @@ pub struct Level {
 
 /// The levels, from the longest wait to the shortest.
 pub const LEVELS: [Level; 4] = [
-    Level { mode: CommitMode::RemoteApply, word: "remote-apply", waits_for: "a follower to apply", key: 'y' },
+    Level {
+        mode: CommitMode::RemoteApply,
+        word: "remote-apply",
+        waits_for: "a follower to apply",
+        key: 'y',
+    },
     Level { mode: CommitMode::On, word: "on", waits_for: "a follower’s disk", key: 's' },
-    Level { mode: CommitMode::RemoteWrite, word: "remote-write", waits_for: "a follower to receive", key: 'i' },
+    Level {
+        mode: CommitMode::RemoteWrite,
+        word: "remote-write",
+        waits_for: "a follower to receive",
+        key: 'i',
+    },
     Level { mode: CommitMode::Local, word: "local", waits_for: "the leader’s disk", key: 'a' },
 ];
 
 impl Level {
     pub fn offer(&self) -> ActionButton<Action> {
-        ActionButton::new(&format!("Wait for {}", self.waits_for), Action::WaitFor(self.word.into()), self.key)
+        ActionButton::new(
+            &format!("Wait for {}", self.waits_for),
+            Action::WaitFor(self.word.into()),
+            self.key,
+        )
     }
 }
 
@@ -48,26 +63,43 @@ impl Actions for Rules {
             Action::Read(number) => clients::read(world, client_of(number)?),
             Action::Promote(number) => {
                 let id = server_id(world, number, Role::Follower)?;
-                let epochs = world.nodes().map(|(_, node)| node.promised.max(node.replica.epoch.number));
+                let epochs =
+                    world.nodes().map(|(_, node)| node.promised.max(node.replica.epoch.number));
                 let newest = epochs.max().unwrap_or(0);
                 world.run(id, |context| server::lead(context, newest + 1));
             }
             Action::Demote(number) => {
                 let id = server_id(world, number, Role::Leader)?;
-                world.run(id, |context| server::step_down(context, "An operator has made it a follower."));
+                world.run(id, |context| {
+                    server::step_down(context, "An operator has made it a follower.")
+                });
             }
             Action::Lag(number, ms) => {
                 let id = server_id(world, number, Role::Follower)?;
                 let ms = within(ms, 0..=1_000, "the follower’s replay delay in ms")?;
                 world.run(id, |context| context.node.extra_replay_ms = ms);
-                let does = format!("takes {} ms to apply a write", world.settings.replay_time.0 + u64::from(ms));
-                world.log_node_event(Tone::Warn, id, &does, "It still receives and stores the log at the usual speed.");
+                let does = format!(
+                    "takes {} ms to apply a write",
+                    world.settings.replay_time.0 + u64::from(ms)
+                );
+                world.log_node_event(
+                    Tone::Warn,
+                    id,
+                    &does,
+                    "It still receives and stores the log at the usual speed.",
+                );
             }
-            Action::Load(rate) => set_load(world, within(rate, 0..=100, "the number of writes a second")?),
+            Action::Load(rate) => {
+                set_load(world, within(rate, 0..=100, "the number of writes a second")?)
+            }
             Action::WaitFor(ref word) => set_level(world, word)?,
             Action::Confirm(followers) => set_confirmations(world, followers)?,
-            Action::PauseReplay(number) => pause_replay(world, server_id(world, number, Role::Follower)?)?,
-            Action::ResumeReplay(number) => resume_replay(world, server_id(world, number, Role::Follower)?)?,
+            Action::PauseReplay(number) => {
+                pause_replay(world, server_id(world, number, Role::Follower)?)?
+            }
+            Action::ResumeReplay(number) => {
+                resume_replay(world, server_id(world, number, Role::Follower)?)?
+            }
             _ => {}
         }
         history::sample(world);
@@ -132,7 +164,12 @@ fn pause_replay(world: &mut World, id: NodeId) -> Result<(), String> {
         return Err(format!("the replay of {} is paused already", world.name(id)));
     }
     world.run(id, server::pause_replay);
-    world.log_node_event(Tone::Warn, id, "stops applying writes", "It still receives and stores the log.");
+    world.log_node_event(
+        Tone::Warn,
+        id,
+        "stops applying writes",
+        "It still receives and stores the log.",
+    );
     Ok(())
 }
 
@@ -140,7 +177,12 @@ fn resume_replay(world: &mut World, id: NodeId) -> Result<(), String> {
     if is_replaying(world, id) {
         return Err(format!("the replay of {} is not paused", world.name(id)));
     }
-    world.log_node_event(Tone::Plain, id, "applies writes again", "It begins with the oldest that it has stored.");
+    world.log_node_event(
+        Tone::Plain,
+        id,
+        "applies writes again",
+        "It begins with the oldest that it has stored.",
+    );
     world.run(id, server::resume_replay);
     Ok(())
 }
@@ -150,10 +192,16 @@ fn set_load(world: &mut World, rate: u32) {
     Rc::make_mut(&mut world.settings).writes_per_second = rate.into();
     clients::start_automatic_writes(world);
     let does = format!("now sends {} a second", count(rate as usize, "write"));
-    world.log_node_event(Tone::Plain, CLIENTS[0], &does, &format!("Until now, it sent {before} a second."));
+    world.log_node_event(
+        Tone::Plain,
+        CLIENTS[0],
+        &does,
+        &format!("Until now, it sent {before} a second."),
+    );
 }
 
-/// Whether the leader follows PostgreSQL's rules, whose level can change from one write to the next.
+/// Whether the leader follows PostgreSQL's rules, whose level can change from one write to the
+/// next.
 fn has_levels(world: &World) -> bool {
     world.settings.leaders == Leaders::One && !world.settings.chosen_commit().can_fall_back()
 }
@@ -167,16 +215,19 @@ fn require_levels(world: &World) -> Result<(), String> {
     if has_levels(world) {
         Ok(())
     } else {
-        Err("this action needs one leader and a mode of PostgreSQL; change the settings instead".into())
+        Err("this action needs one leader and a mode of PostgreSQL; change the settings instead"
+            .into())
     }
 }
 
 fn set_level(world: &mut World, word: &str) -> Result<(), String> {
     let level = LEVELS.iter().find(|level| level.word == word);
-    let level = level.ok_or("there is no such level; write local, remote-write, on or remote-apply")?;
+    let level =
+        level.ok_or("there is no such level; write local, remote-write, on or remote-apply")?;
     require_levels(world)?;
     Rc::make_mut(&mut world.settings).commit_mode = level.mode;
-    let mut text = format!("In PostgreSQL, this is synchronous_commit = {}", level.word.replace('-', "_"));
+    let mut text =
+        format!("In PostgreSQL, this is synchronous_commit = {}", level.word.replace('-', "_"));
     let waits_for = match world.settings.commit().waits_for_followers() {
         true => {
             text += ", with followers in synchronous_standby_names";
@@ -187,13 +238,22 @@ fn set_level(world: &mut World, word: &str) -> Result<(), String> {
     if world.settings.confirmations == 0 {
         text += ", while synchronous_standby_names is empty";
     }
-    world.log_event(Tone::Plain, None, &format!("From now on, an ack waits for {waits_for}."), &(text + "."));
+    world.log_event(
+        Tone::Plain,
+        None,
+        &format!("From now on, an ack waits for {waits_for}."),
+        &(text + "."),
+    );
     apply_new_rule(world);
     Ok(())
 }
 
 fn set_confirmations(world: &mut World, followers: u32) -> Result<(), String> {
-    let followers = within(followers, 0..=MOST_SERVERS as u32 - 1, "the number of followers that must confirm")?;
+    let followers = within(
+        followers,
+        0..=MOST_SERVERS as u32 - 1,
+        "the number of followers that must confirm",
+    )?;
     require_levels(world)?;
     Rc::make_mut(&mut world.settings).confirmations = followers as usize;
     let (who, names) = match followers {
@@ -204,7 +264,12 @@ fn set_confirmations(world: &mut World, followers: u32) -> Result<(), String> {
     if !world.settings.chosen_commit().waits_for_followers() {
         text += " At the current level of synchronous_commit, that changes nothing.";
     }
-    world.log_event(Tone::Plain, None, &format!("From now on, a synchronous write waits for {who}."), &text);
+    world.log_event(
+        Tone::Plain,
+        None,
+        &format!("From now on, a synchronous write waits for {who}."),
+        &text,
+    );
     apply_new_rule(world);
     Ok(())
 }
@@ -219,7 +284,8 @@ fn apply_new_rule(world: &mut World) {
     }
 }
 
-/// Converts a server number from a link to a `NodeId`. Fails unless that server is running and has this role.
+/// Converts a server number from a link to a `NodeId`. Fails unless that server is running and has
+/// this role.
 fn server_id(world: &World, number: u32, role: Role) -> Result<NodeId, String> {
     let id = world.running_id(number)?;
     if world.settings.leaders == Leaders::Two {
@@ -232,12 +298,16 @@ fn server_id(world: &World, number: u32, role: Role) -> Result<NodeId, String> {
         Role::Follower => (!is_leader, "follower"),
     };
     if !is_server || !has_role {
-        return Err(format!("node {number} ({}) is not a {wanted}; choose a {wanted} for this action", world.name(id)));
+        return Err(format!(
+            "node {number} ({}) is not a {wanted}; choose a {wanted} for this action",
+            world.name(id)
+        ));
     }
     Ok(id)
 }
 
-/// While no leader runs and no node can start a failover, the picture's note asks the reader to promote a follower.
+/// While no leader runs and no node can start a failover, the picture's note asks the reader to
+/// promote a follower.
 fn promotion_offers(world: &World) -> Vec<ActionButton<Action>> {
     let has_leader = leaders(world).next().is_some();
     let can_fail_over = world.settings.failover_voters().any(|id| world.is_up(id));
@@ -254,16 +324,27 @@ fn promotion_offers(world: &World) -> Vec<ActionButton<Action>> {
 fn one_leader_offers(world: &World) -> Vec<ActionButton<Action>> {
     let mut offers = promotion_offers(world);
     if let Some((id, node)) = followers(world).last() {
-        let (label, ms) = if node.extra_replay_ms == 0 { ("Slow a follower", 100) } else { ("Let it catch up", 0) };
+        let (label, ms) = if node.extra_replay_ms == 0 {
+            ("Slow a follower", 100)
+        } else {
+            ("Let it catch up", 0)
+        };
         offers.push(ActionButton::new(label, Action::Lag(u32::from(id) + 1, ms), 'f'));
     }
     // While there is no leader, the button that restarts it keeps this place in the row.
-    let crashed_leader = world.nodes().find(|(id, node)| node.replica.is_leader && !world.is_up(*id));
+    let crashed_leader =
+        world.nodes().find(|(id, node)| node.replica.is_leader && !world.is_up(*id));
     match (leaders(world).next(), crashed_leader) {
-        (Some((id, _)), _) => offers.push(ActionButton::new("Crash the leader", Action::Crash(u32::from(id) + 1), 'k')),
-        (None, Some((id, _))) => {
-            offers.push(ActionButton::new("Restart the leader", Action::Restart(u32::from(id) + 1), 'k'))
-        }
+        (Some((id, _)), _) => offers.push(ActionButton::new(
+            "Crash the leader",
+            Action::Crash(u32::from(id) + 1),
+            'k',
+        )),
+        (None, Some((id, _))) => offers.push(ActionButton::new(
+            "Restart the leader",
+            Action::Restart(u32::from(id) + 1),
+            'k',
+        )),
         (None, None) => {}
     }
     if offers_levels(world) {
@@ -299,7 +380,10 @@ fn two_leader_offers() -> Vec<ActionButton<Action>> {
 fn load_offers(world: &World) -> Vec<ActionButton<Action>> {
     const STEP: u64 = 20;
     let rate = world.settings.writes_per_second;
-    let changes = [("Lower the load", rate.saturating_sub(STEP), '-'), ("Raise the load", (rate + STEP).min(100), '+')];
+    let changes = [
+        ("Lower the load", rate.saturating_sub(STEP), '-'),
+        ("Raise the load", (rate + STEP).min(100), '+'),
+    ];
     let offer = |(label, to, key): (&str, u64, char)| {
         ActionButton::new(label, Action::Load(to as u32), key).about(cluster::node(CLIENTS[0]))
     };
@@ -314,7 +398,9 @@ fn server_offers(world: &World) -> Vec<ActionButton<Action>> {
         let mut offer = |label, act, key| offers.push(world.node_offer(id, label, act, key));
         match world.settings.leaders {
             Leaders::Two => offer("Set @’s clock ahead", Action::Skew(number, 500), 'z'),
-            Leaders::One if node.replica.is_leader => offer("Demote @", Action::Demote(number), 'm'),
+            Leaders::One if node.replica.is_leader => {
+                offer("Demote @", Action::Demote(number), 'm')
+            }
             Leaders::One => {
                 offer("Promote @", Action::Promote(number), 'm');
                 match node.extra_replay_ms {
@@ -322,7 +408,9 @@ fn server_offers(world: &World) -> Vec<ActionButton<Action>> {
                     _ => offer("Let @ catch up", Action::Lag(number, 0), 'g'),
                 }
                 match node.replay {
-                    Replay::Running => offer("Pause the replay of @", Action::PauseReplay(number), 'u'),
+                    Replay::Running => {
+                        offer("Pause the replay of @", Action::PauseReplay(number), 'u')
+                    }
                     _ => offer("Resume the replay of @", Action::ResumeReplay(number), 'u'),
                 }
             }

@@ -1,4 +1,5 @@
-//! The two clients: routing their requests, handling responses, and checking read-your-writes and monotonic reads.
+//! The two clients: routing their requests, handling responses, and checking read-your-writes and
+//! monotonic reads.
 
 use crate::World;
 use crate::model::{Commit, Entry, conflicts, includes};
@@ -47,7 +48,8 @@ pub struct Client {
     #[derive_where(skip)]
     pub does: Option<Activity>,
     leader: Option<NodeId>,
-    /// The values of the client's last acknowledged write and last read, in that order; 0 if there is none.
+    /// The values of the client's last acknowledged write and last read, in that order; 0 if there
+    /// is none.
     seen: [u32; 2],
     reads: usize,
 }
@@ -67,7 +69,8 @@ pub struct Write {
 #[derive(Clone, Default, Hash)]
 pub struct Read {
     pub client: usize,
-    /// The server that the client asked, and the one that answered. They differ if the read was forwarded.
+    /// The server that the client asked, and the one that answered. They differ if the read was
+    /// forwarded.
     pub asked: NodeId,
     pub answered_by: NodeId,
     /// How many entries the answering server had applied.
@@ -78,7 +81,8 @@ pub struct Read {
     /// Which of the values in `seen` the answering server lacked.
     lacked: [bool; 2],
     pub values: Vec<u32>,
-    /// The read's staleness: the time since the oldest write it missed was acknowledged, or 0 if it missed none.
+    /// The read's staleness: the time since the oldest write it missed was acknowledged, or 0 if it
+    /// missed none.
     pub age: Micros,
 }
 
@@ -115,8 +119,8 @@ pub fn names(values: &[u32]) -> String {
     }
 }
 
-/// Picks the client's leader: its current leader if still leading and reachable, else the reachable leader with the
-/// highest epoch.
+/// Picks the client's leader: its current leader if still leading and reachable, else the reachable
+/// leader with the highest epoch.
 fn connect(world: &mut World, client: usize) -> Option<NodeId> {
     let own = match world.settings.leaders {
         Leaders::One => world.record.clients[client].leader,
@@ -147,14 +151,27 @@ pub fn write_automatically(world: &mut World) {
 pub fn write(world: &mut World, client: usize, tone: Tone) {
     let Some(to) = connect(world, client) else { return fail(world, client, tone) };
     let commit = world.settings.commit();
-    let write = Write { client, leader: to, commit, sent: world.now, acknowledged: None, is_lost: false, tone };
+    let write = Write {
+        client,
+        leader: to,
+        commit,
+        sent: world.now,
+        acknowledged: None,
+        is_lost: false,
+        tone,
+    };
     let value = world.record.writes.push(write) as u32 + 1;
     world.record.clients[client].does = Some(Activity::Waiting(value));
     if tone != Tone::Minor {
         world.record.turn = None;
         world.record.own_write = Some(value);
         let text = "It waits for the acknowledgement (ack).";
-        world.log_node_event(tone, CLIENTS[client], &format!("sends v{value} to {}", world.name(to)), text);
+        world.log_node_event(
+            tone,
+            CLIENTS[client],
+            &format!("sends v{value} to {}", world.name(to)),
+            text,
+        );
     }
     world.send(CLIENTS[client], to, Message::Write(value));
 }
@@ -170,7 +187,9 @@ fn follower_to_read_from(world: &World, client: usize) -> Option<NodeId> {
     let turn = match world.settings.read_source {
         ReadSource::Leader => return None,
         ReadSource::SameFollower => client,
-        ReadSource::EachFollower | ReadSource::CaughtUpFollower => world.record.clients[client].reads,
+        ReadSource::EachFollower | ReadSource::CaughtUpFollower => {
+            world.record.clients[client].reads
+        }
     };
     let is_reached = |id: &NodeId| !world.network.is_cut(CLIENTS[client], *id);
     let followers: Vec<NodeId> = followers(world).map(|(id, _)| id).filter(is_reached).collect();
@@ -186,18 +205,28 @@ pub fn read(world: &mut World, client: usize) {
     state.does = Some(Activity::Reading);
     state.reads += 1;
     let text = "A server shows only the writes that it has applied: the solid ones in its log.";
-    world.log_node_event(Tone::Plain, CLIENTS[client], &format!("reads from {}", world.name(to)), text);
+    world.log_node_event(
+        Tone::Plain,
+        CLIENTS[client],
+        &format!("reads from {}", world.name(to)),
+        text,
+    );
     world.send(CLIENTS[client], to, Message::Read { number, needs: seen });
 }
 
-/// A server answers a read. The writes that it is missing are recorded, so that checks can detect stale reads.
+/// A server answers a read. The writes that it is missing are recorded, so that checks can detect
+/// stale reads.
 pub fn answer_read(world: &mut World, id: NodeId, number: usize) {
     let entries = world.node(id).map(|node| node.replica.readable().to_vec()).unwrap_or_default();
     let missing = missing_writes(world, &entries);
-    let oldest = missing.iter().filter_map(|value| world.record.writes.get(*value as usize - 1)?.acknowledged).min();
+    let oldest = missing
+        .iter()
+        .filter_map(|value| world.record.writes.get(*value as usize - 1)?.acknowledged)
+        .min();
     let values = read_values(world, &entries);
     // A write that lost a conflict is in the log, but no read shows it.
-    let newest = world.settings.resolution().map(|_| conflicts::siblings(&entries)).unwrap_or_default();
+    let newest =
+        world.settings.resolution().map(|_| conflicts::siblings(&entries)).unwrap_or_default();
     let is_hidden = |value| newest == [value] && !values.contains(&value);
     let Some(read) = world.record.reads.get_mut(number) else { return };
     read.lacked = read.seen.map(|value| !includes(&entries, value) || is_hidden(value));
@@ -225,9 +254,15 @@ fn receive_acknowledgement(world: &mut World, client: usize, value: u32) {
     let state = &mut world.record.clients[client];
     state.seen[LAST_WRITTEN] = value;
     state.does = Some(Activity::Acknowledged(value));
-    let disks = world.nodes().filter(|(_, node)| includes(&node.replica.log[..node.replica.flushed], value)).count();
+    let disks = world
+        .nodes()
+        .filter(|(_, node)| includes(&node.replica.log[..node.replica.flushed], value))
+        .count();
     let text = match world.settings.leaders {
-        Leaders::One => format!("When the ack arrived, v{value} was on {disks} of {} disks.", world.settings.servers()),
+        Leaders::One => format!(
+            "When the ack arrived, v{value} was on {disks} of {} disks.",
+            world.settings.servers()
+        ),
         Leaders::Two => "Its leader has not waited for the other region.".into(),
     };
     world.log_node_event(tone, CLIENTS[client], &format!("gets the ack for v{value}"), &text);
@@ -248,11 +283,16 @@ fn receive_answer(world: &mut World, client: usize, from: NodeId, number: usize,
     } else {
         (Tone::Plain, "That server has every acknowledged write.".to_string())
     };
-    for (index, claim, did) in [(LAST_WRITTEN, OWN_WRITES, "written"), (LAST_READ, MONOTONIC, "read")] {
+    for (index, claim, did) in
+        [(LAST_WRITTEN, OWN_WRITES, "written"), (LAST_READ, MONOTONIC, "read")]
+    {
         if read.lacked[index] {
             tone = Tone::Bad;
             text = format!("The client had {did} v{} before.", read.seen[index]);
-            world.violate(claim, format!("{} gets {got} from {}. {text}", world.link(address), world.link(from)));
+            world.violate(
+                claim,
+                format!("{} gets {got} from {}. {text}", world.link(address), world.link(from)),
+            );
         }
     }
     world.log_node_event(tone, address, &format!("gets {got} from {}", world.name(from)), &text);

@@ -1,5 +1,6 @@
-//! Leader failover. A monitoring node that misses the leader's heartbeats collects votes from a majority of the
-//! monitoring nodes, asks the servers for their log positions, and promotes one server.
+//! Leader failover. A monitoring node that misses the leader's heartbeats collects votes from a
+//! majority of the monitoring nodes, asks the servers for their log positions, and promotes one
+//! server.
 
 use crate::model::Epoch;
 use crate::record::Report;
@@ -11,7 +12,8 @@ use sim::Micros;
 #[derive(Clone, Default, Hash)]
 pub struct FailoverState {
     pub is_suspicious: bool,
-    /// The highest epoch in which this node has voted. `votes` counts the votes it has received in that epoch.
+    /// The highest epoch in which this node has voted. `votes` counts the votes it has received in
+    /// that epoch.
     voted: u32,
     pub votes: usize,
     /// The servers that have reported their log position.
@@ -43,7 +45,11 @@ pub enum Timer {
 }
 
 fn send(context: &mut Context, to: NodeId, message: Message) {
-    if to == context.id { receive(context, to, message) } else { context.send(to, server::Message::Failover(message)) }
+    if to == context.id {
+        receive(context, to, message)
+    } else {
+        context.send(to, server::Message::Failover(message))
+    }
 }
 
 pub fn expect_heartbeat(context: &mut Context) {
@@ -56,7 +62,8 @@ pub fn expect_heartbeat(context: &mut Context) {
     }
 }
 
-/// Schedules a failover attempt after `least`. Adds jitter if several nodes can start a failover, to avoid split votes.
+/// Schedules a failover attempt after `least`. Adds jitter if several nodes can start a failover,
+/// to avoid split votes.
 fn attempt_after(context: &mut Context, least: Micros) {
     let has_rivals = context.settings.failover_voters().len() > 1;
     let max_jitter = if has_rivals { context.settings.failure_timeout.micros() / 2 } else { 0 };
@@ -73,13 +80,15 @@ pub fn timer(context: &mut Context, timer: Timer) {
             attempt_after(context, 0);
         }
         Timer::Attempt if watch.is_suspicious => {
-            let epoch = watch.voted.max(context.node.promised).max(context.node.replica.epoch.number) + 1;
+            let epoch =
+                watch.voted.max(context.node.promised).max(context.node.replica.epoch.number) + 1;
             for to in context.settings.failover_voters() {
                 send(context, to, Message::AskForVote(epoch));
             }
         }
         Timer::Choose(epoch) if epoch == watch.voted => {
-            // Always consumes a random number, so that the choice of `promotion` does not change later timers.
+            // Always consumes a random number, so that the choice of `promotion` does not change
+            // later timers.
             let random_index = context.random.below(watch.candidates.len() as u32) as usize;
             let candidate = match context.settings.promotion {
                 Promotion::MostAdvanced => watch.candidates.iter().max(),
@@ -99,8 +108,12 @@ pub fn receive(context: &mut Context, from: NodeId, message: Message) {
     let replica = &context.node.replica;
     match message {
         Message::AskForVote(epoch) if watch.is_suspicious && epoch > watch.voted => {
-            *watch = FailoverState { is_suspicious: true, voted: epoch, ..FailoverState::default() };
-            attempt_after(context, settings.failure_timeout.micros() + 10 * settings.mean_delay.micros());
+            *watch =
+                FailoverState { is_suspicious: true, voted: epoch, ..FailoverState::default() };
+            attempt_after(
+                context,
+                settings.failure_timeout.micros() + 10 * settings.mean_delay.micros(),
+            );
             send(context, from, Message::Vote(epoch));
         }
         Message::Vote(epoch) if watch.is_suspicious && epoch == watch.voted => {
@@ -109,7 +122,10 @@ pub fn receive(context: &mut Context, from: NodeId, message: Message) {
                 for to in 0..settings.servers() {
                     send(context, to, Message::AskForPosition(epoch));
                 }
-                context.set(server::Timer::Failover(Timer::Choose(epoch)), 4 * settings.mean_delay.micros());
+                context.set(
+                    server::Timer::Failover(Timer::Choose(epoch)),
+                    4 * settings.mean_delay.micros(),
+                );
             }
         }
         Message::AskForPosition(epoch) => {
@@ -117,8 +133,12 @@ pub fn receive(context: &mut Context, from: NodeId, message: Message) {
             server::fence(context, epoch);
             send(context, from, Message::Position(epoch, position));
         }
-        Message::Position(epoch, position) if epoch == watch.voted => watch.candidates.push((position, from)),
-        Message::Promote(epoch) if epoch > replica.epoch.number && epoch >= context.node.promised => {
+        Message::Position(epoch, position) if epoch == watch.voted => {
+            watch.candidates.push((position, from))
+        }
+        Message::Promote(epoch)
+            if epoch > replica.epoch.number && epoch >= context.node.promised =>
+        {
             server::lead(context, epoch)
         }
         _ => {}

@@ -22,18 +22,24 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
         && !settings.commit().can_fall_back()
         && settings.confirmations >= settings.servers
     {
-        return Err("Writes wait for more followers than there are, so none is acknowledged. Add servers.".into());
+        return Err("Writes wait for more followers than there are, so none is acknowledged. Add \
+                    servers."
+            .into());
     }
     let failover = settings.failure_timeout.micros() + 6 * settings.mean_delay.micros();
     let common = CommonFaults::<Action>::new(settings.nodes(), FIRST_LEADER, 0..3 * failover);
     let mut partitions = common.partitions();
     if settings.commit().can_fall_back() {
         let timeout = settings.semi_sync_timeout.micros();
-        let outlasting = vec![common.cut(&[FIRST_LEADER]), common.heal().after(timeout..timeout + 3 * failover)];
+        let outlasting =
+            vec![common.cut(&[FIRST_LEADER]), common.heal().after(timeout..timeout + 3 * failover)];
         partitions.episodes.extend(vec![outlasting; partitions.episodes.len() / 4]);
     }
     let lag = |id| {
-        vec![Move::fault(Action::Lag(node(id).id, SLOW_REPLAY_MS), format!("{} lags", letter(id))).about(node(id))]
+        vec![
+            Move::fault(Action::Lag(node(id).id, SLOW_REPLAY_MS), format!("{} lags", letter(id)))
+                .about(node(id)),
+        ]
     };
     let followers = if settings.leaders == Leaders::One { 1..settings.servers() } else { 0..0 };
     Ok(Plan {
@@ -47,7 +53,11 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
             partitions,
             common.pauses(),
             common.delays(),
-            FaultKind { name: "lagging followers", is_default: true, episodes: followers.map(lag).collect() },
+            FaultKind {
+                name: "lagging followers",
+                is_default: true,
+                episodes: followers.map(lag).collect(),
+            },
             common.lost_disks(),
             FaultKind { name: "corrupt logs", is_default: false, episodes: Vec::new() },
         ],
@@ -66,7 +76,8 @@ fn setup(settings: &Settings) -> String {
         };
         return format!("Two leaders, {conflicts}");
     }
-    let confirmations = if settings.commit().waits_for_followers() { settings.confirmations } else { 0 };
+    let confirmations =
+        if settings.commit().waits_for_followers() { settings.confirmations } else { 0 };
     let failover = if settings.failover_voters().is_empty() { "no" } else { "automatic" };
     format!(
         "Commit mode “{}”, {confirmations} of {} followers must confirm, {failover} failover",
@@ -79,7 +90,9 @@ fn setup(settings: &Settings) -> String {
 fn session(settings: &Settings, client: NodeId, failover: Micros) -> Episode {
     let client = node(client);
     let write_time = 4 * settings.mean_delay.micros() + 2 * settings.flush_time.micros();
-    let read = |within| Move::ordinary(Action::Read(client.id), "Client reads").about(client).after(0..within);
+    let read = |within| {
+        Move::ordinary(Action::Read(client.id), "Client reads").about(client).after(0..within)
+    };
     let write = Move::ordinary(Action::Write(client.id), "Client writes").about(client);
     vec![write, read(2 * write_time), read(write_time), read(3 * failover)]
 }
@@ -97,7 +110,10 @@ fn guarantees(settings: &Settings) -> Vec<Guarantee> {
     let durable = |remedies| guarantee(DURABLE, "No acknowledged write is lost", remedies);
     let own_writes = |remedies| guarantee(OWN_WRITES, "A client reads its own writes", remedies);
     if settings.leaders == Leaders::Two {
-        let merge = remedy("merged conflicts", &[Setting::ConflictResolution.to(ConflictResolution::Merge)]);
+        let merge = remedy(
+            "merged conflicts",
+            &[Setting::ConflictResolution.to(ConflictResolution::Merge)],
+        );
         return vec![durable(vec![merge]), own_writes(Vec::new())];
     }
     let synchronous = || Setting::CommitMode.to(CommitMode::On);
@@ -109,7 +125,10 @@ fn guarantees(settings: &Settings) -> Vec<Guarantee> {
     let for_reads = match settings.read_source {
         ReadSource::Leader | ReadSource::CaughtUpFollower => vec![no_failover.clone()],
         ReadSource::EachFollower | ReadSource::SameFollower => {
-            vec![remedy("caught-up reads", &[caught_up()]), remedy("caught-up, no failover", &[caught_up(), manual()])]
+            vec![
+                remedy("caught-up reads", &[caught_up()]),
+                remedy("caught-up, no failover", &[caught_up(), manual()]),
+            ]
         }
     };
     vec![

@@ -1,5 +1,5 @@
-//! How far each server's log had got over the last seconds. The picture takes from it the chart of the lag, the legs of
-//! a write, and positions that glide instead of jumping.
+//! How far each server's log had got over the last seconds. The picture takes from it the chart of
+//! the lag, the legs of a write, and positions that glide instead of jumping.
 
 use crate::World;
 use crate::model::MOST_SERVERS;
@@ -79,12 +79,16 @@ impl History {
         self.since(moment).next().map(|(_, sample)| *sample).unwrap_or_default()
     }
 
-    /// The mean of a value over the last `span`. After a step, it reaches the new value in that time.
+    /// The mean of a value over the last `span`. After a step, it reaches the new value in that
+    /// time.
     pub fn mean(&self, now: Micros, span: Micros, value: &dyn Fn(&Sample) -> u32) -> f32 {
         let mut sum = i64::from(value(&self.at(now.saturating_sub(span)))) * span as i64;
         let samples = || self.since(now.saturating_sub(span));
-        for ((_, before), (at, after)) in samples().zip(samples().skip(1)).take_while(|(_, (at, _))| *at <= now) {
-            sum += (i64::from(value(after)) - i64::from(value(before))) * (now - at).min(span) as i64;
+        for ((_, before), (at, after)) in
+            samples().zip(samples().skip(1)).take_while(|(_, (at, _))| *at <= now)
+        {
+            sum +=
+                (i64::from(value(after)) - i64::from(value(before))) * (now - at).min(span) as i64;
         }
         (sum as f64 / span.max(1) as f64) as f32
     }
@@ -141,7 +145,9 @@ fn follow_catch_up(world: &mut World, before: Sample, sample: Sample, slowest: N
         *catch_up = None;
     } else if before.trouble == Some(Trouble::Overload) && has_backlog {
         *catch_up = Some(CatchUp { follower: slowest, began: world.now, ended: None });
-    } else if let Some(catch_up) = catch_up.as_mut().filter(|it| it.ended.is_none() && sample.lag == 0) {
+    } else if let Some(catch_up) =
+        catch_up.as_mut().filter(|it| it.ended.is_none() && sample.lag == 0)
+    {
         catch_up.ended = Some(world.now);
         let follower = catch_up.follower;
         set_turn(world, Turn::CaughtUp(follower));

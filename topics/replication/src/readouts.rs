@@ -11,13 +11,20 @@ use explainer::report::Claim;
 use explainer::{Check, Ranked, Readout};
 use sim::{MS, Micros};
 
-pub const DURABLE: Claim = Claim::new("durable", "No acknowledged write is lost", "An acknowledged write was lost");
+pub const DURABLE: Claim =
+    Claim::new("durable", "No acknowledged write is lost", "An acknowledged write was lost");
 pub const ONE_LEADER: Claim =
     Claim::new("one-leader", "There is one leader at a time", "There were two leaders at once");
-pub const OWN_WRITES: Claim =
-    Claim::new("own-writes", "A client reads its own writes", "A client’s read missed its own write");
-pub const MONOTONIC: Claim =
-    Claim::new("monotonic", "A client’s reads never go back in time", "A client’s reads went back in time");
+pub const OWN_WRITES: Claim = Claim::new(
+    "own-writes",
+    "A client reads its own writes",
+    "A client’s read missed its own write",
+);
+pub const MONOTONIC: Claim = Claim::new(
+    "monotonic",
+    "A client’s reads never go back in time",
+    "A client’s reads went back in time",
+);
 
 impl Readouts for Rules {
     const RANKING: &'static [Ranked] = &[
@@ -40,8 +47,13 @@ impl Readouts for Rules {
         let record = &world.record;
         let done = latencies(world);
         let read = world.record.last_read.as_ref();
-        let mean = done.iter().map(|(_, latency)| latency).sum::<Micros>().checked_div(done.len() as Micros);
-        let got = read.map(|read| (f64::from(read.values.last().copied().unwrap_or(0)), names(&read.values)));
+        let mean = done
+            .iter()
+            .map(|(_, latency)| latency)
+            .sum::<Micros>()
+            .checked_div(done.len() as Micros);
+        let got = read
+            .map(|read| (f64::from(read.values.last().copied().unwrap_or(0)), names(&read.values)));
         let lost = record.writes.iter().filter(|write| write.is_lost).count();
         vec![
             Readout::count("lost", lost, "acknowledged writes are lost"),
@@ -50,12 +62,24 @@ impl Readouts for Rules {
             Readout::ms("age", read.map(|read| read.age), "out of date: the age of the last read"),
             Readout::count("acknowledged", done.len(), "writes are acknowledged"),
             Readout::count("failed", record.failed, "requests found no leader"),
-            Readout::count("lag", most_lag(world), "writes behind: the lag of the slowest follower"),
+            Readout::count(
+                "lag",
+                most_lag(world),
+                "writes behind: the lag of the slowest follower",
+            ),
             Readout::word("got", got, "is what the last read returned"),
             Readout::ms("last-latency", done.last().map(|(_, latency)| *latency), ""),
             Readout::count("waiting", record.writes.len() - done.len(), ""),
-            Readout::count("stale", record.reads.iter().filter(|read| read.is_done && read.is_stale()).count(), ""),
-            Readout::seconds("catch-up", record.history.catch_up.map(|it| it.duration(world.now)), ""),
+            Readout::count(
+                "stale",
+                record.reads.iter().filter(|read| read.is_done && read.is_stale()).count(),
+                "",
+            ),
+            Readout::seconds(
+                "catch-up",
+                record.history.catch_up.map(|it| it.duration(world.now)),
+                "",
+            ),
             Readout::count("values", read.map_or(0, |read| read.values.len()), ""),
             Readout::count("leaders", leaders(world).count(), ""),
             Readout::count("promotions", record.promotions, ""),
@@ -79,8 +103,10 @@ impl Readouts for Rules {
 
     fn charts(world: &World) -> Vec<Chart> {
         let in_ms = |time: Micros| time as f64 / MS as f64;
-        let points: Vec<_> =
-            latencies(world).into_iter().map(|(sent, latency)| (in_ms(sent), in_ms(latency))).collect();
+        let points: Vec<_> = latencies(world)
+            .into_iter()
+            .map(|(sent, latency)| (in_ms(sent), in_ms(latency)))
+            .collect();
         if points.len() < 2 {
             return Vec::new();
         }
@@ -93,5 +119,10 @@ impl Readouts for Rules {
 
 /// The send time and latency of each acknowledged write.
 fn latencies(world: &World) -> Vec<(Micros, Micros)> {
-    world.record.writes.iter().filter_map(|write| Some((write.sent, write.acknowledged? - write.sent))).collect()
+    world
+        .record
+        .writes
+        .iter()
+        .filter_map(|write| Some((write.sent, write.acknowledged? - write.sent)))
+        .collect()
 }

@@ -1,4 +1,5 @@
-//! Records a run's reads, writes and leader changes, and derives events and violations of the checks from them.
+//! Records a run's reads, writes and leader changes, and derives events and violations of the
+//! checks from them.
 
 use crate::clients::Activity;
 use crate::clients::{self, Client, Read, Write, names};
@@ -121,7 +122,10 @@ impl Simulation for Rules {
     }
 
     fn observe(world: &mut World, id: NodeId, report: Report) {
-        let Some(Replica { epoch, log, .. }) = world.node(id).map(|node| node.replica.clone()) else { return };
+        let Some(Replica { epoch, log, .. }) = world.node(id).map(|node| node.replica.clone())
+        else {
+            return;
+        };
         let (tone, does, text) = match report {
             Report::Progress => {
                 update_shown(world, id);
@@ -129,20 +133,30 @@ impl Simulation for Rules {
             }
             Report::Committed(entry) if entry.epoch != epoch => return find_lost(world),
             Report::Committed(Entry { value, .. }) => {
-                let client = world.record.writes.get(value as usize - 1).map_or(0, |write| write.client);
+                let client =
+                    world.record.writes.get(value as usize - 1).map_or(0, |write| write.client);
                 return world.send(id, CLIENTS[client], Message::Done(value));
             }
             Report::Read(number) => return clients::answer_read(world, id, number),
             Report::Suspects => {
-                if let Some(outage) = world.record.last_outage.as_mut().filter(|outage| outage.ended.is_none()) {
+                if let Some(outage) =
+                    world.record.last_outage.as_mut().filter(|outage| outage.ended.is_none())
+                {
                     outage.noticed.get_or_insert(world.now);
                 }
-                (Tone::Warn, "considers the leader dead".into(), "It has heard no heartbeat for too long.".into())
+                (
+                    Tone::Warn,
+                    "considers the leader dead".into(),
+                    "It has heard no heartbeat for too long.".into(),
+                )
             }
             Report::Promoted => {
                 world.record.promotions += 1;
                 set_turn(world, Turn::Promoted(id));
-                let text = format!("Its log has {}, and all followers will copy it.", count(log.len(), "write"));
+                let text = format!(
+                    "Its log has {}, and all followers will copy it.",
+                    count(log.len(), "write")
+                );
                 (Tone::Plain, format!("becomes the leader of epoch {}", epoch.number), text)
             }
             Report::SteppedDown(why) => {
@@ -175,8 +189,12 @@ impl Simulation for Rules {
     }
 
     fn is_calm(world: &World) -> bool {
-        let is_idle = |(_, node): (_, &Node)| node.replica.flushed.min(node.replica.applied) == node.replica.log.len();
-        leaders(world).count() == intended_leaders(world) && world.running().all(is_idle) && most_lag(world) == 0
+        let is_idle = |(_, node): (_, &Node)| {
+            node.replica.flushed.min(node.replica.applied) == node.replica.log.len()
+        };
+        leaders(world).count() == intended_leaders(world)
+            && world.running().all(is_idle)
+            && most_lag(world) == 0
     }
 }
 
@@ -189,17 +207,20 @@ fn intended_leaders(world: &World) -> usize {
 
 fn new_freeze(world: &World) -> Option<Freeze> {
     let (leader, _) = newest_leader(world)?;
-    let until =
-        world.paused_until(leader).filter(|until| world.record.last_freeze.is_none_or(|it| it.until != *until))?;
+    let until = world
+        .paused_until(leader)
+        .filter(|until| world.record.last_freeze.is_none_or(|it| it.until != *until))?;
     let voters = world.settings.failover_voters();
     let flights = world.recent_flights(world.settings.failure_timeout.micros());
-    let sent = flights.iter().filter(|it| it.from == leader && voters.contains(&it.to)).map(|it| it.sent);
+    let sent =
+        flights.iter().filter(|it| it.from == leader && voters.contains(&it.to)).map(|it| it.sent);
     Some(Freeze { leader, silent_since: sent.max().unwrap_or(world.now), began: world.now, until })
 }
 
 /// Records a turn of events. What merely follows from a recent loss does not replace it.
 pub fn set_turn(world: &mut World, turn: Turn) {
-    let follows_loss = matches!(world.record.turn, Some((at, Turn::Lost { .. })) if world.now < at + NEWS_FOR);
+    let follows_loss =
+        matches!(world.record.turn, Some((at, Turn::Lost { .. })) if world.now < at + NEWS_FOR);
     if !follows_loss || matches!(turn, Turn::Lost { .. } | Turn::Read) {
         world.record.turn = Some((world.now, turn));
     }
@@ -224,7 +245,8 @@ pub fn leaders(world: &World) -> impl Iterator<Item = (NodeId, &Replica)> {
     world.running().map(|(id, node)| (id, &node.replica)).filter(|(_, replica)| replica.is_leader)
 }
 
-/// The leader of the newest epoch, even if it has crashed. All servers eventually converge on its log.
+/// The leader of the newest epoch, even if it has crashed. All servers eventually converge on its
+/// log.
 pub fn newest_leader(world: &World) -> Option<(NodeId, &Replica)> {
     let id = world.nodes().map(|(_, node)| node.replica.epoch).max()?.leader;
     Some((id, &world.node(id)?.replica)).filter(|(_, replica)| replica.is_leader)
@@ -238,7 +260,10 @@ fn set_gap(world: &mut World, id: NodeId, gap: Gap) {
 
 fn update_shown(world: &mut World, id: NodeId) {
     const KEPT_VALUES: usize = 8;
-    let (Some(node), Some(known)) = (world.node(id), world.record.shown.get(usize::from(id))) else { return };
+    let (Some(node), Some(known)) = (world.node(id), world.record.shown.get(usize::from(id)))
+    else {
+        return;
+    };
     let applied = node.replica.applied;
     if world.settings.leaders == Leaders::Two && applied != known.applied {
         let all = clients::read_values(world, node.replica.readable());
@@ -252,7 +277,9 @@ pub fn check_leaders(world: &mut World) {
     world.record.most_leaders = world.record.most_leaders.max(all.len());
     world.record.past_leaderless_time = time_without_leader(world);
     match (world.record.leaderless_since, all.is_empty(), &mut world.record.last_outage) {
-        (None, true, outage) => *outage = Some(Outage { began: world.now, noticed: None, ended: None }),
+        (None, true, outage) => {
+            *outage = Some(Outage { began: world.now, noticed: None, ended: None })
+        }
         (Some(_), false, Some(outage)) => outage.ended = Some(world.now),
         _ => {}
     }
@@ -291,7 +318,8 @@ pub fn find_lost(world: &mut World) {
         Leaders::One => {
             if let Some((id, leader)) = newest_leader(world) {
                 let (missing, index) = (missing_writes(world, &leader.log), leader.log.len());
-                let has_written = leader.log.last().is_some_and(|entry| entry.epoch == leader.epoch);
+                let has_written =
+                    leader.log.last().is_some_and(|entry| entry.epoch == leader.epoch);
                 if let Some(&value) = missing.first().filter(|_| !has_written) {
                     set_gap(world, id, Gap { index, value });
                 }
@@ -303,7 +331,8 @@ pub fn find_lost(world: &mut World) {
 }
 
 fn find_lost_with_two_leaders(world: &mut World) {
-    let logs = [0, 1].map(|id| world.node(id).map(|node| node.replica.log.to_vec()).unwrap_or_default());
+    let logs =
+        [0, 1].map(|id| world.node(id).map(|node| node.replica.log.to_vec()).unwrap_or_default());
     mark_lost(world, missing_writes(world, &logs.concat()), 0, "and B both lack");
     for (log, id) in logs.iter().zip(0..) {
         let mut losers = conflicts::siblings(log);
@@ -322,14 +351,30 @@ fn mark_lost(world: &mut World, values: Vec<u32>, id: NodeId, why: &str) {
     }
     if let Some(&first) = values.first() {
         set_turn(world, Turn::Lost { first, count: values.len() });
-        let head = if values.len() == 1 { "An acknowledged write is lost." } else { "Acknowledged writes are lost." };
-        world
-            .violate(DURABLE, format!("{} {why} {}, for which the client got an ack.", world.link(id), names(&values)));
-        world.log_event(Tone::Bad, Some(id), head, &format!("{} {why} {}.", world.title(id), names(&values)));
+        let head = if values.len() == 1 {
+            "An acknowledged write is lost."
+        } else {
+            "Acknowledged writes are lost."
+        };
+        world.violate(
+            DURABLE,
+            format!(
+                "{} {why} {}, for which the client got an ack.",
+                world.link(id),
+                names(&values)
+            ),
+        );
+        world.log_event(
+            Tone::Bad,
+            Some(id),
+            head,
+            &format!("{} {why} {}.", world.title(id), names(&values)),
+        );
     }
 }
 
-/// Replication lag: the number of writes that are readable on the newest leader but not on `replica`.
+/// Replication lag: the number of writes that are readable on the newest leader but not on
+/// `replica`.
 pub fn lag(world: &World, replica: &Replica) -> usize {
     if replica.is_leader {
         return 0;
@@ -338,8 +383,8 @@ pub fn lag(world: &World, replica: &Replica) -> usize {
     leader.readable().len() - in_common(leader.readable(), replica.readable())
 }
 
-/// How many entries two logs share. Logs that agree in one entry agree in all before it, so the search begins at the
-/// end.
+/// How many entries two logs share. Logs that agree in one entry agree in all before it, so the
+/// search begins at the end.
 pub fn in_common(one: &[Entry], other: &[Entry]) -> usize {
     one.iter().zip(other).rposition(|(a, b)| a == b).map_or(0, |index| index + 1)
 }
@@ -360,10 +405,13 @@ pub fn most_lag(world: &World) -> usize {
 
 pub fn log_start_event(world: &mut World) {
     let (head, text) = match world.settings.leaders {
-        Leaders::One => ("Server A is the leader.", "It takes all writes, and its followers copy its log."),
-        Leaders::Two => {
-            ("Servers A and B both lead.", "Each takes the writes of its own client, and passes them on afterwards.")
+        Leaders::One => {
+            ("Server A is the leader.", "It takes all writes, and its followers copy its log.")
         }
+        Leaders::Two => (
+            "Servers A and B both lead.",
+            "Each takes the writes of its own client, and passes them on afterwards.",
+        ),
     };
     world.log_event(Tone::Plain, None, head, text);
 }

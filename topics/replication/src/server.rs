@@ -1,4 +1,5 @@
-//! A server's message and timer handlers: flushing, replicating and replaying the log, and answering clients.
+//! A server's message and timer handlers: flushing, replicating and replaying the log, and
+//! answering clients.
 
 use crate::failover::{self, FailoverState};
 use crate::model::{Commit, Entry, Epoch, Replica, includes};
@@ -13,18 +14,21 @@ const HEARTBEAT: Micros = 50 * MS;
 /// The flush delay when commits do not wait for the disk: PostgreSQL's default `wal_writer_delay`.
 const WAL_WRITER_DELAY: Micros = 200 * MS;
 
-/// The state of a database server or a watcher. A watcher only monitors the leader, so its log stays empty.
+/// The state of a database server or a watcher. A watcher only monitors the leader, so its log
+/// stays empty.
 #[derive(Clone, Default, Hash)]
 pub struct Node {
     pub replica: Replica,
     pub watch: FailoverState,
-    /// The highest epoch that this node has seen. With fencing on, the node rejects leaders of older epochs.
+    /// The highest epoch that this node has seen. With fencing on, the node rejects leaders of
+    /// older epochs.
     pub promised: u32,
     pub extra_replay_ms: u32,
     pub replay: Replay,
     /// The servers whose connection to this one was closed by their crash.
     pub disconnected: NodeSet,
-    /// The log length that will be on disk when the current flush completes; `None` if no flush is running.
+    /// The log length that will be on disk when the current flush completes; `None` if no flush is
+    /// running.
     flushing: Option<usize>,
     is_replaying: bool,
     last_confirmed: usize,
@@ -36,8 +40,9 @@ pub enum Replay {
     #[default]
     Running,
     Paused,
-    /// Paused, and the connection to the leader has been lost since. In PostgreSQL it is the replaying process that
-    /// asks for a new connection, so the follower receives nothing until it resumes.
+    /// Paused, and the connection to the leader has been lost since. In PostgreSQL it is the
+    /// replaying process that asks for a new connection, so the follower receives nothing until it
+    /// resumes.
     PausedWithoutStream,
 }
 
@@ -50,8 +55,8 @@ impl Node {
 
 #[derive(Clone, Hash)]
 pub enum Message {
-    /// The first `len` entries of the leader's log. Sending the whole prefix models a stream that retransmits lost
-    /// data. If `is_news` is false, the message is a heartbeat.
+    /// The first `len` entries of the leader's log. Sending the whole prefix models a stream that
+    /// retransmits lost data. If `is_news` is false, the message is a heartbeat.
     Log {
         epoch: Epoch,
         log: Rc<Vec<Entry>>,
@@ -68,8 +73,8 @@ pub enum Message {
     Failover(failover::Message),
     Write(u32),
     Done(u32),
-    /// A client's read request. `needs` holds the client's last written and last read values; a follower that has both
-    /// counts as caught up.
+    /// A client's read request. `needs` holds the client's last written and last read values; a
+    /// follower that has both counts as caught up.
     Read {
         number: usize,
         needs: [u32; 2],
@@ -86,8 +91,8 @@ pub enum Timer {
     Heartbeat,
     Flush,
     Replay,
-    /// The semi-synchronous timer, with a number of log entries. If fewer are acknowledged when it fires, the leader
-    /// falls back to asynchronous replication.
+    /// The semi-synchronous timer, with a number of log entries. If fewer are acknowledged when it
+    /// fires, the leader falls back to asynchronous replication.
     Fallback(Epoch, usize),
     Failover(failover::Timer),
 }
@@ -108,7 +113,8 @@ impl Nodes for Rules {
     }
 
     fn begin(context: &mut Context) {
-        // Assign roles only at time 0, so that a server restarted with an empty disk does not regain its initial role.
+        // Assign roles only at time 0, so that a server restarted with an empty disk does not
+        // regain its initial role.
         if context.monotonic() == 0 {
             let replica = &mut context.node.replica;
             let epoch = first_epoch(context.settings, context.id);
@@ -133,8 +139,12 @@ impl Nodes for Rules {
                     lead(context, 1);
                 }
             }
-            Message::Log { epoch, log, len, is_news } => follow(context, epoch, &log[..len], is_news),
-            Message::Confirm { epoch, entries, .. } if epoch == replica.epoch => replica.confirm(from.into(), entries),
+            Message::Log { epoch, log, len, is_news } => {
+                follow(context, epoch, &log[..len], is_news)
+            }
+            Message::Confirm { epoch, entries, .. } if epoch == replica.epoch => {
+                replica.confirm(from.into(), entries)
+            }
             Message::Fenced(number) => fence(context, number),
             Message::Failover(message) => failover::receive(context, from, message),
             Message::Write(value) if replica.is_leader => replica.write(value, time_of_day),
@@ -168,7 +178,9 @@ impl Nodes for Rules {
                 let to = replica.flushed.max(context.node.flushing.take().unwrap_or(0));
                 let fallback = Timer::Fallback(replica.epoch, to);
                 replica.flushed = to;
-                if replica.is_leader && replica.log[from..to].iter().any(|entry| entry.epoch == replica.epoch) {
+                if replica.is_leader
+                    && replica.log[from..to].iter().any(|entry| entry.epoch == replica.epoch)
+                {
                     send_log(context, true);
                     if context.settings.commit().can_fall_back() {
                         context.set(fallback, context.settings.semi_sync_timeout.micros());
@@ -180,7 +192,9 @@ impl Nodes for Rules {
                 context.node.is_replaying = false;
             }
             Timer::Fallback(epoch, entries)
-                if replica.is_leader && epoch == replica.epoch && replica.acknowledged < entries =>
+                if replica.is_leader
+                    && epoch == replica.epoch
+                    && replica.acknowledged < entries =>
             {
                 replica.has_fallen_back = true;
                 context.report(Report::FellBack);
@@ -213,11 +227,15 @@ pub fn lead(context: &mut Context, number: u32) {
     Rules::timer(context, Timer::Heartbeat);
 }
 
-/// If fencing is on and epoch `number` is newer than the node's own, records it and makes a leader step down.
+/// If fencing is on and epoch `number` is newer than the node's own, records it and makes a leader
+/// step down.
 pub fn fence(context: &mut Context, number: u32) {
     if context.settings.fencing && number > context.node.replica.epoch.number {
         context.node.promised = context.node.promised.max(number);
-        step_down(context, "It has heard of a higher epoch than its own, so it takes no more writes.");
+        step_down(
+            context,
+            "It has heard of a higher epoch than its own, so it takes no more writes.",
+        );
     }
 }
 
@@ -300,7 +318,8 @@ pub fn reconnect(context: &mut Context, other: NodeId) {
 /// PostgreSQL counts only the confirmations of followers that are still connected.
 fn forget_disconnected(context: &mut Context) {
     if !context.settings.commit().can_fall_back() {
-        cluster::members(context.node.disconnected).for_each(|id| context.node.replica.forget(id.into()));
+        cluster::members(context.node.disconnected)
+            .for_each(|id| context.node.replica.forget(id.into()));
     }
 }
 
@@ -323,7 +342,8 @@ fn remaining_apply_delay(context: &Context, entry: Entry) -> Micros {
     }
 }
 
-/// Starts any pending work on the log: flushing, replaying, confirming to the leader, or acknowledging writes.
+/// Starts any pending work on the log: flushing, replaying, confirming to the leader, or
+/// acknowledging writes.
 pub fn start_work(context: &mut Context) {
     context.report(Report::Progress);
     let settings = context.settings;

@@ -69,62 +69,70 @@ explainer::choice! {
 
 cluster::settings! {
     pub struct Settings {
-        /// How many servers accept writes. With two leaders, each accepts writes and copies them to the other
-        /// afterwards.
+        /// How many servers accept writes. With two leaders, each accepts writes and copies them to
+        /// the other afterwards.
         #[setting("leaders", "Leaders")]
         leaders: Leaders = Leaders::One,
-        /// What two leaders do when their writes conflict. Writes conflict if each leader accepts one before it has
-        /// received the other.
+        /// What two leaders do when their writes conflict. Writes conflict if each leader accepts
+        /// one before it has received the other.
         #[setting("conflicts", "Conflict resolution")]
         conflict_resolution: ConflictResolution = ConflictResolution::LastWriterWins,
-        /// How far a write must get before it is acknowledged. Lower-case names are PostgreSQL’s synchronous_commit
-        /// levels; upper-case names are MySQL’s semi-synchronous modes. “local” is asynchronous replication. MySQL
-        /// waits for followers’ disks only with sync_relay_log = 1; the default is 10,000.
+        /// How far a write must get before it is acknowledged. Lower-case names are PostgreSQL’s
+        /// synchronous_commit levels; upper-case names are MySQL’s semi-synchronous modes. “local”
+        /// is asynchronous replication. MySQL waits for followers’ disks only with sync_relay_log =
+        /// 1; the default is 10,000.
         #[setting("commit", "A write waits for")]
         commit_mode: CommitMode = CommitMode::Local,
-        /// How many followers must confirm a write before the leader acknowledges it. It does not matter which
-        /// followers confirm. In PostgreSQL, this is the number after ANY in synchronous_standby_names. That setting is
-        /// empty by default, which is 0 here: then even “on” waits for no follower.
+        /// How many followers must confirm a write before the leader acknowledges it. It does not
+        /// matter which followers confirm. In PostgreSQL, this is the number after ANY in
+        /// synchronous_standby_names. That setting is empty by default, which is 0 here: then even
+        /// “on” waits for no follower.
         #[setting("confirm", "Followers that must confirm", Kind::linear(0, MOST_SERVERS as i64 - 1))]
         confirmations: usize = 1,
-        /// How long a MySQL leader waits for followers to confirm a write before it switches to asynchronous
-        /// replication, in ms (rpl_semi_sync_source_timeout).
+        /// How long a MySQL leader waits for followers to confirm a write before it switches to
+        /// asynchronous replication, in ms (rpl_semi_sync_source_timeout).
         #[setting("fallback", "Semi-synchronous timeout", Kind::log(10, 10_000))]
         semi_sync_timeout: Millis = 10_000,
-        /// Who declares the leader dead and promotes a follower. A failover manager is a node that monitors the leader.
-        /// Redis Sentinel uses a majority of managers. PostgreSQL has none: that takes other software.
+        /// Who declares the leader dead and promotes a follower. A failover manager is a node that
+        /// monitors the leader. Redis Sentinel uses a majority of managers. PostgreSQL has none:
+        /// that takes other software.
         #[setting("failover", "Failover is decided by")]
         failover_decider: FailoverDecider = FailoverDecider::Watcher,
-        /// Which server answers reads. A follower has caught up if it has everything that the client has written or
-        /// read. With the last option, a follower that has not caught up forwards the read to the leader.
+        /// Which server answers reads. A follower has caught up if it has everything that the
+        /// client has written or read. With the last option, a follower that has not caught up
+        /// forwards the read to the leader.
         #[setting("reads", "Clients read from")]
         read_source: ReadSource = ReadSource::Leader,
-        /// How many writes client 1 sends automatically each second, until an action changes the load.
+        /// How many writes client 1 sends automatically each second, until an action changes the
+        /// load.
         #[setting("rate", "Writes per second", Kind::linear(0, 100).measuring(Measure::PerSecond))]
         writes_per_second: u64 = 0,
         /// How many servers have the data: the leader and its followers.
         #[setting("servers", "Servers", Kind::linear(2, MOST_SERVERS as i64))]
         servers: usize = 3,
-        /// How long the leader may be silent before it is considered dead, in ms. It sends a heartbeat every 50 ms.
+        /// How long the leader may be silent before it is considered dead, in ms. It sends a
+        /// heartbeat every 50 ms.
         #[setting("timeout", "Failure timeout", Kind::log(80, 1_000))]
         failure_timeout: Millis = 200,
-        /// Which reachable follower becomes the leader in a failover. The most advanced follower has the most
-        /// up-to-date log.
+        /// Which reachable follower becomes the leader in a failover. The most advanced follower
+        /// has the most up-to-date log.
         #[setting("promote", "Follower to promote")]
         promotion: Promotion = Promotion::MostAdvanced,
-        /// Each failover starts a new epoch, a numbered term of leadership. With fencing, an old leader steps down when
-        /// it learns of a newer epoch. PostgreSQL does not do this: other software has to stop the old leader.
+        /// Each failover starts a new epoch, a numbered term of leadership. With fencing, an old
+        /// leader steps down when it learns of a newer epoch. PostgreSQL does not do this: other
+        /// software has to stop the old leader.
         #[setting("fencing", "Fencing by epoch")]
         fencing: bool = true,
-        /// How long a server takes to flush its log to disk, in ms. Only flushed writes survive a power failure.
+        /// How long a server takes to flush its log to disk, in ms. Only flushed writes survive a
+        /// power failure.
         #[setting("disk", "Time to flush a disk", Kind::log(1, 100))]
         flush_time: Millis = 5,
-        /// How long a follower takes to apply one write to its tables, in ms. Only then can clients read the write
-        /// there.
+        /// How long a follower takes to apply one write to its tables, in ms. Only then can clients
+        /// read the write there.
         #[setting("replay", "Time to replay a write", Kind::log(1, 200))]
         replay_time: Millis = 10,
-        /// How old a write must be before the last follower applies it, in ms. In PostgreSQL, this is
-        /// recovery_min_apply_delay.
+        /// How old a write must be before the last follower applies it, in ms. In PostgreSQL, this
+        /// is recovery_min_apply_delay.
         #[setting("apply-delay", "Last follower’s apply delay", Kind::linear(0, MOST_APPLY_DELAY_MS))]
         apply_delay: Millis = 0,
     }
@@ -169,8 +177,10 @@ impl SettingRules for Settings {
     fn caveats(&self) -> Vec<(Setting, String)> {
         let mut caveats = Vec::new();
         if self.commit().waits_for_followers() && self.confirmations >= self.servers {
-            caveats
-                .push((Setting::Confirmations, "Writes wait for more followers than there are. Add servers.".into()));
+            caveats.push((
+                Setting::Confirmations,
+                "Writes wait for more followers than there are. Add servers.".into(),
+            ));
         }
         if self.chosen_commit().waits_for_followers() && self.confirmations == 0 {
             caveats.push((
@@ -203,7 +213,8 @@ impl Settings {
         }
     }
 
-    /// What a leader waits for if some follower must confirm. Two leaders always replicate asynchronously.
+    /// What a leader waits for if some follower must confirm. Two leaders always replicate
+    /// asynchronously.
     pub fn chosen_commit(&self) -> Commit {
         if self.leaders == Leaders::Two {
             return Commit::Local;
@@ -219,7 +230,8 @@ impl Settings {
         }
     }
 
-    /// The number of database servers. They have the lowest node ids, followed by the failover watchers.
+    /// The number of database servers. They have the lowest node ids, followed by the failover
+    /// watchers.
     pub fn servers(&self) -> NodeId {
         match self.leaders {
             Leaders::One => self.servers as NodeId,
@@ -229,7 +241,11 @@ impl Settings {
 
     /// How old a write must be before this follower applies it.
     pub fn apply_delay_of(&self, id: NodeId) -> Micros {
-        if self.leaders == Leaders::One && id + 1 == self.servers() { self.apply_delay.micros() } else { 0 }
+        if self.leaders == Leaders::One && id + 1 == self.servers() {
+            self.apply_delay.micros()
+        } else {
+            0
+        }
     }
 
     /// The nodes that watch the leader and vote on a failover.
@@ -262,7 +278,8 @@ cluster::actions! {
         Load(u32),
         /// From now on, a write waits for this level of PostgreSQL's `synchronous_commit`.
         WaitFor(String),
-        /// From now on, this many followers must confirm a write, as after a change of `synchronous_standby_names`.
+        /// From now on, this many followers must confirm a write, as after a change of
+        /// `synchronous_standby_names`.
         Confirm(u32),
         /// A follower still receives the log but applies nothing, as after `pg_wal_replay_pause()`.
         PauseReplay(u32),

@@ -41,7 +41,12 @@ impl Subjects for Rules {
         }
         let mut facts = vec![
             format!("shows {}", clients::names(&clients::read_values(world, replica.readable()))),
-            format!("{} received, {} on disk, {} applied", replica.log.len(), replica.flushed, replica.applied),
+            format!(
+                "{} received, {} on disk, {} applied",
+                replica.log.len(),
+                replica.flushed,
+                replica.applied
+            ),
         ];
         if replica.is_leader && world.settings.leaders == Leaders::One {
             facts.push(format!("epoch {}", replica.epoch.number));
@@ -87,11 +92,15 @@ impl Subjects for Rules {
 
 /// A node's name at the beginning of a sentence: “Server A” or “Watcher D”.
 pub fn title(world: &World, id: NodeId) -> String {
-    if id < world.settings.servers() { world.title(id) } else { format!("Manager {}", world.name(id)) }
+    if id < world.settings.servers() {
+        world.title(id)
+    } else {
+        format!("Manager {}", world.name(id))
+    }
 }
 
-/// The colour of a leader, and of the entries that it has written. Green, orange and red are left for oks, waits and
-/// losses.
+/// The colour of a leader, and of the entries that it has written. Green, orange and red are left
+/// for oks, waits and losses.
 pub fn colour(world: &World, epoch: Epoch) -> Token {
     const COLOURS: [Token; 4] = [Token::Blue, Token::Pink, Token::Sky, Token::Gold];
     let index = match world.settings.leaders {

@@ -18,10 +18,13 @@ fn the_search_finds_the_known_answers() {
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     let keeps_leader = facts.is("failover", &["manual"]) && !facts.did(&["promote"]);
     let keeps_writes = !facts.did(&["wipe"]) && !facts.is("commit", &["off"]);
-    let always_waits = facts.is("commit", &["on", "remote-apply"]) && !facts.did(&["wait-for", "confirm"]);
+    let always_waits =
+        facts.is("commit", &["on", "remote-apply"]) && !facts.did(&["wait-for", "confirm"]);
     let all_confirm = always_waits && facts.n("confirm") >= facts.n("servers") - 1;
     match check {
-        _ if facts.is("leaders", &["two"]) => check == "durable" && keeps_writes && !facts.is("conflicts", &["lww"]),
+        _ if facts.is("leaders", &["two"]) => {
+            check == "durable" && keeps_writes && !facts.is("conflicts", &["lww"])
+        }
         "one-leader" => keeps_leader,
         "durable" => keeps_writes && (keeps_leader || all_confirm),
         _ => keeps_writes && keeps_leader && facts.is("reads", &["leader", "caught-up"]),

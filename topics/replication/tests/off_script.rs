@@ -29,12 +29,16 @@ fn the_peak_lag_outlasts_the_catching_up() {
 fn the_setting_shows_that_the_leader_has_stopped_waiting() {
     use crate::settings::{Action, CommitMode, Setting, Settings};
     use explainer::{Actions, SettingsSchema};
-    let mut world = crate::World::build(&Settings { commit_mode: CommitMode::On, ..Settings::new() }, 1);
+    let mut world =
+        crate::World::build(&Settings { commit_mode: CommitMode::On, ..Settings::new() }, 1);
     world.act(&Action::WaitFor("local".into())).unwrap();
     assert!(world.present_values().contains(&Setting::CommitMode.to(CommitMode::Local)));
 }
 
 #[test]
 fn a_restarted_leader_is_not_called_new() {
-    assert_says("commit=off&failover=manual&do=0.1s:write(1);0.2s:crash(1);0.4s:restart(1)", "restarted leader A");
+    assert_says(
+        "commit=off&failover=manual&do=0.1s:write(1);0.2s:crash(1);0.4s:restart(1)",
+        "restarted leader A",
+    );
 }

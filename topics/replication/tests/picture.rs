@@ -8,7 +8,8 @@ const DESK: (f32, f32) = (802.0, 586.0);
 const PHONE: (f32, f32) = (390.0, 282.0);
 
 fn scene(query: &str) -> Scene {
-    run(&format!("replication?{query}")).scene(&View { parts: Parts::ALL, ..View::sized(1_000.0, 800.0) })
+    run(&format!("replication?{query}"))
+        .scene(&View { parts: Parts::ALL, ..View::sized(1_000.0, 800.0) })
 }
 
 /// The last frame of a lesson's step.
@@ -72,7 +73,10 @@ fn a_phone_keeps_what_the_step_looks_at() {
         ("reads", 3, "20 behind"),
         ("two-leaders", 2, "550 ms"),
     ] {
-        assert!(texts(&last_frame(lesson, number, PHONE), Face::Sans).contains(&label.into()), "{lesson}.{number}");
+        assert!(
+            texts(&last_frame(lesson, number, PHONE), Face::Sans).contains(&label.into()),
+            "{lesson}.{number}"
+        );
     }
 }
 
@@ -84,14 +88,17 @@ fn one_ok_waits_for_each_unconfirmed_write_until_the_mode_changes() {
     };
     assert_eq!(oks(";1ms:write(1)"), 1);
     assert_eq!(oks(";1ms:write(1);2ms:write(1);3ms:write(1)"), 3);
-    let link = "replication?failover=manual&commit=on&do=0s:cut(1);1ms:write(1);2ms:write(1);100ms:wait-for(local)";
+    let link = "replication?failover=manual&commit=on&do=0s:cut(1);1ms:write(1);2ms:write(1);\
+                100ms:wait-for(local)";
     assert_eq!(value_of(link, "acknowledged"), 2.0);
 }
 
 #[test]
 fn a_long_run_needs_no_more_shapes_than_a_short_one() {
     for replay in [1, 200] {
-        let shapes = scene(&format!("servers=5&rate=100&replay={replay}&do=10s:read(1)&t=11s")).shapes().count();
+        let shapes = scene(&format!("servers=5&rate=100&replay={replay}&do=10s:read(1)&t=11s"))
+            .shapes()
+            .count();
         assert!(shapes < 500, "{shapes}");
     }
 }
@@ -108,13 +115,17 @@ fn every_fault_is_named() {
         ("lag(2,90)", "in 100 ms"),
         ("crash(4)", "down"),
     ] {
-        assert!(texts(&scene(&format!("do=10ms:{action}&t=20ms")), Face::Sans).contains(&label.into()), "{action}");
+        assert!(
+            texts(&scene(&format!("do=10ms:{action}&t=20ms")), Face::Sans).contains(&label.into()),
+            "{action}"
+        );
     }
 }
 
 #[test]
 fn all_parts_stay_legible_in_a_troubled_run() {
-    let troubles = "200ms:write(2);210ms:lag(2,200);250ms:read(2);300ms:cut(1);700ms:heal;800ms:mute(2);900ms:crash(1)";
+    let troubles = "200ms:write(2);210ms:lag(2,200);250ms:read(2);300ms:cut(1);700ms:heal;800ms:\
+                    mute(2);900ms:crash(1)";
     for settings in [
         "rate=100&servers=5&failover=sentinels",
         "rate=20&apply-delay=2500&commit=on&confirm=0",
@@ -124,9 +135,14 @@ fn all_parts_stay_legible_in_a_troubled_run() {
         let mut player = run(&format!("replication?{settings}&do={troubles}"));
         for at in (0..1_400).step_by(37) {
             player.seek(at * sim::MS);
-            for (width, height) in [DESK, PHONE, (320.0, 260.0), (540.0, 300.0), (838.0, 384.0), (1_400.0, 800.0)] {
+            for (width, height) in
+                [DESK, PHONE, (320.0, 260.0), (540.0, 300.0), (838.0, 384.0), (1_400.0, 800.0)]
+            {
                 let scene = player.scene(&View { parts: Parts::ALL, ..View::sized(width, height) });
-                laws::steps::assert_legible(&scene, &format!("{settings} at {at} ms in {width} × {height}"));
+                laws::steps::assert_legible(
+                    &scene,
+                    &format!("{settings} at {at} ms in {width} × {height}"),
+                );
             }
         }
     }
@@ -134,8 +150,9 @@ fn all_parts_stay_legible_in_a_troubled_run() {
 
 #[test]
 fn the_building_is_without_power_when_both_its_servers_are_down() {
-    let says_so =
-        |scene: Scene| scene.shapes().any(|it| matches!(it, Shape::Text { text, .. } if text.contains("no power")));
+    let says_so = |scene: Scene| {
+        scene.shapes().any(|it| matches!(it, Shape::Text { text, .. } if text.contains("no power")))
+    };
     assert!(says_so(last_frame("failover", 5, DESK)));
     assert!(!says_so(scene("do=1ms:crash(1)&t=10ms")));
 }

@@ -1,4 +1,5 @@
-//! Replays what `recorder/record.py` did to a PostgreSQL cluster, and compares the outcome of every step.
+//! Replays what `recorder/record.py` did to a PostgreSQL cluster, and compares the outcome of every
+//! step.
 
 use super::runs;
 use crate::settings::{Action, CommitMode, FailoverDecider, Settings};
@@ -44,12 +45,18 @@ fn action(step: &Value) -> Action {
 
 /// The values of the writes that fit.
 fn writes(world: &World, fits: impl Fn(&crate::clients::Write) -> bool) -> Vec<u32> {
-    (1..).zip(world.record.writes.iter()).filter(|(_, write)| fits(write)).map(|(value, _)| value).collect()
+    (1..)
+        .zip(world.record.writes.iter())
+        .filter(|(_, write)| fits(write))
+        .map(|(value, _)| value)
+        .collect()
 }
 
 /// The values that each server can read; `None` if it is down.
 fn readable(world: &World) -> Vec<Option<Vec<u32>>> {
-    let values = |node: &crate::server::Node| node.replica.readable().iter().map(|entry| entry.value).collect();
+    let values = |node: &crate::server::Node| {
+        node.replica.readable().iter().map(|entry| entry.value).collect()
+    };
     world.nodes().map(|(id, node)| world.is_up(id).then(|| values(node))).collect()
 }
 
@@ -62,11 +69,17 @@ fn blocked(world: &World) -> Vec<u32> {
 fn compare(world: &World, step: &Value, place: &str) {
     let returned = step.list_of::<u32>("returned");
     let real = step.list("readable").iter();
-    let real = Vec::from_iter(real.map(|values| (!values.is_null()).then(|| values.to::<Vec<u32>>())));
-    assert_eq!(writes(world, |write| write.acknowledged.is_some()), returned, "returned commits {place}");
+    let real =
+        Vec::from_iter(real.map(|values| (!values.is_null()).then(|| values.to::<Vec<u32>>())));
+    assert_eq!(
+        writes(world, |write| write.acknowledged.is_some()),
+        returned,
+        "returned commits {place}"
+    );
     assert_eq!(blocked(world), step.list_of::<u32>("blocked"), "blocked commits {place}");
     if let Action::Promote(number) = action(step) {
-        // The other standbys of PostgreSQL do not follow the new primary by themselves, so they are not compared.
+        // The other standbys of PostgreSQL do not follow the new primary by themselves, so they are
+        // not compared.
         let index = number as usize - 1;
         assert_eq!(readable(world)[index], real[index], "the promoted standby {place}");
         let kept = real[index].as_ref().expect("a running server");
@@ -91,7 +104,9 @@ fn commits_reads_and_promotions_are_as_recorded_from_postgresql() {
         }
     }
     runs::agrees(
-        "runs with writes, crashes and paused replay: PostgreSQL 15, on which commits return or block and what each server can read after every step; timing, network cuts and the other followers after a promotion are left out",
+        "runs with writes, crashes and paused replay: PostgreSQL 15, on which commits return or \
+         block and what each server can read after every step; timing, network cuts and the other \
+         followers after a promotion are left out",
         cases.len(),
     );
 }

@@ -14,7 +14,8 @@ const LONGEST_STALL_MS: u32 = 10_000;
 /// The label and action of both a button and a handle in the picture.
 pub const TRIP: (&str, Action) = ("Open the breaker", Action::Trip);
 
-/// The button and handle that stall the servers. Stalls overlap, so it adds what is left of the present one.
+/// The button and handle that stall the servers. Stalls overlap, so it adds what is left of the
+/// present one.
 pub fn stall(system: &System) -> ActionButton<Action> {
     let left_ms = (system.stalled_until.saturating_sub(system.now) / sim::MS) as u32;
     let label = if left_ms == 0 { "Stall for 2 s" } else { "Stall longer" };
@@ -25,22 +26,31 @@ impl Actions for Calls {
     const FEATURED_SERVER: Option<usize> = Some(0);
 
     fn act(&mut self, system: &mut System, action: &Action) -> Result<(), String> {
-        let is_sound = system.stations.iter().all(|station| station.health == Health::Up && station.slow == 1);
-        for (station, out_of_memory) in system.stations.iter().zip(&mut self.records.out_of_memory) {
+        let is_sound =
+            system.stations.iter().all(|station| station.health == Health::Up && station.slow == 1);
+        for (station, out_of_memory) in system.stations.iter().zip(&mut self.records.out_of_memory)
+        {
             out_of_memory.take_if(|_| station.health != Health::Down);
         }
         let lasts = match *action {
             Action::Burst(_) => return Ok(()),
             Action::Trip => return self.trip(system),
             Action::Stall(length) => {
-                let lasts = ms(within(length, 100..=LONGEST_STALL_MS, "the length of a stall in ms")?.into());
+                let lasts =
+                    ms(within(length, 100..=LONGEST_STALL_MS, "the length of a stall in ms")?
+                        .into());
                 system.stall(lasts);
-                let who = if system.stations.len() == 1 { "The server stalls" } else { "All servers stall" };
+                let who = if system.stations.len() == 1 {
+                    "The server stalls"
+                } else {
+                    "All servers stall"
+                };
                 let head = format!("{who} for {} s.", time::seconds(lasts));
                 system.log_event(Tone::Bad, &head, "No work gets done, but requests still arrive.");
                 lasts
             }
-            // The fault ends with the stall, or else just after this moment, so that the next tick reports it.
+            // The fault ends with the stall, or else just after this moment, so that the next tick
+            // reports it.
             _ => system.stalled_until.saturating_sub(system.now).max(1),
         };
         self.recovery = Recovery { fault_ends: is_sound.then_some(system.now + lasts), took: None };
@@ -49,7 +59,8 @@ impl Actions for Calls {
 
     fn action_buttons(&self, system: &System) -> Vec<ActionButton<Action>> {
         // A burst is two seconds of work.
-        let burst = Action::Burst(((2.0 * self.settings.capacity()) as u32).clamp(4, flow::LARGEST_BURST));
+        let burst =
+            Action::Burst(((2.0 * self.settings.capacity()) as u32).clamp(4, flow::LARGEST_BURST));
         let mut offers = vec![stall(system), ActionButton::new("Send a burst", burst, 'r')];
         if self.breaker.is_some() {
             offers.push(ActionButton::new(TRIP.0, TRIP.1, 'o'));

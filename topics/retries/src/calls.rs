@@ -1,4 +1,5 @@
-//! The life cycle of a call: circuit breaker, intermediate services, server, and the decision to retry.
+//! The life cycle of a call: circuit breaker, intermediate services, server, and the decision to
+//! retry.
 
 use crate::model::breaker::{Admission, Breaker, State};
 use crate::records::{Charge, Followed, ItemResult, Pass, Records};
@@ -10,11 +11,13 @@ use flow::{Health, Outcome, Place, Request, RequestKind, Simulation, Station, Sy
 use sim::{CowVec, MS, Micros, SECOND, decimal};
 use std::collections::VecDeque;
 
-pub const ONCE: Claim = Claim::new("once", "No request takes effect twice", "A request took effect twice");
+pub const ONCE: Claim =
+    Claim::new("once", "No request takes effect twice", "A request took effect twice");
 
 pub const BREAKER: Place = Place::Gate(0);
 const LONGEST_WAIT: Micros = 10 * SECOND;
-/// The credit that one retry takes from the retry budget. Each new request adds `retry_budget` credits.
+/// The credit that one retry takes from the retry budget. Each new request adds `retry_budget`
+/// credits.
 const RETRY_COST: i64 = 100;
 /// How many unused retries the budget saves.
 pub const MOST_SAVED: usize = 5;
@@ -42,7 +45,8 @@ impl flow::Timer for Timer {
     }
 }
 
-/// The state of a request across its attempts. `applied` and `confirmed` are bit masks with one bit per batch item.
+/// The state of a request across its attempts. `applied` and `confirmed` are bit masks with one bit
+/// per batch item.
 #[derive(Clone, Copy, Default, Hash)]
 struct Progress {
     applied: u16,
@@ -59,7 +63,8 @@ pub struct Counts {
     pub duplicates: usize,
     pub trips: usize,
     pub most_held: usize,
-    /// The number of calls made by each layer. Index 0 is the clients; 1 and 2 are intermediate services.
+    /// The number of calls made by each layer. Index 0 is the clients; 1 and 2 are intermediate
+    /// services.
     pub calls: [u32; MOST_LAYERS],
     retries: usize,
 }
@@ -91,7 +96,9 @@ impl Simulation for Calls {
             Beside::None => {}
             Beside::WithoutDefences => lanes.push(settings.without_defences()),
             Beside::OtherBreakers => {
-                for breaker in [BreakerKind::Opossum, BreakerKind::Cockatiel, BreakerKind::Pybreaker] {
+                for breaker in
+                    [BreakerKind::Opossum, BreakerKind::Cockatiel, BreakerKind::Pybreaker]
+                {
                     if breaker != settings.breaker {
                         lanes.push(Settings { breaker, ..settings.clone() });
                     }
@@ -102,7 +109,8 @@ impl Simulation for Calls {
     }
 
     fn new(settings: Settings, _setup: &(), system: &mut System) -> Calls {
-        system.stations = vec![Station::new(settings.slots, settings.queue_limit); settings.servers];
+        system.stations =
+            vec![Station::new(settings.slots, settings.queue_limit); settings.servers];
         system.client_timeout = settings.timeout.micros();
         system.honours_deadlines = settings.propagates_deadlines;
         let capacity = decimal::trimmed(settings.capacity(), 1);
@@ -110,7 +118,11 @@ impl Simulation for Calls {
             0 => "Clients try each request only once.".into(),
             retries => format!("Clients try each request up to {} times.", retries + 1),
         };
-        system.log_event(Tone::Plain, &format!("The system can serve {capacity} requests a second."), &text);
+        system.log_event(
+            Tone::Plain,
+            &format!("The system can serve {capacity} requests a second."),
+            &text,
+        );
         Calls::with(settings)
     }
 
@@ -118,7 +130,12 @@ impl Simulation for Calls {
         if request.kind == RequestKind::First {
             self.credit = MOST_CREDIT.min(self.credit + self.settings.retry_budget.0 as i64);
             self.progress.entry(request.id as usize).client = self.records.clients.assign(&request);
-            if self.records.followed.as_ref().is_none_or(|followed| followed.may_be_replaced(system.now)) {
+            if self
+                .records
+                .followed
+                .as_ref()
+                .is_none_or(|followed| followed.may_be_replaced(system.now))
+            {
                 self.records.followed = Some(Followed::new(request));
             }
         }
@@ -147,9 +164,15 @@ impl Simulation for Calls {
         system.answer(request, if outcome == Outcome::Good { Outcome::Failed } else { outcome });
     }
 
-    fn retry_after(&mut self, system: &mut System, request: &Request, outcome: Outcome) -> Option<Micros> {
+    fn retry_after(
+        &mut self,
+        system: &mut System,
+        request: &Request,
+        outcome: Outcome,
+    ) -> Option<Micros> {
         let was_admitted = self.report(system, request, true);
-        let wait = if was_admitted { self.next_wait(system, request, request.retries) } else { None };
+        let wait =
+            if was_admitted { self.next_wait(system, request, request.retries) } else { None };
         self.record_end(system, request, outcome, wait);
         wait
     }
@@ -159,7 +182,9 @@ impl Simulation for Calls {
         match timer {
             Timer::Hedge => {
                 if system.is_awaited(&request) && self.may_retry(system) {
-                    if let Some(record) = self.records.clients.try_mut(self.client_of(&request), &request) {
+                    if let Some(record) =
+                        self.records.clients.try_mut(self.client_of(&request), &request)
+                    {
                         record.has_copy = true;
                     }
                     self.call(system, retry, 0);
@@ -214,7 +239,9 @@ impl Calls {
             match admission {
                 Admission::Runs { is_trial } => {
                     self.progress.entry(request.id as usize).admitted = Some(is_trial);
-                    if let Some(record) = self.records.clients.try_mut(self.client_of(&request), &request) {
+                    if let Some(record) =
+                        self.records.clients.try_mut(self.client_of(&request), &request)
+                    {
                         record.admitted = Some(system.now);
                         record.is_trial = is_trial;
                     }
@@ -239,13 +266,17 @@ impl Calls {
 
     /// Opens the breaker by hand.
     pub fn trip(&mut self, system: &mut System) -> Result<(), String> {
-        self.breaker.as_mut().ok_or("there is no circuit breaker; choose one in the settings")?.open(system.now / MS);
+        self.breaker
+            .as_mut()
+            .ok_or("there is no circuit breaker; choose one in the settings")?
+            .open(system.now / MS);
         self.admit(system);
         Ok(())
     }
 
     pub fn log_breaker_transition(&mut self, system: &mut System) {
-        let state = self.breaker.as_ref().map_or(State::Closed, |breaker| breaker.state(system.now / MS));
+        let state =
+            self.breaker.as_ref().map_or(State::Closed, |breaker| breaker.state(system.now / MS));
         if state == self.logged_state {
             return;
         }
@@ -255,18 +286,27 @@ impl Calls {
             self.counts.trips += 1;
         }
         let (tone, head, text) = match state {
-            State::Open => {
-                (Tone::Warn, "The breaker opens.", "It refuses all calls at once, and the servers get none.")
+            State::Open => (
+                Tone::Warn,
+                "The breaker opens.",
+                "It refuses all calls at once, and the servers get none.",
+            ),
+            State::HalfOpen => {
+                (Tone::Plain, "The breaker is half-open.", "One call may go through as a trial.")
             }
-            State::HalfOpen => (Tone::Plain, "The breaker is half-open.", "One call may go through as a trial."),
-            State::Closed => (Tone::Plain, "The breaker closes.", "The trial has succeeded, so all calls go through."),
+            State::Closed => (
+                Tone::Plain,
+                "The breaker closes.",
+                "The trial has succeeded, so all calls go through.",
+            ),
         };
         system.log_event(tone, head, text);
     }
 
     /// Forwards `request` from `layer` through the remaining service layers to a server.
     fn call(&mut self, system: &mut System, request: Request, layer: usize) {
-        let from = if layer == 0 && self.breaker.is_none() { Place::Clients } else { Place::Gate(layer) };
+        let from =
+            if layer == 0 && self.breaker.is_none() { Place::Clients } else { Place::Gate(layer) };
         self.counts.calls[layer] += 1;
         if layer + 1 < self.settings.layers {
             system.hop(request, from, Place::Gate(layer + 1));
@@ -299,14 +339,18 @@ impl Calls {
             Routing::Shard => shard,
             Routing::Any => {
                 let mut in_turn = (0..count).map(|nth| (self.next_server + nth) % count);
-                in_turn.find(|server| system.stations[*server].health != Health::Down).unwrap_or(shard)
+                in_turn
+                    .find(|server| system.stations[*server].health != Health::Down)
+                    .unwrap_or(shard)
             }
         }
     }
 
     /// Executes each item in the request's batch. Returns whether all items succeeded.
     fn apply(&mut self, system: &mut System, request: &Request) -> bool {
-        let items = Vec::from_iter((0..self.settings.batch_size).map(|item| self.apply_item(system, request, item)));
+        let items = Vec::from_iter(
+            (0..self.settings.batch_size).map(|item| self.apply_item(system, request, item)),
+        );
         let is_complete = !items.contains(&ItemResult::Failed);
         if let Some(followed) = self.records.followed_mut(request) {
             followed.add_pass(Pass { retries: request.retries, items });
@@ -336,11 +380,19 @@ impl Calls {
             return ItemResult::Applied;
         }
         self.counts.duplicates += 1;
-        system.violate(ONCE, || format!("Request {} is sent again, and takes effect a second time.", request.id));
+        system.violate(ONCE, || {
+            format!("Request {} is sent again, and takes effect a second time.", request.id)
+        });
         ItemResult::AppliedAgain
     }
 
-    fn record_answer(&mut self, system: &System, request: Request, outcome: Outcome, has_succeeded: bool) {
+    fn record_answer(
+        &mut self,
+        system: &System,
+        request: Request,
+        outcome: Outcome,
+        has_succeeded: bool,
+    ) {
         self.records.watch_servers(system);
         if let Some(followed) = self.records.followed_mut(&request) {
             followed.answer(&request, !has_succeeded);
@@ -360,11 +412,19 @@ impl Calls {
     /// Whether a server refused a try because of its deadline, and not because of a full queue.
     fn is_skipped(&self, system: &System, request: &Request) -> bool {
         let has_just_come = request.deadline == system.now + system.client_timeout;
-        system.honours_deadlines && request.deadline > 0 && !(has_just_come && self.settings.sheds_load())
+        system.honours_deadlines
+            && request.deadline > 0
+            && !(has_just_come && self.settings.sheds_load())
     }
 
     /// Records how a try has ended for its client, and how long the client waits before the next.
-    pub fn record_end(&mut self, system: &System, request: &Request, outcome: Outcome, wait: Option<Micros>) {
+    pub fn record_end(
+        &mut self,
+        system: &System,
+        request: &Request,
+        outcome: Outcome,
+        wait: Option<Micros>,
+    ) {
         let retry_at = wait.map(|wait| system.now + wait);
         self.records.clients.end(self.client_of(request), request, (system.now, outcome), retry_at);
         if let (Some(followed), None) = (self.records.followed_mut(request), wait) {
@@ -372,14 +432,19 @@ impl Calls {
         }
     }
 
-    /// Schedules a retry by the deepest intermediate service that has retries left. Returns whether there is one.
+    /// Schedules a retry by the deepest intermediate service that has retries left. Returns whether
+    /// there is one.
     fn retry_in_service(&mut self, system: &mut System, request: Request) -> bool {
         // Byte `i` of `tag` counts the retries of layer `i`.
         let mut retries = request.tag.to_le_bytes();
         for layer in (1..self.settings.layers).rev() {
             if let Some(wait) = self.next_wait(system, &request, retries[layer]) {
                 retries[layer] += 1;
-                system.set_timer(wait, Timer::Retry { layer }, Request { tag: u32::from_le_bytes(retries), ..request });
+                system.set_timer(
+                    wait,
+                    Timer::Retry { layer },
+                    Request { tag: u32::from_le_bytes(retries), ..request },
+                );
                 return true;
             }
             retries[layer] = 0;
@@ -387,9 +452,12 @@ impl Calls {
         false
     }
 
-    /// Reports an attempt's outcome to the circuit breaker. Returns `false` if the attempt was never admitted.
+    /// Reports an attempt's outcome to the circuit breaker. Returns `false` if the attempt was
+    /// never admitted.
     pub fn report(&mut self, system: &mut System, request: &Request, has_failed: bool) -> bool {
-        let Some(is_trial) = self.progress.entry(request.id as usize).admitted.take() else { return false };
+        let Some(is_trial) = self.progress.entry(request.id as usize).admitted.take() else {
+            return false;
+        };
         if let Some(breaker) = &mut self.breaker {
             // While the breaker is open, the picture keeps the outcomes that opened it.
             if breaker.state(system.now / MS) != State::Open {
@@ -419,14 +487,21 @@ impl Calls {
         self.counts.retries < MOST_RETRIES
     }
 
-    /// The backoff delay before the next retry, given the `retries` made so far; `None` if the caller gives up.
-    pub fn next_wait(&mut self, system: &mut System, request: &Request, retries: u8) -> Option<Micros> {
+    /// The backoff delay before the next retry, given the `retries` made so far; `None` if the
+    /// caller gives up.
+    pub fn next_wait(
+        &mut self,
+        system: &mut System,
+        request: &Request,
+        retries: u8,
+    ) -> Option<Micros> {
         if usize::from(retries) >= self.settings.retries || !self.may_retry(system) {
             return None;
         }
         let progress = self.progress.entry(request.id as usize);
         let limits = (self.settings.first_wait.micros(), LONGEST_WAIT);
-        progress.last_wait = self.settings.backoff().wait(limits, retries, progress.last_wait, &mut system.random);
+        progress.last_wait =
+            self.settings.backoff().wait(limits, retries, progress.last_wait, &mut system.random);
         Some(progress.last_wait)
     }
 }

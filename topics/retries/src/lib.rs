@@ -1,4 +1,5 @@
-//! The explainer on retries, timeouts and circuit breakers, built on the request simulation in `flow`.
+//! The explainer on retries, timeouts and circuit breakers, built on the request simulation in
+//! `flow`.
 
 mod actions;
 mod calls;
@@ -24,10 +25,13 @@ impl Topic for Calls {
         slug: "retries",
         title: "Retries and circuit breakers",
         question: "Why does a system stay down after its cause is gone?",
-        claim: "Retries multiply the load just when a server is behind, and keep it busy with responses that nobody waits for. It recovers only if something limits that work.",
+        claim: "Retries multiply the load just when a server is behind, and keep it busy with \
+                responses that nobody waits for. It recovers only if something limits that work.",
         pace: SECOND,
-        first: "rate=1&arrivals=steady&work=400&timeout=800&retries=4&service=constant&slots=1&do=7s:stall(3000)&t=7.45&play=1",
-        opening: "rate=1&arrivals=steady&work=400&timeout=800&retries=4&service=constant&slots=1&breaker=opossum&do=7s:stall(3000)&t=11.45",
+        first: "rate=1&arrivals=steady&work=400&timeout=800&retries=4&service=constant&slots=1&\
+                do=7s:stall(3000)&t=7.45&play=1",
+        opening: "rate=1&arrivals=steady&work=400&timeout=800&retries=4&service=constant&slots=1&\
+                  breaker=opossum&do=7s:stall(3000)&t=11.45",
         sources: &[
             Source {
                 what: "AWS’ backoff simulator, whose formulas the waits follow",
@@ -48,16 +52,21 @@ impl Topic for Calls {
         ],
         simplified: &[
             "The network takes no time, and each attempt of a request is the same amount of work.",
-            "Refusing or skipping an attempt costs a server nothing. A server never notices that a client has hung up.",
-            "Every failure is retried. Real clients should not retry errors that will only repeat, such as a wrong password.",
-            "All clients share one breaker, and all layers one budget. A call that the breaker refuses is not retried.",
+            "Refusing or skipping an attempt costs a server nothing. A server never notices that \
+             a client has hung up.",
+            "Every failure is retried. Real clients should not retry errors that will only \
+             repeat, such as a wrong password.",
+            "All clients share one breaker, and all layers one budget. A call that the breaker \
+             refuses is not retried.",
             "pybreaker holds a lock during each call, so calls through it never overlap.",
-            "Inner layers have no timeouts and no queues of their own. The copy that loses a hedge is not cancelled.",
+            "Inner layers have no timeouts and no queues of their own. The copy that loses a \
+             hedge is not cancelled.",
         ],
         agreement: include_str!("../agreement.txt"),
         corrections: &[
             Correction {
-                what: "opossum no longer needs five calls before it may open, because its volumeThreshold is 0 by default",
+                what: "opossum no longer needs five calls before it may open, because its \
+                       volumeThreshold is 0 by default",
                 touches: &["breaker=opossum", "beside=breakers"],
             },
             Correction {

@@ -21,14 +21,33 @@ impl Readouts for Calls {
     fn readouts(&self, system: &System) -> Vec<Readout> {
         let received: usize = system.stations.iter().map(|station| station.received).sum();
         let calls_per_request = received as f64 / f64::from(system.stats.total.arrived);
-        let running = system.stations.iter().filter(|station| station.health != Health::Down).count();
-        let recovered = if self.recovery.took.is_some() { (1.0, "working".into()) } else { (0.0, "down".into()) };
+        let running =
+            system.stations.iter().filter(|station| station.health != Health::Down).count();
+        let recovered = if self.recovery.took.is_some() {
+            (1.0, "working".into())
+        } else {
+            (0.0, "down".into())
+        };
         // A readout without a label is not shown, but lessons can quote it.
         let trips_label = if self.breaker.is_some() { "times the breaker has opened" } else { "" };
         vec![
-            Readout::seconds("recovery", self.recovery.took, "from the end of the fault until the system worked again"),
-            Readout::number("factor", Some(calls_per_request), 1, "", "calls reach the servers for each request"),
-            Readout::count("duplicates", self.counts.duplicates, "items took effect more than once"),
+            Readout::seconds(
+                "recovery",
+                self.recovery.took,
+                "from the end of the fault until the system worked again",
+            ),
+            Readout::number(
+                "factor",
+                Some(calls_per_request),
+                1,
+                "",
+                "calls reach the servers for each request",
+            ),
+            Readout::count(
+                "duplicates",
+                self.counts.duplicates,
+                "items took effect more than once",
+            ),
             Readout::count("trips", self.counts.trips, trips_label),
             Readout::word("recovered", Some(recovered), ""),
             Readout::count("calls", received, ""),

@@ -29,10 +29,12 @@ fn recent_attempts(system: &System, seconds: usize) -> (u32, u32) {
 }
 
 impl Recovery {
-    /// Runs at every tick. The system has recovered once at least 90% of the last second's attempts succeeded, and at
-    /// most one second of work is queued.
+    /// Runs at every tick. The system has recovered once at least 90% of the last second's attempts
+    /// succeeded, and at most one second of work is queued.
     pub fn watch(&mut self, system: &mut System) {
-        let Some(since) = self.fault_ends.and_then(|ends| system.now.checked_sub(ends)) else { return };
+        let Some(since) = self.fault_ends.and_then(|ends| system.now.checked_sub(ends)) else {
+            return;
+        };
         let queued = system.queued();
         if since < TICK {
             let text = match queued {

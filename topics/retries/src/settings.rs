@@ -54,67 +54,71 @@ explainer::choice! {
 
 flow::settings! {
     pub struct Settings {
-        /// How long a client waits for a response, in ms; 0 means no timeout. The server keeps working on the request
-        /// after the client gives up.
+        /// How long a client waits for a response, in ms; 0 means no timeout. The server keeps
+        /// working on the request after the client gives up.
         #[setting("timeout", "Timeout", Kind::linear(0, 10_000))]
         timeout: Millis = 1_000,
         /// How many times a caller retries after its first attempt has failed.
         #[setting("retries", "Retries", Kind::linear(0, 7))]
         retries: usize = 3,
-        /// Exponential backoff doubles the wait after each retry, up to 10 s. Jitter picks a random wait: 0–100% of the
-        /// exponential wait (full), 50–100% (equal), or up to three times the previous wait (decorrelated).
+        /// Exponential backoff doubles the wait after each retry, up to 10 s. Jitter picks a random
+        /// wait: 0–100% of the exponential wait (full), 50–100% (equal), or up to three times the
+        /// previous wait (decorrelated).
         #[setting("backoff", "Wait before a retry")]
         backoff: BackoffKind = BackoffKind::None,
         /// The wait before the first retry, in ms, before any jitter.
         #[setting("base", "First wait", Kind::log(10, 5_000))]
         first_wait: Millis = 500,
-        /// Limits retries to this percentage of new requests. Up to five unused retries are saved for later. 0 means no
-        /// limit.
+        /// Limits retries to this percentage of new requests. Up to five unused retries are saved
+        /// for later. 0 means no limit.
         #[setting("budget", "Retry budget", Kind::linear(0, 100))]
         retry_budget: Percent = 0,
-        /// A circuit breaker refuses calls for a while after failures. By default, opossum opens if over half of the
-        /// calls in 10 s fail, and pybreaker after five failures in a row. cockatiel has no default; here it follows
-        /// the same rule as pybreaker.
+        /// A circuit breaker refuses calls for a while after failures. By default, opossum opens if
+        /// over half of the calls in 10 s fail, and pybreaker after five failures in a row.
+        /// cockatiel has no default; here it follows the same rule as pybreaker.
         #[setting("breaker", "Circuit breaker")]
         breaker: BreakerKind = BreakerKind::None,
-        /// How many seconds an open circuit breaker refuses calls. It then becomes half-open and lets one trial call
-        /// through. The default of opossum is 30 s, and that of pybreaker 60 s.
+        /// How many seconds an open circuit breaker refuses calls. It then becomes half-open and
+        /// lets one trial call through. The default of opossum is 30 s, and that of pybreaker 60 s.
         #[setting("reset", "The breaker stays open for", Kind::linear(1, 30))]
         breaker_open_time: Seconds = 3,
-        /// How many calls opossum must have seen in the last 10 s before it may open (volumeThreshold). With its
-        /// default of 0, a single failed call after a quiet time opens it.
+        /// How many calls opossum must have seen in the last 10 s before it may open
+        /// (volumeThreshold). With its default of 0, a single failed call after a quiet time opens
+        /// it.
         #[setting("volume", "Calls before opossum may open", Kind::linear(0, 100))]
         volume_threshold: u32 = 0,
         /// A server immediately refuses new requests while its queue holds this many.
         #[setting("shed", "Queue limit (load shedding)", Kind::log(1, LONGEST_QUEUE as i64))]
         queue_limit: usize = LONGEST_QUEUE,
-        /// Each request carries its client’s deadline. The server skips a request if the time left is less than the
-        /// usual processing time.
+        /// Each request carries its client’s deadline. The server skips a request if the time left
+        /// is less than the usual processing time.
         #[setting("deadlines", "Deadlines travel with requests")]
         propagates_deadlines: bool = false,
-        /// Runs variants of the system on the same requests, each in its own row (lane). Captions, figures and checks
-        /// describe the top lane.
+        /// Runs variants of the system on the same requests, each in its own row (lane). Captions,
+        /// figures and checks describe the top lane.
         #[setting("beside", "Variants to compare with")]
         beside: Beside = Beside::None,
-        /// If a request has no response after this many ms, the client sends a copy to the next server and uses the first
-        /// response. 0 turns hedging off.
+        /// If a request has no response after this many ms, the client sends a copy to the next
+        /// server and uses the first response. 0 turns hedging off.
         #[setting("hedge", "Hedge after", Kind::linear(0, 5_000))]
         hedge_after: Millis = 0,
-        /// Each item in a request has a unique key that the servers remember, so a retry never applies the same item
-        /// twice.
+        /// Each item in a request has a unique key that the servers remember, so a retry never
+        /// applies the same item twice.
         #[setting("keys", "Idempotency keys")]
         idempotency_keys: bool = false,
-        /// Each request is a batch of this many items, such as payments. The request fails if any item fails.
+        /// Each request is a batch of this many items, such as payments. The request fails if any
+        /// item fails.
         #[setting("batch", "Items per request", Kind::linear(1, 10))]
         batch_size: usize = 1,
-        /// The chance that each item in a request fails in one attempt, even though the server is healthy.
+        /// The chance that each item in a request fails in one attempt, even though the server is
+        /// healthy.
         #[setting("errors", "Items that fail", Kind::linear(0, 90))]
         item_failure_rate: Percent = 0,
         /// Whether a retry resends the whole batch, or only the items that have not succeeded yet.
         #[setting("resend", "A retried batch contains")]
         resend: Resend = Resend::AllItems,
-        /// With 1, only clients retry. Each extra layer adds a service between clients and servers that also retries
-        /// failed calls.
+        /// With 1, only clients retry. Each extra layer adds a service between clients and servers
+        /// that also retries failed calls.
         #[setting("layers", "Layers that retry", Kind::linear(1, MOST_LAYERS as i64))]
         layers: usize = 1,
         /// How many servers share the work.
@@ -126,7 +130,8 @@ flow::settings! {
         /// Whether any server can take a request, or each user’s data is on one of them (sharding).
         #[setting("routing", "Requests go to")]
         routing: Routing = Routing::Any,
-        /// A server runs out of memory and crashes when its queue reaches this many requests. 0 means unlimited memory.
+        /// A server runs out of memory and crashes when its queue reaches this many requests. 0
+        /// means unlimited memory.
         #[setting("memory", "Queue that kills a server", Kind::linear(0, 200))]
         fatal_queue_length: usize = 0,
     }
@@ -161,8 +166,12 @@ impl SettingRules for Settings {
     fn matters(&self, setting: Setting) -> bool {
         match setting {
             Setting::FirstWait => self.backoff != BackoffKind::None,
-            Setting::BreakerOpenTime => self.breaker != BreakerKind::None || self.beside == Beside::OtherBreakers,
-            Setting::VolumeThreshold => self.breaker == BreakerKind::Opossum || self.beside == Beside::OtherBreakers,
+            Setting::BreakerOpenTime => {
+                self.breaker != BreakerKind::None || self.beside == Beside::OtherBreakers
+            }
+            Setting::VolumeThreshold => {
+                self.breaker == BreakerKind::Opossum || self.beside == Beside::OtherBreakers
+            }
             Setting::Resend => self.batch_size > 1,
             Setting::Routing => self.servers > 1,
             _ => true,
@@ -187,7 +196,12 @@ impl Settings {
             BreakerKind::None => return None,
             BreakerKind::Opossum => (
                 Library::Opossum,
-                Trip::Rate { percent: 50, volume: self.volume_threshold, buckets: 10, bucket_ms: 1_000 },
+                Trip::Rate {
+                    percent: 50,
+                    volume: self.volume_threshold,
+                    buckets: 10,
+                    bucket_ms: 1_000,
+                },
             ),
             BreakerKind::Cockatiel => (Library::Cockatiel, Trip::InARow(5)),
             BreakerKind::Pybreaker => (Library::Pybreaker, Trip::InARow(5)),
@@ -225,8 +239,13 @@ impl Settings {
 
     /// A label that lists the enabled overload defences, such as “Retry budget + Deadlines”.
     pub fn defences(&self) -> String {
-        let breaker = if self.beside == Beside::OtherBreakers { self.breaker.label() } else { "Circuit breaker" };
-        let backoff = if self.beside == Beside::WithoutDefences { "Backoff" } else { self.backoff.label() };
+        let breaker = if self.beside == Beside::OtherBreakers {
+            self.breaker.label()
+        } else {
+            "Circuit breaker"
+        };
+        let backoff =
+            if self.beside == Beside::WithoutDefences { "Backoff" } else { self.backoff.label() };
         let all = [
             (self.breaker != BreakerKind::None, breaker),
             (self.backoff != BackoffKind::None, backoff),
@@ -236,7 +255,8 @@ impl Settings {
             (!self.hedge_after.is_zero(), "Hedging"),
             (self.idempotency_keys, "Idempotency keys"),
         ];
-        let names: Vec<&str> = all.into_iter().filter_map(|(is_on, name)| is_on.then_some(name)).collect();
+        let names: Vec<&str> =
+            all.into_iter().filter_map(|(is_on, name)| is_on.then_some(name)).collect();
         if names.is_empty() { "No defence".into() } else { names.join(" + ") }
     }
 }

@@ -1,4 +1,5 @@
-//! Compares backoff with the distributions of AWS' formulas, and the circuit breakers with traces of three libraries.
+//! Compares backoff with the distributions of AWS' formulas, and the circuit breakers with traces
+//! of three libraries.
 
 use super::runs::{agrees, value_of, vectors};
 use laws::Json;
@@ -15,16 +16,23 @@ fn waits_have_the_recorded_ranges_and_means() {
     for vector in &vectors {
         let micros = |key| vector.f64(key) * 1e6;
         let (limits, retry) = ((micros("base") as u64, micros("cap") as u64), vector.u8("retry"));
-        let mut draw =
-            |kind: Backoff| (0..=retry).fold(0, |last, nth| kind.wait(limits, nth, last, &mut random)) as f64;
+        let mut draw = |kind: Backoff| {
+            (0..=retry).fold(0, |last, nth| kind.wait(limits, nth, last, &mut random)) as f64
+        };
         assert_eq!(draw(Backoff::Exponential), micros("exponential"));
-        for (kind, name) in
-            [(Backoff::FullJitter, "full"), (Backoff::EqualJitter, "equal"), (Backoff::Decorrelated, "decorrelated")]
-        {
-            let [min, max, mean, sd] = ["min", "max", "mean", "sd"].map(|key| vector[name].f64(key) * 1e6);
+        for (kind, name) in [
+            (Backoff::FullJitter, "full"),
+            (Backoff::EqualJitter, "equal"),
+            (Backoff::Decorrelated, "decorrelated"),
+        ] {
+            let [min, max, mean, sd] =
+                ["min", "max", "mean", "sd"].map(|key| vector[name].f64(key) * 1e6);
             let waits: Vec<f64> = (0..2_500).map(|_| draw(kind)).collect();
             assert!(waits.iter().all(|wait| (min..=max).contains(wait)), "{name} {vector}");
-            assert!((waits.iter().sum::<f64>() / 2_500.0 - mean).abs() <= 4.0 * sd / 50.0, "{name} {vector}");
+            assert!(
+                (waits.iter().sum::<f64>() / 2_500.0 - mean).abs() <= 4.0 * sd / 50.0,
+                "{name} {vector}"
+            );
         }
     }
 }
@@ -45,9 +53,12 @@ fn config(library: Library, recorded: &Value) -> Config {
         ),
         (Library::Pybreaker, _) => Trip::InARow(recorded.u32("fail_max")),
         (_, Some("consecutive")) => Trip::InARow(recorded.u32("threshold")),
-        (_, Some("count")) => {
-            rate(100.0 * recorded.f64("threshold"), recorded.f64("minimumNumberOfCalls"), recorded.f64("size"), 0.0)
-        }
+        (_, Some("count")) => rate(
+            100.0 * recorded.f64("threshold"),
+            recorded.f64("minimumNumberOfCalls"),
+            recorded.f64("size"),
+            0.0,
+        ),
         _ => {
             let seconds = recorded.f64("duration") / 1e3;
             rate(
@@ -91,17 +102,20 @@ fn breakers_repeat_the_traces_of_their_libraries() {
         (
             Library::Opossum,
             "opossum",
-            "sequences of calls: the npm package opossum 9.0, on the breaker’s state and answer at every call",
+            "sequences of calls: the npm package opossum 9.0, on the breaker’s state and answer \
+             at every call",
         ),
         (
             Library::Cockatiel,
             "cockatiel",
-            "sequences of calls: the npm package cockatiel 3.2, on the breaker’s state and answer at every call",
+            "sequences of calls: the npm package cockatiel 3.2, on the breaker’s state and answer \
+             at every call",
         ),
         (
             Library::Pybreaker,
             "pybreaker",
-            "sequences of calls: the Python package pybreaker 1.4, on the breaker’s state and answer at every call",
+            "sequences of calls: the Python package pybreaker 1.4, on the breaker’s state and \
+             answer at every call",
         ),
     ] {
         let vectors = vectors(&format!("traffic/breaker_{name}"));
@@ -111,12 +125,16 @@ fn breakers_repeat_the_traces_of_their_libraries() {
             let timeout = vector["config"]["timeout"].as_u64().unwrap_or(u64::MAX);
             for row in vector.list("rows") {
                 let (now, cells) = (row.u64(0), row.items());
-                for (_, (began, is_trial)) in running.extract_if(.., |_, (began, _)| now - *began >= timeout) {
+                for (_, (began, is_trial)) in
+                    running.extract_if(.., |_, (began, _)| now - *began >= timeout)
+                {
                     breaker.end(began + timeout, is_trial, true);
                 }
                 if row[1] == "end" {
                     let ended = running.remove(&row.u64(2));
-                    ended.into_iter().for_each(|(_, is_trial)| breaker.end(now, is_trial, row[3] == "fail"));
+                    ended
+                        .into_iter()
+                        .for_each(|(_, is_trial)| breaker.end(now, is_trial, row[3] == "fail"));
                     let mut late = cells[cells.len() - 1]["late"].as_array().into_iter().flatten();
                     held.retain(|waiting| {
                         let outcome = call(&mut breaker, &mut running, now, waiting);
@@ -128,7 +146,10 @@ fn breakers_repeat_the_traces_of_their_libraries() {
                     });
                 } else if row[1] != "look" {
                     let outcome = call(&mut breaker, &mut running, now, row);
-                    assert!(cells.iter().any(|cell| cell == outcome), "{name} {line} {row}: {outcome}");
+                    assert!(
+                        cells.iter().any(|cell| cell == outcome),
+                        "{name} {line} {row}: {outcome}"
+                    );
                     held.extend((outcome == "waiting").then(|| row.clone()));
                 }
                 let state = match breaker.state(now) {
@@ -145,7 +166,8 @@ fn breakers_repeat_the_traces_of_their_libraries() {
 
 #[test]
 fn opossum_opens_at_the_first_failure_unless_it_has_a_volume_threshold() {
-    let link = "retries?arrivals=none&retries=0&breaker=opossum&do=0s:fail(1);1s:burst(1);1.5s:restart(1);2s:burst(1)";
+    let link = "retries?arrivals=none&retries=0&breaker=opossum&do=0s:fail(1);1s:burst(1);1.5s:\
+                restart(1);2s:burst(1)";
     assert_eq!(value_of(link, "good"), 0.0);
     assert_eq!(value_of(&format!("{link}&volume=5"), "good"), 1.0);
 }

@@ -35,7 +35,11 @@ fn the_last_frame_of_a_step_proves_its_text() {
         ("jitter", 1, &["275 refusals"]),
         ("jitter", 2, &["25 succeeded", "retry together"]),
         ("breaker", 1, &["the breaker is closed again"]),
-        ("breaker", 2, &["refuses 3 during the trial", "then lets all through", "runs one at a time"]),
+        (
+            "breaker",
+            2,
+            &["refuses 3 during the trial", "then lets all through", "runs one at a time"],
+        ),
         ("breaker", 3, &["cuts off 3 healthy shards"]),
         ("layers", 2, &["4 × 4 × 4 = 64 calls"]),
         ("layers", 3, &["Kim has paid again"]),
@@ -48,7 +52,10 @@ fn the_last_frame_of_a_step_proves_its_text() {
         for room in [DESK, PHONE] {
             let shown = words(&scene(&mut *handout::run(&ENTRY, step), step.parts, room));
             for phrase in phrases {
-                assert!(shown.contains(phrase), "{slug}.{number} in {room:?} lacks “{phrase}”: {shown}");
+                assert!(
+                    shown.contains(phrase),
+                    "{slug}.{number} in {room:?} lacks “{phrase}”: {shown}"
+                );
             }
         }
     }
@@ -59,14 +66,20 @@ fn the_chart_of_a_storm_compares_load_and_capacity() {
     for room in [DESK, PHONE] {
         let mut player = open(&REGISTRATION, "arrivals=steady&do=2s:stall(2000)&t=14.5").0;
         let shown = words(&scene(&mut *player, &["load"], room));
-        assert!(["56 attempts", "no success", "capacity 20"].iter().all(|phrase| shown.contains(phrase)), "{shown}");
+        assert!(
+            ["56 attempts", "no success", "capacity 20"]
+                .iter()
+                .all(|phrase| shown.contains(phrase)),
+            "{shown}"
+        );
     }
 }
 
 #[test]
 fn each_abandoned_try_in_a_storm_has_a_grey_dot() {
     let grey_dots = |seconds: u32| {
-        let mut player = open(&REGISTRATION, &format!("arrivals=steady&do=2s:stall(2000)&t={seconds}")).0;
+        let mut player =
+            open(&REGISTRATION, &format!("arrivals=steady&do=2s:stall(2000)&t={seconds}")).0;
         let scene = scene(&mut *player, &[], DESK);
         let pieces = scene.shapes().map(|shape| match shape {
             Shape::Dots { at, fill, .. } if fill.token == Token::Soft => at.len(),
@@ -74,7 +87,11 @@ fn each_abandoned_try_in_a_storm_has_a_grey_dot() {
         });
         let circles: usize = pieces.sum();
         // The server's four slots hold abandoned tries, too.
-        assert!(words(&scene).contains(&format!("{} abandoned", circles - 4)), "{circles}: {}", words(&scene));
+        assert!(
+            words(&scene).contains(&format!("{} abandoned", circles - 4)),
+            "{circles}: {}",
+            words(&scene)
+        );
         circles
     };
     assert!(grey_dots(14) > 2 * grey_dots(8));
@@ -86,17 +103,22 @@ fn the_first_view_opens_on_the_cause_of_its_storm() {
     let mut player = open(&REGISTRATION, &query).0;
     assert_eq!(player.events().last().expect("a caption").head, "The server stalls for 3 s.");
     assert!(words(&scene(&mut *player, &[], DESK)).contains("The server is stalled"));
-    let has_recovered =
-        |player: &dyn Player| player.all_events().iter().any(|it| it.head == "The system has recovered.");
+    let has_recovered = |player: &dyn Player| {
+        player.all_events().iter().any(|it| it.head == "The system has recovered.")
+    };
     assert!(!has_recovered(&*player));
     assert!(has_recovered(&*open(&REGISTRATION, &format!("breaker=opossum&{query}")).0));
 }
 
 #[test]
 fn the_first_breaker_step_would_not_recover_without_its_breaker() {
-    let lesson = (ENTRY.lessons)().iter().find(|lesson| lesson.slug == "breaker").expect("a lesson");
+    let lesson =
+        (ENTRY.lessons)().iter().find(|lesson| lesson.slug == "breaker").expect("a lesson");
     let player = open(&REGISTRATION, &lesson.steps[0].state.replace("cockatiel", "none")).0;
-    assert_eq!(player.all_events().last().expect("a caption").head, "The system has not recovered.");
+    assert_eq!(
+        player.all_events().last().expect("a caption").head,
+        "The system has not recovered."
+    );
 }
 
 #[test]
@@ -108,9 +130,17 @@ fn a_collapse_without_a_fault_has_a_note() {
 #[test]
 fn a_breaker_that_is_opened_by_hand_closes_after_a_trial() {
     for library in ["opossum", "cockatiel", "pybreaker"] {
-        let mut player = open(&REGISTRATION, &format!("rate=1&service=constant&breaker={library}&do=2s:trip&t=2")).0;
-        let heads = Vec::from_iter(player.all_events().iter().skip(1).map(|event| event.head.clone()));
-        assert_eq!(heads, ["The breaker opens.", "The breaker is half-open.", "The breaker closes."]);
+        let mut player = open(
+            &REGISTRATION,
+            &format!("rate=1&service=constant&breaker={library}&do=2s:trip&t=2"),
+        )
+        .0;
+        let heads =
+            Vec::from_iter(player.all_events().iter().skip(1).map(|event| event.head.clone()));
+        assert_eq!(
+            heads,
+            ["The breaker opens.", "The breaker is half-open.", "The breaker closes."]
+        );
         player.seek(3 * SECOND);
         assert!(words(&scene(&mut *player, &[], DESK)).contains("The open breaker refuses"));
     }
@@ -123,15 +153,20 @@ fn every_part_stays_in_every_room() {
         "rate=1&breaker=opossum&do=2s:stall(3000);3s:burst(100)&t=6",
         "rate=2000&servers=6&slots=100&layers=3&budget=20&beside=breakers&do=1s:stall(500)&t=2",
         "arrivals=none&batch=10&errors=90&retries=7&layers=3&keys=on&do=0s:burst(1)&t=9",
-        "shed=3&memory=2&deadlines=on&hedge=100&servers=2&backoff=full&beside=bare&do=1s:stall(2000)&t=4",
+        "shed=3&memory=2&deadlines=on&hedge=100&servers=2&backoff=full&beside=bare&do=1s:\
+         stall(2000)&t=4",
     ];
-    let rooms = [(320.0, 240.0, 14.0), (390.0, 282.0, 14.0), (838.0, 293.0, 14.0), (830.0, 540.0, 20.0)];
+    let rooms =
+        [(320.0, 240.0, 14.0), (390.0, 282.0, 14.0), (838.0, 293.0, 14.0), (830.0, 540.0, 20.0)];
     for query in runs {
         let mut player = open(&REGISTRATION, query).0;
         for (width, height, text) in rooms {
             for bits in laws::tier::sample(0..1 << player.parts().len()) {
                 let view = View { parts: Parts::of_bits(bits), text, ..View::sized(width, height) };
-                laws::steps::assert_legible(&player.scene(&view), &format!("{query}, parts {bits:b}"));
+                laws::steps::assert_legible(
+                    &player.scene(&view),
+                    &format!("{query}, parts {bits:b}"),
+                );
             }
         }
     }
@@ -140,7 +175,8 @@ fn every_part_stays_in_every_room() {
 #[test]
 fn a_fault_during_a_stall_is_shown() {
     let (mut player, _) = open(&REGISTRATION, "rate=1&do=7s:stall(3000)&t=7.5");
-    let stall = player.action_buttons().into_iter().find(|button| button.label == "Stall longer").unwrap();
+    let stall =
+        player.action_buttons().into_iter().find(|button| button.label == "Stall longer").unwrap();
     assert_eq!(stall.act, "stall(4500)");
     player.act("slow(1,5)").unwrap();
     assert!(words(&scene(&mut *player, &[], DESK)).contains("5× slower"));
@@ -150,7 +186,8 @@ fn a_fault_during_a_stall_is_shown() {
 fn a_crash_or_a_restart_during_a_stall_is_told_as_it_is() {
     let (mut crashed, _) = open(&REGISTRATION, "rate=1&do=1s:stall(8000);2s:crash(1)&t=6");
     assert!(words(&scene(&mut *crashed, &[], DESK)).contains("The server is down"));
-    let (restarted, _) = open(&REGISTRATION, "rate=1&do=1s:stall(8000);2s:crash(1);3s:restart(1)&t=12");
+    let (restarted, _) =
+        open(&REGISTRATION, "rate=1&do=1s:stall(8000);2s:crash(1);3s:restart(1)&t=12");
     let end = restarted.events().iter().find(|event| event.head == "The fault is over.");
     assert_eq!(end.map(|event| event.at), Some(9 * SECOND));
 }

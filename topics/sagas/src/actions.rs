@@ -36,17 +36,27 @@ impl Actions for Shop {
                 ActionButton::new("Delay a message", Action::Delay, 'w'),
                 ActionButton::new("Crash payment", Action::Crash("payment".into()), 'y')
                     .about(subject(Service::Payment)),
-                ActionButton::new("Crash stock", Action::Crash("stock".into()), 'k').about(subject(Service::Stock)),
-                ActionButton::new("Crash shipping", Action::Crash("shipping".into()), 'g').about(SHIPPING),
+                ActionButton::new("Crash stock", Action::Crash("stock".into()), 'k')
+                    .about(subject(Service::Stock)),
+                ActionButton::new("Crash shipping", Action::Crash("shipping".into()), 'g')
+                    .about(SHIPPING),
             ],
             Shop::Outbox(outbox) => {
                 let mut offers = vec![
                     order,
-                    ActionButton::new("Crash the order service", Action::Crash("orders".into()), 'c'),
+                    ActionButton::new(
+                        "Crash the order service",
+                        Action::Crash("orders".into()),
+                        'c',
+                    ),
                     ActionButton::new("Order that commits late", Action::SlowOrder, 'a'),
                 ];
                 if outbox.publish.reader().is_some() {
-                    offers.push(ActionButton::new("Crash the relay", Action::Crash("relay".into()), 'x'));
+                    offers.push(ActionButton::new(
+                        "Crash the relay",
+                        Action::Crash("relay".into()),
+                        'x',
+                    ));
                 }
                 offers
             }

@@ -68,10 +68,18 @@ pub fn of_line(service: Service, Line { order, outcome, repeat }: Line) -> Strin
         _ if repeat == Repeat::Empty => format!("{name} has nothing to undo for order {order}"),
         _ if repeat == Repeat::Overtaken => format!("{name} refuses order {order}: already undone"),
         (Outcome::Refused, _) => format!("{name} refuses order {order}: {refusal}"),
-        (Outcome::Done, Service::Payment) => format!("Payment charges ${PRICE} for order {order}{again}"),
-        (Outcome::Done, Service::Stock) => format!("Stock reserves an item for order {order}{again}"),
-        (Outcome::Done, Service::Shipping) => format!("Shipping sends the parcel of order {order}{again}"),
-        (Outcome::Undone, Service::Payment) => format!("Payment refunds ${PRICE} for order {order}{again}"),
+        (Outcome::Done, Service::Payment) => {
+            format!("Payment charges ${PRICE} for order {order}{again}")
+        }
+        (Outcome::Done, Service::Stock) => {
+            format!("Stock reserves an item for order {order}{again}")
+        }
+        (Outcome::Done, Service::Shipping) => {
+            format!("Shipping sends the parcel of order {order}{again}")
+        }
+        (Outcome::Undone, Service::Payment) => {
+            format!("Payment refunds ${PRICE} for order {order}{again}")
+        }
         (Outcome::Undone, _) => format!("Stock releases the item of order {order}{again}"),
         (Outcome::Irreversible, _) => format!("Shipping cannot recall the parcel of order {order}"),
     }
@@ -93,8 +101,12 @@ pub fn of_saga(saga: &Saga, happening: saga::Happening) -> Caption {
                 (Repeat::Twice, _) => (Tone::Bad, "Without a key, the request looks new."),
                 (Repeat::Recognised, _) => (Tone::Plain, "The first outcome stands."),
                 (Repeat::Empty, _) => (Tone::Plain, "The command has had no effect so far."),
-                (Repeat::Overtaken, _) => (Tone::Plain, "The compensation arrived before this command."),
-                (_, Outcome::Done) => (Tone::Plain, "This local transaction is committed, and everybody can see it."),
+                (Repeat::Overtaken, _) => {
+                    (Tone::Plain, "The compensation arrived before this command.")
+                }
+                (_, Outcome::Done) => {
+                    (Tone::Plain, "This local transaction is committed, and everybody can see it.")
+                }
                 (_, Outcome::Undone) => (Tone::Plain, "The compensation is a new transaction."),
                 (_, Outcome::Refused) => (Tone::Warn, "The saga cannot go forward."),
                 (_, Outcome::Irreversible) => (Tone::Bad, "This step has no compensation."),
@@ -105,11 +117,15 @@ pub fn of_saga(saga: &Saga, happening: saga::Happening) -> Caption {
             let head = format!("Order {order} is {}", words::status(status));
             match status {
                 Status::Doing(step) => {
-                    let text = format!("The next command is “{}”.", words::of(saga.service(step)).command);
+                    let text =
+                        format!("The next command is “{}”.", words::of(saga.service(step)).command);
                     Caption::plain(format!("Order {order} goes forward"), text)
                 }
                 Status::Undoing(step) => {
-                    let text = format!("The next compensation is “{}”.", words::of(saga.service(step)).undo);
+                    let text = format!(
+                        "The next compensation is “{}”.",
+                        words::of(saga.service(step)).undo
+                    );
                     Caption::plain(format!("Order {order} goes back"), text)
                 }
                 Status::Complete => Caption::plain(head, "All three steps are committed."),
@@ -154,23 +170,43 @@ pub fn of_outbox(model: &Outbox, happening: outbox::Happening) -> Caption {
     match happening {
         Began(id) => Caption::plain(
             format!("Order {id} is inserted"),
-            if has_outbox { "The same transaction inserts its event." } else { "Its transaction is still open." },
+            if has_outbox {
+                "The same transaction inserts its event."
+            } else {
+                "Its transaction is still open."
+            },
         ),
         Committed(id) => Caption::plain(
             format!("Order {id} is committed"),
-            if has_outbox { "Both rows become visible together." } else { "The broker has no part in this commit." },
+            if has_outbox {
+                "Both rows become visible together."
+            } else {
+                "The broker has no part in this commit."
+            },
         ),
-        Sent(id) => Caption::plain(format!("Event {id} is published"), "It is on its way to the broker."),
-        Stored(id) => Caption::plain(format!("The broker stores event {id}"), "Shipping can read it now."),
-        Confirmed(id) => Caption::plain(format!("The relay records event {id} as sent"), "It will not send it again."),
+        Sent(id) => {
+            Caption::plain(format!("Event {id} is published"), "It is on its way to the broker.")
+        }
+        Stored(id) => {
+            Caption::plain(format!("The broker stores event {id}"), "Shipping can read it now.")
+        }
+        Confirmed(id) => Caption::plain(
+            format!("The relay records event {id} as sent"),
+            "It will not send it again.",
+        ),
         Handled(id, Handling::Shipped) if model.phantoms().contains(&id) => {
             Caption::warning(format!("Order {id} is shipped"), "The database has no such order.")
         }
-        Handled(id, Handling::Shipped) => Caption::plain(format!("Order {id} is shipped"), "Its event has arrived."),
-        Handled(id, Handling::Skipped) => Caption::plain(format!("Shipping ignores event {id}"), "It knows this id."),
-        Handled(id, Handling::ShippedAgain) => {
-            Caption::warning(format!("Order {id} is shipped again"), "Shipping does not remember event ids.")
+        Handled(id, Handling::Shipped) => {
+            Caption::plain(format!("Order {id} is shipped"), "Its event has arrived.")
         }
+        Handled(id, Handling::Skipped) => {
+            Caption::plain(format!("Shipping ignores event {id}"), "It knows this id.")
+        }
+        Handled(id, Handling::ShippedAgain) => Caption::warning(
+            format!("Order {id} is shipped again"),
+            "Shipping does not remember event ids.",
+        ),
         ServiceRestarted => restart("The order service"),
         RelayRestarted => restart("The relay"),
     }
@@ -187,7 +223,11 @@ pub fn of_log(log: &EventLog, happening: event_log::Happening) -> Caption {
             },
         ),
         Appended(amount) => Caption::plain(
-            format!("A {} of {} is appended", if amount < 0 { "withdrawal" } else { "deposit" }, dollars(amount.abs())),
+            format!(
+                "A {} of {} is appended",
+                if amount < 0 { "withdrawal" } else { "deposit" },
+                dollars(amount.abs())
+            ),
             format!("It is event {} of the log.", log.version()),
         ),
         Rejected(amount) => Caption::warning(
@@ -205,9 +245,10 @@ pub fn of_log(log: &EventLog, happening: event_log::Happening) -> Caption {
             format!("The projector applies event {event}"),
             format!("The read model says {}.", dollars(log.shown)),
         ),
-        Answered(balance) => {
-            Caption::plain(format!("The query gets {}", dollars(balance)), "The answer comes from the read model.")
-        }
+        Answered(balance) => Caption::plain(
+            format!("The query gets {}", dollars(balance)),
+            "The answer comes from the read model.",
+        ),
         Restarted => restart("The projector"),
     }
 }

@@ -1,4 +1,5 @@
-//! For each pattern: the guarantees, the workload and the faults with which the search for failures works.
+//! For each pattern: the guarantees, the workload and the faults with which the search for failures
+//! works.
 
 use crate::model::books::Service;
 use crate::model::event_log::{COVERED, FAITHFUL, FRESH};
@@ -28,7 +29,8 @@ fn saga(settings: &Settings) -> Plan {
     let mut setup = format!("{}, {}", settings.lead.label(), keys(settings));
     if settings.lead == Lead::Orchestration {
         let log = if settings.log { "saga log" } else { "no saga log" };
-        setup += &format!(", {log}; after a timeout: {}", settings.on_timeout.label().to_lowercase());
+        setup +=
+            &format!(", {log}; after a timeout: {}", settings.on_timeout.label().to_lowercase());
     }
     let mut crashes = vec![crash(ORDERS)];
     crashes.extend([Service::Payment, Service::Stock, Service::Shipping].map(subject).map(crash));
@@ -71,9 +73,14 @@ fn saga_remedies(settings: &Settings) -> Vec<Remedy> {
             is_orchestrated && settings.on_timeout != OnTimeout::Retry,
             remedy("retries", Setting::OnTimeout.to(OnTimeout::Retry)),
         ),
-        (settings.sequence != Sequence::ShipLast, remedy("shipping last", Setting::Sequence.to(Sequence::ShipLast))),
+        (
+            settings.sequence != Sequence::ShipLast,
+            remedy("shipping last", Setting::Sequence.to(Sequence::ShipLast)),
+        ),
     ];
-    let mut remedies = Vec::from_iter(safeguards.into_iter().filter(|(is_missing, _)| *is_missing).map(|(_, it)| it));
+    let mut remedies = Vec::from_iter(
+        safeguards.into_iter().filter(|(is_missing, _)| *is_missing).map(|(_, it)| it),
+    );
     if remedies.len() > 1 {
         let name = listed(&Vec::from_iter(remedies.iter().map(|remedy| remedy.name.as_str())));
         remedies.push(Remedy::together(name, &remedies));
@@ -94,7 +101,11 @@ fn outbox(settings: &Settings) -> Plan {
         guarantees: vec![
             guarantee(KEPT, "No event is lost", vec![polling.clone()]),
             guarantee(REAL, "Every event has an order", vec![polling]),
-            guarantee(ONCE, "No order is shipped twice", vec![remedy("idempotency keys", Setting::Keys.to(true))]),
+            guarantee(
+                ONCE,
+                "No order is shipped twice",
+                vec![remedy("idempotency keys", Setting::Keys.to(true))],
+            ),
         ],
         workload: vec![vec![Move::ordinary(Action::Order, "An order").about(ORDERS)]],
         operations: 2,
@@ -115,10 +126,14 @@ fn event_sourcing(settings: &Settings) -> Plan {
     let deposit = command(Action::Deposit, "A deposit");
     let withdrawal = command(Action::Withdraw, "A withdrawal");
     let queries = if settings.wait { "queries wait" } else { "queries do not wait" };
-    let version = if settings.expects_version { "an expected version" } else { "no expected version" };
+    let version =
+        if settings.expects_version { "an expected version" } else { "no expected version" };
     let until_applied = SECOND..u64::from(settings.apply + 3) * SECOND;
     Plan {
-        setup: format!("Withdrawals checked against {}, {version}, {queries}", settings.basis.label().to_lowercase()),
+        setup: format!(
+            "Withdrawals checked against {}, {version}, {queries}",
+            settings.basis.label().to_lowercase()
+        ),
         workload_settings: vec![Setting::Commands.to(0)],
         guarantees: vec![
             guarantee(
@@ -156,7 +171,8 @@ fn event_sourcing(settings: &Settings) -> Plan {
     }
 }
 
-/// The log's headlines do not say what is special about an order, and a waiting fault takes an order's headline.
+/// The log's headlines do not say what is special about an order, and a waiting fault takes an
+/// order's headline.
 fn sentence(step: &Move, events: &[Event]) -> String {
     let orders = [
         (Action::Order, "A customer places an order."),
@@ -180,11 +196,22 @@ fn crash(part: Subject) -> Move {
 }
 
 fn kind(name: &'static str, moves: impl IntoIterator<Item = Move>) -> FaultKind {
-    FaultKind { name, is_default: true, episodes: moves.into_iter().map(|only| vec![only]).collect() }
+    FaultKind {
+        name,
+        is_default: true,
+        episodes: moves.into_iter().map(|only| vec![only]).collect(),
+    }
 }
 
 fn guarantee(claim: Claim, title: &'static str, remedies: Vec<Remedy>) -> Guarantee {
-    Guarantee { check: claim.key, title, parts: Vec::new(), shown_after: SECOND, remedies, ..Guarantee::default() }
+    Guarantee {
+        check: claim.key,
+        title,
+        parts: Vec::new(),
+        shown_after: SECOND,
+        remedies,
+        ..Guarantee::default()
+    }
 }
 
 fn remedy(name: &str, setting: Assignment) -> Remedy {

@@ -1,4 +1,5 @@
-//! The explainer of sagas, the transactional outbox and event sourcing. It plays three models on the steps kit.
+//! The explainer of sagas, the transactional outbox and event sourcing. It plays three models on
+//! the steps kit.
 
 mod actions;
 mod captions;
@@ -29,7 +30,10 @@ impl Structure for Shop {
         first: "orders=3&flaw=address&t=5&play=1",
         opening: "orders=3&flaw=address&t=9",
         sources: &[
-            Source { what: "The saga pattern", url: "https://microservices.io/patterns/data/saga.html" },
+            Source {
+                what: "The saga pattern",
+                url: "https://microservices.io/patterns/data/saga.html",
+            },
             Source {
                 what: "Debezium: the outbox event router",
                 url: "https://github.com/debezium/debezium/blob/main/documentation/modules/ROOT/pages/transformations/outbox-event-router.adoc",
@@ -38,7 +42,10 @@ impl Structure for Shop {
                 what: "PostgreSQL: logical decoding",
                 url: "https://www.postgresql.org/docs/15/logicaldecoding-explanation.html",
             },
-            Source { what: "EventStore: the expected version", url: "https://hexdocs.pm/eventstore/0.16.0/usage.html" },
+            Source {
+                what: "EventStore: the expected version",
+                url: "https://hexdocs.pm/eventstore/0.16.0/usage.html",
+            },
             Source { what: "CQRS", url: "https://microservices.io/patterns/data/cqrs.html" },
         ],
         simplified: &[

@@ -30,38 +30,72 @@ impl Readouts for Shop {
         Ranked::neutral("rejected", "withdrawals rejected"),
     ];
 
-    const CHECKS: &'static [Claim] = &[ENDS, BOOKS, ISOLATED, KEPT, REAL, ONCE, FRESH, FAITHFUL, COVERED];
+    const CHECKS: &'static [Claim] =
+        &[ENDS, BOOKS, ISOLATED, KEPT, REAL, ONCE, FRESH, FAITHFUL, COVERED];
 
     fn readouts(moment: &Moment<Shop>) -> Vec<Readout> {
         let shop = moment.after;
         match shop {
             Shop::Saga(saga) => {
-                let orders = |status| saga.orders.iter().filter(|order| order.status == status).count();
-                let refunds = saga.book(Service::Payment).lines.iter().filter(|line| line.change() < 0).count();
+                let orders =
+                    |status| saga.orders.iter().filter(|order| order.status == status).count();
+                let refunds = saga
+                    .book(Service::Payment)
+                    .lines
+                    .iter()
+                    .filter(|line| line.change() < 0)
+                    .count();
                 let (complete, undone) = (orders(Status::Complete), orders(Status::Undone));
                 let closed = saga.orders.iter().filter(|order| !order.status.is_open());
-                let wrong = closed.filter(|order| !saga.adds_up(order.number, order.status)).count();
+                let wrong =
+                    closed.filter(|order| !saga.adds_up(order.number, order.status)).count();
                 vec![
                     Readout::count("complete", complete, "orders are complete"),
                     Readout::count("undone", undone, "orders are undone"),
-                    Readout::count("unfinished", saga.orders.len() - complete - undone, "orders are unfinished"),
-                    money("taken", Some(saga.book(Service::Payment).total() * PRICE), "taken by payment"),
-                    Readout::number("left", Some(f64::from(saga.on_shelf())), 0, "", "left in stock"),
+                    Readout::count(
+                        "unfinished",
+                        saga.orders.len() - complete - undone,
+                        "orders are unfinished",
+                    ),
+                    money(
+                        "taken",
+                        Some(saga.book(Service::Payment).total() * PRICE),
+                        "taken by payment",
+                    ),
+                    Readout::number(
+                        "left",
+                        Some(f64::from(saga.on_shelf())),
+                        0,
+                        "",
+                        "left in stock",
+                    ),
                     Readout::count(
                         "parcels",
                         saga.book(Service::Shipping).total().max(0) as usize,
                         "parcels were sent",
                     ),
-                    Readout::count("lines", saga.book(Service::Payment).lines.len(), "entries in payment’s ledger"),
+                    Readout::count(
+                        "lines",
+                        saga.book(Service::Payment).lines.len(),
+                        "entries in payment’s ledger",
+                    ),
                     Readout::count("refunds", refunds, "refunds were paid"),
                     Readout::count("messages", saga.sent as usize, "messages were sent"),
                     Readout::count("wrong", wrong, ""),
                 ]
             }
             Shop::Outbox(outbox) => {
-                let parcels = outbox.handled.iter().filter(|(_, handling)| *handling != Handling::Skipped).count();
+                let parcels = outbox
+                    .handled
+                    .iter()
+                    .filter(|(_, handling)| *handling != Handling::Skipped)
+                    .count();
                 vec![
-                    Readout::count("committed", outbox.tables.commits.len(), "orders are committed"),
+                    Readout::count(
+                        "committed",
+                        outbox.tables.commits.len(),
+                        "orders are committed",
+                    ),
                     Readout::count("published", outbox.broker.len(), "events are in the broker"),
                     Readout::count("parcels", parcels, "parcels were sent"),
                     Readout::count("lost", outbox.lost().len(), "events are lost"),
@@ -73,9 +107,17 @@ impl Readouts for Shop {
                 Readout::count("lag", log.lag() as usize, "events are not applied yet"),
                 Readout::count("events", log.events.len(), "events are in the log"),
                 money("gap", Some((log.shown - log.balance()).abs()), "between read model and log"),
-                money("answer", log.query.and_then(|query| Some(query.answer?.0)), "answered to the query"),
+                money(
+                    "answer",
+                    log.query.and_then(|query| Some(query.answer?.0)),
+                    "answered to the query",
+                ),
                 Readout::count("rejected", log.rejected as usize, "withdrawals were rejected"),
-                Readout::count("missed", log.query.map_or(0, |query| query.missed_events() as usize), ""),
+                Readout::count(
+                    "missed",
+                    log.query.map_or(0, |query| query.missed_events() as usize),
+                    "",
+                ),
             ],
         }
     }

@@ -19,7 +19,8 @@ explainer::settings! {
         /// Which mechanism runs.
         #[setting("pattern", "Pattern")]
         pattern: Pattern = Pattern::Saga,
-        /// An orchestrator sends a command for each step. In a choreography, each service reacts to another's event.
+        /// An orchestrator sends a command for each step. In a choreography, each service reacts to
+        /// another's event.
         #[setting("lead", "Coordination")]
         lead: Lead = Lead::Orchestration,
         /// How the order service gets its events into the broker.
@@ -31,16 +32,19 @@ explainer::settings! {
         /// Shipping refuses a bad address, and payment refuses a bad card.
         #[setting("flaw", "The first order has")]
         flaw: Flaw = Flaw::None,
-        /// Whether a service remembers the requests that it has handled, and does not repeat their effect.
+        /// Whether a service remembers the requests that it has handled, and does not repeat their
+        /// effect.
         #[setting("keys", "Idempotency keys")]
         keys: bool = true,
         /// How many deposits and withdrawals arrive by themselves.
         #[setting("commands", "Commands", Kind::linear(0, 10))]
         commands: u32 = 5,
-        /// How long the projector needs to apply one event to the read model. A command arrives every second.
+        /// How long the projector needs to apply one event to the read model. A command arrives
+        /// every second.
         #[setting("apply", "Time to apply an event", Kind::linear(1, 4).with_unit("s"))]
         apply: u32 = 2,
-        /// Whether a query waits until the read model has all events that were in the log when it was asked.
+        /// Whether a query waits until the read model has all events that were in the log when it
+        /// was asked.
         #[setting("wait", "Queries wait for their version")]
         wait: bool = false,
         /// Where the command side gets the balance with which it accepts or rejects a withdrawal.
@@ -88,7 +92,11 @@ impl SettingRules for Settings {
     ];
 
     fn versus() -> Vec<Assignment> {
-        vec![Setting::Lead.to(Lead::Choreography), Setting::Publish.to(Publish::CommitFirst), Setting::Apply.to(1)]
+        vec![
+            Setting::Lead.to(Lead::Choreography),
+            Setting::Publish.to(Publish::CommitFirst),
+            Setting::Apply.to(1),
+        ]
     }
 
     fn has_use_for(&self, name: &str) -> bool {
@@ -97,7 +105,9 @@ impl SettingRules for Settings {
 
     fn matters(&self, setting: Setting) -> bool {
         match setting {
-            Setting::Lead | Setting::Flaw | Setting::Sequence | Setting::Stock => self.pattern == Pattern::Saga,
+            Setting::Lead | Setting::Flaw | Setting::Sequence | Setting::Stock => {
+                self.pattern == Pattern::Saga
+            }
             Setting::OnTimeout | Setting::Log | Setting::RefusesLate => {
                 self.pattern == Pattern::Saga && self.lead == Lead::Orchestration
             }

@@ -55,11 +55,20 @@ impl Simulation for Shop {
         } = settings;
         match settings.pattern {
             Pattern::Saga => {
-                let rules =
-                    saga::Rules { lead, sequence, on_timeout, has_keys: keys, has_log: log, refuses_late, stock };
+                let rules = saga::Rules {
+                    lead,
+                    sequence,
+                    on_timeout,
+                    has_keys: keys,
+                    has_log: log,
+                    refuses_late,
+                    stock,
+                };
                 Shop::Saga(Saga::new(rules, orders, settings.flaw))
             }
-            Pattern::Outbox => Shop::Outbox(Outbox::new(settings.publish, keys, orders, settings.slow)),
+            Pattern::Outbox => {
+                Shop::Outbox(Outbox::new(settings.publish, keys, orders, settings.slow))
+            }
             Pattern::EventSourcing => {
                 let rules = event_log::Rules {
                     basis,
@@ -74,11 +83,16 @@ impl Simulation for Shop {
 
     fn introduction(&self) -> (String, String) {
         let (head, text) = match self {
-            Shop::Saga(_) => ("The shop is open", "Payment, stock and shipping each have their own database."),
-            Shop::Outbox(_) => ("The shop is open", "Shipping learns of an order only by an event in the broker."),
-            Shop::EventLog(_) => {
-                ("The account is empty", "Commands append to the log, and queries ask the read model.")
+            Shop::Saga(_) => {
+                ("The shop is open", "Payment, stock and shipping each have their own database.")
             }
+            Shop::Outbox(_) => {
+                ("The shop is open", "Shipping learns of an order only by an event in the broker.")
+            }
+            Shop::EventLog(_) => (
+                "The account is empty",
+                "Commands append to the log, and queries ask the read model.",
+            ),
         };
         (head.into(), text.into())
     }
@@ -88,9 +102,15 @@ impl Simulation for Shop {
             return;
         }
         let captions: Vec<Caption> = match self {
-            Shop::Saga(saga) => saga.beat().into_iter().map(|it| captions::of_saga(saga, it)).collect(),
-            Shop::Outbox(outbox) => outbox.beat().into_iter().map(|it| captions::of_outbox(outbox, it)).collect(),
-            Shop::EventLog(log) => log.beat().into_iter().map(|it| captions::of_log(log, it)).collect(),
+            Shop::Saga(saga) => {
+                saga.beat().into_iter().map(|it| captions::of_saga(saga, it)).collect()
+            }
+            Shop::Outbox(outbox) => {
+                outbox.beat().into_iter().map(|it| captions::of_outbox(outbox, it)).collect()
+            }
+            Shop::EventLog(log) => {
+                log.beat().into_iter().map(|it| captions::of_log(log, it)).collect()
+            }
         };
         self.tell(story, Cause::Beat, Caption::joined(captions));
     }
@@ -138,7 +158,8 @@ impl Shop {
     }
 }
 
-const OTHER_PATTERN: &str = "this action belongs to another pattern; change the setting “Pattern” first";
+const OTHER_PATTERN: &str =
+    "this action belongs to another pattern; change the setting “Pattern” first";
 
 fn no_such_part(names: &str) -> String {
     format!("this pattern has no part of that name; write {names}")
@@ -160,9 +181,9 @@ pub fn act_on_saga(saga: &mut Saga, action: &Action) -> Result<Caption, String> 
             Err(format!("{MOST_MESSAGES} messages are on their way; let some of them arrive first"))
         }
         Action::Duplicate => Ok(strike(saga, Fault::Duplicate)),
-        Action::Crash(name) if name == "orders" => {
-            saga.crash_order_service().map(|()| announce(saga, saga::Happening::Crashed(Node::Orders)))
-        }
+        Action::Crash(name) if name == "orders" => saga
+            .crash_order_service()
+            .map(|()| announce(saga, saga::Happening::Crashed(Node::Orders))),
         Action::Crash(name) => {
             let service = match name.as_str() {
                 "payment" => Service::Payment,
@@ -210,18 +231,29 @@ pub fn act_on_log(log: &mut EventLog, action: &Action) -> Result<Caption, String
     match action {
         Action::Deposit => log.command(AMOUNT).map(|it| captions::of_log(log, it)),
         Action::Withdraw => log.command(-AMOUNT).map(|it| captions::of_log(log, it)),
-        Action::Race => log
-            .race(-AMOUNT)
-            .map(|()| Caption::plain("Two withdrawals arrive at once", "Servers A and B both read the same balance.")),
+        Action::Race => log.race(-AMOUNT).map(|()| {
+            Caption::plain(
+                "Two withdrawals arrive at once",
+                "Servers A and B both read the same balance.",
+            )
+        }),
         Action::Query => Ok(match log.ask() {
             Some(answer) => captions::of_log(log, answer),
-            None => Caption::plain("The query waits", format!("It needs the read model at event {}.", log.version())),
+            None => Caption::plain(
+                "The query waits",
+                format!("It needs the read model at event {}.", log.version()),
+            ),
         }),
         Action::Rebuild => {
             log.rebuild();
-            Ok(Caption::warning("The read model is emptied", "The projector starts again at the first event."))
+            Ok(Caption::warning(
+                "The read model is emptied",
+                "The projector starts again at the first event.",
+            ))
         }
-        Action::Crash(name) if name == "projector" => log.crash_projector().map(|()| captions::crash("The projector")),
+        Action::Crash(name) if name == "projector" => {
+            log.crash_projector().map(|()| captions::crash("The projector"))
+        }
         Action::Crash(_) => Err(no_such_part("projector")),
         _ => Err(OTHER_PATTERN.into()),
     }

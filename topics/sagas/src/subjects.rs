@@ -17,8 +17,18 @@ pub const PROJECTOR: Subject = only("projector");
 pub const READ_MODEL: Subject = only("model");
 
 impl Subjects for Shop {
-    const KINDS: &'static [&'static str] =
-        &["orders", "payment", "stock", "shipping", "database", "relay", "broker", "log", "projector", "model"];
+    const KINDS: &'static [&'static str] = &[
+        "orders",
+        "payment",
+        "stock",
+        "shipping",
+        "database",
+        "relay",
+        "broker",
+        "log",
+        "projector",
+        "model",
+    ];
 
     fn followable(&self) -> Vec<Subject> {
         things(self).into_iter().map(|(subject, _)| subject).collect()
@@ -30,7 +40,8 @@ impl Subjects for Shop {
 
     fn describe(moment: &Moment<Shop>) -> String {
         let things = things(moment.after).into_iter();
-        Vec::from_iter(things.map(|(_, thing)| format!("{}: {}.", thing.name, thing.state))).join(" ")
+        Vec::from_iter(things.map(|(_, thing)| format!("{}: {}.", thing.name, thing.state)))
+            .join(" ")
     }
 }
 
@@ -47,21 +58,30 @@ pub fn subject(service: Service) -> Subject {
 }
 
 pub fn things(shop: &Shop) -> Vec<(Subject, SubjectInfo)> {
-    let thing = |subject, name: &str, state: String| (subject, SubjectInfo { name: name.into(), state });
+    let thing =
+        |subject, name: &str, state: String| (subject, SubjectInfo { name: name.into(), state });
     let running = |is_down: bool| String::from(if is_down { "down" } else { "running" });
     match shop {
         Shop::Saga(saga) => {
             let open = saga.orders.iter().filter(|order| order.status.is_open()).count();
             let mut things = vec![thing(ORDERS, words::leader(saga), count(open, "open order"))];
             for service in [Service::Payment, Service::Stock, Service::Shipping] {
-                things.push(thing(subject(service), words::of(service).name, words::holdings(saga, service)));
+                things.push(thing(
+                    subject(service),
+                    words::of(service).name,
+                    words::holdings(saga, service),
+                ));
             }
             things
         }
         Shop::Outbox(outbox) => {
             let mut things = vec![
                 thing(ORDERS, "The order service", running(outbox.service_downtime.is_down())),
-                thing(DATABASE, "The database", count(outbox.tables.commits.len(), "committed order")),
+                thing(
+                    DATABASE,
+                    "The database",
+                    count(outbox.tables.commits.len(), "committed order"),
+                ),
                 thing(BROKER, "The broker", count(outbox.broker.len(), "event")),
                 thing(SHIPPING, "Shipping", count(outbox.handled.len(), "handled event")),
             ];
@@ -72,7 +92,11 @@ pub fn things(shop: &Shop) -> Vec<(Subject, SubjectInfo)> {
         Shop::EventLog(log) => vec![
             thing(LOG, "The event log", count(log.events.len(), "event")),
             thing(PROJECTOR, "The projector", running(log.downtime.is_down())),
-            thing(READ_MODEL, "The read model", format!("{} after event {}", dollars(log.shown), log.position)),
+            thing(
+                READ_MODEL,
+                "The read model",
+                format!("{} after event {}", dollars(log.shown), log.position),
+            ),
         ],
     }
 }

@@ -1,4 +1,5 @@
-//! Tries every placement of a few faults on the models that the explainer runs, and collects the checks that break.
+//! Tries every placement of a few faults on the models that the explainer runs, and collects the
+//! checks that break.
 
 use sagas::model::Breach;
 use sagas::model::books::Service;
@@ -28,7 +29,9 @@ impl Model for Saga {
         assert!(self.messages.len() <= 8);
         match fault {
             0 => self.crash_order_service().is_ok(),
-            1..=3 => self.crash_service([Service::Payment, Service::Stock, Service::Shipping][fault - 1]).is_ok(),
+            1..=3 => self
+                .crash_service([Service::Payment, Service::Stock, Service::Shipping][fault - 1])
+                .is_ok(),
             4..=11 => self.strike(fault - 4, Fault::Loss).is_some(),
             _ => self.strike(fault - 12, Fault::Duplicate).is_some(),
         }
@@ -82,7 +85,8 @@ fn breakable<M: Model>(start: M, faults: u32) -> Vec<&'static str> {
     let mut open = vec![(start, faults, 0)];
     while let Some((mut model, faults, beats)) = open.pop() {
         assert!(beats < MOST_BEATS, "a run does not end");
-        // The beats are part of the state, so that a run that goes in circles is not taken for one that was seen.
+        // The beats are part of the state, so that a run that goes in circles is not taken for one
+        // that was seen.
         if !seen.insert((sim::digest(&model), faults, beats)) {
             continue;
         }
@@ -128,7 +132,10 @@ fn a_saga_with_log_keys_and_retries_survives_every_placement_of_faults() {
 fn a_saga_needs_each_of_its_rules() {
     let with_one_fault = |rules| breakable(Saga::new(rules, 1, Flaw::Address), 1);
     assert_eq!(with_one_fault(Rules { has_keys: false, stock: 2, ..SAFE }), ["books"]);
-    assert_eq!(with_one_fault(Rules { has_keys: false, stock: 2, lead: Lead::Choreography, ..SAFE }), ["books"]);
+    assert_eq!(
+        with_one_fault(Rules { has_keys: false, stock: 2, lead: Lead::Choreography, ..SAFE }),
+        ["books"]
+    );
     assert_eq!(with_one_fault(Rules { has_log: false, ..SAFE }), ["books", "ends"]);
     assert_eq!(with_one_fault(Rules { on_timeout: OnTimeout::GiveUp, ..SAFE }), ["books", "ends"]);
     let pays_last = Saga::new(Rules { sequence: Sequence::PayLast, ..SAFE }, 1, Flaw::Card);
@@ -137,7 +144,8 @@ fn a_saga_needs_each_of_its_rules() {
 
 #[test]
 fn only_unsent_rows_and_the_log_give_exactly_the_committed_events() {
-    let broken = |publish, has_keys, is_slow| breakable(Outbox::new(publish, has_keys, 3, is_slow), 3);
+    let broken =
+        |publish, has_keys, is_slow| breakable(Outbox::new(publish, has_keys, 3, is_slow), 3);
     for is_slow in [false, true] {
         assert_eq!(broken(Publish::CommitFirst, true, is_slow), ["kept"]);
         assert_eq!(broken(Publish::PublishFirst, true, is_slow), ["real"]);
@@ -152,7 +160,12 @@ fn only_unsent_rows_and_the_log_give_exactly_the_committed_events() {
 
 #[test]
 fn a_read_model_may_lag_if_queries_wait_and_commands_check_the_log() {
-    let safe = event_log::Rules { basis: Basis::Log, beats_per_event: 2, queries_wait: true, expects_version: false };
+    let safe = event_log::Rules {
+        basis: Basis::Log,
+        beats_per_event: 2,
+        queries_wait: true,
+        expects_version: false,
+    };
     let broken = |rules, has_bug| breakable(EventLog::new(rules, 4, has_bug), 3);
     assert_eq!(broken(safe, false), HOLD);
     assert_eq!(broken(safe, true), ["faithful"]);
@@ -163,7 +176,8 @@ fn a_read_model_may_lag_if_queries_wait_and_commands_check_the_log() {
 #[test]
 fn concurrent_withdrawals_need_an_expected_version() {
     let broken = |basis, expects_version| {
-        let rules = event_log::Rules { basis, beats_per_event: 1, queries_wait: true, expects_version };
+        let rules =
+            event_log::Rules { basis, beats_per_event: 1, queries_wait: true, expects_version };
         let mut log = EventLog::new(rules, 1, false);
         while log.go_on() {}
         log.race(-40).expect("the log has room");

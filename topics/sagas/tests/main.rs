@@ -9,10 +9,12 @@ use sagas::REGISTRATION;
 
 laws::suite!(walk_steps: 300, must_hold: must_hold, features: [agreement, recordings, summary]);
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     let is_on = |key| facts.n(key) == 1;
-    let never_gives_up = facts.is("lead", &["choreography"]) || (is_on("log") && facts.is("timeout", &["retry"]));
+    let never_gives_up =
+        facts.is("lead", &["choreography"]) || (is_on("log") && facts.is("timeout", &["retry"]));
     match check {
         "ends" | "books" => is_on("keys") && never_gives_up && facts.is("steps", &["ship-last"]),
         "kept" => facts.is("publish", &["publish-first", "unsent", "cdc"]),
@@ -46,7 +48,9 @@ fn a_fault_waits_for_the_next_message() {
 fn shows(query: &str, words: &str) -> bool {
     let (mut player, _) = laws::steps::open(&sagas::REGISTRATION, query);
     let scene = player.scene(&explainer::View::sized(900.0, 440.0));
-    scene.shapes().any(|shape| matches!(shape, draw::scene::Shape::Text { text, .. } if text.contains(words)))
+    scene
+        .shapes()
+        .any(|shape| matches!(shape, draw::scene::Shape::Text { text, .. } if text.contains(words)))
 }
 
 #[test]
@@ -57,8 +61,11 @@ fn an_armed_fault_is_shown_until_it_strikes() {
 
 #[test]
 fn the_note_stays_with_an_action_while_other_orders_go_on() {
-    for (action, note) in [("bad-card", "card is bad"), ("lose", "does not arrive"), ("crash(stock)", "Stock crashes")]
-    {
+    for (action, note) in [
+        ("bad-card", "card is bad"),
+        ("lose", "does not arrive"),
+        ("crash(stock)", "Stock crashes"),
+    ] {
         assert!(shows(&format!("orders=3&do=5s:{action}&t=7"), note), "{action}");
         assert!(!shows(&format!("orders=3&do=5s:{action}&t=9"), note), "{action}");
     }

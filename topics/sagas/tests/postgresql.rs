@@ -6,7 +6,9 @@ use sagas::model::tables::{Reader, Tables};
 use serde_json::Value;
 
 fn drain(tables: &mut Tables, reader: Reader) -> Value {
-    Value::from_iter(std::iter::from_fn(|| tables.next(reader).inspect(|id| tables.confirm(reader, *id))))
+    Value::from_iter(std::iter::from_fn(|| {
+        tables.next(reader).inspect(|id| tables.confirm(reader, *id))
+    }))
 }
 
 #[test]
@@ -32,7 +34,8 @@ fn relays_find_the_rows_recorded_from_postgresql() {
     }
     assert!(skips > 0, "no poll by id has skipped a row");
     runs::agrees(
-        "polls of an outbox: PostgreSQL 15, on the rows found as unsent, above the last id and by logical decoding; crashes, sagas and event logs are left out",
+        "polls of an outbox: PostgreSQL 15, on the rows found as unsent, above the last id and by \
+         logical decoding; crashes, sagas and event logs are left out",
         polls,
     );
 }

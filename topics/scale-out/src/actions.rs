@@ -41,11 +41,20 @@ impl Actions for World {
         };
         let mut offers = vec![grow, crash_or_repair, celebrity];
         if let Some(stage) = self.missing().find(|stage| self.may_add(stage).is_ok()) {
-            offers.push(ActionButton::new(&format!("Add {}", stage.name), Action::Add(stage.key.into()), 'a'));
+            offers.push(ActionButton::new(
+                &format!("Add {}", stage.name),
+                Action::Add(stage.key.into()),
+                'a',
+            ));
         }
 
         let mut offer_for = |component, label: &str, act| {
-            offers.push(ActionButton { label: label.into(), act, subject: Some(subject(component)), key: None });
+            offers.push(ActionButton {
+                label: label.into(),
+                act,
+                subject: Some(subject(component)),
+                key: None,
+            });
         };
         for (failure, component, label) in [
             (Failure::Web, Component::Web, "Crash a web server"),
@@ -65,12 +74,20 @@ impl Actions for World {
             offer_for(Component::Web, "Add a session store", Action::Add(store.key.into()));
         }
         for users in stops() {
-            offer_for(Component::Users, &format!("Go to {}", users_in_words(users)), Action::Users(users));
+            offer_for(
+                Component::Users,
+                &format!("Go to {}", users_in_words(users)),
+                Action::Users(users),
+            );
         }
 
         offers.push(match system.machine_size {
             LARGEST_MACHINE => ActionButton::new("Use small machines", Action::Resize(1), 'b'),
-            size => ActionButton::new("Buy larger machines", Action::Resize((4 * size).min(LARGEST_MACHINE)), 'b'),
+            size => ActionButton::new(
+                "Buy larger machines",
+                Action::Resize((4 * size).min(LARGEST_MACHINE)),
+                'b',
+            ),
         });
         if self.may_fail(Failure::Site).is_ok() {
             offers.push(ActionButton::new("Crash the data centre", Failure::Site.action(), 'd'));

@@ -1,4 +1,5 @@
-//! Scaling out: a web system that grows from one server to two data centres. A sheet decides when it needs each part.
+//! Scaling out: a web system that grows from one server to two data centres. A sheet decides when
+//! it needs each part.
 
 mod actions;
 mod listing;
@@ -54,12 +55,23 @@ impl Explainer for World {
     };
 
     fn related(&self) -> Vec<RelatedLink> {
-        let doors =
-            COMPONENTS.into_iter().filter(|component| self.system.shows(*component)).map(RelatedLink::Component);
-        let stage = stages::STAGES.iter().rfind(|stage| self.system.shows(stage.adds)).unwrap_or(&stages::STAGES[0]);
+        let doors = COMPONENTS
+            .into_iter()
+            .filter(|component| self.system.shows(*component))
+            .map(RelatedLink::Component);
+        let stage = stages::STAGES
+            .iter()
+            .rfind(|stage| self.system.shows(stage.adds))
+            .unwrap_or(&stages::STAGES[0]);
         let design = ["#/design?example=", stage.key, "&play=1"].concat();
-        let links =
-            [("Open the assumptions as a sheet", self.sheet_link()), ("Load-test a design at this stage", design)];
-        links.into_iter().map(|(text, link)| RelatedLink::Link(text.into(), link)).chain(doors).collect()
+        let links = [
+            ("Open the assumptions as a sheet", self.sheet_link()),
+            ("Load-test a design at this stage", design),
+        ];
+        links
+            .into_iter()
+            .map(|(text, link)| RelatedLink::Link(text.into(), link))
+            .chain(doors)
+            .collect()
     }
 }

@@ -5,10 +5,16 @@ use explainer::report::Claim;
 use explainer::{Check, Ranked, Readout, Readouts, Verdict};
 
 const CAPACITY: Claim = Claim::new("capacity", "No part is overloaded", "A part is overloaded");
-const AVAILABLE: Claim =
-    Claim::new("available", "Every request finds a running machine", "Some requests find no running machine");
-const SESSIONS: Claim =
-    Claim::new("sessions", "The crash of a web server logs nobody out", "The crash of a web server logged users out");
+const AVAILABLE: Claim = Claim::new(
+    "available",
+    "Every request finds a running machine",
+    "Some requests find no running machine",
+);
+const SESSIONS: Claim = Claim::new(
+    "sessions",
+    "The crash of a web server logs nobody out",
+    "The crash of a web server logged users out",
+);
 
 impl Readouts for World {
     const RANKING: &'static [Ranked] = &[
@@ -25,11 +31,18 @@ impl Readouts for World {
         let value = |line| self.estimate.value(line);
         // The sheet's loads do not apply while every request fails.
         let load = |line| if self.unreachable() < 1.0 { value(line) } else { f64::NAN };
-        let whole = |key, value: f64, unit, label| Readout::number(key, Some(value), 0, unit, label);
+        let whole =
+            |key, value: f64, unit, label| Readout::number(key, Some(value), 0, unit, label);
         let percent = |key, share: f64, label| whole(key, 100.0 * share, "%", label);
         // A rate has three digits, as in the picture and the captions.
         let rate = |key, rate: f64, label| {
-            Readout::number(key, Some(estimate::number::to_digits(rate, 3)), (rate < 100.0).into(), "", label)
+            Readout::number(
+                key,
+                Some(estimate::number::to_digits(rate, 3)),
+                (rate < 100.0).into(),
+                "",
+                label,
+            )
         };
         vec![
             rate("requests", value("requests"), "requests a second at the peak"),
@@ -38,8 +51,17 @@ impl Readouts for World {
             percent("database", load("database_load"), "load on the busiest database machine"),
             rate("reads", load("database_reads"), "reads a second reach the database"),
             percent("failed", self.unreachable(), "of the requests find no running machine"),
-            percent("logged-out", self.logged_out(), "of the users lose their session in the crash of a web server"),
-            whole("far", 1e3 * value("far_wait"), "ms", "in the network for a distant user’s first page"),
+            percent(
+                "logged-out",
+                self.logged_out(),
+                "of the users lose their session in the crash of a web server",
+            ),
+            whole(
+                "far",
+                1e3 * value("far_wait"),
+                "ms",
+                "in the network for a distant user’s first page",
+            ),
             percent("link", load("link_load"), "load on the internet link from static files"),
             whole("primaries", value("primaries"), "", "primary databases"),
             whole("workers", value("workers"), "", "workers take jobs from the queue"),

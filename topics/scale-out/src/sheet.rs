@@ -1,5 +1,6 @@
-//! Fills the settings and the state of the system into a sheet, which the capacity explainer's engine computes.
-//! `needs.txt` decides which parts are needed; `machines.txt` sizes the parts that are built.
+//! Fills the settings and the state of the system into a sheet, which the capacity explainer's
+//! engine computes. `needs.txt` decides which parts are needed; `machines.txt` sizes the parts that
+//! are built.
 
 use crate::settings::{Setting, Settings};
 use crate::stages::STAGES;
@@ -17,15 +18,22 @@ const MACHINE_CAPACITIES: &[Setting] =
 pub struct Estimate {
     /// The first half of the sheet: the assumptions, and the need for each part.
     pub needs: String,
-    /// The name and value of each line, in base units. Checkpoints keep estimates, and a parsed sheet is much larger.
+    /// The name and value of each line, in base units. Checkpoints keep estimates, and a parsed
+    /// sheet is much larger.
     values: Vec<(String, f64)>,
 }
 
 impl Estimate {
     pub fn of(settings: &Settings, system: &System) -> Estimate {
         let setting = |key: &str| {
-            let Some(index) = Settings::SCHEMA.iter().position(|knob| knob.key == key) else { return 0 };
-            let factor = if Settings::SCHEMA[index].is_among(MACHINE_CAPACITIES) { system.machine_size } else { 1 };
+            let Some(index) = Settings::SCHEMA.iter().position(|knob| knob.key == key) else {
+                return 0;
+            };
+            let factor = if Settings::SCHEMA[index].is_among(MACHINE_CAPACITIES) {
+                system.machine_size
+            } else {
+                1
+            };
             settings.get(index) * i64::from(factor)
         };
         let needs = substitute(include_str!("needs.txt"), &|key| match key {
@@ -44,14 +52,17 @@ impl Estimate {
         self.values.iter().find(|(name, _)| name == line).map_or(f64::NAN, |(_, value)| *value)
     }
 
-    /// Replaces each `{line}` in a text by the line's value. Counts and rates get no unit: the text names it.
+    /// Replaces each `{line}` in a text by the line's value. Counts and rates get no unit: the text
+    /// names it.
     pub fn fill_template(&self, text: &str) -> String {
         substitute(text, &|line| {
             let (size, unit) = match line {
                 "traffic" | "uplink" => (125e6, " Gbit/s"),
                 "stored" | "disk" => (1e12, " TB"),
                 "uptime" => (86_400.0, " days"),
-                _ if ["_need", "_load", "_ratio"].iter().any(|end| line.ends_with(end)) => (0.01, "%"),
+                _ if ["_need", "_load", "_ratio"].iter().any(|end| line.ends_with(end)) => {
+                    (0.01, "%")
+                }
                 _ => (1.0, ""),
             };
             rounded(self.value(line) / size) + unit

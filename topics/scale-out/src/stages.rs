@@ -13,59 +13,73 @@ pub struct Stage {
     reason: &'static str,
 }
 
-const fn stage(adds: Component, key: &'static str, name: &'static str, reason: &'static str) -> Stage {
+const fn stage(
+    adds: Component,
+    key: &'static str,
+    name: &'static str,
+    reason: &'static str,
+) -> Stage {
     Stage { adds, key, name, reason }
 }
 
-/// In the order in which the default assumptions need them. Other assumptions may give another order.
+/// In the order in which the default assumptions need them. Other assumptions may give another
+/// order.
 pub static STAGES: [Stage; 10] = [
     stage(
         Component::Database,
         "database",
         "a separate database server",
-        "At {requests} requests a second, web server and database together need {database_need} of one machine.",
+        "At {requests} requests a second, web server and database together need {database_need} \
+         of one machine.",
     ),
     stage(
         Component::Balancer,
         "balancer",
         "a load balancer",
-        "At the peak, {requests} requests a second need {balancer_need} of a web server, so several share the work, plus a spare.",
+        "At the peak, {requests} requests a second need {balancer_need} of a web server, so \
+         several share the work, plus a spare.",
     ),
     stage(
         Component::Replicas,
         "replicas",
         "read replicas",
-        "The database gets {reads} reads a second, and one machine answers {read_limit}. Replicas share the reads.",
+        "The database gets {reads} reads a second, and one machine answers {read_limit}. Replicas \
+         share the reads.",
     ),
     stage(
         Component::Cache,
         "cache",
         "a cache",
-        "There are {reads} reads a second, and even with {most_replicas} replicas the database answers only {group_limit}. The cache takes {hit_ratio} of the reads.",
+        "There are {reads} reads a second, and even with {most_replicas} replicas the database \
+         answers only {group_limit}. The cache takes {hit_ratio} of the reads.",
     ),
     stage(
         Component::Cdn,
         "cdn",
         "a CDN",
-        "Pictures and scripts need {traffic}, and the data centre can send {uplink}. Servers near the users now deliver them.",
+        "Pictures and scripts need {traffic}, and the data centre can send {uplink}. Servers near \
+         the users now deliver them.",
     ),
     stage(
         Component::Sessions,
         "sessions",
         "a shared session store",
-        "Each web server restarts every {uptime}. With {web_servers} of them, some users would be logged out every day.",
+        "Each web server restarts every {uptime}. With {web_servers} of them, some users would be \
+         logged out every day.",
     ),
     stage(
         Component::Queue,
         "queue",
         "a queue and workers",
-        "Jobs such as resizing photos need over {idle_limit} extra machines just for the peak. In a queue, they can wait for a quiet hour.",
+        "Jobs such as resizing photos need over {idle_limit} extra machines just for the peak. In \
+         a queue, they can wait for a quiet hour.",
     ),
     stage(
         Component::SecondSite,
         "site",
         "a second data centre",
-        "Now {far_users} users live an ocean away. Above {far_limit}, a data centre near them is worth its cost.",
+        "Now {far_users} users live an ocean away. Above {far_limit}, a data centre near them is \
+         worth its cost.",
     ),
     stage(
         Component::Functions,
@@ -98,7 +112,8 @@ impl Stage {
         self.load_ratio(estimate) > 1.0 + 1e-9
     }
 
-    /// The largest number of users that does not need this stage. Every need is proportional to the users.
+    /// The largest number of users that does not need this stage. Every need is proportional to the
+    /// users.
     pub fn threshold(&self, estimate: &Estimate) -> f64 {
         estimate.value("users") / self.load_ratio(estimate)
     }

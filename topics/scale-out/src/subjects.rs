@@ -13,7 +13,11 @@ impl Subjects for World {
     const KINDS: &'static [&'static str] = &["part"];
 
     fn followable(&self) -> Vec<Subject> {
-        COMPONENTS.into_iter().filter(|component| self.system.shows(*component)).map(subject).collect()
+        COMPONENTS
+            .into_iter()
+            .filter(|component| self.system.shows(*component))
+            .map(subject)
+            .collect()
     }
 
     fn name(&self, subject: Subject) -> Option<String> {
@@ -49,7 +53,9 @@ impl World {
             Queue => "slow jobs".into(),
             Cache => counted("caches", "node"),
             Database if !self.system.has(Database) => "same server".into(),
-            Database if value("primaries") > 1.0 => self.estimate.fill_template("{primaries} primaries"),
+            Database if value("primaries") > 1.0 => {
+                self.estimate.fill_template("{primaries} primaries")
+            }
             Database => "1 primary".into(),
             Workers => counted("workers", "server"),
             Replicas => counted("replicas", "replica"),
@@ -82,7 +88,9 @@ impl World {
 
 impl World {
     fn component_of(&self, wanted: Subject) -> Option<Component> {
-        COMPONENTS.into_iter().find(|component| subject(*component) == wanted && self.system.shows(*component))
+        COMPONENTS
+            .into_iter()
+            .find(|component| subject(*component) == wanted && self.system.shows(*component))
     }
 }
 

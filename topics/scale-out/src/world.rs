@@ -95,7 +95,8 @@ impl System {
     }
 }
 
-/// The system as it was before the latest action. The picture moves from it, and keeps a trail of it.
+/// The system as it was before the latest action. The picture moves from it, and keeps a trail of
+/// it.
 #[derive(Clone)]
 pub struct Before {
     pub system: System,
@@ -126,10 +127,22 @@ impl Simulation for World {
     type Data = ();
 
     fn new(settings: &Settings, _seed: u64, (): &()) -> World {
-        let system = System { users: settings.users, built: 0, failure: None, hot_percent: 0, machine_size: 1 };
+        let system = System {
+            users: settings.users,
+            built: 0,
+            failure: None,
+            hot_percent: 0,
+            machine_size: 1,
+        };
         let estimate = Rc::new(Estimate::of(settings, &system));
-        let mut world =
-            World { settings: settings.clone(), system, estimate, newest: None, before: None, events: Rc::default() };
+        let mut world = World {
+            settings: settings.clone(),
+            system,
+            estimate,
+            newest: None,
+            before: None,
+            events: Rc::default(),
+        };
         world.grow(0, true);
         world
     }
@@ -156,7 +169,11 @@ impl World {
             }
             Action::Add(key) => {
                 let stage = STAGES.iter().find(|stage| stage.key == key).ok_or_else(|| {
-                    ["name one of these parts: ", &STAGES.each_ref().map(|stage| stage.key).join(", ")].concat()
+                    [
+                        "name one of these parts: ",
+                        &STAGES.each_ref().map(|stage| stage.key).join(", "),
+                    ]
+                    .concat()
                 })?;
                 self.may_add(stage)?;
                 self.system.built |= 1 << stage.adds as u16;
@@ -167,29 +184,40 @@ impl World {
                 let failure = known.ok_or("name what fails: web, database, cache or site")?;
                 self.may_fail(failure)?;
                 self.system.failure = Some(failure);
-                let is_only_machine =
-                    !self.system.has(Component::Database) && matches!(failure, Failure::Web | Failure::Database);
+                let is_only_machine = !self.system.has(Component::Database)
+                    && matches!(failure, Failure::Web | Failure::Database);
                 (
-                    if is_only_machine { "The only machine crashes.".into() } else { [failure.name(), "."].concat() },
+                    if is_only_machine {
+                        "The only machine crashes.".into()
+                    } else {
+                        [failure.name(), "."].concat()
+                    },
                     None,
                 )
             }
             Action::Repair => {
-                self.system.failure.take().ok_or("nothing has failed, so there is nothing to repair")?;
+                self.system
+                    .failure
+                    .take()
+                    .ok_or("nothing has failed, so there is nothing to repair")?;
                 ("The failure is repaired.".into(), None)
             }
             Action::Hot(percent) => {
-                self.system.hot_percent = within(*percent, 0..=100, "the percentage of writes to one row")?;
+                self.system.hot_percent =
+                    within(*percent, 0..=100, "the percentage of writes to one row")?;
                 match percent {
                     0 => ("Writes are spread evenly again.".into(), None),
                     _ => (format!("One row gets {percent}% of all writes."), None),
                 }
             }
             Action::Resize(size) => {
-                self.system.machine_size = within(*size, 1..=LARGEST_MACHINE, "the size of a machine")?;
+                self.system.machine_size =
+                    within(*size, 1..=LARGEST_MACHINE, "the size of a machine")?;
                 match *size {
                     1 => ("Machines have their first size again.".into(), None),
-                    LARGEST_MACHINE => (format!("The largest machine on sale: {size} times the capacity."), None),
+                    LARGEST_MACHINE => {
+                        (format!("The largest machine on sale: {size} times the capacity."), None)
+                    }
                     _ => (format!("A larger machine: {size} times the capacity."), None),
                 }
             }
@@ -205,20 +233,28 @@ impl World {
             return Err(format!("the system already has {}; choose another part", stage.name));
         }
         let needed = match stage.adds {
-            Component::Balancer | Component::Replicas | Component::Functions => Stage::of(Component::Database),
+            Component::Balancer | Component::Replicas | Component::Functions => {
+                Stage::of(Component::Database)
+            }
             Component::Shards => Stage::of(Component::Functions),
             _ => None,
         };
         match needed.filter(|needed| !self.system.has(needed.adds)) {
-            Some(needed) => Err(format!("this part needs another one; use add({}) first", needed.key)),
+            Some(needed) => {
+                Err(format!("this part needs another one; use add({}) first", needed.key))
+            }
             None => Ok(()),
         }
     }
 
     pub fn may_fail(&self, failure: Failure) -> Result<(), &'static str> {
         match failure {
-            _ if self.system.failure.is_some() => Err("only one part can fail at a time; repair the failed one first"),
-            Failure::Cache if !self.system.has(Component::Cache) => Err("the system has no cache; add one first"),
+            _ if self.system.failure.is_some() => {
+                Err("only one part can fail at a time; repair the failed one first")
+            }
+            Failure::Cache if !self.system.has(Component::Cache) => {
+                Err("the system has no cache; add one first")
+            }
             _ => Ok(()),
         }
     }
@@ -229,29 +265,39 @@ impl World {
 
     /// The stages that are needed but not built.
     pub fn missing(&self) -> impl Iterator<Item = &'static Stage> {
-        STAGES.iter().filter(|stage| stage.is_needed(&self.estimate) && !self.system.has(stage.adds))
+        STAGES
+            .iter()
+            .filter(|stage| stage.is_needed(&self.estimate) && !self.system.has(stage.adds))
     }
 
-    /// Logs an event for the current number of users. If `builds` is set, first adds the components that they need.
+    /// Logs an event for the current number of users. If `builds` is set, first adds the components
+    /// that they need.
     fn grow(&mut self, at: Micros, builds: bool) {
         let added: Vec<&Stage> = self.missing().filter(|_| builds).collect();
         added.iter().for_each(|stage| self.system.built |= 1 << stage.adds as u16);
         self.compute();
-        let latest =
-            added.into_iter().min_by(|a, b| a.load_ratio(&self.estimate).total_cmp(&b.load_ratio(&self.estimate)));
+        let latest = added
+            .into_iter()
+            .min_by(|a, b| a.load_ratio(&self.estimate).total_cmp(&b.load_ratio(&self.estimate)));
         let latest = latest.filter(|_| self.settings.adds_parts());
         self.newest = latest.map(|stage| stage.adds);
         let users = users_in_words(self.system.users);
         let (head, text) = match latest {
             Some(stage) => (format!("{users}: {}.", stage.name), stage.reason(&self.estimate)),
-            None if self.system.built == 0 => (format!("{users}: one server."), self.status_sentence()),
+            None if self.system.built == 0 => {
+                (format!("{users}: one server."), self.status_sentence())
+            }
             None => (users + ".", self.status_sentence()),
         };
         self.log(at, head, text);
     }
 
     fn log(&mut self, at: Micros, head: String, text: String) {
-        let tone = if self.unreachable() > 0.0 || self.overload().is_some() { Tone::Bad } else { Tone::Plain };
+        let tone = if self.unreachable() > 0.0 || self.overload().is_some() {
+            Tone::Bad
+        } else {
+            Tone::Plain
+        };
         Rc::make_mut(&mut self.events).push(Event {
             at,
             head,
@@ -266,23 +312,35 @@ impl World {
         match self.system.failure {
             Some(Failure::Web) if !self.system.has(Component::Balancer) => 1.0,
             Some(Failure::Site) if !self.system.has(Component::SecondSite) => 1.0,
-            Some(Failure::Database) if !self.system.has(Component::Replicas) => 1.0 / self.estimate.value("primaries"),
+            Some(Failure::Database) if !self.system.has(Component::Replicas) => {
+                1.0 / self.estimate.value("primaries")
+            }
             _ => 0.0,
         }
     }
 
     /// The share of all sessions that were stored only on a crashed web server.
     pub fn logged_out(&self) -> f64 {
-        let loses = self.system.failure == Some(Failure::Web) && !self.system.has(Component::Sessions);
+        let loses =
+            self.system.failure == Some(Failure::Web) && !self.system.has(Component::Sessions);
         if loses { 1.0 / self.estimate.value("web_servers") } else { 0.0 }
     }
 
     /// A sentence about the first part that needs more than its capacity.
     pub fn overload(&self) -> Option<String> {
         let web = if self.system.has(Component::Database) { "A web server" } else { "The machine" };
-        let parts = [("web_load", web), ("database_load", "A database machine"), ("link_load", "The internet link")];
-        let (line, name) = parts.into_iter().find(|(line, _)| self.estimate.value(line) > 1.0 + 1e-9)?;
-        Some(self.estimate.fill_template(&format!("{name} is overloaded: it needs {{{line}}} of its capacity.")))
+        let parts = [
+            ("web_load", web),
+            ("database_load", "A database machine"),
+            ("link_load", "The internet link"),
+        ];
+        let (line, name) =
+            parts.into_iter().find(|(line, _)| self.estimate.value(line) > 1.0 + 1e-9)?;
+        Some(
+            self.estimate.fill_template(&format!(
+                "{name} is overloaded: it needs {{{line}}} of its capacity."
+            )),
+        )
     }
 
     /// How the system copes, in a sentence.
@@ -296,24 +354,37 @@ impl World {
         }
         self.overload().unwrap_or_else(|| match self.system.failure {
             Some(Failure::Web) if self.logged_out() > 0.0 => {
-                format!("The site stays up, but {}% of the users lose their session.", percent(self.logged_out()))
+                format!(
+                    "The site stays up, but {}% of the users lose their session.",
+                    percent(self.logged_out())
+                )
             }
-            Some(Failure::Web) => "The other servers take over, and read the sessions from the store.".into(),
+            Some(Failure::Web) => {
+                "The other servers take over, and read the sessions from the store.".into()
+            }
             Some(Failure::Database) => "A replica is promoted, and takes the writes.".into(),
             Some(Failure::Site) => "DNS sends all users to the second data centre.".into(),
             // With manual growth, finding the limit is the reader's task.
             _ if self.system.built == 0 && self.settings.adds_parts() => {
                 let most = rounded(STAGES[0].threshold(&self.estimate));
-                format!("One machine runs the web server and the database. It is enough for {most} daily users.")
+                format!(
+                    "One machine runs the web server and the database. It is enough for {most} \
+                     daily users."
+                )
             }
-            _ => self.estimate.fill_template("Every part copes with the peak of {requests} requests a second."),
+            _ => self
+                .estimate
+                .fill_template("Every part copes with the peak of {requests} requests a second."),
         })
     }
 
-    /// The first round number of users that needs a stage. `None`: the stage is never needed within `MOST_USERS`.
+    /// The first round number of users that needs a stage. `None`: the stage is never needed within
+    /// `MOST_USERS`.
     pub fn users_for(&self, stage: &Stage) -> Option<u32> {
-        // One per cent more than the threshold, so that load and limit differ in the three digits that are shown.
-        let least = Some(stage.threshold(&self.estimate) * 1.01).filter(|users| *users < f64::from(MOST_USERS))?;
+        // One per cent more than the threshold, so that load and limit differ in the three digits
+        // that are shown.
+        let least = Some(stage.threshold(&self.estimate) * 1.01)
+            .filter(|users| *users < f64::from(MOST_USERS))?;
         let step = number::ten((number::magnitude(least) - 1).max(0));
         Some((libm::ceil(least / step) * step) as u32)
     }
@@ -326,7 +397,10 @@ pub fn users_in_words(users: u32) -> String {
 impl World {
     /// A link that opens the assumptions behind this system in the capacity explainer.
     pub fn sheet_link(&self) -> String {
-        let parts = vec![("show".into(), "quantities".into()), ("sheet".into(), self.estimate.needs.clone())];
+        let parts = vec![
+            ("show".into(), "quantities".into()),
+            ("sheet".into(), self.estimate.needs.clone()),
+        ];
         link::write(&Link { slug: "capacity".into(), parts, ..Link::default() })
     }
 }

@@ -8,7 +8,8 @@ use scale_out::{Settings, World};
 
 #[test]
 fn parts_come_in_the_usual_order_at_their_limits() {
-    // One user's requests a second at the peak, and the share of a web server that they need with their slow jobs.
+    // One user's requests a second at the peak, and the share of a web server that they need with
+    // their slow jobs.
     let requests = 100.0 * 3.0 / 86_400.0;
     let web = requests / 100.0 + requests * 0.01 / 4.0;
     let expected = [
@@ -28,7 +29,9 @@ fn parts_come_in_the_usual_order_at_their_limits() {
     for (stage, users) in STAGES.iter().zip(expected) {
         assert!((stage.threshold(&world.estimate) / users - 1.0).abs() < 1e-9, "{}", stage.key);
         let has = |users: f64| {
-            World::new(&Settings { users: users as u32, ..Settings::new() }, 0, &()).system.has(stage.adds)
+            World::new(&Settings { users: users as u32, ..Settings::new() }, 0, &())
+                .system
+                .has(stage.adds)
         };
         assert!(!has(users) && has(users + 2.0), "{}", stage.key);
     }
@@ -36,16 +39,27 @@ fn parts_come_in_the_usual_order_at_their_limits() {
 
 #[test]
 fn other_assumptions_give_another_order() {
-    let world = World::new(&Settings { files_per_request_kb: 10_000, users: 10_000, ..Settings::new() }, 0, &());
-    assert_eq!(Vec::from_iter(STAGES.iter().filter(|it| world.system.has(it.adds)).map(|it| it.key)), ["cdn"]);
+    let world = World::new(
+        &Settings { files_per_request_kb: 10_000, users: 10_000, ..Settings::new() },
+        0,
+        &(),
+    );
+    assert_eq!(
+        Vec::from_iter(STAGES.iter().filter(|it| world.system.has(it.adds)).map(|it| it.key)),
+        ["cdn"]
+    );
 }
 
 #[test]
 fn a_failure_hurts_until_its_part_is_built() {
     for (failure, part) in [("web", "balancer"), ("database", "replicas"), ("site", "site")] {
-        assert_eq!(value_of(&format!("scale-out?users=20000&do=1s:crash({failure})"), "failed"), 100.0);
+        assert_eq!(
+            value_of(&format!("scale-out?users=20000&do=1s:crash({failure})"), "failed"),
+            100.0
+        );
         assert!(
-            !broken(&format!("scale-out?users=20000&do=0s:add({part});1s:crash({failure})")).contains(&"available")
+            !broken(&format!("scale-out?users=20000&do=0s:add({part});1s:crash({failure})"))
+                .contains(&"available")
         );
     }
 }
@@ -53,7 +67,8 @@ fn a_failure_hurts_until_its_part_is_built() {
 #[test]
 fn a_system_that_is_down_shows_no_load() {
     let readouts = run("scale-out?users=20000&do=1s:crash(web)").readouts();
-    let missing: Vec<&str> = readouts.iter().filter(|one| one.value.is_none()).map(|one| one.key).collect();
+    let missing: Vec<&str> =
+        readouts.iter().filter(|one| one.value.is_none()).map(|one| one.key).collect();
     assert_eq!(missing, ["web", "database", "reads", "link"]);
 }
 

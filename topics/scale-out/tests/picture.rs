@@ -62,10 +62,13 @@ fn round_trips_add_up_while_the_reader_watches() {
 #[test]
 fn every_step_ends_with_a_note() {
     for step in steps(&scale_out::REGISTRATION) {
-        for (width, height, text) in [(DESK.0, DESK.1, 14.0), (PHONE.0, PHONE.1, 14.0), (830.0, 540.0, 20.0)] {
+        for (width, height, text) in
+            [(DESK.0, DESK.1, 14.0), (PHONE.0, PHONE.1, 14.0), (830.0, 540.0, 20.0)]
+        {
             let mut player = step.ended();
             let view = step.view(&*player, (width, height, text));
-            let is_note = |shape: &Shape| matches!(shape, Shape::Text { face: draw::scene::Face::Serif, .. });
+            let is_note =
+                |shape: &Shape| matches!(shape, Shape::Text { face: draw::scene::Face::Serif, .. });
             assert!(player.scene(&view).shapes().any(is_note), "{} at {width} px", step.place);
         }
     }
@@ -81,8 +84,9 @@ fn extreme_systems_fit_with_any_parts() {
         "users=100000000&reads=200&hits=0&replicas=15&do=1s:resize(16);2s:crash(site)&t=4s",
     ] {
         for chosen in laws::tier::sample(0..1 << keys.len()) {
-            let parts =
-                Vec::from_iter((0..keys.len()).filter(|index| chosen >> index & 1 == 1).map(|index| keys[index]));
+            let parts = Vec::from_iter(
+                (0..keys.len()).filter(|index| chosen >> index & 1 == 1).map(|index| keys[index]),
+            );
             for room in [DESK, PHONE, (838.0, 384.0), (320.0, 640.0)] {
                 assert_legible(&scene(query, &parts, room), &format!("{query} {parts:?} {room:?}"));
             }
@@ -112,6 +116,10 @@ fn the_slider_has_the_last_word_on_the_users() {
 fn a_session_store_is_offered_once_and_not_after_the_crash() {
     for (script, wanted) in [("", 1), ("&do=0s:add(sessions)", 0), ("&do=0s:crash(web)", 0)] {
         let (player, _) = open(&scale_out::REGISTRATION, &format!("users=60000{script}"));
-        assert_eq!(player.action_buttons().iter().filter(|it| it.act == "add(sessions)").count(), wanted, "{script}");
+        assert_eq!(
+            player.action_buttons().iter().filter(|it| it.act == "add(sessions)").count(),
+            wanted,
+            "{script}"
+        );
     }
 }

@@ -59,7 +59,8 @@ impl Actions for Engine {
         }
         let is_sample = self.text(1) == documents::SAMPLES.first().copied();
         // The reader's own documents are searched for two words of the first one.
-        let words = self.text(1).map(|text| self.settings.tokenizer().tokens(text)).unwrap_or_default();
+        let words =
+            self.text(1).map(|text| self.settings.tokenizer().tokens(text)).unwrap_or_default();
         let [one, other] = match (words.first(), words.last()) {
             (Some(first), Some(last)) if !is_sample => {
                 [first, last].map(|it| format!("\"{}\"", shortened(&it.word, 90)))
@@ -70,18 +71,30 @@ impl Actions for Engine {
         let mut offers = vec![
             ActionButton::new("Search with OR", search("OR"), 'o'),
             ActionButton::new("Search with AND", search("AND"), 'n'),
-            ActionButton::new("Add a document", Action::Add("Two cats swim in the river".into()), 'a'),
+            ActionButton::new(
+                "Add a document",
+                Action::Add("Two cats swim in the river".into()),
+                'a',
+            ),
         ];
         if self.settings.refresh == Refresh::Manual {
             offers.push(ActionButton::new("Refresh", Action::Refresh, 'e'));
         }
         offers.push(ActionButton::new("Merge segments", Action::Merge, 'm'));
-        let (label, act) = if self.is_cut { ("Heal the link", Action::Heal) } else { ("Cut the link", Action::Cut) };
+        let (label, act) = if self.is_cut {
+            ("Heal the link", Action::Heal)
+        } else {
+            ("Cut the link", Action::Cut)
+        };
         offers.push(ActionButton::new(label, act, 'c'));
         offers.push(ActionButton::new("Scan without the index", Action::Scan(one.clone()), 'w'));
-        for document in self.documents_to_follow().filter(|document| !self.deleted.contains(document)) {
-            offers
-                .push(ActionButton::new("Delete it", Action::Delete(document), 'd').about(document_subject(document)));
+        for document in
+            self.documents_to_follow().filter(|document| !self.deleted.contains(document))
+        {
+            offers.push(
+                ActionButton::new("Delete it", Action::Delete(document), 'd')
+                    .about(document_subject(document)),
+            );
         }
         offers
     }

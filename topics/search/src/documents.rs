@@ -18,9 +18,11 @@ pub const SAMPLES: [&str; 12] = [
 ];
 
 const KINDS: &[&str] = &["old", "small", "wet", "grey", "young", "hungry", "quiet"];
-const ANIMALS: &[&str] = &["dog", "bird", "horse", "cat", "fox", "goat", "duck", "owl", "otter", "heron"];
+const ANIMALS: &[&str] =
+    &["dog", "bird", "horse", "cat", "fox", "goat", "duck", "owl", "otter", "heron"];
 const DEEDS: &[&str] = &["sleeps", "runs", "waits", "hides", "plays", "eats"];
-const PLACES: &[&str] = &["at home", "in a field", "by the river", "on a roof", "near a mill", "under a bridge"];
+const PLACES: &[&str] =
+    &["at home", "in a field", "by the river", "on a roof", "near a mill", "under a bridge"];
 
 /// The samples, and after them generated sentences.
 pub fn generate(count: u32, seed: u64) -> Vec<Rc<str>> {
@@ -30,7 +32,8 @@ pub fn generate(count: u32, seed: u64) -> Vec<Rc<str>> {
         let index = random.below(words.len() as u32).min(random.below(words.len() as u32));
         words.get(index as usize).copied().unwrap_or_default()
     };
-    let sentences =
-        std::iter::repeat_with(|| ["The", pick(KINDS), pick(ANIMALS), pick(DEEDS), pick(PLACES)].join(" ").into());
+    let sentences = std::iter::repeat_with(|| {
+        ["The", pick(KINDS), pick(ANIMALS), pick(DEEDS), pick(PLACES)].join(" ").into()
+    });
     SAMPLES.into_iter().map(Rc::from).chain(sentences).take(count as usize).collect()
 }

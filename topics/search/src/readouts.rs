@@ -37,11 +37,18 @@ impl Readouts for Engine {
             Readout::number(key, figure.map(|it| it as f64), 0, "", "").labelled(label)
         };
         let words: u32 = engine.segments.iter().flat_map(|segment| segment.lengths.values()).sum();
-        let scanned = if let Focus::Scan(scan) = &engine.focus { Some(scan.words_read) } else { None };
+        let scanned =
+            if let Focus::Scan(scan) = &engine.focus { Some(scan.words_read) } else { None };
         let mut all = vec![
             of_search("read", "postings read", shown.map(|(_, reads)| reads)),
             of_search("scored", "documents scored", hits.map(<[_]>::len)),
-            Readout::number("first", first.map(|hit| f64::from(hit.document)), 0, "", "is the best document"),
+            Readout::number(
+                "first",
+                first.map(|hit| f64::from(hit.document)),
+                0,
+                "",
+                "is the best document",
+            ),
             Readout::count("words", words as usize, "words that a scan would read"),
             Readout::count("written", cost.written as usize, "postings written"),
             Readout::count("segments", engine.segments.len(), "segments"),
@@ -49,7 +56,11 @@ impl Readouts for Engine {
             Readout::count("total-read", engine.postings_read, ""),
             Readout::count("total-missed", engine.matches_missed, ""),
         ];
-        all.extend(shown.map(|(search, _)| Readout::count("missed", search.missed.len(), "documents missed")));
+        all.extend(
+            shown.map(|(search, _)| {
+                Readout::count("missed", search.missed.len(), "documents missed")
+            }),
+        );
         all.extend(scanned.map(|words| Readout::count("scanned", words, "words read")));
         all
     }

@@ -52,7 +52,8 @@ explainer::settings! {
         /// How many postings one skip pointer passes. Below 2, there are none.
         #[setting("skip", "Skip distance", Kind::linear(0, 128))]
         skip: u32 = 0,
-        /// Whether a query with only OR passes over documents that cannot be among the best (MaxScore).
+        /// Whether a query with only OR passes over documents that cannot be among the best
+        /// (MaxScore).
         #[setting("prune", "Skip what cannot win (MaxScore)")]
         prunes: bool = false,
         /// How many of the best results are returned.
@@ -73,8 +74,8 @@ explainer::settings! {
         /// How a change in the database gets to the index.
         #[setting("sync", "Changes reach the index")]
         delivery: Delivery = Delivery::Dual,
-        /// The formula for the weight of a term. In half of the documents or more, a term weighs almost nothing in
-        /// FTS5, but keeps some weight in Lucene.
+        /// The formula for the weight of a term. In half of the documents or more, a term weighs
+        /// almost nothing in FTS5, but keeps some weight in Lucene.
         #[setting("weights", "Weights of terms (IDF)")]
         weighting: Weighting = Weighting::Fts5,
         /// What is searched, and how. The products are those of a made-up shop.
@@ -93,8 +94,13 @@ explainer::settings! {
 }
 
 impl SettingRules for Settings {
-    const FOLDED: &'static [Setting] =
-        &[Setting::Prunes, Setting::Top, Setting::LengthPenalty, Setting::Delivery, Setting::Weighting];
+    const FOLDED: &'static [Setting] = &[
+        Setting::Prunes,
+        Setting::Top,
+        Setting::LengthPenalty,
+        Setting::Delivery,
+        Setting::Weighting,
+    ];
 
     fn versus() -> Vec<Assignment> {
         vec![Setting::Terms.to(Terms::Words)]
@@ -104,7 +110,8 @@ impl SettingRules for Settings {
         if self.show != Show::Documents {
             return name == "find";
         }
-        name != "find" && (name != "seed" || self.documents as usize > crate::documents::SAMPLES.len())
+        name != "find"
+            && (name != "seed" || self.documents as usize > crate::documents::SAMPLES.len())
     }
 
     fn matters(&self, setting: Setting) -> bool {

@@ -32,8 +32,11 @@ impl Subjects for Engine {
             Some(Place::Outbox) => "; the change is in the outbox",
             Some(Place::Lost) => "; the index has missed the change",
         };
-        let state =
-            format!("“{}”{}{delay}", shortened(self.text(document)?, 100), if is_deleted { ", deleted" } else { "" });
+        let state = format!(
+            "“{}”{}{delay}",
+            shortened(self.text(document)?, 100),
+            if is_deleted { ", deleted" } else { "" }
+        );
         Some(SubjectInfo { name: format!("Document {document}"), state })
     }
 
@@ -48,7 +51,11 @@ impl Subjects for Engine {
                 let best = best(search.hits(*reads), engine.settings.top as usize);
                 let best: Vec<String> = best.iter().map(|hit| hit.document.to_string()).collect();
                 let best = if best.is_empty() { "none".into() } else { best.join(", ") };
-                format!("A search for {} has read {}. Best documents: {best}.", search.text, count(*reads, "posting"))
+                format!(
+                    "A search for {} has read {}. Best documents: {best}.",
+                    search.text,
+                    count(*reads, "posting")
+                )
             }
         };
         format!("{} {doing}", engine.summary())
@@ -58,7 +65,10 @@ impl Subjects for Engine {
 impl Engine {
     pub fn summary(&self) -> String {
         let documents = count(self.texts.len().saturating_sub(self.deleted.len()), "document");
-        format!("The database has {documents}, and the index has {}.", count(self.segments.len(), "segment"))
+        format!(
+            "The database has {documents}, and the index has {}.",
+            count(self.segments.len(), "segment")
+        )
     }
 
     /// The first documents and the newest.
@@ -71,7 +81,10 @@ impl Engine {
 fn product_thing(product: u32) -> Option<SubjectInfo> {
     let (name, [softness, size]) = catalogue::PRODUCTS.get(product as usize)?;
     let sale = if catalogue::is_on_sale(product) { ", on sale" } else { "" };
-    Some(SubjectInfo { name: format!("The {name}"), state: format!("softness {softness}, size {size}{sale}") })
+    Some(SubjectInfo {
+        name: format!("The {name}"),
+        state: format!("softness {softness}, size {size}{sale}"),
+    })
 }
 
 pub fn product_subject(product: u32) -> Subject {

@@ -9,10 +9,14 @@ fn each_text_gets_its_answer() {
         ("Wait, then retry\nStop, then start", "2 documents, one in each"),
         ("title\nRed fig\nRipe pear", "2 documents"),
         ("text,label\nRed fig,positive\nPear,negative", "text: column 1"),
-        ("name,photo\nFig,https://example.org/fig\nPear,https://example.org/pear", "text: column 1"),
+        (
+            "name,photo\nFig,https://example.org/fig\nPear,https://example.org/pear",
+            "text: column 1",
+        ),
         ("[{\"text\":\"Red fig\"},{\"text\":\"Ri", "cut off"),
     ] {
-        let (answer, _) = parsers::paste::import_report(&REGISTRATION, "documents", text.as_bytes());
+        let (answer, _) =
+            parsers::paste::import_report(&REGISTRATION, "documents", text.as_bytes());
         assert!(answer.contains(expected), "{text}: {answer}");
     }
 }
@@ -22,7 +26,12 @@ fn only_suitable_texts_fit() {
     for (text, expected) in [
         ("id,body\n1,Backups run every night", Fit::Likely),
         ("Drain the node before an upgrade", Fit::No),
-        ("Drain the node before an upgrade\nBackups run every night\nRotate the keys once a year", Fit::Possible),
+        (
+            "Drain the node before an upgrade\n\
+             Backups run every night\n\
+             Rotate the keys once a year",
+            Fit::Possible,
+        ),
         ("HTTP/1.1 200 OK\nAge: 4\nVary: *", Fit::No),
         ("time,latency\n1.5,20\n2.5,31", Fit::No),
     ] {

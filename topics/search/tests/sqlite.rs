@@ -8,9 +8,14 @@ fn tokenizer(case: &Value) -> Tokenizer {
     if case["tokenizer"] == "porter" { Tokenizer::Porter } else { Tokenizer::Unicode61 }
 }
 
-/// Whether a NOT whose left side matches no document stands in a branch that can fail while the query matches. FTS5
-/// may then score the words of its right side: in the one document “a c”, `a OR (b NOT c)` scores both words.
-fn has_empty_optional_not(expression: &Expression, is_optional: bool, is_empty: &dyn Fn(&Expression) -> bool) -> bool {
+/// Whether a NOT whose left side matches no document stands in a branch that can fail while the
+/// query matches. FTS5 may then score the words of its right side: in the one document “a c”,
+/// `a OR (b NOT c)` scores both words.
+fn has_empty_optional_not(
+    expression: &Expression,
+    is_optional: bool,
+    is_empty: &dyn Fn(&Expression) -> bool,
+) -> bool {
     let within = |part, is_optional| has_empty_optional_not(part, is_optional, is_empty);
     match expression {
         Expression::Phrase(_) => false,
@@ -27,19 +32,23 @@ fn has(expression: &Expression, test: &dyn Fn(&Expression) -> bool) -> bool {
     test(expression)
         || match expression {
             Expression::Phrase(_) => false,
-            Expression::And(left, right) | Expression::Or(left, right) | Expression::Not(left, right) => {
-                has(left, test) || has(right, test)
-            }
+            Expression::And(left, right)
+            | Expression::Or(left, right)
+            | Expression::Not(left, right) => has(left, test) || has(right, test),
         }
 }
 
-/// Whether an AND inside an OR or a NOT holds an OR and a phrase of several words. FTS5 may then leave a word out of
-/// a score: after the document “b q p”, `a OR b AND ("p q" OR c)` scores only the b of “b c”.
+/// Whether an AND inside an OR or a NOT holds an OR and a phrase of several words. FTS5 may then
+/// leave a word out of a score: after the document “b q p”, `a OR b AND ("p q" OR c)` scores only
+/// the b of “b c”.
 fn has_inner_and_with_phrase(query: &Query) -> bool {
     let is_long = |it: &Expression| matches!(it, Expression::Phrase(phrase) if query.phrases[*phrase].len() > 1);
     let is_or = |it: &Expression| matches!(it, Expression::Or(..));
-    let is_such_and = |it: &Expression| matches!(it, Expression::And(..)) && has(it, &is_or) && has(it, &is_long);
-    has(&query.expression, &|it| matches!(it, Expression::Or(..) | Expression::Not(..)) && has(it, &is_such_and))
+    let is_such_and =
+        |it: &Expression| matches!(it, Expression::And(..)) && has(it, &is_or) && has(it, &is_long);
+    has(&query.expression, &|it| {
+        matches!(it, Expression::Or(..) | Expression::Not(..)) && has(it, &is_such_and)
+    })
 }
 
 #[test]
@@ -47,30 +56,44 @@ fn documents_have_the_recorded_terms() {
     let mut documents = 0;
     for case in &runs::vectors("sqlite_fts5") {
         for (document, recorded) in case.list("documents").iter().zip(case.list("terms")) {
-            let terms =
-                Vec::from_iter(tokenizer(case).tokens(document.to::<&str>()).into_iter().map(|token| token.term));
+            let terms = Vec::from_iter(
+                tokenizer(case).tokens(document.to::<&str>()).into_iter().map(|token| token.term),
+            );
             assert_eq!(terms.join(" "), recorded.to::<&str>(), "{document}");
             documents += 1;
         }
     }
-    runs::agrees("documents: FTS5 of SQLite 3.40, on their terms with the tokenizers unicode61 and porter", documents);
+    runs::agrees(
+        "documents: FTS5 of SQLite 3.40, on their terms with the tokenizers unicode61 and porter",
+        documents,
+    );
 }
 
 #[test]
 fn queries_have_the_recorded_matches_scores_and_order() {
     let (mut matched, mut ranked) = (0, 0);
     for case in &runs::vectors("sqlite_fts5") {
-        let documents = Vec::from_iter((1..).zip(case.list("documents").iter().map(Value::to::<&str>)));
-        let segments = Vec::from_iter(documents.chunks(17).map(|part| Segment::of(0, part, tokenizer(case))));
+        let documents =
+            Vec::from_iter((1..).zip(case.list("documents").iter().map(Value::to::<&str>)));
+        let segments =
+            Vec::from_iter(documents.chunks(17).map(|part| Segment::of(0, part, tokenizer(case))));
         for asked in case.list("queries") {
             let query = Query::parse(asked.text(0), tokenizer(case));
-            if query.as_ref().is_err_and(|why| why.contains("no letters") || why.contains("at most")) {
+            if query
+                .as_ref()
+                .is_err_and(|why| why.contains("no letters") || why.contains("at most"))
+            {
                 continue;
             }
             matched += 1;
             assert_eq!(query.is_err(), asked[1].is_null(), "{asked}: {query:?}");
             let Ok(query) = query else { continue };
-            let hits = search(&query, &Vec::from_iter(&segments), &Options { skip: 3, ..Options::default() }).hits;
+            let hits = search(
+                &query,
+                &Vec::from_iter(&segments),
+                &Options { skip: 3, ..Options::default() },
+            )
+            .hits;
             let rows = asked.list(1).iter().map(|row| (row.u32(0), row.f64(1)));
             let mut documents = Vec::from_iter(rows.clone().map(|(document, _)| document));
             documents.sort_unstable();
@@ -79,21 +102,28 @@ fn queries_have_the_recorded_matches_scores_and_order() {
                 let part = Query { expression: part.clone(), ..query.clone() };
                 search(&part, &Vec::from_iter(&segments), &Options::default()).hits.is_empty()
             };
-            if has_empty_optional_not(&query.expression, false, &is_empty) || has_inner_and_with_phrase(&query) {
+            if has_empty_optional_not(&query.expression, false, &is_empty)
+                || has_inner_and_with_phrase(&query)
+            {
                 continue;
             }
             for (hit, (document, score)) in best(&hits, hits.len()).into_iter().zip(rows) {
-                assert!(hit.document == document && (hit.score / score - 1.0).abs() < 1e-8, "{asked}: {hit:?}");
+                assert!(
+                    hit.document == document && (hit.score / score - 1.0).abs() < 1e-8,
+                    "{asked}: {hit:?}"
+                );
             }
             ranked += 1;
         }
     }
     runs::agrees(
-        "queries: FTS5 of SQLite 3.40, on which documents match, or that the query is invalid; without queries that are too long for this model, or have a phrase without letters",
+        "queries: FTS5 of SQLite 3.40, on which documents match, or that the query is invalid; \
+         without queries that are too long for this model, or have a phrase without letters",
         matched,
     );
     runs::agrees(
-        "rankings of those queries: FTS5 of SQLite 3.40, on the scores and their order; the other queries are invalid, or have one of two nested forms that SQLite can score differently",
+        "rankings of those queries: FTS5 of SQLite 3.40, on the scores and their order; the other \
+         queries are invalid, or have one of two nested forms that SQLite can score differently",
         ranked,
     );
 }

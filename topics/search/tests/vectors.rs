@@ -13,39 +13,59 @@ use steps::{Simulation, World};
 fn neighbours_are_the_recorded_ones() {
     let (mut count, mut inexact) = (0, 0);
     for case in runs::vectors("faiss_neighbours").iter() {
-        let rows = |key: &str| (0..case.list(key).len()).map(|row| case[key].list_of::<f64>(row)).collect();
+        let rows = |key: &str| {
+            (0..case.list(key).len()).map(|row| case[key].list_of::<f64>(row)).collect()
+        };
         let index = VectorIndex::new(rows("points"), rows("centres"));
-        assert_eq!(Vec::from_iter(index.lists.iter().map(Vec::len)), case.list_of::<usize>("sizes"));
+        assert_eq!(
+            Vec::from_iter(index.lists.iter().map(Vec::len)),
+            case.list_of::<usize>("sizes")
+        );
         for asked in case.list("queries") {
-            let (query, most, probes) = (asked.list_of::<f64>("query"), asked.usize("most"), asked.usize("probes"));
+            let (query, most, probes) =
+                (asked.list_of::<f64>("query"), asked.usize("most"), asked.usize("probes"));
             let passes = |id: &u32| id.is_multiple_of(asked.u32("every"));
             let probed = index.probe(&query, most, Probes::Exactly(probes), &passes);
             let widened = index.probe(&query, most, Probes::AtLeast(probes), &passes);
-            assert_eq!(index.exact(&query, most, &passes), asked.list_of::<u32>("exact"), "{asked}");
+            assert_eq!(
+                index.exact(&query, most, &passes),
+                asked.list_of::<u32>("exact"),
+                "{asked}"
+            );
             assert_eq!(probed.cells, asked.list_of::<u32>("cells"), "{asked}");
             assert_eq!(probed.results, asked.list_of::<u32>("probed"), "{asked}");
             assert_eq!(widened.results, asked.list_of::<u32>("widened"), "{asked}");
             inexact += usize::from(asked["probed"] != asked["exact"]);
             count += 1;
         }
-        for (ours, theirs) in index.recentred().centres.concat().iter().zip(case.list_of::<f64>("moved")) {
+        for (ours, theirs) in
+            index.recentred().centres.concat().iter().zip(case.list_of::<f64>("moved"))
+        {
             assert!((ours - theirs).abs() < 0.002, "a centre has {ours} instead of {theirs}");
         }
     }
     assert!(inexact > count / 10, "too few of the recorded searches miss a neighbour");
     runs::agrees(
-        "searches for neighbours: Faiss 1.16, in 2 to 24 dimensions, on exact results and on the cells and results of IVF, with and without a filter; equal distances are left out",
+        "searches for neighbours: Faiss 1.16, in 2 to 24 dimensions, on exact results and on the \
+         cells and results of IVF, with and without a filter; equal distances are left out",
         count,
     );
 }
 
 #[test]
 fn the_query_is_dragged_only_on_a_map_and_stays_on_it() {
-    let world = |show| World::new(Engine::new(&Settings { show, ..Settings::new() }, 1, &Default::default()));
+    let world = |show| {
+        World::new(Engine::new(&Settings { show, ..Settings::new() }, 1, &Default::default()))
+    };
     let (view, middle) = (View::sized(800.0, 500.0), (400.0, 250.0));
     assert_eq!(Dragging.gesture(&world(Show::Documents), 0, &view, middle), None);
     assert_eq!(Dragging.gesture(&world(Show::Cells), 0, &view, middle), Some(Gesture::Drag));
-    for (to, action) in [((400.0, -9.0), Action::Near(100, 100)), ((900.0, 900.0), Action::Near(200, 0))] {
-        assert_eq!(Dragging.stroke(&world(Show::Cells), 0, &view, middle, to), Ok(Drawn::Act(action)));
+    for (to, action) in
+        [((400.0, -9.0), Action::Near(100, 100)), ((900.0, 900.0), Action::Near(200, 0))]
+    {
+        assert_eq!(
+            Dragging.stroke(&world(Show::Cells), 0, &view, middle, to),
+            Ok(Drawn::Act(action))
+        );
     }
 }

@@ -24,21 +24,35 @@ impl Actions for World {
                 check_change(PARTS[part], shop.has_bug[part], is_fault)?;
                 shop.has_bug[part] = is_fault;
                 let working = shop.working(self.settings.build);
-                (format!("{} {verb}", PARTS[part]), format!("{working} of {} parts can answer.", PARTS.len()))
+                (
+                    format!("{} {verb}", PARTS[part]),
+                    format!("{working} of {} parts can answer.", PARTS.len()),
+                )
             }
             (Mechanism::Discovery(discovery), Action::Crash(number) | Action::Restart(number)) => {
                 let instance = index("instance", *number, INSTANCES)?;
-                check_change("this instance", discovery.instances[instance].crashed_at.is_some(), is_fault)?;
+                check_change(
+                    "this instance",
+                    discovery.instances[instance].crashed_at.is_some(),
+                    is_fault,
+                )?;
                 discovery.set_running(instance, !is_fault, at, self.settings.list);
                 (format!("Instance {number} {verb}"), "The gateway does not know that yet.".into())
             }
-            (Mechanism::Discovery(discovery), Action::Lose(number)) if self.settings.list == List::Registry => {
+            (Mechanism::Discovery(discovery), Action::Lose(number))
+                if self.settings.list == List::Registry =>
+            {
                 discovery.instances[index("instance", *number, INSTANCES)?].heartbeats_to_lose += 1;
-                (format!("A heartbeat of instance {number} will be lost"), "Its lease keeps running down.".into())
+                (
+                    format!("A heartbeat of instance {number} will be lost"),
+                    "Its lease keeps running down.".into(),
+                )
             }
             (Mechanism::Release(release), Action::Release) => {
                 if release.stage != Stage::Before {
-                    return Err("version 2 has already been released; go back in time to try again".into());
+                    return Err("version 2 has already been released; go back in time to try \
+                                again"
+                        .into());
                 }
                 release.begin(at, self.settings.strategy);
                 ("The release begins".into(), "Version 2 is to replace version 1.".into())
@@ -52,9 +66,17 @@ impl Actions for World {
             (Mechanism::Locations(locations), Action::Get(path)) => {
                 check_path(path)?;
                 let lookup = locations.lookup.insert(Lookup::new(&locations.blocks, path, at));
-                ("nginx routes a request".into(), format!("The path {}.", lookup.sentence(&locations.blocks)))
+                (
+                    "nginx routes a request".into(),
+                    format!("The path {}.", lookup.sentence(&locations.blocks)),
+                )
             }
-            _ => return Err(format!("this action belongs to another picture; set {}", needed_settings(action))),
+            _ => {
+                return Err(format!(
+                    "this action belongs to another picture; set {}",
+                    needed_settings(action)
+                ));
+            }
         };
         self.log.tell(at, if is_fault { Tone::Bad } else { Tone::Plain }, &head, &text);
         self.last_action = at;
@@ -63,10 +85,12 @@ impl Actions for World {
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         match &self.mechanism {
-            Mechanism::Shop(shop) => (0..PARTS.len()).map(|it| toggle(PART, it, shop.has_bug[it])).collect(),
+            Mechanism::Shop(shop) => {
+                (0..PARTS.len()).map(|it| toggle(PART, it, shop.has_bug[it])).collect()
+            }
             Mechanism::Discovery(discovery) => {
-                let toggles =
-                    (0..INSTANCES).map(|it| toggle(INSTANCE, it, discovery.instances[it].crashed_at.is_some()));
+                let toggles = (0..INSTANCES)
+                    .map(|it| toggle(INSTANCE, it, discovery.instances[it].crashed_at.is_some()));
                 let mut offers = Vec::from_iter(toggles);
                 if self.settings.list == List::Registry {
                     offers.extend((0..INSTANCES).map(lose));
@@ -99,7 +123,10 @@ fn needed_settings(action: &Action) -> &'static str {
 }
 
 fn index(what: &str, number: u32, count: usize) -> Result<usize, String> {
-    (number as usize).checked_sub(1).filter(|index| *index < count).ok_or_else(|| no_such(what, number, count))
+    (number as usize)
+        .checked_sub(1)
+        .filter(|index| *index < count)
+        .ok_or_else(|| no_such(what, number, count))
 }
 
 fn check_change(name: &str, is_broken: bool, breaks: bool) -> Result<(), String> {
@@ -114,12 +141,17 @@ fn check_change(name: &str, is_broken: bool, breaks: bool) -> Result<(), String>
 pub fn toggle(kind: &str, index: usize, has_crashed: bool) -> ActionButton<Action> {
     let name = if kind == PART { PARTS[index].into() } else { format!("instance {}", index + 1) };
     let number = index as u32 + 1;
-    let (verb, act) = if has_crashed { ("Restart", Action::Restart(number)) } else { ("Crash", Action::Crash(number)) };
+    let (verb, act) = if has_crashed {
+        ("Restart", Action::Restart(number))
+    } else {
+        ("Crash", Action::Crash(number))
+    };
     ActionButton { label: format!("{verb} {name}"), act, subject: None, key: None }
 }
 
 pub fn lose(index: usize) -> ActionButton<Action> {
-    ActionButton::new("Lose its next heartbeat", Action::Lose(index as u32 + 1), 'h').about(nth(INSTANCE, index))
+    ActionButton::new("Lose its next heartbeat", Action::Lose(index as u32 + 1), 'h')
+        .about(nth(INSTANCE, index))
 }
 
 pub fn begin_release() -> ActionButton<Action> {
@@ -135,6 +167,10 @@ pub fn toggle_photos(hangs: bool) -> ActionButton<Action> {
 }
 
 pub fn get(block: usize, path: &str) -> ActionButton<Action> {
-    ActionButton::new(&format!("Request {}", shortened(path, 30)), Action::Get(path.trim().into()), 'g')
-        .about(nth(LOCATION, block))
+    ActionButton::new(
+        &format!("Request {}", shortened(path, 30)),
+        Action::Get(path.trim().into()),
+        'g',
+    )
+    .about(nth(LOCATION, block))
 }

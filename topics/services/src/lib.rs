@@ -1,4 +1,5 @@
-//! Services: what splitting a monolith gains, and what it takes to keep the pieces working together.
+//! Services: what splitting a monolith gains, and what it takes to keep the pieces working
+//! together.
 
 mod actions;
 pub mod import;
@@ -21,7 +22,8 @@ impl Explainer for World {
         slug: "services",
         title: "Monolith and microservices",
         question: "What do you gain by splitting a monolith, and what does each call now cost?",
-        claim: "Services can deploy, scale and fail independently, but each call between them adds latency and can fail.",
+        claim: "Services can deploy, scale and fail independently, but each call between them \
+                adds latency and can fail.",
         pace: SECOND,
         first: "do=4s:crash(3);14s:restart(3)&t=2&play=1",
         opening: "do=2s:crash(3)&t=6.2",
@@ -34,7 +36,10 @@ impl Explainer for World {
                 what: "nginx: the proxy module",
                 url: "https://nginx.org/en/docs/http/ngx_http_proxy_module.html",
             },
-            Source { what: "etcd: leases and watches", url: "https://etcd.io/docs/v3.5/learning/api/" },
+            Source {
+                what: "etcd: leases and watches",
+                url: "https://etcd.io/docs/v3.5/learning/api/",
+            },
             Source {
                 what: "Eureka: self-preservation",
                 url: "https://github.com/Netflix/eureka/wiki/server-self-preservation-mode",
@@ -53,12 +58,18 @@ impl Explainer for World {
             },
         ],
         simplified: &[
-            "Requests arrive evenly, ten a second. Edits, deploys and alerts take seconds here, and minutes in real life.",
-            "Calls fail or are slow independently. Real services share machines and databases, so their troubles overlap.",
-            "The registry never fails, and the gateway hears from it at once. etcd may end a lease half a second late.",
-            "The gateway has no health checks. A crashed instance refuses connections at once, and had no request in progress.",
-            "TLS only decides who can read a request. Nothing is really encrypted, and handshakes take no time.",
-            "Routing does not normalise paths, and stops at rewrite, if, nested locations and variables.",
+            "Requests arrive evenly, ten a second. Edits, deploys and alerts take seconds here, \
+             and minutes in real life.",
+            "Calls fail or are slow independently. Real services share machines and databases, so \
+             their troubles overlap.",
+            "The registry never fails, and the gateway hears from it at once. etcd may end a \
+             lease half a second late.",
+            "The gateway has no health checks. A crashed instance refuses connections at once, \
+             and had no request in progress.",
+            "TLS only decides who can read a request. Nothing is really encrypted, and handshakes \
+             take no time.",
+            "Routing does not normalise paths, and stops at rewrite, if, nested locations and \
+             variables.",
         ],
         agreement: include_str!("../agreement.txt"),
         corrections: &[],

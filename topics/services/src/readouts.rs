@@ -10,12 +10,21 @@ use explainer::{Check, Ranked, Readout, Readouts};
 use sim::quantile;
 
 pub const ANSWERED: Claim = Claim::new("answered", "No request fails", "A request failed");
-pub const LISTED: Claim =
-    Claim::new("listed", "No running instance is taken off the list", "A running instance was taken off the list");
-pub const CONTAINED: Claim =
-    Claim::new("contained", "Trouble in Photos never stops an order", "Trouble in Photos stopped an order");
-pub const ENCRYPTED: Claim =
-    Claim::new("encrypted", "Requests are encrypted on every network", "A request crossed a network unencrypted");
+pub const LISTED: Claim = Claim::new(
+    "listed",
+    "No running instance is taken off the list",
+    "A running instance was taken off the list",
+);
+pub const CONTAINED: Claim = Claim::new(
+    "contained",
+    "Trouble in Photos never stops an order",
+    "Trouble in Photos stopped an order",
+);
+pub const ENCRYPTED: Claim = Claim::new(
+    "encrypted",
+    "Requests are encrypted on every network",
+    "A request crossed a network unencrypted",
+);
 
 impl Readouts for World {
     const RANKING: &'static [Ranked] = &[
@@ -44,24 +53,40 @@ impl Readouts for World {
         match &self.mechanism {
             Mechanism::Shop(shop) => vec![
                 Readout::count("working", shop.working(self.settings.build), "parts can answer"),
-                Readout::number("memory", Some(shop::memory_gb(&self.settings) as f64), 0, "GB", "of memory"),
+                Readout::number(
+                    "memory",
+                    Some(shop::memory_gb(&self.settings) as f64),
+                    0,
+                    "GB",
+                    "of memory",
+                ),
                 failed,
             ],
             Mechanism::Race(race) => {
                 let names = match self.settings.show {
-                    Show::Join => [("apart", "if the phone asks each service"), ("joined", "if the gateway joins")],
+                    Show::Join => [
+                        ("apart", "if the phone asks each service"),
+                        ("joined", "if the gateway joins"),
+                    ],
                     _ => [("local", "with function calls"), ("remote", "with network calls")],
                 };
-                let time = |(way, (key, label))| Readout::ms(key, Some(race.elapsed(way, self.last_tick)), label);
+                let time = |(way, (key, label))| {
+                    Readout::ms(key, Some(race.elapsed(way, self.last_tick)), label)
+                };
                 names.into_iter().enumerate().map(time).collect()
             }
             Mechanism::Pages(pages) => self.page_readouts(pages),
             Mechanism::Gateway(gateway) => vec![
                 Readout::count("to-services", gateway.total(true), "requests went to services"),
-                Readout::count("to-monolith", gateway.total(false), "requests went to the monolith"),
+                Readout::count(
+                    "to-monolith",
+                    gateway.total(false),
+                    "requests went to the monolith",
+                ),
             ],
             Mechanism::Discovery(discovery) => {
-                let lingered = discovery.instances.iter().filter_map(|instance| instance.lingered).max();
+                let lingered =
+                    discovery.instances.iter().filter_map(|instance| instance.lingered).max();
                 vec![
                     failed,
                     Readout::seconds("stale", lingered, "from the crash until the list was right"),
@@ -75,13 +100,23 @@ impl Readouts for World {
                 Readout::seconds("draining", Some(self.settings.drain.micros()), ""),
             ],
             Mechanism::Bulkhead(bulkhead) => vec![
-                Readout::count("orders-refused", bulkhead.refused[ORDERS] as usize, "orders were refused"),
+                Readout::count(
+                    "orders-refused",
+                    bulkhead.refused[ORDERS] as usize,
+                    "orders were refused",
+                ),
                 Readout::count("held", bulkhead.held_by(PHOTOS), "threads wait for Photos"),
-                Readout::count("needless", bulkhead.needlessly_refused, "requests were refused while Photos worked"),
+                Readout::count(
+                    "needless",
+                    bulkhead.needlessly_refused,
+                    "requests were refused while Photos worked",
+                ),
                 failed,
             ],
             Mechanism::Locations(locations) => {
-                let chosen = locations.chosen().map(|index| ((index + 1) as f64, format!("Block {}", index + 1)));
+                let chosen = locations
+                    .chosen()
+                    .map(|index| ((index + 1) as f64, format!("Block {}", index + 1)));
                 vec![Readout::word("block", chosen, "is chosen, counted from the top")]
             }
         }
@@ -104,13 +139,33 @@ impl World {
         let is_slow = self.settings.trouble == Trouble::Delay;
         let chance = chance_of_any(self.settings.unlucky.fraction(), self.settings.services);
         let mut readouts = vec![
-            Readout::count("hit", pages.unlucky(), if is_slow { "pages were slow" } else { "pages have failed" }),
-            Readout::number("expected", Some(chance * pages.loaded.len() as f64), 0, "", "expected by theory"),
+            Readout::count(
+                "hit",
+                pages.unlucky(),
+                if is_slow { "pages were slow" } else { "pages have failed" },
+            ),
+            Readout::number(
+                "expected",
+                Some(chance * pages.loaded.len() as f64),
+                0,
+                "",
+                "expected by theory",
+            ),
         ];
         if is_slow {
-            let times = quantile::sorted(&Vec::from_iter(pages.loaded.iter().map(|page| page.time(&self.settings))));
-            readouts.push(Readout::ms("median", quantile::of_sorted(&times, 0.5), "for the median page"));
-            readouts.push(Readout::ms("p99", quantile::of_sorted(&times, 0.99), "at the 99th percentile"));
+            let times = quantile::sorted(&Vec::from_iter(
+                pages.loaded.iter().map(|page| page.time(&self.settings)),
+            ));
+            readouts.push(Readout::ms(
+                "median",
+                quantile::of_sorted(&times, 0.5),
+                "for the median page",
+            ));
+            readouts.push(Readout::ms(
+                "p99",
+                quantile::of_sorted(&times, 0.99),
+                "at the 99th percentile",
+            ));
         }
         readouts
     }

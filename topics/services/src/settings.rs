@@ -109,10 +109,12 @@ explainer::settings! {
         /// What the gateway does with the users’ encrypted connections.
         #[setting("tls", "TLS at the gateway")]
         tls: Tls = Tls::Off,
-        /// Where the gateway gets its list of instances. An operator edits a file 5 s after a change.
+        /// Where the gateway gets its list of instances. An operator edits a file 5 s after a
+        /// change.
         #[setting("list", "Source of the list")]
         list: List = List::Registry,
-        /// How long the registry lists an instance after its last heartbeat. Heartbeats come every 2 s.
+        /// How long the registry lists an instance after its last heartbeat. Heartbeats come every
+        /// 2 s.
         #[setting("lease", "Length of a lease", Kind::linear(3, 30))]
         lease: Seconds = 6,
         /// How often the gateway reads the shared file.
@@ -127,7 +129,8 @@ explainer::settings! {
         /// How long an instance keeps running after it has asked to leave the list.
         #[setting("drain", "Draining time", Kind::linear(0, 5))]
         drain: Seconds = 2,
-        /// Whether version 2 starts well, but fails every request. An alert fires 4 s after its first failure.
+        /// Whether version 2 starts well, but fails every request. An alert fires 4 s after its
+        /// first failure.
         #[setting("bug", "Version 2 has a bug")]
         has_bug: bool = false,
         /// The share of requests that try version 2 first.

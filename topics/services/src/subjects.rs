@@ -36,7 +36,8 @@ struct Thing {
 }
 
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &[PART, WAY, PAGES, ROUTE, INSTANCE, LIST, SERVICE, LOCATION];
+    const KINDS: &'static [&'static str] =
+        &[PART, WAY, PAGES, ROUTE, INSTANCE, LIST, SERVICE, LOCATION];
 
     fn followable(&self) -> Vec<Subject> {
         self.things().iter().map(|thing| thing.subject).collect()
@@ -61,9 +62,14 @@ impl Subjects for World {
     }
 
     fn describe(&self, _at: Micros) -> String {
-        let mut sentences = Vec::from_iter(self.things().iter().map(|it| format!("{}: {}.", it.name, it.state)));
+        let mut sentences =
+            Vec::from_iter(self.things().iter().map(|it| format!("{}: {}.", it.name, it.state)));
         if self.settings.can_lose_requests() {
-            sentences.push(format!("{} of {} failed.", self.log.failed, count(self.log.requests.len(), "request")));
+            sentences.push(format!(
+                "{} of {} failed.",
+                self.log.failed,
+                count(self.log.requests.len(), "request")
+            ));
         }
         sentences.join(" ")
     }
@@ -73,37 +79,66 @@ impl World {
     fn things(&self) -> Vec<Thing> {
         let mut things = Vec::new();
         let mut add = |kind, index, name: &str, state: &str| {
-            things.push(Thing { subject: nth(kind, index), name: name.into(), state: state.into() });
+            things.push(Thing {
+                subject: nth(kind, index),
+                name: name.into(),
+                state: state.into(),
+            });
         };
         match &self.mechanism {
             Mechanism::Shop(shop) => {
                 for (index, name) in shop::PARTS.iter().enumerate() {
-                    add(PART, index, name, if shop.answers(index, self.settings.build) { "answers" } else { "fails" });
+                    add(
+                        PART,
+                        index,
+                        name,
+                        if shop.answers(index, self.settings.build) { "answers" } else { "fails" },
+                    );
                 }
             }
             Mechanism::Race(race) => {
                 for (index, way) in race.ways.iter().enumerate() {
-                    add(WAY, index, way.name, &format!("{} so far", milliseconds(race.elapsed(index, self.last_tick))));
+                    add(
+                        WAY,
+                        index,
+                        way.name,
+                        &format!("{} so far", milliseconds(race.elapsed(index, self.last_tick))),
+                    );
                 }
             }
             Mechanism::Pages(pages) => {
-                let state =
-                    format!("{} of {} had a failed or slow call to a service", pages.unlucky(), pages.loaded.len());
+                let state = format!(
+                    "{} of {} had a failed or slow call to a service",
+                    pages.unlucky(),
+                    pages.loaded.len()
+                );
                 add(PAGES, 0, "Pages", &state);
             }
             Mechanism::Gateway(gateway) => {
                 for (index, name) in gateway::ROUTES.iter().enumerate() {
-                    let [old, new] = [false, true].map(|is_new| gateway.counts[gateway::lane(index, is_new)]);
-                    add(ROUTE, index, &format!("Route {name}"), &format!("{old} to the monolith, {new} to a service"));
+                    let [old, new] =
+                        [false, true].map(|is_new| gateway.counts[gateway::lane(index, is_new)]);
+                    add(
+                        ROUTE,
+                        index,
+                        &format!("Route {name}"),
+                        &format!("{old} to the monolith, {new} to a service"),
+                    );
                 }
             }
             Mechanism::Discovery(discovery) => {
                 for (index, instance) in discovery.instances.iter().enumerate() {
                     let health = if instance.crashed_at.is_some() { "crashed" } else { "running" };
                     let place = if instance.is_listed { "on" } else { "off" };
-                    add(INSTANCE, index, &instance_name(index), &format!("{health}, {place} the list"));
+                    add(
+                        INSTANCE,
+                        index,
+                        &instance_name(index),
+                        &format!("{health}, {place} the list"),
+                    );
                 }
-                let listed = discovery.instances.iter().filter(|instance| instance.is_listed).count();
+                let listed =
+                    discovery.instances.iter().filter(|instance| instance.is_listed).count();
                 add(LIST, 0, "The gateway’s list", &count(listed, "instance"));
             }
             Mechanism::Release(release) => {
@@ -113,12 +148,18 @@ impl World {
             }
             Mechanism::Bulkhead(bulkhead) => {
                 for (index, name) in bulkhead::SERVICES.iter().enumerate() {
-                    add(SERVICE, index, name, &format!("holds {}", count(bulkhead.held_by(index), "thread")));
+                    add(
+                        SERVICE,
+                        index,
+                        name,
+                        &format!("holds {}", count(bulkhead.held_by(index), "thread")),
+                    );
                 }
             }
             Mechanism::Locations(locations) => {
                 for (index, block) in locations.blocks.iter().enumerate() {
-                    let state = if locations.chosen() == Some(index) { "chosen" } else { "not chosen" };
+                    let state =
+                        if locations.chosen() == Some(index) { "chosen" } else { "not chosen" };
                     add(LOCATION, index, &format!("Location {}", block.heading()), state);
                 }
             }

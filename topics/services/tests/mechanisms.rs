@@ -19,13 +19,17 @@ fn unlucky_pages_follow_the_binomial_distribution() {
     for services in [1, 3, 10, 30] {
         for percent in [1, 5, 10] {
             count += 1;
-            let query = format!("show=pages&services={services}&unlucky={percent}&seed={count}&t=5");
+            let query =
+                format!("show=pages&services={services}&unlucky={percent}&seed={count}&t=5");
             let expected = value(&query, "expected");
             let deviation = (expected * (1.0 - expected / 1_000.0)).sqrt();
             assert!((value(&query, "hit") - expected).abs() < 3.0 * deviation, "{query}");
         }
     }
-    runs::agrees("runs: theory, 1 − (1 − p)ⁿ of 1,000 pages, within three standard deviations", count);
+    runs::agrees(
+        "runs: theory, 1 − (1 − p)ⁿ of 1,000 pages, within three standard deviations",
+        count,
+    );
 }
 
 #[test]
@@ -38,7 +42,8 @@ fn times_add_up_unless_calls_overlap() {
 
 #[test]
 fn each_kind_of_list_is_stale_for_its_own_time() {
-    for (list, seconds) in [("list=deployed", 15.0), ("list=polled&poll=4", 6.0), ("lease=9", 9.0)] {
+    for (list, seconds) in [("list=deployed", 15.0), ("list=polled&poll=4", 6.0), ("lease=9", 9.0)]
+    {
         let query = format!("{list}&do=2s:crash(3)&t=20");
         assert_eq!(value(&query, "stale"), seconds);
         assert!((value(&query, "failed") - seconds * 10.0 / 3.0).abs() <= 1.0);
@@ -60,8 +65,11 @@ fn draining_must_cover_the_news_and_a_request() {
 fn every_release_ends_with_three_good_instances() {
     for strategy in ["recreate", "rolling", "blue-green", "canary"] {
         for (bug, good) in [("off", 4..=6), ("on", 1..=3)] {
-            let run = runs::run(&format!("services?show=release&strategy={strategy}&bug={bug}&do=0:release&t=30"));
-            let serving = (1..=6).filter(|number| run.describe().contains(&format!("Instance {number}: serving")));
+            let run = runs::run(&format!(
+                "services?show=release&strategy={strategy}&bug={bug}&do=0:release&t=30"
+            ));
+            let serving = (1..=6)
+                .filter(|number| run.describe().contains(&format!("Instance {number}: serving")));
             assert!(serving.eq(good), "{strategy}: {}", run.describe());
         }
     }
@@ -78,8 +86,10 @@ fn each_side_of_a_bulkhead_needs_its_rate_times_its_time() {
 
 #[test]
 fn dragging_a_slider_moves_its_route() {
-    let world = World::new(&Settings { show: Show::Gateway, ..Settings::new() }, 1, &Default::default());
-    let drag = |from| RouteSliders.stroke(&world, 0, &View::sized(760.0, 460.0), from, (700.0, 0.0));
+    let world =
+        World::new(&Settings { show: Show::Gateway, ..Settings::new() }, 1, &Default::default());
+    let drag =
+        |from| RouteSliders.stroke(&world, 0, &View::sized(760.0, 460.0), from, (700.0, 0.0));
     assert_eq!(drag((200.0, 175.0)), Ok(Drawn::Set(vec![Setting::Orders.to(100)])));
     assert!(drag((500.0, 175.0)).is_err());
 }
@@ -96,30 +106,51 @@ fn pasted_routes_survive_their_link() {
 
 #[test]
 fn an_expression_that_pcre_reads_differently_gets_no_answer() {
-    for pattern in
-        ["a*+a", r"\<a", "[--9]", "[A-f]", "[]-b]", "[[:^lower:]]", "a{1, 2}", "aé?", r"\b{start}a", "/(?!b)"]
-    {
-        assert_eq!(Location::new(Modifier::CaselessRegex, pattern, None).matches("/a"), None, "{pattern}");
+    for pattern in [
+        "a*+a",
+        r"\<a",
+        "[--9]",
+        "[A-f]",
+        "[]-b]",
+        "[[:^lower:]]",
+        "a{1, 2}",
+        "aé?",
+        r"\b{start}a",
+        "/(?!b)",
+    ] {
+        assert_eq!(
+            Location::new(Modifier::CaselessRegex, pattern, None).matches("/a"),
+            None,
+            "{pattern}"
+        );
     }
 }
 
 #[test]
 fn a_paste_past_a_limit_is_refused() {
     for (blocks, says) in [(101, "at most 100 locations"), (70_000, "at most 1 MB")] {
-        let text = String::from_iter((0..blocks).map(|number| format!("location /{number} {{ }}\n")));
-        let (answer, is_understood) = import_report(&services::REGISTRATION, "locations", text.as_bytes());
+        let text =
+            String::from_iter((0..blocks).map(|number| format!("location /{number} {{ }}\n")));
+        let (answer, is_understood) =
+            import_report(&services::REGISTRATION, "locations", text.as_bytes());
         assert!(!is_understood && answer.contains(says), "{answer}");
     }
 }
 
 #[test]
 fn a_damaged_paste_causes_no_panic() {
-    for text in [include_str!("pastes/locations/captures.txt"), include_str!("pastes/locations/question-with-log.txt")]
-    {
+    for text in [
+        include_str!("pastes/locations/captures.txt"),
+        include_str!("pastes/locations/question-with-log.txt"),
+    ] {
         for (at, _) in laws::tier::sample(text.char_indices()) {
             let (start, end) = text.split_at(at);
             for damaged in [start.into(), end.into(), format!("{start}é{end}")] {
-                assert!(!import_report(&services::REGISTRATION, "locations", damaged.as_bytes()).0.is_empty());
+                assert!(
+                    !import_report(&services::REGISTRATION, "locations", damaged.as_bytes())
+                        .0
+                        .is_empty()
+                );
             }
         }
     }

@@ -21,11 +21,19 @@ fn routes_agree_with_recorded_nginx() {
                 _ => (request.i64(2) >= 0).then_some(Outcome::Kept),
             };
             let block = usize::try_from(request.i64(2)).ok();
-            assert_eq!(route(&blocks, request.text(0)).unzip(), (block, outcome), "{request} {}", case.text("text"));
+            assert_eq!(
+                route(&blocks, request.text(0)).unzip(),
+                (block, outcome),
+                "{request} {}",
+                case.text("text")
+            );
             requests += 1;
         }
     }
-    runs::agrees("paths: nginx 1.22, in the chosen location, its redirect, and the path that is passed on", requests);
+    runs::agrees(
+        "paths: nginx 1.22, in the chosen location, its redirect, and the path that is passed on",
+        requests,
+    );
 }
 
 #[test]
@@ -38,7 +46,10 @@ fn a_split_route_agrees_with_recorded_nginx() {
             requests += 1;
         }
     }
-    runs::agrees("requests: nginx 1.22, in whether the old or the new program gets each one", requests);
+    runs::agrees(
+        "requests: nginx 1.22, in whether the old or the new program gets each one",
+        requests,
+    );
 }
 
 #[test]
@@ -52,14 +63,21 @@ fn leases_and_watches_agree_with_recorded_etcd() {
             for call in step.list("calls") {
                 match call.text(0) {
                     "register" => registry.register(call.usize(1), call.u64(2), now),
-                    "renew" => assert_eq!(registry.renew(call.usize(1), now), call.bool(2), "{step}"),
+                    "renew" => {
+                        assert_eq!(registry.renew(call.usize(1), now), call.bool(2), "{step}")
+                    }
                     _ => registry.revoke(call.usize(1)),
                 }
             }
-            let listed = Vec::from_iter((0..3).filter(|instance| registry.lease_end(*instance).is_some()));
+            let listed =
+                Vec::from_iter((0..3).filter(|instance| registry.lease_end(*instance).is_some()));
             assert_eq!(listed, step.list_of::<usize>("listed"), "{step}");
-            let mut ours = Vec::from_iter(registry.watch().iter().map(|change| (change.instance, change.is_listed)));
-            let mut theirs = Vec::from_iter(step.list("watched").iter().map(|it| (it.usize(0), it.text(1) == "PUT")));
+            let mut ours = Vec::from_iter(
+                registry.watch().iter().map(|change| (change.instance, change.is_listed)),
+            );
+            let mut theirs = Vec::from_iter(
+                step.list("watched").iter().map(|it| (it.usize(0), it.text(1) == "PUT")),
+            );
             // etcd ends leases that run out together in any order.
             ours.sort_by_key(|(instance, _)| *instance);
             theirs.sort_by_key(|(instance, _)| *instance);
@@ -68,7 +86,8 @@ fn leases_and_watches_agree_with_recorded_etcd() {
         }
     }
     runs::agrees(
-        "lists: etcd 3.4, read every 3 s while leases are renewed or run out, and what a watch reports",
+        "lists: etcd 3.4, read every 3 s while leases are renewed or run out, and what a watch \
+         reports",
         steps,
     );
 }

@@ -16,7 +16,10 @@ const ONLY_THE_KEY: &str = "your own table has only its shard key; use keys(1,2)
 impl Actions for World {
     /// The map changes only when no shard is moving.
     fn ready_at(&self, now: Micros, action: &Action) -> Micros {
-        let changes_map = matches!(action, Action::Move(..) | Action::Border(..) | Action::Assign(..) | Action::Grow);
+        let changes_map = matches!(
+            action,
+            Action::Move(..) | Action::Border(..) | Action::Assign(..) | Action::Grow
+        );
         if changes_map && self.store.moving().is_some() { self.work_ends() } else { now }
     }
 
@@ -26,7 +29,8 @@ impl Actions for World {
 
     fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
         let action = *action;
-        let (shards, machines, columns) = (self.router.shards(), self.machines(), self.table().columns());
+        let (shards, machines, columns) =
+            (self.router.shards(), self.machines(), self.table().columns());
         let column = |number| world::index_of("column", number, columns);
         let in_shop = |what, number, of| match self.table().is_shop() {
             true => world::index_of(what, number, of).map(|_| number),
@@ -39,8 +43,12 @@ impl Actions for World {
             Action::Rename(product) => Request::Rename(in_shop("product", product, PRODUCTS)?),
             Action::Latest if self.table().is_shop() => Request::Latest,
             Action::Latest => return Err(ONLY_THE_KEY.into()),
-            Action::Keys(first, last) => Request::Columns(column(first.min(last))?, column(first.max(last))?),
-            Action::Write => Request::Write(self.write(at).ok_or("all rows have been written; go back in time")?),
+            Action::Keys(first, last) => {
+                Request::Columns(column(first.min(last))?, column(first.max(last))?)
+            }
+            Action::Write => {
+                Request::Write(self.write(at).ok_or("all rows have been written; go back in time")?)
+            }
             Action::Move(shard, machine) => {
                 return self.plan_move(
                     at,
@@ -63,7 +71,8 @@ impl Actions for World {
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        let (is_shop, machines, planned) = (self.table().is_shop(), self.machines(), self.planned_machines());
+        let (is_shop, machines, planned) =
+            (self.table().is_shop(), self.machines(), self.planned_machines());
         let mut offers = vec![if is_shop {
             ActionButton::new("Find a user’s orders", Action::User(CELEBRITY), 'u')
         } else {
@@ -73,14 +82,22 @@ impl Actions for World {
         if machines > 1
             && let Some(machine) = planned.first()
         {
-            offers.push(ActionButton::new("Move a shard", move_to(0, (machine + 1) % machines), 'm'));
+            offers.push(ActionButton::new(
+                "Move a shard",
+                move_to(0, (machine + 1) % machines),
+                'm',
+            ));
         }
         if machines < MOST_MACHINES {
             offers.push(ActionButton::new("Add a machine", Action::Grow, 'a'));
         }
         if is_shop {
             offers.push(ActionButton::new("Find the latest orders", Action::Latest, 'l'));
-            offers.push(ActionButton::new("Find a product’s orders", Action::Product(PRODUCT), 'p'));
+            offers.push(ActionButton::new(
+                "Find a product’s orders",
+                Action::Product(PRODUCT),
+                'p',
+            ));
             offers.push(ActionButton::new("Join with products", Action::Join(CELEBRITY), 'j'));
             offers.push(ActionButton::new("Rename a product", Action::Rename(PRODUCT), 'n'));
         }
@@ -96,7 +113,11 @@ impl Actions for World {
         }
         for (shard, own) in (0..).zip(planned) {
             for machine in (0..machines).filter(|machine| *machine != own) {
-                about(shard_subject(shard), format!("Move to {}", machine_letter(machine)), move_to(shard, machine));
+                about(
+                    shard_subject(shard),
+                    format!("Move to {}", machine_letter(machine)),
+                    move_to(shard, machine),
+                );
             }
             for (label, act) in map_changes(self, shard) {
                 about(shard_subject(shard), label.into(), act);
@@ -118,7 +139,10 @@ fn map_changes(world: &World, shard: u32) -> Vec<(&'static str, Action)> {
         }
         Cut::Directory(directory) => {
             let foreign = directory.iter().position(|owner| *owner != shard);
-            Vec::from_iter(foreign.map(|column| ("Give it a key", Action::Assign(column as u32 + 1, shard + 1))))
+            Vec::from_iter(
+                foreign
+                    .map(|column| ("Give it a key", Action::Assign(column as u32 + 1, shard + 1))),
+            )
         }
         Cut::Hash | Cut::Function => Vec::new(),
     }

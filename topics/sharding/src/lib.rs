@@ -1,5 +1,5 @@
-//! Sharding: a table of orders is cut into shards that stand on machines, and a router sends each request to the shards
-//! that it needs.
+//! Sharding: a table of orders is cut into shards that stand on machines, and a router sends each
+//! request to the shards that it needs.
 
 mod actions;
 mod import;

@@ -21,7 +21,9 @@ impl Readouts for World {
     ];
 
     fn readouts(&self) -> Vec<Readout> {
-        let percent = |key, share: Option<f64>, label| Readout::number(key, share.map(|it| 100.0 * it), 0, "%", label);
+        let percent = |key, share: Option<f64>, label| {
+            Readout::number(key, share.map(|it| 100.0 * it), 0, "%", label)
+        };
         let count = |key, count: Option<usize>, label| {
             Readout::number(key, count.map(|it| it as f64), 0, "", "").labelled(label)
         };
@@ -31,15 +33,31 @@ impl Readouts for World {
         let has_hiccups = self.settings.hiccups.fraction() > 0.0;
         let tail = query.map(|query| slow_share(self, query.visits.len() as u32));
         vec![
-            percent("busiest", self.busiest().map(|it| it.1), "of recent writes go to the busiest machine"),
+            percent(
+                "busiest",
+                self.busiest().map(|it| it.1),
+                "of recent writes go to the busiest machine",
+            ),
             percent("fullest", fullest.map(of_table), "of the rows are in the fullest shard"),
             count("asked", query.map(|query| query.shards()), "shards were asked"),
             Readout::ms("wait", query.map(|query| query.ends - query.begins), "until the response"),
             count("rounds", query.map(|query| query.plan.rounds.len()), ""),
             count("found", query.map(|query| query.plan.rows.len()), ""),
-            count("written", query.map(|query| query.rows_written()), "rows were written by the request"),
-            percent("tail", tail, if has_hiccups { "of such queries meet a slow shard, in theory" } else { "" }),
-            percent("moved", self.moved.as_ref().map(|rows| of_table(rows.len())), "of the rows changed their machine"),
+            count(
+                "written",
+                query.map(|query| query.rows_written()),
+                "rows were written by the request",
+            ),
+            percent(
+                "tail",
+                tail,
+                if has_hiccups { "of such queries meet a slow shard, in theory" } else { "" },
+            ),
+            percent(
+                "moved",
+                self.moved.as_ref().map(|rows| of_table(rows.len())),
+                "of the rows changed their machine",
+            ),
             Readout::count("delayed", self.delayed as usize, "writes have waited for a move"),
             Readout::count("lost", self.audit.lost.len(), "rows were lost"),
             Readout::count("doubled", self.audit.doubled.len(), "rows were duplicated"),
@@ -59,7 +77,11 @@ impl Readouts for World {
     }
 
     fn checks(&self) -> Vec<Check> {
-        let claims: &[_] = if self.table().is_shop() { &[KEPT, ONCE, EVEN, TARGETED] } else { &[KEPT, ONCE, EVEN] };
+        let claims: &[_] = if self.table().is_shop() {
+            &[KEPT, ONCE, EVEN, TARGETED]
+        } else {
+            &[KEPT, ONCE, EVEN]
+        };
         self.violations.checks(claims)
     }
 
@@ -70,12 +92,19 @@ impl Readouts for World {
         }
         let mut chance = sim::random::stream(self.seed, "sampled queries");
         let mut sampled = |shards: u32| {
-            let slow = (0..SAMPLED_QUERIES).filter(|_| (0..shards).any(|_| is_hiccup(&mut chance, share))).count();
+            let slow = (0..SAMPLED_QUERIES)
+                .filter(|_| (0..shards).any(|_| is_hiccup(&mut chance, share)))
+                .count();
             (f64::from(shards), 100.0 * slow as f64 / f64::from(SAMPLED_QUERIES))
         };
-        let theory = (1..=MOST_SHARDS).map(|shards| (f64::from(shards), 100.0 * slow_share(self, shards)));
+        let theory =
+            (1..=MOST_SHARDS).map(|shards| (f64::from(shards), 100.0 * slow_share(self, shards)));
         let series = vec![
-            Series::measured("1,000 queries each", Token::Blue, (1..=MOST_SHARDS).map(&mut sampled).collect()),
+            Series::measured(
+                "1,000 queries each",
+                Token::Blue,
+                (1..=MOST_SHARDS).map(&mut sampled).collect(),
+            ),
             Series::theory("theory", theory.collect()),
         ];
         let (x, y) = (Axis::from_zero("shards asked"), Axis::from_zero("slow queries, %"));
@@ -92,5 +121,6 @@ impl Readouts for World {
 
 /// The share of queries that meet at least one slow answer, if each asks this many shards.
 fn slow_share(world: &World, shards: u32) -> f64 {
-    1.0 - (0..shards).fold(1.0, |all_quick, _| all_quick * (1.0 - world.settings.hiccups.fraction()))
+    1.0 - (0..shards)
+        .fold(1.0, |all_quick, _| all_quick * (1.0 - world.settings.hiccups.fraction()))
 }

@@ -37,7 +37,8 @@ pub fn even_borders(counts: &[u32], shards: u32) -> Vec<u32> {
     let total: u32 = counts.iter().sum();
     let rows_before = |column: u32| counts.iter().take(column as usize).sum::<u32>();
     let nearest = |shard: u32| {
-        (0..=counts.len() as u32).min_by_key(|column| (rows_before(*column) * shards).abs_diff(total * shard))
+        (0..=counts.len() as u32)
+            .min_by_key(|column| (rows_before(*column) * shards).abs_diff(total * shard))
     };
     (1..shards).filter_map(nearest).collect()
 }
@@ -70,16 +71,24 @@ impl Router {
 
     pub fn new(table: Rc<Table>, cut: Cut, shards: u32, salt: u32) -> Router {
         let scheme = match &cut {
-            Cut::Borders(borders) => Scheme::Range { borders: borders.iter().map(|it| column_key(*it)).collect() },
+            Cut::Borders(borders) => {
+                Scheme::Range { borders: borders.iter().map(|it| column_key(*it)).collect() }
+            }
             Cut::Hash => Scheme::Hash { modulus: shards },
             Cut::Directory(directory) => {
-                let list =
-                    |shard| (0..).zip(directory).filter(|it| *it.1 == shard).map(|it| column_key(it.0)).collect();
+                let list = |shard| {
+                    (0..)
+                        .zip(directory)
+                        .filter(|it| *it.1 == shard)
+                        .map(|it| column_key(it.0))
+                        .collect()
+                };
                 Scheme::List { lists: (0..shards).map(list).collect(), has_default: false }
             }
-            Cut::Function => {
-                Scheme::List { lists: TABLES.map(|name| vec![Key::Text(name.into())]).into(), has_default: false }
-            }
+            Cut::Function => Scheme::List {
+                lists: TABLES.map(|name| vec![Key::Text(name.into())]).into(),
+                has_default: false,
+            },
         };
         let mut router = Router { table, cut, salt, scheme, homes: Vec::new() };
         let home = |row| router.scheme.route(&router.key_of(row)).unwrap_or(0);
@@ -102,7 +111,9 @@ impl Router {
 
     /// The suffixes with which the celebrity's key leads to a shard.
     pub fn salts_of(&self, shard: ShardId) -> impl Iterator<Item = u32> {
-        (0..self.salt).filter(move |suffix| self.scheme.route(&self.salted(CELEBRITY - 1, *suffix)) == Some(shard))
+        (0..self.salt).filter(move |suffix| {
+            self.scheme.route(&self.salted(CELEBRITY - 1, *suffix)) == Some(shard)
+        })
     }
 
     pub fn shards(&self) -> ShardId {
@@ -118,9 +129,9 @@ impl Router {
         let condition = match (&self.cut, ranks) {
             (Cut::Function, _) => Condition::OneOf(vec![self.key_of(0)]),
             (_, None) => Condition::Unknown,
-            (Cut::Hash, Some(ranks)) if ranks.len() == 1 => {
-                Condition::OneOf((0..self.salt).map(|suffix| self.salted(ranks.start, suffix)).collect())
-            }
+            (Cut::Hash, Some(ranks)) if ranks.len() == 1 => Condition::OneOf(
+                (0..self.salt).map(|suffix| self.salted(ranks.start, suffix)).collect(),
+            ),
             (cut, Some(ranks)) => {
                 let key = |rank| match cut {
                     Cut::Hash => self.table.key(rank),
@@ -136,7 +147,9 @@ impl Router {
     pub fn product_shard(&self, product: u32) -> ShardId {
         match self.cut {
             Cut::Function => PRODUCTS_SHARD,
-            _ => Scheme::Hash { modulus: self.shards() }.route(&Key::Integer(product.into())).unwrap_or(0),
+            _ => Scheme::Hash { modulus: self.shards() }
+                .route(&Key::Integer(product.into()))
+                .unwrap_or(0),
         }
     }
 
@@ -149,7 +162,8 @@ impl Router {
     }
 }
 
-/// Ranges and directories keep a column of the key space together, so its number stands for its values.
+/// Ranges and directories keep a column of the key space together, so its number stands for its
+/// values.
 fn column_key(column: u32) -> Key {
     Key::Integer(column.into())
 }

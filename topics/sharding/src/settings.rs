@@ -71,10 +71,12 @@ explainer::settings! {
         /// The query that is asked every three seconds during the first half minute.
         #[setting("queries", "Queries")]
         queries: Queries = Queries::None,
-        /// How many new rows arrive in a second. Half of the table is there at the start, and the other half arrives.
+        /// How many new rows arrive in a second. Half of the table is there at the start, and the
+        /// other half arrives.
         #[setting("writes", "Writes a second", Kind::linear(0, 20).measuring(Measure::PerSecond))]
         rate: u32 = 8,
-        /// Over how many keys the orders of user 17 are spread: 17#0, 17#1 and so on. With 1, there is no salt.
+        /// Over how many keys the orders of user 17 are spread: 17#0, 17#1 and so on. With 1, there
+        /// is no salt.
         #[setting("salt", "Salted keys for the celebrity", Kind::linear(1, 16))]
         salt: u32 = 1,
         /// Where the secondary index is that finds the orders of a product.
@@ -116,7 +118,9 @@ impl SettingRules for Settings {
 
     fn matters(&self, setting: Setting) -> bool {
         match setting {
-            Setting::Key | Setting::Shards | Setting::Index | Setting::Products => self.method != Method::Function,
+            Setting::Key | Setting::Shards | Setting::Index | Setting::Products => {
+                self.method != Method::Function
+            }
             Setting::Salt => self.method == Method::Hash && self.key == ShardKey::User,
             Setting::OldOwner => self.stale.micros() > 0,
             _ => true,

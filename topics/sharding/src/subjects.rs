@@ -17,7 +17,11 @@ impl Subjects for World {
 
     fn name(&self, subject: Subject) -> Option<String> {
         let index = index(self, subject)?;
-        Some(if subject.kind == "shard" { words::shard_name(self, index) } else { words::machine_name(index) })
+        Some(if subject.kind == "shard" {
+            words::shard_name(self, index)
+        } else {
+            words::machine_name(index)
+        })
     }
 
     fn state(&self, subject: Subject) -> Option<String> {
@@ -27,20 +31,30 @@ impl Subjects for World {
             return Some(format!("has {}{speed}", count(self.shards_on(index).count(), "shard")));
         }
         let (rows, machine) = (self.store.rows(index).len(), self.store.machine_of(index));
-        Some(format!("{} on machine {}", count(rows, self.table().noun()), words::machine_letter(machine)))
+        Some(format!(
+            "{} on machine {}",
+            count(rows, self.table().noun()),
+            words::machine_letter(machine)
+        ))
     }
 
     fn describe(&self, _at: Micros) -> String {
         let rows = count(self.written as usize, self.table().noun());
         let mut text = format!("A table of {rows}, split by {}.", words::method(self));
-        text.extend(self.followable().into_iter().filter_map(|it| Some(format!(" {}", self.about(it)?))));
+        text.extend(
+            self.followable().into_iter().filter_map(|it| Some(format!(" {}", self.about(it)?))),
+        );
         text.extend(self.events.last().map(|event| format!(" {}. {}", event.head, event.text)));
         text
     }
 
     fn ink(&self, subject: Subject) -> Option<Token> {
         let index = index(self, subject)?;
-        Some(picture::colour(if subject.kind == "shard" { self.store.machine_of(index) } else { index }))
+        Some(picture::colour(if subject.kind == "shard" {
+            self.store.machine_of(index)
+        } else {
+            index
+        }))
     }
 }
 

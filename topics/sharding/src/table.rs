@@ -1,4 +1,5 @@
-//! The rows of a run: a shop's orders, or the reader's own. The first half is loaded, and the rest arrives as writes.
+//! The rows of a run: a shop's orders, or the reader's own. The first half is loaded, and the rest
+//! arrives as writes.
 
 use crate::model::{Key, RowId};
 use crate::settings::{Method, Settings, ShardKey};
@@ -11,7 +12,8 @@ pub const CELEBRITY: u32 = 17;
 /// The key space is drawn, cut and dragged in at most this many columns.
 const MOST_COLUMNS: u32 = 40;
 /// Each country with the last of its users.
-const COUNTRIES: [(&str, u32); 6] = [("BR", 4), ("DE", 8), ("FR", 11), ("IN", 19), ("JP", 22), ("US", USERS)];
+const COUNTRIES: [(&str, u32); 6] =
+    [("BR", 4), ("DE", 8), ("FR", 11), ("IN", 19), ("JP", 22), ("US", USERS)];
 /// The first order is placed at this minute of the day, and one more in each minute after it.
 const OPENING_MINUTE: u32 = 8 * 60;
 
@@ -45,7 +47,8 @@ impl Table {
         let mut chance = sim::random::stream(seed, "orders");
         let mut order = |row| {
             let (user, product) = (chance.below(USERS) + 1, chance.below(PRODUCTS) + 1);
-            let is_celebrity = chance.unit() < settings.celebrity.fraction() && row >= MOST_ROWS / 2;
+            let is_celebrity =
+                chance.unit() < settings.celebrity.fraction() && row >= MOST_ROWS / 2;
             Order { user: if is_celebrity { CELEBRITY } else { user }, product }
         };
         let orders = Vec::from_iter((0..MOST_ROWS).map(&mut order));
@@ -58,12 +61,16 @@ impl Table {
             }
             ShardKey::Time => {
                 let minutes = OPENING_MINUTE..OPENING_MINUTE + MOST_ROWS;
-                let values = minutes.map(|minute| number(minute, format!("{}:{:02}", minute / 60, minute % 60)));
+                let values = minutes
+                    .map(|minute| number(minute, format!("{}:{:02}", minute / 60, minute % 60)));
                 ("time", values.collect(), (0..MOST_ROWS).collect())
             }
             ShardKey::Country => {
-                let values = COUNTRIES.map(|(code, _)| Value { key: Key::Text(code.into()), label: code.into() });
-                let country = |order: &Order| COUNTRIES.partition_point(|(_, last)| *last < order.user) as u32;
+                let values = COUNTRIES
+                    .map(|(code, _)| Value { key: Key::Text(code.into()), label: code.into() });
+                let country = |order: &Order| {
+                    COUNTRIES.partition_point(|(_, last)| *last < order.user) as u32
+                };
                 ("country", values.into(), orders.iter().map(country).collect())
             }
         };

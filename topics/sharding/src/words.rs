@@ -21,7 +21,8 @@ pub fn shard_name(world: &World, shard: ShardId) -> String {
     }
 }
 
-/// The name that the picture gives a shard. An uncut table has its own name, and parts on one machine are partitions.
+/// The name that the picture gives a shard. An uncut table has its own name, and parts on one
+/// machine are partitions.
 pub fn cell_name(world: &World, shard: ShardId) -> String {
     match world.router.cut {
         Cut::Function => shard_name(world, shard),
@@ -65,7 +66,8 @@ pub fn request(world: &World, request: Request) -> String {
         Request::Write(_) => format!("A new {}", table.noun()),
         Request::Rename(product) => format!("Rename product {product}"),
         Request::Columns(first, last) => {
-            let (low, high) = (table.ranks_in(first).start, table.ranks_in(last).end.saturating_sub(1));
+            let (low, high) =
+                (table.ranks_in(first).start, table.ranks_in(last).end.saturating_sub(1));
             let rows = format!("{}s with {}", capitalised(table.noun()), table.key_name);
             match low == high {
                 true => format!("{rows} {}", table.label(low)),
@@ -83,9 +85,15 @@ pub fn outcome(world: &World, query: &Query) -> String {
         Request::Write(_) if query.index_visit().is_some() => {
             format!("wrote {} with an index entry", count(query.rows_written(), "row"))
         }
-        Request::Write(_) | Request::Rename(_) => format!("wrote {}", count(query.rows_written(), "row")),
+        Request::Write(_) | Request::Rename(_) => {
+            format!("wrote {}", count(query.rows_written(), "row"))
+        }
         _ => format!("found {}", count(query.plan.rows.len(), world.table().noun())),
     };
-    let (shards, rounds) = (count(query.shards(), "shard"), count(query.plan.rounds.len(), "round"));
-    format!("The router asked {shards} in {rounds}, {result} and took {}.", milliseconds(query.ends - query.begins))
+    let (shards, rounds) =
+        (count(query.shards(), "shard"), count(query.plan.rounds.len(), "round"));
+    format!(
+        "The router asked {shards} in {rounds}, {result} and took {}.",
+        milliseconds(query.ends - query.begins)
+    )
 }

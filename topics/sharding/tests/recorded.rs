@@ -6,7 +6,11 @@ use serde_json::Value;
 use sharding::model::{Condition, Key, Scheme};
 
 fn key(value: &Value) -> Key {
-    value.as_i64().map(Key::Integer).or(value.as_str().map(|text| Key::Text(text.into()))).unwrap_or(Key::Null)
+    value
+        .as_i64()
+        .map(Key::Integer)
+        .or(value.as_str().map(|text| Key::Text(text.into())))
+        .unwrap_or(Key::Null)
 }
 
 fn keys(value: &Value) -> Vec<Key> {
@@ -16,7 +20,9 @@ fn keys(value: &Value) -> Vec<Key> {
 fn scheme(table: &Value) -> Scheme {
     match (table["modulus"].as_u64(), table["default"].as_bool()) {
         (Some(modulus), _) => Scheme::Hash { modulus: modulus as u32 },
-        (_, Some(has_default)) => Scheme::List { lists: table.list("lists").iter().map(keys).collect(), has_default },
+        (_, Some(has_default)) => {
+            Scheme::List { lists: table.list("lists").iter().map(keys).collect(), has_default }
+        }
         _ => Scheme::Range { borders: keys(&table["borders"]) },
     }
 }
@@ -38,12 +44,17 @@ fn rows_go_to_the_recorded_partitions() {
     for table in runs::vectors("postgresql") {
         let scheme = scheme(&table);
         for route in table.list("routes") {
-            assert_eq!(scheme.route(&key(&route[0])).map(u64::from), route[1].as_u64(), "{route} in {scheme:?}");
+            assert_eq!(
+                scheme.route(&key(&route[0])).map(u64::from),
+                route[1].as_u64(),
+                "{route} in {scheme:?}"
+            );
             cases += 1;
         }
     }
     runs::agrees(
-        "inserted rows: PostgreSQL 15, on which range, list or hash partition takes the row, if any; only keys of one column, and all partitions on one machine",
+        "inserted rows: PostgreSQL 15, on which range, list or hash partition takes the row, if \
+         any; only keys of one column, and all partitions on one machine",
         cases,
     );
 }
@@ -60,7 +71,8 @@ fn queries_scan_the_recorded_partitions() {
         }
     }
     runs::agrees(
-        "query plans: PostgreSQL 15, on which partitions the query scans; joins, indexes and moves are not compared",
+        "query plans: PostgreSQL 15, on which partitions the query scans; joins, indexes and \
+         moves are not compared",
         cases,
     );
 }

@@ -30,18 +30,34 @@ fn a_shard_is_dragged_to_the_nearest_machine() {
 #[test]
 fn a_drag_in_the_key_space_depends_on_the_method() {
     assert_eq!(drag(Method::Hash, (60.0, KEYS_Y), (-50.0, KEYS_Y)).as_deref(), Some("keys(1,3)"));
-    assert_eq!(drag(Method::Directory, (60.0, KEYS_Y), (300.0, SHARDS_Y)).as_deref(), Some("assign(3,2)"));
-    let along_the_keys = (20..780).step_by(4).filter_map(|x| drag(Method::Range, (x as f32, KEYS_Y), (205.0, KEYS_Y)));
-    let on_the_border = Vec::from_iter(along_the_keys.filter(|action| action.starts_with("border")));
-    assert!((4..=5).contains(&on_the_border.len()) && on_the_border.iter().all(|action| action == "border(1,11)"));
+    assert_eq!(
+        drag(Method::Directory, (60.0, KEYS_Y), (300.0, SHARDS_Y)).as_deref(),
+        Some("assign(3,2)")
+    );
+    let along_the_keys = (20..780)
+        .step_by(4)
+        .filter_map(|x| drag(Method::Range, (x as f32, KEYS_Y), (205.0, KEYS_Y)));
+    let on_the_border =
+        Vec::from_iter(along_the_keys.filter(|action| action.starts_with("border")));
+    assert!(
+        (4..=5).contains(&on_the_border.len())
+            && on_the_border.iter().all(|action| action == "border(1,11)")
+    );
 }
 
 #[test]
 fn the_picture_names_the_shard_that_is_held() {
     let world = World::new(&Settings::new(), 1, &Default::default());
     let mentions = |drag| {
-        let scene = world.scene(0, &View { drag, ..View::sized(800.0, 586.0) }, &mut Default::default());
-        scene.shapes().filter(|shape| matches!(shape, Shape::Text { text, .. } if text == "Shard 1")).count()
+        let scene =
+            world.scene(0, &View { drag, ..View::sized(800.0, 586.0) }, &mut Default::default());
+        scene
+            .shapes()
+            .filter(|shape| matches!(shape, Shape::Text { text, .. } if text == "Shard 1"))
+            .count()
     };
-    assert_eq!((mentions(None), mentions(Some(Drag { from: (100.0, SHARDS_Y), to: (500.0, SHARDS_Y) }))), (1, 2));
+    assert_eq!(
+        (mentions(None), mentions(Some(Drag { from: (100.0, SHARDS_Y), to: (500.0, SHARDS_Y) }))),
+        (1, 2)
+    );
 }

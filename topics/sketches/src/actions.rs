@@ -6,7 +6,8 @@ use crate::settings::{Action, Method};
 use explainer::{ActionButton, TextAction, Tone};
 use steps::{Actions, Step, Story, Touch};
 
-const NO_ITEMS: &str = "this sketch takes response times and knows no items; choose another sketch to ask for one";
+const NO_ITEMS: &str =
+    "this sketch takes response times and knows no items; choose another sketch to ask for one";
 
 impl Actions for Experiment {
     const TEXT_ACTIONS: &'static [TextAction] = &[
@@ -16,7 +17,12 @@ impl Actions for Experiment {
             act: "add",
             is_main: false,
         },
-        TextAction { label: "Look up an item", hint: "any text, such as kiwi", act: "ask", is_main: false },
+        TextAction {
+            label: "Look up an item",
+            hint: "any text, such as kiwi",
+            act: "ask",
+            is_main: false,
+        },
         TextAction {
             label: "Remove an item",
             hint: "an item of a Bloom filter, such as fig",
@@ -30,9 +36,12 @@ impl Actions for Experiment {
         match action {
             Action::Add(text) => {
                 let item = checked_item(text)?;
-                let expected = "this sketch takes response times: write whole milliseconds from 0 to 65535";
+                let expected =
+                    "this sketch takes response times: write whole milliseconds from 0 to 65535";
                 let time = if is_timed { item.parse().map_err(|_| expected)? } else { 0 };
-                self.add(Focus { time, ..Focus::new(Verb::Add, item) }, story, |truth| truth.change_by_hand(item, 1));
+                self.add(Focus { time, ..Focus::new(Verb::Add, item) }, story, |truth| {
+                    truth.change_by_hand(item, 1)
+                });
             }
             Action::Ask(_) | Action::Worst if is_timed => return Err(NO_ITEMS.into()),
             Action::Ask(text) => self.ask(checked_item(text)?, story),
@@ -41,16 +50,24 @@ impl Actions for Experiment {
             Action::Merge => self.unite(Union::Merged, story)?,
             Action::Intersect => self.unite(Union::Intersected, story)?,
             Action::Slow if !is_timed => {
-                return Err("only DDSketch and frugal streaming look at response times; choose one of them".into());
+                return Err("only DDSketch and frugal streaming look at response times; choose \
+                            one of them"
+                    .into());
             }
             Action::Slow => {
                 self.is_slow = !self.is_slow;
                 let (head, text) = if self.is_slow {
-                    ("The service slows down.", "From now on, each response takes three times as long.")
+                    (
+                        "The service slows down.",
+                        "From now on, each response takes three times as long.",
+                    )
                 } else {
                     ("The service recovers.", "From now on, responses are as fast as at first.")
                 };
-                story.tell(self, Step::new(Touch::Moved, None).saying(head, text).in_tone(Tone::Warn));
+                story.tell(
+                    self,
+                    Step::new(Touch::Moved, None).saying(head, text).in_tone(Tone::Warn),
+                );
             }
         }
         Ok(())
@@ -71,9 +88,14 @@ impl Actions for Experiment {
         }
         let absent = self.absent_items().next().unwrap_or_default();
         let present = self.truth.items().next().map(|(item, _)| String::from(item));
-        let mut offers = vec![ActionButton::new("Add a new item", Action::Add(absent.clone()), 'a')];
+        let mut offers =
+            vec![ActionButton::new("Add a new item", Action::Add(absent.clone()), 'a')];
         if matches!(method, Method::HyperLogLog | Method::List) {
-            offers.extend(present.clone().map(|item| ActionButton::new("Add an item again", Action::Add(item), 'r')));
+            offers.extend(
+                present
+                    .clone()
+                    .map(|item| ActionButton::new("Add an item again", Action::Add(item), 'r')),
+            );
         } else {
             offers.push(ActionButton::new(
                 if is_filter { "Find a false positive" } else { "Find the worst estimate" },
@@ -88,7 +110,9 @@ impl Actions for Experiment {
                 offers.push(ActionButton::new("Count shared items", Action::Intersect, 'i'));
             }
         } else if is_filter {
-            offers.extend(present.map(|item| ActionButton::new("Remove the oldest item", Action::Remove(item), 'r')));
+            offers.extend(present.map(|item| {
+                ActionButton::new("Remove the oldest item", Action::Remove(item), 'r')
+            }));
         }
         offers
     }

@@ -10,5 +10,7 @@ pub const LISTING: Listing = Listing {
         parts: &[],
         edges: [14, 0, 100, 92],
     },
-    terms: "probabilistic data structures, sketch, streaming algorithms, approximate counting, Bloom filter, count-min sketch, HyperLogLog, lossy counting, frugal streaming, analytics",
+    terms: "probabilistic data structures, sketch, streaming algorithms, approximate counting, \
+            Bloom filter, count-min sketch, HyperLogLog, lossy counting, frugal streaming, \
+            analytics",
 };

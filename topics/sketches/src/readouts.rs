@@ -1,6 +1,8 @@
 //! The readouts and checks.
 
-use crate::experiment::{Experiment, NEVER_FORGETS, NEVER_INVENTS, Phase, Verb, WITHIN_BOUND, top_items_right};
+use crate::experiment::{
+    Experiment, NEVER_FORGETS, NEVER_INVENTS, Phase, Verb, WITHIN_BOUND, top_items_right,
+};
 use crate::model::Summary;
 use crate::settings::Method;
 use explainer::report::Claim;
@@ -28,23 +30,38 @@ impl Readouts for Experiment {
         let focus = moment.step().and_then(|step| step.detail.as_ref());
         let (summary, truth) = (&*experiment.summary, &experiment.truth);
         let mut all = Vec::new();
-        if let (Some(filter), Some((measured, expected))) = (summary.filter(), experiment.false_positive_rates()) {
+        if let (Some(filter), Some((measured, expected))) =
+            (summary.filter(), experiment.false_positive_rates())
+        {
             let asked = focus.filter(|focus| focus.verb == Verb::Ask && focus.phase == Phase::Done);
             let answer = asked.map(|focus| filter.may_contain(focus.item.as_bytes()));
-            let answer = answer.map(|is_maybe| if is_maybe { (1.0, "maybe".into()) } else { (0.0, "no".into()) });
-            let bits_each = (truth.distinct() > 0).then(|| f64::from(summary.cell_count()) / truth.distinct() as f64);
+            let answer = answer
+                .map(|is_maybe| if is_maybe { (1.0, "maybe".into()) } else { (0.0, "no".into()) });
+            let bits_each = (truth.distinct() > 0)
+                .then(|| f64::from(summary.cell_count()) / truth.distinct() as f64);
             all.extend([
                 percentage("false-positives", measured, "false positives, measured"),
                 percentage("expected", expected, "false positives, by theory"),
                 Readout::word("answer", answer, "is the filter’s answer"),
-                percentage("set", f64::from(filter.ones()) / f64::from(summary.cell_count()), "of the filter is set"),
-                Readout::number("bits-each", bits_each, 1, "", &format!("{}s for each item", experiment.cell_noun())),
+                percentage(
+                    "set",
+                    f64::from(filter.ones()) / f64::from(summary.cell_count()),
+                    "of the filter is set",
+                ),
+                Readout::number(
+                    "bits-each",
+                    bits_each,
+                    1,
+                    "",
+                    &format!("{}s for each item", experiment.cell_noun()),
+                ),
                 Readout::count("hashes", filter.shape().hashes() as usize, "hash functions"),
             ]);
         }
         if let Some(reading) = experiment.reading() {
             let unit = if experiment.settings.is_timed() { "ms" } else { "" };
-            let number = |key, value: i64, label| Readout::number(key, Some(value as f64), 0, unit, label);
+            let number =
+                |key, value: i64, label| Readout::number(key, Some(value as f64), 0, unit, label);
             all.extend([
                 number("estimate", reading.estimate, "is the estimate"),
                 number("truth", reading.truth, "is the true value"),
@@ -55,11 +72,23 @@ impl Readouts for Experiment {
         match summary {
             Summary::CountMin(table, _) => all.extend([
                 Readout::count("bound", table.error_bound() as usize, "is the error bound"),
-                percentage("confidence", table.confidence(), "of the items keep that bound, at least"),
-                Readout::count("top-right", top_items_right(experiment).unwrap_or(0), "of the top-k list belong there"),
+                percentage(
+                    "confidence",
+                    table.confidence(),
+                    "of the items keep that bound, at least",
+                ),
+                Readout::count(
+                    "top-right",
+                    top_items_right(experiment).unwrap_or(0),
+                    "of the top-k list belong there",
+                ),
             ]),
             Summary::HyperLogLog(registers) => {
-                all.push(percentage("standard-error", registers.standard_error(), "is the standard error"));
+                all.push(percentage(
+                    "standard-error",
+                    registers.standard_error(),
+                    "is the standard error",
+                ));
             }
             Summary::Lossy(table) => all.extend([
                 Readout::count("bound", table.ended() as usize, "is the error bound"),
@@ -83,9 +112,13 @@ impl Readouts for Experiment {
 
     fn checks(&self) -> &'static [Claim] {
         match self.settings.method {
-            Method::Bloom | Method::Counting if self.settings.wanted_error().is_some() => Self::CHECKS,
+            Method::Bloom | Method::Counting if self.settings.wanted_error().is_some() => {
+                Self::CHECKS
+            }
             Method::Bloom | Method::Counting => &[NEVER_FORGETS, NEVER_INVENTS],
-            Method::CountMin | Method::HyperLogLog | Method::Lossy | Method::DdSketch => &[WITHIN_BOUND],
+            Method::CountMin | Method::HyperLogLog | Method::Lossy | Method::DdSketch => {
+                &[WITHIN_BOUND]
+            }
             Method::Frugal | Method::List => &[],
         }
     }

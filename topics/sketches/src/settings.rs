@@ -1,8 +1,8 @@
 //! What the reader can set and do.
 
 use crate::model::{
-    Bloom, CountMin, CountingBloom, DdSketch, Family, Frugal, HyperLogLog, Lossy, Shape, Stride, Summary, TopList,
-    Update,
+    Bloom, CountMin, CountingBloom, DdSketch, Family, Frugal, HyperLogLog, Lossy, Shape, Stride,
+    Summary, TopList, Update,
 };
 use explainer::{Assignment, Kind, Measure, SettingRules};
 use serde::{Deserialize, Serialize};
@@ -34,8 +34,9 @@ explainer::choice! {
 
 explainer::settings! {
     pub struct Settings {
-        /// Bloom filters say whether an item has come. Count-min and lossy counting say how often, HyperLogLog how many
-        /// distinct items, and DDSketch and frugal streaming how long they took.
+        /// Bloom filters say whether an item has come. Count-min and lossy counting say how often,
+        /// HyperLogLog how many distinct items, and DDSketch and frugal streaming how long they
+        /// took.
         #[setting("sketch", "Sketch")]
         method: Method = Method::Bloom,
         /// How many items the stream has, with repeats.
@@ -44,7 +45,8 @@ explainer::settings! {
         /// How many distinct items there are to choose from. Rare ones may never come.
         #[setting("distinct", "Possible items", Kind::log(1, MOST_ITEMS as i64))]
         distinct: u32 = 40,
-        /// The size of the Bloom filter. The counting kind has a counter of four bits in place of each bit.
+        /// The size of the Bloom filter. The counting kind has a counter of four bits in place of
+        /// each bit.
         #[setting("bits", "Bits", Kind::log(8, 1_000_000).measuring(Measure::Bits))]
         bits: u32 = 128,
         /// How many bits each item sets.
@@ -59,7 +61,8 @@ explainer::settings! {
         /// How many bits of the hash choose the register: 4 bits give 16 registers. Redis uses 14.
         #[setting("precision", "Precision", Kind::linear(4, 16).with_unit("bits"))]
         precision: u32 = 4,
-        /// After each window of this many items, rare items are dropped. A count may be too low by one for each window.
+        /// After each window of this many items, rare items are dropped. A count may be too low by
+        /// one for each window.
         #[setting("window", "Items in a window", Kind::log(2, 10_000))]
         window: u32 = 10,
         /// Which percentile of the response times is estimated. 50 is the median.
@@ -68,8 +71,8 @@ explainer::settings! {
         /// Whether the size of the sketch is computed from the error that you accept.
         #[setting("sized", "Size for a wanted error")]
         is_sized: bool = false,
-        /// 100 means 1%: of false positives for a Bloom filter, of the stream’s length for count-min and lossy counting,
-        /// and as the standard error of HyperLogLog.
+        /// 100 means 1%: of false positives for a Bloom filter, of the stream’s length for
+        /// count-min and lossy counting, and as the standard error of HyperLogLog.
         #[setting("error", "Wanted error: 1 in", Kind::log(2, 10_000))]
         error_one_in: u32 = 100,
         /// How many distinct items the Bloom filter is sized for.
@@ -81,20 +84,23 @@ explainer::settings! {
         /// How many items of the stream the sketch already has when the run begins.
         #[setting("start", "Items added before the start", Kind::linear(0, MOST_ITEMS as i64))]
         start: u32 = 0,
-        /// Two servers take the items in turn. Each has a sketch of its own, and the two can be merged.
+        /// Two servers take the items in turn. Each has a sketch of its own, and the two can be
+        /// merged.
         #[setting("servers", "Servers", Kind::linear(1, 2))]
         servers: u32 = 1,
         /// How many of the most frequent items are listed beside the count-min sketch.
         #[setting("top", "Length of the top-k list", Kind::linear(1, 10))]
         top: u32 = 5,
-        /// An item raises only the smallest of its counters. Estimates are closer, and still never too low.
+        /// An item raises only the smallest of its counters. Estimates are closer, and still never
+        /// too low.
         #[setting("conservative", "Conservative update")]
         is_conservative: bool = false,
-        /// With a second number, the step, the estimate moves faster while it is far off (Frugal-2U). Without it, each
-        /// move is by 1 ms (Frugal-1U).
+        /// With a second number, the step, the estimate moves faster while it is far off
+        /// (Frugal-2U). Without it, each move is by 1 ms (Frugal-1U).
         #[setting("step", "Growing step")]
         has_step: bool = true,
-        /// By what share of the true time an estimate of DDSketch may be off. A smaller share takes more buckets.
+        /// By what share of the true time an estimate of DDSketch may be off. A smaller share takes
+        /// more buckets.
         #[setting("tolerance", "Allowed error", Kind::linear(1, 25).with_unit("%"))]
         tolerance_percent: u32 = 10,
     }
@@ -152,9 +158,12 @@ impl SettingRules for Settings {
     }
 
     fn caveats(&self) -> Vec<(Setting, String)> {
-        let is_too_fine = |error| HyperLogLog::precision_for(error) > *HyperLogLog::PRECISIONS.end();
-        let is_short = self.method == Method::HyperLogLog && self.wanted_error().is_some_and(is_too_fine);
-        let warning = "HyperLogLog has at most 65,536 registers here, with a standard error of 0.41%.";
+        let is_too_fine =
+            |error| HyperLogLog::precision_for(error) > *HyperLogLog::PRECISIONS.end();
+        let is_short =
+            self.method == Method::HyperLogLog && self.wanted_error().is_some_and(is_too_fine);
+        let warning =
+            "HyperLogLog has at most 65,536 registers here, with a standard error of 0.41%.";
         Vec::from_iter(is_short.then(|| (Setting::ErrorOneIn, warning.into())))
     }
 }
@@ -189,19 +198,31 @@ impl Settings {
             Method::Bloom => Summary::Bloom(Bloom::new(shape)),
             Method::Counting => Summary::Counting(CountingBloom::new(shape)),
             Method::CountMin => {
-                let (width, depth) = error.map_or((self.width, self.depth), |it| CountMin::size_for(it, CONFIDENCE));
+                let (width, depth) =
+                    error.map_or((self.width, self.depth), |it| CountMin::size_for(it, CONFIDENCE));
                 let update = if self.is_conservative { Update::Conservative } else { Update::All };
-                Summary::CountMin(CountMin::new(width, depth, Family::Murmur3, update), TopList::new(self.top))
+                Summary::CountMin(
+                    CountMin::new(width, depth, Family::Murmur3, update),
+                    TopList::new(self.top),
+                )
             }
-            Method::HyperLogLog => {
-                Summary::HyperLogLog(HyperLogLog::new(error.map_or(self.precision, HyperLogLog::precision_for)))
-            }
-            Method::Lossy => Summary::Lossy(Lossy::new(if self.is_sized { self.error_one_in } else { self.window })),
+            Method::HyperLogLog => Summary::HyperLogLog(HyperLogLog::new(
+                error.map_or(self.precision, HyperLogLog::precision_for),
+            )),
+            Method::Lossy => Summary::Lossy(Lossy::new(if self.is_sized {
+                self.error_one_in
+            } else {
+                self.window
+            })),
             Method::DdSketch => Summary::DdSketch(DdSketch::new(self.tolerance_percent)),
             Method::List => Summary::List,
             Method::Frugal => {
                 let stride = if self.has_step { Stride::Growing } else { Stride::One };
-                Summary::Frugal(Frugal::new(self.percentile, stride, sim::random::stream(seed, "coin")))
+                Summary::Frugal(Frugal::new(
+                    self.percentile,
+                    stride,
+                    sim::random::stream(seed, "coin"),
+                ))
             }
         }
     }

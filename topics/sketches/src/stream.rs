@@ -1,4 +1,5 @@
-//! The stream, with an index that gives the true answers for any beginning of it. A run shares it between all its states.
+//! The stream, with an index that gives the true answers for any beginning of it. A run shares it
+//! between all its states.
 
 use crate::settings::{Mix, Settings};
 use sim::random::stream;
@@ -8,12 +9,15 @@ use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// The names of generated items, from the most popular one. Further items have a number too: “fig1”.
+/// The names of generated items, from the most popular one. Further items have a number too:
+/// “fig1”.
 const FRUITS: [&str; 24] = [
-    "fig", "pear", "lime", "plum", "date", "kiwi", "mango", "apple", "lemon", "melon", "peach", "grape", "guava",
-    "olive", "yuzu", "sloe", "cherry", "quince", "papaya", "lychee", "banana", "orange", "pomelo", "durian",
+    "fig", "pear", "lime", "plum", "date", "kiwi", "mango", "apple", "lemon", "melon", "peach",
+    "grape", "guava", "olive", "yuzu", "sloe", "cherry", "quince", "papaya", "lychee", "banana",
+    "orange", "pomelo", "durian",
 ];
-/// Generated response times are log-normal, with this median in ms and this deviation of their logarithm.
+/// Generated response times are log-normal, with this median in ms and this deviation of their
+/// logarithm.
 const MEDIAN_TIME: f64 = 80.0;
 const TIME_SPREAD: f64 = 0.45;
 
@@ -23,7 +27,8 @@ pub fn generated_name(id: u32) -> Cow<'static, str> {
 }
 
 fn generated_id(name: &str) -> Option<u32> {
-    let (fruit, round) = name.split_at(name.find(|c: char| c.is_ascii_digit()).unwrap_or(name.len()));
+    let (fruit, round) =
+        name.split_at(name.find(|c: char| c.is_ascii_digit()).unwrap_or(name.len()));
     let round: u32 = if round.is_empty() { 0 } else { round.parse().ok()? };
     let index = FRUITS.iter().position(|known| *known == fruit)?;
     let id = round.checked_mul(FRUITS.len() as u32)?.checked_add(index as u32)?;
@@ -61,7 +66,8 @@ pub struct Stream {
     ids: Vec<u32>,
     /// The response time of each arrival in ms. Empty if there are none, or none are needed.
     times: Vec<u16>,
-    /// The positions of all arrivals, grouped by item. Those of the item `id` begin at `starts[id]`.
+    /// The positions of all arrivals, grouped by item. Those of the item `id` begin at
+    /// `starts[id]`.
     positions: Vec<u32>,
     starts: Vec<u32>,
     debuts: Vec<Debut>,
@@ -92,8 +98,10 @@ impl Stream {
             Mix::InTurn => position % distinct,
         });
         let timed = if settings.is_timed() { settings.items } else { 0 };
-        let times = (0..timed.div_ceil(2)).flat_map(|_| <[f64; 2]>::from(delays.normal_pair(libm::log)));
-        let times = times.map(|normal| libm::round(MEDIAN_TIME * libm::exp(TIME_SPREAD * normal)) as u16);
+        let times =
+            (0..timed.div_ceil(2)).flat_map(|_| <[f64; 2]>::from(delays.normal_pair(libm::log)));
+        let times =
+            times.map(|normal| libm::round(MEDIAN_TIME * libm::exp(TIME_SPREAD * normal)) as u16);
         Stream::new(None, ids.collect(), times.take(timed as usize).collect())
     }
 
@@ -155,12 +163,21 @@ impl Stream {
     }
 
     /// This many of the most frequent items among the first `length`, the most frequent one first.
-    pub fn most_frequent(&self, how_many: usize, length: u32) -> impl Iterator<Item = Cow<'_, str>> {
+    pub fn most_frequent(
+        &self,
+        how_many: usize,
+        length: u32,
+    ) -> impl Iterator<Item = Cow<'_, str>> {
         let mut best: Vec<(usize, u32)> = Vec::new();
         for (id, bounds) in (0..).zip(self.starts.windows(2)) {
-            let to_beat = if best.len() < how_many { 0 } else { best.last().map_or(0, |last| last.0) };
+            let to_beat =
+                if best.len() < how_many { 0 } else { best.last().map_or(0, |last| last.0) };
             // Most items are too rare even in the whole stream.
-            let count = if (bounds[1] - bounds[0]) as usize > to_beat { self.arrivals_of(id, length).len() } else { 0 };
+            let count = if (bounds[1] - bounds[0]) as usize > to_beat {
+                self.arrivals_of(id, length).len()
+            } else {
+                0
+            };
             if count > to_beat {
                 best.insert(best.partition_point(|known| known.0 >= count), (count, id));
                 best.truncate(how_many);
@@ -179,7 +196,9 @@ impl Stream {
     }
 
     pub fn different_on(&self, server: usize, length: u32) -> usize {
-        self.server_debuts.get(server).map_or(0, |debuts| debuts.partition_point(|position| *position < length))
+        self.server_debuts
+            .get(server)
+            .map_or(0, |debuts| debuts.partition_point(|position| *position < length))
     }
 
     /// The length of the names of the distinct items among the first `length`.

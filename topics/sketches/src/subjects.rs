@@ -7,7 +7,8 @@ use explainer::settings::Choice;
 use steps::{Moment, SubjectInfo, Subjects};
 
 impl Subjects for Experiment {
-    const KINDS: &'static [&'static str] = &[picture::STREAM.kind, picture::CELLS.kind, picture::GAUGE.kind];
+    const KINDS: &'static [&'static str] =
+        &[picture::STREAM.kind, picture::CELLS.kind, picture::GAUGE.kind];
 
     fn followable(&self) -> Vec<Subject> {
         vec![picture::STREAM, picture::CELLS]
@@ -29,6 +30,10 @@ impl Subjects for Experiment {
     fn describe(moment: &Moment<Self>) -> String {
         let experiment = moment.after;
         let (name, size) = (experiment.settings.method.label(), size_in_words(&experiment.summary));
-        format!("{name} with {size}, after {}. {}", items(experiment.truth.total()), experiment.state_in_words())
+        format!(
+            "{name} with {size}, after {}. {}",
+            items(experiment.truth.total()),
+            experiment.state_in_words()
+        )
     }
 }

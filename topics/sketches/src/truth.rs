@@ -1,4 +1,5 @@
-//! The exact answers, which a sketch cannot know: what it has been given of the stream, and by the reader.
+//! The exact answers, which a sketch cannot know: what it has been given of the stream, and by the
+//! reader.
 
 use crate::stream::{Stream, server_of};
 use sim::histogram;
@@ -10,7 +11,8 @@ pub struct Truth {
     pub stream: Rc<Stream>,
     /// How many items of the stream have been added.
     pub fed: u32,
-    /// How often the reader has added an item, less how often they have removed it. With two servers, A gets these.
+    /// How often the reader has added an item, less how often they have removed it. With two
+    /// servers, A gets these.
     by_hand: Rc<Vec<(Rc<str>, i32)>>,
     /// How often each response time in ms has come. Only sketches of percentiles need them.
     times: Rc<Vec<u32>>,
@@ -47,19 +49,26 @@ impl Truth {
     }
 
     pub fn count(&self, item: &str) -> u32 {
-        let by_hand = self.by_hand.iter().find(|known| *known.0 == *item).map_or(0, |known| known.1);
+        let by_hand =
+            self.by_hand.iter().find(|known| *known.0 == *item).map_or(0, |known| known.1);
         (self.streamed(item).len() as u32).saturating_add_signed(by_hand)
     }
 
     /// The items that only the reader has added.
     pub fn typed(&self) -> impl Iterator<Item = &str> {
-        self.by_hand.iter().filter(|(item, by)| *by > 0 && self.streamed(item).is_empty()).map(|(item, _)| &**item)
+        self.by_hand
+            .iter()
+            .filter(|(item, by)| *by > 0 && self.streamed(item).is_empty())
+            .map(|(item, _)| &**item)
     }
 
-    /// The distinct items with their counts, in the order in which they first came; those of the reader last.
+    /// The distinct items with their counts, in the order in which they first came; those of the
+    /// reader last.
     pub fn items(&self) -> impl Iterator<Item = (Cow<'_, str>, u32)> {
         let all = self.stream.different(self.fed).chain(self.typed().map(Cow::Borrowed));
-        all.filter_map(|item| Some(self.count(&item)).filter(|count| *count > 0).map(|count| (item, count)))
+        all.filter_map(|item| {
+            Some(self.count(&item)).filter(|count| *count > 0).map(|count| (item, count))
+        })
     }
 
     /// The highest counts, from the highest one, if no item has been removed.
@@ -83,12 +92,16 @@ impl Truth {
 
     /// How many distinct items one of two servers has seen.
     pub fn distinct_on(&self, server: usize) -> usize {
-        let is_new = |item: &str| server == 0 && self.streamed(item).iter().all(|position| server_of(*position) != 0);
-        self.stream.different_on(server, self.fed) + self.by_hand.iter().filter(|(item, _)| is_new(item)).count()
+        let is_new = |item: &str| {
+            server == 0 && self.streamed(item).iter().all(|position| server_of(*position) != 0)
+        };
+        self.stream.different_on(server, self.fed)
+            + self.by_hand.iter().filter(|(item, _)| is_new(item)).count()
     }
 
     pub fn name_bytes(&self) -> u64 {
-        u64::from(self.stream.name_bytes(self.fed)) + self.typed().map(|item| item.len() as u64).sum::<u64>()
+        u64::from(self.stream.name_bytes(self.fed))
+            + self.typed().map(|item| item.len() as u64).sum::<u64>()
     }
 
     pub fn times(&self) -> &[u32] {
@@ -98,6 +111,7 @@ impl Truth {
     /// The least response time that this many thousandths of all do not exceed.
     pub fn time_at(&self, thousandths: u32) -> u32 {
         let rank = (u64::from(self.total()) * u64::from(thousandths)).div_ceil(1_000);
-        histogram::find(self.times.iter().map(|count| u64::from(*count)), rank).map_or(0, |place| place.bin as u32)
+        histogram::find(self.times.iter().map(|count| u64::from(*count)), rank)
+            .map_or(0, |place| place.bin as u32)
     }
 }

@@ -10,7 +10,8 @@ use sketches::REGISTRATION;
 
 laws::suite!(walk_steps: 300, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     match check {
         "no-false-negative" => !facts.did(&["remove"]),

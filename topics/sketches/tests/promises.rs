@@ -4,7 +4,8 @@ use super::runs;
 use explainer::SettingsSchema;
 use sim::random::stream;
 use sketches::model::{
-    CountMin, CountingBloom, DdSketch, Family, Frugal, HyperLogLog, Lossy, Shape, Stride, Summary, Update,
+    CountMin, CountingBloom, DdSketch, Family, Frugal, HyperLogLog, Lossy, Shape, Stride, Summary,
+    Update,
 };
 use sketches::settings::{Method, Settings};
 use sketches::stream::Stream;
@@ -31,7 +32,8 @@ fn counts(items: &[String]) -> BTreeMap<&str, u32> {
 fn the_index_of_a_stream_agrees_with_plain_counting() {
     let items = items(1);
     for fed in [0, 1, 77, 5_000] {
-        let (mut truth, part) = (Truth::new(Rc::new(Stream::generated(&settings(), 1))), &items[..fed]);
+        let (mut truth, part) =
+            (Truth::new(Rc::new(Stream::generated(&settings(), 1))), &items[..fed]);
         truth.fed = fed as u32;
         let expected = counts(part);
         assert_eq!((truth.distinct(), truth.items().count()), (expected.len(), expected.len()));
@@ -52,10 +54,16 @@ fn lossy_counting_is_never_too_high_and_misses_at_most_one_per_window() {
         let (items, mut table) = (items(seed), Lossy::new(window));
         items.iter().for_each(|item| table.add(item));
         for (item, count) in counts(&items) {
-            assert!((count.saturating_sub(5_000 / window)..=count).contains(&table.estimate(item)), "{item}");
+            assert!(
+                (count.saturating_sub(5_000 / window)..=count).contains(&table.estimate(item)),
+                "{item}"
+            );
             assert!(table.entry(item).is_none_or(|entry| count <= entry.at_most()));
         }
-        assert!(table.entries().len() as f64 <= f64::from(window) * libm::log2(5_000.0 / f64::from(window)));
+        assert!(
+            table.entries().len() as f64
+                <= f64::from(window) * libm::log2(5_000.0 / f64::from(window))
+        );
     }
 }
 
@@ -92,8 +100,11 @@ fn hyperloglog_has_its_standard_error() {
 
 #[test]
 fn frugal_streaming_settles_at_its_percentile() {
-    for (percentile, stride) in [(50, Stride::One), (50, Stride::Growing), (90, Stride::One), (10, Stride::Growing)] {
-        let (mut frugal, mut values) = (Frugal::new(percentile, stride, stream(1, "coin")), stream(2, "values"));
+    for (percentile, stride) in
+        [(50, Stride::One), (50, Stride::Growing), (90, Stride::One), (10, Stride::Growing)]
+    {
+        let (mut frugal, mut values) =
+            (Frugal::new(percentile, stride, stream(1, "coin")), stream(2, "values"));
         (0..30_000).for_each(|_| frugal.add(values.below(1_000).into()));
         assert!((frugal.estimate() - 10 * i64::from(percentile)).abs() < 50, "{frugal:?}");
     }
@@ -108,7 +119,9 @@ fn a_merged_sketch_is_the_sketch_of_the_whole_stream() {
             whole.add(item, 0);
             halves[position % 2].add(item, 0);
         }
-        let cells = |summary: &Summary| Vec::from_iter((0..summary.cell_count()).map(|place| summary.cell(place)));
+        let cells = |summary: &Summary| {
+            Vec::from_iter((0..summary.cell_count()).map(|place| summary.cell(place)))
+        };
         assert_eq!(halves[0].merged(&halves[1]).as_ref().map(cells), Some(cells(&whole)));
     }
 }
@@ -124,10 +137,16 @@ fn a_full_counter_stays_full() {
 fn each_check_has_a_run_that_breaks_it() {
     assert_eq!(runs::broken("sketches?start=200&do=0s:worst"), ["no-false-positive"]);
     assert_eq!(runs::broken("sketches?bits=32&start=200&do=0s:remove(fig)"), ["no-false-negative"]);
-    assert_eq!(runs::broken("sketches?sketch=counting&bits=32&items=20&start=20&do=0s:remove(fig)"), [""; 0]);
+    assert_eq!(
+        runs::broken("sketches?sketch=counting&bits=32&items=20&start=20&do=0s:remove(fig)"),
+        [""; 0]
+    );
     assert_eq!(runs::broken("sketches?sized=on&capacity=10"), ["within-bound"]);
     assert_eq!(
-        runs::broken("sketches?sketch=count-min&depth=1&width=100&distinct=200&items=2000&start=2000&do=0s:worst"),
+        runs::broken(
+            "sketches?sketch=count-min&depth=1&width=100&distinct=200&items=2000&start=2000&do=0s:\
+             worst"
+        ),
         ["within-bound"]
     );
 }
@@ -136,8 +155,11 @@ fn each_check_has_a_run_that_breaks_it() {
 fn conservative_update_raises_only_the_smallest_counters() {
     let mut table = CountMin::new(8, 3, Family::Murmur3, Update::Conservative);
     for item in items(6).iter().map(String::as_bytes) {
-        let counters = |table: &CountMin| Vec::from_iter(table.places(item).map(|place| table.counter(place)));
-        let expected = Vec::from_iter(counters(&table).into_iter().map(|old| old.max(table.estimate(item) + 1)));
+        let counters =
+            |table: &CountMin| Vec::from_iter(table.places(item).map(|place| table.counter(place)));
+        let expected = Vec::from_iter(
+            counters(&table).into_iter().map(|old| old.max(table.estimate(item) + 1)),
+        );
         table.add(item);
         assert_eq!(counters(&table), expected);
     }
@@ -156,22 +178,32 @@ fn the_frugal_step_grows_stops_at_the_value_and_starts_anew_after_a_turn() {
 #[test]
 fn a_list_in_a_link_replaces_the_stream() {
     let link = "sketches?sketch=count-min&list=a%20b%0Ac%0Aa%20b&start=3&do=0s:ask(a%20b)";
-    assert_eq!(["items", "distinct", "truth"].map(|key| runs::value_of(link, key)), [3.0, 2.0, 2.0]);
-    assert_eq!(runs::value_of("sketches?sketch=frugal&list=a%0940%0Ab%0960%0Ac%0950", "truth"), 50.0);
+    assert_eq!(
+        ["items", "distinct", "truth"].map(|key| runs::value_of(link, key)),
+        [3.0, 2.0, 2.0]
+    );
+    assert_eq!(
+        runs::value_of("sketches?sketch=frugal&list=a%0940%0Ab%0960%0Ac%0950", "truth"),
+        50.0
+    );
 }
 
 #[test]
 fn ddsketch_is_within_its_error_of_every_percentile() {
     for percent in 1..=25 {
         let mut random = stream(percent.into(), "values");
-        let mut values = Vec::from_iter((0..300).map(|_| (random.below(1 << 16) >> random.below(16)) as u16));
+        let mut values =
+            Vec::from_iter((0..300).map(|_| (random.below(1 << 16) >> random.below(16)) as u16));
         let mut sketch = DdSketch::new(percent);
         values.iter().for_each(|value| sketch.add(*value));
         values.sort_unstable();
         for percentile in 1..=99 {
             let truth = f64::from(values[3 * percentile as usize - 1]);
             let error = (sketch.estimate(percentile) - truth).abs();
-            assert!(error <= truth * f64::from(percent) / 100.0 + 1e-9, "p{percentile} at {percent}%");
+            assert!(
+                error <= truth * f64::from(percent) / 100.0 + 1e-9,
+                "p{percentile} at {percent}%"
+            );
         }
     }
 }

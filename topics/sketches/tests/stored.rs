@@ -8,10 +8,13 @@ use sketches::model::{Bloom, CountMin, Family, HyperLogLog, Shape, Update};
 fn long_streams_have_the_counts_of_redis() {
     let mut cases = 0;
     for vector in runs::vectors("hll_redis") {
-        // The description of a stream with repeats has its range after the first “mod”, and its start at the end.
+        // The description of a stream with repeats has its range after the first “mod”, and its
+        // start at the end.
         let words = Vec::from_iter(vector.text("items").split([' ', '>']));
-        let range: Option<u64> =
-            words.iter().position(|word| *word == "mod").map(|at| words[at + 1].parse().expect("a range"));
+        let range: Option<u64> = words
+            .iter()
+            .position(|word| *word == "mod")
+            .map(|at| words[at + 1].parse().expect("a range"));
         let mut state: u64 = words[words.len() - 1].parse().unwrap_or(0);
         let (mut sketch, mut added) = (HyperLogLog::new(HyperLogLog::REDIS_PRECISION), 0);
         for row in vector.list("counts") {
@@ -26,22 +29,30 @@ fn long_streams_have_the_counts_of_redis() {
         }
     }
     runs::agrees(
-        "counts along long streams: Redis 7.0, on the exact answer of PFCOUNT; only at its own precision",
+        "counts along long streams: Redis 7.0, on the exact answer of PFCOUNT; only at its own \
+         precision",
         cases,
     );
 }
 
 #[test]
 fn worked_examples_of_pyprobables_agree() {
-    let (bloom, count_min) = (runs::truth("probabilistic_bloom"), runs::truth("probabilistic_count_min"));
+    let (bloom, count_min) =
+        (runs::truth("probabilistic_bloom"), runs::truth("probabilistic_count_min"));
     let mut cases = 0;
     for case in bloom.list("sizing") {
         let (shape, formula) = (Shape::for_rate(case.u64("n"), case.f64("p")), &case["formula"]);
-        assert_eq!([shape.bits(), shape.hashes()].map(u64::from), ["m_ceil", "k_round"].map(|it| formula.u64(it)));
+        assert_eq!(
+            [shape.bits(), shape.hashes()].map(u64::from),
+            ["m_ceil", "k_round"].map(|it| formula.u64(it))
+        );
     }
     for case in bloom.list("false_positive_rate") {
         let shape = Shape::new(case.u32("m"), case.u32("k"));
-        assert!((shape.expected_rate(case.u64("inserted")) - case.f64("pyprobables_current_fpr")).abs() < 1e-12);
+        assert!(
+            (shape.expected_rate(case.u64("inserted")) - case.f64("pyprobables_current_fpr")).abs()
+                < 1e-12
+        );
         cases += 1;
     }
     let mut filter = Bloom::new(Shape::for_rate(8, 0.1).hashed_by(Family::Fnv1a));
@@ -55,7 +66,10 @@ fn worked_examples_of_pyprobables_agree() {
     }
     for case in count_min.list("sizing") {
         let (width, depth) = CountMin::size_for(case.f64("epsilon"), case.f64("confidence"));
-        assert_eq!([width, depth].map(u64::from), ["num_buckets", "num_hashes"].map(|it| case["datasketches"].u64(it)));
+        assert_eq!(
+            [width, depth].map(u64::from),
+            ["num_buckets", "num_hashes"].map(|it| case["datasketches"].u64(it))
+        );
         cases += 1;
     }
     let mut table = CountMin::new(8, 3, Family::Fnv1a, Update::All);
@@ -68,7 +82,8 @@ fn worked_examples_of_pyprobables_agree() {
         cases += 1;
     }
     runs::agrees(
-        "rates, sizes and single inserts: pyprobables 0.7 on expected false positives, bits and estimates, and DataSketches 5.2 on sizes of count-min",
+        "rates, sizes and single inserts: pyprobables 0.7 on expected false positives, bits and \
+         estimates, and DataSketches 5.2 on sizes of count-min",
         cases,
     );
 }

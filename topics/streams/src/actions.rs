@@ -28,12 +28,18 @@ impl Actions for World {
         let caption = match (&mut self.job, action) {
             (Job::Windows(run), Action::Delay(view, seconds)) => delay(run, *view, *seconds),
             (Job::Windows(run), Action::WrongClock) => wrong_clock(run),
-            (Job::Windows(run), Action::Silence | Action::Resume) => switch(run, *action == Action::Silence),
-            (Job::Storage(storage), Action::Bug | Action::Fix) => deploy(storage, *action == Action::Bug),
+            (Job::Windows(run), Action::Silence | Action::Resume) => {
+                switch(run, *action == Action::Silence)
+            }
+            (Job::Storage(storage), Action::Bug | Action::Fix) => {
+                deploy(storage, *action == Action::Bug)
+            }
             (Job::Storage(storage), Action::Replay) => replay(storage),
             (Job::Workers(flow), Action::Crash(worker)) => crash(flow, *worker),
             (_, Action::Crash(_)) => Err("this picture has no workers; set show=workers".into()),
-            (_, Action::Bug | Action::Fix | Action::Replay) => Err("this action needs show=storage".into()),
+            (_, Action::Bug | Action::Fix | Action::Replay) => {
+                Err("this action needs show=storage".into())
+            }
             _ => Err("this action needs show=windows".into()),
         }?;
         if was_done && !self.job.is_done() {
@@ -47,8 +53,12 @@ impl Actions for World {
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
         match &self.job {
             Job::Windows(run) => window_offers(run),
-            Job::Storage(storage) => deploy_offer(storage).into_iter().chain(replay_offer(storage)).collect(),
-            Job::Workers(flow) => (0..flow.workers.len()).filter_map(|worker| crash_offer(flow, worker)).collect(),
+            Job::Storage(storage) => {
+                deploy_offer(storage).into_iter().chain(replay_offer(storage)).collect()
+            }
+            Job::Workers(flow) => {
+                (0..flow.workers.len()).filter_map(|worker| crash_offer(flow, worker)).collect()
+            }
         }
     }
 
@@ -59,12 +69,17 @@ impl Actions for World {
 
 /// The action that keeps a view on its way for longer.
 pub fn hold_up(run: &Windowing, view: usize) -> Action {
-    let seconds = (run.views[view].delay() / SECOND_MS + HOLD_SECONDS).clamp(0, MOST_DELAY_SECONDS.into());
+    let seconds =
+        (run.views[view].delay() / SECOND_MS + HOLD_SECONDS).clamp(0, MOST_DELAY_SECONDS.into());
     Action::Delay(view as u32 + 1, seconds as u32)
 }
 
 fn window_offers(run: &Windowing) -> Vec<ActionButton<Action>> {
-    let latest = run.fates.iter().rfind(|(_, fate)| *fate == Fate::OnTime).map_or(0, |(view, _)| *view as usize);
+    let latest = run
+        .fates
+        .iter()
+        .rfind(|(_, fate)| *fate == Fate::OnTime)
+        .map_or(0, |(view, _)| *view as usize);
     let mut offers = vec![ActionButton::new("Delay the latest view", hold_up(run, latest), 'd')];
     if run.now <= LAST_WRONG_CLOCK_MS {
         offers.push(ActionButton::new("Send a view from the future", Action::WrongClock, 'w'));
@@ -76,7 +91,9 @@ fn window_offers(run: &Windowing) -> Vec<ActionButton<Action>> {
             ActionButton::new("Silence partition 2", Action::Silence, 'i')
         });
     }
-    let of_view = |view| ActionButton::new("Delay this view", hold_up(run, view), 'v').about(nth("view", view));
+    let of_view = |view| {
+        ActionButton::new("Delay this view", hold_up(run, view), 'v').about(nth("view", view))
+    };
     offers.extend((0..run.views.len()).map(of_view));
     offers
 }
@@ -102,7 +119,12 @@ pub fn crash_offer(flow: &Dataflow, worker: usize) -> Option<ActionButton<Action
     }
     let number = worker as u32 + 1;
     let key = if worker == 0 { Some('c') } else { None };
-    Some(ActionButton { label: format!("Crash worker {number}"), act: Action::Crash(number), subject: None, key })
+    Some(ActionButton {
+        label: format!("Crash worker {number}"),
+        act: Action::Crash(number),
+        subject: None,
+        key,
+    })
 }
 
 fn delay(run: &mut Windowing, number: u32, seconds: u32) -> Result<Caption, String> {
@@ -110,10 +132,15 @@ fn delay(run: &mut Windowing, number: u32, seconds: u32) -> Result<Caption, Stri
     let view = run.views.get_mut(index).ok_or_else(|| no_such("view", number, views))?;
     let seconds = within(seconds, 0..=MOST_DELAY_SECONDS, "the delay in seconds")?;
     *view = Times::delayed(view.happened, Ms::from(seconds) * SECOND_MS);
-    let head = format!("The view from second {} arrives at {}", in_seconds(view.happened), in_seconds(view.arrived));
+    let head = format!(
+        "The view from second {} arrives at {}",
+        in_seconds(view.happened),
+        in_seconds(view.arrived)
+    );
     *run = run.rerun(&run.settings, run.now);
     run.edited = Some(index);
-    Ok(Caption::new(Tone::Warn, &head, "The picture shows the whole run with this delay.").about(nth("view", index)))
+    Ok(Caption::new(Tone::Warn, &head, "The picture shows the whole run with this delay.")
+        .about(nth("view", index)))
 }
 
 fn wrong_clock(run: &mut Windowing) -> Result<Caption, String> {
@@ -129,14 +156,20 @@ fn wrong_clock(run: &mut Windowing) -> Result<Caption, String> {
 
 fn switch(run: &mut Windowing, to_silent: bool) -> Result<Caption, String> {
     let caption = match (run.is_silent(), to_silent) {
-        _ if !run.settings.matters(Setting::Idle) => Err("this action needs partitions=2 and clock=event"),
+        _ if !run.settings.matters(Setting::Idle) => {
+            Err("this action needs partitions=2 and clock=event")
+        }
         _ if run.is_done() => Err(ENDED),
         (true, true) => Err("partition 2 is already silent; resume it first"),
         (false, false) => Err("partition 2 is not silent; silence it first"),
-        (false, true) => {
-            Ok(Caption::new(Tone::Warn, "Partition 2 falls silent", "All views come through partition 1."))
+        (false, true) => Ok(Caption::new(
+            Tone::Warn,
+            "Partition 2 falls silent",
+            "All views come through partition 1.",
+        )),
+        (true, false) => {
+            Ok(Caption::new(Tone::Plain, "Partition 2 resumes", "It gets every second view again."))
         }
-        (true, false) => Ok(Caption::new(Tone::Plain, "Partition 2 resumes", "It gets every second view again.")),
     }?;
     run.switches.push(run.now);
     Ok(caption)
@@ -144,12 +177,20 @@ fn switch(run: &mut Windowing, to_silent: bool) -> Result<Caption, String> {
 
 fn deploy(storage: &mut Storage, with_bug: bool) -> Result<Caption, String> {
     let caption = match (storage.has_bug, with_bug) {
-        _ if storage.keep == Keep::Raw => Err("raw events need no stream job; store counts, or both"),
+        _ if storage.keep == Keep::Raw => {
+            Err("raw events need no stream job; store counts, or both")
+        }
         (true, true) => Err("the bug is already deployed; fix it first"),
         (false, false) => Err("there is no bug to fix; deploy one first"),
         (false, true) if storage.step >= STEPS => Err(ENDED),
-        (false, true) => Ok(Caption::new(Tone::Bad, "A bug is deployed", "The stream job counts every view twice.")),
-        (true, false) => Ok(Caption::new(Tone::Plain, "The bug is fixed", "New views are counted once.")),
+        (false, true) => Ok(Caption::new(
+            Tone::Bad,
+            "A bug is deployed",
+            "The stream job counts every view twice.",
+        )),
+        (true, false) => {
+            Ok(Caption::new(Tone::Plain, "The bug is fixed", "New views are counted once."))
+        }
     }?;
     storage.has_bug = with_bug;
     Ok(caption.about(JOB))
@@ -163,7 +204,11 @@ fn replay(storage: &mut Storage) -> Result<Caption, String> {
         return Err("a replay is under way; wait until it has caught up".into());
     }
     storage.start_replay();
-    Ok(Caption::new(Tone::Plain, "A new job replays the log", "The page still reads the old counts."))
+    Ok(Caption::new(
+        Tone::Plain,
+        "A new job replays the log",
+        "The page still reads the old counts.",
+    ))
 }
 
 fn crash(flow: &mut Dataflow, number: u32) -> Result<Caption, String> {
@@ -179,5 +224,6 @@ fn crash(flow: &mut Dataflow, number: u32) -> Result<Caption, String> {
     }
     flow.crash(worker);
     let text = "The whole job stops, and loses what was in memory.";
-    Ok(Caption::new(Tone::Bad, &format!("Worker {number} crashes"), text).about(nth("worker", worker)))
+    Ok(Caption::new(Tone::Bad, &format!("Worker {number} crashes"), text)
+        .about(nth("worker", worker)))
 }

@@ -6,5 +6,6 @@ pub const LISTING: Listing = Listing {
     category: Category::Messaging,
     map_link: None,
     thumbnail: Thumbnail { run: "t=43s", parts: &[], edges: [4, 8, 100, 90] },
-    terms: "stream processing, streaming, real-time analytics, Flink, Beam, Dataflow, Kafka Streams, Spark Structured Streaming, view counter, ad click aggregation",
+    terms: "stream processing, streaming, real-time analytics, Flink, Beam, Dataflow, Kafka \
+            Streams, Spark Structured Streaming, view counter, ad click aggregation",
 };

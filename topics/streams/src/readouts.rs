@@ -12,8 +12,11 @@ use explainer::report::Claim;
 use explainer::{Check, Ranked, Readout, Readouts, Seconds, Verdict};
 use sim::{MS, Micros};
 
-const BATCH: Claim =
-    Claim::new("batch", "The final counts equal a batch job’s", "The final counts differ from a batch job’s");
+const BATCH: Claim = Claim::new(
+    "batch",
+    "The final counts equal a batch job’s",
+    "The final counts differ from a batch job’s",
+);
 const ONCE: Claim = Claim::new(
     "once",
     "In the end, the workers have counted each view exactly once",
@@ -46,7 +49,11 @@ impl Readouts for World {
             Job::Storage(storage) => vec![
                 total("shown", [storage.shown_total()], "views are shown on the page"),
                 total("views", [storage.true_total()], "views have arrived"),
-                total("error", [storage.shown_total().abs_diff(storage.true_total())], "views too many or too few"),
+                total(
+                    "error",
+                    [storage.shown_total().abs_diff(storage.true_total())],
+                    "views too many or too few",
+                ),
                 total("rows", [storage.rows_read()], "rows are read for each visitor"),
             ],
             Job::Workers(flow) => worker_readouts(flow),
@@ -60,14 +67,18 @@ impl Readouts for World {
             }
             let [found, wanted] = [found, wanted].map(|counts| counts.iter().sum::<u32>());
             let why = match found == wanted {
-                true => format!("The counts {place} are too high for some videos, and too low for others."),
+                true => format!(
+                    "The counts {place} are too high for some videos, and too low for others."
+                ),
                 false => format!("The counts {place} add up to {found}, for {wanted} views."),
             };
             Verdict::Broken(self.stepped, why)
         };
         match &self.job {
             Job::Windows(run) => vec![BATCH.judged(window_verdict(run))],
-            Job::Storage(it) => vec![BATCH.judged(at_end("on the page", &[it.shown_total()], &[it.true_total()]))],
+            Job::Storage(it) => {
+                vec![BATCH.judged(at_end("on the page", &[it.shown_total()], &[it.true_total()]))]
+            }
             Job::Workers(flow) => vec![
                 BATCH.judged(at_end("in the database", &flow.database, &flow.batch())),
                 ONCE.judged(at_end("of the workers", &flow.counts, &flow.batch())),
@@ -89,7 +100,11 @@ fn window_readouts(run: &Windowing) -> Vec<Readout> {
     vec![
         Readout::count("dropped", run.count_of(Fate::Dropped), "views were dropped by a window"),
         Readout::seconds("wait", wait, "from the first window’s end to its count"),
-        Readout::count("corrected", run.count_of(Fate::Corrects), "late views have corrected a count"),
+        Readout::count(
+            "corrected",
+            run.count_of(Fate::Corrects),
+            "late views have corrected a count",
+        ),
         Readout::count("closed", run.results().len(), "windows have sent a count"),
         Readout::count("kept", run.counter.windows_in_memory(), "windows are in memory"),
         Readout::count("views", run.fates.len(), "views have arrived"),
@@ -115,7 +130,11 @@ fn worker_readouts(flow: &Dataflow) -> Vec<Readout> {
 fn window_verdict(run: &Windowing) -> Verdict {
     if let Some((view, _)) = run.fates.iter().find(|(_, fate)| *fate == Fate::Dropped) {
         let times = run.views[*view as usize];
-        let why = format!("[The view from second {}](view-{}) was dropped.", in_seconds(times.happened), view + 1);
+        let why = format!(
+            "[The view from second {}](view-{}) was dropped.",
+            in_seconds(times.happened),
+            view + 1
+        );
         return Verdict::Broken(times.arrived as Micros * MS, why);
     }
     let results = run.results();

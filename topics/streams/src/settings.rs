@@ -49,19 +49,22 @@ explainer::settings! {
         /// How far the watermark stays behind the newest event time, in seconds.
         #[setting("lag", "Watermark lag", Kind::linear(0, MOST_LAG_SECONDS))]
         lag: Seconds = 4,
-        /// How far the watermark may pass a window's end before the job forgets the window, in seconds.
+        /// How far the watermark may pass a window's end before the job forgets the window, in
+        /// seconds.
         #[setting("lateness", "Allowed lateness", Kind::linear(0, 20))]
         lateness: Seconds = 0,
         /// Whether a view is counted by when it happened, or by when it arrived.
         #[setting("clock", "Count by")]
         clock: Clock = Clock::Event,
-        /// Tumbling windows follow each other, sliding windows overlap, and a session ends after a pause.
+        /// Tumbling windows follow each other, sliding windows overlap, and a session ends after a
+        /// pause.
         #[setting("window", "Kind of window")]
         shape: Shape = Shape::Tumbling,
         /// How long a window is, in seconds.
         #[setting("size", "Window size", Kind::linear(5, 20))]
         size: Seconds = 10,
-        /// The time from the start of one sliding window to the next, in seconds. At most the window size is used.
+        /// The time from the start of one sliding window to the next, in seconds. At most the
+        /// window size is used.
         #[setting("slide", "A new window every", Kind::linear(2, 20))]
         slide: Seconds = 5,
         /// A pause of more than this many seconds ends a session.
@@ -76,7 +79,8 @@ explainer::settings! {
         /// How many partitions bring the views. Each has its own watermark.
         #[setting("partitions", "Partitions", Kind::linear(1, 2))]
         partitions: usize = 1,
-        /// After this many seconds without a view, a partition no longer holds the watermark back. 0 is never.
+        /// After this many seconds without a view, a partition no longer holds the watermark back.
+        /// 0 is never.
         #[setting("idle", "Idle timeout", Kind::linear(0, 20))]
         idle: Seconds = 0,
         /// Whether the counter stores every view, a count for each window, or both.
@@ -85,7 +89,8 @@ explainer::settings! {
         /// How long the log keeps the views of a window after its end, in seconds.
         #[setting("retention", "Log retention", Kind::linear(5, 60))]
         retention: Seconds = 60,
-        /// How many workers share the videos. Each needs 1.5 s for a view, and a view comes every second.
+        /// How many workers share the videos. Each needs 1.5 s for a view, and a view comes every
+        /// second.
         #[setting("workers", "Workers", Kind::linear(1, 4))]
         workers: usize = 2,
         /// How a worker tells the database about a view.
@@ -116,7 +121,9 @@ impl Settings {
     pub fn assigner(&self) -> Assigner {
         match self.window_shape() {
             Shape::Tumbling => Assigner::tumbling(ms(self.size)),
-            Shape::Sliding => Assigner::Sliding { size: ms(self.size), slide: ms(self.slide.min(self.size)) },
+            Shape::Sliding => {
+                Assigner::Sliding { size: ms(self.size), slide: ms(self.slide.min(self.size)) }
+            }
             Shape::Session => Assigner::Sessions { gap: ms(self.gap) },
         }
     }
@@ -135,7 +142,9 @@ impl SettingRules for Settings {
         let has_windows = self.show == Show::Windows;
         match setting {
             Setting::Clock | Setting::Workload => has_windows,
-            Setting::Lag | Setting::Lateness | Setting::Shape | Setting::Partitions => self.has_watermark(),
+            Setting::Lag | Setting::Lateness | Setting::Shape | Setting::Partitions => {
+                self.has_watermark()
+            }
             Setting::Size => has_windows && self.window_shape() != Shape::Session,
             Setting::Slide => has_windows && self.window_shape() == Shape::Sliding,
             Setting::Gap => has_windows && self.window_shape() == Shape::Session,
@@ -143,7 +152,9 @@ impl SettingRules for Settings {
             Setting::Idle => self.has_watermark() && self.partitions > 1,
             Setting::Keep => self.show == Show::Storage,
             Setting::Retention => self.show == Show::Storage && self.keep != Keep::Counts,
-            Setting::Workers | Setting::Sink | Setting::Saves | Setting::Hot => self.show == Show::Workers,
+            Setting::Workers | Setting::Sink | Setting::Saves | Setting::Hot => {
+                self.show == Show::Workers
+            }
             Setting::Interval => self.show == Show::Workers && self.saves != Saves::Nothing,
             _ => true,
         }

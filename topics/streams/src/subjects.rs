@@ -29,12 +29,23 @@ pub fn name(subject: Subject) -> String {
 }
 
 fn by_video(counts: &Counts, videos: impl IntoIterator<Item = usize>) -> String {
-    listed(&Vec::from_iter(videos.into_iter().map(|video| format!("{} for {}", counts[video], VIDEOS[video]))))
+    listed(&Vec::from_iter(
+        videos.into_iter().map(|video| format!("{} for {}", counts[video], VIDEOS[video])),
+    ))
 }
 
 impl Subjects for World {
-    const KINDS: &'static [&'static str] =
-        &["view", "watermark", "log", "job", "page", "partition", "worker", "database", "checkpoint"];
+    const KINDS: &'static [&'static str] = &[
+        "view",
+        "watermark",
+        "log",
+        "job",
+        "page",
+        "partition",
+        "worker",
+        "database",
+        "checkpoint",
+    ];
 
     fn followable(&self) -> Vec<Subject> {
         const VIEWS_OFFERED: usize = 12;
@@ -42,7 +53,9 @@ impl Subjects for World {
         all.extend((0..PARTITIONS).map(|index| nth("partition", index)));
         all.extend((0..VIDEOS.len()).map(|index| nth("worker", index)));
         if let Job::Windows(run) = &self.job {
-            all.extend(run.fates.iter().take(VIEWS_OFFERED).map(|(view, _)| nth("view", *view as usize)));
+            all.extend(
+                run.fates.iter().take(VIEWS_OFFERED).map(|(view, _)| nth("view", *view as usize)),
+            );
         }
         all.retain(|subject| self.state(*subject).is_some());
         all
@@ -64,19 +77,28 @@ impl Subjects for World {
                 };
                 format!("from second {}, {fate}", in_seconds(run.views.get(index)?.happened))
             }
-            (Job::Windows(run), "watermark", 0) if run.settings.has_watermark() => match run.is_done() {
-                true => "past all windows".into(),
-                false => format!("at second {}", in_seconds(run.watermarks.combined.max(0))),
-            },
+            (Job::Windows(run), "watermark", 0) if run.settings.has_watermark() => {
+                match run.is_done() {
+                    true => "past all windows".into(),
+                    false => format!("at second {}", in_seconds(run.watermarks.combined.max(0))),
+                }
+            }
             (Job::Storage(storage), "log", 0) => {
-                let kept = (0..WINDOWS).filter(|it| storage.is_in_log(*it)).map(|it| storage.true_count(it));
+                let kept = (0..WINDOWS)
+                    .filter(|it| storage.is_in_log(*it))
+                    .map(|it| storage.true_count(it));
                 format!("keeps {}", count(kept.sum::<u32>(), "view"))
             }
             (Job::Storage(storage), "job", 0) if storage.keep != Keep::Raw => {
-                if storage.has_bug { "counts every view twice" } else { "counts every view once" }.into()
+                if storage.has_bug { "counts every view twice" } else { "counts every view once" }
+                    .into()
             }
-            (Job::Storage(storage), "page", 0) => format!("shows {}", count(storage.shown_total(), "view")),
-            (Job::Workers(flow), "partition", 0..PARTITIONS) => format!("read up to view {}", flow.positions[index]),
+            (Job::Storage(storage), "page", 0) => {
+                format!("shows {}", count(storage.shown_total(), "view"))
+            }
+            (Job::Workers(flow), "partition", 0..PARTITIONS) => {
+                format!("read up to view {}", flow.positions[index])
+            }
             (Job::Workers(flow), "worker", _) if index < flow.workers.len() => match flow.crashed {
                 Some(_) => "stopped".into(),
                 None => by_video(&flow.counts, flow.videos_of(index)),
@@ -91,17 +113,26 @@ impl Subjects for World {
 
     fn describe(&self, _at: Micros) -> String {
         let (layout, things): (&str, &[Subject]) = match self.job {
-            Job::Windows(_) => ("Views are placed by when they arrived and when they happened.", &[WATERMARK]),
-            Job::Storage(_) => ("Views stand in four windows, above the page that adds them up.", &[LOG, JOB, PAGE]),
-            Job::Workers(_) => {
-                ("Views flow from two partitions to workers, and to a database.", &[DATABASE, CHECKPOINT])
+            Job::Windows(_) => {
+                ("Views are placed by when they arrived and when they happened.", &[WATERMARK])
             }
+            Job::Storage(_) => (
+                "Views stand in four windows, above the page that adds them up.",
+                &[LOG, JOB, PAGE],
+            ),
+            Job::Workers(_) => (
+                "Views flow from two partitions to workers, and to a database.",
+                &[DATABASE, CHECKPOINT],
+            ),
         };
         let mut sentences = vec![layout.to_string()];
         sentences.extend(things.iter().filter_map(|thing| self.about(*thing)));
         if let Job::Windows(run) = &self.job {
-            sentences
-                .extend(run.results().iter().map(|it| format!("Window {} has sent {}.", span(it.window), it.count)));
+            sentences.extend(
+                run.results()
+                    .iter()
+                    .map(|it| format!("Window {} has sent {}.", span(it.window), it.count)),
+            );
         }
         sentences.join(" ")
     }

@@ -22,8 +22,18 @@ const EXAMPLE: [(u16, u16); 23] = [
     (210, 230), (225, 285), (250, 265), (260, 320), (280, 306),
     (315, 335), (330, 390), (355, 370), (380, 410),
 ];
-const VISITS: [(u16, u16); 10] =
-    [(20, 30), (40, 55), (65, 75), (140, 150), (165, 175), (200, 280), (235, 245), (250, 260), (340, 350), (355, 375)];
+const VISITS: [(u16, u16); 10] = [
+    (20, 30),
+    (40, 55),
+    (65, 75),
+    (140, 150),
+    (165, 175),
+    (200, 280),
+    (235, 245),
+    (250, 260),
+    (340, 350),
+    (355, 375),
+];
 /// The longest delay of a prompt view.
 const PROMPT_MS: Ms = 6 * SECOND_MS;
 
@@ -45,7 +55,10 @@ impl Times {
 }
 
 pub fn timed_views(settings: &Settings, seed: u64) -> Vec<Times> {
-    let times = |tenths: &(u16, u16)| Times { happened: Ms::from(tenths.0) * 100, arrived: Ms::from(tenths.1) * 100 };
+    let times = |tenths: &(u16, u16)| Times {
+        happened: Ms::from(tenths.0) * 100,
+        arrived: Ms::from(tenths.1) * 100,
+    };
     let mut random = stream(seed, "views");
     let random_view = |index: Ms| {
         let spacing = SPAN_MS / RANDOM_VIEWS;
@@ -54,7 +67,9 @@ pub fn timed_views(settings: &Settings, seed: u64) -> Vec<Times> {
     };
     match settings.workload {
         Workload::Example => EXAMPLE.iter().map(times).collect(),
-        Workload::Prompt => EXAMPLE.iter().map(times).filter(|it| it.delay() <= PROMPT_MS).collect(),
+        Workload::Prompt => {
+            EXAMPLE.iter().map(times).filter(|it| it.delay() <= PROMPT_MS).collect()
+        }
         Workload::Visits => VISITS.iter().map(times).collect(),
         Workload::Random => (0..RANDOM_VIEWS).map(random_view).collect(),
     }

@@ -9,10 +9,12 @@ use streams::REGISTRATION;
 
 laws::suite!(walk_steps: 300, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     if facts.is("show", &["workers"]) {
-        let recovers = facts.is("saves", &["aligned", "nothing"]) && (check == "once" || !facts.is("sink", &["add"]));
+        let recovers = facts.is("saves", &["aligned", "nothing"])
+            && (check == "once" || !facts.is("sink", &["add"]));
         return recovers || !facts.did(&["crash"]);
     }
     if facts.is("show", &["storage"]) {

@@ -11,16 +11,24 @@ fn aligned_checkpoints_survive_crashes_at_any_moment() {
         for sink in ["overwrite", "transaction"] {
             let (workers, again) = (1 + second % 4, second + 4 + second % 7);
             let link = format!(
-                "streams?show=workers&workers={workers}&sink={sink}&seed={second}&do={second}s:crash(1);{again}s:crash(1)&t=200"
+                "streams?show=workers&workers={workers}&sink={sink}&seed={second}&do={second}s:\
+                 crash(1);{again}s:crash(1)&t=200"
             );
-            assert_eq!([runs::value_of(&link, "counted"), runs::value_of(&link, "stored")], [40.0; 2], "{link}");
+            assert_eq!(
+                [runs::value_of(&link, "counted"), runs::value_of(&link, "stored")],
+                [40.0; 2],
+                "{link}"
+            );
         }
     }
 }
 
 #[test]
 fn without_alignment_a_crash_counts_views_twice() {
-    assert!(runs::value_of("streams?show=workers&saves=no-waiting&do=22s:crash(1)&t=90", "counted") > 40.0);
+    assert!(
+        runs::value_of("streams?show=workers&saves=no-waiting&do=22s:crash(1)&t=90", "counted")
+            > 40.0
+    );
 }
 
 #[test]
@@ -33,7 +41,10 @@ fn a_session_that_closes_early_differs_from_the_batch_without_a_drop() {
 #[test]
 fn a_replay_repairs_nothing_that_is_deleted_before_it_gets_there() {
     let error = |kept: u32| {
-        runs::value_of(&format!("streams?show=storage&retention={kept}&do=10s:bug;20s:fix;36s:replay&t=60"), "error")
+        runs::value_of(
+            &format!("streams?show=storage&retention={kept}&do=10s:bug;20s:fix;36s:replay&t=60"),
+            "error",
+        )
     };
     assert!(error(17) > 0.0);
     assert_eq!(error(20), 0.0);
@@ -43,19 +54,26 @@ fn a_replay_repairs_nothing_that_is_deleted_before_it_gets_there() {
 fn views_and_the_watermark_can_be_dragged() {
     let (player, view) = (runs::run("streams?t=43"), View::sized(760.0, 460.0));
     let points = (0..76).flat_map(|x| (0..46).map(move |y| (x as f32 * 10.0, y as f32 * 10.0)));
-    let drawn = Vec::from_iter(points.filter_map(|(x, y)| player.stroke(&view, (x, y), (x - 150.0, y + 47.0)).ok()));
-    assert!(drawn.contains(&Drawn::Act("delay(6,7)".into())) && drawn.contains(&Drawn::Set(vec![Setting::Lag.to(9)])));
+    let drawn = Vec::from_iter(
+        points.filter_map(|(x, y)| player.stroke(&view, (x, y), (x - 150.0, y + 47.0)).ok()),
+    );
+    assert!(
+        drawn.contains(&Drawn::Act("delay(6,7)".into()))
+            && drawn.contains(&Drawn::Set(vec![Setting::Lag.to(9)]))
+    );
     assert_eq!(runs::value_of("streams?do=43s:delay(6,7)&t=43", "dropped"), 0.0);
 }
 
 #[test]
 fn each_counted_view_is_either_in_the_database_or_in_a_transaction() {
-    let logs = [0, 1].map(|first| (first..).take(LOG_LENGTH as usize).map(|view| view % 4).collect());
+    let logs =
+        [0, 1].map(|first| (first..).take(LOG_LENGTH as usize).map(|view| view % 4).collect());
     for saves in [Saves::Aligned, Saves::NoWaiting, Saves::Positions, Saves::Nothing] {
         let mut flow = Dataflow::new(logs.clone(), 2, saves, 40, Sink::Transaction);
         while !flow.is_done {
             flow.take_step();
-            let written = std::array::from_fn(|video| flow.database[video] + flow.uncommitted(video));
+            let written =
+                std::array::from_fn(|video| flow.database[video] + flow.uncommitted(video));
             assert_eq!(flow.counts, written, "step {}", flow.step);
         }
     }

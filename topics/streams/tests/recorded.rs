@@ -48,7 +48,8 @@ fn windows_send_what_flink_sends() {
     for case in truth.list("streams") {
         assert_eq!(panes(case), real_panes(case), "{case}");
     }
-    let what = "streams: Apache Flink 2.3 sends the same counts and corrections at the same watermarks, for tumbling, sliding and session windows";
+    let what = "streams: Apache Flink 2.3 sends the same counts and corrections at the same \
+                watermarks, for tumbling, sliding and session windows";
     runs::agrees(what, truth.list("streams").len());
 }
 
@@ -63,7 +64,8 @@ fn windows_have_the_panes_of_beam() {
     for case in truth.list("streams") {
         assert_eq!(by_window(panes(case)), by_window(real_panes(case)), "{case}");
     }
-    let what = "streams: Apache Beam 2.78 gives each window the same panes; without watermarks exactly on an edge, and without sessions that touch or are late";
+    let what = "streams: Apache Beam 2.78 gives each window the same panes; without watermarks \
+                exactly on an edge, and without sessions that touch or are late";
     runs::agrees(what, truth.list("streams").len());
 }
 
@@ -81,7 +83,8 @@ fn partitions_combine_as_in_flink() {
             assert_eq!(as_in_flink(watermarks.combined), real, "step {index} of {case}");
         }
     }
-    let what = "scripts: Apache Flink 2.3 makes the same watermark of active and idle partitions; the idle timer is not compared";
+    let what = "scripts: Apache Flink 2.3 makes the same watermark of active and idle partitions; \
+                the idle timer is not compared";
     runs::agrees(what, truth.list("partitioned").len());
 }
 
@@ -89,7 +92,11 @@ fn partitions_combine_as_in_flink() {
 fn keys_go_to_the_workers_of_flink() {
     let truth = runs::truth("flink");
     for case in truth.list("keys") {
-        assert_eq!(worker_of(case.text("key"), case.usize("workers")), case.usize("worker"), "{case}");
+        assert_eq!(
+            worker_of(case.text("key"), case.usize("workers")),
+            case.usize("worker"),
+            "{case}"
+        );
     }
     runs::agrees("keys: Apache Flink 2.3 chooses the same worker", truth.list("keys").len());
 }

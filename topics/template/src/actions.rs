@@ -16,7 +16,8 @@ impl Actions for World {
     }
 
     fn action_buttons(&self) -> Vec<ActionButton<Action>> {
-        let Some(server) = (0..self.group.size()).find(|server| self.group.is_running(*server)) else {
+        let Some(server) = (0..self.group.size()).find(|server| self.group.is_running(*server))
+        else {
             return Vec::new();
         };
         vec![ActionButton::new("Crash a server", Action::Crash(server as u32 + 1), 'c')]
@@ -25,7 +26,8 @@ impl Actions for World {
 
 impl World {
     fn crash(&mut self, at: Micros, number: u32) -> Result<(), String> {
-        let server = self.server(number).ok_or_else(|| no_such("server", number, self.group.size()))?;
+        let server =
+            self.server(number).ok_or_else(|| no_such("server", number, self.group.size()))?;
         if !self.group.is_running(server) {
             return Err(format!("server {number} has already crashed; choose one that is running"));
         }
@@ -34,7 +36,9 @@ impl World {
         self.repairs.push_back(Repair { server, ends: at + self.settings.repair.micros() });
         self.report(at, Tone::Bad, format!("{} crashes", name(server)), Some(subject(server)));
         if self.group.running() == 0 {
-            self.violations.add_with(Invariant::Available, at, || "All servers are down at the same time.".into());
+            self.violations.add_with(Invariant::Available, at, || {
+                "All servers are down at the same time.".into()
+            });
         }
         Ok(())
     }

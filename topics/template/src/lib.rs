@@ -15,7 +15,8 @@ use world::World;
 
 explainer::register!(World, listing::LISTING);
 
-// `World` also implements a trait in each of `world`, `actions`, `picture`, `readouts` and `subjects`.
+// `World` also implements a trait in each of `world`, `actions`, `picture`, `readouts` and
+// `subjects`.
 impl Explainer for World {
     const META: Meta = Meta {
         slug: "template",
@@ -25,7 +26,10 @@ impl Explainer for World {
         pace: SECOND,
         first: "",
         opening: "do=1s:crash(2)&t=2",
-        sources: &[Source { what: "High availability", url: "https://en.wikipedia.org/wiki/High_availability" }],
+        sources: &[Source {
+            what: "High availability",
+            url: "https://en.wikipedia.org/wiki/High_availability",
+        }],
         simplified: &["Every repair takes the same time."],
         agreement: include_str!("../agreement.txt"),
         corrections: &[],

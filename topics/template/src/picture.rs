@@ -1,4 +1,5 @@
-//! Draws the servers side by side, below an annotation. A crashed server has a progress bar for its repair.
+//! Draws the servers side by side, below an annotation. A crashed server has a progress bar for its
+//! repair.
 
 use crate::subjects::{name, subject};
 use crate::world::{Repair, World};
@@ -18,15 +19,21 @@ impl Drawing for World {
 
     fn scene(&self, at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
         let mut sketch = Sketch::new(view);
-        let [note, servers] = sketch.stage().rows(sketch.space.large, [sketch.note_row(2), Track::rest()]);
+        let [note, servers] =
+            sketch.stage().rows(sketch.space.large, [sketch.note_row(2), Track::rest()]);
         let columns = servers.grid(self.group.size(), 1, sketch.space.large);
         for (server, column) in columns.cells().enumerate() {
             let repair = self.repairs.iter().find(|repair| repair.server == server);
-            let rack = draw_server(&mut sketch, column, server, repair.map(|it| share_done(self, it, at)));
+            let rack =
+                draw_server(&mut sketch, column, server, repair.map(|it| share_done(self, it, at)));
             if let Some(first) = self.repairs.front()
                 && first.server == server
             {
-                let words = format!("{} is down for another {}.", name(server), seconds(first.ends.saturating_sub(at)));
+                let words = format!(
+                    "{} is down for another {}.",
+                    name(server),
+                    seconds(first.ends.saturating_sub(at))
+                );
                 sketch.note(note, Text::note(&words), rack.top_middle());
             }
         }
@@ -34,8 +41,8 @@ impl Drawing for World {
     }
 }
 
-/// Draws a server as a rack with its name, and returns the rack's area. `repaired` is the progress of its repair from 0
-/// to 1, or `None` if the server is running.
+/// Draws a server as a rack with its name, and returns the rack's area. `repaired` is the progress
+/// of its repair from 0 to 1, or `None` if the server is running.
 fn draw_server(sketch: &mut Sketch, column: Area, server: usize, repaired: Option<f32>) -> Area {
     let rack = Track::rest().at_most((HIGHEST_RACK * sketch.em).min(column.w / RACK_ASPECT));
     let bar = Track::fixed(METER_HEIGHT * sketch.em);

@@ -10,7 +10,8 @@ explainer::checks! {
 }
 
 impl Readouts for World {
-    const RANKING: &'static [Ranked] = &[Ranked::higher_is_better("running", "servers up at the end")];
+    const RANKING: &'static [Ranked] =
+        &[Ranked::higher_is_better("running", "servers up at the end")];
 
     fn readouts(&self) -> Vec<Readout> {
         vec![

@@ -1,4 +1,5 @@
-//! Names and descriptions of the objects in the picture, for tooltips, the event log and screen readers.
+//! Names and descriptions of the objects in the picture, for tooltips, the event log and screen
+//! readers.
 
 use crate::world::World;
 use draw::scene::Subject;

@@ -49,9 +49,16 @@ impl Simulation for World {
     }
 
     fn advance(&mut self, to: Micros) {
-        while let Some(Repair { server, ends }) = self.repairs.pop_front_if(|repair| repair.ends <= to) {
+        while let Some(Repair { server, ends }) =
+            self.repairs.pop_front_if(|repair| repair.ends <= to)
+        {
             self.group.set_running(server, true);
-            self.report(ends, Tone::Plain, format!("{} runs again", name(server)), Some(subject(server)));
+            self.report(
+                ends,
+                Tone::Plain,
+                format!("{} runs again", name(server)),
+                Some(subject(server)),
+            );
         }
     }
 
@@ -72,7 +79,11 @@ impl World {
     }
 
     pub fn summary(&self) -> String {
-        format!("{} of {} can answer requests.", self.group.running(), count(self.group.size(), "server"))
+        format!(
+            "{} of {} can answer requests.",
+            self.group.running(),
+            count(self.group.size(), "server")
+        )
     }
 
     pub fn report(&mut self, at: Micros, tone: Tone, head: String, subject: Option<Subject>) {

@@ -7,7 +7,8 @@ use template::REGISTRATION;
 
 laws::suite!(walk_steps: 300, must_hold: must_hold, features: [summary]);
 
-/// Whether the model guarantees that a check holds in a run. The randomised test fails if such a check is violated.
+/// Whether the model guarantees that a check holds in a run. The randomised test fails if such a
+/// check is violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     check == "available" && (facts.acts.len() as i64) < facts.n("servers")
 }

@@ -20,23 +20,47 @@ impl Actions for Rules {
 
     fn action_buttons(world: &World) -> Vec<ActionButton<Action>> {
         let again_at = |point: Point| Action::Again(point.word().into());
-        let mut offers = vec![ActionButton::new("Run without a crash", again_at(Point::Never), 'a')];
+        let mut offers =
+            vec![ActionButton::new("Run without a crash", again_at(Point::Never), 'a')];
         if world.settings.variant != Variant::OnePhase {
             offers.push(ActionButton::new("Crash A after the votes", again_at(Point::Voted), 'v'));
         }
         offers.push(match world.settings.variant {
-            Variant::Percolator => ActionButton::new("Crash A after the primary", again_at(Point::Decided), 't'),
+            Variant::Percolator => {
+                ActionButton::new("Crash A after the primary", again_at(Point::Decided), 't')
+            }
             _ => ActionButton::new("Crash A and B together", again_at(Point::Together), 't'),
         });
-        for (point, _, label) in world.settings.points().filter(|(point, ..)| *point != Point::Never) {
-            let id = if point.is_of_participant() { world.settings.setup().participants } else { COORDINATOR };
+        for (point, _, label) in
+            world.settings.points().filter(|(point, ..)| *point != Point::Never)
+        {
+            let id = if point.is_of_participant() {
+                world.settings.setup().participants
+            } else {
+                COORDINATOR
+            };
             let label = format!("Crash {}", label.replace("Last participant", &world.name(id)));
-            offers.push(ActionButton { label, act: again_at(point), subject: Some(cluster::node(id)), key: None });
+            offers.push(ActionButton {
+                label,
+                act: again_at(point),
+                subject: Some(cluster::node(id)),
+                key: None,
+            });
         }
         for id in record::blocked(world) {
             let number = u32::from(id) + 1;
-            offers.push(world.node_offer(id, "Commit on @ by hand", Action::CommitPrepared(number), 'y'));
-            offers.push(world.node_offer(id, "Roll back on @ by hand", Action::RollbackPrepared(number), 'u'));
+            offers.push(world.node_offer(
+                id,
+                "Commit on @ by hand",
+                Action::CommitPrepared(number),
+                'y',
+            ));
+            offers.push(world.node_offer(
+                id,
+                "Roll back on @ by hand",
+                Action::RollbackPrepared(number),
+                'u',
+            ));
         }
         offers
     }
@@ -57,7 +81,10 @@ impl Actions for Rules {
 fn again(world: &mut World, word: &str) -> Result<(), String> {
     let Some((point, ..)) = world.settings.points().find(|(_, known, _)| *known == word) else {
         let words = Vec::from_iter(world.settings.points().map(|(_, word, _)| word));
-        return Err(format!("this protocol has no such crash point; choose one of {}", words.join(", ")));
+        return Err(format!(
+            "this protocol has no such crash point; choose one of {}",
+            words.join(", ")
+        ));
     };
     record::begin(world, point);
     Ok(())
@@ -66,11 +93,19 @@ fn again(world: &mut World, word: &str) -> Result<(), String> {
 fn resolve(world: &mut World, number: u32, outcome: Outcome) -> Result<(), String> {
     let id = world.running_id(number)?;
     if !record::blocked(world).contains(&id) {
-        return Err(format!("{} has no prepared transaction; choose a database that is in doubt", world.name(id)));
+        return Err(format!(
+            "{} has no prepared transaction; choose a database that is in doubt",
+            world.name(id)
+        ));
     }
     let verb = if outcome == Outcome::Commit { "commits" } else { "rolls back" };
     let head = format!("An operator {verb} the transaction on {}.", world.name(id));
-    world.log_event(Tone::Warn, Some(id), &head, "The database does not check what the coordinator has decided.");
+    world.log_event(
+        Tone::Warn,
+        Some(id),
+        &head,
+        "The database does not check what the coordinator has decided.",
+    );
     world.record.note_incident(id, record::Incident::EndedByOperator);
     world.run(id, |context| server::handle(context, Input::Resolve(outcome)));
     Ok(())

@@ -7,7 +7,8 @@ use explainer::Tone;
 
 pub fn begin(world: &mut World) {
     let payees = Vec::from_iter(world.settings.setup().participants().skip(1));
-    let head = format!("A transaction moves money from B to {}.", cluster::names(&payees, world.count()));
+    let head =
+        format!("A transaction moves money from B to {}.", cluster::names(&payees, world.count()));
     let text = match world.settings.variant {
         Variant::Percolator => "The client has kept its writes to itself so far. Now it commits.",
         _ => "Each database has changed and locked its row. It has yet to commit.",
@@ -20,30 +21,53 @@ pub fn logged(world: &mut World, id: NodeId, entry: Entry) {
     let is_participant = setup.participants().contains(&id);
     let is_row = setup.variant == Variant::Percolator;
     let (does, text) = match entry {
-        Entry::Prepared if is_row && id == FIRST_PARTICIPANT => {
-            ("stores the data and the primary lock", "This row will hold the outcome of the whole transaction.")
+        Entry::Prepared if is_row && id == FIRST_PARTICIPANT => (
+            "stores the data and the primary lock",
+            "This row will hold the outcome of the whole transaction.",
+        ),
+        Entry::Prepared if is_row => {
+            ("stores the data and a lock", "The lock names the primary row, B.")
         }
-        Entry::Prepared if is_row => ("stores the data and a lock", "The lock names the primary row, B."),
-        Entry::Prepared => ("has prepared", "The change is on its disk, so it can promise to commit."),
-        Entry::Precommit => ("logs pre-commit", "It now knows that every participant has voted yes."),
+        Entry::Prepared => {
+            ("has prepared", "The change is on its disk, so it can promise to commit.")
+        }
+        Entry::Precommit => {
+            ("logs pre-commit", "It now knows that every participant has voted yes.")
+        }
         Entry::Decided(Outcome::Commit) if is_row => {
             ("commits", "A write record replaces the lock, and points to the data.")
         }
-        Entry::Decided(Outcome::Abort) if is_row => ("rolls back", "A rollback record refuses any late request."),
+        Entry::Decided(Outcome::Abort) if is_row => {
+            ("rolls back", "A rollback record refuses any late request.")
+        }
         Entry::Decided(Outcome::Commit) if is_participant => {
             ("commits", "The new balance is visible, and the lock is free.")
         }
-        Entry::Decided(Outcome::Abort) if is_participant => ("aborts", "The old balance stays, and the lock is free."),
-        Entry::Decided(Outcome::Commit) => ("has the outcome: commit", "The participants have yet to hear it."),
-        Entry::Decided(Outcome::Abort) => ("has the outcome: abort", "An abort needs no forced log write."),
-        Entry::End => ("may forget the transaction", "Every participant has acknowledged the outcome."),
-        Entry::Promised(_) => ("promises a new ballot", "It will accept nothing from an older ballot."),
+        Entry::Decided(Outcome::Abort) if is_participant => {
+            ("aborts", "The old balance stays, and the lock is free.")
+        }
+        Entry::Decided(Outcome::Commit) => {
+            ("has the outcome: commit", "The participants have yet to hear it.")
+        }
+        Entry::Decided(Outcome::Abort) => {
+            ("has the outcome: abort", "An abort needs no forced log write.")
+        }
+        Entry::End => {
+            ("may forget the transaction", "Every participant has acknowledged the outcome.")
+        }
+        Entry::Promised(_) => {
+            ("promises a new ballot", "It will accept nothing from an older ballot.")
+        }
         Entry::Accepted(_, Outcome::Commit) => {
             ("stores the yes votes", "They count once a majority of the coordinators has them.")
         }
-        Entry::Accepted(_, Outcome::Abort) => ("accepts abort", "The leader has found no stored votes."),
+        Entry::Accepted(_, Outcome::Abort) => {
+            ("accepts abort", "The leader has found no stored votes.")
+        }
     };
-    let is_split = [Outcome::Commit, Outcome::Abort].iter().all(|it| !record::ended_with(world, *it).is_empty());
+    let is_split = [Outcome::Commit, Outcome::Abort]
+        .iter()
+        .all(|it| !record::ended_with(world, *it).is_empty());
     tell(world, if is_split { Tone::Bad } else { Tone::Plain }, id, does, text);
 }
 
@@ -62,7 +86,9 @@ pub fn timed_out(world: &mut World, id: NodeId) {
     let is_first = record::time_in_doubt(world, id) < 2 * world.settings.timeout.micros();
     if is_first && record::blocked(world).contains(&id) {
         let text = match world.settings.variant {
-            Variant::Percolator => "Its lock has expired, so a waiting reader checks the primary row.",
+            Variant::Percolator => {
+                "Its lock has expired, so a waiting reader checks the primary row."
+            }
             _ => "It has voted yes, and its timeout has passed.",
         };
         tell(world, Tone::Warn, id, "has heard no outcome", text);

@@ -21,7 +21,8 @@ explainer::choice! {
 }
 
 explainer::choice! {
-    /// A point of the protocol at which a node can crash. Those from `Unprepared` on belong to a participant.
+    /// A point of the protocol at which a node can crash. Those from `Unprepared` on belong to a
+    /// participant.
     pub enum Point {
         Never = ("none", "No crash"),
         Start = ("start", "A, before it sends anything"),
@@ -49,7 +50,9 @@ impl Point {
     pub fn is_in(self, variant: Variant) -> bool {
         use Point::*;
         match (variant, self) {
-            (Variant::OnePhase, _) => matches!(self, Never | Start | ToldOne | Together | Told | Unprepared | Ended),
+            (Variant::OnePhase, _) => {
+                matches!(self, Never | Start | ToldOne | Together | Told | Unprepared | Ended)
+            }
             (_, PrecommittedOne | Precommitted) => variant == Variant::ThreePhase,
             (Variant::Percolator, ToldOne | Together) => false,
             _ => true,

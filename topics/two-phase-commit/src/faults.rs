@@ -1,4 +1,5 @@
-//! The guarantees and faults for the failure search. The workload is the transaction with which every run begins.
+//! The guarantees and faults for the failure search. The workload is the transaction with which
+//! every run begins.
 
 use crate::model::{COORDINATOR, Doubt, Point, Variant};
 use crate::record::{ATOMIC, TIMEOUTS_IN_DOUBT, UNBLOCKED};
@@ -19,17 +20,24 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
     let settings: Settings = settings_of(run);
     let setup = settings.setup();
     let timeout = settings.timeout.micros();
-    let common = CommonFaults::<Action>::new(setup.nodes(), COORDINATOR, 0..2 * TIMEOUTS_IN_DOUBT * timeout);
+    let common =
+        CommonFaults::<Action>::new(setup.nodes(), COORDINATOR, 0..2 * TIMEOUTS_IN_DOUBT * timeout);
     // A pause outlasts a timeout, but is too short to count as blocking by itself.
     let brief = CommonFaults::<Action>::new(setup.nodes(), COORDINATOR, 0..3 * timeout);
     let mut coordinator_crashes = vec![common.outage(&[COORDINATOR]); WITHIN_BROADCASTS.len()];
-    for (point, _) in WITHIN_BROADCASTS.into_iter().filter(|(point, _)| point.is_in(setup.variant)) {
+    for (point, _) in WITHIN_BROADCASTS.into_iter().filter(|(point, _)| point.is_in(setup.variant))
+    {
         let crash = Move::fault(crash_at(point), "A will crash").about(node(COORDINATOR));
         coordinator_crashes.push(vec![crash, common.restart(COORDINATOR)]);
     }
     let guesses = setup.participants().flat_map(|id| {
-        [(Action::CommitPrepared(node(id).id), "Commit"), (Action::RollbackPrepared(node(id).id), "Rollback")]
-            .map(|(action, noun)| vec![Move::fault(action, format!("{noun} on {}", letter(id))).about(node(id))])
+        [
+            (Action::CommitPrepared(node(id).id), "Commit"),
+            (Action::RollbackPrepared(node(id).id), "Rollback"),
+        ]
+        .map(|(action, noun)| {
+            vec![Move::fault(action, format!("{noun} on {}", letter(id))).about(node(id))]
+        })
     });
     let hops = match setup.variant {
         Variant::OnePhase => 1,
@@ -52,7 +60,11 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
             common.partitions(),
             brief.pauses(),
             common.lost_disks(),
-            FaultKind { name: "operators’ guesses", is_default: false, episodes: guesses.collect() },
+            FaultKind {
+                name: "operators’ guesses",
+                is_default: false,
+                episodes: guesses.collect(),
+            },
         ],
         most_faults: 3,
         window: 0..hops * (settings.mean_delay.micros() + settings.disk.micros()),
@@ -65,7 +77,8 @@ fn crash_at(point: Point) -> Action {
 }
 
 fn sentence(step: &Move, events: &[Event]) -> String {
-    let planned = WITHIN_BROADCASTS.into_iter().find(|(point, _)| crash_at(*point).to_link() == step.action);
+    let planned =
+        WITHIN_BROADCASTS.into_iter().find(|(point, _)| crash_at(*point).to_link() == step.action);
     planned.map_or_else(|| step_sentence(step, events), |(_, words)| words.into())
 }
 
@@ -80,13 +93,25 @@ fn protocol(settings: &Settings) -> String {
 
 fn guarantees(settings: &Settings) -> Vec<Guarantee> {
     let waiting = Remedy {
-        name: if settings.variant == Variant::TwoPhase { "participants that wait" } else { "two-phase commit" }.into(),
-        settings: vec![Setting::Variant.to(Variant::TwoPhase), Setting::Doubt.to(Doubt::AskCoordinator)],
+        name: if settings.variant == Variant::TwoPhase {
+            "participants that wait"
+        } else {
+            "two-phase commit"
+        }
+        .into(),
+        settings: vec![
+            Setting::Variant.to(Variant::TwoPhase),
+            Setting::Doubt.to(Doubt::AskCoordinator),
+        ],
         recipe: None,
     };
     let paxos = Remedy {
-        name: if settings.variant == Variant::Paxos { "more coordinators" } else { "Paxos commit" }.into(),
-        settings: vec![Setting::Variant.to(Variant::Paxos), Setting::Tolerated.to(settings.tolerated.max(1))],
+        name: if settings.variant == Variant::Paxos { "more coordinators" } else { "Paxos commit" }
+            .into(),
+        settings: vec![
+            Setting::Variant.to(Variant::Paxos),
+            Setting::Tolerated.to(settings.tolerated.max(1)),
+        ],
         recipe: None,
     };
     let guarantee = |check, title, remedy| Guarantee {

@@ -5,6 +5,11 @@ use explainer::listing::{Category, Component, Listing, Thumbnail};
 pub const LISTING: Listing = Listing {
     category: Category::Transactions,
     map_link: Some((Component::Functions, "Atomic commit")),
-    thumbnail: Thumbnail { run: "crash=told-one&spread=constant&t=380ms", parts: &[], edges: [0, 0, 100, 100] },
-    terms: "two-phase commit, 2PC, 3PC, distributed transaction, XA, JTA, prepared transaction, in-doubt transaction, transaction manager, Paxos commit, Percolator, TiDB, TiKV",
+    thumbnail: Thumbnail {
+        run: "crash=told-one&spread=constant&t=380ms",
+        parts: &[],
+        edges: [0, 0, 100, 100],
+    },
+    terms: "two-phase commit, 2PC, 3PC, distributed transaction, XA, JTA, prepared transaction, \
+            in-doubt transaction, transaction manager, Paxos commit, Percolator, TiDB, TiKV",
 };

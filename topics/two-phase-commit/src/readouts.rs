@@ -25,7 +25,8 @@ impl Readouts for Rules {
         let longest_doubt = setup.participants().map(|id| record::time_in_doubt(world, id)).max();
         let waiting: u32 = setup.participants().map(|id| record::waiting(world, id)).sum();
         let balance = |id| if committed.contains(&id) { setup.new_balance(id) } else { BALANCE };
-        let ends: Option<Vec<_>> = setup.participants().map(|id| world.record.row(id).ended_at).collect();
+        let ends: Option<Vec<_>> =
+            setup.participants().map(|id| world.record.row(id).ended_at).collect();
         let took = ends.and_then(|ends| ends.into_iter().max()).map(|end| end - world.record.began);
         vec![
             Readout::count("messages", record::messages(world) as usize, "messages"),

@@ -1,6 +1,9 @@
-//! What has happened to the current transaction: its costs, the locks that it holds, and the planned crash.
+//! What has happened to the current transaction: its costs, the locks that it holds, and the
+//! planned crash.
 
-use crate::model::{COORDINATOR, Doubt, Entry, FIRST_PARTICIPANT, Input, Outcome, Point, State, Variant};
+use crate::model::{
+    COORDINATOR, Doubt, Entry, FIRST_PARTICIPANT, Input, Outcome, Point, State, Variant,
+};
 use crate::server::{self, Node, Report};
 use crate::settings::Action;
 use crate::{Rules, World, captions};
@@ -39,7 +42,8 @@ pub struct Record {
 /// The row that the transaction changes in one database.
 #[derive(Clone, Copy, Default, Hash)]
 pub struct Row {
-    /// Since when other transactions have been queueing. A crash of the database ends their connections.
+    /// Since when other transactions have been queueing. A crash of the database ends their
+    /// connections.
     queue_since: Option<Micros>,
     pub prepared_at: Option<Micros>,
     pub ended_at: Option<Micros>,
@@ -101,16 +105,25 @@ impl Simulation for Rules {
             Report::TimedOut => {
                 let limit = TIMEOUTS_IN_DOUBT * world.settings.timeout.micros();
                 let since = world.record.row(id).queue_since.max(world.record.row(id).prepared_at);
-                if blocked(world).contains(&id) && since.is_some_and(|since| world.now - since >= limit) {
-                    world.violate(UNBLOCKED, format!("{} still holds its lock, and knows no outcome.", world.link(id)));
+                if blocked(world).contains(&id)
+                    && since.is_some_and(|since| world.now - since >= limit)
+                {
+                    world.violate(
+                        UNBLOCKED,
+                        format!("{} still holds its lock, and knows no outcome.", world.link(id)),
+                    );
                 }
                 match (world.settings.variant, world.settings.doubt) {
-                    _ if world.record.row(id).prepared_at.is_none() => world.record.note_incident(id, Incident::GaveUp),
+                    _ if world.record.row(id).prepared_at.is_none() => {
+                        world.record.note_incident(id, Incident::GaveUp)
+                    }
                     _ if !blocked(world).contains(&id) => {}
                     (Variant::TwoPhase, Doubt::Abort | Doubt::Commit) => {
                         world.record.note_incident(id, Incident::EndedOnItsOwn)
                     }
-                    (Variant::Percolator, _) => world.record.note_incident(id, Incident::LockExpired),
+                    (Variant::Percolator, _) => {
+                        world.record.note_incident(id, Incident::LockExpired)
+                    }
                     _ => {}
                 }
                 captions::timed_out(world, id);
@@ -119,7 +132,9 @@ impl Simulation for Rules {
     }
 
     fn observe_fault(world: &mut World, fault: &Fault) {
-        let (Fault::Crash(number) | Fault::Restart(number) | Fault::Wipe(number)) = *fault else { return };
+        let (Fault::Crash(number) | Fault::Restart(number) | Fault::Wipe(number)) = *fault else {
+            return;
+        };
         let Ok(id) = cluster::id_of(number, world.count()) else { return };
         if world.record.is_resetting {
             return;
@@ -192,7 +207,9 @@ pub fn begin(world: &mut World, crash: Point) {
         crash: Some(crash),
         planned_crashes: match crash {
             _ if !crash.is_in(setup.variant) => Vec::new(),
-            Point::Together => vec![(COORDINATOR, Point::ToldOne), (FIRST_PARTICIPANT, Point::Ended)],
+            Point::Together => {
+                vec![(COORDINATOR, Point::ToldOne), (FIRST_PARTICIPANT, Point::Ended)]
+            }
             _ if crash.is_of_participant() => vec![(setup.participants, crash)],
             _ => vec![(COORDINATOR, crash)],
         },
@@ -208,7 +225,9 @@ pub fn begin(world: &mut World, crash: Point) {
 }
 
 fn pass(world: &mut World, id: NodeId, point: Point) {
-    if id == if point.is_of_participant() { world.settings.setup().participants } else { COORDINATOR } {
+    if id
+        == if point.is_of_participant() { world.settings.setup().participants } else { COORDINATOR }
+    {
         world.record.passed |= 1 << point as u32;
     }
     match world.record.planned_crashes.iter().position(|planned| *planned == (id, point)) {
@@ -223,22 +242,32 @@ fn pass(world: &mut World, id: NodeId, point: Point) {
 fn update_row(world: &mut World, id: NodeId) {
     let (state, now, waiting) = (state(world, id), world.now, waiting(world, id));
     let has_queue = world.is_up(id) && world.settings.setup().holds_lock(state);
-    let Some(row) = world.record.rows.get_mut(usize::from(id.wrapping_sub(FIRST_PARTICIPANT))) else { return };
+    let Some(row) = world.record.rows.get_mut(usize::from(id.wrapping_sub(FIRST_PARTICIPANT)))
+    else {
+        return;
+    };
     row.queue_since = has_queue.then(|| row.queue_since.unwrap_or(now));
     match state {
         State::Working => {}
         State::Prepared | State::Precommitted => row.prepared_at = row.prepared_at.or(Some(now)),
-        State::Ended(_) if row.ended_at.is_none() => (row.ended_at, row.released) = (Some(now), waiting),
+        State::Ended(_) if row.ended_at.is_none() => {
+            (row.ended_at, row.released) = (Some(now), waiting)
+        }
         State::Ended(_) => {}
     }
 }
 
 fn check_atomicity(world: &mut World) {
-    let (committed, aborted) = (ended_with(world, Outcome::Commit), ended_with(world, Outcome::Abort));
+    let (committed, aborted) =
+        (ended_with(world, Outcome::Commit), ended_with(world, Outcome::Abort));
     if let (Some(committed), Some(aborted)) = (committed.first(), aborted.first()) {
         world.violate(
             ATOMIC,
-            format!("{} has committed, but {} has aborted.", world.link(*committed), world.link(*aborted)),
+            format!(
+                "{} has committed, but {} has aborted.",
+                world.link(*committed),
+                world.link(*aborted)
+            ),
         );
     }
 }

@@ -1,4 +1,5 @@
-//! Runs a node's state machine in time: it carries out the effects in order, and waits for the disk.
+//! Runs a node's state machine in time: it carries out the effects in order, and waits for the
+//! disk.
 
 use crate::model::{Effect, Entry, Input, Machine, Message, Point, Setup, State};
 use crate::settings::Settings;
@@ -139,7 +140,9 @@ fn step(context: &mut Context, input: Input) {
 pub fn proceed(context: &mut Context) {
     while context.node.writing.is_none() && !context.node.pending.is_empty() {
         match context.node.pending.remove(0) {
-            Effect::Send(to, message) if to == context.id => step(context, Input::Message(to, message)),
+            Effect::Send(to, message) if to == context.id => {
+                step(context, Input::Message(to, message))
+            }
             Effect::Send(to, message) => {
                 let is_percolator = context.settings.variant == crate::model::Variant::Percolator;
                 context.send(to, Packet { round: context.node.round, message, is_percolator });

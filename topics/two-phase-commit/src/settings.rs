@@ -25,7 +25,8 @@ cluster::settings! {
         /// Whether the last participant cannot commit, as when the change violates a constraint.
         #[setting("refuse", "The last participant refuses")]
         last_refuses: bool = false,
-        /// How long a node waits for a message, in ms. In Percolator, it is also how long a lock lives.
+        /// How long a node waits for a message, in ms. In Percolator, it is also how long a lock
+        /// lives.
         #[setting("timeout", "Timeout", Kind::log(100, 2_000))]
         timeout: Millis = 300,
         /// How long a forced log write takes, in ms.
@@ -61,7 +62,8 @@ impl SettingRules for Settings {
     }
 
     fn caveats(&self) -> Vec<(Setting, String)> {
-        let caveat = (Setting::Crash, "This protocol has no such point, so nothing crashes.".into());
+        let caveat =
+            (Setting::Crash, "This protocol has no such point, so nothing crashes.".into());
         Vec::from_iter((!self.crash.is_in(self.variant)).then_some(caveat))
     }
 }
@@ -80,18 +82,23 @@ impl Settings {
 
     /// The crash points of the protocol in their order, each with its word in links and its label.
     pub fn points(&self) -> impl Iterator<Item = (Point, &'static str, &'static str)> {
-        let all = (0..).zip(Point::OPTIONS).map(|(index, (word, label))| (Point::from_integer(index), *word, *label));
+        let all = (0..)
+            .zip(Point::OPTIONS)
+            .map(|(index, (word, label))| (Point::from_integer(index), *word, *label));
         all.filter(|(point, ..)| point.is_in(self.variant))
     }
 }
 
 cluster::actions! {
     pub enum Action {
-        /// Runs the transaction again on fresh nodes, with a crash at the given point: `again(decided)`, `again(none)`.
+        /// Runs the transaction again on fresh nodes, with a crash at the given point:
+        /// `again(decided)`, `again(none)`.
         Again(String),
-        /// An operator commits the prepared transaction on the given node, as with `COMMIT PREPARED`.
+        /// An operator commits the prepared transaction on the given node, as with
+        /// `COMMIT PREPARED`.
         CommitPrepared(u32),
-        /// An operator aborts the prepared transaction on the given node, as with `ROLLBACK PREPARED`.
+        /// An operator aborts the prepared transaction on the given node, as with
+        /// `ROLLBACK PREPARED`.
         RollbackPrepared(u32),
     }
 }

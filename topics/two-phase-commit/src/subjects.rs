@@ -15,8 +15,12 @@ impl Subjects for Rules {
     const NODE: &'static str = "node";
 
     fn heading(world: &World) -> String {
-        let [committed, aborted] = [Outcome::Commit, Outcome::Abort].map(|it| record::ended_with(world, it).len());
-        format!("Of {} participants, {committed} committed and {aborted} aborted", world.settings.participants)
+        let [committed, aborted] =
+            [Outcome::Commit, Outcome::Abort].map(|it| record::ended_with(world, it).len());
+        format!(
+            "Of {} participants, {committed} committed and {aborted} aborted",
+            world.settings.participants
+        )
     }
 
     fn status(world: &World, id: NodeId, node: &Node) -> Status {
@@ -32,8 +36,9 @@ impl Subjects for Rules {
     }
 
     fn facts(world: &World, id: NodeId, node: &Node) -> Vec<String> {
-        let mut facts =
-            Vec::from_iter(node.log.last().map(|entry| format!("its log ends with {}", entry_words(*entry))));
+        let mut facts = Vec::from_iter(
+            node.log.last().map(|entry| format!("its log ends with {}", entry_words(*entry))),
+        );
         let waiting = record::waiting(world, id) as usize;
         facts.extend((waiting > 0).then(|| format!("{} waiting", count(waiting, "transaction"))));
         facts
@@ -48,7 +53,9 @@ impl Subjects for Rules {
             Message::Precommit => Label::request("pre-commit", PRECOMMIT),
             Message::Precommitted => Label::reply("ack", PRECOMMIT),
             Message::Decision(it @ Outcome::Commit) => Label::request("commit", outcome_colour(it)),
-            Message::Decision(it @ Outcome::Abort) => Label::request(word("abort", "rollback"), outcome_colour(it)),
+            Message::Decision(it @ Outcome::Abort) => {
+                Label::request(word("abort", "rollback"), outcome_colour(it))
+            }
             Message::Done => Label::reply("ack", Token::Blue),
             Message::Ask => Label::request("outcome?", Token::Gold),
             Message::Undecided(State::Precommitted) => Label::reply("pre-commit", PRECOMMIT),

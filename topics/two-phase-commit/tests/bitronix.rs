@@ -1,4 +1,5 @@
-//! Replays transfers between PostgreSQL servers under the transaction manager Bitronix, on the explainer's whole cluster.
+//! Replays transfers between PostgreSQL servers under the transaction manager Bitronix, on the
+//! explainer's whole cluster.
 
 use super::runs;
 use explainer::SettingsSchema;
@@ -13,8 +14,14 @@ const SETTLING_TIME: Micros = 3 * SECOND;
 
 fn settings(case: &Value) -> Settings {
     let defaults = Settings::new();
-    let (crash, ..) = defaults.points().find(|(_, word, _)| case["crash"] == *word).expect("a crash point");
-    Settings { crash, participants: case.u32("databases"), last_refuses: case.bool("refuse"), ..defaults }
+    let (crash, ..) =
+        defaults.points().find(|(_, word, _)| case["crash"] == *word).expect("a crash point");
+    Settings {
+        crash,
+        participants: case.u32("databases"),
+        last_refuses: case.bool("refuse"),
+        ..defaults
+    }
 }
 
 /// Lets the cluster come to rest, and compares it with what the recorder has seen.
@@ -23,11 +30,13 @@ fn assert_settles_as(world: &mut World, seen: &Value, case: &Value) {
     let setup = world.settings.setup();
     let row = |id| {
         let state = record::state(world, id);
-        let balance = if state == State::Ended(Outcome::Commit) { setup.new_balance(id) } else { BALANCE };
+        let balance =
+            if state == State::Ended(Outcome::Commit) { setup.new_balance(id) } else { BALANCE };
         world.is_up(id).then(|| (setup.holds_lock(state), balance, state.is_in_doubt()))
     };
-    let recorded_row =
-        |row: &Value| row.is_object().then(|| (row.bool("locked"), row.u32("balance"), row.bool("listed")));
+    let recorded_row = |row: &Value| {
+        row.is_object().then(|| (row.bool("locked"), row.u32("balance"), row.bool("listed")))
+    };
     let recorded = Vec::from_iter(seen.list("rows").iter().map(recorded_row));
     assert_eq!(Vec::from_iter(setup.participants().map(row)), recorded, "{case}");
     assert_eq!(world.is_up(COORDINATOR), seen.bool("coordinator_is_up"), "{case}");
@@ -50,7 +59,11 @@ fn transfers_block_and_end_as_recorded_from_bitronix() {
     for (seed, case) in (0..).zip(&cases) {
         let mut world = World::build(&settings(case), seed);
         assert_settles_as(&mut world, &case["seen"], case);
-        assert_eq!(world.node(COORDINATOR).expect("a coordinator").disk(), forced_entries(case), "{case}");
+        assert_eq!(
+            world.node(COORDINATOR).expect("a coordinator").disk(),
+            forced_entries(case),
+            "{case}"
+        );
         if let Some(messages) = case["messages"].as_u64() {
             assert_eq!(u64::from(record::messages(&world)), messages, "{case}");
         }
@@ -61,7 +74,10 @@ fn transfers_block_and_end_as_recorded_from_bitronix() {
         }
     }
     runs::agrees(
-        "transfers between several databases: PostgreSQL 15 under the transaction manager Bitronix 2.1, with votes of no and a crash at each point of two-phase commit, on the coordinator’s forced log writes, and on locks, balances and prepared transactions after every crash and restart; times and network partitions are left out",
+        "transfers between several databases: PostgreSQL 15 under the transaction manager \
+         Bitronix 2.1, with votes of no and a crash at each point of two-phase commit, on the \
+         coordinator’s forced log writes, and on locks, balances and prepared transactions after \
+         every crash and restart; times and network partitions are left out",
         cases.len(),
     );
 }

@@ -6,10 +6,17 @@ use explainer::{Parts, View};
 
 #[test]
 fn percolator_has_timestamps_only_on_request() {
-    let mut player = run("two-phase-commit?spread=constant&protocol=percolator&timeout=400&t=365ms");
+    let mut player =
+        run("two-phase-commit?spread=constant&protocol=percolator&timeout=400&t=365ms");
     for (parts, record) in [(Parts::NONE, "use new"), (Parts::ALL, "8: data at 7")] {
         let scene = player.scene(&View { parts, ..View::sized(1_000.0, 700.0) });
-        assert_eq!(scene.shapes().filter(|it| matches!(it, Shape::Text { text, .. } if text == record)).count(), 3);
+        assert_eq!(
+            scene
+                .shapes()
+                .filter(|it| matches!(it, Shape::Text { text, .. } if text == record))
+                .count(),
+            3
+        );
     }
 }
 
@@ -21,8 +28,9 @@ fn what_follows_a_crash_leaves_a_trace() {
         ("paxos", "answered", "D2 carries on"),
     ] {
         let has_trace = |more: &str| {
-            let mut player =
-                run(&format!("two-phase-commit?spread=constant&timeout=400&protocol={protocol}{more}&t=900ms"));
+            let mut player = run(&format!(
+                "two-phase-commit?spread=constant&timeout=400&protocol={protocol}{more}&t=900ms"
+            ));
             let scene = player.scene(&View { parts: Parts::ALL, ..View::sized(1_000.0, 700.0) });
             scene.shapes().any(|it| matches!(it, Shape::Text { text, .. } if text == trace))
         };

@@ -21,20 +21,25 @@ fn restart_all(world: &mut World) {
 }
 
 fn is_settled(world: &World) -> bool {
-    world.violations.holds(record::ATOMIC) && record::participants_that(world, State::is_in_doubt).is_empty()
+    world.violations.holds(record::ATOMIC)
+        && record::participants_that(world, State::is_in_doubt).is_empty()
 }
 
 #[test]
 fn costs_follow_the_formulas() {
     for n in 2..=4 {
         let costs = |protocol: &str| {
-            ["messages", "forced"].map(|key| value_of(&format!("databases={n}&{protocol}"), key) as u32)
+            ["messages", "forced"]
+                .map(|key| value_of(&format!("databases={n}&{protocol}"), key) as u32)
         };
         assert_eq!(costs("protocol=2pc"), [4 * n, 2 * n + 1]);
         assert_eq!(costs("protocol=3pc"), [6 * n, 3 * n + 2]);
         assert_eq!(costs("protocol=percolator"), [4 * n, 2 * n]);
         for f in 0..=2 {
-            assert_eq!(costs(&format!("protocol=paxos&f={f}")), [4 * n + 2 * f * (n + 1), 2 * n + 2 * f + 1]);
+            assert_eq!(
+                costs(&format!("protocol=paxos&f={f}")),
+                [4 * n + 2 * f * (n + 1), 2 * n + 2 * f + 1]
+            );
         }
     }
     assert_eq!(value_of("protocol=paxos&f=0", "took"), value_of("protocol=2pc", "took"));
@@ -44,7 +49,9 @@ fn costs_follow_the_formulas() {
 fn every_crash_point_crashes_a_node_and_only_two_phase_commit_blocks() {
     for variant in [Variant::TwoPhase, Variant::ThreePhase, Variant::Paxos, Variant::Percolator] {
         let settings = Settings { variant, ..Settings::new() };
-        for ((crash, ..), seed) in settings.points().skip(1).flat_map(|point| (0..10).map(move |seed| (point, seed))) {
+        for ((crash, ..), seed) in
+            settings.points().skip(1).flat_map(|point| (0..10).map(move |seed| (point, seed)))
+        {
             let mut world = World::build(&Settings { crash, ..settings.clone() }, seed);
             world.advance(3 * SECOND);
             let place = format!("{variant:?} {crash:?} {seed}");
@@ -53,7 +60,8 @@ fn every_crash_point_crashes_a_node_and_only_two_phase_commit_blocks() {
                 if crash == Point::Together { 2 } else { 1 },
                 "{place}"
             );
-            let blocks = variant == Variant::TwoPhase && (Point::AskedOne..Point::Told).contains(&crash);
+            let blocks =
+                variant == Variant::TwoPhase && (Point::AskedOne..Point::Told).contains(&crash);
             assert_eq!(!record::blocked(&world).is_empty(), blocks, "{place}");
             assert_eq!(world.violations.holds(record::UNBLOCKED), !blocks, "{place}");
             restart_all(&mut world);
@@ -68,7 +76,11 @@ fn random_faults_never_split_the_outcome_and_a_repair_ends_all_doubt() {
     let mut commits = 0;
     for seed in 0..3_000 {
         let mut random = stream(seed, "faults");
-        let settings = Settings { variant: SAFE[seed as usize % 3], tolerated: random.below(3), ..Settings::new() };
+        let settings = Settings {
+            variant: SAFE[seed as usize % 3],
+            tolerated: random.below(3),
+            ..Settings::new()
+        };
         let mut world = World::build(&settings, seed);
         for _ in 0..12 {
             world.advance(world.now + Micros::from(random.below(150)) * MS);
@@ -94,5 +106,8 @@ fn random_faults_never_split_the_outcome_and_a_repair_ends_all_doubt() {
 #[test]
 fn running_again_starts_afresh() {
     let query = "crash=together&do=500ms:again(none)";
-    assert_eq!(["committed", "messages", "took"].map(|key| value_of(query, key)), [3.0, 12.0, 180.0]);
+    assert_eq!(
+        ["committed", "messages", "took"].map(|key| value_of(query, key)),
+        [3.0, 12.0, 180.0]
+    );
 }

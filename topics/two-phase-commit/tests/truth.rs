@@ -3,7 +3,9 @@
 use super::runs;
 use explainer::SettingsSchema;
 use laws::Json;
-use two_phase_commit::model::{BALANCE, COORDINATOR, Effect, Entry, Input, Machine, Message, Outcome, State, search};
+use two_phase_commit::model::{
+    BALANCE, COORDINATOR, Effect, Entry, Input, Machine, Message, Outcome, State, search,
+};
 use two_phase_commit::settings::Settings;
 
 const DATABASE: u16 = 2;
@@ -21,7 +23,9 @@ fn a_participant_answers_as_recorded_from_postgresql() {
             let input = match word {
                 "prepare" => Some(Input::Message(COORDINATOR, Message::Prepare)),
                 "commit" => Some(Input::Message(COORDINATOR, Message::Decision(Outcome::Commit))),
-                "abort" | "rollback" => Some(Input::Message(COORDINATOR, Message::Decision(Outcome::Abort))),
+                "abort" | "rollback" => {
+                    Some(Input::Message(COORDINATOR, Message::Decision(Outcome::Abort)))
+                }
                 // An error makes a database give up, as its timeout does.
                 "error" => Some(Input::Timeout),
                 "crash" => {
@@ -41,13 +45,21 @@ fn a_participant_answers_as_recorded_from_postgresql() {
                 }
             }
             let answer = match word {
-                "prepare" if effects.contains(&Effect::Send(COORDINATOR, Message::Yes)) => Some("PREPARE TRANSACTION"),
+                "prepare" if effects.contains(&Effect::Send(COORDINATOR, Message::Yes)) => {
+                    Some("PREPARE TRANSACTION")
+                }
                 "prepare" | "rollback" => Some("ROLLBACK"),
-                "commit" | "abort" => Some(if durable > was_durable { "done" } else { "does not exist" }),
+                "commit" | "abort" => {
+                    Some(if durable > was_durable { "done" } else { "does not exist" })
+                }
                 _ => None,
             };
             let state = State::of(&log);
-            let balance = if state == State::Ended(Outcome::Commit) { setup.new_balance(DATABASE) } else { BALANCE };
+            let balance = if state == State::Ended(Outcome::Commit) {
+                setup.new_balance(DATABASE)
+            } else {
+                BALANCE
+            };
             assert_eq!(step["answer"].as_str(), answer, "{step} in {case}");
             assert_eq!(step["locked"], setup.holds_lock(state), "{step} in {case}");
             assert_eq!(step["listed"], state.is_in_doubt(), "{step} in {case}");
@@ -55,7 +67,9 @@ fn a_participant_answers_as_recorded_from_postgresql() {
         }
     }
     runs::agrees(
-        "transactions in one database: PostgreSQL 15, on the answer, the lock, the balance and the prepared transactions after each random step, error or crash; no coordinator takes part",
+        "transactions in one database: PostgreSQL 15, on the answer, the lock, the balance and \
+         the prepared transactions after each random step, error or crash; no coordinator takes \
+         part",
         cases.len(),
     );
 }
@@ -73,7 +87,8 @@ fn two_phase_commit_has_the_published_states_and_all_are_atomic() {
         }
     }
     runs::agrees(
-        "exhaustive searches: the published model checks of the specification TwoPhase, on the number of states with 3, 5 and 6 databases; timers and restarts are left out",
+        "exhaustive searches: the published model checks of the specification TwoPhase, on the \
+         number of states with 3, 5 and 6 databases; timers and restarts are left out",
         counts.len(),
     );
 }

@@ -10,8 +10,18 @@ use steps::{Actions, Story};
 
 impl Actions for Site {
     const TEXT_ACTIONS: &'static [TextAction] = &[
-        TextAction { label: "Shorten", hint: "any URL; it is never opened", act: "shorten", is_main: true },
-        TextAction { label: "Choose an alias", hint: "such as my-page", act: "name", is_main: false },
+        TextAction {
+            label: "Shorten",
+            hint: "any URL; it is never opened",
+            act: "shorten",
+            is_main: true,
+        },
+        TextAction {
+            label: "Choose an alias",
+            hint: "such as my-page",
+            act: "name",
+            is_main: false,
+        },
         TextAction { label: "Open a key", hint: "such as my-page", act: "open", is_main: false },
     ];
 
@@ -54,8 +64,13 @@ impl Actions for Site {
             offers.push(ActionButton::new("Delete the link", Action::Delete, 'd'));
         }
         let again = Action::Shorten(self.link.address.to_string());
-        offers.push(ActionButton::new("Shorten the same URL again", again, 'h').about(subjects::LINK));
-        offers.push(ActionButton::new("Follow the link as A", Action::Click(1), 'o').about(subjects::user(0)));
+        offers.push(
+            ActionButton::new("Shorten the same URL again", again, 'h').about(subjects::LINK),
+        );
+        offers.push(
+            ActionButton::new("Follow the link as A", Action::Click(1), 'o')
+                .about(subjects::user(0)),
+        );
         offers
     }
 }

@@ -39,21 +39,27 @@ impl Readouts for Site {
                 Readout::count("length", length, "characters in the key"),
             ],
             Stage::Naming(naming) => {
-                let was_given = |user: &usize| naming.first_owner == Some(*user) || naming.is_granted(*user);
+                let was_given =
+                    |user: &usize| naming.first_owner == Some(*user) || naming.is_granted(*user);
                 let granted = (0..USERS.len()).filter(was_given).count();
                 vec![Readout::count("granted", granted, "users were given the alias")]
             }
             Stage::Following(trip) => {
-                let page = trip.user.and_then(|user| site.tabs.get(user)).and_then(|tab| match tab.page {
-                    Page::Blank | Page::Loading => None,
-                    Page::NotFound => Some((0.0, "404".into())),
-                    Page::Shown(_) => Some((1.0, "the page".into())),
-                    Page::Wrong(ref address) if *address == site.link.address => Some((1.0, "A’s page".into())),
-                    Page::Wrong(_) => Some((2.0, "another page".into())),
-                });
+                let page =
+                    trip.user.and_then(|user| site.tabs.get(user)).and_then(|tab| match tab.page {
+                        Page::Blank | Page::Loading => None,
+                        Page::NotFound => Some((0.0, "404".into())),
+                        Page::Shown(_) => Some((1.0, "the page".into())),
+                        Page::Wrong(ref address) if *address == site.link.address => {
+                            Some((1.0, "A’s page".into()))
+                        }
+                        Page::Wrong(_) => Some((2.0, "another page".into())),
+                    });
                 vec![Readout::word("lands", page, "is where the click ends")]
             }
-            Stage::Space(space) => vec![Readout::count("found", space.found(), "links were found by guessing")],
+            Stage::Space(space) => {
+                vec![Readout::count("found", space.found(), "links were found by guessing")]
+            }
             Stage::Crowd(crowd) => vec![
                 Readout::count("failed", crowd.failed(), "clicks have failed"),
                 Readout::count(
@@ -67,7 +73,11 @@ impl Readouts for Site {
             Readout::count("links", table.count(State::Stored), "links are stored"),
             Readout::word("own-key", Some((site.link.id.into(), site.link.key.text().into())), ""),
             Readout::count("clicks", site.clicks as usize, "clicks on A’s link"),
-            Readout::count("counted", table.clicks(&site.link) as usize, "clicks were counted by the server"),
+            Readout::count(
+                "counted",
+                table.clicks(&site.link) as usize,
+                "clicks were counted by the server",
+            ),
             Readout::count("collisions", tally.collisions, "collisions"),
             Readout::count("lookups", tally.lookups, "lookups before a write"),
             Readout::count("overwritten", tally.overwritten, "links were overwritten"),
@@ -77,7 +87,8 @@ impl Readouts for Site {
             let even_for_needed = ESTIMATE
                 .result("characters")
                 .map(|(length, _)| birthday::ids_for(0.5, keys_of_length(length as u32) as f64));
-            let taken = ESTIMATE.result("links").map(|(links, _)| (100.0 * links / keys).min(100.0));
+            let taken =
+                ESTIMATE.result("links").map(|(links, _)| (100.0 * links / keys).min(100.0));
             figures.extend([
                 Readout::number(
                     "even",
@@ -93,7 +104,13 @@ impl Readouts for Site {
                     "million",
                     "links give that chance with the estimate’s key length",
                 ),
-                Readout::number("taken", taken, 1, "%", "of all keys are taken after the estimate’s six years"),
+                Readout::number(
+                    "taken",
+                    taken,
+                    1,
+                    "%",
+                    "of all keys are taken after the estimate’s six years",
+                ),
             ]);
         }
         figures.extend([

@@ -31,8 +31,8 @@ explainer::settings! {
         /// How many characters a hashed or random key has.
         #[setting("length", "Key length", Kind::linear(2, 8))]
         length: u32 = 7,
-        /// What keeps a new link from overwriting another one with the same key. The database refuses it if the key has
-        /// a unique index.
+        /// What keeps a new link from overwriting another one with the same key. The database
+        /// refuses it if the key has a unique index.
         #[setting("guard", "If a key is taken")]
         guard: Guard = Guard::Unique,
         /// The status of the redirect. A browser caches a 301, and asks again after a 302.
@@ -62,7 +62,8 @@ explainer::settings! {
         /// How many reads a second the database can answer. Further clicks fail.
         #[setting("database", "Database capacity", Kind::linear(40, 600).with_unit("/s"))]
         database: u32 = 200,
-        /// How often each visitor clicks a link that goes viral. The number of all clicks stays the same.
+        /// How often each visitor clicks a link that goes viral. The number of all clicks stays the
+        /// same.
         #[setting("repeats", "Clicks per visitor", Kind::linear(1, 6))]
         repeats: u32 = 1,
     }

@@ -7,8 +7,9 @@ use explainer::words::count;
 use steps::{Moment, SubjectInfo, Subjects};
 
 impl Subjects for Site {
-    const KINDS: &'static [&'static str] =
-        &["database", "link", "server", "cache", "source", "key", "filter", "square", "crowd", "user"];
+    const KINDS: &'static [&'static str] = &[
+        "database", "link", "server", "cache", "source", "key", "filter", "square", "crowd", "user",
+    ];
 
     fn followable(&self) -> Vec<Subject> {
         let mut things = vec![LINK, DATABASE];
@@ -31,7 +32,9 @@ impl Subjects for Site {
             }
             LINK => ("A’s link", "has ended".into()),
             SERVER => ("The server", format!("answers with {}", settings.redirect().status)),
-            CACHE if settings.cache > 0 => ("The cache", count(self.service.cached().len(), "link")),
+            CACHE if settings.cache > 0 => {
+                ("The cache", count(self.service.cached().len(), "link"))
+            }
             SOURCE => match settings.scheme {
                 Scheme::Counter => ("The counter", "gives each number once".into()),
                 Scheme::Hash => ("The hash", format!("cut to {} characters", settings.length)),
@@ -41,7 +44,9 @@ impl Subjects for Site {
             FILTER if settings.guard == Guard::Filter => {
                 ("The Bloom filter", count(self.service.filter().ones() as usize, "set bit"))
             }
-            SQUARE => ("A square of keys", "3,844 keys that differ in their last two characters".into()),
+            SQUARE => {
+                ("A square of keys", "3,844 keys that differ in their last two characters".into())
+            }
             CROWD => ("The visitors of A’s link", count(self.clicks as usize, "click")),
             Subject { kind: "user", id } => {
                 let index = (id as usize).checked_sub(1)?;
@@ -49,7 +54,9 @@ impl Subjects for Site {
                     Page::Blank => "has opened no page".into(),
                     Page::Loading => "waits for a page".into(),
                     Page::NotFound => "sees a 404".into(),
-                    Page::Shown(address) | Page::Wrong(address) => format!("sees {}", brief(address)),
+                    Page::Shown(address) | Page::Wrong(address) => {
+                        format!("sees {}", brief(address))
+                    }
                 };
                 (USERS[index], state)
             }
@@ -63,8 +70,12 @@ impl Subjects for Site {
         let stage = match &site.stage {
             Stage::Making(_) => "A URL gets its key, on wheels of 62 characters.",
             Stage::Naming(_) => "Requests for an alias go to the database, one below the other.",
-            Stage::Following(_) => "Two browsers are wired to the server, and the server to the database.",
-            Stage::Space(space) if !space.guesses.is_empty() => "A wall of guessed keys shows which lead to a page.",
+            Stage::Following(_) => {
+                "Two browsers are wired to the server, and the server to the database."
+            }
+            Stage::Space(space) if !space.guesses.is_empty() => {
+                "A wall of guessed keys shows which lead to a page."
+            }
             Stage::Space(_) => "A square of 62 by 62 keys shows which are taken.",
             Stage::Crowd(_) => "Streams of clicks run from a crowd through the server.",
         };

@@ -9,7 +9,8 @@ use url_shortener::REGISTRATION;
 
 laws::suite!(walk_steps: 150, must_hold: must_hold, features: [agreement, recordings, script, summary]);
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
     let always_asks = facts.is("redirect", &["302"]);
     match check {
@@ -24,5 +25,10 @@ fn must_hold(facts: &RunFacts, check: &str) -> bool {
 #[test]
 fn the_estimate_is_what_its_sheet_computes() {
     let results = url_shortener::picture::plan::ESTIMATE.compute().unwrap();
-    laws::files::assert_approved(&url_shortener::REGISTRATION, "src/estimate.results", &results, "estimate");
+    laws::files::assert_approved(
+        &url_shortener::REGISTRATION,
+        "src/estimate.results",
+        &results,
+        "estimate",
+    );
 }

@@ -8,7 +8,15 @@ use url_shortener::settings::Settings;
 const KEYS: f64 = 3_844.0;
 
 fn service(scheme: Scheme, guard: Guard) -> Shortener {
-    Shortener::new(Design { scheme, guard, length: 2, ..<Settings as explainer::SettingsSchema>::new().design() }, 1)
+    Shortener::new(
+        Design {
+            scheme,
+            guard,
+            length: 2,
+            ..<Settings as explainer::SettingsSchema>::new().design()
+        },
+        1,
+    )
 }
 
 #[test]
@@ -17,7 +25,9 @@ fn hashed_keys_collide_as_the_birthday_bound_says() {
     for links in [30, 74, 120] {
         let collides = |trial: &usize| {
             let mut service = service(Scheme::Hash, Guard::Unique);
-            (0..links).for_each(|page| drop(service.shorten(&format!("https://example.com/{trial}/{page}"), 0)));
+            (0..links).for_each(|page| {
+                drop(service.shorten(&format!("https://example.com/{trial}/{page}"), 0))
+            });
             service.tally.collisions > 0
         };
         let share = (0..TRIALS).filter(collides).count() as f64 / TRIALS as f64;
@@ -30,9 +40,13 @@ fn every_guarded_link_leads_to_its_own_address() {
     for scheme in [Scheme::Counter, Scheme::Hash, Scheme::Stock] {
         for guard in [Guard::Unique, Guard::Lookup, Guard::Filter] {
             let mut service = service(scheme, guard);
-            let addresses = Vec::from_iter((0..3_500).map(|page| format!("https://example.com/{page}")));
-            let keys =
-                Vec::from_iter(addresses.iter().map(|it| service.shorten(it, 0).unwrap().pop().unwrap().candidate.key));
+            let addresses =
+                Vec::from_iter((0..3_500).map(|page| format!("https://example.com/{page}")));
+            let keys = Vec::from_iter(
+                addresses
+                    .iter()
+                    .map(|it| service.shorten(it, 0).unwrap().pop().unwrap().candidate.key),
+            );
             for (key, address) in keys.into_iter().zip(&addresses) {
                 assert_eq!(service.follow(key, 0).as_deref(), Some(address.as_str()));
             }
@@ -52,7 +66,9 @@ fn the_counter_skips_a_name_that_spells_its_next_number() {
 fn only_a_hash_gives_the_same_address_the_same_key() {
     let links = |keys| {
         runs::value_of(
-            &format!("url-shortener?keys={keys}&links=0&do=0s:shorten(a.example);0s:shorten(a.example)"),
+            &format!(
+                "url-shortener?keys={keys}&links=0&do=0s:shorten(a.example);0s:shorten(a.example)"
+            ),
             "links",
         )
     };
@@ -62,19 +78,25 @@ fn only_a_hash_gives_the_same_address_the_same_key() {
 #[test]
 fn a_remembered_redirect_ends_with_its_max_age() {
     let counted = |second| {
-        runs::value_of(&format!("url-shortener?redirect=301-90s&do=0s:click(2);{second}s:click(2)"), "counted")
+        runs::value_of(
+            &format!("url-shortener?redirect=301-90s&do=0s:click(2);{second}s:click(2)"),
+            "counted",
+        )
     };
     assert_eq!([counted(89), counted(90)], [1.0, 2.0]);
 }
 
 #[test]
 fn an_address_is_kept_as_it_was_typed() {
-    for address in ["http://localhost:8000/a?b=<i>#c", "HTTPS://bücher.example/ä", "https://[::1]/"] {
+    for address in ["http://localhost:8000/a?b=<i>#c", "HTTPS://bücher.example/ä", "https://[::1]/"]
+    {
         assert_eq!(read_address(address).as_deref(), Ok(address));
     }
     assert_eq!(
         read_address(" a.example/?to=http://b.example\n").as_deref(),
         Ok("https://a.example/?to=http://b.example")
     );
-    assert!(read_address(&format!("a.example/{}", "x".repeat(2_000))).unwrap_err().contains("2,000"));
+    assert!(
+        read_address(&format!("a.example/{}", "x".repeat(2_000))).unwrap_err().contains("2,000")
+    );
 }

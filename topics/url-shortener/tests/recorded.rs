@@ -22,7 +22,8 @@ fn base_62_agrees_with_the_recorded_libraries() {
         assert_spelling(Alphabet::LowerFirst, case, "base62_lower_first");
         assert_spelling(Alphabet::UpperFirst, case, "base62_upper_first");
     }
-    let what = "numbers: the packages base62 (npm) and pybase62, on how each is written in base 62, and read back";
+    let what = "numbers: the packages base62 (npm) and pybase62, on how each is written in base \
+                62, and read back";
     runs::agrees(what, npm.list("vectors").len() + python.list("vectors").len());
 }
 
@@ -39,7 +40,8 @@ fn hashed_keys_agree_with_the_recorded_ones() {
         assert_eq!(attempts[0].candidate.key.text(), case.text("key"));
     }
     runs::agrees(
-        "addresses: Python’s MD5 with pybase62, on the key that is cut from the hash; further tries after a collision are left out",
+        "addresses: Python’s MD5 with pybase62, on the key that is cut from the hash; further \
+         tries after a collision are left out",
         file.list("vectors").len(),
     );
 }
@@ -52,7 +54,9 @@ fn the_browser_asks_the_server_when_the_recorded_one_does() {
         let caching = match case["control"].as_str() {
             None => Caching::Unstated,
             Some("no-store") => Caching::NoStore,
-            Some(control) => Caching::MaxAge(control.trim_start_matches("max-age=").parse().expect("seconds")),
+            Some(control) => {
+                Caching::MaxAge(control.trim_start_matches("max-age=").parse().expect("seconds"))
+            }
         };
         let redirect = Redirect { status: case.u16("status"), caching };
         let mut browser = Browser::default();
@@ -60,7 +64,11 @@ fn the_browser_asks_the_server_when_the_recorded_one_does() {
             let (now, target) = (click.u64("ms") / 1_000, click["target"].to_string());
             let remembered = browser.recall(key, now);
             assert_eq!(click["asked"], remembered.is_none(), "{case}");
-            assert_eq!(click["landed"].to_string(), remembered.as_deref().unwrap_or(&target), "{case}");
+            assert_eq!(
+                click["landed"].to_string(),
+                remembered.as_deref().unwrap_or(&target),
+                "{case}"
+            );
             // Page 0 stands for a 404.
             if remembered.is_none() && target != "0" {
                 browser.receive(key, redirect, target.into(), now);
@@ -69,7 +77,8 @@ fn the_browser_asks_the_server_when_the_recorded_one_does() {
         }
     }
     runs::agrees(
-        "clicks on a short link: Chromium, on whether it asks the server, and where it lands; other browsers, reloads and a full browser cache are left out",
+        "clicks on a short link: Chromium, on whether it asks the server, and where it lands; \
+         other browsers, reloads and a full browser cache are left out",
         clicks,
     );
 }

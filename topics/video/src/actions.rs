@@ -12,17 +12,25 @@ use sim::{Micros, SECOND};
 const MOST_KBPS: u32 = 100_000;
 /// How much of the line a button draws, and a drag at least.
 pub const STRETCH_SECONDS: u32 = 20;
-/// Later than this, the rest of the film may be loaded already, so a button draws in the middle of the ride.
+/// Later than this, the rest of the film may be loaded already, so a button draws in the middle of
+/// the ride.
 const LATEST_STRETCH: u32 = 90;
 
 impl Actions for World {
     fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
         let head = match *action {
-            Action::Draw(from, to, first_kbps, last_kbps) => self.draw_line(from, to, first_kbps, last_kbps)?,
+            Action::Draw(from, to, first_kbps, last_kbps) => {
+                self.draw_line(from, to, first_kbps, last_kbps)?
+            }
             Action::Slow(number) => self.toggle_speed(number)?,
         };
         self.now = at.min(self.end());
-        self.report(at, Tone::Warn, &head, &["The run so far is computed anew. ", &self.summary()].concat());
+        self.report(
+            at,
+            Tone::Warn,
+            &head,
+            &["The run so far is computed anew. ", &self.summary()].concat(),
+        );
         Ok(())
     }
 
@@ -37,7 +45,13 @@ impl Actions for World {
                     ("Weak signal for 20 s", WEAK_KBPS, 'w'),
                     ("Good signal for 20 s", self.settings.bandwidth_mbps * 1_000, 'g'),
                 ] {
-                    if self.line.iter().skip(from as usize).take(STRETCH_SECONDS as usize).any(|old| *old != kbps) {
+                    if self
+                        .line
+                        .iter()
+                        .skip(from as usize)
+                        .take(STRETCH_SECONDS as usize)
+                        .any(|old| *old != kbps)
+                    {
                         offers.push(ActionButton::new(
                             label,
                             Action::Draw(from, from + STRETCH_SECONDS, kbps, kbps),
@@ -49,8 +63,16 @@ impl Actions for World {
             }
             Show::Upload => {
                 let offer = |index: usize| {
-                    let offer = ActionButton::new(&self.speed_label(index), Action::Slow(index as u32 + 1), 'w');
-                    if index == 0 { offer } else { ActionButton { key: None, ..offer.about(worker(index)) } }
+                    let offer = ActionButton::new(
+                        &self.speed_label(index),
+                        Action::Slow(index as u32 + 1),
+                        'w',
+                    );
+                    if index == 0 {
+                        offer
+                    } else {
+                        ActionButton { key: None, ..offer.about(worker(index)) }
+                    }
                 };
                 (0..self.is_slow.len()).map(offer).collect()
             }
@@ -74,9 +96,17 @@ impl World {
         }
     }
 
-    pub fn draw_line(&mut self, from: u32, to: u32, first_kbps: u32, last_kbps: u32) -> Result<String, String> {
+    pub fn draw_line(
+        &mut self,
+        from: u32,
+        to: u32,
+        first_kbps: u32,
+        last_kbps: u32,
+    ) -> Result<String, String> {
         if !self.settings.has_player() {
-            return Err("this picture has no bandwidth line; choose the video or the live broadcast".into());
+            return Err("this picture has no bandwidth line; choose the video or the live \
+                        broadcast"
+                .into());
         }
         within(from, 0..=RIDE_SECONDS - 1, "the first second")?;
         within(to, from + 1..=RIDE_SECONDS, "the last second")?;
@@ -93,10 +123,14 @@ impl World {
         if self.settings.show != Show::Upload {
             return Err("this picture has no workers; choose the transcoding of an upload".into());
         }
-        let is_slow = (number as usize).checked_sub(1).and_then(|index| self.is_slow.get_mut(index));
+        let is_slow =
+            (number as usize).checked_sub(1).and_then(|index| self.is_slow.get_mut(index));
         let is_slow = is_slow.ok_or_else(|| no_such("worker", number, self.settings.workers))?;
         *is_slow = !*is_slow;
-        let head = format!("Worker {number} {}", if *is_slow { "has a third of its speed" } else { "is quick again" });
+        let head = format!(
+            "Worker {number} {}",
+            if *is_slow { "has a third of its speed" } else { "is quick again" }
+        );
         self.jobs = schedule(self.settings.pieces, &self.is_slow);
         Ok(head)
     }

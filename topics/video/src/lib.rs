@@ -21,12 +21,16 @@ impl Explainer for World {
         slug: "video",
         title: "Video streaming",
         question: "How does a video keep playing when the train enters a tunnel?",
-        claim: "The player loads short segments ahead. That buys it the time to change to a smaller rendition.",
+        claim: "The player loads short segments ahead. That buys it the time to change to a \
+                smaller rendition.",
         pace: 5 * SECOND,
         first: "t=30&play=1",
         opening: "t=60",
         sources: &[
-            Source { what: "RFC 8216: HTTP Live Streaming", url: "https://www.rfc-editor.org/rfc/rfc8216" },
+            Source {
+                what: "RFC 8216: HTTP Live Streaming",
+                url: "https://www.rfc-editor.org/rfc/rfc8216",
+            },
             Source {
                 what: "Shaka Player: its estimate of the bandwidth, and its choice",
                 url: "https://github.com/shaka-project/shaka-player/tree/main/lib/abr",
@@ -39,16 +43,27 @@ impl Explainer for World {
                 what: "dash.js: how it combines both rules",
                 url: "https://dashif.org/dash.js/pages/usage/abr/settings.html",
             },
-            Source { what: "hls.js: its settings", url: "https://github.com/video-dev/hls.js/blob/master/docs/API.md" },
+            Source {
+                what: "hls.js: its settings",
+                url: "https://github.com/video-dev/hls.js/blob/master/docs/API.md",
+            },
         ],
         simplified: &[
-            "All segments of a rendition have the same size. Real ones vary with the scene, and sound is often separate.",
-            "A download gets the whole bandwidth at once. Round trips and playlists take no time, so real starts are slower, and short segments cost more.",
-            "The estimate and the choice by throughput are Shaka Player’s. The buffer around them is our own: it plays as soon as one whole segment is there.",
-            "The choice by throughput gives up a download whose rest would use up half the buffer, if the newly chosen rendition is smaller than that rest.",
-            "The choice by buffer is the paper’s simplest rule, BBA-0. Its thresholds are scaled down from four minutes of buffer. With our small buffer, one slow download can cause a stall.",
-            "A live viewer joins just as a segment appears, and encoding takes one second. There are no partial segments.",
-            "The times of transcoding and all prices are assumptions. The CDN knows which videos are popular, and pays for its storage.",
+            "All segments of a rendition have the same size. Real ones vary with the scene, and \
+             sound is often separate.",
+            "A download gets the whole bandwidth at once. Round trips and playlists take no time, \
+             so real starts are slower, and short segments cost more.",
+            "The estimate and the choice by throughput are Shaka Player’s. The buffer around them \
+             is our own: it plays as soon as one whole segment is there.",
+            "The choice by throughput gives up a download whose rest would use up half the \
+             buffer, if the newly chosen rendition is smaller than that rest.",
+            "The choice by buffer is the paper’s simplest rule, BBA-0. Its thresholds are scaled \
+             down from four minutes of buffer. With our small buffer, one slow download can cause \
+             a stall.",
+            "A live viewer joins just as a segment appears, and encoding takes one second. There \
+             are no partial segments.",
+            "The times of transcoding and all prices are assumptions. The CDN knows which videos \
+             are popular, and pays for its storage.",
         ],
         agreement: include_str!("../agreement.txt"),
         corrections: &[],

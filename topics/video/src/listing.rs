@@ -6,6 +6,7 @@ pub const LISTING: Listing = Listing {
     category: Category::Designs,
     map_link: None,
     thumbnail: Thumbnail { run: "t=60s", parts: &[], edges: [0, 0, 100, 91] },
-    terms: "video streaming, design YouTube, design Netflix, Twitch, video on demand, VOD, HLS, MPEG-DASH, m3u8, \
-            adaptive bitrate, ABR, buffering, transcoding, live stream delay, Shaka Player, hls.js",
+    terms: "video streaming, design YouTube, design Netflix, Twitch, video on demand, VOD, HLS, \
+            MPEG-DASH, m3u8, adaptive bitrate, ABR, buffering, transcoding, live stream delay, \
+            Shaka Player, hls.js",
 };

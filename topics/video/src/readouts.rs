@@ -10,7 +10,8 @@ use explainer::{Check, Ranked, Readout, Readouts};
 use sim::{Micros, SECOND};
 
 const SMOOTH: Claim = Claim::new("smooth", "The picture never stalls", "The picture stalled");
-const QUICK: Claim = Claim::new("quick", "The video starts within 3 s", "The video took more than 3 s to start");
+const QUICK: Claim =
+    Claim::new("quick", "The video starts within 3 s", "The video took more than 3 s to start");
 const QUICK_START: Micros = 3 * SECOND;
 
 pub fn dollars(amount: u32) -> String {
@@ -48,9 +49,17 @@ impl Readouts for World {
             ],
             Show::Catalogue => {
                 let bill = self.bill();
-                let money = |key, amount: u32, label| Readout::word(key, Some((amount.into(), dollars(amount))), label);
+                let money = |key, amount: u32, label| {
+                    Readout::word(key, Some((amount.into(), dollars(amount))), label)
+                };
                 vec![
-                    Readout::number("hits", Some(100.0 * bill.hit_ratio), 0, "%", "of the views need only the CDN"),
+                    Readout::number(
+                        "hits",
+                        Some(100.0 * bill.hit_ratio),
+                        0,
+                        "%",
+                        "of the views need only the CDN",
+                    ),
                     money("bill", bill.total(), "is the month’s bill"),
                     money("delivery", bill.delivery, "for delivery to viewers"),
                     money("origin", bill.origin, "for fetching from the origin"),
@@ -65,10 +74,18 @@ impl Readouts for World {
     fn checks(&self) -> Vec<Check> {
         let mut violations = Violations::default();
         if let Some(stall) = self.playback.stalls.first() {
-            violations.add(SMOOTH, stall.from, "[The buffer](buffer-1) ran empty before the next segment came.".into());
+            violations.add(
+                SMOOTH,
+                stall.from,
+                "[The buffer](buffer-1) ran empty before the next segment came.".into(),
+            );
         }
         if self.playback.started.unwrap_or(self.playback.now) > QUICK_START {
-            violations.add(QUICK, QUICK_START, "[The player](player-1) still waited for its first download.".into());
+            violations.add(
+                QUICK,
+                QUICK_START,
+                "[The player](player-1) still waited for its first download.".into(),
+            );
         }
         violations.checks(if self.settings.has_player() { &[SMOOTH, QUICK] } else { &[] })
     }
@@ -76,7 +93,8 @@ impl Readouts for World {
 
 fn of_player(world: &World) -> Vec<Readout> {
     let playback = &world.playback;
-    let chosen = (playback.bitrate(playback.rung) as f64 / 1e6, megabits(playback.bitrate(playback.rung)));
+    let chosen =
+        (playback.bitrate(playback.rung) as f64 / 1e6, megabits(playback.bitrate(playback.rung)));
     let mut readouts = vec![
         time("start", playback.started, "until the video started"),
         time("stalled", Some(playback.stalled()), "of stalls"),
@@ -86,7 +104,10 @@ fn of_player(world: &World) -> Vec<Readout> {
         Readout { unit: "Mbit/s", ..Readout::word("chosen", Some(chosen), "") },
     ];
     if world.settings.is_live() {
-        readouts.insert(0, time("delay", playback.started.map(|_| playback.delay()), "behind the camera"));
+        readouts.insert(
+            0,
+            time("delay", playback.started.map(|_| playback.delay()), "behind the camera"),
+        );
     }
     readouts
 }

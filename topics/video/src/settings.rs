@@ -42,10 +42,12 @@ explainer::settings! {
         /// Which side of the design the picture shows.
         #[setting("show", "Picture")]
         show: Show = Show::Film,
-        /// How the player chooses each segment’s rendition. Throughput is the measured speed of its downloads.
+        /// How the player chooses each segment’s rendition. Throughput is the measured speed of its
+        /// downloads.
         #[setting("rule", "Choice of rendition")]
         rule: Rule = Rule::Throughput,
-        /// How many seconds of video the player may load ahead. There is always room for two segments.
+        /// How many seconds of video the player may load ahead. There is always room for two
+        /// segments.
         #[setting("buffer", "Buffer size", Kind::linear(LEAST_ROOM_SECONDS, MOST_ROOM_SECONDS))]
         buffer: Seconds = 28,
         /// The bandwidth line, before you draw on it. A weak signal carries 1 Mbit/s.
@@ -66,7 +68,8 @@ explainer::settings! {
         /// The least time between two choices by throughput. Shaka Player waits 8 seconds.
         #[setting("interval", "Time between choices", Kind::linear(0, 20))]
         interval: Seconds = 8,
-        /// Whether the player drops a download that would use up half the buffer, once it has chosen a smaller rendition.
+        /// Whether the player drops a download that would use up half the buffer, once it has
+        /// chosen a smaller rendition.
         #[setting("abandon", "Give up slow downloads")]
         abandons: bool = true,
         /// With how many finished segments of a broadcast the player begins.
@@ -84,7 +87,8 @@ explainer::settings! {
         /// How many of the 100 videos the CDN keeps, the most popular first.
         #[setting("kept", "Videos in the CDN", Kind::linear(0, 100))]
         kept: u32 = 20,
-        /// At 0%, all videos are equally popular. At 100%, the tenth has a tenth of the views of the first.
+        /// At 0%, all videos are equally popular. At 100%, the tenth has a tenth of the views of
+        /// the first.
         #[setting("skew", "Popularity skew", Kind::linear(0, 150).with_unit("%"))]
         skew_percent: u32 = 100,
         /// The mean bitrate of all views. The stored videos grow and shrink with it.
@@ -134,7 +138,9 @@ impl SettingRules for Settings {
         match setting {
             Setting::Show => true,
             Setting::Workers | Setting::Pieces => self.show == Show::Upload,
-            Setting::Kept | Setting::SkewPercent | Setting::MeanKbps => self.show == Show::Catalogue,
+            Setting::Kept | Setting::SkewPercent | Setting::MeanKbps => {
+                self.show == Show::Catalogue
+            }
             Setting::Behind | Setting::CatchesUp => self.is_live(),
             Setting::IsWhole => self.show == Show::Film,
             _ if !self.has_player() => false,
@@ -157,9 +163,9 @@ impl SettingRules for Settings {
 
     fn caveats(&self) -> Vec<(Setting, String)> {
         let is_raised = self.matters(Setting::Buffer) && self.room() > self.buffer.micros();
-        Vec::from_iter(
-            is_raised.then(|| (Setting::Buffer, "The buffer is enlarged, so that it holds two segments.".into())),
-        )
+        Vec::from_iter(is_raised.then(|| {
+            (Setting::Buffer, "The buffer is enlarged, so that it holds two segments.".into())
+        }))
     }
 }
 
@@ -167,7 +173,8 @@ impl SettingRules for Settings {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Action {
-    /// Draws a straight piece of the bandwidth line: from a second, to a second, and the kbit/s at both ends.
+    /// Draws a straight piece of the bandwidth line: from a second, to a second, and the kbit/s at
+    /// both ends.
     Draw(u32, u32, u32, u32),
     /// Makes a worker slow, or quick again. Workers are counted from 1.
     Slow(u32),

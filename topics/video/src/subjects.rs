@@ -16,8 +16,12 @@ pub const BANDWIDTH: Subject = Subject { kind: "bandwidth", id: 1 };
 pub const CDN: Subject = Subject { kind: "cdn", id: 1 };
 pub const ORIGIN: Subject = Subject { kind: "origin", id: 1 };
 const WORKER: &str = "worker";
-const QUALITIES: [(&str, Token); 4] =
-    [("blurry", Token::Orange), ("fair", Token::Pink), ("good", Token::Sky), ("sharp", Token::Blue)];
+const QUALITIES: [(&str, Token); 4] = [
+    ("blurry", Token::Orange),
+    ("fair", Token::Pink),
+    ("good", Token::Sky),
+    ("sharp", Token::Blue),
+];
 
 pub fn worker(index: usize) -> Subject {
     Subject { kind: WORKER, id: index as u32 + 1 }
@@ -46,7 +50,8 @@ impl World {
     }
 
     pub fn quality_name(&self, rung: usize) -> String {
-        self.quality_word(rung).map_or_else(|| megabits(self.playback.bitrate(rung)) + " Mbit/s", String::from)
+        self.quality_word(rung)
+            .map_or_else(|| megabits(self.playback.bitrate(rung)) + " Mbit/s", String::from)
     }
 
     /// The built-in rung whose look a rung of any ladder gets.
@@ -69,7 +74,8 @@ impl World {
 }
 
 impl Subjects for World {
-    const KINDS: &'static [&'static str] = &[PLAYER.kind, BUFFER.kind, BANDWIDTH.kind, CDN.kind, ORIGIN.kind, WORKER];
+    const KINDS: &'static [&'static str] =
+        &[PLAYER.kind, BUFFER.kind, BANDWIDTH.kind, CDN.kind, ORIGIN.kind, WORKER];
 
     fn followable(&self) -> Vec<Subject> {
         match self.settings.show {
@@ -95,7 +101,10 @@ impl Subjects for World {
             CDN => format!("keeps {}", count(self.settings.kept, "video")),
             ORIGIN => "keeps all videos".into(),
             _ => {
-                let done = self.jobs.iter().filter(|job| worker(job.worker) == subject && job.ends <= self.now);
+                let done = self
+                    .jobs
+                    .iter()
+                    .filter(|job| worker(job.worker) == subject && job.ends <= self.now);
                 format!("has done {}", count(done.count(), "job"))
             }
         })
@@ -106,7 +115,9 @@ impl Subjects for World {
             Show::Film | Show::Live => {
                 "Segments flow through a pipe into a tank, the buffer, which the player drains. "
             }
-            Show::Upload => "The chunks of a video in four renditions, above each worker’s jobs over time. ",
+            Show::Upload => {
+                "The chunks of a video in four renditions, above each worker’s jobs over time. "
+            }
             Show::Catalogue => "All videos by their views: a few popular ones, and a long tail. ",
         };
         [picture, &self.summary()].concat()

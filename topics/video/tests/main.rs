@@ -14,21 +14,32 @@ use video::world::{RIDE, World};
 
 laws::suite!(walk_steps: 120, must_hold: must_hold, features: [agreement, imports, pastes, recordings, summary]);
 
-/// Whether the model promises a check for a run. The random walk fails if such a check is ever violated.
+/// Whether the model promises a check for a run. The random walk fails if such a check is ever
+/// violated.
 fn must_hold(facts: &RunFacts, check: &str) -> bool {
-    let has_enough_bandwidth = !facts.own && !facts.did(&["draw"]) && !facts.is("network", &["dead"]);
-    check == "smooth" && has_enough_bandwidth && facts.is("rule", &["lowest"]) && facts.is("show", &["film"])
+    let has_enough_bandwidth =
+        !facts.own && !facts.did(&["draw"]) && !facts.is("network", &["dead"]);
+    check == "smooth"
+        && has_enough_bandwidth
+        && facts.is("rule", &["lowest"])
+        && facts.is("show", &["film"])
 }
 
 #[test]
 fn the_estimate_is_up_to_date() {
     let results = ESTIMATE.compute().unwrap();
-    laws::files::assert_approved(&video::REGISTRATION, "src/estimate.results", &results, "estimate");
+    laws::files::assert_approved(
+        &video::REGISTRATION,
+        "src/estimate.results",
+        &results,
+        "estimate",
+    );
 }
 
 #[test]
 fn a_slow_network_stalls_for_what_each_download_takes_too_long() {
-    // A segment of 4 s has 24 megabits and takes 6 s. Twenty arrive, with a stall before all but the first.
+    // A segment of 4 s has 24 megabits and takes 6 s. Twenty arrive, with a stall before all but
+    // the first.
     let link = "video?rule=best&network=steady&bandwidth=4";
     assert_eq!(runs::value_of(link, "start"), 6.0);
     assert_eq!(runs::value_of(link, "stalled"), 19.0 * 2.0);
@@ -62,7 +73,8 @@ fn the_line_and_the_rim_can_be_dragged() {
     assert!(matches!(Drags.stroke(&world, RIDE, &view, drag.from, drag.to), Ok(Drawn::Act(_))));
     let dragged = preview(&world, &View { drag: Some(drag), ..view.clone() }).unwrap();
     assert!(dragged.playback.stalled() > world.playback.stalled());
-    let lowered = (0..560).find_map(|y| Drags.stroke(&world, RIDE, &view, (490.0, y as f32), (490.0, 560.0)).ok());
+    let lowered = (0..560)
+        .find_map(|y| Drags.stroke(&world, RIDE, &view, (490.0, y as f32), (490.0, 560.0)).ok());
     assert_eq!(lowered, Some(Drawn::Set(vec![Setting::Buffer.to(8)])));
 }
 
@@ -70,7 +82,8 @@ fn the_line_and_the_rim_can_be_dragged() {
 fn the_line_follows_a_pull_down_and_sideways() {
     let world = World::new(&Settings::new(), 1, &Default::default());
     let seconds_without_signal = |to| {
-        let view = View { drag: Some(Drag { from: (100.0, 320.0), to }), ..View::sized(800.0, 560.0) };
+        let view =
+            View { drag: Some(Drag { from: (100.0, 320.0), to }), ..View::sized(800.0, 560.0) };
         preview(&world, &view).unwrap().line.iter().filter(|kbps| **kbps == 0).count()
     };
     assert_eq!(seconds_without_signal((100.0, 560.0)), 20);

@@ -1,7 +1,7 @@
 //! Compresses its standard input to its standard output, for `xtask/src/packer.rs`.
 //!
-//! It is a program of its own, because `cargo xtask serve` needs no compressor, and because the compressors are generic:
-//! inside the unoptimised `xtask`, they would be unoptimised, too.
+//! It is a program of its own, because `cargo xtask serve` needs no compressor, and because the
+//! compressors are generic: inside the unoptimised `xtask`, they would be unoptimised, too.
 
 use std::io::{self, Cursor, Read, Write};
 
@@ -57,7 +57,8 @@ fn lzma(bytes: &[u8]) -> io::Result<Vec<u8>> {
 fn files(mut input: &[u8]) -> io::Result<Vec<File<'_>>> {
     let mut files = Vec::new();
     while !input.is_empty() {
-        let (file, rest) = first_file(input).ok_or_else(|| io::Error::other("the list of files is damaged"))?;
+        let (file, rest) =
+            first_file(input).ok_or_else(|| io::Error::other("the list of files is damaged"))?;
         files.push(file);
         input = rest;
     }

@@ -1,4 +1,5 @@
-//! The smallest app with a part that is loaded later. A test of `xtask` links it as a development build.
+//! The smallest app with a part that is loaded later. A test of `xtask` links it as a development
+//! build.
 
 #![cfg(target_arch = "wasm32")]
 

@@ -1,7 +1,8 @@
-//! Renumbers the locals of a function, so that similar code has the same bytes in all functions and compresses better.
+//! Renumbers the locals of a function, so that similar code has the same bytes in all functions and
+//! compresses better.
 //!
-//! The compiler numbers locals in the order of their first use, after the parameters. Here the frame pointer always
-//! gets the same index, and the others follow by type, the most used first.
+//! The compiler numbers locals in the order of their first use, after the parameters. Here the
+//! frame pointer always gets the same index, and the others follow by type, the most used first.
 
 use std::cmp::Reverse;
 
@@ -13,15 +14,20 @@ const FRAME_POINTER: usize = 6;
 
 /// Changes the indices in `operators`, and returns the types of the new locals.
 pub fn renumber(parameters: usize, locals: &[ValType], operators: &mut [Operator]) -> Vec<ValType> {
-    // A function with a stack frame begins by reading the stack pointer, and keeps the frame in its first local.
+    // A function with a stack frame begins by reading the stack pointer, and keeps the frame in its
+    // first local.
     let has_frame = matches!(operators.first(), Some(Operator::GlobalGet { global_index: 0 }));
-    let uses = Vec::from_iter(operators.iter_mut().filter_map(index_in).filter(|index| **index as usize >= parameters));
+    let uses = Vec::from_iter(
+        operators.iter_mut().filter_map(index_in).filter(|index| **index as usize >= parameters),
+    );
     let mut counts = vec![0; locals.len()];
     for index in &uses {
         counts[**index as usize - parameters] += 1;
     }
     let mut order = Vec::from_iter(0..locals.len());
-    order.sort_by_key(|local| (!(has_frame && *local == 0), locals[*local], Reverse(counts[*local])));
+    order.sort_by_key(|local| {
+        (!(has_frame && *local == 0), locals[*local], Reverse(counts[*local]))
+    });
 
     let first = if has_frame { FRAME_POINTER } else { FRAME_POINTER + 1 };
     let gap = if locals.is_empty() { 0 } else { first.saturating_sub(parameters) };
@@ -59,7 +65,10 @@ mod tests {
     #[test]
     fn parameters_stay_and_locals_keep_their_types() {
         let mut operators = reading([3, 4, 5, 6, 7, 7]);
-        assert_eq!(renumber(4, &[I32, F64, I32, I32], &mut operators), [I32, I32, I32, I32, I32, F64]);
+        assert_eq!(
+            renumber(4, &[I32, F64, I32, I32], &mut operators),
+            [I32, I32, I32, I32, I32, F64]
+        );
         assert_eq!(operators, reading([3, 6, 9, 8, 7, 7]));
     }
 }

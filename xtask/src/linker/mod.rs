@@ -1,10 +1,11 @@
 //! Puts the app's functions into the modules that browsers load.
 //!
-//! `wasm_split` finds out which module of the app can reach which function, and makes a small file, a chunk, for each
-//! set of modules. There are hundreds of chunks, and they call each other through the app's table of functions. `read`
-//! takes the chunks apart, `fold` removes duplicates, `plan` decides which functions each file gets, and `write` makes
-//! the files. A call within a file is direct; a call to another file goes through the table. In a release,
-//! `peephole`, `locals` and `order` make the files compress better.
+//! `wasm_split` finds out which module of the app can reach which function, and makes a small file,
+//! a chunk, for each set of modules. There are hundreds of chunks, and they call each other through
+//! the app's table of functions. `read` takes the chunks apart, `fold` removes duplicates, `plan`
+//! decides which functions each file gets, and `write` makes the files. A call within a file is
+//! direct; a call to another file goes through the table. In a release, `peephole`, `locals` and
+//! `order` make the files compress better.
 
 mod fold;
 mod locals;
@@ -24,7 +25,8 @@ use wasmparser::FuncType;
 /// The name of the main chunk, and of the module that the page loads first.
 pub const APP: &str = "app_bg";
 
-/// An index into `Program::functions`. The functions of the main chunk come first and keep their indices.
+/// An index into `Program::functions`. The functions of the main chunk come first and keep their
+/// indices.
 type FunctionId = u32;
 
 /// An instruction whose encoding depends on the file that it is written to.
@@ -42,7 +44,8 @@ struct CallSite {
     /// The position in `Function::code`.
     at: usize,
     call: Call,
-    /// If the last argument is a local, perhaps plus a constant: the length of its code, which ends at `at`.
+    /// If the last argument is a local, perhaps plus a constant: the length of its code, which ends
+    /// at `at`.
     plain_argument: Option<usize>,
 }
 
@@ -55,7 +58,8 @@ struct Function {
     calls: Vec<CallSite>,
     /// The slots of the table that the program uses as pointers to this function.
     pointers: Vec<u32>,
-    /// Whether the function must be in the main module: it is imported, exported, or uses what only that module has.
+    /// Whether the function must be in the main module: it is imported, exported, or uses what only
+    /// that module has.
     is_pinned: bool,
 }
 
@@ -65,13 +69,15 @@ type Segment = (u32, Vec<u8>);
 #[derive(Default)]
 struct Chunk {
     functions: BTreeSet<FunctionId>,
-    /// Constants may be written to memory any number of times, so several files can have the same ones.
+    /// Constants may be written to memory any number of times, so several files can have the same
+    /// ones.
     constants: Vec<Segment>,
 }
 
 #[derive(Default)]
 pub struct Program {
-    /// The main chunk as it was read. Its imports, exports, tables and globals are copied to the main module.
+    /// The main chunk as it was read. Its imports, exports, tables and globals are copied to the
+    /// main module.
     main: Vec<u8>,
     imported_functions: u32,
     types: Vec<FuncType>,
@@ -89,7 +95,9 @@ pub struct Program {
 
 impl Function {
     fn callees(&self) -> impl Iterator<Item = FunctionId> {
-        self.calls.iter().filter_map(|site| if let Call::Direct(id) = site.call { Some(id) } else { None })
+        self.calls
+            .iter()
+            .filter_map(|site| if let Call::Direct(id) = site.call { Some(id) } else { None })
     }
 }
 

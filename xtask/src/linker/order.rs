@@ -1,4 +1,5 @@
-//! Orders the functions of a file so that each follows a similar one. Brotli needs fewer bits to refer to nearby bytes.
+//! Orders the functions of a file so that each follows a similar one. Brotli needs fewer bits to
+//! refer to nearby bytes.
 
 use std::cmp::Reverse;
 
@@ -12,7 +13,8 @@ const MOST_OWNERS: usize = 48;
 /// Starts with the first function, and always continues with the most similar one that is left.
 pub fn by_similarity(program: &Program, ids: &[FunctionId]) -> Vec<FunctionId> {
     let buckets = 1 + ids.iter().map(|id| program.function(*id).code.len()).sum::<usize>();
-    // For each feature, the functions that have it and are not yet placed. Functions are positions in `ids`.
+    // For each feature, the functions that have it and are not yet placed. Functions are positions
+    // in `ids`.
     let mut owners = vec![Vec::new(); buckets + program.functions.len()];
     let mut features = vec![Vec::new(); ids.len()];
     for (function, id) in ids.iter().enumerate() {
@@ -48,8 +50,11 @@ pub fn by_similarity(program: &Program, ids: &[FunctionId]) -> Vec<FunctionId> {
                 shared[other] += 1;
             }
         }
-        let per_mille = |other: usize| 1000 * shared[other] / (features[function].len() + features[other].len());
-        let nearest = candidates.iter().copied().max_by_key(|other| (per_mille(*other), Reverse(*other)));
+        let per_mille = |other: usize| {
+            1000 * shared[other] / (features[function].len() + features[other].len())
+        };
+        let nearest =
+            candidates.iter().copied().max_by_key(|other| (per_mille(*other), Reverse(*other)));
         next = nearest.or_else(|| rest.find(|other| !is_placed[*other]));
         for other in candidates {
             shared[other] = 0;
@@ -58,7 +63,8 @@ pub fn by_similarity(program: &Program, ids: &[FunctionId]) -> Vec<FunctionId> {
     order
 }
 
-/// Hashes of sequences of eight bytes, which are below `buckets`, and a number above those for each callee.
+/// Hashes of sequences of eight bytes, which are below `buckets`, and a number above those for each
+/// callee.
 fn features_of(function: &Function, buckets: usize) -> Vec<usize> {
     const FIBONACCI_MULTIPLIER: u64 = 0x9e37_79b9_7f4a_7c15;
     let mut features = Vec::from_iter(function.callees().map(|id| buckets + id as usize));

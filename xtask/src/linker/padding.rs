@@ -1,8 +1,10 @@
-//! Gives functions with many parameters extra results, which their callers drop. That avoids a crash in WebKit.
+//! Gives functions with many parameters extra results, which their callers drop. That avoids a
+//! crash in WebKit.
 //!
-//! After a call, the WebAssembly interpreter of WebKit 2.50 on x86-64 pops the arguments and pushes the results, and only
-//! then reads two saved registers from below the stack pointer. With seven more arguments than results, they lie beyond
-//! the 128 bytes that Linux leaves alone. A signal at that moment overwrites them.
+//! After a call, the WebAssembly interpreter of WebKit 2.50 on x86-64 pops the arguments and pushes
+//! the results, and only then reads two saved registers from below the stack pointer. With seven
+//! more arguments than results, they lie beyond the 128 bytes that Linux leaves alone. A signal at
+//! that moment overwrites them.
 
 use anyhow::{Result, bail};
 use wasm_encoder::reencode::{Reencode, RoundtripReencoder};
@@ -22,13 +24,14 @@ pub fn padded_type(of: &FuncType) -> FuncType {
     FuncType::new(of.params().iter().copied(), results)
 }
 
-/// Whether JavaScript can call or implement such a function without noticing the padding. A function that returns
-/// nothing counts as one that returns 0.
+/// Whether JavaScript can call or implement such a function without noticing the padding. A
+/// function that returns nothing counts as one that returns 0.
 pub fn is_invisible(of: &FuncType) -> bool {
     count(of) == 0 || count(of) == 1 && of.results().is_empty()
 }
 
-/// Opens a block around a function's instructions, so that branches to the function's end reach the extra results.
+/// Opens a block around a function's instructions, so that branches to the function's end reach the
+/// extra results.
 pub fn begin_body(of: &FuncType, code: &mut Vec<u8>) -> Result<()> {
     let block = match of.results() {
         _ if count(of) == 0 => return Ok(()),

@@ -19,9 +19,13 @@ pub fn shorten<'a>(operators: Vec<Operator<'a>>) -> Vec<Operator<'a>> {
                     continue;
                 }
             }
-            Block { .. } | Loop { .. } | If { .. } | End | Br { .. } | BrIf { .. } | BrTable { .. } => {
-                fresh_block = None
-            }
+            Block { .. }
+            | Loop { .. }
+            | If { .. }
+            | End
+            | Br { .. }
+            | BrIf { .. }
+            | BrTable { .. } => fresh_block = None,
             I32Add => {
                 if let [.., I32Const { value: sum }, I32Add, I32Const { value }] = &mut code[..] {
                     *sum = sum.wrapping_add(*value);
@@ -36,7 +40,8 @@ pub fn shorten<'a>(operators: Vec<Operator<'a>>) -> Vec<Operator<'a>> {
     code
 }
 
-/// Negates the condition with which the code ends. Comparisons of floats have no opposites, because of NaN.
+/// Negates the condition with which the code ends. Comparisons of floats have no opposites, because
+/// of NaN.
 fn negate(code: &mut Vec<Operator>) {
     const OPPOSITES: [[Operator; 2]; 8] = [
         [I32Eq, I32Ne],

@@ -10,8 +10,8 @@ pub const FIGURE: &str = "figure";
 pub const FRONT: &str = "front";
 /// The end of the name of the module with an explainer's extras.
 pub const EXTRAS: &str = "_extras";
-/// What at least this percentage of the explainers needs is in the main module. A lower one would favour pages with
-/// several topics over pages with one.
+/// What at least this percentage of the explainers needs is in the main module. A lower one would
+/// favour pages with several topics over pages with one.
 const NEARLY_ALL_PERCENT: usize = 95;
 
 /// The chunks that each module needs besides the main one, by the module's name.
@@ -25,14 +25,18 @@ pub struct File {
     pub(super) constants: BTreeSet<String>,
 }
 
-/// The module that is always loaded together with `module`, which need not repeat its code: the explainer of extras.
+/// The module that is always loaded together with `module`, which need not repeat its code: the
+/// explainer of extras.
 pub fn base_of(module: &str) -> Option<&str> {
     module.strip_suffix(EXTRAS)
 }
 
-/// The functions or chunks that join the main module: those that the figure shares with any other module, and those that
-/// nearly all explainers need. `contents` finds them in a module's chunks.
-fn common<T: Ord>(modules: &ModuleChunks, contents: impl Fn(&BTreeSet<String>) -> BTreeSet<T>) -> BTreeSet<T> {
+/// The functions or chunks that join the main module: those that the figure shares with any other
+/// module, and those that nearly all explainers need. `contents` finds them in a module's chunks.
+fn common<T: Ord>(
+    modules: &ModuleChunks,
+    contents: impl Fn(&BTreeSet<String>) -> BTreeSet<T>,
+) -> BTreeSet<T> {
     let mut users: BTreeMap<T, Vec<&str>> = BTreeMap::new();
     for (module, chunks) in modules {
         for item in contents(chunks) {
@@ -49,26 +53,35 @@ fn common<T: Ord>(modules: &ModuleChunks, contents: impl Fn(&BTreeSet<String>) -
 }
 
 impl Program {
-    fn functions_of<'a>(&self, chunks: impl IntoIterator<Item = &'a String>) -> BTreeSet<FunctionId> {
+    fn functions_of<'a>(
+        &self,
+        chunks: impl IntoIterator<Item = &'a String>,
+    ) -> BTreeSet<FunctionId> {
         chunks.into_iter().flat_map(|chunk| &self.chunks[chunk].functions).copied().collect()
     }
 
     /// The name and the bytes of each function that every figure loads.
     pub fn shared_functions(&self, modules: &ModuleChunks) -> Vec<(&str, usize)> {
-        let files = self.in_modules(modules).into_iter().filter(|file| [APP, FIGURE].contains(&&*file.name));
+        let files = self
+            .in_modules(modules)
+            .into_iter()
+            .filter(|file| [APP, FIGURE].contains(&&*file.name));
         // A call takes about three bytes.
         let size = |id| self.function(id).code.len() + 3 * self.function(id).calls.len();
         files.flat_map(|file| file.functions).map(|id| (self.name(id), size(id))).collect()
     }
 
-    /// The modules of plain figures that have the `Debug` of floats, which the panic message of `clamp` brings along.
+    /// The modules of plain figures that have the `Debug` of floats, which the panic message of
+    /// `clamp` brings along.
     pub fn float_printers(&self, modules: &ModuleChunks) -> Vec<String> {
         let prints_floats = |name: &str| {
-            (name.starts_with("<f32 as ") || name.starts_with("<f64 as ")) && name.contains("fmt::Debug>::fmt")
+            (name.starts_with("<f32 as ") || name.starts_with("<f64 as "))
+                && name.contains("fmt::Debug>::fmt")
         };
         let mut files = self.in_modules(modules);
         files.retain(|file| {
-            [APP, FIGURE].contains(&&*file.name) || modules.contains_key(&[&file.name, EXTRAS].concat())
+            [APP, FIGURE].contains(&&*file.name)
+                || modules.contains_key(&[&file.name, EXTRAS].concat())
         });
         files.retain(|file| file.functions.iter().any(|id| prints_floats(self.name(*id))));
         files.into_iter().map(|file| file.name).collect()
@@ -85,7 +98,8 @@ impl Program {
         let app = BTreeSet::from([APP.to_string()]);
         let main = File {
             name: APP.into(),
-            functions: &self.functions_of(&app) | &common(modules, |chunks| self.functions_of(chunks)),
+            functions: &self.functions_of(&app)
+                | &common(modules, |chunks| self.functions_of(chunks)),
             constants: &app | &common(modules, BTreeSet::clone),
         };
         let mut files = Vec::new();
@@ -93,7 +107,8 @@ impl Program {
             let base = base_of(module).map(|base| modules[base].clone()).unwrap_or_default();
             files.push(File {
                 name: module.clone(),
-                functions: &(&self.functions_of(chunks) - &self.functions_of(&base)) - &main.functions,
+                functions: &(&self.functions_of(chunks) - &self.functions_of(&base))
+                    - &main.functions,
                 constants: &(chunks - &base) - &main.constants,
             });
         }

@@ -1,8 +1,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use wasm_encoder::{
-    BlockType, CodeSection, ConstExpr, ElementSection, Elements, Function, FunctionSection, GlobalSection, GlobalType,
-    MemorySection, MemoryType, Module, NameMap, NameSection, RefType, TableSection, TableType, TypeSection, ValType,
+    BlockType, CodeSection, ConstExpr, ElementSection, Elements, Function, FunctionSection,
+    GlobalSection, GlobalType, MemorySection, MemoryType, Module, NameMap, NameSection, RefType,
+    TableSection, TableType, TypeSection, ValType,
 };
 
 use super::plan::ModuleChunks;
@@ -13,12 +14,29 @@ use crate::site::Profile;
 type Sample = (&'static str, i32, &'static [i32]);
 
 const MAIN: [Sample; 2] = [("start", 1, &[2, 3]), ("on_click", 2, &[])];
-const RING: [Sample; 5] =
-    [("open", 3, &[4, 5]), ("forwards", 0, &[6]), ("twin_a", 4, &[]), ("twin_b", 4, &[]), ("pointed_at", 4, &[])];
+const RING: [Sample; 5] = [
+    ("open", 3, &[4, 5]),
+    ("forwards", 0, &[6]),
+    ("twin_a", 4, &[]),
+    ("twin_b", 4, &[]),
+    ("pointed_at", 4, &[]),
+];
 
 fn define_table_memory_and_stack(module: &mut Module) {
-    let table = TableType { element_type: RefType::FUNCREF, minimum: 8, maximum: None, table64: false, shared: false };
-    let memory = MemoryType { minimum: 1, maximum: None, memory64: false, shared: false, page_size_log2: None };
+    let table = TableType {
+        element_type: RefType::FUNCREF,
+        minimum: 8,
+        maximum: None,
+        table64: false,
+        shared: false,
+    };
+    let memory = MemoryType {
+        minimum: 1,
+        maximum: None,
+        memory64: false,
+        shared: false,
+        page_size_log2: None,
+    };
     let stack = GlobalType { val_type: ValType::I32, mutable: true, shared: false };
     module.section(TableSection::new().table(table)).section(MemorySection::new().memory(memory));
     module.section(GlobalSection::new().global(stack, &ConstExpr::i32_const(0)));
@@ -26,7 +44,8 @@ fn define_table_memory_and_stack(module: &mut Module) {
 
 /// A module whose functions with the indices `in_table` fill the slots from `first_slot` on.
 fn module(functions: &[Sample], first_slot: i32, in_table: &[u32]) -> Vec<u8> {
-    let (mut types, mut list, mut code) = (TypeSection::new(), FunctionSection::new(), CodeSection::new());
+    let (mut types, mut list, mut code) =
+        (TypeSection::new(), FunctionSection::new(), CodeSection::new());
     let (mut names, mut name_section) = (NameMap::new(), NameSection::new());
     types.ty().function([], []);
     for (index, (name, constant, slots)) in (0..).zip(functions) {
@@ -68,7 +87,9 @@ fn program_with(chunk: &[Sample; 5]) -> Program {
 /// An app with two topics, in which `users` need the chunk.
 fn modules(users: &[&str]) -> ModuleChunks {
     let chunks = |module| BTreeSet::from_iter(users.contains(&module).then(|| "chunk".to_string()));
-    ["figure", "lesson", "raft", "raft_extras", "ring", "ring_extras"].map(|it| (it.to_string(), chunks(it))).into()
+    ["figure", "lesson", "raft", "raft_extras", "ring", "ring_extras"]
+        .map(|it| (it.to_string(), chunks(it)))
+        .into()
 }
 
 #[test]
@@ -84,12 +105,22 @@ fn code_is_in_the_main_module_if_a_figure_would_load_it_anyway() {
     ] {
         let files = program.in_modules(&modules(users));
         let contents = files.iter().filter(|file| !file.functions.is_empty()).map(|file| {
-            format!("{}: {}", file.name, Vec::from_iter(file.functions.iter().map(|id| program.name(*id))).join(" "))
+            format!(
+                "{}: {}",
+                file.name,
+                Vec::from_iter(file.functions.iter().map(|id| program.name(*id))).join(" ")
+            )
         });
         assert_eq!(Vec::from_iter(contents).join("; "), expected);
-        for (files, profile) in [(files, Profile::Release), (program.plan_single_file(), Profile::Quick)] {
+        for (files, profile) in
+            [(files, Profile::Release), (program.plan_single_file(), Profile::Quick)]
+        {
             for (name, module) in write::modules(&program, &files, profile).unwrap() {
-                assert_eq!(wasmparser::validate(&module).err().map(|why| why.to_string()), None, "{name}");
+                assert_eq!(
+                    wasmparser::validate(&module).err().map(|why| why.to_string()),
+                    None,
+                    "{name}"
+                );
             }
         }
     }
@@ -97,7 +128,13 @@ fn code_is_in_the_main_module_if_a_figure_would_load_it_anyway() {
 
 #[test]
 fn calls_that_do_nothing_are_removed() {
-    let program = program_with(&[("open", 3, &[4, 6, 5]), ("idle", 0, &[5, 5]), ("empty", 0, &[]), RING[2], RING[4]]);
+    let program = program_with(&[
+        ("open", 3, &[4, 6, 5]),
+        ("idle", 0, &[5, 5]),
+        ("empty", 0, &[]),
+        RING[2],
+        RING[4],
+    ]);
     let open = program.functions.iter().find(|function| function.name == "open").unwrap();
     assert_eq!(Vec::from_iter(open.callees().map(|id| program.name(id))), ["twin_a"]);
 }
@@ -106,12 +143,16 @@ fn calls_that_do_nothing_are_removed() {
 fn a_topic_that_prints_floats_is_named() {
     let mut chunk = RING;
     chunk[4].0 = "<f64 as core[c593]::fmt::Debug>::fmt";
-    assert_eq!(program_with(&chunk).float_printers(&modules(&["lesson", "raft_extras", "ring"])), ["ring"]);
+    assert_eq!(
+        program_with(&chunk).float_printers(&modules(&["lesson", "raft_extras", "ring"])),
+        ["ring"]
+    );
 }
 
 #[test]
 fn no_function_has_seven_more_parameters_than_results() {
-    let (mut types, mut list, mut code) = (TypeSection::new(), FunctionSection::new(), CodeSection::new());
+    let (mut types, mut list, mut code) =
+        (TypeSection::new(), FunctionSection::new(), CodeSection::new());
     types.ty().function([ValType::I32; 10], [ValType::F32]);
     // The function calls itself, and ends in three ways: by `return`, by a branch, and at its end.
     let mut body = Function::new([]);
@@ -126,7 +167,8 @@ fn no_function_has_seven_more_parameters_than_results() {
     define_table_memory_and_stack(&mut module);
     module.section(code.function(&body));
     let module = module.finish();
-    let program = Program::read(&module, module.clone(), &BTreeMap::new(), Profile::Release).unwrap();
+    let program =
+        Program::read(&module, module.clone(), &BTreeMap::new(), Profile::Release).unwrap();
     let written = write::modules(&program, &program.plan_single_file(), Profile::Release).unwrap();
     let known = wasmparser::validate(&written["app_bg.wasm"]).unwrap();
     let of = known[known.as_ref().core_type_at_in_module(0)].unwrap_func();

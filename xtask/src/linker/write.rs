@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use anyhow::{Context, Result};
 use wasm_encoder::reencode::{Reencode, RoundtripReencoder};
 use wasm_encoder::{
-    CodeSection, ConstExpr, DataSection, ElementSection, Elements, ExportSection, FunctionSection, GlobalSection,
-    GlobalType, ImportSection, InstructionSink, MemorySection, MemoryType, Module, NameMap, NameSection, RefType,
-    TableSection, TableType, TypeSection, ValType,
+    CodeSection, ConstExpr, DataSection, ElementSection, Elements, ExportSection, FunctionSection,
+    GlobalSection, GlobalType, ImportSection, InstructionSink, MemorySection, MemoryType, Module,
+    NameMap, NameSection, RefType, TableSection, TableType, TypeSection, ValType,
 };
 use wasmparser::{ExternalKind, Parser, Payload};
 
@@ -21,7 +21,11 @@ const MAIN: &str = "app";
 const VARIABLE: GlobalType = GlobalType { val_type: ValType::I32, mutable: true, shared: false };
 
 /// The modules by their file names. `files` begins with the main module.
-pub fn modules(program: &Program, files: &[File], profile: Profile) -> Result<BTreeMap<String, Vec<u8>>> {
+pub fn modules(
+    program: &Program,
+    files: &[File],
+    profile: Profile,
+) -> Result<BTreeMap<String, Vec<u8>>> {
     let orders = Vec::from_iter(files.iter().map(|file| function_order(program, file, profile)));
     let slots = new_slots(program, files, &orders);
     let module = |(file, order): (&File, Vec<FunctionId>)| {
@@ -30,24 +34,34 @@ pub fn modules(program: &Program, files: &[File], profile: Profile) -> Result<BT
         let writer = Writer { program, file, slots: &slots, profile, order, indices };
         let module = writer.module()?;
         if profile == Profile::Release {
-            wasmparser::validate(&module).with_context(|| format!("the linker has made {} invalid", file.name))?;
+            wasmparser::validate(&module)
+                .with_context(|| format!("the linker has made {} invalid", file.name))?;
         }
         Ok((format!("{}.wasm", file.name), module))
     };
     files.iter().zip(orders).map(module).collect()
 }
 
-/// A slot for each function that is called from a file without it, unless the function has one already.
-fn new_slots(program: &Program, files: &[File], orders: &[Vec<FunctionId>]) -> BTreeMap<FunctionId, u32> {
+/// A slot for each function that is called from a file without it, unless the function has one
+/// already.
+fn new_slots(
+    program: &Program,
+    files: &[File],
+    orders: &[Vec<FunctionId>],
+) -> BTreeMap<FunctionId, u32> {
     let mut called = BTreeSet::new();
     for file in files {
         let callees = file.functions.iter().flat_map(|id| program.function(*id).callees());
-        called.extend(callees.filter(|id| !file.functions.contains(id) && program.function(*id).pointers.is_empty()));
+        called.extend(callees.filter(|id| {
+            !file.functions.contains(id) && program.function(*id).pointers.is_empty()
+        }));
     }
     // Functions of the same files get neighbouring slots, so that a file fills few runs of slots.
     let in_order = (0..program.imported_functions).chain(orders.iter().flatten().copied());
     let mut called = Vec::from_iter(in_order.filter(|id| called.remove(id)));
-    called.sort_by_cached_key(|id| Vec::from_iter(files.iter().map(|file| !file.functions.contains(id))));
+    called.sort_by_cached_key(|id| {
+        Vec::from_iter(files.iter().map(|file| !file.functions.contains(id)))
+    });
     called.into_iter().zip(program.free_slot..).collect()
 }
 
@@ -69,12 +83,16 @@ struct Writer<'a> {
 
 impl Writer<'_> {
     fn module(&self) -> Result<Vec<u8>> {
-        let (mut types, mut functions, mut code) = (TypeSection::new(), FunctionSection::new(), CodeSection::new());
-        // Types have the same indices in all files. An unused type is left empty, which compresses to almost nothing.
+        let (mut types, mut functions, mut code) =
+            (TypeSection::new(), FunctionSection::new(), CodeSection::new());
+        // Types have the same indices in all files. An unused type is left empty, which compresses
+        // to almost nothing.
         let used = self.used_types();
         for (index, of) in (0..).zip(&self.program.types) {
             match used.contains(&index) {
-                true => types.ty().func_type(&RoundtripReencoder.func_type(padding::padded_type(of))?),
+                true => {
+                    types.ty().func_type(&RoundtripReencoder.func_type(padding::padded_type(of))?)
+                }
                 false => types.ty().function([], []),
             }
         }
@@ -123,9 +141,20 @@ impl Writer<'_> {
                 }
             }
         } else {
-            let memory = MemoryType { minimum: 1, maximum: None, memory64: false, shared: false, page_size_log2: None };
-            let table =
-                TableType { element_type: RefType::FUNCREF, minimum: 0, maximum: None, table64: false, shared: false };
+            let memory = MemoryType {
+                minimum: 1,
+                maximum: None,
+                memory64: false,
+                shared: false,
+                page_size_log2: None,
+            };
+            let table = TableType {
+                element_type: RefType::FUNCREF,
+                minimum: 0,
+                maximum: None,
+                table64: false,
+                shared: false,
+            };
             imports.import(MAIN, "memory", memory).import(MAIN, "__indirect_function_table", table);
             imports.import(MAIN, STACK, VARIABLE);
         }
@@ -148,14 +177,25 @@ impl Writer<'_> {
                         tables.table(table);
                     }
                 }
-                Payload::MemorySection(section) => RoundtripReencoder.parse_memory_section(&mut memories, section)?,
-                Payload::GlobalSection(section) => RoundtripReencoder.parse_global_section(&mut globals, section)?,
+                Payload::MemorySection(section) => {
+                    RoundtripReencoder.parse_memory_section(&mut memories, section)?
+                }
+                Payload::GlobalSection(section) => {
+                    RoundtripReencoder.parse_global_section(&mut globals, section)?
+                }
                 Payload::ExportSection(section) => {
                     for export in section {
                         let export = export?;
-                        let index =
-                            if export.kind == ExternalKind::Func { self.indices[&export.index] } else { export.index };
-                        exports.export(export.name, RoundtripReencoder.export_kind(export.kind)?, index);
+                        let index = if export.kind == ExternalKind::Func {
+                            self.indices[&export.index]
+                        } else {
+                            export.index
+                        };
+                        exports.export(
+                            export.name,
+                            RoundtripReencoder.export_kind(export.kind)?,
+                            index,
+                        );
                     }
                 }
                 _ => {}
@@ -187,24 +227,33 @@ impl Writer<'_> {
         match call {
             Call::Direct(callee) => match self.indices.get(&callee) {
                 Some(index) => code.call(*index),
-                None => code.i32_const(self.slots_of(callee)[0] as i32).call_indirect(0, self.type_of(call)),
+                None => code
+                    .i32_const(self.slots_of(callee)[0] as i32)
+                    .call_indirect(0, self.type_of(call)),
             },
             _ => code.call_indirect(0, self.type_of(call)),
         };
     }
 
     fn elements(&self) -> ElementSection {
-        let filled =
-            self.indices.iter().flat_map(|(id, index)| self.slots_of(*id).iter().map(|slot| (*slot, vec![*index])));
+        let filled = self
+            .indices
+            .iter()
+            .flat_map(|(id, index)| self.slots_of(*id).iter().map(|slot| (*slot, vec![*index])));
         let mut section = ElementSection::new();
         for (start, run) in joined(filled.collect()) {
-            section.active(None, &ConstExpr::i32_const(start as i32), Elements::Functions(run.into()));
+            section.active(
+                None,
+                &ConstExpr::i32_const(start as i32),
+                Elements::Functions(run.into()),
+            );
         }
         section
     }
 
     fn data(&self) -> DataSection {
-        let constants = self.file.constants.iter().flat_map(|chunk| &self.program.chunks[chunk].constants);
+        let constants =
+            self.file.constants.iter().flat_map(|chunk| &self.program.chunks[chunk].constants);
         let variables = self.program.variables.iter().filter(|_| self.file.name == APP);
         let mut section = DataSection::new();
         for (address, bytes) in joined(constants.chain(variables).cloned().collect()) {

@@ -1,4 +1,5 @@
-//! `cargo xtask serve`: the app on 127.0.0.1. The server listens at once, and shows each build when it is ready.
+//! `cargo xtask serve`: the app on 127.0.0.1. The server listens at once, and shows each build when
+//! it is ready.
 
 mod status;
 mod terminal;
@@ -56,9 +57,14 @@ impl Serve {
         if self.open {
             open_in_browser(&url);
         }
-        let options = Options { addresses: self.addresses.clone(), works_offline: false, ..Options::new(profile) };
+        let options = Options {
+            addresses: self.addresses.clone(),
+            works_offline: false,
+            ..Options::new(profile)
+        };
         let builder = Builder { options, out, status };
-        // The file times are read before the build, so that a file saved during the build triggers the next one.
+        // The file times are read before the build, so that a file saved during the build triggers
+        // the next one.
         let seen = watch::snapshot();
         let first_builds = || -> Result<()> {
             let was_built_before = modules::compiled_file(Topics::All.package(), profile).exists();
@@ -100,7 +106,10 @@ impl Serve {
 fn port_is_free(port: u16) -> bool {
     match std::net::TcpListener::bind(("127.0.0.1", port)) {
         Ok(_) => true,
-        Err(error) => error.kind() != io::ErrorKind::AddrInUse && error.kind() != io::ErrorKind::PermissionDenied,
+        Err(error) => {
+            error.kind() != io::ErrorKind::AddrInUse
+                && error.kind() != io::ErrorKind::PermissionDenied
+        }
     }
 }
 
@@ -114,7 +123,8 @@ struct Builder {
 impl Builder {
     fn build(&self, topics: Topics) -> Result<()> {
         let count = Arc::new(Count::default());
-        let options = Options { topics, progress: Progress::Counted(count.clone()), ..self.options.clone() };
+        let options =
+            Options { topics, progress: Progress::Counted(count.clone()), ..self.options.clone() };
         let what = match topics {
             Topics::Headline => "the first topics".into(),
             Topics::All => format!("all {} topics", topics.slugs().len()),
@@ -125,7 +135,9 @@ impl Builder {
             while !building.is_finished() {
                 let text = match count.done_of_all() {
                     (0, _) => format!("Building {what}: fetching libraries"),
-                    (done, all) if done < all => format!("Building {what}: {done} of {all} crates are compiled"),
+                    (done, all) if done < all => {
+                        format!("Building {what}: {done} of {all} crates are compiled")
+                    }
                     _ => format!("Building {what}: putting the page together"),
                 };
                 line.show(&text);
@@ -154,8 +166,15 @@ fn open_in_browser(url: &str) {
         "windows" => ("cmd", &["/C", "start", ""]),
         _ => ("xdg-open", &[]),
     };
-    let started = Command::new(program).args(arguments).arg(url).stdout(Stdio::null()).stderr(Stdio::null()).spawn();
+    let started = Command::new(program)
+        .args(arguments)
+        .arg(url)
+        .stdout(Stdio::null())
+        .stderr(Stdio::null())
+        .spawn();
     if started.is_err() {
-        println!("Could not open a browser, because {program} is missing; open the address yourself");
+        println!(
+            "Could not open a browser, because {program} is missing; open the address yourself"
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! What open pages learn about the build, and the page that stands in for those that are not built yet.
+//! What open pages learn about the build, and the page that stands in for those that are not built
+//! yet.
 
 use std::path::Path;
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
@@ -9,8 +10,8 @@ use static_server::{Site, content_type};
 use crate::prebuilt::Prebuilt;
 
 /// The server adds this to each page; `dist/` never contains it.
-const HEAD_TAIL: &str = "<link rel=\"stylesheet\" href=\"/__dev/status.css\">\
-                         <script src=\"/__dev/status.js\" defer></script>";
+const HEAD_TAIL: &str = "<link rel=\"stylesheet\" href=\"/__dev/status.css\"><script \
+                         src=\"/__dev/status.js\" defer></script>";
 const SCRIPT: &str = include_str!("status.js");
 const FIRST_REPORT: &str = "const FIRST_REPORT = null;";
 /// The waiting page links to the latest release in place of this comment.
@@ -28,7 +29,8 @@ pub struct Status {
 }
 
 struct State {
-    /// Grows with each change. It starts at the current time, so that open pages notice a restart of the server.
+    /// Grows with each change. It starts at the current time, so that open pages notice a restart
+    /// of the server.
     version: u64,
     /// The version at which the served files were built.
     build: u64,
@@ -40,14 +42,31 @@ struct State {
 
 /// Serves the folder `out`, and the status below `/__dev/`.
 pub fn site(out: &Path, status: Arc<Status>) -> Site {
-    Site { head_tail: HEAD_TAIL, intercept: Some(Box::new(move |path| status.answer(path))), ..Site::new(out) }
+    Site {
+        head_tail: HEAD_TAIL,
+        intercept: Some(Box::new(move |path| status.answer(path))),
+        ..Site::new(out)
+    }
 }
 
 impl Status {
-    pub fn new(all_topics: Vec<&'static str>, is_watching: bool, release: Option<Prebuilt>) -> Self {
-        let version = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |elapsed| elapsed.as_millis() as u64);
-        let state = State { version, build: 0, topics: Vec::new(), activity: "Starting the build".into() };
-        Status { all_topics, is_watching, release, state: Mutex::new(state), changed: Condvar::new() }
+    pub fn new(
+        all_topics: Vec<&'static str>,
+        is_watching: bool,
+        release: Option<Prebuilt>,
+    ) -> Self {
+        let version = SystemTime::now()
+            .duration_since(UNIX_EPOCH)
+            .map_or(0, |elapsed| elapsed.as_millis() as u64);
+        let state =
+            State { version, build: 0, topics: Vec::new(), activity: "Starting the build".into() };
+        Status {
+            all_topics,
+            is_watching,
+            release,
+            state: Mutex::new(state),
+            changed: Condvar::new(),
+        }
     }
 
     pub fn set_activity(&self, text: &str) {
@@ -76,12 +95,16 @@ impl Status {
         if let Some(seen) = path.strip_prefix("__dev/after/") {
             let is_old = |state: &mut State| state.version.to_string() == seen;
             let waited = self.changed.wait_timeout_while(state, LONGEST_WAIT, is_old);
-            return Some((content_type("json"), self.report(&waited.unwrap_or_else(PoisonError::into_inner).0)));
+            return Some((
+                content_type("json"),
+                self.report(&waited.unwrap_or_else(PoisonError::into_inner).0),
+            ));
         }
         let (extension, body) = match path {
-            "__dev/status.js" => {
-                ("js", SCRIPT.replace(FIRST_REPORT, &FIRST_REPORT.replace("null", &self.report(&state))))
-            }
+            "__dev/status.js" => (
+                "js",
+                SCRIPT.replace(FIRST_REPORT, &FIRST_REPORT.replace("null", &self.report(&state))),
+            ),
             "__dev/status.css" => ("css", include_str!("status.css").into()),
             RELEASE_PATH => ("html", self.release.as_ref()?.html.clone()),
             _ if self.is_unbuilt_page(&state, path) => ("html", self.waiting_page()),
@@ -94,8 +117,9 @@ impl Status {
         let page = include_str!("waiting.html").replace("</head>", &format!("{HEAD_TAIL}</head>"));
         let Some(Prebuilt { version, .. }) = &self.release else { return page };
         let offer = format!(
-            "<p class=\"release\"><a href=\"/{RELEASE_PATH}\" target=\"_blank\">Open release {version} now</a>\
-             That is the prebuilt file, not your checkout: it has none of the changes since {version}.</p>"
+            "<p class=\"release\"><a href=\"/{RELEASE_PATH}\" target=\"_blank\">Open release \
+             {version} now</a>That is the prebuilt file, not your checkout: it has none of the \
+             changes since {version}.</p>"
         );
         page.replace(RELEASE_MARK, &offer)
     }
@@ -103,7 +127,9 @@ impl Status {
     fn is_unbuilt_page(&self, state: &State, path: &str) -> bool {
         match path {
             "" | "index.html" => state.topics.is_empty(),
-            _ => path.strip_suffix(".html").is_some_and(|slug| self.missing_topics(state).contains(&slug)),
+            _ => path
+                .strip_suffix(".html")
+                .is_some_and(|slug| self.missing_topics(state).contains(&slug)),
         }
     }
 
@@ -132,7 +158,10 @@ mod tests {
     #[test]
     fn a_page_waits_until_its_topic_is_built() {
         let status = Status::new(vec!["hash-ring", "raft"], false, None);
-        let waiting = || ["", "hash-ring.html", "raft.html", "other.html"].map(|path| status.answer(path).is_some());
+        let waiting = || {
+            ["", "hash-ring.html", "raft.html", "other.html"]
+                .map(|path| status.answer(path).is_some())
+        };
         assert_eq!(waiting(), [true, true, true, false]);
         status.set_built(vec!["hash-ring"]);
         assert_eq!(waiting(), [false, false, true, false]);
@@ -148,7 +177,9 @@ mod tests {
         let page = status.answer("").unwrap().1;
         assert!(page.contains("Open release 1.2.3") && page.contains(RELEASE_PATH));
         assert_eq!(status.answer(RELEASE_PATH).unwrap().1, "the release");
-        assert!(!Status::new(vec!["raft"], false, None).answer("").unwrap().1.contains(RELEASE_PATH));
+        assert!(
+            !Status::new(vec!["raft"], false, None).answer("").unwrap().1.contains(RELEASE_PATH)
+        );
     }
 
     #[test]

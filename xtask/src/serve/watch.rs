@@ -9,7 +9,8 @@ use std::time::{Duration, SystemTime};
 use super::Builder;
 use crate::site::{self, Topics};
 
-pub const WATCHED: &[&str] = &["src", "crates", "topics", "glossary", "assets", "index.html", "Cargo.toml"];
+pub const WATCHED: &[&str] =
+    &["src", "crates", "topics", "glossary", "assets", "index.html", "Cargo.toml"];
 
 /// `is_built`: the served files are those of the code that `seen` describes.
 pub fn watch(mut seen: Snapshot, mut is_built: bool, builder: &Builder) -> ! {
@@ -23,15 +24,21 @@ pub fn watch(mut seen: Snapshot, mut is_built: bool, builder: &Builder) -> ! {
         // Editors save several files at once: wait until they have finished.
         thread::sleep(Duration::from_millis(100));
         let before = std::mem::replace(&mut seen, snapshot());
-        let changed =
-            BTreeSet::from_iter(before.keys().chain(seen.keys()).filter(|it| before.get(*it) != seen.get(*it)));
+        let changed = BTreeSet::from_iter(
+            before.keys().chain(seen.keys()).filter(|it| before.get(*it) != seen.get(*it)),
+        );
         let is_lesson = |path: &Path| {
             path.starts_with("topics")
-                && path.iter().nth(2).is_some_and(|it| it == "lessons" || it == "exercises" || it == QUESTIONS)
+                && path
+                    .iter()
+                    .nth(2)
+                    .is_some_and(|it| it == "lessons" || it == "exercises" || it == QUESTIONS)
         };
         let lessons = Vec::from_iter(changed.iter().filter(|path| is_lesson(path)));
         let result = if is_built && lessons.len() == changed.len() {
-            builder.refresh_lessons(&lessons.iter().filter_map(|path| path.iter().nth(1)?.to_str()).collect())
+            builder.refresh_lessons(
+                &lessons.iter().filter_map(|path| path.iter().nth(1)?.to_str()).collect(),
+            )
         } else {
             let built = builder.build(Topics::All);
             is_built = built.is_ok();
@@ -43,7 +50,8 @@ pub fn watch(mut seen: Snapshot, mut is_built: bool, builder: &Builder) -> ! {
         }
         println!("The page reloads");
         // Running a lesson's steps takes longer than showing it, so that comes last.
-        for lesson in lessons.iter().filter(|path| path.is_file()).filter_map(|path| path.to_str()) {
+        for lesson in lessons.iter().filter(|path| path.is_file()).filter_map(|path| path.to_str())
+        {
             let command = if lesson.ends_with(QUESTIONS) { "questions" } else { "check" };
             if site::native(Topics::All, &[command, lesson]).is_ok() {
                 println!("{lesson} has no mistake");
@@ -64,11 +72,20 @@ pub fn snapshot() -> Snapshot {
         // A file may disappear between listing it and reading its metadata.
         let Ok(metadata) = fs::metadata(&path) else { continue };
         if metadata.is_dir() {
-            // Tests are no part of the page, and editors keep hidden files and backups beside the one that is open.
-            let is_ignored =
-                |name: &str| name == "tests" || name == "REFERENCE.md" || name.starts_with('.') || name.ends_with('~');
+            // Tests are no part of the page, and editors keep hidden files and backups beside the
+            // one that is open.
+            let is_ignored = |name: &str| {
+                name == "tests"
+                    || name == "REFERENCE.md"
+                    || name.starts_with('.')
+                    || name.ends_with('~')
+            };
             let entries = fs::read_dir(&path).into_iter().flatten().flatten();
-            paths.extend(entries.filter(|it| !is_ignored(&it.file_name().to_string_lossy())).map(|it| it.path()));
+            paths.extend(
+                entries
+                    .filter(|it| !is_ignored(&it.file_name().to_string_lossy()))
+                    .map(|it| it.path()),
+            );
         } else {
             files.insert(path, (metadata.modified().ok(), metadata.len()));
         }

@@ -1,4 +1,5 @@
-//! Pages that have the program inside, and open from a disk: the single file with the whole app, and a saved figure or lecture.
+//! Pages that have the program inside, and open from a disk: the single file with the whole app,
+//! and a saved figure or lecture.
 
 use std::fs;
 use std::path::Path;
@@ -14,15 +15,18 @@ use crate::site::{Addresses, Files, PRACTICE_STYLE, SITE_STYLE, STYLE};
 use crate::{glue, licences};
 
 pub const NAME: &str = "moving-parts.html";
-/// The pages of a saved figure and a saved lecture, before `assets/save-figure.js` has put files into them. Each has its
-/// name and its style sheets.
-const EMPTY_PAGES: [(&str, &[&str]); 2] = [("saved-figure.txt", &[STYLE]), ("saved-lecture.txt", &[STYLE, SITE_STYLE])];
+/// The pages of a saved figure and a saved lecture, before `assets/save-figure.js` has put files
+/// into them. Each has its name and its style sheets.
+const EMPTY_PAGES: [(&str, &[&str]); 2] =
+    [("saved-figure.txt", &[STYLE]), ("saved-lecture.txt", &[STYLE, SITE_STYLE])];
 
 /// Makes the single file from `files`, whose names have no hashes yet.
 pub fn file(files: &Files, addresses: &Addresses, packer: &Packer) -> Result<String> {
     let packed_files = packed_files(files);
-    let list: Vec<(&String, usize)> = packed_files.iter().map(|(name, bytes)| (*name, bytes.len())).collect();
-    let packed = packer.lzma(&Vec::from_iter(packed_files.iter().map(|(_, bytes)| &bytes[..])).concat())?;
+    let list: Vec<(&String, usize)> =
+        packed_files.iter().map(|(name, bytes)| (*name, bytes.len())).collect();
+    let packed =
+        packer.lzma(&Vec::from_iter(packed_files.iter().map(|(_, bytes)| &bytes[..])).concat())?;
     let program = filled(
         script("xtask/src/single/whole.js")?,
         [
@@ -30,7 +34,8 @@ pub fn file(files: &Files, addresses: &Addresses, packer: &Packer) -> Result<Str
             ("const BYTES = 0;", format!("const BYTES = {};", packed.len())),
         ],
     )?;
-    let page = page(files, program, &printable(&packed), &[STYLE, SITE_STYLE, PRACTICE_STYLE], addresses)?;
+    let page =
+        page(files, program, &printable(&packed), &[STYLE, SITE_STYLE, PRACTICE_STYLE], addresses)?;
     Ok(with_site(page, &addresses.url))
 }
 
@@ -42,23 +47,28 @@ fn with_site(page: String, url: &str) -> String {
     page.replacen("<title>", &format!("<link rel=\"canonical\" href=\"{url}\">\n<title>"), 1)
 }
 
-/// The pages that the browser fills when it saves a figure or a lecture, with hashes in their names.
+/// The pages that the browser fills when it saves a figure or a lecture, with hashes in their
+/// names.
 pub fn empty_pages(files: &Files, addresses: &Addresses) -> Result<Files> {
     let empty_page = |(name, sheets): (&str, &[&str])| {
-        let page = page(files, script("xtask/src/single/figure.js")?, "", sheets, addresses)?.into_bytes();
+        let page =
+            page(files, script("xtask/src/single/figure.js")?, "", sheets, addresses)?.into_bytes();
         Ok((hashed_name(name, &page), page))
     };
     EMPTY_PAGES.into_iter().map(empty_page).collect()
 }
 
-/// Reads a script without its comments, and puts the scripts that it imports in place of their imports.
+/// Reads a script without its comments, and puts the scripts that it imports in place of their
+/// imports.
 pub fn script(path: impl AsRef<Path>) -> Result<String> {
     let path = path.as_ref();
-    let text = fs::read_to_string(path).with_context(|| format!("could not read {}", path.display()))?;
-    let line = |line: &str| match line.strip_prefix("import ").and_then(|rest| rest.split('"').nth(1)) {
-        Some(other) => script(path.with_file_name(other)),
-        None => Ok(format!("{}\n", line.trim_start_matches("export "))),
-    };
+    let text =
+        fs::read_to_string(path).with_context(|| format!("could not read {}", path.display()))?;
+    let line =
+        |line: &str| match line.strip_prefix("import ").and_then(|rest| rest.split('"').nth(1)) {
+            Some(other) => script(path.with_file_name(other)),
+            None => Ok(format!("{}\n", line.trim_start_matches("export "))),
+        };
     glue::without_comments(&text)?.lines().map(line).collect()
 }
 
@@ -76,16 +86,27 @@ pub fn policy_hash(text: &str) -> String {
 }
 
 /// `packed` is the text from which `program` takes the app's files.
-fn page(files: &Files, program: String, packed: &str, sheets: &[&str], addresses: &Addresses) -> Result<String> {
+fn page(
+    files: &Files,
+    program: String,
+    packed: &str,
+    sheets: &[&str],
+    addresses: &Addresses,
+) -> Result<String> {
     let text = |name: &str| -> Result<&str> {
         let file = files.iter().find(|(known, _)| without_hash(known) == name);
         Ok(std::str::from_utf8(file.with_context(|| format!("there is no {name}"))?.1)?)
     };
-    let marks = [("void \"LOADER\";", loader(text("loader.js")?)?), ("void \"APP\";", app(text("app.js")?)?)];
+    let marks = [
+        ("void \"LOADER\";", loader(text("loader.js")?)?),
+        ("void \"APP\";", app(text("app.js")?)?),
+    ];
     let program = format!("\"use strict\";\n{}", filled(program, marks)?);
     let style = sheets.iter().map(|name| text(name)).collect::<Result<String>>()?;
     let (boot, style, licences) = (text("boot.js")?, &*style, text(licences::NAME)?);
-    for (name, text) in [("a script", &*program), ("boot.js", boot), (STYLE, style), (licences::NAME, licences)] {
+    for (name, text) in
+        [("a script", &*program), ("boot.js", boot), (STYLE, style), (licences::NAME, licences)]
+    {
         let text = text.to_lowercase();
         let breaks_page = ["</script", "<!--", "</style"].iter().any(|tag| text.contains(tag));
         ensure!(!breaks_page, "{name} contains a tag that would end its element too early");
@@ -113,13 +134,15 @@ fn page(files: &Files, program: String, packed: &str, sheets: &[&str], addresses
     ))
 }
 
-/// The files that the app fetches. Articles come without their stills. Their other pictures have no address here, so
-/// the app fetches those as well.
+/// The files that the app fetches. Articles come without their stills. Their other pictures have no
+/// address here, so the app fetches those as well.
 fn packed_files(files: &Files) -> Vec<(&String, Vec<u8>)> {
     let mut packed = Vec::new();
     for (name, bytes) in files {
-        let is_picture = ["thumbnails/", "charts/", "front/"].iter().any(|folder| name.starts_with(folder));
-        if is_picture || name.ends_with(".wasm") || name.ends_with(".txt") && name != licences::NAME {
+        let is_picture =
+            ["thumbnails/", "charts/", "front/"].iter().any(|folder| name.starts_with(folder));
+        if is_picture || name.ends_with(".wasm") || name.ends_with(".txt") && name != licences::NAME
+        {
             packed.push((name, bytes.clone()));
         } else if name.ends_with(".html") {
             let page = String::from_utf8_lossy(bytes)
@@ -131,11 +154,13 @@ fn packed_files(files: &Files) -> Vec<(&String, Vec<u8>)> {
     packed
 }
 
-/// Rewrites `loader.js`, a module, as a block of code that fills the object `loader` with the module's exports.
+/// Rewrites `loader.js`, a module, as a block of code that fills the object `loader` with the
+/// module's exports.
 fn loader(script: &str) -> Result<String> {
     let mut out = String::new();
     for line in script.lines() {
-        let line = match line.strip_prefix("export const ").and_then(|rest| rest.split_once(" = ")) {
+        let line = match line.strip_prefix("export const ").and_then(|rest| rest.split_once(" = "))
+        {
             Some((name, value)) => format!("const {name} = loader.{name} = {value}"),
             None => line.to_string(),
         };
@@ -149,15 +174,20 @@ fn loader(script: &str) -> Result<String> {
     Ok(out)
 }
 
-/// Rewrites `app.js`, a module, as a block of code that fills the object `app` with the module's exports.
+/// Rewrites `app.js`, a module, as a block of code that fills the object `app` with the module's
+/// exports.
 fn app(script: &str) -> Result<String> {
     let mut out = String::new();
     for line in script.lines() {
-        let line = if let Some((name, _)) = line.strip_prefix("import * as ").and_then(|rest| rest.split_once(" from "))
+        let line = if let Some((name, _)) =
+            line.strip_prefix("import * as ").and_then(|rest| rest.split_once(" from "))
         {
             format!("const {name} = loader;")
         } else if line.starts_with("export {") {
-            ensure!(line == "export { initSync, __wbg_init as default };", "app.js has an unexpected line: {line}");
+            ensure!(
+                line == "export { initSync, __wbg_init as default };",
+                "app.js has an unexpected line: {line}"
+            );
             "app.initSync = initSync; app.init = __wbg_init;".into()
         } else {
             line.strip_prefix("export ").unwrap_or(line).to_string()
@@ -169,7 +199,8 @@ fn app(script: &str) -> Result<String> {
     Ok(out)
 }
 
-/// Encodes bytes in base 93 (printable ASCII except space and `<`): two characters per 13 bits, lowest bits first.
+/// Encodes bytes in base 93 (printable ASCII except space and `<`): two characters per 13 bits,
+/// lowest bits first.
 fn printable(bytes: &[u8]) -> String {
     let digit = |value: u32| char::from(33 + value as u8 + u8::from(value > 26));
     let mut out = String::with_capacity(bytes.len() * 16 / 13 + 8);
@@ -206,8 +237,11 @@ mod tests {
         let bytes: Vec<u8> = (0..5000u32).map(|i| (i * i % 251) as u8).collect();
         let text = printable(&bytes);
         assert!(text.chars().all(|c| c == '\n' || (c.is_ascii_graphic() && c != '<')));
-        let digits: Vec<u32> =
-            text.bytes().filter(|b| *b > 32).map(|b| u32::from(b) - 33 - u32::from(b > 60)).collect();
+        let digits: Vec<u32> = text
+            .bytes()
+            .filter(|b| *b > 32)
+            .map(|b| u32::from(b) - 33 - u32::from(b > 60))
+            .collect();
         let (mut back, mut held, mut bits) = (Vec::new(), 0u32, 0);
         for pair in digits.chunks(2) {
             held |= (pair[0] * 93 + pair[1]) << bits;
@@ -223,17 +257,23 @@ mod tests {
 
     #[test]
     fn modules_become_blocks() {
-        let loader =
-            loader("let a;\nexport const connect = (b) => { a = b; };\nnew URL(\"x\", import.meta.url)").unwrap();
+        let loader = loader(
+            "let a;\nexport const connect = (b) => { a = b; };\nnew URL(\"x\", import.meta.url)",
+        )
+        .unwrap();
         assert!(
-            loader.contains("const connect = loader.connect = (b)") && loader.contains("new URL(\"x\", \"file:///\")")
+            loader.contains("const connect = loader.connect = (b)")
+                && loader.contains("new URL(\"x\", \"file:///\")")
         );
         let app = app("import * as import1 from \"./loader.js\"\nexport function start() {\n}\n\
                        export { initSync, __wbg_init as default };")
         .unwrap();
         assert_eq!(
             app,
-            "const import1 = loader;\nfunction start() {\n}\napp.initSync = initSync; app.init = __wbg_init;\n"
+            "const import1 = loader;\n\
+             function start() {\n\
+             }\n\
+             app.initSync = initSync; app.init = __wbg_init;\n"
         );
     }
 }

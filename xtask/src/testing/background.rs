@@ -28,7 +28,8 @@ pub struct Background {
 
 impl Background {
     pub fn start(name: &str, command: &mut Command) -> Result<Background> {
-        let log = toolchain::metadata().target_directory.join(format!("{}.log", name.replace(' ', "-")));
+        let log =
+            toolchain::metadata().target_directory.join(format!("{}.log", name.replace(' ', "-")));
         let file = File::create(&log).with_context(|| format!("could not write {log}"))?;
         println!("\n=== in the background: {name} (output in {log})");
         command.stdin(Stdio::null()).stderr(file.try_clone()?).stdout(file);
@@ -48,7 +49,8 @@ impl Background {
 }
 
 impl Drop for Background {
-    /// Stops the command if nobody waits for it. A program that the command has started ends by itself.
+    /// Stops the command if nobody waits for it. A program that the command has started ends by
+    /// itself.
     fn drop(&mut self) {
         let _ = self.child.kill();
         let _ = self.child.wait();
@@ -61,7 +63,17 @@ mod tests {
 
     #[test]
     fn a_failure_in_the_background_is_reported() {
-        assert!(Background::start("a command that fails", &mut in_spare_time("false")).unwrap().finish().is_err());
-        assert!(Background::start("a command that passes", &mut in_spare_time("true")).unwrap().finish().is_ok());
+        assert!(
+            Background::start("a command that fails", &mut in_spare_time("false"))
+                .unwrap()
+                .finish()
+                .is_err()
+        );
+        assert!(
+            Background::start("a command that passes", &mut in_spare_time("true"))
+                .unwrap()
+                .finish()
+                .is_ok()
+        );
     }
 }

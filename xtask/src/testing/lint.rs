@@ -1,5 +1,5 @@
-//! Clippy, without checking anything twice. `cargo clippy` would check all libraries once more for native code, and
-//! again for the page.
+//! Clippy, without checking anything twice. `cargo clippy` would check all libraries once more for
+//! native code, and again for the page.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -17,13 +17,14 @@ use crate::{commands, modules};
 /// The variable that names the compiler of this workspace's own packages.
 const COMPILER: &str = "RUSTC_WORKSPACE_WRAPPER";
 
-/// The warnings of the code that has been compiled so far. They do not stop the compiler, so they hide no failed test.
+/// The warnings of the code that has been compiled so far. They do not stop the compiler, so they
+/// hide no failed test.
 #[derive(Default)]
 pub struct Lints(BTreeSet<String>);
 
 impl Lints {
-    /// Runs `cargo build` with clippy in place of the compiler, and adds all that compiles to `compiled`. Cargo repeats
-    /// the warnings of code that it need not compile again.
+    /// Runs `cargo build` with clippy in place of the compiler, and adds all that compiles to
+    /// `compiled`. Cargo repeats the warnings of code that it need not compile again.
     pub fn cargo(&mut self, cargo: &mut Command, compiled: &mut Vec<Artifact>) -> Result<()> {
         // Incremental compilation makes the first build slower.
         cargo.env(COMPILER, "clippy-driver").env("CARGO_INCREMENTAL", "0");
@@ -37,7 +38,8 @@ impl Lints {
             Ok(Message::CompilerMessage(message)) => {
                 let text = message.message.rendered.unwrap_or(message.message.message);
                 // A library and its tests have the same warnings.
-                if message.message.level != DiagnosticLevel::Warning || self.0.insert(text.clone()) {
+                if message.message.level != DiagnosticLevel::Warning || self.0.insert(text.clone())
+                {
                     println!("{text}");
                 }
             }
@@ -49,26 +51,40 @@ impl Lints {
     }
 
     pub fn verdict(&self) -> Result<()> {
-        let heads = self.0.iter().map(|text| Vec::from_iter(text.lines().take(2).map(str::trim)).join(" "));
-        ensure!(self.0.is_empty() || !are_warnings_errors(), "\n{}", Vec::from_iter(heads).join("\n"));
+        let heads =
+            self.0.iter().map(|text| Vec::from_iter(text.lines().take(2).map(str::trim)).join(" "));
+        ensure!(
+            self.0.is_empty() || !are_warnings_errors(),
+            "\n{}",
+            Vec::from_iter(heads).join("\n")
+        );
         Ok(())
     }
 }
 
-/// Warnings are errors in CI and with the project's own compiler. A newer clippy has new lints, which must not fail the
-/// tests of somebody who has changed nothing.
+/// Warnings are errors in CI and with the project's own compiler. A newer clippy has new lints,
+/// which must not fail the tests of somebody who has changed nothing.
 fn are_warnings_errors() -> bool {
-    let version = Command::new("rustc").arg("--version").output().map(|output| output.stdout).unwrap_or_default();
-    let own = toolchain::metadata().root_package().and_then(|package| package.rust_version.as_ref());
-    let is_own = own.is_some_and(|own| version.starts_with(format!("rustc {}.{}.", own.major, own.minor).as_bytes()));
+    let version = Command::new("rustc")
+        .arg("--version")
+        .output()
+        .map(|output| output.stdout)
+        .unwrap_or_default();
+    let own =
+        toolchain::metadata().root_package().and_then(|package| package.rust_version.as_ref());
+    let is_own = own.is_some_and(|own| {
+        version.starts_with(format!("rustc {}.{}.", own.major, own.minor).as_bytes())
+    });
     is_own || std::env::var_os("CI").is_some_and(|value| !value.is_empty())
 }
 
 /// The flags that Cargo would pass for `[workspace.lints.clippy]` of a manifest.
 fn workspace_lints(manifest: &str) -> Vec<String> {
     let table = manifest.lines().skip_while(|line| *line != "[workspace.lints.clippy]").skip(1);
-    let lints = table.take_while(|line| !line.starts_with('[')).filter(|line| !line.starts_with('#'));
-    let flag = |(name, level): (&str, &str)| format!("--{}=clippy::{name}", level.trim_matches('"'));
+    let lints =
+        table.take_while(|line| !line.starts_with('[')).filter(|line| !line.starts_with('#'));
+    let flag =
+        |(name, level): (&str, &str)| format!("--{}=clippy::{name}", level.trim_matches('"'));
     lints.filter_map(|line| line.split_once(" = ")).map(flag).collect()
 }
 
@@ -78,16 +94,29 @@ pub fn page(profile: Profile) -> Result<()> {
     let metadata = toolchain::metadata();
     let package = metadata.root_package().context("there is no Cargo.toml")?;
     let target = &metadata.target_directory;
-    clippy.args(["src/lib.rs", "--crate-name=moving_parts", "--crate-type=cdylib", "--emit=metadata"]);
+    clippy.args([
+        "src/lib.rs",
+        "--crate-name=moving_parts",
+        "--crate-type=cdylib",
+        "--emit=metadata",
+    ]);
     clippy
         .args(workspace_lints(&fs::read_to_string("Cargo.toml")?))
         .args(are_warnings_errors().then_some("-Dwarnings"));
-    clippy.args(["--target", TARGET, "--cfg", "feature=\"web\"", "--edition", package.edition.as_str()]);
+    clippy.args([
+        "--target",
+        TARGET,
+        "--cfg",
+        "feature=\"web\"",
+        "--edition",
+        package.edition.as_str(),
+    ]);
     clippy.arg("--out-dir").arg(target.join("lint"));
     for folder in [target.join(TARGET), target.clone()] {
         clippy.arg(format!("-Ldependency={folder}/{}/deps", profile.name()));
     }
-    let is_used = |library: &str| package.dependencies.iter().any(|it| it.name.replace('-', "_") == library);
+    let is_used =
+        |library: &str| package.dependencies.iter().any(|it| it.name.replace('-', "_") == library);
     let library = modules::library(Topics::All.package(), profile);
     let build = [&["build", "--quiet", "--message-format=json"][..], &library].concat();
     for message in Message::parse_stream(output_of(&build)?.as_bytes()) {
@@ -106,7 +135,9 @@ pub fn page(profile: Profile) -> Result<()> {
         }
     }
     // Macros read these variables.
-    clippy.env("CARGO_MANIFEST_DIR", &metadata.workspace_root).env("CARGO_PKG_NAME", package.name.as_str());
+    clippy
+        .env("CARGO_MANIFEST_DIR", &metadata.workspace_root)
+        .env("CARGO_PKG_NAME", package.name.as_str());
     commands::run(clippy.env("CARGO_PKG_VERSION", package.version.to_string()))
 }
 
@@ -116,7 +147,8 @@ mod tests {
 
     #[test]
     fn the_page_gets_the_lints_of_the_workspace() {
-        let manifest = fs::read_to_string(toolchain::metadata().workspace_root.join("Cargo.toml")).unwrap();
+        let manifest =
+            fs::read_to_string(toolchain::metadata().workspace_root.join("Cargo.toml")).unwrap();
         let flags = workspace_lints(&manifest);
         assert!(flags.contains(&"--warn=clippy::unwrap_used".into()), "{flags:?}");
         assert!(flags.iter().all(|flag| flag.starts_with("--warn=clippy::")), "{flags:?}");
@@ -126,8 +158,13 @@ mod tests {
     fn a_lint_is_found_also_in_code_that_was_compiled_before() {
         let folder = std::env::temp_dir().join(format!("moving-parts-lint-{}", std::process::id()));
         fs::create_dir_all(folder.join("src")).unwrap();
-        fs::write(folder.join("Cargo.toml"), "[package]\nname = 'sample'\nedition = '2024'\n").unwrap();
-        fs::write(folder.join("src/lib.rs"), "pub fn none(all: &[u8]) -> bool {\n    all.len() == 0\n}\n").unwrap();
+        fs::write(folder.join("Cargo.toml"), "[package]\nname = 'sample'\nedition = '2024'\n")
+            .unwrap();
+        fs::write(
+            folder.join("src/lib.rs"),
+            "pub fn none(all: &[u8]) -> bool {\n    all.len() == 0\n}\n",
+        )
+        .unwrap();
         for _ in 0..2 {
             let mut lints = Lints::default();
             let mut cargo = Command::new("cargo");

@@ -27,11 +27,12 @@ use steps::Steps;
 
 #[derive(clap::Parser)]
 pub struct Test {
-    /// Run everything: every case of the long sweeps, the release build in dist/, and all browser tests. --url,
-    /// --repository, --part pure and --part page imply this
+    /// Run everything: every case of the long sweeps, the release build in dist/, and all browser
+    /// tests. --url, --repository, --part pure and --part page imply this
     #[clap(long)]
     full: bool,
-    /// Test only what the changes since this commit can affect, with the slow tests. HEAD means uncommitted changes
+    /// Test only what the changes since this commit can affect, with the slow tests. HEAD means
+    /// uncommitted changes
     #[clap(long, value_name = "COMMIT")]
     since: Option<String>,
     /// Run the quick tests and --part release together, which is sooner than one after the other
@@ -40,11 +41,12 @@ pub struct Test {
     /// Skip the tests that need a browser
     #[clap(long)]
     no_browser: bool,
-    /// Browsers to test in, separated by commas: chromium, firefox, webkit. Firefox and WebKit are skipped if they are
-    /// not installed
+    /// Browsers to test in, separated by commas: chromium, firefox, webkit. Firefox and WebKit are
+    /// skipped if they are not installed
     #[clap(long, value_delimiter = ',', default_value = "chromium")]
     browsers: Vec<String>,
-    /// Fail if something cannot be tested on this machine, for example because a browser is not installed
+    /// Fail if something cannot be tested on this machine, for example because a browser is not
+    /// installed
     #[clap(long)]
     require: bool,
     /// Run only one part of the checks, so that several machines can share them
@@ -70,18 +72,20 @@ enum Part {
 const TOOLS: [&str; 3] = ["xtask", "packer", "static-server"];
 
 /// The `cargo` arguments that start the browser tests. Options of the tests follow.
-pub const BROWSER_TESTS: [&str; 7] = ["run", "--quiet", "--profile", "xtask", "--package", "browser-tests", "--"];
+pub const BROWSER_TESTS: [&str; 7] =
+    ["run", "--quiet", "--profile", "xtask", "--package", "browser-tests", "--"];
 
-/// The arguments of `cargo` for the pure tests and the native programs, which share one compiled copy of the topics.
+/// The arguments of `cargo` for the pure tests and the native programs, which share one compiled
+/// copy of the topics.
 ///
-/// They take longer to compile than to run. With only these passes of LLVM, they compile in 60% of the time of
-/// `opt-level = 1`, and run a tenth slower.
+/// They take longer to compile than to run. With only these passes of LLVM, they compile in 60% of
+/// the time of `opt-level = 1`, and run a tenth slower.
 const NATIVE_BUILD: [&str; 3] = [
     "--profile=whole",
     "--config",
     "build.rustflags = ['-Cno-prepopulate-passes', '-Cllvm-args=-fast-isel', \
-     '-Cpasses=function(sroa,early-cse,simplifycfg),\
-     cgscc(inline,function(sroa,early-cse,instcombine<no-verify-fixpoint>,simplifycfg)),globaldce']",
+     '-Cpasses=function(sroa,early-cse,simplifycfg),cgscc(inline,function(sroa,early-cse,\
+     instcombine<no-verify-fixpoint>,simplifycfg)),globaldce']",
 ];
 
 impl Test {
@@ -91,7 +95,10 @@ impl Test {
         let plan = Plan::new(&self, &scope);
         let packages = scope.packages();
         if packages.is_empty() {
-            println!("No file has changed since {}, so nothing was tested", self.since.unwrap_or_default());
+            println!(
+                "No file has changed since {}, so nothing was tested",
+                self.since.unwrap_or_default()
+            );
             return Ok(());
         }
         toolchain::ensure_component("fmt", "rustfmt")?;
@@ -102,17 +109,23 @@ impl Test {
 
         let mut run = Run::default();
         match plan.pure {
-            Some(_) => drop(run.steps.run("formatting", || commands::cargo(&["fmt", "--all", "--check"]))),
+            Some(_) => {
+                drop(run.steps.run("formatting", || commands::cargo(&["fmt", "--all", "--check"])))
+            }
             None => run.steps.skip("formatting and pure tests", "they are not in this --part"),
         }
         run.compile_native_code(&packages, &plan);
         let programs = run.programs_for_the_page();
-        // The page is built beside the pure tests. Browser tests have time limits, so they wait until all that is done.
+        // The page is built beside the pure tests. Browser tests have time limits, so they wait
+        // until all that is done.
         let built = thread::scope(|threads| {
             let mut builds = Vec::new();
             if let Some((native, _)) = &programs {
                 for (suite, compiling) in plan.pages.iter().zip(compiling) {
-                    builds.push((suite, threads.spawn(|| self.build_the_page(compiling, suite.profile(), native))));
+                    builds.push((
+                        suite,
+                        threads.spawn(|| self.build_the_page(compiling, suite.profile(), native)),
+                    ));
                 }
             }
             if let Some(sweeps) = plan.pure {
@@ -121,7 +134,10 @@ impl Test {
             run.steps.run("lints of native code", || run.lints.verdict());
             Vec::from_iter(builds.into_iter().filter_map(|(suite, build)| {
                 let name = format!("the rest of the {} build", suite.profile().name());
-                Some((suite, run.steps.run(&name, || build.join().map_err(|_| anyhow!("it panicked"))?)?))
+                Some((
+                    suite,
+                    run.steps.run(&name, || build.join().map_err(|_| anyhow!("it panicked"))?)?,
+                ))
             }))
         });
         if let Some((_, browser_tests)) = &programs {
@@ -134,7 +150,10 @@ impl Test {
             }
         }
         if built.len() < plan.pages.len() {
-            run.steps.skip("sizes, lints and browser tests of a page", "they need its build and the native programs");
+            run.steps.skip(
+                "sizes, lints and browser tests of a page",
+                "they need its build and the native programs",
+            );
         }
         self.name_what_is_left_out(&plan, &mut run.steps);
 
@@ -153,7 +172,12 @@ impl Test {
         outcome
     }
 
-    fn build_the_page(&self, compiling: Background, profile: Profile, native: &Path) -> Result<Report> {
+    fn build_the_page(
+        &self,
+        compiling: Background,
+        profile: Profile,
+        native: &Path,
+    ) -> Result<Report> {
         compiling.finish()?;
         let options = Options {
             single_file: profile == Profile::Release,
@@ -164,7 +188,13 @@ impl Test {
         site::build(&options, &site_folder(profile)).map(|(_, sizes)| sizes)
     }
 
-    fn test_the_page(&self, browser_tests: &Path, suite: &BrowserSuite, sizes: &Report, run: &mut Run) {
+    fn test_the_page(
+        &self,
+        browser_tests: &Path,
+        suite: &BrowserSuite,
+        sizes: &Report,
+        run: &mut Run,
+    ) {
         if suite.profile() == Profile::Release {
             run.steps.run("sizes of figures", || {
                 println!("{}", sizes.table());
@@ -172,18 +202,25 @@ impl Test {
             });
         }
         for browser in &self.browsers {
-            let name = format!("browser tests of the {} build in {browser}", suite.profile().name());
+            let name =
+                format!("browser tests of the {} build in {browser}", suite.profile().name());
             if self.no_browser {
                 run.steps.skip(&name, "--no-browser");
             } else {
-                run.steps.run(&name, || self.browser_tests(browser_tests, browser, suite, &mut run.counts));
+                run.steps.run(&name, || {
+                    self.browser_tests(browser_tests, browser, suite, &mut run.counts)
+                });
             }
         }
     }
 
     fn name_what_is_left_out(&self, plan: &Plan, steps: &mut Steps) {
         let Some(last) = plan.pages.last() else {
-            let why = if self.part.is_some() { "it is not in this --part" } else { "the change cannot affect it" };
+            let why = if self.part.is_some() {
+                "it is not in this --part"
+            } else {
+                "the change cannot affect it"
+            };
             return steps.skip("the page", why);
         };
         if last.profile() == Profile::Quick {
@@ -192,7 +229,10 @@ impl Test {
         if matches!(last, BrowserSuite::Quick { .. } | BrowserSuite::Release) {
             steps.skip("the other browser tests", "add --full");
         }
-        for other in ["chromium", "firefox", "webkit"].into_iter().filter(|it| !self.browsers.iter().any(|b| b == it)) {
+        for other in ["chromium", "firefox", "webkit"]
+            .into_iter()
+            .filter(|it| !self.browsers.iter().any(|b| b == it))
+        {
             steps.skip(&format!("browser tests in {other}"), "add it to --browsers");
         }
     }
@@ -205,7 +245,10 @@ impl Test {
         counts: &mut Vec<String>,
     ) -> Result<()> {
         let mut command = Command::new(program);
-        command.args(["--browser", browser, "--dist"]).arg(site_folder(suite.profile())).args(suite.arguments());
+        command
+            .args(["--browser", browser, "--dist"])
+            .arg(site_folder(suite.profile()))
+            .args(suite.arguments());
         command.arg(if browser == "chromium" { "--install-missing" } else { "--if-installed" });
         command.args(self.require.then_some("--require"));
         let (mut failed, mut last_line) = (Vec::new(), String::new());
@@ -230,19 +273,24 @@ struct Run {
 }
 
 impl Run {
-    /// One command compiles the tests and the programs, so that they share their libraries and the cores.
+    /// One command compiles the tests and the programs, so that they share their libraries and the
+    /// cores.
     fn compile_native_code(&mut self, packages: &[String], plan: &Plan) {
         let mut cargo = Command::new("cargo");
         cargo.arg("build").args(NATIVE_BUILD).args(["--package", scope::BROWSER_TESTS]);
         cargo.args(packages.iter().flat_map(|package| ["--package", package]));
-        cargo.args(["--bin", "native", "--bin", scope::BROWSER_TESTS]).args(plan.pure.map(|_| "--tests"));
-        self.steps.run("compiling native code", || self.lints.cargo(&mut cargo, &mut self.compiled));
+        cargo
+            .args(["--bin", "native", "--bin", scope::BROWSER_TESTS])
+            .args(plan.pure.map(|_| "--tests"));
+        self.steps
+            .run("compiling native code", || self.lints.cargo(&mut cargo, &mut self.compiled));
     }
 
     /// The paths of `native` and of the browser tests.
     fn programs_for_the_page(&mut self) -> Option<(PathBuf, PathBuf)> {
         let find = |name: &str| {
-            let mut programs = self.compiled.iter().filter(|it| it.target.name == name && !it.profile.test);
+            let mut programs =
+                self.compiled.iter().filter(|it| it.target.name == name && !it.profile.test);
             let path = programs.find_map(|program| program.executable.clone());
             path.map(PathBuf::from).with_context(|| format!("{name} has not compiled"))
         };
@@ -251,14 +299,17 @@ impl Run {
 
     fn test_without_page(&mut self, scope: &Scope, sweeps: Sweeps) {
         if *scope != Scope::Everything {
-            return self.pure_tests(&format!("pure tests of {}", scope.packages().join(", ")), sweeps);
+            return self
+                .pure_tests(&format!("pure tests of {}", scope.packages().join(", ")), sweeps);
         }
         for tool in TOOLS {
-            // One command for each: together, they would need their libraries with other features, and compile them again.
+            // One command for each: together, they would need their libraries with other features,
+            // and compile them again.
             let mut cargo = Command::new("cargo");
             cargo.args(["build", "--quiet", "--tests", "--profile", "xtask", "--package", tool]);
-            self.steps
-                .run(&format!("compiling the tests of {tool}"), || self.lints.cargo(&mut cargo, &mut self.compiled));
+            self.steps.run(&format!("compiling the tests of {tool}"), || {
+                self.lints.cargo(&mut cargo, &mut self.compiled)
+            });
         }
         self.pure_tests("pure tests", sweeps);
         if sweeps == Sweeps::Whole {
@@ -285,7 +336,15 @@ const PLAIN_CARGO: &str = "cargo doc, and the packages without tests";
 /// What a newcomer or an editor runs, as far as no other step stands for it.
 fn plain_cargo_commands() -> Result<()> {
     commands::cargo(&["doc", "--quiet", "--no-deps"])?;
-    commands::cargo(&["check", "--quiet", "--all-targets", "--package", "headline", "--package", "split-sample"])
+    commands::cargo(&[
+        "check",
+        "--quiet",
+        "--all-targets",
+        "--package",
+        "headline",
+        "--package",
+        "split-sample",
+    ])
 }
 
 /// A quick build must not replace the files that somebody is about to publish.

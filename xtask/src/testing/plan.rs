@@ -38,22 +38,36 @@ pub enum BrowserSuite {
 impl Plan {
     pub fn new(options: &Test, scope: &Scope) -> Plan {
         // Addresses are given for the files in dist/.
-        let is_full = options.full || !options.addresses.url.is_empty() || !options.addresses.repository.is_empty();
+        let is_full = options.full
+            || !options.addresses.url.is_empty()
+            || !options.addresses.repository.is_empty();
         let whole = |pages| Plan { pure: Some(Sweeps::Whole), pages };
         let sampled = |pages| Plan { pure: Some(Sweeps::Sampled), pages };
         let quick = BrowserSuite::Quick { topics: BTreeSet::new() };
         match (options.part, scope) {
             (Some(Part::QuickPure), _) if !options.full => sampled(vec![]),
             (Some(Part::Pure | Part::QuickPure), _) => whole(vec![]),
-            (Some(Part::Release), _) if !options.full => Plan { pure: None, pages: vec![BrowserSuite::Release] },
-            (Some(Part::Page | Part::Release), _) => Plan { pure: None, pages: vec![BrowserSuite::All] },
-            (None, Scope::Everything) if is_full || options.since.is_some() => whole(vec![BrowserSuite::All]),
-            (None, Scope::Everything) if options.with_release => sampled(vec![quick, BrowserSuite::Release]),
+            (Some(Part::Release), _) if !options.full => {
+                Plan { pure: None, pages: vec![BrowserSuite::Release] }
+            }
+            (Some(Part::Page | Part::Release), _) => {
+                Plan { pure: None, pages: vec![BrowserSuite::All] }
+            }
+            (None, Scope::Everything) if is_full || options.since.is_some() => {
+                whole(vec![BrowserSuite::All])
+            }
+            (None, Scope::Everything) if options.with_release => {
+                sampled(vec![quick, BrowserSuite::Release])
+            }
             (None, Scope::Everything) => sampled(vec![quick]),
             (None, Scope::Part { page, .. }) => whole(match page {
                 Page::Unaffected => vec![],
-                Page::Texts(topics) if !is_full => vec![BrowserSuite::Quick { topics: topics.clone() }],
-                Page::Texts(topics) | Page::Topics(topics) => vec![BrowserSuite::Topics(topics.clone())],
+                Page::Texts(topics) if !is_full => {
+                    vec![BrowserSuite::Quick { topics: topics.clone() }]
+                }
+                Page::Texts(topics) | Page::Topics(topics) => {
+                    vec![BrowserSuite::Topics(topics.clone())]
+                }
                 Page::Whole => vec![BrowserSuite::All],
             }),
         }
@@ -114,8 +128,12 @@ mod tests {
 
     #[test]
     fn a_changed_lesson_has_slow_tests_but_no_release_build() {
-        let scope = Scope::Part { packages: BTreeSet::new(), page: Page::Texts(["raft".into()].into()) };
-        assert_eq!(planned("test --since HEAD", &scope), (Some(Sweeps::Whole), "--suite quick --topics raft".into()));
+        let scope =
+            Scope::Part { packages: BTreeSet::new(), page: Page::Texts(["raft".into()].into()) };
+        assert_eq!(
+            planned("test --since HEAD", &scope),
+            (Some(Sweeps::Whole), "--suite quick --topics raft".into())
+        );
         assert_eq!(planned("test --since HEAD --full", &scope).1, "--suite all --topics raft");
     }
 }

@@ -1,5 +1,5 @@
-//! Runs compiled test programs side by side. `cargo test` runs one after another, and many end with one long test on
-//! one core.
+//! Runs compiled test programs side by side. `cargo test` runs one after another, and many end with
+//! one long test on one core.
 
 use std::cmp::Reverse;
 use std::path::PathBuf;
@@ -44,7 +44,10 @@ impl TestProgram {
         let executable = artifact.executable.as_ref().filter(|_| artifact.profile.test)?;
         let source = &artifact.target.src_path;
         Some(TestProgram {
-            name: source.strip_prefix(&toolchain::metadata().workspace_root).unwrap_or(source).to_string(),
+            name: source
+                .strip_prefix(&toolchain::metadata().workspace_root)
+                .unwrap_or(source)
+                .to_string(),
             executable: executable.into(),
             folder: artifact.manifest_path.parent()?.into(),
         })
@@ -61,7 +64,9 @@ impl TestProgram {
         let mut output = Vec::new();
         let outcome = commands::run_reading(&mut command, |line| {
             tally.passed += passed_tests(line).unwrap_or(0);
-            tally.failed.extend(steps::failed_test(line).map(|test| format!("{}: {test}", self.name)));
+            tally
+                .failed
+                .extend(steps::failed_test(line).map(|test| format!("{}: {test}", self.name)));
             if line.contains(" has been running for over ") {
                 // A test that hangs would never be named otherwise.
                 println!("{}: {line}", self.name);
@@ -71,7 +76,9 @@ impl TestProgram {
         });
         match outcome {
             Ok(()) => tally.failed.clear(),
-            Err(error) if tally.failed.is_empty() => tally.failed.push(format!("{}: {error:#}", self.name)),
+            Err(error) if tally.failed.is_empty() => {
+                tally.failed.push(format!("{}: {error:#}", self.name))
+            }
             Err(_) => {}
         }
         (tally, output)
@@ -81,7 +88,9 @@ impl TestProgram {
 /// Prints each program's output in one piece when it ends.
 pub fn run_all(mut programs: Vec<TestProgram>, sweeps: Sweeps) -> Tally {
     // The longest should start first. A fresh clone knows no times, and size is a fair guess.
-    programs.sort_by_cached_key(|program| Reverse(fs::metadata(&program.executable).map_or(0, |file| file.len())));
+    programs.sort_by_cached_key(|program| {
+        Reverse(fs::metadata(&program.executable).map_or(0, |file| file.len()))
+    });
     let waiting = Mutex::new(programs.iter());
     let next = || waiting.lock().unwrap_or_else(PoisonError::into_inner).next();
     let (sender, ended) = mpsc::channel();
@@ -106,7 +115,9 @@ pub fn run_all(mut programs: Vec<TestProgram>, sweeps: Sweeps) -> Tally {
 }
 
 fn is_routine(line: &str) -> bool {
-    line.is_empty() || line.starts_with("running ") || line.starts_with("test ") && line.ends_with(" ... ok")
+    line.is_empty()
+        || line.starts_with("running ")
+        || line.starts_with("test ") && line.ends_with(" ... ok")
 }
 
 /// Reads a line such as `test result: ok. 3 passed; 0 failed; …`.
@@ -125,9 +136,14 @@ mod tests {
         ("Cargo.toml", "[package]\nname = 'sample'\nedition = '2024'\n"),
         (
             "src/main.rs",
-            "fn main() { panic!() } #[test] fn finds_its_files() { std::fs::read(\"Cargo.toml\").unwrap(); }",
+            "fn main() { panic!() } #[test] fn finds_its_files() { \
+             std::fs::read(\"Cargo.toml\").unwrap(); }",
         ),
-        ("tests/slow.rs", "#[test] fn is_slow() { assert_eq!(std::env::var(\"RUN_SLOW_TESTS\").unwrap(), \"1\") }"),
+        (
+            "tests/slow.rs",
+            "#[test] fn is_slow() { assert_eq!(std::env::var(\"RUN_SLOW_TESTS\").unwrap(), \"1\") \
+             }",
+        ),
         ("tests/mixed.rs", "#[test] fn passes() {} #[test] fn fails() { panic!() }"),
         ("tests/crash.rs", "#[test] fn ends_the_program() { std::process::exit(3) }"),
         ("tests/broken.rs", "does not compile"),
@@ -135,7 +151,8 @@ mod tests {
 
     #[test]
     fn every_program_that_compiles_runs_and_each_failure_is_named() {
-        let folder = std::env::temp_dir().join(format!("moving-parts-programs-{}", std::process::id()));
+        let folder =
+            std::env::temp_dir().join(format!("moving-parts-programs-{}", std::process::id()));
         for (name, text) in SAMPLE {
             let file = folder.join(name);
             fs::create_dir_all(file.parent().unwrap()).unwrap();
@@ -143,7 +160,13 @@ mod tests {
         }
         let run = |sweeps| {
             let mut cargo = Command::new("cargo");
-            cargo.current_dir(&folder).args(["build", "--quiet", "--tests", "--target-dir", "target"]);
+            cargo.current_dir(&folder).args([
+                "build",
+                "--quiet",
+                "--tests",
+                "--target-dir",
+                "target",
+            ]);
             let mut compiled = Vec::new();
             assert!(Lints::default().cargo(&mut cargo, &mut compiled).is_err());
             run_all(compiled.iter().filter_map(TestProgram::of).collect(), sweeps)

@@ -48,12 +48,19 @@ struct Workspace(BTreeMap<String, Package>);
 impl Scope {
     /// For the files that differ between a commit and the working tree, new files included.
     pub fn since(commit: &str) -> Result<Scope> {
-        let commit = git(&["rev-parse", "--verify", "--quiet", "--end-of-options", &format!("{commit}^{{commit}}")])
-            .ok()
-            .with_context(|| format!("git knows no commit “{commit}” here; try HEAD or origin/main"))?;
+        let commit = git(&[
+            "rev-parse",
+            "--verify",
+            "--quiet",
+            "--end-of-options",
+            &format!("{commit}^{{commit}}"),
+        ])
+        .ok()
+        .with_context(|| format!("git knows no commit “{commit}” here; try HEAD or origin/main"))?;
         let changed = git(&["diff", "--name-only", "--no-renames", "-z", &commit, "--"])?;
         let new = git(&["ls-files", "--others", "--exclude-standard", "-z"])?;
-        Ok(Workspace::read().scope(changed.split('\0').chain(new.split('\0')).filter(|file| !file.is_empty())))
+        Ok(Workspace::read()
+            .scope(changed.split('\0').chain(new.split('\0')).filter(|file| !file.is_empty())))
     }
 
     /// The packages whose pure tests run.
@@ -71,34 +78,47 @@ impl Workspace {
         let mut packages = BTreeMap::new();
         for package in metadata.workspace_default_packages() {
             let folder = package.manifest_path.with_file_name("");
-            let folder = folder.strip_prefix(&metadata.workspace_root).map(|it| Vec::from_iter(it).join("/"));
+            let folder = folder
+                .strip_prefix(&metadata.workspace_root)
+                .map(|it| Vec::from_iter(it).join("/"));
             let names = |kind| {
-                let of_kind = package.dependencies.iter().filter(|it| it.kind == kind && it.path.is_some());
+                let of_kind =
+                    package.dependencies.iter().filter(|it| it.kind == kind && it.path.is_some());
                 of_kind.map(|dependency| dependency.name.clone()).collect()
             };
-            let (needs, tests_need) = (names(DependencyKind::Normal), names(DependencyKind::Development));
-            packages
-                .insert(package.name.to_string(), Package { folder: folder.unwrap_or_default(), needs, tests_need });
+            let (needs, tests_need) =
+                (names(DependencyKind::Normal), names(DependencyKind::Development));
+            packages.insert(
+                package.name.to_string(),
+                Package { folder: folder.unwrap_or_default(), needs, tests_need },
+            );
         }
         Workspace(packages)
     }
 
     fn scope<'a>(&self, files: impl Iterator<Item = &'a str>) -> Scope {
-        let (mut packages, mut changed_code, mut is_whole_page) = (BTreeSet::new(), BTreeSet::new(), false);
+        let (mut packages, mut changed_code, mut is_whole_page) =
+            (BTreeSet::new(), BTreeSet::new(), false);
         let mut changed_texts = BTreeSet::new();
         for file in files {
-            // The app's tests look at every file: for its length, its links, or the pastes that it has.
+            // The app's tests look at every file: for its length, its links, or the pastes that it
+            // has.
             packages.insert(APP.to_string());
             match Vec::from_iter(file.split('/'))[..] {
                 ["README.md" | "CHANGELOG.md" | "CONTRIBUTING.md" | "SECURITY.md"]
                 | ["docs" | "recorders" | "fuzz" | "prebuilt" | ".github", ..] => {}
                 ["topics", _, "README.md"] | ["topics", _, "recorder", ..] => {}
-                ["topics", name, "lessons" | "questions.md" | "exercises" | "tests" | "REFERENCE.md", ..]
-                    if self.is_topic(name) =>
-                {
+                [
+                    "topics",
+                    name,
+                    "lessons" | "questions.md" | "exercises" | "tests" | "REFERENCE.md",
+                    ..,
+                ] if self.is_topic(name) => {
                     changed_texts.insert(name.to_string());
                 }
-                ["tests", "browser", ..] | ["src" | "assets" | "package", ..] | ["index.html"] => is_whole_page = true,
+                ["tests", "browser", ..] | ["src" | "assets" | "package", ..] | ["index.html"] => {
+                    is_whole_page = true
+                }
                 ["tests", ..] => {}
                 ["topics" | "crates", ..] => match self.package_of(file) {
                     Some(name) => changed_code.extend([name.to_string()]),
@@ -109,11 +129,22 @@ impl Workspace {
         }
         let affected = self.with_users(&changed_code | &changed_texts);
         let has_affected = |names: &[String]| names.iter().any(|name| affected.contains(name));
-        packages.extend(self.0.iter().filter(|(_, it)| has_affected(&it.tests_need)).map(|(name, _)| name.clone()));
+        packages.extend(
+            self.0
+                .iter()
+                .filter(|(_, it)| has_affected(&it.tests_need))
+                .map(|(name, _)| name.clone()),
+        );
         packages.extend(affected.iter().cloned());
 
-        let in_page = self.0.get(APP).into_iter().flat_map(|app| &app.needs).filter(|name| affected.contains(*name));
-        let (topics, shared): (BTreeSet<String>, _) = in_page.cloned().partition(|name| self.is_topic(name));
+        let in_page = self
+            .0
+            .get(APP)
+            .into_iter()
+            .flat_map(|app| &app.needs)
+            .filter(|name| affected.contains(*name));
+        let (topics, shared): (BTreeSet<String>, _) =
+            in_page.cloned().partition(|name| self.is_topic(name));
         let page = if is_whole_page || !shared.is_empty() {
             Page::Whole
         } else if topics.is_empty() {
@@ -155,7 +186,14 @@ mod tests {
         let package = |folder: &str, needs: &[&str], tests_need: &[&str]| {
             let name = if folder.is_empty() { APP } else { folder.rsplit('/').next().unwrap() };
             let names = |all: &[&str]| all.iter().map(|name| name.to_string()).collect();
-            (name.to_string(), Package { folder: folder.into(), needs: names(needs), tests_need: names(tests_need) })
+            (
+                name.to_string(),
+                Package {
+                    folder: folder.into(),
+                    needs: names(needs),
+                    tests_need: names(tests_need),
+                },
+            )
         };
         let packages = [
             package("", &["ring", "ring-2", "raft", "draw"], &["laws"]),
@@ -201,27 +239,45 @@ mod tests {
             scope(&["crates/models/hashes/src/lib.rs"]),
             part("hashes placement ring raft moving-parts", "ring")
         );
-        assert_eq!(scope(&["crates/foundation/laws/src/lib.rs"]), part("laws ring ring-2 raft moving-parts", ""));
+        assert_eq!(
+            scope(&["crates/foundation/laws/src/lib.rs"]),
+            part("laws ring ring-2 raft moving-parts", "")
+        );
     }
 
     #[test]
     fn what_the_page_is_made_of_affects_all_of_it() {
-        for file in
-            ["crates/foundation/draw/src/lib.rs", "assets/app.css", "src/web/mod.rs", "tests/browser/src/page/mod.rs"]
-        {
-            assert!(matches!(scope(&["docs/a.md", file]), Scope::Part { page: Page::Whole, .. }), "{file}");
+        for file in [
+            "crates/foundation/draw/src/lib.rs",
+            "assets/app.css",
+            "src/web/mod.rs",
+            "tests/browser/src/page/mod.rs",
+        ] {
+            assert!(
+                matches!(scope(&["docs/a.md", file]), Scope::Part { page: Page::Whole, .. }),
+                "{file}"
+            );
         }
     }
 
     #[test]
     fn docs_need_no_browser() {
-        assert_eq!(scope(&["docs/links.md", "topics/raft/README.md", "tests/tidy.rs"]), part("moving-parts", ""));
+        assert_eq!(
+            scope(&["docs/links.md", "topics/raft/README.md", "tests/tidy.rs"]),
+            part("moving-parts", "")
+        );
         assert_eq!(scope(&[]), part("", ""));
     }
 
     #[test]
     fn an_unknown_file_affects_everything() {
-        for file in ["Cargo.lock", "xtask/src/main.rs", "glossary/terms.md", "topics/removed/src/lib.rs", "new.txt"] {
+        for file in [
+            "Cargo.lock",
+            "xtask/src/main.rs",
+            "glossary/terms.md",
+            "topics/removed/src/lib.rs",
+            "new.txt",
+        ] {
             assert_eq!(scope(&["docs/a.md", file]), Scope::Everything, "{file}");
         }
     }

@@ -22,7 +22,9 @@ impl Steps {
         let time = minutes_and_seconds(started.elapsed());
         let line = match &result {
             Ok(_) => format!("passed   {name} ({time})"),
-            Err(error) => format!("FAILED   {name} ({time}): {error:#}").replace('\n', "\n           "),
+            Err(error) => {
+                format!("FAILED   {name} ({time}): {error:#}").replace('\n', "\n           ")
+            }
         };
         println!("=== {line}");
         self.summary.push(line);
@@ -65,7 +67,8 @@ mod tests {
 
     #[test]
     fn failed_tests_are_found_in_the_output() {
-        let output = ["test a::b ... ok (12.5 s)", "test c ... FAILED (1.0 s)", "---- suite::d stdout ----"];
+        let output =
+            ["test a::b ... ok (12.5 s)", "test c ... FAILED (1.0 s)", "---- suite::d stdout ----"];
         assert_eq!(output.map(failed_test), [None, Some("c"), Some("suite::d")]);
     }
 }

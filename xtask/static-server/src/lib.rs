@@ -1,8 +1,9 @@
-//! Serves a folder on 127.0.0.1 as a plain static host does: for `cargo xtask serve` and for the browser tests.
+//! Serves a folder on 127.0.0.1 as a plain static host does: for `cargo xtask serve` and for the
+//! browser tests.
 //!
-//! The server answers GET and HEAD with whole files. Each request has its own thread and connection. The crate
-//! tiny_http does not work here: when a browser opens several connections at once, tiny_http now and then leaves one
-//! without a thread, and the page never finishes loading.
+//! The server answers GET and HEAD with whole files. Each request has its own thread and
+//! connection. The crate tiny_http does not work here: when a browser opens several connections at
+//! once, tiny_http now and then leaves one without a thread, and the page never finishes loading.
 
 use std::fs;
 use std::io::{self, Read, Write};
@@ -20,23 +21,27 @@ pub struct Served {
     pub status: u16,
 }
 
-/// Answers a request in place of the served folder: returns the content type and the body, or `None` if the folder
-/// should answer. The function may block, as long polling does, because each request has its own thread.
+/// Answers a request in place of the served folder: returns the content type and the body, or
+/// `None` if the folder should answer. The function may block, as long polling does, because each
+/// request has its own thread.
 pub type Intercept = Box<dyn Fn(&str) -> Option<(&'static str, String)> + Send + Sync>;
 
 const NO_STORE: &str = "no-store";
 
 pub struct Site {
     pub root: PathBuf,
-    /// The path at which the folder is served: "/" or "/some/path/". Requests for other paths get the status 404.
+    /// The path at which the folder is served: "/" or "/some/path/". Requests for other paths get
+    /// the status 404.
     pub prefix: String,
     pub intercept: Option<Intercept>,
-    /// HTML that is added before `</head>` in every served page. The files on disk stay as they are.
+    /// HTML that is added before `</head>` in every served page. The files on disk stay as they
+    /// are.
     pub head_tail: &'static str,
-    /// Whether answers have the header `Access-Control-Allow-Origin`. A sandboxed frame has no origin, so it needs the
-    /// header even for its own files.
+    /// Whether answers have the header `Access-Control-Allow-Origin`. A sandboxed frame has no
+    /// origin, so it needs the header even for its own files.
     pub allows_any_origin: bool,
-    /// The header `Cache-Control` of files. By default, browsers keep nothing, as development and most tests need it.
+    /// The header `Cache-Control` of files. By default, browsers keep nothing, as development and
+    /// most tests need it.
     pub cache_control: &'static str,
 }
 
@@ -77,7 +82,8 @@ impl Server {
             stopped: Arc::default(),
             acceptor: None,
         };
-        let (served, stopped, site) = (server.served.clone(), server.stopped.clone(), Arc::new(site));
+        let (served, stopped, site) =
+            (server.served.clone(), server.stopped.clone(), Arc::new(site));
         server.acceptor = Some(thread::spawn(move || {
             for connection in listener.incoming() {
                 if stopped.load(Ordering::Relaxed) {
@@ -86,8 +92,11 @@ impl Server {
                 let (site, served, stopped) = (site.clone(), served.clone(), stopped.clone());
                 // A connection that broke before it was accepted needs no answer.
                 if let Ok(connection) = connection {
-                    // Errors are ignored: they only mean that the browser closed the connection, perhaps with its tab.
-                    thread::spawn(move || drop(answer_request(&site, &served, &stopped, connection)));
+                    // Errors are ignored: they only mean that the browser closed the connection,
+                    // perhaps with its tab.
+                    thread::spawn(move || {
+                        drop(answer_request(&site, &served, &stopped, connection))
+                    });
                 }
             }
         }));
@@ -117,8 +126,9 @@ impl Server {
 impl Drop for Server {
     fn drop(&mut self) {
         self.stopped.store(true, Ordering::Relaxed);
-        // The thread that accepts connections sleeps until one arrives, so this connection wakes it. The thread then
-        // sees the flag `stopped` and closes the port. Only after that can another server use the port.
+        // The thread that accepts connections sleeps until one arrives, so this connection wakes
+        // it. The thread then sees the flag `stopped` and closes the port. Only after that can
+        // another server use the port.
         if TcpStream::connect(self.address).is_ok()
             && let Some(acceptor) = self.acceptor.take()
         {
@@ -150,8 +160,12 @@ impl Answer {
             404 => "Not Found",
             _ => "Method Not Allowed",
         };
-        let location = self.location.as_ref().map_or(String::new(), |location| format!("Location: {location}\r\n"));
-        let origins = if site.allows_any_origin { "Access-Control-Allow-Origin: *\r\n" } else { "" };
+        let location = self
+            .location
+            .as_ref()
+            .map_or(String::new(), |location| format!("Location: {location}\r\n"));
+        let origins =
+            if site.allows_any_origin { "Access-Control-Allow-Origin: *\r\n" } else { "" };
         let cache_control = if self.status == 200 { site.cache_control } else { NO_STORE };
         format!(
             "HTTP/1.1 {} {reason}\r\nContent-Type: {}\r\nContent-Length: {}\r\n{location}\
@@ -169,7 +183,8 @@ fn answer_request(
     stopped: &AtomicBool,
     mut connection: TcpStream,
 ) -> io::Result<()> {
-    // Without a timeout, threads would wait for ever: browsers open connections in advance and may never use them.
+    // Without a timeout, threads would wait for ever: browsers open connections in advance and may
+    // never use them.
     connection.set_read_timeout(Some(Duration::from_secs(60)))?;
     let Some(head) = read_head(&mut connection)? else { return Ok(()) };
     // Such a connection may outlive its server, whose files are no longer the site.
@@ -191,8 +206,8 @@ fn answer_request(
     connection.flush()
 }
 
-/// Reads the head of a request, up to the empty line. `None` if the browser closes the connection before that, or if
-/// the head is longer than 64 KiB.
+/// Reads the head of a request, up to the empty line. `None` if the browser closes the connection
+/// before that, or if the head is longer than 64 KiB.
 fn read_head(connection: &mut TcpStream) -> io::Result<Option<String>> {
     let mut head = vec![];
     let mut buffer = [0; 4096];
@@ -210,7 +225,9 @@ fn find(site: &Site, path: &str) -> Answer {
     let Some(inside) = path.strip_prefix(&site.prefix) else {
         return Answer::text(404, "not found\n");
     };
-    if let Some((content_type, body)) = site.intercept.as_ref().and_then(|intercept| intercept(inside)) {
+    if let Some((content_type, body)) =
+        site.intercept.as_ref().and_then(|intercept| intercept(inside))
+    {
         return Answer { status: 200, content_type, body: body.into(), location: None };
     }
     let Some(relative) = decode(inside).map(PathBuf::from).filter(|path| stays_inside(path)) else {
@@ -218,11 +235,16 @@ fn find(site: &Site, path: &str) -> Answer {
     };
     let mut file = site.root.join(relative);
     if file.is_dir() {
-        // Static hosts redirect to the address with a slash. Without the slash, relative addresses in the page would
-        // lack the folder's name.
+        // Static hosts redirect to the address with a slash. Without the slash, relative addresses
+        // in the page would lack the folder's name.
         if !path.ends_with('/') {
             let location = Some(format!("{path}/"));
-            return Answer { status: 301, content_type: content_type("txt"), body: vec![], location };
+            return Answer {
+                status: 301,
+                content_type: content_type("txt"),
+                body: vec![],
+                location,
+            };
         }
         file.push("index.html");
     }
@@ -231,7 +253,9 @@ fn find(site: &Site, path: &str) -> Answer {
     };
     let extension = file.extension().and_then(|extension| extension.to_str()).unwrap_or("");
     if extension == "html" && !site.head_tail.is_empty() {
-        body = String::from_utf8_lossy(&body).replacen("</head>", &format!("{}</head>", site.head_tail), 1).into();
+        body = String::from_utf8_lossy(&body)
+            .replacen("</head>", &format!("{}</head>", site.head_tail), 1)
+            .into();
     }
     Answer { status: 200, content_type: content_type(extension), body, location: None }
 }
@@ -257,8 +281,8 @@ fn decode(path: &str) -> Option<String> {
     String::from_utf8(decoded).ok()
 }
 
-/// The `Content-Type` for a file name's extension. Browsers compile a WebAssembly module while it loads only if its
-/// type is application/wasm.
+/// The `Content-Type` for a file name's extension. Browsers compile a WebAssembly module while it
+/// loads only if its type is application/wasm.
 pub fn content_type(extension: &str) -> &'static str {
     match extension {
         "html" => "text/html; charset=utf-8",

@@ -5,8 +5,8 @@ use super::scene::{Item, Layer, Shape, bounds_of};
 /// An area of a picture: its left, top, right and bottom, in CSS pixels.
 pub type Area = (f32, f32, f32, f32);
 
-/// The maximum number of separately repainted areas. Each costs a clip and a pass over all shapes, so more areas would
-/// cost more than they save.
+/// The maximum number of separately repainted areas. Each costs a clip and a pass over all shapes,
+/// so more areas would cost more than they save.
 const MAX_AREAS: usize = 24;
 
 /// How many shapes the diff looks ahead for the next match between the old and the new layer.
@@ -14,11 +14,12 @@ const LOOKAHEAD: usize = 24;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Change {
-    /// The areas in which the two layers look different; empty if they look the same. `None`: the whole layer has to be
-    /// repainted.
+    /// The areas in which the two layers look different; empty if they look the same. `None`: the
+    /// whole layer has to be repainted.
     pub areas: Option<Vec<Area>>,
-    /// The largest distance that any shape moved, in pixels. `None` if a shape appeared, disappeared or changed its
-    /// variant. Text is ignored, because labels jump to wherever there is room.
+    /// The largest distance that any shape moved, in pixels. `None` if a shape appeared,
+    /// disappeared or changed its variant. Text is ignored, because labels jump to wherever there
+    /// is room.
     pub moved: Option<f32>,
 }
 
@@ -39,15 +40,19 @@ pub fn between(before: &Layer, after: &Layer) -> Change {
             continue;
         }
         let (removed, added) = items_until_equal(a, b);
-        // If as many shapes were removed as added, assume that they are the same shapes and have moved.
+        // If as many shapes were removed as added, assume that they are the same shapes and have
+        // moved.
         if removed == added {
             for (old, new) in a.iter().zip(b).take(removed) {
-                moved = moved.zip(distance(&old.shape, &new.shape)).map(|(most, far)| most.max(far));
+                moved =
+                    moved.zip(distance(&old.shape, &new.shape)).map(|(most, far)| most.max(far));
             }
         } else {
             moved = None;
         }
-        areas.extend(a.iter().take(removed).chain(b.iter().take(added)).map(|item| painted(&item.shape)));
+        areas.extend(
+            a.iter().take(removed).chain(b.iter().take(added)).map(|item| painted(&item.shape)),
+        );
         (a, b) = (rest(a, removed), rest(b, added));
     }
     // Shapes that are left in only one of the layers were added or removed.
@@ -58,10 +63,15 @@ pub fn between(before: &Layer, after: &Layer) -> Change {
     let mut change = Change { areas: merged(areas), moved };
     if before.cloud != after.cloud {
         change.areas = None;
-        let clouds = before.cloud.as_ref().zip(after.cloud.as_ref()).filter(|(a, b)| a.xy.len() == b.xy.len());
+        let clouds = before
+            .cloud
+            .as_ref()
+            .zip(after.cloud.as_ref())
+            .filter(|(a, b)| a.xy.len() == b.xy.len());
         let pairs = clouds.map(|(a, b)| a.xy.chunks_exact(2).zip(b.xy.chunks_exact(2)));
-        let most =
-            pairs.map(|pairs| pairs.map(|(a, b)| point_distance((a[0], a[1]), (b[0], b[1]))).fold(0.0, f32::max));
+        let most = pairs.map(|pairs| {
+            pairs.map(|(a, b)| point_distance((a[0], a[1]), (b[0], b[1]))).fold(0.0, f32::max)
+        });
         change.moved = change.moved.zip(most).map(|(a, b)| a.max(b));
     }
     change
@@ -71,15 +81,17 @@ fn rest(items: &[Item], from: usize) -> &[Item] {
     items.get(from..).unwrap_or_default()
 }
 
-/// How many items to skip in `a` and in `b` to reach the next matching shape. Prefers skipping the same number in both.
+/// How many items to skip in `a` and in `b` to reach the next matching shape. Prefers skipping the
+/// same number in both.
 fn items_until_equal(a: &[Item], b: &[Item]) -> (usize, usize) {
-    let alike = |i: usize, j: usize| a.get(i).zip(b.get(j)).is_some_and(|(a, b)| a.shape == b.shape);
+    let alike =
+        |i: usize, j: usize| a.get(i).zip(b.get(j)).is_some_and(|(a, b)| a.shape == b.shape);
     for n in 1..LOOKAHEAD {
         if alike(n, n) {
             return (n, n);
         }
-        // Require two consecutive matches after an insertion or deletion, because a single shape often matches by
-        // chance.
+        // Require two consecutive matches after an insertion or deletion, because a single shape
+        // often matches by chance.
         if alike(n, 0) && alike(n + 1, 1) {
             return (n, 0);
         }
@@ -94,12 +106,17 @@ fn point_distance(a: (f32, f32), b: (f32, f32)) -> f32 {
     ((a.0 - b.0) * (a.0 - b.0) + (a.1 - b.1) * (a.1 - b.1)).sqrt()
 }
 
-/// How far a shape's centre, end point or corners moved, in pixels. `None` if the two shapes are not comparable.
+/// How far a shape's centre, end point or corners moved, in pixels. `None` if the two shapes are
+/// not comparable.
 fn distance(then: &Shape, now: &Shape) -> Option<f32> {
     Some(match (then, now) {
         (Shape::Text { .. }, Shape::Text { .. }) => 0.0,
-        (Shape::Line { x2: a, y2: b, .. }, Shape::Line { x2, y2, .. }) => point_distance((*a, *b), (*x2, *y2)),
-        (Shape::Circle { x: a, y: b, .. }, Shape::Circle { x, y, .. }) => point_distance((*a, *b), (*x, *y)),
+        (Shape::Line { x2: a, y2: b, .. }, Shape::Line { x2, y2, .. }) => {
+            point_distance((*a, *b), (*x2, *y2))
+        }
+        (Shape::Circle { x: a, y: b, .. }, Shape::Circle { x, y, .. }) => {
+            point_distance((*a, *b), (*x, *y))
+        }
         (Shape::Arcs { spans: a, .. }, Shape::Arcs { spans: b, outer, .. }) => {
             let turn = a.last().zip(b.last()).map_or(0.0, |(a, b)| (a.1 - b.1).abs());
             turn * outer * std::f32::consts::TAU
@@ -118,7 +135,8 @@ fn distance(then: &Shape, now: &Shape) -> Option<f32> {
     })
 }
 
-/// The area that a shape may paint: its bounds and a margin. The margin is larger for text, because fonts differ.
+/// The area that a shape may paint: its bounds and a margin. The margin is larger for text, because
+/// fonts differ.
 pub fn painted(shape: &Shape) -> Area {
     let (x0, y0, x1, y1) = shape.bounds();
     let (across, down) = match shape {
@@ -136,15 +154,17 @@ pub fn size((x0, y0, x1, y1): Area) -> f32 {
     (x1 - x0) * (y1 - y0)
 }
 
-/// Merges areas whose bounding box is no larger than their combined size, then merges the closest pairs until at most
-/// `MAX_AREAS` remain. `None` if an area is not finite.
+/// Merges areas whose bounding box is no larger than their combined size, then merges the closest
+/// pairs until at most `MAX_AREAS` remain. `None` if an area is not finite.
 fn merged(areas: Vec<Area>) -> Option<Vec<Area>> {
     let mut out: Vec<Area> = Vec::new();
     for mut area in areas {
         if !size(area).is_finite() {
             return None;
         }
-        while let Some(i) = out.iter().position(|other| size(joined(area, *other)) <= size(area) + size(*other)) {
+        while let Some(i) =
+            out.iter().position(|other| size(joined(area, *other)) <= size(area) + size(*other))
+        {
             area = joined(area, out.swap_remove(i));
         }
         out.push(area);
@@ -157,10 +177,13 @@ fn merged(areas: Vec<Area>) -> Option<Vec<Area>> {
     Some(out)
 }
 
-/// The indices, in ascending order, of the two areas that can be merged with the fewest extra pixels.
+/// The indices, in ascending order, of the two areas that can be merged with the fewest extra
+/// pixels.
 fn nearest(areas: &[Area]) -> Option<(usize, usize)> {
     let pairs = (0..areas.len()).flat_map(|b| (0..b).map(move |a| (a, b)));
-    let more = |&(a, b): &(usize, usize)| size(joined(areas[a], areas[b])) - size(areas[a]) - size(areas[b]);
+    let more = |&(a, b): &(usize, usize)| {
+        size(joined(areas[a], areas[b])) - size(areas[a]) - size(areas[b])
+    };
     pairs.min_by(|x, y| more(x).total_cmp(&more(y)))
 }
 
@@ -200,8 +223,10 @@ mod tests {
 
     #[test]
     fn what_looks_the_same_has_not_changed() {
-        let (mut a, mut b) =
-            (layer(vec![dot(5.0, 5.0), words(50.0, "v1")]), layer(vec![dot(5.0, 5.0), words(50.0, "v1")]));
+        let (mut a, mut b) = (
+            layer(vec![dot(5.0, 5.0), words(50.0, "v1")]),
+            layer(vec![dot(5.0, 5.0), words(50.0, "v1")]),
+        );
         (a.revision, b.revision) = (1, 2);
         assert_eq!(between(&a, &b), Change { areas: Some(vec![]), moved: Some(0.0) });
         assert_eq!(between(&Layer::default(), &Layer::default()).areas, Some(vec![]));
@@ -210,30 +235,56 @@ mod tests {
     #[test]
     fn a_dot_leaves_one_place_and_enters_another() {
         let still = words(200.0, "still");
-        let change = between(&layer(vec![still.clone(), dot(5.0, 5.0)]), &layer(vec![still.clone(), dot(8.0, 9.0)]));
+        let change = between(
+            &layer(vec![still.clone(), dot(5.0, 5.0)]),
+            &layer(vec![still.clone(), dot(8.0, 9.0)]),
+        );
         assert_eq!(change.moved, Some(5.0));
         assert_eq!(change.areas, Some(vec![(0.0, 0.0, 13.0, 14.0)]), "near each other: one place");
-        let change = between(&layer(vec![dot(5.0, 5.0), still.clone()]), &layer(vec![dot(105.0, 5.0), still.clone()]));
+        let change = between(
+            &layer(vec![dot(5.0, 5.0), still.clone()]),
+            &layer(vec![dot(105.0, 5.0), still.clone()]),
+        );
         assert_eq!(change.areas.map(|areas| areas.len()), Some(2), "far from each other: two");
         // Inserting a dot must not repaint the unchanged text after it, and makes `moved` unknown.
-        let change =
-            between(&layer(vec![dot(5.0, 5.0), still.clone()]), &layer(vec![dot(5.0, 5.0), dot(50.0, 5.0), still]));
+        let change = between(
+            &layer(vec![dot(5.0, 5.0), still.clone()]),
+            &layer(vec![dot(5.0, 5.0), dot(50.0, 5.0), still]),
+        );
         assert_eq!(change, Change { areas: Some(vec![(45.0, 0.0, 55.0, 10.0)]), moved: None });
     }
 
     #[test]
     fn words_jump_and_lines_grow() {
-        let line = |x2: f32| Shape::Line { x1: 0.0, y1: 0.0, x2, y2: 0.0, stroke: Stroke::new(Token::Red, 2.0) };
-        let change = between(&layer(vec![words(10.0, "a"), line(10.0)]), &layer(vec![words(90.0, "b"), line(12.0)]));
+        let line = |x2: f32| Shape::Line {
+            x1: 0.0,
+            y1: 0.0,
+            x2,
+            y2: 0.0,
+            stroke: Stroke::new(Token::Red, 2.0),
+        };
+        let change = between(
+            &layer(vec![words(10.0, "a"), line(10.0)]),
+            &layer(vec![words(90.0, "b"), line(12.0)]),
+        );
         assert_eq!(change.moved, Some(2.0));
-        assert_eq!(between(&layer(vec![line(1.0)]), &layer(vec![dot(1.0, 1.0)])).moved, None, "something else");
+        assert_eq!(
+            between(&layer(vec![line(1.0)]), &layer(vec![dot(1.0, 1.0)])).moved,
+            None,
+            "something else"
+        );
     }
 
     #[test]
     fn very_many_points_are_painted_anew() {
         let cloud = |x: f32| {
             let xy = Rc::new(vec![x, 1.0, 50.0, 50.0]);
-            let cloud = Some(Cloud { xy, ink: Rc::new(vec![0, 0]), inks: vec![Token::Red.into()], size: 1.0 });
+            let cloud = Some(Cloud {
+                xy,
+                ink: Rc::new(vec![0, 0]),
+                inks: vec![Token::Red.into()],
+                size: 1.0,
+            });
             Layer { cloud, ..layer(vec![dot(5.0, 5.0)]) }
         };
         assert_eq!(between(&cloud(1.0), &cloud(4.0)), Change { areas: None, moved: Some(3.0) });

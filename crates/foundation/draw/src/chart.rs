@@ -1,5 +1,5 @@
-//! Charts as plain data, which can be drawn at any size or described as text. The web page renders each chart's title
-//! and note, so they are not drawn here.
+//! Charts as plain data, which can be drawn at any size or described as text. The web page renders
+//! each chart's title and note, so they are not drawn here.
 
 mod axes;
 mod bars;
@@ -69,7 +69,8 @@ pub struct Axis {
     /// The axis runs from `min` to `max`. A non-finite bound is computed from the data.
     pub min: f64,
     pub max: f64,
-    /// The values that are marked on the axis, with their labels. If there are none, round values are chosen.
+    /// The values that are marked on the axis, with their labels. If there are none, round values
+    /// are chosen.
     pub ticks: Vec<(f64, String)>,
 }
 
@@ -93,8 +94,20 @@ pub struct Mark {
 }
 
 impl Chart {
-    pub fn lines(key: &'static str, title: &str, note: &str, x: Axis, y: Axis, series: Vec<Series>) -> Chart {
-        Chart { key, title: title.into(), note: note.into(), plot: Plot::Lines { x, y, series, marks: Vec::new() } }
+    pub fn lines(
+        key: &'static str,
+        title: &str,
+        note: &str,
+        x: Axis,
+        y: Axis,
+        series: Vec<Series>,
+    ) -> Chart {
+        Chart {
+            key,
+            title: title.into(),
+            note: note.into(),
+            plot: Plot::Lines { x, y, series, marks: Vec::new() },
+        }
     }
 }
 
@@ -123,14 +136,16 @@ const FADED: u8 = 90;
 /// The preferred height of a chart, in pixels.
 pub fn height(chart: &Chart) -> f32 {
     match &chart.plot {
-        Plot::Grid { heads, cells } => grid::height(heads, cells.first().map_or(1, |cell| cell.lines.len())),
+        Plot::Grid { heads, cells } => {
+            grid::height(heads, cells.first().map_or(1, |cell| cell.lines.len()))
+        }
         Plot::Curves { curves, .. } => 220.0 + 8.0 * curves.len() as f32,
         _ => 190.0,
     }
 }
 
-/// Draws a chart without its title and note. Width and height are in CSS pixels. The base layer gets revision 0, so
-/// that the painter always paints it.
+/// Draws a chart without its title and note. Width and height are in CSS pixels. The base layer
+/// gets revision 0, so that the painter always paints it.
 pub fn draw(chart: &Chart, width: f32, height: f32, focus: Option<Subject>) -> Scene {
     let sane = |v: f32| if v.is_finite() { v.clamp(0.0, 10_000.0) } else { 0.0 };
     let (width, height) = (sane(width), sane(height));
@@ -163,7 +178,16 @@ fn label_width(text: &str) -> f32 {
 }
 
 fn text(x: f32, y: f32, anchor: Anchor, weight: u16, fill: impl Into<Ink>, text: &str) -> Shape {
-    Shape::Text { x, y, size: SIZE, weight, face: Face::Sans, anchor, fill: fill.into(), text: text.to_string() }
+    Shape::Text {
+        x,
+        y,
+        size: SIZE,
+        weight,
+        face: Face::Sans,
+        anchor,
+        fill: fill.into(),
+        text: text.to_string(),
+    }
 }
 
 /// A text centred at a position, moved inwards where it would leave the frame.

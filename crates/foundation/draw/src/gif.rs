@@ -1,5 +1,5 @@
-//! A deterministic encoder for animated GIFs with one global palette. Each frame stores only the rectangle that
-//! changed, with unchanged pixels left transparent.
+//! A deterministic encoder for animated GIFs with one global palette. Each frame stores only the
+//! rectangle that changed, with unchanged pixels left transparent.
 
 use super::palette::{Palette, packed};
 use gif::{DisposalMethod, Encoder, Frame, Repeat};
@@ -12,7 +12,8 @@ pub struct Gif {
     height: u16,
     /// The current picture, as indices into the palette.
     shown: Vec<u8>,
-    /// The latest frame, held back so that its delay can be extended if the next frame is identical.
+    /// The latest frame, held back so that its delay can be extended if the next frame is
+    /// identical.
     waiting: Option<Frame<'static>>,
     frames: usize,
 }
@@ -25,12 +26,14 @@ impl Gif {
     /// Starts an endlessly looping animation. Width and height are in pixels.
     pub fn new(width: u16, height: u16, palette: Palette) -> Result<Gif, String> {
         let colours = palette.colours.as_flattened();
-        let mut encoder = Encoder::new(Vec::new(), width, height, colours).map_err(encoding_error)?;
+        let mut encoder =
+            Encoder::new(Vec::new(), width, height, colours).map_err(encoding_error)?;
         encoder.set_repeat(Repeat::Infinite).map_err(encoding_error)?;
         Ok(Gif { encoder, palette, width, height, shown: Vec::new(), waiting: None, frames: 0 })
     }
 
-    /// Adds an RGBA frame, ignoring alpha. `hold` is the frame's duration in hundredths of a second.
+    /// Adds an RGBA frame, ignoring alpha. `hold` is the frame's duration in hundredths of a
+    /// second.
     pub fn add(&mut self, rgba: &[u8], hold: u16) -> Result<(), String> {
         let (width, height) = (usize::from(self.width), usize::from(self.height));
         if rgba.len() != width * height * 4 || width == 0 || height == 0 {
@@ -47,7 +50,8 @@ impl Gif {
         };
         let now: Vec<u8> = rgba.chunks_exact(4).map(look).collect();
         let first = self.shown.is_empty();
-        let area = if first { Some((0, 0, width, height)) } else { changed(&self.shown, &now, width) };
+        let area =
+            if first { Some((0, 0, width, height)) } else { changed(&self.shown, &now, width) };
         let Some((left, top, right, bottom)) = area else {
             // Nothing changed, so extend the previous frame's delay.
             if let Some(waiting) = &mut self.waiting {
@@ -62,7 +66,9 @@ impl Gif {
             let new = now.get(row.clone()).unwrap_or_default();
             match self.shown.get(row) {
                 Some(old) if !first => {
-                    buffer.extend(new.iter().zip(old).map(|(new, old)| if new == old { clear } else { *new }));
+                    buffer.extend(
+                        new.iter().zip(old).map(|(new, old)| if new == old { clear } else { *new }),
+                    );
                 }
                 _ => buffer.extend_from_slice(new),
             }
@@ -102,7 +108,10 @@ impl Gif {
     pub fn finish(mut self) -> Result<(Vec<u8>, usize), String> {
         self.flush()?;
         let frames = self.frames;
-        let bytes = self.encoder.into_inner().map_err(|why| format!("the film could not be written: {why}"))?;
+        let bytes = self
+            .encoder
+            .into_inner()
+            .map_err(|why| format!("the film could not be written: {why}"))?;
         Ok((bytes, frames))
     }
 }
@@ -115,7 +124,8 @@ fn changed(then: &[u8], now: &[u8], width: usize) -> Option<(usize, usize, usize
             continue;
         }
         let differs = |x: &usize| a[*x] != b[*x];
-        let (from, to) = ((0..width).find(differs).unwrap_or(0), (0..width).rfind(differs).unwrap_or(0) + 1);
+        let (from, to) =
+            ((0..width).find(differs).unwrap_or(0), (0..width).rfind(differs).unwrap_or(0) + 1);
         let (left, top, right, _) = area.unwrap_or((from, y, to, y));
         area = Some((left.min(from), top, right.max(to), y + 1));
     }
@@ -133,7 +143,8 @@ mod tests {
     fn film(pictures: &[Vec<u8>], holds: &[u16]) -> Vec<u8> {
         let mut counts = Counts::default();
         pictures.iter().for_each(|rgba| counts.add(rgba));
-        let mut gif = Gif::new(SIZE.0 as u16, SIZE.1 as u16, Palette::of(&counts, &[])).expect("a film");
+        let mut gif =
+            Gif::new(SIZE.0 as u16, SIZE.1 as u16, Palette::of(&counts, &[])).expect("a film");
         for (rgba, hold) in pictures.iter().zip(holds) {
             gif.add(rgba, *hold).expect("a picture");
         }
@@ -152,7 +163,8 @@ mod tests {
             for y in 0..usize::from(frame.height) {
                 for x in 0..usize::from(frame.width) {
                     let from = (y * usize::from(frame.width) + x) * 4;
-                    let to = ((y + usize::from(frame.top)) * SIZE.0 + x + usize::from(frame.left)) * 4;
+                    let to =
+                        ((y + usize::from(frame.top)) * SIZE.0 + x + usize::from(frame.left)) * 4;
                     if frame.buffer[from + 3] != 0 {
                         screen[to..to + 4].copy_from_slice(&frame.buffer[from..from + 4]);
                     }
@@ -171,8 +183,10 @@ mod tests {
     fn what_stays_the_same_stays_for_longer() {
         let (white, mut dot) = (blank([255; 3]), blank([255; 3]));
         dot[(5 * SIZE.0 + 3) * 4..][..3].copy_from_slice(&[200, 0, 0]);
-        let file =
-            film(&[white.clone(), white.clone(), dot.clone(), dot.clone(), white.clone()], &[10, 10, 10, 50, 10]);
+        let file = film(
+            &[white.clone(), white.clone(), dot.clone(), dot.clone(), white.clone()],
+            &[10, 10, 10, 50, 10],
+        );
         assert_eq!(seen(&file), [(white.clone(), 20), (dot, 60), (white, 10)]);
         let mut decoder = gif::DecodeOptions::new().read_info(&file[..]).expect("a gif");
         let mut areas = Vec::new();
@@ -190,9 +204,14 @@ mod tests {
     }
 
     fn picture() -> impl Strategy<Value = Vec<u8>> {
-        // Most pixels of these random pictures have one of three colours, so that two pictures have many pixels in
-        // common.
-        let pixel = prop_oneof![Just([255u8, 255, 255]), Just([0, 114, 178]), Just([29, 29, 32]), any::<[u8; 3]>()];
+        // Most pixels of these random pictures have one of three colours, so that two pictures have
+        // many pixels in common.
+        let pixel = prop_oneof![
+            Just([255u8, 255, 255]),
+            Just([0, 114, 178]),
+            Just([29, 29, 32]),
+            any::<[u8; 3]>()
+        ];
         proptest::collection::vec(pixel, 12).prop_map(|few| {
             let at = |i: usize| few[(i / 7 + i % 5) % few.len()];
             (0..SIZE.0 * SIZE.1).flat_map(|i| [at(i)[0], at(i)[1], at(i)[2], 255]).collect()

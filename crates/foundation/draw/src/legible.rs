@@ -1,5 +1,5 @@
-//! Finds what makes a text hard to read: other texts, the picture's edge, and lines. Also records the labels that a
-//! picture has no room for.
+//! Finds what makes a text hard to read: other texts, the picture's edge, and lines. Also records
+//! the labels that a picture has no room for.
 
 use super::note::NoteMark;
 use super::pen::Area;
@@ -17,7 +17,16 @@ impl LeftOut<'_> {
     pub fn shape(self) -> Shape {
         let fill = if self.is_optional { Token::Soft } else { Token::Red }.into();
         let text = self.words.into();
-        Shape::Text { x: 0.0, y: 0.0, size: 0.0, weight: 0, face: Face::Sans, anchor: Anchor::Start, fill, text }
+        Shape::Text {
+            x: 0.0,
+            y: 0.0,
+            size: 0.0,
+            weight: 0,
+            face: Face::Sans,
+            anchor: Anchor::Start,
+            fill,
+            text,
+        }
     }
 
     pub fn of(shape: &Shape) -> Option<LeftOut<'_>> {
@@ -30,7 +39,8 @@ impl LeftOut<'_> {
     }
 }
 
-/// A text shape's slightly undersized bounding box, and its string. `None` for blank text and other shapes.
+/// A text shape's slightly undersized bounding box, and its string. `None` for blank text and other
+/// shapes.
 fn text_box(shape: &Shape) -> Option<(Area, &str)> {
     let Shape::Text { x, y, size, weight, face, anchor, text, .. } = shape else { return None };
     let w = text_width(text, *size, *weight, *face);
@@ -47,8 +57,15 @@ fn text_box(shape: &Shape) -> Option<(Area, &str)> {
 pub fn first_overlap(scene: &Scene) -> Option<String> {
     let all: Vec<(Area, &str)> = scene.shapes().filter_map(text_box).collect();
     for (i, (a, text)) in all.iter().enumerate() {
-        if a.x < -0.5 || a.y < -0.5 || a.x + a.w > scene.width + 0.5 || a.y + a.h > scene.height + 0.5 {
-            return Some(format!("“{text}” {a:?} leaves the picture of {}×{}", scene.width, scene.height));
+        if a.x < -0.5
+            || a.y < -0.5
+            || a.x + a.w > scene.width + 0.5
+            || a.y + a.h > scene.height + 0.5
+        {
+            return Some(format!(
+                "“{text}” {a:?} leaves the picture of {}×{}",
+                scene.width, scene.height
+            ));
         }
         if let Some((b, other)) = all[..i].iter().find(|(b, _)| a.touches(b, -0.5)) {
             return Some(format!("“{text}” {a:?} lies on “{other}” {b:?}"));
@@ -68,9 +85,11 @@ pub fn obstructed_texts(scene: &Scene) -> Vec<String> {
     let describe = |(depth, shape): (usize, &Shape)| {
         let Shape::Text { text, .. } = shape else { return None };
         let (left, top, right, bottom) = shape.bounds();
-        let found = obstacles.in_way_of(Area { x: left, y: top, w: right - left, h: bottom - top }, depth)?;
+        let found = obstacles
+            .in_way_of(Area { x: left, y: top, w: right - left, h: bottom - top }, depth)?;
         let found = String::from_iter(format!("{found:?}").chars().take(150));
-        (!text.trim().is_empty()).then(|| format!("“{text}” at {left:.0}, {top:.0} is crossed or covered by {found}"))
+        (!text.trim().is_empty())
+            .then(|| format!("“{text}” at {left:.0}, {top:.0} is crossed or covered by {found}"))
     };
     scene.shapes().enumerate().filter_map(describe).collect()
 }
@@ -93,7 +112,8 @@ pub fn straight_pieces(segs: &[Seg]) -> Vec<Piece> {
             Seg::Cubic(a, b, c, d, x, y) => {
                 for t in (1..=PIECES_OF_CURVE).map(|piece| piece as f32 / PIECES_OF_CURVE as f32) {
                     let u = 1.0 - t;
-                    let mix = |p, q, r, s| u * u * u * p + 3.0 * u * t * (u * q + t * r) + t * t * t * s;
+                    let mix =
+                        |p, q, r, s| u * u * u * p + 3.0 * u * t * (u * q + t * r) + t * t * t * s;
                     line_to((mix(from.0, a, c, x), mix(from.1, b, d, y)));
                 }
             }
@@ -137,12 +157,16 @@ impl<'a> Obstacles<'a> {
     /// A shape that crosses or covers a text in this area, which lies above `depth` of the shapes.
     pub fn in_way_of(&self, text: Area, depth: usize) -> Option<&'a Shape> {
         // Widths are overestimated, and most letters have room above and below them.
-        let letters = Area::around(text.middle(), (0.9 * text.w - 2.0).max(1.0), (text.h - 7.0).max(1.0));
+        let letters =
+            Area::around(text.middle(), (0.9 * text.w - 2.0).max(1.0), (text.h - 7.0).max(1.0));
         let mut found = None;
-        for (index, (shape, _)) in self.shapes.iter().enumerate().filter(|(_, (_, it))| it.touches(&letters, 0.0)) {
+        for (index, (shape, _)) in
+            self.shapes.iter().enumerate().filter(|(_, (_, it))| it.touches(&letters, 0.0))
+        {
             let (fill, stroke) = paint(shape);
             // A line that is wider than the letters, such as a pipe, is their ground.
-            let has_line = stroke.is_some_and(|stroke| is_strong(stroke.ink) && stroke.width < letters.h);
+            let has_line =
+                stroke.is_some_and(|stroke| is_strong(stroke.ink) && stroke.width < letters.h);
             let hides = fill.is_some_and(is_opaque);
             if !has_line && !hides && !fill.is_some_and(is_strong) {
                 continue;
@@ -161,9 +185,9 @@ impl<'a> Obstacles<'a> {
 fn paint(shape: &Shape) -> (Option<Ink>, Option<Stroke>) {
     match shape {
         Shape::Line { stroke, .. } => (None, Some(*stroke)),
-        Shape::Circle { fill, stroke, .. } | Shape::Rect { fill, stroke, .. } | Shape::Path { fill, stroke, .. } => {
-            (*fill, *stroke)
-        }
+        Shape::Circle { fill, stroke, .. }
+        | Shape::Rect { fill, stroke, .. }
+        | Shape::Path { fill, stroke, .. } => (*fill, *stroke),
         Shape::Arcs { fill, .. } | Shape::Dots { fill, .. } => (Some(*fill), None),
         Shape::Text { .. } => (None, None),
     }
@@ -176,25 +200,35 @@ fn meeting(shape: &Shape, letters: Area) -> Meeting {
         (true, false) => Meeting::Edge,
         (false, false) => Meeting::Apart,
     };
-    let nearest_to =
-        |x: f32, y: f32| (x.max(letters.x).min(letters.x + letters.w), y.max(letters.y).min(letters.y + letters.h));
+    let nearest_to = |x: f32, y: f32| {
+        (x.max(letters.x).min(letters.x + letters.w), y.max(letters.y).min(letters.y + letters.h))
+    };
     let is_inside = |(x, y): (f32, f32)| shape.distance(x, y) <= 0.0;
     let has_all_corners = || letters.corners().into_iter().all(is_inside);
     match shape {
-        Shape::Line { x1, y1, x2, y2, .. } => of(letters.crossed((*x1, *y1), (*x2, *y2), 0.0), false),
-        Shape::Rect { x, y, .. } | Shape::Circle { x, y, .. } => of(is_inside(nearest_to(*x, *y)), has_all_corners()),
-        Shape::Arcs { .. } => of(letters.corners().into_iter().chain([(x, y)]).any(is_inside), has_all_corners()),
-        Shape::Dots { at, r, .. } => {
-            of(at.iter().any(|dot| Area::around(*dot, 1.6 * r, 1.6 * r).touches(&letters, 0.0)), false)
+        Shape::Line { x1, y1, x2, y2, .. } => {
+            of(letters.crossed((*x1, *y1), (*x2, *y2), 0.0), false)
         }
+        Shape::Rect { x, y, .. } | Shape::Circle { x, y, .. } => {
+            of(is_inside(nearest_to(*x, *y)), has_all_corners())
+        }
+        Shape::Arcs { .. } => {
+            of(letters.corners().into_iter().chain([(x, y)]).any(is_inside), has_all_corners())
+        }
+        Shape::Dots { at, r, .. } => of(
+            at.iter().any(|dot| Area::around(*dot, 1.6 * r, 1.6 * r).touches(&letters, 0.0)),
+            false,
+        ),
         Shape::Path { segs, .. } => {
             let pieces = straight_pieces(segs);
             if pieces.iter().any(|[from, to]| letters.crossed(*from, *to, 0.0)) {
                 return Meeting::Edge;
             }
-            // A point is inside an outline if a ray from it crosses the outline an odd number of times.
+            // A point is inside an outline if a ray from it crosses the outline an odd number of
+            // times.
             let is_on_ray = |[from, to]: &&Piece| {
-                (from.1 > y) != (to.1 > y) && x < from.0 + (to.0 - from.0) * (y - from.1) / (to.1 - from.1)
+                (from.1 > y) != (to.1 > y)
+                    && x < from.0 + (to.0 - from.0) * (y - from.1) / (to.1 - from.1)
             };
             of(false, pieces.iter().filter(is_on_ray).count() % 2 == 1)
         }
@@ -212,9 +246,19 @@ mod tests {
         let mut live = Layer::default();
         under.iter().for_each(|shape| live.add(shape.clone()));
         let (face, anchor, fill) = (crate::scene::Face::Sans, Anchor::Middle, Token::Ink.into());
-        live.add(Shape::Text { x: 50.0, y: 55.0, size: 14.0, weight: 400, face, anchor, fill, text: "name".into() });
+        live.add(Shape::Text {
+            x: 50.0,
+            y: 55.0,
+            size: 14.0,
+            weight: 400,
+            face,
+            anchor,
+            fill,
+            text: "name".into(),
+        });
         over.iter().for_each(|shape| live.add(shape.clone()));
-        first_crossed_text(&Scene { width: 100.0, height: 100.0, live, ..Scene::default() }).is_some()
+        first_crossed_text(&Scene { width: 100.0, height: 100.0, live, ..Scene::default() })
+            .is_some()
     }
 
     fn line(token: Token) -> Shape {

@@ -1,5 +1,5 @@
-//! Draws pictures as plain data, a `Scene`. The result depends only on the arguments, such as time and size, and
-//! nothing here uses the DOM.
+//! Draws pictures as plain data, a `Scene`. The result depends only on the arguments, such as time
+//! and size, and nothing here uses the DOM.
 
 pub mod change;
 pub mod chart;

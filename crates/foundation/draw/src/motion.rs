@@ -14,8 +14,8 @@ pub fn lerp(from: f32, to: f32, t: f32) -> f32 {
     from + (to - from) * t
 }
 
-/// The fraction of the interval `from..to` that has elapsed at time `at`, from 0 to 1. For an empty interval, the
-/// result jumps to 1 at `to`.
+/// The fraction of the interval `from..to` that has elapsed at time `at`, from 0 to 1. For an empty
+/// interval, the result jumps to 1 at `to`.
 pub fn between(at: u64, from: u64, to: u64) -> f32 {
     if at >= to {
         1.0
@@ -49,8 +49,8 @@ pub enum MessageKind {
     Retry,
 }
 
-/// Draws a message in flight: a forward-pointing teardrop for a request, a ring for a reply, a cross for a failure, and
-/// a teardrop inside a ring for a retry. `heading` is in turns (1 = 360°).
+/// Draws a message in flight: a forward-pointing teardrop for a request, a ring for a reply, a
+/// cross for a failure, and a teardrop inside a ring for a retry. `heading` is in turns (1 = 360°).
 pub fn message(
     layer: &mut Layer,
     kind: MessageKind,
@@ -100,7 +100,13 @@ pub fn message(
         }
         MessageKind::Retry => {
             layer.add(drop(at, 2.6 * big, heading, ink));
-            layer.add(Shape::Circle { x, y, r: 5.6 * big, fill: None, stroke: Some(Stroke::new(ink, 1.4 * big)) });
+            layer.add(Shape::Circle {
+                x,
+                y,
+                r: 5.6 * big,
+                fill: None,
+                stroke: Some(Stroke::new(ink, 1.4 * big)),
+            });
         }
     }
 }
@@ -120,7 +126,8 @@ fn drop((x, y): (f32, f32), r: f32, heading: f32, ink: Ink) -> Shape {
         let from = heading + half_tip + sweep * piece as f32;
         let to = from + sweep;
         let (a, b) = (on_circle(x, y, r, from), on_circle(x, y, r, to));
-        let (ta, tb) = (on_circle(0.0, 0.0, handle, from + 0.25), on_circle(0.0, 0.0, handle, to + 0.25));
+        let (ta, tb) =
+            (on_circle(0.0, 0.0, handle, from + 0.25), on_circle(0.0, 0.0, handle, to + 0.25));
         segs.push(Seg::Cubic(a.0 + ta.0, a.1 + ta.1, b.0 - tb.0, b.1 - tb.1, b.0, b.1));
     }
     segs.push(Seg::Close);
@@ -133,7 +140,10 @@ mod tests {
 
     #[test]
     fn easing_is_smooth_and_clamped() {
-        assert_eq!((ease(-1.0), ease(0.0), ease(0.5), ease(1.0), ease(9.0)), (0.0, 0.0, 0.5, 1.0, 1.0));
+        assert_eq!(
+            (ease(-1.0), ease(0.0), ease(0.5), ease(1.0), ease(9.0)),
+            (0.0, 0.0, 0.5, 1.0, 1.0)
+        );
         assert_eq!(ease(f32::NAN), 0.0);
         assert!((0..100).all(|i| ease(i as f32 / 100.0) < ease((i + 1) as f32 / 100.0)));
     }
@@ -155,7 +165,10 @@ mod tests {
         assert_eq!(quad(a, c, b, 0.0), a);
         assert_eq!(quad(a, c, b, 1.0), b);
         assert_eq!(quad(a, c, b, 0.5), (5.0, 5.0));
-        assert!((quad_heading(a, c, b, 0.5) - 0.25).abs() < 1e-6, "to the right at the top of the bow");
+        assert!(
+            (quad_heading(a, c, b, 0.5) - 0.25).abs() < 1e-6,
+            "to the right at the top of the bow"
+        );
         assert_eq!(quad_heading(a, a, a, 0.5), 0.0);
     }
 

@@ -2,8 +2,8 @@
 
 use crate::scene::{Anchor, Face, Shape, Token};
 
-/// Says that the next shape of a layer is a piece of the note. Like a `LeftOut`, it is held as a text of size 0, which
-/// is never painted.
+/// Says that the next shape of a layer is a piece of the note. Like a `LeftOut`, it is held as a
+/// text of size 0, which is never painted.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct NoteMark {
     /// The position of the marked text, so that a mark is cropped with its text.
@@ -14,7 +14,16 @@ impl NoteMark {
     pub fn shape(self) -> Shape {
         let (x, y) = self.at;
         let fill = Token::Ink.into();
-        Shape::Text { x, y, size: 0.0, weight: 0, face: Face::Sans, anchor: Anchor::Start, fill, text: String::new() }
+        Shape::Text {
+            x,
+            y,
+            size: 0.0,
+            weight: 0,
+            face: Face::Sans,
+            anchor: Anchor::Start,
+            fill,
+            text: String::new(),
+        }
     }
 
     pub fn is(shape: &Shape) -> bool {

@@ -1,13 +1,14 @@
-//! Colour quantisation for animated GIFs. Theme colours are kept exactly, so only anti-aliased edge pixels are
-//! approximated.
+//! Colour quantisation for animated GIFs. Theme colours are kept exactly, so only anti-aliased edge
+//! pixels are approximated.
 
 use sim::order;
 
-/// The maximum palette size: GIF allows 256 entries, and one is reserved for transparent (unchanged) pixels.
+/// The maximum palette size: GIF allows 256 entries, and one is reserved for transparent
+/// (unchanged) pixels.
 pub const MOST: usize = 255;
 
-/// The size of the hash table that counts colours; a power of two. To keep probing fast, new colours are ignored once
-/// `FULL` slots are in use.
+/// The size of the hash table that counts colours; a power of two. To keep probing fast, new
+/// colours are ignored once `FULL` slots are in use.
 const SLOTS: usize = 1 << 16;
 const FULL: usize = SLOTS / 4 * 3;
 const FREE: u32 = u32::MAX;
@@ -44,7 +45,8 @@ fn place(colour: u32, of: usize) -> usize {
 
 impl Counts {
     pub fn add(&mut self, rgba: &[u8]) {
-        // Most pixels have the same colour as the pixel before them, so each run of equal pixels is counted at once.
+        // Most pixels have the same colour as the pixel before them, so each run of equal pixels is
+        // counted at once.
         let mut run = (FREE, 0);
         for pixel in rgba.chunks_exact(4) {
             let colour = packed(pixel);
@@ -79,16 +81,21 @@ impl Counts {
 
     /// Every colour with its count, sorted by colour.
     fn all(&self) -> Vec<(u32, u32)> {
-        let taken: Vec<(u32, u32)> = self.slots.iter().copied().filter(|slot| slot.0 != FREE).collect();
+        let taken: Vec<(u32, u32)> =
+            self.slots.iter().copied().filter(|slot| slot.0 != FREE).collect();
         let keys: Vec<u64> = taken.iter().map(|slot| u64::from(slot.0)).collect();
-        order::sorted_indices(&keys).into_iter().filter_map(|i| taken.get(i as usize).copied()).collect()
+        order::sorted_indices(&keys)
+            .into_iter()
+            .filter_map(|i| taken.get(i as usize).copied())
+            .collect()
     }
 }
 
 /// A palette of up to `MOST` colours, with nearest-colour lookup.
 pub struct Palette {
     pub colours: Vec<[u8; 3]>,
-    /// A cache for `nearest`: colours that were looked up, each with the index of its nearest colour in the palette.
+    /// A cache for `nearest`: colours that were looked up, each with the index of its nearest
+    /// colour in the palette.
     known: Vec<(u32, u8)>,
 }
 
@@ -129,11 +136,12 @@ impl Palette {
         let wanted = unpacked(colour);
         let far = |other: &[u8; 3]| {
             let apart = |i: usize| i32::from(wanted[i]) - i32::from(other[i]);
-            // The eye is most sensitive to green and least to blue, so differences in green weigh most and differences
-            // in blue least.
+            // The eye is most sensitive to green and least to blue, so differences in green weigh
+            // most and differences in blue least.
             apart(0) * apart(0) * 3 + apart(1) * apart(1) * 4 + apart(2) * apart(2) * 2
         };
-        let best = (0..self.colours.len()).min_by_key(|i| far(&self.colours[*i])).unwrap_or(0) as u8;
+        let best =
+            (0..self.colours.len()).min_by_key(|i| far(&self.colours[*i])).unwrap_or(0) as u8;
         if let Some(slot) = self.known.get_mut(slot) {
             *slot = (colour, best);
         }
@@ -141,8 +149,8 @@ impl Palette {
     }
 }
 
-/// Median-cut quantisation: repeatedly splits the highest-priority group of colours into two, up to `most` groups.
-/// Returns each group's mean colour.
+/// Median-cut quantisation: repeatedly splits the highest-priority group of colours into two, up to
+/// `most` groups. Returns each group's mean colour.
 fn median_cut(all: Vec<(u32, u32)>, most: usize) -> Vec<[u8; 3]> {
     let mut boxes = vec![Colours::new(all)];
     while boxes.len() < most {
@@ -172,14 +180,16 @@ impl Colours {
         }
         let side = |i: usize| u64::from(high[i].saturating_sub(low[i]));
         let channel = [1, 0, 2].into_iter().max_by_key(|i| side(*i)).unwrap_or(1);
-        // Groups with a wide colour range and many pixels are split first. The range is squared so that rare outlier
-        // colours are not lost.
+        // Groups with a wide colour range and many pixels are split first. The range is squared so
+        // that rare outlier colours are not lost.
         Colours { priority: side(channel) * side(channel) * count, channel, all }
     }
 
     fn halves(self) -> (Colours, Colours) {
-        let keys: Vec<u64> = self.all.iter().map(|(colour, _)| u64::from(unpacked(*colour)[self.channel])).collect();
-        let sorted: Vec<(u32, u32)> = order::sorted_indices(&keys).into_iter().map(|i| self.all[i as usize]).collect();
+        let keys: Vec<u64> =
+            self.all.iter().map(|(colour, _)| u64::from(unpacked(*colour)[self.channel])).collect();
+        let sorted: Vec<(u32, u32)> =
+            order::sorted_indices(&keys).into_iter().map(|i| self.all[i as usize]).collect();
         let total: u64 = sorted.iter().map(|(_, times)| u64::from(*times)).sum();
         let mut sum = 0;
         let half = sorted.iter().position(|(_, times)| {
@@ -194,8 +204,11 @@ impl Colours {
     fn mean(&self) -> [u8; 3] {
         let total: u64 = self.all.iter().map(|(_, times)| u64::from(*times)).sum::<u64>().max(1);
         [0, 1, 2].map(|i| {
-            let sum: u64 =
-                self.all.iter().map(|(colour, times)| u64::from(unpacked(*colour)[i]) * u64::from(*times)).sum();
+            let sum: u64 = self
+                .all
+                .iter()
+                .map(|(colour, times)| u64::from(unpacked(*colour)[i]) * u64::from(*times))
+                .sum();
             ((sum + total / 2) / total) as u8
         })
     }
@@ -233,7 +246,11 @@ mod tests {
         let flat = std::iter::repeat_n([0, 114, 178], 5_000);
         let counts = counted(flat.chain(mixtures.clone()));
         let mut palette = Palette::of(&counts, &kept);
-        assert!(palette.colours.len() <= MOST && palette.colours.len() > 200, "{}", palette.colours.len());
+        assert!(
+            palette.colours.len() <= MOST && palette.colours.len() > 200,
+            "{}",
+            palette.colours.len()
+        );
         let blue = palette.nearest(0x0072b2);
         assert_eq!(palette.colours[usize::from(blue)], [0, 114, 178]);
         let worst = mixtures

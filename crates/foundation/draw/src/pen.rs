@@ -32,7 +32,8 @@ pub fn hatch(layer: &mut Layer, area: &Area, step: f32, stroke: Stroke) {
     let mut segs = Vec::new();
     let mut start = step;
     while start < w + h {
-        // Each diagonal line goes from the rectangle's top or right edge down to its left or bottom edge.
+        // Each diagonal line goes from the rectangle's top or right edge down to its left or bottom
+        // edge.
         let a = if start <= w { (x + start, y) } else { (x + w, y + start - w) };
         let b = if start <= h { (x, y + start) } else { (x + start - h, y + h) };
         segs.extend([Seg::Move(a.0, a.1), Seg::Line(b.0, b.1)]);
@@ -61,11 +62,12 @@ impl Area {
     }
     /// Whether the gap between the two rectangles is smaller than `gap`.
     pub fn touches(&self, other: &Area, gap: f32) -> bool {
-        let near = |a: f32, a_size: f32, b: f32, b_size: f32| a + a_size + gap > b && b + b_size + gap > a;
+        let near =
+            |a: f32, a_size: f32, b: f32, b_size: f32| a + a_size + gap > b && b + b_size + gap > a;
         near(self.x, self.w, other.x, other.w) && near(self.y, self.h, other.y, other.h)
     }
-    /// The point where a line from the rectangle's middle towards `to` crosses the rectangle's border, moved outwards
-    /// by `gap`.
+    /// The point where a line from the rectangle's middle towards `to` crosses the rectangle's
+    /// border, moved outwards by `gap`.
     pub fn edge_towards(&self, to: (f32, f32), gap: f32) -> (f32, f32) {
         let (x, y) = self.middle();
         let (dx, dy) = (to.0 - x, to.1 - y);
@@ -76,8 +78,10 @@ impl Area {
     /// Whether the straight line from `a` to `b` comes nearer to the rectangle than `gap`.
     pub fn crossed(&self, a: (f32, f32), b: (f32, f32), gap: f32) -> bool {
         let (mut from, mut to) = (0.0f32, 1.0f32);
-        let sides =
-            [(a.0, b.0 - a.0, self.x - gap, self.w + 2.0 * gap), (a.1, b.1 - a.1, self.y - gap, self.h + 2.0 * gap)];
+        let sides = [
+            (a.0, b.0 - a.0, self.x - gap, self.w + 2.0 * gap),
+            (a.1, b.1 - a.1, self.y - gap, self.h + 2.0 * gap),
+        ];
         for (start, way, low, size) in sides {
             if way.abs() < 1e-3 {
                 if start < low || start > low + size {

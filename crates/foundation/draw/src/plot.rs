@@ -1,7 +1,8 @@
 //! A drawing backend and an axis type that let the `plotters` crate draw into a `Layer`.
 //!
-//! `plotters` uses integer coordinates, so its drawing area is scaled up tenfold. It has no theme colours or dashes, so
-//! they are encoded in RGB: red holds the colour's `Token`, green the dash length, and blue the gap length.
+//! `plotters` uses integer coordinates, so its drawing area is scaled up tenfold. It has no theme
+//! colours or dashes, so they are encoded in RGB: red holds the colour's `Token`, green the dash
+//! length, and blue the gap length.
 
 use std::cell::Cell;
 use std::convert::Infallible;
@@ -10,7 +11,9 @@ use std::rc::Rc;
 use plotters::coord::ranged1d::{KeyPointHint, NoDefaultFormatting, Ranged, ValueFormatter};
 use plotters::style::text_anchor::{HPos, VPos};
 use plotters::style::{Color, RGBColor, ShapeStyle};
-use plotters_backend::{BackendColor, BackendCoord, BackendStyle, BackendTextStyle, DrawingBackend, DrawingErrorKind};
+use plotters_backend::{
+    BackendColor, BackendCoord, BackendStyle, BackendTextStyle, DrawingBackend, DrawingErrorKind,
+};
 
 use super::chart::Axis;
 use super::ranked;
@@ -59,8 +62,8 @@ fn stroke(style: &impl BackendStyle) -> Option<Stroke> {
 }
 
 impl LayerBackend<'_> {
-    /// Adds a line to the layer. This function is not generic, so that it is compiled only once and not for each of
-    /// plotters' types.
+    /// Adds a line to the layer. This function is not generic, so that it is compiled only once and
+    /// not for each of plotters' types.
     fn line(&mut self, points: &[(f32, f32)], stroke: Stroke) {
         if let [(x1, y1), (x2, y2)] = *points
             && y1 == y2
@@ -98,11 +101,20 @@ impl DrawingBackend for LayerBackend<'_> {
         Ok(())
     }
 
-    fn draw_line<S: BackendStyle>(&mut self, from: BackendCoord, to: BackendCoord, style: &S) -> DrawResult {
+    fn draw_line<S: BackendStyle>(
+        &mut self,
+        from: BackendCoord,
+        to: BackendCoord,
+        style: &S,
+    ) -> DrawResult {
         self.draw_path([from, to], style)
     }
 
-    fn draw_path<S: BackendStyle, I: IntoIterator<Item = BackendCoord>>(&mut self, path: I, style: &S) -> DrawResult {
+    fn draw_path<S: BackendStyle, I: IntoIterator<Item = BackendCoord>>(
+        &mut self,
+        path: I,
+        style: &S,
+    ) -> DrawResult {
         let mut points = Vec::new();
         for at in path {
             points.push(px(at));
@@ -113,21 +125,42 @@ impl DrawingBackend for LayerBackend<'_> {
         Ok(())
     }
 
-    // Charts never draw circles, rectangles or polygons through `plotters`. These stubs override the default methods,
-    // which would add a rasterizer to the WebAssembly binary.
-    fn draw_circle<S: BackendStyle>(&mut self, _: BackendCoord, _: u32, _: &S, _: bool) -> DrawResult {
+    // Charts never draw circles, rectangles or polygons through `plotters`. These stubs override
+    // the default methods, which would add a rasterizer to the WebAssembly binary.
+    fn draw_circle<S: BackendStyle>(
+        &mut self,
+        _: BackendCoord,
+        _: u32,
+        _: &S,
+        _: bool,
+    ) -> DrawResult {
         Ok(())
     }
 
-    fn draw_rect<S: BackendStyle>(&mut self, _: BackendCoord, _: BackendCoord, _: &S, _: bool) -> DrawResult {
+    fn draw_rect<S: BackendStyle>(
+        &mut self,
+        _: BackendCoord,
+        _: BackendCoord,
+        _: &S,
+        _: bool,
+    ) -> DrawResult {
         Ok(())
     }
 
-    fn fill_polygon<S: BackendStyle, I: IntoIterator<Item = BackendCoord>>(&mut self, _: I, _: &S) -> DrawResult {
+    fn fill_polygon<S: BackendStyle, I: IntoIterator<Item = BackendCoord>>(
+        &mut self,
+        _: I,
+        _: &S,
+    ) -> DrawResult {
         Ok(())
     }
 
-    fn draw_text<S: BackendTextStyle>(&mut self, text: &str, style: &S, at: BackendCoord) -> DrawResult {
+    fn draw_text<S: BackendTextStyle>(
+        &mut self,
+        text: &str,
+        style: &S,
+        at: BackendCoord,
+    ) -> DrawResult {
         let Some(fill) = ink(style.color()).filter(|_| !text.is_empty()) else { return Ok(()) };
         let size = style.size() as f32 / FINE;
         let (x, y) = px(at);
@@ -153,7 +186,16 @@ impl DrawingBackend for LayerBackend<'_> {
         };
         let y = y.min(self.height - size * 0.22).max(size * 0.8);
         let face = Face::Sans;
-        self.layer.add(Shape::Text { x, y, size, weight: 400, face, anchor, fill, text: text.to_string() });
+        self.layer.add(Shape::Text {
+            x,
+            y,
+            size,
+            weight: 400,
+            face,
+            anchor,
+            fill,
+            text: text.to_string(),
+        });
         Ok(())
     }
 
@@ -167,8 +209,8 @@ impl DrawingBackend for LayerBackend<'_> {
     }
 }
 
-/// Clips a line at a rectangle with Liang and Barsky's method. A line that leaves the rectangle and comes back becomes
-/// several pieces.
+/// Clips a line at a rectangle with Liang and Barsky's method. A line that leaves the rectangle and
+/// comes back becomes several pieces.
 fn cut(points: &[(f32, f32)], window: (f32, f32, f32, f32)) -> Vec<Seg> {
     let mut segs = Vec::with_capacity(points.len());
     let mut pen: Option<(f32, f32)> = None;
@@ -176,7 +218,12 @@ fn cut(points: &[(f32, f32)], window: (f32, f32, f32, f32)) -> Vec<Seg> {
         let (a, b) = (pair[0], pair[1]);
         let (dx, dy) = (b.0 - a.0, b.1 - a.1);
         let (mut enter, mut leave) = (0.0f32, 1.0f32);
-        let sides = [(-dx, a.0 - window.0), (dx, window.2 - a.0), (-dy, a.1 - window.1), (dy, window.3 - a.1)];
+        let sides = [
+            (-dx, a.0 - window.0),
+            (dx, window.2 - a.0),
+            (-dy, a.1 - window.1),
+            (dy, window.3 - a.1),
+        ];
         let mut seen = true;
         for (step, room) in sides {
             if step == 0.0 {
@@ -195,7 +242,10 @@ fn cut(points: &[(f32, f32)], window: (f32, f32, f32, f32)) -> Vec<Seg> {
             let clamp = |v: f32, low: f32, high: f32| v.max(low).min(high);
             (clamp(a.0 + dx * t, window.0, window.2), clamp(a.1 + dy * t, window.1, window.3))
         };
-        let (from, to) = (if enter > 0.0 { place(enter) } else { a }, if leave < 1.0 { place(leave) } else { b });
+        let (from, to) = (
+            if enter > 0.0 { place(enter) } else { a },
+            if leave < 1.0 { place(leave) } else { b },
+        );
         if pen != Some(from) {
             segs.push(Seg::Move(from.0, from.1));
         }
@@ -205,8 +255,8 @@ fn cut(points: &[(f32, f32)], window: (f32, f32, f32, f32)) -> Vec<Seg> {
     segs
 }
 
-/// An axis that is valid for any data. The axes of plotters panic or loop on empty and infinite ranges, and their
-/// logarithms differ between native code and WebAssembly.
+/// An axis that is valid for any data. The axes of plotters panic or loop on empty and infinite
+/// ranges, and their logarithms differ between native code and WebAssembly.
 #[derive(Clone, Debug)]
 pub struct Scale {
     pub label: String,
@@ -220,13 +270,16 @@ pub struct Scale {
 const FAR: f64 = 1e100;
 
 impl Scale {
-    /// Creates a scale with the bounds of `axis`. An unset bound defaults to the minimum or maximum of `data`.
+    /// Creates a scale with the bounds of `axis`. An unset bound defaults to the minimum or maximum
+    /// of `data`.
     pub fn new(axis: &Axis, data: &mut dyn Iterator<Item = f64>) -> Scale {
         let found = data.filter(|v| v.is_finite() && (!axis.log || *v > 0.0));
-        let found = found
-            .fold(None, |all: Option<(f64, f64)>, v| Some(all.map_or((v, v), |(low, high)| (low.min(v), high.max(v)))));
+        let found = found.fold(None, |all: Option<(f64, f64)>, v| {
+            Some(all.map_or((v, v), |(low, high)| (low.min(v), high.max(v))))
+        });
         let (low, high) = found.unwrap_or(if axis.log { (1.0, 10.0) } else { (0.0, 1.0) });
-        let end = |asked: f64, found: f64| if asked.is_finite() { asked } else { found }.clamp(-FAR, FAR);
+        let end =
+            |asked: f64, found: f64| if asked.is_finite() { asked } else { found }.clamp(-FAR, FAR);
         let (min, max) = (end(axis.min, low), end(axis.max, high));
         let (min, max) = if max < min { (max, min) } else { (min, max) };
         let log = axis.log && max > 1e-90;
@@ -241,7 +294,8 @@ impl Scale {
         };
         let mut scale = Scale { label: axis.label.clone(), log, min, max, ticks: Vec::new() };
         let order = ranked(axis.ticks.iter().map(|(v, _)| *v)).into_iter();
-        scale.ticks = order.map(|i| axis.ticks[i].clone()).filter(|(v, _)| scale.contains(*v)).collect();
+        scale.ticks =
+            order.map(|i| axis.ticks[i].clone()).filter(|(v, _)| scale.contains(*v)).collect();
         scale
     }
 
@@ -249,8 +303,8 @@ impl Scale {
         v.is_finite() && (-1e-6..=1.0 + 1e-6).contains(&self.share(v))
     }
 
-    /// The position of a value on the axis: 0 at the lower end, 1 at the upper end. Values far outside of the axis are
-    /// clamped, so that pixel counts cannot overflow.
+    /// The position of a value on the axis: 0 at the lower end, 1 at the upper end. Values far
+    /// outside of the axis are clamped, so that pixel counts cannot overflow.
     pub fn share(&self, v: f64) -> f64 {
         let share = if self.log {
             if v > 0.0 { libm::log(v / self.min) / libm::log(self.max / self.min) } else { -1e3 }
@@ -285,7 +339,11 @@ impl Ranged for Scale {
 
 impl ValueFormatter<f64> for Scale {
     fn format_ext(&self, value: &f64) -> String {
-        self.ticks.iter().find(|(v, _)| v == value).map(|(_, label)| label.clone()).unwrap_or_default()
+        self.ticks
+            .iter()
+            .find(|(v, _)| v == value)
+            .map(|(_, label)| label.clone())
+            .unwrap_or_default()
     }
 }
 
@@ -294,22 +352,34 @@ mod tests {
     use super::*;
 
     fn axis(log: bool, min: f64, max: f64) -> Axis {
-        Axis { label: String::new(), log, min, max, ticks: vec![(1.0, "1".into()), (f64::NAN, "?".into())] }
+        Axis {
+            label: String::new(),
+            log,
+            min,
+            max,
+            ticks: vec![(1.0, "1".into()), (f64::NAN, "?".into())],
+        }
     }
 
     #[test]
     fn a_line_is_cut_where_it_leaves() {
         let window = (0.0, 0.0, 10.0, 10.0);
         let segs = cut(&[(-5.0, 5.0), (5.0, 5.0), (5.0, 15.0), (8.0, 15.0), (8.0, 5.0)], window);
-        let expected =
-            [Seg::Move(0.0, 5.0), Seg::Line(5.0, 5.0), Seg::Line(5.0, 10.0), Seg::Move(8.0, 10.0), Seg::Line(8.0, 5.0)];
+        let expected = [
+            Seg::Move(0.0, 5.0),
+            Seg::Line(5.0, 5.0),
+            Seg::Line(5.0, 10.0),
+            Seg::Move(8.0, 10.0),
+            Seg::Line(8.0, 5.0),
+        ];
         assert_eq!(segs, expected);
         assert!(cut(&[(20.0, 20.0), (30.0, 30.0)], window).is_empty());
     }
 
     #[test]
     fn no_axis_is_degenerate() {
-        let ends = [f64::NAN, f64::INFINITY, f64::NEG_INFINITY, 0.0, -1.0, 1.0, 1e300, -1e300, 1e-300];
+        let ends =
+            [f64::NAN, f64::INFINITY, f64::NEG_INFINITY, 0.0, -1.0, 1.0, 1e300, -1e300, 1e-300];
         for log in [false, true] {
             for min in ends {
                 for max in ends {
@@ -319,7 +389,10 @@ mod tests {
                         let share = scale.share(v);
                         assert!(share.is_finite() && share.abs() <= 1e4, "{scale:?} {v}");
                     }
-                    assert!((scale.share(scale.min)).abs() < 1e-9 && (scale.share(scale.max) - 1.0).abs() < 1e-9);
+                    assert!(
+                        (scale.share(scale.min)).abs() < 1e-9
+                            && (scale.share(scale.max) - 1.0).abs() < 1e-9
+                    );
                 }
             }
         }

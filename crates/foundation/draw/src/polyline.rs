@@ -23,7 +23,10 @@ impl Polyline {
             let long = distance(a, b).max(1e-3);
             if left <= long || b == *self.spots.last().unwrap_or(&b) {
                 let share = (left / long).min(1.0);
-                return ((a.0 + (b.0 - a.0) * share, a.1 + (b.1 - a.1) * share), turn_of(b.0 - a.0, b.1 - a.1));
+                return (
+                    (a.0 + (b.0 - a.0) * share, a.1 + (b.1 - a.1) * share),
+                    turn_of(b.0 - a.0, b.1 - a.1),
+                );
             }
             left -= long;
         }
@@ -55,13 +58,20 @@ impl Polyline {
                 (_, None) => segs.push(Seg::Line(spot.0, spot.1)),
                 (_, Some(next)) => {
                     let before = self.spots[i - 1];
-                    let r = 7.0f32.min(distance(before, *spot) / 2.0).min(distance(*spot, *next) / 2.0);
+                    let r =
+                        7.0f32.min(distance(before, *spot) / 2.0).min(distance(*spot, *next) / 2.0);
                     let near = |other: Spot| {
                         let long = distance(other, *spot).max(1e-3);
-                        (spot.0 + (other.0 - spot.0) * r / long, spot.1 + (other.1 - spot.1) * r / long)
+                        (
+                            spot.0 + (other.0 - spot.0) * r / long,
+                            spot.1 + (other.1 - spot.1) * r / long,
+                        )
                     };
                     let (a, b) = (near(before), near(*next));
-                    segs.extend([Seg::Line(a.0, a.1), Seg::Cubic(spot.0, spot.1, spot.0, spot.1, b.0, b.1)]);
+                    segs.extend([
+                        Seg::Line(a.0, a.1),
+                        Seg::Cubic(spot.0, spot.1, spot.0, spot.1, b.0, b.1),
+                    ]);
                 }
             }
         }

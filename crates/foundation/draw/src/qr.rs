@@ -1,9 +1,10 @@
-//! Encodes a text as a QR code (ISO/IEC 18004). Codes that would be too large to be scanned are refused.
+//! Encodes a text as a QR code (ISO/IEC 18004). Codes that would be too large to be scanned are
+//! refused.
 
 use qrcodegen_no_heap::{QrCode, QrCodeEcc, Version};
 
-/// The largest QR version allowed: 117 × 117 modules, or about 1,200 characters. A phone can still scan that from a
-/// screen a few metres away.
+/// The largest QR version allowed: 117 × 117 modules, or about 1,200 characters. A phone can still
+/// scan that from a screen a few metres away.
 const LARGEST: u8 = 25;
 /// Width of the light border that the standard requires, in modules.
 pub const QUIET: usize = 4;
@@ -25,9 +26,14 @@ impl Modules {
             return None;
         }
         let (low, high) = (Version::new(1), largest);
-        let code = QrCode::encode_text(text, &mut aside, &mut out, QrCodeEcc::Low, low, high, None, true).ok()?;
+        let code =
+            QrCode::encode_text(text, &mut aside, &mut out, QrCodeEcc::Low, low, high, None, true)
+                .ok()?;
         let side = code.size();
-        let dark = (0..side).flat_map(|y| (0..side).map(move |x| (x, y))).map(|(x, y)| code.get_module(x, y)).collect();
+        let dark = (0..side)
+            .flat_map(|y| (0..side).map(move |x| (x, y)))
+            .map(|(x, y)| code.get_module(x, y))
+            .collect();
         Some(Modules { side: usize::try_from(side).ok()?, dark })
     }
 
@@ -35,8 +41,8 @@ impl Modules {
         x < self.side && self.dark.get(y * self.side + x) == Some(&true)
     }
 
-    /// The dark modules as the data of an SVG path. A module is one unit, and the border is included. Neighbouring dark
-    /// modules of a row are one rectangle.
+    /// The dark modules as the data of an SVG path. A module is one unit, and the border is
+    /// included. Neighbouring dark modules of a row are one rectangle.
     pub fn path(&self) -> String {
         let mut path = String::new();
         for y in 0..self.side {
@@ -81,7 +87,8 @@ mod tests {
         ] {
             assert_eq!(read(&Modules::of(text).expect("it fits")), text);
         }
-        let long = "https://example.org/#/capacity?sheet=".to_string() + &"users%20%3D%205%20".repeat(60);
+        let long =
+            "https://example.org/#/capacity?sheet=".to_string() + &"users%20%3D%205%20".repeat(60);
         assert!(long.len() > 1_000);
         assert_eq!(read(&Modules::of(&long).expect("it fits")), long);
     }
@@ -105,7 +112,9 @@ mod tests {
             let wide: usize = rest.split_once('v').expect("its end").0.parse().expect("a width");
             (0..wide).for_each(|i| drawn[(y - QUIET) * code.side + x - QUIET + i] = true);
         }
-        let dark = (0..code.side).flat_map(|y| (0..code.side).map(move |x| (x, y))).map(|(x, y)| code.dark(x, y));
+        let dark = (0..code.side)
+            .flat_map(|y| (0..code.side).map(move |x| (x, y)))
+            .map(|(x, y)| code.dark(x, y));
         assert_eq!(drawn, dark.collect::<Vec<_>>());
     }
 

@@ -1,12 +1,12 @@
-//! A picture as plain data: two layers of shapes in CSS pixels, laid out for their display size. The canvas renderer,
-//! the SVG renderer and hit testing all use this data.
+//! A picture as plain data: two layers of shapes in CSS pixels, laid out for their display size.
+//! The canvas renderer, the SVG renderer and hit testing all use this data.
 
 use crate::legible::LeftOut;
 use crate::pen::is_wide;
 use std::rc::Rc;
 
-/// A symbolic colour, which the theme maps to RGB. The hues come from the Okabe–Ito palette, darkened for the light
-/// theme and lightened for the dark theme.
+/// A symbolic colour, which the theme maps to RGB. The hues come from the Okabe–Ito palette,
+/// darkened for the light theme and lightened for the dark theme.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[repr(u8)]
 pub enum Token {
@@ -23,8 +23,8 @@ pub enum Token {
     Sky,
     Pink,
     Gold,
-    /// Near black in both themes. Used for text on bright hues, where neither `Card` nor `Ink` is legible in both
-    /// themes.
+    /// Near black in both themes. Used for text on bright hues, where neither `Card` nor `Ink` is
+    /// legible in both themes.
     Night,
 }
 
@@ -47,11 +47,18 @@ impl Token {
         Token::Night,
     ];
     /// The categorical palette, in the order in which its colours are assigned.
-    pub const HUES: [Token; 7] =
-        [Token::Blue, Token::Orange, Token::Green, Token::Pink, Token::Sky, Token::Red, Token::Gold];
+    pub const HUES: [Token; 7] = [
+        Token::Blue,
+        Token::Orange,
+        Token::Green,
+        Token::Pink,
+        Token::Sky,
+        Token::Red,
+        Token::Gold,
+    ];
 
-    /// The colour for text on a background of this colour. It can be read in both themes, because a scene is drawn
-    /// without knowing its theme.
+    /// The colour for text on a background of this colour. It can be read in both themes, because a
+    /// scene is drawn without knowing its theme.
     pub const fn text_on(self) -> Token {
         match self {
             Token::Orange | Token::Sky => Token::Night,
@@ -120,8 +127,8 @@ pub enum Seg {
     Close,
 }
 
-/// A drawing primitive. Angles are in turns (1 = 360°), clockwise from the top, so that a hash value maps directly to
-/// an angle.
+/// A drawing primitive. Angles are in turns (1 = 360°), clockwise from the top, so that a hash
+/// value maps directly to an angle.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Shape {
     Line {
@@ -152,8 +159,8 @@ pub enum Shape {
         fill: Option<Ink>,
         stroke: Option<Stroke>,
     },
-    /// Many arcs of one ring, all in one colour. Each arc is a span (from, to) in turns, and the ring lies between two
-    /// radii.
+    /// Many arcs of one ring, all in one colour. Each arc is a span (from, to) in turns, and the
+    /// ring lies between two radii.
     Arcs {
         x: f32,
         y: f32,
@@ -181,8 +188,8 @@ pub enum Shape {
     },
 }
 
-/// An entity that the user can hover over or follow, such as a server. It is highlighted everywhere at once: in the
-/// picture, the log, the text and the charts.
+/// An entity that the user can hover over or follow, such as a server. It is highlighted everywhere
+/// at once: in the picture, the log, the text and the charts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Subject {
     pub kind: &'static str,
@@ -202,7 +209,8 @@ impl Subject {
     }
 }
 
-/// A shape's hover and click behaviour: the entity it represents, its label, and its click action, such as `crash(3)`.
+/// A shape's hover and click behaviour: the entity it represents, its label, and its click action,
+/// such as `crash(3)`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Hit {
     pub subject: Option<Subject>,
@@ -238,14 +246,15 @@ pub struct Cloud {
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Layer {
-    /// Identifies the layer's content: the renderer skips repainting while this number is unchanged. 0 forces a
-    /// repaint.
+    /// Identifies the layer's content: the renderer skips repainting while this number is
+    /// unchanged. 0 forces a repaint.
     pub revision: u64,
     pub cloud: Option<Cloud>,
     pub items: Vec<Item>,
 }
 
-/// Hit-test points for many small entities of one kind, such as keys. The point nearest to the pointer is selected.
+/// Hit-test points for many small entities of one kind, such as keys. The point nearest to the
+/// pointer is selected.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picks {
     pub kind: &'static str,
@@ -267,7 +276,10 @@ pub struct Scene {
 impl Layer {
     /// Every shape that is painted, bottom first.
     pub fn shapes(&self) -> impl Iterator<Item = &Shape> {
-        self.items.iter().map(|item| &item.shape).filter(|shape| !matches!(shape, Shape::Text { size: 0.0, .. }))
+        self.items
+            .iter()
+            .map(|item| &item.shape)
+            .filter(|shape| !matches!(shape, Shape::Text { size: 0.0, .. }))
     }
 
     pub fn add(&mut self, shape: Shape) {
@@ -279,8 +291,8 @@ impl Layer {
 }
 
 impl Scene {
-    /// The topmost interactive shape within `grace` pixels of a position. The tolerance allows for imprecise touch
-    /// input.
+    /// The topmost interactive shape within `grace` pixels of a position. The tolerance allows for
+    /// imprecise touch input.
     pub fn hit(&self, x: f32, y: f32, grace: f32) -> Option<&Rc<Hit>> {
         let exact = self.hits().find(|(shape, _)| shape.distance(x, y) <= 0.0);
         exact
@@ -305,7 +317,8 @@ impl Scene {
     /// All interactive shapes, the topmost first.
     pub fn hits(&self) -> impl Iterator<Item = (&Shape, &Rc<Hit>)> {
         let live = self.live.items.iter().rev();
-        live.chain(self.base.items.iter().rev()).filter_map(|item| item.hit.as_ref().map(|hit| (&item.shape, hit)))
+        live.chain(self.base.items.iter().rev())
+            .filter_map(|item| item.hit.as_ref().map(|hit| (&item.shape, hit)))
     }
 
     /// Every shape that is painted, bottom first.
@@ -339,7 +352,9 @@ impl Shape {
                 });
                 if inside { (inner - r).max(r - outer) } else { f32::INFINITY }
             }
-            Shape::Dots { at, r, .. } => at.iter().map(|(x, y)| away(px - x, py - y) - r).fold(f32::INFINITY, f32::min),
+            Shape::Dots { at, r, .. } => {
+                at.iter().map(|(x, y)| away(px - x, py - y) - r).fold(f32::INFINITY, f32::min)
+            }
             Shape::Line { x1, y1, x2, y2, stroke } => {
                 let (dx, dy) = (x2 - x1, y2 - y1);
                 let along = ((px - x1) * dx + (py - y1) * dy) / (dx * dx + dy * dy).max(1e-6);
@@ -358,9 +373,11 @@ impl Shape {
         }
     }
 
-    /// Left, top, right and bottom of the painted shape, including strokes. The width of text is an estimate.
+    /// Left, top, right and bottom of the painted shape, including strokes. The width of text is an
+    /// estimate.
     pub fn bounds(&self) -> (f32, f32, f32, f32) {
-        let grown = |(x0, y0, x1, y1): (f32, f32, f32, f32), by: f32| (x0 - by, y0 - by, x1 + by, y1 + by);
+        let grown =
+            |(x0, y0, x1, y1): (f32, f32, f32, f32), by: f32| (x0 - by, y0 - by, x1 + by, y1 + by);
         let half = |stroke: &Option<Stroke>| stroke.map_or(0.0, |s| s.width / 2.0);
         match self {
             Shape::Line { x1, y1, x2, y2, stroke } => {
@@ -368,7 +385,9 @@ impl Shape {
             }
             Shape::Circle { x, y, r, stroke, .. } => grown((*x, *y, *x, *y), r + half(stroke)),
             Shape::Rect { x, y, w, h, stroke, .. } => grown((*x, *y, x + w, y + h), half(stroke)),
-            Shape::Path { segs, stroke, .. } => grown(bounds_of(segs).unwrap_or_default(), half(stroke)),
+            Shape::Path { segs, stroke, .. } => {
+                grown(bounds_of(segs).unwrap_or_default(), half(stroke))
+            }
             Shape::Arcs { x, y, outer, .. } => grown((*x, *y, *x, *y), *outer),
             Shape::Dots { at, r, .. } => {
                 let all = at.iter().fold((f32::MAX, f32::MAX, f32::MIN, f32::MIN), |b, &(x, y)| {
@@ -430,19 +449,20 @@ pub fn text_width(text: &str, size: f32, weight: u16, face: Face) -> f32 {
         let wide = text.chars().filter(|c| is_wide(*c)).count();
         return (text.chars().count() - wide) as f32 * size * 0.602 + wide as f32 * size * WIDE;
     }
-    let em: f32 = text
-        .chars()
-        .map(|c| match c {
-            'i' | 'j' | 'l' | '|' | '\'' | '.' | ',' | ':' | ';' | '!' => 0.32,
-            ' ' | '\u{a0}' | 'f' | 't' | 'r' | '(' | ')' | '[' | ']' | 'I' | '-' | '/' => 0.42,
-            'm' | 'w' | 'M' | 'W' | '%' | '@' | '→' | '×' => 0.95,
-            'A'..='Z' => 0.72,
-            '0'..='9' => 0.637,
-            'Ж' | 'М' | 'Ф' | 'Ш' | 'Щ' | 'Ы' | 'Ю' | 'ж' | 'м' | 'ф' | 'ш' | 'щ' | 'ы' | 'ю' => 0.95,
-            'А'..='Я' => 0.72,
-            c if is_wide(c) => WIDE,
-            _ => 0.62,
-        })
-        .sum();
+    let em: f32 =
+        text.chars()
+            .map(|c| match c {
+                'i' | 'j' | 'l' | '|' | '\'' | '.' | ',' | ':' | ';' | '!' => 0.32,
+                ' ' | '\u{a0}' | 'f' | 't' | 'r' | '(' | ')' | '[' | ']' | 'I' | '-' | '/' => 0.42,
+                'm' | 'w' | 'M' | 'W' | '%' | '@' | '→' | '×' => 0.95,
+                'A'..='Z' => 0.72,
+                '0'..='9' => 0.637,
+                'Ж' | 'М' | 'Ф' | 'Ш' | 'Щ' | 'Ы' | 'Ю' | 'ж' | 'м' | 'ф' | 'ш' | 'щ' | 'ы'
+                | 'ю' => 0.95,
+                'А'..='Я' => 0.72,
+                c if is_wide(c) => WIDE,
+                _ => 0.62,
+            })
+            .sum();
     em * size * if weight >= 600 { 1.08 } else { 1.0 }
 }

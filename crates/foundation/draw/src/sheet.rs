@@ -2,8 +2,8 @@
 
 use super::scene::Scene;
 
-/// A picture on a sheet, and the position of its top left corner in the sheet's units. Shapes that reach beyond the
-/// picture's width or height are cut off there.
+/// A picture on a sheet, and the position of its top left corner in the sheet's units. Shapes that
+/// reach beyond the picture's width or height are cut off there.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Placed {
     pub x: f32,

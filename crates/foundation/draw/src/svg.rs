@@ -20,9 +20,14 @@ pub fn sheet(sheet: &Sheet, theme: Theme, title: &str) -> String {
     write_sheet(Out { text: String::new(), theme, night_theme: theme }, sheet, title)
 }
 
-/// A light sheet that turns dark in a dark page. Its style sheet finds the shapes by their light colours.
+/// A light sheet that turns dark in a dark page. Its style sheet finds the shapes by their light
+/// colours.
 pub fn sheet_in_both_themes(sheet: &Sheet) -> String {
-    let picture = write_sheet(Out { text: String::new(), theme: Theme::Light, night_theme: Theme::Dark }, sheet, "");
+    let picture = write_sheet(
+        Out { text: String::new(), theme: Theme::Light, night_theme: Theme::Dark },
+        sheet,
+        "",
+    );
     let mut rules = String::new();
     for token in Token::ALL.into_iter().filter(|token| *token != Token::Night) {
         let [light, dark] = [Theme::Light, Theme::Dark].map(|theme| theme.css(token.into()));
@@ -33,7 +38,11 @@ pub fn sheet_in_both_themes(sheet: &Sheet) -> String {
             }
         }
     }
-    picture.replacen("<title></title>", &format!("<style>@media(prefers-color-scheme:dark){{{rules}}}</style>"), 1)
+    picture.replacen(
+        "<title></title>",
+        &format!("<style>@media(prefers-color-scheme:dark){{{rules}}}</style>"),
+        1,
+    )
 }
 
 fn write_sheet(mut out: Out, sheet: &Sheet, title: &str) -> String {
@@ -53,12 +62,15 @@ fn write_sheet(mut out: Out, sheet: &Sheet, title: &str) -> String {
     out.text
 }
 
-/// The font families of a typeface, as in the page's style sheet. Names are in single quotes, because the list is
-/// written into an attribute with double quotes.
+/// The font families of a typeface, as in the page's style sheet. Names are in single quotes,
+/// because the list is written into an attribute with double quotes.
 pub fn font_stack(face: Face) -> &'static str {
     match face {
         Face::Sans => "system-ui,-apple-system,'Segoe UI',Roboto,'DejaVu Sans',sans-serif",
-        Face::Serif => "'Iowan Old Style',Charter,'Bitstream Charter','Source Serif 4','DejaVu Serif',Georgia,serif",
+        Face::Serif => {
+            "'Iowan Old Style',Charter,'Bitstream Charter','Source Serif 4','DejaVu \
+             Serif',Georgia,serif"
+        }
         Face::Mono => "ui-monospace,'SF Mono',Menlo,'DejaVu Sans Mono',monospace",
     }
 }
@@ -66,7 +78,8 @@ pub fn font_stack(face: Face) -> &'static str {
 struct Out {
     text: String,
     theme: Theme,
-    /// The theme of `Token::Night`. In the light one, it has the colour of `Ink`, and would turn white with it.
+    /// The theme of `Token::Night`. In the light one, it has the colour of `Ink`, and would turn
+    /// white with it.
     night_theme: Theme,
 }
 
@@ -75,14 +88,19 @@ impl Out {
         self.text.push_str(text);
     }
 
-    /// Writes the `<svg>` tag, the title and the background. `size` is in pixels; `units` is the size of the `viewBox`.
+    /// Writes the `<svg>` tag, the title and the background. `size` is in pixels; `units` is the
+    /// size of the `viewBox`.
     fn begin(&mut self, size: (f32, f32), units: (f32, f32), title: &str) {
         self.put("<svg xmlns=\"http://www.w3.org/2000/svg\" role=\"img\"");
         self.attr("width", size.0);
         self.attr("height", size.1);
         self.put(" viewBox=\"0 0 ");
         self.nums(&[units.0, units.1]);
-        let _ = write!(self.text, "\" font-family=\"{}\" stroke-linejoin=\"round\"><title>", font_stack(Face::Sans));
+        let _ = write!(
+            self.text,
+            "\" font-family=\"{}\" stroke-linejoin=\"round\"><title>",
+            font_stack(Face::Sans)
+        );
         self.escaped(title);
         self.put("</title><rect");
         self.attr("width", units.0);
@@ -124,7 +142,8 @@ impl Out {
         self.text.push('"');
     }
 
-    /// Writes colour and opacity as separate attributes, because some programs do not support `#rrggbbaa`.
+    /// Writes colour and opacity as separate attributes, because some programs do not support
+    /// `#rrggbbaa`.
     fn ink(&mut self, name: &str, ink: Ink) {
         let theme = if ink.token == Token::Night { self.night_theme } else { self.theme };
         let colour = theme.css(ink.token.into());
@@ -169,7 +188,9 @@ impl Out {
                 '"' => self.put("&quot;"),
                 '\'' => self.put("&#39;"),
                 '\t' | '\n' | '\r' => self.text.push(' '),
-                c if c.is_control() || ('\u{fffe}'..='\u{ffff}').contains(&c) => self.text.push('\u{fffd}'),
+                c if c.is_control() || ('\u{fffe}'..='\u{ffff}').contains(&c) => {
+                    self.text.push('\u{fffd}')
+                }
                 c => self.text.push(c),
             }
         }
@@ -184,8 +205,8 @@ impl Out {
         }
     }
 
-    /// Writes a cloud of points as one path per colour, with a square for each point. More opaque colours lie on top,
-    /// as on the canvas.
+    /// Writes a cloud of points as one path per colour, with a square for each point. More opaque
+    /// colours lie on top, as on the canvas.
     fn cloud(&mut self, cloud: &Cloud, scene: &Scene) {
         let half = cloud.size / 2.0;
         let order = ranked(cloud.inks.iter().map(|ink| f64::from(ink.alpha)));
@@ -193,7 +214,10 @@ impl Out {
             let mut begun = false;
             for (point, ink) in cloud.xy.chunks_exact(2).zip(cloud.ink.iter()) {
                 let (x, y) = (point[0], point[1]);
-                let inside = x + half > 0.0 && x - half < scene.width && y + half > 0.0 && y - half < scene.height;
+                let inside = x + half > 0.0
+                    && x - half < scene.width
+                    && y + half > 0.0
+                    && y - half < scene.height;
                 if usize::from(*ink) != index || !inside {
                     continue;
                 }
@@ -273,8 +297,8 @@ impl Out {
                     self.put("h0");
                 }
                 self.put("\" stroke-linecap=\"round\"");
-                // The opacity is set for the whole element, because WebKit ignores the opacity of the stroke if a line
-                // has no length.
+                // The opacity is set for the whole element, because WebKit ignores the opacity of
+                // the stroke if a line has no length.
                 self.stroke(Stroke::new(fill.token, r * 2.0));
                 self.opacity("opacity", fill.alpha);
             }
@@ -404,7 +428,9 @@ mod tests {
         let doc = roxmltree::Document::parse(&out).expect("well formed");
         assert!(!out.contains("<script"));
         let kept = hostile.replace(['\0', '\u{b}', '\u{ffff}'], "\u{fffd}");
-        let found = |name: &str| doc.descendants().find(|n| n.has_tag_name(name)).and_then(|n| n.text()).unwrap_or("");
+        let found = |name: &str| {
+            doc.descendants().find(|n| n.has_tag_name(name)).and_then(|n| n.text()).unwrap_or("")
+        };
         assert_eq!(found("title").len(), found("text").len());
         assert!(doc.descendants().filter_map(|n| n.text()).any(|t| t == kept));
     }
@@ -423,7 +449,8 @@ mod tests {
             Theme::Light,
             "t",
         );
-        let dots = "<path d=\"M1 2h0M3.5 4h0\" stroke-linecap=\"round\" stroke=\"#0072b2\" stroke-width=\"4\" opacity=\"50%\"/>";
+        let dots = "<path d=\"M1 2h0M3.5 4h0\" stroke-linecap=\"round\" stroke=\"#0072b2\" \
+                    stroke-width=\"4\" opacity=\"50%\"/>";
         assert!(out.contains(dots), "{out}");
         assert!(out.contains("M50 10A30 30 0 0 1 80 40L70 40A20 20 0 0 0 50 20z"), "{out}");
         assert!(out.contains("fill=\"#0072b2\" fill-opacity=\"50%\"/>"), "{out}");
@@ -460,14 +487,15 @@ mod tests {
         };
         prop_oneof![
             ".*".prop_map(|t: String| text(&t)),
-            (n(), n(), n(), n(), stroke()).prop_map(|(x1, y1, x2, y2, stroke)| Shape::Line { x1, y1, x2, y2, stroke }),
-            (n(), n(), n(), proptest::option::of(stroke())).prop_map(|(x, y, r, stroke)| Shape::Circle {
-                x,
-                y,
-                r,
-                fill: None,
+            (n(), n(), n(), n(), stroke()).prop_map(|(x1, y1, x2, y2, stroke)| Shape::Line {
+                x1,
+                y1,
+                x2,
+                y2,
                 stroke
             }),
+            (n(), n(), n(), proptest::option::of(stroke()))
+                .prop_map(|(x, y, r, stroke)| Shape::Circle { x, y, r, fill: None, stroke }),
             proptest::collection::vec((n(), n()), 0..5).prop_map(|spans| Shape::Arcs {
                 x: 1.0,
                 y: 2.0,

@@ -11,12 +11,12 @@ pub enum Theme {
 
 /// The colours as `0xrrggbb`, in the order of `Token`.
 const LIGHT: [u32; Token::COUNT] = [
-    0xfbfaf7, 0xffffff, 0x1c1d20, 0x5d6068, 0xdedbd3, 0xf1efe9, 0x0072b2, 0xc97b00, 0x00805c, 0xc24a00, 0x0097a7,
-    0xa8497e, 0x8a7500, 0x1c1d20,
+    0xfbfaf7, 0xffffff, 0x1c1d20, 0x5d6068, 0xdedbd3, 0xf1efe9, 0x0072b2, 0xc97b00, 0x00805c,
+    0xc24a00, 0x0097a7, 0xa8497e, 0x8a7500, 0x1c1d20,
 ];
 const DARK: [u32; Token::COUNT] = [
-    0x131519, 0x1a1d22, 0xece9e2, 0xa3a6ad, 0x31353c, 0x21252b, 0x5ab4ee, 0xf0a93a, 0x3fcf9f, 0xff8a4c, 0x9fe8ee,
-    0xe59ac6, 0xe8d44d, 0x131519,
+    0x131519, 0x1a1d22, 0xece9e2, 0xa3a6ad, 0x31353c, 0x21252b, 0x5ab4ee, 0xf0a93a, 0x3fcf9f,
+    0xff8a4c, 0x9fe8ee, 0xe59ac6, 0xe8d44d, 0x131519,
 ];
 
 impl Theme {
@@ -38,8 +38,8 @@ impl Theme {
         }
     }
 
-    /// The text colour for the background `under`: the first of `Card`, `Ink` and `Paper` to reach 4.5:1 contrast, or
-    /// failing that, the one with the highest contrast.
+    /// The text colour for the background `under`: the first of `Card`, `Ink` and `Paper` to reach
+    /// 4.5:1 contrast, or failing that, the one with the highest contrast.
     pub fn on(self, under: Token) -> Token {
         let under = self.rgb(under);
         let reach = |token: Token| contrast(self.rgb(token), under);
@@ -114,7 +114,8 @@ mod tests {
         for theme in BOTH {
             for hue in Token::HUES {
                 let (top, under) = (theme.rgb(hue), theme.rgb(Token::Card));
-                let mixed = [0, 1, 2].map(|i| ((u32::from(top[i]) * 90 + u32::from(under[i]) * 165) / 255) as u8);
+                let mixed = [0, 1, 2]
+                    .map(|i| ((u32::from(top[i]) * 90 + u32::from(under[i]) * 165) / 255) as u8);
                 assert!(contrast(theme.rgb(Token::Ink), mixed) >= 4.5, "{theme:?} {hue:?}");
             }
         }

@@ -1,5 +1,5 @@
-//! Adds the duration to a WebM video. Chromium's recorder omits it, because it writes the header before the recording
-//! ends. Without a duration, players show no seek bar.
+//! Adds the duration to a WebM video. Chromium's recorder omits it, because it writes the header
+//! before the recording ends. Without a duration, players show no seek bar.
 
 const HEADER: u32 = 0x1a45_dfa3;
 const SEGMENT: u32 = 0x1853_8067;
@@ -14,8 +14,8 @@ struct Element {
     end: Option<usize>,
 }
 
-/// Reads an EBML variable-length integer. Returns its raw value and its length in bytes, or `None` if it is truncated
-/// or invalid.
+/// Reads an EBML variable-length integer. Returns its raw value and its length in bytes, or `None`
+/// if it is truncated or invalid.
 fn number(bytes: &[u8], at: usize) -> Option<(u64, usize)> {
     let length = bytes.get(at)?.leading_zeros() as usize + 1;
     let all = bytes.get(at..at + length).filter(|_| length <= 8)?;
@@ -26,22 +26,23 @@ fn element(bytes: &[u8], at: usize) -> Option<Element> {
     let (id, id_length) = number(bytes, at)?;
     let (size, length) = number(bytes, at + id_length)?;
     let content = at + id_length + length;
-    // Mask off the size field's length marker (its highest set bit). A value of all ones means "size unknown".
+    // Mask off the size field's length marker (its highest set bit). A value of all ones means
+    // "size unknown".
     let most = (1u64 << (7 * length)) - 1;
     let size = size & most;
     let end = (size != most).then(|| content.checked_add(usize::try_from(size).ok()?)).flatten();
     Some(Element { id: u32::try_from(id).ok()?, content, end })
 }
 
-/// The file with its duration added, in milliseconds. `None` if it has a duration already, or is not a WebM file as
-/// Chromium writes it.
+/// The file with its duration added, in milliseconds. `None` if it has a duration already, or is
+/// not a WebM file as Chromium writes it.
 pub fn with_duration(bytes: &[u8], ms: f64) -> Option<Vec<u8>> {
     let header = element(bytes, 0).filter(|element| element.id == HEADER)?;
     let segment_at = header.end?;
     let segment = element(bytes, segment_at).filter(|element| element.id == SEGMENT)?;
     let info_at = segment.content;
-    // Only patch files whose Segment starts with the Info element. If a seek index came first, all its offsets would
-    // need updating.
+    // Only patch files whose Segment starts with the Info element. If a seek index came first, all
+    // its offsets would need updating.
     let info = element(bytes, info_at).filter(|element| element.id == INFO)?;
     let end = info.end?;
     let (mut at, mut scale) = (info.content, 1_000_000.0);
@@ -50,7 +51,10 @@ pub fn with_duration(bytes: &[u8], ms: f64) -> Option<Vec<u8>> {
         let content = bytes.get(part.content..part.end?)?;
         match part.id {
             DURATION => return None,
-            SCALE => scale = content.iter().fold(0u64, |value, byte| value << 8 | u64::from(*byte)) as f64,
+            SCALE => {
+                scale =
+                    content.iter().fold(0u64, |value, byte| value << 8 | u64::from(*byte)) as f64
+            }
             _ => {}
         }
         at = part.end?;
@@ -60,7 +64,9 @@ pub fn with_duration(bytes: &[u8], ms: f64) -> Option<Vec<u8>> {
     content.extend_from_slice(&(ms * 1e6 / scale.max(1.0)).to_be_bytes());
     let mut out = bytes.get(..segment_at)?.to_vec();
     // Write the Segment header with "size unknown", as is usual for a stream.
-    out.extend_from_slice(&[0x18, 0x53, 0x80, 0x67, 0x01, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff]);
+    out.extend_from_slice(&[
+        0x18, 0x53, 0x80, 0x67, 0x01, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff,
+    ]);
     out.extend_from_slice(&[0x15, 0x49, 0xa9, 0x66]);
     out.extend_from_slice(&(1u64 << 56 | content.len() as u64).to_be_bytes());
     out.extend_from_slice(&content);
@@ -72,8 +78,8 @@ pub fn with_duration(bytes: &[u8], ms: f64) -> Option<Vec<u8>> {
 mod tests {
     use super::*;
 
-    /// The start of a Chromium recording: the EBML header, a Segment of unknown size, Info with a timestamp scale, and
-    /// Tracks.
+    /// The start of a Chromium recording: the EBML header, a Segment of unknown size, Info with a
+    /// timestamp scale, and Tracks.
     fn recorded() -> Vec<u8> {
         let mut file = vec![0x1a, 0x45, 0xdf, 0xa3, 0x84, 0x42, 0x86, 0x81, 0x01];
         file.extend([0x18, 0x53, 0x80, 0x67, 0x01, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff]);

@@ -1,4 +1,5 @@
-//! What the reader can do. Topics work with their own enum of actions, and the page with the text of links.
+//! What the reader can do. Topics work with their own enum of actions, and the page with the text
+//! of links.
 
 use draw::scene::Subject;
 use serde::{Serialize, de::DeserializeOwned};
@@ -11,13 +12,14 @@ pub trait LinkAction: Serialize + DeserializeOwned + Clone + PartialEq + std::fm
     }
 }
 
-/// A button for an action that is currently possible. A `Player` has the action as the text of a link.
+/// A button for an action that is currently possible. A `Player` has the action as the text of a
+/// link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ActionButton<A = String> {
     pub label: String,
     pub act: A,
-    /// The thing that the action affects. The button appears only while the reader follows it, or always if this is
-    /// `None`.
+    /// The thing that the action affects. The button appears only while the reader follows it, or
+    /// always if this is `None`.
     pub subject: Option<Subject>,
     /// The key on the keyboard that triggers the action.
     pub key: Option<char>,
@@ -35,7 +37,12 @@ impl<A: LinkAction> ActionButton<A> {
     }
 
     pub(crate) fn spelt(self) -> ActionButton {
-        ActionButton { label: self.label, act: self.act.to_link(), subject: self.subject, key: self.key }
+        ActionButton {
+            label: self.label,
+            act: self.act.to_link(),
+            subject: self.subject,
+            key: self.key,
+        }
     }
 }
 

@@ -1,18 +1,20 @@
-//! The traits that a topic implements. They are all implemented on one type, the topic's *world*, which holds the whole
-//! state of its simulation. `docs/adding-a-topic.md` is the tutorial.
+//! The traits that a topic implements. They are all implemented on one type, the topic's *world*,
+//! which holds the whole state of its simulation. `docs/adding-a-topic.md` is the tutorial.
 
 use crate::optional::{Calculator, Diagram, Probes, Sliders, Strokes, Studies};
 use crate::overlay::{NameGroup, Names};
 use crate::{
-    ActionButton, Assignment, Check, Event, Guess, KeyResult, LinkAction, Meta, OwnData, Part, Ranked, Readout,
-    Related, RelatedLink, SettingRules, SettingsSchema, SharedInput, TextAction, TextField, View, Workbench,
+    ActionButton, Assignment, Check, Event, Guess, KeyResult, LinkAction, Meta, OwnData, Part,
+    Ranked, Readout, Related, RelatedLink, SettingRules, SettingsSchema, SharedInput, TextAction,
+    TextField, View, Workbench,
 };
 use draw::chart::Chart;
 use draw::scene::{Scene, Subject, Token};
 use sim::Micros;
 use std::hash::Hash;
 
-/// A topic's metadata and its [optional features](crate::optional). Implement it in the topic's `lib.rs`.
+/// A topic's metadata and its [optional features](crate::optional). Implement it in the topic's
+/// `lib.rs`.
 pub trait Explainer: Simulation + Actions + Drawing + Readouts + Subjects {
     const META: Meta;
     /// Links to other explainers.
@@ -24,7 +26,8 @@ pub trait Explainer: Simulation + Actions + Drawing + Readouts + Subjects {
     const WORKBENCH: Option<&'static dyn Workbench<Self>> = None;
     const PROBES: Option<&'static dyn Probes<Self>> = None;
     const STUDIES: Option<&'static dyn Studies<Self>> = None;
-    /// Parses and grades the answers that users type in lessons. With `None`, an answer is a plain number.
+    /// Parses and grades the answers that users type in lessons. With `None`, an answer is a plain
+    /// number.
     const GUESS: Option<&'static Guess> = None;
     const SHARED_INPUT: Option<SharedInput> = None;
 
@@ -34,8 +37,8 @@ pub trait Explainer: Simulation + Actions + Drawing + Readouts + Subjects {
     }
 }
 
-/// A deterministic simulation. Implement it in the module `world`. The type must be cheap to clone, because seeking in
-/// time uses clones as checkpoints.
+/// A deterministic simulation. Implement it in the module `world`. The type must be cheap to clone,
+/// because seeking in time uses clones as checkpoints.
 pub trait Simulation: Clone + Hash + 'static {
     /// Define this type with `settings!`.
     type Settings: SettingRules;
@@ -45,25 +48,28 @@ pub trait Simulation: Clone + Hash + 'static {
     type Data: OwnData;
 
     fn new(settings: &Self::Settings, seed: u64, data: &Self::Data) -> Self;
-    /// Like `new`, with the custom names that the author of a figure chose. Override this if the topic sets
-    /// `Subjects::NAME_GROUPS` or `Subjects::SHOP_WORDS`.
+    /// Like `new`, with the custom names that the author of a figure chose. Override this if the
+    /// topic sets `Subjects::NAME_GROUPS` or `Subjects::SHOP_WORDS`.
     fn named(settings: &Self::Settings, seed: u64, data: &Self::Data, _names: &Names) -> Self {
         Self::new(settings, seed, data)
     }
-    /// Simulates up to the time `to`. `advance(a); advance(b)` must have the same result as `advance(b)`.
+    /// Simulates up to the time `to`. `advance(a); advance(b)` must have the same result as
+    /// `advance(b)`.
     fn advance(&mut self, to: Micros);
-    /// The time at which all pending work, such as messages in flight, will have finished. The run ends soon after this
-    /// time, so include the timers that an action or a setting has started.
+    /// The time at which all pending work, such as messages in flight, will have finished. The run
+    /// ends soon after this time, so include the timers that an action or a setting has started.
     fn settled(&self) -> Micros;
-    /// The event log, oldest first. It must not be empty, because the page shows the latest event as the caption.
+    /// The event log, oldest first. It must not be empty, because the page shows the latest event
+    /// as the caption.
     fn events(&self) -> &[Event];
-    /// The time at which playback stops after an action, for simulations that never become idle. `None` stops playback
-    /// when all pending work ends.
+    /// The time at which playback stops after an action, for simulations that never become idle.
+    /// `None` stops playback when all pending work ends.
     fn played_until(&self) -> Option<Micros> {
         None
     }
-    /// Estimates the memory that this world does not share with an earlier checkpoint. The default counts the whole
-    /// world. Override this if clones share large allocations, so that more checkpoints fit in the memory budget.
+    /// Estimates the memory that this world does not share with an earlier checkpoint. The default
+    /// counts the whole world. Override this if clones share large allocations, so that more
+    /// checkpoints fit in the memory budget.
     fn bytes(&self, _earlier: &Self) -> usize {
         sim::estimated_bytes(self)
     }
@@ -78,32 +84,41 @@ pub trait Actions: Simulation {
     fn act(&mut self, at: Micros, action: &Self::Action) -> Result<(), String>;
     /// The buttons for the actions that are currently possible.
     fn action_buttons(&self) -> Vec<ActionButton<Self::Action>>;
-    /// The moment, from `now` on, at which the user could follow this action, such as the end of an animation that
-    /// would hide it. After a click, the page skips to that moment. A link's actions keep their times.
+    /// The moment, from `now` on, at which the user could follow this action, such as the end of an
+    /// animation that would hide it. After a click, the page skips to that moment. A link's actions
+    /// keep their times.
     fn ready_at(&self, now: Micros, _action: &Self::Action) -> Micros {
         now
     }
-    /// Whether an action overrides a setting, as adding a server overrides the number of servers. The opening
-    /// demonstration skips such an action if the user has changed that setting. Return `false` for actions that only
-    /// add load or inject faults.
-    fn contradicts(_action: &Self::Action, _setting: <Self::Settings as SettingsSchema>::Setting) -> bool {
+    /// Whether an action overrides a setting, as adding a server overrides the number of servers.
+    /// The opening demonstration skips such an action if the user has changed that setting. Return
+    /// `false` for actions that only add load or inject faults.
+    fn contradicts(
+        _action: &Self::Action,
+        _setting: <Self::Settings as SettingsSchema>::Setting,
+    ) -> bool {
         false
     }
-    /// Whether an action replaces a setting's value, so that the setting has no effect after it. Changing the setting
-    /// then removes the action from the run.
-    fn replaces(_action: &Self::Action, _setting: <Self::Settings as SettingsSchema>::Setting) -> bool {
+    /// Whether an action replaces a setting's value, so that the setting has no effect after it.
+    /// Changing the setting then removes the action from the run.
+    fn replaces(
+        _action: &Self::Action,
+        _setting: <Self::Settings as SettingsSchema>::Setting,
+    ) -> bool {
         false
     }
-    /// The present values of the settings that actions can change, such as the number of servers. The page shows a
-    /// value that differs beside its setting.
+    /// The present values of the settings that actions can change, such as the number of servers.
+    /// The page shows a value that differs beside its setting.
     fn present_values(&self) -> Vec<Assignment> {
         Vec::new()
     }
-    /// The text fields in which each keystroke is an action. Every change to their text must add an event to the log.
+    /// The text fields in which each keystroke is an action. Every change to their text must add an
+    /// event to the log.
     fn text_fields(&self) -> Vec<TextField> {
         Vec::new()
     }
-    /// The latest time at which an action is allowed. The limit exists because simulating further could take minutes.
+    /// The latest time at which an action is allowed. The limit exists because simulating further
+    /// could take minutes.
     fn latest(_settings: &Self::Settings) -> Micros {
         sim::time::MAX
     }
@@ -111,22 +126,27 @@ pub trait Actions: Simulation {
 
 /// Draws the main picture. Implement it in the module `picture`.
 pub trait Drawing: Simulation {
-    /// Data that is cached between frames, or `()`. It must be possible to rebuild it from the world and the view.
+    /// Data that is cached between frames, or `()`. It must be possible to rebuild it from the
+    /// world and the view.
     type ViewCache: Default;
-    /// The picture's optional layers. Define an enum with `parts!`, and use its constant `PARTS` here.
+    /// The picture's optional layers. Define an enum with `parts!`, and use its constant `PARTS`
+    /// here.
     const PARTS: &'static [Part] = &[];
 
     fn scene(&self, at: Micros, view: &View, view_cache: &mut Self::ViewCache) -> Scene;
-    /// The earliest time from `at` onwards at which the picture changes. The page paints less often until then.
+    /// The earliest time from `at` onwards at which the picture changes. The page paints less often
+    /// until then.
     fn still_until(&self, at: Micros) -> Micros {
         at
     }
 }
 
-/// The metrics, invariant checks and charts beside the picture. Implement it in the module `readouts`.
+/// The metrics, invariant checks and charts beside the picture. Implement it in the module
+/// `readouts`.
 pub trait Readouts: Simulation {
-    /// The readouts by which a whole run is judged, the most important first. They are read at the run's end, so rank
-    /// totals and extremes, not the state of one moment. Include what a gain costs.
+    /// The readouts by which a whole run is judged, the most important first. They are read at the
+    /// run's end, so rank totals and extremes, not the state of one moment. Include what a gain
+    /// costs.
     const RANKING: &'static [Ranked] = &[];
 
     fn readouts(&self) -> Vec<Readout>;
@@ -137,8 +157,8 @@ pub trait Readouts: Simulation {
     fn checks(&self) -> Vec<Check> {
         Vec::new()
     }
-    /// Explains why a check that has not failed cannot pass yet: “315 records are not processed yet.” The page lists
-    /// such a check as pending.
+    /// Explains why a check that has not failed cannot pass yet: “315 records are not processed
+    /// yet.” The page lists such a check as pending.
     fn pending_reason(&self, _check: &Check) -> Option<String> {
         None
     }
@@ -147,15 +167,17 @@ pub trait Readouts: Simulation {
     }
 }
 
-/// Names and describes the objects in the picture, for tooltips, the event log and screen readers. A [`Subject`]
-/// identifies one object, which the user can select and follow. Implement this trait in the module `subjects`.
+/// Names and describes the objects in the picture, for tooltips, the event log and screen readers.
+/// A [`Subject`] identifies one object, which the user can select and follow. Implement this trait
+/// in the module `subjects`.
 pub trait Subjects: Simulation {
     /// The kinds of objects, such as `server` for `server-3`.
     const KINDS: &'static [&'static str];
-    /// The groups of objects that the author of a figure can rename, such as `servers` for `names.servers=` in a URL.
+    /// The groups of objects that the author of a figure can rename, such as `servers` for
+    /// `names.servers=` in a URL.
     const NAME_GROUPS: &'static [&'static str] = &[];
-    /// The words of the online shop example that must disappear when an author switches a figure from “Shop” to
-    /// “Plain”. Leave this empty if the topic has no such switch.
+    /// The words of the online shop example that must disappear when an author switches a figure
+    /// from “Shop” to “Plain”. Leave this empty if the topic has no such switch.
     const SHOP_WORDS: &'static [&'static str] = &[];
 
     /// The groups in `NAME_GROUPS` that appear in the current picture.
@@ -166,11 +188,13 @@ pub trait Subjects: Simulation {
     fn followable(&self) -> Vec<Subject>;
     /// An object's display name, or `None` if the object does not exist.
     fn name(&self, subject: Subject) -> Option<String>;
-    /// A short description of an object's state. The log lists these descriptions as the object's history.
+    /// A short description of an object's state. The log lists these descriptions as the object's
+    /// history.
     fn state(&self, subject: Subject) -> Option<String>;
     /// A text alternative to the picture, for screen readers.
     fn describe(&self, at: Micros) -> String;
-    /// Parses an object's identifier, such as `server-3`. A topic may use `check-2` for the cause of a failed check.
+    /// Parses an object's identifier, such as `server-3`. A topic may use `check-2` for the cause
+    /// of a failed check.
     fn subject(word: &str) -> Option<Subject> {
         Subject::read(word, Self::KINDS)
     }

@@ -15,7 +15,8 @@ const DIGITS_PER_GROUP: usize = 3;
 pub enum Dialect {
     /// Commas between cells, and decimal points (RFC 4180).
     Comma,
-    /// Semicolons between cells, and decimal commas, as spreadsheets expect in much of Europe and South America.
+    /// Semicolons between cells, and decimal commas, as spreadsheets expect in much of Europe and
+    /// South America.
     Semicolon,
 }
 
@@ -63,7 +64,8 @@ fn quoted(text: &str) -> String {
 
 fn is_number(text: &str) -> bool {
     let number = text.strip_suffix('%').unwrap_or(text).trim_end_matches(' ');
-    let is_group = |group: &str| group.bytes().take_while(u8::is_ascii_digit).count() == DIGITS_PER_GROUP;
+    let is_group =
+        |group: &str| group.bytes().take_while(u8::is_ascii_digit).count() == DIGITS_PER_GROUP;
     number.split(',').skip(1).all(is_group) && decimal::parse(&number.replace(',', "")).is_some()
 }
 
@@ -72,9 +74,11 @@ fn needs_prefix(text: &str, dialect: Dialect) -> bool {
     match dialect {
         // Programs read this dialect too, so it changes as few cells as it can.
         Dialect::Comma => is_formula && decimal::parse(text).is_none(),
-        // Where the comma is the decimal sign, “1.10” can be a date, and “192.168.100.200” a number.
+        // Where the comma is the decimal sign, “1.10” can be a date, and “192.168.100.200” a
+        // number.
         Dialect::Semicolon => {
-            let looks_numeric = text.bytes().any(|byte| byte.is_ascii_digit()) && !text.contains(char::is_alphabetic);
+            let looks_numeric = text.bytes().any(|byte| byte.is_ascii_digit())
+                && !text.contains(char::is_alphabetic);
             is_formula || looks_numeric || is_number(text)
         }
     }
@@ -86,9 +90,14 @@ mod tests {
 
     #[test]
     fn nothing_is_a_formula_and_numbers_are_numbers() {
-        for (cell, safe) in
-            [("=1+1", "'=1+1"), ("-5", "-5"), ("-5 %", "'-5 %"), ("+3.5", "+3.5"), ("@x", "'@x"), ("a=b", "a=b")]
-        {
+        for (cell, safe) in [
+            ("=1+1", "'=1+1"),
+            ("-5", "-5"),
+            ("-5 %", "'-5 %"),
+            ("+3.5", "+3.5"),
+            ("@x", "'@x"),
+            ("a=b", "a=b"),
+        ] {
             assert_eq!(Cell::Text(cell.into()).encode(Dialect::Comma), safe);
         }
     }
@@ -111,7 +120,8 @@ mod tests {
 
     #[test]
     fn text_stays_text_between_semicolons() {
-        let row = ["007", "1e5", "192.168.100.200", "=A1", "a;=b", "v1.5"].map(|text| Cell::Text(text.into()));
+        let row = ["007", "1e5", "192.168.100.200", "=A1", "a;=b", "v1.5"]
+            .map(|text| Cell::Text(text.into()));
         let expected = "\u{feff}'007;'1e5;'192.168.100.200;'=A1;\"a;=b\";v1.5\r\n";
         assert_eq!(write(&[row.into()], Dialect::Semicolon), expected);
     }

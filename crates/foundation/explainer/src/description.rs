@@ -21,7 +21,8 @@ pub fn after_note(note: &str, details: &str) -> String {
 /// Whether a word looks like “Cedar” or “cache-5”, and not like “the mug” or “partition 2”.
 pub fn is_proper_name(word: &str) -> bool {
     let is_numbered = word.ends_with(|it: char| it.is_ascii_digit());
-    let begins_as_name = word.starts_with(|it: char| it.is_ascii_uppercase() || it.is_ascii_lowercase() && is_numbered);
+    let begins_as_name = word
+        .starts_with(|it: char| it.is_ascii_uppercase() || it.is_ascii_lowercase() && is_numbered);
     begins_as_name && !word.contains(' ')
 }
 
@@ -36,8 +37,8 @@ pub fn proper_names(run: &dyn Player) -> Vec<String> {
     names
 }
 
-/// Splits a text into pairs of ordinary words and the name after them. The last pair's name is empty. A single letter
-/// is not taken for a name, because “A” also begins sentences.
+/// Splits a text into pairs of ordinary words and the name after them. The last pair's name is
+/// empty. A single letter is not taken for a name, because “A” also begins sentences.
 pub fn split_at_names<'a>(text: &'a str, names: &[String]) -> Vec<(&'a str, &'a str)> {
     let is_in_word = |letter: char| letter.is_ascii_alphanumeric();
     let mut pairs = Vec::new();
@@ -47,8 +48,12 @@ pub fn split_at_names<'a>(text: &'a str, names: &[String]) -> Vec<(&'a str, &'a 
         if at < taken || before.ends_with(is_in_word) {
             continue;
         }
-        let is_here = |name: &&String| rest.strip_prefix(*name).is_some_and(|after| !after.starts_with(is_in_word));
-        if let Some(length) = names.iter().filter(is_here).map(String::len).max().filter(|length| *length > 1) {
+        let is_here = |name: &&String| {
+            rest.strip_prefix(*name).is_some_and(|after| !after.starts_with(is_in_word))
+        };
+        if let Some(length) =
+            names.iter().filter(is_here).map(String::len).max().filter(|length| *length > 1)
+        {
             pairs.push((&before[taken..], &rest[..length]));
             taken = at + length;
         }
@@ -73,6 +78,9 @@ mod tests {
         let names = ["A", "Plum", "db", "db-1", ""].map(String::from);
         let pairs = split_at_names("A Plumber moves Plum’s keys 到db-1。", &names);
         assert_eq!(pairs, [("A Plumber moves ", "Plum"), ("’s keys 到", "db-1"), ("。", "")]);
-        assert_eq!(["Plum", "db-1", "mug", "partition 2", "12"].map(is_proper_name), [true, true, false, false, false]);
+        assert_eq!(
+            ["Plum", "db-1", "mug", "partition 2", "12"].map(is_proper_name),
+            [true, true, false, false, false]
+        );
     }
 }

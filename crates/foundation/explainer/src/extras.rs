@@ -1,13 +1,13 @@
-//! What a plain figure never shows of its explainer: readouts, charts and help texts. The page loads these
-//! extras as a module of their own. Without them, queries return empty results.
+//! What a plain figure never shows of its explainer: readouts, charts and help texts. The page
+//! loads these extras as a module of their own. Without them, queries return empty results.
 
 use crate::overlay::NameGroup;
 use crate::page::{KnownName, KnownNumber, Probe, Table};
 use crate::player::{BranchLine, Version};
 use crate::session::Session;
 use crate::{
-    Assignment, Check, Explainer, KeyResult, Meta, Readout, RealName, RelatedLink, SettingRules, SettingsSchema,
-    Sliders, Studies, Workbench,
+    Assignment, Check, Explainer, KeyResult, Meta, Readout, RealName, RelatedLink, SettingRules,
+    SettingsSchema, Sliders, Studies, Workbench,
 };
 use draw::chart::Chart;
 use draw::scene::Subject;
@@ -53,7 +53,9 @@ impl<E: Explainer> Extras<E> {
         sliders: E::SLIDERS,
         workbench: E::WORKBENCH,
         known_numbers: |world| E::CALCULATOR.map(|it| it.known_numbers(world)).unwrap_or_default(),
-        known_names: |world, line| E::CALCULATOR.map(|it| it.known_names(world, line)).unwrap_or_default(),
+        known_names: |world, line| {
+            E::CALCULATOR.map(|it| it.known_names(world, line)).unwrap_or_default()
+        },
         table: |world, view_cache| E::CALCULATOR?.table(world, view_cache),
         probes: || E::PROBES.map_or(&[], |it| it.probes()),
         related: E::related,
@@ -84,7 +86,8 @@ mod loaded {
         static LOADED: RefCell<BTreeMap<&'static str, &'static dyn Any>> = const { RefCell::new(BTreeMap::new()) };
     }
 
-    /// Registers an explainer's lazily loaded functions. Call this only from the module that contains their code.
+    /// Registers an explainer's lazily loaded functions. Call this only from the module that
+    /// contains their code.
     pub fn add<E: Explainer>() {
         crate::link_parsers::install();
         LOADED.with_borrow_mut(|all| all.insert(E::META.slug, const { &Extras::<E>::ALL }));
@@ -104,7 +107,8 @@ pub fn extras<E: Explainer>() -> Option<&'static Extras<E>> {
     Some(const { &Extras::<E>::ALL })
 }
 
-/// The explainer's `Meta` that is available before lazy loading. Browser builds omit its long texts.
+/// The explainer's `Meta` that is available before lazy loading. Browser builds omit its long
+/// texts.
 pub const fn early_meta<E: Explainer>() -> &'static Meta {
     const {
         &if cfg!(target_arch = "wasm32") {

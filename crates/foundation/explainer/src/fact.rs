@@ -9,8 +9,8 @@ pub enum Evidence {
     Check(Check),
 }
 
-/// The readout or check to show beside a lesson step's caption, with its current value. A readout that so far exists
-/// only in `end` (the step's final readouts) is shown as “?”.
+/// The readout or check to show beside a lesson step's caption, with its current value. A readout
+/// that so far exists only in `end` (the step's final readouts) is shown as “?”.
 pub fn evidence(player: &dyn Player, step: &Step, end: &[Readout]) -> Option<Evidence> {
     let readouts = player.readouts();
     let of = |all: &[Readout], key: &str| all.iter().find(|readout| readout.key == key).cloned();
@@ -21,7 +21,8 @@ pub fn evidence(player: &dyn Player, step: &Step, end: &[Readout]) -> Option<Evi
         }
         (!readout.label.is_empty()).then_some(Evidence::Readout(readout))
     };
-    let check = |key: &str| player.checks().into_iter().find(|check| check.key == key).map(Evidence::Check);
+    let check =
+        |key: &str| player.checks().into_iter().find(|check| check.key == key).map(Evidence::Check);
     match step.fact {
         Fact::None => None,
         Fact::Readout(key) => found(key, None),
@@ -41,11 +42,13 @@ pub fn evidence(player: &dyn Player, step: &Step, end: &[Readout]) -> Option<Evi
 }
 
 impl Evidence {
-    /// Whether the step's own words have this number, so that it need not stand under the picture as well.
+    /// Whether the step's own words have this number, so that it need not stand under the picture
+    /// as well.
     pub fn is_told_by(&self, step: &Step) -> bool {
         let Evidence::Readout(readout) = self else { return false };
         let has_it = |piece: &Piece| matches!(piece, Piece::Readout(key, _) if *key == readout.key);
-        step.task.is_none() && [step.lead, step.text].iter().any(|text| pieces(text).iter().any(has_it))
+        step.task.is_none()
+            && [step.lead, step.text].iter().any(|text| pieces(text).iter().any(has_it))
     }
 
     /// Replaces a passing check's verdict with “?”, for use before the run has been played.
@@ -56,8 +59,8 @@ impl Evidence {
         }
     }
 
-    /// Hides the value of a readout until the question is answered, and shows only its label. `None` if the label would
-    /// give the answer away.
+    /// Hides the value of a readout until the question is answered, and shows only its label.
+    /// `None` if the label would give the answer away.
     pub fn hidden(self, step: &Step, answer: &str) -> Option<Evidence> {
         let mut readout = match self {
             Evidence::Readout(readout) => readout,
@@ -67,7 +70,8 @@ impl Evidence {
         let label = if let Fact::Named(_, label) = step.fact { label } else { &readout.label };
         // Drops the label's text after a semicolon, because it may contain another value.
         let first = label.split(';').next().unwrap_or_default().to_string();
-        let is_singular = readout.text == "1" && readout.unit.is_empty() && !matches!(step.fact, Fact::Named(..));
+        let is_singular =
+            readout.text == "1" && readout.unit.is_empty() && !matches!(step.fact, Fact::Named(..));
         if is_singular || reveals_answer(&first, answer) {
             return None;
         }
@@ -99,7 +103,8 @@ pub fn reveals_answer(text: &str, answer: &str) -> bool {
             let next = after.next();
             let apart = |c: Option<char>| c.is_none_or(|c| !c.is_alphanumeric());
             // Rejects a match that is only the start of a longer number, such as 2 in 2.5 or 2,000.
-            let longer = matches!(next, Some('.' | ',')) && after.next().is_some_and(|c| c.is_ascii_digit());
+            let longer =
+                matches!(next, Some('.' | ',')) && after.next().is_some_and(|c| c.is_ascii_digit());
             apart(before) && !matches!(before, Some('.' | ',')) && apart(next) && !longer
         })
 }
@@ -127,7 +132,9 @@ mod tests {
 
     #[test]
     fn the_last_sentence_is_the_question() {
-        let parts = |question| Predict { question, options: &[], remarks: &[], readout: "x", guess: None }.parts();
+        let parts = |question| {
+            Predict { question, options: &[], remarks: &[], readout: "x", guess: None }.parts()
+        };
         let told = "C2 leaves. With max.poll.interval at 10 s, how many move?";
         assert_eq!(parts(told), ("C2 leaves.", "With max.poll.interval at 10 s, how many move?"));
         assert_eq!(parts("How many?"), ("", "How many?"));
@@ -135,7 +142,11 @@ mod tests {
 
     #[test]
     fn an_answer_is_told_by_itself_only() {
-        assert!(reveals_answer("it took 2 s", "2 s") && reveals_answer("2", "2") && reveals_answer("moved: 2.", "2"));
+        assert!(
+            reveals_answer("it took 2 s", "2 s")
+                && reveals_answer("2", "2")
+                && reveals_answer("moved: 2.", "2")
+        );
         assert!(
             !reveals_answer("C2 reads", "2")
                 && !reveals_answer("2.5 s", "2")

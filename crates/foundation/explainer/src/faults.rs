@@ -1,5 +1,5 @@
-//! What a topic declares for “Try to break it”: its guarantees, its workload and its faults. The crate `failure-search`
-//! does the searching.
+//! What a topic declares for “Try to break it”: its guarantees, its workload and its faults. The
+//! crate `failure-search` does the searching.
 
 use crate::player::SettingsAccess;
 use crate::settings::SettingKey;
@@ -8,14 +8,15 @@ use draw::scene::Subject;
 use sim::Micros;
 use std::ops::Range;
 
-/// Makes the plan for a run's settings, or says in a sentence why they leave nothing to search. The run has no actions.
-/// It must not call the topic's simulation, or the page downloads that twice.
+/// Makes the plan for a run's settings, or says in a sentence why they leave nothing to search. The
+/// run has no actions. It must not call the topic's simulation, or the page downloads that twice.
 pub type Planner = fn(&dyn Player) -> Result<Plan, String>;
 
 pub struct Plan {
     /// The settings that decide the result: “Sloppy quorum, N = 3, W = 2, R = 2”.
     pub setup: String,
-    /// Settings of the workload that the search replaces, such as the length of a run. The user is told of them.
+    /// Settings of the workload that the search replaces, such as the length of a run. The user is
+    /// told of them.
     pub workload_settings: Vec<Assignment>,
     pub guarantees: Vec<Guarantee>,
     /// What clients do. An episode that is listed twice is twice as likely.
@@ -43,9 +44,11 @@ pub struct Guarantee {
     pub shown_after: Micros,
     /// The first that withstands a search of its own is offered.
     pub remedies: Vec<Remedy>,
-    /// The values that decide it. It is not judged if one of them was pasted, but clamped or not taken.
+    /// The values that decide it. It is not judged if one of them was pasted, but clamped or not
+    /// taken.
     pub premises: Vec<Premise>,
-    /// Why it cannot be judged, such as what the client does and the model does not. No capital and no full stop.
+    /// Why it cannot be judged, such as what the client does and the model does not. No capital and
+    /// no full stop.
     pub not_judged: Option<String>,
 }
 
@@ -83,7 +86,8 @@ pub struct Recipe {
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Instruction {
-    /// Lines to copy. `laws::remedies` requires that the topic's recorder has tried them with the real client.
+    /// Lines to copy. `laws::remedies` requires that the topic's recorder has tried them with the
+    /// real client.
     Lines(String),
     /// Whole sentences that name a setting, and the URL of its manual.
     Manual { text: String, url: &'static str },
@@ -121,21 +125,30 @@ impl Remedy {
         cost: impl Into<String>,
         risk: impl Into<String>,
     ) -> Remedy {
-        Remedy { recipe: Some(Recipe { instructions, cost: cost.into(), risk: risk.into() }), ..self }
+        Remedy {
+            recipe: Some(Recipe { instructions, cost: cost.into(), risk: risk.into() }),
+            ..self
+        }
     }
 
     /// Several remedies as one. It has a recipe only if all have.
     pub fn together(name: impl Into<String>, all: &[Remedy]) -> Remedy {
         let recipes: Option<Vec<&Recipe>> = all.iter().map(|it| it.recipe.as_ref()).collect();
         let recipe = recipes.map(|recipes| {
-            let joined = |part: fn(&Recipe) -> &str| Vec::from_iter(recipes.iter().map(|it| part(it))).join(" ");
+            let joined = |part: fn(&Recipe) -> &str| {
+                Vec::from_iter(recipes.iter().map(|it| part(it))).join(" ")
+            };
             Recipe {
                 instructions: recipes.iter().flat_map(|it| it.instructions.clone()).collect(),
                 cost: joined(|it| &it.cost),
                 risk: joined(|it| &it.risk),
             }
         });
-        Remedy { name: name.into(), settings: all.iter().flat_map(|it| it.settings.clone()).collect(), recipe }
+        Remedy {
+            name: name.into(),
+            settings: all.iter().flat_map(|it| it.settings.clone()).collect(),
+            recipe,
+        }
     }
 }
 
@@ -148,7 +161,8 @@ pub struct FaultKind {
     pub episodes: Vec<Episode>,
 }
 
-/// Actions that belong together, such as a crash and the restart. Those that are impossible in a run are left out.
+/// Actions that belong together, such as a crash and the restart. Those that are impossible in a
+/// run are left out.
 pub type Episode = Vec<Move>;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -167,7 +181,13 @@ pub struct Move {
 impl Move {
     /// A client's operation, or the end of a fault.
     pub fn ordinary(action: impl LinkAction, label: impl Into<String>) -> Move {
-        Move { action: action.to_link(), label: label.into(), is_fault: false, subject: None, delay: 0..0 }
+        Move {
+            action: action.to_link(),
+            label: label.into(),
+            is_fault: false,
+            subject: None,
+            delay: 0..0,
+        }
     }
 
     pub fn fault(action: impl LinkAction, label: impl Into<String>) -> Move {

@@ -1,5 +1,5 @@
-//! A form as plain data, with which the reader builds something or answers questions. The page shows it in the first tab
-//! of the side column, and sends back commands.
+//! A form as plain data, with which the reader builds something or answers questions. The page
+//! shows it in the first tab of the side column, and sends back commands.
 
 use crate::{Explainer, View};
 use draw::scene::Subject;
@@ -8,17 +8,20 @@ use draw::scene::Subject;
 pub trait Workbench<E: Explainer> {
     /// One word, for the tab.
     fn label(&self) -> &'static str;
-    /// The page asks again after each command, and twice a second while the run plays. `follow` is the thing that the
-    /// reader has selected in the picture.
+    /// The page asks again after each command, and twice a second while the run plays. `follow` is
+    /// the thing that the reader has selected in the picture.
     fn form(&self, world: &E, view_cache: &E::ViewCache, follow: Option<Subject>) -> Form;
-    /// Carries a command out. `data` is a copy, which counts only if the result is `Ok`; a refusal says what to do. If
-    /// the data's link has changed, the run is computed anew, and Undo brings the old data back.
+    /// Carries a command out. `data` is a copy, which counts only if the result is `Ok`; a refusal
+    /// says what to do. If the data's link has changed, the run is computed anew, and Undo brings
+    /// the old data back.
     fn command(&self, context: CommandContext<E>, command: &Command) -> Result<Effect, String>;
-    /// The command for a `Tool` with this key that the reader has dragged to a point of the picture.
+    /// The command for a `Tool` with this key that the reader has dragged to a point of the
+    /// picture.
     fn dropped(&self, _world: &E, _view: &View, _key: &str, _point: (f32, f32)) -> Option<Command> {
         None
     }
-    /// Spends a few milliseconds on results that need many runs. Returns `false` if no work was left.
+    /// Spends a few milliseconds on results that need many runs. Returns `false` if no work was
+    /// left.
     fn work(&self, _world: &E, _view_cache: &mut E::ViewCache) -> bool {
         false
     }
@@ -29,7 +32,8 @@ pub struct CommandContext<'a, E: Explainer> {
     pub world: &'a E,
     pub follow: Option<Subject>,
     pub data: &'a mut E::Data,
-    /// For what is not worth a link: open sections, and work in progress. It outlives changes of the data.
+    /// For what is not worth a link: open sections, and work in progress. It outlives changes of
+    /// the data.
     pub view_cache: &'a mut E::ViewCache,
 }
 
@@ -37,9 +41,11 @@ pub struct CommandContext<'a, E: Explainer> {
 pub struct Command {
     /// The `key` of the control, such as `add/cache`.
     pub key: String,
-    /// The text of a field, the value of the chosen option, `on` or `off` for a tick box. Empty for a button.
+    /// The text of a field, the value of the chosen option, `on` or `off` for a tick box. Empty for
+    /// a button.
     pub value: String,
-    /// The reader's clock, in seconds since 1970. Only a form with a `Control::Clock` has a use for it.
+    /// The reader's clock, in seconds since 1970. Only a form with a `Control::Clock` has a use for
+    /// it.
     pub clock_s: u64,
 }
 
@@ -53,8 +59,9 @@ impl Command {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Effect {
     pub select: Select,
-    /// Replaces the run's actions, and plays it from its start. They are written as after `do=` in a link, such as
-    /// `2s:crash(db)`, and may be empty. Without this, a change of the data drops all actions.
+    /// Replaces the run's actions, and plays it from its start. They are written as after `do=` in
+    /// a link, such as `2s:crash(db)`, and may be empty. Without this, a change of the data drops
+    /// all actions.
     pub play: Option<String>,
     pub reveal: Reveal,
 }
@@ -109,12 +116,13 @@ pub enum Room {
     /// A column of about 420 px. On a phone, it is below the picture.
     #[default]
     Beside,
-    /// The form matters more than the picture: it has about 620 px, and on a phone it comes first. Only such a form is
-    /// printed.
+    /// The form matters more than the picture: it has about 620 px, and on a phone it comes first.
+    /// Only such a form is printed.
     Leading,
 }
 
-/// The page draws a control anew only if it has changed. So keep figures that change out of controls that take input.
+/// The page draws a control anew only if it has changed. So keep figures that change out of
+/// controls that take input.
 #[derive(Clone, Debug, PartialEq, Hash)]
 pub enum Control {
     /// The name of the form's present page. When it changes, the form scrolls to its top.
@@ -214,7 +222,8 @@ impl Button {
     }
 }
 
-/// A field sends its command at Enter, or when the reader leaves it. After a refusal it keeps what was typed.
+/// A field sends its command at Enter, or when the reader leaves it. After a refusal it keeps what
+/// was typed.
 #[derive(Clone, Debug, PartialEq, Hash)]
 pub struct Input {
     pub key: String,
@@ -228,7 +237,13 @@ pub struct Input {
 
 impl Input {
     pub fn field(key: &str, label: &str, value: &str) -> Input {
-        Input { key: key.into(), label: label.into(), value: value.into(), options: Vec::new(), hint: String::new() }
+        Input {
+            key: key.into(),
+            label: label.into(),
+            value: value.into(),
+            options: Vec::new(),
+            hint: String::new(),
+        }
     }
 }
 
@@ -244,7 +259,9 @@ impl Control {
     /// A command for each button, tick box and option, and for each field with its present text.
     pub fn commands(&self) -> Vec<Command> {
         let press = |button: &Button| Command::new(&button.key, "");
-        let toggle = |it: &Button| Command::new(&it.key, if it.style == Style::Pressed { "off" } else { "on" });
+        let toggle = |it: &Button| {
+            Command::new(&it.key, if it.style == Style::Pressed { "off" } else { "on" })
+        };
         let entries = |input: &Input| {
             if input.options.is_empty() {
                 vec![Command::new(&input.key, &input.value)]
@@ -252,7 +269,8 @@ impl Control {
                 input.options.iter().map(|(value, _)| Command::new(&input.key, value)).collect()
             }
         };
-        let in_cell = |cell: &Cell| if let Cell::Button(button) = cell { Some(press(button)) } else { None };
+        let in_cell =
+            |cell: &Cell| if let Cell::Button(button) = cell { Some(press(button)) } else { None };
         match self {
             Control::Buttons(all) | Control::Menu(all) => all.iter().map(press).collect(),
             Control::Ticks(_, all) => all.iter().map(toggle).collect(),
@@ -269,7 +287,11 @@ impl Form {
     }
 
     pub fn commands(&self) -> Vec<Command> {
-        let tools = self.board.iter().flat_map(|board| &board.palette).map(|tool| Command::new(&tool.key, ""));
+        let tools = self
+            .board
+            .iter()
+            .flat_map(|board| &board.palette)
+            .map(|tool| Command::new(&tool.key, ""));
         self.all_controls().flat_map(Control::commands).chain(tools).collect()
     }
 
@@ -279,10 +301,12 @@ impl Form {
         for control in self.all_controls() {
             match control {
                 Control::Links(links) => lists.push(links),
-                Control::Table { rows, .. } => lists.extend(rows.iter().flatten().filter_map(|cell| match cell {
-                    Cell::Links(links) => Some(links),
-                    Cell::Words(_) | Cell::Button(_) => None,
-                })),
+                Control::Table { rows, .. } => {
+                    lists.extend(rows.iter().flatten().filter_map(|cell| match cell {
+                        Cell::Links(links) => Some(links),
+                        Cell::Words(_) | Cell::Button(_) => None,
+                    }))
+                }
                 _ => {}
             }
         }

@@ -1,19 +1,22 @@
-//! Lessons as plain data, for printing and for the teacher's window. Each step has its text, its computed values and
-//! its picture.
+//! Lessons as plain data, for printing and for the teacher's window. Each step has its text, its
+//! computed values and its picture.
 
 use super::fact::{Evidence, evidence};
 use super::lesson::Input;
 use super::{
-    Check, Entry, Lesson, Parts, Picture, Player, Predict, Readout, Step, Study, Verdict, View, grouped, prose,
+    Check, Entry, Lesson, Parts, Picture, Player, Predict, Readout, Step, Study, Verdict, View,
+    grouped, prose,
 };
 use crate::description;
 use draw::chart::Chart;
 use draw::scene::Scene;
 
-/// The maximum number of `refine` calls for a picture based on random samples. More calls make no visible difference.
+/// The maximum number of `refine` calls for a picture based on random samples. More calls make no
+/// visible difference.
 const ROUNDS: usize = 64;
 
-/// One lesson step in the handout. The picture shows the step's end, or its start if the step asks a question.
+/// One lesson step in the handout. The picture shows the step's end, or its start if the step asks
+/// a question.
 pub struct Sheet {
     /// The number of the step in its lesson, counted from 1.
     pub number: usize,
@@ -27,7 +30,8 @@ pub struct Sheet {
     pub describe: String,
     /// The readout or check of the step. `None` if it would give the answer away.
     pub fact: Option<String>,
-    /// For a step with a question or a task: the picture at the end of the step, which shows the answer.
+    /// For a step with a question or a task: the picture at the end of the step, which shows the
+    /// answer.
     pub result: Option<Scene>,
     /// The values for the step's texts.
     pub readouts: Vec<Readout>,
@@ -62,11 +66,17 @@ impl Predict {
         let shown = &truth.shown;
         match truth.right.and_then(|i| self.options.get(i)) {
             Some((label, _)) if label == shown => format!("it is {shown}."),
-            // The label of an option, such as “2: generation 3”, may contain the right value already. Then the value is
-            // not repeated.
+            // The label of an option, such as “2: generation 3”, may contain the right value
+            // already. Then the value is not repeated.
             Some((label, _)) if label.contains(shown.as_str()) => format!("“{label}” is right."),
-            // For options such as “v0, the old value”, the numeric value is only an internal code, so it is not shown.
-            Some((label, _)) if !self.options.iter().any(|(label, value)| label.contains(&grouped(*value as i64))) => {
+            // For options such as “v0, the old value”, the numeric value is only an internal code,
+            // so it is not shown.
+            Some((label, _))
+                if !self
+                    .options
+                    .iter()
+                    .any(|(label, value)| label.contains(&grouped(*value as i64))) =>
+            {
                 format!("“{label}” is right.")
             }
             Some((label, _)) => format!("“{label}” is right: {shown}."),
@@ -87,9 +97,11 @@ pub fn run(entry: &Entry, step: &Step) -> Box<dyn Player> {
     player
 }
 
-/// The run that a step's explanation is about: the step's own at its end, or that of its task's solution.
+/// The run that a step's explanation is about: the step's own at its end, or that of its task's
+/// solution.
 pub fn explained(entry: &Entry, step: &Step) -> Box<dyn Player> {
-    step.solution(entry).map_or_else(|| run(entry, step), |solved| (entry.open)(&solved.link_at(solved.until)).0)
+    step.solution(entry)
+        .map_or_else(|| run(entry, step), |solved| (entry.open)(&solved.link_at(solved.until)).0)
 }
 
 /// Samples until a picture that rests on random samples stands still.
@@ -114,7 +126,8 @@ pub fn picture(player: &mut dyn Player, step: &Step, view: &View) -> Scene {
     diagram.unwrap_or_else(|| player.scene(view))
 }
 
-/// Lays out a lesson's step for the handout. `number` is the number of the step in its lesson, counted from 1.
+/// Lays out a lesson's step for the handout. `number` is the number of the step in its lesson,
+/// counted from 1.
 pub fn sheet(entry: &Entry, number: usize, step: &Step, room: Room) -> Sheet {
     let mut player = explained(entry, step);
     refine(&mut *player);
@@ -125,7 +138,8 @@ pub fn sheet(entry: &Entry, number: usize, step: &Step, room: Room) -> Sheet {
     let mut describe = description::of_scene(&scene, &*player);
     let (mut fact, mut result) = (fact(&*player, step), None);
     if !step.prompt().is_empty() {
-        // The picture beside a question must not show the answer, so it shows the beginning of the step, not its end.
+        // The picture beside a question must not show the answer, so it shows the beginning of the
+        // step, not its end.
         let mut before = opened(entry, step);
         fact = None;
         result = Some(std::mem::replace(&mut scene, picture(&mut *before, step, &view)));
@@ -145,7 +159,8 @@ pub fn sheet(entry: &Entry, number: usize, step: &Step, room: Room) -> Sheet {
     }
 }
 
-/// The charts at the end of a lesson's step. Charts that need long computations are computed in small portions.
+/// The charts at the end of a lesson's step. Charts that need long computations are computed in
+/// small portions.
 pub struct Plots {
     step: &'static Step,
     of_run: Vec<Chart>,
@@ -176,7 +191,9 @@ impl Plots {
     /// The charts in the order in which the step names them.
     pub fn charts(&self) -> Vec<Chart> {
         let computed: Vec<Chart> = self.studies.iter().map(|study| study.chart()).collect();
-        let find = |key: &&str| self.of_run.iter().chain(&computed).find(|chart| chart.key == *key).cloned();
+        let find = |key: &&str| {
+            self.of_run.iter().chain(&computed).find(|chart| chart.key == *key).cloned()
+        };
         self.step.charts.iter().filter_map(find).collect()
     }
 }
@@ -186,14 +203,18 @@ fn fact(player: &dyn Player, step: &Step) -> Option<String> {
     Some(match evidence(player, step, &[]).filter(|_| step.has_run())? {
         Evidence::Readout(readout) => format!("{}: {}", prose::with_unit(&readout), readout.label),
         Evidence::Check(Check { claim, verdict: Verdict::Holds, .. }) => format!("✓ {claim}"),
-        Evidence::Check(Check { breach, verdict: Verdict::Broken(..), .. }) => format!("✕ {breach}"),
+        Evidence::Check(Check { breach, verdict: Verdict::Broken(..), .. }) => {
+            format!("✕ {breach}")
+        }
     })
 }
 
-/// Names each move by the label of its control. Moves that are made in the picture have no such name.
+/// Names each move by the label of its control. Moves that are made in the picture have no such
+/// name.
 fn solution(step: &Step, schema: &[crate::SettingSpec]) -> String {
     let Some(task) = &step.task else { return String::new() };
-    let moves: Option<Vec<String>> = task.solution.iter().map(|change| move_in_words(change, step, schema)).collect();
+    let moves: Option<Vec<String>> =
+        task.solution.iter().map(|change| move_in_words(change, step, schema)).collect();
     moves.map_or("As in the picture.".into(), |moves| moves.join("; then ") + ".")
 }
 
@@ -206,7 +227,8 @@ fn move_in_words(change: &str, step: &Step, schema: &[crate::SettingSpec]) -> Op
         let label = prose::plain(&control.label, &[]);
         match control.input(schema) {
             Ok(Input::Stops(stops)) => {
-                let position = (0..=stops.last()).find(|position| stops.action(*position) == change)?;
+                let position =
+                    (0..=stops.last()).find(|position| stops.action(*position) == change)?;
                 Some(format!("{label}: {}", stops.label(position)))
             }
             Ok(Input::Text { start }) => {
@@ -220,7 +242,8 @@ fn move_in_words(change: &str, step: &Step, schema: &[crate::SettingSpec]) -> Op
 
 fn question(ask: &Predict, readouts: &[Readout]) -> Question {
     let answer = ask.correct_answer(readouts).map(|truth| ask.words(&truth)).unwrap_or_default();
-    // In the handout, the answer begins a sentence, so it gets a capital letter. On the page, it continues a sentence.
+    // In the handout, the answer begins a sentence, so it gets a capital letter. On the page, it
+    // continues a sentence.
     let mut letters = answer.chars();
     let first = letters.next().into_iter().flat_map(char::to_uppercase);
     Question {

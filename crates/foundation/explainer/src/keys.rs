@@ -1,7 +1,8 @@
-//! Enums of a topic's checks and kinds of subject. Their keys as text are only for links, lessons and the page.
+//! Enums of a topic's checks and kinds of subject. Their keys as text are only for links, lessons
+//! and the page.
 
-/// Defines the enum of a topic's checks. Each has a key, what is true while it holds, and what has happened if it
-/// fails. A `Violations<Invariant>` records their failures.
+/// Defines the enum of a topic's checks. Each has a key, what is true while it holds, and what has
+/// happened if it fails. A `Violations<Invariant>` records their failures.
 ///
 /// ```text
 /// checks! {
@@ -46,8 +47,9 @@ macro_rules! checks {
     };
 }
 
-/// Defines the enum of the kinds of objects in a topic's picture, and its constant `KEYS` for `Subjects::KINDS`. The
-/// kinds under `not_in_links` can be pointed at, but no link or lesson can name them.
+/// Defines the enum of the kinds of objects in a topic's picture, and its constant `KEYS` for
+/// `Subjects::KINDS`. The kinds under `not_in_links` can be pointed at, but no link or lesson can
+/// name them.
 ///
 /// ```text
 /// subject_kinds! {

@@ -1,5 +1,5 @@
-//! The interface between a topic and the web page. Start with the traits in [`contract`]. This crate also has the code
-//! that all topics share: settings, playback of simulations, and lessons.
+//! The interface between a topic and the web page. Start with the traits in [`contract`]. This
+//! crate also has the code that all topics share: settings, playback of simulations, and lessons.
 
 mod action;
 pub mod contract;
@@ -44,10 +44,14 @@ pub use contract::{Actions, Drawing, Explainer, Readouts, Simulation, Subjects};
 pub use form::Workbench;
 pub use lesson::{Fact, Guess, Lesson, Picture, Predict, Step};
 pub use meta::{AGREES_WITH, Meta, Related, RelatedLink, SharedInput, Source};
-pub use optional::{Calculator, Diagram, Drawn, Gesture, Probes, Run, Sliders, Strokes, Studies, Study};
+pub use optional::{
+    Calculator, Diagram, Drawn, Gesture, Probes, Run, Sliders, Strokes, Studies, Study,
+};
 pub use outcome::{Check, Event, Readout, Tone, Verdict};
 pub use overlay::{NameGroup, Names, Overlay, ShortNames};
-pub use own_data::{Choice, Fit, Import, ImportAnalysis, Imported, Interpretation, OwnData, Pick, Typed};
+pub use own_data::{
+    Choice, Fit, Import, ImportAnalysis, Imported, Interpretation, OwnData, Pick, Typed,
+};
 pub use page::{Kernel, Measured, Note, Page, ParseError, Piece, Probe, Slider, Table};
 pub use parts::{OptionalPart, Part, Parts};
 pub use player::Player;
@@ -55,8 +59,8 @@ pub use registration::*;
 pub use revision::Correction;
 pub use session::Session;
 pub use settings::{
-    Assignment, Kind, Measure, Millis, Percent, RealDefaults, RealName, Seconds, SettingRules, SettingSpec,
-    SettingsSchema,
+    Assignment, Kind, Measure, Millis, Percent, RealDefaults, RealName, Seconds, SettingRules,
+    SettingSpec, SettingsSchema,
 };
 pub use sim::decimal::grouped;
 pub use summary::{KeyResult, Ranked};

@@ -1,5 +1,6 @@
-//! The parsers that most links do without: of a setting with a unit or a mistake, and of an author's names and note.
-//! In a browser, they come with a topic's extras, or alone for a link that needs them.
+//! The parsers that most links do without: of a setting with a unit or a mistake, and of an
+//! author's names and note. In a browser, they come with a topic's extras, or alone for a link that
+//! needs them.
 
 use crate::overlay::{self, Overlay};
 use crate::{Kind, SettingSpec};
@@ -16,8 +17,11 @@ pub(crate) struct LinkParsers {
     pub overlay: ReadOverlay,
 }
 
-const FULL: LinkParsers =
-    LinkParsers { number: SettingSpec::read_number, range_error: SettingSpec::range_error, overlay: Overlay::read };
+const FULL: LinkParsers = LinkParsers {
+    number: SettingSpec::read_number,
+    range_error: SettingSpec::range_error,
+    overlay: Overlay::read,
+};
 
 const PLAIN: LinkParsers = LinkParsers {
     number: read_integer,
@@ -42,7 +46,9 @@ pub(crate) fn installed() -> &'static LinkParsers {
 /// Whether `install` must be called before this link is opened.
 pub fn are_needed(schema: &[SettingSpec], link: &Link) -> bool {
     link.parts.iter().any(|(key, value)| match schema.iter().find(|spec| spec.key == key) {
-        Some(spec) => matches!(spec.kind, Kind::Number { .. }) && read_integer(spec, value).is_err(),
+        Some(spec) => {
+            matches!(spec.kind, Kind::Number { .. }) && read_integer(spec, value).is_err()
+        }
         // The controls of an author's figure list values of settings.
         None => overlay::is_key(key) || link::figure::is_key(key),
     })
@@ -52,15 +58,21 @@ fn read_integer(spec: &SettingSpec, text: &str) -> SettingValue {
     let value = text.parse().ok();
     let nearest = value.map(|value| spec.clamp(value));
     let (min, max) = spec.range();
-    value.filter(|_| value == nearest).ok_or_else(|| (nearest, format!("write a whole number from {min} to {max}")))
+    value
+        .filter(|_| value == nearest)
+        .ok_or_else(|| (nearest, format!("write a whole number from {min} to {max}")))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    const TTL: SettingSpec =
-        SettingSpec { key: "ttl", label: "Time to live", kind: Kind::log(1, 600).with_unit("s"), default: 1 };
+    const TTL: SettingSpec = SettingSpec {
+        key: "ttl",
+        label: "Time to live",
+        kind: Kind::log(1, 600).with_unit("s"),
+        default: 1,
+    };
 
     fn are_needed_for(query: &str) -> bool {
         are_needed(&[TTL], &link::parse(&format!("#/cache?{query}")).0)
@@ -77,6 +89,10 @@ mod tests {
 
     #[test]
     fn names_and_notes_need_the_parsers() {
-        assert!(["names.keys=a,b", "picture.note=", "picture.things=plain"].into_iter().all(are_needed_for));
+        assert!(
+            ["names.keys=a,b", "picture.note=", "picture.things=plain"]
+                .into_iter()
+                .all(are_needed_for)
+        );
     }
 }

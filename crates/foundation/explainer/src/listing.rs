@@ -1,11 +1,13 @@
-//! How readers find an explainer on the front page. Each explainer has a `LISTING` in its own folder.
+//! How readers find an explainer on the front page. Each explainer has a `LISTING` in its own
+//! folder.
 
 pub use crate::map::Component;
 
 #[derive(Clone, Copy)]
 pub struct Listing {
     pub category: Category,
-    /// The component of the front page’s growing system that leads to the explainer, and the text of that link.
+    /// The component of the front page’s growing system that leads to the explainer, and the text
+    /// of that link.
     pub map_link: Option<(Component, &'static str)>,
     pub thumbnail: Thumbnail<'static>,
     /// Terms that people search for, separated by commas. Each lesson has its own in its file.

@@ -1,4 +1,5 @@
-//! The components of a large web system. The explainer of scaling out builds them, and they lead to other explainers.
+//! The components of a large web system. The explainer of scaling out builds them, and they lead to
+//! other explainers.
 
 /// Links name a component by its place in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -22,8 +23,8 @@ pub enum Component {
 use Component::*;
 
 pub const COMPONENTS: [Component; 15] = [
-    Dns, Users, Cdn, SecondSite, Balancer, Monitoring, Sessions, Web, Queue, Cache, Database, Workers, Replicas,
-    Functions, Shards,
+    Dns, Users, Cdn, SecondSite, Balancer, Monitoring, Sessions, Web, Queue, Cache, Database,
+    Workers, Replicas, Functions, Shards,
 ];
 
 impl Component {

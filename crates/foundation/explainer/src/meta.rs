@@ -26,7 +26,8 @@ impl RelatedLink {
     }
 }
 
-/// What a link can carry from one explainer to another with the same `name`: “The same traffic in …”.
+/// What a link can carry from one explainer to another with the same `name`: “The same traffic in
+/// …”.
 #[derive(Clone, Copy)]
 pub struct SharedInput {
     pub name: &'static str,
@@ -41,11 +42,11 @@ pub struct Meta {
     pub question: &'static str,
     /// One sentence that says what the reader will have understood at the end.
     pub claim: &'static str,
-    /// How many microseconds of simulated time pass while the reader watches for one second. Messages that take
-    /// milliseconds are shown slowed down.
+    /// How many microseconds of simulated time pass while the reader watches for one second.
+    /// Messages that take milliseconds are shown slowed down.
     pub pace: Micros,
-    /// The topic's demonstration, with which a new figure begins, and Explore in a topic without questions: a query with
-    /// settings, actions, `t=` and `play=1`. Empty means the defaults.
+    /// The topic's demonstration, with which a new figure begins, and Explore in a topic without
+    /// questions: a query with settings, actions, `t=` and `play=1`. Empty means the defaults.
     pub first: &'static str,
     /// The run and timestamp shown in the explainer's thumbnail and poster, in URL syntax. Choose
     /// an informative frame before the run ends. Empty means the start of the default run.
@@ -53,15 +54,16 @@ pub struct Meta {
     pub sources: &'static [Source],
     /// The simplifications of the model, compared with real systems.
     pub simplified: &'static [&'static str],
-    /// The topic's `agreement.txt`, which its tests write. Each line has a number, what was counted, and the real system
-    /// or theory with which the model agrees on those.
+    /// The topic's `agreement.txt`, which its tests write. Each line has a number, what was
+    /// counted, and the real system or theory with which the model agrees on those.
     pub agreement: &'static str,
     /// The corrections that have changed released runs, the oldest first. The list only grows.
     pub corrections: &'static [Correction],
 }
 
 /// The heading above `Meta::agreements`.
-pub const AGREES_WITH: &str = "What this model agrees with, in stored cases that every test run replays";
+pub const AGREES_WITH: &str =
+    "What this model agrees with, in stored cases that every test run replays";
 
 impl Meta {
     /// `first` as a link.

@@ -1,5 +1,6 @@
-//! What only some explainers have. To offer one of these, implement its trait for a unit struct, and name that in the
-//! constant of `Explainer` with the same name: `const DIAGRAM: Option<&dyn Diagram<Self>> = Some(&Timeline);`.
+//! What only some explainers have. To offer one of these, implement its trait for a unit struct,
+//! and name that in the constant of `Explainer` with the same name: `const DIAGRAM: Option<&dyn
+//! Diagram<Self>> = Some(&Timeline);`.
 
 use crate::page::{KnownName, KnownNumber, Worksheet};
 use crate::{Assignment, Explainer, LinkAction, Measured, Note, Page, Probe, Slider, Table, View};
@@ -9,14 +10,15 @@ use sim::Micros;
 
 /// A second picture, such as a sequence diagram.
 pub trait Diagram<E: Explainer> {
-    /// Draws the picture for the highlighted or selected element. `None` if there is nothing to show.
+    /// Draws the picture for the highlighted or selected element. `None` if there is nothing to
+    /// show.
     fn draw(&self, world: &E, at: Micros, view: &View) -> Option<Scene>;
     /// The text that is shown while the picture is blank.
     fn placeholder(&self) -> &'static str;
     /// The description of the picture for screen readers.
     fn description(&self) -> &'static str;
-    /// The head and text of the caption in a lesson step that shows this picture with these parts, if the run's events
-    /// say nothing about it.
+    /// The head and text of the caption in a lesson step that shows this picture with these parts,
+    /// if the run's events say nothing about it.
     fn caption(&self, _parts: &[&str]) -> Option<(&'static str, &'static str)> {
         None
     }
@@ -37,10 +39,17 @@ pub trait Diagram<E: Explainer> {
 /// Lines that the reader draws across the picture, or things that they drag in it.
 pub trait Strokes<E: Explainer> {
     /// What a press at this point begins.
-    fn gesture(&self, _world: &E, _at: Micros, _view: &View, _point: (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        _world: &E,
+        _at: Micros,
+        _view: &View,
+        _point: (f32, f32),
+    ) -> Option<Gesture> {
         Some(Gesture::Line)
     }
-    /// Interprets a line or a drag, or returns the reason why it has no effect. An empty reason is not shown.
+    /// Interprets a line or a drag, or returns the reason why it has no effect. An empty reason is
+    /// not shown.
     fn stroke(
         &self,
         world: &E,
@@ -63,7 +72,8 @@ pub enum Gesture {
     Line,
     /// The reader holds a thing, which the picture draws where `View::drag` says.
     Drag,
-    /// The reader clicks, which is a stroke that ends where it begins. Unlike a handle, it can change settings.
+    /// The reader clicks, which is a stroke that ends where it begins. Unlike a handle, it can
+    /// change settings.
     Click,
 }
 
@@ -88,7 +98,8 @@ impl<A: LinkAction> Drawn<A> {
     }
 }
 
-/// A text that the reader edits, with a result for each line. The text is a part of the explainer's `OwnData`.
+/// A text that the reader edits, with a result for each line. The text is a part of the explainer's
+/// `OwnData`.
 pub trait Calculator<E: Explainer> {
     /// The label of the editor.
     fn label(&self) -> &'static str;
@@ -121,8 +132,8 @@ pub trait Calculator<E: Explainer> {
     }
     /// Stores the text that the reader has typed, unless it equals the built-in example.
     fn write(&self, settings: &E::Settings, data: &mut E::Data, text: &str);
-    /// Spends a few milliseconds refining sampled results. The first call after a change only shows cached results.
-    /// Returns `false` if no work was left.
+    /// Spends a few milliseconds refining sampled results. The first call after a change only shows
+    /// cached results. Returns `false` if no work was left.
     fn refine(&self, world: &E, view_cache: &mut E::ViewCache) -> bool;
     /// The results as a table, for export.
     fn table(&self, world: &E, view_cache: &E::ViewCache) -> Option<Table>;
@@ -141,8 +152,8 @@ pub trait Sliders<E: Explainer> {
 /// Microbenchmarks that the page can run on the reader's machine.
 pub trait Probes<E: Explainer> {
     fn probes(&self) -> &'static [Probe];
-    /// Stores a measurement. `key` is a probe's key, `clock` (the browser's timer resolution), or `message` (a round
-    /// trip to another thread).
+    /// Stores a measurement. `key` is a probe's key, `clock` (the browser's timer resolution), or
+    /// `message` (a round trip to another thread).
     fn measured(&self, view_cache: &mut E::ViewCache, key: &str, found: Measured);
 }
 
@@ -161,8 +172,8 @@ pub struct Run<'a, E: Explainer> {
     pub follow: Option<Subject>,
 }
 
-/// A computation that takes longer than one frame of the picture. It works step by step and can show intermediate
-/// results.
+/// A computation that takes longer than one frame of the picture. It works step by step and can
+/// show intermediate results.
 pub trait Study {
     /// Works on the computation for some milliseconds. `false`: the result is complete.
     fn step(&mut self) -> bool;
@@ -171,7 +182,8 @@ pub trait Study {
     fn chart(&self) -> Chart;
     /// Identifies the computation: two computations with the same key have the same result.
     fn key(&self) -> u32;
-    /// Serialises the results so far, so that a worker can send them to the page. `resume` restores them.
+    /// Serialises the results so far, so that a worker can send them to the page. `resume` restores
+    /// them.
     fn found(&self) -> Vec<f64>;
     fn resume(&mut self, found: &[f64]);
 }

@@ -40,8 +40,8 @@ impl Hash for Event {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
     Holds,
-    /// The property is violated. Holds the time of the violation and a counterexample, which may contain links such as
-    /// `[text](server-6)`.
+    /// The property is violated. Holds the time of the violation and a counterexample, which may
+    /// contain links such as `[text](server-6)`.
     Broken(Micros, String),
 }
 
@@ -70,14 +70,14 @@ pub struct Readout {
     /// The formatted value, without its unit; “–” if there is no value yet.
     pub text: String,
     pub unit: &'static str,
-    /// Describes the metric and its theoretical prediction. If empty, the page does not list the readout, but lessons
-    /// can still refer to it.
+    /// Describes the metric and its theoretical prediction. If empty, the page does not list the
+    /// readout, but lessons can still refer to it.
     pub label: String,
 }
 
 impl Readout {
-    /// Whether two readouts from different runs measure the same quantity. User-defined results have only positional
-    /// keys (`result-1`), so they are matched by label.
+    /// Whether two readouts from different runs measure the same quantity. User-defined results
+    /// have only positional keys (`result-1`), so they are matched by label.
     pub fn pairs(&self, other: &Readout) -> bool {
         let place = |readout: &Readout| readout.key.starts_with("result-");
         if place(self) || place(other) {

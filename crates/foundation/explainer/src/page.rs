@@ -1,4 +1,5 @@
-//! Additions to an explainer's picture: an editable text, a table for export, and measurements on the reader's machine.
+//! Additions to an explainer's picture: an editable text, a table for export, and measurements on
+//! the reader's machine.
 
 use crate::Assignment;
 use crate::csv::{self, Cell, Dialect};
@@ -13,7 +14,8 @@ pub struct Page {
     pub notes: Vec<Note>,
     /// The usage hint shown while no line is selected.
     pub hint: &'static str,
-    /// Other forms of the text, each with the label of the button that copies it. The labels never change.
+    /// Other forms of the text, each with the label of the button that copies it. The labels never
+    /// change.
     pub copies: Vec<(&'static str, String)>,
     /// Lines that show what the text can say. A press adds one. They never change.
     pub examples: &'static [Example],
@@ -94,7 +96,8 @@ pub struct KnownName {
 /// A number of the editable text.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Slider {
-    /// The label without an author's names. Controls refer to it, so they outlive a change of those.
+    /// The label without an author's names. Controls refer to it, so they outlive a change of
+    /// those.
     pub name: String,
     pub label: String,
     /// As it is written, with its unit.
@@ -108,7 +111,8 @@ pub struct Note {
     pub result: String,
     /// The line's value as a rough approximation, such as “about 3,000”.
     pub rough: String,
-    /// The 90% range of the value if inputs are ranges, such as “2,900 to 4,100”. Empty until enough samples are drawn.
+    /// The 90% range of the value if inputs are ranges, such as “2,900 to 4,100”. Empty until
+    /// enough samples are drawn.
     pub range: String,
     /// A compact form of the 90% range, shown after the value, such as “2,900–4,100”.
     pub short: String,
@@ -131,7 +135,8 @@ pub struct Note {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Piece {
     pub text: String,
-    /// Whether this piece of a calculation is a unit that cancels out, so that it is struck through.
+    /// Whether this piece of a calculation is a unit that cancels out, so that it is struck
+    /// through.
     pub struck: bool,
 }
 
@@ -163,7 +168,9 @@ impl Table {
                 Cell::Text(text.clone())
             }
         };
-        lines.extend(self.rows.iter().map(|row| Vec::from_iter(row.iter().zip(&self.head).map(cell))));
+        lines.extend(
+            self.rows.iter().map(|row| Vec::from_iter(row.iter().zip(&self.head).map(cell))),
+        );
         csv::write(&lines, dialect)
     }
 
@@ -181,7 +188,9 @@ impl Table {
             }
             out
         };
-        let line = |row: &Vec<String>| ["| ", &row.iter().map(cell).collect::<Vec<_>>().join(" | "), " |\n"].concat();
+        let line = |row: &Vec<String>| {
+            ["| ", &row.iter().map(cell).collect::<Vec<_>>().join(" | "), " |\n"].concat()
+        };
         let rule = ["|", &" --- |".repeat(self.head.len()), "\n"].concat();
         [line(&self.head), rule, self.rows.iter().map(line).collect()].concat()
     }
@@ -197,7 +206,8 @@ pub struct Probe {
 
 /// A benchmark workload that is timed on the reader's machine.
 pub trait Kernel {
-    /// Runs `times` iterations. The result depends on every iteration, so the compiler cannot optimise any away.
+    /// Runs `times` iterations. The result depends on every iteration, so the compiler cannot
+    /// optimise any away.
     fn run(&mut self, times: u32) -> u32;
 }
 
@@ -217,11 +227,14 @@ mod tests {
 
     /// Parses comma-separated values.
     fn read(text: &str) -> Vec<Vec<String>> {
-        let (mut rows, mut row, mut cell, mut inside) = (Vec::new(), Vec::new(), String::new(), false);
+        let (mut rows, mut row, mut cell, mut inside) =
+            (Vec::new(), Vec::new(), String::new(), false);
         let mut chars = text.chars().peekable();
         while let Some(c) = chars.next() {
             match c {
-                '"' if inside && chars.peek() == Some(&'"') => cell.push(chars.next().unwrap_or('"')),
+                '"' if inside && chars.peek() == Some(&'"') => {
+                    cell.push(chars.next().unwrap_or('"'))
+                }
                 '"' => inside = !inside,
                 ',' if !inside => row.push(std::mem::take(&mut cell)),
                 '\r' if !inside && chars.peek() == Some(&'\n') => {
@@ -266,9 +279,15 @@ mod tests {
     #[test]
     fn tables_are_read_by_others() {
         let of = |cells: &[&str]| cells.iter().map(|cell| cell.to_string()).collect::<Vec<_>>();
-        let table =
-            Table { head: of(&["name", "it is"]), rows: vec![of(&["a, b", "\"c\"\nd|e"])], numeric_columns: &[] };
-        assert_eq!(table.csv(Dialect::Comma), "\u{feff}name,it is\r\n\"a, b\",\"\"\"c\"\"\nd|e\"\r\n");
+        let table = Table {
+            head: of(&["name", "it is"]),
+            rows: vec![of(&["a, b", "\"c\"\nd|e"])],
+            numeric_columns: &[],
+        };
+        assert_eq!(
+            table.csv(Dialect::Comma),
+            "\u{feff}name,it is\r\n\"a, b\",\"\"\"c\"\"\nd|e\"\r\n"
+        );
         assert_eq!(table.markdown(), "| name | it is |\n| --- | --- |\n| a, b | \"c\" d\\|e |\n");
     }
 }

@@ -1,7 +1,8 @@
-//! The optional layers of a picture. They are called parts after the `Parts:` property of lessons, which lists them by
-//! key. Drawing code uses the enum that `parts!` defines.
+//! The optional layers of a picture. They are called parts after the `Parts:` property of lessons,
+//! which lists them by key. Drawing code uses the enum that `parts!` defines.
 
-/// An optional part of the picture. It is drawn when the reader or a lesson asks for it, or when an event is about it.
+/// An optional part of the picture. It is drawn when the reader or a lesson asks for it, or when an
+/// event is about it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Part {
     /// The name that lessons use for the part.
@@ -17,7 +18,8 @@ impl Part {
         Part { key, label, is_shown_first: false }
     }
 
-    /// A part without a button. With it, a step chooses what the note speaks of, or hides what is idle.
+    /// A part without a button. With it, a step chooses what the note speaks of, or hides what is
+    /// idle.
     pub const fn for_steps(key: &'static str) -> Part {
         Part::button(key, "")
     }
@@ -39,8 +41,8 @@ pub trait OptionalPart: Copy {
     fn key(self) -> &'static str;
 }
 
-/// Defines the enum of a picture's optional parts, and its constant `PARTS` for `Drawing::PARTS`. Explore has the
-/// buttons in this order. More than `Parts::MOST` variants do not compile.
+/// Defines the enum of a picture's optional parts, and its constant `PARTS` for `Drawing::PARTS`.
+/// Explore has the buttons in this order. More than `Parts::MOST` variants do not compile.
 ///
 /// ```text
 /// parts! {
@@ -76,19 +78,21 @@ macro_rules! parts {
     };
 }
 
-/// A set of optional parts of the picture, stored by their indexes in `Drawing::PARTS`. Code that serves every topic
-/// knows no topic's enum, so it passes that list as `all`.
+/// A set of optional parts of the picture, stored by their indexes in `Drawing::PARTS`. Code that
+/// serves every topic knows no topic's enum, so it passes that list as `all`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Parts(u32);
 
 impl Parts {
-    /// The parameter of a shared link that lists the parts to show. The page reads it, and the run ignores it.
+    /// The parameter of a shared link that lists the parts to show. The page reads it, and the run
+    /// ignores it.
     pub const LINK_KEY: &str = "picture.layers";
     /// How many parts a picture may have. The remaining bit is for `HIDE_NOTE`.
     pub const MOST: usize = u32::BITS as usize - 1;
     pub const NONE: Parts = Parts(0);
     pub const ALL: Parts = Parts(u32::MAX).with_bit(Parts::HIDE_NOTE_BIT, false);
-    /// The key of a part that every picture has: its note is left out, which would give an answer away.
+    /// The key of a part that every picture has: its note is left out, which would give an answer
+    /// away.
     pub const HIDE_NOTE: &str = "hide-note";
     const HIDE_NOTE_BIT: usize = Parts::MOST;
 
@@ -145,7 +149,9 @@ impl Parts {
     }
 
     fn matching(all: &[Part], is_wanted: &dyn Fn(&Part) -> bool) -> Parts {
-        all.iter().enumerate().fold(Parts::NONE, |parts, (index, part)| parts.with_bit(index, is_wanted(part)))
+        all.iter()
+            .enumerate()
+            .fold(Parts::NONE, |parts, (index, part)| parts.with_bit(index, is_wanted(part)))
     }
 
     const fn has_bit(self, index: usize) -> bool {

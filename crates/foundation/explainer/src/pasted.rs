@@ -1,5 +1,6 @@
-//! What a run has from a pasted configuration, as in `pasted=acks,session:300:clamped:session.timeout.ms`. It travels
-//! in the link, so that a verdict is as careful after a reload as before. It holds no pasted text.
+//! What a run has from a pasted configuration, as in
+//! `pasted=acks,session:300:clamped:session.timeout.ms`. It travels in the link, so that a verdict
+//! is as careful after a reload as before. It holds no pasted text.
 
 use crate::Player;
 use crate::settings::SettingKey;
@@ -19,7 +20,8 @@ pub struct Pasted {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Doubt {
     pub key: String,
-    /// The value that the run got, as a link spells it. The doubt ends when the user chooses another.
+    /// The value that the run got, as a link spells it. The doubt ends when the user chooses
+    /// another.
     pub value: String,
     pub cause: Cause,
     /// The product's name for what was pasted.
@@ -40,8 +42,14 @@ pub enum Cause {
 }
 
 impl Cause {
-    const ALL: [Cause; 6] =
-        [Cause::Clamped, Cause::NotTaken, Cause::TwoValues, Cause::Complaint, Cause::Code, Cause::Absent];
+    const ALL: [Cause; 6] = [
+        Cause::Clamped,
+        Cause::NotTaken,
+        Cause::TwoValues,
+        Cause::Complaint,
+        Cause::Code,
+        Cause::Absent,
+    ];
 
     fn word(self) -> &'static str {
         match self {
@@ -71,7 +79,9 @@ impl Doubt {
             Cause::Clamped => format!("the simulator cannot take your {} as it is", self.name),
             Cause::NotTaken => format!("the simulator could not use your {}", self.name),
             Cause::TwoValues => format!("the paste has two values for {}", self.name),
-            Cause::Complaint => format!("an error or a warning in the paste names your {}", self.name),
+            Cause::Complaint => {
+                format!("an error or a warning in the paste names your {}", self.name)
+            }
             Cause::Code => "it depends on your code, which is not analysed".into(),
             Cause::Absent => format!("the paste shows no {}", self.name),
         }
@@ -91,7 +101,8 @@ impl Pasted {
     }
 
     fn read(text: &str) -> Pasted {
-        let (doubts, stated): (Vec<&str>, Vec<&str>) = text.split(',').partition(|entry| entry.contains(':'));
+        let (doubts, stated): (Vec<&str>, Vec<&str>) =
+            text.split(',').partition(|entry| entry.contains(':'));
         Pasted {
             stated: stated.into_iter().map(String::from).collect(),
             doubts: doubts.into_iter().map(Doubt::read).collect(),
@@ -100,7 +111,8 @@ impl Pasted {
 
     /// The value of the link's part, or of an entry in `Imported::set`.
     pub fn write(&self) -> String {
-        let doubts = self.doubts.iter().map(|it| [&it.key, &it.value, it.cause.word(), &it.name].join(":"));
+        let doubts =
+            self.doubts.iter().map(|it| [&it.key, &it.value, it.cause.word(), &it.name].join(":"));
         Vec::from_iter(self.stated.iter().cloned().chain(doubts)).join(",")
     }
 
@@ -114,7 +126,10 @@ impl Pasted {
 
     /// Why the run's value of a setting may not be the user's, without a capital or a full stop.
     pub fn doubt_about(&self, key: &str) -> Option<String> {
-        self.doubts.iter().find(|doubt| doubt.key == key || doubt.key == ANY_SETTING).map(Doubt::reason)
+        self.doubts
+            .iter()
+            .find(|doubt| doubt.key == key || doubt.key == ANY_SETTING)
+            .map(Doubt::reason)
     }
 }
 
@@ -124,11 +139,14 @@ mod tests {
 
     #[test]
     fn a_link_gives_back_what_was_written() {
-        let text =
-            "acks,session,session:300:clamped:session.timeout.ms,idempotent:on:untaken:retries,reset:latest:twice:x";
+        let text = "acks,session,session:300:clamped:session.timeout.ms,idempotent:on:untaken:\
+                    retries,reset:latest:twice:x";
         let pasted = Pasted::read(text);
         assert_eq!(pasted.write(), text);
-        assert_eq!(pasted.doubt_about("idempotent").unwrap(), "the simulator could not use your retries");
+        assert_eq!(
+            pasted.doubt_about("idempotent").unwrap(),
+            "the simulator could not use your retries"
+        );
         assert_eq!(pasted.doubt_about("acks"), None);
     }
 

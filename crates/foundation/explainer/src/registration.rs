@@ -8,7 +8,8 @@ use link::{Complaint, Link};
 /// The result of opening a link: the simulation, and a complaint for each rejected URL parameter.
 pub type Opened = (Box<dyn Player>, Vec<Complaint>);
 
-/// A link whose run is being computed. A page does that in steps, so that it stays alive and can show the progress.
+/// A link whose run is being computed. A page does that in steps, so that it stays alive and can
+/// show the progress.
 pub trait Opening {
     /// Computes a little of the run. Returns `false` when it is complete.
     fn step(&mut self) -> bool;
@@ -38,7 +39,8 @@ pub struct Registration {
     pub faults: Option<Planner>,
 }
 
-/// Makes a world that implements `Explainer` the topic of its crate. It defines `Registered`, `ENTRY` and `REGISTRATION`.
+/// Makes a world that implements `Explainer` the topic of its crate. It defines `Registered`,
+/// `ENTRY` and `REGISTRATION`.
 #[macro_export]
 macro_rules! register {
     ($explainer:ty, $listing:expr) => {

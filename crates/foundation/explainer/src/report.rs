@@ -5,10 +5,18 @@ use sim::{MS, Micros, SECOND, decimal};
 use std::hash::{Hash, Hasher};
 
 impl Readout {
-    /// A numeric readout with `decimals` decimal places. Shows “–” if `value` is missing or not finite.
-    pub fn number(key: &'static str, value: Option<f64>, decimals: u32, unit: &'static str, label: &str) -> Readout {
+    /// A numeric readout with `decimals` decimal places. Shows “–” if `value` is missing or not
+    /// finite.
+    pub fn number(
+        key: &'static str,
+        value: Option<f64>,
+        decimals: u32,
+        unit: &'static str,
+        label: &str,
+    ) -> Readout {
         let value = value.filter(|value| value.is_finite());
-        let text = value.map(|value| decimal::with_thousands_separators(&decimal::fixed(value, decimals)));
+        let text =
+            value.map(|value| decimal::with_thousands_separators(&decimal::fixed(value, decimals)));
         Readout { key, value, text: text.unwrap_or("–".into()), unit, label: label.into() }
     }
 
@@ -16,7 +24,8 @@ impl Readout {
         Readout::word(key, Some((count as f64, grouped(count as i64))), "").labelled(label)
     }
 
-    /// Sets the label, which is written in the plural. After a count of 1, it is changed to the singular.
+    /// Sets the label, which is written in the plural. After a count of 1, it is changed to the
+    /// singular.
     pub fn labelled(self, label: &str) -> Readout {
         let is_one = self.text == "1" && self.unit.is_empty();
         Readout { label: if is_one { singular(label) } else { label.into() }, ..self }
@@ -30,19 +39,21 @@ impl Readout {
         Readout::number(key, time.map(|time| time as f64 / SECOND as f64), 1, "s", label)
     }
 
-    /// A readout displayed as text, such as a node name. `shown` pairs the text with the number that lesson questions
-    /// use to pick the correct answer.
+    /// A readout displayed as text, such as a node name. `shown` pairs the text with the number
+    /// that lesson questions use to pick the correct answer.
     pub fn word(key: &'static str, shown: Option<(f64, String)>, label: &str) -> Readout {
         let (value, text) = shown.unzip();
         Readout { key, value, text: text.unwrap_or("–".into()), unit: "", label: label.into() }
     }
 }
 
-/// Turns “live nodes were suspected” into “live node was suspected”. Only the subject and the verb after it change. A
-/// label that does not begin with a plural stays as it is.
+/// Turns “live nodes were suspected” into “live node was suspected”. Only the subject and the verb
+/// after it change. A label that does not begin with a plural stays as it is.
 fn singular(label: &str) -> String {
-    const NO_SUBJECT: [&str; 12] =
-        ["after", "for", "from", "holds", "in", "is", "leads", "less", "of", "out", "until", "without"];
+    const NO_SUBJECT: [&str; 12] = [
+        "after", "for", "from", "holds", "in", "is", "leads", "less", "of", "out", "until",
+        "without",
+    ];
     const REGULAR_VERBS: [&str; 5] = ["believe", "know", "lead", "take", "wait"];
     let mut words: Vec<String> = label.split(' ').map(String::from).collect();
     let is_plural = |word: &String| word.len() > 3 && word.trim_end_matches(',').ends_with('s');
@@ -88,8 +99,8 @@ impl Claim {
     }
 }
 
-/// The first violation of each check, as (check, time, counterexample). `K` is the topic's enum from `checks!`, or the
-/// key of a [`Claim`].
+/// The first violation of each check, as (check, time, counterexample). `K` is the topic's enum
+/// from `checks!`, or the key of a [`Claim`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violations<K = &'static str>(Vec<(K, Micros, String)>);
 
@@ -156,9 +167,16 @@ mod tests {
     #[test]
     fn a_digest_changes_with_what_happened_but_not_with_its_wording() {
         let event = |at: Micros, text: &str| {
-            sim::digest(&Event { at, head: text.into(), text: text.into(), tone: Tone::Bad, subject: None })
+            sim::digest(&Event {
+                at,
+                head: text.into(),
+                text: text.into(),
+                tone: Tone::Bad,
+                subject: None,
+            })
         };
-        let violation = |at: Micros, text: &str| sim::digest(&Violations(vec![("durable", at, text.into())]));
+        let violation =
+            |at: Micros, text: &str| sim::digest(&Violations(vec![("durable", at, text.into())]));
         for digest in [event, violation] {
             assert_eq!(digest(1, "A copy is lost"), digest(1, "A replica is lost"));
             assert_ne!(digest(1, "A replica is lost"), digest(2, "A replica is lost"));

@@ -1,5 +1,6 @@
-//! Revisions of a model. A correction may change the run of a link that somebody has stored. So links carry the
-//! revision with which they were made (`rev=2`; without it, 1), and an older link says what has changed since.
+//! Revisions of a model. A correction may change the run of a link that somebody has stored. So
+//! links carry the revision with which they were made (`rev=2`; without it, 1), and an older link
+//! says what has changed since.
 
 use crate::Meta;
 use link::Link;
@@ -10,9 +11,9 @@ pub const KEY: &str = "rev";
 pub struct Correction {
     /// Completes the sentence “Made with an earlier model. Since then: …”, without a full stop.
     pub what: &'static str,
-    /// A link is affected if it has one of these: the key of a setting, a `key=value`, or the name of an action. With
-    /// `key~word`, the text of that setting or action must have the word, which is written in lower case. If the list is
-    /// empty, every link that names a run is affected.
+    /// A link is affected if it has one of these: the key of a setting, a `key=value`, or the name
+    /// of an action. With `key~word`, the text of that setting or action must have the word, which
+    /// is written in lower case. If the list is empty, every link that names a run is affected.
     pub touches: &'static [&'static str],
 }
 
@@ -25,11 +26,16 @@ impl Correction {
 
 /// `touched` is an entry of [`Correction::touches`].
 fn is_in_link(touched: &str, link: &Link) -> bool {
-    let mut settings = link.parts.iter().chain(link.versus.iter().flatten()).map(|(key, value)| (&**key, &**value));
+    let mut settings = link
+        .parts
+        .iter()
+        .chain(link.versus.iter().flatten())
+        .map(|(key, value)| (&**key, &**value));
     if let Some(wanted) = touched.split_once('=') {
         return settings.any(|setting| setting == wanted);
     }
-    let actions = link.actions.iter().map(|(_, action)| action.split_once('(').unwrap_or((action, "")));
+    let actions =
+        link.actions.iter().map(|(_, action)| action.split_once('(').unwrap_or((action, "")));
     let mut texts = settings.chain(actions);
     match touched.split_once('~') {
         Some((wanted, word)) => texts.any(|(key, text)| key == wanted && has_word(text, word)),
@@ -37,9 +43,13 @@ fn is_in_link(touched: &str, link: &Link) -> bool {
     }
 }
 
-/// Anything may come before the word, because a count (`3x4G`) or an encoded space (`%204G`) can be joined to it.
+/// Anything may come before the word, because a count (`3x4G`) or an encoded space (`%204G`) can be
+/// joined to it.
 fn has_word(text: &str, word: &str) -> bool {
-    text.to_ascii_lowercase().split(word).skip(1).any(|after| !after.starts_with(char::is_alphanumeric))
+    text.to_ascii_lowercase()
+        .split(word)
+        .skip(1)
+        .any(|after| !after.starts_with(char::is_alphanumeric))
 }
 
 /// Whether a link has settings, actions, a moment or a seed of its own.
@@ -55,10 +65,11 @@ pub fn stamped(mut link: Link, corrections: usize) -> Link {
     link
 }
 
-/// Takes the revision out of a link. Also returns the line for the reader, if the model is not the one that made the
-/// link and the difference may show in this run.
+/// Takes the revision out of a link. Also returns the line for the reader, if the model is not the
+/// one that made the link and the difference may show in this run.
 pub fn opened(meta: &Meta, link: &Link) -> (Link, Option<String>) {
-    let made_with = link.parts.iter().rfind(|(key, _)| key == KEY).and_then(|(_, value)| read(value).ok());
+    let made_with =
+        link.parts.iter().rfind(|(key, _)| key == KEY).and_then(|(_, value)| read(value).ok());
     let mut link = link.clone();
     // A revision that is no number stays in the link, so that the session complains about it.
     link.parts.retain(|(key, value)| key != KEY || read(value).is_err());
@@ -66,9 +77,11 @@ pub fn opened(meta: &Meta, link: &Link) -> (Link, Option<String>) {
         _ if !names_run(&link) => None,
         None => Some("Made with a newer model than this page has, so the run may differ.".into()),
         Some(since) => {
-            let changes = Vec::from_iter(since.iter().filter(|it| it.affects(&link)).map(|it| it.what));
-            (!changes.is_empty())
-                .then(|| ["Made with an earlier model. Since then: ", &changes.join("; "), "."].concat())
+            let changes =
+                Vec::from_iter(since.iter().filter(|it| it.affects(&link)).map(|it| it.what));
+            (!changes.is_empty()).then(|| {
+                ["Made with an earlier model. Since then: ", &changes.join("; "), "."].concat()
+            })
         }
     };
     (link, line)
@@ -76,7 +89,11 @@ pub fn opened(meta: &Meta, link: &Link) -> (Link, Option<String>) {
 
 /// Reads the value of `rev=`.
 pub fn read(value: &str) -> Result<usize, &'static str> {
-    value.parse().ok().filter(|revision| *revision > 0).ok_or("write the model's revision as a number, such as 2")
+    value
+        .parse()
+        .ok()
+        .filter(|revision| *revision > 0)
+        .ok_or("write the model's revision as a number, such as 2")
 }
 
 #[cfg(test)]
@@ -112,7 +129,8 @@ mod tests {
         for query in ["regions=3", "policy=first", "do=1s:cut(AB)", "t=1&vs.policy=first"] {
             assert_eq!(line(&format!("rev=2&{query}")), since("B"), "{query}");
         }
-        for query in ["", "lesson=a.1", "rev=2&policy=random&do=1s:cut-link(1)", "rev=3&regions=3"] {
+        for query in ["", "lesson=a.1", "rev=2&policy=random&do=1s:cut-link(1)", "rev=3&regions=3"]
+        {
             assert_eq!(line(query), None, "{query}");
         }
         assert!(line("rev=4&t=1").is_some_and(|line| line.contains("newer model")));

@@ -21,11 +21,11 @@ use sim::history::History;
 use sim::{Micros, time};
 use std::rc::Rc;
 
-/// The minimum length of a run, in seconds of playback at normal speed. Even a run without events needs a timeline on
-/// which the user can add actions.
+/// The minimum length of a run, in seconds of playback at normal speed. Even a run without events
+/// needs a timeline on which the user can add actions.
 const SHORTEST: u64 = 10;
-/// The maximum interval between checkpoints, in seconds of playback at normal speed. A short interval keeps seeking
-/// fast.
+/// The maximum interval between checkpoints, in seconds of playback at normal speed. A short
+/// interval keeps seeking fast.
 const STRIDE: u64 = 5;
 const SEED: u64 = 7;
 /// Marks a link that omits user-supplied data because the data did not fit.
@@ -35,9 +35,11 @@ pub struct Session<E: Explainer> {
     settings: E::Settings,
     seed: u64,
     data: E::Data,
-    /// Replaced with each paste or edit. Its address tells data apart that is too large to be compared as a link.
+    /// Replaced with each paste or edit. Its address tells data apart that is too large to be
+    /// compared as a link.
     data_identity: Rc<()>,
-    /// The parts of the link that make the run an author's figure. The session only writes them back.
+    /// The parts of the link that make the run an author's figure. The session only writes them
+    /// back.
     figure_parts: Vec<(String, String)>,
     /// The value of the link's part [`pasted`](crate::pasted), which is only written back, too.
     pasted: Option<String>,
@@ -45,7 +47,8 @@ pub struct Session<E: Explainer> {
     history: History<E::Action>,
     /// The actions of the history's current branch, without those that the run skips.
     actions: Vec<(Micros, E::Action)>,
-    /// The settings for which the history was made. `None` until the user changes a setting or the seed.
+    /// The settings for which the history was made. `None` until the user changes a setting or the
+    /// seed.
     original_settings: Option<E::Settings>,
     follow: Option<Subject>,
     /// Whether the run that is being computed may have lost the followed subject.
@@ -81,7 +84,8 @@ impl<E: Explainer> Session<E> {
         SessionOpening::new(link, E::Data::default()).into_session()
     }
 
-    /// Whether `subject` exists now or at any checkpoint. A message, for instance, exists for only part of the run.
+    /// Whether `subject` exists now or at any checkpoint. A message, for instance, exists for only
+    /// part of the run.
     fn has(&self, subject: Subject) -> bool {
         let worlds = self.checkpoints.iter().map(|checkpoint| &checkpoint.world);
         worlds.chain([&self.world]).any(|world| world.name(subject).is_some())

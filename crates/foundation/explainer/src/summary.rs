@@ -69,5 +69,8 @@ impl KeyResult {
 
 /// Those of the ranked readouts that a run has, in the order of the ranking.
 pub fn ranked(ranking: &[Ranked], readouts: &[Readout]) -> Vec<KeyResult> {
-    ranking.iter().filter_map(|ranked| Some(ranked.with(readouts.iter().find(|it| it.key == ranked.key)?))).collect()
+    ranking
+        .iter()
+        .filter_map(|ranked| Some(ranked.with(readouts.iter().find(|it| it.key == ranked.key)?)))
+        .collect()
 }

@@ -6,7 +6,8 @@ use draw::chart::{Chart, Plot};
 /// Runs one simulation: takes (series index, x value, seed) and returns the y value.
 pub type Trial = Box<dyn Fn(usize, f64, u64) -> f64>;
 
-/// The results of a sweep. Every point gets one sample before any gets its next, so a rough curve comes early.
+/// The results of a sweep. Every point gets one sample before any gets its next, so a rough curve
+/// comes early.
 #[derive(Clone, Debug, Default)]
 pub struct Samples {
     points: usize,
@@ -23,12 +24,20 @@ impl Samples {
     /// The point and the round of the next value. `None` if all are there.
     pub fn due(&self) -> Option<(usize, u64)> {
         let done = self.values.len();
-        if done < self.points * self.rounds { Some((done % self.points, (done / self.points) as u64)) } else { None }
+        if done < self.points * self.rounds {
+            Some((done % self.points, (done / self.points) as u64))
+        } else {
+            None
+        }
     }
 
     /// From 0 to 1.
     pub fn progress(&self) -> f64 {
-        if self.due().is_some() { self.values.len() as f64 / (self.points * self.rounds) as f64 } else { 1.0 }
+        if self.due().is_some() {
+            self.values.len() as f64 / (self.points * self.rounds) as f64
+        } else {
+            1.0
+        }
     }
 
     pub fn of_point(&self, point: usize) -> impl Iterator<Item = f64> + Clone {
@@ -53,13 +62,27 @@ pub struct Sweep {
 }
 
 impl Sweep {
-    pub fn boxed(key: u64, empty: Chart, positions: &'static [f64], trials: usize, trial: Trial) -> Box<dyn Study> {
+    pub fn boxed(
+        key: u64,
+        empty: Chart,
+        positions: &'static [f64],
+        trials: usize,
+        trial: Trial,
+    ) -> Box<dyn Study> {
         let lines = match &empty.plot {
-            Plot::Lines { series, .. } => series.iter().take_while(|line| line.points.is_empty()).count(),
+            Plot::Lines { series, .. } => {
+                series.iter().take_while(|line| line.points.is_empty()).count()
+            }
             _ => 0,
         };
         let key = key as u32;
-        Box::new(Sweep { key, empty, positions, trial, samples: Samples::new(lines * positions.len(), trials) })
+        Box::new(Sweep {
+            key,
+            empty,
+            positions,
+            trial,
+            samples: Samples::new(lines * positions.len(), trials),
+        })
     }
 }
 
@@ -81,7 +104,9 @@ impl Study for Sweep {
         if let Plot::Lines { series, .. } = &mut chart.plot {
             for point in 0..self.samples.points {
                 let Some(mean) = self.samples.mean(point) else { break };
-                series[point / self.positions.len()].points.push((self.positions[point % self.positions.len()], mean));
+                series[point / self.positions.len()]
+                    .points
+                    .push((self.positions[point % self.positions.len()], mean));
             }
         }
         chart

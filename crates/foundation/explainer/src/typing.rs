@@ -6,18 +6,26 @@ pub struct TextField {
     pub label: String,
     /// One line.
     pub text: String,
-    /// The action that an edit becomes. It takes `number` and the three fields of an `Edit`: `edit(2,5,0,a)`.
+    /// The action that an edit becomes. It takes `number` and the three fields of an `Edit`:
+    /// `edit(2,5,0,a)`.
     pub act: &'static str,
     pub number: u32,
 }
 
 impl TextField {
-    /// The action for an edit that the reader made to `shown`. The world may have changed the text since the page showed
-    /// it, and the edit then moves with the characters around it.
+    /// The action for an edit that the reader made to `shown`. The world may have changed the text
+    /// since the page showed it, and the edit then moves with the characters around it.
     pub fn action(&self, shown: &str, edit: &Edit) -> String {
         let meanwhile = Edit::between(shown, &self.text, 0);
-        let (start, end) = (meanwhile.moves(edit.position), meanwhile.moves(edit.position + edit.deleted));
-        format!("{}({},{start},{},{})", self.act, self.number, end - start, link::encode(&edit.inserted))
+        let (start, end) =
+            (meanwhile.moves(edit.position), meanwhile.moves(edit.position + edit.deleted));
+        format!(
+            "{}({},{start},{},{})",
+            self.act,
+            self.number,
+            end - start,
+            link::encode(&edit.inserted)
+        )
     }
 }
 
@@ -30,11 +38,12 @@ pub struct Edit {
 }
 
 impl Edit {
-    /// The smallest edit that turns `before` into `after` and does not end before `caret`, a position in `after`. The
-    /// caret tells which “l” of “hello” is the new one.
+    /// The smallest edit that turns `before` into `after` and does not end before `caret`, a
+    /// position in `after`. The caret tells which “l” of “hello” is the new one.
     pub fn between(before: &str, after: &str, caret: usize) -> Edit {
         let (old, new) = (before.chars().count(), after.chars().count());
-        let from_end = before.chars().rev().zip(after.chars().rev()).take(new.saturating_sub(caret));
+        let from_end =
+            before.chars().rev().zip(after.chars().rev()).take(new.saturating_sub(caret));
         let kept_end = from_end.take_while(|(a, b)| a == b).count();
         let from_start = before.chars().zip(after.chars()).take(old.min(new) - kept_end);
         let position = from_start.take_while(|(a, b)| a == b).count();
@@ -42,7 +51,8 @@ impl Edit {
         Edit { position, deleted: old - kept_end - position, inserted }
     }
 
-    /// Where a position of the text is after this edit. A position at the start of the edit stays there.
+    /// Where a position of the text is after this edit. A position at the start of the edit stays
+    /// there.
     pub fn moves(&self, position: usize) -> usize {
         if position <= self.position {
             return position;
@@ -86,7 +96,12 @@ mod tests {
 
     #[test]
     fn an_edit_moves_with_what_arrived_meanwhile() {
-        let field = |text: &str| TextField { label: String::new(), text: text.into(), act: "edit", number: 2 };
+        let field = |text: &str| TextField {
+            label: String::new(),
+            text: text.into(),
+            act: "edit",
+            number: 2,
+        };
         assert_eq!(field("cat").action("cat", &edit(3, 0, "s")), "edit(2,3,0,s)");
         assert_eq!(field("my cat").action("cat", &edit(2, 1, ",")), "edit(2,5,1,%2C)");
         assert_eq!(field("c").action("cat", &edit(2, 1, "")), "edit(2,1,0,)");

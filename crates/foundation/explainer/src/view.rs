@@ -12,14 +12,16 @@ pub struct Gutters {
     pub right: f32,
 }
 
-/// Where the reader has taken hold of a thing, and where the pointer is now, in pixels. It may be outside the picture.
+/// Where the reader has taken hold of a thing, and where the pointer is now, in pixels. It may be
+/// outside the picture.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Drag {
     pub from: (f32, f32),
     pub to: (f32, f32),
 }
 
-/// How a drawing board is seen: enlarged from the picture's top left corner, and then shifted by some pixels.
+/// How a drawing board is seen: enlarged from the picture's top left corner, and then shifted by
+/// some pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Camera {
     pub zoom: f32,
@@ -44,8 +46,12 @@ impl Camera {
 
     /// The board never leaves the middle of a picture of this size.
     pub fn panned(self, by: (f32, f32), (width, height): (f32, f32)) -> Camera {
-        let limited = |shift: f32, side: f32| shift.min(side / 2.0).max(side / 2.0 - side * self.zoom);
-        Camera { shift: (limited(self.shift.0 + by.0, width), limited(self.shift.1 + by.1, height)), ..self }
+        let limited =
+            |shift: f32, side: f32| shift.min(side / 2.0).max(side / 2.0 - side * self.zoom);
+        Camera {
+            shift: (limited(self.shift.0 + by.0, width), limited(self.shift.1 + by.1, height)),
+            ..self
+        }
     }
 }
 
@@ -69,8 +75,9 @@ pub struct View {
     pub note: NotePlace,
     /// The time at the right end of the diagram's time axis. Only diagrams with `gutters` use it.
     pub end: Micros,
-    /// The left and right margins of the time axis, for a diagram below the play bar; `None` for other pictures. An
-    /// axis from 0 to `end` between them lines up with the play bar, and then needs no labels or playhead.
+    /// The left and right margins of the time axis, for a diagram below the play bar; `None` for
+    /// other pictures. An axis from 0 to `end` between them lines up with the play bar, and then
+    /// needs no labels or playhead.
     pub gutters: Option<Gutters>,
 }
 

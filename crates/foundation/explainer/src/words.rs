@@ -1,7 +1,7 @@
 //! Numbers, sizes, times and lists in words, for pictures, captions and messages.
 //!
-//! A line never breaks between a number and its unit. A function whose name ends in `_number` leaves the unit out, for
-//! a `Readout` or a sentence that writes it separately.
+//! A line never breaks between a number and its unit. A function whose name ends in `_number`
+//! leaves the unit out, for a `Readout` or a sentence that writes it separately.
 
 use sim::decimal::{fixed, grouped, trimmed, with_thousands_separators};
 use sim::{MS, Micros, SECOND};
@@ -23,7 +23,8 @@ pub fn abbreviated(value: impl Into<f64>) -> String {
     trimmed(value, u32::from(value < 10.0)) + letter
 }
 
-/// Divides a value by 1,000 until it is below that, and picks its unit from a list that starts with the smallest.
+/// Divides a value by 1,000 until it is below that, and picks its unit from a list that starts with
+/// the smallest.
 fn in_thousands(mut value: f64, mut units: &[&'static str]) -> (f64, &'static str) {
     // From 999.5, a value would be rounded to “1,000”.
     while let [_, larger @ ..] = units
@@ -49,7 +50,8 @@ pub fn entries(n: u64) -> String {
     number(n) + if n == 1 { " entry" } else { " entries" }
 }
 
-/// A share from 0 to 1, with a decimal only where it has one, or two below 1%: “3%”, “12.5%”, “0.25%”.
+/// A share from 0 to 1, with a decimal only where it has one, or two below 1%: “3%”, “12.5%”,
+/// “0.25%”.
 pub fn percent(share: f64) -> String {
     trimmed(100.0 * share, if share.abs() < 0.01 { 2 } else { 1 }) + "%"
 }
@@ -67,7 +69,10 @@ pub fn percent_number(share: f64) -> String {
 
 /// A size in the largest decimal unit that fits: 1,500 bytes are (1.5, "kB").
 pub fn in_byte_unit(bytes: f64) -> (f64, &'static str) {
-    in_thousands(bytes, &[if bytes == 1.0 { "byte" } else { "bytes" }, "kB", "MB", "GB", "TB", "PB", "EB"])
+    in_thousands(
+        bytes,
+        &[if bytes == 1.0 { "byte" } else { "bytes" }, "kB", "MB", "GB", "TB", "PB", "EB"],
+    )
 }
 
 /// The two parts of [`bytes`], for a `Readout`.
@@ -82,9 +87,11 @@ pub fn bytes(bytes: u64) -> String {
     [&number, "\u{a0}", unit].concat()
 }
 
-/// A time that changes from frame to frame. It keeps its decimal, so that the text keeps its width: “2.0 s”.
+/// A time that changes from frame to frame. It keeps its decimal, so that the text keeps its width:
+/// “2.0 s”.
 pub fn seconds(time: Micros) -> String {
-    with_thousands_separators(&fixed(time as f64 / SECOND as f64, u32::from(time < 100 * SECOND))) + "\u{a0}s"
+    with_thousands_separators(&fixed(time as f64 / SECOND as f64, u32::from(time < 100 * SECOND)))
+        + "\u{a0}s"
 }
 
 /// A time in whole milliseconds, rounded as the readouts beside the picture are: “1,250 ms”.
@@ -106,8 +113,8 @@ pub fn duration(length: Micros) -> String {
     }
 }
 
-/// The length of a time from pasted data, in the unit that fits: “250 µs”, “1,952 ms”, “12.5 s”. Its space is an
-/// ordinary one, because such reports are also printed in a terminal.
+/// The length of a time from pasted data, in the unit that fits: “250 µs”, “1,952 ms”, “12.5 s”.
+/// Its space is an ordinary one, because such reports are also printed in a terminal.
 pub fn measured_time(micros: f64) -> String {
     match micros.abs() {
         micros if micros < 1e3 => quantity(micros) + " µs",
@@ -142,16 +149,20 @@ pub fn capitalised(text: &str) -> String {
     letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
 }
 
-/// The error message for an out-of-range id, such as server 9 when there are only 5. Includes the valid range.
+/// The error message for an out-of-range id, such as server 9 when there are only 5. Includes the
+/// valid range.
 pub fn no_such(what: &str, number: u32, of: usize) -> String {
     match of {
-        0 => format!("this simulation has no {what}s, so the action cannot be used here; remove it"),
+        0 => {
+            format!("this simulation has no {what}s, so the action cannot be used here; remove it")
+        }
         1 => format!("there is no {what} {number}, only {what} 1"),
         of => format!("there is no {what} {number}: the {what}s are numbered 1 to {of}"),
     }
 }
 
-/// Checks that an action's argument is in `range`. `what` is the argument's name and unit, for the error message.
+/// Checks that an action's argument is in `range`. `what` is the argument's name and unit, for the
+/// error message.
 pub fn within(value: u32, range: RangeInclusive<u32>, what: &str) -> Result<u32, String> {
     if range.contains(&value) {
         Ok(value)
@@ -166,9 +177,13 @@ mod tests {
 
     #[test]
     fn a_number_takes_the_unit_that_fits() {
-        let sizes = [0, 1, 999, 12_460, 999_499, 999_500].map(|size| bytes(size).replace('\u{a0}', "_"));
+        let sizes =
+            [0, 1, 999, 12_460, 999_499, 999_500].map(|size| bytes(size).replace('\u{a0}', "_"));
         assert_eq!(sizes, ["0_bytes", "1_byte", "999_bytes", "12.5_kB", "999_kB", "1_MB"]);
-        assert_eq!([950.0, 17_400.0, 1.24e6, 2e12].map(abbreviated), ["950", "17k", "1.2M", "2000G"]);
+        assert_eq!(
+            [950.0, 17_400.0, 1.24e6, 2e12].map(abbreviated),
+            ["950", "17k", "1.2M", "2000G"]
+        );
         assert_eq!([-250.0, 1.952e6, 12.5e6].map(measured_time), ["250 µs", "1,952 ms", "12.5 s"]);
     }
 
@@ -181,8 +196,14 @@ mod tests {
 
     #[test]
     fn counts_and_lists_read_as_english() {
-        assert_eq!([count(1, "key"), count(2_000u64, "key"), entries(1)], ["1 key", "2,000 keys", "1 entry"]);
-        assert_eq!([0, 1, 2, 3].map(|n| listed(&["a", "b", "c"][..n])), ["", "a", "a and b", "a, b and c"]);
+        assert_eq!(
+            [count(1, "key"), count(2_000u64, "key"), entries(1)],
+            ["1 key", "2,000 keys", "1 entry"]
+        );
+        assert_eq!(
+            [0, 1, 2, 3].map(|n| listed(&["a", "b", "c"][..n])),
+            ["", "a", "a and b", "a, b and c"]
+        );
         assert_eq!([0, 3, 4].map(|most| shortened("äbcd", most)), ["…", "äb…", "äbcd"]);
     }
 }

@@ -17,8 +17,10 @@ impl Basis {
         if let Some(reason) = guarantee.not_judged.clone().or(doubt) {
             return Basis::NotJudged(reason);
         }
-        let is_given = |premise: &&Premise| pasted.is_none_or(|pasted| pasted.states_key(premise.key));
-        let (given, assumed) = guarantee.premises.iter().filter(|it| !it.words.is_empty()).partition(is_given);
+        let is_given =
+            |premise: &&Premise| pasted.is_none_or(|pasted| pasted.states_key(premise.key));
+        let (given, assumed) =
+            guarantee.premises.iter().filter(|it| !it.words.is_empty()).partition(is_given);
         let words = |premises: Vec<&Premise>| premises.iter().map(|it| it.words.clone()).collect();
         Basis::Values { given: words(given), assumed: words(assumed) }
     }
@@ -32,8 +34,11 @@ impl Basis {
         match self {
             Basis::NotJudged(reason) => format!("Reason: {reason}."),
             Basis::Values { given, assumed } => {
-                let lists = [("With", given), ("Assumed:", assumed)].into_iter().filter(|(_, all)| !all.is_empty());
-                Vec::from_iter(lists.map(|(lead, all)| format!("{lead} {}.", all.join(", ")))).join(" ")
+                let lists = [("With", given), ("Assumed:", assumed)]
+                    .into_iter()
+                    .filter(|(_, all)| !all.is_empty());
+                Vec::from_iter(lists.map(|(lead, all)| format!("{lead} {}.", all.join(", "))))
+                    .join(" ")
             }
         }
     }

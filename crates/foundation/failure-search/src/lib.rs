@@ -1,5 +1,6 @@
-//! Searches for faults that break a topic's guarantees. It simulates random scripts, shrinks the first that breaks each
-//! guarantee, and looks for a setting that withstands it. The result depends only on the link and the kinds of fault.
+//! Searches for faults that break a topic's guarantees. It simulates random scripts, shrinks the
+//! first that breaks each guarantee, and looks for a setting that withstands it. The result depends
+//! only on the link and the kinds of fault.
 
 mod basis;
 mod report;
@@ -21,14 +22,16 @@ use std::task::{Context, Waker};
 /// How many random scripts are simulated for one set of settings.
 pub const RUNS: u32 = 400;
 
-/// A search that is computed in slices. Its work is a future that yields after each step of a simulation.
+/// A search that is computed in slices. Its work is a future that yields after each step of a
+/// simulation.
 pub struct Search {
     report: Rc<RefCell<Report>>,
     work: Option<Pin<Box<dyn Future<Output = ()>>>>,
 }
 
 impl Search {
-    /// Takes the settings, seed and data of `input`. `kinds` names the allowed faults; `None` means the topic's defaults.
+    /// Takes the settings, seed and data of `input`. `kinds` names the allowed faults; `None` means
+    /// the topic's defaults.
     pub fn new(input: &Version, planner: Planner, kinds: Option<Vec<String>>) -> Search {
         let report = Rc::new(RefCell::new(Report::default()));
         let opening = input.begin(&[]);

@@ -99,7 +99,8 @@ impl Finding {
         }
     }
 
-    /// What stands beside the verdict. A counterexample speaks for itself, unless it may rest on a wrong assumption.
+    /// What stands beside the verdict. A counterexample speaks for itself, unless it may rest on a
+    /// wrong assumption.
     pub fn remark(&self) -> String {
         match &self.basis {
             Basis::Values { assumed, .. } if self.counterexample.is_some() => {

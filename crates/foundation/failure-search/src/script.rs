@@ -22,8 +22,8 @@ pub struct Step {
 /// Steps at rising times, which are whole milliseconds.
 pub type Script = Vec<Step>;
 
-/// The script of the run with this number, from 0. Later runs have more faults, so that a failure is first found with
-/// few.
+/// The script of the run with this number, from 0. Later runs have more faults, so that a failure
+/// is first found with few.
 pub fn random(plan: &Plan, allowed: &[String], seed: u64, number: u32) -> Script {
     let mut writer = Writer {
         random: stream(seed, &format!("failure search, run {number}")),
@@ -33,9 +33,12 @@ pub fn random(plan: &Plan, allowed: &[String], seed: u64, number: u32) -> Script
     for _ in 0..plan.operations {
         writer.add_one_of(&plan.workload, None);
     }
-    let is_allowed = |kind: &&FaultKind| !kind.episodes.is_empty() && allowed.iter().any(|name| name == kind.name);
+    let is_allowed = |kind: &&FaultKind| {
+        !kind.episodes.is_empty() && allowed.iter().any(|name| name == kind.name)
+    };
     let kinds = Vec::from_iter(plan.faults.iter().filter(is_allowed));
-    // Swarm testing: a failure that needs the same fault three times is rare if every run mixes all kinds.
+    // Swarm testing: a failure that needs the same fault three times is rare if every run mixes all
+    // kinds.
     let favourites = Vec::from_iter(kinds.iter().copied().filter(|_| writer.random.below(2) == 0));
     let kinds = if favourites.is_empty() { kinds } else { favourites };
     for _ in 0..fault_count(plan, number) {
@@ -74,8 +77,11 @@ impl Writer {
     fn start(&mut self) -> Micros {
         let Range { start, end } = self.window;
         let neighbour = pick(&mut self.random, &self.script).map(|step| step.at.min(end));
-        let Some(neighbour) = neighbour.filter(|_| self.random.below(2) == 0) else { return self.time_in(start..end) };
-        let reach = end.saturating_sub(start) >> (HALVINGS.start + self.random.below(HALVINGS.len() as u32));
+        let Some(neighbour) = neighbour.filter(|_| self.random.below(2) == 0) else {
+            return self.time_in(start..end);
+        };
+        let reach = end.saturating_sub(start)
+            >> (HALVINGS.start + self.random.below(HALVINGS.len() as u32));
         self.time_in(neighbour.saturating_sub(reach).max(start)..(neighbour + reach).min(end))
     }
 

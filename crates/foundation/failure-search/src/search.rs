@@ -11,7 +11,12 @@ use explainer::{Assignment, Opening, Parts, Player, SettingSpec, Verdict, revisi
 use std::cell::RefCell;
 use std::rc::Rc;
 
-pub async fn search(run: Box<dyn Opening>, planner: Planner, kinds: Option<Vec<String>>, report: Rc<RefCell<Report>>) {
+pub async fn search(
+    run: Box<dyn Opening>,
+    planner: Planner,
+    kinds: Option<Vec<String>>,
+    report: Rc<RefCell<Report>>,
+) {
     let stage = match Searcher::new(computed(run).await, planner, kinds, &report).await {
         Ok(searcher) => {
             let scripts = searcher.find_counterexamples().await;
@@ -35,10 +40,11 @@ impl Best {
     const SHORT_STEPS: usize = 6;
     const MOST_FAILURES: u32 = 6;
 
-    /// A failure by lucky timing hardly shrinks, because removing any step shifts the random delays. The search then
-    /// goes on for a shorter one.
+    /// A failure by lucky timing hardly shrinks, because removing any step shifts the random
+    /// delays. The search then goes on for a shorter one.
     fn is_settled(&self) -> bool {
-        self.failures == Best::MOST_FAILURES || self.script.as_ref().is_some_and(|it| it.len() <= Best::SHORT_STEPS)
+        self.failures == Best::MOST_FAILURES
+            || self.script.as_ref().is_some_and(|it| it.len() <= Best::SHORT_STEPS)
     }
 }
 
@@ -85,10 +91,13 @@ impl<'a> Searcher<'a> {
     }
 
     async fn random_run(&self, simulator: &Simulator, number: u32) -> Outcome {
-        simulator.run(script::random(&simulator.plan, &self.allowed, simulator.idle.seed(), number)).await
+        simulator
+            .run(script::random(&simulator.plan, &self.allowed, simulator.idle.seed(), number))
+            .await
     }
 
-    /// Returns the index of each broken guarantee with its script, in the order in which they were found.
+    /// Returns the index of each broken guarantee with its script, in the order in which they were
+    /// found.
     async fn find_counterexamples(&self) -> Vec<(usize, Script)> {
         let is_judged = |index: &usize| self.report.borrow().findings[*index].basis.is_judged();
         let judged = (0..self.simulator.plan.guarantees.len()).filter(is_judged);
@@ -100,13 +109,18 @@ impl<'a> Searcher<'a> {
             self.report.borrow_mut().stage = Stage::Searching { runs: number };
             let outcome = self.random_run(&self.simulator, number).await;
             for kind in &mut self.report.borrow_mut().kinds {
-                kind.was_tried |= outcome.script.iter().any(|step| step.what.is_fault && step.kind == Some(kind.name));
+                kind.was_tried |= outcome
+                    .script
+                    .iter()
+                    .any(|step| step.what.is_fault && step.kind == Some(kind.name));
             }
             for (index, best) in bests.iter_mut().filter(|(_, best)| !best.is_settled()) {
                 self.examine(&outcome, *index, best).await;
             }
         }
-        let mut found = Vec::from_iter(bests.into_iter().filter_map(|(index, best)| Some((index, best.script?))));
+        let mut found = Vec::from_iter(
+            bests.into_iter().filter_map(|(index, best)| Some((index, best.script?))),
+        );
         found.sort_by_key(|(index, _)| self.report.borrow().findings[*index].runs);
         found
     }
@@ -130,22 +144,40 @@ impl<'a> Searcher<'a> {
         self.report.borrow_mut().findings[index].runs = best.runs;
     }
 
-    async fn tell(&self, guarantee: &Guarantee, failure: &Failure, random_steps: usize) -> Counterexample {
+    async fn tell(
+        &self,
+        guarantee: &Guarantee,
+        failure: &Failure,
+        random_steps: usize,
+    ) -> Counterexample {
         let last_step = failure.script.last().map_or(0, |step| step.at);
-        let run = self.simulator.open(&failure.script, failure.at.max(last_step) + guarantee.shown_after).await;
+        let run = self
+            .simulator
+            .open(&failure.script, failure.at.max(last_step) + guarantee.shown_after)
+            .await;
         let mut steps = Vec::new();
         for (index, step) in failure.script.iter().enumerate() {
             // Other events may have the step's time. They are also in the run without the step.
-            let earlier = self.simulator.open(&failure.script[..index], step.at).await.events().len();
+            let earlier =
+                self.simulator.open(&failure.script[..index], step.at).await.events().len();
             let own = earlier.max(run.events().partition_point(|event| event.at < step.at));
-            let sentence = (self.simulator.plan.sentence)(&step.what, run.events().get(own..).unwrap_or_default());
+            let sentence = (self.simulator.plan.sentence)(
+                &step.what,
+                run.events().get(own..).unwrap_or_default(),
+            );
             steps.push(ToldStep { at: step.at, what: step.what.clone(), sentence });
         }
         let mut link = revision::stamped(run.link(), run.meta().corrections.len());
         if Parts::named(run.parts(), &guarantee.parts) != run.first_parts() {
             link.parts.push((Parts::LINK_KEY.into(), guarantee.parts.join(",")));
         }
-        Counterexample { link, steps, random_steps, broken_at: failure.at, why: failure.why.clone() }
+        Counterexample {
+            link,
+            steps,
+            random_steps,
+            broken_at: failure.at,
+            why: failure.why.clone(),
+        }
     }
 
     async fn find_remedies(&self, scripts: Vec<(usize, Script)>) {
@@ -162,9 +194,12 @@ impl<'a> Searcher<'a> {
         }
     }
 
-    /// A setting may escape one script by a lucky shift of timing, so it gets a whole search of its own.
+    /// A setting may escape one script by a lucky shift of timing, so it gets a whole search of its
+    /// own.
     async fn withstands(&self, remedy: &Remedy, check: &str, script: &Script) -> bool {
-        let Ok(simulator) = Simulator::new(&*self.simulator.idle, &remedy.settings, self.planner).await else {
+        let Ok(simulator) =
+            Simulator::new(&*self.simulator.idle, &remedy.settings, self.planner).await
+        else {
             return false;
         };
         let same = simulator.run(script.clone()).await;
@@ -173,7 +208,8 @@ impl<'a> Searcher<'a> {
         }
         // The last runs have the most faults, and refute a remedy soonest.
         for (runs, number) in (0..).zip((0..RUNS).rev()) {
-            self.report.borrow_mut().stage = Stage::CheckingRemedy { name: remedy.name.clone(), runs };
+            self.report.borrow_mut().stage =
+                Stage::CheckingRemedy { name: remedy.name.clone(), runs };
             if self.random_run(&simulator, number).await.failure(check).is_some() {
                 return false;
             }
@@ -184,11 +220,18 @@ impl<'a> Searcher<'a> {
 
 fn allowed_kinds(plan: &Plan, chosen: Option<Vec<String>>) -> Result<Vec<String>, String> {
     let Some(chosen) = chosen else {
-        return Ok(plan.faults.iter().filter(|kind| kind.is_default).map(|kind| kind.name.into()).collect());
+        return Ok(plan
+            .faults
+            .iter()
+            .filter(|kind| kind.is_default)
+            .map(|kind| kind.name.into())
+            .collect());
     };
     let known = Vec::from_iter(plan.faults.iter().map(|kind| kind.name));
     match chosen.iter().find(|name| !known.contains(&name.as_str())) {
-        Some(name) => Err(format!("“{name}” is no kind of fault here. The kinds are {}.", listed(&known))),
+        Some(name) => {
+            Err(format!("“{name}” is no kind of fault here. The kinds are {}.", listed(&known)))
+        }
         None => Ok(chosen),
     }
 }

@@ -34,7 +34,9 @@ impl Shrinker<'_> {
         if script == self.failure.script || !script.is_sorted_by(|one, next| one.at < next.at) {
             return false;
         }
-        let Some(failure) = self.simulator.run(script).await.failure(self.check) else { return false };
+        let Some(failure) = self.simulator.run(script).await.failure(self.check) else {
+            return false;
+        };
         self.failure = failure;
         true
     }
@@ -66,11 +68,15 @@ impl Shrinker<'_> {
         let Some(at) = self.failure.script.get(index).map(|step| step.at) else { return };
         let window = self.simulator.plan.window.clone();
         for grain in GRAINS.into_iter().filter(|grain| grain * FEWEST_GRAINS <= window.end) {
-            for round in [at / grain * grain, at.next_multiple_of(grain)].into_iter().filter(|it| *it >= window.start) {
+            for round in [at / grain * grain, at.next_multiple_of(grain)]
+                .into_iter()
+                .filter(|it| *it >= window.start)
+            {
                 let alone = |script: &mut Script| script[index].at = round;
                 // This keeps a race between the step and the next one.
-                let with_later =
-                    |script: &mut Script| script[index..].iter_mut().for_each(|it| it.at = it.at + round - at);
+                let with_later = |script: &mut Script| {
+                    script[index..].iter_mut().for_each(|it| it.at = it.at + round - at)
+                };
                 if round == at || self.attempt(&with_later).await || self.attempt(&alone).await {
                     return;
                 }

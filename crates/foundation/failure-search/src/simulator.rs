@@ -1,4 +1,5 @@
-//! Simulates scripts. Each is opened as a link, so the link of a counterexample replays exactly what was found.
+//! Simulates scripts. Each is opened as a link, so the link of a counterexample replays exactly
+//! what was found.
 
 use crate::script::{Script, Step};
 use explainer::faults::{Plan, Planner};
@@ -45,10 +46,15 @@ pub async fn computed(mut opening: Box<dyn Opening>) -> Box<dyn Player> {
 
 impl Simulator {
     /// Takes `run` without its actions, and with these settings.
-    pub async fn new(run: &dyn Player, settings: &[Assignment], planner: Planner) -> Result<Simulator, String> {
+    pub async fn new(
+        run: &dyn Player,
+        settings: &[Assignment],
+        planner: Planner,
+    ) -> Result<Simulator, String> {
         let mut link = Link { actions: Vec::new(), at: None, follow: None, ..run.link() };
         for spec in run.schema() {
-            link.parts.extend(spec.value_in(settings).map(|value| (spec.key.into(), spec.write(value))));
+            link.parts
+                .extend(spec.value_in(settings).map(|value| (spec.key.into(), spec.write(value))));
         }
         let idle = computed(run.begin_beside(&link)).await;
         Ok(Simulator { plan: planner(&*idle)?, idle })

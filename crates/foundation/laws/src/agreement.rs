@@ -25,7 +25,11 @@ thread_local! {
 
 fn note_reading(is_new: bool) {
     let read = Some(READ.get()).filter(|read| !read.is_counted).unwrap_or_default();
-    READ.set(Read { has_new: read.has_new || is_new, has_stored: read.has_stored || !is_new, ..read });
+    READ.set(Read {
+        has_new: read.has_new || is_new,
+        has_stored: read.has_stored || !is_new,
+        ..read
+    });
 }
 
 /// The word by which `cargo xtask truth` sorts a count.
@@ -42,13 +46,15 @@ pub(crate) fn new_recording() -> Option<PathBuf> {
     std::env::var_os("RECORDED_ANSWERS").map(PathBuf::from)
 }
 
-/// Reads a JSON file of recorded answers: the new recording if it has that file, or else the topic's `tests/truth/`.
+/// Reads a JSON file of recorded answers: the new recording if it has that file, or else the
+/// topic's `tests/truth/`.
 pub fn truth(topic: &Registration, name: &str) -> Value {
     let file = format!("{name}.json");
     let new = new_recording().map(|folder| folder.join(&file)).filter(|path| path.exists());
     note_reading(new.is_some());
     let path = new.unwrap_or_else(|| files::path(topic, "tests/truth").join(&file));
-    let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+    let text = std::fs::read_to_string(&path)
+        .unwrap_or_else(|error| panic!("{}: {error}", path.display()));
     serde_json::from_str(&text).expect(name)
 }
 
@@ -58,12 +64,14 @@ pub fn vectors(topic: &Registration, name: &str) -> Vec<Value> {
     vectors
 }
 
-/// Ends a test in which the model has agreed on this many cases. `what` names their unit, and after a colon the real
-/// system. The topic's `agreement.txt` must say so.
+/// Ends a test in which the model has agreed on this many cases. `what` names their unit, and after
+/// a colon the real system. The topic's `agreement.txt` must say so.
 pub fn agrees(topic: &Registration, what: &str, cases: usize) {
     assert!(cases > 0, "no case of “{what}” was compared");
-    // Somebody who tries the model on other answers wants to know whether it agrees, whatever their number.
-    let are_other_answers = !files::is_updating() && stored_files(topic) != files::read(topic, COUNTED);
+    // Somebody who tries the model on other answers wants to know whether it agrees, whatever their
+    // number.
+    let are_other_answers =
+        !files::is_updating() && stored_files(topic) != files::read(topic, COUNTED);
     if new_recording().is_some() || are_other_answers {
         return println!("[{}] {cases} {what}", origin_of_count());
     }
@@ -72,7 +80,8 @@ pub fn agrees(topic: &Registration, what: &str, cases: usize) {
     let _writing = FILE.lock().unwrap_or_else(PoisonError::into_inner);
     let known = files::read(topic, AGREEMENT);
     let line = format!("{cases} {what}");
-    let mut lines = Vec::from_iter(known.lines().filter(|line| subject(line) != what).chain([&*line]));
+    let mut lines =
+        Vec::from_iter(known.lines().filter(|line| subject(line) != what).chain([&*line]));
     lines.sort_by_key(|line| subject(line).to_lowercase());
     files::assert_approved(topic, AGREEMENT, &(lines.join("\n") + "\n"), "");
 }
@@ -109,9 +118,14 @@ fn subject(line: &str) -> &str {
 /// A line whose test is gone would go on telling readers of an agreement that nothing checks.
 pub fn every_agreement_has_its_test(topic: &Registration) {
     let sources = [files_in(topic, "tests"), files_in(topic, "src")].concat();
-    let sources = sources.iter().filter(|path| path.extension().is_some_and(|ending| ending == "rs"));
-    let code = String::from_iter(sources.map(|path| std::fs::read_to_string(path).expect("readable")));
+    let sources =
+        sources.iter().filter(|path| path.extension().is_some_and(|ending| ending == "rs"));
+    let code =
+        String::from_iter(sources.map(|path| std::fs::read_to_string(path).expect("readable")));
     for what in files::read(topic, AGREEMENT).lines().map(subject) {
-        assert!(code.contains(what), "no test has the words “{what}”: delete that line of {AGREEMENT}");
+        assert!(
+            code.contains(what),
+            "no test has the words “{what}”: delete that line of {AGREEMENT}"
+        );
     }
 }

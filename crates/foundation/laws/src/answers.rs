@@ -30,9 +30,20 @@ pub fn every_button_of_the_first_view_soon_changes_the_picture(topic: &Registrat
 pub fn the_first_view_has_ranked_results(topic: &Registration) {
     let run = first_view(topic.entry);
     let results = run.final_results();
-    assert!(results.iter().any(|result| result.value.is_some()), "`Readouts::RANKING` names no readout of this run");
+    assert!(
+        results.iter().any(|result| result.value.is_some()),
+        "`Readouts::RANKING` names no readout of this run"
+    );
     for (index, result) in results.iter().enumerate() {
-        assert!(results[..index].iter().all(|it| it.name != result.name), "two results are called “{}”", result.name);
-        assert!(result.name.chars().count() <= Ranked::MOST_LETTERS, "“{}” is too long", result.name);
+        assert!(
+            results[..index].iter().all(|it| it.name != result.name),
+            "two results are called “{}”",
+            result.name
+        );
+        assert!(
+            result.name.chars().count() <= Ranked::MOST_LETTERS,
+            "“{}” is too long",
+            result.name
+        );
     }
 }

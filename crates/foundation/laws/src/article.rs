@@ -1,4 +1,5 @@
-//! Laws for a topic's article: it is short, it is whole without an answer, and its words fit its pictures.
+//! Laws for a topic's article: it is short, it is whole without an answer, and its words fit its
+//! pictures.
 
 use crate::screen::{assert_none, extremes, fault};
 use crate::steps::{LessonStep, steps};
@@ -25,7 +26,9 @@ fn single_moves(topic: &Registration, at: &LessonStep) -> Vec<Attempt> {
     let mut all = Vec::new();
     for control in &at.step.controls {
         match control.input(at.begun().schema()) {
-            Ok(Input::Button { action }) => all.extend(at.step.with_moves(topic.entry, &[action.into()])),
+            Ok(Input::Button { action }) => {
+                all.extend(at.step.with_moves(topic.entry, &[action.into()]))
+            }
             _ => all.extend(extremes(at, control)),
         }
     }
@@ -35,11 +38,19 @@ fn single_moves(topic: &Registration, at: &LessonStep) -> Vec<Attempt> {
 pub fn the_first_screen_has_three_sentences_and_one_thing_to_press(topic: &Registration) {
     for at in steps(topic).filter(|at| at.lesson.is_in_short()) {
         let (place, step) = (&at.place, at.step);
-        assert!(Outline::of((topic.entry.lessons)()).in_short.is_some(), "{place}: this must be the last lesson");
-        assert!(at.number == 1 && step.prompt().is_empty(), "{place}: write one step, without question or task");
+        assert!(
+            Outline::of((topic.entry.lessons)()).in_short.is_some(),
+            "{place}: this must be the last lesson"
+        );
+        assert!(
+            at.number == 1 && step.prompt().is_empty(),
+            "{place}: write one step, without question or task"
+        );
         assert_eq!(step.controls.len(), 1, "{place}: controls");
         assert_eq!(blocks(step.lead).len(), 3, "{place}: paragraphs before the line ---");
-        for (text, most) in [(step.lead, MOST_LETTERS_IN_SHORT), (step.text, MOST_LETTERS_IN_CAPTION)] {
+        for (text, most) in
+            [(step.lead, MOST_LETTERS_IN_SHORT), (step.text, MOST_LETTERS_IN_CAPTION)]
+        {
             let letters = prose::blocks::plain(text, &at.ended().readouts()).chars().count();
             assert!(letters <= most, "{place}: “{text}” has {letters} letters, more than {most}");
         }
@@ -61,10 +72,15 @@ pub fn the_first_screen_has_three_sentences_and_one_thing_to_press(topic: &Regis
 pub fn the_main_way_is_short(topic: &Registration) {
     let (outline, pace) = (Outline::of((topic.entry.lessons)()), topic.entry.meta.pace);
     if outline.in_short.is_some() {
-        let (seconds, minutes) = (timing::main_way_seconds(outline, pace), timing::main_way_minutes(outline, pace));
+        let (seconds, minutes) =
+            (timing::main_way_seconds(outline, pace), timing::main_way_minutes(outline, pace));
         assert!(seconds <= u64::from(60 * MOST_MINUTES), "the main way takes {seconds} s");
         assert!(minutes <= MOST_MINUTES, "the contents add up to {minutes} minutes");
-        assert!(outline.figures() <= MOST_FIGURES, "the main way has {} figures", outline.figures());
+        assert!(
+            outline.figures() <= MOST_FIGURES,
+            "the main way has {} figures",
+            outline.figures()
+        );
     }
 }
 
@@ -77,12 +93,22 @@ pub fn a_chapter_has_a_figure_and_at_most_one_guess(topic: &Registration) {
     for at in steps(topic) {
         let (place, step) = (&at.place, at.step);
         let Ok(Some(guess)) = Variation::read(&step.metadata) else { continue };
-        assert!(step.is_told() && step.task.is_none(), "{place}: a task or a skipped step shows no guess");
-        assert!(prose::plain(guess.question, &[]).chars().count() <= MOST_LETTERS_IN_GUESS, "{place}: a long guess");
+        assert!(
+            step.is_told() && step.task.is_none(),
+            "{place}: a task or a skipped step shows no guess"
+        );
+        assert!(
+            prose::plain(guess.question, &[]).chars().count() <= MOST_LETTERS_IN_GUESS,
+            "{place}: a long guess"
+        );
         let mut changed = at_rest(topic, &step.with_moves(topic.entry, &guess.moves).expect(place));
         assert_ne!(changed.digest(), at.ended().digest(), "{place}: the guess changes nothing");
         for screen in [Screen::ARTICLE, Screen::ARTICLE_PHONE] {
-            assert_eq!(fault(&snapshots::of_step(&mut *changed, step, screen), screen), None, "{place}: its guess");
+            assert_eq!(
+                fault(&snapshots::of_step(&mut *changed, step, screen), screen),
+                None,
+                "{place}: its guess"
+            );
         }
     }
 }
@@ -116,9 +142,14 @@ pub fn what_a_text_points_at_is_drawn(topic: &Registration) {
         for (text, mut runs) in texts {
             for piece in prose::pieces(&text) {
                 let Piece::About(words, thing) = piece else { continue };
-                let lacks = |screen: &Screen| !runs.iter_mut().any(|run| is_drawn(&mut **run, &at, thing, *screen));
+                let lacks = |screen: &Screen| {
+                    !runs.iter_mut().any(|run| is_drawn(&mut **run, &at, thing, *screen))
+                };
                 if let Some(screen) = screens.into_iter().find(lacks) {
-                    wrong.push(format!("{}: [{words}]({thing}) is not drawn on {}", at.place, screen.name));
+                    wrong.push(format!(
+                        "{}: [{words}]({thing}) is not drawn on {}",
+                        at.place, screen.name
+                    ));
                 }
             }
         }
@@ -130,9 +161,18 @@ pub fn a_missed_task_says_why(topic: &Registration) {
     let mut wrong = Vec::new();
     for at in tier::sample(steps(topic).filter(|at| at.step.task.is_some())) {
         let Some(task) = &at.step.task else { continue };
-        let mut runs = single_moves(topic, &at).into_iter().map(|attempt| at_rest(topic, &attempt)).chain([at.ended()]);
-        if let Some(run) = runs.find(|run| !task.is_solved(&**run) && shortfall::explain(at.step, &**run).is_none()) {
-            wrong.push(format!("{}: add a line “Not yet” for {}", at.place, link::write(&run.link())));
+        let mut runs = single_moves(topic, &at)
+            .into_iter()
+            .map(|attempt| at_rest(topic, &attempt))
+            .chain([at.ended()]);
+        if let Some(run) = runs
+            .find(|run| !task.is_solved(&**run) && shortfall::explain(at.step, &**run).is_none())
+        {
+            wrong.push(format!(
+                "{}: add a line “Not yet” for {}",
+                at.place,
+                link::write(&run.link())
+            ));
         }
     }
     assert_none(wrong);

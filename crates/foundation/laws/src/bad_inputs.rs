@@ -1,8 +1,9 @@
-//! Compares the messages for bad inputs with the approved ones in a topic's `tests/bad_inputs.txt`. Read new messages as a
-//! reader would.
+//! Compares the messages for bad inputs with the approved ones in a topic's `tests/bad_inputs.txt`.
+//! Read new messages as a reader would.
 //!
-//! A line has the kind of input, ` | `, and the input. Its messages follow, indented by four spaces. The kinds are `link`,
-//! `action`, `actions`, `field KEY`, `paste KEY`, `text` (a calculator's) and `guess`.
+//! A line has the kind of input, ` | `, and the input. Its messages follow, indented by four
+//! spaces. The kinds are `link`, `action`, `actions`, `field KEY`, `paste KEY`, `text` (a
+//! calculator's) and `guess`.
 
 use crate::files;
 use explainer::Registration;
@@ -12,7 +13,8 @@ use practice::typed::{self, Field};
 
 const FILE: &str = "tests/bad_inputs.txt";
 
-/// Decodes an input from `bad_inputs.txt`: `\n`, `\t`, `\\`, `\xff` for a byte, and `*1000(text)` for repetitions.
+/// Decodes an input from `bad_inputs.txt`: `\n`, `\t`, `\\`, `\xff` for a byte, and `*1000(text)`
+/// for repetitions.
 fn bytes(text: &str) -> Vec<u8> {
     let mut out = Vec::new();
     let mut rest = text;
@@ -43,9 +45,11 @@ fn bytes(text: &str) -> Vec<u8> {
     out
 }
 
-/// Writes the invisible characters of a message as escapes such as `\x07`, as they are in `bad_inputs.txt`.
+/// Writes the invisible characters of a message as escapes such as `\x07`, as they are in
+/// `bad_inputs.txt`.
 fn printable(message: &str) -> String {
-    let shown = |c: char| if c.is_control() { format!("\\x{:02x}", u32::from(c)) } else { c.to_string() };
+    let shown =
+        |c: char| if c.is_control() { format!("\\x{:02x}", u32::from(c)) } else { c.to_string() };
     message.chars().map(shown).collect()
 }
 
@@ -66,12 +70,14 @@ fn answer(topic: &Registration, kind: &str, input: &str) -> Vec<String> {
             as_lines(bad)
         }
         ["action"] => open().act(&text).err().into_iter().collect(),
-        // The input has several actions. All but the last must succeed, and the answer says why the last one is
-        // refused.
+        // The input has several actions. All but the last must succeed, and the answer says why the
+        // last one is refused.
         ["actions"] => {
             let (mut player, mut all) = (open(), text.split(';').collect::<Vec<_>>());
             let last = all.pop().expect("an action");
-            all.iter().for_each(|act| player.act(act).unwrap_or_else(|why| panic!("{kind}, {act}: {why}")));
+            all.iter().for_each(|act| {
+                player.act(act).unwrap_or_else(|why| panic!("{kind}, {act}: {why}"))
+            });
             player.act(last).err().into_iter().collect()
         }
         ["field", key] => {
@@ -88,7 +94,12 @@ fn answer(topic: &Registration, kind: &str, input: &str) -> Vec<String> {
             let import = topic.imports.iter().find(|import| import.key == *key).expect("an import");
             let answer = paste::read(import, &data).analysed();
             let mut out = Vec::from_iter(answer.words().lines().map(String::from));
-            out.extend(answer.result.into_iter().flat_map(|imported| as_lines(open().use_imported_data(imported))));
+            out.extend(
+                answer
+                    .result
+                    .into_iter()
+                    .flat_map(|imported| as_lines(open().use_imported_data(imported))),
+            );
             out
         }
         ["text"] => {
@@ -100,18 +111,27 @@ fn answer(topic: &Registration, kind: &str, input: &str) -> Vec<String> {
                 .flat_map(|(i, (note, line))| {
                     let fault = note.error.as_ref().map(|fault| {
                         let at = line.get(fault.from..fault.to.min(line.len())).unwrap_or_default();
-                        let at = if at.trim().is_empty() { String::new() } else { format!(", “{}”", at.trim()) };
+                        let at = if at.trim().is_empty() {
+                            String::new()
+                        } else {
+                            format!(", “{}”", at.trim())
+                        };
                         format!("line {}{at}: {}", i + 1, fault.why)
                     });
-                    fault
-                        .into_iter()
-                        .chain(note.doubt.as_ref().map(|why| format!("line {}, please check: {why}", i + 1)))
+                    fault.into_iter().chain(
+                        note.doubt
+                            .as_ref()
+                            .map(|why| format!("line {}, please check: {why}", i + 1)),
+                    )
                 })
                 .collect()
         }
         ["guess"] => {
             let steps = (topic.entry.lessons)().iter().flat_map(|lesson| lesson.steps);
-            let ask = steps.filter_map(|step| step.ask.as_ref()).find(|ask| ask.guess.is_some()).expect("a guess");
+            let ask = steps
+                .filter_map(|step| step.ask.as_ref())
+                .find(|ask| ask.guess.is_some())
+                .expect("a guess");
             typed::read(&text, &Field::of_prediction(ask, &[])).err().into_iter().collect()
         }
         _ => panic!("no kind of input is called “{kind}”"),
@@ -123,10 +143,17 @@ pub fn every_bad_input_has_its_message(topic: &Registration) {
     let (mut answered, mut kinds) = (String::new(), Vec::new());
     for line in list.lines().filter(|line| !line.starts_with("    ")) {
         answered += &format!("{line}\n");
-        let Some((kind, input)) = line.split_once(" | ").filter(|_| !line.starts_with('#')) else { continue };
+        let Some((kind, input)) = line.split_once(" | ").filter(|_| !line.starts_with('#')) else {
+            continue;
+        };
         let messages = answer(topic, kind, input);
         assert!(!messages.is_empty(), "{line}: there is no message");
-        answered.extend(messages.iter().flat_map(|it| it.split('\n')).map(|it| format!("    {}\n", printable(it))));
+        answered.extend(
+            messages
+                .iter()
+                .flat_map(|it| it.split('\n'))
+                .map(|it| format!("    {}\n", printable(it))),
+        );
         kinds.push(kind);
     }
     assert!(!kinds.is_empty(), "{FILE} has no input; add a line such as “action | fly”");

@@ -39,7 +39,9 @@ impl Comparison {
 
 impl Display for Comparison {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
-        let width = |column: usize| self.rows.iter().map(|row| row.cells[column].chars().count()).max().unwrap_or(0);
+        let width = |column: usize| {
+            self.rows.iter().map(|row| row.cells[column].chars().count()).max().unwrap_or(0)
+        };
         writeln!(out, "{}", self.link)?;
         for Row { cells: [what, ours, real], agrees } in &self.rows {
             let mark = if *agrees { ' ' } else { '≠' };
@@ -53,11 +55,17 @@ impl Display for Comparison {
 pub fn assert_all_agree(scripts: &[Comparison]) {
     let table = |script: &Comparison| format!("{script}\n");
     if let Some(folder) = crate::agreement::new_recording() {
-        std::fs::write(folder.join(TABLES), String::from_iter(scripts.iter().map(table))).expect("a writable folder");
+        std::fs::write(folder.join(TABLES), String::from_iter(scripts.iter().map(table)))
+            .expect("a writable folder");
     }
     let different = Vec::from_iter(scripts.iter().filter(|script| !script.agrees()).map(table));
     let agreeing = scripts.len() - different.len();
-    assert!(different.is_empty(), "\n{}{agreeing} of {} scripts agree", different.concat(), scripts.len());
+    assert!(
+        different.is_empty(),
+        "\n{}{agreeing} of {} scripts agree",
+        different.concat(),
+        scripts.len()
+    );
 }
 
 #[cfg(test)]
@@ -71,6 +79,9 @@ mod tests {
         assert!(script.agrees());
         script.exact("repeated", 4, 13);
         assert!(!script.agrees());
-        assert_eq!(script.to_string(), "#/x\n            ours  real\n  lost      0     0\n≠ repeated  4     13\n");
+        assert_eq!(
+            script.to_string(),
+            "#/x\n            ours  real\n  lost      0     0\n≠ repeated  4     13\n"
+        );
     }
 }

@@ -1,17 +1,24 @@
-//! Compares the digests of many runs with those in a topic's `tests/digests.txt`. A browser test compares the page's
-//! digests with the same file, so both agree bit for bit, on every machine.
+//! Compares the digests of many runs with those in a topic's `tests/digests.txt`. A browser test
+//! compares the page's digests with the same file, so both agree bit for bit, on every machine.
 
 use crate::files;
 use crate::steps::{open, steps};
 use explainer::{Kind, Player, Registration};
 
 pub fn every_run_has_its_recorded_digest(topic: &Registration) {
-    let line = |text: &String| format!("{text} {:016x}\n", (topic.entry.open)(&link::parse(text).0).0.digest());
-    files::assert_approved(topic, "tests/digests.txt", &links(topic).iter().map(line).collect::<String>(), "digests");
+    let line = |text: &String| {
+        format!("{text} {:016x}\n", (topic.entry.open)(&link::parse(text).0).0.digest())
+    };
+    files::assert_approved(
+        topic,
+        "tests/digests.txt",
+        &links(topic).iter().map(line).collect::<String>(),
+        "digests",
+    );
 }
 
-/// Links to the end of every lesson step; those in `tests/unusual_links.txt`, if a topic has cases that no lesson covers;
-/// and links that combine the options of its settings.
+/// Links to the end of every lesson step; those in `tests/unusual_links.txt`, if a topic has cases
+/// that no lesson covers; and links that combine the options of its settings.
 fn links(topic: &Registration) -> Vec<String> {
     let slug = topic.entry.meta.slug;
     let mut all = Vec::new();
@@ -22,16 +29,22 @@ fn links(topic: &Registration) -> Vec<String> {
     }
     all.extend(files::read(topic, "tests/unusual_links.txt").lines().map(String::from));
     let (first, _) = open(topic, "");
-    let act = |at: u32, i: usize| first.action_buttons().get(i).map(|offer| format!("{at}s:{}", offer.act));
+    let act = |at: u32, i: usize| {
+        first.action_buttons().get(i).map(|offer| format!("{at}s:{}", offer.act))
+    };
     let acts: Vec<String> = [act(1, 0), act(4, 2)].into_iter().flatten().collect();
-    all.extend(choices(&*first).iter().map(|pair| format!("#/{slug}?{pair}&seed=11&do={}&t=4.7", acts.join(";"))));
+    all.extend(
+        choices(&*first)
+            .iter()
+            .map(|pair| format!("#/{slug}?{pair}&seed=11&do={}&t=4.7", acts.join(";"))),
+    );
     let mut known = std::collections::BTreeSet::new();
     all.retain(|text| known.insert(text.clone()));
     all
 }
 
-/// Query strings that pair each option of the first `Choice` setting with each option of every other applicable
-/// `Choice` setting.
+/// Query strings that pair each option of the first `Choice` setting with each option of every
+/// other applicable `Choice` setting.
 fn choices(player: &dyn Player) -> Vec<String> {
     let specs = player.schema();
     let of = |i: usize| match specs.get(i).map(|spec| &spec.kind) {
@@ -42,11 +55,13 @@ fn choices(player: &dyn Player) -> Vec<String> {
     let mut out = Vec::new();
     for (nth, (name, _)) in of(first).iter().enumerate() {
         let head = format!("{}={name}", specs[first].key);
-        let (trial, _) = player.open_beside(&link::parse(&format!("#/{}?{head}", player.meta().slug)).0);
-        let rest: Vec<usize> =
-            (first + 1..specs.len()).filter(|i| !of(*i).is_empty() && trial.setting_matters(*i)).collect();
-        // In explainers built on `flow`, traffic does not depend on the first `Choice` setting, so only its first
-        // option is paired with the other settings.
+        let (trial, _) =
+            player.open_beside(&link::parse(&format!("#/{}?{head}", player.meta().slug)).0);
+        let rest: Vec<usize> = (first + 1..specs.len())
+            .filter(|i| !of(*i).is_empty() && trial.setting_matters(*i))
+            .collect();
+        // In explainers built on `flow`, traffic does not depend on the first `Choice` setting, so
+        // only its first option is paired with the other settings.
         if rest.is_empty() || nth > 0 && !player.shared_parameters().is_empty() {
             out.push(head);
             continue;

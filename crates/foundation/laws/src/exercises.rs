@@ -29,7 +29,10 @@ pub fn a_seed_keeps_its_run_and_its_answer(topic: &Registration) {
             let variant = exercise.variant(topic.entry, seed).expect(name);
             // For an author, with `--nocapture`.
             println!("{name}, seed {seed}\n  {}\n  {}", variant.question, variant.explanation);
-            let (answer, run) = (variant.in_words(variant.right.answer), link::write(&variant.right.run.attempt.link));
+            let (answer, run) = (
+                variant.in_words(variant.right.answer),
+                link::write(&variant.right.run.attempt.link),
+            );
             text += &format!("{name}\t{seed}\t{answer}\t{run}\n");
         }
     }

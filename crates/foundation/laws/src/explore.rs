@@ -16,15 +16,18 @@ fn questions_of(topic: &Registration) -> &'static [Question] {
     questions::parse(text, topic.entry.meta.slug).expect("questions.md").leak()
 }
 
-/// Every button and setting has an answer, and every chart has the shape that its author has declared and agrees with
-/// the picture.
+/// Every button and setting has an answer, and every chart has the shape that its author has
+/// declared and agrees with the picture.
 pub fn no_control_of_a_question_teaches_the_opposite(topic: &Registration) {
     let entry = topic.entry;
-    let offered: Vec<&Question> = questions_of(topic).iter().filter(|it| it.successor.is_none()).collect();
+    let offered: Vec<&Question> =
+        questions_of(topic).iter().filter(|it| it.successor.is_none()).collect();
     assert!(!offered.is_empty());
     if let Some(folder) = strip::folder_for(entry) {
         let _ = std::fs::remove_dir_all(&folder);
-        return offered.iter().for_each(|question| strip::write(&folder, entry, question).expect("a strip"));
+        return offered
+            .iter()
+            .for_each(|question| strip::write(&folder, entry, question).expect("a strip"));
     }
     let mut faults = Vec::new();
     for question in tier::sample(offered) {
@@ -40,15 +43,23 @@ pub fn every_released_question_and_chart_still_opens(topic: &Registration) {
     let mut names = BTreeSet::new();
     for question in all {
         let charts = question.settings.iter().filter(|setting| setting.has_chart());
-        names.extend(charts.map(|setting| question.chart_name(setting)).chain([question.name.into()]));
+        names.extend(
+            charts.map(|setting| question.chart_name(setting)).chain([question.name.into()]),
+        );
         if let Some(successor) = question.successor {
             let is_offered = all.iter().any(|it| it.name == successor && it.successor.is_none());
-            assert!(is_offered, "“{}” is replaced by “{successor}”, which Explore does not offer", question.name);
+            assert!(
+                is_offered,
+                "“{}” is replaced by “{successor}”, which Explore does not offer",
+                question.name
+            );
         }
     }
     let released = files::read(topic, RELEASED);
     let gone = released.lines().filter(|name| !names.contains(*name));
-    assert_none(gone.map(|name| format!("“{name}” is gone; retire it as docs/questions.md says")).collect());
+    assert_none(
+        gone.map(|name| format!("“{name}” is gone; retire it as docs/questions.md says")).collect(),
+    );
 
     let list: String = names.iter().map(|name| format!("{name}\n")).collect();
     if files::is_updating() {

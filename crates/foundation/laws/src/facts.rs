@@ -14,19 +14,30 @@ pub struct RunFacts {
 impl RunFacts {
     pub fn of(player: &dyn Player) -> RunFacts {
         let schema = player.schema().iter().enumerate();
-        let specs =
-            schema.map(|(i, spec)| (spec.key, spec.write(player.setting_value(i)), player.setting_value(i))).collect();
+        let specs = schema
+            .map(|(i, spec)| {
+                (spec.key, spec.write(player.setting_value(i)), player.setting_value(i))
+            })
+            .collect();
         let acts = player.link().actions.into_iter().map(|(_, act)| act).collect();
         RunFacts { specs, acts, own: player.has_own_data() }
     }
 
     pub fn is(&self, key: &str, one_of: &[&str]) -> bool {
-        let found = self.specs.iter().find(|(known, ..)| *known == key).unwrap_or_else(|| panic!("no setting {key}"));
+        let found = self
+            .specs
+            .iter()
+            .find(|(known, ..)| *known == key)
+            .unwrap_or_else(|| panic!("no setting {key}"));
         one_of.contains(&&*found.1)
     }
 
     pub fn n(&self, key: &str) -> i64 {
-        self.specs.iter().find(|(known, ..)| *known == key).unwrap_or_else(|| panic!("no setting {key}")).2
+        self.specs
+            .iter()
+            .find(|(known, ..)| *known == key)
+            .unwrap_or_else(|| panic!("no setting {key}"))
+            .2
     }
 
     pub fn did(&self, words: &[&str]) -> bool {
@@ -35,7 +46,8 @@ impl RunFacts {
 }
 
 /// The actions of the cluster kit that break something.
-pub const FAULTS: &[&str] = &["crash", "wipe", "pause", "slow", "jitter", "lossy", "drift", "cut", "cut-link", "mute"];
+pub const FAULTS: &[&str] =
+    &["crash", "wipe", "pause", "slow", "jitter", "lossy", "drift", "cut", "cut-link", "mute"];
 
 pub fn has_sound_network(facts: &RunFacts) -> bool {
     facts.n("loss") == 0 && facts.n("delay") <= 80 && facts.is("spread", &["even", "constant"])

@@ -1,7 +1,8 @@
-//! Holds the search for failures against a topic's `tests/known_failures.txt`, a table of answers from papers and
-//! manuals. A row is `SETTINGS | KINDS OF FAULT | ANSWERS | SOURCE`. Its kinds are `default`, `none`, or names between
-//! commas. An answer is `CHECK holds`, `CHECK breaks`, `CHECK breaks unless REMEDY` or `CHECK is not judged`;
-//! semicolons separate them.
+//! Holds the search for failures against a topic's `tests/known_failures.txt`, a table of answers
+//! from papers and manuals. A row is `SETTINGS | KINDS OF FAULT | ANSWERS |
+//! SOURCE`. Its kinds are `default`, `none`, or names between commas. An answer is `CHECK
+//! holds`, `CHECK breaks`, `CHECK breaks unless REMEDY` or `CHECK is not judged`; semicolons
+//! separate them.
 
 use crate::tier;
 use explainer::{Registration, Verdict};
@@ -10,7 +11,8 @@ use link::Link;
 
 const MOST_STEPS: usize = 8;
 
-/// With `--nocapture`, prints each counterexample. `ROW=text` selects the rows that contain that text.
+/// With `--nocapture`, prints each counterexample. `ROW=text` selects the rows that contain that
+/// text.
 pub fn the_search_finds_the_known_answers(topic: &Registration) {
     let file = explainer::topic_folder(topic.entry.meta.slug).join("tests/known_failures.txt");
     let table = std::fs::read_to_string(file).expect("a table of known answers");
@@ -25,23 +27,39 @@ pub fn the_search_finds_the_known_answers(topic: &Registration) {
 }
 
 fn wrong_answers(topic: &Registration, row: &str) -> Vec<String> {
-    let [settings, kinds, answers, source] = Vec::from_iter(row.split('|').map(str::trim))[..] else {
+    let [settings, kinds, answers, source] = Vec::from_iter(row.split('|').map(str::trim))[..]
+    else {
         panic!("a row has four cells: {row}");
     };
     assert!(!source.is_empty(), "a row names its source: {row}");
     println!("\n{settings} | {kinds}");
     let report = search(topic, settings, kinds, answers.contains(" unless "));
     for finding in &report.findings {
-        println!("  {}: {} (run {}); {:?}", finding.check, finding.verdict(), finding.runs, finding.offer);
-        finding.counterexample.iter().for_each(|found| assert_minimal_and_replayable(topic, finding.check, found));
+        println!(
+            "  {}: {} (run {}); {:?}",
+            finding.check,
+            finding.verdict(),
+            finding.runs,
+            finding.offer
+        );
+        finding
+            .counterexample
+            .iter()
+            .for_each(|found| assert_minimal_and_replayable(topic, finding.check, found));
     }
     if answers.contains(" holds") {
         let idle = report.kinds_where(|kind| kind.is_allowed && !kind.was_tried);
-        assert!(idle.is_empty() || report.findings.iter().all(|it| it.runs < RUNS), "{row}: {idle:?} never happened");
+        assert!(
+            idle.is_empty() || report.findings.iter().all(|it| it.runs < RUNS),
+            "{row}: {idle:?} never happened"
+        );
     }
     let found = Vec::from_iter(report.findings.iter().flat_map(true_answers));
-    let wrong = answers.split(';').map(str::trim).filter(|answer| !found.iter().any(|it| it == answer));
-    wrong.map(|answer| format!("{settings} | {kinds}: expected “{answer}”, found {found:?}")).collect()
+    let wrong =
+        answers.split(';').map(str::trim).filter(|answer| !found.iter().any(|it| it == answer));
+    wrong
+        .map(|answer| format!("{settings} | {kinds}: expected “{answer}”, found {found:?}"))
+        .collect()
 }
 
 fn search(topic: &Registration, settings: &str, kinds: &str, needs_remedies: bool) -> Report {
@@ -50,9 +68,14 @@ fn search(topic: &Registration, settings: &str, kinds: &str, needs_remedies: boo
         "none" => Some(Vec::new()),
         names => Some(names.split(',').map(|name| name.trim().into()).collect()),
     };
-    let (run, complaints) = (topic.entry.open)(&link::parse(&format!("#/{}?{settings}", topic.entry.meta.slug)).0);
+    let (run, complaints) =
+        (topic.entry.open)(&link::parse(&format!("#/{}?{settings}", topic.entry.meta.slug)).0);
     assert_eq!(complaints, []);
-    let mut search = Search::new(&run.version().unwrap(), topic.faults.expect("the topic declares its faults"), kinds);
+    let mut search = Search::new(
+        &run.version().unwrap(),
+        topic.faults.expect("the topic declares its faults"),
+        kinds,
+    );
     if !needs_remedies {
         search.find_counterexamples();
         return search.report();
@@ -62,12 +85,16 @@ fn search(topic: &Registration, settings: &str, kinds: &str, needs_remedies: boo
     report
 }
 
-fn true_answers(Finding { check, basis, runs, counterexample, offer, .. }: &Finding) -> Vec<String> {
+fn true_answers(
+    Finding { check, basis, runs, counterexample, offer, .. }: &Finding,
+) -> Vec<String> {
     match (counterexample, offer) {
         (None, _) if !basis.is_judged() => vec![format!("{check} is not judged")],
         (None, _) if *runs == RUNS => vec![format!("{check} holds")],
         (None, _) => vec![format!("{check} was checked in {runs} runs only")],
-        (_, Offer::Remedy(remedy)) => vec![format!("{check} breaks"), format!("{check} breaks unless {}", remedy.name)],
+        (_, Offer::Remedy(remedy)) => {
+            vec![format!("{check} breaks"), format!("{check} breaks unless {}", remedy.name)]
+        }
         _ => vec![format!("{check} breaks")],
     }
 }
@@ -78,7 +105,11 @@ fn assert_minimal_and_replayable(topic: &Registration, check: &str, found: &Coun
     found.steps.iter().for_each(|step| println!("    [{}] {}", step.what.label, step.sentence));
     println!("    {}", found.why);
     let is_broken = |link: &Link| {
-        (topic.entry.open)(link).0.checks().iter().any(|it| it.key == check && it.verdict != Verdict::Holds)
+        (topic.entry.open)(link)
+            .0
+            .checks()
+            .iter()
+            .any(|it| it.key == check && it.verdict != Verdict::Holds)
     };
     let link = link::parse(&fragment).0;
     assert_eq!((topic.entry.open)(&link).1, [], "{fragment}");

@@ -1,5 +1,5 @@
-//! Some laws are about a feature that only some topics have. A topic lists its features in `suite!`, so that it gets no
-//! test with nothing to check.
+//! Some laws are about a feature that only some topics have. A topic lists its features in
+//! `suite!`, so that it gets no test with nothing to check.
 
 use crate::files;
 use crate::steps::open;

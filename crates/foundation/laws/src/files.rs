@@ -16,7 +16,8 @@ pub fn path(topic: &Registration, name: &str) -> PathBuf {
     explainer::topic_folder(topic.entry.meta.slug).join(name)
 }
 
-/// The files and folders in a folder, sorted, without hidden ones such as `.DS_Store`. A missing folder is empty.
+/// The files and folders in a folder, sorted, without hidden ones such as `.DS_Store`. A missing
+/// folder is empty.
 pub fn list(folder: impl AsRef<Path>) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();
     let visible = entries.filter(|entry| !entry.file_name().to_string_lossy().starts_with('.'));
@@ -30,8 +31,8 @@ pub fn read(topic: &Registration, name: &str) -> String {
     fs::read_to_string(path(topic, name)).unwrap_or_default()
 }
 
-/// Says how much it has changed. Leaves a file alone that has this text already, because Cargo would compile
-/// everything that includes it again.
+/// Says how much it has changed. Leaves a file alone that has this text already, because Cargo
+/// would compile everything that includes it again.
 pub fn write(topic: &Registration, name: &str, text: &str) {
     let (path, stored) = (path(topic, name), read(topic, name));
     if path.exists() && stored == text {
@@ -40,7 +41,11 @@ pub fn write(topic: &Registration, name: &str, text: &str) {
     fs::write(&path, text).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
     let (gone, new) = (lines_only_in(&stored, text).count(), lines_only_in(text, &stored).count());
     // Not `eprintln!`, whose output a test that passes would hide.
-    let _ = writeln!(io::stderr(), "UPDATE_GOLDEN has rewritten {}: {gone} lines gone, {new} new", path.display());
+    let _ = writeln!(
+        io::stderr(),
+        "UPDATE_GOLDEN has rewritten {}: {gone} lines gone, {new} new",
+        path.display()
+    );
 }
 
 fn lines_only_in<'a>(one: &'a str, other: &'a str) -> impl Iterator<Item = &'a str> {

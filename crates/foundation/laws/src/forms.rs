@@ -8,8 +8,18 @@ use sim::random::{Stream, stream};
 
 const WALKS: u64 = 3;
 const COMMANDS: u64 = 30;
-const NONSENSE: [&str; 10] =
-    ["", " ", "0", "-1", "1e999", "99999999999999999999", "a b\nc # d", "<b>é🙂</b>&x=%", "NaN", "1,5"];
+const NONSENSE: [&str; 10] = [
+    "",
+    " ",
+    "0",
+    "-1",
+    "1e999",
+    "99999999999999999999",
+    "a b\nc # d",
+    "<b>é🙂</b>&x=%",
+    "NaN",
+    "1,5",
+];
 
 fn pick<T: Clone>(chance: &mut Stream, all: &[T]) -> Option<T> {
     all.get(chance.below(all.len().max(1) as u32) as usize).cloned()
@@ -17,13 +27,15 @@ fn pick<T: Clone>(chance: &mut Stream, all: &[T]) -> Option<T> {
 
 pub fn any_row_of_commands_survives_its_link_and_can_be_undone(topic: &Registration) {
     for seed in tier::sample(0..WALKS) {
-        let (mut player, _) = (topic.entry.open)(&Link { slug: topic.entry.meta.slug.into(), ..Link::default() });
+        let (mut player, _) =
+            (topic.entry.open)(&Link { slug: topic.entry.meta.slug.into(), ..Link::default() });
         let mut chance = stream(seed, "commands");
         let first = player.link().parts;
         let mut earlier = Vec::new();
         for step in 0..COMMANDS {
             let form = player.form().expect("a form");
-            let mut command = pick(&mut chance, &form.commands()).expect("a form that offers something");
+            let mut command =
+                pick(&mut chance, &form.commands()).expect("a form that offers something");
             command.clock_s = 1_800_000_000 + 70 * step;
             if chance.below(4) == 0 {
                 command.value = pick(&mut chance, &NONSENSE).unwrap_or_default().into();
@@ -43,7 +55,11 @@ pub fn any_row_of_commands_survives_its_link_and_can_be_undone(topic: &Registrat
             player.begin_restore(&version, player.now());
             while player.work() {}
             let restored = player.link();
-            assert_eq!((restored.parts, restored.actions), (before.parts, before.actions), "Undo restores another run");
+            assert_eq!(
+                (restored.parts, restored.actions),
+                (before.parts, before.actions),
+                "Undo restores another run"
+            );
         }
         assert_eq!(player.link().parts, first, "Undo does not lead back to the start");
     }
@@ -52,7 +68,10 @@ pub fn any_row_of_commands_survives_its_link_and_can_be_undone(topic: &Registrat
 fn carry_out(topic: &Registration, player: &mut dyn Player, command: &Command) {
     let before = player.link();
     if let Err(why) = player.command(command) {
-        assert!(!why.is_empty() && player.link() == before, "{command:?} is refused, but changes the run");
+        assert!(
+            !why.is_empty() && player.link() == before,
+            "{command:?} is refused, but changes the run"
+        );
         return;
     }
     player.refine();

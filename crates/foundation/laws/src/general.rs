@@ -17,7 +17,11 @@ use link::Link;
 /// This includes that each task is unsolved at first, and that its solution solves it.
 pub fn no_lesson_has_a_mistake(topic: &Registration) {
     let mistakes = library::mistakes(topic, None).unwrap_or_else(|error| panic!("{error}"));
-    assert!(mistakes.is_empty(), "\n{}", Vec::from_iter(mistakes.iter().map(ToString::to_string)).join("\n"));
+    assert!(
+        mistakes.is_empty(),
+        "\n{}",
+        Vec::from_iter(mistakes.iter().map(ToString::to_string)).join("\n")
+    );
 }
 
 pub fn every_step_has_a_caption_and_a_clear_answer(topic: &Registration) {
@@ -25,16 +29,29 @@ pub fn every_step_has_a_caption_and_a_clear_answer(topic: &Registration) {
         let (mut player, _) = open(topic, step.state);
         for t in [player.now(), step.end().max(player.now())] {
             player.seek(t);
-            let caption = player.events().last().unwrap_or_else(|| panic!("{place}: no caption at {t}"));
-            assert!(!caption.head.trim().is_empty() && !caption.text.trim().is_empty(), "{place}: empty caption");
+            let caption =
+                player.events().last().unwrap_or_else(|| panic!("{place}: no caption at {t}"));
+            assert!(
+                !caption.head.trim().is_empty() && !caption.text.trim().is_empty(),
+                "{place}: empty caption"
+            );
         }
         let Some(ask) = &step.ask else { continue };
-        let Some(CorrectAnswer { value, right: Some(right), .. }) = ask.correct_answer(&player.readouts()) else {
+        let Some(CorrectAnswer { value, right: Some(right), .. }) =
+            ask.correct_answer(&player.readouts())
+        else {
             continue;
         };
         let distance = |i: usize| (ask.options[i].1 - value).abs();
-        let next = (0..ask.options.len()).filter(|i| *i != right).map(distance).fold(f64::INFINITY, f64::min);
-        assert!(distance(right) < 0.6 * next, "{place}: {value} is not clearly “{}”", ask.options[right].0);
+        let next = (0..ask.options.len())
+            .filter(|i| *i != right)
+            .map(distance)
+            .fold(f64::INFINITY, f64::min);
+        assert!(
+            distance(right) < 0.6 * next,
+            "{place}: {value} is not clearly “{}”",
+            ask.options[right].0
+        );
     }
 }
 
@@ -79,11 +96,13 @@ pub fn runs_from_the_front_page_move(topic: &Registration) {
     assert!(has_event || player.still_until() <= soon, "{}: nothing moves", entry.meta.slug);
     let beginning = open(topic, "").0.describe();
     let same = entry.meta.opening.is_empty();
-    let why = "at `META.opening` something must have happened: `describe` must differ from that of the empty link";
+    let why = "at `META.opening` something must have happened: `describe` must differ from that \
+               of the empty link";
     assert!((player.describe() == beginning) == same, "{}: {why}", entry.meta.slug);
 }
 
-/// A picture's description for screen readers is made of whole sentences, and in some step of a lesson it changes.
+/// A picture's description for screen readers is made of whole sentences, and in some step of a
+/// lesson it changes.
 pub fn descriptions_follow_the_run(topic: &Registration) {
     let entry = topic.entry;
     let slug = entry.meta.slug;
@@ -100,11 +119,13 @@ pub fn descriptions_follow_the_run(topic: &Registration) {
         }
         changes |= said != first;
     }
-    let why = "`describe` must differ between the beginning and the middle of at least one lesson step";
+    let why =
+        "`describe` must differ between the beginning and the middle of at least one lesson step";
     assert!(changes, "{slug}: {why}");
 }
 
-/// In a printed lesson, each step has its numbers filled in, no markup for links, and an answer to its question.
+/// In a printed lesson, each step has its numbers filled in, no markup for links, and an answer to
+/// its question.
 pub fn every_step_can_be_printed(topic: &Registration) {
     let entry = topic.entry;
     for lesson in tier::sample((entry.lessons)()) {
@@ -115,18 +136,30 @@ pub fn every_step_can_be_printed(topic: &Registration) {
             let ask = sheet.question.as_ref();
             assert_eq!(ask.is_some(), step.ask.is_some(), "{at}");
             let asked = ask.map(|ask| (ask.words.as_str(), ask.answer.as_str()));
-            for text in [sheet.text.as_str()].into_iter().chain(asked.iter().flat_map(|(a, b)| [*a, *b])) {
+            for text in
+                [sheet.text.as_str()].into_iter().chain(asked.iter().flat_map(|(a, b)| [*a, *b]))
+            {
                 assert!(!text.is_empty(), "{at}: a text is empty");
-                // The braces of `{tag}` may stay in the text, because Redis writes them around a part of a key.
+                // The braces of `{tag}` may stay in the text, because Redis writes them around a
+                // part of a key.
                 let text = text.replace("{tag}", "");
                 assert!(!text.contains(['{', '}']) && !text.contains("]("), "{at}: {text}");
-                assert!(!text.contains("–.") && !text.contains("is –"), "{at}: a number is missing: {text}");
+                assert!(
+                    !text.contains("–.") && !text.contains("is –"),
+                    "{at}: a number is missing: {text}"
+                );
             }
             if let (Some(ask), Some(predict)) = (ask, &step.ask) {
                 assert_eq!(ask.options.len(), predict.options.len(), "{at}");
-                let truth = predict.correct_answer(&sheet.readouts).unwrap_or_else(|| panic!("{at} has no answer"));
+                let truth = predict
+                    .correct_answer(&sheet.readouts)
+                    .unwrap_or_else(|| panic!("{at} has no answer"));
                 let right = truth.right.map_or(&*truth.shown, |option| predict.options[option].0);
-                assert!(ask.answer.contains(right), "{at}: the answer “{}” does not say “{right}”", ask.answer);
+                assert!(
+                    ask.answer.contains(right),
+                    "{at}: the answer “{}” does not say “{right}”",
+                    ask.answer
+                );
             }
             assert_legible(&sheet.scene, &at);
             sheet.result.iter().for_each(|scene| assert_legible(scene, &at));
@@ -134,17 +167,23 @@ pub fn every_step_can_be_printed(topic: &Registration) {
     }
 }
 
-/// If the text of a step mentions a chart, `Step::charts` must name it, and the step's run must have it. Otherwise the
-/// chart would be missing in presentations and on paper.
+/// If the text of a step mentions a chart, `Step::charts` must name it, and the step's run must
+/// have it. Otherwise the chart would be missing in presentations and on paper.
 pub fn a_step_that_mentions_a_chart_shows_it(topic: &Registration) {
     let entry = topic.entry;
     for LessonStep { place: at, step, .. } in steps(topic) {
         let text = step.text.to_lowercase();
         let mut words = text.split(|c: char| !c.is_alphabetic());
-        let mentions_chart = words.any(|word| ["chart", "charts", "grid", "curve", "curves"].contains(&word));
-        assert!(!mentions_chart || !step.charts.is_empty(), "{at}: no chart is named, but the text says: {text}");
+        let mentions_chart =
+            words.any(|word| ["chart", "charts", "grid", "curve", "curves"].contains(&word));
+        assert!(
+            !mentions_chart || !step.charts.is_empty(),
+            "{at}: no chart is named, but the text says: {text}"
+        );
     }
-    for LessonStep { place: at, step, .. } in tier::sample(steps(topic).filter(|at| !at.step.charts.is_empty())) {
+    for LessonStep { place: at, step, .. } in
+        tier::sample(steps(topic).filter(|at| !at.step.charts.is_empty()))
+    {
         let mut plots = handout::Plots::of(entry, step);
         let mut rounds = 0;
         while plots.work() {
@@ -177,10 +216,15 @@ pub fn no_lesson_says_a_unit_twice(topic: &Registration) {
             let texts = [step.text, step.ask.as_ref().map_or("", |ask| ask.question)].map(blocks);
             for span in texts.iter().flatten().flat_map(Block::spans) {
                 let said = prose::plain(span, &readouts);
-                // Finds repeated units such as “TB TB” and “1,157 posts/s posts”, but not across the end of a sentence.
+                // Finds repeated units such as “TB TB” and “1,157 posts/s posts”, but not across
+                // the end of a sentence.
                 let spaced = said.replace('%', " %");
-                let words = Vec::from_iter(spaced.split([' ', '\u{a0}']).filter(|word| !word.is_empty()));
-                for pair in words.windows(2).filter(|pair| !pair[0].ends_with(['.', ',', ';', ':', '?', '!'])) {
+                let words =
+                    Vec::from_iter(spaced.split([' ', '\u{a0}']).filter(|word| !word.is_empty()));
+                for pair in words
+                    .windows(2)
+                    .filter(|pair| !pair[0].ends_with(['.', ',', ';', ':', '?', '!']))
+                {
                     let (first, next) = (plain(pair[0]), plain(pair[1]));
                     let letters = first.chars().any(char::is_alphabetic) || first == "%";
                     if letters && first == next {
@@ -198,19 +242,32 @@ pub fn every_lesson_has_four_to_nine_steps_and_a_question(topic: &Registration) 
     for lesson in Outline::of((entry.lessons)()).chapters() {
         let least = if lesson.is_introduction() { 2 } else { 4 };
         let steps = lesson.reading_order();
-        assert!(lesson.steps.len() >= least && steps.len() <= 9, "{} must have {least} to 9 steps", lesson.file);
+        assert!(
+            lesson.steps.len() >= least && steps.len() <= 9,
+            "{} must have {least} to 9 steps",
+            lesson.file
+        );
         assert!(steps.iter().any(|(_, step)| step.ask.is_some()), "{} asks nothing", lesson.file);
     }
-    assert!(!entry.meta.sources.is_empty() && !entry.meta.simplified.is_empty(), "name a source and a simplification");
+    assert!(
+        !entry.meta.sources.is_empty() && !entry.meta.simplified.is_empty(),
+        "name a source and a simplification"
+    );
 }
 
 pub fn every_scene_stays_in_its_frame_and_no_label_on_another(topic: &Registration) {
     for LessonStep { place, step, .. } in tier::sample(steps(topic)) {
         let (mut player, _) = open(topic, step.state);
-        let moments = [player.now(), step.end().max(player.now()) * 2 / 3, step.end().max(player.now())];
-        for (width, height) in
-            [(320.0, 640.0), (360.0, 640.0), (500.0, 700.0), (640.0, 600.0), (815.0, 560.0), (1_240.0, 800.0)]
-        {
+        let moments =
+            [player.now(), step.end().max(player.now()) * 2 / 3, step.end().max(player.now())];
+        for (width, height) in [
+            (320.0, 640.0),
+            (360.0, 640.0),
+            (500.0, 700.0),
+            (640.0, 600.0),
+            (815.0, 560.0),
+            (1_240.0, 800.0),
+        ] {
             for t in moments {
                 player.seek(t);
                 let scene = player.scene(&View::sized(width, height));
@@ -224,14 +281,16 @@ pub fn every_scene_stays_in_its_frame_and_no_label_on_another(topic: &Registrati
 }
 
 pub fn a_frame_does_not_depend_on_earlier_frames(topic: &Registration) {
-    let frame = |player: &mut dyn Player| svg(&player.scene(&View::sized(815.0, 560.0)), Theme::Light, "");
+    let frame =
+        |player: &mut dyn Player| svg(&player.scene(&View::sized(815.0, 560.0)), Theme::Light, "");
     for LessonStep { place, number, step, .. } in tier::sample(steps(topic)) {
         let mut played = open(topic, step.state).0;
         let end = played.end();
         for (nth, i) in [0, 3, 5, 8, 9, 11, 14, 20, 6, 2].into_iter().enumerate() {
             played.seek(end * i / 20);
             let seen = frame(&mut *played);
-            // A first picture is slow, so the steps of a lesson take turns with the moments that they compare.
+            // A first picture is slow, so the steps of a lesson take turns with the moments that
+            // they compare.
             if (nth + number) % 3 != 0 {
                 continue;
             }
@@ -271,7 +330,10 @@ pub fn every_action_in_the_picture_is_also_a_button(topic: &Registration) {
         for (_, hit) in scene.hits() {
             assert!(!hit.label.is_empty());
             if let Some(act) = hit.act.as_ref().filter(|_| hit.door().is_none()) {
-                assert!(offers.iter().any(|offer| offer.act == *act), "{act} is only in the picture");
+                assert!(
+                    offers.iter().any(|offer| offer.act == *act),
+                    "{act} is only in the picture"
+                );
             }
         }
     }
@@ -281,11 +343,14 @@ pub fn every_action_in_the_picture_is_also_a_button(topic: &Registration) {
 pub fn every_door_in_a_picture_is_also_a_link(topic: &Registration) {
     for LessonStep { step, place, .. } in steps(topic) {
         let (mut player, _) = open(topic, step.state);
-        let view = View { parts: Parts::ALL.with_buttons(player.parts()), ..View::sized(815.0, 560.0) };
+        let view =
+            View { parts: Parts::ALL.with_buttons(player.parts()), ..View::sized(815.0, 560.0) };
         let related = player.related();
         for scene in [Some(player.scene(&view)), player.diagram(&view)].into_iter().flatten() {
             for door in scene.hits().filter_map(|(_, hit)| hit.door()) {
-                let is_listed = related.iter().any(|it| matches!(it, RelatedLink::Link(_, link) if link == door));
+                let is_listed = related
+                    .iter()
+                    .any(|it| matches!(it, RelatedLink::Link(_, link) if link == door));
                 assert!(is_listed, "{place}: {door} is only in the picture");
             }
         }
@@ -293,8 +358,8 @@ pub fn every_door_in_a_picture_is_also_a_link(topic: &Registration) {
 }
 
 pub fn every_offer_can_be_done_and_survives_its_link(topic: &Registration) {
-    // Each lesson tries each kind of action once, where it is offered first. Trying every key and node at every step
-    // would take minutes.
+    // Each lesson tries each kind of action once, where it is offered first. Trying every key and
+    // node at every step would take minutes.
     let mut known: Vec<(&str, String)> = Vec::new();
     for LessonStep { place, lesson, step, .. } in tier::sample(steps(topic)) {
         let (player, _) = open(topic, step.state);
@@ -333,7 +398,8 @@ pub fn acting_in_the_past_keeps_the_other_branch(topic: &Registration) {
     assert_eq!(player.branches().iter().filter(|branch| branch.current).count(), 1);
 }
 
-/// A worker sends the page only the numbers from `Study::found`, so they must be enough to resume the study.
+/// A worker sends the page only the numbers from `Study::found`, so they must be enough to resume
+/// the study.
 pub fn studies_resume_from_found_results(topic: &Registration) {
     let entry = topic.entry;
     let link = Link { slug: entry.meta.slug.into(), ..Link::default() };
@@ -351,6 +417,11 @@ pub fn studies_resume_from_found_results(topic: &Registration) {
             before = here.progress();
         }
         there.resume(&here.found());
-        assert_eq!((1.0, here.chart()), (there.progress(), there.chart()), "{}", here.chart().title);
+        assert_eq!(
+            (1.0, here.chart()),
+            (there.progress(), there.chart()),
+            "{}",
+            here.chart().title
+        );
     }
 }

@@ -1,5 +1,5 @@
-//! Compares a topic's pictures with the approved ones in `tests/golden/`: a digest and the texts of each, and a few
-//! whole pictures.
+//! Compares a topic's pictures with the approved ones in `tests/golden/`: a digest and the texts of
+//! each, and a few whole pictures.
 
 use crate::files;
 use draw::scene::Shape;
@@ -11,11 +11,12 @@ use std::fs;
 use std::path::Path;
 
 const LIST: &str = "tests/golden/pictures.txt";
-/// `cargo xtask sheet` sets this variable to a folder. The test then draws all pictures there, and compares nothing.
+/// `cargo xtask sheet` sets this variable to a folder. The test then draws all pictures there, and
+/// compares nothing.
 const DRAW_INTO: &str = "DRAW_PICTURES_INTO";
 
-/// A picture's lines in the list. The texts are sorted, so that a diff shows those that came or went, and not those that
-/// moved.
+/// A picture's lines in the list. The texts are sorted, so that a diff shows those that came or
+/// went, and not those that moved.
 fn listed(snapshot: &Snapshot) -> String {
     let mut counts = BTreeMap::new();
     for shape in snapshot.scene.shapes() {
@@ -26,7 +27,9 @@ fn listed(snapshot: &Snapshot) -> String {
     for label in snapshot.scene.left_out() {
         *counts.entry(format!("[left out] {}", label.words)).or_insert(0) += 1;
     }
-    let line = |(text, count)| if count == 1 { format!("  {text}\n") } else { format!("  {text}  ({count} times)\n") };
+    let line = |(text, count)| {
+        if count == 1 { format!("  {text}\n") } else { format!("  {text}  ({count} times)\n") }
+    };
     snapshot.heading() + "\n" + &String::from_iter(counts.into_iter().map(line))
 }
 
@@ -42,7 +45,8 @@ fn is_kept_whole(topic: &Registration, snapshot: &Snapshot) -> bool {
 fn draw_into(folder: &Path, snapshots: &[Snapshot], is_drawn: impl Fn(&Snapshot) -> bool) {
     let _ = fs::remove_dir_all(folder);
     fs::create_dir_all(folder).expect("a folder to write to");
-    fs::write(folder.join("pictures.txt"), String::from_iter(snapshots.iter().map(listed))).expect("a file");
+    fs::write(folder.join("pictures.txt"), String::from_iter(snapshots.iter().map(listed)))
+        .expect("a file");
     for snapshot in snapshots.iter().filter(|snapshot| is_drawn(snapshot)) {
         fs::write(folder.join(format!("{}.svg", snapshot.name)), snapshot.svg()).expect("a file");
     }
@@ -54,12 +58,17 @@ pub fn every_picture_looks_as_it_did(topic: &Registration) {
         return draw_into(&Path::new(&folder).join(slug), &snapshots, |_| true);
     }
     if files::is_updating() {
-        return draw_into(&files::path(topic, "tests/golden"), &snapshots, |it| is_kept_whole(topic, it));
+        return draw_into(&files::path(topic, "tests/golden"), &snapshots, |it| {
+            is_kept_whole(topic, it)
+        });
     }
-    let (approved, drawn) = (files::read(topic, LIST), String::from_iter(snapshots.iter().map(listed)));
-    let headings = |list| BTreeSet::from_iter(str::lines(list).filter(|line| !line.starts_with(' ')));
+    let (approved, drawn) =
+        (files::read(topic, LIST), String::from_iter(snapshots.iter().map(listed)));
+    let headings =
+        |list| BTreeSet::from_iter(str::lines(list).filter(|line| !line.starts_with(' ')));
     let differing = &headings(&approved) ^ &headings(&drawn);
-    let mut changed = BTreeSet::from_iter(differing.iter().filter_map(|heading| heading.split(' ').next()));
+    let mut changed =
+        BTreeSet::from_iter(differing.iter().filter_map(|heading| heading.split(' ').next()));
     for snapshot in snapshots.iter().filter(|it| is_kept_whole(topic, it)) {
         if files::read(topic, &format!("tests/golden/{}.svg", snapshot.name)) != snapshot.svg() {
             changed.insert(&snapshot.name);

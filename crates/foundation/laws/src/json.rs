@@ -1,6 +1,6 @@
-//! Reads recorded answers: `case.u32("depth")`, `step.text(0)`. If a field is missing, has another type or is out of
-//! range, the test fails at the line that asked, with the field's name. For a field that may be absent, use
-//! `serde_json`'s own `case["burst"].as_u64()`.
+//! Reads recorded answers: `case.u32("depth")`, `step.text(0)`. If a field is missing, has another
+//! type or is out of range, the test fails at the line that asked, with the field's name. For a
+//! field that may be absent, use `serde_json`'s own `case["burst"].as_u64()`.
 
 use serde_json::value::Index;
 use serde_json::{Map, Value};
@@ -99,12 +99,16 @@ pub trait Json {
 
 impl Json for Value {
     fn to<'a, T: FromJson<'a>>(&'a self) -> T {
-        let Some(converted) = T::from_json(self) else { panic!("{} is not {}", quoted(self), T::expected()) };
+        let Some(converted) = T::from_json(self) else {
+            panic!("{} is not {}", quoted(self), T::expected())
+        };
         converted
     }
 
     fn field<'a, T: FromJson<'a>>(&'a self, key: impl Key) -> T {
-        let Some(value) = self.get(&key) else { panic!("field {key:?} is missing in {}", quoted(self)) };
+        let Some(value) = self.get(&key) else {
+            panic!("field {key:?} is missing in {}", quoted(self))
+        };
         let Some(converted) = T::from_json(value) else {
             panic!("field {key:?} must be {}, but is {}", T::expected(), quoted(value))
         };
@@ -130,7 +134,10 @@ mod tests {
         let case = json!({ "id": u64::MAX, "step": ["put", -3, 2], "keys": [1, 2] });
         assert_eq!((case.u64("id"), case.list_of::<u8>("keys")), (u64::MAX, vec![1, 2]));
         let step = &case["step"];
-        assert_eq!((step.text(0), step.i32(1), step.f64(2), step.items().len()), ("put", -3, 2.0, 3));
+        assert_eq!(
+            (step.text(0), step.i32(1), step.f64(2), step.items().len()),
+            ("put", -3, 2.0, 3)
+        );
     }
 
     #[test]

@@ -1,4 +1,5 @@
-//! The invariant tests that every topic must pass. A topic's `tests/main.rs` calls `suite!` to define them.
+//! The invariant tests that every topic must pass. A topic's `tests/main.rs` calls `suite!` to
+//! define them.
 
 pub mod agreement;
 pub mod answers;
@@ -67,9 +68,10 @@ pub const LAWS_OF_STEPS: &[shared_runs::Law] = named![
     pictures::every_picture_fits_and_has_its_labels_clear,
 ];
 
-/// Defines the tests of all laws, and the module `runs` with helpers for the topic's own tests. `walk_steps` is the length
-/// of the full random walk, which should take a few seconds. `must_hold` is a `walks::MustHold`. `features` selects the
-/// laws that apply to only some topics; a test says which to list.
+/// Defines the tests of all laws, and the module `runs` with helpers for the topic's own tests.
+/// `walk_steps` is the length of the full random walk, which should take a few seconds. `must_hold`
+/// is a `walks::MustHold`. `features` selects the laws that apply to only some topics; a test says
+/// which to list.
 #[macro_export]
 #[allow(clippy::crate_in_macro_def, reason = "`crate` is the topic's")]
 macro_rules! suite {

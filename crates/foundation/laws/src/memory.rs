@@ -1,5 +1,6 @@
-//! No legal link may take more than 256 MB. A page has up to four runs: two that are compared, and their copies in the
-//! worker that paints. Page and worker each work on one run at a time, while they keep the other.
+//! No legal link may take more than 256 MB. A page has up to four runs: two that are compared, and
+//! their copies in the worker that paints. Page and worker each work on one run at a time, while
+//! they keep the other.
 
 use crate::steps::open;
 use crate::{files, tier};
@@ -11,7 +12,8 @@ const MOST_BYTES: u64 = 128 << 20;
 /// The topic's own heavy cases, one query on each line.
 const HEAVY_LINKS: &str = "tests/heavy_links.txt";
 
-/// The most memory that a run has while it is opened, sought and drawn, plus what it keeps afterwards.
+/// The most memory that a run has while it is opened, sought and drawn, plus what it keeps
+/// afterwards.
 fn peak_and_kept_bytes(topic: &Registration, query: &str) -> u64 {
     let mut kept = None;
     let measured = allocation_counter::measure(|| {
@@ -25,7 +27,8 @@ fn peak_and_kept_bytes(topic: &Registration, query: &str) -> u64 {
 /// Every number at its largest.
 fn largest_settings(player: &dyn Player) -> String {
     let numbers = player.schema().iter().filter(|spec| matches!(spec.kind, Kind::Number { .. }));
-    Vec::from_iter(numbers.map(|spec| format!("{}={}", spec.key, spec.write(spec.range().1)))).join("&")
+    Vec::from_iter(numbers.map(|spec| format!("{}={}", spec.key, spec.write(spec.range().1))))
+        .join("&")
 }
 
 /// The first action that the run offers, at this moment.

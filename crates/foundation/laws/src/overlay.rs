@@ -1,4 +1,5 @@
-//! The laws for what an author changes in a picture: its note, and the names and things of a topic that offers them.
+//! The laws for what an author changes in a picture: its note, and the names and things of a topic
+//! that offers them.
 
 use crate::steps::steps;
 use draw::scene::{Scene, Shape};
@@ -8,20 +9,27 @@ use explainer::{NameGroup, Parts, Player, Registration, ShortNames, Verdict, Vie
 use link::Link;
 use std::collections::BTreeMap;
 
-const SCREENS: [Screen; 2] = [Screen::ARTICLE_PHONE, Screen { width: Screen::EXPLORE.width, ..Screen::ARTICLE }];
-const NOTE: &str = "Hier schlug unser Alarm an.\n这就是一致性哈希的代价，也是我们在星期一扩容时看到的情况。";
+const SCREENS: [Screen; 2] =
+    [Screen::ARTICLE_PHONE, Screen { width: Screen::EXPLORE.width, ..Screen::ARTICLE }];
+const NOTE: &str =
+    "Hier schlug unser Alarm an.\n这就是一致性哈希的代价，也是我们在星期一扩容时看到的情况。";
 
 /// Opens a link with further parts, which the run must write back.
 fn open_with(topic: &Registration, link: &Link, parts: &[(String, String)]) -> Box<dyn Player> {
-    let (player, bad) = (topic.entry.open)(&Link { parts: [&link.parts, parts].concat(), ..link.clone() });
+    let (player, bad) =
+        (topic.entry.open)(&Link { parts: [&link.parts, parts].concat(), ..link.clone() });
     assert!(bad.is_empty(), "{bad:?}");
     let written = link::parse(&link::write(&player.link())).0;
-    assert!(parts.iter().all(|part| written.parts.contains(part)), "{written:?} lacks one of {parts:?}");
+    assert!(
+        parts.iter().all(|part| written.parts.contains(part)),
+        "{written:?} lacks one of {parts:?}"
+    );
     player
 }
 
 pub fn an_own_note_is_always_there_and_covers_no_text(topic: &Registration) {
-    let mut player = open_with(topic, &topic.entry.meta.first_link(), &[(NOTE_KEY.into(), NOTE.into())]);
+    let mut player =
+        open_with(topic, &topic.entry.meta.first_link(), &[(NOTE_KEY.into(), NOTE.into())]);
     assert!(player.schema().iter().all(|spec| !overlay::is_key(spec.key)));
     let letters = |text: &str| text.replace([' ', '\n'], "");
     for at in [0, player.end() / 2, player.end()] {
@@ -42,13 +50,20 @@ pub fn own_names_replace_ours_and_change_no_result(topic: &Registration) {
     let main_lesson = (topic.entry.lessons)().first().map(|lesson| lesson.slug);
     for at in steps(topic).filter(|at| Some(at.lesson.slug) == main_lesson) {
         let place = format!("{}.{}", at.lesson.slug, at.number);
-        runs.push((place, at.step.link(), at.step.end(), Parts::named(first.parts(), at.step.parts)));
+        runs.push((
+            place,
+            at.step.link(),
+            at.step.end(),
+            Parts::named(first.parts(), at.step.parts),
+        ));
     }
     let mut faults = BTreeMap::new();
     for (place, link, end, parts) in runs {
         let link = Link { at: link.at.max(Some(end)), ..link };
         let mut ours = open_with(topic, &link, &[]);
-        let mut choices = Vec::from_iter(ours.name_groups().iter().map(|it| (names_key(it.key), similar_names(it))));
+        let mut choices = Vec::from_iter(
+            ours.name_groups().iter().map(|it| (names_key(it.key), similar_names(it))),
+        );
         choices.push((THINGS_KEY.into(), PLAIN.into()));
         let mut named = open_with(topic, &link, &choices);
         assert_eq!(results(&*named), results(&*ours), "{place}: names have changed the run");
@@ -56,7 +71,9 @@ pub fn own_names_replace_ours_and_change_no_result(topic: &Registration) {
             faults.entry(fault).or_insert(place.clone());
         }
     }
-    let lines = String::from_iter(faults.iter().take(40).map(|(fault, place)| format!("{place}: {fault}\n")));
+    let lines = String::from_iter(
+        faults.iter().take(40).map(|(fault, place)| format!("{place}: {fault}\n")),
+    );
     assert!(faults.is_empty(), "{} faults:\n{lines}", faults.len());
 }
 
@@ -70,7 +87,10 @@ fn similar_names(group: &NameGroup) -> String {
 }
 
 fn results(player: &dyn Player) -> (u64, Vec<(&'static str, Option<u64>)>) {
-    (player.digest(), player.readouts().iter().map(|it| (it.key, it.value.map(f64::to_bits))).collect())
+    (
+        player.digest(),
+        player.readouts().iter().map(|it| (it.key, it.value.map(f64::to_bits))).collect(),
+    )
 }
 
 fn faults_of(ours: &mut dyn Player, named: &mut dyn Player, parts: Parts) -> Vec<String> {
@@ -86,7 +106,8 @@ fn faults_of(ours: &mut dyn Player, named: &mut dyn Player, parts: Parts) -> Vec
             found.push(format!("no room for {:?}", missing_labels(&after)));
         }
         for group in &groups {
-            let names = (0..group.defaults.len()).filter_map(|index| named.overlay().names.get(group.key, index));
+            let names = (0..group.defaults.len())
+                .filter_map(|index| named.overlay().names.get(group.key, index));
             let short = ShortNames::of(names.collect());
             for (index, default) in group.defaults.iter().enumerate() {
                 let is_drawn = |form| texts(&after).iter().any(|text| has_word(text, form));
@@ -100,10 +121,14 @@ fn faults_of(ours: &mut dyn Player, named: &mut dyn Player, parts: Parts) -> Vec
         said.extend(after.hits().map(|(_, hit)| hit.label.clone()));
     }
     // A name such as “A” or “orders” is also an ordinary word.
-    let is_telling = |name: &&str| name.len() > 1 && name.contains(|it: char| it.is_uppercase() || it.is_numeric());
-    let defaults = groups.iter().flat_map(|group| &group.defaults).map(String::as_str).filter(is_telling);
+    let is_telling = |name: &&str| {
+        name.len() > 1 && name.contains(|it: char| it.is_uppercase() || it.is_numeric())
+    };
+    let defaults =
+        groups.iter().flat_map(|group| &group.defaults).map(String::as_str).filter(is_telling);
     for word in defaults.chain(ours.shop_words().iter().copied()) {
-        let text = said.iter().find(|text| has_word(text, word) || has_word(text, &format!("{word}s")));
+        let text =
+            said.iter().find(|text| has_word(text, word) || has_word(text, &format!("{word}s")));
         faults.extend(text.map(|text| format!("“{word}” is still in “{text}”")));
     }
     faults
@@ -111,9 +136,13 @@ fn faults_of(ours: &mut dyn Player, named: &mut dyn Player, parts: Parts) -> Vec
 
 fn words_around_picture(player: &dyn Player) -> Vec<String> {
     let mut all = vec![player.describe()];
-    all.extend(player.all_events().iter().flat_map(|event| [event.head.clone(), event.text.clone()]));
+    all.extend(
+        player.all_events().iter().flat_map(|event| [event.head.clone(), event.text.clone()]),
+    );
     all.extend(player.action_buttons().into_iter().map(|offer| offer.label));
-    all.extend(player.followable().into_iter().filter_map(|subject| player.describe_subject(subject)));
+    all.extend(
+        player.followable().into_iter().filter_map(|subject| player.describe_subject(subject)),
+    );
     for check in player.checks() {
         if let Verdict::Broken(_, why) = check.verdict {
             all.push(why);
@@ -123,7 +152,10 @@ fn words_around_picture(player: &dyn Player) -> Vec<String> {
 }
 
 fn texts(scene: &Scene) -> Vec<String> {
-    scene.shapes().filter_map(|it| if let Shape::Text { text, .. } = it { Some(text.clone()) } else { None }).collect()
+    scene
+        .shapes()
+        .filter_map(|it| if let Shape::Text { text, .. } = it { Some(text.clone()) } else { None })
+        .collect()
 }
 
 fn missing_labels(scene: &Scene) -> Vec<&str> {

@@ -1,4 +1,5 @@
-//! The laws for pictures in the places where readers see them. Each picture is drawn once, for all of these:
+//! The laws for pictures in the places where readers see them. Each picture is drawn once, for all
+//! of these:
 //!
 //! - It has room for every label that it needs.
 //! - While it stands still, no line crosses a label.
@@ -51,8 +52,9 @@ impl Failures {
         for nth in 0..=last {
             player.seek(start + (end - start) * nth / (MOMENTS - 1));
             let moment = if nth == 0 || nth == last { Moment::AtRest } else { Moment::InMotion };
-            let place =
-                |screen: Screen| format!("{}.{}-{} at {nth}/{}", at.lesson.slug, at.number, screen.name, MOMENTS - 1);
+            let place = |screen: Screen| {
+                format!("{}.{}-{} at {nth}/{}", at.lesson.slug, at.number, screen.name, MOMENTS - 1)
+            };
             for screen in [desk, Screen::PHONE, Screen::POST, Screen::PROJECTOR] {
                 let scene = snapshots::of_step(&mut *player, at.step, screen);
                 self.check_labels(&scene, moment, &place(screen));
@@ -82,7 +84,8 @@ impl Failures {
                 let first = View { parts: player.first_parts(), ..screen.view() };
                 let moment = if nth == 0 { Moment::AtRest } else { Moment::InMotion };
                 self.check_labels(&player.scene(&first), moment, &place);
-                let with_all_parts = player.scene(&View { parts: Parts::ALL.with_buttons(player.parts()), ..first });
+                let with_all_parts =
+                    player.scene(&View { parts: Parts::ALL.with_buttons(player.parts()), ..first });
                 self.check_labels(&with_all_parts, Moment::InMotion, &(place + " with all parts"));
             }
         }
@@ -94,8 +97,16 @@ pub fn every_picture_fits_and_has_its_labels_clear(topic: &Registration) {
     tier::sample(steps(topic)).for_each(|at| faults.check_step(&at));
     faults.check_explore(topic);
     let line = |(fault, places): (&String, &Vec<String>)| {
-        format!("{fault}\n    {} times, first in {}\n", places.len(), places[..places.len().min(3)].join("; "))
+        format!(
+            "{fault}\n    {} times, first in {}\n",
+            places.len(),
+            places[..places.len().min(3)].join("; ")
+        )
     };
     let lines = String::from_iter(faults.0.iter().take(MOST_REPORTED).map(line));
-    assert!(faults.0.is_empty(), "{} faults (docs/pictures.md says how to mend them):\n{lines}", faults.0.len());
+    assert!(
+        faults.0.is_empty(),
+        "{} faults (docs/pictures.md says how to mend them):\n{lines}",
+        faults.0.len()
+    );
 }

@@ -9,7 +9,11 @@ use proptest::sample::select;
 use std::collections::BTreeSet;
 
 fn cases(full: u32) -> ProptestConfig {
-    ProptestConfig { cases: tier::count(full), failure_persistence: None, ..ProptestConfig::default() }
+    ProptestConfig {
+        cases: tier::count(full),
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    }
 }
 
 /// Simulates a reader who changes settings, seeks and performs offered actions at random.
@@ -21,13 +25,18 @@ fn wander(player: &mut dyn Player, picks: &[(u16, u16)]) {
             Some(spec) => {
                 // Small numbers make the test quicker, and the laws are the same for large ones.
                 let (min, max) = spec.range();
-                let max = if matches!(spec.kind, Kind::Number { .. }) { max.min(min + 60) } else { max };
+                let max =
+                    if matches!(spec.kind, Kind::Number { .. }) { max.min(min + 60) } else { max };
                 player.set_setting(which, min + i64::from(*value) % (max - min + 1));
             }
-            None if which == schema.len() => player.seek(u64::from(*value) * player.meta().pace / 5_000),
+            None if which == schema.len() => {
+                player.seek(u64::from(*value) * player.meta().pace / 5_000)
+            }
             None => {
                 let offers = player.action_buttons();
-                let Some(offer) = offers.get(usize::from(*value) % offers.len().max(1)) else { continue };
+                let Some(offer) = offers.get(usize::from(*value) % offers.len().max(1)) else {
+                    continue;
+                };
                 let act = offer.act.clone();
                 player.seek(player.now() + player.meta().pace / 4);
                 let _ = player.act(&act);
@@ -66,13 +75,17 @@ pub fn random_walks_survive_their_links_and_stay_drawable(topic: &Registration) 
 }
 
 /// Values that a parser of numbers and units gets further with than with random letters.
-const ALMOST_NUMBERS: &str = r"-?(0|1|2|0\.5|1,5|1e99|1e-99|1/0|NaN|inf|9{19,22})(ms|s|%|B|/s|/day)?";
+const ALMOST_NUMBERS: &str =
+    r"-?(0|1|2|0\.5|1,5|1e99|1e-99|1/0|NaN|inf|9{19,22})(ms|s|%|B|/s|/day)?";
 
 pub fn no_link_panics(topic: &Registration) {
     let (player, _) = open(topic, "");
-    let keys = Vec::from_iter(player.schema().iter().map(|spec| spec.key).chain(["t", "seed", "follow"]));
+    let keys =
+        Vec::from_iter(player.schema().iter().map(|spec| spec.key).chain(["t", "seed", "follow"]));
     let verb = |act: &str| act.split('(').next().unwrap_or_default().to_string();
-    let verbs = Vec::from_iter(BTreeSet::from_iter(player.action_buttons().iter().map(|button| verb(&button.act))));
+    let verbs = Vec::from_iter(BTreeSet::from_iter(
+        player.action_buttons().iter().map(|button| verb(&button.act)),
+    ));
     let parts = (select(keys), select(verbs), prop_oneof!["[ -~]{0,24}", ALMOST_NUMBERS]);
     proptest!(cases(48), |(text in "\\PC{0,80}", (key, verb, value) in parts)| {
         let entry = topic.entry;
@@ -103,8 +116,8 @@ pub fn a_bad_part_of_a_link_is_named(topic: &Registration) {
     });
 }
 
-/// After a calculator's text has been replaced, the reader may still point at, follow or measure a subject from the
-/// old text.
+/// After a calculator's text has been replaced, the reader may still point at, follow or measure a
+/// subject from the old text.
 pub fn a_calculator_accepts_any_text(topic: &Registration) {
     // Few cases, because each one writes five texts.
     proptest!(cases(12), |(pieces in prop::collection::vec((0usize..26, any::<u16>()), 0..24), typed in "\\PC{0,60}", cut in any::<u16>())| {

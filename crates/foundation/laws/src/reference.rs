@@ -16,10 +16,15 @@ pub fn the_reference_is_up_to_date(topic: &Registration) {
 /// Nothing, if there are no rows.
 fn table(title: &str, head: &[&str], rows: impl IntoIterator<Item = Vec<String>>) -> String {
     let line = |cells: Vec<String>| format!("| {} |\n", cells.join(" | "));
-    let escaped = |row: Vec<String>| line(row.iter().map(|cell| cell.replace('|', "\\|")).collect());
+    let escaped =
+        |row: Vec<String>| line(row.iter().map(|cell| cell.replace('|', "\\|")).collect());
     let rows: String = rows.into_iter().map(escaped).collect();
     let rule = line(vec!["---".into(); head.len()]);
-    if rows.is_empty() { rows } else { format!("\n## {title}\n\n| {} |\n{rule}{rows}", head.join(" | ")) }
+    if rows.is_empty() {
+        rows
+    } else {
+        format!("\n## {title}\n\n| {} |\n{rule}{rows}", head.join(" | "))
+    }
 }
 
 fn code(text: &str) -> String {
@@ -39,7 +44,8 @@ fn reference(topic: &Registration) -> String {
     let (mut first, _) = open(topic, "");
     text += &settings(&*first);
     let words = crate::walks::vocabulary(&mut *first);
-    // Readouts, checks and charts may depend on the settings, so they are collected from the runs of all lessons.
+    // Readouts, checks and charts may depend on the settings, so they are collected from the runs
+    // of all lessons.
     let runs = Vec::from_iter([first].into_iter().chain(steps(topic).map(|at| at.ended())));
     text += &actions(topic, &words, &runs);
     let named = |title: &str, head: &[&str], of: &dyn Fn(&dyn Player) -> Labels| {
@@ -59,36 +65,49 @@ fn reference(topic: &Registration) -> String {
         run.checks().into_iter().map(|check| (check.key, check.claim.into())).collect()
     });
     text += &named("Charts", &["name", "title in one run"], &|run| {
-        let charts = run.charts().into_iter().chain(run.studies().into_iter().map(|study| study.chart()));
+        let charts =
+            run.charts().into_iter().chain(run.studies().into_iter().map(|study| study.chart()));
         charts.map(|chart| (chart.key, chart.title)).collect()
     });
     text += &named("Optional parts of the picture", &["name", "label"], &|run| {
         run.parts()
             .iter()
-            .map(|part| (part.key, if part.has_button() { part.label } else { "only for steps" }.into()))
+            .map(|part| {
+                (part.key, if part.has_button() { part.label } else { "only for steps" }.into())
+            })
             .collect()
     });
     let mut things = BTreeMap::new();
     for run in &runs {
         for subject in run.followable() {
-            things
-                .entry(subject.kind)
-                .or_insert_with(|| vec![code(&subject.word()), run.subject_name(subject).unwrap_or_default()]);
+            things.entry(subject.kind).or_insert_with(|| {
+                vec![code(&subject.word()), run.subject_name(subject).unwrap_or_default()]
+            });
         }
     }
     text += &table("Things in the picture", &["example", "name"], things.into_values());
-    let imports = topic.imports.iter().map(|import| vec![code(import.kind), import.title.into(), import.hint.into()]);
+    let imports = topic
+        .imports
+        .iter()
+        .map(|import| vec![code(import.kind), import.title.into(), import.hint.into()]);
     text + &table("Your own data", &["kind", "name", "format"], imports)
 }
 
 fn settings(player: &dyn Player) -> String {
     let rows = player.schema().iter().enumerate().map(|(i, spec)| {
         let values = match spec.kind {
-            Kind::Number { min, max, unit, .. } => format!("{min} to {max} {}", unit.trim()).trim().into(),
-            Kind::Choice(options) => Vec::from_iter(options.iter().map(|(word, _)| code(word))).join(", "),
+            Kind::Number { min, max, unit, .. } => {
+                format!("{min} to {max} {}", unit.trim()).trim().into()
+            }
+            Kind::Choice(options) => {
+                Vec::from_iter(options.iter().map(|(word, _)| code(word))).join(", ")
+            }
         };
-        let names = Vec::from_iter(player.real_names().iter().filter(|it| it.key == spec.key).map(|it| code(it.name)));
-        let names = if names.is_empty() { String::new() } else { format!(" ({})", names.join(", ")) };
+        let names = Vec::from_iter(
+            player.real_names().iter().filter(|it| it.key == spec.key).map(|it| code(it.name)),
+        );
+        let names =
+            if names.is_empty() { String::new() } else { format!(" ({})", names.join(", ")) };
         vec![
             code(spec.key),
             values,
@@ -99,16 +118,22 @@ fn settings(player: &dyn Player) -> String {
     table("Settings", &["key", "values", "default", "meaning"], rows)
 }
 
-/// An action's example is a button of some run, or else from a released link, or else found by trying. An action
-/// without any is left out: a kit defines it, and this topic refuses it.
+/// An action's example is a button of some run, or else from a released link, or else found by
+/// trying. An action without any is left out: a kit defines it, and this topic refuses it.
 fn actions(topic: &Registration, words: &[(String, usize)], runs: &[Box<dyn Player>]) -> String {
-    let offers = runs.iter().flat_map(|run| run.action_buttons()).map(|offer| (offer.act, offer.label));
+    let offers =
+        runs.iter().flat_map(|run| run.action_buttons()).map(|offer| (offer.act, offer.label));
     let links = files::read(topic, "tests/released_links.txt");
-    let in_links = links.lines().flat_map(|line| link::parse(line).0.actions).map(|(_, act)| (act, String::new()));
+    let in_links = links
+        .lines()
+        .flat_map(|line| link::parse(line).0.actions)
+        .map(|(_, act)| (act, String::new()));
     let examples = Vec::from_iter(offers.chain(in_links));
     let rows = words.iter().filter_map(|(word, values)| {
         let example = examples.iter().find(|(act, _)| act.split('(').next() == Some(word));
-        let (act, button) = example.cloned().or_else(|| Some((accepted_call(word, *values, runs)?, String::new())))?;
+        let (act, button) = example
+            .cloned()
+            .or_else(|| Some((accepted_call(word, *values, runs)?, String::new())))?;
         Some(vec![code(word), values.to_string(), code(&act), button])
     });
     table("Actions", &["name", "values", "example", "its button"], rows)
@@ -120,6 +145,7 @@ fn accepted_call(word: &str, values: usize, runs: &[Box<dyn Player>]) -> Option<
         0 => word.to_string(),
         _ => format!("{word}({}{last})", "1,".repeat(values - 1)),
     };
-    let is_accepted = |call: &String| runs.iter().any(|run| run.duplicate().begin(Change::Act(call)).is_ok());
+    let is_accepted =
+        |call: &String| runs.iter().any(|run| run.duplicate().begin(Change::Act(call)).is_ok());
     [50, 2, 1].map(call).into_iter().find(is_accepted)
 }

@@ -1,7 +1,9 @@
-//! Holds the lines that remedies offer against `tests/truth/remedies.json`, the record of trying them with real clients.
+//! Holds the lines that remedies offer against `tests/truth/remedies.json`, the record of trying
+//! them with real clients.
 //!
-//! A topic's `tests/remedy_settings.txt` has the settings that lead to all its remedies. A row such as
-//! `client=*&copies=2|3` stands for every combination, and `*` for every choice. Its first setting names the client.
+//! A topic's `tests/remedy_settings.txt` has the settings that lead to all its remedies. A row such
+//! as `client=*&copies=2|3` stands for every combination, and `*` for every choice. Its first
+//! setting names the client.
 
 use crate::{Json, agreement, files};
 use explainer::{Kind, Registration};
@@ -20,14 +22,18 @@ struct Snippet {
 /// Prints every snippet as a line of JSON, for the recorder.
 pub fn print_offered(topic: &Registration) {
     for (snippet, remedy) in offered(topic) {
-        println!("{}", json!({ "client": snippet.client, "remedy": remedy, "lines": snippet.lines }));
+        println!(
+            "{}",
+            json!({ "client": snippet.client, "remedy": remedy, "lines": snippet.lines })
+        );
     }
 }
 
 pub fn all_offered_lines_have_been_tried(topic: &Registration) {
     let offered = BTreeSet::from_iter(offered(topic).into_keys());
     let faults = faults(&offered, &agreement::vectors(topic, "remedies"));
-    let advice = "Run the topic's recorder/record_remedies.py, or offer an `Instruction::Manual` instead.";
+    let advice =
+        "Run the topic's recorder/record_remedies.py, or offer an `Instruction::Manual` instead.";
     assert!(faults.is_empty(), "{}\n{advice}", faults.join("\n"));
 }
 
@@ -35,9 +41,13 @@ pub fn all_offered_lines_have_been_tried(topic: &Registration) {
 fn offered(topic: &Registration) -> BTreeMap<Snippet, String> {
     let planner = topic.faults.expect("the topic declares its faults");
     let mut names: BTreeMap<Snippet, String> = BTreeMap::new();
-    for settings in files::read(topic, "tests/remedy_settings.txt").lines().flat_map(|row| combinations(topic, row)) {
+    for settings in files::read(topic, "tests/remedy_settings.txt")
+        .lines()
+        .flat_map(|row| combinations(topic, row))
+    {
         let (_, client) = settings[0].split_once('=').expect("a setting has a value");
-        let (link, _) = link::parse(&format!("#/{}?{}&t=0", topic.entry.meta.slug, settings.join("&")));
+        let (link, _) =
+            link::parse(&format!("#/{}?{}&t=0", topic.entry.meta.slug, settings.join("&")));
         let (run, _) = (topic.entry.open)(&link);
         let Ok(plan) = planner(&*run) else { continue };
 
@@ -81,7 +91,8 @@ fn faults(offered: &BTreeSet<Snippet>, recorded: &[Value]) -> Vec<String> {
     let mut faults = Vec::new();
     let mut tried = BTreeSet::new();
     for row in recorded {
-        let snippet = Snippet { client: row.text("client").into(), lines: row.text("lines").into() };
+        let snippet =
+            Snippet { client: row.text("client").into(), lines: row.text("lines").into() };
         let trials = row.list("trials");
         if !trials.iter().any(|trial| trial.text("case") == ON_TOP) {
             faults.push(format!("not tried {ON_TOP}: {snippet:?}"));
@@ -91,8 +102,14 @@ fn faults(offered: &BTreeSet<Snippet>, recorded: &[Value]) -> Vec<String> {
         }
         tried.insert(snippet);
     }
-    faults.extend(offered.difference(&tried).map(|snippet| format!("offered, but never tried: {snippet:?}")));
-    faults.extend(tried.difference(offered).map(|snippet| format!("tried, but no longer offered: {snippet:?}")));
+    faults.extend(
+        offered.difference(&tried).map(|snippet| format!("offered, but never tried: {snippet:?}")),
+    );
+    faults.extend(
+        tried
+            .difference(offered)
+            .map(|snippet| format!("tried, but no longer offered: {snippet:?}")),
+    );
     faults
 }
 
@@ -101,7 +118,8 @@ fn lines_count_as_tried_only_unchanged_with_their_client_and_with_success() {
     let offered = BTreeSet::from([Snippet { client: "java".into(), lines: "acks=all".into() }]);
     let passes = |client: &str, lines: &str, case: &str, found: &str| {
         let trial = json!({ "case": case, "expected": "all", "found": found });
-        faults(&offered, &[json!({ "client": client, "lines": lines, "trials": [trial] })]).is_empty()
+        faults(&offered, &[json!({ "client": client, "lines": lines, "trials": [trial] })])
+            .is_empty()
     };
     assert!(passes("java", "acks=all", ON_TOP, "all"));
     assert!(!passes("sarama", "acks=all", ON_TOP, "all"));

@@ -4,7 +4,8 @@ use draw::scene::Shape;
 use explainer::snapshots::Screen;
 use explainer::{Parts, Player, Registration, Verdict, View};
 
-/// Opens a link, given without `#/`, and seeks to its timestamp, or to the end of the run if it has none.
+/// Opens a link, given without `#/`, and seeks to its timestamp, or to the end of the run if it has
+/// none.
 pub fn run(topic: &Registration, text: &str) -> Box<dyn Player> {
     let (link, bad) = link::parse(&format!("#/{text}"));
     assert_eq!(link.slug, topic.entry.meta.slug, "the link is for another topic");
@@ -16,7 +17,9 @@ pub fn run(topic: &Registration, text: &str) -> Box<dyn Player> {
 
 pub fn value_of(topic: &Registration, text: &str, key: &str) -> f64 {
     let readout = run(topic, text).readouts().into_iter().find(|readout| readout.key == key);
-    readout.and_then(|readout| readout.value).unwrap_or_else(|| panic!("{text} has no value for {key}"))
+    readout
+        .and_then(|readout| readout.value)
+        .unwrap_or_else(|| panic!("{text} has no value for {key}"))
 }
 
 /// The keys of the checks that fail.
@@ -28,6 +31,8 @@ pub fn broken(topic: &Registration, text: &str) -> Vec<&'static str> {
 /// The texts in the picture at the size of a desk, without optional parts.
 pub fn texts(topic: &Registration, text: &str) -> Vec<String> {
     let scene = run(topic, text).scene(&View { parts: Parts::NONE, ..Screen::DESK.view() });
-    let words = |shape: &Shape| if let Shape::Text { text, .. } = shape { Some(text.clone()) } else { None };
+    let words = |shape: &Shape| {
+        if let Shape::Text { text, .. } = shape { Some(text.clone()) } else { None }
+    };
     scene.shapes().filter_map(words).collect()
 }

@@ -1,5 +1,5 @@
-//! Laws for lessons on one screen: the picture shows what the text is about, is large enough to read, and does not give
-//! the answer away.
+//! Laws for lessons on one screen: the picture shows what the text is about, is large enough to
+//! read, and does not give the answer away.
 
 use crate::steps::{LessonStep, steps};
 use crate::tier;
@@ -15,11 +15,13 @@ pub(crate) fn assert_none(wrong: Vec<String>) {
     assert!(wrong.is_empty(), "{} faults:\n{}", wrong.len(), wrong.join("\n"));
 }
 
-/// Explore with the second picture below the first, with the second picture beside it, and on a phone.
-const EXPLORE: [Screen; 3] = [Screen::EXPLORE, Screen { width: 500.0, ..Screen::EXPLORE }, Screen::EXPLORE_PHONE];
+/// Explore with the second picture below the first, with the second picture beside it, and on a
+/// phone.
+const EXPLORE: [Screen; 3] =
+    [Screen::EXPLORE, Screen { width: 500.0, ..Screen::EXPLORE }, Screen::EXPLORE_PHONE];
 
-/// The first fault of a picture: it is too large for its container, or has text that is too small, cut off, or on top
-/// of other text.
+/// The first fault of a picture: it is too large for its container, or has text that is too small,
+/// cut off, or on top of other text.
 pub(crate) fn fault(scene: &Scene, Screen { width, height, text, .. }: Screen) -> Option<String> {
     if scene.height > height + 0.5 || (scene.width - width).abs() > 0.5 {
         return Some(format!("{}×{}", scene.width, scene.height));
@@ -36,10 +38,9 @@ pub(crate) fn fault(scene: &Scene, Screen { width, height, text, .. }: Screen) -
         if *size < least {
             return Some(format!("“{text}” has {size} px"));
         }
-        if let Some((_, other)) = known
-            .iter()
-            .find(|((a0, b0, a1, b1), _)| x1.min(*a1) - x0.max(*a0) >= 1.5 && y1.min(*b1) - y0.max(*b0) >= 3.0)
-        {
+        if let Some((_, other)) = known.iter().find(|((a0, b0, a1, b1), _)| {
+            x1.min(*a1) - x0.max(*a0) >= 1.5 && y1.min(*b1) - y0.max(*b0) >= 3.0
+        }) {
             return Some(format!("“{text}” lies on “{other}”"));
         }
         known.push((bounds, text));
@@ -56,22 +57,30 @@ pub(crate) fn extremes(at: &LessonStep, control: &Control) -> Vec<Attempt> {
     };
     let set = |spec: SettingSpec, value| changed(&|it| it.set(spec.key, &spec.write(value)));
     match control.input(at.begun().schema()) {
-        Ok(Input::Slider { spec, .. }) => vec![set(spec, spec.range().0), set(spec, spec.range().1)],
+        Ok(Input::Slider { spec, .. }) => {
+            vec![set(spec, spec.range().0), set(spec, spec.range().1)]
+        }
         Ok(Input::Choice { spec, options, .. } | Input::Toggle { spec, options, .. }) => {
             options.iter().map(|(value, _)| set(spec, *value)).collect()
         }
         Ok(Input::SheetNumber { name }) => {
             let run = at.begun();
-            let Ok(number) = explainer::lesson::SheetNumber::find(&*run, name) else { return Vec::new() };
-            [0, number.values.len() - 1].map(|end| changed(&|it| _ = number.choose(end, &*run, it))).into()
+            let Ok(number) = explainer::lesson::SheetNumber::find(&*run, name) else {
+                return Vec::new();
+            };
+            [0, number.values.len() - 1]
+                .map(|end| changed(&|it| _ = number.choose(end, &*run, it)))
+                .into()
         }
-        Ok(Input::Stops(stops)) => [0, stops.last()].map(|end| changed(&|it| stops.choose(end, it))).into(),
+        Ok(Input::Stops(stops)) => {
+            [0, stops.last()].map(|end| changed(&|it| stops.choose(end, it))).into()
+        }
         _ => Vec::new(),
     }
 }
 
-/// At both ends of a slider and with each choice, the run keeps its actions and the picture can be read. Not all of these
-/// pictures are the same.
+/// At both ends of a slider and with each choice, the run keeps its actions and the picture can be
+/// read. Not all of these pictures are the same.
 pub fn every_control_changes_its_picture(topic: &Registration) {
     let mut wrong = Vec::new();
     for at in tier::sample(steps(topic)) {
@@ -91,7 +100,11 @@ pub fn every_control_changes_its_picture(topic: &Registration) {
                     drawn += &draw::svg::svg(&scene, Default::default(), "");
                 }
                 pictures.insert(drawn);
-                wrong.extend(faults.iter().map(|why| format!("{} as {}: {why}", at.place, link::write(&attempt.link))));
+                wrong.extend(
+                    faults.iter().map(|why| {
+                        format!("{} as {}: {why}", at.place, link::write(&attempt.link))
+                    }),
+                );
             }
             if pictures.len() < 2 {
                 wrong.push(format!("{}: the control {} changes nothing", at.place, control.target));
@@ -105,7 +118,8 @@ pub fn every_explainer_fits_the_place_it_has_in_explore(topic: &Registration) {
     let mut wrong = Vec::new();
     let entry = topic.entry;
     for opening in ["", entry.meta.opening] {
-        let (mut player, _) = (entry.open)(&link::parse(&format!("#/{}?{opening}", entry.meta.slug)).0);
+        let (mut player, _) =
+            (entry.open)(&link::parse(&format!("#/{}?{opening}", entry.meta.slug)).0);
         let end = player.end();
         for at in [player.now(), end / 2, end] {
             player.seek(at);
@@ -113,7 +127,10 @@ pub fn every_explainer_fits_the_place_it_has_in_explore(topic: &Registration) {
                 for parts in [Parts::NONE, Parts::ALL.with_buttons(player.parts())] {
                     let view = View { parts, ..room.view() };
                     if let Some(why) = fault(&player.scene(&view), room) {
-                        wrong.push(format!("{}?{opening} at {at}, {room:?}, {parts:?}: {why}", entry.meta.slug));
+                        wrong.push(format!(
+                            "{}?{opening} at {at}, {room:?}, {parts:?}: {why}",
+                            entry.meta.slug
+                        ));
                     }
                 }
             }
@@ -121,10 +138,11 @@ pub fn every_explainer_fits_the_place_it_has_in_explore(topic: &Registration) {
             let (width, height) = if gutters.is_some() { (838.0, 134.0) } else { (338.0, 384.0) };
             let diagram = player.diagram(&View { gutters, ..View::sized(width, height) });
             // A diagram below the play bar may be taller than its container, because it scrolls.
-            let most = |scene: &Scene| if gutters.is_some() { scene.height.max(height) } else { height };
-            if let Some(why) =
-                diagram.and_then(|scene| fault(&scene, Screen { width, height: most(&scene), ..Screen::EXPLORE }))
-            {
+            let most =
+                |scene: &Scene| if gutters.is_some() { scene.height.max(height) } else { height };
+            if let Some(why) = diagram.and_then(|scene| {
+                fault(&scene, Screen { width, height: most(&scene), ..Screen::EXPLORE })
+            }) {
                 wrong.push(format!("{}?{opening} at {at}, its diagram: {why}", entry.meta.slug));
             }
         }
@@ -150,7 +168,8 @@ pub fn every_steps_words_fit_their_places(topic: &Registration) {
         limit("the whole step", &[at.step.lead, at.step.prompt(), at.step.text].join("\n\n"), 900);
         limit("the task", at.step.task.as_ref().map_or("", |task| &task.text), 200);
         for player in [&at.begun(), &player] {
-            let caption = player.events().last().map(|event| [&event.head, " ", &event.text].concat());
+            let caption =
+                player.events().last().map(|event| [&event.head, " ", &event.text].concat());
             limit("the caption", &caption.unwrap_or_default(), 170);
         }
         if let Some(ask) = &at.step.ask {
@@ -161,7 +180,11 @@ pub fn every_steps_words_fit_their_places(topic: &Registration) {
                 limit("an option", label, 40);
             }
             if !question.ends_with('?') || ask.options.len() > 4 || ask.options.len() == 1 {
-                wrong.push(format!("{}: “{question}” with {} options", at.place, ask.options.len()));
+                wrong.push(format!(
+                    "{}: “{question}” with {} options",
+                    at.place,
+                    ask.options.len()
+                ));
             }
         }
     }
@@ -170,15 +193,17 @@ pub fn every_steps_words_fit_their_places(topic: &Registration) {
 
 pub fn no_text_begins_with_a_bare_readout(topic: &Registration) {
     let bare = |text: &str| text.starts_with('{');
-    let wrong =
-        steps(topic).filter(|at| bare(at.step.text) || at.step.ask.as_ref().is_some_and(|ask| bare(ask.question)));
+    let wrong = steps(topic).filter(|at| {
+        bare(at.step.text) || at.step.ask.as_ref().is_some_and(|ask| bare(ask.question))
+    });
     assert_none(wrong.map(|at| format!("{}: {}", at.place, at.step.text)).collect());
 }
 
-const WORDS: [&str; 11] = ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
+const WORDS: [&str; 11] =
+    ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
 
-/// Neither title nor text, caption or picture may contain the answer before it is given. Small whole numbers are
-/// everywhere in a picture (“partition 2”), so they count only in the title.
+/// Neither title nor text, caption or picture may contain the answer before it is given. Small
+/// whole numbers are everywhere in a picture (“partition 2”), so they count only in the title.
 pub fn no_step_tells_its_answer_before_the_question(topic: &Registration) {
     let mut wrong = Vec::new();
     for at in steps(topic) {
@@ -193,20 +218,28 @@ pub fn no_step_tells_its_answer_before_the_question(topic: &Registration) {
         }
         let word = small.and_then(|n| WORDS.get(n)).copied().unwrap_or("\0");
         let title = at.step.title.to_lowercase();
-        if answers.iter().any(|answer| reveals_answer(&title, &answer.to_lowercase())) || reveals_answer(&title, word) {
+        if answers.iter().any(|answer| reveals_answer(&title, &answer.to_lowercase()))
+            || reveals_answer(&title, word)
+        {
             wrong.push(format!("{}: its title “{}” tells {answers:?}", at.place, at.step.title));
         }
         if small.is_some() {
             continue;
         }
-        let caption = begun.events().last().map(|event| format!("{} {}", event.head, event.text)).unwrap_or_default();
+        let caption = begun
+            .events()
+            .last()
+            .map(|event| format!("{} {}", event.head, event.text))
+            .unwrap_or_default();
         let scene = snapshots::of_step(&mut *begun, at.step, Screen::DESK);
         let drawn = scene.shapes().filter_map(|shape| match shape {
             Shape::Text { text, .. } => Some(text.clone()),
             _ => None,
         });
         let (introduction, _) = ask.parts();
-        for text in [caption, introduction.to_string(), at.step.lead.into()].into_iter().chain(drawn) {
+        for text in
+            [caption, introduction.to_string(), at.step.lead.into()].into_iter().chain(drawn)
+        {
             if let Some(answer) = answers.iter().find(|answer| reveals_answer(&text, answer)) {
                 wrong.push(format!("{}: “{text}” tells {answer}", at.place));
             }
@@ -215,10 +248,12 @@ pub fn no_step_tells_its_answer_before_the_question(topic: &Registration) {
     assert_none(wrong);
 }
 
-/// Beside its caption, a lesson's step can show a number or a check. A step with a question must show one.
+/// Beside its caption, a lesson's step can show a number or a check. A step with a question must
+/// show one.
 pub fn every_question_has_its_readout(topic: &Registration) {
-    let without = steps(topic)
-        .filter(|at| at.step.ask.is_some() && evidence(&*at.begun(), at.step, &at.ended().readouts()).is_none());
+    let without = steps(topic).filter(|at| {
+        at.step.ask.is_some() && evidence(&*at.begun(), at.step, &at.ended().readouts()).is_none()
+    });
     assert_none(without.map(|at| at.place).collect());
 }
 

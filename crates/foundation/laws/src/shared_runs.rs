@@ -1,6 +1,6 @@
-//! Many laws look at the runs of all lesson steps, and computing a run takes longer than most of them. So they are one
-//! test, in which each run is computed once, and every law gets a copy. Runs cannot be shared between the threads of
-//! several tests.
+//! Many laws look at the runs of all lesson steps, and computing a run takes longer than most of
+//! them. So they are one test, in which each run is computed once, and every law gets a copy. Runs
+//! cannot be shared between the threads of several tests.
 
 use crate::steps::steps;
 use explainer::{Entry, Opened, Registration};
@@ -23,10 +23,13 @@ thread_local! {
 pub fn check(topic: &Registration, laws: &[Law]) {
     let entry = topic.entry;
     let empty = Link { slug: entry.meta.slug.into(), ..Link::default() };
-    let links = BTreeMap::from_iter(steps(topic).map(|at| at.step.link()).chain([empty]).map(|it| (key(&it), it)));
+    let links = BTreeMap::from_iter(
+        steps(topic).map(|at| at.step.link()).chain([empty]).map(|it| (key(&it), it)),
+    );
     RUNS.set(links.into_iter().map(|(key, link)| (key, (entry.open)(&link))).collect());
     ENTRY.set(Some(entry));
-    let sharing = Registration { entry: Box::leak(Box::new(Entry { open: open_copy, ..*entry })), ..*topic };
+    let sharing =
+        Registration { entry: Box::leak(Box::new(Entry { open: open_copy, ..*entry })), ..*topic };
 
     let mut broken = Vec::new();
     for (name, law) in laws {
@@ -44,6 +47,7 @@ fn key(link: &Link) -> String {
 
 /// Copies the link's run if it is shared, and computes it otherwise.
 fn open_copy(link: &Link) -> Opened {
-    let copy = RUNS.with_borrow(|runs| runs.get(&key(link)).map(|(run, bad)| (run.duplicate(), bad.clone())));
+    let copy = RUNS
+        .with_borrow(|runs| runs.get(&key(link)).map(|(run, bad)| (run.duplicate(), bad.clone())));
     copy.unwrap_or_else(|| (ENTRY.get().expect("`check` has set the topic").open)(link))
 }

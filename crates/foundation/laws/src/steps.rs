@@ -47,7 +47,8 @@ pub fn steps(topic: &Registration) -> impl Iterator<Item = LessonStep> {
     })
 }
 
-/// Checks that all shapes are inside the picture, and that no text is too small or on top of another text.
+/// Checks that all shapes are inside the picture, and that no text is too small or on top of
+/// another text.
 pub fn assert_legible(scene: &Scene, at: &str) {
     let texts: Vec<(&Shape, &str)> = scene
         .shapes()

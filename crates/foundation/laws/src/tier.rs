@@ -1,13 +1,16 @@
-//! Long sweeps run in full only if the variable `RUN_SLOW_TESTS` is set. Otherwise they take a fixed sample.
+//! Long sweeps run in full only if the variable `RUN_SLOW_TESTS` is set. Otherwise they take a
+//! fixed sample.
 
 use crate::files;
 
-/// A sample has one case in this many. It is a prime, so that it meets every value of a small inner loop.
+/// A sample has one case in this many. It is a prime, so that it meets every value of a small inner
+/// loop.
 const STRIDE: usize = 7;
 
 /// Whether every case runs. Results are approved only in such a run.
 pub fn is_full() -> bool {
-    std::env::var("RUN_SLOW_TESTS").is_ok_and(|value| !matches!(&*value, "" | "0")) || files::is_updating()
+    std::env::var("RUN_SLOW_TESTS").is_ok_and(|value| !matches!(&*value, "" | "0"))
+        || files::is_updating()
 }
 
 fn stride() -> usize {

@@ -1,14 +1,17 @@
-//! Random walks: simulated readers do anything that the page allows, in runs with all kinds of settings. Each test
-//! takes a few hundred to a few thousand steps. `WALK_STEPS=5000 cargo test --profile walk
-//! walks -- --nocapture` takes a longer walk, and `WALK_SEED=7` another one. The profile `walk` has
-//! overflow checks.
+//! Random walks: simulated readers do anything that the page allows, in runs with all kinds of
+//! settings. Each test takes a few hundred to a few thousand steps. `WALK_STEPS=5000 cargo test
+//! --profile walk walks --
+//! --nocapture` takes a longer walk, and `WALK_SEED=7` another one. The profile `walk` has overflow
+//! checks.
 
 use crate::facts::RunFacts;
 use crate::{steps, tier};
 use draw::motion::lerp;
 use draw::scene::Scene;
 use explainer::Registration;
-use explainer::{Assignment, Drag, Drawn, Entry, Gesture, Kind, Measured, Player, SettingSpec, Verdict, View};
+use explainer::{
+    Assignment, Drag, Drawn, Entry, Gesture, Kind, Measured, Player, SettingSpec, Verdict, View,
+};
 use link::Link;
 use parsers::paste;
 use sim::random::{Stream, stream};
@@ -45,11 +48,14 @@ pub fn vocabulary(player: &mut dyn Player) -> Vec<(String, usize)> {
     let words: Vec<String> = words.split(", ").map(String::from).collect();
     let mut out = Vec::new();
     for word in words {
-        // Seven arguments are too many for any action. The error message says how many the action needs.
+        // Seven arguments are too many for any action. The error message says how many the action
+        // needs.
         let why = player.act(&format!("{word}(1,1,1,1,1,1,1)")).expect_err("too many");
         let count = match why.contains(" takes no values") {
             true => Some(0),
-            false => why.split_once(" needs ").and_then(|(_, rest)| rest.split(' ').next()?.parse().ok()),
+            false => {
+                why.split_once(" needs ").and_then(|(_, rest)| rest.split(' ').next()?.parse().ok())
+            }
         };
         out.push((word, count.unwrap_or_else(|| panic!("{why}"))));
     }
@@ -60,7 +66,8 @@ fn pick<'a, T>(chance: &mut Stream, all: &'a [T]) -> &'a T {
     &all[chance.below(all.len() as u32) as usize]
 }
 
-/// A random action argument: usually the number of an existing subject, such as a server, and sometimes nonsense.
+/// A random action argument: usually the number of an existing subject, such as a server, and
+/// sometimes nonsense.
 fn argument(chance: &mut Stream, names: &[String]) -> String {
     const ODD: &[&str] = &[
         "0",
@@ -102,7 +109,9 @@ fn argument(chance: &mut Stream, names: &[String]) -> String {
         1..=4 => (*pick(chance, WORDS)).to_string(),
         // Uses the name of something in the picture as the argument.
         7 if !names.is_empty() => pick(chance, names).clone(),
-        8..=9 if !names.is_empty() => format!("{} = 9000 by {}", pick(chance, names), pick(chance, names)),
+        8..=9 if !names.is_empty() => {
+            format!("{} = 9000 by {}", pick(chance, names), pick(chance, names))
+        }
         5..=6 => chance.below(1_200).to_string(),
         _ => (1 + chance.below(7)).to_string(),
     }
@@ -122,27 +131,38 @@ fn action(chance: &mut Stream, player: &dyn Player, words: &[(String, usize)]) -
         }
         10..=18 => {
             let (word, count) = pick(chance, words);
-            let names: Vec<String> = player.followable().into_iter().filter_map(|it| player.subject_name(it)).collect();
+            let names: Vec<String> =
+                player.followable().into_iter().filter_map(|it| player.subject_name(it)).collect();
             let arguments: Vec<String> = (0..*count).map(|_| argument(chance, &names)).collect();
-            if arguments.is_empty() { word.clone() } else { format!("{word}({})", arguments.join(",")) }
+            if arguments.is_empty() {
+                word.clone()
+            } else {
+                format!("{word}({})", arguments.join(","))
+            }
         }
         _ => {
             let (word, _) = pick(chance, words);
-            let odd =
-                [format!("{word}("), format!("{word})"), format!("{word}(1"), format!(" {word} "), word.to_uppercase()];
+            let odd = [
+                format!("{word}("),
+                format!("{word})"),
+                format!("{word}(1"),
+                format!(" {word} "),
+                word.to_uppercase(),
+            ];
             pick(chance, &odd).clone()
         }
     }
 }
 
-/// A random value for a setting. If `wild` is true, any valid value is possible, and most values are the minimum or
-/// maximum.
+/// A random value for a setting. If `wild` is true, any valid value is possible, and most values
+/// are the minimum or maximum.
 fn value(chance: &mut Stream, spec: &SettingSpec, wild: bool) -> i64 {
     let (min, max) = spec.range();
     if wild && chance.below(2) == 0 {
         return if chance.below(2) == 0 { min } else { max };
     }
-    let most = if wild || !matches!(spec.kind, Kind::Number { .. }) { max } else { max.min(min + 60) };
+    let most =
+        if wild || !matches!(spec.kind, Kind::Number { .. }) { max } else { max.min(min + 60) };
     min + (chance.next_u64() % (most - min + 1).unsigned_abs()) as i64
 }
 
@@ -188,7 +208,8 @@ impl Walk<'_> {
                 player.set_setting(i, to);
             }
         } else if number % 4 == 2 {
-            // One run in four starts from a lesson, because random actions rarely reach states such as a held lock.
+            // One run in four starts from a lesson, because random actions rarely reach states such
+            // as a held lock.
             player = pick(chance, &Vec::from_iter(steps::steps(topic))).begun();
         } else if !number.is_multiple_of(12) {
             for i in 0..player.schema().len() {
@@ -236,7 +257,9 @@ fn step(
             match player.act(&text) {
                 Ok(()) => {
                     tally.done += 1;
-                    tally.words.insert(text.trim().split('(').next().unwrap_or_default().to_string());
+                    tally
+                        .words
+                        .insert(text.trim().split('(').next().unwrap_or_default().to_string());
                 }
                 Err(why) => {
                     tally.refused += 1;
@@ -247,7 +270,9 @@ fn step(
             assert_eq!(player.now(), now, "an action changed the current moment");
         }
         50..=64 => player.seek(now + u64::from(chance.below(100)) * pace / 50),
-        65..=69 => player.seek(player.all_events().iter().map(|event| event.at).find(|at| *at > now).unwrap_or(end)),
+        65..=69 => player.seek(
+            player.all_events().iter().map(|event| event.at).find(|at| *at > now).unwrap_or(end),
+        ),
         70..=76 => {
             let before = player.digest();
             for _ in 0..1 + chance.below(2) {
@@ -255,7 +280,11 @@ fn step(
             }
             let there = somewhere(chance, end);
             player.seek(now);
-            assert_eq!(player.digest(), before, "after seeking away and back to {now}, the run is different");
+            assert_eq!(
+                player.digest(),
+                before,
+                "after seeking away and back to {now}, the run is different"
+            );
             player.seek(there);
         }
         77..=79 => {
@@ -305,18 +334,24 @@ pub fn assert_link_opens_same_run(entry: &Entry, player: &dyn Player) {
     // Ignore the expected message that the followed subject no longer exists.
     bad.retain(|bad| !bad.part.starts_with("follow="));
     assert!(bad.is_empty(), "{text}: {bad:?}");
-    assert_eq!((copy.now(), copy.end(), copy.seed()), (player.now(), player.end(), player.seed()), "{text}");
+    assert_eq!(
+        (copy.now(), copy.end(), copy.seed()),
+        (player.now(), player.end(), player.seed()),
+        "{text}"
+    );
     assert_eq!(copy.digest(), player.digest(), "{text}");
     if copy.followed() == player.followed() {
         assert_eq!(fragment(&*copy), text);
     }
 }
 
-/// Opens another run beside this one, as the page does for a comparison, and reads what the page would show.
+/// Opens another run beside this one, as the page does for a comparison, and reads what the page
+/// would show.
 fn compare(player: &dyn Player, chance: &mut Stream) {
     let mut link = player.link();
     let versus = player.suggested_comparison().second_run;
-    let spelt = |spec: &SettingSpec| Some((spec.key.to_string(), spec.write(spec.value_in(&versus)?)));
+    let spelt =
+        |spec: &SettingSpec| Some((spec.key.to_string(), spec.write(spec.value_in(&versus)?)));
     link.parts.extend(player.schema().iter().filter_map(spelt));
     let (mut other, _) = player.open_beside(&link);
     other.seek(player.now());
@@ -327,7 +362,8 @@ fn compare(player: &dyn Player, chance: &mut Stream) {
 /// Reads everything that the page shows.
 fn look_at_everything(player: &mut dyn Player, chance: &mut Stream) {
     let at = fragment(player);
-    let (width, height) = *pick(chance, &[(320.0, 640.0), (500.0, 700.0), (815.0, 560.0), (1_240.0, 800.0)]);
+    let (width, height) =
+        *pick(chance, &[(320.0, 640.0), (500.0, 700.0), (815.0, 560.0), (1_240.0, 800.0)]);
     let lit = pick_subject(player, chance);
     let view = View { focus: lit, follow: player.followed(), ..View::sized(width, height) };
     assert_shapes_inside(&player.scene(&view), &at);
@@ -335,9 +371,17 @@ fn look_at_everything(player: &mut dyn Player, chance: &mut Stream) {
         assert_shapes_inside(&diagram, &at);
     }
     assert!(!player.events().is_empty(), "{at}: there is no event");
-    assert!(player.all_events().windows(2).all(|pair| pair[0].at <= pair[1].at), "{at}: events out of order");
+    assert!(
+        player.all_events().windows(2).all(|pair| pair[0].at <= pair[1].at),
+        "{at}: events out of order"
+    );
     for readout in player.readouts() {
-        assert!(readout.value.is_none_or(f64::is_finite), "{at}: {} is {:?}", readout.key, readout.value);
+        assert!(
+            readout.value.is_none_or(f64::is_finite),
+            "{at}: {} is {:?}",
+            readout.key,
+            readout.value
+        );
         assert!(
             !readout.text.contains("NaN") && !readout.text.contains("inf"),
             "{at}: {} {}",
@@ -345,7 +389,13 @@ fn look_at_everything(player: &mut dyn Player, chance: &mut Stream) {
             readout.text
         );
     }
-    let _ = (player.charts(), player.describe(), player.table(), player.caveats(), player.still_until());
+    let _ = (
+        player.charts(),
+        player.describe(),
+        player.table(),
+        player.caveats(),
+        player.still_until(),
+    );
     if let Some(subject) = lit {
         assert!(player.subject_name(subject).is_some(), "{at}: {subject:?} has no name");
         let _ = (
@@ -355,14 +405,22 @@ fn look_at_everything(player: &mut dyn Player, chance: &mut Stream) {
             player.subject_colour(subject),
         );
     }
-    let far = |chance: &mut Stream| (chance.below(width as u32) as f32, chance.below(height as u32) as f32);
+    let far = |chance: &mut Stream| {
+        (chance.below(width as u32) as f32, chance.below(height as u32) as f32)
+    };
     let (from, to) = (far(chance), far(chance));
-    // Few points are on a thing that can be dragged, so the way between the two is searched for one.
-    let mut way = (0..20).map(|nth| nth as f32 / 20.0).map(|it| (lerp(from.0, to.0, it), lerp(from.1, to.1, it)));
+    // Few points are on a thing that can be dragged, so the way between the two is searched for
+    // one.
+    let mut way = (0..20)
+        .map(|nth| nth as f32 / 20.0)
+        .map(|it| (lerp(from.0, to.0, it), lerp(from.1, to.1, it)));
     let grip = way.find(|point| player.gesture(&view, *point) == Some(Gesture::Drag));
     if let Some(from) = grip {
         for to in [to, (-50.0, -50.0), (width + 50.0, height + 50.0)] {
-            assert_shapes_inside(&player.scene(&View { drag: Some(Drag { from, to }), ..view.clone() }), &at);
+            assert_shapes_inside(
+                &player.scene(&View { drag: Some(Drag { from, to }), ..view.clone() }),
+                &at,
+            );
         }
     }
     match player.stroke(&view, grip.unwrap_or(from), to) {
@@ -370,7 +428,11 @@ fn look_at_everything(player: &mut dyn Player, chance: &mut Stream) {
         Ok(Drawn::Command(command)) => drop(player.command(&command)),
         Ok(Drawn::Set(settings)) => {
             for Assignment { key, value, .. } in settings {
-                let i = player.schema().iter().position(|spec| spec.key == key).expect("a setting there is");
+                let i = player
+                    .schema()
+                    .iter()
+                    .position(|spec| spec.key == key)
+                    .expect("a setting there is");
                 player.set_setting(i, value);
             }
         }
@@ -426,7 +488,10 @@ fn type_text(player: &mut dyn Player, chance: &mut Stream) {
         player.refine();
     }
     if let Some(probe) = player.probes().first() {
-        player.store_measurement(probe.key, Measured { low: f64::NAN, middle: 0.0, high: f64::INFINITY });
+        player.store_measurement(
+            probe.key,
+            Measured { low: f64::NAN, middle: 0.0, high: f64::INFINITY },
+        );
     }
     assert_eq!(player.annotated_text().text, text);
 }
@@ -438,29 +503,38 @@ fn load_example(topic: &Registration, player: &mut dyn Player, chance: &mut Stre
         return;
     }
     let import = pick(chance, all);
-    let imported = paste::read(import, import.example.as_bytes()).result.expect("the example is understood");
+    let imported =
+        paste::read(import, import.example.as_bytes()).result.expect("the example is understood");
     if imported.data.is_some() {
         assert_eq!(player.use_imported_data(imported), []);
     }
 }
 
-/// Asserts that all required checks pass, and that each failed check reports when and why it failed.
+/// Asserts that all required checks pass, and that each failed check reports when and why it
+/// failed.
 fn check_promises(player: &dyn Player, must_hold: MustHold, tally: &mut Tally) {
     let facts = RunFacts::of(player);
     for check in player.all_checks() {
         match &check.verdict {
-            Verdict::Holds => *tally.held.entry(check.key).or_default() += u64::from(must_hold(&facts, check.key)),
+            Verdict::Holds => {
+                *tally.held.entry(check.key).or_default() += u64::from(must_hold(&facts, check.key))
+            }
             Verdict::Broken(at, why) => {
                 assert!(*at <= player.end() && !why.is_empty(), "{}: {at} {why}", check.key);
                 let text = fragment(player);
-                assert!(!must_hold(&facts, check.key), "“{}” must hold: {why} ({at} µs) in {text}", check.claim);
+                assert!(
+                    !must_hold(&facts, check.key),
+                    "“{}” must hold: {why} ({at} µs) in {text}",
+                    check.claim
+                );
                 *tally.broken.entry(check.key).or_default() += 1;
             }
         }
     }
 }
 
-/// Walks through random runs of an explainer. `default_steps` is a number of steps that takes some seconds.
+/// Walks through random runs of an explainer. `default_steps` is a number of steps that takes some
+/// seconds.
 pub fn walk(topic: &Registration, full_steps: u32, must_hold: MustHold) {
     let steps = environment("WALK_STEPS", tier::count(full_steps).into());
     let seed = environment("WALK_SEED", 1);
@@ -473,9 +547,15 @@ pub fn walk(topic: &Registration, full_steps: u32, must_hold: MustHold) {
     }
     let tally = &walk.tally;
     println!(
-        "{slug}: {taken} steps in {} runs; {} actions done, {} refused; at most {} events and {} branches in a run; \
-         failed checks that may fail: {:?}; checks that must hold and did: {:?}",
-        tally.runs, tally.done, tally.refused, tally.most_events, tally.most_branches, tally.broken, tally.held
+        "{slug}: {taken} steps in {} runs; {} actions done, {} refused; at most {} events and {} \
+         branches in a run; failed checks that may fail: {:?}; checks that must hold and did: {:?}",
+        tally.runs,
+        tally.done,
+        tally.refused,
+        tally.most_events,
+        tally.most_branches,
+        tally.broken,
+        tally.held
     );
     if taken < LONG_WALK {
         return;

@@ -5,7 +5,8 @@ use explainer::player::Change;
 use explainer::snapshots::first_view;
 use explainer::{Kind, Player, Registration};
 
-/// Moves a slider there and back. Returns whether all actions that it does not contradict were impossible there.
+/// Moves a slider there and back. Returns whether all actions that it does not contradict were
+/// impossible there.
 fn erases_experiment(topic: &Registration, first: &dyn Player, index: usize, value: i64) -> bool {
     let mut player = first.duplicate();
     player.begin(Change::Setting(index, value)).unwrap();
@@ -17,7 +18,11 @@ fn erases_experiment(topic: &Registration, first: &dyn Player, index: usize, val
     // A newly opened link knows nothing of skipped actions, and complains of each impossible one.
     let (reopened, complaints) = (topic.entry.open)(&player.link());
     assert_eq!(complaints, [], "{key}={value} keeps an impossible action");
-    assert_eq!(reopened.digest(), player.digest(), "{key}={value} runs other actions than its link lists");
+    assert_eq!(
+        reopened.digest(),
+        player.digest(),
+        "{key}={value} runs other actions than its link lists"
+    );
     player.begin(Change::Setting(index, first.setting_value(index))).unwrap();
     assert_eq!(player.link().actions, script, "{key}={value} and back");
     planned > 0 && kept == 0

@@ -1,4 +1,5 @@
-//! A serde format that encodes action enums in URLs: `add`, `crash(3)`, `weight(2,200)`, `lookup(user:8812)`.
+//! A serde format that encodes action enums in URLs: `add`, `crash(3)`, `weight(2,200)`,
+//! `lookup(user:8812)`.
 
 use super::{decode, encode};
 use serde::de::{self, DeserializeOwned, DeserializeSeed, IntoDeserializer, Visitor};
@@ -31,11 +32,15 @@ impl de::Error for CallError {
         CallError(format!("{expected} was expected"))
     }
     fn unknown_variant(variant: &str, expected: &'static [&'static str]) -> Self {
-        CallError(format!("no action is called “{variant}”: the actions are {}", expected.join(", ")))
+        CallError(format!(
+            "no action is called “{variant}”: the actions are {}",
+            expected.join(", ")
+        ))
     }
 }
 
-/// Serialises an action for a link. Supports enums with number and string fields; other types give an empty string.
+/// Serialises an action for a link. Supports enums with number and string fields; other types give
+/// an empty string.
 pub fn write<A: Serialize>(action: &A) -> String {
     action.serialize(Writer).unwrap_or_default()
 }
@@ -90,11 +95,17 @@ impl Args {
             found => Err(CallError(match count {
                 0 => format!("“{0}” takes no values: write {0} without brackets", self.name),
                 1 if found == 0 => {
-                    format!("“{0}” is missing its argument: add it in brackets, such as {0}(1)", self.name)
+                    format!(
+                        "“{0}” is missing its argument: add it in brackets, such as {0}(1)",
+                        self.name
+                    )
                 }
                 1 => format!("“{}” needs 1 value in brackets, but has {found}", self.name),
                 _ if found == 0 => {
-                    format!("“{0}” needs {count} arguments: add them in brackets, such as {0}(1,2)", self.name)
+                    format!(
+                        "“{0}” needs {count} arguments: add them in brackets, such as {0}(1,2)",
+                        self.name
+                    )
                 }
                 _ => format!("“{}” needs {count} values in brackets, but has {found}", self.name),
             })),
@@ -107,7 +118,10 @@ impl<'de> de::VariantAccess<'de> for Args {
     fn unit_variant(self) -> Result<(), CallError> {
         self.expect_arg_count(0)
     }
-    fn newtype_variant_seed<T: DeserializeSeed<'de>>(mut self, seed: T) -> Result<T::Value, CallError> {
+    fn newtype_variant_seed<T: DeserializeSeed<'de>>(
+        mut self,
+        seed: T,
+    ) -> Result<T::Value, CallError> {
         self.expect_arg_count(1)?;
         seed.deserialize(Arg(self.rest.next().unwrap_or_default()))
     }
@@ -126,7 +140,10 @@ impl<'de> de::VariantAccess<'de> for Args {
 
 impl<'de> de::SeqAccess<'de> for Args {
     type Error = CallError;
-    fn next_element_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<Option<T::Value>, CallError> {
+    fn next_element_seed<T: DeserializeSeed<'de>>(
+        &mut self,
+        seed: T,
+    ) -> Result<Option<T::Value>, CallError> {
         self.rest.next().map(|arg| seed.deserialize(Arg(arg))).transpose()
     }
 }
@@ -140,7 +157,10 @@ impl<'de> de::Deserializer<'de> for Arg {
     }
     fn deserialize_u32<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, CallError> {
         let number = self.0.parse().map_err(|_| {
-            CallError(format!("write a whole number, such as 1, instead of “{}”", super::shorten(&self.0)))
+            CallError(format!(
+                "write a whole number, such as 1, instead of “{}”",
+                super::shorten(&self.0)
+            ))
         })?;
         visitor.visit_u32(number)
     }
@@ -205,7 +225,12 @@ impl ser::Serializer for Writer {
     fn serialize_str(self, text: &str) -> Result<String, CallError> {
         Ok(encode(text))
     }
-    fn serialize_unit_variant(self, _: &'static str, _: u32, variant: &'static str) -> Result<String, CallError> {
+    fn serialize_unit_variant(
+        self,
+        _: &'static str,
+        _: u32,
+        variant: &'static str,
+    ) -> Result<String, CallError> {
         Ok(variant.to_string())
     }
     fn serialize_newtype_variant<T: Serialize + ?Sized>(
@@ -277,7 +302,11 @@ impl ser::Serializer for Writer {
     fn serialize_unit_struct(self, _: &'static str) -> Result<String, CallError> {
         unsupported_type_error()
     }
-    fn serialize_newtype_struct<T: Serialize + ?Sized>(self, _: &'static str, _: &T) -> Result<String, CallError> {
+    fn serialize_newtype_struct<T: Serialize + ?Sized>(
+        self,
+        _: &'static str,
+        _: &T,
+    ) -> Result<String, CallError> {
         unsupported_type_error()
     }
     fn serialize_seq(self, _: Option<usize>) -> Result<Self::SerializeSeq, CallError> {
@@ -286,13 +315,21 @@ impl ser::Serializer for Writer {
     fn serialize_tuple(self, _: usize) -> Result<Self::SerializeTuple, CallError> {
         unsupported_type_error()
     }
-    fn serialize_tuple_struct(self, _: &'static str, _: usize) -> Result<Self::SerializeTupleStruct, CallError> {
+    fn serialize_tuple_struct(
+        self,
+        _: &'static str,
+        _: usize,
+    ) -> Result<Self::SerializeTupleStruct, CallError> {
         unsupported_type_error()
     }
     fn serialize_map(self, _: Option<usize>) -> Result<Self::SerializeMap, CallError> {
         unsupported_type_error()
     }
-    fn serialize_struct(self, _: &'static str, _: usize) -> Result<Self::SerializeStruct, CallError> {
+    fn serialize_struct(
+        self,
+        _: &'static str,
+        _: usize,
+    ) -> Result<Self::SerializeStruct, CallError> {
         unsupported_type_error()
     }
     fn serialize_struct_variant(
@@ -322,7 +359,8 @@ mod tests {
     #[test]
     fn round_trips() {
         let hostile = "a(b),c;d&e=f #%é\u{0}<script>";
-        for action in [Try::Add, Try::Crash(3), Try::SetWeight(2, 200), Try::Lookup(hostile.into())] {
+        for action in [Try::Add, Try::Crash(3), Try::SetWeight(2, 200), Try::Lookup(hostile.into())]
+        {
             assert_eq!(super::read::<Try>(&super::write(&action)), Ok(action));
         }
         assert_eq!(super::write(&Try::SetWeight(2, 200)), "set-weight(2,200)");
@@ -331,7 +369,10 @@ mod tests {
     #[test]
     fn says_what_was_expected() {
         for (text, why) in [
-            ("explode", "no action is called “explode”: the actions are add, crash, set-weight, lookup"),
+            (
+                "explode",
+                "no action is called “explode”: the actions are add, crash, set-weight, lookup",
+            ),
             ("crash(x)", "write a whole number, such as 1, instead of “x”"),
             ("crash", "“crash” is missing its argument: add it in brackets, such as crash(1)"),
             ("add(1)", "“add” takes no values: write add without brackets"),

@@ -1,10 +1,12 @@
-//! Percent-encoding, used only for characters that would change a link's meaning or that browsers rewrite.
+//! Percent-encoding, used only for characters that would change a link's meaning or that browsers
+//! rewrite.
 
 pub fn encode(text: &str) -> String {
     encode_except(text, b"")
 }
 
-/// Percent-encodes the value of a setting. Commas are not encoded, so that people can still read lists.
+/// Percent-encodes the value of a setting. Commas are not encoded, so that people can still read
+/// lists.
 pub fn encode_value(text: &str) -> String {
     encode_except(text, b",")
 }
@@ -22,8 +24,8 @@ fn encode_except(text: &str, also: &[u8]) -> String {
     out
 }
 
-/// Decodes a percent-encoded string. A `%` not followed by two hex digits is kept as is, and invalid UTF-8 becomes
-/// U+FFFD.
+/// Decodes a percent-encoded string. A `%` not followed by two hex digits is kept as is, and
+/// invalid UTF-8 becomes U+FFFD.
 pub fn decode(text: &str) -> String {
     let bytes = text.as_bytes();
     let mut out = Vec::with_capacity(bytes.len());

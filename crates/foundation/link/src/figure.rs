@@ -1,4 +1,5 @@
-//! The parts of a link that make a run an author's own figure. `explainer::figure` reads their values.
+//! The parts of a link that make a run an author's own figure. `explainer::figure` reads their
+//! values.
 
 use super::Link;
 

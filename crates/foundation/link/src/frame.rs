@@ -1,5 +1,6 @@
-//! Display modes of the page: normal, embedded figure, presentation or handout. These options do not affect the
-//! simulation, so they go in the URL's query string, not its fragment: `?embed&controls=play,scrub&theme=dark#/quorum`.
+//! Display modes of the page: normal, embedded figure, presentation or handout. These options do
+//! not affect the simulation, so they go in the URL's query string, not its fragment:
+//! `?embed&controls=play,scrub&theme=dark#/quorum`.
 
 use super::{Complaint, decode, shorten};
 use draw::theme::{Theme, contrast};
@@ -18,8 +19,12 @@ pub enum Kind {
     Handout,
 }
 
-const KINDS: [(&str, Kind); 4] =
-    [("embed", Kind::Embed), ("present", Kind::Present), ("speaker", Kind::Speaker), ("handout", Kind::Handout)];
+const KINDS: [(&str, Kind); 4] = [
+    ("embed", Kind::Embed),
+    ("present", Kind::Present),
+    ("speaker", Kind::Speaker),
+    ("handout", Kind::Handout),
+];
 
 /// Bit flags for the controls and panels that an embedded figure shows besides its picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,10 +52,17 @@ impl Show {
     pub const TITLE: Show = Show(1 << 13);
     pub const ALL: Show = Show((1 << 14) - 1);
     /// The default controls of an embedded figure whose URL has no `controls=` parameter.
-    pub const USUAL: Show =
-        Show(Self::PLAY.0 | Self::SCRUB.0 | Self::CAPTION.0 | Self::LESSON.0 | Self::TEXT.0 | Self::TITLE.0);
+    pub const USUAL: Show = Show(
+        Self::PLAY.0
+            | Self::SCRUB.0
+            | Self::CAPTION.0
+            | Self::LESSON.0
+            | Self::TEXT.0
+            | Self::TITLE.0,
+    );
     /// All parts of the play bar.
-    pub const TRANSPORT: Show = Show(Self::PLAY.0 | Self::SCRUB.0 | Self::STEP.0 | Self::SPEED.0 | Self::RESTART.0);
+    pub const TRANSPORT: Show =
+        Show(Self::PLAY.0 | Self::SCRUB.0 | Self::STEP.0 | Self::SPEED.0 | Self::RESTART.0);
 
     /// Whether any flag in `of` is set.
     pub fn any(self, of: Show) -> bool {
@@ -120,7 +132,8 @@ impl Default for Frame {
     }
 }
 
-/// Parses a URL query string, with or without its `?`. Unknown parameters are ignored, as hosts may add their own.
+/// Parses a URL query string, with or without its `?`. Unknown parameters are ignored, as hosts may
+/// add their own.
 pub fn read(query: &str) -> (Frame, Vec<Complaint>) {
     let mut frame = Frame::default();
     let mut bad = Vec::new();
@@ -145,7 +158,9 @@ pub fn read(query: &str) -> (Frame, Vec<Complaint>) {
             "steps" => match range(&value) {
                 Some(steps) => frame.steps = Some(steps),
                 None => wrong(
-                    "write one step, such as 3, or a range from low to high, such as 2-5; the first step is 1".into(),
+                    "write one step, such as 3, or a range from low to high, such as 2-5; the \
+                     first step is 1"
+                        .into(),
                 ),
             },
             "autoplay" => frame.autoplay = value != "0",
@@ -166,8 +181,11 @@ pub fn read(query: &str) -> (Frame, Vec<Complaint>) {
 
 /// Formats `frame` as a URL query string, including the `?`.
 pub fn write(frame: &Frame) -> String {
-    let mut parts: Vec<String> =
-        KINDS.iter().filter(|(_, kind)| *kind == frame.kind).map(|(word, _)| word.to_string()).collect();
+    let mut parts: Vec<String> = KINDS
+        .iter()
+        .filter(|(_, kind)| *kind == frame.kind)
+        .map(|(word, _)| word.to_string())
+        .collect();
     if frame.kind == Kind::Embed && frame.show != Show::USUAL {
         parts.push(format!("controls={}", words(frame.show)));
     }
@@ -194,7 +212,10 @@ pub fn words(show: Show) -> String {
         Show::ALL => "all".into(),
         Show::NONE => "none".into(),
         _ => {
-            let named = CONTROLS.iter().filter(|(_, control, _)| show.any(*control)).map(|(word, _, _)| *word);
+            let named = CONTROLS
+                .iter()
+                .filter(|(_, control, _)| show.any(*control))
+                .map(|(word, _, _)| *word);
             named.collect::<Vec<_>>().join(",")
         }
     }
@@ -210,7 +231,11 @@ fn shown(value: &str, wrong: &mut impl FnMut(String)) -> Show {
                 Some((_, control, _)) => show = show.with(*control, true),
                 None => {
                     let names: Vec<&str> = CONTROLS.iter().map(|(name, _, _)| *name).collect();
-                    wrong(format!("there is no control “{}”: the controls are {}", shorten(word), names.join(", ")));
+                    wrong(format!(
+                        "there is no control “{}”: the controls are {}",
+                        shorten(word),
+                        names.join(", ")
+                    ));
                 }
             },
         }
@@ -218,8 +243,8 @@ fn shown(value: &str, wrong: &mut impl FnMut(String)) -> Show {
     show
 }
 
-/// Reads a colour of three or six hexadecimal digits. The result is always `#rrggbb`, so a link cannot put anything
-/// else into the page's CSS.
+/// Reads a colour of three or six hexadecimal digits. The result is always `#rrggbb`, so a link
+/// cannot put anything else into the page's CSS.
 fn colour(text: &str) -> Option<String> {
     let digits = text.strip_prefix('#').unwrap_or(text);
     if !digits.bytes().all(|digit| digit.is_ascii_hexdigit()) {
@@ -227,7 +252,10 @@ fn colour(text: &str) -> Option<String> {
     }
     match digits.len() {
         6 => Some(format!("#{digits}")),
-        3 => Some(format!("#{}", digits.chars().flat_map(|digit| [digit, digit]).collect::<String>())),
+        3 => Some(format!(
+            "#{}",
+            digits.chars().flat_map(|digit| [digit, digit]).collect::<String>()
+        )),
         _ => None,
     }
 }
@@ -242,7 +270,8 @@ pub fn readable_on(colour: &str) -> &'static str {
 
 fn range(text: &str) -> Option<(usize, usize)> {
     let (first, last) = text.split_once(['-', '–']).unwrap_or((text, text));
-    let step = |text: &str| text.trim().parse::<usize>().ok().filter(|step| (1..=99).contains(step));
+    let step =
+        |text: &str| text.trim().parse::<usize>().ok().filter(|step| (1..=99).contains(step));
     let (first, last) = (step(first)?, step(last)?);
     (first <= last).then_some((first, last))
 }
@@ -254,10 +283,15 @@ mod tests {
 
     #[test]
     fn a_figure_by_hand() {
-        let (frame, bad) = read("?embed&controls=play,scrub&theme=dark&accent=0af&steps=2-5&utm_source=x&loop");
+        let (frame, bad) =
+            read("?embed&controls=play,scrub&theme=dark&accent=0af&steps=2-5&utm_source=x&loop");
         assert_eq!(bad, []);
         assert_eq!((frame.kind, frame.theme), (Kind::Embed, Some(Theme::Dark)));
-        assert!(frame.show.any(Show::PLAY) && frame.show.any(Show::SCRUB) && !frame.show.any(Show::CAPTION));
+        assert!(
+            frame.show.any(Show::PLAY)
+                && frame.show.any(Show::SCRUB)
+                && !frame.show.any(Show::CAPTION)
+        );
         assert_eq!((frame.accent.as_deref(), frame.steps), (Some("#00aaff"), Some((2, 5))));
         assert!(frame.again && !frame.autoplay);
         assert_eq!(read("?embed?secret=abc123").0.kind, Kind::Embed);

@@ -1,6 +1,6 @@
-//! Shareable links to a run: `#/hash-ring?servers=5&vnodes=16&seed=7&t=12.4&do=2s:add;5s:crash(3)`. The state is in the
-//! URL fragment, so links work on any static host, sub-path or `file://`. Links can be edited by hand; an invalid
-//! parameter does not affect the valid ones.
+//! Shareable links to a run: `#/hash-ring?servers=5&vnodes=16&seed=7&t=12.4&do=2s:add;5s:crash(3)`.
+//! The state is in the URL fragment, so links work on any static host, sub-path or `file://`. Links
+//! can be edited by hand; an invalid parameter does not affect the valid ones.
 
 pub mod call;
 mod escape;
@@ -27,9 +27,11 @@ pub const QUESTION_KEY: &str = "explore";
 pub struct Link {
     /// The name of the explainer that the link opens; empty for the front page.
     pub slug: String,
-    /// Settings and user-supplied data as decoded key-value pairs, in the order in which they appear in the link.
+    /// Settings and user-supplied data as decoded key-value pairs, in the order in which they
+    /// appear in the link.
     pub parts: Vec<(String, String)>,
-    /// If the link opens a comparison of two runs, the settings that differ in the run on the right.
+    /// If the link opens a comparison of two runs, the settings that differ in the run on the
+    /// right.
     pub versus: Option<Vec<(String, String)>>,
     pub seed: Option<u64>,
     pub at: Option<Micros>,
@@ -68,7 +70,8 @@ pub fn typed(label: &str, text: &str) -> String {
     }
 }
 
-/// Whether a URL fragment is empty, ignoring the `#?secret=…` that WordPress appends to iframe URLs.
+/// Whether a URL fragment is empty, ignoring the `#?secret=…` that WordPress appends to iframe
+/// URLs.
 pub fn is_empty(fragment: &str) -> bool {
     own_part(fragment).is_empty()
 }
@@ -76,10 +79,15 @@ pub fn is_empty(fragment: &str) -> bool {
 /// Strips the leading `#` from a fragment, and any `#?secret=…` that WordPress has appended.
 fn own_part(fragment: &str) -> &str {
     let fragment = fragment.strip_prefix('#').unwrap_or(fragment);
-    if fragment.starts_with("?secret=") { "" } else { fragment.split("#?secret=").next().unwrap_or_default() }
+    if fragment.starts_with("?secret=") {
+        ""
+    } else {
+        fragment.split("#?secret=").next().unwrap_or_default()
+    }
 }
 
-/// Parses a URL fragment, with or without its `#`. Never fails: invalid parts are returned as `Complaint`s.
+/// Parses a URL fragment, with or without its `#`. Never fails: invalid parts are returned as
+/// `Complaint`s.
 pub fn parse(fragment: &str) -> (Link, Vec<Complaint>) {
     let mut link = Link::default();
     let mut bad = Vec::new();
@@ -95,9 +103,11 @@ pub fn parse(fragment: &str) -> (Link, Vec<Complaint>) {
     (link, bad)
 }
 
-/// Restores the brackets of an action, which Markdown and some sites escape. Those within its values stay escaped.
+/// Restores the brackets of an action, which Markdown and some sites escape. Those within its
+/// values stay escaped.
 fn with_brackets(action: &str) -> String {
-    let action = if action.contains('(') { action.to_string() } else { action.replacen("%28", "(", 1) };
+    let action =
+        if action.contains('(') { action.to_string() } else { action.replacen("%28", "(", 1) };
     match action.strip_suffix("%29") {
         Some(open) => [open, ")"].concat(),
         None => action,
@@ -110,13 +120,15 @@ fn apply_part(link: &mut Link, part: &str, bad: &mut Vec<Complaint>) -> Result<(
         "v" => match value.parse::<u32>() {
             Ok(version) if version <= VERSION => {}
             Ok(_) => {
-                return Err(
-                    "this link was made with a newer version of this page, so parts of it may be missing here".into()
-                );
+                return Err("this link was made with a newer version of this page, so parts of \
+                            it may be missing here"
+                    .into());
             }
             Err(_) => return Err("write a version number, such as 1".into()),
         },
-        "seed" => link.seed = Some(value.parse().map_err(|_| "write a whole number from 0 to 2^64 − 1")?),
+        "seed" => {
+            link.seed = Some(value.parse().map_err(|_| "write a whole number from 0 to 2^64 − 1")?)
+        }
         "t" => {
             link.at = Some(
                 parse_moment(&decode(value), SECOND)
@@ -126,13 +138,20 @@ fn apply_part(link: &mut Link, part: &str, bad: &mut Vec<Complaint>) -> Result<(
         "do" => {
             for step in value.split(';').filter(|step| !step.is_empty()) {
                 if link.actions.len() >= MAX_ACTIONS {
-                    return Err(format!("a link has {MAX_ACTIONS} actions at most; the others were left out"));
+                    return Err(format!(
+                        "a link has {MAX_ACTIONS} actions at most; the others were left out"
+                    ));
                 }
-                match step.split_once(':').and_then(|(at, what)| Some((parse_moment(&decode(at), SECOND)?, what))) {
+                match step
+                    .split_once(':')
+                    .and_then(|(at, what)| Some((parse_moment(&decode(at), SECOND)?, what)))
+                {
                     Some((at, what)) => link.actions.push((at, with_brackets(what))),
                     None => {
                         let why = match decode(step).starts_with('-') {
-                            true => "the time of an action cannot be negative: write one such as 2s:add",
+                            true => {
+                                "the time of an action cannot be negative: write one such as 2s:add"
+                            }
                             false => "write a time, a colon and an action, such as 2s:add",
                         };
                         bad.push(Complaint::new(format!("do={}", shorten(&decode(step))), why));
@@ -158,17 +177,27 @@ fn lesson_step(value: &str) -> Result<(String, usize), &'static str> {
     let value = decode(value);
     let (slug, step) = value.split_once('.').unwrap_or((&value, "1"));
     let step = step.parse().ok().filter(|step| (1..=99).contains(step));
-    Ok((slug.to_string(), step.ok_or("write a lesson and a step, such as join-leave.2; steps start at 1")?))
+    Ok((
+        slug.to_string(),
+        step.ok_or("write a lesson and a step, such as join-leave.2; steps start at 1")?,
+    ))
 }
 
 /// Writes the fragment of a link, with its `#`.
 pub fn write(link: &Link) -> String {
-    let mut parts: Vec<String> =
-        link.parts.iter().map(|(key, value)| format!("{}={}", encode(key), encode_value(value))).collect();
+    let mut parts: Vec<String> = link
+        .parts
+        .iter()
+        .map(|(key, value)| format!("{}={}", encode(key), encode_value(value)))
+        .collect();
     match &link.versus {
         Some(versus) if versus.is_empty() => parts.push("compare=1".into()),
         Some(versus) => {
-            parts.extend(versus.iter().map(|(key, value)| format!("vs.{}={}", encode(key), encode_value(value))));
+            parts.extend(
+                versus
+                    .iter()
+                    .map(|(key, value)| format!("vs.{}={}", encode(key), encode_value(value))),
+            );
         }
         None => {}
     }
@@ -182,8 +211,11 @@ pub fn write(link: &Link) -> String {
         parts.push(format!("follow={}", encode(follow)));
     }
     if !link.actions.is_empty() {
-        let steps: Vec<String> =
-            link.actions.iter().map(|(at, what)| format!("{}s:{what}", time::seconds(*at))).collect();
+        let steps: Vec<String> = link
+            .actions
+            .iter()
+            .map(|(at, what)| format!("{}s:{what}", time::seconds(*at)))
+            .collect();
         parts.push(format!("do={}", steps.join(";")));
     }
     if let Some(at) = link.at {
@@ -221,11 +253,15 @@ mod tests {
 
     #[test]
     fn a_link_written_by_hand() {
-        let (link, bad) = parse("#/hash-ring?servers=5&seed=7&t=12.4&do=5s:crash(3);2s:add&vs.placement=mod-n");
+        let (link, bad) =
+            parse("#/hash-ring?servers=5&seed=7&t=12.4&do=5s:crash(3);2s:add&vs.placement=mod-n");
         assert!(bad.is_empty(), "{bad:?}");
         assert_eq!(link.slug, "hash-ring");
         assert_eq!(link.parts, [("servers".to_string(), "5".to_string())]);
-        assert_eq!(link.actions, [(2_000_000, "add".to_string()), (5_000_000, "crash(3)".to_string())]);
+        assert_eq!(
+            link.actions,
+            [(2_000_000, "add".to_string()), (5_000_000, "crash(3)".to_string())]
+        );
         assert_eq!((link.seed, link.at), (Some(7), Some(12_400_000)));
         assert_eq!(parse(&write(&link)), (link, vec![]));
     }

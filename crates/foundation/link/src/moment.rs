@@ -5,8 +5,8 @@ use sim::{Micros, time};
 
 const NOTATION: Notation = Notation::printed(&[("m", Unit::MINUTE)]);
 
-/// Parses a moment from 0 to one day, in whole microseconds. A number without a unit counts `bare_unit`, such as
-/// `sim::SECOND`. `1,500` is refused, because it has two readings.
+/// Parses a moment from 0 to one day, in whole microseconds. A number without a unit counts
+/// `bare_unit`, such as `sim::SECOND`. `1,500` is refused, because it has two readings.
 pub fn parse_moment(text: &str, bare_unit: Micros) -> Option<Micros> {
     let moment = NOTATION.parse(text).ok().filter(|moment| moment.number.alternative.is_none())?;
     let unit = moment.unit.unwrap_or(Unit::MICROSECOND.times(bare_unit as f64));
@@ -23,7 +23,10 @@ mod tests {
     #[test]
     fn a_link_takes_any_unit_of_time() {
         let (link, complaints) = crate::parse("#/kafka?t=2%20min&do=1m30s:join");
-        assert_eq!((link.at, link.actions[0].0, complaints.len()), (Some(120 * SECOND), 90 * SECOND, 0));
+        assert_eq!(
+            (link.at, link.actions[0].0, complaints.len()),
+            (Some(120 * SECOND), 90 * SECOND, 0)
+        );
         for text in ["", "-1", "25h", "1,500", "1ns", "2 MB", "1m30"] {
             assert_eq!(parse_moment(text, SECOND), None, "{text}");
         }

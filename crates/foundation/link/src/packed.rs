@@ -1,4 +1,5 @@
-//! Long texts in links, such as a lesson's Markdown: `z1.`, then a zlib stream in base64url without padding.
+//! Long texts in links, such as a lesson's Markdown: `z1.`, then a zlib stream in base64url without
+//! padding.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -11,10 +12,12 @@ const BEST_COMPRESSION: u8 = 9;
 const MOST_BYTES: usize = 1_000_000;
 
 const DAMAGED: &str = "this link is cut off or damaged; ask its author for the file";
-const TOO_LONG: &str = "this link holds more than 1 MB of text, which is too much; ask its author to split it";
+const TOO_LONG: &str =
+    "this link holds more than 1 MB of text, which is too much; ask its author to split it";
 
 pub fn pack(text: &str) -> String {
-    PREFIX.to_string() + &URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(text.as_bytes(), BEST_COMPRESSION))
+    PREFIX.to_string()
+        + &URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(text.as_bytes(), BEST_COMPRESSION))
 }
 
 /// The text in the value of a link. A value that is not packed is the text itself.
@@ -32,7 +35,8 @@ pub fn unpack(value: &str) -> Result<String, &'static str> {
 mod tests {
     use super::*;
 
-    const TEXT: &str = "# Größe\n\nA write goes to all three replicas, and a read asks two replicas.\n";
+    const TEXT: &str =
+        "# Größe\n\nA write goes to all three replicas, and a read asks two replicas.\n";
 
     #[test]
     fn a_text_comes_back_from_a_link_that_needs_no_escapes() {

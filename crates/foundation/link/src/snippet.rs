@@ -4,12 +4,13 @@ use super::figure::{CONTROL_KEY, READOUT_KEY};
 use super::frame::{self, Frame, Show};
 use draw::theme::Theme;
 
-/// The element in a Hugo shortcode that passes on all its parameters. Their values may have any characters.
-pub const HUGO_SHORTCODE_BODY: &str = "<moving-parts {{ range $name, $value := .Params }}\
-    {{ printf `%s=\"%s\" ` (replace $name `controls` `show`) (htmlEscape $value) | safeHTMLAttr }}{{ end }}></moving-parts>";
+/// The element in a Hugo shortcode that passes on all its parameters. Their values may have any
+/// characters.
+pub const HUGO_SHORTCODE_BODY: &str = "<moving-parts {{ range $name, $value := .Params }}{{ printf `%s=\"%s\" ` (replace $name \
+     `controls` `show`) (htmlEscape $value) | safeHTMLAttr }}{{ end }}></moving-parts>";
 
-/// The height of a plain iframe with an author's own figure. It cannot grow, so it has room for a phone's layout, in
-/// which the controls and the caption wrap.
+/// The height of a plain iframe with an author's own figure. It cannot grow, so it has room for a
+/// phone's layout, in which the controls and the caption wrap.
 const OWN_FIGURE_HEIGHT: u32 = 640;
 /// What each of the figure's controls and readouts adds to that.
 const CONTROL_HEIGHT: u32 = 60;
@@ -25,15 +26,15 @@ pub struct Figure<'a> {
     pub frame: &'a Frame,
     /// The fixed height in CSS pixels; `None` if the figure is as high as its content.
     pub height: Option<u32>,
-    /// The full set of controls and panels that the figure shows, even when `frame` abbreviates the defaults as
-    /// `Show::USUAL`.
+    /// The full set of controls and panels that the figure shows, even when `frame` abbreviates the
+    /// defaults as `Show::USUAL`.
     pub parts: Show,
     /// The fixed width in CSS pixels; `None` if the figure is as wide as the page allows.
     pub width: Option<u32>,
 }
 
-/// The approximate height of a figure that is 720 px wide, depending on whether it shows a lesson, a calculator's text,
-/// or only a run. Keep in sync with `embed.js`.
+/// The approximate height of a figure that is 720 px wide, depending on whether it shows a lesson,
+/// a calculator's text, or only a run. Keep in sync with `embed.js`.
 fn usual_height(parts: Show) -> u32 {
     match (parts.any(Show::LESSON), parts.any(Show::TEXT)) {
         (true, _) => 840,
@@ -57,7 +58,8 @@ impl Figure<'_> {
             return usual_height(self.parts);
         }
         let link = crate::parse(self.fragment).0;
-        let controls = link.parts.iter().filter(|(key, _)| key == CONTROL_KEY || key == READOUT_KEY).count();
+        let controls =
+            link.parts.iter().filter(|(key, _)| key == CONTROL_KEY || key == READOUT_KEY).count();
         OWN_FIGURE_HEIGHT + CONTROL_HEIGHT * controls as u32
     }
 
@@ -66,9 +68,14 @@ impl Figure<'_> {
         format!("{}{}", self.page, self.fragment)
     }
 
-    /// The URL to which readers are sent. The full page would show an author's own figure without caption and controls.
+    /// The URL to which readers are sent. The full page would show an author's own figure without
+    /// caption and controls.
     pub fn live_address(&self) -> String {
-        if self.is_authors_own() { Figure { height: None, ..*self }.source() } else { self.address() }
+        if self.is_authors_own() {
+            Figure { height: None, ..*self }.source()
+        } else {
+            self.address()
+        }
     }
 
     fn query(&self) -> String {
@@ -80,7 +87,8 @@ impl Figure<'_> {
         [self.page, &self.query(), self.fragment].concat()
     }
 
-    /// The figure as HTML for pages that allow no scripts. Without a fixed width, it is valid MDX and JSX, too.
+    /// The figure as HTML for pages that allow no scripts. Without a fixed width, it is valid MDX
+    /// and JSX, too.
     pub fn iframe(&self) -> String {
         self.iframe_with(if self.width.is_some() { " style=\"max-width: 100%\"" } else { "" })
     }
@@ -98,15 +106,16 @@ impl Figure<'_> {
             _ => String::new(),
         };
         format!(
-            "<iframe src=\"{}\"{name} title=\"{}\" width=\"{width}\" height=\"{}\" loading=\"lazy\" \
-             allow=\"fullscreen\" frameBorder=\"0\"{style}></iframe>",
+            "<iframe src=\"{}\"{name} title=\"{}\" width=\"{width}\" height=\"{}\" \
+             loading=\"lazy\" allow=\"fullscreen\" frameBorder=\"0\"{style}></iframe>",
             escaped(&self.source()),
             escaped(self.title),
             self.height.unwrap_or_else(|| self.estimated_height()),
         )
     }
 
-    /// The figure as HTML for pages that may load `embed.js`. It has no `style`, so it is valid MDX and JSX, too.
+    /// The figure as HTML for pages that may load `embed.js`. It has no `style`, so it is valid MDX
+    /// and JSX, too.
     pub fn element(&self) -> String {
         let params = self.fragment.split_once('?').map_or("", |(_, params)| params);
         let mut parts = vec![("explainer", self.slug.to_string())];
@@ -133,13 +142,16 @@ impl Figure<'_> {
             }
         }
         let folder = escaped(self.folder());
-        // In feeds, and in browsers without scripts, people see a link to the run. Our picture would misrepresent
-        // any but our own.
+        // In feeds, and in browsers without scripts, people see a link to the run. Our picture
+        // would misrepresent any but our own.
         let title = escaped(self.title);
         let fallback = if !params.is_empty() {
             escaped_content(self.title)
         } else {
-            format!("<img src=\"{folder}cards/{}.png\" alt=\"{title}\" width=\"100%\" />", self.slug)
+            format!(
+                "<img src=\"{folder}cards/{}.png\" alt=\"{title}\" width=\"100%\" />",
+                self.slug
+            )
         };
         format!(
             "<script src=\"{folder}embed.js\" async></script>\n<moving-parts{attributes}>\
@@ -148,12 +160,14 @@ impl Figure<'_> {
         )
     }
 
-    /// The figure as a Markdown image that links to the run. `picture` names an image file next to the Markdown file;
-    /// `None` uses the explainer's preview image on this site.
+    /// The figure as a Markdown image that links to the run. `picture` names an image file next to
+    /// the Markdown file; `None` uses the explainer's preview image on this site.
     pub fn markdown(&self, picture: Option<&str>) -> String {
-        let title: String = self.title.chars().filter(|letter| !"[]\\`".contains(*letter)).collect();
+        let title: String =
+            self.title.chars().filter(|letter| !"[]\\`".contains(*letter)).collect();
         // Escape parentheses and spaces, which would end the URL in a Markdown link.
-        let address = self.live_address().replace('(', "%28").replace(')', "%29").replace(' ', "%20");
+        let address =
+            self.live_address().replace('(', "%28").replace(')', "%29").replace(' ', "%20");
         let card = || format!("{}cards/{}.png", self.folder(), self.slug);
         format!("[![{title}]({})]({address})", picture.map_or_else(card, String::from))
     }
@@ -161,15 +175,21 @@ impl Figure<'_> {
 
 /// Escapes a text for HTML. In MDX and in templates, braces would begin code.
 fn escaped(text: &str) -> String {
-    let html = text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('>', "&gt;");
+    let html =
+        text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('>', "&gt;");
     html.replace('{', "&#123;").replace('}', "&#125;")
 }
 
 /// Escapes the text between two tags, which Markdown and MDX would search for their own markup.
 fn escaped_content(text: &str) -> String {
     // MDX would make an address a link within ours, even an escaped one.
-    let html = escaped(text).replace("://", ":<wbr />//").replace("www.", "www<wbr />.").replace('@', "<wbr />@");
-    "*_`[]\\~$".chars().fold(html, |html, sign| html.replace(sign, &format!("&#{};", u32::from(sign))))
+    let html = escaped(text)
+        .replace("://", ":<wbr />//")
+        .replace("www.", "www<wbr />.")
+        .replace('@', "<wbr />@");
+    "*_`[]\\~$"
+        .chars()
+        .fold(html, |html, sign| html.replace(sign, &format!("&#{};", u32::from(sign))))
 }
 
 #[cfg(test)]
@@ -187,11 +207,20 @@ mod tests {
         let fragment = "#/quorum?figure=moment";
         let title = "<Ours> {x}";
         let parts = frame.show;
-        let figure =
-            Figure { page: "", slug: "quorum", fragment, title, frame: &frame, height: None, parts, width: None };
+        let figure = Figure {
+            page: "",
+            slug: "quorum",
+            fragment,
+            title,
+            frame: &frame,
+            height: None,
+            parts,
+            width: None,
+        };
         let code = figure.element();
         assert!(
-            code.ends_with(">&lt;Ours&gt; &#123;x&#125;</a></moving-parts>") && code.contains(" show=\"play\""),
+            code.ends_with(">&lt;Ours&gt; &#123;x&#125;</a></moving-parts>")
+                && code.contains(" show=\"play\""),
             "{code}"
         );
     }
@@ -234,18 +263,23 @@ mod tests {
             assert!(!code.contains("><script>"), "{code}");
             assert!(code.contains("&amp;do=1s:write(1,&quot;&gt;&lt;script&gt;)"), "{code}");
         }
+        assert!(figure.iframe().contains(
+            "src=\"https://example.org/parts/quorum.html?embed&amp;theme=dark&amp;fit#/quorum"
+        ));
         assert!(
-            figure
-                .iframe()
-                .contains("src=\"https://example.org/parts/quorum.html?embed&amp;theme=dark&amp;fit#/quorum")
+            figure.element().starts_with(
+                "<script src=\"https://example.org/parts/embed.js\" async></script>\n"
+            )
         );
-        assert!(figure.element().starts_with("<script src=\"https://example.org/parts/embed.js\" async></script>\n"));
         assert!(figure.element().contains(" explainer=\"quorum\" params=\"n=3&amp;"));
         assert!(!figure.element().contains(" style="), "MDX allows no style");
         for picture in [None, Some("quorum-5.0ms.png")] {
             let code = figure.markdown(picture);
             assert_eq!(code.matches(')').count(), 2, "{code}");
-            assert!(code.contains(picture.unwrap_or("(https://example.org/parts/cards/quorum.png)")), "{code}");
+            assert!(
+                code.contains(picture.unwrap_or("(https://example.org/parts/cards/quorum.png)")),
+                "{code}"
+            );
         }
     }
 }

@@ -1,20 +1,27 @@
-//! Tells from its form whether a line reports an error or a warning. It knows no particular message.
+//! Tells from its form whether a line reports an error or a warning. It knows no particular
+//! message.
 
-const LEVELS: [&str; 12] =
-    ["error", "err", "warn", "warning", "wrn", "fatal", "severe", "critical", "crit", "emerg", "panic", "fail"];
-const FAILURE_WORDS: [&str; 12] =
-    ["error", "err", "warn", "warning", "fatal", "emerg", "failed", "refused", "denied", "oom", "invalid", "unable"];
+const LEVELS: [&str; 12] = [
+    "error", "err", "warn", "warning", "wrn", "fatal", "severe", "critical", "crit", "emerg",
+    "panic", "fail",
+];
+const FAILURE_WORDS: [&str; 12] = [
+    "error", "err", "warn", "warning", "fatal", "emerg", "failed", "refused", "denied", "oom",
+    "invalid", "unable",
+];
 /// Values with which a field such as `err` reports nothing.
 const NOTHING: [&str; 9] = ["<nil>", "nil", "null", "none", "0", "0.0", "false", "[]", ""];
 /// The fields in which an API that answers in JSON reports an error.
-const ERROR_FIELDS: [&str; 6] = ["error", "errors", "error_code", "errorcode", "error_message", "errormessage"];
+const ERROR_FIELDS: [&str; 6] =
+    ["error", "errors", "error_code", "errorcode", "error_message", "errormessage"];
 /// How messages without a level begin: those of cqlsh, librdkafka, Elixir and redis-cli.
 const OPENINGS: [&str; 8] = ["Warnings :", "%0|", "%1|", "%2|", "%3|", "%4|", "** (", "(error) "];
 /// Parts of the messages of Rust and Monolog.
 const FRAGMENTS: [&str; 3] = [" panicked at ", ".ERROR: ", ".WARNING: "];
 /// How lines of code begin.
-const KEYWORDS: &str = "catch except rescue raise throw if elif else case when import from use using def func fn fun \
-    function class public private protected return let var val const await go throws try } *";
+const KEYWORDS: &str = "catch except rescue raise throw if elif else case when import from use \
+                        using def func fn fun function class public private protected return let \
+                        var val const await go throws try } *";
 
 /// How sure it is that a line is a program's report of a problem.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -35,7 +42,8 @@ pub struct Alarm {
 }
 
 impl Alarm {
-    /// A name such as `error_log`, a log level in a setting, a comment, code or `err: <nil>` is no alarm.
+    /// A name such as `error_log`, a log level in a setting, a comment, code or `err: <nil>` is no
+    /// alarm.
     pub fn of(line: &str) -> Option<Alarm> {
         /// A message shows early what it is.
         const MOST_BYTES: usize = 1_000;
@@ -48,7 +56,10 @@ impl Alarm {
         let words: Vec<&str> = pieces.filter(|word| !word.is_empty()).collect();
         let alarm = |certainty, word: &str| {
             let word = word.to_ascii_lowercase();
-            let is_warning = word.starts_with("warn") || word.ends_with("warning") || word == "wrn" || word == "%4|";
+            let is_warning = word.starts_with("warn")
+                || word.ends_with("warning")
+                || word == "wrn"
+                || word == "%4|";
             Alarm { certainty, what: if is_warning { "a warning" } else { "an error" } }
         };
 
@@ -72,7 +83,10 @@ impl Alarm {
             return Some(alarm(Certainty::Certain, name));
         }
         let word = failure_word(start, &words)?;
-        Some(alarm(if is_remark(line, &words) { Certainty::Remark } else { Certainty::Likely }, word))
+        Some(alarm(
+            if is_remark(line, &words) { Certainty::Remark } else { Certainty::Likely },
+            word,
+        ))
     }
 }
 
@@ -82,8 +96,9 @@ fn is_among(words: &[&str], word: &str) -> bool {
 
 pub fn is_stack_frame(line: &str) -> bool {
     let line = line.trim();
-    let is_call =
-        line.strip_prefix("at ").is_some_and(|call| [".java:", ".scala:", ".js:"].iter().any(|it| call.contains(it)));
+    let is_call = line
+        .strip_prefix("at ")
+        .is_some_and(|call| [".java:", ".scala:", ".js:"].iter().any(|it| call.contains(it)));
     is_call || line.starts_with("File \"")
 }
 
@@ -107,13 +122,19 @@ fn begins_like_code(line: &str) -> bool {
     let mut words = line.split_whitespace();
     let first = words.next().unwrap_or_default();
     let is_comment = ["#", "//", "/*", "<!--", "-- "].iter().any(|sign| line.starts_with(sign));
-    let is_assignment = words.next() == Some("=") || line.contains(" := ") || line.contains(", err = ");
+    let is_assignment =
+        words.next() == Some("=") || line.contains(" := ") || line.contains(", err = ");
     let is_call = first.split_once('(').is_some_and(|(callee, _)| {
         let is_method = callee.contains(['.', '!', '>']) && !callee.contains(": ");
-        let is_function = callee.starts_with(char::is_lowercase) && callee.chars().all(char::is_alphanumeric);
+        let is_function =
+            callee.starts_with(char::is_lowercase) && callee.chars().all(char::is_alphanumeric);
         // `log.Error(…)` is a call, and `kafka.errors.KafkaError(…)` a printed exception.
-        let is_exception = is_exception_name(callee) && !callee.ends_with(".Error") && !callee.ends_with(".Warning");
-        (is_method || is_function) && !is_exception && !callee.contains(|sign: char| sign.is_ascii_digit())
+        let is_exception = is_exception_name(callee)
+            && !callee.ends_with(".Error")
+            && !callee.ends_with(".Warning");
+        (is_method || is_function)
+            && !is_exception
+            && !callee.contains(|sign: char| sign.is_ascii_digit())
     });
     let is_annotation_or_chain = line.starts_with(['@', '.']) && !line.starts_with("./");
     is_comment
@@ -144,7 +165,8 @@ fn log_level<'a>(line: &str, words: &[&'a str]) -> Option<&'a str> {
         }
         let is_capitals = !word.contains(char::is_lowercase);
         // In `rootLogger: WARN, stdout`, the level is a value.
-        let has_message = (*index == 0 || words.len() > index + 2) && !line.contains(&format!("{word},"));
+        let has_message =
+            (*index == 0 || words.len() > index + 2) && !line.contains(&format!("{word},"));
         (is_capitals && has_message) || line.contains(&format!("[{word}] "))
     };
     (0..words.len().min(MOST_WORDS_BEFORE)).find(is_level).map(|index| words[index])
@@ -197,15 +219,18 @@ fn thrown_exception<'a>(line: &str, words: &[&'a str]) -> Option<&'a str> {
     let mut names = words.iter().map(|word| word.split('{').next().unwrap_or_default()).enumerate();
     let is_thrown = |(index, name): &(usize, &str)| {
         let is_bare_word = ["Error", "Warning"].contains(name);
-        let has_message = || line.contains(&format!("{name}: ")) || line.contains(&format!("{name}{{"));
-        is_exception_name(name) && !is_bare_word && (*index == 0 || line.starts_with("Caused by") || has_message())
+        let has_message =
+            || line.contains(&format!("{name}: ")) || line.contains(&format!("{name}{{"));
+        is_exception_name(name)
+            && !is_bare_word
+            && (*index == 0 || line.starts_with("Caused by") || has_message())
     };
     names.find(is_thrown).map(|(_, name)| name)
 }
 
 fn failure_word<'a>(line: &str, words: &[&'a str]) -> Option<&'a str> {
-    let is_data_or_code =
-        line.starts_with(['"', '{']) || ["err != nil", ") => ", ") -> "].iter().any(|it| line.contains(it));
+    let is_data_or_code = line.starts_with(['"', '{'])
+        || ["err != nil", ") => ", ") -> "].iter().any(|it| line.contains(it));
     // As in `loglevel warning`.
     let sets_level = matches!(words, [_, level] | ["-", _, level] if is_among(&LEVELS, level));
     if is_data_or_code || sets_level {
@@ -214,8 +239,9 @@ fn failure_word<'a>(line: &str, words: &[&'a str]) -> Option<&'a str> {
     let reports_failure = |index: &usize| {
         let word = words[*index].trim_end_matches(['.', '!']);
         // A level in capitals that `log_level` has left is a setting's value.
-        let is_value =
-            is_among(&LEVELS, word) && line.contains(&format!("{word},")) && !word.contains(char::is_lowercase);
+        let is_value = is_among(&LEVELS, word)
+            && line.contains(&format!("{word},"))
+            && !word.contains(char::is_lowercase);
         let is_empty = words.get(index + 1).is_some_and(|next| is_among(&NOTHING, next));
         (is_exception_name(word) || is_among(&FAILURE_WORDS, word)) && !is_value && !is_empty
     };
@@ -224,10 +250,14 @@ fn failure_word<'a>(line: &str, words: &[&'a str]) -> Option<&'a str> {
 
 /// A person speaks in the first person, asks, announces what follows, or writes a plain sentence.
 fn is_remark(line: &str, words: &[&str]) -> bool {
-    let is_personal = words.iter().any(|word| *word == "I" || is_among(&["we", "my", "our", "me"], word));
-    let is_sentence = line.ends_with('.') && line.chars().all(|it| it.is_alphabetic() || " ,.'’".contains(it));
+    let is_personal =
+        words.iter().any(|word| *word == "I" || is_among(&["we", "my", "our", "me"], word));
+    let is_sentence =
+        line.ends_with('.') && line.chars().all(|it| it.is_alphabetic() || " ,.'’".contains(it));
     let begins_with_failure = words.first().is_some_and(|word| is_among(&FAILURE_WORDS, word));
-    is_personal || line.ends_with('?') || ((is_sentence || line.ends_with(':')) && !begins_with_failure)
+    is_personal
+        || line.ends_with('?')
+        || ((is_sentence || line.ends_with(':')) && !begins_with_failure)
 }
 
 #[cfg(test)]
@@ -263,9 +293,14 @@ mod tests {
 
     #[test]
     fn a_word_alone_is_less_certain() {
-        let messages = "read: 16, err: EOF\nkafka: invalid configuration (it must be > 0)\nFailed to create a client";
+        let messages = "read: 16, err: EOF\n\
+                        kafka: invalid configuration (it must be > 0)\n\
+                        Failed to create a client";
         assert_eq!(misjudged(messages, Some(Certainty::Likely)), [""; 0]);
-        assert_eq!(misjudged("The error is:\nOur deploy failed.", Some(Certainty::Remark)), [""; 0]);
+        assert_eq!(
+            misjudged("The error is:\nOur deploy failed.", Some(Certainty::Remark)),
+            [""; 0]
+        );
     }
 
     #[test]

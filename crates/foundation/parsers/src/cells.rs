@@ -18,13 +18,16 @@ pub enum Separator {
 }
 
 impl Separator {
-    /// Those that can make a table without a header. The comma is the last, because numbers may contain it, too.
+    /// Those that can make a table without a header. The comma is the last, because numbers may
+    /// contain it, too.
     pub const SIGNS: [Separator; 4] =
         [Separator::Byte(b'\t'), Separator::Byte(b';'), Separator::Bar, Separator::Byte(b',')];
 
     /// The first sign that parts a header into several known names, or else spaces.
     pub fn of_header(line: &str, is_name: impl Fn(&str) -> bool) -> Separator {
-        let has_names = |sign: &Separator| sign.split(line).into_iter().filter(|cell| is_name(cell)).count() > 1;
+        let has_names = |sign: &Separator| {
+            sign.split(line).into_iter().filter(|cell| is_name(cell)).count() > 1
+        };
         Separator::SIGNS.into_iter().find(has_names).unwrap_or(Separator::Spaces)
     }
 
@@ -55,7 +58,8 @@ impl Separator {
                 line.split(is_border).for_each(add);
             }
             Separator::Bar => {
-                let framed = line.trim().strip_prefix(BARS).and_then(|line| line.strip_suffix(BARS));
+                let framed =
+                    line.trim().strip_prefix(BARS).and_then(|line| line.strip_suffix(BARS));
                 framed.unwrap_or(line).split(BARS).for_each(add);
             }
             Separator::Gap => line.split("  ").filter(|cell| !cell.trim().is_empty()).for_each(add),
@@ -66,12 +70,14 @@ impl Separator {
     }
 }
 
-/// How many letters stand before a cell of a line. Tools that align columns count letters, not bytes.
+/// How many letters stand before a cell of a line. Tools that align columns count letters, not
+/// bytes.
 pub fn column_of(line: &str, cell: &str) -> usize {
     explainer::own_data::offset_in(line, cell).map_or(0, |offset| line[..offset].chars().count())
 }
 
-/// What stands between the quotation marks that a text begins with, still escaped, and the text after them.
+/// What stands between the quotation marks that a text begins with, still escaped, and the text
+/// after them.
 pub fn quoted(text: &str) -> Option<(&str, &str)> {
     let text = text.trim_ascii_start().strip_prefix('"')?;
     let mut is_escaped = false;
@@ -87,7 +93,8 @@ pub fn quoted(text: &str) -> Option<(&str, &str)> {
 pub fn bare_key(line: &str) -> &str {
     let line = line.trim_ascii();
     let digits = line.bytes().take_while(|byte| byte.is_ascii_digit()).count();
-    let numbered = line.get(digits..).filter(|_| digits > 0).and_then(|rest| rest.strip_prefix(") "));
+    let numbered =
+        line.get(digits..).filter(|_| digits > 0).and_then(|rest| rest.strip_prefix(") "));
     let listed = numbered.or_else(|| line.strip_prefix("- ")).or_else(|| line.strip_prefix("* "));
     let key = listed.unwrap_or(line).trim_ascii();
     let end = key.strip_suffix(",").unwrap_or(key);
@@ -104,6 +111,9 @@ mod tests {
         assert_eq!(Separator::Bar.split("│ a │ b c │"), ["a", "b c"]);
         assert_eq!(Separator::Byte(b',').split("a,\"b,c\", ,"), ["a", "b,c", "", ""]);
         let line = "  é ab é";
-        assert_eq!(Vec::from_iter(Separator::Spaces.split(line).iter().map(|cell| column_of(line, cell))), [2, 4, 7]);
+        assert_eq!(
+            Vec::from_iter(Separator::Spaces.split(line).iter().map(|cell| column_of(line, cell))),
+            [2, 4, 7]
+        );
     }
 }

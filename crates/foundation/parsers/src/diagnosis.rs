@@ -26,7 +26,8 @@ pub const IMPORT: Import = Import {
     read: |_| Err(UNKNOWN.into()),
 };
 
-const UNKNOWN: &str = "This has no error message or setting that is known here. That does not mean that all is well.";
+const UNKNOWN: &str =
+    "This has no error message or setting that is known here. That does not mean that all is well.";
 
 pub struct Product<S> {
     /// Words, in lower case, beside which an ambiguous message or setting is this product's.
@@ -36,7 +37,8 @@ pub struct Product<S> {
     pub dialect: Dialect<S>,
     /// `None` if the defaults do not depend on a client.
     pub clients: Option<Clients>,
-    /// The keys of the settings for the number of replicas. An error's run never replaces their pasted values.
+    /// The keys of the settings for the number of replicas. An error's run never replaces their
+    /// pasted values.
     pub replication: &'static [&'static str],
     pub absent_side: fn(&Configuration<S>, &Text) -> Option<AbsentSide>,
     /// What follows from a configuration.
@@ -55,8 +57,8 @@ pub struct AbsentSide {
 }
 
 pub struct Script {
-    /// As in a link. A pasted setting replaces one of these, unless the error depends on it: `commit=!after`.
-    /// `{poll+5}` is the value of the setting `poll`, plus 5.
+    /// As in a link. A pasted setting replaces one of these, unless the error depends on it:
+    /// `commit=!after`. `{poll+5}` is the value of the setting `poll`, plus 5.
     pub query: String,
     pub findings: Vec<Finding>,
 }
@@ -67,14 +69,25 @@ impl<S: SettingRules> Product<S> {
         let is_named = self.context.iter().any(|word| lower.contains(word));
         let text = Text::new(text, "");
         let errors = known_errors::find(&text, self.errors);
-        let has_metrics = || is_named && !known_errors::metrics_at_zero(&text, self.errors).is_empty();
-        let is_configuration = || self.configuration(&text, Version::After, &lines_of(&errors)).is_recognised(is_named);
-        Fit::Certain
-            .only_if(errors.iter().any(|it| it.is_distinctive || is_named) || has_metrics() || is_configuration())
+        let has_metrics =
+            || is_named && !known_errors::metrics_at_zero(&text, self.errors).is_empty();
+        let is_configuration = || {
+            self.configuration(&text, Version::After, &lines_of(&errors)).is_recognised(is_named)
+        };
+        Fit::Certain.only_if(
+            errors.iter().any(|it| it.is_distinctive || is_named)
+                || has_metrics()
+                || is_configuration(),
+        )
     }
 
     /// `skipped_lines` are known to be something else.
-    pub fn configuration(&self, text: &Text, version: Version, skipped_lines: &BTreeSet<u32>) -> Configuration<S> {
+    pub fn configuration(
+        &self,
+        text: &Text,
+        version: Version,
+        skipped_lines: &BTreeSet<u32>,
+    ) -> Configuration<S> {
         let client = self.clients.as_ref().map(|clients| clients.settle::<S>(text).0);
         Configuration::read(text, &self.dialect, client, version, skipped_lines)
     }
@@ -83,14 +96,17 @@ impl<S: SettingRules> Product<S> {
         let errors = known_errors::find(text, self.errors);
         let read = |version| self.configuration(text, version, &lines_of(&errors));
         let mut after = read(Version::After);
-        let mut before = if configuration::is_diff(text) { Some(read(Version::Before)) } else { None };
+        let mut before =
+            if configuration::is_diff(text) { Some(read(Version::Before)) } else { None };
         if let Some(before) = &mut before {
             before.align_with(&mut after);
         }
-        // Code that creates a client and sets nothing is a configuration, too: that of the client's defaults.
-        let shows_client = self.clients.as_ref().is_some_and(|clients| (clients.detect)(text).is_some());
-        let has_settings =
-            before.iter().chain([&after]).any(|it| it.taken_count() > 0) || errors.is_empty() && shows_client;
+        // Code that creates a client and sets nothing is a configuration, too: that of the client's
+        // defaults.
+        let shows_client =
+            self.clients.as_ref().is_some_and(|clients| (clients.detect)(text).is_some());
+        let has_settings = before.iter().chain([&after]).any(|it| it.taken_count() > 0)
+            || errors.is_empty() && shows_client;
         let zeros = known_errors::metrics_at_zero(text, self.errors);
         if errors.is_empty() && zeros.is_empty() && !has_settings && !after.is_recognised(true) {
             return Err(UNKNOWN.into());
@@ -100,19 +116,26 @@ impl<S: SettingRules> Product<S> {
         }
         let mut imported = overview(&errors, after.taken_count());
         if !zeros.is_empty() {
-            let finding = Finding::note(format!("No fault is reported by {} at 0.", count(zeros.len(), "metric")));
-            imported.findings.push(finding.because("Only a value above 0 reports what the name says.").on(zeros));
+            let finding = Finding::note(format!(
+                "No fault is reported by {} at 0.",
+                count(zeros.len(), "metric")
+            ));
+            imported.findings.push(
+                finding.because("Only a value above 0 reports what the name says.").on(zeros),
+            );
         }
         // A symptom's run would show another cause than the one that the log names.
         let mut foremost = errors.iter().take_while(|it| it.error.rank == errors[0].error.rank);
         let mut shown = foremost.find(|it| !it.error.run.is_empty());
         let plain = |query| Script { query, findings: Vec::new() };
-        let mut script = shown.map(|it| (self.adapt)(it, text, &after).unwrap_or_else(|| plain(it.error.run.into())));
+        let mut script = shown
+            .map(|it| (self.adapt)(it, text, &after).unwrap_or_else(|| plain(it.error.run.into())));
         if let Some(script) = &mut script
             && has_settings
             && self.replaces_replication(&script.query, before.as_ref().unwrap_or(&after))
         {
-            let limit = "The simulation keeps your replication factor, with which it does not produce the error.";
+            let limit = "The simulation keeps your replication factor, with which it does not \
+                         produce the error.";
             script.findings.push(Finding::limit(limit));
             script.query = (self.script)(&after, text);
             shown = None;
@@ -142,14 +165,17 @@ impl<S: SettingRules> Product<S> {
                 run.parts.push((pasted::KEY.into(), record.write()));
             }
             let mut limits =
-                Vec::from_iter(shown.map(|it| format!("The simulation shows one way to this: “{}”", it.error.head)));
+                Vec::from_iter(shown.map(|it| {
+                    format!("The simulation shows one way to this: “{}”", it.error.head)
+                }));
             if !assumptions.is_empty() {
                 limits.push(format!("It assumes {}.", listed(&assumptions)));
             }
             if has_settings {
                 limits.insert(
                     0,
-                    "The simulation has an invented workload, and real or typical defaults for what you do not state."
+                    "The simulation has an invented workload, and real or typical defaults for \
+                     what you do not state."
                         .into(),
                 );
             }
@@ -168,9 +194,11 @@ impl<S: SettingRules> Product<S> {
 
     fn replaces_replication(&self, query: &str, configuration: &Configuration<S>) -> bool {
         let Staged { settings, .. } = staged(query, configuration, true);
-        let mut replication = S::SCHEMA.iter().enumerate().filter(|(_, spec)| self.replication.contains(&spec.key));
-        replication
-            .any(|(index, spec)| spec.value_in(&configuration.stated).is_some_and(|it| it != settings.get(index)))
+        let mut replication =
+            S::SCHEMA.iter().enumerate().filter(|(_, spec)| self.replication.contains(&spec.key));
+        replication.any(|(index, spec)| {
+            spec.value_in(&configuration.stated).is_some_and(|it| it != settings.get(index))
+        })
     }
 }
 
@@ -198,7 +226,10 @@ fn overview(errors: &[Occurrence], settings: usize) -> Imported {
 }
 
 /// The settings that a diff changes, with their new values.
-fn changes<S: SettingRules>(before: &Configuration<S>, after: &Configuration<S>) -> (Vec<(String, String)>, Finding) {
+fn changes<S: SettingRules>(
+    before: &Configuration<S>,
+    after: &Configuration<S>,
+) -> (Vec<(String, String)>, Finding) {
     let mut parts = Vec::new();
     let mut sentences = Vec::new();
     for (index, spec) in S::SCHEMA.iter().enumerate() {
@@ -208,8 +239,13 @@ fn changes<S: SettingRules>(before: &Configuration<S>, after: &Configuration<S>)
             sentences.push(format!("{}: {} → {}.", spec.label, spec.show(old), spec.show(new)));
         }
     }
-    let finding = Finding::note(format!("The diff changes {} of the simulation.", count(parts.len(), "setting")));
-    let finding = finding.because(sentences.join(" ")).on(parts.iter().filter_map(|(key, _)| after.place_of(key)));
+    let finding = Finding::note(format!(
+        "The diff changes {} of the simulation.",
+        count(parts.len(), "setting")
+    ));
+    let finding = finding
+        .because(sentences.join(" "))
+        .on(parts.iter().filter_map(|(key, _)| after.place_of(key)));
     (parts, finding)
 }
 
@@ -222,7 +258,11 @@ struct Staged<S> {
 }
 
 /// An error alone keeps the model's defaults, whose light traffic is easier to follow.
-fn staged<S: SettingRules>(query: &str, configuration: &Configuration<S>, has_settings: bool) -> Staged<S> {
+fn staged<S: SettingRules>(
+    query: &str,
+    configuration: &Configuration<S>,
+    has_settings: bool,
+) -> Staged<S> {
     let mut settings = if has_settings { configuration.settings.clone() } else { S::new() };
     let stated: &[Assignment] = if has_settings { &configuration.stated } else { &[] };
     let defaults = settings.real_defaults();
@@ -233,7 +273,8 @@ fn staged<S: SettingRules>(query: &str, configuration: &Configuration<S>, has_se
         match S::SCHEMA.iter().enumerate().find(|(_, spec)| spec.key == key) {
             None => timeline += &format!("&{key}={value}"),
             Some((index, spec)) if value.starts_with('!') || spec.value_in(stated).is_none() => {
-                if let Ok(value) | Err((Some(value), _)) = spec.read(value.trim_start_matches('!')) {
+                if let Ok(value) | Err((Some(value), _)) = spec.read(value.trim_start_matches('!'))
+                {
                     settings.set(index, value);
                     scripted.push(key);
                 }
@@ -244,9 +285,12 @@ fn staged<S: SettingRules>(query: &str, configuration: &Configuration<S>, has_se
     let values = || S::SCHEMA.iter().enumerate().map(|(index, spec)| (spec, settings.get(index)));
     let assumption = |(spec, value): (&SettingSpec, i64)| {
         let words = format!("“{}: {}”", spec.label, spec.show(value));
-        let is_assumed = scripted.contains(&spec.key) || spec.value_in(&configuration.implied).is_some();
+        let is_assumed =
+            scripted.contains(&spec.key) || spec.value_in(&configuration.implied).is_some();
         match spec.value_in(stated) {
-            Some(stated) if stated != value => Some(format!("{words} instead of your “{}”", spec.show(stated))),
+            Some(stated) if stated != value => {
+                Some(format!("{words} instead of your “{}”", spec.show(stated)))
+            }
             None if is_assumed && defaults.of(spec) != Some(value) => Some(words),
             _ => None,
         }

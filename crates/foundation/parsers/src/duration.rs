@@ -21,7 +21,8 @@ pub fn number(text: &str) -> Option<f64> {
     Some(Number::parse(text, Separators::Printed).ok()?.value)
 }
 
-/// Reads a duration. Returns it in µs, and whether its unit was given; if not, the unit is `default`.
+/// Reads a duration. Returns it in µs, and whether its unit was given; if not, the unit is
+/// `default`.
 pub fn read(text: &str, default: f64) -> Option<(f64, bool)> {
     readings(text, default, Separators::Printed).map(|(micros, has_unit)| (micros.value, has_unit))
 }
@@ -87,8 +88,19 @@ mod tests {
             let found = read(text, MILLISECOND).map(|found| found.0);
             assert!(found.is_some_and(|found| (found - micros).abs() < 1e-6), "{text}: {found:?}");
         }
-        for text in ["", "fast", "ms", "3 apples", "1,2,3", "1,20,300", "3 ms 4 ms", "10.0.0.1", "12:30", "0x10", "5%"]
-        {
+        for text in [
+            "",
+            "fast",
+            "ms",
+            "3 apples",
+            "1,2,3",
+            "1,20,300",
+            "3 ms 4 ms",
+            "10.0.0.1",
+            "12:30",
+            "0x10",
+            "5%",
+        ] {
             assert_eq!(read(text, MILLISECOND), None, "{text}");
         }
         assert_eq!(within("64 bytes from 10.0.0.2: icmp_seq=1 ttl=64 time=0.412 ms"), [412.0]);

@@ -3,7 +3,8 @@
 pub const METHODS: [&str; 7] = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"];
 pub const EVENT_STREAM: &str = "text/event-stream";
 /// How the lines of curl's log begin.
-const CURLS_REMARKS: [&str; 7] = ["* ", "{ [", "} [", "% Total", "Dload", "Note: Unnecessary use", "CApath: "];
+const CURLS_REMARKS: [&str; 7] =
+    ["* ", "{ [", "} [", "% Total", "Dload", "Note: Unnecessary use", "CApath: "];
 /// How the lines of wget's log begin.
 const WGETS_REMARKS: [&str; 9] = [
     "--20",
@@ -36,13 +37,17 @@ pub enum Printed<'a> {
 
 impl<'a> Printed<'a> {
     pub fn of(whole: &'a str) -> Printed<'a> {
-        let line = std::iter::successors(Some(whole), |rest| after_meter(rest)).last().unwrap_or(whole);
+        let line =
+            std::iter::successors(Some(whole), |rest| after_meter(rest)).last().unwrap_or(whole);
         let text = line.trim();
-        let marked = |mark: char| text.strip_prefix(mark).filter(|rest| rest.is_empty() || rest.starts_with(' '));
-        let is_remark = CURLS_REMARKS.iter().chain(&WGETS_REMARKS).any(|start| text.starts_with(start))
-            || text.ends_with(" [following]")
-            || text.is_empty() && line.len() < whole.len()
-            || is_command(text);
+        let marked = |mark: char| {
+            text.strip_prefix(mark).filter(|rest| rest.is_empty() || rest.starts_with(' '))
+        };
+        let is_remark =
+            CURLS_REMARKS.iter().chain(&WGETS_REMARKS).any(|start| text.starts_with(start))
+                || text.ends_with(" [following]")
+                || text.is_empty() && line.len() < whole.len()
+                || is_command(text);
         if let Some(error) = text.strip_prefix("curl: ") {
             Printed::Failure(error)
         } else if is_remark {
@@ -68,13 +73,15 @@ fn is_command(line: &str) -> bool {
     ["curl ", "curl.exe ", "wget "].iter().any(|program| command.starts_with(program))
 }
 
-/// The text after a row of the progress meter. A row has no line end, so curl's next output is glued to it.
+/// The text after a row of the progress meter. A row has no line end, so curl's next output is
+/// glued to it.
 fn after_meter(line: &str) -> Option<&str> {
     let is_digit = |sign: char| sign.is_ascii_digit();
     let mut rest = line;
     for column in 0..METER_AMOUNTS + METER_TIMES {
         let (word, after) = rest.trim_start().split_once(' ')?;
-        let fits = if column < METER_AMOUNTS { word.starts_with(is_digit) } else { word.contains(':') };
+        let fits =
+            if column < METER_AMOUNTS { word.starts_with(is_digit) } else { word.contains(':') };
         rest = fits.then_some(after)?;
     }
     let rest = rest.trim_start().trim_start_matches(|sign| is_digit(sign) || sign == '.');
@@ -105,7 +112,9 @@ pub fn is_of_head(line: &str) -> bool {
     ["* ", "> ", "< ", "--> ", "<-- "].iter().any(|mark| line.starts_with(mark))
         || status_line(line).is_some()
         || request_line(line).is_some()
-        || ["content-type", "cache-control", "date", "age"].iter().any(|known| name.eq_ignore_ascii_case(known))
+        || ["content-type", "cache-control", "date", "age"]
+            .iter()
+            .any(|known| name.eq_ignore_ascii_case(known))
 }
 
 /// Whether a line stands for lines that somebody has left out.
@@ -123,10 +132,14 @@ pub fn is_header_name(name: &str) -> bool {
 
 /// Whether an exchange asks for server-sent events, announces them or has some.
 pub fn concerns_event_stream(text: &str) -> bool {
-    text.lines().filter_map(|line| Printed::of(line).text()?.split_once(':')).any(|(name, value)| {
-        let names_type = ["accept", "content-type"].iter().any(|known| name.trim().eq_ignore_ascii_case(known));
-        name == "data" || names_type && value.contains(EVENT_STREAM)
-    })
+    text.lines().filter_map(|line| Printed::of(line).text()?.split_once(':')).any(
+        |(name, value)| {
+            let names_type = ["accept", "content-type"]
+                .iter()
+                .any(|known| name.trim().eq_ignore_ascii_case(known));
+            name == "data" || names_type && value.contains(EVENT_STREAM)
+        },
+    )
 }
 
 #[cfg(test)]
@@ -135,9 +148,13 @@ mod tests {
 
     #[test]
     fn the_marks_and_the_meter_of_curl_are_taken_off() {
-        let meter = "  0   12k    0     0    0     0      0      0 --:--:--  0:00:01 --:--:--     0";
+        let meter =
+            "  0   12k    0     0    0     0      0      0 --:--:--  0:00:01 --:--:--     0";
         assert_eq!(Printed::of(meter), Printed::Remark);
-        assert_eq!(Printed::of(&format!("{meter}\r{meter}< HTTP/2 200")), Printed::Received("HTTP/2 200"));
+        assert_eq!(
+            Printed::of(&format!("{meter}\r{meter}< HTTP/2 200")),
+            Printed::Received("HTTP/2 200")
+        );
         assert_eq!(Printed::of(&format!("{meter}data: 1")), Printed::Plain("data: 1"));
         assert_eq!(Printed::of("<html>"), Printed::Plain("<html>"));
     }

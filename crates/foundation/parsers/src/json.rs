@@ -1,16 +1,25 @@
-//! The JSON tokenizer and string escapes for pasted text. Unlike `serde_json`, it accepts text that is cut off, and its
-//! tokens are slices of the input, so a caller can mark them in the paste. It has no state: callers limit the depth.
+//! The JSON tokenizer and string escapes for pasted text. Unlike `serde_json`, it accepts text that
+//! is cut off, and its tokens are slices of the input, so a caller can mark them in the paste. It
+//! has no state: callers limit the depth.
 
 /// A character, and the letter after the backslash that stands for it.
-const ESCAPES: [(char, char); 7] =
-    [('"', '"'), ('\\', '\\'), ('\n', 'n'), ('\r', 'r'), ('\t', 't'), ('\u{8}', 'b'), ('\u{c}', 'f')];
+const ESCAPES: [(char, char); 7] = [
+    ('"', '"'),
+    ('\\', '\\'),
+    ('\n', 'n'),
+    ('\r', 'r'),
+    ('\t', 't'),
+    ('\u{8}', 'b'),
+    ('\u{c}', 'f'),
+];
 /// The number of hexadecimal digits after `\u`.
 const UNIT_DIGITS: usize = 4;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dialect {
     Standard,
-    /// Also what Python and mongosh print: other quotation marks, tuples, and calls such as `Long(7)`.
+    /// Also what Python and mongosh print: other quotation marks, tuples, and calls such as
+    /// `Long(7)`.
     Relaxed,
 }
 
@@ -47,7 +56,9 @@ pub fn token(text: &str, dialect: Dialect) -> Option<(Token<'_>, &str)> {
             (Token::Bare(word.trim_end()), rest)
         }
         (_, Dialect::Relaxed) => {
-            let (word, rest) = split_before(text, |byte| b"(),:{}[]\"'".contains(&byte) || byte.is_ascii_whitespace());
+            let (word, rest) = split_before(text, |byte| {
+                b"(),:{}[]\"'".contains(&byte) || byte.is_ascii_whitespace()
+            });
             rest.strip_prefix('(').map_or((Token::Bare(word), rest), argument)
         }
     })
@@ -69,7 +80,8 @@ fn string(text: &str, quote: u8) -> (Token<'_>, &str) {
     (Token::UnclosedText(text), "")
 }
 
-/// The value in a call such as `ObjectId('…')` or `Long(7)`, from the text after its opening bracket.
+/// The value in a call such as `ObjectId('…')` or `Long(7)`, from the text after its opening
+/// bracket.
 fn argument(text: &str) -> (Token<'_>, &str) {
     let mut depth = 1;
     let closes = |c| {
@@ -82,11 +94,14 @@ fn argument(text: &str) -> (Token<'_>, &str) {
 
 fn utf16_unit(text: &str) -> Option<(u16, &str)> {
     let (digits, rest) = text.split_at_checked(UNIT_DIGITS)?;
-    let unit = digits.chars().try_fold(0, |unit: u16, digit| Some(unit << 4 | digit.to_digit(16)? as u16))?;
+    let unit = digits
+        .chars()
+        .try_fold(0, |unit: u16, digit| Some(unit << 4 | digit.to_digit(16)? as u16))?;
     Some((unit, rest))
 }
 
-/// Decodes one escape or surrogate pair, from the text after its backslash. Also returns the remaining text.
+/// Decodes one escape or surrogate pair, from the text after its backslash. Also returns the
+/// remaining text.
 fn decode_escape(text: &str) -> Option<(char, &str)> {
     let mut letters = text.chars();
     let letter = letters.next()?;
@@ -117,17 +132,21 @@ pub fn unescape(mut text: &str) -> Option<String> {
     Some(out + text)
 }
 
-/// Decodes the escapes in a string for display. `\b`, `\f` and unknown escapes only lose their backslash.
+/// Decodes the escapes in a string for display. `\b`, `\f` and unknown escapes only lose their
+/// backslash.
 pub fn unescape_lossy(mut text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     while let Some((plain, escape)) = text.split_once('\\') {
         out.push_str(plain);
         text = escape;
-        if let Some((letter, rest)) = decode_escape(escape).filter(|_| !escape.starts_with(['b', 'f'])) {
+        if let Some((letter, rest)) =
+            decode_escape(escape).filter(|_| !escape.starts_with(['b', 'f']))
+        {
             out.push(letter);
             text = rest;
         } else if escape.is_empty() || escape.starts_with('u') {
-            // Half of a surrogate pair stays as it is written, so that different keys stay different.
+            // Half of a surrogate pair stays as it is written, so that different keys stay
+            // different.
             out.push('\\');
         }
     }
@@ -153,12 +172,22 @@ mod tests {
     use super::*;
 
     fn tokens(text: &str, dialect: Dialect) -> Vec<Token<'_>> {
-        std::iter::successors(token(text, dialect), |(_, rest)| token(rest, dialect)).map(|(found, _)| found).collect()
+        std::iter::successors(token(text, dialect), |(_, rest)| token(rest, dialect))
+            .map(|(found, _)| found)
+            .collect()
     }
 
     #[test]
     fn a_document_may_be_cut_off() {
-        let expected = [OpenObject, Text(r#"a\""#), Colon, OpenArray, Bare("-1.5"), Comma, UnclosedText("\\é\\")];
+        let expected = [
+            OpenObject,
+            Text(r#"a\""#),
+            Colon,
+            OpenArray,
+            Bare("-1.5"),
+            Comma,
+            UnclosedText("\\é\\"),
+        ];
         for dialect in [Dialect::Standard, Dialect::Relaxed] {
             assert_eq!(tokens(r#" {"a\"": [-1.5 , "\é\"#, dialect), expected);
         }
@@ -167,7 +196,10 @@ mod tests {
     #[test]
     fn only_the_relaxed_dialect_has_tuples_and_calls() {
         let text = "('a', Long(7))";
-        assert_eq!(tokens(text, Dialect::Relaxed), [OpenArray, Text("a"), Comma, Text("7"), CloseArray]);
+        assert_eq!(
+            tokens(text, Dialect::Relaxed),
+            [OpenArray, Text("a"), Comma, Text("7"), CloseArray]
+        );
         assert_eq!(tokens(text, Dialect::Standard), [Bare("('a'"), Comma, Bare("Long(7))")]);
     }
 

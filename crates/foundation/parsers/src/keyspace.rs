@@ -1,8 +1,10 @@
-//! Finds the replication maps of Cassandra's keyspaces: in CQL, in strings of a program, and in `system_schema`.
+//! Finds the replication maps of Cassandra's keyspaces: in CQL, in strings of a program, and in
+//! `system_schema`.
 
 /// How far a map's braces, or its keyspace's name, may be from its class.
 const MOST_BYTES: usize = 400;
-/// In place of a data centre's name. With NetworkTopologyStrategy, it stands for each data centre that is not named.
+/// In place of a data centre's name. With NetworkTopologyStrategy, it stands for each data centre
+/// that is not named.
 pub const ANY_CENTRE: &str = "replication_factor";
 
 pub struct Replication<'a> {
@@ -14,7 +16,8 @@ pub struct Replication<'a> {
 impl<'a> Replication<'a> {
     /// Leaves out Cassandra's own keyspaces, unless there are no others.
     pub fn all_in(text: &'a str) -> Vec<Replication<'a>> {
-        let is_class = |at: &usize| text[..*at].ends_with("Simple") || text[..*at].ends_with("Topology");
+        let is_class =
+            |at: &usize| text[..*at].ends_with("Simple") || text[..*at].ends_with("Topology");
         let classes = text.match_indices("Strategy").map(|(at, _)| at).filter(is_class);
         let mut all = Vec::from_iter(classes.filter_map(|at| Replication::around(text, at)));
         if all.iter().any(|it| !it.is_system) {
@@ -38,14 +41,18 @@ impl<'a> Replication<'a> {
         self.map.contains("SimpleStrategy")
     }
 
-    /// Each data centre that has replicas, with their number. `None` if one is a variable, or has transient replicas.
+    /// Each data centre that has replicas, with their number. `None` if one is a variable, or has
+    /// transient replicas.
     pub fn factors(&self) -> Option<Vec<(&'a str, u8)>> {
-        let bare = |cell: &'a str| cell.trim_matches(|it: char| it.is_whitespace() || "{}'\"\\+".contains(it));
+        let bare = |cell: &'a str| {
+            cell.trim_matches(|it: char| it.is_whitespace() || "{}'\"\\+".contains(it))
+        };
         let factor = |pair: &'a str| {
             let (centre, factor) = pair.rsplit_once("=>").or(pair.rsplit_once(':'))?;
             Some((bare(centre), bare(factor).parse().ok()?))
         };
-        let pairs = self.map.split(',').filter(|pair| !pair.contains("Strategy") && !bare(pair).is_empty());
+        let pairs =
+            self.map.split(',').filter(|pair| !pair.contains("Strategy") && !bare(pair).is_empty());
         let mut all: Vec<(&str, u8)> = pairs.map(factor).collect::<Option<_>>()?;
         all.retain(|(_, factor)| *factor > 0);
         Some(all).filter(|all| !all.is_empty())

@@ -1,5 +1,5 @@
-//! A topic's `errors.tsv`: the messages of real systems, what they mean, and the runs that produce them. Pastes and the
-//! site's search both use it.
+//! A topic's `errors.tsv`: the messages of real systems, what they mean, and the runs that produce
+//! them. Pastes and the site's search both use it.
 
 use crate::alarm::is_stack_frame;
 use crate::metric;
@@ -9,11 +9,13 @@ use std::cmp::Reverse;
 
 /// The field as which a message is marked.
 pub(crate) const FIELD: &str = "Log message";
-/// Before a phrase or a name that other systems use, too. It identifies a paste only beside the product's name.
+/// Before a phrase or a name that other systems use, too. It identifies a paste only beside the
+/// product's name.
 pub const AMBIGUOUS: char = '?';
 pub const NOT_SIMULATED: &str = "The simulator does not produce this message.";
 
-/// A row of the table, with its cells in this order. A line of a log belongs to the first row that matches it.
+/// A row of the table, with its cells in this order. A line of a log belongs to the first row that
+/// matches it.
 #[derive(Clone, Copy)]
 pub struct KnownError {
     /// Alternatives, with ` | ` between them. See [`Message::has`].
@@ -47,7 +49,9 @@ impl KnownError {
 
     /// The shortest message for each phrase. The first is the error's name.
     pub fn samples(&self) -> impl Iterator<Item = String> + use<> {
-        self.phrases.split(" | ").map(|it| it.trim_start_matches(AMBIGUOUS).replace(" & ", " … ").replace('#', "1"))
+        self.phrases
+            .split(" | ")
+            .map(|it| it.trim_start_matches(AMBIGUOUS).replace(" & ", " … ").replace('#', "1"))
     }
 }
 
@@ -62,18 +66,21 @@ impl Message<'_> {
         Message { line, lower: line.to_ascii_lowercase() }
     }
 
-    /// Whether it has all parts of a phrase, which ` & ` separates. A final `#` stands for a number. Case matters only
-    /// in a code such as `MOVED`, which must also begin a word.
+    /// Whether it has all parts of a phrase, which ` & ` separates. A final `#` stands for a
+    /// number. Case matters only in a code such as `MOVED`, which must also begin a word.
     pub fn has(&self, phrase: &str) -> bool {
         let Message { line, lower } = self;
         phrase.trim_start_matches(AMBIGUOUS).split(" & ").all(|part| {
             let words = part.trim_end_matches('#');
-            let ends_well =
-                |at: usize| words == part || line[at + words.len()..].starts_with(|it: char| it.is_ascii_digit());
+            let ends_well = |at: usize| {
+                words == part
+                    || line[at + words.len()..].starts_with(|it: char| it.is_ascii_digit())
+            };
             if words.contains(char::is_lowercase) {
                 lower.match_indices(&words.to_ascii_lowercase()).any(|(at, _)| ends_well(at))
             } else {
-                line.match_indices(words).any(|(at, _)| ends_well(at) && !line[..at].ends_with(char::is_alphabetic))
+                line.match_indices(words)
+                    .any(|(at, _)| ends_well(at) && !line[..at].ends_with(char::is_alphabetic))
             }
         })
     }
@@ -94,7 +101,10 @@ impl Occurrence {
             1 => head.into(),
             lines => format!("{} ({}).", head.trim_end_matches('.'), count(lines, "line")),
         };
-        let finding = Finding::new(rank, head).because(reason).advice_in(advice).on(self.lines.iter().copied());
+        let finding = Finding::new(rank, head)
+            .because(reason)
+            .advice_in(advice)
+            .on(self.lines.iter().copied());
         if lesson.is_empty() { finding } else { finding.lesson(lesson) }
     }
 }
@@ -104,48 +114,69 @@ const LETTER_BITS: usize = 6;
 
 /// A hash of every three bytes in a row.
 fn trigrams(text: &str) -> impl Iterator<Item = usize> {
-    let append = |hash: usize, byte: &u8| (hash << LETTER_BITS) + usize::from(*byte) % (1 << LETTER_BITS);
+    let append =
+        |hash: usize, byte: &u8| (hash << LETTER_BITS) + usize::from(*byte) % (1 << LETTER_BITS);
     text.as_bytes().windows(3).map(move |bytes| bytes.iter().fold(0, append))
 }
 
-/// Each row with its phrases that are somewhere in a text. Most are nowhere, and need not be looked for in each line.
+/// Each row with its phrases that are somewhere in a text. Most are nowhere, and need not be looked
+/// for in each line.
 fn candidates(text: &Text, table: &'static str) -> Vec<(Vec<&'static str>, KnownError)> {
     let lower = text.as_str().to_ascii_lowercase();
     let mut has_trigram = vec![false; 1 << (3 * LETTER_BITS)];
     trigrams(&lower).for_each(|trigram| has_trigram[trigram] = true);
     let is_present = |phrase: &&str| {
-        let mut parts = phrase.split(" & ").map(|part| part.trim_matches([AMBIGUOUS, '#']).to_ascii_lowercase());
-        parts.all(|part| trigrams(&part).all(|trigram| has_trigram[trigram]) && lower.contains(&part))
+        let mut parts = phrase
+            .split(" & ")
+            .map(|part| part.trim_matches([AMBIGUOUS, '#']).to_ascii_lowercase());
+        parts.all(|part| {
+            trigrams(&part).all(|trigram| has_trigram[trigram]) && lower.contains(&part)
+        })
     };
-    let row = |error: KnownError| (Vec::from_iter(error.phrases.split(" | ").filter(is_present)), error);
+    let row =
+        |error: KnownError| (Vec::from_iter(error.phrases.split(" | ").filter(is_present)), error);
     KnownError::all_in(table).map(row).filter(|(phrases, _)| !phrases.is_empty()).collect()
 }
 
 /// Marks the lines in which a known error is only the name of a metric whose value is 0.
 pub fn metrics_at_zero(text: &Text, table: &'static str) -> Vec<Span> {
-    let phrases = Vec::from_iter(candidates(text, table).into_iter().flat_map(|(phrases, _)| phrases));
+    let phrases =
+        Vec::from_iter(candidates(text, table).into_iter().flat_map(|(phrases, _)| phrases));
     let names_error = |name: Message| phrases.iter().any(|phrase| name.has(phrase));
-    let lines = text.lines().filter(|line| metric::name_at_zero(line.text).map(Message::new).is_some_and(names_error));
+    let lines = text
+        .lines()
+        .filter(|line| metric::name_at_zero(line.text).map(Message::new).is_some_and(names_error));
     lines.map(|line| line.mark(line.text, FIELD)).collect()
 }
 
 /// Marks the known errors in a text. Causes come before symptoms, and then the most frequent first.
 pub fn find(text: &Text, table: &'static str) -> Vec<Occurrence> {
-    let row = |(phrases, error)| (phrases, Occurrence { error, lines: Vec::new(), is_distinctive: false });
-    let mut rows: Vec<(Vec<&str>, Occurrence)> = candidates(text, table).into_iter().map(row).collect();
-    let is_message = |line: &Line| !is_stack_frame(line.text) && !line.text.trim_start().starts_with('#');
+    let row = |(phrases, error)| {
+        (phrases, Occurrence { error, lines: Vec::new(), is_distinctive: false })
+    };
+    let mut rows: Vec<(Vec<&str>, Occurrence)> =
+        candidates(text, table).into_iter().map(row).collect();
+    let is_message =
+        |line: &Line| !is_stack_frame(line.text) && !line.text.trim_start().starts_with('#');
     for line in text.lines().filter(is_message) {
         let message = Message::new(line.text);
         let zero_metric = Message::new(metric::name_at_zero(line.text).unwrap_or_default());
         let is_in_line = |phrase: &&str| message.has(phrase) && !zero_metric.has(phrase);
-        if let Some((phrases, found)) = rows.iter_mut().find(|(phrases, _)| phrases.iter().any(is_in_line)) {
-            found.is_distinctive |= phrases.iter().any(|it| !it.starts_with(AMBIGUOUS) && is_in_line(it));
+        if let Some((phrases, found)) =
+            rows.iter_mut().find(|(phrases, _)| phrases.iter().any(is_in_line))
+        {
+            found.is_distinctive |=
+                phrases.iter().any(|it| !it.starts_with(AMBIGUOUS) && is_in_line(it));
             found.lines.push(line.mark(line.text, FIELD));
         }
     }
-    let mut all = Vec::from_iter(rows.into_iter().map(|(_, found)| found).filter(|found| !found.lines.is_empty()));
+    let mut all = Vec::from_iter(
+        rows.into_iter().map(|(_, found)| found).filter(|found| !found.lines.is_empty()),
+    );
     if !all.is_empty() {
-        text.lines().filter(|line| is_stack_frame(line.text)).for_each(|line| _ = line.mark(line.text, FIELD));
+        text.lines()
+            .filter(|line| is_stack_frame(line.text))
+            .for_each(|line| _ = line.mark(line.text, FIELD));
     }
     all.sort_by_key(|found| (found.error.rank, Reverse(found.lines.len())));
     all

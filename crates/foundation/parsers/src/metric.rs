@@ -12,7 +12,8 @@ fn last_word(text: &str) -> (&str, &str) {
     text.rsplit_once(SEPARATORS).unwrap_or(("", text))
 }
 
-/// If a line ends with a name and the value 0, as Prometheus, JMX and INFO print it: that name, with its labels.
+/// If a line ends with a name and the value 0, as Prometheus, JMX and INFO print it: that name,
+/// with its labels.
 pub fn name_at_zero(line: &str) -> Option<&str> {
     let (mut before, mut value) = last_word(line);
     if value.len() >= TIMESTAMP_DIGITS && value.bytes().all(|it| it.is_ascii_digit()) {

@@ -31,7 +31,8 @@ pub struct Bindings {
 }
 
 impl Exercise {
-    /// The same for two seeds that draw the same values. It runs no model. `None` if the draw has a mistake.
+    /// The same for two seeds that draw the same values. It runs no model. `None` if the draw has a
+    /// mistake.
     pub fn digest_of_draw(&self, seed: u64) -> Option<u64> {
         Bindings::draw(self, seed).ok().map(|numbers| sim::digest(&numbers.drawn))
     }
@@ -45,29 +46,39 @@ impl Bindings {
                 return Ok(numbers);
             }
         }
-        Err(exercise.require(Key::OnlyIf)?.error(format!("none of {MOST_DRAWS} draws meets the lines “Only if”")))
+        Err(exercise
+            .require(Key::OnlyIf)?
+            .error(format!("none of {MOST_DRAWS} draws meets the lines “Only if”")))
     }
 
     /// `None` if a line `Only if` refuses the draw.
     fn draw_once(exercise: &Exercise, random: &mut Stream) -> Result<Option<Bindings>, LineError> {
         let mut numbers = Bindings::default();
         for (key, line) in &exercise.lines {
-            let named = || key_and_rest(&line.text).ok_or_else(|| line.error("begin with a name between ` signs"));
+            let named = || {
+                key_and_rest(&line.text)
+                    .ok_or_else(|| line.error("begin with a name between ` signs"))
+            };
             match key {
                 Key::Draw => {
                     let (names, values) = named()?;
                     let values = numbers.values(&line.with_text(values))?;
-                    let (names, row) =
-                        (Vec::from_iter(names.split('/')), &values[random.below(values.len() as u32) as usize]);
+                    let (names, row) = (
+                        Vec::from_iter(names.split('/')),
+                        &values[random.below(values.len() as u32) as usize],
+                    );
                     let cells = Vec::from_iter(row.splitn(names.len(), " / "));
                     if cells.len() != names.len() {
-                        return Err(line.error("write a value for each name, with “ / ” between them"));
+                        return Err(
+                            line.error("write a value for each name, with “ / ” between them")
+                        );
                     }
                     names.iter().zip(cells).for_each(|(name, cell)| numbers.set(name, cell));
                 }
                 Key::Let => {
                     let (name, formula) = named()?;
-                    numbers.set(name, &formatting::exact(numbers.number(&line.with_text(formula))?));
+                    numbers
+                        .set(name, &formatting::exact(numbers.number(&line.with_text(formula))?));
                 }
                 Key::OnlyIf if !numbers.is_met(line)? => return Ok(None),
                 _ => {}
@@ -83,11 +94,15 @@ impl Bindings {
             return Ok(text.split('|').map(|value| value.trim().into()).collect());
         };
         let (last, step) = rest.split_once(" by ").unwrap_or((rest, "1"));
-        let [first, last, step] = [first, last, step].map(|part| self.number(&list.with_text(part)));
+        let [first, last, step] =
+            [first, last, step].map(|part| self.number(&list.with_text(part)));
         let (first, step) = (first?, step?);
         let steps = (last? - first) / step;
         if step <= 0.0 || !(0.0..MOST_IN_RANGE).contains(&steps) {
-            return Err(list.error(format!("“{}” must rise, through at most 1,000 values", link::shorten(&text))));
+            return Err(list.error(format!(
+                "“{}” must rise, through at most 1,000 values",
+                link::shorten(&text)
+            )));
         }
         let steps = if formula::is_equal(steps, steps.round()) { steps.round() } else { steps };
         Ok((0..=steps as u32).map(|nth| formatting::exact(first + step * f64::from(nth))).collect())
@@ -110,14 +125,18 @@ impl Bindings {
     }
 
     fn evaluate(&self, line: &Template) -> Result<f64, LineError> {
-        let text = self.fill(&line.with_text(&line.code().replace("`, `", " and ")), Style::Link)?;
-        formula::evaluate(&text, self).map_err(|why| line.error(format!("in “{}”: {why}", link::shorten(&text))))
+        let text =
+            self.fill(&line.with_text(&line.code().replace("`, `", " and ")), Style::Link)?;
+        formula::evaluate(&text, self)
+            .map_err(|why| line.error(format!("in “{}”: {why}", link::shorten(&text))))
     }
 
     pub fn number(&self, formula: &Template) -> Result<f64, LineError> {
         match self.evaluate(formula)? {
             value if value.is_finite() => Ok(value),
-            _ => Err(formula.error(format!("“{}” has no value here", link::shorten(formula.code())))),
+            _ => {
+                Err(formula.error(format!("“{}” has no value here", link::shorten(formula.code()))))
+            }
         }
     }
 
@@ -133,12 +152,13 @@ impl Bindings {
                 text.extend(["{", part]);
                 continue;
             }
-            let (gap, after) = part.split_once('}').ok_or_else(|| template.error("a “{” lacks its “}”"))?;
+            let (gap, after) =
+                part.split_once('}').ok_or_else(|| template.error("a “{” lacks its “}”"))?;
             text.extend([&self.gap(&template.with_text(gap), style)?, after]);
             if text.len() > MOST_FILLED_BYTES {
-                return Err(
-                    template.error(format!("with its gaps filled, this has more than {MOST_FILLED_BYTES} bytes"))
-                );
+                return Err(template.error(format!(
+                    "with its gaps filled, this has more than {MOST_FILLED_BYTES} bytes"
+                )));
             }
         }
         Ok(text)
@@ -147,12 +167,16 @@ impl Bindings {
     /// A name, a formula, or `formula|words for 1|words for other values`.
     fn gap(&self, gap: &Template, style: Style) -> Result<String, LineError> {
         if let [formula, one, other] = Vec::from_iter(gap.text.split('|'))[..] {
-            return Ok(if self.number(&gap.with_text(formula))? == 1.0 { one } else { other }.into());
+            return Ok(
+                if self.number(&gap.with_text(formula))? == 1.0 { one } else { other }.into()
+            );
         }
         Ok(match (self.drawn(&gap.text), self.readout(&gap.text), style) {
             (Some(text), _, Style::Link) => text.into(),
             (Some(text), _, Style::Prose) if decimal::parse(text).is_none() => text.into(),
-            (Some(text), _, Style::Prose) if has_few_decimals(text) => decimal::with_thousands_separators(text),
+            (Some(text), _, Style::Prose) if has_few_decimals(text) => {
+                decimal::with_thousands_separators(text)
+            }
             (None, Some(readout), Style::Prose) => with_unit(readout),
             (_, _, Style::Prose) => formatting::shown(self.number(gap)?),
             (_, _, Style::Link) => formatting::exact(self.number(gap)?),
@@ -163,23 +187,31 @@ impl Bindings {
 /// A given number such as 99.99 must not be rounded.
 fn has_few_decimals(number: &str) -> bool {
     const FEW: usize = 4;
-    !number.contains(['e', 'E']) && number.split_once('.').is_none_or(|(_, decimals)| decimals.len() <= FEW)
+    !number.contains(['e', 'E'])
+        && number.split_once('.').is_none_or(|(_, decimals)| decimals.len() <= FEW)
 }
 
 impl Names for Bindings {
     fn value(&self, name: &str) -> Result<f64, String> {
         match (self.drawn(name), self.readout(name)) {
-            (Some(text), _) => {
-                decimal::parse(text).ok_or_else(|| format!("“{name}” stands for words, not for a number"))
-            }
+            (Some(text), _) => decimal::parse(text)
+                .ok_or_else(|| format!("“{name}” stands for words, not for a number")),
             (None, Some(readout)) => Ok(readout.value.unwrap_or(f64::NAN)),
             (None, None) if self.drawn.is_empty() && self.readouts.is_empty() => {
                 Err(format!("no earlier line draws “{name}”"))
             }
             (None, None) => {
-                let known = self.drawn.iter().map(|(name, _)| &**name).chain(self.readouts.iter().map(|it| it.key));
-                let hint = if name.contains('-') { " (a minus needs spaces around it)" } else { "" };
-                Err(format!("there is no “{name}”{hint}; the names here are: {}", Vec::from_iter(known).join(", ")))
+                let known = self
+                    .drawn
+                    .iter()
+                    .map(|(name, _)| &**name)
+                    .chain(self.readouts.iter().map(|it| it.key));
+                let hint =
+                    if name.contains('-') { " (a minus needs spaces around it)" } else { "" };
+                Err(format!(
+                    "there is no “{name}”{hint}; the names here are: {}",
+                    Vec::from_iter(known).join(", ")
+                ))
             }
         }
     }

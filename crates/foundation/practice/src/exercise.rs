@@ -55,7 +55,9 @@ impl Exercise {
     }
 
     pub(crate) fn require(&self, key: Key) -> Result<&Template, LineError> {
-        self.get(key).ok_or_else(|| self.question.error(format!("this exercise needs a line “- {}:”", key.name())))
+        self.get(key).ok_or_else(|| {
+            self.question.error(format!("this exercise needs a line “- {}:”", key.name()))
+        })
     }
 }
 

@@ -19,7 +19,8 @@ pub fn exact(value: f64) -> String {
     trimmed(value, MOST_DECIMALS)
 }
 
-/// At least six digits, and no comma that could be taken for a decimal one: “462.963”, “1700”, “86 400”.
+/// At least six digits, and no comma that could be taken for a decimal one: “462.963”, “1700”, “86
+/// 400”.
 pub(crate) fn unambiguous(value: f64) -> String {
     const SMALLEST_GROUPED: f64 = 10_000.0;
     with_digits(value, 6).replace(',', if value.abs() < SMALLEST_GROUPED { "" } else { "\u{202f}" })

@@ -1,4 +1,5 @@
-//! Arithmetic and conditions over names: `ceil(load / 2)`, `w + r > n and strong holds`. True is 1, and false is 0.
+//! Arithmetic and conditions over names: `ceil(load / 2)`, `w + r > n and strong holds`. True is 1,
+//! and false is 0.
 
 use quantity::{Number, Separators};
 
@@ -32,10 +33,15 @@ fn add(one: f64, other: f64) -> f64 {
 /// `0.3 mod 0.1` is 0.
 fn remainder(value: f64, divisor: f64) -> f64 {
     let rest = value.rem_euclid(divisor);
-    if rest.fract() != 0.0 && without_rounding_error(value / divisor).fract() == 0.0 { 0.0 } else { rest }
+    if rest.fract() != 0.0 && without_rounding_error(value / divisor).fract() == 0.0 {
+        0.0
+    } else {
+        rest
+    }
 }
 
-/// Rounds a half away from 0, even if binary fractions have left it slightly short, as in `1.005 * 100`.
+/// Rounds a half away from 0, even if binary fractions have left it slightly short, as in
+/// `1.005 * 100`.
 fn round(value: f64) -> f64 {
     (without_rounding_error(2.0 * value) / 2.0).round()
 }
@@ -89,7 +95,11 @@ fn call(function: &str, arguments: &[f64]) -> Result<f64, String> {
         ("max", [first, others @ ..]) => others.iter().copied().fold(*first, f64::max),
         ("if", [condition, then, _]) if is_true(*condition) => *then,
         ("if", [_, _, otherwise]) => *otherwise,
-        _ => return Err("the functions are floor(x), ceil(x), round(x), abs(x), min(…), max(…) and if(x, y, z)".into()),
+        _ => {
+            return Err("the functions are floor(x), ceil(x), round(x), abs(x), min(…), max(…) \
+                        and if(x, y, z)"
+                .into());
+        }
     })
 }
 
@@ -97,8 +107,9 @@ fn call(function: &str, arguments: &[f64]) -> Result<f64, String> {
 fn tokens(text: &str) -> Vec<&str> {
     let (mut all, mut rest) = (Vec::new(), text.trim());
     while let Some(first) = rest.chars().next() {
-        let word =
-            |signs: &str| rest.find(|it: char| !it.is_alphanumeric() && !signs.contains(it)).unwrap_or(rest.len());
+        let word = |signs: &str| {
+            rest.find(|it: char| !it.is_alphanumeric() && !signs.contains(it)).unwrap_or(rest.len())
+        };
         let length = match first {
             '0'..='9' | '.' => match Number::at_start(rest, Separators::Plain) {
                 Ok((_, after)) => word(".").max(rest.len() - after.len()),
@@ -122,7 +133,9 @@ pub fn evaluate(text: &str, names: &dyn Names) -> Result<f64, String> {
     let mut reader = Reader { rest: &tokens, names };
     let value = reader.above(Precedence::Lowest)?;
     match reader.rest.first() {
-        Some(token) => Err(format!("a sign such as + or * is missing before “{}”", link::shorten(token))),
+        Some(token) => {
+            Err(format!("a sign such as + or * is missing before “{}”", link::shorten(token)))
+        }
         None => Ok(value),
     }
 }
@@ -143,8 +156,12 @@ impl Reader<'_> {
         while let Some((precedence, apply)) = self.rest.first().and_then(|sign| operator(sign))
             && precedence > least
         {
-            if precedence == previous && matches!(precedence, Precedence::Comparison | Precedence::Power) {
-                return Err("two comparisons need “and” between them, and two powers need brackets".into());
+            if precedence == previous
+                && matches!(precedence, Precedence::Comparison | Precedence::Power)
+            {
+                return Err("two comparisons need “and” between them, and two powers need \
+                            brackets"
+                    .into());
             }
             self.rest.split_off_first();
             (value, previous) = (apply(value, self.above(precedence)?), precedence);
@@ -159,9 +176,11 @@ impl Reader<'_> {
                 [value] => Ok(value),
                 _ => Err("write numbers in a formula without commas".into()),
             },
-            other if !other.starts_with(char::is_alphabetic) => Number::parse(other, Separators::Plain)
-                .map(|number| number.value)
-                .map_err(|_| format!("“{}” is not a number", link::shorten(other))),
+            other if !other.starts_with(char::is_alphabetic) => {
+                Number::parse(other, Separators::Plain)
+                    .map(|number| number.value)
+                    .map_err(|_| format!("“{}” is not a number", link::shorten(other)))
+            }
             function if self.skip("(") => call(function, &self.arguments()?),
             check if self.skip("holds") => Ok(self.names.holds(check)?.into()),
             check if self.skip("fails") => Ok((!self.names.holds(check)?).into()),
@@ -227,7 +246,18 @@ mod tests {
 
     #[test]
     fn what_could_be_misread_is_refused() {
-        for text in ["", "1 +", "(1", "1 2", "1 < 2 < 3", "(1,000)", "5k", "ceil(1, 2)", "½", &"(".repeat(100_000)] {
+        for text in [
+            "",
+            "1 +",
+            "(1",
+            "1 2",
+            "1 < 2 < 3",
+            "(1,000)",
+            "5k",
+            "ceil(1, 2)",
+            "½",
+            &"(".repeat(100_000),
+        ] {
             assert!(evaluate(text, &Sample).is_err(), "{text}");
         }
     }

@@ -1,5 +1,6 @@
-//! Exercises: questions whose numbers are generated from a seed, and whose answers the simulations compute.
-//! `docs/exercises.md` describes the file format. This crate uses neither the DOM nor a clock.
+//! Exercises: questions whose numbers are generated from a seed, and whose answers the simulations
+//! compute. `docs/exercises.md` describes the file format. This crate uses neither the DOM nor a
+//! clock.
 
 mod bindings;
 mod exercise;

@@ -1,4 +1,5 @@
-//! Our exercises. Like lessons, they are in no program: the page fetches one file with those of all topics.
+//! Our exercises. Like lessons, they are in no program: the page fetches one file with those of all
+//! topics.
 
 use crate::{Exercise, Origin, markdown};
 use explainer::lesson::{FileError, library, slug_of};
@@ -11,7 +12,11 @@ pub fn read(bundle: &str) -> Result<Vec<Exercise>, FileError> {
             Some(slug) => markdown::parse(text, Origin::Ours([topic, "/", slug].concat()), topic),
             None => Err((1, "name the file like 01-smallest-read.md, the easiest first".into())),
         };
-        exercise.map_err(|(line, why)| FileError { file: format!("topics/{topic}/exercises/{file}"), line, why })
+        exercise.map_err(|(line, why)| FileError {
+            file: format!("topics/{topic}/exercises/{file}"),
+            line,
+            why,
+        })
     };
     library::files_in(bundle).map(read_one).collect()
 }
@@ -20,7 +25,11 @@ pub fn read(bundle: &str) -> Result<Vec<Exercise>, FileError> {
 #[cfg(not(target_arch = "wasm32"))]
 pub fn bundle(topic: &str) -> std::io::Result<String> {
     let folder = explainer::topic_folder(topic).join("exercises");
-    if folder.exists() { library::bundle_folder(folder, &[topic, "/"].concat()) } else { Ok(String::new()) }
+    if folder.exists() {
+        library::bundle_folder(folder, &[topic, "/"].concat())
+    } else {
+        Ok(String::new())
+    }
 }
 
 /// A topic's exercises, the easiest first.

@@ -11,10 +11,12 @@ const MOST_BYTES: usize = 8_000;
 const MOST_OPTIONS: usize = 9;
 const USUAL_SECONDS: u32 = 60;
 
-/// Whether a file is meant as an exercise. A lesson, which has sections, may have such a line in its text.
+/// Whether a file is meant as an exercise. A lesson, which has sections, may have such a line in
+/// its text.
 pub fn is_exercise(text: &str) -> bool {
     let lines = lines_of(text);
-    let is_version = |line: &Line| line.after(Key::Exercise.name()).is_some_and(|it| it.parse::<u32>().is_ok());
+    let is_version =
+        |line: &Line| line.after(Key::Exercise.name()).is_some_and(|it| it.parse::<u32>().is_ok());
     lines.iter().any(is_version) && !lines.iter().any(|line| line.heading("##").is_some())
 }
 
@@ -25,26 +27,37 @@ pub fn read(text: &str) -> Result<Exercise, LineError> {
 
 pub(crate) fn parse(text: &str, origin: Origin, topic: &str) -> Result<Exercise, LineError> {
     if text.len() > MOST_BYTES {
-        return Err((1, format!("an exercise may have {MOST_BYTES} bytes, and this one has {}", text.len())));
+        return Err((
+            1,
+            format!("an exercise may have {MOST_BYTES} bytes, and this one has {}", text.len()),
+        ));
     }
     let mut all = lines_of(text);
     check_version(&all)?;
     mark_code(&mut all)?;
     let mut rest = Lines(&all);
-    let Some((_, title)) = rest.take(|line| line.heading("#").filter(|title| !title.is_empty())) else {
-        return Err((1, "an exercise begins with its title, such as “# The smallest read quorum”".into()));
+    let Some((_, title)) = rest.take(|line| line.heading("#").filter(|title| !title.is_empty()))
+    else {
+        return Err((
+            1,
+            "an exercise begins with its title, such as “# The smallest read quorum”".into(),
+        ));
     };
     let mut lines = Vec::new();
     read_list(&mut rest, &mut lines)?;
     let Some((first, question)) = quotation(&mut rest) else {
         let line = rest.any().map_or(all.len(), |line| line.number);
-        return Err((line, "the question must follow the first list; begin its lines with “>”".into()));
+        return Err((
+            line,
+            "the question must follow the first list; begin its lines with “>”".into(),
+        ));
     };
     let options = read_options(&mut rest)?;
     read_list(&mut rest, &mut lines)?;
     let explanation = read_explanation(rest, all.len())?;
     let question = Template { line: first.number, text: question };
-    let (title, topic, seconds, remembers) = (title.into(), topic.into(), USUAL_SECONDS, String::new());
+    let (title, topic, seconds, remembers) =
+        (title.into(), topic.into(), USUAL_SECONDS, String::new());
     described(Exercise {
         origin,
         title,
@@ -60,10 +73,16 @@ pub(crate) fn parse(text: &str, origin: Origin, topic: &str) -> Result<Exercise,
 }
 
 fn check_version(lines: &[Line]) -> Result<(), LineError> {
-    match lines.iter().find_map(|line| Some((line, line.after(Key::Exercise.name())?.parse::<u32>().ok()?))) {
+    match lines
+        .iter()
+        .find_map(|line| Some((line, line.after(Key::Exercise.name())?.parse::<u32>().ok()?)))
+    {
         Some((_, FORMAT)) => Ok(()),
-        None | Some((_, 0)) => Err((1, format!("write “- Exercise: {FORMAT}” under the title: the format’s version"))),
-        Some((line, _)) => line.error("this exercise was written for a newer version of Moving Parts; open it there"),
+        None | Some((_, 0)) => {
+            Err((1, format!("write “- Exercise: {FORMAT}” under the title: the format’s version")))
+        }
+        Some((line, _)) => line
+            .error("this exercise was written for a newer version of Moving Parts; open it there"),
     }
 }
 
@@ -77,13 +96,21 @@ fn keyed(line: Line<'_>) -> Option<(Key, &str)> {
 
 fn read_list(rest: &mut Lines, lines: &mut Vec<(Key, Template)>) -> Result<(), LineError> {
     // As in a lesson, “Answer:” needs no dash.
-    while let Some((line, item)) = rest.take(|line| line.item().or(line.after(Key::Answer.name()))) {
+    while let Some((line, item)) = rest.take(|line| line.item().or(line.after(Key::Answer.name())))
+    {
         let Some((key, value)) = keyed(line) else {
-            let (name, known) = (item.split(':').next().unwrap_or(item), Key::ALL.map(|(_, name)| name).join(", "));
-            return line.error(format!("an exercise has no line “{}”: the lines are {known}", link::shorten(name)));
+            let (name, known) =
+                (item.split(':').next().unwrap_or(item), Key::ALL.map(|(_, name)| name).join(", "));
+            return line.error(format!(
+                "an exercise has no line “{}”: the lines are {known}",
+                link::shorten(name)
+            ));
         };
         if !key.may_repeat() && lines.iter().any(|(known, _)| *known == key) {
-            return line.error(format!("this exercise already has a line “{}”; remove one of them", key.name()));
+            return line.error(format!(
+                "this exercise already has a line “{}”; remove one of them",
+                key.name()
+            ));
         }
         lines.push((key, wrapped(line, value, rest)));
     }
@@ -94,7 +121,8 @@ fn read_options(rest: &mut Lines) -> Result<Vec<(Template, Option<Template>)>, L
     let mut options = Vec::new();
     while let Some((line, first)) = rest.take(Line::numbered_item) {
         if options.len() == MOST_OPTIONS {
-            return line.error(format!("a question may have {MOST_OPTIONS} answers; remove this one"));
+            return line
+                .error(format!("a question may have {MOST_OPTIONS} answers; remove this one"));
         }
         let option = wrapped(line, first, rest);
         let remark = rest.take(|line| line.item().filter(|_| keyed(line).is_none()));
@@ -105,11 +133,17 @@ fn read_options(rest: &mut Lines) -> Result<Vec<(Template, Option<Template>)>, L
 
 fn read_explanation(mut rest: Lines, last_line: usize) -> Result<Template, LineError> {
     let line = Lines(rest.0).any().map_or(last_line, |line| line.number);
-    let stray = rest.0.iter().copied().find(|line| !line.is_code && line.item().is_some() && keyed(*line).is_some());
+    let stray = rest
+        .0
+        .iter()
+        .copied()
+        .find(|line| !line.is_code && line.item().is_some() && keyed(*line).is_some());
     let text = rest.text();
     match stray.or(rest.any()) {
         Some(line) => line.error("this line is out of place; the explanation comes last"),
-        None if text.is_empty() => Err((line, "the exercise has no explanation; end it with a paragraph".into())),
+        None if text.is_empty() => {
+            Err((line, "the exercise has no explanation; end it with a paragraph".into()))
+        }
         None => Ok(Template { line, text }),
     }
 }
@@ -118,9 +152,11 @@ fn read_explanation(mut rest: Lines, last_line: usize) -> Result<Template, LineE
 fn described(mut exercise: Exercise) -> Result<Exercise, LineError> {
     let run = exercise.require(Key::Run)?;
     let in_run = run.code().split_once("#/").and_then(|(_, link)| link.split('?').next());
-    let topic = in_run.or(exercise.get(Key::Explainer).map(Template::code)).unwrap_or(&exercise.topic);
+    let topic =
+        in_run.or(exercise.get(Key::Explainer).map(Template::code)).unwrap_or(&exercise.topic);
     if topic.is_empty() {
-        return Err(run.error("this run names no explainer; paste the whole link, such as `#/quorum?n={n}`"));
+        return Err(run
+            .error("this run names no explainer; paste the whole link, such as `#/quorum?n={n}`"));
     }
     exercise.topic = topic.into();
     if let Some(line) = exercise.get(Key::Takes) {
@@ -130,7 +166,8 @@ fn described(mut exercise: Exercise) -> Result<Exercise, LineError> {
     }
     if let Some(line) = exercise.get(Key::TaughtIn) {
         let named = link::parse(&["#/?lesson=", line.code()].concat()).0.lesson;
-        let (lesson, number) = named.ok_or(line.error("write a lesson and a step, such as `majority.2`"))?;
+        let (lesson, number) =
+            named.ok_or(line.error("write a lesson and a step, such as `majority.2`"))?;
         exercise.taught_in = Some((lesson, number - 1));
     }
     exercise.remembers = exercise.get(Key::Remember).map_or("", Template::code).into();

@@ -20,5 +20,8 @@ pub fn in_recap(lesson_name: &str, recap: &str) -> Vec<Takeaway> {
         Block::List(list) => list.items.into_iter().map(|item| item.text).collect(),
         Block::Table(_) | Block::Code(_) => Vec::new(),
     });
-    texts.zip(1..).map(|(text, number)| Takeaway { name: format!("{lesson_name}.{number}"), text }).collect()
+    texts
+        .zip(1..)
+        .map(|(text, number)| Takeaway { name: format!("{lesson_name}.{number}"), text })
+        .collect()
 }

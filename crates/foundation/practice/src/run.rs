@@ -19,23 +19,38 @@ pub struct Run {
 
 impl Run {
     /// The run that decides the answer.
-    pub(crate) fn deciding(exercise: &Exercise, numbers: &Bindings, entry: &Entry) -> Result<Run, LineError> {
-        let lines = [(Key::Run, "run"), (Key::Until, "until"), (Key::Parts, "parts"), (Key::Picture, "picture")];
+    pub(crate) fn deciding(
+        exercise: &Exercise,
+        numbers: &Bindings,
+        entry: &Entry,
+    ) -> Result<Run, LineError> {
+        let lines = [
+            (Key::Run, "run"),
+            (Key::Until, "until"),
+            (Key::Parts, "parts"),
+            (Key::Picture, "picture"),
+        ];
         Run::of_lines(exercise, &lines, numbers, entry)
     }
 
     /// The still beside the question, if there is one.
-    pub(crate) fn before(exercise: &Exercise, numbers: &Bindings, entry: &Entry) -> Result<Option<Run>, LineError> {
+    pub(crate) fn before(
+        exercise: &Exercise,
+        numbers: &Bindings,
+        entry: &Entry,
+    ) -> Result<Option<Run>, LineError> {
         let run = match exercise.get(Key::Before) {
             Some(line) if line.code() == "none" => return Ok(None),
             Some(_) => Key::Before,
             None if exercise.require(Key::Run)?.text.contains("{tried") => return Ok(None),
             None => Key::Run,
         };
-        Run::of_lines(exercise, &[(run, "run"), (Key::PartsBefore, "parts")], numbers, entry).map(Some)
+        Run::of_lines(exercise, &[(run, "run"), (Key::PartsBefore, "parts")], numbers, entry)
+            .map(Some)
     }
 
-    /// Each line means what the line with the given name does in a lesson's step. The first has the link.
+    /// Each line means what the line with the given name does in a lesson's step. The first has the
+    /// link.
     fn of_lines(
         exercise: &Exercise,
         lines: &[(Key, &str)],
@@ -45,7 +60,8 @@ impl Run {
         let mut step = DraftStep { topic: exercise.topic.clone(), ..DraftStep::default() };
         for (key, name) in lines {
             if let Some(line) = exercise.get(*key) {
-                properties::set(&mut step, name, &numbers.fill(line, Style::Link)?).map_err(|why| line.error(why))?;
+                properties::set(&mut step, name, &numbers.fill(line, Style::Link)?)
+                    .map_err(|why| line.error(why))?;
             }
         }
         let line = exercise.require(lines[0].0)?.line;
@@ -62,8 +78,13 @@ impl Run {
     pub fn open(&self, entry: &Entry) -> Result<Box<dyn Player>, LineError> {
         let (mut player, complaints) = (entry.open)(&self.attempt.link);
         refuse(&complaints, self.line)?;
-        if let Some(part) = self.parts.iter().find(|key| !Parts::keys(player.parts()).contains(&key.as_str())) {
-            return Err((self.line, format!("this run’s picture has no part “{}”", link::shorten(part))));
+        if let Some(part) =
+            self.parts.iter().find(|key| !Parts::keys(player.parts()).contains(&key.as_str()))
+        {
+            return Err((
+                self.line,
+                format!("this run’s picture has no part “{}”", link::shorten(part)),
+            ));
         }
         player.seek(self.attempt.until.max(player.now()));
         handout::refine(&mut *player);
@@ -83,5 +104,7 @@ impl Run {
 }
 
 fn refuse(complaints: &[link::Complaint], line: usize) -> Result<(), LineError> {
-    complaints.first().map_or(Ok(()), |first| Err((line, format!("in the run, {}: {}", first.part, first.why))))
+    complaints
+        .first()
+        .map_or(Ok(()), |first| Err((line, format!("in the run, {}: {}", first.part, first.why))))
 }

@@ -20,8 +20,11 @@ enum Wanted {
     Only,
 }
 
-const SEARCHES: [(&str, Wanted); 3] =
-    [("smallest of ", Wanted::Smallest), ("largest of ", Wanted::Largest), ("one of ", Wanted::Only)];
+const SEARCHES: [(&str, Wanted); 3] = [
+    ("smallest of ", Wanted::Smallest),
+    ("largest of ", Wanted::Largest),
+    ("one of ", Wanted::Only),
+];
 
 /// A candidate, with the names of its run.
 type Trial = (Candidate, Bindings);
@@ -35,12 +38,19 @@ struct Solver<'a> {
 }
 
 impl Exercise {
-    /// The same seed gives the same variant on every machine. `entry` is the explainer of the exercise's topic.
+    /// The same seed gives the same variant on every machine. `entry` is the explainer of the
+    /// exercise's topic.
     pub fn variant(&self, entry: &Entry, seed: u64) -> Result<Variant, LineError> {
         let numbers = Bindings::draw(self, seed)?;
         let field = prose(self.get(Key::Control).or(self.get(Key::Field)), &numbers)?;
         let (label, unit) = field.split_once('_').unwrap_or((&field, ""));
-        let solver = Solver { exercise: self, entry, numbers, label: label.trim().into(), unit: unit.trim().into() };
+        let solver = Solver {
+            exercise: self,
+            entry,
+            numbers,
+            label: label.trim().into(),
+            unit: unit.trim().into(),
+        };
         let mut variant = solver.solve()?;
         if variant.question_kind == QuestionKind::Choice && !variant.is_pointed_at() {
             let mut random = stream(seed, "options");
@@ -70,7 +80,10 @@ impl Solver<'_> {
             before: Run::before(exercise, &self.numbers, self.entry)?,
             question_kind,
             tolerance: self.tolerance(right.answer)?,
-            on_paper: exercise.all(Key::OnPaper).map(|line| self.worked_out(line)).collect::<Result<_, _>>()?,
+            on_paper: exercise
+                .all(Key::OnPaper)
+                .map(|line| self.worked_out(line))
+                .collect::<Result<_, _>>()?,
             mistakes: self.mistakes(&trials, &solved)?,
             explanation: solved.fill(&exercise.explanation, Style::Prose)?,
             candidates: trials.into_iter().map(|(candidate, _)| candidate).collect(),
@@ -90,13 +103,21 @@ impl Solver<'_> {
             return Ok((QuestionKind::Choice, Wanted::Only, self.try_options()?));
         }
         let line = exercise.require(Key::Answer)?;
-        let search = SEARCHES.iter().find_map(|(words, wanted)| Some((*wanted, line.code().strip_prefix(words)?)));
+        let search = SEARCHES
+            .iter()
+            .find_map(|(words, wanted)| Some((*wanted, line.code().strip_prefix(words)?)));
         let Some((wanted, values)) = search else {
-            self.refuse(&[Key::Goal, Key::Control], "this answer; it needs one such as “smallest of 1..9”")?;
+            self.refuse(
+                &[Key::Goal, Key::Control],
+                "this answer; it needs one such as “smallest of 1..9”",
+            )?;
             return Ok((QuestionKind::Number, Wanted::Only, vec![self.read_off(line)?]));
         };
-        let question_kind =
-            if exercise.get(Key::Control).is_some() { QuestionKind::Slider } else { QuestionKind::Number };
+        let question_kind = if exercise.get(Key::Control).is_some() {
+            QuestionKind::Slider
+        } else {
+            QuestionKind::Number
+        };
         Ok((question_kind, wanted, self.try_values(&line.with_text(values))?))
     }
 
@@ -114,23 +135,39 @@ impl Solver<'_> {
     fn read_off(&self, formula: &Template) -> Result<Trial, LineError> {
         let run = Run::deciding(self.exercise, &self.numbers, self.entry)?;
         let ended = self.numbers.with_run(&*run.open(self.entry)?);
-        let (value, caption) = (ended.number(formula)?, prose(self.exercise.get(Key::Caption), &ended)?);
+        let (value, caption) =
+            (ended.number(formula)?, prose(self.exercise.get(Key::Caption), &ended)?);
         Ok((
-            Candidate { answer: Answer::Number(value), words: self.in_words(value), run, caption, meets_goal: true },
+            Candidate {
+                answer: Answer::Number(value),
+                words: self.in_words(value),
+                run,
+                caption,
+                meets_goal: true,
+            },
             ended,
         ))
     }
 
     fn try_values(&self, list: &Template) -> Result<Vec<Trial>, LineError> {
         let texts = self.numbers.values(list)?;
-        let values: Vec<f64> =
-            texts.iter().map(|it| self.numbers.number(&list.with_text(it))).collect::<Result<_, _>>()?;
+        let values: Vec<f64> = texts
+            .iter()
+            .map(|it| self.numbers.number(&list.with_text(it)))
+            .collect::<Result<_, _>>()?;
         if values.len() > MOST_TRIED || !values.is_sorted() {
-            return Err(list.error(format!("write at most {MOST_TRIED} values, the smallest first")));
+            return Err(
+                list.error(format!("write at most {MOST_TRIED} values, the smallest first"))
+            );
         }
         let mut trials = Vec::new();
         for value in values {
-            trials.push(self.trial(Answer::Number(value), self.in_words(value), &formatting::exact(value), &trials)?);
+            trials.push(self.trial(
+                Answer::Number(value),
+                self.in_words(value),
+                &formatting::exact(value),
+                &trials,
+            )?);
         }
         Ok(trials)
     }
@@ -138,8 +175,12 @@ impl Solver<'_> {
     fn try_options(&self) -> Result<Vec<Trial>, LineError> {
         let mut trials = Vec::new();
         for (index, (line, _)) in self.exercise.options.iter().enumerate() {
-            let Some((words, tried)) = line.text.strip_suffix('`').and_then(|text| text.rsplit_once('`')) else {
-                return Err(line.error("end this answer with what {tried} stands for, between ` signs"));
+            let Some((words, tried)) =
+                line.text.strip_suffix('`').and_then(|text| text.rsplit_once('`'))
+            else {
+                return Err(
+                    line.error("end this answer with what {tried} stands for, between ` signs")
+                );
             };
             let words = self.numbers.fill(&line.with_text(words), Style::Prose)?;
             let tried = self.numbers.fill(&line.with_text(tried), Style::Link)?;
@@ -148,7 +189,13 @@ impl Solver<'_> {
         Ok(trials)
     }
 
-    fn trial(&self, answer: Answer, words: String, tried: &str, earlier: &[Trial]) -> Result<Trial, LineError> {
+    fn trial(
+        &self,
+        answer: Answer,
+        words: String,
+        tried: &str,
+        earlier: &[Trial],
+    ) -> Result<Trial, LineError> {
         let mut numbers = self.numbers.clone();
         numbers.set("tried", tried);
         let run = Run::deciding(self.exercise, &numbers, self.entry)?;
@@ -165,7 +212,9 @@ impl Solver<'_> {
     fn right_one<'t>(&self, trials: &'t [Trial], wanted: Wanted) -> Result<&'t Trial, LineError> {
         let good = Vec::from_iter(trials.iter().filter(|(candidate, _)| candidate.meets_goal));
         match (wanted, &good[..]) {
-            (Wanted::Smallest, [right, ..]) | (Wanted::Largest, [.., right]) | (Wanted::Only, [right]) => Ok(right),
+            (Wanted::Smallest, [right, ..])
+            | (Wanted::Largest, [.., right])
+            | (Wanted::Only, [right]) => Ok(right),
             _ => Err(self
                 .exercise
                 .require(Key::Goal)?
@@ -174,7 +223,9 @@ impl Solver<'_> {
     }
 
     fn tolerance(&self, right: Answer) -> Result<f64, LineError> {
-        let (Some(line), Answer::Number(right)) = (self.exercise.get(Key::Within), right) else { return Ok(0.0) };
+        let (Some(line), Answer::Number(right)) = (self.exercise.get(Key::Within), right) else {
+            return Ok(0.0);
+        };
         let distance = match line.code().strip_suffix('%') {
             Some(percent) => right * self.numbers.number(&line.with_text(percent))? / 100.0,
             None => self.numbers.number(line)?,
@@ -189,15 +240,24 @@ impl Solver<'_> {
             return Ok(Answer::Number(value));
         }
         let index = (0..self.exercise.options.len()).find(|index| (index + 1) as f64 == value);
-        index.map(Answer::Option).ok_or_else(|| formula.error("this must give the number of one of the answers"))
+        index
+            .map(Answer::Option)
+            .ok_or_else(|| formula.error("this must give the number of one of the answers"))
     }
 
-    fn mistakes(&self, trials: &[Trial], solved: &Bindings) -> Result<Vec<(Answer, String)>, LineError> {
+    fn mistakes(
+        &self,
+        trials: &[Trial],
+        solved: &Bindings,
+    ) -> Result<Vec<(Answer, String)>, LineError> {
         let mut all = Vec::new();
         for line in self.exercise.all(Key::Mistake) {
-            let (formula, words) =
-                key_and_rest(&line.text).ok_or(line.error("begin with a formula between ` signs"))?;
-            all.push((self.worked_out(&line.with_text(formula))?, solved.fill(&line.with_text(words), Style::Prose)?));
+            let (formula, words) = key_and_rest(&line.text)
+                .ok_or(line.error("begin with a formula between ` signs"))?;
+            all.push((
+                self.worked_out(&line.with_text(formula))?,
+                solved.fill(&line.with_text(words), Style::Prose)?,
+            ));
         }
         for ((_, remark), (candidate, ended)) in self.exercise.options.iter().zip(trials) {
             if remark.is_some() && !candidate.meets_goal {

@@ -1,5 +1,6 @@
-//! The URL parameters that select exercises: `topics=quorum,cache`, `exercise=quorum/smallest-read`, and
-//! `exercise-text=` for a teacher's own exercise. Each parameter may be repeated.
+//! The URL parameters that select exercises: `topics=quorum,cache`,
+//! `exercise=quorum/smallest-read`, and `exercise-text=` for a teacher's own exercise. Each
+//! parameter may be repeated.
 
 use crate::{Exercise, Origin};
 use link::Link;
@@ -51,13 +52,16 @@ pub fn named(link: &Link, ours: &[Exercise]) -> Result<Vec<Exercise>, String> {
 }
 
 fn own(packed: &str) -> Result<Exercise, String> {
-    crate::read(&link::packed::unpack(packed)?).map_err(|(line, why)| format!("line {line} of the exercise: {why}"))
+    crate::read(&link::packed::unpack(packed)?)
+        .map_err(|(line, why)| format!("line {line} of the exercise: {why}"))
 }
 
 fn listed(names: &str, ours: &[Exercise]) -> Result<Vec<Exercise>, String> {
     let mut all = Vec::new();
     for name in names.split(',').map(str::trim) {
-        let found = Vec::from_iter(ours.iter().filter(|it| it.topic == name || it.id() == Some(name)).cloned());
+        let found = Vec::from_iter(
+            ours.iter().filter(|it| it.topic == name || it.id() == Some(name)).cloned(),
+        );
         if found.is_empty() {
             return Err(format!("there is no exercise for “{}”", link::shorten(name)));
         }

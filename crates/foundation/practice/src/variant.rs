@@ -14,7 +14,8 @@ pub struct Variant {
     /// The words before and after a number: “R =”, and “replicas”. Either may be empty.
     pub label: String,
     pub unit: String,
-    /// The answers that have been run: the options, or the values that were tried, or else the right number alone.
+    /// The answers that have been run: the options, or the values that were tried, or else the
+    /// right number alone.
     pub candidates: Vec<Candidate>,
     pub right: Candidate,
     /// A number is right if it is at most this far from the right one.
@@ -54,7 +55,8 @@ pub struct Candidate {
 }
 
 impl Candidate {
-    /// The name and the id of the thing in the picture that stands for this option: “Willow”, `server-2`.
+    /// The name and the id of the thing in the picture that stands for this option: “Willow”,
+    /// `server-2`.
     pub fn thing(&self) -> Option<(&str, &str)> {
         pieces(&self.words).into_iter().find_map(|piece| match piece {
             Piece::About(name, thing) => Some((name, thing)),
@@ -74,7 +76,10 @@ impl Variant {
 
     /// What a reader is told who has made one of the usual mistakes.
     pub fn remark(&self, answer: Answer) -> Option<&str> {
-        let made = self.mistakes.iter().find(|(mistake, _)| is_near(answer, *mistake, self.tolerance_around(*mistake)));
+        let made = self
+            .mistakes
+            .iter()
+            .find(|(mistake, _)| is_near(answer, *mistake, self.tolerance_around(*mistake)));
         if self.accepts(answer) { None } else { made.map(|(_, remark)| &**remark) }
     }
 
@@ -92,7 +97,9 @@ impl Variant {
     pub fn in_words(&self, answer: Answer) -> String {
         match answer {
             Answer::Number(value) => with_unit(value, &self.unit),
-            Answer::Option(_) => self.candidate(answer).map(|it| plain(&it.words, &[])).unwrap_or_default(),
+            Answer::Option(_) => {
+                self.candidate(answer).map(|it| plain(&it.words, &[])).unwrap_or_default()
+            }
         }
     }
 

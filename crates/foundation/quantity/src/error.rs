@@ -21,7 +21,9 @@ impl fmt::Display for Error<'_> {
         let (text, problem) = match *self {
             Error::NoNumber("") => return out.write_str("a number is missing"),
             Error::NoNumber(text) => (text, "is not a number"),
-            Error::MisplacedSeparator(text) => (text, "has a misplaced comma or point; write 1200.5 or 1,200.5"),
+            Error::MisplacedSeparator(text) => {
+                (text, "has a misplaced comma or point; write 1200.5 or 1,200.5")
+            }
             Error::TooLarge(text) => (text, "is too large"),
             Error::Unexpected(text) => (text, "after the number is not a known unit"),
         };

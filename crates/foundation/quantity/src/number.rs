@@ -14,7 +14,8 @@ pub enum Separators {
     Ungrouped,
     /// As programs print numbers in any locale: `1,200.5`, `1.200,5`, `0,84`, `1_000`, `1’000`.
     Printed,
-    /// Also `10 000`, `1.000.000` and `10,00,000`, which in pasted data may be columns or a version.
+    /// Also `10 000`, `1.000.000` and `10,00,000`, which in pasted data may be columns or a
+    /// version.
     Typed,
 }
 
@@ -55,11 +56,20 @@ impl Number {
         let (exponent, rest) = split_exponent(rest);
         let source = &text[..text.len() - rest.len()];
         // Logs have millions of plain numbers, which need no copy.
-        if separators != Separators::Typed && matches!(groups[..], [] | [('.', _)]) && source.is_ascii() {
-            return Ok((Number { value: finite(decimal::parse(source), source)?, alternative: None }, rest));
+        if separators != Separators::Typed
+            && matches!(groups[..], [] | [('.', _)])
+            && source.is_ascii()
+        {
+            return Ok((
+                Number { value: finite(decimal::parse(source), source)?, alternative: None },
+                rest,
+            ));
         }
         let value_of = |whole: &[Group], fraction: &str| {
-            finite(decimal::parse(&[sign, first, &joined(whole), ".", fraction, exponent].concat()), source)
+            finite(
+                decimal::parse(&[sign, first, &joined(whole), ".", fraction, exponent].concat()),
+                source,
+            )
         };
 
         let has_point = groups.iter().any(|(mark, _)| *mark == '.');
@@ -67,13 +77,15 @@ impl Number {
         let as_whole = if may_be_whole { Some(value_of(&groups, "")?) } else { None };
         let as_fraction = match groups.split_last() {
             Some(((mark @ ('.' | ','), fraction), whole))
-                if are_thousands(first, whole, separators) && whole.iter().all(|(other, _)| other != mark) =>
+                if are_thousands(first, whole, separators)
+                    && whole.iter().all(|(other, _)| other != mark) =>
             {
                 Some(value_of(whole, fraction)?)
             }
             _ => None,
         };
-        let (english, swapped) = if has_point { (as_fraction, as_whole) } else { (as_whole, as_fraction) };
+        let (english, swapped) =
+            if has_point { (as_fraction, as_whole) } else { (as_whole, as_fraction) };
         let value = english.or(swapped).ok_or(Error::MisplacedSeparator(source))?;
         Ok((Number { value, alternative: english.and(swapped) }, rest))
     }
@@ -89,15 +101,20 @@ impl Number {
     }
 }
 
-/// The integer that a value is, apart from the rounding errors of a conversion. Values beyond `i64` saturate.
+/// The integer that a value is, apart from the rounding errors of a conversion. Values beyond `i64`
+/// saturate.
 pub fn whole(value: f64) -> Option<i64> {
     const ROUNDING_ERROR: f64 = 4.0 * f64::EPSILON;
     let nearest = libm::round(value);
-    if (value - nearest).abs() <= nearest.abs() * ROUNDING_ERROR { Some(nearest as i64) } else { None }
+    if (value - nearest).abs() <= nearest.abs() * ROUNDING_ERROR {
+        Some(nearest as i64)
+    } else {
+        None
+    }
 }
 
-/// Parses a count, exactly. It has no decimals, so every separator must separate thousands. `12_345` is no count,
-/// because ids look like that.
+/// Parses a count, exactly. It has no decimals, so every separator must separate thousands.
+/// `12_345` is no count, because ids look like that.
 pub fn integer(text: &str, separators: Separators) -> Option<i64> {
     let (sign, unsigned) = split_sign(text);
     let (first, groups, rest) = split_groups(unsigned, separators);
@@ -162,8 +179,8 @@ fn next_group<'a>(
 ) -> Option<(Group<'a>, &'a str)> {
     let mark = text.chars().next()?;
     let (digits, rest) = split_digits(&text[mark.len_utf8()..]);
-    let continues_thousands =
-        are_thousands(first, &[(mark, digits)], separators) && earlier.last().is_none_or(|(last, _)| *last == mark);
+    let continues_thousands = are_thousands(first, &[(mark, digits)], separators)
+        && earlier.last().is_none_or(|(last, _)| *last == mark);
     let belongs = match mark {
         _ if separators == Separators::DigitsOnly => false,
         '.' => true,
@@ -178,9 +195,11 @@ fn next_group<'a>(
     if belongs && !digits.is_empty() { Some(((mark, digits), rest)) } else { None }
 }
 
-/// Whether all separators may separate thousands. Without a decimal comma after them, points do so only if typed.
+/// Whether all separators may separate thousands. Without a decimal comma after them, points do so
+/// only if typed.
 fn is_integer(first: &str, groups: &[Group], separators: Separators) -> bool {
-    are_thousands(first, groups, separators) && (separators == Separators::Typed || !matches!(groups, [('.', _), ..]))
+    are_thousands(first, groups, separators)
+        && (separators == Separators::Typed || !matches!(groups, [('.', _), ..]))
 }
 
 /// Whether these digits are a correctly grouped whole number.
@@ -189,9 +208,12 @@ fn are_thousands(first: &str, groups: &[Group], separators: Separators) -> bool 
     if separators == Separators::Ungrouped || middle.iter().any(|(other, _)| other != mark) {
         return false;
     }
-    let is_grouped_by =
-        |length: usize| (1..=length).contains(&first.len()) && middle.iter().all(|(_, digits)| digits.len() == length);
-    let is_indian = separators == Separators::Typed && *mark == ',' && is_grouped_by(INDIAN_GROUP_LENGTH);
+    let is_grouped_by = |length: usize| {
+        (1..=length).contains(&first.len())
+            && middle.iter().all(|(_, digits)| digits.len() == length)
+    };
+    let is_indian =
+        separators == Separators::Typed && *mark == ',' && is_grouped_by(INDIAN_GROUP_LENGTH);
     let is_grouped = is_grouped_by(GROUP_LENGTH) || is_indian;
     *mark == '_' || (is_grouped && last.len() == GROUP_LENGTH && !first.starts_with('0'))
 }

@@ -4,8 +4,8 @@ use crate::number::expect_end;
 use crate::unit::lookup;
 use crate::{Dimension, Error, Number, Separators, Unit, magnitude};
 
-/// Names of units, separated by spaces, such as `("m min", Unit::MINUTE)`. Case matters. The name `""` gives
-/// a bare number a unit, also at the end of `1m30`.
+/// Names of units, separated by spaces, such as `("m min", Unit::MINUTE)`. Case matters. The name
+/// `""` gives a bare number a unit, also at the end of `1m30`.
 type Table<'a> = &'a [(&'a str, Unit)];
 
 /// The words that may follow a number.
@@ -31,12 +31,14 @@ pub struct Quantity<'a> {
     /// With its magnitude: 2,500 for `2.5k`.
     pub number: Number,
     pub unit: Option<Unit>,
-    /// What is counted, such as `requests` in `5 requests/s`. It may be a misspelt unit, so the caller must check it.
+    /// What is counted, such as `requests` in `5 requests/s`. It may be a misspelt unit, so the
+    /// caller must check it.
     pub noun: Option<&'a str>,
 }
 
 impl Quantity<'_> {
-    /// The value in this unit, which a bare number is taken to have. `None` if it measures something else.
+    /// The value in this unit, which a bare number is taken to have. `None` if it measures
+    /// something else.
     pub fn in_unit(&self, unit: Unit) -> Option<f64> {
         self.unit.unwrap_or(unit).convert(self.number.value, unit)
     }
@@ -62,7 +64,8 @@ impl<'t> Notation<'t> {
         Notation { separators, ..self }
     }
 
-    /// The value of a text in this unit, which a bare number is taken to have. `None` if the text is anything else.
+    /// The value of a text in this unit, which a bare number is taken to have. `None` if the text
+    /// is anything else.
     pub fn value(&self, text: &str, unit: Unit) -> Option<f64> {
         self.parse(text).ok().filter(|quantity| quantity.noun.is_none())?.in_unit(unit)
     }
@@ -81,12 +84,16 @@ impl<'t> Notation<'t> {
             && let following = rest.strip_prefix(". ").unwrap_or(rest).trim_start()
             && following.starts_with(|letter: char| letter.is_ascii_digit())
             && let Ok((next, after)) = self.term(following)
-            && let Some(ratio) = next.unit.and_then(|unit| larger.convert(1.0, unit)).filter(|ratio| *ratio > 1.0)
+            && let Some(ratio) =
+                next.unit.and_then(|unit| larger.convert(1.0, unit)).filter(|ratio| *ratio > 1.0)
         {
             let sum = |larger: f64, smaller: f64| larger * ratio + smaller.copysign(larger);
             let value = sum(total.number.value, next.number.value);
             let swapped = sum(total.number.with_decimal_comma(), next.number.with_decimal_comma());
-            total = Quantity { number: Number { value, alternative: Some(swapped).filter(|it| *it != value) }, ..next };
+            total = Quantity {
+                number: Number { value, alternative: Some(swapped).filter(|it| *it != value) },
+                ..next
+            };
             rest = after;
         }
         if total.number.value.is_finite() { Ok((total, rest)) } else { Err(Error::TooLarge(text)) }
@@ -95,7 +102,11 @@ impl<'t> Notation<'t> {
     /// The unit that one word names.
     pub fn unit(&self, word: &str) -> Option<Unit> {
         let own = lookup(self.table, word);
-        if self.vocabulary == Vocabulary::TableOnly { own } else { own.or_else(|| Unit::named(word)) }
+        if self.vocabulary == Vocabulary::TableOnly {
+            own
+        } else {
+            own.or_else(|| Unit::named(word))
+        }
     }
 
     fn term<'a>(&self, text: &'a str) -> Result<(Quantity<'a>, &'a str), Error<'a>> {
@@ -103,8 +114,10 @@ impl<'t> Notation<'t> {
         let (number, mut rest) = Number::at_start(text, self.separators)?;
         let mut quantity = Quantity { number, unit: None, noun: None };
         // A point without decimals, as ntpq prints it: `120.ms`.
-        if let Some(after) = rest.strip_prefix('.').filter(|_| self.separators != Separators::DigitsOnly)
-            && next_word(after).is_some_and(|(word, _)| after.starts_with(word) && self.unit(word).is_some())
+        if let Some(after) =
+            rest.strip_prefix('.').filter(|_| self.separators != Separators::DigitsOnly)
+            && next_word(after)
+                .is_some_and(|(word, _)| after.starts_with(word) && self.unit(word).is_some())
         {
             rest = after;
         }
@@ -148,6 +161,10 @@ impl<'t> Notation<'t> {
 fn next_word(text: &str) -> Option<(&str, &str)> {
     let text = text.trim_start();
     let is_letter = |letter: char| letter.is_ascii_alphabetic() || matches!(letter, 'µ' | 'μ');
-    let end = if text.starts_with('%') { 1 } else { text.find(|letter| !is_letter(letter)).unwrap_or(text.len()) };
+    let end = if text.starts_with('%') {
+        1
+    } else {
+        text.find(|letter| !is_letter(letter)).unwrap_or(text.len())
+    };
     if end == 0 { None } else { Some(text.split_at(end)) }
 }

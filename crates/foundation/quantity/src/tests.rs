@@ -58,7 +58,10 @@ fn units_are_converted() {
 #[test]
 fn a_strict_notation_knows_only_its_table() {
     let notation = Notation::strict(&[("m", Unit::MINUTE), ("", Unit::SECOND)]);
-    assert_eq!(["1m30", "1min", "1k"].map(|text| notation.value(text, Unit::SECOND)), [Some(90.0), None, None]);
+    assert_eq!(
+        ["1m30", "1min", "1k"].map(|text| notation.value(text, Unit::SECOND)),
+        [Some(90.0), None, None]
+    );
 }
 
 #[test]

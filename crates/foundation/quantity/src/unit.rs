@@ -17,7 +17,8 @@ impl Dimension {
     pub const BANDWIDTH: Dimension = Dimension { data: 1, time: -1 };
 }
 
-/// A unit's size in bytes and seconds is a fraction of whole numbers, so that 1 s is exactly 1,000 ms.
+/// A unit's size in bytes and seconds is a fraction of whole numbers, so that 1 s is exactly 1,000
+/// ms.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Unit {
     numerator: f64,
@@ -150,10 +151,14 @@ const MAGNITUDE_WORDS: &[(&str, f64)] = &[
 /// The factor that a word means, as in `300 M` and `2 billion`.
 pub fn magnitude(word: &str) -> Option<f64> {
     let lower = word.lowercase();
-    lookup(MAGNITUDE_LETTERS, word).or_else(|| lookup(MAGNITUDE_WORDS, lower.strip_suffix('s').unwrap_or(&lower)))
+    lookup(MAGNITUDE_LETTERS, word)
+        .or_else(|| lookup(MAGNITUDE_WORDS, lower.strip_suffix('s').unwrap_or(&lower)))
 }
 
 /// Each row of a table has its names separated by spaces.
 pub(crate) fn lookup<T: Copy>(table: &[(&str, T)], word: &str) -> Option<T> {
-    table.iter().find(|(names, _)| names.split(' ').any(|name| name == word)).map(|(_, value)| *value)
+    table
+        .iter()
+        .find(|(names, _)| names.split(' ').any(|name| name == word))
+        .map(|(_, value)| *value)
 }

@@ -4,7 +4,8 @@ use explainer::{ActionButton, Player};
 
 #[derive(Debug, PartialEq)]
 pub enum Action {
-    /// The first of these that the topic offers at the moment: a whole action or its name, each with a label or none.
+    /// The first of these that the topic offers at the moment: a whole action or its name, each
+    /// with a label or none.
     Offered(Vec<(&'static str, &'static str)>),
     /// An action for which the topic has no button.
     Fixed {
@@ -57,7 +58,9 @@ impl Action {
 
 fn first_offered(choices: &[(&str, &str)], offered: &[ActionButton]) -> Button {
     for &(wanted, label) in choices {
-        let fitting = offered.iter().filter(|it| it.act == wanted || it.act.split('(').next() == Some(wanted));
+        let fitting = offered
+            .iter()
+            .filter(|it| it.act == wanted || it.act.split('(').next() == Some(wanted));
         if let Some(found) = fitting.min_by_key(|it| it.subject.is_some()) {
             let label = if label.is_empty() { &found.label } else { label };
             return Button { label: label.into(), command: Some(Command::Act(found.act.clone())) };

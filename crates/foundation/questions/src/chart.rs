@@ -53,7 +53,9 @@ impl Series {
     pub fn contradicted(&self, scale: &Scale) -> Vec<&'static Shape> {
         let above_floor = |stop| Some(self.mean(stop)? - self.metric.floor.value);
         let values: Option<Vec<f64>> = (0..self.cells.len()).map(above_floor).collect();
-        let holds = |shape: &Shape| values.as_ref().is_some_and(|it| shape.holds(it, &|word| scale.position_of(word)));
+        let holds = |shape: &Shape| {
+            values.as_ref().is_some_and(|it| shape.holds(it, &|word| scale.position_of(word)))
+        };
         self.shapes.iter().copied().filter(|shape| !holds(shape)).collect()
     }
 }
@@ -72,9 +74,12 @@ impl Chart {
         self.progress >= 1.0
     }
 
-    /// The author's sentence with its numbers, if the complete chart bears it out. `**` encloses its bold part.
+    /// The author's sentence with its numbers, if the complete chart bears it out. `**` encloses
+    /// its bold part.
     pub fn sentence(&self) -> Option<String> {
-        if !self.is_complete() || self.series.iter().any(|it| !it.contradicted(&self.scale).is_empty()) {
+        if !self.is_complete()
+            || self.series.iter().any(|it| !it.contradicted(&self.scale).is_empty())
+        {
             return None;
         }
         sentence::filled(&self.setting.sentence, &|placeholder| sentence::number(self, placeholder))
@@ -88,7 +93,9 @@ impl Chart {
     /// All numbers of one series, for screen readers.
     pub fn describe(&self, series: &Series) -> String {
         let stops = self.scale.stops.iter().enumerate();
-        let values = Vec::from_iter(stops.map(|(index, stop)| format!("{} at {}", series.text(index), stop.label)));
+        let values = Vec::from_iter(
+            stops.map(|(index, stop)| format!("{} at {}", series.text(index), stop.label)),
+        );
         format!("{}, by “{}”: {}.", series.metric.label, self.scale.label, values.join("; "))
     }
 }

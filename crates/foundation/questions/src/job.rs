@@ -1,4 +1,5 @@
-//! Simulates the points of a chart. A job is plain text and its results are numbers, so a worker can do it.
+//! Simulates the points of a chart. A job is plain text and its results are numbers, so a worker
+//! can do it.
 
 use explainer::settings::SAMPLE_KEY;
 use explainer::sweep::Samples;
@@ -43,14 +44,18 @@ impl Job {
     }
 
     pub fn write(&self) -> String {
-        let lines = self.trials.iter().flat_map(|trial| ["\n", &trial.readout, "\t", &trial.fragment]);
+        let lines =
+            self.trials.iter().flat_map(|trial| ["\n", &trial.readout, "\t", &trial.fragment]);
         self.runs.to_string() + &String::from_iter(lines)
     }
 
     pub fn read(entry: &'static Entry, text: &str) -> Option<Job> {
         let (runs, lines) = text.split_once('\n')?;
         let pairs = lines.lines().filter_map(|line| line.split_once('\t'));
-        let trials = pairs.map(|(readout, fragment)| Trial { fragment: fragment.into(), readout: readout.into() });
+        let trials = pairs.map(|(readout, fragment)| Trial {
+            fragment: fragment.into(),
+            readout: readout.into(),
+        });
         Some(Job::new(entry, trials.collect(), runs.parse().ok()?))
     }
 
@@ -72,18 +77,21 @@ impl Job {
     fn step(&mut self, index: usize, round: u64) {
         let trial = &self.trials[index];
         let wanted = (trial.fragment.clone(), round);
-        let stage = match self.current.take().filter(|(key, _)| *key == wanted).map(|(_, stage)| stage) {
-            None => Stage::Computing((self.entry.begin)(&trial.link(self.entry, round))),
-            Some(Stage::Computing(opening)) => advanced(opening),
-            Some(Stage::Computed(run)) => {
-                self.samples.values.push(trial.read(&*run).and_then(|it| it.value).unwrap_or(f64::NAN));
-                Stage::Computed(run)
-            }
-            Some(Stage::Refused) => {
-                self.samples.values.push(f64::NAN);
-                Stage::Refused
-            }
-        };
+        let stage =
+            match self.current.take().filter(|(key, _)| *key == wanted).map(|(_, stage)| stage) {
+                None => Stage::Computing((self.entry.begin)(&trial.link(self.entry, round))),
+                Some(Stage::Computing(opening)) => advanced(opening),
+                Some(Stage::Computed(run)) => {
+                    self.samples
+                        .values
+                        .push(trial.read(&*run).and_then(|it| it.value).unwrap_or(f64::NAN));
+                    Stage::Computed(run)
+                }
+                Some(Stage::Refused) => {
+                    self.samples.values.push(f64::NAN);
+                    Stage::Refused
+                }
+            };
         self.current = Some((wanted, stage));
     }
 
@@ -126,7 +134,13 @@ impl Trial {
     pub(crate) fn read(&self, run: &dyn Player) -> Option<Readout> {
         run.readouts().into_iter().find(|it| it.key == self.readout).or_else(|| {
             let it = run.key_results().into_iter().find(|it| it.id() == self.readout)?;
-            Some(Readout { key: it.key, value: it.value, text: it.text, unit: it.unit, label: it.name })
+            Some(Readout {
+                key: it.key,
+                value: it.value,
+                text: it.text,
+                unit: it.unit,
+                label: it.name,
+            })
         })
     }
 }

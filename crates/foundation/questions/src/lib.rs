@@ -1,7 +1,9 @@
-//! The questions of Explore, and the charts that answer them. `docs/questions.md` describes their file.
+//! The questions of Explore, and the charts that answer them. `docs/questions.md` describes their
+//! file.
 //!
-//! A [`Question`] is read from Markdown. One of its settings and the user's run give a [`Scale`], and with it a [`Plan`]
-//! of simulations. A [`Job`] computes those, in a worker or in slices, and their means make the [`Chart`].
+//! A [`Question`] is read from Markdown. One of its settings and the user's run give a [`Scale`],
+//! and with it a [`Plan`] of simulations. A [`Job`] computes those, in a worker or in slices, and
+//! their means make the [`Chart`].
 
 mod buttons;
 mod chart;
@@ -49,11 +51,14 @@ pub struct Question {
     /// The run at rest: it has ordinary traffic, and no faults.
     pub run: Link,
     pub story: Option<Story>,
-    /// The actions that move the chart's dot, or leave it alone. Each is a whole action or its name.
+    /// The actions that move the chart's dot, or leave it alone. Each is a whole action or its
+    /// name.
     pub followed_actions: Vec<&'static str>,
-    /// The moment at which a chart of the picture's own run reads its results. By default, that is the end.
+    /// The moment at which a chart of the picture's own run reads its results. By default, that is
+    /// the end.
     pub read_at: Option<Micros>,
-    /// The name of the question that has replaced this one. Only links and figures still know this one.
+    /// The name of the question that has replaced this one. Only links and figures still know this
+    /// one.
     pub successor: Option<&'static str>,
     /// The keys of the picture's optional parts. `None`: the usual ones.
     pub parts: Option<Vec<&'static str>>,
@@ -142,7 +147,8 @@ pub fn of(entry: &Entry) -> &'static [Question] {
     &all[..all.iter().take_while(|question| question.successor.is_none()).count()]
 }
 
-/// A topic's questions, once its lessons are loaded. The retired ones are last. The build refuses a file with a mistake.
+/// A topic's questions, once its lessons are loaded. The retired ones are last. The build refuses a
+/// file with a mistake.
 pub fn with_retired(entry: &Entry) -> &'static [Question] {
     static KNOWN: Mutex<Vec<(&str, &[Question])>> = Mutex::new(Vec::new());
     let slug = entry.meta.slug;
@@ -186,7 +192,8 @@ impl Setting {
         self.workload.as_ref().map_or(1, |workload| workload.runs)
     }
 
-    /// Whether the chart's number at its dot is that of the run in the picture, and no average of other runs.
+    /// Whether the chart's number at its dot is that of the run in the picture, and no average of
+    /// other runs.
     pub fn is_of_picture(&self, metric: &Metric) -> bool {
         self.workload.is_none() && metric.with == Link::default()
     }

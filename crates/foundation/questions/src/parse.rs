@@ -1,6 +1,8 @@
 //! Reads a topic's `questions.md`.
 
-use crate::{Action, Level, MOST_ITEMS, Metric, Nature, Question, Setting, Shape, Story, Unit, Workload};
+use crate::{
+    Action, Level, MOST_ITEMS, Metric, Nature, Question, Setting, Shape, Story, Unit, Workload,
+};
 use explainer::lesson::draft::LineError;
 use link::Link;
 
@@ -35,14 +37,23 @@ impl Parser {
             return self.begin_question(heading);
         }
         let slug = self.slug;
-        let question = self.questions.last_mut().ok_or("begin with a question, such as ## `size` How large?")?;
-        if let Some(heading) = line.strip_prefix("### Result ").filter(|_| question.settings.is_empty()) {
+        let question = self
+            .questions
+            .last_mut()
+            .ok_or("begin with a question, such as ## `size` How large?")?;
+        if let Some(heading) =
+            line.strip_prefix("### Result ").filter(|_| question.settings.is_empty())
+        {
             let (name, label) = code_and_rest(heading)?;
             question.metrics.push(Metric { name, readout: name, label, ..Metric::default() });
             return Ok(());
         }
         if let Some(heading) = line.strip_prefix("### Setting ") {
-            return push_limited(&mut question.settings, setting(heading, &self.defaults)?, "settings");
+            return push_limited(
+                &mut question.settings,
+                setting(heading, &self.defaults)?,
+                "settings",
+            );
         }
         if line.starts_with('#') {
             return Err("a question has sections “### Result”, and after them “### Setting”".into());
@@ -98,13 +109,22 @@ fn setting(heading: Text, defaults: &Setting) -> Result<Setting, String> {
         (value.trim().to_string(), label.trim())
     };
     let values = match list.split_once("..").map(|(low, high)| (low.parse::<i64>(), high.parse())) {
-        Some((Ok(low), Ok(high))) => (low..=high).take(MOST_VALUES + 1).map(|it| (it.to_string(), "")).collect(),
+        Some((Ok(low), Ok(high))) => {
+            (low..=high).take(MOST_VALUES + 1).map(|it| (it.to_string(), "")).collect()
+        }
         _ => Vec::from_iter(list.split_terminator(',').map(labelled)),
     };
     if values.len() > MOST_VALUES {
         return Err(format!("a setting has at most {MOST_VALUES} values"));
     }
-    Ok(Setting { key, label, values, workload: defaults.workload.clone(), note: defaults.note, ..Setting::default() })
+    Ok(Setting {
+        key,
+        label,
+        values,
+        workload: defaults.workload.clone(),
+        note: defaults.note,
+        ..Setting::default()
+    })
 }
 
 /// A line such as `- Unit: ms`.
@@ -115,18 +135,29 @@ struct Property {
 }
 
 impl Property {
-    fn apply_to_question(&self, question: &mut Question, defaults: &mut Setting) -> Result<(), String> {
+    fn apply_to_question(
+        &self,
+        question: &mut Question,
+        defaults: &mut Setting,
+    ) -> Result<(), String> {
         match (self.name, self.value) {
             ("Run", _) => question.run = self.link()?,
-            ("Story", value) => question.story = Some(Story { link: self.link()?, label: code_and_rest(value)?.1 }),
-            ("Chart follows", list) => question.followed_actions = list.split('`').skip(1).step_by(2).collect(),
+            ("Story", value) => {
+                question.story = Some(Story { link: self.link()?, label: code_and_rest(value)?.1 })
+            }
+            ("Chart follows", list) => {
+                question.followed_actions = list.split('`').skip(1).step_by(2).collect()
+            }
             ("Read at", moment) => {
                 let moment = link::parse_moment(moment.trim_matches('`'), sim::SECOND);
                 question.read_at = Some(moment.ok_or("write a moment such as 20s")?);
             }
             ("Replaced by", name) => question.successor = Some(code_and_rest(name)?.0),
             ("Parts", "none") => question.parts = Some(Vec::new()),
-            ("Parts", list) => question.parts = Some(list.split(',').map(|it| it.trim_matches([' ', '`'])).collect()),
+            ("Parts", list) => {
+                question.parts =
+                    Some(list.split(',').map(|it| it.trim_matches([' ', '`'])).collect())
+            }
             ("Timeline", "yes") => question.has_timeline = true,
             ("Diagram", "yes") => question.has_diagram = true,
             ("Action", value) => {
@@ -164,7 +195,10 @@ impl Property {
             return self.apply_to_chart(setting);
         }
         let (name, shape) = code_and_rest(self.value)?;
-        let metric = metrics.iter().position(|it| it.name == name).ok_or(format!("there is no result “{name}”"))?;
+        let metric = metrics
+            .iter()
+            .position(|it| it.name == name)
+            .ok_or(format!("there is no result “{name}”"))?;
         setting.shapes.push((metric, Shape::read(shape)?));
         if setting.metrics().len() > MOST_ITEMS {
             return Err(format!("a chart has at most {MOST_ITEMS} results"));
@@ -180,7 +214,8 @@ impl Property {
                 setting.note = code_and_rest(value)?.1;
             }
             ("Runs", value) => {
-                let workload = setting.workload.as_mut().ok_or("“Runs” must follow a “Workload”")?;
+                let workload =
+                    setting.workload.as_mut().ok_or("“Runs” must follow a “Workload”")?;
                 let runs = value.parse().ok().filter(|runs| (1..=MOST_RUNS).contains(runs));
                 workload.runs = runs.ok_or(format!("write a number from 1 to {MOST_RUNS}"))?;
             }
@@ -192,16 +227,24 @@ impl Property {
     }
 
     fn unknown(&self) -> String {
-        format!("this section has no property “{}: {}”; see docs/questions.md", self.name, link::shorten(self.value))
+        format!(
+            "this section has no property “{}: {}”; see docs/questions.md",
+            self.name,
+            link::shorten(self.value)
+        )
     }
 
     fn link(&self) -> Result<Link, String> {
-        let (link, complaints) = link::parse(&["#/", self.slug, "?", code_and_rest(self.value)?.0.trim()].concat());
+        let (link, complaints) =
+            link::parse(&["#/", self.slug, "?", code_and_rest(self.value)?.0.trim()].concat());
         complaints.first().map_or(Ok(link), |it| Err(format!("{}: {}", it.part, it.why)))
     }
 
     fn level(&self) -> Result<Level, String> {
         let (number, label) = code_and_rest(self.value)?;
-        Ok(Level { value: sim::decimal::parse(number).ok_or("write a number between the backticks")?, label })
+        Ok(Level {
+            value: sim::decimal::parse(number).ok_or("write a number between the backticks")?,
+            label,
+        })
     }
 }

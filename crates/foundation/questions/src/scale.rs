@@ -1,4 +1,5 @@
-//! The values that a setting's control offers. They are also the points of its chart, so the dot is never interpolated.
+//! The values that a setting's control offers. They are also the points of its chart, so the dot is
+//! never interpolated.
 
 use crate::{Question, Setting, set_part};
 use explainer::lesson::{Control, SheetNumber};
@@ -35,7 +36,8 @@ pub struct Scale {
 }
 
 impl Scale {
-    /// `None` if the run lacks the setting. `before` stays if it fits, or a track would change under the user's thumb.
+    /// `None` if the run lacks the setting. `before` stays if it fits, or a track would change
+    /// under the user's thumb.
     pub fn of(
         question: &'static Question,
         setting: &Setting,
@@ -49,22 +51,39 @@ impl Scale {
         if !setting.label.is_empty() {
             scale.label = setting.label.into();
         }
-        let fits = |it: &&Scale| it.target == scale.target && it.limit == scale.limit && it.position(run).is_some();
+        let fits = |it: &&Scale| {
+            it.target == scale.target && it.limit == scale.limit && it.position(run).is_some()
+        };
         Some(before.filter(fits).cloned().unwrap_or(scale))
     }
 
-    fn of_setting(question: &'static Question, setting: &Setting, run: &dyn Player) -> Option<Scale> {
-        let (index, spec) = run.schema().iter().enumerate().find(|(_, spec)| spec.key == setting.key)?;
+    fn of_setting(
+        question: &'static Question,
+        setting: &Setting,
+        run: &dyn Player,
+    ) -> Option<Scale> {
+        let (index, spec) =
+            run.schema().iter().enumerate().find(|(_, spec)| spec.key == setting.key)?;
         let limit = run.setting_limit(index);
         let allowed = spec.limited_to(limit);
         let mut values = match spec.kind {
-            Kind::Choice(_) if setting.values.is_empty() => (0..=spec.range().1).map(|it| (it, "")).collect(),
-            _ => Vec::from_iter(setting.values.iter().filter_map(|(it, label)| Some((allowed.read(it).ok()?, *label)))),
+            Kind::Choice(_) if setting.values.is_empty() => {
+                (0..=spec.range().1).map(|it| (it, "")).collect()
+            }
+            _ => Vec::from_iter(
+                setting
+                    .values
+                    .iter()
+                    .filter_map(|(it, label)| Some((allowed.read(it).ok()?, *label))),
+            ),
         };
         let present = allowed.clamp(present_value(question, run, index));
         if values.iter().all(|(value, _)| *value != present) {
-            // The highest value need not be the last one: 0 stands at the end where it means “never”.
-            let below = (0..values.len()).filter(|it| values[*it].0 < present).max_by_key(|it| values[*it].0);
+            // The highest value need not be the last one: 0 stands at the end where it means
+            // “never”.
+            let below = (0..values.len())
+                .filter(|it| values[*it].0 < present)
+                .max_by_key(|it| values[*it].0);
             let above = values.iter().position(|(value, _)| *value > present);
             values.insert(above.or(below.map(|it| it + 1)).unwrap_or(0), (present, ""));
         }
@@ -73,10 +92,21 @@ impl Scale {
             label: if label.is_empty() { spec.show(value) } else { label.into() },
         };
         let stops = values.into_iter().map(stop).collect();
-        Some(Scale { target: Target::Setting(index, spec), label: spec.label.into(), stops, limit, question })
+        Some(Scale {
+            target: Target::Setting(index, spec),
+            label: spec.label.into(),
+            stops,
+            limit,
+            question,
+        })
     }
 
-    fn of_sheet_number(question: &'static Question, name: &str, setting: &Setting, run: &dyn Player) -> Option<Scale> {
+    fn of_sheet_number(
+        question: &'static Question,
+        name: &str,
+        setting: &Setting,
+        run: &dyn Player,
+    ) -> Option<Scale> {
         let nth = SheetNumber::names(run).iter().position(|known| known == name)?;
         let present = run.sliders()?.into_iter().nth(nth)?.value;
         let mut values = setting.values.clone();
@@ -84,14 +114,21 @@ impl Scale {
             let all = run.slider_values(nth);
             let stride = all.len().div_ceil(SHEET_STOPS);
             let offset = all.iter().position(|value| *value == present)? % stride;
-            values = all.into_iter().skip(offset).step_by(stride).map(|value| (value, "")).collect();
+            values =
+                all.into_iter().skip(offset).step_by(stride).map(|value| (value, "")).collect();
         }
         let stop = |(value, label): (String, &str)| Stop {
             label: if label.is_empty() { value.clone() } else { label.into() },
             value,
         };
         let stops = values.into_iter().map(stop).collect();
-        Some(Scale { target: Target::SheetNumber(nth), label: capitalised(name), stops, limit: None, question })
+        Some(Scale {
+            target: Target::SheetNumber(nth),
+            label: capitalised(name),
+            stops,
+            limit: None,
+            question,
+        })
     }
 
     /// A sheet has only numbers, so it makes a switch of two values.
@@ -104,7 +141,9 @@ impl Scale {
 
     pub fn has_effect(&self, run: &dyn Player) -> bool {
         match self.target {
-            Target::Setting(index, _) => run.setting_matters(index) && !run.is_setting_overridden(index),
+            Target::Setting(index, _) => {
+                run.setting_matters(index) && !run.is_setting_overridden(index)
+            }
             Target::SheetNumber(_) => true,
         }
     }
@@ -112,14 +151,14 @@ impl Scale {
     /// The index of the stop that a run has.
     pub fn position(&self, run: &dyn Player) -> Option<usize> {
         self.position_of(&match self.target {
-            Target::Setting(index, spec) => {
-                spec.write(spec.limited_to(self.limit).clamp(present_value(self.question, run, index)))
-            }
+            Target::Setting(index, spec) => spec
+                .write(spec.limited_to(self.limit).clamp(present_value(self.question, run, index))),
             Target::SheetNumber(nth) => run.sliders()?.into_iter().nth(nth)?.value,
         })
     }
 
-    /// Where the chart's dot is. It has none if the user's actions have left what the chart assumes.
+    /// Where the chart's dot is. It has none if the user's actions have left what the chart
+    /// assumes.
     pub fn dot(&self, run: &dyn Player) -> Option<usize> {
         if self.question.keeps_dot(run) { self.position(run) } else { None }
     }
@@ -147,7 +186,9 @@ impl Scale {
 
 /// The value of a setting, as the user's actions have left it.
 pub(crate) fn present_value(question: &Question, run: &dyn Player, index: usize) -> i64 {
-    let is_wanted = |(spec, _): &(&SettingSpec, i64)| run.schema().get(index).is_some_and(|it| it.key == spec.key);
+    let is_wanted = |(spec, _): &(&SettingSpec, i64)| {
+        run.schema().get(index).is_some_and(|it| it.key == spec.key)
+    };
     let moved = question.moved_settings(run).into_iter().find(is_wanted);
     moved.map_or(run.setting_value(index), |(_, value)| value)
 }

@@ -20,7 +20,9 @@ pub fn number(chart: &Chart, placeholder: &str) -> Option<String> {
     let (name, stops) = placeholder.split_once(" at ")?;
     let series = chart.series.iter().find(|it| it.metric.name == name)?;
     let mean = |stop| series.mean(chart.scale.position_of(stop)?);
-    let Some((upper, lower)) = stops.split_once(" / ") else { return Some(series.metric.unit.show(mean(stops)?)) };
+    let Some((upper, lower)) = stops.split_once(" / ") else {
+        return Some(series.metric.unit.show(mean(stops)?));
+    };
     let ratio = mean(upper)? / mean(lower).filter(|it| *it > 0.0)?;
     Some(with_thousands_separators(&trimmed(ratio, u32::from(ratio < 10.0))))
 }

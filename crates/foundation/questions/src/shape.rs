@@ -1,4 +1,5 @@
-//! The shape that theory gives a curve. Tests demand it, and the page shows the author's sentence only while it holds.
+//! The shape that theory gives a curve. Tests demand it, and the page shows the author's sentence
+//! only while it holds.
 
 /// A value is less than another if it is lower by this share.
 const CLEAR_SHARE: f64 = 0.02;
@@ -30,7 +31,11 @@ impl Shape {
             "dips" => Shape::Dips,
             "peaks" => Shape::Peaks,
             _ if text.contains(['<', '=']) => Shape::Order(text),
-            _ => return Err("write falls, rises, flat, dips, peaks, or an order such as a < b = c".into()),
+            _ => {
+                return Err(
+                    "write falls, rises, flat, dips, peaks, or an order such as a < b = c".into()
+                );
+            }
         })
     }
 
@@ -44,7 +49,9 @@ impl Shape {
             Shape::Peaks => peaks(values),
             Shape::Dips => peaks(&negated),
             Shape::Order(order) => {
-                let value = |word: &str| if word == ZERO { Some(0.0) } else { values.get(position(word)?).copied() };
+                let value = |word: &str| {
+                    if word == ZERO { Some(0.0) } else { values.get(position(word)?).copied() }
+                };
                 is_ordered(order, &value) == Some(true)
             }
         }
@@ -73,7 +80,8 @@ fn are_equal(values: &[f64]) -> bool {
 
 fn rises(values: &[f64], noise: f64) -> bool {
     let [first, .., last] = values else { return false };
-    is_less(*first, *last) && (1..values.len()).all(|index| values[index] >= highest(&values[..index]) - noise)
+    is_less(*first, *last)
+        && (1..values.len()).all(|index| values[index] >= highest(&values[..index]) - noise)
 }
 
 fn peaks(values: &[f64]) -> bool {
@@ -84,7 +92,9 @@ fn peaks(values: &[f64]) -> bool {
 
 /// `None` if a word names no stop.
 fn is_ordered(order: &str, value: &dyn Fn(&str) -> Option<f64>) -> Option<bool> {
-    let values = |list: &str| list.split([',', '=']).map(|word| value(word.trim())).collect::<Option<Vec<f64>>>();
+    let values = |list: &str| {
+        list.split([',', '=']).map(|word| value(word.trim())).collect::<Option<Vec<f64>>>()
+    };
     let ranks: Vec<_> = order.split('<').map(values).collect::<Option<_>>()?;
     let ties: Vec<_> = order.split(['<', ',']).map(values).collect::<Option<_>>()?;
     let is_ascending = ranks.windows(2).all(|pair| is_less(highest(&pair[0]), lowest(&pair[1])));

@@ -1,8 +1,9 @@
-//! How the user's run relates to a question: whether it plays the question's story, and whether the chart still
-//! describes it.
+//! How the user's run relates to a question: whether it plays the question's story, and whether the
+//! chart still describes it.
 //!
-//! A chart's dot means “this is the picture”. The chart assumes the run at rest, or the story. It follows some further
-//! actions, such as adding a consumer, by moving its dot. After any other action, it has no dot.
+//! A chart's dot means “this is the picture”. The chart assumes the run at rest, or the story. It
+//! follows some further actions, such as adding a consumer, by moving its dot. After any other
+//! action, it has no dot.
 
 use crate::{Question, overlaid, set_part};
 use explainer::{Player, SettingSpec};
@@ -58,11 +59,12 @@ impl Question {
             self.run.actions.contains(action) || story.contains(&action) || self.follows(&action.1)
         };
         let is_on_scale = |(spec, value): &(&SettingSpec, i64)| spec.clamp(*value) == *value;
-        run.link().actions.iter().all(is_assumed) && self.moved_settings(run).iter().all(is_on_scale)
+        run.link().actions.iter().all(is_assumed)
+            && self.moved_settings(run).iter().all(is_on_scale)
     }
 
-    /// The settings whose quantities actions have changed, such as the number of consumers, with their present values.
-    /// A chart that counts the story has its settings as they were before it.
+    /// The settings whose quantities actions have changed, such as the number of consumers, with
+    /// their present values. A chart that counts the story has its settings as they were before it.
     pub fn moved_settings(&self, run: &dyn Player) -> Vec<(&'static SettingSpec, i64)> {
         if self.counts_story() && self.is_story_in(run) {
             return Vec::new();
@@ -75,7 +77,8 @@ impl Question {
         run.schema().iter().enumerate().filter_map(moved).collect()
     }
 
-    /// The settings of `run` as its actions have left them, with no actions but those of the run at rest.
+    /// The settings of `run` as its actions have left them, with no actions but those of the run at
+    /// rest.
     pub fn at_rest_with_settings_of(&self, run: &dyn Player) -> Link {
         let mut link = Link { actions: self.run.actions.clone(), ..run.link() };
         for (spec, value) in self.moved_settings(run) {
@@ -84,7 +87,8 @@ impl Question {
         link
     }
 
-    /// The run whose results a chart without a workload shows: the picture's own, with the story if the chart counts it.
+    /// The run whose results a chart without a workload shows: the picture's own, with the story if
+    /// the chart counts it.
     pub(crate) fn pictured_run(&self, run: &dyn Player) -> Link {
         let mut link = self.at_rest_with_settings_of(run);
         let story = self.story.as_ref().filter(|_| self.counts_story());

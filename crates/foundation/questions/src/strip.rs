@@ -1,5 +1,5 @@
-//! Draws a question as a visitor meets it: at rest, during and after each button, and at both ends of each setting.
-//! Each picture comes with the numbers that the chart shows beside it.
+//! Draws a question as a visitor meets it: at rest, during and after each button, and at both ends
+//! of each setting. Each picture comes with the numbers that the chart shows beside it.
 
 use crate::visit::{DESK, Visit};
 use crate::{Command, Plan, Question, Scale, Setting};
@@ -51,12 +51,19 @@ impl Strip {
         if let Some((story, playing)) = question.story.as_ref().zip(at_rest.with_story()) {
             strip.add_play(story.label, playing, &[1, 2, 4], first_chart);
         }
-        for (index, button) in question.actions.iter().filter_map(|it| it.button(&*at_rest.run)).enumerate() {
+        for (index, button) in
+            question.actions.iter().filter_map(|it| it.button(&*at_rest.run)).enumerate()
+        {
             let is_main = index == 0 && question.story.is_none();
             if let Some(Command::Act(action)) = button.command
                 && let Ok(playing) = at_rest.with_action(&action)
             {
-                strip.add_play(&button.label, playing, if is_main { &[1, 2, 4] } else { &[1] }, first_chart);
+                strip.add_play(
+                    &button.label,
+                    playing,
+                    if is_main { &[1, 2, 4] } else { &[1] },
+                    first_chart,
+                );
             }
         }
         for setting in &question.settings {
@@ -66,7 +73,13 @@ impl Strip {
     }
 
     /// The pictures these many seconds after a press, and when all is over.
-    fn add_play(&mut self, label: &str, mut visit: Visit, seconds: &[u64], chart: Option<&'static Setting>) {
+    fn add_play(
+        &mut self,
+        label: &str,
+        mut visit: Visit,
+        seconds: &[u64],
+        chart: Option<&'static Setting>,
+    ) {
         let pressed_at = visit.run.now();
         let over_at = visit.over_at();
         let pace = visit.run.meta().pace;
@@ -76,7 +89,11 @@ impl Strip {
         }
         visit.run.seek(over_at);
         let tenths = 10 * over_at.saturating_sub(pressed_at) / pace;
-        self.add(&format!("“{label}” over, after {}.{} s", tenths / 10, tenths % 10), &mut visit, chart);
+        self.add(
+            &format!("“{label}” over, after {}.{} s", tenths / 10, tenths % 10),
+            &mut visit,
+            chart,
+        );
     }
 
     /// Both ends of a setting, after the story if there is one.
@@ -85,18 +102,24 @@ impl Strip {
         let Some(scale) = Scale::of(question, setting, &**run, None) else { return };
         let link = question.story_for(&**run).unwrap_or_else(|| question.run.clone());
         for stop in scale.stops.first().into_iter().chain(scale.stops.last()) {
-            let mut visit = Visit::open(entry, question, &scale.applied(stop, &**run, link.clone()));
+            let mut visit =
+                Visit::open(entry, question, &scale.applied(stop, &**run, link.clone()));
             if question.story.is_some() || question.run.play {
                 visit.run.seek(visit.over_at());
             }
-            let chart = if setting.is_charted() { Some(setting) } else { question.charted_settings().next() };
+            let chart = if setting.is_charted() {
+                Some(setting)
+            } else {
+                question.charted_settings().next()
+            };
             self.add(&format!("{}: {}", scale.label, stop.label), &mut visit, chart);
         }
     }
 
     fn add(&mut self, when: &str, visit: &mut Visit, chart: Option<&'static Setting>) {
         let numbers = chart.map(|setting| self.numbers(visit, setting)).unwrap_or_default();
-        self.frames.push((format!("{when}. {numbers}"), svg(&visit.scene(DESK), Theme::Light, when)));
+        self.frames
+            .push((format!("{when}. {numbers}"), svg(&visit.scene(DESK), Theme::Light, when)));
     }
 
     fn numbers(&mut self, visit: &Visit, setting: &'static Setting) -> String {
@@ -108,6 +131,11 @@ impl Strip {
             self.charts.len() - 1
         });
         let chart = &self.charts[index].1;
-        format!("Chart at {} = {}: {}", plan.scale.label, plan.scale.stops[dot].label, chart.values_at(dot))
+        format!(
+            "Chart at {} = {}: {}",
+            plan.scale.label,
+            plan.scale.stops[dot].label,
+            chart.values_at(dot)
+        )
     }
 }

@@ -1,7 +1,9 @@
 use super::*;
 
 fn holds(shape: &'static str, values: &[f64]) -> bool {
-    Shape::read(shape).unwrap().holds(values, &|word| ["a", "b", "c"].iter().position(|it| *it == word))
+    Shape::read(shape)
+        .unwrap()
+        .holds(values, &|word| ["a", "b", "c"].iter().position(|it| *it == word))
 }
 
 #[test]

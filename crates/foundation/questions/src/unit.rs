@@ -58,12 +58,17 @@ impl Unit {
         match self {
             Unit::None => rounded(value),
             Unit::Time { name, nanos } => {
-                let fitting = TIMES.iter().rfind(|(_, length, least)| value * nanos >= length * least && value > 0.0);
-                let (name, length) = fitting.map_or((name, nanos), |&(name, length, _)| (name, length));
+                let fitting = TIMES
+                    .iter()
+                    .rfind(|(_, length, least)| value * nanos >= length * least && value > 0.0);
+                let (name, length) =
+                    fitting.map_or((name, nanos), |&(name, length, _)| (name, length));
                 with_unit(value * nanos / length, name)
             }
             // 99.9% must not pass for 100%.
-            Unit::Percent if (99.0..100.0).contains(&value) => trimmed(value, decimals(100.0 - value) - 1) + "%",
+            Unit::Percent if (99.0..100.0).contains(&value) => {
+                trimmed(value, decimals(100.0 - value) - 1) + "%"
+            }
             Unit::Percent => rounded(value) + "%",
             Unit::Share => Unit::Percent.show(100.0 * value),
             Unit::Factor if (1.0..10.0).contains(&value) => trimmed(value, 2) + "×",
@@ -73,7 +78,9 @@ impl Unit {
                 with_unit(value, unit)
             }
             Unit::Dollars => ["$", &rounded(to_three_digits(value))].concat(),
-            Unit::Noun { one, many } => with_unit(value, if rounded(value) == "1" { one } else { many }),
+            Unit::Noun { one, many } => {
+                with_unit(value, if rounded(value) == "1" { one } else { many })
+            }
         }
     }
 }
@@ -84,11 +91,17 @@ fn with_unit(value: f64, unit: &str) -> String {
 
 /// How many decimals give two significant digits.
 fn decimals(value: f64) -> u32 {
-    (0..MOST_DECIMALS).find(|it| value.abs() * 10u64.pow(*it) as f64 >= 10.0).unwrap_or(MOST_DECIMALS)
+    (0..MOST_DECIMALS)
+        .find(|it| value.abs() * 10u64.pow(*it) as f64 >= 10.0)
+        .unwrap_or(MOST_DECIMALS)
 }
 
 fn rounded(value: f64) -> String {
-    if value >= 1e6 { abbreviated(value) } else { with_thousands_separators(&trimmed(value, decimals(value))) }
+    if value >= 1e6 {
+        abbreviated(value)
+    } else {
+        with_thousands_separators(&trimmed(value, decimals(value)))
+    }
 }
 
 /// As the pictures write a bill.

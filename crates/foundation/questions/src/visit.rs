@@ -41,7 +41,8 @@ impl Visit {
         Ok(visit)
     }
 
-    /// The moment at which playback rests. Traffic that goes on is watched until the chart is read, or for a while.
+    /// The moment at which playback rests. Traffic that goes on is watched until the chart is read,
+    /// or for a while.
     pub fn over_at(&self) -> Micros {
         if !self.question.run.play {
             return self.run.settled_at();
@@ -53,7 +54,11 @@ impl Visit {
     }
 
     pub fn view(&self, screen: Screen) -> View {
-        View { parts: self.question.parts_in(&*self.run), follow: self.run.followed(), ..screen.view() }
+        View {
+            parts: self.question.parts_in(&*self.run),
+            follow: self.run.followed(),
+            ..screen.view()
+        }
     }
 
     pub fn scene(&mut self, screen: Screen) -> Scene {
@@ -63,6 +68,11 @@ impl Visit {
     }
 
     pub fn plan(&self, setting: &'static Setting) -> Option<Plan> {
-        Plan::new(self.question, setting, Scale::of(self.question, setting, &*self.run, None)?, &*self.run)
+        Plan::new(
+            self.question,
+            setting,
+            Scale::of(self.question, setting, &*self.run, None)?,
+            &*self.run,
+        )
     }
 }

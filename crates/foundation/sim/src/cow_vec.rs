@@ -1,5 +1,5 @@
-//! A list that grows at its end, and whose clones share memory. The state of a simulation is cloned for each
-//! checkpoint, and the list of past events is the largest part of that state.
+//! A list that grows at its end, and whose clones share memory. The state of a simulation is cloned
+//! for each checkpoint, and the list of past events is the largest part of that state.
 
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -7,8 +7,8 @@ use std::rc::Rc;
 /// The number of elements in a chunk. Clones of a list share whole chunks.
 const CHUNK: usize = 128;
 
-/// A list whose clones share memory. Cloning copies one pointer per 128 elements. The first change of a shared chunk
-/// copies that chunk.
+/// A list whose clones share memory. Cloning copies one pointer per 128 elements. The first change
+/// of a shared chunk copies that chunk.
 #[derive(Clone, Debug)]
 pub struct CowVec<T> {
     /// All chunks but the last have `CHUNK` elements, and none is empty.
@@ -48,7 +48,10 @@ impl<T> CowVec<T> {
     pub fn from(&self, index: usize) -> impl DoubleEndedIterator<Item = &T> {
         let chunks = self.chunks.get(index / CHUNK..).unwrap_or_default();
         let skip = move |i: usize| if i == 0 { index % CHUNK } else { 0 };
-        chunks.iter().enumerate().flat_map(move |(i, chunk)| chunk.get(skip(i)..).unwrap_or_default())
+        chunks
+            .iter()
+            .enumerate()
+            .flat_map(move |(i, chunk)| chunk.get(skip(i)..).unwrap_or_default())
     }
 
     /// The index of the first element that fails the predicate `before`, by binary search, like
@@ -76,8 +79,8 @@ impl<T: Clone> CowVec<T> {
         index
     }
 
-    /// Drops the first chunk if it is full and its last element satisfies `is_old`. The remaining indexes shift down by
-    /// `CHUNK`.
+    /// Drops the first chunk if it is full and its last element satisfies `is_old`. The remaining
+    /// indexes shift down by `CHUNK`.
     pub fn drop_front_if(&mut self, is_old: impl FnOnce(&T) -> bool) {
         if self.get(CHUNK - 1).is_some_and(is_old) {
             self.chunks.remove(0);
@@ -97,7 +100,8 @@ impl<T: Clone> CowVec<T> {
         self.len = len;
     }
 
-    /// Returns a mutable reference to an element, first extending the list with defaults if it is too short.
+    /// Returns a mutable reference to an element, first extending the list with defaults if it is
+    /// too short.
     pub fn entry(&mut self, index: usize) -> &mut T
     where
         T: Default,
@@ -106,7 +110,8 @@ impl<T: Clone> CowVec<T> {
         &mut Rc::make_mut(&mut self.chunks[index / CHUNK])[index % CHUNK]
     }
 
-    /// Returns a mutable reference to an element. If a clone shares the element's chunk, the chunk is copied first.
+    /// Returns a mutable reference to an element. If a clone shares the element's chunk, the chunk
+    /// is copied first.
     pub fn get_mut(&mut self, index: usize) -> Option<&mut T> {
         Rc::make_mut(self.chunks.get_mut(index / CHUNK)?).get_mut(index % CHUNK)
     }
@@ -198,7 +203,8 @@ mod tests {
         if let Some(element) = second.get_mut(999) {
             *element = 7;
         }
-        let shared = first.chunks.iter().zip(&second.chunks).filter(|(a, b)| Rc::ptr_eq(a, b)).count();
+        let shared =
+            first.chunks.iter().zip(&second.chunks).filter(|(a, b)| Rc::ptr_eq(a, b)).count();
         assert_eq!((first.chunks.len(), shared), (8, 7));
     }
 }

@@ -1,8 +1,9 @@
-//! Formats and parses numbers. For floats with a few decimals, integer arithmetic is enough. The standard library's
-//! functions are exact to the last digit, but their tables would be a tenth of the download.
+//! Formats and parses numbers. For floats with a few decimals, integer arithmetic is enough. The
+//! standard library's functions are exact to the last digit, but their tables would be a tenth of
+//! the download.
 
-/// Formats a float with a given number of decimals, up to 9. It rounds as `format!("{v:.n$}")` does: to the nearest,
-/// ties to even. Values are limited to 2^63.
+/// Formats a float with a given number of decimals, up to 9. It rounds as `format!("{v:.n$}")`
+/// does: to the nearest, ties to even. Values are limited to 2^63.
 pub fn fixed(v: f64, decimals: u32) -> String {
     if !v.is_finite() {
         return if v.is_nan() {
@@ -17,8 +18,8 @@ pub fn fixed(v: f64, decimals: u32) -> String {
     let bits = v.to_bits();
     let (exponent, fraction) = ((bits >> 52 & 0x7ff) as i32, bits & ((1 << 52) - 1));
     let mantissa = if exponent == 0 { fraction } else { fraction | 1 << 52 };
-    // The float is mantissa × 2^power. Even with nine decimals, the scaled mantissa has only 83 bits, so it fits into
-    // 128.
+    // The float is mantissa × 2^power. Even with nine decimals, the scaled mantissa has only 83
+    // bits, so it fits into 128.
     let power = exponent.max(1) - 1075;
     let one = 10u64.pow(decimals.min(9));
     let scaled = u128::from(mantissa) * u128::from(one);
@@ -42,7 +43,8 @@ pub fn fixed(v: f64, decimals: u32) -> String {
 /// Like [`fixed`], but drops trailing zeros (`1.5`, not `1.500`) and the sign of negative zero.
 pub fn trimmed(v: f64, decimals: u32) -> String {
     let text = fixed(v, decimals);
-    let text = if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.') } else { &text };
+    let text =
+        if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.') } else { &text };
     if text == "-0" { "0" } else { text }.to_string()
 }
 
@@ -51,7 +53,8 @@ pub fn grouped(n: i64) -> String {
     with_thousands_separators(&n.to_string())
 }
 
-/// Adds thousands separators and a typographic minus to a formatted number: `-12345.5` becomes `−12,345.5`.
+/// Adds thousands separators and a typographic minus to a formatted number: `-12345.5` becomes
+/// `−12,345.5`.
 pub fn with_thousands_separators(number: &str) -> String {
     let (sign, number) = number.strip_prefix('-').map_or(("", number), |rest| ("−", rest));
     let whole = number.find('.').unwrap_or(number.len());
@@ -65,8 +68,8 @@ pub fn with_thousands_separators(number: &str) -> String {
     out
 }
 
-/// Parses a number such as `12`, `-0.25`, `.5` or `1e3`. The result is correctly rounded for up to 15 digits and
-/// exponents up to ±22, and approximate beyond that.
+/// Parses a number such as `12`, `-0.25`, `.5` or `1e3`. The result is correctly rounded for up to
+/// 15 digits and exponents up to ±22, and approximate beyond that.
 pub fn parse(text: &str) -> Option<f64> {
     let (sign, text) = match text.strip_prefix('-') {
         Some(rest) => (-1.0, rest),
@@ -141,16 +144,31 @@ mod tests {
         let all = [0, 7, -7, 999, 1_000, -12_345, 1_234_567].map(grouped);
         assert_eq!(all, ["0", "7", "−7", "999", "1,000", "−12,345", "1,234,567"]);
         assert_eq!(with_thousands_separators("-1234.5678"), "−1,234.5678");
-        let all = [(1.5, 3), (2.0, 2), (100.0, 0), (-0.0, 0), (-0.001, 2)].map(|(v, decimals)| trimmed(v, decimals));
+        let all = [(1.5, 3), (2.0, 2), (100.0, 0), (-0.0, 0), (-0.001, 2)]
+            .map(|(v, decimals)| trimmed(v, decimals));
         assert_eq!(all, ["1.5", "2", "100", "0", "0"]);
     }
 
     #[test]
     fn reads_numbers_only() {
-        for text in ["1", "+1", ".5", "1.", "1e3", "1.5E-3", "0e999", "-0", "1e22", "1e400", "12345678901234567890"] {
+        for text in [
+            "1",
+            "+1",
+            ".5",
+            "1.",
+            "1e3",
+            "1.5E-3",
+            "0e999",
+            "-0",
+            "1e22",
+            "1e400",
+            "12345678901234567890",
+        ] {
             assert_eq!(parse(text), text.parse().ok(), "{text}");
         }
-        for text in ["", ".", "-", "1.2.3", "e5", "1e", "--1", "1 ", "0x1", "NaN", "inf", "²", "1e99999"] {
+        for text in
+            ["", ".", "-", "1.2.3", "e5", "1e", "--1", "1 ", "0x1", "NaN", "inf", "²", "1e99999"]
+        {
             assert_eq!(parse(text), None, "{text}");
         }
     }

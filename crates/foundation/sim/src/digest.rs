@@ -1,10 +1,12 @@
-//! A hash that is the same on every machine. `usize` is widened to 64 bits, because its width differs between machines.
+//! A hash that is the same on every machine. `usize` is widened to 64 bits, because its width
+//! differs between machines.
 
 use std::hash::{Hash, Hasher};
 use xxhash_rust::xxh64::Xxh64;
 
-/// A list of numbers takes as much memory as it supplies bytes. Single fields take about this many times as much, with
-/// their padding, the pointers to them, and the room for other variants of their enum.
+/// A list of numbers takes as much memory as it supplies bytes. Single fields take about this many
+/// times as much, with their padding, the pointers to them, and the room for other variants of
+/// their enum.
 const FIELD_FACTOR: u64 = 3;
 
 /// One type for both jobs, so that each `Hash` implementation is compiled once.
@@ -56,8 +58,8 @@ pub fn digest<T: Hash + ?Sized>(value: &T) -> u64 {
     hasher.finish()
 }
 
-/// Estimates the memory that a copy of a value takes with all its lists, from what its `Hash` implementation supplies.
-/// Parts that are shared count as if they were not.
+/// Estimates the memory that a copy of a value takes with all its lists, from what its `Hash`
+/// implementation supplies. Parts that are shared count as if they were not.
 pub fn estimated_bytes<T: Hash + ?Sized>(value: &T) -> usize {
     let mut hasher = PortableHasher::Length(0);
     value.hash(&mut hasher);

@@ -1,5 +1,6 @@
-//! Histograms of durations, which estimate quantiles without keeping the values. They differ in their bins and in the
-//! estimate within a bin, so a topic's figures change if it takes another one. [`Means`] is the usual choice.
+//! Histograms of durations, which estimate quantiles without keeping the values. They differ in
+//! their bins and in the estimate within a bin, so a topic's figures change if it takes another
+//! one. [`Means`] is the usual choice.
 
 use super::{Micros, quantile};
 
@@ -12,7 +13,8 @@ pub struct Place {
     pub count: u64,
 }
 
-/// Finds the value with this rank, from 1, given the count of each bin. `None` if there are fewer values.
+/// Finds the value with this rank, from 1, given the count of each bin. `None` if there are fewer
+/// values.
 pub fn find(counts: impl Iterator<Item = u64>, mut rank: u64) -> Option<Place> {
     for (bin, count) in counts.enumerate() {
         if rank <= count {
@@ -37,8 +39,8 @@ fn log_linear_bin(number: u64) -> usize {
     ((u64::from(shift) << BITS) + (number >> shift)) as usize
 }
 
-/// Has 32 bins for each doubling, and estimates a percentile as the mean of its bin. That is exact if the durations in
-/// the bin are equal.
+/// Has 32 bins for each doubling, and estimates a percentile as the mean of its bin. That is exact
+/// if the durations in the bin are equal.
 #[derive(Clone, Default, Hash)]
 pub struct Means(Vec<Bin>);
 
@@ -74,8 +76,8 @@ impl Means {
     }
 }
 
-/// Has 32 bins for each doubling, and takes the durations in a bin to be spread evenly. A bin needs a quarter of the
-/// memory that it needs in [`Means`].
+/// Has 32 bins for each doubling, and takes the durations in a bin to be spread evenly. A bin needs
+/// a quarter of the memory that it needs in [`Means`].
 #[derive(Clone, Default, Hash)]
 pub struct Counts {
     bins: Vec<u32>,
@@ -99,7 +101,8 @@ impl Counts {
     }
 
     pub fn percentile(&self, percent: u64) -> Option<Micros> {
-        let place = find(self.bins.iter().map(|count| u64::from(*count)), rank_of(percent, self.count))?;
+        let place =
+            find(self.bins.iter().map(|count| u64::from(*count)), rank_of(percent, self.count))?;
         let bin = place.bin as u64;
         let shift = (bin >> BITS).saturating_sub(1);
         let start = (bin - (shift << BITS)) << shift;
@@ -107,9 +110,10 @@ impl Counts {
     }
 }
 
-/// For studies, with times as floats in ms. It has 1,024 bins for each doubling from 2⁻¹⁰ to 2²³ ms (1 µs to over two
-/// hours), so a quantile is off by less than 1/1,024. One extra bin holds values up to 0, and another holds positive
-/// values below 2⁻¹⁰. The values in a bin are taken to be spread evenly.
+/// For studies, with times as floats in ms. It has 1,024 bins for each doubling from 2⁻¹⁰ to 2²³ ms
+/// (1 µs to over two hours), so a quantile is off by less than 1/1,024. One extra bin holds values
+/// up to 0, and another holds positive values below 2⁻¹⁰. The values in a bin are taken to be
+/// spread evenly.
 #[derive(Clone, Debug)]
 pub struct Fine(Vec<u32>);
 
@@ -131,7 +135,11 @@ impl Fine {
             return 0;
         }
         let bits = (ms as f32).to_bits();
-        if bits < Fine::FIRST { 1 } else { (((bits - Fine::FIRST) >> 13) as usize + 2).min(Fine::BINS - 1) }
+        if bits < Fine::FIRST {
+            1
+        } else {
+            (((bits - Fine::FIRST) >> 13) as usize + 2).min(Fine::BINS - 1)
+        }
     }
 
     /// The smallest time in a bin.
@@ -170,7 +178,9 @@ impl Fine {
     /// The `p` quantile (0 to 1) by nearest rank, or 0 without values.
     pub fn quantile(&self, p: f64) -> f64 {
         let index = quantile::rank(self.total() as usize, p);
-        let Some(place) = index.and_then(|index| find(self.counts(), index as u64 + 1)) else { return 0.0 };
+        let Some(place) = index.and_then(|index| find(self.counts(), index as u64 + 1)) else {
+            return 0.0;
+        };
         let (from, to) = (Fine::begin(place.bin), Fine::begin(place.bin + 1));
         from + (to - from) * (place.rank as f64 - 0.5) / place.count as f64
     }
@@ -184,7 +194,10 @@ mod tests {
     #[test]
     fn percentiles_are_within_two_per_cent() {
         let (mut means, mut counts) = (Means::default(), Counts::default());
-        assert_eq!([means.mean(), means.percentile(50), counts.mean(), counts.percentile(50)], [None; 4]);
+        assert_eq!(
+            [means.mean(), means.percentile(50), counts.mean(), counts.percentile(50)],
+            [None; 4]
+        );
         for ms in 1..=10_000 {
             means.add(ms * MS);
             counts.add(ms * MS);
@@ -199,13 +212,23 @@ mod tests {
 
     #[test]
     fn bins_are_as_fine_as_said() {
-        for (bin, v) in [(0, 0.0), (0, -3.0), (0, f64::NAN), (1, 1e-5), (2, 1.0 / 1024.0), (Fine::BINS - 1, 1e12)] {
+        for (bin, v) in [
+            (0, 0.0),
+            (0, -3.0),
+            (0, f64::NAN),
+            (1, 1e-5),
+            (2, 1.0 / 1024.0),
+            (Fine::BINS - 1, 1e12),
+        ] {
             assert_eq!(Fine::bin(v), bin, "{v}");
         }
         let mut v = 0.001;
         while v < 8e6 {
             let here = Fine::bin(v);
-            assert!(Fine::begin(here) <= v * (1.0 + 1e-7) && v < Fine::begin(here + 1) * (1.0 + 1e-7), "{v}");
+            assert!(
+                Fine::begin(here) <= v * (1.0 + 1e-7) && v < Fine::begin(here + 1) * (1.0 + 1e-7),
+                "{v}"
+            );
             assert!(Fine::begin(here + 1) / Fine::begin(here) <= 1.0 + 1.0 / 1024.0, "{v}");
             v *= 1.000_37;
         }

@@ -1,4 +1,5 @@
-//! A branching log of the user's actions. Acting after a rewind starts a new branch and keeps the old one.
+//! A branching log of the user's actions. Acting after a rewind starts a new branch and keeps the
+//! old one.
 
 use super::Micros;
 use super::order::by_time;
@@ -41,8 +42,8 @@ impl<A: Clone> History<A> {
         self.current
     }
 
-    /// Adds an action. If the current branch has later actions, that branch is kept and a new one begins. Returns
-    /// whether a new branch began.
+    /// Adds an action. If the current branch has later actions, that branch is kept and a new one
+    /// begins. Returns whether a new branch began.
     pub fn act(&mut self, at: Micros, action: A) -> bool {
         let here = self.current;
         let Some(branch) = self.branches.get_mut(here) else { return false };
@@ -63,7 +64,8 @@ impl<A: Clone> History<A> {
         self.branches.get_mut(self.current)?.actions.pop()
     }
 
-    /// Replaces the current branch's actions. Used to drop actions that a replay found to be invalid.
+    /// Replaces the current branch's actions. Used to drop actions that a replay found to be
+    /// invalid.
     pub fn replace_actions(&mut self, actions: Vec<(Micros, A)>) {
         if let Some(branch) = self.branches.get_mut(self.current) {
             branch.actions = actions;

@@ -13,7 +13,8 @@ use super::{MS, Micros, SECOND};
 /// The maximum delay: one hour. Longer samples from heavy-tailed distributions are clamped to it.
 pub const MAX: Micros = 3_600 * SECOND;
 
-/// A distribution of delays. Parameters that are times are in milliseconds unless they are [`Micros`].
+/// A distribution of delays. Parameters that are times are in milliseconds unless they are
+/// [`Micros`].
 #[derive(Clone, Debug, PartialEq)]
 pub enum Delay {
     Fixed(Micros),
@@ -26,28 +27,31 @@ pub enum Delay {
     Exponential {
         mean: f64,
     },
-    /// A Pareto distribution: xm · U^(−1/alpha), where U is a uniform random number between 0 and 1. Delays are at
-    /// least `xm` ms, and both parameters are above 0. The mean is infinite for `alpha` ≤ 1.
+    /// A Pareto distribution: xm · U^(−1/alpha), where U is a uniform random number between 0
+    /// and 1. Delays are at least `xm` ms, and both parameters are above 0. The mean is infinite
+    /// for `alpha` ≤ 1.
     Pareto {
         xm: f64,
         alpha: f64,
     },
-    /// A log-normal distribution: exp(ln(`median` ms) + `sigma` · a standard normal random number). Both parameters are
-    /// above 0.
+    /// A log-normal distribution: exp(ln(`median` ms) + `sigma` · a standard normal random number).
+    /// Both parameters are above 0.
     LogNormal {
         median: f64,
         sigma: f64,
     },
-    /// A mixture of distributions. Each delay is drawn from one of them, which is chosen with a probability in
-    /// proportion to its weight.
+    /// A mixture of distributions. Each delay is drawn from one of them, which is chosen with a
+    /// probability in proportion to its weight.
     Mixture(Rc<[(f64, Delay)]>),
-    /// Measured delays in µs, in ascending order (see [`Delay::samples`]). Each draw is one of them.
+    /// Measured delays in µs, in ascending order (see [`Delay::samples`]). Each draw is one of
+    /// them.
     Samples(Rc<[u32]>),
 }
 
 impl Delay {
-    /// A mixture of a Pareto distribution, with probability `weight`, and an exponential distribution. Bailis et al.
-    /// (PVLDB 5(8), 2012) fit latencies in this way. `lambda` is per ms.
+    /// A mixture of a Pareto distribution, with probability `weight`, and an exponential
+    /// distribution. Bailis et al. (PVLDB 5(8), 2012) fit latencies in this way. `lambda` is per
+    /// ms.
     pub fn pareto_and_exponential(weight: f64, xm: f64, alpha: f64, lambda: f64) -> Delay {
         Delay::Mixture(Rc::new([
             (weight, Delay::Pareto { xm, alpha }),
@@ -55,9 +59,12 @@ impl Delay {
         ]))
     }
 
-    /// The distribution of measured delays, which may be in any order. Delays longer than [`MAX`] are cut to it.
+    /// The distribution of measured delays, which may be in any order. Delays longer than [`MAX`]
+    /// are cut to it.
     pub fn samples(measured: &[Micros]) -> Delay {
-        Delay::Samples(quantile::sorted(measured).into_iter().map(|delay| delay.min(MAX) as u32).collect())
+        Delay::Samples(
+            quantile::sorted(measured).into_iter().map(|delay| delay.min(MAX) as u32).collect(),
+        )
     }
 
     /// Draws one delay, rounded to the nearest µs, from 0 to [`MAX`].
@@ -71,14 +78,17 @@ impl Delay {
         let drawn = match self {
             // A fixed delay draws no random number.
             Delay::Fixed(delay) => ms(*delay),
-            Delay::LogNormal { median, sigma } => median * libm::exp(sigma * chance.normal_pair(libm::log).0),
+            Delay::LogNormal { median, sigma } => {
+                median * libm::exp(sigma * chance.normal_pair(libm::log).0)
+            }
             _ => self.at(chance.unit(), chance),
         };
         drawn.clamp(0.0, ms(MAX))
     }
 
-    /// Maps a uniform random number `u` (0 to 1) to a delay. A mixture uses `u` to pick a component, then rescales `u`
-    /// to sample that component. Only log-normal components draw more random numbers.
+    /// Maps a uniform random number `u` (0 to 1) to a delay. A mixture uses `u` to pick a
+    /// component, then rescales `u` to sample that component. Only log-normal components draw more
+    /// random numbers.
     fn at(&self, u: f64, chance: &mut Stream) -> f64 {
         match self {
             Delay::Fixed(delay) => ms(*delay),
@@ -98,7 +108,9 @@ impl Delay {
             }
             Delay::Samples(sorted) => {
                 let place = (u * sorted.len() as f64) as usize;
-                sorted.get(place.min(sorted.len().saturating_sub(1))).map_or(0.0, |delay| ms(Micros::from(*delay)))
+                sorted
+                    .get(place.min(sorted.len().saturating_sub(1)))
+                    .map_or(0.0, |delay| ms(Micros::from(*delay)))
             }
         }
     }
@@ -129,7 +141,8 @@ impl Delay {
         }
     }
 
-    /// The `p` quantile (0 to 1) of the delay in ms, with a relative error of up to 10⁻¹², capped at [`MAX`].
+    /// The `p` quantile (0 to 1) of the delay in ms, with a relative error of up to 10⁻¹², capped
+    /// at [`MAX`].
     pub fn quantile(&self, p: f64) -> f64 {
         if let Delay::Samples(sorted) = self {
             let place = quantile::rank(sorted.len(), p).unwrap_or(0);
@@ -161,7 +174,8 @@ impl Delay {
                 parts.iter().map(|(weight, part)| weight * part.mean()).sum::<f64>() / total(parts)
             }
             Delay::Samples(sorted) => {
-                sorted.iter().map(|delay| ms(Micros::from(*delay))).sum::<f64>() / sorted.len().max(1) as f64
+                sorted.iter().map(|delay| ms(Micros::from(*delay))).sum::<f64>()
+                    / sorted.len().max(1) as f64
             }
         }
     }
@@ -186,7 +200,9 @@ impl Hash for Delay {
             Delay::Pareto { xm: a, alpha: b } | Delay::LogNormal { median: a, sigma: b } => {
                 (a.to_bits(), b.to_bits()).hash(state);
             }
-            Delay::Mixture(parts) => parts.iter().for_each(|(weight, part)| (weight.to_bits(), part).hash(state)),
+            Delay::Mixture(parts) => {
+                parts.iter().for_each(|(weight, part)| (weight.to_bits(), part).hash(state))
+            }
             Delay::Samples(sorted) => sorted.hash(state),
         }
     }
@@ -206,7 +222,10 @@ mod tests {
             Delay::Exponential { mean: 5.0 },
             Delay::Pareto { xm: 0.235, alpha: 10.0 },
             Delay::LogNormal { median: 3.0, sigma: 0.7 },
-            Delay::Mixture(Rc::new([(3.0, Delay::LogNormal { median: 9.0, sigma: 0.1 }), (1.0, mixture.clone())])),
+            Delay::Mixture(Rc::new([
+                (3.0, Delay::LogNormal { median: 9.0, sigma: 0.1 }),
+                (1.0, mixture.clone()),
+            ])),
             mixture,
             Delay::samples(&[5_000, 1, 1, 70, 900]),
         ]
@@ -222,16 +241,25 @@ mod tests {
             draws.sort_by(f64::total_cmp);
             for p in [0.01, 0.1, 0.3, 0.5, 0.7, 0.9, 0.99, 0.999] {
                 let at = delay.quantile(p);
-                let (up_to, below) =
-                    (draws.partition_point(|d| *d <= at * 1.000_001), draws.partition_point(|d| *d < at * 0.999_999));
+                let (up_to, below) = (
+                    draws.partition_point(|d| *d <= at * 1.000_001),
+                    draws.partition_point(|d| *d < at * 0.999_999),
+                );
                 let slack = 4.5 * f64::sqrt(p * (1.0 - p) / f64::from(n));
                 assert!(up_to as f64 / f64::from(n) > p - slack, "{i}: {p} at {at}");
                 assert!((below as f64) < (p + slack) * f64::from(n), "{i}: {p} at {at}");
-                assert!(delay.cdf(at) >= p - 1e-9 && delay.cdf(at * (1.0 - 1e-9)) <= p + 1e-6, "{i}: {p} at {at}");
+                assert!(
+                    delay.cdf(at) >= p - 1e-9 && delay.cdf(at * (1.0 - 1e-9)) <= p + 1e-6,
+                    "{i}: {p} at {at}"
+                );
             }
             let mean = draws.iter().sum::<f64>() / f64::from(n);
             let tolerance = if (6..8).contains(&i) { 0.08 } else { 0.02 };
-            assert!((mean / delay.mean() - 1.0).abs() < tolerance, "{i}: {mean} vs {}", delay.mean());
+            assert!(
+                (mean / delay.mean() - 1.0).abs() < tolerance,
+                "{i}: {mean} vs {}",
+                delay.mean()
+            );
         }
     }
 
@@ -242,7 +270,10 @@ mod tests {
         close(Delay::Pareto { xm: 3.0, alpha: 2.0 }.quantile(0.75), 6.0);
         close(Delay::Pareto { xm: 3.0, alpha: 2.0 }.mean(), 6.0);
         close(Delay::LogNormal { median: 3.0, sigma: 1.0 }.quantile(0.5), 3.0);
-        close(Delay::LogNormal { median: 1.0, sigma: 1.0 }.quantile(0.975), libm::exp(1.959_963_984_540_054));
+        close(
+            Delay::LogNormal { median: 1.0, sigma: 1.0 }.quantile(0.975),
+            libm::exp(1.959_963_984_540_054),
+        );
         assert_eq!(Delay::Pareto { xm: 1.0, alpha: 1.0 }.mean(), f64::INFINITY);
         assert_eq!(Delay::samples(&[30, 10, 20]).quantile(0.5), 0.02);
     }
@@ -267,7 +298,8 @@ mod tests {
             assert!(delay.quantile(0.5) >= 0.0, "{delay:?}");
             delay.mean();
         }
-        let seen: Vec<Micros> = (0..400).map(|_| Delay::samples(&[9, 4, 4]).sample(&mut chance)).collect();
+        let seen: Vec<Micros> =
+            (0..400).map(|_| Delay::samples(&[9, 4, 4]).sample(&mut chance)).collect();
         assert!(seen.iter().all(|d| [4, 9].contains(d)));
         assert!((100..170).contains(&seen.iter().filter(|d| **d == 9).count()));
     }

@@ -1,4 +1,5 @@
-//! Simulation: virtual time, ordered events, named random streams, history. Independent of rendering.
+//! Simulation: virtual time, ordered events, named random streams, history. Independent of
+//! rendering.
 
 pub mod cow_vec;
 pub mod decimal;

@@ -1,5 +1,6 @@
-//! Messages on their way, for a topic whose network is too unlike the cluster kit's. The topic decides how long a
-//! message takes and what loses it; this module keeps the messages in the order of their arrival.
+//! Messages on their way, for a topic whose network is too unlike the cluster kit's. The topic
+//! decides how long a message takes and what loses it; this module keeps the messages in the order
+//! of their arrival.
 
 use super::Micros;
 use std::ops::Deref;
@@ -13,8 +14,8 @@ pub struct Flight<Place, Cargo> {
     pub cargo: Cargo,
 }
 
-/// The flights that have not arrived yet. It reads as a slice, in the order of their arrival. Flights that arrive at the
-/// same moment keep the order in which they were sent.
+/// The flights that have not arrived yet. It reads as a slice, in the order of their arrival.
+/// Flights that arrive at the same moment keep the order in which they were sent.
 #[derive(Clone, Hash)]
 pub struct InFlight<Place, Cargo>(Vec<Flight<Place, Cargo>>);
 
@@ -48,7 +49,10 @@ impl<Place, Cargo> InFlight<Place, Cargo> {
     }
 
     /// Removes the flights that are cut off on their way.
-    pub fn take_if(&mut self, is_cut_off: impl Fn(&Flight<Place, Cargo>) -> bool) -> Vec<Flight<Place, Cargo>> {
+    pub fn take_if(
+        &mut self,
+        is_cut_off: impl Fn(&Flight<Place, Cargo>) -> bool,
+    ) -> Vec<Flight<Place, Cargo>> {
         self.0.extract_if(.., |flight| is_cut_off(flight)).collect()
     }
 }
@@ -63,9 +67,15 @@ mod tests {
         for (to, arrives, cargo) in [(1, 30, 'a'), (1, 10, 'b'), (2, 10, 'c'), (1, 10, 'd')] {
             network.send(Flight { from: 0, to, left: 0, arrives, cargo });
         }
-        assert_eq!(String::from_iter(network.take_if(|flight| flight.to == 2).iter().map(|it| it.cargo)), "c");
+        assert_eq!(
+            String::from_iter(network.take_if(|flight| flight.to == 2).iter().map(|it| it.cargo)),
+            "c"
+        );
         assert!(network.take_arrival(9).is_none());
-        assert_eq!(String::from_iter(std::iter::from_fn(|| Some(network.take_arrival(10)?.cargo))), "bd");
+        assert_eq!(
+            String::from_iter(std::iter::from_fn(|| Some(network.take_arrival(10)?.cargo))),
+            "bd"
+        );
         assert_eq!(network.next_arrival(), Some(30));
     }
 }

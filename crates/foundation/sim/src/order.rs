@@ -1,8 +1,9 @@
-//! Sorting by integer keys. The standard sort adds a few kilobytes of WebAssembly per element type, so all lists share
-//! one function that sorts (key, index) pairs.
+//! Sorting by integer keys. The standard sort adds a few kilobytes of WebAssembly per element type,
+//! so all lists share one function that sorts (key, index) pairs.
 
-/// Sorts pairs by their first number; equal ones keep their order. It is a radix sort by bytes, so its time is
-/// proportional to the number of pairs. Bytes that are the same in all numbers are skipped.
+/// Sorts pairs by their first number; equal ones keep their order. It is a radix sort by bytes, so
+/// its time is proportional to the number of pairs. Bytes that are the same in all numbers are
+/// skipped.
 #[inline(never)]
 pub fn sort(pairs: &mut Vec<(u64, u32)>) {
     // For a few pairs, counting 256 values of each byte takes much longer than an insertion sort.
@@ -66,7 +67,10 @@ pub fn from_sort_key(rank: u64) -> f64 {
 pub fn by_time<T>(things: Vec<(super::Micros, T)>) -> Vec<(super::Micros, T)> {
     let times: Vec<u64> = things.iter().map(|thing| thing.0).collect();
     let mut things: Vec<Option<(super::Micros, T)>> = things.into_iter().map(Some).collect();
-    sorted_indices(&times).into_iter().filter_map(|place| things.get_mut(place as usize)?.take()).collect()
+    sorted_indices(&times)
+        .into_iter()
+        .filter_map(|place| things.get_mut(place as usize)?.take())
+        .collect()
 }
 
 #[cfg(test)]

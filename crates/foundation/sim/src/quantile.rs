@@ -1,14 +1,17 @@
-//! Exact quantiles: each result is one of the values. [`histogram`](super::histogram) estimates them in less memory.
+//! Exact quantiles: each result is one of the values. [`histogram`](super::histogram) estimates
+//! them in less memory.
 
 use super::{CowVec, Micros, order};
 
-/// The index of the `p` quantile (0 to 1) among `n` sorted values. By nearest rank, that is the smallest value for
-/// which at least a share `p` of all values are not larger. `None` without values.
+/// The index of the `p` quantile (0 to 1) among `n` sorted values. By nearest rank, that is the
+/// smallest value for which at least a share `p` of all values are not larger. `None` without
+/// values.
 ///
 /// Of 1,000 values, p = 0.999 is the 999th, and p = 0 the smallest.
 pub fn rank(n: usize, p: f64) -> Option<usize> {
     let last = n.checked_sub(1)?;
-    // 0.07 × 100 is slightly above 7 in binary, so products within rounding error of a whole number are rounded to it.
+    // 0.07 × 100 is slightly above 7 in binary, so products within rounding error of a whole number
+    // are rounded to it.
     let rank = libm::ceil(p * n as f64 * (1.0 - 4.0 * f64::EPSILON)).max(1.0);
     Some((rank as usize - 1).min(last))
 }
@@ -18,8 +21,8 @@ pub fn of_sorted(values: &[Micros], p: f64) -> Option<Micros> {
     values.get(rank(values.len(), p)?).copied()
 }
 
-/// Like [`rank`], but where a share `p` of the values ends exactly between two of them, it is the larger one: the median
-/// of four values is the third.
+/// Like [`rank`], but where a share `p` of the values ends exactly between two of them, it is the
+/// larger one: the median of four values is the third.
 pub fn upper_rank(n: usize, p: f64) -> Option<usize> {
     Some(((n as f64 * p) as usize).min(n.checked_sub(1)?))
 }
@@ -48,8 +51,8 @@ mod tests {
     use proptest::prelude::*;
 
     proptest! {
-        /// Checks the definition of a quantile by counting: enough values are at most the result, and too few are below
-        /// it.
+        /// Checks the definition of a quantile by counting: enough values are at most the result,
+        /// and too few are below it.
         #[test]
         fn is_the_least_that_enough_do_not_exceed(values in proptest::collection::vec(0u64..50, 1..60), p in 0u32..=1000) {
             let of = sorted(&values);
@@ -75,7 +78,8 @@ mod tests {
         for percent in 1..=100 {
             assert_eq!(of_sorted(&hundred, percent as f64 / 100.0), Some(percent));
         }
-        for (p, expected) in [(0.0, 1), (-1.0, 1), (2.0, 100), (f64::NAN, 1), (f64::INFINITY, 100)] {
+        for (p, expected) in [(0.0, 1), (-1.0, 1), (2.0, 100), (f64::NAN, 1), (f64::INFINITY, 100)]
+        {
             assert_eq!(of_sorted(&hundred, p), Some(expected), "{p}");
         }
     }

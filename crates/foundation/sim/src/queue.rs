@@ -1,4 +1,5 @@
-//! A queue of future events, ordered by time. Events at the same time keep the order in which they were scheduled.
+//! A queue of future events, ordered by time. Events at the same time keep the order in which they
+//! were scheduled.
 
 use super::Micros;
 use std::collections::VecDeque;
@@ -8,8 +9,8 @@ const CHUNK: usize = 256;
 
 #[derive(Clone, Debug, Hash)]
 pub struct Queue<E> {
-    /// Future events, sorted by time, in non-empty chunks. Deques compile to less code than a map, and chunking keeps
-    /// insertion cheap with tens of thousands of events.
+    /// Future events, sorted by time, in non-empty chunks. Deques compile to less code than a map,
+    /// and chunking keeps insertion cheap with tens of thousands of events.
     chunks: VecDeque<VecDeque<(Micros, E)>>,
 }
 
@@ -22,7 +23,9 @@ impl<E> Default for Queue<E> {
 impl<E> Queue<E> {
     pub fn schedule(&mut self, at: Micros, event: E) {
         let index = self.chunks.partition_point(|chunk| chunk[0].0 <= at).saturating_sub(1);
-        let Some(chunk) = self.chunks.get_mut(index) else { return self.chunks.push_back([(at, event)].into()) };
+        let Some(chunk) = self.chunks.get_mut(index) else {
+            return self.chunks.push_back([(at, event)].into());
+        };
         chunk.insert(chunk.partition_point(|(then, _)| *then <= at), (at, event));
         if chunk.len() > CHUNK {
             let later = chunk.split_off(CHUNK / 2);
@@ -70,7 +73,8 @@ mod tests {
 
     #[test]
     fn order_holds_across_chunks() {
-        let (mut queue, mut all) = (Queue::default(), Vec::from_iter((0..3_000).map(|nth| (nth * 7 % 5, nth))));
+        let (mut queue, mut all) =
+            (Queue::default(), Vec::from_iter((0..3_000).map(|nth| (nth * 7 % 5, nth))));
         all.iter().for_each(|(at, nth)| queue.schedule(*at, *nth));
         all.sort();
         assert!(std::iter::from_fn(|| queue.pop(9)).eq(all));
@@ -84,6 +88,9 @@ mod tests {
         queue.schedule(5, 'c');
         assert_eq!(queue.pop(4), Some((3, 'a')));
         assert_eq!(queue.pop(4), None);
-        assert_eq!((queue.pop(5), queue.pop(9), queue.pop(9)), (Some((5, 'b')), Some((5, 'c')), None));
+        assert_eq!(
+            (queue.pop(5), queue.pop(9), queue.pop(9)),
+            (Some((5, 'b')), Some((5, 'c')), None)
+        );
     }
 }

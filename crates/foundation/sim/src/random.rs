@@ -1,4 +1,5 @@
-//! Named random streams: one for each seed and purpose, so that new uses of randomness do not change existing ones.
+//! Named random streams: one for each seed and purpose, so that new uses of randomness do not
+//! change existing ones.
 
 use rand_core::Rng;
 use rand_pcg::Pcg32;
@@ -7,7 +8,8 @@ use std::hash::{Hash, Hasher};
 #[derive(Clone, Debug)]
 pub struct Stream(Pcg32);
 
-/// The stream for a purpose. `Pcg32` (PCG XSH RR 64/32, O'Neill 2014) is the same on every platform.
+/// The stream for a purpose. `Pcg32` (PCG XSH RR 64/32, O'Neill 2014) is the same on every
+/// platform.
 pub fn stream(seed: u64, purpose: &str) -> Stream {
     let name = xxhash_rust::xxh64::xxh64(purpose.as_bytes(), 0);
     Stream(Pcg32::new(seed ^ name.rotate_left(17), name))
@@ -27,12 +29,13 @@ impl Stream {
     pub fn next_u64(&mut self) -> u64 {
         self.0.next_u64()
     }
-    /// A uniform number below `n`, or 0 if `n` is 0. Lemire's multiply-and-shift has a bias below n / 2^32.
+    /// A uniform number below `n`, or 0 if `n` is 0. Lemire's multiply-and-shift has a bias below n
+    /// / 2^32.
     pub fn below(&mut self, n: u32) -> u32 {
         ((u64::from(self.next_u32()) * u64::from(n)) >> 32) as u32
     }
-    /// A uniform number between 0 and 1, both excluded, so that its logarithm is finite: the middle of one of 2^52
-    /// equal steps.
+    /// A uniform number between 0 and 1, both excluded, so that its logarithm is finite: the middle
+    /// of one of 2^52 equal steps.
     pub fn unit(&mut self) -> f64 {
         ((self.next_u64() >> 12) as f64 + 0.5) * (1.0 / (1u64 << 52) as f64)
     }
@@ -40,8 +43,8 @@ impl Stream {
     pub fn exponential(&mut self, mean: super::Micros) -> super::Micros {
         (0.5 - libm::log(self.unit()) * mean as f64) as super::Micros
     }
-    /// Two independent standard normal numbers by the polar method (Marsaglia and Bray 1964), which needs no sine. `ln`
-    /// is the natural logarithm.
+    /// Two independent standard normal numbers by the polar method (Marsaglia and Bray 1964), which
+    /// needs no sine. `ln` is the natural logarithm.
     pub fn normal_pair(&mut self, ln: impl Fn(f64) -> f64) -> (f64, f64) {
         loop {
             let (x, y) = (2.0 * self.unit() - 1.0, 2.0 * self.unit() - 1.0);

@@ -1,7 +1,8 @@
 //! Compares words regardless of letter case and typos.
 
 pub trait Lowercase {
-    /// Like `to_lowercase`. The page lets the browser convert, because Rust's Unicode tables add 6 KB to a figure.
+    /// Like `to_lowercase`. The page lets the browser convert, because Rust's Unicode tables add 6
+    /// KB to a figure.
     fn lowercase(&self) -> String;
 }
 

@@ -24,8 +24,8 @@ pub fn with_unit(at: Micros) -> String {
     }
 }
 
-/// Formats a time for display, with one decimal. `pace`, the virtual time per real second, selects seconds or
-/// milliseconds. From a minute on, it is always in seconds.
+/// Formats a time for display, with one decimal. `pace`, the virtual time per real second, selects
+/// seconds or milliseconds. From a minute on, it is always in seconds.
 pub fn label(at: Micros, pace: Micros) -> String {
     if !counts_in_ms(pace) || at >= 60 * SECOND {
         return short(at);
@@ -34,7 +34,8 @@ pub fn label(at: Micros, pace: Micros) -> String {
     format!("{}.{} ms", tenths / 10, tenths % 10)
 }
 
-/// Whether times are shown and entered in milliseconds at this `pace` (virtual time per real second).
+/// Whether times are shown and entered in milliseconds at this `pace` (virtual time per real
+/// second).
 pub fn counts_in_ms(pace: Micros) -> bool {
     pace < 200 * MS
 }
@@ -76,15 +77,22 @@ mod tests {
         for at in [0, 1, 999_999, SECOND, 12_400_000, MAX] {
             assert_eq!(parse(&seconds(at)), Some(at));
         }
-        for bad in ["", "s", "-1", "1e3", "1.", ".5", "1.2.3", "999999999999", "1.1234567", "NaN", "86401"] {
+        for bad in
+            ["", "s", "-1", "1e3", "1.", ".5", "1.2.3", "999999999999", "1.1234567", "NaN", "86401"]
+        {
             assert!(parse(bad).is_none() || bad == "1.", "{bad}");
         }
-        for (text, at) in [("12ms", 12_000), ("0.25ms", 250), ("86400000ms", MAX), ("1.5", 1_500_000)] {
+        for (text, at) in
+            [("12ms", 12_000), ("0.25ms", 250), ("86400000ms", MAX), ("1.5", 1_500_000)]
+        {
             assert_eq!(parse(text), Some(at), "{text}");
         }
         for bad in ["ms", "1.2345ms", "86400001ms", "1mss", "1sms", "-1ms"] {
             assert_eq!(parse(bad), None, "{bad}");
         }
-        assert_eq!((label(12_340, 10 * MS), label(12_400_000, SECOND)), ("12.3 ms".into(), "12.4 s".into()));
+        assert_eq!(
+            (label(12_340, 10 * MS), label(12_400_000, SECOND)),
+            ("12.3 ms".into(), "12.4 s".into())
+        );
     }
 }

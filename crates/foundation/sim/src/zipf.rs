@@ -1,7 +1,8 @@
 //! Zipf's law: key number `k`, counted from 0, is asked for in proportion to 1 / (k + 1)^exponent.
 //!
-//! Each sampler turns a quantile from 0 to 1, such as `Stream::unit`, into a key. They trade memory for precision and
-//! round differently, so a run changes if its topic takes another one. [`Table`] is the usual choice.
+//! Each sampler turns a quantile from 0 to 1, such as `Stream::unit`, into a key. They trade memory
+//! for precision and round differently, so a run changes if its topic takes another one. [`Table`]
+//! is the usual choice.
 
 use std::rc::Rc;
 
@@ -39,8 +40,8 @@ impl Table {
     }
 }
 
-/// A table whose weights are rounded down to billionths of the first one. Unlike a [`Table`], it can be a part of a
-/// world: it has a hash, and is cheap to clone.
+/// A table whose weights are rounded down to billionths of the first one. Unlike a [`Table`], it
+/// can be a part of a world: it has a hash, and is cheap to clone.
 #[derive(Clone, Hash)]
 pub struct IntegerTable {
     sums: Rc<[u64]>,
@@ -91,7 +92,11 @@ impl WithTail {
             self.head.keys_within(weight)
         } else {
             let (power, integral) = (1.0 - self.exponent, self.tail_start + in_tail);
-            let rank = if power == 0.0 { libm::exp(integral) } else { libm::pow(integral * power, 1.0 / power) };
+            let rank = if power == 0.0 {
+                libm::exp(integral)
+            } else {
+                libm::pow(integral * power, 1.0 / power)
+            };
             (rank - 0.5) as u32
         };
         key.min(self.keys - 1)
@@ -108,7 +113,8 @@ impl WithTail {
     /// The chance that a request asks for one of the keys before this one.
     pub fn quantile(&self, key: u32) -> f64 {
         let Some(last) = key.checked_sub(1) else { return 0.0 };
-        let in_tail = || self.total - integral(self.keys, self.exponent) + integral(key, self.exponent);
+        let in_tail =
+            || self.total - integral(self.keys, self.exponent) + integral(key, self.exponent);
         self.head.sums.get(last as usize).copied().unwrap_or_else(in_tail) / self.total
     }
 }
@@ -145,10 +151,15 @@ mod tests {
     /// Checks the share of evenly spaced quantiles that lead to the first 1, 10, 500 and all keys.
     fn assert_follows_the_law(key: &dyn Fn(f64) -> u32, exponent: f64, tolerance: f64) {
         let drawn = Vec::from_iter((0..=10_000).map(|step| key(f64::from(step) / 1e4)));
-        let weights = |keys: u32| (1..=keys).map(|rank| 1.0 / libm::pow(rank.into(), exponent)).sum::<f64>();
+        let weights =
+            |keys: u32| (1..=keys).map(|rank| 1.0 / libm::pow(rank.into(), exponent)).sum::<f64>();
         for first in [1, 10, 500, KEYS] {
-            let share = drawn.iter().filter(|key| **key < first).count() as f64 / drawn.len() as f64;
-            assert!((share - weights(first) / weights(KEYS)).abs() < tolerance, "{exponent}, {first}: {share}");
+            let share =
+                drawn.iter().filter(|key| **key < first).count() as f64 / drawn.len() as f64;
+            assert!(
+                (share - weights(first) / weights(KEYS)).abs() < tolerance,
+                "{exponent}, {first}: {share}"
+            );
         }
         assert!(drawn.iter().all(|key| *key < KEYS));
     }

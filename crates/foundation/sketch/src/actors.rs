@@ -26,7 +26,9 @@ impl Look {
             Look::Tinted(colour) => Style::filled(tint(colour)).outlined(colour, 1.6),
             Look::Solid(colour) => Style::filled(colour),
             Look::Ghost(colour) => Style::filled(Token::Card).outlined(colour, 1.6).dashed(),
-            Look::Down => Style::filled(Token::Card).outlined(Ink::with_alpha(Token::Soft, 110), 1.4),
+            Look::Down => {
+                Style::filled(Token::Card).outlined(Ink::with_alpha(Token::Soft, 110), 1.4)
+            }
         }
     }
 
@@ -92,12 +94,18 @@ impl Sketch {
     /// A database or a disk, with a short name on it.
     pub fn database(&mut self, area: Area, look: Look, name: &str) {
         let top = area.top_part((area.w * 0.32).min(area.h * 0.4));
-        let body = Path::default().arc(top, -0.25, 0.25).arc(area.bottom_part(top.h), 0.25, 0.75).close();
+        let body =
+            Path::default().arc(top, -0.25, 0.25).arc(area.bottom_part(top.h), 0.25, 0.75).close();
         self.path(&body, look.style());
-        let rim =
-            look.style().stroke.map_or(Style::line(Token::Card, 1.6), |it| Style { fill: None, stroke: Some(it) });
+        let rim = look
+            .style()
+            .stroke
+            .map_or(Style::line(Token::Card, 1.6), |it| Style { fill: None, stroke: Some(it) });
         self.path(&Path::default().arc(top, 0.25, 0.75), rim);
-        let name = Text::name(name).scaled((0.36 * area.w / self.em).min(1.35)).ink(look.text()).shrinking();
+        let name = Text::name(name)
+            .scaled((0.36 * area.w / self.em).min(1.35))
+            .ink(look.text())
+            .shrinking();
         self.label(name, Place::inside(area.bottom_part(area.h - 0.7 * top.h).padded(2.0, 0.0)));
         self.crash_badge(area.middle(), area.point(0.95, 0.9), look);
     }
@@ -117,7 +125,9 @@ impl Sketch {
         // The corners of one tooth: how far along it each is, and at which share of the radius.
         const TOOTH: [(f32, f32); 4] = [(0.0, 0.84), (0.12, 1.0), (0.42, 1.0), (0.54, 0.84)];
         let corners = (0..TEETH).flat_map(|tooth| {
-            TOOTH.map(|(part, out)| centre.on_circle(radius * out, turns + (tooth as f32 + part) / TEETH as f32))
+            TOOTH.map(|(part, out)| {
+                centre.on_circle(radius * out, turns + (tooth as f32 + part) / TEETH as f32)
+            })
         });
         self.path(&Path::through(corners).close(), look.style());
         self.cross_if_down(centre, radius * 0.3, look);
@@ -125,8 +135,19 @@ impl Sketch {
 
     /// The sign of a leader, `width` wide.
     pub fn crown(&mut self, middle: Point, width: f32, colour: Token) {
-        let outline = [(0.1, 0.82), (0.0, 0.3), (0.3, 0.52), (0.5, 0.16), (0.7, 0.52), (1.0, 0.3), (0.9, 0.82)];
-        self.path(&Path::in_area(Area::around(middle, width, width), &outline).close(), Style::filled(colour));
+        let outline = [
+            (0.1, 0.82),
+            (0.0, 0.3),
+            (0.3, 0.52),
+            (0.5, 0.16),
+            (0.7, 0.52),
+            (1.0, 0.3),
+            (0.9, 0.82),
+        ];
+        self.path(
+            &Path::in_area(Area::around(middle, width, width), &outline).close(),
+            Style::filled(colour),
+        );
     }
 
     /// A cell of a log, with its words if they fit. `None` is a place that has no entry yet.

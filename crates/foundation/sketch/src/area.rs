@@ -26,7 +26,12 @@ impl Area {
 
     /// The area with these two opposite corners.
     pub fn between(one: Point, other: Point) -> Area {
-        Area { x: one.x.min(other.x), y: one.y.min(other.y), w: (other.x - one.x).abs(), h: (other.y - one.y).abs() }
+        Area {
+            x: one.x.min(other.x),
+            y: one.y.min(other.y),
+            w: (other.x - one.x).abs(),
+            h: (other.y - one.y).abs(),
+        }
     }
 
     /// Whether it has no room, like an optional track that was left out.
@@ -189,13 +194,21 @@ impl Area {
     /// The smallest area that holds both.
     pub fn union(self, other: Area) -> Area {
         let top_left = Point::new(self.x.min(other.x), self.y.min(other.y));
-        Area::between(top_left, Point::new(self.right().max(other.right()), self.bottom().max(other.bottom())))
+        Area::between(
+            top_left,
+            Point::new(self.right().max(other.right()), self.bottom().max(other.bottom())),
+        )
     }
 
     /// The area after a share of its change into another, from 0 to 1.
     pub fn blended(self, to: Area, share: f32) -> Area {
         let mix = |from, to| lerp(from, to, share);
-        Area { x: mix(self.x, to.x), y: mix(self.y, to.y), w: mix(self.w, to.w), h: mix(self.h, to.h) }
+        Area {
+            x: mix(self.x, to.x),
+            y: mix(self.y, to.y),
+            w: mix(self.w, to.w),
+            h: mix(self.h, to.h),
+        }
     }
 
     /// The same area, moved the shortest way into another.
@@ -209,7 +222,10 @@ impl Area {
     }
 
     pub fn overlaps(self, other: Area) -> bool {
-        self.x < other.right() && other.x < self.right() && self.y < other.bottom() && other.y < self.bottom()
+        self.x < other.right()
+            && other.x < self.right()
+            && self.y < other.bottom()
+            && other.y < self.bottom()
     }
 }
 

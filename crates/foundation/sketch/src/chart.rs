@@ -25,7 +25,8 @@ pub struct TimeChart<'a> {
     /// The moment at the right end.
     pub to: Micros,
     pub series: &'a [Series<'a>],
-    /// The axis reaches at least this value, so that small values look small, or several charts share one scale.
+    /// The axis reaches at least this value, so that small values look small, or several charts
+    /// share one scale.
     pub least_top: f64,
     /// A dashed line, with its label.
     pub limit: Option<(f64, &'a str)>,
@@ -49,7 +50,8 @@ pub struct Band<'a> {
     pub label: &'a str,
 }
 
-/// The tops of a chart in each power of ten. The highest value reaches at least two thirds of the top.
+/// The tops of a chart in each power of ten. The highest value reaches at least two thirds of the
+/// top.
 const TOPS: &[f64] = &[1.0, 1.5, 2.0, 2.5, 3.0, 4.0, 5.0, 6.0, 8.0];
 
 /// The least whole number from `least` on that is one of `TOPS` times a power of ten.
@@ -64,7 +66,9 @@ impl TimeChart<'_> {
 
     fn top(&self) -> f64 {
         let values = self.series.iter().flat_map(|series| series.values).map(|(_, value)| *value);
-        round_up(values.chain(self.limit.map(|(limit, _)| limit * 1.15)).fold(self.least_top, f64::max))
+        round_up(
+            values.chain(self.limit.map(|(limit, _)| limit * 1.15)).fold(self.least_top, f64::max),
+        )
     }
 }
 
@@ -77,7 +81,8 @@ impl Sketch {
     pub fn time_chart(&mut self, area: Area, chart: &TimeChart) -> TimeScale {
         let top = chart.top();
         let has_labels = chart.series.iter().any(|series| !series.label.is_empty());
-        let right = if has_labels { (LINE_LABELS_WIDTH * self.em).min(area.w * 0.27) } else { self.em };
+        let right =
+            if has_labels { (LINE_LABELS_WIDTH * self.em).min(area.w * 0.27) } else { self.em };
         let (head, rest) = area.split_top(LINE_HEIGHT * self.em);
         let body = rest.split_top(self.space.small).1.split_bottom(LINE_HEIGHT * self.em).0;
         let (values, plot) = body.split_right(right).0.split_left(VALUES_WIDTH * self.em);
@@ -85,29 +90,42 @@ impl Sketch {
 
         let mut keys = vec![Key::words(Text::soft(chart.title))];
         let named_limit = chart.limit.filter(|(_, label)| !label.is_empty());
-        keys.extend(named_limit.map(|(_, label)| Key::line(Text::soft(label).optional(), limit_style())));
+        keys.extend(
+            named_limit.map(|(_, label)| Key::line(Text::soft(label).optional(), limit_style())),
+        );
         self.legend(head, keys);
         self.line(values.top_left(), plot.top_right(), Style::line(Token::Line, HAIRLINE));
         let corner = values.top_right().moved(-self.space.small, LINE_HEIGHT * self.em / 2.0);
         self.label(Text::soft(&decimal::grouped(top as i64)), Place::ending_at(corner));
-        self.label(Text::soft("0").optional(), Place::left_of(plot.bottom_left().up(self.space.small)));
+        self.label(
+            Text::soft("0").optional(),
+            Place::left_of(plot.bottom_left().up(self.space.small)),
+        );
         self.time_axis(scale);
         self.plot(scale, top, chart);
         scale
     }
 
-    /// The same chart for one of several low lanes, which share a `least_top` and one `time_axis` under the last. Its
-    /// title and the label of its limit stand on its left.
+    /// The same chart for one of several low lanes, which share a `least_top` and one `time_axis`
+    /// under the last. Its title and the label of its limit stand on its left.
     pub fn time_lane(&mut self, area: Area, chart: &TimeChart) -> TimeScale {
         let top = chart.top();
-        let title_width = if self.size == Size::Phone { LANE_TITLE_WIDTH_ON_PHONE } else { LANE_TITLE_WIDTH };
+        let title_width =
+            if self.size == Size::Phone { LANE_TITLE_WIDTH_ON_PHONE } else { LANE_TITLE_WIDTH };
         let (left, rest) = area.split_left(title_width * self.em);
-        let scale = TimeScale { plot: rest.split_right(LANE_LABELS_WIDTH * self.em).0, from: chart.from, to: chart.to };
+        let scale = TimeScale {
+            plot: rest.split_right(LANE_LABELS_WIDTH * self.em).0,
+            from: chart.from,
+            to: chart.to,
+        };
         if let Some((limit, label)) = chart.limit {
             let end = Point::new(left.right(), height_of(limit, top, scale.plot));
             self.label(Text::soft(label).optional(), Place::left_of(end).within(left.w));
         }
-        self.label(Text::soft(chart.title), Place::left_of(left.top_right().down(self.em / 2.0)).within(left.w));
+        self.label(
+            Text::soft(chart.title),
+            Place::left_of(left.top_right().down(self.em / 2.0)).within(left.w),
+        );
         self.plot(scale, top, chart);
         scale
     }
@@ -115,7 +133,9 @@ impl Sketch {
     /// Draws what lies between a chart's axes.
     fn plot(&mut self, scale: TimeScale, top: f64, chart: &TimeChart) {
         let plot = scale.plot;
-        for band in chart.bands.iter().filter(|band| band.until > scale.from && band.from < scale.to) {
+        for band in
+            chart.bands.iter().filter(|band| band.until > scale.from && band.from < scale.to)
+        {
             let shade = scale.during(band.from, band.until, plot);
             self.rect(shade, 0.0, Style::filled(FAULT_SHADE));
             let at = |height: f32| Place::aligned_in(shade.padded(0.0, 1.0), 0.5, height);
@@ -126,13 +146,17 @@ impl Sketch {
             let start = Point::new(plot.x, height_of(limit, top, plot));
             self.line(start, start.right(plot.w), limit_style());
         }
-        let ends = Vec::from_iter(chart.series.iter().filter_map(|it| Some((self.series(scale, top, it)?, it))));
+        let ends = Vec::from_iter(
+            chart.series.iter().filter_map(|it| Some((self.series(scale, top, it)?, it))),
+        );
         self.label_ends(plot, &ends);
     }
 
     /// Returns the end of the line, if it has any values.
     fn series(&mut self, scale: TimeScale, top: f64, series: &Series) -> Option<Point> {
-        let point = |&(at, value): &(Micros, f64)| Point::new(scale.x(at), height_of(value, top, scale.plot));
+        let point = |&(at, value): &(Micros, f64)| {
+            Point::new(scale.x(at), height_of(value, top, scale.plot))
+        };
         let start = point(series.values.first()?);
         let end = point(series.values.last()?);
         let mut line = Path::at(start);
@@ -157,7 +181,8 @@ impl Sketch {
     /// Each label stands beside its line's end, or as near to that as the others allow.
     fn label_ends(&mut self, plot: Area, ends: &[(Point, &Series)]) {
         let spacing = LABEL_SPACING * self.em;
-        let heights = Vec::from_iter(ends.iter().map(|(end, _)| sim::order::sort_key(f64::from(-end.y))));
+        let heights =
+            Vec::from_iter(ends.iter().map(|(end, _)| sim::order::sort_key(f64::from(-end.y))));
         let mut lowest = plot.bottom() - spacing / 2.0;
         for (below, index) in sim::order::sorted_indices(&heights).into_iter().enumerate() {
             let (end, series) = ends[index as usize];
@@ -181,15 +206,29 @@ mod tests {
     use draw::scene::Shape;
     use sim::SECOND;
 
-    /// The texts of a chart over 10 s, whose one line ends at this moment and value, each with its x.
+    /// The texts of a chart over 10 s, whose one line ends at this moment and value, each with its
+    /// x.
     fn texts(end: (Micros, f64), least_top: f64) -> Vec<(String, f32)> {
         let mut sketch = Sketch::new(&explainer::View::sized(600.0, 100.0));
-        let series = [Series { label: "line", colour: Token::Ink, is_filled: false, values: &[(0, 0.0), end] }];
-        let chart =
-            TimeChart { title: "", from: 0, to: 10 * SECOND, series: &series, least_top, limit: None, bands: &[] };
+        let series = [Series {
+            label: "line",
+            colour: Token::Ink,
+            is_filled: false,
+            values: &[(0, 0.0), end],
+        }];
+        let chart = TimeChart {
+            title: "",
+            from: 0,
+            to: 10 * SECOND,
+            series: &series,
+            least_top,
+            limit: None,
+            bands: &[],
+        };
         sketch.time_chart(sketch.frame(), &chart);
-        let text =
-            |shape: &Shape| if let Shape::Text { text, x, .. } = shape { Some((text.clone(), *x)) } else { None };
+        let text = |shape: &Shape| {
+            if let Shape::Text { text, x, .. } = shape { Some((text.clone(), *x)) } else { None }
+        };
         sketch.finish().shapes().filter_map(text).collect()
     }
 
@@ -199,7 +238,9 @@ mod tests {
 
     #[test]
     fn the_top_is_close_to_the_highest_value() {
-        for (value, least_top, top) in [(56.0, 0.0, "60"), (300.0, 0.0, "300"), (1.2, 0.0, "2"), (2.0, 10.0, "10")] {
+        for (value, least_top, top) in
+            [(56.0, 0.0, "60"), (300.0, 0.0, "300"), (1.2, 0.0, "2"), (2.0, 10.0, "10")]
+        {
             assert!(x_of(top, &texts((SECOND, value), least_top)).is_some(), "{value}");
         }
     }
@@ -207,7 +248,10 @@ mod tests {
     #[test]
     fn a_label_follows_the_end_of_its_line() {
         let texts = texts((4 * SECOND, 5.0), 0.0);
-        assert!(x_of("4 s", &texts) < x_of("line", &texts) && x_of("line", &texts) < x_of("6 s", &texts));
+        assert!(
+            x_of("4 s", &texts) < x_of("line", &texts)
+                && x_of("line", &texts) < x_of("6 s", &texts)
+        );
     }
 
     #[test]

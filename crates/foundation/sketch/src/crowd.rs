@@ -1,11 +1,13 @@
-//! For pictures of thousands of things: dots that are painted together, and a layer that is kept between frames.
+//! For pictures of thousands of things: dots that are painted together, and a layer that is kept
+//! between frames.
 
 use crate::{Point, Sketch};
 use draw::scene::{Cloud, Hit, Ink, Layer, Picks, Scene, Shape, Subject};
 use std::ops::Range;
 use std::rc::Rc;
 
-/// Dots of a few sizes and colours. They lie above the other shapes of their layer, or below them as pixels.
+/// Dots of a few sizes and colours. They lie above the other shapes of their layer, or below them
+/// as pixels.
 #[derive(Default)]
 pub struct Swarm {
     groups: Vec<Group>,
@@ -20,7 +22,8 @@ struct Group {
 }
 
 impl Swarm {
-    /// A swarm whose dots are equal squares in one pixel buffer. That is faster from a few thousand dots on.
+    /// A swarm whose dots are equal squares in one pixel buffer. That is faster from a few thousand
+    /// dots on.
     pub fn of_pixels(size: f32) -> Swarm {
         Swarm { groups: Vec::new(), pixel_size: Some(size) }
     }
@@ -49,7 +52,8 @@ impl Swarm {
     }
 }
 
-/// The part of a picture that seldom changes. Keep it in the `ViewCache`: it is painted once for each revision.
+/// The part of a picture that seldom changes. Keep it in the `ViewCache`: it is painted once for
+/// each revision.
 #[derive(Default)]
 pub struct Backdrop {
     layer: Rc<Layer>,
@@ -63,8 +67,8 @@ impl Backdrop {
 }
 
 impl Sketch {
-    /// Ends a backdrop. `revision` is a digest of all that it depends on, and `picks` are the dots that a reader can
-    /// point at. Labels of the picture above it take no notice of it.
+    /// Ends a backdrop. `revision` is a digest of all that it depends on, and `picks` are the dots
+    /// that a reader can point at. Labels of the picture above it take no notice of it.
     pub fn into_backdrop(self, revision: u64, swarm: Swarm, picks: Picks) -> Backdrop {
         let mut layer = Layer { revision: revision.max(1), ..self.finish().live };
         swarm.paint(&mut layer);
@@ -73,7 +77,8 @@ impl Sketch {
 
     /// Like `finish`, for a picture with a backdrop and with dots that move.
     pub fn finish_over(self, backdrop: &Backdrop, swarm: Swarm) -> Scene {
-        let mut scene = Scene { base: backdrop.layer.clone(), picks: backdrop.picks.clone(), ..self.finish() };
+        let mut scene =
+            Scene { base: backdrop.layer.clone(), picks: backdrop.picks.clone(), ..self.finish() };
         // `remove_words` expects the lines of the notes to be the last shape.
         let last = scene.live.items.pop();
         swarm.paint(&mut scene.live);
@@ -82,7 +87,13 @@ impl Sketch {
     }
 
     /// Many sectors of one ring, as one shape. Each span is from one angle to another.
-    pub fn sectors(&mut self, Point { x, y }: Point, radii: Range<f32>, spans: &[(f32, f32)], fill: Ink) {
+    pub fn sectors(
+        &mut self,
+        Point { x, y }: Point,
+        radii: Range<f32>,
+        spans: &[(f32, f32)],
+        fill: Ink,
+    ) {
         self.add(Shape::Arcs {
             x,
             y,
@@ -93,7 +104,8 @@ impl Sketch {
         });
     }
 
-    /// Makes the shape that was drawn last a thing that the reader can point at and follow. It gets no glow.
+    /// Makes the shape that was drawn last a thing that the reader can point at and follow. It gets
+    /// no glow.
     pub fn name_last_shape(&mut self, subject: Subject, name: &str) {
         if let Some(item) = self.items.last_mut() {
             item.hit = Some(Rc::new(Hit { subject: Some(subject), label: name.into(), act: None }));
@@ -120,7 +132,8 @@ mod tests {
         assert_eq!(painted(Swarm::default()).items.len(), 2);
         let cloud = painted(Swarm::of_pixels(1.0)).cloud.unwrap();
         assert_eq!(*cloud.xy, [1.0, 9.0, 3.0, 9.0, 2.0, 9.0]);
-        let colours = Vec::from_iter(cloud.ink.iter().map(|index| cloud.inks[usize::from(*index)].token));
+        let colours =
+            Vec::from_iter(cloud.ink.iter().map(|index| cloud.inks[usize::from(*index)].token));
         assert_eq!(colours, [Token::Blue, Token::Blue, Token::Green]);
     }
 }

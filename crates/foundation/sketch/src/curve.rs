@@ -2,8 +2,8 @@
 
 use crate::{Path, Point, Sketch, Style};
 
-/// A quadratic Bézier curve. A share of it, from 0 to 1, is the curve's parameter, and only roughly a share of its
-/// length.
+/// A quadratic Bézier curve. A share of it, from 0 to 1, is the curve's parameter, and only roughly
+/// a share of its length.
 #[derive(Clone, Copy, Debug)]
 pub struct Curve {
     pub from: Point,
@@ -34,7 +34,8 @@ impl Curve {
     pub fn added_to(&self, path: Path, share: f32) -> Path {
         // The bounds of a path include its control points. Those of two halves stay near the line.
         let half = |path: Path, start: f32, end: f32| {
-            let control = self.from.along(self.control, start).along(self.control.along(self.to, start), end);
+            let control =
+                self.from.along(self.control, start).along(self.control.along(self.to, start), end);
             path.bend_to(control, self.at(end))
         };
         half(half(path.jump_to(self.from), 0.0, share / 2.0), share / 2.0, share)
@@ -47,7 +48,9 @@ impl Sketch {
         const STEPS: u8 = 100;
         let tip = curve.at(share);
         let mut shares = (0..STEPS).map(|step| share * (1.0 - f32::from(step) / f32::from(STEPS)));
-        let neck = shares.find(|share| curve.at(*share).distance_to(tip) >= style.arrow_head_length()).unwrap_or(0.0);
+        let neck = shares
+            .find(|share| curve.at(*share).distance_to(tip) >= style.arrow_head_length())
+            .unwrap_or(0.0);
         self.path(&curve.path(neck), style);
         self.arrow(curve.at(neck), tip, style);
     }

@@ -15,17 +15,23 @@ const RIGHTWARDS: f32 = 0.25;
 impl Sketch {
     /// The area of a door with this name, whose left edge has its middle at a point.
     pub fn door_area(&self, left: Point, name: &str) -> Area {
-        let w = SIGN_WIDTH * self.em + self.width_of(&Text::name(name).small()) + CHEVRON_WIDTH * self.em;
+        let w = SIGN_WIDTH * self.em
+            + self.width_of(&Text::name(name).small())
+            + CHEVRON_WIDTH * self.em;
         self.inside(Area::around(left.right(w / 2.0), w, HEIGHT * self.em))
     }
 
-    /// The name of a part, on a button that opens `link`, such as `#/cache?size=20`. The explainer must have the same
-    /// link among its `related` ones. Labels keep out of it. Returns its area.
+    /// The name of a part, on a button that opens `link`, such as `#/cache?size=20`. The explainer
+    /// must have the same link among its `related` ones. Labels keep out of it. Returns its area.
     pub fn door(&mut self, left: Point, name: &str, link: &str) -> Area {
         let area = self.door_area(left, name);
         let (sign, rest) = area.split_left(SIGN_WIDTH * self.em);
         let (words, chevron) = rest.split_right(CHEVRON_WIDTH * self.em);
-        self.rect(area, CARD_CORNER * self.em, Style::filled(Token::Card).outlined(Token::Ink, THIN));
+        self.rect(
+            area,
+            CARD_CORNER * self.em,
+            Style::filled(Token::Card).outlined(Token::Ink, THIN),
+        );
         self.door_sign(sign.middle(), self.em);
         self.label(Text::name(name).small().important(), Place::left_in(words));
         self.chevron(chevron.middle(), CHEVRON_ARM * self.em, RIGHTWARDS, Token::Ink);

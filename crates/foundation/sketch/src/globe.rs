@@ -21,7 +21,8 @@ fn sine_and_cosine(degrees: f32) -> (f32, f32) {
 }
 
 impl Globe {
-    /// Where a place is drawn, and whether it can be seen. A place on the far side is drawn on the rim.
+    /// Where a place is drawn, and whether it can be seen. A place on the far side is drawn on the
+    /// rim.
     pub fn project(self, east: f32, north: f32) -> (Point, bool) {
         let (sin_east, cos_east) = sine_and_cosine(east - self.east);
         let (sin_north, cos_north) = sine_and_cosine(north);
@@ -30,7 +31,14 @@ impl Globe {
         let up = cos_tilt * sin_north - sin_tilt * cos_north * cos_east;
         let is_seen = sin_tilt * sin_north + cos_tilt * cos_north * cos_east > 0.0;
         let point = self.centre.moved(right * self.radius, -up * self.radius);
-        (if is_seen { point } else { self.centre.on_circle(self.radius, self.centre.turn_to(point)) }, is_seen)
+        (
+            if is_seen {
+                point
+            } else {
+                self.centre.on_circle(self.radius, self.centre.turn_to(point))
+            },
+            is_seen,
+        )
     }
 }
 
@@ -52,7 +60,8 @@ impl Sketch {
     fn land(&mut self, rounding: f32, project: &dyn Fn(f32, f32) -> (Point, bool)) {
         let land = Style::filled(Token::Card).outlined(Ink::with_alpha(Token::Blue, 95), HAIRLINE);
         for coast in WORLD {
-            let corners = coast.iter().map(|(east, north)| project(f32::from(*east), f32::from(*north)));
+            let corners =
+                coast.iter().map(|(east, north)| project(f32::from(*east), f32::from(*north)));
             if corners.clone().any(|(_, is_seen)| is_seen) {
                 let corners = Vec::from_iter(corners.map(|(point, _)| point));
                 self.path(&Path::rounded(&corners, rounding).close(), land);

@@ -1,5 +1,6 @@
-//! Finds room for labels, when all shapes are drawn. A label tries each of its wordings at each of its places. It never
-//! covers another label, and avoids lines where it has a choice. The scene records those that find no room.
+//! Finds room for labels, when all shapes are drawn. A label tries each of its wordings at each of
+//! its places. It never covers another label, and avoids lines where it has a choice. The scene
+//! records those that find no room.
 
 use crate::place::{Relation, Spot};
 use crate::text::{Block, Ground, Importance};
@@ -9,7 +10,8 @@ use draw::scene::{Shape, Token};
 
 /// Between a thing and a label beside it.
 const BESIDE: Em = Em(0.3);
-/// How many pixels a label may be larger than its place. Widths are overestimated, and letters leave room above them.
+/// How many pixels a label may be larger than its place. Widths are overestimated, and letters
+/// leave room above them.
 const OVERHANG: f32 = 2.0;
 /// How many pixels a patch is wider than its text, at each side.
 const PATCH_MARGIN: f32 = 2.0;
@@ -37,14 +39,21 @@ impl Sketch {
         self.add_label(text, place, None);
     }
 
-    /// A label with something that depends on where it stands, such as a line to it or a handle on it. `draw` runs when
-    /// the labels are placed, and gets the label's area, or `None` if it has found no room.
-    pub fn label_then(&mut self, text: Text, place: Place, draw: impl FnOnce(&mut Sketch, Option<Area>) + 'static) {
+    /// A label with something that depends on where it stands, such as a line to it or a handle on
+    /// it. `draw` runs when the labels are placed, and gets the label's area, or `None` if it has
+    /// found no room.
+    pub fn label_then(
+        &mut self,
+        text: Text,
+        place: Place,
+        draw: impl FnOnce(&mut Sketch, Option<Area>) + 'static,
+    ) {
         self.add_label(text, place, Some(Box::new(draw)));
     }
 
     fn add_label(&mut self, text: Text, place: Place, then: Option<Then>) {
-        let is_hidden = text.is_note() && (self.hides_note || !self.has_note_room() && !text.is_heading);
+        let is_hidden =
+            text.is_note() && (self.hides_note || !self.has_note_room() && !text.is_heading);
         if !text.is_empty() && !is_hidden {
             self.labels.push(Label { text, place, depth: self.items.len(), then });
         } else if let Some(then) = then {
@@ -60,7 +69,13 @@ impl Sketch {
     /// Records a text that has no room, when a piece has found that out by itself.
     pub(crate) fn leave_out(&mut self, text: &Text) {
         if !text.is_empty() {
-            self.add(LeftOut { words: &text.words(), is_optional: text.importance == Importance::Optional }.shape());
+            self.add(
+                LeftOut {
+                    words: &text.words(),
+                    is_optional: text.importance == Importance::Optional,
+                }
+                .shape(),
+            );
         }
     }
 
@@ -75,7 +90,8 @@ impl Sketch {
         for (label, placed) in labels.into_iter().zip(positions) {
             self.items.extend(shapes_below.by_ref().take(label.depth - depth));
             depth = label.depth;
-            dependants.extend(label.then.map(|then| (then, placed.as_ref().map(|placed| placed.area))));
+            dependants
+                .extend(label.then.map(|then| (then, placed.as_ref().map(|placed| placed.area))));
             let Some(placed) = placed else {
                 self.leave_out(&label.text);
                 continue;
@@ -100,7 +116,9 @@ impl Sketch {
             // A label with one place has no other to go to, so it comes before those that have.
             for has_choice in [false, true] {
                 for (label, position) in labels.iter().zip(&mut positions) {
-                    if label.text.importance == importance && (label.place.spots.len() > 1) == has_choice {
+                    if label.text.importance == importance
+                        && (label.place.spots.len() > 1) == has_choice
+                    {
                         *position = self.find_room(label, &obstacles);
                         self.taken.extend(position.as_ref().map(|placed| placed.area));
                     }
@@ -119,16 +137,24 @@ impl Sketch {
             for factor in text.shrink_factors() {
                 for spot in &label.place.spots {
                     let block = self.set(&text, factor, spot.most_width);
-                    let Some(area) = self.area_at(spot, &block).filter(|area| self.is_free(*area, spot)) else {
+                    let Some(area) =
+                        self.area_at(spot, &block).filter(|area| self.is_free(*area, spot))
+                    else {
                         continue;
                     };
                     let placed = || Placed {
                         area,
-                        shapes: [self.ground(text.ground, area), block.shapes(area, spot.share_left)].concat(),
+                        shapes: [
+                            self.ground(text.ground, area),
+                            block.shapes(area, spot.share_left),
+                        ]
+                        .concat(),
                         phrases: text.phrase_count(),
                     };
-                    let can_give_way = label.place.spots.len() > 1 || is_optional && spot.relation != Relation::Inside;
-                    let minds_lines = can_give_way && matches!(text.ground, Ground::None | Ground::Box(_));
+                    let can_give_way = label.place.spots.len() > 1
+                        || is_optional && spot.relation != Relation::Inside;
+                    let minds_lines =
+                        can_give_way && matches!(text.ground, Ground::None | Ground::Box(_));
                     if !minds_lines || obstacles.in_way_of(area.into(), label.depth).is_none() {
                         return Some(placed());
                     }
@@ -157,7 +183,8 @@ impl Sketch {
 
     fn is_free(&self, area: Area, spot: &Spot) -> bool {
         let letters = area.inset(0.5);
-        let is_own = |zone: &Area| spot.relation == Relation::Inside && zone.contains(area.middle());
+        let is_own =
+            |zone: &Area| spot.relation == Relation::Inside && zone.contains(area.middle());
         !self.taken.iter().any(|other| other.overlaps(letters))
             && self.kept_clear.iter().all(|zone| is_own(zone) || !zone.overlaps(letters))
     }
@@ -193,7 +220,9 @@ mod tests {
     fn texts(scene: &Scene) -> Vec<(&str, f32)> {
         scene
             .shapes()
-            .filter_map(|it| if let Shape::Text { text, y, .. } = it { Some((&**text, *y)) } else { None })
+            .filter_map(|it| {
+                if let Shape::Text { text, y, .. } = it { Some((&**text, *y)) } else { None }
+            })
             .collect()
     }
 
@@ -218,7 +247,8 @@ mod tests {
 
     #[test]
     fn a_label_shortens_its_last_phrase_first() {
-        let text = || Text::name("Server 1").or("1").then(Text::soft("is down").or("down").optional());
+        let text =
+            || Text::name("Server 1").or("1").then(Text::soft("is down").or("down").optional());
         let within = |width| drawn(|sketch| sketch.label(text(), Place::at(MIDDLE).within(width)));
         assert_eq!(words(&within(190.0)), ["Server 1", "is down"]);
         assert_eq!(words(&within(115.0)), ["Server 1", "down"]);
@@ -265,7 +295,9 @@ mod tests {
 
     #[test]
     fn a_label_is_moved_into_the_picture() {
-        let scene = drawn(|sketch| sketch.label(Text::new("at the corner"), Place::at(Point::new(199.0, 0.0))));
+        let scene = drawn(|sketch| {
+            sketch.label(Text::new("at the corner"), Place::at(Point::new(199.0, 0.0)))
+        });
         assert_eq!(draw::legible::first_overlap(&scene), None);
         assert_eq!(words(&scene), ["at the corner"]);
     }
@@ -274,11 +306,17 @@ mod tests {
     fn what_depends_on_a_label_learns_where_it_stands() {
         let scene = drawn(|sketch| {
             sketch.label(Text::new("first"), Place::above(MIDDLE));
-            sketch.label_then(Text::new("second"), Place::above(MIDDLE).or(Place::below(MIDDLE)), |sketch, area| {
-                sketch.label(Text::new("third"), Place::below(area.unwrap()));
-            });
+            sketch.label_then(
+                Text::new("second"),
+                Place::above(MIDDLE).or(Place::below(MIDDLE)),
+                |sketch, area| {
+                    sketch.label(Text::new("third"), Place::below(area.unwrap()));
+                },
+            );
         });
-        assert!(matches!(texts(&scene)[..], [_, ("second", y), ("third", lower)] if MIDDLE.y < y && y < lower));
+        assert!(
+            matches!(texts(&scene)[..], [_, ("second", y), ("third", lower)] if MIDDLE.y < y && y < lower)
+        );
     }
 
     #[test]

@@ -23,7 +23,8 @@ impl Track {
         Track::content(pixels, pixels)
     }
 
-    /// Room for something that needs `least` pixels, and is best with `most`. It is served before all shares.
+    /// Room for something that needs `least` pixels, and is best with `most`. It is served before
+    /// all shares.
     pub fn content(least: f32, most: f32) -> Track {
         const FIRST_SERVED: f32 = 1000.0;
         Track::share(FIRST_SERVED).at_least(least).at_most(most)
@@ -48,9 +49,17 @@ impl Track {
         Track { most: self.most.min(pixels), ..self }
     }
 
-    /// It is left out if the tracks cannot all have their least, the last such track first. Its area is then empty.
+    /// It is left out if the tracks cannot all have their least, the last such track first. Its
+    /// area is then empty.
     pub fn optional(self) -> Track {
-        Track { presence: if self.presence == Presence::Never { Presence::Never } else { Presence::IfRoom }, ..self }
+        Track {
+            presence: if self.presence == Presence::Never {
+                Presence::Never
+            } else {
+                Presence::IfRoom
+            },
+            ..self
+        }
     }
 
     /// It is left out, with its gap, unless the condition holds.
@@ -60,7 +69,11 @@ impl Track {
 
     /// Its size when each unit of weight gets this many pixels.
     fn size(&self, unit: f32) -> f32 {
-        if self.presence == Presence::Never { 0.0 } else { (self.weight * unit).min(self.most).max(self.least) }
+        if self.presence == Presence::Never {
+            0.0
+        } else {
+            (self.weight * unit).min(self.most).max(self.least)
+        }
     }
 }
 
@@ -105,7 +118,8 @@ fn share_out_across(area: Area, gap: f32, tracks: &mut [Track], columns: &mut [A
 }
 
 impl Area {
-    /// One row for each track, from the top. If they do not need all the room, they stand in its middle.
+    /// One row for each track, from the top. If they do not need all the room, they stand in its
+    /// middle.
     pub fn rows<const N: usize>(self, gap: f32, mut tracks: [Track; N]) -> [Area; N] {
         let mut rows = [self; N];
         share_out(self, gap, &mut tracks, &mut rows);
@@ -138,11 +152,13 @@ impl Area {
         Grid { area: self, columns: columns.max(1), rows: rows.max(1), gap }
     }
 
-    /// The grid in which `count` things are largest, if the width of each is `aspect` times its height.
+    /// The grid in which `count` things are largest, if the width of each is `aspect` times its
+    /// height.
     pub fn packed(self, count: usize, aspect: f32, gap: f32) -> Grid {
         let with_columns = |columns: usize| self.grid(columns, count.div_ceil(columns), gap);
         let width_in = |grid: Grid| grid.cell(0).fitted(aspect).w;
-        let larger = |best: Grid, next: Grid| if width_in(next) > width_in(best) { next } else { best };
+        let larger =
+            |best: Grid, next: Grid| if width_in(next) > width_in(best) { next } else { best };
         (2..=count).map(with_columns).fold(with_columns(1), larger)
     }
 }
@@ -177,7 +193,9 @@ mod tests {
     use super::*;
 
     fn spans<const N: usize>(height: f32, tracks: [Track; N]) -> [(f32, f32); N] {
-        Area { x: 0.0, y: 0.0, w: 50.0, h: height }.rows(10.0, tracks).map(|row| (row.y.round(), row.h.round()))
+        Area { x: 0.0, y: 0.0, w: 50.0, h: height }
+            .rows(10.0, tracks)
+            .map(|row| (row.y.round(), row.h.round()))
     }
 
     #[test]
@@ -190,7 +208,10 @@ mod tests {
 
     #[test]
     fn room_that_nobody_wants_lies_at_both_ends() {
-        assert_eq!(spans(100.0, [Track::fixed(20.0), Track::rest().at_most(30.0)]), [(20.0, 20.0), (50.0, 30.0)]);
+        assert_eq!(
+            spans(100.0, [Track::fixed(20.0), Track::rest().at_most(30.0)]),
+            [(20.0, 20.0), (50.0, 30.0)]
+        );
     }
 
     #[test]
@@ -203,16 +224,26 @@ mod tests {
 
     #[test]
     fn the_last_optional_track_goes_first_and_takes_its_gap_along() {
-        let tracks = [Track::fixed(20.0).optional(), Track::rest().at_least(50.0), Track::fixed(20.0).optional()];
+        let tracks = [
+            Track::fixed(20.0).optional(),
+            Track::rest().at_least(50.0),
+            Track::fixed(20.0).optional(),
+        ];
         assert_eq!(spans(110.0, tracks), [(0.0, 20.0), (30.0, 50.0), (90.0, 20.0)]);
         assert_eq!(spans(100.0, tracks), [(0.0, 20.0), (30.0, 70.0), (100.0, 0.0)]);
         assert_eq!(spans(60.0, tracks), [(0.0, 0.0), (0.0, 60.0), (60.0, 0.0)]);
-        assert_eq!(spans(60.0, [Track::rest().only_if(false).optional(), Track::rest()]), [(0.0, 0.0), (0.0, 60.0)]);
+        assert_eq!(
+            spans(60.0, [Track::rest().only_if(false).optional(), Track::rest()]),
+            [(0.0, 0.0), (0.0, 60.0)]
+        );
     }
 
     #[test]
     fn tracks_never_leave_their_area() {
-        assert_eq!(spans(55.0, [Track::fixed(40.0), Track::fixed(60.0)]), [(0.0, 20.0), (25.0, 30.0)]);
+        assert_eq!(
+            spans(55.0, [Track::fixed(40.0), Track::fixed(60.0)]),
+            [(0.0, 20.0), (25.0, 30.0)]
+        );
         assert_eq!(spans(0.0, [Track::fixed(40.0), Track::rest()]), [(0.0, 0.0); 2]);
     }
 

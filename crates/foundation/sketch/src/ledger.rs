@@ -33,20 +33,25 @@ impl Charge<'_> {
 }
 
 impl Sketch {
-    /// A ruled slip of paper with a title, which shares its height among `wanted` lines as far as they stay legible.
-    /// Returns the lines that it has.
+    /// A ruled slip of paper with a title, which shares its height among `wanted` lines as far as
+    /// they stay legible. Returns the lines that it has.
     pub fn ledger(&mut self, area: Area, title: &str, remark: &str, wanted: usize) -> Vec<Area> {
         let tooth = if area.h < LEAST_WITH_TEETH * self.em { 0.0 } else { TOOTH * self.em };
         self.paper(area, tooth);
         let page = area.split_bottom(tooth).0.padded(PADDING * self.em, tooth / 2.0);
-        let h = (page.h / (wanted + 1) as f32).min(HIGHEST_LINE * self.em).max(LOWEST_LINE * self.em);
+        let h =
+            (page.h / (wanted + 1) as f32).min(HIGHEST_LINE * self.em).max(LOWEST_LINE * self.em);
         let line = |nth: usize| Area { y: page.y + h * nth as f32, h, ..page };
 
         let head = Text::name(title).then(Text::soft(remark).optional());
         self.label(head, Place::left_in(line(0).padded(PADDING * self.em, 0.0)));
         let lines = Vec::from_iter((1..((page.h + 1.0) / h) as usize).map(line));
         for line in &lines {
-            self.line(line.point(0.04, 0.0), line.point(0.96, 0.0), Style::line(Token::Line, HAIRLINE));
+            self.line(
+                line.point(0.04, 0.0),
+                line.point(0.96, 0.0),
+                Style::line(Token::Line, HAIRLINE),
+            );
         }
         lines
     }
@@ -59,7 +64,9 @@ impl Sketch {
             look => self.rect(line.inset(1.0), 5.0, look.style()),
         }
         let ink = charge.ink();
-        let styled = |text: Text| if charge.look == Look::Plain { text } else { text.bold() }.small().ink(ink);
+        let styled = |text: Text| {
+            if charge.look == Look::Plain { text } else { text.bold() }.small().ink(ink)
+        };
         let amount = styled(Text::new(charge.amount));
         let (indent, rest) = line.padded(PADDING * self.em, 0.0).split_left(charge.indent);
         let (words, _) = rest.split_right(self.width_of(&amount) + self.space.small);

@@ -20,20 +20,30 @@ pub struct Key<'a> {
 
 impl<'a> Key<'a> {
     /// `draw_sign` gets an area of this width, and as high as a letter.
-    pub fn drawn(text: Text, sign_width: Em, draw_sign: impl Fn(&mut Sketch, Area) + 'a) -> Key<'a> {
+    pub fn drawn(
+        text: Text,
+        sign_width: Em,
+        draw_sign: impl Fn(&mut Sketch, Area) + 'a,
+    ) -> Key<'a> {
         Key { text, sign_width, draw_sign: Box::new(draw_sign) }
     }
 
     pub fn square(text: Text, style: Style) -> Key<'a> {
-        Key::drawn(text, SIGN, move |sketch, sign| sketch.rect(sign, CELL_CORNER * sketch.em, style))
+        Key::drawn(text, SIGN, move |sketch, sign| {
+            sketch.rect(sign, CELL_CORNER * sketch.em, style)
+        })
     }
 
     pub fn dot(text: Text, style: Style) -> Key<'a> {
-        Key::drawn(text, SIGN, move |sketch, sign| sketch.circle(sign.middle(), MARK_ARM * sketch.em, style))
+        Key::drawn(text, SIGN, move |sketch, sign| {
+            sketch.circle(sign.middle(), MARK_ARM * sketch.em, style)
+        })
     }
 
     pub fn line(text: Text, style: Style) -> Key<'a> {
-        Key::drawn(text, LINE_SIGN, move |sketch, sign| sketch.line(sign.left_middle(), sign.right_middle(), style))
+        Key::drawn(text, LINE_SIGN, move |sketch, sign| {
+            sketch.line(sign.left_middle(), sign.right_middle(), style)
+        })
     }
 
     pub fn cross(text: Text) -> Key<'a> {
@@ -47,13 +57,14 @@ impl<'a> Key<'a> {
 }
 
 impl Sketch {
-    /// Fills an area from the left, with as many lines as it is high. If the keys do not fit, they get their shorter
-    /// wordings, and then the optional ones go, the last first.
+    /// Fills an area from the left, with as many lines as it is high. If the keys do not fit, they
+    /// get their shorter wordings, and then the optional ones go, the last first.
     pub fn legend(&mut self, area: Area, mut keys: Vec<Key>) {
         let mut cells = self.cells_of(area, &keys);
         while cells.len() < keys.len() {
             if !keys.iter_mut().rev().any(|key| key.text.shorten()) {
-                let spare = keys.iter().rposition(|key| key.text.importance == Importance::Optional);
+                let spare =
+                    keys.iter().rposition(|key| key.text.importance == Importance::Optional);
                 let gone = keys.remove(spare.unwrap_or(keys.len() - 1));
                 self.leave_out(&gone.text);
             }
@@ -106,12 +117,20 @@ mod tests {
     /// The texts that a legend of this size shows, and those that it needs but lacks.
     fn legend(w: f32, h: f32) -> (Vec<String>, Vec<String>) {
         let mut sketch = Sketch::new(&explainer::View::sized(600.0, 100.0));
-        let texts = [Text::soft("extra").optional(), Text::soft("timed out").or("late"), Text::soft("lost")];
+        let texts = [
+            Text::soft("extra").optional(),
+            Text::soft("timed out").or("late"),
+            Text::soft("lost"),
+        ];
         sketch.legend(Area { x: 10.0, y: 10.0, w, h }, texts.map(Key::cross).into());
         let scene = sketch.finish();
-        let shown =
-            scene.shapes().filter_map(|it| if let Shape::Text { text, .. } = it { Some(text.clone()) } else { None });
-        (shown.collect(), scene.left_out().filter(|it| !it.is_optional).map(|it| it.words.into()).collect())
+        let shown = scene.shapes().filter_map(|it| {
+            if let Shape::Text { text, .. } = it { Some(text.clone()) } else { None }
+        });
+        (
+            shown.collect(),
+            scene.left_out().filter(|it| !it.is_optional).map(|it| it.words.into()).collect(),
+        )
     }
 
     #[test]

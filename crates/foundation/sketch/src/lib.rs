@@ -1,5 +1,6 @@
-//! The drawing API for topics: layout, label placement, and ready-made shapes such as servers and charts. A topic
-//! creates a [`Sketch`], splits its area into rows and columns, and draws into them. `docs/pictures.md` is the guide.
+//! The drawing API for topics: layout, label placement, and ready-made shapes such as servers and
+//! charts. A topic creates a [`Sketch`], splits its area into rows and columns, and draws into
+//! them. `docs/pictures.md` is the guide.
 
 mod actors;
 mod area;

@@ -39,13 +39,17 @@ pub(crate) const WORLD: &[Coast] = &[
 ];
 
 impl Sketch {
-    /// Sea that fills an area, and the world's land on it. `project` gives the point in the area for degrees east and
-    /// north.
+    /// Sea that fills an area, and the world's land on it. `project` gives the point in the area
+    /// for degrees east and north.
     pub fn map(&mut self, area: Area, project: impl Fn(f32, f32) -> Point) {
         self.rect(area, 0.0, Style::filled(Ink::with_alpha(Token::Sky, 34)));
         for coast in WORLD {
-            let corners = coast.iter().map(|(east, north)| project(f32::from(*east), f32::from(*north)));
-            self.path(&Path::through(corners).close(), Style::filled(Token::Wash).outlined(Token::Line, 1.0));
+            let corners =
+                coast.iter().map(|(east, north)| project(f32::from(*east), f32::from(*north)));
+            self.path(
+                &Path::through(corners).close(),
+                Style::filled(Token::Wash).outlined(Token::Line, 1.0),
+            );
         }
     }
 }

@@ -7,18 +7,23 @@ use draw::scene::{Ink, Layer, Token};
 impl Sketch {
     /// Failed, lost or refused.
     pub fn cross(&mut self, at: Point, arm: f32) {
-        self.path(&Path::default().with_cross(at, arm), Style::line(Token::Red, (arm * 0.4).clamp(1.5, 3.5)));
+        self.path(
+            &Path::default().with_cross(at, arm),
+            Style::line(Token::Red, (arm * 0.4).clamp(1.5, 3.5)),
+        );
     }
 
     /// Succeeded.
     pub fn tick(&mut self, at: Point, arm: f32) {
-        let path = Path::in_area(Area::of_disc(at, arm), &[(0.0, 0.5), (0.35, 0.875), (1.05, 0.075)]);
+        let path =
+            Path::in_area(Area::of_disc(at, arm), &[(0.0, 0.5), (0.35, 0.875), (1.05, 0.075)]);
         self.path(&path, Style::line(Token::Green, (arm * 0.4).clamp(1.5, 3.5)));
     }
 
     /// The direction of a flow. `heading` is in turns, clockwise from up.
     pub fn chevron(&mut self, at: Point, arm: f32, heading: f32, ink: impl Into<Ink>) {
-        let up = Path::in_area(Area::around(at, 2.0 * arm, arm), &[(0.0, 1.0), (0.5, 0.0), (1.0, 1.0)]);
+        let up =
+            Path::in_area(Area::around(at, 2.0 * arm, arm), &[(0.0, 1.0), (0.5, 0.0), (1.0, 1.0)]);
         self.path(&up.rotated(at, heading), Style::line(ink, MEDIUM));
     }
 
@@ -40,8 +45,12 @@ impl Sketch {
 
     fn arrow_head(&mut self, neck: Point, tip: Point, style: Style) {
         let Some(stroke) = style.stroke else { return };
-        let side = |turn: f32| neck.on_circle(0.45 * neck.distance_to(tip), neck.turn_to(tip) + turn);
-        self.path(&Path::through([tip, side(-0.25), side(0.25)]).close(), Style::filled(stroke.ink));
+        let side =
+            |turn: f32| neck.on_circle(0.45 * neck.distance_to(tip), neck.turn_to(tip) + turn);
+        self.path(
+            &Path::through([tip, side(-0.25), side(0.25)]).close(),
+            Style::filled(stroke.ink),
+        );
     }
 
     /// A cut in the network.
@@ -81,9 +90,16 @@ impl Sketch {
     /// An open tray for what is put aside, such as dead letters.
     pub fn tray(&mut self, area: Area) {
         let slope = (area.h * 0.2).min(area.w / 4.0);
-        let corners =
-            [area.top_left(), area.bottom_left().right(slope), area.bottom_right().left(slope), area.top_right()];
-        self.path(&Path::rounded(&corners, 6.0), Style::filled(Token::Wash).outlined(Token::Soft, 2.0));
+        let corners = [
+            area.top_left(),
+            area.bottom_left().right(slope),
+            area.bottom_right().left(slope),
+            area.top_right(),
+        ];
+        self.path(
+            &Path::rounded(&corners, 6.0),
+            Style::filled(Token::Wash).outlined(Token::Soft, 2.0),
+        );
     }
 
     /// A pipe along a route, in which things wait or travel.
@@ -92,10 +108,18 @@ impl Sketch {
         self.path(route, Style::line(Token::Wash, width));
     }
 
-    /// Fills an area with `count` dots, row by row from the bottom, so that the pile's size shows the number. The dots are
-    /// as large as `capacity` of them can be, up to `largest`; give piles that are compared the same capacity. Where
-    /// single dots would be too small, the area is filled to the same level.
-    pub fn pile(&mut self, area: Area, count: usize, capacity: usize, largest: f32, ink: impl Into<Ink>) {
+    /// Fills an area with `count` dots, row by row from the bottom, so that the pile's size shows
+    /// the number. The dots are as large as `capacity` of them can be, up to `largest`; give piles
+    /// that are compared the same capacity. Where single dots would be too small, the area is
+    /// filled to the same level.
+    pub fn pile(
+        &mut self,
+        area: Area,
+        count: usize,
+        capacity: usize,
+        largest: f32,
+        ink: impl Into<Ink>,
+    ) {
         const SMALLEST_STEP: f32 = 3.0;
         let capacity = capacity.max(count).max(1);
         let fit = |step: f32| (area.w / step) as usize * (area.h / step) as usize;
@@ -112,7 +136,9 @@ impl Sketch {
         }
         let columns = ((area.w / step) as usize).max(1);
         let first = area.bottom_middle().moved(-step * (columns - 1) as f32 / 2.0, -step / 2.0);
-        let place = |dot: usize| first.right(step * (dot % columns) as f32).up(step * (dot / columns) as f32);
+        let place = |dot: usize| {
+            first.right(step * (dot % columns) as f32).up(step * (dot / columns) as f32)
+        };
         self.dots((0..count).map(place), step / 2.3, ink);
     }
 }

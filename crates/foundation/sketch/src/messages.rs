@@ -19,14 +19,22 @@ impl Sketch {
         opaque(area, radius, look).into_iter().for_each(|shape| self.add(shape));
     }
 
-    /// A message that says a word or two, such as `append 8`. It is `Solid` for a request, `Tinted` for an answer, and
-    /// `Ghost` if it is lost or was never sent. Where its words would cover a label, it is a dot.
+    /// A message that says a word or two, such as `append 8`. It is `Solid` for a request, `Tinted`
+    /// for an answer, and `Ghost` if it is lost or was never sent. Where its words would cover a
+    /// label, it is a dot.
     pub fn message(&mut self, at: Point, words: &str, look: Look) {
         self.message_then(at, words, look, |_, _| {});
     }
 
-    /// Like `label_then`: `draw` gets the area of the message's pill or dot, to make it a `hit_area` or to mark it.
-    pub fn message_then(&mut self, at: Point, words: &str, look: Look, draw: impl FnOnce(&mut Sketch, Area) + 'static) {
+    /// Like `label_then`: `draw` gets the area of the message's pill or dot, to make it a
+    /// `hit_area` or to mark it.
+    pub fn message_then(
+        &mut self,
+        at: Point,
+        words: &str,
+        look: Look,
+        draw: impl FnOnce(&mut Sketch, Area) + 'static,
+    ) {
         self.label_then(Text::tag(words, look).optional(), Place::at(at), move |sketch, pill| {
             let area = pill.unwrap_or_else(|| sketch.message_dot(at, look));
             draw(sketch, area);
@@ -71,8 +79,14 @@ impl Sketch {
             Look::Tinted(colour) => faded(colour),
             _ => tint(Token::Ink),
         };
-        self.path(&Path::in_area(area, &[(0.08, 0.1), (0.5, 0.36), (0.92, 0.1)]), Style::line(flap, THIN));
+        self.path(
+            &Path::in_area(area, &[(0.08, 0.1), (0.5, 0.36), (0.92, 0.1)]),
+            Style::line(flap, THIN),
+        );
         let below_flap = area.bottom_part(0.66 * area.h).padded(2.0, 1.0);
-        self.label(Text::name(number).ink(look.text()).shrinking().optional(), Place::inside(below_flap));
+        self.label(
+            Text::name(number).ink(look.text()).shrinking().optional(),
+            Place::inside(below_flap),
+        );
     }
 }

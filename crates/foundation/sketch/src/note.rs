@@ -14,13 +14,14 @@ const RULE_GAP_PX: f32 = 4.0;
 const TIP_RADIUS_PX: f32 = 2.8;
 
 impl Sketch {
-    /// Whether the picture keeps room for its note. It does not if an author has replaced or removed the note.
+    /// Whether the picture keeps room for its note. It does not if an author has replaced or
+    /// removed the note.
     pub fn has_note_room(&self) -> bool {
         self.note_place == NotePlace::Inside
     }
 
-    /// Writes a `Text::note` in the part of a band that is nearest to its target, and joins the two by a line. The band
-    /// is usually a `note_row`. For a note without a line, use `label`.
+    /// Writes a `Text::note` in the part of a band that is nearest to its target, and joins the two
+    /// by a line. The band is usually a `note_row`. For a note without a line, use `label`.
     pub fn note(&mut self, band: Area, text: Text, target: Point) {
         if self.hides_note {
             return;
@@ -33,7 +34,8 @@ impl Sketch {
         let whole = self.width_of(&text);
         let two_lines = (whole / 2.0 + SLACK * self.em).min(band.w);
         let near = |width: f32| Area::around(target, width, band.h).moved_into(band);
-        // The rule is on the side of the text that faces the target, so that the line never crosses the text.
+        // The rule is on the side of the text that faces the target, so that the line never crosses
+        // the text.
         let is_above = target.y < band.y;
         let place = |room: Area| Place::aligned_in(room, 0.0, 0.0);
         let rooms = [near(two_lines), near((whole + self.em).min(band.w))];
@@ -42,7 +44,9 @@ impl Sketch {
             for factor in wording.shrink_factors() {
                 for room in rooms {
                     let block = self.set(&wording, factor, room.w);
-                    if let Some(used) = place(room).spots.first().and_then(|spot| self.area_at(spot, &block)) {
+                    if let Some(used) =
+                        place(room).spots.first().and_then(|spot| self.area_at(spot, &block))
+                    {
                         self.label(wording, place(Area { w: room.w, ..used }));
                         return self.point_at(used, is_above, target);
                     }
@@ -60,10 +64,15 @@ impl Sketch {
             return;
         }
         self.note_lines.push([from, target]);
-        self.circle(self.disc_inside(target, TIP_RADIUS_PX), TIP_RADIUS_PX, Style::filled(Token::Ink));
+        self.circle(
+            self.disc_inside(target, TIP_RADIUS_PX),
+            TIP_RADIUS_PX,
+            Style::filled(Token::Ink),
+        );
     }
 
-    /// An author's note takes over our note's line if that also came from the foot. From elsewhere it would cross things.
+    /// An author's note takes over our note's line if that also came from the foot. From elsewhere
+    /// it would cross things.
     fn point_from_below(&mut self, width: f32, band: Area, target: Point) {
         let foot = self.frame().bottom_part(0.0);
         if target.y <= band.y && band.bottom() + self.em >= self.stage().bottom() {
@@ -81,7 +90,11 @@ impl Sketch {
         let upright = Point::new(target.x, y + slant.copysign(down));
         let rule = [Point::new(words.x, y), Point::new(words.right(), y)];
         self.note_lines.extend([rule, [start, bend], [bend, upright], [upright, target]]);
-        self.circle(self.disc_inside(target, TIP_RADIUS_PX), TIP_RADIUS_PX, Style::filled(Token::Ink));
+        self.circle(
+            self.disc_inside(target, TIP_RADIUS_PX),
+            TIP_RADIUS_PX,
+            Style::filled(Token::Ink),
+        );
     }
 
     /// A straight line above all shapes, with a gap wherever it passes a label.
@@ -104,7 +117,9 @@ impl Sketch {
         for [from, to] in lines.iter().copied() {
             let [from, to] = [from, to].map(|end| self.disc_inside(end, 0.0));
             let near = Area::between(from, to).grown(STEP_PX);
-            let passed = Vec::from_iter(labels.iter().map(|area| area.grown(1.0)).filter(|area| area.overlaps(near)));
+            let passed = Vec::from_iter(
+                labels.iter().map(|area| area.grown(1.0)).filter(|area| area.overlaps(near)),
+            );
             let steps = (from.distance_to(to) / STEP_PX).ceil().max(1.0) as u32;
             let mut start = None;
             for step in 0..=steps {
@@ -129,6 +144,8 @@ pub fn remove_words(scene: &mut Scene) {
         scene.live.items.pop();
     }
     for layer in [Rc::make_mut(&mut scene.base), &mut scene.live] {
-        layer.items.retain(|item| !matches!(item.shape, Shape::Text { .. }) && !is_tip(&item.shape));
+        layer
+            .items
+            .retain(|item| !matches!(item.shape, Shape::Text { .. }) && !is_tip(&item.shape));
     }
 }

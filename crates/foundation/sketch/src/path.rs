@@ -20,7 +20,8 @@ impl Path {
         points.next().map(|first| points.fold(Path::at(first), Path::line_to)).unwrap_or_default()
     }
 
-    /// Straight lines through points that are given as shares of an area's width and height: the outline of a sign.
+    /// Straight lines through points that are given as shares of an area's width and height: the
+    /// outline of a sign.
     pub fn in_area(area: Area, shares: &[(f32, f32)]) -> Path {
         Path::through(shares.iter().map(|(across, down)| area.point(*across, *down)))
     }
@@ -72,11 +73,14 @@ impl Path {
     /// Adds a cross, so that many crosses are one shape.
     pub fn with_cross(self, at: Point, arm: f32) -> Path {
         let area = Area::of_disc(at, arm);
-        self.jump_to(area.top_left()).line_to(area.bottom_right()).jump_to(area.top_right()).line_to(area.bottom_left())
+        self.jump_to(area.top_left())
+            .line_to(area.bottom_right())
+            .jump_to(area.top_right())
+            .line_to(area.bottom_left())
     }
 
-    /// Continues along the ellipse that fills an area. Angles are in turns, clockwise from the top; `to` may be less
-    /// than `from`.
+    /// Continues along the ellipse that fills an area. Angles are in turns, clockwise from the top;
+    /// `to` may be less than `from`.
     pub fn arc(self, ellipse: Area, from: f32, to: f32) -> Path {
         let point = |turn: f32, handle: f32| {
             let Point { x, y } = Point::default().on_circle(0.5, turn);
@@ -90,7 +94,11 @@ impl Path {
         let mut path = if self.segs.is_empty() { Path::at(start) } else { self.line_to(start) };
         for piece in 0..pieces as u32 {
             let turn = from + step * piece as f32;
-            path = path.curve_to(point(turn, handle), point(turn + step, -handle), point(turn + step, 0.0));
+            path = path.curve_to(
+                point(turn, handle),
+                point(turn + step, -handle),
+                point(turn + step, 0.0),
+            );
         }
         path
     }
@@ -120,11 +128,13 @@ impl Path {
         })
     }
 
-    /// The point after a share of the path's length, from 0 to 1: where something is that travels along it.
+    /// The point after a share of the path's length, from 0 to 1: where something is that travels
+    /// along it.
     pub fn point_at(&self, share: f32) -> Point {
         let pieces = draw::legible::straight_pieces(&self.segs);
         let pieces = || pieces.iter().map(|piece| piece.map(Point::from));
-        let mut left = share.clamp(0.0, 1.0) * pieces().map(|[from, to]| from.distance_to(to)).sum::<f32>();
+        let mut left =
+            share.clamp(0.0, 1.0) * pieces().map(|[from, to]| from.distance_to(to)).sum::<f32>();
         for [from, to] in pieces() {
             if left <= from.distance_to(to) {
                 return from.towards(to, left);
@@ -167,6 +177,12 @@ mod tests {
         assert_eq!([0.0, 0.5, 1.0].map(|share| corner.point_at(share)), expected);
         let half_circle = Path::default().arc(square, 0.0, 0.5);
         assert!(half_circle.point_at(0.5).distance_to(square.right_middle()) < 0.1);
-        assert!(half_circle.rotated(square.middle(), 0.25).point_at(0.5).distance_to(square.bottom_middle()) < 0.1);
+        assert!(
+            half_circle
+                .rotated(square.middle(), 0.25)
+                .point_at(0.5)
+                .distance_to(square.bottom_middle())
+                < 0.1
+        );
     }
 }

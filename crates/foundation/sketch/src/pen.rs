@@ -22,9 +22,11 @@ pub const fn faded(token: Token) -> Ink {
     Ink::with_alpha(token, 150)
 }
 
-/// The colour of the nth user, term or key. Red is left out, because it means that something is wrong.
+/// The colour of the nth user, term or key. Red is left out, because it means that something is
+/// wrong.
 pub const fn hue(index: usize) -> Token {
-    const HUES: [Token; 6] = [Token::Blue, Token::Orange, Token::Green, Token::Pink, Token::Sky, Token::Gold];
+    const HUES: [Token; 6] =
+        [Token::Blue, Token::Orange, Token::Green, Token::Pink, Token::Sky, Token::Gold];
     HUES[index % HUES.len()]
 }
 
@@ -53,7 +55,10 @@ impl Style {
 
     /// Dashes mean “not really there”: uncommitted, given up, standing by, still to come.
     pub fn dashed(self) -> Style {
-        Style { stroke: self.stroke.map(|stroke| Stroke { dash: Some((4.0, 3.5)), ..stroke }), ..self }
+        Style {
+            stroke: self.stroke.map(|stroke| Stroke { dash: Some((4.0, 3.5)), ..stroke }),
+            ..self
+        }
     }
 }
 
@@ -121,8 +126,8 @@ impl Sketch {
         self.lit == Some(subject)
     }
 
-    /// What is drawn from here on lies above all earlier labels and takes no notice of them, like a thing that the
-    /// reader drags.
+    /// What is drawn from here on lies above all earlier labels and takes no notice of them, like a
+    /// thing that the reader drags.
     pub fn begin_overlay(&mut self) {
         while !self.labels.is_empty() {
             self.place_labels();
@@ -132,8 +137,8 @@ impl Sketch {
         self.kept_clear.clear();
     }
 
-    /// Draws on a sheet that may reach out of the picture, and shows it only between the top and the bottom of `window`.
-    /// What lies above and below is painted over, so draw that afterwards.
+    /// Draws on a sheet that may reach out of the picture, and shows it only between the top and
+    /// the bottom of `window`. What lies above and below is painted over, so draw that afterwards.
     pub fn through_window(&mut self, window: Area, sheet: Area, draw: &mut dyn FnMut(&mut Sketch)) {
         let frame = self.frame;
         self.frame = frame.union(sheet);
@@ -146,7 +151,10 @@ impl Sketch {
         });
         let nothing = Rc::new(Hit { subject: None, label: String::new(), act: None });
         for cover in [frame.top_part(window.y), frame.split_top(window.bottom()).1] {
-            self.items.push(Item { shape: rect(cover, 0.0, Style::filled(Token::Card)), hit: Some(nothing.clone()) });
+            self.items.push(Item {
+                shape: rect(cover, 0.0, Style::filled(Token::Card)),
+                hit: Some(nothing.clone()),
+            });
         }
     }
 
@@ -171,11 +179,25 @@ impl Sketch {
         self.add(Shape::Circle { x, y, r: radius.max(0.0), fill, stroke });
     }
 
-    /// The part of a ring between two radii and two angles. With an inner radius of 0, it is a slice of a pie.
-    pub fn sector(&mut self, Point { x, y }: Point, radii: Range<f32>, turns: Range<f32>, fill: Ink) {
+    /// The part of a ring between two radii and two angles. With an inner radius of 0, it is a
+    /// slice of a pie.
+    pub fn sector(
+        &mut self,
+        Point { x, y }: Point,
+        radii: Range<f32>,
+        turns: Range<f32>,
+        fill: Ink,
+    ) {
         if !turns.is_empty() {
             let spans = [(turns.start, turns.end)].into();
-            self.add(Shape::Arcs { x, y, inner: radii.start.max(0.0), outer: radii.end.max(0.0), spans, fill });
+            self.add(Shape::Arcs {
+                x,
+                y,
+                inner: radii.start.max(0.0),
+                outer: radii.end.max(0.0),
+                spans,
+                fill,
+            });
         }
     }
 
@@ -200,8 +222,8 @@ impl Sketch {
         }
     }
 
-    /// Lets the user point at and select `subject` in this area, which glows while it is highlighted. Call this before
-    /// drawing the object.
+    /// Lets the user point at and select `subject` in this area, which glows while it is
+    /// highlighted. Call this before drawing the object.
     pub fn hit_area(&mut self, area: Area, subject: Subject, name: &str) {
         let glow = if self.is_lit(subject) { 56 } else { 0 };
         self.touchable(area, glow, Hit { subject: Some(subject), label: name.into(), act: None });
@@ -211,10 +233,14 @@ impl Sketch {
     pub fn hit_line(&mut self, from: Point, to: Point, subject: Subject, name: &str) {
         let stroke = Stroke::new(Ink::with_alpha(Token::Orange, 0), 1.0);
         let hit = Some(Rc::new(Hit { subject: Some(subject), label: name.into(), act: None }));
-        self.items.push(Item { shape: Shape::Line { x1: from.x, y1: from.y, x2: to.x, y2: to.y, stroke }, hit });
+        self.items.push(Item {
+            shape: Shape::Line { x1: from.x, y1: from.y, x2: to.x, y2: to.y, stroke },
+            hit,
+        });
     }
 
-    /// Makes an area a button for an action, such as `Crash(2)`. The explainer must offer the same action as a button.
+    /// Makes an area a button for an action, such as `Crash(2)`. The explainer must offer the same
+    /// action as a button.
     pub fn handle(&mut self, area: Area, label: &str, action: &impl LinkAction) {
         self.clickable(area, label, action.to_link());
     }
@@ -227,8 +253,10 @@ impl Sketch {
     fn touchable(&mut self, area: Area, glow: u8, hit: Hit) {
         const GLOW_WIDTH: f32 = 5.0;
         let glowing = area.grown(GLOW_WIDTH);
-        let [from, to] = [glowing.top_left(), glowing.bottom_right()].map(|it| Area::from(it).moved_into(self.frame));
-        let shape = rect(from.union(to), self.em, Style::filled(Ink::with_alpha(Token::Orange, glow)));
+        let [from, to] = [glowing.top_left(), glowing.bottom_right()]
+            .map(|it| Area::from(it).moved_into(self.frame));
+        let shape =
+            rect(from.union(to), self.em, Style::filled(Ink::with_alpha(Token::Orange, glow)));
         self.items.push(Item { shape, hit: Some(Rc::new(hit)) });
     }
 }

@@ -32,7 +32,14 @@ pub(crate) enum Relation {
 
 impl Place {
     fn new(anchor: Point, share_left: f32, share_above: f32, relation: Relation) -> Place {
-        let spot = Spot { anchor, share_left, share_above, most_width: f32::MAX, most_height: f32::MAX, relation };
+        let spot = Spot {
+            anchor,
+            share_left,
+            share_above,
+            most_width: f32::MAX,
+            most_height: f32::MAX,
+            relation,
+        };
         Place { spots: vec![spot] }
     }
 
@@ -51,9 +58,12 @@ impl Place {
         Place::new(point, 1.0, 0.5, Relation::At)
     }
 
-    /// The label has to fit into the area. The shares say where: 0 is left or top, 0.5 the middle, and 1 right or bottom.
+    /// The label has to fit into the area. The shares say where: 0 is left or top, 0.5 the middle,
+    /// and 1 right or bottom.
     pub fn aligned_in(area: Area, x_share: f32, y_share: f32) -> Place {
-        let mut place = Place::new(area.point(x_share, y_share), x_share, y_share, Relation::Inside).within(area.w);
+        let mut place =
+            Place::new(area.point(x_share, y_share), x_share, y_share, Relation::Inside)
+                .within(area.w);
         place.spots.iter_mut().for_each(|spot| spot.most_height = area.h);
         place
     }
@@ -90,13 +100,21 @@ impl Place {
 
     /// Above, below, right or left, whichever is free first.
     pub fn around(thing: Area) -> Place {
-        Place::above(thing).or(Place::below(thing)).or(Place::right_of(thing)).or(Place::left_of(thing))
+        Place::above(thing)
+            .or(Place::below(thing))
+            .or(Place::right_of(thing))
+            .or(Place::left_of(thing))
     }
 
     /// On a route, as near its middle as there is room. For a text with a ground of its own.
     pub fn along(route: &Path) -> Place {
         const SHARES: [f32; 7] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
-        Place { spots: SHARES.iter().flat_map(|share| Place::at(route.point_at(*share)).spots).collect() }
+        Place {
+            spots: SHARES
+                .iter()
+                .flat_map(|share| Place::at(route.point_at(*share)).spots)
+                .collect(),
+        }
     }
 
     /// The label may be at most this wide, at each of the positions so far.

@@ -34,7 +34,8 @@ impl Product {
         [Mug, Shirt, Lamp, Umbrella, Hat, Sock, Apple, Bottle]
     };
 
-    pub const NAMES: [&'static str; 8] = ["mug", "shirt", "lamp", "umbrella", "hat", "sock", "apple", "bottle"];
+    pub const NAMES: [&'static str; 8] =
+        ["mug", "shirt", "lamp", "umbrella", "hat", "sock", "apple", "bottle"];
 
     /// After the last product, they repeat.
     pub fn nth(index: usize) -> Product {
@@ -106,9 +107,13 @@ impl Sketch {
         const INDENT: f32 = 0.25;
         let ink = ink.into();
         let sheet = Area::around(middle, ASPECT * size, size).inset(THIN / 2.0);
-        let add_line = |path: Path, (x, y)| path.jump_to(sheet.point(INDENT, y)).line_to(sheet.point(x, y));
+        let add_line =
+            |path: Path, (x, y)| path.jump_to(sheet.point(INDENT, y)).line_to(sheet.point(x, y));
         self.rect(sheet, size / 8.0, Style::line(ink, THIN));
-        self.path(&LINE_ENDS.into_iter().fold(Path::default(), add_line), Style::line(ink, HAIRLINE));
+        self.path(
+            &LINE_ENDS.into_iter().fold(Path::default(), add_line),
+            Style::line(ink, HAIRLINE),
+        );
     }
 
     /// The area that a price tag with these words needs.
@@ -120,8 +125,11 @@ impl Sketch {
     /// A tag that points to the left. Words that have no room in it are left out.
     pub fn price_tag(&mut self, area: Area, words: &str, look: Look) {
         let (tip, body) = area.split_left((TAG_TIP * area.h).min(area.w / 2.0));
-        let corners = [tip.point(0.7, 0.0), body.top_right(), body.bottom_right(), tip.point(0.7, 1.0)];
-        let outline = Path::rounded(&corners, area.h / 7.0).line_to(tip.point(0.0, 0.73)).line_to(tip.point(0.0, 0.27));
+        let corners =
+            [tip.point(0.7, 0.0), body.top_right(), body.bottom_right(), tip.point(0.7, 1.0)];
+        let outline = Path::rounded(&corners, area.h / 7.0)
+            .line_to(tip.point(0.0, 0.73))
+            .line_to(tip.point(0.0, 0.27));
         let outline = outline.close();
         self.path(&outline, Style::filled(Token::Card));
         self.path(&outline, look.style());

@@ -45,7 +45,11 @@ impl Sketch {
     pub fn phone(&mut self, area: Area, colour: Token) -> Area {
         let rim = (0.08 * area.shorter_side()).min(self.space.medium);
         self.rect(area, 2.0 * rim, Style::filled(Token::Card).outlined(colour, THICK));
-        self.line(area.point(0.38, 1.0).up(rim), area.point(0.62, 1.0).up(rim), Style::line(colour, MEDIUM));
+        self.line(
+            area.point(0.38, 1.0).up(rim),
+            area.point(0.62, 1.0).up(rim),
+            Style::line(colour, MEDIUM),
+        );
         area.padded(rim / 2.0, 1.5 * rim)
     }
 
@@ -73,11 +77,9 @@ impl Sketch {
     /// A heartbeat or a health probe.
     pub fn heart(&mut self, middle: Point, radius: f32) {
         let at = |right: f32, down: f32| middle.moved(right * radius, down * radius);
-        let heart = Path::at(at(0.0, 0.95)).curve_to(at(-1.45, -0.1), at(-0.75, -1.3), at(0.0, -0.45)).curve_to(
-            at(0.75, -1.3),
-            at(1.45, -0.1),
-            at(0.0, 0.95),
-        );
+        let heart = Path::at(at(0.0, 0.95))
+            .curve_to(at(-1.45, -0.1), at(-0.75, -1.3), at(0.0, -0.45))
+            .curve_to(at(0.75, -1.3), at(1.45, -0.1), at(0.0, 0.95));
         self.path(&heart.close(), Style::filled(Token::Ink).outlined(Token::Card, 1.2));
     }
 
@@ -105,8 +107,8 @@ impl Sketch {
         Area::around(left.right(w / 2.0), w, h)
     }
 
-    /// A seat for each voter, and a bar behind the last seat that is needed. Votes fill the seats from the left, and
-    /// refusals from the right. Labels keep out of it.
+    /// A seat for each voter, and a bar behind the last seat that is needed. Votes fill the seats
+    /// from the left, and refusals from the right. Labels keep out of it.
     pub fn tally(&mut self, area: Area, Tally { seats, needed, yes, no, letters, colour }: Tally) {
         let bar_width = MAJORITY_BAR * self.em;
         let pitch = ((area.w - bar_width) / seats.max(1) as f32).min(area.h + 1.0);
@@ -117,11 +119,17 @@ impl Sketch {
             let centre = area.left_middle().right(pitch * (seat as f32 + 0.5) + after_bar);
             if seat < yes {
                 self.circle(centre, radius, Style::filled(colour));
-                let letter = Text::name(letters.get(seat..=seat).unwrap_or_default()).small().ink(colour.text_on());
+                let letter = Text::name(letters.get(seat..=seat).unwrap_or_default())
+                    .small()
+                    .ink(colour.text_on());
                 self.label(letter.optional(), Place::inside(Area::of_disc(centre, 0.7 * radius)));
                 continue;
             }
-            self.circle(centre, radius - 0.6, Style::filled(Token::Card).outlined(Token::Soft, 1.2));
+            self.circle(
+                centre,
+                radius - 0.6,
+                Style::filled(Token::Card).outlined(Token::Soft, 1.2),
+            );
             if seat + no >= seats {
                 self.cross(centre, radius * 0.45);
             }
@@ -131,7 +139,8 @@ impl Sketch {
         self.keep_clear(area.inset(2.0));
     }
 
-    /// The water between two regions. A flat ocean has its shores above and below, and any other at its sides.
+    /// The water between two regions. A flat ocean has its shores above and below, and any other at
+    /// its sides.
     pub fn ocean(&mut self, area: Area) {
         const WAVE_LENGTH: Em = Em(2.4);
         const HIGHEST_WAVE: Em = Em(0.22);
@@ -147,9 +156,11 @@ impl Sketch {
         };
         let near = flat.y + 1.5 * swell;
         let far = flat.bottom() - swell;
-        let shore = (1..=steps).fold(Path::at(crest(0, near)), |path, step| path.sweep_to(crest(step, near)));
-        let water =
-            (0..steps).rev().fold(shore.line_to(crest(steps, far)), |path, step| path.sweep_to(crest(step, far)));
+        let shore = (1..=steps)
+            .fold(Path::at(crest(0, near)), |path, step| path.sweep_to(crest(step, near)));
+        let water = (0..steps)
+            .rev()
+            .fold(shore.line_to(crest(steps, far)), |path, step| path.sweep_to(crest(step, far)));
         self.path(&water.close().mapped(&turned), Style::filled(Ink::with_alpha(Token::Sky, 50)));
     }
 }

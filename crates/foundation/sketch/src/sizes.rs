@@ -1,9 +1,11 @@
-//! The sizes that all pictures share: of the picture itself, of gaps, of common marks, and of lines.
+//! The sizes that all pictures share: of the picture itself, of gaps, of common marks, and of
+//! lines.
 
 use explainer::View;
 use std::ops::Mul;
 
-/// A length in multiples of the text size, so that it grows on a projector. `RACK_WIDTH * sketch.em` is in pixels.
+/// A length in multiples of the text size, so that it grows on a projector.
+/// `RACK_WIDTH * sketch.em` is in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Em(pub f32);
 
@@ -46,7 +48,8 @@ pub const THICK: f32 = 2.6;
 pub enum Size {
     /// Under 38 em wide: a phone, or one half of a comparison.
     Phone,
-    /// Wider, but under 50 em wide or 30 em high: a figure in a post, or a picture that shares its place.
+    /// Wider, but under 50 em wide or 30 em high: a figure in a post, or a picture that shares its
+    /// place.
     Post,
     Desk,
     /// As little room as in a post, because the text is large. It is read from afar.
@@ -88,8 +91,11 @@ pub struct Space {
 
 impl Space {
     pub fn of(view: &View) -> Space {
-        let scale =
-            if Size::of(view) == Size::Phone { [0.1, 0.2, 0.35, 0.7, 1.2] } else { [0.15, 0.35, 0.7, 1.2, 2.2] };
+        let scale = if Size::of(view) == Size::Phone {
+            [0.1, 0.2, 0.35, 0.7, 1.2]
+        } else {
+            [0.15, 0.35, 0.7, 1.2, 2.2]
+        };
         let [tiny, small, medium, large, huge] = scale.map(|step| Em(step) * view.text);
         Space { tiny, small, medium, large, huge }
     }

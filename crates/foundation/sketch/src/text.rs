@@ -81,7 +81,14 @@ impl Text {
         };
         let phrases = if words.is_empty() { Vec::new() } else { vec![phrase] };
         let importance = Importance::Normal;
-        Text { phrases, importance, ground: Ground::None, is_heading: false, wraps: false, shrinks: false }
+        Text {
+            phrases,
+            importance,
+            ground: Ground::None,
+            is_heading: false,
+            wraps: false,
+            shrinks: false,
+        }
     }
 
     /// The name of a thing.
@@ -113,12 +120,14 @@ impl Text {
         text
     }
 
-    /// A title or a warning. It looks like a note, but stays when an author replaces or removes the note.
+    /// A title or a warning. It looks like a note, but stays when an author replaces or removes the
+    /// note.
     pub fn heading(words: &str) -> Text {
         Text { is_heading: true, ..Text::note(words) }
     }
 
-    /// A shorter wording to try. It must mean the same: “3 reads” may become “3”, but not “reads 3”.
+    /// A shorter wording to try. It must mean the same: “3 reads” may become “3”, but not “reads
+    /// 3”.
     pub fn or(mut self, shorter: &str) -> Text {
         if let Some(phrase) = self.phrases.last_mut().filter(|_| !shorter.is_empty()) {
             phrase.wordings.push(shorter.into());
@@ -126,11 +135,15 @@ impl Text {
         self
     }
 
-    /// Adds words with a look of their own to the line. They are shortened first, and go first if they are optional.
+    /// Adds words with a look of their own to the line. They are shortened first, and go first if
+    /// they are optional.
     pub fn then(mut self, more: Text) -> Text {
         let is_optional = more.importance == Importance::Optional;
-        self.phrases
-            .extend(more.phrases.into_iter().map(|it| Phrase { is_optional: is_optional || it.is_optional, ..it }));
+        self.phrases.extend(
+            more.phrases
+                .into_iter()
+                .map(|it| Phrase { is_optional: is_optional || it.is_optional, ..it }),
+        );
         self
     }
 
@@ -169,7 +182,8 @@ impl Text {
         Text { importance: Importance::Important, ..self }
     }
 
-    /// The picture can be understood without it. It gets its room last, and no law fails if there is none.
+    /// The picture can be understood without it. It gets its room last, and no law fails if there
+    /// is none.
     pub fn optional(self) -> Text {
         Text { importance: Importance::Optional, ..self }
     }
@@ -193,7 +207,8 @@ impl Text {
         Text { ground: Ground::Patch, ..self }
     }
 
-    /// It stands in a small box, like a value beside its thing. Unlike a tag, it avoids lines if it has several places.
+    /// It stands in a small box, like a value beside its thing. Unlike a tag, it avoids lines if it
+    /// has several places.
     pub fn boxed(self, style: Style) -> Text {
         Text { ground: Ground::Box(style), ..self }
     }
@@ -208,7 +223,8 @@ impl Text {
 
     /// The longest wording.
     pub(crate) fn words(&self) -> String {
-        Vec::from_iter(self.phrases.iter().filter_map(|it| it.wordings.first().map(String::as_str))).join(" ")
+        Vec::from_iter(self.phrases.iter().filter_map(|it| it.wordings.first().map(String::as_str)))
+            .join(" ")
     }
 
     /// The phrases that the text has lost, if only so many are left.
@@ -216,7 +232,8 @@ impl Text {
         self.phrases.iter().skip(phrases).filter_map(|phrase| phrase.wordings.first())
     }
 
-    /// The next shorter form of the text: the last phrase that can give way does so. `false` if there is none.
+    /// The next shorter form of the text: the last phrase that can give way does so. `false` if
+    /// there is none.
     pub(crate) fn shorten(&mut self) -> bool {
         for index in (0..self.phrases.len()).rev() {
             let is_last = index + 1 == self.phrases.len();
@@ -240,8 +257,14 @@ impl Text {
     /// The factors by which the text may be made smaller, from 1 down.
     pub(crate) fn shrink_factors(&self) -> impl Iterator<Item = f32> + use<> {
         const STEP: f32 = 0.92;
-        let largest = if self.shrinks { self.phrases.iter().fold(0.0, |most, it| it.scale.max(most)) } else { 0.0 };
-        std::iter::successors(Some(1.0), move |factor| (largest * factor > SMALL).then_some(factor * STEP))
+        let largest = if self.shrinks {
+            self.phrases.iter().fold(0.0, |most, it| it.scale.max(most))
+        } else {
+            0.0
+        };
+        std::iter::successors(Some(1.0), move |factor| {
+            (largest * factor > SMALL).then_some(factor * STEP)
+        })
     }
 }
 
@@ -277,7 +300,8 @@ fn height_of(lines: &[Line]) -> f32 {
 }
 
 impl Block<'_> {
-    /// The shapes of the text in an area of the block's size. Short lines stand left at `share_left` 0, and right at 1.
+    /// The shapes of the text in an area of the block's size. Short lines stand left at
+    /// `share_left` 0, and right at 1.
     pub(crate) fn shapes(&self, area: Area, share_left: f32) -> Vec<Shape> {
         let room = area.padded(self.padding, 0.0);
         let share_left = if self.padding > 0.0 { 0.5 } else { share_left };
@@ -299,7 +323,16 @@ impl Block<'_> {
                 if is_note {
                     shapes.push(NoteMark { at: (x, y) }.shape());
                 }
-                shapes.push(Shape::Text { x, y, size: run.size, weight, face, anchor, fill, text: run.words.clone() });
+                shapes.push(Shape::Text {
+                    x,
+                    y,
+                    size: run.size,
+                    weight,
+                    face,
+                    anchor,
+                    fill,
+                    text: run.words.clone(),
+                });
             }
             top += LINE_HEIGHT * line.h;
         }
@@ -308,14 +341,19 @@ impl Block<'_> {
 }
 
 impl Sketch {
-    /// Sets the first wording of a text, smaller by a factor. A wrapping text breaks at `most_width`.
+    /// Sets the first wording of a text, smaller by a factor. A wrapping text breaks at
+    /// `most_width`.
     pub(crate) fn set<'a>(&self, text: &'a Text, factor: f32, most_width: f32) -> Block<'a> {
         let mut lines: Vec<Line> = Vec::new();
         for phrase in &text.phrases {
             let Some(words) = phrase.wordings.first() else { continue };
             let largest = if phrase.is_note && self.size == Size::Phone { 1.0 } else { f32::MAX };
             let size = ((phrase.scale * factor).min(largest).max(SMALL) * self.em).max(SMALLEST_PX);
-            let pieces = if text.wraps { wrap(words, most_width, size, phrase.weight) } else { vec![words.clone()] };
+            let pieces = if text.wraps {
+                wrap(words, most_width, size, phrase.weight)
+            } else {
+                vec![words.clone()]
+            };
             for words in pieces {
                 if lines.is_empty() || phrase.begins_line || text.wraps {
                     lines.push(Line::default());
@@ -333,7 +371,12 @@ impl Sketch {
         match text.ground {
             Ground::Pill(_) => {
                 let padding = PILL_PADDING * self.em;
-                Block { lines, w: w + 2.0 * padding, h: h + (PILL_HEIGHT.0 - SMALL) * self.em, padding }
+                Block {
+                    lines,
+                    w: w + 2.0 * padding,
+                    h: h + (PILL_HEIGHT.0 - SMALL) * self.em,
+                    padding,
+                }
             }
             Ground::Box(_) => {
                 let padding = BOX_PADDING * self.em;
@@ -353,21 +396,30 @@ impl Sketch {
         self.set(text, 1.0, most_width).h
     }
 
-    /// The text, with its end replaced by “…” as far as it is too wide. For words of any length, such as the reader's.
+    /// The text, with its end replaced by “…” as far as it is too wide. For words of any length,
+    /// such as the reader's.
     pub fn clipped(&self, mut text: Text, width: f32) -> Text {
         loop {
             let needed = self.width_of(&text);
-            let Some(words) = text.phrases.last_mut().and_then(|phrase| phrase.wordings.first_mut()) else { break };
+            let Some(words) =
+                text.phrases.last_mut().and_then(|phrase| phrase.wordings.first_mut())
+            else {
+                break;
+            };
             let letters = words.chars().count();
             if needed <= width || letters <= 1 {
                 break;
             }
-            *words = shortened(words, ((letters as f32 * width / needed).ceil() as usize).min(letters - 1));
+            *words = shortened(
+                words,
+                ((letters as f32 * width / needed).ceil() as usize).min(letters - 1),
+            );
         }
         text
     }
 
-    /// The name of a group's member. All of the group are shortened alike, until the longest fits the width.
+    /// The name of a group's member. All of the group are shortened alike, until the longest fits
+    /// the width.
     pub fn name_within(&self, names: &ShortNames, index: usize, width: f32) -> Text {
         let fits = |form: &String| text_width(form, self.em, BOLD, Face::Sans) <= width;
         let level = names.levels().iter().position(|level| level.iter().all(fits));
@@ -375,12 +427,20 @@ impl Sketch {
     }
 
     /// Like `clipped`, but a name that begins like others of `all` keeps what tells it from them.
-    pub fn clipped_among(&self, name: &str, all: &[String], width: f32, text_of: &dyn Fn(&str) -> Text) -> Text {
-        let form = ShortNames::among_alike(name, all, &|form| self.width_of(&text_of(form)) <= width);
+    pub fn clipped_among(
+        &self,
+        name: &str,
+        all: &[String],
+        width: f32,
+        text_of: &dyn Fn(&str) -> Text,
+    ) -> Text {
+        let form =
+            ShortNames::among_alike(name, all, &|form| self.width_of(&text_of(form)) <= width);
         self.clipped(text_of(&form), width)
     }
 
-    /// A column for these texts: as wide as their longest wordings if there is room, and at least as their shortest.
+    /// A column for these texts: as wide as their longest wordings if there is room, and at least
+    /// as their shortest.
     pub fn column_for(&self, texts: &[Text]) -> Track {
         let mut least = 0.0;
         let mut most = 0.0;
@@ -397,7 +457,8 @@ impl Sketch {
         Track::fixed(LINE_HEIGHT * self.em * count as f32)
     }
 
-    /// A row for a note of so many lines. It is left out if an author has replaced or removed the note.
+    /// A row for a note of so many lines. It is left out if an author has replaced or removed the
+    /// note.
     pub fn note_row(&self, lines: usize) -> Track {
         let scale = if self.size == Size::Phone { 1.0 } else { NOTE };
         Track::fixed(LINE_HEIGHT * (scale * self.em) * lines as f32).only_if(self.has_note_room())

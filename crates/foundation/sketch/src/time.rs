@@ -61,7 +61,8 @@ impl Lanes {
 
 /// The step between the moments on an axis, and the unit in which they are written.
 fn ticks(scale: TimeScale, most: f32) -> (Micros, Micros, &'static str) {
-    const DECIMAL: &[Micros] = &[1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000];
+    const DECIMAL: &[Micros] =
+        &[1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000];
     let length = scale.to.saturating_sub(scale.from).max(1);
     let (unit, name, steps): (Micros, &str, &[Micros]) = match length {
         ..MS => (1, "µs", DECIMAL),
@@ -91,15 +92,26 @@ impl Sketch {
     pub fn time_axis(&mut self, scale: TimeScale) {
         const MOST_TICKS: usize = 60;
         let (step, unit, name) = ticks(scale, (scale.plot.w / (TICK_SPACING * self.em)).max(1.0));
-        for at in (scale.from.div_ceil(step)..=scale.to / step).take(MOST_TICKS).map(|index| index * step) {
+        for at in
+            (scale.from.div_ceil(step)..=scale.to / step).take(MOST_TICKS).map(|index| index * step)
+        {
             let words = [&decimal::trimmed(at as f64 / unit as f64, 3), " ", name].concat();
-            self.label(Text::soft(&words).optional(), Place::below(Point::new(scale.x(at), scale.plot.bottom())));
+            self.label(
+                Text::soft(&words).optional(),
+                Place::below(Point::new(scale.x(at), scale.plot.bottom())),
+            );
         }
     }
 
-    /// Divides an area into lanes from one moment to another, each with its name on the left and its track, and writes
-    /// the time axis under them.
-    pub fn lanes(&mut self, area: Area, from: Micros, to: Micros, lanes: Vec<(Text, Track)>) -> Lanes {
+    /// Divides an area into lanes from one moment to another, each with its name on the left and
+    /// its track, and writes the time axis under them.
+    pub fn lanes(
+        &mut self,
+        area: Area,
+        from: Micros,
+        to: Micros,
+        lanes: Vec<(Text, Track)>,
+    ) -> Lanes {
         const LEAST_SHARE_OF_TIME: f32 = 0.68;
         let (texts, tracks): (Vec<Text>, Vec<Track>) = lanes.into_iter().unzip();
         let (body, _) = area.split_bottom(LINE_HEIGHT * self.em);
@@ -133,7 +145,9 @@ mod tests {
         sketch.time_axis(TimeScale { plot: sketch.frame().inset(30.0), from: 0, to });
         let scene = sketch.finish();
         Vec::from_iter(
-            scene.shapes().filter_map(|it| if let Shape::Text { text, .. } = it { Some(&**text) } else { None }),
+            scene.shapes().filter_map(|it| {
+                if let Shape::Text { text, .. } = it { Some(&**text) } else { None }
+            }),
         )
         .join(", ")
     }

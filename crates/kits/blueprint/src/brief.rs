@@ -36,7 +36,8 @@ impl Brief {
     }
 
     fn draw_wishes(&self, sketch: &mut Sketch, area: Area) {
-        let [user, tip, bubble] = area.columns(0.0, [Track::share(4.0), Track::rest(), Track::share(30.0)]);
+        let [user, tip, bubble] =
+            area.columns(0.0, [Track::share(4.0), Track::rest(), Track::share(30.0)]);
         let ground = Style::filled(Token::Wash);
         sketch.person(user.middle(), user.shorter_side(), Token::Soft);
         sketch.path(&Path::in_area(tip, &[(1.1, 0.3), (0.0, 0.45), (1.1, 0.6)]).close(), ground);

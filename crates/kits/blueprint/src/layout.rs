@@ -1,4 +1,5 @@
-//! Places the parts of a map in layers, so that requests flow one way and no wire runs through a part.
+//! Places the parts of a map in layers, so that requests flow one way and no wire runs through a
+//! part.
 
 use sketch::{Area, Path, Point};
 
@@ -7,7 +8,8 @@ const PASSAGE: f32 = 0.3;
 /// The share of a layer's depth that a part may take. The rest is for the wires.
 const DEPTH_USED: f32 = 0.74;
 const BREADTH_USED: f32 = 0.94;
-/// With this share of its wanted width, a part has room for its name. Requests then flow to the right.
+/// With this share of its wanted width, a part has room for its name. Requests then flow to the
+/// right.
 const GOOD_FIT: f32 = 0.66;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,14 +46,20 @@ struct Slot {
 }
 
 impl Layout {
-    /// Of two joined parts, the one with the lower number lies in an earlier layer. A part is as large as `wanted` if
-    /// there is room. Every wire must join two different parts below `count`.
+    /// Of two joined parts, the one with the lower number lies in an earlier layer. A part is as
+    /// large as `wanted` if there is room. Every wire must join two different parts below `count`.
     pub fn of(count: usize, wires: &[(usize, usize)], area: Area, wanted: Extent) -> Layout {
         Layout::place(count, wires, area, wanted, None)
     }
 
     /// The same, in a direction that the caller has chosen.
-    pub fn towards(direction: Direction, count: usize, wires: &[(usize, usize)], area: Area, wanted: Extent) -> Layout {
+    pub fn towards(
+        direction: Direction,
+        count: usize,
+        wires: &[(usize, usize)],
+        area: Area,
+        wanted: Extent,
+    ) -> Layout {
         Layout::place(count, wires, area, wanted, Some(direction))
     }
 
@@ -72,9 +80,11 @@ impl Layout {
             sources: Vec::new(),
             across: 0.5,
         }));
-        let chains = Vec::from_iter(wires.iter().map(|&(a, b)| chain(&mut slots, a.min(b), a.max(b))));
+        let chains =
+            Vec::from_iter(wires.iter().map(|&(a, b)| chain(&mut slots, a.min(b), a.max(b))));
         let layer_count = slots.iter().map(|slot| slot.layer + 1).max().unwrap_or(1);
-        let room_of = |layer| slots.iter().filter(|slot| slot.layer == layer).map(|slot| slot.room).sum();
+        let room_of =
+            |layer| slots.iter().filter(|slot| slot.layer == layer).map(|slot| slot.room).sum();
         let rooms: Vec<f32> = (0..layer_count).map(room_of).collect();
         let most_room = rooms.iter().copied().fold(1.0, f32::max);
 
@@ -87,10 +97,15 @@ impl Layout {
             let Extent { w, h } = size(direction, most_room);
             (w / wanted.w).min(2.0 * h / wanted.h).min(GOOD_FIT)
         };
-        let best = if fit(Direction::Right) >= fit(Direction::Down) { Direction::Right } else { Direction::Down };
+        let best = if fit(Direction::Right) >= fit(Direction::Down) {
+            Direction::Right
+        } else {
+            Direction::Down
+        };
         let direction = direction.unwrap_or(best);
         // The parts of a crowded layer are smaller than the others.
-        let comfortable = if direction == Direction::Right { area.h / wanted.h } else { area.w / wanted.w };
+        let comfortable =
+            if direction == Direction::Right { area.h / wanted.h } else { area.w / wanted.w };
         let breadth = |layer: usize| rooms[layer].max(most_room.min(comfortable)).max(1.0);
         (0..layer_count).for_each(|layer| spread(&mut slots, layer, breadth(layer)));
 
@@ -161,15 +176,24 @@ impl Direction {
     }
 }
 
-/// The layer of each part: the first one behind all its sources. A part without sources moves up to its nearest target.
+/// The layer of each part: the first one behind all its sources. A part without sources moves up to
+/// its nearest target.
 fn layers(count: usize, wires: &[(usize, usize)]) -> Vec<usize> {
     let forward = || wires.iter().map(|&(a, b)| (a.min(b), a.max(b)));
     let mut layers = vec![0; count];
     for part in 0..count {
-        layers[part] = forward().filter(|wire| wire.1 == part).map(|wire| layers[wire.0] + 1).max().unwrap_or(0);
+        layers[part] = forward()
+            .filter(|wire| wire.1 == part)
+            .map(|wire| layers[wire.0] + 1)
+            .max()
+            .unwrap_or(0);
     }
     for part in (0..count).filter(|part| forward().all(|wire| wire.1 != *part)) {
-        layers[part] = forward().filter(|wire| wire.0 == part).map(|wire| layers[wire.1] - 1).min().unwrap_or(0);
+        layers[part] = forward()
+            .filter(|wire| wire.0 == part)
+            .map(|wire| layers[wire.1] - 1)
+            .min()
+            .unwrap_or(0);
     }
     layers
 }
@@ -192,13 +216,19 @@ fn chain(slots: &mut Vec<Slot>, from: usize, to: usize) -> Vec<usize> {
 fn spread(slots: &mut [Slot], layer: usize, breadth: f32) {
     let wish = |slot: &Slot| match slot.sources.len() {
         0 => 0.5,
-        sources => slot.sources.iter().map(|source| slots[*source].across).sum::<f32>() / sources as f32,
+        sources => {
+            slot.sources.iter().map(|source| slots[*source].across).sum::<f32>() / sources as f32
+        }
     };
     let mut members: Vec<(f32, usize)> = Vec::new();
     for (index, slot) in slots.iter().enumerate().filter(|(_, slot)| slot.layer == layer) {
-        members.insert(members.partition_point(|(other, _)| *other <= wish(slot)), (wish(slot), index));
+        members.insert(
+            members.partition_point(|(other, _)| *other <= wish(slot)),
+            (wish(slot), index),
+        );
     }
-    // Slots that want the same room form a group, which lies where its members want to be on average.
+    // Slots that want the same room form a group, which lies where its members want to be on
+    // average.
     struct Group {
         count: usize,
         room: f32,
@@ -207,11 +237,13 @@ fn spread(slots: &mut [Slot], layer: usize, breadth: f32) {
     let mut groups: Vec<Group> = Vec::new();
     for (wish, index) in &members {
         let room = slots[*index].room / breadth;
-        let mut group = Group { count: 1, room, start: (wish - room / 2.0).min(1.0 - room).max(0.0) };
+        let mut group =
+            Group { count: 1, room, start: (wish - room / 2.0).min(1.0 - room).max(0.0) };
         while let Some(before) = groups.pop_if(|before| before.start + before.room > group.start) {
             let count = before.count + group.count;
             let room = before.room + group.room;
-            let starts = before.start * before.count as f32 + (group.start - before.room) * group.count as f32;
+            let starts = before.start * before.count as f32
+                + (group.start - before.room) * group.count as f32;
             group = Group { count, room, start: (starts / count as f32).min(1.0 - room).max(0.0) };
         }
         groups.push(group);

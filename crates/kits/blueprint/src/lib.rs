@@ -1,5 +1,5 @@
-//! Shared drawings for topics that design a whole system: its requirements, its capacity estimate, and a map of its
-//! components. Each is an optional layer of the topic's second picture.
+//! Shared drawings for topics that design a whole system: its requirements, its capacity estimate,
+//! and a map of its components. Each is an optional layer of the topic's second picture.
 
 mod brief;
 pub mod icons;
@@ -39,7 +39,10 @@ impl<E: Explainer> Diagram<E> for PlanPicture<E> {
     }
     fn caption(&self, parts: &[&str]) -> Option<(&'static str, &'static str)> {
         if parts.contains(&REQUIREMENTS.key) {
-            Some(("The requirements", "They come first, because they decide what a good design is."))
+            Some((
+                "The requirements",
+                "They come first, because they decide what a good design is.",
+            ))
         } else if parts.contains(&ESTIMATE.key) {
             Some(("The estimate", "A rough calculation shows what the design must cope with."))
         } else {
@@ -59,23 +62,29 @@ pub struct Plan {
 }
 
 impl Plan {
-    /// The second picture, with those of the three parts that the view asks for, as far as they have room.
-    /// `parts` is the explainer's `PARTS`.
+    /// The second picture, with those of the three parts that the view asks for, as far as they
+    /// have room. `parts` is the explainer's `PARTS`.
     pub fn scene(&self, at: Micros, view: &View, parts: &[Part]) -> Option<Scene> {
-        let shown =
-            Vec::from_iter([REQUIREMENTS, ESTIMATE, MAP].into_iter().filter(|it| view.parts.has_listed(parts, it)));
+        let shown = Vec::from_iter(
+            [REQUIREMENTS, ESTIMATE, MAP].into_iter().filter(|it| view.parts.has_listed(parts, it)),
+        );
         let mut sketch = Sketch::new(view);
         let across = (sketch.frame().w / (LEAST_WIDTH * sketch.em)) as usize;
         let down = (sketch.frame().h / (LEAST_HEIGHT * sketch.em)) as usize;
         let count = shown.len().min(across.max(down).max(1));
         let hidden = shown.get(count);
-        let [room, foot] = sketch.stage().rows(0.0, [Track::rest(), sketch.lines(1).only_if(hidden.is_some())]);
+        let [room, foot] =
+            sketch.stage().rows(0.0, [Track::rest(), sketch.lines(1).only_if(hidden.is_some())]);
         if let Some((first, hidden)) = shown.first().zip(hidden) {
             let hint = format!("No room for “{}” beside “{}”.", hidden.label, first.label);
-            sketch.label(Text::soft(&hint).or("No room for more: switch this off."), Place::inside(foot));
+            sketch.label(
+                Text::soft(&hint).or("No room for more: switch this off."),
+                Place::inside(foot),
+            );
         }
         let gap = sketch.space.large;
-        let panels = if across >= down { room.grid(count, 1, gap) } else { room.grid(1, count, gap) };
+        let panels =
+            if across >= down { room.grid(count, 1, gap) } else { room.grid(1, count, gap) };
         for (part, area) in shown.iter().zip(panels.cells()) {
             match *part {
                 REQUIREMENTS => self.brief.draw(&mut sketch, area),
@@ -88,11 +97,18 @@ impl Plan {
 
     /// For `Explainer::related`: the sheet, and each door of the map.
     pub fn links(&self) -> Vec<RelatedLink> {
-        let mut links = vec![RelatedLink::Link("Open the estimate as a sheet".into(), self.estimate.link())];
+        let mut links =
+            vec![RelatedLink::Link("Open the estimate as a sheet".into(), self.estimate.link())];
         for block in &self.map.blocks {
             let Some(door) = &block.door else { continue };
-            if !links.iter().any(|known| matches!(known, RelatedLink::Link(_, link) if link == door)) {
-                links.push(RelatedLink::Link(["How it works: ", &block.name].concat(), door.clone()));
+            if !links
+                .iter()
+                .any(|known| matches!(known, RelatedLink::Link(_, link) if link == door))
+            {
+                links.push(RelatedLink::Link(
+                    ["How it works: ", &block.name].concat(),
+                    door.clone(),
+                ));
             }
         }
         links

@@ -88,8 +88,8 @@ pub struct Map {
     /// In the order in which a request meets them.
     pub blocks: Vec<Block>,
     pub wires: Vec<Wire>,
-    /// The names of the parts, row by row, with joined parts as neighbours. If a name is missing, the map places
-    /// itself, in smaller cards.
+    /// The names of the parts, row by row, with joined parts as neighbours. If a name is missing,
+    /// the map places itself, in smaller cards.
     pub seats: &'static [[&'static str; COLUMNS]],
 }
 
@@ -112,7 +112,8 @@ impl Map {
         let cells = area.grid(COLUMNS, self.seats.len().max(1), 0.0);
         let mut places = Vec::new();
         for block in &self.blocks {
-            let cell = cells.cell(self.seats.as_flattened().iter().position(|name| *name == block.name)?);
+            let cell =
+                cells.cell(self.seats.as_flattened().iter().position(|name| *name == block.name)?);
             let sign = Track::rest().at_most((LARGEST_SEATED_SIGN * sketch.em).min(cell.w / 2.0));
             let [sign, words] = cell.padded(0.0, cell.h / 10.0).rows(0.0, [sign, sketch.lines(2)]);
             places.push([sign.fitted(1.0), words]);
@@ -152,13 +153,18 @@ impl Map {
 impl Wire {
     fn draw(&self, sketch: &mut Sketch, route: &Path, at: Micros) {
         let digits = (self.rate.ceil() as u64).checked_ilog10().map_or(0, |log| log + 1);
-        let stream = Style::line(tint(Token::Blue), DOT_RADIUS * sketch.em + WIDTH_PER_DIGIT * digits as f32);
+        let stream = Style::line(
+            tint(Token::Blue),
+            DOT_RADIUS * sketch.em + WIDTH_PER_DIGIT * digits as f32,
+        );
         if digits > 0 {
             sketch.path(route, stream);
         }
         sketch.arrow_along(route, Style::line(WIRE, THIN));
         let travelled = (at % CROSSING) as f32 / CROSSING as f32;
-        let dots = (0..digits).map(|dot| route.point_at(0.12 + 0.7 * (travelled + dot as f32 / digits as f32).fract()));
+        let dots = (0..digits).map(|dot| {
+            route.point_at(0.12 + 0.7 * (travelled + dot as f32 / digits as f32).fract())
+        });
         if route.point_at(0.0).distance_to(route.point_at(1.0)) > SHORTEST_WITH_DOTS * sketch.em {
             sketch.dots(dots, DOT_RADIUS * sketch.em, Token::Blue);
         }
@@ -179,12 +185,17 @@ impl Block {
             sketch.hit_area(sign.union(words), subject, &self.name);
         }
         self.sign.draw(sketch, sign, self.sign_look());
-        sketch
-            .label(Text::name(&self.name).over(Text::soft(&self.detail).optional()).shrinking(), Place::inside(words));
+        sketch.label(
+            Text::name(&self.name).over(Text::soft(&self.detail).optional()).shrinking(),
+            Place::inside(words),
+        );
         if let Some(link) = &self.door {
             door_badge(
                 sketch,
-                sign.bottom_right().moved(DOOR_RADIUS * sketch.em + sketch.space.small, -(DOOR_RADIUS * sketch.em)),
+                sign.bottom_right().moved(
+                    DOOR_RADIUS * sketch.em + sketch.space.small,
+                    -(DOOR_RADIUS * sketch.em),
+                ),
                 &self.name,
                 link,
             );
@@ -205,7 +216,8 @@ impl Block {
         };
         sketch.rect(place, CARD_CORNER * sketch.em, style);
 
-        let name = Text::name(&self.name).scaled((place.h / (LEAST_WITH_LARGE_NAME * sketch.em)).min(1.0));
+        let name =
+            Text::name(&self.name).scaled((place.h / (LEAST_WITH_LARGE_NAME * sketch.em)).min(1.0));
         let words = name.over(Text::soft(&self.detail).ink(ink).optional()).shrinking();
         let [sign, caption, meter] = self.divide(sketch, place, &words);
         if !sign.is_empty() {
@@ -226,11 +238,14 @@ impl Block {
         let inside = place.inset(THIN + sketch.space.small);
         if place.h >= LEAST_WITH_SIGN_ON_TOP * sketch.em {
             let sign = Track::rest().at_most(LARGEST_SIGN * sketch.em);
-            let [sign, caption, meter] = inside.rows(sketch.space.tiny, [sign, sketch.lines(2), meter]);
+            let [sign, caption, meter] =
+                inside.rows(sketch.space.tiny, [sign, sketch.lines(2), meter]);
             return [sign, place.in_row(caption), meter];
         }
-        let sign =
-            Track::rest().at_least(SMALLEST_SIGN * sketch.em).at_most(LARGEST_SIGN_BESIDE * sketch.em).optional();
+        let sign = Track::rest()
+            .at_least(SMALLEST_SIGN * sketch.em)
+            .at_most(LARGEST_SIGN_BESIDE * sketch.em)
+            .optional();
         let caption = Track::rest().at_least(sketch.width_of(&words.clone().small()));
         let door = Track::fixed(DOOR_RADIUS * sketch.em / 2.0).only_if(self.door.is_some());
         let [beside, caption, _] = inside.columns(sketch.space.tiny, [sign, caption, door]);
@@ -238,7 +253,8 @@ impl Block {
             let [caption, meter] = caption.rows(0.0, [Track::rest(), meter]);
             return [beside, if meter.is_empty() { caption.in_row(place) } else { caption }, meter];
         }
-        let [sign, meter] = beside.rows(sketch.space.tiny, [Track::rest().at_most(beside.w), meter]);
+        let [sign, meter] =
+            beside.rows(sketch.space.tiny, [Track::rest().at_most(beside.w), meter]);
         [sign, caption.in_row(place), meter]
     }
 }
@@ -247,7 +263,11 @@ impl Block {
 pub fn door_badge(sketch: &mut Sketch, centre: Point, name: &str, link: &str) {
     let radius = DOOR_RADIUS * sketch.em;
     let badge = sketch.inside(Area::of_disc(centre, radius));
-    sketch.circle(badge.middle(), radius, Style::filled(Token::Card).outlined(Token::Soft, HAIRLINE));
+    sketch.circle(
+        badge.middle(),
+        radius,
+        Style::filled(Token::Card).outlined(Token::Soft, HAIRLINE),
+    );
     sketch.door_sign(badge.middle(), radius);
     sketch.door_handle(badge, name, link);
 }
@@ -288,20 +308,29 @@ impl Sign {
                 sketch.circle(hub, 0.2 * size, style);
             }
             Sign::Limiter => {
-                let funnel = [(0.0, 0.1), (1.0, 0.1), (0.6, 0.58), (0.6, 0.95), (0.4, 0.85), (0.4, 0.58)];
+                let funnel =
+                    [(0.0, 0.1), (1.0, 0.1), (0.6, 0.58), (0.6, 0.95), (0.4, 0.85), (0.4, 0.58)];
                 sketch.path(&Path::in_area(area, &funnel).close(), style);
             }
             Sign::Cache => {
-                area.grid(3, 3, 0.1 * size).cells().for_each(|cell| sketch.rect(cell, CELL_CORNER_PX, style));
+                area.grid(3, 3, 0.1 * size)
+                    .cells()
+                    .for_each(|cell| sketch.rect(cell, CELL_CORNER_PX, style));
             }
             Sign::Queue => {
                 let pipe = area.flattened_to(0.6 * size);
-                pipe.grid(4, 1, 0.0).cells().for_each(|cell| sketch.rect(cell, CELL_CORNER_PX, style));
+                pipe.grid(4, 1, 0.0)
+                    .cells()
+                    .for_each(|cell| sketch.rect(cell, CELL_CORNER_PX, style));
             }
             Sign::Ring => {
                 let radius = 0.42 * size;
                 sketch.circle(area.middle(), radius, Style::line(ink, THIN));
-                sketch.dots([0.0, 0.33, 0.67].map(|turn| area.middle().on_circle(radius, turn)), 0.13 * size, ink);
+                sketch.dots(
+                    [0.0, 0.33, 0.67].map(|turn| area.middle().on_circle(radius, turn)),
+                    0.13 * size,
+                    ink,
+                );
             }
             Sign::Keys => sketch.key(area.middle(), size, ink),
             Sign::Cloud => {

@@ -8,16 +8,19 @@ use draw::chart::Chart;
 use draw::scene::{Scene, Subject, Token};
 use explainer::words::count;
 use explainer::{
-    ActionButton, Assignment, Check, Diagram, Drawn, Event, Explainer, Import, Meta, OwnData, Part, Ranked, Readout,
-    Related, Run, SettingsSchema, Strokes, Studies, Study, TextAction, TextField, View,
+    ActionButton, Assignment, Check, Diagram, Drawn, Event, Explainer, Import, Meta, OwnData, Part,
+    Ranked, Readout, Related, Run, SettingsSchema, Strokes, Studies, Study, TextAction, TextField,
+    View,
 };
 use sim::Micros;
 use std::marker::PhantomData;
 
-/// The list of nodes to follow has this many first nodes, and later ones only if they are opened or have a fault.
+/// The list of nodes to follow has this many first nodes, and later ones only if they are opened or
+/// have a fault.
 const ALWAYS_FOLLOWABLE: NodeId = 30;
 
-/// The own data of a cluster explainer. It stores nothing, because the protocol's imports only change settings.
+/// The own data of a cluster explainer. It stores nothing, because the protocol's imports only
+/// change settings.
 #[derive(Clone)]
 pub struct SettingsOnly<P>(PhantomData<P>);
 
@@ -43,7 +46,8 @@ impl<P: Protocol> World<P> {
 
     /// The node that the reader points at or follows, or else `Drawing::opened`.
     pub fn chosen(&self, view: &View) -> NodeId {
-        let chosen = [view.focus, view.follow].into_iter().find_map(|subject| self.node_of(subject?));
+        let chosen =
+            [view.focus, view.follow].into_iter().find_map(|subject| self.node_of(subject?));
         chosen.map_or(P::opened(self), |(id, _)| id)
     }
 
@@ -153,10 +157,15 @@ impl<P: Protocol> explainer::Subjects for World<P> {
     const KINDS: &'static [&'static str] = &["node", "client", "message"];
 
     fn followable(&self) -> Vec<Subject> {
-        let is_listed =
-            |id: &NodeId| *id < ALWAYS_FOLLOWABLE || *id == P::opened(self) || self.fault_label(*id).is_some();
+        let is_listed = |id: &NodeId| {
+            *id < ALWAYS_FOLLOWABLE || *id == P::opened(self) || self.fault_label(*id).is_some()
+        };
         let clients = (0..CLIENTS.len()).filter(|client| P::client(self, *client).is_some());
-        (0..self.count() as NodeId).filter(is_listed).chain(clients.map(|client| CLIENTS[client])).map(node).collect()
+        (0..self.count() as NodeId)
+            .filter(is_listed)
+            .chain(clients.map(|client| CLIENTS[client]))
+            .map(node)
+            .collect()
     }
     fn name(&self, subject: Subject) -> Option<String> {
         if let Some((id, _)) = self.node_of(subject) {
@@ -188,12 +197,19 @@ impl<P: Protocol> explainer::Subjects for World<P> {
     }
     fn describe(&self, _at: Micros) -> String {
         let mut text = format!("{}. There are {}.", P::heading(self), count(self.count(), P::NODE));
-        let told = if self.count() <= MOST_LETTERED { self.followable() } else { vec![node(P::opened(self))] };
+        let told = if self.count() <= MOST_LETTERED {
+            self.followable()
+        } else {
+            vec![node(P::opened(self))]
+        };
         for about in told.into_iter().filter_map(|subject| self.about(subject)) {
             text.extend([" ", about.trim_start_matches(P::NODE).trim_start()]);
         }
         if let Some(side) = &self.network.side {
-            text += &format!(" A network partition separates {} from the others.", side.names(true, self.count()));
+            text += &format!(
+                " A network partition separates {} from the others.",
+                side.names(true, self.count())
+            );
         }
         text
     }
@@ -233,7 +249,8 @@ impl<P: Protocol> Strokes<World<P>> for Cutting {
         to: (f32, f32),
     ) -> Result<Drawn<P::Action>, &'static str> {
         let places = P::places(world, view);
-        let cut = side::cut_along(&places, from, to).map(|side| Drawn::Act(crate::Fault::Cut(side).into()));
+        let cut = side::cut_along(&places, from, to)
+            .map(|side| Drawn::Act(crate::Fault::Cut(side).into()));
         cut.ok_or("all nodes are on one side of it, so it cuts nothing")
     }
     fn hint(&self, _settings: &P::Settings) -> &'static str {

@@ -15,7 +15,8 @@ pub struct Clock {
 }
 
 impl Clock {
-    pub const RIGHT: Clock = Clock { ahead: 0, speed_percent: 100, changed_at: 0, monotonic_at_change: 0 };
+    pub const RIGHT: Clock =
+        Clock { ahead: 0, speed_percent: 100, changed_at: 0, monotonic_at_change: 0 };
 
     /// The time on the monotonic clock, which measures durations.
     pub fn monotonic(&self, now: Micros) -> Micros {

@@ -9,11 +9,13 @@ use sim::{MS, Micros, SECOND, time};
 use sketch::sizes::{CELL_CORNER, DOT_RADIUS, HAIRLINE, MARK_ARM, PILL_HEIGHT, THICK, THIN};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, faded};
 
-/// The height that a message needs with its label, and the least distance between two times on the axis.
+/// The height that a message needs with its label, and the least distance between two times on the
+/// axis.
 const MESSAGE_HEIGHT: Em = Em(1.9);
 const TICK_DISTANCE: Em = Em(2.4);
 
-/// A cluster's nodes and recent messages, as plain data: the diagram is compiled once for all protocols.
+/// A cluster's nodes and recent messages, as plain data: the diagram is compiled once for all
+/// protocols.
 pub struct Traffic {
     pub nodes: Vec<Node>,
     pub clients: Vec<NodeId>,
@@ -30,7 +32,11 @@ pub struct Node {
 
 impl Node {
     fn look(&self) -> Look {
-        if self.is_up { self.status.hue.map_or(Look::Plain, Look::Tinted) } else { Look::Ghost(Token::Soft) }
+        if self.is_up {
+            self.status.hue.map_or(Look::Plain, Look::Tinted)
+        } else {
+            Look::Ghost(Token::Soft)
+        }
     }
 }
 
@@ -45,14 +51,20 @@ pub fn longest_span(pace: Micros) -> Micros {
     10 * pace
 }
 
-/// Chooses the time to show so that about `most` messages fill it: the latest that are not routine, or else the latest
-/// routine ones. Returns its beginning and its length, which is round, so that the scale seldom changes.
+/// Chooses the time to show so that about `most` messages fill it: the latest that are not routine,
+/// or else the latest routine ones. Returns its beginning and its length, which is round, so that
+/// the scale seldom changes.
 fn window(flights: &[&Flight], now: Micros, most: usize, longest: Micros) -> (Micros, Micros) {
-    let notable = Vec::from_iter(flights.iter().copied().filter(|flight| !flight.label.is_routine()));
+    let notable =
+        Vec::from_iter(flights.iter().copied().filter(|flight| !flight.label.is_routine()));
     let chosen = if notable.is_empty() { flights } else { &notable };
     let latest = &chosen[chosen.len().saturating_sub(most)..];
     let from = latest.first().map_or(now, |flight| flight.sent);
-    let to = latest.iter().map(|flight| flight.lost.unwrap_or(flight.arrives).min(now)).max().unwrap_or(now);
+    let to = latest
+        .iter()
+        .map(|flight| flight.lost.unwrap_or(flight.arrives).min(now))
+        .max()
+        .unwrap_or(now);
     let needed = (to.saturating_sub(from) * 11 / 10).clamp(longest / 20, longest);
     let span = ROUND_MS.iter().map(|ms| ms * MS).find(|span| *span >= needed).unwrap_or(longest);
     (from.saturating_sub(span / 20).max(to.saturating_sub(span)), span)
@@ -61,10 +73,12 @@ fn window(flights: &[&Flight], now: Micros, most: usize, longest: Micros) -> (Mi
 const ROUND_MS: [Micros; 19] =
     [1, 2, 5, 10, 20, 30, 50, 75, 100, 150, 200, 300, 500, 750, 1_000, 1_500, 2_000, 5_000, 10_000];
 
-/// A pseudo node ID for the lifeline that, in a large cluster, represents all nodes except the selected node.
+/// A pseudo node ID for the lifeline that, in a large cluster, represents all nodes except the
+/// selected node.
 const OTHERS: NodeId = CLIENTS[0] - 1;
 
-/// Draws the latest messages within `longest`. For a large cluster, only the selected node's messages are shown.
+/// Draws the latest messages within `longest`. For a large cluster, only the selected node's
+/// messages are shown.
 pub fn scene(traffic: &Traffic, events: &[Event], longest: Micros, view: &View) -> Scene {
     let mut lanes = vec![traffic.chosen, OTHERS];
     if traffic.nodes.len() <= MOST_LETTERED {
@@ -73,19 +87,25 @@ pub fn scene(traffic: &Traffic, events: &[Event], longest: Micros, view: &View) 
     for &id in &traffic.clients {
         lanes.insert(if id == CLIENTS[0] { 0 } else { lanes.len() }, id);
     }
-    let shown = traffic.flights.iter().filter(|flight| lanes.contains(&flight.from) || lanes.contains(&flight.to));
+    let shown = traffic
+        .flights
+        .iter()
+        .filter(|flight| lanes.contains(&flight.from) || lanes.contains(&flight.to));
     let mut sketch = Sketch::new(view);
     let widest_time = Track::fixed(sketch.width_of(&Text::soft("10,000 ms")));
     let [_, lifelines] = sketch.stage().columns(sketch.space.small, [widest_time, Track::rest()]);
-    let [names, plot] = lifelines.rows(sketch.space.medium, [Track::fixed(PILL_HEIGHT * sketch.em), Track::rest()]);
+    let [names, plot] =
+        lifelines.rows(sketch.space.medium, [Track::fixed(PILL_HEIGHT * sketch.em), Track::rest()]);
     let shown = Vec::from_iter(shown);
     let most = (plot.h / (MESSAGE_HEIGHT * sketch.em)) as usize;
     let (since, span) = window(&shown, traffic.now, most, longest);
     let at = traffic.now.min(since + span);
-    let is_in_window = |flight: &&Flight| flight.sent <= at && flight.lost.unwrap_or(flight.arrives) > since;
+    let is_in_window =
+        |flight: &&Flight| flight.sent <= at && flight.lost.unwrap_or(flight.arrives) > since;
     let (mut routine, mut others): (Vec<&Flight>, Vec<&Flight>) =
         shown.into_iter().filter(is_in_window).partition(|flight| flight.label.is_routine());
-    // More would be a smear: of older messages that are still on their way, or of heartbeats behind what happens.
+    // More would be a smear: of older messages that are still on their way, or of heartbeats behind
+    // what happens.
     others.drain(..others.len().saturating_sub(most));
     if !others.is_empty() && routine.len() > most {
         routine.clear();
@@ -137,16 +157,21 @@ impl Diagram<'_> {
         match self.lit {
             None if flight.label.is_routine() => Emphasis::Routine,
             None => Emphasis::Plain,
-            Some(lit) if [flight.subject(), node(flight.from), node(flight.to)].contains(&lit) => Emphasis::Lit,
+            Some(lit) if [flight.subject(), node(flight.from), node(flight.to)].contains(&lit) => {
+                Emphasis::Lit
+            }
             Some(_) => Emphasis::Faint,
         }
     }
 
     fn axis(&self, sketch: &mut Sketch) {
         let room = (self.plot.h / (TICK_DISTANCE * sketch.em)).max(2.0) as Micros;
-        let steps = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000].map(|ms| ms * MS);
+        let steps =
+            [1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000].map(|ms| ms * MS);
         let step = steps.into_iter().find(|step| self.span / step <= room).unwrap_or(20_000 * MS);
-        for tick in (self.since.div_ceil(step)..=(self.since + self.span) / step).map(|nth| nth * step) {
+        for tick in
+            (self.since.div_ceil(step)..=(self.since + self.span) / step).map(|nth| nth * step)
+        {
             let [left, right] = [0.0, 1.0].map(|side| self.plot.point(side, self.share(tick)));
             sketch.line(left, right, Style::line(faded(Token::Line), HAIRLINE));
             let label = match self.span >= SECOND || self.since >= 90 * SECOND {
@@ -165,7 +190,10 @@ impl Diagram<'_> {
             let name = if id == OTHERS { "others".into() } else { self.traffic.name(id) };
             let text = Text::name(&name).small();
             let text = if CLIENTS.contains(&id) { text.or(&node(id).id.to_string()) } else { text };
-            let card = column.in_row(names).padded(HAIRLINE, 0.0).narrowed_to(sketch.width_of(&text) + sketch.em);
+            let card = column
+                .in_row(names)
+                .padded(HAIRLINE, 0.0)
+                .narrowed_to(sketch.width_of(&text) + sketch.em);
             if id != OTHERS {
                 sketch.hit_area(card, node(id), &name);
             }
@@ -177,8 +205,14 @@ impl Diagram<'_> {
 
     /// The start and end points of a message's arrow, clipped to the visible time range.
     fn way(&self, flight: &Flight) -> [Point; 2] {
-        let point = |at: Micros| self.point(flight.from, at).along(self.point(flight.to, at), flight.progress(at));
-        let start = if flight.sent < self.since { point(self.since) } else { self.point(flight.from, flight.sent) };
+        let point = |at: Micros| {
+            self.point(flight.from, at).along(self.point(flight.to, at), flight.progress(at))
+        };
+        let start = if flight.sent < self.since {
+            point(self.since)
+        } else {
+            self.point(flight.from, flight.sent)
+        };
         [start, point(self.at.min(flight.lost.unwrap_or(flight.arrives)))]
     }
 
@@ -207,7 +241,9 @@ impl Diagram<'_> {
     fn marks(&self, sketch: &mut Sketch, events: &[Event]) {
         let recent = events.iter().rev().take_while(|event| event.at >= self.since);
         for event in recent.filter(|event| event.at <= self.at) {
-            let Some(id) = self.lanes.iter().find(|id| event.subject == Some(node(**id))) else { continue };
+            let Some(id) = self.lanes.iter().find(|id| event.subject == Some(node(**id))) else {
+                continue;
+            };
             let ink = match event.tone {
                 Tone::Bad => Token::Red,
                 Tone::Warn => Token::Orange,

@@ -37,23 +37,31 @@ impl<A: Act + LinkAction> CommonFaults<A> {
 
     pub fn pauses(&self) -> FaultKind {
         let ms = (self.duration.end / MS / 2).next_multiple_of(100) as u32;
-        self.kind("pauses", |group| self.each(&group[..1], "pauses", |number| Fault::Pause(number, ms)))
+        self.kind("pauses", |group| {
+            self.each(&group[..1], "pauses", |number| Fault::Pause(number, ms))
+        })
     }
 
     pub fn delays(&self) -> FaultKind {
-        self.kind("slow messages", |group| self.each(&group[..1], "slows down", |number| Fault::Slow(number, SLOWDOWN)))
+        self.kind("slow messages", |group| {
+            self.each(&group[..1], "slows down", |number| Fault::Slow(number, SLOWDOWN))
+        })
     }
 
     /// Not tried by default, because most protocols assume that disks last.
     pub fn lost_disks(&self) -> FaultKind {
-        FaultKind { is_default: false, ..self.kind("lost disks", |group| self.each(group, "loses disk", Fault::Wipe)) }
+        FaultKind {
+            is_default: false,
+            ..self.kind("lost disks", |group| self.each(group, "loses disk", Fault::Wipe))
+        }
     }
 
     /// A node has to rely on its clock only while it hears nobody, so it is also cut off.
     pub fn slow_clocks(&self) -> FaultKind {
         self.kind("cut-off slow clocks", |group| {
             let alone = &group[..1];
-            let mut episode = self.each(alone, "ticks slowly", |number| Fault::Drift(number, SLOW_CLOCK_PERCENT));
+            let mut episode =
+                self.each(alone, "ticks slowly", |number| Fault::Drift(number, SLOW_CLOCK_PERCENT));
             episode.extend([self.cut(alone), self.heal()]);
             episode
         })
@@ -68,12 +76,15 @@ impl<A: Act + LinkAction> CommonFaults<A> {
 
     pub fn restart(&self, id: NodeId) -> Move {
         let label = format!("{} restarts", name(id, self.nodes.into()));
-        Move::ordinary(A::from(Fault::Restart(node(id).id)), label).about(node(id)).after(self.duration.clone())
+        Move::ordinary(A::from(Fault::Restart(node(id).id)), label)
+            .about(node(id))
+            .after(self.duration.clone())
     }
 
     pub fn cut(&self, side: &[NodeId]) -> Move {
         let nodes = self.nodes.into();
-        // The action lists the side without the last node, so it stays possible if a remedy removes that node.
+        // The action lists the side without the last node, so it stays possible if a remedy removes
+        // that node.
         let has_last = side.contains(&(self.nodes - 1));
         let listed = Vec::from_iter((0..self.nodes).filter(|id| side.contains(id) != has_last));
         let cut = Move::fault(A::from(Fault::Cut(side_of(&listed, nodes))), "Partition");
@@ -89,16 +100,28 @@ impl<A: Act + LinkAction> CommonFaults<A> {
     fn groups(&self) -> Vec<Vec<NodeId>> {
         let firsts = (0..self.nodes).flat_map(|id| [id, self.leader]);
         let sizes = [1, 1, (self.nodes / 2).max(1), self.nodes / 2 + 1];
-        firsts.flat_map(|first| sizes.map(|size| (first..first + size).map(|id| id % self.nodes).collect())).collect()
+        firsts
+            .flat_map(|first| {
+                sizes.map(|size| (first..first + size).map(|id| id % self.nodes).collect())
+            })
+            .collect()
     }
 
     fn kind(&self, name: &'static str, episode: impl Fn(&[NodeId]) -> Episode) -> FaultKind {
-        FaultKind { name, is_default: true, episodes: self.groups().iter().map(|group| episode(group)).collect() }
+        FaultKind {
+            name,
+            is_default: true,
+            episodes: self.groups().iter().map(|group| episode(group)).collect(),
+        }
     }
 
     fn each(&self, group: &[NodeId], does: &str, fault: impl Fn(u32) -> Fault) -> Episode {
         let hit = |&id| {
-            Move::fault(A::from(fault(node(id).id)), format!("{} {does}", name(id, self.nodes.into()))).about(node(id))
+            Move::fault(
+                A::from(fault(node(id).id)),
+                format!("{} {does}", name(id, self.nodes.into())),
+            )
+            .about(node(id))
         };
         group.iter().map(hit).collect()
     }

@@ -1,4 +1,5 @@
-//! Fault injection for all cluster explainers, with shared action names, button labels and captions.
+//! Fault injection for all cluster explainers, with shared action names, button labels and
+//! captions.
 
 use crate::condition::Condition;
 use crate::side::{Side, side_of};
@@ -16,7 +17,8 @@ pub enum Fault {
     Restart(u32),
     /// A node restarts with an empty disk.
     Wipe(u32),
-    /// `(node, ms)`: freezes the node, as in a long garbage collection pause. The node is unaware of the pause.
+    /// `(node, ms)`: freezes the node, as in a long garbage collection pause. The node is unaware
+    /// of the pause.
     Pause(u32, u32),
     /// `(node, factor)`: multiplies the delay of messages to and from the node.
     Slow(u32, u32),
@@ -154,7 +156,10 @@ impl<P: Protocol> World<P> {
     fn restart_node(&mut self, number: u32) -> Result<(), String> {
         let id = id_of(number, self.count())?;
         if self.is_up(id) {
-            return Err(format!("{} is already running; only a crashed node can restart", self.name(id)));
+            return Err(format!(
+                "{} is already running; only a crashed node can restart",
+                self.name(id)
+            ));
         }
         let text = "It still has what it had stored on its disk, and has missed everything since.";
         self.log_node_event(Tone::Plain, id, "restarts", text);
@@ -185,7 +190,10 @@ impl<P: Protocol> World<P> {
         let factor = within(factor, 1..=100, "the factor for a node’s delays")?;
         self.network.connections[usize::from(id)].slow = factor;
         let (does, text) = match factor {
-            1 => ("is as fast as the others again", "Messages to and from it take their usual time.".into()),
+            1 => (
+                "is as fast as the others again",
+                "Messages to and from it take their usual time.".into(),
+            ),
             _ => ("becomes slow", format!("Messages to and from it take {factor} times as long.")),
         };
         self.log_node_event(Tone::Warn, id, does, &text);
@@ -196,7 +204,8 @@ impl<P: Protocol> World<P> {
         let id = id_of(number, self.count())?;
         let ms = within(ms, 0..=2_000, "the longest extra delay in ms")?;
         self.network.connections[usize::from(id)].jitter_ms = ms;
-        let text = "Each message to or from it waits for a random time, as on an overloaded machine.";
+        let text =
+            "Each message to or from it waits for a random time, as on an overloaded machine.";
         self.log_node_event(Tone::Warn, id, &format!("delays its messages by up to {ms} ms"), text);
         Ok(())
     }
@@ -225,7 +234,12 @@ impl<P: Protocol> World<P> {
         let now = self.now;
         self.host_mut(id).clock.set_speed(now, percent);
         let text = format!("It measures {percent} ms while 100 ms pass.");
-        self.log_node_event(Tone::Warn, id, &format!("has a clock that runs at {percent}% speed"), &text);
+        self.log_node_event(
+            Tone::Warn,
+            id,
+            &format!("has a clock that runs at {percent}% speed"),
+            &text,
+        );
         Ok(())
     }
 
@@ -235,7 +249,11 @@ impl<P: Protocol> World<P> {
         if self.network.side.as_ref() == Some(&side) {
             return Err("the network is already partitioned in this way".into());
         }
-        let text = format!("One side has {}, the other {}.", side.names(true, count), side.names(false, count));
+        let text = format!(
+            "One side has {}, the other {}.",
+            side.names(true, count),
+            side.names(false, count)
+        );
         self.network.side = Some(side);
         self.log_event(Tone::Bad, None, "The network is partitioned.", &text);
         Ok(())
@@ -247,7 +265,9 @@ impl<P: Protocol> World<P> {
         let b = id_of(b, count)?;
         let both = format!("{} and {}", self.name(a), self.name(b));
         if a == b {
-            return Err("both ends of the link are the same node; choose two different nodes".into());
+            return Err(
+                "both ends of the link are the same node; choose two different nodes".into()
+            );
         }
         if self.network.is_cut(a, b) && self.network.is_cut(b, a) {
             return Err(format!("{both} are cut off from each other already"));
@@ -261,12 +281,18 @@ impl<P: Protocol> World<P> {
     fn mute_node(&mut self, number: u32) -> Result<(), String> {
         let count = self.count();
         let id = id_of(number, count)?;
-        let has_no_link = (0..count as NodeId).all(|to| to == id || self.network.cut_links.contains(&(id, to)));
+        let has_no_link =
+            (0..count as NodeId).all(|to| to == id || self.network.cut_links.contains(&(id, to)));
         if has_no_link || self.network.connection(id).is_muted {
             return Err(format!("no node hears {} even now, so it cannot be muted", self.name(id)));
         }
         self.network.connections[usize::from(id)].is_muted = true;
-        self.log_node_event(Tone::Bad, id, "is muted", "It still hears the others, but none of its messages arrive.");
+        self.log_node_event(
+            Tone::Bad,
+            id,
+            "is muted",
+            "It still hears the others, but none of its messages arrive.",
+        );
         Ok(())
     }
 
@@ -314,8 +340,15 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Creates a button shown while node `id` is selected. `@` is replaced by the node's name in `label`.
-    pub fn node_offer(&self, id: NodeId, label: &str, action: P::Action, key: char) -> ActionButton<P::Action> {
+    /// Creates a button shown while node `id` is selected. `@` is replaced by the node's name in
+    /// `label`.
+    pub fn node_offer(
+        &self,
+        id: NodeId,
+        label: &str,
+        action: P::Action,
+        key: char,
+    ) -> ActionButton<P::Action> {
         ActionButton::new(&label.replace('@', &self.name(id)), action, key).about(node(id))
     }
 
@@ -332,11 +365,17 @@ impl<P: Protocol> World<P> {
             out.push(ActionButton::new("Heal the network", Fault::Heal.into(), 'h'));
         } else if count > 1 {
             let half: Vec<NodeId> = (0..count as NodeId / 2).collect();
-            out.push(ActionButton::new("Partition the network", Fault::Cut(side_of(&half, count)).into(), 'd'));
+            out.push(ActionButton::new(
+                "Partition the network",
+                Fault::Cut(side_of(&half, count)).into(),
+                'd',
+            ));
         }
         for id in 0..count as NodeId {
             let number = node(id).id;
-            let mut offer = |label: &str, fault: Fault, key| out.push(self.node_offer(id, label, fault.into(), key));
+            let mut offer = |label: &str, fault: Fault, key| {
+                out.push(self.node_offer(id, label, fault.into(), key))
+            };
             if self.is_up(id) {
                 offer("Crash @", Fault::Crash(number), 'c');
                 offer(&format!("Pause @ for {pause_ms} ms"), Fault::Pause(number, pause_ms), 'p');

@@ -1,5 +1,5 @@
-//! The cluster kit: a framework for simulating nodes that exchange messages, with timers, delays and faults. To build
-//! an explainer on it, implement `Protocol`.
+//! The cluster kit: a framework for simulating nodes that exchange messages, with timers, delays
+//! and faults. To build an explainer on it, implement `Protocol`.
 
 mod adapter;
 mod clock;
@@ -59,10 +59,15 @@ pub fn node(id: NodeId) -> Subject {
 
 /// Converts a 1-based client number, as used in URLs, to an index into `CLIENTS`.
 pub fn client_of(number: u32) -> Result<usize, String> {
-    if matches!(number, 1 | 2) { Ok(number as usize - 1) } else { Err(no_such("client", number, CLIENTS.len())) }
+    if matches!(number, 1 | 2) {
+        Ok(number as usize - 1)
+    } else {
+        Err(no_such("client", number, CLIENTS.len()))
+    }
 }
 
-/// The display name of a node or client: “C”, “N12”, “Client 1”. The format depends on the cluster size, `nodes`.
+/// The display name of a node or client: “C”, “N12”, “Client 1”. The format depends on the cluster
+/// size, `nodes`.
 pub fn name(id: NodeId, nodes: usize) -> String {
     match node(id) {
         Subject { kind: "client", id } => format!("Client {id}"),

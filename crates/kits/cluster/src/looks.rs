@@ -25,11 +25,13 @@ impl Status {
     }
 }
 
-/// A message's display style and text. The text is formatted lazily, because most messages are never drawn.
+/// A message's display style and text. The text is formatted lazily, because most messages are
+/// never drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[derive_where(Hash)]
 pub struct Label {
-    /// The text template: `#` is replaced by `number`, and `@` by the name of the node whose ID is `number`.
+    /// The text template: `#` is replaced by `number`, and `@` by the name of the node whose ID is
+    /// `number`.
     #[derive_where(skip)]
     words: &'static str,
     number: u32,
@@ -55,13 +57,14 @@ impl Label {
         self.number
     }
 
-    /// Whether the message is background traffic, such as a heartbeat. Such messages are grey and do not keep a run
-    /// from ending.
+    /// Whether the message is background traffic, such as a heartbeat. Such messages are grey and
+    /// do not keep a run from ending.
     pub fn is_routine(&self) -> bool {
         self.hue == Token::Soft
     }
 
-    /// Fills in the label's template. `nodes` is the cluster size, which determines how nodes are named.
+    /// Fills in the label's template. `nodes` is the cluster size, which determines how nodes are
+    /// named.
     pub fn text(&self, nodes: usize) -> String {
         let mut text = String::new();
         for letter in self.words.chars() {

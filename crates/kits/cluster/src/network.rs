@@ -30,8 +30,8 @@ explainer::choice! {
     }
 }
 
-/// Defines a protocol's settings struct from the given fields plus the network settings. `delay(…)` sets the default
-/// message delay in ms.
+/// Defines a protocol's settings struct from the given fields plus the network settings. `delay(…)`
+/// sets the default message delay in ms.
 #[macro_export]
 macro_rules! settings {
     ($(#[$meta:meta])* $vis:vis struct $name:ident { $($own:tt)* } delay($delay:literal)) => {
@@ -68,7 +68,8 @@ const MAX_DELAY: Micros = 2 * SECOND;
 const KEPT_FOR: Micros = 8 * SECOND;
 const KEPT: usize = 2_048;
 
-/// The metadata of a sent message, whether in flight, delivered or lost. It does not include the payload.
+/// The metadata of a sent message, whether in flight, delivered or lost. It does not include the
+/// payload.
 #[derive(Clone, Copy, Debug, Hash)]
 pub struct Flight {
     pub number: u32,
@@ -88,7 +89,12 @@ impl Flight {
 
     /// Describes the message by its label, sender and receiver. `nodes` is the cluster size.
     pub fn name(&self, nodes: usize) -> String {
-        format!("{}, {} to {}", self.label.text(nodes), name(self.from, nodes), name(self.to, nodes))
+        format!(
+            "{}, {} to {}",
+            self.label.text(nodes),
+            name(self.from, nodes),
+            name(self.to, nodes)
+        )
     }
 
     /// The fraction of its path that the message has travelled at time `at`, from 0 to 1.
@@ -97,8 +103,8 @@ impl Flight {
     }
 }
 
-/// The faults on one node's network connection. `is_muted` affects only outgoing messages; the other fields affect both
-/// directions.
+/// The faults on one node's network connection. `is_muted` affects only outgoing messages; the
+/// other fields affect both directions.
 #[derive(Clone, Copy, Debug, Hash)]
 pub struct Connection {
     /// The multiplier for message delays.
@@ -110,7 +116,8 @@ pub struct Connection {
 }
 
 impl Connection {
-    pub const SOUND: Connection = Connection { slow: 1, jitter_ms: 0, loss_percent: 0, is_muted: false };
+    pub const SOUND: Connection =
+        Connection { slow: 1, jitter_ms: 0, loss_percent: 0, is_muted: false };
 }
 
 #[derive(Clone, Debug, Hash)]
@@ -144,15 +151,17 @@ impl Network {
     }
 
     pub fn is_whole(&self) -> bool {
-        self.side.is_none() && self.cut_links.is_empty() && self.connections.iter().all(|it| !it.is_muted)
+        self.side.is_none()
+            && self.cut_links.is_empty()
+            && self.connections.iter().all(|it| !it.is_muted)
     }
 
     pub fn connection(&self, id: NodeId) -> Connection {
         self.connections.get(usize::from(id)).copied().unwrap_or(Connection::SOUND)
     }
 
-    /// Whether messages from `from` to `to` are blocked. In a partition, client 1 is on the first node's side and
-    /// client 2 is on the last node's side.
+    /// Whether messages from `from` to `to` are blocked. In a partition, client 1 is on the first
+    /// node's side and client 2 is on the last node's side.
     pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
         let home = |id: NodeId| match id.checked_sub(CLIENTS[0]) {
             Some(client) => client * (self.connections.len() as NodeId - 1),
@@ -164,7 +173,14 @@ impl Network {
     }
 
     /// Randomly samples a message's delay and whether it is lost.
-    pub(super) fn send(&mut self, at: Micros, from: NodeId, to: NodeId, extra_delay: Micros, label: Label) -> Flight {
+    pub(super) fn send(
+        &mut self,
+        at: Micros,
+        from: NodeId,
+        to: NodeId,
+        extra_delay: Micros,
+        label: Label,
+    ) -> Flight {
         let sender = self.connection(from);
         let receiver = self.connection(to);
         let usual = self.sample_delay();
@@ -174,8 +190,10 @@ impl Network {
         };
         let slowdown = Micros::from(sender.slow.max(receiver.slow));
         let took = (usual * slowdown + jitter + extra_delay).clamp(1, MAX_DELAY);
-        let loss_percent = self.settings.loss.0.max(sender.loss_percent.max(receiver.loss_percent).into());
-        // Always consumes a random number for loss, so that changing the loss rate does not change the delays.
+        let loss_percent =
+            self.settings.loss.0.max(sender.loss_percent.max(receiver.loss_percent).into());
+        // Always consumes a random number for loss, so that changing the loss rate does not change
+        // the delays.
         let is_dropped = u64::from(self.loss.below(100)) < loss_percent;
         let lost = (is_dropped || self.is_cut(from, to)).then_some(at + took / 2);
         self.record(Flight { number: 0, from, to, sent: at, arrives: at + took, lost, label })
@@ -220,10 +238,15 @@ impl Network {
         }
     }
 
-    /// The messages that were in flight at or after `since`. Losses later than `at` are not marked yet.
+    /// The messages that were in flight at or after `since`. Losses later than `at` are not marked
+    /// yet.
     pub fn flights(&self, since: Micros, at: Micros) -> Vec<Flight> {
         let first = self.flights.partition_point(|flight| flight.sent + MAX_DELAY < since);
-        let seen = self.flights.from(first).filter(|flight| flight.lost.unwrap_or(flight.arrives) >= since);
-        seen.map(|flight| Flight { lost: flight.lost.filter(|lost| *lost <= at), ..*flight }).collect()
+        let seen = self
+            .flights
+            .from(first)
+            .filter(|flight| flight.lost.unwrap_or(flight.arrives) >= since);
+        seen.map(|flight| Flight { lost: flight.lost.filter(|lost| *lost <= at), ..*flight })
+            .collect()
     }
 }

@@ -1,4 +1,5 @@
-//! What a topic on the cluster kit supplies. A unit struct implements six traits, and `Protocol` joins them.
+//! What a topic on the cluster kit supplies. A unit struct implements six traits, and `Protocol`
+//! joins them.
 
 use crate::clock::Clock;
 use crate::faults::{Act, Fault};
@@ -8,8 +9,8 @@ use crate::{Label, NodeId, Status};
 use draw::chart::Chart;
 use draw::scene::Scene;
 use explainer::{
-    ActionButton, Assignment, Check, Import, LinkAction, Meta, Part, Ranked, Readout, Related, SettingRules,
-    SettingsSchema, Study, TextField, View,
+    ActionButton, Assignment, Check, Import, LinkAction, Meta, Part, Ranked, Readout, Related,
+    SettingRules, SettingsSchema, Study, TextField, View,
 };
 use sim::random::Stream;
 use sim::{MS, Micros, time};
@@ -20,14 +21,15 @@ pub trait Protocol: Nodes + Simulation + Actions + Drawing + Readouts + Subjects
     const META: Meta;
     /// Explainers to link to.
     const RELATED: &'static [Related] = &[];
-    /// The formats that the reader can paste. An import sets up the run through `Imported::set`, and says that it has
-    /// understood the paste with `data: Some(Box::new(()))`.
+    /// The formats that the reader can paste. An import sets up the run through `Imported::set`,
+    /// and says that it has understood the paste with `data: Some(Box::new(()))`.
     const IMPORTS: &'static [Import] = &[];
 }
 
 /// What one node does. It sees only its own `Context`.
 pub trait Nodes: Clone + Hash + 'static {
-    /// The protocol's settings plus the network settings. Define this type with `cluster::settings!`.
+    /// The protocol's settings plus the network settings. Define this type with
+    /// `cluster::settings!`.
     type Settings: SettingRules + HasNetwork + Hash;
     /// The local state of one node.
     type Node: Clone + Hash;
@@ -42,8 +44,8 @@ pub trait Nodes: Clone + Hash + 'static {
     fn extra_delay(_settings: &Self::Settings, _from: NodeId, _to: NodeId) -> Micros {
         0
     }
-    /// Creates a node's state at first start or on restart. `disk` is its state before the crash; read only the fields
-    /// that the protocol persists.
+    /// Creates a node's state at first start or on restart. `disk` is its state before the crash;
+    /// read only the fields that the protocol persists.
     fn start(settings: &Self::Settings, id: NodeId, disk: Option<&Self::Node>) -> Self::Node;
     /// Called when a node starts running, so that it can set its first timers.
     fn begin(context: &mut Context<Self>);
@@ -53,22 +55,31 @@ pub trait Nodes: Clone + Hash + 'static {
 
 /// In `record`: what happens outside the nodes. It sees the whole `World`.
 pub trait Simulation: Nodes {
-    /// The protocol's user actions plus the shared faults. Define this type with `cluster::actions!`.
+    /// The protocol's user actions plus the shared faults. Define this type with
+    /// `cluster::actions!`.
     type Action: Act + LinkAction;
     /// A scheduled event that belongs to no node, such as a client's next request.
     type Alarm: Clone + Hash;
-    /// State kept outside the nodes: the clients' state, and the run's history for checks and statistics.
+    /// State kept outside the nodes: the clients' state, and the run's history for checks and
+    /// statistics.
     type Record: Clone + Default + Hash;
-    /// The maximum time that a run continues after the last action. Some clusters never become idle.
+    /// The maximum time that a run continues after the last action. Some clusters never become
+    /// idle.
     const PATIENCE: Micros = 1_500 * MS;
 
     /// Logs the opening caption and schedules the first alarms. Called before any node runs.
     fn open(world: &mut World<Self>);
     fn alarm(world: &mut World<Self>, alarm: Self::Alarm);
     /// Called when a message reaches one of the two clients.
-    fn client_receives(_world: &mut World<Self>, _client: usize, _from: NodeId, _message: Self::Message) {}
-    /// Updates the event log, checks and statistics from a node's report. Unlike a node's handlers, this hook can
-    /// access the whole `World`.
+    fn client_receives(
+        _world: &mut World<Self>,
+        _client: usize,
+        _from: NodeId,
+        _message: Self::Message,
+    ) {
+    }
+    /// Updates the event log, checks and statistics from a node's report. Unlike a node's handlers,
+    /// this hook can access the whole `World`.
     fn observe(world: &mut World<Self>, id: NodeId, report: Self::Report);
     /// Called after a fault is injected or repaired.
     fn observe_fault(world: &mut World<Self>, fault: &Fault);
@@ -95,7 +106,10 @@ pub trait Actions: Simulation {
         time::MAX
     }
     /// See `explainer::Actions::replaces`.
-    fn replaces(_action: &Self::Action, _setting: <Self::Settings as SettingsSchema>::Setting) -> bool {
+    fn replaces(
+        _action: &Self::Action,
+        _setting: <Self::Settings as SettingsSchema>::Setting,
+    ) -> bool {
         false
     }
     /// See `explainer::Actions::present_values`.
@@ -106,13 +120,16 @@ pub trait Actions: Simulation {
 
 /// In `picture`: the main picture.
 pub trait Drawing: Simulation {
-    /// The optional parts of the picture. `cluster::SEQUENCE` among them offers the sequence diagram.
+    /// The optional parts of the picture. `cluster::SEQUENCE` among them offers the sequence
+    /// diagram.
     const PARTS: &'static [Part];
 
     fn scene(world: &World<Self>, view: &View) -> Scene;
-    /// Where `scene` draws each node, if it does. A line that the reader draws between them cuts the network.
+    /// Where `scene` draws each node, if it does. A line that the reader draws between them cuts
+    /// the network.
     fn places(world: &World<Self>, view: &View) -> Vec<Option<(f32, f32)>>;
-    /// The node whose details a large cluster shows by default, until the user selects another node.
+    /// The node whose details a large cluster shows by default, until the user selects another
+    /// node.
     fn opened(_world: &World<Self>) -> NodeId {
         0
     }
@@ -159,7 +176,8 @@ pub struct Context<'a, P: Nodes> {
     pub(super) now: Micros,
     pub(super) clock: Clock,
     pub(super) sent: Vec<(NodeId, P::Message)>,
-    /// The timer changes requested by the handler: `Some(duration)` starts a timer, and `None` cancels it.
+    /// The timer changes requested by the handler: `Some(duration)` starts a timer, and `None`
+    /// cancels it.
     pub(super) timers: Vec<(P::Timer, Option<Micros>)>,
     pub(super) reports: Vec<P::Report>,
 }

@@ -3,13 +3,14 @@
 use crate::{MOST_LETTERED, NodeId, NodeSet, id_of, names};
 use std::rc::Rc;
 
-/// One side of a network partition, as a membership flag per node. Nodes that join later are on the opposite side.
+/// One side of a network partition, as a membership flag per node. Nodes that join later are on the
+/// opposite side.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Side(Rc<Vec<bool>>);
 
 impl Side {
-    /// Parses a list of nodes. `12`, `AB` and `ab` all mean nodes 1 and 2. Multi-digit numbers need a dot separator or
-    /// a range: `1.12`, `1-50.70`.
+    /// Parses a list of nodes. `12`, `AB` and `ab` all mean nodes 1 and 2. Multi-digit numbers need
+    /// a dot separator or a range: `1.12`, `1-50.70`.
     pub fn read(text: &str, nodes: usize) -> Result<Side, String> {
         let example = if nodes > MOST_LETTERED {
             "1-5 for nodes 1 to 5, or 1.10 for nodes 1 and 10"
@@ -54,13 +55,15 @@ impl Side {
         (0..16).filter(|id| self.has(*id)).fold(0, |set, id| set | 1 << id)
     }
 
-    /// The names of the nodes on this side of the partition if `inside`, otherwise on the opposite side.
+    /// The names of the nodes on this side of the partition if `inside`, otherwise on the opposite
+    /// side.
     pub fn names(&self, inside: bool, nodes: usize) -> String {
         names(&(0..nodes as NodeId).filter(|id| self.has(*id) == inside).collect::<Vec<_>>(), nodes)
     }
 }
 
-/// The argument of `Cut` that partitions `ids` from all other nodes. `ids` must be in ascending order.
+/// The argument of `Cut` that partitions `ids` from all other nodes. `ids` must be in ascending
+/// order.
 pub fn side_of(ids: &[NodeId], nodes: usize) -> String {
     let range = |run: &[NodeId]| format!("{}-{}", run[0] + 1, run[run.len() - 1] + 1);
     match nodes > MOST_LETTERED {
@@ -69,9 +72,14 @@ pub fn side_of(ids: &[NodeId], nodes: usize) -> String {
     }
 }
 
-/// The argument of `Cut` for a line that the reader has drawn; `None` if all nodes are on one side of the
-/// line. The line is extended to the picture's edges. Nodes that are not drawn stay on the larger side.
-pub fn cut_along(places: &[Option<(f32, f32)>], from: (f32, f32), to: (f32, f32)) -> Option<String> {
+/// The argument of `Cut` for a line that the reader has drawn; `None` if all nodes are on one side
+/// of the line. The line is extended to the picture's edges. Nodes that are not drawn stay on the
+/// larger side.
+pub fn cut_along(
+    places: &[Option<(f32, f32)>],
+    from: (f32, f32),
+    to: (f32, f32),
+) -> Option<String> {
     let (dx, dy) = (to.0 - from.0, to.1 - from.1);
     let far = dx * dx + dy * dy;
     if far.is_nan() || far < 1.0 {
@@ -83,8 +91,10 @@ pub fn cut_along(places: &[Option<(f32, f32)>], from: (f32, f32), to: (f32, f32)
         sides[usize::from(dx * (y - from.1) - dy * (x - from.0) < 0.0)].push(id);
     }
     let [a, b] = sides;
-    // The action names the nodes on the smaller side. If both sides are equal, it names the side without node A.
-    let less = if a.len() < b.len() || (a.len() == b.len() && b.first() == Some(&0)) { a } else { b };
+    // The action names the nodes on the smaller side. If both sides are equal, it names the side
+    // without node A.
+    let less =
+        if a.len() < b.len() || (a.len() == b.len() && b.first() == Some(&0)) { a } else { b };
     (!less.is_empty()).then(|| side_of(&less, places.len()))
 }
 
@@ -100,7 +110,8 @@ mod tests {
         }
         assert_eq!(set("1.12", 12), Ok(1 << 11 | 1));
         assert_eq!((set("9", 12), set("N12", 12)), (Ok(1 << 8), Ok(1 << 11)));
-        for text in ["", "12345", "6", "0", "1.", "x", "1.99999999999", "3-1", "1-", "1-4000000000"] {
+        for text in ["", "12345", "6", "0", "1.", "x", "1.99999999999", "3-1", "1-", "1-4000000000"]
+        {
             assert!(set(text, 5).is_err(), "{text}");
         }
     }

@@ -3,7 +3,9 @@
 use crate::clock::Clock;
 use crate::network::{Connection, Flight, HasNetwork, Network};
 use crate::protocol::Context;
-use crate::{Act, CLIENTS, Label, MOST_LETTERED, NodeId, Nodes, Protocol, Simulation, id_of, name, node};
+use crate::{
+    Act, CLIENTS, Label, MOST_LETTERED, NodeId, Nodes, Protocol, Simulation, id_of, name, node,
+};
 use derive_where::derive_where;
 use explainer::report::{Claim, Violations};
 use explainer::words::capitalised;
@@ -100,7 +102,14 @@ impl<P: Protocol> World<P> {
     fn add_host(&mut self) {
         let node = P::start(&self.settings, self.count() as NodeId, None);
         let random = stream(self.seed, &format!("node {}", self.count() + 1));
-        let host = Host { node, is_up: true, paused_until: 0, clock: Clock::RIGHT, timers: Vec::new(), random };
+        let host = Host {
+            node,
+            is_up: true,
+            paused_until: 0,
+            clock: Clock::RIGHT,
+            timers: Vec::new(),
+            random,
+        };
         self.hosts.push(Rc::new(host));
         self.network.connections.push(Connection::SOUND);
     }
@@ -136,24 +145,36 @@ impl<P: Protocol> World<P> {
         self.nodes().filter(|(id, _)| self.is_up(*id))
     }
 
-    /// Converts a 1-based node number to a `NodeId`. Fails with an explanation if the node is not running.
+    /// Converts a 1-based node number to a `NodeId`. Fails with an explanation if the node is not
+    /// running.
     pub fn running_id(&self, number: u32) -> Result<NodeId, String> {
         let id = id_of(number, self.count())?;
-        if self.is_up(id) { Ok(id) } else { Err(format!("{} is down; restart it first", self.name(id))) }
+        if self.is_up(id) {
+            Ok(id)
+        } else {
+            Err(format!("{} is down; restart it first", self.name(id)))
+        }
     }
 
     pub fn name(&self, id: NodeId) -> String {
         name(id, self.count())
     }
 
-    /// Formats a node's or client's name as a Markdown-style link, for the message of a failed check.
+    /// Formats a node's or client's name as a Markdown-style link, for the message of a failed
+    /// check.
     pub fn link(&self, id: NodeId) -> String {
         format!("[{}]({})", self.name(id), node(id).word())
     }
 
     /// Adds an event to the log shown to the user. `about` is the node or client concerned.
     pub fn log_event(&mut self, tone: Tone, about: Option<NodeId>, head: &str, text: &str) {
-        let event = Event { at: self.now, head: head.into(), text: text.into(), tone, subject: about.map(node) };
+        let event = Event {
+            at: self.now,
+            head: head.into(),
+            text: text.into(),
+            tone,
+            subject: about.map(node),
+        };
         Rc::make_mut(&mut self.events).push(event);
     }
 
@@ -283,14 +304,24 @@ impl<P: Protocol> World<P> {
         let Flight { number, arrives, lost, .. } =
             self.network.send(self.now, from, to, extra_delay, P::label(&message));
         if lost.is_none() {
-            self.queue.schedule(arrives, Due::Arrive(Box::new(Envelope { number, from, to, message })));
+            self.queue
+                .schedule(arrives, Due::Arrive(Box::new(Envelope { number, from, to, message })));
         }
     }
 
-    /// Records a message for display only. The caller handles delivery, so network faults do not affect it.
+    /// Records a message for display only. The caller handles delivery, so network faults do not
+    /// affect it.
     pub fn draw_message(&mut self, from: NodeId, to: NodeId, takes: Micros, label: Label) {
         let sent = self.now;
-        self.network.record(Flight { number: 0, from, to, sent, arrives: sent + takes, lost: None, label });
+        self.network.record(Flight {
+            number: 0,
+            from,
+            to,
+            sent,
+            arrives: sent + takes,
+            lost: None,
+            label,
+        });
     }
 
     pub fn advance(&mut self, to: Micros) {
@@ -319,15 +350,21 @@ impl<P: Protocol> World<P> {
             None if CLIENTS.contains(&to) => {
                 P::client_receives(self, usize::from(to - CLIENTS[0]), from, envelope.message)
             }
-            Some(host) if host.paused_until > self.now => self.queue.schedule(host.paused_until, Due::Arrive(envelope)),
-            Some(host) if host.is_up => self.run(to, |context| P::receive(context, from, envelope.message)),
+            Some(host) if host.paused_until > self.now => {
+                self.queue.schedule(host.paused_until, Due::Arrive(envelope))
+            }
+            Some(host) if host.is_up => {
+                self.run(to, |context| P::receive(context, from, envelope.message))
+            }
             _ => self.network.lose(number, self.now),
         }
     }
 
     fn fire(&mut self, id: NodeId, number: u32) {
         let Some(host) = self.hosts.get_mut(usize::from(id)) else { return };
-        let Some(place) = host.timers.iter().position(|running| running.number == number) else { return };
+        let Some(place) = host.timers.iter().position(|running| running.number == number) else {
+            return;
+        };
         if host.paused_until > self.now {
             return self.queue.schedule(host.paused_until, Due::Timer(id, number));
         }
@@ -360,7 +397,10 @@ impl<P: Protocol> World<P> {
         for (_, due) in self.queue.iter() {
             if let Due::Arrive(envelope) = due
                 && self.network.is_cut(envelope.from, envelope.to)
-                && self.network.flight(envelope.number).is_some_and(|it| it.arrives > self.now && it.lost.is_none())
+                && self
+                    .network
+                    .flight(envelope.number)
+                    .is_some_and(|it| it.arrives > self.now && it.lost.is_none())
             {
                 self.network.lose(envelope.number, self.now);
             }
@@ -369,22 +409,36 @@ impl<P: Protocol> World<P> {
 
     /// Estimates the bytes of memory that this state does not share with the snapshot `earlier`.
     pub(super) fn bytes(&self, earlier: &World<P>) -> usize {
-        let changed = self.hosts.iter().zip(&earlier.hosts).filter(|(now, then)| !Rc::ptr_eq(now, then));
+        let changed =
+            self.hosts.iter().zip(&earlier.hosts).filter(|(now, then)| !Rc::ptr_eq(now, then));
         let hosts: usize = changed.map(|(host, _)| sim::estimated_bytes(host)).sum();
-        let events = if Rc::ptr_eq(&self.events, &earlier.events) { 0 } else { sim::estimated_bytes(&self.events) };
+        let events = if Rc::ptr_eq(&self.events, &earlier.events) {
+            0
+        } else {
+            sim::estimated_bytes(&self.events)
+        };
         hosts + events + sim::estimated_bytes(&(&self.network, &self.record, &self.queue))
     }
 
-    /// The time at which all currently pending work ends, ignoring background traffic such as heartbeats.
+    /// The time at which all currently pending work ends, ignoring background traffic such as
+    /// heartbeats.
     pub(super) fn settled(&self) -> Micros {
         let matters = |due: &Due<P>| match due {
             Due::Arrive(envelope) => !P::label(&envelope.message).is_routine(),
             Due::Timer(..) => false,
             Due::Alarm(_) => true,
         };
-        let busy = self.queue.iter().filter(|(_, due)| matters(due)).map(|(at, _)| at).max().unwrap_or(0);
+        let busy =
+            self.queue.iter().filter(|(_, due)| matters(due)).map(|(at, _)| at).max().unwrap_or(0);
         let paused = self.hosts.iter().map(|host| host.paused_until).max().unwrap_or(0);
-        let restless = if self.network.is_whole() && P::is_calm(self) { 0 } else { self.queue.next_at().unwrap_or(0) };
-        busy.max(paused).max(restless).max(self.last_action).min(self.last_action + P::patience(self))
+        let restless = if self.network.is_whole() && P::is_calm(self) {
+            0
+        } else {
+            self.queue.next_at().unwrap_or(0)
+        };
+        busy.max(paused)
+            .max(restless)
+            .max(self.last_action)
+            .min(self.last_action + P::patience(self))
     }
 }

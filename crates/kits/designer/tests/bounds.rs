@@ -1,5 +1,5 @@
-//! No legal design makes a run unbounded. Its time follows from the simulated calls, and most of its memory from the
-//! simulated messages.
+//! No legal design makes a run unbounded. Its time follows from the simulated calls, and most of
+//! its memory from the simulated messages.
 
 use super::*;
 use sim::random::{Stream, stream};
@@ -21,21 +21,35 @@ fn extreme_text(random: &mut Stream) -> String {
         text += &format!("p{index}: {}", kind.word());
         for spec in kind.options() {
             if random.below(3) == 0 {
-                text +=
-                    &format!(" {}={}", spec.word, spec.unit.write(pick(random, &[spec.least, spec.most, spec.most])));
+                text += &format!(
+                    " {}={}",
+                    spec.word,
+                    spec.unit.write(pick(random, &[spec.least, spec.most, spec.most]))
+                );
             }
         }
-        let targets: Vec<usize> = (index + 1..kinds.len()).filter(|to| kind.may_join(kinds[*to])).collect();
+        let targets: Vec<usize> =
+            (index + 1..kinds.len()).filter(|to| kind.may_join(kinds[*to])).collect();
         if let Some(last) = targets.last() {
             let mut chosen = vec![targets[0], pick(random, &targets), *last];
             chosen.dedup();
-            text += &format!(" -> {}", chosen.iter().map(|to| format!("p{to}")).collect::<Vec<_>>().join(", "));
+            text += &format!(
+                " -> {}",
+                chosen.iter().map(|to| format!("p{to}")).collect::<Vec<_>>().join(", ")
+            );
         }
         text += "\n";
     }
     for _ in 0..random.below(4) {
-        let what = pick(random, &["crash database", "slow service x100", "load x20", "hot 100%", "crash workers"]);
-        text += &format!("fault {}s {what} for {}s\n", pick(random, &[0, 2, 60]), pick(random, &[1, 60]));
+        let what = pick(
+            random,
+            &["crash database", "slow service x100", "load x20", "hot 100%", "crash workers"],
+        );
+        text += &format!(
+            "fault {}s {what} for {}s\n",
+            pick(random, &[0, 2, 60]),
+            pick(random, &[1, 60])
+        );
     }
     text
 }

@@ -9,28 +9,45 @@ fn judge(challenge: &Challenge, design: &Design, seed: u64) -> Verdict {
 /// The challenge's start, in which each of these lines replaces the line of its part, or is added.
 fn changed(challenge: &Challenge, lines: &str) -> Design {
     let name = |line: &str| line.split(':').next().unwrap().to_string();
-    let kept = challenge.start.lines().filter(|line| lines.split("; ").all(|new| name(new) != name(line)));
-    design(&kept.chain(lines.split("; ")).filter(|line| !line.ends_with(": gone")).collect::<Vec<_>>().join("\n"))
+    let kept =
+        challenge.start.lines().filter(|line| lines.split("; ").all(|new| name(new) != name(line)));
+    design(
+        &kept
+            .chain(lines.split("; "))
+            .filter(|line| !line.ends_with(": gone"))
+            .collect::<Vec<_>>()
+            .join("\n"),
+    )
 }
 
 const SOLUTIONS: [(&str, [&str; 2]); 12] = [
     (
         "busy",
-        ["app: service machines=2 -> db", "users: clients -> b; b: balancer -> app; app: service machines=2 -> db"],
+        [
+            "app: service machines=2 -> db",
+            "users: clients -> b; b: balancer -> app; app: service machines=2 -> db",
+        ],
     ),
     (
         "reads",
-        ["app: service machines=5 -> db, c; c: cache machines=2; db: database replicas=1", "db: database replicas=3"],
+        [
+            "app: service machines=5 -> db, c; c: cache machines=2; db: database replicas=1",
+            "db: database replicas=3",
+        ],
     ),
     (
         "far",
-        ["users: clients -> cdn; cdn: cdn -> app", "users: clients -> cdn; cdn: cdn policy=lfu -> files; app: gone"],
+        [
+            "users: clients -> cdn; cdn: cdn -> app",
+            "users: clients -> cdn; cdn: cdn policy=lfu -> files; app: gone",
+        ],
     ),
     (
         "writes",
         [
             "db: database shards=4",
-            "app: service machines=3 -> db; sensors: clients -> app; balancer: gone; db: database shards=5",
+            "app: service machines=3 -> db; sensors: clients -> app; balancer: gone; db: database \
+             shards=5",
         ],
     ),
     (
@@ -43,17 +60,25 @@ const SOLUTIONS: [(&str, [&str; 2]); 12] = [
     (
         "crash",
         [
-            "users: clients -> b; b: balancer machines=2 -> app; app: service machines=2 -> db; db: database replicas=1",
-            "users: clients retries=4 -> app; app: service machines=3 -> db; db: database replicas=1",
+            "users: clients -> b; b: balancer machines=2 -> app; app: service machines=2 -> db; \
+             db: database replicas=1",
+            "users: clients retries=4 -> app; app: service machines=3 -> db; db: database \
+             replicas=1",
         ],
     ),
     (
         "money",
-        ["db: database replicas=1 commit=sync", "db: database shards=2 replicas=1 commit=sync read-from=primary"],
+        [
+            "db: database replicas=1 commit=sync",
+            "db: database shards=2 replicas=1 commit=sync read-from=primary",
+        ],
     ),
     (
         "rush",
-        ["app: service queue=50 -> db; db: database queue=50", "fans: clients -> l; l: limiter limit=1400 -> app"],
+        [
+            "app: service queue=50 -> db; db: database queue=50",
+            "fans: clients -> l; l: limiter limit=1400 -> app",
+        ],
     ),
     (
         "storm",
@@ -62,13 +87,27 @@ const SOLUTIONS: [(&str, [&str; 2]); 12] = [
             "users: clients -> app; app: service -> db, c; c: cache; db: database queue=200",
         ],
     ),
-    ("celebrity", ["db: database shards=4; app: service machines=5 -> db, c; c: cache", "db: database replicas=4"]),
-    ("cold", ["cache: cache machines=4; db: database replicas=2", "cache: cache machines=3; db: database shards=4"]),
+    (
+        "celebrity",
+        [
+            "db: database shards=4; app: service machines=5 -> db, c; c: cache",
+            "db: database replicas=4",
+        ],
+    ),
+    (
+        "cold",
+        [
+            "cache: cache machines=4; db: database replicas=2",
+            "cache: cache machines=3; db: database shards=4",
+        ],
+    ),
     (
         "everything",
         [
-            "balancer: balancer machines=4 -> app; app: service machines=72 -> c, db; c: cache machines=14; db: database shards=11 replicas=3 commit=sync",
-            "balancer: balancer machines=4 policy=two -> app; app: service machines=70 -> c, db; c: cache machines=20 policy=lfu; db: database shards=10 replicas=3 commit=sync",
+            "balancer: balancer machines=4 -> app; app: service machines=72 -> c, db; c: cache \
+             machines=14; db: database shards=11 replicas=3 commit=sync",
+            "balancer: balancer machines=4 policy=two -> app; app: service machines=70 -> c, db; \
+             c: cache machines=20 policy=lfu; db: database shards=10 replicas=3 commit=sync",
         ],
     ),
 ];
@@ -82,7 +121,11 @@ fn each_start_fails_and_two_designs_pass() {
         assert!(!start.passes && start.objections.is_empty(), "{slug}");
         for (seed, lines) in (1..).zip(solutions) {
             let verdict = judge(challenge, &changed(challenge, lines), seed);
-            assert!(verdict.passes, "{slug}: {lines}: {:?} {:?}", verdict.objections, verdict.goals);
+            assert!(
+                verdict.passes,
+                "{slug}: {lines}: {:?} {:?}",
+                verdict.objections, verdict.goals
+            );
         }
     }
 }
@@ -96,7 +139,8 @@ const MAIL_LATER: &str = "app: service -> db, q; q: queue -> w; w: workers machi
 
 #[test]
 fn textbook_designs_pass() {
-    let spares = "users: clients -> b; b: balancer machines=2 -> app; app: service machines=2 -> db";
+    let spares =
+        "users: clients -> b; b: balancer machines=2 -> app; app: service machines=2 -> db";
     for (slug, lines) in [
         ("busy", "app: service machines=2 grow-to=3 -> db"),
         ("partner", &format!("{MAIL_LATER} -> mail")),
@@ -112,11 +156,27 @@ fn textbook_designs_pass() {
 #[test]
 fn a_design_that_moves_the_harm_elsewhere_misses_a_goal() {
     for (slug, lines, metric) in [
-        ("money", "app: service timeout=65ms retries=3 -> db; db: database replicas=2 commit=sync", Metric::Duplicates),
+        (
+            "money",
+            "app: service timeout=65ms retries=3 -> db; db: database replicas=2 commit=sync",
+            Metric::Duplicates,
+        ),
         ("partner", &format!("{MAIL_LATER} timeout=400ms -> mail"), Metric::Duplicates),
-        ("partner", &format!("buyers: clients -> c; c: cdn -> app; {MAIL_LATER} -> mail"), Metric::Stale),
-        ("partner", &format!("{MAIL_LATER} timeout=9s -> l; l: limiter limit=90 -> mail"), Metric::Growth),
-        ("rush", "fans: clients -> l; l: limiter limit=1050 -> app; app: service grow-to=2 -> db", Metric::Errors),
+        (
+            "partner",
+            &format!("buyers: clients -> c; c: cdn -> app; {MAIL_LATER} -> mail"),
+            Metric::Stale,
+        ),
+        (
+            "partner",
+            &format!("{MAIL_LATER} timeout=9s -> l; l: limiter limit=90 -> mail"),
+            Metric::Growth,
+        ),
+        (
+            "rush",
+            "fans: clients -> l; l: limiter limit=1050 -> app; app: service grow-to=2 -> db",
+            Metric::Errors,
+        ),
     ] {
         let goals = verdict_on(slug, lines).goals;
         let missed = Vec::from_iter(goals.iter().filter(|it| !it.is_met).map(|it| it.goal.metric));
@@ -128,16 +188,22 @@ fn a_design_that_moves_the_harm_elsewhere_misses_a_goal() {
 fn a_design_that_meets_the_goals_by_a_trick_does_not_pass() {
     for (slug, lines, objection) in [
         ("busy", "app: service machines=2 grow-to=50 -> db", "up to 52 machines"),
-        ("storm", "users: clients -> l; l: limiter limit=1000 -> app; app: service -> db", "still fail at the end"),
+        (
+            "storm",
+            "users: clients -> l; l: limiter limit=1000 -> app; app: service -> db",
+            "still fail at the end",
+        ),
         (
             "partner",
-            "app: service -> db, q; q: queue -> w; w: workers machines=5 calls=parallel timeout=9s -> mail, m; m: outside",
+            "app: service -> db, q; q: queue -> w; w: workers machines=5 calls=parallel \
+             timeout=9s -> mail, m; m: outside",
             "Remove “m”",
         ),
         ("money", "db: database shards=4", "still fail at the end"),
         (
             "crash",
-            "users: clients retries=1 -> app; app: service machines=5 -> db; db: database replicas=1",
+            "users: clients retries=1 -> app; app: service machines=5 -> db; db: database \
+             replicas=1",
             "go on failing",
         ),
         (
@@ -147,13 +213,18 @@ fn a_design_that_meets_the_goals_by_a_trick_does_not_pass() {
         ),
     ] {
         let verdict = verdict_on(slug, lines);
-        assert!(!verdict.passes && verdict.objections.concat().contains(objection), "{lines}: {:?}", verdict.goals);
+        assert!(
+            !verdict.passes && verdict.objections.concat().contains(objection),
+            "{lines}: {:?}",
+            verdict.goals
+        );
     }
 }
 
 #[test]
 fn a_failover_that_loses_nothing_by_luck_does_not_pass() {
-    let text = "u: clients rate=10 -> a; a: service -> d; d: database replicas=1; goal lost <= 0; fault at 3s: crash d machine 1";
+    let text = "u: clients rate=10 -> a; a: service -> d; d: database replicas=1; goal lost <= 0; \
+                fault at 3s: crash d machine 1";
     let mut judge = Judge::new(&design(text), &Brief::read(&text.replace("; ", "\n")), 1);
     judge.finish();
     assert!(judge.verdict().unwrap().objections.concat().contains("sync replication"));
@@ -162,15 +233,20 @@ fn a_failover_that_loses_nothing_by_luck_does_not_pass() {
 #[test]
 fn a_cdn_does_not_replace_a_second_server() {
     let busy = Challenge::find("busy").unwrap();
-    assert!(!judge(busy, &changed(busy, "users: clients -> cdn; cdn: cdn ttl=500ms -> app"), 1).passes);
+    assert!(
+        !judge(busy, &changed(busy, "users: clients -> cdn; cdn: cdn ttl=500ms -> app"), 1).passes
+    );
 }
 
 #[test]
 fn a_cdn_does_not_pass_where_reads_must_be_fresh() {
     for slug in ["reads", "celebrity", "cold"] {
         let challenge = Challenge::find(slug).unwrap();
-        let verdict =
-            judge(challenge, &changed(challenge, "users: clients -> cdn; cdn: cdn -> app; balancer: gone"), 1);
+        let verdict = judge(
+            challenge,
+            &changed(challenge, "users: clients -> cdn; cdn: cdn -> app; balancer: gone"),
+            1,
+        );
         assert!(
             verdict.goals.iter().any(|it| it.goal.metric == Metric::Stale && !it.is_met),
             "{slug}: {:?}",
@@ -188,11 +264,20 @@ fn editing_the_load_the_goals_or_the_hardware_changes_nothing() {
             for spec in part.kind.options().iter().filter(|spec| spec.is_given) {
                 part.set(
                     spec.key,
-                    if matches!(spec.key, Key::Slots | Key::Size | Key::Timeout) { spec.most } else { spec.least },
+                    if matches!(spec.key, Key::Slots | Key::Size | Key::Timeout) {
+                        spec.most
+                    } else {
+                        spec.least
+                    },
                 );
             }
         }
-        assert_eq!(challenge.brief().impose(&cheat), challenge.brief().impose(&start), "{}", challenge.slug);
+        assert_eq!(
+            challenge.brief().impose(&cheat),
+            challenge.brief().impose(&start),
+            "{}",
+            challenge.slug
+        );
     }
 }
 
@@ -202,24 +287,38 @@ fn a_design_that_skips_the_work_is_not_run() {
         ("reads", "app: service machines=5; db: gone", "need a way to the database"),
         ("reads", "app: service machines=5 writes -> db", "All reads"),
         ("reads", "balancer: balancer -> app, idle; idle: service machines=3", "need a way"),
-        ("reads", "app: service machines=5 reads -> other writes -> db; other: database", "Read from where you write"),
-        ("busy", "users: clients -> l; l: limiter limit=9000 -> db; app: gone", "need a way to the service"),
+        (
+            "reads",
+            "app: service machines=5 reads -> other writes -> db; other: database",
+            "Read from where you write",
+        ),
+        (
+            "busy",
+            "users: clients -> l; l: limiter limit=9000 -> db; app: gone",
+            "need a way to the service",
+        ),
         ("reads", "more: clients rate=1 -> app", "exactly these clients"),
         ("partner", "app: service -> db; mail: gone", "outside service"),
     ] {
         let challenge = Challenge::find(slug).unwrap();
         let verdict = judge(challenge, &changed(challenge, lines), 1);
-        assert!(!verdict.passes && verdict.objections[0].contains(objection), "{lines}: {:?}", verdict.objections);
+        assert!(
+            !verdict.passes && verdict.objections[0].contains(objection),
+            "{lines}: {:?}",
+            verdict.objections
+        );
     }
 }
 
 #[test]
 fn meeting_the_goals_by_giving_up_does_not_pass() {
-    let front = "balancer: balancer machines=4 -> app; c: cache machines=14; app: service machines=70";
+    let front =
+        "balancer: balancer machines=4 -> app; c: cache machines=14; app: service machines=70";
     for (lines, objection) in [
         (
             format!(
-                "users: clients retries=1 -> balancer; {front} -> c reads -> db writes -> l; l: limiter limit=1000 -> db; db: database shards=10 replicas=3 commit=sync"
+                "users: clients retries=1 -> balancer; {front} -> c reads -> db writes -> l; l: \
+                 limiter limit=1000 -> db; db: database shards=10 replicas=3 commit=sync"
             ),
             "of the writes succeed",
         ),
@@ -228,6 +327,10 @@ fn meeting_the_goals_by_giving_up_does_not_pass() {
         let challenge = Challenge::find("everything").unwrap();
         let verdict = judge(challenge, &changed(challenge, &lines), 1);
         assert!(verdict.goals.iter().all(|goal| goal.is_met), "{lines}: {:?}", verdict.goals);
-        assert!(!verdict.passes && verdict.objections[0].contains(objection), "{lines}: {:?}", verdict.objections);
+        assert!(
+            !verdict.passes && verdict.objections[0].contains(objection),
+            "{lines}: {:?}",
+            verdict.objections
+        );
     }
 }

@@ -17,15 +17,17 @@ fn both_runs(text: &str, seconds: u64) -> [Engine; 2] {
 
 fn calls(engine: &Engine, name: &str) -> f64 {
     let part = engine.design().find(name).unwrap();
-    engine.seconds().iter().map(|second| second.parts[part].calls).sum::<u64>() as f64 / engine.seconds().len() as f64
+    engine.seconds().iter().map(|second| second.parts[part].calls).sum::<u64>() as f64
+        / engine.seconds().len() as f64
 }
 
 fn errors(figures: Figures) -> f64 {
     percent(figures.get(Metric::Errors))
 }
 
-const SHOP: &str = "browse: clients rate=500 writes=0% -> app; pay: clients rate=100 writes=100% -> app; \
-                    app: service timeout=30s -> db for pay -> db, bank; db: database; bank: outside work=50ms";
+const SHOP: &str = "browse: clients rate=500 writes=0% -> app; pay: clients rate=100 writes=100% \
+                    -> app; app: service timeout=30s -> db for pay -> db, bank; db: database; \
+                    bank: outside work=50ms";
 
 #[test]
 fn each_kind_of_request_takes_its_own_way_also_after_edits() {
@@ -43,8 +45,10 @@ fn each_kind_of_request_takes_its_own_way_also_after_edits() {
 
 #[test]
 fn format_1_keeps_the_names_that_are_words_of_format_2() {
-    let design =
-        design("u: clients -> east; east: service reads -> for writes -> for; for: database; fault at 1s: crash east");
+    let design = design(
+        "u: clients -> east; east: service reads -> for writes -> for; for: database; fault at \
+         1s: crash east",
+    );
     assert_eq!(design.wires[1].way, Way::Both);
     assert_eq!(design.targets(design.faults[0].trouble.target().unwrap()), [1]);
 }
@@ -59,7 +63,10 @@ fn a_slow_partner_takes_all_threads_unless_a_pool_holds_it_back() {
             "“bank” is the bottleneck: “app” has run out of threads, waiting for it."
         );
     }
-    assert_eq!(run(&slow.replace("timeout=30s", "pool=30 pool-full=fail"), 12).totals_of(0).errors, 0);
+    assert_eq!(
+        run(&slow.replace("timeout=30s", "pool=30 pool-full=fail"), 12).totals_of(0).errors,
+        0
+    );
     assert_eq!(run(&format!("{slow}; fault at 5s: crash bank"), 8).recent().parts[0].refused, 0);
     assert_eq!(super::run(&slow, 12).totals_of(0).errors, 0);
 }
@@ -68,10 +75,12 @@ fn a_slow_partner_takes_all_threads_unless_a_pool_holds_it_back() {
 fn a_pool_refuses_and_waits_as_erlang_says() {
     let text = |full| {
         format!(
-            "u: clients rate=400 writes=0% -> a; a: service work=1ms pool=5 pool-full={full} -> p; p: outside work=10ms"
+            "u: clients rate=400 writes=0% -> a; a: service work=1ms pool=5 pool-full={full} -> \
+             p; p: outside work=10ms"
         )
     };
-    let blocked = (1..=5).fold(1.0, |blocked, servers| 4.0 * blocked / (f64::from(servers) + 4.0 * blocked));
+    let blocked =
+        (1..=5).fold(1.0, |blocked, servers| 4.0 * blocked / (f64::from(servers) + 4.0 * blocked));
     assert_near("refused", errors(run(&text("fail"), 100).totals()), 100.0 * blocked, 0.05);
     let wait = 10.0 * flow::queueing::mean_wait(4.0, 5, 1.0).unwrap();
     assert_near("mean", mean_ms(&run(&text("wait"), 200)), 11.0 + wait, 0.05);
@@ -79,14 +88,17 @@ fn a_pool_refuses_and_waits_as_erlang_says() {
 
 #[test]
 fn parallel_calls_take_as_long_as_the_slowest_and_all_must_succeed() {
-    let text = "u: clients writes=0% -> a; a: service calls=parallel -> x, y, z; x: store; y: store; z: store";
+    let text = "u: clients writes=0% -> a; a: service calls=parallel -> x, y, z; x: store; y: \
+                store; z: store";
     assert_near("mean", mean_ms(&run(text, 20)), 10.0 + 30.0 * (1.0 + 1.0 / 2.0 + 1.0 / 3.0), 0.02);
     assert_eq!(run(&format!("{text}; fault at 0s: crash y"), 2).totals().reads, 0);
 }
 
 #[test]
 fn immutable_data_is_never_stale() {
-    let stale = |data| run(&format!("u: clients data={data} -> c; c: cdn -> s; s: store"), 5).totals().stale;
+    let stale = |data| {
+        run(&format!("u: clients data={data} -> c; c: cdn -> s; s: store"), 5).totals().stale
+    };
     assert!(stale("changing") > 500 && stale("immutable") == 0);
 }
 
@@ -95,7 +107,8 @@ fn writes_of_one_row_clash_fail_or_wait() {
     let runs = |rate, guard| {
         both_runs(
             &format!(
-                "u: clients rate={rate} writes=100% keys=1 -> a; a: service work=1ms -> d; d: database slots=50 hold=10ms guard={guard}"
+                "u: clients rate={rate} writes=100% keys=1 -> a; a: service work=1ms -> d; d: \
+                 database slots=50 hold=10ms guard={guard}"
             ),
             200,
         )
@@ -124,10 +137,22 @@ fn writes_of_one_row_clash_fail_or_wait() {
 #[test]
 fn a_retry_after_a_timeout_writes_twice_without_an_idempotency_key() {
     let totals = |keys| {
-        run(&format!("u: clients rate=300 writes=100% -> a; a: service timeout=200ms retries=1 -> p; p: outside idempotent={keys}"), 40).totals()
+        run(
+            &format!(
+                "u: clients rate=300 writes=100% -> a; a: service timeout=200ms retries=1 -> p; \
+                 p: outside idempotent={keys}"
+            ),
+            40,
+        )
+        .totals()
     };
     let off = totals("off");
-    assert_near("late first attempts", off.duplicates as f64 / off.requests() as f64, libm::exp(-1.0), 0.04);
+    assert_near(
+        "late first attempts",
+        off.duplicates as f64 / off.requests() as f64,
+        libm::exp(-1.0),
+        0.04,
+    );
     assert_eq!(totals("on").duplicates, 0);
 }
 
@@ -135,12 +160,22 @@ fn a_retry_after_a_timeout_writes_twice_without_an_idempotency_key() {
 fn subscribers_get_every_message_and_workers_feed_their_queue() {
     let front = "u: clients rate=100 writes=100% -> a; a: service -> q; s: store";
     let topic = run(
-        &format!("{front}; q: queue deliver-to=all -> v, w; v: workers -> s; w: workers -> s; fault at 0s: crash w"),
+        &format!(
+            "{front}; q: queue deliver-to=all -> v, w; v: workers -> s; w: workers -> s; fault at \
+             0s: crash w"
+        ),
         10,
     );
     assert_near("the running subscriber", calls(&topic, "v"), calls(&topic, "q"), 0.01);
-    assert_near("the other's backlog", topic.totals().backlog as f64, 10.0 * calls(&topic, "q"), 0.01);
-    let crawler = |spawn| run(&format!("{front}; q: queue -> w; w: workers machines=2 spawn={spawn} -> s"), 30);
+    assert_near(
+        "the other's backlog",
+        topic.totals().backlog as f64,
+        10.0 * calls(&topic, "q"),
+        0.01,
+    );
+    let crawler = |spawn| {
+        run(&format!("{front}; q: queue -> w; w: workers machines=2 spawn={spawn} -> s"), 30)
+    };
     assert_near("a geometric series", calls(&crawler(0.75), "w"), 400.0, 0.05);
     assert!(crawler(0.75).totals().growth == 0 && crawler(1.1).totals().growth > 0);
 }
@@ -150,7 +185,8 @@ fn a_failover_across_a_cut_loses_writes_and_moves_the_primary_far_away() {
     let cut = |options| {
         run(
             &format!(
-                "u: clients rate=200 writes=100% -> a; a: service -> d; d: database replicas=1 replica-region=west {options}; fault at 3s: cut east for 4s"
+                "u: clients rate=200 writes=100% -> a; a: service -> d; d: database replicas=1 \
+                 replica-region=west {options}; fault at 3s: cut east for 4s"
             ),
             12,
         )
@@ -167,33 +203,49 @@ fn a_failover_across_a_cut_loses_writes_and_moves_the_primary_far_away() {
 
 #[test]
 fn clients_leave_a_crashed_region_after_a_while() {
-    let engine =
-        run("u: clients writes=0% reroute=3s -> e, w; e: service; w: service region=west; fault at 2s: crash east", 10);
+    let engine = run(
+        "u: clients writes=0% reroute=3s -> e, w; e: service; w: service region=west; fault at \
+         2s: crash east",
+        10,
+    );
     assert_near("half of 3 s", engine.totals().errors as f64, 1_500.0, 0.05);
 }
 
 #[test]
 fn autoscaling_comes_after_its_delay_and_stops_near_its_target() {
-    let text = "u: clients rate=500 writes=0% -> b; b: balancer -> a; a: service slots=1 machines=2 grow-to=20 startup=3s queue=20";
+    let text = "u: clients rate=500 writes=0% -> b; b: balancer -> a; a: service slots=1 \
+                machines=2 grow-to=20 startup=3s queue=20";
     assert_eq!([4, 5].map(|seconds| run(text, seconds).machines(2).len()), [2, 3]);
     let engine = run(text, 25);
-    assert_eq!((engine.machines(2).len(), engine.recent().figures.errors, engine.totals().cost), (8, 0, 900));
+    assert_eq!(
+        (engine.machines(2).len(), engine.recent().figures.errors, engine.totals().cost),
+        (8, 0, 900)
+    );
 }
 
 #[test]
 fn bytes_fill_a_link_and_cost_money() {
-    let engine =
-        run("u: clients rate=250 writes=0% size=1MB timeout=60s -> a; a: service bandwidth=1Gbit/s -> s; s: store", 20);
+    let engine = run(
+        "u: clients rate=250 writes=0% size=1MB timeout=60s -> a; a: service bandwidth=1Gbit/s -> \
+         s; s: store",
+        20,
+    );
     assert_near("125 MB a second", engine.totals().reads as f64, 20.0 * 125.0, 0.05);
     assert!(engine.bottleneck().unwrap().sentence.contains("its network carries 1 Gbit/s"));
-    assert_near("648,000 GB and a machine", engine.totals().cost as f64, 648_000.0 * 0.09 + 100.0, 1e-6);
+    assert_near(
+        "648,000 GB and a machine",
+        engine.totals().cost as f64,
+        648_000.0 * 0.09 + 100.0,
+        1e-6,
+    );
 }
 
 #[test]
 fn on_a_ring_the_other_machines_take_over_the_keys() {
     let hits = |spread| {
         let text = format!(
-            "u: clients writes=0% keys=500 skew=0 -> a; a: service -> c, d; d: database; c: cache machines=4 spread={spread}; fault at 1s: crash c machine 1"
+            "u: clients writes=0% keys=500 skew=0 -> a; a: service -> c, d; d: database; c: cache \
+             machines=4 spread={spread}; fault at 1s: crash c machine 1"
         );
         100.0 - run(&text, 8).recent().parts[2].calls as f64 / 10.0
     };

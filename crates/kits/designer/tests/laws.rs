@@ -2,8 +2,8 @@
 
 use super::*;
 
-const SLOWED: &str =
-    "u: clients rate=800/s writes=0% timeout=60s -> a; a: service queue=100k; fault at 3s: slow a x10 for 2s";
+const SLOWED: &str = "u: clients rate=800/s writes=0% timeout=60s -> a; a: service queue=100k; \
+                      fault at 3s: slow a x10 for 2s";
 
 fn in_both_formats(text: &str) -> [String; 2] {
     [1, 2].map(|format| format!("design {format}; {text}"))
@@ -48,19 +48,27 @@ fn waiting_requests_and_busy_threads_follow_littles_law() {
         0.02,
     );
 
-    let engine = run("design 2; u: clients rate=500 writes=0% -> a; a: service -> p; p: outside work=90ms", 60);
+    let engine = run(
+        "design 2; u: clients rate=500 writes=0% -> a; a: service -> p; p: outside work=90ms",
+        60,
+    );
     let threads: u64 = engine.seconds().iter().map(|second| second.parts[1].threads).sum();
     assert_near("threads", threads as f64 / 60.0, 500.0 * 0.1, 0.06);
 }
 
 #[test]
 fn the_effect_of_a_fault_ends() {
-    let system = "u: clients rate=200 keys=500 -> b; b: balancer -> a; a: service machines=2 pool=50 -> c, d, q; c: cache machines=2; \
-                  d: database replicas=1 hold=5ms guard=lock; q: queue -> w; w: workers -> s; s: store region=west";
-    let on_parts =
-        ["b", "a", "c", "d", "q", "w", "s"].map(|part| [format!("slow {part} x100"), format!("crash {part}")]);
-    for fault in on_parts.concat().iter().map(String::as_str).chain(["load x10", "hot 100%", "cut west", "crash east"])
-    {
+    let system = "u: clients rate=200 keys=500 -> b; b: balancer -> a; a: service machines=2 \
+                  pool=50 -> c, d, q; c: cache machines=2; d: database replicas=1 hold=5ms \
+                  guard=lock; q: queue -> w; w: workers -> s; s: store region=west";
+    let on_parts = ["b", "a", "c", "d", "q", "w", "s"]
+        .map(|part| [format!("slow {part} x100"), format!("crash {part}")]);
+    for fault in on_parts.concat().iter().map(String::as_str).chain([
+        "load x10",
+        "hot 100%",
+        "cut west",
+        "crash east",
+    ]) {
         for text in in_both_formats(&format!("{system}; fault at 1s: {fault} for 2s")) {
             let engine = run(&text, 9);
             let last = engine.recent().figures;
@@ -81,11 +89,16 @@ fn work_that_keeps_piling_up_never_passes() {
     };
     let uploads = |workers| {
         format!(
-            "up: clients rate=50/s writes=100% -> api; api: service -> q; q: queue -> tr; tr: workers {workers} -> files; files: store"
+            "up: clients rate=50/s writes=100% -> api; api: service -> q; q: queue -> tr; tr: \
+             workers {workers} -> files; files: store"
         )
     };
-    let patient =
-        |rate| format!("u: clients rate={rate} writes=0% timeout=60s -> a; a: service queue=100k; goal errors <= 1%");
+    let patient = |rate| {
+        format!(
+            "u: clients rate={rate} writes=0% timeout=60s -> a; a: service queue=100k; goal \
+             errors <= 1%"
+        )
+    };
     for seed in 1..=5 {
         for text in [
             uploads("work=10s slots=4"),
@@ -123,8 +136,11 @@ fn an_overload_of_one_per_cent_is_found() {
         (100, &format!("{queued} work=50ms spawn=0.5 -> s")),
         (100, &format!("{queued} work=997ms slots=1000 -> s; fault at 1s: slow w x10")),
     ] {
-        let growth =
-            |percent: u64| run(&format!("u: clients rate={} {parts}", capacity * percent / 100), 10).totals().growth;
+        let growth = |percent: u64| {
+            run(&format!("u: clients rate={} {parts}", capacity * percent / 100), 10)
+                .totals()
+                .growth
+        };
         assert!(growth(101) > 0, "{parts}");
         assert_eq!(growth(92), 0, "{parts}");
     }
@@ -132,19 +148,28 @@ fn an_overload_of_one_per_cent_is_found() {
 
 #[test]
 fn work_that_is_refused_or_cached_does_not_pile_up() {
-    for parts in ["a: service queue=20", "a: limiter limit=1000 -> b; b: service", "a: cdn -> b; b: service"] {
-        assert_eq!(run(&format!("u: clients rate=2000 writes=0% -> a; {parts}"), 10).totals().growth, 0, "{parts}");
+    for parts in
+        ["a: service queue=20", "a: limiter limit=1000 -> b; b: service", "a: cdn -> b; b: service"]
+    {
+        assert_eq!(
+            run(&format!("u: clients rate=2000 writes=0% -> a; {parts}"), 10).totals().growth,
+            0,
+            "{parts}"
+        );
     }
 }
 
 #[test]
 fn requests_that_hang_until_the_end_miss_the_goals() {
-    let system = "u: clients rate=100 timeout=60s -> a; a: service timeout=60s -> d; d: database region=west";
+    let system = "u: clients rate=100 timeout=60s -> a; a: service timeout=60s -> d; d: database \
+                  region=west";
     let engine = run(&format!("{system}; goal p99 <= 300ms; fault at 3s: cut west"), 10);
-    let missed = Vec::from_iter(engine.goals().iter().filter(|it| !it.is_met).map(|it| it.goal.metric));
+    let missed =
+        Vec::from_iter(engine.goals().iter().filter(|it| !it.is_met).map(|it| it.goal.metric));
     assert_eq!(missed, [Metric::P99, Metric::Growth]);
     assert_near("the requests from 3 s to 9 s", engine.overdue() as f64, 600.0, 0.1);
 
-    let only_slow = "u: clients rate=100 timeout=60s -> s; s: store work=10s slots=2000; goal errors <= 0%";
+    let only_slow =
+        "u: clients rate=100 timeout=60s -> s; s: store work=10s slots=2000; goal errors <= 0%";
     assert_eq!(Standing::of(&run(only_slow, 10).goals()), Standing::Meets);
 }

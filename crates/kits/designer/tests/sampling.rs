@@ -6,7 +6,10 @@ use super::*;
 /// Clients, a balancer and a service at three quarters of its capacity, up to the service's arrow.
 fn front(rate: u64, options: &str) -> String {
     let machines = rate / 1_200;
-    format!("u: clients rate={rate} {options} -> b; b: balancer machines=2 -> a; a: service machines={machines} -> ")
+    format!(
+        "u: clients rate={rate} {options} -> b; b: balancer machines=2 -> a; a: service \
+         machines={machines} -> "
+    )
 }
 
 /// `p99_factor` is by how much the two runs' p99 may differ.
@@ -25,8 +28,14 @@ fn compare(text: &str, p99_factor: f64) {
     };
     let figures = format!("{text}\n{full:?}\n{sampled:?}");
     assert!(factor(Metric::P50) < 1.15 && factor(Metric::P99) < p99_factor, "{figures}");
-    assert!(factor(Metric::Backlog) < 1.25 && factor(Metric::Stale) < 2.0 && factor(Metric::Lost) < 2.0, "{figures}");
-    assert!(percent(full.get(Metric::Errors).abs_diff(sampled.get(Metric::Errors))) < 4.0, "{figures}");
+    assert!(
+        factor(Metric::Backlog) < 1.25 && factor(Metric::Stale) < 2.0 && factor(Metric::Lost) < 2.0,
+        "{figures}"
+    );
+    assert!(
+        percent(full.get(Metric::Errors).abs_diff(sampled.get(Metric::Errors))) < 4.0,
+        "{figures}"
+    );
     if design.find("c").is_some() {
         assert!((hits(&engines[0], "c") - hits(&engines[1], "c")).abs() < 3.0, "{figures}");
     }
@@ -49,7 +58,10 @@ fn caches_with_a_time_to_live() {
     let back = "c, d; c: cache machines=2 ttl=1s on-write=keep; d: database shards=6 replicas=1";
     compare(&(front(30_000, "writes=1%") + back), WITH_ROOM);
     let clients = "u: clients rate=50k writes=1% distance=50ms -> c";
-    compare(&format!("{clients}; c: cdn -> a; a: service machines=8 -> d; d: database shards=8"), WITH_ROOM);
+    compare(
+        &format!("{clients}; c: cdn -> a; a: service machines=8 -> d; d: database shards=8"),
+        WITH_ROOM,
+    );
 }
 
 #[test]
@@ -58,7 +70,8 @@ fn a_hot_shard_and_a_failover() {
     compare(&(front(30_000, "") + back), OVERLOADED);
 }
 
-/// After each write, all reads of the most popular key miss until one of them has refilled the cache.
+/// After each write, all reads of the most popular key miss until one of them has refilled the
+/// cache.
 #[test]
 fn a_popular_key_overloads_its_shard_through_a_cache() {
     let back = "c, d; c: cache machines=3; d: database shards=10";
@@ -73,8 +86,8 @@ fn an_emptied_cache() {
 
 #[test]
 fn a_backlog() {
-    let back =
-        "c, d, q; c: cache machines=2; d: database shards=8 replicas=1; q: queue -> w; w: workers machines=4 -> d";
+    let back = "c, d, q; c: cache machines=2; d: database shards=8 replicas=1; q: queue -> w; w: \
+                workers machines=4 -> d";
     compare(&(front(30_000, "") + back), WITH_ROOM);
 }
 
@@ -84,14 +97,19 @@ fn refusals_and_a_storm() {
     compare(&format!("u: clients rate=30k -> l; l: limiter limit=20k -> a; {back}"), OVERLOADED);
     compare("u: clients rate=30k writes=0% -> a; a: service machines=16 queue=50", OVERLOADED);
     let back = "a: service machines=16; fault 1s slow a x5 for 2s";
-    compare(&format!("u: clients rate=20k writes=0% retries=2 -> b; b: balancer -> a; {back}"), OVERLOADED);
+    compare(
+        &format!("u: clients rate=20k writes=0% retries=2 -> b; b: balancer -> a; {back}"),
+        OVERLOADED,
+    );
 }
 
 #[test]
 fn the_largest_numbers_do_not_overflow() {
-    let mut text: String = (0..30).map(|it| format!("u{it}: clients rate=1M keys=1000M retries=5 -> l; ")).collect();
-    text += "l: limiter limit=1M burst=100k -> a; a: service slots=10k work=50us retries=5 -> c, d, q; \
-             c: cache size=1 ttl=24h; d: database work=10s write-work=10s slots=1 replicas=5 lag=10s queue=100k; \
-             q: queue -> w; w: workers slots=1 work=10s -> d; fault 0s load x20; fault 1s slow d x100";
+    let mut text: String =
+        (0..30).map(|it| format!("u{it}: clients rate=1M keys=1000M retries=5 -> l; ")).collect();
+    text += "l: limiter limit=1M burst=100k -> a; a: service slots=10k work=50us retries=5 -> c, \
+             d, q; c: cache size=1 ttl=24h; d: database work=10s write-work=10s slots=1 \
+             replicas=5 lag=10s queue=100k; q: queue -> w; w: workers slots=1 work=10s -> d; \
+             fault 0s load x20; fault 1s slow d x100";
     assert!(run(&text, 3).totals().errors > 0);
 }

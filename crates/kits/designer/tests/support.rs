@@ -23,14 +23,18 @@ pub fn percent(share: u64) -> f64 {
 /// The hit ratio of a part over the whole run, in per cent.
 pub fn hits(engine: &Engine, name: &str) -> f64 {
     let part = engine.design().find(name).unwrap();
-    let sum =
-        |count: fn(&PartFigures) -> u64| engine.seconds().iter().map(|it| count(&it.parts[part])).sum::<u64>() as f64;
+    let sum = |count: fn(&PartFigures) -> u64| {
+        engine.seconds().iter().map(|it| count(&it.parts[part])).sum::<u64>() as f64
+    };
     100.0 * sum(|it| it.hits) / sum(|it| it.hits + it.misses)
 }
 
 #[track_caller]
 pub fn assert_near(what: &str, found: f64, expected: f64, tolerance: f64) {
-    assert!((found - expected).abs() <= tolerance * expected, "{what}: {found}, expected {expected}");
+    assert!(
+        (found - expected).abs() <= tolerance * expected,
+        "{what}: {found}, expected {expected}"
+    );
 }
 
 pub fn mean_ms(engine: &Engine) -> f64 {
@@ -47,9 +51,14 @@ pub fn randomly_edited(seed: u64) -> String {
     );
     for _ in 0..30 {
         let design = read(&text).design;
-        let (one, other) = (&design.parts[below(design.parts.len())], &design.parts[below(design.parts.len())]);
-        let (kind, spec) = (Kind::ALL[below(Kind::ALL.len())], one.kind.options()[below(one.kind.options().len())]);
-        let value = [spec.least, spec.most, (spec.default_in(one.format) + 1).min(spec.most)][below(3)];
+        let (one, other) =
+            (&design.parts[below(design.parts.len())], &design.parts[below(design.parts.len())]);
+        let (kind, spec) = (
+            Kind::ALL[below(Kind::ALL.len())],
+            one.kind.options()[below(one.kind.options().len())],
+        );
+        let value =
+            [spec.least, spec.most, (spec.default_in(one.format) + 1).min(spec.most)][below(3)];
         let target = Target { name: one.name.clone(), machine: [None, Some(0), Some(1)][below(3)] };
         let trouble = match below(8) {
             7 => Trouble::Cut(choices::Region::East),
@@ -60,11 +69,20 @@ pub fn randomly_edited(seed: u64) -> String {
             4 => Trouble::Load([0, 1, 3 * WHOLE][below(3)]),
             _ => Trouble::Crash(target),
         };
-        let fault = Fault { at: below(4) as u64 * SECOND / 2, trouble, lasts: [None, Some(SECOND)][below(2)] };
+        let fault = Fault {
+            at: below(4) as u64 * SECOND / 2,
+            trouble,
+            lasts: [None, Some(SECOND)][below(2)],
+        };
         let edited = match below(12) {
             0 => edit::add(&text, kind, Some(&one.name)).map(|it| it.0),
             1..4 => edit::add_between(&text, kind, &one.name, &other.name).map(|it| it.0),
-            4 => edit::join(&text, &one.name, &other.name, [Way::Usual, Way::Reads, Way::Writes, Way::Both][below(4)]),
+            4 => edit::join(
+                &text,
+                &one.name,
+                &other.name,
+                [Way::Usual, Way::Reads, Way::Writes, Way::Both][below(4)],
+            ),
             5 if design.parts.len() > 3 => edit::remove(&text, &one.name),
             6 | 7 => edit::set_faults(&text, &[design.faults.clone(), vec![fault]].concat()),
             _ => edit::set(&text, &one.name, spec.word, &spec.unit.write(value)),

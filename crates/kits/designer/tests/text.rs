@@ -13,7 +13,8 @@ fault at 3s: crash db machine 2 for 2s
 fn ways(text: &str) -> String {
     let design = read(&text.replace("; ", "\n")).design;
     let way = |wire: &Wire| {
-        let carried = [if wire.reads { "r" } else { "" }, if wire.writes { "w" } else { "" }].concat();
+        let carried =
+            [if wire.reads { "r" } else { "" }, if wire.writes { "w" } else { "" }].concat();
         format!("{}>{}:{carried}", design.parts[wire.from].name, design.parts[wire.to].name)
     };
     design.wires.iter().map(way).collect::<Vec<_>>().join(" ")
@@ -21,10 +22,13 @@ fn ways(text: &str) -> String {
 
 #[test]
 fn spellings_of_one_design_read_alike() {
-    let plain = write(&design("u: clients rate=10000/s writes=5% timeout=1500ms -> a; a: service; goal p99 <= 1s"));
+    let plain = write(&design(
+        "u: clients rate=10000/s writes=5% timeout=1500ms -> a; a: service; goal p99 <= 1s",
+    ));
     for text in [
         "u:clients rate=10k writes=5% timeout=1.5s->a; a:service; goal p99<1000ms",
-        "\u{feff}u : Clients  Rate = 10,000 /s, writes 5 %, timeout: 1.5 s → A\r; a service\t# remark; GOAL: P99 ≤ 1 s",
+        "\u{feff}u : Clients  Rate = 10,000 /s, writes 5 %, timeout: 1.5 s → A\r; a service\t# \
+         remark; GOAL: P99 ≤ 1 s",
         "u clients rate 10 k rps writes=5.0% timeout=1,500ms --> a; a: service; goal p99 1sec",
     ] {
         assert_eq!(write(&design(text)), plain, "{text}");
@@ -42,7 +46,12 @@ fn each_problem_points_at_its_words_and_says_what_to_do() {
         ("u: clients rate=1,5k -> a; a: service", 0, "1,5k", "whole number"),
         ("u: clients rate=5m -> a; a: service", 0, "5m", "whole number"),
         ("u: clients rate=10 000 -> a; a: service", 0, "000", "no option"),
-        ("u: clients rate=99999999999999999999 -> a; a: service", 0, "99999999999999999999", "whole number"),
+        (
+            "u: clients rate=99999999999999999999 -> a; a: service",
+            0,
+            "99999999999999999999",
+            "whole number",
+        ),
         ("u: clients -> a; a: service machines=0", 1, "0", "from 1 to 200"),
         ("u: clients -> a; a: service machines=2 machines=3", 1, "machines", "twice"),
         ("u: clients -> a machines=2; a: service", 0, "machines", "before the first arrow"),
@@ -63,7 +72,11 @@ fn each_problem_points_at_its_words_and_says_what_to_do() {
         ("design 3; u: clients", 0, "design 3", "newer format"),
     ] {
         let text = text.replace("; ", "\n");
-        let problem = read(&text).problems.into_iter().next().unwrap_or_else(|| panic!("{text} has no problem"));
+        let problem = read(&text)
+            .problems
+            .into_iter()
+            .next()
+            .unwrap_or_else(|| panic!("{text} has no problem"));
         let found = &text.lines().nth(problem.line).unwrap()[problem.range.clone()];
         assert_eq!((problem.line, found), (line, marked), "{text}: {problem:?}");
         assert!(problem.sentence.contains(advice), "{text}: {problem:?}");
@@ -74,12 +87,18 @@ fn each_problem_points_at_its_words_and_says_what_to_do() {
 #[test]
 fn an_unfinished_design_has_its_parts() {
     let reading = read("app: service machnes=2 -> db, nothing\ndb: database\n???");
-    assert_eq!((reading.can_run(), reading.design.parts.len(), reading.design.wires.len()), (false, 2, 1));
+    assert_eq!(
+        (reading.can_run(), reading.design.parts.len(), reading.design.wires.len()),
+        (false, 2, 1)
+    );
 }
 
 #[test]
 fn reads_and_writes_take_sensible_ways() {
-    assert_eq!(ways("a: service -> c, d, o; c: cache; d: database; o: outside"), "a>c:rw a>d:rw a>o:w");
+    assert_eq!(
+        ways("a: service -> c, d, o; c: cache; d: database; o: outside"),
+        "a>c:rw a>d:rw a>o:w"
+    );
     assert_eq!(ways("a: service -> c, o; c: cache; o: outside"), "a>c:rw a>o:rw");
     let queued = "a: service -> d, q; q: queue -> w; d: database; o: outside; w: workers -> ";
     assert_eq!(ways(&format!("{queued}d")), "a>d:r a>q:w q>w:w w>d:w");
@@ -108,10 +127,15 @@ goal p99 <= 1s # promised
 fault at 3s: crash orders machine 2 for 2s
 ";
     assert_eq!(text, expected);
-    assert_eq!(ways(&edit::remove(&text, "lb").unwrap()), "users>app:rw app>orders:rw app>cache:rw");
+    assert_eq!(
+        ways(&edit::remove(&text, "lb").unwrap()),
+        "users>app:rw app>orders:rw app>cache:rw"
+    );
     assert!(!edit::set(&text, "orders", "replicas", "0").unwrap().contains("fault"));
     assert!(edit::join(&text, "app", "lb", Way::Usual).unwrap_err().contains("circle"));
-    assert!(edit::rename(&text, "lb", "APP").is_err() && edit::rename(&text, "lb", "a -> b").is_err());
+    assert!(
+        edit::rename(&text, "lb", "APP").is_err() && edit::rename(&text, "lb", "a -> b").is_err()
+    );
     let queued = edit::add_between(SHOP, Kind::Queue, "app", "db").unwrap().0;
     assert_eq!(ways(&queued), "users>app:rw app>db:r app>queue:w queue>workers:w workers>db:w");
 }
@@ -143,7 +167,10 @@ fn random_designs_survive_writing_and_running() {
             assert_eq!(engine.machines(part).len() as u64, reading.design.parts[part].machines());
         }
         for span in engine.traces().iter().flat_map(|trace| &trace.spans) {
-            assert!([span.began, span.started, span.worked, span.ended].is_sorted(), "{text}: {span:?}");
+            assert!(
+                [span.began, span.started, span.worked, span.ended].is_sorted(),
+                "{text}: {span:?}"
+            );
         }
     }
     assert!(runs > 60, "{runs}");
@@ -151,7 +178,10 @@ fn random_designs_survive_writing_and_running() {
 
 #[test]
 fn mangled_texts_give_problems_within_their_lines() {
-    let pieces = ["->", "→", ":", "=", ",", "#", "\n", " ", "é", "x", "9", ".", "%", "reads", "goal", "fault", "\r"];
+    let pieces = [
+        "->", "→", ":", "=", ",", "#", "\n", " ", "é", "x", "9", ".", "%", "reads", "goal",
+        "fault", "\r",
+    ];
     let mut random = stream(1, "mangling");
     for _ in 0..3_000 {
         let mut text = SHOP.to_string();
@@ -166,14 +196,19 @@ fn mangled_texts_give_problems_within_their_lines() {
                 "{text}: {problem:?}"
             );
         }
-        let _ = (edit::rename(&text, "db", "é"), edit::remove(&text, "app"), edit::set(&text, "app", "machines", "3"));
+        let _ = (
+            edit::rename(&text, "db", "é"),
+            edit::remove(&text, "app"),
+            edit::set(&text, "app", "machines", "3"),
+        );
         let _ = edit::add_between(&text, Kind::Queue, "app", "db");
     }
 }
 
 #[test]
 fn a_flowchart_has_each_part_and_says_what_its_wires_carry() {
-    let chart = mermaid(&design("end: clients -> app; app: service machines=2 writes -> db; db: database"));
+    let chart =
+        mermaid(&design("end: clients -> app; app: service machines=2 writes -> db; db: database"));
     let expected = [
         "flowchart LR",
         r#"p0(["end<br>Clients"])"#,

@@ -1,4 +1,5 @@
-//! User actions shared by all request-flow explainers. Faults have the same names as in the `cluster` crate.
+//! User actions shared by all request-flow explainers. Faults have the same names as in the
+//! `cluster` crate.
 
 use crate::{Health, Place, System};
 use explainer::words::{no_such, within};
@@ -38,7 +39,9 @@ impl<A: Act> RecentAction<'_, A> {
     /// The index of the server that the action has changed.
     pub fn station(&self) -> Option<usize> {
         match self.action.common()? {
-            Common::SetHealth(number, _) | Common::Slow(number, _) => (number as usize).checked_sub(1),
+            Common::SetHealth(number, _) | Common::Slow(number, _) => {
+                (number as usize).checked_sub(1)
+            }
             Common::Burst(_) => None,
         }
     }
@@ -93,17 +96,31 @@ impl System {
         index.ok_or_else(|| no_such("server", number, self.stations.len()))
     }
 
-    pub(crate) fn change_server_health(&mut self, number: u32, health: Health) -> Result<(), String> {
+    pub(crate) fn change_server_health(
+        &mut self,
+        number: u32,
+        health: Health,
+    ) -> Result<(), String> {
         let index = self.station_index(number)?;
         self.set_health(index, health);
         let (tone, does, text) = match health {
             Health::Up if self.now < self.stalled_until => {
                 (Tone::Plain, "restarts", "It works once the stall is over.")
             }
-            Health::Up if self.stations[index].slow > 1 => (Tone::Plain, "restarts", "It is still slow."),
+            Health::Up if self.stations[index].slow > 1 => {
+                (Tone::Plain, "restarts", "It is still slow.")
+            }
             Health::Up => (Tone::Plain, "is healthy again", "It works on whatever it is given."),
-            Health::Down => (Tone::Bad, "crashes", "It drops all that it was working on, and takes nothing new."),
-            Health::Failing => (Tone::Bad, "fails fast", "It takes every request and responds at once, with an error."),
+            Health::Down => (
+                Tone::Bad,
+                "crashes",
+                "It drops all that it was working on, and takes nothing new.",
+            ),
+            Health::Failing => (
+                Tone::Bad,
+                "fails fast",
+                "It takes every request and responds at once, with an error.",
+            ),
         };
         self.log_server_event(tone, index, does, text);
         Ok(())
@@ -111,7 +128,8 @@ impl System {
 
     pub(crate) fn slow_down(&mut self, number: u32, factor: u32) -> Result<(), String> {
         let index = self.station_index(number)?;
-        self.stations[index].slow = within(factor, 1..=LARGEST_SLOWDOWN, "the factor for a server’s service time")?;
+        self.stations[index].slow =
+            within(factor, 1..=LARGEST_SLOWDOWN, "the factor for a server’s service time")?;
         let is_up = self.stations[index].health == Health::Up;
         let (tone, does) = match factor {
             1 if is_up => (Tone::Plain, "is no longer slowed down"),
@@ -128,24 +146,40 @@ impl System {
         Ok(())
     }
 
-    /// Buttons that inject faults into each server. They appear while the server is selected, or always for the server
-    /// `featured`.
-    pub(crate) fn fault_offers<A: Act + LinkAction>(&self, featured: Option<usize>) -> Vec<ActionButton<A>> {
+    /// Buttons that inject faults into each server. They appear while the server is selected, or
+    /// always for the server `featured`.
+    pub(crate) fn fault_offers<A: Act + LinkAction>(
+        &self,
+        featured: Option<usize>,
+    ) -> Vec<ActionButton<A>> {
         let mut offers = Vec::new();
         for (index, station) in self.stations.iter().enumerate() {
             let number = index as u32 + 1;
             let letter = Place::letter(index);
-            let offer = |label: String, action: Common, key| ActionButton::new(&label, A::from(action), key);
-            let crash = offer(format!("Crash {letter}"), Common::SetHealth(number, Health::Down), 'c');
+            let offer = |label: String, action: Common, key| {
+                ActionButton::new(&label, A::from(action), key)
+            };
+            let crash =
+                offer(format!("Crash {letter}"), Common::SetHealth(number, Health::Down), 'c');
             let faults = match station.health {
                 Health::Up if station.slow == 1 => vec![
                     crash,
                     offer(format!("Slow {letter} down"), Common::Slow(number, 5), 'l'),
-                    offer(format!("Make {letter} fail"), Common::SetHealth(number, Health::Failing), 'f'),
+                    offer(
+                        format!("Make {letter} fail"),
+                        Common::SetHealth(number, Health::Failing),
+                        'f',
+                    ),
                 ],
-                Health::Up => vec![crash, offer(format!("Speed {letter} up"), Common::Slow(number, 1), 'l')],
+                Health::Up => {
+                    vec![crash, offer(format!("Speed {letter} up"), Common::Slow(number, 1), 'l')]
+                }
                 Health::Down | Health::Failing => {
-                    vec![offer(format!("Restart {letter}"), Common::SetHealth(number, Health::Up), 'b')]
+                    vec![offer(
+                        format!("Restart {letter}"),
+                        Common::SetHealth(number, Health::Up),
+                        'b',
+                    )]
                 }
             };
             for fault in faults {

@@ -9,8 +9,8 @@ use draw::chart::Chart;
 use draw::scene::{Scene, Subject, Token};
 use explainer::words::count;
 use explainer::{
-    ActionButton, Assignment, Check, Event, Explainer, Import, Meta, OwnData, Part, Ranked, Readout, Related, Run,
-    SettingSpec, SettingsSchema, SharedInput, Studies, Study, View,
+    ActionButton, Assignment, Check, Event, Explainer, Import, Meta, OwnData, Part, Ranked,
+    Readout, Related, Run, SettingSpec, SettingsSchema, SharedInput, Studies, Study, View,
 };
 use sim::Micros;
 
@@ -86,7 +86,10 @@ impl<T: Topic> explainer::Readouts for World<T> {
         let Lane { topic, system } = self.first();
         let mut all = [topic.readouts(system), readouts::readouts(system)].concat();
         all.retain(|readout| readout.key != "theory" || self.arrivals.own.is_empty());
-        for readout in all.iter_mut().filter(|it| !T::HAS_STATIONS && readouts::ABOUT_STATIONS.contains(&it.key)) {
+        for readout in all
+            .iter_mut()
+            .filter(|it| !T::HAS_STATIONS && readouts::ABOUT_STATIONS.contains(&it.key))
+        {
             readout.label.clear();
         }
         if let Some(second) = self.lanes.get(1) {
@@ -107,7 +110,10 @@ impl<T: Topic> explainer::Subjects for World<T> {
     const KINDS: &'static [&'static str] = T::KINDS;
 
     fn followable(&self) -> Vec<Subject> {
-        self.subjects().map(|thing| thing.subject).filter(|subject| *subject != Place::Clients.subject()).collect()
+        self.subjects()
+            .map(|thing| thing.subject)
+            .filter(|subject| *subject != Place::Clients.subject())
+            .collect()
     }
     fn name(&self, subject: Subject) -> Option<String> {
         self.subject_info(subject).map(|thing| thing.name)
@@ -124,7 +130,8 @@ impl<T: Topic> explainer::Subjects for World<T> {
                 total.sent, total.good, total.refused, total.failed
             )
         };
-        let things = self.followable().into_iter().take(8).filter_map(|subject| self.about(subject));
+        let things =
+            self.followable().into_iter().take(8).filter_map(|subject| self.about(subject));
         self.lanes.iter().map(lane).chain(things).collect::<Vec<_>>().join(" ")
     }
     fn ink(&self, subject: Subject) -> Option<Token> {
@@ -177,7 +184,8 @@ impl<T: Topic> OwnData for Own<T> {
         }
     }
     fn replaces(&self, setting: &SettingSpec) -> bool {
-        (!self.times.is_empty() && matches!(setting.key, "rate" | "users" | "heavy")) || self.setup.replaces(setting)
+        (!self.times.is_empty() && matches!(setting.key, "rate" | "users" | "heavy"))
+            || self.setup.replaces(setting)
     }
     fn setting_chosen(&mut self, setting: &SettingSpec) {
         if setting.key == "arrivals" {

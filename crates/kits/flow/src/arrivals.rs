@@ -28,25 +28,31 @@ pub struct Arrivals {
 impl Arrivals {
     pub fn new(traffic: Traffic, own: ImportedArrivals, seed: u64) -> Arrivals {
         let [gaps, users, work] = ["gaps", "users", "work"].map(|purpose| stream(seed, purpose));
-        let mut arrivals = Arrivals { traffic, own, next: 0, taken: 0, count: 0, gaps, users, work };
+        let mut arrivals =
+            Arrivals { traffic, own, next: 0, taken: 0, count: 0, gaps, users, work };
         arrivals.plan_next();
         arrivals
     }
 
     fn plan_next(&mut self) {
         if !self.own.is_empty() {
-            self.next = self.own.get(self.taken).map_or(Micros::MAX, |&(at_ms, _)| ms(at_ms.into()));
+            self.next =
+                self.own.get(self.taken).map_or(Micros::MAX, |&(at_ms, _)| ms(at_ms.into()));
             return;
         }
         match self.traffic.pattern {
-            Pattern::Steady => self.next = (2 * self.taken as Micros + 1) * SECOND / (2 * self.traffic.rate),
+            Pattern::Steady => {
+                self.next = (2 * self.taken as Micros + 1) * SECOND / (2 * self.traffic.rate)
+            }
             Pattern::Manual => self.next = Micros::MAX,
-            Pattern::Poisson | Pattern::Bursts | Pattern::Spike | Pattern::Daily => self.plan_random_arrival(),
+            Pattern::Poisson | Pattern::Bursts | Pattern::Spike | Pattern::Daily => {
+                self.plan_random_arrival()
+            }
         }
     }
 
-    /// Lewis–Shedler thinning: generates arrivals at the peak rate, and keeps each with probability current rate / peak
-    /// rate.
+    /// Lewis–Shedler thinning: generates arrivals at the peak rate, and keeps each with probability
+    /// current rate / peak rate.
     fn plan_random_arrival(&mut self) {
         let peak = self.traffic.pattern.peak_intensity();
         let peak_rate = self.traffic.rate as f64 * peak;
@@ -74,7 +80,13 @@ impl Arrivals {
         let random_user = self.users.below(candidates) as u16;
         let work = self.draw_service_time().max(1);
         self.count += 1;
-        Request { id: self.count, user: user.unwrap_or(random_user), born: at, work, ..Request::default() }
+        Request {
+            id: self.count,
+            user: user.unwrap_or(random_user),
+            born: at,
+            work,
+            ..Request::default()
+        }
     }
 
     fn draw_service_time(&mut self) -> Micros {

@@ -27,7 +27,11 @@ impl System {
 
     /// The times in which a server was down, failing, slow or stalled.
     pub fn fault_bands<'a>(&self, label: &'a str) -> Vec<Band<'a>> {
-        let band = |trouble: &Trouble| Band { from: trouble.from, until: trouble.until.unwrap_or(self.now), label };
+        let band = |trouble: &Trouble| Band {
+            from: trouble.from,
+            until: trouble.until.unwrap_or(self.now),
+            label,
+        };
         self.troubles.iter().map(band).collect()
     }
 
@@ -39,8 +43,13 @@ impl System {
     pub fn per_second(&self, since: Micros, count: fn(&Counts) -> u32) -> Vec<(Micros, f64)> {
         let ticks = self.ticks_since(since);
         let mut values = Vec::new();
-        for first in (ticks.start / TICKS_PER_SECOND..ticks.end / TICKS_PER_SECOND).map(|it| it * TICKS_PER_SECOND) {
-            values.push((first as Micros * TICK, self.stats.between(first, first + TICKS_PER_SECOND, count).into()));
+        for first in (ticks.start / TICKS_PER_SECOND..ticks.end / TICKS_PER_SECOND)
+            .map(|it| it * TICKS_PER_SECOND)
+        {
+            values.push((
+                first as Micros * TICK,
+                self.stats.between(first, first + TICKS_PER_SECOND, count).into(),
+            ));
         }
         values.extend(values.last().map(|&(at, value)| (at + sim::SECOND, value)));
         values
@@ -49,7 +58,11 @@ impl System {
     /// `Readouts::level` at each tick since a moment, for a `sketch::Series`.
     pub fn levels(&self, since: Micros) -> Vec<(Micros, f64)> {
         let ticks = self.ticks_since(since);
-        let levels = self.stats.ticks.from(ticks.start.min(ticks.end)).map(|tick| f64::from(tick.level) / 100.0);
+        let levels = self
+            .stats
+            .ticks
+            .from(ticks.start.min(ticks.end))
+            .map(|tick| f64::from(tick.level) / 100.0);
         ticks.map(|index| (index as Micros + 1) * TICK).zip(levels).collect()
     }
 }

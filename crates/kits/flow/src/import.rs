@@ -14,8 +14,8 @@ const LONGEST_MS: u64 = LONGEST / MS;
 /// The maximum number of imported requests stored in a URL.
 pub const MOST_IN_LINK: usize = 1_000;
 
-/// Encodes requests for a URL, separated by dots: `500.20_1.0`. Each is the gap in ms since the previous request,
-/// followed by `_<user>` unless the user is 0.
+/// Encodes requests for a URL, separated by dots: `500.20_1.0`. Each is the gap in ms since the
+/// previous request, followed by `_<user>` unless the user is 0.
 pub fn to_link(own: &ImportedArrivals) -> String {
     let mut before = 0;
     let request = |&(at, user): &(u32, u16)| {
@@ -34,6 +34,7 @@ pub fn from_link(text: &str) -> Result<ImportedArrivals, String> {
         Some((at, user.parse().ok()?))
     };
     let all: Option<Vec<_>> = text.split('.').map(request).collect();
-    let why = "write the gaps between requests as whole milliseconds, separated by dots, such as 500.20.20. The limit is 1,000 requests and ten minutes";
+    let why = "write the gaps between requests as whole milliseconds, separated by dots, such as \
+               500.20.20. The limit is 1,000 requests and ten minutes";
     all.filter(|all| all.len() <= MOST_IN_LINK).map(Rc::new).ok_or(why.into())
 }

@@ -1,6 +1,6 @@
-//! The flow kit: a framework for queueing simulations, in which requests are served, rejected or abandoned. A `Topic`
-//! implements the logic between clients and servers, such as a load balancer. Several variants of a topic, called
-//! lanes, can run on the same arrivals.
+//! The flow kit: a framework for queueing simulations, in which requests are served, rejected or
+//! abandoned. A `Topic` implements the logic between clients and servers, such as a load balancer.
+//! Several variants of a topic, called lanes, can run on the same arrivals.
 
 mod actions;
 mod adapter;

@@ -1,4 +1,5 @@
-//! One subscriber's queue in a message broker: the order of its messages, and the order in which its workers get them.
+//! One subscriber's queue in a message broker: the order of its messages, and the order in which
+//! its workers get them.
 
 use crate::{Request, RequestKind};
 use sim::{CowVec, Micros};
@@ -42,13 +43,15 @@ impl Tally {
 
 #[derive(Clone, Default, Hash)]
 pub struct Queue {
-    /// The waiting messages, urgent ones before normal ones. In a quorum queue, returned messages are before both.
+    /// The waiting messages, urgent ones before normal ones. In a quorum queue, returned messages
+    /// are before both.
     pub ready: VecDeque<Request>,
     pub dead_letters: CowVec<Request>,
     /// When a message last left the queue after it had waited.
     pub advanced_at: Micros,
     pub refused: Tally,
-    /// The messages that the queue has lost: when it was full, after too many deliveries, or in a restart.
+    /// The messages that the queue has lost: when it was full, after too many deliveries, or in a
+    /// restart.
     pub dropped: Tally,
     /// The state of each message, indexed by message id.
     pub messages: CowVec<Message>,
@@ -78,12 +81,15 @@ impl Queue {
         }
     }
 
-    /// Returns a delivered message: to its old place, or in a quorum queue behind those that were returned before.
+    /// Returns a delivered message: to its old place, or in a quorum queue behind those that were
+    /// returned before.
     pub fn put_back(&mut self, queue_type: QueueType, request: Request) {
         let rank = |request: &Request| (!request.is_urgent, request.id);
         let place = match queue_type {
             QueueType::Quorum => self.ready.partition_point(is_returned),
-            QueueType::Classic | QueueType::Sqs => self.ready.partition_point(|other| rank(other) < rank(&request)),
+            QueueType::Classic | QueueType::Sqs => {
+                self.ready.partition_point(|other| rank(other) < rank(&request))
+            }
         };
         self.ready.insert(place, Request { kind: RequestKind::Retry, ..request });
     }
@@ -98,7 +104,8 @@ impl Queue {
         self.priority_turn = if is_normal_turn { 0 } else { self.priority_turn + 1 };
         // Even in its turn, a normal message does not overtake an older urgent one.
         let normal = self.first_normal();
-        let overtakes = is_normal_turn && self.ready.get(normal).is_some_and(|normal| normal.id < first.id);
+        let overtakes =
+            is_normal_turn && self.ready.get(normal).is_some_and(|normal| normal.id < first.id);
         self.ready.remove(if overtakes { normal } else { 0 })
     }
 

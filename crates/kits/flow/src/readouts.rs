@@ -8,11 +8,12 @@ use explainer::Readout;
 use sim::decimal::fixed;
 use sim::{MS, SECOND};
 
-/// The mean latency that theory predicts if `share` of the traffic goes to one queue with this many slots. There is a
-/// formula only for Poisson arrivals, with exponential service times or a single slot.
+/// The mean latency that theory predicts if `share` of the traffic goes to one queue with this many
+/// slots. There is a formula only for Poisson arrivals, with exponential service times or a single
+/// slot.
 pub fn queueing_theory(traffic: Traffic, share: f64, slots: usize, label: &str) -> Option<Readout> {
-    let has_formula =
-        traffic.pattern == Pattern::Poisson && (slots == 1 || traffic.distribution == Distribution::Exponential);
+    let has_formula = traffic.pattern == Pattern::Poisson
+        && (slots == 1 || traffic.distribution == Distribution::Exponential);
     if !has_formula {
         return None;
     }
@@ -20,25 +21,42 @@ pub fn queueing_theory(traffic: Traffic, share: f64, slots: usize, label: &str) 
     let load = traffic.rate as f64 * share * work_ms / 1_000.0;
     let wait = queueing::mean_wait(load, slots, traffic.distribution.variability())?;
     let kind = traffic.distribution.kendall_letter();
-    Some(Readout::number("theory", Some(work_ms * (1.0 + wait)), 0, "ms", &format!("{label} (M/{kind}/{slots})")))
+    Some(Readout::number(
+        "theory",
+        Some(work_ms * (1.0 + wait)),
+        0,
+        "ms",
+        &format!("{label} (M/{kind}/{slots})"),
+    ))
 }
 
 /// The keys of the readouts that mean something only if requests go to stations.
-pub const ABOUT_STATIONS: [&str; 6] = ["throughput", "busy", "inside", "queued", "failed", "wasted"];
+pub const ABOUT_STATIONS: [&str; 6] =
+    ["throughput", "busy", "inside", "queued", "failed", "wasted"];
 
 pub fn readouts(system: &System) -> Vec<Readout> {
     let stats = &system.stats;
     let total = stats.total;
     let seconds = system.now as f64 / SECOND as f64;
-    let per_second = |key, count: u32, label| Readout::number(key, Some(f64::from(count) / seconds), 1, "", label);
-    let little = f64::from(total.good) * stats.latency.mean().unwrap_or(0) as f64 / system.now.max(1) as f64;
-    let inside = format!("requests are in flight, on average; goodput × latency (Little’s law): {}", fixed(little, 1));
+    let per_second = |key, count: u32, label| {
+        Readout::number(key, Some(f64::from(count) / seconds), 1, "", label)
+    };
+    let little =
+        f64::from(total.good) * stats.latency.mean().unwrap_or(0) as f64 / system.now.max(1) as f64;
+    let inside = format!(
+        "requests are in flight, on average; goodput × latency (Little’s law): {}",
+        fixed(little, 1)
+    );
     vec![
         Readout::ms("mean", stats.latency.mean(), "is the mean latency"),
         Readout::ms("median", stats.latency.percentile(50), "is the median latency"),
         Readout::ms("p99", stats.latency.percentile(99), "is the 99th percentile of the latency"),
         per_second("goodput", total.good, "requests per second succeed (goodput)"),
-        per_second("throughput", total.good + total.wasted, "per second are served, with wasted work (throughput)"),
+        per_second(
+            "throughput",
+            total.good + total.wasted,
+            "per second are served, with wasted work (throughput)",
+        ),
         Readout::number(
             "busy",
             Some(100.0 * stats.busy_slots as f64 / stats.slots as f64),
@@ -46,13 +64,29 @@ pub fn readouts(system: &System) -> Vec<Readout> {
             "%",
             "of the slots are busy (utilisation)",
         ),
-        Readout::number("inside", Some(stats.inside as f64 / stats.ticks.len() as f64), 1, "", &inside),
+        Readout::number(
+            "inside",
+            Some(stats.inside as f64 / stats.ticks.len() as f64),
+            1,
+            "",
+            &inside,
+        ),
         Readout::count("queued", system.queued(), "requests wait at the servers"),
         Readout::count("good", total.good as usize, "requests have succeeded"),
         Readout::count("refused", total.refused as usize, "attempts were refused"),
         Readout::count("failed", total.failed as usize, "attempts failed or timed out"),
-        Readout::count("wasted", total.wasted as usize, "requests were served when nobody waited any more"),
-        Readout::number("errors", Some(system.error_percent()), 0, "%", "of the requests ended with an error"),
+        Readout::count(
+            "wasted",
+            total.wasted as usize,
+            "requests were served when nobody waited any more",
+        ),
+        Readout::number(
+            "errors",
+            Some(system.error_percent()),
+            0,
+            "%",
+            "of the requests ended with an error",
+        ),
     ]
 }
 
@@ -60,7 +94,13 @@ pub fn readouts(system: &System) -> Vec<Readout> {
 pub fn second_lane(first: &System, system: &System) -> [Readout; 4] {
     let means = first.stats.latency.mean().zip(system.stats.latency.mean());
     [
-        Readout::number("lead", means.map(|(above, below)| (above as f64 - below as f64) / MS as f64), 0, "ms", ""),
+        Readout::number(
+            "lead",
+            means.map(|(above, below)| (above as f64 - below as f64) / MS as f64),
+            0,
+            "ms",
+            "",
+        ),
         Readout::ms("mean-below", system.stats.latency.mean(), ""),
         Readout::count("good-below", system.stats.total.good as usize, ""),
         Readout::number("errors-below", Some(system.error_percent()), 0, "%", ""),
@@ -69,23 +109,31 @@ pub fn second_lane(first: &System, system: &System) -> [Readout; 4] {
 
 impl System {
     pub fn error_percent(&self) -> f64 {
-        100.0 * f64::from(self.stats.given_up) / f64::from((self.stats.given_up + self.stats.total.good).max(1))
+        100.0 * f64::from(self.stats.given_up)
+            / f64::from((self.stats.given_up + self.stats.total.good).max(1))
     }
 }
 
-/// Builds one lane's time-series charts. `lane` is its name, and `level` names the metric from `Readouts::level`.
+/// Builds one lane's time-series charts. `lane` is its name, and `level` names the metric from
+/// `Readouts::level`.
 pub fn charts(system: &System, lane: &str, level: &str) -> Vec<Chart> {
     let stats = &system.stats;
     let line = |name: &str, ink, value: &dyn Fn(usize) -> Option<f64>| {
         Series::measured(
             name,
             ink,
-            (1..=stats.percentiles.len()).filter_map(|second| Some((second as f64, value(second)?))).collect(),
+            (1..=stats.percentiles.len())
+                .filter_map(|second| Some((second as f64, value(second)?)))
+                .collect(),
         )
     };
     let rate = |name, ink, count: fn(&Counts) -> u32| {
         line(name, ink, &|second| {
-            Some(stats.between((second - 1) * TICKS_PER_SECOND, second * TICKS_PER_SECOND, count).into())
+            Some(
+                stats
+                    .between((second - 1) * TICKS_PER_SECOND, second * TICKS_PER_SECOND, count)
+                    .into(),
+            )
         })
     };
     let latency = |name, ink, nth: usize| {
@@ -101,7 +149,10 @@ pub fn charts(system: &System, lane: &str, level: &str) -> Vec<Chart> {
         chart(
             "traffic",
             "Requests per second",
-            vec![rate("sent", Token::Orange, |it| it.sent), rate("succeeded", Token::Green, |it| it.good)],
+            vec![
+                rate("sent", Token::Orange, |it| it.sent),
+                rate("succeeded", Token::Green, |it| it.good),
+            ],
         ),
         chart(
             "latency",

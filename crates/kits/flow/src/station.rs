@@ -1,4 +1,5 @@
-//! A server with a fixed number of worker slots, and a queue for requests that find every slot busy.
+//! A server with a fixed number of worker slots, and a queue for requests that find every slot
+//! busy.
 
 use crate::Request;
 use sim::Micros;
@@ -67,7 +68,11 @@ impl Station {
 impl Request {
     /// Adds this request to `queue`. An urgent request goes ahead of all non-urgent requests.
     pub fn enqueue(self, queue: &mut VecDeque<Request>) {
-        let place = if self.is_urgent { queue.partition_point(|waiting| waiting.is_urgent) } else { queue.len() };
+        let place = if self.is_urgent {
+            queue.partition_point(|waiting| waiting.is_urgent)
+        } else {
+            queue.len()
+        };
         queue.insert(place, self);
     }
 }

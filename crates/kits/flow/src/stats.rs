@@ -51,8 +51,8 @@ pub struct Stats {
 }
 
 impl Stats {
-    /// The increase in a counter from the start of tick `from` to the start of tick `to`, or until now if `to` is in
-    /// the future.
+    /// The increase in a counter from the start of tick `from` to the start of tick `to`, or until
+    /// now if `to` is in the future.
     pub fn between(&self, from: usize, to: usize, count: fn(&Counts) -> u32) -> u32 {
         let at = |tick: usize| {
             let Some(previous) = tick.checked_sub(1) else { return 0 };
@@ -63,6 +63,10 @@ impl Stats {
 
     /// The increase in a counter over the last `seconds` seconds.
     pub fn count_in_last_seconds(&self, seconds: usize, count: fn(&Counts) -> u32) -> u32 {
-        self.between(self.ticks.len().saturating_sub(seconds * TICKS_PER_SECOND), self.ticks.len(), count)
+        self.between(
+            self.ticks.len().saturating_sub(seconds * TICKS_PER_SECOND),
+            self.ticks.len(),
+            count,
+        )
     }
 }

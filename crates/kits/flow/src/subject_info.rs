@@ -17,11 +17,19 @@ impl SubjectInfo {
         SubjectInfo { subject: place.subject(), name: name.into(), state: state.into(), hue: None }
     }
 
-    /// A server, with its fault if it has one, or else with `state`; and with the length of its queue.
+    /// A server, with its fault if it has one, or else with `state`; and with the length of its
+    /// queue.
     pub fn station(system: &System, index: usize, state: &str) -> SubjectInfo {
-        let (state, hue) = system.fault(index).map_or((state.into(), None), |(fault, hue)| (fault, Some(hue)));
-        let state = format!("{state}, {} waiting", grouped(system.stations[index].queue.len() as i64));
-        SubjectInfo { subject: Place::Station(index).subject(), name: system.station_name(index), state, hue }
+        let (state, hue) =
+            system.fault(index).map_or((state.into(), None), |(fault, hue)| (fault, Some(hue)));
+        let state =
+            format!("{state}, {} waiting", grouped(system.stations[index].queue.len() as i64));
+        SubjectInfo {
+            subject: Place::Station(index).subject(),
+            name: system.station_name(index),
+            state,
+            hue,
+        }
     }
 }
 
@@ -38,7 +46,9 @@ impl System {
             Health::Down => Some(("down".into(), Token::Red)),
             Health::Failing => Some(("fails fast".into(), Token::Red)),
             Health::Up if self.now < self.stalled_until => Some(("stalled".into(), Token::Red)),
-            Health::Up if station.slow > 1 => Some((format!("{}× slower", station.slow), Token::Orange)),
+            Health::Up if station.slow > 1 => {
+                Some((format!("{}× slower", station.slow), Token::Orange))
+            }
             Health::Up => None,
         }
     }

@@ -1,4 +1,5 @@
-//! The simulation core shared by all request-flow explainers: clients, servers (`Station`) and the event queue.
+//! The simulation core shared by all request-flow explainers: clients, servers (`Station`) and the
+//! event queue.
 
 use crate::Timer;
 use crate::history::Trouble;
@@ -82,7 +83,8 @@ impl Place {
     }
 }
 
-/// A request's instantaneous move between two components. `from == to` means that it was refused or failed there.
+/// A request's instantaneous move between two components. `from == to` means that it was refused or
+/// failed there.
 #[derive(Clone, Copy, Hash)]
 pub struct Hop {
     pub at: Micros,
@@ -113,7 +115,8 @@ pub struct System {
     pub random: Stream,
     /// How long a client waits for an answer, or 0 to wait indefinitely.
     pub client_timeout: Micros,
-    /// Whether servers refuse queued requests that are not expected to finish before their deadlines.
+    /// Whether servers refuse queued requests that are not expected to finish before their
+    /// deadlines.
     pub honours_deadlines: bool,
     /// No server works before this moment.
     pub stalled_until: Micros,
@@ -152,7 +155,13 @@ impl System {
     }
 
     pub fn log_event(&mut self, tone: Tone, head: &str, text: &str) {
-        self.news.push(Event { at: self.now, head: head.into(), text: text.into(), tone, subject: None });
+        self.news.push(Event {
+            at: self.now,
+            head: head.into(),
+            text: text.into(),
+            tone,
+            subject: None,
+        });
     }
 
     /// Logs an event about a server, with a headline such as “Server A {does}.”
@@ -185,7 +194,8 @@ impl System {
         })
     }
 
-    /// The retries for which clients are waiting, each with the moment at which it will be sent, in no order.
+    /// The retries for which clients are waiting, each with the moment at which it will be sent, in
+    /// no order.
     pub fn planned_retries(&self) -> impl Iterator<Item = (Micros, Request)> {
         self.agenda.iter().filter_map(|(at, due)| match due {
             Due::Send(request) => Some((at, *request)),
@@ -214,7 +224,8 @@ impl System {
     }
 
     fn waiting_index(&self, request: &Request) -> Option<usize> {
-        let index = (request.attempt as usize + self.waiting.len()).checked_sub(self.stats.total.sent as usize)?;
+        let index = (request.attempt as usize + self.waiting.len())
+            .checked_sub(self.stats.total.sent as usize)?;
         self.waiting.get(index)?.then_some(index)
     }
 
@@ -222,7 +233,8 @@ impl System {
         self.waiting_index(request).is_some()
     }
 
-    /// Completes an attempt with `outcome`. The client ignores any later responses to the same attempt.
+    /// Completes an attempt with `outcome`. The client ignores any later responses to the same
+    /// attempt.
     pub fn answer(&mut self, request: Request, outcome: Outcome) {
         let Some(index) = self.waiting_index(&request) else {
             if outcome == Outcome::Good {
@@ -251,7 +263,8 @@ impl System {
         self.answer(request, Outcome::Refused);
     }
 
-    /// Sends a request to server `index`. `Simulation::served` is called exactly once with the outcome.
+    /// Sends a request to server `index`. `Simulation::served` is called exactly once with the
+    /// outcome.
     pub fn submit(&mut self, request: Request, from: Place, index: usize) {
         self.hop(request, from, Place::Station(index));
         let station = &mut self.stations[index];
@@ -279,15 +292,18 @@ impl System {
         while self.stations[index].busy < self.stations[index].slots() {
             let station = &mut self.stations[index];
             let Some(request) = station.queue.pop_front() else { return };
-            // Uses the mean service time as an estimate, because a real server cannot know a request's duration in
-            // advance.
+            // Uses the mean service time as an estimate, because a real server cannot know a
+            // request's duration in advance.
             let usual = self.stats.work_started / self.stats.jobs_started.max(1);
             if self.honours_deadlines && request.is_abandoned(self.now + usual) {
                 self.release(index, request, Outcome::Refused);
                 continue;
             }
-            let takes =
-                if station.health == Health::Failing { ERROR_TAKES } else { request.work * Micros::from(station.slow) };
+            let takes = if station.health == Health::Failing {
+                ERROR_TAKES
+            } else {
+                request.work * Micros::from(station.slow)
+            };
             let slot = station.slots.iter().position(Option::is_none).unwrap_or(0);
             let began = self.now.max(self.stalled_until);
             station.slots[slot] = Some(Job { request, began, ends: began + takes });

@@ -1,13 +1,15 @@
 //! The kinds of timer that a topic can set.
 
-/// The type of `Simulation::Timer`. Pending timers are stored by id, so that `System` is the same code for all topics.
+/// The type of `Simulation::Timer`. Pending timers are stored by id, so that `System` is the same
+/// code for all topics.
 pub trait Timer: Sized {
     /// The digests of runs depend on this number.
     fn id(self) -> u8;
     fn from_id(id: u8) -> Option<Self>;
 }
 
-/// Defines an enum that implements `Timer`. Add new variants at the end, because their order gives their ids.
+/// Defines an enum that implements `Timer`. Add new variants at the end, because their order gives
+/// their ids.
 #[macro_export]
 macro_rules! timers {
     ($(#[$meta:meta])* $vis:vis enum $name:ident { $($(#[$doc:meta])* $variant:ident,)+ }) => {

@@ -1,11 +1,12 @@
-//! What a topic on the flow kit supplies. The state of one lane implements five traits, and `Topic` joins them.
+//! What a topic on the flow kit supplies. The state of one lane implements five traits, and `Topic`
+//! joins them.
 
 use crate::{Act, HasTraffic, Outcome, Request, SubjectInfo, System, Timer, World};
 use draw::scene::Scene;
 use explainer::report::Claim;
 use explainer::{
-    ActionButton, Assignment, Import, LinkAction, Meta, OwnData, Part, Ranked, Readout, Related, SettingRules,
-    SettingsSchema, Study, View,
+    ActionButton, Assignment, Import, LinkAction, Meta, OwnData, Part, Ranked, Readout, Related,
+    SettingRules, SettingsSchema, Study, View,
 };
 use sim::Micros;
 use std::hash::Hash;
@@ -25,24 +26,31 @@ pub trait Simulation: Clone + Hash + 'static {
     type Settings: SettingRules + HasTraffic + Hash;
     /// The topic's user actions plus the shared actions. Define this type with `flow::actions!`.
     type Action: Act + LinkAction;
-    /// What the topic keeps of a pasted configuration, besides settings. It is `()` if it keeps nothing.
+    /// What the topic keeps of a pasted configuration, besides settings. It is `()` if it keeps
+    /// nothing.
     type Setup: OwnData;
-    /// The timers that the topic passes to `System::set_timer`. `flow::timers!` defines such a type.
+    /// The timers that the topic passes to `System::set_timer`. `flow::timers!` defines such a
+    /// type.
     type Timer: Timer;
 
     /// Returns the settings of each variant (lane) to simulate. The list must not be empty.
     fn lanes(settings: &Self::Settings) -> Vec<Self::Settings>;
     /// Creates the servers and logs the run's opening caption.
     fn new(settings: Self::Settings, setup: &Self::Setup, system: &mut System) -> Self;
-    /// Called when a client sends a request or a retry. The implementation must complete it with `System::answer`, now
-    /// or later.
+    /// Called when a client sends a request or a retry. The implementation must complete it with
+    /// `System::answer`, now or later.
     fn arrive(&mut self, system: &mut System, request: Request);
     /// Called when a server has finished, refused or dropped a request.
     fn served(&mut self, system: &mut System, _station: usize, request: Request, outcome: Outcome) {
         system.answer(request, outcome);
     }
     /// The delay before the client retries a failed attempt, or `None` to give up.
-    fn retry_after(&mut self, _system: &mut System, _request: &Request, _outcome: Outcome) -> Option<Micros> {
+    fn retry_after(
+        &mut self,
+        _system: &mut System,
+        _request: &Request,
+        _outcome: Outcome,
+    ) -> Option<Micros> {
         None
     }
     /// Called when a timer from `System::set_timer` expires.
@@ -56,12 +64,15 @@ pub trait Actions: Simulation {
     /// The server whose fault buttons are shown even when no server is selected.
     const FEATURED_SERVER: Option<usize> = None;
 
-    /// Applies a topic-specific action, or returns the reason why it is impossible. Also called for `Common` actions,
-    /// after they have been applied.
+    /// Applies a topic-specific action, or returns the reason why it is impossible. Also called for
+    /// `Common` actions, after they have been applied.
     fn act(&mut self, system: &mut System, action: &Self::Action) -> Result<(), String>;
     fn action_buttons(&self, system: &System) -> Vec<ActionButton<Self::Action>>;
     /// See `explainer::Actions::replaces`.
-    fn replaces(_action: &Self::Action, _setting: <Self::Settings as SettingsSchema>::Setting) -> bool {
+    fn replaces(
+        _action: &Self::Action,
+        _setting: <Self::Settings as SettingsSchema>::Setting,
+    ) -> bool {
         false
     }
     /// See `explainer::Actions::present_values`.

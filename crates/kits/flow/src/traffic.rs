@@ -28,17 +28,19 @@ explainer::choice! {
 /// The URL parameter that stores imported arrival times.
 pub const OWN_TIMES: &str = "own-times";
 /// The URL parameters that describe the request traffic.
-pub const KEYS: &[&str] = &["rate", "arrivals", "work", "service", "users", "heavy", "span", OWN_TIMES];
+pub const KEYS: &[&str] =
+    &["rate", "arrivals", "work", "service", "users", "heavy", "span", OWN_TIMES];
 
-/// Defines a topic's settings struct from the given fields plus the shared traffic settings. `traffic(…)` sets the
-/// traffic defaults.
+/// Defines a topic's settings struct from the given fields plus the shared traffic settings.
+/// `traffic(…)` sets the traffic defaults.
 #[macro_export]
 macro_rules! settings {
     ($vis:vis struct $name:ident { $($own:tt)* } traffic(rate: $rate:literal, service_time: $service_time:literal, users: $users:literal)) => {
         ::explainer::settings! {
             $vis struct $name {
                 $($own)*
-                /// How many new requests arrive each second, on average. Also called queries per second (QPS).
+                /// How many new requests arrive each second, on average. Also called queries per
+                /// second (QPS).
                 #[setting("rate", "Requests per second",
                     ::explainer::Kind::log(1, 10_000).measuring(::explainer::Measure::PerSecond))]
                 rate: u64 = $rate,
@@ -54,11 +56,12 @@ macro_rules! settings {
                 /// How many users the requests come from.
                 #[setting("users", "Users", ::explainer::Kind::log(1, 1_000))]
                 users: usize = $users,
-                /// Makes user 1 a heavy user who sends this percentage of all requests. The remaining requests are
-                /// spread over all users, including user 1.
+                /// Makes user 1 a heavy user who sends this percentage of all requests. The
+                /// remaining requests are spread over all users, including user 1.
                 #[setting("heavy", "Traffic from one heavy user", ::explainer::Kind::linear(0, 95))]
                 heavy_user_share: ::explainer::Percent = 0,
-                /// How many seconds the run goes on after your last action. Runs with very many requests are shorter.
+                /// How many seconds the run goes on after your last action. Runs with very many
+                /// requests are shorter.
                 #[setting("span", "Length of the run", ::explainer::Kind::log(5, 600))]
                 run_length: ::explainer::Seconds = 20,
             }
@@ -91,7 +94,8 @@ pub trait HasTraffic {
     fn traffic(&self) -> Traffic;
 }
 
-/// The approximate limit on simulated requests, applied separately before and after a run's last action.
+/// The approximate limit on simulated requests, applied separately before and after a run's last
+/// action.
 pub const MOST_REQUESTS: usize = 80_000;
 pub const LONGEST: Micros = 600 * SECOND;
 
@@ -106,10 +110,14 @@ impl Pattern {
     /// The arrival rate at time `at`, as a multiple of `Traffic::rate`.
     pub(crate) fn intensity(self, at: Micros) -> f64 {
         match self {
-            Pattern::Bursts if (500 * MS..SECOND).contains(&(at % (4 * SECOND))) => self.peak_intensity(),
+            Pattern::Bursts if (500 * MS..SECOND).contains(&(at % (4 * SECOND))) => {
+                self.peak_intensity()
+            }
             Pattern::Bursts => 0.0,
             Pattern::Spike if (4 * SECOND..6 * SECOND).contains(&at) => self.peak_intensity(),
-            Pattern::Daily => 1.0 - 0.8 * libm::cos(std::f64::consts::TAU * at as f64 / (24 * SECOND) as f64),
+            Pattern::Daily => {
+                1.0 - 0.8 * libm::cos(std::f64::consts::TAU * at as f64 / (24 * SECOND) as f64)
+            }
             Pattern::Spike | Pattern::Poisson | Pattern::Steady | Pattern::Manual => 1.0,
         }
     }
@@ -135,7 +143,8 @@ impl Distribution {
             Distribution::Exponential => 1.0,
             Distribution::Constant => 0.0,
             Distribution::LongTail => libm::exp(TAIL_SIGMA * TAIL_SIGMA) - 1.0,
-            // One request of size 20 and nine of size 1 have a mean of 2.9 and a mean square of 40.9.
+            // One request of size 20 and nine of size 1 have a mean of 2.9 and a mean square of
+            // 40.9.
             Distribution::Bimodal => 40.9 / (2.9 * 2.9) - 1.0,
         }
     }

@@ -4,8 +4,8 @@ use crate::arrivals::Arrivals;
 use crate::stats::{TICK, Tick};
 use crate::system::Due;
 use crate::{
-    Act, Common, HasTraffic, Health, LARGEST_BURST, Outcome, Own, RecentAction, Request, RequestKind, Simulation,
-    System, Timer, Topic,
+    Act, Common, HasTraffic, Health, LARGEST_BURST, Outcome, Own, RecentAction, Request,
+    RequestKind, Simulation, System, Timer, Topic,
 };
 use derive_where::derive_where;
 use explainer::words::within;
@@ -57,20 +57,27 @@ impl<T: Topic> Lane<T> {
                 Due::Send(request) => self.send(request),
                 Due::Timeout(request) => system.answer(request, Outcome::TimedOut),
                 Due::Finish(station, slot) => system.finish(station, slot),
-                Due::Served(station, request, outcome) => topic.served(system, station, request, outcome),
+                Due::Served(station, request, outcome) => {
+                    topic.served(system, station, request, outcome)
+                }
                 Due::Timer(id, request) => {
                     if let Some(timer) = T::Timer::from_id(id) {
                         topic.timer(system, timer, request);
                     }
                 }
-                Due::Answered(request, outcome) => match topic.retry_after(system, &request, outcome) {
-                    Some(after) => {
-                        let retry =
-                            Request { kind: RequestKind::Retry, retries: request.retries.saturating_add(1), ..request };
-                        system.agenda.schedule(at + after.max(1), Due::Send(retry));
+                Due::Answered(request, outcome) => {
+                    match topic.retry_after(system, &request, outcome) {
+                        Some(after) => {
+                            let retry = Request {
+                                kind: RequestKind::Retry,
+                                retries: request.retries.saturating_add(1),
+                                ..request
+                            };
+                            system.agenda.schedule(at + after.max(1), Due::Send(retry));
+                        }
+                        None => system.stats.given_up += 1,
                     }
-                    None => system.stats.given_up += 1,
-                },
+                }
             }
         }
         self.system.now = to;
@@ -105,7 +112,8 @@ impl<T: Topic> World<T> {
         };
         let lanes = T::lanes(settings).into_iter().map(lane).collect();
         let arrivals = Arrivals::new(settings.traffic(), own.times.clone(), seed);
-        let mut world = World { lanes, arrivals, events: Rc::default(), last_action: 0, logged_action: None };
+        let mut world =
+            World { lanes, arrivals, events: Rc::default(), last_action: 0, logged_action: None };
         world.advance(0);
         world
     }
@@ -119,7 +127,8 @@ impl<T: Topic> World<T> {
         self.first().system.now
     }
 
-    /// Whether the requests are the reader's own, so that the settings say nothing about their rate.
+    /// Whether the requests are the reader's own, so that the settings say nothing about their
+    /// rate.
     pub fn has_imported_arrivals(&self) -> bool {
         !self.arrivals.own.is_empty()
     }
@@ -129,24 +138,28 @@ impl<T: Topic> World<T> {
         &self.events
     }
 
-    /// The action that the note should tell, because the regular traffic would hide it. The actions at a run's start
-    /// only set the scene.
+    /// The action that the note should tell, because the regular traffic would hide it. The actions
+    /// at a run's start only set the scene.
     pub fn recent_action(&self) -> Option<RecentAction<'_, T::Action>> {
         let (action, index) = self.logged_action.as_ref()?;
         let has_traffic = self.arrivals.next != Micros::MAX;
-        if !has_traffic || self.last_action == 0 || self.now() >= self.last_action + ACTION_TOLD_FOR {
+        if !has_traffic || self.last_action == 0 || self.now() >= self.last_action + ACTION_TOLD_FOR
+        {
             return None;
         }
         let event = self.events.get(*index).filter(|event| event.at == self.last_action)?;
         Some(RecentAction { action, event })
     }
 
-    /// The new requests that will arrive within `span`, at most `most` of them. The network takes no time, so these are
-    /// the only requests that a picture may show on their way before they arrive: nothing in the picture causes them.
+    /// The new requests that will arrive within `span`, at most `most` of them. The network takes
+    /// no time, so these are the only requests that a picture may show on their way before they
+    /// arrive: nothing in the picture causes them.
     pub fn upcoming(&self, span: Micros, most: usize) -> Vec<Request> {
         let mut arrivals = self.arrivals.clone();
         let until = self.now() + span;
-        std::iter::from_fn(|| (arrivals.next <= until).then(|| arrivals.take())).take(most).collect()
+        std::iter::from_fn(|| (arrivals.next <= until).then(|| arrivals.take()))
+            .take(most)
+            .collect()
     }
 
     pub fn advance(&mut self, to: Micros) {
@@ -179,7 +192,10 @@ impl<T: Topic> World<T> {
                     (format!("One {noun} arrives."), "There is no regular traffic.")
                 }
                 1 => (format!("One {noun} arrives."), "It comes on top of the regular traffic."),
-                _ => (format!("A burst of {size} {noun}s arrives."), "They all come in the same moment."),
+                _ => (
+                    format!("A burst of {size} {noun}s arrives."),
+                    "They all come in the same moment.",
+                ),
             };
             self.lanes[0].system.log_event(Tone::Plain, &head, text);
             for _ in 0..size {
@@ -189,13 +205,16 @@ impl<T: Topic> World<T> {
         }
         for (index, Lane { topic, system }) in self.lanes.iter_mut().enumerate() {
             let done = match action.common() {
-                Some(Common::SetHealth(number, health)) => system.change_server_health(number, health),
+                Some(Common::SetHealth(number, health)) => {
+                    system.change_server_health(number, health)
+                }
                 Some(Common::Slow(number, factor)) => system.slow_down(number, factor),
                 _ => Ok(()),
             };
             let done = done.and_then(|()| topic.act(system, action));
             system.note_trouble();
-            // Only an error in the first lane is reported. Other lanes skip an action that they cannot apply.
+            // Only an error in the first lane is reported. Other lanes skip an action that they
+            // cannot apply.
             if index == 0 {
                 done?;
             }

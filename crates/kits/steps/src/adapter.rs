@@ -5,8 +5,9 @@ use crate::{Structure, World};
 use draw::chart::Chart;
 use draw::scene::{Scene, Subject};
 use explainer::{
-    ActionButton, Assignment, Check, Diagram, Event, Explainer, KeyResult, Meta, Part, Ranked, Readout, RelatedLink,
-    SettingsSchema, SharedInput, Strokes, Studies, TextAction, TextField, View, Workbench,
+    ActionButton, Assignment, Check, Diagram, Event, Explainer, KeyResult, Meta, Part, Ranked,
+    Readout, RelatedLink, SettingsSchema, SharedInput, Strokes, Studies, TextAction, TextField,
+    View, Workbench,
 };
 use sim::Micros;
 

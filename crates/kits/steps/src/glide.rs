@@ -30,9 +30,13 @@ impl<Key: Ord> Glide<Key> {
     pub fn get(&self, key: &Key) -> Option<Gliding> {
         let motion = self.motion;
         match (self.from.get(key), self.to.get(key)) {
-            (Some(from), Some(to)) => Some(Gliding { area: from.blended(*to, motion), presence: 1.0 }),
+            (Some(from), Some(to)) => {
+                Some(Gliding { area: from.blended(*to, motion), presence: 1.0 })
+            }
             (None, Some(new)) => Some(Gliding { area: *new, presence: motion }),
-            (Some(old), None) if motion < 1.0 => Some(Gliding { area: *old, presence: 1.0 - motion }),
+            (Some(old), None) if motion < 1.0 => {
+                Some(Gliding { area: *old, presence: 1.0 - motion })
+            }
             _ => None,
         }
     }

@@ -1,6 +1,6 @@
-//! The steps kit: animates operations on a data structure step by step. A `Structure` performs a whole operation and
-//! records in a `Story` what it visited, compared, moved and wrote. The kit plays these steps back, and passes the
-//! drawing code a `Moment` between two states.
+//! The steps kit: animates operations on a data structure step by step. A `Structure` performs a
+//! whole operation and records in a `Story` what it visited, compared, moved and wrote. The kit
+//! plays these steps back, and passes the drawing code a `Moment` between two states.
 
 mod adapter;
 mod glide;

@@ -5,7 +5,8 @@ use crate::{Glide, Layout, Simulation, Step, Story, Touch};
 use draw::motion::{between, ease};
 use sim::Micros;
 
-/// The share of a step in which things move. For the rest they stand still, so that the reader can look.
+/// The share of a step in which things move. For the rest they stand still, so that the reader can
+/// look.
 const MOVING_SHARE: f32 = 0.7;
 
 /// A moment in a story. When the story is over, its last step stays, with its trail.
@@ -53,7 +54,9 @@ impl<'a, S: Simulation> Moment<'a, S> {
     }
 
     /// The steps of the story so far, with the playing one.
-    pub fn trail(&self) -> impl DoubleEndedIterator<Item = &'a Step<S::Detail>> + ExactSizeIterator + use<'a, S> {
+    pub fn trail(
+        &self,
+    ) -> impl DoubleEndedIterator<Item = &'a Step<S::Detail>> + ExactSizeIterator + use<'a, S> {
         self.begun.iter().map(|told| &told.step)
     }
 
@@ -81,7 +84,8 @@ impl<'a, S: Simulation> Moment<'a, S> {
         cost
     }
 
-    /// Lays out the states before and after the step, and moves each shape from its old place to its new one.
+    /// Lays out the states before and after the step, and moves each shape from its old place to
+    /// its new one.
     pub fn glide<Key: Ord>(&self, layout: impl Fn(&S) -> Layout<Key>) -> Glide<Key> {
         let motion = self.motion();
         let from = if motion < 1.0 { layout(self.before) } else { Layout::new() };

@@ -31,7 +31,8 @@ pub struct Step<Detail> {
     pub count: u32,
     pub detail: Detail,
     pub duration: Micros,
-    /// What happens, in a few words, and a sentence about it. Without these, the caption before stays.
+    /// What happens, in a few words, and a sentence about it. Without these, the caption before
+    /// stays.
     #[derive_where(skip)]
     pub caption: Option<(String, String)>,
     pub tone: Tone,
@@ -40,7 +41,15 @@ pub struct Step<Detail> {
 
 impl<Detail> Step<Detail> {
     pub fn new(touch: Touch, detail: Detail) -> Self {
-        Step { touch, count: 1, detail, duration: STEP, caption: None, tone: Tone::Plain, subject: None }
+        Step {
+            touch,
+            count: 1,
+            detail,
+            duration: STEP,
+            caption: None,
+            tone: Tone::Plain,
+            subject: None,
+        }
     }
 
     pub fn saying(self, head: impl Into<String>, text: impl Into<String>) -> Self {
@@ -105,15 +114,16 @@ impl<S: Simulation> Story<S> {
         self.steps.push(Told { step, begins, after: Rc::new(after.clone()), broken });
     }
 
-    /// Reports that a check is broken by the step that is told next, or by the last one if none follows.
+    /// Reports that a check is broken by the step that is told next, or by the last one if none
+    /// follows.
     pub fn violate(&mut self, claim: Claim, why: String) {
         if self.broken.iter().all(|(known, _)| *known != claim) {
             self.broken.push((claim, why));
         }
     }
 
-    /// Ends the story. What has changed or broken since the last step belongs to that step. Returns the broken checks
-    /// that have no step.
+    /// Ends the story. What has changed or broken since the last step belongs to that step. Returns
+    /// the broken checks that have no step.
     pub(crate) fn conclude(&mut self, end: S) -> Vec<(Claim, String)> {
         match self.steps.last_mut() {
             Some(last) => {

@@ -1,12 +1,14 @@
-//! What a topic on the steps kit supplies. Its structure implements five traits, and `Structure` joins them.
+//! What a topic on the steps kit supplies. Its structure implements five traits, and `Structure`
+//! joins them.
 
 use crate::{Moment, Story, World};
 use draw::chart::Chart;
 use draw::scene::{Scene, Subject};
 use explainer::report::Claim;
 use explainer::{
-    ActionButton, Assignment, Diagram, KeyResult, LinkAction, Meta, OwnData, Part, Ranked, Readout, Related,
-    RelatedLink, SettingRules, SettingsSchema, SharedInput, Strokes, Studies, TextAction, TextField, View, Workbench,
+    ActionButton, Assignment, Diagram, KeyResult, LinkAction, Meta, OwnData, Part, Ranked, Readout,
+    Related, RelatedLink, SettingRules, SettingsSchema, SharedInput, Strokes, Studies, TextAction,
+    TextField, View, Workbench,
 };
 use sim::{Micros, SECOND};
 use std::fmt::Debug;
@@ -29,7 +31,8 @@ pub trait Structure: Simulation + Actions + Drawing + Readouts + Subjects {
     }
 }
 
-/// A data structure with its settings and counters. The kit keeps a clone for each step, so large parts are shared.
+/// A data structure with its settings and counters. The kit keeps a clone for each step, so large
+/// parts are shared.
 pub trait Simulation: Clone + Hash + 'static {
     type Settings: SettingRules;
     /// What the reader can do: the explainer's action.
@@ -41,15 +44,17 @@ pub trait Simulation: Clone + Hash + 'static {
     fn new(settings: &Self::Settings, seed: u64, data: &Self::Data) -> Self;
     /// The caption before the first step: what there is, and a sentence about it.
     fn introduction(&self) -> (String, String);
-    /// Does the next piece of what happens by itself, such as a batch of a workload. It is called whenever a story has
-    /// ended. If it tells no step, the structure rests until the next operation.
+    /// Does the next piece of what happens by itself, such as a batch of a workload. It is called
+    /// whenever a story has ended. If it tells no step, the structure rests until the next
+    /// operation.
     fn work(&mut self, _story: &mut Story<Self>) {}
-    /// About how long `work` will go on from this state. The play bar needs it to find the end of the run.
+    /// About how long `work` will go on from this state. The play bar needs it to find the end of
+    /// the run.
     fn work_left(&self) -> Micros {
         0
     }
-    /// Estimates the bytes that this state does not share with an earlier one. The default hashes all of it, which is
-    /// too slow and too much for a large structure.
+    /// Estimates the bytes that this state does not share with an earlier one. The default hashes
+    /// all of it, which is too slow and too much for a large structure.
     fn bytes(&self, _earlier: &Self) -> usize {
         sim::estimated_bytes(self)
     }
@@ -59,9 +64,15 @@ pub trait Simulation: Clone + Hash + 'static {
 pub trait Actions: Simulation {
     const TEXT_ACTIONS: &'static [TextAction] = &[];
 
-    /// Performs an operation and tells its steps, or says why it is impossible. A refused operation changes nothing.
-    fn perform(&mut self, operation: &Self::Operation, story: &mut Story<Self>) -> Result<(), String>;
-    /// The buttons. They are asked of the structure as it is after the playing story, on which an action would work.
+    /// Performs an operation and tells its steps, or says why it is impossible. A refused operation
+    /// changes nothing.
+    fn perform(
+        &mut self,
+        operation: &Self::Operation,
+        story: &mut Story<Self>,
+    ) -> Result<(), String>;
+    /// The buttons. They are asked of the structure as it is after the playing story, on which an
+    /// action would work.
     fn action_buttons(&self) -> Vec<ActionButton<Self::Operation>>;
     /// See `explainer::Actions::text_fields`.
     fn text_fields(&self) -> Vec<TextField> {
@@ -72,7 +83,10 @@ pub trait Actions: Simulation {
         3_600 * SECOND
     }
     /// See `explainer::Actions::replaces`.
-    fn replaces(_action: &Self::Operation, _setting: <Self::Settings as SettingsSchema>::Setting) -> bool {
+    fn replaces(
+        _action: &Self::Operation,
+        _setting: <Self::Settings as SettingsSchema>::Setting,
+    ) -> bool {
         false
     }
     /// See `explainer::Actions::present_values`.

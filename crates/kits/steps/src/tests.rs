@@ -3,7 +3,9 @@
 use crate::*;
 use draw::scene::{Scene, Subject};
 use explainer::report::Claim;
-use explainer::{ActionButton, Kind, Meta, Readout, Readouts as _, SettingRules, Simulation as _, Verdict, View};
+use explainer::{
+    ActionButton, Kind, Meta, Readout, Readouts as _, SettingRules, Simulation as _, Verdict, View,
+};
 use sim::{SECOND, digest};
 use sketch::Area;
 
@@ -182,7 +184,10 @@ fn work_follows_a_story_until_there_is_none() {
     world.advance(3 * STEP);
     assert_eq!((world.moment().operation(), world.shown().count), (Some(&Add(3)), 3));
     world.advance(60 * SECOND);
-    assert_eq!((world.moment().operation(), world.shown().count, world.settled()), (None, 1, 5 * STEP));
+    assert_eq!(
+        (world.moment().operation(), world.shown().count, world.settled()),
+        (None, 1, 5 * STEP)
+    );
     assert_eq!((world.moment().progress, world.moment().cost().moved), (1.0, 1));
 }
 
@@ -205,8 +210,12 @@ fn shapes_move_come_and_go() {
         let to = Layout::from([("moves", at(8.0)), ("comes", at(2.0)), ("splits", at(4.0))]);
         let mut glide = Glide::new(from, to, motion);
         glide.enter_from("splits", at(0.0));
-        ["moves", "goes", "comes", "splits"].map(|key| glide.get(&key).map(|shape| (shape.area.x, shape.presence)))
+        ["moves", "goes", "comes", "splits"]
+            .map(|key| glide.get(&key).map(|shape| (shape.area.x, shape.presence)))
     };
-    assert_eq!(glide(0.25), [Some((2.0, 1.0)), Some((1.0, 0.75)), Some((2.0, 0.25)), Some((1.0, 1.0))]);
+    assert_eq!(
+        glide(0.25),
+        [Some((2.0, 1.0)), Some((1.0, 0.75)), Some((2.0, 0.25)), Some((1.0, 1.0))]
+    );
     assert_eq!(glide(1.0), [Some((8.0, 1.0)), None, Some((2.0, 1.0)), Some((4.0, 1.0))]);
 }

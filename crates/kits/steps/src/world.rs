@@ -47,7 +47,8 @@ impl<S: Structure> World<S> {
         Moment::new(&self.story, self.begun, self.now)
     }
 
-    /// Performs an operation. The story before it ends at once, so that the reader never waits for an answer.
+    /// Performs an operation. The story before it ends at once, so that the reader never waits for
+    /// an answer.
     pub fn perform(&mut self, operation: &S::Operation) -> Result<(), String> {
         let mut story = Story::new(Some(operation.clone()), self.story.end().clone(), self.now);
         let mut structure = self.latest().clone();
@@ -62,7 +63,8 @@ impl<S: Structure> World<S> {
 
     pub fn advance(&mut self, to: Micros) {
         self.begin_steps_until(to);
-        // Work begins only after the story's last moment, at which a lesson may stop or an operation may come.
+        // Work begins only after the story's last moment, at which a lesson may stop or an
+        // operation may come.
         while !self.is_resting && self.story.ends < to {
             self.work();
             self.begin_steps_until(to);
@@ -81,7 +83,11 @@ impl<S: Structure> World<S> {
 
     /// Estimates the bytes that this world does not share with an earlier one.
     pub(crate) fn bytes(&self, earlier: &World<S>) -> usize {
-        let events = if Rc::ptr_eq(&self.events, &earlier.events) { 0 } else { sim::estimated_bytes(&self.events) };
+        let events = if Rc::ptr_eq(&self.events, &earlier.events) {
+            0
+        } else {
+            sim::estimated_bytes(&self.events)
+        };
         if Rc::ptr_eq(&self.story, &earlier.story) {
             return events;
         }
@@ -108,7 +114,9 @@ impl<S: Structure> World<S> {
     }
 
     fn begin_steps_until(&mut self, to: Micros) {
-        while let Some(begins) = self.story.steps.get(self.begun).map(|told| told.begins).filter(|at| *at <= to) {
+        while let Some(begins) =
+            self.story.steps.get(self.begun).map(|told| told.begins).filter(|at| *at <= to)
+        {
             self.begin_step(begins);
         }
     }

@@ -1,4 +1,5 @@
-//! Doubly linked lists that share one vector. Every eviction policy keeps its entries in one or more such lists.
+//! Doubly linked lists that share one vector. Every eviction policy keeps its entries in one or
+//! more such lists.
 
 use super::Key;
 
@@ -12,7 +13,8 @@ pub struct Node {
     pub key: Key,
     /// The slot of the next entry towards the head of the list.
     pub newer: u32,
-    /// The slot of the next entry towards the tail of the list. In a free slot, this is the next free slot.
+    /// The slot of the next entry towards the tail of the list. In a free slot, this is the next
+    /// free slot.
     pub older: u32,
     pub size: u32,
     /// A number that the eviction policy keeps for the entry: hits, a visited bit, or a position.
@@ -144,6 +146,8 @@ impl Arena {
     /// The entries of a list, from the head to the tail.
     pub fn each(&self, list: u32) -> impl Iterator<Item = (u32, &Node)> {
         let node = |slot: u32| self.nodes.get(slot as usize).map(|node| (slot, node));
-        std::iter::successors(node(self.lists[list as usize].head), move |(_, last)| node(last.older))
+        std::iter::successors(node(self.lists[list as usize].head), move |(_, last)| {
+            node(last.older)
+        })
     }
 }

@@ -11,15 +11,16 @@ pub struct Bloom {
 }
 
 impl Bloom {
-    /// Creates a filter for this many keys, with this many bits for each key. The number of hash functions is bits × ln
-    /// 2, rounded, which gives the fewest false positives.
+    /// Creates a filter for this many keys, with this many bits for each key. The number of hash
+    /// functions is bits × ln 2, rounded, which gives the fewest false positives.
     pub fn new(keys: u64, bits: u32) -> Bloom {
         let all = keys.max(1).saturating_mul(u64::from(bits.max(1))).min(1 << 32);
         let hashes = (f64::from(bits) * std::f64::consts::LN_2 + 0.5) as u32;
         Bloom { words: vec![0; all.div_ceil(64) as usize], bits: all, hashes: hashes.clamp(1, 30) }
     }
 
-    /// The key's bit positions, derived from the two halves of one hash (double hashing; Kirsch & Mitzenmacher 2006).
+    /// The key's bit positions, derived from the two halves of one hash (double hashing; Kirsch &
+    /// Mitzenmacher 2006).
     fn places(&self, key: Key) -> impl Iterator<Item = (usize, u64)> + use<> {
         let hash = xxh64(&key.to_le_bytes(), 0);
         let (one, two, bits) = (hash, hash.rotate_left(32) | 1, self.bits);
@@ -76,7 +77,10 @@ mod tests {
             assert!((0..10_000).all(|key| bloom.may_have(key)));
             let passed = (10_000..210_000).filter(|key| bloom.may_have(*key)).count() as f64 / 2e5;
             let expected = bloom.false_positives(10_000);
-            assert!((passed - expected).abs() < 0.1 * expected + 5e-4, "{bits}: {passed} for {expected}");
+            assert!(
+                (passed - expected).abs() < 0.1 * expected + 5e-4,
+                "{bits}: {passed} for {expected}"
+            );
         }
     }
 

@@ -1,16 +1,20 @@
-//! Hill climbing for the size of W-TinyLFU's window, with the constants of Caffeine 3.3. After each sample of requests,
-//! the window takes a step. It reverses if the hit ratio has fallen, and its steps shrink while that ratio is steady.
+//! Hill climbing for the size of W-TinyLFU's window, with the constants of Caffeine 3.3. After each
+//! sample of requests, the window takes a step. It reverses if the hit ratio has fallen, and its
+//! steps shrink while that ratio is steady.
 
-/// Above this capacity, Caffeine steers by another method, which is not modelled. The window then keeps its size.
+/// Above this capacity, Caffeine steers by another method, which is not modelled. The window then
+/// keeps its size.
 const LARGEST_CAPACITY: u64 = 4_096;
-/// Up to this capacity, the window grows first, steps shrink more slowly, and samples lengthen as the steps shrink.
+/// Up to this capacity, the window grows first, steps shrink more slowly, and samples lengthen as
+/// the steps shrink.
 const SMALL_CAPACITY: u64 = 512;
 const MOST_SAMPLE_STRETCH: f32 = 4.0;
 const FULL_STEP_SHARE: f32 = 1.0 / 16.0;
 const LEAST_FULL_STEP: f32 = 2.0;
 const STEP_DECAY: f32 = 0.98;
 const SMALL_STEP_DECAY: f32 = 0.995;
-/// A change of the hit ratio by this much means a new workload, so steps get their full length again.
+/// A change of the hit ratio by this much means a new workload, so steps get their full length
+/// again.
 const NEW_WORKLOAD_CHANGE: f32 = 0.05;
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -27,7 +31,8 @@ impl std::hash::Hash for Climber {
     fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
         // An unused climber, as under every other policy, adds nothing to the cache's state.
         if *self != Climber::new(self.capacity) {
-            (self.hits, self.requests, self.previous_hit_ratio.to_bits(), self.step.to_bits()).hash(state);
+            (self.hits, self.requests, self.previous_hit_ratio.to_bits(), self.step.to_bits())
+                .hash(state);
         }
     }
 }
@@ -38,15 +43,18 @@ impl Climber {
         Climber { capacity, step: direction * full_step(capacity), ..Climber::default() }
     }
 
-    /// Counts a request. At the end of a sample, returns by how much the window should grow. `sketch_period` is the
-    /// number of requests after which the sketch ages, or 0 while there is no sketch.
+    /// Counts a request. At the end of a sample, returns by how much the window should grow.
+    /// `sketch_period` is the number of requests after which the sketch ages, or 0 while there is
+    /// no sketch.
     pub fn record(&mut self, is_hit: bool, sketch_period: u32) -> Option<i64> {
         if self.capacity > LARGEST_CAPACITY || sketch_period == 0 {
             return None;
         }
         self.hits += u32::from(is_hit);
         self.requests += 1;
-        if self.requests < sketch_period || self.requests < (sketch_period as f32 * self.sample_stretch()) as u32 {
+        if self.requests < sketch_period
+            || self.requests < (sketch_period as f32 * self.sample_stretch()) as u32
+        {
             return None;
         }
         let hit_ratio = self.hits as f32 / self.requests as f32;
@@ -59,7 +67,13 @@ impl Climber {
         } else {
             growth * STEP_DECAY
         };
-        *self = Climber { capacity: self.capacity, hits: 0, requests: 0, previous_hit_ratio: hit_ratio, step };
+        *self = Climber {
+            capacity: self.capacity,
+            hits: 0,
+            requests: 0,
+            previous_hit_ratio: hit_ratio,
+            step,
+        };
         Some(growth as i64)
     }
 

@@ -1,4 +1,5 @@
-//! Miss-ratio curves: the miss ratio of every eviction policy on one trace at every cache size, without sampling.
+//! Miss-ratio curves: the miss ratio of every eviction policy on one trace at every cache size,
+//! without sampling.
 
 use super::optimal::{NEVER, Optimal};
 use super::popularity::WorkingSet;
@@ -32,8 +33,8 @@ pub fn sizes(keys: u64) -> Vec<u64> {
 enum Work {
     /// Simulates LRU at all cache sizes in one pass over the trace.
     Stack(Stack),
-    /// Finds, for each request, the next request for the same key. The pass goes through the trace backwards; the list
-    /// holds where each key was last seen.
+    /// Finds, for each request, the next request for the same key. The pass goes through the trace
+    /// backwards; the list holds where each key was last seen.
     Next(Vec<u32>),
     Optimal(Box<Optimal>),
     Policy(Box<Cache>),
@@ -47,20 +48,22 @@ pub struct Curves {
     keys: u64,
     /// The number of reads in the trace.
     reads: u64,
-    /// How many reads miss even if the cache has room for all keys. If the trace also writes or deletes keys, this
-    /// number is final only after the pass that finds the next request for each key.
+    /// How many reads miss even if the cache has room for all keys. If the trace also writes or
+    /// deletes keys, this number is final only after the pass that finds the next request for each
+    /// key.
     compulsory: u32,
     sizes: Vec<u64>,
     seed: u64,
     work: Work,
-    /// The index of the curve being computed. `size` indexes its current cache size; `at` and `misses` count the
-    /// requests and misses simulated so far at that size.
+    /// The index of the curve being computed. `size` indexes its current cache size; `at` and
+    /// `misses` count the requests and misses simulated so far at that size.
     line: usize,
     size: usize,
     at: usize,
     misses: u32,
     next: Vec<u32>,
-    /// For each key, the index (among all reads) of its most recently visited read. Used only by `Work::Next`.
+    /// For each key, the index (among all reads) of its most recently visited read. Used only by
+    /// `Work::Next`.
     read: Vec<u32>,
     working: WorkingSet,
     /// The numbers of misses that were computed so far, ordered by curve and then by cache size.
@@ -76,8 +79,8 @@ impl Curves {
         Curves::replayed(trace, keys, reads, seed)
     }
 
-    /// Prepares the curves for a trace with this many reads. The writes and deletions in the trace (`trace::coded`)
-    /// never count as misses.
+    /// Prepares the curves for a trace with this many reads. The writes and deletions in the trace
+    /// (`trace::coded`) never count as misses.
     pub fn replayed(trace: Rc<Vec<u32>>, keys: u64, reads: u64, seed: u64) -> Curves {
         let sizes = sizes(keys);
         let plain = reads == trace.len() as u64;
@@ -113,7 +116,8 @@ impl Curves {
 
     /// The miss ratio of a curve at a cache size, from 0 to 1; `None` if it is not computed yet.
     pub fn ratio(&self, line: usize, size: usize) -> Option<f64> {
-        let misses = self.found.get(line * self.sizes.len() + size).filter(|misses| **misses != UNKNOWN)?;
+        let misses =
+            self.found.get(line * self.sizes.len() + size).filter(|misses| **misses != UNKNOWN)?;
         Some(f64::from(*misses) / self.reads.max(1) as f64)
     }
 
@@ -122,13 +126,14 @@ impl Curves {
         &self.working
     }
 
-    /// Compulsory misses: reads that miss even with room for all keys, as the key is new or was deleted.
+    /// Compulsory misses: reads that miss even with room for all keys, as the key is new or was
+    /// deleted.
     pub fn compulsory(&self) -> u32 {
         self.compulsory
     }
 
-    /// The numbers of misses that were computed so far, ordered by curve and then by cache size. `resume` takes them to
-    /// continue the computation later.
+    /// The numbers of misses that were computed so far, ordered by curve and then by cache size.
+    /// `resume` takes them to continue the computation later.
     pub fn found(&self) -> &[u32] {
         &self.found
     }
@@ -141,10 +146,11 @@ impl Curves {
     }
 
     pub fn progress(&self) -> f64 {
-        // Two initial passes over the trace (`Work::Stack` and `Work::Next`), then one per cache size for each curve
-        // except LRU. The largest size needs no pass, because every key fits.
+        // Two initial passes over the trace (`Work::Stack` and `Work::Next`), then one per cache
+        // size for each curve except LRU. The largest size needs no pass, because every key fits.
         let passes = 2 + (LINES - 1) * (self.sizes.len() - 1);
-        let known = self.found.iter().filter(|misses| **misses != UNKNOWN).count() as f64 / self.found.len() as f64;
+        let known = self.found.iter().filter(|misses| **misses != UNKNOWN).count() as f64
+            / self.found.len() as f64;
         let simulated = self.simulated as f64 / (passes as f64 * self.trace.len().max(1) as f64);
         if self.done() { 1.0 } else { simulated.max(known - 1.0 / LINES as f64).clamp(0.0, 0.999) }
     }
@@ -165,24 +171,29 @@ impl Curves {
         match &mut self.work {
             Work::Stack(stack) => some.iter().for_each(|key| stack.request(*key)),
             Work::Next(seen) => {
-                // This pass goes through the trace backwards, so `at` counts from the end of the trace.
+                // This pass goes through the trace backwards, so `at` counts from the end of the
+                // trace.
                 let len = trace.len();
                 for back in self.at..to {
                     let now = len - 1 - back;
-                    let Some((op, key)) = trace.get(now).map(|request| decoded(*request)) else { continue };
+                    let Some((op, key)) = trace.get(now).map(|request| decoded(*request)) else {
+                        continue;
+                    };
                     let Some(seen) = seen.get_mut(key as usize) else { continue };
-                    // If the next operation on a key is a write or a deletion, the cache need not keep the key's entry
-                    // until then.
-                    let next = std::mem::replace(seen, if op == Op::Read { now as u32 } else { NEVER });
+                    // If the next operation on a key is a write or a deletion, the cache need not
+                    // keep the key's entry until then.
+                    let next =
+                        std::mem::replace(seen, if op == Op::Read { now as u32 } else { NEVER });
                     if let Some(place) = self.next.get_mut(now) {
                         *place = next;
                     }
                     if self.read.is_empty() {
-                        self.working.request(now as u64, (next != NEVER).then_some(u64::from(next)));
+                        self.working
+                            .request(now as u64, (next != NEVER).then_some(u64::from(next)));
                         continue;
                     }
-                    // The next read of the key finds the value that this request stores, so it is not a compulsory
-                    // miss.
+                    // The next read of the key finds the value that this request stores, so it is
+                    // not a compulsory miss.
                     self.compulsory -= u32::from(op != Op::Delete && next != NEVER);
                     if op == Op::Read
                         && let Some(read) = self.read.get_mut(key as usize)
@@ -190,20 +201,28 @@ impl Curves {
                         self.misses += 1;
                         let at = self.reads as u32 - self.misses;
                         let next = std::mem::replace(read, at);
-                        self.working.request(u64::from(at), (next != NEVER).then_some(u64::from(next)));
+                        self.working
+                            .request(u64::from(at), (next != NEVER).then_some(u64::from(next)));
                     }
                 }
             }
             Work::Optimal(cache) => {
-                for (at, next) in (self.at as u32..).zip(self.next.get(self.at..to).unwrap_or_default()) {
+                for (at, next) in
+                    (self.at as u32..).zip(self.next.get(self.at..to).unwrap_or_default())
+                {
                     let (op, _) = decoded(trace.get(at as usize).copied().unwrap_or_default());
-                    // Deletions can be skipped: a deleted entry has no next use, so the optimal policy evicts it first
-                    // anyway.
-                    self.misses += u32::from(op != Op::Delete && !cache.request(at, *next) && op == Op::Read);
+                    // Deletions can be skipped: a deleted entry has no next use, so the optimal
+                    // policy evicts it first anyway.
+                    self.misses +=
+                        u32::from(op != Op::Delete && !cache.request(at, *next) && op == Op::Read);
                 }
             }
-            Work::Policy(cache) => self.misses += some.iter().filter(|key| !cache.request(**key)).count() as u32,
-            Work::Replay(replay) => self.misses += some.iter().filter(|one| replay.misses(**one)).count() as u32,
+            Work::Policy(cache) => {
+                self.misses += some.iter().filter(|key| !cache.request(**key)).count() as u32
+            }
+            Work::Replay(replay) => {
+                self.misses += some.iter().filter(|one| replay.misses(**one)).count() as u32
+            }
             Work::Done => return false,
         }
         self.at = to;
@@ -233,7 +252,8 @@ impl Curves {
         !matches!(self.work, Work::Done)
     }
 
-    /// Finds the next curve and cache size that still have to be computed, and prepares the simulation.
+    /// Finds the next curve and cache size that still have to be computed, and prepares the
+    /// simulation.
     fn begin(&mut self, mut line: usize, mut size: usize) -> Work {
         self.misses = 0;
         loop {
@@ -248,7 +268,11 @@ impl Curves {
                 continue;
             };
             (self.line, self.size) = (line, size);
-            if self.found.get(line * self.sizes.len() + size).is_some_and(|misses| *misses != UNKNOWN) {
+            if self
+                .found
+                .get(line * self.sizes.len() + size)
+                .is_some_and(|misses| *misses != UNKNOWN)
+            {
                 size += 1;
             } else if capacity >= self.keys {
                 // At this cache size every key fits, so only compulsory misses remain.
@@ -282,12 +306,15 @@ mod tests {
         for keys in [0, 1, 2, 3, 19, 20, 24, 1_000, 10_000_000] {
             let sizes = sizes(keys);
             assert!(sizes.windows(2).all(|pair| pair[0] < pair[1]), "{sizes:?}");
-            assert!(sizes[0] == 1 && sizes.last() == Some(&keys.max(1)) && sizes.len() <= SIZES + 1);
+            assert!(
+                sizes[0] == 1 && sizes.last() == Some(&keys.max(1)) && sizes.len() <= SIZES + 1
+            );
             assert!(keys < 200 || sizes.len() >= 18);
         }
     }
 
-    /// Compares the computed misses of every policy with plain simulations, on a trace with writes and deletions.
+    /// Compares the computed misses of every policy with plain simulations, on a trace with writes
+    /// and deletions.
     fn replayed(raw: &[(u32, u8)], some: usize) {
         let trace: Vec<u32> = raw
             .iter()
@@ -320,21 +347,29 @@ mod tests {
                 false
             }
         };
-        let first = trace.iter().map(|one| decoded(*one)).map(missed).filter(|missed| *missed).count() as u32;
+        let first =
+            trace.iter().map(|one| decoded(*one)).map(missed).filter(|missed| *missed).count()
+                as u32;
         assert_eq!(curves.compulsory(), first);
         for (i, size) in curves.sizes().iter().enumerate() {
             for (line, rule) in Policy::ALL.iter().enumerate() {
                 let mut replay = Replay::new(Cache::new(*rule, *size, 3), 24);
                 let misses = trace.iter().filter(|one| replay.misses(**one)).count() as u32;
-                assert_eq!(curves.found()[line * curves.sizes().len() + i], misses, "{rule:?} {size}");
+                assert_eq!(
+                    curves.found()[line * curves.sizes().len() + i],
+                    misses,
+                    "{rule:?} {size}"
+                );
                 assert!(misses >= first);
             }
-            // For comparison, this is a plain LRU list of the same size, with the newest key first. If a key is written
-            // right after a read of it has missed, the write only fills the cache and does not count as another use.
+            // For comparison, this is a plain LRU list of the same size, with the newest key first.
+            // If a key is written right after a read of it has missed, the write only fills the
+            // cache and does not count as another use.
             let (mut list, mut misses, mut fresh) = (Vec::new(), 0, [false; 24]);
             for (op, key) in trace.iter().map(|one| decoded(*one)) {
                 let at = list.iter().position(|other| *other == key);
-                let own = std::mem::replace(&mut fresh[key as usize], op == Op::Read && at.is_none());
+                let own =
+                    std::mem::replace(&mut fresh[key as usize], op == Op::Read && at.is_none());
                 misses += u32::from(op == Op::Read && at.is_none());
                 if op == Op::Write && own && at.is_some() {
                     continue;

@@ -1,5 +1,6 @@
-//! Interns the keys of a trace as consecutive integer ids. Keys are compared only by their xxHash64, so colliding keys
-//! share an id. With ten million keys, the chance of any collision is 3 in a million (n² / 2^65).
+//! Interns the keys of a trace as consecutive integer ids. Keys are compared only by their
+//! xxHash64, so colliding keys share an id. With ten million keys, the chance of any collision is 3
+//! in a million (n² / 2^65).
 
 use super::Key;
 use xxhash_rust::xxh64::xxh64;
@@ -69,7 +70,8 @@ impl Interner {
     /// The id of the key `name`; `None` if it has not been interned.
     pub fn known(&self, name: &[u8], space: u64) -> Option<Key> {
         let hash = xxh64(name, space).max(1);
-        let table = self.tables.get((hash >> 56) as usize % TABLES).filter(|table| table.len > 0)?;
+        let table =
+            self.tables.get((hash >> 56) as usize % TABLES).filter(|table| table.len > 0)?;
         let at = table.place(hash);
         (table.hashes[at] != 0).then(|| table.keys[at])
     }
@@ -97,8 +99,14 @@ mod tests {
         }
         assert_eq!((interner.len(), interner.is_empty()), (100_000, false));
         assert_eq!(interner.key(b"", 0), 100_000);
-        assert_eq!((interner.known(b"user:77", 0), interner.known(b"user:77", 1)), (Some(77), None));
-        assert_eq!((interner.known(b"nobody", 0), Interner::default().known(b"user:77", 0)), (None, None));
+        assert_eq!(
+            (interner.known(b"user:77", 0), interner.known(b"user:77", 1)),
+            (Some(77), None)
+        );
+        assert_eq!(
+            (interner.known(b"nobody", 0), Interner::default().known(b"user:77", 0)),
+            (None, None)
+        );
         // A key of the same name in another database counts as a different key.
         assert_eq!(interner.key(b"user:0", 1), 100_001);
     }

@@ -1,4 +1,5 @@
-//! LFU in constant time: a list of entries for each count, and the lists sorted by count (Shah, Mitra & Matani 2010).
+//! LFU in constant time: a list of entries for each count, and the lists sorted by count (Shah,
+//! Mitra & Matani 2010).
 
 use super::arena::{Arena, List, NONE};
 
@@ -10,7 +11,8 @@ struct Bucket {
     down: u32,
 }
 
-/// LFU's frequency buckets, one per access count. The entries of bucket `b` are in list `b` of the arena.
+/// LFU's frequency buckets, one per access count. The entries of bucket `b` are in list `b` of the
+/// arena.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Buckets {
     all: Vec<Bucket>,
@@ -76,8 +78,8 @@ impl Buckets {
         let up = self.all[bucket as usize].up;
         let next = self.all.get(up as usize).filter(|next| next.count <= count);
         if next.is_none() && arena.lists[bucket as usize].len == 1 {
-            // The entry is alone in its bucket and there is no bucket for the next count, so increment the bucket's
-            // count instead of moving the entry.
+            // The entry is alone in its bucket and there is no bucket for the next count, so
+            // increment the bucket's count instead of moving the entry.
             self.all[bucket as usize].count = count;
             return;
         }
@@ -87,7 +89,8 @@ impl Buckets {
         self.close(arena, bucket);
     }
 
-    /// Must be called after an entry was removed from a bucket, because an empty bucket has to be removed, too.
+    /// Must be called after an entry was removed from a bucket, because an empty bucket has to be
+    /// removed, too.
     pub fn after_removal(&mut self, arena: &Arena, bucket: u32) {
         self.close(arena, bucket);
     }
@@ -98,7 +101,8 @@ impl Buckets {
 
     /// The buckets in ascending order of their counts.
     pub fn rising(&self) -> impl Iterator<Item = u32> {
-        let up = |bucket: &u32| self.all.get(*bucket as usize).map(|it| it.up).filter(|up| *up != NONE);
+        let up =
+            |bucket: &u32| self.all.get(*bucket as usize).map(|it| it.up).filter(|up| *up != NONE);
         std::iter::successors(self.lowest, up)
     }
 }

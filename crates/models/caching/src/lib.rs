@@ -30,7 +30,8 @@ use policies::Limits;
 use sim::random::stream;
 use sketch::Sketch;
 
-/// A key's integer id. Ids are consecutive from 0 and must be below 2^24, because they index lookup tables.
+/// A key's integer id. Ids are consecutive from 0 and must be below 2^24, because they index lookup
+/// tables.
 pub type Key = u32;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -108,22 +109,24 @@ pub struct Cache {
     evicted: bool,
     /// W-TinyLFU: whether any entry so far had a size other than 1.
     weighted: bool,
-    /// Random: the slots of all entries in no particular order. The next entry to evict is drawn from them.
+    /// Random: the slots of all entries in no particular order. The next entry to evict is drawn
+    /// from them.
     drawn: Vec<u32>,
     buckets: Buckets,
     sketch: Sketch,
     climber: Climber,
-    /// Policies always report evicted keys; this buffer takes them if the caller passes none. It is empty between
-    /// requests.
+    /// Policies always report evicted keys; this buffer takes them if the caller passes none. It is
+    /// empty between requests.
     scratch: Vec<(Key, EvictionReason)>,
 }
 
 impl Cache {
-    /// An empty cache. `capacity` is in entries if all sizes are 1, else in bytes. `seed` is for policies that use
-    /// random numbers.
+    /// An empty cache. `capacity` is in entries if all sizes are 1, else in bytes. `seed` is for
+    /// policies that use random numbers.
     pub fn new(rule: Policy, capacity: u64, seed: u64) -> Cache {
         let mut chance = stream(seed, "eviction");
-        let ghosts = if matches!(rule, Policy::TwoQ | Policy::Arc | Policy::S3Fifo) { 2 } else { NONE };
+        let ghosts =
+            if matches!(rule, Policy::TwoQ | Policy::Arc | Policy::S3Fifo) { 2 } else { NONE };
         Cache {
             rule,
             capacity,
@@ -173,8 +176,8 @@ impl Cache {
         self.held(key).is_some()
     }
 
-    /// Looks up `key` and returns whether it is cached. A hit updates the eviction policy's state; a miss does not
-    /// until `insert` is called.
+    /// Looks up `key` and returns whether it is cached. A hit updates the eviction policy's state;
+    /// a miss does not until `insert` is called.
     pub fn hit(&mut self, key: Key) -> bool {
         self.turn = self.turn.wrapping_add(1);
         let Some(slot) = self.held(key) else { return false };
@@ -182,9 +185,9 @@ impl Cache {
         true
     }
 
-    /// Inserts a key after a miss. `out` gets all evicted keys, each with the reason. If the policy does not admit the
-    /// new key, that key is also in `out`, and the result is `false`. A key that is already cached gets the new size
-    /// and counts as used.
+    /// Inserts a key after a miss. `out` gets all evicted keys, each with the reason. If the policy
+    /// does not admit the new key, that key is also in `out`, and the result is `false`. A key that
+    /// is already cached gets the new size and counts as used.
     pub fn insert(&mut self, key: Key, size: u32, out: &mut Vec<(Key, EvictionReason)>) -> bool {
         let size = size.max(1);
         if u64::from(size) > self.capacity || key >= KEYS {
@@ -206,7 +209,8 @@ impl Cache {
         self.contains(key)
     }
 
-    /// Removes a key that was deleted or has expired, and leaves no ghost. Returns `false` if the key was not cached.
+    /// Removes a key that was deleted or has expired, and leaves no ghost. Returns `false` if the
+    /// key was not cached.
     pub fn remove(&mut self, key: Key) -> bool {
         let Some(slot) = self.held(key) else { return false };
         self.forget(slot);
@@ -223,7 +227,8 @@ impl Cache {
         self.trim_ghosts();
     }
 
-    /// Handles a request of a trace: after a miss, the key is inserted with size 1. Returns whether it was a hit.
+    /// Handles a request of a trace: after a miss, the key is inserted with size 1. Returns whether
+    /// it was a hit.
     pub fn request(&mut self, key: Key) -> bool {
         if self.hit(key) {
             return true;

@@ -13,8 +13,8 @@ pub struct PolicyList {
     pub ghost: bool,
     /// The list's capacity, or ARC's target size of T1, in thousandths of an entry or byte.
     pub room: Option<u64>,
-    /// The entries in eviction order, with the next victim last. Policies with a clock hand or per-entry marks may
-    /// choose a different victim.
+    /// The entries in eviction order, with the next victim last. Policies with a clock hand or
+    /// per-entry marks may choose a different victim.
     pub entries: Vec<Entry>,
     /// The index in `entries` of the clock hand, the cursor that scans for an entry to evict.
     pub hand: Option<usize>,
@@ -33,8 +33,8 @@ pub enum Mark {
     None,
     /// Whether the entry was requested again since the hand last passed it (CLOCK, SIEVE).
     Bit(bool),
-    /// How often the entry was used: the count of LFU or S3-FIFO, or the estimate of W-TinyLFU's sketch, which is at
-    /// most 15.
+    /// How often the entry was used: the count of LFU or S3-FIFO, or the estimate of W-TinyLFU's
+    /// sketch, which is at most 15.
     Count(u32),
 }
 
@@ -43,7 +43,13 @@ impl Cache {
     pub fn lists(&self) -> Vec<PolicyList> {
         let thousand = |size: u64| Some(size.saturating_mul(1_000));
         let limits = &self.limits;
-        let one = |name, ghost, room, at| PolicyList { name, ghost, room, entries: self.entries(at), hand: None };
+        let one = |name, ghost, room, at| PolicyList {
+            name,
+            ghost,
+            room,
+            entries: self.entries(at),
+            hand: None,
+        };
         let mut all = match self.rule {
             Policy::TwoQ => vec![
                 one("A1in", false, thousand(limits.first), list::IN),
@@ -77,10 +83,22 @@ impl Cache {
                 vec![PolicyList { name: "by count", ghost: false, room: None, entries, hand: None }]
             }
             Policy::Random => {
-                let entries = self.drawn.iter().map(|slot| self.entry(&self.arena.nodes[*slot as usize])).collect();
-                vec![PolicyList { name: "in no order", ghost: false, room: None, entries, hand: None }]
+                let entries = self
+                    .drawn
+                    .iter()
+                    .map(|slot| self.entry(&self.arena.nodes[*slot as usize]))
+                    .collect();
+                vec![PolicyList {
+                    name: "in no order",
+                    ghost: false,
+                    room: None,
+                    entries,
+                    hand: None,
+                }]
             }
-            Policy::Fifo | Policy::Clock | Policy::Sieve => vec![one("queue", false, None, list::ALL)],
+            Policy::Fifo | Policy::Clock | Policy::Sieve => {
+                vec![one("queue", false, None, list::ALL)]
+            }
             Policy::Lifo => vec![one("stack", false, None, list::ALL)],
             Policy::Lru | Policy::Mru => vec![one("by last use", false, None, list::ALL)],
         };
@@ -90,7 +108,9 @@ impl Cache {
                 Policy::Lifo | Policy::Mru => shown.entries.reverse(),
                 Policy::Clock => shown.hand = last,
                 Policy::Sieve if self.hand == NONE => shown.hand = last,
-                Policy::Sieve => shown.hand = self.arena.each(list::ALL).position(|(slot, _)| slot == self.hand),
+                Policy::Sieve => {
+                    shown.hand = self.arena.each(list::ALL).position(|(slot, _)| slot == self.hand)
+                }
                 _ => {}
             }
         }

@@ -1,5 +1,5 @@
-//! Bélády's optimum evicts the entry whose next use is furthest away. It has to know the future, so it needs the whole
-//! trace.
+//! Bélády's optimum evicts the entry whose next use is furthest away. It has to know the future, so
+//! it needs the whole trace.
 
 use super::Key;
 
@@ -17,14 +17,15 @@ pub fn next_uses(trace: &[Key]) -> Vec<u32> {
     next
 }
 
-/// Simulates a cache that evicts by Bélády's optimum. Every entry has size 1, and every missed key is inserted. Entries
-/// are identified by the time of their next use. The set of these times is a bitmap with summary levels, so the latest
-/// time is found quickly. It makes no difference which of several entries without a next use is evicted.
+/// Simulates a cache that evicts by Bélády's optimum. Every entry has size 1, and every missed key
+/// is inserted. Entries are identified by the time of their next use. The set of these times is a
+/// bitmap with summary levels, so the latest time is found quickly. It makes no difference which of
+/// several entries without a next use is evicted.
 #[derive(Clone, Debug)]
 pub struct Optimal {
     capacity: u64,
-    /// The bitmap of times and its summary levels. Each bit of a summary level tells whether a word of the level below
-    /// has any bits set.
+    /// The bitmap of times and its summary levels. Each bit of a summary level tells whether a word
+    /// of the level below has any bits set.
     levels: Vec<Vec<u64>>,
     held: u64,
     /// The number of cached entries that are never requested again.
@@ -44,8 +45,8 @@ impl Optimal {
         }
     }
 
-    /// Handles the request at time `at`. `next` is the time of the next request for the same key, or `NEVER`. Times
-    /// must rise from call to call, and each can be used only once.
+    /// Handles the request at time `at`. `next` is the time of the next request for the same key,
+    /// or `NEVER`. Times must rise from call to call, and each can be used only once.
     pub fn request(&mut self, at: u32, next: u32) -> bool {
         let hit = self.take(at);
         if !hit {

@@ -1,5 +1,6 @@
-//! The eviction policies: how a hit changes the lists, and which entry is evicted. Papers assume entries of equal size.
-//! Here, entries are evicted until the new one fits, and a list's length is the sum of its entries' sizes.
+//! The eviction policies: how a hit changes the lists, and which entry is evicted. Papers assume
+//! entries of equal size. Here, entries are evicted until the new one fits, and a list's length is
+//! the sum of its entries' sizes.
 
 use super::arena::NONE;
 use super::{Cache, EvictionReason, Key, Policy};
@@ -23,21 +24,23 @@ fn share(n: u64, part: u64, of: u64) -> u64 {
 impl Limits {
     pub fn of(rule: Policy, capacity: u64) -> Limits {
         match rule {
-            // 2Q: a quarter of the capacity is for A1in, and A1out remembers keys for half of the capacity, as the
-            // paper advises (Johnson & Shasha 1994).
+            // 2Q: a quarter of the capacity is for A1in, and A1out remembers keys for half of the
+            // capacity, as the paper advises (Johnson & Shasha 1994).
             Policy::TwoQ => {
                 let first = capacity / 4;
                 Limits { first, main: capacity - first, ghosts: capacity / 2 }
             }
-            // S3-FIFO: a tenth of the capacity is for the small queue and nine tenths for the main queue (Yang et al.
-            // 2023). If a tenth is less than two entries, the small queue gets a fifth or a quarter, because
-            // libCacheSim needs such a setting, too.
+            // S3-FIFO: a tenth of the capacity is for the small queue and nine tenths for the main
+            // queue (Yang et al. 2023). If a tenth is less than two entries, the small queue gets a
+            // fifth or a quarter, because libCacheSim needs such a setting, too.
             Policy::S3Fifo => {
-                let first = [10, 5, 4].map(|part| capacity / part).into_iter().find(|first| *first >= 2);
+                let first =
+                    [10, 5, 4].map(|part| capacity / part).into_iter().find(|first| *first >= 2);
                 let first = first.unwrap_or(1).min(capacity);
                 Limits { first, main: capacity - first, ghosts: share(capacity, 9, 10) }
             }
-            // W-TinyLFU: at first, 1% of the capacity is for the window, and 80% of the rest for the protected segment.
+            // W-TinyLFU: at first, 1% of the capacity is for the window, and 80% of the rest for
+            // the protected segment.
             Policy::TinyLfu => {
                 let first = capacity - share(capacity, 99, 100);
                 Limits { first, main: share(capacity - first, 4, 5), ghosts: 0 }
@@ -129,7 +132,14 @@ impl Cache {
     }
 
     /// Evicts an entry, and remembers its key in a list of ghosts that has the capacity `room`.
-    fn evict_to_ghost_list(&mut self, slot: u32, ghosts: u32, room: u64, why: EvictionReason, out: Out) {
+    fn evict_to_ghost_list(
+        &mut self,
+        slot: u32,
+        ghosts: u32,
+        room: u64,
+        why: EvictionReason,
+        out: Out,
+    ) {
         let node = &self.arena.nodes[slot as usize];
         let size = u64::from(node.size);
         if size > room {
@@ -179,7 +189,11 @@ impl Cache {
                 }
                 while self.arena.size(list::MAIN) + need > self.limits.main {
                     let Some(slot) = self.arena.tail(list::MAIN) else { break };
-                    self.evict(slot, EvictionReason::LeastRecentMain { ago: self.age_in_requests(slot) }, out);
+                    self.evict(
+                        slot,
+                        EvictionReason::LeastRecentMain { ago: self.age_in_requests(slot) },
+                        out,
+                    );
                 }
                 self.put(list::MAIN, key, size);
             }
@@ -189,7 +203,8 @@ impl Cache {
                     self.arena.drop(slot);
                 }
                 self.make_room(need, false, out);
-                // S3-FIFO: until the first eviction, keys that do not fit into the small queue go to the main queue.
+                // S3-FIFO: until the first eviction, keys that do not fit into the small queue go
+                // to the main queue.
                 let full = self.arena.size(list::IN) >= self.limits.first;
                 let main = ghost.is_some() || !self.evicted && full;
                 self.put(if main { list::MAIN } else { list::IN }, key, size);
@@ -207,14 +222,20 @@ impl Cache {
                 self.arena.nodes[slot as usize].count = self.drawn.len() as u32;
                 self.drawn.push(slot);
             }
-            Policy::Fifo | Policy::Lifo | Policy::Lru | Policy::Mru | Policy::Clock | Policy::Sieve => {
+            Policy::Fifo
+            | Policy::Lifo
+            | Policy::Lru
+            | Policy::Mru
+            | Policy::Clock
+            | Policy::Sieve => {
                 self.make_room(need, false, out);
                 self.put(list::ALL, key, size);
             }
         }
     }
 
-    /// Evicts entries until an entry of size `need` fits. `second` is true if the new key is in ARC's ghost list B2.
+    /// Evicts entries until an entry of size `need` fits. `second` is true if the new key is in
+    /// ARC's ghost list B2.
     pub(super) fn make_room(&mut self, need: u64, second: bool, out: Out) {
         if self.rule == Policy::TinyLfu {
             return self.settle(None, out);
@@ -227,14 +248,30 @@ impl Cache {
     fn evict_one(&mut self, second: bool, out: Out) {
         let (head, tail) = (self.arena.lists[0].head, self.arena.lists[0].tail);
         match self.rule {
-            Policy::Fifo => self.evict(tail, EvictionReason::Oldest { ago: self.age_in_requests(tail) }, out),
-            Policy::Lifo => self.evict(head, EvictionReason::Newest { ago: self.age_in_requests(head) }, out),
-            Policy::Lru => self.evict(tail, EvictionReason::LeastRecent { ago: self.age_in_requests(tail) }, out),
-            Policy::Mru => self.evict(head, EvictionReason::MostRecent { ago: self.age_in_requests(head) }, out),
+            Policy::Fifo => {
+                self.evict(tail, EvictionReason::Oldest { ago: self.age_in_requests(tail) }, out)
+            }
+            Policy::Lifo => {
+                self.evict(head, EvictionReason::Newest { ago: self.age_in_requests(head) }, out)
+            }
+            Policy::Lru => self.evict(
+                tail,
+                EvictionReason::LeastRecent { ago: self.age_in_requests(tail) },
+                out,
+            ),
+            Policy::Mru => self.evict(
+                head,
+                EvictionReason::MostRecent { ago: self.age_in_requests(head) },
+                out,
+            ),
             Policy::Lfu => {
                 let Some(slot) = self.buckets.victim(&self.arena) else { return };
                 let count = self.arena.nodes[slot as usize].count;
-                self.evict(slot, EvictionReason::LeastFrequent { count, ago: self.age_in_requests(slot) }, out);
+                self.evict(
+                    slot,
+                    EvictionReason::LeastFrequent { count, ago: self.age_in_requests(slot) },
+                    out,
+                );
             }
             Policy::Random => {
                 let of = self.drawn.len() as u32;
@@ -242,8 +279,8 @@ impl Cache {
                 let slot = self.drawn[place];
                 self.evict(slot, EvictionReason::Drawn { of }, out);
             }
-            // CLOCK is implemented as a second-chance FIFO queue that reinserts marked entries. This is equivalent to
-            // the usual rotating hand.
+            // CLOCK is implemented as a second-chance FIFO queue that reinserts marked entries.
+            // This is equivalent to the usual rotating hand.
             Policy::Clock => {
                 let mut passed = 0;
                 let mut slot = tail;
@@ -267,14 +304,18 @@ impl Cache {
                     slot = if node.newer == NONE { tail } else { node.newer };
                     passed += 1;
                 }
-                // SIEVE's hand points at the entry that is evicted. Removing that entry moves the hand on to the next
-                // newer one.
+                // SIEVE's hand points at the entry that is evicted. Removing that entry moves the
+                // hand on to the next newer one.
                 self.hand = slot;
                 self.evict(slot, EvictionReason::Unvisited { passed }, out);
             }
             Policy::TwoQ => match self.arena.tail(list::MAIN) {
                 Some(slot) if self.arena.size(list::IN) <= self.limits.first => {
-                    self.evict(slot, EvictionReason::LeastRecentMain { ago: self.age_in_requests(slot) }, out);
+                    self.evict(
+                        slot,
+                        EvictionReason::LeastRecentMain { ago: self.age_in_requests(slot) },
+                        out,
+                    );
                 }
                 _ => self.evict_to_ghost_list(
                     tail,
@@ -297,7 +338,8 @@ impl Cache {
         }
     }
 
-    /// S3-FIFO: evicts the small queue's oldest entry with fewer than two hits. Older entries move to the main queue.
+    /// S3-FIFO: evicts the small queue's oldest entry with fewer than two hits. Older entries move
+    /// to the main queue.
     fn evict_small(&mut self, out: Out) {
         while let Some(slot) = self.arena.tail(list::IN) {
             let node = &mut self.arena.nodes[slot as usize];
@@ -334,11 +376,13 @@ impl Cache {
         f64::from_bits(self.target)
     }
 
-    /// ARC's four cases for a miss (Megiddo & Modha 2003). Afterwards the lists are trimmed to c and 2c, where c is the
-    /// capacity. They can exceed these limits if entries have different sizes or were removed.
+    /// ARC's four cases for a miss (Megiddo & Modha 2003). Afterwards the lists are trimmed to c
+    /// and 2c, where c is the capacity. They can exceed these limits if entries have different
+    /// sizes or were removed.
     fn adapt(&mut self, ghost: Option<(u32, u32)>, key: Key, size: u32, out: Out) {
         let (c, need) = (self.capacity, u64::from(size));
-        let [t1, t2, b1, b2] = [list::T1, list::T2, list::B1, list::B2].map(|list| self.arena.size(list));
+        let [t1, t2, b1, b2] =
+            [list::T1, list::T2, list::B1, list::B2].map(|list| self.arena.size(list));
         if let Some((slot, from)) = ghost {
             let (own, other) = if from == list::B1 { (b1, b2) } else { (b2, b1) };
             let delta = (other as f64 / own as f64).max(1.0) * f64::from(size);
@@ -373,7 +417,10 @@ impl Cache {
     }
 
     fn once_only_reason(&self) -> EvictionReason {
-        EvictionReason::OnceOnly { once: self.arena.size(list::T1), target: (self.target() * 1e3) as u64 }
+        EvictionReason::OnceOnly {
+            once: self.arena.size(list::T1),
+            target: (self.target() * 1e3) as u64,
+        }
     }
 
     fn replace(&mut self, second: bool, out: Out) {
@@ -400,15 +447,16 @@ impl Cache {
             Policy::Arc => {
                 let c = self.capacity;
                 self.trim(list::B1, c.saturating_sub(self.arena.size(list::T1)));
-                let others = [list::T1, list::T2, list::B1].map(|list| self.arena.size(list)).iter().sum();
+                let others =
+                    [list::T1, list::T2, list::B1].map(|list| self.arena.size(list)).iter().sum();
                 self.trim(list::B2, c.saturating_mul(2).saturating_sub(others));
             }
             _ => {}
         }
     }
 
-    /// The next random number (SplitMix64; Steele, Lea & Flood 2014). The generator's state can be hashed together with
-    /// the rest of the cache.
+    /// The next random number (SplitMix64; Steele, Lea & Flood 2014). The generator's state can be
+    /// hashed together with the rest of the cache.
     pub(super) fn draw(&mut self) -> u64 {
         self.chance = self.chance.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let z = self.chance;

@@ -1,8 +1,10 @@
-//! Key popularity in a trace: the rank-frequency distribution, the best-fitting Zipf law, and working set sizes.
+//! Key popularity in a trace: the rank-frequency distribution, the best-fitting Zipf law, and
+//! working set sizes.
 
 use super::Key;
 
-/// `harmonic` sums this many terms exactly and approximates the tail by an integral (midpoint rule, error below 1e-7).
+/// `harmonic` sums this many terms exactly and approximates the tail by an integral (midpoint rule,
+/// error below 1e-7).
 const EXACT: u64 = 1_024;
 
 /// The distribution of requests over keys.
@@ -16,18 +18,19 @@ pub struct Popularity {
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Zipf {
-    /// The exponent of Zipf's law: the request rate of the key of rank r is proportional to r^−exponent. It is from 0
-    /// (all keys equally popular) to 8.
+    /// The exponent of Zipf's law: the request rate of the key of rank r is proportional to
+    /// r^−exponent. It is from 0 (all keys equally popular) to 8.
     pub exponent: f64,
-    /// The Kolmogorov–Smirnov distance: the largest difference between the law's cumulative share of requests and the
-    /// measured one, from 0 to 1.
+    /// The Kolmogorov–Smirnov distance: the largest difference between the law's cumulative share
+    /// of requests and the measured one, from 0 to 1.
     pub off: f64,
 }
 
 impl Popularity {
     /// Takes the number of requests for each key. Keys without requests are ignored.
     pub fn of(counts: &[u32]) -> Popularity {
-        // Build a histogram of request counts: a table for small counts, and a list for the few large ones.
+        // Build a histogram of request counts: a table for small counts, and a list for the few
+        // large ones.
         let mut table = vec![0u32; 1 << 16];
         let mut large: Vec<(u64, u32)> = Vec::new();
         for count in counts.iter().filter(|count| **count > 0) {
@@ -44,15 +47,22 @@ impl Popularity {
                 _ => groups.push((*count as u32, 1)),
             }
         }
-        groups
-            .extend(table.iter().enumerate().rev().filter(|one| *one.1 > 0).map(|(count, keys)| (count as u32, *keys)));
-        let requests = groups.iter().map(|(count, keys)| u64::from(*count) * u64::from(*keys)).sum();
+        groups.extend(
+            table
+                .iter()
+                .enumerate()
+                .rev()
+                .filter(|one| *one.1 > 0)
+                .map(|(count, keys)| (count as u32, *keys)),
+        );
+        let requests =
+            groups.iter().map(|(count, keys)| u64::from(*count) * u64::from(*keys)).sum();
         let keys = groups.iter().map(|group| u64::from(group.1)).sum();
         Popularity { groups, requests, keys }
     }
 
-    /// The corners of the popularity curve, as (rank, requests). A group of equally popular keys has two corners: its
-    /// first and its last rank.
+    /// The corners of the popularity curve, as (rank, requests). A group of equally popular keys
+    /// has two corners: its first and its last rank.
     pub fn rank_frequency_points(&self) -> Vec<(u64, u32)> {
         let (mut out, mut rank) = (Vec::new(), 0);
         for (count, keys) in &self.groups {
@@ -76,13 +86,14 @@ impl Popularity {
         sum as f64 / self.requests.max(1) as f64
     }
 
-    /// The Zipf law with the highest likelihood, taking the measured ranks as given. `None` if there are fewer than two
-    /// keys.
+    /// The Zipf law with the highest likelihood, taking the measured ranks as given. `None` if
+    /// there are fewer than two keys.
     pub fn zipf(&self) -> Option<Zipf> {
         if self.keys < 2 {
             return None;
         }
-        // Sums of logarithms of successive ranks are logarithms of factorials, so no loop over all ranks is needed.
+        // Sums of logarithms of successive ranks are logarithms of factorials, so no loop over all
+        // ranks is needed.
         let (mut sum, mut rank, mut below) = (0.0, 0.0, 0.0);
         for (count, keys) in &self.groups {
             rank += f64::from(*keys);
@@ -114,8 +125,8 @@ impl Popularity {
         let mut rank = 1;
         while rank <= self.keys {
             off = off.max((harmonic(rank, exponent) / all - self.share(rank)).abs());
-            // The Kolmogorov–Smirnov distance is not measured at every rank, to save time: each measured rank is about
-            // a tenth higher than the one before.
+            // The Kolmogorov–Smirnov distance is not measured at every rank, to save time: each
+            // measured rank is about a tenth higher than the one before.
             rank = (rank + rank / 10 + 1).min(if rank < self.keys { self.keys } else { u64::MAX });
         }
         Some(Zipf { exponent, off })
@@ -137,12 +148,16 @@ fn harmonic(n: u64, s: f64) -> f64 {
     }
     let (from, to) = (EXACT as f64 + 0.5, n as f64 + 0.5);
     let (t, span) = (1.0 - s, libm::log(to / from));
-    let rest = if t.abs() < 1e-12 { span } else { libm::exp(t * libm::log(from)) * libm::expm1(t * span) / t };
+    let rest = if t.abs() < 1e-12 {
+        span
+    } else {
+        libm::exp(t * libm::log(from)) * libm::expm1(t * span) / t
+    };
     exact + rest
 }
 
-/// The working set size: the mean number of distinct keys in a sliding window of consecutive requests. Requests can be
-/// added in any order.
+/// The working set size: the mean number of distinct keys in a sliding window of consecutive
+/// requests. Requests can be added in any order.
 #[derive(Clone, Debug)]
 pub struct WorkingSet {
     requests: u64,
@@ -154,24 +169,32 @@ impl WorkingSet {
     /// Tracks window lengths of 100, 1,000, 10,000 … requests, up to the length of the trace.
     pub fn new(requests: u64) -> WorkingSet {
         let lengths = [100, 1_000, 10_000, 100_000, 1_000_000, 10_000_000];
-        WorkingSet { requests, windows: lengths.into_iter().filter(|w| *w <= requests).map(|w| (w, 0)).collect() }
+        WorkingSet {
+            requests,
+            windows: lengths.into_iter().filter(|w| *w <= requests).map(|w| (w, 0)).collect(),
+        }
     }
 
-    /// Adds the request at index `at`; `next` is the index of the next request for the same key. Each window counts
-    /// only its last request for a key, so no key is counted twice.
+    /// Adds the request at index `at`; `next` is the index of the next request for the same key.
+    /// Each window counts only its last request for a key, so no key is counted twice.
     pub fn request(&mut self, at: u64, next: Option<u64>) {
         for (window, sum) in &mut self.windows {
             let first = (at + 1).saturating_sub(*window);
             let end = next.unwrap_or(self.requests);
-            // This request is the last one for its key in every window that starts in `first..last`.
-            let last = (at + 1).min((end + 1).saturating_sub(*window)).min(self.requests - *window + 1);
+            // This request is the last one for its key in every window that starts in
+            // `first..last`.
+            let last =
+                (at + 1).min((end + 1).saturating_sub(*window)).min(self.requests - *window + 1);
             *sum += last.saturating_sub(first);
         }
     }
 
     /// Pairs of (window length, mean number of distinct keys per window).
     pub fn means(&self) -> Vec<(u64, f64)> {
-        self.windows.iter().map(|(w, sum)| (*w, *sum as f64 / (self.requests - w + 1) as f64)).collect()
+        self.windows
+            .iter()
+            .map(|(w, sum)| (*w, *sum as f64 / (self.requests - w + 1) as f64))
+            .collect()
     }
 }
 
@@ -205,9 +228,12 @@ mod tests {
 
     #[test]
     fn finds_the_exponent_again() {
-        for (s, keys, requests) in
-            [(0.0, 500, 200_000), (0.6, 2_000, 200_000), (1.0, 5_000, 400_000), (1.4, 1_000, 100_000)]
-        {
+        for (s, keys, requests) in [
+            (0.0, 500, 200_000),
+            (0.6, 2_000, 200_000),
+            (1.0, 5_000, 400_000),
+            (1.4, 1_000, 100_000),
+        ] {
             let weights: Vec<f64> = (1..=keys).map(|rank| libm::pow(f64::from(rank), -s)).collect();
             let total: f64 = weights.iter().sum();
             let (mut sum, mut chance) = (0.0, stream(5, "zipf"));
@@ -227,12 +253,13 @@ mod tests {
             let popularity = Popularity::of(&counts(&trace, keys as usize + 1));
             assert_eq!(popularity.requests, requests as u64);
             let found = popularity.zipf().unwrap();
-            // Keys are ranked by their measured counts, which makes popular keys look slightly more popular than they
-            // are. The effect is small in this test.
+            // Keys are ranked by their measured counts, which makes popular keys look slightly more
+            // popular than they are. The effect is small in this test.
             assert!((found.exponent - s).abs() < 0.05, "{found:?} for {s}");
             assert!(found.off < 0.03, "{found:?} for {s}");
         }
-        // A distribution unlike Zipf's: 100 keys share half of the requests, 900 keys the other half.
+        // A distribution unlike Zipf's: 100 keys share half of the requests, 900 keys the other
+        // half.
         let half: Vec<u32> = (0..1_000).map(|key| if key < 100 { 900 } else { 100 }).collect();
         assert!(Popularity::of(&half).zipf().unwrap().off > 0.1);
     }

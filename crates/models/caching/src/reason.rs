@@ -1,4 +1,5 @@
-//! Why an entry was evicted, with the numbers needed to explain it to the user. `ago` is always measured in requests.
+//! Why an entry was evicted, with the numbers needed to explain it to the user. `ago` is always
+//! measured in requests.
 
 use sim::decimal;
 
@@ -12,39 +13,45 @@ pub enum EvictionReason {
     LeastRecent { ago: u32 },
     /// MRU evicts the most recently used entry.
     MostRecent { ago: u32 },
-    /// LFU evicts the least frequently used entry. If several entries have the same count, it evicts the one that has
-    /// had this count for the longest time.
+    /// LFU evicts the least frequently used entry. If several entries have the same count, it
+    /// evicts the one that has had this count for the longest time.
     LeastFrequent { count: u32, ago: u32 },
     /// The random policy draws the entry to evict from `of` entries.
     Drawn { of: u32 },
-    /// CLOCK and SIEVE evict an entry that was not requested since the hand last passed it. On its way there, the hand
-    /// has cleared the marks of `passed` other entries.
+    /// CLOCK and SIEVE evict an entry that was not requested since the hand last passed it. On its
+    /// way there, the hand has cleared the marks of `passed` other entries.
     Unvisited { passed: u32 },
     /// 2Q evicts the oldest entry of A1in, the queue of new entries, and remembers its key.
     OldestIn { ago: u32 },
-    /// 2Q evicts the least recently used entry of Am, the list of entries that were requested again.
+    /// 2Q evicts the least recently used entry of Am, the list of entries that were requested
+    /// again.
     LeastRecentMain { ago: u32 },
-    /// ARC evicts the least recently used entry of T1, the list of entries that were requested once. `target` is the
-    /// target size of T1 in thousandths of an entry.
+    /// ARC evicts the least recently used entry of T1, the list of entries that were requested
+    /// once. `target` is the target size of T1 in thousandths of an entry.
     OnceOnly { once: u64, target: u64 },
-    /// ARC evicts the least recently used entry of T2, the list of entries that were requested again.
+    /// ARC evicts the least recently used entry of T2, the list of entries that were requested
+    /// again.
     AskedAgain { once: u64, target: u64 },
-    /// S3-FIFO evicts an entry that reaches the end of the small queue with fewer than two hits, and remembers its key.
+    /// S3-FIFO evicts an entry that reaches the end of the small queue with fewer than two hits,
+    /// and remembers its key.
     SmallQueue { hits: u32 },
-    /// S3-FIFO evicts an entry that reaches the end of the main queue without a hit. Before it, `passed` other entries
-    /// had hits and went round the queue again.
+    /// S3-FIFO evicts an entry that reaches the end of the main queue without a hit. Before it,
+    /// `passed` other entries had hits and went round the queue again.
     MainQueue { passed: u32 },
-    /// W-TinyLFU evicts the entry that left the window, because it was requested no more often than the main part's
-    /// next victim.
+    /// W-TinyLFU evicts the entry that left the window, because it was requested no more often than
+    /// the main part's next victim.
     LostToResident { its: u32, other: u32 },
-    /// W-TinyLFU evicts the main part's next victim, because the entry that left the window was requested more often.
+    /// W-TinyLFU evicts the main part's next victim, because the entry that left the window was
+    /// requested more often.
     LostToNewcomer { its: u32, other: u32 },
-    /// W-TinyLFU evicts the main part's next victim, although the newcomer was requested no more often. One such
-    /// newcomer in 128 is admitted by chance, as a defence against attacks on the hash function.
+    /// W-TinyLFU evicts the main part's next victim, although the newcomer was requested no more
+    /// often. One such newcomer in 128 is admitted by chance, as a defence against attacks on the
+    /// hash function.
     LostToChance { its: u32, other: u32 },
     /// W-TinyLFU evicts the next victim, because no other entry competes with it.
     NextInLine,
-    /// The entry cannot be cached: it is larger than the whole cache, or its key is not below `KEYS`.
+    /// The entry cannot be cached: it is larger than the whole cache, or its key is not below
+    /// `KEYS`.
     TooLarge,
 }
 
@@ -57,12 +64,18 @@ impl EvictionReason {
             n => format!("{n} requests ago"),
         };
         let times = |n: u32| if n == 1 { "once".to_string() } else { format!("{n} times") };
-        let milli = |v: u64| decimal::fixed(v as f64 / 1_000.0, if v.is_multiple_of(1_000) { 0 } else { 2 });
+        let milli = |v: u64| {
+            decimal::fixed(v as f64 / 1_000.0, if v.is_multiple_of(1_000) { 0 } else { 2 })
+        };
         match *self {
             EvictionReason::Oldest { ago } => format!("it came first, {}", past(ago)),
             EvictionReason::Newest { ago } => format!("it came last, {}", past(ago)),
-            EvictionReason::LeastRecent { ago } => format!("the least recently used, last asked for {}", past(ago)),
-            EvictionReason::MostRecent { ago } => format!("the most recently used, asked for {}", past(ago)),
+            EvictionReason::LeastRecent { ago } => {
+                format!("the least recently used, last asked for {}", past(ago))
+            }
+            EvictionReason::MostRecent { ago } => {
+                format!("the most recently used, asked for {}", past(ago))
+            }
             EvictionReason::LeastFrequent { count, ago } => {
                 format!("the least frequently used, asked for {}, last {}", times(count), past(ago))
             }
@@ -79,21 +92,38 @@ impl EvictionReason {
                 format!("the least recently used entry of Am, last asked for {}", past(ago))
             }
             EvictionReason::OnceOnly { once, target } => {
-                format!("the least recently used entry of T1, which holds {once} and should hold {}", milli(target))
+                format!(
+                    "the least recently used entry of T1, which holds {once} and should hold {}",
+                    milli(target)
+                )
             }
             EvictionReason::AskedAgain { once, target } => {
-                format!("the least recently used entry of T2, because T1 holds {once} and may hold {}", milli(target))
+                format!(
+                    "the least recently used entry of T2, because T1 holds {once} and may hold {}",
+                    milli(target)
+                )
             }
-            EvictionReason::SmallQueue { hits: 0 } => "it left the small queue without a hit".into(),
+            EvictionReason::SmallQueue { hits: 0 } => {
+                "it left the small queue without a hit".into()
+            }
             EvictionReason::SmallQueue { hits } => {
                 format!("it left the small queue with {hits} hit, and two are needed")
             }
-            EvictionReason::MainQueue { passed: 0 } => "it reached the end of the main queue without a hit".into(),
+            EvictionReason::MainQueue { passed: 0 } => {
+                "it reached the end of the main queue without a hit".into()
+            }
             EvictionReason::MainQueue { passed } => {
-                format!("it had no hit in the main queue; {passed} others had hits and went round again")
+                format!(
+                    "it had no hit in the main queue; {passed} others had hits and went round \
+                     again"
+                )
             }
             EvictionReason::LostToResident { its, other } => {
-                format!("the sketch counted it {}, and the entry that it would replace {}", times(its), times(other))
+                format!(
+                    "the sketch counted it {}, and the entry that it would replace {}",
+                    times(its),
+                    times(other)
+                )
             }
             EvictionReason::LostToNewcomer { its, other } => {
                 format!("the sketch counted it {}, and the newcomer {}", times(its), times(other))
@@ -103,7 +133,9 @@ impl EvictionReason {
                 times(its),
                 times(other)
             ),
-            EvictionReason::NextInLine => "the next victim, with no other to compare it with".into(),
+            EvictionReason::NextInLine => {
+                "the next victim, with no other to compare it with".into()
+            }
             EvictionReason::TooLarge => "larger than the whole cache".into(),
         }
     }

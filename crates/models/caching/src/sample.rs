@@ -4,13 +4,13 @@ use super::Key;
 use sim::random::stream;
 use sim::zipf::Table;
 
-/// The size of the benchmark's trace: a million requests for at most 100,000 keys. The popularity of the keys follows
-/// Zipf's law with exponent 1.
+/// The size of the benchmark's trace: a million requests for at most 100,000 keys. The popularity
+/// of the keys follows Zipf's law with exponent 1.
 pub const REQUESTS: u32 = 1_000_000;
 pub const KEYS: u32 = 100_000;
 
-/// Random requests whose popularity follows Zipf's law. Keys are numbered in the order in which they first appear. The
-/// second result is the number of different keys.
+/// Random requests whose popularity follows Zipf's law. Keys are numbered in the order in which
+/// they first appear. The second result is the number of different keys.
 pub fn zipf(requests: u32, keys: u32, exponent: f64, seed: u64) -> (Vec<Key>, u64) {
     let popularity = Table::new(keys, exponent);
     let mut numbers = vec![Key::MAX; keys.max(1) as usize];

@@ -1,9 +1,12 @@
-//! W-TinyLFU's frequency sketch: a count-min sketch with four rows of 4-bit counters, sixteen in a word (Einziger,
-//! Friedman & Manes 2017). Its size and its ageing follow Caffeine 3.3, which has other hash functions.
+//! W-TinyLFU's frequency sketch: a count-min sketch with four rows of 4-bit counters, sixteen in a
+//! word (Einziger, Friedman & Manes 2017). Its size and its ageing follow Caffeine 3.3, which has
+//! other hash functions.
 
 /// Seeds of the four hash functions, one for each row.
-const SEEDS: [u64; 4] = [0xc3a5_c85c_97cb_3127, 0xb492_b66f_be98_f273, 0x9ae1_6a3b_2f90_404f, 0xcbf2_9ce4_8422_2325];
-/// Bit masks for a word of sixteen counters: the lowest bit of each counter, and the three lower bits of each.
+const SEEDS: [u64; 4] =
+    [0xc3a5_c85c_97cb_3127, 0xb492_b66f_be98_f273, 0x9ae1_6a3b_2f90_404f, 0xcbf2_9ce4_8422_2325];
+/// Bit masks for a word of sixteen counters: the lowest bit of each counter, and the three lower
+/// bits of each.
 const ONES: u64 = 0x1111_1111_1111_1111;
 const HALVES: u64 = 0x7777_7777_7777_7777;
 /// A smaller cache gets the sketch of a cache with this many entries.
@@ -11,8 +14,8 @@ const FEWEST_ENTRIES: u64 = 256;
 
 #[derive(Clone, Debug, Hash)]
 pub struct Sketch {
-    /// The counters of the sketch. There are none until the cache is half full, since a cache that never fills needs no
-    /// frequencies.
+    /// The counters of the sketch. There are none until the cache is half full, since a cache that
+    /// never fills needs no frequencies.
     table: Vec<u64>,
     /// An odd number by which the hash of each key is multiplied.
     salt: u32,
@@ -26,8 +29,8 @@ impl Sketch {
         Sketch { table: Vec::new(), salt: seed as u32 | 1, counted: 0, sample: 0 }
     }
 
-    /// Makes the table of counters large enough for this many entries. As in Caffeine, all counts are lost if the table
-    /// has to grow.
+    /// Makes the table of counters large enough for this many entries. As in Caffeine, all counts
+    /// are lost if the table has to grow.
     pub fn ensure(&mut self, entries: u64) {
         let entries = entries.clamp(FEWEST_ENTRIES, u64::from(super::arena::KEYS));
         if (self.table.len() as u64) < entries {
@@ -55,8 +58,8 @@ impl Sketch {
         word.wrapping_add(word >> 32) as usize & self.table.len().saturating_sub(1)
     }
 
-    /// The estimated frequency of a key, at most 15. It is never too low, except that all counters are halved from time
-    /// to time.
+    /// The estimated frequency of a key, at most 15. It is never too low, except that all counters
+    /// are halved from time to time.
     pub fn frequency(&self, key: u32) -> u32 {
         let hash = self.spread(key);
         let mut shift = (hash & 3) << 4;

@@ -1,5 +1,6 @@
-//! Simulates LRU caches of many sizes in one pass. A larger LRU cache always holds what a smaller one does (Mattson,
-//! Gecsei, Slutz & Traiger 1970), so a single list of keys, ordered by last use, describes all of them.
+//! Simulates LRU caches of many sizes in one pass. A larger LRU cache always holds what a smaller
+//! one does (Mattson, Gecsei, Slutz & Traiger 1970), so a single list of keys, ordered by last use,
+//! describes all of them.
 
 use super::Key;
 use super::arena::NONE;
@@ -24,8 +25,8 @@ pub struct Stack {
 }
 
 impl Stack {
-    /// The cache sizes must be in ascending order, from 1 or more, and there must be fewer than 255 of them. Keys must
-    /// be below `keys`.
+    /// The cache sizes must be in ascending order, from 1 or more, and there must be fewer than 255
+    /// of them. Keys must be below `keys`.
     pub fn new(keys: usize, sizes: Vec<u64>) -> Stack {
         Stack {
             newer: vec![NONE; keys],
@@ -35,7 +36,8 @@ impl Stack {
             tail: NONE,
             len: 0,
             last: vec![NONE; sizes.len()],
-            // The last counter is for requests that would hit only in a cache larger than all of these.
+            // The last counter is for requests that would hit only in a cache larger than all of
+            // these.
             hits: vec![0; sizes.len() + 1],
             sizes,
             requests: 0,
@@ -53,8 +55,8 @@ impl Stack {
             return;
         }
         let new = within == ABSENT;
-        // Each cache that is too small to hold the requested key evicts its least recently used key. The next newer key
-        // then becomes the least recently used one.
+        // Each cache that is too small to hold the requested key evicts its least recently used
+        // key. The next newer key then becomes the least recently used one.
         for (size, last) in self.last.iter_mut().enumerate().take(at) {
             if *last == NONE {
                 break;

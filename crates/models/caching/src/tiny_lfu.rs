@@ -1,5 +1,5 @@
-//! W-TinyLFU as in Caffeine 3.3: new keys enter a window, and leave it for the main cache only if they are requested
-//! more often than the entry that they would replace.
+//! W-TinyLFU as in Caffeine 3.3: new keys enter a window, and leave it for the main cache only if
+//! they are requested more often than the entry that they would replace.
 
 use super::arena::NONE;
 use super::policies::Out;
@@ -7,8 +7,8 @@ use super::policies::list::{PROBATION, PROTECTED, WINDOW};
 use super::{Cache, EvictionReason, Key};
 
 impl Cache {
-    /// A hit is counted in the sketch, and moves an entry from probation to protected. Hits change nothing until the
-    /// cache has been half full.
+    /// A hit is counted in the sketch, and moves an entry from probation to protected. Hits change
+    /// nothing until the cache has been half full.
     pub(super) fn touch(&mut self, slot: u32) {
         if self.sketch.period() == 0 {
             return;
@@ -35,7 +35,8 @@ impl Cache {
         self.adapt_window(false);
     }
 
-    /// Puts a list's oldest entries on probation until the rest fit, and returns the first that it has moved.
+    /// Puts a list's oldest entries on probation until the rest fit, and returns the first that it
+    /// has moved.
     fn demote_surplus(&mut self, list: u32, room: u64) -> Option<u32> {
         let mut first = None;
         while self.arena.size(list) > room
@@ -47,8 +48,9 @@ impl Cache {
         first
     }
 
-    /// Evicts entries until the rest fit. The candidates are those that have just passed the window, and then those in
-    /// it. Each competes once with the victim, which is the least recently used entry on probation.
+    /// Evicts entries until the rest fit. The candidates are those that have just passed the
+    /// window, and then those in it. Each competes once with the victim, which is the least
+    /// recently used entry on probation.
     pub(super) fn settle(&mut self, oversized: Option<u32>, out: Out) {
         let mut candidate = oversized.or(self.demote_surplus(WINDOW, self.limits.first));
         let mut oldest_in_window = self.arena.tail(WINDOW);
@@ -57,7 +59,11 @@ impl Cache {
             let victim = self.arena.tail(PROBATION);
             let (loser, why) = match (victim, candidate) {
                 (Some(old), Some(new)) if old != new => self.choose_loser(old, new),
-                _ => match victim.or(candidate).or(self.arena.tail(PROTECTED)).or(self.arena.tail(WINDOW)) {
+                _ => match victim
+                    .or(candidate)
+                    .or(self.arena.tail(PROTECTED))
+                    .or(self.arena.tail(WINDOW))
+                {
                     Some(slot) => (slot, EvictionReason::NextInLine),
                     None => break,
                 },
@@ -68,10 +74,11 @@ impl Cache {
         }
     }
 
-    /// Now and then, a newcomer that was not requested more often is admitted by chance, as a defence against attacks
-    /// on the hash function: one time in 128, if its frequency is above 5.
+    /// Now and then, a newcomer that was not requested more often is admitted by chance, as a
+    /// defence against attacks on the hash function: one time in 128, if its frequency is above 5.
     fn choose_loser(&mut self, old: u32, new: u32) -> (u32, EvictionReason) {
-        let [its, other] = [old, new].map(|slot| self.sketch.frequency(self.arena.nodes[slot as usize].key));
+        let [its, other] =
+            [old, new].map(|slot| self.sketch.frequency(self.arena.nodes[slot as usize].key));
         if other > its {
             return (old, EvictionReason::LostToNewcomer { its, other });
         }
@@ -91,7 +98,8 @@ impl Cache {
         self.demote_surplus(WINDOW, self.limits.first);
         while growth > 0
             && let Some(slot) = self.arena.tail(PROBATION)
-            && self.arena.size(WINDOW) + u64::from(self.arena.nodes[slot as usize].size) <= self.limits.first
+            && self.arena.size(WINDOW) + u64::from(self.arena.nodes[slot as usize].size)
+                <= self.limits.first
         {
             self.arena.shift(slot, WINDOW);
         }

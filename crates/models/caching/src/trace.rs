@@ -1,5 +1,5 @@
-//! Stores each request of a trace as one number. A plain key number is a read; the two highest bits mark writes and
-//! deletions.
+//! Stores each request of a trace as one number. A plain key number is a read; the two highest bits
+//! mark writes and deletions.
 
 use super::{Cache, Key};
 
@@ -37,8 +37,8 @@ pub const fn decoded(request: u32) -> (Op, Key) {
 #[derive(Clone, Debug)]
 pub struct Replay {
     cache: Cache,
-    /// For each key, whether a read that missed has just inserted it. If a write follows, the application is filling
-    /// the cache, and the write does not count as another use.
+    /// For each key, whether a read that missed has just inserted it. If a write follows, the
+    /// application is filling the cache, and the write does not count as another use.
     fresh: Vec<bool>,
 }
 
@@ -51,7 +51,11 @@ impl Replay {
     /// Handles a request. Returns whether it is a read that misses the cache.
     pub fn misses(&mut self, request: u32) -> bool {
         let (op, key) = decoded(request);
-        let fresh = self.fresh.get_mut(key as usize).map(|fresh| std::mem::replace(fresh, false)).unwrap_or_default();
+        let fresh = self
+            .fresh
+            .get_mut(key as usize)
+            .map(|fresh| std::mem::replace(fresh, false))
+            .unwrap_or_default();
         match op {
             Op::Read => {
                 let missed = !self.cache.request(key);
@@ -61,7 +65,8 @@ impl Replay {
                 missed
             }
             Op::Write => {
-                // The entry that was inserted after the missed read may have been evicted since, or never admitted.
+                // The entry that was inserted after the missed read may have been evicted since, or
+                // never admitted.
                 if !(fresh && self.cache.contains(key)) {
                     self.cache.request(key);
                 }

@@ -19,21 +19,29 @@ pub fn warning(sheet: &Sheet, i: usize) -> Option<String> {
     if let Some(doubt) = sheet.doubt_about_sum(i) {
         return Some(doubt);
     }
-    let is_labelled_note = line.name.is_some() && !line.text.contains('=') && matches!(expr.kind, Kind::Literal(_));
+    let is_labelled_note =
+        line.name.is_some() && !line.text.contains('=') && matches!(expr.kind, Kind::Literal(_));
     // In `DAU: 100M (20%)`, the share says where the amount comes from.
-    let names_its_share = line.calculation().ends_with("%)") && !line.calculation().contains(['+', '-']);
-    if is_labelled_note && (names_its_share || !sheet.lines.iter().any(|other| other.uses.contains(&i))) {
+    let names_its_share =
+        line.calculation().ends_with("%)") && !line.calculation().contains(['+', '-']);
+    if is_labelled_note
+        && (names_its_share || !sheet.lines.iter().any(|other| other.uses.contains(&i)))
+    {
         return None;
     }
     if dim.exponent(&Base::Data) > 1 {
         return Some("two sizes are multiplied: one of them is probably a count".into());
     }
-    if dim.exponent(&Base::Data) == 1 && dim.exponent(&Base::Dollar) + dim.exponent(&Base::Euro) == 1 {
-        return Some("a size is multiplied by money: write what the price is for, such as $0.09/GB".into());
-    }
-    if let Some(word) = words(line.calculation())
-        .find(|it| units::unit(it).is_some() && sheet.find(it).is_none() && sheet.defined_in_list(it).is_some())
+    if dim.exponent(&Base::Data) == 1
+        && dim.exponent(&Base::Dollar) + dim.exponent(&Base::Euro) == 1
     {
+        return Some(
+            "a size is multiplied by money: write what the price is for, such as $0.09/GB".into(),
+        );
+    }
+    if let Some(word) = words(line.calculation()).find(|it| {
+        units::unit(it).is_some() && sheet.find(it).is_none() && sheet.defined_in_list(it).is_some()
+    }) {
         return Some(["“", word, "” is read as a unit: define it in a line of its own"].concat());
     }
     let nodes = expr.nodes();
@@ -58,13 +66,23 @@ pub fn warning(sheet: &Sheet, i: usize) -> Option<String> {
 fn of_literal(literal: &Literal, source: &str, has_data: bool) -> Option<String> {
     let text = source.trim_start_matches(['$', '€', '(']);
     let Ok((number, rest)) = Number::at_start(text, Separators::Typed) else {
-        let is_like_name = units::unit(source).is_some() && ["qps", "rps", "days", "months", "years"].contains(&source);
-        return is_like_name.then(|| format!("no line is called “{source}”, so it is read as 1 {}", singular(source)));
+        let is_like_name = units::unit(source).is_some()
+            && ["qps", "rps", "days", "months", "years"].contains(&source);
+        return is_like_name.then(|| {
+            format!("no line is called “{source}”, so it is read as 1 {}", singular(source))
+        });
     };
     let digits = &text[..text.len() - rest.len()];
-    if number.alternative.is_some() && digits.contains('.') && digits.ends_with('0') && !literal.percent {
+    if number.alternative.is_some()
+        && digits.contains('.')
+        && digits.ends_with('0')
+        && !literal.percent
+    {
         let decimal = digits.trim_end_matches('0').trim_end_matches('.');
-        return Some(format!("“{digits}” is read as {decimal}: for thousands, write {}", digits.replace('.', ",")));
+        return Some(format!(
+            "“{digits}” is read as {decimal}: for thousands, write {}",
+            digits.replace('.', ",")
+        ));
     }
     if rest == "B" && literal.low < 10.0 && (digits == "1" || digits.contains('.')) {
         return Some(format!("“{text}” is read as bytes: for billions, write {digits} billion"));
@@ -73,14 +91,19 @@ fn of_literal(literal: &Literal, source: &str, has_data: bool) -> Option<String>
     if let Some(noun) = rest.split([' ', '/']).find(|word| has_noun && hides_number(word)) {
         return Some(format!("“{noun}” is read as one word: put an operator before its number"));
     }
-    let may_be_size = rest.trim_start().starts_with("B ") && literal.low >= LIKELY_BYTES && literal.unit.dim.is_count();
-    (may_be_size && !has_data)
-        .then(|| format!("“{digits} B” is read as {digits} billion: for a size, write {digits} bytes"))
+    let may_be_size = rest.trim_start().starts_with("B ")
+        && literal.low >= LIKELY_BYTES
+        && literal.unit.dim.is_count();
+    (may_be_size && !has_data).then(|| {
+        format!("“{digits} B” is read as {digits} billion: for a size, write {digits} bytes")
+    })
 }
 
 /// As `users5` and `day2h` do, but not `tier1` or `S3`.
 fn hides_number(noun: &str) -> bool {
-    let Some((word, _)) = noun.split_once(|letter: char| letter.is_ascii_digit()) else { return false };
+    let Some((word, _)) = noun.split_once(|letter: char| letter.is_ascii_digit()) else {
+        return false;
+    };
     noun != "s3" && (word.ends_with(['s', 'x']) || units::unit(word).is_some())
 }
 
@@ -90,7 +113,9 @@ fn fraction_before_unit(source: &str) -> Option<String> {
     let fraction = before.rsplit(' ').next()?;
     let is_proper = matches!(fraction.as_bytes(), [above @ b'1'..=b'3', b'/', below @ b'2'..=b'4'] if above < below);
     units::unit(word).filter(|_| is_proper)?;
-    Some(format!("“{fraction} {word}” divides by {word}: for a part of it, write {fraction} × 1 {word}"))
+    Some(format!(
+        "“{fraction} {word}” divides by {word}: for a part of it, write {fraction} × 1 {word}"
+    ))
 }
 
 /// Finds a number in what was taken for a remark, as in `10 TB (3 replicas)`.
@@ -101,20 +126,31 @@ fn unused_number(line: &Line, nodes: &[&Expr]) -> Option<String> {
     };
     let text = line.calculation();
     let is_unused = |at: &usize| {
-        let begins_word = text[..*at].trim_end_matches('x').ends_with([' ', '(', '~', '×', '*', '+', '/', '$']);
-        begins_word && !text[..=*at].ends_with("in 1") && !is_used(line.parts.calculation.start + at)
+        let begins_word =
+            text[..*at].trim_end_matches('x').ends_with([' ', '(', '~', '×', '*', '+', '/', '$']);
+        begins_word
+            && !text[..=*at].ends_with("in 1")
+            && !is_used(line.parts.calculation.start + at)
     };
-    let at = text.match_indices(|letter: char| letter.is_ascii_digit()).map(|(at, _)| at).find(is_unused)?;
+    let at = text
+        .match_indices(|letter: char| letter.is_ascii_digit())
+        .map(|(at, _)| at)
+        .find(is_unused)?;
     let number = text[at..].split([' ', ')']).next()?;
-    Some(format!("“{number}” is not part of the result: put an operator before it, or # before the remark"))
+    Some(format!(
+        "“{number}” is not part of the result: put an operator before it, or # before the remark"
+    ))
 }
 
 /// Finds an operator that was taken for a bullet or for the start of a remark.
 fn unused_operator(line: &Line) -> Option<String> {
-    let is_number = |text: &str| Number::parse(text.trim_end_matches('%'), Separators::Typed).is_ok();
+    let is_number =
+        |text: &str| Number::parse(text.trim_end_matches('%'), Separators::Typed).is_ok();
     let before = line.text.get(..line.parts.calculation.start)?.trim();
     if ["+", "-", "*"].contains(&before) && is_number(line.calculation()) {
-        return Some(format!("“{before}” is read as a bullet: to go on from a line, write its name first"));
+        return Some(format!(
+            "“{before}” is read as a bullet: to go on from a line, write its name first"
+        ));
     }
     let after = line.text.get(line.parts.calculation.end..)?.trim().strip_prefix("//")?;
     is_number(after).then(|| "“//” begins a remark: to divide, write /".into())

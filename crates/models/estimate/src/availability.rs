@@ -8,8 +8,8 @@ pub const MONTH: f64 = YEAR / 12.0;
 pub const WEEK: f64 = 7.0 * DAY;
 pub const DAY: f64 = 86_400.0;
 
-/// A reliability block: one component or a group of components. Values are the fraction of time *down*, because
-/// computing 1 − 0.99999 would lose precision.
+/// A reliability block: one component or a group of components. Values are the fraction of time
+/// *down*, because computing 1 − 0.99999 would lose precision.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Block {
     /// The share of time that the part is down.
@@ -22,8 +22,8 @@ pub enum Block {
     Of(usize, Vec<Block>),
 }
 
-/// The fraction of time that a component is down: MTTR / (MTBF + MTTR). The mean time between failures and the mean
-/// time to repair must be in the same unit. NaN if both are 0.
+/// The fraction of time that a component is down: MTTR / (MTBF + MTTR). The mean time between
+/// failures and the mean time to repair must be in the same unit. NaN if both are 0.
 pub fn down_of(mtbf: f64, mttr: f64) -> f64 {
     mttr / (mtbf + mttr)
 }
@@ -33,7 +33,8 @@ impl Block {
     pub fn downtime(&self) -> f64 {
         match self {
             Block::Part(downtime) => downtime.clamp(0.0, 1.0),
-            // Equivalent to multiplying the availabilities, but working with the small downtimes preserves precision.
+            // Equivalent to multiplying the availabilities, but working with the small downtimes
+            // preserves precision.
             Block::Series(parts) => in_series(&downs(parts)),
             Block::Parallel(parts) if parts.is_empty() => 0.0,
             Block::Parallel(parts) => parts.iter().map(Block::downtime).product(),
@@ -54,7 +55,8 @@ pub fn in_series(downs: &[f64]) -> f64 {
 /// Probabilities below this one count as 0: an availability of 60 nines.
 const NEVER: f64 = 1e-60;
 
-/// The probability that fewer than `needed` components are up, given each one's probability of being down.
+/// The probability that fewer than `needed` components are up, given each one's probability of
+/// being down.
 pub fn too_few(needed: usize, downs: &[f64]) -> f64 {
     let Some(spare) = downs.len().checked_sub(needed) else { return 1.0 };
     // Entry k is the probability that exactly k of the parts that were added so far are down.
@@ -68,7 +70,8 @@ pub fn too_few(needed: usize, downs: &[f64]) -> f64 {
             *entry = one_less * downtime + before * (1.0 - downtime);
             one_less = before;
         }
-        // Drop negligible probabilities from the tail. With hundreds of components, this is 30 times as fast.
+        // Drop negligible probabilities from the tail. With hundreds of components, this is 30
+        // times as fast.
         while chance.last().is_some_and(|entry| *entry < NEVER) {
             chance.pop();
         }
@@ -95,7 +98,8 @@ mod tests {
         let parts = || vec![Block::Part(0.01), Block::Part(0.02), Block::Part(0.005)];
         assert!(near(Block::Of(3, parts()).downtime(), Block::Series(parts()).downtime()));
         assert!(near(Block::Of(1, parts()).downtime(), Block::Parallel(parts()).downtime()));
-        // If two of three parts are needed, the downtime is the sum of all cases in which two or three parts are down.
+        // If two of three parts are needed, the downtime is the sum of all cases in which two or
+        // three parts are down.
         let (a, b, c) = (0.01, 0.02, 0.005);
         let two = a * b * (1.0 - c) + a * c * (1.0 - b) + b * c * (1.0 - a) + a * b * c;
         assert!(near(Block::Of(2, parts()).downtime(), two));

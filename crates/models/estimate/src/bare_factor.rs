@@ -1,5 +1,5 @@
-//! Warns of a plain number that probably stands for a unit, as in `50 GB/day × 365`. Values keep their units, so the
-//! result is not what a pocket calculator gives.
+//! Warns of a plain number that probably stands for a unit, as in `50 GB/day × 365`. Values keep
+//! their units, so the result is not what a pocket calculator gives.
 
 use super::compile::value_of;
 use super::notepad::{is_among, says, words};
@@ -29,10 +29,9 @@ pub fn warning(sheet: &Sheet, i: usize) -> Option<String> {
     let nodes = line.parsed.as_ref()?.expr.nodes();
     let has_unit = |list: &str| {
         let lines = sheet.dependencies(i);
-        sheet
-            .literals
-            .iter()
-            .any(|(of, it)| it.unit.words.iter().any(|(word, _)| is_among(word, list)) && lines.contains(of))
+        sheet.literals.iter().any(|(of, it)| {
+            it.unit.words.iter().any(|(word, _)| is_among(word, list)) && lines.contains(of)
+        })
     };
     let changes_period = || {
         PERIODS.iter().any(|period| says(name, period) && !has_unit(period))
@@ -47,18 +46,33 @@ pub fn warning(sheet: &Sheet, i: usize) -> Option<String> {
             && match number {
                 8.0 if divides => result.time == 0 && has_unit("bit kbit Mbit Gbit"),
                 8.0 => says(name, "bits bps kbps mbps gbps"),
-                1e3 | 1_024.0 | 1e6 | 1e9 | 1e12 => says(name, "kb mb gb tb pb mib gib tib kbps mbps gbps"),
+                1e3 | 1_024.0 | 1e6 | 1e9 | 1e12 => {
+                    says(name, "kb mb gb tb pb mib gib tib kbps mbps gbps")
+                }
                 _ => false,
             };
         let converts_period = result.time == -1 && is_among(text, CALENDAR) && changes_period();
         let advice = if converts_size || converts_period && divides {
-            ["values keep their units: leave out ", text, " if it only converts, and end the line with “in” and a unit"]
-        } else if divides && number > 1.0 && result != Dimension::NONE && is_among(words(name).next()?, MACHINES) {
+            [
+                "values keep their units: leave out ",
+                text,
+                " if it only converts, and end the line with “in” and a unit",
+            ]
+        } else if divides
+            && number > 1.0
+            && result != Dimension::NONE
+            && is_among(words(name).next()?, MACHINES)
+        {
             ["this is not a number of machines: give “", text, "” its unit"]
         } else if !divides && result.time == -1 {
             let unit = match text {
                 "365" => " days",
-                "30" if line.uses.iter().chain([&i]).any(|it| sheet.lines[*it].calculation().contains("B/day")) => {
+                "30" if line
+                    .uses
+                    .iter()
+                    .chain([&i])
+                    .any(|it| sheet.lines[*it].calculation().contains("B/day")) =>
+                {
                     " days"
                 }
                 "720" | "730" | "8760" if has_unit("h hr hour") => " hours",

@@ -12,15 +12,18 @@ pub enum Call {
     Log2,
     Log10,
     Sqrt,
-    /// The number of digits needed for a given count of unique ids in a given base: `digits(365 billion, 62)` is 7.
+    /// The number of digits needed for a given count of unique ids in a given base:
+    /// `digits(365 billion, 62)` is 7.
     Digits,
     /// The availability of a system that needs all of its parts.
     Series,
     /// The availability of a system that needs only one of its parts.
     Parallel,
-    /// The availability of a system that needs a given number of its parts: `of(2; a; b; c)` needs two of three.
+    /// The availability of a system that needs a given number of its parts: `of(2; a; b; c)` needs
+    /// two of three.
     Of,
-    /// The availability from the mean time between failures and the mean time to repair: `up(1000 h; 2 h)`.
+    /// The availability from the mean time between failures and the mean time to repair:
+    /// `up(1000 h; 2 h)`.
     Up,
     /// How many nines an availability has: 3 for 99.9%.
     Nines,
@@ -28,10 +31,12 @@ pub enum Call {
     Downtime,
 }
 
-/// The maximum number of function arguments. With more, `of()` would be too slow to recalculate on every keystroke.
+/// The maximum number of function arguments. With more, `of()` would be too slow to recalculate on
+/// every keystroke.
 const MAX_VALUES: usize = 1_000;
 
-/// A function's signature: (name, variant, minimum arguments, maximum arguments, hint shown for too few arguments).
+/// A function's signature: (name, variant, minimum arguments, maximum arguments, hint shown for too
+/// few arguments).
 type Row = (&'static str, Call, usize, usize, &'static str);
 
 const ROWS: &[Row] = &[
@@ -46,7 +51,13 @@ const ROWS: &[Row] = &[
     ("digits", Call::Digits, 2, 2, "how many different things, and the base"),
     ("series", Call::Series, 1, MAX_VALUES, "one availability or more"),
     ("parallel", Call::Parallel, 1, MAX_VALUES, "one availability or more"),
-    ("of", Call::Of, 2, MAX_VALUES, "how many are needed, and the availability of each: of(2; a; b; c)"),
+    (
+        "of",
+        Call::Of,
+        2,
+        MAX_VALUES,
+        "how many are needed, and the availability of each: of(2; a; b; c)",
+    ),
     ("up", Call::Up, 2, 2, "the time between failures and the time to repair: up(1000 h; 2 h)"),
     ("nines", Call::Nines, 1, 1, "one availability"),
     ("downtime", Call::Downtime, 1, 1, "one availability"),
@@ -73,7 +84,8 @@ impl Call {
             _ if *most == MAX_VALUES && given > MAX_VALUES => {
                 let given = super::number::words(given as f64);
                 Some(format!(
-                    "“{name}” takes 1,000 values at most, and these are {given}: put some into a line of their own"
+                    "“{name}” takes 1,000 values at most, and these are {given}: put some into a \
+                     line of their own"
                 ))
             }
             _ => Some(format!("“{name}” takes {wants}")),
@@ -84,13 +96,14 @@ impl Call {
         matches!(self, Call::Ceil | Call::Floor | Call::Round)
     }
 
-    /// Whether the result of the function is an availability. Such a result is stored as the share of time that the
-    /// system is down.
+    /// Whether the result of the function is an availability. Such a result is stored as the share
+    /// of time that the system is down.
     pub fn is_availability(self) -> bool {
         matches!(self, Call::Series | Call::Parallel | Call::Of | Call::Up)
     }
 
-    /// Whether the function takes availabilities. They are passed as shares of time that a part is down.
+    /// Whether the function takes availabilities. They are passed as shares of time that a part is
+    /// down.
     pub fn takes_availabilities(self) -> bool {
         matches!(self, Call::Series | Call::Parallel | Call::Of | Call::Nines | Call::Downtime)
     }
@@ -100,12 +113,13 @@ fn is_share(v: f64) -> bool {
     (0.0..=1.0).contains(&v)
 }
 
-/// Evaluates a function; NaN if it is undefined for these arguments. Rounding functions take the size of the unit to
-/// round to as a second argument.
+/// Evaluates a function; NaN if it is undefined for these arguments. Rounding functions take the
+/// size of the unit to round to as a second argument.
 pub fn called(call: Call, given: &[f64]) -> f64 {
     let first = given.first().copied().unwrap_or(f64::NAN);
     let second = given.get(1).copied().unwrap_or(f64::NAN);
-    // Snap near-integers before rounding, so that floating-point error cannot make `ceil` add a whole server.
+    // Snap near-integers before rounding, so that floating-point error cannot make `ceil` add a
+    // whole server.
     let near_whole = |v: f64| {
         let near = libm::round(v);
         if (v - near).abs() <= near.abs() * 1e-12 { near } else { v }
@@ -132,12 +146,15 @@ pub fn called(call: Call, given: &[f64]) -> f64 {
             }
             places
         }
-        Call::Series | Call::Parallel if !given.iter().all(|downtime| is_share(*downtime)) => f64::NAN,
+        Call::Series | Call::Parallel if !given.iter().all(|downtime| is_share(*downtime)) => {
+            f64::NAN
+        }
         Call::Series => availability::in_series(given),
         Call::Parallel => given.iter().product(),
         Call::Of => {
             let parts = given.get(1..).unwrap_or_default();
-            let possible = (0.0..=parts.len() as f64).contains(&first) && libm::trunc(first) == first;
+            let possible =
+                (0.0..=parts.len() as f64).contains(&first) && libm::trunc(first) == first;
             match possible && parts.iter().all(|downtime| is_share(*downtime)) {
                 true => availability::too_few(first as usize, parts),
                 false => f64::NAN,

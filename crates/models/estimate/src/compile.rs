@@ -15,8 +15,8 @@ pub struct Outcome {
     pub dim: Dim,
     /// Whether the line has a range, or uses a line that has one.
     pub has_range: bool,
-    /// For an availability, the fraction of time that the system is down. Stored separately, because computing
-    /// `1 - value` would lose precision.
+    /// For an availability, the fraction of time that the system is down. Stored separately,
+    /// because computing `1 - value` would lose precision.
     pub downtime: Option<f64>,
 }
 
@@ -27,8 +27,14 @@ pub trait Scope {
     fn is_percent(&self, line: usize) -> bool;
     /// The size of the unit in which a line is rounded.
     fn unit_size(&self, line: usize) -> Option<f64>;
-    /// Compiles the list price that `expr` names, for the `amount` on top of the stack. `None` if it names none.
-    fn load_price(&self, _expr: &Expr, _amount: &Dim, _program: &mut Vec<Op>) -> Option<Result<Dim, Fault>> {
+    /// Compiles the list price that `expr` names, for the `amount` on top of the stack. `None` if
+    /// it names none.
+    fn load_price(
+        &self,
+        _expr: &Expr,
+        _amount: &Dim,
+        _program: &mut Vec<Op>,
+    ) -> Option<Result<Dim, Fault>> {
         None
     }
     fn is_price(&self, _expr: &Expr) -> bool {
@@ -44,21 +50,32 @@ pub struct Compiled {
     pub outcome: Result<Outcome, Fault>,
 }
 
-/// The program numbers its literals from `first_literal`. `parsed`, which comes from `text`, is rewritten to what was
-/// calculated.
-pub fn compile(parsed: &mut Parsed, text: &str, scope: &dyn Scope, first_literal: usize) -> Compiled {
+/// The program numbers its literals from `first_literal`. `parsed`, which comes from `text`, is
+/// rewritten to what was calculated.
+pub fn compile(
+    parsed: &mut Parsed,
+    text: &str,
+    scope: &dyn Scope,
+    first_literal: usize,
+) -> Compiled {
     let inferred = infer(&mut parsed.expr, text, scope);
     let mut compiler = Compiler::new(scope, Some(parsed), first_literal);
     let is_availability = compiler.is_availability(&parsed.expr);
-    let dim = if is_availability { compiler.compile_downtime(&parsed.expr) } else { compiler.compile(&parsed.expr) };
+    let dim = if is_availability {
+        compiler.compile_downtime(&parsed.expr)
+    } else {
+        compiler.compile(&parsed.expr)
+    };
     let stored = compiler.run(&compiler.program);
     let Compiler { program, literals, has_range, .. } = compiler;
     let outcome = inferred.and(dim).and_then(|dim| {
         let whole = |why: String| Fault { from: parsed.expr.from, to: parsed.expr.to, why };
         if let Some(unit) = &mut parsed.shown_in {
-            let suits = unit.dim.is_comparable_to(&dim) || unit.is_percent() && dim.is_ratio_of_counts();
+            let suits =
+                unit.dim.is_comparable_to(&dim) || unit.is_percent() && dim.is_ratio_of_counts();
             if !suits {
-                let fault = whole(format!("{} cannot be shown in {}", dim.words(), unit.dim.words()));
+                let fault =
+                    whole(format!("{} cannot be shown in {}", dim.words(), unit.dim.words()));
                 *unit = units::with_nouns_of(unit, &dim).ok_or(fault)?;
             }
         }
@@ -89,18 +106,30 @@ struct Compiler<'a> {
 
 impl<'a> Compiler<'a> {
     fn new(scope: &'a dyn Scope, parsed: Option<&'a Parsed>, first_literal: usize) -> Self {
-        Compiler { scope, parsed, first_literal, program: Vec::new(), literals: Vec::new(), has_range: false }
+        Compiler {
+            scope,
+            parsed,
+            first_literal,
+            program: Vec::new(),
+            literals: Vec::new(),
+            has_range: false,
+        }
     }
 
     fn run(&self, program: &[Op]) -> f64 {
-        let stored = |line| self.scope.outcome(line).map_or(f64::NAN, |used| used.downtime.unwrap_or(used.value));
+        let stored = |line| {
+            self.scope.outcome(line).map_or(f64::NAN, |used| used.downtime.unwrap_or(used.value))
+        };
         run(program, &stored, &|id| self.literals[id - self.first_literal].at(0.5))
     }
 
     /// Puts the stored result of a line on the stack.
     fn load(&mut self, name: &str, expr: &Expr) -> Result<&'a Outcome, Fault> {
         let fault = |why: String| Fault { from: expr.from, to: expr.to, why };
-        let line = self.scope.find(name).ok_or_else(|| fault(format!("“{name}” is not a number or a known name")))?;
+        let line = self
+            .scope
+            .find(name)
+            .ok_or_else(|| fault(format!("“{name}” is not a number or a known name")))?;
         self.program.push(Op::Line(line));
         let Some(outcome) = self.scope.outcome(line) else {
             return Err(fault(format!("“{name}” has no value yet: see line {}", line + 1)));
@@ -127,8 +156,8 @@ impl<'a> Compiler<'a> {
                 if outcome.downtime.is_some() {
                     self.program.push(Op::OneMinus);
                 }
-                // Use the referenced line's dimension as displayed: 3 students × 40 GB is plain bytes, so
-                // `students` must not reappear in later results.
+                // Use the referenced line's dimension as displayed: 3 students × 40 GB is plain
+                // bytes, so `students` must not reappear in later results.
                 Ok(outcome.dim.without_counts())
             }
             Kind::Negative(inner) => {
@@ -138,17 +167,26 @@ impl<'a> Compiler<'a> {
             }
             Kind::Add(a, b) | Kind::Sub(a, b) => {
                 let (left, right) = (self.compile(a)?, self.compile(b)?);
-                let (op, word) =
-                    if matches!(expr.kind, Kind::Add(..)) { (Op::Add, "added") } else { (Op::Sub, "subtracted") };
+                let (op, word) = if matches!(expr.kind, Kind::Add(..)) {
+                    (Op::Add, "added")
+                } else {
+                    (Op::Sub, "subtracted")
+                };
                 self.program.push(op);
                 match left.common(&right) {
                     Some(dim) => Ok(dim),
-                    None => fault(format!("{} and {} cannot be {word}", left.words(), right.words())),
+                    None => {
+                        fault(format!("{} and {} cannot be {word}", left.words(), right.words()))
+                    }
                 }
             }
             Kind::Mul(amount, price) | Kind::Mul(price, amount) if self.scope.is_price(price) => {
                 let amount = self.compile(amount)?;
-                let price = self.scope.load_price(price, &amount, &mut self.program).transpose()?.unwrap_or_default();
+                let price = self
+                    .scope
+                    .load_price(price, &amount, &mut self.program)
+                    .transpose()?
+                    .unwrap_or_default();
                 self.program.push(Op::Mul);
                 Ok(amount.times(&price))
             }
@@ -163,14 +201,20 @@ impl<'a> Compiler<'a> {
                 let power = self.compile(exponent)?;
                 self.program.push(Op::Power);
                 if !power.is_plain() {
-                    return fault(format!("an exponent must be a plain number, not {}", power.words()));
+                    return fault(format!(
+                        "an exponent must be a plain number, not {}",
+                        power.words()
+                    ));
                 }
                 if dim.is_plain() {
                     return Ok(dim);
                 }
                 match as_whole_number(exponent) {
                     Some(n) => Ok(dim.power(n)),
-                    None => fault(format!("{} can only be raised to a whole number from −9 to 9", dim.words())),
+                    None => fault(format!(
+                        "{} can only be raised to a whole number from −9 to 9",
+                        dim.words()
+                    )),
                 }
             }
             Kind::Call(call, _) if call.is_availability() => {
@@ -188,34 +232,52 @@ impl<'a> Compiler<'a> {
                 }
                 let first = dims.first().cloned().unwrap_or_default();
                 let unit = match given.first().filter(|_| call.rounds()) {
-                    Some(of) => self.rounding_unit(expr, of, &first, self.program.get(from..).unwrap_or_default()),
+                    Some(of) => self.rounding_unit(
+                        expr,
+                        of,
+                        &first,
+                        self.program.get(from..).unwrap_or_default(),
+                    ),
                     None => 1.0,
                 };
                 if unit == 1.0 {
                     self.program.push(Op::Call(*call, given.len()));
                 } else {
-                    self.program.extend([Op::Size(unit.to_bits()), Op::Call(*call, given.len() + 1)]);
+                    self.program
+                        .extend([Op::Size(unit.to_bits()), Op::Call(*call, given.len() + 1)]);
                 }
                 match call {
-                    Call::Min | Call::Max => dims.iter().try_fold(first, |all, next| match all.common(next) {
-                        Some(dim) => Ok(dim),
-                        None => fault(format!("{} and {} cannot be compared", all.words(), next.words())),
-                    }),
+                    Call::Min | Call::Max => {
+                        dims.iter().try_fold(first, |all, next| match all.common(next) {
+                            Some(dim) => Ok(dim),
+                            None => fault(format!(
+                                "{} and {} cannot be compared",
+                                all.words(),
+                                next.words()
+                            )),
+                        })
+                    }
                     Call::Ceil | Call::Floor | Call::Round => Ok(first),
-                    Call::Log2 | Call::Log10 | Call::Digits if dims.iter().all(Dim::is_count) => Ok(Dim::plain()),
+                    Call::Log2 | Call::Log10 | Call::Digits if dims.iter().all(Dim::is_count) => {
+                        Ok(Dim::plain())
+                    }
                     Call::Sqrt | Call::Nines | Call::Downtime if first.is_plain() => Ok(first),
-                    _ => fault(format!("this function takes a plain number, not {}", first.words())),
+                    _ => {
+                        fault(format!("this function takes a plain number, not {}", first.words()))
+                    }
                 }
             }
         }
     }
 
-    /// The size of the unit in which a function such as `ceil` rounds. This is the unit in which the result is shown,
-    /// so `ceil(2.4 TB)` is 3 TB. For counted things, it is 1.
+    /// The size of the unit in which a function such as `ceil` rounds. This is the unit in which
+    /// the result is shown, so `ceil(2.4 TB)` is 3 TB. For counted things, it is 1.
     fn rounding_unit(&self, call: &Expr, of: &Expr, dim: &Dim, program: &[Op]) -> f64 {
-        let whole = self.parsed.filter(|parsed| (parsed.expr.from, parsed.expr.to) == (call.from, call.to));
-        if let Some(unit) =
-            whole.and_then(|parsed| parsed.shown_in.as_ref()).filter(|unit| unit.dim.is_comparable_to(dim))
+        let whole =
+            self.parsed.filter(|parsed| (parsed.expr.from, parsed.expr.to) == (call.from, call.to));
+        if let Some(unit) = whole
+            .and_then(|parsed| parsed.shown_in.as_ref())
+            .filter(|unit| unit.dim.is_comparable_to(dim))
         {
             return unit.factor;
         }
@@ -228,23 +290,30 @@ impl<'a> Compiler<'a> {
             _ => None,
         };
         let value = self.run(program);
-        of_line.unwrap_or_else(|| if value.is_finite() { show::size(&show::show(value, dim)) } else { 1.0 })
+        of_line.unwrap_or_else(|| {
+            if value.is_finite() { show::size(&show::show(value, dim)) } else { 1.0 }
+        })
     }
 
     /// Whether the result of an expression is an availability, which is stored as a downtime.
     fn is_availability(&self, expr: &Expr) -> bool {
         match &expr.kind {
             Kind::Call(call, _) => call.is_availability(),
-            Kind::Name(name) => self.scope.find(name).and_then(|line| self.scope.outcome(line)?.downtime).is_some(),
+            Kind::Name(name) => {
+                self.scope.find(name).and_then(|line| self.scope.outcome(line)?.downtime).is_some()
+            }
             _ => false,
         }
     }
 
-    /// Compiles an availability expression to compute its downtime (1 − availability), which preserves precision.
+    /// Compiles an availability expression to compute its downtime (1 − availability), which
+    /// preserves precision.
     fn compile_downtime(&mut self, expr: &Expr) -> Result<Dim, Fault> {
         let fault = |why: String| Err(Fault { from: expr.from, to: expr.to, why });
         match &expr.kind {
-            Kind::Name(name) if self.is_availability(expr) => self.load(name, expr).map(|_| Dim::plain()),
+            Kind::Name(name) if self.is_availability(expr) => {
+                self.load(name, expr).map(|_| Dim::plain())
+            }
             Kind::Call(Call::Up, given) => {
                 let mut dims = Vec::new();
                 for value in given {
@@ -252,7 +321,9 @@ impl<'a> Compiler<'a> {
                 }
                 self.program.push(Op::Call(Call::Up, given.len()));
                 match dims.iter().find(|dim| **dim != Dim::of(Base::Time)) {
-                    Some(other) => fault(format!("this function takes two times, not {}", other.words())),
+                    Some(other) => {
+                        fault(format!("this function takes two times, not {}", other.words()))
+                    }
                     None => Ok(Dim::plain()),
                 }
             }
@@ -263,7 +334,10 @@ impl<'a> Compiler<'a> {
                         false => self.compile_downtime(value)?,
                     };
                     if !dim.is_plain() {
-                        return fault(format!("an availability is a plain number such as 99.9%, not {}", dim.words()));
+                        return fault(format!(
+                            "an availability is a plain number such as 99.9%, not {}",
+                            dim.words()
+                        ));
                     }
                 }
                 self.program.push(Op::Call(*call, given.len()));
@@ -287,17 +361,21 @@ fn reason_for_no_number(expr: &Expr) -> String {
     let text = match &expr.kind {
         Kind::Call(Call::Of, parts) => {
             let given = parts.len().saturating_sub(1);
-            if let Some(needed) = parts.first().and_then(needed).filter(|needed| *needed > given as f64) {
+            if let Some(needed) =
+                parts.first().and_then(needed).filter(|needed| *needed > given as f64)
+            {
                 let needed = super::number::digits(needed);
                 return format!(
-                    "{needed} parts must be up, but only {given} is listed: list the availability of every part, such as \
-                     of(2; 99%; 99%; 98%) for two of three parts"
+                    "{needed} parts must be up, but only {given} is listed: list the availability \
+                     of every part, such as of(2; 99%; 99%; 98%) for two of three parts"
                 );
             }
-            "write how many parts must be up, and then each availability from 0 to 100%, such as of(2; 99%; 99%; 98%) for two of \
-             three parts"
+            "write how many parts must be up, and then each availability from 0 to 100%, such as \
+             of(2; 99%; 99%; 98%) for two of three parts"
         }
-        Kind::Call(call, _) if call.takes_availabilities() => "an availability must be at least 0% and below 100%",
+        Kind::Call(call, _) if call.takes_availabilities() => {
+            "an availability must be at least 0% and below 100%"
+        }
         _ => "this divides by zero, or its result is too large",
     };
     text.into()

@@ -13,8 +13,8 @@ pub enum Base {
     /// Money in US dollars.
     Dollar,
     Euro,
-    /// Things that are counted, such as users, requests or servers. Each noun is a dimension of its own, in the
-    /// singular.
+    /// Things that are counted, such as users, requests or servers. Each noun is a dimension of its
+    /// own, in the singular.
     Thing(Box<str>),
 }
 
@@ -24,7 +24,9 @@ pub struct Dim(Vec<(Base, i16)>);
 
 impl From<Dimension> for Dim {
     fn from(dimension: Dimension) -> Dim {
-        Dim::of(Base::Time).power(dimension.time.into()).with(&Dim::of(Base::Data), dimension.data.into())
+        Dim::of(Base::Time)
+            .power(dimension.time.into())
+            .with(&Dim::of(Base::Data), dimension.data.into())
     }
 }
 
@@ -81,12 +83,15 @@ impl Dim {
         Dim::plain().with(self, exponent)
     }
 
-    /// Drops counted nouns from the numerator if it also contains time, data or money, so that 800 posts × 8 B is plain
-    /// bytes. Nouns in the denominator are kept, because they still have to cancel.
+    /// Drops counted nouns from the numerator if it also contains time, data or money, so that 800
+    /// posts × 8 B is plain bytes. Nouns in the denominator are kept, because they still have to
+    /// cancel.
     pub fn without_counts(&self) -> Dim {
         // Only the numerator matters here, so that `requests/s` keeps its noun.
-        let measures = self.0.iter().any(|(base, exponent)| *exponent > 0 && !matches!(base, Base::Thing(_)));
-        let kept = |(base, exponent): &&(Base, i16)| *exponent < 0 || !matches!(base, Base::Thing(_));
+        let measures =
+            self.0.iter().any(|(base, exponent)| *exponent > 0 && !matches!(base, Base::Thing(_)));
+        let kept =
+            |(base, exponent): &&(Base, i16)| *exponent < 0 || !matches!(base, Base::Thing(_));
         if measures { Dim(self.0.iter().filter(kept).cloned().collect()) } else { self.clone() }
     }
 
@@ -107,17 +112,19 @@ impl Dim {
         self.nouns().count() == self.0.len()
     }
 
-    /// The dimension of a sum or a maximum, if there is one. In `10 servers + 2`, the noun is said once, and reads and
-    /// writes add up to requests.
+    /// The dimension of a sum or a maximum, if there is one. In `10 servers + 2`, the noun is said
+    /// once, and reads and writes add up to requests.
     pub(crate) fn common(&self, other: &Dim) -> Option<Dim> {
         if self.is_comparable_to(other) {
             return Some(if self == other { self.clone() } else { self.without_counts() });
         }
         let measure = self.without_nouns();
-        let only_counts = |dim: &Dim| dim.nouns().all(|(_, power)| power > 0) || dim.is_ratio_of_counts();
+        let only_counts =
+            |dim: &Dim| dim.nouns().all(|(_, power)| power > 0) || dim.is_ratio_of_counts();
         let are_requests = |dim: &Dim| {
-            dim.nouns()
-                .all(|(noun, power)| power == 1 && is_among(noun, "request query read write operation transaction"))
+            dim.nouns().all(|(noun, power)| {
+                power == 1 && is_among(noun, "request query read write operation transaction")
+            })
         };
         if measure != other.without_nouns() || !only_counts(self) || !only_counts(other) {
             None
@@ -137,11 +144,13 @@ impl Dim {
         self.without_counts() == other.without_counts()
     }
 
-    /// Whether this is the dimension of a ratio of counts, such as clicks per query. People read such ratios in per
-    /// cent.
+    /// Whether this is the dimension of a ratio of counts, such as clicks per query. People read
+    /// such ratios in per cent.
     pub fn is_ratio_of_counts(&self) -> bool {
         let counted = self.0.iter().all(|(base, _)| matches!(base, Base::Thing(_)));
-        counted && !self.0.is_empty() && self.0.iter().map(|(_, exponent)| i32::from(*exponent)).sum::<i32>() == 0
+        counted
+            && !self.0.is_empty()
+            && self.0.iter().map(|(_, exponent)| i32::from(*exponent)).sum::<i32>() == 0
     }
 
     /// The dimension in words: “bytes per second”, “a plain number”.
@@ -166,10 +175,18 @@ impl Dim {
             1 => text,
             n => format!("{text}^{n}"),
         };
-        let over: Vec<String> =
-            self.0.iter().filter(|part| part.1 > 0).map(|(base, n)| power(name(base, true), *n)).collect();
-        let under: Vec<String> =
-            self.0.iter().filter(|part| part.1 < 0).map(|(base, n)| power(name(base, false), *n)).collect();
+        let over: Vec<String> = self
+            .0
+            .iter()
+            .filter(|part| part.1 > 0)
+            .map(|(base, n)| power(name(base, true), *n))
+            .collect();
+        let under: Vec<String> = self
+            .0
+            .iter()
+            .filter(|part| part.1 < 0)
+            .map(|(base, n)| power(name(base, false), *n))
+            .collect();
         let over = if over.is_empty() { "something".to_string() } else { over.join("·") };
         if under.is_empty() { over } else { format!("{over} per {}", under.join(" per ")) }
     }
@@ -181,7 +198,9 @@ pub fn singular(noun: &str) -> String {
         return noun.into();
     }
     let long = noun.chars().count() > 3;
-    if let Some(stem) = noun.strip_suffix("ies").filter(|_| long && !is_among(noun, "movies cookies")) {
+    if let Some(stem) =
+        noun.strip_suffix("ies").filter(|_| long && !is_among(noun, "movies cookies"))
+    {
         return format!("{stem}y");
     }
     // In the singular, “caches” loses one letter and “boxes” loses two.
@@ -191,7 +210,11 @@ pub fn singular(noun: &str) -> String {
         }
     }
     match noun.strip_suffix('s') {
-        Some(stem) if long && !noun.ends_with("ss") && !noun.ends_with("us") && !noun.ends_with("is") => stem.into(),
+        Some(stem)
+            if long && !noun.ends_with("ss") && !noun.ends_with("us") && !noun.ends_with("is") =>
+        {
+            stem.into()
+        }
         _ => noun.into(),
     }
 }
@@ -229,19 +252,28 @@ mod tests {
     fn what_is_only_counted_does_not_hinder() {
         let list = thing("post").times(&Dim::of(Base::Data));
         assert!(list.is_comparable_to(&Dim::of(Base::Data)));
-        assert!(!list.over(&thing("user")).is_comparable_to(&Dim::of(Base::Data)), "what it is per has to cancel");
+        assert!(
+            !list.over(&thing("user")).is_comparable_to(&Dim::of(Base::Data)),
+            "what it is per has to cancel"
+        );
         assert!(!thing("request").is_comparable_to(&thing("user")));
         assert!(
-            !thing("request").over(&Dim::of(Base::Time)).is_comparable_to(&thing("user").over(&Dim::of(Base::Time)))
+            !thing("request")
+                .over(&Dim::of(Base::Time))
+                .is_comparable_to(&thing("user").over(&Dim::of(Base::Time)))
         );
         assert!(!thing("request").is_comparable_to(&Dim::plain()));
     }
 
     #[test]
     fn nouns_have_a_plural() {
-        for (one, many) in
-            [("user", "users"), ("query", "queries"), ("box", "boxes"), ("cache", "caches"), ("day", "days")]
-        {
+        for (one, many) in [
+            ("user", "users"),
+            ("query", "queries"),
+            ("box", "boxes"),
+            ("cache", "caches"),
+            ("day", "days"),
+        ] {
             assert_eq!(singular(many), one);
             assert_eq!(singular(one), one);
             assert_eq!(plural(one), many);

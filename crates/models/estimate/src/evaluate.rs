@@ -1,4 +1,5 @@
-//! Evaluates one expression, such as `23 MB / 64 KB × 33 ms`, without the code for sheets, notes or sampling.
+//! Evaluates one expression, such as `23 MB / 64 KB × 33 ms`, without the code for sheets, notes or
+//! sampling.
 
 use super::compile::{Outcome, Scope, compile};
 use super::dim::Dim;
@@ -22,7 +23,8 @@ pub struct Variable<'a> {
 pub struct Evaluation {
     /// In bytes and seconds; 0.2 for `20%`. A range counts as its middle.
     pub value: f64,
-    /// The value if comma and point are swapped, as in `1.700` and `1,700`, if that is valid and different.
+    /// The value if comma and point are swapped, as in `1.700` and `1,700`, if that is valid and
+    /// different.
     pub alternative: Option<f64>,
     pub dimension: Dimension,
     /// The dimension with money and counted nouns.
@@ -34,7 +36,8 @@ pub struct Evaluation {
 }
 
 impl Evaluation {
-    /// What the result counts, or is per, in the singular. A noun may be a misspelt unit, so the caller must check it.
+    /// What the result counts, or is per, in the singular. A noun may be a misspelt unit, so the
+    /// caller must check it.
     pub fn nouns(&self) -> impl Iterator<Item = &str> {
         self.dim.nouns().map(|(noun, _)| noun)
     }
@@ -46,7 +49,8 @@ pub fn evaluate(text: &str) -> Result<Evaluation, Fault> {
 }
 
 pub fn evaluate_with(text: &str, variables: &[Variable]) -> Result<Evaluation, Fault> {
-    let names = Vec::from_iter(variables.iter().zip(0..).map(|(variable, index)| (variable.name, index)));
+    let names =
+        Vec::from_iter(variables.iter().zip(0..).map(|(variable, index)| (variable.name, index)));
     let outcomes = variables.iter().map(|variable| Outcome {
         value: variable.value,
         dim: variable.dimension.into(),
@@ -58,7 +62,10 @@ pub fn evaluate_with(text: &str, variables: &[Variable]) -> Result<Evaluation, F
     let swapped = scope.evaluate(text, Reading { swaps_separators: true, ..Reading::default() });
     Ok(Evaluation {
         value: outcome.value,
-        alternative: swapped.ok().map(|(_, other)| other.value).filter(|other| *other != outcome.value),
+        alternative: swapped
+            .ok()
+            .map(|(_, other)| other.value)
+            .filter(|other| *other != outcome.value),
         dimension: outcome.dim.dimension(),
         dim: outcome.dim,
         has_range: outcome.has_range,
@@ -76,8 +83,8 @@ pub struct Term<'a> {
     pub is_percent: bool,
 }
 
-/// Evaluates a sum, a product with powers, or the arguments of `function` if that is not empty. It needs no parser,
-/// which keeps the download small.
+/// Evaluates a sum, a product with powers, or the arguments of `function` if that is not empty. It
+/// needs no parser, which keeps the download small.
 pub fn calculate(function: &str, terms: &[Term]) -> Result<(f64, Dimension), Fault> {
     let fault = |why: &str| Fault { from: 0, to: 0, why: why.into() };
     if function.is_empty() && terms.len() > MAX_OPERATORS + 1 {
@@ -103,14 +110,20 @@ pub fn calculate(function: &str, terms: &[Term]) -> Result<(f64, Dimension), Fau
         "" => arguments.pop().ok_or_else(|| fault("there is nothing to calculate"))?,
         _ => Expr::call(function, arguments, 0..0)?,
     };
-    let outcome = compile(&mut Parsed { expr, shown_in: None }, "", &Variables::default(), 0).outcome?;
+    let outcome =
+        compile(&mut Parsed { expr, shown_in: None }, "", &Variables::default(), 0).outcome?;
     Ok((outcome.value, outcome.dim.dimension()))
 }
 
 fn power(base: &Term, exponents: &[Term]) -> Expr {
     let unit = Unit { dim: base.dimension.into(), ..Unit::none() };
     let node = |kind| Expr { kind, from: 0, to: 0 };
-    let base = node(Kind::Literal(Literal { low: base.amount, high: base.amount, unit, percent: base.is_percent }));
+    let base = node(Kind::Literal(Literal {
+        low: base.amount,
+        high: base.amount,
+        unit,
+        percent: base.is_percent,
+    }));
     let Some((first, others)) = exponents.split_first() else { return base };
     node(Kind::Power(base.into(), power(first, others).into()))
 }
@@ -125,7 +138,8 @@ impl Variables {
     fn evaluate(&self, text: &str, reading: Reading) -> Result<(Parsed, Outcome), Fault> {
         let mut parsed = parse(text, 0..text.len(), &self.names, reading)?;
         // Only a sheet can warn of a number in a remark.
-        let remark = text.get(parsed.expr.to..).and_then(|rest| rest.split_once('(')).unwrap_or_default().1;
+        let remark =
+            text.get(parsed.expr.to..).and_then(|rest| rest.split_once('(')).unwrap_or_default().1;
         if remark.contains(|letter: char| letter.is_ascii_digit()) {
             let why = "an operator such as × or + is missing before these brackets".into();
             return Err(Fault { from: text.len() - remark.len() - 1, to: text.len(), why });

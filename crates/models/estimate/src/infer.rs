@@ -1,5 +1,6 @@
-//! Rewrites operators whose meaning depends on their operands: `10 TB + 25%` becomes `10 TB × (1 + 25%)`, and
-//! `1 TB at 100 MB/s` a division. The steps of a calculation then show how it was read.
+//! Rewrites operators whose meaning depends on their operands: `10 TB + 25%` becomes
+//! `10 TB × (1 + 25%)`, and `1 TB at 100 MB/s` a division. The steps of a calculation then show how
+//! it was read.
 
 use super::compile::{Scope, value_of};
 use super::dim::{Base, Dim};
@@ -8,14 +9,16 @@ use super::parse::{Expr, Fault, Kind};
 use super::shorthand::is_among;
 
 /// Nouns for what has a rate of its own, as in `10 servers at 500/s`.
-pub const ACTORS: &str = "user dau customer client device sensor server node host machine instance worker consumer \
-                      producer shard partition broker core thread pod";
-/// A calculated plain number below this is a factor such as `1 + growth`, to which per cent are added as points.
+pub const ACTORS: &str = "user dau customer client device sensor server node host machine \
+                          instance worker consumer producer shard partition broker core thread pod";
+/// A calculated plain number below this is a factor such as `1 + growth`, to which per cent are
+/// added as points.
 const LARGEST_FACTOR: f64 = 2.0;
 
 /// The byte ranges of `expr` refer to `text`.
 pub fn infer(expr: &mut Expr, text: &str, scope: &dyn Scope) -> Result<(), Fault> {
-    let operator = if matches!(expr.kind, Kind::Sub(..)) { Operator::Subtract } else { Operator::Add };
+    let operator =
+        if matches!(expr.kind, Kind::Sub(..)) { Operator::Subtract } else { Operator::Add };
     expr.operands_mut().into_iter().try_for_each(|operand| infer(operand, text, scope))?;
     match &expr.kind {
         Kind::Add(a, b) | Kind::Sub(a, b) if is_percent(b, scope) && !is_share(a, scope)? => {
@@ -28,7 +31,8 @@ pub fn infer(expr: &mut Expr, text: &str, scope: &dyn Scope) -> Result<(), Fault
         }
         Kind::Mul(a, b) => {
             let Some(word) = preposition(a, b, text) else { return Ok(()) };
-            let Some(operator) = meaning(word, &value_of(a, scope)?.1, &value_of(b, scope)?.1) else {
+            let Some(operator) = meaning(word, &value_of(a, scope)?.1, &value_of(b, scope)?.1)
+            else {
                 let why = format!("“{word}” may multiply or divide here: write × or /");
                 return Err(Fault { from: a.to, to: b.from, why });
             };
@@ -48,9 +52,11 @@ pub fn preposition<'a>(left: &Expr, right: &Expr, text: &'a str) -> Option<&'a s
 
 /// The operator with which units cancel. If none do, only the word can tell.
 fn meaning(word: &str, left: &Dim, right: &Dim) -> Option<Operator> {
-    let agreement = |(base, power): &(Base, i16)| i32::from(power.signum() * right.exponent(base).signum());
+    let agreement =
+        |(base, power): &(Base, i16)| i32::from(power.signum() * right.exponent(base).signum());
     let shared: i32 = left.parts().iter().map(agreement).sum();
-    let is_actor = |(base, _): &(Base, i16)| matches!(base, Base::Thing(noun) if is_among(noun, ACTORS));
+    let is_actor =
+        |(base, _): &(Base, i16)| matches!(base, Base::Thing(noun) if is_among(noun, ACTORS));
     let is_rate = |dim: &Dim| dim.without_nouns() == quantity::Dimension::RATE.into();
     let is_of_each = match is_rate(right) {
         true => left.parts().iter().any(is_actor),
@@ -60,7 +66,9 @@ fn meaning(word: &str, left: &Dim, right: &Dim) -> Option<Operator> {
         _ if shared < 0 => Some(Operator::Multiply),
         "over" | "in" => Some(Operator::Divide),
         "for" => None,
-        _ if shared > 0 && (left.dimension().data == right.dimension().data) => Some(Operator::Divide),
+        _ if shared > 0 && (left.dimension().data == right.dimension().data) => {
+            Some(Operator::Divide)
+        }
         _ if shared == 0 && is_of_each => Some(Operator::Multiply),
         _ => None,
     }

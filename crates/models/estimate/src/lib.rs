@@ -1,10 +1,11 @@
-//! Back-of-the-envelope estimates: a sheet of named quantities with units, checked for their dimensions.
+//! Back-of-the-envelope estimates: a sheet of named quantities with units, checked for their
+//! dimensions.
 //!
-//! A line is `name = expression`, and an expression has numbers with units (`300 M users`, `2 posts/user/day`,
-//! `50..80 GB`), names of other lines, `+ − × ÷ ^`, parentheses and a few functions; `in GB/day` at its end says how to
-//! show it. `ceil`, `floor` and `round` round in the unit that is shown. `20% of users` and `3x average` are products.
-//! Decimal prefixes are powers of 1,000 (kB), binary ones of 1,024 (KiB); a year has 365 days, and a month is a twelfth
-//! of a year.
+//! A line is `name = expression`, and an expression has numbers with units (`300 M users`,
+//! `2 posts/user/day`, `50..80 GB`), names of other lines, `+ − × ÷ ^`, parentheses and a few
+//! functions; `in GB/day` at its end says how to show it. `ceil`, `floor` and `round` round in the
+//! unit that is shown. `20% of users` and `3x average` are products. Decimal prefixes are powers of
+//! 1,000 (kB), binary ones of 1,024 (KiB); a year has 365 days, and a month is a twelfth of a year.
 
 mod ambiguity;
 mod amount;
@@ -52,7 +53,8 @@ pub use rough::{Rough, roughly};
 pub use sample::{Sampler, Spread, Swing, tornado};
 pub use sheet::{Claim, Line, MOST_LINES, MOST_WIDE, Price, Sheet, Tier, Unused};
 pub use show::{
-    Shown, count, literal_shown, percent, show, show_in, shown, shown_as, shown_briefly, size as unit_size,
+    Shown, count, literal_shown, percent, show, show_in, shown, shown_as, shown_briefly,
+    size as unit_size,
 };
 pub use solve::solve;
 pub use units::{Unit, is_counted};

@@ -14,7 +14,8 @@ pub struct TextLimit {
 
 impl TextLimit {
     pub fn check(self, text: &str) -> Result<(), String> {
-        let sizes = [(text.lines().count(), self.lines, "lines"), (text.len(), self.bytes, "bytes")];
+        let sizes =
+            [(text.lines().count(), self.lines, "lines"), (text.len(), self.bytes, "bytes")];
         match sizes.into_iter().find(|(size, most, _)| size > most) {
             Some((size, most, unit)) => Err(format!(
                 "the text has {} {unit}, and only {} fit; split it into several",
@@ -25,9 +26,14 @@ impl TextLimit {
         }
     }
 
-    /// As much of a text as passes `check`, so that it can be edited further. A remark marks the cut.
+    /// As much of a text as passes `check`, so that it can be edited further. A remark marks the
+    /// cut.
     pub fn clip(self, text: &str) -> Cow<'_, str> {
-        if self.check(text).is_ok() { text.into() } else { clipped(text, self.lines - 1, self.bytes - REMARK_BYTES) }
+        if self.check(text).is_ok() {
+            text.into()
+        } else {
+            clipped(text, self.lines - 1, self.bytes - REMARK_BYTES)
+        }
     }
 }
 

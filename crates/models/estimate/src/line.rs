@@ -1,5 +1,5 @@
-//! Splits an input line into name, calculation and result. Accepts forms such as `peak = 2 × 3,500 = 7,000`,
-//! `- Daily active users: 10 M # a comment`, and table rows.
+//! Splits an input line into name, calculation and result. Accepts forms such as
+//! `peak = 2 × 3,500 = 7,000`, `- Daily active users: 10 M # a comment`, and table rows.
 
 use super::units;
 use sim::spelling::Lowercase;
@@ -9,7 +9,8 @@ use std::ops::Range;
 /// The byte ranges of the name, the calculation and the result within a line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Parts {
-    /// The name before “=”. The range is empty if the name is missing; `None` if the line needs no name.
+    /// The name before “=”. The range is empty if the name is missing; `None` if the line needs no
+    /// name.
     pub name: Option<Range<usize>>,
     pub calculation: Range<usize>,
     /// The result that the user wrote after a second `=`, such as the 6 in `a = 2 × 3 = 6`.
@@ -23,7 +24,8 @@ impl Parts {
     }
 }
 
-/// Truncates oversized input and appends a notice, so that a large file pasted by mistake cannot freeze the page.
+/// Truncates oversized input and appends a notice, so that a large file pasted by mistake cannot
+/// freeze the page.
 pub fn clipped(text: &str, most_lines: usize, most_bytes: usize) -> Cow<'_, str> {
     let mut end = text.len().min(most_bytes);
     while !text.is_char_boundary(end) {
@@ -42,7 +44,8 @@ pub fn clipped(text: &str, most_lines: usize, most_bytes: usize) -> Cow<'_, str>
 
 /// The byte offset at which a line's comment begins: at `#`, or at `//` after a space.
 pub fn remark_at(line: &str) -> usize {
-    let slashes = |(at, _): &(usize, &str)| line[..*at].chars().next_back().is_none_or(char::is_whitespace);
+    let slashes =
+        |(at, _): &(usize, &str)| line[..*at].chars().next_back().is_none_or(char::is_whitespace);
     let slashes = line.match_indices("//").find(slashes).map_or(line.len(), |(at, _)| at);
     line.find('#').unwrap_or(line.len()).min(slashes)
 }
@@ -52,7 +55,8 @@ pub fn without_remark(line: &str) -> &str {
     line.get(..remark_at(line)).unwrap_or(line)
 }
 
-/// Whether a character is whitespace, or one of the invisible characters often found in pasted text.
+/// Whether a character is whitespace, or one of the invisible characters often found in pasted
+/// text.
 fn is_gap(letter: char) -> bool {
     letter.is_whitespace() || ['\u{feff}', '\u{200b}', '\u{200e}'].contains(&letter)
 }
@@ -64,25 +68,34 @@ fn trimmed(line: &str, range: Range<usize>) -> Range<usize> {
     from..(from + text.trim_matches(is_gap).len())
 }
 
-/// If a line begins with a bullet (`-`, `•`), a number (`1.`, `2)`) or a checkbox (`[x]`), finds where the text after
-/// it begins.
+/// If a line begins with a bullet (`-`, `•`), a number (`1.`, `2)`) or a checkbox (`[x]`), finds
+/// where the text after it begins.
 pub fn after_bullet(line: &str, from: usize) -> usize {
     let rest = line.get(from..).unwrap_or_default();
     let word = rest.split(char::is_whitespace).next().unwrap_or_default();
-    let number = word.trim_start_matches(['(', '[']).strip_suffix(['.', ')', ']']).unwrap_or_default();
-    let numbered = (1..=3).contains(&number.len()) && number.bytes().all(|byte| byte.is_ascii_digit());
-    let bullet =
-        ["-", "*", "+", "•", "·", "◦", "▪", "‣", "–", "—", ">", "[", "[]", "[x]", "[X]", "]", "☐", "☑"].contains(&word);
+    let number =
+        word.trim_start_matches(['(', '[']).strip_suffix(['.', ')', ']']).unwrap_or_default();
+    let numbered =
+        (1..=3).contains(&number.len()) && number.bytes().all(|byte| byte.is_ascii_digit());
+    let bullet = [
+        "-", "*", "+", "•", "·", "◦", "▪", "‣", "–", "—", ">", "[", "[]", "[x]", "[X]", "]", "☐",
+        "☑",
+    ]
+    .contains(&word);
     let is_operand = rest[word.len()..]
         .trim_start()
         .strip_prefix(['*', '×', '/', '+', '-', 'x', '@'])
-        .is_some_and(|next| next.starts_with(' ') && is_figure(next.trim_start_matches([' ', '(', '-'])));
+        .is_some_and(|next| {
+            next.starts_with(' ') && is_figure(next.trim_start_matches([' ', '(', '-']))
+        });
     if (numbered && !is_operand || bullet) && word.len() < rest.len() {
         return after_bullet(line, trimmed(line, from + word.len()..line.len()).start);
     }
     // Signs such as `•` are always bullets, even without a space after them.
     let sign = rest.chars().next().filter(|sign| "•◦▪‣☐☑".contains(*sign));
-    sign.map_or(from, |sign| after_bullet(line, trimmed(line, from + sign.len_utf8()..line.len()).start))
+    sign.map_or(from, |sign| {
+        after_bullet(line, trimmed(line, from + sign.len_utf8()..line.len()).start)
+    })
 }
 
 /// The separators accepted between a name, its calculation and the result.
@@ -110,29 +123,35 @@ pub fn equals(text: &str) -> Vec<(usize, usize)> {
     found
 }
 
-/// Finds the colon between a name and its calculation. Ignores the colons in `100:1`, `read:write ratio` and URLs.
+/// Finds the colon between a name and its calculation. Ignores the colons in `100:1`,
+/// `read:write ratio` and URLs.
 pub fn colon(text: &str) -> Option<usize> {
     let stands = |(at, _): &(usize, &str)| {
         let (before, after) = (text[..*at].chars().next_back(), text[at + 1..].chars().next());
         let figure = |letter: char| letter.is_ascii_digit() || "~$€*".contains(letter);
-        after.is_none_or(|after| after.is_whitespace() || figure(after) && !before.is_some_and(|b| b.is_ascii_digit()))
+        after.is_none_or(|after| {
+            after.is_whitespace() || figure(after) && !before.is_some_and(|b| b.is_ascii_digit())
+        })
     };
     text.match_indices(':').find(stands).map(|(at, _)| at)
 }
 
 /// Whether a text begins with a number, perhaps after signs such as `~` or `$`.
 pub fn is_figure(text: &str) -> bool {
-    text.trim_start_matches([' ', '*', '~', '<', '$', '€', '.']).starts_with(|letter: char| letter.is_ascii_digit())
+    text.trim_start_matches([' ', '*', '~', '<', '$', '€', '.'])
+        .starts_with(|letter: char| letter.is_ascii_digit())
 }
 
-/// Whether the text before `=` is a calculation rather than a name, as in `10 M × 20 = 200 M` or `1 day = 86,400 s`.
+/// Whether the text before `=` is a calculation rather than a name, as in `10 M × 20 = 200 M` or
+/// `1 day = 86,400 s`.
 fn is_calculation(text: &str, result: &str) -> bool {
     let text = text.trim_matches(['*', ' ', '`']);
     let divides = text.split('/').skip(1).any(is_figure);
     if text.contains(['*', '×', '÷', '^']) || divides {
         return true;
     }
-    let digits = text.trim_start_matches(|letter: char| letter.is_ascii_digit() || ",. ".contains(letter));
+    let digits =
+        text.trim_start_matches(|letter: char| letter.is_ascii_digit() || ",. ".contains(letter));
     let amount = digits.len() < text.len() && digits.chars().all(char::is_alphabetic);
     amount && is_figure(result) && !result.contains(['*', '×', '÷', '^', '+'])
 }
@@ -152,14 +171,17 @@ pub fn parts(line: &str) -> Parts {
     }
     let mut found = match signs.first() {
         Some(first) => with_equals(text, *first, &signs),
-        None => {
-            with_colon(text).or_else(|| cells(text)).unwrap_or(Parts { calculation: 0..text.len(), ..Parts::default() })
-        }
+        None => with_colon(text)
+            .or_else(|| cells(text))
+            .unwrap_or(Parts { calculation: 0..text.len(), ..Parts::default() }),
     };
     let moved = |range: Range<usize>| range.start + from..range.end + from;
     found.name = found.name.map(|name| without_markup(line, moved(name)));
     found.calculation = without_markup(line, moved(found.calculation));
-    found.result = found.result.map(|result| without_markup(line, moved(result))).filter(|result| !result.is_empty());
+    found.result = found
+        .result
+        .map(|result| without_markup(line, moved(result)))
+        .filter(|result| !result.is_empty());
     found
 }
 
@@ -175,7 +197,11 @@ fn with_equals(text: &str, first: (usize, usize), signs: &[(usize, usize)]) -> P
     if let Some(at) = colon(before) {
         let between = &before[at + 1..];
         if is_calculation(between, "") {
-            return Parts { name: Some(0..at), calculation: at + 1..first.0, result: last_of(last) };
+            return Parts {
+                name: Some(0..at),
+                calculation: at + 1..first.0,
+                result: last_of(last),
+            };
         }
         if !between.trim().is_empty() {
             return Parts { name: Some(at + 1..first.0), calculation: next, result: last };
@@ -188,7 +214,8 @@ fn with_equals(text: &str, first: (usize, usize), signs: &[(usize, usize)]) -> P
     Parts { name: Some(0..first.0), calculation: next, result: last }
 }
 
-/// Splits a line such as `dau: 10 M` at its colon. If nothing follows the colon, the line is a heading.
+/// Splits a line such as `dau: 10 M` at its colon. If nothing follows the colon, the line is a
+/// heading.
 fn with_colon(text: &str) -> Option<Parts> {
     let at = colon(text)?;
     let empty = text[at + 1..].trim_matches(['*', ' ', '`']).is_empty();
@@ -196,8 +223,8 @@ fn with_colon(text: &str) -> Option<Parts> {
     Some(Parts { name, calculation: if empty { at..at } else { at + 1..text.len() }, result: None })
 }
 
-/// Finds the name and the calculation in a line that is a row of a table. Bars, tabs or several spaces separate the
-/// cells.
+/// Finds the name and the calculation in a line that is a row of a table. Bars, tabs or several
+/// spaces separate the cells.
 fn cells(text: &str) -> Option<Parts> {
     let between = ["|", "\t", "  "].into_iter().find(|sign| text.contains(sign))?;
     let mut from = 0;
@@ -208,9 +235,13 @@ fn cells(text: &str) -> Option<Parts> {
     });
     let mut filled = all.by_ref().filter(|cell| !cell.is_empty());
     let (name, amount) = (filled.next()?, filled.next());
-    let named = text[name.clone()].starts_with(|letter: char| letter.is_alphabetic() || letter == '*');
+    let named =
+        text[name.clone()].starts_with(|letter: char| letter.is_alphabetic() || letter == '*');
     let operator = ["x", "X", "per", "in", "of", "to", "as"];
-    let joined = text[name.clone()].split_whitespace().next_back().is_some_and(|word| operator.contains(&word));
+    let joined = text[name.clone()]
+        .split_whitespace()
+        .next_back()
+        .is_some_and(|word| operator.contains(&word));
     let calculates = between == "  "
         && (text[name.clone()].contains(['+', '-', '−', '/', '÷', '×', '^', '('])
             || text[name.clone()].ends_with(" *"));
@@ -224,28 +255,35 @@ fn cells(text: &str) -> Option<Parts> {
         _ => amount,
     });
     let is_value = |cell: &str| {
-        is_figure(cell) || between == "|" && [" * ", " × ", " / ", " + "].iter().any(|it| cell.contains(it))
+        is_figure(cell)
+            || between == "|" && [" * ", " × ", " / ", " + "].iter().any(|it| cell.contains(it))
     };
     match amount.filter(|amount| is_value(&text[amount.clone()])) {
         Some(amount) if named && !joined && !calculates => {
             Some(Parts { name: Some(name), calculation: amount, result: None })
         }
         // The header row of a table has no figures, so there is nothing to calculate.
-        None if between == "|" && !text.contains(|letter: char| letter.is_ascii_digit()) => Some(Parts::default()),
+        None if between == "|" && !text.contains(|letter: char| letter.is_ascii_digit()) => {
+            Some(Parts::default())
+        }
         _ => None,
     }
 }
 
-/// Narrows a byte range of `line` to exclude Markdown bold or code markers, and a trailing comma or full stop.
+/// Narrows a byte range of `line` to exclude Markdown bold or code markers, and a trailing comma or
+/// full stop.
 fn without_markup(line: &str, range: Range<usize>) -> Range<usize> {
     let range = trimmed(line, range);
     let text = line.get(range.clone()).unwrap_or_default();
-    let marked = line.contains("**") && line.matches("**").count().is_multiple_of(2) || line.matches('`').count() > 1;
+    let marked = line.contains("**") && line.matches("**").count().is_multiple_of(2)
+        || line.matches('`').count() > 1;
     let signs = |letter: char| marked && (letter == '*' || letter == '`');
     let start = text.trim_start_matches(signs);
     let from = range.start + text.len() - start.len();
     let mut end = start.trim_end_matches(signs).trim_end();
-    if let Some(short) = end.strip_suffix([',', ';', '.']).filter(|short| !short.ends_with(['.', ',', ';'])) {
+    if let Some(short) =
+        end.strip_suffix([',', ';', '.']).filter(|short| !short.ends_with(['.', ',', ';']))
+    {
         end = short;
     }
     trimmed(line, from..from + end.len())
@@ -266,10 +304,11 @@ pub fn joined_name(typed: &str) -> String {
 pub struct Names {
     /// All names in alphabetical order, each with the index of the first line that has this name.
     lines: Vec<(String, usize)>,
-    /// Each name in lower case, together with the name as it was written. If several names differ only in case, the
-    /// first one is kept.
+    /// Each name in lower case, together with the name as it was written. If several names differ
+    /// only in case, the first one is kept.
     small: Vec<(String, String)>,
-    /// Multi-word names as (lower-case words, name joined with underscores), sorted by descending word count.
+    /// Multi-word names as (lower-case words, name joined with underscores), sorted by descending
+    /// word count.
     phrases: Vec<(Vec<String>, String)>,
 }
 
@@ -279,11 +318,16 @@ impl Names {
         // `Daily active users (DAU)` also answers to both of its parts.
         let mut typed = typed.to_vec();
         for (name, line) in typed.clone() {
-            let Some((long, short)) = name.strip_suffix(')').and_then(|it| it.split_once(" (")) else { continue };
-            let is_acronym = short.chars().all(|letter| letter.is_ascii_uppercase()) && !units::is_reserved(short);
+            let Some((long, short)) = name.strip_suffix(')').and_then(|it| it.split_once(" ("))
+            else {
+                continue;
+            };
+            let is_acronym = short.chars().all(|letter| letter.is_ascii_uppercase())
+                && !units::is_reserved(short);
             for alias in [long, short].into_iter().take(1 + usize::from(is_acronym)) {
                 let is_taken = |(other, at): &(&str, usize)| {
-                    *at != line && other.split(" (").next().is_some_and(|it| it.eq_ignore_ascii_case(alias))
+                    *at != line
+                        && other.split(" (").next().is_some_and(|it| it.eq_ignore_ascii_case(alias))
                 };
                 if !typed.iter().any(is_taken) {
                     typed.push((alias, line));
@@ -333,9 +377,12 @@ impl Names {
         Some((self.find(name).or_else(|| self.find(self.find_in_any_case(name)?))?, length))
     }
 
-    /// If `text` starts with a multi-word line name, returns that name and the length of the match in bytes.
+    /// If `text` starts with a multi-word line name, returns that name and the length of the match
+    /// in bytes.
     pub fn phrase(&self, text: &str) -> Option<(&str, usize)> {
-        self.phrases.iter().find_map(|(words, name)| Some((name.as_str(), begins_with(text, words)?)))
+        self.phrases
+            .iter()
+            .find_map(|(words, name)| Some((name.as_str(), begins_with(text, words)?)))
     }
 }
 
@@ -345,10 +392,11 @@ fn begins_with(text: &str, words: &[String]) -> Option<usize> {
     for (i, word) in words.iter().enumerate() {
         if i > 0 {
             let rest = text.get(at..)?;
-            // Punctuation can also join the words of a name, as in “Posts per user (peak)”, “read-heavy” and
-            // “requests/day”. But in `reads / writes`, the slash is a division.
+            // Punctuation can also join the words of a name, as in “Posts per user (peak)”,
+            // “read-heavy” and “requests/day”. But in `reads / writes`, the slash is a division.
             let after_abbreviation = rest.strip_prefix(". ").unwrap_or(rest);
-            let spaces = rest.len() - after_abbreviation.trim_start_matches([' ', '\u{a0}', '_', '(']).len();
+            let spaces =
+                rest.len() - after_abbreviation.trim_start_matches([' ', '\u{a0}', '_', '(']).len();
             let gap = if spaces > 0 {
                 spaces
             } else {
@@ -368,7 +416,8 @@ fn begins_with(text: &str, words: &[String]) -> Option<usize> {
     for _ in 0..open {
         at += usize::from(text.get(at..)?.starts_with(')'));
     }
-    (!text.get(at..)?.starts_with(|letter: char| letter.is_alphanumeric() || letter == '_')).then_some(at)
+    (!text.get(at..)?.starts_with(|letter: char| letter.is_alphanumeric() || letter == '_'))
+        .then_some(at)
 }
 
 #[cfg(test)]
@@ -414,7 +463,16 @@ mod tests {
             assert_eq!(of(&found.calculation), calculation, "{line}");
             assert_eq!(found.result.as_ref().map_or("", of), result, "{line}");
         }
-        for line in ["", "  # note", "Assumptions:", "---", "|---|---|", "| Metric | Value |", "=====", "// note"] {
+        for line in [
+            "",
+            "  # note",
+            "Assumptions:",
+            "---",
+            "|---|---|",
+            "| Metric | Value |",
+            "=====",
+            "// note",
+        ] {
             assert!(parts(line).is_blank(), "{line}: {:?}", parts(line));
         }
     }
@@ -429,10 +487,18 @@ mod tests {
 
     #[test]
     fn names_of_several_words_are_found() {
-        let names = Names::new(&[("Daily active users", 0), ("dau", 1), ("QPS (peak)", 2), ("reads/writes", 3)]);
+        let names = Names::new(&[
+            ("Daily active users", 0),
+            ("dau", 1),
+            ("QPS (peak)", 2),
+            ("reads/writes", 3),
+        ]);
         assert_eq!(names.phrase("daily active users × 2"), Some(("Daily_active_users", 18)));
         assert_eq!(names.phrase("QPS (peak) × 2"), Some(("QPS_peak", 10)));
-        assert_eq!((names.phrase("daily active usersx"), names.phrase("reads / writes")), (None, None));
+        assert_eq!(
+            (names.phrase("daily active usersx"), names.phrase("reads / writes")),
+            (None, None)
+        );
         assert_eq!((names.find("Daily_active_users"), names.find("DAU")), (Some(0), None));
         assert_eq!(names.find_in_any_case("DAU"), Some("dau"));
     }

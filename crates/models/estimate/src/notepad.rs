@@ -50,7 +50,8 @@ pub fn layout(lines: &[&str]) -> Vec<Layout> {
     all
 }
 
-/// Markdown underlines a header. A spreadsheet's header is known by a title that explains the bare number below it.
+/// Markdown underlines a header. A spreadsheet's header is known by a title that explains the bare
+/// number below it.
 fn is_header(line: &str, next: &str) -> bool {
     if line.contains('|') {
         return is_rule(next) && next.contains('|');
@@ -77,14 +78,18 @@ fn leading_operator(line: &str) -> Option<(&str, &str)> {
     OPERATORS.split('|').find_map(|sign| Some((sign, text.strip_prefix(sign)?.trim_start())))
 }
 
-/// `*`, `+` and `-` may also be bullets. They are operators below a value, if no item of their list has a label.
+/// `*`, `+` and `-` may also be bullets. They are operators below a value, if no item of their list
+/// has a label.
 fn continues(lines: &[&str], index: usize) -> bool {
     /// The first items of a list decide for all.
     const MOST_ITEMS: usize = 12;
     let Some((sign, operand)) = leading_operator(lines[index]) else { return false };
     let is_operand = |text: &str| {
-        let is_name = !text.contains(char::is_numeric) && lines[..index].iter().any(|it| it.starts_with(text));
-        (is_figure(text.trim_start_matches('(')) || is_name) && !text.starts_with('*') && !text.contains(": ")
+        let is_name = !text.contains(char::is_numeric)
+            && lines[..index].iter().any(|it| it.starts_with(text));
+        (is_figure(text.trim_start_matches('(')) || is_name)
+            && !text.starts_with('*')
+            && !text.contains(": ")
     };
     let is_sibling = |line: &&&str| leading_operator(line).is_some_and(|(other, _)| other == sign);
     let first = index - lines[..index].iter().rev().take_while(is_sibling).count();
@@ -93,15 +98,25 @@ fn continues(lines: &[&str], index: usize) -> bool {
         || words(above).any(|word| Reference::at_start(word).is_some());
     let is_below_value = has_value && !above.ends_with([':', '*']);
     match sign {
-        "in " | "to " => is_below_value && operand.rsplit('/').next().and_then(shorthand::unit).is_some(),
+        "in " | "to " => {
+            is_below_value && operand.rsplit('/').next().and_then(shorthand::unit).is_some()
+        }
         "+" | "plus " => is_below_value,
         "*" | "-" => {
-            let mut items =
-                lines[first..].iter().take_while(is_sibling).take(MOST_ITEMS).filter_map(|line| leading_operator(line));
+            let mut items = lines[first..]
+                .iter()
+                .take_while(is_sibling)
+                .take(MOST_ITEMS)
+                .filter_map(|line| leading_operator(line));
             let is_sentence = |item: &str| sign == "-" && says(item, "is are of each per a");
             is_below_value && items.all(|(_, item)| is_operand(item) && !is_sentence(item))
         }
-        "x" => is_below_value && is_operand(operand) && !operand.starts_with("86") && !operand.is_empty(),
+        "x" => {
+            is_below_value
+                && is_operand(operand)
+                && !operand.starts_with("86")
+                && !operand.is_empty()
+        }
         _ => first > 0 && is_operand(operand),
     }
 }
@@ -124,7 +139,9 @@ pub fn cells(row: &str) -> Vec<&str> {
 /// The unit in a column's header, such as `Size (GB)`. As the first word, `Min` means the minimum.
 pub fn column_unit(header: &str) -> Option<&str> {
     let is_unit = |word: &&str| word.split('/').all(|part| shorthand::unit(part).is_some());
-    let parts = header.split([' ', '(', ')', '[', ']', '_']).skip_while(|word| word.eq_ignore_ascii_case("min"));
+    let parts = header
+        .split([' ', '(', ')', '[', ']', '_'])
+        .skip_while(|word| word.eq_ignore_ascii_case("min"));
     parts.filter(is_unit).last().filter(|_| !header.contains("per "))
 }
 
@@ -157,15 +174,20 @@ pub fn agrees(stated: f64, calculated: f64) -> bool {
 /// Splits `row size 2 KB` before its value. Neither a calculation nor a sentence has such a label.
 pub fn split_label<'a>(text: &'a str, names: &Names) -> Option<(&'a str, &'a str)> {
     const MOST_WORDS: usize = 5;
-    const NOT_IN_LABELS: &str = "we i it that this is are was has have so need needs makes means gives about around \
-        roughly approx approximately say convert x times plus minus by the if";
+    const NOT_IN_LABELS: &str = "we i it that this is are was has have so need needs makes means \
+                                 gives about around roughly approx approximately say convert x \
+                                 times plus minus by the if";
     let start = text.match_indices(' ').map(|(at, _)| at + 1).find(|at| {
         let value = text[*at..].trim_start_matches('(');
-        let name = names.at_start(value).map(|it| it.1).or(Reference::at_start(value).map(|it| it.1));
+        let name =
+            names.at_start(value).map(|it| it.1).or(Reference::at_start(value).map(|it| it.1));
         let is_operand = name.is_some_and(|length| {
-            [" * ", " × ", " x ", " / ", " + ", "*"].iter().any(|it| value[length..].starts_with(it))
+            [" * ", " × ", " x ", " / ", " + ", "*"]
+                .iter()
+                .any(|it| value[length..].starts_with(it))
         });
-        let is_call = value.split_once('(').is_some_and(|(name, _)| crate::call::named(name).is_some());
+        let is_call =
+            value.split_once('(').is_some_and(|(name, _)| crate::call::named(name).is_some());
         is_figure(value) && !value.starts_with('*') || is_operand || is_call
     })?;
     let label = text[..start].trim_end_matches([' ', '.', '-', '–', '—']);
@@ -177,7 +199,8 @@ pub fn split_label<'a>(text: &'a str, names: &Names) -> Option<(&'a str, &'a str
         && ![" / ", " - "].iter().any(|sign| label.contains(sign))
         && words(label).count() <= MOST_WORDS
         && !says(label, NOT_IN_LABELS)
-        && (label.contains('_') || !is_among(last, "of at for over in to per every across with and or line"))
+        && (label.contains('_')
+            || !is_among(last, "of at for over in to per every across with and or line"))
         && (label.len() == 1 || !units::is_reserved(label));
     if is_label { Some((label, &text[start..])) } else { None }
 }
@@ -212,14 +235,18 @@ impl Reference {
         } else {
             return None;
         };
-        let goes_on = text[word.len()..].starts_with(|letter: char| letter == '(' || letter.is_numeric());
+        let goes_on =
+            text[word.len()..].starts_with(|letter: char| letter == '(' || letter.is_numeric());
         if goes_on { None } else { Some((reference, word.len())) }
     }
 
     /// The sum that a label such as `Total size` or `frontend subtotal` names.
     pub fn in_label(label: &str) -> Option<Reference> {
         let ends = [words(label).next()?, words(label).last()?];
-        ends.into_iter().filter_map(Reference::at_start).map(|(found, _)| found).find(|found| found.is_sum())
+        ends.into_iter()
+            .filter_map(Reference::at_start)
+            .map(|(found, _)| found)
+            .find(|found| found.is_sum())
     }
 
     pub fn is_sum(self) -> bool {
@@ -231,7 +258,12 @@ impl Reference {
 pub fn line_numbers(lines: &[usize]) -> String {
     match lines {
         [only] => format!("line {}", only + 1),
-        [first, .., last] if first + lines.len() == last + 1 => format!("lines {}–{}", first + 1, last + 1),
-        _ => format!("lines {}", Vec::from_iter(lines.iter().map(|line| (line + 1).to_string())).join(", ")),
+        [first, .., last] if first + lines.len() == last + 1 => {
+            format!("lines {}–{}", first + 1, last + 1)
+        }
+        _ => format!(
+            "lines {}",
+            Vec::from_iter(lines.iter().map(|line| (line + 1).to_string())).join(", ")
+        ),
     }
 }

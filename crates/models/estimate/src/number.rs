@@ -1,4 +1,5 @@
-//! Number formatting for estimates: a few significant digits, with “million” and “billion” spelt out.
+//! Number formatting for estimates: a few significant digits, with “million” and “billion” spelt
+//! out.
 
 use sim::decimal;
 
@@ -12,7 +13,8 @@ pub fn magnitude(v: f64) -> i32 {
         return 0;
     }
     let mut power = libm::floor(libm::log10(v)) as i32;
-    // For numbers at or near a power of ten, a rounding error in the logarithm can make `power` wrong by one.
+    // For numbers at or near a power of ten, a rounding error in the logarithm can make `power`
+    // wrong by one.
     if ten(power + 1) <= v {
         power += 1;
     } else if ten(power) > v {
@@ -27,7 +29,8 @@ pub fn ten(power: i32) -> f64 {
     if power < 0 { 1.0 / all(-power) } else { all(power) }
 }
 
-/// Rounds to one significant digit, as in mental arithmetic, but also allows 1.5, 15, 150 and so on.
+/// Rounds to one significant digit, as in mental arithmetic, but also allows 1.5, 15, 150 and so
+/// on.
 pub fn rough(v: f64) -> f64 {
     let scale = ten(magnitude(v));
     let first = v / scale;
@@ -43,14 +46,15 @@ pub fn to_digits(v: f64, digits: i32) -> f64 {
     let power = magnitude(v) - digits + 1;
     match power {
         _ if !v.is_finite() => v,
-        // Dividing by a whole number such as 100 rounds once. Multiplying by a fraction such as 0.01 would round twice.
+        // Dividing by a whole number such as 100 rounds once. Multiplying by a fraction such as
+        // 0.01 would round twice.
         1.. => libm::round(v / ten(power)) * ten(power),
         _ => libm::round(v * ten(-power)) / ten(-power),
     }
 }
 
-/// A number as text, with at most four significant digits, no zeros at the end, and commas between thousands: `1,271`,
-/// `12.71`, `0.0042`.
+/// A number as text, with at most four significant digits, no zeros at the end, and commas between
+/// thousands: `1,271`, `12.71`, `0.0042`.
 pub fn digits(v: f64) -> String {
     if !v.is_finite() {
         return decimal::fixed(v, 0);
@@ -61,8 +65,8 @@ pub fn digits(v: f64) -> String {
 
 const WORDS: [(i32, &str); 3] = [(12, "trillion"), (9, "billion"), (6, "million")];
 
-/// A number as text, with words or powers of ten if it is large or tiny: `3,472`, `150 million`, `2.5×10^18`,
-/// `1.2×10^-7`.
+/// A number as text, with words or powers of ten if it is large or tiny: `3,472`, `150 million`,
+/// `2.5×10^18`, `1.2×10^-7`.
 pub fn words(v: f64) -> String {
     // Round to nine digits before taking the magnitude, so that 999,999.9999 is shown as a million.
     let power = magnitude(to_digits(v, 9));
@@ -113,7 +117,14 @@ mod tests {
 
     #[test]
     fn mental_arithmetic() {
-        for (v, near) in [(86_400.0, 9e4), (3_472.0, 3e3), (1_271.0, 1.5e3), (0.0, 0.0), (7.0, 7.0), (-260.0, -300.0)] {
+        for (v, near) in [
+            (86_400.0, 9e4),
+            (3_472.0, 3e3),
+            (1_271.0, 1.5e3),
+            (0.0, 0.0),
+            (7.0, 7.0),
+            (-260.0, -300.0),
+        ] {
             assert!((rough(v) - near).abs() <= near.abs() * 1e-12, "{v}: {}", rough(v));
         }
     }

@@ -1,4 +1,5 @@
-//! Reads the number of an amount: digits through `quantity`, and words such as `three` and `half a`.
+//! Reads the number of an amount: digits through `quantity`, and words such as `three` and
+//! `half a`.
 
 use super::parse::{Fault, Parser};
 use super::shorthand;
@@ -27,11 +28,15 @@ impl Parser<'_> {
         let is_magnitude = |word: &str| quantity::magnitude(word).is_some();
         match word {
             "a" | "an" => {
-                ahead.word().filter(|(.., next)| is_magnitude(next) || shorthand::unit(next).is_some())?;
+                ahead
+                    .word()
+                    .filter(|(.., next)| is_magnitude(next) || shorthand::unit(next).is_some())?;
                 Some((1.0, to))
             }
             "half" if ahead.eat_word("a") || ahead.eat_word("an") => Some((0.5, ahead.at)),
-            _ if self.is_divisor && is_magnitude(word) && (word.len() > 1 || word == "M") => Some((1.0, from)),
+            _ if self.is_divisor && is_magnitude(word) && (word.len() > 1 || word == "M") => {
+                Some((1.0, from))
+            }
             _ => Some((shorthand::number(word)?, to)),
         }
     }
@@ -43,19 +48,28 @@ impl Parser<'_> {
         }
         let text = self.up_to_next_argument();
         let length = text.find(|letter: char| !letter.is_ascii_digit() && !".,ex".contains(letter));
-        let fault = |why: String| Fault { from: self.at, to: self.at + length.unwrap_or(text.len()), why };
-        if text.strip_prefix("0x").is_some_and(|digits| digits.starts_with(|it: char| it.is_ascii_hexdigit())) {
+        let fault =
+            |why: String| Fault { from: self.at, to: self.at + length.unwrap_or(text.len()), why };
+        if text
+            .strip_prefix("0x")
+            .is_some_and(|digits| digits.starts_with(|it: char| it.is_ascii_hexdigit()))
+        {
             return Err(fault("hexadecimal numbers are not read: write it in decimal".into()));
         }
         let ungrouped = without_group_marks(text);
         let source = if self.context.reading.swaps_separators { text } else { &ungrouped };
-        let (number, rest) = Number::at_start(source, Separators::Typed).map_err(|error| fault(error.to_string()))?;
+        let (number, rest) = Number::at_start(source, Separators::Typed)
+            .map_err(|error| fault(error.to_string()))?;
         let ends_with_point = rest.starts_with('.') && !rest.starts_with("..");
         self.at += text.len().saturating_sub(rest.len()) + usize::from(ends_with_point);
-        Ok(number.alternative.filter(|_| self.context.reading.swaps_separators).unwrap_or(number.value))
+        Ok(number
+            .alternative
+            .filter(|_| self.context.reading.swaps_separators)
+            .unwrap_or(number.value))
     }
 
-    /// In `max(1,200)` the comma separates arguments. In `max(1,200, 5)` and `max(1,000,5)` the first one does not.
+    /// In `max(1,200)` the comma separates arguments. In `max(1,200, 5)` and `max(1,000,5)` the
+    /// first one does not.
     fn up_to_next_argument(&self) -> &str {
         let rest = self.rest();
         if self.open_calls == 0 {
@@ -63,15 +77,19 @@ impl Parser<'_> {
         }
         let before = self.text.get(..self.at).unwrap_or_default();
         let arguments = [before.rsplit('(').next(), rest.split(')').next()];
-        let has_other_separator =
-            !self.takes_several || arguments.iter().flatten().any(|it| it.contains(", ") || it.contains(';'));
-        let is_group =
-            |after: &str| leading_digits(after) == GROUP_LENGTH && (has_other_separator || after.starts_with('0'));
-        rest.match_indices(',').find(|(at, _)| !is_group(&rest[at + 1..])).map_or(rest, |(at, _)| &rest[..at])
+        let has_other_separator = !self.takes_several
+            || arguments.iter().flatten().any(|it| it.contains(", ") || it.contains(';'));
+        let is_group = |after: &str| {
+            leading_digits(after) == GROUP_LENGTH && (has_other_separator || after.starts_with('0'))
+        };
+        rest.match_indices(',')
+            .find(|(at, _)| !is_group(&rest[at + 1..]))
+            .map_or(rest, |(at, _)| &rest[..at])
     }
 }
 
-/// Sheets also accept uneven groups, such as `1000,000` and `0.000_1`, which `quantity` would not read as such.
+/// Sheets also accept uneven groups, such as `1000,000` and `0.000_1`, which `quantity` would not
+/// read as such.
 pub fn without_group_marks(text: &str) -> String {
     let mut plain = String::new();
     let mut rest = text;
@@ -95,7 +113,8 @@ pub fn without_group_marks(text: &str) -> String {
     }
 }
 
-/// The fraction in `1/2 TB` or `¾ h`, and its length in bytes. `1/5 ms` has none, because it is a rate.
+/// The fraction in `1/2 TB` or `¾ h`, and its length in bytes. `1/5 ms` has none, because it is a
+/// rate.
 pub fn fraction(text: &str) -> Option<(f64, usize)> {
     if let Some(quarters) = "¼½¾".chars().position(|sign| text.starts_with(sign)) {
         return Some(((quarters + 1) as f64 / 4.0, '½'.len_utf8()));
@@ -103,12 +122,13 @@ pub fn fraction(text: &str) -> Option<(f64, usize)> {
     let (above, rest) = text.split_at(leading_digits(text));
     let rest = rest.strip_prefix('/')?;
     let (below, rest) = rest.split_at(leading_digits(rest));
-    let unit = shorthand::unit(rest.trim_start().split(|letter: char| !letter.is_alphabetic()).next()?)?;
+    let unit =
+        shorthand::unit(rest.trim_start().split(|letter: char| !letter.is_alphabetic()).next()?)?;
     let numerator = above.parse::<u8>().ok()?;
     let denominator = below.parse::<u8>().ok()?;
     let dimension = unit.dim.dimension();
-    let is_part =
-        dimension.data == 1 || dimension.time == 1 && unit.factor >= 1.0 && denominator <= 4 && rest.starts_with(' ');
+    let is_part = dimension.data == 1
+        || dimension.time == 1 && unit.factor >= 1.0 && denominator <= 4 && rest.starts_with(' ');
     if is_part && numerator < denominator {
         Some((f64::from(numerator) / f64::from(denominator), text.len() - rest.len()))
     } else {

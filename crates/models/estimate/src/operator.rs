@@ -12,10 +12,12 @@ pub enum Operator {
     Divide,
 }
 
-/// These multiply or divide, depending on the units. They are parsed as products, and `infer` decides.
+/// These multiply or divide, depending on the units. They are parsed as products, and `infer`
+/// decides.
 pub const PREPOSITIONS: &str = "@ at for over in";
 
-const PARTICIPLES: &str = "sending writing producing generating emitting uploading making storing streaming";
+const PARTICIPLES: &str =
+    "sending writing producing generating emitting uploading making storing streaming";
 
 const WORDS: [(&str, Operator); 13] = [
     ("plus", Operator::Add),
@@ -57,7 +59,9 @@ impl Parser<'_> {
     }
 
     pub(super) fn product_operator(&mut self, left: &Expr) -> Result<Option<Operator>, Fault> {
-        if self.eat(&["*", "×", "·", "⋅", "✕", "✖", "∗", "@"]) || self.is_bracketed_factor_next(left) {
+        if self.eat(&["*", "×", "·", "⋅", "✕", "✖", "∗", "@"])
+            || self.is_bracketed_factor_next(left)
+        {
             return Ok(Some(Operator::Multiply));
         }
         if self.asks_for_per_second() {
@@ -91,12 +95,14 @@ impl Parser<'_> {
     }
 
     fn eat_operator_word(&mut self, wanted: [Operator; 2]) -> Option<Operator> {
-        let (operator, end) = self.operator_word().filter(|(operator, _)| wanted.contains(operator))?;
+        let (operator, end) =
+            self.operator_word().filter(|(operator, _)| wanted.contains(operator))?;
         self.at = end;
         Some(operator)
     }
 
-    /// The operator that the next words spell, and where they end. Without an operand, as in `at peak`, there is none.
+    /// The operator that the next words spell, and where they end. Without an operand, as in
+    /// `at peak`, there is none.
     pub(super) fn operator_word(&self) -> Option<(Operator, usize)> {
         let mut ahead = *self;
         // As in `50,000 devices each sending 200 bytes`.
@@ -116,17 +122,26 @@ impl Parser<'_> {
             ahead.space();
             return ahead.is_digit().then_some((operator, ahead.at));
         }
-        let (words, operator) = WORDS
-            .iter()
-            .find(|(words, _)| ahead.rest().strip_prefix(words).is_some_and(|rest| rest.starts_with([' ', '('])))?;
+        let (words, operator) = WORDS.iter().find(|(words, _)| {
+            ahead.rest().strip_prefix(words).is_some_and(|rest| rest.starts_with([' ', '(']))
+        })?;
         ahead.at += words.len();
         ahead.space();
         let is_operand = match *words {
-            "in" => ahead.is_number_next() && !ahead.rest().trim_start_matches(['1', ' ']).starts_with('/'),
+            "in" => {
+                ahead.is_number_next()
+                    && !ahead.rest().trim_start_matches(['1', ' ']).starts_with('/')
+            }
             "times" if ahead.period_ahead().is_some() => false,
             // In `5 servers at peak`, a line that is called `peak` is no operand.
-            _ if is_among(words, PREPOSITIONS) => ahead.is_number_next() || ahead.rest().starts_with(['$', '€', '~']),
-            _ => ahead.is_number_next() || ahead.is_name_next() || ahead.rest().starts_with(['(', '$', '€', '~']),
+            _ if is_among(words, PREPOSITIONS) => {
+                ahead.is_number_next() || ahead.rest().starts_with(['$', '€', '~'])
+            }
+            _ => {
+                ahead.is_number_next()
+                    || ahead.is_name_next()
+                    || ahead.rest().starts_with(['(', '$', '€', '~'])
+            }
         };
         is_operand.then_some((*operator, ahead.at))
     }
@@ -153,7 +168,9 @@ impl Parser<'_> {
     pub(super) fn asks_for_per_second(&self) -> bool {
         let before = self.text.get(..self.at).unwrap_or_default().trim_end();
         let ends_with_period = |period: &str| {
-            before.strip_suffix(period).is_some_and(|it| ["/", "per ", " a "].iter().any(|sign| it.ends_with(sign)))
+            before
+                .strip_suffix(period)
+                .is_some_and(|it| ["/", "per ", " a "].iter().any(|sign| it.ends_with(sign)))
         };
         matches!(self.rest().trim(), "per second" | "per sec")
             && ["hour", "day", "week", "month", "year"].into_iter().any(ends_with_period)
@@ -162,21 +179,25 @@ impl Parser<'_> {
     /// Reads the colon of a ratio: `100:1` is 100 ÷ 1.
     fn eat_ratio(&mut self) -> bool {
         let is_digit = |letter: char| letter.is_ascii_digit();
-        let found =
-            self.follows_digit() && self.rest().strip_prefix(':').is_some_and(|rest| rest.starts_with(is_digit));
+        let found = self.follows_digit()
+            && self.rest().strip_prefix(':').is_some_and(|rest| rest.starts_with(is_digit));
         self.at += usize::from(found);
         found
     }
 
     pub(super) fn follows_digit(&self) -> bool {
-        self.text.get(..self.at).is_some_and(|text| text.ends_with(|letter: char| letter.is_ascii_digit()))
+        self.text
+            .get(..self.at)
+            .is_some_and(|text| text.ends_with(|letter: char| letter.is_ascii_digit()))
     }
 
-    /// Finds the end of an “x” that means ×, as in `3x average` and `2 x 3`. `None` if the word is the name of a line.
+    /// Finds the end of an “x” that means ×, as in `3x average` and `2 x 3`. `None` if the word is
+    /// the name of a line.
     pub(super) fn end_of_x(&mut self) -> Option<usize> {
         let (from, _, word) = self.word()?;
         let rest = word.strip_prefix(['x', 'X'])?;
-        let is_sign = rest.chars().next().is_none_or(|letter| letter.is_ascii_digit()) && !(self.context.known)(word);
+        let is_sign = rest.chars().next().is_none_or(|letter| letter.is_ascii_digit())
+            && !(self.context.known)(word);
         is_sign.then_some(from + 1)
     }
 }

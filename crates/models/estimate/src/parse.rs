@@ -22,8 +22,8 @@ pub struct Fault {
 /// A number, or a range, with its unit.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Literal {
-    /// The two ends of a range as they were written, without the factor of the unit. For a single number, `low` and
-    /// `high` are equal.
+    /// The two ends of a range as they were written, without the factor of the unit. For a single
+    /// number, `low` and `high` are equal.
     pub low: f64,
     pub high: f64,
     pub unit: Unit,
@@ -63,7 +63,9 @@ impl Parsed {
     pub(crate) fn is_percent(&self) -> bool {
         match (&self.shown_in, &self.expr.kind) {
             (Some(unit), _) => unit.is_percent(),
-            (None, kind) => matches!(kind, Kind::Literal(literal) if literal.percent && literal.unit.dim.is_plain()),
+            (None, kind) => {
+                matches!(kind, Kind::Literal(literal) if literal.percent && literal.unit.dim.is_plain())
+            }
         }
     }
 }
@@ -83,17 +85,25 @@ impl Expr {
         let Range { start: from, end: to } = place;
         let fail = |why: String| Err(Fault { from, to, why });
         if let Some(call) = call::named(name) {
-            return call.refuses(given.len()).map_or(Ok(Expr { kind: Kind::Call(call, given), from, to }), fail);
+            return call
+                .refuses(given.len())
+                .map_or(Ok(Expr { kind: Kind::Call(call, given), from, to }), fail);
         }
         let euler = Expr::number(std::f64::consts::E, to..to);
-        let log2 = |of: &Expr| Box::new(Expr { kind: Kind::Call(Call::Log2, vec![of.clone()]), from, to });
+        let log2 =
+            |of: &Expr| Box::new(Expr { kind: Kind::Call(Call::Log2, vec![of.clone()]), from, to });
         let kind = match (name, given.as_slice()) {
             ("ln", [value]) => Kind::Div(log2(value), log2(&euler)),
             ("log", [value, base]) => Kind::Div(log2(value), log2(base)),
             ("log", [_]) => Kind::Call(Call::Log10, given),
             ("exp", [exponent]) => Kind::Power(euler.into(), exponent.clone().into()),
             ("pow", [base, exponent]) => Kind::Power(base.clone().into(), exponent.clone().into()),
-            _ => return fail("the number of values is wrong: write ln(8), log(8; 2), exp(3) or pow(2; 3)".into()),
+            _ => {
+                return fail(
+                    "the number of values is wrong: write ln(8), log(8; 2), exp(3) or pow(2; 3)"
+                        .into(),
+                );
+            }
         };
         Ok(Expr { kind, from, to })
     }
@@ -102,7 +112,11 @@ impl Expr {
         match &mut self.kind {
             Kind::Literal(_) | Kind::Name(_) => Vec::new(),
             Kind::Negative(inner) => vec![inner],
-            Kind::Add(a, b) | Kind::Sub(a, b) | Kind::Mul(a, b) | Kind::Div(a, b) | Kind::Power(a, b) => vec![a, b],
+            Kind::Add(a, b)
+            | Kind::Sub(a, b)
+            | Kind::Mul(a, b)
+            | Kind::Div(a, b)
+            | Kind::Power(a, b) => vec![a, b],
             Kind::Call(_, given) => given.iter_mut().collect(),
         }
     }
@@ -116,9 +130,11 @@ impl Expr {
             match &node.kind {
                 Kind::Literal(_) | Kind::Name(_) => {}
                 Kind::Negative(inner) => open.push(inner),
-                Kind::Add(a, b) | Kind::Sub(a, b) | Kind::Mul(a, b) | Kind::Div(a, b) | Kind::Power(a, b) => {
-                    open.extend([&**b, &**a])
-                }
+                Kind::Add(a, b)
+                | Kind::Sub(a, b)
+                | Kind::Mul(a, b)
+                | Kind::Div(a, b)
+                | Kind::Power(a, b) => open.extend([&**b, &**a]),
                 Kind::Call(_, given) => open.extend(given.iter().rev()),
             }
         }
@@ -128,9 +144,11 @@ impl Expr {
 
 /// How many levels deep parentheses may be nested.
 const MAX_DEPTH: usize = 40;
-/// The maximum number of operators in a calculation, so that recursing over the expression cannot overflow the stack.
+/// The maximum number of operators in a calculation, so that recursing over the expression cannot
+/// overflow the stack.
 pub const MAX_OPERATORS: usize = 200;
-pub const TOO_MANY_OPERATORS: &str = "a calculation has 200 operators at most: put a part of it on a line of its own";
+pub const TOO_MANY_OPERATORS: &str =
+    "a calculation has 200 operators at most: put a part of it on a line of its own";
 
 /// Why a line of the sheet cannot have this name; `None` if it can.
 pub fn bad_name(name: &str) -> Option<String> {
@@ -138,7 +156,9 @@ pub fn bad_name(name: &str) -> Option<String> {
         return Some("this line needs a name, such as “users”".into());
     }
     // A name of several words may begin with a number: `5 year storage`.
-    let begins = |letter: char| letter.is_alphabetic() || letter == '_' || letter.is_numeric() && name.contains('_');
+    let begins = |letter: char| {
+        letter.is_alphabetic() || letter == '_' || letter.is_numeric() && name.contains('_')
+    };
     if !name.starts_with(begins) || !name.contains(char::is_alphabetic) && !name.contains('_') {
         return Some("a name begins with a letter, such as “users”".into());
     }
@@ -147,7 +167,10 @@ pub fn bad_name(name: &str) -> Option<String> {
     }
     let reserved = ["of", "in", "to", "per"].contains(&name);
     reserved.then(|| {
-        format!("“{name}” cannot be a name, because calculations use this word: write “{name}_1”, for example")
+        format!(
+            "“{name}” cannot be a name, because calculations use this word: write “{name}_1”, for \
+             example"
+        )
     })
 }
 
@@ -157,7 +180,12 @@ pub fn singular_of(many: &str, one: &str) -> bool {
 }
 
 /// Parses the calculation in the byte range `place` of `line`.
-pub fn parse(line: &str, place: Range<usize>, names: &Names, reading: Reading) -> Result<Parsed, Fault> {
+pub fn parse(
+    line: &str,
+    place: Range<usize>,
+    names: &Names,
+    reading: Reading,
+) -> Result<Parsed, Fault> {
     parse_as(line, place.clone(), names, reading).or_else(|fault| {
         // In `10m × 2 KB`, minutes would make no sense.
         let in_millions = parse_as(line, place, names, Reading { m_is_million: true, ..reading });
@@ -176,10 +204,16 @@ fn is_count_times_size(expr: &Expr) -> bool {
     sizes.sum::<Option<i32>>() == Some(1)
 }
 
-fn parse_as(line: &str, place: Range<usize>, names: &Names, reading: Reading) -> Result<Parsed, Fault> {
+fn parse_as(
+    line: &str,
+    place: Range<usize>,
+    names: &Names,
+    reading: Reading,
+) -> Result<Parsed, Fault> {
     let text = line.get(..place.end).unwrap_or(line).trim_end_matches(['=', '?', ' ']);
-    let (at, refused) =
-        (place.start.min(text.len()), |word: &str| names.find(word).is_some() && bad_name(word).is_some());
+    let (at, refused) = (place.start.min(text.len()), |word: &str| {
+        names.find(word).is_some() && bad_name(word).is_some()
+    });
     let known = |word: &str| names.find(word).is_some() && bad_name(word).is_none();
     let context = Context { names, known: &known, refused: &refused, reading };
     let mut parser = Parser {
@@ -193,10 +227,20 @@ fn parse_as(line: &str, place: Range<usize>, names: &Names, reading: Reading) ->
         is_divisor: false,
     };
     if !parser.is_name_next() {
-        parser.eat(&["what is ", "What is ", "what's ", "how much is ", "how many ", "How many ", "convert "]);
+        parser.eat(&[
+            "what is ",
+            "What is ",
+            "what's ",
+            "how much is ",
+            "how many ",
+            "How many ",
+            "convert ",
+        ]);
     }
     let mut expr = parser.sum()?;
-    for (words, function) in [([", rounded up", ", round up"], "ceil"), ([", rounded down", ", round down"], "floor")] {
+    for (words, function) in
+        [([", rounded up", ", round up"], "ceil"), ([", rounded down", ", round down"], "floor")]
+    {
         if parser.eat(&words) {
             expr = Expr::call(function, vec![expr], at..parser.at)?;
         }
@@ -217,9 +261,8 @@ fn parse_as(line: &str, place: Range<usize>, names: &Names, reading: Reading) ->
     match parser.rest().chars().next() {
         None => Ok(Parsed { expr, shown_in }),
         Some(')') => Err(parser.fault("there is no “(” for this “)”")),
-        Some(c) if c.is_alphanumeric() => {
-            Err(parser.fault("an operator such as × or + is missing before this; a remark begins with #"))
-        }
+        Some(c) if c.is_alphanumeric() => Err(parser
+            .fault("an operator such as × or + is missing before this; a remark begins with #")),
         Some('.') => Err(parser.fault("a range needs a number on both sides, such as 50..80")),
         Some(':') => Err(parser.fault("“=” was expected between a name and its value")),
         Some(_) => Err(parser.fault("this was not expected here; a remark begins with #")),
@@ -231,7 +274,8 @@ pub(super) struct Context<'a> {
     pub(super) names: &'a Names,
     /// Whether a word is the valid name of a line.
     pub(super) known: &'a dyn Fn(&str) -> bool,
-    /// Whether a word is a line's name that was rejected as invalid, such as `day` in `day = 86400`.
+    /// Whether a word is a line's name that was rejected as invalid, such as `day` in
+    /// `day = 86400`.
     refused: &'a dyn Fn(&str) -> bool,
     pub(super) reading: Reading,
 }
@@ -262,7 +306,8 @@ impl<'a> Parser<'a> {
     pub(super) fn space(&mut self) {
         let rest = self.rest();
         // Treat `|` as whitespace, because in a table row it can separate an amount from its unit.
-        self.at += rest.len() - rest.trim_start_matches(|letter: char| letter.is_whitespace() || letter == '|').len();
+        self.at += rest.len()
+            - rest.trim_start_matches(|letter: char| letter.is_whitespace() || letter == '|').len();
     }
 
     /// Creates an error that points to the next token.
@@ -288,10 +333,13 @@ impl<'a> Parser<'a> {
         let rest = self.rest();
         let inside = |c: char| c.is_alphanumeric() || "_%µμ".contains(c);
         let end = rest.find(|c| !inside(c)).unwrap_or(rest.len());
-        // `$`, `€` and `%` are tokens of their own, even when attached to a number as in `$5` or `10%`.
+        // `$`, `€` and `%` are tokens of their own, even when attached to a number as in `$5` or
+        // `10%`.
         let sign = rest.chars().next().filter(|c| "$€%".contains(*c));
         let end = sign.map_or(end, char::len_utf8);
-        let end = before_attached_x(&rest[..end]).filter(|_| !(self.context.known)(&rest[..end])).map_or(end, str::len);
+        let end = before_attached_x(&rest[..end])
+            .filter(|_| !(self.context.known)(&rest[..end]))
+            .map_or(end, str::len);
         let first = rest.chars().next()?;
         let word = match &rest[..end] {
             word @ ("Per" | "PER") if !(self.context.known)(word) => "per",
@@ -301,14 +349,17 @@ impl<'a> Parser<'a> {
         (end > 0 && !first.is_ascii_digit()).then(|| (self.at, self.at + end, word))
     }
 
-    /// Whether the rest of the line is a remark in parentheses, as in `10 M users (assumed)` and `100 M (20%)`.
+    /// Whether the rest of the line is a remark in parentheses, as in `10 M users (assumed)` and
+    /// `100 M (20%)`.
     pub(super) fn is_remark(&mut self) -> bool {
-        let inner = self.rest().trim_end().strip_prefix('(').and_then(|rest| rest.strip_suffix(')'));
+        let inner =
+            self.rest().trim_end().strip_prefix('(').and_then(|rest| rest.strip_suffix(')'));
         inner.is_some_and(|inner| {
             let mut words = inner.split(|c: char| !c.is_alphanumeric() && c != '_');
-            // The parentheses in `2 (3)` and `2 (a + 1)` may be factors of a product, so they do not count as comments.
-            let says =
-                inner.contains(|c: char| c.is_alphabetic() || c == '%') && !inner.contains(['+', '×', '*', '^', '(']);
+            // The parentheses in `2 (3)` and `2 (a + 1)` may be factors of a product, so they do
+            // not count as comments.
+            let says = inner.contains(|c: char| c.is_alphabetic() || c == '%')
+                && !inner.contains(['+', '×', '*', '^', '(']);
             says && !words.any(|word| (self.context.known)(word))
         })
     }
@@ -357,7 +408,9 @@ impl<'a> Parser<'a> {
     fn skip_about(&mut self) {
         while self.eat(&["~", "≈", "≅", "±"]) {}
         let words = ["about", "approx", "approximately", "around", "roughly", "ca", "circa", "say"];
-        if let Some((_, to, word)) = self.word().filter(|(_, _, word)| words.contains(&word.lowercase().as_str())) {
+        if let Some((_, to, word)) =
+            self.word().filter(|(_, _, word)| words.contains(&word.lowercase().as_str()))
+        {
             let rest = self.text.get(to..).unwrap_or_default().trim_start_matches(['.', ' ', '~']);
             if !(self.context.known)(word) && rest.starts_with(|c: char| c.is_ascii_digit()) {
                 self.at = self.text.len() - rest.len();
@@ -381,7 +434,9 @@ impl<'a> Parser<'a> {
     fn deeper(&mut self) -> Result<(), Fault> {
         self.depth += 1;
         match self.depth > MAX_DEPTH {
-            true => Err(self.fault("this is nested too deeply: put a part of it on a line of its own")),
+            true => {
+                Err(self.fault("this is nested too deeply: put a part of it on a line of its own"))
+            }
             false => Ok(()),
         }
     }
@@ -394,7 +449,11 @@ impl<'a> Parser<'a> {
         self.deeper()?;
         let exponent = self.sign()?;
         self.depth -= 1;
-        Ok(Expr { from: base.from, to: exponent.to, kind: Kind::Power(Box::new(base), Box::new(exponent)) })
+        Ok(Expr {
+            from: base.from,
+            to: exponent.to,
+            kind: Kind::Power(Box::new(base), Box::new(exponent)),
+        })
     }
 
     fn primary(&mut self) -> Result<Expr, Fault> {
@@ -408,7 +467,11 @@ impl<'a> Parser<'a> {
             && !self.is_name_next()
         {
             self.at += length;
-            return Ok(Expr { kind: Kind::Name(self.text[from..self.at].into()), from, to: self.at });
+            return Ok(Expr {
+                kind: Kind::Name(self.text[from..self.at].into()),
+                from,
+                to: self.at,
+            });
         }
         let (opening, closing) = if self.rest().starts_with('[') { ("[", "]") } else { ("(", ")") };
         if self.eat(&[opening]) {
@@ -418,7 +481,11 @@ impl<'a> Parser<'a> {
             let mut inner = self.sum()?;
             self.open_calls = open_calls;
             if !self.eat(&[closing]) {
-                return Err(Fault { from, to: from + 1, why: format!("this “{opening}” is never closed") });
+                return Err(Fault {
+                    from,
+                    to: from + 1,
+                    why: format!("this “{opening}” is never closed"),
+                });
             }
             self.depth -= 1;
             (inner.from, inner.to) = (from, self.at);
@@ -448,7 +515,9 @@ impl<'a> Parser<'a> {
         }
         self.at = to;
         if self.rest().trim_start().starts_with('(') {
-            if let Some(call) = call::named(word).filter(|call| call.name() == word || !(self.context.known)(word)) {
+            if let Some(call) =
+                call::named(word).filter(|call| call.name() == word || !(self.context.known)(word))
+            {
                 let given = self.arguments(call.refuses(2).is_none())?;
                 return Expr::call(word, given, from..self.at);
             }
@@ -461,8 +530,8 @@ impl<'a> Parser<'a> {
             }
         }
         let name = |name: String| Ok(Expr { kind: Kind::Name(name), from, to });
-        // Parse even a rejected line name, such as `day`, as a name, so that the error can point to the line that
-        // defines it. Parsing it as a unit would silently give a wrong result.
+        // Parse even a rejected line name, such as `day`, as a name, so that the error can point to
+        // the line that defines it. Parsing it as a unit would silently give a wrong result.
         if (self.context.known)(word) || (self.context.refused)(word) {
             return name(word.into());
         }
@@ -470,12 +539,13 @@ impl<'a> Parser<'a> {
             return Err(Fault { from, to, why: why.into() });
         }
         // A unit without a number means one of that unit: `posts / day` is posts per one day.
-        let is_line = self.context.names.find_in_any_case(word).is_some() && !units::is_reserved(word);
+        let is_line =
+            self.context.names.find_in_any_case(word).is_some() && !units::is_reserved(word);
         if let Some(unit) = units::unit(word).filter(|_| !is_line) {
             return Ok(Expr::amount(1.0, unit, from..to));
         }
-        // The word is read as the name of a line. If no line has this name, the sheet reports the error later, because
-        // it knows all names.
+        // The word is read as the name of a line. If no line has this name, the sheet reports the
+        // error later, because it knows all names.
         name(self.context.names.find_in_any_case(word).unwrap_or(word).into())
     }
 

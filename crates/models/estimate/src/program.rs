@@ -1,9 +1,10 @@
-//! The calculation of a line, compiled into instructions for a stack machine. They run many times, once for each sample
-//! of the ranges in the calculation.
+//! The calculation of a line, compiled into instructions for a stack machine. They run many times,
+//! once for each sample of the ranges in the calculation.
 
 use super::call::{Call, called};
 
-/// An instruction of the stack machine. It takes its operands from the stack, and puts its result there.
+/// An instruction of the stack machine. It takes its operands from the stack, and puts its result
+/// there.
 #[derive(Clone, Debug, PartialEq, Hash)]
 pub enum Op {
     Literal(usize),
@@ -19,21 +20,23 @@ pub enum Op {
     Call(Call, usize),
     /// Pushes a unit's conversion factor or a list price, stored as the bits of an `f64`.
     Size(u64),
-    /// Adjusts the average price on top of the stack for the amount below it, and leaves both there.
+    /// Adjusts the average price on top of the stack for the amount below it, and leaves both
+    /// there.
     Tier {
         from: u64,
         change: u64,
     },
 }
 
-/// What a tier adds to the average price of an amount. It begins at `from`, where the price changes by `change`.
+/// What a tier adds to the average price of an amount. It begins at `from`, where the price changes
+/// by `change`.
 pub fn tier_adjustment(amount: f64, from: u64, change: u64) -> f64 {
     let from = f64::from_bits(from);
     if amount > from { f64::from_bits(change) * (1.0 - from / amount) } else { 0.0 }
 }
 
-/// Runs the instructions of one line. `lines` gives the values of other lines, and `literals` those of numbers and
-/// ranges.
+/// Runs the instructions of one line. `lines` gives the values of other lines, and `literals` those
+/// of numbers and ranges.
 pub fn run(program: &[Op], lines: &dyn Fn(usize) -> f64, literals: &dyn Fn(usize) -> f64) -> f64 {
     let mut stack: Vec<f64> = Vec::with_capacity(8);
     for op in program {

@@ -1,10 +1,12 @@
-//! Compares a line's result with a published figure quoted in its comment, such as `# published: 4,000 posts/s`.
+//! Compares a line's result with a published figure quoted in its comment, such as
+//! `# published: 4,000 posts/s`.
 
 use super::compile::{Outcome, Scope};
 use super::line::remark_at;
 use super::sheet::Sheet;
 
-/// The largest ratio between two results that rough rounding can explain, such as 86,400 to 10^5, or 219 to 200.
+/// The largest ratio between two results that rough rounding can explain, such as 86,400 to 10^5,
+/// or 219 to 200.
 const ROUNDED: f64 = 1.25;
 
 /// A published figure, compared with our own result.
@@ -17,14 +19,17 @@ pub struct Published {
     pub text: String,
     /// Like `text`, but prefixed with “published” if no author is named.
     pub said: String,
-    /// Our value divided by the published one. For availabilities, our downtime divided by the published downtime.
+    /// Our value divided by the published one. For availabilities, our downtime divided by the
+    /// published downtime.
     pub times: f64,
-    /// A remark on the published figure, from the author of the figure or of the sheet; may be empty.
+    /// A remark on the published figure, from the author of the figure or of the sheet; may be
+    /// empty.
     pub remark: String,
     pub agrees: bool,
 }
 
-/// The reference figure written after `# published:` or a second `=`, if its dimension matches the line's result.
+/// The reference figure written after `# published:` or a second `=`, if its dimension matches the
+/// line's result.
 pub fn published(sheet: &Sheet, line: usize) -> Option<Published> {
     let outcome = sheet.outcome(line)?;
     let written = sheet.lines.get(line)?;
@@ -33,7 +38,8 @@ pub fn published(sheet: &Sheet, line: usize) -> Option<Published> {
         return written_result(sheet, line, written.text.get(written.parts.result.clone()?)?);
     };
     let (first, mut remark) = rest.split_once(';').unwrap_or((rest, ""));
-    let figure = |text: &str| Some(figure(text)?).filter(|found| found.dim.is_comparable_to(&outcome.dim));
+    let figure =
+        |text: &str| Some(figure(text)?).filter(|found| found.dim.is_comparable_to(&outcome.dim));
     let (who, text) = author_and_figure(first);
     let found = figure(text)?;
     let mut text = match who {
@@ -51,7 +57,8 @@ pub fn published(sheet: &Sheet, line: usize) -> Option<Published> {
         }
     }
     let said = if who.is_some() { text.clone() } else { format!("published {text}") };
-    // Availabilities are compared by their downtimes, because the availabilities themselves are all close to 1.
+    // Availabilities are compared by their downtimes, because the availabilities themselves are all
+    // close to 1.
     let times = match outcome.downtime {
         Some(downtime) => downtime / (1.0 - found.value),
         None => outcome.value / found.value,
@@ -68,13 +75,15 @@ fn figure(text: &str) -> Option<Outcome> {
     Sheet::read(text.trim()).outcome(0).cloned()
 }
 
-/// The result that the author of a line wrote after it: `rps = 10 M × 20 / 86,400 = 2300`. Its unit may be missing.
+/// The result that the author of a line wrote after it: `rps = 10 M × 20 / 86,400 = 2300`. Its unit
+/// may be missing.
 fn written_result(sheet: &Sheet, line: usize, text: &str) -> Option<Published> {
     let (outcome, found) = (sheet.outcome(line)?, figure(text)?);
     let same_kind = found.dim.is_comparable_to(&outcome.dim);
     // A result written without a unit is assumed to be in the line's display unit.
     let shown = super::show::shown(sheet, line).map_or(1.0, |shown| super::show::size(&shown));
-    let values = [found.value, found.value * shown, found.value * sheet.unit_size(line).unwrap_or(1.0)];
+    let values =
+        [found.value, found.value * shown, found.value * sheet.unit_size(line).unwrap_or(1.0)];
     let near = |value: &&f64| is_rounded(outcome.value / **value) || outcome.value == **value;
     let value = values.iter().find(near).copied().or(same_kind.then_some(found.value))?;
     let (times, text) = (outcome.value / value, text.trim().to_string());
@@ -98,22 +107,37 @@ mod tests {
     #[test]
     fn what_others_got() {
         let of = |text: &str| published(&Sheet::read(text), 0);
-        let slip = of("peak = 7,000 posts/s # published: 4,000 posts/s; 2 × 3,500 is 7,000").unwrap();
-        assert_eq!((slip.agrees, slip.times, slip.remark.as_str()), (false, 1.75, "2 × 3,500 is 7,000"));
-        let two = of("peak = 7,000 posts/s # published: notes 4,000 posts/s; Xu 7,000 posts/s; a slip").unwrap();
-        assert_eq!((two.agrees, two.said.as_str()), (false, "notes: 4,000 posts/s; Xu: 7,000 posts/s"));
+        let slip =
+            of("peak = 7,000 posts/s # published: 4,000 posts/s; 2 × 3,500 is 7,000").unwrap();
+        assert_eq!(
+            (slip.agrees, slip.times, slip.remark.as_str()),
+            (false, 1.75, "2 × 3,500 is 7,000")
+        );
+        let two =
+            of("peak = 7,000 posts/s # published: notes 4,000 posts/s; Xu 7,000 posts/s; a slip")
+                .unwrap();
+        assert_eq!(
+            (two.agrees, two.said.as_str()),
+            (false, "notes: 4,000 posts/s; Xu: 7,000 posts/s")
+        );
         assert_eq!(two.remark, "a slip");
         assert!(of("a = 46.3 MB/s # published: 40 MB/s").unwrap().agrees);
         assert!(!of("a = 29 MB/s # published: 40 MB/s").unwrap().agrees);
         assert_eq!(of("a = 5 MB # published: 5 users"), None, "that is of something else");
         assert_eq!(of("a = 5 MB # five"), None);
         let own = |text: &str| of(text).map(|found| (found.agrees, found.said));
-        assert_eq!(own("rps = 10 M * 20 / 86400 = 2300"), Some((true, "the line says 2300".into())));
+        assert_eq!(
+            own("rps = 10 M * 20 / 86400 = 2300"),
+            Some((true, "the line says 2300".into()))
+        );
         assert_eq!(own("a = 5 × 3 = 20"), Some((false, "the line says 20".into())));
         assert_eq!(own("a = 9 M × 2 kB in GB = 18"), Some((true, "the line says 18".into())));
         assert_eq!(own("a = 9 M × 2 kB in GB = 300"), None, "300 of what?");
         assert!(of("a = 0 # published: 0").unwrap().agrees);
         assert!(of("a = series(99.9%; 99.9%) # published: 99.8%").unwrap().agrees);
-        assert!(!of("a = series(99.9%; 99.9%) # published: 99.98%").unwrap().agrees, "ten times as long down");
+        assert!(
+            !of("a = series(99.9%; 99.9%) # published: 99.98%").unwrap().agrees,
+            "ten times as long down"
+        );
     }
 }

@@ -20,26 +20,29 @@ pub struct Reading {
     pub continues: bool,
 }
 
-/// If the name of a line has one of these words, the line's value is a measure such as a size or a time, and not a
-/// count.
-const MEASURES: &str = "size length byte memory storage disk bandwidth payload data cache ram traffic egress ingress \
-    throughput time timeout latency duration ttl retention interval delay window session \
-    downtime minute age cpu";
-/// Words in a line's name that imply a large quantity, so that `3B` is unlikely to mean three bytes.
-const LOADS: &str = "user customer person people visitor viewer subscriber account member player dau mau wau \
-    request query read write post message event operation qps rps tps";
+/// If the name of a line has one of these words, the line's value is a measure such as a size or a
+/// time, and not a count.
+const MEASURES: &str = "size length byte memory storage disk bandwidth payload data cache ram \
+                        traffic egress ingress throughput time timeout latency duration ttl \
+                        retention interval delay window session downtime minute age cpu";
+/// Words in a line's name that imply a large quantity, so that `3B` is unlikely to mean three
+/// bytes.
+const LOADS: &str = "user customer person people visitor viewer subscriber account member player \
+                     dau mau wau request query read write post message event operation qps rps tps";
 
 impl Reading {
     /// What the letters `m` and `B` mean in a line with this name.
     pub fn of(name: &str) -> Reading {
-        let words = name.split(|letter: char| !letter.is_alphabetic()).filter(|word| !word.is_empty());
+        let words =
+            name.split(|letter: char| !letter.is_alphabetic()).filter(|word| !word.is_empty());
         let words: Vec<String> = words.map(str::lowercase).collect();
         let any = |known: &str| words.iter().any(|word| is_among(&singular(word), known));
         let plural = words.iter().any(|word| singular(word) != *word && units::is_counted(word));
         let (measures, loads) = (any(MEASURES), any(LOADS));
         Reading {
             m_is_million: !measures && (loads || plural),
-            b_is_billion: !measures && (loads || words.iter().any(|word| word == "params" || word == "parameters")),
+            b_is_billion: !measures
+                && (loads || words.iter().any(|word| word == "params" || word == "parameters")),
             ..Reading::default()
         }
     }

@@ -1,5 +1,5 @@
-//! Imitates mental arithmetic: recalculates the sheet with inputs rounded to one significant digit, results rounded to
-//! two, and 10^5 seconds in a day.
+//! Imitates mental arithmetic: recalculates the sheet with inputs rounded to one significant digit,
+//! results rounded to two, and 10^5 seconds in a day.
 
 use super::number;
 use super::parse::{Expr, Kind, Literal};
@@ -14,27 +14,37 @@ const MAX_ERROR: f64 = 1.5;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Rough {
     pub value: f64,
-    /// Which rounded length of a day or a year was used, such as “with 10^5 s per day”; may be empty.
+    /// Which rounded length of a day or a year was used, such as “with 10^5 s per day”; may be
+    /// empty.
     pub with: &'static str,
 }
 
-/// Each line's result as mental arithmetic would give it. Later lines use the rounded results as displayed, so each
-/// step can be checked by hand. Availabilities get `None`, because rounding would erase their nines.
+/// Each line's result as mental arithmetic would give it. Later lines use the rounded results as
+/// displayed, so each step can be checked by hand. Availabilities get `None`, because rounding
+/// would erase their nines.
 pub fn roughly(sheet: &Sheet) -> Vec<Option<Rough>> {
     let n = sheet.lines.len();
     let (mut all, mut mental) = (vec![None; n], vec![f64::NAN; n]);
     for &i in sheet.order() {
-        let (Some(outcome), Some(parsed)) = (sheet.outcome(i), sheet.lines[i].parsed.as_ref()) else { continue };
+        let (Some(outcome), Some(parsed)) = (sheet.outcome(i), sheet.lines[i].parsed.as_ref())
+        else {
+            continue;
+        };
         let input = matches!(parsed.expr.kind, Kind::Literal(_));
         let of_time_down = outcome.downtime.is_some() || takes_availabilities(&parsed.expr);
         let share = outcome.dim.is_plain() && share_near_one(outcome.value).is_some();
-        let found = if input || of_time_down || share { None } else { mental_result(sheet, i, &parsed.expr, &mental) };
+        let found = if input || of_time_down || share {
+            None
+        } else {
+            mental_result(sheet, i, &parsed.expr, &mental)
+        };
         mental[i] = match found {
             Some(rough) => rough.value,
             None if outcome.downtime.is_some() => sheet.stored(i),
             // If a referenced line has no rough result, fall back to rounding its exact result.
-            None => share_near_one(outcome.value)
-                .unwrap_or_else(|| rounded_as_shown(sheet, i, outcome.value, &number::rough).unwrap_or(outcome.value)),
+            None => share_near_one(outcome.value).unwrap_or_else(|| {
+                rounded_as_shown(sheet, i, outcome.value, &number::rough).unwrap_or(outcome.value)
+            }),
         };
         all[i] = found;
     }
@@ -44,13 +54,17 @@ pub fn roughly(sheet: &Sheet) -> Vec<Option<Rough>> {
 fn mental_result(sheet: &Sheet, i: usize, expr: &Expr, mental: &[f64]) -> Option<Rough> {
     let outcome = sheet.outcome(i)?;
     let known = |line: usize| mental.get(line).copied().unwrap_or(f64::NAN);
-    let mut value = sheet.run(i, &known, &|id| sheet.literals.get(id).map_or(f64::NAN, |(_, l)| l.rough()));
+    let mut value =
+        sheet.run(i, &known, &|id| sheet.literals.get(id).map_or(f64::NAN, |(_, l)| l.rough()));
     let mut with = "";
     // The day or year is rounded only if this line converts between seconds and days or years.
-    if let Some((large, _, sign)) = time_units(sheet, i, expr).filter(|(_, small, _)| small.factor == 1.0) {
-        for (seconds, near, says) in
-            [(86_400.0, 1e5, "with 10^5 s per day"), (31_536_000.0, 3e7, "with 3 × 10^7 s per year")]
-        {
+    if let Some((large, _, sign)) =
+        time_units(sheet, i, expr).filter(|(_, small, _)| small.factor == 1.0)
+    {
+        for (seconds, near, says) in [
+            (86_400.0, 1e5, "with 10^5 s per day"),
+            (31_536_000.0, 3e7, "with 3 × 10^7 s per year"),
+        ] {
             if large.factor == seconds {
                 value *= if sign > 0 { near / seconds } else { seconds / near };
                 with = says;
@@ -62,7 +76,8 @@ fn mental_result(sheet: &Sheet, i: usize, expr: &Expr, mental: &[f64]) -> Option
     (off <= MAX_ERROR && off * MAX_ERROR >= 1.0).then_some(Rough { value, with })
 }
 
-/// Returns `v` if it is above 0.9 and at most 1. Such fractions must not be rounded: 99.9% would become 100%.
+/// Returns `v` if it is above 0.9 and at most 1. Such fractions must not be rounded: 99.9% would
+/// become 100%.
 fn share_near_one(v: f64) -> Option<f64> {
     (v > 0.9 && v <= 1.0).then_some(v)
 }
@@ -71,17 +86,22 @@ fn takes_availabilities(expr: &Expr) -> bool {
     match &expr.kind {
         Kind::Literal(_) | Kind::Name(_) => false,
         Kind::Negative(a) => takes_availabilities(a),
-        Kind::Add(a, b) | Kind::Sub(a, b) | Kind::Mul(a, b) | Kind::Div(a, b) | Kind::Power(a, b) => {
-            takes_availabilities(a) || takes_availabilities(b)
-        }
+        Kind::Add(a, b)
+        | Kind::Sub(a, b)
+        | Kind::Mul(a, b)
+        | Kind::Div(a, b)
+        | Kind::Power(a, b) => takes_availabilities(a) || takes_availabilities(b),
         Kind::Call(call, given) => {
-            call.takes_availabilities() || call.is_availability() || given.iter().any(takes_availabilities)
+            call.takes_availabilities()
+                || call.is_availability()
+                || given.iter().any(takes_availabilities)
         }
     }
 }
 
 impl Literal {
-    /// The number, or the midpoint of the range, rounded for mental arithmetic. The result is in base units.
+    /// The number, or the midpoint of the range, rounded for mental arithmetic. The result is in
+    /// base units.
     fn rough(&self) -> f64 {
         let middle = self.middle();
         let near = if self.unit.dim.is_plain() { share_near_one(middle) } else { None };
@@ -103,12 +123,15 @@ mod tests {
         let all = roughly(&sheet);
         let says = |i: usize| {
             let rough = all[i]?;
-            Some((super::super::shown_as(&sheet, i, rough.value)?.text().replace('\u{a0}', " "), rough.with))
+            Some((
+                super::super::shown_as(&sheet, i, rough.value)?.text().replace('\u{a0}', " "),
+                rough.with,
+            ))
         };
         let day = "with 10^5 s per day";
         assert_eq!(says(2), Some(("3,000 posts/s".into(), day)));
-        // This line doubles the result of the line above it. It does not convert days to seconds, so no rounded day is
-        // mentioned.
+        // This line doubles the result of the line above it. It does not convert days to seconds,
+        // so no rounded day is mentioned.
         assert_eq!(says(3), Some(("6,000 posts/s".into(), "")));
         assert_eq!(says(4), Some(("30 TB/day".into(), day)));
         // The expected result is 30 TB a day for 5 years of 365 days.

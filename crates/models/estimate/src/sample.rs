@@ -1,6 +1,8 @@
-//! Monte Carlo sampling of inputs given as ranges: how widely the results vary, and which input matters most.
+//! Monte Carlo sampling of inputs given as ranges: how widely the results vary, and which input
+//! matters most.
 //!
-//! Ranges are sampled independently and uniformly, or log-uniformly if the bounds differ by a factor of ten or more.
+//! Ranges are sampled independently and uniformly, or log-uniformly if the bounds differ by a
+//! factor of ten or more.
 
 use super::call::called;
 use super::parse::Literal;
@@ -18,19 +20,21 @@ pub struct Spread {
     pub high: f64,
 }
 
-/// How many samples are calculated together. The number is small enough for their values to fit into the L1 cache.
+/// How many samples are calculated together. The number is small enough for their values to fit
+/// into the L1 cache.
 const BLOCK: usize = 250;
-/// Samples are cached between edits only if at most this many lines depend on ranges. With 10,000 samples, each line
-/// takes 80 kB.
+/// Samples are cached between edits only if at most this many lines depend on ranges. With 10,000
+/// samples, each line takes 80 kB.
 const MOST_KEPT_LINES: usize = 300;
 
-/// Draws samples from the ranges in a sheet, and calculates the sheet's lines with them, one line at a time.
+/// Draws samples from the ranges in a sheet, and calculates the sheet's lines with them, one line
+/// at a time.
 pub struct Sampler {
     sheet: Rc<Sheet>,
     seed: u64,
     samples: usize,
-    /// For each line, its result in each sample; for an availability, this is the downtime. Empty if the line is not
-    /// calculated yet, has no range, or is no longer needed.
+    /// For each line, its result in each sample; for an availability, this is the downtime. Empty
+    /// if the line is not calculated yet, has no range, or is no longer needed.
     columns: Vec<Vec<f64>>,
     spreads: Vec<Option<Spread>>,
     /// The lines to calculate. Each line comes after the lines that it uses.
@@ -51,19 +55,29 @@ impl Sampler {
         Sampler::among(sheet, lines, samples, seed)
     }
 
-    /// A sampler for a sheet that was edited. Only changed lines, and lines that depend on them, are sampled again.
-    pub fn after(sheet: Rc<Sheet>, samples: usize, seed: u64, mut before: Option<Sampler>) -> Sampler {
+    /// A sampler for a sheet that was edited. Only changed lines, and lines that depend on them,
+    /// are sampled again.
+    pub fn after(
+        sheet: Rc<Sheet>,
+        samples: usize,
+        seed: u64,
+        mut before: Option<Sampler>,
+    ) -> Sampler {
         let mut sampler = Sampler::new(sheet.clone(), samples, seed);
         let has_range = |line: usize| sheet.outcome(line).is_some_and(|outcome| outcome.has_range);
-        sampler.keeps = sampler.lines.iter().filter(|line| has_range(**line)).count() <= MOST_KEPT_LINES;
+        sampler.keeps =
+            sampler.lines.iter().filter(|line| has_range(**line)).count() <= MOST_KEPT_LINES;
         sampler.marks = marks(&sheet);
         let mut known: Vec<(u64, u32)> = Vec::new();
-        if let Some(before) = before.as_ref().filter(|before| before.samples == samples && before.seed == seed) {
+        if let Some(before) =
+            before.as_ref().filter(|before| before.samples == samples && before.seed == seed)
+        {
             known = before.marks.iter().copied().zip(0..).collect();
             order::sort(&mut known);
         }
-        let found =
-            |mark: u64| known.binary_search_by_key(&mark, |(mark, _)| *mark).ok().map(|at| known[at].1 as usize);
+        let found = |mark: u64| {
+            known.binary_search_by_key(&mark, |(mark, _)| *mark).ok().map(|at| known[at].1 as usize)
+        };
         // Visit the lines in reverse dependency order: each line comes after the lines that use it.
         let mut asked = vec![false; sheet.lines.len()];
         let mut left = Vec::new();
@@ -86,7 +100,8 @@ impl Sampler {
         sampler
     }
 
-    /// Creates a sampler for one line and all lines that it depends on. Only the samples of that one line are kept.
+    /// Creates a sampler for one line and all lines that it depends on. Only the samples of that
+    /// one line are kept.
     pub fn of(sheet: Rc<Sheet>, line: usize, samples: usize, seed: u64) -> Sampler {
         let lines = sheet.dependencies(line);
         let mut sampler = Sampler::among(sheet, lines, samples, seed);
@@ -144,13 +159,14 @@ impl Sampler {
     }
 
     fn column_of(&mut self, line: usize) -> Vec<f64> {
-        // Each range has its own random stream, keyed by its line and its position within that line, so adding a line
-        // does not change the samples of other lines.
+        // Each range has its own random stream, keyed by its line and its position within that
+        // line, so adding a line does not change the samples of other lines.
         let mut drawn: Vec<(usize, Vec<f64>)> = Vec::new();
         let own = self.sheet.literals.iter().enumerate().filter(|(_, (at, _))| *at == line);
         for (nth, (id, (_, literal))) in own.enumerate() {
             if literal.is_range() {
-                let mut chance = random::stream(self.seed, &format!("{}/{nth}", stream_of(&self.sheet, line)));
+                let mut chance =
+                    random::stream(self.seed, &format!("{}/{nth}", stream_of(&self.sheet, line)));
                 let drawer = RangeSampler::new(literal);
                 drawn.push((id, (0..self.samples).map(|_| drawer.at(chance.next_u32())).collect()));
             }
@@ -164,7 +180,14 @@ impl Sampler {
     }
 
     /// Evaluates `line` for samples `from..to` in one batch, and writes the results to `out`.
-    fn block(&mut self, line: usize, from: usize, to: usize, drawn: &[(usize, Vec<f64>)], out: &mut [f64]) {
+    fn block(
+        &mut self,
+        line: usize,
+        from: usize,
+        to: usize,
+        drawn: &[(usize, Vec<f64>)],
+        out: &mut [f64],
+    ) {
         let (sheet, stack, n) = (&self.sheet, &mut self.stack, to - from);
         let mut top = 0;
         for op in sheet.program(line) {
@@ -200,7 +223,9 @@ impl Sampler {
                 Op::Negative => stack[top - 1][..n].iter_mut().for_each(|v| *v = -*v),
                 Op::OneMinus => stack[top - 1][..n].iter_mut().for_each(|v| *v = 1.0 - *v),
                 Op::Call(call, count) => {
-                    let Some(first) = top.checked_sub(*count).filter(|_| *count > 0) else { return };
+                    let Some(first) = top.checked_sub(*count).filter(|_| *count > 0) else {
+                        return;
+                    };
                     let mut given = vec![0.0; *count];
                     for i in 0..n {
                         for (value, row) in given.iter_mut().zip(&stack[first..top]) {
@@ -258,8 +283,8 @@ fn stream_of(sheet: &Sheet, line: usize) -> String {
     sheet.lines[line].name.clone().unwrap_or_else(|| line.to_string())
 }
 
-/// For each line, a digest of everything that its samples depend on: its ranges, the names of their random streams, its
-/// calculation, and the digests of the lines that it uses.
+/// For each line, a digest of everything that its samples depend on: its ranges, the names of their
+/// random streams, its calculation, and the digests of the lines that it uses.
 fn marks(sheet: &Sheet) -> Vec<u64> {
     let mut marks = vec![0; sheet.lines.len()];
     for &line in sheet.order() {
@@ -269,7 +294,8 @@ fn marks(sheet: &Sheet) -> Vec<u64> {
             .map(|op| match op {
                 Op::Literal(id) => {
                     let literal = &sheet.literals[*id].1;
-                    let [low, high, factor] = [literal.low, literal.high, literal.unit.factor].map(f64::to_bits);
+                    let [low, high, factor] =
+                        [literal.low, literal.high, literal.unit.factor].map(f64::to_bits);
                     (1, low, high, factor)
                 }
                 Op::Line(used) if sheet.outcome(*used).is_some_and(|outcome| outcome.has_range) => {
@@ -284,12 +310,13 @@ fn marks(sheet: &Sheet) -> Vec<u64> {
     marks
 }
 
-/// Draws values from a range. The range has 2^32 equal steps, which is finer than any estimate needs.
+/// Draws values from a range. The range has 2^32 equal steps, which is finer than any estimate
+/// needs.
 struct RangeSampler {
     low: f64,
     wide: f64,
-    /// Precomputed factors for log-uniform sampling. The top ten bits of a random number index `upper`, and the next
-    /// ten index `middle`. Both tables are empty for uniform ranges.
+    /// Precomputed factors for log-uniform sampling. The top ten bits of a random number index
+    /// `upper`, and the next ten index `middle`. Both tables are empty for uniform ranges.
     upper: Vec<f64>,
     middle: Vec<f64>,
 }
@@ -306,16 +333,20 @@ impl RangeSampler {
             };
         }
         let wide = libm::log(literal.high / low);
-        let powers = |steps: f64| (0..1024).map(|i| libm::exp(wide * f64::from(i) / steps)).collect();
+        let powers =
+            |steps: f64| (0..1024).map(|i| libm::exp(wide * f64::from(i) / steps)).collect();
         RangeSampler { low: low * factor, wide, upper: powers(1024.0), middle: powers(1_048_576.0) }
     }
 
     fn at(&self, draw: u32) -> f64 {
-        let power = |powers: &[f64], shift: u32| powers.get((draw >> shift & 1023) as usize).copied();
+        let power =
+            |powers: &[f64], shift: u32| powers.get((draw >> shift & 1023) as usize).copied();
         match (power(&self.upper, 22), power(&self.middle, 12)) {
-            // The low twelve bits cover less than a millionth of the range, so a linear approximation is accurate
-            // enough.
-            (Some(upper), Some(middle)) => self.low * upper * middle * (1.0 + self.wide * share(draw & 4095)),
+            // The low twelve bits cover less than a millionth of the range, so a linear
+            // approximation is accurate enough.
+            (Some(upper), Some(middle)) => {
+                self.low * upper * middle * (1.0 + self.wide * share(draw & 4095))
+            }
             _ => self.low + self.wide * share(draw),
         }
     }
@@ -326,14 +357,16 @@ fn share(draw: u32) -> f64 {
     (f64::from(draw) + 0.5) / 4_294_967_296.0
 }
 
-/// The 90% range and the median of a line's samples. `value` converts a sample into the value of the line. For an
-/// availability, this reverses the order, because a high downtime is a low availability.
+/// The 90% range and the median of a line's samples. `value` converts a sample into the value of
+/// the line. For an availability, this reverses the order, because a high downtime is a low
+/// availability.
 fn spread(stored: &[f64], value: impl Fn(f64) -> f64) -> Option<Spread> {
     let keys: Vec<u64> = stored.iter().map(|v| order::sort_key(value(*v))).collect();
     let n = keys.len();
-    let (least, most) = keys.iter().fold((u64::MAX, 0), |(low, high), key| (low.min(*key), high.max(*key)));
-    // To find the quantiles quickly, the samples are first counted in bins, which needs no branches. Then each quantile
-    // has to be searched for in only one bin.
+    let (least, most) =
+        keys.iter().fold((u64::MAX, 0), |(low, high), key| (low.min(*key), high.max(*key)));
+    // To find the quantiles quickly, the samples are first counted in bins, which needs no
+    // branches. Then each quantile has to be searched for in only one bin.
     let shift = (u64::BITS - most.saturating_sub(least).leading_zeros()).saturating_sub(BITS);
     let bin = |key: u64| (key.wrapping_sub(least) >> shift) as usize & (BINS - 1);
     let mut counts = [0usize; BINS];
@@ -386,8 +419,8 @@ fn nth(mut keys: &mut [u64], mut place: usize) -> Option<u64> {
     keys.first().copied()
 }
 
-/// How much one range changes a line's result: the result at the low end and at the high end of this range, while all
-/// other ranges are at their midpoints.
+/// How much one range changes a line's result: the result at the low end and at the high end of
+/// this range, while all other ranges are at their midpoints.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Swing {
     /// The index of the range in `Sheet::literals`.
@@ -396,15 +429,17 @@ pub struct Swing {
     pub high: f64,
 }
 
-/// The sensitivity analysis covers at most this many ranges, those with the greatest relative width. Each range costs
-/// two evaluations of the result and its dependencies.
+/// The sensitivity analysis covers at most this many ranges, those with the greatest relative
+/// width. Each range costs two evaluations of the result and its dependencies.
 const MOST_RANGES: usize = 60;
 
 /// The ranges that a line depends on, the most important first.
 pub fn tornado(sheet: &Sheet, line: usize) -> Vec<Swing> {
     let among = sheet.dependencies(line);
     let at = |moved: usize, share: f64| {
-        sheet.value_with(&among, &|id| sheet.literals[id].1.at(if id == moved { share } else { 0.5 }))
+        sheet.value_with(&among, &|id| {
+            sheet.literals[id].1.at(if id == moved { share } else { 0.5 })
+        })
     };
     let mut part = vec![false; sheet.lines.len()];
     among.iter().for_each(|line| part[*line] = true);
@@ -415,7 +450,9 @@ pub fn tornado(sheet: &Sheet, line: usize) -> Vec<Swing> {
         .filter(|(_, (at, literal))| literal.is_range() && part.get(*at) == Some(&true))
         .map(|(id, (_, literal))| (id, literal))
         .collect();
-    let narrow = |(_, l): &(usize, &Literal)| !order::sort_key((l.high - l.low) / (l.high.abs() + l.low.abs()));
+    let narrow = |(_, l): &(usize, &Literal)| {
+        !order::sort_key((l.high - l.low) / (l.high.abs() + l.low.abs()))
+    };
     let widest = order::sorted_indices(&ranges.iter().map(narrow).collect::<Vec<_>>());
     let swings: Vec<Swing> = widest
         .into_iter()
@@ -424,8 +461,12 @@ pub fn tornado(sheet: &Sheet, line: usize) -> Vec<Swing> {
         .map(|literal| Swing { literal, low: at(literal, 0.0), high: at(literal, 1.0) })
         .filter(|swing| swing.low.is_finite() && swing.high.is_finite() && swing.low != swing.high)
         .collect();
-    let keys: Vec<u64> = swings.iter().map(|swing| !order::sort_key((swing.high - swing.low).abs())).collect();
-    order::sorted_indices(&keys).into_iter().filter_map(|i| swings.get(i as usize).copied()).collect()
+    let keys: Vec<u64> =
+        swings.iter().map(|swing| !order::sort_key((swing.high - swing.low).abs())).collect();
+    order::sorted_indices(&keys)
+        .into_iter()
+        .filter_map(|i| swings.get(i as usize).copied())
+        .collect()
 }
 
 #[cfg(test)]
@@ -443,12 +484,20 @@ mod tests {
     fn spreads_are_those_of_the_distributions() {
         let all = sampled("a = 0..100\nx = a + 1000\nc = 1..100\ny = 5\ne = a − a");
         let a = all[0].unwrap();
-        assert!((a.low - 5.0).abs() < 1.0 && (a.middle - 50.0).abs() < 2.0 && (a.high - 95.0).abs() < 1.0, "{a:?}");
+        assert!(
+            (a.low - 5.0).abs() < 1.0
+                && (a.middle - 50.0).abs() < 2.0
+                && (a.high - 95.0).abs() < 1.0,
+            "{a:?}"
+        );
         let b = all[1].unwrap();
         assert!((b.low - a.low - 1000.0).abs() < 1e-9 && (b.high - a.high - 1000.0).abs() < 1e-9);
         // The range of this line is log-uniform, so its median is its geometric mean.
         let c = all[2].unwrap();
-        assert!((c.middle / 10.0 - 1.0).abs() < 0.05 && (c.low / 1.2589 - 1.0).abs() < 0.05, "{c:?}");
+        assert!(
+            (c.middle / 10.0 - 1.0).abs() < 0.05 && (c.low / 1.2589 - 1.0).abs() < 0.05,
+            "{c:?}"
+        );
         assert_eq!(all[3], None);
         // Both uses of `a` get the same sample, so `a − a` is always 0.
         assert_eq!(all[4].unwrap(), Spread { low: 0.0, middle: 0.0, high: 0.0 });
@@ -456,7 +505,8 @@ mod tests {
 
     #[test]
     fn the_sum_of_two_dice() {
-        // The sum of two uniform ranges from 0 to 1 is triangular: P(sum < s) = s²/2, so 5% are below √0.1.
+        // The sum of two uniform ranges from 0 to 1 is triangular: P(sum < s) = s²/2, so 5% are
+        // below √0.1.
         let spread = sampled("a = 0..1 + 0..1")[0].unwrap();
         assert!((spread.low - libm::sqrt(0.1)).abs() < 0.02, "{spread:?}");
         assert!((spread.high - (2.0 - libm::sqrt(0.1))).abs() < 0.02, "{spread:?}");
@@ -466,14 +516,20 @@ mod tests {
     fn the_widest_swing_is_first() {
         let sheet = Sheet::read("a = 9..11\nx = 50..150\nc = a × x\ny = 1..2");
         let swings = tornado(&sheet, 2);
-        let lines: Vec<usize> = swings.iter().map(|swing| sheet.literals[swing.literal].0).collect();
+        let lines: Vec<usize> =
+            swings.iter().map(|swing| sheet.literals[swing.literal].0).collect();
         assert_eq!(lines, [1, 0], "and what does not matter is left out");
         assert_eq!((swings[0].low, swings[0].high), (500.0, 1500.0));
     }
 
     #[test]
     fn columns_and_single_runs_agree() {
-        let text = "a = 1..100 GB\nb2 = 3..5\nc = ceil(a × b2 / 7 GB) − b2^2\np = parallel(99.9..99.99%; 99%)\nall = series(p; 1 − b2/100)\nn = nines(all) + c";
+        let text = "a = 1..100 GB\n\
+                    b2 = 3..5\n\
+                    c = ceil(a × b2 / 7 GB) − b2^2\n\
+                    p = parallel(99.9..99.99%; 99%)\n\
+                    all = series(p; 1 − b2/100)\n\
+                    n = nines(all) + c";
         let sheet = Rc::new(Sheet::read(text));
         let mut sampler = Sampler::new(sheet.clone(), 600, 3);
         sampler.needed.fill(usize::MAX);
@@ -481,10 +537,13 @@ mod tests {
         for line in 0..sheet.lines.len() {
             assert_eq!(sampler.columns[line].len(), 600, "{:?}", sheet.lines[line].outcome);
         }
-        // The samples of a line without ranges of its own must follow from the samples of the lines that it uses.
+        // The samples of a line without ranges of its own must follow from the samples of the lines
+        // that it uses.
         for i in [0, 249, 250, 599] {
             for line in [2, 5] {
-                let alone = sheet.run(line, &|used| sampler.columns[used][i], &|id| sheet.literals[id].1.at(0.5));
+                let alone = sheet.run(line, &|used| sampler.columns[used][i], &|id| {
+                    sheet.literals[id].1.at(0.5)
+                });
                 assert_eq!(sampler.columns[line][i], alone, "line {line}, sample {i}");
             }
         }
@@ -495,9 +554,28 @@ mod tests {
     #[test]
     fn what_is_kept_is_what_would_come_out() {
         let texts = [
-            "a = 1..100 GB\nc = 3..5\nday = a × c\ne = day + a\nf = c × 2\np = parallel(99..99.9%; 99%)\nq = series(p; p)",
-            "a = 1..100 GB\nc = 3..6\nday = a × c\ne = day + a\nf = c × 2\np = parallel(99..99.9%; 99%)\nq = series(p; p)",
-            "# moved\na = 1..100 GB\n\nc = 3..6\nday = a × c\ne = day + a + a\nf = c × 2\np = parallel(99..99.9%; 99%)\nq = p",
+            "a = 1..100 GB\n\
+             c = 3..5\n\
+             day = a × c\n\
+             e = day + a\n\
+             f = c × 2\n\
+             p = parallel(99..99.9%; 99%)\n\
+             q = series(p; p)",
+            "a = 1..100 GB\n\
+             c = 3..6\n\
+             day = a × c\n\
+             e = day + a\n\
+             f = c × 2\n\
+             p = parallel(99..99.9%; 99%)\n\
+             q = series(p; p)",
+            "# moved\n\
+             a = 1..100 GB\n\n\
+             c = 3..6\n\
+             day = a × c\n\
+             e = day + a + a\n\
+             f = c × 2\n\
+             p = parallel(99..99.9%; 99%)\n\
+             q = p",
             "a = 1..100 GB\nday = a × 2\ne = day + 3..4 GB\n5..7\n5..7",
             "a = 2 GB\nday = a × 2\ne = day + 3..4 GB\n5..7\n\n5..7",
             "a = 3 GB\nday = a × 2\ne = day + 3..4 GB",
@@ -512,10 +590,12 @@ mod tests {
                 while fresh.step() {}
                 let mut sampler = Sampler::after(sheet.clone(), 700, 7, before.take());
                 sampler.keeps = keeps;
-                let has_range =
-                    (0..sheet.lines.len()).filter(|i| sheet.outcome(*i).is_some_and(|o| o.has_range)).count();
+                let has_range = (0..sheet.lines.len())
+                    .filter(|i| sheet.outcome(*i).is_some_and(|o| o.has_range))
+                    .count();
                 again += has_range - sampler.lines.len();
-                // Sample only a few lines between edits, like a user who keeps typing before sampling has finished.
+                // Sample only a few lines between edits, like a user who keeps typing before
+                // sampling has finished.
                 let few = text.len() % 3;
                 for _ in 0..few {
                     sampler.step();
@@ -538,7 +618,11 @@ mod tests {
         let drawer = RangeSampler::new(&sheet.literals[0].1);
         for draw in [0, 1, 4_095, 4_096, 1 << 22, 123_456_789, 4_000_000_000, u32::MAX] {
             let wanted = 3e3 * libm::pow(7e4 / 3.0, share(draw));
-            assert!((drawer.at(draw) / wanted - 1.0).abs() < 1e-10, "{draw}: {} {wanted}", drawer.at(draw));
+            assert!(
+                (drawer.at(draw) / wanted - 1.0).abs() < 1e-10,
+                "{draw}: {} {wanted}",
+                drawer.at(draw)
+            );
         }
     }
 

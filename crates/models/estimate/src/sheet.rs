@@ -1,5 +1,5 @@
-//! A sheet: the lines of an estimate. Each line has a calculation, which can use the results of other lines in any
-//! order.
+//! A sheet: the lines of an estimate. Each line has a calculation, which can use the results of
+//! other lines in any order.
 
 mod notes;
 mod prices;
@@ -33,8 +33,8 @@ pub struct Line {
     /// The name of the line as one word, such as `Daily_active_users`.
     pub name: Option<String>,
     pub parsed: Option<Parsed>,
-    /// The result of the line, or its error. `None` if there is nothing to calculate, because the line is empty, a
-    /// remark or a heading.
+    /// The result of the line, or its error. `None` if there is nothing to calculate, because the
+    /// line is empty, a remark or a heading.
     pub outcome: Option<Result<Outcome, Fault>>,
     /// The lines whose results this line uses.
     pub uses: Vec<usize>,
@@ -46,7 +46,8 @@ pub struct Line {
     /// Why a note that looks like a calculation has no value.
     why_unread: Option<String>,
     program: Vec<Op>,
-    /// Whether the result is an availability. Then `program` calculates the share of time that the system is down.
+    /// Whether the result is an availability. Then `program` calculates the share of time that the
+    /// system is down.
     is_availability: bool,
 }
 
@@ -80,7 +81,8 @@ pub struct Sheet {
 }
 
 impl Sheet {
-    /// Reads formulas. Only [`read_notes`](Sheet::read_notes) knows sums, tables and continued lines.
+    /// Reads formulas. Only [`read_notes`](Sheet::read_notes) knows sums, tables and continued
+    /// lines.
     pub fn read(text: &str) -> Sheet {
         let mut sheet = Sheet::split(text, parts).parse();
         sheet.resolve_names(|_, _| {});
@@ -113,13 +115,16 @@ impl Sheet {
     }
 
     fn collect_names(&mut self) {
-        let typed =
-            self.lines.iter().zip(0..).filter_map(|(line, i)| Some((line.text.get(line.parts.name.clone()?)?, i)));
+        let typed = self
+            .lines
+            .iter()
+            .zip(0..)
+            .filter_map(|(line, i)| Some((line.text.get(line.parts.name.clone()?)?, i)));
         self.names = Names::new(&Vec::from_iter(typed));
     }
 
-    /// Parses a line. `bytes` is the length of the sheet up to the end of this line. `None` if there is nothing to
-    /// calculate.
+    /// Parses a line. `bytes` is the length of the sheet up to the end of this line. `None` if
+    /// there is nothing to calculate.
     fn parse_line(&self, i: usize, bytes: usize) -> Option<Result<Parsed, Fault>> {
         let line = &self.lines[i];
         let whole = |why: &str| Some(Err(Fault { from: 0, to: line.text.len(), why: why.into() }));
@@ -134,22 +139,29 @@ impl Sheet {
         }
         if let (Some(name), Some(place)) = (&line.name, &line.parts.name) {
             let taken = self.find(name).filter(|first| *first < i);
-            let taken = taken.map(|first| format!("line {} is called “{name}” already: use another name", first + 1));
+            let taken = taken.map(|first| {
+                format!("line {} is called “{name}” already: use another name", first + 1)
+            });
             if let Some(why) = parse::bad_name(name).or(taken) {
                 return Some(Err(Fault { from: place.start, to: place.end, why }));
             }
         }
-        let parsed = parse::parse(&line.text, line.parts.calculation.clone(), &self.names, line.letters());
+        let parsed =
+            parse::parse(&line.text, line.parts.calculation.clone(), &self.names, line.letters());
         if parsed.is_err() && line.is_prose() {
             return None;
         }
         // If a line begins with two unknown words, it is a sentence and not a calculation.
         let words = line.calculation().split_whitespace().take(2);
-        let sentence = words.filter(|word| word.chars().all(char::is_alphabetic) && !self.is_known(word)).count() == 2;
+        let sentence = words
+            .filter(|word| word.chars().all(char::is_alphabetic) && !self.is_known(word))
+            .count()
+            == 2;
         match parsed {
-            Err(_) if line.name.is_none() && sentence => {
-                whole("a line is a name, “=” and a calculation, such as users = 5 M users; a remark begins with #")
-            }
+            Err(_) if line.name.is_none() && sentence => whole(
+                "a line is a name, “=” and a calculation, such as users = 5 M users; a remark \
+                 begins with #",
+            ),
             parsed => Some(parsed),
         }
     }
@@ -159,9 +171,15 @@ impl Sheet {
     }
 
     pub fn find(&self, name: &str) -> Option<usize> {
-        self.names.find(name).filter(|line| *line < MOST_LINES).or_else(|| match Reference::at_start(name)? {
-            (Reference::Line(line), length) if length == name.len() && line < self.lines.len() => Some(line),
-            _ => None,
+        self.names.find(name).filter(|line| *line < MOST_LINES).or_else(|| {
+            match Reference::at_start(name)? {
+                (Reference::Line(line), length)
+                    if length == name.len() && line < self.lines.len() =>
+                {
+                    Some(line)
+                }
+                _ => None,
+            }
         })
     }
 
@@ -169,7 +187,8 @@ impl Sheet {
         self.lines.get(line)?.outcome.as_ref()?.as_ref().ok()
     }
 
-    /// Resolves references between lines and sorts the lines topologically. Reports circular references as errors.
+    /// Resolves references between lines and sorts the lines topologically. Reports circular
+    /// references as errors.
     fn resolve_names(&mut self, link: fn(&mut Sheet, usize)) {
         for i in 0..self.lines.len() {
             link(self, i);
@@ -192,18 +211,21 @@ impl Sheet {
                 let why = match similar {
                     Some(meant) if parse::singular_of(&meant, &name) => {
                         format!(
-                            "no line is called “{name}”: did you mean “{meant}”? To count one of them, write 1 {name}"
+                            "no line is called “{name}”: did you mean “{meant}”? To count one of \
+                             them, write 1 {name}"
                         )
                     }
                     Some(meant) => format!("no line is called “{name}”: did you mean “{meant}”?"),
-                    None => format!("no line is called “{name}”: add one, or write how many, such as 1 {name}"),
+                    None => format!(
+                        "no line is called “{name}”: add one, or write how many, such as 1 {name}"
+                    ),
                 };
                 self.lines[i].outcome = Some(Err(Fault { from, to, why }));
             }
             self.lines[i].uses = uses;
         }
-        // The search goes depth-first, but without recursion, because a sheet may be a single long chain of lines that
-        // would overflow the stack.
+        // The search goes depth-first, but without recursion, because a sheet may be a single long
+        // chain of lines that would overflow the stack.
         let mut state = vec![0u8; self.lines.len()];
         for start in 0..self.lines.len() {
             let mut path: Vec<(usize, usize)> = vec![(start, 0)];
@@ -227,7 +249,8 @@ impl Sheet {
                     }
                     1 => {
                         let from = path.iter().position(|(line, _)| *line == used).unwrap_or(0);
-                        let round: Vec<usize> = path[from..].iter().map(|(line, _)| *line).collect();
+                        let round: Vec<usize> =
+                            path[from..].iter().map(|(line, _)| *line).collect();
                         self.report_cycle(&round);
                     }
                     _ => {}
@@ -237,7 +260,9 @@ impl Sheet {
     }
 
     fn report_cycle(&mut self, round: &[usize]) {
-        let name = |line: &usize| self.lines[*line].name.clone().unwrap_or_else(|| notepad::line_numbers(&[*line]));
+        let name = |line: &usize| {
+            self.lines[*line].name.clone().unwrap_or_else(|| notepad::line_numbers(&[*line]))
+        };
         let mut words: Vec<String> = round.iter().map(name).collect();
         words.extend(words.first().cloned());
         let why = match round.len() {
@@ -258,7 +283,8 @@ impl Sheet {
         let like = |a: &str| super::dim::singular(&a.lowercase());
         let names = self.lines.iter().filter_map(|line| line.name.as_deref());
         let close = |name: &&str| {
-            like(name) == like(word) || (word.chars().count() > 3 && differs_by_one_letter(&like(name), &like(word)))
+            like(name) == like(word)
+                || (word.chars().count() > 3 && differs_by_one_letter(&like(name), &like(word)))
         };
         names.chain(self.prices.iter().map(|price| price.name)).find(close)
     }
@@ -281,8 +307,8 @@ impl Sheet {
         if self.reread_b_as_billion(i, &outcome) { self.evaluate(i) } else { outcome }
     }
 
-    /// In `3B / 86400`, `3B * 300 bytes` and `3B/day in qps`, bytes would give less than one bit, bytes squared or an
-    /// error. Returns whether the line was parsed anew.
+    /// In `3B / 86400`, `3B * 300 bytes` and `3B/day in qps`, bytes would give less than one bit,
+    /// bytes squared or an error. Returns whether the line was parsed anew.
     fn reread_b_as_billion(&mut self, i: usize, as_bytes: &Result<Outcome, Fault>) -> bool {
         let line = &self.lines[i];
         let shown_in = line.parsed.as_ref().and_then(|parsed| parsed.shown_in.as_ref());
@@ -293,7 +319,9 @@ impl Sheet {
         };
         let found = [false, true].into_iter().find_map(|last_b_is_bytes| {
             let reading = Reading { b_is_billion: true, last_b_is_bytes, ..line.letters() };
-            let mut parsed = parse::parse(&line.text, line.parts.calculation.clone(), &self.names, reading).ok()?;
+            let mut parsed =
+                parse::parse(&line.text, line.parts.calculation.clone(), &self.names, reading)
+                    .ok()?;
             let outcome = compile(&mut parsed, &line.text, self, 0).outcome.ok()?;
             (outcome.dim.exponent(&Base::Data) == wanted).then_some(parsed)
         });
@@ -302,7 +330,8 @@ impl Sheet {
         true
     }
 
-    /// Compiles and runs the calculation of a line. All lines that it uses must have their values already.
+    /// Compiles and runs the calculation of a line. All lines that it uses must have their values
+    /// already.
     fn evaluate(&mut self, i: usize) -> Result<Outcome, Fault> {
         let Some(mut parsed) = self.lines[i].parsed.clone() else {
             return Err(Fault { from: 0, to: 0, why: "there is nothing to calculate".into() });
@@ -322,8 +351,8 @@ impl Sheet {
         self.outcome(line).map_or(f64::NAN, |outcome| outcome.downtime.unwrap_or(outcome.value))
     }
 
-    /// Converts the stored result of a line into the line's value, or back. The two differ only for an availability,
-    /// which is stored as a downtime.
+    /// Converts the stored result of a line into the line's value, or back. The two differ only for
+    /// an availability, which is stored as a downtime.
     pub(super) fn value_of_stored(&self, line: usize, value: f64) -> f64 {
         if self.is_stored_as_downtime(line) { 1.0 - value } else { value }
     }
@@ -337,13 +366,19 @@ impl Sheet {
         self.lines.get(line).map_or(&[], |line| &line.program)
     }
 
-    /// Evaluates `line`, looking up other lines' results in `lines` and its own numbers and ranges in `literals`.
-    pub(super) fn run(&self, line: usize, lines: &dyn Fn(usize) -> f64, literals: &dyn Fn(usize) -> f64) -> f64 {
+    /// Evaluates `line`, looking up other lines' results in `lines` and its own numbers and ranges
+    /// in `literals`.
+    pub(super) fn run(
+        &self,
+        line: usize,
+        lines: &dyn Fn(usize) -> f64,
+        literals: &dyn Fn(usize) -> f64,
+    ) -> f64 {
         run(self.program(line), lines, literals)
     }
 
-    /// Re-evaluates a line with the input values supplied by `literals`. `among` must be that line's `dependencies`.
-    /// Returns NaN if the line has no value.
+    /// Re-evaluates a line with the input values supplied by `literals`. `among` must be that
+    /// line's `dependencies`. Returns NaN if the line has no value.
     pub fn value_with(&self, among: &[usize], literals: &dyn Fn(usize) -> f64) -> f64 {
         let stored = self.stored_with(among, literals);
         among.last().map_or(f64::NAN, |last| self.value_of_stored(*last, stored))
@@ -353,13 +388,14 @@ impl Sheet {
     pub fn stored_with(&self, among: &[usize], literals: &dyn Fn(usize) -> f64) -> f64 {
         let mut values = vec![f64::NAN; self.lines.len()];
         for &i in among {
-            values[i] = self.run(i, &|line| values.get(line).copied().unwrap_or(f64::NAN), literals);
+            values[i] =
+                self.run(i, &|line| values.get(line).copied().unwrap_or(f64::NAN), literals);
         }
         among.last().map_or(f64::NAN, |last| values.get(*last).copied().unwrap_or(f64::NAN))
     }
 
-    /// A line and all lines that it depends on. Each comes after the lines that it uses. Empty if the line has no
-    /// value.
+    /// A line and all lines that it depends on. Each comes after the lines that it uses. Empty if
+    /// the line has no value.
     pub fn dependencies(&self, line: usize) -> Vec<usize> {
         let mut part = vec![false; self.lines.len()];
         let place = self.order.iter().position(|known| *known == line);
@@ -392,9 +428,18 @@ impl Scope for Sheet {
         show::shown_in_bytes(self, line, self.outcome(line)?.value).map(|shown| show::size(&shown))
     }
 
-    fn load_price(&self, expr: &Expr, amount: &Dim, program: &mut Vec<Op>) -> Option<Result<Dim, Fault>> {
+    fn load_price(
+        &self,
+        expr: &Expr,
+        amount: &Dim,
+        program: &mut Vec<Op>,
+    ) -> Option<Result<Dim, Fault>> {
         let Kind::Name(name) = &expr.kind else { return None };
-        Some(self.price(name)?.load(amount, program).map_err(|why| Fault { from: expr.from, to: expr.to, why }))
+        Some(self.price(name)?.load(amount, program).map_err(|why| Fault {
+            from: expr.from,
+            to: expr.to,
+            why,
+        }))
     }
 
     fn is_price(&self, expr: &Expr) -> bool {
@@ -406,10 +451,12 @@ impl Scope for Sheet {
     }
 }
 
-/// Whether a result makes no sense as a data size: its unit is bytes squared, or it is less than one bit.
+/// Whether a result makes no sense as a data size: its unit is bytes squared, or it is less than
+/// one bit.
 fn is_no_data(outcome: &Outcome) -> bool {
     let size = outcome.value.abs();
-    outcome.dim.exponent(&Base::Data) > 1 || outcome.dim == Dim::of(Base::Data) && size > 0.0 && size < 0.125
+    outcome.dim.exponent(&Base::Data) > 1
+        || outcome.dim == Dim::of(Base::Data) && size > 0.0 && size < 0.125
 }
 
 #[cfg(test)]

@@ -1,4 +1,5 @@
-//! Units as people abbreviate them. These words are units only within an amount, so a line may still be called `y`.
+//! Units as people abbreviate them. These words are units only within an amount, so a line may
+//! still be called `y`.
 
 use super::units::{self, Unit};
 use sim::spelling::Lowercase;
@@ -39,7 +40,11 @@ pub fn is_among(word: &str, list: &str) -> bool {
 
 /// The number that a word such as `three` spells.
 pub fn number(word: &str) -> Option<f64> {
-    if word == "half" { Some(0.5) } else { number_word(word).filter(|_| word.starts_with(char::is_lowercase)) }
+    if word == "half" {
+        Some(0.5)
+    } else {
+        number_word(word).filter(|_| word.starts_with(char::is_lowercase))
+    }
 }
 
 pub fn is_arithmetic(word: &str) -> bool {
@@ -87,12 +92,13 @@ pub fn period(adverb: &str) -> Option<Unit> {
 
 /// Why a word that is no unit cannot be a counted noun either.
 pub fn refusal(word: &str) -> Option<String> {
-    let before_digit = word.split_once(|letter: char| letter.is_ascii_digit()).map(|(before, _)| before);
+    let before_digit =
+        word.split_once(|letter: char| letter.is_ascii_digit()).map(|(before, _)| before);
     let advice = if word != "%" && units::scale(word).is_some() {
         "needs a number right before it, such as 200 thousand or $5 / 1 million requests"
-    } else if before_digit
-        .is_some_and(|it| ["y", "d", "h", "m", "min", "k", "M", "kB", "KB", "MB", "GB", "TB"].contains(&it))
-    {
+    } else if before_digit.is_some_and(|it| {
+        ["y", "d", "h", "m", "min", "k", "M", "kB", "KB", "MB", "GB", "TB"].contains(&it)
+    }) {
         "joins two amounts: add them, such as 1 h + 30 min"
     } else if is_arithmetic(word) {
         "is not calculated: write it with a sign, such as × 2 or ^ 2"
@@ -110,7 +116,10 @@ pub fn superscript(text: &str) -> Option<(f64, usize)> {
     let (mut exponent, mut bytes) = (None, text.len() - digits.len());
     let sign = if bytes > 0 { -1.0 } else { 1.0 };
     for letter in digits.chars() {
-        let Some(digit) = "⁰¹²³⁴⁵⁶⁷⁸⁹".chars().position(|known| known == letter) else { break };
+        let Some(digit) = "⁰¹²³⁴⁵⁶⁷⁸⁹".chars().position(|known| known == letter)
+        else {
+            break;
+        };
         exponent = Some(exponent.unwrap_or(0.0) * 10.0 + digit as f64);
         bytes += letter.len_utf8();
     }
@@ -118,11 +127,12 @@ pub fn superscript(text: &str) -> Option<(f64, usize)> {
 }
 
 pub fn number_word(word: &str) -> Option<f64> {
-    const SMALL: &str = "one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen \
-                         sixteen seventeen eighteen nineteen";
+    const SMALL: &str = "one two three four five six seven eight nine ten eleven twelve thirteen \
+                         fourteen fifteen sixteen seventeen eighteen nineteen";
     const TENS: &str = "ten twenty thirty forty fifty sixty seventy eighty ninety";
-    let rank =
-        |word: &str, list: &str| Some(list.split(' ').position(|it| it.eq_ignore_ascii_case(word))? as f64 + 1.0);
+    let rank = |word: &str, list: &str| {
+        Some(list.split(' ').position(|it| it.eq_ignore_ascii_case(word))? as f64 + 1.0)
+    };
     match word.split_once('-') {
         Some((tens, ones)) => Some(10.0 * rank(tens, TENS)? + rank(ones, SMALL)?),
         None => rank(word, SMALL).or(rank(word, TENS).map(|tens| 10.0 * tens)),
@@ -177,7 +187,10 @@ mod tests {
             ("daily = 3\n6 TB / daily", "2 TB"),
         ];
         let found = cases.map(|(text, wanted)| (text, read(text), wanted));
-        assert_eq!(Vec::from_iter(found.into_iter().filter(|(_, read, wanted)| read != wanted)), []);
+        assert_eq!(
+            Vec::from_iter(found.into_iter().filter(|(_, read, wanted)| read != wanted)),
+            []
+        );
     }
 
     #[test]
@@ -196,7 +209,10 @@ mod tests {
             assert!(read(text).contains(why), "{text}: {}", read(text));
         }
         for text in ["size = 10g", "size = 4 ZB"] {
-            assert!(plausibility_warnings(&Sheet::read(text))[0].1.contains("not a known unit"), "{text}");
+            assert!(
+                plausibility_warnings(&Sheet::read(text))[0].1.contains("not a known unit"),
+                "{text}"
+            );
         }
     }
 }

@@ -12,16 +12,18 @@ use std::ops::Range;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shown {
     pub number: String,
-    /// Each word of the unit with its exponent: `GB/day` is `GB` with 1 and `day` with −1. Words of the numerator come
-    /// first.
+    /// Each word of the unit with its exponent: `GB/day` is `GB` with 1 and `day` with −1. Words of
+    /// the numerator come first.
     pub units: Vec<(String, i16)>,
 }
 
 impl Shown {
     fn new(value: f64, unordered: Vec<(String, i16)>) -> Shown {
-        let (divisors, mut units): (Vec<_>, Vec<_>) = unordered.into_iter().partition(|unit| unit.1 < 0);
+        let (divisors, mut units): (Vec<_>, Vec<_>) =
+            unordered.into_iter().partition(|unit| unit.1 < 0);
         units.extend(divisors);
-        // People round a last decimal 5 away from zero, and the formatter rounds it to an even digit.
+        // People round a last decimal 5 away from zero, and the formatter rounds it to an even
+        // digit.
         let has_decimals = value.abs() < 1e3 && value != 0.0;
         let value = if has_decimals { value.abs().next_up().copysign(value) } else { value };
         Shown { number: if is_money(&units) { money(value) } else { number::words(value) }, units }
@@ -31,10 +33,12 @@ impl Shown {
         if let [(sign @ ("$" | "€"), 1), rest @ ..] =
             &self.units.iter().map(|(w, n)| (w.as_str(), *n)).collect::<Vec<_>>()[..]
         {
-            let (minus, amount) = self.number.strip_prefix('−').map_or(("", &*self.number), |amount| ("−", amount));
+            let (minus, amount) =
+                self.number.strip_prefix('−').map_or(("", &*self.number), |amount| ("−", amount));
             return [minus, *sign, amount, &unit_text(rest)].concat();
         }
-        let parts: Vec<(&str, i16)> = self.units.iter().map(|(word, n)| (word.as_str(), *n)).collect();
+        let parts: Vec<(&str, i16)> =
+            self.units.iter().map(|(word, n)| (word.as_str(), *n)).collect();
         let text = unit_text(&parts);
         let gap = if text.is_empty() || text.starts_with('/') { "" } else { "\u{a0}" };
         [&self.number, gap, &text].concat()
@@ -48,21 +52,33 @@ fn is_money(units: &[(String, i16)]) -> bool {
 /// Writes cents with two digits. A price such as 0.023 or 2.499 keeps its fraction of a cent.
 fn money(value: f64) -> String {
     let text = number::words(value);
-    let Some((_, decimals)) = text.split_once('.').filter(|_| (0.01..1e3).contains(&value.abs())) else { return text };
+    let Some((_, decimals)) = text.split_once('.').filter(|_| (0.01..1e3).contains(&value.abs()))
+    else {
+        return text;
+    };
     let is_price = value.abs() < 1.0 || number::to_digits(value, 9) == number::to_digits(value, 4);
-    if is_price && decimals.len() > 2 { text } else { decimal::with_thousands_separators(&decimal::fixed(value, 2)) }
+    if is_price && decimals.len() > 2 {
+        text
+    } else {
+        decimal::with_thousands_separators(&decimal::fixed(value, 2))
+    }
 }
 
 fn unit_text(parts: &[(&str, i16)]) -> String {
     let power = |word: &str, n: u16| if n == 1 { word.to_string() } else { format!("{word}^{n}") };
-    let over: Vec<String> = parts.iter().filter(|part| part.1 > 0).map(|(w, n)| power(w, n.unsigned_abs())).collect();
-    let under = parts.iter().filter(|part| part.1 < 0).map(|(w, n)| format!("/{}", power(w, n.unsigned_abs())));
+    let over: Vec<String> =
+        parts.iter().filter(|part| part.1 > 0).map(|(w, n)| power(w, n.unsigned_abs())).collect();
+    let under = parts
+        .iter()
+        .filter(|part| part.1 < 0)
+        .map(|(w, n)| format!("/{}", power(w, n.unsigned_abs())));
     over.join("·") + &under.collect::<String>()
 }
 
 pub const SIZES: [&str; 7] = ["B", "kB", "MB", "GB", "TB", "PB", "EB"];
 const BIT_SIZES: [&str; 6] = ["bit", "kbit", "Mbit", "Gbit", "Tbit", "Pbit"];
-/// A result keeps the prefix that its line asks for, such as the G of `in Gbit/s`, while its number is in this range.
+/// A result keeps the prefix that its line asks for, such as the G of `in Gbit/s`, while its number
+/// is in this range.
 const READABLE: Range<f64> = 0.01..1e6;
 /// The same for a rounded result, which stands without its line.
 const READABLE_BRIEFLY: Range<f64> = 0.1..1e4;
@@ -83,7 +99,11 @@ const TIMES: [(&str, f64); 9] = [
 pub fn percent(value: f64, downtime: f64) -> String {
     let places = (2 - number::magnitude(downtime * 100.0)).clamp(1, 9) as u32;
     let near = value > 0.9 && downtime > 0.0;
-    let text = if near { decimal::trimmed(100.0 - downtime * 100.0, places) } else { number::digits(value * 100.0) };
+    let text = if near {
+        decimal::trimmed(100.0 - downtime * 100.0, places)
+    } else {
+        number::digits(value * 100.0)
+    };
     format!("{text}%")
 }
 
@@ -107,7 +127,8 @@ pub fn show(value: f64, dim: &Dim) -> Shown {
             _ => ("year", 365.0 * 86_400.0),
         };
         // Bytes per second stay per second, because prefixes such as MB suit every size.
-        let per = if dim.exponent(&Base::Data) == 1 && left.abs() >= 0.01 { ("s", 1.0) } else { per };
+        let per =
+            if dim.exponent(&Base::Data) == 1 && left.abs() >= 0.01 { ("s", 1.0) } else { per };
         left *= per.1;
         units.push((per.0.into(), -1));
     } else if time == 1 && dim.parts().len() == 1 {
@@ -131,7 +152,8 @@ pub fn show(value: f64, dim: &Dim) -> Shown {
             Base::Data => units.push(("B".into(), *n)),
             Base::Dollar => units.insert(0, ("$".into(), *n)),
             Base::Euro => units.insert(0, ("€".into(), *n)),
-            // Insert counted nouns such as `requests` at the end of the numerator, after units such as `GB`.
+            // Insert counted nouns such as `requests` at the end of the numerator, after units such
+            // as `GB`.
             Base::Thing(noun) if *n > 0 => {
                 let word = if left == 1.0 { noun.to_string() } else { plural(noun) };
                 let place = units.iter().position(|unit| unit.1 < 0).unwrap_or(units.len());
@@ -146,8 +168,8 @@ pub fn show(value: f64, dim: &Dim) -> Shown {
     Shown::new(left, units)
 }
 
-/// Shows a value in a chosen unit. If the value has dimensions that this unit lacks, their base units are added: a data
-/// rate in `GB` is shown in `GB/s`.
+/// Shows a value in a chosen unit. If the value has dimensions that this unit lacks, their base
+/// units are added: a data rate in `GB` is shown in `GB/s`.
 pub fn show_in(value: f64, dim: &Dim, unit: &Unit) -> Shown {
     if let [(word, 1)] = &unit.words[..]
         && word == "%"
@@ -157,7 +179,10 @@ pub fn show_in(value: f64, dim: &Dim, unit: &Unit) -> Shown {
     let left = dim.without_counts().over(&unit.dim.without_counts());
     let mut words: Vec<(String, i16)> = unit.words.clone();
     for (word, n) in &mut words {
-        if *n > 0 && value / unit.factor != 1.0 && (units::is_long_time(word) || units::is_counted(word)) {
+        if *n > 0
+            && value / unit.factor != 1.0
+            && (units::is_long_time(word) || units::is_counted(word))
+        {
             *word = plural(word);
         }
     }
@@ -174,8 +199,8 @@ pub fn show_in(value: f64, dim: &Dim, unit: &Unit) -> Shown {
     Shown::new(value / unit.factor, words)
 }
 
-/// Formats a line's result. Uses the unit requested with `in`, or the unit as typed if the line is a single number, or
-/// else a unit that suits the magnitude.
+/// Formats a line's result. Uses the unit requested with `in`, or the unit as typed if the line is
+/// a single number, or else a unit that suits the magnitude.
 pub fn shown(sheet: &Sheet, line: usize) -> Option<Shown> {
     shown_as(sheet, line, sheet.outcome(line)?.value)
 }
@@ -185,9 +210,14 @@ pub fn shown_as(sheet: &Sheet, line: usize, value: f64) -> Option<Shown> {
     shown_within(sheet, line, value, READABLE)
 }
 
-/// A value with another prefix than its line asks for, if other lines have moved it out of the `readable` range. A
-/// conversion, such as `1 PB in GB` or `stored in GB`, always gets its unit.
-fn with_readable_prefix(sheet: &Sheet, line: usize, value: f64, readable: Range<f64>) -> Option<Shown> {
+/// A value with another prefix than its line asks for, if other lines have moved it out of the
+/// `readable` range. A conversion, such as `1 PB in GB` or `stored in GB`, always gets its unit.
+fn with_readable_prefix(
+    sheet: &Sheet,
+    line: usize,
+    value: f64,
+    readable: Range<f64>,
+) -> Option<Shown> {
     let parsed = sheet.lines.get(line).filter(|line| !line.uses.is_empty())?.parsed.as_ref()?;
     let unit = parsed.shown_in.as_ref().filter(|_| !matches!(parsed.expr.kind, Kind::Name(_)))?;
     let amount = Some(value / unit.factor).filter(|amount| !readable.contains(&amount.abs()))?;
@@ -195,14 +225,16 @@ fn with_readable_prefix(sheet: &Sheet, line: usize, value: f64, readable: Range<
     let (word, _) = units.first_mut().filter(|(_, exponent)| *exponent == 1)?;
     let sizes: &[&str] = if SIZES.contains(&word.as_str()) { &SIZES } else { &BIT_SIZES };
     let asked = sizes.iter().position(|size| size == word)? as i32;
-    let step = (asked + number::magnitude(number::to_digits(amount, 4)).div_euclid(3)).clamp(0, sizes.len() as i32 - 1);
+    let step = (asked + number::magnitude(number::to_digits(amount, 4)).div_euclid(3))
+        .clamp(0, sizes.len() as i32 - 1);
     *word = sizes[step as usize].into();
     Some(Shown::new(amount * number::ten(3 * (asked - step)), units))
 }
 
 fn shown_within(sheet: &Sheet, line: usize, value: f64, readable: Range<f64>) -> Option<Shown> {
     if !follows_from_bit_rates(sheet, line) {
-        return with_readable_prefix(sheet, line, value, readable).or_else(|| shown_in_bytes(sheet, line, value));
+        return with_readable_prefix(sheet, line, value, readable)
+            .or_else(|| shown_in_bytes(sheet, line, value));
     }
     let mut shown = show(value / quantity::Unit::BIT.factor(), &sheet.outcome(line)?.dim);
     for (word, _) in shown.units.iter_mut().filter(|(word, _)| SIZES.contains(&word.as_str())) {
@@ -213,18 +245,24 @@ fn shown_within(sheet: &Sheet, line: usize, value: f64, readable: Range<f64>) ->
 
 /// Whether a line calculates a bandwidth, names no unit for it, and has all its data in bits.
 fn follows_from_bit_rates(sheet: &Sheet, line: usize) -> bool {
-    let Some(parsed) = sheet.lines.get(line).and_then(|line| line.parsed.as_ref()) else { return false };
+    let Some(parsed) = sheet.lines.get(line).and_then(|line| line.parsed.as_ref()) else {
+        return false;
+    };
     let has_unit = match &parsed.expr.kind {
         Kind::Literal(_) => true,
         Kind::Call(call, _) if call.rounds() => true,
         _ => parsed.shown_in.is_some(),
     };
-    if has_unit || sheet.outcome(line).is_none_or(|it| it.dim.dimension() != quantity::Dimension::BANDWIDTH) {
+    if has_unit
+        || sheet.outcome(line).is_none_or(|it| it.dim.dimension() != quantity::Dimension::BANDWIDTH)
+    {
         return false;
     }
     let lines = sheet.dependencies(line);
-    let mut data =
-        sheet.literals.iter().filter(|(of, it)| it.unit.dim.exponent(&Base::Data) != 0 && lines.contains(of));
+    let mut data = sheet
+        .literals
+        .iter()
+        .filter(|(of, it)| it.unit.dim.exponent(&Base::Data) != 0 && lines.contains(of));
     data.all(|(_, literal)| literal.unit.words.iter().any(|(word, _)| word.ends_with("bit")))
 }
 
@@ -247,7 +285,12 @@ pub fn shown_in_bytes(sheet: &Sheet, line: usize, value: f64) -> Option<Shown> {
 }
 
 /// Rounds a value in the unit in which the given line is shown, not in base units.
-pub fn rounded_as_shown(sheet: &Sheet, line: usize, value: f64, round: &dyn Fn(f64) -> f64) -> Option<f64> {
+pub fn rounded_as_shown(
+    sheet: &Sheet,
+    line: usize,
+    value: f64,
+    round: &dyn Fn(f64) -> f64,
+) -> Option<f64> {
     let factor = size(&shown_as(sheet, line, value)?);
     Some(round(value / factor) * factor)
 }
@@ -261,13 +304,15 @@ pub fn size(shown: &Shown) -> f64 {
     })
 }
 
-/// Formats an approximate value to three significant digits, in the display unit of `line`. Availabilities are not
-/// rounded.
+/// Formats an approximate value to three significant digits, in the display unit of `line`.
+/// Availabilities are not rounded.
 pub fn shown_briefly(sheet: &Sheet, line: usize, value: f64) -> Option<Shown> {
     let share = value > 0.9 && value <= 1.0 && sheet.outcome(line)?.dim.without_counts().is_plain();
     let has_cents = is_money(&shown_as(sheet, line, value)?.units);
     // With three digits, $45.63 would read $45.60.
-    let round = |v: f64| number::to_digits(v, if has_cents && (10.0..100.0).contains(&v.abs()) { 4 } else { 3 });
+    let round = |v: f64| {
+        number::to_digits(v, if has_cents && (10.0..100.0).contains(&v.abs()) { 4 } else { 3 })
+    };
     let few = if share { value } else { rounded_as_shown(sheet, line, value, &round)? };
     shown_within(sheet, line, few, READABLE_BRIEFLY)
 }
@@ -292,7 +337,9 @@ mod tests {
 
     fn shown(expression: &str) -> String {
         let sheet = Sheet::read(expression);
-        let outcome = sheet.outcome(0).unwrap_or_else(|| panic!("{expression}: {:?}", sheet.lines[0].outcome));
+        let outcome = sheet
+            .outcome(0)
+            .unwrap_or_else(|| panic!("{expression}: {:?}", sheet.lines[0].outcome));
         let parsed = sheet.lines[0].parsed.as_ref().unwrap();
         let text = match &parsed.shown_in {
             Some(unit) => show_in(outcome.value, &outcome.dim, unit),
@@ -320,7 +367,8 @@ mod tests {
         ] {
             let sheet = Sheet::read(text);
             let value = sheet.outcome(1).expect(text).value;
-            let found = [shown_as, shown_briefly].map(|show| show(&sheet, 1, value).unwrap().text());
+            let found =
+                [shown_as, shown_briefly].map(|show| show(&sheet, 1, value).unwrap().text());
             assert_eq!(found.map(|it| it.replace('\u{a0}', " ")), [precisely, briefly], "{text}");
         }
     }

@@ -2,12 +2,14 @@
 
 use super::sheet::Sheet;
 
-/// The search tries inputs from a trillionth of the number in the sheet to a trillion times this number.
+/// The search tries inputs from a trillionth of the number in the sheet to a trillion times this
+/// number.
 const MAX_FACTOR: f64 = 1e12;
 
-/// Goal seek: finds the limit for input `literal` that keeps the result of `line` at or below `wanted` (at or above,
-/// for an availability). `wanted` is in base units; the answer is in the input's own unit. Percentage inputs stay
-/// within 0 to 100%. The error explains why there is no solution.
+/// Goal seek: finds the limit for input `literal` that keeps the result of `line` at or below
+/// `wanted` (at or above, for an availability). `wanted` is in base units; the answer is in the
+/// input's own unit. Percentage inputs stay within 0 to 100%. The error explains why there is no
+/// solution.
 pub fn solve(sheet: &Sheet, line: usize, wanted: f64, literal: usize) -> Result<f64, String> {
     let Some((_, input)) = sheet.literals.get(literal) else {
         return Err("this number is not in the calculation".into());
@@ -17,7 +19,8 @@ pub fn solve(sheet: &Sheet, line: usize, wanted: f64, literal: usize) -> Result<
         return Err("the input is 0, or the result has no value: correct that first".into());
     }
     let among = sheet.dependencies(line);
-    // An availability has to be at least `wanted`. So the search limits the downtime, which is 1 − availability.
+    // An availability has to be at least `wanted`. So the search limits the downtime, which is 1 −
+    // availability.
     let up = sheet.outcome(line).is_some_and(|outcome| outcome.downtime.is_some());
     let wanted = if up { 1.0 - wanted } else { wanted };
     let (above, below) = if up { ("below", "above") } else { ("above", "below") };
@@ -33,10 +36,11 @@ pub fn solve(sheet: &Sheet, line: usize, wanted: f64, literal: usize) -> Result<
     if low.is_nan() || high.is_nan() || low == high && result(1.0) == low {
         return Err("the result does not depend on this input".into());
     }
-    // The search begins with the input that gives the smallest result. If the result grows with the input, that is the
-    // smallest input, else the largest.
+    // The search begins with the input that gives the smallest result. If the result grows with the
+    // input, that is the smallest input, else the largest.
     let fits = |times: f64| result(times) <= wanted;
-    let (mut fit, mut over) = if high > low { (1.0 / MAX_FACTOR, far) } else { (far, 1.0 / MAX_FACTOR) };
+    let (mut fit, mut over) =
+        if high > low { (1.0 / MAX_FACTOR, far) } else { (far, 1.0 / MAX_FACTOR) };
     let ever = if share { "even at 0% or 100%" } else { "with any input" };
     if !fits(fit) {
         return Err(format!("{ever}, the result stays {above} the wanted value"));
@@ -60,11 +64,14 @@ mod tests {
 
     #[test]
     fn how_many_users_fit() {
-        let text = "users = 5 M users\nload = users × 20 requests/user/day × 3\neach = 800 requests/s/server\nservers = ceil(load / each)";
+        let text = "users = 5 M users\n\
+                    load = users × 20 requests/user/day × 3\n\
+                    each = 800 requests/s/server\n\
+                    servers = ceil(load / each)";
         let sheet = Sheet::read(text);
         let users = solve(&sheet, 3, 10.0, 0).unwrap();
-        // The number of users that 10 servers can serve: 10 servers × 800 requests/s × 86,400 s/day ÷ 60 requests per
-        // user and day.
+        // The number of users that 10 servers can serve: 10 servers × 800 requests/s × 86,400 s/day
+        // ÷ 60 requests per user and day.
         assert!((users / 11_520_000.0 - 1.0).abs() < 1e-9, "{users}");
         // Two servers are enough if each of them can handle half of the load.
         let each = sheet.literals.iter().position(|(line, _)| *line == 2).unwrap();
@@ -78,7 +85,8 @@ mod tests {
         let part = solve(&sheet, 2, 0.002, 0).unwrap();
         assert!((part - 0.998 / 0.9999).abs() < 1e-9, "{part}");
         assert!(solve(&sheet, 2, 0.00005, 0).unwrap_err().contains("stays above"));
-        // An availability of 99.995% cannot be reached, because another part of the site has only 99.99%.
+        // An availability of 99.995% cannot be reached, because another part of the site has only
+        // 99.99%.
         assert!(solve(&sheet, 1, 0.99995, 0).unwrap_err().contains("stays below"));
     }
 

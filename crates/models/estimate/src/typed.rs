@@ -6,14 +6,18 @@ use quantity::{Dimension, Notation, Unit};
 /// The result of the last line as Capacity reads it, or else its error or warnings.
 fn answer(text: &str) -> Result<(f64, Dimension), String> {
     let (sheet, _) = Sheet::read_notes(text);
-    let outcome = sheet.lines.last().ok_or("")?.outcome.clone().ok_or("")?.map_err(|fault| fault.why)?;
+    let outcome =
+        sheet.lines.last().ok_or("")?.outcome.clone().ok_or("")?.map_err(|fault| fault.why)?;
     let warnings = String::from_iter(plausibility_warnings(&sheet).into_iter().map(|(_, why)| why));
     if warnings.is_empty() { Ok((outcome.value, outcome.dim.dimension())) } else { Err(warnings) }
 }
 
 fn cases() -> impl Iterator<Item = (String, &'static str)> {
-    let rows = include_str!("typed/cases.txt").lines().filter(|row| !row.is_empty() && !row.starts_with('#'));
-    rows.map(|row| row.split_once(" ==> ").unwrap()).map(|(text, wanted)| (text.replace("\\n", "\n"), wanted))
+    let rows = include_str!("typed/cases.txt")
+        .lines()
+        .filter(|row| !row.is_empty() && !row.starts_with('#'));
+    rows.map(|row| row.split_once(" ==> ").unwrap())
+        .map(|(text, wanted)| (text.replace("\\n", "\n"), wanted))
 }
 
 #[test]
@@ -23,20 +27,22 @@ fn inputs_are_right_or_get_their_message() {
         (Ok((value, dimension)), None) => {
             let wanted = Notation::printed(&[]).parse(wanted).unwrap();
             let unit = wanted.unit.unwrap_or(Unit::ONE);
-            dimension == unit.dimension && (value / (wanted.number.value * unit.factor()) - 1.0).abs() < 1e-3
+            dimension == unit.dimension
+                && (value / (wanted.number.value * unit.factor()) - 1.0).abs() < 1e-3
         }
         _ => false,
     };
     let wrong = cases().filter(|(text, wanted)| !is_right(text, wanted));
-    let report = String::from_iter(wrong.map(|(text, _)| format!("{text:?}: {:?}\n", answer(&text))));
+    let report =
+        String::from_iter(wrong.map(|(text, _)| format!("{text:?}: {:?}\n", answer(&text))));
     assert!(report.is_empty(), "{report}");
 }
 
 /// Each `N` becomes a number.
-const OPERANDS: &str =
-    "N|Nk|N%|N GB|NGB|N users|N MB/s|N/day|Nh|N days|Nx|(N)|(N replicas)|$N|N GB of logs|N rps|-N|N.5";
-const JOINTS: &str =
-    " * |*| x |x| / |/| + | - | ||, |; | at | @ | for | over | in | of | per | and | or | with | times ";
+const OPERANDS: &str = "N|Nk|N%|N GB|NGB|N users|N MB/s|N/day|Nh|N days|Nx|(N)|(N replicas)|$N|N \
+                        GB of logs|N rps|-N|N.5";
+const JOINTS: &str = " * |*| x |x| / |/| + | - | ||, |; | at | @ | for | over | in | of | per | \
+                      and | or | with | times ";
 
 #[test]
 fn changing_an_operand_changes_the_result_or_gives_a_message() {
@@ -48,9 +54,18 @@ fn changing_an_operand_changes_the_result_or_gives_a_message() {
             choices[(sim::digest(&(seed, place)) >> 20) as usize % choices.len()]
         };
         let label = pick("|a = |total size = ", 0);
-        let pattern =
-            [label, pick(OPERANDS, 1), pick(JOINTS, 2), pick(OPERANDS, 3), pick(JOINTS, 4), pick(OPERANDS, 5)].concat();
-        let with = |numbers: [&str; 3]| numbers.iter().fold(pattern.clone(), |text, it| text.replacen('N', it, 1));
+        let pattern = [
+            label,
+            pick(OPERANDS, 1),
+            pick(JOINTS, 2),
+            pick(OPERANDS, 3),
+            pick(JOINTS, 4),
+            pick(OPERANDS, 5),
+        ]
+        .concat();
+        let with = |numbers: [&str; 3]| {
+            numbers.iter().fold(pattern.clone(), |text, it| text.replacen('N', it, 1))
+        };
         let Ok(result) = answer(&with(["47", "13", "5"])) else { continue };
         calculated += 1;
         let changed = [["43", "13", "5"], ["47", "17", "5"], ["47", "13", "7"]].map(with);
@@ -79,7 +94,10 @@ fn bit_rates_give_bit_rates() {
         ("8 Mbps * 2 in MB/s", "2 MB/s"),
     ] {
         let sheet = Sheet::read(text);
-        assert_eq!(shown(&sheet, sheet.lines.len() - 1).unwrap().text().replace('\u{a0}', " "), wanted);
+        assert_eq!(
+            shown(&sheet, sheet.lines.len() - 1).unwrap().text().replace('\u{a0}', " "),
+            wanted
+        );
     }
 }
 
@@ -104,13 +122,19 @@ fn a_result_counts_what_the_names_say() {
         ("pods = 1200 requests / 40", "30"),
         ("ram = sessions * 4 kB/session / 2 servers\nsessions = 10", "20 kB/server"),
     ] {
-        assert_eq!(shown(&Sheet::read_notes(text).0, 0).unwrap().text().replace('\u{a0}', " "), wanted);
+        assert_eq!(
+            shown(&Sheet::read_notes(text).0, 0).unwrap().text().replace('\u{a0}', " "),
+            wanted
+        );
     }
 }
 
 #[test]
 fn inputs_are_no_claims() {
-    for text in ["size: 1 KB (after lz4)", "load is 150k requests per minute\ncapacity is 180 rps\nload / capacity"] {
+    for text in [
+        "size: 1 KB (after lz4)",
+        "load is 150k requests per minute\ncapacity is 180 rps\nload / capacity",
+    ] {
         assert!(Sheet::read_notes(text).1.iter().all(Option::is_none), "{text}");
     }
 }

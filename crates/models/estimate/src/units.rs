@@ -41,9 +41,14 @@ impl Unit {
     }
 }
 
-/// Looks up a unit by name, such as `GB`. Returns `None` for other words, including counted nouns such as `users`.
+/// Looks up a unit by name, such as `GB`. Returns `None` for other words, including counted nouns
+/// such as `users`.
 pub fn unit(word: &str) -> Option<Unit> {
-    let made = |text: &str, factor: f64, base: Base| Unit { words: vec![(text.into(), 1)], factor, dim: Dim::of(base) };
+    let made = |text: &str, factor: f64, base: Base| Unit {
+        words: vec![(text.into(), 1)],
+        factor,
+        dim: Dim::of(base),
+    };
     let per_second = |unit: Unit| unit.and(made("s", 1.0, Base::Time), true);
     let known = match word {
         "$" | "USD" | "dollar" | "dollars" => return Some(made("$", 1.0, Base::Dollar)),
@@ -78,7 +83,8 @@ fn time_symbol(word: &str, unit: quantity::Unit) -> &str {
     }
 }
 
-/// The standard symbol of a unit of this many bytes: `kB` for `KB` and `kilobytes`, `Mbit` for `mbps`.
+/// The standard symbol of a unit of this many bytes: `kB` for `KB` and `kilobytes`, `Mbit` for
+/// `mbps`.
 fn data_symbol(word: &str, bytes: f64) -> String {
     let letter = word.get(..1).unwrap_or_default().to_ascii_uppercase();
     let prefix = match letter.as_str() {
@@ -88,7 +94,11 @@ fn data_symbol(word: &str, bytes: f64) -> String {
         _ => letter,
     };
     let in_bytes = [&prefix, "B"].concat();
-    if quantity::Unit::named(&in_bytes).is_some_and(|unit| unit.factor() == bytes) { in_bytes } else { prefix + "bit" }
+    if quantity::Unit::named(&in_bytes).is_some_and(|unit| unit.factor() == bytes) {
+        in_bytes
+    } else {
+        prefix + "bit"
+    }
 }
 
 /// The unit after `in` with the nouns of the result, so that posts/day can be shown `in qps`.
@@ -117,20 +127,27 @@ pub fn is_counted(word: &str) -> bool {
 
 /// Whether a unit of time is written in full, so that it has a plural: days, but not ms.
 pub fn is_long_time(word: &str) -> bool {
-    ["day", "week", "month", "year", "hour", "minute", "second"].iter().any(|known| word.ends_with(known))
+    ["day", "week", "month", "year", "hour", "minute", "second"]
+        .iter()
+        .any(|known| word.ends_with(known))
 }
 
 /// The factor that a word means, as in `300 M` and `2 billion`.
 pub fn scale(word: &str) -> Option<f64> {
-    if is_among(word, "% percent pct") { Some(quantity::Unit::PERCENT.factor()) } else { quantity::magnitude(word) }
+    if is_among(word, "% percent pct") {
+        Some(quantity::Unit::PERCENT.factor())
+    } else {
+        quantity::magnitude(word)
+    }
 }
 
-/// Whether no line may have this name. Other spellings of a unit, such as `days` and `rps`, may be names, so that a
-/// newly known one breaks no sheet.
+/// Whether no line may have this name. Other spellings of a unit, such as `days` and `rps`, may be
+/// names, so that a newly known one breaks no sheet.
 pub fn is_reserved(word: &str) -> bool {
-    const WORDS: &str = "ns µs ms s sec second min minute h hr hour d day week month yr year byte KB \
-                         K M G T thousand million billion trillion";
-    let is_data_symbol = |unit: Unit| unit.dim == Dim::of(Base::Data) && unit.words.iter().all(|(it, _)| it == word);
+    const WORDS: &str = "ns µs ms s sec second min minute h hr hour d day week month yr year byte \
+                         KB K M G T thousand million billion trillion";
+    let is_data_symbol =
+        |unit: Unit| unit.dim == Dim::of(Base::Data) && unit.words.iter().all(|(it, _)| it == word);
     WORDS.split(' ').any(|known| known == word) || unit(word).is_some_and(is_data_symbol)
 }
 

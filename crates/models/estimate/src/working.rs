@@ -1,4 +1,5 @@
-//! The steps of a calculation as on a whiteboard: values in place of names, and units that cancel struck out.
+//! The steps of a calculation as on a whiteboard: values in place of names, and units that cancel
+//! struck out.
 
 use super::dim::{Base, Dim};
 use super::parse::{Expr, Kind, Literal};
@@ -6,7 +7,8 @@ use super::sheet::Sheet;
 use super::show::{Shown, literal_shown, shown};
 use super::units;
 
-/// A span of text in a displayed calculation. Each cancelled unit gets its own span, so that it can be struck out.
+/// A span of text in a displayed calculation. Each cancelled unit gets its own span, so that it can
+/// be struck out.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Piece {
     pub text: String,
@@ -29,22 +31,32 @@ pub fn working(sheet: &Sheet, line: usize) -> Vec<Piece> {
     out
 }
 
-/// The conversion between two units of time, such as “÷ 86,400 s/day”, if the line is a product that needs a
-/// conversion. Decimal prefixes such as kilo and giga need none, because they are powers of ten.
+/// The conversion between two units of time, such as “÷ 86,400 s/day”, if the line is a product
+/// that needs a conversion. Decimal prefixes such as kilo and giga need none, because they are
+/// powers of ten.
 fn conversion(sheet: &Sheet, line: usize, expr: &Expr) -> Option<String> {
     let (large, small, n) = &time_units(sheet, line, expr)?;
-    let word = |unit: &units::Unit| unit.words.first().map_or(String::new(), |(word, _)| word.clone());
+    let word =
+        |unit: &units::Unit| unit.words.first().map_or(String::new(), |(word, _)| word.clone());
     let many = match word(small) {
         word if word.len() > 2 && word != "min" => super::dim::plural(&word),
         word => word,
     };
     let sign = if *n > 0 { "×" } else { "÷" };
-    Some(format!(" {sign} {}\u{a0}{many}/{}", super::number::words(large.factor / small.factor), word(large)))
+    Some(format!(
+        " {sign} {}\u{a0}{many}/{}",
+        super::number::words(large.factor / small.factor),
+        word(large)
+    ))
 }
 
-/// Finds the two units of time in a product, if it has two. Returns the larger one, the smaller one, and whether the
-/// product is multiplied by their ratio (1) or divided by it (−1).
-pub(super) fn time_units(sheet: &Sheet, line: usize, expr: &Expr) -> Option<(units::Unit, units::Unit, i16)> {
+/// Finds the two units of time in a product, if it has two. Returns the larger one, the smaller
+/// one, and whether the product is multiplied by their ratio (1) or divided by it (−1).
+pub(super) fn time_units(
+    sheet: &Sheet,
+    line: usize,
+    expr: &Expr,
+) -> Option<(units::Unit, units::Unit, i16)> {
     let mut words: Vec<(String, i16)> = Vec::new();
     if !collect_units(sheet, expr, 1, &mut words) {
         return None;
@@ -52,7 +64,9 @@ pub(super) fn time_units(sheet: &Sheet, line: usize, expr: &Expr) -> Option<(uni
     words.extend(shown(sheet, line)?.units.into_iter().map(|(word, n)| (word, -n)));
     let mut left: Vec<(units::Unit, i16)> = Vec::new();
     for (word, n) in words {
-        let Some(unit) = units::unit(&word).filter(|unit| unit.dim == Dim::of(Base::Time)) else { continue };
+        let Some(unit) = units::unit(&word).filter(|unit| unit.dim == Dim::of(Base::Time)) else {
+            continue;
+        };
         match left.iter_mut().find(|(known, _)| known.factor == unit.factor) {
             Some((_, all)) => *all += n,
             None => left.push((unit, n)),
@@ -67,8 +81,8 @@ pub(super) fn time_units(sheet: &Sheet, line: usize, expr: &Expr) -> Option<(uni
     Some((large.clone(), small.clone(), *n))
 }
 
-/// Collects the units of a product, with negative exponents for the denominator. Returns `false` if `expr` is not a
-/// product.
+/// Collects the units of a product, with negative exponents for the denominator. Returns `false` if
+/// `expr` is not a product.
 fn collect_units(sheet: &Sheet, expr: &Expr, sign: i16, words: &mut Vec<(String, i16)>) -> bool {
     let all = |units: Vec<(String, i16)>, words: &mut Vec<(String, i16)>| {
         words.extend(units.into_iter().map(|(word, n)| (word, n * sign)));
@@ -81,8 +95,12 @@ fn collect_units(sheet: &Sheet, expr: &Expr, sign: i16, words: &mut Vec<(String,
             used.and_then(|used| shown(sheet, used)).is_some_and(|shown| all(shown.units, words))
         }
         Kind::Negative(inner) => collect_units(sheet, inner, sign, words),
-        Kind::Mul(a, b) => collect_units(sheet, a, sign, words) && collect_units(sheet, b, sign, words),
-        Kind::Div(a, b) => collect_units(sheet, a, sign, words) && collect_units(sheet, b, -sign, words),
+        Kind::Mul(a, b) => {
+            collect_units(sheet, a, sign, words) && collect_units(sheet, b, sign, words)
+        }
+        Kind::Div(a, b) => {
+            collect_units(sheet, a, sign, words) && collect_units(sheet, b, -sign, words)
+        }
         _ => false,
     }
 }
@@ -187,7 +205,8 @@ pub fn literal_text(literal: &Literal) -> Shown {
 /// Appends a number and its units to `out`, striking out the units that cancel.
 fn value(shown: &Shown, of: &Dim, out: &mut Vec<Piece>) {
     // A currency symbol goes before the number.
-    let sign = shown.units.first().filter(|(word, n)| ["$", "€"].contains(&word.as_str()) && *n == 1);
+    let sign =
+        shown.units.first().filter(|(word, n)| ["$", "€"].contains(&word.as_str()) && *n == 1);
     if let Some((sign, _)) = sign {
         push_text(out, sign);
     }
@@ -198,7 +217,8 @@ fn value(shown: &Shown, of: &Dim, out: &mut Vec<Piece>) {
             |unit| unit.dim.parts().first().map(|(base, _)| base.clone()),
         );
         let struck = base.is_some_and(|base| of.exponent(&base) == 0);
-        let power = if n.unsigned_abs() == 1 { String::new() } else { format!("^{}", n.unsigned_abs()) };
+        let power =
+            if n.unsigned_abs() == 1 { String::new() } else { format!("^{}", n.unsigned_abs()) };
         push_text(
             out,
             if *n < 0 {
@@ -219,18 +239,27 @@ mod tests {
     use super::*;
 
     fn worked(text: &str, line: usize) -> String {
-        let strike = |piece: Piece| if piece.struck { format!("[{}]", piece.text) } else { piece.text };
-        working(&Sheet::read(text), line).into_iter().map(strike).collect::<String>().replace('\u{a0}', " ")
+        let strike =
+            |piece: Piece| if piece.struck { format!("[{}]", piece.text) } else { piece.text };
+        working(&Sheet::read(text), line)
+            .into_iter()
+            .map(strike)
+            .collect::<String>()
+            .replace('\u{a0}', " ")
     }
 
     #[test]
     fn units_that_cancel_are_struck() {
-        let text =
-            "users = 150 M users\nposts = users × 2 posts/user/day\nsize = posts × (10% × 1 MB/post + 200 B/post)";
+        let text = "users = 150 M users\n\
+                    posts = users × 2 posts/user/day\n\
+                    size = posts × (10% × 1 MB/post + 200 B/post)";
         assert_eq!(worked(text, 1), "150 million [users] × 2 posts/[user]/day ÷ 86,400 s/day");
         assert_eq!(worked(text, 2), "3,472 [posts]/s × (10% × 1 MB/[post] + 200 B/[post])");
         assert_eq!(worked(text, 0), "");
-        let media = "media = 30 TB/day\nfive = media × 5 years\none = media × 1 week in TB\nx = media / 2 in TB/day";
+        let media = "media = 30 TB/day\n\
+                     five = media × 5 years\n\
+                     one = media × 1 week in TB\n\
+                     x = media / 2 in TB/day";
         assert_eq!(worked(media, 1), "30 TB/[day] × 5 [years] × 365 days/year");
         assert_eq!(worked(media, 2), "30 TB/[day] × 1 [week] × 7 days/week");
         assert_eq!(worked(media, 3), "30 TB/day ÷ 2");

@@ -6,8 +6,8 @@ use std::f64::consts::LN_2;
 
 use crate::functions::{fnv1a_from, murmur3_x64_128};
 
-/// The distance between the seeds of MurmurHash3. With small seeds such as 0, 1 and 2, the hashes of a short key would
-/// depend on each other.
+/// The distance between the seeds of MurmurHash3. With small seeds such as 0, 1 and 2, the hashes
+/// of a short key would depend on each other.
 const SEED_STEP: u32 = 0x9e37_79b9;
 
 /// A family of hash functions, numbered from 0.
@@ -16,8 +16,8 @@ pub enum Family {
     /// The first 64 bits of MurmurHash3 x64 128, with a seed of its own for each function.
     #[default]
     Murmur3,
-    /// FNV-1a whose offset basis grows by 31 with each function, as in pyprobables. Its functions depend on each other
-    /// if the number of places is a power of two.
+    /// FNV-1a whose offset basis grows by 31 with each function, as in pyprobables. Its functions
+    /// depend on each other if the number of places is a power of two.
     Fnv1a,
 }
 
@@ -25,12 +25,15 @@ impl Family {
     /// The hash of `key` by the function with this number.
     pub fn hash(self, key: &[u8], function: u32) -> u64 {
         match self {
-            Family::Murmur3 => murmur3_x64_128(key, function.wrapping_add(1).wrapping_mul(SEED_STEP).into()).0,
+            Family::Murmur3 => {
+                murmur3_x64_128(key, function.wrapping_add(1).wrapping_mul(SEED_STEP).into()).0
+            }
             Family::Fnv1a => fnv1a_from(31 * u64::from(function), key),
         }
     }
 
-    /// The place of `key` among `places`, by the function with this number. It is 0 if there are no places.
+    /// The place of `key` among `places`, by the function with this number. It is 0 if there are no
+    /// places.
     pub fn place(self, key: &[u8], function: u32, places: u32) -> u32 {
         self.hash(key, function).checked_rem(u64::from(places)).unwrap_or(0) as u32
     }
@@ -50,7 +53,11 @@ impl Shape {
 
     /// A filter of `bits` bits, of which each key sets `hashes`.
     pub fn new(bits: u32, hashes: u32) -> Self {
-        Shape { bits: bits.max(1), hashes: hashes.clamp(1, Self::MOST_HASHES), family: Family::default() }
+        Shape {
+            bits: bits.max(1),
+            hashes: hashes.clamp(1, Self::MOST_HASHES),
+            family: Family::default(),
+        }
     }
 
     /// A filter of `bits` bits, with the number of hash functions that is best for `keys` keys.
@@ -58,13 +65,15 @@ impl Shape {
         Shape::new(bits, libm::round(LN_2 * f64::from(bits) / keys.max(1) as f64) as u32)
     }
 
-    /// A filter with `bits_per_key` bits for each of `keys` keys. Ten bits give about 1% false positives.
+    /// A filter with `bits_per_key` bits for each of `keys` keys. Ten bits give about 1% false
+    /// positives.
     pub fn with_bits_per_key(keys: u64, bits_per_key: u32) -> Self {
         let bits = keys.max(1).saturating_mul(u64::from(bits_per_key));
         Shape::best(u32::try_from(bits).unwrap_or(u32::MAX), keys)
     }
 
-    /// The smallest filter for `keys` keys with this false positive rate, such as 0.01. It has fewer than 2^32 bits.
+    /// The smallest filter for `keys` keys with this false positive rate, such as 0.01. It has
+    /// fewer than 2^32 bits.
     pub fn for_rate(keys: u64, rate: f64) -> Self {
         Shape::best(libm::ceil(keys as f64 * bits_per_key(rate)) as u32, keys)
     }
@@ -133,10 +142,13 @@ impl Bloom {
 
     /// Whether this bit is set. A position past the end is not.
     pub fn is_set(&self, position: u32) -> bool {
-        self.words.get((position / 64) as usize).is_some_and(|word| word >> (position % 64) & 1 == 1)
+        self.words
+            .get((position / 64) as usize)
+            .is_some_and(|word| word >> (position % 64) & 1 == 1)
     }
 
-    /// Sets or clears one bit. Once a bit is cleared, the filter may answer "no" for a key that was inserted.
+    /// Sets or clears one bit. Once a bit is cleared, the filter may answer "no" for a key that was
+    /// inserted.
     pub fn set(&mut self, position: u32, is_set: bool) {
         if position < self.shape.bits
             && let Some(word) = self.words.get_mut((position / 64) as usize)
@@ -190,9 +202,12 @@ mod tests {
 
     #[test]
     fn the_functions_do_not_depend_on_each_other() {
-        let is_odd = |key: u64, function: u32| Family::Murmur3.hash(&key.to_le_bytes(), function) % 2 == 1;
+        let is_odd =
+            |key: u64, function: u32| Family::Murmur3.hash(&key.to_le_bytes(), function) % 2 == 1;
         for function in 0..16 {
-            let both = (0..4_000).filter(|key| is_odd(*key, function) && is_odd(*key, function + 1)).count();
+            let both = (0..4_000)
+                .filter(|key| is_odd(*key, function) && is_odd(*key, function + 1))
+                .count();
             assert!((880..1_120).contains(&both), "{function}: {both}");
         }
     }
@@ -206,7 +221,9 @@ mod tests {
 
     #[test]
     fn odd_sizes_give_a_working_filter() {
-        for shape in [Shape::new(0, 0), Shape::for_rate(0, 0.0), Shape::for_rate(9, 2.0), Shape::best(70, 0)] {
+        for shape in
+            [Shape::new(0, 0), Shape::for_rate(0, 0.0), Shape::for_rate(9, 2.0), Shape::best(70, 0)]
+        {
             let mut filter = filled(shape, 0..1);
             assert!(filter.may_contain(&0u64.to_le_bytes()));
             filter.set(shape.bits(), true);

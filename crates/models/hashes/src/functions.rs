@@ -9,14 +9,16 @@ use crc::{CRC_32_ISO_HDLC, Crc};
 use md5::{Digest, Md5};
 use siphasher::sip::SipHasher24;
 
-/// CRC-32 (IEEE 802.3, zlib; Go's `crc32.ChecksumIEEE`). Its table is computed at first use, so it does not make the
-/// download larger.
+/// CRC-32 (IEEE 802.3, zlib; Go's `crc32.ChecksumIEEE`). Its table is computed at first use, so it
+/// does not make the download larger.
 static CRC32: LazyLock<Crc<u32>> = LazyLock::new(|| Crc::<u32>::new(&CRC_32_ISO_HDLC));
 
-/// A choice of hash function for the placement methods that accept one: plain ring, mod N, jump and Guava.
+/// A choice of hash function for the placement methods that accept one: plain ring, mod N, jump and
+/// Guava.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub enum HashFn {
-    /// FNV-1a, 64-bit (Fowler, Noll, Vo). It mixes the last bytes poorly, so similar names get similar values.
+    /// FNV-1a, 64-bit (Fowler, Noll, Vo). It mixes the last bytes poorly, so similar names get
+    /// similar values.
     Fnv1a,
     /// CRC-32 (IEEE 802.3), a 32-bit checksum and groupcache's default hash.
     Crc32,
@@ -32,8 +34,14 @@ pub enum HashFn {
 
 impl HashFn {
     /// All hash functions, in the order in which a menu shows them.
-    pub const ALL: [HashFn; 6] =
-        [HashFn::Fnv1a, HashFn::Crc32, HashFn::Murmur3, HashFn::XxHash64, HashFn::SipHash, HashFn::Md5];
+    pub const ALL: [HashFn; 6] = [
+        HashFn::Fnv1a,
+        HashFn::Crc32,
+        HashFn::Murmur3,
+        HashFn::XxHash64,
+        HashFn::SipHash,
+        HashFn::Md5,
+    ];
 
     /// The function's usual name, as a menu shows it.
     pub fn name(self) -> &'static str {
@@ -75,8 +83,8 @@ impl HashFn {
         self.hash(bytes) << self.shift()
     }
 
-    /// By how many bits [`position`](HashFn::position) shifts a hash value up: 32 for a 32-bit hash, 0 for a 64-bit
-    /// one.
+    /// By how many bits [`position`](HashFn::position) shifts a hash value up: 32 for a 32-bit
+    /// hash, 0 for a 64-bit one.
     pub fn shift(self) -> u32 {
         64 - self.bits()
     }
@@ -89,7 +97,9 @@ fn fnv1a(bytes: &[u8]) -> u64 {
 /// FNV-1a, with `offset` added to its offset basis.
 pub(crate) fn fnv1a_from(offset: u64, bytes: &[u8]) -> u64 {
     let basis = offset.wrapping_add(0xcbf2_9ce4_8422_2325);
-    bytes.iter().fold(basis, |hash, &byte| (hash ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3))
+    bytes
+        .iter()
+        .fold(basis, |hash, &byte| (hash ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3))
 }
 
 /// CRC-32 (IEEE), as zlib and Go compute it.
@@ -126,7 +136,8 @@ pub fn murmur2_64a(bytes: &[u8], seed: u64) -> u64 {
     let mut hash = seed ^ (bytes.len() as u64).wrapping_mul(M);
     let (blocks, tail) = bytes.as_chunks::<8>();
     for &block in blocks {
-        hash = (hash ^ fold(u64::from_le_bytes(block).wrapping_mul(M)).wrapping_mul(M)).wrapping_mul(M);
+        hash = (hash ^ fold(u64::from_le_bytes(block).wrapping_mul(M)).wrapping_mul(M))
+            .wrapping_mul(M);
     }
     if !tail.is_empty() {
         hash = (hash ^ le64(tail)).wrapping_mul(M);
@@ -142,24 +153,30 @@ pub fn murmur3_x86_32(bytes: &[u8], seed: u32) -> u32 {
     let mut hash = seed;
     let (blocks, tail) = bytes.as_chunks::<4>();
     for &block in blocks {
-        hash = (hash ^ mix(u32::from_le_bytes(block))).rotate_left(13).wrapping_mul(5).wrapping_add(0xe654_6b64);
+        hash = (hash ^ mix(u32::from_le_bytes(block)))
+            .rotate_left(13)
+            .wrapping_mul(5)
+            .wrapping_add(0xe654_6b64);
     }
-    // The reference implementation takes the length as a 32-bit int. The cast to `u32` wraps in the same way.
+    // The reference implementation takes the length as a 32-bit int. The cast to `u32` wraps in the
+    // same way.
     hash ^= mix(le32(tail)) ^ bytes.len() as u32;
     hash = (hash ^ hash >> 16).wrapping_mul(0x85eb_ca6b);
     hash = (hash ^ hash >> 13).wrapping_mul(0xc2b2_ae35);
     hash ^ hash >> 16
 }
 
-/// MurmurHash3_x64_128 (Appleby 2011). Both halves start from `seed` (in the reference implementation, it has 32 bits).
+/// MurmurHash3_x64_128 (Appleby 2011). Both halves start from `seed` (in the reference
+/// implementation, it has 32 bits).
 pub fn murmur3_x64_128(bytes: &[u8], seed: u64) -> (u64, u64) {
     let tail = &bytes[bytes.len() / 16 * 16..];
     let (low, high) = tail.split_at(tail.len().min(8));
     murmur3_x64_128_with_tail(bytes, seed, (le64(low), le64(high)))
 }
 
-/// Cassandra's variant: its Java code reads the last, incomplete block from signed bytes, so each byte of it is
-/// sign-extended to 64 bits before it is shifted and XORed in (Cassandra `MurmurHash.hash3_x64_128`, CASSANDRA-2975).
+/// Cassandra's variant: its Java code reads the last, incomplete block from signed bytes, so each
+/// byte of it is sign-extended to 64 bits before it is shifted and XORed in (Cassandra
+/// `MurmurHash.hash3_x64_128`, CASSANDRA-2975).
 pub fn murmur3_x64_128_cassandra(bytes: &[u8]) -> (u64, u64) {
     let tail = &bytes[bytes.len() / 16 * 16..];
     let (low, high) = tail.split_at(tail.len().min(8));
@@ -172,7 +189,8 @@ pub fn murmur3_x64_128_cassandra(bytes: &[u8]) -> (u64, u64) {
     murmur3_x64_128_with_tail(bytes, 0, (signed(low), signed(high)))
 }
 
-/// Hashes all whole 16-byte blocks, and then the last, incomplete block, which the caller has read as two words.
+/// Hashes all whole 16-byte blocks, and then the last, incomplete block, which the caller has read
+/// as two words.
 fn murmur3_x64_128_with_tail(bytes: &[u8], seed: u64, tail: (u64, u64)) -> (u64, u64) {
     const C1: u64 = 0x87c3_7b91_1142_53d5;
     const C2: u64 = 0x4cf5_ad43_2745_937f;
@@ -187,8 +205,16 @@ fn murmur3_x64_128_with_tail(bytes: &[u8], seed: u64, tail: (u64, u64)) -> (u64,
     for &block in bytes.as_chunks::<16>().0 {
         let both = u128::from_le_bytes(block);
         let (low, high) = (both as u64, (both >> 64) as u64);
-        h1 = (h1 ^ mix1(low)).rotate_left(27).wrapping_add(h2).wrapping_mul(5).wrapping_add(0x52dc_e729);
-        h2 = (h2 ^ mix2(high)).rotate_left(31).wrapping_add(h1).wrapping_mul(5).wrapping_add(0x3849_5ab5);
+        h1 = (h1 ^ mix1(low))
+            .rotate_left(27)
+            .wrapping_add(h2)
+            .wrapping_mul(5)
+            .wrapping_add(0x52dc_e729);
+        h2 = (h2 ^ mix2(high))
+            .rotate_left(31)
+            .wrapping_add(h1)
+            .wrapping_mul(5)
+            .wrapping_add(0x3849_5ab5);
     }
     let length = bytes.len() as u64;
     h1 ^= mix1(tail.0) ^ length;
@@ -202,7 +228,8 @@ fn murmur3_x64_128_with_tail(bytes: &[u8], seed: u64, tail: (u64, u64)) -> (u64,
     (h1, h2)
 }
 
-/// Appends a number in decimal to `buffer`. This is done for every point of a ring, where `format!` would be too slow.
+/// Appends a number in decimal to `buffer`. This is done for every point of a ring, where `format!`
+/// would be too slow.
 pub fn push_decimal(buffer: &mut Vec<u8>, number: u32) {
     let start = buffer.len();
     let mut rest = number;
@@ -220,8 +247,8 @@ pub fn push_decimal(buffer: &mut Vec<u8>, number: u32) {
 mod tests {
     use super::*;
 
-    /// Compares the hash functions with published test values: from the FNV page, the CRC catalogue, the SipHash paper,
-    /// RFC 1321 and xxHash's specification.
+    /// Compares the hash functions with published test values: from the FNV page, the CRC
+    /// catalogue, the SipHash paper, RFC 1321 and xxHash's specification.
     #[test]
     fn published_values() {
         assert_eq!(HashFn::Fnv1a.hash(b""), 0xcbf2_9ce4_8422_2325);
@@ -231,7 +258,10 @@ mod tests {
         assert_eq!(HashFn::XxHash64.hash(b""), 0xef46_db37_51d8_e999);
         assert_eq!(HashFn::Md5.hash(b""), 0x04b2_008f_d98c_1dd4);
         let message: Vec<u8> = (0..15).collect();
-        assert_eq!(siphash24(0x0706_0504_0302_0100, 0x0f0e_0d0c_0b0a_0908, &message), 0xa129_ca61_49be_45e5);
+        assert_eq!(
+            siphash24(0x0706_0504_0302_0100, 0x0f0e_0d0c_0b0a_0908, &message),
+            0xa129_ca61_49be_45e5
+        );
         assert_eq!(murmur3_x86_32(b"", 1), 0x514e_28b7);
         assert_eq!(murmur3_x86_32(b"Hello, world!", 0x9747_b28c), 0x2488_4cba);
         assert_eq!(murmur3_x64_128(b"", 0), (0, 0));

@@ -5,10 +5,11 @@ fn step(state: u64) -> u64 {
     state.wrapping_mul(2_862_933_555_777_941_757).wrapping_add(1)
 }
 
-/// Jump consistent hash (Lamping and Veach 2014, arXiv:1406.2294): the bucket of `key`, in 0..`buckets`.
+/// Jump consistent hash (Lamping and Veach 2014, arXiv:1406.2294): the bucket of `key`, in
+/// 0..`buckets`.
 ///
-/// A new bucket takes keys from the others, and no other keys move. Only the last bucket can be removed. The result is
-/// 0 if there are no buckets.
+/// A new bucket takes keys from the others, and no other keys move. Only the last bucket can be
+/// removed. The result is 0 if there are no buckets.
 pub fn jump(key: u64, buckets: u32) -> u32 {
     jump_by(key, buckets, |_| {})
 }
@@ -28,18 +29,20 @@ fn jump_by(key: u64, buckets: u32, mut seen: impl FnMut(u32)) -> u32 {
         bucket = next as u32;
         seen(bucket);
         state = step(state);
-        // Quotient and product are rounded separately, as in the code of the paper. The result is at most 2^63.
+        // Quotient and product are rounded separately, as in the code of the paper. The result is
+        // at most 2^63.
         next = ((bucket as f64 + 1.0) * (2_147_483_648.0 / ((state >> 33) as f64 + 1.0))) as u64;
     }
     bucket
 }
 
-/// `Hashing.consistentHash` of Google Guava: like [`jump`], with other rounding and the overflow of Java's `int`.
+/// `Hashing.consistentHash` of Google Guava: like [`jump`], with other rounding and the overflow of
+/// Java's `int`.
 ///
-/// Guava divides once, (b + 1) / ((r + 1) / 2^31), while the paper multiplies by a quotient. The results differ for
-/// very few keys, where the exact value is near a whole number. When r = 2^31 - 1, the `int` sum overflows, the
-/// quotient is negative, and Guava stops there. Buckets are a Java `int`, so those above 2^31 - 1 get no keys. The
-/// result is 0 if there are no buckets.
+/// Guava divides once, (b + 1) / ((r + 1) / 2^31), while the paper multiplies by a quotient. The
+/// results differ for very few keys, where the exact value is near a whole number. When r = 2^31 -
+/// 1, the `int` sum overflows, the quotient is negative, and Guava stops there. Buckets are a Java
+/// `int`, so those above 2^31 - 1 get no keys. The result is 0 if there are no buckets.
 pub fn guava(key: u64, buckets: u32) -> u32 {
     guava_by(key, buckets, |_| {})
 }
@@ -58,9 +61,11 @@ fn guava_by(key: u64, buckets: u32, mut seen: impl FnMut(u32)) -> u32 {
         seen(candidate as u32);
         state = step(state);
         let draw = f64::from(((state >> 33) as i32).wrapping_add(1)) / 2_147_483_648.0;
-        // If the quotient is too large for an `i32`, the cast gives the largest `i32`, in Rust as in Java.
+        // If the quotient is too large for an `i32`, the cast gives the largest `i32`, in Rust as
+        // in Java.
         let next = (f64::from(candidate.wrapping_add(1)) / draw) as i32;
-        // A jump must go to a higher bucket. If it does not, because `candidate + 1` overflowed, the loop ends.
+        // A jump must go to a higher bucket. If it does not, because `candidate + 1` overflowed,
+        // the loop ends.
         if next <= candidate || next as u32 >= buckets {
             return candidate as u32;
         }
@@ -83,12 +88,12 @@ mod tests {
         }
     }
 
-    /// If the 31 high bits of the random generator's state are all ones, adding 1 to them overflows Java's `int`.
-    /// Guava's jump hash then stays in its bucket, while the paper's code goes on.
+    /// If the 31 high bits of the random generator's state are all ones, adding 1 to them overflows
+    /// Java's `int`. Guava's jump hash then stays in its bucket, while the paper's code goes on.
     #[test]
     fn guava_overflows_as_java_does() {
-        // Finds the key from which the random generator steps to 2^64 - 1. This takes the inverse of the generator's
-        // multiplier modulo 2^64.
+        // Finds the key from which the random generator steps to 2^64 - 1. This takes the inverse
+        // of the generator's multiplier modulo 2^64.
         let multiplier: u64 = 2_862_933_555_777_941_757;
         let mut inverse: u64 = 1;
         for _ in 0..6 {

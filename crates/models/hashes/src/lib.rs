@@ -1,4 +1,5 @@
-//! Hash functions, jump hashing and the Bloom filter, with the results of the systems that use them.
+//! Hash functions, jump hashing and the Bloom filter, with the results of the systems that use
+//! them.
 
 pub mod bloom;
 pub mod functions;

@@ -1,4 +1,5 @@
-//! The hash by which PostgreSQL chooses a partition on a little-endian machine: a variant of Bob Jenkins' lookup3.
+//! The hash by which PostgreSQL chooses a partition on a little-endian machine: a variant of Bob
+//! Jenkins' lookup3.
 
 /// A value of the shard key. Texts are ordered by their bytes, as in the collation "C".
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -28,7 +29,8 @@ pub fn partition_hash(key: &Key) -> u64 {
 }
 
 fn hash_bytes(bytes: &[u8]) -> u64 {
-    let mut state = State([0x9e37_79b9_u32.wrapping_add(bytes.len() as u32).wrapping_add(3_923_095); 3]);
+    let mut state =
+        State([0x9e37_79b9_u32.wrapping_add(bytes.len() as u32).wrapping_add(3_923_095); 3]);
     state.add([(PARTITION_SEED >> 32) as u32, PARTITION_SEED as u32, 0]);
     state.mix();
     let mut blocks = bytes.chunks_exact(BLOCK_BYTES);

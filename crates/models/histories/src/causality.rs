@@ -26,9 +26,9 @@ impl From<Ordering> for Relation {
     }
 }
 
-/// A logical time: a counter, and a node to break ties (Lamport, "Time, Clocks, and the Ordering of Events in a
-/// Distributed System", CACM 21(7), 1978). If one event could have caused another, the cause has the lower time. But a
-/// lower time does not prove that an event was the cause.
+/// A logical time: a counter, and a node to break ties (Lamport, "Time, Clocks, and the Ordering of
+/// Events in a Distributed System", CACM 21(7), 1978). If one event could have caused another, the
+/// cause has the lower time. But a lower time does not prove that an event was the cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Lamport {
     pub counter: u32,
@@ -47,14 +47,15 @@ impl Lamport {
         *self
     }
 
-    /// Takes in the time of a received message (rule IR2), so that every later event of this node gets a higher time.
+    /// Takes in the time of a received message (rule IR2), so that every later event of this node
+    /// gets a higher time.
     pub fn observe(&mut self, seen: Lamport) {
         self.counter = self.counter.max(seen.counter);
     }
 }
 
-/// A vector clock: for each node, how many of its writes a version includes (Fidge 1988, Mattern 1989; Dynamo, SOSP
-/// 2007, section 4.4).
+/// A vector clock: for each node, how many of its writes a version includes (Fidge 1988, Mattern
+/// 1989; Dynamo, SOSP 2007, section 4.4).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Vector([u32; MAX_NODES]);
 
@@ -69,11 +70,13 @@ impl Vector {
         self.0.get(usize::from(node)).copied().unwrap_or(0)
     }
 
-    /// The clock of a new version whose writer had seen `self`. The coordinator raises its own entry, as in Dynamo.
+    /// The clock of a new version whose writer had seen `self`. The coordinator raises its own
+    /// entry, as in Dynamo.
     ///
-    /// `seen` is the coordinator's own clock for the key. The new entry is also above the coordinator's entry in
-    /// `seen`. Otherwise a client that had read nothing could get a clock that an older write already has. As a
-    /// consequence, the new version supersedes versions of this coordinator that its writer has not seen.
+    /// `seen` is the coordinator's own clock for the key. The new entry is also above the
+    /// coordinator's entry in `seen`. Otherwise a client that had read nothing could get a clock
+    /// that an older write already has. As a consequence, the new version supersedes versions of
+    /// this coordinator that its writer has not seen.
     pub fn written(&self, node: u8, seen: &Vector) -> Vector {
         let mut next = *self;
         let above = self.get(node).max(seen.get(node));

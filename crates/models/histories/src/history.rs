@@ -1,7 +1,7 @@
 //! Histories of registers: which client did which operation when, and with what result.
 //!
-//! Values, keys and clients are numbers, whose texts are in [`Names`]. Times only need to be in the right order: they
-//! are virtual microseconds, or positions in a file that has no times.
+//! Values, keys and clients are numbers, whose texts are in [`Names`]. Times only need to be in the
+//! right order: they are virtual microseconds, or positions in a file that has no times.
 
 use super::table::{Table, hash};
 
@@ -49,12 +49,14 @@ impl Op {
         }
     }
 
-    /// Whether this operation ended strictly before `other` began. Equal timestamps count as concurrent.
+    /// Whether this operation ended strictly before `other` began. Equal timestamps count as
+    /// concurrent.
     pub fn before(&self, other: &Op) -> bool {
         self.ends() < other.invoked
     }
 
-    /// The value that the register has after the operation; `None` if the operation changes nothing.
+    /// The value that the register has after the operation; `None` if the operation changes
+    /// nothing.
     pub fn gives(&self) -> Option<u32> {
         match self.kind {
             Kind::Write(to) | Kind::Cas(_, to) => Some(to),
@@ -80,7 +82,8 @@ pub enum Before {
     Empty,
     /// The registers' initial values are unknown.
     Unknown,
-    /// The registers' initial values are unknown, because the history is an excerpt of a longer one.
+    /// The registers' initial values are unknown, because the history is an excerpt of a longer
+    /// one.
     Midway,
 }
 
@@ -102,7 +105,8 @@ impl Names {
     /// Interns `text` and returns its id.
     pub fn number(&mut self, text: &str) -> u32 {
         let hash = hash(text.as_bytes());
-        let same = &mut |place: u32| self.texts.get(place as usize).is_some_and(|known| known == text);
+        let same =
+            &mut |place: u32| self.texts.get(place as usize).is_some_and(|known| known == text);
         if let Some(place) = self.table.find(hash, same) {
             return place;
         }
@@ -139,7 +143,13 @@ pub struct History {
 impl Default for History {
     fn default() -> History {
         let (keys, clients) = (Names::default(), Names::default());
-        History { ops: Vec::new(), values: Names::of_values(), keys, clients, before: Before::Empty }
+        History {
+            ops: Vec::new(),
+            values: Names::of_values(),
+            keys,
+            clients,
+            before: Before::Empty,
+        }
     }
 }
 
@@ -160,14 +170,17 @@ impl History {
         name_or_number(&self.clients, number)
     }
 
-    /// Describes an operation, such as `read x → 3 (operation 12, client 4)`. The key is left out if there is only one.
+    /// Describes an operation, such as `read x → 3 (operation 12, client 4)`. The key is left out
+    /// if there is only one.
     pub fn describe_op(&self, op: &Op) -> String {
         let of = if self.keys.len() > 1 { format!(" {}", self.key(op.key)) } else { String::new() };
         let what = match op.kind {
             Kind::Write(value) => format!("write{of} = {}", self.value(value)),
             Kind::Read(Some(value)) => format!("read{of} → {}", self.value(value)),
             Kind::Read(None) => format!("read{of} → ?"),
-            Kind::Cas(from, to) => format!("compare-and-set{of} {} → {}", self.value(from), self.value(to)),
+            Kind::Cas(from, to) => {
+                format!("compare-and-set{of} {} → {}", self.value(from), self.value(to))
+            }
         };
         format!("{what} (operation {}, client {})", op.id, self.client(op.client))
     }
@@ -180,7 +193,10 @@ mod tests {
     #[test]
     fn names_are_numbers_in_the_order_of_their_coming() {
         let mut names = Names::of_values();
-        assert_eq!((names.number("b"), names.number("a"), names.number("b"), names.number("nil")), (1, 2, 1, NIL));
+        assert_eq!(
+            (names.number("b"), names.number("a"), names.number("b"), names.number("nil")),
+            (1, 2, 1, NIL)
+        );
         assert_eq!((names.get(2), names.get(3), names.len()), (Some("a"), None, 3));
         let many: Vec<u32> = (0..5_000).map(|i| names.number(&format!("v{i}"))).collect();
         assert_eq!(many, (3..5_003).collect::<Vec<u32>>());

@@ -1,10 +1,12 @@
-//! Reads histories of registers that test tools recorded: those of Jepsen and Knossos (EDN: a vector of maps or one map
-//! per line; `history.txt`), JSON, tables with a header, and lines of logs. A record is either one event (`process`,
-//! `type`, `f`, `value`, `time`) or one whole operation (`client`, `op`, `key`, `value`, `start`, `end`), and a tool
-//! may use other names for these fields.
+//! Reads histories of registers that test tools recorded: those of Jepsen and Knossos (EDN: a
+//! vector of maps or one map per line; `history.txt`), JSON, tables with a header, and lines of
+//! logs. A record is either one event (`process`, `type`, `f`, `value`, `time`) or one whole
+//! operation (`client`, `op`, `key`, `value`, `start`, `end`), and a tool may use other names for
+//! these fields.
 //!
-//! Events are in the order in which they happened, as in Jepsen. Their times (nanoseconds) are only shown. Times of
-//! whole operations are in microseconds or, if any of them has a decimal point, in seconds.
+//! Events are in the order in which they happened, as in Jepsen. Their times (nanoseconds) are only
+//! shown. Times of whole operations are in microseconds or, if any of them has a decimal point, in
+//! seconds.
 
 use super::history::History;
 use form::{Form, parse};
@@ -41,8 +43,8 @@ pub struct Read {
     pub bad: Vec<(u64, String)>,
     /// How many bad records there are beyond those in `bad`.
     pub more: u64,
-    /// The number of irrelevant records and lines, such as log messages or events of the nemesis (Jepsen's fault
-    /// injector).
+    /// The number of irrelevant records and lines, such as log messages or events of the nemesis
+    /// (Jepsen's fault injector).
     pub ignored: u64,
     /// The number of unreadable records and gaps in the input. Each may hide a write.
     pub lost: u64,
@@ -54,7 +56,8 @@ pub struct Read {
     pub first_index: Option<i64>,
     /// How many indexes are missing between the first event and the last.
     pub missing: u64,
-    /// Whether the times of operations are in microseconds. Otherwise they only give the order of operations.
+    /// Whether the times of operations are in microseconds. Otherwise they only give the order of
+    /// operations.
     pub timed: bool,
 }
 
@@ -63,7 +66,8 @@ pub struct Read {
 enum State {
     /// Between two records or lines.
     Between,
-    /// In a comment, or after a record that is too long. Everything up to the end of the line is skipped.
+    /// In a comment, or after a record that is too long. Everything up to the end of the line is
+    /// skipped.
     Skip,
     /// After `#`, which begins a tag or a comment.
     Hash,
@@ -94,7 +98,8 @@ pub struct Reader {
     rereads: u32,
     /// Whether `#_` came before the next record. If so, that record is ignored, as in Clojure.
     discard: bool,
-    /// Whether the records are in a list inside a JSON object. If so, nothing after the end of the list is read.
+    /// Whether the records are in a list inside a JSON object. If so, nothing after the end of the
+    /// list is read.
     listed: bool,
     columns: Columns,
     recorder: Recorder,
@@ -137,7 +142,10 @@ impl Reader {
         if room < bytes.len() && !self.is_done {
             self.buffer.clear();
             self.state = State::Between;
-            self.cut_off(self.line, format!("{} MB were read; the rest was left out", MOST_BYTES >> 20));
+            self.cut_off(
+                self.line,
+                format!("{} MB were read; the rest was left out", MOST_BYTES >> 20),
+            );
         }
     }
 
@@ -164,8 +172,8 @@ impl Reader {
                 self.text_line();
             }
             (State::Between, b']') if self.listed => self.is_done = true,
-            // Brackets and commas between records are skipped, and so is a byte order mark (ef bb bf), which may begin
-            // the text.
+            // Brackets and commas between records are skipped, and so is a byte order mark (ef bb
+            // bf), which may begin the text.
             (State::Between, b',' | b'[' | b'(' | b']' | b')' | b'}' | 0xef | 0xbb | 0xbf) => {}
             (State::Between, _) if byte.is_ascii_whitespace() => {}
             (State::Between, b';') => self.state = State::Skip,
@@ -219,8 +227,8 @@ impl Reader {
         }
     }
 
-    /// Recovers from an unterminated record: reports its first line as malformed, and parses the following lines again,
-    /// because they may hold valid records.
+    /// Recovers from an unterminated record: reports its first line as malformed, and parses the
+    /// following lines again, because they may hold valid records.
     fn unended(&mut self, expected: &str) {
         let buffer = std::mem::take(&mut self.buffer);
         self.lost(self.first_line, expected.to_string());
@@ -240,10 +248,12 @@ impl Reader {
         self.line = line;
     }
 
-    /// Whether the buffer ends where a JSON object's list of records begins, as in `{"history": [{`.
+    /// Whether the buffer ends where a JSON object's list of records begins, as in
+    /// `{"history": [{`.
     fn opens_list(&self) -> bool {
-        let buffer =
-            String::from_utf8_lossy(self.buffer.get(..self.buffer.len().saturating_sub(1)).unwrap_or_default());
+        let buffer = String::from_utf8_lossy(
+            self.buffer.get(..self.buffer.len().saturating_sub(1)).unwrap_or_default(),
+        );
         let key = buffer.trim_end().strip_suffix('[').unwrap_or_default();
         LISTS.iter().any(|name| key.trim_end_matches([' ', '"', ':']).ends_with(name))
     }
@@ -277,8 +287,8 @@ impl Reader {
         self.bad(line, why);
     }
 
-    /// Stops parsing early. A prefix of an event log is still a valid history. But records of whole operations may be
-    /// unsorted, so a history made of them is marked as incomplete.
+    /// Stops parsing early. A prefix of an event log is still a valid history. But records of whole
+    /// operations may be unsorted, so a history made of them is marked as incomplete.
     fn cut_off(&mut self, line: u64, why: String) {
         self.is_done = true;
         self.recorder.read.lost += u64::from(self.recorder.has_operations());
@@ -293,7 +303,10 @@ impl Reader {
             self.recorder.read.lines.push((op, self.first_line as u32..=self.line as u32));
         }
         if self.recorder.is_full {
-            self.cut_off(self.first_line, "200,000 operations were read; the rest was left out".into());
+            self.cut_off(
+                self.first_line,
+                "200,000 operations were read; the rest was left out".into(),
+            );
         }
     }
 
@@ -309,7 +322,8 @@ impl Reader {
             Ok(form) => self.add(&form),
             Err(expected) => {
                 self.lost(from, format!("{expected} is missing"));
-                // A missing quote or brace may have joined several records, so the lines are read again one by one.
+                // A missing quote or brace may have joined several records, so the lines are read
+                // again one by one.
                 if text.lines().skip(1).any(|line| line.trim_start().starts_with('{')) {
                     self.reread(&buffer);
                 }
@@ -324,9 +338,10 @@ impl Reader {
             Line::Aside => self.recorder.read.ignored += 1,
             Line::Layout => {}
             Line::Cut => self.lost(self.first_line, "records were left out here".into()),
-            Line::Unknown => {
-                self.bad(self.first_line, "this is not an operation: write a line such as “0 :invoke :write 3”".into())
-            }
+            Line::Unknown => self.bad(
+                self.first_line,
+                "this is not an operation: write a line such as “0 :invoke :write 3”".into(),
+            ),
         }
     }
 }

@@ -1,4 +1,5 @@
-//! Histories of reads and writes: reading them from Jepsen's files, and checking which guarantees they keep.
+//! Histories of reads and writes: reading them from Jepsen's files, and checking which guarantees
+//! they keep.
 
 pub mod causality;
 pub mod history;

@@ -1,7 +1,8 @@
-//! Checks whether a history of registers is linearizable. This is Wing & Gong's search ("Testing and Verifying
-//! Concurrent Objects", 1993) with Lowe's additions ("Testing for Linearizability", 2017): the search remembers
-//! configurations that lead nowhere, and it linearizes operations lazily, only when a pending one is about to end. Keys
-//! are checked one by one (Horn & Kroening, "Faster linearizability checking via P-compositionality", 2015).
+//! Checks whether a history of registers is linearizable. This is Wing & Gong's search ("Testing
+//! and Verifying Concurrent Objects", 1993) with Lowe's additions ("Testing for Linearizability",
+//! 2017): the search remembers configurations that lead nowhere, and it linearizes operations
+//! lazily, only when a pending one is about to end. Keys are checked one by one (Horn & Kroening,
+//! "Faster linearizability checking via P-compositionality", 2015).
 //!
 //! The search tries every order as it moves forward in time, so it reports the earliest violation.
 
@@ -25,7 +26,8 @@ pub const STEPS: u64 = 8_000_000;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
     Linearizable,
-    /// The history is linearizable only under an assumption about unknown initial values, given as (key, value) pairs.
+    /// The history is linearizable only under an assumption about unknown initial values, given as
+    /// (key, value) pairs.
     If(Vec<(u32, u32)>),
     Broken(Violation),
     /// No violation was found, but the search on some key was given up after this many steps.
@@ -36,22 +38,24 @@ pub enum Verdict {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
     pub key: u32,
-    /// The first operation, by end time, that cannot be linearized. It is never a write, since a write can always come
-    /// last.
+    /// The first operation, by end time, that cannot be linearized. It is never a write, since a
+    /// write can always come last.
     pub stuck: u32,
-    /// The time at which the operation `stuck` ended. From then on, the history was not linearizable.
+    /// The time at which the operation `stuck` ended. From then on, the history was not
+    /// linearizable.
     pub at: u64,
     /// A valid order for the longest linearizable prefix of the history.
     pub order: Vec<u32>,
-    /// Up to 16 values that the register could have held instead of the value that `stuck` observed.
+    /// Up to 16 values that the register could have held instead of the value that `stuck`
+    /// observed.
     pub could: Vec<u32>,
     /// All operations on this key that overlap `stuck` in time.
     pub concurrent: Vec<u32>,
-    /// A few operations that contradict `stuck`, such as the writes of the value it observed and an operation that
-    /// proves the value had been overwritten.
+    /// A few operations that contradict `stuck`, such as the writes of the value it observed and an
+    /// operation that proves the value had been overwritten.
     pub against: Vec<u32>,
-    /// An initial register value that would make the history linearizable. It is implausible, because the history has a
-    /// failed write of the same value.
+    /// An initial register value that would make the history linearizable. It is implausible,
+    /// because the history has a failed write of the same value.
     pub unless: Option<u32>,
     pub words: String,
 }
@@ -70,22 +74,24 @@ pub struct Checker {
     /// The range of `places` that has the operations of the current key.
     part: (usize, usize),
     work: Option<Work>,
-    /// The violation found for the current key assuming an initially empty register. While this is set, the checker
-    /// tries other initial values.
+    /// The violation found for the current key assuming an initially empty register. While this is
+    /// set, the checker tries other initial values.
     if_empty: Option<Violation>,
     limit: u64,
     steps: u64,
     undecided: Option<u64>,
     broken: Option<Violation>,
-    /// The initial values that must be assumed for the history to be linearizable, as (key, value) pairs.
+    /// The initial values that must be assumed for the history to be linearizable, as (key, value)
+    /// pairs.
     held: Vec<(u32, u32)>,
 }
 
 impl Checker {
-    /// Prepares the check of a history. `limit` is the most steps that the search may take for one key, such as
-    /// [`STEPS`].
+    /// Prepares the check of a history. `limit` is the most steps that the search may take for one
+    /// key, such as [`STEPS`].
     pub fn new(history: Rc<History>, limit: u64) -> Checker {
-        let mut pairs: Vec<(u64, u32)> = history.ops.iter().map(|op| u64::from(op.key)).zip(0..).collect();
+        let mut pairs: Vec<(u64, u32)> =
+            history.ops.iter().map(|op| u64::from(op.key)).zip(0..).collect();
         order::sort(&mut pairs);
         let mut new = Checker {
             places: pairs.into_iter().map(|pair| pair.1).collect(),
@@ -104,27 +110,34 @@ impl Checker {
     }
 
     fn next_key(&mut self) {
-        let key = |place: Option<&u32>| place.and_then(|place| self.history.ops.get(*place as usize)).map(|op| op.key);
+        let key = |place: Option<&u32>| {
+            place.and_then(|place| self.history.ops.get(*place as usize)).map(|op| op.key)
+        };
         let from = self.part.1;
         let rest = self.places.get(from..).unwrap_or_default();
         let first = key(rest.first());
-        self.part = (from, from + rest.iter().take_while(|place| key(Some(place)) == first).count());
+        self.part =
+            (from, from + rest.iter().take_while(|place| key(Some(place)) == first).count());
     }
 
     fn is_done(&self) -> bool {
         self.part.0 >= self.places.len()
     }
 
-    /// Runs about `budget` steps (roughly 10 million take a second). Returns `false` once the check is done.
+    /// Runs about `budget` steps (roughly 10 million take a second). Returns `false` once the check
+    /// is done.
     pub fn step(&mut self, budget: u64) -> bool {
         let end = self.steps + budget.max(1);
         while self.steps < end && !self.is_done() {
             let places = self.places.get(self.part.0..self.part.1).unwrap_or_default();
             let any_start = self.if_empty.is_some();
-            let work = self.work.get_or_insert_with(|| Work::Preparing(Box::new(Preparation::new(any_start))));
+            let work = self
+                .work
+                .get_or_insert_with(|| Work::Preparing(Box::new(Preparation::new(any_start))));
             let search = match work {
                 Work::Preparing(preparation) => {
-                    let (problem, steps) = preparation.run(&self.history.ops, places, end - self.steps);
+                    let (problem, steps) =
+                        preparation.run(&self.history.ops, places, end - self.steps);
                     self.steps += steps;
                     if let Some(problem) = problem {
                         *work = Work::Searching(Box::new(Search::new(problem, any_start)));
@@ -134,7 +147,8 @@ impl Checker {
                 Work::Searching(search) => search,
             };
             let before = search.steps;
-            let found = search.run((end - self.steps).min(self.limit.saturating_sub(before)).max(1));
+            let found =
+                search.run((end - self.steps).min(self.limit.saturating_sub(before)).max(1));
             self.steps += search.steps - before;
             match found {
                 None if search.steps < self.limit && !search.is_full() => continue,
@@ -160,16 +174,21 @@ impl Checker {
         !self.is_done()
     }
 
-    /// Records that the current key's operations are linearizable with `value` as the initial value.
+    /// Records that the current key's operations are linearizable with `value` as the initial
+    /// value.
     fn ordered(&mut self, value: u32) {
         let Some(violation) = self.if_empty.take() else { return };
-        let failed =
-            |op: &&Op| op.outcome == Outcome::Fail && op.kind == Kind::Write(value) && op.invoked < violation.at;
+        let failed = |op: &&Op| {
+            op.outcome == Outcome::Fail
+                && op.kind == Kind::Write(value)
+                && op.invoked < violation.at
+        };
         let places = self.places.get(self.part.0..self.part.1).unwrap_or_default();
         let mut ops = places.iter().filter_map(|place| self.history.ops.get(*place as usize));
         match ops.find(failed).filter(|_| self.history.before == Before::Unknown) {
             Some(failed) => {
-                let words = format!("{} But {} failed.", violation.words, self.history.describe_op(failed));
+                let words =
+                    format!("{} But {} failed.", violation.words, self.history.describe_op(failed));
                 self.add_violation(Violation { unless: Some(value), words, ..violation });
             }
             None => self.held.push((violation.key, value)),
@@ -216,7 +235,8 @@ pub fn check(history: &Rc<History>, limit: u64) -> Verdict {
     checker.verdict().unwrap_or(Verdict::Undecided(0))
 }
 
-/// Whether an operation matters for linearizability. Failed operations and reads with an unknown result do not.
+/// Whether an operation matters for linearizability. Failed operations and reads with an unknown
+/// result do not.
 fn counts(op: &Op) -> bool {
     match (op.outcome, op.kind) {
         (Outcome::Fail, _) | (_, Kind::Read(None)) => false,

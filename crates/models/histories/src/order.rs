@@ -1,11 +1,12 @@
-//! Checks the two guarantees that respect the order of each client's operations, but not real time: sequential
-//! consistency (Lamport, "How to Make a Multiprocessor Computer That Correctly Executes Multiprocess Programs", 1979)
-//! and causal consistency with convergence (CCv in Bouajjani, Enea, Guerraoui and Hamza, "On Verifying Causal
-//! Consistency", 2017).
+//! Checks the two guarantees that respect the order of each client's operations, but not real time:
+//! sequential consistency (Lamport, "How to Make a Multiprocessor Computer That Correctly Executes
+//! Multiprocess Programs", 1979) and causal consistency with convergence (CCv in Bouajjani, Enea,
+//! Guerraoui and Hamza, "On Verifying Causal Consistency", 2017).
 //!
-//! Unlike linearizability, neither can be checked key by key. Both checkers take short histories of reads and writes,
-//! in the order in which the operations began. The registers start empty, and no value is written to a key twice. A
-//! write without an answer may take effect at any later time, so its client's later operations need not follow it.
+//! Unlike linearizability, neither can be checked key by key. Both checkers take short histories of
+//! reads and writes, in the order in which the operations began. The registers start empty, and no
+//! value is written to a key twice. A write without an answer may take effect at any later time, so
+//! its client's later operations need not follow it.
 
 use super::history::{Before, History, Kind, NIL, Op, Outcome};
 use std::collections::BTreeSet;
@@ -30,7 +31,8 @@ pub enum Verdict {
 /// An operation, and how it is tied to the others.
 struct Tied {
     is_write: bool,
-    /// The client's earlier operations that were answered, and for a read the write that it returned.
+    /// The client's earlier operations that were answered, and for a read the write that it
+    /// returned.
     after: Set,
     /// For a read, the write that it returned. It is empty if the read found the register empty.
     source: Set,
@@ -58,7 +60,8 @@ fn tie(history: &History) -> Result<Vec<Tied>, Verdict> {
     let mut tied = Vec::new();
     let mut has_invented_value = false;
     for (index, op) in ops.iter().enumerate() {
-        let mut new = Tied { is_write: op.gives().is_some(), after: 0, source: 0, writes: 0, reads: 0 };
+        let mut new =
+            Tied { is_write: op.gives().is_some(), after: 0, source: 0, writes: 0, reads: 0 };
         for (place, other) in ops.iter().enumerate().filter(|(place, _)| *place != index) {
             let bit: Set = 1 << place;
             if place < index && other.client == op.client && other.outcome == Outcome::Ok {
@@ -85,20 +88,24 @@ fn tie(history: &History) -> Result<Vec<Tied>, Verdict> {
     if has_invented_value { Err(Verdict::Broken) } else { Ok(tied) }
 }
 
-/// Given what comes directly before each operation, returns all that comes before it; `None` if there is a cycle.
+/// Given what comes directly before each operation, returns all that comes before it; `None` if
+/// there is a cycle.
 fn closure(direct: &[Set]) -> Option<Vec<Set>> {
     let mut pasts = direct.to_vec();
     let mut done: Set = 0;
     for _ in direct {
-        let next = (0..direct.len()).find(|index| done >> index & 1 == 0 && direct[*index] & !done == 0)?;
-        pasts[next] = members(direct[next]).fold(direct[next], |past, earlier| past | pasts[earlier]);
+        let next = (0..direct.len())
+            .find(|index| done >> index & 1 == 0 && direct[*index] & !done == 0)?;
+        pasts[next] =
+            members(direct[next]).fold(direct[next], |past, earlier| past | pasts[earlier]);
         done |= 1 << next;
     }
     Some(pasts)
 }
 
-/// Whether the writes have one order in which causes come first, and each read returns the last write of its causal
-/// past. That past is what its client has done or read before, and so on backwards.
+/// Whether the writes have one order in which causes come first, and each read returns the last
+/// write of its causal past. That past is what its client has done or read before, and so on
+/// backwards.
 pub fn causal(history: &History) -> Verdict {
     let ops = match tie(history) {
         Ok(ops) => ops,
@@ -117,26 +124,30 @@ pub fn causal(history: &History) -> Verdict {
     if closure(&direct).is_some() { Verdict::Holds } else { Verdict::Broken }
 }
 
-/// Whether all operations have one order that keeps each client's own order, and in which each read returns the last
-/// write. The search gives up after `limit` partial orders.
+/// Whether all operations have one order that keeps each client's own order, and in which each read
+/// returns the last write. The search gives up after `limit` partial orders.
 pub fn sequential(history: &History, limit: usize) -> Verdict {
     let ops = match tie(history) {
         Ok(ops) => ops,
         Err(verdict) => return verdict,
     };
-    // A value never comes back. So a write must wait for all reads of the value that it replaces, and then the set of
-    // the operations placed so far says all about a partial order.
+    // A value never comes back. So a write must wait for all reads of the value that it replaces,
+    // and then the set of the operations placed so far says all about a partial order.
     let can_follow = |placed: Set, index: usize| {
         let op = &ops[index];
         let is_due = |read: usize| ops[read].source & !placed == 0;
-        placed >> index & 1 == 0 && op.after & !placed == 0 && !(op.is_write && members(op.reads & !placed).any(is_due))
+        placed >> index & 1 == 0
+            && op.after & !placed == 0
+            && !(op.is_write && members(op.reads & !placed).any(is_due))
     };
     // Placing a read, or a write that no client reads, takes no choice away.
     let were_read = ops.iter().fold(0, |set, op| set | op.source);
     let mut seen = BTreeSet::new();
     let mut open: Vec<Set> = vec![0];
     while let Some(mut placed) = open.pop() {
-        while let Some(index) = (0..ops.len()).find(|index| were_read >> index & 1 == 0 && can_follow(placed, *index)) {
+        while let Some(index) =
+            (0..ops.len()).find(|index| were_read >> index & 1 == 0 && can_follow(placed, *index))
+        {
             placed |= 1 << index;
         }
         if placed.count_ones() as usize == ops.len() {

@@ -1,5 +1,5 @@
-//! A list of copy-on-write pages. It keeps checkpoints cheap: each one clones the simulation's state, whose lists grow
-//! with the run.
+//! A list of copy-on-write pages. It keeps checkpoints cheap: each one clones the simulation's
+//! state, whose lists grow with the run.
 
 use std::rc::Rc;
 
@@ -25,7 +25,8 @@ impl<T: Clone> Pages<T> {
         self.pages.get(at / PAGE)?.get(at % PAGE)
     }
 
-    /// Returns a mutable reference to an item. If a clone shares the item's page, the page is copied first.
+    /// Returns a mutable reference to an item. If a clone shares the item's page, the page is
+    /// copied first.
     pub fn change(&mut self, at: usize) -> Option<&mut T> {
         Rc::make_mut(self.pages.get_mut(at / PAGE)?).get_mut(at % PAGE)
     }
@@ -37,7 +38,8 @@ impl<T: Clone> Pages<T> {
         }
     }
 
-    /// The index of the first item that fails the predicate `is`, by binary search, like `slice::partition_point`.
+    /// The index of the first item that fails the predicate `is`, by binary search, like
+    /// `slice::partition_point`.
     pub fn partition_point(&self, mut is: impl FnMut(&T) -> bool) -> usize {
         let (mut low, mut high) = (0, self.len());
         while low < high {
@@ -67,8 +69,8 @@ mod tests {
         list.push(1_000);
         assert_eq!((old.len(), old.get(100), old.get(200)), (200, Some(&200), None));
         assert_eq!((list.len(), list.get(100), list.get(200)), (201, Some(&7), Some(&1_000)));
-        // The list has four pages. Two of them were changed, so they were copied. The list and its clone still share
-        // the other two.
+        // The list has four pages. Two of them were changed, so they were copied. The list and its
+        // clone still share the other two.
         let shared = list.pages.iter().zip(&old.pages).filter(|(a, b)| Rc::ptr_eq(a, b)).count();
         assert_eq!(shared, 2);
         assert_eq!(old.partition_point(|item| *item < 250), 125);

@@ -3,8 +3,9 @@
 use super::history::{History, Kind, NIL, Op, Outcome};
 use sim::random::stream;
 
-/// Generates a linearizable history of one register: 50% reads, 40% writes, 10% compare-and-sets. Written values range
-/// from 1 to `values`, and are unique if `values >= ops`. About `lost` in 1,000 updates have an unknown outcome.
+/// Generates a linearizable history of one register: 50% reads, 40% writes, 10% compare-and-sets.
+/// Written values range from 1 to `values`, and are unique if `values >= ops`. About `lost` in
+/// 1,000 updates have an unknown outcome.
 pub fn good(seed: u64, clients: u32, ops: u32, values: u32, lost: u32) -> History {
     let mut chance = stream(seed, "sample history");
     // For each operation that takes effect: the time of the effect, and the operation's number.
@@ -28,7 +29,8 @@ pub fn good(seed: u64, clients: u32, ops: u32, values: u32, lost: u32) -> Histor
         if !info || chance.below(2) == 0 {
             effects.push((at + if info { u64::from(chance.below(200_000)) } else { 0 }, id));
         }
-        let (completed, outcome) = if info { (None, Outcome::Info) } else { (Some(invoked + takes), Outcome::Ok) };
+        let (completed, outcome) =
+            if info { (None, Outcome::Info) } else { (Some(invoked + takes), Outcome::Ok) };
         made.push(Op { id, client: client as u32, key: 0, kind, invoked, completed, outcome });
         if let Some(next) = free.get_mut(client) {
             *next = invoked + takes + 1 + u64::from(chance.below(10_000));
@@ -41,7 +43,8 @@ pub fn good(seed: u64, clients: u32, ops: u32, values: u32, lost: u32) -> Histor
         match op.kind {
             Kind::Write(value) => state = value,
             Kind::Read(_) => op.kind = Kind::Read(Some(state)),
-            // A compare-and-set expects the current value, but every fourth one expects another value and fails.
+            // A compare-and-set expects the current value, but every fourth one expects another
+            // value and fails.
             Kind::Cas(_, to) if id % 4 != 0 => {
                 op.kind = Kind::Cas(state, to);
                 state = to;
@@ -65,39 +68,53 @@ pub fn good(seed: u64, clients: u32, ops: u32, values: u32, lost: u32) -> Histor
     history
 }
 
-/// A copy of the history with a stale read in its last tenth, so that it is not linearizable. The read returns the
-/// first value that was ever read, if a single write wrote it and it was replaced long ago. Otherwise the read returns
-/// nil, which is never written. `None` if there is no read to change.
+/// A copy of the history with a stale read in its last tenth, so that it is not linearizable. The
+/// read returns the first value that was ever read, if a single write wrote it and it was replaced
+/// long ago. Otherwise the read returns nil, which is never written. `None` if there is no read to
+/// change.
 pub fn broken(good: &History) -> Option<History> {
     let mut history = good.clone();
     let ops = &mut history.ops;
     let begin = ops.len() * 9 / 10;
-    let read = begin + ops.get(begin..)?.iter().position(|op| op.needs().is_some() && op.gives().is_none())?;
+    let read = begin
+        + ops.get(begin..)?.iter().position(|op| op.needs().is_some() && op.gives().is_none())?;
     let first = ops.iter().find_map(|op| op.needs().filter(|value| *value != NIL))?;
     let gave: Vec<&Op> = ops.iter().filter(|op| op.gives() == Some(first)).collect();
     let begun = ops.get(read)?.invoked;
     let gone = |by: &Op| {
-        ops.iter()
-            .any(|op| matches!(op.kind, Kind::Write(value) if value != first) && by.before(op) && op.ends() < begun)
+        ops.iter().any(|op| {
+            matches!(op.kind, Kind::Write(value) if value != first)
+                && by.before(op)
+                && op.ends() < begun
+        })
     };
     let old = if gave.len() == 1 && gave.first().is_some_and(|by| gone(by)) { first } else { NIL };
     ops.get_mut(read)?.kind = Kind::Read(Some(old));
     Some(history)
 }
 
-/// A copy of the history with a lost update at its end: a value is written, and then two clients each replace that
-/// value. So it is not linearizable.
+/// A copy of the history with a lost update at its end: a value is written, and then two clients
+/// each replace that value. So it is not linearizable.
 pub fn lost_update(good: &History) -> History {
     let (a, b, c) = fresh(good);
     ended(good, &[(Kind::Write(a), 1, 2), (Kind::Cas(a, b), 3, 9), (Kind::Cas(a, c), 4, 8)])
 }
 
-/// Copies the history and appends concurrent writes of A and B, and reads that return A, B, then A again. The result is
-/// not linearizable, but only an exhaustive search shows that.
+/// Copies the history and appends concurrent writes of A and B, and reads that return A, B, then A
+/// again. The result is not linearizable, but only an exhaustive search shows that.
 pub fn flicker(good: &History) -> History {
     let (a, b, _) = fresh(good);
     let read = |value| Kind::Read(Some(value));
-    ended(good, &[(Kind::Write(a), 1, 20), (Kind::Write(b), 2, 21), (read(a), 3, 4), (read(b), 5, 6), (read(a), 7, 8)])
+    ended(
+        good,
+        &[
+            (Kind::Write(a), 1, 20),
+            (Kind::Write(b), 2, 21),
+            (read(a), 3, 4),
+            (read(b), 5, 6),
+            (read(a), 7, 8),
+        ],
+    )
 }
 
 /// Three values that do not occur in the history.
@@ -106,8 +123,8 @@ fn fresh(good: &History) -> (u32, u32, u32) {
     (next, next + 1, next + 2)
 }
 
-/// Appends operations to a copy of the history. They begin after all earlier operations have ended, and each has a
-/// client of its own.
+/// Appends operations to a copy of the history. They begin after all earlier operations have ended,
+/// and each has a client of its own.
 fn ended(good: &History, more: &[(Kind, u64, u64)]) -> History {
     let mut history = good.clone();
     let last = history.ops.iter().map(Op::ends).filter(|ends| *ends != u64::MAX).max().unwrap_or(0);
@@ -119,7 +136,15 @@ fn ended(good: &History, more: &[(Kind, u64, u64)]) -> History {
     for (at, (kind, begin, end)) in (0..).zip(more) {
         let (invoked, completed) = (last + begin, Some(last + end));
         let client = history.clients.number(&format!("late {at}"));
-        history.ops.push(Op { id: id + at, client, key: 0, kind: *kind, invoked, completed, outcome: Outcome::Ok });
+        history.ops.push(Op {
+            id: id + at,
+            client,
+            key: 0,
+            kind: *kind,
+            invoked,
+            completed,
+            outcome: Outcome::Ok,
+        });
     }
     history
 }

@@ -1,10 +1,11 @@
-//! Checks of session guarantees, from Terry, "Replicated Data Consistency Explained Through Baseball" (CACM 56:12,
-//! 2013; MSR-TR-2011-137) and Terry et al., "Session Guarantees for Weakly Consistent Replicated Data" (PDIS 1994).
-//! They run online, and receive operations in the order of their ends.
+//! Checks of session guarantees, from Terry, "Replicated Data Consistency Explained Through
+//! Baseball" (CACM 56:12, 2013; MSR-TR-2011-137) and Terry et al., "Session Guarantees for Weakly
+//! Consistent Replicated Data" (PDIS 1994). They run online, and receive operations in the order of
+//! their ends.
 //!
-//! A read must see certain acknowledged writes. It has seen a write if it returned that version or a newer one in the
-//! store's own order. If the store wrongly puts a later write before an older one, a read of the older one counts as a
-//! read of both. Other checks report the lost write.
+//! A read must see certain acknowledged writes. It has seen a write if it returned that version or
+//! a newer one in the store's own order. If the store wrongly puts a later write before an older
+//! one, a read of the older one counts as a read of both. Other checks report the lost write.
 
 use super::pages::Pages;
 use sim::{MS, Micros, decimal};
@@ -39,8 +40,9 @@ pub struct Call {
 pub enum Guarantee {
     ReadYourWrites,
     MonotonicReads,
-    /// A client that has seen a write must also see all writes that were acknowledged before that write began. On the
-    /// same key this holds at once, and on other keys from the client's next read on.
+    /// A client that has seen a write must also see all writes that were acknowledged before that
+    /// write began. On the same key this holds at once, and on other keys from the client's next
+    /// read on.
     ConsistentPrefix,
     /// A read must see all writes that were acknowledged longer ago than a given bound.
     BoundedStaleness,
@@ -51,7 +53,8 @@ pub enum Guarantee {
 use Guarantee::{BoundedStaleness, ConsistentPrefix, MonotonicReads, ReadYourWrites, Strong};
 
 impl Guarantee {
-    pub const ALL: [Guarantee; 5] = [ReadYourWrites, MonotonicReads, ConsistentPrefix, BoundedStaleness, Strong];
+    pub const ALL: [Guarantee; 5] =
+        [ReadYourWrites, MonotonicReads, ConsistentPrefix, BoundedStaleness, Strong];
 
     pub fn key(self) -> &'static str {
         match self {
@@ -75,11 +78,12 @@ pub struct Breach {
     pub key: u32,
     /// The write that the read should have seen.
     pub missed: u32,
-    /// How long before the read the missed write was acknowledged. For monotonic reads, it is the time since an earlier
-    /// read returned that write.
+    /// How long before the read the missed write was acknowledged. For monotonic reads, it is the
+    /// time since an earlier read returned that write.
     pub late: Micros,
-    /// The (read, write) pair that proves the violation. For monotonic reads: the missed write and the earlier read
-    /// that returned it. For consistent prefix: a later write and the read that returned it.
+    /// The (read, write) pair that proves the violation. For monotonic reads: the missed write and
+    /// the earlier read that returned it. For consistent prefix: a later write and the read that
+    /// returned it.
     pub shown: Option<(u32, u32)>,
 }
 
@@ -88,47 +92,63 @@ impl Breach {
     pub fn ops(&self) -> Vec<u32> {
         let mut ops = vec![self.missed];
         if let Some((read, write)) = self.shown {
-            ops.extend([write, read].into_iter().filter(|op| *op != self.missed && *op != self.read));
+            ops.extend(
+                [write, read].into_iter().filter(|op| *op != self.missed && *op != self.read),
+            );
         }
         ops.push(self.read);
         ops
     }
 
-    /// Describes the breach in a sentence. `op` names an operation, such as `B's read 7`. `bound` is the greatest
-    /// staleness that the guarantee “bounded staleness” allows.
+    /// Describes the breach in a sentence. `op` names an operation, such as `B's read 7`. `bound`
+    /// is the greatest staleness that the guarantee “bounded staleness” allows.
     pub fn words(&self, op: &dyn Fn(u32) -> String, bound: Micros) -> String {
         let (read, missed) = (op(self.read), op(self.missed));
-        let (by, later) = self.shown.map_or((String::new(), String::new()), |(read, write)| (op(read), op(write)));
+        let (by, later) = self
+            .shown
+            .map_or((String::new(), String::new()), |(read, write)| (op(read), op(write)));
         match self.guarantee {
-            ReadYourWrites => format!("{read} did not see {missed}, an acknowledged write of the same client."),
-            MonotonicReads => format!("{read} did not see {missed}, which {by} had shown to the same client."),
-            ConsistentPrefix if self.shown.is_some_and(|shown| shown.0 == self.read) => {
-                format!("{read} showed {later} without {missed}, which was acknowledged before that later write began.")
+            ReadYourWrites => {
+                format!("{read} did not see {missed}, an acknowledged write of the same client.")
             }
-            ConsistentPrefix => format!(
-                "{read} did not see {missed}, which was acknowledged before {later} began; {by} had shown this \
-                 later write to the same client."
-            ),
-            BoundedStaleness => {
-                let ms = |time: Micros| decimal::fixed(time as f64 / MS as f64, u32::from(!time.is_multiple_of(MS)));
-                let (late, bound) = (ms(self.late), ms(bound));
+            MonotonicReads => {
+                format!("{read} did not see {missed}, which {by} had shown to the same client.")
+            }
+            ConsistentPrefix if self.shown.is_some_and(|shown| shown.0 == self.read) => {
                 format!(
-                    "{read} did not see {missed}, which was acknowledged {late} ms earlier; the bound is {bound} ms."
+                    "{read} showed {later} without {missed}, which was acknowledged before that \
+                     later write began."
                 )
             }
-            Strong => format!("{read} did not see {missed}, which was acknowledged before it began."),
+            ConsistentPrefix => format!(
+                "{read} did not see {missed}, which was acknowledged before {later} began; {by} \
+                 had shown this later write to the same client."
+            ),
+            BoundedStaleness => {
+                let ms = |time: Micros| {
+                    decimal::fixed(time as f64 / MS as f64, u32::from(!time.is_multiple_of(MS)))
+                };
+                let (late, bound) = (ms(self.late), ms(bound));
+                format!(
+                    "{read} did not see {missed}, which was acknowledged {late} ms earlier; the \
+                     bound is {bound} ms."
+                )
+            }
+            Strong => {
+                format!("{read} did not see {missed}, which was acknowledged before it began.")
+            }
         }
     }
 }
 
-/// What a run shows about eventual consistency on one key. No finite run can break this guarantee, because it sets no
-/// time limit.
+/// What a run shows about eventual consistency on one key. No finite run can break this guarantee,
+/// because it sets no time limit.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Eventual {
     /// The write that was acknowledged last, and the time of its acknowledgement.
     pub last: Option<(u32, Micros)>,
-    /// The number of answered reads that began after the last write was acknowledged, and how many of these reads
-    /// missed an acknowledged write.
+    /// The number of answered reads that began after the last write was acknowledged, and how many
+    /// of these reads missed an acknowledged write.
     pub reads: u32,
     pub missed: u32,
     /// When the last read that missed an acknowledged write was answered.
@@ -143,20 +163,26 @@ impl Eventual {
         let write = op(write);
         match (self.reads, self.missed) {
             (0, _) => format!("No read has begun since {write} was acknowledged."),
-            (all, 0) => format!("All {all} reads since {write} was acknowledged saw every acknowledged write."),
+            (all, 0) => format!(
+                "All {all} reads since {write} was acknowledged saw every acknowledged write."
+            ),
             (all, missed) => {
                 let last = match self.fresh {
                     0 => "one is among them".to_string(),
                     1 => "one did not".to_string(),
                     fresh => format!("{fresh} did not"),
                 };
-                format!("{missed} of {all} reads since {write} was acknowledged missed a write; the last {last}.")
+                format!(
+                    "{missed} of {all} reads since {write} was acknowledged missed a write; the \
+                     last {last}."
+                )
             }
         }
     }
 }
 
-/// A write that later reads must see. It became known when the operation `by` ended, at the time `at`.
+/// A write that later reads must see. It became known when the operation `by` ended, at the time
+/// `at`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct RequiredWrite<V> {
     write: u32,
@@ -165,7 +191,8 @@ struct RequiredWrite<V> {
     version: V,
 }
 
-/// The set of writes that a read must see, over time, as (valid from, set) pairs. Each set omits superseded writes.
+/// The set of writes that a read must see, over time, as (valid from, set) pairs. Each set omits
+/// superseded writes.
 type Requirements<V> = Pages<(Micros, Rc<[RequiredWrite<V>]>)>;
 
 /// What a client has written and seen of a key.
@@ -173,8 +200,8 @@ type Requirements<V> = Pages<(Micros, Rc<[RequiredWrite<V>]>)>;
 struct Knowledge<V> {
     written: Requirements<V>,
     seen: Requirements<V>,
-    /// A log of the most recently started write that the client has seen. Each entry is (time seen, write's start time,
-    /// read id, write id).
+    /// A log of the most recently started write that the client has seen. Each entry is (time seen,
+    /// write's start time, read id, write id).
     latest: Pages<(Micros, Micros, u32, u32)>,
 }
 
@@ -227,47 +254,68 @@ fn add<V: Version>(requirements: &mut Requirements<V>, since: Micros, need: Requ
 }
 
 impl<V: Version> Sessions<V> {
-    /// `bound` is the greatest staleness that the guarantee “bounded staleness” allows, in microseconds.
+    /// `bound` is the greatest staleness that the guarantee “bounded staleness” allows, in
+    /// microseconds.
     pub fn new(bound: Micros) -> Sessions<V> {
         let first = [const { None }; 5];
         Sessions { bound, keys: Vec::new(), knowledge: Vec::new(), first, broken: [0; 5], reads: 0 }
     }
 
     fn key(&mut self, key: u32) -> Option<&mut Key<V>> {
-        at(&mut self.keys, key, || Key { acknowledged: Pages::default(), eventual: Eventual::default() })
+        at(&mut self.keys, key, || Key {
+            acknowledged: Pages::default(),
+            eventual: Eventual::default(),
+        })
     }
 
     fn knowledge_of(&mut self, client: u32, key: u32) -> Option<&mut Knowledge<V>> {
-        let new = || Knowledge { written: Pages::default(), seen: Pages::default(), latest: Pages::default() };
+        let new = || Knowledge {
+            written: Pages::default(),
+            seen: Pages::default(),
+            latest: Pages::default(),
+        };
         at(&mut self.knowledge, (client, key), new)
     }
 
     /// Records that a write was acknowledged to its client.
     pub fn wrote(&mut self, call: &Call, version: &V) {
-        let need = RequiredWrite { write: call.id, by: call.id, at: call.completed, version: version.clone() };
+        let need = RequiredWrite {
+            write: call.id,
+            by: call.id,
+            at: call.completed,
+            version: version.clone(),
+        };
         if let Some(key) = self.key(call.key) {
             add(&mut key.acknowledged, call.completed, need.clone());
-            key.eventual = Eventual { last: Some((call.id, call.completed)), ..Eventual::default() };
+            key.eventual =
+                Eventual { last: Some((call.id, call.completed)), ..Eventual::default() };
         }
         if let Some(own) = self.knowledge_of(call.client, call.key) {
             add(&mut own.written, call.completed, need);
         }
     }
 
-    /// Records that a read was answered: with nothing, one version, or several that the store could not order.
+    /// Records that a read was answered: with nothing, one version, or several that the store could
+    /// not order.
     pub fn read(&mut self, call: &Call, sightings: &[ObservedVersion<V>]) {
         self.reads += 1;
-        let sees = |need: &RequiredWrite<V>| sightings.iter().any(|sighting| sighting.version.covers(&need.version));
+        let sees = |need: &RequiredWrite<V>| {
+            sightings.iter().any(|sighting| sighting.version.covers(&need.version))
+        };
         let miss = |needs: &[RequiredWrite<V>]| {
             needs.iter().find(|need| !sees(need)).map(|need| (need.write, need.by, need.at))
         };
         let empty = Requirements::default();
-        let key = self.keys.binary_search_by_key(&call.key, |key| key.0).ok().and_then(|place| self.keys.get(place));
+        let key = self
+            .keys
+            .binary_search_by_key(&call.key, |key| key.0)
+            .ok()
+            .and_then(|place| self.keys.get(place));
         let acknowledged = key.map_or(&empty, |key| &key.1.acknowledged);
         let own = self.knowledge.binary_search_by_key(&(call.client, call.key), |own| own.0);
         let own = own.ok().and_then(|place| self.knowledge.get(place));
-        // The `+ 1` includes the client's own operations that ended exactly when the read began. Other clients'
-        // operations must have ended strictly earlier.
+        // The `+ 1` includes the client's own operations that ended exactly when the read began.
+        // Other clients' operations must have ended strictly earlier.
         let mine = |requirements: &Requirements<V>| miss(before(requirements, call.invoked + 1));
         let strong = miss(before(acknowledged, call.invoked));
         let found = [
@@ -278,11 +326,17 @@ impl<V: Version> Sessions<V> {
                 let missed = prefix.and_then(|(moment, ..)| miss(before(acknowledged, moment)));
                 (ConsistentPrefix, missed, prefix.map(|(_, read, write)| (read, write)))
             },
-            (BoundedStaleness, miss(before(acknowledged, call.invoked.saturating_sub(self.bound))), None),
+            (
+                BoundedStaleness,
+                miss(before(acknowledged, call.invoked.saturating_sub(self.bound))),
+                None,
+            ),
             (Strong, strong, None),
         ];
         for (place, (guarantee, missed, shown)) in found.into_iter().enumerate() {
-            let (Some((write, by, at)), Some(count)) = (missed, self.broken.get_mut(place)) else { continue };
+            let (Some((write, by, at)), Some(count)) = (missed, self.broken.get_mut(place)) else {
+                continue;
+            };
             *count += 1;
             let shown = if guarantee == MonotonicReads { Some((by, write)) } else { shown };
             if let Some(first @ None) = self.first.get_mut(place) {
@@ -303,13 +357,14 @@ impl<V: Version> Sessions<V> {
         self.remember(call, sightings, strong.is_some());
     }
 
-    /// The most recently started write that the client has seen, in this read or in earlier reads of other keys.
-    /// Returns (write's start time, read id, write id).
+    /// The most recently started write that the client has seen, in this read or in earlier reads
+    /// of other keys. Returns (write's start time, read id, write id).
     fn latest(&self, call: &Call, sightings: &[ObservedVersion<V>]) -> Option<(Micros, u32, u32)> {
         let here = sightings.iter().map(|sighting| (sighting.begun, call.id, sighting.write));
         let from = self.knowledge.partition_point(|own| own.0 < (call.client, 0));
         let others = self.knowledge.get(from..).unwrap_or_default().iter();
-        let others = others.take_while(|own| own.0.0 == call.client).filter(|own| own.0.1 != call.key);
+        let others =
+            others.take_while(|own| own.0.0 == call.client).filter(|own| own.0.1 != call.key);
         let known = others.filter_map(|own| {
             let past = own.1.latest.partition_point(|seen| seen.0 <= call.invoked);
             own.1.latest.get(past.checked_sub(1)?).map(|seen| (seen.1, seen.2, seen.3))
@@ -321,7 +376,11 @@ impl<V: Version> Sessions<V> {
         if let Some(own) = self.knowledge_of(call.client, call.key) {
             for sighting in sightings {
                 let (write, version) = (sighting.write, sighting.version.clone());
-                add(&mut own.seen, call.completed, RequiredWrite { write, by: call.id, at: call.completed, version });
+                add(
+                    &mut own.seen,
+                    call.completed,
+                    RequiredWrite { write, by: call.id, at: call.completed, version },
+                );
                 let last = own.latest.len().checked_sub(1).and_then(|last| own.latest.get(last));
                 if last.is_none_or(|last| last.1 < sighting.begun) {
                     own.latest.push((call.completed, sighting.begun, call.id, write));
@@ -356,7 +415,11 @@ impl<V: Version> Sessions<V> {
 
     pub fn eventual(&self, key: u32) -> Eventual {
         let place = self.keys.binary_search_by_key(&key, |item| item.0);
-        place.ok().and_then(|place| self.keys.get(place)).map(|item| item.1.eventual.clone()).unwrap_or_default()
+        place
+            .ok()
+            .and_then(|place| self.keys.get(place))
+            .map(|item| item.1.eventual.clone())
+            .unwrap_or_default()
     }
 }
 

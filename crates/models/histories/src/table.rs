@@ -1,5 +1,5 @@
-//! A hash table of indexes into a list that the caller keeps, with open addressing and linear probing. Nothing depends
-//! on the order of its slots, so runs are reproducible.
+//! A hash table of indexes into a list that the caller keeps, with open addressing and linear
+//! probing. Nothing depends on the order of its slots, so runs are reproducible.
 
 use xxhash_rust::xxh64::xxh64;
 
@@ -10,8 +10,8 @@ pub fn hash(bytes: &[u8]) -> u32 {
 
 #[derive(Clone, Debug, Default)]
 pub struct Table {
-    /// Each slot is (hash, index in the caller's list + 1), with 0 as the index of an empty slot. The length is 0 or a
-    /// power of two.
+    /// Each slot is (hash, index in the caller's list + 1), with 0 as the index of an empty slot.
+    /// The length is 0 or a power of two.
     slots: Vec<(u32, u32)>,
     used: usize,
 }

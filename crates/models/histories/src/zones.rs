@@ -1,10 +1,11 @@
-//! An online check of linearizability for one register whose every write has a value of its own: Gibbons & Korach,
-//! "Testing Shared Memories" (SIAM J. Comput. 26, 1997).
+//! An online check of linearizability for one register whose every write has a value of its own:
+//! Gibbons & Korach, "Testing Shared Memories" (SIAM J. Comput. 26, 1997).
 //!
-//! A write and the reads that returned its value form a cluster. The zone of a cluster lies between the first end and
-//! the last begin of its operations. Cluster A must come before B if an operation of A ended before one of B began. A
-//! history is linearizable if and only if no two clusters must each come before the other, and no read ends before its
-//! write begins. Zones grow only when a read ends, so each read needs a single search among them.
+//! A write and the reads that returned its value form a cluster. The zone of a cluster lies between
+//! the first end and the last begin of its operations. Cluster A must come before B if an operation
+//! of A ended before one of B began. A history is linearizable if and only if no two clusters must
+//! each come before the other, and no read ends before its write begins. Zones grow only when a
+//! read ends, so each read needs a single search among them.
 
 use super::pages::{PAGE, Pages};
 use sim::Micros;
@@ -22,15 +23,17 @@ struct Write {
     zone: u32,
 }
 
-/// The interval between the earliest end and the latest start in a cluster (a write and the reads of its value).
-/// Timestamps are stored plus 1, so that 0 precedes every event.
+/// The interval between the earliest end and the latest start in a cluster (a write and the reads
+/// of its value). Timestamps are stored plus 1, so that 0 precedes every event.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Zone {
     write: u32,
-    /// The earliest end time among the write and the reads of its value. `ended` is that operation's id.
+    /// The earliest end time among the write and the reads of its value. `ended` is that
+    /// operation's id.
     end: Micros,
     ended: u32,
-    /// The latest start time among the write and the reads of its value. `began` is that operation's id.
+    /// The latest start time among the write and the reads of its value. `began` is that
+    /// operation's id.
     begin: Micros,
     began: u32,
 }
@@ -47,10 +50,12 @@ pub struct LinearizabilityViolation {
     pub proof: Option<Proof>,
 }
 
-/// Proves that a read returned an outdated value: between the old value and the read, the register had a newer value.
+/// Proves that a read returned an outdated value: between the old value and the read, the register
+/// had a newer value.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Proof {
-    /// The earliest-ending operation that wrote or returned the old value; `None` for the initial state.
+    /// The earliest-ending operation that wrote or returned the old value; `None` for the initial
+    /// state.
     pub old: Option<u32>,
     /// An operation that began after `old` had ended, and that wrote or returned the newer value.
     pub after: u32,
@@ -75,14 +80,18 @@ impl LinearizabilityViolation {
         ops
     }
 
-    /// Describes the violation in a sentence. `op` names an operation, such as `read 7`, and `value` names the value of
-    /// a write, such as `v3`.
+    /// Describes the violation in a sentence. `op` names an operation, such as `read 7`, and
+    /// `value` names the value of a write, such as `v3`.
     pub fn words(&self, op: &dyn Fn(u32) -> String, value: &dyn Fn(u32) -> String) -> String {
         self.clauses(op, value).concat() + "."
     }
 
     /// The clauses of `words`, without the full stop. The sentence may end after any of them.
-    pub fn clauses(&self, op: &dyn Fn(u32) -> String, value: &dyn Fn(u32) -> String) -> Vec<String> {
+    pub fn clauses(
+        &self,
+        op: &dyn Fn(u32) -> String,
+        value: &dyn Fn(u32) -> String,
+    ) -> Vec<String> {
         let got = self.value.map_or("nothing".to_string(), value);
         let result = format!("{} returned {got}", op(self.read));
         let Some(proof) = &self.proof else {
@@ -99,14 +108,18 @@ impl LinearizabilityViolation {
         let order = if Some(old) == self.value && proof.after == proof.other {
             format!(", and {other} was written after {got} was acknowledged")
         } else {
-            format!("; and {got} is older than {other}: {} began when {} was over", op(proof.after), op(old))
+            format!(
+                "; and {got} is older than {other}: {} began when {} was over",
+                op(proof.after),
+                op(old)
+            )
         };
         vec![result, objection, order]
     }
 }
 
-/// An online linearizability checker. Events must arrive in time order, with starts before ends at equal timestamps.
-/// Write ids must increase with start time. A write that timed out never ends.
+/// An online linearizability checker. Events must arrive in time order, with starts before ends at
+/// equal timestamps. Write ids must increase with start time. A write that timed out never ends.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Watch {
     writes: Pages<Write>,
@@ -118,7 +131,8 @@ pub struct Watch {
 }
 
 impl Watch {
-    /// Records that a write begins. The write is ignored if its number is not higher than those of all earlier writes.
+    /// Records that a write begins. The write is ignored if its number is not higher than those of
+    /// all earlier writes.
     pub fn begin(&mut self, write: u32, at: Micros) {
         let last = self.writes.len().checked_sub(1).and_then(|last| self.writes.get(last));
         if self.clash.is_none() && last.is_none_or(|last| last.id < write) {
@@ -140,8 +154,8 @@ impl Watch {
         }
     }
 
-    /// Records a read that began at `begun` and returned the value of a write, or nothing. Reads that are never
-    /// answered need not be recorded.
+    /// Records a read that began at `begun` and returned the value of a write, or nothing. Reads
+    /// that are never answered need not be recorded.
     pub fn read(&mut self, read: u32, begun: Micros, value: Option<u32>, at: Micros) {
         if self.clash.is_some() {
             return;
@@ -156,9 +170,10 @@ impl Watch {
             Some((write, Some(place))) => match self.writes.get(place) {
                 Some(known) if known.zone == NONE => {
                     let own = begun > known.begun;
-                    let (begin, began) = if own { (begun + 1, read) } else { (known.begun + 1, write) };
-                    // This read is the first operation on its value to end. No operation has begun since, so there can
-                    // be no ordering conflict yet.
+                    let (begin, began) =
+                        if own { (begun + 1, read) } else { (known.begun + 1, write) };
+                    // This read is the first operation on its value to end. No operation has begun
+                    // since, so there can be no ordering conflict yet.
                     self.open(place, Zone { write, end: at + 1, ended: read, begin, began });
                     return;
                 }
@@ -215,14 +230,17 @@ impl Watch {
         self.zones.push(zone);
     }
 
-    /// Finds a zone that must come both before and after the zone `own`, which proves a violation. Returns the last
-    /// zone that ends before `begin` and begins after `end`. Uses `tops` to skip whole pages.
+    /// Finds a zone that must come both before and after the zone `own`, which proves a violation.
+    /// Returns the last zone that ends before `begin` and begins after `end`. Uses `tops` to skip
+    /// whole pages.
     fn between(&self, end: Micros, begin: Micros, own: usize) -> Option<&Zone> {
         let past = self.zones.partition_point(|zone| zone.end < begin);
         for page in (0..past.div_ceil(PAGE)).rev() {
             if self.tops.get(page).is_some_and(|top| *top > end) {
                 let places = page * PAGE..past.min((page + 1) * PAGE);
-                let is = |place: &usize| *place != own && self.zones.get(*place).is_some_and(|zone| zone.begin > end);
+                let is = |place: &usize| {
+                    *place != own && self.zones.get(*place).is_some_and(|zone| zone.begin > end)
+                };
                 if let Some(found) = places.rev().find(is) {
                     return self.zones.get(found);
                 }

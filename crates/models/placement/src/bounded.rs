@@ -1,38 +1,50 @@
 //! Consistent hashing with bounded loads.
 //!
-//! Mirrokni, Thorup and Zadimoghaddam 2016 (arXiv:1608.01350): no server takes more than c times the average load. Load
-//! that does not fit goes on clockwise to the next server with room. HAProxy's `hash-balance-factor` and Vimeo apply
-//! this to requests, and so does the code here: a key's load is its number of requests, and several servers may share
-//! the requests for a busy key.
+//! Mirrokni, Thorup and Zadimoghaddam 2016 (arXiv:1608.01350): no server takes more than c times
+//! the average load. Load that does not fit goes on clockwise to the next server with room.
+//! HAProxy's `hash-balance-factor` and Vimeo apply this to requests, and so does the code here: a
+//! key's load is its number of requests, and several servers may share the requests for a busy key.
 
 use super::placement::Placement;
 
-/// The result of a placement with bounded loads. Loads are in the unit of the keys' weights, such as requests.
+/// The result of a placement with bounded loads. Loads are in the unit of the keys' weights, such
+/// as requests.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bounded {
-    /// For each key, the first server that took a part of the key's load; `u32::MAX` if no server did.
+    /// For each key, the first server that took a part of the key's load; `u32::MAX` if no server
+    /// did.
     pub owner: Vec<u32>,
     /// The load of each server.
     pub load: Vec<u64>,
-    /// The limit for the load of a server: ceil(c × total / n), where n counts the servers that can get keys.
+    /// The limit for the load of a server: ceil(c × total / n), where n counts the servers that can
+    /// get keys.
     pub bound: u64,
-    /// Load that overflowed from a key's `owner` to a later server on the ring, as (key, server, load).
+    /// Load that overflowed from a key's `owner` to a later server on the ring, as (key, server,
+    /// load).
     pub spilled: Vec<(u32, u32, u64)>,
 }
 
-/// Places keys in the given order, each at the first server with room, starting at the position of the key.
+/// Places keys in the given order, each at the first server with room, starting at the position of
+/// the key.
 ///
-/// `weights` are the keys' loads; missing ones are 1. `servers` is the number of servers of the placement, and
-/// `percent` is c in per cent: 125 is 1.25, and values below 100 are read as 100. If only a part of a key fits, the
-/// rest goes on to the next server with room, so no server exceeds the bound. A key with load 0 goes to the first
-/// server with room, or to its owner if there is none. Rendezvous hashing has no positions, so nothing is placed.
-pub fn bounded(placement: &Placement, positions: &[u64], weights: &[u64], servers: u32, percent: u32) -> Bounded {
+/// `weights` are the keys' loads; missing ones are 1. `servers` is the number of servers of the
+/// placement, and `percent` is c in per cent: 125 is 1.25, and values below 100 are read as 100. If
+/// only a part of a key fits, the rest goes on to the next server with room, so no server exceeds
+/// the bound. A key with load 0 goes to the first server with room, or to its owner if there is
+/// none. Rendezvous hashing has no positions, so nothing is placed.
+pub fn bounded(
+    placement: &Placement,
+    positions: &[u64],
+    weights: &[u64],
+    servers: u32,
+    percent: u32,
+) -> Bounded {
     let load_of = |key: usize| weights.get(key).copied().unwrap_or(1);
     let total: u128 = (0..positions.len()).map(|key| u128::from(load_of(key))).sum();
     let reached = placement.server_presence(servers);
     let n = reached.iter().filter(|&&reached| reached).count() as u128;
-    // Fewer than 2^32 keys with 64-bit loads have a total below 2^96, so its product with the percentage fits into
-    // `u128`.
+    // Fewer than 2^32 keys with 64-bit loads have a total below 2^96, so its product with the
+    // percentage fits into `u128`.
     let bound = if n == 0 { 0 } else { (total * u128::from(percent.max(100))).div_ceil(100 * n) };
     let bound = u64::try_from(bound).unwrap_or(u64::MAX);
 
@@ -79,13 +91,14 @@ pub fn bounded(placement: &Placement, positions: &[u64], weights: &[u64], server
     result
 }
 
-/// The stops of a placement (points of a ring or entries of a table) as a union-find structure that skips full servers.
-/// Skipping many full servers takes hardly longer than skipping one.
+/// The stops of a placement (points of a ring or entries of a table) as a union-find structure that
+/// skips full servers. Skipping many full servers takes hardly longer than skipping one.
 struct FreeServerFinder {
-    /// The union-find parent of each stop (ring point or table entry): itself if its server has room, otherwise a later
-    /// stop.
+    /// The union-find parent of each stop (ring point or table entry): itself if its server has
+    /// room, otherwise a later stop.
     onward: Vec<u32>,
-    /// The indexes of all ring points or table entries, grouped by server. Server `i`'s group starts at `begin[i]`.
+    /// The indexes of all ring points or table entries, grouped by server. Server `i`'s group
+    /// starts at `begin[i]`.
     stops: Vec<u32>,
     begin: Vec<usize>,
     with_room: usize,
@@ -99,7 +112,8 @@ impl FreeServerFinder {
         for (stop, onward) in onward.iter_mut().enumerate() {
             match begin.get_mut(placement.server_of(stop) as usize + 1) {
                 Some(size) => *size += 1,
-                // Skip the ring points or table entries of servers beyond the requested count, which take no keys.
+                // Skip the ring points or table entries of servers beyond the requested count,
+                // which take no keys.
                 None => *onward = ((stop + 1) % count) as u32,
             }
         }
@@ -115,7 +129,12 @@ impl FreeServerFinder {
                 next[server] += 1;
             }
         }
-        FreeServerFinder { onward, stops, begin, with_room: reached.iter().filter(|&&reached| reached).count() }
+        FreeServerFinder {
+            onward,
+            stops,
+            begin,
+            with_room: reached.iter().filter(|&&reached| reached).count(),
+        }
     }
 
     /// The first ring point or table entry at or after `stop` whose server has room.

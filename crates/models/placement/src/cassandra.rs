@@ -6,10 +6,12 @@ use rand_core::Rng;
 use rand_pcg::Pcg64;
 use std::collections::BTreeSet;
 
-/// The token of a partition key: the first half of Cassandra's MurmurHash3_x64_128, with `i64::MIN` replaced by
-/// `i64::MAX` (Cassandra reserves the minimum for "before all keys"). Range `i64::MIN + 1..=i64::MAX`.
+/// The token of a partition key: the first half of Cassandra's MurmurHash3_x64_128, with `i64::MIN`
+/// replaced by `i64::MAX` (Cassandra reserves the minimum for "before all keys"). Range
+/// `i64::MIN + 1..=i64::MAX`.
 ///
-/// The empty key's token is 0, as drivers compute it; the server itself never stores an empty partition key.
+/// The empty key's token is 0, as drivers compute it; the server itself never stores an empty
+/// partition key.
 pub fn cassandra_token(key: &[u8]) -> i64 {
     normalize(murmur3_x64_128_cassandra(key).0 as i64)
 }
@@ -18,12 +20,12 @@ fn normalize(token: i64) -> i64 {
     if token == i64::MIN { i64::MAX } else { token }
 }
 
-/// Draws `n` distinct random tokens for a node. They depend only on name and seed, and the first k of them are the
-/// tokens for `n` = k.
+/// Draws `n` distinct random tokens for a node. They depend only on name and seed, and the first k
+/// of them are the tokens for `n` = k.
 ///
-/// A real node draws its tokens in this way with `num_tokens: n`, unless `allocate_tokens_for_local_replication_factor`
-/// is set. With that, Cassandra 4 and later choose tokens that give even shares. Cassandra allows at most 1,536 tokens;
-/// the limit here is 2^22.
+/// A real node draws its tokens in this way with `num_tokens: n`, unless
+/// `allocate_tokens_for_local_replication_factor` is set. With that, Cassandra 4 and later choose
+/// tokens that give even shares. Cassandra allows at most 1,536 tokens; the limit here is 2^22.
 pub fn cassandra_tokens_for(name: &str, n: u32, seed: u64) -> Vec<i64> {
     let mut random = Pcg64::new(u128::from(seed), u128::from(siphash24(0, 0, name.as_bytes())));
     let wanted = n.min(MAX_POINTS) as usize;

@@ -3,28 +3,36 @@
 use super::ring::Point;
 use hashes::functions::{md5, push_decimal};
 
-/// Points per server at equal weight in the weighted continuum (`MEMCACHED_POINTS_PER_SERVER_KETAMA`).
+/// Points per server at equal weight in the weighted continuum
+/// (`MEMCACHED_POINTS_PER_SERVER_KETAMA`).
 pub const KETAMA_WEIGHTED_POINTS: u32 = 160;
 /// Points per server in the unweighted continuum (`MEMCACHED_POINTS_PER_SERVER`).
 pub const KETAMA_POINTS: u32 = 100;
 
 /// How many points the weighted continuum gives a server, a multiple of 4.
 ///
-/// libmemcached computes the number in single precision and rounds down. So a server can get 156 points in place of 160
-/// at equal weights, and one with a small weight may get none. `live` is the number of servers with a weight above 0,
-/// and `total` the sum of their weights.
+/// libmemcached computes the number in single precision and rounds down. So a server can get 156
+/// points in place of 160 at equal weights, and one with a small weight may get none. `live` is the
+/// number of servers with a weight above 0, and `total` the sum of their weights.
 pub fn ketama_points(weight: u32, total: u64, live: u32) -> u32 {
     if weight == 0 || total == 0 {
         return 0;
     }
     let part = weight as f32 / total as f32;
-    let digests = (part * KETAMA_WEIGHTED_POINTS as f32 / 4.0 * live as f32 + 0.000_000_000_1_f32).floor();
+    let digests =
+        (part * KETAMA_WEIGHTED_POINTS as f32 / 4.0 * live as f32 + 0.000_000_000_1_f32).floor();
     (digests as u32).saturating_mul(4)
 }
 
-/// Adds a server's points: four per digest of `name-0`, `name-1` … in the weighted continuum, one per digest in the
-/// unweighted.
-pub(super) fn add(points: &mut Vec<Point>, name: &str, server: u32, digests: u32, per_digest: usize) {
+/// Adds a server's points: four per digest of `name-0`, `name-1` … in the weighted continuum, one
+/// per digest in the unweighted.
+pub(super) fn add(
+    points: &mut Vec<Point>,
+    name: &str,
+    server: u32,
+    digests: u32,
+    per_digest: usize,
+) {
     let mut buffer = name.as_bytes().to_vec();
     buffer.push(b'-');
     let prefix = buffer.len();
@@ -32,11 +40,17 @@ pub(super) fn add(points: &mut Vec<Point>, name: &str, server: u32, digests: u32
         buffer.truncate(prefix);
         push_decimal(&mut buffer, index);
         let words = md5(&buffer);
-        points.extend(words.iter().take(per_digest).map(|&word| Point { position: u64::from(word) << 32, server }));
+        points.extend(
+            words
+                .iter()
+                .take(per_digest)
+                .map(|&word| Point { position: u64::from(word) << 32, server }),
+        );
     }
 }
 
-/// The position of a key on the continuum (libmemcached's ring): the first four bytes of the key's MD5, little-endian.
+/// The position of a key on the continuum (libmemcached's ring): the first four bytes of the key's
+/// MD5, little-endian.
 pub(super) fn key_value(key: &[u8]) -> u32 {
     md5(key)[0]
 }
@@ -53,9 +67,9 @@ mod tests {
         assert_eq!([1, 2, 3].map(|weight| ketama_points(weight, 6, 3)), [80, 160, 240]);
         assert_eq!(ketama_points(1, 10_000, 2), 0);
         assert_eq!(ketama_points(0, 0, 0), 0);
-        // With 25, 47, 50, 55, 61, 71 or 94 servers, each server gets only 156 points instead of 160, although all
-        // weights are equal. The reason is that 1/n in single precision is less than the exact 1/n. The real
-        // libmemcached's lookups agree.
+        // With 25, 47, 50, 55, 61, 71 or 94 servers, each server gets only 156 points instead of
+        // 160, although all weights are equal. The reason is that 1/n in single precision is less
+        // than the exact 1/n. The real libmemcached's lookups agree.
         let points = |n: u32| ketama_points(100, u64::from(n) * 100, n);
         let short: Vec<u32> = (1..100).filter(|&n| points(n) != 160).collect();
         assert_eq!(short, [25, 47, 50, 55, 61, 71, 94]);

@@ -1,13 +1,13 @@
 //! Maglev hashing: a table that servers fill in turn, each by its own permutation of the entries.
 //!
-//! Eisenbud et al., "Maglev: A Fast and Reliable Software Network Load Balancer", NSDI 2016, section 3.4. This file
-//! follows two open-source implementations. They differ in the hashes that turn a name into a permutation and a key
-//! into an entry.
+//! Eisenbud et al., "Maglev: A Fast and Reliable Software Network Load Balancer", NSDI 2016,
+//! section 3.4. This file follows two open-source implementations. They differ in the hashes that
+//! turn a name into a permutation and a key into an entry.
 
 use hashes::functions::siphash24;
 
-/// A table may have at most this many entries: the greatest prime below 2^22. The paper's largest table has 655,373
-/// entries.
+/// A table may have at most this many entries: the greatest prime below 2^22. The paper's largest
+/// table has 655,373 entries.
 pub const MAX_TABLE: u32 = 4_194_301;
 
 /// The key with which go-maglev computes SipHash.
@@ -15,8 +15,8 @@ const GO_MAGLEV: (u64, u64) = (0xdead_beef_cafe_babe, 0);
 
 /// The hash by which the go-maglev placement finds a key's entry.
 ///
-/// go-maglev's `Lookup` takes a `u64` that the caller has hashed. Here that is the SipHash-2-4 of the key's bytes, with
-/// the SipHash key that go-maglev uses for names.
+/// go-maglev's `Lookup` takes a `u64` that the caller has hashed. Here that is the SipHash-2-4 of
+/// the key's bytes, with the SipHash key that go-maglev uses for names.
 pub(super) fn sip(bytes: &[u8]) -> u64 {
     siphash24(GO_MAGLEV.0, GO_MAGLEV.1, bytes)
 }
@@ -26,15 +26,16 @@ pub(super) fn table_size(size: u32) -> u32 {
     size.min(MAX_TABLE)
 }
 
-/// The start (offset) and the step (skip) of a server's permutation in a table of `size` entries, as go-maglev computes
-/// them from the server's name (commit 8961b9b): the two halves of one SipHash.
+/// The start (offset) and the step (skip) of a server's permutation in a table of `size` entries,
+/// as go-maglev computes them from the server's name (commit 8961b9b): the two halves of one
+/// SipHash.
 pub fn maglev_sip_permutation(name: &str, size: u32) -> (u32, u32) {
     let hash = sip(name.as_bytes());
     permutation(hash >> 32, hash & 0xffff_ffff, size)
 }
 
-/// The start (offset) and the step (skip) of a server's permutation, as kkdai/maglev computes them (commit 750c761):
-/// each is the xxHash64 of a salt byte and the server's name.
+/// The start (offset) and the step (skip) of a server's permutation, as kkdai/maglev computes them
+/// (commit 750c761): each is the xxHash64 of a salt byte and the server's name.
 pub fn maglev_xx_permutation(name: &str, size: u32) -> (u32, u32) {
     let salted = |salt: u8| {
         let mut text = vec![salt];
@@ -52,18 +53,18 @@ fn permutation(offset: u64, skip: u64, size: u32) -> (u32, u32) {
 
 /// The lookup table: entry → index into `permutations`, which are pairs of offset and skip.
 ///
-/// The servers take turns. Each one takes the next free entry of its permutation: offset, offset + skip, offset + 2
-/// skip and so on, modulo `size`. `size` should be a prime, so that every permutation reaches every entry. If it is
-/// not, a server that finds no free entry takes the lowest one. Empty without servers or entries; sizes are limited to
-/// [`MAX_TABLE`].
+/// The servers take turns. Each one takes the next free entry of its permutation: offset, offset +
+/// skip, offset + 2 skip and so on, modulo `size`. `size` should be a prime, so that every
+/// permutation reaches every entry. If it is not, a server that finds no free entry takes the
+/// lowest one. Empty without servers or entries; sizes are limited to [`MAX_TABLE`].
 pub fn maglev_table(permutations: &[(u32, u32)], size: u32) -> Vec<u32> {
     let size = table_size(size);
     if permutations.is_empty() || size == 0 {
         return Vec::new();
     }
     let mut table = vec![u32::MAX; size as usize];
-    // For each server: the next entry of its permutation, the step to the one after it, and how many entries it has
-    // tried.
+    // For each server: the next entry of its permutation, the step to the one after it, and how
+    // many entries it has tried.
     let mut cursors: Vec<(u32, u32, u32)> =
         permutations.iter().map(|&(offset, skip)| (offset % size, skip % size, 0)).collect();
     let mut lowest_free = 0;
@@ -78,7 +79,8 @@ pub fn maglev_table(permutations: &[(u32, u32)], size: u32) -> Vec<u32> {
                     break lowest_free;
                 }
                 let entry = *next as usize;
-                // A table has fewer than 2^22 entries, so the sum of an entry's index and a step fits into `u32`.
+                // A table has fewer than 2^22 entries, so the sum of an entry's index and a step
+                // fits into `u32`.
                 *next = (*next + *skip) % size;
                 *tried += 1;
                 if table[entry] == u32::MAX {
@@ -99,7 +101,9 @@ pub fn next_prime(n: u32) -> u32 {
     const GREATEST: u32 = 4_294_967_291;
     let is_prime = |n: u32| {
         n >= 2
-            && (2..).take_while(|d: &u32| u64::from(*d) * u64::from(*d) <= u64::from(n)).all(|d| !n.is_multiple_of(d))
+            && (2..)
+                .take_while(|d: &u32| u64::from(*d) * u64::from(*d) <= u64::from(n))
+                .all(|d| !n.is_multiple_of(d))
     };
     (n..=GREATEST).find(|&n| is_prime(n)).unwrap_or(GREATEST)
 }
@@ -120,7 +124,10 @@ mod tests {
 
     #[test]
     fn primes() {
-        assert_eq!([0, 2, 3, 4, 65_536, 65_537, 655_360].map(next_prime), [2, 2, 3, 5, 65_537, 65_537, 655_373]);
+        assert_eq!(
+            [0, 2, 3, 4, 65_536, 65_537, 655_360].map(next_prime),
+            [2, 2, 3, 5, 65_537, 65_537, 655_373]
+        );
         assert_eq!(next_prime(MAX_TABLE), MAX_TABLE);
         assert_eq!(next_prime(u32::MAX), 4_294_967_291);
         assert_eq!(next_prime(4_294_967_291), 4_294_967_291);
@@ -129,7 +136,9 @@ mod tests {
     #[test]
     fn positions_invert() {
         for size in [1, 2, 3, 7, 13, 251, 65_537, 655_373, u64::from(MAX_TABLE)] {
-            for entry in [0, 1, size / 3, size / 2, size - 1].into_iter().filter(|&entry| entry < size) {
+            for entry in
+                [0, 1, size / 3, size / 2, size - 1].into_iter().filter(|&entry| entry < size)
+            {
                 assert_eq!(entry_at(entry_position(entry, size), size), entry);
             }
             assert_eq!(entry_at(u64::MAX, size), size - 1);
@@ -140,7 +149,8 @@ mod tests {
     fn any_size_ends() {
         for size in 0..40 {
             for servers in 0..6u32 {
-                let permutations: Vec<_> = (0..servers).map(|server| (server * 7, server * 2)).collect();
+                let permutations: Vec<_> =
+                    (0..servers).map(|server| (server * 7, server * 2)).collect();
                 let table = maglev_table(&permutations, size);
                 assert_eq!(table.len(), if servers == 0 { 0 } else { size as usize });
                 assert!(table.iter().all(|&server| server < servers));

@@ -1,12 +1,13 @@
-//! Rendezvous hashing (highest random weight): each server has a score for the key, and the server with the highest
-//! score owns the key.
+//! Rendezvous hashing (highest random weight): each server has a score for the key, and the server
+//! with the highest score owns the key.
 //!
 //! Thaler and Ravishankar 1998, "Using Name-Based Mappings to Increase Hit Rates".
 
 use hashes::functions::murmur3_x86_32;
 use std::cmp::Ordering;
 
-/// The score of `node` for `key` as PyPI clandestined 1.1.0 computes it: MurmurHash3_x86_32 of `node-key`.
+/// The score of `node` for `key` as PyPI clandestined 1.1.0 computes it: MurmurHash3_x86_32 of
+/// `node-key`.
 pub fn rendezvous_score(node: &str, key: &[u8], seed: u32) -> u32 {
     let mut text = Vec::with_capacity(node.len() + 1 + key.len());
     text.extend_from_slice(node.as_bytes());
@@ -15,11 +16,13 @@ pub fn rendezvous_score(node: &str, key: &[u8], seed: u32) -> u32 {
     murmur3_x86_32(&text, seed)
 }
 
-/// The score of a server of weight `weight`: −w / ln(h), where h is (the plain score + 0.5) / 2^32, which is between 0
-/// and 1. Shares come out in proportion to the weights.
+/// The score of a server of weight `weight`: −w / ln(h), where h is (the plain score + 0.5) / 2^32,
+/// which is between 0 and 1. Shares come out in proportion to the weights.
 ///
-/// Schindelhauer and Schomaker 2005, "Weighted Distributed Hash Tables" (logarithmic method); in this form by Resch
-/// 2015. The logarithm is that of `libm`, because native and wasm logarithms differ in the last bits.
+/// Schindelhauer and Schomaker 2005, "Weighted Distributed Hash Tables" (logarithmic method); in
+/// this form by Resch
+/// 2015. The logarithm is that of `libm`, because native and wasm logarithms differ in the last
+///       bits.
 pub fn weighted_rendezvous_score(node: &str, key: &[u8], seed: u32, weight: u32) -> f64 {
     weigh(rendezvous_score(node, key, seed), weight)
 }
@@ -63,8 +66,8 @@ impl RendezvousHasher {
         murmur3_x86_32(key, self.seed)
     }
 
-    /// Calls `visit` with each node and its score for the key. A weighted score is a float and is passed as its bits,
-    /// which sort in the same order for positive numbers.
+    /// Calls `visit` with each node and its score for the key. A weighted score is a float and is
+    /// passed as its bits, which sort in the same order for positive numbers.
     fn ranks<'a>(&'a self, key: &[u8], mut visit: impl FnMut(u64, &'a Node)) {
         let mut text = Vec::new();
         for node in &self.nodes {
@@ -72,11 +75,15 @@ impl RendezvousHasher {
             text.extend_from_slice(&node.prefix);
             text.extend_from_slice(key);
             let score = murmur3_x86_32(&text, self.seed);
-            visit(if self.weighted { weigh(score, node.weight).to_bits() } else { u64::from(score) }, node);
+            visit(
+                if self.weighted { weigh(score, node.weight).to_bits() } else { u64::from(score) },
+                node,
+            );
         }
     }
 
-    /// The server with the highest score; a tie goes to the greater name, then to the earlier server.
+    /// The server with the highest score; a tie goes to the greater name, then to the earlier
+    /// server.
     pub(super) fn winner(&self, key: &[u8]) -> Option<u32> {
         let mut best: Option<(u64, &Node)> = None;
         self.ranks(key, |rank, node| {
@@ -91,7 +98,8 @@ impl RendezvousHasher {
     pub(super) fn best(&self, key: &[u8], n: usize, out: &mut Vec<u32>) {
         let mut ranked = Vec::with_capacity(n.min(self.nodes.len()) + 1);
         self.ranks(key, |rank, node| {
-            let place = ranked.partition_point(|&other| compare_scores(other, (rank, node)) == Ordering::Less);
+            let place = ranked
+                .partition_point(|&other| compare_scores(other, (rank, node)) == Ordering::Less);
             if place < n {
                 ranked.insert(place, (rank, node));
                 ranked.truncate(n);
@@ -128,12 +136,17 @@ mod tests {
 
     #[test]
     fn ties_go_to_the_greater_name_then_the_earlier_server() {
-        let node = |name: &str, server| Node { prefix: format!("{name}-").into_bytes(), server, weight: 100 };
+        let node = |name: &str, server| Node {
+            prefix: format!("{name}-").into_bytes(),
+            server,
+            weight: 100,
+        };
         let (a, b) = (node("a", 0), node("b", 1));
         assert_eq!(compare_scores((7, &b), (7, &a)), Ordering::Less);
         assert_eq!(compare_scores((8, &a), (7, &b)), Ordering::Less);
         assert_eq!(compare_scores((7, &node("a", 0)), (7, &node("a", 1))), Ordering::Less);
-        // The greater name wins a tie. "a-b" is greater than "a", though their prefixes "a-b-" and "a-" begin alike.
+        // The greater name wins a tie. "a-b" is greater than "a", though their prefixes "a-b-" and
+        // "a-" begin alike.
         assert_eq!(compare_scores((7, &node("a-b", 1)), (7, &a)), Ordering::Less);
     }
 

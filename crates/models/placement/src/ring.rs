@@ -1,13 +1,13 @@
 //! Points on a ring, and the search for the first point at or after a position.
 //!
-//! Karger et al. 1997, "Consistent Hashing and Random Trees". A server owns the arc that ends at its point: from just
-//! after the previous point up to and including its own.
+//! Karger et al. 1997, "Consistent Hashing and Random Trees". A server owns the arc that ends at
+//! its point: from just after the previous point up to and including its own.
 
 use hashes::functions::{HashFn, crc32, push_decimal};
 use sim::order;
 
-/// The maximum number of points on a ring, to limit memory use in the browser. Each server gets at most an equal share
-/// of this limit.
+/// The maximum number of points on a ring, to limit memory use in the browser. Each server gets at
+/// most an equal share of this limit.
 pub const MAX_POINTS: u32 = 1 << 22;
 
 /// A server's point on the ring.
@@ -19,7 +19,8 @@ pub struct Point {
     pub server: u32,
 }
 
-/// How many points lie before `position`, by binary search. Calls `look` with every index that it compares.
+/// How many points lie before `position`, by binary search. Calls `look` with every index that it
+/// compares.
 pub(super) fn lower_bound(points: &[Point], position: u64, mut look: impl FnMut(usize)) -> usize {
     let (mut left, mut right) = (0, points.len());
     while left < right {
@@ -34,19 +35,26 @@ pub(super) fn lower_bound(points: &[Point], position: u64, mut look: impl FnMut(
     left
 }
 
-/// How many points a plain ring gives a server: `vnodes` × `weight` %, rounded half up; at least 1 unless the weight
-/// is 0.
+/// How many points a plain ring gives a server: `vnodes` × `weight` %, rounded half up; at least 1
+/// unless the weight is 0.
 pub(super) fn point_count(vnodes: u32, weight: u32) -> u64 {
     if weight == 0 { 0 } else { ((u64::from(vnodes) * u64::from(weight) + 50) / 100).max(1) }
 }
 
-/// The most points that each of `servers` servers may have, so that the whole ring stays within [`MAX_POINTS`].
+/// The most points that each of `servers` servers may have, so that the whole ring stays within
+/// [`MAX_POINTS`].
 pub(super) fn point_limit(servers: usize) -> u64 {
     (u64::from(MAX_POINTS) / (servers as u64).max(1)).max(1)
 }
 
 /// Adds the plain ring's points of one server: the hash of `name#0`, `name#1` …
-pub(super) fn add_plain(points: &mut Vec<Point>, hash: HashFn, name: &str, server: u32, count: u64) {
+pub(super) fn add_plain(
+    points: &mut Vec<Point>,
+    hash: HashFn,
+    name: &str,
+    server: u32,
+    count: u64,
+) {
     let mut buffer = name.as_bytes().to_vec();
     buffer.push(b'#');
     let prefix = buffer.len();
@@ -70,15 +78,16 @@ pub(super) fn add_groupcache(points: &mut Vec<Point>, name: &str, server: u32, c
 
 /// Sorts points by position. Points at the same position stay in the order of their servers.
 pub(super) fn sort(points: &mut [Point]) {
-    let mut pairs: Vec<(u64, u32)> = points.iter().map(|point| (point.position, point.server)).collect();
+    let mut pairs: Vec<(u64, u32)> =
+        points.iter().map(|point| (point.position, point.server)).collect();
     order::sort(&mut pairs);
     for (point, &(position, server)) in points.iter_mut().zip(&pairs) {
         *point = Point { position, server };
     }
 }
 
-/// Gives all points at the same position to the last of their servers. groupcache keeps a map from position to server,
-/// in which a later server overwrites an earlier one.
+/// Gives all points at the same position to the last of their servers. groupcache keeps a map from
+/// position to server, in which a later server overwrites an earlier one.
 pub(super) fn last_wins(points: &mut [Point]) {
     for same in points.chunk_by_mut(|a, b| a.position == b.position) {
         if let Some(&Point { server, .. }) = same.last() {
@@ -87,8 +96,8 @@ pub(super) fn last_wins(points: &mut [Point]) {
     }
 }
 
-/// Finds the owner of each position in one merge-like pass over `positions` and `points`. Positions should be
-/// ascending; each out-of-order position costs a binary search.
+/// Finds the owner of each position in one merge-like pass over `positions` and `points`. Positions
+/// should be ascending; each out-of-order position costs a binary search.
 pub(super) fn sweep(points: &[Point], positions: &[u64], out: &mut Vec<u32>) {
     let Some(first) = points.first() else {
         out.extend(positions.iter().map(|_| u32::MAX));
@@ -153,7 +162,10 @@ mod tests {
         assert_eq!(point_count(10, 1), 1);
         assert_eq!(point_count(0, 100), 1);
         assert_eq!(point_count(100, 0), 0);
-        assert_eq!(point_count(u32::MAX, u32::MAX), (u64::from(u32::MAX) * u64::from(u32::MAX) + 50) / 100);
+        assert_eq!(
+            point_count(u32::MAX, u32::MAX),
+            (u64::from(u32::MAX) * u64::from(u32::MAX) + 50) / 100
+        );
     }
 
     #[test]

@@ -3,11 +3,12 @@
 use super::placement::{Method, Placement, Server};
 use hashes::functions::HashFn;
 
-/// The standard deviation of the servers' shares of a plain ring, divided by their mean. The ring has `servers` servers
-/// named `s{ring}-0`, `s{ring}-1` and so on, with `vnodes` points each. 0 without servers.
+/// The standard deviation of the servers' shares of a plain ring, divided by their mean. The ring
+/// has `servers` servers named `s{ring}-0`, `s{ring}-1` and so on, with `vnodes` points each. 0
+/// without servers.
 ///
-/// For random points, theory expects √((n − 1) / (n × vnodes + 1)), about 1/√vnodes. Lamping and Veach (2014) publish
-/// 0.0997 for 100 points and 0.0316 for 1,000.
+/// For random points, theory expects √((n − 1) / (n × vnodes + 1)), about 1/√vnodes. Lamping and
+/// Veach (2014) publish 0.0997 for 100 points and 0.0316 for 1,000.
 pub fn spread(hash: HashFn, servers: u32, vnodes: u32, ring: u32) -> f64 {
     let named: Vec<Server> = (0..servers)
         .map(|index| Server { name: format!("s{ring}-{index}"), weight: 100, tokens: Vec::new() })
@@ -15,7 +16,8 @@ pub fn spread(hash: HashFn, servers: u32, vnodes: u32, ring: u32) -> f64 {
     deviation(&Placement::build(&Method::Ring { hash, vnodes }, &named).shares(named.len()))
 }
 
-/// The standard deviation of the servers' shares, divided by the mean share. The shares must sum to 1.
+/// The standard deviation of the servers' shares, divided by the mean share. The shares must sum to
+/// 1.
 fn deviation(shares: &[f64]) -> f64 {
     if shares.is_empty() {
         return 0.0;

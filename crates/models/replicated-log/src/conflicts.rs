@@ -35,11 +35,18 @@ pub fn version(log: &[Entry]) -> [u32; 2] {
 /// The values that no causally later write has overwritten. Two values mean a conflict.
 pub fn siblings(log: &[Entry]) -> Vec<u32> {
     let both = latest(log);
-    let is_replaced = |entry: &Entry| both[1 - entry.origin()].is_some_and(|other| entry.is_known_in(other.version));
-    both.into_iter().flatten().filter(|entry| !is_replaced(entry)).map(|entry| entry.value).collect()
+    let is_replaced = |entry: &Entry| {
+        both[1 - entry.origin()].is_some_and(|other| entry.is_known_in(other.version))
+    };
+    both.into_iter()
+        .flatten()
+        .filter(|entry| !is_replaced(entry))
+        .map(|entry| entry.value)
+        .collect()
 }
 
-/// The values that a read returns after conflict resolution, regardless of the order in which the writes arrived.
+/// The values that a read returns after conflict resolution, regardless of the order in which the
+/// writes arrived.
 pub fn resolve(log: &[Entry], resolution: Resolution) -> Vec<u32> {
     let of_leader = |leader| log.iter().filter(move |entry| entry.origin() == leader);
     match resolution {

@@ -1,13 +1,13 @@
-//! A database server in leader-follower replication: its log, and when it acknowledges a write. It reads no clock: the
-//! caller reports disk flushes and replayed entries.
+//! A database server in leader-follower replication: its log, and when it acknowledges a write. It
+//! reads no clock: the caller reports disk flushes and replayed entries.
 
 pub mod conflicts;
 
 use std::rc::Rc;
 
-/// What a leader waits for before it acknowledges a write. The first five variants are the values of PostgreSQL's
-/// `synchronous_commit` (manual 15, section 20.5.1), the last two are the values of MySQL's
-/// `rpl_semi_sync_source_wait_point` (manual 8.4, section 19.4.10.2).
+/// What a leader waits for before it acknowledges a write. The first five variants are the values
+/// of PostgreSQL's `synchronous_commit` (manual 15, section 20.5.1), the last two are the values of
+/// MySQL's `rpl_semi_sync_source_wait_point` (manual 8.4, section 19.4.10.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Commit {
     Off,
@@ -25,8 +25,8 @@ impl Commit {
         !matches!(self, Commit::Off | Commit::Local)
     }
 
-    /// Whether the leader falls back to asynchronous replication after a timeout. MySQL does; PostgreSQL waits for ever
-    /// (manual 15, section 27.2.8.4).
+    /// Whether the leader falls back to asynchronous replication after a timeout. MySQL does;
+    /// PostgreSQL waits for ever (manual 15, section 27.2.8.4).
     pub fn can_fall_back(self) -> bool {
         matches!(self, Commit::AfterSync | Commit::AfterCommit)
     }
@@ -46,7 +46,8 @@ pub struct Entry {
     pub epoch: Epoch,
     /// The leader's wall-clock time at the write.
     pub timestamp: u64,
-    /// The version vector for two-leader replication: the number of writes seen from each leader, including this write.
+    /// The version vector for two-leader replication: the number of writes seen from each leader,
+    /// including this write.
     pub version: [u32; 2],
 }
 
@@ -71,8 +72,8 @@ pub struct Replica {
 pub const MOST_SERVERS: usize = 5;
 
 impl Replica {
-    /// The server after its machine has crashed. A leader counts all that is on its disk as committed, even if no
-    /// follower has confirmed it (PostgreSQL manual 15, section 27.2.8.4).
+    /// The server after its machine has crashed. A leader counts all that is on its disk as
+    /// committed, even if no follower has confirmed it (PostgreSQL manual 15, section 27.2.8.4).
     pub fn restarted(&self) -> Replica {
         let mut replica = self.clone();
         replica.truncate(self.flushed);
@@ -108,7 +109,8 @@ impl Replica {
         Rc::make_mut(&mut self.log).push(Entry { value, epoch: self.epoch, timestamp, version });
     }
 
-    /// Copies the leader's log. Returns how many local entries were discarded because a new leader does not have them.
+    /// Copies the leader's log. Returns how many local entries were discarded because a new leader
+    /// does not have them.
     pub fn copy_leader_log(&mut self, epoch: Epoch, log: &[Entry]) -> usize {
         let had = self.log.len();
         if epoch != self.epoch {
@@ -124,8 +126,8 @@ impl Replica {
     pub fn confirmable(&self, commit: Commit) -> usize {
         match commit {
             Commit::Off | Commit::Local => 0,
-            // A MySQL replica confirms what it has written to its relay log. By default, it syncs that file only after
-            // 10,000 events (`sync_relay_log`).
+            // A MySQL replica confirms what it has written to its relay log. By default, it syncs
+            // that file only after 10,000 events (`sync_relay_log`).
             Commit::RemoteWrite | Commit::AfterSync | Commit::AfterCommit => self.log.len(),
             Commit::On => self.flushed,
             Commit::RemoteApply => self.applied,
@@ -145,10 +147,12 @@ impl Replica {
         }
     }
 
-    /// Acknowledges the entries that now satisfy the `commit` mode, and returns them. `quorum` is how many followers
-    /// must confirm an entry.
+    /// Acknowledges the entries that now satisfy the `commit` mode, and returns them. `quorum` is
+    /// how many followers must confirm an entry.
     pub fn acknowledge(&mut self, commit: Commit, quorum: usize) -> &[Entry] {
-        let is_confirmed = |entries: &u32| self.confirmed.iter().filter(|other| *other >= entries).count() >= quorum;
+        let is_confirmed = |entries: &u32| {
+            self.confirmed.iter().filter(|other| *other >= entries).count() >= quorum
+        };
         let most_confirmed = self.confirmed.into_iter().filter(is_confirmed).max().unwrap_or(0);
         let confirmed = self.flushed.min(most_confirmed as usize);
         if confirmed == self.flushed {

@@ -26,11 +26,13 @@ impl Operation {
 }
 
 explainer::choice! {
-    /// The order in which new keys arrive. Only their order matters to a tree, so the keys are always 0, 1, 2, ….
+    /// The order in which new keys arrive. Only their order matters to a tree, so the keys are
+    /// always 0, 1, 2, ….
     pub enum KeyOrder {
         Sequence = ("sequence", "In sequence (auto-increment)"),
         Random = ("random", "Random (UUIDv4)"),
-        // The time comes first, and then random bits: the keys of one millisecond arrive in any order.
+        // The time comes first, and then random bits: the keys of one millisecond arrive in any
+        // order.
         Uuid7 = ("uuid7", "By time (UUIDv7)"),
         Descending = ("descending", "Descending"),
     }
@@ -48,8 +50,8 @@ pub struct Mix {
     /// The keys are below this number. When each has been written once, every write overwrites one.
     pub keys: u32,
     pub operations: u32,
-    /// The shares of all operations that read, delete or overwrite a key that was written before, each equally likely.
-    /// The other operations write a new key.
+    /// The shares of all operations that read, delete or overwrite a key that was written before,
+    /// each equally likely. The other operations write a new key.
     pub reads_percent: u32,
     pub deletes_percent: u32,
     pub overwrites_percent: u32,
@@ -58,7 +60,14 @@ pub struct Mix {
 impl Mix {
     /// Writes each key once.
     pub fn inserts(order: KeyOrder, keys: u32) -> Mix {
-        Mix { order, keys, operations: keys, reads_percent: 0, deletes_percent: 0, overwrites_percent: 0 }
+        Mix {
+            order,
+            keys,
+            operations: keys,
+            reads_percent: 0,
+            deletes_percent: 0,
+            overwrites_percent: 0,
+        }
     }
 }
 
@@ -94,7 +103,8 @@ pub struct OwnOperations {
 
 impl OwnOperations {
     pub fn new(list: Vec<Operation>) -> OwnOperations {
-        let key_range = list.iter().map(|operation| operation.key().saturating_add(1)).max().unwrap_or(0);
+        let key_range =
+            list.iter().map(|operation| operation.key().saturating_add(1)).max().unwrap_or(0);
         OwnOperations { digest: sim::digest(&list), key_range, list: Rc::new(list) }
     }
 
@@ -119,12 +129,17 @@ impl Workload {
         if !own.is_empty() {
             return Workload { source: Source::Own(own.clone()), done: 0 };
         }
-        let (shuffle_seed, random) = (stream(seed, "key order").next_u64(), stream(seed, "operations"));
+        let (shuffle_seed, random) =
+            (stream(seed, "key order").next_u64(), stream(seed, "operations"));
         let mix = Mix { keys: mix.keys.max(1), ..mix };
-        Workload { source: Source::Generated(Generator { mix, shuffle_seed, random, written: 0 }), done: 0 }
+        Workload {
+            source: Source::Generated(Generator { mix, shuffle_seed, random, written: 0 }),
+            done: 0,
+        }
     }
 
-    /// From now on, these shares of the generated operations read and delete, such as after a table has been loaded.
+    /// From now on, these shares of the generated operations read and delete, such as after a table
+    /// has been loaded.
     pub fn set_shares(&mut self, reads_percent: u32, deletes_percent: u32) {
         if let Source::Generated(generator) = &mut self.source {
             generator.mix = Mix { reads_percent, deletes_percent, ..generator.mix };
@@ -176,7 +191,9 @@ impl Generator {
                 return Operation::Get(self.key(earlier));
             } else if roll < reads_or_deletes {
                 return Operation::Delete(self.key(earlier));
-            } else if roll < reads_or_deletes.saturating_add(overwrites_percent) || self.written == keys {
+            } else if roll < reads_or_deletes.saturating_add(overwrites_percent)
+                || self.written == keys
+            {
                 return Operation::Put(self.key(earlier));
             }
         }
@@ -194,15 +211,20 @@ impl Generator {
             KeyOrder::Uuid7 => {
                 let together = (keys / FEWEST_MILLISECONDS).clamp(2, KEYS_PER_MILLISECOND);
                 let first = nth - nth % together;
-                first + shuffled(nth - first, together.min(keys - first), self.shuffle_seed ^ mixed(first.into()))
+                first
+                    + shuffled(
+                        nth - first,
+                        together.min(keys - first),
+                        self.shuffle_seed ^ mixed(first.into()),
+                    )
             }
         };
         key.into()
     }
 }
 
-/// The number at a place in a random order of `0..count`, without storing that order: a Feistel network permutes the
-/// next power of four, and is applied again until the result is in range.
+/// The number at a place in a random order of `0..count`, without storing that order: a Feistel
+/// network permutes the next power of four, and is applied again until the result is in range.
 pub fn shuffled(place: u32, count: u32, seed: u64) -> u32 {
     const ROUNDS: u64 = 6;
     if place >= count {
@@ -256,7 +278,8 @@ mod tests {
 
     #[test]
     fn half_of_all_random_keys_are_larger_than_the_one_before() {
-        let rises = keys(KeyOrder::Random, 10_000, 1).windows(2).filter(|pair| pair[0] < pair[1]).count();
+        let rises =
+            keys(KeyOrder::Random, 10_000, 1).windows(2).filter(|pair| pair[0] < pair[1]).count();
         assert!((4_900..5_100).contains(&rises), "{rises}");
         assert_ne!(keys(KeyOrder::Random, 100, 1), keys(KeyOrder::Random, 100, 2));
     }
@@ -264,13 +287,20 @@ mod tests {
     #[test]
     fn keys_by_time_are_out_of_order_only_within_a_millisecond() {
         let keys = keys(KeyOrder::Uuid7, 1_000, 1);
-        assert!(!keys.is_sorted() && keys.iter().map(|key| key / u64::from(KEYS_PER_MILLISECOND)).is_sorted());
+        assert!(
+            !keys.is_sorted()
+                && keys.iter().map(|key| key / u64::from(KEYS_PER_MILLISECOND)).is_sorted()
+        );
     }
 
     #[test]
     fn reads_and_deletes_have_their_shares_and_known_keys() {
-        let mix =
-            Mix { operations: 10_000, reads_percent: 30, deletes_percent: 10, ..Mix::inserts(KeyOrder::Random, 500) };
+        let mix = Mix {
+            operations: 10_000,
+            reads_percent: 30,
+            deletes_percent: 10,
+            ..Mix::inserts(KeyOrder::Random, 500)
+        };
         let (mut written, mut reads, mut deletes) = (BTreeSet::new(), 0, 0);
         for operation in operations(mix, 7) {
             match operation {
@@ -280,14 +310,18 @@ mod tests {
             }
             assert!(written.contains(&operation.key()));
         }
-        assert!((2_850..3_150).contains(&reads) && (900..1_100).contains(&deletes), "{reads} {deletes}");
+        assert!(
+            (2_850..3_150).contains(&reads) && (900..1_100).contains(&deletes),
+            "{reads} {deletes}"
+        );
         assert_eq!(written.len(), 500);
     }
 
     #[test]
     fn own_operations_replace_the_mix() {
         let list = vec![Operation::Put(70), Operation::Get(3)];
-        let workload = Workload::new(Mix::inserts(KeyOrder::Random, 9), 1, &OwnOperations::new(list.clone()));
+        let workload =
+            Workload::new(Mix::inserts(KeyOrder::Random, 9), 1, &OwnOperations::new(list.clone()));
         assert_eq!((workload.left(), workload.key_range()), (2, 71));
         assert_eq!(Vec::from_iter(workload), list);
     }

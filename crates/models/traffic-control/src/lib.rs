@@ -1,5 +1,5 @@
-//! What stands between clients and servers: load balancers, rate limiters, backoff and circuit breakers. They read no
-//! clock: the caller passes the time in.
+//! What stands between clients and servers: load balancers, rate limiters, backoff and circuit
+//! breakers. They read no clock: the caller passes the time in.
 
 pub mod balancing;
 pub mod limiting;

@@ -1,4 +1,5 @@
-//! Rate limiters for one client. They read no clock: the caller passes each request's timestamp, in nanoseconds.
+//! Rate limiters for one client. They read no clock: the caller passes each request's timestamp, in
+//! nanoseconds.
 
 use std::collections::VecDeque;
 
@@ -10,23 +11,25 @@ pub enum Algorithm {
     TokenBucket,
     /// The leaky bucket as a queue: up to `burst` requests wait, and leave evenly spaced.
     LeakyQueue,
-    /// The generic cell rate algorithm (a leaky bucket used as a meter), as in the `governor` crate.
+    /// The generic cell rate algorithm (a leaky bucket used as a meter), as in the `governor`
+    /// crate.
     Gcra,
     /// Counts requests in windows that are aligned to multiples of the window length.
     FixedWindow,
-    /// A window starts with the first request after the previous window has expired, as with Redis' `INCR` and
-    /// `EXPIRE`.
+    /// A window starts with the first request after the previous window has expired, as with Redis'
+    /// `INCR` and `EXPIRE`.
     WindowFromFirst,
     SlidingLog,
-    /// Adds a weighted share of the previous window's count to the current window's count, as in Python's `limits`.
+    /// Adds a weighted share of the previous window's count to the current window's count, as in
+    /// Python's `limits`.
     SlidingCounter,
 }
 
 #[derive(Clone, Copy, Debug, Hash)]
 pub struct Rule {
     pub algorithm: Algorithm,
-    /// The number of requests allowed per `window`. For bucket algorithms this is the rate, and `burst` is the
-    /// capacity.
+    /// The number of requests allowed per `window`. For bucket algorithms this is the rate, and
+    /// `burst` is the capacity.
     pub limit: u64,
     pub window: Nanos,
     pub burst: u64,
@@ -38,7 +41,8 @@ pub struct Rule {
 pub enum Decision {
     /// The request passes after this delay.
     Pass(Nanos),
-    /// The request is refused. A retry would pass after this delay, if no other request arrived first.
+    /// The request is refused. A retry would pass after this delay, if no other request arrived
+    /// first.
     Refuse(Nanos),
     /// The request can never pass, because its cost exceeds the limiter's capacity.
     Never,
@@ -46,18 +50,19 @@ pub enum Decision {
 
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Limiter {
-    /// Depends on the algorithm: a bucket's last refill time, GCRA's theoretical arrival time, or the end of the
-    /// current window.
+    /// Depends on the algorithm: a bucket's last refill time, GCRA's theoretical arrival time, or
+    /// the end of the current window.
     time: Nanos,
-    /// Depends on the algorithm: the tokens missing from the bucket (scaled by `window`), or the request count of the
-    /// current window.
+    /// Depends on the algorithm: the tokens missing from the bucket (scaled by `window`), or the
+    /// request count of the current window.
     used: u64,
     previous: u64,
     log: VecDeque<Nanos>,
 }
 
 impl Limiter {
-    /// Advances the limiter to `now`: refills the bucket, starts a new window or drops expired log entries.
+    /// Advances the limiter to `now`: refills the bucket, starts a new window or drops expired log
+    /// entries.
     fn catch_up(&mut self, Rule { algorithm, limit, window, .. }: Rule, now: Nanos) {
         match algorithm {
             Algorithm::TokenBucket | Algorithm::LeakyQueue => {
@@ -66,7 +71,9 @@ impl Limiter {
                 self.time = now;
             }
             Algorithm::Gcra => self.time = self.time.max(now),
-            Algorithm::SlidingLog => while self.log.pop_front_if(|at| *at + window < now).is_some() {},
+            Algorithm::SlidingLog => {
+                while self.log.pop_front_if(|at| *at + window < now).is_some() {}
+            }
             _ if now < self.time => {}
             Algorithm::WindowFromFirst => {
                 self.time = now + window;
@@ -81,9 +88,16 @@ impl Limiter {
     }
 
     /// How long it is until a request of this cost would pass.
-    fn wait(&self, Rule { algorithm, limit, window, burst, .. }: Rule, now: Nanos, cost: u64) -> Nanos {
+    fn wait(
+        &self,
+        Rule { algorithm, limit, window, burst, .. }: Rule,
+        now: Nanos,
+        cost: u64,
+    ) -> Nanos {
         match algorithm {
-            Algorithm::TokenBucket => (self.used + cost * window).saturating_sub(burst * window).div_ceil(limit),
+            Algorithm::TokenBucket => {
+                (self.used + cost * window).saturating_sub(burst * window).div_ceil(limit)
+            }
             Algorithm::LeakyQueue => self.used.saturating_sub(burst * window).div_ceil(limit),
             Algorithm::Gcra => self.time.saturating_sub(now + (burst - cost) * (window / limit)),
             Algorithm::FixedWindow | Algorithm::WindowFromFirst => {
@@ -93,16 +107,21 @@ impl Limiter {
                     0
                 }
             }
-            Algorithm::SlidingLog => {
-                self.log.iter().nth_back((limit - cost) as usize).map_or(0, |at| at + window + 1 - now)
-            }
+            Algorithm::SlidingLog => self
+                .log
+                .iter()
+                .nth_back((limit - cost) as usize)
+                .map_or(0, |at| at + window + 1 - now),
             Algorithm::SlidingCounter => {
                 let (fading, room, end) = match (limit - cost).checked_sub(self.used) {
                     Some(room) => (self.previous, room, self.time),
                     None => (self.used, limit - cost, self.time + window),
                 };
-                // Solves for the time at which the older window's weighted count, rounded down, is at most `room`.
-                ((room + 1) * window - 1).checked_div(fading).map_or(0, |left| (end - now).saturating_sub(left))
+                // Solves for the time at which the older window's weighted count, rounded down, is
+                // at most `room`.
+                ((room + 1) * window - 1)
+                    .checked_div(fading)
+                    .map_or(0, |left| (end - now).saturating_sub(left))
             }
         }
     }
@@ -124,7 +143,8 @@ impl Limiter {
         let capacity = if rule.is_bucket() { rule.burst } else { rule.limit };
         let is_possible = cost <= capacity;
         let passes = is_possible && self.wait(rule, now, cost) == 0;
-        let delay = if rule.algorithm == Algorithm::LeakyQueue { self.used / rule.limit } else { 0 };
+        let delay =
+            if rule.algorithm == Algorithm::LeakyQueue { self.used / rule.limit } else { 0 };
         if passes || (rule.counts_refused && !rule.is_bucket()) {
             self.count(rule, now, cost);
         }
@@ -158,14 +178,18 @@ impl Limiter {
             Algorithm::LeakyQueue => (burst + 1 - used.div_ceil(window).max(1)) as f64,
             Algorithm::Gcra => burst as f64 - (time - now) as f64 / (window / limit) as f64,
             Algorithm::SlidingLog => limit as f64 - log.len() as f64,
-            Algorithm::SlidingCounter => limit.saturating_sub(used + previous * (time - now) / window) as f64,
+            Algorithm::SlidingCounter => {
+                limit.saturating_sub(used + previous * (time - now) / window) as f64
+            }
             _ => limit.saturating_sub(used) as f64,
         }
     }
 
-    /// How many tokens have spilled over a full bucket since its last request. Negative while tokens are missing.
+    /// How many tokens have spilled over a full bucket since its last request. Negative while
+    /// tokens are missing.
     pub fn surplus(&self, rule: Rule, now: Nanos) -> f64 {
-        (now.saturating_sub(self.time) as f64 * rule.limit as f64 - self.used as f64) / rule.window as f64
+        (now.saturating_sub(self.time) as f64 * rule.limit as f64 - self.used as f64)
+            / rule.window as f64
     }
 
     /// The end of the current window, or GCRA's theoretical arrival time.

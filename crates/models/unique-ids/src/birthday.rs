@@ -1,5 +1,5 @@
-//! The birthday bound: how soon random ids repeat. Both functions take each pair of ids as independent, which makes
-//! the chance too small by less than 0.02 from 256 values on.
+//! The birthday bound: how soon random ids repeat. Both functions take each pair of ids as
+//! independent, which makes the chance too small by less than 0.02 from 256 values on.
 
 /// How many values this many bits have.
 pub fn values(bits: u32) -> f64 {

@@ -23,24 +23,28 @@ impl Series {
 #[derive(Clone, Debug, Hash)]
 pub struct AutoIncrement {
     series: Series,
-    /// The series of the last generated id. After each row, InnoDB stores the next id of this one. So after a change of
-    /// the settings, it may skip an id that MySQL's manual would give.
+    /// The series of the last generated id. After each row, InnoDB stores the next id of this one.
+    /// So after a change of the settings, it may skip an id that MySQL's manual would give.
     last_series: Series,
     /// The least id that may come next.
     floor: u64,
 }
 
 impl AutoIncrement {
-    /// `step` and `offset` are MySQL's `auto_increment_increment` and `auto_increment_offset`. An offset above the step
-    /// is reduced by whole steps, which MySQL does not promise.
+    /// `step` and `offset` are MySQL's `auto_increment_increment` and `auto_increment_offset`. An
+    /// offset above the step is reduced by whole steps, which MySQL does not promise.
     pub fn new(step: u16, offset: u16) -> AutoIncrement {
-        AutoIncrement { series: Series::ALL, last_series: Series::ALL, floor: 1 }.with_series(step, offset)
+        AutoIncrement { series: Series::ALL, last_series: Series::ALL, floor: 1 }
+            .with_series(step, offset)
     }
 
     /// The same table with other settings.
     pub fn with_series(&self, step: u16, offset: u16) -> AutoIncrement {
         let step = u64::from(step.max(1));
-        AutoIncrement { series: Series { step, offset: (u64::from(offset) + step - 1) % step + 1 }, ..*self }
+        AutoIncrement {
+            series: Series { step, offset: (u64::from(offset) + step - 1) % step + 1 },
+            ..*self
+        }
     }
 
     pub fn offset(&self) -> u64 {
@@ -65,7 +69,8 @@ impl AutoIncrement {
 
     /// Stores a row that already has an id.
     pub fn insert(&mut self, id: u64) {
-        self.floor = self.floor.max(self.last_series.least_from(id.saturating_add(1)).unwrap_or(u64::MAX));
+        self.floor =
+            self.floor.max(self.last_series.least_from(id.saturating_add(1)).unwrap_or(u64::MAX));
     }
 }
 
@@ -77,9 +82,13 @@ pub struct TicketServer {
 }
 
 impl TicketServer {
-    /// Server `number`, counted from 1, of several that share the tickets. Of two, the first has the odd ones.
+    /// Server `number`, counted from 1, of several that share the tickets. Of two, the first has
+    /// the odd ones.
     pub fn new(number: u16, servers: u16, block_size: u32) -> TicketServer {
-        TicketServer { tickets: AutoIncrement::new(servers, number), block_size: block_size.max(1).into() }
+        TicketServer {
+            tickets: AutoIncrement::new(servers, number),
+            block_size: block_size.max(1).into(),
+        }
     }
 
     /// The block that `take` will return.

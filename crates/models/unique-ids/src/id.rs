@@ -43,9 +43,11 @@ impl Layout {
 impl Id {
     /// Reads a decimal number, a UUID, a ULID or an ObjectId. The error says what is wrong.
     pub fn parse(text: &str) -> Result<Id, &'static str> {
-        let is_digits = |text: &str| !text.is_empty() && text.bytes().all(|letter| letter.is_ascii_digit());
+        let is_digits =
+            |text: &str| !text.is_empty() && text.bytes().all(|letter| letter.is_ascii_digit());
         let lower = text.to_ascii_lowercase();
-        let bare = lower.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')).unwrap_or(&lower);
+        let bare =
+            lower.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')).unwrap_or(&lower);
         let object = object_id::parse(text).map(Id::Object);
         if is_digits(text) {
             text.parse().ok().map(Id::Number).or(object).ok_or("this number has more than 64 bits")
@@ -53,8 +55,12 @@ impl Id {
             Ok(object)
         } else if let Some(uuid) = uuid::parse(bare.strip_prefix("urn:uuid:").unwrap_or(bare)) {
             Ok(Id::Uuid(uuid))
-        } else if text.len() == ulid::LENGTH && text.bytes().all(|letter| letter.is_ascii_alphanumeric()) {
-            ulid::parse(text).map(Id::Ulid).ok_or("a ULID begins with a digit from 0 to 7, and has no I, L, O or U")
+        } else if text.len() == ulid::LENGTH
+            && text.bytes().all(|letter| letter.is_ascii_alphanumeric())
+        {
+            ulid::parse(text)
+                .map(Id::Ulid)
+                .ok_or("a ULID begins with a digit from 0 to 7, and has no I, L, O or U")
         } else if lower.split_once("e+").is_some_and(|(_, exponent)| is_digits(exponent)) {
             Err("this number has an exponent, so its last digits are lost; export the ids as text")
         } else if text.split(['.', ',']).all(is_digits) {
@@ -95,8 +101,9 @@ impl Id {
     /// The fields, the most significant first. `layout` is that of a number.
     pub fn fields(self, layout: &Layout) -> Vec<Field> {
         use Role::{Machine, Opaque, Random, Sequence, Time, Version};
-        let around_version =
-            |first, second, rest: &[Field]| [&[(first, 48), (Version, 4), (second, 12), (Version, 2)], rest].concat();
+        let around_version = |first, second, rest: &[Field]| {
+            [&[(first, 48), (Version, 4), (second, 12), (Version, 2)], rest].concat()
+        };
         match self {
             Id::Number(_) => layout.fields().into(),
             Id::Ulid(_) => vec![(Time, 48), (Random, ulid::RANDOM_BITS)],

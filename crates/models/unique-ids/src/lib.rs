@@ -1,5 +1,5 @@
-//! Generators of unique ids, and what their ids contain. They read no clock and draw no random numbers: the caller
-//! passes both in.
+//! Generators of unique ids, and what their ids contain. They read no clock and draw no random
+//! numbers: the caller passes both in.
 //!
 //! ```text
 //! let mut generator = Snowflake::new(Layout::TWITTER, 378);

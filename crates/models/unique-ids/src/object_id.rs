@@ -1,4 +1,5 @@
-//! MongoDB's ObjectIds: the time in seconds, a random value that each process draws once, and a counter.
+//! MongoDB's ObjectIds: the time in seconds, a random value that each process draws once, and a
+//! counter.
 
 use super::low_bits;
 

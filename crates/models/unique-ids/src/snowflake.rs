@@ -30,9 +30,19 @@ impl Layout {
         Layout { time_bits: 41, machine_bits: 13, sequence_bits: 10, epoch_ms: 1_314_220_021_721 };
 
     /// `None` if the time has no bit, or the fields have more than 64 together.
-    pub fn new(time_bits: u32, machine_bits: u32, sequence_bits: u32, epoch_ms: u64) -> Option<Layout> {
+    pub fn new(
+        time_bits: u32,
+        machine_bits: u32,
+        sequence_bits: u32,
+        epoch_ms: u64,
+    ) -> Option<Layout> {
         let width = time_bits.saturating_add(machine_bits).saturating_add(sequence_bits);
-        (time_bits > 0 && width <= 64).then_some(Layout { time_bits, machine_bits, sequence_bits, epoch_ms })
+        (time_bits > 0 && width <= 64).then_some(Layout {
+            time_bits,
+            machine_bits,
+            sequence_bits,
+            epoch_ms,
+        })
     }
 
     pub fn time_bits(&self) -> u32 {
@@ -73,7 +83,8 @@ impl Layout {
         } else if sequence >= self.ids_per_ms() {
             Err(Refusal::UsedUp)
         } else {
-            Ok(((unix_ms - self.epoch_ms) << self.machine_bits | machine) << self.sequence_bits | sequence)
+            Ok(((unix_ms - self.epoch_ms) << self.machine_bits | machine) << self.sequence_bits
+                | sequence)
         }
     }
 
@@ -91,7 +102,8 @@ impl Layout {
 /// What happens when the sequence has reached its largest value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Overflow {
-    /// The caller has to wait for the next millisecond. Each millisecond begins with the sequence at 0.
+    /// The caller has to wait for the next millisecond. Each millisecond begins with the sequence
+    /// at 0.
     Wait,
     /// The sequence goes on at 0. It takes no notice of the milliseconds.
     Wrap,
@@ -118,9 +130,16 @@ pub struct Snowflake {
 }
 
 impl Snowflake {
-    /// A generator that waits when the sequence is used up, and refuses while the clock is behind, as Twitter's did.
+    /// A generator that waits when the sequence is used up, and refuses while the clock is behind,
+    /// as Twitter's did.
     pub fn new(layout: Layout, machine: u64) -> Snowflake {
-        Snowflake { layout, machine, overflow: Overflow::Wait, rollback: Rollback::Refuse, last: None }
+        Snowflake {
+            layout,
+            machine,
+            overflow: Overflow::Wait,
+            rollback: Rollback::Refuse,
+            last: None,
+        }
     }
 
     pub fn with_rules(self, overflow: Overflow, rollback: Rollback) -> Snowflake {
@@ -131,7 +150,9 @@ impl Snowflake {
     pub fn generate(&mut self, clock_ms: u64) -> Result<u64, Refusal> {
         let last_ms = self.last.map_or(0, |last| last.unix_ms);
         let unix_ms = match self.rollback {
-            Rollback::Refuse if clock_ms < last_ms => return Err(Refusal::ClockBehind { by_ms: last_ms - clock_ms }),
+            Rollback::Refuse if clock_ms < last_ms => {
+                return Err(Refusal::ClockBehind { by_ms: last_ms - clock_ms });
+            }
             Rollback::Refuse | Rollback::Ignore => clock_ms,
             Rollback::Hold => clock_ms.max(last_ms),
         };

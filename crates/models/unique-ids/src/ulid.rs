@@ -12,7 +12,10 @@ pub fn unix_ms(ulid: u128) -> u64 {
 }
 
 pub fn text(ulid: u128) -> String {
-    (0..LENGTH).rev().map(|place| char::from(ALPHABET[(ulid >> (5 * place)) as usize % 32])).collect()
+    (0..LENGTH)
+        .rev()
+        .map(|place| char::from(ALPHABET[(ulid >> (5 * place)) as usize % 32]))
+        .collect()
 }
 
 /// Reads either case. `None` also if the text holds more than 128 bits.
@@ -21,7 +24,10 @@ pub fn parse(text: &str) -> Option<u128> {
         return None;
     }
     text.bytes().try_fold(0, |ulid: u128, letter| {
-        Some(ulid << 5 | ALPHABET.iter().position(|known| *known == letter.to_ascii_uppercase())? as u128)
+        Some(
+            ulid << 5
+                | ALPHABET.iter().position(|known| *known == letter.to_ascii_uppercase())? as u128,
+        )
     })
 }
 
@@ -38,7 +44,10 @@ impl Ulid {
 
     /// Uses the lowest 80 bits of `random`, unless it adds 1 to the last id.
     pub fn generate(&mut self, clock_ms: u64, random: u128) -> Result<u128, Refusal> {
-        let ulid = match self.last.filter(|last| self.order == Order::Monotonic && clock_ms <= unix_ms(*last)) {
+        let ulid = match self
+            .last
+            .filter(|last| self.order == Order::Monotonic && clock_ms <= unix_ms(*last))
+        {
             Some(last) if last.trailing_ones() >= RANDOM_BITS => return Err(Refusal::UsedUp),
             Some(last) => last + 1,
             None => time_prefix(clock_ms)? | low_bits(random, RANDOM_BITS),

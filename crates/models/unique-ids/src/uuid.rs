@@ -1,4 +1,5 @@
-//! UUIDs, as RFC 9562 defines them. A UUID is a `u128` whose most significant byte is written first.
+//! UUIDs, as RFC 9562 defines them. A UUID is a `u128` whose most significant byte is written
+//! first.
 
 use super::{Order, Refusal, low_bits, time_prefix};
 
@@ -10,7 +11,9 @@ const VARIANT_SHIFT: u32 = 62;
 const GREGORIAN_MS: u64 = 12_219_292_800_000;
 
 fn with_version(bits: u128, version: u128) -> u128 {
-    bits & !(0xf << VERSION_SHIFT | 0b11 << VARIANT_SHIFT) | version << VERSION_SHIFT | 0b10 << VARIANT_SHIFT
+    bits & !(0xf << VERSION_SHIFT | 0b11 << VARIANT_SHIFT)
+        | version << VERSION_SHIFT
+        | 0b10 << VARIANT_SHIFT
 }
 
 pub fn v4(random: u128) -> u128 {
@@ -58,7 +61,8 @@ pub fn parse(text: &str) -> Option<u128> {
     digits.try_fold(0, |uuid: u128, digit| Some(uuid << 4 | u128::from(digit.to_digit(16)?)))
 }
 
-/// A generator of UUIDv7 with a counter of 32 bits after the time (RFC 9562, section 6.2, method 1), as in npm's `uuid`.
+/// A generator of UUIDv7 with a counter of 32 bits after the time (RFC 9562, section 6.2, method
+/// 1), as in npm's `uuid`.
 #[derive(Clone, Debug, Hash)]
 pub struct UuidV7 {
     order: Order,

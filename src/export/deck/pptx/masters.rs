@@ -1,7 +1,9 @@
 //! What all slides share: the theme, the masters and the layouts.
 
 use super::package::{Package, Part, Relationships};
-use super::shapes::{DRAWING, NOTES_FONT, Placeholder, body_properties, emu, font, rectangle, root, shape_tree};
+use super::shapes::{
+    DRAWING, NOTES_FONT, Placeholder, body_properties, emu, font, rectangle, root, shape_tree,
+};
 use super::text::{COLOURS, SANS, SERIF, Writer, number_field, scheme_fill};
 use super::{MASTER_ID, layout_part};
 use crate::export::deck::page::{Alignment, Area, BODY, Layout, NUMBER, Role, Slot, TITLE};
@@ -33,7 +35,9 @@ fn add_slide_master(package: &mut Package) {
     let shapes = placeholders(&mut writer, Layout::Text);
     // Masters and layouts share one range of identifiers.
     let layouts = Layout::ALL.into_iter().zip(MASTER_ID + 1..).map(|(layout, id)| {
-        tag("p:sldLayoutId").attr("id", &id.to_string()).attr("r:id", &writer.related.add(layout_part(layout)))
+        tag("p:sldLayoutId")
+            .attr("id", &id.to_string())
+            .attr("r:id", &writer.related.add(layout_part(layout)))
     });
     let styles = tag("p:txStyles")
         .child(tag("p:titleStyle").child(font(Role::Title, TITLE.size).style()))
@@ -57,8 +61,13 @@ fn add_layout(package: &mut Package, layout: Layout) {
     };
     let mut writer = Writer::new("");
     writer.related.add(Part::SlideMaster);
-    let content = tag("p:cSld").attr("name", name).child(shape_tree(placeholders(&mut writer, layout)));
-    let element = root("p:sldLayout").attr("type", kind).attr("preserve", "1").child(content).child(same_colours());
+    let content =
+        tag("p:cSld").attr("name", name).child(shape_tree(placeholders(&mut writer, layout)));
+    let element = root("p:sldLayout")
+        .attr("type", kind)
+        .attr("preserve", "1")
+        .child(content)
+        .child(same_colours());
     package.add(layout_part(layout), element, writer.related);
 }
 
@@ -104,7 +113,8 @@ fn background() -> Html {
 
 fn colour_map() -> Html {
     let renamed = [("bg1", "lt1"), ("tx1", "dk1"), ("bg2", "lt2"), ("tx2", "dk2")];
-    let others = ["accent1", "accent2", "accent3", "accent4", "accent5", "accent6", "hlink", "folHlink"];
+    let others =
+        ["accent1", "accent2", "accent3", "accent4", "accent5", "accent6", "hlink", "folHlink"];
     let pairs = renamed.into_iter().chain(others.map(|name| (name, name)));
     pairs.fold(tag("p:clrMap"), |map, (name, colour)| map.attr(name, colour))
 }
@@ -134,7 +144,9 @@ fn theme() -> Html {
     let elements = tag("a:themeElements")
         .child(tag("a:clrScheme").attr("name", NAME).children(COLOURS.map(colour)))
         .child(
-            tag("a:fontScheme").attr("name", NAME).children([("a:majorFont", SERIF), ("a:minorFont", SANS)].map(font)),
+            tag("a:fontScheme")
+                .attr("name", NAME)
+                .children([("a:majorFont", SERIF), ("a:minorFont", SANS)].map(font)),
         )
         .child(formats);
     tag("a:theme").attr("xmlns:a", DRAWING).attr("name", NAME).child(elements)

@@ -1,4 +1,5 @@
-//! A PowerPoint file: a zip archive of XML parts, as ECMA-376 defines them. Its schemas fix the order of all elements.
+//! A PowerPoint file: a zip archive of XML parts, as ECMA-376 defines them. Its schemas fix the
+//! order of all elements.
 
 mod masters;
 mod package;
@@ -11,7 +12,8 @@ use package::{Package, Part, Relationships};
 use shapes::{emu, root, shape_tree};
 use text::Writer;
 
-pub const MEDIA_TYPE: &str = "application/vnd.openxmlformats-officedocument.presentationml.presentation";
+pub const MEDIA_TYPE: &str =
+    "application/vnd.openxmlformats-officedocument.presentationml.presentation";
 
 /// The size of a page of notes.
 const NOTES_WIDTH: f32 = 720.0;
@@ -62,11 +64,15 @@ fn core_properties(properties: Properties) -> Html {
 
 fn add_presentation(package: &mut Package, slides: usize) {
     let mut related = Relationships::default();
-    let master = tag("p:sldMasterId").attr("id", &MASTER_ID.to_string()).attr("r:id", &related.add(Part::SlideMaster));
+    let master = tag("p:sldMasterId")
+        .attr("id", &MASTER_ID.to_string())
+        .attr("r:id", &related.add(Part::SlideMaster));
     let mut list = tag("p:sldIdLst");
     for index in 0..slides {
         let id = (FIRST_SLIDE_ID + index).to_string();
-        list = list.child(tag("p:sldId").attr("id", &id).attr("r:id", &related.add(Part::Slide(index + 1))));
+        list = list.child(
+            tag("p:sldId").attr("id", &id).attr("r:id", &related.add(Part::Slide(index + 1))),
+        );
     }
     let notes_master = tag("p:notesMasterId").attr("r:id", &related.add(Part::NotesMaster));
     related.add(Part::Theme(masters::SLIDE_THEME));
@@ -84,8 +90,11 @@ fn add_presentation(package: &mut Package, slides: usize) {
 fn add_slide(package: &mut Package, page: Page<Image>, number: usize, language: &str) {
     let mut writer = Writer::new(language);
     writer.related.add(layout_part(page.layout));
-    let mut all = Vec::from_iter(page.texts.iter().map(|text| shapes::text_box(&mut writer, text, page.layout)));
-    let mut below_title = Vec::from_iter(page.tables.iter().map(|table| shapes::table(&mut writer, table)));
+    let mut all = Vec::from_iter(
+        page.texts.iter().map(|text| shapes::text_box(&mut writer, text, page.layout)),
+    );
+    let mut below_title =
+        Vec::from_iter(page.tables.iter().map(|table| shapes::table(&mut writer, table)));
     if let Some(picture) = page.picture {
         let (part, bytes) = match picture.content {
             Image::Png(bytes) => (Part::Image(number, "png"), bytes),
@@ -98,7 +107,8 @@ fn add_slide(package: &mut Package, page: Page<Image>, number: usize, language: 
     let after_title = all.len().min(1);
     all.splice(after_title..after_title, below_title);
     writer.related.add(Part::Notes(number));
-    let slide = root("p:sld").child(tag("p:cSld").child(shape_tree(all))).child(masters::same_colours());
+    let slide =
+        root("p:sld").child(tag("p:cSld").child(shape_tree(all))).child(masters::same_colours());
     package.add(Part::Slide(number), slide, writer.related);
 }
 

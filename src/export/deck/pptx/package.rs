@@ -1,11 +1,13 @@
-//! The parts of the archive, their types, and how they refer to each other (Open Packaging Conventions).
+//! The parts of the archive, their types, and how they refer to each other (Open Packaging
+//! Conventions).
 
 use crate::export::xml::document;
 use crate::export::zip;
 use crate::markup::{Html, tag};
 
 const PACKAGE: &str = "http://schemas.openxmlformats.org/package/2006";
-pub const RELATIONSHIPS: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+pub const RELATIONSHIPS: &str =
+    "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
 
 /// Numbers count from 1.
 #[derive(Clone, Copy)]
@@ -104,9 +106,9 @@ impl Relationships {
         let relationship = |(target, number)| {
             let element = tag("Relationship").attr("Id", &relationship_id(number));
             match target {
-                Target::Part(part) => {
-                    element.attr("Type", &part.relationship_type()).attr("Target", &relative(folder, &part.path()))
-                }
+                Target::Part(part) => element
+                    .attr("Type", &part.relationship_type())
+                    .attr("Target", &relative(folder, &part.path())),
                 Target::Link(address) => element
                     .attr("Type", &format!("{RELATIONSHIPS}/hyperlink"))
                     .attr("Target", &address)
@@ -157,11 +159,17 @@ impl Package {
     }
 
     pub fn finish(mut self) -> Result<Vec<u8>, String> {
-        let defaults =
-            [("rels", "application/vnd.openxmlformats-package.relationships+xml"), ("xml", "application/xml")];
-        let default = |(extension, kind)| tag("Default").attr("Extension", extension).attr("ContentType", kind);
+        let defaults = [
+            ("rels", "application/vnd.openxmlformats-package.relationships+xml"),
+            ("xml", "application/xml"),
+        ];
+        let default = |(extension, kind)| {
+            tag("Default").attr("Extension", extension).attr("ContentType", kind)
+        };
         let of_part = |part: &Part| {
-            tag("Override").attr("PartName", &format!("/{}", part.path())).attr("ContentType", &part.content_type())
+            tag("Override")
+                .attr("PartName", &format!("/{}", part.path()))
+                .attr("ContentType", &part.content_type())
         };
         let types = tag("Types")
             .attr("xmlns", &format!("{PACKAGE}/content-types"))

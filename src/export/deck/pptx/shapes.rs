@@ -3,7 +3,8 @@
 use super::package::{Part, RELATIONSHIPS};
 use super::text::{Font, Writer, fill, number_field};
 use crate::export::deck::page::{
-    Alignment, Area, CELL_PADDING, FRAME_RADIUS, FRAME_WIDTH, Layout, NUMBER, PADDING, Role, Row, Table, TextBox,
+    Alignment, Area, CELL_PADDING, FRAME_RADIUS, FRAME_WIDTH, Layout, NUMBER, PADDING, Role, Row,
+    Table, TextBox,
 };
 use crate::export::deck::text::Paragraph;
 use crate::markup::{Html, tag};
@@ -13,7 +14,8 @@ pub const DRAWING: &str = "http://schemas.openxmlformats.org/drawingml/2006/main
 const PRESENTATION: &str = "http://schemas.openxmlformats.org/presentationml/2006/main";
 const TABLE: &str = "http://schemas.openxmlformats.org/drawingml/2006/table";
 
-pub const NOTES_FONT: Font = Font { size: 16.0, face: Face::Sans, ink: Token::Ink, anchor: Anchor::Start };
+pub const NOTES_FONT: Font =
+    Font { size: 16.0, face: Face::Sans, ink: Token::Ink, anchor: Anchor::Start };
 
 /// A length in English Metric Units.
 pub fn emu(pixels: f32) -> String {
@@ -40,7 +42,9 @@ fn transform(name: &'static str, area: Area) -> Html {
 }
 
 pub fn rectangle(area: Area) -> Html {
-    tag("p:spPr").child(transform("a:xfrm", area)).child(tag("a:prstGeom").attr("prst", "rect").child(tag("a:avLst")))
+    tag("p:spPr")
+        .child(transform("a:xfrm", area))
+        .child(tag("a:prstGeom").attr("prst", "rect").child(tag("a:avLst")))
 }
 
 fn line(name: &'static str, width: f32, colour: Token) -> Html {
@@ -49,7 +53,8 @@ fn line(name: &'static str, width: f32, colour: Token) -> Html {
 
 fn frame(area: Area, colour: Token) -> Html {
     let radius = (FRAME_RADIUS / area.width.min(area.height) * 100_000.0) as u32;
-    let corners = tag("a:avLst").child(tag("a:gd").attr("name", "adj").attr("fmla", &format!("val {radius}")));
+    let corners = tag("a:avLst")
+        .child(tag("a:gd").attr("name", "adj").attr("fmla", &format!("val {radius}")));
     tag("p:spPr")
         .child(transform("a:xfrm", area))
         .child(tag("a:prstGeom").attr("prst", "roundRect").child(corners))
@@ -111,23 +116,35 @@ pub fn body_properties(alignment: Alignment, padding: f32) -> Html {
         Alignment::Bottom => "b",
     };
     let insets = [("lIns", padding), ("tIns", 0.0), ("rIns", padding), ("bIns", 0.0)];
-    let properties = insets.into_iter().fold(tag("a:bodyPr"), |all, (name, inset)| all.attr(name, &emu(inset)));
+    let properties =
+        insets.into_iter().fold(tag("a:bodyPr"), |all, (name, inset)| all.attr(name, &emu(inset)));
     properties.attr("wrap", "square").attr("anchor", anchor).child(tag("a:normAutofit"))
 }
 
 pub fn text_box(writer: &mut Writer, text: &TextBox, layout: Layout) -> Html {
-    let Some(placeholder) = Placeholder::of(text.role, layout) else { return free_text(writer, text, layout) };
+    let Some(placeholder) = Placeholder::of(text.role, layout) else {
+        return free_text(writer, text, layout);
+    };
     let slot = match text.role {
         Role::Title => Some(layout.title()),
         Role::Number => Some(NUMBER),
         _ => layout.body(),
     };
     let is_in_place = slot.is_some_and(|slot| slot.area == text.area);
-    let shape = placeholder.shape(writer, if is_in_place { tag("p:spPr") } else { rectangle(text.area) });
+    let shape =
+        placeholder.shape(writer, if is_in_place { tag("p:spPr") } else { rectangle(text.area) });
     let paragraphs = if placeholder == Placeholder::Number {
-        text.paragraphs.iter().flat_map(|it| &it.spans).map(|number| number_field(&number.text)).collect()
+        text.paragraphs
+            .iter()
+            .flat_map(|it| &it.spans)
+            .map(|number| number_field(&number.text))
+            .collect()
     } else {
-        writer.paragraphs(&text.paragraphs, font(text.role, text.size), slot.map(|slot| font(text.role, slot.size)))
+        writer.paragraphs(
+            &text.paragraphs,
+            font(text.role, text.size),
+            slot.map(|slot| font(text.role, slot.size)),
+        )
     };
     shape.child(tag("p:txBody").child(tag("a:bodyPr")).children(paragraphs))
 }
@@ -155,14 +172,19 @@ pub fn picture(writer: &mut Writer, image: Part, area: Area, description: &str) 
     let content = tag("p:blipFill")
         .child(tag("a:blip").attr("r:embed", &writer.related.add(image)))
         .child(tag("a:stretch").child(tag("a:fillRect")));
-    tag("p:pic").child(tag("p:nvPicPr").children([identity, lock, tag("p:nvPr")])).child(content).child(rectangle(area))
+    tag("p:pic")
+        .child(tag("p:nvPicPr").children([identity, lock, tag("p:nvPr")]))
+        .child(content)
+        .child(rectangle(area))
 }
 
 pub fn table(writer: &mut Writer, table: &Table) -> Html {
     let description = [writer.identity("Table"), tag("p:cNvGraphicFramePr"), tag("p:nvPr")];
     let columns = table.column_widths.iter().map(|width| tag("a:gridCol").attr("w", &emu(*width)));
     let row = |Row { height, cells }: &Row| {
-        tag("a:tr").attr("h", &emu(*height)).children(cells.iter().map(|it| cell(writer, it, table.size)))
+        tag("a:tr")
+            .attr("h", &emu(*height))
+            .children(cells.iter().map(|it| cell(writer, it, table.size)))
     };
     let content = tag("a:tbl")
         .child(tag("a:tblPr").attr("firstRow", "1"))
@@ -175,11 +197,19 @@ pub fn table(writer: &mut Writer, table: &Table) -> Html {
 }
 
 fn cell(writer: &mut Writer, text: &Paragraph, size: f32) -> Html {
-    let paragraphs = writer.paragraphs(std::slice::from_ref(text), font(Role::MoreText, size), None);
-    let margins = [("marL", 0.0), ("marR", PADDING), ("marT", CELL_PADDING * size), ("marB", CELL_PADDING * size)];
+    let paragraphs =
+        writer.paragraphs(std::slice::from_ref(text), font(Role::MoreText, size), None);
+    let margins = [
+        ("marL", 0.0),
+        ("marR", PADDING),
+        ("marT", CELL_PADDING * size),
+        ("marB", CELL_PADDING * size),
+    ];
     let properties = margins
         .into_iter()
-        .fold(tag("a:tcPr").attr("anchor", "ctr"), |all, (name, margin)| all.attr(name, &emu(margin)))
+        .fold(tag("a:tcPr").attr("anchor", "ctr"), |all, (name, margin)| {
+            all.attr(name, &emu(margin))
+        })
         .children(["a:lnL", "a:lnR"].map(|side| tag(side).child(tag("a:noFill"))))
         .children(["a:lnT", "a:lnB"].map(|side| line(side, 1.0, Token::Line)));
     tag("a:tc").child(tag("a:txBody").child(tag("a:bodyPr")).children(paragraphs)).child(properties)
@@ -188,6 +218,10 @@ fn cell(writer: &mut Writer, text: &Paragraph, size: f32) -> Html {
 /// The shapes of a page of notes.
 pub fn notes(writer: &mut Writer, notes: &[Paragraph]) -> [Html; 2] {
     let image = Placeholder::SlideImage.shape(writer, tag("p:spPr"));
-    let body = tag("p:txBody").child(tag("a:bodyPr")).children(writer.paragraphs(notes, NOTES_FONT, Some(NOTES_FONT)));
+    let body = tag("p:txBody").child(tag("a:bodyPr")).children(writer.paragraphs(
+        notes,
+        NOTES_FONT,
+        Some(NOTES_FONT),
+    ));
     [image, Placeholder::Body.shape(writer, tag("p:spPr")).child(body)]
 }

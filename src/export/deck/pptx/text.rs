@@ -11,7 +11,8 @@ pub const SERIF: &str = "Georgia";
 pub const SANS: &str = "Arial";
 const MONO: &str = "Courier New";
 
-/// The theme's colours, in the order of the schema. Slides name only these, so another theme changes them.
+/// The theme's colours, in the order of the schema. Slides name only these, so another theme
+/// changes them.
 pub const COLOURS: [(&str, Token); 12] = [
     ("a:dk1", Token::Ink),
     ("a:lt1", Token::Card),
@@ -71,8 +72,10 @@ pub struct Font {
 impl Font {
     /// The style of a master or a layout, which the text on slides inherits.
     pub fn style(self) -> Html {
-        let run =
-            tag("a:defRPr").attr("sz", &centipoints(self.size)).child(fill(self.ink)).child(theme_font(self.face));
+        let run = tag("a:defRPr")
+            .attr("sz", &centipoints(self.size))
+            .child(fill(self.ink))
+            .child(theme_font(self.face));
         tag("a:lvl1pPr").attr("algn", alignment(self.anchor)).child(tag("a:buNone")).child(run)
     }
 }
@@ -96,9 +99,14 @@ impl<'a> Writer<'a> {
         tag("p:cNvPr").attr("id", &self.shapes.to_string()).attr("name", name)
     }
 
-    /// `inherited` is the font of the text's placeholder. Only what differs from it is written, so that the text follows
-    /// a teacher's own design.
-    pub fn paragraphs(&mut self, all: &[Paragraph], font: Font, inherited: Option<Font>) -> Vec<Html> {
+    /// `inherited` is the font of the text's placeholder. Only what differs from it is written, so
+    /// that the text follows a teacher's own design.
+    pub fn paragraphs(
+        &mut self,
+        all: &[Paragraph],
+        font: Font,
+        inherited: Option<Font>,
+    ) -> Vec<Html> {
         if all.is_empty() {
             return vec![tag("a:p")];
         }
@@ -129,7 +137,8 @@ impl<'a> Writer<'a> {
             properties = properties.child(theme_font(font.face));
         }
         if let Some(address) = &span.link {
-            properties = properties.child(tag("a:hlinkClick").attr("r:id", &self.related.add_link(address)));
+            properties =
+                properties.child(tag("a:hlinkClick").attr("r:id", &self.related.add_link(address)));
         }
         tag("a:r").child(properties).child(tag("a:t").text(&span.text))
     }
@@ -137,7 +146,12 @@ impl<'a> Writer<'a> {
 
 /// The slide's number, which PowerPoint keeps up to date.
 pub fn number_field(shown: &str) -> Html {
-    tag("a:p").child(tag("a:fld").attr("id", NUMBER_FIELD).attr("type", "slidenum").child(tag("a:t").text(shown)))
+    tag("a:p").child(
+        tag("a:fld")
+            .attr("id", NUMBER_FIELD)
+            .attr("type", "slidenum")
+            .child(tag("a:t").text(shown)),
+    )
 }
 
 fn paragraph_properties(paragraph: &Paragraph, font: Font, has_gap: bool) -> Html {
@@ -147,7 +161,9 @@ fn paragraph_properties(paragraph: &Paragraph, font: Font, has_gap: bool) -> Htm
     let indent = LIST_INDENT * font.size;
     if paragraph.indents > 0 {
         let first_line = if paragraph.is_list_item() { -indent } else { 0.0 };
-        properties = properties.attr("marL", &emu(paragraph.indents as f32 * indent)).attr("indent", &emu(first_line));
+        properties = properties
+            .attr("marL", &emu(paragraph.indents as f32 * indent))
+            .attr("indent", &emu(first_line));
     }
     if paragraph.indents > 1 {
         properties = properties.attr("lvl", &(paragraph.indents - 1).to_string());
@@ -163,12 +179,16 @@ fn paragraph_properties(paragraph: &Paragraph, font: Font, has_gap: bool) -> Htm
         Kind::Bullet => tag("a:buChar").attr("char", "•"),
         Kind::Numbered(_) => tag("a:buAutoNum").attr("type", "arabicPeriod"),
     };
-    properties.child(tag("a:spcBef").child(tag("a:spcPct").attr("val", &gap.to_string()))).child(marker)
+    properties
+        .child(tag("a:spcBef").child(tag("a:spcPct").attr("val", &gap.to_string())))
+        .child(marker)
 }
 
 /// The first letter decides, as with `dir="auto"` in HTML.
 fn is_right_to_left(paragraph: &Paragraph) -> bool {
     const HEBREW_TO_ARABIC: std::ops::RangeInclusive<char> = '\u{590}'..='\u{8ff}';
     let mut letters = paragraph.spans.iter().flat_map(|span| span.text.chars());
-    letters.find(|letter| letter.is_alphabetic()).is_some_and(|letter| HEBREW_TO_ARABIC.contains(&letter))
+    letters
+        .find(|letter| letter.is_alphabetic())
+        .is_some_and(|letter| HEBREW_TO_ARABIC.contains(&letter))
 }

@@ -1,5 +1,5 @@
-//! All of a teacher's lectures. Each has a storage key of its own, so saving one cannot damage another, and only
-//! `delete` removes one.
+//! All of a teacher's lectures. Each has a storage key of its own, so saving one cannot damage
+//! another, and only `delete` removes one.
 
 #[cfg(test)]
 mod tests;
@@ -8,7 +8,8 @@ use super::{Writing, from_stored, to_stored};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// A lecture's key is this and its id. A later format gets other keys, so that an older page cannot damage it.
+/// A lecture's key is this and its id. A later format gets other keys, so that an older page cannot
+/// damage it.
 const KEY_PREFIX: &str = "moving-parts.lecture.1.";
 /// Up to version 1.3.0, there was one draft, and five earlier ones whose keys ended in a number.
 const OLD_DRAFT_KEY: &str = "moving-parts.draft.1";
@@ -78,13 +79,15 @@ pub struct Library<S> {
 impl<S: Storage> Library<S> {
     /// Takes over the drafts of older versions.
     pub fn open(lasting: S, tab: S) -> Library<S> {
-        let mut library = Library { lasting, tab, only_in_memory: BTreeMap::new(), changes: Vec::new() };
+        let mut library =
+            Library { lasting, tab, only_in_memory: BTreeMap::new(), changes: Vec::new() };
         library.take_over_old_drafts();
         library
     }
 
     fn take_over_old_drafts(&mut self) {
-        let is_old = |key: &String| key == OLD_DRAFT_KEY || key.starts_with(OLD_EARLIER_DRAFT_PREFIX);
+        let is_old =
+            |key: &String| key == OLD_DRAFT_KEY || key.starts_with(OLD_EARLIER_DRAFT_PREFIX);
         for key in self.lasting.keys().into_iter().filter(is_old) {
             let Some(stored) = self.lasting.get(&key) else { continue };
             let Some(draft) = Lecture::from_stored(&stored) else { continue };
@@ -95,7 +98,9 @@ impl<S: Storage> Library<S> {
                 self.lasting.set(&key, &stored);
             }
         }
-        if let Some(draft) = self.tab.get(OLD_DRAFT_KEY).and_then(|stored| Lecture::from_stored(&stored)) {
+        if let Some(draft) =
+            self.tab.get(OLD_DRAFT_KEY).and_then(|stored| Lecture::from_stored(&stored))
+        {
             self.tab.remove(OLD_DRAFT_KEY);
             self.add(draft);
         }
@@ -103,7 +108,8 @@ impl<S: Storage> Library<S> {
 
     /// Every lecture, the most recently changed one first.
     pub fn all(&self) -> Vec<(LectureId, Lecture)> {
-        let mut all: Vec<_> = self.ids().into_iter().filter_map(|id| Some((id, self.get(id)?))).collect();
+        let mut all: Vec<_> =
+            self.ids().into_iter().filter_map(|id| Some((id, self.get(id)?))).collect();
         all.sort_by_key(|(_, lecture)| Reverse(lecture.saved_at));
         all
     }
@@ -121,7 +127,8 @@ impl<S: Storage> Library<S> {
 
     /// The newest version, wherever it is kept.
     pub fn get(&self, id: LectureId) -> Option<Lecture> {
-        let versions = [read(&self.lasting, id), read(&self.tab, id), self.only_in_memory.get(&id).cloned()];
+        let versions =
+            [read(&self.lasting, id), read(&self.tab, id), self.only_in_memory.get(&id).cloned()];
         versions.into_iter().flatten().max_by_key(|lecture| lecture.saved_at)
     }
 
@@ -132,13 +139,15 @@ impl<S: Storage> Library<S> {
 
     /// How many lectures have a version that ends with this tab.
     pub fn count_not_lasting(&self) -> usize {
-        let mut ids: Vec<_> = self.ids_outside_lasting().filter(|id| !self.is_lasting(*id)).collect();
+        let mut ids: Vec<_> =
+            self.ids_outside_lasting().filter(|id| !self.is_lasting(*id)).collect();
         ids.sort();
         ids.dedup();
         ids.len()
     }
 
-    /// An id that no lecture has. With the time as `seed`, it also differs from one that another tab has yet to use.
+    /// An id that no lecture has. With the time as `seed`, it also differs from one that another
+    /// tab has yet to use.
     pub fn unused_id(&self, seed: u64) -> LectureId {
         let used = self.ids();
         let mut id = LectureId(seed);
@@ -148,18 +157,22 @@ impl<S: Storage> Library<S> {
         id
     }
 
-    /// Stores a new version. It counts as later than the version before, even if the clock has been set back.
+    /// Stores a new version. It counts as later than the version before, even if the clock has been
+    /// set back.
     pub fn save(&mut self, id: LectureId, text: &str, now: u64) {
-        let saved_at = self.get(id).map_or(now, |before| now.max(before.saved_at.saturating_add(1)));
+        let saved_at =
+            self.get(id).map_or(now, |before| now.max(before.saved_at.saturating_add(1)));
         self.put(id, Some(Lecture { saved_at, text: text.into() }));
     }
 
-    /// Adds a lecture, unless one with the same text is there already. Returns its id, or `None` for an empty text.
+    /// Adds a lecture, unless one with the same text is there already. Returns its id, or `None`
+    /// for an empty text.
     pub fn add(&mut self, lecture: Lecture) -> Option<LectureId> {
         if lecture.text.trim().is_empty() {
             return None;
         }
-        if let Some((id, _)) = self.all().into_iter().find(|(_, known)| known.text == lecture.text) {
+        if let Some((id, _)) = self.all().into_iter().find(|(_, known)| known.text == lecture.text)
+        {
             return Some(id);
         }
         let id = self.unused_id(sim::digest(&lecture.text));
@@ -197,10 +210,13 @@ impl<S: Storage> Library<S> {
         }
     }
 
-    /// A change can be undone only while its lecture is as the change left it, so that Undo loses no later work.
+    /// A change can be undone only while its lecture is as the change left it, so that Undo loses
+    /// no later work.
     fn latest_undoable(&self) -> Option<usize> {
         let text_of = |lecture: Option<Lecture>| lecture.map(|it| it.text);
-        self.changes.iter().rposition(|change| text_of(self.get(change.id)) == text_of(change.after.clone()))
+        self.changes
+            .iter()
+            .rposition(|change| text_of(self.get(change.id)) == text_of(change.after.clone()))
     }
 
     pub fn can_undo(&self) -> bool {
@@ -215,11 +231,13 @@ impl<S: Storage> Library<S> {
         }
     }
 
-    /// The lecture that this tab works on: the one it has opened, or else the one that any tab has opened last, or else
-    /// the newest. It may have no text yet.
+    /// The lecture that this tab works on: the one it has opened, or else the one that any tab has
+    /// opened last, or else the newest. It may have no text yet.
     pub fn current(&self) -> Option<LectureId> {
         let opened = self.tab.get(OPEN_KEY).or_else(|| self.lasting.get(OPEN_KEY));
-        opened.and_then(|number| LectureId::parse(&number)).or_else(|| self.all().first().map(|(id, _)| *id))
+        opened
+            .and_then(|number| LectureId::parse(&number))
+            .or_else(|| self.all().first().map(|(id, _)| *id))
     }
 
     pub fn set_current(&self, id: LectureId) {

@@ -17,7 +17,11 @@ impl Memory {
 
     fn bytes_without(&self, left_out: &str) -> usize {
         let entries = self.entries.borrow();
-        entries.iter().filter(|(key, _)| *key != left_out).map(|(key, value)| key.len() + value.len()).sum()
+        entries
+            .iter()
+            .filter(|(key, _)| *key != left_out)
+            .map(|(key, value)| key.len() + value.len())
+            .sum()
     }
 
     fn fill_up(&self) {
@@ -65,7 +69,11 @@ fn in_new_tab(library: &Library<Memory>) -> Library<Memory> {
 }
 
 fn titles(library: &Library<Memory>) -> Vec<String> {
-    library.all().into_iter().map(|(_, lecture)| Writing::new(lecture.text).title().to_string()).collect()
+    library
+        .all()
+        .into_iter()
+        .map(|(_, lecture)| Writing::new(lecture.text).title().to_string())
+        .collect()
 }
 
 fn lectures(library: &Library<Memory>) -> Vec<Lecture> {
@@ -94,7 +102,10 @@ fn all_drafts_of_an_older_version_are_taken_over_once() {
         let lasting = Memory::new();
         lasting.set(OLD_DRAFT_KEY, &to_stored(&week(6), 1_000));
         for place in 0..5 {
-            lasting.set(&format!("{OLD_EARLIER_DRAFT_PREFIX}{place}"), &to_stored(&week(5 - place), 0));
+            lasting.set(
+                &format!("{OLD_EARLIER_DRAFT_PREFIX}{place}"),
+                &to_stored(&week(5 - place), 0),
+            );
         }
         if is_full {
             lasting.fill_up();

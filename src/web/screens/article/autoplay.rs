@@ -25,16 +25,22 @@ pub fn play_when_read(section: &Bound, figure: Figure, page: PageContext, step: 
     in_window(&section.find(".middle"), IN_VIEW, Rc::new(move |now| _ = is_in_view.set(now)));
     on_screen(section, move |_| _ = words_came.set(browser::now_ms()));
     // The first screen and a task wait for the reader's move.
-    let plays_by_itself =
-        matches!(figure.spot, Spot::InChapter(_)) && step.task.is_none() && section.try_find(".replay").is_some();
+    let plays_by_itself = matches!(figure.spot, Spot::InChapter(_))
+        && step.task.is_none()
+        && section.try_find(".replay").is_some();
     effect(move || {
-        let may_play = plays_by_itself && !browser::reduced_motion() && is_in_view.get() && playing.get().is_none();
+        let may_play = plays_by_itself
+            && !browser::reduced_motion()
+            && is_in_view.get()
+            && playing.get().is_none();
         if !may_play || figure.memory().has_played {
             return untrack(|| page.update(PageState::stop_waiting));
         }
         let read_ms = (browser::now_ms() - words_came.get_untracked()) as u32;
         let unread_ms = timing::wait_ms(step).saturating_sub(read_ms);
-        untrack(|| page.update(|state| state.start_step_after(unread_ms.clamp(WAITS_MS.0, WAITS_MS.1))));
+        untrack(|| {
+            page.update(|state| state.start_step_after(unread_ms.clamp(WAITS_MS.0, WAITS_MS.1)))
+        });
     });
 }
 

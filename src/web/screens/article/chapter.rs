@@ -31,7 +31,9 @@ impl Chapter {
                 .flag("data-done", move || is_finished.get())
                 .text(move || if is_finished.get() { "Done" } else { "Mark as done" }.to_string())
                 .on(ev::click, move |_| chapter.set_finished(!is_finished.get_untracked()));
-            section.find(".add-chapter").on(ev::click, move |_| authoring::request(Task::AddChapter(lesson)));
+            section
+                .find(".add-chapter")
+                .on(ev::click, move |_| authoring::request(Task::AddChapter(lesson)));
         }
         chapter
     }
@@ -50,13 +52,18 @@ impl Chapter {
         self.is_finished.set(is_finished);
     }
 
-    /// If the chapter is a lesson of the course, this says which, and ends it with the way to the next. Without that, the
-    /// reader would read on and lose the course. `fragment` opens the course.
+    /// If the chapter is a lesson of the course, this says which, and ends it with the way to the
+    /// next. Without that, the reader would read on and lose the course. `fragment` opens the
+    /// course.
     pub fn show_in_course(self, root: &Bound, course: &Course, fragment: &str) {
         let lesson = LessonRef::of(self.lesson);
-        let Some((item, number)) = course.items().zip(1..).find(|(item, _)| item.lesson == lesson) else { return };
+        let Some((item, number)) = course.items().zip(1..).find(|(item, _)| item.lesson == lesson)
+        else {
+            return;
+        };
         let Some(section) = self.section(root) else { return };
-        let position = format!("Lesson {number} of {} · {}", course.items().count(), duration(item.minutes));
+        let position =
+            format!("Lesson {number} of {} · {}", course.items().count(), duration(item.minutes));
         section.find(".course-place").mount(|| {
             view! {
                 <b>{position}</b>
@@ -105,6 +112,9 @@ fn Signpost(chapter: Chapter, number: usize, course: Course, fragment: String) -
 
 /// The last lesson of a course's section leads to that section's exercises, if it has any.
 fn section_to_practise(course: &Course, lesson: &LessonRef) -> Option<usize> {
-    let index = course.sections.iter().position(|it| it.items.last().is_some_and(|last| last.lesson == *lesson));
+    let index = course
+        .sections
+        .iter()
+        .position(|it| it.items.last().is_some_and(|last| last.lesson == *lesson));
     index.filter(|&index| course.sections[index].practice_minutes() > 0)
 }

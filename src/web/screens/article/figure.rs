@@ -1,5 +1,5 @@
-//! One figure of an article. It has a run only while it is near the window. It rests on its last frame, and plays only
-//! while it is in view.
+//! One figure of an article. It has a run only while it is near the window. It rests on its last
+//! frame, and plays only while it is in view.
 
 use super::autoplay;
 use super::chapter::Chapter;
@@ -12,7 +12,8 @@ use crate::web::dom::visit::use_visit;
 use crate::web::loading::{Lazy, Missing};
 use crate::web::paint::canvas::Fit;
 use crate::web::state::{
-    Host, PageContext, PageState, PaneKind, Place, Side, open_step, provide_page, use_page, way_back,
+    Host, PageContext, PageState, PaneKind, Place, Side, open_step, provide_page, use_page,
+    way_back,
 };
 use crate::web::widgets::caption::Announcer;
 use crate::web::widgets::computing::Computing;
@@ -81,7 +82,9 @@ impl Figure {
 
     pub fn memory(self) -> Memory {
         self.memories
-            .with_value(|Memories(all)| all.iter().find(|(spot, _)| *spot == self.spot).map(|(_, it)| it.clone()))
+            .with_value(|Memories(all)| {
+                all.iter().find(|(spot, _)| *spot == self.spot).map(|(_, it)| it.clone())
+            })
             .unwrap_or_default()
     }
 
@@ -96,18 +99,26 @@ impl Figure {
     fn are_tasks_done(self) -> bool {
         let lesson = self.spot.place().lesson;
         let mut tasks = lesson.told_steps().into_iter().filter(|(_, step)| step.task.is_some());
-        tasks.all(|(step, _)| Figure { spot: Spot::InChapter(Place { lesson, step }), ..self }.memory().is_solved)
+        tasks.all(|(step, _)| {
+            Figure { spot: Spot::InChapter(Place { lesson, step }), ..self }.memory().is_solved
+        })
     }
 }
 
-/// Computes the last frame of a figure's run as the reader has left it, and provides that page to the view of `show`.
+/// Computes the last frame of a figure's run as the reader has left it, and provides that page to
+/// the view of `show`.
 #[component]
-pub fn WithRun<V: IntoView + 'static, F: Fn() -> V + 'static>(figure: Figure, show: F) -> impl IntoView {
+pub fn WithRun<V: IntoView + 'static, F: Fn() -> V + 'static>(
+    figure: Figure,
+    show: F,
+) -> impl IntoView {
     let percent = State::new(None);
     let open = move || async move {
         let place = figure.spot.place();
         let attempt = figure.memory().attempt.or(place.get().map(Step::attempt)).ok_or(Missing)?;
-        open_step(figure.article.entry, place, &attempt.link_at(attempt.until), percent).await.ok_or(Missing)
+        open_step(figure.article.entry, place, &attempt.link_at(attempt.until), percent)
+            .await
+            .ok_or(Missing)
     };
     let content = move |opened| {
         let page = PageContext::new(opened, Host::Article);
@@ -135,13 +146,20 @@ pub fn bind(section: &Bound, figure: Figure, chapter: Option<Chapter>) {
     let place = section.find(".live-place");
     let section = section.clone();
     let show = move || view! { <LiveFigure section=section.clone() figure chapter step /> };
-    let content = move |is_near: bool| is_near.then(|| view! { <WithRun figure show=show.clone() /> });
+    let content =
+        move |is_near: bool| is_near.then(|| view! { <WithRun figure show=show.clone() /> });
     place.fill(|| view! { <Remount on=Memo::new(move |_| is_near.get()) children=content /> });
 }
 
-/// The live picture. While it exists, the prerendered words and controls of its section follow its run.
+/// The live picture. While it exists, the prerendered words and controls of its section follow its
+/// run.
 #[component]
-fn LiveFigure(section: Bound, figure: Figure, chapter: Option<Chapter>, step: &'static Step) -> impl IntoView {
+fn LiveFigure(
+    section: Bound,
+    figure: Figure,
+    chapter: Option<Chapter>,
+    step: &'static Step,
+) -> impl IntoView {
     let page = use_page();
     let guess = State::new(figure.memory().guess);
     keys::follow_window(page);
@@ -162,7 +180,9 @@ fn LiveFigure(section: Bound, figure: Figure, chapter: Option<Chapter>, step: &'
     autoplay::take_turns(&section, figure, page);
     let picture = match step.picture {
         Picture::Stage => view! { <Stage side=Side::First fit=Fit::Place /> }.into_any(),
-        Picture::Diagram => view! { <Diagram side=Side::First class="stage-side" fit=Fit::Place /> }.into_any(),
+        Picture::Diagram => {
+            view! { <Diagram side=Side::First class="stage-side" fit=Fit::Place /> }.into_any()
+        }
     };
     view! {
         {picture}
@@ -182,7 +202,10 @@ fn LiveFigure(section: Bound, figure: Figure, chapter: Option<Chapter>, step: &'
 #[component]
 fn Outcome(picture: Picture) -> impl IntoView {
     let page = use_page();
-    let pane = page.pane(Side::First, if picture == Picture::Stage { PaneKind::Stage } else { PaneKind::Diagram });
+    let pane = page.pane(
+        Side::First,
+        if picture == Picture::Stage { PaneKind::Stage } else { PaneKind::Diagram },
+    );
     let text = Memo::new(move |_| {
         if page.attempt().is_none() || page.is_playing() {
             return String::new();
@@ -196,7 +219,8 @@ fn Outcome(picture: Picture) -> impl IntoView {
 fn bind_buttons(section: &Bound, figure: Figure, step: &'static Step) {
     let page = use_page();
     if let Some(play) = section.try_find(".replay") {
-        let label = if section.try_find(".replay.pill").is_some() { &step.metadata.replay } else { "" };
+        let label =
+            if section.try_find(".replay.pill").is_some() { &step.metadata.replay } else { "" };
         transport::bind_play_button(&play, page, label);
     }
     if let Some(reset) = section.try_find("figure .reset") {
@@ -206,7 +230,10 @@ fn bind_buttons(section: &Bound, figure: Figure, step: &'static Step) {
     if let Some(explore) = section.try_find(".to-run") {
         explore.clone().on(ev::click, move |_| {
             way_back::leave_article_at(Some(figure.spot.place()));
-            explore.set_attr("href", Some(&link::write(&page.with_untracked(PageState::link_to_explore))));
+            explore.set_attr(
+                "href",
+                Some(&link::write(&page.with_untracked(PageState::link_to_explore))),
+            );
         });
     }
 }
@@ -230,7 +257,8 @@ fn keep_memory(figure: Figure, guess: State<Option<usize>>, chapter: Option<Chap
     });
 }
 
-/// Any answer plays the variation that the guess is about. `chosen` keeps the reader's first answer.
+/// Any answer plays the variation that the guess is about. `chosen` keeps the reader's first
+/// answer.
 fn bind_guess(section: &Bound, figure: Figure, chosen: State<Option<usize>>, step: &'static Step) {
     let Some(strip) = section.try_find(".guess-strip") else { return };
     let page = use_page();
@@ -238,14 +266,19 @@ fn bind_guess(section: &Bound, figure: Figure, chosen: State<Option<usize>>, ste
     let right = options.iter().position(|option| option.get_attr("data-right").is_some());
     let play = move || {
         if let Ok(Some(variation)) = Variation::read(&step.metadata) {
-            page.update(|state| state.restart_step(step.with_moves(figure.article.entry, &variation.moves)));
+            page.update(|state| {
+                state.restart_step(step.with_moves(figure.article.entry, &variation.moves))
+            });
         }
     };
     for (index, option) in options.into_iter().enumerate() {
-        option.attr("aria-pressed", move || Some((chosen.get() == Some(index)).to_string())).on(ev::click, move |_| {
-            chosen.set(chosen.get_untracked().or(Some(index)));
-            play();
-        });
+        option.attr("aria-pressed", move || Some((chosen.get() == Some(index)).to_string())).on(
+            ev::click,
+            move |_| {
+                chosen.set(chosen.get_untracked().or(Some(index)));
+                play();
+            },
+        );
     }
     let frame = section.find(".frame");
     strip.find(".reply button").on(ev::click, move |_| {
@@ -254,6 +287,8 @@ fn bind_guess(section: &Bound, figure: Figure, chosen: State<Option<usize>>, ste
         }
         play();
     });
-    strip.find(".reply b").text(move || if chosen.get() == right { "Right." } else { "Not quite." }.to_string());
+    strip
+        .find(".reply b")
+        .text(move || if chosen.get() == right { "Right." } else { "Not quite." }.to_string());
     strip.flag("data-answered", move || chosen.get().is_some());
 }

@@ -95,29 +95,50 @@ fn LiveArticle(entry: &'static Entry, page: Written) -> impl IntoView {
     browser::set_title(&format!("{title} · Moving Parts"));
     terms::bind_terms(&root);
 
-    let article = Article { entry, playing: State::new(None), reading: State::new(None), last_read: State::new(None) };
-    let chapters = Vec::from_iter(Outline::of((entry.lessons)()).chapters().map(|lesson| Chapter::bind(&root, lesson)));
+    let article = Article {
+        entry,
+        playing: State::new(None),
+        reading: State::new(None),
+        last_read: State::new(None),
+    };
+    let chapters = Vec::from_iter(
+        Outline::of((entry.lessons)()).chapters().map(|lesson| Chapter::bind(&root, lesson)),
+    );
     let mut figures = Vec::new();
     if let Some(opening) = root.try_find("[data-opens-with]")
-        && let Some(place) = opening.get_attr("data-opens-with").and_then(|name| place_named(entry, &name))
+        && let Some(place) =
+            opening.get_attr("data-opens-with").and_then(|name| place_named(entry, &name))
     {
         figures.push((Spot::FirstScreen(place), opening, None));
     }
     for &chapter in &chapters {
-        let passages = chapter.section(&root).map(|section| section.find_all(".passage")).unwrap_or_default();
+        let passages =
+            chapter.section(&root).map(|section| section.find_all(".passage")).unwrap_or_default();
         for ((step, _), section) in chapter.lesson.told_steps().into_iter().zip(passages) {
-            figures.push((Spot::InChapter(Place { lesson: chapter.lesson, step }), section, Some(chapter)));
+            figures.push((
+                Spot::InChapter(Place { lesson: chapter.lesson, step }),
+                section,
+                Some(chapter),
+            ));
         }
     }
     for (spot, section, chapter) in &figures {
         follow_reader(article, *spot, section);
         if let Spot::InChapter(place) = *spot {
-            section.find(".add-step").on(ev::click, move |_| authoring::request(Task::AddStep(place)));
+            section
+                .find(".add-step")
+                .on(ev::click, move |_| authoring::request(Task::AddStep(place)));
         }
         figure::bind(section, Figure::new(article, *spot), *chapter);
     }
     article.last_read.set(figures.first().map(|(spot, ..)| *spot));
-    stills::bind(entry, figures.into_iter().map(|(spot, section, _)| (spot.place(), section.find(".frame"))).collect());
+    stills::bind(
+        entry,
+        figures
+            .into_iter()
+            .map(|(spot, section, _)| (spot.place(), section.find(".frame")))
+            .collect(),
+    );
     record_progress(article);
     mark_current_chapter(&root, &chapters);
 
@@ -179,7 +200,9 @@ fn bind_menu(root: &Bound, article: Article, share: impl Fn() + Copy + 'static) 
         button.on(ev::click, move |_| share());
     }
     let first_chapter = root.try_find("[data-chapter]").and_then(|it| it.get_attr("data-chapter"));
-    let first_lesson = (article.entry.lessons)().iter().find(|lesson| Some(lesson.slug) == first_chapter.as_deref());
+    let first_lesson = (article.entry.lessons)()
+        .iter()
+        .find(|lesson| Some(lesson.slug) == first_chapter.as_deref());
     let steps = |lesson: &Lesson| view! { <a href=link::write(&lesson.link(lesson.first_step()))>"Step by step"</a> };
     let add = move |_| {
         if let Some(spot) = article.last_read.get_untracked() {
@@ -196,8 +219,8 @@ fn bind_menu(root: &Bound, article: Article, share: impl Fn() + Copy + 'static) 
     });
 }
 
-/// The dialog behind Share and Embed, which each press opens anew. It has a run of its own, because the figure may be
-/// far out of sight by then.
+/// The dialog behind Share and Embed, which each press opens anew. It has a run of its own, because
+/// the figure may be far out of sight by then.
 #[component]
 fn Sharing(article: Article, presses: State<u32>) -> impl IntoView {
     let dialog = move |presses: u32| {

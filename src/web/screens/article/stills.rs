@@ -1,5 +1,5 @@
-//! An article's stills. It puts off those that live figures replace, and draws those that paper needs and no file has brought:
-//! in the single file, without a network, and in a quick build.
+//! An article's stills. It puts off those that live figures replace, and draws those that paper
+//! needs and no file has brought: in the single file, without a network, and in a quick build.
 
 use crate::web::dom::bind::Bound;
 use crate::web::dom::observers::on_screen;
@@ -30,8 +30,8 @@ pub fn bind(entry: &'static Entry, figures: Vec<(Place, Bound)>) {
     });
 }
 
-/// A loaded SVG takes over a megabyte, which browsers do not give back. Now that the program runs, a still is loaded only
-/// if its figure is slow to come.
+/// A loaded SVG takes over a megabyte, which browsers do not give back. Now that the program runs,
+/// a still is loaded only if its figure is slow to come.
 fn load_only_if_needed(frame: Bound) {
     if site::is_single_file() || is_loaded(&frame) {
         return;
@@ -42,7 +42,11 @@ fn load_only_if_needed(frame: Bound) {
     let timer = Timer::new();
     on_screen(&frame.clone(), move |is_seen| {
         let frame = frame.clone();
-        if is_seen { timer.start(PATIENCE_MS, move || load_if_empty(&frame)) } else { timer.cancel() }
+        if is_seen {
+            timer.start(PATIENCE_MS, move || load_if_empty(&frame))
+        } else {
+            timer.cancel()
+        }
     });
 }
 
@@ -61,7 +65,9 @@ fn rename_attribute(frame: &Bound, from: &str, to: &str) {
 }
 
 fn is_loaded(frame: &Bound) -> bool {
-    let width = frame.try_find("img[src]").and_then(|it| browser::field(it.element()?, "naturalWidth").as_f64());
+    let width = frame
+        .try_find("img[src]")
+        .and_then(|it| browser::field(it.element()?, "naturalWidth").as_f64());
     width.is_some_and(|width| width > 0.0)
 }
 

@@ -1,4 +1,5 @@
-//! What the projector shows only while the teacher moves the mouse: the controls, and a pointer that a room can see.
+//! What the projector shows only while the teacher moves the mouse: the controls, and a pointer
+//! that a room can see.
 
 use super::commands::Command;
 use super::remote::{Panel, Remote};
@@ -27,7 +28,8 @@ pub struct Attention {
 impl Attention {
     /// It begins awake, so that the teacher learns of the controls.
     pub fn new() -> Attention {
-        let attention = Attention { is_awake: State::new(false), mouse: State::new(None), timer: Timer::new() };
+        let attention =
+            Attention { is_awake: State::new(false), mouse: State::new(None), timer: Timer::new() };
         attention.wake();
         listen(&window(), ev::pointermove, move |event| {
             attention.mouse.set(Some((event.client_x(), event.client_y())));
@@ -68,11 +70,19 @@ pub fn Bar(
     let speed = move || speed_label(remote.page.with(|state| SPEEDS[state.playback.speed()]));
     let number = move || {
         remote.with(|slideshow, state| {
-            format!("{} / {}", slideshow.position.number(state), slideshow.position.numbers(state).end())
+            format!(
+                "{} / {}",
+                slideshow.position.number(state),
+                slideshow.position.numbers(state).end()
+            )
         })
     };
-    let byline =
-        move || remote.position().and_then(|it| byline_of_slide(it.place.lesson, it.step())).unwrap_or_default();
+    let byline = move || {
+        remote
+            .position()
+            .and_then(|it| byline_of_slide(it.place.lesson, it.step()))
+            .unwrap_or_default()
+    };
     view! {
         <div class="present-bar" role="region" aria-label="Presenting" node_ref=bar>
             <div class="row">

@@ -52,8 +52,20 @@ pub const SHORTCUTS: [Shortcut; 17] = [
         labels: "← PageUp P",
         help: "undo the last “go on”",
     },
-    Shortcut { keys: &["Home"], command: Command::First, name: "first", labels: "Home", help: "first step" },
-    Shortcut { keys: &["End"], command: Command::Last, name: "last", labels: "End", help: "last step" },
+    Shortcut {
+        keys: &["Home"],
+        command: Command::First,
+        name: "first",
+        labels: "Home",
+        help: "first step",
+    },
+    Shortcut {
+        keys: &["End"],
+        command: Command::Last,
+        name: "last",
+        labels: "End",
+        help: "last step",
+    },
     Shortcut {
         keys: &["w", "W"],
         command: Command::WhatIf,
@@ -68,10 +80,34 @@ pub const SHORTCUTS: [Shortcut; 17] = [
         labels: "E",
         help: "show or hide the explanation",
     },
-    Shortcut { keys: &["r", "R"], command: Command::Replay, name: "replay", labels: "R", help: "replay" },
-    Shortcut { keys: &["k", "K"], command: Command::Pause, name: "pause", labels: "K", help: "pause, or play on" },
-    Shortcut { keys: &["[", "-"], command: Command::Slower, name: "slower", labels: "[ -", help: "play slower" },
-    Shortcut { keys: &["]", "+"], command: Command::Faster, name: "faster", labels: "] +", help: "play faster" },
+    Shortcut {
+        keys: &["r", "R"],
+        command: Command::Replay,
+        name: "replay",
+        labels: "R",
+        help: "replay",
+    },
+    Shortcut {
+        keys: &["k", "K"],
+        command: Command::Pause,
+        name: "pause",
+        labels: "K",
+        help: "pause, or play on",
+    },
+    Shortcut {
+        keys: &["[", "-"],
+        command: Command::Slower,
+        name: "slower",
+        labels: "[ -",
+        help: "play slower",
+    },
+    Shortcut {
+        keys: &["]", "+"],
+        command: Command::Faster,
+        name: "faster",
+        labels: "] +",
+        help: "play faster",
+    },
     Shortcut {
         keys: &["b", "B", "."],
         command: Command::Blank,
@@ -79,8 +115,20 @@ pub const SHORTCUTS: [Shortcut; 17] = [
         labels: "B .",
         help: "darken the screen, or show it again",
     },
-    Shortcut { keys: &["f", "F"], command: Command::Full, name: "full", labels: "F", help: "full screen" },
-    Shortcut { keys: &["t", "T"], command: Command::Clock, name: "clock", labels: "T", help: "set the clock to zero" },
+    Shortcut {
+        keys: &["f", "F"],
+        command: Command::Full,
+        name: "full",
+        labels: "F",
+        help: "full screen",
+    },
+    Shortcut {
+        keys: &["t", "T"],
+        command: Command::Clock,
+        name: "clock",
+        labels: "T",
+        help: "set the clock to zero",
+    },
     Shortcut {
         keys: &["q", "Q"],
         command: Command::Code,
@@ -95,15 +143,29 @@ pub const SHORTCUTS: [Shortcut; 17] = [
         labels: "S",
         help: "teacher’s notes in a second window",
     },
-    Shortcut { keys: &["?"], command: Command::Help, name: "help", labels: "?", help: "show this list" },
-    Shortcut { keys: &["Escape"], command: Command::Out, name: "out", labels: "Esc", help: "end the presentation" },
+    Shortcut {
+        keys: &["?"],
+        command: Command::Help,
+        name: "help",
+        labels: "?",
+        help: "show this list",
+    },
+    Shortcut {
+        keys: &["Escape"],
+        command: Command::Out,
+        name: "out",
+        labels: "Esc",
+        help: "end the presentation",
+    },
 ];
 
-/// Whether the control that has the keyboard focus needs a key. A remote's own keys always give their command.
+/// Whether the control that has the keyboard focus needs a key. A remote's own keys always give
+/// their command.
 fn is_for_focus(key: &str) -> bool {
     match (key, browser::active_tag().as_str()) {
         ("PageDown" | "PageUp" | "Escape", _) => false,
-        (" ", "BUTTON" | "A" | "SUMMARY") | ("ArrowLeft" | "ArrowRight" | "Home" | "End", "INPUT") => true,
+        (" ", "BUTTON" | "A" | "SUMMARY")
+        | ("ArrowLeft" | "ArrowRight" | "Home" | "End", "INPUT") => true,
         _ => browser::is_typing(),
     }
 }
@@ -113,7 +175,12 @@ impl Command {
         // A browser's autofill sends `keydown` without a key.
         let event = event.dyn_ref::<KeyboardEvent>()?;
         let key = event.key();
-        if event.ctrl_key() || event.alt_key() || event.meta_key() || event.default_prevented() || is_for_focus(&key) {
+        if event.ctrl_key()
+            || event.alt_key()
+            || event.meta_key()
+            || event.default_prevented()
+            || is_for_focus(&key)
+        {
             return None;
         }
         SHORTCUTS.iter().find(|it| it.keys.contains(&key.as_str())).map(|it| it.command)

@@ -1,5 +1,5 @@
-//! A lesson for printing: each step with its picture, its text and its question. The answers are at the end, or
-//! left out.
+//! A lesson for printing: each step with its picture, its text and its question. The answers are at
+//! the end, or left out.
 
 use super::paper::{ChartQueue, PaperCharts, Printed, Still};
 use crate::web::dom::browser;
@@ -15,8 +15,8 @@ use explainer::{Entry, Lesson, Meta, Step, prose};
 use leptos::prelude::*;
 use std::rc::Rc;
 
-/// The room for a picture, in CSS pixels. Pictures are printed a little smaller than on the screen: text of 13 px
-/// becomes 8 pt.
+/// The room for a picture, in CSS pixels. Pictures are printed a little smaller than on the screen:
+/// text of 13 px becomes 8 pt.
 const ROOM: Room = Room { width: 420.0, height: 290.0 };
 
 /// A step, with what its run gives.
@@ -31,7 +31,12 @@ struct ComputedStep {
 fn compute_steps(page: PageContext, lesson: &'static Lesson) -> Vec<ComputedStep> {
     let compute = |((_, step), number)| {
         let entry = page.with_untracked(|state| state.entry_of(step))?;
-        Some(ComputedStep { entry, lesson, step, sheet: Rc::new(handout::sheet(entry, number, step, ROOM)) })
+        Some(ComputedStep {
+            entry,
+            lesson,
+            step,
+            sheet: Rc::new(handout::sheet(entry, number, step, ROOM)),
+        })
     };
     lesson.reading_order().into_iter().zip(1..).filter_map(compute).collect()
 }
@@ -42,13 +47,18 @@ pub fn Handout() -> impl IntoView {
     let page = use_page();
     let meta = page.entry()?.meta;
     let one = page.place().map(|place| place.lesson);
-    let lessons = one.map_or_else(|| page.with_untracked(PageState::offered_lessons), |lesson| vec![lesson]);
+    let lessons =
+        one.map_or_else(|| page.with_untracked(PageState::offered_lessons), |lesson| vec![lesson]);
     let own = one.filter(|lesson| lesson.own.is_some());
-    browser::set_title(&format!("{}: handout · Moving Parts", own.map_or(meta.title, |lesson| lesson.title)));
+    browser::set_title(&format!(
+        "{}: handout · Moving Parts",
+        own.map_or(meta.title, |lesson| lesson.title)
+    ));
     let queue = ChartQueue::new();
     let with_answers = State::new(true);
     let steps = Vec::from_iter(lessons.iter().map(|lesson| compute_steps(page, lesson)));
-    let asked = Vec::from_iter(steps.iter().flatten().filter(|it| !it.step.prompt().is_empty()).cloned());
+    let asked =
+        Vec::from_iter(steps.iter().flatten().filter(|it| !it.step.prompt().is_empty()).cloned());
     let has_answers = !asked.is_empty();
     let names_lesson = lessons.len() > 1;
     let chapter = |(&lesson, steps): (&&'static Lesson, Vec<ComputedStep>)| {
@@ -99,8 +109,7 @@ fn PrintTools(queue: ChartQueue, has_answers: bool, with_answers: State<bool>) -
         }
     };
     let choose = move |event| _ = with_answers.set(event_target_checked(&event));
-    let checkbox =
-        || view! { <label class="tick"><input type="checkbox" checked on:change=choose />"With answers"</label> };
+    let checkbox = || view! { <label class="tick"><input type="checkbox" checked on:change=choose />"With answers"</label> };
     view! {
         <div class="paper-tools" lang="en">
             <button type="button" class="primary" aria-disabled=move || queue.is_busy().then_some("true") on:click=print>
@@ -117,7 +126,11 @@ fn PrintTools(queue: ChartQueue, has_answers: bool, with_answers: State<bool>) -
 fn PaperHead(meta: &'static Meta, own: Option<&'static Lesson>) -> impl IntoView {
     let code = address(use_page(), meta).and_then(|address| qr::encode(&address).ok());
     let [source, title, claim] = match own {
-        Some(lesson) => ["Made with Moving Parts".into(), lesson.title.into(), lesson.byline().unwrap_or_default()],
+        Some(lesson) => [
+            "Made with Moving Parts".into(),
+            lesson.title.into(),
+            lesson.byline().unwrap_or_default(),
+        ],
         None => [format!("Moving Parts · {}", meta.title), meta.question.into(), meta.claim.into()],
     };
     view! {
@@ -134,7 +147,8 @@ fn PaperHead(meta: &'static Meta, own: Option<&'static Lesson>) -> impl IntoView
 #[component]
 fn PaperStep(computed: ComputedStep, queue: ChartQueue) -> impl IntoView {
     let ComputedStep { entry, lesson, step, sheet } = computed;
-    let printed = |text: &'static str| view! { <Printed lesson text readouts=sheet.readouts.clone() /> };
+    let printed =
+        |text: &'static str| view! { <Printed lesson text readouts=sheet.readouts.clone() /> };
     let body = match (&sheet.question, &step.task) {
         (Some(Question { words, options, .. }), _) => {
             view! { <PaperQuestion words=words.clone() options=options.clone() /> }.into_any()
@@ -175,13 +189,19 @@ fn PaperQuestion(words: String, options: Vec<&'static str>) -> impl IntoView {
     view! { <div class="predict"><p>{words}</p> {space}</div> }
 }
 
-/// The answer to a question or task, with the step's text and charts, which would have given it away.
+/// The answer to a question or task, with the step's text and charts, which would have given it
+/// away.
 #[component]
 fn PaperAnswer(computed: ComputedStep, queue: ChartQueue, names_lesson: bool) -> impl IntoView {
     let ComputedStep { entry, lesson, step, sheet } = computed;
     let number = sheet.number;
-    let place = if names_lesson { format!("{}, step {number}: ", lesson.title) } else { format!("Step {number}: ") };
-    let answer = sheet.question.as_ref().map_or(&sheet.solution, |question| &question.answer).clone();
+    let place = if names_lesson {
+        format!("{}, step {number}: ", lesson.title)
+    } else {
+        format!("Step {number}: ")
+    };
+    let answer =
+        sheet.question.as_ref().map_or(&sheet.solution, |question| &question.answer).clone();
     view! {
         <li class="paper-step">
             <div class="paper-words">
@@ -197,7 +217,8 @@ fn PaperAnswer(computed: ComputedStep, queue: ChartQueue, names_lesson: bool) ->
 /// A recap gives answers away, too.
 #[component]
 fn Recap(lesson: &'static Lesson, with_answers: State<bool>) -> impl IntoView {
-    let parts = [(lesson.recap_title, lesson.recap), (lesson.in_practice_title, lesson.in_practice)];
+    let parts =
+        [(lesson.recap_title, lesson.recap), (lesson.in_practice_title, lesson.in_practice)];
     let section = |(title, text): (&'static str, &'static str)| {
         view! {
             <section hidden=move || !with_answers.get()>
@@ -214,14 +235,18 @@ fn means(entry: &Entry, step: &Step) -> Option<String> {
     let player = handout::opened(entry, step);
     let in_words = |control: &Control| {
         let label = prose::plain(&control.label, &[]);
-        let with_values =
-            |usual: &str, values: String| format!("{} ({values})", if label.is_empty() { usual } else { &label });
+        let with_values = |usual: &str, values: String| {
+            format!("{} ({values})", if label.is_empty() { usual } else { &label })
+        };
         Some(match control.input(player.schema()).ok()? {
             Input::Slider { index, spec } => {
                 with_values(spec.label, format!("now {}", spec.show(player.setting_value(index))))
             }
             Input::Choice { spec, options, .. } | Input::Toggle { spec, options, .. } => {
-                with_values(spec.label, Vec::from_iter(options.into_iter().map(|(_, name)| name)).join(" / "))
+                with_values(
+                    spec.label,
+                    Vec::from_iter(options.into_iter().map(|(_, name)| name)).join(" / "),
+                )
             }
             Input::Stops(stops) => with_values("", format!("now {}", stops.label(stops.own))),
             Input::SheetNumber { name } if label.is_empty() => name.into(),
@@ -233,7 +258,8 @@ fn means(entry: &Entry, step: &Step) -> Option<String> {
     (!all.is_empty()).then(|| format!("Your options: {}.", all.join("; ")))
 }
 
-/// The shortest address of the lesson, for readers who have to type it. A teacher's own lesson has none.
+/// The shortest address of the lesson, for readers who have to type it. A teacher's own lesson has
+/// none.
 fn address(page: PageContext, meta: &Meta) -> Option<String> {
     let query = match page.place().map(|place| place.lesson) {
         Some(lesson) if lesson.own.is_some() => return None,
@@ -245,9 +271,12 @@ fn address(page: PageContext, meta: &Meta) -> Option<String> {
 
 #[component]
 fn Sources(meta: &'static Meta) -> impl IntoView {
-    let lines = meta.sources.iter().map(|source| view! { <li>{format!("{}: {}", source.what, source.url)}</li> });
-    let way =
-        address(use_page(), meta).unwrap_or_else(|| format!("drop the lesson’s file on {}", browser::public_address()));
+    let lines = meta
+        .sources
+        .iter()
+        .map(|source| view! { <li>{format!("{}: {}", source.what, source.url)}</li> });
+    let way = address(use_page(), meta)
+        .unwrap_or_else(|| format!("drop the lesson’s file on {}", browser::public_address()));
     view! {
         <footer class="paper-sources" lang="en">
             <p><b>"To run this yourself: "</b> {way}</p>

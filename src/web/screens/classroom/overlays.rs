@@ -36,10 +36,14 @@ pub fn Overlays(open: State<Option<Overlay>>, bar: NodeRef<Div>) -> impl IntoVie
     };
     let content = move |overlay| match overlay {
         None => ().into_any(),
-        Some(Overlay::Help) => card("card present-help", "Keyboard shortcuts", ShortcutList().into_any()),
-        Some(Overlay::Code) => {
-            card("card present-help present-code", "This moment, for phones", MomentCode().into_any())
+        Some(Overlay::Help) => {
+            card("card present-help", "Keyboard shortcuts", ShortcutList().into_any())
         }
+        Some(Overlay::Code) => card(
+            "card present-help present-code",
+            "This moment, for phones",
+            MomentCode().into_any(),
+        ),
         Some(Overlay::Blank) => view! {
             <button
                 type="button"
@@ -78,7 +82,8 @@ fn ShortcutList() -> impl IntoView {
 
 #[component]
 fn MomentCode() -> impl IntoView {
-    // With a teacher's own lesson in it, the link would be too long for a code. So it has only the run.
+    // With a teacher's own lesson in it, the link would be too long for a code. So it has only the
+    // run.
     let mut link = use_page().link();
     if explainer::lesson::own::take_text(&mut link).is_some() {
         link.lesson = None;
@@ -95,7 +100,8 @@ fn MomentCode() -> impl IntoView {
     .into_any()
 }
 
-/// Keeps the keyboard focus out of the page while an overlay is open, and restores the focus afterwards.
+/// Keeps the keyboard focus out of the page while an overlay is open, and restores the focus
+/// afterwards.
 fn trap_focus(open: State<Option<Overlay>>, bar: NodeRef<Div>, close_button: NodeRef<Button>) {
     let focused_before = StoredValue::new_local(None::<Bound>);
     let set_inert = move |is_inert: bool| {
@@ -105,7 +111,8 @@ fn trap_focus(open: State<Option<Overlay>>, bar: NodeRef<Div>, close_button: Nod
         }
     };
     let cover = move || {
-        focused_before.update_value(|before| _ = before.get_or_insert(document().active_element().into()));
+        focused_before
+            .update_value(|before| _ = before.get_or_insert(document().active_element().into()));
         set_inert(true);
         if let Some(button) = close_button.get_untracked() {
             let _ = button.focus();
@@ -119,6 +126,8 @@ fn trap_focus(open: State<Option<Overlay>>, bar: NodeRef<Div>, close_button: Nod
     };
     // The overlay may not be in the page yet when this effect runs.
     let timer = Timer::new();
-    effect(move || if open.get().is_some() { timer.start(0, cover) } else { timer.start(0, uncover) });
+    effect(
+        move || if open.get().is_some() { timer.start(0, cover) } else { timer.start(0, uncover) },
+    );
     on_cleanup(uncover);
 }

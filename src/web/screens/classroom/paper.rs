@@ -25,12 +25,18 @@ pub fn prose_html(text: &str, readouts: &[Readout]) -> String {
 
 /// A lesson's text for paper. A teacher's own words are printed as they are.
 #[component]
-pub fn Printed(lesson: &'static Lesson, text: &'static str, #[prop(optional)] readouts: Vec<Readout>) -> impl IntoView {
+pub fn Printed(
+    lesson: &'static Lesson,
+    text: &'static str,
+    #[prop(optional)] readouts: Vec<Readout>,
+) -> impl IntoView {
     let html = if lesson.own.is_some() {
         prose_html(text, &readouts)
     } else {
         let words = Words { readouts: &readouts, run: None };
-        markup::fragment().children(paper::blocks_on_paper(text).iter().map(|block| words.block(block))).written()
+        markup::fragment()
+            .children(paper::blocks_on_paper(text).iter().map(|block| words.block(block)))
+            .written()
     };
     view! { <div class="prose" inner_html=html /> }
 }
@@ -57,7 +63,8 @@ pub struct ChartQueue {
 
 impl ChartQueue {
     pub fn new() -> ChartQueue {
-        let queue = ChartQueue { jobs: StoredValue::new_local(Vec::new()), is_busy: State::new(false) };
+        let queue =
+            ChartQueue { jobs: StoredValue::new_local(Vec::new()), is_busy: State::new(false) };
         Tasks::new().spawn(queue.work());
         queue
     }
@@ -67,7 +74,9 @@ impl ChartQueue {
     }
 
     async fn work(self) {
-        for Job { mut plots, result } in self.jobs.try_update_value(std::mem::take).unwrap_or_default() {
+        for Job { mut plots, result } in
+            self.jobs.try_update_value(std::mem::take).unwrap_or_default()
+        {
             let mut begun = browser::now_ms();
             while plots.work() {
                 if browser::now_ms() - begun >= SLICE_MS {

@@ -1,6 +1,6 @@
-//! Presenting a lesson to a class: the keys of slide clickers, a dark screen, a clock, and a second window with the
-//! teacher's notes. The presentation sends its whole state to the notes and not single changes, so either window can be
-//! reloaded.
+//! Presenting a lesson to a class: the keys of slide clickers, a dark screen, a clock, and a second
+//! window with the teacher's notes. The presentation sends its whole state to the notes and not
+//! single changes, so either window can be reloaded.
 
 use super::bar::{Attention, Bar, Pointer};
 use super::commands::Command;
@@ -47,7 +47,8 @@ struct Presenter {
     /// Whether the next exit from full screen is expected, and so must not end the presentation.
     expects_exit: StoredValue<bool>,
     exit_timer: Timer,
-    /// Whether the next key press should restore full screen, which the browser has left for a new window or for Esc.
+    /// Whether the next key press should restore full screen, which the browser has left for a new
+    /// window or for Esc.
     restores_fullscreen: StoredValue<bool>,
     /// The window with the teacher's notes.
     speaker: StoredValue<Option<Window>, LocalStorage>,
@@ -67,9 +68,11 @@ pub fn Projector() -> impl IntoView {
     keep(Interval::new(TICK_MS, move || presenter.tick()));
     effect(move || presenter.send_state());
     let bar = NodeRef::new();
-    let shown = Memo::new(move |_| remote.position().map(|position| (position.place, position.part)));
-    let slide =
-        move |shown: Option<(Place, Part)>| shown.map(|(place, part)| view! { <SlideView remote place part /> });
+    let shown =
+        Memo::new(move |_| remote.position().map(|position| (position.place, position.part)));
+    let slide = move |shown: Option<(Place, Part)>| {
+        shown.map(|(place, part)| view! { <SlideView remote place part /> })
+    };
     let text_size = move || {
         page.track_theme();
         format!("{}px", sim::decimal::fixed(f64::from(browser::picture_text(true)), 2))
@@ -127,7 +130,9 @@ impl Presenter {
         });
         effect(move || {
             page.time();
-            if page.with(|state| slide_speed(state).is_some_and(|speed| speed != state.playback.percent())) {
+            if page.with(|state| {
+                slide_speed(state).is_some_and(|speed| speed != state.playback.percent())
+            }) {
                 page.update(set_slide_speed);
             }
         });
@@ -169,21 +174,25 @@ impl Presenter {
 
     /// Accepts commands only from a same-origin window that this page opened (the teacher's notes).
     fn receive(self, event: &MessageEvent) {
-        if event.origin() != browser::origin() || !event.source().is_some_and(|it| is_opened_by_us(&it)) {
+        if event.origin() != browser::origin()
+            || !event.source().is_some_and(|it| is_opened_by_us(&it))
+        {
             return;
         }
         let Some(name) = field(&event.data(), "speaker").as_string() else { return };
         if name == HELLO {
             self.speaker.set_value(event.source().map(JsCast::unchecked_into));
             untrack(|| self.send_state());
-        } else if let Some(number) = name.strip_prefix(GO_TO).and_then(|number| number.parse().ok()) {
+        } else if let Some(number) = name.strip_prefix(GO_TO).and_then(|number| number.parse().ok())
+        {
             self.jump_to_number(number);
         } else if let Some(command) = Command::named(&name) {
             self.run(command);
         }
     }
 
-    /// In full screen, the page never receives Esc. So leaving full screen counts as Esc, unless that was expected.
+    /// In full screen, the page never receives Esc. So leaving full screen counts as Esc, unless
+    /// that was expected.
     fn end_with_fullscreen(self) {
         let was_full = Cell::new(browser::is_fullscreen());
         listen(&document(), ev::fullscreenchange, move |_| {
@@ -268,15 +277,21 @@ impl Presenter {
 
     fn open_notes(self) {
         const FEATURES: &str = "popup=yes,width=1180,height=760";
-        const BLOCKED: &str = "the browser opened no second window; allow pop-ups for this page, then try again";
+        const BLOCKED: &str =
+            "the browser opened no second window; allow pop-ups for this page, then try again";
 
-        let address = format!("{}?speaker{}", browser::page_address(), link::write(&self.page.link()));
+        let address =
+            format!("{}?speaker{}", browser::page_address(), link::write(&self.page.link()));
         // Browsers leave full screen when a window opens. That must not end the presentation.
         let is_full = browser::is_fullscreen();
         self.expects_exit.set_value(is_full);
         self.restores_fullscreen.set_value(is_full);
         self.exit_timer.start(EXIT_MS, move || self.expects_exit.set_value(false));
-        match window().open_with_url_and_target_and_features(&address, "moving-parts-speaker", FEATURES) {
+        match window().open_with_url_and_target_and_features(
+            &address,
+            "moving-parts-speaker",
+            FEATURES,
+        ) {
             Ok(Some(opened)) => self.speaker.set_value(Some(opened)),
             Ok(None) | Err(_) => self.page.update(|state| state.messages.say("Notes", BLOCKED)),
         }
@@ -287,8 +302,11 @@ impl Presenter {
         let Some(position) = self.remote.position() else { return };
         let place = position.place;
         let slide = self.remote.with(|_, state| position.index(state));
-        let label =
-            if self.remote.is_in_what_if() { "Restore the slide" } else { self.remote.with(Slideshow::forward_label) };
+        let label = if self.remote.is_in_what_if() {
+            "Restore the slide"
+        } else {
+            self.remote.with(Slideshow::forward_label)
+        };
         let message = object(&[
             ("movingParts", 1.into()),
             ("lesson", place.lesson.slug.into()),

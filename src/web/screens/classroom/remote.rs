@@ -44,7 +44,10 @@ impl Remote {
 
     /// Reads and subscribes like `PageContext::with`.
     pub fn with<T: Default>(self, read: impl FnOnce(&Slideshow, &PageState) -> T) -> T {
-        self.slideshow.get().map(|slideshow| self.page.with(|state| read(&slideshow, state))).unwrap_or_default()
+        self.slideshow
+            .get()
+            .map(|slideshow| self.page.with(|state| read(&slideshow, state)))
+            .unwrap_or_default()
     }
 
     pub fn update(self, command: impl FnOnce(&mut Slideshow, &mut PageState)) {

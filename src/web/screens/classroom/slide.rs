@@ -33,27 +33,35 @@ const LONG_PROMPT_LETTERS: usize = 150;
 #[component]
 pub fn SlideView(remote: Remote, place: Place, part: Part) -> impl IntoView {
     let step = place.get()?;
-    let slide = remote.page.with_untracked(|state| Slide::of(place.lesson, part, state.entry_of(step)))?;
+    let slide =
+        remote.page.with_untracked(|state| Slide::of(place.lesson, part, state.entry_of(step)))?;
     let language = language_of(place.lesson);
     let is_what_if = Memo::new(move |_| remote.with(Slideshow::is_what_if));
     let panel = Memo::new(move |_| remote.panel.get());
     let beside = move |panel| match (panel, part) {
         (Some(Panel::WhatIf), _) => view! { <WhatIfPanel remote step /> }.into_any(),
-        (Some(Panel::Prose), Part::Step(_)) if step.has_run() => view! { <StepProse remote step /> }.into_any(),
-        (Some(Panel::Prose), Part::Opening) => view! { <PlainProse text=place.lesson.opening /> }.into_any(),
+        (Some(Panel::Prose), Part::Step(_)) if step.has_run() => {
+            view! { <StepProse remote step /> }.into_any()
+        }
+        (Some(Panel::Prose), Part::Opening) => {
+            view! { <PlainProse text=place.lesson.opening /> }.into_any()
+        }
         (Some(Panel::Prose), Part::Recap(_)) if !place.lesson.recap.is_empty() => {
             view! { <PlainProse text=place.lesson.in_practice /> }.into_any()
         }
         _ => ().into_any(),
     };
     let title = slide.title;
-    let subtitle = (slide.kind == Kind::Title && !slide.text.is_empty()).then(|| prose_of(&slide.text));
+    let subtitle =
+        (slide.kind == Kind::Title && !slide.text.is_empty()).then(|| prose_of(&slide.text));
     let (kind, body, foot) = match slide.kind {
         Kind::Title => ("title", ().into_any(), None),
         Kind::Text => ("text", view! { <FittedText text=slide.text /> }.into_any(), None),
-        Kind::Picture => {
-            ("picture", view! { <Pictures remote step /> }.into_any(), Some(view! { <Foot remote step slide /> }))
-        }
+        Kind::Picture => (
+            "picture",
+            view! { <Pictures remote step /> }.into_any(),
+            Some(view! { <Foot remote step slide /> }),
+        ),
     };
     Some(view! {
         <section class="slide" data-slide=kind data-what-if=move || is_what_if.get()>
@@ -94,7 +102,8 @@ fn FittedText(text: String) -> impl IntoView {
 }
 
 fn prose_of(markdown: &str) -> AnyView {
-    about_run(&[], &|words: Words| markup::div("prose").child(words.blocks(markdown)), &|_| ()).into_any()
+    about_run(&[], &|words: Words| markup::div("prose").child(words.blocks(markdown)), &|_| ())
+        .into_any()
 }
 
 /// The step's picture, and its charts once they give no answer away.
@@ -108,7 +117,9 @@ fn Pictures(remote: Remote, step: &'static Step) -> impl IntoView {
     let pane = page.pane(Side::First, kind);
     // A dense picture may need more height than it was given.
     let scale = move || {
-        let height = pane.with_scene(|_, scene| scene.height).filter(|height| *height > room_height.get() + 1.0);
+        let height = pane
+            .with_scene(|_, scene| scene.height)
+            .filter(|height| *height > room_height.get() + 1.0);
         sim::decimal::fixed(height.map_or(1.0, |height| f64::from(room_height.get() / height)), 3)
     };
     act_on_click(remote, room, pane);
@@ -116,8 +127,9 @@ fn Pictures(remote: Remote, step: &'static Step) -> impl IntoView {
     if !step.charts.is_empty() {
         page.studies().keep_current();
     }
-    let has_charts =
-        Memo::new(move |_| !step.charts.is_empty() && (step.ask.is_none() || remote.with(Slideshow::is_revealed)));
+    let has_charts = Memo::new(move |_| {
+        !step.charts.is_empty() && (step.ask.is_none() || remote.with(Slideshow::is_revealed))
+    });
     view! {
         <div class="pictures" node_ref=room style=("--fit", scale)>
             <StepPicture picture=step.picture fit=Fit::Place />
@@ -132,13 +144,15 @@ fn Pictures(remote: Remote, step: &'static Step) -> impl IntoView {
     }
 }
 
-/// What stands under the picture. Without a line of its own, a slide says what happens, or shows its key number.
+/// What stands under the picture. Without a line of its own, a slide says what happens, or shows
+/// its key number.
 #[component]
 fn Foot(remote: Remote, step: &'static Step, slide: Slide) -> impl IntoView {
     let page = remote.page;
     if slide.prompt.is_empty() {
         let has_note = step.picture == Picture::Stage && page.pictures().has_note();
-        let line = if has_note { view! { <LiveFact step /> }.into_any() } else { Caption().into_any() };
+        let line =
+            if has_note { view! { <LiveFact step /> }.into_any() } else { Caption().into_any() };
         return view! { <div class="slide-foot">{line}</div> }.into_any();
     }
     let language = page.place().and_then(|place| language_of(place.lesson));
@@ -164,12 +178,14 @@ fn Foot(remote: Remote, step: &'static Step, slide: Slide) -> impl IntoView {
     .into_any()
 }
 
-/// The number or check that the step is about, as the run has it now. Nothing is shown until it is known.
+/// The number or check that the step is about, as the run has it now. Nothing is shown until it is
+/// known.
 #[component]
 fn LiveFact(step: &'static Step) -> impl IntoView {
     let shown = use_page().memo(move |state| {
         let found = evidence(state.run(), step, &[])?;
-        Some(if state.is_at_end_of_step() { found } else { found.pending() }).filter(slides::has_value)
+        Some(if state.is_at_end_of_step() { found } else { found.pending() })
+            .filter(slides::has_value)
     });
     let content = |evidence| match evidence {
         Some(Evidence::Readout(readout)) => view! { <ReadoutFact readout /> }.into_any(),
@@ -187,7 +203,8 @@ fn LiveFact(step: &'static Step) -> impl IntoView {
 #[component]
 fn StepProse(remote: Remote, step: &'static Step) -> impl IntoView {
     let readouts = move || remote.page.with_untracked(PageState::outcome);
-    let is_told = Memo::new(move |_| step.prompt().is_empty() || remote.with(Slideshow::is_revealed));
+    let is_told =
+        Memo::new(move |_| step.prompt().is_empty() || remote.with(Slideshow::is_revealed));
     let text = move |is_told| {
         let text = if is_told { step.text } else { step.prompt() };
         view! { <Prose text readouts=readouts() /> }

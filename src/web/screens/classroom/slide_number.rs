@@ -22,13 +22,19 @@ impl TypedNumber {
         TypedNumber { digits: State::new(String::new()), timer: Timer::new() }
     }
 
-    /// Takes a key that belongs to a number, and prevents its default action. Any other key ends the number.
+    /// Takes a key that belongs to a number, and prevents its default action. Any other key ends
+    /// the number.
     pub fn press(self, event: &KeyboardEvent, jump: impl FnOnce(usize)) {
         // A browser's autofill sends `keydown` without a key.
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
         let key = event.key();
         // Some keyboards need Shift for digits.
-        if key == "Shift" || event.ctrl_key() || event.alt_key() || event.meta_key() || browser::is_typing() {
+        if key == "Shift"
+            || event.ctrl_key()
+            || event.alt_key()
+            || event.meta_key()
+            || browser::is_typing()
+        {
             return;
         }
         let mut digits = self.digits.get_untracked();

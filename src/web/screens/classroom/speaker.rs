@@ -21,7 +21,8 @@ use leptos::prelude::*;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Window;
 
-/// The presentation sends at least one message a second. After this long without one, it is considered closed.
+/// The presentation sends at least one message a second. After this long without one, it is
+/// considered closed.
 const SILENT_MS: f64 = 5_000.0;
 /// The handshake is repeated, so that this window reconnects if the presentation is reloaded.
 const HELLO_MS: u32 = 2_000;
@@ -43,7 +44,9 @@ pub fn SpeakerScreen() -> impl IntoView {
     let page = use_page();
     browser::set_title("Notes · Moving Parts");
     let report = Report {
-        position: State::new(page.place().map(|place| Position::start_of(place.lesson, Part::Step(place.step)))),
+        position: State::new(
+            page.place().map(|place| Position::start_of(place.lesson, Part::Step(place.step))),
+        ),
         next_label: State::new("…".into()),
         is_blank: State::new(false),
         seconds: State::new(0),
@@ -61,11 +64,14 @@ pub fn SpeakerScreen() -> impl IntoView {
         time.set(time_of_day());
     }));
     let hint = Memo::new(move |_| match report.arrived_at.get() {
-        Some(at) if now_ms.get() - at > SILENT_MS => "The other window no longer presents a lesson.",
+        Some(at) if now_ms.get() - at > SILENT_MS => {
+            "The other window no longer presents a lesson."
+        }
         Some(_) => "",
         None if has_opener => "Waiting for the window that the class sees…",
         None => {
-            "These notes belong to a presentation in another window. Open a lesson there, choose Present, then Notes."
+            "These notes belong to a presentation in another window. Open a lesson there, choose \
+             Present, then Notes."
         }
     });
     let position = Memo::new(move |_| report.position.get());
@@ -132,7 +138,9 @@ fn connect(page: PageContext, report: Report, typed_number: TypedNumber) {
     keep(Interval::new(HELLO_MS, || send(HELLO)));
     listen(&window(), ev::keydown, move |event| {
         typed_number.press(&event, |number| send(&format!("{GO_TO}{number}")));
-        if let Some(command) = Command::of_key(&event).filter(|it| !matches!(it, Command::Speaker | Command::Full)) {
+        if let Some(command) =
+            Command::of_key(&event).filter(|it| !matches!(it, Command::Speaker | Command::Full))
+        {
             event.prevent_default();
             send(command.name());
         }
@@ -140,15 +148,19 @@ fn connect(page: PageContext, report: Report, typed_number: TypedNumber) {
 }
 
 fn receive(page: PageContext, report: Report, data: &JsValue) {
-    let number = |name: &str| field(data, name).as_f64().filter(|it| *it >= 0.0).map(|it| it as usize);
-    let lesson = page.with_untracked(|state| state.lesson_named(&field(data, "lesson").as_string()?));
+    let number =
+        |name: &str| field(data, name).as_f64().filter(|it| *it >= 0.0).map(|it| it as usize);
+    let lesson =
+        page.with_untracked(|state| state.lesson_named(&field(data, "lesson").as_string()?));
     let (Some(lesson), Some(step)) = (lesson, number("step")) else { return };
     report.arrived_at.set(Some(browser::now_ms()));
     report.next_label.set(field(data, "onward").as_string().unwrap_or_default());
     report.is_blank.set(field(data, "blank").as_bool() == Some(true));
     report.seconds.set(number("passed").unwrap_or(0) as u64);
-    let deck = page.with_untracked(|state| slides::deck_of(lesson, &state.step_order(Place { lesson, step })));
-    let part = number("slide").and_then(|index| deck.get(index)).copied().unwrap_or(Part::Step(step));
+    let deck = page
+        .with_untracked(|state| slides::deck_of(lesson, &state.step_order(Place { lesson, step })));
+    let part =
+        number("slide").and_then(|index| deck.get(index)).copied().unwrap_or(Part::Step(step));
     report.position.set(Some(Position::start_of(lesson, part)));
 }
 
@@ -173,7 +185,8 @@ fn SlideNotes(position: Position) -> impl IntoView {
     let texts = match position.step() {
         Some(step) => view! { <StepNotes step slide /> }.into_any(),
         None if position.part == Part::Opening => prose(lesson.opening).into_any(),
-        None => (prose(&slide.text), (!lesson.recap.is_empty()).then(|| prose(lesson.in_practice))).into_any(),
+        None => (prose(&slide.text), (!lesson.recap.is_empty()).then(|| prose(lesson.in_practice)))
+            .into_any(),
     };
     Some(view! {
         <section>
@@ -188,7 +201,8 @@ fn SlideNotes(position: Position) -> impl IntoView {
 #[component]
 fn StepNotes(step: &'static Step, slide: Slide) -> impl IntoView {
     let entry = use_page().with_untracked(|state| state.entry_of(step)).filter(|_| step.has_run());
-    let readouts = entry.map(|entry| handout::explained(entry, step).readouts()).unwrap_or_default();
+    let readouts =
+        entry.map(|entry| handout::explained(entry, step).readouts()).unwrap_or_default();
     let html = |text| prose_html(text, &readouts);
     let notes = &step.metadata.notes;
     let question = slide.asks.then(|| {

@@ -1,5 +1,5 @@
-//! An explainer embedded in an iframe (a “figure”), and its messages to and from the host page. The host can do only
-//! what `handle_message` allows.
+//! An explainer embedded in an iframe (a “figure”), and its messages to and from the host page. The
+//! host can do only what `handle_message` allows.
 
 pub mod optional;
 pub mod own_figure;
@@ -42,7 +42,9 @@ pub fn Figure() -> impl IntoView {
     let main = NodeRef::new();
     keys::listen(page, |page| page.update(|state| state.go_next()));
     start(page, main);
-    let panel = |show, part| shows(show).then(|| view! { <section class="panel"><OptionalPart part /></section> });
+    let panel = |show, part| {
+        shows(show).then(|| view! { <section class="panel"><OptionalPart part /></section> })
+    };
     view! {
         <Notes />
         <main class="figure-page" node_ref=main>
@@ -61,7 +63,9 @@ pub fn Figure() -> impl IntoView {
 
 /// Starts a figure, and tells the host.
 fn start(page: PageContext, main: impl Target) {
-    browser::set_title(&[page.entry().map_or("", |entry| entry.meta.title), " · Moving Parts"].concat());
+    browser::set_title(
+        &[page.entry().map_or("", |entry| entry.meta.title), " · Moving Parts"].concat(),
+    );
     if frame::autoplay() && !browser::reduced_motion() {
         page.update(|state| state.play());
     }
@@ -173,7 +177,8 @@ fn state_detail(page: PageContext) -> JsValue {
 }
 
 fn exchange_messages(page: PageContext, host: Window) {
-    let queue = Rc::new(RequestQueue { page, pending: RefCell::default(), applied: Cell::new(0.0) });
+    let queue =
+        Rc::new(RequestQueue { page, pending: RefCell::default(), applied: Cell::new(0.0) });
     let inbox = Rc::new(Inbox { queue, host: host.clone(), held_back: RefCell::default() });
     host::listen(&host, move |message| inbox.receive(message));
     let last_state = Cell::new(None::<u64>);
@@ -183,7 +188,9 @@ fn exchange_messages(page: PageContext, host: Window) {
         page.track();
         let broken = broken(page);
         let keys: Vec<&'static str> = broken.iter().map(|check| check.0).collect();
-        for (name, claim, at, why) in broken.iter().filter(|check| !known.borrow().contains(&check.0)) {
+        for (name, claim, at, why) in
+            broken.iter().filter(|check| !known.borrow().contains(&check.0))
+        {
             let detail = object(&[
                 ("check", (*name).into()),
                 ("claim", (*claim).into()),
@@ -210,8 +217,8 @@ fn exchange_messages(page: PageContext, host: Window) {
     });
 }
 
-/// Passes the host's messages on, in their order. A plain figure has no lessons, so a call of `step(3)` and all
-/// messages after it wait until they are loaded.
+/// Passes the host's messages on, in their order. A plain figure has no lessons, so a call of
+/// `step(3)` and all messages after it wait until they are loaded.
 struct Inbox {
     queue: Rc<RequestQueue>,
     host: Window,
@@ -222,8 +229,8 @@ impl Inbox {
     fn receive(self: &Rc<Self>, message: JsValue) {
         let page = self.queue.page;
         let is_loading = !self.held_back.borrow().is_empty();
-        let names_step =
-            field(&message, "call").as_string().as_deref() == Some("step") && field(&message, "to").as_f64().is_some();
+        let names_step = field(&message, "call").as_string().as_deref() == Some("step")
+            && field(&message, "to").as_f64().is_some();
         let lacks_lessons = names_step && page.with_untracked(|state| state.lessons()).is_empty();
         if !is_loading && !lacks_lessons {
             return handle_message(&self.queue, &self.host, &message);
@@ -254,8 +261,8 @@ fn handle_message(queue: &Rc<RequestQueue>, host: &Window, data: &JsValue) {
     let to = get("to");
     let call = get("call").as_string().unwrap_or_default();
     if matches!(&*call, "play" | "pause" | "state") {
-        // The host's earlier requests may still wait in the queue. They are applied first, because the host sent them
-        // before this message.
+        // The host's earlier requests may still wait in the queue. They are applied first, because
+        // the host sent them before this message.
         queue.apply();
         page.update(|state| state.finish_work());
     }
@@ -268,7 +275,9 @@ fn handle_message(queue: &Rc<RequestQueue>, host: &Window, data: &JsValue) {
             }
         }
         "step" => match (to.as_f64(), to.as_string().as_deref()) {
-            (Some(number), _) if (1.0..=99.0).contains(&number) => queue.push(Request::Step(number as usize - 1)),
+            (Some(number), _) if (1.0..=99.0).contains(&number) => {
+                queue.push(Request::Step(number as usize - 1))
+            }
             (_, Some("next")) => queue.push(Request::Turn(true)),
             (_, Some("back")) => queue.push(Request::Turn(false)),
             _ => {}
@@ -276,7 +285,9 @@ fn handle_message(queue: &Rc<RequestQueue>, host: &Window, data: &JsValue) {
         "state" => host::send_state(host, data, state_detail(page)),
         "pictures" => {
             let host = host.clone();
-            spawn_local(async move { send_event(&host, "pictures", export::poster_pictures(page).await) });
+            spawn_local(async move {
+                send_event(&host, "pictures", export::poster_pictures(page).await)
+            });
         }
         "look" => {
             host::take_look(data);
@@ -293,12 +304,13 @@ enum Request {
     Seek(Micros),
     /// Go to a step of the lesson, counted from 0.
     Step(usize),
-    /// Go to the next step of the lesson (`true`) or to the previous one. Outside of lessons, go to the next or
-    /// previous event.
+    /// Go to the next step of the lesson (`true`) or to the previous one. Outside of lessons, go to
+    /// the next or previous event.
     Turn(bool),
 }
 
-/// The host's requests since the last frame, combined into one: the step to show, and the time to seek to.
+/// The host's requests since the last frame, combined into one: the step to show, and the time to
+/// seek to.
 #[derive(Default)]
 struct PendingRequest {
     step: Option<usize>,
@@ -306,8 +318,8 @@ struct PendingRequest {
     timer: Option<Timeout>,
 }
 
-/// Collects requests from the host, and applies them together once a frame. A host may send more requests than can be
-/// painted, such as one for each pixel that its page is scrolled.
+/// Collects requests from the host, and applies them together once a frame. A host may send more
+/// requests than can be painted, such as one for each pixel that its page is scrolled.
 struct RequestQueue {
     page: PageContext,
     pending: RefCell<PendingRequest>,
@@ -323,7 +335,8 @@ impl RequestQueue {
             if wait > 0.0 && pending.timer.is_none() {
                 let later = self.clone();
                 // Uses a timer, because `requestAnimationFrame` does not fire in a hidden iframe.
-                pending.timer = Some(Timeout::new(wait.min(APPLY_MS) as u32 + 1, move || later.apply()));
+                pending.timer =
+                    Some(Timeout::new(wait.min(APPLY_MS) as u32 + 1, move || later.apply()));
             }
         }
         if wait <= 0.0 {
@@ -333,14 +346,17 @@ impl RequestQueue {
 
     fn apply(&self) {
         let (page, pending) = (self.page, self.pending.take());
-        if let Some((step, lesson)) = pending.step.zip(page.with_untracked(|state| state.lesson_here())) {
+        if let Some((step, lesson)) =
+            pending.step.zip(page.with_untracked(|state| state.lesson_here()))
+        {
             // The host decides when a step plays.
             page.update(|state| state.enter(Place { lesson, step }));
             if page.with_untracked(|state| state.open_question()).is_none() {
                 page.update(|state| state.play_step_after(0));
             }
             if !shows(Show::LESSON) {
-                // An embedded figure without the lesson's texts asks no question, so the step plays at once.
+                // An embedded figure without the lesson's texts asks no question, so the step plays
+                // at once.
                 page.update(|state| state.play());
             }
         }

@@ -1,4 +1,5 @@
-//! An author's own figure: the picture, a play button, their controls, their readouts and their caption.
+//! An author's own figure: the picture, a play button, their controls, their readouts and their
+//! caption.
 
 use crate::markup::{self, prompts, top_bar};
 use crate::state::readouts::{AuthorsResult, ShownResult};
@@ -36,13 +37,18 @@ pub fn OwnFigure() -> impl IntoView {
         step
     })?;
     keys::follow_window(page);
-    let opening = if figure.opens == Opens::Start { 0 } else { page.with_untracked(|state| state.runs.now()) };
+    let opening = if figure.opens == Opens::Start {
+        0
+    } else {
+        page.with_untracked(|state| state.runs.now())
+    };
     let results = page.with_untracked(|state| state.authors_results(step, &figure.readouts));
     page.update(|state| state.pause_at(opening));
 
     let main = NodeRef::<html::Main>::new();
     let card = NodeRef::new();
-    let name = if figure.caption.is_empty() { page.entry()?.meta.title } else { &figure.caption }.to_string();
+    let name = if figure.caption.is_empty() { page.entry()?.meta.title } else { &figure.caption }
+        .to_string();
     let fit = if frame::fit() { Fit::Place } else { Fit::Width };
     let is_alone = host::window().is_none() && !frame::fit();
     let view = view! {
@@ -134,7 +140,8 @@ fn FigureBar(step: &'static Step) -> impl IntoView {
 fn ResetButton(opening: Micros, card: NodeRef<html::Figure>) -> impl IntoView {
     let page = use_page();
     let first_control = move || {
-        Bound::from(web_sys::Element::from(card.get_untracked()?)).try_find(".figure-bar :is(button, input, select)")
+        Bound::from(web_sys::Element::from(card.get_untracked()?))
+            .try_find(".figure-bar :is(button, input, select)")
     };
     markup(prompts::reset_button(), |button| {
         transport::bind_reset_button(button, page, first_control);
@@ -142,7 +149,8 @@ fn ResetButton(opening: Micros, card: NodeRef<html::Figure>) -> impl IntoView {
     })
 }
 
-/// Says when a reader's setting does not act as its control shows. The author has seen the caveats of their own run.
+/// Says when a reader's setting does not act as its control shows. The author has seen the caveats
+/// of their own run.
 #[component]
 fn Caveats() -> impl IntoView {
     let page = use_page();

@@ -13,9 +13,11 @@ use crate::web::widgets::typed_answer::UNSETTLED;
 use practice::Answer;
 use std::sync::Arc;
 
-const NOT_SAVED: &str = "Not saved yet: an answer is unclear. Choose what you mean, correct it, or delete it.";
+const NOT_SAVED: &str =
+    "Not saved yet: an answer is unclear. Choose what you mean, correct it, or delete it.";
 
-/// A teacher's own exercise may fail with one student's numbers. That student can still answer the others.
+/// A teacher's own exercise may fail with one student's numbers. That student can still answer the
+/// others.
 pub type Drawn = Result<Arc<Question>, String>;
 
 /// The stored answers to those questions that are still the same.
@@ -25,9 +27,15 @@ fn resumed(exam: &Exam, name: Name, questions: &[Drawn]) -> HandIn {
         let Ok(Question { exercise, entry, variant }) = drawn.as_deref() else {
             return Reply { question: "failed".into(), answer: None };
         };
-        let same = earlier.replies.get(index).filter(|reply| question_id::matches(&reply.question, exercise, variant));
+        let same = earlier
+            .replies
+            .get(index)
+            .filter(|reply| question_id::matches(&reply.question, exercise, variant));
         let answered = same.filter(|reply| reply.answer.is_some()).cloned();
-        answered.unwrap_or_else(|| Reply { question: question_id::of(exercise, entry.meta, variant), answer: None })
+        answered.unwrap_or_else(|| Reply {
+            question: question_id::of(exercise, entry.meta, variant),
+            answer: None,
+        })
     };
     let replies = questions.iter().enumerate().map(reply).collect();
     HandIn { name, homework: exam.homework(), saved_s: earlier.saved_s, replies }
@@ -44,12 +52,19 @@ pub struct Work {
 impl Work {
     pub fn resume(exam: &Exam, name: Name, questions: &[Drawn]) -> Work {
         let hand_in = resumed(exam, name, questions);
-        Work { is_kept: State::new(store(&hand_in)), hand_in: State::new(hand_in), status: State::new(String::new()) }
+        Work {
+            is_kept: State::new(store(&hand_in)),
+            hand_in: State::new(hand_in),
+            status: State::new(String::new()),
+        }
     }
 
     pub fn answer(self, index: usize, answer: Option<Answer>) {
         let mut hand_in = HandIn { saved_s: browser::clock_s(), ..self.hand_in.get_untracked() };
-        let Some(reply) = hand_in.replies.get_mut(index).filter(|reply| reply.answer != answer) else { return };
+        let Some(reply) = hand_in.replies.get_mut(index).filter(|reply| reply.answer != answer)
+        else {
+            return;
+        };
         reply.answer = answer;
         self.is_kept.set(store(&with_answers_of_other_tabs(&hand_in, index)));
         self.hand_in.set(hand_in);

@@ -12,11 +12,14 @@ use std::rc::Rc;
 fn how_to_import(platform: Platform) -> &'static str {
     match platform {
         Platform::Moodle => {
-            "Enable “Offline grading worksheet” in the assignment, and upload the file there with Moodle set to \
-             English. It replaces earlier grades. Count the students on Moodle’s confirmation page: it omits a grade that is \
-             unchanged, locked, above the maximum, or edited after you saved the file. Not for scales or group submissions."
+            "Enable “Offline grading worksheet” in the assignment, and upload the file there with \
+             Moodle set to English. It replaces earlier grades. Count the students on Moodle’s \
+             confirmation page: it omits a grade that is unchanged, locked, above the maximum, or \
+             edited after you saved the file. Not for scales or group submissions."
         }
-        Platform::Canvas => "Import the file in the Gradebook. Its column has this homework’s title.",
+        Platform::Canvas => {
+            "Import the file in the Gradebook. Its column has this homework’s title."
+        }
     }
 }
 

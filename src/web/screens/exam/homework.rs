@@ -14,9 +14,10 @@ use leptos::prelude::*;
 use leptos::{ev, html};
 use std::sync::Arc;
 
-const ABOUT_NAME: &str = "Your name decides your numbers. Write it as your teacher knows it. If somebody in your \
-                          class has the same name, add your student number.";
-const NOT_KEPT: &str = "this browser does not keep your answers. Save the file before you leave or reload the page";
+const ABOUT_NAME: &str = "Your name decides your numbers. Write it as your teacher knows it. If \
+                          somebody in your class has the same name, add your student number.";
+const NOT_KEPT: &str =
+    "this browser does not keep your answers. Save the file before you leave or reload the page";
 
 type Student = State<Option<Name>>;
 
@@ -98,7 +99,8 @@ async fn draw(job: Job, name: Name) -> Result<Vec<Drawn>, String> {
 #[component]
 fn Questions(exam: Exam, name: Name, questions: Vec<Drawn>, student: Student) -> impl IntoView {
     let work = Work::resume(&exam, name, &questions);
-    let tasks = questions.into_iter().enumerate().map(|(index, drawn)| view! { <Task index drawn work /> });
+    let tasks =
+        questions.into_iter().enumerate().map(|(index, drawn)| view! { <Task index drawn work /> });
     view! {
         <Alert why=NOT_KEPT attr:hidden=move || work.is_kept.get() />
         {tasks.collect_view()}
@@ -114,7 +116,9 @@ fn Task(index: usize, drawn: Drawn, work: Work) -> impl IntoView {
     let card = match drawn {
         Ok(question) => view! { <HomeworkCard question given on_answer /> }.into_any(),
         Err(why) => {
-            let why = format!("this question has a mistake, and does not count. Tell your teacher: {why}");
+            let why = format!(
+                "this question has a mistake, and does not count. Tell your teacher: {why}"
+            );
             view! { <Alert why /> }.into_any()
         }
     };
@@ -161,5 +165,9 @@ fn HandInCard(#[prop(into)] title: String, work: Work, student: Student) -> impl
 fn about_unanswered(hand_in: &HandIn) -> String {
     let unanswered = hand_in.replies.iter().zip(1..).filter(|(reply, _)| reply.answer.is_none());
     let numbers = Vec::from_iter(unanswered.map(|(_, number)| number.to_string()));
-    if numbers.is_empty() { String::new() } else { format!("No answer yet to question {}.", numbers.join(", ")) }
+    if numbers.is_empty() {
+        String::new()
+    } else {
+        format!("No answer yet to question {}.", numbers.join(", "))
+    }
 }

@@ -23,9 +23,15 @@ impl Job {
     }
 }
 
-/// Shows the progress of `work` through `total` variants, and then its result. The work stops when this is removed.
+/// Shows the progress of `work` through `total` variants, and then its result. The work stops when
+/// this is removed.
 #[component]
-pub fn Computed<T, Working, W, V, F>(exam: Exam, total: usize, work: W, children: F) -> impl IntoView
+pub fn Computed<T, Working, W, V, F>(
+    exam: Exam,
+    total: usize,
+    work: W,
+    children: F,
+) -> impl IntoView
 where
     T: 'static,
     Working: Future<Output = Result<T, String>> + 'static,
@@ -57,7 +63,8 @@ where
     }
 }
 
-/// The outer error is a topic that could not be loaded, which is worth a retry. The inner one is the exam's.
+/// The outer error is a topic that could not be loaded, which is worth a retry. The inner one is
+/// the exam's.
 async fn run<T, Working: Future<Output = Result<T, String>>>(
     exam: Exam,
     done: State<Option<usize>>,
@@ -65,8 +72,11 @@ async fn run<T, Working: Future<Output = Result<T, String>>>(
 ) -> Result<Result<T, String>, Missing> {
     let mut runnables = Vec::new();
     for exercise in exam.exercises.iter().cloned() {
-        let Some(topic) = topics::find(&exercise.topic) else { return Ok(Err(no_explainer(&exercise))) };
-        runnables.push(Runnable { exercise, entry: topic.load_whole().await.map_err(|_| Missing)? });
+        let Some(topic) = topics::find(&exercise.topic) else {
+            return Ok(Err(no_explainer(&exercise)));
+        };
+        runnables
+            .push(Runnable { exercise, entry: topic.load_whole().await.map_err(|_| Missing)? });
     }
     Ok(work(Job { exam, runnables, done, slice: TimeSlice::new() }).await)
 }

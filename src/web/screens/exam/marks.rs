@@ -19,10 +19,14 @@ use explainer::words::{bytes, count};
 use leptos::prelude::*;
 use std::rc::Rc;
 
-const PRIVACY: &str = "Nothing is uploaded. The marks stay in this tab until you erase them or close it.";
-const NOT_KEPT: &str = "this browser cannot keep these marks over a reload. Save them as CSV before you leave";
-const LEGEND: &str = "✓ right, ✗ wrong, – not answered, ? not marked. Each cell opens that student’s question.";
-const ABOUT_DOUBTS: &str = "These marks count as shown, also in the files that you save. They have a * in the table.";
+const PRIVACY: &str =
+    "Nothing is uploaded. The marks stay in this tab until you erase them or close it.";
+const NOT_KEPT: &str =
+    "this browser cannot keep these marks over a reload. Save them as CSV before you leave";
+const LEGEND: &str =
+    "✓ right, ✗ wrong, – not answered, ? not marked. Each cell opens that student’s question.";
+const ABOUT_DOUBTS: &str =
+    "These marks count as shown, also in the files that you save. They have a * in the table.";
 
 pub struct ClassMarks {
     pub exam: Exam,
@@ -66,7 +70,11 @@ pub fn MarksPage(exam: Exam) -> impl IntoView {
 
 #[component]
 fn DropZone() -> impl IntoView {
-    let limits = format!("Up to {}, and {} for a zip file.", count(MOST_FILES, "file"), bytes(archive::MOST_BYTES));
+    let limits = format!(
+        "Up to {}, and {} for a zip file.",
+        count(MOST_FILES, "file"),
+        bytes(archive::MOST_BYTES)
+    );
     view! {
         <div class="exam-drop">
             <p class="exam-lead">"Drop the zip file from Moodle or Canvas here, a folder, or single files."</p>
@@ -79,7 +87,11 @@ fn DropZone() -> impl IntoView {
     }
 }
 
-async fn mark_all(job: Job, class: Rc<Class>, ignored: Option<Problem>) -> Result<ClassMarks, String> {
+async fn mark_all(
+    job: Job,
+    class: Rc<Class>,
+    ignored: Option<Problem>,
+) -> Result<ClassMarks, String> {
     let uncounted = class.uncounted();
     let mut problems = uncounted.clone();
     problems.extend(ignored);
@@ -114,7 +126,8 @@ fn Results(marks: Rc<ClassMarks>) -> impl IntoView {
 
 #[component]
 fn Problems(problems: Vec<Problem>) -> impl IntoView {
-    let mark_other = |link| view! { <a class="exam-link" href=Page::Marks.fragment(link)>"Mark that one"</a> };
+    let mark_other =
+        |link| view! { <a class="exam-link" href=Page::Marks.fragment(link)>"Mark that one"</a> };
     let item = |Problem { file, why, other_homework, .. }| {
         view! {
             <li>
@@ -190,7 +203,9 @@ fn Summary(marks: Rc<ClassMarks>) -> impl IntoView {
         erase_received();
         go_and(&here, None);
     };
-    let has_students = |platform: &Platform| marks.rows.iter().any(|row| gradebook::id_of(row, *platform).is_some());
+    let has_students = |platform: &Platform| {
+        marks.rows.iter().any(|row| gradebook::id_of(row, *platform).is_some())
+    };
     let export = |platform| view! { <GradebookExport platform marks=marks.clone() /> };
     let gradebooks = Platform::ALL.into_iter().filter(has_students).map(export).collect_view();
     view! {

@@ -31,8 +31,9 @@ use practice::url::{EXAM, HOMEWORK};
 use printing::{KeyPage, SheetsPage};
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
-const NO_PROOF: &str = "This does not stop cheating. The answers are computed in the student’s browser, so a student \
-                        can look them up, or mark their own file before handing it in.";
+const NO_PROOF: &str = "This does not stop cheating. The answers are computed in the student’s \
+                        browser, so a student can look them up, or mark their own file before \
+                        handing it in.";
 
 type Screen = fn(Link, Vec<Complaint>) -> AnyView;
 
@@ -64,7 +65,8 @@ pub fn ExamScreen(link: Link, bad: Vec<Complaint>) -> impl IntoView {
 fn Layout(link: Link, bad: Vec<Complaint>, ours: &'static [Exercise]) -> impl IntoView {
     browser::scroll_to(0.0);
     let is_homework = link.slug == HOMEWORK;
-    let content = page(link, &bad, ours).unwrap_or_else(|why| view! { <Refusal is_homework why /> }.into_any());
+    let content = page(link, &bad, ours)
+        .unwrap_or_else(|why| view! { <Refusal is_homework why /> }.into_any());
     view! {
         <header>
             {markup(skip_link(FRONT), |_| ())}

@@ -1,4 +1,5 @@
-//! The sheets and the key. They are separate pages, so that the key does not end up in the students' pile.
+//! The sheets and the key. They are separate pages, so that the key does not end up in the
+//! students' pile.
 
 use super::job::{Computed, Job};
 use super::secrecy::SecretWarning;
@@ -15,15 +16,18 @@ use explainer::words::count;
 use leptos::prelude::*;
 use web_sys::Element;
 
-const SAVE_THE_KEY: &str = "Save the key before you print. This site does not store your exam, and you need the key to \
-                            mark these sheets. The file has every sheet’s answers, and a link that reopens the exam.";
+const SAVE_THE_KEY: &str = "Save the key before you print. This site does not store your exam, \
+                            and you need the key to mark these sheets. The file has every sheet’s \
+                            answers, and a link that reopens the exam.";
 
 #[component]
 pub fn SheetsPage(exam: Exam) -> impl IntoView {
     let total = exam.students * exam.exercises.len();
     let hint = match exam.secret {
         Some(_) => "Print on one side. This page’s address works only in this tab.",
-        None => "Print on one side, and turn off headers and footers: the address leads to the key.",
+        None => {
+            "Print on one side, and turn off headers and footers: the address leads to the key."
+        }
     };
     let title = format!("{} key", exam.heading());
     let ending = format!("-{}.html", exam.code_of_variants());
@@ -92,7 +96,8 @@ fn PrintButton(hint: &'static str) -> impl IntoView {
     }
 }
 
-/// Stands above the sheets and not behind the print button, because the browser's own menu prints, too.
+/// Stands above the sheets and not behind the print button, because the browser's own menu prints,
+/// too.
 #[component]
 fn SaveKey(title: String, ending: String, key_file: String) -> impl IntoView {
     let status = State::new(String::new());
@@ -115,7 +120,8 @@ struct Printout {
 
 struct Sheet {
     head: Html,
-    /// Parsed during the job, because parsing a whole class's pictures at once would block the page.
+    /// Parsed during the job, because parsing a whole class's pictures at once would block the
+    /// page.
     questions: Vec<Element>,
 }
 
@@ -130,7 +136,8 @@ fn StudentSheet(sheet: Sheet) -> impl IntoView {
 }
 
 async fn write_sheets(job: Job) -> Result<Printout, String> {
-    let empty = |student| Sheet { head: paper::sheet_head(&job.exam, student), questions: Vec::new() };
+    let empty =
+        |student| Sheet { head: paper::sheet_head(&job.exam, student), questions: Vec::new() };
     let mut sheets = Vec::from_iter((1..=job.exam.students).map(empty));
     let mut key = vec![Vec::new(); job.exam.students];
     for (runnable, number) in job.runnables.iter().zip(1..) {
@@ -154,7 +161,11 @@ fn picture(Still { scene, run }: Still) -> Html {
     let source = site::svg_address(&draw::svg::svg(&scene, Theme::Light, ""));
     let [width, height] = [scene.width, scene.height].map(|length| (length as u32).to_string());
     let description = explainer::description::of_scene(&scene, &*run);
-    tag("img").attr("src", &source).attr("alt", &description).attr("width", &width).attr("height", &height)
+    tag("img")
+        .attr("src", &source)
+        .attr("alt", &description)
+        .attr("width", &width)
+        .attr("height", &height)
 }
 
 async fn write_key(job: Job) -> Result<Html, String> {

@@ -44,7 +44,8 @@ pub fn QuizExport(exam: State<Exam>) -> impl IntoView {
         exam.get();
         wanted.set(None);
     });
-    let choose = move |event| _ = chosen.set(event_target_value(&event).parse().unwrap_or(MOST_VARIANTS));
+    let choose =
+        move |event| _ = chosen.set(event_target_value(&event).parse().unwrap_or(MOST_VARIANTS));
     let is_invalid = move || exam.get().check().is_err();
     let request = move |format| move |_| _ = wanted.set(Some(format));
     let order = Memo::new(move |_| Some((wanted.get()?, variants.get())));
@@ -86,7 +87,8 @@ fn Download(file: QuizFile) -> impl IntoView {
     };
     let label = format!("Save for {platform} ({})", bytes(file.content.len() as u64));
     let questions = count(file.questions, "question");
-    let status = State::new(format!("{questions}. If that is too large to upload, choose fewer variants."));
+    let status =
+        State::new(format!("{questions}. If that is too large to upload, choose fewer variants."));
     let save_file = move |_| _ = status.set(save(&file.title, ending, kind, &file.content));
     view! {
         <div class="exam-row">
@@ -97,7 +99,11 @@ fn Download(file: QuizFile) -> impl IntoView {
 }
 
 async fn export(job: Job, format: Format, variants: usize) -> Result<QuizFile, String> {
-    let mut quiz = Quiz { title: job.exam.heading().into(), code: job.exam.code_of_variants(), groups: Vec::new() };
+    let mut quiz = Quiz {
+        title: job.exam.heading().into(),
+        code: job.exam.code_of_variants(),
+        groups: Vec::new(),
+    };
     for runnable in &job.runnables {
         quiz.groups.push(group(&job, runnable, variants).await?);
     }
@@ -130,7 +136,10 @@ fn painted(Still { scene, run }: Still) -> Option<Picture> {
     let [width, height] = [scene.width, scene.height].map(|length| (length * SCALE).ceil() as u32);
     let canvas = HiddenCanvas::new(width, height)?;
     let shown_width = scene.width as u32;
-    canvas.draw(&Sheet { width, height, scale: SCALE, parts: vec![Placed { x: 0.0, y: 0.0, scene }] }, Theme::Light);
+    canvas.draw(
+        &Sheet { width, height, scale: SCALE, parts: vec![Placed { x: 0.0, y: 0.0, scene }] },
+        Theme::Light,
+    );
     let png = png::write(&canvas.pixels()?, width, height, Theme::Light);
     Some(Picture { png, width: shown_width, description })
 }

@@ -124,8 +124,11 @@ fn OnPaper(exam: State<Exam>, mistake: State<Option<String>>) -> impl IntoView {
 
 #[component]
 fn AsHomework(exam: State<Exam>) -> impl IntoView {
-    let fragment = move || Some(exam.get()).filter(|it| it.check().is_ok()).map(|it| link::write(&it.homework()));
-    let address = move || fragment().map(|fragment| browser::address(&fragment)).unwrap_or_default();
+    let fragment = move || {
+        Some(exam.get()).filter(|it| it.check().is_ok()).map(|it| link::write(&it.homework()))
+    };
+    let address =
+        move || fragment().map(|fragment| browser::address(&fragment)).unwrap_or_default();
     let status = State::new("");
     effect(move || {
         exam.get();

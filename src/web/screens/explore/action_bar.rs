@@ -1,4 +1,5 @@
-//! The foot of the card: up to three actions, Undo and the play button. Everything else is under “More”.
+//! The foot of the card: up to three actions, Undo and the play button. Everything else is under
+//! “More”.
 
 use super::ways_back::{HistoryButton, StopFollowing, listen_for_undo};
 use crate::state::offers::{asked_actions, split_offers};
@@ -6,7 +7,9 @@ use crate::web::dom::browser;
 use crate::web::dom::remount::Remount;
 use crate::web::dom::signal::State;
 use crate::web::state::{PageState, use_page};
-use crate::web::widgets::actions::{AnotherSample, HeldOffers, OfferButtons, StrokeHint, TextActionForm};
+use crate::web::widgets::actions::{
+    AnotherSample, HeldOffers, OfferButtons, StrokeHint, TextActionForm,
+};
 use crate::web::widgets::follow::FollowList;
 use crate::web::widgets::related::RelatedTopics;
 use crate::web::widgets::transport::PlayButton;
@@ -30,7 +33,8 @@ pub fn ActionBar() -> impl IntoView {
     let is_still = page.memo(|state| !state.run().is_playable());
     let text_actions = page.with_untracked(|state| state.run().text_actions());
     let fields = move |asked: Option<&[Action]>, in_sight: bool| {
-        let is_in_sight = |it: &TextAction| asked.map_or(it.is_main, |all| all.contains(&Action::Typed(it.act)));
+        let is_in_sight =
+            |it: &TextAction| asked.map_or(it.is_main, |all| all.contains(&Action::Typed(it.act)));
         let chosen = text_actions.iter().filter(|it| is_in_sight(it) == in_sight);
         chosen.map(|action| view! { <TextActionForm action /> }).collect_view()
     };
@@ -70,11 +74,13 @@ pub fn ActionBar() -> impl IntoView {
 }
 
 fn has_nothing_to_play(state: &PageState) -> bool {
-    let Some(question) = state.question().filter(|it| !it.run.play && !state.playback.is_playing()) else {
+    let Some(question) = state.question().filter(|it| !it.run.play && !state.playback.is_playing())
+    else {
         return false;
     };
     // The main button begins the story, and plays it again. Play only goes on after a pause.
-    let is_paused = state.runs.now() != question.run.at.unwrap_or(0) && state.runs.now() < state.run().settled_at();
+    let is_paused = state.runs.now() != question.run.at.unwrap_or(0)
+        && state.runs.now() < state.run().settled_at();
     !(question.has_timeline || is_paused) || state.run().settled_at() == 0
 }
 
@@ -95,7 +101,9 @@ fn AskedButton(action: &'static Action) -> impl IntoView {
     page.with_untracked(|state| action.button(state.run()))?;
     let button = Memo::new(move |before: Option<&Button>| {
         let now = page.with(|state| action.button(state.run())).unwrap_or_default();
-        before.filter(|_| now.label.is_empty()).map_or(now, |it| Button { command: None, ..it.clone() })
+        before
+            .filter(|_| now.label.is_empty())
+            .map_or(now, |it| Button { command: None, ..it.clone() })
     });
     let last_pressed = State::new(String::new());
     let press = move |event: ev::MouseEvent| {

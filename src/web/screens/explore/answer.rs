@@ -24,7 +24,9 @@ impl Control {
     fn new(question: &'static Question, setting: &'static Setting) -> Control {
         let page = use_page();
         let scale = Memo::new(move |before: Option<&Option<Scale>>| {
-            page.with(|state| Scale::of(question, setting, state.edited_run(), before.and_then(Option::as_ref)))
+            page.with(|state| {
+                Scale::of(question, setting, state.edited_run(), before.and_then(Option::as_ref))
+            })
         });
         Control { setting, scale }
     }
@@ -46,13 +48,15 @@ impl Control {
 #[component]
 pub fn Answer(question: &'static Question) -> impl IntoView {
     let page = use_page();
-    let controls = Vec::from_iter(question.settings.iter().map(|setting| Control::new(question, setting)));
+    let controls =
+        Vec::from_iter(question.settings.iter().map(|setting| Control::new(question, setting)));
     let with_chart = Vec::from_iter(controls.iter().copied().filter(|it| it.setting.is_charted()));
     let height = with_chart.iter().map(Control::chart_height).max();
     let touched = State::new("");
     let charted = Memo::new(move |_| {
-        let all =
-            with_chart.iter().filter_map(|it| Some(Charted { question, setting: it.setting, scale: it.scale.get()? }));
+        let all = with_chart.iter().filter_map(|it| {
+            Some(Charted { question, setting: it.setting, scale: it.scale.get()? })
+        });
         let effective = all.filter(|it| page.with(|state| it.scale.has_effect(state.edited_run())));
         effective.min_by_key(|it| it.setting.key != touched.get())
     });
@@ -102,9 +106,12 @@ fn SettingControl(scale: Scale) -> impl IntoView {
     let Scale { label, stops, .. } = scale.clone();
     let is_choice = scale.is_choice();
     let scale = StoredValue::new(scale);
-    let position =
-        page.memo(move |state| scale.try_read_value().and_then(|it| it.position(state.edited_run())).unwrap_or(0));
-    let is_idle = page.memo(move |state| scale.try_read_value().is_some_and(|it| !it.has_effect(state.edited_run())));
+    let position = page.memo(move |state| {
+        scale.try_read_value().and_then(|it| it.position(state.edited_run())).unwrap_or(0)
+    });
+    let is_idle = page.memo(move |state| {
+        scale.try_read_value().is_some_and(|it| !it.has_effect(state.edited_run()))
+    });
     let remark = move || if is_idle.get() { "has no effect here" } else { "" };
     let choose = move |position| {
         if let Some(scale) = scale.try_get_value() {

@@ -1,4 +1,5 @@
-//! The side column: the question's chart and settings, or those of the user's own simulation, and three ways further.
+//! The side column: the question's chart and settings, or those of the user's own simulation, and
+//! three ways further.
 
 use super::answer::Answer;
 use super::breaking::BreakButton;
@@ -17,7 +18,9 @@ use crate::web::widgets::defaults::Leftovers;
 use crate::web::widgets::log::Log;
 use crate::web::widgets::readouts::Readouts;
 use crate::web::widgets::related::RelatedTopics;
-use crate::web::widgets::settings::{Caveats, PartButtons, SeedRow, SettingRows, SideChoice, fold_title};
+use crate::web::widgets::settings::{
+    Caveats, PartButtons, SeedRow, SettingRows, SideChoice, fold_title,
+};
 use explainer::Verdict;
 use leptos::ev;
 use leptos::prelude::*;
@@ -94,7 +97,8 @@ fn AllSettings(
 
 /// A fold at the foot of the column would open out of sight.
 fn reveal(event: ev::MouseEvent) {
-    if let Ok(Some(fold)) = event_target::<web_sys::Element>(&event).closest("details:not([open])") {
+    if let Ok(Some(fold)) = event_target::<web_sys::Element>(&event).closest("details:not([open])")
+    {
         browser::after_ms(0, move || browser::scroll_to_show(&fold));
     }
 }
@@ -115,8 +119,9 @@ fn Numbers() -> impl IntoView {
         count => format!(" ✕ {}", explainer::words::count(count, "failed check")),
     });
     let is_open = State::new(false);
-    let toggled =
-        move |event: ev::Event| _ = is_open.set(event_target::<web_sys::Element>(&event).has_attribute("open"));
+    let toggled = move |event: ev::Event| {
+        _ = is_open.set(event_target::<web_sys::Element>(&event).has_attribute("open"))
+    };
     view! {
         <details class="fold numbers" on:toggle=toggled>
             <summary on:click=reveal>"Numbers and log" <span class="no" prop:textContent=move || failures.get() /></summary>

@@ -22,7 +22,10 @@ pub fn Heading() -> impl IntoView {
     let entry = page.entry()?;
     let all = questions::of(entry);
     if all.is_empty() {
-        return Some(view! { <h1 class="heard" tabindex="-1" data-landing="">{entry.meta.title}</h1> }.into_any());
+        return Some(
+            view! { <h1 class="heard" tabindex="-1" data-landing="">{entry.meta.title}</h1> }
+                .into_any(),
+        );
     }
     let question = page.memo(PageState::question);
     let title = move || question.get().map_or("Your simulation", |it| it.title).to_string();
@@ -93,7 +96,8 @@ fn QuestionLink(question: &'static Question, is_open: State<bool>) -> impl IntoV
 
 #[component]
 fn Nearby() -> impl IntoView {
-    let [before, after] = neighbours(&top_bar::all_topics(), top_bar::listed(topics::find(use_page().topic())?));
+    let [before, after] =
+        neighbours(&top_bar::all_topics(), top_bar::listed(topics::find(use_page().topic())?));
     Some(view! {
         <div class="nearby">
             <span>"Neighbouring topics"</span>

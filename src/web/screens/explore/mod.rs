@@ -1,4 +1,5 @@
-//! The Explore screen: a card with one question, its picture and its actions, and a side column with its chart.
+//! The Explore screen: a card with one question, its picture and its actions, and a side column
+//! with its chart.
 
 mod action_bar;
 mod answer;
@@ -42,13 +43,14 @@ pub fn ExploreScreen() -> impl IntoView {
     // A comparison needs the full width, so the side column is hidden until the reader opens it.
     let is_column_hidden = move || page.is_comparing() && !page.layout.column.get();
     let timeline = page.memo(timeline_state);
-    // A calculator has either its notepad or a chart beside the picture. The title stands above a notepad.
+    // A calculator has either its notepad or a chart beside the picture. The title stands above a
+    // notepad.
     let has_notepad = page.memo(|state| {
-        let has_chart = state.question().is_some_and(|question| question.charted_settings().next().is_some());
+        let has_chart =
+            state.question().is_some_and(|question| question.charted_settings().next().is_some());
         state.has_worksheet() && !has_chart
     });
-    let heading =
-        move || view! { <div class="contents"><Show when=move || !has_notepad.get()><Heading /></Show></div> };
+    let heading = move || view! { <div class="contents"><Show when=move || !has_notepad.get()><Heading /></Show></div> };
     view! {
         <Show when=move || has_notepad.get()>
             <Heading />
@@ -87,8 +89,10 @@ fn WayBack(place: Place) -> impl IntoView {
     } else {
         let number = place.lesson.position_of(place.step) + 1;
         let steps = place.lesson.order_around(place.step).len();
-        let words =
-            format!("You are exploring a copy of the run. The lesson waits at step {number} of {steps}, “{title}”.");
+        let words = format!(
+            "You are exploring a copy of the run. The lesson waits at step {number} of {steps}, \
+             “{title}”."
+        );
         view! {
             <small>{words}</small>
             <button type="button" class="primary" on:click=move |_| page.update(PageState::back_to_lesson)>

@@ -1,4 +1,5 @@
-//! The tabs of the side column. Most topics need none: they appear with a form, a text, or the form of a slide.
+//! The tabs of the side column. Most topics need none: they appear with a form, a text, or the form
+//! of a slide.
 
 use super::column::Column;
 use crate::web::dom::owned::effect;
@@ -18,7 +19,11 @@ struct WritingTab {
 
 fn labelled_tabs(state: &PageState) -> Vec<(Tab, &'static str)> {
     // The label of a tab has room for one word only, and a worksheet needs no tab.
-    let text = if state.has_worksheet() { "" } else { state.run().text_label().split(' ').next().unwrap_or_default() };
+    let text = if state.has_worksheet() {
+        ""
+    } else {
+        state.run().text_label().split(' ').next().unwrap_or_default()
+    };
     let settings = if state.has_sliders() {
         "Sliders"
     } else if state.has_settings() {
@@ -51,13 +56,19 @@ fn TabList(tabs: Vec<(Tab, &'static str)>) -> impl IntoView {
     let selected = use_page().layout.tab;
     let writing = use_visit::<WritingTab>();
     effect(move || writing.write_value().was_opened |= selected.get() == Tab::Writing);
-    let is_offered = move |tab| tab != Tab::Writing || selected.get() == tab || writing.read_value().was_opened;
-    let buttons = Vec::from_iter(tabs.into_iter().map(|(tab, label)| (tab, label, NodeRef::<html::Button>::new())));
+    let is_offered =
+        move |tab| tab != Tab::Writing || selected.get() == tab || writing.read_value().was_opened;
+    let buttons = Vec::from_iter(
+        tabs.into_iter().map(|(tab, label)| (tab, label, NodeRef::<html::Button>::new())),
+    );
     let buttons = StoredValue::new(buttons);
-    let offered = move || Vec::from_iter(buttons.get_value().into_iter().filter(|(tab, ..)| is_offered(*tab)));
+    let offered = move || {
+        Vec::from_iter(buttons.get_value().into_iter().filter(|(tab, ..)| is_offered(*tab)))
+    };
     let move_by_arrow = move |event: ev::KeyboardEvent| {
         let offered = offered();
-        let here = offered.iter().position(|(tab, ..)| *tab == selected.get_untracked()).unwrap_or(0);
+        let here =
+            offered.iter().position(|(tab, ..)| *tab == selected.get_untracked()).unwrap_or(0);
         let distance = match &*event.key() {
             "ArrowRight" => 1,
             "ArrowLeft" => offered.len().saturating_sub(1),
@@ -95,8 +106,8 @@ fn TabList(tabs: Vec<(Tab, &'static str)>) -> impl IntoView {
     }
 }
 
-/// A panel is hidden and not removed, so it keeps its scroll position and whatever the reader has opened in it. It is
-/// focusable, so that the keyboard can scroll it.
+/// A panel is hidden and not removed, so it keeps its scroll position and whatever the reader has
+/// opened in it. It is focusable, so that the keyboard can scroll it.
 #[component]
 fn TabPanel(tab: Tab, label: &'static str) -> impl IntoView {
     let selected = use_page().layout.tab;

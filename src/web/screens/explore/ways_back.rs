@@ -16,7 +16,8 @@ pub fn StopFollowing() -> impl IntoView {
         let name = subject.and_then(|subject| state.run().subject_name(subject));
         name.map_or_else(String::new, |name| format!("✕ {name}"))
     });
-    let is_diagram_offered = page.memo(|state| state.is_diagram_offered && state.run().followed().is_some());
+    let is_diagram_offered =
+        page.memo(|state| state.is_diagram_offered && state.run().followed().is_some());
     let show_diagram = move |_| page.update(|state| state.follow(state.run().followed()));
     view! {
         <button type="button" class="to-diagram" hidden=move || !is_diagram_offered.get() on:click=show_diagram>"Timeline"</button>
@@ -40,7 +41,8 @@ pub fn listen_for_undo() {
     }
     listen(&window(), ev::keydown, move |event| {
         let with_own_undo = "textarea, dialog, input:not([type=range], [type=radio], .knob *)";
-        let is_taken = bind::target_of(&event, with_own_undo).is_some() || event.default_prevented();
+        let is_taken =
+            bind::target_of(&event, with_own_undo).is_some() || event.default_prevented();
         if let Some(direction) = undo_direction(&event).filter(|_| !is_taken) {
             event.prevent_default();
             page.update(|state| state.revert(direction));
@@ -50,7 +52,11 @@ pub fn listen_for_undo() {
 
 /// It keeps its place and the focus when there is nothing left to undo.
 #[component]
-pub fn HistoryButton(direction: HistoryDirection, label: &'static str, keys: &'static str) -> impl IntoView {
+pub fn HistoryButton(
+    direction: HistoryDirection,
+    label: &'static str,
+    keys: &'static str,
+) -> impl IntoView {
     let page = use_page();
     if page.with_untracked(PageState::has_form) {
         return None;

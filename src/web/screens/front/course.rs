@@ -69,9 +69,14 @@ fn NextLesson<'a>(open: OpenCourse<'a>) -> impl IntoView + use<> {
 }
 
 #[component]
-fn CourseSection<'a>(open: OpenCourse<'a>, section: &'a Section, number: usize) -> impl IntoView + use<> {
+fn CourseSection<'a>(
+    open: OpenCourse<'a>,
+    section: &'a Section,
+    number: usize,
+) -> impl IntoView + use<> {
     let Section { title, about, items } = section;
-    let heading = || view! { <h2>{title.clone()} " " <small>{duration(section.minutes())}</small></h2> };
+    let heading =
+        || view! { <h2>{title.clone()} " " <small>{duration(section.minutes())}</small></h2> };
     let href = course::revision_up_to(open.fragment, number);
     view! {
         <section>
@@ -87,13 +92,18 @@ fn CourseSection<'a>(open: OpenCourse<'a>, section: &'a Section, number: usize) 
 
 #[component]
 fn LessonRow<'a>(open: OpenCourse<'a>, item: &'a Item) -> impl IntoView + use<> {
-    let status = open.progress.of(&item.lesson).map(|visit| if visit.is_finished { "finished" } else { "begun" });
+    let status = open
+        .progress
+        .of(&item.lesson)
+        .map(|visit| if visit.is_finished { "finished" } else { "begun" });
     let about = match status {
         Some(status) => format!("{status} · {}", duration(item.minutes)),
         None => duration(item.minutes),
     };
     let topic = match &item.lesson {
-        LessonRef::Ours { topic, .. } => topics::find(topic).map(|card| view! { <small>{card.title}</small> }),
+        LessonRef::Ours { topic, .. } => {
+            topics::find(topic).map(|card| view! { <small>{card.title}</small> })
+        }
         LessonRef::Own(_) => None,
     };
     let lesson = item.lesson.clone();
@@ -128,5 +138,7 @@ fn topics_of(course: &Course) -> Vec<&'static str> {
         LessonRef::Ours { topic, .. } => topic == slug,
         LessonRef::Own(text) => text.contains(slug),
     };
-    Vec::from_iter(topics::slugs().into_iter().filter(|slug| course.items().any(|item| needs(item, slug))))
+    Vec::from_iter(
+        topics::slugs().into_iter().filter(|slug| course.items().any(|item| needs(item, slug))),
+    )
 }

@@ -1,4 +1,5 @@
-//! The page `#/courses`: the course that the link names, or else all courses and the reader's progress.
+//! The page `#/courses`: the course that the link names, or else all courses and the reader's
+//! progress.
 
 use super::course::CourseOutline;
 use super::heading::Heading;
@@ -33,15 +34,21 @@ pub fn CoursesPage(link: Link, bad: Vec<Complaint>) -> impl IntoView {
 
 #[component]
 fn Content(link: Link, all: &'static Courses<'static>) -> impl IntoView {
-    let part = |key: &str| link.parts.iter().rfind(|(known, _)| known == key).map(|(_, value)| value.as_str());
+    let part = |key: &str| {
+        link.parts.iter().rfind(|(known, _)| known == key).map(|(_, value)| value.as_str())
+    };
     let name = part(NAME_KEY);
     if let Some(ours) = all.ours.iter().find(|ours| Some(ours.name) == name) {
         let fragment = course::fragment_of_ours(ours.name);
-        return view! { <CourseOutline course=&ours.course markdown=ours.text.clone() fragment /> }.into_any();
+        return view! { <CourseOutline course=&ours.course markdown=ours.text.clone() fragment /> }
+            .into_any();
     }
     match part(TEXT_KEY).map(link::packed::unpack) {
         Some(Ok(markdown)) => view! { <OwnCourse markdown all /> }.into_any(),
-        Some(Err(why)) => view! { <Problem title="This course cannot be opened" why=capitalised(why) /> }.into_any(),
+        Some(Err(why)) => {
+            view! { <Problem title="This course cannot be opened" why=capitalised(why) /> }
+                .into_any()
+        }
         None => view! { <Overview all unknown_name=name.map(link::shorten) /> }.into_any(),
     }
 }
@@ -68,9 +75,12 @@ fn OwnCourse(markdown: String, all: &'static Courses<'static>) -> impl IntoView 
     match course::read(&markdown, &all.lessons) {
         Ok(course) => {
             let fragment = course::fragment_of_own(&markdown);
-            view! { <CourseOutline course=&course markdown fragment byline=course.byline() /> }.into_any()
+            view! { <CourseOutline course=&course markdown fragment byline=course.byline() /> }
+                .into_any()
         }
-        Err((line, why)) => view! { <Correction markdown why=format!("Line {line}: {why}") /> }.into_any(),
+        Err((line, why)) => {
+            view! { <Correction markdown why=format!("Line {line}: {why}") /> }.into_any()
+        }
     }
 }
 

@@ -21,7 +21,8 @@ use std::rc::Rc;
 /// Up to this width of the window, `assets/front.css` gives figures the form of a phone's.
 const PHONE_WIDTH: f32 = 560.0;
 
-/// `place` has the figure's frame and its play button. `bind_controls` binds the rest, and can call `use_page`.
+/// `place` has the figure's frame and its play button. `bind_controls` binds the rest, and can call
+/// `use_page`.
 pub fn bind(place: Bound, figure: &'static Figure, bind_controls: Rc<dyn Fn(&Bound)>) {
     let live_place = place.find(".live-place");
     let was_seen = was_seen(&live_place);
@@ -44,7 +45,11 @@ async fn open(figure: &Figure, percent: State<Option<u8>>) -> Result<OpenedLink,
 }
 
 #[component]
-fn LiveFigure(place: Bound, figure: &'static Figure, bind_controls: Rc<dyn Fn(&Bound)>) -> impl IntoView {
+fn LiveFigure(
+    place: Bound,
+    figure: &'static Figure,
+    bind_controls: Rc<dyn Fn(&Bound)>,
+) -> impl IntoView {
     let page = use_page();
     keys::follow_window(page);
     let frame = place.find(".home-frame");

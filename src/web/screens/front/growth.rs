@@ -21,14 +21,18 @@ use web_sys::HtmlInputElement;
 
 pub fn bind(place: Bound) {
     let reasons = place.find_all(".reason");
-    let users_of = |reason: &Bound| reason.get_attr("data-users").and_then(|users| users.parse().ok()).unwrap_or(1);
+    let users_of = |reason: &Bound| {
+        reason.get_attr("data-users").and_then(|users| users.parse().ok()).unwrap_or(1)
+    };
     let stops: Vec<u32> = reasons.iter().map(users_of).collect();
     let slider = place.find("#users");
     // The reader may have moved the slider before the program had arrived.
-    let first_stop = slider.element().and_then(|it| it.dyn_ref::<HtmlInputElement>()?.value().parse().ok());
+    let first_stop =
+        slider.element().and_then(|it| it.dyn_ref::<HtmlInputElement>()?.value().parse().ok());
     let stop = State::new(first_stop.unwrap_or(0));
     let words = stops.iter().map(|users| abbreviated(*users)).collect();
-    let word = bind_word_slider(&slider, words, move || stop.get(), move |wanted| _ = stop.set(wanted));
+    let word =
+        bind_word_slider(&slider, words, move || stop.get(), move |wanted| _ = stop.set(wanted));
     place.find(".value").text(move || word.get());
     for (index, reason) in reasons.iter().enumerate() {
         reason.flag("hidden", move || stop.get() != index);
@@ -57,8 +61,9 @@ fn follow_slider(stops: Vec<u32>, stop: State<usize>) {
 fn Doors() -> impl IntoView {
     let page = use_page();
     let html = Memo::new(move |_| {
-        page.pane(Side::First, PaneKind::Stage)
-            .with_scene(|_, scene| doors::over(scene, |topic| Some(topics::find(topic)?.title)).written())
+        page.pane(Side::First, PaneKind::Stage).with_scene(|_, scene| {
+            doors::over(scene, |topic| Some(topics::find(topic)?.title)).written()
+        })
     });
     let show = |html: Option<String>| {
         let doors = markup::parse(&html?);

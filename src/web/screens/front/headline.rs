@@ -12,7 +12,8 @@ use leptos::ev;
 use leptos::prelude::*;
 use std::rc::Rc;
 
-/// Without motion, a press shows the moment that others see this much later. Endless traffic would bury it otherwise.
+/// Without motion, a press shows the moment that others see this much later. Endless traffic would
+/// bury it otherwise.
 const RESULT_SECONDS: u64 = 3;
 
 pub fn bind(place: Bound, headline: &'static Headline) {
@@ -28,7 +29,9 @@ pub fn bind(place: Bound, headline: &'static Headline) {
 fn bind_button(button: &Bound, headline: &'static Headline) {
     let page = use_page();
     let presses = State::new(0_usize);
-    let label = move || headline.presses.get(presses.get()).map_or("Start again", |(label, _)| label).to_string();
+    let label = move || {
+        headline.presses.get(presses.get()).map_or("Start again", |(label, _)| label).to_string()
+    };
     button.text(label).on(ev::click, move |event| {
         // The second half of a double click would hit the next label.
         if event.detail() > 1 {
@@ -61,7 +64,9 @@ fn act(state: &mut PageState, action: &str, label: &str) {
 fn announce_while_focused(place: &Bound) {
     let has_focus = State::new(false);
     let is_announced = Memo::new(move |_| has_focus.get());
-    place.on(ev::focusin, move |_| _ = has_focus.set(true)).on(ev::focusout, move |_| _ = has_focus.set(false));
+    place
+        .on(ev::focusin, move |_| _ = has_focus.set(true))
+        .on(ev::focusout, move |_| _ = has_focus.set(false));
     place.mount(|| {
         view! {
             <div class="contents">

@@ -1,5 +1,5 @@
-//! The front page and the page on how the models are checked, which the build has written (`crate::front::page`), and
-//! the pages of courses and of the lecture.
+//! The front page and the page on how the models are checked, which the build has written
+//! (`crate::front::page`), and the pages of courses and of the lecture.
 
 mod course;
 mod courses;
@@ -45,7 +45,8 @@ struct CoursesModule {
 #[wasm_split(courses, fallible)]
 fn courses_module() -> Result<CoursesModule, SplitLoaderError> {
     Ok(CoursesModule {
-        // The lecture has no branch of its own in `app::screen`, because every embedded figure downloads that.
+        // The lecture has no branch of its own in `app::screen`, because every embedded figure
+        // downloads that.
         page: |link, bad| match link.slug.as_str() {
             writing::SLUG => view! { <LectureScreen /> }.into_any(),
             _ => view! { <CoursesPage link bad /> }.into_any(),

@@ -17,8 +17,9 @@ use leptos::prelude::*;
 
 #[component]
 pub fn Paths(all: &'static Courses<'static>) -> impl IntoView {
-    let picture =
-        |file: &str| tag("img").class("thumbnail").attr("loading", "lazy").attr("data-src", file).attr("alt", "");
+    let picture = |file: &str| {
+        tag("img").class("thumbnail").attr("loading", "lazy").attr("data-src", file).attr("alt", "")
+    };
     markup(paths(&all.ours, &read_progress(), picture), |root| {
         site::load_pictures(root);
         bind_links(root, all);
@@ -34,7 +35,8 @@ fn bind_links(root: &Bound, all: &Courses) {
                 None => read_progress().next_in(&ours.course),
             };
             if let Some(item) = item {
-                CourseLesson::new(item, &ours.course, &course::fragment_of_ours(ours.name)).bind(&link);
+                CourseLesson::new(item, &ours.course, &course::fragment_of_ours(ours.name))
+                    .bind(&link);
             }
         }
     }
@@ -71,7 +73,8 @@ enum Next {
 }
 
 impl Next {
-    /// Continues the reader's own course. Without one, it continues our first, if they have read any of it.
+    /// Continues the reader's own course. Without one, it continues our first, if they have read
+    /// any of it.
     fn of(all: &Courses, progress: &Progress) -> Option<Next> {
         let (label, fragment) = match &progress.course {
             Some((_, fragment)) => ("Continue your course", fragment.clone()),
@@ -92,9 +95,12 @@ impl Next {
 fn ContinueButton(next: Next) -> impl IntoView {
     let arrow = view! { <Icon path=ARROW /> };
     match next {
-        Next::Lesson { to, label } => view! { <LessonLink to class="go-on">{label} {arrow}</LessonLink> }.into_any(),
+        Next::Lesson { to, label } => {
+            view! { <LessonLink to class="go-on">{label} {arrow}</LessonLink> }.into_any()
+        }
         Next::AnotherCourse => {
-            view! { <a href=OVERVIEW class="go-on">"Choose your next course" {arrow}</a> }.into_any()
+            view! { <a href=OVERVIEW class="go-on">"Choose your next course" {arrow}</a> }
+                .into_any()
         }
     }
 }

@@ -1,4 +1,5 @@
-//! The reader's progress: where to continue, the predictions to try again, and saving and erasing it.
+//! The reader's progress: where to continue, the predictions to try again, and saving and erasing
+//! it.
 
 use crate::learning::progress::{DAY, DAYS_UNTIL_ASKED_AGAIN, Missed, Progress, Visit};
 use crate::web::dom::signal::State;
@@ -29,7 +30,10 @@ impl Offer {
 
     fn course(progress: &Progress) -> Option<Offer> {
         let (title, fragment) = progress.course.as_ref()?;
-        Some(Offer { href: fragment.clone(), label: format!("Your course: {}", link::shorten(title)) })
+        Some(Offer {
+            href: fragment.clone(),
+            label: format!("Your course: {}", link::shorten(title)),
+        })
     }
 
     fn due_predictions(progress: &Progress) -> Option<Offer> {
@@ -62,7 +66,8 @@ fn OfferLink(offer: Option<Offer>) -> impl IntoView {
 /// The ways from the page of all courses to practice and revision.
 #[component]
 pub fn PracticeLinks() -> impl IntoView {
-    let label = Offer::due_questions(&read_progress()).map_or("Practise with fresh numbers".into(), |due| due.label);
+    let label = Offer::due_questions(&read_progress())
+        .map_or("Practise with fresh numbers".into(), |due| due.label);
     view! {
         <div class="course-start">
             <a href=fragment_of(PRACTICE) class="go-on">{label}</a>
@@ -100,12 +105,15 @@ pub fn Reminder() -> impl IntoView {
 #[component]
 pub fn MissedPredictions() -> impl IntoView {
     let progress = read_progress();
-    let (due, later): (Vec<_>, Vec<_>) = progress.missed().partition(|(_, missed)| missed.due <= now());
+    let (due, later): (Vec<_>, Vec<_>) =
+        progress.missed().partition(|(_, missed)| missed.due <= now());
     if due.is_empty() && later.is_empty() {
         return view! { <div /> }.into_any();
     }
-    let about = format!("Each is asked again after {DAYS_UNTIL_ASKED_AGAIN} days, until you get it right.");
-    let rows = due.into_iter().chain(later).map(|(visit, missed)| view! { <MissedRow visit missed /> });
+    let about =
+        format!("Each is asked again after {DAYS_UNTIL_ASKED_AGAIN} days, until you get it right.");
+    let rows =
+        due.into_iter().chain(later).map(|(visit, missed)| view! { <MissedRow visit missed /> });
     view! {
         <section>
             <h2>"Predictions that you missed"</h2>
@@ -125,7 +133,11 @@ fn MissedRow<'a>(visit: &'a Visit, missed: &'a Missed) -> impl IntoView + use<> 
     let lesson = visit.lesson.clone();
     let step = missed.step;
     let set_way_back = move |_| {
-        way_back::set(Some(WayBack { lesson: lesson.clone(), step: Some(step), fragment: OVERVIEW.into() }));
+        way_back::set(Some(WayBack {
+            lesson: lesson.clone(),
+            step: Some(step),
+            fragment: OVERVIEW.into(),
+        }));
     };
     view! {
         <li>
@@ -146,10 +158,11 @@ pub fn StoredProgress() -> impl IntoView {
         exercises => format!(" and practised {}", count(exercises, "exercise")),
     };
     let place = if is_progress_kept() {
-        "Your progress is only in this browser, and nobody else sees it. Safari may erase it after seven days \
-         without a visit, and a private window does when it closes."
+        "Your progress is only in this browser, and nobody else sees it. Safari may erase it after \
+         seven days without a visit, and a private window does when it closes."
     } else {
-        "The browser’s storage is full or switched off, so your progress ends with this tab unless you save it."
+        "The browser’s storage is full or switched off, so your progress ends with this tab unless \
+         you save it."
     };
     view! {
         <section class="teachers">

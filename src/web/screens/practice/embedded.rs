@@ -1,4 +1,5 @@
-//! Practice in another site's page. It has no run that the host could play, so it only follows the host's theme.
+//! Practice in another site's page. It has no run that the host could play, so it only follows the
+//! host's theme.
 
 use crate::web::dom::browser::{self, field, object};
 use crate::web::dom::{frame, host};
@@ -11,13 +12,15 @@ pub fn serve_host(page: NodeRef<html::Div>) {
     let Some(window) = host::window().filter(|_| frame::embedded()) else { return };
     host::send_event(&window, "ready", state());
     host::report_height(page, window.clone(), || {});
-    host::listen(&window.clone(), move |message| match field(&message, "call").as_string().as_deref() {
-        Some("state") => host::send_state(&window, &message, state()),
-        Some("look") => {
-            host::take_look(&message);
-            browser::resized();
+    host::listen(&window.clone(), move |message| {
+        match field(&message, "call").as_string().as_deref() {
+            Some("state") => host::send_state(&window, &message, state()),
+            Some("look") => {
+                host::take_look(&message);
+                browser::resized();
+            }
+            _ => {}
         }
-        _ => {}
     });
 }
 

@@ -79,9 +79,11 @@ fn named(link: &Link, bad: &[Complaint], ours: &[Exercise]) -> Result<Vec<Exerci
     }
     let known = [url::TOPICS, url::OURS, url::OWN];
     match link.parts.iter().find(|(key, _)| !known.contains(&key.as_str())) {
-        Some((key, _)) => {
-            Err(format!("it has “{}”, but practice knows only {} and seed", link::shorten(key), known.join(", ")))
-        }
+        Some((key, _)) => Err(format!(
+            "it has “{}”, but practice knows only {} and seed",
+            link::shorten(key),
+            known.join(", ")
+        )),
         None => url::named(link, ours),
     }
 }
@@ -91,16 +93,21 @@ fn round_of(link: &Link, named: &[Exercise], ours: &[Exercise]) -> Round {
     let pool = if named.is_empty() { ours } else { named };
     round::resumed(link, pool).unwrap_or_else(|| {
         let progress = read_progress();
-        let chosen = if named.is_empty() { worth_asking(ours, &progress, now()) } else { named.to_vec() };
+        let chosen =
+            if named.is_empty() { worth_asking(ours, &progress, now()) } else { named.to_vec() };
         Round::plan(chosen, &progress, now(), link.seed.unwrap_or_else(fresh_seed))
     })
 }
 
-/// One exercise, whose address follows its seed. The reader may know this variant, so it leaves their progress alone.
+/// One exercise, whose address follows its seed. The reader may know this variant, so it leaves
+/// their progress alone.
 #[component]
 fn SingleExercise(exercise: Exercise, seed: u64) -> impl IntoView {
     let seed = State::new(seed);
-    let next = Next { label: Signal::stored(ANOTHER), go: Callback::new(move |()| _ = seed.set(fresh_seed())) };
+    let next = Next {
+        label: Signal::stored(ANOTHER),
+        go: Callback::new(move |()| _ = seed.set(fresh_seed())),
+    };
     let ask = move |seed| {
         browser::replace_fragment(&link::write(&url::of_variant(&exercise, seed)));
         let turn = Turn { exercise: exercise.clone(), seed, reply: None };

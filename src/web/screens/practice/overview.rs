@@ -17,7 +17,8 @@ use leptos::prelude::*;
 use practice::Exercise;
 use practice::url::{EXAM, PRACTICE, REVISE, with_topics};
 
-const HOW_IT_WORKS: &str = "Each question has new numbers every time, and the real algorithm works out the answer.";
+const HOW_IT_WORKS: &str =
+    "Each question has new numbers every time, and the real algorithm works out the answer.";
 
 #[component]
 pub fn StartPage(
@@ -64,8 +65,9 @@ pub fn Results(round: Round, ours: &'static [Exercise]) -> impl IntoView {
     let next_review = if frame::embedded() { None } else { when_due(ours, &progress) };
     let was_asked = |slug: &&str| round.turns.iter().any(|turn| turn.exercise.topic == *slug);
     let practised = Vec::from_iter(CARDS.iter().map(|card| card.slug).filter(was_asked));
-    let rows =
-        results.into_iter().map(|(exercise, is_right)| view! { <ResultRow exercise=exercise.clone() is_right /> });
+    let rows = results
+        .into_iter()
+        .map(|(exercise, is_right)| view! { <ResultRow exercise=exercise.clone() is_right /> });
     view! {
         <div class="practice-overview">
             <h1 tabindex="-1" data-landing="">{title}</h1>
@@ -78,7 +80,8 @@ pub fn Results(round: Round, ours: &'static [Exercise]) -> impl IntoView {
 
 #[component]
 fn ResultRow(exercise: Exercise, is_right: bool) -> impl IntoView {
-    let (class, sign, spoken) = if is_right { ("is-right", "✓", "Right") } else { ("is-wrong", "✕", "Missed") };
+    let (class, sign, spoken) =
+        if is_right { ("is-right", "✓", "Right") } else { ("is-wrong", "✕", "Missed") };
     view! {
         <li>
             <b class=class role="img" aria-label=spoken>{sign}</b>
@@ -101,7 +104,11 @@ fn Lead(next_review: Option<String>) -> impl IntoView {
 }
 
 fn when_due(ours: &[Exercise], progress: &Progress) -> Option<String> {
-    let next = ours.iter().filter_map(|exercise| progress.memory(exercise.id()?)).map(|memory| memory.due()).min()?;
+    let next = ours
+        .iter()
+        .filter_map(|exercise| progress.memory(exercise.id()?))
+        .map(|memory| memory.due())
+        .min()?;
     Some(match next.saturating_sub(now()).div_ceil(DAY) {
         0 => "Some questions are still due.".into(),
         1 => "The next questions are due within a day.".into(),
@@ -111,7 +118,11 @@ fn when_due(ours: &[Exercise], progress: &Progress) -> Option<String> {
 
 /// A link that begins a new round, even if it is the page's own address.
 #[component]
-fn RoundLink(fragment: String, #[prop(optional)] class: Option<&'static str>, children: Children) -> impl IntoView {
+fn RoundLink(
+    fragment: String,
+    #[prop(optional)] class: Option<&'static str>,
+    children: Children,
+) -> impl IntoView {
     let href = fragment.clone();
     let begin = move |event: ev::MouseEvent| {
         if browser::fragment() == fragment {
@@ -138,19 +149,30 @@ fn MorePractice(
         }
         .into_any();
     }
-    let topics = Vec::from_iter(CARDS.iter().filter(|card| ours.iter().any(|exercise| exercise.topic == card.slug)));
+    let topics = Vec::from_iter(
+        CARDS.iter().filter(|card| ours.iter().any(|exercise| exercise.topic == card.slug)),
+    );
     let (fragment, label) = if worth_asking(ours, &progress, now()).is_empty() {
-        (with_topics(PRACTICE, &Vec::from_iter(topics.iter().map(|topic| topic.slug))), "A mixed round")
+        (
+            with_topics(PRACTICE, &Vec::from_iter(topics.iter().map(|topic| topic.slug))),
+            "A mixed round",
+        )
     } else {
         (["#/", PRACTICE].concat(), "Keep practising")
     };
-    let revision = if practised.is_empty() { ["#/", REVISE].concat() } else { with_topics(REVISE, &practised) };
+    let revision = if practised.is_empty() {
+        ["#/", REVISE].concat()
+    } else {
+        with_topics(REVISE, &practised)
+    };
     let kept = if is_progress_kept() {
         "Your answers are kept in this browser only."
     } else {
         "This browser stores nothing, so your answers last only until you reload."
     };
-    let links = topics.into_iter().map(|card| view! { <TopicLink card about=about_topic(card, ours, &progress) /> });
+    let links = topics
+        .into_iter()
+        .map(|card| view! { <TopicLink card about=about_topic(card, ours, &progress) /> });
     view! {
         <div class="exercise-ways">
             <RoundLink class="read-on" fragment>{label}</RoundLink>
@@ -177,7 +199,11 @@ fn TopicLink(card: &'static Card, about: String) -> impl IntoView {
 
 fn about_topic(card: &Card, ours: &[Exercise], progress: &Progress) -> String {
     let exercises = Vec::from_iter(ours.iter().filter(|exercise| exercise.topic == card.slug));
-    let due = exercises.iter().filter_map(|it| progress.memory(it.id()?)).filter(|memory| memory.is_due(now())).count();
+    let due = exercises
+        .iter()
+        .filter_map(|it| progress.memory(it.id()?))
+        .filter(|memory| memory.is_due(now()))
+        .count();
     let questions = count(exercises.len(), "question");
     if due > 0 { format!("{questions}, {due} due") } else { questions }
 }

@@ -1,5 +1,6 @@
-//! A round on the page. The tab keeps it, so that it outlasts a reload and a look at the article. A finished round
-//! stays with its history entry, so that Back shows the results, and a link to the same URL begins a new round.
+//! A round on the page. The tab keeps it, so that it outlasts a reload and a look at the article. A
+//! finished round stays with its history entry, so that Back shows the results, and a link to the
+//! same URL begins a new round.
 
 use super::overview::Results;
 use super::turn::{InRound, TurnView};
@@ -47,11 +48,19 @@ pub fn RoundPage(link: Link, round: Round, ours: &'static [Exercise]) -> impl In
             Store::Tab.set(&stored, &round.get().write());
         }
     });
-    let label = Memo::new(move |_| if round.get().is_at_last() { "See how it went" } else { "Next question" });
-    let next = Next { label: label.into(), go: Callback::new(move |()| change(round, |round| round.place += 1)) };
+    let label =
+        Memo::new(
+            move |_| if round.get().is_at_last() { "See how it went" } else { "Next question" },
+        );
+    let next = Next {
+        label: label.into(),
+        go: Callback::new(move |()| change(round, |round| round.place += 1)),
+    };
     let in_round = InRound {
         on_reply: Callback::new(move |reply| record(round, reply)),
-        ask_another: Callback::new(move |()| change(round, |round| round.ask_another(fresh_seed()))),
+        ask_another: Callback::new(move |()| {
+            change(round, |round| round.ask_another(fresh_seed()))
+        }),
         returns: Memo::new(move |_| round.get().returns()),
     };
     let place = Memo::new(move |_| round.get().place);
@@ -91,15 +100,17 @@ fn record(round: State<Round>, reply: Reply) {
 
 #[component]
 fn Marks(round: State<Round>) -> impl IntoView {
-    let replies = Memo::new(move |_| Vec::from_iter(round.get().turns.iter().map(|turn| turn.reply)));
+    let replies =
+        Memo::new(move |_| Vec::from_iter(round.get().turns.iter().map(|turn| turn.reply)));
     let place = Memo::new(move |_| round.get().place);
     let total = move || replies.with(Vec::len);
     let is_open = move || place.get() < total();
-    let class_of = move |index: usize| match replies.with(|replies| replies.get(index).copied().flatten()) {
-        Some(reply) if reply.is_right => "is-right",
-        Some(_) => "is-wrong",
-        None => "",
-    };
+    let class_of =
+        move |index: usize| match replies.with(|replies| replies.get(index).copied().flatten()) {
+            Some(reply) if reply.is_right => "is-right",
+            Some(_) => "is-wrong",
+            None => "",
+        };
     view! {
         <div class="round-marks">
             <For each=move || 0..total() key=|index| *index let:index>

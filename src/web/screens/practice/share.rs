@@ -63,7 +63,11 @@ fn CopyField(label: &'static str, text: String) -> impl IntoView {
     let copy = move |_| {
         let text = text.clone();
         tasks.spawn(async move {
-            status.set(if browser::copy(text).await { "Copied." } else { "The browser did not allow copying." });
+            status.set(if browser::copy(text).await {
+                "Copied."
+            } else {
+                "The browser did not allow copying."
+            });
         });
     };
     view! {

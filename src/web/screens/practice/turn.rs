@@ -24,7 +24,11 @@ pub struct InRound {
 }
 
 #[component]
-pub fn TurnView(turn: Turn, next: Next, #[prop(optional)] in_round: Option<InRound>) -> impl IntoView {
+pub fn TurnView(
+    turn: Turn,
+    next: Next,
+    #[prop(optional)] in_round: Option<InRound>,
+) -> impl IntoView {
     let content = match topics::find(&turn.exercise.topic) {
         Some(topic) => view! {
             <div class="contents">
@@ -46,7 +50,12 @@ pub fn TurnView(turn: Turn, next: Next, #[prop(optional)] in_round: Option<InRou
 }
 
 #[component]
-fn LoadedTurn(turn: Turn, entry: &'static Entry, next: Next, in_round: Option<InRound>) -> impl IntoView {
+fn LoadedTurn(
+    turn: Turn,
+    entry: &'static Entry,
+    next: Next,
+    in_round: Option<InRound>,
+) -> impl IntoView {
     let Turn { exercise, seed, reply } = turn;
     let question = match exercise.variant(entry, seed) {
         Ok(variant) => Arc::new(Question { exercise, entry, variant }),
@@ -58,7 +67,10 @@ fn LoadedTurn(turn: Turn, entry: &'static Entry, next: Next, in_round: Option<In
     let judged = question.clone();
     let on_answer = Callback::new(move |answer: Option<Answer>| {
         if let Some(round) = in_round {
-            round.on_reply.run(Reply { answer, is_right: answer.is_some_and(|answer| judged.variant.accepts(answer)) });
+            round.on_reply.run(Reply {
+                answer,
+                is_right: answer.is_some_and(|answer| judged.variant.accepts(answer)),
+            });
         }
     });
     view! {
@@ -92,7 +104,8 @@ fn Links(exercise: Exercise, seed: u64, in_round: Option<InRound>) -> impl IntoV
 #[component]
 pub fn ReadAgain(exercise: Exercise) -> impl IntoView {
     let (lesson, step) = exercise.taught_in.as_ref()?;
-    let fragment = ["#", &address::id(&exercise.topic, &address::step_name(lesson, *step))].concat();
+    let fragment =
+        ["#", &address::id(&exercise.topic, &address::step_name(lesson, *step))].concat();
     Some(view! { <SiteLink class="exercise-link" fragment>"Read this again"</SiteLink> })
 }
 

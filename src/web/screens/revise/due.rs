@@ -21,10 +21,15 @@ pub fn DueCard<'a>(sheet: &'a Sheet<'a>, progress: &'a Progress) -> impl IntoVie
     let all = sheet.exercises();
     let Standing { due, not_asked, next_due, .. } = Standing::of(&all, progress, now());
     let content = if !due.is_empty() {
-        let title = count(due.len(), "question") + if due.len() == 1 { " is due" } else { " are due" };
+        let title =
+            count(due.len(), "question") + if due.len() == 1 { " is due" } else { " are due" };
         view! { <NextRound title sheet waiting=due /> }.into_any()
     } else if !not_asked.is_empty() {
-        let title = if next_due.is_some() { count(not_asked.len(), "new question") } else { "Test yourself".into() };
+        let title = if next_due.is_some() {
+            count(not_asked.len(), "new question")
+        } else {
+            "Test yourself".into()
+        };
         view! { <NextRound title sheet waiting=not_asked /> }.into_any()
     } else if let Some(next) = next_due {
         view! {
@@ -45,10 +50,16 @@ pub fn DueCard<'a>(sheet: &'a Sheet<'a>, progress: &'a Progress) -> impl IntoVie
 }
 
 #[component]
-fn NextRound<'a>(title: String, sheet: &'a Sheet<'a>, waiting: Vec<&'a Exercise>) -> impl IntoView + use<> {
+fn NextRound<'a>(
+    title: String,
+    sheet: &'a Sheet<'a>,
+    waiting: Vec<&'a Exercise>,
+) -> impl IntoView + use<> {
     let round = &waiting[..waiting.len().min(QUESTIONS)];
     let is_asked = |group: &&Group| round.iter().any(|it| group.exercises.contains(it));
-    let topics = Vec::from_iter(sheet.groups.iter().filter(is_asked).map(|group| ["“", &group.title, "”"].concat()));
+    let topics = Vec::from_iter(
+        sheet.groups.iter().filter(is_asked).map(|group| ["“", &group.title, "”"].concat()),
+    );
     let topics = if topics.len() > 2 { count(topics.len(), "topic") } else { listed(&topics) };
     let label = match waiting.len() {
         1 => "Practise it".into(),

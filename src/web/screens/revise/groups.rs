@@ -82,9 +82,12 @@ fn GroupRow<'a>(group: &'a Group<'a>, progress: &'a Progress) -> impl IntoView +
 #[component]
 fn Meter<'a>(group: &'a Group<'a>, progress: &'a Progress) -> impl IntoView + use<> {
     let standing = Standing::of(&group.exercises, progress, now());
-    let each = Vec::from_iter(group.exercises.iter().map(|it| Standing::of(&[it], progress, now()).firmness));
+    let each = Vec::from_iter(
+        group.exercises.iter().map(|it| Standing::of(&[it], progress, now()).firmness),
+    );
     let of_kind = |kind| each.iter().copied().filter(move |it| *it == kind);
-    let firm_lines = group.lines.iter().filter(|line| firmness(line, progress) == Firmness::Firm).count();
+    let firm_lines =
+        group.lines.iter().filter(|line| firmness(line, progress) == Firmness::Firm).count();
     let verdict = match standing.firmness {
         Firmness::NoExercise => return view! { <p>"No exercises yet"</p> }.into_any(),
         Firmness::NotAsked => "Not asked yet",
@@ -93,7 +96,8 @@ fn Meter<'a>(group: &'a Group<'a>, progress: &'a Progress) -> impl IntoView + us
         Firmness::Begun => "Begun",
         Firmness::Due => "Needs practice",
     };
-    let pieces = IN_ORDER.into_iter().flat_map(of_kind).map(|kind| view! { <i data-firmness=name(kind) /> });
+    let pieces =
+        IN_ORDER.into_iter().flat_map(of_kind).map(|kind| view! { <i data-firmness=name(kind) /> });
     view! {
         <b>{verdict}</b>
         <div class="revise-bar">{pieces.collect_view()}</div>
@@ -103,18 +107,30 @@ fn Meter<'a>(group: &'a Group<'a>, progress: &'a Progress) -> impl IntoView + us
 }
 
 #[component]
-fn NextStep<'a>(group: &'a Group<'a>, standing: Standing<'a>, progress: &'a Progress) -> impl IntoView + use<> {
+fn NextStep<'a>(
+    group: &'a Group<'a>,
+    standing: Standing<'a>,
+    progress: &'a Progress,
+) -> impl IntoView + use<> {
     let Standing { due, not_asked, next_due, .. } = &standing;
     let label = format!("Practise {}", group.title);
     let practise = |exercises| view! { <a href=href_of(PRACTICE, exercises) aria-label=label>"Practise ›"</a> };
-    let is_opened = progress.lessons.iter().any(|visit| topic_of(&visit.lesson) == topic_of(&group.first_lesson));
+    let is_opened = progress
+        .lessons
+        .iter()
+        .any(|visit| topic_of(&visit.lesson) == topic_of(&group.first_lesson));
     match next_due {
-        Some(_) if !due.is_empty() => view! { <p>{format!("{} due · ", due.len())} {practise(due)}</p> }.into_any(),
-        Some(next) if not_asked.is_empty() => view! { <p>"Comes back " {waiting_time(*next)}</p> }.into_any(),
+        Some(_) if !due.is_empty() => {
+            view! { <p>{format!("{} due · ", due.len())} {practise(due)}</p> }.into_any()
+        }
+        Some(next) if not_asked.is_empty() => {
+            view! { <p>"Comes back " {waiting_time(*next)}</p> }.into_any()
+        }
         None if !is_opened => {
             let href = lesson_href(&group.first_lesson, 0);
             view! { <p><a href=href>"Read it first"</a> " · " {practise(not_asked)}</p> }.into_any()
         }
-        _ => view! { <p>{format!("{} new · ", not_asked.len())} {practise(not_asked)}</p> }.into_any(),
+        _ => view! { <p>{format!("{} new · ", not_asked.len())} {practise(not_asked)}</p> }
+            .into_any(),
     }
 }

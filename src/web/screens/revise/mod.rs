@@ -104,7 +104,11 @@ fn Heading<'a>(subject: &'a Subject<'a>) -> impl IntoView + use<> {
     let Subject { kicker, title, byline, sheet, .. } = subject;
     let size = match sheet.groups.len() {
         0 => "These lessons have no section “What to remember”.".into(),
-        topics => format!("{}, and {} to remember.", count(topics, "topic"), count(sheet.lines().count(), "thing")),
+        topics => format!(
+            "{}, and {} to remember.",
+            count(topics, "topic"),
+            count(sheet.lines().count(), "thing")
+        ),
     };
     view! {
         <p class="kicker">{kicker.clone()}</p>
@@ -136,8 +140,10 @@ fn SubjectMenu(library: Library<'static>, courses: &'static Courses<'static>) ->
     let courses = courses.ours.iter().map(|ours| {
         view! { <a href=course::revision(&course::fragment_of_ours(ours.name))>{ours.course.title.as_str()}</a> }
     });
-    let topics =
-        library.topics.iter().map(|topic| view! { <a href=with_topics(REVISE, &[topic.slug])>{topic.title}</a> });
+    let topics = library
+        .topics
+        .iter()
+        .map(|topic| view! { <a href=with_topics(REVISE, &[topic.slug])>{topic.title}</a> });
     view! {
         <details class="menu" node_ref=menu>
             <summary><Icon path=CHEVRON /> "Revise something else"</summary>

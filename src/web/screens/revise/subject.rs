@@ -19,8 +19,14 @@ pub struct Subject<'a> {
 }
 
 impl<'a> Subject<'a> {
-    /// A link that names nothing that exists gets the reader's course, or else the topics with exercises.
-    pub fn of(link: &Link, library: Library<'a>, courses: &Courses, progress: &Progress) -> Subject<'a> {
+    /// A link that names nothing that exists gets the reader's course, or else the topics with
+    /// exercises.
+    pub fn of(
+        link: &Link,
+        library: Library<'a>,
+        courses: &Courses,
+        progress: &Progress,
+    ) -> Subject<'a> {
         let mut problems = Vec::new();
         let named = match courses.in_link(link) {
             Some(Ok(course)) => Some(Subject::of_course(&course, link, library)),
@@ -47,14 +53,20 @@ impl<'a> Subject<'a> {
     fn of_course(course: &Course, link: &Link, library: Library<'a>) -> Subject<'a> {
         let all = &course.sections[..];
         let wanted = values(link, SECTIONS_KEY).last();
-        let first = wanted.and_then(|number| all.get(..number.parse().ok().filter(|number| *number > 0)?));
+        let first =
+            wanted.and_then(|number| all.get(..number.parse().ok().filter(|number| *number > 0)?));
         let mut sheet = library.of_sections(first.unwrap_or(all));
         if wanted.is_some() && first.is_none() {
-            sheet.problems.push(format!("“{SECTIONS_KEY}” must be from 1 to {}. This is the whole course.", all.len()));
+            sheet.problems.push(format!(
+                "“{SECTIONS_KEY}” must be from 1 to {}. This is the whole course.",
+                all.len()
+            ));
         }
         let last = first.and_then(<[_]>::last);
         Subject {
-            kicker: last.map_or("Revise a course".into(), |section| format!("Revise up to {}", section.title)),
+            kicker: last.map_or("Revise a course".into(), |section| {
+                format!("Revise up to {}", section.title)
+            }),
             title: course.title.clone(),
             byline: values(link, TEXT_KEY).next().map(|_| course.byline()),
             link: Link { slug: REVISE.into(), ..link.clone() },
@@ -79,7 +91,11 @@ fn values<'a>(link: &'a Link, key: &'a str) -> impl Iterator<Item = &'a str> {
 }
 
 fn topics_in(link: &Link) -> Vec<&str> {
-    values(link, TOPICS).flat_map(|list| list.split(',')).map(str::trim).filter(|slug| !slug.is_empty()).collect()
+    values(link, TOPICS)
+        .flat_map(|list| list.split(','))
+        .map(str::trim)
+        .filter(|slug| !slug.is_empty())
+        .collect()
 }
 
 fn unused_parts(link: &Link) -> impl Iterator<Item = String> {
@@ -87,6 +103,9 @@ fn unused_parts(link: &Link) -> impl Iterator<Item = String> {
     let is_course = keys().any(|key| key == NAME_KEY || key == TEXT_KEY);
     let used: &[&str] = if is_course { &[NAME_KEY, TEXT_KEY, SECTIONS_KEY] } else { &[TOPICS] };
     keys().filter(|key| !used.contains(key)).map(|key| {
-        format!("“{}” in the address is ignored. Name either “{TOPICS}” or a “{NAME_KEY}”.", link::shorten(key))
+        format!(
+            "“{}” in the address is ignored. Name either “{TOPICS}” or a “{NAME_KEY}”.",
+            link::shorten(key)
+        )
     })
 }

@@ -1,5 +1,5 @@
-//! Runs the steps of the draft while the author writes: for the figures that the form offers, and for the mistakes that
-//! only a run can show.
+//! Runs the steps of the draft while the author writes: for the figures that the form offers, and
+//! for the mistakes that only a run can show.
 
 use super::desk::{Desk, use_desk};
 use crate::learning::writing::Writing;
@@ -94,7 +94,9 @@ async fn faults_of_step(step: &DraftStep, known_run: Option<Rc<StepRun>>) -> Opt
 pub async fn faults_of(steps: &[DraftStep]) -> Vec<LineError> {
     let mut all = Vec::new();
     for step in steps {
-        all.extend(faults_of_step(step, None).await.into_iter().flatten().map(|why| (step.line, why)));
+        all.extend(
+            faults_of_step(step, None).await.into_iter().flatten().map(|why| (step.line, why)),
+        );
         TimeoutFuture::new(0).await;
     }
     all
@@ -134,7 +136,8 @@ impl Checker {
             self.desk.load_topic(&selected.topic).await;
             pause(0).await?;
         }
-        let selected = self.desk.with_untracked(Writing::step).filter(|_| self.wanted == Wanted::FaultsAndRun);
+        let selected =
+            self.desk.with_untracked(Writing::step).filter(|_| self.wanted == Wanted::FaultsAndRun);
         if let Some(step) = selected.as_ref().filter(|step| self.cached_run(step).is_none())
             && let Some(run) = run_of(step).await
         {
@@ -143,7 +146,9 @@ impl Checker {
             self.ready.set(run_key(step));
         }
         pause(CALM_MS).await?;
-        self.known.update_value(|known| known.0.retain(|key, _| steps.iter().any(|step| step_key(step) == *key)));
+        self.known.update_value(|known| {
+            known.0.retain(|key, _| steps.iter().any(|step| step_key(step) == *key))
+        });
         for step in steps.iter().take(explainer::lesson::own::MOST_STEPS) {
             if self.known.with_value(|known| known.0.contains_key(&step_key(step))) {
                 continue;
@@ -173,9 +178,13 @@ impl Checker {
     pub fn faults(self) -> Vec<LineError> {
         self.checked.track();
         self.desk.with(|writing| {
-            let mut all = if writing.is_empty() { Vec::new() } else { writing.faults(&topics::slugs()) };
+            let mut all =
+                if writing.is_empty() { Vec::new() } else { writing.faults(&topics::slugs()) };
             for step in writing.steps() {
-                let known = self.known.with_value(|known| known.0.get(&step_key(step)).cloned()).unwrap_or_default();
+                let known = self
+                    .known
+                    .with_value(|known| known.0.get(&step_key(step)).cloned())
+                    .unwrap_or_default();
                 let place = all.partition_point(|(line, _)| *line <= step.line);
                 all.splice(place..place, known.into_iter().map(|why| (step.line, why)));
             }

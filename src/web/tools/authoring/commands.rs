@@ -15,7 +15,8 @@ use explainer::lesson::{self, authoring, own};
 use explainer::words::count;
 use leptos::prelude::untrack;
 
-const NOT_SAVED: &str = " The browser’s storage is full or switched off: open the lecture, and download it.";
+const NOT_SAVED: &str =
+    " The browser’s storage is full or switched off: open the lecture, and download it.";
 
 pub fn run(task: Task) {
     let desk = use_desk();
@@ -89,7 +90,10 @@ pub fn add_lectures(desk: Desk, lectures: Vec<Lecture>) {
     let status = match in_file - added {
         0 => format!("Added {}.", count(added, "lecture")),
         known => {
-            format!("Added {}. This browser already had {known} of the file’s {in_file}.", count(added, "lecture"))
+            format!(
+                "Added {}. This browser already had {known} of the file’s {in_file}.",
+                count(added, "lecture")
+            )
         }
     };
     show_lecture_page();
@@ -117,7 +121,10 @@ pub fn tell_author(page: PageContext, message: &str) {
 pub fn step_on_screen(page: PageContext) -> Option<DraftStep> {
     page.update(|state| state.pause());
     if let Some(what) = page.with_untracked(|state| state.run().data_missing_from_link()) {
-        tell_author(page, &format!("a slide has its data in its link, and this is too large for one: {what}"));
+        tell_author(
+            page,
+            &format!("a slide has its data in its link, and this is too large for one: {what}"),
+        );
         return None;
     }
     if page.is_comparing() {
@@ -150,7 +157,8 @@ fn add(desk: Desk, steps: Vec<DraftStep>) {
         Ok(added) => {
             // The page names no lecture, and the teacher may have many.
             let title = desk.with_untracked(|writing| link::shorten(writing.title()));
-            let warning = if untrack(|| desk.keeping()) == Keeping::ThisTab { NOT_SAVED } else { "" };
+            let warning =
+                if untrack(|| desk.keeping()) == Keeping::ThisTab { NOT_SAVED } else { "" };
             receipt::show(desk, format!("{} of “{title}”.{warning}", added.trim_end_matches('.')));
         }
         Err(refusal) => notice::announce(&refusal),
@@ -174,9 +182,12 @@ pub fn not_added(why: &str) -> String {
 
 /// Opens the form of the selected slide's run, beside its last picture.
 pub fn change_simulation(desk: Desk) {
-    if let Some(step) = desk.with_untracked(Writing::step).filter(|step| topics::find(&step.topic).is_some()) {
+    if let Some(step) =
+        desk.with_untracked(Writing::step).filter(|step| topics::find(&step.topic).is_some())
+    {
         let link = step.link();
-        let link = link::Link { at: link.at.max(Some(step.until)), play: false, versus: None, ..link };
+        let link =
+            link::Link { at: link.at.max(Some(step.until)), play: false, versus: None, ..link };
         notice::dismiss();
         go_and(&link::write(&link), Some(Arrival::Write));
     }

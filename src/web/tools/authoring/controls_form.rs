@@ -1,4 +1,5 @@
-//! The part of a step's form that gives the reader controls and a task. The checker runs the task's solution.
+//! The part of a step's form that gives the reader controls and a task. The checker runs the task's
+//! solution.
 
 use super::desk::{NewField, use_desk};
 use super::fields::{Options, TextArea, TextField, focused_if_new, named_readouts};
@@ -31,16 +32,27 @@ pub fn ControlsForm(run: Rc<StepRun>, step: DraftStep) -> impl IntoView {
     }
 }
 
-/// The settings that matter in this run, and the actions that are possible at its end, as `(target, label)`.
+/// The settings that matter in this run, and the actions that are possible at its end, as
+/// `(target, label)`.
 fn possible_controls(run: &StepRun) -> Vec<(String, String)> {
     let player = &run.player;
     let setting = |(_, spec): (usize, &SettingSpec)| match spec.kind {
-        Kind::Number { min, max, log: false, .. } => (format!("{}={min}..{max}", spec.key), spec.label.to_string()),
+        Kind::Number { min, max, log: false, .. } => {
+            (format!("{}={min}..{max}", spec.key), spec.label.to_string())
+        }
         _ => (spec.key.to_string(), spec.label.to_string()),
     };
-    let settings = player.schema().iter().enumerate().filter(|(index, _)| player.setting_matters(*index)).map(setting);
+    let settings = player
+        .schema()
+        .iter()
+        .enumerate()
+        .filter(|(index, _)| player.setting_matters(*index))
+        .map(setting);
     let actions = player.action_buttons().into_iter().map(|offer| (offer.act, offer.label));
-    settings.chain(actions).chain([(Control::HANDLES.into(), "Press a thing in the picture".into())]).collect()
+    settings
+        .chain(actions)
+        .chain([(Control::HANDLES.into(), "Press a thing in the picture".into())])
+        .collect()
 }
 
 #[component]
@@ -50,8 +62,11 @@ fn AddControl(options: Vec<(String, String)>) -> impl IntoView {
     let choose = move |event| _ = chosen.set(event_target_value(&event));
     let controls = options.clone();
     let add = move |_| {
-        let control = controls.iter().find(|(target, _)| *target == chosen.get_untracked()).cloned();
-        desk.edit_step(|step| step.controls.extend(control.map(|(target, label)| Control { target, label })));
+        let control =
+            controls.iter().find(|(target, _)| *target == chosen.get_untracked()).cloned();
+        desk.edit_step(|step| {
+            step.controls.extend(control.map(|(target, label)| Control { target, label }))
+        });
     };
     view! {
         <div class="pair even">
@@ -67,7 +82,9 @@ fn AddControl(options: Vec<(String, String)>) -> impl IntoView {
 fn ControlRow(index: usize, control: Control) -> impl IntoView {
     let desk = use_desk();
     let setter = |name, set: fn(&mut Control, String)| {
-        desk.step_setter(name, move |step, text| step.controls.get_mut(index).map_or((), |control| set(control, text)))
+        desk.step_setter(name, move |step, text| {
+            step.controls.get_mut(index).map_or((), |control| set(control, text))
+        })
     };
     let set_target = setter("control", |control, text| control.target = text);
     let set_label = setter("label", |control, text| control.label = text);
@@ -91,7 +108,9 @@ fn ControlRow(index: usize, control: Control) -> impl IntoView {
 fn TaskForm(run: Rc<StepRun>, task: Task) -> impl IntoView {
     let desk = use_desk();
     let setter = |name, set: fn(&mut Task, String)| {
-        desk.step_setter(name, move |step, text| step.task.as_mut().map_or((), |task| set(task, text)))
+        desk.step_setter(name, move |step, text| {
+            step.task.as_mut().map_or((), |task| set(task, text))
+        })
     };
     let set_text = setter("task", |task, text| task.text = text);
     let set_goal = setter("goal", |task, text| task.goal = items(&text));
@@ -113,10 +132,14 @@ fn TaskForm(run: Rc<StepRun>, task: Task) -> impl IntoView {
 
 /// Tells the author which readouts and checks a goal can name.
 fn names_for_goal(run: &StepRun) -> String {
-    let readouts = named_readouts(run, "").into_iter().map(|it| format!("{} = {}", it.key, it.text));
+    let readouts =
+        named_readouts(run, "").into_iter().map(|it| format!("{} = {}", it.key, it.text));
     let checks = Vec::from_iter(run.player.checks().iter().map(|check| check.key)).join(", ");
-    let checks =
-        if checks.is_empty() { checks } else { format!(" Its checks, for “holds” or “fails”: {checks}.") };
+    let checks = if checks.is_empty() {
+        checks
+    } else {
+        format!(" Its checks, for “holds” or “fails”: {checks}.")
+    };
     format!("Before the reader acts, the run has {}.{checks}", Vec::from_iter(readouts).join("; "))
 }
 

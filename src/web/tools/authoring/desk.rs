@@ -79,10 +79,13 @@ impl Kept {
         self.writing.switch_to(self.stored_text());
     }
 
-    /// Takes in what another tab or the list of lectures has changed. Returns whether the open lecture differs now.
+    /// Takes in what another tab or the list of lectures has changed. Returns whether the open
+    /// lecture differs now.
     fn catch_up(&mut self) -> bool {
         // A tab that has opened no lecture itself follows the others.
-        if let Some(id) = self.library.current().filter(|id| *id != self.id && self.library.get(*id).is_some()) {
+        if let Some(id) =
+            self.library.current().filter(|id| *id != self.id && self.library.get(*id).is_some())
+        {
             self.switch_to(id);
             return true;
         }
@@ -130,7 +133,8 @@ pub fn use_desk() -> Desk {
 }
 
 impl Desk {
-    /// Makes the open lecture this tab's own, and takes other tabs' changes while the calling component is shown.
+    /// Makes the open lecture this tab's own, and takes other tabs' changes while the calling
+    /// component is shown.
     pub fn follow_storage(self) {
         self.catch_up();
         self.kept.with_value(|kept| kept.library.set_current(kept.id));
@@ -225,7 +229,9 @@ impl Desk {
         name: &'static str,
         set: impl Fn(&mut DraftStep, String) + Send + Sync + 'static,
     ) -> Callback<String> {
-        Callback::new(move |text| self.update(|writing| writing.edit_step(Some(name), |step| set(step, text))))
+        Callback::new(move |text| {
+            self.update(|writing| writing.edit_step(Some(name), |step| set(step, text)))
+        })
     }
 
     /// The field takes the keyboard focus once it is built.
@@ -250,7 +256,8 @@ impl Desk {
 
     /// Opens a text as a further lecture, unless the library has it already.
     pub fn open_text(self, text: String) {
-        let added = self.change_library(|library, now| library.add(Lecture { saved_at: now, text }));
+        let added =
+            self.change_library(|library, now| library.add(Lecture { saved_at: now, text }));
         self.open(added.unwrap_or_else(|| self.kept.read_value().library.unused_id(now())));
     }
 

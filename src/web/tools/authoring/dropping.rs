@@ -15,7 +15,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, DataTransfer, DragEvent, Event, FileList, HtmlInputElement};
 
 fn open_files(files: Option<FileList>) {
-    let files = files.iter().flat_map(|list| (0..list.length()).filter_map(|index| list.get(index)));
+    let files =
+        files.iter().flat_map(|list| (0..list.length()).filter_map(|index| list.get(index)));
     open(files.map(Picked::File).collect());
 }
 
@@ -28,14 +29,16 @@ fn open(picked: Vec<Picked>) {
 /// A browser gives access to dropped folders only during the event.
 fn open_dropped(event: DragEvent) {
     let Some(data) = dragged_files(&event) else { return };
-    let picked = |item| match browser::call_method(&item, "webkitGetAsEntry", &[]).filter(is_folder) {
+    let picked = |item| match browser::call_method(&item, "webkitGetAsEntry", &[]).filter(is_folder)
+    {
         Some(folder) => Some(Picked::Entry(folder)),
         None => browser::call_method(&item, "getAsFile", &[])?.dyn_into().ok().map(Picked::File),
     };
     open(js_sys::Array::from(&browser::field(&data, "items")).iter().filter_map(picked).collect());
 }
 
-/// Lets readers drop or paste a lesson, a course, their progress or their data anywhere on the page.
+/// Lets readers drop or paste a lesson, a course, their progress or their data anywhere on the
+/// page.
 pub fn accept_files() {
     if !frame::embedded() {
         listen(&window(), ev::dragover, |event| drop(dragged_files(&event)));
@@ -47,7 +50,8 @@ pub fn accept_files() {
 fn paste(event: ClipboardEvent) {
     let Some(data) = event.clipboard_data().filter(|_| !event.default_prevented()) else { return };
     let text = data.get_data("text").unwrap_or_default();
-    let is_too_long_for_search = target_of(&event, ".search").is_some() && text.trim().lines().nth(2).is_some();
+    let is_too_long_for_search =
+        target_of(&event, ".search").is_some() && text.trim().lines().nth(2).is_some();
     if browser::is_typing() && !is_too_long_for_search {
         return;
     }
@@ -98,9 +102,14 @@ fn open_picked(event: Event) {
 
 /// Saves a lesson or a course in a file that is named after its title.
 pub fn save_markdown(title: &str, text: &str) {
-    let words = title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+    let words =
+        title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
     let name = Vec::from_iter(words.take(8)).join("-").to_ascii_lowercase();
-    if !browser::save(&[if name.is_empty() { "my-lesson" } else { &name }, ".md"].concat(), "text/markdown", text) {
+    if !browser::save(
+        &[if name.is_empty() { "my-lesson" } else { &name }, ".md"].concat(),
+        "text/markdown",
+        text,
+    ) {
         announce("The browser did not allow the download. Copy the Markdown by hand.");
     }
 }

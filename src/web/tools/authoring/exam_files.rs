@@ -15,8 +15,8 @@ use link::Link;
 use practice::Exercise;
 use practice::url::{self, EXAM, HOMEWORK, PRACTICE};
 
-pub const UNREADABLE: &str =
-    "the browser could not read this. If it is a folder, use the button for folders under “Mark a class’s files”";
+pub const UNREADABLE: &str = "the browser could not read this. If it is a folder, use the button \
+                              for folders under “Mark a class’s files”";
 
 fn here() -> Link {
     link::parse(&browser::fragment()).0
@@ -55,7 +55,9 @@ pub async fn open_exercises(files: Vec<(String, String)>) {
 async fn tried(text: &str) -> Result<Exercise, String> {
     let with_line = |(line, why)| format!("line {line}: {why}");
     let exercise = practice::read(text).map_err(with_line)?;
-    let Ok(entry) = topics::find(&exercise.topic).ok_or_else(|| no_explainer(&exercise))?.load_whole().await else {
+    let Ok(entry) =
+        topics::find(&exercise.topic).ok_or_else(|| no_explainer(&exercise))?.load_whole().await
+    else {
         return Err(hosting::recover().await.trim_end_matches('.').into());
     };
     exercise.variant(entry, 1).map_err(with_line)?;
@@ -90,7 +92,10 @@ pub fn open_hand_ins(files: Vec<Received>) {
         _ if is_marking() && has_exercises => mark(here, files),
         _ if here.slug == EXAM && files.iter().any(|file| file.is_for(&code)) => mark(here, files),
         [Received { file, content: Err(why) }] => refuse(file, why),
-        _ => mark(homeworks(&files).pop().or(Some(here).filter(|it| it.slug == EXAM)).unwrap_or_default(), files),
+        _ => mark(
+            homeworks(&files).pop().or(Some(here).filter(|it| it.slug == EXAM)).unwrap_or_default(),
+            files,
+        ),
     }
 }
 
@@ -101,7 +106,9 @@ fn mark(homework: Link, files: Vec<Received>) {
     all.retain(|earlier| (is_adding || earlier.is_for(&code)) && !files.contains(earlier));
     all.extend(files);
     if all.len() > MOST_FILES {
-        return announce(&format!("A table holds at most {MOST_FILES} files. Save it, then erase its marks."));
+        return announce(&format!(
+            "A table holds at most {MOST_FILES} files. Save it, then erase its marks."
+        ));
     }
     homework::set_received(all);
     go_and(&Page::Marks.fragment(homework), None);
@@ -109,9 +116,14 @@ fn mark(homework: Link, files: Vec<Received>) {
 
 /// A student goes on with the answers in their file, unless this browser has later ones.
 fn resume(file: &str, work: &HandIn) {
-    let is_later = |kept: &HandIn| kept.saved_s > work.saved_s && kept.answered() > 0 && kept.replies != work.replies;
+    let is_later = |kept: &HandIn| {
+        kept.saved_s > work.saved_s && kept.answered() > 0 && kept.replies != work.replies
+    };
     if homework::stored(&work.code(), &work.name).is_some_and(|kept| is_later(&kept)) {
-        return refuse(file, "this browser has later answers for that name. Erase them to go on with the file");
+        return refuse(
+            file,
+            "this browser has later answers for that name. Erase them to go on with the file",
+        );
     }
     if homework::store(work) {
         go_and(&link::write(&Link { slug: HOMEWORK.into(), ..work.homework.clone() }), None)

@@ -1,5 +1,5 @@
-//! The labelled fields of the lesson editor. Their text is set once, so that the caret stays where it is while the
-//! author types.
+//! The labelled fields of the lesson editor. Their text is set once, so that the caret stays where
+//! it is while the author types.
 
 use super::desk::{NewField, use_desk};
 use crate::web::dom::owned::Timer;
@@ -85,7 +85,9 @@ pub fn Options(options: Vec<(String, String)>, #[prop(into)] chosen: String) -> 
 }
 
 /// A `NodeRef` whose element takes the keyboard focus if the author has just added this field.
-pub fn focused_if_new<E: ElementType<Output: JsCast + Clone> + 'static>(field: NewField) -> NodeRef<E> {
+pub fn focused_if_new<E: ElementType<Output: JsCast + Clone> + 'static>(
+    field: NewField,
+) -> NodeRef<E> {
     let desk = use_desk();
     let node_ref = NodeRef::<E>::new();
     Timer::new().start(0, move || {
@@ -106,12 +108,15 @@ pub fn focused_if_new<E: ElementType<Output: JsCast + Clone> + 'static>(field: N
 /// The readouts that have a value at the end of the step, and that the page names.
 pub fn named_readouts(run: &StepRun, also: &str) -> Vec<Readout> {
     let mut all = run.player.readouts();
-    all.retain(|readout| readout.value.is_some() && !readout.label.is_empty() || readout.key == also);
+    all.retain(|readout| {
+        readout.value.is_some() && !readout.label.is_empty() || readout.key == also
+    });
     all
 }
 
 /// A readout as an option of a list: its key, and its value with what it measures.
 pub fn readout_option(readout: &Readout) -> (String, String) {
-    let label = readout.label.split(';').next().filter(|label| !label.is_empty()).unwrap_or(readout.key);
+    let label =
+        readout.label.split(';').next().filter(|label| !label.is_empty()).unwrap_or(readout.key);
     (readout.key.into(), format!("{} {}", prose::with_unit(readout), link::shorten(label)))
 }

@@ -1,4 +1,5 @@
-//! Opens the lessons, courses, progress, exercises and hand-ins that a reader has dropped, picked or pasted.
+//! Opens the lessons, courses, progress, exercises and hand-ins that a reader has dropped, picked
+//! or pasted.
 
 use super::desk::use_desk;
 use super::folders::{self, Listed, Picked};
@@ -21,7 +22,11 @@ pub fn refuse(name: &str, why: &str) {
     let name = if name.is_empty() { "The pasted text".into() } else { link::shorten(name) };
     let message = format!("{name}: {why}.");
     // A dialog covers the page's messages.
-    if browser::exists("dialog[open] .library") { use_desk().set_listing(Some(message)) } else { announce(&message) }
+    if browser::exists("dialog[open] .library") {
+        use_desk().set_listing(Some(message))
+    } else {
+        announce(&message)
+    }
 }
 
 pub fn open_files(picked: Vec<Picked>) {
@@ -77,12 +82,17 @@ async fn text_of(file: &gloo_file::File) -> Result<String, &'static str> {
     if file.size() > files::MOST_BYTES as u64 {
         return Err("this is too large for a lesson. Drop logs and tables one at a time");
     }
-    files::text_of(&gloo_file::futures::read_as_bytes(file).await.map_err(|_| "the file could not be read")?)
+    files::text_of(
+        &gloo_file::futures::read_as_bytes(file).await.map_err(|_| "the file could not be read")?,
+    )
 }
 
 pub fn open_text(text: String) {
     if is_hand_in("", &text) {
-        return exam_files::open_hand_ins(vec![Received::new("The pasted text", Ok(text.as_bytes()))]);
+        return exam_files::open_hand_ins(vec![Received::new(
+            "The pasted text",
+            Ok(text.as_bytes()),
+        )]);
     }
     if files::is_for_learning("", &text) {
         open(vec![(String::new(), text)])
@@ -97,10 +107,14 @@ fn open(texts: Vec<(String, String)>) {
     match files::recognise(texts) {
         Ok(Opened::Lesson(text)) => leptos::task::spawn_local(open_lesson(text)),
         Ok(Opened::Lectures(lectures)) => commands::add_lectures(use_desk(), lectures),
-        Ok(Opened::Exercises(files)) => leptos::task::spawn_local(exam_files::open_exercises(files)),
+        Ok(Opened::Exercises(files)) => {
+            leptos::task::spawn_local(exam_files::open_exercises(files))
+        }
         Ok(Opened::Course(text)) => go_and(&course::fragment_of_own(&text), None),
         Ok(Opened::Progress(text)) => match Progress::read(&text) {
-            (_, Some((line, why))) => refuse(&name, &format!("line {line}: {why}. Nothing was changed")),
+            (_, Some((line, why))) => {
+                refuse(&name, &format!("line {line}: {why}. Nothing was changed"))
+            }
             (opened, None) => {
                 change_progress(|progress| progress.merge(opened));
                 go_and(&["#/", course::SLUG].concat(), None);
@@ -110,16 +124,26 @@ fn open(texts: Vec<(String, String)>) {
     }
 }
 
-/// A lesson without mistakes plays. One with a mistake, or one that is opened while the author writes, opens in the editor.
+/// A lesson without mistakes plays. One with a mistake, or one that is opened while the author
+/// writes, opens in the editor.
 async fn open_lesson(mut text: String) {
-    // The files of our own lessons name no explainer. They fit the one that is open, if their runs do.
+    // The files of our own lessons name no explainer. They fit the one that is open, if their runs
+    // do.
     let here = link::parse(&browser::fragment()).0.slug;
-    if let (Err(_), Some(_), Ok(draft)) = (lesson::parse(&text, ""), topics::find(&here), lesson::parse(&text, &here)) {
+    if let (Err(_), Some(_), Ok(draft)) =
+        (lesson::parse(&text, ""), topics::find(&here), lesson::parse(&text, &here))
+    {
         text = lesson::write(&draft);
     }
     let is_playable = match own::read(&text, "", &topics::slugs()) {
-        Ok(draft) if !browser::exists(".lecture, .writing") => checker::faults_of(&draft.steps).await.is_empty(),
+        Ok(draft) if !browser::exists(".lecture, .writing") => {
+            checker::faults_of(&draft.steps).await.is_empty()
+        }
         _ => false,
     };
-    if is_playable { go_and(&link::write(&own::link(&text, 0)), None) } else { commands::run(Task::Edit(text)) }
+    if is_playable {
+        go_and(&link::write(&own::link(&text, 0)), None)
+    } else {
+        commands::run(Task::Edit(text))
+    }
 }

@@ -41,7 +41,8 @@ pub async fn list(mut waiting: Vec<Picked>) -> Option<Vec<Listed>> {
                 }
             }
             Picked::Entry(entry) => {
-                let file = result_of(&entry, "file").await.and_then(|file| file.dyn_into::<File>().ok());
+                let file =
+                    result_of(&entry, "file").await.and_then(|file| file.dyn_into::<File>().ok());
                 listed.push(Listed { path, file: file.map(Into::into) });
             }
         }
@@ -54,14 +55,18 @@ pub async fn list(mut waiting: Vec<Picked>) -> Option<Vec<Listed>> {
 }
 
 fn path_of(picked: &Picked) -> String {
-    let text = |object: &JsValue, name| field(object, name).as_string().filter(|text| !text.is_empty());
+    let text =
+        |object: &JsValue, name| field(object, name).as_string().filter(|text| !text.is_empty());
     match picked {
         Picked::File(file) => text(file, "webkitRelativePath").unwrap_or_else(|| file.name()),
-        Picked::Entry(entry) => text(entry, "fullPath").unwrap_or_default().trim_start_matches('/').into(),
+        Picked::Entry(entry) => {
+            text(entry, "fullPath").unwrap_or_default().trim_start_matches('/').into()
+        }
     }
 }
 
-/// A browser gives a folder's entries in batches. This stops early only with more than `list` accepts.
+/// A browser gives a folder's entries in batches. This stops early only with more than `list`
+/// accepts.
 async fn entries_of(folder: &JsValue) -> Option<Vec<Picked>> {
     let reader = call_method(folder, "createReader", &[])?;
     let mut entries = Vec::new();
@@ -77,7 +82,9 @@ async fn entries_of(folder: &JsValue) -> Option<Vec<Picked>> {
 /// Awaits a method that takes one callback for success and one for failure.
 async fn result_of(object: &JsValue, method: &str) -> Option<JsValue> {
     let mut called = None;
-    let promise = Promise::new(&mut |resolve, reject| called = call_method(object, method, &[&resolve, &reject]));
+    let promise = Promise::new(&mut |resolve, reject| {
+        called = call_method(object, method, &[&resolve, &reject])
+    });
     called?;
     JsFuture::from(promise).await.ok()
 }

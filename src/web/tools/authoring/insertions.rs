@@ -11,7 +11,11 @@ use std::rc::Rc;
 use web_sys::HtmlSelectElement;
 
 #[component]
-pub fn Insertions(run: Rc<StepRun>, area: NodeRef<html::Textarea>, on_input: Callback<String>) -> impl IntoView {
+pub fn Insertions(
+    run: Rc<StepRun>,
+    area: NodeRef<html::Textarea>,
+    on_input: Callback<String>,
+) -> impl IntoView {
     let on_insert = move |markup: String| {
         let Some(area) = area.try_get_untracked().flatten() else { return };
         let start = area.selection_start().ok().flatten().unwrap_or(0);
@@ -20,15 +24,21 @@ pub fn Insertions(run: Rc<StepRun>, area: NodeRef<html::Textarea>, on_input: Cal
         on_input.run(area.value());
         let _ = area.focus();
     };
-    let readouts =
-        named_readouts(&run, "").iter().map(readout_option).map(|(key, label)| (format!("{{{key}}}"), label)).collect();
+    let readouts = named_readouts(&run, "")
+        .iter()
+        .map(readout_option)
+        .map(|(key, label)| (format!("{{{key}}}"), label))
+        .collect();
     let thing = |subject| {
         let name = run.player.subject_name(subject)?;
         Some((format!("[{name}]({})", subject.word()), name))
     };
     let things = Vec::from_iter(run.player.followable().into_iter().filter_map(thing));
     let term = |term: &Term| {
-        (format!("[{}](term:{})", term.title.split(':').next().unwrap_or_default(), term.name), term.title.clone())
+        (
+            format!("[{}](term:{})", term.title.split(':').next().unwrap_or_default(), term.name),
+            term.title.clone(),
+        )
     };
     let terms = glossary::terms().map(|all| all.iter().map(term).collect());
     view! {

@@ -16,8 +16,8 @@ pub fn StorageWarning() -> impl IntoView {
     let unsaved = Memo::new(move |_| desk.with_library(|library| library.count_not_lasting()));
     let warning = move || {
         format!(
-            "The browser’s storage is full or switched off, so your changes to {} end with this tab. Download your \
-             lectures, then delete some to make room.",
+            "The browser’s storage is full or switched off, so your changes to {} end with this \
+             tab. Download your lectures, then delete some to make room.",
             count(unsaved.get(), "lecture")
         )
     };
@@ -61,11 +61,13 @@ pub fn Mistakes() -> impl IntoView {
     let desk = use_desk();
     let checker = expect_context::<Checker>();
     // A lecture without slides says by itself what to do.
-    let is_begun = move || desk.with(|writing| writing.draft().is_err() || !writing.steps().is_empty());
+    let is_begun =
+        move || desk.with(|writing| writing.draft().is_err() || !writing.steps().is_empty());
     let faults = Memo::new(move |_| if is_begun() { checker.faults() } else { Vec::new() });
     let item = move |(line, why): LineError| {
         let Some(index) = desk.with_untracked(|writing| writing.step_at_line(line)) else {
-            return view! { <li><b>{format!("Line {line}")}</b> {format!(": {why}.")}</li> }.into_any();
+            return view! { <li><b>{format!("Line {line}")}</b> {format!(": {why}.")}</li> }
+                .into_any();
         };
         let select = move |_| {
             desk.select(index);
@@ -90,9 +92,11 @@ pub fn Mistakes() -> impl IntoView {
 pub fn MistakesOfSlide() -> impl IntoView {
     let desk = use_desk();
     let checker = expect_context::<Checker>();
-    let is_selected = move |line| desk.with(|writing| writing.step_at_line(line) == Some(writing.selected));
-    let faults =
-        Memo::new(move |_| Vec::from_iter(checker.faults().into_iter().filter(|(line, _)| is_selected(*line))));
+    let is_selected =
+        move |line| desk.with(|writing| writing.step_at_line(line) == Some(writing.selected));
+    let faults = Memo::new(move |_| {
+        Vec::from_iter(checker.faults().into_iter().filter(|(line, _)| is_selected(*line)))
+    });
     let item = |(_, why): LineError| view! { <li>{explainer::words::capitalised(&why)} "."</li> };
     view! {
         <ul class="bare to-do" aria-label="Still to do">

@@ -1,4 +1,5 @@
-//! Building a lecture, which is a lesson: its page, the tab “Slide” beside a picture, and the files that readers open.
+//! Building a lecture, which is a lesson: its page, the tab “Slide” beside a picture, and the files
+//! that readers open.
 
 mod checker;
 mod commands;

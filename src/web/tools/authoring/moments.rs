@@ -17,7 +17,9 @@ pub fn Moments(topic: String, until: Micros) -> impl IntoView {
     let page = use_page();
     let desk = use_desk();
     let is_playable = page.with_untracked(|state| state.run().is_playable());
-    let span = Memo::new(move |_| desk.with(|writing| writing.step().as_ref().map(span_in_words)).unwrap_or_default());
+    let span = Memo::new(move |_| {
+        desk.with(|writing| writing.step().as_ref().map(span_in_words)).unwrap_or_default()
+    });
     let begin = move |_| {
         page.update(|state| state.pause());
         let now = page.with_untracked(|state| state.runs.now());
@@ -56,11 +58,14 @@ fn UntilField(until: Micros) -> impl IntoView {
     let refusal = State::new(String::new());
     let version = desk.form_version();
     let changed = move |event| {
-        // Chrome also sends this event when it removes the field. By then another step may be selected.
+        // Chrome also sends this event when it removes the field. By then another step may be
+        // selected.
         if desk.form_version() != version {
             return;
         }
-        let selected = checker.selected().ok_or_else(|| "the step’s run is still being computed; try again".into());
+        let selected = checker
+            .selected()
+            .ok_or_else(|| "the step’s run is still being computed; try again".into());
         match selected.and_then(|(run, step)| ending_at(&event_target_value(&event), step, &run)) {
             Ok(changed) => desk.update(|writing| writing.edit_step(None, |step| *step = changed)),
             Err(why) => _ = refusal.set(format!("Not changed: {why}.")),
@@ -87,10 +92,16 @@ fn UntilField(until: Micros) -> impl IntoView {
 fn ending_at(typed_moment: &str, mut step: DraftStep, run: &StepRun) -> Result<DraftStep, String> {
     properties::set(&mut step, "until", typed_moment.trim())?;
     if step.until < step.begins() {
-        return Err(format!("the step begins at {}; write a later moment", time::with_unit(step.begins())));
+        return Err(format!(
+            "the step begins at {}; write a later moment",
+            time::with_unit(step.begins())
+        ));
     }
     if step.until > run.player.end() {
-        return Err(format!("the run ends at {}; write an earlier moment", time::with_unit(run.player.end())));
+        return Err(format!(
+            "the run ends at {}; write an earlier moment",
+            time::with_unit(run.player.end())
+        ));
     }
     let (at_end, _) = run.player.open_beside(&Link { at: Some(step.until), ..step.link() });
     step.breaks = authoring::step_of_run(&*at_end, Parts::default()).breaks;

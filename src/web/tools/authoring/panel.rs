@@ -50,7 +50,10 @@ pub fn SlidePanel() -> impl IntoView {
 
 /// In a field, Ctrl+Z undoes typing. Elsewhere it undoes a change of the lecture.
 pub fn undo_by_key(event: ev::KeyboardEvent) {
-    if (event.ctrl_key() || event.meta_key()) && !browser::is_typing() && event.key().eq_ignore_ascii_case("z") {
+    if (event.ctrl_key() || event.meta_key())
+        && !browser::is_typing()
+        && event.key().eq_ignore_ascii_case("z")
+    {
         event.prevent_default();
         step_history(use_desk(), if event.shift_key() { Writing::redo } else { Writing::undo });
     }

@@ -1,4 +1,5 @@
-//! The part of a step's form that asks for a prediction. The author never marks the right answer: the model computes it.
+//! The part of a step's form that asks for a prediction. The author never marks the right answer:
+//! the model computes it.
 
 use super::desk::{Desk, NewField, use_desk};
 use super::fields::{SelectField, TextArea, focused_if_new, named_readouts, readout_option};
@@ -19,8 +20,9 @@ fn edit_question(desk: Desk, change: impl FnOnce(&mut Question)) {
 
 /// Changes an answer while the author types in its field `name`.
 fn edit_choice(desk: Desk, index: usize, name: &'static str, change: impl FnOnce(&mut Choice)) {
-    let of_step =
-        |step: &mut DraftStep| step.question.as_mut().and_then(|it| it.choices.get_mut(index)).map_or((), change);
+    let of_step = |step: &mut DraftStep| {
+        step.question.as_mut().and_then(|it| it.choices.get_mut(index)).map_or((), change)
+    };
     desk.update(|writing| writing.edit_step(Some(name), of_step));
 }
 
@@ -30,7 +32,8 @@ fn suggested_choices(desk: Desk, readout: &Readout) -> Vec<Choice> {
 
 fn suggested_readout(run: &StepRun, step: &DraftStep) -> Option<Readout> {
     let all = named_readouts(run, "");
-    let is_shown = |readout: &&Readout| matches!(&step.fact, Fact::Readout(key) if key == readout.key);
+    let is_shown =
+        |readout: &&Readout| matches!(&step.fact, Fact::Readout(key) if key == readout.key);
     let number = all.iter().find(|readout| authoring::is_plain_number(readout));
     all.iter().find(is_shown).or(number).or(all.first()).cloned()
 }
@@ -42,7 +45,8 @@ pub fn QuestionForm(run: Rc<StepRun>, step: DraftStep) -> impl IntoView {
     } else if let Some(readout) = suggested_readout(&run, &step) {
         view! { <AskButton readout /> }.into_any()
     } else {
-        view! { <p class="soft">"This run has no readout yet that a question could ask for."</p> }.into_any()
+        view! { <p class="soft">"This run has no readout yet that a question could ask for."</p> }
+            .into_any()
     }
 }
 
@@ -50,8 +54,11 @@ pub fn QuestionForm(run: Rc<StepRun>, step: DraftStep) -> impl IntoView {
 fn AskButton(readout: Readout) -> impl IntoView {
     let desk = use_desk();
     let ask = move |_| {
-        let question =
-            Question { text: String::new(), choices: suggested_choices(desk, &readout), readout: readout.key.into() };
+        let question = Question {
+            text: String::new(),
+            choices: suggested_choices(desk, &readout),
+            readout: readout.key.into(),
+        };
         desk.edit_step(|step| step.question = Some(question));
         desk.request_focus(NewField::Question);
     };
@@ -67,14 +74,17 @@ fn QuestionFields(run: Rc<StepRun>, question: Question) -> impl IntoView {
     let desk = use_desk();
     let readouts = named_readouts(&run, &question.readout);
     let options = readouts.iter().map(readout_option).collect();
-    let answers = readouts.iter().find(|readout| readout.key == question.readout).cloned().map(|answer| {
-        if question.choices.is_empty() {
-            view! { <NoChoices answer /> }.into_any()
-        } else {
-            view! { <Choices choices=question.choices answer /> }.into_any()
-        }
+    let answers =
+        readouts.iter().find(|readout| readout.key == question.readout).cloned().map(|answer| {
+            if question.choices.is_empty() {
+                view! { <NoChoices answer /> }.into_any()
+            } else {
+                view! { <Choices choices=question.choices answer /> }.into_any()
+            }
+        });
+    let set_text = desk.step_setter("question", |step, text| {
+        step.question.as_mut().map_or((), |it| it.text = text)
     });
-    let set_text = desk.step_setter("question", |step, text| step.question.as_mut().map_or((), |it| it.text = text));
     let set_readout = Callback::new(move |key: String| {
         let Some(readout) = readouts.iter().find(|readout| readout.key == key) else { return };
         let choices = suggested_choices(desk, readout);
@@ -128,12 +138,15 @@ fn Choices(choices: Vec<Choice>, answer: Readout) -> impl IntoView {
     let is_number = authoring::is_plain_number(&answer);
     let has_room = choices.len() < own::MOST_CHOICES;
     let right = Memo::new(move |_| {
-        desk.with(|writing| nearest(writing.step()?.question.as_ref()?.choices.iter().map(|it| it.value), truth))
+        desk.with(|writing| {
+            nearest(writing.step()?.question.as_ref()?.choices.iter().map(|it| it.value), truth)
+        })
     });
     let row = |(index, choice)| view! { <ChoiceRow index choice is_number right /> };
     let add = move |_| {
         edit_question(desk, |question| {
-            let value = question.choices.iter().map(|choice| choice.value).fold(0.0, f64::max) * 2.0 + 1.0;
+            let value =
+                question.choices.iter().map(|choice| choice.value).fold(0.0, f64::max) * 2.0 + 1.0;
             question.choices.push(Choice { value, ..Choice::default() });
         })
     };
@@ -142,7 +155,9 @@ fn Choices(choices: Vec<Choice>, answer: Readout) -> impl IntoView {
     if !is_number {
         computed += &format!(", which stands for {}", decimal::trimmed(truth, 9));
     }
-    let how = format!("The model computes {computed}. The answer that stands for the nearest number is right.");
+    let how = format!(
+        "The model computes {computed}. The answer that stands for the nearest number is right."
+    );
     view! {
         <div class="choice soft">
             <span>"Answers"</span>
@@ -173,7 +188,8 @@ fn ChoiceRow(
         let label = event_target_value(&event);
         edit_choice(desk, index, "answer", |choice| {
             // The number follows the words, unless the author has set another one.
-            let follows = is_number && authoring::number_in(&choice.label).is_none_or(|number| number == choice.value);
+            let follows = is_number
+                && authoring::number_in(&choice.label).is_none_or(|number| number == choice.value);
             if follows
                 && let Some(value) = authoring::number_in(&label)
                 && let Some(field) = value_field.try_get_untracked().flatten()
@@ -197,7 +213,9 @@ fn ChoiceRow(
             desk.edit_step(|_| {});
         }
     };
-    let set_remark = move |event| edit_choice(desk, index, "remark", |it| it.remark = event_target_value(&event));
+    let set_remark = move |event| {
+        edit_choice(desk, index, "remark", |it| it.remark = event_target_value(&event))
+    };
     let remove = move |_| {
         edit_question(desk, |question| {
             if index < question.choices.len() {

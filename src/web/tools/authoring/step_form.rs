@@ -58,11 +58,16 @@ fn ShownReadout(run: Rc<StepRun>, fact: Fact<String>) -> impl IntoView {
         Fact::Readout(key) | Fact::Named(key, _) => key.clone(),
         Fact::Check(key) => [CHECK, key].concat(),
     };
-    let mut options =
-        vec![(String::new(), "The answer, or the first in my words".into()), (NONE.into(), "None".into())];
+    let mut options = vec![
+        (String::new(), "The answer, or the first in my words".into()),
+        (NONE.into(), "None".into()),
+    ];
     options.extend(named_readouts(&run, &chosen).iter().map(readout_option));
     options.extend(
-        run.player.checks().iter().map(|check| ([CHECK, check.key].concat(), format!("Check: {}", check.claim))),
+        run.player
+            .checks()
+            .iter()
+            .map(|check| ([CHECK, check.key].concat(), format!("Check: {}", check.claim))),
     );
     let on_change = use_desk().step_setter("readout", |step, value| {
         step.fact = match (&*value, value.strip_prefix(CHECK)) {
@@ -79,7 +84,8 @@ fn ShownReadout(run: Rc<StepRun>, fact: Fact<String>) -> impl IntoView {
 #[component]
 fn ShownPicture(run: Rc<StepRun>, picture: Picture) -> impl IntoView {
     const DIAGRAM: &str = "diagram";
-    let options = vec![(String::new(), "The main picture".into()), (DIAGRAM.into(), "The diagram".into())];
+    let options =
+        vec![(String::new(), "The main picture".into()), (DIAGRAM.into(), "The diagram".into())];
     let chosen = if picture == Picture::Diagram { DIAGRAM } else { "" };
     let on_change = use_desk().step_setter("picture", |step, value| {
         step.picture = if value == DIAGRAM { Picture::Diagram } else { Picture::Stage }

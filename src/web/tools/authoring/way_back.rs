@@ -1,4 +1,5 @@
-//! Presenting and sharing open the lecture on a topic's page. When either ends, this leads back to where it began.
+//! Presenting and sharing open the lecture on a topic's page. When either ends, this leads back to
+//! where it began.
 
 use crate::web::dom::browser;
 use crate::web::dom::owned::effect;

@@ -5,14 +5,16 @@ use leptos::prelude::*;
 
 #[component]
 pub fn AdviceList(advice: Vec<Advice>) -> impl IntoView {
-    let entry = |(label, text): (&'static str, &str)| view! { <Entry label text=text.to_string() /> };
+    let entry =
+        |(label, text): (&'static str, &str)| view! { <Entry label text=text.to_string() /> };
     let entries = |advice: &Advice| {
         view! {
             {advice.labelled_texts().into_iter().map(entry).collect_view()}
             {advice.procedure().map(|url| view! { <Procedure url /> })}
         }
     };
-    (!advice.is_empty()).then(|| view! { <dl class="advice">{advice.iter().map(entries).collect_view()}</dl> })
+    (!advice.is_empty())
+        .then(|| view! { <dl class="advice">{advice.iter().map(entries).collect_view()}</dl> })
 }
 
 /// Shows what stands between backticks as code.

@@ -57,7 +57,9 @@ pub async fn offers_for(source: &Source) -> Result<Vec<Offer>, String> {
     let mut offers = offers::of(&source.bytes(0, HEAD).await?);
     // Among equally good offers, those of the open topic come first.
     let here = link::parse(&browser::fragment()).0.slug;
-    offers.sort_by_key(|offer| std::cmp::Reverse((offer.fit, here.split('/').next() == Some(offer.topic.slug))));
+    offers.sort_by_key(|offer| {
+        std::cmp::Reverse((offer.fit, here.split('/').next() == Some(offer.topic.slug)))
+    });
     Ok(offers)
 }
 

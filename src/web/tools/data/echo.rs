@@ -14,7 +14,8 @@ use web_sys::Element;
 
 /// A longer line is no row of a table, so it may wrap.
 const MOST_UNWRAPPED_BYTES: usize = 260;
-const HINT: &str = "Point at any part of your paste to see what it means. What is hatched was not judged.";
+const HINT: &str =
+    "Point at any part of your paste to see what it means. What is hatched was not judged.";
 
 /// The field that is explained, as an index into those of the paste.
 #[derive(Clone, Copy, Default, PartialEq)]
@@ -53,19 +54,24 @@ pub fn PasteEcho(
     let lit_cells = move || format!("[data-lit-by~='{}']", chosen.get());
     flag_matches(paste, "data-lit", lit_cells);
     flag_matches(paste, "data-quoted", move || format!("[data-quoted-by~='{}']", chosen.get()));
-    flag_matches(paste, "data-pointed", move || cells_of(pointing.get().field().unwrap_or(usize::MAX)));
+    flag_matches(paste, "data-pointed", move || {
+        cells_of(pointing.get().field().unwrap_or(usize::MAX))
+    });
     let after_layout = Timer::new();
     effect(move || {
         let cells = lit_cells();
         after_layout.start(0, move || scroll_to(paste, &cells));
     });
     let hover = move |event: ev::MouseEvent| {
-        if let (Some(field), Pointing::Nowhere | Pointing::Over(_)) = (field_at(&event), pointing.get_untracked()) {
+        if let (Some(field), Pointing::Nowhere | Pointing::Over(_)) =
+            (field_at(&event), pointing.get_untracked())
+        {
             pointing.set(Pointing::Over(field));
         }
     };
     let click = move |event: ev::MouseEvent| {
-        let held = field_at(&event).map(Pointing::Held).filter(|held| *held != pointing.get_untracked());
+        let held =
+            field_at(&event).map(Pointing::Held).filter(|held| *held != pointing.get_untracked());
         pointing.set(held.unwrap_or(Pointing::Nowhere));
     };
     let key_down = move |event: ev::KeyboardEvent| {
@@ -125,7 +131,11 @@ fn cells_of(field: usize) -> String {
 }
 
 /// One effect serves thousands of cells.
-fn flag_matches(paste: NodeRef<html::Div>, flag: &'static str, selector: impl Fn() -> String + 'static) {
+fn flag_matches(
+    paste: NodeRef<html::Div>,
+    flag: &'static str,
+    selector: impl Fn() -> String + 'static,
+) {
     effect(move || {
         let paste = Bound::from(paste.get().map(Element::from));
         for cell in paste.find_all(&format!("[{flag}]")) {
@@ -154,13 +164,17 @@ fn scroll_to(paste: NodeRef<html::Div>, selector: &str) {
 
 fn line(shown: Shown, fields: &[Meaning]) -> AnyView {
     let cell = |piece: Piece| {
-        let field = piece.meaning().and_then(|meaning| fields.iter().position(|known| *known == meaning));
+        let field =
+            piece.meaning().and_then(|meaning| fields.iter().position(|known| *known == meaning));
         view! { <Cell piece field /> }
     };
     match shown {
-        Shown::Gap(lines) => view! { <div class="echo-gap">{count(lines, "line") + " not shown"}</div> }.into_any(),
+        Shown::Gap(lines) => {
+            view! { <div class="echo-gap">{count(lines, "line") + " not shown"}</div> }.into_any()
+        }
         Shown::Line { number, pieces, remark } => {
-            let wraps = pieces.iter().map(|piece| piece.text.len()).sum::<usize>() > MOST_UNWRAPPED_BYTES;
+            let wraps =
+                pieces.iter().map(|piece| piece.text.len()).sum::<usize>() > MOST_UNWRAPPED_BYTES;
             view! {
                 <div class="echo-line" data-line=number data-wraps=wraps>
                     {pieces.into_iter().map(cell).collect_view()}
@@ -174,8 +188,10 @@ fn line(shown: Shown, fields: &[Meaning]) -> AnyView {
 
 #[component]
 fn Cell(piece: Piece, field: Option<usize>) -> impl IntoView {
-    let listed = |findings: &[usize]| String::from_iter(findings.iter().map(|index| format!("{index} ")));
-    let label = |(finding, words): (usize, String)| view! { <b data-lit-by=listed(&[finding])>{words}</b> };
+    let listed =
+        |findings: &[usize]| String::from_iter(findings.iter().map(|index| format!("{index} ")));
+    let label =
+        |(finding, words): (usize, String)| view! { <b data-lit-by=listed(&[finding])>{words}</b> };
     let is_evidence = !piece.lit_by.is_empty();
     let lit_by = is_evidence.then(|| listed(&piece.lit_by));
     let quoted_by = is_evidence.then(|| listed(&piece.quoted_by));

@@ -1,4 +1,5 @@
-//! Shows which fields of a log or table were read, or which client a configuration is for, and lets the user choose.
+//! Shows which fields of a log or table were read, or which client a configuration is for, and lets
+//! the user choose.
 
 use explainer::words::capitalised;
 use explainer::{Choice, Interpretation, Pick};
@@ -6,7 +7,8 @@ use leptos::prelude::*;
 
 #[component]
 pub fn Fields(read: Interpretation, on_choose: impl Fn(Choice) + Copy + 'static) -> impl IntoView {
-    let (doubtful, sure): (Vec<Pick>, Vec<Pick>) = read.picks.into_iter().partition(|pick| pick.question.is_some());
+    let (doubtful, sure): (Vec<Pick>, Vec<Pick>) =
+        read.picks.into_iter().partition(|pick| pick.question.is_some());
     let list = |pick| view! { <PickList pick on_choose /> };
     view! {
         <p class="soft" hidden=read.format.is_empty()>{format!("Read as {}, with these fields:", read.format)}</p>
@@ -22,7 +24,8 @@ fn PickList(pick: Pick, on_choose: impl Fn(Choice) + 'static) -> impl IntoView {
     let option = |(index, option): (usize, &String)| {
         view! { <option value=option.clone() prop:selected=index == chosen>{option.clone()}</option> }
     };
-    let choose = move |event| on_choose(Choice { role: role.into(), option: event_target_value(&event) });
+    let choose =
+        move |event| on_choose(Choice { role: role.into(), option: event_target_value(&event) });
     view! {
         <div class=class>
             {question.map(|question| view! { <p role="status">{question}</p> })}

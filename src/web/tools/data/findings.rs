@@ -33,9 +33,12 @@ pub struct Report {
 impl Report {
     pub fn new(answer: &Answer, imported: &Imported) -> Report {
         let findings = answer.findings();
-        let (ranked, limits) = findings.split_at(findings.partition_point(|finding| finding.rank < Rank::Limit));
+        let (ranked, limits) =
+            findings.split_at(findings.partition_point(|finding| finding.rank < Rank::Limit));
         let with_lesson = |finding: &Finding| {
-            let needs_lesson = finding.rank <= Rank::Risk || !finding.advice.is_empty() || finding.lesson.is_some();
+            let needs_lesson = finding.rank <= Rank::Risk
+                || !finding.advice.is_empty()
+                || finding.lesson.is_some();
             Finding { lesson: answer.lesson(finding).filter(|_| needs_lesson), ..finding.clone() }
         };
         Report {
@@ -87,7 +90,8 @@ pub fn Findings(
             let _ = heading.focus();
         }
     });
-    let tables = report.totals.into_iter().map(|totals| view! { <TotalsTable totals /> }).collect_view();
+    let tables =
+        report.totals.into_iter().map(|totals| view! { <TotalsTable totals /> }).collect_view();
     view! {
         <div class="found" aria-live="off">
             <div class="found-head">
@@ -122,7 +126,8 @@ fn rank_name(rank: Rank) -> &'static str {
 
 #[component]
 fn FindingList(findings: Vec<Finding>, chosen: State<usize>) -> impl IntoView {
-    let open = findings.iter().filter(|finding| finding.rank <= Rank::Risk).count().max(OPEN_FINDINGS);
+    let open =
+        findings.iter().filter(|finding| finding.rank <= Rank::Risk).count().max(OPEN_FINDINGS);
     let card = |(index, finding)| view! { <FindingCard index finding chosen /> };
     let mut cards = Vec::from_iter(findings.into_iter().enumerate().map(card));
     if cards.len() <= open + 1 {

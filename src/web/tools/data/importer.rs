@@ -16,7 +16,8 @@ use std::rc::Rc;
 
 /// The number of bytes that are read at a time.
 const PIECE: usize = 1 << 18;
-/// How long the import runs before it yields to the browser, in ms. Each yield costs 4 ms, however short the work was.
+/// How long the import runs before it yields to the browser, in ms. Each yield costs 4 ms, however
+/// short the work was.
 const SLICE_MS: f64 = 20.0;
 /// The interval between updates of the progress bar, in ms.
 const SHOW_MS: f64 = 200.0;
@@ -45,12 +46,14 @@ pub struct Job {
     /// The other topics that read the source.
     pub elsewhere: Vec<Offer>,
     is_misplaced: bool,
-    /// Incremented whenever an import starts or is cancelled. A running import stops when it sees a new value.
+    /// Incremented whenever an import starts or is cancelled. A running import stops when it sees a
+    /// new value.
     generation: u32,
 }
 
 impl Job {
-    /// Whether the answer takes the place of the form. It does so, too, while other fields are being read.
+    /// Whether the answer takes the place of the form. It does so, too, while other fields are
+    /// being read.
     pub fn is_answered(&self) -> bool {
         match &self.reading {
             Reading::Read(answer) => answer.result.is_ok(),
@@ -82,10 +85,11 @@ pub struct Importer {
     topic: &'static str,
     /// The index of the chosen import.
     pub kind: State<usize>,
-    /// Which fields were read. It stays while the source is read again, so that a list keeps the keyboard focus.
+    /// Which fields were read. It stays while the source is read again, so that a list keeps the
+    /// keyboard focus.
     pub interpretation: RwSignal<Option<Interpretation>>,
-    /// The progress of parsing or analysing, from 0 to 1. It is not part of `Reading`, whose change would rebuild the
-    /// Cancel button while it is pressed.
+    /// The progress of parsing or analysing, from 0 to 1. It is not part of `Reading`, whose change
+    /// would rebuild the Cancel button while it is pressed.
     pub progress: State<f64>,
     job: StoredValue<Job, LocalStorage>,
     version: State<u64>,
@@ -140,7 +144,8 @@ impl Importer {
 
     /// Stops, and forgets the source.
     pub fn clear(self) {
-        self.job.update_value(|job| *job = Job { generation: job.generation + 1, ..Job::default() });
+        self.job
+            .update_value(|job| *job = Job { generation: job.generation + 1, ..Job::default() });
         self.interpretation.set(None);
         self.notify();
     }
@@ -175,14 +180,17 @@ impl Importer {
 
     /// Hands over the parsed data, for the simulation.
     pub fn take_imported(self) -> Option<Imported> {
-        let reading = std::mem::replace(&mut self.job.try_write_value()?.reading, Reading::Applying);
+        let reading =
+            std::mem::replace(&mut self.job.try_write_value()?.reading, Reading::Applying);
         self.notify();
         let Reading::Read(answer) = reading else { return None };
         answer.result.ok()
     }
 
     fn read_source(self) {
-        let Some(source) = self.job.try_with_value(|job| job.source.clone()).flatten() else { return };
+        let Some(source) = self.job.try_with_value(|job| job.source.clone()).flatten() else {
+            return;
+        };
         self.job.write_value().generation += 1;
         self.set(Reading::Busy);
         self.tasks.spawn(self.read(source, self.generation()));
@@ -190,7 +198,8 @@ impl Importer {
 
     /// Reads the data in chunks. Stops early if another import starts or the user cancels.
     async fn read(self, source: Rc<Source>, generation: u32) {
-        let mut reader = Paste::new(self.imports(), self.kind.get_untracked()).choosing(&self.job.read_value().choices);
+        let mut reader = Paste::new(self.imports(), self.kind.get_untracked())
+            .choosing(&self.job.read_value().choices);
         let size = source.size();
         let mut at = 0u64;
         let mut begun = browser::now_ms();
@@ -235,7 +244,9 @@ impl Importer {
             if self.generation() != generation {
                 return;
             }
-            let Some(progress) = self.job.try_update_value(Job::analyse).flatten() else { return self.notify() };
+            let Some(progress) = self.job.try_update_value(Job::analyse).flatten() else {
+                return self.notify();
+            };
             if browser::now_ms() - shown > SHOW_MS {
                 shown = browser::now_ms();
                 self.progress.set(progress);

@@ -1,4 +1,5 @@
-//! The dialog that imports the user's data from pasted text or a file. The data never leaves the page.
+//! The dialog that imports the user's data from pasted text or a file. The data never leaves the
+//! page.
 
 use super::PRIVACY;
 use super::door::{Carried, Offers, use_carrier};
@@ -79,8 +80,10 @@ fn Kinds(importer: Importer) -> impl IntoView {
 fn Outcome(importer: Importer, on_edit: Callback<()>) -> impl IntoView {
     let outcome = NodeRef::<html::Div>::new();
     let is_answered = move || importer.with(Job::is_answered) == Some(true);
-    // An equal interpretation counts as a change, so that a list does not keep a choice that was not taken.
-    let interpretation = Memo::new_with_compare(move |_| importer.interpretation.get(), |_, _| true);
+    // An equal interpretation counts as a change, so that a list does not keep a choice that was
+    // not taken.
+    let interpretation =
+        Memo::new_with_compare(move |_| importer.interpretation.get(), |_, _| true);
     let on_choose = move |choice| importer.choose(choice);
     let version = Memo::new(move |_| importer.version());
     let result = move |_| {
@@ -153,7 +156,9 @@ fn answer_view(answer: &Answer, importer: Importer, on_edit: Callback<()>) -> An
 fn OffersElsewhere(importer: Importer) -> impl IntoView {
     let carrier = use_carrier();
     let offers = importer.with(|job| job.elsewhere.clone()).filter(|offers| !offers.is_empty());
-    let on_choose = move |topic, way| carrier.carry(topic, way, importer.with(|job| job.source.clone()).flatten());
+    let on_choose = move |topic, way| {
+        carrier.carry(topic, way, importer.with(|job| job.source.clone()).flatten())
+    };
     offers.map(|offers| view! { <Offers offers on_choose /> })
 }
 
@@ -166,10 +171,12 @@ enum Destination {
 #[component]
 fn ToSimulator(importer: Importer, is_configuration: bool) -> impl IntoView {
     let page = use_page();
-    let can_break = is_configuration && READING.iter().any(|topic| topic.slug == page.topic() && topic.has_faults);
+    let can_break = is_configuration
+        && READING.iter().any(|topic| topic.slug == page.topic() && topic.has_faults);
     let show = move |destination| {
         let Some(imported) = importer.take_imported() else { return };
-        // Loading a million keys blocks the page briefly, so the browser must paint the status message first.
+        // Loading a million keys blocks the page briefly, so the browser must paint the status
+        // message first.
         spawn_local(async move {
             TimeoutFuture::new(PAINT_MS).await;
             page.layout.dialog.set(None);

@@ -17,7 +17,8 @@ const LEAST_WIDTH: f32 = 10.0;
 #[component]
 pub fn AnalysisPicture(importer: Importer) -> impl IntoView {
     let page = use_page();
-    let statement = importer.with(|job| Some(job.analysis()?.findings().first()?.statement())).flatten();
+    let statement =
+        importer.with(|job| Some(job.analysis()?.findings().first()?.statement())).flatten();
     let label = statement.unwrap_or_else(|| "A picture of your data".into());
     let width = State::new(0.0);
     let painter = StoredValue::new_local(None);
@@ -38,7 +39,8 @@ pub fn AnalysisPicture(importer: Importer) -> impl IntoView {
     // A tooltip with the full text of the item under the pointer.
     canvas_ref.top.on_load(move |canvas| {
         listen(&canvas.clone(), ev::pointermove, move |event| {
-            let label = place(&event).and_then(|(x, y)| Some(painted.read_value().hit(x, y, 0.0)?.label.clone()));
+            let label = place(&event)
+                .and_then(|(x, y)| Some(painted.read_value().hit(x, y, 0.0)?.label.clone()));
             canvas.set_title(&label.unwrap_or_default());
         });
     });

@@ -26,7 +26,9 @@ impl Source {
     pub async fn bytes(&self, from: u64, length: usize) -> Result<Cow<'_, [u8]>, String> {
         let to = (from + length as u64).min(self.size());
         match self {
-            Source::Text(text) => Ok(text.as_bytes().get(from as usize..to as usize).unwrap_or_default().into()),
+            Source::Text(text) => {
+                Ok(text.as_bytes().get(from as usize..to as usize).unwrap_or_default().into())
+            }
             Source::File(file) => {
                 let read = gloo_file::futures::read_as_bytes(&file.slice(from, to)).await;
                 read.map(Cow::Owned).map_err(|why| format!("The file could not be read: {why}."))
@@ -35,8 +37,8 @@ impl Source {
     }
 }
 
-/// Connects a `SourceField` with its parent. The text stays in the text area until it is read, because it may have
-/// megabytes.
+/// Connects a `SourceField` with its parent. The text stays in the text area until it is read,
+/// because it may have megabytes.
 #[derive(Clone, Copy)]
 pub struct SourceInput {
     pub area: NodeRef<html::Textarea>,
@@ -47,7 +49,11 @@ pub struct SourceInput {
 
 impl SourceInput {
     pub fn new(on_source: impl Fn(Rc<Source>) + Send + Sync + 'static) -> SourceInput {
-        SourceInput { area: NodeRef::new(), name: State::new(String::new()), on_source: Callback::new(on_source) }
+        SourceInput {
+            area: NodeRef::new(),
+            name: State::new(String::new()),
+            on_source: Callback::new(on_source),
+        }
     }
 
     /// Shows a source that the reader has not typed here, and takes it.
@@ -90,7 +96,9 @@ pub fn SourceField(
         }
     };
     let picked = move |event: ev::Event| {
-        if let Some(file) = event_target::<HtmlInputElement>(&event).files().and_then(|files| files.get(0)) {
+        if let Some(file) =
+            event_target::<HtmlInputElement>(&event).files().and_then(|files| files.get(0))
+        {
             input.fill(Rc::new(Source::File(file.into())));
         }
     };

@@ -13,7 +13,8 @@ use leptos::prelude::*;
 #[component]
 pub fn LessonsDialog() -> impl IntoView {
     let page = use_page();
-    let print = move |_| browser::open_in_new_tab("handout", &link::write(&link_for_students(page.link())));
+    let print =
+        move |_| browser::open_in_new_tab("handout", &link::write(&link_for_students(page.link())));
     let downloads = |lesson: &'static Lesson| {
         view! {
             <p class="soft">{format!("Take “{}” with you:", lesson.title)}</p>

@@ -37,7 +37,9 @@ pub fn Dialogs() -> impl IntoView {
             // At once, while the button that gets the focus back still exists.
             node.close();
         }
-        dialog.map(|dialog| view! { <Sheet title=title(page, dialog) on_close>{content(dialog)}</Sheet> })
+        dialog.map(
+            |dialog| view! { <Sheet title=title(page, dialog) on_close>{content(dialog)}</Sheet> },
+        )
     };
     view! {
         <Modal node_ref label=move || open_dialog.get().map_or("", |dialog| title(page, dialog)) on_close>
@@ -46,12 +48,14 @@ pub fn Dialogs() -> impl IntoView {
     }
 }
 
-/// `Dialogs` for an embedded figure, whose readers rarely open one. Its code loads with the first dialog.
+/// `Dialogs` for an embedded figure, whose readers rarely open one. Its code loads with the first
+/// dialog.
 #[component]
 pub fn LazyDialogs() -> impl IntoView {
     let page = use_page();
-    let was_opened =
-        Memo::new(move |before: Option<&bool>| before == Some(&true) || page.layout.dialog.get().is_some());
+    let was_opened = Memo::new(move |before: Option<&bool>| {
+        before == Some(&true) || page.layout.dialog.get().is_some()
+    });
     view! {
         <Show when=move || was_opened.get()>
             <Lazy load=frame_module let:build>{build()}</Lazy>
@@ -65,7 +69,8 @@ fn frame_module() -> Result<fn() -> AnyView, SplitLoaderError> {
 }
 
 fn title(page: PageContext, dialog: Dialog) -> &'static str {
-    let is_own_lesson = page.with_untracked(|state| state.lesson.place.is_some_and(|place| place.lesson.own.is_some()));
+    let is_own_lesson = page
+        .with_untracked(|state| state.lesson.place.is_some_and(|place| place.lesson.own.is_some()));
     match dialog {
         Dialog::Lessons => "Lessons",
         Dialog::About => "About this model",
@@ -83,9 +88,11 @@ fn dialogs_module() -> Result<fn(Dialog) -> AnyView, SplitLoaderError> {
     Ok(|dialog| match dialog {
         Dialog::Lessons => view! { <LessonsDialog /> }.into_any(),
         Dialog::Share => view! { <ShareDialog /> }.into_any(),
-        Dialog::About => {
-            use_page().run().with_untracked(|run| run.meta()).map(|meta| view! { <AboutModel meta /> }).into_any()
-        }
+        Dialog::About => use_page()
+            .run()
+            .with_untracked(|run| run.meta())
+            .map(|meta| view! { <AboutModel meta /> })
+            .into_any(),
         Dialog::Keys => view! { <ShortcutsDialog /> }.into_any(),
         // These have modules of their own.
         Dialog::Data | Dialog::FigureEditor => ().into_any(),

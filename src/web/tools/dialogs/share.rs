@@ -30,14 +30,23 @@ pub fn ShareDialog() -> impl IntoView {
 fn SharedLink(is_own_lesson: bool) -> impl IntoView {
     let page = use_page();
     let address = match page.host {
-        Host::Window => browser::address(&link::write(&link_for_students(page.with_untracked(PageState::shared_link)))),
+        Host::Window => browser::address(&link::write(&link_for_students(
+            page.with_untracked(PageState::shared_link),
+        ))),
         Host::Article => site::public_address(&address::article(&written::shown())),
     };
-    let way_out = if is_own_lesson { "Send the lesson’s file there" } else { "Send it there in a text file" };
-    let too_long = destinations::too_long_for(&address).map(|warning| format!("{warning} {way_out} instead."));
-    let left_out = page
-        .with_untracked(|state| state.run().data_missing_from_link())
-        .map(|what| format!("Too large for a link: {what}. Whoever opens the link sees that this data is missing."));
+    let way_out = if is_own_lesson {
+        "Send the lesson’s file there"
+    } else {
+        "Send it there in a text file"
+    };
+    let too_long =
+        destinations::too_long_for(&address).map(|warning| format!("{warning} {way_out} instead."));
+    let left_out = page.with_untracked(|state| state.run().data_missing_from_link()).map(|what| {
+        format!(
+            "Too large for a link: {what}. Whoever opens the link sees that this data is missing."
+        )
+    });
     let about = if page.host == Host::Article {
         "The link opens the article. The rest is about the figure that you read last."
     } else if is_own_lesson {
@@ -47,7 +56,8 @@ fn SharedLink(is_own_lesson: bool) -> impl IntoView {
     } else if !page.with_untracked(|state| state.run().is_playable()) {
         "The link contains the settings and every line of the text. Whoever opens it sees the same."
     } else {
-        "The link contains the settings, your actions and this moment. Whoever opens it sees the same run."
+        "The link contains the settings, your actions and this moment. Whoever opens it sees the \
+         same run."
     };
     view! {
         <p>{about}</p>
@@ -70,7 +80,8 @@ fn why_links_are_private() -> Option<&'static str> {
 
 #[component]
 fn LinkToCopy(address: String) -> impl IntoView {
-    const REFUSED: &str = "The browser did not allow copying. Select the link above and copy it by hand.";
+    const REFUSED: &str =
+        "The browser did not allow copying. Select the link above and copy it by hand.";
 
     let tasks = Tasks::new();
     let status = RwSignal::new("");
@@ -102,9 +113,11 @@ fn EditorButton() -> impl IntoView {
 /// The downloads of a teacher's own lesson.
 #[component]
 fn LessonFiles(lesson: &'static Lesson) -> impl IntoView {
-    const FOR_STUDENTS: &str = "Students get one HTML file, which plays the slides in any browser, without a network.";
-    const WHO_GETS_NOTES: &str = "Your speaker’s notes are left out of that file, the PDF, and all links and figures. \
-        The PowerPoint file and the address in your browser’s bar have them, so keep those for yourself.";
+    const FOR_STUDENTS: &str =
+        "Students get one HTML file, which plays the slides in any browser, without a network.";
+    const WHO_GETS_NOTES: &str = "Your speaker’s notes are left out of that file, the PDF, and \
+                                  all links and figures. The PowerPoint file and the address in \
+                                  your browser’s bar have them, so keep those for yourself.";
 
     if frame::embedded() {
         return None;

@@ -7,16 +7,19 @@ use leptos::prelude::*;
 
 #[component]
 pub fn ShortcutsDialog() -> impl IntoView {
-    const ABOUT: &str = "Click something in the picture, or choose it under “Follow”. Its actions then have keys, too.";
+    const ABOUT: &str = "Click something in the picture, or choose it under “Follow”. Its actions \
+                         then have keys, too.";
 
     let page = use_page();
-    let rows = page.with_untracked(|state| shortcuts(state.run())).into_iter().map(|(key, action)| {
-        view! {
-            <dt><kbd>{key}</kbd></dt>
-            <dd>{action}</dd>
-        }
-    });
-    let hint = page.run().with_untracked(|player| player.stroke_hint()).filter(|hint| !hint.is_empty());
+    let rows =
+        page.with_untracked(|state| shortcuts(state.run())).into_iter().map(|(key, action)| {
+            view! {
+                <dt><kbd>{key}</kbd></dt>
+                <dd>{action}</dd>
+            }
+        });
+    let hint =
+        page.run().with_untracked(|player| player.stroke_hint()).filter(|hint| !hint.is_empty());
     view! {
         <dl class="keys">{rows.collect_view()}</dl>
         <p class="soft">{ABOUT}</p>
@@ -27,7 +30,8 @@ pub fn ShortcutsDialog() -> impl IntoView {
 /// Each key that works in this run, and what it does.
 fn shortcuts(run: &dyn Player) -> Vec<(String, String)> {
     let unused = if run.is_playable() { 0 } else { keys::TIME_KEYS };
-    let common = keys::LIST.iter().skip(unused).map(|(key, action)| (key.to_string(), action.to_string()));
+    let common =
+        keys::LIST.iter().skip(unused).map(|(key, action)| (key.to_string(), action.to_string()));
     let offered = run
         .action_buttons()
         .into_iter()

@@ -6,10 +6,11 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, future_to_promise};
 use web_sys::Blob;
 
-/// Resolves to whether the browser has taken the picture. Safari allows that only during the click, so the clipboard
-/// gets a promise of the picture at once.
+/// Resolves to whether the browser has taken the picture. Safari allows that only during the click,
+/// so the clipboard gets a promise of the picture at once.
 pub fn copy_png(png: impl Future<Output = Option<Blob>> + 'static) -> impl Future<Output = bool> {
-    let writing = write(future_to_promise(async move { Ok(png.await.map_or(JsValue::NULL, JsValue::from)) }));
+    let writing =
+        write(future_to_promise(async move { Ok(png.await.map_or(JsValue::NULL, JsValue::from)) }));
     async move {
         match writing {
             Some(writing) => JsFuture::from(writing).await.is_ok(),
@@ -22,7 +23,8 @@ pub fn copy_png(png: impl Future<Output = Option<Blob>> + 'static) -> impl Futur
 fn write(png: Promise) -> Option<Promise> {
     let window = js_sys::global();
     let item_class = field(&window, "ClipboardItem").dyn_into::<Function>().ok()?;
-    let item = Reflect::construct(&item_class, &Array::of1(&object(&[("image/png", png.into())]))).ok()?;
+    let item =
+        Reflect::construct(&item_class, &Array::of1(&object(&[("image/png", png.into())]))).ok()?;
     let clipboard = field(&field(&window, "navigator"), "clipboard");
     call_method(&clipboard, "write", &[&Array::of1(&item)]).map(JsCast::unchecked_into)
 }

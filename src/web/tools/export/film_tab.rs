@@ -17,8 +17,13 @@ use std::cell::Cell;
 
 const WIDTHS: [u32; 4] = [480, 640, 960, 1280];
 /// In per cent.
-const SPEEDS: [(u64, &str); 5] =
-    [(25, "¼ of the speed"), (50, "½ of the speed"), (100, "Usual speed"), (200, "2 × as fast"), (400, "4 × as fast")];
+const SPEEDS: [(u64, &str); 5] = [
+    (25, "¼ of the speed"),
+    (50, "½ of the speed"),
+    (100, "Usual speed"),
+    (200, "2 × as fast"),
+    (400, "4 × as fast"),
+];
 /// The delay between a change of options and planning the film.
 const DEBOUNCE_MS: u32 = 300;
 /// The time between two updates of the progress bar.
@@ -36,7 +41,8 @@ pub fn FilmTab() -> impl IntoView {
         view! { <button type="button" class="primary" on:click=move |_| maker.make()>"Make the film"</button> }
     };
     // Without a value, the bar is indeterminate.
-    let progress = move || maker.progress.get().filter(|done| *done > 0.0).map(|done| decimal::fixed(done, 3));
+    let progress =
+        move || maker.progress.get().filter(|done| *done > 0.0).map(|done| decimal::fixed(done, 3));
     view! {
         <FilmFields />
         <p class="soft" aria-live="polite" prop:textContent=move || maker.summary.get() />
@@ -54,7 +60,9 @@ fn FilmFields() -> impl IntoView {
     const CAPTION: &str = "Question or step, and moment, below the picture";
 
     let export = use_export();
-    let spans = export.page.with_untracked(|state| range::spans(state, &export.choices.get_untracked().ends));
+    let spans = export
+        .page
+        .with_untracked(|state| range::spans(state, &export.choices.get_untracked().ends));
     let typed_span = spans.len().saturating_sub(1);
     let spans = Vec::from_iter(spans.into_iter().map(|(name, _)| name).enumerate());
     let widths = Vec::from(WIDTHS.map(|width| (width, format!("{width} pixels"))));
@@ -91,12 +99,16 @@ fn TimeField(label: &'static str, field: Field<String>) -> impl IntoView {
 fn kinds() -> Vec<(Kind, String)> {
     let mut all = options_of(&[(Kind::GIF, "GIF"), (Kind::SMOOTH_GIF, "GIF, smoother")]);
     if let Some((_, ending)) = film::video_kind() {
-        all.push((Kind::Video, if ending == "webm" { "Video (WebM)" } else { "Video (MP4)" }.to_string()));
+        all.push((
+            Kind::Video,
+            if ending == "webm" { "Video (WebM)" } else { "Video (MP4)" }.to_string(),
+        ));
     }
     all
 }
 
-/// Plans or makes one film at a time. A cancelled job is not dropped but ends by itself, so that it stops its recorder.
+/// Plans or makes one film at a time. A cancelled job is not dropped but ends by itself, so that it
+/// stops its recorder.
 #[derive(Clone, Copy)]
 struct FilmMaker {
     export: Export,
@@ -164,7 +176,9 @@ impl FilmMaker {
         self.delay.start(DEBOUNCE_MS, move || {
             let order = self.order();
             self.run(job, async move {
-                Ok(describe(&film::plan(self.export.page, order?, &|_| self.is_current(job)).await?))
+                Ok(describe(
+                    &film::plan(self.export.page, order?, &|_| self.is_current(job)).await?,
+                ))
             });
         });
     }
@@ -201,7 +215,8 @@ fn save(export: Export, film: &Film) -> String {
     let name = export.file_name(&[".", film.ending].concat());
     export.say(&download_status(&name, browser::save_file(&name, &film.blob)));
     let size = film.blob.size() as u64;
-    let warning = if film.ending == "gif" { gif_warning(film.pictures, size) } else { String::new() };
+    let warning =
+        if film.ending == "gif" { gif_warning(film.pictures, size) } else { String::new() };
     format!("{} pictures, {}.{warning}", film.pictures, bytes(size))
 }
 
@@ -211,16 +226,24 @@ fn describe(plan: &Plan) -> String {
     let bytes = bytes(plan.bytes as u64);
     match plan.order.kind {
         Kind::Video => {
-            format!("{seconds} seconds, {width} × {height}, at most {bytes}. Recording takes as long as the film.")
+            format!(
+                "{seconds} seconds, {width} × {height}, at most {bytes}. Recording takes as long \
+                 as the film."
+            )
         }
         Kind::Gif(_) => {
             let warning = gif_warning(plan.pictures(), plan.bytes as u64);
-            format!("{seconds} seconds, {} pictures of {width} × {height}, about {bytes}.{warning}", plan.pictures())
+            format!(
+                "{seconds} seconds, {} pictures of {width} × {height}, about {bytes}.{warning}",
+                plan.pictures()
+            )
         }
     }
 }
 
 /// A sentence to append, with its space; or nothing.
 fn gif_warning(frames: usize, bytes: u64) -> String {
-    destinations::gif_warning(frames, bytes).map(|warning| [" ", &warning].concat()).unwrap_or_default()
+    destinations::gif_warning(frames, bytes)
+        .map(|warning| [" ", &warning].concat())
+        .unwrap_or_default()
 }

@@ -24,10 +24,12 @@ impl HiddenCanvas {
     /// `None` if the browser refuses a canvas of this size.
     pub fn new(width: u32, height: u32) -> Option<HiddenCanvas> {
         let document = web_sys::window()?.document()?;
-        let canvas = document.create_element("canvas").ok()?.dyn_into::<HtmlCanvasElement>().ok()?;
+        let canvas =
+            document.create_element("canvas").ok()?.dyn_into::<HtmlCanvasElement>().ok()?;
         canvas.set_width(width);
         canvas.set_height(height);
-        // With the option `willReadFrequently`, the browser keeps the pixels where they can be read fast.
+        // With the option `willReadFrequently`, the browser keeps the pixels where they can be read
+        // fast.
         let options = Object::new();
         let _ = Reflect::set(&options, &"willReadFrequently".into(), &JsValue::TRUE);
         let context = canvas.get_context_with_context_options("2d", &options).ok()??;

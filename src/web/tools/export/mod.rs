@@ -1,4 +1,5 @@
-//! Saves the current frame, a film or a table of results, or shows a QR code of the link. The code loads on first use.
+//! Saves the current frame, a film or a table of results, or shows a QR code of the link. The code
+//! loads on first use.
 
 mod clipboard;
 mod fields;

@@ -21,10 +21,18 @@ pub fn draw(page: PageContext, size: Option<(u32, u32)>, caption: Vec<String>) -
     let (width_on_page, room) = page.pictures().size();
     let (width, height) = size.unzip();
     let width = width.unwrap_or(width_on_page.round() as u32);
-    let options =
-        PictureOptions { width, height, room, parts: page.parts(), diagram: None, caption, plain: size.is_none() };
+    let options = PictureOptions {
+        width,
+        height,
+        room,
+        parts: page.parts(),
+        diagram: None,
+        caption,
+        plain: size.is_none(),
+    };
     let sheet = page.pictures().draw_runs(|runs| export::sheet(runs, &options));
-    // Drawing the export overwrote the run's cached layout. Repainting restores the on-screen layout.
+    // Drawing the export overwrote the run's cached layout. Repainting restores the on-screen
+    // layout.
     page.pictures().paint();
     sheet
 }

@@ -10,8 +10,12 @@ use crate::web::state::use_page;
 use crate::web::widgets::qr::QrCode;
 use leptos::prelude::*;
 
-const TABS: [(Tab, &str); 4] =
-    [(Tab::Picture, "Picture"), (Tab::Film, "Film"), (Tab::Readouts, "Readouts"), (Tab::Code, "QR code")];
+const TABS: [(Tab, &str); 4] = [
+    (Tab::Picture, "Picture"),
+    (Tab::Film, "Film"),
+    (Tab::Readouts, "Readouts"),
+    (Tab::Code, "QR code"),
+];
 
 #[component]
 pub fn Panel(first_tab: Option<Tab>) -> impl IntoView {

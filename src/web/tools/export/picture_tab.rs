@@ -62,7 +62,10 @@ fn PixelsField(label: &'static str, field: Field<u32>) -> impl IntoView {
 }
 
 fn parse_pixels(text: &str) -> Option<u32> {
-    let number = quantity::integer(text.trim().trim_end_matches("px").trim_end(), quantity::Separators::Typed)?;
+    let number = quantity::integer(
+        text.trim().trim_end_matches("px").trim_end(),
+        quantity::Separators::Typed,
+    )?;
     u32::try_from(number).ok().filter(|pixels| (LEAST..=MOST).contains(pixels))
 }
 
@@ -121,7 +124,8 @@ fn save_png(export: Export) {
         export.say(&match moment::png(&sheet, choices.theme).await {
             Some(blob) => download_status(&name, browser::save_file(&name, &blob)),
             None => format!(
-                "The browser has no room for a picture of {} × {} pixels. Choose a smaller size, or save an SVG.",
+                "The browser has no room for a picture of {} × {} pixels. Choose a smaller size, \
+                 or save an SVG.",
                 sheet.width, sheet.height
             ),
         });

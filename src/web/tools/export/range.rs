@@ -6,15 +6,18 @@ use crate::web::state::{PageState, Place};
 use explainer::Step;
 use sim::time;
 
-/// The default start and end time of a film: the current lesson step's range, or else the whole run.
+/// The default start and end time of a film: the current lesson step's range, or else the whole
+/// run.
 pub fn usual(state: &PageState) -> [String; 2] {
     let end = state.runs.end();
     let range_of = |step: &Step| [step.link().at.unwrap_or(0).min(end), step.end().min(end)];
-    let range = state.lesson.step().map(range_of).filter(|[from, to]| from < to).unwrap_or([0, end]);
+    let range =
+        state.lesson.step().map(range_of).filter(|[from, to]| from < to).unwrap_or([0, end]);
     range.map(|at| time::label(at, state.pace()))
 }
 
-/// The ranges that the user can export, each with its label. The last is the custom range typed into `ends`.
+/// The ranges that the user can export, each with its label. The last is the custom range typed
+/// into `ends`.
 pub fn spans(state: &PageState, ends: &[String; 2]) -> Vec<(String, Result<Span, String>)> {
     let now = state.runs.now();
     let end = state.runs.end();
@@ -23,7 +26,10 @@ pub fn spans(state: &PageState, ends: &[String; 2]) -> Vec<(String, Result<Span,
     let mut all = Vec::new();
     if let Some((Place { lesson, .. }, step)) = state.lesson.place.zip(state.lesson.step()) {
         all.push(("This step".to_string(), Span::Step(step)));
-        all.push((format!("The whole lesson, {} steps", lesson.reading_order().len()), Span::Lesson(lesson)));
+        all.push((
+            format!("The whole lesson, {} steps", lesson.reading_order().len()),
+            Span::Lesson(lesson),
+        ));
     }
     if now > 0 {
         all.push((format!("From the start to now, {}", at(now)), Span::Run(0, now)));

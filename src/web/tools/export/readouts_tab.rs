@@ -80,7 +80,8 @@ fn DialectField() -> impl IntoView {
 fn CsvButton(label: &'static str, suffix: &'static str, table: Table) -> impl IntoView {
     let export = use_export();
     let save = move |_| {
-        let dialect = if export.choices.get().has_semicolons { Dialect::Semicolon } else { Dialect::Comma };
+        let dialect =
+            if export.choices.get().has_semicolons { Dialect::Semicolon } else { Dialect::Comma };
         export.save_text(suffix, "text/csv", &table.csv(dialect));
     };
     view! { <button type="button" on:click=save>{label}</button> }

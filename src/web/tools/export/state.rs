@@ -100,10 +100,15 @@ impl Export {
 
 pub fn download_status(name: &str, is_saved: bool) -> String {
     if !is_saved {
-        "The browser did not save the file. If this page is part of another one, open it in its own tab.".into()
+        "The browser did not save the file. If this page is part of another one, open it in its \
+         own tab."
+            .into()
     } else if browser::origin() == "null" && frame::embedded() {
         // A sandboxed frame may block downloads, and the page cannot find out whether it does.
-        format!("If {name} is not among your downloads, this frame blocks them. Open the page in its own tab.")
+        format!(
+            "If {name} is not among your downloads, this frame blocks them. Open the page in its \
+             own tab."
+        )
     } else {
         format!("{name} is saved.")
     }

@@ -77,24 +77,35 @@ async fn export(job: &mut Job, source: Source, format: Format) -> Result<String,
 async fn load(source: Source) -> Result<(&'static Lesson, Vec<&'static Entry>), Stop> {
     let loaded = match source {
         Source::Lesson(lesson) => entries_of(lesson).await.map(|entries| (lesson, entries)),
-        Source::Markdown(text) => own_lesson::load(&text, "").await.map(|own| (own.lesson, own.entries)),
+        Source::Markdown(text) => {
+            own_lesson::load(&text, "").await.map(|own| (own.lesson, own.entries))
+        }
     };
     match loaded {
         Ok(loaded) => Ok(loaded),
-        Err(Failure::Mistake((line, why))) => Err(format!("The lesson has a mistake in line {line}: {why}.").into()),
+        Err(Failure::Mistake((line, why))) => {
+            Err(format!("The lesson has a mistake in line {line}: {why}.").into())
+        }
         Err(Failure::Missing) => Err(Stop::Failed(hosting::recover().await.into())),
     }
 }
 
 async fn entries_of(lesson: &Lesson) -> Result<Vec<&'static Entry>, Failure> {
     let mut entries = Vec::new();
-    for card in topics::CARDS.iter().filter(|card| lesson.steps.iter().any(|step| step.topic == card.slug)) {
+    for card in
+        topics::CARDS.iter().filter(|card| lesson.steps.iter().any(|step| step.topic == card.slug))
+    {
         entries.push(card.load_whole().await.map_err(|_| Failure::Missing)?);
     }
     Ok(entries)
 }
 
-async fn pages_of(job: &Job, deck: &Deck<'_>, part: Part, earlier: usize) -> Result<Vec<Page<Visual<'static>>>, Stop> {
+async fn pages_of(
+    job: &Job,
+    deck: &Deck<'_>,
+    part: Part,
+    earlier: usize,
+) -> Result<Vec<Page<Visual<'static>>>, Stop> {
     job.pause(0.0).await?;
     let mut charts = Vec::new();
     if let Some(mut plots) = deck.plots(part) {

@@ -1,4 +1,5 @@
-//! The buttons that save a lesson's slides as a live page, a PDF or a PowerPoint file. The code behind them loads on first use.
+//! The buttons that save a lesson's slides as a live page, a PDF or a PowerPoint file. The code
+//! behind them loads on first use.
 
 mod job;
 mod painting;
@@ -58,7 +59,11 @@ fn slide_export_module() -> Result<Export, SplitLoaderError> {
 /// An export ends when this is removed.
 #[component]
 pub fn SlideDownloads(source: impl Fn() -> Source + 'static) -> impl IntoView {
-    let progress = Progress { done: State::new(None), current: State::new(0), message: State::new(String::new()) };
+    let progress = Progress {
+        done: State::new(None),
+        current: State::new(0),
+        message: State::new(String::new()),
+    };
     let tasks = Tasks::new();
     let timer = Timer::new();
     let root = NodeRef::<html::Div>::new();
@@ -72,10 +77,14 @@ pub fn SlideDownloads(source: impl Fn() -> Source + 'static) -> impl IntoView {
         progress.done.set(Some(0.0));
         progress.message.set("Preparing the slides…".into());
         // The progress appears below the buttons, which may be at the lower edge of a dialog.
-        timer.start(0, move || root.get_untracked().iter().for_each(|root| browser::scroll_to_show(root)));
+        timer.start(0, move || {
+            root.get_untracked().iter().for_each(|root| browser::scroll_to_show(root))
+        });
         tasks.spawn(async move {
             match slide_export_module().await {
-                Ok(export) if progress.current.get_untracked() == number => export(source, format, progress).await,
+                Ok(export) if progress.current.get_untracked() == number => {
+                    export(source, format, progress).await
+                }
                 Ok(_) => {}
                 Err(_) => progress.end(hosting::recover().await),
             }

@@ -27,13 +27,22 @@ struct Painter {
 impl Painter {
     fn new(area: Area, still: &Scene) -> Result<Painter, String> {
         let scale = SCALE * area.width / still.width;
-        let [width, height] = [area.width, area.height].map(|length| (length * SCALE).ceil().max(1.0) as u32);
-        Ok(Painter { canvas: HiddenCanvas::new(width, height).ok_or(NO_ROOM)?, width, height, scale })
+        let [width, height] =
+            [area.width, area.height].map(|length| (length * SCALE).ceil().max(1.0) as u32);
+        Ok(Painter {
+            canvas: HiddenCanvas::new(width, height).ok_or(NO_ROOM)?,
+            width,
+            height,
+            scale,
+        })
     }
 
     fn pixels(&self, scene: Scene) -> Result<Vec<u8>, String> {
         let parts = vec![Placed { x: 0.0, y: 0.0, scene }];
-        self.canvas.draw(&Sheet { width: self.width, height: self.height, scale: self.scale, parts }, Theme::Light);
+        self.canvas.draw(
+            &Sheet { width: self.width, height: self.height, scale: self.scale, parts },
+            Theme::Light,
+        );
         Ok(self.canvas.pixels().ok_or(NO_ROOM)?)
     }
 }
@@ -48,7 +57,12 @@ pub async fn paint(picture: &mut Picture<Visual<'_>>, job: &Job) -> Result<Image
     }
 }
 
-async fn gif(film: &mut Film<'_>, still: &[u8], painter: &Painter, job: &Job) -> Result<Vec<u8>, Stop> {
+async fn gif(
+    film: &mut Film<'_>,
+    still: &[u8],
+    painter: &Painter,
+    job: &Job,
+) -> Result<Vec<u8>, Stop> {
     let mut counts = Counts::default();
     counts.add(still);
     for second in animation::sample_seconds(film.seconds()) {

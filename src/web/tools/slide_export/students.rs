@@ -1,11 +1,12 @@
-//! The file for students: one HTML page that presents a lesson without a network, and without the speaker's notes.
+//! The file for students: one HTML page that presents a lesson without a network, and without the
+//! speaker's notes.
 
 use crate::learning::speaker_notes::link_for_students;
 use crate::web::dom::{browser, download, hosting, site};
 use explainer::Lesson;
 
-const IN_DEVELOPMENT: &str =
-    "A development build cannot make this file. Use moving-parts.html, or a site from “cargo xtask build”.";
+const IN_DEVELOPMENT: &str = "A development build cannot make this file. Use moving-parts.html, \
+                              or a site from “cargo xtask build”.";
 
 /// Saves the file, and says how that went.
 pub async fn save(lesson: &Lesson) -> String {

@@ -1,4 +1,5 @@
-//! The buttons around a calculator's text: answers to its questions, examples, known numbers, and copying.
+//! The buttons around a calculator's text: answers to its questions, examples, known numbers, and
+//! copying.
 
 use super::editor::{Editor, use_editor};
 use crate::markup::drawing;
@@ -12,7 +13,8 @@ use explainer::SettingSpec;
 use explainer::page::{Clarification, Example, KnownNumber, Rewrite};
 use leptos::prelude::*;
 
-/// The field keeps the focus during a press. Losing it changes the details, which may move the button away.
+/// The field keeps the focus during a press. Losing it changes the details, which may move the
+/// button away.
 #[component]
 fn WritingButton(write: impl Fn(Editor) + 'static, children: Children) -> impl IntoView {
     let editor = use_editor();
@@ -83,13 +85,16 @@ pub fn Examples() -> impl IntoView {
             </WritingButton>
         }
     };
-    Some(view! { <Shelf class="pad-examples" title="Examples">{examples.iter().map(button).collect_view()}</Shelf> })
+    Some(
+        view! { <Shelf class="pad-examples" title="Examples">{examples.iter().map(button).collect_view()}</Shelf> },
+    )
 }
 
 #[component]
 pub fn KnownNumbers() -> impl IntoView {
     let button = |KnownNumber { name, value, line, icon }| {
-        let icon = markup(drawing(&icon, ""), |icon| _ = icon.set_attr("aria-hidden", Some("true")));
+        let icon =
+            markup(drawing(&icon, ""), |icon| _ = icon.set_attr("aria-hidden", Some("true")));
         view! {
             <WritingButton write=move |editor| editor.add_line(line)>
                 {icon}
@@ -99,8 +104,12 @@ pub fn KnownNumbers() -> impl IntoView {
     };
     let page = use_page();
     let set = page.input_memo(chosen_number_set);
-    let buttons =
-        move |_| page.with_untracked(|state| state.edited_run().known_numbers()).into_iter().map(button).collect_view();
+    let buttons = move |_| {
+        page.with_untracked(|state| state.edited_run().known_numbers())
+            .into_iter()
+            .map(button)
+            .collect_view()
+    };
     view! { <Shelf class="pad-known" title="Known numbers"><Remount on=set children=buttons /></Shelf> }
 }
 
@@ -163,7 +172,11 @@ pub fn CopyButtons() -> impl IntoView {
     let copy = move |nth: usize| {
         let Some((_, text)) = copies().into_iter().nth(nth) else { return };
         tasks.spawn(async move {
-            let said = if browser::copy(text).await { "Copied." } else { "The browser did not allow copying." };
+            let said = if browser::copy(text).await {
+                "Copied."
+            } else {
+                "The browser did not allow copying."
+            };
             status.set(said.into());
             removal.start(COPIED_MS, move || _ = status.set(String::new()));
         });
@@ -172,7 +185,8 @@ pub fn CopyButtons() -> impl IntoView {
     if labels.is_empty() {
         return None;
     }
-    let button = |(nth, label)| view! { <button type="button" on:click=move |_| copy(nth)>{label}</button> };
+    let button =
+        |(nth, label)| view! { <button type="button" on:click=move |_| copy(nth)>{label}</button> };
     Some(view! {
         <div class="row pad-copies">
             {labels.into_iter().enumerate().map(button).collect_view()}

@@ -8,7 +8,8 @@ use explainer::{Note, Page, Player};
 use leptos::either::Either;
 use leptos::prelude::*;
 
-/// The maximum number of errors listed below the editor. Later errors usually follow from the first few.
+/// The maximum number of errors listed below the editor. Later errors usually follow from the first
+/// few.
 const MAX_ERRORS: usize = 3;
 
 #[derive(Clone, PartialEq)]
@@ -25,11 +26,14 @@ enum Paragraph {
 pub fn Details(class: &'static str) -> impl IntoView {
     let page = use_page();
     let editor = use_editor();
-    // A line's calculation includes the results of other lines, but not their ranges, which change with each sample.
+    // A line's calculation includes the results of other lines, but not their ranges, which change
+    // with each sample.
     let inputs = Memo::new(move |_| {
         let content = editor.content();
         let selected = editor.selected_line().map(|line| (line, content.notes.get(line).cloned()));
-        let results = Vec::from_iter(content.notes.iter().map(|note| (note.result.clone(), note.error.clone())));
+        let results = Vec::from_iter(
+            content.notes.iter().map(|note| (note.result.clone(), note.error.clone())),
+        );
         (selected, content.text.clone(), results)
     });
     let paragraphs = Memo::new(move |_| {
@@ -59,11 +63,16 @@ pub fn Problems() -> impl IntoView {
 #[component]
 fn Paragraphs(paragraphs: Memo<Vec<Paragraph>>) -> impl IntoView {
     let piece = |Piece { text, struck }| {
-        if struck { Either::Left(view! { <s>{text}</s> }) } else { Either::Right(view! { <span>{text}</span> }) }
+        if struck {
+            Either::Left(view! { <s>{text}</s> })
+        } else {
+            Either::Right(view! { <span>{text}</span> })
+        }
     };
     let paragraph = move |paragraph| match paragraph {
         Paragraph::Working(pieces) => {
-            view! { <p class="whiteboard">{pieces.into_iter().map(piece).collect_view()}</p> }.into_any()
+            view! { <p class="whiteboard">{pieces.into_iter().map(piece).collect_view()}</p> }
+                .into_any()
         }
         Paragraph::Result { name, value, estimates } => {
             view! { <p>{name + ": "} <b>{value}</b> {estimates}</p> }.into_any()
@@ -77,7 +86,9 @@ fn Paragraphs(paragraphs: Memo<Vec<Paragraph>>) -> impl IntoView {
 }
 
 fn details(run: &dyn Player, content: &Page, selected_line: Option<usize>) -> Vec<Paragraph> {
-    let Some(line) = selected_line else { return [example(run, content), errors_or_hint(content)].concat() };
+    let Some(line) = selected_line else {
+        return [example(run, content), errors_or_hint(content)].concat();
+    };
     let text = line_text(content, line);
     match content.notes.get(line) {
         Some(note) if note.error.is_some() => calculation(text, note.clone()),
@@ -100,7 +111,8 @@ fn example(run: &dyn Player, content: &Page) -> Vec<Paragraph> {
         .filter(|line| !content.notes[*line].result.is_empty())
         .filter_map(|line| Some((line, run.line_details(line)?)))
         .find(|(_, note)| note.working.len() > 1);
-    let mut parts = found.map(|(line, note)| calculation(line_text(content, line), note)).unwrap_or_default();
+    let mut parts =
+        found.map(|(line, note)| calculation(line_text(content, line), note)).unwrap_or_default();
     parts.truncate(2);
     parts
 }
@@ -111,7 +123,8 @@ fn errors_or_hint(content: &Page) -> Vec<Paragraph> {
 }
 
 fn problems(content: &Page) -> Vec<Paragraph> {
-    let warning = |(i, note): (usize, &Note)| Some(format!("Line {}: {}", i + 1, note.doubt.as_ref()?));
+    let warning =
+        |(i, note): (usize, &Note)| Some(format!("Line {}: {}", i + 1, note.doubt.as_ref()?));
     let warnings = content.notes.iter().enumerate().filter_map(warning).map(Paragraph::Plain);
     errors(content).into_iter().chain(warnings).collect()
 }
@@ -143,10 +156,19 @@ fn calculation(text: &str, note: Note) -> Vec<Paragraph> {
     }
     if !note.result.is_empty() {
         let name = text.split(['=', ':']).next().unwrap_or_default().trim().into();
-        let estimates = [note.rough, note.range].iter().filter(|it| !it.is_empty()).flat_map(|it| [", ", it]).collect();
+        let estimates = [note.rough, note.range]
+            .iter()
+            .filter(|it| !it.is_empty())
+            .flat_map(|it| [", ", it])
+            .collect();
         parts.push(Paragraph::Result { name, value: note.result, estimates });
     }
-    parts.extend([note.reading, remark.trim().into()].into_iter().filter(|it| !it.is_empty()).map(Paragraph::Soft));
+    parts.extend(
+        [note.reading, remark.trim().into()]
+            .into_iter()
+            .filter(|it| !it.is_empty())
+            .map(Paragraph::Soft),
+    );
     parts.extend(note.doubt.map(Paragraph::Caveat));
     parts
 }

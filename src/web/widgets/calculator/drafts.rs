@@ -1,4 +1,5 @@
-//! Keeps the reader's texts in the browser's storage, where they outlive the tab, and offers them again.
+//! Keeps the reader's texts in the browser's storage, where they outlive the tab, and offers them
+//! again.
 
 use super::editor::use_editor;
 use crate::state::drafts::Drafts;
@@ -13,8 +14,8 @@ use leptos::ev;
 use leptos::prelude::*;
 
 const TITLE_LETTERS: usize = 30;
-const NOT_KEPT: &str =
-    "The open text is not kept: the browser’s storage is full or blocked. Copy it, or erase another.";
+const NOT_KEPT: &str = "The open text is not kept: the browser’s storage is full or blocked. Copy \
+                        it, or erase another.";
 
 #[derive(Clone, Copy)]
 pub struct DraftStore {
@@ -65,12 +66,13 @@ impl DraftStore {
         }
     }
 
-    /// Says when a link can no longer hold the text, and where it is kept. The readers of a figure share no link.
+    /// Says when a link can no longer hold the text, and where it is kept. The readers of a figure
+    /// share no link.
     pub fn warn_of_long_text(self) {
         const TOO_LONG: &str = "Your text is too long for a link";
         const STORED: &str = "this browser keeps it. To share it, copy the text itself";
-        const NOT_STORED: &str = "only this tab keeps it, because the browser’s storage is full or blocked. Copy the \
-            text before you close the tab";
+        const NOT_STORED: &str = "only this tab keeps it, because the browser’s storage is full \
+                                  or blocked. Copy the text before you close the tab";
 
         let is_long = self.page.input_memo(|state| state.run().data_missing_from_link().is_some());
         let warning = Memo::new(move |_| {

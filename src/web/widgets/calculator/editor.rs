@@ -22,7 +22,8 @@ pub struct Editor {
     pub own_lines: OwnLines,
     pub drafts: DraftStore,
     page: PageContext,
-    /// The text in the field. It is not bound with `prop:value`, because a new text and its caret are set together.
+    /// The text in the field. It is not bound with `prop:value`, because a new text and its caret
+    /// are set together.
     draft: State<String>,
     content: State<Arc<Page>>,
     caret_line: State<Option<usize>>,
@@ -37,7 +38,9 @@ pub fn provide_editor() -> Editor {
         drafts: DraftStore::new(),
         page,
         draft: State::new(String::new()),
-        content: State::new(Arc::new(page.with_untracked(|state| state.edited_run().annotated_text()))),
+        content: State::new(Arc::new(
+            page.with_untracked(|state| state.edited_run().annotated_text()),
+        )),
         caret_line: State::new(None),
     };
     effect(move || editor.follow_run());
@@ -65,7 +68,8 @@ impl Editor {
 
     /// The line with the caret, or else the one that defines the quantity the reader follows.
     pub fn selected_line(self) -> Option<usize> {
-        let line_of = |subject| self.content().notes.iter().position(|note| note.subject == Some(subject));
+        let line_of =
+            |subject| self.content().notes.iter().position(|note| note.subject == Some(subject));
         self.caret_line.get().or_else(|| self.page.followed().and_then(line_of))
     }
 
@@ -75,7 +79,8 @@ impl Editor {
         }
     }
 
-    /// Refuses a paste that is too long by itself, before the browser spends seconds on laying it out.
+    /// Refuses a paste that is too long by itself, before the browser spends seconds on laying it
+    /// out.
     pub fn check_insertion(self, event: &ev::InputEvent) {
         let Some(inserted) = browser::field(event, "data").as_string() else { return };
         if self.page.try_update(|state| state.check_text(&inserted)) == Some(false) {
@@ -107,7 +112,8 @@ impl Editor {
 
     pub fn replace_line(self, index: usize, line: &str) {
         let text = self.draft.get_untracked();
-        let lines = text.split('\n').enumerate().map(|(nth, old)| if nth == index { line } else { old });
+        let lines =
+            text.split('\n').enumerate().map(|(nth, old)| if nth == index { line } else { old });
         self.set_text(&Vec::from_iter(lines).join("\n"));
         self.focus();
     }
@@ -159,12 +165,15 @@ impl Editor {
         }
     }
 
-    /// The browser's own Undo knows only typing, and would apply it to a text that a preset has replaced since.
+    /// The browser's own Undo knows only typing, and would apply it to a text that a preset has
+    /// replaced since.
     fn revert(self, event: &ev::Event, direction: Option<HistoryDirection>) {
         let Some(direction) = direction.filter(|_| !event.default_prevented()) else { return };
-        // A preset or a slider leaves the focus outside the field. Forms and other fields handle these keys themselves.
+        // A preset or a slider leaves the focus outside the field. Forms and other fields handle
+        // these keys themselves.
         let is_for_other = self.page.with_untracked(|state| state.has_form())
-            || target_of(event, "input:not([type=range], [type=radio]), textarea, dialog").is_some();
+            || target_of(event, "input:not([type=range], [type=radio]), textarea, dialog")
+                .is_some();
         if is_for_other && target_of(event, ".pad").is_none() {
             return;
         }
@@ -205,8 +214,10 @@ fn line_at(text: &str, caret: u32) -> usize {
 
 /// The caret's position after what has changed.
 fn end_of_change(before: &str, text: &str) -> u32 {
-    let unchanged = before.chars().rev().zip(text.chars().rev()).take_while(|(old, new)| old == new).count();
-    let after_caret = if text.starts_with(before) || before.starts_with(text) { 0 } else { unchanged };
+    let unchanged =
+        before.chars().rev().zip(text.chars().rev()).take_while(|(old, new)| old == new).count();
+    let after_caret =
+        if text.starts_with(before) || before.starts_with(text) { 0 } else { unchanged };
     text.chars().rev().skip(after_caret).map(char::len_utf16).sum::<usize>() as u32
 }
 

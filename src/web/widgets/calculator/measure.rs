@@ -13,8 +13,8 @@ use leptos::prelude::*;
 /// The number of timed round trips to the worker, after `WARM_UP` untimed ones.
 const MESSAGES: usize = 400;
 const WARM_UP: usize = 40;
-/// Round trips to the worker are timed in batches of this size, because a single one may last only about one clock
-/// tick.
+/// Round trips to the worker are timed in batches of this size, because a single one may last only
+/// about one clock tick.
 const GROUP: usize = 20;
 
 /// Writes a duration in nanoseconds as text, with a suitable unit.
@@ -29,12 +29,15 @@ fn nanoseconds(ns: f64) -> String {
 }
 
 /// The keys and titles of what is measured besides the topic's probes.
-const BUILT_IN: [(&str, &str); 2] =
-    [("clock", "one step of the browser’s clock"), ("message", "a message to another thread and back")];
+const BUILT_IN: [(&str, &str); 2] = [
+    ("clock", "one step of the browser’s clock"),
+    ("message", "a message to another thread and back"),
+];
 
-const ABOUT: &str = "This runs small programs on your machine for some seconds. The results stay in this page. Each is \
-    the median of 15 rounds, with the range of the middle half. Expect errors up to a factor of two: the programs are \
-    WebAssembly, your other tabs slow them down, and browsers round their clock on purpose.";
+const ABOUT: &str = "This runs small programs on your machine for some seconds. The results stay \
+                     in this page. Each is the median of 15 rounds, with the range of the middle \
+                     half. Expect errors up to a factor of two: the programs are WebAssembly, \
+                     your other tabs slow them down, and browsers round their clock on purpose.";
 
 /// The button that starts measuring, the progress, and the results.
 #[component]
@@ -73,7 +76,8 @@ fn StartButton(meter: Meter) -> impl IntoView {
 #[component]
 fn Results(probes: &'static [Probe]) -> impl IntoView {
     let results = use_page().memo(move |state| {
-        let titles = BUILT_IN.into_iter().chain(probes.iter().map(|probe| (probe.key, probe.title)));
+        let titles =
+            BUILT_IN.into_iter().chain(probes.iter().map(|probe| (probe.key, probe.title)));
         let found = |key| state.calculator.measurements.iter().find(|(known, _)| known == key);
         Vec::from_iter(titles.filter_map(|(key, title)| Some((title, found(key)?.1))))
     });
@@ -114,7 +118,13 @@ struct Meter {
 impl Meter {
     fn new(page: PageContext) -> Meter {
         let probes = page.with_untracked(|state| state.run().probes());
-        Meter { page, probes, phase: State::new(Phase::Idle), done: State::new(0), work: StoredValue::new_local(None) }
+        Meter {
+            page,
+            probes,
+            phase: State::new(Phase::Idle),
+            done: State::new(0),
+            work: StoredValue::new_local(None),
+        }
     }
 
     fn count(self) -> usize {
@@ -126,7 +136,12 @@ impl Meter {
         let receive = move |number, values: &[f64]| self.receive(number, values);
         let Some(worker) = WorkerHandle::new(receive, fail) else { return fail() };
         worker.ping();
-        self.work.try_set_value(Some(Work { worker, group_sent_ms: browser::now_ms(), trips: Vec::new(), pongs: 0 }));
+        self.work.try_set_value(Some(Work {
+            worker,
+            group_sent_ms: browser::now_ms(),
+            trips: Vec::new(),
+            pongs: 0,
+        }));
         self.done.set(0);
         self.phase.set(Phase::Running);
     }
@@ -152,10 +167,14 @@ impl Meter {
 
     /// The probes follow the messages.
     fn receive_pong(self) {
-        let Some(found) = self.work.try_update_value(|work| work.as_mut()?.count_pong()).flatten() else { return };
+        let Some(found) = self.work.try_update_value(|work| work.as_mut()?.count_pong()).flatten()
+        else {
+            return;
+        };
         self.store("message", found);
         let fragment = link::write(&self.page.link());
-        self.work.try_with_value(|work| work.iter().for_each(|work| work.worker.measure(&fragment)));
+        self.work
+            .try_with_value(|work| work.iter().for_each(|work| work.worker.measure(&fragment)));
     }
 
     fn store(self, key: &str, found: Measured) {
@@ -178,7 +197,8 @@ struct Work {
 }
 
 impl Work {
-    /// Records a reply from the worker and sends the next ping. Returns the result after the last reply.
+    /// Records a reply from the worker and sends the next ping. Returns the result after the last
+    /// reply.
     fn count_pong(&mut self) -> Option<Measured> {
         self.pongs += 1;
         if self.pongs.is_multiple_of(GROUP) {

@@ -1,4 +1,5 @@
-//! What only calculators have: the editor and the sliders of their text, and measurements on the reader's machine.
+//! What only calculators have: the editor and the sliders of their text, and measurements on the
+//! reader's machine.
 
 mod buttons;
 mod details;

@@ -39,9 +39,13 @@ impl Names {
 
     /// Follows a keystroke. `lines` has an element for each line.
     pub fn offer(self, lines: NodeRef<html::Div>) {
-        let Some((line, caret)) = self.editor.selected_line().zip(self.editor.caret()) else { return };
+        let Some((line, caret)) = self.editor.selected_line().zip(self.editor.caret()) else {
+            return;
+        };
         let known = self.page.with_untracked(|state| state.edited_run().known_names(line));
-        let row = lines.get_untracked().and_then(|it| it.children().item(line as u32)?.dyn_into::<HtmlElement>().ok());
+        let row = lines
+            .get_untracked()
+            .and_then(|it| it.children().item(line as u32)?.dyn_into::<HtmlElement>().ok());
         // A line that was just pasted has no row yet, and needs no names.
         let Some(row) = row else { return self.close() };
         self.top_px.set(row.offset_top() + row.offset_height());
@@ -68,7 +72,9 @@ impl Names {
             return;
         }
         match (&*event.key(), self.chosen.get_untracked()) {
-            ("ArrowDown", chosen) => _ = self.chosen.set(Some(chosen.map_or(0, |nth| (nth + 1) % count))),
+            ("ArrowDown", chosen) => {
+                _ = self.chosen.set(Some(chosen.map_or(0, |nth| (nth + 1) % count)))
+            }
             ("ArrowUp", Some(nth)) => _ = self.chosen.set(nth.checked_sub(1)),
             ("Tab", chosen) if !event.shift_key() => self.accept(chosen.unwrap_or(0)),
             ("Enter", Some(nth)) => self.accept(nth),

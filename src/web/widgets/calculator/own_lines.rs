@@ -1,4 +1,5 @@
-//! The lines that the reader has written. They are kept when an example, a question or a lesson replaces them.
+//! The lines that the reader has written. They are kept when an example, a question or a lesson
+//! replaces them.
 
 use crate::web::dom::visit::use_visit;
 use crate::web::state::{PageContext, PageState, Side, use_page};
@@ -22,7 +23,9 @@ impl OwnLines {
 
     fn get(self) -> Option<String> {
         let topic = self.page.topic();
-        self.kept.with_value(|Kept(all)| all.iter().find(|(slug, _)| *slug == topic).map(|(_, text)| text.clone()))
+        self.kept.with_value(|Kept(all)| {
+            all.iter().find(|(slug, _)| *slug == topic).map(|(_, text)| text.clone())
+        })
     }
 
     /// Keeps what the reader has typed.
@@ -38,20 +41,31 @@ impl OwnLines {
         });
     }
 
-    /// Notes a text that has replaced `before` without typing: by a link, a paste, a slider or a button in the picture.
-    /// It is the reader's if it goes on from their lines, or if they have none yet.
+    /// Notes a text that has replaced `before` without typing: by a link, a paste, a slider or a
+    /// button in the picture. It is the reader's if it goes on from their lines, or if they have
+    /// none yet.
     pub fn note_change(self, before: &str, now: &str) {
         let goes_on = self.page.place().is_none() && self.get().is_none_or(|kept| kept == before);
         let is_own = |run: &dyn Player| run.has_own_data() && !is_from_lesson(run);
-        if goes_on && self.page.with_untracked(|state| state.question().is_none() && is_own(state.edited_run())) {
+        if goes_on
+            && self
+                .page
+                .with_untracked(|state| state.question().is_none() && is_own(state.edited_run()))
+        {
             self.keep(now);
         }
     }
 
     /// The reader's lines, unless the editor shows them or the other run of a comparison has them.
     pub fn replaced(self, shown: &str) -> Option<String> {
-        let other = self.page.run_on(if self.page.edited_side() == Side::First { Side::Second } else { Side::First });
-        let other_has = |text: &str| other.with_untracked(|run| run.annotated_text().text == text) == Some(true);
+        let other = self.page.run_on(if self.page.edited_side() == Side::First {
+            Side::Second
+        } else {
+            Side::First
+        });
+        let other_has = |text: &str| {
+            other.with_untracked(|run| run.annotated_text().text == text) == Some(true)
+        };
         self.get().filter(|text| text != shown && !other_has(text))
     }
 }

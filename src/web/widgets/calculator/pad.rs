@@ -1,5 +1,5 @@
-//! A calculator's editor. Each line has its result beside it (below it on a phone), and the current line's step-by-step
-//! calculation appears below the editor.
+//! A calculator's editor. Each line has its result beside it (below it on a phone), and the current
+//! line's step-by-step calculation appears below the editor.
 
 use super::buttons::{CopyButtons, Examples, Questions};
 use super::details::Details;
@@ -49,7 +49,8 @@ pub fn Heading() -> impl IntoView {
     }
 }
 
-/// It stands above the results, which are built anew while they are sampled. Among them, it would lose a press.
+/// It stands above the results, which are built anew while they are sampled. Among them, it would
+/// lose a press.
 #[component]
 fn PutBackButton() -> impl IntoView {
     let page = use_page();
@@ -72,15 +73,19 @@ fn PutBackButton() -> impl IntoView {
     }
 }
 
-/// The field is transparent. Rows behind it show the text, so that results and error marks can appear inline.
+/// The field is transparent. Rows behind it show the text, so that results and error marks can
+/// appear inline.
 #[component]
 pub fn Paper() -> impl IntoView {
     let page = use_page();
     let editor = use_editor();
     let scrolled_px = State::new(0);
-    let scrolled = move |event: ev::Event| _ = scrolled_px.set(event_target::<Element>(&event).scroll_left());
+    let scrolled =
+        move |event: ev::Event| _ = scrolled_px.set(event_target::<Element>(&event).scroll_left());
     let lines_ref = NodeRef::<html::Div>::new();
-    let lines = Memo::new(move |_| Line::all(&editor.content(), editor.selected_line(), page.highlighted_subject()));
+    let lines = Memo::new(move |_| {
+        Line::all(&editor.content(), editor.selected_line(), page.highlighted_subject())
+    });
     bind_rows(lines_ref, lines, |line| view! { <rows::Row line /> });
     let names = Names::new();
     let typed = move |event: ev::Event| {

@@ -10,11 +10,12 @@ use std::ops::Range;
 const MAX_RESULTS: usize = 400;
 /// If a result has more characters than this, the column of results becomes wider.
 const WIDE_RESULT: usize = 20;
-/// Pairs of a length and a CSS class, for wide and for narrow pages. A longer line may wrap, so its height is unknown.
-/// The class tells the browser not to skip that line's layout.
+/// Pairs of a length and a CSS class, for wide and for narrow pages. A longer line may wrap, so its
+/// height is unknown. The class tells the browser not to skip that line's layout.
 const LONG_LINES: [(usize, &str); 2] = [(55, " long longer"), (27, " long")];
 
-/// A row is built anew only if this changes: a sheet may have hundreds of lines, and a keystroke changes few.
+/// A row is built anew only if this changes: a sheet may have hundreds of lines, and a keystroke
+/// changes few.
 #[derive(Clone, PartialEq)]
 pub struct Line {
     index: usize,
@@ -24,10 +25,15 @@ pub struct Line {
 }
 
 impl Line {
-    pub fn all(content: &Page, selected_line: Option<usize>, highlighted: Option<Subject>) -> Vec<Line> {
+    pub fn all(
+        content: &Page,
+        selected_line: Option<usize>,
+        highlighted: Option<Subject>,
+    ) -> Vec<Line> {
         let line = |(index, text): (usize, &str)| {
             let note = content.notes.get(index).filter(|_| index < MAX_RESULTS);
-            let is_highlighted = highlighted.is_some() && note.is_some_and(|note| note.subject == highlighted);
+            let is_highlighted =
+                highlighted.is_some() && note.is_some_and(|note| note.subject == highlighted);
             let is_lit = selected_line == Some(index) || is_highlighted;
             Line { index, text: text.into(), note: note.cloned(), is_lit }
         };
@@ -41,10 +47,13 @@ impl Line {
 
     fn class(&self) -> String {
         let note = self.note.as_ref();
-        let is_alone = note.is_none_or(|note| note.error.is_none() && note.result.is_empty() && note.doubt.is_none());
+        let is_alone = note.is_none_or(|note| {
+            note.error.is_none() && note.result.is_empty() && note.doubt.is_none()
+        });
         let lit = if self.is_lit { " lit" } else { "" };
         let alone = if is_alone { " alone" } else { "" };
-        let long = LONG_LINES.iter().find(|(most, _)| self.width() > *most).map_or("", |(_, class)| class);
+        let long =
+            LONG_LINES.iter().find(|(most, _)| self.width() > *most).map_or("", |(_, class)| class);
         let asks = if note.is_some_and(|note| note.clarification.is_some()) { " asks" } else { "" };
         ["pad-row", lit, alone, long, asks].concat()
     }
@@ -52,7 +61,10 @@ impl Line {
 
 /// Ranges and long results need more room beside the lines.
 pub fn has_wide_results(content: &Page) -> bool {
-    content.notes.iter().any(|note| !note.short.is_empty() || note.result.chars().count() > WIDE_RESULT)
+    content
+        .notes
+        .iter()
+        .any(|note| !note.short.is_empty() || note.result.chars().count() > WIDE_RESULT)
 }
 
 #[component]
@@ -60,14 +72,17 @@ pub fn Row(line: Line) -> impl IntoView {
     let class = line.class();
     let width = format!("{}ch", line.width());
     let note = line.note.as_ref();
-    let hue = note.and_then(|note| note.colour).map(|colour| format!("var(--{colour:?})").to_ascii_lowercase());
+    let hue = note
+        .and_then(|note| note.colour)
+        .map(|colour| format!("var(--{colour:?})").to_ascii_lowercase());
     let reading = note.map(|note| note.reading.clone()).filter(|reading| !reading.is_empty());
     let (body, remark) = line.text.split_at(line.text.find('#').unwrap_or(line.text.len()));
     let code = match note.and_then(|note| note.error.as_ref()) {
         Some(fault) => with_error(body, fault),
         None => with_operands(body, note.map_or(&[], |note| &note.operands)),
     };
-    let remark = (!remark.is_empty()).then(|| view! { <span class="soft">{remark.to_string()}</span> });
+    let remark =
+        (!remark.is_empty()).then(|| view! { <span class="soft">{remark.to_string()}</span> });
     view! {
         <div class=class style=("--own", width) style=("--hue", hue)>
             <span class="code">
@@ -81,14 +96,20 @@ pub fn Row(line: Line) -> impl IntoView {
 
 #[component]
 fn LineResult(note: Note) -> impl IntoView {
-    let summary = || [&note.result, " ", &note.range, " ", note.doubt.as_deref().unwrap_or_default()].concat();
-    let title = note.error.as_ref().map_or_else(summary, |fault| fault.why.clone()).trim().to_string();
+    let summary = || {
+        [&note.result, " ", &note.range, " ", note.doubt.as_deref().unwrap_or_default()].concat()
+    };
+    let title =
+        note.error.as_ref().map_or_else(summary, |fault| fault.why.clone()).trim().to_string();
     let content = if let Some(fault) = note.error {
         view! { <span class="wrong">{fault.why}</span> }.into_any()
     } else if note.result.is_empty() {
-        // A line with only a number needs no result. The start of a warning fits here; all of it is below the editor.
+        // A line with only a number needs no result. The start of a warning fits here; all of it is
+        // below the editor.
         let start = note.doubt.and_then(|doubt| doubt.split(':').next().map(String::from));
-        start.map(|start| view! { <span class="doubt">"? "</span> <small>{start}</small> }).into_any()
+        start
+            .map(|start| view! { <span class="doubt">"? "</span> <small>{start}</small> })
+            .into_any()
     } else {
         view! {
             <span class="equals">"= "</span>
@@ -114,7 +135,8 @@ fn with_operands(text: &str, operands: &[Range<usize>]) -> AnyView {
     let mut pieces = Vec::new();
     let mut done = 0;
     for operand in operands {
-        if let Some((before, marked)) = text.get(done..operand.start).zip(text.get(operand.clone())) {
+        if let Some((before, marked)) = text.get(done..operand.start).zip(text.get(operand.clone()))
+        {
             pieces.push(view! { {before.to_string()} <mark>{marked.to_string()}</mark> });
             done = operand.end;
         }

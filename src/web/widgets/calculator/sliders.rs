@@ -20,7 +20,10 @@ const UNFOLDED: usize = 5;
 pub fn Sliders() -> impl IntoView {
     let page = use_page();
     let sliders = Memo::new(move |_| {
-        page.run_on(page.edited_side()).with_editor(|player| player.sliders()).flatten().unwrap_or_default()
+        page.run_on(page.edited_side())
+            .with_editor(|player| player.sliders())
+            .flatten()
+            .unwrap_or_default()
     });
     view! {
         <p class="soft" hidden=move || !sliders.with(Vec::is_empty)>
@@ -37,7 +40,9 @@ pub fn Sliders() -> impl IntoView {
 fn MoreNumbers(sliders: Memo<Vec<Slider>>) -> impl IntoView {
     let count = Memo::new(move |_| sliders.with(Vec::len).saturating_sub(UNFOLDED));
     let is_open = State::new(false);
-    let toggled = move |event: ev::Event| _ = is_open.set(event_target::<Element>(&event).has_attribute("open"));
+    let toggled = move |event: ev::Event| {
+        _ = is_open.set(event_target::<Element>(&event).has_attribute("open"))
+    };
     view! {
         <details class="fold" hidden=move || count.get() == 0 on:toggle=toggled>
             <summary prop:textContent=move || format!("More numbers ({})", count.get()) />
@@ -66,7 +71,9 @@ fn EmptySheetButton() -> impl IntoView {
 fn Numbers(sliders: Memo<Vec<Slider>>, range: Range<usize>) -> impl IntoView {
     let Range { start, end } = range;
     let labels = Memo::new(move |_| {
-        sliders.with(|all| Vec::from_iter(all.iter().map(|it| it.label.clone()).enumerate().take(end).skip(start)))
+        sliders.with(|all| {
+            Vec::from_iter(all.iter().map(|it| it.label.clone()).enumerate().take(end).skip(start))
+        })
     });
     view! {
         <div class="contents">
@@ -80,14 +87,18 @@ fn Numbers(sliders: Memo<Vec<Slider>>, range: Range<usize>) -> impl IntoView {
 #[component]
 fn Number(sliders: Memo<Vec<Slider>>, nth: usize, label: String) -> impl IntoView {
     let page = use_page();
-    let value = move || sliders.with(|all| all.get(nth).map(|slider| slider.value.clone()).unwrap_or_default());
+    let value = move || {
+        sliders.with(|all| all.get(nth).map(|slider| slider.value.clone()).unwrap_or_default())
+    };
     let refusal = State::new(String::new());
     effect(move || {
         sliders.with(|_| ());
         refusal.set(String::new());
     });
     let set = move |value: String| {
-        refusal.set(page.try_update(|state| state.slide(nth, &value).err()).flatten().unwrap_or_default());
+        refusal.set(
+            page.try_update(|state| state.slide(nth, &value).err()).flatten().unwrap_or_default(),
+        );
     };
     // The stops stay while the slider moves, or the track would run away under the thumb.
     let stops = Memo::new(move |before: Option<&Vec<String>>| {

@@ -1,6 +1,8 @@
 //! The editor as Explore shows it beside the picture (`explainer::page::Worksheet`).
 
-use super::buttons::{ClearButton, Examples, KnownNumbers, NextLineButton, NumberSetSwitch, Questions};
+use super::buttons::{
+    ClearButton, Examples, KnownNumbers, NextLineButton, NumberSetSwitch, Questions,
+};
 use super::details::{Details, Problems};
 use super::drafts::EarlierTexts;
 use super::editor::provide_editor;
@@ -14,7 +16,11 @@ pub fn WorksheetPad() -> impl IntoView {
     let page = use_page();
     let editor = provide_editor();
     let has_rows = move || {
-        let is_shown = page.run().with_editor(|player| player.worksheet()).flatten().is_some_and(|it| it.has_rows);
+        let is_shown = page
+            .run()
+            .with_editor(|player| player.worksheet())
+            .flatten()
+            .is_some_and(|it| it.has_rows);
         is_shown && !page.is_comparing()
     };
     view! {

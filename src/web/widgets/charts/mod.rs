@@ -1,4 +1,5 @@
-//! Displays charts. Each chart is a `Scene`, rendered by the same `Painter` as the simulation's pictures.
+//! Displays charts. Each chart is a `Scene`, rendered by the same `Painter` as the simulation's
+//! pictures.
 
 mod panel;
 mod plot;
@@ -17,7 +18,8 @@ fn RunPanels() -> impl IntoView {
     page.studies().keep_current();
     let count = page.input_memo(|state| state.run().charts().len());
     let sources = Memo::new(move |_| {
-        let of_runs = (0..count.get()).flat_map(|index| page.sides().map(move |side| Source::Run(side, index)));
+        let of_runs = (0..count.get())
+            .flat_map(|index| page.sides().map(move |side| Source::Run(side, index)));
         Vec::from_iter(of_runs.chain((0..page.studies().count()).map(Source::Study)))
     });
     view! {
@@ -36,7 +38,9 @@ fn StepPanels() -> impl IntoView {
     page.studies().keep_current();
     let explained = Memo::new(move |_| page.place().filter(|_| page.phase() == Phase::Explained));
     let panel = |key| view! { <ChartPanel from=Source::Named(key) /> };
-    let panels = move |place: Option<_>| match place.and(page.with_untracked(|state| state.lesson.step())) {
+    let panels = move |place: Option<_>| match place
+        .and(page.with_untracked(|state| state.lesson.step()))
+    {
         Some(step) => step.charts.iter().map(|key| panel(key)).collect_view().into_any(),
         None => view! { <p class="soft coming">"The chart comes with the answer."</p> }.into_any(),
     };
@@ -66,8 +70,11 @@ pub fn Charts() -> impl IntoView {
     let place = NodeRef::new();
     let was_seen = was_seen(place);
     // A calculator may have no charts, so its page reserves no room for them.
-    let class =
-        if use_page().with_untracked(|state| state.has_sliders()) { "charts-place still" } else { "charts-place" };
+    let class = if use_page().with_untracked(|state| state.has_sliders()) {
+        "charts-place still"
+    } else {
+        "charts-place"
+    };
     view! {
         <div class=class node_ref=place>
             <Show when=move || was_seen.get()>

@@ -22,10 +22,15 @@ pub enum Source {
 
 fn find(page: PageContext, from: Source) -> Option<Chart> {
     match from {
-        Source::Run(side, i) => page.run_on(side).with(|player| player.charts().into_iter().nth(i)).flatten(),
+        Source::Run(side, i) => {
+            page.run_on(side).with(|player| player.charts().into_iter().nth(i)).flatten()
+        }
         Source::Study(i) => page.studies().with(i, |study| study.chart()),
         Source::Named(key) => {
-            let of_run = page.run().with(|player| player.charts().into_iter().find(|chart| chart.key == key)).flatten();
+            let of_run = page
+                .run()
+                .with(|player| player.charts().into_iter().find(|chart| chart.key == key))
+                .flatten();
             of_run.or_else(|| find(page, Source::Study(computed(page, key)?)))
         }
     }
@@ -33,13 +38,16 @@ fn find(page: PageContext, from: Source) -> Option<Chart> {
 
 /// The index of the long computation (`Study`) that produces the chart with this key.
 fn computed(page: PageContext, key: &str) -> Option<usize> {
-    (0..page.studies().count()).find(|i| page.studies().with(*i, |study| study.chart().key == key) == Some(true))
+    (0..page.studies().count())
+        .find(|i| page.studies().with(*i, |study| study.chart().key == key) == Some(true))
 }
 
 /// The progress of an unfinished computation, from 0 to 1.
 fn progress(page: PageContext, from: Source) -> Option<f64> {
     match from {
-        Source::Study(i) => page.studies().with(i, |study| study.progress()).filter(|progress| *progress < 1.0),
+        Source::Study(i) => {
+            page.studies().with(i, |study| study.progress()).filter(|progress| *progress < 1.0)
+        }
         Source::Named(key) => progress(page, Source::Study(computed(page, key)?)),
         Source::Run(..) => None,
     }
@@ -53,7 +61,8 @@ pub fn ChartPanel(from: Source) -> impl IntoView {
     // Charts off the screen are not updated while the run plays.
     effect(move || {
         page.track_theme();
-        // A chart that is still missing has no height, so the browser cannot say whether it is on the screen.
+        // A chart that is still missing has no height, so the browser cannot say whether it is on
+        // the screen.
         let is_away = !is_on_screen.get() && chart.with_untracked(Option::is_some);
         if !is_away || !page.is_playing() || browser::printing() {
             set_chart.set(find(page, from));
@@ -73,7 +82,8 @@ pub fn ChartPanel(from: Source) -> impl IntoView {
             None => note,
         }
     });
-    // A lesson step's charts fit into the lower half of the picture area. Other charts set their own height.
+    // A lesson step's charts fit into the lower half of the picture area. Other charts set their
+    // own height.
     let fit = match from {
         Source::Named(_) if !frame::embedded() => Fit::Place,
         _ => Fit::Width,

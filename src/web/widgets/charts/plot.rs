@@ -19,11 +19,16 @@ const TEXT_SIZE: f32 = 14.0;
 const POINTER_REACH: f32 = 4.0;
 
 #[component]
-pub fn Plot(chart: ReadSignal<Option<Chart>>, fit: Fit, is_on_screen: State<bool>) -> impl IntoView {
+pub fn Plot(
+    chart: ReadSignal<Option<Chart>>,
+    fit: Fit,
+    is_on_screen: State<bool>,
+) -> impl IntoView {
     let page = use_page();
     let canvas_ref = CanvasRef::new();
     let room = State::new((0.0, 0.0));
-    let surface = StoredValue::new_local(Surface { fit, painter: None, scene: Scene::default(), zoom: 1.0 });
+    let surface =
+        StoredValue::new_local(Surface { fit, painter: None, scene: Scene::default(), zoom: 1.0 });
     canvas_ref.on_load(move |painter| surface.update_value(|surface| surface.painter = painter));
     on_screen(canvas_ref.frame, move |is_seen| _ = is_on_screen.set(is_seen));
     effect(move || {
@@ -32,14 +37,17 @@ pub fn Plot(chart: ReadSignal<Option<Chart>>, fit: Fit, is_on_screen: State<bool
             surface.update_value(|surface| surface.paint(page, chart, room.get()));
         }
     });
-    let subject_at = move |event: ev::PointerEvent| surface.with_value(|surface| surface.subject_at(&event));
+    let subject_at =
+        move |event: ev::PointerEvent| surface.with_value(|surface| surface.subject_at(&event));
     effect(move || {
         let Some(canvas) = canvas_ref.top.get() else { return };
         listen(&canvas, ev::pointermove, move |event| page.pictures().set_focus(subject_at(event)));
         listen(&canvas, ev::pointerleave, move |_| page.pictures().set_focus(None));
         listen(&canvas, ev::pointerup, move |event| {
             let found = subject_at(event);
-            page.update(|state| state.follow(if state.run().followed() == found { None } else { found }));
+            page.update(|state| {
+                state.follow(if state.run().followed() == found { None } else { found })
+            });
         });
     });
     let on_resize = Rc::new(move |width, height| _ = room.set((width, height)));
@@ -62,11 +70,16 @@ impl Surface {
         }
         let fills_place = self.fit == Fit::Place;
         // In a presentation, a chart is magnified: its text is larger, but it does not show more.
-        self.zoom = if fills_place { browser::picture_text(page.is_presented()) / TEXT_SIZE } else { 1.0 };
+        self.zoom =
+            if fills_place { browser::picture_text(page.is_presented()) / TEXT_SIZE } else { 1.0 };
         let height = if fills_place { height / self.zoom } else { chart::height(chart) };
         self.scene = chart::draw(chart, width / self.zoom, height, page.highlighted_subject());
         if let Some(painter) = &mut self.painter {
-            painter.paint(&self.scene, browser::theme(), browser::pixel_ratio() * f64::from(self.zoom));
+            painter.paint(
+                &self.scene,
+                browser::theme(),
+                browser::pixel_ratio() * f64::from(self.zoom),
+            );
         }
     }
 

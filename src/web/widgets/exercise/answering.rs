@@ -32,13 +32,22 @@ impl Answering {
         given: Option<Answer>,
         on_answer: Callback<Option<Answer>>,
     ) -> Answering {
-        // A key has the colour of its server, so the solved run's colours could give the answer away.
-        let run =
-            StoredValue::new_local(question.variant.before.as_ref().and_then(|run| run.open(question.entry).ok()));
-        Answering { question: StoredValue::new(question), run, given: State::new(given), marking, on_answer }
+        // A key has the colour of its server, so the solved run's colours could give the answer
+        // away.
+        let run = StoredValue::new_local(
+            question.variant.before.as_ref().and_then(|run| run.open(question.entry).ok()),
+        );
+        Answering {
+            question: StoredValue::new(question),
+            run,
+            given: State::new(given),
+            marking,
+            on_answer,
+        }
     }
 
-    /// Call it in the body of a component: a field may still send `blur` after its card is disposed.
+    /// Call it in the body of a component: a field may still send `blur` after its card is
+    /// disposed.
     pub fn question(self) -> Arc<Question> {
         self.question.get_value()
     }

@@ -17,13 +17,18 @@ pub fn Explanation(question: Arc<Question>, given: Option<Answer>) -> impl IntoV
     let Question { variant, entry, .. } = &*question;
     let solved = variant.right.run.open(entry).ok();
     let words = Words { readouts: &[], run: solved.as_deref() };
-    let remark = given.and_then(|answer| variant.remark(answer)).map(|text| tag("p").child(words.line(text)));
-    let text = div("prose").attr("id", EXPLANATION_ID).children(remark).child(words.blocks(&variant.explanation));
+    let remark = given
+        .and_then(|answer| variant.remark(answer))
+        .map(|text| tag("p").child(words.line(text)));
+    let text = div("prose")
+        .attr("id", EXPLANATION_ID)
+        .children(remark)
+        .child(words.blocks(&variant.explanation));
     markup(text, terms::bind_terms)
 }
 
-/// Focuses the explanation, and scrolls until it stands above the button that goes on, as far as the verdict stays in
-/// sight.
+/// Focuses the explanation, and scrolls until it stands above the button that goes on, as far as
+/// the verdict stays in sight.
 pub fn bring_into_view(form: &Element, explanation: &HtmlElement) {
     const ROOM_FOR_BUTTON: f64 = 84.0;
     const ROOM_FOR_VERDICT: f64 = 64.0;

@@ -28,8 +28,12 @@ pub fn AnswerForm(
     };
     match answering.question().variant.question_kind {
         QuestionKind::Choice => view! { <Options answering>{status()}</Options> }.into_any(),
-        QuestionKind::Slider => view! { <SliderForm answering input>{status()}</SliderForm> }.into_any(),
-        QuestionKind::Number => view! { <NumberForm answering input>{status()}</NumberForm> }.into_any(),
+        QuestionKind::Slider => {
+            view! { <SliderForm answering input>{status()}</SliderForm> }.into_any()
+        }
+        QuestionKind::Number => {
+            view! { <NumberForm answering input>{status()}</NumberForm> }.into_any()
+        }
     }
 }
 
@@ -53,7 +57,11 @@ fn CheckButton(answering: Answering, label: &'static str) -> impl IntoView {
 }
 
 #[component]
-fn NumberForm(answering: Answering, input: NodeRef<html::Input>, children: Children) -> impl IntoView {
+fn NumberForm(
+    answering: Answering,
+    input: NodeRef<html::Input>,
+    children: Children,
+) -> impl IntoView {
     let question = answering.question();
     let Variant { label, unit, .. } = &question.variant;
     let mut typed = TypedAnswer::empty();
@@ -98,7 +106,8 @@ fn NumberForm(answering: Answering, input: NodeRef<html::Input>, children: Child
             }
         }
     };
-    let beside = |words: &String| (!words.is_empty()).then(|| view! { <span>{words.clone()}</span> });
+    let beside =
+        |words: &String| (!words.is_empty()).then(|| view! { <span>{words.clone()}</span> });
     let has_given_up = move || answering.is_marked() && answering.given.get().is_none();
     view! {
         <form class="exercise-form" data-verdict=verdict_name(answering) on:submit=submit>
@@ -127,14 +136,22 @@ fn NumberForm(answering: Answering, input: NodeRef<html::Input>, children: Child
 }
 
 #[component]
-fn SliderForm(answering: Answering, input: NodeRef<html::Input>, children: Children) -> impl IntoView {
+fn SliderForm(
+    answering: Answering,
+    input: NodeRef<html::Input>,
+    children: Children,
+) -> impl IntoView {
     let Variant { candidates, label, .. } = &answering.question().variant;
     let given = answering.given;
-    let position = State::new(candidates.iter().position(|it| Some(it.answer) == given.get_untracked()).unwrap_or(0));
+    let position = State::new(
+        candidates.iter().position(|it| Some(it.answer) == given.get_untracked()).unwrap_or(0),
+    );
     let answers = Vec::from_iter(candidates.iter().map(|candidate| candidate.answer));
     let chosen = Memo::new(move |_| answers.get(position.get()).copied());
     let question = answering.question();
-    let value = Memo::new(move |_| chosen.get().map(|answer| question.variant.in_words(answer)).unwrap_or_default());
+    let value = Memo::new(move |_| {
+        chosen.get().map(|answer| question.variant.in_words(answer)).unwrap_or_default()
+    });
     let hand_in = move || answering.give(chosen.try_get_untracked().flatten());
     let release = move |_| {
         if answering.is_marked() || answering.is_homework() {
@@ -208,11 +225,17 @@ fn Verdict(answering: Answering) -> impl IntoView {
     let lead = if variant.tolerance > 0.0 { "The run gives " } else { "The answer is " };
     let word = match answering.given.get_untracked() {
         Some(answer) if !variant.accepts(answer) => "Not quite. ",
-        Some(answer) if variant.in_words(answer) == right => return view! { <strong>"Right."</strong> }.into_any(),
+        Some(answer) if variant.in_words(answer) == right => {
+            return view! { <strong>"Right."</strong> }.into_any();
+        }
         Some(_) => "Right. ",
         None => "",
     };
-    let right = if variant.question_kind == QuestionKind::Choice { ["“", &right, "”"].concat() } else { right };
+    let right = if variant.question_kind == QuestionKind::Choice {
+        ["“", &right, "”"].concat()
+    } else {
+        right
+    };
     view! {
         <strong>{word}</strong>
         <span>{lead} <b>{right}</b> "."</span>

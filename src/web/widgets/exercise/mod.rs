@@ -98,7 +98,12 @@ pub fn PracticeCard(
             after_render.start(0, reveal);
         }
     });
-    let answering = Answering::new(question.clone(), Marking::AtOnce { is_marked }, earlier.flatten(), answered);
+    let answering = Answering::new(
+        question.clone(),
+        Marking::AtOnce { is_marked },
+        earlier.flatten(),
+        answered,
+    );
     let give_up = move |_| answering.give(None);
     let next_on_enter = move |event: ev::KeyboardEvent| {
         if event.key() == "Enter" && event.target() == event.current_target() {
@@ -143,8 +148,8 @@ pub fn PracticeCard(
     }
 }
 
-/// On a desk, the reader can type at once. A phone's keyboard would cover the picture, and a figure must not take the
-/// focus from its host.
+/// On a desk, the reader can type at once. A phone's keyboard would cover the picture, and a figure
+/// must not take the focus from its host.
 fn take_focus(text: NodeRef<html::P>, input: NodeRef<html::Input>) {
     if frame::embedded() {
         return;

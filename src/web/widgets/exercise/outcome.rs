@@ -36,12 +36,18 @@ pub fn Outcome(
 }
 
 #[component]
-fn CandidateRun(answering: Answering, candidate: Candidate, playing: State<Option<Answer>>) -> impl IntoView {
+fn CandidateRun(
+    answering: Answering,
+    candidate: Candidate,
+    playing: State<Option<Answer>>,
+) -> impl IntoView {
     let question = answering.question();
     let variant = &question.variant;
     let given = answering.given.get_untracked();
     let (subject, result) = headline(variant, &candidate, given);
-    let other = [variant.right.answer, played(variant, given).answer].into_iter().find(|it| *it != candidate.answer);
+    let other = [variant.right.answer, played(variant, given).answer]
+        .into_iter()
+        .find(|it| *it != candidate.answer);
     let switch = |answer| {
         let play = move |_| _ = playing.set(Some(answer));
         view! { <button type="button" class="pill" on:click=play>{switch_label(variant, answer)}</button> }
@@ -67,7 +73,9 @@ fn played(variant: &Variant, answer: Option<Answer>) -> &Candidate {
 /// The bold beginning of the line above the picture, and its rest.
 fn headline(variant: &Variant, candidate: &Candidate, given: Option<Answer>) -> (String, String) {
     if !variant.runs_the_answer() {
-        let said = given.map(|answer| ["You said: ", &variant.in_words(answer)].concat()).unwrap_or_default();
+        let said = given
+            .map(|answer| ["You said: ", &variant.in_words(answer)].concat())
+            .unwrap_or_default();
         return ("What really happens. ".into(), said);
     }
     let whose = match candidate.answer {
@@ -75,7 +83,8 @@ fn headline(variant: &Variant, candidate: &Candidate, given: Option<Answer>) -> 
         answer if variant.accepts(answer) => "The right answer: ",
         _ => "Another try: ",
     };
-    let place_of = |candidate: &Candidate| variant.candidates.iter().position(|known| known == candidate);
+    let place_of =
+        |candidate: &Candidate| variant.candidates.iter().position(|known| known == candidate);
     let result = match variant.question_kind {
         QuestionKind::Choice => ", put to the test",
         _ if variant.accepts(candidate.answer) => " meets the goal",
@@ -95,7 +104,9 @@ fn switch_label(variant: &Variant, answer: Answer) -> String {
     match variant.question_kind {
         QuestionKind::Choice if variant.accepts(answer) => "Run the right answer".into(),
         QuestionKind::Choice => "Run your answer".into(),
-        QuestionKind::Number | QuestionKind::Slider => ["Run it with ", &variant.in_words(answer)].concat(),
+        QuestionKind::Number | QuestionKind::Slider => {
+            ["Run it with ", &variant.in_words(answer)].concat()
+        }
     }
 }
 
@@ -104,7 +115,11 @@ fn time_span(run: &Run) -> (Micros, Micros) {
 }
 
 #[component]
-fn LiveRun(entry: &'static Entry, run: Run, on_open: impl Fn(PageContext) + 'static) -> impl IntoView {
+fn LiveRun(
+    entry: &'static Entry,
+    run: Run,
+    on_open: impl Fn(PageContext) + 'static,
+) -> impl IntoView {
     let (start, end) = time_span(&run);
     let (link, _) = link::parse(&current_fragment(run.attempt.link_at(start)));
     let percent = State::new(None);
@@ -123,7 +138,9 @@ fn LiveRun(entry: &'static Entry, run: Run, on_open: impl Fn(PageContext) + 'sta
         on_open(page);
         match run.picture {
             Picture::Stage => view! { <Stage side=Side::First fit=Fit::Place /> }.into_any(),
-            Picture::Diagram => view! { <Diagram side=Side::First class="stage-side" fit=Fit::Place /> }.into_any(),
+            Picture::Diagram => {
+                view! { <Diagram side=Side::First class="stage-side" fit=Fit::Place /> }.into_any()
+            }
         }
     };
     view! {
@@ -140,8 +157,11 @@ fn ReplayButton(
     start: Micros,
     end: Micros,
 ) -> impl IntoView {
-    let is_still =
-        move || page.get().is_some_and(|page| start == end || !page.with_untracked(|state| state.run().is_playable()));
+    let is_still = move || {
+        page.get().is_some_and(|page| {
+            start == end || !page.with_untracked(|state| state.run().is_playable())
+        })
+    };
     let replay = move |_| {
         if let Some(page) = page.get_untracked() {
             page.update(|state| {

@@ -1,4 +1,5 @@
-//! The picture beside an open question. It is no live run, whose tooltips and handles would give the answer away.
+//! The picture beside an open question. It is no live run, whose tooltips and handles would give
+//! the answer away.
 
 use super::answering::Answering;
 use crate::markup::drawing;
@@ -46,12 +47,19 @@ fn FittedStill(answering: Answering, run: Run, player: Box<dyn Player>) -> impl 
             return None;
         }
         let mut player = player.borrow_mut();
-        let scene = run.scene(&mut **player, Screen { width: width as f32, height: height as f32, ..Screen::ARTICLE });
+        let scene = run.scene(
+            &mut **player,
+            Screen { width: width as f32, height: height as f32, ..Screen::ARTICLE },
+        );
         note.set(note_of(&scene).unwrap_or_default());
         let description = description::of_scene(&scene, &**player);
         Some(view! { <Drawing answering scene description /> })
     };
-    let hint = if answering.question().variant.is_pointed_at() { "Point at your answer in the picture." } else { "" };
+    let hint = if answering.question().variant.is_pointed_at() {
+        "Point at your answer in the picture."
+    } else {
+        ""
+    };
     view! {
         <div class="contents">
             <p class="exercise-head">{hint}</p>
@@ -95,9 +103,17 @@ fn Drawing(answering: Answering, scene: Scene, description: String) -> impl Into
 fn answer_at(variant: &Variant, scene: &Scene, x: f32, y: f32) -> Option<Answer> {
     let distance = |candidate: &Candidate| {
         let (name, thing) = candidate.thing()?;
-        let parts = scene.hits().filter(|(_, hit)| hit.subject.is_some_and(|subject| subject.word() == thing));
-        let labels = scene.shapes().filter(|shape| matches!(shape, Shape::Text { text, .. } if text == name));
-        let nearest = parts.map(|(shape, _)| shape).chain(labels).map(|shape| shape.distance(x, y)).reduce(f32::min)?;
+        let parts = scene
+            .hits()
+            .filter(|(_, hit)| hit.subject.is_some_and(|subject| subject.word() == thing));
+        let labels = scene
+            .shapes()
+            .filter(|shape| matches!(shape, Shape::Text { text, .. } if text == name));
+        let nearest = parts
+            .map(|(shape, _)| shape)
+            .chain(labels)
+            .map(|shape| shape.distance(x, y))
+            .reduce(f32::min)?;
         (nearest <= GRACE).then_some((nearest, candidate.answer))
     };
     variant

@@ -1,5 +1,5 @@
-//! Computes a chart's points in a worker. The page computes in slices for as long as no worker answers, because one
-//! may be slow to start, or fail.
+//! Computes a chart's points in a worker. The page computes in slices for as long as no worker
+//! answers, because one may be slow to start, or fail.
 
 use crate::web::dom::browser;
 use crate::web::dom::owned::Timer;
@@ -18,7 +18,8 @@ const MOST_KEPT: usize = 2_000;
 
 #[derive(Default)]
 struct Work {
-    /// By trial and number of runs. A point is found only by its whole link, so none can be outdated.
+    /// By trial and number of runs. A point is found only by its whole link, so none can be
+    /// outdated.
     finished: BTreeMap<(Trial, usize), Point>,
     job: Option<Job>,
     /// Counts the jobs, so that a late answer about an earlier one is ignored.
@@ -36,7 +37,11 @@ pub struct Computation {
 
 impl Computation {
     pub fn new() -> Computation {
-        Computation { work: StoredValue::new_local(Work::default()), changed: Trigger::new(), timer: Timer::new() }
+        Computation {
+            work: StoredValue::new_local(Work::default()),
+            changed: Trigger::new(),
+            timer: Timer::new(),
+        }
     }
 
     /// Computes those points of a plan that are not known yet.
@@ -69,7 +74,9 @@ impl Computation {
     }
 
     fn compute_slice(self) {
-        if self.work.try_with_value(|work| work.job.is_some() && !work.has_worker_answered) == Some(true) {
+        if self.work.try_with_value(|work| work.job.is_some() && !work.has_worker_answered)
+            == Some(true)
+        {
             let deadline = browser::now_ms() + SLICE_MS;
             self.advance(|job| job.work(&|| browser::now_ms() >= deadline));
             self.timer.start(PAUSE_MS, move || self.compute_slice());
@@ -80,7 +87,9 @@ impl Computation {
         self.work.try_update_value(|work| work.has_worker_answered = true);
         if self.work.try_with_value(|work| work.number) == Some(number) {
             // Page and worker get the same values in the same order.
-            self.advance(|job| job.samples.values.extend(values.iter().skip(job.samples.values.len())));
+            self.advance(|job| {
+                job.samples.values.extend(values.iter().skip(job.samples.values.len()))
+            });
         }
     }
 
@@ -90,7 +99,11 @@ impl Computation {
                 step(job);
             }
             if let Some(job) = work.job.take_if(|job| job.is_done()) {
-                work.finished.extend(job.trials.iter().filter_map(|it| Some(((it.clone(), job.runs), job.point(it)?))));
+                work.finished.extend(
+                    job.trials
+                        .iter()
+                        .filter_map(|it| Some(((it.clone(), job.runs), job.point(it)?))),
+                );
             }
         });
         self.changed.notify();
@@ -100,10 +113,12 @@ impl Computation {
     pub fn chart(self, plan: &Plan) -> Option<Chart> {
         self.changed.track();
         self.work.try_with_value(|work| {
-            let finished = |trial: &Trial| work.finished.get(&(trial.clone(), plan.setting.runs())).copied();
+            let finished =
+                |trial: &Trial| work.finished.get(&(trial.clone(), plan.setting.runs())).copied();
             let job = work.job.as_ref().filter(|job| !job.is_done());
             let is_complete = plan.trials().iter().all(|trial| finished(trial).is_some());
-            let progress = if is_complete { 1.0 } else { job.map_or(0.0, |job| job.samples.progress()) };
+            let progress =
+                if is_complete { 1.0 } else { job.map_or(0.0, |job| job.samples.progress()) };
             plan.chart(&|trial| finished(trial).or_else(|| job?.point(trial)), progress)
         })
     }

@@ -39,8 +39,9 @@ pub fn drag_dot(body: NodeRef<html::Div>, plan: State<Option<Plan>>, dot: Memo<O
         });
         let holder = body.clone();
         let follow = move |event: ev::PointerEvent| {
-            let is_sideways =
-                event.pointer_type() != "touch" || event.type_() == "pointerup" || is_mostly_sideways(&event);
+            let is_sideways = event.pointer_type() != "touch"
+                || event.type_() == "pointerup"
+                || is_mostly_sideways(&event);
             if holder.has_pointer_capture(event.pointer_id()) && is_sideways {
                 move_dot(&event);
             }

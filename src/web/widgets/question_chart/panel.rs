@@ -24,9 +24,13 @@ pub fn NamedPanel(name: String) -> impl IntoView {
     };
     let all = Vec::from_iter(questions::with_retired(page.entry()?).iter().flat_map(with_settings));
     let names = Vec::from_iter(all.iter().map(|(question, setting)| question.chart_name(setting)));
-    let Some((question, setting)) = names.iter().position(|known| *known == name).map(|index| all[index]) else {
+    let Some((question, setting)) =
+        names.iter().position(|known| *known == name).map(|index| all[index])
+    else {
         let part = [CHART_KEY, "=", &link::shorten(&name)].concat();
-        page.update(|state| state.messages.say(&part, &["this topic’s charts are: ", &names.join(", ")].concat()));
+        page.update(|state| {
+            state.messages.say(&part, &["this topic’s charts are: ", &names.join(", ")].concat())
+        });
         return None;
     };
     let charted = Memo::new(move |before: Option<&Option<Charted>>| {
@@ -61,14 +65,24 @@ pub fn Panel(charted: Memo<Option<Charted>>) -> impl IntoView {
     let has_left_chart = Memo::new(move |_| position.get().is_some() && dot.get().is_none());
 
     let heading = Memo::new(move |_| heading(chart.get()));
-    let note =
-        move || if has_left_chart.get() { LEFT_CHART.into() } else { plan.get().map(|it| it.note).unwrap_or_default() };
+    let note = move || {
+        if has_left_chart.get() {
+            LEFT_CHART.into()
+        } else {
+            plan.get().map(|it| it.note).unwrap_or_default()
+        }
+    };
     let progress = Memo::new(move |_| chart.get().map_or(100, |it| (100.0 * it.progress) as u8));
     let is_complete = move || progress.get() == 100;
     // The rows are radio buttons, so they outlive their numbers.
-    let choice = Memo::new(move |_| chart.get().map(|it| (it.setting, it.scale)).filter(|(_, it)| it.is_choice()));
-    let drawn = Memo::new(move |_| chart.get().filter(|it| !it.scale.is_choice()).map(|it| (it, dot.get())));
-    let spoken = Memo::new(move |_| Some(chart.get().filter(Chart::is_complete)?.values_at(dot.get()?)));
+    let choice = Memo::new(move |_| {
+        chart.get().map(|it| (it.setting, it.scale)).filter(|(_, it)| it.is_choice())
+    });
+    let drawn = Memo::new(move |_| {
+        chart.get().filter(|it| !it.scale.is_choice()).map(|it| (it, dot.get()))
+    });
+    let spoken =
+        Memo::new(move |_| Some(chart.get().filter(Chart::is_complete)?.values_at(dot.get()?)));
     let body = NodeRef::new();
     drag_dot(body, plan, dot);
     view! {
@@ -87,9 +101,11 @@ pub fn Panel(charted: Memo<Option<Charted>>) -> impl IntoView {
 
 fn watch_plan(charted: Memo<Option<Charted>>) -> State<Option<Plan>> {
     let page = use_page();
-    // A heavy run has its new settings long before it is computed, and actions change numbers and quantities later.
+    // A heavy run has its new settings long before it is computed, and actions change numbers and
+    // quantities later.
     let other_inputs = Memo::new(move |_| {
-        let numbers = page.with(|state| (state.edited_run().sliders(), state.edited_run().present_values()));
+        let numbers =
+            page.with(|state| (state.edited_run().sliders(), state.edited_run().present_values()));
         (page.percent_computed().is_some(), numbers)
     });
     let plan = State::new(None);

@@ -7,7 +7,11 @@ use leptos::prelude::*;
 use questions::{Chart, Scale, Series, Stop};
 
 #[component]
-pub fn Rows(scale: Scale, chart: State<Option<Chart>>, position: Memo<Option<usize>>) -> impl IntoView {
+pub fn Rows(
+    scale: Scale,
+    chart: State<Option<Chart>>,
+    position: Memo<Option<usize>>,
+) -> impl IntoView {
     let page = use_page();
     let all = chart.get_untracked()?.series;
     let row = |(stop, Stop { label, value }): (usize, Stop)| {
@@ -46,7 +50,9 @@ fn Bar(chart: State<Option<Chart>>, column: usize, stop: usize) -> impl IntoView
     let series = Memo::new(move |_| chart.get()?.series.into_iter().nth(column));
     let first = series.get_untracked()?;
     let share = move || {
-        let share = |(chart, series): (Chart, Series)| Some(Axis::of_bars(&chart, &series).share(series.mean(stop)?));
+        let share = |(chart, series): (Chart, Series)| {
+            Some(Axis::of_bars(&chart, &series).share(series.mean(stop)?))
+        };
         chart.get().zip(series.get()).and_then(share).unwrap_or(0.0)
     };
     Some(view! {

@@ -46,7 +46,12 @@ pub fn Settings(
 pub fn SettingRows(indices: Vec<usize>) -> impl IntoView {
     let rows = use_page().input_memo(move |state| {
         let run = state.edited_run();
-        Vec::from_iter(indices.iter().filter(|it| run.setting_matters(**it)).filter_map(|it| Row::new(run, *it)))
+        Vec::from_iter(
+            indices
+                .iter()
+                .filter(|it| run.setting_matters(**it))
+                .filter_map(|it| Row::new(run, *it)),
+        )
     });
     let last_input = State::new(None);
     view! {
@@ -100,9 +105,14 @@ pub fn SideChoice() -> impl IntoView {
 pub fn Caveats() -> impl IntoView {
     // We do not warn about values that we have chosen.
     let page = use_page();
-    let ours = page.with_untracked(|state| if state.is_first_view() { state.run().caveats() } else { Vec::new() });
+    let ours =
+        page.with_untracked(
+            |state| if state.is_first_view() { state.run().caveats() } else { Vec::new() },
+        );
     let caveats = page.input_memo(move |state| {
-        Vec::from_iter(caveats_of(state.edited_run()).into_iter().filter(|caveat| !ours.contains(caveat)))
+        Vec::from_iter(
+            caveats_of(state.edited_run()).into_iter().filter(|caveat| !ours.contains(caveat)),
+        )
     });
     view! {
         <div class="caveats" aria-live="polite">
@@ -118,7 +128,9 @@ fn caveats_of(player: &dyn Player) -> Vec<String> {
     match player.skipped_actions() {
         0 => {}
         1 => all.push("1 earlier action does not fit these settings, and is skipped.".into()),
-        count => all.push(format!("{count} earlier actions do not fit these settings, and are skipped.")),
+        count => {
+            all.push(format!("{count} earlier actions do not fit these settings, and are skipped."))
+        }
     }
     all
 }

@@ -1,4 +1,5 @@
-//! The field and slider of a numeric setting, and the note below them that says how an input was read, or asks.
+//! The field and slider of a numeric setting, and the note below them that says how an input was
+//! read, or asks.
 
 use super::row::control_id;
 use crate::web::dom::browser;
@@ -13,7 +14,8 @@ use explainer::{SettingSpec, grouped};
 use leptos::html;
 use leptos::prelude::*;
 
-/// The latest input into any field of a form. The form keeps it, because a new value may rebuild the row.
+/// The latest input into any field of a form. The form keeps it, because a new value may rebuild
+/// the row.
 #[derive(Clone, PartialEq)]
 pub struct LastInput {
     index: usize,
@@ -44,13 +46,20 @@ pub fn NumberControls(
 
     let value = move || page.with_input(|state| state.edited_run().setting_value(index));
     let drag = move |wanted| page.update(|state| state.choose_setting(index, wanted));
-    let shown = bind_slider(slider, spec.limited_to(limit), value, drag, move || page.update(PageState::end_series));
+    let shown = bind_slider(slider, spec.limited_to(limit), value, drag, move || {
+        page.update(PageState::end_series)
+    });
 
     let scrolling = Timer::new();
     let interpret = move |text: String| {
         let read = spec.typed(&text);
         let accepted = read.value;
-        last_input.set(Some(LastInput { index, text, read, value: accepted.unwrap_or_else(value) }));
+        last_input.set(Some(LastInput {
+            index,
+            text,
+            read,
+            value: accepted.unwrap_or_else(value),
+        }));
         if let Some(value) = accepted {
             page.commit_setting(index, value);
         } else if let Some(note) = note.get_untracked() {
@@ -61,9 +70,9 @@ pub fn NumberControls(
     bind_value(field, move || grouped(shown.get()), interpret);
 
     let noted = Memo::new(move |_| {
-        last_input
-            .get()
-            .filter(|last| last.index == index && last.value == shown.get() && !last.read.message.is_empty())
+        last_input.get().filter(|last| {
+            last.index == index && last.value == shown.get() && !last.read.message.is_empty()
+        })
     });
     let on_choose = move |value| {
         // The suggestion's button is about to disappear.

@@ -22,8 +22,15 @@ pub struct Row {
 impl Row {
     pub fn new(run: &dyn Player, index: usize) -> Option<Row> {
         let spec = run.schema().get(index)?;
-        let real_names = run.real_names().iter().filter(|it| it.key == spec.key).map(|it| it.name).collect();
-        Some(Row { index, spec, limit: run.setting_limit(index), help: run.setting_help(index), real_names })
+        let real_names =
+            run.real_names().iter().filter(|it| it.key == spec.key).map(|it| it.name).collect();
+        Some(Row {
+            index,
+            spec,
+            limit: run.setting_limit(index),
+            help: run.setting_help(index),
+            real_names,
+        })
     }
 }
 
@@ -34,11 +41,13 @@ pub fn control_id(spec: &SettingSpec) -> String {
 #[component]
 pub fn SettingRow(row: Row, last_input: State<Option<LastInput>>) -> impl IntoView {
     let Row { index, spec, limit, help, real_names } = row;
-    let names = (!real_names.is_empty()).then(|| view! { <small class="real-names">{real_names.join(", ")}</small> });
+    let names = (!real_names.is_empty())
+        .then(|| view! { <small class="real-names">{real_names.join(", ")}</small> });
     let controls = match spec.kind {
         Kind::Choice(options) => view! { {names} <ChoiceList index spec options /> }.into_any(),
         Kind::Number { unit, .. } => {
-            view! { <NumberControls index spec limit unit last_input>{names}</NumberControls> }.into_any()
+            view! { <NumberControls index spec limit unit last_input>{names}</NumberControls> }
+                .into_any()
         }
     };
     let remark = use_page().memo(move |state| state.remark_on_setting(index).unwrap_or_default());
@@ -49,8 +58,8 @@ pub fn SettingRow(row: Row, last_input: State<Option<LastInput>>) -> impl IntoVi
     }
 }
 
-/// A label with a “?” button before the children, and the help that it opens after them. A tooltip would not open by
-/// touch or keyboard.
+/// A label with a “?” button before the children, and the help that it opens after them. A tooltip
+/// would not open by touch or keyboard.
 #[component]
 fn Labelled(
     #[prop(into)] id: String,
@@ -79,7 +88,8 @@ fn Labelled(
     }
 }
 
-/// Shows “Custom” while the reader's own text replaces the example, so that any example can be chosen again.
+/// Shows “Custom” while the reader's own text replaces the example, so that any example can be
+/// chosen again.
 #[component]
 fn ChoiceList(
     index: usize,
@@ -89,15 +99,21 @@ fn ChoiceList(
     let page = use_page();
     let has_text = page.with_untracked(|state| !state.run().text_label().is_empty());
     let is_custom = Memo::new(move |_| {
-        has_text && page.run_on(page.edited_side()).with_editor(|run| run.is_setting_overridden(index)) == Some(true)
+        has_text
+            && page.run_on(page.edited_side()).with_editor(|run| run.is_setting_overridden(index))
+                == Some(true)
     });
     let option = move |(value, &(_, label)): (i64, &(&str, &'static str))| {
-        let is_chosen =
-            move || !is_custom.get() && page.with_input(|state| state.edited_run().setting_value(index)) == value;
+        let is_chosen = move || {
+            !is_custom.get()
+                && page.with_input(|state| state.edited_run().setting_value(index)) == value
+        };
         view! { <option value=value.to_string() prop:selected=is_chosen>{label}</option> }
     };
     let custom = || view! { <option value="" hidden disabled prop:selected=move || is_custom.get()>"Custom"</option> };
-    let choose = move |event: ev::Event| page.commit_setting(index, event_target_value(&event).parse().unwrap_or(0));
+    let choose = move |event: ev::Event| {
+        page.commit_setting(index, event_target_value(&event).parse().unwrap_or(0))
+    };
     view! {
         <select id=control_id(spec) on:change=choose>
             {(0..).zip(options).map(option).collect_view()}
@@ -108,7 +124,8 @@ fn ChoiceList(
 
 #[component]
 pub fn SeedRow() -> impl IntoView {
-    const HELP: &str = "The starting value for all random numbers of the run. The same seed gives the same run.";
+    const HELP: &str =
+        "The starting value for all random numbers of the run. The same seed gives the same run.";
     const REFUSAL: &str = "must be a whole number from 0 to 2^64 − 1; the old seed stays";
 
     let page = use_page();

@@ -23,7 +23,9 @@ pub fn StepCard() -> impl IntoView {
     let page = use_page();
     let step = move || page.place()?.get();
     let fit = if frame::embedded() && !frame::fit() { Fit::Width } else { Fit::Place };
-    let arrangement = Memo::new(move |_| (step().map_or(Picture::Stage, |step| step.picture), page.is_comparing()));
+    let arrangement = Memo::new(move |_| {
+        (step().map_or(Picture::Stage, |step| step.picture), page.is_comparing())
+    });
     let charts = Memo::new(move |_| step().map(|step| step.charts).unwrap_or_default());
     let shown_step = Memo::new(move |_| (page.place(), page.is_altered()));
     let under_picture = |(place, is_altered): (Option<Place>, bool)| {
@@ -56,17 +58,21 @@ pub fn StepCard() -> impl IntoView {
     }
 }
 
-/// A step's controls. A step without any has the caption there, unless the picture's note says what happens.
+/// A step's controls. A step without any has the caption there, unless the picture's note says what
+/// happens.
 #[component]
 fn UnderPicture(step: &'static Step, is_altered: bool) -> impl IntoView {
     let page = use_page();
     if step.controls.is_empty() || is_altered {
-        let is_needed =
-            frame::asks_for(Show::CAPTION) || step.picture == Picture::Diagram || !page.pictures().has_note();
+        let is_needed = frame::asks_for(Show::CAPTION)
+            || step.picture == Picture::Diagram
+            || !page.pictures().has_note();
         return (frame::shows(Show::CAPTION) && is_needed).then(Caption).into_any();
     }
-    let bar =
-        |words: Words| markup::div("figure-bar").children(words.run.map(|run| markup::controls::controls(step, run)));
+    let bar = |words: Words| {
+        markup::div("figure-bar")
+            .children(words.run.map(|run| markup::controls::controls(step, run)))
+    };
     view! {
         <div class="contents">
             {about_run(&[], &bar, &|bar| controls::bind(bar, page, step))}

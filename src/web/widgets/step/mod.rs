@@ -1,5 +1,5 @@
-//! The lesson screen: the step's picture with one key metric below it, and the text, question and navigation beside it.
-//! Buttons stay in the same position from step to step.
+//! The lesson screen: the step's picture with one key metric below it, and the text, question and
+//! navigation beside it. Buttons stay in the same position from step to step.
 
 mod card;
 mod navigation;
@@ -19,7 +19,9 @@ use leptos::prelude::*;
 pub fn LessonScreen() -> impl IntoView {
     let page = use_page();
     // A title slide and a text slide have no picture.
-    let topic = Memo::new(move |_| page.place().and_then(Place::get).is_none_or(Step::has_run).then(|| page.topic()));
+    let topic = Memo::new(move |_| {
+        page.place().and_then(Place::get).is_none_or(Step::has_run).then(|| page.topic())
+    });
     let card = |topic: Option<&str>| topic.map(|_| StepCard());
     view! {
         <div class="contents">

@@ -9,7 +9,8 @@ use leptos::prelude::*;
 #[component]
 pub fn Navigation(place: Place, leaf: Leaf, heading: NodeRef<H1>) -> impl IntoView {
     let page = use_page();
-    // A screen reader continues from the heading and not from the button. The next step's heading inherits the focus.
+    // A screen reader continues from the heading and not from the button. The next step's heading
+    // inherits the focus.
     let focus_heading = move || {
         if browser::focused_within(".steps").is_some()
             && let Some(heading) = heading.try_get_untracked().flatten()
@@ -27,8 +28,13 @@ pub fn Navigation(place: Place, leaf: Leaf, heading: NodeRef<H1>) -> impl IntoVi
     };
     let can_go_back = page.memo(PageState::can_go_back);
     // The Next button stands out once the question is answered.
-    let next_class =
-        move || if leaf == Leaf::Step && page.phase() == Phase::Unanswered { "next" } else { "next primary" };
+    let next_class = move || {
+        if leaf == Leaf::Step && page.phase() == Phase::Unanswered {
+            "next"
+        } else {
+            "next primary"
+        }
+    };
     view! {
         <nav class="steps" aria-label="Steps">
             <button type="button" class="back" disabled=move || !can_go_back.get() on:click=go_back>"← Back"</button>

@@ -49,8 +49,12 @@ fn LeafText(place: Place, step: &'static Step, leaf: Leaf, is_altered: bool) -> 
         Leaf::Opening => (lesson.title, view! { <Prose text=lesson.opening /> }.into_any()),
         Leaf::Step => (step.title, view! { <StepText step column explanation /> }.into_any()),
         Leaf::Recap => {
-            let title = if lesson.recap.is_empty() { lesson.in_practice_title } else { lesson.recap_title };
-            (title, view! { <Prose text=lesson.recap /> <Prose text=lesson.in_practice /> }.into_any())
+            let title =
+                if lesson.recap.is_empty() { lesson.in_practice_title } else { lesson.recap_title };
+            (
+                title,
+                view! { <Prose text=lesson.recap /> <Prose text=lesson.in_practice /> }.into_any(),
+            )
         }
     };
     let prompt = || match &step.ask {
@@ -81,14 +85,17 @@ fn LessonName(lesson: &'static Lesson) -> impl IntoView {
         return view! { <p class="where">{name}</p> }.into_any();
     }
     let open = move |_| page.open_dialog(Dialog::Lessons);
-    view! { <button type="button" class="where" title="All lessons" on:click=open>{name}</button> }.into_any()
+    view! { <button type="button" class="where" title="All lessons" on:click=open>{name}</button> }
+        .into_any()
 }
 
 /// The premise, which stays, and the explanation, which waits for the answer or the solution.
 #[component]
 fn StepText(step: &'static Step, column: NodeRef<Div>, explanation: NodeRef<Div>) -> impl IntoView {
     let page = use_page();
-    let is_told = Memo::new(move |_| page.phase() == Phase::Explained && (step.task.is_none() || page.is_solved()));
+    let is_told = Memo::new(move |_| {
+        page.phase() == Phase::Explained && (step.task.is_none() || page.is_solved())
+    });
     let has_prompt = !step.prompt().is_empty();
     let timer = Timer::new();
     effect(move || {
@@ -111,10 +118,13 @@ fn StepText(step: &'static Step, column: NodeRef<Div>, explanation: NodeRef<Div>
     }
 }
 
-/// In a low window, the premise may have pushed the explanation out of sight. Only the text scrolls.
+/// In a low window, the premise may have pushed the explanation out of sight. Only the text
+/// scrolls.
 fn scroll_to_explanation(column: NodeRef<Div>, explanation: NodeRef<Div>) {
-    if let (Some(column), Some(explanation)) = (column.get_untracked(), explanation.get_untracked()) {
-        let below = explanation.get_bounding_client_rect().top() - column.get_bounding_client_rect().top();
+    if let (Some(column), Some(explanation)) = (column.get_untracked(), explanation.get_untracked())
+    {
+        let below =
+            explanation.get_bounding_client_rect().top() - column.get_bounding_client_rect().top();
         column.set_scroll_top(column.scroll_top() + below as i32);
     }
 }
@@ -133,12 +143,17 @@ fn Introduction(ask: &'static Predict) -> impl IntoView {
 fn Task(step: &'static Step) -> impl IntoView {
     let page = use_page();
     let task = step.task.as_ref()?;
-    let write =
-        |words: Words| markup::div("step-task").children([prompts::task(task, words), prompts::task_help(task, words)]);
-    Some(about_run(&page.with_untracked(PageState::outcome), &write, &|card| controls::bind_task(card, page, step)))
+    let write = |words: Words| {
+        markup::div("step-task")
+            .children([prompts::task(task, words), prompts::task_help(task, words)])
+    };
+    Some(about_run(&page.with_untracked(PageState::outcome), &write, &|card| {
+        controls::bind_task(card, page, step)
+    }))
 }
 
-/// Replaces a step's text when the URL has altered the step's settings or actions, so that the text no longer applies.
+/// Replaces a step's text when the URL has altered the step's settings or actions, so that the text
+/// no longer applies.
 #[component]
 fn AlteredNotice(place: Place) -> impl IntoView {
     let page = use_page();

@@ -30,7 +30,8 @@ pub fn ToolsIfNeeded(pictures: Bound) -> impl IntoView {
     });
     on_cleanup(move || _ = page.layout.camera.set(None));
     let is_shown = Memo::new(move |_| has_camera.get());
-    let tools = move |is_shown: bool| is_shown.then(|| view! { <Tools board pictures=pictures.clone() /> });
+    let tools =
+        move |is_shown: bool| is_shown.then(|| view! { <Tools board pictures=pictures.clone() /> });
     view! {
         <div class="contents">
             <Remount on=is_shown children=tools />
@@ -71,8 +72,11 @@ fn handle_key(page: PageContext, board: State<Board>, press: &ev::KeyboardEvent)
         return;
     }
     let key = press.key();
-    match (key.as_str(), options::ARROWS.iter().find(|arrow| press.shift_key() && arrow.key == key)) {
-        (_, Some(arrow)) if board.get_untracked().options.is_empty() => camera::pan_towards(page, arrow.way),
+    match (key.as_str(), options::ARROWS.iter().find(|arrow| press.shift_key() && arrow.key == key))
+    {
+        (_, Some(arrow)) if board.get_untracked().options.is_empty() => {
+            camera::pan_towards(page, arrow.way)
+        }
         (_, Some(arrow)) => options::nudge(page, arrow.way),
         ("+" | "=", _) => camera::zoom(page, camera::STEP),
         ("-", _) => camera::zoom(page, 1.0 / camera::STEP),

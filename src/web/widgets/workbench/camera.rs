@@ -1,4 +1,5 @@
-//! Pans and zooms the drawing board: by buttons, by dragging its paper, with the wheel, and with two fingers.
+//! Pans and zooms the drawing board: by buttons, by dragging its paper, with the wheel, and with
+//! two fingers.
 
 use crate::web::dom::bind::Bound;
 use crate::web::dom::signal::State;
@@ -27,7 +28,8 @@ pub fn zoom(page: PageContext, factor: f32) {
 
 /// A board that is all in sight stays in place.
 fn pan(page: PageContext, camera: Camera, by: Point) {
-    let panned = if camera == Camera::WHOLE { camera } else { camera.panned(by, page.pictures().size()) };
+    let panned =
+        if camera == Camera::WHOLE { camera } else { camera.panned(by, page.pictures().size()) };
     page.pictures().set_camera(Some(panned));
 }
 
@@ -38,7 +40,8 @@ pub fn pan_towards(page: PageContext, (right, down): Point) {
 #[component]
 pub fn ZoomButtons() -> impl IntoView {
     let page = use_page();
-    let disabled = move || if page.layout.camera.get() == Some(Camera::WHOLE) { Some("true") } else { None };
+    let disabled =
+        move || if page.layout.camera.get() == Some(Camera::WHOLE) { Some("true") } else { None };
     let zoom_out = move |_| zoom(page, 1.0 / STEP);
     let zoom_in = move |_| zoom(page, STEP);
     let fit = move |_| page.pictures().set_camera(Some(Camera::WHOLE));
@@ -57,7 +60,9 @@ pub fn follow_pointer(page: PageContext, pictures: &Bound) {
     // The pointers that hold the paper, each with its id and its last place.
     let holding = State::new(Vec::<(i32, Point)>::new());
     pictures
-        .flag("data-zoomed", move || page.layout.camera.get().is_some_and(|camera| camera.zoom > 1.0))
+        .flag("data-zoomed", move || {
+            page.layout.camera.get().is_some_and(|camera| camera.zoom > 1.0)
+        })
         .on(ev::pointerdown, move |event| {
             let Some(at) = place(&event) else { return };
             let mut all = if event.is_primary() { Vec::new() } else { holding.get_untracked() };
@@ -71,11 +76,14 @@ pub fn follow_pointer(page: PageContext, pictures: &Bound) {
         .on(ev::pointermove, move |event| {
             let Some(to) = place(&event).filter(|_| event.buttons() != 0) else { return };
             let mut all = holding.get_untracked();
-            let Some((_, last)) = all.iter_mut().find(|(id, _)| *id == event.pointer_id()) else { return };
+            let Some((_, last)) = all.iter_mut().find(|(id, _)| *id == event.pointer_id()) else {
+                return;
+            };
             let from = std::mem::replace(last, to);
             match all.iter().find(|(id, _)| *id != event.pointer_id()) {
                 Some((_, other)) => {
-                    let spread = |(x, y): Point| ((x - other.0).abs() + (y - other.1).abs()).max(1.0);
+                    let spread =
+                        |(x, y): Point| ((x - other.0).abs() + (y - other.1).abs()).max(1.0);
                     pan(page, camera(page).zoomed(spread(to) / spread(from), *other), (0.0, 0.0));
                 }
                 None => pan(page, camera(page), (to.0 - from.0, to.1 - from.1)),
@@ -88,7 +96,11 @@ pub fn follow_pointer(page: PageContext, pictures: &Bound) {
             // A pinch on a touchpad comes as the wheel with Ctrl.
             if event.ctrl_key() || event.meta_key() {
                 let factor = 1.0 - ZOOM_PER_PX * down.clamp(-MOST_WHEEL_PX, MOST_WHEEL_PX);
-                pan(page, camera(page).zoomed(factor, (event.offset_x() as f32, event.offset_y() as f32)), (0.0, 0.0));
+                pan(
+                    page,
+                    camera(page).zoomed(factor, (event.offset_x() as f32, event.offset_y() as f32)),
+                    (0.0, 0.0),
+                );
             } else if camera(page) != Camera::WHOLE {
                 pan(page, camera(page), (-right, -down));
             } else {

@@ -41,19 +41,27 @@ pub fn rows(controls: Vec<Control>, refusal: Option<Refusal>, now_s: u64) -> Vec
     let alert = |refusal: &Refusal| Row::Alert(TextStyle::Bad.words(&as_sentence(&refusal.why)));
     let mut rows = Vec::new();
     for control in controls {
-        let refused = refusal.as_ref().filter(|it| control.commands().iter().any(|own| own.key == it.command.key));
+        let refused = refusal
+            .as_ref()
+            .filter(|it| control.commands().iter().any(|own| own.key == it.command.key));
         match control {
             Control::Inputs(inputs) => {
                 for input in inputs {
                     let refused = refused.filter(|it| it.command.key == input.key);
-                    rows.push(Row::Input { input, refused: refused.map(|it| it.command.value.clone()) });
+                    rows.push(Row::Input {
+                        input,
+                        refused: refused.map(|it| it.command.value.clone()),
+                    });
                     rows.extend(refused.map(alert));
                 }
                 rows.push(Row::Break);
             }
             Control::Clock { ends_s } => rows.push(Row::Clock { ends_s, now_s }),
             control => {
-                rows.push(Row::Control { control, refused_key: refused.map(|it| it.command.key.clone()) });
+                rows.push(Row::Control {
+                    control,
+                    refused_key: refused.map(|it| it.command.key.clone()),
+                });
                 rows.extend(refused.map(alert));
             }
         }
@@ -81,7 +89,9 @@ pub fn FormRow(row: Row) -> impl IntoView {
 #[component]
 fn FormControl(control: Control) -> impl IntoView {
     match control {
-        Control::Title(title) => view! { <h2 tabindex="-1" data-landing="">{title}</h2> }.into_any(),
+        Control::Title(title) => {
+            view! { <h2 tabindex="-1" data-landing="">{title}</h2> }.into_any()
+        }
         Control::Heading(heading) => view! { <h2 class="bench-heading">{heading}</h2> }.into_any(),
         Control::Text(words) => view! { <Paragraph words /> }.into_any(),
         Control::Buttons(buttons) => view! { <Buttons class="bench-buttons" buttons /> }.into_any(),
@@ -202,7 +212,11 @@ fn LabelledInput(
 #[component]
 fn Table(head: Vec<String>, rows: Vec<Vec<Cell>>) -> impl IntoView {
     let name = |name: String| {
-        if name.is_empty() { view! { <td /> }.into_any() } else { view! { <th>{name}</th> }.into_any() }
+        if name.is_empty() {
+            view! { <td /> }.into_any()
+        } else {
+            view! { <th>{name}</th> }.into_any()
+        }
     };
     let cell = |cell| match cell {
         Cell::Words(words) => {
@@ -231,6 +245,7 @@ fn Links(links: Vec<(String, String)>) -> impl IntoView {
 fn Clock(ends_s: u64, now_s: u64) -> impl IntoView {
     let seconds = ends_s.abs_diff(now_s);
     let is_over = now_s > ends_s;
-    let text = format!("{}:{:02} {}", seconds / 60, seconds % 60, if is_over { "over" } else { "left" });
+    let text =
+        format!("{}:{:02} {}", seconds / 60, seconds % 60, if is_over { "over" } else { "left" });
     view! { <p class="bench-clock" class:over=is_over role="timer">{text}</p> }
 }

@@ -1,5 +1,5 @@
-//! A form that follows the run and sends its commands. Its controls have no listeners: the form hears their events, and
-//! finds the command's key in the attribute `data-key`.
+//! A form that follows the run and sends its commands. Its controls have no listeners: the form
+//! hears their events, and finds the command's key in the attribute `data-key`.
 
 use super::controls::{self, FormRow, PRINT, Refusal, SHARE};
 use super::options;
@@ -31,15 +31,22 @@ pub fn FormPanel() -> impl IntoView {
         page.update(|state| state.revert(direction));
     };
     listen(&window(), ev::keydown, move |press| {
-        let is_undo = (press.ctrl_key() || press.meta_key()) && press.key().eq_ignore_ascii_case("z");
+        let is_undo =
+            (press.ctrl_key() || press.meta_key()) && press.key().eq_ignore_ascii_case("z");
         // A field undoes its own typing, and the calculator's editor may have handled the key.
         if is_undo && !browser::is_typing() && !press.default_prevented() {
             press.prevent_default();
-            revert(if press.shift_key() { HistoryDirection::Forward } else { HistoryDirection::Back });
+            revert(if press.shift_key() {
+                HistoryDirection::Forward
+            } else {
+                HistoryDirection::Back
+            });
         }
     });
     let button = |label: &'static str, direction| {
-        let disabled = move || if page.with(|state| state.can_revert(direction)) { None } else { Some("true") };
+        let disabled = move || {
+            if page.with(|state| state.can_revert(direction)) { None } else { Some("true") }
+        };
         view! {
             <button type="button" class="linkish" aria-disabled=disabled on:click=move |_| revert(direction)>
                 {label}
@@ -60,9 +67,11 @@ pub fn FormPanel() -> impl IntoView {
 pub fn Controls(refusal: State<Option<Refusal>>, pick: fn(Form) -> Vec<Control>) -> impl IntoView {
     let page = use_page();
     let press = press::ending_by_itself();
-    let shown = Memo::new(move |before: Option<&(Vec<Control>, Option<Refusal>)>| match (press.get(), before) {
-        (Press::Held | Press::Void, Some(before)) => before.clone(),
-        _ => (pick(form_of(page)), refusal.get()),
+    let shown = Memo::new(move |before: Option<&(Vec<Control>, Option<Refusal>)>| {
+        match (press.get(), before) {
+            (Press::Held | Press::Void, Some(before)) => before.clone(),
+            _ => (pick(form_of(page)), refusal.get()),
+        }
     });
     let tick = Trigger::new();
     keep(Interval::new(CLOCK_TICK_MS, move || tick.notify()));
@@ -78,7 +87,10 @@ pub fn Controls(refusal: State<Option<Refusal>>, pick: fn(Form) -> Vec<Control>)
     scroll_to_top_when_changed(move || shown.with(|(controls, _)| title_of(controls)), rows_ref);
 
     let send = move |command: Command| {
-        let why = check_length(&command.value).map_err(String::from).and_then(|()| submit(page, command.clone())).err();
+        let why = check_length(&command.value)
+            .map_err(String::from)
+            .and_then(|()| submit(page, command.clone()))
+            .err();
         if why.is_some() && press.get_untracked() == Press::Held {
             press.set(Press::Void);
         }
@@ -114,7 +126,8 @@ pub fn form_of(page: PageContext) -> Form {
 pub fn submit(page: PageContext, command: Command) -> Result<(), String> {
     let command = Command { clock_s: browser::clock_s(), ..command };
     if let Some(reveal) = page.try_update(|state| state.submit(command)).transpose()? {
-        // The form shows the result first. The command may remove the component that has sent it, and so its timers.
+        // The form shows the result first. The command may remove the component that has sent it,
+        // and so its timers.
         browser::after_ms(0, move || scroll_to(reveal));
     }
     Ok(())
@@ -134,7 +147,9 @@ fn value_of(event: &ev::Event) -> String {
 }
 
 fn title_of(controls: &[Control]) -> Option<String> {
-    controls.iter().find_map(|control| if let Control::Title(title) = control { Some(title.clone()) } else { None })
+    controls.iter().find_map(|control| {
+        if let Control::Title(title) = control { Some(title.clone()) } else { None }
+    })
 }
 
 fn scroll_to(reveal: Reveal) {
@@ -153,12 +168,18 @@ fn scroll_to(reveal: Reveal) {
 }
 
 /// A new page of the form is read from its top.
-fn scroll_to_top_when_changed(title: impl Fn() -> Option<String> + 'static, rows: NodeRef<html::Div>) {
+fn scroll_to_top_when_changed(
+    title: impl Fn() -> Option<String> + 'static,
+    rows: NodeRef<html::Div>,
+) {
     let shown = RefCell::new(None);
     effect(move || {
         let title = title();
         let has_turned = shown.replace(title.clone()).is_some_and(|before| Some(before) != title);
-        if has_turned && let Some(panel) = rows.get_untracked().and_then(|rows| rows.closest(".side > .panel").ok()?) {
+        if has_turned
+            && let Some(panel) =
+                rows.get_untracked().and_then(|rows| rows.closest(".side > .panel").ok()?)
+        {
             // The new rows come first.
             queue_microtask(move || {
                 panel.set_scroll_top(0);

@@ -30,8 +30,8 @@ fn workbench_module() -> Result<Module, SplitLoaderError> {
     })
 }
 
-/// The tools of a drawing board, which appear while the form has a `Board`. It must stand directly after the pictures
-/// that it pans and zooms.
+/// The tools of a drawing board, which appear while the form has a `Board`. It must stand directly
+/// after the pictures that it pans and zooms.
 #[component]
 pub fn DrawingBoard() -> impl IntoView {
     let page = use_page();
@@ -52,7 +52,9 @@ pub fn Workbench() -> impl IntoView {
     let page = use_page();
     let is_leading = move || {
         page.input_changes();
-        page.with_untracked(|state| state.run().form().is_some_and(|form| form.room == Room::Leading))
+        page.with_untracked(|state| {
+            state.run().form().is_some_and(|form| form.room == Room::Leading)
+        })
     };
     view! {
         <div class="bench" class:leading=is_leading>

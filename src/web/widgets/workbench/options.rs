@@ -46,8 +46,10 @@ pub fn nudge(page: PageContext, way: (f32, f32)) {
     let (width, height) = page.pictures().size();
     let step = NUDGE * camera.zoom;
     let from = (left.midpoint(right), top.midpoint(bottom));
-    page.pane(Side::First, PaneKind::Stage)
-        .stroke(Gesture::Drag, Drag { from, to: (from.0 + way.0 * step * width, from.1 + way.1 * step * height) });
+    page.pane(Side::First, PaneKind::Stage).stroke(
+        Gesture::Drag,
+        Drag { from, to: (from.0 + way.0 * step * width, from.1 + way.1 * step * height) },
+    );
 }
 
 pub fn remove(page: PageContext, board: State<Board>) {
@@ -74,7 +76,10 @@ pub fn focus() {
 #[component]
 pub fn Options(board: State<Board>) -> impl IntoView {
     let page = use_page();
-    let opened_for = Memo::new(move |_| if board.get().options.is_empty() { None } else { Some(page.followed()) });
+    let opened_for =
+        Memo::new(
+            move |_| if board.get().options.is_empty() { None } else { Some(page.followed()) },
+        );
     view! {
         <div class="contents">
             <Remount on=opened_for let:subject>{subject.map(|_| view! { <OptionsSheet board /> })}</Remount>
@@ -102,7 +107,13 @@ fn use_anchor(foot: NodeRef<html::Div>) -> State<Option<Anchor>> {
         let is_held = foot.get_untracked().is_some_and(|foot| foot.matches(":hover") == Ok(true));
         let Some((left, top, right, _)) = bounds(page).filter(|_| !is_held) else { return };
         let (width, picture_height) = page.pictures().size();
-        anchor.set(Some(Anchor { left, top, right, picture_height, has_more_room_before: left > width - right }));
+        anchor.set(Some(Anchor {
+            left,
+            top,
+            right,
+            picture_height,
+            has_more_room_before: left > width - right,
+        }));
     });
     anchor
 }
@@ -111,11 +122,15 @@ fn use_anchor(foot: NodeRef<html::Div>) -> State<Option<Anchor>> {
 fn OptionsSheet(board: State<Board>) -> impl IntoView {
     let page = use_page();
     // The focus returns to the form's button that has opened the options.
-    let opener_key = browser::focused_within(".side").and_then(|button| button.get_attribute("data-key"));
+    let opener_key =
+        browser::focused_within(".side").and_then(|button| button.get_attribute("data-key"));
     let opener = State::new(format!("[data-key='{}']", opener_key.unwrap_or_default()));
     let close = move || {
         let opener = opener.get_untracked();
-        browser::move_focus(".board-options", if browser::exists(&opener) { &opener } else { ".board-bar" });
+        browser::move_focus(
+            ".board-options",
+            if browser::exists(&opener) { &opener } else { ".board-bar" },
+        );
         page.update(|state| state.follow(None));
     };
     let close_at_escape = move |press: ev::KeyboardEvent| {
@@ -126,7 +141,9 @@ fn OptionsSheet(board: State<Board>) -> impl IntoView {
     let name = page.memo(|state| state.run().subject_name(state.run().followed()?));
     let foot = NodeRef::new();
     let anchor = use_anchor(foot);
-    let px = |measure: fn(Anchor) -> f32| move || anchor.get().map(|it| format!("{}px", measure(it) as i32));
+    let px = |measure: fn(Anchor) -> f32| {
+        move || anchor.get().map(|it| format!("{}px", measure(it) as i32))
+    };
     view! {
         <section
             class="bench board-options"

@@ -24,7 +24,9 @@ enum Grip {
 impl Grip {
     fn moved_to(self, (x, y): (i32, i32)) -> Grip {
         match self {
-            Grip::Pressed(from) if (x - from.0).abs().max((y - from.1).abs()) < SHORTEST_DRAG => self,
+            Grip::Pressed(from) if (x - from.0).abs().max((y - from.1).abs()) < SHORTEST_DRAG => {
+                self
+            }
             Grip::Pressed(_) | Grip::Carrying(_) => Grip::Carrying((x, y)),
             Grip::None | Grip::Dropped => self,
         }
@@ -130,5 +132,6 @@ fn command_for_drop(page: PageContext, key: &str, (x, y): (i32, i32)) -> Option<
         return None;
     }
     let point = (x as f32, y as f32);
-    page.pane(Side::First, PaneKind::Stage).with_view(|run, view| run.command_for_drop(view, key, point))?
+    page.pane(Side::First, PaneKind::Stage)
+        .with_view(|run, view| run.command_for_drop(view, key, point))?
 }

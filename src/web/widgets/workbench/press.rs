@@ -1,5 +1,5 @@
-//! A press on a button ends the typing in a field, and that changes the form. The form stands still until the press
-//! is over, so that the button does not move away from under the pointer.
+//! A press on a button ends the typing in a field, and that changes the form. The form stands still
+//! until the press is over, so that the button does not move away from under the pointer.
 
 use crate::web::dom::owned::{Timer, listen};
 use crate::web::dom::signal::State;
@@ -11,7 +11,8 @@ pub enum Press {
     #[default]
     None,
     Held,
-    /// What was typed before the press has been refused. The click does nothing, so that the reader sees why.
+    /// What was typed before the press has been refused. The click does nothing, so that the reader
+    /// sees why.
     Void,
 }
 

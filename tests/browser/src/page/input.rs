@@ -16,7 +16,10 @@ impl Page<'_> {
         let click = || self.session.post(&format!("{element}/click"), &json!({}));
         let clicked = match click() {
             // WebKit's driver does not scroll to an element of which an edge is in view.
-            Err(error) if self.browser() == Browser::Webkit && format!("{error:#}").contains("not interactable") => {
+            Err(error)
+                if self.browser() == Browser::Webkit
+                    && format!("{error:#}").contains("not interactable") =>
+            {
                 self.scroll_to(css)?;
                 self.settle()?;
                 click()
@@ -29,11 +32,16 @@ impl Page<'_> {
     /// Clicks the first visible button in `within` whose text contains `says`.
     pub fn press(&self, within: &str, says: &str) -> Result<()> {
         let find = format!(
-            "[...document.querySelectorAll({})].find(it => it.textContent.includes({}) && it.checkVisibility())",
+            "[...document.querySelectorAll({})].find(it => it.textContent.includes({}) && \
+             it.checkVisibility())",
             json!(format!("{within} button")),
             json!(says)
         );
-        self.run("document.querySelectorAll('[data-pressed]').forEach(it => it.removeAttribute('data-pressed'))", &[])?;
+        self.run(
+            "document.querySelectorAll('[data-pressed]').forEach(it => \
+             it.removeAttribute('data-pressed'))",
+            &[],
+        )?;
         self.wait_until(&format!("{find}?.toggleAttribute('data-pressed', true)"))
             .with_context(|| format!("no button in {within} says “{says}”"))?;
         self.click("[data-pressed]")
@@ -41,7 +49,11 @@ impl Page<'_> {
 
     pub fn scroll_to(&self, css: &str) -> Result<()> {
         self.wait_for(css)?;
-        self.run("document.querySelector(arguments[0]).scrollIntoView({ block: 'center' })", &[json!(css)]).map(drop)
+        self.run(
+            "document.querySelector(arguments[0]).scrollIntoView({ block: 'center' })",
+            &[json!(css)],
+        )
+        .map(drop)
     }
 
     /// Types into a field. For a file input, the text is the absolute path of a file.
@@ -60,7 +72,8 @@ impl Page<'_> {
         self.session.post(&format!("{element}/clear"), &json!({})).map(drop)
     }
 
-    /// Presses a key by its `KeyboardEvent.key` name, with modifiers before it: "ArrowRight", "?", "Shift+Tab".
+    /// Presses a key by its `KeyboardEvent.key` name, with modifiers before it: "ArrowRight", "?",
+    /// "Shift+Tab".
     pub fn key(&self, combination: &str) -> Result<()> {
         self.keys(combination, 1)
     }
@@ -87,8 +100,9 @@ impl Page<'_> {
         self.pointer(&[moved((x, y), 0)])
     }
 
-    /// Finds a point of a picture at which the tooltip contains the text `names`, and moves the pointer there. A script
-    /// searches for the point, because a thousand moves by the driver take a minute.
+    /// Finds a point of a picture at which the tooltip contains the text `names`, and moves the
+    /// pointer there. A script searches for the point, because a thousand moves by the driver take
+    /// a minute.
     pub fn find(&self, picture: &str, names: &str) -> Result<(f64, f64)> {
         self.wait_for(picture)?;
         let script = "const [picture, names] = arguments, box = document.querySelector(picture).getBoundingClientRect();
@@ -102,8 +116,10 @@ impl Page<'_> {
                     if (tip().includes(names)) return [clientX, clientY];
                 }
             })();";
-        let at: Option<(f64, f64)> = serde_json::from_value(self.run(script, &[json!(picture), json!(names)])?)?;
-        let at = at.with_context(|| format!("no point of {picture} has a tooltip with “{names}”"))?;
+        let at: Option<(f64, f64)> =
+            serde_json::from_value(self.run(script, &[json!(picture), json!(names)])?)?;
+        let at =
+            at.with_context(|| format!("no point of {picture} has a tooltip with “{names}”"))?;
         self.move_to(at.0, at.1)?;
         Ok(at)
     }
@@ -112,7 +128,8 @@ impl Page<'_> {
     pub fn drag(&self, from: (f64, f64), to: (f64, f64)) -> Result<()> {
         let mut actions = vec![moved(from, 0), json!({ "type": "pointerDown", "button": 0 })];
         if from != to {
-            let along = |part: f64| (from.0 + (to.0 - from.0) * part, from.1 + (to.1 - from.1) * part);
+            let along =
+                |part: f64| (from.0 + (to.0 - from.0) * part, from.1 + (to.1 - from.1) * part);
             actions.extend([0.1, 0.4, 0.7, 1.0].map(|part| moved(along(part), 30)));
         }
         actions.push(json!({ "type": "pointerUp", "button": 0 }));
@@ -121,18 +138,24 @@ impl Page<'_> {
 
     /// Moves a finger from one point of the viewport to another, after it has rested for `rest_ms`.
     pub fn swipe(&self, from: (f64, f64), to: (f64, f64), rest_ms: u32) -> Result<()> {
-        let along = |part: f64| moved((from.0 + (to.0 - from.0) * part, from.1 + (to.1 - from.1) * part), 0);
+        let along = |part: f64| {
+            moved((from.0 + (to.0 - from.0) * part, from.1 + (to.1 - from.1) * part), 0)
+        };
         let mut actions = vec![moved(from, 0), json!({ "type": "pointerDown", "button": 0 })];
         actions.push(json!({ "type": "pause", "duration": rest_ms }));
         actions.extend([0.2, 0.4, 0.7, 1.0].map(along));
         actions.push(json!({ "type": "pointerUp", "button": 0 }));
         let finger = json!({ "pointerType": "touch" });
-        self.act(json!({ "type": "pointer", "id": "finger", "parameters": finger, "actions": actions }))
+        self.act(
+            json!({ "type": "pointer", "id": "finger", "parameters": finger, "actions": actions }),
+        )
     }
 
     fn pointer(&self, actions: &[Value]) -> Result<()> {
         let mouse = json!({ "pointerType": "mouse" });
-        self.act(json!({ "type": "pointer", "id": "mouse", "parameters": mouse, "actions": actions }))
+        self.act(
+            json!({ "type": "pointer", "id": "mouse", "parameters": mouse, "actions": actions }),
+        )
     }
 
     fn act(&self, source: Value) -> Result<()> {

@@ -31,8 +31,8 @@ pub struct Page<'a> {
     logs: RefCell<Logs>,
 }
 
-/// All entries that the browser's logs have had so far. The driver returns each entry only once, but tests may ask for
-/// it several times.
+/// All entries that the browser's logs have had so far. The driver returns each entry only once,
+/// but tests may ask for it several times.
 #[derive(Default)]
 struct Logs {
     errors: Vec<String>,
@@ -52,7 +52,15 @@ impl<'a> Page<'a> {
         let server = server::serve(dist, "/", 0, &shared)?;
         let surroundings = Surroundings::default();
         let session = driver.session(surroundings)?;
-        let page = Page { driver, session, server, shared, dist: dist.into(), surroundings, logs: RefCell::default() };
+        let page = Page {
+            driver,
+            session,
+            server,
+            shared,
+            dist: dist.into(),
+            surroundings,
+            logs: RefCell::default(),
+        };
         page.forget_origin(&page.server)?;
         page.size(1280, 800)?;
         Ok(page)
@@ -78,7 +86,8 @@ impl<'a> Page<'a> {
         self.forget_origin(&self.server)
     }
 
-    /// Serves `dist` from a new server. The old server stops, so that nothing answers at its address any more.
+    /// Serves `dist` from a new server. The old server stops, so that nothing answers at its
+    /// address any more.
     pub fn serve(&mut self, dist: &Path, prefix: &str, port: u16) -> Result<()> {
         self.server = server::serve(dist, prefix, port, &self.shared)?;
         Ok(())
@@ -107,7 +116,8 @@ impl<'a> Page<'a> {
         &self.dist
     }
 
-    /// Loads the app again with a fragment (such as `#/hash-ring?nodes=5`, or nothing), and waits until it has started.
+    /// Loads the app again with a fragment (such as `#/hash-ring?nodes=5`, or nothing), and waits
+    /// until it has started.
     pub fn open(&self, fragment: &str) -> Result<()> {
         self.goto(&format!("{}{fragment}", self.url()))?;
         self.wait_until("!document.getElementById('loading')").context("the app did not start")
@@ -128,8 +138,8 @@ impl<'a> Page<'a> {
 
     pub fn back(&self) -> Result<()> {
         match self.browser() {
-            // `follow` makes history entries by a script, and WebKit's back button skips such entries. So a script goes
-            // back instead.
+            // `follow` makes history entries by a script, and WebKit's back button skips such
+            // entries. So a script goes back instead.
             Browser::Webkit => self.run("history.back()", &[]).map(drop),
             _ => self.session.post("back", &json!({})).map(drop),
         }
@@ -157,10 +167,12 @@ impl<'a> Page<'a> {
         self.shared.add_first(script);
     }
 
-    /// Adds the site's origin to the Content Security Policy of pages served from now on, as a build with `--url` does.
+    /// Adds the site's origin to the Content Security Policy of pages served from now on, as a
+    /// build with `--url` does.
     pub fn name_site(&self) {
         let url = self.url();
-        self.shared.set_policy_origin(url.split('/').take(3).collect::<Vec<_>>().join("/").as_str());
+        self.shared
+            .set_policy_origin(url.split('/').take(3).collect::<Vec<_>>().join("/").as_str());
     }
 
     /// Removes the scripts that `before_load` has added.
@@ -171,8 +183,9 @@ impl<'a> Page<'a> {
         }
     }
 
-    /// From now on, serves the service worker, and the pages exactly as they were built, because it checks them.
-    /// Firefox and WebKit then report no errors, since they need an injected script for that.
+    /// From now on, serves the service worker, and the pages exactly as they were built, because it
+    /// checks them. Firefox and WebKit then report no errors, since they need an injected script
+    /// for that.
     pub fn as_built(&self) {
         self.shared.serve_service_worker();
         self.shared.clear_first();
@@ -180,13 +193,14 @@ impl<'a> Page<'a> {
 
     // Methods for windows and frames
 
-    /// Switches to the iframe that `css` finds, or to the one in the shadow root of that element. `None` switches back
-    /// to the page itself.
+    /// Switches to the iframe that `css` finds, or to the one in the shadow root of that element.
+    /// `None` switches back to the page itself.
     pub fn frame(&self, css: Option<&str>) -> Result<()> {
         let id = match css {
             None => Value::Null,
             Some(css) => {
-                let script = "const it = document.querySelector(arguments[0]); return it.shadowRoot?.querySelector('iframe') ?? it";
+                let script = "const it = document.querySelector(arguments[0]); return \
+                              it.shadowRoot?.querySelector('iframe') ?? it";
                 self.session.execute(script, &[json!(css)])?
             }
         };
@@ -217,24 +231,27 @@ impl<'a> Page<'a> {
     }
 
     pub fn count(&self, css: &str) -> Result<u64> {
-        let count = self.session.execute("return document.querySelectorAll(arguments[0]).length", &[json!(css)])?;
+        let count = self
+            .session
+            .execute("return document.querySelectorAll(arguments[0]).length", &[json!(css)])?;
         count.as_u64().context("the page did not return a whole number")
     }
 
-    /// The text of the first element that `css` finds, with white space collapsed. This includes hidden text, because
-    /// text for screen readers is often hidden.
+    /// The text of the first element that `css` finds, with white space collapsed. This includes
+    /// hidden text, because text for screen readers is often hidden.
     pub fn text(&self, css: &str) -> Result<String> {
         // Waits first, because the element may be in a part of the page that is still loading.
         self.wait_for(css)?;
-        let script = "const found = document.querySelector(arguments[0]); return found && found.textContent";
+        let script =
+            "const found = document.querySelector(arguments[0]); return found && found.textContent";
         let text = self.session.execute(script, &[json!(css)])?;
         let text = text.as_str().with_context(|| format!("nothing on the page matches {css}"))?;
         Ok(text.split_whitespace().collect::<Vec<_>>().join(" "))
     }
 
     pub fn attribute(&self, css: &str, name: &str) -> Result<Option<String>> {
-        let script =
-            "const found = document.querySelector(arguments[0]); return found && found.getAttribute(arguments[1])";
+        let script = "const found = document.querySelector(arguments[0]); return found && \
+                      found.getAttribute(arguments[1])";
         Ok(self.session.execute(script, &[json!(css), json!(name)])?.as_str().map(str::to_string))
     }
 
@@ -289,12 +306,18 @@ impl<'a> Page<'a> {
         Ok(())
     }
 
-    /// Waits until the page has painted what the latest change has caused, and until no animation runs.
+    /// Waits until the page has painted what the latest change has caused, and until no animation
+    /// runs.
     pub fn settle(&self) -> Result<()> {
-        // Wait several frames: a resize reaches the pictures after one frame, and their descriptions after another.
-        self.eval("new Promise(done => { let left = 4; const next = () => left-- ? requestAnimationFrame(next) : done(); next(); })")?;
+        // Wait several frames: a resize reaches the pictures after one frame, and their
+        // descriptions after another.
+        self.eval(
+            "new Promise(done => { let left = 4; const next = () => left-- ? \
+             requestAnimationFrame(next) : done(); next(); })",
+        )?;
         self.wait_until(
-            "document.getAnimations().every(it => it.playState !== 'running' || it.effect.getTiming().iterations === Infinity)",
+            "document.getAnimations().every(it => it.playState !== 'running' || \
+             it.effect.getTiming().iterations === Infinity)",
         )
     }
 
@@ -305,7 +328,8 @@ impl<'a> Page<'a> {
         self.sized(width, height, 1)
     }
 
-    /// Sets the viewport size and the device pixel ratio (`dots`), to simulate zooming. WebKitGTK ignores `dots`.
+    /// Sets the viewport size and the device pixel ratio (`dots`), to simulate zooming. WebKitGTK
+    /// ignores `dots`.
     pub fn sized(&self, width: u32, height: u32, dots: u32) -> Result<()> {
         match self.browser() {
             Browser::Chromium => {
@@ -313,8 +337,8 @@ impl<'a> Page<'a> {
                 self.session.cdp("Emulation.setDeviceMetricsOverride", metrics)?;
             }
             Browser::Firefox => {
-                // Firefox's window is made larger than any page in the tests. A script then gives the page inside it
-                // the wanted size.
+                // Firefox's window is made larger than any page in the tests. A script then gives
+                // the page inside it the wanted size.
                 self.session.post("window/rect", &json!({ "width": 1600, "height": 1400 }))?;
                 let resize = "const { style } = gBrowser.selectedBrowser; const [width, height, dots] = arguments;
                     Services.prefs.setCharPref('layout.css.devPixelsPerPx', `${dots}.0`);
@@ -326,7 +350,10 @@ impl<'a> Page<'a> {
                 self.session.chrome(resize, &[json!(width), json!(height), json!(dots)])?;
             }
             Browser::Webkit => {
-                self.session.post("window/rect", &json!({ "x": 0, "y": 0, "width": width, "height": height }))?;
+                self.session.post(
+                    "window/rect",
+                    &json!({ "x": 0, "y": 0, "width": width, "height": height }),
+                )?;
             }
         }
         self.wait_until(&format!("innerWidth === {width} && innerHeight === {height}"))
@@ -344,7 +371,9 @@ impl<'a> Page<'a> {
                     { "name": "prefers-color-scheme", "value": scheme },
                     { "name": "prefers-reduced-motion", "value": motion },
                 ]);
-                self.session.cdp("Emulation.setEmulatedMedia", json!({ "features": features })).map(drop)
+                self.session
+                    .cdp("Emulation.setEmulatedMedia", json!({ "features": features }))
+                    .map(drop)
             }
             Browser::Firefox => {
                 let script = "const [dark, reduced] = arguments;
@@ -356,11 +385,14 @@ impl<'a> Page<'a> {
                 let opened = self.session.get("url")?;
                 ensure!(
                     opened == json!("about:blank"),
-                    "WebKitGTK reads the system's settings only when it starts; change them before a page is opened"
+                    "WebKitGTK reads the system's settings only when it starts; change them \
+                     before a page is opened"
                 );
                 let size = self.eval("[innerWidth, innerHeight]")?;
                 self.session.restart(set)?;
-                let side = |of: usize| size[of].as_u64().and_then(|side| u32::try_from(side).ok()).unwrap_or(800);
+                let side = |of: usize| {
+                    size[of].as_u64().and_then(|side| u32::try_from(side).ok()).unwrap_or(800)
+                };
                 self.size(side(0), side(1))
             }
         }
@@ -385,12 +417,12 @@ impl<'a> Page<'a> {
         match self.browser() {
             Browser::Chromium => {
                 self.session.cdp("Network.enable", json!({}))?;
-                let conditions =
-                    json!({ "offline": offline, "latency": 0, "downloadThroughput": -1, "uploadThroughput": -1 });
+                let conditions = json!({ "offline": offline, "latency": 0, "downloadThroughput": -1, "uploadThroughput": -1 });
                 self.session.cdp("Network.emulateNetworkConditions", conditions).map(drop)
             }
             Browser::Firefox => {
-                let script = "gBrowser.selectedBrowser.browsingContext.top.forceOffline = arguments[0]";
+                let script =
+                    "gBrowser.selectedBrowser.browsingContext.top.forceOffline = arguments[0]";
                 self.session.chrome(script, &[json!(offline)]).map(drop)
             }
             Browser::Webkit => bail!("the network of WebKit cannot be turned off"),
@@ -431,12 +463,14 @@ impl<'a> Page<'a> {
         self.collect().map(|()| self.logs.borrow().not_found.clone())
     }
 
-    /// The paths that were requested from the server since the last call, by pages and by the service worker.
+    /// The paths that were requested from the server since the last call, by pages and by the
+    /// service worker.
     pub fn take_requested(&self) -> Result<Vec<String>> {
         self.collect().map(|()| std::mem::take(&mut self.logs.borrow_mut().served))
     }
 
-    /// Checks that there were no errors, no missing files and no requests to other servers. Most tests end with this.
+    /// Checks that there were no errors, no missing files and no requests to other servers. Most
+    /// tests end with this.
     pub fn assert_clean(&self) -> Result<()> {
         equal("console errors", self.errors()?, vec![])?;
         equal("requests to other origins", self.foreign_requests()?, vec![])?;
@@ -480,16 +514,21 @@ impl<'a> Page<'a> {
             }
         }
         for entry in self.session.log("performance")? {
-            let event: Value = serde_json::from_str(entry["message"].as_str().unwrap_or("null")).unwrap_or_default();
+            let event: Value = serde_json::from_str(entry["message"].as_str().unwrap_or("null"))
+                .unwrap_or_default();
             let event = &event["message"];
             let url = match event["method"].as_str() {
                 Some("Network.requestWillBeSent") => &event["params"]["request"]["url"],
-                Some("Network.webSocketCreated" | "Network.webTransportCreated") => &event["params"]["url"],
+                Some("Network.webSocketCreated" | "Network.webTransportCreated") => {
+                    &event["params"]["url"]
+                }
                 _ => continue,
             };
             // Addresses such as data: and blob: do not use the network.
             let network = ["http:", "https:", "ws:", "wss:"];
-            if let Some(url) = url.as_str().filter(|url| network.iter().any(|scheme| url.starts_with(scheme))) {
+            if let Some(url) =
+                url.as_str().filter(|url| network.iter().any(|scheme| url.starts_with(scheme)))
+            {
                 logs.requests.push(url.into());
             }
         }
@@ -497,19 +536,19 @@ impl<'a> Page<'a> {
     }
 }
 
-/// A JavaScript expression that copies a canvas and returns the 2d context of the copy. It works for a canvas with any
-/// kind of context.
+/// A JavaScript expression that copies a canvas and returns the 2d context of the copy. It works
+/// for a canvas with any kind of context.
 pub fn copied(css: &str) -> String {
     format!(
-        "(c => {{ const copy = document.createElement('canvas'); copy.width = c.width; copy.height = c.height; \
-         const context = copy.getContext('2d'); context.drawImage(c, 0, 0); return context; \
-         }})(document.querySelector({}))",
+        "(c => {{ const copy = document.createElement('canvas'); copy.width = c.width; \
+         copy.height = c.height; const context = copy.getContext('2d'); context.drawImage(c, 0, \
+         0); return context; }})(document.querySelector({}))",
         json!(css)
     )
 }
 
-/// Like `assert_eq!`, but returns an error instead of panicking. The error begins with `what`, the name of the compared
-/// value.
+/// Like `assert_eq!`, but returns an error instead of panicking. The error begins with `what`, the
+/// name of the compared value.
 pub fn equal<T: PartialEq + Debug>(what: &str, found: T, expected: T) -> Result<()> {
     ensure!(found == expected, "{what}: expected {expected:?}, found {found:?}");
     Ok(())

@@ -11,10 +11,11 @@ use super::{Programs, application, apt, program};
 
 const SNAP_DRIVER: &str = "/snap/bin/chromium.chromedriver";
 
-/// With `install_missing`, root gets missing programs from apt. Everybody else gets them from Chrome for Testing, into
-/// `target`.
+/// With `install_missing`, root gets missing programs from apt. Everybody else gets them from
+/// Chrome for Testing, into `target`.
 pub fn find(install_missing: bool) -> Result<Programs> {
-    let installed = || installed_browser().and_then(|browser| Some((installed_driver(&browser)?, browser)));
+    let installed =
+        || installed_browser().and_then(|browser| Some((installed_driver(&browser)?, browser)));
     if install_missing && installed().is_none() && apt::is_usable() {
         apt::install_chromium();
     }
@@ -24,7 +25,8 @@ pub fn find(install_missing: bool) -> Result<Programs> {
     let downloads = Downloads::new(install_missing)?;
     let (browser, milestone) = match installed_browser() {
         Some(browser) => {
-            let milestone = milestone(&browser).with_context(|| format!("{} has no version", browser.display()))?;
+            let milestone = milestone(&browser)
+                .with_context(|| format!("{} has no version", browser.display()))?;
             (browser, Some(milestone))
         }
         None => (downloads.get(Product::HeadlessShell, None)?, None),
@@ -35,13 +37,18 @@ pub fn find(install_missing: bool) -> Result<Programs> {
 fn installed_browser() -> Option<PathBuf> {
     program("CHROMIUM", &["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"])
         .or_else(|| {
-            application("Google Chrome.app/Contents/MacOS/Google Chrome", "Google/Chrome/Application/chrome.exe")
+            application(
+                "Google Chrome.app/Contents/MacOS/Google Chrome",
+                "Google/Chrome/Application/chrome.exe",
+            )
         })
-        .or_else(|| application("Chromium.app/Contents/MacOS/Chromium", "Chromium/Application/chrome.exe"))
+        .or_else(|| {
+            application("Chromium.app/Contents/MacOS/Chromium", "Chromium/Application/chrome.exe")
+        })
 }
 
-/// A driver that the variable CHROMEDRIVER names, or one on the PATH that is as new as the browser. Chrome updates
-/// itself, and its driver does not.
+/// A driver that the variable CHROMEDRIVER names, or one on the PATH that is as new as the browser.
+/// Chrome updates itself, and its driver does not.
 fn installed_driver(browser: &Path) -> Option<PathBuf> {
     if let Some(named) = program("CHROMEDRIVER", &[]) {
         return Some(named);
@@ -85,8 +92,14 @@ mod tests {
 
     #[test]
     fn the_milestone_is_found_in_what_programs_print() {
-        assert_eq!(milestone_in("Chromium 156.0.8078.73 built on Debian GNU/Linux 12 (bookworm)"), Some(156));
-        assert_eq!(milestone_in("ChromeDriver 98.0.4758.80 (7f04-refs/branch-heads/4758@{#972})"), Some(98));
+        assert_eq!(
+            milestone_in("Chromium 156.0.8078.73 built on Debian GNU/Linux 12 (bookworm)"),
+            Some(156)
+        );
+        assert_eq!(
+            milestone_in("ChromeDriver 98.0.4758.80 (7f04-refs/branch-heads/4758@{#972})"),
+            Some(98)
+        );
         assert_eq!(milestone_in("141.0.7390.54"), Some(141));
         assert_eq!(milestone_in("chrome.VisualElementsManifest.xml"), None);
     }

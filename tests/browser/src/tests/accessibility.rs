@@ -62,11 +62,14 @@ fn a_translated_page_shows_the_note_and_keeps_the_names(page: &mut Page) -> Resu
 }
 
 fn an_exercise_describes_what_only_its_picture_shows(page: &mut Page) -> Result<()> {
-    for (exercise, facts) in
-        [("hash-ring/next-server", r"(\w+ at \d+°[,.] ?){5}"), ("kafka/why-behind", r"turn: \d+, \d+")]
-    {
+    for (exercise, facts) in [
+        ("hash-ring/next-server", r"(\w+ at \d+°[,.] ?){5}"),
+        ("kafka/why-behind", r"turn: \d+, \d+"),
+    ] {
         page.open(&format!("#/practice?exercise={exercise}&seed=1"))?;
-        page.wait_until(&format!("/{facts}/.test(document.querySelector('[role=figure] svg title')?.textContent)"))?;
+        page.wait_until(&format!(
+            "/{facts}/.test(document.querySelector('[role=figure] svg title')?.textContent)"
+        ))?;
     }
     page.assert_clean()
 }
@@ -76,7 +79,9 @@ fn a_lesson_in_german(page: &mut Page) -> Result<()> {
     page.open(&link::write(&own::link(include_str!("../../../samples/lesson-in-german.md"), 0)))?;
     page.wait_text(".ask:lang(de)", "Wie viele Schlüssel bzw. Werte gehen verloren?")?;
     page.click(".answers button:lang(de)")?;
-    page.wait_until(r"/Es fehlen \d+ Schlüssel/.test(document.querySelector('.told').textContent)")?;
+    page.wait_until(
+        r"/Es fehlen \d+ Schlüssel/.test(document.querySelector('.told').textContent)",
+    )?;
     page.click(".steps .next:lang(en)")?;
     page.wait_text(".lesson h1:lang(de)", "Zum Merken")?;
     page.assert_clean()

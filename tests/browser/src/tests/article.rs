@@ -34,7 +34,8 @@ fn nothing_jumps_and_only_near_figures_have_a_run(page: &mut Page) -> Result<()>
         page.open("rate-limiting.html")?;
         let before = page.eval(HEIGHTS)?;
         go_to(page, QUESTION)?;
-        let seen = page.eval(&format!("document.querySelector(\"{QUESTION}\").innerText"))?.to_string();
+        let seen =
+            page.eval(&format!("document.querySelector(\"{QUESTION}\").innerText"))?.to_string();
         ensure!(seen.contains("let 5 requests pass"), "the explanation waits: {seen}");
         page.wait_for(&format!("{QUESTION} .replay[aria-label=Pause]"))?;
         page.wait_for(&format!("{QUESTION} .replay .stroked"))?;
@@ -53,8 +54,13 @@ fn the_first_screen_answers_and_has_one_thing_to_press(page: &mut Page) -> Resul
         page.open("quorum.html")?;
         page.wait_for(".first-answer canvas[width]")?;
         for part in [".first-answer .pill", ".in-short .prose", ".start-reading a"] {
-            let bottom = page.eval(&format!("document.querySelector('{part}').getBoundingClientRect().bottom"))?;
-            ensure!(bottom.as_f64() <= Some(height.into()), "{part} ends at {bottom}, below the first screen");
+            let bottom = page.eval(&format!(
+                "document.querySelector('{part}').getBoundingClientRect().bottom"
+            ))?;
+            ensure!(
+                bottom.as_f64() <= Some(height.into()),
+                "{part} ends at {bottom}, below the first screen"
+            );
         }
         page.press(".first-answer", "Let Ben wait for only 2")?;
         page.wait_for(".first-answer canvas[aria-label*='they may share none']")?;
@@ -66,7 +72,11 @@ fn the_first_screen_answers_and_has_one_thing_to_press(page: &mut Page) -> Resul
 fn a_guess_plays_its_variation(page: &mut Page) -> Result<()> {
     page.open("quorum.html")?;
     go_to(page, ".passage:has(.guess-strip)")?;
-    equal("the reply before a guess", page.eval("document.querySelector('.reply').innerText")?, json!(""))?;
+    equal(
+        "the reply before a guess",
+        page.eval("document.querySelector('.reply').innerText")?,
+        json!(""),
+    )?;
     page.click(".guess-strip button:not([data-right])")?;
     page.wait_until("document.querySelector('.reply').innerText.startsWith('Not quite.')")?;
     page.wait_for(".passage[data-changed] .replay .stroked")?;
@@ -173,7 +183,11 @@ fn it_can_be_read_without_scripts(page: &mut Page) -> Result<()> {
 
 fn the_single_file_has_articles(page: &mut Page) -> Result<()> {
     page.goto(&crate::setup::file_url(&page.dist().join("moving-parts.html"))?)?;
-    super::front::search_finds(page, "Token bucket and leaky bucket", "Token bucket and leaky bucket")?;
+    super::front::search_finds(
+        page,
+        "Token bucket and leaky bucket",
+        "Token bucket and leaky bucket",
+    )?;
     page.key("Enter")?;
     page.wait_for("[data-step='bucket.1'] canvas[width]")?;
     page.run("dispatchEvent(new Event('beforeprint'))", &[])?;

@@ -29,7 +29,9 @@ fn a_failure_is_found_remedied_and_closed(page: &mut Page) -> Result<()> {
     page.wait_text(".remedy-remark .no", "Cost here")?;
     equal("marks with the remedy", page.count(".timeline-steps .step-number")?, steps)?;
     page.press(".breaking", "Close")?;
-    page.wait_until("location.hash.includes('sloppy=on') && location.hash.includes('do=0.001s:crash(5)')")?;
+    page.wait_until(
+        "location.hash.includes('sloppy=on') && location.hash.includes('do=0.001s:crash(5)')",
+    )?;
     page.wait_until("document.activeElement.textContent === 'Try to break it'")?;
     page.wait_gone(".step-number")?;
     page.assert_clean()

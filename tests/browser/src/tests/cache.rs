@@ -67,15 +67,18 @@ fn a_comparison_has_both_strips(page: &mut Page) -> Result<()> {
     page.assert_clean()
 }
 
-/// While a run plays, the numbers beside the picture change, even if there is no new event and the picture is not on
-/// screen.
+/// While a run plays, the numbers beside the picture change, even if there is no new event and the
+/// picture is not on screen.
 fn figures_follow_a_run_while_it_plays(page: &mut Page) -> Result<()> {
     page.open("#/cache?t=0.1")?;
     page.wait_for(".stage canvas[width]")?;
     page.numbers()?;
     let before = page.text(".figures")?;
     page.key(" ")?;
-    page.wait_until(&format!("document.querySelector('.figures').innerText !== {}", json!(before)))?;
+    page.wait_until(&format!(
+        "document.querySelector('.figures').innerText !== {}",
+        json!(before)
+    ))?;
     page.key(" ")?;
     page.assert_clean()
 }
@@ -84,7 +87,8 @@ fn the_curve_of_this_workload(page: &mut Page) -> Result<()> {
     page.open("#/cache?seed=7")?;
     page.charts()?;
     page.wait_text(".charts-place", "Bélády")?;
-    let descriptions = "[...document.querySelectorAll('.charts-place [aria-label]')].map(it => it.ariaLabel).join(' ')";
+    let descriptions = "[...document.querySelectorAll('.charts-place [aria-label]')].map(it => \
+                        it.ariaLabel).join(' ')";
     page.wait_until(&format!("{descriptions}.includes('S3-FIFO')"))?;
     page.assert_clean()
 }
@@ -99,14 +103,18 @@ fn read_trace(page: &mut Page, text: &str) -> Result<()> {
 }
 
 fn the_reader_s_own_trace(page: &mut Page) -> Result<()> {
-    // The pasted trace is a loop of twelve keys, repeated ten times, and then a line without a request.
-    let round: String =
-        (0..12).map(|key| format!("17000000{key}.5 [0 127.0.0.1:6000] \"GET\" \"user:{key}\"\n")).collect();
+    // The pasted trace is a loop of twelve keys, repeated ten times, and then a line without a
+    // request.
+    let round: String = (0..12)
+        .map(|key| format!("17000000{key}.5 [0 127.0.0.1:6000] \"GET\" \"user:{key}\"\n"))
+        .collect();
     read_trace(page, &(round.repeat(10) + "what is this?\n"))?;
     page.wait_text("dialog .result", "120")?;
     page.wait_text("dialog .result", "12 keys")?;
     page.wait_text("dialog .result", "Line 121")?;
-    page.wait_until("document.querySelector('dialog .result canvas, dialog .result svg') !== null")?;
+    page.wait_until(
+        "document.querySelector('dialog .result canvas, dialog .result svg') !== null",
+    )?;
     page.assert_clean()
 }
 

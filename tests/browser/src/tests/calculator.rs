@@ -1,4 +1,5 @@
-//! The capacity and latency calculators in the page: editing lines, measuring this machine, exporting the sheet.
+//! The capacity and latency calculators in the page: editing lines, measuring this machine,
+//! exporting the sheet.
 
 use anyhow::{Result, ensure};
 
@@ -62,8 +63,9 @@ fn result_of_line(page: &Page, line: usize) -> Result<String> {
 }
 
 fn sliders_and_sheet_are_one_text(page: &mut Page) -> Result<()> {
-    let sheet_has =
-        |part: &str| page.wait_until(&format!("document.querySelector('{FIELD}').value.includes('{part}')"));
+    let sheet_has = |part: &str| {
+        page.wait_until(&format!("document.querySelector('{FIELD}').value.includes('{part}')"))
+    };
     let enter = |text: &str| {
         page.run(
             "const field = document.querySelector('#number-0'); field.value = arguments[0];
@@ -106,9 +108,14 @@ fn a_line_is_added_and_used(page: &mut Page) -> Result<()> {
     ensure!(page.count(".timeline[hidden]")? == 1, "nothing plays here");
     put(page, "users = 10 M users\nposts = users × 2 posts/user/day in posts/s")?;
     page.wait_text(&format!("{ROWS}:nth-child(2)"), "231.5 posts/s")?;
-    // Below the sheet, the line with the caret is calculated step by step. Units that cancel are struck out.
+    // Below the sheet, the line with the caret is calculated step by step. Units that cancel are
+    // struck out.
     page.wait_text(".pad-under .whiteboard", "86,400")?;
-    ensure!(page.count(".pad-under .whiteboard s")? >= 2, "no unit cancels: {}", page.text(".pad-under")?);
+    ensure!(
+        page.count(".pad-under .whiteboard s")? >= 2,
+        "no unit cancels: {}",
+        page.text(".pad-under")?
+    );
     // Types a new line at the end of the sheet.
     page.click(FIELD)?;
     page.run(crate::keys::CARET_TO_END, &[])?;
@@ -131,9 +138,16 @@ fn mistakes_are_marked_and_kept(page: &mut Page) -> Result<()> {
         why.contains("bytes") && why.contains("requests per second"),
         "the message does not name both units: {why}"
     );
-    ensure!(page.count(&format!("{ROWS}:nth-child(3) u"))? == 1, "the mistake is not marked in the line");
+    ensure!(
+        page.count(&format!("{ROWS}:nth-child(3) u"))? == 1,
+        "the mistake is not marked in the line"
+    );
     let shown = page.eval(&format!("document.querySelector('{FIELD}').value"))?;
-    equal("what was typed stays", shown.as_str(), Some("disk = 3 TB\nrate = 5 requests/s\nsum = disk + rate"))?;
+    equal(
+        "what was typed stays",
+        shown.as_str(),
+        Some("disk = 3 TB\nrate = 5 requests/s\nsum = disk + rate"),
+    )?;
     put(page, "a = b + 1\nb = a × 2")?;
     page.wait_text(".pad", "a")?;
     page.wait_for(&format!("{ROWS}:nth-child(1) .wrong"))?;
@@ -181,9 +195,11 @@ fn presets_replace_and_own_lines_come_back(page: &mut Page) -> Result<()> {
     page.open(POSTS)?;
     put(page, "mine = 6 × 7")?;
     page.wait_text(ROWS, "42")?;
-    // The reader has changed the preset's text. So the list of presets shows “Custom”, and the reader can choose the
-    // preset again.
-    page.wait_until("document.querySelector('#knob-preset').selectedOptions[0]?.textContent === 'Custom'")?;
+    // The reader has changed the preset's text. So the list of presets shows “Custom”, and the
+    // reader can choose the preset again.
+    page.wait_until(
+        "document.querySelector('#knob-preset').selectedOptions[0]?.textContent === 'Custom'",
+    )?;
     page.run(
         "const select = document.querySelector('#knob-preset');
          select.selectedIndex = 0;
@@ -280,7 +296,9 @@ fn the_sheet_is_exported(page: &mut Page) -> Result<()> {
     page.wait_text(&format!("{ROWS}:nth-child(2)"), "2.1 TB")?;
     page.press("header", "Share")?;
     page.wait_text("dialog", "Export")?;
-    for (tab, buttons) in [("Picture", vec!["Save SVG"]), ("Readouts", vec!["Save Markdown", "Save CSV"])] {
+    for (tab, buttons) in
+        [("Picture", vec!["Save SVG"]), ("Readouts", vec!["Save Markdown", "Save CSV"])]
+    {
         press(page, tab)?;
         for button in buttons {
             press(page, button)?;
@@ -288,21 +306,29 @@ fn the_sheet_is_exported(page: &mut Page) -> Result<()> {
     }
     page.wait_until("window.saved.length === 3")?;
     let saved: Vec<(String, String)> = serde_json::from_value(page.eval("window.saved")?)?;
-    for (kind, part) in [("image/svg+xml", "<svg"), ("text/markdown", "| --- |"), ("text/csv", "2.1 TB")] {
-        ensure!(saved.iter().any(|(is, text)| is == kind && text.contains(part)), "no {kind} with {part}: {saved:?}");
+    for (kind, part) in
+        [("image/svg+xml", "<svg"), ("text/markdown", "| --- |"), ("text/csv", "2.1 TB")]
+    {
+        ensure!(
+            saved.iter().any(|(is, text)| is == kind && text.contains(part)),
+            "no {kind} with {part}: {saved:?}"
+        );
     }
     page.assert_clean()
 }
 
 /// Presses the button in the dialog whose text is exactly `says`.
 fn press(page: &Page, says: &str) -> Result<()> {
-    let button = format!("[...document.querySelectorAll('dialog button')].find(it => it.textContent === '{says}')");
+    let button = format!(
+        "[...document.querySelectorAll('dialog button')].find(it => it.textContent === '{says}')"
+    );
     page.wait_until(&button)?;
     page.run(&format!("{button}.click()"), &[]).map(drop)
 }
 
 /// Each calculator, with a line and its result.
-const CALCULATORS: [(&str, &str, &str); 2] = [(POSTS, "mine = 6 × 7", "42"), ("#/latency", "mine: 6 × 7 ms", "42")];
+const CALCULATORS: [(&str, &str, &str); 2] =
+    [(POSTS, "mine = 6 × 7", "42"), ("#/latency", "mine: 6 × 7 ms", "42")];
 
 /// Types a text that no link can hold, and waits until the address has followed.
 fn put_long_text(page: &Page, line: &str) -> Result<String> {
@@ -313,7 +339,10 @@ fn put_long_text(page: &Page, line: &str) -> Result<String> {
 }
 
 fn wait_for_text(page: &Page, text: &str) -> Result<()> {
-    page.wait_until(&format!("document.querySelector('{FIELD}')?.value === {}", serde_json::to_string(text)?))
+    page.wait_until(&format!(
+        "document.querySelector('{FIELD}')?.value === {}",
+        serde_json::to_string(text)?
+    ))
 }
 
 fn a_long_text_survives_reload_back_and_a_new_visit(page: &mut Page) -> Result<()> {
@@ -369,8 +398,17 @@ fn an_oversized_paste_changes_nothing(page: &mut Page) -> Result<()> {
 
 fn any_text_is_accepted(page: &mut Page) -> Result<()> {
     page.open(POSTS)?;
-    let nonsense =
-        ["", "\n\n\n", "= = =", "((((((((", "1e999 × 1e999 = x", "🦀 = 3 🦀/🦀", "a..b..c", "x = 1/0", "\u{0}\u{1}"];
+    let nonsense = [
+        "",
+        "\n\n\n",
+        "= = =",
+        "((((((((",
+        "1e999 × 1e999 = x",
+        "🦀 = 3 🦀/🦀",
+        "a..b..c",
+        "x = 1/0",
+        "\u{0}\u{1}",
+    ];
     for text in nonsense
         .iter()
         .map(|text| text.to_string())
@@ -378,18 +416,22 @@ fn any_text_is_accepted(page: &mut Page) -> Result<()> {
     {
         put(page, &text)?;
         let shown = page.eval(&format!("document.querySelector('{FIELD}').value"))?;
-        // A text field may replace null characters and lone carriage returns by other characters, so only the lengths
-        // of the texts are compared.
-        ensure!(shown.as_str().is_some_and(|shown| shown.len() == text.len()), "{text:?} was changed");
+        // A text field may replace null characters and lone carriage returns by other characters,
+        // so only the lengths of the texts are compared.
+        ensure!(
+            shown.as_str().is_some_and(|shown| shown.len() == text.len()),
+            "{text:?} was changed"
+        );
     }
     put(page, "still = 1 + 1")?;
     page.wait_text(ROWS, "2")?;
     page.assert_clean()
 }
 
-/// The text in a calculator's field is invisible: the reader sees a copy of it behind the field. Field and copy must
-/// break lines at the same characters, or the caret would be in the wrong place. No line of the copy may be cut off,
-/// except on a phone, where a line and its result are in two rows.
+/// The text in a calculator's field is invisible: the reader sees a copy of it behind the field.
+/// Field and copy must break lines at the same characters, or the caret would be in the wrong
+/// place. No line of the copy may be cut off, except on a phone, where a line and its result are in
+/// two rows.
 fn every_letter_can_be_read(page: &mut Page) -> Result<()> {
     let off = format!(
         "(() => {{
@@ -399,9 +441,12 @@ fn every_letter_can_be_read(page: &mut Page) -> Result<()> {
             return cut.map(it => it.textContent).join('; ') + (high ? `${{field.scrollHeight}} and ${{lines.offsetHeight}} px` : '');
         }})()"
     );
-    for fragment in
-        ["#/capacity", "#/capacity?preset=comments", "#/capacity?preset=cassandra", "#/latency?request=page"]
-    {
+    for fragment in [
+        "#/capacity",
+        "#/capacity?preset=comments",
+        "#/capacity?preset=cassandra",
+        "#/latency?request=page",
+    ] {
         page.open(fragment)?;
         open_text(page)?;
         page.wait_for(&format!("{ROWS} .gives b"))?;
@@ -416,7 +461,10 @@ fn every_letter_can_be_read(page: &mut Page) -> Result<()> {
     page.open(POSTS)?;
     put(page, "disk = 3 TB\nrate = 5 requests/s\nsum = disk + rate\nx = disc × 2")?;
     page.run("document.activeElement.blur()", &[])?;
-    for why in ["Line 3: bytes and requests per second cannot be added", "Line 4: no line is called “disc”"] {
+    for why in [
+        "Line 3: bytes and requests per second cannot be added",
+        "Line 4: no line is called “disc”",
+    ] {
         page.wait_text(".pad-under", why)?;
     }
     page.assert_clean()
@@ -436,13 +484,15 @@ fn measured_on_this_machine(page: &mut Page) -> Result<()> {
     page.numbers()?;
     page.wait_text("main", "Measure here")?;
     page.run(
-        "[...document.querySelectorAll('main button')].find(button => button.textContent === 'Measure here').click()",
+        "[...document.querySelectorAll('main button')].find(button => button.textContent === \
+         'Measure here').click()",
         &[],
     )?;
     // The test stops the measurement of this machine after the first four results.
     page.wait_until("document.querySelectorAll('.here dt').length >= 4")?;
     page.run(
-        "[...document.querySelectorAll('main button')].find(button => button.textContent === 'Stop').click()",
+        "[...document.querySelectorAll('main button')].find(button => button.textContent === \
+         'Stop').click()",
         &[],
     )?;
     page.wait_text("main", "Measure again")?;
@@ -469,8 +519,8 @@ fn the_axis_is_narrowed(page: &mut Page) -> Result<()> {
         &[],
     )?;
     page.wait_until(PART)?;
-    // With `show=path`, the page shows only a request. Its picture has no axis of latencies, so there is no hint to
-    // draw a line along one.
+    // With `show=path`, the page shows only a request. Its picture has no axis of latencies, so
+    // there is no hint to draw a line along one.
     page.open("#/latency?show=path")?;
     page.wait_for(".stage .live")?;
     equal("hints", page.text(".stroke-hint")?.contains("Draw a line"), false)?;

@@ -1,4 +1,5 @@
-//! A lesson in a classroom: a presentation with the keys of a slide clicker, notes in a second window, and handouts.
+//! A lesson in a classroom: a presentation with the keys of a slide clicker, notes in a second
+//! window, and handouts.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
@@ -54,7 +55,11 @@ fn a_slide_clicker_drives_the_presentation(page: &mut Page) -> Result<()> {
     page.key("q")?;
     page.key("Escape")?;
     page.wait_gone(".present-bar")?;
-    equal("the header is back", page.eval("document.querySelector('header').offsetHeight > 0")?, json!(true))?;
+    equal(
+        "the header is back",
+        page.eval("document.querySelector('header').offsetHeight > 0")?,
+        json!(true),
+    )?;
     page.assert_clean()
 }
 
@@ -140,9 +145,11 @@ fn notes_in_a_second_window(page: &mut Page) -> Result<()> {
 fn steps_have_their_charts(page: &mut Page) -> Result<()> {
     for (width, height) in [(1280, 720), (1920, 1080)] {
         page.size(width, height)?;
-        for (step, plays) in
-            [("quorum?lesson=one-answer.4", true), ("cache?lesson=scan.7", false), ("hash-ring?lesson=vnodes.3", true)]
-        {
+        for (step, plays) in [
+            ("quorum?lesson=one-answer.4", true),
+            ("cache?lesson=scan.7", false),
+            ("hash-ring?lesson=vnodes.3", true),
+        ] {
             page.goto(&format!("{}?present#/{step}", page.url()))?;
             page.wait_for(".present-bar")?;
             if plays {
@@ -171,9 +178,14 @@ fn steps_have_their_charts(page: &mut Page) -> Result<()> {
     page.goto(&format!("{}?embed&controls=play,lesson#/quorum?lesson=tail.5", page.url()))?;
     page.wait_for(".step-charts canvas")?;
     // On the page for readers without scripts, the charts are SVG files.
-    let file = "fetch('quorum--one-answer.html').then((it) => it.text()).then((it) => it.match(/charts.quorum.one-answer.4-staleness.svg/)?.[0] ?? '').then((it) => fetch(it)).then((it) => it.text())";
+    let file = "fetch('quorum--one-answer.html').then((it) => it.text()).then((it) => \
+                it.match(/charts.quorum.one-answer.4-staleness.svg/)?.[0] ?? '').then((it) => \
+                fetch(it)).then((it) => it.text())";
     let file = page.eval(file)?;
-    ensure!(file.as_str().is_some_and(|it| it.starts_with("<svg") && it.contains("W = 2")), "{file}");
+    ensure!(
+        file.as_str().is_some_and(|it| it.starts_with("<svg") && it.contains("W = 2")),
+        "{file}"
+    );
     page.assert_clean()
 }
 
@@ -183,13 +195,16 @@ fn a_handout_has_all_steps_and_answers(page: &mut Page) -> Result<()> {
         page.goto(&format!("{}?handout#/{slug}?lesson={}.1", page.url(), lesson.slug))?;
         page.wait_for("section.paper-step")?;
         equal("steps", page.count("section.paper-step")?, lesson.reading_order().len() as u64)?;
-        let asked = lesson.steps.iter().filter(|step| step.ask.is_some() || step.task.is_some()).count();
+        let asked =
+            lesson.steps.iter().filter(|step| step.ask.is_some() || step.task.is_some()).count();
         equal("answers", page.count(".paper-answers li")?, asked as u64)?;
-        let drawn =
-            "[...document.querySelectorAll('.paper-picture')].every((it) => it.complete && it.naturalWidth > 300)";
+        let drawn = "[...document.querySelectorAll('.paper-picture')].every((it) => it.complete \
+                     && it.naturalWidth > 300)";
         page.wait_until(drawn).with_context(|| format!("a picture of {slug} is missing"))?;
         let charts: usize = lesson.steps.iter().map(|step| step.charts.len()).sum();
-        page.wait_until(&format!("document.querySelectorAll('.paper-charts img').length === {charts}"))?;
+        page.wait_until(&format!(
+            "document.querySelectorAll('.paper-charts img').length === {charts}"
+        ))?;
         let text = page.text(".paper")?;
         ensure!(!text.contains(['{', '}']) || text.contains("{tag}"), "{slug}: {text}");
     }

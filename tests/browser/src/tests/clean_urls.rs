@@ -1,4 +1,5 @@
-//! Figures on npm's `serve`, which redirects `app.html?embed` to `app`. `docusaurus serve` uses the same library.
+//! Figures on npm's `serve`, which redirects `app.html?embed` to `app`. `docusaurus serve` uses the
+//! same library.
 
 use std::io::{BufRead, BufReader};
 use std::path::Path;
@@ -34,8 +35,10 @@ impl Serve {
             .spawn()?;
         let mut serve = Serve { process, origin: String::new() };
         let output = BufReader::new(serve.process.stdout.as_mut().context("serve has no output")?);
-        let origin =
-            output.lines().map_while(Result::ok).find_map(|line| Some(line[line.find("http://")?..].to_string()));
+        let origin = output
+            .lines()
+            .map_while(Result::ok)
+            .find_map(|line| Some(line[line.find("http://")?..].to_string()));
         serve.origin = origin.context("serve has not started")?;
         Ok(serve)
     }
@@ -52,7 +55,8 @@ fn an_element_a_link_and_the_preview_survive_the_redirect(page: &mut Page) -> Re
     let serve = Serve::start(page.dist())?;
     let origin = &serve.origin;
     let element = format!("<moving-parts params=\"{FIGURE}\" theme=dark></moving-parts>");
-    let _host = Host::open(page, &html(&format!("<script src=\"{origin}/embed.js\"></script>"), &element))?;
+    let _host =
+        Host::open(page, &html(&format!("<script src=\"{origin}/embed.js\"></script>"), &element))?;
     state(page, "moving-parts")?;
     page.frame(Some("moving-parts"))?;
     page.wait_text("[data-theme=dark] figcaption", "Monday")?;
@@ -62,7 +66,10 @@ fn an_element_a_link_and_the_preview_survive_the_redirect(page: &mut Page) -> Re
     page.wait_text("figcaption", "Monday")?;
     page.goto(&format!("{origin}/{FIGURE}"))?;
     figure_editor::open(page, "Edit")?;
-    figure_editor::wait_in_preview(page, "querySelector('figcaption')?.textContent.includes('Monday')")
+    figure_editor::wait_in_preview(
+        page,
+        "querySelector('figcaption')?.textContent.includes('Monday')",
+    )
 }
 
 fn the_single_file_alone_gives_a_live_figure(page: &mut Page) -> Result<()> {
@@ -72,7 +79,12 @@ fn the_single_file_alone_gives_a_live_figure(page: &mut Page) -> Result<()> {
     page.click(".to-editor")?;
     page.wait_text(".editor-advice", "Publish this HTML file as /moving-parts.html")?;
     let advice = page.text(".editor-advice")?;
-    let stated: f64 = advice.split(" MB").next().and_then(|it| it.rsplit(' ').next()).context("no size")?.parse()?;
+    let stated: f64 = advice
+        .split(" MB")
+        .next()
+        .and_then(|it| it.rsplit(' ').next())
+        .context("no size")?
+        .parse()?;
     ensure!((stated - file.metadata()?.len() as f64 / 1e6).abs() < 0.1, "{advice}");
     let blog = Host::new(page, &html("", &figure_editor::code(page)?))?;
     std::fs::copy(&file, blog.folder.join("moving-parts.html"))?;
@@ -80,7 +92,8 @@ fn the_single_file_alone_gives_a_live_figure(page: &mut Page) -> Result<()> {
     page.goto(&format!("{}/", serve.origin))?;
     let frame = "document.querySelector('iframe')";
     page.wait_until(&format!(
-        "{frame}.contentDocument.querySelector('.figure-page')?.offsetHeight === {frame}.offsetHeight"
+        "{frame}.contentDocument.querySelector('.figure-page')?.offsetHeight === \
+         {frame}.offsetHeight"
     ))?;
     page.frame(Some("iframe"))?;
     page.wait_text("figcaption", "Monday")?;

@@ -58,7 +58,9 @@ fn the_front_page_and_a_reload_keep_the_course_and_the_position(page: &mut Page)
     page.scroll_to(".signpost")?;
     page.reload()?;
     page.wait_for(".signpost")?;
-    page.wait_until("Math.abs(document.querySelector('.signpost').getBoundingClientRect().top) < innerHeight")?;
+    page.wait_until(
+        "Math.abs(document.querySelector('.signpost').getBoundingClientRect().top) < innerHeight",
+    )?;
     page.open("")?;
     page.wait_text(".way-in .go-on", "Continue your course")?;
     page.click(".way-in .go-on")?;

@@ -1,4 +1,5 @@
-//! Pages and figures that are open while the site is published anew, on a host that caches as GitHub Pages does.
+//! Pages and figures that are open while the site is published anew, on a host that caches as
+//! GitHub Pages does.
 
 use anyhow::{Result, ensure};
 use serde_json::json;
@@ -26,7 +27,8 @@ fn share_opens_with_the_readers_run(page: &mut Page) -> Result<()> {
     let two = deploy(page, &["dialogs-", "export-"])?;
     // The press comes before the page has written the action into its address.
     page.run(
-        "dispatchEvent(new KeyboardEvent('keydown', { key: 'a' })); document.querySelector('.to-share').click()",
+        "dispatchEvent(new KeyboardEvent('keydown', { key: 'a' })); \
+         document.querySelector('.to-share').click()",
         &[],
     )?;
     page.wait_for("dialog[open] .copy input")?;
@@ -107,7 +109,11 @@ fn a_cached_page_starts_without_its_scripts(page: &mut Page) -> Result<()> {
 fn data_that_no_link_holds_is_not_lost(page: &mut Page) -> Result<()> {
     page.open("#/hash-ring?servers=3")?;
     page.wait_for(".stage canvas[width]")?;
-    super::ring::paste(page, 1, &String::from_iter((0..20_000).map(|number| format!("key:{number}\n"))))?;
+    super::ring::paste(
+        page,
+        1,
+        &String::from_iter((0..20_000).map(|number| format!("key:{number}\n"))),
+    )?;
     page.click("dialog .result .primary")?;
     let _two = deploy(page, &["dialogs-"])?;
     page.press("header", "Share")?;

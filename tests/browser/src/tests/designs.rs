@@ -5,7 +5,10 @@ use anyhow::Result;
 use super::tour::looks_right;
 use crate::page::Page;
 
-crate::tests::tests![a_door_opens_its_explainer_and_back_returns, an_estimate_opens_as_a_sheet_from_its_lesson];
+crate::tests::tests![
+    a_door_opens_its_explainer_and_back_returns,
+    an_estimate_opens_as_a_sheet_from_its_lesson
+];
 
 fn a_door_opens_its_explainer_and_back_returns(page: &mut Page) -> Result<()> {
     page.size(1280, 800)?;

@@ -29,8 +29,9 @@ fn a_smaller_quorum_is_compared_with_the_one_before(page: &mut Page) -> Result<(
 
 fn undo_and_redo_work_by_button_and_keyboard(page: &mut Page) -> Result<()> {
     page.open("#/hash-ring")?;
-    let wait_for_servers =
-        |page: &Page, count| page.wait_until(&format!("document.querySelector('#knob-servers').value === '{count}'"));
+    let wait_for_servers = |page: &Page, count| {
+        page.wait_until(&format!("document.querySelector('#knob-servers').value === '{count}'"))
+    };
     page.all_settings()?;
     set(page, "servers", "7")?;
     page.press(".actions", "Undo")?;

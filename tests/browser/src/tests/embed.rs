@@ -1,4 +1,5 @@
-//! Figures that are embedded in other sites' pages: with a strict security policy, in sandboxed frames, in slides.
+//! Figures that are embedded in other sites' pages: with a strict security policy, in sandboxed
+//! frames, in slides.
 
 use std::fs;
 use std::path::PathBuf;
@@ -33,7 +34,8 @@ crate::tests::tests![
     the_code_for_a_slide_fits_below_a_heading,
 ];
 
-/// A host page that embeds figures. It is served from a different port, so the figures are cross-origin.
+/// A host page that embeds figures. It is served from a different port, so the figures are
+/// cross-origin.
 pub struct Host {
     pub server: Server,
     pub folder: PathBuf,
@@ -57,7 +59,8 @@ impl Host {
         let html = html.replace("FIGURES/", &page.url());
         fs::write(folder.join("index.html"), html)?;
         fs::write(folder.join("favicon.ico"), "")?;
-        let server = Server::start(Site::new(&folder), 0).context("could not start the host's server")?;
+        let server =
+            Server::start(Site::new(&folder), 0).context("could not start the host's server")?;
         // An earlier test’s service worker on this port would answer in place of the host.
         page.forget_origin(&server)?;
         Ok(Host { server, folder })
@@ -72,25 +75,31 @@ impl Host {
 
 /// Waits until the figure is there, and returns its `state()`.
 pub fn state(page: &Page, css: &str) -> Result<Value> {
-    page.wait_until(&format!("customElements.get('moving-parts') && document.querySelector('{css}')"))?;
+    page.wait_until(&format!(
+        "customElements.get('moving-parts') && document.querySelector('{css}')"
+    ))?;
     page.eval(&format!("document.querySelector('{css}').state()"))
 }
 
 /// Waits until a figure on the screen has replaced its poster, and so has its own height.
 pub fn wait_painted(page: &Page, css: &str) -> Result<()> {
-    page.wait_until(&format!("document.querySelector('{css}').shadowRoot?.querySelector('iframe.ready')"))
+    page.wait_until(&format!(
+        "document.querySelector('{css}').shadowRoot?.querySelector('iframe.ready')"
+    ))
 }
 
-/// Checks that all requests went to the figures' server or to the host page's server, and that there were no errors.
+/// Checks that all requests went to the figures' server or to the host page's server, and that
+/// there were no errors.
 pub fn assert_only(page: &Page, host: &Host) -> Result<()> {
     let foreign = page.foreign_requests()?;
-    let strange: Vec<_> = foreign.iter().filter(|url| !url.starts_with(&host.server.origin())).collect();
+    let strange: Vec<_> =
+        foreign.iter().filter(|url| !url.starts_with(&host.server.origin())).collect();
     ensure!(strange.is_empty(), "requests to other servers: {strange:?}");
     equal("errors", page.errors()?, vec![])
 }
 
-const SHELL: &str =
-    "<!doctype html><html lang=en><head><meta charset=utf-8><title>A page</title>HEAD</head><body>BODY</body></html>";
+const SHELL: &str = "<!doctype html><html lang=en><head><meta charset=utf-8><title>A \
+                     page</title>HEAD</head><body>BODY</body></html>";
 
 pub fn html(head: &str, body: &str) -> String {
     SHELL.replace("HEAD", head).replace("BODY", body)
@@ -102,8 +111,8 @@ fn a_page_with_a_strict_policy(page: &mut Page) -> Result<()> {
     let origin = page.url();
     let origin = origin.trim_end_matches('/');
     let rules = format!(
-        "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; script-src {origin}; \
-         frame-src {origin}; img-src {origin}\">{SCRIPT}"
+        "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; script-src \
+         {origin}; frame-src {origin}; img-src {origin}\">{SCRIPT}"
     );
     let body = "<h1>Quorums</h1>
         <moving-parts id=a explainer=quorum params=\"w=1&amp;r=1&amp;do=1ms:write(1,x);12ms:read(2,x)&amp;t=5ms\"></moving-parts>
@@ -113,51 +122,73 @@ fn a_page_with_a_strict_policy(page: &mut Page) -> Result<()> {
     let first = state(page, "#a")?;
     let link = first["link"].as_str().unwrap_or_default();
     ensure!(
-        link.starts_with("#/quorum?") && link.contains("w=1&r=1&rev=11&do=0.001s:write(1,x);0.012s:read(2,x)&t=0.005"),
+        link.starts_with("#/quorum?")
+            && link.contains("w=1&r=1&rev=11&do=0.001s:write(1,x);0.012s:read(2,x)&t=0.005"),
         "{link}"
     );
     equal("playing", first["playing"].clone(), json!(false))?;
     // The figure reports its content height to the host page, which cannot measure it.
     wait_painted(page, "#a")?;
     page.frame(Some("#a"))?;
-    let inside = page.eval("document.querySelector('main').offsetHeight")?.as_f64().unwrap_or_default();
+    let inside =
+        page.eval("document.querySelector('main').offsetHeight")?.as_f64().unwrap_or_default();
     page.frame(None)?;
     let outside = page.rect("#a")?[3];
     ensure!((inside - outside).abs() <= 1.0, "{inside} px inside, {outside} px outside");
     // A figure far below the screen is not loaded yet.
-    equal("far", page.eval("!document.querySelector('#far').shadowRoot.querySelector('iframe')")?, json!(true))?;
+    equal(
+        "far",
+        page.eval("!document.querySelector('#far').shadowRoot.querySelector('iframe')")?,
+        json!(true),
+    )?;
     page.run(
         "window.heard = []; for (const kind of ['statechange', 'checkbroken'])
             document.querySelector('#a').addEventListener(kind, (e) => heard.push([kind, e.detail]));
          document.querySelector('#a').play()",
         &[],
     )?;
-    page.wait_until("window.heard.some(([kind, it]) => kind === 'statechange' && it.playing && it.time > 0.006)")?;
-    page.wait_until("window.heard.some(([kind, it]) => kind === 'statechange' && !it.playing && it.time >= it.end)")?;
+    page.wait_until(
+        "window.heard.some(([kind, it]) => kind === 'statechange' && it.playing && it.time > \
+         0.006)",
+    )?;
+    page.wait_until(
+        "window.heard.some(([kind, it]) => kind === 'statechange' && !it.playing && it.time >= \
+         it.end)",
+    )?;
     page.run("document.querySelector('#a').seek(0.012)", &[])?;
     page.wait_until("window.heard.at(-1)[1].time === 0.012")?;
     page.run("document.querySelector('#far').scrollIntoView()", &[])?;
-    ensure!(state(page, "#far")?["link"].as_str().is_some_and(|link| link.starts_with("#/capacity")), "no capacity");
+    ensure!(
+        state(page, "#far")?["link"].as_str().is_some_and(|link| link.starts_with("#/capacity")),
+        "no capacity"
+    );
     assert_only(page, &host)
 }
 
 fn two_figures_are_independent(page: &mut Page) -> Result<()> {
     let one = |id: &str| {
         format!(
-            "<moving-parts id={id} explainer=hash-ring params=\"lesson=join-leave\" steps=2-4 loading=eager></moving-parts>"
+            "<moving-parts id={id} explainer=hash-ring params=\"lesson=join-leave\" steps=2-4 \
+             loading=eager></moving-parts>"
         )
     };
     let host = Host::open(page, &html(SCRIPT, &[one("a"), one("b")].concat()))?;
     let (a, b) = (state(page, "#a")?, state(page, "#b")?);
     equal("first steps", (&a["step"], &b["step"]), (&json!(2), &json!(2)))?;
-    page.run("window.heard = []; document.querySelector('#a').addEventListener('stepchange', (e) => heard.push(e.detail.step));
-              document.querySelector('#a').step('next')", &[])?;
+    page.run(
+        "window.heard = []; document.querySelector('#a').addEventListener('stepchange', (e) => heard.push(e.detail.step));
+              document.querySelector('#a').step('next')",
+        &[],
+    )?;
     page.wait_until("window.heard.at(-1) === 3")?;
     page.run("document.querySelector('#a').step = 4", &[])?;
     page.wait_until("window.heard.at(-1) === 4")?;
-    // The figure shows only the steps 2 to 4 of its lesson and is at step 4. So the commands for the next step and for
-    // step 5 do nothing.
-    page.run("document.querySelector('#a').step('next'); document.querySelector('#a').step(5)", &[])?;
+    // The figure shows only the steps 2 to 4 of its lesson and is at step 4. So the commands for
+    // the next step and for step 5 do nothing.
+    page.run(
+        "document.querySelector('#a').step('next'); document.querySelector('#a').step(5)",
+        &[],
+    )?;
     equal("at the end", state(page, "#a")?["step"].clone(), json!(4))?;
     equal("the other", state(page, "#b")?["step"].clone(), json!(2))?;
     equal("reflected", page.attribute("#a", "step")?, Some("4".into()))?;
@@ -168,7 +199,8 @@ fn two_figures_are_independent(page: &mut Page) -> Result<()> {
     page.frame(Some("#b"))?;
     equal("its theme", page.eval("document.documentElement.dataset.theme")?, json!("light"))?;
     page.frame(None)?;
-    // Until the reader clicks into a figure, key presses go to the host page and do not change the figure.
+    // Until the reader clicks into a figure, key presses go to the host page and do not change the
+    // figure.
     page.key("ArrowRight")?;
     equal("untouched", state(page, "#b")?["link"].clone(), b["link"].clone())?;
     assert_only(page, &host)
@@ -189,12 +221,16 @@ fn properties_may_be_set_before_the_script_loads(page: &mut Page) -> Result<()> 
               document.querySelector('#a').steps = ''; document.querySelector('#a').step = null",
         &[],
     )?;
-    page.wait_until("document.querySelector('#a').state().then((it) => it && it.link.startsWith('#/hash-ring'))")?;
+    page.wait_until(
+        "document.querySelector('#a').state().then((it) => it && \
+         it.link.startsWith('#/hash-ring'))",
+    )?;
     assert_only(page, &host)
 }
 
 fn a_plain_iframe_reports_its_height(page: &mut Page) -> Result<()> {
-    let body = "<script>window.told = []; addEventListener('message', (e) => told.push(e.data))</script>
+    let body =
+        "<script>window.told = []; addEventListener('message', (e) => told.push(e.data))</script>
         <iframe src=\"FIGURES/?embed#/hash-ring\" width=600 height=200 title=ring></iframe>";
     let host = Host::open(page, &html("", body))?;
     let forms = [
@@ -203,13 +239,15 @@ fn a_plain_iframe_reports_its_height(page: &mut Page) -> Result<()> {
         "it.subject === 'lti.frameResize' && it.height > 300",
     ];
     for form in forms {
-        page.wait_until(&format!("window.told.some((it) => {form})")).with_context(|| form.to_string())?;
+        page.wait_until(&format!("window.told.some((it) => {form})"))
+            .with_context(|| form.to_string())?;
     }
     assert_only(page, &host)
 }
 
-/// Blog engines often put unknown content into a frame without storage, history and origin. In WebKit, `'self'` then
-/// matches nothing, so the figures' policy must name their own site, as a build with `--url` does.
+/// Blog engines often put unknown content into a frame without storage, history and origin. In
+/// WebKit, `'self'` then matches nothing, so the figures' policy must name their own site, as a
+/// build with `--url` does.
 fn a_sandboxed_frame_with_scripts_only(page: &mut Page) -> Result<()> {
     if page.browser() == crate::browser::Browser::Webkit {
         page.name_site();
@@ -221,17 +259,23 @@ fn a_sandboxed_frame_with_scripts_only(page: &mut Page) -> Result<()> {
     page.frame(Some("#f"))?;
     page.wait_text(".caption", "1,000 keys on 5 servers")?;
     page.click(".transport .play")?;
-    page.wait_until("document.querySelector('.transport .t').textContent.includes('10.0') && !document.querySelector('[aria-label=Pause]')")?;
-    // The button that opens a lesson is below the visible part of the window, where not every driver can click. So a
-    // script clicks it.
+    page.wait_until(
+        "document.querySelector('.transport .t').textContent.includes('10.0') && \
+         !document.querySelector('[aria-label=Pause]')",
+    )?;
+    // The button that opens a lesson is below the visible part of the window, where not every
+    // driver can click. So a script clicks it.
     page.wait_for(".chapter")?;
     page.run("document.querySelector('.chapter').click()", &[])?;
     page.wait_for(".steps")?;
     page.frame(None)?;
-    // A frame without an origin cannot start a worker. The browser may report that as an error, but the figure works
-    // without a worker.
+    // A frame without an origin cannot start a worker. The browser may report that as an error, but
+    // the figure works without a worker.
     let foreign = page.foreign_requests()?;
-    ensure!(foreign.iter().all(|url| url.starts_with(&host.server.origin())), "requests to other servers: {foreign:?}");
+    ensure!(
+        foreign.iter().all(|url| url.starts_with(&host.server.origin())),
+        "requests to other servers: {foreign:?}"
+    );
     let errors = page.errors()?;
     ensure!(errors.iter().all(|error| error.contains("worker")), "{errors:?}");
     Ok(())
@@ -239,7 +283,10 @@ fn a_sandboxed_frame_with_scripts_only(page: &mut Page) -> Result<()> {
 
 fn a_sandboxed_frame_names_the_missing_header(page: &mut Page) -> Result<()> {
     let figures = Server::start(Site { allows_any_origin: false, ..Site::new(page.dist()) }, 0)?;
-    let frame = format!("<iframe id=f sandbox=allow-scripts src=\"{}?embed#/quorum\" title=q></iframe>", figures.url());
+    let frame = format!(
+        "<iframe id=f sandbox=allow-scripts src=\"{}?embed#/quorum\" title=q></iframe>",
+        figures.url()
+    );
     let _host = Host::open(page, &html("", &frame))?;
     page.frame(Some("#f"))?;
     page.wait_text("#loading", "sends the header Access-Control-Allow-Origin")?;
@@ -253,20 +300,27 @@ fn messages_from_strangers_and_invalid_ones_change_nothing(page: &mut Page) -> R
     let before = state(page, "#a")?;
     wait_painted(page, "#a")?;
     let inner = "document.querySelector('#a').shadowRoot.querySelector('iframe').contentWindow";
-    page.run(&format!("const to = {inner};
+    page.run(
+        &format!(
+            "const to = {inner};
         for (const call of ['play', 'seek', 'step', 'look']) document.querySelector('#s').contentWindow.say(to, {{ movingParts: 1, call, to: 3, theme: 'dark' }});
         for (const it of [null, 7, 'play', [], {{ movingParts: 2, call: 'play' }}, {{ movingParts: 1 }}, {{ movingParts: 1, call: 'eval', to: 'alert(1)' }},
             {{ movingParts: 1, call: 'seek', to: NaN }}, {{ movingParts: 1, call: 'seek', to: '5' }}, {{ movingParts: 1, call: 'step', to: -1 }},
-            {{ movingParts: 1, call: 'step', to: {{}} }}, {{ movingParts: 1, call: 'look', theme: '<b>', accent: 'red;}} body {{' }}]) to.postMessage(it, '*');"), &[])?;
+            {{ movingParts: 1, call: 'step', to: {{}} }}, {{ movingParts: 1, call: 'look', theme: '<b>', accent: 'red;}} body {{' }}]) to.postMessage(it, '*');"
+        ),
+        &[],
+    )?;
     let after = state(page, "#a")?;
     equal("state", after, before)?;
     page.frame(Some("#a"))?;
     let looks = page.eval(
-        "[document.documentElement.dataset.theme ?? null, document.documentElement.getAttribute('style') ?? '']",
+        "[document.documentElement.dataset.theme ?? null, \
+         document.documentElement.getAttribute('style') ?? '']",
     )?;
     equal("looks", looks, json!([null, ""]))?;
     page.frame(None)?;
-    // Another frame sends messages that look like events of the figure. The host page must ignore them.
+    // Another frame sends messages that look like events of the figure. The host page must ignore
+    // them.
     page.run(
         "window.heard = 0; document.querySelector('#a').addEventListener('statechange', () => heard++);
         document.querySelector('#s').contentWindow.say(window, { movingParts: 1, event: 'statechange', detail: {} });
@@ -274,13 +328,18 @@ fn messages_from_strangers_and_invalid_ones_change_nothing(page: &mut Page) -> R
         &[],
     )?;
     let height = page.rect("#a")?[3];
-    equal("heard", page.eval("new Promise((done) => setTimeout(() => done(heard), 300))")?, json!(0))?;
+    equal(
+        "heard",
+        page.eval("new Promise((done) => setTimeout(() => done(heard), 300))")?,
+        json!(0),
+    )?;
     ensure!(height > 300.0 && (page.rect("#a")?[3] - height).abs() < 1.0, "its height changed");
     assert_only(page, &host)
 }
 
 fn many_commands_are_painted_once_a_frame(page: &mut Page) -> Result<()> {
-    // Counts how often each embedded figure is painted. One painting clears one or more areas of the canvas.
+    // Counts how often each embedded figure is painted. One painting clears one or more areas of
+    // the canvas.
     page.before_load(
         "window.painted = 0; let isPainting = false; const { clearRect } = CanvasRenderingContext2D.prototype;
          CanvasRenderingContext2D.prototype.clearRect = function (...all) {
@@ -289,8 +348,7 @@ fn many_commands_are_painted_once_a_frame(page: &mut Page) -> Result<()> {
              return clearRect.apply(this, all);
          };",
     );
-    let body =
-        "<moving-parts id=a explainer=hash-ring params=\"do=1s:add;5s:add;9s:leave(1)\" loading=eager></moving-parts>
+    let body = "<moving-parts id=a explainer=hash-ring params=\"do=1s:add;5s:add;9s:leave(1)\" loading=eager></moving-parts>
         <moving-parts id=b explainer=hash-ring lesson=join-leave loading=eager></moving-parts>";
     let host = Host::open(page, &html(SCRIPT, body))?;
     state(page, "#a")?;
@@ -319,15 +377,17 @@ fn many_commands_are_painted_once_a_frame(page: &mut Page) -> Result<()> {
     page.wait_until("window.heard.at(-1) === 2.5")?;
     let all = painted(page)? - before - once;
     let heard = page.eval("heard.length")?.as_u64().unwrap_or_default();
-    // On a slow machine, the commands are spread over more frames. Without batching, there would be 401 of each.
+    // On a slow machine, the commands are spread over more frames. Without batching, there would be
+    // 401 of each.
     ensure!(
         all <= 100 * once && heard <= 100,
         "401 commands led to {all} paintings (one seek needs {once}) and {heard} events"
     );
-    // Three steps forward and one back must lead to the same run time as two steps forward. This shows that the figure
-    // skips none of these commands.
+    // Three steps forward and one back must lead to the same run time as two steps forward. This
+    // shows that the figure skips none of these commands.
     page.run(
-        "const a = document.querySelector('#a'); a.seek(0); for (let i = 0; i < 3; i++) a.step('next'); a.step('back')",
+        "const a = document.querySelector('#a'); a.seek(0); for (let i = 0; i < 3; i++) \
+         a.step('next'); a.step('back')",
         &[],
     )?;
     let second = state(page, "#a")?["time"].clone();
@@ -339,12 +399,21 @@ fn many_commands_are_painted_once_a_frame(page: &mut Page) -> Result<()> {
     equal("three on and one back", second, state(page, "#a")?["time"].clone())?;
     // In a lesson, too, the figure obeys the commands in their order and skips impossible ones.
     page.run(
-        "const b = document.querySelector('#b'); b.step(2); b.step('next'); b.step(77); b.step('next'); b.seek(0)",
+        "const b = document.querySelector('#b'); b.step(2); b.step('next'); b.step(77); \
+         b.step('next'); b.seek(0)",
         &[],
     )?;
     let there = state(page, "#b")?;
-    equal("the lesson’s step and moment", (&there["step"], &there["time"]), (&json!(4), &json!(0)))?;
-    page.run("const b = document.querySelector('#b'); b.seek(1); for (let i = 0; i < 50; i++) b.step('back'); b.play(); b.pause()", &[])?;
+    equal(
+        "the lesson’s step and moment",
+        (&there["step"], &there["time"]),
+        (&json!(4), &json!(0)),
+    )?;
+    page.run(
+        "const b = document.querySelector('#b'); b.seek(1); for (let i = 0; i < 50; i++) \
+         b.step('back'); b.play(); b.pause()",
+        &[],
+    )?;
     equal("back at the start", state(page, "#b")?["step"].clone(), json!(1))?;
     assert_only(page, &host)
 }
@@ -361,7 +430,8 @@ fn a_slide_deck_keeps_its_keys(page: &mut Page) -> Result<()> {
         const drive = (e, back) => { for (const it of e.fragments) if (it.dataset.figure)
             document.querySelector(it.dataset.figure).step = Number(it.dataset.step) - (back ? 1 : 0); };
         Reveal.on('fragmentshown', (e) => drive(e, false)); Reveal.on('fragmenthidden', (e) => drive(e, true));</script>";
-    let host = Host::new(page, &html(&format!("<link rel=stylesheet href=reveal.css>{SCRIPT}"), deck))?;
+    let host =
+        Host::new(page, &html(&format!("<link rel=stylesheet href=reveal.css>{SCRIPT}"), deck))?;
     for file in ["reveal.js", "reveal.css"] {
         fs::copy(reveal.join(file), host.folder.join(file))?;
     }
@@ -372,24 +442,28 @@ fn a_slide_deck_keeps_its_keys(page: &mut Page) -> Result<()> {
     page.key("ArrowRight")?;
     page.wait_until("Reveal.getIndices().h === 1")?;
     equal("first", state(page, "#a")?["step"].clone(), json!(2))?;
-    // After a click in the figure, keyboard focus returns to the slide deck, even if the deck has not yet sent the
-    // figure a command.
+    // After a click in the figure, keyboard focus returns to the slide deck, even if the deck has
+    // not yet sent the figure a command.
     let released = "document.querySelector('#a').shadowRoot.activeElement?.tagName === 'SPAN'";
-    // The click is aimed from outside the frame. From inside, Firefox's driver misses on a slide that is scaled.
+    // The click is aimed from outside the frame. From inside, Firefox's driver misses on a slide
+    // that is scaled.
     page.click("#a")?;
     page.wait_until(released)?;
-    // The slide has fragments, which the presenter shows one after the other. Each fragment moves the figure to another
-    // step.
+    // The slide has fragments, which the presenter shows one after the other. Each fragment moves
+    // the figure to another step.
     page.key("ArrowRight")?;
     page.wait_until("document.querySelector('#a').state().then((it) => it.step === 3)")?;
     page.key("ArrowRight")?;
     page.wait_until("document.querySelector('#a').state().then((it) => it.step === 4)")?;
     page.key("ArrowLeft")?;
     page.wait_until("document.querySelector('#a').state().then((it) => it.step === 3)")?;
-    // A click in the figure leaves the keyboard focus with the slides. If the figure gets the focus, Esc returns it.
+    // A click in the figure leaves the keyboard focus with the slides. If the figure gets the
+    // focus, Esc returns it.
     page.frame(Some("#a"))?;
     // The figure fits into the height that it has on the slide, because nobody scrolls a slide.
-    page.wait_until("document.querySelector('.stage-card').getBoundingClientRect().bottom <= innerHeight + 1")?;
+    page.wait_until(
+        "document.querySelector('.stage-card').getBoundingClientRect().bottom <= innerHeight + 1",
+    )?;
     page.frame(None)?;
     page.run("document.querySelector('#a').shadowRoot.activeElement.blur()", &[])?;
     page.click("#a")?;
@@ -397,7 +471,10 @@ fn a_slide_deck_keeps_its_keys(page: &mut Page) -> Result<()> {
     page.frame(Some("#a"))?;
     page.run("window.focus()", &[])?;
     page.key("End")?;
-    page.wait_until("document.querySelector('input[aria-label=Moment]').value === document.querySelector('input[aria-label=Moment]').max")?;
+    page.wait_until(
+        "document.querySelector('input[aria-label=Moment]').value === \
+         document.querySelector('input[aria-label=Moment]').max",
+    )?;
     page.key("Escape")?;
     page.frame(None)?;
     page.wait_until(&format!("{released} && document.hasFocus()"))?;
@@ -409,7 +486,8 @@ fn a_slide_deck_keeps_its_keys(page: &mut Page) -> Result<()> {
 }
 
 fn a_figure_has_the_theme_of_the_page_around_it(page: &mut Page) -> Result<()> {
-    let body = "<style>.night, [data-md-color-scheme=slate] { background: #15171c; color: #eee }</style>
+    let body =
+        "<style>.night, [data-md-color-scheme=slate] { background: #15171c; color: #eee }</style>
         <script>document.body.className = 'night'</script>
         <moving-parts id=a explainer=hash-ring lesson=join-leave loading=eager></moving-parts>";
     let host = Host::open(page, &html(SCRIPT, body))?;
@@ -434,7 +512,8 @@ fn a_figure_has_the_theme_of_the_page_around_it(page: &mut Page) -> Result<()> {
 }
 
 fn a_plain_figure_loads_its_lessons_for_a_step(page: &mut Page) -> Result<()> {
-    let host = Host::open(page, &html(SCRIPT, "<moving-parts id=a explainer=hash-ring></moving-parts>"))?;
+    let host =
+        Host::open(page, &html(SCRIPT, "<moving-parts id=a explainer=hash-ring></moving-parts>"))?;
     equal("the step at first", state(page, "#a")?["step"].clone(), Value::Null)?;
     page.run("const a = document.querySelector('#a'); a.step(2); a.step('next')", &[])?;
     equal("the step after both calls", state(page, "#a")?["step"].clone(), json!(3))?;
@@ -458,23 +537,35 @@ fn the_code_from_share_works(page: &mut Page) -> Result<()> {
         super::export::choose(page, "Where it goes", destination)?;
         figure_editor::code(page)
     };
-    let (element, frame, markdown) = (code(page, "WordPress")?, code(page, "Canvas")?, code(page, "dev.to")?);
+    let (element, frame, markdown) =
+        (code(page, "WordPress")?, code(page, "Canvas")?, code(page, "dev.to")?);
     ensure!(!frame.contains("<script") && !markdown.contains('<'), "{frame} {markdown}");
     // A saved file has the run inside.
     for destination in DESTINATIONS.iter().filter(|it| it.form != Form::File) {
         let code = code(page, destination.name)?;
-        ensure!(code.contains("0.012s:read"), "the code for {} loses the run: {code}", destination.name);
+        ensure!(
+            code.contains("0.012s:read"),
+            "the code for {} loses the run: {code}",
+            destination.name
+        );
     }
     ensure!(
-        markdown.starts_with("[![How many replicas") && markdown.contains("](quorum-12.4ms.png)](http"),
+        markdown.starts_with("[![How many replicas")
+            && markdown.contains("](quorum-12.4ms.png)](http"),
         "{markdown}"
     );
     let host = Host::open(page, &html("", &element))?;
     let shown = state(page, "moving-parts")?;
-    let same = |shown: &Value| shown["link"].as_str().map(|it| it.split('?').nth(1).map(str::to_string));
-    equal("of the element", same(&shown), Some(link.as_str().and_then(|it| it.split('?').nth(1)).map(str::to_string)))?;
+    let same =
+        |shown: &Value| shown["link"].as_str().map(|it| it.split('?').nth(1).map(str::to_string));
+    equal(
+        "of the element",
+        same(&shown),
+        Some(link.as_str().and_then(|it| it.split('?').nth(1)).map(str::to_string)),
+    )?;
     assert_only(page, &host)?;
-    let script = "<script>window.told = []; addEventListener('message', (e) => told.push(e.data))</script>";
+    let script =
+        "<script>window.told = []; addEventListener('message', (e) => told.push(e.data))</script>";
     let _host = Host::open(page, &html("", &[script, &frame].concat()))?;
     page.wait_until("window.told.some((it) => it.event === 'ready')")?;
     let ready = page.eval("window.told.find((it) => it.event === 'ready').detail.link")?;
@@ -506,10 +597,18 @@ fn only_the_chosen_controls_are_shown(page: &mut Page) -> Result<()> {
     let has = |page: &Page, query: &str| -> Result<Vec<u64>> {
         page.goto(&format!("{}?embed{query}#/hash-ring", page.url()))?;
         page.wait_for(if query.contains("actions") { ".actions" } else { ".stage-card" })?;
-        [".caption", ".transport", ".transport .play", ".scrub", ".actions", ".credit", "header, footer, .claim"]
-            .iter()
-            .map(|css| page.count(css))
-            .collect()
+        [
+            ".caption",
+            ".transport",
+            ".transport .play",
+            ".scrub",
+            ".actions",
+            ".credit",
+            "header, footer, .claim",
+        ]
+        .iter()
+        .map(|css| page.count(css))
+        .collect()
     };
     equal("usual", has(page, "")?, vec![0, 1, 1, 1, 0, 1, 0])?;
     // The ring says in a note what happens, so only an author who asks gets a caption as well.
@@ -520,7 +619,10 @@ fn only_the_chosen_controls_are_shown(page: &mut Page) -> Result<()> {
 }
 
 fn an_invalid_query_is_named(page: &mut Page) -> Result<()> {
-    page.goto(&format!("{}?embed&controls=fly&theme=<b>&accent=url(x)#/hash-ring?servers=x", page.url()))?;
+    page.goto(&format!(
+        "{}?embed&controls=fly&theme=<b>&accent=url(x)#/hash-ring?servers=x",
+        page.url()
+    ))?;
     for part in ["controls=fly", "theme=<b>", "accent=url(x)", "servers=x"] {
         page.wait_text(".notes", part)?;
     }
@@ -581,15 +683,22 @@ fn the_code_for_a_slide_fits_below_a_heading(page: &mut Page) -> Result<()> {
             "<div class=reveal><div class=slides><section><h2>A heading</h2>{figure}</section></div></div>
              <script src=reveal.js></script><script>Reveal.initialize()</script>"
         );
-        let host =
-            Host::new(page, &html("<link rel=stylesheet href=reveal.css><link rel=stylesheet href=theme.css>", &deck))?;
+        let host = Host::new(
+            page,
+            &html(
+                "<link rel=stylesheet href=reveal.css><link rel=stylesheet href=theme.css>",
+                &deck,
+            ),
+        )?;
         for file in ["reveal.js", "reveal.css"] {
             fs::copy(reveal.join(file), host.folder.join(file))?;
         }
         fs::copy(reveal.join("theme/serif.css"), host.folder.join("theme.css"))?;
         page.goto(&host.server.url())?;
         assert_whole(page, "moving-parts").context(fragment)?;
-        page.wait_until("document.querySelector('section').offsetHeight <= Reveal.getConfig().height")?;
+        page.wait_until(
+            "document.querySelector('section').offsetHeight <= Reveal.getConfig().height",
+        )?;
     }
     Ok(())
 }

@@ -1,5 +1,6 @@
-//! What happens if the browser lacks or refuses something, or if a host or a reader sends nonsense: the page is never
-//! blank and never panics. (Mistakes in links, pastes and sheets are tested without a browser.)
+//! What happens if the browser lacks or refuses something, or if a host or a reader sends nonsense:
+//! the page is never blank and never panics. (Mistakes in links, pastes and sheets are tested
+//! without a browser.)
 
 use std::fs;
 use std::thread::sleep;
@@ -12,7 +13,11 @@ use super::embed::{Host, SCRIPT, assert_only, html, state};
 use crate::browser::Browser;
 use crate::page::{Page, equal};
 
-crate::tests::tests![anything_may_be_missing_or_refused, a_file_that_cannot_be_read, a_hostile_host,];
+crate::tests::tests![
+    anything_may_be_missing_or_refused,
+    a_file_that_cannot_be_read,
+    a_hostile_host,
+];
 
 struct Case {
     what: &'static str,
@@ -27,8 +32,14 @@ struct Case {
     holds: &'static str,
 }
 
-const CASE: Case =
-    Case { what: "", before: "", link: "#/hash-ring?do=1s:add&t=2", act: "", gets: &[RING], holds: "true" };
+const CASE: Case = Case {
+    what: "",
+    before: "",
+    link: "#/hash-ring?do=1s:add&t=2",
+    act: "",
+    gets: &[RING],
+    holds: "true",
+};
 const RING: (&str, &str) = (".follow select", "cache-6");
 /// A JavaScript expression that is true if the picture is not empty.
 const PAINTED: &str = "[...document.querySelectorAll('.stage canvas')].some(canvas => {
@@ -59,33 +70,42 @@ const CASES: &[Case] = &[
     },
     Case {
         what: "the service worker is refused",
-        before: "navigator.serviceWorker.register = () => Promise.reject(new DOMException('denied', 'SecurityError'));",
+        before: "navigator.serviceWorker.register = () => Promise.reject(new \
+                 DOMException('denied', 'SecurityError'));",
         act: "await new Promise(done => setTimeout(done, 3500));",
         ..CASE
     },
     Case {
         what: "the history refuses new entries",
-        before: "for (const name of ['pushState', 'replaceState']) history[name] = () => { throw new DOMException('denied', 'SecurityError'); };",
-        act: "await press('header button', 'Lessons'); await press('.chapter', ''); await press('.steps .next', ''); await press('header button', 'Lessons');",
+        before: "for (const name of ['pushState', 'replaceState']) history[name] = () => { throw \
+                 new DOMException('denied', 'SecurityError'); };",
+        act: "await press('header button', 'Lessons'); await press('.chapter', ''); await \
+              press('.steps .next', ''); await press('header button', 'Lessons');",
         gets: &[(".lesson h1", "")],
         holds: "document.querySelector('.chapters')",
         ..CASE
     },
     Case {
         what: "the clock jumps an hour ahead: the run goes on by a quarter of a second",
-        before: "const was = performance.now.bind(performance); window.ahead = 0; performance.now = () => was() + ahead;",
-        act: "await press('.play', ''); await new Promise(done => setTimeout(done, 200)); ahead = 3.6e6; await new Promise(done => setTimeout(done, 300)); await press('.play', '');",
+        before: "const was = performance.now.bind(performance); window.ahead = 0; performance.now \
+                 = () => was() + ahead;",
+        act: "await press('.play', ''); await new Promise(done => setTimeout(done, 200)); ahead = \
+              3.6e6; await new Promise(done => setTimeout(done, 300)); await press('.play', '');",
         gets: &[],
-        // The run plays for half a second. The clock's jump by an hour moves the run on by only a quarter of a second.
-        // On a slow machine, the run gets a little further.
-        holds: "document.querySelector('.scrub input').value > 2100 && document.querySelector('.scrub input').value < 4500",
+        // The run plays for half a second. The clock's jump by an hour moves the run on by only a
+        // quarter of a second. On a slow machine, the run gets a little further.
+        holds: "document.querySelector('.scrub input').value > 2100 && \
+                document.querySelector('.scrub input').value < 4500",
         ..CASE
     },
     Case {
         what: "the clock jumps an hour back: the run goes on from where it is",
-        before: "const was = performance.now.bind(performance); window.ahead = 3.6e6; performance.now = () => was() + ahead;",
+        before: "const was = performance.now.bind(performance); window.ahead = 3.6e6; \
+                 performance.now = () => was() + ahead;",
         gets: &[],
-        act: "await press('.play', ''); await new Promise(done => setTimeout(done, 200)); ahead = 0; window.then = document.querySelector('.scrub input').value; await new Promise(done => setTimeout(done, 600)); await press('.play', '');",
+        act: "await press('.play', ''); await new Promise(done => setTimeout(done, 200)); ahead = \
+              0; window.then = document.querySelector('.scrub input').value; await new \
+              Promise(done => setTimeout(done, 600)); await press('.play', '');",
         holds: "Number(document.querySelector('.scrub input').value) > Number(then)",
         ..CASE
     },
@@ -104,7 +124,8 @@ const CASES: &[Case] = &[
         ..CASE
     },
     Case {
-        what: "the system's date stands still in the past, and a worker paints because the page is slow",
+        what: "the system's date stands still in the past, and a worker paints because the page \
+               is slow",
         before: "Date.now = () => -8.64e15; const was = CanvasRenderingContext2D.prototype.fill;
             CanvasRenderingContext2D.prototype.fill = function (...rest) { for (const until = performance.now() + 0.3; performance.now() < until;); return was.apply(this, rest); };",
         act: PLAYS,
@@ -141,8 +162,10 @@ const CASES: &[Case] = &[
     },
     Case {
         what: "creating a worker throws",
-        before: "window.Worker = class { constructor() { throw new DOMException('denied', 'SecurityError'); } };",
-        act: "await press('.numbers summary', ''); await press('.charts-place', ''); document.querySelector('.charts-place').scrollIntoView();",
+        before: "window.Worker = class { constructor() { throw new DOMException('denied', \
+                 'SecurityError'); } };",
+        act: "await press('.numbers summary', ''); await press('.charts-place', ''); \
+              document.querySelector('.charts-place').scrollIntoView();",
         gets: &[(".charts", "Standard deviation"), RING],
         holds: "!document.querySelector('.charts')?.textContent.includes('% measured')",
         ..CASE
@@ -150,22 +173,30 @@ const CASES: &[Case] = &[
     Case {
         what: "there are no workers",
         before: "delete window.Worker;",
-        act: "await press('.numbers summary', ''); await press('.charts-place', ''); document.querySelector('.charts-place').scrollIntoView();",
-        holds: "document.querySelector('.charts')?.textContent && !document.querySelector('.charts').textContent.includes('% measured')",
+        act: "await press('.numbers summary', ''); await press('.charts-place', ''); \
+              document.querySelector('.charts-place').scrollIntoView();",
+        holds: "document.querySelector('.charts')?.textContent && \
+                !document.querySelector('.charts').textContent.includes('% measured')",
         ..CASE
     },
     Case {
         what: "a worker that dies at once",
-        before: "window.Worker = class extends EventTarget { postMessage() {} terminate() {} constructor() { super(); setTimeout(() => this.onerror?.(new Event('error'))); } };",
-        act: "await press('.numbers summary', ''); await press('.charts-place', ''); document.querySelector('.charts-place').scrollIntoView();",
-        holds: "document.querySelector('.charts')?.textContent && !document.querySelector('.charts').textContent.includes('% measured')",
+        before: "window.Worker = class extends EventTarget { postMessage() {} terminate() {} \
+                 constructor() { super(); setTimeout(() => this.onerror?.(new Event('error'))); } \
+                 };",
+        act: "await press('.numbers summary', ''); await press('.charts-place', ''); \
+              document.querySelector('.charts-place').scrollIntoView();",
+        holds: "document.querySelector('.charts')?.textContent && \
+                !document.querySelector('.charts').textContent.includes('% measured')",
         ..CASE
     },
     Case {
         what: "a worker that sends nonsense",
         before: "window.Worker = class { postMessage() { for (const data of [[7], ['x', {}], [0, new Float64Array([NaN, Infinity, -1])], [1e9, new Float64Array(3)], [undefined, null], {}, 'nonsense'])
                 setTimeout(() => this.onmessage?.(new MessageEvent('message', { data }))); } terminate() {} constructor() { setTimeout(() => this.onmessage?.(new MessageEvent('message', { data: null }))); } };",
-        act: "await press('.numbers summary', ''); await press('.charts-place', ''); document.querySelector('.charts-place').scrollIntoView(); await new Promise(done => setTimeout(done, 900));",
+        act: "await press('.numbers summary', ''); await press('.charts-place', ''); \
+              document.querySelector('.charts-place').scrollIntoView(); await new Promise(done => \
+              setTimeout(done, 900));",
         holds: PAINTED,
         ..CASE
     },
@@ -179,22 +210,26 @@ const CASES: &[Case] = &[
     },
     Case {
         what: "the clipboard refuses",
-        before: "navigator.clipboard.writeText = () => Promise.reject(new DOMException('denied', 'NotAllowedError'));",
+        before: "navigator.clipboard.writeText = () => Promise.reject(new DOMException('denied', \
+                 'NotAllowedError'));",
         act: "await press('header button', 'Share'); await press('dialog button', 'Copy link');",
         gets: &[("dialog [role=status]", "did not allow copying")],
         ..CASE
     },
     Case {
         what: "there is no clipboard",
-        before: "Object.defineProperty(Navigator.prototype, 'clipboard', { get: () => undefined });",
-        act: "await press('header button', 'Share'); await press('.to-editor b', 'Embed as your own figure'); await press('dialog button', 'Copy the code');",
+        before: "Object.defineProperty(Navigator.prototype, 'clipboard', { get: () => undefined \
+                 });",
+        act: "await press('header button', 'Share'); await press('.to-editor b', 'Embed as your \
+              own figure'); await press('dialog button', 'Copy the code');",
         gets: &[(".editor-foot [role=status]", "Select the code and copy it by hand")],
         ..CASE
     },
     Case {
         what: "no file can be created",
         before: "URL.createObjectURL = () => { throw new TypeError('no'); };",
-        act: "await press('header button', 'Share'); await press('dialog button', 'Readouts'); await press('dialog button', 'Readouts and checks');",
+        act: "await press('header button', 'Share'); await press('dialog button', 'Readouts'); \
+              await press('dialog button', 'Readouts and checks');",
         gets: &[("dialog", "The browser did not save the file")],
         ..CASE
     },
@@ -219,9 +254,11 @@ const CASES: &[Case] = &[
     },
     Case {
         what: "full screen and a second window are refused",
-        before: "Element.prototype.requestFullscreen = () => Promise.reject(new TypeError('denied')); window.open = () => null;",
+        before: "Element.prototype.requestFullscreen = () => Promise.reject(new \
+                 TypeError('denied')); window.open = () => null;",
         link: "#/hash-ring?lesson=join-leave.1",
-        act: "await press('header button', 'Present'); await press('.present-bar button', 'Notes');",
+        act: "await press('header button', 'Present'); await press('.present-bar button', \
+              'Notes');",
         gets: &[(".notes", "opened no second window")],
         holds: "!!document.querySelector('.slide')",
     },
@@ -256,21 +293,25 @@ const CASES: &[Case] = &[
     },
     Case {
         what: "a setting's field with something that is not a number",
-        act: "const field = document.querySelector('#knob-servers'); field.value = '1e999 <b>'; field.dispatchEvent(new Event('change'));",
+        act: "const field = document.querySelector('#knob-servers'); field.value = '1e999 <b>'; \
+              field.dispatchEvent(new Event('change'));",
         gets: &[(".field-note .refused", "1e999")],
-        holds: "!document.querySelector('.field-note b') && document.querySelector('#knob-servers').value === '5'",
+        holds: "!document.querySelector('.field-note b') && \
+                document.querySelector('#knob-servers').value === '5'",
         ..CASE
     },
     Case {
         what: "an invalid seed",
-        act: "const field = document.querySelector('#seed'); field.value = '-1'; field.dispatchEvent(new Event('change'));",
+        act: "const field = document.querySelector('#seed'); field.value = '-1'; \
+              field.dispatchEvent(new Event('change'));",
         gets: &[(".notes", "Seed: -1: must be a whole number from 0 to 2^64 − 1")],
         ..CASE
     },
     Case {
         what: "a guess that is not a number",
         link: "#/latency?lesson=guess.1",
-        act: "await press('.answers input', ''); document.querySelector('.answers input').value = 'a while'; await press('.answers button', 'Guess');",
+        act: "await press('.answers input', ''); document.querySelector('.answers input').value = \
+              'a while'; await press('.answers button', 'Guess');",
         gets: &[(".answer-reading", "“a while” is not a number")],
         ..CASE
     },
@@ -296,9 +337,14 @@ fn one(page: &Page, case: &Case) -> Result<()> {
     page.open(case.link)?;
     page.wait_for(".stage-card .stage")?;
     // WebKit takes minutes to lay out a line of millions of characters in a field.
-    let act = if page.browser() == Browser::Webkit { case.act.replace("2e7", "2e5") } else { case.act.into() };
+    let act = if page.browser() == Browser::Webkit {
+        case.act.replace("2e7", "2e5")
+    } else {
+        case.act.into()
+    };
     page.run(&format!("return (async () => {{ {PRESS} {act} }})()"), &[])?;
-    for (css, text) in case.gets.iter().filter(|(css, _)| *css != RING.0 || case.link == CASE.link) {
+    for (css, text) in case.gets.iter().filter(|(css, _)| *css != RING.0 || case.link == CASE.link)
+    {
         page.wait_text(css, text)?;
     }
     page.wait_until(case.holds)?;
@@ -330,7 +376,8 @@ fn a_file_that_cannot_be_read(page: &mut Page) -> Result<()> {
         _ => fs::write(&file, "gamma\ndelta\nepsilon\n")?,
     }
     page.run(
-        "[...document.querySelectorAll('header button')].find(it => it.textContent.includes('data')).click()",
+        "[...document.querySelectorAll('header button')].find(it => \
+         it.textContent.includes('data')).click()",
         &[],
     )?;
     page.wait_for("dialog[open] textarea")?;
@@ -349,11 +396,11 @@ fn a_file_that_cannot_be_read(page: &mut Page) -> Result<()> {
     page.assert_clean()
 }
 
-/// The host page floods an embedded figure with messages, including oversized and invalid ones. The figure keeps
-/// working and responding.
+/// The host page floods an embedded figure with messages, including oversized and invalid ones. The
+/// figure keeps working and responding.
 fn a_hostile_host(page: &mut Page) -> Result<()> {
-    let body =
-        "<moving-parts id=a explainer=quorum params=\"do=1ms:write(1,x)\" controls=all loading=eager></moving-parts>";
+    let body = "<moving-parts id=a explainer=quorum params=\"do=1ms:write(1,x)\" controls=all \
+                loading=eager></moving-parts>";
     let host = Host::open(page, &html(SCRIPT, body))?;
     let before = state(page, "#a")?;
     let flood = "const to = document.querySelector('#a').shadowRoot.querySelector('iframe').contentWindow;

@@ -51,7 +51,10 @@ fn homework_is_answered_and_marked(page: &mut Page) -> Result<()> {
 
     page.follow("#/exam?exercise=quorum/smallest-read&seed=1")?;
     page.wait_for(".exam-choice")?;
-    drop_files(page, &[("cut.txt", &file[..file.len() - 20]), ("good.txt", &file), ("other.txt", FOREIGN)])?;
+    drop_files(
+        page,
+        &[("cut.txt", &file[..file.len() - 20]), ("good.txt", &file), ("other.txt", FOREIGN)],
+    )?;
     page.wait_text(".exam-marks tbody th", "=<b> é")?;
     page.wait_text(".exam-problems", "cut.txt: the file is cut off")?;
     page.wait_text(".exam-problems", "other.txt: “Student 7” has answered another homework")?;
@@ -59,7 +62,12 @@ fn homework_is_answered_and_marked(page: &mut Page) -> Result<()> {
     let csv = String::from_utf8(kept(page, 1)?.2)?;
     ensure!(csv.contains("\r\n\"'=<b> é\",1,1,1,good.txt,\r\n"), "{csv}");
     ensure!(csv.contains("\r\n,,,,cut.txt,"), "{csv}");
-    ensure!(csv.contains("\r\n,,,,other.txt,Not counted: “Student 7” has answered another homework.\r\n"), "{csv}");
+    ensure!(
+        csv.contains(
+            "\r\n,,,,other.txt,Not counted: “Student 7” has answered another homework.\r\n"
+        ),
+        "{csv}"
+    );
     equal("lines", csv.lines().count(), 4)?;
     page.assert_clean()
 }
@@ -91,7 +99,10 @@ fn a_copied_file_is_flagged_and_the_gradebook_gets_both_accounts(page: &mut Page
     page.wait_text(".exam-gradebook", "includes 2 students listed under “Please check”")?;
     page.press(".exam-gradebook", "Save for Canvas")?;
     let csv = String::from_utf8(kept(page, 0)?.2)?;
-    ensure!(csv.ends_with("Points Possible,,,,,2\r\n7student,17,,,,1\r\n8student,18,,,,1\r\n"), "{csv}");
+    ensure!(
+        csv.ends_with("Points Possible,,,,,2\r\n7student,17,,,,1\r\n8student,18,,,,1\r\n"),
+        "{csv}"
+    );
     page.assert_clean()
 }
 
@@ -117,7 +128,8 @@ fn the_key_fits_the_sheets(page: &mut Page) -> Result<()> {
     equal("the saved key", page.run(script, &[json!(file)])?, json!(answers))?;
     page.click(".exam-head [href*='show=key']")?;
     page.wait_for(".exam-key")?;
-    let key = page.eval("[...document.querySelectorAll('.exam-key a')].map(answer => +answer.textContent)")?;
+    let key = page
+        .eval("[...document.querySelectorAll('.exam-key a')].map(answer => +answer.textContent)")?;
     equal("the key", key, json!(answers))?;
     page.assert_clean()
 }
@@ -127,7 +139,8 @@ fn only_the_teacher_s_address_leads_to_the_key(page: &mut Page) -> Result<()> {
     page.open("#/exam?exercise=quorum/smallest-read")?;
     page.wait_for(".exam-choice")?;
     equal("warnings", page.count(".exam-exposed")?, 0)?;
-    let homework: String = serde_json::from_value(page.eval("document.querySelector('a[href*=homework]').hash")?)?;
+    let homework: String =
+        serde_json::from_value(page.eval("document.querySelector('a[href*=homework]').hash")?)?;
     page.press(".exam-card", "Print the key")?;
     page.wait_for(".exam-key")?;
     let key = page.eval(KEY)?;
@@ -145,7 +158,11 @@ fn only_the_teacher_s_address_leads_to_the_key(page: &mut Page) -> Result<()> {
     page.reload()?;
     page.wait_for(".exam-question")?;
     equal("warnings", page.count(".exam-exposed")?, 0)?;
-    equal("a secret in the printed address", page.eval("/[0-9a-f]{32}/.test(location.hash)")?, json!(false))?;
+    equal(
+        "a secret in the printed address",
+        page.eval("/[0-9a-f]{32}/.test(location.hash)")?,
+        json!(false),
+    )?;
     page.assert_clean()
 }
 

@@ -1,5 +1,5 @@
-//! Exports: pictures, films, figures, and the link as a QR code. The tests read the files that the page offers for
-//! saving.
+//! Exports: pictures, films, figures, and the link as a QR code. The tests read the files that the
+//! page offers for saving.
 
 use anyhow::{Context, Result, bail, ensure};
 use base64::Engine;
@@ -24,7 +24,8 @@ crate::tests::tests![
     a_refusal_by_the_browser_has_a_message,
 ];
 
-/// A script that keeps every file that the page offers for saving: its name, its type and its bytes.
+/// A script that keeps every file that the page offers for saving: its name, its type and its
+/// bytes.
 pub const KEEP: &str = "
     window.kept = [];
     const blobs = new Map(), was = URL.createObjectURL;
@@ -47,14 +48,18 @@ fn open(page: &Page, fragment: &str, tab: &str) -> Result<()> {
 
 /// Presses the button in the dialog whose text is exactly `says`.
 fn press(page: &Page, says: &str) -> Result<()> {
-    let button = format!("[...document.querySelectorAll('dialog button')].find(it => it.textContent === '{says}')");
+    let button = format!(
+        "[...document.querySelectorAll('dialog button')].find(it => it.textContent === '{says}')"
+    );
     page.wait_until(&button)?;
     page.run(&format!("{button}.click()"), &[]).map(drop)
 }
 
 pub fn choose(page: &Page, field: &str, option: &str) -> Result<()> {
     let list = format!("document.querySelector('dialog select[aria-label=\"{field}\"]')");
-    page.wait_until(&format!("{list} && [...{list}.options].some(it => it.text.startsWith('{option}'))"))?;
+    page.wait_until(&format!(
+        "{list} && [...{list}.options].some(it => it.text.startsWith('{option}'))"
+    ))?;
     page.run(
         &format!(
             "const list = {list};
@@ -67,7 +72,11 @@ pub fn choose(page: &Page, field: &str, option: &str) -> Result<()> {
 }
 
 fn tick(page: &Page, label: &str) -> Result<()> {
-    page.run(&format!("document.querySelector('dialog input[aria-label=\"{label}\"]').click()"), &[]).map(drop)
+    page.run(
+        &format!("document.querySelector('dialog input[aria-label=\"{label}\"]').click()"),
+        &[],
+    )
+    .map(drop)
 }
 
 /// Waits for the saved file with index `n`, and returns its name, type and bytes.
@@ -81,7 +90,9 @@ pub fn kept(page: &Page, n: usize) -> Result<(String, String, Vec<u8>)> {
 /// Reads the width and height of a PNG from its header.
 fn png_size(bytes: &[u8]) -> Result<(u32, u32)> {
     ensure!(bytes.starts_with(b"\x89PNG\r\n\x1a\n"), "the file is not a PNG");
-    let number = |from: usize| bytes.get(from..from + 4).and_then(|b| b.try_into().ok()).map(u32::from_be_bytes);
+    let number = |from: usize| {
+        bytes.get(from..from + 4).and_then(|b| b.try_into().ok()).map(u32::from_be_bytes)
+    };
     number(16).zip(number(20)).context("a PNG without a size")
 }
 
@@ -111,14 +122,19 @@ fn a_picture_has_the_size_that_was_chosen(page: &mut Page) -> Result<()> {
     page.type_into(&field("Width"), "99999")?;
     page.key("Tab")?;
     page.wait_text("dialog", "from 160 to 4096")?;
-    // The dialog can also save the picture as SVG, with the question, the timestamp and the link below it.
+    // The dialog can also save the picture as SVG, with the question, the timestamp and the link
+    // below it.
     tick(page, "Question, moment and link below the picture")?;
     press(page, "Save SVG")?;
     let (name, kind, bytes) = kept(page, 3)?;
     let text = String::from_utf8(bytes)?;
     equal("name", name.as_str(), "quorum-12.4ms.svg")?;
     equal("kind", kind.as_str(), "image/svg+xml")?;
-    ensure!(text.contains("width=\"777\" height=\"555\"") && text.contains("12.4 ms · http"), "{}", &text[..300]);
+    ensure!(
+        text.contains("width=\"777\" height=\"555\"") && text.contains("12.4 ms · http"),
+        "{}",
+        &text[..300]
+    );
     ensure!(text.contains("#1a1d22"), "the picture is not dark");
     page.assert_clean()
 }
@@ -157,8 +173,8 @@ fn a_gif_is_as_announced_and_always_the_same(page: &mut Page) -> Result<()> {
     choose(page, "What", "From the start to now")?;
     choose(page, "Width", "480")?;
     choose(page, "Speed", "2 ×")?;
-    // The film covers 12.4 ms of the run at 20 ms per second, with one frame every 2 ms. The last frame is held for an
-    // extra second.
+    // The film covers 12.4 ms of the run at 20 ms per second, with one frame every 2 ms. The last
+    // frame is held for an extra second.
     page.wait_text("dialog", "1.8 seconds, 8 pictures of 480 × ")?;
     press(page, "Make the film")?;
     let (name, kind, first) = kept(page, 0)?;
@@ -208,7 +224,8 @@ fn a_film_is_cancelled(page: &mut Page) -> Result<()> {
     page.wait_gone("dialog progress")?;
     page.wait_text("dialog", "Make the film")?;
     equal("files", page.eval("window.kept.length")?.as_u64(), Some(0))?;
-    // Closing the dialog while a film is being made has the same effect as the button “Cancel”: no file is saved.
+    // Closing the dialog while a film is being made has the same effect as the button “Cancel”: no
+    // file is saved.
     press(page, "Make the film")?;
     page.wait_for("dialog progress")?;
     page.key("Escape")?;
@@ -254,8 +271,8 @@ fn a_range_is_typed(page: &mut Page) -> Result<()> {
         page.wait_text(".take", says)?;
     }
     equal("files", page.eval("window.kept.length")?.as_u64(), Some(0))?;
-    // The film covers 8 ms of the run at 10 ms per second, with one frame per millisecond. The last frame is held for
-    // an extra second.
+    // The film covers 8 ms of the run at 10 ms per second, with one frame per millisecond. The last
+    // frame is held for an extra second.
     range("4", "0,012 s")?;
     page.wait_text(".take", "1.9 seconds, 9 pictures of 480 × ")?;
     press(page, "Make the film")?;
@@ -267,7 +284,8 @@ fn a_range_is_typed(page: &mut Page) -> Result<()> {
     page.press("header", "Share")?;
     press(page, "Film")?;
     choose(page, "What", "From …")?;
-    let ends = page.eval("[...document.querySelectorAll('.take input.text')].map((it) => it.value).join()")?;
+    let ends = page
+        .eval("[...document.querySelectorAll('.take input.text')].map((it) => it.value).join()")?;
     equal("the step's ends", ends.as_str(), Some(STEP))?;
     page.assert_clean()
 }
@@ -308,12 +326,16 @@ fn a_picture_is_copied(page: &mut Page) -> Result<()> {
     )?;
     press(page, "Copy the picture")?;
     page.wait_text("dialog", "The picture is copied")?;
-    equal("a PNG", page.eval("copiedBlob.type === 'image/png' && copiedBlob.size > 1000")?, json!(true))?;
+    equal(
+        "a PNG",
+        page.eval("copiedBlob.type === 'image/png' && copiedBlob.size > 1000")?,
+        json!(true),
+    )?;
     page.assert_clean()
 }
 
-/// A JavaScript expression that is true if the browser can record a canvas. WebKitGTK may claim support but produce an
-/// empty file.
+/// A JavaScript expression that is true if the browser can record a canvas. WebKitGTK may claim
+/// support but produce an empty file.
 const RECORDS: &str = "(async () => {
     const canvas = document.createElement('canvas'), context = canvas.getContext('2d');
     const recorder = new MediaRecorder((context.fillRect(0, 0, 9, 9), canvas.captureStream(30)));
@@ -334,7 +356,8 @@ fn a_video_plays(page: &mut Page) -> Result<()> {
     open(page, RUN, "Film")?;
     let records = page.eval(RECORDS)? == json!(true);
     choose(page, "What", "From the start to now")?;
-    let has_h264 = page.eval("MediaRecorder.isTypeSupported('video/mp4;codecs=avc1')")? == json!(true);
+    let has_h264 =
+        page.eval("MediaRecorder.isTypeSupported('video/mp4;codecs=avc1')")? == json!(true);
     choose(page, "Kind", "Video")?;
     choose(page, "Speed", "4 ×")?;
     page.wait_text("dialog", "Recording takes as long as the film")?;
@@ -357,7 +380,8 @@ fn a_video_plays(page: &mut Page) -> Result<()> {
         other => bail!("a video is called {other}"),
     }
     page.assert_clean()?;
-    // The page's security policy forbids videos, so an empty page without this policy plays the saved video.
+    // The page's security policy forbids videos, so an empty page without this policy plays the
+    // saved video.
     let text = page.eval("window.kept[0][2]")?;
     page.goto("about:blank")?;
     page.run(
@@ -368,10 +392,12 @@ fn a_video_plays(page: &mut Page) -> Result<()> {
         &[text, kind.into()],
     )?;
     // A recorded video has no duration until the browser seeks to its end.
-    page.wait_until("video.videoWidth === 640 && video.videoHeight > 200 && Number.isFinite(video.duration)")?;
+    page.wait_until(
+        "video.videoWidth === 640 && video.videoHeight > 200 && Number.isFinite(video.duration)",
+    )?;
     let seconds = page.eval("video.duration")?.as_f64().context("no duration")?;
-    // A film normally shows 10 ms of the run in each second. Here it is four times as fast, so 12.4 ms take 0.31 s, and
-    // the last frame is held for a second.
+    // A film normally shows 10 ms of the run in each second. Here it is four times as fast, so 12.4
+    // ms take 0.31 s, and the last frame is held for a second.
     ensure!((0.8..4.0).contains(&seconds), "{seconds} s");
     Ok(())
 }
@@ -390,11 +416,13 @@ fn exported_figures_equal_those_on_the_page(page: &mut Page) -> Result<()> {
         ensure!(text.lines().all(|line| !line.starts_with(['=', '+', '-', '@'])), "{text}");
         if n == 0 {
             let shown: Vec<(String, String)> = serde_json::from_value(page.eval(
-                "[...document.querySelectorAll('.fig')].map(fig => [fig.querySelector('.n').firstChild.data, fig.querySelector('.l').textContent])",
+                "[...document.querySelectorAll('.fig')].map(fig => \
+                 [fig.querySelector('.n').firstChild.data, fig.querySelector('.l').textContent])",
             )?)?;
             ensure!(!shown.is_empty(), "no figures on the page");
             for (value, label) in shown {
-                let (value, label) = (value.replace(',', "").replace('−', "-"), label.replace('"', "\"\""));
+                let (value, label) =
+                    (value.replace(',', "").replace('−', "-"), label.replace('"', "\"\""));
                 let there = text.lines().any(|line| line.contains(&value) && line.contains(&label));
                 ensure!(there, "{label}: {value} is not in\n{text}");
             }
@@ -409,7 +437,10 @@ fn a_csv_can_have_semicolons_and_decimal_commas(page: &mut Page) -> Result<()> {
     tick(page, "CSV with semicolons and decimal commas")?;
     press(page, "Readouts and checks")?;
     let text = String::from_utf8(kept(page, 0)?.2)?;
-    ensure!(text.starts_with("\u{feff}time_s;kind;") && text.contains("\r\n0,0124;figure;"), "{text}");
+    ensure!(
+        text.starts_with("\u{feff}time_s;kind;") && text.contains("\r\n0,0124;figure;"),
+        "{text}"
+    );
     page.assert_clean()
 }
 
@@ -430,7 +461,10 @@ fn the_link_as_a_qr_code(page: &mut Page) -> Result<()> {
     page.wait_for("dialog svg.qr path")?;
     let modules = page.attribute("dialog svg.qr", "viewBox")?.context("no size")?;
     ensure!(
-        modules.split(' ').next_back().is_some_and(|side| side.parse::<u32>().is_ok_and(|side| side > 30)),
+        modules
+            .split(' ')
+            .next_back()
+            .is_some_and(|side| side.parse::<u32>().is_ok_and(|side| side > 30)),
         "{modules}"
     );
     page.key("Escape")?;
@@ -442,7 +476,8 @@ fn the_link_as_a_qr_code(page: &mut Page) -> Result<()> {
 
 fn a_refusal_by_the_browser_has_a_message(page: &mut Page) -> Result<()> {
     page.before_load(
-        "HTMLCanvasElement.prototype.toBlob = function (done) { done(null); }; delete window.MediaRecorder;",
+        "HTMLCanvasElement.prototype.toBlob = function (done) { done(null); }; delete \
+         window.MediaRecorder;",
     );
     open(page, RUN, "Picture")?;
     press(page, "Save PNG")?;

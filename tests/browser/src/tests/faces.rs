@@ -1,5 +1,5 @@
-//! The page's alternative views: presentation, teacher's notes, handout and embedded figure. They must meet the same
-//! requirements as the main view, including accessibility.
+//! The page's alternative views: presentation, teacher's notes, handout and embedded figure. They
+//! must meet the same requirements as the main view, including accessibility.
 
 use anyhow::Result;
 use moving_parts::explainers::Entry;
@@ -26,8 +26,8 @@ pub const FACES: &[Face] = &[
     Face { query: "embed&controls=all", shown_by: ".stage-card .live", more: None },
 ];
 
-/// Opens the dialog of a button at the top of the page, and waits until it is loaded. `false` if this explainer has no
-/// such button.
+/// Opens the dialog of a button at the top of the page, and waits until it is loaded. `false` if
+/// this explainer has no such button.
 pub fn open_dialog(page: &Page, button: &str) -> Result<bool> {
     let pressed = page.run(
         "const button = [...document.querySelectorAll('header button')].find(it => it.textContent.includes(arguments[0]));
@@ -43,8 +43,8 @@ pub fn open_dialog(page: &Page, button: &str) -> Result<bool> {
 }
 
 impl Face {
-    /// Opens this view at a lesson's first question. Returns the URL suffix, which identifies the view in error
-    /// messages.
+    /// Opens this view at a lesson's first question. Returns the URL suffix, which identifies the
+    /// view in error messages.
     pub fn open(&self, page: &Page, entry: &Entry) -> Result<String> {
         let asks = (entry.lessons)().iter().find_map(|lesson| {
             let step = lesson.steps.iter().position(|step| step.ask.is_some())?;

@@ -1,4 +1,5 @@
-//! The dialog for own data shows which fields of a table it took, asks in doubt, and reads again after a choice.
+//! The dialog for own data shows which fields of a table it took, asks in doubt, and reads again
+//! after a choice.
 
 use anyhow::Result;
 use serde_json::json;
@@ -7,8 +8,8 @@ use crate::page::{Page, equal};
 
 crate::tests::tests![other_fields_can_be_chosen,];
 
-const UNJUDGED: &str =
-    "[...document.querySelectorAll('[data-line=\"2\"] .is-unjudged')].map(it => it.textContent).join(' ')";
+const UNJUDGED: &str = "[...document.querySelectorAll('[data-line=\"2\"] .is-unjudged')].map(it \
+                        => it.textContent).join(' ')";
 
 fn read(page: &Page, text: &str) -> Result<()> {
     page.run("document.querySelector('dialog textarea').value = arguments[0]", &[json!(text)])?;
@@ -27,7 +28,8 @@ fn other_fields_can_be_chosen(page: &mut Page) -> Result<()> {
     page.wait_for(".stage canvas[width]")?;
     page.menu("Your data")?;
     page.wait_for("dialog[open] textarea")?;
-    let table = "id,time,ip,tenant\n1,120,192.0.2.1,shop\n2,400,192.0.2.2,shop\n3,2300,192.0.2.3,app\n";
+    let table =
+        "id,time,ip,tenant\n1,120,192.0.2.1,shop\n2,400,192.0.2.2,shop\n3,2300,192.0.2.3,app\n";
     read(page, table)?;
     page.wait_text("dialog .result", "3 requests from 3 users")?;
     equal("the client", page.eval(client)?, json!("column 3 (ip)"))?;

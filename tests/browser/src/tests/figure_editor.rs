@@ -52,7 +52,9 @@ fn value(page: &Page, field: &str) -> Result<String> {
 
 /// Waits until a property of the preview's body is truthy.
 pub fn wait_in_preview(page: &Page, property: &str) -> Result<()> {
-    page.wait_until(&format!("document.querySelector('{SHOWN_FRAME}').contentDocument.body.{property}"))
+    page.wait_until(&format!(
+        "document.querySelector('{SHOWN_FRAME}').contentDocument.body.{property}"
+    ))
 }
 
 fn write_own_words(page: &Page) -> Result<()> {
@@ -66,8 +68,9 @@ fn write_own_words(page: &Page) -> Result<()> {
 fn the_preview_follows_the_author(page: &mut Page) -> Result<()> {
     page.open(RING)?;
     open(page, "Edit")?;
-    let has_picture =
-        format!("document.querySelector('{SHOWN_FRAME}')?.contentDocument.querySelector('canvas[width]')");
+    let has_picture = format!(
+        "document.querySelector('{SHOWN_FRAME}')?.contentDocument.querySelector('canvas[width]')"
+    );
     page.wait_until(&has_picture)?;
     page.run(&format!("window.gaps = 0; setInterval(() => {{ gaps += !{has_picture} }}, 5)"), &[])?;
     let history = page.eval("history.length")?;
@@ -92,8 +95,11 @@ fn the_draft_waits_while_the_author_sets_numbers(page: &mut Page) -> Result<()> 
         open(page, "Edit")?;
         page.clear(CAPTION)?;
         page.type_into(CAPTION, start)?;
-        let figure =
-            |code: String| Vec::from_iter(code.split("&amp;").filter(|it| it.starts_with("figure.")).map(String::from));
+        let figure = |code: String| {
+            Vec::from_iter(
+                code.split("&amp;").filter(|it| it.starts_with("figure.")).map(String::from),
+            )
+        };
         let before = figure(code(page)?);
         page.press(".figure-editor", "Set your own numbers")?;
         page.wait_gone("dialog[open]")?;
@@ -129,7 +135,9 @@ fn a_sliders_range_is_typed(page: &mut Page) -> Result<()> {
 }
 
 fn two_policies_are_compared_by_their_hit_ratio(page: &mut Page) -> Result<()> {
-    page.open("#/cache?rule=lru&t=0.3&figure.control=rule&figure.label=Policy&figure.caption=Ours")?;
+    page.open(
+        "#/cache?rule=lru&t=0.3&figure.control=rule&figure.label=Policy&figure.caption=Ours",
+    )?;
     open(page, "Edit")?;
     page.press(".editor-chip", "Policy")?;
     page.press(".editor-choices", "MRU")?;
@@ -153,7 +161,10 @@ fn the_code_names_the_authors_address(page: &mut Page) -> Result<()> {
     open(page, "Code")?;
     page.type_into("#hosted-address", "/figures")?;
     let code = code(page)?;
-    ensure!(code.starts_with("<script src=\"/figures/embed.js\"") && !code.contains(&page.url()), "{code}");
+    ensure!(
+        code.starts_with("<script src=\"/figures/embed.js\"") && !code.contains(&page.url()),
+        "{code}"
+    );
     page.assert_clean()
 }
 
@@ -170,7 +181,11 @@ fn a_mistake_is_named_and_nothing_is_lost(page: &mut Page) -> Result<()> {
     page.wait_gone("dialog[open]")?;
     page.open("#/hash-ring?servers=7&t=1")?;
     open(page, "Edit")?;
-    equal("the fields", [value(page, CAPTION)?, value(page, SERVERS)?].join("|").as_str(), "Kept|fra, fra")?;
+    equal(
+        "the fields",
+        [value(page, CAPTION)?, value(page, SERVERS)?].join("|").as_str(),
+        "Kept|fra, fra",
+    )?;
     ensure!(code(page)?.contains("servers=7"), "the figure keeps the earlier run");
     page.assert_clean()
 }
@@ -193,9 +208,14 @@ fn pasted_code_is_edited_again(page: &mut Page) -> Result<()> {
         open(page, "Code")?;
         page.press(".figure-editor", "Open it")?;
         page.wait_text("#earlier-figure + p", "This text has no figure")?;
-        page.run("document.querySelector('#earlier-figure').value = arguments[0]", &[json!(pasted)])?;
+        page.run(
+            "document.querySelector('#earlier-figure').value = arguments[0]",
+            &[json!(pasted)],
+        )?;
         page.press(".figure-editor", "Open it")?;
-        page.wait_until(&format!("document.querySelector('dialog[open] {SERVERS}')?.value === 'fra-01..05'"))?;
+        page.wait_until(&format!(
+            "document.querySelector('dialog[open] {SERVERS}')?.value === 'fra-01..05'"
+        ))?;
         equal(&format!("the code after pasting {pasted}"), &code(page)?, &published)?;
     }
     page.assert_clean()
@@ -225,6 +245,9 @@ fn an_articles_figure_keeps_its_controls(page: &mut Page) -> Result<()> {
     let label = page.text(".editor-chip button")?;
     ensure!(!label.is_empty(), "the control has no label");
     page.wait_text("[data-opens-with] .figure-bar", &label)?;
-    wait_in_preview(page, &format!("querySelector('.figure-bar').textContent.includes({})", json!(label)))?;
+    wait_in_preview(
+        page,
+        &format!("querySelector('.figure-bar').textContent.includes({})", json!(label)),
+    )?;
     page.assert_clean()
 }

@@ -18,10 +18,14 @@ fn control(key: &str) -> String {
     format!(":is(.bench, .board) [data-key='{key}']")
 }
 
-/// Clicks a control. The driver would not scroll to one that lies under the tabs or the picture of a phone.
+/// Clicks a control. The driver would not scroll to one that lies under the tabs or the picture of
+/// a phone.
 fn operate(page: &Page, key: &str) -> Result<()> {
     page.wait_for(&control(key))?;
-    page.run("document.querySelector(arguments[0]).scrollIntoView({ block: 'end' })", &[control(key).into()])?;
+    page.run(
+        "document.querySelector(arguments[0]).scrollIntoView({ block: 'end' })",
+        &[control(key).into()],
+    )?;
     page.click(&control(key))
 }
 
@@ -70,7 +74,9 @@ fn a_design_is_built_from_nothing_broken_mended_and_shared(page: &mut Page) -> R
 
 fn a_wire_is_dragged_and_undone(page: &mut Page) -> Result<()> {
     page.size(1280, 800)?;
-    page.open("#/design?design=users:%20clients%20-%3E%20app%0Aapp:%20service%0Adb:%20database&t=0s")?;
+    page.open(
+        "#/design?design=users:%20clients%20-%3E%20app%0Aapp:%20service%0Adb:%20database&t=0s",
+    )?;
     page.wait_for(".bench .bench-buttons")?;
     page.settle()?;
     // The tooltip begins just outside the top left corner of a card.
@@ -87,7 +93,8 @@ fn the_board_takes_parts_and_notes_from_pointer_and_keys(page: &mut Page) -> Res
     page.open("#/design?example=database&t=1s")?;
     page.wait_for(&control("design/add/cache"))?;
     page.settle()?;
-    let ([x, y, ..], [left, top, width, _]) = (page.rect(&control("design/add/cache"))?, page.rect(".stage")?);
+    let ([x, y, ..], [left, top, width, _]) =
+        (page.rect(&control("design/add/cache"))?, page.rect(".stage")?);
     page.drag((x + 20.0, y + 20.0), (left + 0.68 * width, top + 90.0))?;
     wait_in_link(page, "place cache at 68%")?;
 
@@ -95,7 +102,10 @@ fn the_board_takes_parts_and_notes_from_pointer_and_keys(page: &mut Page) -> Res
     page.wait_until("document.activeElement.matches('.board-options')")?;
     let [options, _, options_width, _] = page.rect(".board-options")?;
     let gap = left + 0.68 * width - (options + options_width);
-    ensure!((20.0..120.0).contains(&gap), "the options end {gap} px before the middle of their part");
+    ensure!(
+        (20.0..120.0).contains(&gap),
+        "the options end {gap} px before the middle of their part"
+    );
     page.key("Shift+ArrowLeft")?;
     wait_in_link(page, "place cache at 66%")?;
     page.key("Delete")?;
@@ -110,7 +120,10 @@ fn the_board_takes_parts_and_notes_from_pointer_and_keys(page: &mut Page) -> Res
     page.click("[aria-label='Close the options']")?;
     let before = page.find(".stage", "db:")?;
     page.click("[aria-label='Zoom in']")?;
-    ensure!(page.find(".stage", "db:")?.0 > before.0 + 40.0, "zooming in has not moved the last part outwards");
+    ensure!(
+        page.find(".stage", "db:")?.0 > before.0 + 40.0,
+        "zooming in has not moved the last part outwards"
+    );
     page.assert_clean()
 }
 
@@ -129,19 +142,32 @@ fn an_interview_ends_in_a_report_of_what_was_done(page: &mut Page) -> Result<()>
     for key in ["on/decide", "decision/keys", "pick/c"] {
         operate(page, key)?;
     }
-    for key in ["step/build", "design/add/service", "design/add/database", "on/break", "predict/most"] {
+    for key in
+        ["step/build", "design/add/service", "design/add/database", "on/break", "predict/most"]
+    {
         operate(page, key)?;
     }
     page.wait_until(
-        "(box => box.top >= -1 && box.bottom <= innerHeight + 1)(document.querySelector('.pictures').getBoundingClientRect())",
+        "(box => box.top >= -1 && box.bottom <= innerHeight + \
+         1)(document.querySelector('.pictures').getBoundingClientRect())",
     )?;
     operate(page, "step/report")?;
     page.wait_text(".side .bench", "Right predictions: 1 of 4")?;
     let report = page.text(".bench-rows")?;
-    for phrase in ["asked: 2 of 15", "work: 1 of 3", "Good estimates: 0 of 4", "Which cloud provider", "cannot judge"] {
+    for phrase in [
+        "asked: 2 of 15",
+        "work: 1 of 3",
+        "Good estimates: 0 of 4",
+        "Which cloud provider",
+        "cannot judge",
+    ] {
         ensure!(report.contains(phrase), "the report does not say “{phrase}”:\n{report}");
     }
-    equal("sideways scrolling", page.eval("document.documentElement.scrollWidth > innerWidth")?, false.into())?;
+    equal(
+        "sideways scrolling",
+        page.eval("document.documentElement.scrollWidth > innerWidth")?,
+        false.into(),
+    )?;
 
     wait_in_link(page, "step=report")?;
     page.reload()?;

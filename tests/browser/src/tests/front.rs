@@ -22,7 +22,8 @@ pub fn search_finds(page: &Page, query: &str, title: &str) -> Result<()> {
     page.wait_text(".matches [aria-selected=true]", title)
 }
 
-const PIXELS: &str = "[...document.querySelectorAll('.headline canvas')].map(it => it.toDataURL()).join()";
+const PIXELS: &str =
+    "[...document.querySelectorAll('.headline canvas')].map(it => it.toDataURL()).join()";
 
 fn wait_description(page: &Page, figure: &str, words: &str) -> Result<()> {
     page.wait_until(&format!(
@@ -61,7 +62,10 @@ fn the_first_screen_has_all_in_view_and_each_figure_answers(page: &mut Page) -> 
         page.wait_for(".headline canvas[width]")?;
         for part in [".way-in .go-on", ".press", ".tiles"] {
             let [_, top, _, length] = page.rect(part)?;
-            ensure!(top + length <= f64::from(height), "{part} is below the first screen at {width} px");
+            ensure!(
+                top + length <= f64::from(height),
+                "{part} is below the first screen at {width} px"
+            );
         }
     }
     for (number, headline) in (1..).zip(&HEADLINES) {
@@ -122,7 +126,9 @@ fn it_can_be_read_without_scripts(page: &mut Page) -> Result<()> {
 fn the_single_file_has_its_pictures_and_pages(page: &mut Page) -> Result<()> {
     page.goto(&crate::setup::file_url(&page.dist().join("moving-parts.html"))?)?;
     page.wait_for(".headline canvas[width]")?;
-    page.wait_until("[...document.querySelectorAll('.tiles img')].every(it => it.naturalWidth > 0)")?;
+    page.wait_until(
+        "[...document.querySelectorAll('.tiles img')].every(it => it.naturalWidth > 0)",
+    )?;
     page.click("footer a[href*=checked]")?;
     page.wait_text(".checked main", "HAProxy")?;
     page.back()?;

@@ -40,8 +40,11 @@ fn clicks_keys_and_drags(page: &mut Page) -> Result<()> {
     page.drag((20.0, 200.0), (120.0, 300.0))?;
     page.move_to(5.0, 6.0)?;
     let seen = page.eval("seen.splice(0)")?;
-    let seen: Vec<&str> = seen.as_array().into_iter().flatten().filter_map(|event| event.as_str()).collect();
-    for event in ["pointerdown 20,200", "pointermove 90,270", "pointerup 120,300", "pointermove 5,6"] {
+    let seen: Vec<&str> =
+        seen.as_array().into_iter().flatten().filter_map(|event| event.as_str()).collect();
+    for event in
+        ["pointerdown 20,200", "pointermove 90,270", "pointerup 120,300", "pointermove 5,6"]
+    {
         ensure!(seen.contains(&event), "no {event} in {seen:?}");
     }
     let [x, y, width, height] = page.rect("#b")?;
@@ -70,7 +73,11 @@ fn changes_the_system_s_settings(page: &mut Page) -> Result<()> {
     page.open("")?;
     equal("dark", page.eval("matchMedia('(prefers-color-scheme: dark)').matches")?, json!(true))?;
     equal("size", page.eval("[innerWidth, innerHeight]")?, json!([360, 640]))?;
-    equal("reduced motion", page.eval("matchMedia('(prefers-reduced-motion: reduce)').matches")?, json!(true))?;
+    equal(
+        "reduced motion",
+        page.eval("matchMedia('(prefers-reduced-motion: reduce)').matches")?,
+        json!(true),
+    )?;
     let agent = page.eval("navigator.userAgent")?;
     let part = match page.browser() {
         Browser::Chromium => "Chrome/",

@@ -16,29 +16,30 @@ crate::tests::tests![
     three_protocols_run_side_by_side,
 ];
 
-/// A JavaScript expression for the number of different colours in a picture, with all its canvases. An empty picture
-/// has one.
+/// A JavaScript expression for the number of different colours in a picture, with all its canvases.
+/// An empty picture has one.
 fn colours(selector: &str) -> String {
     format!(
-        "(() => {{ const all = [...document.querySelectorAll('{selector}')].filter(c => c.width && c.height); \
-         if (!all.length) return 0; const copy = document.createElement('canvas'); \
-         [copy.width, copy.height] = [all[0].width, all[0].height]; const on = copy.getContext('2d'); \
-         all.forEach(c => on.drawImage(c, 0, 0)); const d = on.getImageData(0, 0, copy.width, copy.height).data; \
-         const kinds = new Set(); \
-         for (let i = 0; i < d.length; i += 4) kinds.add(d[i] << 16 | d[i + 1] << 8 | d[i + 2]); \
-         return kinds.size; }})()"
+        "(() => {{ const all = [...document.querySelectorAll('{selector}')].filter(c => c.width \
+         && c.height); if (!all.length) return 0; const copy = document.createElement('canvas'); \
+         [copy.width, copy.height] = [all[0].width, all[0].height]; const on = \
+         copy.getContext('2d'); all.forEach(c => on.drawImage(c, 0, 0)); const d = \
+         on.getImageData(0, 0, copy.width, copy.height).data; const kinds = new Set(); for (let i \
+         = 0; i < d.length; i += 4) kinds.add(d[i] << 16 | d[i + 1] << 8 | d[i + 2]); return \
+         kinds.size; }})()"
     )
 }
 
 fn a_join_has_events_and_a_diagram(page: &mut Page) -> Result<()> {
     page.open("#/kafka?t=1")?;
     page.wait_caption("6 partitions and 3 consumers")?;
-    // The diagram of partition ownership over time is below the play bar and visible without scrolling.
+    // The diagram of partition ownership over time is below the play bar and visible without
+    // scrolling.
     let [line, lanes] = [page.rect(".scrub")?, page.rect(".lanes")?];
     ensure!(lanes[1] >= line[1] && lanes[1] + lanes[3] <= 800.0, "{line:?} {lanes:?}");
     page.click(".actions button")?;
-    // The test reads the log of events and not the caption: an event stays in the log, while the caption changes as the
-    // run goes on.
+    // The test reads the log of events and not the caption: an event stays in the log, while the
+    // caption changes as the run goes on.
     page.numbers()?;
     page.wait_text(".log", "Dev starts")?;
     page.open("#/kafka?do=2s:join&t=9")?;
@@ -57,8 +58,8 @@ fn a_comparison_has_both_diagrams(page: &mut Page) -> Result<()> {
     page.assert_clean()
 }
 
-/// A lesson's step that covers almost a minute of the run plays in less than 19 seconds, so that nobody waits long for
-/// the answer.
+/// A lesson's step that covers almost a minute of the run plays in less than 19 seconds, so that
+/// nobody waits long for the answer.
 fn a_long_step_plays_faster(page: &mut Page) -> Result<()> {
     page.open("#/kafka?lesson=crash.1")?;
     page.press(".answers", "45 s")?;

@@ -1,5 +1,5 @@
-//! The page without a pointer: lessons and actions work by keyboard, each drag has an alternative, and the reader
-//! always sees which element has the focus.
+//! The page without a pointer: lessons and actions work by keyboard, each drag has an alternative,
+//! and the reader always sees which element has the focus.
 
 use std::thread::sleep;
 use std::time::Duration;
@@ -25,8 +25,8 @@ crate::tests::tests![
     other_forms_of_the_page_by_keyboard on [Chromium],
 ];
 
-/// A JavaScript expression that describes any keyboard focus problem. It is empty if the focused element and its focus
-/// ring are visible.
+/// A JavaScript expression that describes any keyboard focus problem. It is empty if the focused
+/// element and its focus ring are visible.
 const FOCUS_FAULT: &str = "(() => {
     const it = document.activeElement;
     if (!it || it === document.body || it === document.documentElement) return 'no element has the focus';
@@ -50,8 +50,8 @@ const FOCUS_FAULT: &str = "(() => {
     return seen ? '' : `${name} has the focus, but is covered`;
 })()";
 
-/// Returns what is wrong with the keyboard focus, or an empty text. Waits for up to 0.6 s, because the page scrolls
-/// back to the focused element if something above it has grown.
+/// Returns what is wrong with the keyboard focus, or an empty text. Waits for up to 0.6 s, because
+/// the page scrolls back to the focused element if something above it has grown.
 fn focus_fault(page: &Page) -> Result<String> {
     let mut wrong = json!("");
     for _ in 0..20 {
@@ -68,7 +68,8 @@ fn assert_focus_visible(page: &Page) -> Result<()> {
     equal("what is wrong with the focus", focus_fault(page)?, String::new())
 }
 
-/// A JavaScript function that lists the tab stops in order, limited to the open dialog if there is one.
+/// A JavaScript function that lists the tab stops in order, limited to the open dialog if there is
+/// one.
 const STOPS: &str = "const stops = () => {
     const within = document.querySelector('dialog[open]') ?? document;
     const all = within.querySelectorAll('a[href], button, input, select, textarea, summary, [tabindex=\"0\"]');
@@ -87,8 +88,9 @@ fn tab_to(page: &Page, target: &str) -> Result<()> {
          const to = all.indexOf(target), past = all.filter(before).length;
          return at >= 0 ? to - at : to >= past ? to - past + 1 : to - past"
     );
-    // Tries several times to reach the element. The number of Tab presses may be wrong, because the offered actions
-    // change while a run plays, and because some browsers also stop at areas that scroll.
+    // Tries several times to reach the element. The number of Tab presses may be wrong, because the
+    // offered actions change while a run plays, and because some browsers also stop at areas that
+    // scroll.
     for _ in 0..5 {
         let far = page.run(&ways, &[])?;
         let far = far.as_i64().with_context(|| format!("Tab does not stop at {target}"))?;
@@ -97,7 +99,10 @@ fn tab_to(page: &Page, target: &str) -> Result<()> {
             return assert_focus_visible(page);
         }
     }
-    bail!("Tab does not lead to {target} but to {}", page.eval("document.activeElement.outerHTML.slice(0, 200)")?)
+    bail!(
+        "Tab does not lead to {target} but to {}",
+        page.eval("document.activeElement.outerHTML.slice(0, 200)")?
+    )
 }
 
 fn the(css: &str) -> String {
@@ -115,14 +120,20 @@ fn a_lesson_from_start_to_end(page: &mut Page) -> Result<()> {
         page.key("Enter")?;
         let Some(lesson) = (entry.lessons)().first() else { continue };
         if !lesson.opening.is_empty() {
-            page.wait_until(&format!("document.activeElement.textContent === {}", json!(lesson.title)))?;
+            page.wait_until(&format!(
+                "document.activeElement.textContent === {}",
+                json!(lesson.title)
+            ))?;
             tab_to(page, &the(".steps .next"))?;
             page.key("Enter")?;
         }
         for (step, (_, it)) in (1..).zip(lesson.reading_order()) {
             page.wait_step(step)?;
             // The step's heading has the focus, so that a screen reader goes on from there.
-            page.wait_until(&format!("document.activeElement.textContent === {}", json!(it.title)))?;
+            page.wait_until(&format!(
+                "document.activeElement.textContent === {}",
+                json!(it.title)
+            ))?;
             assert_focus_visible(page)?;
             if let Some(ask) = &it.ask {
                 let nth = step % ask.options.len().max(1) + 1;
@@ -143,20 +154,26 @@ fn a_lesson_from_start_to_end(page: &mut Page) -> Result<()> {
 
 /// The actions that the page offers while the reader follows the subject named `follow`.
 fn offered(entry: &Entry, follow: &str) -> Vec<ActionButton> {
-    let fragment =
-        format!("#/{}{}", entry.meta.slug, if follow.is_empty() { String::new() } else { format!("?follow={follow}") });
+    let fragment = format!(
+        "#/{}{}",
+        entry.meta.slug,
+        if follow.is_empty() { String::new() } else { format!("?follow={follow}") }
+    );
     let (player, _) = (entry.open)(&link::parse(&fragment).0);
     let subject = player.followed();
     let mut all: Vec<ActionButton> = Vec::new();
     for offer in player.action_buttons() {
-        if (offer.subject.is_none() || offer.subject == subject) && all.iter().all(|earlier| earlier.act != offer.act) {
+        if (offer.subject.is_none() || offer.subject == subject)
+            && all.iter().all(|earlier| earlier.act != offer.act)
+        {
             all.push(offer);
         }
     }
     all
 }
 
-/// The name of one followable subject of each kind, in link syntax. The first name is empty, for following nothing.
+/// The name of one followable subject of each kind, in link syntax. The first name is empty, for
+/// following nothing.
 fn kinds(entry: &Entry) -> Vec<String> {
     let (player, _) = (entry.open)(&link::parse(&format!("#/{}", entry.meta.slug)).0);
     let mut kinds: Vec<&str> = Vec::new();
@@ -184,23 +201,27 @@ fn follow(page: &Page, word: &str) -> Result<()> {
     open_more(page)?;
     tab_to(page, CHOSEN)?;
     page.key("Home")?;
-    let far = page.eval(&format!("[...{CHOSEN}.options].findIndex(it => it.value === {})", json!(word)))?;
-    let far = far.as_i64().filter(|far| *far >= 0).with_context(|| format!("{word} cannot be followed"))?;
+    let far =
+        page.eval(&format!("[...{CHOSEN}.options].findIndex(it => it.value === {})", json!(word)))?;
+    let far = far
+        .as_i64()
+        .filter(|far| *far >= 0)
+        .with_context(|| format!("{word} cannot be followed"))?;
     page.keys("ArrowDown", far as usize)?;
     page.wait_until(&format!("{CHOSEN}.value === {}", json!(word)))?;
     assert_focus_visible(page)
 }
 
-/// Focuses the element that `target` evaluates to, by script; use `tab_to` to test keyboard navigation. Press a key
-/// first, or the browser shows no focus ring.
+/// Focuses the element that `target` evaluates to, by script; use `tab_to` to test keyboard
+/// navigation. Press a key first, or the browser shows no focus ring.
 fn focus(page: &Page, target: &str) -> Result<()> {
     page.wait_until(target)?;
     page.run(&format!("({target}).focus()"), &[])?;
     assert_focus_visible(page)
 }
 
-/// Triggers each kind of action by its button and by its shortcut: first with no subject followed, then while following
-/// one subject of each kind.
+/// Triggers each kind of action by its button and by its shortcut: first with no subject followed,
+/// then while following one subject of each kind.
 fn every_action(page: &mut Page) -> Result<()> {
     let mut done = 0;
     for entry in sample_explainers() {
@@ -208,7 +229,9 @@ fn every_action(page: &mut Page) -> Result<()> {
         page.open(&format!("#/{}?t=0", entry.meta.slug))?;
         page.wait_for(".actions")?;
         page.wait_caption("")?;
-        let shown_text = "['.caption', '.log', '.notes', '.stage .live'].map(css => { const it = document.querySelector(css); return it?.textContent + it?.getAttribute('aria-label') }).join()";
+        let shown_text = "['.caption', '.log', '.notes', '.stage .live'].map(css => { const it = \
+                          document.querySelector(css); return it?.textContent + \
+                          it?.getAttribute('aria-label') }).join()";
         let mut verbs = Vec::new();
         for word in kinds(entry) {
             let mut offers = offered(entry, &word);
@@ -225,13 +248,15 @@ fn every_action(page: &mut Page) -> Result<()> {
             for offer in offers {
                 let what = format!("{}, {word}: {} ({})", entry.meta.slug, offer.label, offer.act);
                 let button = format!(
-                    "[...document.querySelectorAll('.actions button')].find(it => it.textContent === {})",
+                    "[...document.querySelectorAll('.actions button')].find(it => it.textContent \
+                     === {})",
                     json!(offer.label)
                 );
                 focus(page, &button).with_context(|| what.clone())?;
                 page.key("Enter")?;
                 page.wait_until(&format!(
-                    "decodeURIComponent(location.hash).includes(decodeURIComponent({})) || document.querySelector('.note')",
+                    "decodeURIComponent(location.hash).includes(decodeURIComponent({})) || \
+                     document.querySelector('.note')",
                     json!(offer.act)
                 ))
                 .with_context(|| what.clone())?;
@@ -255,8 +280,8 @@ fn every_action(page: &mut Page) -> Result<()> {
     page.assert_clean()
 }
 
-/// An alternative to a drag: its name, and a function that does it. The function gets the bounds of the dragged element
-/// in the viewport: left, top, width, height.
+/// An alternative to a drag: its name, and a function that does it. The function gets the bounds of
+/// the dragged element in the viewport: left, top, width, height.
 type Way = (&'static str, fn(&Page, [f64; 4]) -> Result<()>);
 
 /// Something that can be dragged, and the clicks or keys that do the same.
@@ -295,7 +320,9 @@ const DRAGS: &[Drag] = &[
         what: "a setting",
         on: ".knob input[type=range]",
         changes: "!['3', ''].includes(document.querySelector('#knob-n').value)",
-        drag: |page, [x, y, w, h]| page.drag((x + w * 0.3, y + h / 2.0), (x + w * 0.9, y + h / 2.0)),
+        drag: |page, [x, y, w, h]| {
+            page.drag((x + w * 0.3, y + h / 2.0), (x + w * 0.9, y + h / 2.0))
+        },
         others: &[
             ("a click on its line", |page, [x, y, w, h]| page.click_at(x + w * 0.9, y + h / 2.0)),
             ("arrow keys", |page, _| {
@@ -309,10 +336,13 @@ const DRAGS: &[Drag] = &[
         what: "a line that cuts the network",
         on: ".stage .live",
         changes: "/cut/.test(location.hash)",
-        drag: |page, [x, y, w, h]| page.drag((x + w * 0.5, y + h * 0.1), (x + w * 0.5, y + h * 0.9)),
+        drag: |page, [x, y, w, h]| {
+            page.drag((x + w * 0.5, y + h * 0.1), (x + w * 0.5, y + h * 0.9))
+        },
         others: &[
             ("a click on “Partition the network”", |page, _| {
-                let button = "[...document.querySelectorAll('.actions button')].find(it => it.textContent.startsWith('Partition the network'))";
+                let button = "[...document.querySelectorAll('.actions button')].find(it => \
+                              it.textContent.startsWith('Partition the network'))";
                 page.run(&format!("{button}.dataset.here = ''"), &[])?;
                 page.more_actions()?;
                 page.click("[data-here]")
@@ -372,13 +402,21 @@ fn every_drag_has_an_alternative(page: &mut Page) -> Result<()> {
         page.wait_for(".stage canvas[width]")?;
         if on.starts_with("dialog") {
             page.run(
-                "[...document.querySelectorAll('header button')].find(it => it.textContent.includes('data')).click()",
+                "[...document.querySelectorAll('header button')].find(it => \
+                 it.textContent.includes('data')).click()",
                 &[],
             )?;
         }
         page.wait_for(on)?;
-        page.run("document.querySelector(arguments[0]).scrollIntoView({ block: 'center' })", &[json!(on)])?;
-        page.wait_until(&format!("document.querySelector({}).getBoundingClientRect().width > 20", json!(on))).map(drop)
+        page.run(
+            "document.querySelector(arguments[0]).scrollIntoView({ block: 'center' })",
+            &[json!(on)],
+        )?;
+        page.wait_until(&format!(
+            "document.querySelector({}).getBoundingClientRect().width > 20",
+            json!(on)
+        ))
+        .map(drop)
     };
     for it in DRAGS {
         let ways = std::iter::once(("the drag itself", it.drag)).chain(it.others.iter().copied());
@@ -399,13 +437,19 @@ fn every_drag_has_an_alternative(page: &mut Page) -> Result<()> {
     for entry in sample_explainers() {
         page.open(&format!("#/{}", entry.meta.slug))?;
         page.wait_for(".stage .live")?;
-        page.run("document.querySelector('.numbers summary')?.click(); [...document.querySelectorAll('header button')].find(it => it.textContent.includes('ata'))?.click()", &[])?;
+        page.run(
+            "document.querySelector('.numbers summary')?.click(); \
+             [...document.querySelectorAll('header button')].find(it => \
+             it.textContent.includes('ata'))?.click()",
+            &[],
+        )?;
         sleep(Duration::from_millis(700));
         let found = page.run(
             "const all = [...draggable, ...document.querySelectorAll('input[type=range], [draggable=true]')].filter(it => it.isConnected);
              return [all.length, all.filter(it => !it.matches(arguments[0])).map(it => it.outerHTML.slice(0, 120))]",
-            // A calculator's examples and names handle a press of the mouse only to leave the focus in the editor.
-            // Only a question has a chart, so `questions` tests the alternatives to dragging its dot.
+            // A calculator's examples and names handle a press of the mouse only to leave the focus
+            // in the editor. Only a question has a chart, so `questions` tests the alternatives to
+            // dragging its dot.
             &[json!(known.join(", ") + ", .pad-examples button, #pad-names, .chart-body")],
         )?;
         let (count, other): (usize, Vec<String>) = serde_json::from_value(found)?;
@@ -420,19 +464,21 @@ fn every_drag_has_an_alternative(page: &mut Page) -> Result<()> {
 /// Presses all buttons, one after the other. After each one, a visible element must have the focus.
 fn no_button_loses_the_focus(page: &mut Page) -> Result<()> {
     let mut wrong = Vec::new();
-    // The names of the buttons already pressed, so that a button on several screens is tested only once.
+    // The names of the buttons already pressed, so that a button on several screens is tested only
+    // once.
     let mut pressed: Vec<String> = Vec::new();
     for entry in sample_explainers() {
         let slug = entry.meta.slug;
-        let first =
-            (entry.lessons)().first().map_or(String::new(), |lesson| format!("#/{slug}?lesson={}.1", lesson.slug));
+        let first = (entry.lessons)()
+            .first()
+            .map_or(String::new(), |lesson| format!("#/{slug}?lesson={}.1", lesson.slug));
         for fragment in [format!("#/{slug}?colour=red"), format!("#/{slug}?compare=1&t=1"), first] {
             page.open(&fragment)?;
             page.wait_for("h1")?;
             page.settle()?;
             page.key("Tab")?;
-            // Buttons that open a window, save a file or fill the screen are left out, because the browser then moves
-            // the focus.
+            // Buttons that open a window, save a file or fill the screen are left out, because the
+            // browser then moves the focus.
             let next = format!(
                 "{STOPS}
                  window.known ??= new Set(arguments[0]);
@@ -463,8 +509,12 @@ fn no_button_loses_the_focus(page: &mut Page) -> Result<()> {
                         wrong.push(format!("{fragment}: to {name}: {error:#}"));
                         continue;
                     }
-                    // Some buttons disappear when another one is pressed. Only then may Tab fail to reach a button.
-                    ensure!(page.eval("!window.target.isConnected")? == json!(true), "{fragment}: {name}: {error:#}");
+                    // Some buttons disappear when another one is pressed. Only then may Tab fail to
+                    // reach a button.
+                    ensure!(
+                        page.eval("!window.target.isConnected")? == json!(true),
+                        "{fragment}: {name}: {error:#}"
+                    );
                     continue;
                 }
                 page.key("Enter")?;
@@ -490,9 +540,11 @@ fn from_the_front_page_and_back(page: &mut Page) -> Result<()> {
         tab_to(page, &card)?;
         page.key("Enter")?;
         page.wait_text("h1", entry.meta.title)?;
-        // After the reader has opened an explainer, the focus is in the explainer's page, so that a screen reader goes
-        // on from there.
-        page.wait_until("document.activeElement?.closest('main') || document.activeElement === document.body")?;
+        // After the reader has opened an explainer, the focus is in the explainer's page, so that a
+        // screen reader goes on from there.
+        page.wait_until(
+            "document.activeElement?.closest('main') || document.activeElement === document.body",
+        )?;
         tab_to(page, &the("header .mark"))?;
         page.key("Enter")?;
         page.wait_for(".card")?;
@@ -500,23 +552,27 @@ fn from_the_front_page_and_back(page: &mut Page) -> Result<()> {
     page.assert_clean()
 }
 
-/// In every view, such as the presentation, Tab reaches the controls and the focused element is visible.
+/// In every view, such as the presentation, Tab reaches the controls and the focused element is
+/// visible.
 fn other_forms_of_the_page_by_keyboard(page: &mut Page) -> Result<()> {
     let mut wrong = Vec::new();
     let entry = find("quorum").context("an explainer")?;
     for face in FACES {
         let what = face.open(page, entry)?;
-        // Charts load only when they are on screen, and then move everything below them. So the test loads them before
-        // it presses Tab.
+        // Charts load only when they are on screen, and then move everything below them. So the
+        // test loads them before it presses Tab.
         if page.count(".charts-place")? > 0 {
             page.charts()?;
         }
         page.settle()?;
         page.run("scrollTo(0, 0)", &[])?;
         page.settle()?;
-        let stops = page.run(&format!("{STOPS} return stops().length"), &[])?.as_u64().unwrap_or_default();
-        // If an overlay such as help is open, one of its elements is already focused, so count it as visited.
-        let mut been = u64::from(page.eval("document.activeElement !== document.body")? == json!(true));
+        let stops =
+            page.run(&format!("{STOPS} return stops().length"), &[])?.as_u64().unwrap_or_default();
+        // If an overlay such as help is open, one of its elements is already focused, so count it
+        // as visited.
+        let mut been =
+            u64::from(page.eval("document.activeElement !== document.body")? == json!(true));
         for _ in 0..stops {
             page.key("Tab")?;
             // After the last element, Tab goes to the browser's own buttons.
@@ -538,10 +594,12 @@ fn other_forms_of_the_page_by_keyboard(page: &mut Page) -> Result<()> {
 }
 
 fn the_first_link_skips_the_bar(page: &mut Page) -> Result<()> {
-    // WebKit shows the focus only in an active window. On the virtual display, that is one which reaches the middle,
-    // where the pointer rests.
+    // WebKit shows the focus only in an active window. On the virtual display, that is one which
+    // reaches the middle, where the pointer rests.
     page.size(1440, 900)?;
-    for (address, shown) in [("", ".home[data-alive]"), ("quorum.html", ".frame canvas"), ("#/quorum?w=1", ".tabs")] {
+    for (address, shown) in
+        [("", ".home[data-alive]"), ("quorum.html", ".frame canvas"), ("#/quorum?w=1", ".tabs")]
+    {
         page.open(address)?;
         page.wait_for(shown)?;
         page.key("Tab")?;

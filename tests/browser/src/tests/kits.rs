@@ -12,7 +12,9 @@ fn the_same_traffic_opens_in_another_explainer(page: &mut Page) -> Result<()> {
     page.more_actions()?;
     page.click(".neighbours a[href*='rate-limiting']")?;
     page.wait_explore("Rate limiting")?;
-    page.wait_until("['arrivals=bursts', 'rate=17', 'seed=5'].every(part => location.hash.includes(part))")?;
+    page.wait_until(
+        "['arrivals=bursts', 'rate=17', 'seed=5'].every(part => location.hash.includes(part))",
+    )?;
     looks_right(page, "rate limiting")?;
     page.back()?;
     page.wait_explore("Load balancing")?;

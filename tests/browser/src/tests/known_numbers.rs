@@ -22,7 +22,9 @@ fn type_at_end(page: &Page, text: &str) -> Result<()> {
 }
 
 fn wait_last_line(page: &Page, line: &str) -> Result<()> {
-    page.wait_until(&format!("document.querySelector('{FIELD}').value.trimEnd().endsWith('\\n{line}')"))
+    page.wait_until(&format!(
+        "document.querySelector('{FIELD}').value.trimEnd().endsWith('\\n{line}')"
+    ))
 }
 
 fn a_name_is_completed_by_keyboard(page: &mut Page) -> Result<()> {
@@ -41,7 +43,9 @@ fn a_variable_is_completed_by_a_press(page: &mut Page) -> Result<()> {
     page.press(".tabs", "Sheet")?;
     type_at_end(page, "\ncopies = 3 * database_si")?;
     page.wait_text(NAMES, "TB")?;
-    page.wait_until(&format!("document.querySelector('{NAMES}').getBoundingClientRect().bottom <= innerHeight"))?;
+    page.wait_until(&format!(
+        "document.querySelector('{NAMES}').getBoundingClientRect().bottom <= innerHeight"
+    ))?;
     page.click(&format!("{NAMES} [role=option]"))?;
     wait_last_line(page, "copies = 3 * database_size")?;
     page.assert_clean()

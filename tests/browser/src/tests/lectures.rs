@@ -125,8 +125,13 @@ fn a_teachers_text_stays_as_typed(page: &mut Page) -> Result<()> {
     page.wait_text(".slide[data-slide=title]", "The teacher")?;
     page.key("PageDown")?;
     page.wait_text(".slide-text li li", "Notes: on paper")?;
-    let lines = page.eval("document.querySelector('.slide-text').innerText.split('\\n').filter(Boolean)")?;
-    equal("the slide's lines", lines, json!(["Bring", "a laptop", "Run: the tests", "Notes: on paper"]))?;
+    let lines =
+        page.eval("document.querySelector('.slide-text').innerText.split('\\n').filter(Boolean)")?;
+    equal(
+        "the slide's lines",
+        lines,
+        json!(["Bring", "a laptop", "Run: the tests", "Notes: on paper"]),
+    )?;
     page.assert_clean()
 }
 
@@ -155,8 +160,10 @@ fn a_presentation_starts_anywhere_jumps_and_survives_a_reload(page: &mut Page) -
 }
 
 fn a_click_promotes_a_follower_when_the_note_asks_for_that(page: &mut Page) -> Result<()> {
-    let lecture =
-        "# Failover\n\n- Format: 2\n\n## No leader\n\n- Run: `#/replication?failover=manual&do=10ms:crash(1)&t=50ms`";
+    let lecture = "# Failover\n\n\
+                   - Format: 2\n\n\
+                   ## No leader\n\n\
+                   - Run: `#/replication?failover=manual&do=10ms:crash(1)&t=50ms`";
     page.goto(&format!("{}?present{}", page.url(), link::write(&own::link(lecture, 0))))?;
     let (x, y) = page.find(".slide .pictures", "server C")?;
     page.click_at(x, y)?;

@@ -1,4 +1,5 @@
-//! Lessons as a reader takes them: questions and answers, buttons that stay in place, and exploring in between.
+//! Lessons as a reader takes them: questions and answers, buttons that stay in place, and exploring
+//! in between.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
@@ -25,7 +26,8 @@ const TIME: &str = ".transport .t";
 fn an_answer_plays_the_step_to_its_end(page: &mut Page) -> Result<()> {
     page.open(ASKED)?;
     page.wait_for(".answers button")?;
-    // Until the reader has chosen an answer, neither the number under the picture nor the text shows the right one.
+    // Until the reader has chosen an answer, neither the number under the picture nor the text
+    // shows the right one.
     page.wait_text(".fact .n", "?")?;
     equal("verdicts", page.count(".lesson .verdict")?, 0)?;
     let begins = page.text(TIME)?;
@@ -41,12 +43,21 @@ fn an_answer_plays_the_step_to_its_end(page: &mut Page) -> Result<()> {
 
 fn a_retired_step_is_counted_only_while_it_is_open(page: &mut Page) -> Result<()> {
     let mut lessons = moving_parts::explainers::REGISTRY.iter().flat_map(|entry| (entry.lessons)());
-    let found = lessons.find_map(|it| Some((it, it.steps.iter().position(|step| step.metadata.is_retired)?)));
+    let found = lessons
+        .find_map(|it| Some((it, it.steps.iter().position(|step| step.metadata.is_retired)?)));
     let (lesson, retired) = found.context("no step is retired")?;
     let offered = lesson.steps.iter().filter(|step| !step.metadata.is_retired).count();
     for (index, count) in [(retired, offered + 1), (lesson.first_step(), offered)] {
-        page.open(&format!("#/{}?lesson={}.{}", lesson.steps[index].topic, lesson.slug, index + 1))?;
-        page.wait_for(&format!(".dots[aria-label^='Step {} of {count}']", lesson.position_of(index) + 1))?;
+        page.open(&format!(
+            "#/{}?lesson={}.{}",
+            lesson.steps[index].topic,
+            lesson.slug,
+            index + 1
+        ))?;
+        page.wait_for(&format!(
+            ".dots[aria-label^='Step {} of {count}']",
+            lesson.position_of(index) + 1
+        ))?;
     }
     page.assert_clean()
 }
@@ -65,8 +76,9 @@ fn a_reload_asks_the_question_again(page: &mut Page) -> Result<()> {
     page.assert_clean()
 }
 
-/// In all steps of a lesson, the buttons are in the same places and nothing scrolls, on a large screen and on a phone.
-/// On a phone the picture takes the room that the words leave, so there the play bar moves with its lower edge.
+/// In all steps of a lesson, the buttons are in the same places and nothing scrolls, on a large
+/// screen and on a phone. On a phone the picture takes the room that the words leave, so there the
+/// play bar moves with its lower edge.
 fn buttons_stay_in_their_places(page: &mut Page) -> Result<()> {
     const PLACES: &str = "JSON.stringify(['.steps .back', '.steps .next', ...innerWidth > 860 ? ['.transport .try', '.play'] : []].map(css => {
         const box = document.querySelector(css)?.getBoundingClientRect(); return box && [box.x, box.y].map(Math.round); }))";
@@ -116,11 +128,14 @@ fn exploring_a_copy_of_the_run_and_coming_back(page: &mut Page) -> Result<()> {
     let run = page.eval("location.hash.match(/do=[^&]*/)[0]")?;
     page.click(".try")?;
     page.wait_text(".door", "The lesson waits at step 2")?;
-    page.wait_until(&format!("location.hash.includes({run}) && /back=eager.2/.test(location.hash)"))?;
+    page.wait_until(&format!(
+        "location.hash.includes({run}) && /back=eager.2/.test(location.hash)"
+    ))?;
     page.click(".actions button")?;
     page.wait_until("/;/.test(location.hash.match(/do=[^&]*/)[0])")?;
     page.press(".door", "Back to the lesson")?;
-    // After the reader has explored and come back, the lesson is as it was before: its question is still answered.
+    // After the reader has explored and come back, the lesson is as it was before: its question is
+    // still answered.
     page.wait_text(".lesson .verdict", "Right")?;
     page.wait_until(&format!("location.hash.match(/do=[^&]*/)[0] === {run}"))?;
     // After a reload in Explore, there is still a way back to the lesson.
@@ -138,14 +153,16 @@ fn an_old_link_with_other_settings_has_no_lesson_text(page: &mut Page) -> Result
     page.wait_text(".lesson", "This link opens the step with settings or actions")?;
     equal("questions", page.count(".guess")?, 0)?;
     page.press(".lesson", "Show the lesson’s run")?;
-    page.wait_until("!document.querySelector('.lesson').textContent.includes('This link opens the step')")?;
+    page.wait_until(
+        "!document.querySelector('.lesson').textContent.includes('This link opens the step')",
+    )?;
     page.wait_text(".lesson h1", "Stale reads and majorities")?;
     equal("questions", page.count(".guess")?, 1)?;
     page.assert_clean()
 }
 
-/// After a click on a button, the space bar plays the run. If the reader came to the button by keyboard, the space bar
-/// presses the button.
+/// After a click on a button, the space bar plays the run. If the reader came to the button by
+/// keyboard, the space bar presses the button.
 fn after_a_click_space_plays(page: &mut Page) -> Result<()> {
     page.open("#/hash-ring?t=0")?;
     page.wait_for(".speed")?;
@@ -169,7 +186,8 @@ fn the_latency_explainer_compares_requests(page: &mut Page) -> Result<()> {
     page.menu("Compare")?;
     page.wait_until("document.querySelectorAll('.stage-side').length === 2")?;
     page.wait_until("/show=path/.test(location.hash)")?;
-    // The comparison shows the path of a request. When the comparison ends, the page shows the table again.
+    // The comparison shows the path of a request. When the comparison ends, the page shows the
+    // table again.
     page.menu("Compare")?;
     page.wait_until("/show=journey/.test(location.hash) && !/vs\\./.test(location.hash)")?;
     page.wait_until("document.querySelectorAll('.stage-side').length === 1")?;

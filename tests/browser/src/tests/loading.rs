@@ -82,7 +82,8 @@ fn with_a_missing_main_module(page: &mut Page) -> Result<()> {
     page.wait_text(MESSAGE, "could not be loaded")
 }
 
-/// Each explainer is a module of its own. If it does not load, the page says so, and a button tries again.
+/// Each explainer is a module of its own. If it does not load, the page says so, and a button tries
+/// again.
 fn with_a_missing_module(page: &mut Page) -> Result<()> {
     page.before_load(
         "const was = window.fetch; window.lost = true;
@@ -96,8 +97,8 @@ fn with_a_missing_module(page: &mut Page) -> Result<()> {
     page.wait_caption("1,000 keys on 5 servers")
 }
 
-/// Firefox may start a microtask while a slow one is still running, and the app must not panic. This test simulates the
-/// nesting in every browser.
+/// Firefox may start a microtask while a slow one is still running, and the app must not panic.
+/// This test simulates the nesting in every browser.
 fn with_a_task_within_another(page: &mut Page) -> Result<()> {
     page.before_load(
         "const was = window.queueMicrotask.bind(window); window.waiting = [];
@@ -123,7 +124,9 @@ fn with_a_task_within_another(page: &mut Page) -> Result<()> {
 /// The README's example, and a lesson. Share's sizes count the same files.
 fn a_figure_in_a_post_loads_only_what_it_shows(page: &mut Page) -> Result<()> {
     // As on a host that forbids synchronous requests.
-    page.before_load("XMLHttpRequest.prototype.send = () => { throw new Error('a blocking request'); }");
+    page.before_load(
+        "XMLHttpRequest.prototype.send = () => { throw new Error('a blocking request'); }",
+    );
     let modules = "performance.getEntriesByType('resource').map((it) => it.name.match(/(\\w+)-\\w+\\.wasm$/)?.[1])
         .filter(Boolean).sort().join(' ')";
     for (attributes, expected) in [
@@ -134,7 +137,9 @@ fn a_figure_in_a_post_loads_only_what_it_shows(page: &mut Page) -> Result<()> {
         let _host = Host::open(page, &html(SCRIPT, &figure))?;
         let first = state(page, "#a")?["time"].as_f64().context("the figure has no time")?;
         page.run("document.querySelector('#a').play()", &[])?;
-        page.wait_until(&format!("document.querySelector('#a').state().then((it) => it.time > {first})"))?;
+        page.wait_until(&format!(
+            "document.querySelector('#a').state().then((it) => it.time > {first})"
+        ))?;
         page.frame(Some("#a"))?;
         equal("the loaded modules", page.eval(modules)?, expected.into())?;
         page.frame(None)?;
@@ -148,7 +153,8 @@ fn a_figure_keeps_its_poster_until_its_last_module_has_come(page: &mut Page) -> 
         const late = () => new Promise((done) => setTimeout(done, 2000));
         window.fetch = (...given) => String(given[0]).includes('/calculator-') ? late().then(() => real(...given)) : real(...given);",
     );
-    let _host = Host::open(page, &html(SCRIPT, "<moving-parts id=a explainer=capacity></moving-parts>"))?;
+    let _host =
+        Host::open(page, &html(SCRIPT, "<moving-parts id=a explainer=capacity></moving-parts>"))?;
     wait_painted(page, "#a")?;
     page.frame(Some("#a"))?;
     equal("editors when the poster goes", page.count(".pad textarea")?, 1)

@@ -76,7 +76,8 @@ pub struct Test {
     pub on: &'static [Browser],
 }
 
-/// The error of a test that cannot run on this machine. It counts as a failure only with `--require`.
+/// The error of a test that cannot run on this machine. It counts as a failure only with
+/// `--require`.
 #[derive(Debug)]
 pub struct Skipped(pub String);
 
@@ -88,8 +89,9 @@ impl fmt::Display for Skipped {
 
 impl std::error::Error for Skipped {}
 
-/// Lists the functions of a file that are tests: `tests![loads]` in smoke.rs makes the test `smoke::loads`. If a test
-/// can only run in some browsers, it names them: `tests![loads on [Chromium, Firefox]]`.
+/// Lists the functions of a file that are tests: `tests![loads]` in smoke.rs makes the test
+/// `smoke::loads`. If a test can only run in some browsers, it names them:
+/// `tests![loads on [Chromium, Firefox]]`.
 macro_rules! tests {
     ($($run:ident $(on [$($browser:ident),*])?),* $(,)?) => {
         pub fn tests() -> Vec<crate::tests::Test> {
@@ -106,13 +108,15 @@ macro_rules! tests {
 }
 use tests;
 
-/// Three representative explainers for browser tests: one with its diagram beside the main picture, one with it under
-/// the play bar, and a calculator. The laws test every explainer without a browser.
+/// Three representative explainers for browser tests: one with its diagram beside the main picture,
+/// one with it under the play bar, and a calculator. The laws test every explainer without a
+/// browser.
 pub fn sample_explainers() -> impl Iterator<Item = &'static Entry> {
     REGISTRY.iter().filter(|entry| ["quorum", "kafka", "capacity"].contains(&entry.meta.slug))
 }
 
-/// All tests. Files with slow tests come first, so that parallel browsers finish at about the same time.
+/// All tests. Files with slow tests come first, so that parallel browsers finish at about the same
+/// time.
 pub fn all() -> impl Iterator<Item = Test> {
     [
         slides::tests,

@@ -1,4 +1,5 @@
-//! The app without a network: a second visit, a new version, the single file. Also the separate page of each explainer.
+//! The app without a network: a second visit, a new version, the single file. Also the separate
+//! page of each explainer.
 
 use anyhow::{Context, Result, ensure};
 use moving_parts::explainers::REGISTRY;
@@ -25,7 +26,8 @@ crate::tests::tests![
 pub fn wait_until_stored(page: &Page) -> Result<()> {
     page.wait_until("navigator.serviceWorker.controller")?;
     page.wait_until(
-        "caches.match(location.origin + location.pathname.replace(/[^/]*$/, 'file/boot.js')).then(Boolean)",
+        "caches.match(location.origin + location.pathname.replace(/[^/]*$/, \
+         'file/boot.js')).then(Boolean)",
     )?;
     let answer = "new Promise((done) => { const { port1, port2 } = new MessageChannel();
         port1.onmessage = ({ data }) => done(data.error ?? 'stored');
@@ -37,7 +39,11 @@ pub fn wait_until_stored(page: &Page) -> Result<()> {
 fn disconnect(page: &mut Page) -> Result<String> {
     let (home, dist) = (page.url(), page.dist().to_path_buf());
     page.serve(&dist, "/", 0)?;
-    equal("answers", page.eval(&format!("fetch('{home}nothing').then(() => 1, () => 0)"))?, json!(0))?;
+    equal(
+        "answers",
+        page.eval(&format!("fetch('{home}nothing').then(() => 1, () => 0)"))?,
+        json!(0),
+    )?;
     Ok(home)
 }
 
@@ -45,12 +51,14 @@ fn keep(page: &Page) -> Result<()> {
     page.wait_text("keep-offline", " MB to download")?;
     page.press("keep-offline", "Keep")?;
     page.wait_until(
-        "document.querySelector('keep-offline progress').value > 0 || document.querySelector('[data-ready]')",
+        "document.querySelector('keep-offline progress').value > 0 || \
+         document.querySelector('[data-ready]')",
     )?;
     wait_until_kept(page)
 }
 
-/// Each wait ends with a further stored file, because all of them take longer than one wait may on a busy machine.
+/// Each wait ends with a further stored file, because all of them take longer than one wait may on
+/// a busy machine.
 fn wait_until_kept(page: &Page) -> Result<()> {
     const READY: &str = "keep-offline[data-ready]";
     const STORED: &str = "caches.keys()
@@ -58,7 +66,9 @@ fn wait_until_kept(page: &Page) -> Result<()> {
         .then((all) => all.flat().length)";
     while page.count(READY)? == 0 {
         let before = page.eval(STORED)?;
-        page.wait_until(&format!("document.querySelector('{READY}') || {STORED}.then((now) => now !== {before})"))?;
+        page.wait_until(&format!(
+            "document.querySelector('{READY}') || {STORED}.then((now) => now !== {before})"
+        ))?;
     }
     page.wait_text("keep-offline", "works without a network")
 }
@@ -77,7 +87,11 @@ fn a_first_visit_stores_what_was_opened(page: &mut Page) -> Result<()> {
     page.as_built();
     page.open("quorum.html")?;
     wait_until_stored(page)?;
-    equal("files of other topics", page.take_requested()?.iter().find(|path| path.contains("raft")), None)?;
+    equal(
+        "files of other topics",
+        page.take_requested()?.iter().find(|path| path.contains("raft")),
+        None,
+    )?;
     page.follow("#/kafka")?;
     page.wait_for(".tabs")?;
     wait_until_stored(page)?;
@@ -107,7 +121,11 @@ fn the_simulator_is_stored_with_the_first_topic(page: &mut Page) -> Result<()> {
     page.as_built();
     page.open("")?;
     wait_until_stored(page)?;
-    equal("the module of Explore", page.take_requested()?.iter().find(|path| path.contains("screens-")), None)?;
+    equal(
+        "the module of Explore",
+        page.take_requested()?.iter().find(|path| path.contains("screens-")),
+        None,
+    )?;
     page.follow("#/quorum")?;
     page.wait_for(".tabs")?;
     page.wait_until("caches.match(new URL('core', location.href)).then(Boolean)")?;
@@ -121,10 +139,16 @@ fn the_simulator_is_stored_with_the_first_topic(page: &mut Page) -> Result<()> {
 
 fn with_save_data_nothing_else_is_loaded(page: &mut Page) -> Result<()> {
     page.as_built();
-    page.before_load("Object.defineProperty(navigator, 'connection', { value: { saveData: true } })");
+    page.before_load(
+        "Object.defineProperty(navigator, 'connection', { value: { saveData: true } })",
+    );
     page.open("quorum.html")?;
     wait_until_stored(page)?;
-    equal("the module of Explore", page.take_requested()?.iter().find(|path| path.contains("screens-")), None)
+    equal(
+        "the module of Explore",
+        page.take_requested()?.iter().find(|path| path.contains("screens-")),
+        None,
+    )
 }
 
 fn everything_can_be_kept_and_removed(page: &mut Page) -> Result<()> {
@@ -161,11 +185,17 @@ fn a_course_can_be_kept(page: &mut Page) -> Result<()> {
 fn a_site_that_an_earlier_release_stored_stays_whole(page: &mut Page) -> Result<()> {
     page.as_built();
     page.goto(&format!("{}licences.txt", page.url()))?;
-    page.eval("caches.open('moving-parts / 0123abcd').then((it) => it.add('raft.html')).then(() => true)")?;
+    page.eval(
+        "caches.open('moving-parts / 0123abcd').then((it) => it.add('raft.html')).then(() => true)",
+    )?;
     page.take_requested()?;
     page.open("")?;
     wait_until_kept(page)?;
-    equal("the unchanged page", page.take_requested()?.iter().find(|path| *path == "/raft.html"), None)?;
+    equal(
+        "the unchanged page",
+        page.take_requested()?.iter().find(|path| *path == "/raft.html"),
+        None,
+    )?;
     let home = disconnect(page)?;
     show_some(page, &home)
 }
@@ -180,17 +210,25 @@ fn a_new_version_is_offered_and_loads_only_what_changed(page: &mut Page) -> Resu
     // Firefox's driver would reload the page without the service worker.
     page.open("quorum.html#/quorum?lesson=majority.2")?;
     page.eval("navigator.serviceWorker.ready.then((it) => it.update()).then(() => true)")?;
-    let workers =
-        "navigator.serviceWorker.ready.then((it) => [it.installing, it.waiting, it.active].map((one) => one?.state))";
+    let workers = "navigator.serviceWorker.ready.then((it) => [it.installing, it.waiting, \
+                   it.active].map((one) => one?.state))";
     let offered = page.wait_text(".new-version", "A new version is available.");
-    offered.with_context(|| format!("the workers are {}", page.eval(workers).unwrap_or_default()))?;
+    offered
+        .with_context(|| format!("the workers are {}", page.eval(workers).unwrap_or_default()))?;
     equal("the version before the reader says so", page.eval(BUILD)?, one)?;
     page.click(".new-version button")?;
-    page.wait_until(&format!("{BUILD} === '{}' && document.querySelector('.lesson h1')", two.build))?;
+    page.wait_until(&format!(
+        "{BUILD} === '{}' && document.querySelector('.lesson h1')",
+        two.build
+    ))?;
     page.wait_text(".lesson h1", "Stale reads and majorities")?;
     let mut loaded = page.take_requested()?;
     loaded.retain(|path| path != "/service-worker.js" && !path.starts_with("/stills/"));
-    equal("downloads", loaded, vec![format!("/{}", two.build), "/lessons/quorum-22222222.txt".into()])?;
+    equal(
+        "downloads",
+        loaded,
+        vec![format!("/{}", two.build), "/lessons/quorum-22222222.txt".into()],
+    )?;
     let builds = "caches.keys().then((names) => names.filter((it) => it.endsWith('.json')).length)";
     equal("stored builds", page.eval(builds)?, json!(1))?;
     let home = disconnect(page)?;
@@ -204,23 +242,32 @@ fn an_embedded_figure_installs_no_service_worker(page: &mut Page) -> Result<()> 
     page.open("?embed#/hash-ring")?;
     page.wait_for(".stage")?;
     std::thread::sleep(std::time::Duration::from_secs(5));
-    let workers = page.eval("navigator.serviceWorker.getRegistrations().then((all) => all.length)")?;
+    let workers =
+        page.eval("navigator.serviceWorker.getRegistrations().then((all) => all.length)")?;
     equal("workers", workers, json!(0))
 }
 
-/// Checks the no-JavaScript text in each explainer's HTML file. `tour.rs` opens these pages in the browser.
+/// Checks the no-JavaScript text in each explainer's HTML file. `tour.rs` opens these pages in the
+/// browser.
 fn every_explainer_has_a_page_of_its_own(page: &mut Page) -> Result<()> {
     for entry in REGISTRY {
         let slug = entry.meta.slug;
         let html = std::fs::read_to_string(page.dist().join(format!("{slug}.html")))?;
         for lesson in (entry.lessons)() {
             let title = lesson.title.replace('&', "&amp;").replace('>', "&gt;");
-            ensure!(html.contains(&title), "{slug}.html lacks the lesson {} for readers without scripts", lesson.title);
+            ensure!(
+                html.contains(&title),
+                "{slug}.html lacks the lesson {} for readers without scripts",
+                lesson.title
+            );
         }
     }
     page.open("quorum.html")?;
     let card = page.attribute("meta[property='og:image']", "content")?.unwrap_or_default();
-    ensure!(card.ends_with("cards/quorum.png") && page.dist().join("cards/quorum.png").is_file(), "no card: {card}");
+    ensure!(
+        card.ends_with("cards/quorum.png") && page.dist().join("cards/quorum.png").is_file(),
+        "no card: {card}"
+    );
     // The separate page of an explainer also leads to the front page.
     page.follow("#/")?;
     page.wait_for(".home[data-alive]")?;
@@ -240,11 +287,16 @@ fn the_single_file_has_everything(page: &mut Page) -> Result<()> {
     page.wait_for(".tabs")?;
     page.charts()?;
     page.wait_until(
-        "[...document.querySelectorAll('.charts p')].some(it => /[1-9][0-9,]* trials/.test(it.textContent))",
+        "[...document.querySelectorAll('.charts p')].some(it => /[1-9][0-9,]* \
+         trials/.test(it.textContent))",
     )?;
     let asked = page.eval("performance.getEntriesByType('resource').map((it) => it.name)")?;
-    let asked: Vec<&str> = asked.as_array().into_iter().flatten().filter_map(|name| name.as_str()).collect();
-    ensure!(asked.iter().all(|name| name.starts_with("blob:") || name.starts_with("data:")), "{asked:?}");
+    let asked: Vec<&str> =
+        asked.as_array().into_iter().flatten().filter_map(|name| name.as_str()).collect();
+    ensure!(
+        asked.iter().all(|name| name.starts_with("blob:") || name.starts_with("data:")),
+        "{asked:?}"
+    );
     equal("console errors", page.errors()?, vec![])?;
     equal("requests", page.foreign_requests()?, vec![])
 }

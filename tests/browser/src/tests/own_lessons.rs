@@ -80,7 +80,9 @@ fn a_lecture_is_built_from_several_topics(page: &mut Page) -> Result<()> {
     page.wait_text(".picker-foot", "Added as slide 3")?;
     page.press(".picker-foot", "Done")?;
     page.wait_for("[data-slide='2'] img[src]")?;
-    page.wait_until(&format!("document.querySelector('{NOTES}')?.value.startsWith('Ask for a fix')"))?;
+    page.wait_until(&format!(
+        "document.querySelector('{NOTES}')?.value.startsWith('Ask for a fix')"
+    ))?;
 
     page.click("[data-slide='2'] button")?;
     page.key("Shift+ArrowLeft")?;
@@ -127,13 +129,15 @@ fn a_lesson_is_written_beside_the_picture(page: &mut Page) -> Result<()> {
     write_step(page, "A sixth server", "Only {moved} move.")?;
     page.press(FORM, "Ask a question")?;
     page.run(
-        "const list = document.querySelector('#answer-figure'); list.value = 'moved'; list.dispatchEvent(new Event('change'))",
+        "const list = document.querySelector('#answer-figure'); list.value = 'moved'; \
+         list.dispatchEvent(new Event('change'))",
         &[],
     )?;
     page.wait_text(".to-do", "question has no words")?;
     page.type_into(".asking textarea", "How many keys move?")?;
     page.wait_text(".asking", "✓ right")?;
-    let right = page.eval("[...document.querySelectorAll('.choice .right')].findIndex(it => it.textContent)")?;
+    let right = page
+        .eval("[...document.querySelectorAll('.choice .right')].findIndex(it => it.textContent)")?;
 
     page.follow("#/quorum?do=1ms:write(1,x)&t=30ms")?;
     page.wait_explore("Quorum")?;
@@ -151,7 +155,10 @@ fn a_lesson_is_written_beside_the_picture(page: &mut Page) -> Result<()> {
         page.eval("getComputedStyle(document.querySelector('.said > *')).visibility")?,
         json!("hidden"),
     )?;
-    page.click(&format!(".answers button:nth-child({})", right.as_u64().context("a right answer")? + 1))?;
+    page.click(&format!(
+        ".answers button:nth-child({})",
+        right.as_u64().context("a right answer")? + 1
+    ))?;
     page.wait_text(".lesson .verdict", "Right")?;
     page.wait_text(".lesson .told .figure", "%")?;
     page.click(".steps .next")?;
@@ -174,13 +181,20 @@ fn a_draft_survives_a_reload_another_tab_and_a_full_storage(page: &mut Page) -> 
     let earlier = page.windows()?;
     page.run("window.other = open(location.href)", &[])?;
     page.wait_until("other.document.querySelector('.slide-form input')")?;
-    page.switch(&page.windows()?.into_iter().find(|window| !earlier.contains(window)).context("no second tab")?)?;
+    page.switch(
+        &page
+            .windows()?
+            .into_iter()
+            .find(|window| !earlier.contains(window))
+            .context("no second tab")?,
+    )?;
     page.type_into(TITLE, " and second")?;
     page.switch(&first)?;
     wait_markdown(page, "and second")?;
     page.run("other.close()", &[])?;
 
-    let fill = "for (let size = 1 << 22, key = 0; size; ) try { localStorage.setItem('k' + key++, 'x'.repeat(size)); } catch { size >>= 1; }";
+    let fill = "for (let size = 1 << 22, key = 0; size; ) try { localStorage.setItem('k' + key++, \
+                'x'.repeat(size)); } catch { size >>= 1; }";
     page.run(fill, &[])?;
     page.type_into(NOTES, "More words than there is room for.")?;
     page.wait_text(".lecture .warning:not([hidden])", "changes to 1 lecture end with this tab")?;
@@ -229,7 +243,10 @@ fn one_of_ours_is_taken_as_a_start(page: &mut Page) -> Result<()> {
     page.goto(address.as_str().context("a link")?)?;
     page.wait_text(".byline", "Moving Parts")?;
     page.wait_step(1)?;
-    let (start, _) = address.as_str().and_then(|it| it.split_once("&lesson=own.1")).context("a step in the link")?;
+    let (start, _) = address
+        .as_str()
+        .and_then(|it| it.split_once("&lesson=own.1"))
+        .context("a step in the link")?;
     ensure!(start.contains("lesson-text=z1."), "the link is not packed: {start}");
     page.goto("about:blank")?;
     page.goto(&start[..start.len() - 8])?;
@@ -249,9 +266,12 @@ fn a_step_gets_a_later_end_and_students_get_no_notes(page: &mut Page) -> Result<
     wait_markdown(page, "`strong`")?;
     page.press("header", "Share")?;
     page.wait_text("dialog", "notes are left out")?;
-    for (place, has_notes) in [("location.href", true), ("document.querySelector('dialog .copy input').value", false)] {
+    for (place, has_notes) in
+        [("location.href", true), ("document.querySelector('dialog .copy input').value", false)]
+    {
         let fragment = page.eval(&format!("new URL({place}).hash"))?;
-        let in_link = own::take_text(&mut link::parse(fragment.as_str().context("a link")?).0).context("a lesson")?;
+        let in_link = own::take_text(&mut link::parse(fragment.as_str().context("a link")?).0)
+            .context("a lesson")?;
         let text = link::packed::unpack(&in_link).map_err(anyhow::Error::msg)?;
         equal(place, text.contains("Let the room vote"), has_notes)?;
     }
@@ -259,15 +279,22 @@ fn a_step_gets_a_later_end_and_students_get_no_notes(page: &mut Page) -> Result<
 }
 
 fn the_authors_words_stay_text(page: &mut Page) -> Result<()> {
-    let text = LESSON.replace("See [", "![a](https://example.org/a.png) [b](javascript:alert(1)) <img src=x> See [");
+    let text = LESSON.replace(
+        "See [",
+        "![a](https://example.org/a.png) [b](javascript:alert(1)) <img src=x> See [",
+    );
     page.open(&link::write(&own::link(&text, 0)))?;
     page.wait_text(".note", "line 6: “javascript:alert(1)” is not in the picture")?;
     page.click(".answers button")?;
     page.wait_text(".lesson .told", "<b>This</b> stays text.")?;
     equal("pictures", page.count(".lesson img")?, 0)?;
-    let links = page.eval("[...document.querySelectorAll('.lesson a')].map(it => it.getAttribute('href'))")?;
-    let wanted =
-        ["https://example.org/a.png", "https://example.org/paper", "#/hash-ring?placement=mod-n&do=1s:crash(2)"];
+    let links = page
+        .eval("[...document.querySelectorAll('.lesson a')].map(it => it.getAttribute('href'))")?;
+    let wanted = [
+        "https://example.org/a.png",
+        "https://example.org/paper",
+        "#/hash-ring?placement=mod-n&do=1s:crash(2)",
+    ];
     equal("links", links, json!(wanted))?;
     page.assert_clean()
 }
@@ -295,12 +322,18 @@ fn the_handout_has_every_explainers_picture(page: &mut Page) -> Result<()> {
     page.wait_text(".paper-head", "Words by The teacher")?;
     page.wait_text(".paper-answers", "“about 15%” is right")?;
     page.wait_text(".paper-answers a", "the paper")?;
-    page.wait_until("/example.org.paper|attr.href/.test(getComputedStyle(document.querySelector('.paper-answers a'), '::after').content)")?;
-    let pictures =
-        page.eval("new Set([...document.querySelectorAll('section.paper-step img')].map(it => it.alt)).size")?;
+    page.wait_until(
+        "/example.org.paper|attr.href/.test(getComputedStyle(document.querySelector('.\
+         paper-answers a'), '::after').content)",
+    )?;
+    let pictures = page.eval(
+        "new Set([...document.querySelectorAll('section.paper-step img')].map(it => it.alt)).size",
+    )?;
     equal("different pictures", pictures, json!(3))?;
     page.click(".paper-tools .tick")?;
-    page.wait_until("!/is right|of the keys move,/.test(document.querySelector('.paper').innerText)")?;
+    page.wait_until(
+        "!/is right|of the keys move,/.test(document.querySelector('.paper').innerText)",
+    )?;
     page.goto(&format!("{}?speaker{}", page.url(), fragment(0)))?;
     page.wait_text(".notes-page aside", "Three replicas")?;
     page.assert_clean()
@@ -320,10 +353,13 @@ fn a_post_has_it_inline_or_from_a_file(page: &mut Page) -> Result<()> {
         ensure!(state["link"].as_str().is_some_and(|link| link.starts_with(topic)), "{state}");
     }
     page.run("document.querySelector('#inline').step(3)", &[])?;
-    ensure!(state(page, "#inline")?["link"].as_str().is_some_and(|link| link.starts_with("#/capacity")));
+    ensure!(
+        state(page, "#inline")?["link"].as_str().is_some_and(|link| link.starts_with("#/capacity"))
+    );
     assert_only(page, &host)?;
     page.run("document.querySelector('#file').lessonSrc = 'missing.md'", &[])?;
     page.wait_until(
-        "document.querySelector('#file').shadowRoot.querySelector('p')?.textContent.includes('answered 404')",
+        "document.querySelector('#file').shadowRoot.querySelector('p')?.textContent.includes('\
+         answered 404')",
     )
 }

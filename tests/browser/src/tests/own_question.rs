@@ -43,7 +43,9 @@ fn a_field_says_how_it_read_a_unit_or_asks(page: &mut Page) -> Result<()> {
     page.wait_text(note, "Did you mean")?;
     page.wait_until("document.querySelector('#knob-poll').value === '120'")?;
     page.press(note, "240000 ms, which is 240 s")?;
-    page.wait_until("location.hash.includes('poll=240') && !document.querySelector('.field-note p')")?;
+    page.wait_until(
+        "location.hash.includes('poll=240') && !document.querySelector('.field-note p')",
+    )?;
     page.assert_clean()
 }
 
@@ -93,7 +95,8 @@ fn own_numbers_are_compared_with_themselves(page: &mut Page) -> Result<()> {
 fn own_lines_outlast_a_question(page: &mut Page) -> Result<()> {
     const FIELD: &str = ".pad textarea";
     page.open("#/latency")?;
-    // The driver's own clearing sends no input event, so the playing run would fill the field again.
+    // The driver's own clearing sends no input event, so the playing run would fill the field
+    // again.
     page.wait_until(&format!("document.querySelector('{FIELD}')?.value.length > 0"))?;
     let clear = "const field = document.querySelector(arguments[0]);
         field.focus(); field.value = ''; field.dispatchEvent(new Event('input', { bubbles: true }));";
@@ -101,7 +104,9 @@ fn own_lines_outlast_a_question(page: &mut Page) -> Result<()> {
     page.type_into(FIELD, "mine: 7 ms")?;
     page.ask("distance")?;
     page.ask("request")?;
-    page.wait_until(&format!("document.querySelector('{FIELD}')?.value.includes('mine') === false"))?;
+    page.wait_until(&format!(
+        "document.querySelector('{FIELD}')?.value.includes('mine') === false"
+    ))?;
     page.press(".pad-head", "Put my own lines back")?;
     page.wait_until(&format!("document.querySelector('{FIELD}').value === 'mine: 7 ms'"))?;
     page.assert_clean()

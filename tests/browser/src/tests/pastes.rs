@@ -36,7 +36,11 @@ fn the_front_page_takes_any_data(page: &mut Page) -> Result<()> {
     page.wait_for(".data-door[open]")?;
     page.key("Escape")?;
     page.wait_gone(".data-door")?;
-    equal("the focus is back", page.eval("document.activeElement.matches('.to-data')")?, json!(true))?;
+    equal(
+        "the focus is back",
+        page.eval("document.activeElement.matches('.to-data')")?,
+        json!(true),
+    )?;
 
     let paste = "const event = new ClipboardEvent('paste', { clipboardData: new DataTransfer(), bubbles: true });
         event.clipboardData.setData('text', arguments[0]); document.body.dispatchEvent(event);";
@@ -46,7 +50,10 @@ fn the_front_page_takes_any_data(page: &mut Page) -> Result<()> {
     page.wait_text("dialog .found", "DYNAMIC")?;
     page.key("Escape")?;
 
-    drop_files(page, &[("mine.txt", "# A shop\nbuyers: clients writes=0% -> till\ntill: service\n")])?;
+    drop_files(
+        page,
+        &[("mine.txt", "# A shop\nbuyers: clients writes=0% -> till\ntill: service\n")],
+    )?;
     page.wait_text(".data-offers", "Your own design")?;
     page.click(".data-offers button")?;
     page.wait_until("location.hash.startsWith('#/design') && location.hash.includes('design=')")?;
@@ -62,7 +69,8 @@ fn the_front_page_takes_any_data(page: &mut Page) -> Result<()> {
 }
 
 fn a_paste_is_shown_back_and_explained(page: &mut Page) -> Result<()> {
-    let runs = include_str!("../../../../topics/kafka/tests/pastes/kafka/lag-grows-between-two-runs.txt");
+    let runs =
+        include_str!("../../../../topics/kafka/tests/pastes/kafka/lag-grows-between-two-runs.txt");
     let text = format!("Why is it <i>slow</i>?\n\n{runs}");
     paste_into(page, "#/kafka", &text)?;
     page.wait_text(".finding[aria-pressed=true]", "from 41,000 to 49,500")?;
@@ -93,7 +101,8 @@ fn a_risky_step_is_a_decision_with_its_procedure(page: &mut Page) -> Result<()> 
 }
 
 fn a_calm_answer_lists_its_checks_and_totals(page: &mut Page) -> Result<()> {
-    let group = include_str!("../../../../topics/kafka/tests/pastes/kafka/each-topic-on-one-member.txt");
+    let group =
+        include_str!("../../../../topics/kafka/tests/pastes/kafka/each-topic-on-one-member.txt");
     paste_into(page, "#/kafka", group)?;
     page.wait_text(".no-all-clear", "partitions without a consumer")?;
     page.wait_text(".totals th", "Consumer")?;
@@ -102,12 +111,17 @@ fn a_calm_answer_lists_its_checks_and_totals(page: &mut Page) -> Result<()> {
 }
 
 fn a_configuration_is_one_press_from_the_search_for_failures(page: &mut Page) -> Result<()> {
-    paste_into(page, "#/kafka", "bootstrap.servers=kafka:9092\nacks=1\nssl.key.password=hunter2\n")?;
+    paste_into(
+        page,
+        "#/kafka",
+        "bootstrap.servers=kafka:9092\nacks=1\nssl.key.password=hunter2\n",
+    )?;
     page.wait_text("dialog .totals", "Acknowledgements: 1, the leader")?;
     page.click(".to-simulator button:not(.primary)")?;
     page.wait_text(".breaking", "No acknowledged record is lost")?;
     page.wait_until("location.hash.includes('acks=1')")?;
-    let is_kept = "JSON.stringify([location.href, localStorage, sessionStorage]).includes('hunter2')";
+    let is_kept =
+        "JSON.stringify([location.href, localStorage, sessionStorage]).includes('hunter2')";
     equal("the password is kept", page.eval(is_kept)?, json!(false))?;
     page.assert_clean()
 }
@@ -137,7 +151,8 @@ fn the_wrong_topic_passes_data_on(page: &mut Page) -> Result<()> {
 }
 
 fn a_token_is_decoded_and_kept_nowhere(page: &mut Page) -> Result<()> {
-    let command = "$ curl -H 'Authorization: Bearer eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiJyZWFkZXI0MiJ9.c2lnbmVk' localhost";
+    let command = "$ curl -H 'Authorization: Bearer \
+                   eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiJyZWFkZXI0MiJ9.c2lnbmVk' localhost";
     paste_into(page, "#/hash-ring", command)?;
     page.wait_text("dialog .result", "as good as a password")?;
     equal("ways to go on", page.count("dialog .result button")?, 1)?;
@@ -151,7 +166,10 @@ fn a_token_is_decoded_and_kept_nowhere(page: &mut Page) -> Result<()> {
 }
 
 fn file_sync_reads_every_byte_of_a_file(page: &mut Page) -> Result<()> {
-    let (file, content) = (crate::setup::shared_with_browser("version.txt")?, format!("\u{feff}```\n{HEADERS}```\r\n"));
+    let (file, content) = (
+        crate::setup::shared_with_browser("version.txt")?,
+        format!("\u{feff}```\n{HEADERS}```\r\n"),
+    );
     std::fs::write(&file, &content)?;
     page.open("#/file-sync")?;
     page.wait_for(".stage canvas[width]")?;

@@ -1,4 +1,5 @@
-//! The picture and what stands around it: first views, handles, the bar of actions, and a phone's lesson.
+//! The picture and what stands around it: first views, handles, the bar of actions, and a phone's
+//! lesson.
 
 use anyhow::{Result, ensure};
 
@@ -57,7 +58,8 @@ fn more_actions_do_not_move_the_picture(page: &mut Page) -> Result<()> {
     page.open("#/raft?t=0.3&follow=node-1")?;
     page.wait_text(".actions", "Crash A")?;
     equal("the picture's place", page.rect(".pictures")?, picture)?;
-    let is_field_shown = || page.eval("document.querySelector('.give').checkVisibility()").map(|it| it == true);
+    let is_field_shown =
+        || page.eval("document.querySelector('.give').checkVisibility()").map(|it| it == true);
     ensure!(!is_field_shown()?, "the last action is not under More");
     page.press(".actions", "More")?;
     page.wait_text(".more", "Fewer")?;

@@ -1,6 +1,7 @@
-//! Accessibility and layout checks for every view: front page, explainers, dialogs, presentation, handout and embedded
-//! figure. axe-core checks names, roles, contrast and headings in both themes. A script checks the layout on a phone
-//! and at 200% zoom. The laws check the explainers' own pictures and texts.
+//! Accessibility and layout checks for every view: front page, explainers, dialogs, presentation,
+//! handout and embedded figure. axe-core checks names, roles, contrast and headings in both themes.
+//! A script checks the layout on a phone and at 200% zoom. The laws check the explainers' own
+//! pictures and texts.
 
 use std::fs;
 
@@ -26,7 +27,8 @@ crate::tests::tests![
 ];
 
 /// A JavaScript expression for a list of faults in the current layout.
-const LAYOUT: &str = "(() => {
+const LAYOUT: &str =
+    "(() => {
     const wrong = new Set(), root = document.documentElement;
     const say = (what, it) => wrong.add(`${what}: ${it.tagName.toLowerCase()}.${it.className.baseVal ?? it.className} “${(it.getAttribute('aria-label') ?? it.textContent).trim().slice(0, 40)}”`);
     if (root.scrollWidth > innerWidth) wrong.add(`the page scrolls sideways by ${root.scrollWidth - innerWidth} px`);
@@ -88,14 +90,14 @@ const LAYOUT: &str = "(() => {
     return [...wrong];
 })()";
 
-/// The screens on which the layout is checked: width, height, and device pixel ratio. The second one is a screen of
-/// 1280 × 800 pixels at a zoom of 200%.
+/// The screens on which the layout is checked: width, height, and device pixel ratio. The second
+/// one is a screen of 1280 × 800 pixels at a zoom of 200%.
 const SCREENS: [(u32, u32, u32); 2] = [(320, 640, 1), (640, 400, 2)];
 
 /// The checks, and the faults that they have found so far.
 struct Checks {
-    /// The source of axe-core. It checks elements and styles, which are the same in every browser, so it only runs in
-    /// Chromium.
+    /// The source of axe-core. It checks elements and styles, which are the same in every browser,
+    /// so it only runs in Chromium.
     axe: Option<String>,
     wrong: Vec<String>,
 }
@@ -126,7 +128,9 @@ impl Checks {
             self.run_axe(page, &format!("{what}, dark"), except)?;
             page.light()?;
         }
-        for (width, height, dots) in SCREENS.into_iter().take(if page.browser() == Browser::Chromium { 2 } else { 1 }) {
+        for (width, height, dots) in
+            SCREENS.into_iter().take(if page.browser() == Browser::Chromium { 2 } else { 1 })
+        {
             page.sized(width, height, dots)?;
             page.run("if (!document.querySelector('dialog[open]')) scrollTo(0, 0)", &[])?;
             page.settle()?;
@@ -166,8 +170,8 @@ impl Checks {
     }
 }
 
-/// The checks detect planted faults: an unnamed button, low-contrast text, a word too long for a phone, and small
-/// buttons that overlap or are too close.
+/// The checks detect planted faults: an unnamed button, low-contrast text, a word too long for a
+/// phone, and small buttons that overlap or are too close.
 fn the_checks_find_planted_faults(page: &mut Page) -> Result<()> {
     page.open("")?;
     page.wait_for(".card")?;
@@ -197,7 +201,10 @@ fn the_checks_find_planted_faults(page: &mut Page) -> Result<()> {
 }
 
 fn entry(slug: &str) -> Result<&'static Entry> {
-    REGISTRY.iter().find(|entry| entry.meta.slug == slug).with_context(|| format!("there is no explainer {slug}"))
+    REGISTRY
+        .iter()
+        .find(|entry| entry.meta.slug == slug)
+        .with_context(|| format!("there is no explainer {slug}"))
 }
 
 /// The first step of an explainer that asks a question, as a link.
@@ -235,7 +242,8 @@ fn the_front_page_and_all_forms_of_the_page(page: &mut Page) -> Result<()> {
     }
     for face in FACES {
         let what = face.open(page, entry)?;
-        // An embedded figure has no background and no main heading, because the page around it has them.
+        // An embedded figure has no background and no main heading, because the page around it has
+        // them.
         let figure = face.query.starts_with("embed");
         if figure {
             page.run("document.documentElement.style.background = 'Canvas'", &[])?;
@@ -262,7 +270,9 @@ fn an_own_lesson_and_a_course(page: &mut Page) -> Result<()> {
     page.press(".slide-actions", "Change the simulation")?;
     page.wait_for(".asking")?;
     checks.look(page, "the form of a step")?;
-    for (link, shows) in [("#/courses?course=interview", ".go-on"), ("#/courses", ".courses"), ("#/", ".returning")] {
+    for (link, shows) in
+        [("#/courses?course=interview", ".go-on"), ("#/courses", ".courses"), ("#/", ".returning")]
+    {
         page.follow(link)?;
         page.wait_for(shows)?;
         checks.look(page, link)?;
@@ -290,10 +300,16 @@ fn look_at_dialog(page: &mut Page, checks: &mut Checks, button: &str) -> Result<
     if !open_dialog(page, button)? {
         return Ok(());
     }
-    page.run("document.querySelectorAll('dialog details').forEach(it => { it.open = true; })", &[])?;
+    page.run(
+        "document.querySelectorAll('dialog details').forEach(it => { it.open = true; })",
+        &[],
+    )?;
     checks.look(page, &format!("the dialog “{button}”"))?;
     for tab in 1..page.count("dialog .seg button")? {
-        page.run("document.querySelectorAll('dialog .seg button')[arguments[0]].click()", &[tab.into()])?;
+        page.run(
+            "document.querySelectorAll('dialog .seg button')[arguments[0]].click()",
+            &[tab.into()],
+        )?;
         checks.look(page, &format!("the dialog “{button}”, tab {tab}"))?;
     }
     page.key("Escape")?;
@@ -304,13 +320,17 @@ fn look_at_dialog(page: &mut Page, checks: &mut Checks, button: &str) -> Result<
 fn look_at_explainer(page: &mut Page, slug: &str) -> Result<()> {
     let mut checks = Checks::new(page)?;
     let entry = entry(slug)?;
-    for link in
-        [Some(format!("#/{slug}")), Some(format!("#/{slug}?compare=1")), question_in(entry)].into_iter().flatten()
+    for link in [Some(format!("#/{slug}")), Some(format!("#/{slug}?compare=1")), question_in(entry)]
+        .into_iter()
+        .flatten()
     {
         page.open(&link)?;
         page.wait_for("h1")?;
         page.wait_for(".stage .live")?;
-        page.run("document.querySelectorAll('main details').forEach(it => { it.open = true; })", &[])?;
+        page.run(
+            "document.querySelectorAll('main details').forEach(it => { it.open = true; })",
+            &[],
+        )?;
         page.charts()?;
         checks.look(page, &link)?;
     }
@@ -336,7 +356,11 @@ fn a_calculator(page: &mut Page) -> Result<()> {
 
 fn forms(page: &mut Page) -> Result<()> {
     let mut checks = Checks::new(page)?;
-    let links = ["design?example=url-shortener&follow=part-5", "databases?t=0s", "interview?problem=chat&step=report"];
+    let links = [
+        "design?example=url-shortener&follow=part-5",
+        "databases?t=0s",
+        "interview?problem=chat&step=report",
+    ];
     for link in links {
         page.open(&format!("#/{link}"))?;
         page.wait_for(".bench-rows button")?;

@@ -1,5 +1,5 @@
-//! While a run with expensive frames plays, a worker paints it, and the reader must not see a difference. WebKit cannot
-//! hand canvases over to a worker, so there the page paints.
+//! While a run with expensive frames plays, a worker paints it, and the reader must not see a
+//! difference. WebKit cannot hand canvases over to a worker, so there the page paints.
 
 use std::thread::sleep;
 use std::time::Duration;
@@ -18,8 +18,8 @@ crate::tests::tests![
     the_tooltip_follows_the_run,
 ];
 
-/// A script that makes painting on the page slow on any machine, so that a worker takes over. `copyOf` returns the pixels
-/// of some canvases, laid on top of each other.
+/// A script that makes painting on the page slow on any machine, so that a worker takes over.
+/// `copyOf` returns the pixels of some canvases, laid on top of each other.
 const SLOW_PAINTING: &str = "
     const cleared = CanvasRenderingContext2D.prototype.clearRect;
     CanvasRenderingContext2D.prototype.clearRect = function (...all) {
@@ -37,8 +37,9 @@ const SLOW_PAINTING: &str = "
         return on.getImageData(0, 0, copy.width, copy.height);
     };";
 
-/// When a run ends, the page removes the worker's canvases, often before they show its last picture. This script holds
-/// the page's timers back while a worker paints, until `release()`, so that the page does not notice the end.
+/// When a run ends, the page removes the worker's canvases, often before they show its last
+/// picture. This script holds the page's timers back while a worker paints, until `release()`, so
+/// that the page does not notice the end.
 const HELD_TIMERS: &str = "
     const later = window.setTimeout, cancel = window.clearTimeout, held = new Map();
     window.setTimeout = (run, ms, ...all) => {
@@ -49,8 +50,8 @@ const HELD_TIMERS: &str = "
     window.clearTimeout = (id) => (held.delete(id), cancel(id));
     window.release = () => { window.isHolding = false; held.forEach(run => run()); held.clear(); };";
 
-/// `pictures(css)` copies the canvases that `css` finds in each picture. `apart(css)` counts, for each picture, the colour
-/// values that differ from those in `expected`.
+/// `pictures(css)` copies the canvases that `css` finds in each picture. `apart(css)` counts, for
+/// each picture, the colour values that differ from those in `expected`.
 const COMPARING: &str = "
     window.pictures = (css) => [...document.querySelectorAll('.stage')]
         .map(stage => [...stage.querySelectorAll(css)]).filter(all => all.length).map(copyOf);
@@ -72,21 +73,28 @@ fn play(page: &Page, link: &str) -> Result<()> {
 
 /// Waits until the canvases that `css` finds show another picture than now.
 fn wait_for_movement(page: &Page, css: &str) -> Result<()> {
-    page.run("window.look = () => document.querySelector(arguments[0]) && copyOf([...document.querySelectorAll(arguments[0])]).data; window.before = look()", &[json!(css)])?;
+    page.run(
+        "window.look = () => document.querySelector(arguments[0]) && \
+         copyOf([...document.querySelectorAll(arguments[0])]).data; window.before = look()",
+        &[json!(css)],
+    )?;
     page.wait_until("look()?.some((value, i) => value !== before[i])").context("nothing moves")
 }
 
-/// Waits until the canvases that `css` finds show the two expected pictures. At the edge of a clipped area, a browser may
-/// draw a curve in slightly different shades. So a few colour values may differ.
+/// Waits until the canvases that `css` finds show the two expected pictures. At the edge of a
+/// clipped area, a browser may draw a curve in slightly different shades. So a few colour values
+/// may differ.
 fn wait_for_the_expected_pictures(page: &Page, css: &str) -> Result<()> {
     let apart = format!("apart({css:?})");
-    page.wait_until(&format!("{apart}.filter(values => values < 100).length === 2"))
-        .with_context(|| format!("too many colour values differ: {}", page.eval(&apart).unwrap_or_default()))
+    page.wait_until(&format!("{apart}.filter(values => values < 100).length === 2")).with_context(
+        || format!("too many colour values differ: {}", page.eval(&apart).unwrap_or_default()),
+    )
 }
 
 fn the_worker_s_last_picture_equals_the_page_s(page: &mut Page) -> Result<()> {
     [SLOW_PAINTING, HELD_TIMERS, COMPARING].iter().for_each(|script| page.before_load(script));
-    // The screen is large enough for all pictures, because browsers do not update canvases that are off the screen.
+    // The screen is large enough for all pictures, because browsers do not update canvases that are
+    // off the screen.
     page.size(1280, 1400)?;
     for link in ["#/kafka?", "#/kafka?follow=consumer-1&"] {
         page.open(&format!("{link}t=65.5"))?;
@@ -117,8 +125,11 @@ fn pointing_and_speed_while_a_worker_paints(page: &mut Page) -> Result<()> {
     page.find(".stage-side .stage", "Ada")?;
     equal("pictures that the worker paints", page.count(PAINTED_BY_WORKER)?, 1)?;
     let time = || page.text(".transport .t");
-    let goes_on =
-        |from: &str| page.wait_until(&format!("document.querySelector('.transport .t').textContent !== {from:?}"));
+    let goes_on = |from: &str| {
+        page.wait_until(&format!(
+            "document.querySelector('.transport .t').textContent !== {from:?}"
+        ))
+    };
     goes_on(&time()?)?;
     // After a change of speed, the page paints for a moment, and then the worker paints again.
     page.key("]")?;
@@ -156,7 +167,8 @@ fn painting_changes_sides_many_times(page: &mut Page) -> Result<()> {
     page.assert_clean()
 }
 
-/// If the worker fails in the middle of a run, or if canvases cannot be handed over, the page paints.
+/// If the worker fails in the middle of a run, or if canvases cannot be handed over, the page
+/// paints.
 fn the_page_paints_on_without_the_worker(page: &mut Page) -> Result<()> {
     let fails = "const workers = []; const made = window.Worker;
         window.Worker = class extends made { constructor(...all) { super(...all); workers.push(this); } };

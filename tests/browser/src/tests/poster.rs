@@ -39,14 +39,18 @@ pub fn save_poster(page: &Page, site: &str) -> Result<SavedPoster> {
     Ok(SavedPoster { name, svg: String::from_utf8(bytes)?, code: figure_editor::code(page)? })
 }
 
-/// Waits for the poster of a figure with `loading=click`, and starts the figure. The page must not move.
+/// Waits for the poster of a figure with `loading=click`, and starts the figure. The page must not
+/// move.
 pub fn assert_poster_gives_way(page: &Page) -> Result<()> {
     page.wait_until(&format!("{SHADOW}?.querySelector('img')?.{IS_SHOWN}"))?;
     let reserved = page.rect("moving-parts")?[3];
     page.click("moving-parts")?;
     wait_painted(page, "moving-parts")?;
     let live = page.rect("moving-parts")?[3];
-    ensure!((reserved - live).abs() <= 2.0, "{reserved} px were reserved for a figure of {live} px");
+    ensure!(
+        (reserved - live).abs() <= 2.0,
+        "{reserved} px were reserved for a figure of {live} px"
+    );
     equal("a poster is left", page.eval(&format!("!!{SHADOW}.querySelector('img')"))?, json!(false))
 }
 
@@ -58,7 +62,10 @@ pub fn post_with(code: &str) -> String {
 
 fn a_poster_holds_the_figures_place(page: &mut Page) -> Result<()> {
     let SavedPoster { name, svg, code } = save_poster(page, &page.url())?;
-    ensure!(svg.contains("Monday &amp; &lt;b&gt;") && svg.contains("</text>"), "the poster lacks words");
+    ensure!(
+        svg.contains("Monday &amp; &lt;b&gt;") && svg.contains("</text>"),
+        "the poster lacks words"
+    );
     let host = Host::new(page, &post_with(&code))?;
     fs::write(host.folder.join(name), svg)?;
     page.goto(&host.server.url())?;
@@ -75,7 +82,8 @@ fn a_poster_holds_the_figures_place(page: &mut Page) -> Result<()> {
 }
 
 fn a_missing_poster_leaves_the_caption_and_the_figure(page: &mut Page) -> Result<()> {
-    let figure = format!("<moving-parts params=\"{RING}\" poster=gone.svg heights=nonsense></moving-parts>");
+    let figure =
+        format!("<moving-parts params=\"{RING}\" poster=gone.svg heights=nonsense></moving-parts>");
     let _host = Host::open(page, &post_with(&[SCRIPT, &figure].concat()))?;
     page.wait_until(&format!("{SHADOW}?.querySelector('button').textContent.includes('Monday')"))?;
     ensure!(page.rect("moving-parts")?[3] > 400.0, "no height is reserved");

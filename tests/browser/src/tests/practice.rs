@@ -46,7 +46,11 @@ fn an_article_ends_in_a_round_that_outlasts_a_reload(page: &mut Page) -> Result<
     page.open("quorum.html")?;
     page.wait_for("[data-alive]")?;
     let is_of_practice = |path: &&String| path.contains("practice") || path.contains("exercises");
-    equal("what the article loads of practice", page.take_requested()?.iter().find(is_of_practice), None)?;
+    equal(
+        "what the article loads of practice",
+        page.take_requested()?.iter().find(is_of_practice),
+        None,
+    )?;
     page.click(".ways-out .go-on")?;
     let (question, questions) = (page.text(".exercise-question")?, page.count(".round-marks i")?);
     page.press("main", "I don’t know")?;
@@ -74,14 +78,18 @@ fn an_article_ends_in_a_round_that_outlasts_a_reload(page: &mut Page) -> Result<
 
 /// The single file must also agree with the answer that native code has computed.
 fn a_server_is_chosen_in_the_picture(page: &mut Page) -> Result<()> {
-    let approved =
-        fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../topics/hash-ring/tests/exercises.txt"))?;
-    let server = approved.lines().find_map(|line| line.strip_prefix("hash-ring/next-server\t1\t")?.split(',').next());
+    let approved = fs::read_to_string(concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/../../topics/hash-ring/tests/exercises.txt"
+    ))?;
+    let server = approved
+        .lines()
+        .find_map(|line| line.strip_prefix("hash-ring/next-server\t1\t")?.split(',').next());
     let single_file = crate::setup::file_url(&page.dist().join("moving-parts.html"))?;
     page.goto(&(single_file + "#/practice?exercise=hash-ring/next-server&seed=1"))?;
     page.wait_for(".exercise-frame svg")?;
-    let mark =
-        "[...document.querySelectorAll('.exercise-frame text')].find(it => it.textContent === arguments[0]).id = 'it'";
+    let mark = "[...document.querySelectorAll('.exercise-frame text')].find(it => it.textContent \
+                === arguments[0]).id = 'it'";
     page.run(mark, &[json!(server.context("no approved answer")?)])?;
     let [x, y, width, height] = page.rect("#it")?;
     page.click_at(x + width / 2.0, y + height / 2.0)?;
@@ -90,10 +98,13 @@ fn a_server_is_chosen_in_the_picture(page: &mut Page) -> Result<()> {
 
 fn an_exercise_in_another_page(page: &mut Page) -> Result<()> {
     let html = format!(
-        "<!doctype html><script src='FIGURES/embed.js'></script><moving-parts params='{VARIANT}'></moving-parts>"
+        "<!doctype html><script src='FIGURES/embed.js'></script><moving-parts \
+         params='{VARIANT}'></moving-parts>"
     );
     let host = Host::open(page, &html)?;
-    ensure!(state(page, "moving-parts")?["link"].as_str().is_some_and(|link| link.ends_with("seed=2")));
+    ensure!(
+        state(page, "moving-parts")?["link"].as_str().is_some_and(|link| link.ends_with("seed=2"))
+    );
     super::embed::wait_painted(page, "moving-parts")?;
     page.wait_until("parseInt(document.querySelector('moving-parts').style.height) > 460")?;
     page.frame(Some("moving-parts"))?;

@@ -94,14 +94,18 @@ fn the_charted_slider_moves_only_the_dot(page: &mut Page) -> Result<()> {
     let curves = complete_curves(page)?;
     page.wait_text(".question-chart h2", "More virtual nodes even the load")?;
     page.settle()?;
-    let (places, value, dot) = (page.eval(PLACES)?, page.text(".curve b")?, page.rect(".curve circle")?);
+    let (places, value, dot) =
+        (page.eval(PLACES)?, page.text(".curve b")?, page.rect(".curve circle")?);
     watch_progress(page)?;
     let [x, y, _, height] = page.rect(&slider("vnodes"))?;
     page.drag((dot[0] + dot[2] / 2.0, y + height / 2.0), (x + 2.0, y + height / 2.0))?;
     page.wait_until("location.hash.includes('vnodes=1&')")?;
     page.settle()?;
     let moved = page.rect(".curve circle")?;
-    ensure!(moved[0] < dot[0] && moved[1] < dot[1], "the dot went from {dot:?} to {moved:?}, not left and up");
+    ensure!(
+        moved[0] < dot[0] && moved[1] < dot[1],
+        "the dot went from {dot:?} to {moved:?}, not left and up"
+    );
     let new_value = page.text(".curve b")?;
     ensure!(new_value != value, "the chart still says {value}");
     page.wait_text(".question-chart [aria-live]", &new_value)?;
@@ -115,7 +119,8 @@ fn the_dot_can_be_dragged(page: &mut Page) -> Result<()> {
     page.open(BALANCE_LINK)?;
     complete_curves(page)?;
     page.settle()?;
-    let ([x, y, width, height], [left, ..]) = (page.rect(".curve circle")?, page.rect(".curve-plot")?);
+    let ([x, y, width, height], [left, ..]) =
+        (page.rect(".curve circle")?, page.rect(".curve-plot")?);
     page.drag((x + width / 2.0, y + height / 2.0), (left + 1.0, y))?;
     page.wait_until("location.hash.includes('vnodes=1&')")?;
     page.wait_for(&format!("{}[aria-valuetext='1']", slider("vnodes")))?;
@@ -137,7 +142,9 @@ fn the_dot_goes_when_the_picture_leaves_the_chart(page: &mut Page) -> Result<()>
     page.wait_for(".curve circle")?;
     let before = page.eval(lines)?;
     page.press(".actions", "Crash a replica")?;
-    page.wait_until("![...document.querySelectorAll('.curve circle')].some(it => it.checkVisibility())")?;
+    page.wait_until(
+        "![...document.querySelectorAll('.curve circle')].some(it => it.checkVisibility())",
+    )?;
     equal("the curve", page.eval(lines)?, before)?;
     page.press(".actions", "Undo")?;
     page.wait_for(".curve circle")?;
@@ -178,8 +185,8 @@ fn a_choice_s_rows_are_radio_buttons(page: &mut Page) -> Result<()> {
     page.click(".chart-rows label:has([value=around])")?;
     page.wait_until("location.hash.includes('write=around')")?;
     page.wait_text(CHOSEN, "Write-around")?;
-    let has_dropdown =
-        "document.querySelector('.asked[data-key=write] select')?.checkVisibility({ visibilityProperty: true })";
+    let has_dropdown = "document.querySelector('.asked[data-key=write] \
+                        select')?.checkVisibility({ visibilityProperty: true })";
     equal("a dropdown repeats the rows", page.eval(has_dropdown)?, json!(false))?;
     // The second press needs the focus to have stayed.
     press_on(page, ".chart-rows :checked", "ArrowDown")?;
@@ -233,7 +240,8 @@ fn undo_back_and_reload_keep_the_question_and_its_settings(page: &mut Page) -> R
 }
 
 fn a_link_with_settings_is_your_simulation(page: &mut Page) -> Result<()> {
-    const IN_SIGHT: &str = "[...document.querySelectorAll('.knob :is(input, select)[id], .story, .question-chart')]
+    const IN_SIGHT: &str =
+        "[...document.querySelectorAll('.knob :is(input, select)[id], .story, .question-chart')]
         .filter(it => it.checkVisibility()).map(it => it.id || it.className)";
     page.open("#/hash-ring?keys=50")?;
     page.wait_text("h1", "Your simulation")?;
@@ -249,7 +257,9 @@ fn a_link_with_settings_is_your_simulation(page: &mut Page) -> Result<()> {
 fn the_chart_is_the_same_without_a_worker(page: &mut Page) -> Result<()> {
     page.open(BALANCE_LINK)?;
     let curves = complete_curves(page)?;
-    for script in ["delete window.Worker", "window.Worker = class { postMessage() {} terminate() {} }"] {
+    for script in
+        ["delete window.Worker", "window.Worker = class { postMessage() {} terminate() {} }"]
+    {
         page.before_load(script);
         page.open(BALANCE_LINK)?;
         equal(script, &complete_curves(page)?, &curves)?;
@@ -266,7 +276,10 @@ fn actions_chart_and_settings_share_a_small_screen(page: &mut Page) -> Result<()
             "Math.max(...[...document.querySelectorAll('.action-row, .question-chart, .asked')]
                 .map(it => it.getBoundingClientRect().bottom))",
         )?;
-        ensure!(lowest.as_f64().is_some_and(|bottom| bottom <= 720.0), "{topic} reaches down to {lowest}");
+        ensure!(
+            lowest.as_f64().is_some_and(|bottom| bottom <= 720.0),
+            "{topic} reaches down to {lowest}"
+        );
     }
     page.assert_clean()
 }
@@ -281,7 +294,9 @@ fn the_title_has_the_focus_after_the_article(page: &mut Page) -> Result<()> {
 
 fn an_article_s_slider_is_announced(page: &mut Page) -> Result<()> {
     const STEP: &str = "[data-step='vnodes.2']";
-    let said = format!("[...document.querySelectorAll(`{STEP} [role=status]`)].map(it => it.textContent).join('')");
+    let said = format!(
+        "[...document.querySelectorAll(`{STEP} [role=status]`)].map(it => it.textContent).join('')"
+    );
     page.open("hash-ring.html")?;
     page.scroll_to(&format!("{STEP} .frame"))?;
     page.wait_for(&format!("{STEP} canvas[width]"))?;
@@ -295,7 +310,8 @@ fn an_article_s_slider_is_announced(page: &mut Page) -> Result<()> {
 }
 
 fn an_author_puts_a_chart_into_a_figure(page: &mut Page) -> Result<()> {
-    const HAS_MODULE: &str = "performance.getEntriesByType('resource').some(it => it.name.includes('question_chart'))";
+    const HAS_MODULE: &str =
+        "performance.getEntriesByType('resource').some(it => it.name.includes('question_chart'))";
     page.open(BALANCE_LINK)?;
     let curves = complete_curves(page)?;
     figure_editor::open(page, "Edit")?;

@@ -1,4 +1,5 @@
-//! The reader's own data in the quorum explainer: delays, and histories that the dialog checks for linearizability.
+//! The reader's own data in the quorum explainer: delays, and histories that the dialog checks for
+//! linearizability.
 
 use anyhow::{Result, ensure};
 use serde_json::json;
@@ -8,8 +9,8 @@ use crate::page::{Page, copied, equal};
 
 tests![
     a_history_is_checked_and_drawn,
-    // WebKitGTK asks for the system's theme only when it starts. So it cannot run the next test, which changes the
-    // theme while the page is open.
+    // WebKitGTK asks for the system's theme only when it starts. So it cannot run the next test,
+    // which changes the theme while the page is open.
     a_drawn_history_follows_the_theme on [Chromium, Firefox],
     a_long_search_can_be_cancelled,
     own_delays_and_a_bad_line,
@@ -29,7 +30,8 @@ fn paste(page: &Page, tab: u32, text: &str) -> Result<()> {
     paste_into_open_dialog(page, tab, text)
 }
 
-/// Puts a text into the dialog for the reader's own data, which must be open, and lets the page read the text.
+/// Puts a text into the dialog for the reader's own data, which must be open, and lets the page
+/// read the text.
 fn paste_into_open_dialog(page: &Page, tab: u32, text: &str) -> Result<()> {
     page.click(&format!("dialog .seg button:nth-child({tab})"))?;
     page.run(&format!("{AREA}.value = arguments[0]"), &[json!(text)])?;
@@ -37,13 +39,13 @@ fn paste_into_open_dialog(page: &Page, tab: u32, text: &str) -> Result<()> {
     page.wait_for("dialog .result :is(.found, .note)")
 }
 
-/// A JavaScript expression for the number of different colours in the drawn history. An empty picture has one.
+/// A JavaScript expression for the number of different colours in the drawn history. An empty
+/// picture has one.
 fn colours() -> String {
     format!(
-        "(context => {{ const {{ width, height }} = context.canvas; const all = new Set(); \
-         const d = context.getImageData(0, 0, width, height).data; \
-         for (let i = 0; i < d.length; i += 4) all.add(d[i] << 16 | d[i + 1] << 8 | d[i + 2]); return all.size; \
-         }})({})",
+        "(context => {{ const {{ width, height }} = context.canvas; const all = new Set(); const \
+         d = context.getImageData(0, 0, width, height).data; for (let i = 0; i < d.length; i += \
+         4) all.add(d[i] << 16 | d[i + 1] << 8 | d[i + 2]); return all.size; }})({})",
         copied("dialog .drawn canvas.live")
     )
 }
@@ -84,12 +86,13 @@ fn pressing_a_price_holds_it_up(page: &mut Page) -> Result<()> {
     page.assert_clean()
 }
 
-/// A history that is not linearizable: a read finds the new value, and a later read finds the old one.
+/// A history that is not linearizable: a read finds the new value, and a later read finds the old
+/// one.
 const STALE: &str = "{:process 0, :type :invoke, :f :write, :value 1}\n{:process 0, :type :ok, :f :write, :value 1}\n\
-                 {:process 0, :type :invoke, :f :write, :value 2}\n\
-                 {:process 1, :type :invoke, :f :read, :value nil}\n{:process 1, :type :ok, :f :read, :value 2}\n\
-                 {:process 2, :type :invoke, :f :read, :value nil}\n{:process 2, :type :ok, :f :read, :value 1}\n\
-                 {:process 0, :type :ok, :f :write, :value 2}\n";
+                     {:process 0, :type :invoke, :f :write, :value 2}\n\
+                     {:process 1, :type :invoke, :f :read, :value nil}\n{:process 1, :type :ok, :f :read, :value 2}\n\
+                     {:process 2, :type :invoke, :f :read, :value nil}\n{:process 2, :type :ok, :f :read, :value 1}\n\
+                     {:process 0, :type :ok, :f :write, :value 2}\n";
 
 fn a_history_is_checked_and_drawn(page: &mut Page) -> Result<()> {
     page.open("#/quorum?v=1&w=1")?;
@@ -99,20 +102,34 @@ fn a_history_is_checked_and_drawn(page: &mut Page) -> Result<()> {
     let before = page.eval("location.hash")?;
     paste(page, 3, STALE)?;
     page.wait_text("dialog .result", "4 operations by 3 clients on 1 key")?;
-    page.wait_text("dialog .finding", "The read → 1 (operation 3, client 2) found the old value 1")?;
+    page.wait_text(
+        "dialog .finding",
+        "The read → 1 (operation 3, client 2) found the old value 1",
+    )?;
     page.wait_until(&format!("{} > 8", colours()))?;
-    let words = page.text("dialog .finding > span")?.split_whitespace().collect::<Vec<_>>().join(" ");
-    equal("the picture's words", page.attribute("dialog .drawn .live", "aria-label")?, Some(words))?;
+    let words =
+        page.text("dialog .finding > span")?.split_whitespace().collect::<Vec<_>>().join(" ");
+    equal(
+        "the picture's words",
+        page.attribute("dialog .drawn .live", "aria-label")?,
+        Some(words),
+    )?;
     equal("a button to show it", page.count("dialog .to-simulator")?, 0)?;
     // In the picture of the history, the tooltip of a bar names the bar's operation.
     page.run("document.querySelector('dialog .drawn').scrollIntoView({block: 'center'})", &[])?;
     let area = page.eval(
-        "(r => [r.left + r.width * 0.25, r.top + 72])(document.querySelector('dialog .drawn .live').getBoundingClientRect())",
+        "(r => [r.left + r.width * 0.25, r.top + 72])(document.querySelector('dialog .drawn \
+         .live').getBoundingClientRect())",
     )?;
     for step in 0..12 {
-        let (x, y) = (area[0].as_f64().unwrap_or(0.0) - 90.0 + f64::from(step) * 20.0, area[1].as_f64().unwrap_or(0.0));
+        let (x, y) = (
+            area[0].as_f64().unwrap_or(0.0) - 90.0 + f64::from(step) * 20.0,
+            area[1].as_f64().unwrap_or(0.0),
+        );
         page.move_to(x, y)?;
-        if page.attribute("dialog .drawn .live", "title")?.is_some_and(|title| title.contains("write = 1 (operation 0"))
+        if page
+            .attribute("dialog .drawn .live", "title")?
+            .is_some_and(|title| title.contains("write = 1 (operation 0"))
         {
             break;
         }
@@ -120,9 +137,12 @@ fn a_history_is_checked_and_drawn(page: &mut Page) -> Result<()> {
     }
     for width in [320, 360, 768] {
         page.size(width, 740)?;
-        page.wait_until("document.querySelector('dialog .drawn').getBoundingClientRect().right <= innerWidth")?;
         page.wait_until(
-            "document.querySelector('dialog').scrollWidth <= document.querySelector('dialog').clientWidth",
+            "document.querySelector('dialog .drawn').getBoundingClientRect().right <= innerWidth",
+        )?;
+        page.wait_until(
+            "document.querySelector('dialog').scrollWidth <= \
+             document.querySelector('dialog').clientWidth",
         )?;
     }
     // If the last read finds the new value, too, the history is linearizable.
@@ -148,12 +168,13 @@ fn a_drawn_history_follows_the_theme(page: &mut Page) -> Result<()> {
     page.assert_clean()
 }
 
-/// Checking this history takes a minute. Each key has concurrent compare-and-sets on two disjoint groups of values.
-/// `tests/own.rs` explains why that is slow.
+/// Checking this history takes a minute. Each key has concurrent compare-and-sets on two disjoint
+/// groups of values. `tests/own.rs` explains why that is slow.
 fn a_long_search_can_be_cancelled(page: &mut Page) -> Result<()> {
     page.open("#/quorum?w=1")?;
     page.wait_for(".stage canvas[width]")?;
-    let mut pairs: Vec<(u32, u32)> = (0..7).flat_map(|a| (0..7).map(move |b| (a, b))).filter(|(a, b)| a != b).collect();
+    let mut pairs: Vec<(u32, u32)> =
+        (0..7).flat_map(|a| (0..7).map(move |b| (a, b))).filter(|(a, b)| a != b).collect();
     pairs.extend([(10, 11), (11, 12), (12, 10)]);
     let name = |value: u32| if value == 0 { "null".to_string() } else { value.to_string() };
     let mut text = String::new();
@@ -171,12 +192,17 @@ fn a_long_search_can_be_cancelled(page: &mut Page) -> Result<()> {
     page.wait_until("document.querySelector('dialog .result progress')?.value > 0")?;
     // The page still responds during the search.
     let begun = std::time::Instant::now();
-    page.wait_until("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(() => done(true))))")?;
+    page.wait_until(
+        "new Promise(done => requestAnimationFrame(() => requestAnimationFrame(() => done(true))))",
+    )?;
     ensure!(begun.elapsed().as_millis() < 1_000, "two frames took {:?}", begun.elapsed());
     page.click("dialog .under-way button")?;
     page.wait_gone("dialog .result progress")?;
     equal("an answer", page.count("dialog .finding")?, 0)?;
-    ensure!(page.eval(&format!("{AREA}.value.length"))?.as_u64() > Some(1_000), "the paste is gone");
+    ensure!(
+        page.eval(&format!("{AREA}.value.length"))?.as_u64() > Some(1_000),
+        "the paste is gone"
+    );
     page.assert_clean()
 }
 
@@ -188,7 +214,9 @@ fn own_delays_and_a_bad_line(page: &mut Page) -> Result<()> {
     page.wait_text("dialog .result", "is not a delay: write milliseconds, such as 12.5")?;
     page.click("dialog .result .primary")?;
     page.wait_gone("dialog[open]")?;
-    page.wait_until("location.hash.includes('delay=own') && location.hash.includes('own=1.5,2,12.25')")?;
+    page.wait_until(
+        "location.hash.includes('delay=own') && location.hash.includes('own=1.5,2,12.25')",
+    )?;
     page.wait_caption("your 3 samples")?;
     page.reload()?;
     page.wait_caption("your 3 samples")?;
@@ -203,8 +231,7 @@ fn a_fit_travels_in_the_link(page: &mut Page) -> Result<()> {
     page.menu("Your data")?;
     page.wait_for("dialog[open] textarea")?;
     page.click("dialog .seg button:nth-child(2)")?;
-    let fill =
-        "value = Array.from({length: 4000}, (_, i) => (1 - 6 * Math.log((i + .5) / 4000)).toFixed(3)).join('\\n')";
+    let fill = "value = Array.from({length: 4000}, (_, i) => (1 - 6 * Math.log((i + .5) / 4000)).toFixed(3)).join('\\n')";
     page.run(&format!("{AREA}.{fill}"), &[])?;
     page.click("dialog .row .primary")?;
     page.wait_text("dialog .result", "4,000 delays; median 5.1")?;
@@ -214,7 +241,8 @@ fn a_fit_travels_in_the_link(page: &mut Page) -> Result<()> {
     page.wait_caption("your fit")?;
     page.reload()?;
     page.wait_caption("your fit")?;
-    // This link asks for the reader's own delays, but does not contain any. So the run says that there are none.
+    // This link asks for the reader's own delays, but does not contain any. So the run says that
+    // there are none.
     page.open("#/quorum?delay=own")?;
     page.wait_caption("There are no delays of yours here.")?;
     page.assert_clean()

@@ -5,16 +5,26 @@ use serde_json::json;
 
 use crate::page::{Page, equal};
 
-crate::tests::tests![a_course_is_revised_and_leads_to_what_is_due, progress_of_format_1_is_kept_until_it_is_erased];
+crate::tests::tests![
+    a_course_is_revised_and_leads_to_what_is_due,
+    progress_of_format_1_is_kept_until_it_is_erased
+];
 
 fn store_progress(page: &Page, format: u32, text: &str) -> Result<()> {
     page.open("#/courses")?;
-    page.run("localStorage['moving-parts.progress.' + arguments[0]] = arguments[1]", &[json!(format), json!(text)])
-        .map(drop)
+    page.run(
+        "localStorage['moving-parts.progress.' + arguments[0]] = arguments[1]",
+        &[json!(format), json!(text)],
+    )
+    .map(drop)
 }
 
 fn a_course_is_revised_and_leads_to_what_is_due(page: &mut Page) -> Result<()> {
-    store_progress(page, 2, &include_str!("../../../samples/progress-format-2.txt").replace("right", "wrong"))?;
+    store_progress(
+        page,
+        2,
+        &include_str!("../../../samples/progress-format-2.txt").replace("right", "wrong"),
+    )?;
     page.click(".switch a[href*=revise]")?;
     page.wait_text(".revise h1", "A first hour")?;
     equal("things that are due", page.count(".revise-group li [data-firmness=due]")?, 1)?;

@@ -24,14 +24,15 @@ crate::tests::tests![
     fits_a_phone,
     reduced_motion_goes_step_by_step,
     begins_in_the_reader_s_theme,
-    // WebKitGTK asks for the system's theme only when it starts. So it cannot run the next test, which changes the
-    // theme while the page is open.
+    // WebKitGTK asks for the system's theme only when it starts. So it cannot run the next test,
+    // which changes the theme while the page is open.
     follows_the_reader_s_theme on [Chromium, Firefox],
     a_panic_has_a_message_and_a_report,
     a_trap_has_a_message_and_a_report,
 ];
 
-/// 1,000 keys on five servers, paused. A link that only names the explainer opens its first question.
+/// 1,000 keys on five servers, paused. A link that only names the explainer opens its first
+/// question.
 const DEFAULT_RUN: &str = "#/hash-ring?t=0";
 
 fn paints(page: &Page) -> Result<u64> {
@@ -55,8 +56,8 @@ fn nothing_is_painted_while_nothing_moves(page: &mut Page) -> Result<()> {
     );
     page.charts()?;
     page.wait_until("document.querySelectorAll('.charts canvas').length >= 4")?;
-    // The page needs some time to compute the numbers of one chart. After that, nothing may be painted while the run is
-    // paused.
+    // The page needs some time to compute the numbers of one chart. After that, nothing may be
+    // painted while the run is paused.
     page.wait_until("!document.querySelector('.charts').textContent.includes('measured')")?;
     let before = paints(page)?;
     ensure!(before > 0, "nothing was painted, or paintings are not counted");
@@ -152,14 +153,17 @@ fn follows_one_server(page: &mut Page) -> Result<()> {
         for column in 0..30 {
             let at = (x + w * f64::from(column) / 30.0, y + h * f64::from(row) / 40.0);
             page.move_to(at.0, at.1)?;
-            let tip = page.eval("(t => t.hidden ? '' : t.textContent)(document.querySelector('.tip'))")?;
+            let tip =
+                page.eval("(t => t.hidden ? '' : t.textContent)(document.querySelector('.tip'))")?;
             if tip.as_str().is_some_and(|tip| tip.starts_with("cache-4:")) {
                 found = Some(at);
                 break 'search;
             }
         }
     }
-    let Some((x, y)) = found else { anyhow::bail!("no point of the picture has a tooltip for cache-4") };
+    let Some((x, y)) = found else {
+        anyhow::bail!("no point of the picture has a tooltip for cache-4")
+    };
     page.click_at(x, y)?;
     page.wait_until("document.querySelector('.follow select').value === 'server-4'")?;
     page.wait_text(".actions", "cache-4 crashes")?;
@@ -176,7 +180,10 @@ fn a_server_is_dragged_along_the_ring_and_off_it(page: &mut Page) -> Result<()> 
     let view = View { parts: player.first_parts(), ..View::sized(w as f32, h as f32) };
     let scene = player.scene(&view);
     let place = |name: &str| -> Result<(f64, f64)> {
-        let (shape, _) = scene.hits().find(|(_, hit)| hit.label.starts_with(name)).context("not in the picture")?;
+        let (shape, _) = scene
+            .hits()
+            .find(|(_, hit)| hit.label.starts_with(name))
+            .context("not in the picture")?;
         let (left, top, right, bottom) = shape.bounds();
         Ok((x + f64::from(left.midpoint(right)), y + f64::from(top.midpoint(bottom))))
     };
@@ -188,8 +195,8 @@ fn a_server_is_dragged_along_the_ring_and_off_it(page: &mut Page) -> Result<()> 
     page.assert_clean()
 }
 
-/// The list of subjects to follow has no duplicates, even after seeking back and forth, when moving keys appear and
-/// disappear.
+/// The list of subjects to follow has no duplicates, even after seeking back and forth, when moving
+/// keys appear and disappear.
 fn each_thing_to_follow_is_listed_once(page: &mut Page) -> Result<()> {
     let link = "#/hash-ring?keys=20&do=2s:add&t=6";
     page.open(link)?;
@@ -201,8 +208,11 @@ fn each_thing_to_follow_is_listed_once(page: &mut Page) -> Result<()> {
     let entry = moving_parts::explainers::find("hash-ring").context("no hash ring")?;
     let (mut player, _) = (entry.open)(&moving_parts::link::parse(link).0);
     player.seek(0);
-    let wanted: Vec<String> = player.followable().into_iter().map(|subject| subject.word()).collect();
-    let listed = page.eval("[...document.querySelectorAll('.follow select option')].map(it => it.value).slice(1)")?;
+    let wanted: Vec<String> =
+        player.followable().into_iter().map(|subject| subject.word()).collect();
+    let listed = page.eval(
+        "[...document.querySelectorAll('.follow select option')].map(it => it.value).slice(1)",
+    )?;
     equal("things to follow", listed, json!(wanted))?;
     page.assert_clean()
 }
@@ -293,8 +303,8 @@ fn a_real_cluster(page: &mut Page) -> Result<()> {
     page.assert_clean()
 }
 
-/// The page updates its URL after a short delay. If the reader follows a link during the delay, the pending update must
-/// not overwrite the new URL.
+/// The page updates its URL after a short delay. If the reader follows a link during the delay, the
+/// pending update must not overwrite the new URL.
 fn a_followed_link_is_not_overwritten(page: &mut Page) -> Result<()> {
     page.open("#/hash-ring?lesson=join-leave.1")?;
     page.wait_step(1)?;
@@ -310,7 +320,10 @@ fn a_followed_link_is_not_overwritten(page: &mut Page) -> Result<()> {
 }
 
 fn bad_links_name_their_parts(page: &mut Page) -> Result<()> {
-    page.open("#/hash-ring?servers=9999&vnodes=dog&colour=red&t=never&do=1s:explode;2s:add;3s:crash(99)&lesson=no.1")?;
+    page.open(
+        "#/hash-ring?servers=9999&vnodes=dog&colour=red&t=never&do=1s:explode;2s:add;3s:crash(99)&\
+         lesson=no.1",
+    )?;
     page.wait_for(".note")?;
     let notes = page.text(".notes")?;
     for part in ["servers=9999", "vnodes=dog", "t=never", "more"] {
@@ -344,32 +357,45 @@ fn everything_by_keyboard(page: &mut Page) -> Result<()> {
     page.wait_gone("dialog[open]")?;
     page.key("]")?;
     page.wait_text(".speed", "2×")?;
-    // The Tab key reaches every visible control, and none traps the focus. The tab list is a single stop; arrow keys
-    // move within it.
+    // The Tab key reaches every visible control, and none traps the focus. The tab list is a single
+    // stop; arrow keys move within it.
     let all = page.eval(
-        "[...document.querySelectorAll('a[href], button:not(:disabled), input, select')].filter(it => it.checkVisibility() && it.tabIndex >= 0).length",
+        "[...document.querySelectorAll('a[href], button:not(:disabled), input, \
+         select')].filter(it => it.checkVisibility() && it.tabIndex >= 0).length",
     )?;
     let mut seen = std::collections::BTreeSet::new();
     for _ in 0..all.as_u64().unwrap_or(0) + 5 {
         page.key("Tab")?;
-        let place = "[...document.querySelectorAll('a[href], button, input, select')].indexOf(document.activeElement)";
+        let place = "[...document.querySelectorAll('a[href], button, input, \
+                     select')].indexOf(document.activeElement)";
         seen.insert(page.eval(place)?.as_i64().unwrap_or(-1));
     }
     seen.remove(&-1);
-    ensure!(seen.len() as u64 >= all.as_u64().unwrap_or(0) - 1, "Tab reached {} of {all}", seen.len());
+    ensure!(
+        seen.len() as u64 >= all.as_u64().unwrap_or(0) - 1,
+        "Tab reached {} of {all}",
+        seen.len()
+    );
     page.assert_clean()
 }
 
 fn fits_a_phone(page: &mut Page) -> Result<()> {
     for width in [320, 360, 768] {
         page.size(width, 740)?;
-        for fragment in ["#/", "#/hash-ring?do=1s:add&t=2", "#/hash-ring?lesson=mod-n.2", "#/hash-ring?compare=1&t=1"] {
+        for fragment in [
+            "#/",
+            "#/hash-ring?do=1s:add&t=2",
+            "#/hash-ring?lesson=mod-n.2",
+            "#/hash-ring?compare=1&t=1",
+        ] {
             page.open(fragment)?;
             page.wait_for("h1")?;
             page.wait_until("document.documentElement.scrollWidth <= innerWidth")?;
         }
         page.key("?")?;
-        page.wait_until("document.querySelector('dialog').getBoundingClientRect().right <= innerWidth")?;
+        page.wait_until(
+            "document.querySelector('dialog').getBoundingClientRect().right <= innerWidth",
+        )?;
         page.key("Escape")?;
     }
     page.assert_clean()
@@ -397,7 +423,11 @@ fn begins_in_the_reader_s_theme(page: &mut Page) -> Result<()> {
         page.open(link)?;
         page.wait_for(".stage canvas[width]")?;
         page.wait_for(picture)?;
-        equal("paper", page.eval("getComputedStyle(document.body).backgroundColor")?, json!("rgb(19, 21, 25)"))?;
+        equal(
+            "paper",
+            page.eval("getComputedStyle(document.body).backgroundColor")?,
+            json!("rgb(19, 21, 25)"),
+        )?;
         page.wait_until(&format!("{} === '26,29,34'", corner(picture)))?;
     }
     page.assert_clean()
@@ -421,21 +451,33 @@ fn follows_the_reader_s_theme(page: &mut Page) -> Result<()> {
 fn a_panic_has_a_message_and_a_report(page: &mut Page) -> Result<()> {
     page.open("#/hash-ring?do=2s:add&t=3")?;
     page.wait_for(".stage canvas[width]")?;
-    page.run("document.querySelector('meta[name=repository]').content = 'https://example.org/parts'", &[])?;
+    page.run(
+        "document.querySelector('meta[name=repository]').content = 'https://example.org/parts'",
+        &[],
+    )?;
     page.run("setTimeout(window.movingParts.panic)", &[])?;
     page.wait_for(".crash")?;
-    equal("where reports go", page.attribute(".crash a", "href")?, Some("https://example.org/parts/issues".into()))?;
+    equal(
+        "where reports go",
+        page.attribute(".crash a", "href")?,
+        Some("https://example.org/parts/issues".into()),
+    )?;
     page.wait_text(".crash", "Something in this page broke")?;
     let report = page.eval("document.querySelector('.crash textarea').value")?;
     let report = report.as_str().unwrap_or_default();
-    ensure!(report.contains("started from the console") && report.contains("do=2s:add"), "{report}");
+    ensure!(
+        report.contains("started from the console") && report.contains("do=2s:add"),
+        "{report}"
+    );
     page.click(".crash .primary")?;
     page.wait_caption("cache-6 joins.")
 }
 
 fn a_trap_has_a_message_and_a_report(page: &mut Page) -> Result<()> {
     // A module whose start function is the instruction `unreachable`.
-    let module = json!(b"\0asm\x01\0\0\0\x01\x04\x01\x60\0\0\x03\x02\x01\0\x08\x01\0\x0a\x05\x01\x03\0\0\x0b");
+    let module = json!(
+        b"\0asm\x01\0\0\0\x01\x04\x01\x60\0\0\x03\x02\x01\0\x08\x01\0\x0a\x05\x01\x03\0\0\x0b"
+    );
     page.before_load(&format!(
         "const trap = () => new WebAssembly.Instance(new WebAssembly.Module(new Uint8Array({module})));
         window.traps = {{ inTimer: () => setTimeout(trap), inPromise: () => setTimeout(async () => trap()) }};"
@@ -444,8 +486,14 @@ fn a_trap_has_a_message_and_a_report(page: &mut Page) -> Result<()> {
         page.open("#/hash-ring?t=3")?;
         page.wait_for(".stage canvas[width]")?;
         page.run(&format!("window.traps.{way}()"), &[])?;
-        page.wait_until("/RuntimeError: unreachable/i.test(document.querySelector('.crash textarea')?.value)")?;
-        equal("the report's left edge", page.rect(".crash textarea")?[0], page.rect(".crash h1")?[0])?;
+        page.wait_until(
+            "/RuntimeError: unreachable/i.test(document.querySelector('.crash textarea')?.value)",
+        )?;
+        equal(
+            "the report's left edge",
+            page.rect(".crash textarea")?[0],
+            page.rect(".crash h1")?[0],
+        )?;
     }
     Ok(())
 }

@@ -53,8 +53,12 @@ fn a_saved_figure_plays_from_a_disk(page: &mut Page) -> Result<()> {
 }
 
 fn a_saved_lesson_fits_into_a_page(page: &mut Page) -> Result<()> {
-    // The site's service worker would go on with requests of its own, and its cache could hide the lesson's.
-    page.before_load("if (navigator.serviceWorker) navigator.serviceWorker.register = () => new Promise(() => {});");
+    // The site's service worker would go on with requests of its own, and its cache could hide the
+    // lesson's.
+    page.before_load(
+        "if (navigator.serviceWorker) navigator.serviceWorker.register = () => new Promise(() => \
+         {});",
+    );
     let (name, content, code) = save(page, "#/quorum?lesson=majority.1", "Whole lesson")?;
     let style = "<style>[data-scheme=slate] { background: #15171c; color: #eee }</style>";
     let host = Host::new(page, &html(style, &code))?;
@@ -66,7 +70,8 @@ fn a_saved_lesson_fits_into_a_page(page: &mut Page) -> Result<()> {
     let theme = format!("{inside}.documentElement.dataset.theme");
     page.wait_until(&format!("{inside}.querySelector('.lesson h1')"))?;
     page.wait_until(&format!(
-        "{inside}.querySelector('main').offsetHeight === document.querySelector('iframe').offsetHeight"
+        "{inside}.querySelector('main').offsetHeight === \
+         document.querySelector('iframe').offsetHeight"
     ))?;
     equal("the first theme", page.eval(&theme)?, json!("light"))?;
     page.run("document.body.dataset.scheme = 'slate'", &[])?;
@@ -79,7 +84,8 @@ fn a_saved_lesson_fits_into_a_page(page: &mut Page) -> Result<()> {
 }
 
 fn a_saved_figure_has_its_caption_and_controls(page: &mut Page) -> Result<()> {
-    let (name, content, _) = save(page, "#/hash-ring?figure.caption=Monday&figure.control=vnodes=1..64&t=1", "Figure")?;
+    let (name, content, _) =
+        save(page, "#/hash-ring?figure.caption=Monday&figure.control=vnodes=1..64&t=1", "Figure")?;
     let file = setup::shared_with_browser(&name)?;
     fs::write(&file, content)?;
     page.goto(&setup::file_url(&file)?)?;

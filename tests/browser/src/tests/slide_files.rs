@@ -50,11 +50,12 @@ fn the_pdf_has_a_wide_page_for_each_slide_and_two_for_a_question(page: &mut Page
     page.press(".slide-downloads", "PDF")?;
     page.wait_text(".slide-downloads [role=status]", "3 pages")?;
     equal("the file’s name", page.eval("window.printedAs")?, json!("Two slides"))?;
-    let has_tick =
-        "[...document.querySelectorAll('.printed-slide')].map(it => it.textContent.includes('✓\u{2002}fewer'))";
+    let has_tick = "[...document.querySelectorAll('.printed-slide')].map(it => \
+                    it.textContent.includes('✓\u{2002}fewer'))";
     equal("the answer", page.eval(has_tick)?, json!([false, false, true]))?;
     let printed = page.devtools("Page.printToPDF", json!({ "preferCSSPageSize": true }))?;
-    let pdf = base64::engine::general_purpose::STANDARD.decode(printed["data"].as_str().context("no PDF")?)?;
+    let pdf = base64::engine::general_purpose::STANDARD
+        .decode(printed["data"].as_str().context("no PDF")?)?;
     let pdf = String::from_utf8_lossy(&pdf);
     equal("pages", pdf.matches("/MediaBox").count(), 3)?;
     equal("pages of 16:9", pdf.matches("/MediaBox [0 0 960 540]").count(), 3)?;
@@ -67,7 +68,11 @@ fn a_cancelled_powerpoint_file_is_not_saved_and_the_next_one_is(page: &mut Page)
     open(page)?;
     page.wait_for(".slide-downloads")?;
     // One script presses both buttons, so that the export cannot end between them.
-    page.run("[...document.querySelectorAll('.slide-downloads button')].slice(1).forEach(it => it.click())", &[])?;
+    page.run(
+        "[...document.querySelectorAll('.slide-downloads button')].slice(1).forEach(it => \
+         it.click())",
+        &[],
+    )?;
     page.wait_text(".slide-downloads [role=status]", "Cancelled")?;
     page.press(".slide-downloads", "PowerPoint")?;
     page.wait_text(".slide-downloads [role=status]", "Saved as Two-slides.pptx")?;

@@ -11,7 +11,8 @@ use crate::page::Page;
 use crate::tests::Test;
 
 /// Nothing needs scrolling, the picture is not shrunk, and the words can be read from the last row.
-const FITS: &str = "[...document.querySelectorAll('.slide, .slide-text, .slide-foot, .picture-place')].every(it =>
+const FITS: &str =
+    "[...document.querySelectorAll('.slide, .slide-text, .slide-foot, .picture-place')].every(it =>
         it.scrollHeight <= it.clientHeight + 1 && it.scrollWidth <= it.clientWidth + 1
             && it.getBoundingClientRect().bottom <= innerHeight)
     && [...document.querySelectorAll('.slide :is(h1, .prompt, .options li, .prose)')].every(it =>
@@ -33,7 +34,12 @@ fn all_slides_fit(page: &mut Page, slug: &str) -> Result<()> {
     let entry = find(slug).context("an explainer")?;
     let lessons = Outline::of((entry.lessons)()).main;
     let first = lessons.first().context("a lesson")?;
-    page.goto(&format!("{}?present#/{slug}?lesson={}.{}", page.url(), first.slug, first.first_step() + 1))?;
+    page.goto(&format!(
+        "{}?present#/{slug}?lesson={}.{}",
+        page.url(),
+        first.slug,
+        first.first_step() + 1
+    ))?;
     page.wait_for(".slide")?;
     for lesson in lessons {
         for part in deck(lesson) {
@@ -55,7 +61,10 @@ fn go_on_to(page: &Page, wanted: &str) -> Result<()> {
         if title == wanted {
             return Ok(());
         }
-        ensure!(presses < MOST_PRESSES, "the remote is at “{title}”, and has not reached “{wanted}”");
+        ensure!(
+            presses < MOST_PRESSES,
+            "the remote is at “{title}”, and has not reached “{wanted}”"
+        );
         page.key("PageDown")?;
         presses += 1;
     }

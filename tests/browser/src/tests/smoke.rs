@@ -5,16 +5,23 @@ use serde_json::json;
 
 use crate::page::{Page, equal};
 
-crate::tests::tests![loads, loads_under_a_sub_path, survives_any_fragment, the_security_policy_holds];
+crate::tests::tests![
+    loads,
+    loads_under_a_sub_path,
+    survives_any_fragment,
+    the_security_policy_holds
+];
 
 fn loads(page: &mut Page) -> Result<()> {
     page.open("")?;
     page.wait_for("body *")?;
     equal("title", page.title()?, moving_parts::front::page::TITLE.into())?;
     equal("elements with the message that the page is loading", page.count("#loading")?, 0)?;
-    // Waits for the browser's warnings about preloaded files that the page does not use. Such downloads are wasted.
+    // Waits for the browser's warnings about preloaded files that the page does not use. Such
+    // downloads are wasted.
     std::thread::sleep(std::time::Duration::from_secs(4));
-    let preloads: Vec<String> = page.warnings()?.into_iter().filter(|warning| warning.contains("preload")).collect();
+    let preloads: Vec<String> =
+        page.warnings()?.into_iter().filter(|warning| warning.contains("preload")).collect();
     equal("warnings about preloads", preloads, vec![])?;
     page.assert_clean()
 }
@@ -27,20 +34,27 @@ fn loads_under_a_sub_path(page: &mut Page) -> Result<()> {
 }
 
 fn survives_any_fragment(page: &mut Page) -> Result<()> {
-    for fragment in ["#", "#/", "#/no-such-thing", "#/%ff%", "#/hash-ring?nodes=-1&t=never&do=;;", "#?=&&="] {
+    for fragment in
+        ["#", "#/", "#/no-such-thing", "#/%ff%", "#/hash-ring?nodes=-1&t=never&do=;;", "#?=&&="]
+    {
         page.open(fragment)?;
         ensure!(!page.text("body")?.is_empty(), "{fragment} leaves the page blank");
     }
     page.assert_clean()
 }
 
-/// The page's security policy refuses injected scripts and requests to other origins, and the harness records each
-/// refusal as an error.
+/// The page's security policy refuses injected scripts and requests to other origins, and the
+/// harness records each refusal as an error.
 fn the_security_policy_holds(page: &mut Page) -> Result<()> {
     page.open("")?;
-    page.run("document.body.insertAdjacentHTML('beforeend', '<img src=x onerror=\"window.injected = 1\">')", &[])?;
+    page.run(
+        "document.body.insertAdjacentHTML('beforeend', '<img src=x onerror=\"window.injected = \
+         1\">')",
+        &[],
+    )?;
     page.wait_until("true")?;
-    let elsewhere = page.eval("fetch('http://127.0.0.1:9/').then(() => 'sent', () => 'refused')")?;
+    let elsewhere =
+        page.eval("fetch('http://127.0.0.1:9/').then(() => 'sent', () => 'refused')")?;
     equal("another origin", elsewhere, json!("refused"))?;
     equal("injected script", page.eval("window.injected === undefined")?, json!(true))?;
     let errors = page.errors()?;

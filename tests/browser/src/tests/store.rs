@@ -1,5 +1,5 @@
-//! The quorum explainer in the page: operations, network partitions by a drawn line, the diagram, lessons, long
-//! computations.
+//! The quorum explainer in the page: operations, network partitions by a drawn line, the diagram,
+//! lessons, long computations.
 
 use anyhow::{Result, ensure};
 use base64::Engine;
@@ -34,7 +34,9 @@ fn a_write_and_a_read_have_captions_and_a_link(page: &mut Page) -> Result<()> {
     page.key("r")?;
     page.wait_caption("gets $8")?;
     // The run plays until both operations have ended, and then pauses.
-    page.wait_until("document.querySelector('.actions .play').getAttribute('aria-label') === 'Play'")?;
+    page.wait_until(
+        "document.querySelector('.actions .play').getAttribute('aria-label') === 'Play'",
+    )?;
     page.wait_until("/do=0s:write\\(1,x\\);.*t=0\\.0[4-9]/.test(location.hash)")?;
     ensure!(page.text(".transport .t")?.contains("ms"), "the clock does not count milliseconds");
     let figures = page.text(".figures")?;
@@ -58,8 +60,8 @@ fn a_line_cuts_the_network(page: &mut Page) -> Result<()> {
     page.wait_until("location.hash.includes('cut(1)')")?;
     page.key("h")?;
     page.wait_caption("The network has healed.")?;
-    // Without a pointer, the reader can cut the network by typing the nodes of one side into a field. A drawn line that
-    // separates no nodes gets a message.
+    // Without a pointer, the reader can cut the network by typing the nodes of one side into a
+    // field. A drawn line that separates no nodes gets a message.
     page.more_actions()?;
     page.type_into(".give input", "AB")?;
     page.click(".give button")?;
@@ -72,7 +74,8 @@ fn a_line_cuts_the_network(page: &mut Page) -> Result<()> {
 }
 
 fn pixels(page: &Page, picture: &str) -> Result<String> {
-    let data = page.eval(&format!("document.querySelector('{picture} canvas.live').toDataURL()"))?;
+    let data =
+        page.eval(&format!("document.querySelector('{picture} canvas.live').toDataURL()"))?;
     Ok(data.as_str().unwrap_or_default().to_string())
 }
 
@@ -104,25 +107,29 @@ impl Picture {
         Ok(Picture { width, pixels: bytes.chunks_exact(3).map(|c| [c[0], c[1], c[2]]).collect() })
     }
 
-    /// Counts the pixels that differ by more than 4 out of 255 in any channel. Small differences are tolerated, because
-    /// browsers do not promise the same antialiasing on every canvas.
+    /// Counts the pixels that differ by more than 4 out of 255 in any channel. Small differences
+    /// are tolerated, because browsers do not promise the same antialiasing on every canvas.
     ///
-    /// Fails if adjacent pixels differ by more than antialiasing explains, which means that a shape is missing or was
-    /// not erased. An isolated pixel is tolerated, because it can occur where two edges cross.
+    /// Fails if adjacent pixels differ by more than antialiasing explains, which means that a shape
+    /// is missing or was not erased. An isolated pixel is tolerated, because it can occur where two
+    /// edges cross.
     fn different_pixels(&self, other: &Picture) -> Result<usize> {
         ensure!(
             self.width == other.width && self.pixels.len() == other.pixels.len(),
             "the pictures have different sizes"
         );
-        let differs =
-            |i: &usize| (0..3).any(|channel| self.pixels[*i][channel].abs_diff(other.pixels[*i][channel]) > 4);
+        let differs = |i: &usize| {
+            (0..3).any(|channel| self.pixels[*i][channel].abs_diff(other.pixels[*i][channel]) > 4)
+        };
         let differ: Vec<usize> = (0..self.pixels.len()).filter(differs).collect();
-        let wrong: Vec<usize> = differ.iter().copied().filter(|i| !self.may_be(*i, other.pixels[*i])).collect();
+        let wrong: Vec<usize> =
+            differ.iter().copied().filter(|i| !self.may_be(*i, other.pixels[*i])).collect();
         let place = |i: usize| (i % self.width, i / self.width);
         for &i in &wrong {
             let (x, y) = place(i);
-            let beside =
-                |other: &usize| *other != i && place(*other).0.abs_diff(x) <= 1 && place(*other).1.abs_diff(y) <= 1;
+            let beside = |other: &usize| {
+                *other != i && place(*other).0.abs_diff(x) <= 1 && place(*other).1.abs_diff(y) <= 1
+            };
             ensure!(
                 !wrong.iter().any(beside),
                 "the pixel {x}, {y} is {:?}, not {:?}, and so are others beside it",
@@ -133,12 +140,14 @@ impl Picture {
         Ok(differ.len())
     }
 
-    /// Whether `colour` lies between the colours of the pixels around the pixel `i`. If so, the pictures differ only in
-    /// antialiasing.
+    /// Whether `colour` lies between the colours of the pixels around the pixel `i`. If so, the
+    /// pictures differ only in antialiasing.
     fn may_be(&self, i: usize, colour: [u8; 3]) -> bool {
         let around: Vec<[u8; 3]> = [-1, 0, 1]
             .iter()
-            .flat_map(|row| [-1, 0, 1].map(|column| i as isize + row * self.width as isize + column))
+            .flat_map(|row| {
+                [-1, 0, 1].map(|column| i as isize + row * self.width as isize + column)
+            })
             .filter_map(|i| self.pixels.get(usize::try_from(i).ok()?).copied())
             .collect();
         (0..3).all(|channel| {
@@ -166,26 +175,35 @@ fn pointing_highlights_in_both_pictures(page: &mut Page) -> Result<()> {
     page.assert_clean()
 }
 
-const STUDIED: &str =
-    "[...document.querySelectorAll('.charts p')].some(p => p.textContent.includes('1,000,000 trials'))";
+const STUDIED: &str = "[...document.querySelectorAll('.charts p')].some(p => \
+                       p.textContent.includes('1,000,000 trials'))";
 
 fn a_computation_in_a_worker_can_be_stopped(page: &mut Page) -> Result<()> {
-    page.before_load("const was = window.Worker; window.workers = 0; window.Worker = function (...a) { window.workers++; return new was(...a); }");
+    page.before_load(
+        "const was = window.Worker; window.workers = 0; window.Worker = function (...a) { \
+         window.workers++; return new was(...a); }",
+    );
     page.open("#/quorum?w=1&r=1&load=100&span=5000&n=5")?;
     page.wait_for(".stage canvas[width]")?;
     std::thread::sleep(std::time::Duration::from_secs(1));
     equal("workers while the charts are folded away", page.eval("window.workers")?, json!(0))?;
     page.charts()?;
-    page.wait_until("[...document.querySelectorAll('.charts button')].some(b => b.textContent === 'Stop measuring')")?;
+    page.wait_until(
+        "[...document.querySelectorAll('.charts button')].some(b => b.textContent === 'Stop \
+         measuring')",
+    )?;
     page.run(
-        "[...document.querySelectorAll('.charts button')].find(b => b.textContent === 'Stop measuring').click()",
+        "[...document.querySelectorAll('.charts button')].find(b => b.textContent === 'Stop \
+         measuring').click()",
         &[],
     )?;
     page.wait_until(
-        "[...document.querySelectorAll('.charts button')].some(b => b.textContent === 'Continue measuring')",
+        "[...document.querySelectorAll('.charts button')].some(b => b.textContent === 'Continue \
+         measuring')",
     )?;
     page.run(
-        "[...document.querySelectorAll('.charts button')].find(b => b.textContent === 'Continue measuring').click()",
+        "[...document.querySelectorAll('.charts button')].find(b => b.textContent === 'Continue \
+         measuring').click()",
         &[],
     )?;
     page.wait_until(STUDIED)?;
@@ -205,8 +223,8 @@ fn a_lesson_shows_what_overlap_does_not_give(page: &mut Page) -> Result<()> {
     page.open("#/quorum?lesson=linearizable.3")?;
     page.click(".answers button:nth-child(2)")?;
     page.wait_text(".verdict", "Not “$9")?;
-    // After the reader has pressed “Open in Explore” in the lesson, the list of checks shows the counterexample of the
-    // lesson's run.
+    // After the reader has pressed “Open in Explore” in the lesson, the list of checks shows the
+    // counterexample of the lesson's run.
     page.click(".try")?;
     page.numbers()?;
     let broken = page.eval("document.querySelector('.verified').textContent")?;
@@ -231,16 +249,25 @@ fn compared_with_one_answer(page: &mut Page) -> Result<()> {
 fn rare_settings_are_folded_away(page: &mut Page) -> Result<()> {
     page.open("#/quorum?sloppy=on&suspect=100&explore=quorums")?;
     page.wait_text(".settings summary", "All settings (2 changed)")?;
-    equal("shown", page.eval("document.getElementById('knob-sloppy').checkVisibility()")?, json!(false))?;
+    equal(
+        "shown",
+        page.eval("document.getElementById('knob-sloppy').checkVisibility()")?,
+        json!(false),
+    )?;
     page.all_settings()?;
-    equal("shown", page.eval("document.getElementById('knob-sloppy').checkVisibility()")?, json!(true))?;
+    equal(
+        "shown",
+        page.eval("document.getElementById('knob-sloppy').checkVisibility()")?,
+        json!(true),
+    )?;
     page.assert_clean()
 }
 
-/// Makes a rectangular clip exact: shapes are painted whole, and `restore` puts back the pixels outside the rectangle.
+/// Makes a rectangular clip exact: shapes are painted whole, and `restore` puts back the pixels
+/// outside the rectangle.
 ///
-/// Chromium cuts a curve at a clip before it antialiases the curve. So the shades of an outline would depend on the
-/// areas that were repainted, and thus on the timing of the frames.
+/// Chromium cuts a curve at a clip before it antialiases the curve. So the shades of an outline
+/// would depend on the areas that were repainted, and thus on the timing of the frames.
 const EXACT_CLIPS: &str = "
     const canvas2d = CanvasRenderingContext2D.prototype;
     const { clip, rect, restore } = canvas2d;
@@ -273,32 +300,43 @@ const EXACT_CLIPS: &str = "
 /// Keeps all painting in the page. On a busy machine, a worker would take over.
 const NO_WORKER_PAINTING: &str = "delete HTMLCanvasElement.prototype.transferControlToOffscreen;";
 
-/// During playback, only changed areas are repainted. The result must match a full repaint at the same run time.
+/// During playback, only changed areas are repainted. The result must match a full repaint at the
+/// same run time.
 fn partial_painting_gives_the_whole_picture(page: &mut Page) -> Result<()> {
     page.before_load(EXACT_CLIPS);
     page.before_load(NO_WORKER_PAINTING);
     let ring = "#/hash-ring?do=0.2s:lookup(apple);0.9s:add;1s:lookup(pear)&play=1";
-    let store = "#/quorum?nodes=7&n=5&do=1ms:write(1,x);6ms:read(2,x);9ms:crash(3)&follow=client-1&play=1";
+    let store =
+        "#/quorum?nodes=7&n=5&do=1ms:write(1,x);6ms:read(2,x);9ms:crash(3)&follow=client-1&play=1";
     for (fragment, pictures, long, least) in
         [(ring, &[STAGE][..], "1.6 s", "1.5"), (store, &[STAGE, DIAGRAM], "13", "0.0125")]
     {
-        // Leaves the page with the previous run, so that the test does not read the clock of that run.
+        // Leaves the page with the previous run, so that the test does not read the clock of that
+        // run.
         page.open("#/")?;
         page.wait_gone(".transport")?;
         page.open(fragment)?;
         let passed = "parseFloat(document.querySelector('.transport .t')?.textContent)";
         page.wait_until(&format!("{passed} >= parseFloat('{long}')"))?;
         page.click(".actions .play")?;
-        page.wait_until("document.querySelector('.actions .play').getAttribute('aria-label') === 'Play'")?;
-        // The page writes the pause time to its URL after a delay. Until then, the URL may contain an earlier time.
+        page.wait_until(
+            "document.querySelector('.actions .play').getAttribute('aria-label') === 'Play'",
+        )?;
+        // The page writes the pause time to its URL after a delay. Until then, the URL may contain
+        // an earlier time.
         let written = "parseFloat(/[&?]t=([\\d.]+)/.exec(location.hash)?.[1])";
         page.wait_until(&format!("{written} >= {least} && !/play/.test(location.hash)"))?;
         let moment = page.eval("location.hash")?;
-        let played = pictures.iter().map(|picture| Picture::of(page, picture)).collect::<Result<Vec<_>>>()?;
+        let played = pictures
+            .iter()
+            .map(|picture| Picture::of(page, picture))
+            .collect::<Result<Vec<_>>>()?;
         page.open(moment.as_str().unwrap_or_default())?;
         page.wait_for(".stage canvas[width]")?;
         for (picture, played) in pictures.iter().zip(&played) {
-            page.wait_until(&format!("document.querySelector('{picture} canvas.live').width > 300"))?;
+            page.wait_until(&format!(
+                "document.querySelector('{picture} canvas.live').width > 300"
+            ))?;
             let whole = Picture::of(page, picture)?;
             let least = whole.pixels.len() / 200;
             let different_pixels = whole.different_pixels(played)?;
@@ -331,9 +369,12 @@ fn slow_messages_are_painted_in_every_other_frame(page: &mut Page) -> Result<()>
     let after = count(page)?;
     let [paints, pixels, passed] = [0, 1, 2].map(|i| after[i] - before[i]);
     ensure!(paints > 3.0, "nothing moves");
-    // Each frame paints several small areas, about thirty times a second. The areas of one frame must not exceed 40% of
-    // the picture.
+    // Each frame paints several small areas, about thirty times a second. The areas of one frame
+    // must not exceed 40% of the picture.
     let share = pixels / (w * h) / (passed / 1_000.0);
-    ensure!(share < 34.0 * 0.4, "{paints} painted areas are as much as {share} whole pictures a second");
+    ensure!(
+        share < 34.0 * 0.4,
+        "{paints} painted areas are as much as {share} whole pictures a second"
+    );
     page.assert_clean()
 }

@@ -1,5 +1,5 @@
-//! Tests of what a screen reader says: descriptions of pictures, and announcements of events. Also checks that the page
-//! does nothing while its tab is in the background.
+//! Tests of what a screen reader says: descriptions of pictures, and announcements of events. Also
+//! checks that the page does nothing while its tab is in the background.
 
 use std::thread::sleep;
 use std::time::Duration;
@@ -16,19 +16,23 @@ crate::tests::tests![
     a_tab_in_the_background_rests,
 ];
 
-/// A picture's description has the explainer's own text. If the reader follows a subject, the description also
-/// includes its state.
+/// A picture's description has the explainer's own text. If the reader follows a subject, the
+/// description also includes its state.
 fn a_picture_has_the_explainer_s_description(page: &mut Page) -> Result<()> {
     for slug in ["hash-ring", "capacity"] {
         let entry = find(slug).context("an explainer")?;
         // With a seed, the link opens the default run and not the first view.
         let link = format!("#/{slug}?seed=7");
         let (player, _) = (entry.open)(&moving_parts::link::parse(&link).0);
-        let subject = player.followable().into_iter().find(|subject| player.describe_subject(*subject).is_some());
+        let subject = player
+            .followable()
+            .into_iter()
+            .find(|subject| player.describe_subject(*subject).is_some());
         let subject = subject.with_context(|| format!("{slug} has nothing to follow"))?;
         let told = |text: &str| {
             let label = "document.querySelector('.stage .live')?.getAttribute('aria-label')";
-            page.wait_until(&format!("{label}?.includes({})", json!(text))).with_context(|| format!("{slug}: {text}"))
+            page.wait_until(&format!("{label}?.includes({})", json!(text)))
+                .with_context(|| format!("{slug}: {text}"))
         };
         page.open(&link)?;
         told(&player.describe())?;
@@ -53,12 +57,17 @@ const LISTEN: &str = "window.said = [];
         }
     }).observe(document.body, { subtree: true, childList: true, characterData: true });";
 
-/// Even at the highest speed and with many events, a run has at most ten announcements in ten seconds, and is not
-/// silent.
+/// Even at the highest speed and with many events, a run has at most ten announcements in ten
+/// seconds, and is not silent.
 fn a_run_is_announced_at_a_calm_pace(page: &mut Page) -> Result<()> {
-    // All explainers share the announcement code, so three runs are enough: few events, very many, and none.
+    // All explainers share the announcement code, so three runs are enough: few events, very many,
+    // and none.
     let runs = [
-        ("#/hash-ring?do=1s:add;2s:crash(2);3s:add;4s:leave(1);5s:hot(25);6s:add;7s:crash(3);8s:add", true),
+        (
+            "#/hash-ring?do=1s:add;2s:crash(2);3s:add;4s:leave(1);5s:hot(25);6s:add;7s:crash(3);\
+             8s:add",
+            true,
+        ),
         ("#/cache?t=0", true),
         ("#/capacity?t=0", false),
     ];
@@ -69,13 +78,15 @@ fn a_run_is_announced_at_a_calm_pace(page: &mut Page) -> Result<()> {
         page.keys("]", 3)?;
         if moves {
             page.run(
-                "document.querySelector('.play').click(); window.again = setInterval(() => document.querySelector('.play[aria-label=Play]')?.click(), 50);",
+                "document.querySelector('.play').click(); window.again = setInterval(() => \
+                 document.querySelector('.play[aria-label=Play]')?.click(), 50);",
                 &[],
             )?;
         }
         let seconds = if moves { 10 } else { 2 };
         sleep(Duration::from_secs(seconds));
-        let said: Vec<(f64, String)> = serde_json::from_value(page.eval("(clearInterval(window.again), said)")?)?;
+        let said: Vec<(f64, String)> =
+            serde_json::from_value(page.eval("(clearInterval(window.again), said)")?)?;
         println!("    {link}: {} in {seconds} s", said.len());
         ensure!(said.len() as u64 <= seconds, "{link} has too many announcements: {said:#?}");
         ensure!(!moves || said.len() >= 2, "{link} is silent: {said:?}");
@@ -83,14 +94,18 @@ fn a_run_is_announced_at_a_calm_pace(page: &mut Page) -> Result<()> {
         if moves {
             page.key("Home")?;
             // The last announcement may be of that very event.
-            page.wait_until("[...document.querySelectorAll('.heard[role=status]')].every(it => !it.textContent)")?;
+            page.wait_until(
+                "[...document.querySelectorAll('.heard[role=status]')].every(it => \
+                 !it.textContent)",
+            )?;
             page.run("said.length = 0", &[])?;
             page.key("ArrowRight")?;
             page.wait_until("said.length > 0")?;
             page.wait_caption("")?;
             let caption = page.text(".caption")?;
             let told: Vec<(f64, String)> = serde_json::from_value(page.eval("said")?)?;
-            let told: String = told.last().map_or(String::new(), |(_, text)| text.chars().take(30).collect());
+            let told: String =
+                told.last().map_or(String::new(), |(_, text)| text.chars().take(30).collect());
             ensure!(caption.starts_with(told.trim_end()), "{told:?} is not {caption:?}");
         }
     }
@@ -113,13 +128,18 @@ fn a_tab_in_the_background_rests(page: &mut Page) -> Result<()> {
             &[],
         )?;
         page.wait_until(&format!("{moment} > 200"))?;
-        let left = page.eval(&format!("(turn(true), window.was = painted, {moment})"))?.as_f64().unwrap_or_default();
+        let left = page
+            .eval(&format!("(turn(true), window.was = painted, {moment})"))?
+            .as_f64()
+            .unwrap_or_default();
         sleep(Duration::from_secs(3));
-        let away: (f64, f64) = serde_json::from_value(page.eval(&format!("[painted - was, {moment}]"))?)?;
+        let away: (f64, f64) =
+            serde_json::from_value(page.eval(&format!("[painted - was, {moment}]"))?)?;
         equal("pictures, and the moment, while nobody looks", away, (0.0, left))?;
         page.run(
             &format!(
-                "turn(false); const look = () => {moment} > {left} ? window.back = {moment} : setTimeout(look); look()"
+                "turn(false); const look = () => {moment} > {left} ? window.back = {moment} : \
+                 setTimeout(look); look()"
             ),
             &[],
         )?;

@@ -1,5 +1,5 @@
-//! One test for each topic, with the checks that need a browser. The laws check everything else without one, so a topic
-//! costs only seconds here.
+//! One test for each topic, with the checks that need a browser. The laws check everything else
+//! without one, so a topic costs only seconds here.
 
 use std::fs;
 
@@ -13,8 +13,8 @@ use super::tour::looks_right;
 use crate::browser;
 use crate::page::{Page, equal};
 
-/// A JavaScript expression for the descriptions of all pictures, and for the number of canvases that have no
-/// description but are not hidden from screen readers either.
+/// A JavaScript expression for the descriptions of all pictures, and for the number of canvases
+/// that have no description but are not hidden from screen readers either.
 const DESCRIPTIONS: &str = "[[...document.querySelectorAll('canvas[role=img]')].map(it => it.getAttribute('aria-label') ?? ''),
     [...document.querySelectorAll('canvas')].filter(it => it.getAttribute('role') !== 'img' && it.getAttribute('aria-hidden') !== 'true').length]";
 
@@ -33,7 +33,12 @@ pub fn tests() -> Vec<Test> {
             page.assert_clean()?;
             its_embeds_are_whole(page, &figure, &simulator)
         };
-        Test { name: format!("topics::{}", entry.meta.slug), source: file!(), run: Box::new(run), on: browser::ALL }
+        Test {
+            name: format!("topics::{}", entry.meta.slug),
+            source: file!(),
+            run: Box::new(run),
+            on: browser::ALL,
+        }
     };
     REGISTRY.iter().map(test).collect()
 }
@@ -49,15 +54,26 @@ fn it_can_be_explored(page: &Page, entry: &Entry) -> Result<()> {
     equal("title", page.title()?, format!("{} · Moving Parts", meta.title))?;
     equal("claim", page.attribute("meta[name=description]", "content")?, Some(meta.claim.into()))?;
     // An interview has figures only once it has begun.
-    page.wait_for(if slug == "interview" { ".figures:empty + .no-figures" } else { ".figures .fig" })?;
+    page.wait_for(if slug == "interview" {
+        ".figures:empty + .no-figures"
+    } else {
+        ".figures .fig"
+    })?;
     page.settle()?;
     let (texts, mute): (Vec<String>, u64) = serde_json::from_value(page.eval(DESCRIPTIONS)?)?;
     equal("canvases without a description", mute, 0)?;
     for text in &texts {
-        ensure!(text.chars().count() >= 30 && text.trim_end().ends_with(['.', ')', '!']), "{slug}: {text:?}");
+        ensure!(
+            text.chars().count() >= 30 && text.trim_end().ends_with(['.', ')', '!']),
+            "{slug}: {text:?}"
+        );
     }
     // A question has no play button while there is nothing to play.
-    let start = if page.count(".action-end [data-idle]")? > 0 { ".actions .story" } else { ".actions .play" };
+    let start = if page.count(".action-end [data-idle]")? > 0 {
+        ".actions .story"
+    } else {
+        ".actions .play"
+    };
     if page.count(".timeline:not([hidden])")? > 0 && page.count(start)? > 0 {
         page.click(start)?;
         page.wait_until("document.querySelector('.scrub input').value > 0")?;
@@ -73,8 +89,10 @@ fn it_can_be_explored(page: &Page, entry: &Entry) -> Result<()> {
 
 /// In a post on a phone, in a column of text, and in a wide page.
 fn its_embeds_are_whole(page: &Page, figure: &str, simulator: &str) -> Result<()> {
-    let host =
-        Host::open(page, &html("", &format!("<div id=figure>{figure}</div><div id=simulator>{simulator}</div>")))?;
+    let host = Host::open(
+        page,
+        &html("", &format!("<div id=figure>{figure}</div><div id=simulator>{simulator}</div>")),
+    )?;
     for width in [358, 720, 1_100] {
         page.run(&format!("document.body.style.width = '{width}px'"), &[])?;
         for embed in ["figure", "simulator"] {
@@ -85,16 +103,18 @@ fn its_embeds_are_whole(page: &Page, figure: &str, simulator: &str) -> Result<()
     assert_only(page, &host)
 }
 
-/// The same link gives the same run in the browser and in native code, bit for bit. A law keeps `digests.txt` equal to
-/// the native digests.
+/// The same link gives the same run in the browser and in native code, bit for bit. A law keeps
+/// `digests.txt` equal to the native digests.
 fn its_runs_equal_native_ones(page: &Page, slug: &str) -> Result<()> {
     let recorded = fs::read_to_string(topic_folder(slug).join("tests/digests.txt"))?;
-    let (links, native): (Vec<&str>, Vec<&str>) = recorded.lines().filter_map(|line| line.rsplit_once(' ')).unzip();
+    let (links, native): (Vec<&str>, Vec<&str>) =
+        recorded.lines().filter_map(|line| line.rsplit_once(' ')).unzip();
     ensure!(!links.is_empty(), "digests.txt has no links");
     for (some, native) in links.chunks(10).zip(native.chunks(10)) {
+        let digests = "const all = []; for (const link of arguments[0]) all.push(await \
+                       movingParts.digest(link)); return all";
         let digests =
-            "const all = []; for (const link of arguments[0]) all.push(await movingParts.digest(link)); return all";
-        let digests = page.run(&format!("return (async () => {{ {digests} }})()"), &[json!(some)])?;
+            page.run(&format!("return (async () => {{ {digests} }})()"), &[json!(some)])?;
         let digests: Vec<String> = serde_json::from_value(digests)?;
         equal("digests", digests.len(), some.len())?;
         for ((link, native), in_browser) in some.iter().zip(native).zip(&digests) {
@@ -104,11 +124,13 @@ fn its_runs_equal_native_ones(page: &Page, slug: &str) -> Result<()> {
     Ok(())
 }
 
-/// The pure tests are compiled with few optimisations, so only this check notices when an optimisation of the release
-/// build changes a picture. LLVM's IPSCCP does that to some functions that pass a parameter to themselves in an earlier
-/// position: https://github.com/llvm/llvm-project/issues/219503.
+/// The pure tests are compiled with few optimisations, so only this check notices when an
+/// optimisation of the release build changes a picture. LLVM's IPSCCP does that to some functions
+/// that pass a parameter to themselves in an earlier position:
+/// https://github.com/llvm/llvm-project/issues/219503.
 fn its_pictures_equal_native_ones(page: &Page, slug: &str) -> Result<()> {
-    let list = fs::read_to_string(topic_folder(slug).join("tests/golden/pictures.txt")).context("pictures.txt")?;
+    let list = fs::read_to_string(topic_folder(slug).join("tests/golden/pictures.txt"))
+        .context("pictures.txt")?;
     let native = Vec::from_iter(list.lines().filter(|line| !line.starts_with(' ')));
     let drawn = page.run("return movingParts.pictures(arguments[0])", &[json!(slug)])?;
     let drawn = Vec::from_iter(drawn.as_str().unwrap_or_default().lines());

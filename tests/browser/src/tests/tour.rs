@@ -1,5 +1,5 @@
-//! A tour of the whole app in every browser: no picture is empty, and there are no errors and no requests to other
-//! servers.
+//! A tour of the whole app in every browser: no picture is empty, and there are no errors and no
+//! requests to other servers.
 
 use anyhow::{Context, Result, ensure};
 use moving_parts::explainers::REGISTRY;
@@ -10,8 +10,8 @@ use crate::page::{Page, equal};
 // The lesson test skips Chromium, where `keyboard.rs` already covers lessons.
 crate::tests::tests![the_front_page_shows_every_topic, a_lesson_from_start_to_end on [Firefox, Webkit]];
 
-/// A JavaScript expression for the number of empty pictures: those whose canvases together have only one colour.
-/// A question folds away the diagram under the play bar, and does not paint it.
+/// A JavaScript expression for the number of empty pictures: those whose canvases together have
+/// only one colour. A question folds away the diagram under the play bar, and does not paint it.
 const BLANK: &str = "[...document.querySelectorAll('.stage-card .stage')].filter(stage => {
     if (stage.closest('.lanes') && stage.closest('[data-timeline=absent]') && !stage.offsetParent) return false;
     const all = [...stage.querySelectorAll('canvas')].filter(canvas => canvas.width && canvas.height);
@@ -26,9 +26,11 @@ const BLANK: &str = "[...document.querySelectorAll('.stage-card .stage')].filter
 
 pub fn looks_right(page: &Page, what: &str) -> Result<()> {
     page.wait_until("document.querySelectorAll('.stage-card .stage').length > 0")?;
-    page.wait_until(&format!("({BLANK}) === 0")).with_context(|| format!("{what} has an empty picture"))?;
+    page.wait_until(&format!("({BLANK}) === 0"))
+        .with_context(|| format!("{what} has an empty picture"))?;
     equal("crashes", page.count(".crash")?, 0)?;
-    equal("notes", page.count(".note")?, 0).with_context(|| format!("{what} has a note about a problem"))?;
+    equal("notes", page.count(".note")?, 0)
+        .with_context(|| format!("{what} has a note about a problem"))?;
     let text = page.text("body")?;
     for nonsense in ["NaN", "undefined", "[object", "Infinity"] {
         ensure!(!text.contains(nonsense), "{what} says {nonsense}");
@@ -46,7 +48,10 @@ fn a_lesson_from_start_to_end(page: &mut Page) -> Result<()> {
             if let Some(ask) = &it.ask {
                 match ask.options.is_empty() {
                     true => {
-                        page.type_into(".answers input", if ask.guess.is_some() { "10 ms" } else { "10" })?;
+                        page.type_into(
+                            ".answers input",
+                            if ask.guess.is_some() { "10 ms" } else { "10" },
+                        )?;
                         page.key("Enter")?;
                     }
                     false => page.click(".answers button")?,
@@ -63,6 +68,9 @@ fn a_lesson_from_start_to_end(page: &mut Page) -> Result<()> {
 
 fn the_front_page_shows_every_topic(page: &mut Page) -> Result<()> {
     page.open("")?;
-    page.wait_until(&format!("document.querySelectorAll('.exhibit').length === {}", REGISTRY.len()))?;
+    page.wait_until(&format!(
+        "document.querySelectorAll('.exhibit').length === {}",
+        REGISTRY.len()
+    ))?;
     page.assert_clean()
 }

@@ -8,8 +8,8 @@ use crate::page::Page;
 crate::tests::tests![typed_sql_is_judged_at_once, a_cell_of_the_table_opens_its_schedule];
 
 const WRITE_SKEW: &str = "INSERT INTO t VALUES (1, 1), (2, 1);\nA: BEGIN;\nB: BEGIN;\nA: SELECT * FROM t WHERE id = 2;\n\
-    B: SELECT * FROM t WHERE id = 1;\nA: UPDATE t SET value = 0 WHERE id = 1;\nB: UPDATE t SET value = 0 WHERE id = 2;\n\
-    A: COMMIT;\nB: COMMIT;";
+                          B: SELECT * FROM t WHERE id = 1;\nA: UPDATE t SET value = 0 WHERE id = 1;\nB: UPDATE t SET value = 0 WHERE id = 2;\n\
+                          A: COMMIT;\nB: COMMIT;";
 
 fn typed_sql_is_judged_at_once(page: &mut Page) -> Result<()> {
     page.size(1280, 800)?;
@@ -33,6 +33,8 @@ fn a_cell_of_the_table_opens_its_schedule(page: &mut Page) -> Result<()> {
     let (x, y) = page.find(".stage", "MariaDB")?;
     // The tooltip begins just outside the top left corner of a cell.
     page.click_at(x + 20.0, y + 20.0)?;
-    page.wait_until("location.hash.includes('db=mariadb') && !location.hash.includes('show=table')")?;
+    page.wait_until(
+        "location.hash.includes('db=mariadb') && !location.hash.includes('show=table')",
+    )?;
     page.assert_clean()
 }

@@ -51,7 +51,11 @@ impl Writers {
             true => format!("list, ETag v{}", self.lists[reader].version),
             false => self.stored().join(", "),
         };
-        self.tell(Message::new(SERVER, reader, &words), format!("{} reads the list.", NAMES[reader]), script);
+        self.tell(
+            Message::new(SERVER, reader, &words),
+            format!("{} reads the list.", NAMES[reader]),
+            script,
+        );
     }
 
     fn add(&mut self, writer: usize, item: &'static str, settings: &Settings, script: &mut Script) {
@@ -59,8 +63,11 @@ impl Writers {
             self.lists[writer].items.push(item);
         }
         let (List { items, version }, name) = (self.lists[writer].clone(), NAMES[writer]);
-        let words =
-            if settings.if_match { format!("PUT If-Match v{version}") } else { format!("PUT {}", items.join(", ")) };
+        let words = if settings.if_match {
+            format!("PUT If-Match v{version}")
+        } else {
+            format!("PUT {}", items.join(", "))
+        };
         self.tell(
             Message::new(writer, SERVER, &words),
             format!("{name} adds {item}, and sends the whole list."),
@@ -75,7 +82,9 @@ impl Writers {
         let note = match self.lost() {
             Some(lost) => format!("{name}’s list has replaced Ada’s. Her {lost} is gone."),
             None if status.is_success() => format!("The server stores {name}’s list."),
-            None => format!("{name} read v{version}, but the server has v{current}, so it refuses."),
+            None => {
+                format!("{name} read v{version}, but the server has v{current}, so it refuses.")
+            }
         };
         self.tell(Message::answer(SERVER, writer, status), note, script);
     }

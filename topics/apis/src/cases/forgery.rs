@@ -31,8 +31,14 @@ impl Forgery {
         let (old, key) = (self.token.clone(), signing_key(1));
         let [header, _, signature] = jwt::parts(&old).unwrap_or_default();
         let payload = jwt::encode(payload(user).as_bytes());
-        *self = Forgery { token: [header, &payload, signature].join("."), user, computed: None, is_accepted: None };
-        let mut tell = |state: &Forgery, note: &str| script.push((Case::Jwt(state.clone()), note.into()));
+        *self = Forgery {
+            token: [header, &payload, signature].join("."),
+            user,
+            computed: None,
+            is_accepted: None,
+        };
+        let mut tell =
+            |state: &Forgery, note: &str| script.push((Case::Jwt(state.clone()), note.into()));
         tell(
             self,
             if user == SIGNED_USER {
@@ -47,7 +53,8 @@ impl Forgery {
         }
         self.computed = Some(jwt::signature(header, &payload, &key));
         tell(self, "The service computes the signature with its key.");
-        let verdict = Verifier { key: &key, now: unix_time(0), leeway: 0, audience: None }.verify(&self.token);
+        let verdict = Verifier { key: &key, now: unix_time(0), leeway: 0, audience: None }
+            .verify(&self.token);
         self.is_accepted = Some(verdict.is_ok());
         tell(
             self,
@@ -60,10 +67,17 @@ impl Forgery {
     }
 
     pub fn carried(&self) -> Vec<u8> {
-        jwt::parts(&self.token).and_then(|[.., signature]| jwt::decode(signature)).unwrap_or_default()
+        jwt::parts(&self.token)
+            .and_then(|[.., signature]| jwt::decode(signature))
+            .unwrap_or_default()
     }
 
     pub fn differing_bytes(&self) -> usize {
-        self.computed.iter().flatten().zip(self.carried()).filter(|(computed, carried)| *computed != carried).count()
+        self.computed
+            .iter()
+            .flatten()
+            .zip(self.carried())
+            .filter(|(computed, carried)| *computed != carried)
+            .count()
     }
 }

@@ -38,8 +38,12 @@ impl Keys {
             Issuing::Own => vec![account(Scope::all().collect()); 2],
             Issuing::Narrow => vec![account(vec![Scope::Read]), account(vec![Scope::Order])],
         };
-        let callers = [(if settings.leak { "thief" } else { "report" }, 0), ("checkout", accounts.len() - 1)];
-        Keys { gate: Gate(accounts), callers: callers.map(|(name, key)| Caller { name, key, calls: Vec::new() }) }
+        let callers =
+            [(if settings.leak { "thief" } else { "report" }, 0), ("checkout", accounts.len() - 1)];
+        Keys {
+            gate: Gate(accounts),
+            callers: callers.map(|(name, key)| Caller { name, key, calls: Vec::new() }),
+        }
     }
 
     pub fn run(&mut self, settings: &Settings, script: &mut Script) {
@@ -56,13 +60,21 @@ impl Keys {
         let Caller { name, key, calls } = &mut self.callers[caller];
         let status = self.gate.call(*key, scope);
         calls.push((scope, status));
-        let note =
-            format!("The {name} wants to {} with key {}, and gets “{}”.", scope.word(), *key + 1, status.in_words());
+        let note = format!(
+            "The {name} wants to {} with key {}, and gets “{}”.",
+            scope.word(),
+            *key + 1,
+            status.in_words()
+        );
         script.push((Case::Keys(self.clone()), note));
     }
 
     /// The calls with the report's key that did more than read.
     pub fn abuses(&self) -> usize {
-        self.callers[REPORT].calls.iter().filter(|(scope, status)| *scope != Scope::Read && status.is_success()).count()
+        self.callers[REPORT]
+            .calls
+            .iter()
+            .filter(|(scope, status)| *scope != Scope::Read && status.is_success())
+            .count()
     }
 }

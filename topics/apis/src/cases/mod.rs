@@ -57,14 +57,27 @@ impl Simulation for Demo {
     fn new(settings: &Settings, _seed: u64, _data: &NothingKept) -> Demo {
         let (case, note) = match settings.show {
             Show::Tokens => (Case::Tokens(tokens::Tokens::new(settings)), "Ada has logged in."),
-            Show::Jwt => (Case::Jwt(forgery::Forgery::new()), "Anybody who holds this token can read it."),
-            Show::Screen => (Case::Screen(Default::default()), "The app has an empty screen to fill."),
-            Show::Retry => (Case::Retry(retry::Retry::new(settings)), "Ada presses the button once."),
+            Show::Jwt => {
+                (Case::Jwt(forgery::Forgery::new()), "Anybody who holds this token can read it.")
+            }
+            Show::Screen => {
+                (Case::Screen(Default::default()), "The app has an empty screen to fill.")
+            }
+            Show::Retry => {
+                (Case::Retry(retry::Retry::new(settings)), "Ada presses the button once.")
+            }
             Show::Etag => (Case::Etag(etag::Writers::new()), "Ada and Ben share a shopping list."),
-            Show::Versions => (Case::Versions(versions::Release::FIRST), "The old app reads the price in dollars."),
+            Show::Versions => (
+                Case::Versions(versions::Release::FIRST),
+                "The old app reads the price in dollars.",
+            ),
             Show::Keys => (Case::Keys(keys::Keys::new(settings)), "Every call carries an API key."),
-            Show::Oauth => (Case::Oauth(oauth::Flow::new(settings)), "An app wants to read Ada’s orders."),
-            Show::Encryption => (Case::Encryption(Default::default()), "Ada is about to send her address."),
+            Show::Oauth => {
+                (Case::Oauth(oauth::Flow::new(settings)), "An app wants to read Ada’s orders.")
+            }
+            Show::Encryption => {
+                (Case::Encryption(Default::default()), "Ada is about to send her address.")
+            }
         };
         Demo { settings: settings.clone(), case, note: note.into(), has_begun: false }
     }
@@ -82,12 +95,17 @@ impl Simulation for Demo {
         }
     }
 
-    /// Apart from the round trips of a screen, no setting changes the length, so that a lesson's step sees the end.
+    /// Apart from the round trips of a screen, no setting changes the length, so that a lesson's
+    /// step sees the end.
     fn work_left(&self) -> Micros {
         match &self.case {
             Case::Tokens(tokens) => Micros::from(tokens::MINUTES - tokens.minute) * MINUTE,
             _ if self.has_begun => 0,
-            Case::Screen(_) => screen::order(&self.settings).fetch(self.settings.style).len() as Micros * 2 * SECOND,
+            Case::Screen(_) => {
+                screen::order(&self.settings).fetch(self.settings.style).len() as Micros
+                    * 2
+                    * SECOND
+            }
             Case::Versions(_) => 2 * SECOND,
             Case::Jwt(_) | Case::Keys(_) | Case::Encryption(_) => 6 * SECOND,
             Case::Retry(_) => 8 * SECOND,

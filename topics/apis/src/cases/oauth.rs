@@ -25,7 +25,12 @@ impl Flow {
         Flow {
             code: Code { challenge: settings.pkce.then(|| challenge(VERIFIER)), is_spent: false },
             messages: Vec::new(),
-            known: [Vec::from_iter(settings.pkce.then_some("secret")), vec!["password"], vec![], vec![]],
+            known: [
+                Vec::from_iter(settings.pkce.then_some("secret")),
+                vec!["password"],
+                vec![],
+                vec![],
+            ],
         }
     }
 
@@ -40,7 +45,13 @@ impl Flow {
             "Ada logs in there, and allows the app to read.",
             script,
         );
-        self.pass(LOGIN, BROWSER, &["code"], "The login server answers with a code that works once.", script);
+        self.pass(
+            LOGIN,
+            BROWSER,
+            &["code"],
+            "The login server answers with a code that works once.",
+            script,
+        );
         self.pass(BROWSER, APP, &["code"], "The browser carries the code back to the app.", script);
         if settings.leak {
             self.known[THIEF].push("code");
@@ -55,25 +66,39 @@ impl Flow {
 
     pub fn redeem(&mut self, party: usize, script: &mut Script) {
         let verifier = self.knows(party, "secret").then_some(VERIFIER);
-        let request = Message::new(party, LOGIN, if verifier.is_some() { "code, secret" } else { "code" });
+        let request =
+            Message::new(party, LOGIN, if verifier.is_some() { "code, secret" } else { "code" });
         self.tell(request, &format!("The {} offers the code for a token.", NAMES[party]), script);
         let verdict = self.code.redeem(verifier);
         let (words, note) = match verdict {
-            Ok(()) if party == THIEF => ("token", "The code alone is enough, so the thief gets the token."),
-            Ok(()) if verifier.is_some() => ("token", "Only the app has the secret that fits the hash."),
+            Ok(()) if party == THIEF => {
+                ("token", "The code alone is enough, so the thief gets the token.")
+            }
+            Ok(()) if verifier.is_some() => {
+                ("token", "Only the app has the secret that fits the hash.")
+            }
             Ok(()) => ("token", "The app has a token, and never saw the password."),
             Err(Refusal::Spent) if self.knows(THIEF, "token") => {
                 ("already used", "The thief was first, and has the token.")
             }
             Err(Refusal::Spent) => ("already used", "A code works only once."),
-            Err(Refusal::WrongVerifier) => ("no secret", "Without the secret, the code is useless."),
+            Err(Refusal::WrongVerifier) => {
+                ("no secret", "Without the secret, the code is useless.")
+            }
         };
         self.known[party].extend(verdict.ok().map(|()| "token"));
         let fate = if verdict.is_ok() { Fate::Granted } else { Fate::Refused };
         self.tell(Message { fate, ..Message::new(LOGIN, party, words) }, note, script);
     }
 
-    fn pass(&mut self, from: usize, to: usize, what: &[&'static str], note: &str, script: &mut Script) {
+    fn pass(
+        &mut self,
+        from: usize,
+        to: usize,
+        what: &[&'static str],
+        note: &str,
+        script: &mut Script,
+    ) {
         self.known[to].extend(what);
         self.tell(Message::new(from, to, &what.join(", ")), note, script);
     }

@@ -36,7 +36,11 @@ impl Retry {
         self.request(settings, "The server begins to work on the request.", script);
         if settings.trouble == Trouble::Lost {
             let answer = Message::answer(SERVER, APP, self.work(settings));
-            self.tell(Message { fate: Fate::Lost, ..answer }, "The work is done, but the response is lost.", script);
+            self.tell(
+                Message { fate: Fate::Lost, ..answer },
+                "The work is done, but the response is lost.",
+                script,
+            );
             return self.send(settings, script);
         }
         let note = "The retry arrives while the first attempt is still at work.";
@@ -53,7 +57,11 @@ impl Retry {
 
     pub fn send(&mut self, settings: &Settings, script: &mut Script) {
         match self.request(settings, "The app sends the same request again.", script) {
-            Some(saved) => self.answer(saved, "The server knows the key, and repeats its saved response.", script),
+            Some(saved) => self.answer(
+                saved,
+                "The server knows the key, and repeats its saved response.",
+                script,
+            ),
             None => self.repeat_work(settings, script),
         }
     }
@@ -76,7 +84,11 @@ impl Retry {
             Method::Delete => "DELETE order 1",
             Method::Get => "GET order 1",
         };
-        let words = if settings.keeping == Keeping::None { request.into() } else { [request, KEY].join(", ") };
+        let words = if settings.keeping == Keeping::None {
+            request.into()
+        } else {
+            [request, KEY].join(", ")
+        };
         self.tries += 1;
         let answer = self.shop.begin(settings.keeping);
         let finding = match (settings.keeping, answer) {
@@ -103,7 +115,8 @@ impl Retry {
 
     fn tell(&mut self, mut message: Message, note: &str, script: &mut Script) {
         if !self.has_told_of_key && matches!(self.shop.key, KeyState::Done(_)) {
-            (self.has_told_of_key, message.remark) = (true, "first attempt done: key stored".into());
+            (self.has_told_of_key, message.remark) =
+                (true, "first attempt done: key stored".into());
         }
         self.messages.push(message);
         script.push((Case::Retry(self.clone()), note.into()));

@@ -100,7 +100,8 @@ impl Tokens {
         !self.is_over() && self.revoked.is_none() && !self.is_login_down
     }
 
-    /// Starts again and passes the first minute. An earlier thief stays, so that revoking has somebody to stop.
+    /// Starts again and passes the first minute. An earlier thief stays, so that revoking has
+    /// somebody to stop.
     pub fn restart(&mut self, settings: &Settings) {
         let earlier = std::mem::replace(self, Tokens::new(settings));
         if earlier.stolen.is_some() {
@@ -170,10 +171,14 @@ impl Tokens {
                 None => Outcome::Accepted,
             };
         }
-        let Some(key) = jwt::key_id(&ticket.jwt).filter(|id| *id >= self.oldest_key).map(signing_key) else {
+        let Some(key) =
+            jwt::key_id(&ticket.jwt).filter(|id| *id >= self.oldest_key).map(signing_key)
+        else {
             return Outcome::UnknownKey;
         };
-        match (Verifier { key: &key, now: unix_time(self.minute), leeway: 0, audience: None }).verify(&ticket.jwt) {
+        match (Verifier { key: &key, now: unix_time(self.minute), leeway: 0, audience: None })
+            .verify(&ticket.jwt)
+        {
             Ok(_) if self.is_listed => Outcome::Revoked,
             Ok(_) => Outcome::Accepted,
             Err(Refusal::Expired) => Outcome::Expired,
@@ -183,7 +188,10 @@ impl Tokens {
 
     /// The outcome that the picture shows: the thief's, if there is one.
     pub fn outcome(&self) -> Option<Outcome> {
-        self.thief.last().or(self.ada.last().filter(|_| self.revoked.is_none())).map(|call| call.outcome)
+        self.thief
+            .last()
+            .or(self.ada.last().filter(|_| self.revoked.is_none()))
+            .map(|call| call.outcome)
     }
 
     /// The thief's calls that got in after the login was revoked.
@@ -205,17 +213,25 @@ impl Tokens {
         match outcome {
             Outcome::LoginDown => "The login server is down, so no session can be looked up.",
             Outcome::UnknownKey => "The services no longer know the key that signed this token.",
-            Outcome::Revoked if proof == Proof::Session => "The session is deleted, so the copy is useless.",
+            Outcome::Revoked if proof == Proof::Session => {
+                "The session is deleted, so the copy is useless."
+            }
             Outcome::Revoked => "The deny list has reached the services. The copy is refused.",
-            Outcome::Expired if self.was_thief_denied() => "The deny list stopped the thief before this expiry.",
-            Outcome::Expired if self.late_calls().count() > 0 => "Only this expiry stopped the thief.",
+            Outcome::Expired if self.was_thief_denied() => {
+                "The deny list stopped the thief before this expiry."
+            }
+            Outcome::Expired if self.late_calls().count() > 0 => {
+                "Only this expiry stopped the thief."
+            }
             Outcome::Expired if self.stolen.is_some() => "The thief’s copy has expired.",
             Outcome::Expired => "The token has expired, so Ada is refused.",
             _ if self.revoked.is_some() => "Revoked, but no service knows. The copy still gets in.",
             _ if self.stolen.is_some() => "The services cannot tell the copy from the original.",
             _ if proof == Proof::Session => "For each call, a service asks whose session it is.",
             _ if self.is_login_down => "The login server is down, but the token still works.",
-            _ if self.newest_key > self.oldest_key => "Key 2 signs now. The services still accept key 1, too.",
+            _ if self.newest_key > self.oldest_key => {
+                "Key 2 signs now. The services still accept key 1, too."
+            }
             _ if self.held.key > 1 => "Ada’s new token is signed with key 2, and gets in.",
             _ if !self.earlier.is_empty() => "Ada’s app refreshes this token whenever it expires.",
             _ => "The services check signature and expiry by themselves.",

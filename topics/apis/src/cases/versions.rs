@@ -29,6 +29,9 @@ impl Release {
     }
 
     pub fn broken(&self) -> usize {
-        self.apps().iter().filter(|app| self.change.understood_by(**app) != Some(PRICE_CENTS)).count()
+        self.apps()
+            .iter()
+            .filter(|app| self.change.understood_by(**app) != Some(PRICE_CENTS))
+            .count()
     }
 }

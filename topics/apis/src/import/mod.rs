@@ -5,15 +5,20 @@ mod rules;
 mod token;
 
 use crate::model::jwt;
-use explainer::own_data::{Advice, Finding, Fit, Import, Imported, InputMode, OwnData, Reading, Text, judge};
+use explainer::own_data::{
+    Advice, Finding, Fit, Import, Imported, InputMode, OwnData, Reading, Text, judge,
+};
 use explainer::words::count;
 use token::Token;
 
 const MOST_TOKENS: usize = 5;
 /// A longer text with little of it in tokens is rather a log, which other explainers read.
 const FEW_LINES: usize = 3;
-const NO_JWT: &str = "This is no JWT, which has three parts with dots between them and usually begins with “eyJ”. Opaque access tokens, session ids and most API keys have nothing to decode: only their issuer can check them.";
-const UNCHECKED: &str = "Not verified: that needs the key. Anybody could have written these claims, and their times were not compared with your clock.";
+const NO_JWT: &str = "This is no JWT, which has three parts with dots between them and usually \
+                      begins with “eyJ”. Opaque access tokens, session ids and most API keys have \
+                      nothing to decode: only their issuer can check them.";
+const UNCHECKED: &str = "Not verified: that needs the key. Anybody could have written these \
+                         claims, and their times were not compared with your clock.";
 
 #[derive(Clone, Default)]
 pub struct NothingKept;
@@ -36,17 +41,23 @@ impl OwnData for NothingKept {
 fn fit(text: &str) -> Fit {
     match token::tokens(text).iter().map(String::len).sum::<usize>() {
         0 if is_basic(text) && text.trim().lines().count() == 1 => Fit::Certain,
-        0 => Fit::Likely
-            .only_if(token::objects(text).any(|object| token::are_claims(&object)) || lone_error(text).is_some()),
-        bytes if 4 * bytes >= text.len() || text.trim().lines().count() <= FEW_LINES => Fit::Certain,
+        0 => Fit::Likely.only_if(
+            token::objects(text).any(|object| token::are_claims(&object))
+                || lone_error(text).is_some(),
+        ),
+        bytes if 4 * bytes >= text.len() || text.trim().lines().count() <= FEW_LINES => {
+            Fit::Certain
+        }
         _ => Fit::Likely,
     }
 }
 
 fn is_basic(text: &str) -> bool {
-    let mut values = text.split("Basic ").skip(1).filter_map(|rest| rest.split([' ', '\n', '"', '\'']).next());
+    let mut values =
+        text.split("Basic ").skip(1).filter_map(|rest| rest.split([' ', '\n', '"', '\'']).next());
     values.any(|value| {
-        jwt::decode(&value.replace('+', "-").replace('/', "_")).is_some_and(|it| it.is_ascii() && it.contains(&b':'))
+        jwt::decode(&value.replace('+', "-").replace('/', "_"))
+            .is_some_and(|it| it.is_ascii() && it.contains(&b':'))
     })
 }
 
@@ -60,18 +71,26 @@ fn lone_error(text: &str) -> Option<String> {
 
 fn refusal(text: &str) -> String {
     if is_basic(text) {
-        return "This is Basic authentication, and not a JWT: it is user:password in base64, which anybody can decode. A service that expects a JWT needs “Bearer” and a token.".into();
+        return "This is Basic authentication, and not a JWT: it is user:password in base64, \
+                which anybody can decode. A service that expects a JWT needs “Bearer” and a \
+                token."
+            .into();
     }
     let mut rows = include_str!("lookalikes.tsv").lines().filter_map(|row| row.split_once('\t'));
     let lookalike = rows.find(|(signs, _)| signs.split('|').any(|sign| text.contains(sign)));
-    lookalike.map(|(_, refusal)| refusal.into()).or_else(|| lone_error(text)).unwrap_or(NO_JWT.into())
+    lookalike
+        .map(|(_, refusal)| refusal.into())
+        .or_else(|| lone_error(text))
+        .unwrap_or(NO_JWT.into())
 }
 
 fn read(text: &Text) -> Result<Reading, String> {
-    let commands = String::from_iter(text.commands.iter().flat_map(|(_, command)| [command, "\n\n"]));
+    let commands =
+        String::from_iter(text.commands.iter().flat_map(|(_, command)| [command, "\n\n"]));
     let whole = commands + text.as_str();
     let found = token::tokens(&whole);
-    let mut tokens = Vec::from_iter(found.iter().take(MOST_TOKENS).map(|encoded| Token::encoded(encoded, text)));
+    let mut tokens =
+        Vec::from_iter(found.iter().take(MOST_TOKENS).map(|encoded| Token::encoded(encoded, text)));
     let mut summary = count(found.len(), "token");
     if found.is_empty() {
         tokens.push(Token::decoded(text, &whole).ok_or_else(|| refusal(&whole))?);
@@ -80,18 +99,30 @@ fn read(text: &Text) -> Result<Reading, String> {
     let mut findings = Vec::new();
     for (number, token) in (1..).zip(&tokens) {
         let prefix = if tokens.len() > 1 { format!("Token {number}: ") } else { String::new() };
-        findings
-            .extend(judge(token, rules::RULES).into_iter().map(|it| Finding { head: prefix.clone() + &it.head, ..it }));
+        findings.extend(
+            judge(token, rules::RULES)
+                .into_iter()
+                .map(|it| Finding { head: prefix.clone() + &it.head, ..it }),
+        );
     }
-    findings
-        .extend((found.len() > MOST_TOKENS).then(|| Finding::note(format!("Only the first {MOST_TOKENS} were read."))));
+    findings.extend(
+        (found.len() > MOST_TOKENS)
+            .then(|| Finding::note(format!("Only the first {MOST_TOKENS} were read."))),
+    );
     if tokens.len() > 1 && tokens.iter().any(|token| token.error.is_some()) {
-        findings.push(Finding::note("The error may be about only one of these tokens.").on_field("Error message"));
+        findings.push(
+            Finding::note("The error may be about only one of these tokens.")
+                .on_field("Error message"),
+        );
     }
     findings.push(Finding::limit(UNCHECKED));
     let of_claims = ["times in a wrong unit", "claims of a wrong type", "misnamed claims"];
-    let imported = Imported::new("Your token", summary + ", not verified, stored or put into a link", findings)
-        .checked_for(of_claims.into_iter().filter(|_| tokens.iter().all(|it| it.claims.is_some())))
-        .checked_for(found.first().map(|_| "the algorithm “none”, or a key in the header"));
+    let imported = Imported::new(
+        "Your token",
+        summary + ", not verified, stored or put into a link",
+        findings,
+    )
+    .checked_for(of_claims.into_iter().filter(|_| tokens.iter().all(|it| it.claims.is_some())))
+    .checked_for(found.first().map(|_| "the algorithm “none”, or a key in the header"));
     Ok(Reading::Done(imported))
 }

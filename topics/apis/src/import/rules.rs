@@ -43,8 +43,8 @@ fn time(token: &Token, name: &str) -> Option<i64> {
 }
 
 fn claim(token: &Token, name: &str) -> String {
-    let is_secret =
-        ["pass", "secret", "token"].iter().any(|it| name.to_lowercase().contains(it)) && !name.starts_with("token_");
+    let is_secret = ["pass", "secret", "token"].iter().any(|it| name.to_lowercase().contains(it))
+        && !name.starts_with("token_");
     let value = match time(token, name) {
         Some(time) if TIMES.contains(&name) => date(time),
         _ if is_secret => "not shown".into(),
@@ -67,10 +67,13 @@ fn unreadable(token: &Token) -> Option<Finding> {
 
 fn for_microsoft(token: &Token) -> Option<Finding> {
     let audience = token.claim("aud")?.as_str()?;
-    let is_microsofts = GRAPH.iter().any(|name| audience.contains(name)) || token.header.contains_key("nonce");
-    let finding = Finding::risk("This token seems to be for Microsoft Graph, or another of Microsoft’s own APIs.")
-        .because("Only that API can verify it. An ordinary check of its signature can fail.")
-        .remedy("To call your own API, ask for a token with one of its scopes.");
+    let is_microsofts =
+        GRAPH.iter().any(|name| audience.contains(name)) || token.header.contains_key("nonce");
+    let finding = Finding::risk(
+        "This token seems to be for Microsoft Graph, or another of Microsoft’s own APIs.",
+    )
+    .because("Only that API can verify it. An ordinary check of its signature can fail.")
+    .remedy("To call your own API, ask for a token with one of its scopes.");
     is_microsofts.then(|| finding.on(token.cells("nonce")).on(token.cells("aud")))
 }
 
@@ -84,23 +87,37 @@ fn wrong_time(token: &Token) -> Option<Finding> {
             _ => "is no time",
         };
         let finding = Finding::fault(format!("The claim {name} {fault}.")).on(token.cells(name));
-        Some(finding.check("Look at how your verifiers read it: standard ones expect a number of seconds since 1970."))
+        Some(finding.check(
+            "Look at how your verifiers read it: standard ones expect a number of seconds since \
+             1970.",
+        ))
     })
 }
 
 fn wrong_type(token: &Token) -> Option<Finding> {
-    let name = jwt::TEXT_CLAIMS.iter().find(|name| token.claim(name).is_some_and(|value| !value.is_string()))?;
-    let finding = Finding::fault(format!("The claim {name} must be a string.")).on(token.cells(name));
-    Some(finding.check("The verifier’s log shows whether it minds. PyJWT refuses such a sub or jti from version 2.10."))
+    let name = jwt::TEXT_CLAIMS
+        .iter()
+        .find(|name| token.claim(name).is_some_and(|value| !value.is_string()))?;
+    let finding =
+        Finding::fault(format!("The claim {name} must be a string.")).on(token.cells(name));
+    Some(finding.check(
+        "The verifier’s log shows whether it minds. PyJWT refuses such a sub or jti from version \
+         2.10.",
+    ))
 }
 
 fn misnamed(token: &Token) -> Option<Finding> {
-    let used =
-        LONG_NAMES.into_iter().filter(|(long, short)| token.claim(long).is_some() && token.claim(short).is_none());
+    let used = LONG_NAMES
+        .into_iter()
+        .filter(|(long, short)| token.claim(long).is_some() && token.claim(short).is_none());
     let (long, short): (Vec<_>, Vec<_>) = used.unzip();
-    let finding = Finding::risk(format!("The token has {} instead of {}.", listed(&long), listed(&short)))
-        .because("Verifiers check only the standard names.")
-        .check("Try a token with the standard names on a test system: verifiers then begin to enforce them.");
+    let finding =
+        Finding::risk(format!("The token has {} instead of {}.", listed(&long), listed(&short)))
+            .because("Verifiers check only the standard names.")
+            .check(
+                "Try a token with the standard names on a test system: verifiers then begin to \
+                 enforce them.",
+            );
     Some(finding.on(token.cells(long.first()?)).on(token.cells("iat")))
 }
 
@@ -112,13 +129,20 @@ fn padding(token: &Token) -> Option<Finding> {
 
 fn verifiers_error(token: &Token) -> Option<Finding> {
     let ([names, cause, advice], at) = token.error?;
-    let name = names.split('|').find(|name| token.claim(name).is_some()).or(names.split('|').next())?;
+    let name =
+        names.split('|').find(|name| token.claim(name).is_some()).or(names.split('|').next())?;
     // A malformed expiry has a finding of its own, and a new token would not help.
-    if name == "exp" && token.claim(name).is_some_and(|it| it.is_string() || time(token, name) < Some(LONGEST_DURATION))
+    if name == "exp"
+        && token
+            .claim(name)
+            .is_some_and(|it| it.is_string() || time(token, name) < Some(LONGEST_DURATION))
     {
         return None;
     }
-    let fact = token.header.get(name).map_or_else(|| claim(token, name), |it| format!("{name} is {}", quoted(it)));
+    let fact = token
+        .header
+        .get(name)
+        .map_or_else(|| claim(token, name), |it| format!("{name} is {}", quoted(it)));
     let finding = Finding::risk(cause).because(format!("In this token, {fact}.")).advice_in(advice);
     token.claims.as_ref().map(|_| finding.on([at]).on(token.cells(name)))
 }
@@ -127,25 +151,37 @@ fn signature(token: &Token) -> Option<Finding> {
     let finding = if token.header.get("alg")?.as_str()?.eq_ignore_ascii_case("none") {
         Finding::fault("The token is unsigned.")
             .because("A service must not take it as proof of a login.")
-            .check("Look at the verifier’s list of algorithms: with “none” in it, anybody can forge a token.")
+            .check(
+                "Look at the verifier’s list of algorithms: with “none” in it, anybody can forge \
+                 a token.",
+            )
     } else if token.encoded.is_empty() || token.claims.is_none() {
         return None;
     } else if token.encoded.split('.').nth(2).is_none_or(str::is_empty) {
-        Finding::risk("The signature is missing, so a service must refuse the token as it stands here.")
+        Finding::risk(
+            "The signature is missing, so a service must refuse the token as it stands here.",
+        )
     } else {
-        token.encoded.contains("...").then(|| Finding::risk("The signature seems to be cut off at the three dots."))?
+        token
+            .encoded
+            .contains("...")
+            .then(|| Finding::risk("The signature seems to be cut off at the three dots."))?
     };
     Some(finding.on(token.cells("alg")).on_field("Signature"))
 }
 
 fn own_key(token: &Token) -> Option<Finding> {
     let name = ["jku", "jwk", "x5u"].into_iter().find(|name| token.header.contains_key(*name))?;
-    Some(Finding::risk("The header brings a key or its address, which is no reason to trust it.").on(token.cells(name)))
+    Some(
+        Finding::risk("The header brings a key or its address, which is no reason to trust it.")
+            .on(token.cells(name)),
+    )
 }
 
 fn audience(token: &Token) -> Option<Finding> {
-    let mut kinds =
-        ["typ", "token_use", "token_type", "type"].into_iter().filter_map(|name| token.claim(name)?.as_str());
+    let mut kinds = ["typ", "token_use", "token_type", "type"]
+        .into_iter()
+        .filter_map(|name| token.claim(name)?.as_str());
     let head = match kinds.next().unwrap_or_default().to_lowercase().as_str() {
         "refresh" | "offline" => "This is a refresh token, which only its issuer accepts.",
         kind if kind == "id" || token.claim("at_hash").is_some() => {
@@ -154,27 +190,39 @@ fn audience(token: &Token) -> Option<Finding> {
         _ if token.header.contains_key("nonce") => return None,
         _ => token.claim("aud").map(|_| "Only the token’s audience may accept it.")?,
     };
-    Some(Finding::note(head).because(format!("Its {}.", claim(token, "aud"))).on(token.cells("aud")))
+    Some(
+        Finding::note(head).because(format!("Its {}.", claim(token, "aud"))).on(token.cells("aud")),
+    )
 }
 
 fn lifetime(token: &Token) -> Option<Finding> {
     if !token.claims.as_ref()?.contains_key("exp") && !token.may_hide_expiry {
-        let finding = Finding::risk("The token never expires.").on(token.cells("sub")).on(token.cells("iat"));
-        return Some(finding.because("Without exp, time alone does not stop a stolen copy.").lesson("apis/stolen.2"));
+        let finding =
+            Finding::risk("The token never expires.").on(token.cells("sub")).on(token.cells("iat"));
+        return Some(
+            finding
+                .because("Without exp, time alone does not stop a stolen copy.")
+                .lesson("apis/stolen.2"),
+        );
     }
     let until = time(token, "exp")?;
     let finding = match time(token, "iat").or(time(token, "nbf")).map(|from| until - from) {
-        length if length.unwrap_or(until - LONGEST_DURATION) <= 0 => {
-            Finding::fault("The token has expired from the start.")
-                .check("Look at how the issuer computes exp: it must be a later moment, not a duration.")
-        }
+        length if length.unwrap_or(until - LONGEST_DURATION) <= 0 => Finding::fault(
+            "The token has expired from the start.",
+        )
+        .check("Look at how the issuer computes exp: it must be a later moment, not a duration."),
         None => Finding::note("The token’s start, and so its lifetime, is unknown."),
         Some(length) => {
             let units = [(DAY, "day"), (3_600, "hour"), (60, "minute")];
-            let (size, unit) =
-                units.into_iter().find(|(size, _)| length == *size || length >= 2 * size).unwrap_or((1, "second"));
+            let (size, unit) = units
+                .into_iter()
+                .find(|(size, _)| length == *size || length >= 2 * size)
+                .unwrap_or((1, "second"));
             let about = if length % size == 0 { "" } else { "about " };
-            Finding::note(format!("The token lives for {about}{}.", count((length + size / 2) / size, unit)))
+            Finding::note(format!(
+                "The token lives for {about}{}.",
+                count((length + size / 2) / size, unit)
+            ))
         }
     };
     Some(finding.because(format!("Its expiry is {}.", date(until))).on(token.cells("exp")))
@@ -182,7 +230,8 @@ fn lifetime(token: &Token) -> Option<Finding> {
 
 fn algorithm(token: &Token) -> Option<Finding> {
     let name = token.header.get("alg")?;
-    let id = token.header.get("kid").map_or(String::new(), |id| format!(" with the id {}", quoted(id)));
+    let id =
+        token.header.get("kid").map_or(String::new(), |id| format!(" with the id {}", quoted(id)));
     let key = match name.as_str().and_then(|name| name.get(..2)) {
         Some("HS") => format!("A verifier needs the very bytes of the signer’s secret{id}."),
         Some("RS" | "PS" | "ES" | "Ed") if !token.header.contains_key("enc") => {
@@ -190,19 +239,32 @@ fn algorithm(token: &Token) -> Option<Finding> {
         }
         _ => String::new(),
     };
-    Some(Finding::note(format!("The algorithm is {}.", quoted(name))).because(key).on(token.cells("alg")))
+    Some(
+        Finding::note(format!("The algorithm is {}.", quoted(name)))
+            .because(key)
+            .on(token.cells("alg")),
+    )
 }
 
 fn claims(token: &Token) -> Option<Finding> {
-    let names = token.claims.as_ref().filter(|claims| !claims.is_empty() && !token.encoded.is_empty())?.keys();
-    let finding = Finding::note(format!("Anybody who has the token can read its {}.", count(names.len(), "claim")));
+    let names = token
+        .claims
+        .as_ref()
+        .filter(|claims| !claims.is_empty() && !token.encoded.is_empty())?
+        .keys();
+    let finding = Finding::note(format!(
+        "Anybody who has the token can read its {}.",
+        count(names.len(), "claim")
+    ));
     let more = if names.len() > MOST_CLAIMS { "; the others are not shown" } else { "" };
     let shown = Vec::from_iter(names.take(MOST_CLAIMS).map(|name| claim(token, name)));
     Some(finding.because(format!("In it, {}{more}.", shown.join("; "))).on(token.cells("Payload")))
 }
 
 fn date(unix_time: i64) -> String {
-    let Ok(moment) = OffsetDateTime::from_unix_timestamp(unix_time) else { return unix_time.to_string() };
+    let Ok(moment) = OffsetDateTime::from_unix_timestamp(unix_time) else {
+        return unix_time.to_string();
+    };
     let (year, month, day) = moment.to_calendar_date();
     let (hour, minute, second) = moment.to_hms();
     format!("{year}-{:02}-{day:02} {hour:02}:{minute:02}:{second:02} UTC", u8::from(month))

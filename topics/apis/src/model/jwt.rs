@@ -1,4 +1,5 @@
-//! JSON Web Tokens with HMAC-SHA256 (RFC 7515 and 7519). The checks come in the same order as in PyJWT.
+//! JSON Web Tokens with HMAC-SHA256 (RFC 7515 and 7519). The checks come in the same order as in
+//! PyJWT.
 
 use base64::Engine;
 use base64::engine::general_purpose::{URL_SAFE, URL_SAFE_NO_PAD};
@@ -76,7 +77,9 @@ pub struct Verifier<'a> {
 impl Verifier<'_> {
     pub fn verify(&self, token: &str) -> Result<Object, Refusal> {
         let [header, payload, carried] = parts(token).ok_or(Refusal::Malformed)?;
-        let (Some(fields), Some(_), Some(carried)) = (object(header), decode(payload), decode(carried)) else {
+        let (Some(fields), Some(_), Some(carried)) =
+            (object(header), decode(payload), decode(carried))
+        else {
             return Err(Refusal::Malformed);
         };
         // The service chooses the algorithm. Otherwise a forger would choose `none`.
@@ -87,7 +90,9 @@ impl Verifier<'_> {
             return Err(Refusal::Signature);
         }
         let claims = object(payload).ok_or(Refusal::Malformed)?;
-        let time = |name: &str| claims.get(name).map(|claim| seconds(claim).ok_or(Refusal::Malformed)).transpose();
+        let time = |name: &str| {
+            claims.get(name).map(|claim| seconds(claim).ok_or(Refusal::Malformed)).transpose()
+        };
         for name in ["iat", "nbf"] {
             if time(name)?.is_some_and(|from| from > self.now + self.leeway) {
                 return Err(Refusal::TooEarly);
@@ -102,11 +107,13 @@ impl Verifier<'_> {
             Some(Value::Array(all)) => &all[..],
             Some(one) => std::slice::from_ref(one),
         };
-        let is_addressed = self.audience.map_or(audiences.is_empty(), |own| audiences.iter().any(|it| it == own));
+        let is_addressed =
+            self.audience.map_or(audiences.is_empty(), |own| audiences.iter().any(|it| it == own));
         if !is_addressed || !audiences.iter().all(Value::is_string) {
             return Err(Refusal::Audience);
         }
-        let has_wrong_type = TEXT_CLAIMS.iter().filter_map(|name| claims.get(*name)).any(|it| !it.is_string());
+        let has_wrong_type =
+            TEXT_CLAIMS.iter().filter_map(|name| claims.get(*name)).any(|it| !it.is_string());
         if has_wrong_type { Err(Refusal::Malformed) } else { Ok(claims) }
     }
 }

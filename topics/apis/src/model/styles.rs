@@ -1,4 +1,5 @@
-//! One screen, fetched in three styles. The answers are really encoded, so that their bytes can be counted.
+//! One screen, fetched in three styles. The answers are really encoded, so that their bytes can be
+//! counted.
 
 use derive_where::derive_where;
 
@@ -10,7 +11,8 @@ explainer::choice! {
     }
 }
 
-/// What the screen shows: a user's name, and the name and price of each product. No name needs escaping in JSON.
+/// What the screen shows: a user's name, and the name and price of each product. No name needs
+/// escaping in JSON.
 pub struct Order<'a> {
     pub user: &'a str,
     pub products: Vec<(&'a str, u32)>,
@@ -44,7 +46,9 @@ impl Order<'_> {
     pub fn fetch(&self, style: Style) -> Vec<RoundTrip> {
         let (request, body) = match style {
             Style::Rest => return self.resources(),
-            Style::Graphql => ("{me{name order{products{name price}}}}", self.selection().into_bytes()),
+            Style::Graphql => {
+                ("{me{name order{products{name price}}}}", self.selection().into_bytes())
+            }
             Style::Rpc => ("GetOrderScreen()", self.protobuf()),
         };
         vec![RoundTrip {
@@ -59,13 +63,28 @@ impl Order<'_> {
     }
 
     fn resources(&self) -> Vec<RoundTrip> {
-        let answer = |used: String, rest: &str| Answer { body: format!("{{{used}{rest}}}").into(), unused: rest.len() };
+        let answer = |used: String, rest: &str| Answer {
+            body: format!("{{{used}{rest}}}").into(),
+            unused: rest.len(),
+        };
         let ids = Vec::from_iter((1..=self.products.len()).map(|id| id.to_string()));
-        let user = answer(format!(r#""name":"{}","order":7"#, self.user), r#","language":"en","joined":"2024-03-01""#);
-        let order = answer(format!(r#""products":[{}]"#, ids.join(",")), r#","status":"paid","placed":"2026-01-01""#);
-        let products = self.product_fields().map(|used| answer(used, r#","stock":120,"grams":350,"reviews":48"#));
+        let user = answer(
+            format!(r#""name":"{}","order":7"#, self.user),
+            r#","language":"en","joined":"2024-03-01""#,
+        );
+        let order = answer(
+            format!(r#""products":[{}]"#, ids.join(",")),
+            r#","status":"paid","placed":"2026-01-01""#,
+        );
+        let products = self
+            .product_fields()
+            .map(|used| answer(used, r#","stock":120,"grams":350,"reviews":48"#));
         vec![
-            RoundTrip { request: "GET /me".into(), gist: format!("{} has order 7", self.user), answers: vec![user] },
+            RoundTrip {
+                request: "GET /me".into(),
+                gist: format!("{} has order 7", self.user),
+                answers: vec![user],
+            },
             RoundTrip {
                 request: "GET /orders/7".into(),
                 gist: format!("products {}", ids.join(", ")),
@@ -80,16 +99,20 @@ impl Order<'_> {
     }
 
     fn selection(&self) -> String {
-        let products = Vec::from_iter(self.product_fields().map(|fields| format!("{{{fields}}}"))).join(",");
-        [r#"{"data":{"me":{"name":""#, self.user, r#"","order":{"products":["#, &products, "]}}}}"].concat()
+        let products =
+            Vec::from_iter(self.product_fields().map(|fields| format!("{{{fields}}}"))).join(",");
+        [r#"{"data":{"me":{"name":""#, self.user, r#"","order":{"products":["#, &products, "]}}}}"]
+            .concat()
     }
 
-    /// `Screen { string name = 1; repeated Product products = 2; }`, `Product { string name = 1; uint32 price = 2; }`
+    /// `Screen { string name = 1; repeated Product products = 2; }`, `Product { string name = 1;
+    /// uint32 price = 2; }`
     fn protobuf(&self) -> Vec<u8> {
         const NAME: u8 = 1 << 3 | 2;
         const PRODUCT: u8 = 2 << 3 | 2;
         const PRICE: u8 = 2 << 3;
-        let with_length = |tag, bytes: &[u8]| [&tagged_varint(tag, bytes.len() as u32), bytes].concat();
+        let with_length =
+            |tag, bytes: &[u8]| [&tagged_varint(tag, bytes.len() as u32), bytes].concat();
         let mut screen = with_length(NAME, self.user.as_bytes());
         for &(name, price) in &self.products {
             let mut product = with_length(NAME, name.as_bytes());

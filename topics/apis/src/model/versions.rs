@@ -42,7 +42,8 @@ impl Change {
 
     /// The price that an app understands, in cents. It ignores fields that it does not know.
     pub fn understood_by(self, app: App) -> Option<u32> {
-        let (_, value) = self.served().into_iter().find(|(address, _)| *address == self.read_by(app))?;
+        let (_, value) =
+            self.served().into_iter().find(|(address, _)| *address == self.read_by(app))?;
         Some(if app == App::Old { value * 100 } else { value })
     }
 }

@@ -39,7 +39,10 @@ pub struct Shop {
 impl Shop {
     /// All methods but POST need an order to work on.
     pub fn before(method: Method) -> Shop {
-        Shop { orders: if method == Method::Post { vec![] } else { vec![1] }, key: KeyState::Unknown }
+        Shop {
+            orders: if method == Method::Post { vec![] } else { vec![1] },
+            key: KeyState::Unknown,
+        }
     }
 
     /// Looks the key up. Returns an answer if the work must not be done.

@@ -12,11 +12,19 @@ use sketch::{Area, Look, Place, Shackle, Sketch, Style, Text, Track};
 const SHOWN_BYTES: usize = 3;
 
 pub fn draw(sketch: &mut Sketch, room: Area, case: &Journey, frame: &Frame) {
-    let tracks =
-        [sketch.lines(2), Track::share(3.0), Track::share(1.5), Track::share(1.8), sketch.lines(1), Track::share(2.0)];
+    let tracks = [
+        sketch.lines(2),
+        Track::share(3.0),
+        Track::share(1.5),
+        Track::share(1.8),
+        sketch.lines(1),
+        Track::share(2.0),
+    ];
     let [names, way, _, thieves, deeds, loot] = room.rows(sketch.space.small, tracks);
-    let [ada, network, service, disk] = room.columns(sketch.space.medium, [0.6, 1.0, 1.0, 1.0].map(Track::share));
-    let [person, rack, drum] = [ada, service, disk].map(|column| column.in_row(way).fitted(0.9).scaled(0.9));
+    let [ada, network, service, disk] =
+        room.columns(sketch.space.medium, [0.6, 1.0, 1.0, 1.0].map(Track::share));
+    let [person, rack, drum] =
+        [ada, service, disk].map(|column| column.in_row(way).fitted(0.9).scaled(0.9));
     let pipe = network.in_row(way).flattened_to(0.5 * way.h);
     let (transit, rest) = (frame.settings.transit, frame.settings.rest);
     let look = |is_encrypted| if is_encrypted { Look::Tinted(Token::Green) } else { Look::Plain };
@@ -34,7 +42,11 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Journey, frame: &Frame) {
     for (at, is_encrypted) in [(pipe.middle(), transit), (drum.point(0.5, 0.62), rest)] {
         match is_encrypted {
             true => sketch.padlock(Area::of_disc(at, 0.35 * pipe.h), Token::Green, Shackle::Closed),
-            false => sketch.envelope(Area::around(at, 0.8 * pipe.h, 0.55 * pipe.h), Look::Tinted(Token::Blue), ""),
+            false => sketch.envelope(
+                Area::around(at, 0.8 * pipe.h, 0.55 * pipe.h),
+                Look::Tinted(Token::Blue),
+                "",
+            ),
         }
     }
     let role = if transit || rest { "decrypts" } else { "reads" };
@@ -44,9 +56,16 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Journey, frame: &Frame) {
         (service, "service", role),
         (disk, "disk", state(rest)),
     ] {
-        sketch.label(Text::name(name).over(Text::soft(detail)), Place::at(column.in_row(names).middle()));
+        sketch.label(
+            Text::name(name).over(Text::soft(detail)),
+            Place::at(column.in_row(names).middle()),
+        );
     }
-    let thefts = [(network, pipe, "listens in"), (disk, drum, "takes the disk"), (service, rack, "stole a token")];
+    let thefts = [
+        (network, pipe, "listens in"),
+        (disk, drum, "takes the disk"),
+        (service, rack, "stole a token"),
+    ];
     let present = thefts.len() - usize::from(!frame.settings.leak);
     for (index, (column, source, deed)) in thefts.into_iter().take(present).enumerate() {
         let (body, card) = (column.in_row(thieves), column.in_row(loot));
@@ -61,7 +80,11 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Journey, frame: &Frame) {
                 true => (Look::Tinted(Token::Red), String::from_utf8_lossy(bytes).into_owned()),
                 false => (
                     Look::Plain,
-                    Vec::from_iter(bytes.iter().take(SHOWN_BYTES).map(|byte| format!("{byte:02x}"))).join(" ") + " …",
+                    Vec::from_iter(
+                        bytes.iter().take(SHOWN_BYTES).map(|byte| format!("{byte:02x}")),
+                    )
+                    .join(" ")
+                        + " …",
                 ),
             };
             sketch.card(card, CARD_CORNER * sketch.em, look);

@@ -1,4 +1,5 @@
-//! The three parts of a token, and the signature that the service computes under the one that the token carries.
+//! The three parts of a token, and the signature that the service computes under the one that the
+//! token carries.
 
 use super::Frame;
 use super::signs;
@@ -22,7 +23,11 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Forgery, frame: &Frame) -> P
     let [name, bars] = content.rows(0.0, [sketch.lines(1), Track::rest()]);
     sketch.key(sign.middle(), 0.7 * sign.w, Token::Orange);
     sketch.label(
-        Text::new(if frame.settings.verify { "the service computes" } else { "the service checks nothing" }),
+        Text::new(if frame.settings.verify {
+            "the service computes"
+        } else {
+            "the service checks nothing"
+        }),
         Place::left_in(name),
     );
     if let Some(computed) = &case.computed {
@@ -32,7 +37,10 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Forgery, frame: &Frame) -> P
     }
     if let Some(is_accepted) = case.is_accepted {
         let colour = if case.user == SIGNED_USER { Token::Green } else { Token::Red };
-        sketch.label(Text::name(if is_accepted { "accepted" } else { "refused" }).ink(colour), Place::right_in(name));
+        sketch.label(
+            Text::name(if is_accepted { "accepted" } else { "refused" }).ink(colour),
+            Place::right_in(name),
+        );
     }
     bars.bottom_middle().down(sketch.space.medium)
 }
@@ -41,9 +49,14 @@ fn draw_token(sketch: &mut Sketch, area: Area, case: &Forgery, frame: &Frame) {
     sketch.hit_area(area, TOKEN, "The token");
     frame.handle(sketch, area, &Action::Forge);
     signs::ticket(sketch, area, Token::Blue);
-    sketch.line(area.point(0.05, 0.5), area.point(0.95, 0.5), Style::line(Token::Blue, HAIRLINE).dashed());
-    let [(face, claims), (seal, signature)] =
-        [0, 1].map(|half| area.row(half, 2).padded(sketch.em, sketch.space.medium).split_left(SIGNS * area.w));
+    sketch.line(
+        area.point(0.05, 0.5),
+        area.point(0.95, 0.5),
+        Style::line(Token::Blue, HAIRLINE).dashed(),
+    );
+    let [(face, claims), (seal, signature)] = [0, 1].map(|half| {
+        area.row(half, 2).padded(sketch.em, sketch.space.medium).split_left(SIGNS * area.w)
+    });
     let user = Text::name(&format!("user{}", case.user)).scaled(1.6).shrinking();
     let user = if case.user == SIGNED_USER {
         sketch.person(face.middle(), 0.8 * face.shorter_side(), Token::Blue);
@@ -52,9 +65,9 @@ fn draw_token(sketch: &mut Sketch, area: Area, case: &Forgery, frame: &Frame) {
         signs::thief(sketch, face.middle(), 0.8 * face.shorter_side());
         user.ink(Token::Red).then(Text::new(&format!("was user{SIGNED_USER}")))
     };
-    let [header, payload, _] = jwt::parts(&case.token)
-        .unwrap_or_default()
-        .map(|part| Text::soft(&String::from_utf8(jwt::decode(part).unwrap_or_default()).unwrap_or_default()));
+    let [header, payload, _] = jwt::parts(&case.token).unwrap_or_default().map(|part| {
+        Text::soft(&String::from_utf8(jwt::decode(part).unwrap_or_default()).unwrap_or_default())
+    });
     let text = if sketch.size == Size::Phone { user } else { user.over(header) };
     sketch.label(text.over(payload), Place::left_in(claims));
     signs::seal(sketch, seal.middle(), 0.4 * seal.shorter_side(), Token::Orange);
@@ -71,7 +84,11 @@ fn draw_bytes(sketch: &mut Sketch, area: Area, bytes: &[u8], expected: &[u8]) {
         sketch.rect(
             bar,
             HAIRLINE,
-            if byte == wanted { Style::filled(Token::Orange) } else { Look::Tinted(Token::Red).style() },
+            if byte == wanted {
+                Style::filled(Token::Orange)
+            } else {
+                Look::Tinted(Token::Red).style()
+            },
         );
     }
 }

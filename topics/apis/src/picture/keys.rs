@@ -35,7 +35,8 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Keys, frame: &Frame) {
         }
         let name = large(sketch, Text::name(caller.name).ink(colour));
         sketch.label(name, Place::at(cell.middle().down(size / 2.0 + sketch.em)));
-        let places = if has_leaked { caller.calls.len().max(Scope::OPTIONS.len()) } else { MOST_CALLS };
+        let places =
+            if has_leaked { caller.calls.len().max(Scope::OPTIONS.len()) } else { MOST_CALLS };
         draw_calls(sketch, wires.in_row(cell), caller, places, colour);
         spent[caller.key].extend(std::iter::repeat_n(colour, caller.passed()));
     }
@@ -47,15 +48,22 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Keys, frame: &Frame) {
     }
 }
 
-/// Equal calls that follow each other share their words: what they want above the wire, and the answer below it.
+/// Equal calls that follow each other share their words: what they want above the wire, and the
+/// answer below it.
 fn draw_calls(sketch: &mut Sketch, lane: Area, caller: &Caller, places: usize, colour: Token) {
     sketch.arrow(lane.left_middle(), lane.right_middle(), Style::line(faded(colour), MEDIUM));
     let wire = lane.left_part(lane.w - sketch.em);
     let wire = wire.flattened_to((wire.w / MOST_CALLS as f32).min(lane.h / 3.0));
-    let span = |first: usize, calls: usize| wire.column(first, places).union(wire.column(first + calls - 1, places));
+    let span = |first: usize, calls: usize| {
+        wire.column(first, places).union(wire.column(first + calls - 1, places))
+    };
     for (index, (_, status)) in caller.calls.iter().enumerate() {
         let cell = span(index, 1);
-        sketch.circle(cell.middle(), 0.4 * cell.shorter_side(), Style::filled(Token::Card).outlined(colour, THIN));
+        sketch.circle(
+            cell.middle(),
+            0.4 * cell.shorter_side(),
+            Style::filled(Token::Card).outlined(colour, THIN),
+        );
         signs::call(sketch, cell, status.is_success(), colour);
     }
     let mut first = 0;
@@ -71,19 +79,35 @@ fn draw_calls(sketch: &mut Sketch, lane: Area, caller: &Caller, places: usize, c
     for run in caller.calls.chunk_by(|a, b| a.1.code() == b.1.code()) {
         let (beads, status) = (span(first, run.len()), run[0].1);
         let brace = beads.padded(sketch.space.tiny, -sketch.space.small);
-        sketch.line(brace.bottom_left(), brace.bottom_right(), Style::line(faded(Token::Soft), THIN));
+        sketch.line(
+            brace.bottom_left(),
+            brace.bottom_right(),
+            Style::line(faded(Token::Soft), THIN),
+        );
         let (calls, code) = (run.len(), status.code());
         let answer = match status.is_success() {
             true => Text::name(&format!("{calls} passed")).or("OK").ink(colour),
-            false => Text::name(&format!("{calls} refused: {code}")).or(&format!("code {code}")).or(&code.to_string()),
+            false => Text::name(&format!("{calls} refused: {code}"))
+                .or(&format!("code {code}"))
+                .or(&code.to_string()),
         };
-        sketch.label(answer.small().optional(), Place::at(brace.bottom_middle().down(sketch.em)).within(beads.w));
+        sketch.label(
+            answer.small().optional(),
+            Place::at(brace.bottom_middle().down(sketch.em)).within(beads.w),
+        );
         first += calls;
     }
 }
 
 /// `spent` has the caller's colour for each call that the quota has counted.
-fn draw_account(sketch: &mut Sketch, card: Area, number: u32, account: &Account, spent: &[Token], shows_scopes: bool) {
+fn draw_account(
+    sketch: &mut Sketch,
+    card: Area,
+    number: u32,
+    account: &Account,
+    spent: &[Token],
+    shows_scopes: bool,
+) {
     sketch.card(card, CARD_CORNER * sketch.em, Look::Plain);
     let inner = card.padded(0.04 * card.w, 0.06 * card.h);
     let tracks = [
@@ -101,10 +125,14 @@ fn draw_account(sketch: &mut Sketch, card: Area, number: u32, account: &Account,
     );
     if shows_scopes {
         let words = Vec::from_iter(account.scopes.iter().map(|scope| scope.word())).join(", ");
-        let short = if account.scopes.len() == Scope::OPTIONS.len() { "scopes: all" } else { &words };
-        sketch.label(Text::new(&format!("scopes: {words}")).or(short).small(), Place::inside(scopes));
+        let short =
+            if account.scopes.len() == Scope::OPTIONS.len() { "scopes: all" } else { &words };
+        sketch
+            .label(Text::new(&format!("scopes: {words}")).or(short).small(), Place::inside(scopes));
     }
-    for (index, cell) in quota.padded(0.06 * quota.w, 0.0).grid(account.quota as usize, 1, 0.0).cells().enumerate() {
+    for (index, cell) in
+        quota.padded(0.06 * quota.w, 0.0).grid(account.quota as usize, 1, 0.0).cells().enumerate()
+    {
         let free = Style::filled(Token::Card).outlined(Token::Soft, THIN);
         let style = spent.get(index).map_or(free, |colour| Style::filled(*colour));
         sketch.circle(cell.middle(), 0.4 * cell.shorter_side(), style);

@@ -52,7 +52,8 @@ impl Drawing for Demo {
     fn scene(moment: &Moment<Self>, view: &View, _view_cache: &mut ()) -> Scene {
         let (demo, motion) = (moment.after, moment.motion());
         let arrived = if motion < 1.0 { &moment.before.case } else { &demo.case };
-        let frame = Frame { settings: &demo.settings, motion, arrived, offers: demo.action_buttons() };
+        let frame =
+            Frame { settings: &demo.settings, motion, arrived, offers: demo.action_buttons() };
         let mut sketch = Sketch::new(view);
         let has_line = matches!(demo.case, Case::Jwt(_) | Case::Screen(_) | Case::Retry(_));
         let gap = if has_line { sketch.em + sketch.space.small } else { sketch.space.small };
@@ -65,9 +66,12 @@ impl Drawing for Demo {
                 return sketch.finish();
             }
             Case::Jwt(case) => {
-                lit = Some(forgery::draw(&mut sketch, room, case, &frame)).filter(|_| case.computed.is_some())
+                lit = Some(forgery::draw(&mut sketch, room, case, &frame))
+                    .filter(|_| case.computed.is_some())
             }
-            Case::Screen(case) => lit = screen::draw(&mut sketch, room, case, &frame, view.parts.has(Extra::Styles)),
+            Case::Screen(case) => {
+                lit = screen::draw(&mut sketch, room, case, &frame, view.parts.has(Extra::Styles))
+            }
             Case::Retry(case) => lit = retry::draw(&mut sketch, room, case, &frame),
             Case::Etag(case) => sequence::draw_writers(&mut sketch, room, case, &frame),
             Case::Oauth(case) => sequence::draw_oauth(&mut sketch, room, case, &frame),

@@ -59,8 +59,11 @@ fn draw_message(sketch: &mut Sketch, port: Point, row: Area, message: &Message, 
     let look = if message.fate == Fate::Plain { Look::Solid(colour) } else { Look::Tinted(colour) };
     let words = message.words.replace(" new order,", ",");
     sketch.label(Text::tag(&words, look), Place::at(way.middle()));
-    let words =
-        if message.fate == Fate::Lost { "lost" } else { message.remark.trim_start_matches("first attempt done: ") };
+    let words = if message.fate == Fate::Lost {
+        "lost"
+    } else {
+        message.remark.trim_start_matches("first attempt done: ")
+    };
     if motion >= 1.0 && !words.is_empty() {
         let finding = words.trim_start_matches("first attempt: ");
         sketch.label(Text::soft(words).or(finding).optional(), Place::inside(remark));
@@ -77,13 +80,15 @@ fn draw_server(sketch: &mut Sketch, area: Area, case: &Retry, frame: &Frame) -> 
     sketch.hit_area(area, SERVER, "The server");
     sketch.card(area, CARD_CORNER * sketch.em, Look::Plain);
     let (gap, has_key) = (sketch.space.medium, frame.settings.keeping != Keeping::None);
-    let [name, orders, key] =
-        area.inset(gap).rows(gap, [sketch.lines(1), Track::share(2.0), Track::rest().only_if(has_key)]);
+    let [name, orders, key] = area
+        .inset(gap)
+        .rows(gap, [sketch.lines(1), Track::share(2.0), Track::rest().only_if(has_key)]);
     sketch.label(Text::name("server"), Place::inside(name));
     for (index, (card, &quantity)) in
         orders.grid(1, shop.orders.len().max(1), gap).cells().zip(&shop.orders).enumerate()
     {
-        let colour = if case.effects > 1 && (index > 0 || quantity > 1) { Token::Red } else { Token::Green };
+        let colour =
+            if case.effects > 1 && (index > 0 || quantity > 1) { Token::Red } else { Token::Green };
         let goods = draw_item(sketch, card, Look::Tinted(colour), &format!("order {}", index + 1));
         for cell in goods.grid(1, quantity as usize, 0.0).cells() {
             sketch.product(cell.middle(), 0.8 * cell.shorter_side(), Product::Mug, colour);
@@ -104,7 +109,9 @@ fn draw_server(sketch: &mut Sketch, area: Area, case: &Retry, frame: &Frame) -> 
 /// Returns the room for its sign.
 fn draw_item(sketch: &mut Sketch, card: Area, look: Look, words: &str) -> Area {
     sketch.card(card, CARD_CORNER * sketch.em, look);
-    let [sign, name] = card.padded(sketch.space.small, sketch.em / 2.0).rows(0.0, [Track::rest(), sketch.lines(1)]);
+    let [sign, name] = card
+        .padded(sketch.space.small, sketch.em / 2.0)
+        .rows(0.0, [Track::rest(), sketch.lines(1)]);
     sketch.label(large(sketch, Text::name(words)), Place::inside(name));
     sign
 }

@@ -21,12 +21,20 @@ enum Party {
     Thief,
 }
 
-/// Draws the parties over their columns, and as many of the last messages as fit. `rows` are expected in all.
-fn draw_messages(sketch: &mut Sketch, parties: &[(Area, Party, &str)], messages: &[Message], rows: usize, motion: f32) {
+/// Draws the parties over their columns, and as many of the last messages as fit. `rows` are
+/// expected in all.
+fn draw_messages(
+    sketch: &mut Sketch,
+    parties: &[(Area, Party, &str)],
+    messages: &[Message],
+    rows: usize,
+    motion: f32,
+) {
     let icon = Track::fixed(HEAD_HEIGHT * sketch.em).only_if(sketch.size != Size::Phone);
     let mut lanes = Vec::new();
     for &(column, party, name) in parties {
-        let [sign, title, lane] = column.rows(sketch.space.tiny, [icon, sketch.lines(1), Track::rest()]);
+        let [sign, title, lane] =
+            column.rows(sketch.space.tiny, [icon, sketch.lines(1), Track::rest()]);
         match party {
             _ if sign.is_empty() => {}
             Party::App => _ = sketch.phone(sign.fitted(0.6), Token::Blue),
@@ -35,16 +43,29 @@ fn draw_messages(sketch: &mut Sketch, parties: &[(Area, Party, &str)], messages:
             Party::Thief => signs::thief(sketch, sign.middle(), sign.h),
         }
         sketch.label(Text::name(name), Place::at(title.middle()));
-        sketch.line_behind_labels(lane.top_middle(), lane.bottom_middle(), Style::line(Token::Line, MEDIUM));
+        sketch.line_behind_labels(
+            lane.top_middle(),
+            lane.bottom_middle(),
+            Style::line(Token::Line, MEDIUM),
+        );
         lanes.push(lane);
     }
     let fitting = lanes.first().map_or(0.0, |lane| lane.h / (PILL_HEIGHT * sketch.em)) as usize;
     let rows = rows.max(messages.len()).min(fitting).max(1);
     let shown = &messages[messages.len().saturating_sub(rows)..];
     for (index, message) in shown.iter().enumerate() {
-        let (Some(from), Some(to)) = (lanes.get(message.from), lanes.get(message.to)) else { continue };
-        let line = |lane: &Area| lane.row(index, rows).flattened_to(PILL_HEIGHT * sketch.em).point(0.5, 0.85);
-        draw_message(sketch, [line(from), line(to)], message, if index + 1 == shown.len() { motion } else { 1.0 });
+        let (Some(from), Some(to)) = (lanes.get(message.from), lanes.get(message.to)) else {
+            continue;
+        };
+        let line = |lane: &Area| {
+            lane.row(index, rows).flattened_to(PILL_HEIGHT * sketch.em).point(0.5, 0.85)
+        };
+        draw_message(
+            sketch,
+            [line(from), line(to)],
+            message,
+            if index + 1 == shown.len() { motion } else { 1.0 },
+        );
     }
 }
 
@@ -60,7 +81,8 @@ pub fn colour_of(message: &Message) -> Token {
 fn draw_message(sketch: &mut Sketch, [from, to]: [Point; 2], message: &Message, motion: f32) {
     const RAISE: Em = Em(0.75);
     let text = Text::name(&message.words).ink(colour_of(message));
-    let (text, width) = if sketch.size == Size::Phone { (text.small(), MEDIUM) } else { (text, THICK) };
+    let (text, width) =
+        if sketch.size == Size::Phone { (text.small(), MEDIUM) } else { (text, THICK) };
     sketch.arrow(from, from.along(to, motion.max(0.1)), Style::line(colour_of(message), width));
     sketch.label(text, Place::at(from.along(to, 0.5).up(RAISE * sketch.em)));
 }
@@ -113,8 +135,9 @@ pub fn draw_oauth(sketch: &mut Sketch, room: Area, case: &oauth::Flow, frame: &F
     sketch.hit_area(columns[2].0, LOGIN, "The login server");
     frame.handle(sketch, columns[0].1, &Action::Send);
     let kinds = [Party::App, Party::Person(Token::Blue), Party::Server, Party::Thief];
-    let parties =
-        Vec::from_iter(columns.iter().enumerate().map(|(index, it)| (it.0, kinds[index], oauth::NAMES[index])));
+    let parties = Vec::from_iter(
+        columns.iter().enumerate().map(|(index, it)| (it.0, kinds[index], oauth::NAMES[index])),
+    );
     draw_messages(sketch, &parties, &case.messages, 2 * parties.len(), frame.motion);
     let arrived = if let Case::Oauth(arrived) = frame.arrived { arrived } else { case };
     for (party, &(_, card)) in columns.iter().enumerate() {
@@ -124,9 +147,16 @@ pub fn draw_oauth(sketch: &mut Sketch, room: Area, case: &oauth::Flow, frame: &F
             CARD_CORNER * sketch.em,
             if arrived.knows(party, "token") { Look::Tinted(colour) } else { Look::Plain },
         );
-        let known = if arrived.known[party].is_empty() { "nothing".into() } else { arrived.known[party].join(", ") };
-        let words =
-            if sketch.size == Size::Phone { Text::new(&known).small() } else { Text::new(&format!("holds {known}")) };
+        let known = if arrived.known[party].is_empty() {
+            "nothing".into()
+        } else {
+            arrived.known[party].join(", ")
+        };
+        let words = if sketch.size == Size::Phone {
+            Text::new(&known).small()
+        } else {
+            Text::new(&format!("holds {known}"))
+        };
         sketch.label(words.wrapping().shrinking(), Place::inside(card.inset(sketch.space.tiny)));
     }
 }

@@ -16,8 +16,12 @@ pub fn key_colour(key: u32) -> Token {
 /// A signature.
 pub fn seal(sketch: &mut Sketch, centre: Point, radius: f32, colour: Token) {
     const CORNERS: u32 = 28;
-    let corner =
-        |n: u32| centre.on_circle(if n.is_multiple_of(2) { radius } else { 0.84 * radius }, n as f32 / CORNERS as f32);
+    let corner = |n: u32| {
+        centre.on_circle(
+            if n.is_multiple_of(2) { radius } else { 0.84 * radius },
+            n as f32 / CORNERS as f32,
+        )
+    };
     sketch.path(&Path::through((0..CORNERS).map(corner)).close(), Style::filled(colour));
     sketch.circle(centre, 0.54 * radius, Style::line(Token::Card, THIN));
 }
@@ -55,10 +59,16 @@ pub fn call(sketch: &mut Sketch, cell: Area, has_passed: bool, colour: Token) {
     let radius = 0.4 * cell.shorter_side();
     if has_passed {
         sketch.circle(cell.middle(), radius, Style::filled(colour));
-        let tick = Path::in_area(Area::of_disc(cell.middle(), radius), &[(0.27, 0.52), (0.44, 0.68), (0.73, 0.33)]);
+        let tick = Path::in_area(
+            Area::of_disc(cell.middle(), radius),
+            &[(0.27, 0.52), (0.44, 0.68), (0.73, 0.33)],
+        );
         sketch.path(&tick, Style::line(Token::Card, MEDIUM));
     } else {
-        sketch.path(&Path::default().with_cross(cell.middle(), 0.5 * radius), Style::line(Token::Ink, MEDIUM));
+        sketch.path(
+            &Path::default().with_cross(cell.middle(), 0.5 * radius),
+            Style::line(Token::Ink, MEDIUM),
+        );
     }
 }
 

@@ -1,4 +1,5 @@
-//! The life of the tokens and every call, over twenty minutes. The reader can drag the marked moments.
+//! The life of the tokens and every call, over twenty minutes. The reader can drag the marked
+//! moments.
 
 use super::tokens::bands;
 use crate::cases::tokens::{MINUTES, OUTAGE_MINUTE, Outcome, ROTATION_MINUTE, Tokens, clock};
@@ -27,7 +28,11 @@ struct Marker {
 fn markers(case: &Tokens, settings: &Settings) -> Vec<Marker> {
     let event = |happened: Option<u32>, planned: u32, word, setting| {
         let minute = happened.or((planned >= case.minute.max(1)).then_some(planned))?;
-        Some(Marker { minute, word, setting: (planned > 0 && minute == planned).then_some(setting) })
+        Some(Marker {
+            minute,
+            word,
+            setting: (planned > 0 && minute == planned).then_some(setting),
+        })
     };
     let fixed = |minute, word| Marker { minute, word, setting: None };
     let all = [
@@ -37,8 +42,15 @@ fn markers(case: &Tokens, settings: &Settings) -> Vec<Marker> {
             word: if case.earlier.is_empty() { "expires" } else { "refresh" },
             setting: Some(Setting::Lifetime),
         }),
-        event(case.stolen.as_ref().map(|(minute, _)| *minute), settings.stolen, "stolen", Setting::Stolen),
-        case.revoked.filter(|_| case.is_listed).map(|minute| fixed(minute.next_multiple_of(settings.sync), "list")),
+        event(
+            case.stolen.as_ref().map(|(minute, _)| *minute),
+            settings.stolen,
+            "stolen",
+            Setting::Stolen,
+        ),
+        case.revoked
+            .filter(|_| case.is_listed)
+            .map(|minute| fixed(minute.next_multiple_of(settings.sync), "list")),
         settings.outage.then(|| fixed(OUTAGE_MINUTE, "login down")),
         (case.newest_key > 1).then(|| fixed(ROTATION_MINUTE, "new key")),
         case.stolen.is_none().then(|| fixed(0, "login")),
@@ -69,14 +81,22 @@ impl Plot {
     /// The setting that a drag holds, and the value that it gives it.
     fn dragged(self, markers: &[Marker], Drag { from, to }: Drag) -> Option<(Setting, u32)> {
         let distance = |marker: &Marker| (marker.minute as f32 - self.minute_at(from.0)).abs();
-        let near = markers.iter().filter(|it| it.setting.is_some() && distance(it) <= 1.0 && from.1 >= self.0.y);
+        let near = markers
+            .iter()
+            .filter(|it| it.setting.is_some() && distance(it) <= 1.0 && from.1 >= self.0.y);
         let setting = near.min_by(|a, b| distance(a).total_cmp(&distance(b)))?.setting?;
         let last = if setting == Setting::Lifetime { MINUTES } else { MINUTES - 1 };
         Some((setting, (self.minute_at(to.0).round() as u32).clamp(1, last)))
     }
 }
 
-pub fn draw(sketch: &mut Sketch, band: Area, case: &Tokens, settings: &Settings, drag: Option<Drag>) {
+pub fn draw(
+    sketch: &mut Sketch,
+    band: Area,
+    case: &Tokens,
+    settings: &Settings,
+    drag: Option<Drag>,
+) {
     let plot = Plot::of(sketch, band);
     let has_thief = settings.stolen > 0 || case.stolen.is_some();
     let has_ada = !has_thief || sketch.size != Size::Phone;
@@ -103,7 +123,8 @@ pub fn draw(sketch: &mut Sketch, band: Area, case: &Tokens, settings: &Settings,
     if let (Some(first), Some(last)) = (harmed.first(), harmed.last()) {
         let shaded = plot.span(first.minute, last.minute + 1, lanes);
         sketch.rect(shaded, 0.0, Style::filled(FAULT_SHADE));
-        sketch.label(Text::name(&words).ink(Token::Red), Place::at(shaded.in_row(headline).middle()));
+        sketch
+            .label(Text::name(&words).ink(Token::Red), Place::at(shaded.in_row(headline).middle()));
     }
     let name = |sketch: &mut Sketch, row: Area, text: Text| {
         sketch.label(text.small(), Place::starting_at(row.left_middle()).within(plot.0.x - band.x));
@@ -113,8 +134,10 @@ pub fn draw(sketch: &mut Sketch, band: Area, case: &Tokens, settings: &Settings,
         for &(signed, expires, key) in
             case.earlier.iter().chain([&(case.held.signed, case.held.expires, case.held.key)])
         {
-            let bar =
-                plot.span(signed, expires, life).padded(HAIRLINE, sketch.space.tiny).flattened_to(ICON * sketch.em);
+            let bar = plot
+                .span(signed, expires, life)
+                .padded(HAIRLINE, sketch.space.tiny)
+                .flattened_to(ICON * sketch.em);
             sketch.card(bar, CELL_CORNER * sketch.em, Look::Tinted(Token::Blue));
             super::signs::seal(
                 sketch,
@@ -124,12 +147,16 @@ pub fn draw(sketch: &mut Sketch, band: Area, case: &Tokens, settings: &Settings,
             );
         }
     }
-    for (row, who, calls, colour) in [(ada, "Ada", &case.ada, Token::Blue), (thief, "thief", &case.thief, Token::Red)] {
+    for (row, who, calls, colour) in
+        [(ada, "Ada", &case.ada, Token::Blue), (thief, "thief", &case.thief, Token::Red)]
+    {
         if !row.is_empty() {
             name(
                 sketch,
                 row,
-                Text::new(&format!("{who}’s calls")).or(if has_thief { who } else { "calls" }).ink(colour),
+                Text::new(&format!("{who}’s calls"))
+                    .or(if has_thief { who } else { "calls" })
+                    .ink(colour),
             );
             calls.iter().for_each(|call| {
                 super::signs::call(
@@ -147,7 +174,9 @@ pub fn draw(sketch: &mut Sketch, band: Area, case: &Tokens, settings: &Settings,
     let markers = markers(case, settings);
     let held = drag.and_then(|drag| plot.dragged(&markers, drag));
     for Marker { minute, word, setting } in markers {
-        let minute = held.filter(|(dragged, _)| Some(*dragged) == setting).map_or(minute, |(_, minute)| minute);
+        let minute = held
+            .filter(|(dragged, _)| Some(*dragged) == setting)
+            .map_or(minute, |(_, minute)| minute);
         let tick = plot.span(minute, minute, axis);
         sketch.line(tick.top_left(), tick.bottom_left(), Style::line(Token::Soft, THIN));
         if setting.is_some() {
@@ -169,14 +198,23 @@ pub fn draw(sketch: &mut Sketch, band: Area, case: &Tokens, settings: &Settings,
         let is_edge = sketch.size == Size::Phone && matches!(word, "login" | "end");
         let name = if is_edge { Text::soft(&clock(minute)) } else { Text::name(word).small() };
         let is_crowded = sketch.size == Size::Phone || sketch.size == Size::Post && has_thief;
-        sketch.label(if is_crowded { name } else { name.then(Text::soft(&clock(minute))) }.optional(), place);
+        sketch.label(
+            if is_crowded { name } else { name.then(Text::soft(&clock(minute))) }.optional(),
+            place,
+        );
     }
 }
 
 pub struct Markers;
 
 impl Strokes<World<Demo>> for Markers {
-    fn gesture(&self, world: &World<Demo>, at: Micros, view: &View, point: (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        world: &World<Demo>,
+        at: Micros,
+        view: &View,
+        point: (f32, f32),
+    ) -> Option<Gesture> {
         self.stroke(world, at, view, point, point).ok().map(|_| Gesture::Drag)
     }
 
@@ -191,8 +229,9 @@ impl Strokes<World<Demo>> for Markers {
         let Demo { case: Case::Tokens(case), settings, .. } = world.shown() else { return Err("") };
         let sketch = Sketch::new(view);
         let [.., band] = bands(&sketch);
-        let (setting, minute) =
-            Plot::of(&sketch, band).dragged(&markers(case, settings), Drag { from, to }).ok_or("")?;
+        let (setting, minute) = Plot::of(&sketch, band)
+            .dragged(&markers(case, settings), Drag { from, to })
+            .ok_or("")?;
         Ok(Drawn::Set(vec![setting.to(minute)]))
     }
 

@@ -24,14 +24,18 @@ pub fn bands(sketch: &Sketch) -> [Area; 2] {
 
 pub fn draw(sketch: &mut Sketch, case: &Tokens, frame: &Frame, note: Text, drag: Option<Drag>) {
     let ([machines, history], proof) = (bands(sketch), frame.settings.proof);
-    let questions = Track::fixed(PILL_HEIGHT * sketch.em).only_if(proof != Proof::Token || frame.settings.refresh);
+    let questions = Track::fixed(PILL_HEIGHT * sketch.em)
+        .only_if(proof != Proof::Token || frame.settings.refresh);
     let [questions, machines] = machines.rows(sketch.space.medium, [questions, Track::rest()]);
-    let [login, _, middle, ways, services] = machines.columns(0.0, [24.0, 6.0, 33.0, 14.0, 23.0].map(Track::share));
+    let [login, _, middle, ways, services] =
+        machines.columns(0.0, [24.0, 6.0, 33.0, 14.0, 23.0].map(Track::share));
     let has_thief = frame.settings.stolen > 0 || case.stolen.is_some();
     let height = if has_thief { 0.55 * machines.h } else { machines.h - NOTE_ROOM * sketch.em };
     let (upper, lower) = machines.split_top(height.max(LEAST_CARD * sketch.em));
-    let (login, ticket) =
-        (login.in_row(upper), middle.in_row(upper).flattened_to(middle.w.min(HIGHEST_TICKET * sketch.em)));
+    let (login, ticket) = (
+        login.in_row(upper),
+        middle.in_row(upper).flattened_to(middle.w.min(HIGHEST_TICKET * sketch.em)),
+    );
     let seal = |key| (proof != Proof::Session).then(|| key_colour(key));
 
     draw_login(sketch, login, case, frame);
@@ -44,7 +48,10 @@ pub fn draw(sketch: &mut Sketch, case: &Tokens, frame: &Frame, note: Text, drag:
             Proof::Token => (ticket, "refresh call"),
         };
         let [start, end] = [asker, login].map(|card| card.in_row(questions).middle());
-        let route = Path::rounded(&[asker.top_middle(), start, end, login.top_middle()], sketch.space.small);
+        let route = Path::rounded(
+            &[asker.top_middle(), start, end, login.top_middle()],
+            sketch.space.small,
+        );
         sketch.arrow_along(&route, Style::line(Token::Green, THICK));
         sketch.label(
             Text::tag(&count(case.asked, question), Look::Tinted(Token::Green)),
@@ -55,20 +62,33 @@ pub fn draw(sketch: &mut Sketch, case: &Tokens, frame: &Frame, note: Text, drag:
     if ada.is_some() {
         draw_copy(sketch, ways.in_row(ticket), frame.motion, Token::Blue, seal(case.held.key));
     }
-    let is_short =
-        !has_thief && (proof == Proof::Session || proof == Proof::Token && upper.h > 2.0 * (LEAST_CARD * sketch.em));
+    let is_short = !has_thief
+        && (proof == Proof::Session
+            || proof == Proof::Token && upper.h > 2.0 * (LEAST_CARD * sketch.em));
     let services = if is_short { services.in_row(upper) } else { services };
-    draw_services(sketch, services, case.thief.last().or(ada).map(|call| call.outcome), case, proof);
+    draw_services(
+        sketch,
+        services,
+        case.thief.last().or(ada).map(|call| call.outcome),
+        case,
+        proof,
+    );
     let mut band = lower.left_part(0.74 * lower.w);
     if let Some((_, copy)) = &case.stolen {
         let size = (THIEF_HEIGHT * sketch.em).min(0.55 * lower.h);
-        let body = middle.in_row(lower).right_part(size).flattened_to(size).moved(0.0, 0.1 * lower.h);
-        sketch.arrow(body.in_row(ticket).bottom_middle(), body.top_middle(), Style::line(Token::Red, THIN).dashed());
+        let body =
+            middle.in_row(lower).right_part(size).flattened_to(size).moved(0.0, 0.1 * lower.h);
+        sketch.arrow(
+            body.in_row(ticket).bottom_middle(),
+            body.top_middle(),
+            Style::line(Token::Red, THIN).dashed(),
+        );
         signs::thief(sketch, body.middle(), size);
         draw_copy(sketch, ways.in_row(body), frame.motion, Token::Red, seal(copy.key));
         band.w = body.x - band.x - sketch.space.medium;
     }
-    let is_about_login = proof == Proof::Session || case.revoked.is_some() && case.outcome() != Some(Outcome::Expired);
+    let is_about_login = proof == Proof::Session
+        || case.revoked.is_some() && case.outcome() != Some(Outcome::Expired);
     let target = if is_about_login { login.bottom_middle() } else { ticket.point(0.25, 1.0) };
     sketch.note(band.split_top(sketch.em).1, note, target);
     timeline::draw(sketch, history, case, frame.settings, drag);
@@ -80,9 +100,14 @@ fn draw_login(sketch: &mut Sketch, card: Area, case: &Tokens, frame: &Frame) {
     if case.can_revoke() {
         frame.handle(sketch, card, &Action::Revoke);
     }
-    sketch.card(card, CARD_CORNER * sketch.em, if case.is_login_down { Look::Down } else { Look::Plain });
-    let [name, sign, state] =
-        card.padded(0.0, sketch.space.medium).rows(0.0, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
+    sketch.card(
+        card,
+        CARD_CORNER * sketch.em,
+        if case.is_login_down { Look::Down } else { Look::Plain },
+    );
+    let [name, sign, state] = card
+        .padded(0.0, sketch.space.medium)
+        .rows(0.0, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
     sketch.label(Text::name("login server").or("login"), Place::inside(name));
     let is_session = frame.settings.proof == Proof::Session;
     if case.is_login_down {
@@ -94,10 +119,13 @@ fn draw_login(sketch: &mut Sketch, card: Area, case: &Tokens, frame: &Frame) {
     }
     let words = match case.revoked {
         _ if case.is_login_down => Text::name("down").ink(Token::Red),
-        Some(_) => Text::name(if is_session { "revoked" } else { "token revoked" }).or("revoked").ink(Token::Red),
+        Some(_) => Text::name(if is_session { "revoked" } else { "token revoked" })
+            .or("revoked")
+            .ink(Token::Red),
         None if is_session => Text::soft("x7f2 = Ada"),
         None if case.newest_key == 1 => Text::soft("signing key"),
-        None => Text::soft(&format!("signs with key {}", case.newest_key)).or(&format!("key {}", case.newest_key)),
+        None => Text::soft(&format!("signs with key {}", case.newest_key))
+            .or(&format!("key {}", case.newest_key)),
     };
     sketch.label(words, Place::inside(state));
 }
@@ -108,19 +136,24 @@ fn draw_ticket(sketch: &mut Sketch, card: Area, case: &Tokens, frame: &Frame) {
         frame.handle(sketch, card, &Action::Steal);
     }
     signs::ticket(sketch, card, Token::Blue);
-    let [title, face, foot] =
-        card.padded(sketch.space.small, sketch.em / 2.0).rows(0.0, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
+    let [title, face, foot] = card
+        .padded(sketch.space.small, sketch.em / 2.0)
+        .rows(0.0, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
     if frame.settings.proof == Proof::Session {
         sketch.label(Text::name("Ada’s session id").or("session id"), Place::inside(title));
-        return sketch
-            .label(Text::name("x7f2").scaled(2.0).shrinking().ink(Token::Blue), Place::inside(face.union(foot)));
+        return sketch.label(
+            Text::name("x7f2").scaled(2.0).shrinking().ink(Token::Blue),
+            Place::inside(face.union(foot)),
+        );
     }
     let size = (0.85 * face.h).min(0.25 * face.w);
     sketch.label(Text::name("signed token"), Place::inside(title));
     sketch.person(face.point(0.2, 0.5), 0.8 * size, Token::Blue);
-    sketch.label(large(sketch, Text::name("Ada").ink(Token::Blue)), Place::at(face.point(0.47, 0.5)));
+    sketch
+        .label(large(sketch, Text::name("Ada").ink(Token::Blue)), Place::at(face.point(0.47, 0.5)));
     signs::seal(sketch, face.point(0.78, 0.5), size / 2.0, key_colour(case.held.key));
-    sketch.label(Text::new(&format!("expires at {}", clock(case.held.expires))), Place::inside(foot));
+    sketch
+        .label(Text::new(&format!("expires at {}", clock(case.held.expires))), Place::inside(foot));
 }
 
 /// A small token on its way. It stops short of the service, and stays there.
@@ -138,25 +171,42 @@ fn draw_copy(sketch: &mut Sketch, way: Area, motion: f32, colour: Token, seal: O
 }
 
 /// `outcome` is that of the call that a service gets in this minute.
-fn draw_services(sketch: &mut Sketch, card: Area, mut outcome: Option<Outcome>, case: &Tokens, proof: Proof) {
+fn draw_services(
+    sketch: &mut Sketch,
+    card: Area,
+    mut outcome: Option<Outcome>,
+    case: &Tokens,
+    proof: Proof,
+) {
     sketch.hit_area(card, SERVER, "The services");
     sketch.card(card, CARD_CORNER * sketch.em, Look::Plain);
-    let [title, checks] = card.inset(sketch.space.medium).rows(0.0, [sketch.lines(1), Track::rest()]);
+    let [title, checks] =
+        card.inset(sketch.space.medium).rows(0.0, [sketch.lines(1), Track::rest()]);
     sketch.label(Text::name("services"), Place::inside(title));
-    let all = [("signature", Outcome::UnknownKey), ("expiry", Outcome::Expired), ("deny list", Outcome::Revoked)];
+    let all = [
+        ("signature", Outcome::UnknownKey),
+        ("expiry", Outcome::Expired),
+        ("deny list", Outcome::Revoked),
+    ];
     let tests = match proof {
         Proof::Session => &[("whose id?", Outcome::Revoked)],
         Proof::Token => &all[..2],
         Proof::DenyList => &all[..],
     };
     for (index, &(caption, failure)) in tests.iter().enumerate() {
-        let [cell, name] =
-            checks.row(index, tests.len()).rows(0.0, [Track::rest().at_most(checks.w / 2.0), sketch.lines(1)]);
+        let [cell, name] = checks
+            .row(index, tests.len())
+            .rows(0.0, [Track::rest().at_most(checks.w / 2.0), sketch.lines(1)]);
         let radius = (0.45 * cell.h).min(0.24 * cell.w);
         let sign = cell.middle().left(0.7 * radius);
         match failure {
             Outcome::UnknownKey => (case.oldest_key..=case.newest_key).for_each(|key| {
-                signs::seal(sketch, sign.left((case.newest_key - key) as f32 * 1.3 * radius), radius, key_colour(key));
+                signs::seal(
+                    sketch,
+                    sign.left((case.newest_key - key) as f32 * 1.3 * radius),
+                    radius,
+                    key_colour(key),
+                );
             }),
             Outcome::Expired => signs::clock_face(sketch, sign, 0.9 * radius),
             _ => sketch.magnifier(sign, 1.8 * radius),

@@ -11,9 +11,12 @@ use sketch::sizes::{CARD_CORNER, THICK};
 use sketch::{Area, Look, Path, Place, Product, Sketch, Style, Text, Track};
 
 pub fn draw(sketch: &mut Sketch, room: Area, case: &Release, frame: &Frame) {
-    let [names, main, captions] =
-        room.rows(sketch.space.medium, [sketch.lines(1), Track::rest().at_most(0.5 * room.w), sketch.lines(2)]);
-    let [old, _, server, _, new] = main.columns(0.0, [23.0, 10.0, 34.0, 10.0, 23.0].map(Track::share));
+    let [names, main, captions] = room.rows(
+        sketch.space.medium,
+        [sketch.lines(1), Track::rest().at_most(0.5 * room.w), sketch.lines(2)],
+    );
+    let [old, _, server, _, new] =
+        main.columns(0.0, [23.0, 10.0, 34.0, 10.0, 23.0].map(Track::share));
     sketch.hit_area(server, SERVER, "The server");
     sketch.hit_area(old, CLIENT, "The old app");
     sketch.card(server, CARD_CORNER * sketch.em, Look::Plain);
@@ -35,8 +38,11 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Release, frame: &Frame) {
         );
     }
     for &app in case.apps() {
-        let (phone, name, unit, side) =
-            if app == App::Old { (old, "old app", "dollars", 0.0) } else { (new, "new app", "cents", 1.0) };
+        let (phone, name, unit, side) = if app == App::Old {
+            (old, "old app", "dollars", 0.0)
+        } else {
+            (new, "new app", "cents", 1.0)
+        };
         let (address, cents) = (case.change.read_by(app), case.change.understood_by(app));
         let colour = if cents == Some(PRICE_CENTS) { Token::Green } else { Token::Red };
         let slot = slots.cell(addresses.iter().position(|known| *known == address).unwrap_or(0));
@@ -44,17 +50,29 @@ pub fn draw(sketch: &mut Sketch, room: Area, case: &Release, frame: &Frame) {
         let style = Style::line(Token::Blue, THICK);
         sketch.arrow_along(&route, if cents.is_some() { style } else { style.dashed() });
         let screen = sketch.phone(phone, Token::Ink);
-        sketch.product(screen.point(0.5, 0.3), 0.5 * screen.shorter_side(), Product::nth(0), Product::nth(0).colour());
+        sketch.product(
+            screen.point(0.5, 0.3),
+            0.5 * screen.shorter_side(),
+            Product::nth(0),
+            Product::nth(0).colour(),
+        );
         sketch.label(Text::name(name), Place::inside(phone.in_row(names)));
         sketch.label(
             Text::soft(&format!("reads “{}”", address.1)).over(Text::soft(&format!("as {unit}"))),
             Place::at(phone.in_row(captions).middle()),
         );
         if frame.motion < 1.0 {
-            sketch.circle(route.point_at(frame.motion), sketch.space.small, Style::filled(Token::Blue));
+            sketch.circle(
+                route.point_at(frame.motion),
+                sketch.space.small,
+                Style::filled(Token::Blue),
+            );
         } else {
             let shown = cents.map_or("error".into(), |cents| format!("${}", number(cents / 100)));
-            sketch.label(Text::name(&shown).scaled(1.6).shrinking().ink(colour), Place::inside(screen.row(1, 2)));
+            sketch.label(
+                Text::name(&shown).scaled(1.6).shrinking().ink(colour),
+                Place::inside(screen.row(1, 2)),
+            );
         }
     }
 }

@@ -1,4 +1,5 @@
-//! The reader's own queries: a table with counts, the output of `uniq -c`, or a search in each line.
+//! The reader's own queries: a table with counts, the output of `uniq -c`, or a search in each
+//! line.
 
 mod fields;
 mod reading;
@@ -25,8 +26,17 @@ impl OwnData for OwnQueries {
         key: "list",
         kind: "queries",
         title: "Your queries",
-        hint: "Paste queries with their counts, as a table (CSV), JSON or the output of uniq -c, or a log of searches, or one search in each line. Up to 10,000 different queries of up to 60 characters are read, from up to 64 MB. Upper and lower case count as the same.",
-        example: "query,count\nreset password,940\nrefund,610\nreturn label,455\nreceipt,120\nshipping cost,730\nsize guide,260\n",
+        hint: "Paste queries with their counts, as a table (CSV), JSON or the output of uniq -c, \
+               or a log of searches, or one search in each line. Up to 10,000 different queries \
+               of up to 60 characters are read, from up to 64 MB. Upper and lower case count as \
+               the same.",
+        example: "query,count\n\
+                  reset password,940\n\
+                  refund,610\n\
+                  return label,455\n\
+                  receipt,120\n\
+                  shipping cost,730\n\
+                  size guide,260\n",
         fit: |text| records::fit(text, |_, lines| reading::fit(&fields::sample(lines), lines)),
         fields: include_str!("fields.tsv"),
         input_mode: InputMode::Rows,
@@ -43,7 +53,9 @@ impl OwnData for OwnQueries {
     /// The link has a line for each query: its count, a space and its text.
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
         let Some(queries) = &self.0 else { return (Vec::new(), None) };
-        let text = Vec::from_iter(queries.iter().map(|query| format!("{} {}", query.count, query.text))).join("\n");
+        let text =
+            Vec::from_iter(queries.iter().map(|query| format!("{} {}", query.count, query.text)))
+                .join("\n");
         match text.len() > LONGEST_IN_LINK {
             true => (Vec::new(), Some("your queries".into())),
             false => (vec![("list", text)], None),
@@ -61,7 +73,9 @@ impl OwnData for OwnQueries {
 
 fn from_link(text: &str) -> Result<Vec<Query>, String> {
     if text.len() > LONGEST_IN_LINK {
-        return Err(format!("a list in a link may have at most {LONGEST_IN_LINK} bytes; paste it instead"));
+        return Err(format!(
+            "a list in a link may have at most {LONGEST_IN_LINK} bytes; paste it instead"
+        ));
     }
     let mut tally = Tally::default();
     text.split('\n').try_for_each(|line| tally.add_counted(line))?;

@@ -7,7 +7,9 @@ use crate::settings::MOST_QUERIES;
 use explainer::own_data::{Finding, Fit, Imported, Line, Reading, Rows, Span, Text};
 use explainer::words::{number, whole_percent};
 use parsers::cells::bare_key;
-use parsers::records::{self, Format, Guess, Notation, Part, Picker, Place, Records, Sample, names};
+use parsers::records::{
+    self, Format, Guess, Notation, Part, Picker, Place, Records, Sample, names,
+};
 use quantity::Unit;
 
 /// Of a long list, only this many lines are marked.
@@ -20,23 +22,30 @@ const PLACEHOLDERS: [&str; 3] = ["(not set)", "(not provided)", "(other)"];
 fn searches(text: &str) -> Option<u64> {
     const SHORTENED: quantity::Notation =
         quantity::Notation::printed(&[("k K", Unit::ONE.times(1e3)), ("M", Unit::ONE.times(1e6))]);
-    let shortened =
-        || SHORTENED.value(text, Unit::ONE).filter(|count| *count >= 0.0 && text.ends_with(['k', 'K', 'M']));
+    let shortened = || {
+        SHORTENED
+            .value(text, Unit::ONE)
+            .filter(|count| *count >= 0.0 && text.ends_with(['k', 'K', 'M']))
+    };
     Notation::whole(text).or_else(|| Some((shortened()? + 0.5) as u64))
 }
 
 /// The count and the text in a line such as `refund 61`, which is no row of a table.
 fn counted_at_end(line: &str) -> Option<(u64, &str)> {
-    let (text, count) = line.trim().rsplit_once(' ').filter(|_| !line.contains(['\t', ',', ';', '|']))?;
+    let (text, count) =
+        line.trim().rsplit_once(' ').filter(|_| !line.contains(['\t', ',', ';', '|']))?;
     Some((count.parse().ok()?, text.trim_end_matches(':')))
 }
 
-/// The pairs in a line of `{"refund": 61}` or of Python's `[('refund', 61)]`. `None`: the line has something else.
+/// The pairs in a line of `{"refund": 61}` or of Python's `[('refund', 61)]`. `None`: the line has
+/// something else.
 fn quoted_pairs(line: &str) -> Option<Vec<(u64, &str)>> {
     let is_punctuation = |c: char| c.is_whitespace() || "{}[](),".contains(c);
-    let (mut rest, mut pairs) = (line.trim_start_matches("Counter").trim_start_matches(is_punctuation), Vec::new());
+    let (mut rest, mut pairs) =
+        (line.trim_start_matches("Counter").trim_start_matches(is_punctuation), Vec::new());
     while let Some(quote) = rest.chars().next() {
-        let (text, after) = rest.strip_prefix(['"', '\''])?.split_once(quote).filter(|it| !it.0.contains('\\'))?;
+        let (text, after) =
+            rest.strip_prefix(['"', '\''])?.split_once(quote).filter(|it| !it.0.contains('\\'))?;
         let after = after.trim_start().strip_prefix([':', ','])?.trim_start();
         let (count, after) = after.split_once(is_punctuation).unwrap_or((after, ""));
         pairs.push((count.parse().ok()?, text));
@@ -46,8 +55,9 @@ fn quoted_pairs(line: &str) -> Option<Vec<(u64, &str)>> {
 }
 
 fn are_quoted_pairs(lines: &[&str]) -> bool {
-    lines.first().is_some_and(|line| ["{", "[(", "(", "Counter("].iter().any(|start| line.starts_with(start)))
-        && lines.iter().map(|line| line.matches('{').count()).sum::<usize>() <= 1
+    lines.first().is_some_and(|line| {
+        ["{", "[(", "(", "Counter("].iter().any(|start| line.starts_with(start))
+    }) && lines.iter().map(|line| line.matches('{').count()).sum::<usize>() <= 1
         && lines.iter().all(|line| quoted_pairs(line).is_some())
 }
 
@@ -76,7 +86,9 @@ impl Alternating {
     fn fits<'a>(values: impl Iterator<Item = &'a str>) -> bool {
         let are_counts = Vec::from_iter(values.map(|value| Notation::whole(value).is_some()));
         let pairs = || are_counts.chunks_exact(2);
-        pairs().len() > 1 && pairs().all(|pair| pair[1]) && 2 * pairs().filter(|pair| pair[0]).count() < pairs().len()
+        pairs().len() > 1
+            && pairs().all(|pair| pair[1])
+            && 2 * pairs().filter(|pair| pair[0]).count() < pairs().len()
     }
 
     fn add(&mut self, value: &str, tally: &mut Tally) -> Result<(), String> {
@@ -108,7 +120,9 @@ fn counted_list(lines: &[&str]) -> Option<Shape> {
     let rows = || lines.iter().copied().filter(|line| !records::is_margin(line.trim()));
     if are_quoted_pairs(lines) {
         Some(Shape::QuotedPairs)
-    } else if rows().all(|line| counted(line).is_some() && !line.contains('\t') && !line.contains(" | ")) {
+    } else if rows()
+        .all(|line| counted(line).is_some() && !line.contains('\t') && !line.contains(" | "))
+    {
         Some(Shape::CountThenQuery)
     } else if rows().count() > 1
         && rows().all(|line| counted_at_end(line).is_some() && Part::Time(0).find(line).is_none())
@@ -128,17 +142,23 @@ pub fn fit(sample: &Sample, lines: &[&str]) -> Fit {
         Some(field) if fields::has_addresses(field) => Fit::Possible,
         Some(field)
             if field.is_mostly(is_typed)
-                && (names::has_word(&field.name, "query search") || !names::has_word(&field.name, "text")) =>
+                && (names::has_word(&field.name, "query search")
+                    || !names::has_word(&field.name, "text")) =>
         {
             Fit::Likely
         }
         _ if lines.first().is_some_and(|line| is_title(line) && is_typed(line)) => Fit::Likely,
         _ => {
-            let is_list = 2 * lines.iter().filter(|line| is_typed(bare_key(line))).count() >= lines.len();
-            let is_counted =
-                fields::whole(sample).count() == 2 && fields::whole(sample).any(|it| it.is_mostly(is_typed));
-            Fit::Possible
-                .only_if(is_list || is_counted || are_quoted_pairs(lines) || sample.named("impressions").is_some())
+            let is_list =
+                2 * lines.iter().filter(|line| is_typed(bare_key(line))).count() >= lines.len();
+            let is_counted = fields::whole(sample).count() == 2
+                && fields::whole(sample).any(|it| it.is_mostly(is_typed));
+            Fit::Possible.only_if(
+                is_list
+                    || is_counted
+                    || are_quoted_pairs(lines)
+                    || sample.named("impressions").is_some(),
+            )
         }
     }
 }
@@ -158,12 +178,21 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     if matches!(lines[..], [line] if is_header(line)) {
         return Err("This seems to be only the header of a table: paste its rows too.".into());
     }
-    if fields::evident_query(&sample).is_none() && !has_columns && !format.is_json() && !format.is_printed() {
+    if fields::evident_query(&sample).is_none()
+        && !has_columns
+        && !format.is_json()
+        && !format.is_printed()
+    {
         if lines.iter().any(|line| line.starts_with("[{") || line.trim() == "[") {
-            return Err("This seems to be JSON with other text around it: paste only the JSON.".into());
+            return Err(
+                "This seems to be JSON with other text around it: paste only the JSON.".into()
+            );
         }
-        if sample.part(Part::Time(0)).is_some_and(|times| 2 * times.filled().count() > sample.len()) {
-            return Err("This log has no field such as query=… or ?q=…: paste only the queries.".into());
+        if sample.part(Part::Time(0)).is_some_and(|times| 2 * times.filled().count() > sample.len())
+        {
+            return Err(
+                "This log has no field such as query=… or ?q=…: paste only the queries.".into()
+            );
         }
         let has_title = lines.first().is_some_and(|line| is_title(line));
         return reading(if has_title { Shape::Titled } else { Shape::SearchPerLine });
@@ -171,16 +200,22 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     if sample.is_empty() {
         return Err("This result is empty: paste one that has queries.".into());
     }
-    let alternating = fields::whole(&sample).find(|it| sample.fields.len() == 1 && Alternating::fits(it.filled()));
-    let guess = if alternating.is_some() { Guess::sure(alternating) } else { fields::query(&sample) };
+    let alternating = fields::whole(&sample)
+        .find(|it| sample.fields.len() == 1 && Alternating::fits(it.filled()));
+    let guess =
+        if alternating.is_some() { Guess::sure(alternating) } else { fields::query(&sample) };
     let Some(query) = picker.field("query", &sample, guess) else {
-        return Err("No field with queries was found: choose one, or paste rows such as “refund,61”.".into());
+        return Err("No field with queries was found: choose one, or paste rows such as \
+                    “refund,61”."
+            .into());
     };
     let mut count = None;
     let values = if alternating.is_some() {
         Values::Alternating(Alternating::default())
     } else {
-        count = picker.field("count", &sample, fields::count(&sample, query)).map(|field| field.place.clone());
+        count = picker
+            .field("count", &sample, fields::count(&sample, query))
+            .map(|field| field.place.clone());
         if fields::has_addresses(query) { Values::Addresses } else { Values::Queries }
     };
     let records = Records::new(&sample.layout, picker.roles());
@@ -195,7 +230,10 @@ impl Fields {
             if count.is_some() && (row.is_total(None) || text.starts_with("Total: ")) {
                 return Err("this seems to be a row of sums, and is left out".into());
             }
-            let searches = count.as_ref().map_or(Some(1), |place| searches(row.find(place)?)).ok_or(NOT_A_COUNT)?;
+            let searches = count
+                .as_ref()
+                .map_or(Some(1), |place| searches(row.find(place)?))
+                .ok_or(NOT_A_COUNT)?;
             match values {
                 Values::Alternating(pairs) => pairs.add(text, tally),
                 Values::Addresses => {
@@ -209,7 +247,10 @@ impl Fields {
                     Err(format!("“{text}” is no query, and is left out"))
                 }
                 Values::Queries if count.is_some() => tally.add(text, searches),
-                Values::Queries => [text].into_iter().chain(row.further(query)).try_for_each(|text| tally.add(text, 1)),
+                Values::Queries => [text]
+                    .into_iter()
+                    .chain(row.further(query))
+                    .try_for_each(|text| tally.add(text, 1)),
             }
         })
     }
@@ -237,11 +278,14 @@ impl Rows for Searches {
                 line.mark(text, if pairs.query.is_some() { "count" } else { "query" });
                 return pairs.add(bare_key(text), tally);
             }
-            Shape::CountThenQuery => vec![counted(text).ok_or("write a count, a space and the query")?],
-            Shape::QueryThenCount => vec![counted_at_end(text).ok_or("write the query, a space and its count")?],
-            Shape::QuotedPairs => {
-                quoted_pairs(line.text).ok_or("write each query in quotation marks, followed by its count")?
+            Shape::CountThenQuery => {
+                vec![counted(text).ok_or("write a count, a space and the query")?]
             }
+            Shape::QueryThenCount => {
+                vec![counted_at_end(text).ok_or("write the query, a space and its count")?]
+            }
+            Shape::QuotedPairs => quoted_pairs(line.text)
+                .ok_or("write each query in quotation marks, followed by its count")?,
         };
         line.mark(text, "count");
         let mut result = Ok(());
@@ -259,15 +303,20 @@ impl Rows for Searches {
     fn finish(self: Box<Self>, text: &Text) -> Result<Imported, String> {
         if self.tally.is_overfull {
             let most = number(MOST_QUERIES);
-            return Err(format!("There are more than {most} different queries: keep the {most} most frequent ones."));
+            return Err(format!(
+                "There are more than {most} different queries: keep the {most} most frequent ones."
+            ));
         }
         let queries = self.tally.queries();
         let best = queries.iter().rev().max_by_key(|query| query.count);
-        let best = best.ok_or("No queries were found: paste one in each line, with or without a count.")?;
+        let best =
+            best.ok_or("No queries were found: paste one in each line, with or without a count.")?;
         let searches: u64 = queries.iter().map(|query| query.count).sum();
         let share = whole_percent(best.count as f64 / searches.max(1) as f64);
-        let head = format!("The most frequent query is “{}”, with {}.", best.text, number(best.count));
-        let mut findings = vec![Finding::note(head).because(format!("That is {share} of the searches."))];
+        let head =
+            format!("The most frequent query is “{}”, with {}.", best.text, number(best.count));
+        let mut findings =
+            vec![Finding::note(head).because(format!("That is {share} of the searches."))];
         findings.extend(self.shape.assumption().map(Finding::note));
         if let Shape::Fields(fields) = &self.shape {
             findings.extend(fields.records.shortfall());
@@ -275,7 +324,8 @@ impl Rows for Searches {
         if !text.rejected().lines.is_empty() {
             findings.push(Finding::note("These figures leave out what could not be read."));
         }
-        let summary = format!("Different queries: {}. Searches: {}", number(queries.len()), number(searches));
+        let summary =
+            format!("Different queries: {}. Searches: {}", number(queries.len()), number(searches));
         Ok(Imported::new("Your queries", summary, findings).playing(queries, Vec::new()))
     }
 }

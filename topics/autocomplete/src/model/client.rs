@@ -1,4 +1,5 @@
-//! The browser's side: when it sends a request, and which answers it shows. Times are in milliseconds.
+//! The browser's side: when it sends a request, and which answers it shows. Times are in
+//! milliseconds.
 
 const REQUESTS_KEPT: u32 = 16;
 
@@ -44,13 +45,20 @@ impl Client {
         self.requests_sent += 1;
         let number = self.requests_sent;
         self.requests.retain(|it| it.arrival.is_none() || it.number + REQUESTS_KEPT > number);
-        self.requests.push(Request { number, text, sent: now, returns: now.saturating_add(round_trip), arrival: None });
+        self.requests.push(Request {
+            number,
+            text,
+            sent: now,
+            returns: now.saturating_add(round_trip),
+            arrival: None,
+        });
         self.requests.last().cloned()
     }
 
     /// Takes the next answer that has arrived.
     pub fn receive(&mut self, now: u32) -> Option<Request> {
-        let arrived = self.requests.iter_mut().filter(|it| it.arrival.is_none() && it.returns <= now);
+        let arrived =
+            self.requests.iter_mut().filter(|it| it.arrival.is_none() && it.returns <= now);
         let request = arrived.min_by_key(|it| it.returns)?;
         let is_old = self.shown.as_ref().is_some_and(|shown| shown.number > request.number);
         request.arrival = Some(match (is_old, self.drops_old_answers) {

@@ -38,7 +38,8 @@ pub struct Lookup {
     pub suggestions: Vec<Suggestion>,
 }
 
-/// The last two rows of the table of edit distances between a prefix in the trie and each prefix of the typed text.
+/// The last two rows of the table of edit distances between a prefix in the trie and each prefix of
+/// the typed text.
 #[derive(Clone)]
 struct Distances {
     row: Vec<u32>,
@@ -74,12 +75,16 @@ struct Walk<'a> {
 }
 
 impl Walk<'_> {
-    /// Enters each child that may match with fewer typos than `limit`. Below a match, only a better one is of use.
+    /// Enters each child that may match with fewer typos than `limit`. Below a match, only a better
+    /// one is of use.
     fn descend(&mut self, parent: u32, above: &Distances, limit: u32) {
         let trie = self.trie;
         for child in trie.children(parent) {
             let label = trie.label(child);
-            if parent == ROOT && self.trusts_first_letter && label.chars().next() != self.typed.first().copied() {
+            if parent == ROOT
+                && self.trusts_first_letter
+                && label.chars().next() != self.typed.first().copied()
+            {
                 continue;
             }
             let (mut distances, mut best, mut is_entered) = (above.clone(), limit, false);
@@ -107,10 +112,19 @@ impl Trie {
         if typed.is_empty() {
             return Lookup::default();
         }
-        let most = if typed.len() < SHORTEST_WITH_TYPO { 0 } else { typos.most.min(typed.len() as u32 - 1) };
-        let start = Distances { row: (0..=typed.len() as u32).collect(), row_before: Vec::new(), last_letter: None };
+        let most = if typed.len() < SHORTEST_WITH_TYPO {
+            0
+        } else {
+            typos.most.min(typed.len() as u32 - 1)
+        };
+        let start = Distances {
+            row: (0..=typed.len() as u32).collect(),
+            row_before: Vec::new(),
+            last_letter: None,
+        };
         let trusts_first_letter = typos.trusts_first_letter;
-        let mut walk = Walk { trie: self, typed: &typed, trusts_first_letter, lookup: Lookup::default() };
+        let mut walk =
+            Walk { trie: self, typed: &typed, trusts_first_letter, lookup: Lookup::default() };
         walk.descend(ROOT, &start, most + 1);
         let mut lookup = walk.lookup;
         self.gather(&mut lookup);
@@ -118,7 +132,8 @@ impl Trie {
     }
 
     fn gather(&self, lookup: &mut Lookup) {
-        // A match below another one comes later and has fewer typos, so it overwrites the other's number.
+        // A match below another one comes later and has fewer typos, so it overwrites the other's
+        // number.
         let mut typos_by_query = std::collections::BTreeMap::new();
         let mut searched_until = 0;
         for &(id, typos) in &lookup.matches {
@@ -132,7 +147,11 @@ impl Trie {
             lookup.searched.extend(below.filter(|id| lookup.walked.binary_search(id).is_err()));
             searched_until = searched_until.max(node.subtree_end);
         }
-        let suggestion = |(query, typos)| Suggestion { text: self.text(query).into(), count: self.count(query), typos };
+        let suggestion = |(query, typos)| Suggestion {
+            text: self.text(query).into(),
+            count: self.count(query),
+            typos,
+        };
         lookup.suggestions = typos_by_query.into_iter().map(suggestion).collect();
         Suggestion::keep_best(&mut lookup.suggestions, self.design.top);
     }

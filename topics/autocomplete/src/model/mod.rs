@@ -17,7 +17,8 @@ pub struct Query {
     pub count: u64,
 }
 
-/// A text as the trie stores it: in lower case, with single spaces. A space at the end stays, because it ends a word.
+/// A text as the trie stores it: in lower case, with single spaces. A space at the end stays,
+/// because it ends a word.
 pub fn normalised(text: &str) -> String {
     let mut result = String::new();
     for letter in text.chars() {
@@ -30,7 +31,8 @@ pub fn normalised(text: &str) -> String {
     result
 }
 
-/// One day of an exponential moving average: the score keeps a percentage of itself, and gains the day's searches.
+/// One day of an exponential moving average: the score keeps a percentage of itself, and gains the
+/// day's searches.
 pub fn next_score(score: u64, kept_percent: u64, searches: u64) -> u64 {
     (score.saturating_mul(kept_percent) / 100).saturating_add(searches)
 }

@@ -19,7 +19,8 @@ const ALPHABET: u32 = 26;
 pub enum Contents {
     /// Each shard has a trie of its own queries.
     Tries(Vec<Trie>),
-    /// Each shard has the ready lists of some nodes of one uncompressed trie, the shortest prefixes first.
+    /// Each shard has the ready lists of some nodes of one uncompressed trie, the shortest prefixes
+    /// first.
     Lists { whole: Trie, nodes_by_shard: Vec<Vec<u32>> },
 }
 
@@ -43,7 +44,8 @@ fn bounds_by_traffic(queries: &[Query], shards: u32) -> Vec<String> {
         passed += keystrokes(query);
         let filled = bounds.len() as u64 + 1;
         if filled < shards.into() && passed >= total / u64::from(shards) * filled {
-            let common = query.text.chars().zip(next.text.chars()).take_while(|(a, b)| a == b).count();
+            let common =
+                query.text.chars().zip(next.text.chars()).take_while(|(a, b)| a == b).count();
             bounds.push(next.text.chars().take(common + 1).collect());
         }
     }
@@ -56,7 +58,10 @@ fn shard_by_hash(text: &str, shards: usize) -> usize {
 
 impl Shards {
     fn by_prefix(whole: &Trie, count: usize) -> Shards {
-        let whole = Trie::new(whole.queries(), Design { has_lists: true, is_compressed: false, ..whole.design });
+        let whole = Trie::new(
+            whole.queries(),
+            Design { has_lists: true, is_compressed: false, ..whole.design },
+        );
         let mut nodes_by_shard = vec![Vec::new(); count];
         let mut waiting = VecDeque::from_iter(whole.children(ROOT));
         while let Some(node) = waiting.pop_front() {
@@ -72,7 +77,8 @@ impl Shards {
 
     pub fn new(whole: &Trie, shards: u32, split: Split) -> Shards {
         let (shards, design): (u32, Design) = (shards.clamp(1, ALPHABET), whole.design);
-        let first_letter = |shard: u32| char::from(b'a' + (shard * ALPHABET).div_ceil(shards) as u8).to_string();
+        let first_letter =
+            |shard: u32| char::from(b'a' + (shard * ALPHABET).div_ceil(shards) as u8).to_string();
         let bounds = match split {
             Split::Letters => Some((1..shards).map(first_letter).collect()),
             Split::Traffic => Some(bounds_by_traffic(whole.queries(), shards)),
@@ -102,7 +108,14 @@ impl Shards {
             None => 0..self.count,
             Some(bounds) => {
                 let first = bounds.partition_point(|bound| bound.as_str() <= prefix);
-                first..first + 1 + bounds.iter().skip(first).take_while(|bound| bound.starts_with(prefix)).count()
+                first
+                    ..first
+                        + 1
+                        + bounds
+                            .iter()
+                            .skip(first)
+                            .take_while(|bound| bound.starts_with(prefix))
+                            .count()
             }
         }
     }
@@ -113,9 +126,14 @@ impl Shards {
             Contents::Tries(tries) => &tries[self.asked(prefix)],
             Contents::Lists { whole, nodes_by_shard } => {
                 let mut nodes = nodes_by_shard[self.asked(prefix)].iter().flatten();
-                let list = nodes.find(|node| whole.prefix(**node) == prefix).map_or(&[][..], |node| whole.list(*node));
-                let suggest =
-                    |query: &u32| Suggestion { text: whole.text(*query).into(), count: whole.count(*query), typos: 0 };
+                let list = nodes
+                    .find(|node| whole.prefix(**node) == prefix)
+                    .map_or(&[][..], |node| whole.list(*node));
+                let suggest = |query: &u32| Suggestion {
+                    text: whole.text(*query).into(),
+                    count: whole.count(*query),
+                    typos: 0,
+                };
                 return list.iter().map(suggest).collect();
             }
         };

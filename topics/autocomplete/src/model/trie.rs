@@ -42,7 +42,8 @@ pub struct Trie {
 }
 
 impl Trie {
-    /// Builds the trie. Equal texts become one query with the sum of their counts, and empty texts are left out.
+    /// Builds the trie. Equal texts become one query with the sum of their counts, and empty texts
+    /// are left out.
     pub fn new(queries: &[Query], design: Design) -> Trie {
         let mut counts = BTreeMap::<String, u64>::new();
         for query in queries.iter().filter(|query| !query.text.is_empty()) {
@@ -51,14 +52,21 @@ impl Trie {
         }
         let queries = Vec::from_iter(counts.into_iter().map(|(text, count)| Query { text, count }));
         let all = 0..queries.len() as u32;
-        let mut trie =
-            Trie { design, queries, nodes: Vec::new(), entries: Vec::new(), ranking: Vec::new(), label_bytes: 0 };
+        let mut trie = Trie {
+            design,
+            queries,
+            nodes: Vec::new(),
+            entries: Vec::new(),
+            ranking: Vec::new(),
+            label_bytes: 0,
+        };
         trie.add_subtree(all.clone(), 0..0);
         trie.ranking = trie.ranked(all.collect());
         trie
     }
 
-    /// Adds the node of these queries and all below it. Returns their best queries if nodes have lists.
+    /// Adds the node of these queries and all below it. Returns their best queries if nodes have
+    /// lists.
     fn add_subtree(&mut self, queries: Range<u32>, label: Range<u32>) -> Vec<u32> {
         let (id, depth) = (self.nodes.len(), label.end as usize);
         self.nodes.push(Node::default());
@@ -68,7 +76,9 @@ impl Trie {
         let mut first = queries.start + u32::from(is_query);
         while first < queries.end {
             let rest = |query: u32| self.text(query).get(depth..).unwrap_or_default().chars();
-            let end = (first..queries.end).find(|it| rest(*it).next() != rest(first).next()).unwrap_or(queries.end);
+            let end = (first..queries.end)
+                .find(|it| rest(*it).next() != rest(first).next())
+                .unwrap_or(queries.end);
             // In sorted texts, what the first and the last have in common is common to all.
             let common = rest(first).zip(rest(end - 1)).take_while(|(a, b)| a == b);
             let most_letters = if self.design.is_compressed { usize::MAX } else { 1 };
@@ -80,7 +90,8 @@ impl Trie {
         best.truncate(self.design.top as usize);
         let list = self.entries.len() as u32..(self.entries.len() + best.len()) as u32;
         self.entries.extend(&best);
-        self.nodes[id] = Node { queries, is_query, subtree_end: self.nodes.len() as u32, label, list };
+        self.nodes[id] =
+            Node { queries, is_query, subtree_end: self.nodes.len() as u32, label, list };
         best
     }
 
@@ -118,7 +129,9 @@ impl Trie {
     pub fn children(&self, id: u32) -> impl Iterator<Item = u32> {
         let end = self.node(id).subtree_end;
         let inside = move |child: u32| (child < end).then_some(child);
-        std::iter::successors(inside(id.saturating_add(1)), move |child| inside(self.node(*child).subtree_end))
+        std::iter::successors(inside(id.saturating_add(1)), move |child| {
+            inside(self.node(*child).subtree_end)
+        })
     }
 
     /// The letters from the root down to this node.

@@ -1,4 +1,5 @@
-//! The picture: a search box with its suggestions, and beside it the part of the service that finds them.
+//! The picture: a search box with its suggestions, and beside it the part of the service that finds
+//! them.
 
 mod days;
 mod requests;
@@ -69,18 +70,21 @@ impl Drawing for Service {
         };
         let room = if is_box_idle { sketch.stage() } else { draw_box(&mut sketch, service) };
         let note_row = sketch.note_row(
-            if matches!(service.stage, Stage::Shards(_)) && (is_box_idle || sketch.size != Size::Phone) {
+            if matches!(service.stage, Stage::Shards(_))
+                && (is_box_idle || sketch.size != Size::Phone)
+            {
                 2
             } else {
                 1
             },
         );
-        let [band, area] = if matches!(service.stage, Stage::Trie | Stage::Network(_)) && zoom != Zoom::Whole {
-            room.rows(sketch.space.medium, [note_row, Track::rest()])
-        } else {
-            let [area, band] = room.rows(sketch.space.large, [Track::rest(), note_row]);
-            [band, area]
-        };
+        let [band, area] =
+            if matches!(service.stage, Stage::Trie | Stage::Network(_)) && zoom != Zoom::Whole {
+                room.rows(sketch.space.medium, [note_row, Track::rest()])
+            } else {
+                let [area, band] = room.rows(sketch.space.large, [Track::rest(), note_row]);
+                [band, area]
+            };
         let note = match &service.stage {
             Stage::Trie if zoom == Zoom::Whole => whole_trie::draw(&mut sketch, area, moment),
             Stage::Trie => trie::draw(&mut sketch, area, moment, zoom == Zoom::CloseUp),
@@ -106,7 +110,8 @@ impl Drawing for Service {
 fn draw_box(sketch: &mut Sketch, service: &Service) -> Area {
     let stage = sketch.stage();
     if sketch.size == Size::Phone {
-        let [search, rest] = stage.rows(sketch.space.large, [search_box::flat_track(sketch), Track::rest()]);
+        let [search, rest] =
+            stage.rows(sketch.space.large, [search_box::flat_track(sketch), Track::rest()]);
         search_box::draw_flat(sketch, search, service);
         return rest;
     }

@@ -8,7 +8,9 @@ use draw::scene::Token;
 
 use sim::{MS, Micros};
 use sketch::sizes::{BADGE_RADIUS, HAIRLINE, MEDIUM, PILL_HEIGHT, THICK, THIN};
-use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, TimeScale, Track, WIRE, hue};
+use sketch::{
+    Area, Em, Look, Path, Place, Point, Sketch, Style, Text, TimeScale, Track, WIRE, hue,
+};
 
 /// The time that fits into the picture, and of that the part after the present.
 const SPAN_MS: u32 = 750;
@@ -30,7 +32,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, service: &Service, network: &Networ
     let tracks = [Track::fixed(PILL_HEIGHT * em), timers, Track::rest(), sketch.lines(1)];
     let [keys, timers, plot, _] = time.padded(em, 0.0).rows(sketch.space.small, tracks);
     let end_ms = (network.now_ms + AHEAD_MS).max(SPAN_MS);
-    let scale = TimeScale { plot, from: micros(end_ms.saturating_sub(3 * SPAN_MS)), to: micros(end_ms) };
+    let scale =
+        TimeScale { plot, from: micros(end_ms.saturating_sub(3 * SPAN_MS)), to: micros(end_ms) };
 
     sketch.label(Text::name("Keys"), Place::left_in(names.in_row(keys)));
     for (name, y) in [(browser, plot.y), (Text::name("Server"), plot.bottom())] {
@@ -42,20 +45,39 @@ pub fn draw(sketch: &mut Sketch, area: Area, service: &Service, network: &Networ
     sketch.server(sign.bottom_part((sign.h / 3.0).min(1.3 * sign.w)), Look::Plain);
     sketch.time_axis(scale);
     draw_keys(sketch, scale, keys, timers, network);
-    for request in network.client.requests.iter().rev().take(MOST_REQUESTS).filter(|it| scale.shows(micros(it.sent))) {
+    for request in network
+        .client
+        .requests
+        .iter()
+        .rev()
+        .take(MOST_REQUESTS)
+        .filter(|it| scale.shows(micros(it.sent)))
+    {
         draw_trip(sketch, scale, request, network.now_ms);
     }
-    let arrived = network.client.requests.iter().filter(|it| it.arrival.is_some() && scale.shows(micros(it.returns)));
+    let arrived = network
+        .client
+        .requests
+        .iter()
+        .filter(|it| it.arrival.is_some() && scale.shows(micros(it.returns)));
     let last = arrived.max_by_key(|it| it.returns).filter(|it| {
-        network.keys.last().is_some_and(|key| key.0 + WAY_THERE_MS < it.returns) && service.to_type.is_empty()
+        network.keys.last().is_some_and(|key| key.0 + WAY_THERE_MS < it.returns)
+            && service.to_type.is_empty()
     });
-    let Some(last) = last else { return (Text::note("Requests go down, responses come up."), None) };
+    let Some(last) = last else {
+        return (Text::note("Requests go down, responses come up."), None);
+    };
     let text = quoted(&last.text);
     let (words, above) = match last.arrival {
         Some(Arrival::Overwrote) => (format!("The stale response for {text} takes over."), 0.0),
-        Some(Arrival::Dropped) => (format!("The stale response for {text} is dropped."), BADGE_RADIUS * em),
+        Some(Arrival::Dropped) => {
+            (format!("The stale response for {text} is dropped."), BADGE_RADIUS * em)
+        }
         _ => (
-            format!("{text} is answered after {}.", explainer::words::count(network.client.requests_sent, "request")),
+            format!(
+                "{text} is answered after {}.",
+                explainer::words::count(network.client.requests_sent, "request")
+            ),
             0.0,
         ),
     };
@@ -64,9 +86,15 @@ pub fn draw(sketch: &mut Sketch, area: Area, service: &Service, network: &Networ
 
 /// Each key, and the debounce timer that runs from it until the next key.
 fn draw_keys(sketch: &mut Sketch, scale: TimeScale, keys: Area, timers: Area, network: &Network) {
-    for (index, (at, letter)) in network.keys.iter().enumerate().filter(|(_, key)| scale.shows(micros(key.0))) {
+    for (index, (at, letter)) in
+        network.keys.iter().enumerate().filter(|(_, key)| scale.shows(micros(key.0)))
+    {
         let cap = Area::around(scale.point(micros(*at), keys), keys.h, keys.h);
-        sketch.line(cap.bottom_middle(), cap.in_row(scale.plot).top_middle(), Style::line(Token::Line, HAIRLINE));
+        sketch.line(
+            cap.bottom_middle(),
+            cap.in_row(scale.plot).top_middle(),
+            Style::line(Token::Line, HAIRLINE),
+        );
         sketch.labelled_bar(cap, Look::Plain, Text::new(&letter.to_string()));
         let next = network.keys.get(index + 1).map_or(network.now_ms, |key| key.0);
         let fires = at + network.client.debounce;
@@ -77,23 +105,31 @@ fn draw_keys(sketch: &mut Sketch, scale: TimeScale, keys: Area, timers: Area, ne
                 &Path::in_area(way, &[(0.0, 0.0), (0.3, 1.0), (0.7, 0.0)]),
                 Style::line(Token::Line, MEDIUM).dashed(),
             );
-            sketch.label(Text::soft("unsent").on_patch().optional(), Place::at(way.point(0.35, 0.4)));
+            sketch
+                .label(Text::soft("unsent").on_patch().optional(), Place::at(way.point(0.35, 0.4)));
         }
         if !timer.is_empty() {
-            let look = if next >= fires { Look::Tinted(Token::Gold) } else { Look::Ghost(Token::Gold) };
+            let look =
+                if next >= fires { Look::Tinted(Token::Gold) } else { Look::Ghost(Token::Gold) };
             sketch.labelled_bar(timer, look, Text::new("debounce").or("wait").optional());
         }
     }
 }
 
-/// A request's way down and its answer's way up, as far as they have come. Its text stands on the later of them.
+/// A request's way down and its answer's way up, as far as they have come. Its text stands on the
+/// later of them.
 fn draw_trip(sketch: &mut Sketch, scale: TimeScale, request: &Request, now_ms: u32) {
-    let colour =
-        if request.arrival == Some(Arrival::Overwrote) { Token::Red } else { hue(request.number as usize - 1) };
+    let colour = if request.arrival == Some(Arrival::Overwrote) {
+        Token::Red
+    } else {
+        hue(request.number as usize - 1)
+    };
     let is_dropped = request.arrival == Some(Arrival::Dropped);
-    let [sent, turns, returns, now] = [request.sent, request.sent + WAY_THERE_MS, request.returns, now_ms].map(micros);
+    let [sent, turns, returns, now] =
+        [request.sent, request.sent + WAY_THERE_MS, request.returns, now_ms].map(micros);
     // A depth of 0 is at the browser, and 1 at the server.
-    let point = |at: Micros, depth: f32| Point::new(scale.x(at.min(now)), scale.plot.point(0.0, depth).y);
+    let point =
+        |at: Micros, depth: f32| Point::new(scale.x(at.min(now)), scale.plot.point(0.0, depth).y);
     let start = point(sent, 0.0);
     let turn = point(turns, between(now, sent, turns));
     let end = if now > turns { point(returns, 1.0 - between(now, turns, returns)) } else { turn };
@@ -110,5 +146,8 @@ fn draw_trip(sketch: &mut Sketch, scale: TimeScale, request: &Request, now_ms: u
     let from = if now > turns { turn } else { start };
     let at = |share: f32| Place::at(from.along(end, share));
     let tag = sketch.clipped(Text::tag(&request.text, Look::Solid(colour)), WIDEST_TAG * sketch.em);
-    sketch.label(tag.optional_if(request.arrival.is_none()), at(0.82).or(at(0.7)).or(at(0.55)).or(at(0.4)).or(at(0.2)));
+    sketch.label(
+        tag.optional_if(request.arrival.is_none()),
+        at(0.82).or(at(0.7)).or(at(0.55)).or(at(0.4)).or(at(0.2)),
+    );
 }

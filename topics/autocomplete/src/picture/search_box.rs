@@ -15,10 +15,11 @@ const FLAT_HEIGHT: Em = Em(2.7);
 
 /// A phone with the box, its list and a keyboard.
 pub fn draw_upright(sketch: &mut Sketch, area: Area, service: &Service) {
-    let screen = sketch.phone(area.flattened_to(2.0 * area.w), Token::Soft).inset(sketch.space.tiny);
+    let screen =
+        sketch.phone(area.flattened_to(2.0 * area.w), Token::Soft).inset(sketch.space.tiny);
     let list = Track::content(0.0, SUGGESTION_HEIGHT * sketch.em * service.settings.top as f32);
-    let [field, list, rest] =
-        screen.rows(sketch.space.small, [Track::fixed(FIELD_HEIGHT * sketch.em), list, Track::rest()]);
+    let [field, list, rest] = screen
+        .rows(sketch.space.small, [Track::fixed(FIELD_HEIGHT * sketch.em), list, Track::rest()]);
     draw_field(sketch, field, &service.text);
     if rest.h >= rest.w / 2.0 {
         draw_keyboard(sketch, rest.bottom_part(rest.w / 2.0), &service.text);
@@ -43,7 +44,11 @@ fn draw_keyboard(sketch: &mut Sketch, area: Area, typed: &str) {
         let row = area.row(index, 3).narrowed_to(area.w * letters.len() as f32 / 10.0);
         for (column, letter) in letters.chars().enumerate() {
             let colour = if typed.ends_with(letter) { WALKED } else { Token::Line };
-            sketch.rect(row.column(column, letters.len()).inset(THIN), CELL_CORNER * sketch.em, Style::filled(colour));
+            sketch.rect(
+                row.column(column, letters.len()).inset(THIN),
+                CELL_CORNER * sketch.em,
+                Style::filled(colour),
+            );
         }
     }
 }
@@ -56,10 +61,18 @@ pub fn flat_track(sketch: &Sketch) -> Track {
 pub fn draw_flat(sketch: &mut Sketch, area: Area, service: &Service) {
     let [field, list] = area.columns(sketch.space.medium, [Track::share(2.0), Track::share(5.0)]);
     draw_field(sketch, field, &service.text);
-    let cells = list.grid((service.settings.top as usize).div_ceil(2), 2, sketch.space.small).cells();
+    let cells =
+        list.grid((service.settings.top as usize).div_ceil(2), 2, sketch.space.small).cells();
     for (suggestion, cell) in suggestions_or_placeholder(sketch, list, service).iter().zip(cells) {
-        sketch.rect(cell, CELL_CORNER * sketch.em, Style::filled(tint(colour(service, suggestion))));
-        sketch.label(sketch.clipped(Text::name(&suggestion.text).small(), cell.w), Place::inside(cell));
+        sketch.rect(
+            cell,
+            CELL_CORNER * sketch.em,
+            Style::filled(tint(colour(service, suggestion))),
+        );
+        sketch.label(
+            sketch.clipped(Text::name(&suggestion.text).small(), cell.w),
+            Place::inside(cell),
+        );
     }
 }
 
@@ -78,7 +91,9 @@ fn draw_field(sketch: &mut Sketch, area: Area, typed: &str) {
     const TYPED_SCALE: f32 = 1.15;
     let (sign, words) = area.padded(sketch.space.small, 0.0).split_left(ICON * sketch.em);
     let text = sketch.clipped(Text::name(typed).scaled(TYPED_SCALE), words.w - sketch.space.small);
-    let caret = words.flattened_to(LINE_HEIGHT * sketch.em).left_part(sketch.width_of(&text) + sketch.space.tiny);
+    let caret = words
+        .flattened_to(LINE_HEIGHT * sketch.em)
+        .left_part(sketch.width_of(&text) + sketch.space.tiny);
     sketch.hit_area(area, SEARCH_BOX, "The search box");
     sketch.rect(area, CARD_CORNER * sketch.em, Style::filled(Token::Card).outlined(WALKED, MEDIUM));
     sketch.magnifier(sign.middle(), sketch.em);
@@ -87,7 +102,11 @@ fn draw_field(sketch: &mut Sketch, area: Area, typed: &str) {
 }
 
 /// Returns the suggestions. If there are none, it draws into the list whether an answer has come.
-fn suggestions_or_placeholder<'a>(sketch: &mut Sketch, list: Area, service: &'a Service) -> &'a [Suggestion] {
+fn suggestions_or_placeholder<'a>(
+    sketch: &mut Sketch,
+    list: Area,
+    service: &'a Service,
+) -> &'a [Suggestion] {
     match service.suggestions.as_deref() {
         None => sketch.rect(list, CARD_CORNER * sketch.em, Style::line(Token::Line, THIN).dashed()),
         Some([]) => sketch.label(Text::soft("no suggestions"), Place::inside(list)),
@@ -100,7 +119,9 @@ fn colour(service: &Service, suggestion: &Suggestion) -> Token {
     let is_overwriting = |request: &Request| request.arrival == Some(Arrival::Overwrote);
     match &service.stage {
         Stage::Log(log) if log.trend == suggestion.text => TREND,
-        Stage::Network(network) if network.client.shown.as_ref().is_some_and(is_overwriting) => Token::Red,
+        Stage::Network(network) if network.client.shown.as_ref().is_some_and(is_overwriting) => {
+            Token::Red
+        }
         _ => SUGGESTED,
     }
 }

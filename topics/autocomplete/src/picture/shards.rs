@@ -1,4 +1,5 @@
-//! The searches by first letter, the ribbons on which they flow to their shards, and the load of each shard.
+//! The searches by first letter, the ribbons on which they flow to their shards, and the load of
+//! each shard.
 
 use super::{SUGGESTED, quoted};
 use crate::model::{Contents, Trie};
@@ -34,7 +35,12 @@ pub fn shows_loads(service: &Service, sharding: &Sharding) -> bool {
 }
 
 /// Returns the note.
-pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>, sharding: &Sharding) -> Text {
+pub fn draw(
+    sketch: &mut Sketch,
+    area: Area,
+    moment: &Moment<Service>,
+    sharding: &Sharding,
+) -> Text {
     let service = moment.after;
     let line = sketch.lines(1);
     let servers = Track::share(9.0).at_least(LOWEST_SHARD * sketch.em);
@@ -49,9 +55,13 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>, sharding:
     let whose = if service.is_made_up { "Made-up" } else { "Your" };
     let which = if initials.len() < sharding.initials.len() { ", the most frequent" } else { "" };
     let what = if sharding.shards.is_by_prefix() { "keystrokes" } else { "searches" };
-    sketch.label(Text::soft(&format!("{whose} {what} by first letter{which}")), Place::left_in(title));
+    sketch.label(
+        Text::soft(&format!("{whose} {what} by first letter{which}")),
+        Place::left_in(title),
+    );
     for (initial, column) in initials.iter().zip(bars.grid(initials.len(), 1, 0.0).cells()) {
-        let flow = Flow { outlet: column.in_row(ribbons).split_bottom(sketch.space.small).0, servers };
+        let flow =
+            Flow { outlet: column.in_row(ribbons).split_bottom(sketch.space.small).0, servers };
         let is_typed = prefix.starts_with(initial.letter);
         let letter = initial.letter.to_string();
         let text = if is_typed { Text::name(&letter) } else { Text::soft(&letter).optional() };
@@ -87,10 +97,15 @@ fn draw_searches(sketch: &mut Sketch, column: Area, flow: &Flow, initial: &Initi
     /// The widest ribbon, as a share of a bar.
     const RIBBON_SHARE: f32 = 0.6;
     let mut free = column.narrowed_to((BAR_SHARE * column.w).min(WIDEST_BAR * sketch.em));
-    for (shard, searches) in initial.searches_by_shard.iter().enumerate().filter(|(_, searches)| **searches > 0) {
+    for (shard, searches) in
+        initial.searches_by_shard.iter().enumerate().filter(|(_, searches)| **searches > 0)
+    {
         let share = *searches as f32 / highest as f32;
         let (above, part) = free.split_bottom(share * column.h);
-        let ribbon = Style::line(Ink::with_alpha(hue(shard), 100), (RIBBON_SHARE * part.w * share).max(HAIRLINE));
+        let ribbon = Style::line(
+            Ink::with_alpha(hue(shard), 100),
+            (RIBBON_SHARE * part.w * share).max(HAIRLINE),
+        );
         sketch.rect(part, sketch.space.tiny, Style::filled(hue(shard)));
         sketch.path(&flow.to(shard), ribbon);
         free = above;
@@ -142,7 +157,8 @@ fn draw_shard(
         Contents::Tries(tries) => draw_queries(sketch, tank, &tries[shard], moment.after),
         Contents::Lists { whole, nodes_by_shard } => {
             let typed = moment.after.prefix();
-            let is_found = is_asked && moment.after.suggestions.as_ref().is_some_and(|list| !list.is_empty());
+            let is_found =
+                is_asked && moment.after.suggestions.as_ref().is_some_and(|list| !list.is_empty());
             let found = Vec::from_iter(is_found.then_some(typed.as_str()));
             let others = nodes_by_shard[shard].iter().map(|node| whole.prefix(*node));
             draw_rows(sketch, tank, &found, others, "…");
@@ -150,17 +166,29 @@ fn draw_shard(
     }
 }
 
-fn draw_load(sketch: &mut Sketch, tank: Area, moment: &Moment<Service>, sharding: &Sharding, shard: usize) {
+fn draw_load(
+    sketch: &mut Sketch,
+    tank: Area,
+    moment: &Moment<Service>,
+    sharding: &Sharding,
+    shard: usize,
+) {
     let is_filling = moment.step().is_some_and(|step| step.detail == Detail::Replay);
-    let load = sharding.loads.get(shard).unwrap_or(&0.0) * f64::from(if is_filling { moment.progress } else { 1.0 });
+    let load = sharding.loads.get(shard).unwrap_or(&0.0)
+        * f64::from(if is_filling { moment.progress } else { 1.0 });
     let even = 1.0 / sharding.loads.len() as f64;
     let full = (TANK * even).max(sharding.busiest().1).min(1.0);
     let filled_to = |share: f64| tank.bottom_part(tank.h * (share / full) as f32);
-    let first_line = |area: Area| Place::inside(area.top_part(LINE_HEIGHT * sketch.em + sketch.space.tiny));
+    let first_line =
+        |area: Area| Place::inside(area.top_part(LINE_HEIGHT * sketch.em + sketch.space.tiny));
     let mark = filled_to(even);
     let [at_top, under_mark] = [tank, mark].map(first_line);
 
-    sketch.rect(filled_to(load), CELL_CORNER * sketch.em, Style::filled(Ink::with_alpha(hue(shard), 130)));
+    sketch.rect(
+        filled_to(load),
+        CELL_CORNER * sketch.em,
+        Style::filled(Ink::with_alpha(hue(shard), 130)),
+    );
     sketch.line(mark.top_left(), mark.top_right(), Style::line(Token::Ink, HAIRLINE).dashed());
     sketch.label(Text::name(&(percent_number(load) + "%")), at_top);
     if shard + 1 == sharding.loads.len() {
@@ -172,7 +200,9 @@ fn draw_load(sketch: &mut Sketch, tank: Area, moment: &Moment<Service>, sharding
 /// A shard's suggestions, and then its most popular queries.
 fn draw_queries(sketch: &mut Sketch, area: Area, trie: &Trie, service: &Service) {
     let suggested = service.suggestions.iter().flatten().map(|it| it.text.as_str());
-    let is_here = |text: &&str| trie.queries().binary_search_by(|query| query.text.as_str().cmp(text)).is_ok();
+    let is_here = |text: &&str| {
+        trie.queries().binary_search_by(|query| query.text.as_str().cmp(text)).is_ok()
+    };
     let others = trie.ranking().iter().map(|query| trie.text(*query));
     draw_rows(sketch, area, &Vec::from_iter(suggested.filter(is_here)), others, "");
 }
@@ -185,7 +215,11 @@ fn draw_rows<'a>(
     others: impl Iterator<Item = &'a str>,
     ending: &str,
 ) {
-    let rows = area.grid(1, (area.h / (LINE_HEIGHT * sketch.em + sketch.space.small)) as usize, sketch.space.tiny);
+    let rows = area.grid(
+        1,
+        (area.h / (LINE_HEIGHT * sketch.em + sketch.space.small)) as usize,
+        sketch.space.tiny,
+    );
     let others = others.filter(|text| !suggested.contains(text));
     for (text, row) in suggested.iter().copied().chain(others).zip(rows.cells()) {
         let (is_suggested, words) = (suggested.contains(&text), [text, ending].concat());
@@ -201,15 +235,22 @@ fn note(service: &Service, sharding: &Sharding, asked: usize) -> Text {
     let sum = (100.0 * sharding.loads.iter().sum::<f64>()).round() as u32;
     match asked {
         0 if shows_loads(service, sharding) && sum > 100 => Text::note(&format!(
-            "The shares add up to {sum}%: a keystroke counts on every shard that may hold its prefix."
+            "The shares add up to {sum}%: a keystroke counts on every shard that may hold its \
+             prefix."
         )),
-        0 if shows_loads(service, sharding) => Text::note("Each tank fills with its shard’s share of all keystrokes."),
-        0 if sharding.shards.is_by_prefix() => Text::note("Each shard holds the lists of some prefixes."),
+        0 if shows_loads(service, sharding) => {
+            Text::note("Each tank fills with its shard’s share of all keystrokes.")
+        }
+        0 if sharding.shards.is_by_prefix() => {
+            Text::note("Each shard holds the lists of some prefixes.")
+        }
         _ if sharding.shards.is_by_prefix() => {
             Text::note(&format!("One shard answers for {}.", quoted(&service.prefix())))
         }
-        0 => Text::note("Each shard holds a trie of its own queries. The most popular ones are listed.")
-            .or("Each shard holds a trie of its own queries."),
+        0 => Text::note(
+            "Each shard holds a trie of its own queries. The most popular ones are listed.",
+        )
+        .or("Each shard holds a trie of its own queries."),
         asked => {
             let prefix = quoted(&service.prefix());
             let shards = count(asked, "shard");

@@ -11,7 +11,8 @@ use steps::Moment;
 const LOWEST_NAMED_ROW: Em = Em(1.5);
 const ROW_ASPECT: f32 = 2.4;
 const MOST_ROWS: usize = 2_000;
-/// A table has no useful order. Steps of a prime above the most queries reach each sorted query once, and mix them.
+/// A table has no useful order. Steps of a prime above the most queries reach each sorted query
+/// once, and mix them.
 const MIXING_STRIDE: usize = 10_613;
 
 pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
@@ -43,16 +44,22 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
             continue;
         }
         let row = row.padded(0.0, sketch.space.tiny);
-        let [name, bar] = row.padded(sketch.space.medium, 0.0).columns(0.0, [Track::rest(), Track::rest()]);
+        let [name, bar] =
+            row.padded(sketch.space.medium, 0.0).columns(0.0, [Track::rest(), Track::rest()]);
         sketch.rect(row, CELL_CORNER * sketch.em, Style::filled(tint(colour)));
         sketch.meter(bar.flattened_to(sketch.em), query.count as f32 / highest as f32, colour);
         sketch.label(sketch.clipped(Text::name(&query.text), name.w), Place::left_in(name));
     }
     let matching = queries.iter().filter(|query| query.text.starts_with(&prefix)).count();
     match moment.after.suggestions {
-        Some(_) => {
-            (Text::note(&format!("All {} are read, and {} match.", count(read, "row"), number(matching))), lowest_match)
-        }
+        Some(_) => (
+            Text::note(&format!(
+                "All {} are read, and {} match.",
+                count(read, "row"),
+                number(matching)
+            )),
+            lowest_match,
+        ),
         None => (Text::note("Which queries begin with your text?"), None),
     }
 }

@@ -1,4 +1,5 @@
-//! The trie, from its root at the left to its queries at the right. The nodes that the story has visited are lit.
+//! The trie, from its root at the left to its queries at the right. The nodes that the story has
+//! visited are lit.
 
 use super::search_box::label_ends;
 use super::trie_layout::{Placed, chosen_queries, place};
@@ -9,7 +10,9 @@ use crate::subjects;
 use draw::scene::{Ink, Token};
 use explainer::words::{count, number};
 use sketch::sizes::{CELL_CORNER, THICK, THIN};
-use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIRE, faded, hue, tint};
+use sketch::{
+    Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIRE, faded, hue, tint,
+};
 use steps::Moment;
 
 const LOWEST_ROW: Em = Em(1.4);
@@ -108,9 +111,13 @@ pub fn draw(sketch: &mut Sketch, body: Area, moment: &Moment<Service>, is_close:
     let service = moment.after;
     let visits = Visits::of(moment);
     let most_rows = if is_close { CLOSE_UP_ROWS } else { MOST_ROWS };
-    let queries = chosen_queries(service, ((body.h / (LOWEST_ROW * sketch.em)) as usize).min(most_rows).max(1));
+    let queries = chosen_queries(
+        service,
+        ((body.h / (LOWEST_ROW * sketch.em)) as usize).min(most_rows).max(1),
+    );
     let placed = place(&service.trie, &queries);
-    let (tree, names) = body.split_right(width_of_queries(sketch, service, &queries).min(QUERIES_SHARE * body.w));
+    let (tree, names) =
+        body.split_right(width_of_queries(sketch, service, &queries).min(QUERIES_SHARE * body.w));
     let lattice = Lattice::new(tree, sketch.em, service, &placed, queries.len());
 
     for node in &placed {
@@ -123,15 +130,16 @@ pub fn draw(sketch: &mut Sketch, body: Area, moment: &Moment<Service>, is_close:
         } else if !(is_close && service.trie.design.is_compressed) {
             draw_list_and_fan(sketch, &lattice, node, service, &visits);
         } else if node.hidden > 0 && placed.iter().filter(|it| it.parent == node.id).count() == 1 {
-            let branch = Path::at(lattice.end(node)).sweep_to(lattice.at(node.last_column + 1, node.row + 0.5));
+            let branch = Path::at(lattice.end(node))
+                .sweep_to(lattice.at(node.last_column + 1, node.row + 0.5));
             sketch.path(&branch, Style::line(WIRE, THIN).dashed());
         }
         draw_node(sketch, &lattice, node, service, &visits);
     }
     if service.prefix().is_empty() {
-        let fork = placed
-            .iter()
-            .find(|node| node.id != ROOT && lattice.shows(node) && service.trie.children(node.id).count() > 1);
+        let fork = placed.iter().find(|node| {
+            node.id != ROOT && lattice.shows(node) && service.trie.children(node.id).count() > 1
+        });
         if let Some(fork) = fork {
             return (note_on_fork(service, fork.id), Some(lattice.area(fork).top_middle()));
         }
@@ -141,10 +149,12 @@ pub fn draw(sketch: &mut Sketch, body: Area, moment: &Moment<Service>, is_close:
             && service.suggestions.is_some()
             && matches!(service.lookup.matches[..],[(id,_)] if id==node.id)
     });
-    let text = match end.map(|node| service.trie.label(node.id)).filter(|label| label.chars().count() > 1) {
-        Some(label) => Text::note(&format!("One node holds all of {}.", quoted(label))),
-        None => note(service, &visits),
-    };
+    let text =
+        match end.map(|node| service.trie.label(node.id)).filter(|label| label.chars().count() > 1)
+        {
+            Some(label) => Text::note(&format!("One node holds all of {}.", quoted(label))),
+            None => note(service, &visits),
+        };
     (text, end.map(|node| lattice.end(node).up(lattice.radius)))
 }
 
@@ -152,7 +162,10 @@ fn note_on_fork(service: &Service, node: u32) -> Text {
     let trie = &service.trie;
     let prefix = quoted(trie.prefix(node));
     if !trie.design.has_lists {
-        return Text::note(&format!("{} queries share the path {prefix}.", trie.node(node).queries.len()));
+        return Text::note(&format!(
+            "{} queries share the path {prefix}.",
+            trie.node(node).queries.len()
+        ));
     }
     let list = Vec::from_iter(trie.list(node).iter().map(|query| trie.text(*query))).join(", ");
     Text::note(&format!("{prefix} keeps a list: {list}.")).or(&format!("{prefix} keeps a list."))
@@ -160,26 +173,49 @@ fn note_on_fork(service: &Service, node: u32) -> Text {
 
 /// Only in the log’s picture does a query’s score matter.
 fn score(service: &Service, query: u32) -> String {
-    if matches!(service.stage, Stage::Log(_)) { number(service.trie.count(query)) } else { String::new() }
+    if matches!(service.stage, Stage::Log(_)) {
+        number(service.trie.count(query))
+    } else {
+        String::new()
+    }
 }
 
 fn width_of_queries(sketch: &Sketch, service: &Service, queries: &[u32]) -> f32 {
     let words = |query: &u32| format!("{} {}", service.trie.text(*query), score(service, *query));
-    let widest = queries.iter().map(|query| sketch.width_of(&Text::name(&words(query)))).fold(0.0, f32::max);
+    let widest =
+        queries.iter().map(|query| sketch.width_of(&Text::name(&words(query)))).fold(0.0, f32::max);
     widest + sketch.space.large + sketch.space.small
 }
 
 /// The line from a node's parent, or from the root if the parent is folded into it.
-fn draw_edge(sketch: &mut Sketch, lattice: &Lattice, placed: &[Placed], node: &Placed, visits: &Visits) {
-    let parent = placed.iter().find(|it| it.id == node.parent && lattice.shows(it)).or(placed.last());
+fn draw_edge(
+    sketch: &mut Sketch,
+    lattice: &Lattice,
+    placed: &[Placed],
+    node: &Placed,
+    visits: &Visits,
+) {
+    let parent =
+        placed.iter().find(|it| it.id == node.parent && lattice.shows(it)).or(placed.last());
     if let Some(parent) = parent.filter(|_| node.id != ROOT && lattice.shows(node)) {
-        let style = visits.colour(node.id).map_or(Style::line(WIRE, THIN), |colour| Style::line(colour, THICK));
-        sketch.path(&Path::at(lattice.end(parent)).sweep_to(lattice.at(node.first_column, node.row)), style);
+        let style = visits
+            .colour(node.id)
+            .map_or(Style::line(WIRE, THIN), |colour| Style::line(colour, THICK));
+        sketch.path(
+            &Path::at(lattice.end(parent)).sweep_to(lattice.at(node.first_column, node.row)),
+            style,
+        );
     }
 }
 
 /// The query that ends at a node.
-fn draw_query(sketch: &mut Sketch, lattice: &Lattice, names: Area, node: &Placed, service: &Service) {
+fn draw_query(
+    sketch: &mut Sketch,
+    lattice: &Lattice,
+    names: Area,
+    node: &Placed,
+    service: &Service,
+) {
     let Some(query) = node.query else { return };
     let words = service.trie.text(query);
     let own = own_colour(service, query);
@@ -194,7 +230,11 @@ fn draw_query(sketch: &mut Sketch, lattice: &Lattice, names: Area, node: &Placed
         sketch.line(lattice.end(node), cell.left_middle(), leader);
     }
     if is_lit {
-        sketch.rect(cell, CELL_CORNER * sketch.em, Style::filled(tint(colour)).outlined(colour, THIN));
+        sketch.rect(
+            cell,
+            CELL_CORNER * sketch.em,
+            Style::filled(tint(colour)).outlined(colour, THIN),
+        );
     } else if is_trend {
         sketch.rect(cell, CELL_CORNER * sketch.em, Style::line(colour, THIN).dashed());
     }
@@ -205,13 +245,28 @@ fn draw_query(sketch: &mut Sketch, lattice: &Lattice, names: Area, node: &Placed
     }
 }
 
-fn draw_node(sketch: &mut Sketch, lattice: &Lattice, node: &Placed, service: &Service, visits: &Visits) {
+fn draw_node(
+    sketch: &mut Sketch,
+    lattice: &Lattice,
+    node: &Placed,
+    service: &Service,
+    visits: &Visits,
+) {
     const LARGEST_LETTER: f32 = 1.3;
     let area = lattice.area(node);
     let is_root = node.id == ROOT;
-    let name = if is_root { "The root".into() } else { format!("Node “{}”", service.trie.prefix(node.id)) };
-    let idle = node.query.and_then(|query| own_colour(service, query)).map_or(Look::Plain, Look::Solid);
-    let look = if is_root { Look::Solid(Token::Soft) } else { visits.colour(node.id).map_or(idle, Look::Solid) };
+    let name = if is_root {
+        "The root".into()
+    } else {
+        format!("Node “{}”", service.trie.prefix(node.id))
+    };
+    let idle =
+        node.query.and_then(|query| own_colour(service, query)).map_or(Look::Plain, Look::Solid);
+    let look = if is_root {
+        Look::Solid(Token::Soft)
+    } else {
+        visits.colour(node.id).map_or(idle, Look::Solid)
+    };
     sketch.hit_area(area, subjects::node(node.id), &name);
     sketch.rect(area, lattice.radius, look.style());
     if is_root && matches!(service.stage, Stage::Trie) {
@@ -220,7 +275,9 @@ fn draw_node(sketch: &mut Sketch, lattice: &Lattice, node: &Placed, service: &Se
     let letters = (node.first_column..=lattice.last).zip(service.trie.label(node.id).chars());
     for (column, letter) in letters.filter(|(column, _)| *column > lattice.skipped) {
         let letter = if letter == ' ' { '_' } else { letter }.to_string();
-        let text = Text::name(&letter).scaled((lattice.radius / sketch.em).min(LARGEST_LETTER)).ink(look.text());
+        let text = Text::name(&letter)
+            .scaled((lattice.radius / sketch.em).min(LARGEST_LETTER))
+            .ink(look.text());
         sketch.label(text, Place::at(lattice.at(column, node.row)));
     }
 }
@@ -240,36 +297,60 @@ fn draw_card(sketch: &mut Sketch, lattice: &Lattice, node: &Placed, service: &Se
     let (list, pitch) = (service.trie.list(node.id), lattice.radius / 2.0);
     let disc = Area::of_disc(lattice.end(node), lattice.radius);
     let entries = Area { y: disc.bottom() + THICK, h: pitch * list.len() as f32, ..disc };
-    sketch.rect(disc.union(entries).grown(THICK), pitch, Style::filled(Token::Card).outlined(WIRE, THIN));
+    sketch.rect(
+        disc.union(entries).grown(THICK),
+        pitch,
+        Style::filled(Token::Card).outlined(WIRE, THIN),
+    );
     for (entry, query) in list.iter().enumerate() {
         let colour = own_colour(service, *query).unwrap_or(LIST);
-        sketch.rect(entries.row(entry, list.len()).padded(THICK, THIN), THIN, Style::filled(colour));
+        sketch.rect(
+            entries.row(entry, list.len()).padded(THICK, THIN),
+            THIN,
+            Style::filled(colour),
+        );
     }
 }
 
 /// The list and the fan share the gap before the next column, and stay within their row.
-fn draw_list_and_fan(sketch: &mut Sketch, lattice: &Lattice, node: &Placed, service: &Service, visits: &Visits) {
+fn draw_list_and_fan(
+    sketch: &mut Sketch,
+    lattice: &Lattice,
+    node: &Placed,
+    service: &Service,
+    visits: &Visits,
+) {
     let radius = lattice.radius;
     let disc = Area::of_disc(lattice.end(node), radius);
     let gap = Area { x: disc.right(), w: lattice.column_width - disc.w, ..disc }.padded(1.0, 0.0);
     let entries = service.trie.list(node.id).len();
     let list = Track::rest().at_most(radius).only_if(entries > 0);
-    let [list, fan, _] = gap.columns(1.0, [list, Track::rest().at_most(radius), Track::share(0.01)]);
+    let [list, fan, _] =
+        gap.columns(1.0, [list, Track::rest().at_most(radius), Track::share(0.01)]);
     let is_match = service.lookup.matches.iter().any(|(matched, _)| *matched == node.id);
 
     let colour = if is_match && service.suggestions.is_some() { SUGGESTED } else { LIST };
     draw_list(sketch, list, entries, colour);
     if node.hidden > 0 {
         let end = service.trie.node(node.id).subtree_end;
-        let has_searched_below = visits.searched.iter().find(|id| **id > node.id).is_some_and(|id| *id < end);
-        let is_searched = has_searched_below && (is_match || visits.colour(node.id) == Some(SEARCHED));
-        draw_fan(sketch, fan.bottom_part(radius), faded(if is_searched { SEARCHED } else { Token::Soft }));
+        let has_searched_below =
+            visits.searched.iter().find(|id| **id > node.id).is_some_and(|id| *id < end);
+        let is_searched =
+            has_searched_below && (is_match || visits.colour(node.id) == Some(SEARCHED));
+        draw_fan(
+            sketch,
+            fan.bottom_part(radius),
+            faded(if is_searched { SEARCHED } else { Token::Soft }),
+        );
     }
 }
 
 /// Stands for queries that are not drawn.
 fn draw_fan(sketch: &mut Sketch, area: Area, ink: Ink) {
-    sketch.path(&Path::in_area(area, &[(-0.2, 0.1), (1.0, 0.4), (0.6, 1.1)]).close(), Style::filled(ink));
+    sketch.path(
+        &Path::in_area(area, &[(-0.2, 0.1), (1.0, 0.4), (0.6, 1.1)]).close(),
+        Style::filled(ink),
+    );
 }
 
 /// A node's list: a stack with a line for each entry.
@@ -280,22 +361,31 @@ pub fn draw_list(sketch: &mut Sketch, area: Area, entries: usize, colour: Token)
     let pitch = area.h / entries.max(FULL) as f32;
     let stack = area.flattened_to(pitch * entries as f32);
     for entry in 0..entries {
-        sketch.rect(stack.row(entry, entries).flattened_to(LINE_SHARE * pitch), THIN, Style::filled(colour));
+        sketch.rect(
+            stack.row(entry, entries).flattened_to(LINE_SHARE * pitch),
+            THIN,
+            Style::filled(colour),
+        );
     }
 }
 
 /// Until something is typed, each of a few queries has its own colour.
 fn own_colour(service: &Service, query: u32) -> Option<Token> {
     let is_few = service.trie.queries().len() <= CLOSE_UP_ROWS;
-    (is_few && service.text.is_empty() && matches!(service.stage, Stage::Trie)).then(|| hue(query as usize))
+    (is_few && service.text.is_empty() && matches!(service.stage, Stage::Trie))
+        .then(|| hue(query as usize))
 }
 
 fn note(service: &Service, visits: &Visits) -> Text {
     let prefix = quoted(&service.prefix());
     match (&service.suggestions, service.lookup.matches.as_slice()) {
-        _ if service.prefix().is_empty() => Text::note("Queries that begin alike share a path from the root.")
-            .or("Queries that begin alike share a path."),
-        (None, _) if visits.searched.is_empty() => Text::note(&format!("The lookup follows {prefix} from the root.")),
+        _ if service.prefix().is_empty() => {
+            Text::note("Queries that begin alike share a path from the root.")
+                .or("Queries that begin alike share a path.")
+        }
+        (None, _) if visits.searched.is_empty() => {
+            Text::note(&format!("The lookup follows {prefix} from the root."))
+        }
         (None, _) => Text::note("The best query may be anywhere below, so the search goes on.")
             .or("The best query may be anywhere below."),
         (_, []) => Text::note(&format!("No path spells {prefix}.")),

@@ -1,4 +1,5 @@
-//! Chooses the part of a trie that fits. Each chosen query has a row, and each letter of its path a column.
+//! Chooses the part of a trie that fits. Each chosen query has a row, and each letter of its path a
+//! column.
 
 use crate::model::{ROOT, Trie};
 use crate::service::{Service, Stage};
@@ -16,18 +17,22 @@ pub struct Placed {
     pub hidden: usize,
 }
 
-/// The queries that get a row, in the trie's order: the suggestions, those near the lookup, and the most popular.
+/// The queries that get a row, in the trie's order: the suggestions, those near the lookup, and the
+/// most popular.
 pub fn chosen_queries(service: &Service, rows: usize) -> Vec<u32> {
     let Service { trie, lookup, .. } = service;
-    let position =
-        |text: &str| trie.queries().binary_search_by(|it| it.text.as_str().cmp(text)).ok().map(|at| at as u32);
+    let position = |text: &str| {
+        trie.queries().binary_search_by(|it| it.text.as_str().cmp(text)).ok().map(|at| at as u32)
+    };
     let trend = if let Stage::Log(log) = &service.stage { position(&log.trend) } else { None };
     let suggested = lookup.suggestions.iter().filter_map(|suggestion| position(&suggestion.text));
     let last_walked = lookup.walked.last().filter(|_| lookup.matches.is_empty());
     let ends = lookup.matches.iter().map(|(node, _)| node).chain(last_walked);
     let below_ends = Vec::from_iter(ends.take(rows).map(|node| trie.node(*node).queries));
     let ranking = || trie.ranking().iter().copied();
-    let near = ranking().filter(|query| below_ends.iter().any(|below| below.contains(query))).take(rows * 3 / 4);
+    let near = ranking()
+        .filter(|query| below_ends.iter().any(|below| below.contains(query)))
+        .take(rows * 3 / 4);
     let mut chosen = Vec::new();
     for query in trend.into_iter().chain(suggested).chain(near).chain(ranking()) {
         if chosen.len() == rows {
@@ -57,8 +62,9 @@ fn place_subtree(trie: &Trie, queries: &[u32], id: u32, placed: &mut Vec<Placed>
         let below = trie.node(child).queries;
         if queries.iter().any(|query| below.contains(query)) {
             let row = place_subtree(trie, queries, child, placed);
-            // The parent is no argument, because the optimiser of Rust 1.95 then gives every node the root:
-            // https://github.com/llvm/llvm-project/issues/219503. The browser's test of pictures would notice that.
+            // The parent is no argument, because the optimiser of Rust 1.95 then gives every node
+            // the root: https://github.com/llvm/llvm-project/issues/219503. The browser's test of
+            // pictures would notice that.
             if let Some(placed_child) = placed.last_mut() {
                 placed_child.parent = id;
             }
@@ -67,7 +73,8 @@ fn place_subtree(trie: &Trie, queries: &[u32], id: u32, placed: &mut Vec<Placed>
             hidden += below.len();
         }
     }
-    let row = own_row.map_or(rows.map_or(0.0, |(first, last)| (first + last) / 2.0), |row| row as f32);
+    let row =
+        own_row.map_or(rows.map_or(0.0, |(first, last)| (first + last) / 2.0), |row| row as f32);
     let last_column = trie.prefix(id).chars().count();
     let first_column = (last_column + 1 - trie.label(id).chars().count()).min(last_column);
     let query = own_row.map(|_| node.queries.start);
@@ -82,11 +89,17 @@ mod tests {
 
     #[test]
     fn every_node_hangs_from_the_node_of_its_shorter_prefix() {
-        let trie = Trie::new(&crate::sample::made_up(4, 1), Design { top: 5, has_lists: false, is_compressed: false });
+        let trie = Trie::new(
+            &crate::sample::made_up(4, 1),
+            Design { top: 5, has_lists: false, is_compressed: false },
+        );
         let placed = place(&trie, &[0, 1, 2, 3]);
         assert_eq!(placed.len(), trie.nodes().len());
         for node in placed {
-            assert_eq!([trie.prefix(node.parent), trie.label(node.id)].concat(), trie.prefix(node.id));
+            assert_eq!(
+                [trie.prefix(node.parent), trie.label(node.id)].concat(),
+                trie.prefix(node.id)
+            );
         }
     }
 }

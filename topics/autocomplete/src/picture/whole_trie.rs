@@ -1,4 +1,5 @@
-//! A large trie from afar: a fan under its root, in which each branch is as wide as its share of the queries.
+//! A large trie from afar: a fan under its root, in which each branch is as wide as its share of
+//! the queries.
 
 use super::trie::{Visits, draw_list};
 use super::{Note, SEARCHED, SUGGESTED, WALKED, quoted};
@@ -25,22 +26,32 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
     let fan = area.split_top(2.0 * radius).1;
     let all = trie.queries().len().max(1) as u32;
     let point = |query: f32, reach: f32| {
-        let unit = Point::new(0.0, 0.0).on_circle(reach, 0.5 + OPENING_TURNS * (0.5 - query / all as f32));
+        let unit =
+            Point::new(0.0, 0.0).on_circle(reach, 0.5 + OPENING_TURNS * (0.5 - query / all as f32));
         fan.point(0.5 + unit.x / 2.0, unit.y)
     };
     let depth = |node: u32| trie.prefix(node).chars().count().min(LETTERS);
     let ring = |index: usize| FIRST_RING + (1.0 - FIRST_RING) * index as f32 / LETTERS as f32;
     let at = |node: u32| {
         let queries = trie.node(node).queries;
-        point((queries.start + queries.end) as f32 / 2.0, depth(node).checked_sub(1).map_or(0.0, ring))
+        point(
+            (queries.start + queries.end) as f32 / 2.0,
+            depth(node).checked_sub(1).map_or(0.0, ring),
+        )
     };
     let reached = visits.walked.last().copied();
     let below = trie.node(reached.unwrap_or(ROOT)).queries;
-    let rim = |eighth: u8| point(below.start as f32 + below.len() as f32 * f32::from(eighth) / 8.0, 1.0);
+    let rim =
+        |eighth: u8| point(below.start as f32 + below.len() as f32 * f32::from(eighth) / 8.0, 1.0);
     if let Some(node) = reached {
-        let [first, last] = [below.start, below.end].map(|query| point(query as f32, ring(depth(node))));
-        let wedge = (0..=8).fold(Path::through([last, at(node), first]), |path, eighth| path.line_to(rim(eighth)));
-        sketch.path(&wedge.close(), Style::filled(tint(if visits.searched.is_empty() { WALKED } else { SEARCHED })));
+        let [first, last] =
+            [below.start, below.end].map(|query| point(query as f32, ring(depth(node))));
+        let wedge = (0..=8)
+            .fold(Path::through([last, at(node), first]), |path, eighth| path.line_to(rim(eighth)));
+        sketch.path(
+            &wedge.close(),
+            Style::filled(tint(if visits.searched.is_empty() { WALKED } else { SEARCHED })),
+        );
     }
     draw_branches(sketch, service, &visits, &at);
     sketch.circle(at(ROOT), radius / 2.0, Style::filled(Token::Soft));
@@ -56,26 +67,44 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: &Moment<Service>) -> Note {
     let prefix = quoted(trie.prefix(node));
     if !trie.design.has_lists {
         return (
-            Text::note(&format!("It searches {} below {prefix}.", count(visits.searched.len(), "node"))),
+            Text::note(&format!(
+                "It searches {} below {prefix}.",
+                count(visits.searched.len(), "node")
+            )),
             Some(rim(4)),
         );
     }
     let card = Area::around(at(node).moved(2.5 * radius, radius), 2.6 * radius, 3.4 * radius);
-    sketch.rect(card, CELL_CORNER * sketch.em, Style::filled(Token::Card).outlined(SUGGESTED, THICK));
+    sketch.rect(
+        card,
+        CELL_CORNER * sketch.em,
+        Style::filled(Token::Card).outlined(SUGGESTED, THICK),
+    );
     draw_list(sketch, card.inset(radius / 2.0), trie.list(node).len(), SUGGESTED);
-    sketch.label(Text::tag(&format!("top {}", trie.list(node).len()), Look::Solid(SUGGESTED)), Place::right_of(card));
+    sketch.label(
+        Text::tag(&format!("top {}", trie.list(node).len()), Look::Solid(SUGGESTED)),
+        Place::right_of(card),
+    );
     (Text::note(&format!("{prefix} has its list, so none of this is read.")), Some(rim(4)))
 }
 
-fn draw_branches(sketch: &mut Sketch, service: &Service, visits: &Visits, at: &dyn Fn(u32) -> Point) {
+fn draw_branches(
+    sketch: &mut Sketch,
+    service: &Service,
+    visits: &Visits,
+    at: &dyn Fn(u32) -> Point,
+) {
     let trie = &service.trie;
     let stride = (trie.queries().len() as u32 / PATHS).max(1);
     let mut open = vec![ROOT];
     while let Some(parent) = open.pop() {
         for child in trie.children(parent) {
             let queries = trie.node(child).queries;
-            if queries.start.next_multiple_of(stride) < queries.end && trie.prefix(parent).chars().count() < LETTERS {
-                let (ink, width) = visits.colour(child).map_or((Token::Line, THIN), |it| (it, MEDIUM));
+            if queries.start.next_multiple_of(stride) < queries.end
+                && trie.prefix(parent).chars().count() < LETTERS
+            {
+                let (ink, width) =
+                    visits.colour(child).map_or((Token::Line, THIN), |it| (it, MEDIUM));
                 sketch.line(at(parent), at(child), Style::line(ink, width));
                 sketch.circle(at(child), DOT_RADIUS * sketch.em, Style::filled(ink));
                 open.push(child);

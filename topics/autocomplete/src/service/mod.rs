@@ -19,21 +19,31 @@ use std::ops::Deref;
 use std::rc::Rc;
 use steps::{Simulation, Step, Story, Touch};
 
-pub const QUICK: Claim =
-    Claim::new("quick", "A keystroke visits at most 100 nodes", "A keystroke visited more than 100 nodes");
-pub const FRESH: Claim =
-    Claim::new("fresh", "A trend is suggested from its second day on", "A trend was not suggested after its first day");
+pub const QUICK: Claim = Claim::new(
+    "quick",
+    "A keystroke visits at most 100 nodes",
+    "A keystroke visited more than 100 nodes",
+);
+pub const FRESH: Claim = Claim::new(
+    "fresh",
+    "A trend is suggested from its second day on",
+    "A trend was not suggested after its first day",
+);
 pub const EVEN: Claim = Claim::new(
     "even",
     "No shard gets more than 1.5 times an even share of the keystrokes",
     "A shard got more than 1.5 times an even share of the keystrokes",
 );
-pub const IN_ORDER: Claim =
-    Claim::new("in-order", "A stale response never replaces a newer one", "A stale response replaced a newer one");
+pub const IN_ORDER: Claim = Claim::new(
+    "in-order",
+    "A stale response never replaces a newer one",
+    "A stale response replaced a newer one",
+);
 /// The most characters in a query and in the search box.
 pub const LONGEST_TEXT: usize = 60;
 
-/// Something large that never changes. It follows from the settings and the data, so a digest leaves it out.
+/// Something large that never changes. It follows from the settings and the data, so a digest
+/// leaves it out.
 pub struct Built<T>(Rc<T>);
 
 impl<T> Built<T> {
@@ -140,7 +150,12 @@ impl Simulation for Service {
     fn introduction(&self) -> (String, String) {
         let whose = if self.is_made_up { "made-up queries" } else { "your queries" };
         let text = match self.stage {
-            Stage::Table => return (format!("A table of {whose}"), "Each row has a query and its count.".into()),
+            Stage::Table => {
+                return (
+                    format!("A table of {whose}"),
+                    "Each row has a query and its count.".into(),
+                );
+            }
             Stage::Trie => "Each path from the root spells a prefix.",
             Stage::Log(_) => "Its scores come from a log of searches.",
             Stage::Shards(_) => "It is spread over several servers.",
@@ -170,9 +185,14 @@ impl Simulation for Service {
 
     fn bytes(&self, earlier: &Service) -> usize {
         // In memory, a node and its share of the queries take about four times their compact size.
-        let trie = if Rc::ptr_eq(&self.trie.0, &earlier.trie.0) { 0 } else { 4 * self.trie.bytes() };
+        let trie =
+            if Rc::ptr_eq(&self.trie.0, &earlier.trie.0) { 0 } else { 4 * self.trie.bytes() };
         let is_same_lookup = Rc::ptr_eq(&self.lookup.0, &earlier.lookup.0);
-        let lookup = if is_same_lookup { 0 } else { 8 * (self.lookup.walked.len() + self.lookup.searched.len()) };
+        let lookup = if is_same_lookup {
+            0
+        } else {
+            8 * (self.lookup.walked.len() + self.lookup.searched.len())
+        };
         trie + lookup + size_of::<Service>() + sim::estimated_bytes(self)
     }
 }

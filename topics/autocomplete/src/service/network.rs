@@ -1,4 +1,5 @@
-//! Requests and responses on their way, in slow motion. The browser's clock stands still while nothing is under way.
+//! Requests and responses on their way, in slow motion. The browser's clock stands still while
+//! nothing is under way.
 
 use super::{Detail, IN_ORDER, Service, Stage, free_step};
 use crate::model::{Arrival, Client, Request, Typos};
@@ -28,7 +29,8 @@ pub struct Network {
 
 impl Network {
     pub(super) fn new(settings: &Settings, seed: u64) -> Network {
-        let (debounce, drops_old_answers) = ((settings.debounce.micros() / MS) as u32, settings.drops_old_answers);
+        let (debounce, drops_old_answers) =
+            ((settings.debounce.micros() / MS) as u32, settings.drops_old_answers);
         let client = Client { debounce, drops_old_answers, ..Client::default() };
         Network { client, now_ms: 0, keys: Vec::new(), is_next_slow: false, seed }
     }
@@ -43,16 +45,22 @@ impl Network {
 
     pub(super) fn time_left(&self, letters: u32) -> Micros {
         let is_sending = letters > 0 || self.client.waiting.is_some();
-        let trip = SHORTEST_TRIP_MS + JITTER_TICKS * TICK_MS + if self.is_next_slow { HOLD_UP_MS } else { 0 };
-        let to_send = if is_sending { letters * TYPING_GAP_MS + self.client.debounce + trip } else { 0 };
-        let under_way = self.client.busy_until().map_or(0, |end| end.saturating_sub(self.now_ms) + TICK_MS);
+        let trip = SHORTEST_TRIP_MS
+            + JITTER_TICKS * TICK_MS
+            + if self.is_next_slow { HOLD_UP_MS } else { 0 };
+        let to_send =
+            if is_sending { letters * TYPING_GAP_MS + self.client.debounce + trip } else { 0 };
+        let under_way =
+            self.client.busy_until().map_or(0, |end| end.saturating_sub(self.now_ms) + TICK_MS);
         Micros::from(to_send.max(under_way) * SLOWDOWN) * MS
     }
 
     fn send(&mut self) -> Option<Request> {
-        let jitter = sim::random::stream(self.seed ^ u64::from(self.now_ms), "round trip").below(JITTER_TICKS);
+        let jitter = sim::random::stream(self.seed ^ u64::from(self.now_ms), "round trip")
+            .below(JITTER_TICKS);
         let hold_up = if self.is_next_slow { HOLD_UP_MS } else { 0 };
-        let request = self.client.send(self.now_ms, SHORTEST_TRIP_MS + jitter * TICK_MS + hold_up)?;
+        let request =
+            self.client.send(self.now_ms, SHORTEST_TRIP_MS + jitter * TICK_MS + hold_up)?;
         self.is_next_slow = false;
         Some(request)
     }
@@ -61,11 +69,16 @@ impl Network {
 impl Service {
     pub fn slow_down(&mut self, story: &mut Story<Service>) -> Result<(), String> {
         let Stage::Network(network) = &mut self.stage else {
-            return Err("only a response can be slow; set “Picture” to “Requests and responses”".into());
+            return Err(
+                "only a response can be slow; set “Picture” to “Requests and responses”".into()
+            );
         };
         network.is_next_slow = true;
         let text = format!("It will take {HOLD_UP_MS} ms longer than the others.");
-        story.tell(self, free_step(Detail::Time).lasting(MS).saying("The next response will be slow", text));
+        story.tell(
+            self,
+            free_step(Detail::Time).lasting(MS).saying("The next response will be slow", text),
+        );
         Ok(())
     }
 
@@ -75,14 +88,20 @@ impl Service {
         let is_typing = !self.to_type.is_empty();
         if let Some(request) = network.send() {
             let head = format!("The browser asks for “{}”", request.text);
-            story.tell(self, free_step(Detail::Ask).lasting(MS).saying(head, "The request is on its way."));
+            story.tell(
+                self,
+                free_step(Detail::Ask).lasting(MS).saying(head, "The request is on its way."),
+            );
         } else if let Some(request) = network.client.receive(network.now_ms) {
             self.tell_arrival(&request, story);
-        } else if is_typing && network.keys.last().is_none_or(|(at, _)| at + TYPING_GAP_MS <= network.now_ms) {
+        } else if is_typing
+            && network.keys.last().is_none_or(|(at, _)| at + TYPING_GAP_MS <= network.now_ms)
+        {
             self.type_next(story);
         } else if is_typing || network.client.busy_until().is_some() {
             network.now_ms += TICK_MS;
-            story.tell(self, free_step(Detail::Time).lasting(Micros::from(TICK_MS * SLOWDOWN) * MS));
+            story
+                .tell(self, free_step(Detail::Time).lasting(Micros::from(TICK_MS * SLOWDOWN) * MS));
         }
     }
 

@@ -30,8 +30,14 @@ impl Sharding {
         let initial = |node: u32| {
             let letter = whole.label(node).chars().next()?;
             let searches = |trie: &Trie| {
-                let from = trie.queries().partition_point(|query| query.text.chars().next() < Some(letter));
-                let same = trie.queries().iter().skip(from).take_while(|query| query.text.starts_with(letter));
+                let from = trie
+                    .queries()
+                    .partition_point(|query| query.text.chars().next() < Some(letter));
+                let same = trie
+                    .queries()
+                    .iter()
+                    .skip(from)
+                    .take_while(|query| query.text.starts_with(letter));
                 same.map(|query| query.count).sum()
             };
             let searches_by_shard = match &shards.contents {
@@ -67,8 +73,16 @@ impl Service {
         let asked = sharding.shards.asked(&prefix).len();
         story.tell(self, Step::new(Touch::Visited, Detail::Ask).times(asked as u32));
         self.suggestions = Some(sharding.shards.suggestions(&prefix));
-        let how = if asked == 1 { "No other shard can have this prefix." } else { "Their lists are merged." };
-        story.tell(self, free_step(Detail::Answer).saying(format!("“{prefix}” asks {}", count(asked, "shard")), how));
+        let how = if asked == 1 {
+            "No other shard can have this prefix."
+        } else {
+            "Their lists are merged."
+        };
+        story.tell(
+            self,
+            free_step(Detail::Answer)
+                .saying(format!("“{prefix}” asks {}", count(asked, "shard")), how),
+        );
     }
 
     pub fn replay(&mut self, story: &mut Story<Service>) -> Result<(), String> {
@@ -77,7 +91,8 @@ impl Service {
         };
         sharding.is_replayed = true;
         let ((shard, load), even) = (sharding.busiest(), 1.0 / sharding.loads.len() as f64);
-        let is_alike = sharding.loads.len() > 1 && sharding.loads.iter().all(|other| *other == load);
+        let is_alike =
+            sharding.loads.len() > 1 && sharding.loads.iter().all(|other| *other == load);
         let who = if is_alike { "Every shard".into() } else { format!("Shard {}", shard + 1) };
         (self.text, self.to_type, self.suggestions) = (String::new(), String::new(), None);
         let step = free_step(Detail::Replay).lasting(2 * SECOND);
@@ -86,8 +101,11 @@ impl Service {
         if load > TOLERATED_SKEW * even {
             story.violate(EVEN, format!("{head}."));
         }
-        story
-            .tell(self, free_step(Detail::Answer).saying(head, format!("An even share is {}%.", percent_number(even))));
+        story.tell(
+            self,
+            free_step(Detail::Answer)
+                .saying(head, format!("An even share is {}%.", percent_number(even))),
+        );
         Ok(())
     }
 }

@@ -1,4 +1,5 @@
-//! Days of searches, of which the trie learns only when it is rebuilt. One rare query becomes a trend.
+//! Days of searches, of which the trie learns only when it is rebuilt. One rare query becomes a
+//! trend.
 
 use super::{Built, Detail, FRESH, Service, Stage, free_step};
 use crate::model::{Query, Trie, Typos, next_score};
@@ -47,7 +48,8 @@ impl Log {
         let trend = daily.iter().find(|query| query.text == crate::sample::TREND).or(daily.last());
         let score = |query: &Query| Query {
             text: query.text.clone(),
-            count: (0..DAYS_BEFORE).fold(0, |score, _| next_score(score, settings.kept.0, query.count)),
+            count: (0..DAYS_BEFORE)
+                .fold(0, |score, _| next_score(score, settings.kept.0, query.count)),
         };
         Log {
             scores: Built::new(daily.iter().map(score).collect()),
@@ -112,23 +114,41 @@ impl Service {
             self.trie = Built::new(Trie::new(&log.scores, self.trie.design));
         }
         let offered = self.trie.lookup(&log.first_letter(), Typos::default()).suggestions;
-        let (is_suggested, is_trending) = (offered.iter().any(|it| it.text == log.trend), TREND_DAYS.contains(&number));
+        let (is_suggested, is_trending) =
+            (offered.iter().any(|it| it.text == log.trend), TREND_DAYS.contains(&number));
         let searches = log.count_day(is_trending, self.settings.kept.0);
         let ends_with_rebuild = number.is_multiple_of(self.settings.rebuild_days);
         log.days.push(Day { searches, is_trending, is_suggested, ends_with_rebuild });
 
         let is_missed = is_trending && !is_suggested;
         if is_missed && number > *TREND_DAYS.start() {
-            story.violate(FRESH, format!("On day {number}, “{}” is the top search, and is not suggested.", log.trend));
+            story.violate(
+                FRESH,
+                format!(
+                    "On day {number}, “{}” is the top search, and is not suggested.",
+                    log.trend
+                ),
+            );
         }
-        let head = format!("Day {number}: “{}” is {}suggested", log.trend, if is_suggested { "" } else { "not " });
+        let head = format!(
+            "Day {number}: “{}” is {}suggested",
+            log.trend,
+            if is_suggested { "" } else { "not " }
+        );
         let age = count(((number - 1) % self.settings.rebuild_days + 1) as usize, "day");
-        let text = format!("Searches for it today: {}. The trie has served for {age}.", grouped(searches as i64));
+        let text = format!(
+            "Searches for it today: {}. The trie has served for {age}.",
+            grouped(searches as i64)
+        );
         self.lookup = Built::new(self.trie.lookup(&self.prefix(), Typos::default()));
         self.suggestions = Some(self.lookup.suggestions.clone());
-        let step = steps::Step::new(steps::Touch::Visited, Detail::Walk).times(self.lookup.walked.len() as u32);
+        let step = steps::Step::new(steps::Touch::Visited, Detail::Walk)
+            .times(self.lookup.walked.len() as u32);
         story.tell(self, step.lasting(MS));
         let tone = if is_missed { Tone::Bad } else { Tone::Plain };
-        story.tell(self, free_step(Detail::Time).lasting(DAY_TIME - MS).saying(head, text).in_tone(tone));
+        story.tell(
+            self,
+            free_step(Detail::Time).lasting(DAY_TIME - MS).saying(head, text).in_tone(tone),
+        );
     }
 }

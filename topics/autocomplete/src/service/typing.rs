@@ -16,10 +16,14 @@ const SEARCH_TIME: Micros = 1_000 * MS;
 
 fn check(text: &str) -> Result<(), String> {
     if text.chars().count() > LONGEST_TEXT {
-        return Err(format!("the search box holds at most {LONGEST_TEXT} characters; use a shorter text"));
+        return Err(format!(
+            "the search box holds at most {LONGEST_TEXT} characters; use a shorter text"
+        ));
     }
     match text.contains(char::is_control) {
-        true => Err("the search box takes one line; leave out tabs and other control characters".into()),
+        true => {
+            Err("the search box takes one line; leave out tabs and other control characters".into())
+        }
         false => Ok(()),
     }
 }
@@ -38,9 +42,17 @@ impl Service {
         }
         let (length, end) = (self.text.chars().count(), position.saturating_add(deleted));
         if end > length {
-            return Err(format!("the search box has only {}; edit within them", count(length, "character")));
+            return Err(format!(
+                "the search box has only {}; edit within them",
+                count(length, "character")
+            ));
         }
-        let edited = self.text.chars().take(position).chain(inserted.chars()).chain(self.text.chars().skip(end));
+        let edited = self
+            .text
+            .chars()
+            .take(position)
+            .chain(inserted.chars())
+            .chain(self.text.chars().skip(end));
         self.paste(&String::from_iter(edited), story)
     }
 
@@ -67,12 +79,18 @@ impl Service {
 
     fn keystroke(&mut self, story: &mut Story<Service>) {
         let prefix = self.prefix();
-        let head =
-            if prefix.is_empty() { "The search box is empty".into() } else { format!("You type “{prefix}”") };
+        let head = if prefix.is_empty() {
+            "The search box is empty".into()
+        } else {
+            format!("You type “{prefix}”")
+        };
         let step = free_step(Detail::Key).lasting(KEY_TIME);
         if let Stage::Network(network) = &mut self.stage {
             network.keystroke(&prefix);
-            return story.tell(self, step.lasting(MS).saying(head, "The list changes only when a response arrives."));
+            return story.tell(
+                self,
+                step.lasting(MS).saying(head, "The list changes only when a response arrives."),
+            );
         }
         self.suggestions = None;
         self.lookup = Built::new(match self.stage {
@@ -97,21 +115,33 @@ impl Service {
         }
         let head = format!("“{prefix}” gets {}", count(best.len(), "suggestion"));
         self.suggestions = Some(best);
-        story.tell(self, free_step(Detail::Answer).saying(head, "Every row was compared with the text."));
+        story.tell(
+            self,
+            free_step(Detail::Answer).saying(head, "Every row was compared with the text."),
+        );
     }
 
     fn tell_lookup(&mut self, story: &mut Story<Service>) {
         let (lookup, prefix) = (self.lookup.clone(), self.prefix());
         self.tell_visits(lookup.walked.len(), Detail::Walk, WALK_TIME, story);
         self.tell_visits(lookup.searched.len(), Detail::Search, SEARCH_TIME, story);
-        if matches!(self.stage, Stage::Trie) && lookup.walked.len() + lookup.searched.len() > MOST_VISITS {
-            story.violate(QUICK, format!("The lookup of “{prefix}” visits more than {MOST_VISITS} nodes."));
+        if matches!(self.stage, Stage::Trie)
+            && lookup.walked.len() + lookup.searched.len() > MOST_VISITS
+        {
+            story.violate(
+                QUICK,
+                format!("The lookup of “{prefix}” visits more than {MOST_VISITS} nodes."),
+            );
         }
         let (how, tone) = match (lookup.suggestions.is_empty(), self.trie.design.has_lists) {
             (true, _) => ("No path in the trie matches the text.", Tone::Bad),
-            (false, true) if lookup.matches.len() > 1 => ("The lists of all matching paths were merged.", Tone::Plain),
+            (false, true) if lookup.matches.len() > 1 => {
+                ("The lists of all matching paths were merged.", Tone::Plain)
+            }
             (false, true) => ("The ranking was done when the trie was built.", Tone::Plain),
-            (false, false) => ("All queries in the subtree were collected and ranked.", Tone::Plain),
+            (false, false) => {
+                ("All queries in the subtree were collected and ranked.", Tone::Plain)
+            }
         };
         self.suggestions = Some(lookup.suggestions.clone());
         let head = format!("“{prefix}” gets {}", count(lookup.suggestions.len(), "suggestion"));
@@ -122,7 +152,12 @@ impl Service {
         let steps = nodes.min(MOST_STEPS);
         for step in 0..steps {
             let batch = nodes * (step + 1) / steps - nodes * step / steps;
-            story.tell(self, Step::new(Touch::Visited, detail).times(batch as u32).lasting(time / steps as Micros));
+            story.tell(
+                self,
+                Step::new(Touch::Visited, detail)
+                    .times(batch as u32)
+                    .lasting(time / steps as Micros),
+            );
         }
     }
 }

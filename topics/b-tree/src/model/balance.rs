@@ -1,5 +1,5 @@
-//! What happens to a page that is too full or too empty. Every rule chooses a few neighbouring pages, and says how many
-//! keys each of their successors gets.
+//! What happens to a page that is too full or too empty. Every rule chooses a few neighbouring
+//! pages, and says how many keys each of their successors gets.
 
 use super::tree::{Pending, Place};
 use super::{Cursor, Key, Page, PageId, Splits, Tree};
@@ -33,7 +33,8 @@ pub struct Change {
     pub signposts: Vec<Key>,
 }
 
-/// Which children of a page are packed anew, and the number of keys for each page that replaces them.
+/// Which children of a page are packed anew, and the number of keys for each page that replaces
+/// them.
 struct Plan {
     children: Range<usize>,
     counts: Vec<usize>,
@@ -58,7 +59,8 @@ impl Tree {
         None
     }
 
-    /// Mends the last page of a path if it needs it, and lets the path end at the page to look at next.
+    /// Mends the last page of a path if it needs it, and lets the path end at the page to look at
+    /// next.
     fn mend(&mut self, path: &mut Vec<Place>) -> Option<Change> {
         let place = *path.last()?;
         let page = self.page(place.page);
@@ -78,22 +80,33 @@ impl Tree {
         let slot = parent.slot as usize;
         let dividers = usize::from(self.pulls_signposts_down(page));
         let size = |child: usize| self.page(siblings[child]).keys.len();
-        let is_newest_row = dividers == 0 && keys > most && place.slot as usize == most && slot + 1 == siblings.len();
+        let is_newest_row = dividers == 0
+            && keys > most
+            && place.slot as usize == most
+            && slot + 1 == siblings.len();
         let plan = match self.format.splits {
             Splits::Textbook if keys > most => {
                 let left = keys / 2;
-                Plan { children: slot..slot + 1, counts: vec![left, keys - left - dividers], is_append: false }
+                Plan {
+                    children: slot..slot + 1,
+                    counts: vec![left, keys - left - dividers],
+                    is_append: false,
+                }
             }
-            Splits::Textbook => borrow_or_merge(slot, siblings.len(), bounds.least as usize, dividers, &size),
-            _ if is_newest_row => Plan { children: slot..slot + 1, counts: vec![most, 1], is_append: true },
+            Splits::Textbook => {
+                borrow_or_merge(slot, siblings.len(), bounds.least as usize, dividers, &size)
+            }
+            _ if is_newest_row => {
+                Plan { children: slot..slot + 1, counts: vec![most, 1], is_append: true }
+            }
             _ => pack_with_neighbours(slot, siblings.len(), most, dividers, &size),
         };
         path.pop();
         Some(self.repack(parent.page, plan, self.depth() - path.len() - 1))
     }
 
-    /// Whether the parent's keys between pages like this one take part when the pages are packed anew. Between leaves
-    /// of a B+ tree they are only copies.
+    /// Whether the parent's keys between pages like this one take part when the pages are packed
+    /// anew. Between leaves of a B+ tree they are only copies.
     fn pulls_signposts_down(&self, page: &Page) -> bool {
         !page.is_leaf() || self.format.has_inner_entries()
     }
@@ -105,7 +118,13 @@ impl Tree {
         self.widths.push(1);
         path.insert(0, Place { page: self.root, slot: 0 });
         let (before, after) = (Vec::new(), Vec::new());
-        Change { kind: ChangeKind::Deepened, parent: self.root, before, after, signposts: Vec::new() }
+        Change {
+            kind: ChangeKind::Deepened,
+            parent: self.root,
+            before,
+            after,
+            signposts: Vec::new(),
+        }
     }
 
     fn flatten(&mut self, child: PageId, path: &mut Vec<Place>) -> Change {
@@ -118,7 +137,12 @@ impl Tree {
     }
 
     /// Carries a plan out on pages that are `height` levels above the leaves.
-    fn repack(&mut self, parent: PageId, Plan { children, counts, is_append }: Plan, height: usize) -> Change {
+    fn repack(
+        &mut self,
+        parent: PageId,
+        Plan { children, counts, is_append }: Plan,
+        height: usize,
+    ) -> Change {
         let before = self.page(parent).children[children.clone()].to_vec();
         let has_dividers = self.pulls_signposts_down(self.page(before[0]));
         let mut pool = Page::default();
@@ -135,7 +159,8 @@ impl Tree {
             let id = before.get(index).copied().unwrap_or_else(|| self.allocate());
             let end = start + count;
             let below = pool.children.get(start..=end).unwrap_or_default();
-            *self.page_mut(id) = Page { keys: pool.keys[start..end].to_vec(), children: below.to_vec() };
+            *self.page_mut(id) =
+                Page { keys: pool.keys[start..end].to_vec(), children: below.to_vec() };
             after.push(id);
             if index + 1 < counts.len() {
                 let is_last_on_left = self.format.splits == Splits::SqliteTable && !has_dividers;
@@ -159,9 +184,15 @@ impl Tree {
     }
 }
 
-/// The textbook's rule for a page that is less than half full: it takes a key from a neighbour that can spare one, or
-/// else merges with a neighbour.
-fn borrow_or_merge(slot: usize, siblings: usize, least: usize, dividers: usize, size: &dyn Fn(usize) -> usize) -> Plan {
+/// The textbook's rule for a page that is less than half full: it takes a key from a neighbour that
+/// can spare one, or else merges with a neighbour.
+fn borrow_or_merge(
+    slot: usize,
+    siblings: usize,
+    least: usize,
+    dividers: usize,
+    size: &dyn Fn(usize) -> usize,
+) -> Plan {
     let (left, counts) = if slot > 0 && size(slot - 1) > least {
         (slot - 1, vec![size(slot - 1) - 1, size(slot) + 1])
     } else if slot + 1 < siblings && size(slot + 1) > least {
@@ -173,7 +204,8 @@ fn borrow_or_merge(slot: usize, siblings: usize, least: usize, dividers: usize, 
     Plan { children: left..left + 2, counts, is_append: false }
 }
 
-/// SQLite's rule: the page and up to two neighbours are filled from the left, and then evened out from the right.
+/// SQLite's rule: the page and up to two neighbours are filled from the left, and then evened out
+/// from the right.
 fn pack_with_neighbours(
     slot: usize,
     siblings: usize,

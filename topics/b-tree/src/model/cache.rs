@@ -3,7 +3,8 @@
 use super::{Change, PageId};
 use sim::CowVec;
 
-/// A page in the ring of cached pages. Page `id` has the slot `id + 1`, and slot 0 joins the newest to the oldest.
+/// A page in the ring of cached pages. Page `id` has the slot `id + 1`, and slot 0 joins the newest
+/// to the oldest.
 #[derive(Clone, Copy, Debug, Default, Hash)]
 struct Slot {
     newer: u32,
@@ -13,8 +14,8 @@ struct Slot {
     changed_in: u32,
 }
 
-/// Pages that went to and from the disk. A changed page counts as one write at once, although it is written when it
-/// leaves the cache; until then, further changes are free.
+/// Pages that went to and from the disk. A changed page counts as one write at once, although it is
+/// written when it leaves the cache; until then, further changes are free.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Traffic {
     pub reads: u32,
@@ -33,7 +34,13 @@ pub struct Cache {
 
 impl Cache {
     pub fn new(capacity: u32) -> Cache {
-        Cache { capacity: capacity.max(1), len: 0, slots: CowVec::default(), round: 1, traffic: Traffic::default() }
+        Cache {
+            capacity: capacity.max(1),
+            len: 0,
+            slots: CowVec::default(),
+            round: 1,
+            traffic: Traffic::default(),
+        }
     }
 
     pub fn capacity(&self) -> u32 {

@@ -28,16 +28,24 @@ pub struct Format {
 }
 
 impl Format {
-    /// Pages of `page_bytes`, on which every cell of a leaf, and every cell of an inner page, has the same size. A
-    /// cell's size includes its pointer.
-    pub fn of_bytes(splits: Splits, page_bytes: u32, leaf_cell_bytes: u32, inner_cell_bytes: u32) -> Format {
+    /// Pages of `page_bytes`, on which every cell of a leaf, and every cell of an inner page, has
+    /// the same size. A cell's size includes its pointer.
+    pub fn of_bytes(
+        splits: Splits,
+        page_bytes: u32,
+        leaf_cell_bytes: u32,
+        inner_cell_bytes: u32,
+    ) -> Format {
         let bounds = |header: u32, cell: u32| {
             let (room, cell) = (page_bytes.saturating_sub(header), cell.max(1));
             let most = (room / cell).max(LEAST_CAPACITY);
             let least = match splits {
                 Splits::Textbook => most / 2,
                 // SQLite lets two thirds of a page be free.
-                _ => room.saturating_sub(page_bytes - page_bytes.div_ceil(3)).div_ceil(cell).clamp(1, most / 2),
+                _ => room
+                    .saturating_sub(page_bytes - page_bytes.div_ceil(3))
+                    .div_ceil(cell)
+                    .clamp(1, most / 2),
             };
             Bounds { least, most }
         };
@@ -52,14 +60,14 @@ impl Format {
         Format::of_bytes(splits, PAGE_BYTES, cell(leaf_keys), cell(inner_keys))
     }
 
-    /// Whether the keys of inner pages are entries themselves. Otherwise they are only signposts, and every entry is in
-    /// a leaf, which makes the tree a B+ tree.
+    /// Whether the keys of inner pages are entries themselves. Otherwise they are only signposts,
+    /// and every entry is in a leaf, which makes the tree a B+ tree.
     pub fn has_inner_entries(&self) -> bool {
         self.splits == Splits::SqliteIndex
     }
 
-    /// The pages on each level, the root first, of a tree whose pages are filled to a share of their capacity. This is
-    /// arithmetic: no tree is built.
+    /// The pages on each level, the root first, of a tree whose pages are filled to a share of
+    /// their capacity. This is arithmetic: no tree is built.
     pub fn levels_for(&self, keys: u64, fill_percent: u64) -> Vec<u64> {
         let filled = |bounds: Bounds| (u64::from(bounds.most) * fill_percent / 100).max(1);
         let (mut pages, mut most) = (keys, u64::from(self.leaf.most));

@@ -1,5 +1,5 @@
-//! A table of orders with its indexes. The table is a tree of order numbers; an index is a tree, or a hash table, of
-//! entries that point to them.
+//! A table of orders with its indexes. The table is a tree of order numbers; an index is a tree, or
+//! a hash table, of entries that point to them.
 
 use super::cache::{Cache, Traffic};
 use super::{Format, Key, PageId, Splits, Tree};
@@ -12,7 +12,8 @@ pub const PRODUCTS: u32 = 12;
 pub const ROWS_PER_PAGE: u32 = 8;
 pub const ENTRIES_PER_PAGE: u32 = 24;
 pub const BUCKETS: u32 = 15;
-/// With this many signposts on a page, the table and its indexes never need more than a root above their leaves.
+/// With this many signposts on a page, the table and its indexes never need more than a root above
+/// their leaves.
 const SIGNPOSTS_PER_PAGE: u32 = 64;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -25,7 +26,8 @@ pub enum Column {
 }
 
 impl Column {
-    pub const ALL: [Column; 5] = [Column::Customer, Column::Product, Column::Price, Column::City, Column::Coupon];
+    pub const ALL: [Column; 5] =
+        [Column::Customer, Column::Product, Column::Price, Column::City, Column::Coupon];
 
     pub fn name(self) -> &'static str {
         ["customer", "product", "price", "city", "coupon"][self as usize]
@@ -50,7 +52,8 @@ impl Row {
     }
 }
 
-/// An entry of an index. It sorts by its first column, then by its second one, then by its order's number.
+/// An entry of an index. It sorts by its first column, then by its second one, then by its order's
+/// number.
 #[derive(Clone, Copy, Debug)]
 pub struct Entry {
     pub first: u32,
@@ -66,14 +69,19 @@ impl Entry {
     }
 
     pub fn of(key: Key) -> Entry {
-        Entry { first: (key >> 48) as u32, second: (key >> 32) as u32 & Entry::LARGEST_VALUE, order: key as u32 }
+        Entry {
+            first: (key >> 48) as u32,
+            second: (key >> 32) as u32 & Entry::LARGEST_VALUE,
+            order: key as u32,
+        }
     }
 }
 
 #[derive(Clone, Debug, Hash)]
 pub enum Storage {
     Sorted(Tree),
-    /// The entries of each bucket, as they came. A bucket that outgrows its page gets overflow pages.
+    /// The entries of each bucket, as they came. A bucket that outgrows its page gets overflow
+    /// pages.
     Hashed(Vec<Rc<Vec<Key>>>),
 }
 
@@ -98,7 +106,11 @@ impl Index {
     }
 
     pub fn hashed(first: Column) -> Index {
-        Index { first, second: None, storage: Storage::Hashed(vec![Rc::default(); BUCKETS as usize]) }
+        Index {
+            first,
+            second: None,
+            storage: Storage::Hashed(vec![Rc::default(); BUCKETS as usize]),
+        }
     }
 
     pub fn emptied(&self) -> Index {
@@ -111,13 +123,21 @@ impl Index {
     /// The leaves or buckets from left to right, with their entries.
     pub fn pages(&self) -> Vec<(PageId, &[Key])> {
         match &self.storage {
-            Storage::Sorted(tree) => tree.leaves().into_iter().map(|id| (id, &tree.page(id).keys[..])).collect(),
-            Storage::Hashed(buckets) => (0..).zip(buckets.iter().map(|bucket| &bucket[..])).collect(),
+            Storage::Sorted(tree) => {
+                tree.leaves().into_iter().map(|id| (id, &tree.page(id).keys[..])).collect()
+            }
+            Storage::Hashed(buckets) => {
+                (0..).zip(buckets.iter().map(|bucket| &bucket[..])).collect()
+            }
         }
     }
 
     pub fn entry(&self, order: u32, row: &Row) -> Entry {
-        Entry { first: row.value(self.first), second: self.second.map_or(0, |column| row.value(column)), order }
+        Entry {
+            first: row.value(self.first),
+            second: self.second.map_or(0, |column| row.value(column)),
+            order,
+        }
     }
 
     fn add(&mut self, key: Key) -> Touched {
@@ -186,7 +206,12 @@ impl Orders {
     /// An empty table. At most seven indexes are kept.
     pub fn new(mut indexes: Vec<Index>, cache_pages: u32) -> Orders {
         indexes.truncate(7);
-        Orders { rows: CowVec::default(), table: empty_tree(ROWS_PER_PAGE), indexes, cache: Cache::new(cache_pages) }
+        Orders {
+            rows: CowVec::default(),
+            table: empty_tree(ROWS_PER_PAGE),
+            indexes,
+            cache: Cache::new(cache_pages),
+        }
     }
 
     pub fn count(&self) -> u32 {
@@ -218,22 +243,29 @@ impl Orders {
         (order, self.charge(None, touched))
     }
 
-    /// Reads the whole table, and returns the entries that an index needs, in the order of the index's pages.
+    /// Reads the whole table, and returns the entries that an index needs, in the order of the
+    /// index's pages.
     pub fn sorted_entries(&mut self, number: usize) -> Vec<Key> {
         self.charge(None, Touched { read: self.table.leaves(), written: Vec::new() });
         let Some(index) = self.indexes.get(number) else { return Vec::new() };
-        let entries = Vec::from_iter((1..=self.count()).map(|order| index.entry(order, &self.row(order))));
+        let entries =
+            Vec::from_iter((1..=self.count()).map(|order| index.entry(order, &self.row(order))));
         let rank = |entry: &Entry| match index.storage {
             Storage::Sorted(_) => entry.key(),
             Storage::Hashed(_) => Entry { first: bucket_of(entry.first), ..*entry }.key(),
         };
         let ranks = Vec::from_iter(entries.iter().map(rank));
-        sim::order::sorted_indices(&ranks).into_iter().map(|place| entries[place as usize].key()).collect()
+        sim::order::sorted_indices(&ranks)
+            .into_iter()
+            .map(|place| entries[place as usize].key())
+            .collect()
     }
 
     /// Returns the pages that have changed.
     pub fn add_entry(&mut self, number: usize, key: Key) -> Vec<Address> {
-        let Some(touched) = self.indexes.get_mut(number).map(|index| index.add(key)) else { return Vec::new() };
+        let Some(touched) = self.indexes.get_mut(number).map(|index| index.add(key)) else {
+            return Vec::new();
+        };
         self.charge(Some(number as u8), touched)
     }
 

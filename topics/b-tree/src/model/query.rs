@@ -1,6 +1,8 @@
 //! Queries of the table of orders. Running one returns the pages that it reads, in order.
 
-use super::orders::{Address, Column, ENTRIES_PER_PAGE, Entry, Index, Orders, Row, Storage, bucket_of};
+use super::orders::{
+    Address, Column, ENTRIES_PER_PAGE, Entry, Index, Orders, Row, Storage, bucket_of,
+};
 use super::{Key, Visit};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -75,8 +77,8 @@ impl Orders {
         self.table.leaves().into_iter().map(read).collect()
     }
 
-    /// Finds the entries in the index, and then fetches their rows, unless the index covers the query. A page of the
-    /// table counts again whenever the query comes back to it.
+    /// Finds the entries in the index, and then fetches their rows, unless the index covers the
+    /// query. A page of the table counts again whenever the query comes back to it.
     pub fn index_scan(&self, query: &Query) -> Result<Vec<Read>, Unusable> {
         let index = self.indexes.first().ok_or(Unusable::NoIndex)?;
         let mut reads = Vec::new();
@@ -85,11 +87,15 @@ impl Orders {
                 query.accepts(index.first, entry.first)
                     && index.second.is_none_or(|column| query.accepts(column, entry.second))
             };
-            let orders = Vec::from_iter(keys.into_iter().map(Entry::of).filter(is_wanted).map(|entry| entry.order));
+            let orders = Vec::from_iter(
+                keys.into_iter().map(Entry::of).filter(is_wanted).map(|entry| entry.order),
+            );
             reads.push(Read { address: Address { index: Some(0), page }, orders: orders.clone() });
             for order in orders.into_iter().filter(|_| !query.is_covered_by(index)) {
                 let mut read = table_read(self.page_of(order), Vec::new());
-                if let Some(same_page) = reads.pop_if(|last: &mut Read| last.address == read.address) {
+                if let Some(same_page) =
+                    reads.pop_if(|last: &mut Read| last.address == read.address)
+                {
                     read = same_page;
                 }
                 read.orders.extend(query.matches(&self.row(order)).then_some(order));
@@ -99,7 +105,8 @@ impl Orders {
         Ok(reads)
     }
 
-    /// Finds all entries in the index first, and then reads each of their pages once, in the table's order.
+    /// Finds all entries in the index first, and then reads each of their pages once, in the
+    /// table's order.
     pub fn bitmap_scan(&self, query: &Query) -> Result<Vec<Read>, Unusable> {
         let mut reads = self.index_scan(query)?;
         let mut marked = self.full_scan(query);
@@ -118,7 +125,9 @@ impl Orders {
         let mut reads: Vec<Read> = Vec::new();
         for (passed, order) in (0..skipped.saturating_add(limit)).zip((1..=first).rev()) {
             let page = self.page_of(order);
-            let mut read = reads.pop_if(|last| last.address.page == page).unwrap_or(table_read(page, Vec::new()));
+            let mut read = reads
+                .pop_if(|last| last.address.page == page)
+                .unwrap_or(table_read(page, Vec::new()));
             read.orders.extend((passed >= skipped).then_some(order));
             reads.push(read);
         }
@@ -138,11 +147,15 @@ fn search(index: &Index, query: &Query) -> Result<Vec<Visit>, Unusable> {
         Storage::Hashed(buckets) => {
             let page = bucket_of(least);
             let bucket: &[Key] = &buckets[page as usize];
-            let chain = bucket.chunks(ENTRIES_PER_PAGE as usize).chain(bucket.is_empty().then_some(bucket));
+            let chain =
+                bucket.chunks(ENTRIES_PER_PAGE as usize).chain(bucket.is_empty().then_some(bucket));
             Ok(chain.map(|keys| Visit { page, keys: keys.to_vec() }).collect())
         }
         Storage::Sorted(tree) => {
-            let second = index.second.and_then(|column| query.wanted(column)).unwrap_or((0, Entry::LARGEST_VALUE));
+            let second = index
+                .second
+                .and_then(|column| query.wanted(column))
+                .unwrap_or((0, Entry::LARGEST_VALUE));
             let from = Entry { first: least, second: second.0, order: 0 };
             let to = Entry { first: most, second: second.1, order: u32::MAX };
             Ok(tree.scan(from.key()..=to.key(), tree.key_count()))

@@ -13,16 +13,20 @@ pub struct Visit {
 }
 
 impl Tree {
-    /// Reads the first `limit` keys of a range, in order. Returns every page that it reads, from the root on.
+    /// Reads the first `limit` keys of a range, in order. Returns every page that it reads, from
+    /// the root on.
     ///
-    /// The textbook's leaves are linked. SQLite's are not, so its scans also read the inner pages that they pass.
+    /// The textbook's leaves are linked. SQLite's are not, so its scans also read the inner pages
+    /// that they pass.
     pub fn scan(&self, range: RangeInclusive<Key>, limit: usize) -> Vec<Visit> {
         let mut path = self.descend(*range.start()).path;
-        let mut visits = Vec::from_iter(path.iter().map(|place| Visit { page: place.page, keys: Vec::new() }));
+        let mut visits =
+            Vec::from_iter(path.iter().map(|place| Visit { page: place.page, keys: Vec::new() }));
         let mut taken = 0;
         // Returns whether the scan goes on.
         let mut take = |visits: &mut Vec<Visit>, key: Key| {
-            if let Some(visit) = visits.last_mut().filter(|_| key <= *range.end() && taken < limit) {
+            if let Some(visit) = visits.last_mut().filter(|_| key <= *range.end() && taken < limit)
+            {
                 visit.keys.push(key);
                 taken += 1;
             }

@@ -1,4 +1,5 @@
-//! The tree, and the steps of its operations: descend, change one page, and rebalance level by level.
+//! The tree, and the steps of its operations: descend, change one page, and rebalance level by
+//! level.
 
 use super::{Format, Splits};
 use sim::CowVec;
@@ -142,7 +143,8 @@ impl Tree {
                 path.push(Place { page: id, slot: slot as u32 });
                 return Cursor { path, is_found: is_equal, pending: Pending::Nothing };
             }
-            // The textbook's signpost is the first key on its right, and SQLite's is the last key on its left.
+            // The textbook's signpost is the first key on its right, and SQLite's is the last key
+            // on its left.
             let slot = slot + usize::from(is_equal && self.format.splits == Splits::Textbook);
             path.push(Place { page: id, slot: slot as u32 });
             id = page.children[slot];
@@ -165,7 +167,8 @@ impl Tree {
         was_there
     }
 
-    /// Puts a key into the leaf to which `descend` has just led, even if the leaf is full. Returns whether it is new.
+    /// Puts a key into the leaf to which `descend` has just led, even if the leaf is full. Returns
+    /// whether it is new.
     pub fn put(&mut self, cursor: &mut Cursor, key: Key) -> bool {
         if cursor.is_found {
             return false;
@@ -181,14 +184,18 @@ impl Tree {
         true
     }
 
-    /// A short cut for loading: inserts the first of `keys` for as long as they ascend beyond all keys of the tree, and
-    /// fit into its last leaf. Returns how many they are.
+    /// A short cut for loading: inserts the first of `keys` for as long as they ascend beyond all
+    /// keys of the tree, and fit into its last leaf. Returns how many they are.
     pub fn append(&mut self, keys: &[Key]) -> usize {
         let last = self.last_leaf();
         let leaf = &self.page(last).keys;
         let Some(mut largest) = leaf.last().copied() else { return 0 };
         let room = (self.format.leaf.most as usize).saturating_sub(leaf.len());
-        let count = keys.iter().take(room).take_while(|key| std::mem::replace(&mut largest, **key) < **key).count();
+        let count = keys
+            .iter()
+            .take(room)
+            .take_while(|key| std::mem::replace(&mut largest, **key) < **key)
+            .count();
         if count > 0 {
             self.page_mut(last).keys.extend_from_slice(&keys[..count]);
             self.keys += count as u32;
@@ -196,8 +203,9 @@ impl Tree {
         count
     }
 
-    /// Removes the key to which `descend` has just led. Returns whether there is one. An entry of an inner page is
-    /// replaced by its predecessor, and the cursor goes on to the leaf that has lost the predecessor.
+    /// Removes the key to which `descend` has just led. Returns whether there is one. An entry of
+    /// an inner page is replaced by its predecessor, and the cursor goes on to the leaf that has
+    /// lost the predecessor.
     pub fn take(&mut self, cursor: &mut Cursor) -> bool {
         if !cursor.is_found {
             return false;
@@ -208,7 +216,9 @@ impl Tree {
             cursor.pending = Pending::Page;
         } else {
             cursor.pending = Pending::PageAndAncestor(cursor.path.len());
-            while let Some(&child) = self.page(cursor.end().page).children.get(cursor.end().slot as usize) {
+            while let Some(&child) =
+                self.page(cursor.end().page).children.get(cursor.end().slot as usize)
+            {
                 cursor.path.push(Place { page: child, slot: self.page(child).keys.len() as u32 });
             }
             if let Some(predecessor) = self.page_mut(cursor.end().page).keys.pop() {
@@ -223,7 +233,8 @@ impl Tree {
     pub fn unshared_bytes(&self, earlier: &Tree) -> usize {
         const PAGE_OVERHEAD: usize = 96;
         let mut old = earlier.pages.iter();
-        let changed = self.pages.iter().filter(|page| !old.next().is_some_and(|old| Rc::ptr_eq(page, old)));
+        let changed =
+            self.pages.iter().filter(|page| !old.next().is_some_and(|old| Rc::ptr_eq(page, old)));
         let bytes = |page: &Rc<Page>| PAGE_OVERHEAD + page.keys.capacity() * size_of::<Key>();
         changed.map(bytes).sum::<usize>() + self.pages.len() * size_of::<Rc<Page>>()
     }

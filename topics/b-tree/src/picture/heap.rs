@@ -10,7 +10,8 @@ const PAGES: usize = 12;
 const TARGETS: [usize; 6] = [3, 0, 7, 4, 11, 8];
 
 pub fn draw(sketch: &mut Sketch, area: Area) {
-    let [pointers, pages, names] = area.rows(0.0, [Track::share(2.0), Track::rest(), sketch.lines(1)]);
+    let [pointers, pages, names] =
+        area.rows(0.0, [Track::share(2.0), Track::rest(), sketch.lines(1)]);
     for page in 0..PAGES {
         let ink = if page + 1 == PAGES { CHANGED.into() } else { QUIET };
         sketch.rect(bar_in(pages, page, PAGES), BAR_CORNER, Style::filled(ink));
@@ -21,5 +22,6 @@ pub fn draw(sketch: &mut Sketch, area: Area) {
     }
     let name = Text::name("heap: unsorted rows, not to scale").or("heap").small();
     sketch.label(name, Place::left_in(names.column(0, 2)));
-    sketch.label(Text::soft("new rows go here").or("new rows"), Place::right_in(names.column(1, 2)));
+    sketch
+        .label(Text::soft("new rows go here").or("new rows"), Place::right_in(names.column(1, 2)));
 }

@@ -1,7 +1,10 @@
-//! A table under its indexes. Each entry is a bar as high as its value, so that an index is a staircase.
+//! A table under its indexes. Each entry is a bar as high as its value, so that an index is a
+//! staircase.
 
 use super::{CHANGED, QUIET, READ, add_box, bar_in, headline};
-use crate::model::orders::{Address, Column, ENTRIES_PER_PAGE, Entry, Index, ROWS_PER_PAGE, Storage};
+use crate::model::orders::{
+    Address, Column, ENTRIES_PER_PAGE, Entry, Index, ROWS_PER_PAGE, Storage,
+};
 use crate::shop::{Activity, Shop, index_name};
 use crate::subjects;
 use draw::motion::lerp;
@@ -84,7 +87,9 @@ pub fn draw(sketch: &mut Sketch, shop: &Shop, motion: f32) {
         [
             sketch.lines(1),
             Track::rest(),
-            note.only_if(!activity.is_covered || indexes.len() > 1 || stage.h < LOWEST_WITH_INNER_NOTE * em),
+            note.only_if(
+                !activity.is_covered || indexes.len() > 1 || stage.h < LOWEST_WITH_INNER_NOTE * em,
+            ),
             tallies,
         ],
     );
@@ -96,15 +101,25 @@ pub fn draw(sketch: &mut Sketch, shop: &Shop, motion: f32) {
     let rows = all_indexes.grid(1, indexes.len(), sketch.space.tiny);
     for (number, index) in indexes.iter().enumerate() {
         // The index that queries use is next to the table.
-        draw_index(sketch, rows.cell(indexes.len() - 1 - number), shop, index, number as u8, &mut places);
+        draw_index(
+            sketch,
+            rows.cell(indexes.len() - 1 - number),
+            shop,
+            index,
+            number as u8,
+            &mut places,
+        );
     }
     sketch.hit_area(table, subjects::TABLE, "The table");
     draw_table(sketch, table_pages, shop, &mut places);
     draw_pointers(sketch, shop, &places, motion);
     let noted = activity.note.as_ref().and_then(|(_, page)| places.page(*page));
     // Of pages in several rows, a line reaches only the lowest.
-    let noted =
-        if indexes.is_empty() && !activity.is_list { noted.and(places.pages.last().map(|it| it.1)) } else { noted };
+    let noted = if indexes.is_empty() && !activity.is_list {
+        noted.and(places.pages.last().map(|it| it.1))
+    } else {
+        noted
+    };
     let size = count(shop.orders.count() as usize, "order");
     let remark = if activity.is_covered {
         "not read at all"
@@ -128,9 +143,17 @@ pub fn draw(sketch: &mut Sketch, shop: &Shop, motion: f32) {
     }
 }
 
-fn draw_page(sketch: &mut Sketch, area: Area, activity: &Activity, address: Address, places: &mut Places) {
+fn draw_page(
+    sketch: &mut Sketch,
+    area: Area,
+    activity: &Activity,
+    address: Address,
+    places: &mut Places,
+) {
     let style = match activity.reads().iter().filter(|read| read.address == address).count() {
-        _ if activity.written.contains(&address) => Style::filled(tint(CHANGED)).outlined(CHANGED, MEDIUM),
+        _ if activity.written.contains(&address) => {
+            Style::filled(tint(CHANGED)).outlined(CHANGED, MEDIUM)
+        }
         0 if area.w < sketch.em && address.index.is_none() => Style::filled(tint(Token::Soft)),
         0 => Style::filled(Token::Card).outlined(WIRE, HAIRLINE),
         _ => Style::filled(tint(READ)).outlined(READ, THIN),
@@ -140,18 +163,27 @@ fn draw_page(sketch: &mut Sketch, area: Area, activity: &Activity, address: Addr
 }
 
 /// An index: its name and its root, and below them its pages.
-fn draw_index(sketch: &mut Sketch, area: Area, shop: &Shop, index: &Index, number: u8, places: &mut Places) {
+fn draw_index(
+    sketch: &mut Sketch,
+    area: Area,
+    shop: &Shop,
+    index: &Index,
+    number: u8,
+    places: &mut Places,
+) {
     const NARROWEST_MARKED_PX: f32 = 2.5;
     let activity = &shop.activity;
     let pages = index.pages();
     let address = |page| Address { index: Some(number), page };
     let slots = pages.len().max(shop.planned_rows.div_ceil(ENTRIES_PER_PAGE) as usize);
-    let [top, strip] = area.rows(0.0, [Track::share(3.0).at_least(sketch.em + sketch.space.tiny), Track::share(4.0)]);
+    let [top, strip] = area
+        .rows(0.0, [Track::share(3.0).at_least(sketch.em + sketch.space.tiny), Track::share(4.0)]);
     let name = index_name(index);
     let title = Text::name(&name).small();
     let root = root_area(sketch, top, sketch.width_of(&title));
     // The lines from the root need the lower part.
-    let beside_root = top.left_part(root.x - top.x).top_part((top.h - sketch.space.medium).max(sketch.em));
+    let beside_root =
+        top.left_part(root.x - top.x).top_part((top.h - sketch.space.medium).max(sketch.em));
 
     sketch.hit_area(area.inset(sketch.space.small), subjects::index(number.into()), &name);
     sketch.label(title.on_patch(), Place::aligned_in(beside_root, 0.0, 0.0));
@@ -173,7 +205,11 @@ fn draw_index(sketch: &mut Sketch, area: Area, shop: &Shop, index: &Index, numbe
     for ((id, keys), page) in pages.iter().zip(shelf(sketch, strip, slots, &is_read)) {
         let reads = || activity.reads().iter().filter(|read| read.address == address(*id));
         if !root_name.is_empty() {
-            let style = if reads().next().is_some() { Style::line(READ, MEDIUM) } else { Style::line(QUIET, HAIRLINE) };
+            let style = if reads().next().is_some() {
+                Style::line(READ, MEDIUM)
+            } else {
+                Style::line(QUIET, HAIRLINE)
+            };
             sketch.path(&Path::at(root.bottom_middle()).sweep_upright_to(page.top_middle()), style);
         }
         draw_page(sketch, page, activity, address(*id), places);
@@ -193,7 +229,10 @@ fn draw_index(sketch: &mut Sketch, area: Area, shop: &Shop, index: &Index, numbe
             } else {
                 column.w
             };
-            bars.add(role, Area { w, ..column.bottom_part(column.h * share(index.first, entry.first)) });
+            bars.add(
+                role,
+                Area { w, ..column.bottom_part(column.h * share(index.first, entry.first)) },
+            );
             if role == Role::Found && !activity.is_covered {
                 places.entries.push((entry.order, column.in_row(page).bottom_middle()));
             }
@@ -204,9 +243,13 @@ fn draw_index(sketch: &mut Sketch, area: Area, shop: &Shop, index: &Index, numbe
         {
             let [first, last] = [first, last].map(|key| Entry::of(*key).first);
             let range = if first < last { format!("{first}–{last}") } else { first.to_string() };
-            let head = page.top_part(LINE_HEIGHT * sketch.em + sketch.space.tiny).padded(HAIRLINE, 0.0);
+            let head =
+                page.top_part(LINE_HEIGHT * sketch.em + sketch.space.tiny).padded(HAIRLINE, 0.0);
             sketch.label(
-                Text::name(&format!("{}s {range}", index.first.name())).or(&range).small().optional(),
+                Text::name(&format!("{}s {range}", index.first.name()))
+                    .or(&range)
+                    .small()
+                    .optional(),
                 Place::inside(head),
             );
         }
@@ -235,7 +278,10 @@ fn is_new(activity: &Activity, order: u32, address: Address) -> bool {
 fn shelf(sketch: &Sketch, strip: Area, slots: usize, is_read: &dyn Fn(usize) -> bool) -> Vec<Area> {
     const OPEN_SHARE: f32 = 7.0;
     let gap = sketch.space.small.min(strip.column(0, slots).w / 4.0);
-    strip.columns_of(gap, (0..slots).map(|slot| Track::share(if is_read(slot) { OPEN_SHARE } else { 1.0 })).collect())
+    strip.columns_of(
+        gap,
+        (0..slots).map(|slot| Track::share(if is_read(slot) { OPEN_SHARE } else { 1.0 })).collect(),
+    )
 }
 
 fn draw_table(sketch: &mut Sketch, strip: Area, shop: &Shop, places: &mut Places) {
@@ -247,7 +293,9 @@ fn draw_table(sketch: &mut Sketch, strip: Area, shop: &Shop, places: &mut Places
     let leaves = table.leaves();
     let slots = leaves.len().max(shop.planned_rows.div_ceil(ROWS_PER_PAGE) as usize);
     let mut bars = Bars::default();
-    let is_read = |slot: usize| leaves.get(slot).is_some_and(|&page| activity.needs(Address { index: None, page }));
+    let is_read = |slot: usize| {
+        leaves.get(slot).is_some_and(|&page| activity.needs(Address { index: None, page }))
+    };
     let pages = match shop.orders.indexes.is_empty() && !activity.is_list {
         true => strip.packed(slots, PAGE_ASPECT, sketch.space.large).cells().collect(),
         false => shelf(sketch, strip, slots, &is_read),
@@ -256,8 +304,9 @@ fn draw_table(sketch: &mut Sketch, strip: Area, shop: &Shop, places: &mut Places
         let address = Address { index: None, page: id };
         draw_page(sketch, page, activity, address, places);
         let reads = Vec::from_iter(activity.reads().iter().filter(|read| read.address == address));
-        let shows_values =
-            !reads.is_empty() && page.w > VALUE_WIDTH * em && page.h > VALUE_HEIGHT * em * ROWS_PER_PAGE as f32;
+        let shows_values = !reads.is_empty()
+            && page.w > VALUE_WIDTH * em
+            && page.h > VALUE_HEIGHT * em * ROWS_PER_PAGE as f32;
         // A list shows the ids on the pages that hold its rows, if the longest one fits.
         let last_id = table.page(id).keys.last().copied().unwrap_or(0).to_string();
         let shows_ids = activity.is_list
@@ -265,7 +314,8 @@ fn draw_table(sketch: &mut Sketch, strip: Area, shop: &Shop, places: &mut Places
             && reads.iter().any(|read| !read.orders.is_empty())
             && sketch.width_of(&Text::soft(&last_id)) < page.w - MEDIUM;
         for (slot, order) in table.page(id).keys.iter().map(|key| *key as u32).enumerate() {
-            let is_skipped = activity.skipped.is_some_and(|(first, last)| (first..=last).contains(&order));
+            let is_skipped =
+                activity.skipped.is_some_and(|(first, last)| (first..=last).contains(&order));
             let role = match () {
                 _ if activity.repeated.contains(&order) => Role::Repeated,
                 _ if reads.iter().any(|read| read.orders.contains(&order)) => Role::Found,
@@ -273,8 +323,10 @@ fn draw_table(sketch: &mut Sketch, strip: Area, shop: &Shop, places: &mut Places
                 _ if is_new(activity, order, address) => Role::Marked,
                 _ => Role::Plain,
             };
-            let row = page.inset((CELL_CORNER * em).min(page.w / 8.0)).row(slot, ROWS_PER_PAGE as usize);
-            let line = row.flattened_to((row.h / 3.0).min(ROW_LINE * em)).narrowed_to(BAR_SHARE * row.w);
+            let row =
+                page.inset((CELL_CORNER * em).min(page.w / 8.0)).row(slot, ROWS_PER_PAGE as usize);
+            let line =
+                row.flattened_to((row.h / 3.0).min(ROW_LINE * em)).narrowed_to(BAR_SHARE * row.w);
             let value = activity
                 .column
                 .filter(|_| shows_values && role == Role::Found)
@@ -298,7 +350,11 @@ fn draw_value(sketch: &mut Sketch, row: Area, value: u32, role: Role) {
         Role::Plain | Role::Marked => None,
     };
     if let Some(ground) = ground {
-        sketch.rect(row.flattened_to(PILL_HEIGHT * sketch.em), CELL_CORNER * sketch.em, Style::filled(ground));
+        sketch.rect(
+            row.flattened_to(PILL_HEIGHT * sketch.em),
+            CELL_CORNER * sketch.em,
+            Style::filled(ground),
+        );
     }
     let text = Text::soft(&value.to_string()).ink(ground.map_or(Token::Ink, Token::text_on));
     sketch.label(text.optional(), Place::inside(row));
@@ -309,9 +365,12 @@ fn draw_pointers(sketch: &mut Sketch, shop: &Shop, places: &Places, motion: f32)
     const MOST_STRONG_LINES: usize = 12;
     let reads = shop.activity.reads();
     let mut lines = Path::default();
-    for (number, read) in reads.iter().enumerate().filter(|(_, read)| read.address.index.is_none()) {
+    for (number, read) in reads.iter().enumerate().filter(|(_, read)| read.address.index.is_none())
+    {
         let entries = places.entries.iter().filter(|(order, _)| read.orders.contains(order));
-        for ((_, foot), page) in entries.filter_map(|entry| Some((entry, places.page(read.address)?))) {
+        for ((_, foot), page) in
+            entries.filter_map(|entry| Some((entry, places.page(read.address)?)))
+        {
             lines = lines.jump_to(*foot).sweep_upright_to(page.top_middle());
             if number + 1 == reads.len() && shop.activity.note.is_none() {
                 let at = Path::at(*foot).sweep_upright_to(page.top_middle()).point_at(motion);
@@ -320,10 +379,14 @@ fn draw_pointers(sketch: &mut Sketch, shop: &Shop, places: &Places, motion: f32)
         }
     }
     let is_crowded = places.entries.len() > MOST_STRONG_LINES;
-    sketch.path(&lines, if is_crowded { Style::line(faded(READ), HAIRLINE) } else { Style::line(READ, THIN) });
+    sketch.path(
+        &lines,
+        if is_crowded { Style::line(faded(READ), HAIRLINE) } else { Style::line(READ, THIN) },
+    );
 }
 
-/// A block for each page that the statement has cost, above the cost to compare it with. A phone has only the numbers.
+/// A block for each page that the statement has cost, above the cost to compare it with. A phone
+/// has only the numbers.
 fn draw_tallies(sketch: &mut Sketch, area: Area, shop: &Shop) {
     let activity = &shop.activity;
     let least = shop.orders.table.leaf_count().max(activity.scale as usize);
@@ -342,7 +405,8 @@ fn draw_tallies(sketch: &mut Sketch, area: Area, shop: &Shop) {
         if lane.w < NARROWEST_BLOCK_PX * most as f32 {
             add_box(&mut blocks, lane.left_part(lane.w * tally.pages as f32 / most as f32));
         } else {
-            (0..tally.pages as usize).for_each(|page| add_box(&mut blocks, bar_in(lane, page, most)));
+            (0..tally.pages as usize)
+                .for_each(|page| add_box(&mut blocks, bar_in(lane, page, most)));
         }
         let colour = if activity.written.is_empty() { READ } else { CHANGED };
         sketch.path(&blocks, Style::filled(if place == 0 { colour.into() } else { QUIET }));

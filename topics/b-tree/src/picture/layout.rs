@@ -32,9 +32,14 @@ pub const LEAF_GAP_SHARE: f32 = 0.14;
 const INNER_GAP_SHARE: f32 = 0.08;
 
 impl Spot {
-    /// The spot of a key in an inner page. If it is an entry itself, it keeps its spot when it moves up or down.
+    /// The spot of a key in an inner page. If it is an entry itself, it keeps its spot when it
+    /// moves up or down.
     pub fn inner(store: &Store, key: Key) -> Spot {
-        if store.main.tree.format.has_inner_entries() { Spot::Row(key) } else { Spot::Signpost(key) }
+        if store.main.tree.format.has_inner_entries() {
+            Spot::Row(key)
+        } else {
+            Spot::Signpost(key)
+        }
     }
 }
 
@@ -53,10 +58,14 @@ pub fn pointer(page: Area, slot: usize, slots: usize) -> Area {
 }
 
 fn cell(page: Area, slot: usize, slots: usize) -> Area {
-    Area::between(pointer(page, slot, slots).top_right(), pointer(page, slot + 1, slots).bottom_left())
+    Area::between(
+        pointer(page, slot, slots).top_right(),
+        pointer(page, slot + 1, slots).bottom_left(),
+    )
 }
 
-/// Widths that fill at most `room`. If the pages are too many to be read, those in focus stay readable.
+/// Widths that fill at most `room`. If the pages are too many to be read, those in focus stay
+/// readable.
 fn widths(in_focus: &[bool], room: f32, readable: f32, widest: f32) -> Vec<f32> {
     const MOST_FOR_FOCUS: f32 = 0.72;
     let all = in_focus.len() as f32;
@@ -72,8 +81,12 @@ fn leaf_height(room: f32, em: f32, rows: f32, inner_levels: f32) -> f32 {
     /// An inner level's height, as a share of that of the leaves.
     const INNER_WEIGHT: f32 = 0.55;
     const LEAST_SHARE: f32 = 0.3;
-    let readable = (READABLE_ROW * em * rows + 2.0 * LEAF_PADDING_PX).min(room - LEAST_PITCH * em * inner_levels);
-    (room / (1.0 + INNER_WEIGHT * inner_levels)).max(readable).min(HIGHEST_ROW * em * rows).max(LEAST_SHARE * room)
+    let readable = (READABLE_ROW * em * rows + 2.0 * LEAF_PADDING_PX)
+        .min(room - LEAST_PITCH * em * inner_levels);
+    (room / (1.0 + INNER_WEIGHT * inner_levels))
+        .max(readable)
+        .min(HIGHEST_ROW * em * rows)
+        .max(LEAST_SHARE * room)
 }
 
 /// An inner page takes half of its level, and up to three quarters to be readable.
@@ -92,28 +105,41 @@ pub fn layout(store: &Store, stage: Area, em: f32, key_width: f32) -> Layout<Spo
     let leaf_height = leaf_height(stage.h, em, leaf_slots as f32, inner_levels);
     let pitch = ((stage.h - leaf_height) / inner_levels.max(1.0)).min(MOST_PITCH * em);
     let top = stage.flattened_to(leaf_height + pitch * inner_levels).y;
-    let readable_leaf = (key_width + AROUND_ROW_KEY * em + LEAF_PADDING_PX) / (1.0 - LEAF_GAP_SHARE);
-    let readable_inner =
-        (key_width + AROUND_SIGNPOST * em) * inner_slots as f32 / (1.0 - POINTERS_SHARE) / (1.0 - INNER_GAP_SHARE);
+    let readable_leaf =
+        (key_width + AROUND_ROW_KEY * em + LEAF_PADDING_PX) / (1.0 - LEAF_GAP_SHARE);
+    let readable_inner = (key_width + AROUND_SIGNPOST * em) * inner_slots as f32
+        / (1.0 - POINTERS_SHARE)
+        / (1.0 - INNER_GAP_SHARE);
 
     let mut spots = Layout::new();
     for (depth, level) in levels.iter().enumerate().rev() {
         let is_leaf = depth + 1 == levels.len();
-        let is_in_focus =
-            |id: &PageId| activity.written.contains(id) || activity.seen.iter().any(|seen| seen.page == *id);
+        let is_in_focus = |id: &PageId| {
+            activity.written.contains(id) || activity.seen.iter().any(|seen| seen.page == *id)
+        };
         let in_focus = Vec::from_iter(level.iter().map(is_in_focus));
         let widths = match is_leaf {
             true => widths(&in_focus, stage.w, readable_leaf, WIDEST_LEAF * em),
-            false => widths(&in_focus, stage.w, readable_inner, readable_inner.max(WIDEST_INNER_PAGE * em)),
+            false => widths(
+                &in_focus,
+                stage.w,
+                readable_inner,
+                readable_inner.max(WIDEST_INNER_PAGE * em),
+            ),
         };
         let h = if is_leaf { leaf_height } else { inner_height(pitch, em) };
         let mut rest: f32 = widths.iter().sum();
         let mut left = if is_leaf { stage.narrowed_to(rest).x } else { stage.x };
         for (id, w) in level.iter().zip(widths) {
             let page = tree.page(*id);
-            let middle = |child: Option<&PageId>| spots.get(&Spot::Page(*child?)).map(|area: &Area| area.middle().x);
+            let middle = |child: Option<&PageId>| {
+                spots.get(&Spot::Page(*child?)).map(|area: &Area| area.middle().x)
+            };
             let children = middle(page.children.first()).zip(middle(page.children.last()));
-            let x = children.map_or(left, |(first, last)| (first + last - w) / 2.0).min(stage.right() - rest).max(left);
+            let x = children
+                .map_or(left, |(first, last)| (first + last - w) / 2.0)
+                .min(stage.right() - rest)
+                .max(left);
             left = x + w;
             rest -= w;
             let gap = w * if is_leaf { LEAF_GAP_SHARE } else { INNER_GAP_SHARE };
@@ -122,7 +148,10 @@ pub fn layout(store: &Store, stage: Area, em: f32, key_width: f32) -> Layout<Spo
             for (slot, key) in page.keys.iter().enumerate() {
                 match is_leaf {
                     true => spots.insert(Spot::Row(*key), row(area, slot, leaf_slots)),
-                    false => spots.insert(Spot::inner(store, *key), cell(area, slot, inner_slots.max(page.keys.len()))),
+                    false => spots.insert(
+                        Spot::inner(store, *key),
+                        cell(area, slot, inner_slots.max(page.keys.len())),
+                    ),
                 };
             }
         }

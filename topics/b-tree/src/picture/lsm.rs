@@ -37,23 +37,34 @@ pub fn draw(sketch: &mut Sketch, area: Area, store: &Store, rival: &LsmTree) {
 
     let largest = lsm.tables().iter().map(|table| table.last_key).max().unwrap_or(0).max(1);
     let x = |key: Key| lanes.area.point((key as f32 / largest as f32).min(1.0), 0.0).x;
-    let newest = lsm.tables().iter().map(|table| table.id).max().filter(|_| rival.traffic().writes > 0);
+    let newest =
+        lsm.tables().iter().map(|table| table.id).max().filter(|_| rival.traffic().writes > 0);
     let lookup = rival.lookup.as_ref().filter(|_| store.activity.task.is_some());
     let mut answers = Vec::new();
     for level in 0..=deepest {
         let lane = lanes.cell(level + 1);
         name(sketch, lane, &format!("level {level}"));
         sketch.rect(lane, CELL_CORNER * sketch.em, Style::filled(Token::Wash));
-        let tables: Vec<&Table> =
-            lsm.tables().iter().map(|table| &**table).filter(|table| table.level as usize == level).collect();
+        let tables: Vec<&Table> = lsm
+            .tables()
+            .iter()
+            .map(|table| &**table)
+            .filter(|table| table.level as usize == level)
+            .collect();
         for (place, table) in tables.iter().enumerate() {
-            let row = if level == 0 { lane.row(place, tables.len().max(LEVEL_0_ROWS)) } else { lane };
+            let row =
+                if level == 0 { lane.row(place, tables.len().max(LEVEL_0_ROWS)) } else { lane };
             let left = x(table.first_key);
             let w = (x(table.last_key) - left - MEDIUM).max(1.0);
             let bar = Area { x: left, w, h: (row.h - THIN).max(1.0), ..row };
-            let probe = lookup.iter().flat_map(|lookup| &lookup.probes).find(|probe| probe.table == table.id);
+            let probe = lookup
+                .iter()
+                .flat_map(|lookup| &lookup.probes)
+                .find(|probe| probe.table == table.id);
             let style = match probe.map(|probe| probe.answer) {
-                Some(Answer::Filtered) => Style::filled(tint(READ)).outlined(READ, HAIRLINE).dashed(),
+                Some(Answer::Filtered) => {
+                    Style::filled(tint(READ)).outlined(READ, HAIRLINE).dashed()
+                }
                 Some(_) => Style::filled(READ),
                 None if Some(table.id) == newest && lookup.is_none() => Style::filled(CHANGED),
                 None => Style::filled(QUIET),
@@ -63,7 +74,12 @@ pub fn draw(sketch: &mut Sketch, area: Area, store: &Store, rival: &LsmTree) {
         }
     }
     if let Some(lookup) = lookup {
-        draw_lookup(sketch, Point::new(x(lookup.key), lanes.cell(0).bottom()), lanes.cell(1), &answers);
+        draw_lookup(
+            sketch,
+            Point::new(x(lookup.key), lanes.cell(0).bottom()),
+            lanes.cell(1),
+            &answers,
+        );
     }
 }
 
@@ -72,15 +88,18 @@ fn draw_memtable(sketch: &mut Sketch, lane: Area, lsm: &Lsm) {
     let capacity = lsm.config().memtable_entries;
     let size = Text::soft(&format!("in memory: up to {}", count(capacity as usize, "row")));
     let tracks = [Track::fixed(WIDTH_SHARE * lane.w), Track::rest()];
-    let [memory, words] = lane.flattened_to(PILL_HEIGHT * sketch.em).columns(sketch.space.small, tracks);
-    let filled = memory.left_part(memory.w * lsm.writes_since_flush() as f32 / capacity.max(1) as f32);
+    let [memory, words] =
+        lane.flattened_to(PILL_HEIGHT * sketch.em).columns(sketch.space.small, tracks);
+    let filled =
+        memory.left_part(memory.w * lsm.writes_since_flush() as f32 / capacity.max(1) as f32);
     sketch.rect(filled, CELL_CORNER * sketch.em, Style::filled(CACHED));
     sketch.rect(memory, CELL_CORNER * sketch.em, Style::line(CACHED, THIN));
     sketch.label(size, Place::starting_at(words.left_middle()));
     sketch.label(Text::soft("below: SSTables on the disk").optional(), Place::right_in(words));
 }
 
-/// The lookup falls from the memtable to the last table that it asks. That table's answer matters most.
+/// The lookup falls from the memtable to the last table that it asks. That table's answer matters
+/// most.
 fn draw_lookup(sketch: &mut Sketch, from: Point, level_0: Area, answers: &[(Area, Answer)]) {
     let end = answers.last().map_or(level_0.y, |(bar, _)| bar.y);
     sketch.arrow(from, Point { y: end, ..from }, Style::line(READ, MEDIUM));
@@ -93,6 +112,9 @@ fn draw_lookup(sketch: &mut Sketch, from: Point, level_0: Area, answers: &[(Area
         let on_way = Area::around(from, sketch.em, 0.0).in_row(*bar);
         let beside = if bar.w < WIDEST_WITH_TAG_BESIDE * sketch.em { *bar } else { on_way };
         let right = Place::right_of(beside).within(level_0.right() - beside.right());
-        sketch.label(Text::tag(words, Look::Tinted(READ)).optional_if(earlier > 0), right.or(Place::left_of(beside)));
+        sketch.label(
+            Text::tag(words, Look::Tinted(READ)).optional_if(earlier > 0),
+            right.or(Place::left_of(beside)),
+        );
     }
 }

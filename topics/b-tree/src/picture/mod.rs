@@ -1,4 +1,5 @@
-//! The pictures: a small tree with every key, the shape of a large one, and a table with its indexes.
+//! The pictures: a small tree with every key, the shape of a large one, and a table with its
+//! indexes.
 
 mod header;
 mod heap;
@@ -30,7 +31,8 @@ const BAR_CORNER: f32 = 2.0;
 /// The height of the summaries of two small trees.
 const LOWEST_SUMMARY: Em = Em(3.7);
 const HIGHEST_SUMMARY: Em = Em(6.8);
-/// The height of any other second tree, as a share of the first one's: if that shows its keys, and if it does not.
+/// The height of any other second tree, as a share of the first one's: if that shows its keys, and
+/// if it does not.
 const UNDER_KEYS: f32 = 0.62;
 const UNDER_SHAPE: f32 = 0.95;
 
@@ -67,10 +69,11 @@ fn draw_trees(sketch: &mut Sketch, store: &Store, moment: &Moment<Database>, vie
     let shows_heap = view.parts.has(Extra::Heap) && rival.is_none() && !shows_huge && !shows_keys;
     let second = match rival {
         _ if shows_heap => Track::fixed(heap::HEIGHT * sketch.em),
-        Some(Rival::Tree(_)) if shows_keys => {
-            Track::share(0.25).at_least(LOWEST_SUMMARY * sketch.em).at_most(HIGHEST_SUMMARY * sketch.em)
-        }
-        _ => Track::share(if shows_keys { UNDER_KEYS } else { UNDER_SHAPE }).only_if(rival.is_some() || shows_huge),
+        Some(Rival::Tree(_)) if shows_keys => Track::share(0.25)
+            .at_least(LOWEST_SUMMARY * sketch.em)
+            .at_most(HIGHEST_SUMMARY * sketch.em),
+        _ => Track::share(if shows_keys { UNDER_KEYS } else { UNDER_SHAPE })
+            .only_if(rival.is_some() || shows_huge),
     };
     let tracks = [header::track(sketch, store, shows_cache), Track::rest(), second];
     let [header, first, second] = sketch.stage().rows(sketch.space.small, tracks);

@@ -41,7 +41,13 @@ struct Picture<'a> {
     has_handles: bool,
 }
 
-pub fn draw(sketch: &mut Sketch, area: Area, store: &Store, moment: &Moment<Database>, view: &View) {
+pub fn draw(
+    sketch: &mut Sketch,
+    area: Area,
+    store: &Store,
+    moment: &Moment<Database>,
+    view: &View,
+) {
     let em = sketch.em;
     let tree = &store.main.tree;
     let overflow = Track::rest().at_most(MOST_OVERFLOW * em);
@@ -52,7 +58,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, store: &Store, moment: &Moment<Data
     let largest = leaves.last().and_then(|leaf| tree.page(*leaf).keys.last()).copied().unwrap_or(0);
     let key_width = sketch.width_of(&Text::name(&largest.max(10).to_string()).small());
 
-    let layout = |state: &Database| layout::layout(state.store().unwrap_or(store), stage, em, key_width);
+    let layout =
+        |state: &Database| layout::layout(state.store().unwrap_or(store), stage, em, key_width);
     let mut picture = Picture {
         store,
         before: moment.before.store().unwrap_or(store),
@@ -76,7 +83,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, store: &Store, moment: &Moment<Data
     picture.draw_traveller(sketch);
     // The keys that move get their room first.
     for is_changed in [true, false] {
-        let pages = levels.iter().flatten().filter(|id| store.activity.written.contains(id) == is_changed);
+        let pages =
+            levels.iter().flatten().filter(|id| store.activity.written.contains(id) == is_changed);
         pages.for_each(|id| picture.draw_keys(sketch, *id));
     }
     picture.draw_names(sketch);
@@ -105,7 +113,8 @@ impl Picture<'_> {
         self.shows_cache && !self.store.main.cache.holds(id) && !self.is_seen(id)
     }
 
-    /// A new page comes out of its neighbour, and a new signpost out of the row whose key it copies.
+    /// A new page comes out of its neighbour, and a new signpost out of the row whose key it
+    /// copies.
     fn set_origins(&mut self) {
         let Some(change) = &self.store.activity.change else { return };
         if let (Some(new), Some(old)) = (change.after.last(), self.page(change.before.last())) {
@@ -122,8 +131,12 @@ impl Picture<'_> {
     fn draw_disk(&self, sketch: &mut Sketch, leaves: &[PageId]) {
         let runs = leaves.chunk_by(|left, right| self.is_on_disk(*left) == self.is_on_disk(*right));
         for run in runs.filter(|run| self.is_on_disk(run[0])) {
-            let (Some(first), Some(last)) = (self.page(run.first()), self.page(run.last())) else { continue };
-            let ground = first.union(last).padded(-first.w * layout::LEAF_GAP_SHARE / 2.0, -sketch.space.small);
+            let (Some(first), Some(last)) = (self.page(run.first()), self.page(run.last())) else {
+                continue;
+            };
+            let ground = first
+                .union(last)
+                .padded(-first.w * layout::LEAF_GAP_SHARE / 2.0, -sketch.space.small);
             sketch.rect(ground, CARD_CORNER * sketch.em, Style::filled(Token::Wash));
         }
     }
@@ -131,10 +144,17 @@ impl Picture<'_> {
     fn draw_links(&self, sketch: &mut Sketch, leaves: &[PageId]) {
         const SHORTEST_PX: f32 = 5.0;
         const HEIGHT_SHARE: f32 = 0.9;
-        for pair in leaves.windows(2).filter(|_| self.store.main.tree.format.splits == Splits::Textbook) {
-            let (Some(left), Some(right)) = (self.page(pair.first()), self.page(pair.last())) else { continue };
-            let is_followed = pair.iter().all(|id| self.is_seen(*id)) && self.store.activity.change.is_none();
-            let style = if is_followed { Style::line(READ, THICK) } else { Style::line(WIRE, HAIRLINE) };
+        for pair in
+            leaves.windows(2).filter(|_| self.store.main.tree.format.splits == Splits::Textbook)
+        {
+            let (Some(left), Some(right)) = (self.page(pair.first()), self.page(pair.last()))
+            else {
+                continue;
+            };
+            let is_followed =
+                pair.iter().all(|id| self.is_seen(*id)) && self.store.activity.change.is_none();
+            let style =
+                if is_followed { Style::line(READ, THICK) } else { Style::line(WIRE, HAIRLINE) };
             if right.x - left.right() > SHORTEST_PX {
                 sketch.arrow(left.point(1.0, HEIGHT_SHARE), right.point(0.0, HEIGHT_SHARE), style);
             }
@@ -162,8 +182,10 @@ impl Picture<'_> {
             return Some(CHANGED);
         }
         let is_linked = tree.format.splits == Splits::Textbook && tree.page(child).is_leaf();
-        let first_leaf = activity.seen.iter().find(|seen| tree.page(seen.page).is_leaf()).map(|seen| seen.page);
-        (self.is_seen(id) && self.is_seen(child) && (!is_linked || first_leaf == Some(child))).then_some(READ)
+        let first_leaf =
+            activity.seen.iter().find(|seen| tree.page(seen.page).is_leaf()).map(|seen| seen.page);
+        (self.is_seen(id) && self.is_seen(child) && (!is_linked || first_leaf == Some(child)))
+            .then_some(READ)
     }
 
     fn draw_pointers(&self, sketch: &mut Sketch, id: PageId) {
@@ -210,7 +232,11 @@ impl Picture<'_> {
             let pointer = layout::pointer(area, slot, self.slots(id));
             let child = self.store.main.tree.page(id).children.get(slot);
             let colour = child.and_then(|child| self.pointer_colour(id, *child));
-            sketch.rect(pointer.padded(0.0, HAIRLINE), BAR_CORNER, Style::filled(colour.map_or(GROUND, Ink::from)));
+            sketch.rect(
+                pointer.padded(0.0, HAIRLINE),
+                BAR_CORNER,
+                Style::filled(colour.map_or(GROUND, Ink::from)),
+            );
             if child.is_some() {
                 let dot = Style::filled(colour.map_or(Token::Soft, |_| Token::Card));
                 sketch.circle(pointer.middle(), (pointer.w / 3.0).min(LARGEST_DOT_PX), dot);
@@ -229,16 +255,23 @@ impl Picture<'_> {
                 && slot == used
                 && let Some(key) = self.store.free_key(id)
             {
-                sketch.handle(row.inset(HANDLE_REACH), &format!("Insert {key}"), &Action::Insert(key));
+                sketch.handle(
+                    row.inset(HANDLE_REACH),
+                    &format!("Insert {key}"),
+                    &Action::Insert(key),
+                );
             }
         }
     }
 
     fn row_look(&self, key: Key, id: PageId) -> Option<Look> {
         let activity = &self.store.activity;
-        let is_found =
-            activity.task.zip(activity.last_found).is_some_and(|(task, last)| (task.key()..=last).contains(&key));
-        let is_inserted = activity.task == Some(Task::One(Operation::Put(key))) && !activity.written.is_empty();
+        let is_found = activity
+            .task
+            .zip(activity.last_found)
+            .is_some_and(|(task, last)| (task.key()..=last).contains(&key));
+        let is_inserted =
+            activity.task == Some(Task::One(Operation::Put(key))) && !activity.written.is_empty();
         let has_moved = activity.change.as_ref().is_some_and(|change| change.after.contains(&id))
             && !self.before.main.tree.page(id).keys.contains(&key);
         match () {
@@ -256,21 +289,40 @@ impl Picture<'_> {
         for key in &page.keys {
             let spot = if page.is_leaf() { Spot::Row(*key) } else { Spot::inner(self.store, *key) };
             let Some(area) = self.glide.area(&spot) else { continue };
-            let has_risen =
-                self.store.activity.change.iter().any(|change| change.parent == id && change.signposts.contains(key));
-            let look = self.row_look(*key, id).filter(|_| is_entry).or(has_risen.then_some(Look::Tinted(CHANGED)));
-            let ink = look.map_or(if self.is_on_disk(id) { Token::Soft } else { Token::Ink }, Look::text);
-            let is_hidden = self.hides_unread_keys && page.is_leaf() && !self.is_seen(id) && look.is_none();
-            let all_fit = page.keys.last().is_some_and(|last| self.key_text(sketch, area, *last, id).is_some());
+            let has_risen = self
+                .store
+                .activity
+                .change
+                .iter()
+                .any(|change| change.parent == id && change.signposts.contains(key));
+            let look = self
+                .row_look(*key, id)
+                .filter(|_| is_entry)
+                .or(has_risen.then_some(Look::Tinted(CHANGED)));
+            let ink =
+                look.map_or(if self.is_on_disk(id) { Token::Soft } else { Token::Ink }, Look::text);
+            let is_hidden =
+                self.hides_unread_keys && page.is_leaf() && !self.is_seen(id) && look.is_none();
+            let all_fit = page
+                .keys
+                .last()
+                .is_some_and(|last| self.key_text(sketch, area, *last, id).is_some());
             let text = self.key_text(sketch, area, *key, id).filter(|_| all_fit && !is_hidden);
-            let bar = if page.is_leaf() { area } else { area.flattened_to(SIGNPOST_SHARE * area.h) };
+            let bar =
+                if page.is_leaf() { area } else { area.flattened_to(SIGNPOST_SHARE * area.h) };
             let corner = CELL_CORNER * sketch.em;
             match look {
                 Some(look) => sketch.card(bar, corner, look),
-                None if is_hidden => sketch.rect(bar.scaled(SIGNPOST_SHARE).row(2, 5), THIN, Style::filled(QUIET)),
+                None if is_hidden => {
+                    sketch.rect(bar.scaled(SIGNPOST_SHARE).row(2, 5), THIN, Style::filled(QUIET))
+                }
                 None if text.is_none() => sketch.rect(bar, BAR_CORNER, Style::filled(QUIET)),
                 None if !page.is_leaf() => {}
-                None => sketch.rect(bar, corner, Style::filled(if self.is_seen(id) { tint(READ) } else { GROUND })),
+                None => sketch.rect(
+                    bar,
+                    corner,
+                    Style::filled(if self.is_seen(id) { tint(READ) } else { GROUND }),
+                ),
             }
             if page.is_leaf()
                 && self.has_handles
@@ -279,7 +331,8 @@ impl Picture<'_> {
                 sketch.handle(area.inset(HANDLE_REACH), &format!("Find {key}"), &Action::Find(key));
             }
             if let Some(text) = text {
-                let room = if page.is_leaf() { self.draw_rest_of_row(sketch, area, ink) } else { area };
+                let room =
+                    if page.is_leaf() { self.draw_rest_of_row(sketch, area, ink) } else { area };
                 sketch.label(text.ink(ink).optional(), Place::inside(room));
             }
         }
@@ -289,7 +342,8 @@ impl Picture<'_> {
     fn key_text(&self, sketch: &Sketch, area: Area, key: Key, id: PageId) -> Option<Text> {
         let text = Text::new(&key.to_string());
         let text = if self.is_on_disk(id) { text } else { text.bold() };
-        let is_large = area.h > LARGE_KEY * sketch.em && sketch.width_of(&text) + sketch.space.small < area.w;
+        let is_large =
+            area.h > LARGE_KEY * sketch.em && sketch.width_of(&text) + sketch.space.small < area.w;
         let text = if is_large { text } else { text.small() };
         (sketch.width_of(&text) <= area.w + 1.0 && area.h >= LOWEST_KEY * sketch.em).then_some(text)
     }
@@ -301,7 +355,11 @@ impl Picture<'_> {
         if rest.w < LOWEST_KEY * sketch.em {
             return row;
         }
-        sketch.line(rest.left_middle(), rest.point(LINE_SHARE, 0.5), Style::line(Ink { token: ink, ..QUIET }, MEDIUM));
+        sketch.line(
+            rest.left_middle(),
+            rest.point(LINE_SHARE, 0.5),
+            Style::line(Ink { token: ink, ..QUIET }, MEDIUM),
+        );
         key
     }
 
@@ -309,9 +367,22 @@ impl Picture<'_> {
     fn draw_traveller(&self, sketch: &mut Sketch) {
         let activity = &self.store.activity;
         let (Some(task), [.., from, to]) = (activity.task, &activity.seen[..]) else { return };
-        let slot = self.store.main.tree.page(from.page).children.iter().position(|child| *child == to.page);
-        if let Some((pointer, end)) = slot.and_then(|slot| self.way(from.page, slot)).filter(|_| self.is_reading) {
-            let at = Path::at(pointer.bottom_middle()).sweep_upright_to(end).point_at(lerp(0.15, 0.75, self.motion));
+        let slot = self
+            .store
+            .main
+            .tree
+            .page(from.page)
+            .children
+            .iter()
+            .position(|child| *child == to.page);
+        if let Some((pointer, end)) =
+            slot.and_then(|slot| self.way(from.page, slot)).filter(|_| self.is_reading)
+        {
+            let at = Path::at(pointer.bottom_middle()).sweep_upright_to(end).point_at(lerp(
+                0.15,
+                0.75,
+                self.motion,
+            ));
             sketch.message(at, &task.key().to_string(), Look::Solid(READ));
         }
     }
@@ -321,16 +392,24 @@ impl Picture<'_> {
         let tree = &self.store.main.tree;
         let activity = &self.store.activity;
         let beside = |sketch: &Sketch, page: Area| {
-            let head = page.top_part(layout::HIGHEST_INNER_PAGE * sketch.em).moved(sketch.space.small, 0.0);
+            let head = page
+                .top_part(layout::HIGHEST_INNER_PAGE * sketch.em)
+                .moved(sketch.space.small, 0.0);
             Place::right_of(head).within(sketch.stage().right() - head.right())
         };
         if let Some(root) = self.page(Some(&tree.root())) {
-            let name =
-                if tree.depth() == 2 && activity.change.is_none() { "root, with separator keys" } else { "root" };
+            let name = if tree.depth() == 2 && activity.change.is_none() {
+                "root, with separator keys"
+            } else {
+                "root"
+            };
             sketch.label(Text::soft(name).or("root"), beside(sketch, root));
         }
         if let Some(last) = self.page(Some(&tree.last_leaf())).filter(|_| tree.depth() == 2) {
-            sketch.label(Text::soft("leaves, with rows").or("leaves").optional(), beside(sketch, last));
+            sketch.label(
+                Text::soft("leaves, with rows").or("leaves").optional(),
+                beside(sketch, last),
+            );
         }
         for id in activity.new_pages.iter().filter(|id| tree.page(**id).is_leaf()) {
             let Some(page) = self.page(Some(id)) else { continue };
@@ -338,7 +417,8 @@ impl Picture<'_> {
         }
     }
 
-    /// The comparison by which the operation has chosen a pointer, at each internal page on its way.
+    /// The comparison by which the operation has chosen a pointer, at each internal page on its
+    /// way.
     fn draw_choices(&self, sketch: &mut Sketch) {
         let activity = &self.store.activity;
         let root_id = self.store.main.tree.root();
@@ -351,14 +431,16 @@ impl Picture<'_> {
             if seen.page == root_id {
                 sketch.label(text, Place::left_of(page.moved(-sketch.space.small, 0.0)));
             } else {
-                // The pointer to the page comes from the middle of the picture, so the outer side is free.
+                // The pointer to the page comes from the middle of the picture, so the outer side
+                // is free.
                 let side = if page.middle().x < root.x { Side::Left } else { Side::Right };
                 sketch.label(text.optional(), beside_arrow(sketch, page, side));
             }
         }
     }
 
-    /// The line of a note crosses no leaf. So a note about an internal page stands beside the root, or has no line.
+    /// The line of a note crosses no leaf. So a note about an internal page stands beside the root,
+    /// or has no line.
     fn draw_note(&self, sketch: &mut Sketch, area: Area, overflow: Area, row: Area) {
         /// How far from a page's side the line ends, as a share of its width.
         const INDENT: f32 = 0.12;
@@ -367,10 +449,14 @@ impl Picture<'_> {
         const LOWEST_TREE: Em = Em(22.0);
         let tree = &self.store.main.tree;
         let is_full = |id: &PageId| tree.page(*id).keys.len() == tree.format.leaf.most as usize;
-        let idle = Some(tree.last_leaf()).filter(|id| is_full(id) && self.store.activity.task.is_none());
-        let idle = idle.filter(|_| self.store.operations == 0).map(|id| ("This leaf is full.".into(), id));
+        let idle =
+            Some(tree.last_leaf()).filter(|id| is_full(id) && self.store.activity.task.is_none());
+        let idle =
+            idle.filter(|_| self.store.operations == 0).map(|id| ("This leaf is full.".into(), id));
         let Some((words, id)) = self.store.activity.note.as_ref().or(idle.as_ref()) else { return };
-        let Some((page, root)) = self.page(Some(id)).zip(self.page(Some(&tree.root()))) else { return };
+        let Some((page, root)) = self.page(Some(id)).zip(self.page(Some(&tree.root()))) else {
+            return;
+        };
         let text = Text::note(words);
         // A long note comes after a split, when no row hangs under a leaf.
         let lines = sketch.height_of(&text.clone().small(), row.w) + sketch.space.tiny;
@@ -378,13 +464,16 @@ impl Picture<'_> {
         if tree.page(*id).is_leaf() {
             return sketch.note(row, text, page.point(1.0 - INDENT, 1.0));
         }
-        let [top, _] =
-            Area { y: area.y.max(root.y - sketch.em), ..area }.rows(0.0, [sketch.note_row(2), Track::rest()]);
+        let [top, _] = Area { y: area.y.max(root.y - sketch.em), ..area }
+            .rows(0.0, [sketch.note_row(2), Track::rest()]);
         let (corner, indent) = match page.middle().x > root.right() {
-            true => (top.right_part(top.right() - root.right() - ROOT_NAME * sketch.em), 1.0 - INDENT),
+            true => {
+                (top.right_part(top.right() - root.right() - ROOT_NAME * sketch.em), 1.0 - INDENT)
+            }
             false => (top.left_part(root.x - sketch.em - top.x), INDENT),
         };
-        let has_room = corner.w >= NARROWEST_CORNER * sketch.em && area.h >= LOWEST_TREE * sketch.em;
+        let has_room =
+            corner.w >= NARROWEST_CORNER * sketch.em && area.h >= LOWEST_TREE * sketch.em;
         if has_room && sketch.height_of(&text, corner.w) <= corner.h {
             sketch.note(corner, text, page.point(indent, if page.y > root.y { 0.0 } else { 1.0 }));
         } else {
@@ -400,7 +489,8 @@ enum Side {
 
 /// Above a page, beside the arrow that leads to it.
 fn beside_arrow(sketch: &Sketch, page: Area, side: Side) -> Place {
-    let neck = Area::around(page.top_middle().up(LINE_HEIGHT * sketch.em / 2.0), sketch.space.medium, 0.0);
+    let neck =
+        Area::around(page.top_middle().up(LINE_HEIGHT * sketch.em / 2.0), sketch.space.medium, 0.0);
     match side {
         Side::Left => Place::left_of(neck),
         Side::Right => Place::right_of(neck),

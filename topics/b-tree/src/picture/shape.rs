@@ -1,4 +1,5 @@
-//! The shape of a large tree: a band of pages for each level, and the way of an operation through them.
+//! The shape of a large tree: a band of pages for each level, and the way of an operation through
+//! them.
 
 use super::header::draw_title;
 use super::{BAR_CORNER, CHANGED, QUIET, READ, add_box, bar_in, strip};
@@ -27,18 +28,22 @@ struct Bands {
 }
 
 impl Bands {
-    /// `widths` has the number of pages of each level. A band's width grows with the logarithm of that number.
+    /// `widths` has the number of pages of each level. A band's width grows with the logarithm of
+    /// that number.
     fn new(sketch: &Sketch, area: Area, widths: &[u64]) -> Bands {
-        /// The leaves' share of the height of an average level, and the most that an inner band has of their width.
+        /// The leaves' share of the height of an average level, and the most that an inner band has
+        /// of their width.
         const LEAVES_SHARE: f32 = 0.9;
         const INNER_SHARE: f32 = 0.85;
         let em = sketch.em;
         let (tree, footer) = area.split_bottom(LINE_HEIGHT * em);
         let pitch = tree.h / widths.len().max(2) as f32;
-        let (upper, leaf_row) = tree.split_bottom((LEAVES_SHARE * pitch).min(HIGHEST_LEAF_BAND * em));
+        let (upper, leaf_row) =
+            tree.split_bottom((LEAVES_SHARE * pitch).min(HIGHEST_LEAF_BAND * em));
         let leaves = widths.last().copied().unwrap_or(1);
         let band = |(depth, pages): (usize, &u64)| {
-            let spread = (tree.w - ROOT_WIDTH * em) * pages.max(&1).ilog2() as f32 / leaves.max(2).ilog2() as f32;
+            let spread = (tree.w - ROOT_WIDTH * em) * pages.max(&1).ilog2() as f32
+                / leaves.max(2).ilog2() as f32;
             let row = upper.row(depth, widths.len() - 1);
             let band = match depth + 1 < widths.len() {
                 true => row
@@ -48,12 +53,21 @@ impl Bands {
             };
             band.narrowed_to(WIDEST_PAGE * em * *pages as f32)
         };
-        Bands { levels: widths.iter().enumerate().map(band).collect(), footer, is_crowded: pitch < PILL_HEIGHT * em }
+        Bands {
+            levels: widths.iter().enumerate().map(band).collect(),
+            footer,
+            is_crowded: pitch < PILL_HEIGHT * em,
+        }
     }
 
     fn page(&self, em: f32, levels: &[Vec<PageId>], id: PageId) -> Option<Area> {
         self.levels.iter().zip(levels).find_map(|(band, pages)| {
-            Some(strip::column_of(em, *band, pages.iter().position(|page| *page == id)?, pages.len()))
+            Some(strip::column_of(
+                em,
+                *band,
+                pages.iter().position(|page| *page == id)?,
+                pages.len(),
+            ))
         })
     }
 
@@ -75,18 +89,27 @@ impl Bands {
     /// A tag beside a page that is read. A tag that is moved into the picture would cover its page.
     fn tag_read(&self, sketch: &mut Sketch, page: Area, text: Text) {
         let frame = sketch.frame().inset(sketch.space.medium);
-        // The tag covers no pages: it stands beside a narrow band, and else over the band if there is room.
-        let own = self.levels.iter().find(|band| band.contains(page.middle()) && band.w < frame.w / 2.0);
+        // The tag covers no pages: it stands beside a narrow band, and else over the band if there
+        // is room.
+        let own =
+            self.levels.iter().find(|band| band.contains(page.middle()) && band.w < frame.w / 2.0);
         if let Some(band) = own {
             let place = Place::right_of(*band).within(frame.right() - band.right() - sketch.em);
             return sketch.label(text.optional_if(self.is_crowded), place);
         }
         let above = self.levels.iter().rfind(|band| band.y < page.y);
-        let is_lifted = above.is_some_and(|band| page.y - band.bottom() > 2.0 * (PILL_HEIGHT * sketch.em));
-        let page =
-            if is_lifted { page.top_part(0.0).moved(0.0, -sketch.em).padded(-sketch.space.large, 0.0) } else { page };
+        let is_lifted =
+            above.is_some_and(|band| page.y - band.bottom() > 2.0 * (PILL_HEIGHT * sketch.em));
+        let page = if is_lifted {
+            page.top_part(0.0).moved(0.0, -sketch.em).padded(-sketch.space.large, 0.0)
+        } else {
+            page
+        };
         let place = Place::right_of(page).within(frame.right() - page.right());
-        sketch.label(text.optional_if(self.is_crowded), place.or(Place::left_of(page).within(page.x - frame.x)));
+        sketch.label(
+            text.optional_if(self.is_crowded),
+            place.or(Place::left_of(page).within(page.x - frame.x)),
+        );
     }
 }
 
@@ -108,24 +131,34 @@ fn draw_tree(
     let levels = tree.tree.levels();
     let mut feet = [None; 2];
     for (band, pages) in bands.levels.iter().zip(&levels) {
-        let rows = if has_workload { (band.h / (strip::TILE_HEIGHT * sketch.em)) as usize } else { 1 };
+        let rows =
+            if has_workload { (band.h / (strip::TILE_HEIGHT * sketch.em)) as usize } else { 1 };
         feet = strip::level(sketch, *band, tree, pages, rows, shows_cache);
     }
     for key in tree.recent.iter().filter(|_| has_workload) {
         for pair in tree.tree.descend(*key).path.windows(2) {
             let [from, to] = pair else { continue };
-            let [Some(from), Some(to)] = [from, to].map(|step| bands.page(sketch.em, &levels, step.page)) else {
+            let [Some(from), Some(to)] =
+                [from, to].map(|step| bands.page(sketch.em, &levels, step.page))
+            else {
                 continue;
             };
-            let way = Path::at(from.bottom_middle()).sweep_upright_to(to.top_middle().up(sketch.space.small));
+            let way = Path::at(from.bottom_middle())
+                .sweep_upright_to(to.top_middle().up(sketch.space.small));
             sketch.path(&way, Style::line(READ, MEDIUM));
             strip::mark(sketch, to.top_middle());
         }
     }
     let leaves = tree.tree.leaf_count();
-    let size = format!("{} {}, {}", number(leaves), if leaves == 1 { "leaf" } else { "leaves" }, tree.fill_words());
+    let size = format!(
+        "{} {}, {}",
+        number(leaves),
+        if leaves == 1 { "leaf" } else { "leaves" },
+        tree.fill_words()
+    );
     let rows = count(tree.tree.key_count(), "row");
-    let text = Text::soft(&format!("{rows} in {size}")).or(if has_workload { &size } else { &rows });
+    let text =
+        Text::soft(&format!("{rows} in {size}")).or(if has_workload { &size } else { &rows });
     sketch.label(text, Place::aligned_in(bands.footer.column(0, 2), 0.0, 1.0));
     feet
 }
@@ -133,38 +166,63 @@ fn draw_tree(
 pub fn draw(sketch: &mut Sketch, area: Area, store: &Store, motion: f32, shows_cache: bool) {
     let activity = &store.activity;
     let note = sketch.note_row(1).optional().only_if(store.operations == 0 || shows_cache);
-    let [area, note] =
-        area.rows(sketch.space.large + MEDIUM, [Track::rest().at_least(TREE_OVER_NOTE * sketch.em), note]);
+    let [area, note] = area.rows(
+        sketch.space.large + MEDIUM,
+        [Track::rest().at_least(TREE_OVER_NOTE * sketch.em), note],
+    );
     let bands = Bands::new(sketch, area, &store.main.tree.widths());
 
     if store.rival.is_some() || store.operations > 0 {
         let shows_traffic = shows_cache || matches!(store.rival, Some(Rival::Lsm(_)));
-        draw_title(sketch, area, store, store.names().0, shows_traffic.then_some(store.main.cache.traffic));
+        draw_title(
+            sketch,
+            area,
+            store,
+            store.names().0,
+            shows_traffic.then_some(store.main.cache.traffic),
+        );
     }
     if let Some((root, leaves)) = bands.levels.first().zip(bands.levels.last()) {
         sketch.hit_area(*root, subjects::ROOT, "The root");
         sketch.hit_area(*leaves, subjects::LEAVES, "The leaves");
     }
-    let feet = draw_tree(sketch, &bands, &store.main, shows_cache, activity.task.is_none() && store.operations > 0);
+    let feet = draw_tree(
+        sketch,
+        &bands,
+        &store.main,
+        shows_cache,
+        activity.task.is_none() && store.operations > 0,
+    );
     let Some(task) = activity.task else { return draw_cache_note(sketch, note, store, feet) };
 
     let levels = store.main.tree.levels();
     let em = sketch.em;
     let place = |id: PageId| bands.page(em, &levels, id);
     draw_way(sketch, &bands, store, task, motion, &place);
-    if let Some((words, page)) = activity.note.as_ref().and_then(|(words, id)| Some((words, place(*id)?))) {
+    if let Some((words, page)) =
+        activity.note.as_ref().and_then(|(words, id)| Some((words, place(*id)?)))
+    {
         sketch.note(note, Text::note(words).optional_if(note.is_empty()), page.bottom_middle());
     }
 }
 
-fn draw_cache_note(sketch: &mut Sketch, row: Area, store: &Store, [on_disk, cached]: [Option<Point>; 2]) {
+fn draw_cache_note(
+    sketch: &mut Sketch,
+    row: Area,
+    store: &Store,
+    [on_disk, cached]: [Option<Point>; 2],
+) {
     let done = store.operations_done();
     let (fate, leaf) = match store.main.cache.traffic.reads > done / 10 {
         true => ("keep fetching leaves from the disk", on_disk),
         false => ("find their leaves in the cache", cached),
     };
     if let Some(leaf) = leaf.filter(|_| done > 0 && !row.is_empty()) {
-        sketch.note(row, Text::note(&format!("The {}s {fate}.", store.operation_noun())).optional(), leaf);
+        sketch.note(
+            row,
+            Text::note(&format!("The {}s {fate}.", store.operation_noun())).optional(),
+            leaf,
+        );
     }
 }
 
@@ -181,7 +239,9 @@ fn draw_way(
     let activity = &store.activity;
     let span = |first: PageId, last: PageId| Some(place(first)?.union(place(last)?));
     let leaf_of = |key| tree.descend(key).end().page;
-    if let Some(found) = activity.last_found.and_then(|last| span(leaf_of(task.key()), leaf_of(last))) {
+    if let Some(found) =
+        activity.last_found.and_then(|last| span(leaf_of(task.key()), leaf_of(last)))
+    {
         sketch.rect(found, BAR_CORNER, Style::filled(faded(READ)));
     }
     let path = tree.descend(task.key()).path;
@@ -189,11 +249,17 @@ fn draw_way(
     for (depth, step) in path.iter().enumerate().take(activity.seen.len()) {
         let Some(area) = place(step.page) else { continue };
         let children = &tree.page(step.page).children;
-        if let Some(below) = children.first().zip(children.last()).and_then(|(first, last)| span(*first, *last)) {
+        if let Some(below) =
+            children.first().zip(children.last()).and_then(|(first, last)| span(*first, *last))
+        {
             cone(sketch, area, below, tint(READ));
         }
         if let Some(from) = previous.replace(area.bottom_middle()) {
-            let share = if depth + 1 == activity.seen.len() && activity.note.is_none() { motion } else { 1.0 };
+            let share = if depth + 1 == activity.seen.len() && activity.note.is_none() {
+                motion
+            } else {
+                1.0
+            };
             sketch.arrow(from, from.along(area.top_middle(), share), Style::line(READ, MEDIUM));
         }
         sketch.rect(area, BAR_CORNER, Style::filled(READ));
@@ -218,7 +284,13 @@ fn choices(tree: &Tree, id: PageId) -> String {
     }
 }
 
-pub fn draw_rival(sketch: &mut Sketch, area: Area, store: &Store, other: &CachedTree, shows_cache: bool) {
+pub fn draw_rival(
+    sketch: &mut Sketch,
+    area: Area,
+    store: &Store,
+    other: &CachedTree,
+    shows_cache: bool,
+) {
     let bands = Bands::new(sketch, area, &other.tree.widths());
     draw_title(sketch, area, store, store.names().1, shows_cache.then_some(other.cache.traffic));
     draw_tree(sketch, &bands, other, shows_cache, store.operations_done() > 0);

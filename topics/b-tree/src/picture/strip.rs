@@ -27,7 +27,8 @@ pub fn column_of(em: f32, band: Area, place: usize, pages: usize) -> Area {
 }
 
 /// Draws pages of one level in up to `rows` rows, each filled as far as it is full.
-/// Returns the foot of the last page in the lowest row that is only on the disk, and of the last that is cached.
+/// Returns the foot of the last page in the lowest row that is only on the disk, and of the last
+/// that is cached.
 pub fn level(
     sketch: &mut Sketch,
     area: Area,
@@ -42,7 +43,11 @@ pub fn level(
     let mut paths: [[Path; 2]; 2] = Default::default();
     let mut feet = [None; 2];
     for tile in 0..columns * rows {
-        let Some(id) = pages.get(tile * pages.len().saturating_sub(1) / (columns * rows - 1).max(1)) else { continue };
+        let Some(id) =
+            pages.get(tile * pages.len().saturating_sub(1) / (columns * rows - 1).max(1))
+        else {
+            continue;
+        };
         let page = tree.tree.page(*id);
         let bounds = if page.is_leaf() { tree.tree.format.leaf } else { tree.tree.format.inner };
         let slot = bar_in(area, tile / rows, columns).grid(1, rows, JOINT_PX).cell(tile % rows);
@@ -51,7 +56,9 @@ pub fn level(
         add_box(grounds, slot);
         add_box(
             fillings,
-            slot.bottom_part((slot.h * page.keys.len() as f32 / bounds.most as f32).max(LOWEST_FILLING_PX)),
+            slot.bottom_part(
+                (slot.h * page.keys.len() as f32 / bounds.most as f32).max(LOWEST_FILLING_PX),
+            ),
         );
         if tile % rows + 1 == rows {
             feet[kind] = Some(slot.bottom_middle());
@@ -68,7 +75,9 @@ pub fn level(
 pub fn recent_leaves(tree: &CachedTree, leaves: &[PageId]) -> Vec<usize> {
     let mut places = Vec::new();
     for leaf in tree.recent.iter().map(|key| tree.tree.descend(*key).end().page) {
-        places.extend(leaves.iter().position(|other| *other == leaf).filter(|place| !places.contains(place)));
+        places.extend(
+            leaves.iter().position(|other| *other == leaf).filter(|place| !places.contains(place)),
+        );
     }
     places
 }
@@ -77,10 +86,14 @@ pub fn recent_leaves(tree: &CachedTree, leaves: &[PageId]) -> Vec<usize> {
 pub fn mark(sketch: &mut Sketch, at: Point) {
     let size = MARK_SIZE * sketch.em;
     let area = Area::around(at.up(size / 2.0 + HAIRLINE), size, size);
-    sketch.path(&Path::through([area.bottom_middle(), area.top_left(), area.top_right()]).close(), Style::filled(READ));
+    sketch.path(
+        &Path::through([area.bottom_middle(), area.top_left(), area.top_right()]).close(),
+        Style::filled(READ),
+    );
 }
 
-/// A small tree's leaves under its name, with the rows of the latest operations. There is room for `slots` leaves.
+/// A small tree's leaves under its name, with the rows of the latest operations. There is room for
+/// `slots` leaves.
 pub fn summary(sketch: &mut Sketch, area: Area, tree: &CachedTree, name: &str, slots: usize) {
     const ROW_SHARE: f32 = 0.72;
     let em = sketch.em;
@@ -88,8 +101,8 @@ pub fn summary(sketch: &mut Sketch, area: Area, tree: &CachedTree, name: &str, s
     let recent = recent_leaves(tree, &leaves);
     let marks = Track::fixed(MARK_SIZE * em);
     let (title, rest) = area.split_top(em + sketch.space.tiny);
-    let [_, strip, footer] =
-        rest.rows(0.0, [marks, Track::rest().at_least(LOWEST_LEAF * em), sketch.lines(1).optional()]);
+    let [_, strip, footer] = rest
+        .rows(0.0, [marks, Track::rest().at_least(LOWEST_LEAF * em), sketch.lines(1).optional()]);
 
     let size = format!("in {} {}", leaves.len(), if leaves.len() == 1 { "leaf" } else { "leaves" });
     let details = Text::soft(&tree.fill_words()).then(Text::soft(&size).optional());
@@ -101,7 +114,8 @@ pub fn summary(sketch: &mut Sketch, area: Area, tree: &CachedTree, name: &str, s
     for (place, id) in leaves.iter().enumerate() {
         let page = bar_in(strip, place, slots);
         let is_recent = recent.contains(&place);
-        let outline = if is_recent { Style::line(READ, MEDIUM) } else { Style::line(WIRE, HAIRLINE) };
+        let outline =
+            if is_recent { Style::line(READ, MEDIUM) } else { Style::line(WIRE, HAIRLINE) };
         sketch.rect(page, CELL_CORNER * em, outline);
         if is_recent {
             mark(sketch, page.top_middle());
@@ -114,6 +128,10 @@ pub fn summary(sketch: &mut Sketch, area: Area, tree: &CachedTree, name: &str, s
     }
     sketch.path(&rows, Style::filled(QUIET));
     sketch.path(&recent_rows, Style::filled(READ));
-    let latest = format!("the last {} went to {}", count(tree.recent.len(), "key"), count(recent.len(), "page"));
+    let latest = format!(
+        "the last {} went to {}",
+        count(tree.recent.len(), "key"),
+        count(recent.len(), "page")
+    );
     sketch.label(Text::soft(&latest).optional(), Place::aligned_in(footer, 0.0, 1.0));
 }

@@ -96,13 +96,21 @@ impl Shop {
         let first = match settings.index {
             IndexKind::None => None,
             IndexKind::Customer => Some(Index::sorted(Column::Customer, None)),
-            IndexKind::CustomerProduct => Some(Index::sorted(Column::Customer, Some(Column::Product))),
-            IndexKind::ProductCustomer => Some(Index::sorted(Column::Product, Some(Column::Customer))),
+            IndexKind::CustomerProduct => {
+                Some(Index::sorted(Column::Customer, Some(Column::Product)))
+            }
+            IndexKind::ProductCustomer => {
+                Some(Index::sorted(Column::Product, Some(Column::Customer)))
+            }
             IndexKind::Hash => Some(Index::hashed(Column::Customer)),
         };
-        let more = [Column::Price, Column::City, Column::Coupon].into_iter().take(settings.more_indexes as usize);
-        let indexes = first.into_iter().chain(more.map(|column| Index::sorted(column, None))).collect();
-        let (mut orders, mut random) = (Orders::new(indexes, settings.cache_pages), stream(seed, "orders"));
+        let more = [Column::Price, Column::City, Column::Coupon]
+            .into_iter()
+            .take(settings.more_indexes as usize);
+        let indexes =
+            first.into_iter().chain(more.map(|column| Index::sorted(column, None))).collect();
+        let (mut orders, mut random) =
+            (Orders::new(indexes, settings.cache_pages), stream(seed, "orders"));
         (0..settings.orders).for_each(|_| _ = orders.add(Row::random(&mut random)));
         let (planned_rows, activity) = (settings.orders, Activity::default());
         Shop { settings: settings.clone(), orders, planned_rows, activity, listed: None, random }
@@ -111,30 +119,56 @@ impl Shop {
     pub fn perform(&mut self, action: &Action, story: &mut Story<Database>) -> Result<(), String> {
         let customer = |number| within(number, 1..=CUSTOMERS, "a customer");
         let product = |number| within(number, 1..=PRODUCTS, "a product");
-        let of = |first, last| Query { customers: Some((first, last)), product: None, selects_product: false };
+        let of = |first, last| Query {
+            customers: Some((first, last)),
+            product: None,
+            selects_product: false,
+        };
         match *action {
             Action::Customer(number) => self.tell_query(of(customer(number)?, number), story),
             Action::Customers(first, last) => {
-                self.tell_query(of(customer(first)?, within(last, first..=CUSTOMERS, "the last customer")?), story);
+                self.tell_query(
+                    of(customer(first)?, within(last, first..=CUSTOMERS, "the last customer")?),
+                    story,
+                );
             }
             Action::Product(number) => {
                 self.tell_query(
-                    Query { customers: None, product: Some(product(number)?), selects_product: false },
+                    Query {
+                        customers: None,
+                        product: Some(product(number)?),
+                        selects_product: false,
+                    },
                     story,
                 );
             }
             Action::Bought(buyer, number) => {
-                self.tell_query(Query { product: Some(product(number)?), ..of(customer(buyer)?, buyer) }, story);
+                self.tell_query(
+                    Query { product: Some(product(number)?), ..of(customer(buyer)?, buyer) },
+                    story,
+                );
             }
             Action::ProductsOf(buyer) => {
-                self.tell_query(Query { selects_product: true, ..of(customer(buyer)?, buyer) }, story);
+                self.tell_query(
+                    Query { selects_product: true, ..of(customer(buyer)?, buyer) },
+                    story,
+                );
             }
-            Action::Offset(rows) => self.tell_list(Start::Offset(within(rows, 0..=MOST_ORDERS, "an offset")?), story),
+            Action::Offset(rows) => {
+                self.tell_list(Start::Offset(within(rows, 0..=MOST_ORDERS, "an offset")?), story)
+            }
             Action::Before(order) => {
-                self.tell_list(Start::Before(within(order, 1..=MOST_ORDERS, "an order’s number")?), story);
+                self.tell_list(
+                    Start::Before(within(order, 1..=MOST_ORDERS, "an order’s number")?),
+                    story,
+                );
             }
-            Action::Add(orders) if within(orders, 1..=LIMIT, "the number of new orders")? > self.room() => {
-                return Err(format!("the table can have at most {MOST_ORDERS} orders here; add fewer"));
+            Action::Add(orders)
+                if within(orders, 1..=LIMIT, "the number of new orders")? > self.room() =>
+            {
+                return Err(format!(
+                    "the table can have at most {MOST_ORDERS} orders here; add fewer"
+                ));
             }
             Action::Add(orders) => self.tell_adding(orders, story),
             Action::Load => self.tell_loading(writing::Indexing::WithEachRow, story),
@@ -167,14 +201,19 @@ impl Shop {
         let (head, text) = self.introduction();
         let mut words = format!("{head} {text}");
         if let Some(tally) = self.activity.tallies.first() {
-            words += &format!(" {} has cost {}.", self.activity.statement, count(tally.pages as usize, "page"));
+            words += &format!(
+                " {} has cost {}.",
+                self.activity.statement,
+                count(tally.pages as usize, "page")
+            );
         }
         words
     }
 
     pub fn readouts(&self) -> Vec<Readout> {
         let activity = &self.activity;
-        let tally = |place: usize| activity.tallies.get(place).map_or(0, |tally| tally.pages as usize);
+        let tally =
+            |place: usize| activity.tallies.get(place).map_or(0, |tally| tally.pages as usize);
         vec![
             Readout::count("cost", tally(0), "pages read or changed"),
             Readout::count("found", activity.found().len(), "rows were found"),
@@ -206,7 +245,11 @@ impl Shop {
         };
         let mut offers = vec![
             ActionButton::new("One customer", Action::Customer(customer), 'c'),
-            ActionButton::new("Ten customers", Action::Customers(customer.min(31), customer.min(31) + 9), 'r'),
+            ActionButton::new(
+                "Ten customers",
+                Action::Customers(customer.min(31), customer.min(31) + 9),
+                'r',
+            ),
             ActionButton::new("One product", Action::Product(product), 'g'),
             ActionButton::new("A customer’s products", Action::ProductsOf(customer), 'd'),
             about_table("One customer and product", Action::Bought(customer, product)),

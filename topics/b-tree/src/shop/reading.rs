@@ -26,7 +26,10 @@ fn statement(query: &Query) -> String {
     });
     let product = query.product.map(|product| format!("product = {product}"));
     let conditions = Vec::from_iter(customers.into_iter().chain(product)).join(" AND ");
-    format!("SELECT {} WHERE {conditions}", if query.selects_product { Column::Product.name() } else { "*" })
+    format!(
+        "SELECT {} WHERE {conditions}",
+        if query.selects_product { Column::Product.name() } else { "*" }
+    )
 }
 
 impl Shop {
@@ -42,36 +45,58 @@ impl Shop {
         let out_of_reach = if is_out_of_reach { answer(&scan, false) } else { Vec::new() };
         let mut rival = Tally { label: "a full scan", pages: scan_cost };
         let (reads, why_scan) = match by_index {
-            Ok(reads) if self.settings.plan != Plan::Cheapest || reads.len() <= scan.len() => (reads, None),
+            Ok(reads) if self.settings.plan != Plan::Cheapest || reads.len() <= scan.len() => {
+                (reads, None)
+            }
             Ok(reads) => {
                 rival = Tally { label: "by the index", pages: reads.len() as u32 };
                 (scan, Some("The index would cost more than reading every page once."))
             }
-            Err(Unusable::NoIndex) => (scan, Some("Without an index, a matching row could be on any page.")),
-            Err(Unusable::NoPrefix) => (scan, Some("The query does not name the first column of the index.")),
-            Err(Unusable::NoRanges) => (scan, Some("A hash index has no order, so it cannot find a range.")),
+            Err(Unusable::NoIndex) => {
+                (scan, Some("Without an index, a matching row could be on any page."))
+            }
+            Err(Unusable::NoPrefix) => {
+                (scan, Some("The query does not name the first column of the index."))
+            }
+            Err(Unusable::NoRanges) => {
+                (scan, Some("A hash index has no order, so it cannot find a range."))
+            }
         };
-        let is_covered =
-            why_scan.is_none() && self.orders.indexes.iter().take(1).any(|index| query.is_covered_by(index));
+        let is_covered = why_scan.is_none()
+            && self.orders.indexes.iter().take(1).any(|index| query.is_covered_by(index));
         let (head, text) = match why_scan {
             Some(why) => ("The query scans the whole table.", why),
-            None if is_covered => ("The query reads only the index.", "The entries have every column that it needs."),
-            None => ("The query uses the index.", "Each matching entry points to a row in the table."),
+            None if is_covered => {
+                ("The query reads only the index.", "The entries have every column that it needs.")
+            }
+            None => {
+                ("The query uses the index.", "Each matching entry points to a row in the table.")
+            }
         };
         let cost = reads.len() as u32;
         let column = Some(if query.product.is_some() { Column::Product } else { Column::Customer });
-        self.activity =
-            Activity { statement: statement(&query), is_covered, column, out_of_reach, ..Activity::default() };
+        self.activity = Activity {
+            statement: statement(&query),
+            is_covered,
+            column,
+            out_of_reach,
+            ..Activity::default()
+        };
         self.tell_reads(reads, Step::new(Touch::Visited, ()).saying(head, text), story);
 
         let (reads, rows) = (self.activity.reads(), count(self.activity.found().len(), "row"));
-        let first_match = |read: &&Read| !read.orders.is_empty() && read.address.index.is_some() == is_covered;
+        let first_match =
+            |read: &&Read| !read.orders.is_empty() && read.address.index.is_some() == is_covered;
         let place = reads.iter().find(first_match).or(reads.last()).map(|read| read.address);
         let note = match why_scan {
             Some(why) => why.into(),
             None if is_covered => "The index alone has the answer.".into(),
-            None if self.settings.plan == Plan::Bitmap => "No page of the table is read twice.".into(),
-            None if cost > scan_cost => "The rows are scattered, so the same pages are read again and again.".into(),
+            None if self.settings.plan == Plan::Bitmap => {
+                "No page of the table is read twice.".into()
+            }
+            None if cost > scan_cost => {
+                "The rows are scattered, so the same pages are read again and again.".into()
+            }
             None => format!("The index leads straight to {rows}."),
         };
         self.activity.note = place.map(|place| (note, place));
@@ -79,12 +104,20 @@ impl Shop {
             self.activity.tallies.push(rival);
         }
         let pages = count(cost as usize, "page");
-        let text = if why_scan.is_some() { "A full scan reads every page, however few rows match." } else { text };
-        let mut end = Step::new(Touch::Compared, ()).saying(format!("The query has read {pages} for {rows}."), text);
+        let text = if why_scan.is_some() {
+            "A full scan reads every page, however few rows match."
+        } else {
+            text
+        };
+        let mut end = Step::new(Touch::Compared, ())
+            .saying(format!("The query has read {pages} for {rows}."), text);
         if cost > scan_cost {
             story.violate(
                 NO_WORSE,
-                format!("The query reads {pages} by [the index](index-1). A full scan reads {scan_cost}."),
+                format!(
+                    "The query reads {pages} by [the index](index-1). A full scan reads \
+                     {scan_cost}."
+                ),
             );
             end = end.in_tone(Tone::Warn);
         }
@@ -116,7 +149,11 @@ impl Shop {
             _ => None,
         };
         self.activity = Activity { statement, skipped, is_list: true, ..Activity::default() };
-        self.tell_reads(self.orders.newest(start, LIMIT), Step::new(Touch::Visited, ()).saying(head, text), story);
+        self.tell_reads(
+            self.orders.newest(start, LIMIT),
+            Step::new(Touch::Visited, ()).saying(head, text),
+            story,
+        );
 
         let found = self.activity.found();
         if let Some((earlier, shown)) = self.listed.replace((start, found.clone())) {
@@ -124,10 +161,13 @@ impl Shop {
                 Start::Offset(rows) => rows >= LIMIT && earlier == Start::Offset(rows - LIMIT),
                 Start::Before(order) => shown.last() == Some(&order),
             };
-            self.activity.repeated.extend(found.iter().filter(|order| is_next_page && shown.contains(order)));
+            self.activity
+                .repeated
+                .extend(found.iter().filter(|order| is_next_page && shown.contains(order)));
         }
         let (pages, rows) = (count(self.activity.reads().len(), "page"), count(found.len(), "row"));
-        let mut end = Step::new(Touch::Compared, ()).saying(format!("The query has read {pages} for {rows}."), text);
+        let mut end = Step::new(Touch::Compared, ())
+            .saying(format!("The query has read {pages} for {rows}."), text);
         let mut note = match (found.first(), found.last()) {
             (Some(first), Some(last)) => format!("The list shows orders {first} to {last}."),
             _ => String::new(),
@@ -138,8 +178,9 @@ impl Shop {
             story.violate(NO_REPEATS, format!("{note} {why}"));
             end = end.saying(note.clone(), why).in_tone(Tone::Bad);
         }
-        self.activity.note =
-            found.first().map(|order| (note, Address { index: None, page: self.orders.page_of(*order) }));
+        self.activity.note = found
+            .first()
+            .map(|order| (note, Address { index: None, page: self.orders.page_of(*order) }));
         self.tell(story, end);
     }
 
@@ -153,7 +194,10 @@ impl Shop {
             let done = (step * at_once).min(all) as u32;
             self.activity.reads_done = done;
             self.activity.tallies = vec![Tally { label: "pages read", pages: done }];
-            self.tell(story, first_step.take().unwrap_or(Step::new(Touch::Visited, ())).lasting(duration));
+            self.tell(
+                story,
+                first_step.take().unwrap_or(Step::new(Touch::Visited, ())).lasting(duration),
+            );
         }
     }
 }

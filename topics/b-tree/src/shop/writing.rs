@@ -17,8 +17,14 @@ pub enum Indexing {
     Afterwards,
 }
 
-/// Loads the rows of a table into an empty one. `show` gets the new table and its latest writes after each batch.
-fn load(from: &Orders, cache_pages: u32, indexing: Indexing, show: &mut dyn FnMut(&Orders, Vec<Address>)) -> Orders {
+/// Loads the rows of a table into an empty one. `show` gets the new table and its latest writes
+/// after each batch.
+fn load(
+    from: &Orders,
+    cache_pages: u32,
+    indexing: Indexing,
+    show: &mut dyn FnMut(&Orders, Vec<Address>),
+) -> Orders {
     let mut orders = Orders::new(from.indexes.iter().map(Index::emptied).collect(), cache_pages);
     let rows = Vec::from_iter((1..=from.count()).map(|order| from.row(order)));
     for batch in rows.chunks(AT_ONCE) {
@@ -45,7 +51,8 @@ fn disk_accesses(orders: &Orders) -> u32 {
 impl Shop {
     pub(super) fn tell_adding(&mut self, orders: u32, story: &mut Story<Database>) {
         let (new, first_new) = (count(orders as usize, "order"), Some(self.orders.count() + 1));
-        self.activity = Activity { statement: format!("INSERT {new}"), first_new, ..Activity::default() };
+        self.activity =
+            Activity { statement: format!("INSERT {new}"), first_new, ..Activity::default() };
         let mut changed: Vec<Address> = Vec::new();
         for _ in 0..orders {
             for address in self.orders.add(Row::random(&mut self.random)) {
@@ -56,10 +63,12 @@ impl Shop {
 
         let files = [None].into_iter().chain((0..self.orders.indexes.len() as u8).rev().map(Some));
         for index in files {
-            let pages = Vec::from_iter(changed.iter().copied().filter(|address| address.index == index));
+            let pages =
+                Vec::from_iter(changed.iter().copied().filter(|address| address.index == index));
             self.activity.written.extend_from_slice(&pages);
             let pages_so_far = self.activity.written.len();
-            self.activity.tallies = vec![Tally { label: "pages changed", pages: pages_so_far as u32 }];
+            self.activity.tallies =
+                vec![Tally { label: "pages changed", pages: pages_so_far as u32 }];
             let (head, note) = match index {
                 None => ("The table grows at its end.", "New rows go to the end of the table."),
                 Some(_) if pages.len() > orders as usize => {
@@ -87,14 +96,23 @@ impl Shop {
                 "Sorted entries fill the index from the left.",
             ),
         };
-        let with_indexes = disk_accesses(&load(&full, cache_pages, Indexing::WithEachRow, &mut |_, _| {}));
-        self.activity = Activity { statement: statement.into(), scale: with_indexes, ..Activity::default() };
-        let head = format!("The table is loaded anew, with a cache of {}.", count(cache_pages as usize, "page"));
+        let with_indexes =
+            disk_accesses(&load(&full, cache_pages, Indexing::WithEachRow, &mut |_, _| {}));
+        self.activity =
+            Activity { statement: statement.into(), scale: with_indexes, ..Activity::default() };
+        let head = format!(
+            "The table is loaded anew, with a cache of {}.",
+            count(cache_pages as usize, "page")
+        );
         let mut first_step = Some(Step::new(Touch::Written, ()).saying(head, text));
         load(&full, cache_pages, indexing, &mut |orders, written| {
             (self.orders, self.activity.written) = (orders.clone(), written);
-            self.activity.tallies = vec![Tally { label: "disk accesses", pages: disk_accesses(orders) }];
-            self.tell(story, first_step.take().unwrap_or(Step::new(Touch::Written, ())).lasting(LOADING_STEP));
+            self.activity.tallies =
+                vec![Tally { label: "disk accesses", pages: disk_accesses(orders) }];
+            self.tell(
+                story,
+                first_step.take().unwrap_or(Step::new(Touch::Written, ())).lasting(LOADING_STEP),
+            );
         });
 
         let traffic = self.orders.traffic();
@@ -102,9 +120,13 @@ impl Shop {
             self.activity.tallies.push(Tally { label: "indexes first", pages: with_indexes });
         }
         let has_missed = indexing == Indexing::Afterwards || traffic.reads > 0;
-        let latest_entry = self.activity.written.iter().find(|page| page.index == Some(0) && has_missed);
+        let latest_entry =
+            self.activity.written.iter().find(|page| page.index == Some(0) && has_missed);
         self.activity.note = latest_entry.map(|page| (note.into(), *page));
-        let head = format!("Loading has cost {} disk accesses.", number(disk_accesses(&self.orders) as usize));
+        let head = format!(
+            "Loading has cost {} disk accesses.",
+            number(disk_accesses(&self.orders) as usize)
+        );
         let text = format!(
             "It has read {} and written {}.",
             count(traffic.reads as usize, "page"),

@@ -21,7 +21,9 @@ impl Iterator for Feed {
 
     fn next(&mut self) -> Option<Operation> {
         let operation = self.workload.next()?;
-        Some(self.spacing.map_or(operation, |spacing| operation.with_key((operation.key() + 1) * Key::from(spacing))))
+        Some(self.spacing.map_or(operation, |spacing| {
+            operation.with_key((operation.key() + 1) * Key::from(spacing))
+        }))
     }
 }
 
@@ -38,17 +40,25 @@ pub struct CachedTree {
 
 impl CachedTree {
     pub fn new(format: Format, cache_pages: u32, feed: Feed) -> CachedTree {
-        CachedTree { tree: Tree::new(format), cache: Cache::new(cache_pages), feed, recent: Vec::new(), waits: 0 }
+        CachedTree {
+            tree: Tree::new(format),
+            cache: Cache::new(cache_pages),
+            feed,
+            recent: Vec::new(),
+            waits: 0,
+        }
     }
 
-    /// Inserts keys of the feed until `keys` have come, or the tree has been descended `descents` times.
+    /// Inserts keys of the feed until `keys` have come, or the tree has been descended `descents`
+    /// times.
     pub fn load(&mut self, keys: u32, mut descents: u32) {
         const AT_ONCE: u32 = 1_000;
         while descents > 0 && self.feed.workload.done() < keys && self.feed.workload.left() > 0 {
             let wanted = (keys - self.feed.workload.done()).min(AT_ONCE) as usize;
             let batch = Vec::from_iter(self.feed.by_ref().take(wanted).map(Operation::key));
             // The pages of earlier keys would have left the cache by the end of the load.
-            let warms_cache = keys - self.feed.workload.done() <= self.cache.capacity() * self.tree.format.leaf.most;
+            let warms_cache = keys - self.feed.workload.done()
+                <= self.cache.capacity() * self.tree.format.leaf.most;
             let mut rest = &batch[..];
             while let [key, others @ ..] = rest {
                 if warms_cache {
@@ -66,15 +76,16 @@ impl CachedTree {
         self.waits = 0;
     }
 
-    /// Runs a whole operation. Returns the fewest keys that it has left in a leaf that it has split, merged or deleted
-    /// from, unless that leaf is the last one.
+    /// Runs a whole operation. Returns the fewest keys that it has left in a leaf that it has
+    /// split, merged or deleted from, unless that leaf is the last one.
     pub fn run(&mut self, operation: Operation) -> Option<usize> {
         let reads_before = self.cache.traffic.reads;
         let mut cursor = self.tree.descend(operation.key());
         cursor.path.iter().for_each(|place| _ = self.cache.read(place.page));
         let has_changed = self.change(&mut cursor, operation);
-        let mut leaves =
-            Vec::from_iter((has_changed && matches!(operation, Operation::Delete(_))).then(|| cursor.end().page));
+        let mut leaves = Vec::from_iter(
+            (has_changed && matches!(operation, Operation::Delete(_))).then(|| cursor.end().page),
+        );
         while let Some(change) = self.rebalance(&mut cursor) {
             leaves.extend(change.after);
         }
@@ -115,10 +126,15 @@ impl CachedTree {
         self.recent.push(key);
     }
 
-    /// The fewest keys in those of these pages that are leaves. The last leaf is left out, because it may still fill.
+    /// The fewest keys in those of these pages that are leaves. The last leaf is left out, because
+    /// it may still fill.
     pub fn emptiest_leaf(&self, pages: &[PageId]) -> Option<usize> {
-        let pages = pages.iter().filter(|id| **id != self.tree.last_leaf()).map(|id| self.tree.page(*id));
-        pages.filter(|page| page.is_leaf() && !page.keys.is_empty()).map(|page| page.keys.len()).min()
+        let pages =
+            pages.iter().filter(|id| **id != self.tree.last_leaf()).map(|id| self.tree.page(*id));
+        pages
+            .filter(|page| page.is_leaf() && !page.keys.is_empty())
+            .map(|page| page.keys.len())
+            .min()
     }
 
     pub fn fill_words(&self) -> String {
@@ -141,13 +157,20 @@ pub struct LsmTree {
 }
 
 impl LsmTree {
-    /// The memtable gets the memory of the B-tree's cache, within bounds that keep a run of this size quick.
+    /// The memtable gets the memory of the B-tree's cache, within bounds that keep a run of this
+    /// size quick.
     pub fn new(format: Format, cache_pages: u32, size: u32) -> LsmTree {
         const MOST_FLUSHES: u32 = 200;
         const LARGEST_MEMTABLE: u32 = 10_000;
         let block_entries = format.leaf.most;
-        let memtable_entries = (cache_pages * block_entries).max(size / MOST_FLUSHES).min(LARGEST_MEMTABLE);
-        let lsm = Lsm::new(Config { memtable_entries, block_entries, sync_every: None, ..Config::default() });
+        let memtable_entries =
+            (cache_pages * block_entries).max(size / MOST_FLUSHES).min(LARGEST_MEMTABLE);
+        let lsm = Lsm::new(Config {
+            memtable_entries,
+            block_entries,
+            sync_every: None,
+            ..Config::default()
+        });
         LsmTree { lsm, lookup: None, loading: Traffic::default() }
     }
 
@@ -166,14 +189,22 @@ impl LsmTree {
         self.lsm.maintain();
     }
 
-    /// The blocks read and written since loading. Like a dirty page of the B-tree, the memtable counts as written.
+    /// The blocks read and written since loading. Like a dirty page of the B-tree, the memtable
+    /// counts as written.
     pub fn traffic(&self) -> Traffic {
         let Traffic { reads, writes } = self.all_traffic();
-        Traffic { reads: reads.saturating_sub(self.loading.reads), writes: writes.saturating_sub(self.loading.writes) }
+        Traffic {
+            reads: reads.saturating_sub(self.loading.reads),
+            writes: writes.saturating_sub(self.loading.writes),
+        }
     }
 
     fn all_traffic(&self) -> Traffic {
-        let (counters, in_memory) = (self.lsm.counters(), self.lsm.config().blocks(self.lsm.memtable().len() as u64));
-        Traffic { reads: counters.blocks_read() as u32, writes: (counters.blocks_written + in_memory) as u32 }
+        let (counters, in_memory) =
+            (self.lsm.counters(), self.lsm.config().blocks(self.lsm.memtable().len() as u64));
+        Traffic {
+            reads: counters.blocks_read() as u32,
+            writes: (counters.blocks_written + in_memory) as u32,
+        }
     }
 }

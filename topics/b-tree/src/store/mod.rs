@@ -59,7 +59,8 @@ pub struct Seen {
 pub struct Activity {
     pub task: Option<Task>,
     pub seen: Vec<Seen>,
-    /// All pages read, and those of them that came from the disk. A long scan lists only its first ones in `seen`.
+    /// All pages read, and those of them that came from the disk. A long scan lists only its first
+    /// ones in `seen`.
     pub reads: u32,
     pub disk_reads: u32,
     pub written: Vec<PageId>,
@@ -87,24 +88,40 @@ pub struct Store {
 
 impl Store {
     pub fn new(settings: &Settings, seed: u64, own: &OwnOperations) -> Store {
-        let (preload, operations) =
-            if own.is_empty() { (settings.keys, settings.operations) } else { (0, own.list().len() as u32) };
+        let (preload, operations) = if own.is_empty() {
+            (settings.keys, settings.operations)
+        } else {
+            (0, own.list().len() as u32)
+        };
         let size = preload + operations;
         let spacing = own.is_empty().then_some(if settings.has_small_pages(size) { 2 } else { 1 });
         let tree = |order, splits| {
-            let feed = Feed { workload: Workload::new(Mix::inserts(order, size), seed, own), spacing };
+            let feed =
+                Feed { workload: Workload::new(Mix::inserts(order, size), seed, own), spacing };
             CachedTree::new(settings.format(splits, size), settings.cache_pages, feed)
         };
         let main = tree(settings.order, settings.splits);
         let rival = match settings.beside {
             _ if size > MOST_WITH_A_RIVAL => None,
-            Beside::Order if own.is_empty() => Some(Rival::Tree(tree(other_order(settings.order), settings.splits))),
+            Beside::Order if own.is_empty() => {
+                Some(Rival::Tree(tree(other_order(settings.order), settings.splits)))
+            }
             Beside::Nothing | Beside::Order => None,
-            Beside::Splits => Some(Rival::Tree(tree(settings.order, other_splits(settings.splits)))),
-            Beside::Lsm => Some(Rival::Lsm(LsmTree::new(main.tree.format, settings.cache_pages, size))),
+            Beside::Splits => {
+                Some(Rival::Tree(tree(settings.order, other_splits(settings.splits))))
+            }
+            Beside::Lsm => {
+                Some(Rival::Lsm(LsmTree::new(main.tree.format, settings.cache_pages, size)))
+            }
         };
-        let mut store =
-            Store { settings: settings.clone(), main, rival, activity: Activity::default(), preload, operations };
+        let mut store = Store {
+            settings: settings.clone(),
+            main,
+            rival,
+            activity: Activity::default(),
+            preload,
+            operations,
+        };
         store.load(DESCENTS_AT_START);
         store
     }
@@ -166,7 +183,10 @@ impl Store {
             self.load(DESCENTS_PER_STEP);
             let (head, text) = self.introduction();
             let step = Step::new(Touch::Written, ()).lasting(BATCH);
-            return self.tell(story, if self.keys_to_load() == 0 { step.saying(head, text) } else { step });
+            return self.tell(
+                story,
+                if self.keys_to_load() == 0 { step.saying(head, text) } else { step },
+            );
         }
         if self.is_told_in_steps() {
             if let Some((operation, for_rival)) = self.next_operations() {
@@ -183,11 +203,16 @@ impl Store {
             self.run_on_rival(for_rival);
         }
         self.check_waits(story);
-        let (step, all) =
-            (Step::new(Touch::Written, ()).lasting(BATCH), count(self.operations as usize, self.operation_noun()));
+        let (step, all) = (
+            Step::new(Touch::Written, ()).lasting(BATCH),
+            count(self.operations as usize, self.operation_noun()),
+        );
         let step = match self.main.feed.workload.left() {
             0 => step.saying(format!("The workload of {all} has ended."), self.result_in_words()),
-            _ if is_first => step.saying(format!("A workload of {all} is running."), "Triangles mark the latest ones."),
+            _ if is_first => step.saying(
+                format!("A workload of {all} is running."),
+                "Triangles mark the latest ones.",
+            ),
             _ => step,
         };
         self.tell(story, step);
@@ -214,7 +239,9 @@ impl Store {
         let operations = self.operations - self.operations_done();
         let loading = Micros::from(self.keys_to_load().div_ceil(DESCENTS_PER_STEP)) * BATCH;
         match self.is_told_in_steps() {
-            true => loading + Micros::from(operations) * (self.main.tree.depth() as Micros + 2) * STEP,
+            true => {
+                loading + Micros::from(operations) * (self.main.tree.depth() as Micros + 2) * STEP
+            }
             false => loading + Micros::from(operations.div_ceil(self.batch_size())) * BATCH,
         }
     }
@@ -222,15 +249,21 @@ impl Store {
     fn check_fill(&self, emptiest_leaf: Option<usize>, story: &mut Story<Database>) {
         let most = self.main.tree.format.leaf.most as usize;
         if let Some(keys) = emptiest_leaf.filter(|keys| *keys < most / 2) {
-            story.violate(HALF_FULL, format!("A leaf with room for {most} rows is left with {keys}."));
+            story.violate(
+                HALF_FULL,
+                format!("A leaf with room for {most} rows is left with {keys}."),
+            );
         }
     }
 
     fn check_waits(&self, story: &mut Story<Database>) {
         if self.main.feed.workload.left() == 0 && self.main.waits > self.operations.div_ceil(10) {
-            let (waits, pages) = (number(self.main.waits as usize), count(self.main.tree.page_count(), "page"));
+            let (waits, pages) =
+                (number(self.main.waits as usize), count(self.main.tree.page_count(), "page"));
             let cached = number(self.main.cache.page_count());
-            let why = format!("{waits} operations have waited for the disk. The cache holds {cached} of {pages}.");
+            let why = format!(
+                "{waits} operations have waited for the disk. The cache holds {cached} of {pages}."
+            );
             story.violate(IN_MEMORY, why);
         }
     }
@@ -254,7 +287,9 @@ impl Store {
     pub fn unshared_bytes(&self, earlier: &Store) -> usize {
         let rival = match (&self.rival, &earlier.rival) {
             (Some(Rival::Tree(now)), Some(Rival::Tree(before))) => now.unshared_bytes(before),
-            (Some(Rival::Lsm(now)), Some(Rival::Lsm(before))) => now.lsm.unshared_bytes(&before.lsm),
+            (Some(Rival::Lsm(now)), Some(Rival::Lsm(before))) => {
+                now.lsm.unshared_bytes(&before.lsm)
+            }
             _ => 0,
         };
         size_of::<Store>() + self.main.unshared_bytes(&earlier.main) + rival

@@ -37,7 +37,12 @@ impl Task {
 }
 
 impl Store {
-    pub fn tell_operation(&mut self, operation: Operation, for_rival: Operation, story: &mut Story<Database>) {
+    pub fn tell_operation(
+        &mut self,
+        operation: Operation,
+        for_rival: Operation,
+        story: &mut Story<Database>,
+    ) {
         let (key, reads_before) = (operation.key(), self.main.cache.traffic.reads);
         self.activity = Activity { task: Some(Task::One(operation)), ..Activity::default() };
         if let Some(super::Rival::Lsm(other)) = &mut self.rival {
@@ -79,7 +84,8 @@ impl Store {
     pub fn tell_range(&mut self, from: Key, to: Key, story: &mut Story<Database>) {
         self.activity = Activity { task: Some(Task::Range(from, to)), ..Activity::default() };
         let tree = &self.main.tree;
-        let (visits, descent) = (tree.scan(from..=to, tree.key_count()), tree.descend(from).path.len());
+        let (visits, descent) =
+            (tree.scan(from..=to, tree.key_count()), tree.descend(from).path.len());
         for (number, visit) in visits.iter().enumerate() {
             self.activity.found += visit.keys.len() as u32;
             self.activity.last_found = visit.keys.last().copied().or(self.activity.last_found);
@@ -92,21 +98,30 @@ impl Store {
             if number < MOST_TOLD_VISITS {
                 let text = match self.main.tree.format.splits {
                     Splits::Textbook => "Each leaf has a link to the next one.",
-                    _ => "SQLite has no links between leaves, so it finds the next leaf through the page above.",
+                    _ => {
+                        "SQLite has no links between leaves, so it finds the next leaf through the \
+                         page above."
+                    }
                 };
-                self.activity.note = Some(("The next keys are on the next leaf.".into(), visit.page));
-                self.tell(story, Step::new(Touch::Visited, ()).saying("The scan goes on to the right.", text));
+                self.activity.note =
+                    Some(("The next keys are on the next leaf.".into(), visit.page));
+                self.tell(
+                    story,
+                    Step::new(Touch::Visited, ()).saying("The scan goes on to the right.", text),
+                );
             } else {
                 self.activity.seen.pop();
             }
         }
-        let (rows, pages) = (count(self.activity.found as usize, "row"), count(visits.len(), "page"));
+        let (rows, pages) =
+            (count(self.activity.found as usize, "row"), count(visits.len(), "page"));
         let last = visits.last().map_or(0, |visit| visit.page);
         self.activity.note = Some((format!("The range of {rows} ends on this page."), last));
         let text = "It has descended the tree only once.";
         self.tell(
             story,
-            Step::new(Touch::Compared, ()).saying(format!("The scan has read {rows} from {pages}."), text),
+            Step::new(Touch::Compared, ())
+                .saying(format!("The scan has read {rows} from {pages}."), text),
         );
     }
 
@@ -128,23 +143,37 @@ impl Store {
             false => "The next page",
         };
         let text = match self.choice(id, key) {
-            Some(choice) => format!("Its separator keys choose one of {} pages: {choice}.", page.children.len()),
-            None => format!("If {} is anywhere, it is among these {}.", written(key), count(page.keys.len(), "key")),
+            Some(choice) => {
+                format!("Its separator keys choose one of {} pages: {choice}.", page.children.len())
+            }
+            None => format!(
+                "If {} is anywhere, it is among these {}.",
+                written(key),
+                count(page.keys.len(), "key")
+            ),
         };
-        Step::new(Touch::Visited, ()).saying(format!("{name} {source}."), text).about(subjects::page(id))
+        Step::new(Touch::Visited, ())
+            .saying(format!("{name} {source}."), text)
+            .about(subjects::page(id))
     }
 
-    /// The comparison by which an internal page sends a key to one of its children, such as `30 ≤ 47 < 68`.
+    /// The comparison by which an internal page sends a key to one of its children, such as
+    /// `30 ≤ 47 < 68`.
     pub fn choice(&self, id: PageId, key: Key) -> Option<String> {
         let (tree, page) = (&self.main.tree, self.main.tree.page(id));
         let cursor = tree.descend(key);
-        let slot = cursor.path.iter().find(|place| place.page == id && **place != cursor.end())?.slot as usize;
+        let slot =
+            cursor.path.iter().find(|place| place.page == id && **place != cursor.end())?.slot
+                as usize;
         let (left_sign, right_sign) = match tree.format.splits {
             Splits::Textbook => ("≤", "<"),
             Splits::SqliteTable => ("<", "≤"),
             Splits::SqliteIndex => ("<", "<"),
         };
-        let left = page.keys.get(slot.wrapping_sub(1)).map(|left| format!("{} {left_sign} ", written(*left)));
+        let left = page
+            .keys
+            .get(slot.wrapping_sub(1))
+            .map(|left| format!("{} {left_sign} ", written(*left)));
         let right = page.keys.get(slot).map(|right| format!(" {right_sign} {}", written(*right)));
         Some([left.unwrap_or_default(), written(key), right.unwrap_or_default()].concat())
     }
@@ -169,9 +198,12 @@ impl Store {
             Operation::Get(_) if was_there => {
                 (Touch::Compared, "is found", cost, format!("This page has the row of {key}."))
             }
-            Operation::Get(_) | Operation::Delete(_) if !was_there => {
-                (Touch::Compared, "is not in the tree", cost, format!("Key {key} could only be here."))
-            }
+            Operation::Get(_) | Operation::Delete(_) if !was_there => (
+                Touch::Compared,
+                "is not in the tree",
+                cost,
+                format!("Key {key} could only be here."),
+            ),
             Operation::Put(_) if was_there => (
                 Touch::Written,
                 "is already there",
@@ -207,10 +239,14 @@ impl Store {
     fn rebalanced(&mut self, change: Change) -> Step<()> {
         let tree = &self.main.tree;
         let page = change.after.last().copied().unwrap_or(change.parent);
-        let (one, many) =
-            if tree.page(page).is_leaf() { ("leaf", "leaves") } else { ("internal page", "internal pages") };
+        let (one, many) = if tree.page(page).is_leaf() {
+            ("leaf", "leaves")
+        } else {
+            ("internal page", "internal pages")
+        };
         let signpost = change.signposts.last().map(|key| written(*key)).unwrap_or_default();
-        let (before, after, levels) = (change.before.len(), change.after.len(), count(tree.depth(), "level"));
+        let (before, after, levels) =
+            (change.before.len(), change.after.len(), count(tree.depth(), "level"));
         let (head, text, note): (String, String, String) = match change.kind {
             ChangeKind::Deepened => (
                 "The root is too full, so it gets a parent.".into(),
@@ -222,11 +258,15 @@ impl Store {
                 format!("Its only child takes over, and the tree now has {levels}."),
                 "This page is the new root.".into(),
             ),
-            ChangeKind::Split if before == 1 && self.activity.new_pages.contains(&change.parent) => (
-                "The old root splits.".into(),
-                format!("The new root gets the separator key {signpost}."),
-                format!("The old root is now two pages, and {signpost} goes up."),
-            ),
+            ChangeKind::Split
+                if before == 1 && self.activity.new_pages.contains(&change.parent) =>
+            {
+                (
+                    "The old root splits.".into(),
+                    format!("The new root gets the separator key {signpost}."),
+                    format!("The old root is now two pages, and {signpost} goes up."),
+                )
+            }
             ChangeKind::Split if before == 1 => (
                 format!("The {one} splits."),
                 format!("The page above gets the separator key {signpost}."),
@@ -259,12 +299,19 @@ impl Store {
             let is_known = activity.seen.iter().any(|seen| seen.page == *neighbour);
             activity.reads += u32::from(!is_known && !activity.written.contains(neighbour));
         }
-        self.activity.written.retain(|page| !change.before.iter().skip(after).any(|freed| freed == page));
+        self.activity
+            .written
+            .retain(|page| !change.before.iter().skip(after).any(|freed| freed == page));
         self.note_written(&change.after);
         self.note_written(&[change.parent]);
         self.activity.new_pages.extend(change.after.iter().skip(before));
-        self.activity.new_pages.extend((change.kind == ChangeKind::Deepened).then_some(change.parent));
+        self.activity
+            .new_pages
+            .extend((change.kind == ChangeKind::Deepened).then_some(change.parent));
         (self.activity.note, self.activity.change) = (Some((note, page)), Some(change));
-        Step::new(Touch::Moved, ()).saying(head, text).about(subjects::page(page)).lasting(REBALANCING)
+        Step::new(Touch::Moved, ())
+            .saying(head, text)
+            .about(subjects::page(page))
+            .lasting(REBALANCING)
     }
 }

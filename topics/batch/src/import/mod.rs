@@ -38,11 +38,24 @@ impl OwnData for Data {
         key: "sample",
         kind: "shuffle-keys",
         title: "The keys of your job",
-        hint: "Paste what df.groupBy(\"key\").count().orderBy(\"count\", ascending=False).show(1000, False) prints, or any table of keys and counts. Shares count only the pasted keys. Rows as CSV or JSON work too: choose the field by which you join or group. Up to 200,000 different keys or 64 MB are read.",
-        example: "+-------+-----+\n|country|count|\n+-------+-----+\n|     US|61200|\n|   NULL|14800|\n|     DE| 9100|\n|     IN| 8300|\n|     BR| 4400|\n|     JP| 2200|\n+-------+-----+\n",
+        hint: "Paste what df.groupBy(\"key\").count().orderBy(\"count\", \
+               ascending=False).show(1000, False) prints, or any table of keys and counts. Shares \
+               count only the pasted keys. Rows as CSV or JSON work too: choose the field by \
+               which you join or group. Up to 200,000 different keys or 64 MB are read.",
+        example: "+-------+-----+\n\
+                  |country|count|\n\
+                  +-------+-----+\n\
+                  |     US|61200|\n\
+                  |   NULL|14800|\n\
+                  |     DE| 9100|\n\
+                  |     IN| 8300|\n\
+                  |     BR| 4400|\n\
+                  |     JP| 2200|\n\
+                  +-------+-----+\n",
         fit: |text| {
             records::fit(text, |sample, lines| {
-                Fit::Possible.only_if(find::totals(sample).is_some() || guess::is_series_of_counts(lines))
+                Fit::Possible
+                    .only_if(find::totals(sample).is_some() || guess::is_series_of_counts(lines))
             })
         },
         fields: include_str!("fields.tsv"),
@@ -82,6 +95,7 @@ impl OwnData for Data {
     }
 
     fn replaces(&self, setting: &SettingSpec) -> bool {
-        self.0.is_some() && setting.is_among(&[Setting::Input, Setting::Records, Setting::Keys, Setting::Hot])
+        self.0.is_some()
+            && setting.is_among(&[Setting::Input, Setting::Records, Setting::Keys, Setting::Hot])
     }
 }

@@ -19,7 +19,8 @@ impl Pairs {
         [DICTIONARY, SCALA_MAP, SCALA_ARRAY, TUPLES].into_iter().find(|syntax| syntax.fits(lines))
     }
 
-    /// Whether the text is one collection that begins with pairs. A record with more fields has more separators.
+    /// Whether the text is one collection that begins with pairs. A record with more fields has
+    /// more separators.
     fn fits(mut self, lines: &[&str]) -> bool {
         const EXAMINED_LINES: usize = 4;
         const EXAMINED_PAIRS: usize = 2;
@@ -38,8 +39,8 @@ impl Pairs {
         is_one_collection && plain.starts_with(&[true; EXAMINED_PAIRS])
     }
 
-    /// Calls `add` with each key and its count. A comma ends a pair only after a count, because keys may have commas.
-    /// Returns the end of the line if that is no pair.
+    /// Calls `add` with each key and its count. A comma ends a pair only after a count, because
+    /// keys may have commas. Returns the end of the line if that is no pair.
     pub fn line<'a>(
         &mut self,
         line: &'a str,
@@ -54,7 +55,9 @@ impl Pairs {
         let mut start = 0;
         for end in body.match_indices(',').map(|(comma, _)| comma).chain([body.len()]) {
             let closing = if end == body.len() { "" } else { self.brackets[1] };
-            if let Some((key, count)) = body[start..end].strip_suffix(closing).and_then(|text| self.pair(text)) {
+            if let Some((key, count)) =
+                body[start..end].strip_suffix(closing).and_then(|text| self.pair(text))
+            {
                 add(key, count)?;
                 start = end + 1;
             }
@@ -64,7 +67,8 @@ impl Pairs {
 
     fn pair<'a>(&self, text: &'a str) -> Option<(&'a str, &'a str)> {
         let text = text.strip_prefix(' ').unwrap_or(text).strip_prefix(self.brackets[0])?;
-        let (front, count) = text.split_at(text.trim_end_matches(|c: char| c.is_ascii_digit()).len());
+        let (front, count) =
+            text.split_at(text.trim_end_matches(|c: char| c.is_ascii_digit()).len());
         let key = front.trim_end().strip_suffix(self.separator)?;
         (!count.is_empty()).then(|| (unquoted(key.trim()), count))
     }
@@ -72,6 +76,7 @@ impl Pairs {
 
 /// Python's `None` becomes the empty key.
 fn unquoted(key: &str) -> &str {
-    let within = |quote| key.strip_prefix('u').unwrap_or(key).strip_prefix(quote)?.strip_suffix(quote);
+    let within =
+        |quote| key.strip_prefix('u').unwrap_or(key).strip_prefix(quote)?.strip_suffix(quote);
     within('\'').or(within('"')).unwrap_or(if key == "None" { "" } else { key })
 }

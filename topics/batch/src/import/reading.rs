@@ -72,11 +72,18 @@ fn is_command(line: &str) -> bool {
 pub fn read(text: &Text) -> Result<Reading, String> {
     let mut lines = records::first_lines(text)?;
     let is_hive = lines.iter().any(|line| is_footer(line))
-        || lines.last().is_some_and(|line| line.contains(['\t', ' ']) && line.ends_with(char::is_numeric));
+        || lines
+            .last()
+            .is_some_and(|line| line.contains(['\t', ' ']) && line.ends_with(char::is_numeric));
     let ok = lines.iter().position(|line| is_hive && line.trim() == "OK");
-    let end_of_preamble = ok.and_then(|at| lines.drain(..=at).next_back()).map_or(0, |line| text.span(line).line);
+    let end_of_preamble =
+        ok.and_then(|at| lines.drain(..=at).next_back()).map_or(0, |line| text.span(line).line);
     lines.retain(|line| !is_footer(line));
-    Ok(Reading::Rows(Box::new(KeyReader { shape: shape(&lines, text)?, totals: Totals::default(), end_of_preamble })))
+    Ok(Reading::Rows(Box::new(KeyReader {
+        shape: shape(&lines, text)?,
+        totals: Totals::default(),
+        end_of_preamble,
+    })))
 }
 
 fn shape(lines: &[&str], text: &Text) -> Result<Shape, String> {
@@ -88,19 +95,26 @@ fn shape(lines: &[&str], text: &Text) -> Result<Shape, String> {
         return Ok(Shape::Sizes);
     }
     if lines.windows(2).any(|two| two[0].starts_with('(') && Pairs::recognise(two).is_some()) {
-        return Err("These are tuples among other text: paste only the lines such as (tea,36).".into());
+        return Err(
+            "These are tuples among other text: paste only the lines such as (tea,36).".into()
+        );
     }
     let sample = Sample::of(lines);
     if find::totals(&sample).is_none() && guess::is_series_of_counts(lines) {
         return Ok(Shape::Series);
     }
-    let mut fields =
-        Vec::from_iter(sample.fields.iter().filter(|it| matches!(it.place, Place::Column(_) | Place::Member(_))));
+    let mut fields = Vec::from_iter(
+        sample.fields.iter().filter(|it| matches!(it.place, Place::Column(_) | Place::Member(_))),
+    );
     if lines.iter().any(|line| line.trim_start_matches(['[', ' ']).starts_with("Row(")) {
-        return Err("This is a Python list of rows: print them with show(1000, False) instead.".into());
+        return Err(
+            "This is a Python list of rows: print them with show(1000, False) instead.".into()
+        );
     }
     if !lines.is_empty()
-        && lines.iter().all(|line| line.trim_start().starts_with("# ") || line.trim_start().starts_with("// "))
+        && lines
+            .iter()
+            .all(|line| line.trim_start().starts_with("# ") || line.trim_start().starts_with("// "))
     {
         return Err("Every line is a comment: remove the # or // before each line.".into());
     }
@@ -127,14 +141,23 @@ fn table(sample: &Sample, mut fields: Vec<&Field>, text: &Text) -> Result<Table,
     } else {
         guess::key_of_rows(&fields).or(sample.fields.first())
     };
-    let guess = Guess::asking_if(fields.len() > 1, guess, "Is this the key by which you join or group?");
+    let guess =
+        Guess::asking_if(fields.len() > 1, guess, "Is this the key by which you join or group?");
     let key = picker.field("key", sample, guess);
     let has_partitions = key.is_none_or(guess::is_partition);
     let [key, count] = [key, counts].map(|field| field.map(|field| field.place.clone()));
     if key == count {
-        return Err("No key was found: paste keys with their counts, or choose the key’s field.".into());
+        return Err(
+            "No key was found: paste keys with their counts, or choose the key’s field.".into()
+        );
     }
-    Ok(Table { records: Records::new(&sample.layout, picker.roles()), key, count, has_partitions, expects_units })
+    Ok(Table {
+        records: Records::new(&sample.layout, picker.roles()),
+        key,
+        count,
+        has_partitions,
+        expects_units,
+    })
 }
 
 impl Table {
@@ -144,8 +167,10 @@ impl Table {
                 return Err("this seems to be a row of units, and is left out".into());
             }
             row.unless_total()?;
-            let cells =
-                || [&self.key, &self.count].map(|place| place.as_ref().map(|it| row.span(it)).unwrap_or_default());
+            let cells = || {
+                [&self.key, &self.count]
+                    .map(|place| place.as_ref().map(|it| row.span(it)).unwrap_or_default())
+            };
             let count = self.count.as_ref().map_or("1", |place| row.get(Some(place)));
             match &self.key {
                 Some(key) => totals.add(row.get(Some(key)), count, cells),
@@ -177,15 +202,19 @@ impl Rows for KeyReader {
                 self.totals.unread = self.totals.unread.or(rest.map(|rest| line.span(rest)));
                 Ok(())
             }
-            (Shape::Sizes, text) => guess::sizes_in(text).into_iter().flatten().try_for_each(|size| {
-                let at = line.mark(size, "count");
-                self.totals.add(&self.totals.by_key.len().to_string(), size, || [at; 2])
-            }),
+            (Shape::Sizes, text) => {
+                guess::sizes_in(text).into_iter().flatten().try_for_each(|size| {
+                    let at = line.mark(size, "count");
+                    self.totals.add(&self.totals.by_key.len().to_string(), size, || [at; 2])
+                })
+            }
             (Shape::Series, text) => {
                 match guess::series_row(text) {
                     Some((key, count)) => add(key, count)?,
                     None if guess::is_counting_call(text) => line.skip("a command"),
-                    None if text.contains("dtype: ") || self.totals.sum == 0 && !text.contains([' ', '\t']) => {
+                    None if text.contains("dtype: ")
+                        || self.totals.sum == 0 && !text.contains([' ', '\t']) =>
+                    {
                         line.skip("a label of pandas")
                     }
                     None => self.totals.unread = self.totals.unread.or(Some(line.whole())),
@@ -207,11 +236,19 @@ impl Rows for KeyReader {
     fn finish(self: Box<Self>, _: &Text) -> Result<Imported, String> {
         let (totals, keys) = (&self.totals, self.totals.by_key.len());
         if self.has_stopped() {
-            let most = if keys > MOST_KEYS { count(MOST_KEYS, "different key") } else { count(MOST_RECORDS, "record") };
-            return Err(format!("There are more than {most}: check the fields, or paste a sample."));
+            let most = if keys > MOST_KEYS {
+                count(MOST_KEYS, "different key")
+            } else {
+                count(MOST_RECORDS, "record")
+            };
+            return Err(format!(
+                "There are more than {most}: check the fields, or paste a sample."
+            ));
         }
         if totals.sum == 0 {
-            return Err("No records were found: paste keys with their counts, such as “tea,36”.".into());
+            return Err(
+                "No records were found: paste keys with their counts, such as “tea,36”.".into()
+            );
         }
         let (how, table) = match &self.shape {
             Shape::Table(table) => ("", Some(table)),
@@ -220,12 +257,20 @@ impl Rows for KeyReader {
             Shape::List => (", read as one key per line", None),
             Shape::Counted => (", read as a count and a key per line", None),
         };
-        let mut imported = if matches!(self.shape, Shape::Sizes) || table.is_some_and(|table| table.has_partitions) {
-            let summary = format!("{} that add up to {}", count(keys + totals.empty_rows, "size"), number(totals.sum));
+        let mut imported = if matches!(self.shape, Shape::Sizes)
+            || table.is_some_and(|table| table.has_partitions)
+        {
+            let summary = format!(
+                "{} that add up to {}",
+                count(keys + totals.empty_rows, "size"),
+                number(totals.sum)
+            );
             Imported::new("Your partitions", summary, judge(totals, OF_PARTITIONS))
         } else {
-            let summary = format!("{} with {}{how}", count(totals.sum, "record"), count(keys, "key"));
-            Imported::new("The keys of your job", summary, judge(totals, OF_KEYS)).playing(totals.sample(), Vec::new())
+            let summary =
+                format!("{} with {}{how}", count(totals.sum, "record"), count(keys, "key"));
+            Imported::new("The keys of your job", summary, judge(totals, OF_KEYS))
+                .playing(totals.sample(), Vec::new())
         };
         imported.findings.extend(table.and_then(|table| table.records.shortfall()));
         Ok(imported)
@@ -235,20 +280,25 @@ impl Rows for KeyReader {
 impl Totals {
     /// `cells` finds the key and the count.
     fn add(&mut self, key: &str, count: &str, cells: impl Fn() -> [Span; 2]) -> Result<(), String> {
-        let with_exponent =
-            || sim::decimal::parse(count).filter(|it| *it >= 0.0 && count.contains(['e', 'E']) && count.contains('+'));
+        let with_exponent = || {
+            sim::decimal::parse(count)
+                .filter(|it| *it >= 0.0 && count.contains(['e', 'E']) && count.contains('+'))
+        };
         let records = Notation::whole(count)
             .or_else(|| Some(with_exponent()?.round() as u64))
             .ok_or("the count must be a whole number, 0 or more")?;
         let key = if matches!(key, "" | "null" | "\\N") { NULL } else { key };
         if key.len() > LONGEST_KEY || key.contains(char::is_control) {
-            return Err(format!("a key may have at most {LONGEST_KEY} bytes, and no control characters"));
+            return Err(format!(
+                "a key may have at most {LONGEST_KEY} bytes, and no control characters"
+            ));
         }
         self.sum = self.sum.saturating_add(records);
         if records == 0 {
             self.empty_rows += 1;
         } else if let Some(total) = self.by_key.get_mut(key) {
-            (total.records, total.count_at) = (total.records.saturating_add(records), Span::default());
+            (total.records, total.count_at) =
+                (total.records.saturating_add(records), Span::default());
         } else {
             let [key_at, count_at] = cells();
             self.by_key.insert(key.into(), Total { records, key_at, count_at });

@@ -11,11 +11,14 @@ const SPARK_REDUCERS: usize = 200;
 /// Sizes are uneven if one is this many times another.
 const SKEW: u64 = 2;
 
-pub const OF_KEYS: &[Rule<Totals>] = &[hottest_key, many_nulls, unread_pairs, cut_off_keys, spark_partitions, run];
+pub const OF_KEYS: &[Rule<Totals>] =
+    &[hottest_key, many_nulls, unread_pairs, cut_off_keys, spark_partitions, run];
 pub const OF_PARTITIONS: &[Rule<Totals>] = &[uneven_partitions];
 
 const PLACEHOLDERS: [&str; 6] = ["-1", "nan", "<na>", "n/a", "none", "unknown"];
-const CHECK_NULLS: &str = "Empty keys count as NULL here; a count with `IS NULL` tells them apart. Real NULLs match nothing in an inner join on =, but an outer join or a grouping needs their rows.";
+const CHECK_NULLS: &str = "Empty keys count as NULL here; a count with `IS NULL` tells them \
+                           apart. Real NULLs match nothing in an inner join on =, but an outer \
+                           join or a grouping needs their rows.";
 
 impl Totals {
     fn largest(&self) -> Option<(&String, &Total)> {
@@ -27,15 +30,20 @@ impl Totals {
         if (0.9995..1.0).contains(&share) { "over 99.9%".into() } else { percent(share) }
     }
 
-    /// A key that is small beside one reducer's fair share does no harm, however it compares with the others.
+    /// A key that is small beside one reducer's fair share does no harm, however it compares with
+    /// the others.
     fn is_hot(&self, total: &Total) -> bool {
-        let smaller = self.by_key.values().filter(|other| other.records * SKEW <= total.records).count();
+        let smaller =
+            self.by_key.values().filter(|other| other.records * SKEW <= total.records).count();
         let stands_out = smaller * 4 >= self.by_key.len() - 1;
         stands_out && total.records > 1 && total.records * SPARK_REDUCERS as u64 >= self.sum
     }
 
     fn cut_off(&self) -> Option<&Total> {
-        self.by_key.iter().find(|(key, _)| key.ends_with("...") || key.ends_with('…')).map(|(_, total)| total)
+        self.by_key
+            .iter()
+            .find(|(key, _)| key.ends_with("...") || key.ends_with('…'))
+            .map(|(_, total)| total)
     }
 }
 
@@ -43,15 +51,24 @@ fn hottest_key(totals: &Totals) -> Option<Finding> {
     let (key, total) = totals.largest()?;
     let (name, share) = (link::shorten(key), totals.share(total));
     let finding = if totals.is_hot(total) {
-        Finding::risk(format!("“{name}” is a hot key, with {share} of what was read.")).lesson("batch/skew.1").check(if key == NULL { CHECK_NULLS
-} else if PLACEHOLDERS.contains(&key.to_lowercase().as_str()) {
-"A few of its rows show whether it stands for a missing value, and whether the result needs them."
-} else {
-"`EXPLAIN` shows what the shuffle is for. A sum or count can be combined before it. An inner join can broadcast a table that fits in memory, or salt the key and repeat the other side for each salt."
-})
+        Finding::risk(format!("“{name}” is a hot key, with {share} of what was read."))
+            .lesson("batch/skew.1")
+            .check(if key == NULL {
+                CHECK_NULLS
+            } else if PLACEHOLDERS.contains(&key.to_lowercase().as_str()) {
+                "A few of its rows show whether it stands for a missing value, and whether the \
+                 result needs them."
+            } else {
+                "`EXPLAIN` shows what the shuffle is for. A sum or count can be combined before \
+                 it. An inner join can broadcast a table that fits in memory, or salt the key and \
+                 repeat the other side for each salt."
+            })
     } else if total.records == 1 && totals.sum > 1 {
-        let finding = Finding::note("No key repeats in what was read, so skew cannot be judged.").on([total.key_at]);
-        return Some(finding.because("The sample may be too small, or the wrong field was read as the key."));
+        let finding = Finding::note("No key repeats in what was read, so skew cannot be judged.")
+            .on([total.key_at]);
+        return Some(
+            finding.because("The sample may be too small, or the wrong field was read as the key."),
+        );
     } else {
         Finding::note(format!("The largest key, “{name}”, has {share} of what was read."))
             .check("If these are only the top keys or a sample, compare them with the whole table.")
@@ -78,17 +95,20 @@ fn unread_pairs(totals: &Totals) -> Option<Finding> {
 }
 
 fn cut_off_keys(totals: &Totals) -> Option<Finding> {
-    let finding =
-        Finding::risk("Some keys seem cut off.").because("That can merge them, and changes their partitions.");
+    let finding = Finding::risk("Some keys seem cut off.")
+        .because("That can merge them, and changes their partitions.");
     Some(finding.remedy("Print them in full.").on([totals.cut_off()?.key_at]))
 }
 
 /// Gives figures only for keys whose hash in Spark is known.
 fn spark_partitions(totals: &Totals) -> Option<Finding> {
-    let is_number_or_date =
-        |key: &str| key.matches('.').count() <= 1 && key.chars().all(|c| c.is_ascii_digit() || "+-.,: ".contains(c));
+    let is_number_or_date = |key: &str| {
+        key.matches('.').count() <= 1
+            && key.chars().all(|c| c.is_ascii_digit() || "+-.,: ".contains(c))
+    };
     if totals.by_key.keys().all(|key| is_number_or_date(hashed_form(key))) {
-        let reason = "Spark hashes numbers and dates differently, so other keys may share a reducer there.";
+        let reason =
+            "Spark hashes numbers and dates differently, so other keys may share a reducer there.";
         return Some(Finding::limit("The run hashes these keys as text.").because(reason));
     }
     let mut loads = [0; SPARK_REDUCERS];
@@ -97,7 +117,10 @@ fn spark_partitions(totals: &Totals) -> Option<Finding> {
     }
     let used = loads.iter().filter(|load| **load > 0).count();
     let head = format!("These keys would fill {used} of Spark SQL’s {SPARK_REDUCERS} partitions.");
-    let reason = format!("With the keys as strings, the largest gets {}.", count(loads.into_iter().max()?, "record"));
+    let reason = format!(
+        "With the keys as strings, the largest gets {}.",
+        count(loads.into_iter().max()?, "record")
+    );
     totals.cut_off().is_none().then(|| Finding::note(head).because(reason))
 }
 
@@ -107,7 +130,8 @@ fn run(totals: &Totals) -> Option<Finding> {
 }
 
 fn uneven_partitions(totals: &Totals) -> Option<Finding> {
-    let (largest, smallest) = (totals.largest()?.1, totals.by_key.values().min_by_key(|total| total.records)?);
+    let (largest, smallest) =
+        (totals.largest()?.1, totals.by_key.values().min_by_key(|total| total.records)?);
     let (least, rest) = match totals.empty_rows {
         0 => (smallest.records, format!("the smallest has {}", number(smallest.records))),
         empty => (0, format!("{} got nothing", count(empty, "partition"))),
@@ -119,9 +143,13 @@ fn uneven_partitions(totals: &Totals) -> Option<Finding> {
         }
         _ => (Rank::Note, "None of these partitions is twice as large as another."),
     };
-    let reason =
-        format!("The largest has {}, or {} of all, and {rest}.", number(largest.records), totals.share(largest));
-    let check = "To look for a hot key or too few keys, count the rows by the key of your join, and paste that.";
+    let reason = format!(
+        "The largest has {}, or {} of all, and {rest}.",
+        number(largest.records),
+        totals.share(largest)
+    );
+    let check = "To look for a hot key or too few keys, count the rows by the key of your join, \
+                 and paste that.";
     let finding = Finding::new(rank, head).because(reason).check(check);
     Some(finding.quoting(largest.count_at).on([largest.key_at, smallest.count_at]))
 }

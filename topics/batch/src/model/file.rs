@@ -23,12 +23,21 @@ impl File {
                 names.insert(place, entry);
             }
         }
-        let records = words.iter().filter_map(|word| names.iter().position(|(_, name)| name == word)).collect();
+        let records = words
+            .iter()
+            .filter_map(|word| names.iter().position(|(_, name)| name == word))
+            .collect();
         File { names: names.iter().map(|(_, name)| String::from(*name)).collect(), records }
     }
 
-    /// Orders in a random sequence. The first product has at least `hot_percent` of them, and the others share the rest.
-    pub fn of_orders(orders: usize, products: usize, hot_percent: usize, random: &mut Stream) -> File {
+    /// Orders in a random sequence. The first product has at least `hot_percent` of them, and the
+    /// others share the rest.
+    pub fn of_orders(
+        orders: usize,
+        products: usize,
+        hot_percent: usize,
+        random: &mut Stream,
+    ) -> File {
         let hot = (orders * hot_percent / 100).clamp(orders.div_ceil(products), orders);
         let mut records = vec![HOTTEST; hot];
         records.extend((1..products).cycle().take(orders - hot));

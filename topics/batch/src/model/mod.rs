@@ -46,7 +46,8 @@ pub struct Record {
 impl Record {
     /// The text that is hashed, such as `tea#2`.
     pub fn salted_key(&self, file: &File) -> String {
-        self.salt.map_or_else(|| file.name(self.key), |salt| format!("{}#{salt}", file.name(self.key)))
+        self.salt
+            .map_or_else(|| file.name(self.key), |salt| format!("{}#{salt}", file.name(self.key)))
     }
 }
 
@@ -81,18 +82,22 @@ impl Plan {
         let joins = matches!(operation, Operation::BroadcastJoin | Operation::ShuffleJoin);
         let salts = if shuffles { query.salts } else { 1 };
         let splits = split(file, query.splits, salts);
-        let table = if joins { table(query.table_rows.max(file.keys()), salts) } else { Vec::new() };
+        let table =
+            if joins { table(query.table_rows.max(file.keys()), salts) } else { Vec::new() };
         let mut partitions = Vec::new();
         if shuffles {
             partitions.resize(query.reducers, Vec::new());
             let combines = operation == Operation::CombinedCount;
-            let mapped = splits.iter().flat_map(|split| if combines { combined(split) } else { split.clone() });
+            let mapped = splits
+                .iter()
+                .flat_map(|split| if combines { combined(split) } else { split.clone() });
             for record in table.iter().copied().chain(mapped) {
                 partitions[reducer_of(&record.salted_key(file), query.reducers)].push(record);
             }
         }
         let salted = partitions.iter().flatten().copied().filter(|record| record.salt.is_some());
-        let merges = Vec::from_iter((salts > 1 && !joins).then(|| combined(&Vec::from_iter(salted))));
+        let merges =
+            Vec::from_iter((salts > 1 && !joins).then(|| combined(&Vec::from_iter(salted))));
         Plan { operation, table, splits, partitions, merges }
     }
 
@@ -131,7 +136,8 @@ impl Plan {
     }
 }
 
-/// Cuts the file into nearly equal pieces. The records of the most frequent key get the salts in turn.
+/// Cuts the file into nearly equal pieces. The records of the most frequent key get the salts in
+/// turn.
 fn split(file: &File, splits: usize, salts: usize) -> Vec<Vec<Record>> {
     let mut turns = (0..salts).cycle();
     let start = |split: usize| split * file.records.len() / splits;
@@ -155,7 +161,8 @@ fn table(rows: usize, salts: usize) -> Vec<Record> {
 pub fn combined(records: &[Record]) -> Vec<Record> {
     let mut sums = BTreeMap::new();
     for record in records {
-        sums.entry((record.key, record.salt)).or_insert(Record { count: 0, ..*record }).count += record.count;
+        sums.entry((record.key, record.salt)).or_insert(Record { count: 0, ..*record }).count +=
+            record.count;
     }
     sums.into_values().collect()
 }

@@ -11,7 +11,10 @@ pub fn reducer_of(key: &str, reducers: usize) -> usize {
 /// Unlike standard MurmurHash3, Spark mixes each of the last bytes as a whole block, with its sign.
 fn spark_murmur3(bytes: &[u8]) -> u32 {
     let (blocks, tail) = bytes.as_chunks::<4>();
-    let words = blocks.iter().map(|block| u32::from_le_bytes(*block)).chain(tail.iter().map(|byte| *byte as i8 as u32));
+    let words = blocks
+        .iter()
+        .map(|block| u32::from_le_bytes(*block))
+        .chain(tail.iter().map(|byte| *byte as i8 as u32));
     let mut hash = words.fold(SEED, |hash, word| {
         let mixed = word.wrapping_mul(0xcc9e_2d51).rotate_left(15).wrapping_mul(0x1b87_3593);
         (hash ^ mixed).rotate_left(13).wrapping_mul(5).wrapping_add(0xe654_6b64)

@@ -25,7 +25,9 @@ impl Kind {
 
     pub fn of(attempt: &Attempt, at: Micros) -> Kind {
         match attempt.task.stage {
-            _ if attempt.has_failed(at) || attempt.is_slow(at) && at > attempt.start => Kind::Troubled,
+            _ if attempt.has_failed(at) || attempt.is_slow(at) && at > attempt.start => {
+                Kind::Troubled
+            }
             _ if attempt.reason == Reason::Backup => Kind::Backup,
             Stage::Map => Kind::Map,
             _ => Kind::Reduce,
@@ -45,7 +47,8 @@ impl Kind {
 /// Returns where the note points.
 pub fn draw(sketch: &mut Sketch, body: Area, moment: Moment) -> Option<Point> {
     let shuffles = !moment.run.plan.partitions.is_empty();
-    let [maps, reducers] = body.columns(sketch.space.huge, [Track::rest(), Track::rest().only_if(shuffles)]);
+    let [maps, reducers] =
+        body.columns(sketch.space.huge, [Track::rest(), Track::rest().only_if(shuffles)]);
     let mut target = draw_stage(sketch, maps, Stage::Map, "Map", moment);
     if shuffles {
         sketch.chevron(body.middle(), sketch.space.medium, 0.25, Token::Soft);
@@ -54,7 +57,13 @@ pub fn draw(sketch: &mut Sketch, body: Area, moment: Moment) -> Option<Point> {
     target
 }
 
-fn draw_stage(sketch: &mut Sketch, area: Area, stage: Stage, name: &str, moment: Moment) -> Option<Point> {
+fn draw_stage(
+    sketch: &mut Sketch,
+    area: Area,
+    stage: Stage,
+    name: &str,
+    moment: Moment,
+) -> Option<Point> {
     let Moment { run, at, .. } = moment;
     let mut leading: Vec<Option<&Attempt>> = vec![None; run.plan.inputs(stage).len()];
     for attempt in run.begun(at).iter().filter(|attempt| attempt.task.stage == stage) {
@@ -64,11 +73,21 @@ fn draw_stage(sketch: &mut Sketch, area: Area, stage: Stage, name: &str, moment:
     let done = leading.iter().flatten().filter(|attempt| attempt.state(at) == State::Done).count();
     let tally = [number(done), number(leading.len())].join(" of ");
     let [head, body] = moment.titled(sketch, area);
-    sketch.label(Text::name(name).then(Text::soft(&[&tally, " tasks done"].concat()).or(&tally)), Place::left_in(head));
+    sketch.label(
+        Text::name(name).then(Text::soft(&[&tally, " tasks done"].concat()).or(&tally)),
+        Place::left_in(head),
+    );
 
-    let slow = leading.iter().flatten().filter(|attempt| attempt.is_slow(at) && attempt.start < at).count();
+    let slow = leading
+        .iter()
+        .flatten()
+        .filter(|attempt| attempt.is_slow(at) && attempt.start < at)
+        .count();
     if slow > 0 {
-        sketch.label(Text::name(&(number(slow) + " slow")).ink(Token::Red).optional(), Place::right_in(head));
+        sketch.label(
+            Text::name(&(number(slow) + " slow")).ink(Token::Red).optional(),
+            Place::right_in(head),
+        );
     }
 
     let grid = body.packed(leading.len(), 1.0, 0.0);
@@ -81,9 +100,12 @@ fn draw_stage(sketch: &mut Sketch, area: Area, stage: Stage, name: &str, moment:
     }
     fill(sketch, &mut (0..leading.len()).map(cell), tint(Token::Soft));
     for kind in Kind::ALL {
-        let attempts =
-            leading.iter().flatten().filter(|attempt| Kind::of(attempt, at) == kind && attempt.start < at.max(1));
-        let mut levels = attempts.map(|it| cell(it.task.index).bottom_part(cell(0).h * it.progress(at)));
+        let attempts = leading
+            .iter()
+            .flatten()
+            .filter(|attempt| Kind::of(attempt, at) == kind && attempt.start < at.max(1));
+        let mut levels =
+            attempts.map(|it| cell(it.task.index).bottom_part(cell(0).h * it.progress(at)));
         fill(sketch, &mut levels, kind.ink());
     }
     let noticed = cell(moment.noticed().filter(|it| it.task.stage == stage)?.task.index);

@@ -1,4 +1,5 @@
-//! The workers with the splits on their disks. A split reaches its map task from below, or through the network.
+//! The workers with the splits on their disks. A split reaches its map task from below, or through
+//! the network.
 
 use super::{Moment, pieces};
 use crate::model::Stage;
@@ -29,7 +30,8 @@ struct Machine {
 
 impl Machine {
     fn new(sketch: &Sketch, case: Area) -> Machine {
-        let disk = Track::rest().at_least(LOWEST_DISK * sketch.em).at_most(HIGHEST_DISK * sketch.em);
+        let disk =
+            Track::rest().at_least(LOWEST_DISK * sketch.em).at_most(HIGHEST_DISK * sketch.em);
         let tracks = [Track::share(2.0), Track::share(0.9), disk, sketch.lines(1)];
         let [task, _, disk, name] = case.inset(sketch.space.medium).rows(sketch.space.tiny, tracks);
         Machine { case, task, disk, name }
@@ -44,8 +46,10 @@ impl Machine {
 pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) {
     let Moment { run, at, .. } = moment;
     let workers = run.settings.workers;
-    let [network, row] =
-        area.rows(sketch.space.medium, [Track::share(1.0).at_least(HIGHEST_DISK * sketch.em), Track::share(3.5)]);
+    let [network, row] = area.rows(
+        sketch.space.medium,
+        [Track::share(1.0).at_least(HIGHEST_DISK * sketch.em), Track::share(3.5)],
+    );
     sketch.rect(network, CARD_CORNER * sketch.em, Style::filled(tint(Token::Sky)));
     let [title, wires] = network.rows(0.0, [sketch.lines(1), Track::rest()]);
     sketch.label(Text::name("Network"), Place::inside(title));
@@ -54,23 +58,44 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) {
     for (worker, machine) in machines.iter().enumerate() {
         let (name, is_down) = (worker_name(worker, run), run.is_down(worker, at));
         sketch.hit_area(machine.case, worker_subject(worker), &["Worker ", &name].concat());
-        sketch.card(machine.case, CARD_CORNER * sketch.em, if is_down { Look::Ghost(Token::Red) } else { Look::Plain });
-        sketch.label(Text::soft(&["disk of ", &name].concat()).or(&name), Place::inside(machine.name));
+        sketch.card(
+            machine.case,
+            CARD_CORNER * sketch.em,
+            if is_down { Look::Ghost(Token::Red) } else { Look::Plain },
+        );
+        sketch.label(
+            Text::soft(&["disk of ", &name].concat()).or(&name),
+            Place::inside(machine.name),
+        );
         pieces::harm_handle(sketch, machine.name, worker, Harm::Crash, moment);
     }
-    let latest = |worker| run.begun(at).iter().rfind(|it| it.worker == worker && it.task.stage == Stage::Map);
+    let latest = |worker| {
+        run.begun(at).iter().rfind(|it| it.worker == worker && it.task.stage == Stage::Map)
+    };
     let attempts = Vec::from_iter((0..workers).filter_map(latest));
     for split in 0..run.plan.splits.len() {
         for (replica, holder) in holders(split, workers).into_iter().enumerate() {
             let sheet = machines[holder].sheet(replica, sketch.em);
-            let reads =
-                |it: &&&Attempt| at > it.start && it.task.index == split && replica_of(it, run) == Some(replica);
+            let reads = |it: &&&Attempt| {
+                at > it.start && it.task.index == split && replica_of(it, run) == Some(replica)
+            };
             let readers = Vec::from_iter(attempts.iter().filter(reads));
-            pieces::sheet(sketch, sheet, readers.first().map_or(Look::Plain, |reader| Look::Tinted(colour(reader))));
+            pieces::sheet(
+                sketch,
+                sheet,
+                readers.first().map_or(Look::Plain, |reader| Look::Tinted(colour(reader))),
+            );
             sketch.label(Text::name(&number(split + 1)).small(), Place::at(sheet.middle()));
             for reader in readers {
                 let wire = wires.row(reader.worker, workers).middle().y;
-                draw_route(sketch, sheet, [&machines[holder], &machines[reader.worker]], wire, reader, moment);
+                draw_route(
+                    sketch,
+                    sheet,
+                    [&machines[holder], &machines[reader.worker]],
+                    wire,
+                    reader,
+                    moment,
+                );
             }
         }
     }
@@ -78,7 +103,14 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) {
         let (area, input) = (machines[attempt.worker].task, run.plan.input(attempt.task));
         pieces::task_box(sketch, area, attempt.task, Some(attempt), moment);
         let shown = if attempt.is_remote || at == 0 { attempt.fetched(at) } else { input.len() };
-        pieces::records(sketch, area.inset(sketch.space.small), input, shown, Some(attempt), moment);
+        pieces::records(
+            sketch,
+            area.inset(sketch.space.small),
+            input,
+            shown,
+            Some(attempt),
+            moment,
+        );
         if shown == 0 {
             sketch.label(Text::soft("map task").optional(), Place::inside(area));
         }
@@ -91,7 +123,9 @@ fn colour(reader: &Attempt) -> Token {
 }
 
 fn replica_of(reader: &Attempt, run: &Run) -> Option<usize> {
-    let serves = |holder| if reader.is_remote { !run.is_down(holder, reader.start) } else { holder == reader.worker };
+    let serves = |holder| {
+        if reader.is_remote { !run.is_down(holder, reader.start) } else { holder == reader.worker }
+    };
     holders(reader.task.index, run.settings.workers).into_iter().position(serves)
 }
 
@@ -107,9 +141,19 @@ fn draw_route(
     if !reader.is_remote {
         return sketch.arrow(start, Point::new(start.x, to.task.bottom()), style);
     }
-    let (side, turn, end) =
-        (from.case.x - sketch.space.large / 2.0, (start.y + from.task.bottom()) / 2.0, to.task.top_middle());
-    let corners = [(start.x, start.y), (start.x, turn), (side, turn), (side, wire_y), (end.x, wire_y), (end.x, end.y)];
+    let (side, turn, end) = (
+        from.case.x - sketch.space.large / 2.0,
+        (start.y + from.task.bottom()) / 2.0,
+        to.task.top_middle(),
+    );
+    let corners = [
+        (start.x, start.y),
+        (start.x, turn),
+        (side, turn),
+        (side, wire_y),
+        (end.x, wire_y),
+        (end.x, end.y),
+    ];
     let route = Path::rounded(&corners.map(|(x, y)| Point::new(x, y)), sketch.space.small);
     sketch.arrow_along(&route, style);
     if moment.at < reader.fetch_end().min(reader.end) {

@@ -24,7 +24,8 @@ const RESULT_WIDTH: Em = Em(5.3);
 /// How wide the smallest reducer is beside the largest.
 const NARROWEST_SHARE: f32 = 0.55;
 
-/// A box of the map column: an attempt at a split, a split that waits, or the table of a shuffle join.
+/// A box of the map column: an attempt at a split, a split that waits, or the table of a shuffle
+/// join.
 pub struct Source<'a> {
     pub origin: Origin,
     pub attempt: Option<&'a Attempt>,
@@ -43,21 +44,29 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
     let (run, job) = (moment.run, moment.run.settings.job);
     let [head, body] = moment.titled(sketch, area);
     let shuffles = !run.plan.partitions.is_empty();
-    let last = Track::share(if shuffles { 1.4 } else { 0.5 }).at_least(RESULT_WIDTH * sketch.em + sketch.space.medium);
-    let middle =
-        Track::share(if sketch.size == Size::Phone { 2.3 } else { 3.2 }).only_if(shuffles || job == Job::Broadcast);
+    let last = Track::share(if shuffles { 1.4 } else { 0.5 })
+        .at_least(RESULT_WIDTH * sketch.em + sketch.space.medium);
+    let middle = Track::share(if sketch.size == Size::Phone { 2.3 } else { 3.2 })
+        .only_if(shuffles || job == Job::Broadcast);
     let third = Track::share(3.0).only_if(shuffles || job == Job::Broadcast);
     let has_remarks = run.begun(run.end).iter().any(|attempt| remark(attempt, run.end).is_some());
-    let files = Track::fixed(FILES_WIDTH * sketch.em).only_if(sketch.size != Size::Phone || !shuffles || has_remarks);
-    let [files, maps, middle, third, results] =
-        body.columns(0.0, [files, Track::share(3.0), middle, third, last.only_if(job != Job::Broadcast)]);
+    let files = Track::fixed(FILES_WIDTH * sketch.em)
+        .only_if(sketch.size != Size::Phone || !shuffles || has_remarks);
+    let [files, maps, middle, third, results] = body.columns(
+        0.0,
+        [files, Track::share(3.0), middle, third, last.only_if(job != Job::Broadcast)],
+    );
     let results = results.right_part((results.w - sketch.space.medium).max(0.0));
     let input = Text::name(if run.plan.splits.len() > 1 { "Splits" } else { "File" }).or("File");
     if !shuffles {
         sketch.label(input, Place::left_in(files.in_row(head)));
     }
     let mut title = |column: Area, name: &str, more: &str| {
-        let text = if more.is_empty() { Text::name(name) } else { Text::name(name).then(Text::soft(more).optional()) };
+        let text = if more.is_empty() {
+            Text::name(name)
+        } else {
+            Text::name(name).then(Text::soft(more).optional())
+        };
         let place = if column == results { Place::left_in } else { Place::inside };
         sketch.label(text, place(column.in_row(head)));
     };
@@ -69,26 +78,39 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
     }
     if job == Job::Broadcast {
         title(middle, "Copies", "");
-        title(third.right_part(TABLE_SHARE * third.w), "Prices", &count(run.plan.table.len(), "row"));
+        title(
+            third.right_part(TABLE_SHARE * third.w),
+            "Prices",
+            &count(run.plan.table.len(), "row"),
+        );
     } else if !shuffles {
         title(results, "Result", "");
     }
     if shuffles {
         title(third, "Reduce", if job == Job::Join { "+ join" } else { "" });
-        sketch.label(Text::name("Shuffle").then(Text::soft("by key").optional()), Place::inside(middle.in_row(head)));
+        sketch.label(
+            Text::name("Shuffle").then(Text::soft("by key").optional()),
+            Place::inside(middle.in_row(head)),
+        );
     }
 
     let sources = sources(sketch, maps, moment);
-    let is_noticed =
-        |it: &Attempt| moment.noticed().is_some_and(|other| (other.task, other.worker) == (it.task, it.worker));
-    let mut lit = sources.iter().find(|it| job == Job::Apart || it.attempt.is_some_and(is_noticed)).map(|it| it.area);
+    let is_noticed = |it: &Attempt| {
+        moment.noticed().is_some_and(|other| (other.task, other.worker) == (it.task, it.worker))
+    };
+    let mut lit = sources
+        .iter()
+        .find(|it| job == Job::Apart || it.attempt.is_some_and(is_noticed))
+        .map(|it| it.area);
     if shuffles {
         let boxes = reducer_boxes(sketch, third, moment);
         ribbons::shuffle(sketch, &sources, &boxes, moment);
         for (task, area) in run.plan.tasks(Stage::Reduce).zip(boxes) {
             draw_reducer(sketch, area, task, moment);
-            let beside =
-                Area::between(area.top_right().right(sketch.space.medium), results.in_row(area).bottom_right());
+            let beside = Area::between(
+                area.top_right().right(sketch.space.medium),
+                results.in_row(area).bottom_right(),
+            );
             draw_results(sketch, beside, task, moment);
             lit = lit.or(is_decisive(task, moment).then_some(area));
         }
@@ -107,17 +129,24 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
         draw_source(sketch, source, moment);
     }
     // A line to an inner box would cut its neighbours.
-    lit.map(|area| moment.facing_note(area)).filter(|point| (point.y - moment.facing_note(body).y).abs() < sketch.em)
+    lit.map(|area| moment.facing_note(area))
+        .filter(|point| (point.y - moment.facing_note(body).y).abs() < sketch.em)
 }
 
-/// Whether a reducer shows what the last note says: it counted too much, or else has the most frequent key.
+/// Whether a reducer shows what the last note says: it counted too much, or else has the most
+/// frequent key.
 fn is_decisive(task: Task, Moment { world, run, at, has_note_below, .. }: Moment) -> bool {
     let has_hottest = run.plan.input(task).iter().any(|record| record.key == HOTTEST);
-    world.is_done() && (surplus(run, task, &run.results(task, at)) > 0 || has_hottest && !has_note_below)
+    world.is_done()
+        && (surplus(run, task, &run.results(task, at)) > 0 || has_hottest && !has_note_below)
 }
 
 /// Each split has a box for its leading attempt, and for the latest other one.
-fn sources<'a>(sketch: &Sketch, column: Area, Moment { run, at, .. }: Moment<'a>) -> Vec<Source<'a>> {
+fn sources<'a>(
+    sketch: &Sketch,
+    column: Area,
+    Moment { run, at, .. }: Moment<'a>,
+) -> Vec<Source<'a>> {
     let mut rows = Vec::from_iter((run.settings.job == Job::Join).then_some((Origin::Table, None)));
     for task in run.plan.tasks(Stage::Map) {
         let attempts = Vec::from_iter(run.begun(at).iter().filter(|attempt| attempt.task == task));
@@ -129,9 +158,14 @@ fn sources<'a>(sketch: &Sketch, column: Area, Moment { run, at, .. }: Moment<'a>
             _ => rows.push((origin, run.leading(task, at))),
         }
     }
-    let areas = column
-        .rows_of(row_gap(sketch, column, rows.len()), vec![Track::rest().at_most(HIGHEST_ROW * sketch.em); rows.len()]);
-    rows.into_iter().zip(areas).map(|((origin, attempt), area)| Source { origin, attempt, area }).collect()
+    let areas = column.rows_of(
+        row_gap(sketch, column, rows.len()),
+        vec![Track::rest().at_most(HIGHEST_ROW * sketch.em); rows.len()],
+    );
+    rows.into_iter()
+        .zip(areas)
+        .map(|((origin, attempt), area)| Source { origin, attempt, area })
+        .collect()
 }
 
 fn row_gap(sketch: &Sketch, column: Area, rows: usize) -> f32 {
@@ -157,13 +191,22 @@ fn draw_split(sketch: &mut Sketch, area: Area, source: &Source, moment: Moment) 
     if let Some((word, ink)) = source.attempt.and_then(|attempt| remark(attempt, moment.at)) {
         return sketch.label(Text::name(word).small().ink(ink).optional(), Place::left_in(area));
     }
-    let sheet = area.left_part(area.w / 2.0).flattened_to(SHEET_HEIGHT * sketch.em).fitted(SHEET_ASPECT);
+    let sheet =
+        area.left_part(area.w / 2.0).flattened_to(SHEET_HEIGHT * sketch.em).fitted(SHEET_ASPECT);
     pieces::sheet(sketch, sheet, Look::Plain);
     for height in [0.45, 0.7] {
-        sketch.line(sheet.point(0.22, height), sheet.point(0.78, height), Style::line(Token::Soft, HAIRLINE));
+        sketch.line(
+            sheet.point(0.22, height),
+            sheet.point(0.78, height),
+            Style::line(Token::Soft, HAIRLINE),
+        );
     }
     let gap = sketch.space.small;
-    sketch.arrow(sheet.right_middle().right(gap), area.right_middle().left(gap), Style::line(WIRE, THIN));
+    sketch.arrow(
+        sheet.right_middle().right(gap),
+        area.right_middle().left(gap),
+        Style::line(WIRE, THIN),
+    );
 }
 
 /// Writes the worker's letter into a task's box, and returns the room for records.
@@ -173,7 +216,11 @@ fn draw_worker(sketch: &mut Sketch, area: Area, attempt: Option<&Attempt>, momen
     let is_named = moment.names_workers && sketch.size != Size::Phone;
     if let Some(attempt) = attempt {
         let letter = worker_name(attempt.worker, moment.run);
-        sketch.hit_area(name.fitted(1.0), worker_subject(attempt.worker), &["Worker ", &letter].concat());
+        sketch.hit_area(
+            name.fitted(1.0),
+            worker_subject(attempt.worker),
+            &["Worker ", &letter].concat(),
+        );
         if is_named {
             sketch.label(Text::soft(&letter).bold().optional(), Place::inside(name));
         }
@@ -185,7 +232,8 @@ fn draw_source(sketch: &mut Sketch, &Source { origin, attempt, area }: &Source, 
     let Moment { run, at, .. } = moment;
     let Origin::Split(index) = origin else {
         let name = Text::soft("prices");
-        let (label, room) = area.inset(sketch.space.tiny).split_left(sketch.width_of(&name) + sketch.space.medium);
+        let (label, room) =
+            area.inset(sketch.space.tiny).split_left(sketch.width_of(&name) + sketch.space.medium);
         pieces::plain_box(sketch, area);
         sketch.label(name.optional(), Place::at(label.middle()));
         // The copies for the salts are made when the job starts.
@@ -195,7 +243,14 @@ fn draw_source(sketch: &mut Sketch, &Source { origin, attempt, area }: &Source, 
     let task = Task { stage: Stage::Map, index };
     pieces::task_box(sketch, area, task, attempt, moment);
     let room = draw_worker(sketch, area, attempt, moment);
-    pieces::records(sketch, room, run.plan.input(task), run.plan.input(task).len(), attempt, moment);
+    pieces::records(
+        sketch,
+        room,
+        run.plan.input(task),
+        run.plan.input(task).len(),
+        attempt,
+        moment,
+    );
     let Some(attempt) = attempt else { return };
     pieces::slow_handle(sketch, area, attempt, moment);
 }
@@ -203,15 +258,22 @@ fn draw_source(sketch: &mut Sketch, &Source { origin, attempt, area }: &Source, 
 /// The boxes are equal at first, and take the size of their input while the map tasks find it.
 fn reducer_boxes(sketch: &Sketch, column: Area, Moment { run, at, .. }: Moment) -> Vec<Area> {
     let plan = &run.plan;
-    let progress =
-        |task| run.begun(at).iter().filter(|it| it.task == task).map(|it| it.progress(at)).fold(0.0, f32::max);
+    let progress = |task| {
+        run.begun(at)
+            .iter()
+            .filter(|it| it.task == task)
+            .map(|it| it.progress(at))
+            .fold(0.0, f32::max)
+    };
     let known = plan.tasks(Stage::Map).map(progress).sum::<f32>() / plan.splits.len() as f32;
-    let size =
-        |records: &Vec<Record>| 1.0 - known + known * records.len() as f32 / plan.largest_partition().max(1) as f32;
+    let size = |records: &Vec<Record>| {
+        1.0 - known + known * records.len() as f32 / plan.largest_partition().max(1) as f32
+    };
     let (rows, sizes) = (plan.partitions.len(), Vec::from_iter(plan.partitions.iter().map(size)));
     let gap = row_gap(sketch, column, rows);
     let least = (LINE_HEIGHT * sketch.em).min(column.h / rows as f32 - gap);
-    let areas = column.rows_of(gap, sizes.iter().map(|size| Track::share(size + 0.2).at_least(least)).collect());
+    let areas = column
+        .rows_of(gap, sizes.iter().map(|size| Track::share(size + 0.2).at_least(least)).collect());
     let width = |size: f32| match run.settings.input {
         Input::Words => column.w,
         Input::Orders => column.w * (NARROWEST_SHARE + (1.0 - NARROWEST_SHARE) * size),
@@ -239,7 +301,8 @@ fn draw_reducer(sketch: &mut Sketch, area: Area, task: Task, moment: Moment) {
 /// Whether a reducer has the most frequent key, and more than its share of the records.
 fn is_hot(run: &Run, task: Task) -> bool {
     let input = run.plan.input(task);
-    input.iter().any(|record| record.key == HOTTEST) && input.len() * run.plan.partitions.len() > run.plan.shuffled()
+    input.iter().any(|record| record.key == HOTTEST)
+        && input.len() * run.plan.partitions.len() > run.plan.shuffled()
 }
 
 fn surplus(run: &Run, task: Task, results: &[Record]) -> usize {
@@ -270,12 +333,18 @@ fn draw_results(sketch: &mut Sketch, area: Area, task: Task, moment: Moment) {
     if !matches!(run.settings.job, Job::Count | Job::Alone | Job::Apart) {
         let sum = number(results.iter().map(|result| result.count).sum::<usize>());
         let verb = if run.settings.job == Job::Join { " priced" } else { " done" };
-        return sketch.label(Text::new(&[&sum, verb].concat()).or(&sum).small().optional(), Place::left_in(area));
+        return sketch.label(
+            Text::new(&[&sum, verb].concat()).or(&sum).small().optional(),
+            Place::left_in(area),
+        );
     }
     let line = LINE_HEIGHT * sketch.em;
     let lines = ((area.h / line) as usize).clamp(1, results.len());
-    let block = Area::around(area.middle(), area.w, (lines as f32 * line * 1.4).min(area.h).max(line));
-    if let Some(warning) = warning(run, task, &results).filter(|_| area.h >= (lines + 1) as f32 * line) {
+    let block =
+        Area::around(area.middle(), area.w, (lines as f32 * line * 1.4).min(area.h).max(line));
+    if let Some(warning) =
+        warning(run, task, &results).filter(|_| area.h >= (lines + 1) as f32 * line)
+    {
         let below = block.row(lines - 1, lines).moved(0.0, line);
         sketch.label(warning.small().optional(), Place::starting_at(below.left_middle()));
     }
@@ -283,9 +352,11 @@ fn draw_results(sketch: &mut Sketch, area: Area, task: Task, moment: Moment) {
         let salt = result.salt.map_or(String::new(), |salt| format!("#{salt}"));
         let more = if index + 1 == lines && lines < results.len() { " …" } else { "" };
         let times = if run.settings.input == Input::Words { " × " } else { " " };
-        let words = [&number(result.count), times, &key_name(&run.file, result.key), &salt, more].concat();
+        let words =
+            [&number(result.count), times, &key_name(&run.file, result.key), &salt, more].concat();
         let text = Text::name(&words).ink(moment.colour(result.key));
-        let text = sketch.clipped(if sketch.width_of(&text) > area.w { text.small() } else { text }, area.w);
+        let text = sketch
+            .clipped(if sketch.width_of(&text) > area.w { text.small() } else { text }, area.w);
         sketch.label(text.optional(), Place::starting_at(block.row(index, lines).left_middle()));
     }
 }

@@ -30,7 +30,8 @@ struct Moment<'a> {
     /// Whether only the most frequent key has a colour.
     follows_one_key: bool,
     names_workers: bool,
-    /// The column titles or the time axis stand on the other side, out of the way of the note's line.
+    /// The column titles or the time axis stand on the other side, out of the way of the note's
+    /// line.
     has_note_below: bool,
 }
 
@@ -47,8 +48,10 @@ impl Moment<'_> {
     /// Divides an area into a line for titles, and the rest.
     fn titled(self, sketch: &Sketch, area: Area) -> [Area; 2] {
         let line = |is_there| sketch.lines(1).only_if(is_there);
-        let [above, body, below] =
-            area.rows(sketch.space.small, [line(self.has_note_below), Track::rest(), line(!self.has_note_below)]);
+        let [above, body, below] = area.rows(
+            sketch.space.small,
+            [line(self.has_note_below), Track::rest(), line(!self.has_note_below)],
+        );
         [if self.has_note_below { above } else { below }, body]
     }
 
@@ -119,7 +122,9 @@ fn draw_note(sketch: &mut Sketch, band: Area, target: Option<Point>, moment: Mom
     let is_calm_end = world.is_done() && run.settings.job == Job::Count && !moment.has_note_below;
     let key = || key_name(&run.file, HOTTEST);
     let head = match run.settings.salts {
-        1 if is_calm_end && moment.follows_one_key => ["Every “", &key(), "” meets at one reducer."].concat(),
+        1 if is_calm_end && moment.follows_one_key => {
+            ["Every “", &key(), "” meets at one reducer."].concat()
+        }
         salts @ 2.. if is_calm_end => format!("“{}” is now {salts} keys.", key()),
         _ => [&notice.head, "."].concat(),
     };

@@ -30,7 +30,8 @@ pub enum Fill {
 }
 
 pub fn key_colour(key: usize) -> Token {
-    const COLOURS: [Token; 6] = [Token::Pink, Token::Blue, Token::Green, Token::Orange, Token::Sky, Token::Gold];
+    const COLOURS: [Token; 6] =
+        [Token::Pink, Token::Blue, Token::Green, Token::Orange, Token::Sky, Token::Gold];
     COLOURS[key % COLOURS.len()]
 }
 
@@ -39,16 +40,25 @@ pub fn task_colour(run: &Run, task: Task) -> Token {
     match task.stage {
         Stage::Map => Token::Soft,
         _ if run.file.keys() > MOST_COLOURED_KEYS => Token::Blue,
-        _ => run.plan.input(task).iter().map(|record| record.key).min().map_or(Token::Soft, key_colour),
+        _ => run
+            .plan
+            .input(task)
+            .iter()
+            .map(|record| record.key)
+            .min()
+            .map_or(Token::Soft, key_colour),
     }
 }
 
-/// A record in the shape and colour of its key. A row of the table is a price tag, grey if no record needs it.
+/// A record in the shape and colour of its key. A row of the table is a price tag, grey if no
+/// record needs it.
 pub fn mark(sketch: &mut Sketch, square: Area, record: &Record, fill: Fill, moment: Moment) {
-    const TAG: &[(f32, f32)] = &[(-0.15, 0.5), (0.2, 0.12), (1.15, 0.12), (1.15, 0.88), (0.2, 0.88)];
+    const TAG: &[(f32, f32)] =
+        &[(-0.15, 0.5), (0.2, 0.12), (1.15, 0.12), (1.15, 0.88), (0.2, 0.88)];
     const TRIANGLE: &[(f32, f32)] = &[(0.5, 0.0), (1.0, 0.95), (0.0, 0.95)];
     const DIAMOND: &[(f32, f32)] = &[(0.5, -0.05), (1.05, 0.5), (0.5, 1.05), (-0.05, 0.5)];
-    let colour = if record.key < moment.run.file.keys() { moment.colour(record.key) } else { Token::Line };
+    let colour =
+        if record.key < moment.run.file.keys() { moment.colour(record.key) } else { Token::Line };
     let style = match fill {
         Fill::Waiting => Style::filled(Token::Card).outlined(colour, THIN),
         Fill::Processed => Style::filled(colour),
@@ -56,9 +66,10 @@ pub fn mark(sketch: &mut Sketch, square: Area, record: &Record, fill: Fill, mome
         Fill::Extra => Style::filled(tint(Token::Red)).outlined(Token::Red, MEDIUM),
     };
     match (record.origin, record.key % 4) {
-        (Origin::Table, _) => {
-            sketch.path(&Path::in_area(square, TAG).close(), Style::filled(colour).outlined(Token::Ink, HAIRLINE))
-        }
+        (Origin::Table, _) => sketch.path(
+            &Path::in_area(square, TAG).close(),
+            Style::filled(colour).outlined(Token::Ink, HAIRLINE),
+        ),
         (_, 0) => sketch.circle(square.middle(), square.w / 2.0, style),
         (_, 1) => sketch.rect(square.scaled(0.88), HAIRLINE, style),
         (_, 2) => sketch.path(&Path::in_area(square, TRIANGLE).close(), style),
@@ -111,26 +122,36 @@ fn chips(sketch: &Sketch, area: Area, all: &[Record], run: &Run) -> Option<Vec<(
     let has_subtotals = all.iter().any(|record| record.count > 1);
     let text = |record: &Record| match (run.settings.input, has_subtotals) {
         _ if record.origin == Origin::Table => None,
-        (Input::Words, true) => Some([key_name(&run.file, record.key), number(record.count)].join(" ")),
+        (Input::Words, true) => {
+            Some([key_name(&run.file, record.key), number(record.count)].join(" "))
+        }
         (Input::Words, false) => Some(key_name(&run.file, record.key)),
         (Input::Orders, _) => has_subtotals.then(|| number(record.count)),
     };
-    let texts: Vec<Text> = all.iter().map(|record| Some(Text::new(&text(record)?).small())).collect::<Option<_>>()?;
-    let width = texts.iter().map(|text| sketch.width_of(text)).fold(0.0, f32::max) + sketch.space.small;
+    let texts: Vec<Text> =
+        all.iter().map(|record| Some(Text::new(&text(record)?).small())).collect::<Option<_>>()?;
+    let width =
+        texts.iter().map(|text| sketch.width_of(text)).fold(0.0, f32::max) + sketch.space.small;
     let (height, gap) = (LOWEST_CHIP * sketch.em, sketch.space.small);
     let fits_one_row = all.len() as f32 * (width.max(WIDEST_CHIP * sketch.em) + gap) <= area.w;
-    let grid = if fits_one_row { area.grid(all.len(), 1, gap) } else { area.packed(all.len(), width / height, gap) };
+    let grid = if fits_one_row {
+        area.grid(all.len(), 1, gap)
+    } else {
+        area.packed(all.len(), width / height, gap)
+    };
     let is_roomy = run.plan.partitions.is_empty()
         && fits_one_row
         && grid.cell(0).w > ROOMY_SCALE * width
         && area.h > 2.0 * (HIGHEST_CHIP * sketch.em);
     let scale = if is_roomy { ROOMY_SCALE } else { 1.0 };
     let chip = |(cell, text): (Area, Text)| {
-        let chip =
-            cell.flattened_to(HIGHEST_CHIP * sketch.em * scale).narrowed_to(width.max(WIDEST_CHIP * sketch.em) * scale);
+        let chip = cell
+            .flattened_to(HIGHEST_CHIP * sketch.em * scale)
+            .narrowed_to(width.max(WIDEST_CHIP * sketch.em) * scale);
         (chip, if is_roomy { text.scaled(scale) } else { text })
     };
-    (grid.cell(0).w >= width && grid.cell(0).h >= height).then(|| grid.cells().zip(texts).map(chip).collect())
+    (grid.cell(0).w >= width && grid.cell(0).h >= height)
+        .then(|| grid.cells().zip(texts).map(chip).collect())
 }
 
 /// A piece of the file: a sheet with a folded corner.
@@ -155,14 +176,22 @@ pub fn task_box(
     let style = match attempt {
         None => Style::filled(Token::Card).outlined(faded(Token::Soft), THIN).dashed(),
         Some(attempt) if attempt.has_failed(at) => Look::Ghost(Token::Red).style(),
-        Some(attempt) if attempt.is_slow(at) => Style::filled(tint(Token::Red)).outlined(Token::Red, MEDIUM),
+        Some(attempt) if attempt.is_slow(at) => {
+            Style::filled(tint(Token::Red)).outlined(Token::Red, MEDIUM)
+        }
         Some(_) => Style::filled(Ink::with_alpha(colour, 14)).outlined(colour, MEDIUM),
     };
     sketch.hit_area(area, task_subject(task), &task_name(task));
     sketch.rect(area, BOX_CORNER * sketch.em, style);
 }
 
-pub fn harm_handle(sketch: &mut Sketch, area: Area, worker: usize, harm: Harm, Moment { world, .. }: Moment) {
+pub fn harm_handle(
+    sketch: &mut Sketch,
+    area: Area,
+    worker: usize,
+    harm: Harm,
+    Moment { world, .. }: Moment,
+) {
     if worker < crate::subjects::MOST_LISTED && world.can_harm(worker, harm) {
         let (label, act) = world.button(worker, harm);
         sketch.handle(area, &label, &act);

@@ -1,4 +1,5 @@
-//! What moves between tasks: ribbons that are as wide as their number of records, and the records on them.
+//! What moves between tasks: ribbons that are as wide as their number of records, and the records
+//! on them.
 
 use super::Moment;
 use super::flow::Source;
@@ -18,13 +19,19 @@ const USED_ALPHA: u8 = 115;
 
 /// Draws a ribbon below two points, and returns its middle line.
 fn ribbon(sketch: &mut Sketch, from: Point, to: Point, width: f32, ink: Ink) -> Path {
-    let outline = Path::at(from).sweep_to(to).line_to(to.down(width)).sweep_to(from.down(width)).close();
+    let outline =
+        Path::at(from).sweep_to(to).line_to(to.down(width)).sweep_to(from.down(width)).close();
     sketch.path(&outline, Style::filled(ink));
     Path::at(from.down(width / 2.0)).sweep_to(to.down(width / 2.0))
 }
 
 /// Where the nth record that an attempt fetches is, if it is on its way.
-fn travelling(route: &Path, nth: usize, attempt: &Attempt, Moment { at, .. }: Moment) -> Option<Point> {
+fn travelling(
+    route: &Path,
+    nth: usize,
+    attempt: &Attempt,
+    Moment { at, .. }: Moment,
+) -> Option<Point> {
     let arrives = (nth as u64 + 1) * FETCH_TIME;
     let (leaves, now) = (arrives.saturating_sub(IN_FLIGHT * FETCH_TIME), attempt.work_done(at));
     (at < attempt.end && leaves < now && now < arrives)
@@ -41,19 +48,25 @@ fn draw_travellers(sketch: &mut Sketch, travellers: &[(Point, &Record)], moment:
 pub fn shuffle(sketch: &mut Sketch, sources: &[Source], reducers: &[Area], moment: Moment) {
     let Moment { run, at, .. } = moment;
     let partitions = &run.plan.partitions;
-    let sent = |source: &Source| partitions.iter().flatten().filter(|record| record.origin == source.origin).count();
-    let mouths =
-        sources.iter().map(|source| (source.area, sent(source).max(run.file.records.len() / run.plan.splits.len())));
+    let sent = |source: &Source| {
+        partitions.iter().flatten().filter(|record| record.origin == source.origin).count()
+    };
+    let mouths = sources.iter().map(|source| {
+        (source.area, sent(source).max(run.file.records.len() / run.plan.splits.len()))
+    });
     let mouths = mouths.chain(reducers.iter().copied().zip(partitions.iter().map(Vec::len)));
     let strand = mouths
         .map(|(area, records)| MOUTH_SHARE * area.h / records.max(1) as f32)
         .fold(WIDEST_STRAND * sketch.em, f32::min);
     let mut travellers = Vec::new();
     for source in sources {
-        let is_replaced = || sources.iter().filter(|other| other.origin == source.origin).count() > 1;
+        let is_replaced =
+            || sources.iter().filter(|other| other.origin == source.origin).count() > 1;
         let has_output = match source.attempt {
             Some(attempt) => {
-                attempt.outcome == State::Done && attempt.end <= at && !(attempt.has_failed(at) && is_replaced())
+                attempt.outcome == State::Done
+                    && attempt.end <= at
+                    && !(attempt.has_failed(at) && is_replaced())
             }
             None => source.origin == Origin::Table && at > 0,
         };
@@ -64,24 +77,33 @@ pub fn shuffle(sketch: &mut Sketch, sources: &[Source], reducers: &[Area], momen
         for (task, area) in run.plan.tasks(Stage::Reduce).zip(reducers) {
             let (input, attempt) = (run.plan.input(task), run.leading(task, at));
             let before = input.partition_point(|record| record.origin < source.origin);
-            let mut to = area.left_middle().down(strand * (before as f32 - input.len() as f32 / 2.0));
-            let alpha = if attempt.is_some_and(|attempt| !attempt.has_failed(at)) { USED_ALPHA } else { PLANNED_ALPHA };
+            let mut to =
+                area.left_middle().down(strand * (before as f32 - input.len() as f32 / 2.0));
+            let alpha = if attempt.is_some_and(|attempt| !attempt.has_failed(at)) {
+                USED_ALPHA
+            } else {
+                PLANNED_ALPHA
+            };
             let colour = |record: &Record| {
                 if record.origin == Origin::Table { Token::Soft } else { moment.colour(record.key) }
             };
-            let mut left =
-                Vec::from_iter(input.iter().enumerate().filter(|(_, record)| record.origin == source.origin));
+            let mut left = Vec::from_iter(
+                input.iter().enumerate().filter(|(_, record)| record.origin == source.origin),
+            );
             while let Some(token) = left.first().map(|(_, record)| colour(record)) {
-                let bundle = Vec::from_iter(left.extract_if(.., |(_, record)| colour(record) == token));
+                let bundle =
+                    Vec::from_iter(left.extract_if(.., |(_, record)| colour(record) == token));
                 let width = strand * bundle.len() as f32;
-                let alpha = if moment.follows_one_key && token == Token::Soft { PLANNED_ALPHA } else { alpha };
+                let alpha = if moment.follows_one_key && token == Token::Soft {
+                    PLANNED_ALPHA
+                } else {
+                    alpha
+                };
                 let route = ribbon(sketch, from, to, width, Ink::with_alpha(token, alpha));
                 (from, to) = (from.down(width), to.down(width));
-                travellers.extend(
-                    bundle
-                        .into_iter()
-                        .filter_map(|(nth, record)| Some((travelling(&route, nth, attempt?, moment)?, record))),
-                );
+                travellers.extend(bundle.into_iter().filter_map(|(nth, record)| {
+                    Some((travelling(&route, nth, attempt?, moment)?, record))
+                }));
             }
         }
     }
@@ -89,18 +111,28 @@ pub fn shuffle(sketch: &mut Sketch, sources: &[Source], reducers: &[Area], momen
 }
 
 /// The table, and its copy beside each map task.
-pub fn broadcast(sketch: &mut Sketch, sources: &[Source], copies: Area, table: Area, moment: Moment) {
+pub fn broadcast(
+    sketch: &mut Sketch,
+    sources: &[Source],
+    copies: Area,
+    table: Area,
+    moment: Moment,
+) {
     /// A table of this many rows has the widest ribbon.
     const MANY_ROWS: f32 = 24.0;
     let (rows, gap) = (&moment.run.plan.table, sketch.space.tiny);
-    let width = MOUTH_SHARE * table.h / sources.len() as f32 * (rows.len() as f32 / MANY_ROWS).min(1.0);
+    let width =
+        MOUTH_SHARE * table.h / sources.len() as f32 * (rows.len() as f32 / MANY_ROWS).min(1.0);
     let mut travellers = Vec::new();
     for (index, source) in sources.iter().enumerate() {
-        let Some(attempt) = source.attempt.filter(|attempt| !attempt.has_failed(moment.at)) else { continue };
+        let Some(attempt) = source.attempt.filter(|attempt| !attempt.has_failed(moment.at)) else {
+            continue;
+        };
         let copy = copies.in_row(source.area).padded(gap, 0.0);
         let fetches_table = attempt.fetches > if attempt.is_remote { attempt.records } else { 0 };
         if fetches_table {
-            let from = table.left_middle().down(width * (index as f32 - sources.len() as f32 / 2.0));
+            let from =
+                table.left_middle().down(width * (index as f32 - sources.len() as f32 / 2.0));
             let route = ribbon(
                 sketch,
                 from,
@@ -109,7 +141,9 @@ pub fn broadcast(sketch: &mut Sketch, sources: &[Source], copies: Area, table: A
                 Ink::with_alpha(Token::Soft, USED_ALPHA),
             );
             travellers.extend(
-                rows.iter().enumerate().filter_map(|(nth, row)| Some((travelling(&route, nth, attempt, moment)?, row))),
+                rows.iter().enumerate().filter_map(|(nth, row)| {
+                    Some((travelling(&route, nth, attempt, moment)?, row))
+                }),
             );
         }
         pieces::plain_box(sketch, copy);

@@ -1,4 +1,5 @@
-//! The time of the same job with more and more workers, up to the chosen number, beside that of one machine.
+//! The time of the same job with more and more workers, up to the chosen number, beside that of one
+//! machine.
 
 use crate::run::Run;
 
@@ -18,14 +19,22 @@ pub fn draw(sketch: &mut Sketch, area: Area, run: &Run) {
     sketch.label(Text::name("Seconds for the whole job"), Place::left_in(title));
     let keys = vec![
         Key::square(Text::soft("working"), Style::filled(Token::Blue)),
-        Key::square(Text::soft("added by starting tasks").or("starting tasks"), Style::filled(Token::Orange)),
-        Key::line(Text::soft(&["one machine alone: ", &duration(run.time_alone())].concat()).or("one machine"), alone),
+        Key::square(
+            Text::soft("added by starting tasks").or("starting tasks"),
+            Style::filled(Token::Orange),
+        ),
+        Key::line(
+            Text::soft(&["one machine alone: ", &duration(run.time_alone())].concat())
+                .or("one machine"),
+            alone,
+        ),
     ];
     sketch.legend(legend, keys);
     sketch.label(Text::soft("workers"), Place::inside(unit));
 
     let timings = run.timings();
-    let shown = &timings[..timings.partition_point(|timing| timing.workers <= run.settings.workers)];
+    let shown =
+        &timings[..timings.partition_point(|timing| timing.workers <= run.settings.workers)];
     let longest = shown.iter().map(|timing| timing.total).fold(run.time_alone(), Micros::max);
     let height = |time: Micros| plot.h * time as f32 / longest as f32;
     for (index, timing) in timings.iter().enumerate() {
@@ -39,7 +48,11 @@ pub fn draw(sketch: &mut Sketch, area: Area, run: &Run) {
 
         let (starting, working) = bar.split_bottom(height(timing.working));
         for (part, colour) in [(starting, Token::Orange), (working, Token::Blue)] {
-            sketch.rect(part, 0.0, Style::filled(if is_chosen { colour.into() } else { faded(colour) }));
+            sketch.rect(
+                part,
+                0.0,
+                Style::filled(if is_chosen { colour.into() } else { faded(colour) }),
+            );
         }
         let seconds = quantity(timing.total as f64 / SECOND as f64);
         sketch.label(text(&seconds).optional_if(!is_chosen), Place::above(bar));

@@ -8,7 +8,9 @@ use crate::subjects::{MOST_LISTED, worker_name, worker_subject};
 use draw::scene::Token;
 use sim::{Micros, SECOND};
 use sketch::sizes::{CELL_CORNER, HAIRLINE, LINE_HEIGHT, MARK_ARM, THICK, THIN};
-use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, TimeScale, Track, WIRE, tint};
+use sketch::{
+    Area, Em, Look, Path, Place, Point, Sketch, Style, Text, TimeScale, Track, WIRE, tint,
+};
 
 const LOWEST_LANE: Em = Em(1.2);
 const HIGHEST_LANE: Em = Em(1.7);
@@ -19,12 +21,14 @@ const LARGEST_SHARE: f32 = 0.33;
 const BAR_SHARE: f32 = 0.88;
 /// A bar of this height shows its records.
 const TALL_BAR: Em = Em(2.4);
-/// The axis begins with this length, and grows with the job. So it does not tell when the job will end.
+/// The axis begins with this length, and grows with the job. So it does not tell when the job will
+/// end.
 const FIRST_SPAN: Micros = 48 * SECOND;
 
 pub fn height(sketch: &Sketch, run: &Run) -> f32 {
     let (workers, room) = (run.settings.workers as f32, sketch.stage().h);
-    let lane = (USUAL_SHARE * room / workers).max(LOWEST_LANE * sketch.em).min(HIGHEST_LANE * sketch.em);
+    let lane =
+        (USUAL_SHARE * room / workers).max(LOWEST_LANE * sketch.em).min(HIGHEST_LANE * sketch.em);
     (lane * workers).min(LARGEST_SHARE * room) + LINE_HEIGHT * sketch.em + sketch.space.medium
 }
 
@@ -44,14 +48,19 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
     let (title, coordinator) = (Text::soft("workers"), Text::soft("coordinator"));
     let widest = if shows_launches { &coordinator } else { &title };
     let names = if is_crowd { sketch.width_of(widest) } else { NAME_WIDTH * sketch.em };
-    let [names, plot, _] =
-        body.columns(sketch.space.medium, [Track::fixed(names), Track::rest(), Track::fixed(sketch.space.small)]);
+    let [names, plot, _] = body.columns(
+        sketch.space.medium,
+        [Track::fixed(names), Track::rest(), Track::fixed(sketch.space.small)],
+    );
     let span = if is_crowd { FIRST_SPAN / 2 } else { FIRST_SPAN };
     let scale = TimeScale { plot, from: 0, to: span.min(run.time_alone()).max(at) };
     let rule = plot.in_row(Area::of_disc(moment.facing_note(axis), 0.0));
     sketch.line(rule.top_left(), rule.top_right(), Style::line(WIRE, HAIRLINE));
     if at > 0 {
-        sketch.time_axis(TimeScale { plot: plot.in_row(axis.top_part(0.0)).moved(0.0, -sketch.space.tiny), ..scale });
+        sketch.time_axis(TimeScale {
+            plot: plot.in_row(axis.top_part(0.0)).moved(0.0, -sketch.space.tiny),
+            ..scale
+        });
     }
     if shows_launches {
         sketch.label(coordinator, Place::at(names.in_row(launches).middle()));
@@ -69,7 +78,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
     }
     for crash in run.crashes(at) {
         let arm = MARK_ARM * sketch.em;
-        let point = scale.point(crash.at, plot.row(crash.worker, run.settings.workers)).right(2.0 * arm);
+        let point =
+            scale.point(crash.at, plot.row(crash.worker, run.settings.workers)).right(2.0 * arm);
         sketch.cross(point, arm);
         if moment.has_note_below && !is_crowd {
             sketch.label(
@@ -85,7 +95,12 @@ pub fn draw(sketch: &mut Sketch, area: Area, moment: Moment) -> Option<Point> {
 }
 
 /// The coordinator's lane: a bar for each stretch in which it starts one task after another.
-fn draw_launches(sketch: &mut Sketch, scale: TimeScale, lane: Area, Moment { run, at, .. }: Moment) {
+fn draw_launches(
+    sketch: &mut Sketch,
+    scale: TimeScale,
+    lane: Area,
+    Moment { run, at, .. }: Moment,
+) {
     let launch = run.settings.launch.micros();
     for stretch in run.begun(at).chunk_by(|one, next| next.start == one.start + launch) {
         let from = stretch[0].start.saturating_sub(launch);
@@ -96,15 +111,25 @@ fn draw_launches(sketch: &mut Sketch, scale: TimeScale, lane: Area, Moment { run
     }
 }
 
-/// The words stand at the left, out of the way of the note's line. Returns the room that they leave in a tall bar.
-fn draw_bar(sketch: &mut Sketch, area: Area, style: Style, words: &str, ink: Token) -> Option<Area> {
+/// The words stand at the left, out of the way of the note's line. Returns the room that they leave
+/// in a tall bar.
+fn draw_bar(
+    sketch: &mut Sketch,
+    area: Area,
+    style: Style,
+    words: &str,
+    ink: Token,
+) -> Option<Area> {
     if area.w <= THIN {
         return None;
     }
     sketch.rect(area.left_part(area.w - THIN), CELL_CORNER * sketch.em, style);
-    let (text, is_tall) = (Text::new(words).small().ink(ink).optional(), area.h >= TALL_BAR * sketch.em);
+    let (text, is_tall) =
+        (Text::new(words).small().ink(ink).optional(), area.h >= TALL_BAR * sketch.em);
     let (title, rest) = area.split_top(if is_tall { LINE_HEIGHT * sketch.em } else { area.h });
-    let is_named = !words.is_empty() && area.h >= sketch.em && sketch.width_of(&text) + sketch.space.medium < area.w;
+    let is_named = !words.is_empty()
+        && area.h >= sketch.em
+        && sketch.width_of(&text) + sketch.space.medium < area.w;
     if is_named {
         sketch.label(text, Place::starting_at(title.left_middle().right(sketch.space.small)));
     }
@@ -113,14 +138,23 @@ fn draw_bar(sketch: &mut Sketch, area: Area, style: Style, words: &str, ink: Tok
 }
 
 /// A dashed line wherever a worker has nothing to do between two tasks, or after its last.
-fn draw_pauses(sketch: &mut Sketch, scale: TimeScale, worker: usize, Moment { run, at, .. }: Moment) {
+fn draw_pauses(
+    sketch: &mut Sketch,
+    scale: TimeScale,
+    worker: usize,
+    Moment { run, at, .. }: Moment,
+) {
     let lane = scale.plot.row(worker, run.settings.workers);
     let is_tall = lane.h > TALL_BAR * sketch.em;
     let attempts = || run.begun(at).iter().filter(|it| it.worker == worker && it.start < it.end);
     for attempt in attempts().filter(|it| it.end < at && is_tall && !run.is_down(worker, at)) {
         let next = attempts().find(|it| it.start >= attempt.end).map_or(at, |it| it.start.min(at));
         let pause = scale.during(attempt.end, next, lane);
-        sketch.line(pause.left_middle(), pause.right_middle(), Style::line(WIRE, HAIRLINE).dashed());
+        sketch.line(
+            pause.left_middle(),
+            pause.right_middle(),
+            Style::line(WIRE, HAIRLINE).dashed(),
+        );
         let word = if attempt.state(at) == State::FetchFailed { "fetch fails" } else { "idle" };
         // The note's line may pass through the middle of a last pause.
         let room = if next == at { pause.column(1, 2) } else { pause };
@@ -160,12 +194,22 @@ fn draw_attempt(sketch: &mut Sketch, scale: TimeScale, attempt: &Attempt, moment
         Stage::Map => Style::filled(Token::Card).outlined(Token::Ink, THICK),
         _ => Look::Tinted(colour).style(),
     };
-    let fetch_width = if attempt.has_failed(at) { 0.0 } else { scale.x(attempt.fetch_end()) - whole.x };
+    let fetch_width =
+        if attempt.has_failed(at) { 0.0 } else { scale.x(attempt.fetch_end()) - whole.x };
     let (fetching, working) = whole.split_left(fetch_width.min(whole.w).max(0.0));
-    draw_bar(sketch, fetching, Style::filled(tint(colour)), if attempt.worker == 0 { "fetch" } else { "" }, Token::Ink);
+    draw_bar(
+        sketch,
+        fetching,
+        Style::filled(tint(colour)),
+        if attempt.worker == 0 { "fetch" } else { "" },
+        Token::Ink,
+    );
     if let Some(room) = draw_bar(sketch, working, style, name, Token::Ink) {
         let input = run.plan.input(attempt.task);
-        if attempt.end <= at && attempt.processed(at) > 0 && input.len() <= super::flow::MOST_RECORDS {
+        if attempt.end <= at
+            && attempt.processed(at) > 0
+            && input.len() <= super::flow::MOST_RECORDS
+        {
             pieces::records(sketch, room, input, input.len(), Some(attempt), moment);
         } else if attempt.state(at) == State::FetchFailed {
             sketch.cross(room.middle(), MARK_ARM * sketch.em);
@@ -180,9 +224,12 @@ fn draw_attempt(sketch: &mut Sketch, scale: TimeScale, attempt: &Attempt, moment
 fn draw_threads(sketch: &mut Sketch, scale: TimeScale, moment: Moment) {
     let width = (BAR_SHARE * scale.plot.h / moment.run.settings.workers as f32).max(THIN);
     for kind in Kind::ALL {
-        let attempts = moment.run.begun(moment.at).iter().filter(|it| Kind::of(it, moment.at) == kind);
+        let attempts =
+            moment.run.begun(moment.at).iter().filter(|it| Kind::of(it, moment.at) == kind);
         let bars = attempts.map(|attempt| bar(scale, attempt, moment)).filter(|bar| bar.w > 0.0);
-        let lines = bars.fold(Path::default(), |path, bar| path.jump_to(bar.left_middle()).line_to(bar.right_middle()));
+        let lines = bars.fold(Path::default(), |path, bar| {
+            path.jump_to(bar.left_middle()).line_to(bar.right_middle())
+        });
         sketch.path(&lines, Style::line(kind.ink(), width));
     }
 }

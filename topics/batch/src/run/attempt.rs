@@ -69,7 +69,8 @@ impl Attempt {
     /// The moment at which it has done what takes `work` at full speed.
     fn moment_after(&self, work: Micros) -> Micros {
         let unhindered = self.start + work;
-        unhindered + self.slow_from.map_or(0, |from| unhindered.saturating_sub(from) * (SLOWDOWN - 1))
+        unhindered
+            + self.slow_from.map_or(0, |from| unhindered.saturating_sub(from) * (SLOWDOWN - 1))
     }
 
     pub fn fetch_end(&self) -> Micros {

@@ -7,7 +7,8 @@ use sim::Micros;
 use sim::random::{Stream, stream};
 
 const STAGES: [Stage; 3] = [Stage::Map, Stage::Reduce, Stage::Merge];
-/// The defaults of Spark 3: once this share of a stage is done, a task gets a backup after this share of the median time.
+/// The defaults of Spark 3: once this share of a stage is done, a task gets a backup after this
+/// share of the median time.
 const BACKUP_QUANTILE_PERCENT: usize = 75;
 const BACKUP_AFTER_PERCENT: u64 = 150;
 
@@ -48,15 +49,22 @@ struct Coordinator<'a> {
     attempts: Vec<Attempt>,
 }
 
-/// All attempts of a job, and the faults that took effect. A fault changes nothing before its moment.
-pub fn schedule(plan: &Plan, settings: &Settings, seed: u64, faults: &[Fault]) -> (Vec<Attempt>, Vec<Fault>) {
+/// All attempts of a job, and the faults that took effect. A fault changes nothing before its
+/// moment.
+pub fn schedule(
+    plan: &Plan,
+    settings: &Settings,
+    seed: u64,
+    faults: &[Fault],
+) -> (Vec<Attempt>, Vec<Fault>) {
     let stages = STAGES.map(|stage| plan.inputs(stage).len()).map(|tasks| Progress {
         waiting: (0..tasks).collect(),
         tries: vec![Tries::default(); tasks],
         unfinished: tasks,
         durations: Vec::new(),
     });
-    let (workers, placement) = (vec![Worker::default(); settings.workers], stream(seed, "placement"));
+    let (workers, placement) =
+        (vec![Worker::default(); settings.workers], stream(seed, "placement"));
     let mut coordinator = Coordinator {
         plan,
         settings,
@@ -80,7 +88,8 @@ pub fn schedule(plan: &Plan, settings: &Settings, seed: u64, faults: &[Fault]) -
             applied.extend(coordinator.apply_fault(fault).then_some(fault));
             continue;
         }
-        coordinator.now = coming.iter().map(|fault| fault.at).chain(next_backup).fold(next_end, Micros::min);
+        coordinator.now =
+            coming.iter().map(|fault| fault.at).chain(next_backup).fold(next_end, Micros::min);
         coordinator.collect_finished();
     }
     (coordinator.attempts, applied)
@@ -109,11 +118,14 @@ impl Coordinator<'_> {
         !self.workers[worker].is_down && self.workers[worker].running.is_none()
     }
 
-    /// The stage whose tasks may start. Lost map output is made again only if a reducer waits for it.
+    /// The stage whose tasks may start. Lost map output is made again only if a reducer waits for
+    /// it.
     fn open_stage(&self) -> Option<Stage> {
         let [maps, reducers, _] = &self.stages;
         match (maps.unfinished, reducers.unfinished) {
-            (1.., _) if reducers.tries.is_empty() || !reducers.waiting.is_empty() => Some(Stage::Map),
+            (1.., _) if reducers.tries.is_empty() || !reducers.waiting.is_empty() => {
+                Some(Stage::Map)
+            }
             (_, 0) => Some(Stage::Merge),
             (0, _) => Some(Stage::Reduce),
             _ => None,
@@ -125,7 +137,9 @@ impl Coordinator<'_> {
         let mut waiting = std::mem::take(&mut self.stages[stage as usize].waiting);
         if stage == Stage::Map && self.settings.locality {
             waiting.retain(|&index| {
-                let holder = holders(index, self.workers.len()).into_iter().find(|worker| self.is_free(*worker));
+                let holder = holders(index, self.workers.len())
+                    .into_iter()
+                    .find(|worker| self.is_free(*worker));
                 holder.map(|worker| self.start(Task { stage, index }, worker)).is_none()
             });
         }
@@ -135,7 +149,8 @@ impl Coordinator<'_> {
                 break;
             }
             if self.is_free(worker) {
-                let place = if is_random { self.placement.below(waiting.len() as u32) as usize } else { 0 };
+                let place =
+                    if is_random { self.placement.below(waiting.len() as u32) as usize } else { 0 };
                 self.start(Task { stage, index: waiting.remove(place) }, worker);
             }
         }
@@ -150,14 +165,16 @@ impl Coordinator<'_> {
             return None;
         }
         let patience = durations.get(durations.len() / 2)? * BACKUP_AFTER_PERCENT / 100;
-        let single = self.running().filter(|it| it.task.stage == stage && tries[it.task.index].running == 1);
+        let single =
+            self.running().filter(|it| it.task.stage == stage && tries[it.task.index].running == 1);
         let (mut late, mut next_due, workers) = (Vec::new(), None, self.workers.len());
         for attempt in single {
             let due = attempt.start + patience;
             if due > self.now {
                 next_due = Some(due.min(next_due.unwrap_or(due)));
             } else {
-                // In the order of the workers, because a coordinator cannot know which attempt will end first.
+                // In the order of the workers, because a coordinator cannot know which attempt will
+                // end first.
                 late.insert(
                     late.partition_point(|(worker, _)| *worker < attempt.worker),
                     (attempt.worker, attempt.task),
@@ -165,8 +182,9 @@ impl Coordinator<'_> {
             }
         }
         for (_, task) in late {
-            let near =
-                holders(task.index, workers).into_iter().filter(|_| stage == Stage::Map && self.settings.locality);
+            let near = holders(task.index, workers)
+                .into_iter()
+                .filter(|_| stage == Stage::Map && self.settings.locality);
             let worker = near.chain(0..workers).find(|worker| self.is_free(*worker))?;
             self.start(task, worker);
         }
@@ -181,13 +199,17 @@ impl Coordinator<'_> {
             _ => Reason::Backup,
         };
         // Each try has its own stream, so that the same tasks are slow with and without backups.
-        let mut luck = stream(self.seed, &format!("speed {} {} {}", task.stage as u8, task.index, tries.started));
+        let mut luck = stream(
+            self.seed,
+            &format!("speed {} {} {}", task.stage as u8, task.index, tries.started),
+        );
         let is_slow = u64::from(luck.below(100)) < self.settings.stragglers.0;
         tries.started += 1;
         tries.running += 1;
 
         let records = self.plan.input(task).len();
-        let is_remote = task.stage == Stage::Map && !holders(task.index, self.workers.len()).contains(&worker);
+        let is_remote =
+            task.stage == Stage::Map && !holders(task.index, self.workers.len()).contains(&worker);
         let mut fetches = if is_remote || task.stage != Stage::Map { records } else { 0 };
         if self.plan.operation == Operation::BroadcastJoin && !self.workers[worker].has_table {
             fetches += self.plan.table.len();
@@ -223,7 +245,10 @@ impl Coordinator<'_> {
             self.workers[worker].has_table = true;
             let stage = &mut self.stages[task.stage as usize];
             stage.unfinished -= 1;
-            stage.durations.insert(stage.durations.partition_point(|other| *other <= end - start), end - start);
+            stage.durations.insert(
+                stage.durations.partition_point(|other| *other <= end - start),
+                end - start,
+            );
             if stage.tries[task.index].running > 0 {
                 self.stop_all(State::Overtaken, &|other| other.task == task);
             }
@@ -243,14 +268,18 @@ impl Coordinator<'_> {
     }
 
     fn stop_all(&mut self, outcome: State, matches: &dyn Fn(&Attempt) -> bool) {
-        for worker in Vec::from_iter(self.running().filter(|attempt| matches(attempt)).map(|attempt| attempt.worker)) {
+        for worker in Vec::from_iter(
+            self.running().filter(|attempt| matches(attempt)).map(|attempt| attempt.worker),
+        ) {
             self.stop(worker, outcome);
         }
     }
 
     /// Returns whether the fault has an effect. The last worker never crashes.
     fn apply_fault(&mut self, Fault { worker, harm, .. }: Fault) -> bool {
-        let Some(victim) = self.workers.get(worker).filter(|victim| !victim.is_down) else { return false };
+        let Some(victim) = self.workers.get(worker).filter(|victim| !victim.is_down) else {
+            return false;
+        };
         match (harm, victim.running) {
             (Harm::Slow, Some(index)) if self.attempts[index].slow_from.is_none() => {
                 let attempt = &mut self.attempts[index];
@@ -258,13 +287,16 @@ impl Coordinator<'_> {
                 self.cancel_end(index);
                 self.plan_end(index);
             }
-            (Harm::Crash, _) if self.workers.iter().filter(|other| !other.is_down).count() > 1 => self.crash(worker),
+            (Harm::Crash, _) if self.workers.iter().filter(|other| !other.is_down).count() > 1 => {
+                self.crash(worker)
+            }
             _ => return false,
         }
         true
     }
 
-    /// Results are in shared storage and survive. Map output for a shuffle is only on the worker's own disk.
+    /// Results are in shared storage and survive. Map output for a shuffle is only on the worker's
+    /// own disk.
     fn crash(&mut self, worker: usize) {
         self.stop(worker, State::Lost);
         self.workers[worker].is_down = true;
@@ -274,7 +306,10 @@ impl Coordinator<'_> {
         }
         let (maps, mut lost) = (&mut self.stages[Stage::Map as usize], Vec::new());
         for attempt in &mut self.attempts {
-            if attempt.worker == worker && attempt.task.stage == Stage::Map && attempt.outcome == State::Done {
+            if attempt.worker == worker
+                && attempt.task.stage == Stage::Map
+                && attempt.outcome == State::Done
+            {
                 attempt.output_lost = Some(now);
                 maps.unfinished += 1;
                 maps.waiting.push(attempt.task.index);
@@ -283,7 +318,8 @@ impl Coordinator<'_> {
         }
         self.stop_all(State::FetchFailed, &|attempt| {
             let mut missing = plan.input(attempt.task).iter().skip(attempt.fetched(now));
-            attempt.task.stage == Stage::Reduce && missing.any(|record| lost.contains(&record.origin))
+            attempt.task.stage == Stage::Reduce
+                && missing.any(|record| lost.contains(&record.origin))
         });
     }
 }

@@ -63,13 +63,26 @@ impl Run {
     pub fn new(settings: &Settings, seed: u64, file: Rc<File>, faults: &[Fault]) -> Run {
         let settings = settings.effective();
         let plan = Plan::new(&file, settings.query());
-        let planned = Fault { at: settings.crash_at.micros(), worker: DOOMED_WORKER, harm: Harm::Crash };
-        let faults = Vec::from_iter((planned.at > 0).then_some(planned).into_iter().chain(faults.iter().copied()));
+        let planned =
+            Fault { at: settings.crash_at.micros(), worker: DOOMED_WORKER, harm: Harm::Crash };
+        let faults = Vec::from_iter(
+            (planned.at > 0).then_some(planned).into_iter().chain(faults.iter().copied()),
+        );
         let (attempts, faults) = coordinator::schedule(&plan, &settings, seed, &faults);
-        Run { end: last_end(&attempts), settings, seed, file, plan, attempts, faults, timings: OnceCell::new() }
+        Run {
+            end: last_end(&attempts),
+            settings,
+            seed,
+            file,
+            plan,
+            attempts,
+            faults,
+            timings: OnceCell::new(),
+        }
     }
 
-    /// The time of a plain program on one machine, which reads each record once and keeps the rest in memory.
+    /// The time of a plain program on one machine, which reads each record once and keeps the rest
+    /// in memory.
     pub fn time_alone(&self) -> Micros {
         self.file.records.len() as u64 * PROCESS_TIME
     }
@@ -79,9 +92,15 @@ impl Run {
         let timing = |workers| {
             let settings = Settings { workers, ..self.settings.clone() }.effective();
             let plan = Plan::new(&self.file, settings.query());
-            let time = |settings: &Settings| last_end(&coordinator::schedule(&plan, settings, self.seed, &[]).0);
+            let time = |settings: &Settings| {
+                last_end(&coordinator::schedule(&plan, settings, self.seed, &[]).0)
+            };
             let total = time(&settings);
-            Timing { workers, total, working: time(&Settings { launch: Default::default(), ..settings }).min(total) }
+            Timing {
+                workers,
+                total,
+                working: time(&Settings { launch: Default::default(), ..settings }).min(total),
+            }
         };
         self.timings.get_or_init(|| {
             let mut sizes = COMPARED_SIZES.to_vec();
@@ -119,7 +138,9 @@ impl Run {
     }
 
     pub fn repeated(&self, stage: Stage, at: Micros) -> usize {
-        self.count_attempts(at, &|attempt| attempt.reason == Reason::Repeat && attempt.task.stage == stage)
+        self.count_attempts(at, &|attempt| {
+            attempt.reason == Reason::Repeat && attempt.task.stage == stage
+        })
     }
 
     pub fn moved(&self, at: Micros) -> usize {
@@ -128,20 +149,30 @@ impl Run {
 
     fn published_by(&self, attempt: &Attempt, at: Micros) -> &[Record] {
         let is_direct = self.settings.output == Output::Direct || self.settings.job == Job::Alone;
-        let publishes =
-            attempt.task.stage == self.plan.writing_stage() && (is_direct || attempt.state(at) == State::Done);
-        self.plan.input(attempt.task).get(..attempt.processed(at)).filter(|_| publishes).unwrap_or_default()
+        let publishes = attempt.task.stage == self.plan.writing_stage()
+            && (is_direct || attempt.state(at) == State::Done);
+        self.plan
+            .input(attempt.task)
+            .get(..attempt.processed(at))
+            .filter(|_| publishes)
+            .unwrap_or_default()
     }
 
     /// The counts that all attempts at a task have published.
     pub fn results(&self, task: Task, at: Micros) -> Vec<Record> {
         let attempts = self.attempts.iter().filter(|attempt| attempt.task == task);
-        combined(&Vec::from_iter(attempts.flat_map(|attempt| self.published_by(attempt, at)).copied()))
+        combined(&Vec::from_iter(
+            attempts.flat_map(|attempt| self.published_by(attempt, at)).copied(),
+        ))
     }
 
     /// How many of the file's records the results contain.
     pub fn counted(&self, at: Micros) -> usize {
-        self.attempts.iter().flat_map(|attempt| self.published_by(attempt, at)).map(|record| record.count).sum()
+        self.attempts
+            .iter()
+            .flat_map(|attempt| self.published_by(attempt, at))
+            .map(|record| record.count)
+            .sum()
     }
 }
 
@@ -149,7 +180,14 @@ impl Hash for Run {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.settings.hash(state);
         for attempt in &self.attempts {
-            (attempt.worker as u32, attempt.task.index as u32, attempt.start, attempt.end, attempt.outcome).hash(state);
+            (
+                attempt.worker as u32,
+                attempt.task.index as u32,
+                attempt.start,
+                attempt.end,
+                attempt.outcome,
+            )
+                .hash(state);
         }
     }
 }

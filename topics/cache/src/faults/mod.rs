@@ -1,4 +1,5 @@
-//! The guarantees, the workload and the faults for “Try to break it”. All requests are for one key, so that they race.
+//! The guarantees, the workload and the faults for “Try to break it”. All requests are for one key,
+//! so that they race.
 
 mod products;
 
@@ -8,11 +9,15 @@ use crate::actions::MAX_PAUSE_MS;
 use crate::naming::default_client;
 use crate::observer::Invariant;
 use crate::picture::Extra;
-use crate::settings::{Action, CapacityUnit, Loads, Placement, Product, Setting, Settings, WriteStrategy};
+use crate::settings::{
+    Action, CapacityUnit, Loads, Placement, Product, Setting, Settings, WriteStrategy,
+};
 use crate::subjects::SubjectKind;
 use crate::subjects::{DB, client, node};
 use crate::types::{ClientId, NodeId};
-use explainer::faults::{Episode, FaultKind, Guarantee, Move, Plan, Remedy, logged_sentence, settings_of};
+use explainer::faults::{
+    Episode, FaultKind, Guarantee, Move, Plan, Remedy, logged_sentence, settings_of,
+};
 use explainer::words::listed;
 use explainer::{Assignment, Event, OptionalPart, Player, SettingRules, SettingsSchema};
 use sim::{MS, Micros};
@@ -24,7 +29,8 @@ const MOST_CLIENTS: usize = 2;
 const MOST_ENTRIES: u64 = 8;
 const MOST_KEYS: u32 = 24;
 const START: Micros = 10 * MS;
-/// The time in which episodes begin, and the length of a short pause, in multiples of the time of a miss.
+/// The time in which episodes begin, and the length of a short pause, in multiples of the time of a
+/// miss.
 const WINDOW_MISSES: Micros = 8;
 const PAUSE_MISSES: Micros = 3;
 const SLOWDOWN: u32 = 5;
@@ -91,7 +97,11 @@ fn setup(settings: &Settings) -> String {
         let is_main = matches!(setting, Setting::Read | Setting::Write | Setting::StalenessBound);
         if settings.matters(setting) && (is_main || value != spec.default) {
             let is_choice = matches!(spec.kind, explainer::Kind::Choice(_));
-            words.push(if is_choice { spec.show(value) } else { format!("{} {}", spec.label, spec.show(value)) });
+            words.push(if is_choice {
+                spec.show(value)
+            } else {
+                format!("{} {}", spec.label, spec.show(value))
+            });
         }
     }
     words.join(" · ")
@@ -115,25 +125,36 @@ fn workload_settings(settings: &Settings) -> Vec<Assignment> {
     all
 }
 
-/// Each order of two overlapping requests with a write among them, and then a read by either client.
+/// Each order of two overlapping requests with a write among them, and then a read by either
+/// client.
 fn races(settings: &Settings) -> Vec<[Move; 3]> {
     let other = clients(settings).end - 1;
     let pairs = [[read(0), write(other)], [write(0), read(other)], [write(0), write(other)]];
     pairs
         .iter()
-        .flat_map(|[first, second]| clients(settings).map(|id| [first.clone(), second.clone(), read(id)]))
+        .flat_map(|[first, second]| {
+            clients(settings).map(|id| [first.clone(), second.clone(), read(id)])
+        })
         .collect()
 }
 
-/// The first client stops in the middle of a request, for a short time or beyond the staleness bound.
+/// The first client stops in the middle of a request, for a short time or beyond the staleness
+/// bound.
 fn pauses(settings: &Settings) -> Vec<Episode> {
     let miss = settings.miss_time();
     let mut all = Vec::new();
     for length in [PAUSE_MISSES * miss, settings.staleness_bound.micros() + 2 * miss] {
         let ms = (length / MS).next_multiple_of(10).min(MAX_PAUSE_MS.into());
-        let pause = Move::fault(Action::Pause(1, ms as u32), label(0, "pauses")).about(client(0)).after(0..miss);
+        let pause = Move::fault(Action::Pause(1, ms as u32), label(0, "pauses"))
+            .about(client(0))
+            .after(0..miss);
         for [first, second, last] in races(settings) {
-            all.push(vec![first, pause.clone(), second.after(0..miss), last.after(ms * MS..ms * MS + miss)]);
+            all.push(vec![
+                first,
+                pause.clone(),
+                second.after(0..miss),
+                last.after(ms * MS..ms * MS + miss),
+            ]);
         }
     }
     all
@@ -170,9 +191,16 @@ fn faults(settings: &Settings) -> Vec<FaultKind> {
         Move::ordinary(Action::Slowdb(1), "fast again"),
         DB,
     );
-    let down = outage(Move::fault(Action::Dbdown, "database down"), Move::ordinary(Action::Dbup, "database back"), DB);
-    let lost =
-        if settings.sends_deletes() { vec![vec![Move::fault(Action::LoseDelete, "lost delete")]] } else { Vec::new() };
+    let down = outage(
+        Move::fault(Action::Dbdown, "database down"),
+        Move::ordinary(Action::Dbup, "database back"),
+        DB,
+    );
+    let lost = if settings.sends_deletes() {
+        vec![vec![Move::fault(Action::LoseDelete, "lost delete")]]
+    } else {
+        Vec::new()
+    };
     let kind = |name, episodes: Vec<Episode>| FaultKind { name, is_default: true, episodes };
     vec![
         kind("paused servers", pauses(settings)),
@@ -190,18 +218,33 @@ fn guarantees(settings: &Settings) -> Vec<Guarantee> {
     let shown_after = settings.within_limits().to_cache();
     let guarantee = |check: Invariant, title, remedies| {
         let parts = vec![Extra::WriteSteps.key()];
-        let mut guarantee =
-            Guarantee { check: check.key(), title, parts, shown_after, remedies, ..Guarantee::default() };
+        let mut guarantee = Guarantee {
+            check: check.key(),
+            title,
+            parts,
+            shown_after,
+            remedies,
+            ..Guarantee::default()
+        };
         if settings.product != Product::None {
             products::adapt(&mut guarantee, check, settings);
         }
         guarantee
     };
     let through = Remedy::new("write-through", vec![Setting::Write.to(WriteStrategy::Through)]);
-    let expiry = Remedy::new("a TTL within the bound", vec![Setting::Ttl.to(ttl_within_bound(settings))]);
+    let expiry =
+        Remedy::new("a TTL within the bound", vec![Setting::Ttl.to(ttl_within_bound(settings))]);
     vec![
-        guarantee(Invariant::Fresh, "A read sees the latest write", remedies_for_stale_reads(settings)),
-        guarantee(Invariant::ReadYourWrites, "You see your own writes", remedies_for_stale_reads(settings)),
+        guarantee(
+            Invariant::Fresh,
+            "A read sees the latest write",
+            remedies_for_stale_reads(settings),
+        ),
+        guarantee(
+            Invariant::ReadYourWrites,
+            "You see your own writes",
+            remedies_for_stale_reads(settings),
+        ),
         guarantee(Invariant::Durable, "No acknowledged write is lost", vec![through]),
         guarantee(Invariant::Bounded, "A stale entry leaves in time", vec![expiry]),
     ]
@@ -221,25 +264,41 @@ fn remedies_for_stale_reads(settings: &Settings) -> Vec<Remedy> {
             "delete-after-write",
             Setting::Write.to(WriteStrategy::Delete),
         ),
-        (settings.cached() && settings.loads != Loads::Lease, "leases", Setting::Loads.to(Loads::Lease)),
+        (
+            settings.cached() && settings.loads != Loads::Lease,
+            "leases",
+            Setting::Loads.to(Loads::Lease),
+        ),
         (!settings.replica_lag.is_zero(), "reads from the primary", Setting::ReplicaLag.to(0)),
     ];
-    let (names, all): (Vec<_>, Vec<_>) =
-        changes.into_iter().filter(|(is_needed, ..)| *is_needed).map(|(_, name, change)| (name, change)).unzip();
-    let mut remedies =
-        Vec::from_iter(names.iter().zip(&all).map(|(name, change)| Remedy::new(name.to_string(), vec![*change])));
+    let (names, all): (Vec<_>, Vec<_>) = changes
+        .into_iter()
+        .filter(|(is_needed, ..)| *is_needed)
+        .map(|(_, name, change)| (name, change))
+        .unzip();
+    let mut remedies = Vec::from_iter(
+        names.iter().zip(&all).map(|(name, change)| Remedy::new(name.to_string(), vec![*change])),
+    );
     if all.len() > 1 {
         remedies.push(Remedy::new(listed(&names), all));
     }
     remedies
 }
 
-/// A write is told by its strategy and its end, and a read by its last two events, such as a miss and its value.
+/// A write is told by its strategy and its end, and a read by its last two events, such as a miss
+/// and its value.
 fn sentence(step: &Move, events: &[Event]) -> String {
-    let request =
-        events.first().and_then(|event| event.subject).filter(|subject| SubjectKind::Request.includes(*subject));
-    match Vec::from_iter(events.iter().filter(|event| request.is_some() && event.subject == request))[..] {
-        [begun, .., result] if (0..MOST_CLIENTS as ClientId).any(|id| write(id).action == step.action) => {
+    let request = events
+        .first()
+        .and_then(|event| event.subject)
+        .filter(|subject| SubjectKind::Request.includes(*subject));
+    match Vec::from_iter(
+        events.iter().filter(|event| request.is_some() && event.subject == request),
+    )[..]
+    {
+        [begun, .., result]
+            if (0..MOST_CLIENTS as ClientId).any(|id| write(id).action == step.action) =>
+        {
             format!("{} {}.", begun.text, result.head)
         }
         [.., cause, result] => format!("{}. {}.", cause.head, result.head),

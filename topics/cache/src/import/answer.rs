@@ -1,5 +1,5 @@
-//! Analyses an imported request trace: key popularity, working set, miss-ratio curves for every eviction policy, and
-//! the cache sizes needed for target hit ratios.
+//! Analyses an imported request trace: key popularity, working set, miss-ratio curves for every
+//! eviction policy, and the cache sizes needed for target hit ratios.
 
 use super::trace::Trace;
 use crate::model::curves::{Curves, LINES, OPTIMAL, line_name};
@@ -43,7 +43,8 @@ pub struct Answer {
 
 impl Answer {
     pub fn new(trace: Trace) -> Answer {
-        let curves = Curves::replayed(trace.requests.clone(), u64::from(trace.keys), trace.reads, SEED);
+        let curves =
+            Curves::replayed(trace.requests.clone(), u64::from(trace.keys), trace.reads, SEED);
         Answer {
             counts: vec![0; trace.keys as usize],
             counted: 0,
@@ -56,8 +57,8 @@ impl Answer {
         }
     }
 
-    /// Counts the reads per key in the next chunk of the trace. After the last chunk, computes the popularity
-    /// statistics.
+    /// Counts the reads per key in the next chunk of the trace. After the last chunk, computes the
+    /// popularity statistics.
     fn count(&mut self) {
         let to = (self.counted + 5 * SLICE).min(self.trace.requests.len());
         for request in &self.trace.requests[self.counted..to] {
@@ -70,7 +71,8 @@ impl Answer {
         }
         let counts = std::mem::take(&mut self.counts);
         self.popularity = Popularity::of(&counts);
-        let enough = self.popularity.keys >= MIN_ZIPF_KEYS && self.popularity.requests >= MIN_ZIPF_REQUESTS;
+        let enough =
+            self.popularity.keys >= MIN_ZIPF_KEYS && self.popularity.requests >= MIN_ZIPF_REQUESTS;
         self.zipf = if enough { self.popularity.zipf() } else { None };
         for (key, count) in counts.iter().enumerate().filter(|one| *one.1 > 0) {
             if self.top.len() < NAMED_KEYS || self.top.last().is_some_and(|last| last.1 < *count) {
@@ -81,12 +83,13 @@ impl Answer {
         }
     }
 
-    /// The number of entries that a policy needs for a hit ratio, interpolated on a logarithmic scale between two
-    /// computed sizes. `None`: no size is enough.
+    /// The number of entries that a policy needs for a hit ratio, interpolated on a logarithmic
+    /// scale between two computed sizes. `None`: no size is enough.
     pub fn entries_for_hit_ratio(&self, line: usize, hits: f64) -> Option<f64> {
         let sizes = self.curves.sizes();
         let missed = |i: usize| self.curves.ratio(line, i);
-        let at = (0..sizes.len()).find(|i| missed(*i).is_some_and(|missed| missed <= 1.0 - hits + 1e-12))?;
+        let at = (0..sizes.len())
+            .find(|i| missed(*i).is_some_and(|missed| missed <= 1.0 - hits + 1e-12))?;
         let size = sizes[at] as f64;
         let Some(before) = at.checked_sub(1) else { return Some(size) };
         let (high, low) = (missed(before)?, missed(at)?);
@@ -95,11 +98,13 @@ impl Answer {
         Some(libm::ceil(libm::exp(libm::log(less) + libm::log(size / less) * share)).min(size))
     }
 
-    /// The hit ratio of a policy at a number of entries, interpolated on a logarithmic scale between two computed
-    /// sizes.
+    /// The hit ratio of a policy at a number of entries, interpolated on a logarithmic scale
+    /// between two computed sizes.
     fn hits_at(&self, line: usize, entries: f64) -> f64 {
         let sizes = self.curves.sizes();
-        let at = sizes.partition_point(|size| (*size as f64) < entries).min(sizes.len().saturating_sub(1));
+        let at = sizes
+            .partition_point(|size| (*size as f64) < entries)
+            .min(sizes.len().saturating_sub(1));
         let hits = |i: usize| 1.0 - self.curves.ratio(line, i).unwrap_or(1.0);
         let size = |i: usize| sizes.get(i).map_or(1.0, |size| *size as f64);
         let Some(before) = at.checked_sub(1) else { return hits(at) };
@@ -107,14 +112,16 @@ impl Answer {
         hits(before) + (hits(at) - hits(before)) * share.clamp(0.0, 1.0)
     }
 
-    /// The policy that reaches the hit ratio `hits` with the smallest cache, and that cache's size in entries.
+    /// The policy that reaches the hit ratio `hits` with the smallest cache, and that cache's size
+    /// in entries.
     pub fn best(&self, hits: f64) -> Option<(usize, f64)> {
-        let needs = (0..OPTIMAL).filter_map(|line| Some((line, self.entries_for_hit_ratio(line, hits)?)));
+        let needs =
+            (0..OPTIMAL).filter_map(|line| Some((line, self.entries_for_hit_ratio(line, hits)?)));
         needs.min_by(|a, b| a.1.total_cmp(&b.1))
     }
 
-    /// The hit ratio of an unbounded cache, which still misses on new and deleted keys. Available once the miss-ratio
-    /// curves are computed.
+    /// The hit ratio of an unbounded cache, which still misses on new and deleted keys. Available
+    /// once the miss-ratio curves are computed.
     pub fn max_hit_ratio(&self) -> f64 {
         1.0 - f64::from(self.curves.compulsory()) / self.popularity.requests.max(1) as f64
     }
@@ -155,8 +162,8 @@ impl Answer {
             _ => "a poor fit",
         };
         format!(
-            " Zipf’s law with exponent {} is {how}: for any number of the most popular keys, it predicts their share of \
-             the requests to within {} percentage points.",
+            " Zipf’s law with exponent {} is {how}: for any number of the most popular keys, it \
+             predicts their share of the requests to within {} percentage points.",
             fixed(zipf.exponent, 2),
             fixed(zipf.off * 100.0, 1)
         )
@@ -164,15 +171,21 @@ impl Answer {
 
     /// A key's name in quotation marks.
     fn name(&self, key: Key) -> String {
-        self.trace.name(key).map_or_else(|| "a key whose name was not kept".into(), |name| format!("“{name}”"))
+        self.trace
+            .name(key)
+            .map_or_else(|| "a key whose name was not kept".into(), |name| format!("“{name}”"))
     }
 
-    /// Names the most popular keys, and says how many requests the most popular tenth of the keys gets.
+    /// Names the most popular keys, and says how many requests the most popular tenth of the keys
+    /// gets.
     pub fn popular(&self) -> String {
         let all = self.popularity.requests.max(1) as f64;
         let share = |count: u32| percent_number(f64::from(count) / all);
-        let named: Vec<String> =
-            self.top.iter().map(|(key, count)| format!("{} {}%", self.name(*key), share(*count))).collect();
+        let named: Vec<String> = self
+            .top
+            .iter()
+            .map(|(key, count)| format!("{} {}%", self.name(*key), share(*count)))
+            .collect();
         let keys = self.popularity.keys;
         if let [(key, _)] = self.top[..] {
             return format!("All reads are for one key, {}", self.name(key));
@@ -183,7 +196,13 @@ impl Answer {
             let share = percent_number(self.popularity.share(keys.div_ceil(10)));
             format!("A tenth of the keys get {share}% of the requests;")
         };
-        let once = match self.popularity.groups.last().filter(|group| group.0 == 1).map_or(0, |group| group.1) {
+        let once = match self
+            .popularity
+            .groups
+            .last()
+            .filter(|group| group.0 == 1)
+            .map_or(0, |group| group.1)
+        {
             0 => "none is".into(),
             1 => "one is".into(),
             n if u64::from(n) == keys => "each is".into(),
@@ -219,7 +238,11 @@ impl ImportAnalysis for Answer {
     }
 
     fn findings(&self) -> Vec<Finding> {
-        if self.done { judge(self, &[late_hit_ratio, needed_size, popular_keys, working_set]) } else { Vec::new() }
+        if self.done {
+            judge(self, &[late_hit_ratio, needed_size, popular_keys, working_set])
+        } else {
+            Vec::new()
+        }
     }
 
     fn scene(&self, width: f32) -> Scene {
@@ -229,22 +252,30 @@ impl ImportAnalysis for Answer {
 
 fn late_hit_ratio(answer: &Answer) -> Option<Finding> {
     let trace = &answer.trace;
-    (!trace.is_quickly_replayed()).then(|| trace.headline(answer.hits_at(lru(), trace.headline_size() as f64)))
+    (!trace.is_quickly_replayed())
+        .then(|| trace.headline(answer.hits_at(lru(), trace.headline_size() as f64)))
 }
 
 fn needed_size(answer: &Answer) -> Option<Finding> {
     let sentence = |hits: f64| {
         let share = words::percent(hits);
-        let Some(((best, least), of_lru)) = answer.best(hits).zip(answer.entries_for_hit_ratio(lru(), hits)) else {
+        let Some(((best, least), of_lru)) =
+            answer.best(hits).zip(answer.entries_for_hit_ratio(lru(), hits))
+        else {
             return Err(format!("{share} hits are out of reach: {}.", answer.compulsory()));
         };
-        let better =
-            if least < of_lru { format!(", and {} {}", line_name(best), entries(least)) } else { String::new() };
+        let better = if least < of_lru {
+            format!(", and {} {}", line_name(best), entries(least))
+        } else {
+            String::new()
+        };
         Ok(format!("For {share} hits, LRU needs {}{better}.", words::entries(of_lru as u64)))
     };
     Some(match (sentence(0.8), sentence(0.95)) {
         (Ok(head), Ok(reason) | Err(reason)) => Finding::note(head).because(reason),
-        (Err(head), _) => Finding::note(head).because("The replay starts empty, so a longer trace may do better."),
+        (Err(head), _) => {
+            Finding::note(head).because("The replay starts empty, so a longer trace may do better.")
+        }
     })
 }
 
@@ -261,8 +292,13 @@ fn popular_keys(answer: &Answer) -> Option<Finding> {
 
 fn working_set(answer: &Answer) -> Option<Finding> {
     let sets = answer.curves.working().means();
-    let (window, mean) = sets.iter().rev().find(|(window, _)| window * 2 <= answer.popularity.requests)?;
-    let head = format!("{} requests in a row are for {} on average.", grouped(*window as i64), keys(*mean));
+    let (window, mean) =
+        sets.iter().rev().find(|(window, _)| window * 2 <= answer.popularity.requests)?;
+    let head = format!(
+        "{} requests in a row are for {} on average.",
+        grouped(*window as i64),
+        keys(*mean)
+    );
     Some(Finding::limit(head + &answer.fit()))
 }
 

@@ -63,24 +63,26 @@ pub enum KeyPosition {
     ButLast,
     /// The first argument is the number of keys, and the keys follow it.
     Counted,
-    /// The first argument is the key of the destination. The second is the number of further keys, and these keys
-    /// follow it.
+    /// The first argument is the key of the destination. The second is the number of further keys,
+    /// and these keys follow it.
     CountedAfter,
     /// The first half of the arguments after the word STREAMS are keys. The other half are ids.
     Streams,
 }
 
-/// A group of similar Redis commands: their access kind, their key positions, and their space-separated names.
+/// A group of similar Redis commands: their access kind, their key positions, and their
+/// space-separated names.
 type Commands = (Kind, KeyPosition, &'static str);
 
 const COMMANDS: &[Commands] = &[
     (
         Kind::Read,
         KeyPosition::First,
-        " get strlen getrange substr getbit bitcount bitpos ttl pttl expiretime pexpiretime type dump hget hmget hgetall \
-         hkeys hvals hlen hexists hstrlen hscan hrandfield lrange lindex llen lpos smembers sismember smismember scard \
-         srandmember sscan zrange zrevrange zrangebyscore zrevrangebyscore zrangebylex zrevrangebylex zcard zcount \
-         zlexcount zscore zmscore zrank zrevrank zscan zrandmember geopos geodist geohash geosearch georadius_ro \
+        " get strlen getrange substr getbit bitcount bitpos ttl pttl expiretime pexpiretime type \
+         dump hget hmget hgetall hkeys hvals hlen hexists hstrlen hscan hrandfield lrange lindex \
+         llen lpos smembers sismember smismember scard srandmember sscan zrange zrevrange \
+         zrangebyscore zrevrangebyscore zrangebylex zrevrangebylex zcard zcount zlexcount zscore \
+         zmscore zrank zrevrank zscan zrandmember geopos geodist geohash geosearch georadius_ro \
          georadiusbymember_ro xrange xrevrange xlen xpending sort_ro bitfield_ro json.get ",
     ),
     (Kind::Read, KeyPosition::All, " mget exists touch sinter sunion sdiff pfcount "),
@@ -94,10 +96,11 @@ const COMMANDS: &[Commands] = &[
         Kind::Write,
         KeyPosition::First,
         " setrange setbit append incr decr incrby decrby incrbyfloat hset hmset hsetnx hincrby \
-         hincrbyfloat hdel hgetdel hgetex lpush rpush lpushx rpushx lpop rpop lset lrem ltrim linsert sadd srem spop \
-         zadd zrem zincrby zpopmin zpopmax zremrangebyscore zremrangebyrank zremrangebylex pfadd xadd xdel xtrim xack \
-         xclaim xautoclaim geoadd restore bitfield sort georadius georadiusbymember \
-         json.set json.numincrby hexpire hpexpire hpersist hsetex ",
+         hincrbyfloat hdel hgetdel hgetex lpush rpush lpushx rpushx lpop rpop lset lrem ltrim \
+         linsert sadd srem spop zadd zrem zincrby zpopmin zpopmax zremrangebyscore \
+         zremrangebyrank zremrangebylex pfadd xadd xdel xtrim xack xclaim xautoclaim geoadd \
+         restore bitfield sort georadius georadiusbymember json.set json.numincrby hexpire \
+         hpexpire hpersist hsetex ",
     ),
     (Kind::Set, KeyPosition::First, " set setnx "),
     (Kind::SetFor, KeyPosition::First, " setex psetex "),
@@ -154,8 +157,10 @@ impl<'a> Command<'a> {
     /// The arguments that are keys. With `Pairs`, the values stand between them.
     pub fn keys(&self, position: KeyPosition) -> &[&'a str] {
         let (words, all) = (&self.arguments, self.arguments.len());
-        let counted =
-            |at: usize| at + 1..(at + 1).saturating_add(words.get(at).and_then(|it| it.parse().ok()).unwrap_or(0));
+        let counted = |at: usize| {
+            at + 1
+                ..(at + 1).saturating_add(words.get(at).and_then(|it| it.parse().ok()).unwrap_or(0))
+        };
         let range = match position {
             KeyPosition::First => 0..1,
             KeyPosition::Two => 0..2,
@@ -166,21 +171,27 @@ impl<'a> Command<'a> {
             KeyPosition::Counted => counted(0),
             KeyPosition::CountedAfter => counted(1),
             KeyPosition::Streams => {
-                let from = words.iter().position(|word| word.eq_ignore_ascii_case("streams")).map_or(all, |at| at + 1);
+                let from = words
+                    .iter()
+                    .position(|word| word.eq_ignore_ascii_case("streams"))
+                    .map_or(all, |at| at + 1);
                 from..from + (all - from) / 2
             }
         };
         words.get(range.start..range.end.min(all)).unwrap_or_default()
     }
 
-    /// Calls `apply` with each key and its effects. Sources are read before the destination is written.
+    /// Calls `apply` with each key and its effects. Sources are read before the destination is
+    /// written.
     pub fn run(
         &self,
         (kind, position): Usage,
         mut apply: impl FnMut(&'a str, &[Effect]) -> Result<(), String>,
     ) -> Result<(), String> {
         let (sources, destination) = match (kind, self.keys(position)) {
-            (_, []) => return Err(format!("a key was expected after {}", self.name.to_uppercase())),
+            (_, []) => {
+                return Err(format!("a key was expected after {}", self.name.to_uppercase()));
+            }
             (_, keys) if position == KeyPosition::CountedAfter => (keys, self.arguments.first()),
             (Kind::Store, [first, rest @ ..]) => (rest, Some(first)),
             (Kind::Copy | Kind::Move, keys) => (&keys[..1], keys.get(1)),
@@ -208,16 +219,27 @@ impl<'a> Command<'a> {
     }
 
     /// Whether a condition such as NX is known to fail, so that the command changes nothing.
-    pub fn is_declined(&self, (kind, position): Usage, state_of: impl Fn(&str) -> KeyState) -> bool {
+    pub fn is_declined(
+        &self,
+        (kind, position): Usage,
+        state_of: impl Fn(&str) -> KeyState,
+    ) -> bool {
         let has = |option| position == KeyPosition::First && self.option(2, option).is_some();
         let mut states = self.keys(position).iter().step_by(2).map(|key| state_of(key));
         match kind {
-            Kind::Set if has("NX") || ["setnx", "msetnx"].iter().any(|name| self.name.eq_ignore_ascii_case(name)) => {
+            Kind::Set
+                if has("NX")
+                    || ["setnx", "msetnx"]
+                        .iter()
+                        .any(|name| self.name.eq_ignore_ascii_case(name)) =>
+            {
                 states.any(|state| matches!(state, KeyState::Written { .. }))
             }
             Kind::Set if has("XX") => states.any(|state| matches!(state, KeyState::Removed)),
             Kind::Expire if self.arguments.len() > 2 => {
-                let Some(KeyState::Written { expiry: old @ Some(_) }) = states.next() else { return false };
+                let Some(KeyState::Written { expiry: old @ Some(_) }) = states.next() else {
+                    return false;
+                };
                 let new = self.expiry(self.name, 1);
                 has("NX") || has("GT") && new <= old || has("LT") && new >= old
             }
@@ -227,8 +249,12 @@ impl<'a> Command<'a> {
 
     /// The arguments that say when the key expires.
     pub fn expiry_words(&self, usage: Usage) -> &[&'a str] {
-        let option =
-            |from| EXPIRY_OPTIONS.iter().find_map(|name| self.option(from, name)).map_or(0..0, |at| at..at + 2);
+        let option = |from| {
+            EXPIRY_OPTIONS
+                .iter()
+                .find_map(|name| self.option(from, name))
+                .map_or(0..0, |at| at..at + 2)
+        };
         let range = match usage {
             (Kind::SetFor | Kind::Expire, _) => 1..2,
             (Kind::Set, KeyPosition::First) => option(2),
@@ -250,7 +276,8 @@ impl<'a> Command<'a> {
         Ok(Effect::Expiry(Some(self.expiry(self.name, 1).ok_or("a time to live was expected")?)))
     }
 
-    /// A command or option that begins with P takes milliseconds. One that ends in AT takes a Unix time.
+    /// A command or option that begins with P takes milliseconds. One that ends in AT takes a Unix
+    /// time.
     fn expiry(&self, word: &str, argument: usize) -> Option<f64> {
         let unit = if word.starts_with(['p', 'P']) { 1e-3 } else { 1.0 };
         let origin = if word.ends_with(['t', 'T']) { 0.0 } else { self.seconds };

@@ -1,22 +1,42 @@
-//! Refuses counters of a cache, such as memcached's `stats` or `INFO` of Redis, and gives their hit ratio.
+//! Refuses counters of a cache, such as memcached's `stats` or `INFO` of Redis, and gives their hit
+//! ratio.
 
 use super::format::MAX_LINES;
 use explainer::words::{count, number, percent};
 
-const PASTE_REQUESTS: &str = "To see other cache sizes and eviction policies, paste the requests: from “redis-cli monitor”, “varnishncsa”, or memcached’s “watch fetchers mutations”. MONITOR can halve Redis’s throughput, so run it for seconds only.";
-const TELLING_NAMES: [&str; 8] =
-    ["get_hits", "get_misses", "keyspace_hits", "keyspace_misses", "cache_hit", "cache_miss", "cmd_get", "used_memory"];
+const PASTE_REQUESTS: &str = "To see other cache sizes and eviction policies, paste the requests: \
+                              from “redis-cli monitor”, “varnishncsa”, or memcached’s “watch \
+                              fetchers mutations”. MONITOR can halve Redis’s throughput, so run \
+                              it for seconds only.";
+const TELLING_NAMES: [&str; 8] = [
+    "get_hits",
+    "get_misses",
+    "keyspace_hits",
+    "keyspace_misses",
+    "cache_hit",
+    "cache_miss",
+    "cmd_get",
+    "used_memory",
+];
 
-/// The name and the value in a line such as `STAT get_hits 990`, `keyspace_hits:990` or `MAIN.cache_hit 990 0.5 Hits`.
+/// The name and the value in a line such as `STAT get_hits 990`, `keyspace_hits:990` or
+/// `MAIN.cache_hit 990 0.5 Hits`.
 fn counter(line: &str) -> Option<(&str, &str)> {
     let line = line.trim().trim_start_matches("STAT ");
-    // Prometheus has labels between the name and the value: `redis_keyspace_hits_total{addr="…"} 990`.
+    // Prometheus has labels between the name and the value:
+    // `redis_keyspace_hits_total{addr="…"} 990`.
     let (name, rest) = match line.split_once('{') {
         Some((name, labelled)) => (name, labelled.rsplit('}').next()?),
         None => line.split_once(|c: char| c.is_whitespace() || ":=".contains(c))?,
     };
-    let name = name.trim_start_matches("MAIN.").trim_start_matches("redis_").trim_end_matches("_total");
-    Some((name, rest.split_whitespace().next().filter(|value| value.bytes().all(|byte| byte.is_ascii_digit()))?))
+    let name =
+        name.trim_start_matches("MAIN.").trim_start_matches("redis_").trim_end_matches("_total");
+    Some((
+        name,
+        rest.split_whitespace()
+            .next()
+            .filter(|value| value.bytes().all(|byte| byte.is_ascii_digit()))?,
+    ))
 }
 
 fn telling_name(name: &str) -> Option<&str> {
@@ -24,19 +44,29 @@ fn telling_name(name: &str) -> Option<&str> {
 }
 
 pub fn are_counters(lines: &[&str]) -> bool {
-    let is_telling =
-        |line: &&str| line.starts_with("redis_version:") || counter(line).and_then(|it| telling_name(it.0)).is_some();
+    let is_telling = |line: &&str| {
+        line.starts_with("redis_version:")
+            || counter(line).and_then(|it| telling_name(it.0)).is_some()
+    };
     lines.iter().take(MAX_LINES).any(is_telling)
         || lines.iter().filter(|line| line.starts_with("STAT ")).count() * 2 > lines.len()
 }
 
 pub fn refusal(lines: &[&str]) -> String {
-    let facts = String::from_iter([hit_ratio(lines), memory(lines), evictions(lines)].into_iter().flatten());
+    let facts = String::from_iter(
+        [hit_ratio(lines), memory(lines), evictions(lines)].into_iter().flatten(),
+    );
     format!("These are counters of a cache, not its requests. {facts}{PASTE_REQUESTS}")
 }
 
 fn last_value(lines: &[&str], names: &[&str]) -> Option<u64> {
-    lines.iter().filter_map(|line| counter(line)).rfind(|(name, _)| names.contains(name))?.1.parse().ok()
+    lines
+        .iter()
+        .filter_map(|line| counter(line))
+        .rfind(|(name, _)| names.contains(name))?
+        .1
+        .parse()
+        .ok()
 }
 
 fn memory(lines: &[&str]) -> Option<String> {
@@ -47,7 +77,9 @@ fn memory(lines: &[&str]) -> Option<String> {
 
 fn evictions(lines: &[&str]) -> Option<String> {
     Some(match last_value(lines, &["evictions", "evicted_keys", "n_lru_nuked"])? {
-        0 => "Nothing was evicted, so its size is not the cause of misses, unless it refuses writes. ".into(),
+        0 => "Nothing was evicted, so its size is not the cause of misses, unless it refuses \
+              writes. "
+            .into(),
         evicted => format!("It counts {}. ", count(evicted, "eviction")),
     })
 }
@@ -55,9 +87,17 @@ fn evictions(lines: &[&str]) -> Option<String> {
 fn hit_ratio(lines: &[&str]) -> Option<String> {
     let last = |kind: &str| {
         let mut counters = lines.iter().filter_map(|line| counter(line));
-        counters.rfind(|(name, _)| telling_name(name).is_some_and(|name| name.contains(kind)))?.1.parse::<u64>().ok()
+        counters
+            .rfind(|(name, _)| telling_name(name).is_some_and(|name| name.contains(kind)))?
+            .1
+            .parse::<u64>()
+            .ok()
     };
     let hits = last("_hit")?;
     let reads = hits.checked_add(last("_miss")?).filter(|reads| *reads > 0)?;
-    Some(format!("Since they began, {} of {} reads were hits. ", percent(hits as f64 / reads as f64), number(reads)))
+    Some(format!(
+        "Since they began, {} of {} reads were hits. ",
+        percent(hits as f64 / reads as f64),
+        number(reads)
+    ))
 }

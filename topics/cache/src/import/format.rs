@@ -27,12 +27,20 @@ pub enum Format {
     Commands,
 }
 
-const TEXT: &str = "This text is not a list of requests: paste one key per line, a table with a column of keys, an access log, or what “redis-cli monitor” prints. MONITOR can halve Redis’s throughput, so run it for seconds only.";
-const REPLY: &str = "This is a reply of redis-cli, not a list of requests: paste what “redis-cli monitor” prints. MONITOR can halve Redis’s throughput, so run it for seconds only.";
-const AOF: &str = "This is an append-only file of Redis, which has no reads: paste what “redis-cli monitor” prints. MONITOR can halve Redis’s throughput, so run it for seconds only.";
+const TEXT: &str = "This text is not a list of requests: paste one key per line, a table with a \
+                    column of keys, an access log, or what “redis-cli monitor” prints. MONITOR \
+                    can halve Redis’s throughput, so run it for seconds only.";
+const REPLY: &str = "This is a reply of redis-cli, not a list of requests: paste what “redis-cli \
+                     monitor” prints. MONITOR can halve Redis’s throughput, so run it for seconds \
+                     only.";
+const AOF: &str = "This is an append-only file of Redis, which has no reads: paste what \
+                   “redis-cli monitor” prints. MONITOR can halve Redis’s throughput, so run it \
+                   for seconds only.";
 const SQL: &str = "This is an SQL dump: export the table of requests as CSV, and paste that.";
-const STORED: &str = "These are the entries that memcached holds, not requests: paste what its command “watch fetchers mutations” prints.";
-const SITE: &str = "This is the source of a page or a program, not a list of requests: paste one key per line, a table with a column of keys, or an access log.";
+const STORED: &str = "These are the entries that memcached holds, not requests: paste what its \
+                      command “watch fetchers mutations” prints.";
+const SITE: &str = "This is the source of a page or a program, not a list of requests: paste one \
+                    key per line, a table with a column of keys, or an access log.";
 
 /// The command in a line of `memcached -vv`: `<31 get user:1`.
 fn verbose(line: &str) -> Option<&str> {
@@ -50,23 +58,28 @@ fn is_command(line: &str) -> bool {
     let words = Vec::from_iter(line.split_ascii_whitespace());
     let [first, second, ..] = words[..] else { return false };
     let is_among = |word: &str, all: &[&str]| all.iter().any(|it| it.eq_ignore_ascii_case(word));
-    let is_plain = |word: &&str| word.bytes().all(|byte| byte.is_ascii_alphabetic()) || word.ends_with('.');
+    let is_plain =
+        |word: &&str| word.bytes().all(|byte| byte.is_ascii_alphabetic()) || word.ends_with('.');
     // A sentence such as “Add some salt and pepper” is not a command.
     let is_prose = words.len() > 3 && words.iter().all(is_plain);
-    let is_sql = is_among(second, &["from", "into", "*"]) || words.len() > 3 && is_among(first, &["select", "update"]);
+    let is_sql = is_among(second, &["from", "into", "*"])
+        || words.len() > 3 && is_among(first, &["select", "update"]);
     (usage(first).is_some() || Operation::named(first).is_some()) && !is_prose && !is_sql
 }
 
 /// Even `redis-cli monitor` is not certain, because the explainers of traffic read its times.
 pub fn fit(sample: &Sample, lines: &[&str]) -> Fit {
-    let is_named =
-        |key: &records::Field| key.place == Place::Part(Part::Path) || records::names::KEY.fits_well(&key.name);
+    let is_named = |key: &records::Field| {
+        key.place == Place::Part(Part::Path) || records::names::KEY.fits_well(&key.name)
+    };
     let is_cache_log = share(lines, |line| records::names::has_word(line, "get hit miss")) >= 0.5;
     match Format::of(lines, &Text::default()) {
         _ if are_counters(lines) => Fit::Likely,
         Ok(Format::Monitor(_) | Format::Varnish(_) | Format::Commands) => Fit::Likely,
         Ok(Format::Tabular(_)) if find::key(sample).key.is_some_and(is_named) => Fit::Likely,
-        Ok(Format::Tabular(_)) if sample.layout.format == records::Format::Log && is_cache_log => Fit::Likely,
+        Ok(Format::Tabular(_)) if sample.layout.format == records::Format::Log && is_cache_log => {
+            Fit::Likely
+        }
         Ok(Format::Tabular(_) | Format::Keys) => Fit::Possible.only_if(sample.len() > 1),
         Err(_) => Fit::No,
     }
@@ -80,7 +93,8 @@ impl Format {
     /// Detects the format from the first lines that are not blank.
     pub fn of(lines: &[&str], text: &Text) -> Result<Format, String> {
         let first = Vec::from_iter(lines.iter().take(MAX_LINES).map(|line| line.trim_ascii_end()));
-        let is_unmistakable = |line: &&str| monitor::begins(line) && monitor::is_one(line) && line.contains("] \"");
+        let is_unmistakable =
+            |line: &&str| monitor::begins(line) && monitor::is_one(line) && line.contains("] \"");
         if share(&first, monitor::is_one) >= 0.25
             || first.iter().any(is_unmistakable)
             || first.iter().take(2).any(|line| monitor::begins(line))
@@ -89,12 +103,16 @@ impl Format {
         }
         let sample = Sample::of(lines);
         let (format, key) = (&sample.layout.format, find::key(&sample).key);
-        let is_sure =
-            format.is_json() || format.is_printed() || key.is_some_and(|key| key.place == Place::Part(Part::Path));
+        let is_sure = format.is_json()
+            || format.is_printed()
+            || key.is_some_and(|key| key.place == Place::Part(Part::Path));
         if !is_sure && let Some(format) = Format::of_tool(&first)? {
             return Ok(format);
         }
-        if !is_sure && (are_counted(&first) || format.header().is_empty() && find::totals(&sample).is_some()) {
+        if !is_sure
+            && (are_counted(&first)
+                || format.header().is_empty() && find::totals(&sample).is_some())
+        {
             return Err(COUNTS.into());
         }
         // The first of some keys that are numbers is no header.
@@ -107,39 +125,57 @@ impl Format {
 
     /// Recognises what the tools of caches and databases print.
     fn of_tool(lines: &[&str]) -> Result<Option<Format>, &'static str> {
-        let is_length = |line: &str| line.strip_prefix(['*', '$']).is_some_and(|length| length.parse::<u64>().is_ok());
+        let is_length = |line: &str| {
+            line.strip_prefix(['*', '$']).is_some_and(|length| length.parse::<u64>().is_ok())
+        };
         if lines.len() > 2 && share(lines, is_length) >= 0.4 {
             Err(AOF)
         } else if lines.iter().any(|line| line.starts_with("INSERT INTO ")) {
             Err(SQL)
         } else if lines.iter().any(|line| line.contains(" ReqURL ")) {
             Ok(Some(Format::Varnish(Op::Read)))
-        } else if share(lines, |line| line.contains("(integer)")) >= 0.5 || lines.contains(&"(nil)") {
+        } else if share(lines, |line| line.contains("(integer)")) >= 0.5 || lines.contains(&"(nil)")
+        {
             Err(REPLY)
-        } else if share(lines, is_command) >= 0.9 || lines.iter().any(|line| verbose(line).is_some_and(is_command)) {
+        } else if share(lines, is_command) >= 0.9
+            || lines.iter().any(|line| verbose(line).is_some_and(is_command))
+        {
             Ok(Some(Format::Commands))
-        } else if share(lines, |line| ["key=", " exp=", " la="].iter().all(|part| line.contains(part))) >= 0.5 {
+        } else if share(lines, |line| {
+            ["key=", " exp=", " la="].iter().all(|part| line.contains(part))
+        }) >= 0.5
+        {
             Err(STORED)
         } else {
             Ok(None)
         }
     }
 
-    /// The fallback format: one key per line, unless the input looks like prose, source code or configuration.
+    /// The fallback format: one key per line, unless the input looks like prose, source code or
+    /// configuration.
     fn keys(lines: &[&str]) -> Result<Format, &'static str> {
-        let is_query = |line: &str| line.trim().get(..7).is_some_and(|start| start.eq_ignore_ascii_case("select "));
-        let is_code =
-            |line: &str| line.trim() == "}" || (line.ends_with(';') || line.ends_with(" {")) && !is_query(line);
-        if share(lines, |line| line.trim().starts_with('<')) >= 0.5 || lines.len() > 2 && share(lines, is_code) >= 0.5 {
+        let is_query = |line: &str| {
+            line.trim().get(..7).is_some_and(|start| start.eq_ignore_ascii_case("select "))
+        };
+        let is_code = |line: &str| {
+            line.trim() == "}" || (line.ends_with(';') || line.ends_with(" {")) && !is_query(line)
+        };
+        if share(lines, |line| line.trim().starts_with('<')) >= 0.5
+            || lines.len() > 2 && share(lines, is_code) >= 0.5
+        {
             return Err(SITE);
         }
         // A setting is a line such as `CACHE_TTL=60`.
-        let is_setting =
-            |line: &str| line.trim_start_matches(|c| matches!(c, 'A'..='Z' | '0'..='9' | '_')).starts_with('=');
-        let spaced = Vec::from_iter(lines.iter().map(|line| bare_key(line)).filter(|line| line.contains(' ')));
+        let is_setting = |line: &str| {
+            line.trim_start_matches(|c| matches!(c, 'A'..='Z' | '0'..='9' | '_')).starts_with('=')
+        };
+        let spaced = Vec::from_iter(
+            lines.iter().map(|line| bare_key(line)).filter(|line| line.contains(' ')),
+        );
         // In a list of requests, keys are repeated. In prose, sentences are not.
         let repeats = (spaced.len() - BTreeSet::from_iter(&spaced).len()) * 5 >= spaced.len();
-        let is_prose = spaced.len() * 2 >= lines.len().max(1) && !repeats && share(&spaced, is_query) < 1.0;
+        let is_prose =
+            spaced.len() * 2 >= lines.len().max(1) && !repeats && share(&spaced, is_query) < 1.0;
         if is_prose || share(lines, is_setting) > 0.5 { Err(TEXT) } else { Ok(Format::Keys) }
     }
 
@@ -155,8 +191,8 @@ impl Format {
     }
 }
 
-/// Detects per-key totals, as printed by `uniq -c`: each line has a number and a unique key. Ascending numbers do not
-/// qualify, because they may be timestamps.
+/// Detects per-key totals, as printed by `uniq -c`: each line has a number and a unique key.
+/// Ascending numbers do not qualify, because they may be timestamps.
 fn are_counted(lines: &[&str]) -> bool {
     let mut known = BTreeSet::new();
     let counts = lines.iter().map(|line| {

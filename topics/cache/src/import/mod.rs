@@ -1,4 +1,5 @@
-//! Imports a request trace pasted by the user, and computes its hit ratio for every cache size and eviction policy.
+//! Imports a request trace pasted by the user, and computes its hit ratio for every cache size and
+//! eviction policy.
 
 pub mod answer;
 mod commands;
@@ -28,7 +29,15 @@ pub const IMPORTS: &[Import] = &[
         key: "trace",
         kind: "requests",
         title: "Your requests",
-        hint: "Paste a list of requests: the output of “redis-cli monitor”; an access log of nginx, Apache, Varnish or Squid; a table (CSV) or JSON with a key, URL or path in each row; or one key per line. MONITOR can halve Redis’s throughput, so run it for seconds only. Up to 10,000,000 requests or 256 MB are read. Reads (GET, HGET, EXISTS and the like) are hits or misses. Writes (SET, HSET, INCR) put their key in the cache, and DEL, FLUSHALL and expiry remove it. MGET and MSET count once for each key, and a hash or list is one entry. You get the misses of every eviction policy at every cache size, the popularity of the keys, how many keys are in use at a time, and how large the cache has to be.",
+        hint: "Paste a list of requests: the output of “redis-cli monitor”; an access log of \
+               nginx, Apache, Varnish or Squid; a table (CSV) or JSON with a key, URL or path in \
+               each row; or one key per line. MONITOR can halve Redis’s throughput, so run it for \
+               seconds only. Up to 10,000,000 requests or 256 MB are read. Reads (GET, HGET, \
+               EXISTS and the like) are hits or misses. Writes (SET, HSET, INCR) put their key in \
+               the cache, and DEL, FLUSHALL and expiry remove it. MGET and MSET count once for \
+               each key, and a hash or list is one entry. You get the misses of every eviction \
+               policy at every cache size, the popularity of the keys, how many keys are in use \
+               at a time, and how large the cache has to be.",
         example: include_str!("example.txt"),
         fit: |text| records::fit(text, format::fit),
         fields: include_str!("fields.tsv"),

@@ -1,5 +1,5 @@
-//! Splits lines of `redis-cli monitor`, such as `1700000000.123456 [0 10.0.0.1:50000] "GET" "user:1"`. Redis 2.4 has
-//! `(db 0)` in place of the brackets.
+//! Splits lines of `redis-cli monitor`, such as `1700000000.123456 [0 10.0.0.1:50000] "GET"
+//! "user:1"`. Redis 2.4 has `(db 0)` in place of the brackets.
 
 use super::commands::{Command, KeyPosition, Kind, usage};
 use explainer::own_data::Line;
@@ -23,13 +23,15 @@ struct Parts<'a> {
 /// Splits off the number with a fraction that a text begins with.
 fn split_time(text: &str) -> Option<(&str, &str)> {
     let text = text.trim_start_matches('+');
-    let (time, rest) = text.split_at(text.bytes().position(|byte| !byte.is_ascii_digit() && byte != b'.')?);
+    let (time, rest) =
+        text.split_at(text.bytes().position(|byte| !byte.is_ascii_digit() && byte != b'.')?);
     (time.contains('.') && rest.starts_with(' ')).then(|| (time, rest.trim_ascii_start()))
 }
 
 /// Whether a line starts with a Unix time and a client.
 pub fn begins(line: &str) -> bool {
-    split_time(line).is_some_and(|(time, rest)| time.find('.') > Some(8) && rest.starts_with(['[', '(', '"']))
+    split_time(line)
+        .is_some_and(|(time, rest)| time.find('.') > Some(8) && rest.starts_with(['[', '(', '"']))
 }
 
 pub fn is_one(line: &str) -> bool {
@@ -42,31 +44,44 @@ fn parts(line: &str) -> Option<Parts<'_>> {
         let is_command = (rest.is_empty() || rest.starts_with(" \"")) && usage(name).is_some();
         return is_command.then(|| Parts { words: line, ..Parts::default() });
     }
-    let mut borders = line.char_indices().take(LONGEST_PREFIX).filter(|(_, letter)| " :\t|".contains(*letter));
-    from_time(line).or_else(|| from_client(line)).or_else(|| borders.find_map(|(at, _)| from_time(&line[at + 1..])))
+    let mut borders =
+        line.char_indices().take(LONGEST_PREFIX).filter(|(_, letter)| " :\t|".contains(*letter));
+    from_time(line)
+        .or_else(|| from_client(line))
+        .or_else(|| borders.find_map(|(at, _)| from_time(&line[at + 1..])))
 }
 
 fn from_time(text: &str) -> Option<Parts<'_>> {
     let (time, words) = split_time(text).filter(|(time, _)| time.find('.') == time.rfind('.'))?;
-    let rest = if words.starts_with('"') { Parts { words, ..Parts::default() } } else { from_client(words)? };
+    let rest = if words.starts_with('"') {
+        Parts { words, ..Parts::default() }
+    } else {
+        from_client(words)?
+    };
     Some(Parts { time, ..rest })
 }
 
 fn from_client(text: &str) -> Option<Parts<'_>> {
     let (client, words) = text.split_at(text.find('"')?);
-    let inside = client.strip_prefix('[').or(client.strip_prefix("(db "))?.trim_ascii_end().strip_suffix([']', ')'])?;
+    let inside = client
+        .strip_prefix('[')
+        .or(client.strip_prefix("(db "))?
+        .trim_ascii_end()
+        .strip_suffix([']', ')'])?;
     Some(Parts { time: "", client, database: inside.split(' ').next()?.parse().ok()?, words })
 }
 
 pub fn command(line: Line<'_>) -> Result<Command<'_>, String> {
-    let Parts { time, client, database, words } = parts(line.text).ok_or("a line of redis-cli monitor was expected")?;
+    let Parts { time, client, database, words } =
+        parts(line.text).ok_or("a line of redis-cli monitor was expected")?;
     let (name, mut rest) = quoted(words).ok_or(UNCLOSED)?;
     let mut arguments = Vec::new();
     while let Some((word, after)) = quoted(rest) {
         arguments.push(word);
         rest = after;
     }
-    let needs_no_more = |usage| matches!(usage, (Kind::Read | Kind::Write | Kind::SetFor, KeyPosition::First));
+    let needs_no_more =
+        |usage| matches!(usage, (Kind::Read | Kind::Write | Kind::SetFor, KeyPosition::First));
     if rest.starts_with(" \"") && (arguments.is_empty() || !usage(name).is_none_or(needs_no_more)) {
         return Err(UNCLOSED.into());
     }

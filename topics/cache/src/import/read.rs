@@ -24,7 +24,11 @@ impl TraceReader {
     /// Keeps at most `most` requests.
     pub fn open(text: &Text, most: usize) -> Result<TraceReader, String> {
         let format = Format::of(&records::first_lines(text)?, text)?;
-        Ok(TraceReader { format, requests: Requests { most, ..Requests::default() }, wrapped_line: 1 })
+        Ok(TraceReader {
+            format,
+            requests: Requests { most, ..Requests::default() },
+            wrapped_line: 1,
+        })
     }
 
     fn monitored(&mut self, line: Line) -> Result<(), String> {
@@ -44,14 +48,19 @@ impl TraceReader {
 
     /// Reads a command as a person would type it: `get user:1`.
     fn typed(&mut self, line: Line) -> Result<(), String> {
-        let mut words = command_of(line.text).unwrap_or_default().split_ascii_whitespace().map(bare_key);
+        let mut words =
+            command_of(line.text).unwrap_or_default().split_ascii_whitespace().map(bare_key);
         let Some(name) = words.next() else { return Ok(()) };
         if usage(name).is_some() {
             let command = Command { name, arguments: words.collect(), ..Command::default() };
             return self.requests.add_command(&command, line);
         }
         line.mark(name, "operation");
-        self.requests.add_key(operation_named(name).unwrap_or(Op::Read), words.next().unwrap_or_default(), line)
+        self.requests.add_key(
+            operation_named(name).unwrap_or(Op::Read),
+            words.next().unwrap_or_default(),
+            line,
+        )
     }
 
     /// There is no trace if no command has a key.
@@ -69,9 +78,11 @@ impl TraceReader {
         if requests.builder.reads == 0 && requests.commands.is_empty() {
             return Err("No requests were found: paste rows or lines that each have a key.".into());
         }
-        let seconds = requests.period.map(|(first, last)| last - first).filter(|seconds| *seconds > 0.0);
+        let seconds =
+            requests.period.map(|(first, last)| last - first).filter(|seconds| *seconds > 0.0);
         let trace = Trace::new(&mut requests.builder, seconds);
-        let reads = count(trace.reads, if requests.has_only_writes { "write" } else { trace.noun() });
+        let reads =
+            count(trace.reads, if requests.has_only_writes { "write" } else { trace.noun() });
         let found = if trace.reads > 0 {
             format!("{reads} for {}", count(trace.keys, "key"))
         } else {
@@ -99,15 +110,19 @@ impl Rows for TraceReader {
                 }
             }
             Format::Tabular(tabular) => tabular.line(line, &mut self.requests)?,
-            Format::Varnish(op) => match line.text.trim_start_matches(['-', ' ']).split_once([' ', '\t']) {
-                Some(("ReqMethod", method)) => {
-                    line.mark(method, "operation");
-                    *op = operation_named(method.trim()).unwrap_or(Op::Read);
+            Format::Varnish(op) => {
+                match line.text.trim_start_matches(['-', ' ']).split_once([' ', '\t']) {
+                    Some(("ReqMethod", method)) => {
+                        line.mark(method, "operation");
+                        *op = operation_named(method.trim()).unwrap_or(Op::Read);
+                    }
+                    Some(("ReqURL", address)) => {
+                        self.requests.add_key(*op, address.trim(), line)?
+                    }
+                    Some(("VCL_call", _)) => self.requests.add_outcome(line),
+                    _ => {}
                 }
-                Some(("ReqURL", address)) => self.requests.add_key(*op, address.trim(), line)?,
-                Some(("VCL_call", _)) => self.requests.add_outcome(line),
-                _ => {}
-            },
+            }
             Format::Commands => self.typed(line)?,
             // In LIRS trace files, a lone asterisk separates sections.
             Format::Keys if line.text == "*" || records::is_margin(line.text.trim()) => {

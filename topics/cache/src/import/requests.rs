@@ -58,23 +58,31 @@ fn value_after<'a>(line: &'a str, word: &str) -> Option<&'a str> {
 
 /// The word with which a cache has logged a hit or a miss, and whether it was a hit.
 pub fn outcome(line: &str) -> Option<(&str, bool)> {
-    line.split([' ', '\t', ',', ';', '"', '=', '|', '[', ']']).find_map(|word| match word.split('/').next()? {
-        name @ ("HIT" | "Hit" | "hit" | "MISS" | "Miss" | "miss") if let Some(value) = value_after(line, word) => {
-            let is_set = match &*value.to_lowercase() {
-                "true" | "1" | "yes" => true,
-                "false" | "0" | "no" => false,
-                _ => return None,
-            };
-            Some((word, is_set == name.eq_ignore_ascii_case("hit")))
+    line.split([' ', '\t', ',', ';', '"', '=', '|', '[', ']']).find_map(|word| {
+        match word.split('/').next()? {
+            name @ ("HIT" | "Hit" | "hit" | "MISS" | "Miss" | "miss")
+                if let Some(value) = value_after(line, word) =>
+            {
+                let is_set = match &*value.to_lowercase() {
+                    "true" | "1" | "yes" => true,
+                    "false" | "0" | "no" => false,
+                    _ => return None,
+                };
+                Some((word, is_set == name.eq_ignore_ascii_case("hit")))
+            }
+            "HIT" | "Hit" | "hit" | "RefreshHit" | "STALE" | "UPDATING" | "REVALIDATED" => {
+                Some((word, true))
+            }
+            "MISS" | "Miss" | "miss" | "EXPIRED" | "BYPASS" | "DYNAMIC" | "PASS" => {
+                Some((word, false))
+            }
+            // Squid joins tags, as in TCP_CLIENT_REFRESH_MISS or TCP_REFRESH_FAIL_OLD.
+            code => code.strip_prefix("TCP_")?.split('_').find_map(|tag| match tag {
+                "HIT" | "UNMODIFIED" | "OLD" => Some((word, true)),
+                "MISS" | "MODIFIED" | "ERR" => Some((word, false)),
+                _ => None,
+            }),
         }
-        "HIT" | "Hit" | "hit" | "RefreshHit" | "STALE" | "UPDATING" | "REVALIDATED" => Some((word, true)),
-        "MISS" | "Miss" | "miss" | "EXPIRED" | "BYPASS" | "DYNAMIC" | "PASS" => Some((word, false)),
-        // Squid joins tags, as in TCP_CLIENT_REFRESH_MISS or TCP_REFRESH_FAIL_OLD.
-        code => code.strip_prefix("TCP_")?.split('_').find_map(|tag| match tag {
-            "HIT" | "UNMODIFIED" | "OLD" => Some((word, true)),
-            "MISS" | "MODIFIED" | "ERR" => Some((word, false)),
-            _ => None,
-        }),
     })
 }
 
@@ -85,9 +93,19 @@ impl Requests {
         outcomes.add(line.mark(word, "cache status"));
     }
 
-    pub fn add(&mut self, op: Op, name: &[u8], size: Option<u32>, at: impl Fn() -> Span) -> Result<(), String> {
+    pub fn add(
+        &mut self,
+        op: Op,
+        name: &[u8],
+        size: Option<u32>,
+        at: impl Fn() -> Span,
+    ) -> Result<(), String> {
         if name.is_empty() || name.len() > MOST_KEY_BYTES {
-            let why = if name.is_empty() { "the key is missing" } else { "a key of at most 64 KiB was expected" };
+            let why = if name.is_empty() {
+                "the key is missing"
+            } else {
+                "a key of at most 64 KiB was expected"
+            };
             return Err(why.into());
         }
         let (builder, database) = (&mut self.builder, self.database.unwrap_or(0));
@@ -111,30 +129,48 @@ impl Requests {
         let Command { seconds, database, name, .. } = *command;
         self.database = Some(database);
         if seconds > 0.0 {
-            self.period = Some(self.period.map_or((seconds, seconds), |(first, last)| (first, seconds.max(last))));
+            self.period = Some(
+                self.period.map_or((seconds, seconds), |(first, last)| (first, seconds.max(last))),
+            );
         }
         self.builder.pass(seconds);
         let is_explained = line.paste.end_of_marks().is_none() && line.paste.field(name).is_some();
-        match self.count_call(name, line.mark(name, if is_explained { name } else { "operation" })) {
+        match self.count_call(name, line.mark(name, if is_explained { name } else { "operation" }))
+        {
             None => self.keyless_commands += 1,
             // Some subcommands have no key, such as OBJECT HELP.
-            Some((_, KeyPosition::Second)) if command.arguments.len() < 2 => self.keyless_commands += 1,
+            Some((_, KeyPosition::Second)) if command.arguments.len() < 2 => {
+                self.keyless_commands += 1
+            }
             Some((Kind::FlushDb, _)) => self.builder.empty(Some(database)),
             Some((Kind::FlushAll, _)) => self.builder.empty(None),
-            Some(usage) if command.is_declined(usage, |key| self.builder.state(&unescaped(key), database)) => {
+            Some(usage)
+                if command
+                    .is_declined(usage, |key| self.builder.state(&unescaped(key), database)) =>
+            {
                 self.declined_commands += 1;
             }
             Some(usage) => {
+                command.run(usage, |key, effects| {
+                    self.apply(&unescaped(key), database, effects, line.mark(key, "key"))
+                })?;
                 command
-                    .run(usage, |key, effects| self.apply(&unescaped(key), database, effects, line.mark(key, "key")))?;
-                command.expiry_words(usage).iter().for_each(|word| _ = line.mark(word, "time to live"));
+                    .expiry_words(usage)
+                    .iter()
+                    .for_each(|word| _ = line.mark(word, "time to live"));
             }
         }
         self.builder.pass(seconds);
         Ok(())
     }
 
-    fn apply(&mut self, name: &[u8], database: u64, effects: &[Effect], at: Span) -> Result<(), String> {
+    fn apply(
+        &mut self,
+        name: &[u8],
+        database: u64,
+        effects: &[Effect],
+        at: Span,
+    ) -> Result<(), String> {
         for effect in effects {
             match *effect {
                 Effect::Expiry(seconds) => self.builder.expires(name, database, seconds),
@@ -145,7 +181,9 @@ impl Requests {
     }
 
     fn count_call(&mut self, name: &str, at: Span) -> Option<Usage> {
-        if let Some(calls) = self.commands.iter_mut().find(|calls| calls.name.eq_ignore_ascii_case(name)) {
+        if let Some(calls) =
+            self.commands.iter_mut().find(|calls| calls.name.eq_ignore_ascii_case(name))
+        {
             calls.tally.add(at);
             return calls.usage;
         }

@@ -38,16 +38,22 @@ fn calls<'a>(facts: &'a Facts, names: &[&str]) -> Option<&'a Calls> {
 
 fn keys_command(facts: &Facts) -> Option<Finding> {
     let tally = &calls(facts, &["KEYS"])?.tally;
-    let reason = format!("It goes through the whole database, and is called {} here.", count(tally.count, "time"));
+    let reason = format!(
+        "It goes through the whole database, and is called {} here.",
+        count(tally.count, "time")
+    );
     let finding = Finding::risk("KEYS makes every other client wait.").because(reason);
-    let check = "`redis-cli INFO commandstats` shows how long a call takes: usec_per_call of cmdstat_keys. SCAN does the same work in short steps, but may return a key twice.";
+    let check = "`redis-cli INFO commandstats` shows how long a call takes: usec_per_call of \
+                 cmdstat_keys. SCAN does the same work in short steps, but may return a key twice.";
     Some(finding.check(check).on(tally.first.clone()))
 }
 
 fn flush(facts: &Facts) -> Option<Finding> {
     let Calls { name, tally, .. } = calls(facts, &["FLUSHALL", "FLUSHDB"])?;
-    let finding = Finding::risk(format!("{name} empties the cache.")).because("After it, every key misses.");
-    let check = "`redis-cli CLIENT LIST` shows the name and user at the sender’s address, if it is still connected.";
+    let finding =
+        Finding::risk(format!("{name} empties the cache.")).because("After it, every key misses.");
+    let check = "`redis-cli CLIENT LIST` shows the name and user at the sender’s address, if it \
+                 is still connected.";
     Some(finding.check(check).on(tally.first.clone()))
 }
 
@@ -70,23 +76,37 @@ fn varying_queries(Facts { trace, .. }: &Facts) -> Option<Finding> {
 
 fn logged_outcomes(Facts { requests, trace, .. }: &Facts) -> Option<Finding> {
     let (hits, misses) = (requests.logged_hits.count, requests.logged_misses.count);
-    let logged = format!("The log reports {} among {}", count(hits, "hit"), count(hits + misses, "read"));
+    let logged =
+        format!("The log reports {} among {}", count(hits, "hit"), count(hits + misses, "read"));
     if misses <= u64::from(trace.keys) + requests.builder.deleted + hits / 10 {
         return (hits + misses > 0).then(|| Finding::note(logged + ".").on_field("cache status"));
     }
     let finding = Finding::risk("Your cache misses keys that it has seen before.")
-        .because(format!("{logged}, for only {}. The responses may be private or too large, they expire or are evicted early, or clients force a refresh.", count(trace.keys, "key")))
-        .check("For an HTTP cache, `curl -sI URL` shows Cache-Control, Set-Cookie and Vary. They often prevent hits on purpose, so that nobody gets another user’s response.");
+        .because(format!(
+            "{logged}, for only {}. The responses may be private or too large, they expire or are \
+             evicted early, or clients force a refresh.",
+            count(trace.keys, "key")
+        ))
+        .check(
+            "For an HTTP cache, `curl -sI URL` shows Cache-Control, Set-Cookie and Vary. They \
+             often prevent hits on purpose, so that nobody gets another user’s response.",
+        );
     Some(finding.on(requests.logged_misses.first.clone()))
 }
 
 fn writes_other_keys(facts: &Facts) -> Option<Finding> {
     let fills = calls(facts, &["SET", "SETEX"])?.tally.count;
     let mut last = vec![None; facts.trace.keys as usize];
-    let mut requests = facts.trace.requests.iter().map(|request| decoded(*request)).filter(|(op, _)| *op != Op::Delete);
+    let mut requests = facts
+        .trace
+        .requests
+        .iter()
+        .map(|request| decoded(*request))
+        .filter(|(op, _)| *op != Op::Delete);
     let are_apart = requests.all(|(op, key)| *last[key as usize].get_or_insert(op) == op);
     (are_apart && fills > 1 && !facts.requests.has_only_writes).then(|| {
-        let check = "`redis-cli INFO stats` shows whether keyspace_misses rises. If so, compare the keys’ prefixes, their encoding and the database’s number.";
+        let check = "`redis-cli INFO stats` shows whether keyspace_misses rises. If so, compare \
+                     the keys’ prefixes, their encoding and the database’s number.";
         Finding::risk("No key is both written and read here.").check(check).on_field("key")
     })
 }
@@ -100,21 +120,30 @@ fn assumed_fills(Facts { requests, trace, .. }: &Facts) -> Option<Finding> {
         return None;
     }
     let rank = if requests.builder.writes == 0 { Rank::Note } else { Rank::Limit };
-    let reason = "Commands do not show their replies. A missing key that nobody writes never has a real hit.";
+    let reason = "Commands do not show their replies. A missing key that nobody writes never has \
+                  a real hit.";
     Some(Finding::new(rank, "The replay assumes that each miss fills the cache.").because(reason))
 }
 
 fn busiest_command(Facts { requests, trace, .. }: &Facts) -> Option<Finding> {
-    let Calls { name, tally, .. } = requests.commands.iter().max_by_key(|calls| calls.tally.count)?;
+    let Calls { name, tally, .. } =
+        requests.commands.iter().max_by_key(|calls| calls.tally.count)?;
     let all: u64 = requests.commands.iter().map(|calls| calls.tally.count).sum();
     let head = format!("{} is the most frequent command.", shortened(name, 30));
-    let reason = format!("It makes up {} of {}.", percent(tally.count as f64 / all as f64), count(all, "call"));
+    let reason = format!(
+        "It makes up {} of {}.",
+        percent(tally.count as f64 / all as f64),
+        count(all, "call")
+    );
     (tally.count >= FEW && name != "GET" || trace.reads == 0)
         .then(|| Finding::note(head).because(reason).on(tally.first.clone()))
 }
 
 fn left_out(Facts { requests, .. }: &Facts) -> Option<Finding> {
-    let head = format!("Only the first {} are kept, and the rest was not read.", count(requests.most, "request"));
+    let head = format!(
+        "Only the first {} are kept, and the rest was not read.",
+        count(requests.most, "request")
+    );
     requests.has_more.then(|| Finding::note(head))
 }
 
@@ -123,7 +152,10 @@ fn shortfall(facts: &Facts) -> Option<Finding> {
 }
 
 fn only_writes(facts: &Facts) -> Option<Finding> {
-    facts.requests.has_only_writes.then(|| Finding::note("There are no reads, so writes count as requests."))
+    facts
+        .requests
+        .has_only_writes
+        .then(|| Finding::note("There are no reads, so writes count as requests."))
 }
 
 fn other_requests(facts: &Facts) -> Option<Finding> {
@@ -135,7 +167,10 @@ fn other_requests(facts: &Facts) -> Option<Finding> {
         (*keyless_commands, "keyless command"),
         (*declined_commands, "failed conditional write"),
     ];
-    let others = Vec::from_iter(all.into_iter().filter(|(n, _)| *n > 0).map(|(n, noun)| count(n, noun)));
+    let others =
+        Vec::from_iter(all.into_iter().filter(|(n, _)| *n > 0).map(|(n, noun)| count(n, noun)));
     let finding = Finding::limit(format!("Not counted as hits or misses: {}.", listed(&others)));
-    (!others.is_empty()).then(|| finding.because("A write puts its key in the cache; deletion and expiry take it out."))
+    (!others.is_empty()).then(|| {
+        finding.because("A write puts its key in the cache; deletion and expiry take it out.")
+    })
 }

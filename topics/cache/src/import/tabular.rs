@@ -7,13 +7,16 @@ use crate::model::trace::Op;
 use explainer::own_data::{Line, Text};
 use explainer::words::shortened;
 use parsers::records::names::{self, COUNT, KEY, TIME};
-use parsers::records::{Field, Filter, Format, Guess, Picker, Place, Records, Row, Sample, find, is_missing, log};
+use parsers::records::{
+    Field, Filter, Format, Guess, Picker, Place, Records, Row, Sample, find, is_missing, log,
+};
 use quantity::Separators;
 use sim::decimal;
 
-pub const COUNTS: &str =
-    "These are counts of each key, but the order of the requests matters: paste the requests themselves, one per line.";
-const NO_KEY: &str = "No field has a name such as “key”, “url” or “path”: choose the field with the requested keys.";
+pub const COUNTS: &str = "These are counts of each key, but the order of the requests matters: \
+                          paste the requests themselves, one per line.";
+const NO_KEY: &str =
+    "No field has a name such as “key”, “url” or “path”: choose the field with the requested keys.";
 
 /// Where the fields of a request are.
 struct Fields {
@@ -38,12 +41,12 @@ pub struct Tabular {
 
 /// Whether a table lists how often each key was requested, and not the requests.
 fn has_totals(sample: &Sample, key: &Field) -> bool {
-    let is_count =
-        |field: &Field| field.is_numeric() && names::words(&field.name).last().is_some_and(|word| COUNT.fits(word));
-    let has_rates = sample
-        .fields
-        .iter()
-        .any(|field| field.is_numeric() && find::is_rate(field) && names::has_word(&field.name, "requests"));
+    let is_count = |field: &Field| {
+        field.is_numeric() && names::words(&field.name).last().is_some_and(|word| COUNT.fits(word))
+    };
+    let has_rates = sample.fields.iter().any(|field| {
+        field.is_numeric() && find::is_rate(field) && names::has_word(&field.name, "requests")
+    });
     has_rates
         || sample.len() > 1
             && key.distinct() == sample.len()
@@ -63,22 +66,29 @@ impl Tabular {
         let (sample, filter) = picker.filter(all, filter);
         let found = find::key(&sample);
         // One document with a field such as `name` is a configuration or a message.
-        let is_document =
-            |key: &&Field| sample.layout.format.is_json() && sample.len() < 2 && !KEY.fits_well(&key.name);
+        let is_document = |key: &&Field| {
+            sample.layout.format.is_json() && sample.len() < 2 && !KEY.fits_well(&key.name)
+        };
         let question = "No column has a name such as “key”. Is this one the requested key?";
-        let guess = Guess::asking_if(found.is_doubtful, found.key.filter(|key| !is_document(key)), question);
+        let guess = Guess::asking_if(
+            found.is_doubtful,
+            found.key.filter(|key| !is_document(key)),
+            question,
+        );
         let key = picker.field("key", &sample, guess).ok_or(NO_KEY)?;
         if has_totals(&sample, key) {
             return Err(COUNTS.into());
         }
         let mut optional = |role, guess: Option<&Field>| {
             let guess = Guess::sure(guess.filter(|field| field.place != key.place));
-            let field = if sample.fields.len() > 1 { picker.field(role, &sample, guess) } else { None };
+            let field =
+                if sample.fields.len() > 1 { picker.field(role, &sample, guess) } else { None };
             field.map(|field| field.place.clone())
         };
         // Spreadsheets write sizes such as “1 297”, which in other fields would be two numbers.
         let is_grouped = |text: &str| text.contains(char::is_whitespace) && size_of(text).is_some();
-        let size = found.size.or_else(|| sample.best(&names::SIZE, |field| field.is_mostly(is_grouped)));
+        let size =
+            found.size.or_else(|| sample.best(&names::SIZE, |field| field.is_mostly(is_grouped)));
         let fields = Fields {
             key: key.place.clone(),
             size: optional("size", size),
@@ -86,9 +96,11 @@ impl Tabular {
             repeats: sample.named("opcount").and_then(|repeats| optional("count", Some(repeats))),
             filter,
             last_operation: (String::new(), Op::Read),
-            is_table: matches!(sample.layout.format, Format::Table(_)) && matches!(key.place, Place::Column(_)),
+            is_table: matches!(sample.layout.format, Format::Table(_))
+                && matches!(key.place, Place::Column(_)),
         };
-        let has_outcomes = text.lines().take(MAX_LINES).filter_map(|line| outcome(line.text)).count() > 1;
+        let has_outcomes =
+            text.lines().take(MAX_LINES).filter_map(|line| outcome(line.text)).count() > 1;
         Ok(Tabular { records: Records::new(&sample.layout, picker.roles()), fields, has_outcomes })
     }
 
@@ -109,7 +121,9 @@ impl Fields {
         }
         let key = match row.find(&self.key) {
             _ if row.is_total(Some(&self.key)) => "",
-            None if self.is_table => return Err("this row ends before the column with the key".into()),
+            None if self.is_table => {
+                return Err("this row ends before the column with the key".into());
+            }
             Some("") if self.is_table => return Err("the key is missing".into()),
             key => key.unwrap_or_default(),
         };
@@ -118,13 +132,20 @@ impl Fields {
             return Ok(());
         }
         let size = size_of(row.get(self.size.as_ref()));
-        let repeats = self.repeats.as_ref().and_then(|place| size_of(row.find(place)?)).unwrap_or(1);
+        let repeats =
+            self.repeats.as_ref().and_then(|place| size_of(row.find(place)?)).unwrap_or(1);
         for key in std::iter::once(key).chain(row.further(&self.key)) {
             // nginx logs a whole request line as one field: `GET /a HTTP/1.1`.
-            let request = key.starts_with(|c: char| c.is_ascii_uppercase()).then(|| log::request(key)).flatten();
-            let (key, operation) = request.map_or((key, row.get(self.operation.as_ref())), |it| (it.target, it.method));
+            let request = key
+                .starts_with(|c: char| c.is_ascii_uppercase())
+                .then(|| log::request(key))
+                .flatten();
+            let (key, operation) = request
+                .map_or((key, row.get(self.operation.as_ref())), |it| (it.target, it.method));
             if operation != self.last_operation.0 {
-                let unknown = || format!("“{}” is not an operation such as get or set", shortened(operation, 30));
+                let unknown = || {
+                    format!("“{}” is not an operation such as get or set", shortened(operation, 30))
+                };
                 self.last_operation.1 = operation_named(operation).ok_or_else(unknown)?;
                 self.last_operation.0.replace_range(.., operation);
             }
@@ -143,6 +164,8 @@ impl Fields {
 /// Parses a field as a size in bytes. `None` if it is not a size.
 fn size_of(text: &str) -> Option<u32> {
     // Bytes have no fractions, so both 1.024 and 1,024 mean 1024.
-    let bytes = quantity::integer(text, Separators::Typed).map(|bytes| bytes as f64).or_else(|| decimal::parse(text));
+    let bytes = quantity::integer(text, Separators::Typed)
+        .map(|bytes| bytes as f64)
+        .or_else(|| decimal::parse(text));
     Some(bytes.filter(|bytes| (0.0..=4e9).contains(bytes))? as u32)
 }

@@ -1,4 +1,5 @@
-//! An imported trace: a sequence of requests by numeric key ID, plus key names and sizes where available.
+//! An imported trace: a sequence of requests by numeric key ID, plus key names and sizes where
+//! available.
 
 use crate::model::trace::{Op, Replay, coded, decoded};
 use crate::model::{Cache, Interner, Key, Policy};
@@ -11,14 +12,16 @@ use std::collections::{BTreeMap, BinaryHeap};
 use std::mem::take;
 use std::rc::Rc;
 
-/// Only this many key names are stored, in order of first appearance. Popular keys tend to appear early.
+/// Only this many key names are stored, in order of first appearance. Popular keys tend to appear
+/// early.
 const MAX_NAMES: usize = 1 << 16;
 /// At most this many bytes of a key's name are kept.
 const MAX_NAME_LENGTH: usize = 48;
 /// A name is shown only up to one of these.
 const BEFORE_SECRETS: [&str; 6] = ["token=", "token:", "password=", "secret=", "key=", "eyj"];
 
-/// What a trace proves about a key in the real cache. A read proves nothing, because its reply is not shown.
+/// What a trace proves about a key in the real cache. A read proves nothing, because its reply is
+/// not shown.
 pub enum KeyState {
     Unknown,
     Removed,
@@ -53,7 +56,8 @@ pub struct TraceBuilder {
     spaces: BTreeMap<u64, Vec<Key>>,
     /// When each key expires, in µs.
     until: Vec<u64>,
-    /// A min-heap of expiry timestamps. It may contain outdated entries for keys whose expiry has since changed.
+    /// A min-heap of expiry timestamps. It may contain outdated entries for keys whose expiry has
+    /// since changed.
     due: BinaryHeap<Reverse<(u64, Key)>>,
 }
 
@@ -69,7 +73,8 @@ fn entry<T: Clone>(list: &mut Vec<T>, key: Key, filler: T) -> &mut T {
 }
 
 fn shown(name: &[u8]) -> String {
-    let text = String::from_utf8_lossy(name.get(..MAX_NAME_LENGTH).unwrap_or(name)).replace(char::is_control, "");
+    let text = String::from_utf8_lossy(name.get(..MAX_NAME_LENGTH).unwrap_or(name))
+        .replace(char::is_control, "");
     let lower = text.to_ascii_lowercase();
     match BEFORE_SECRETS.iter().filter_map(|sign| Some(lower.find(sign)? + sign.len())).min() {
         Some(secret) => format!("{}…", &text[..secret]),
@@ -102,7 +107,8 @@ impl TraceBuilder {
 
     pub fn state(&self, name: &[u8], space: u64) -> KeyState {
         let Some(key) = self.keys.known(name, space) else { return KeyState::Unknown };
-        let expiry = self.until.get(key as usize).filter(|at| **at != NEVER).map(|at| *at as f64 / 1e6);
+        let expiry =
+            self.until.get(key as usize).filter(|at| **at != NEVER).map(|at| *at as f64 / 1e6);
         match self.exists.get(key as usize).copied().flatten() {
             Some(true) => KeyState::Written { expiry },
             Some(false) => KeyState::Removed,
@@ -112,7 +118,9 @@ impl TraceBuilder {
 
     /// Removes a key. Returns `false` if it did not exist.
     fn drop(&mut self, key: Key) -> bool {
-        let Some(live) = self.live.get_mut(key as usize).filter(|live| **live) else { return false };
+        let Some(live) = self.live.get_mut(key as usize).filter(|live| **live) else {
+            return false;
+        };
         *live = false;
         *entry(&mut self.exists, key, None) = Some(false);
         if let Some(until) = self.until.get_mut(key as usize) {
@@ -142,7 +150,9 @@ impl TraceBuilder {
         if at.is_none() && self.until.is_empty() {
             return;
         }
-        let Some(key) = self.keys.known(name, space).filter(|key| self.live.get(*key as usize) == Some(&true)) else {
+        let Some(key) =
+            self.keys.known(name, space).filter(|key| self.live.get(*key as usize) == Some(&true))
+        else {
             return;
         };
         let at = at.map(|at| (at * 1e6).clamp(0.0, 1e18) as u64);
@@ -202,9 +212,13 @@ impl Trace {
         }
     }
 
-    /// The cache size, in entries, that `headline` reports on: 1,000, 100 or 10, or the key count for a tiny trace.
+    /// The cache size, in entries, that `headline` reports on: 1,000, 100 or 10, or the key count
+    /// for a tiny trace.
     pub fn headline_size(&self) -> u64 {
-        [1_000, 100, 10].into_iter().find(|size| *size < u64::from(self.keys)).unwrap_or(u64::from(self.keys))
+        [1_000, 100, 10]
+            .into_iter()
+            .find(|size| *size < u64::from(self.keys))
+            .unwrap_or(u64::from(self.keys))
     }
 
     /// Whether the hit ratio is given at once. Otherwise it comes with the analysis.
@@ -236,7 +250,8 @@ impl Trace {
             keys if size == u64::from(keys) => format!("in a cache with room for all {keys} keys"),
             _ => format!("in an LRU cache of {} entries", grouped(size as i64)),
         };
-        Finding::note(format!("{share}% of your {}s would be hits {room}.", self.noun())).on_field("key")
+        Finding::note(format!("{share}% of your {}s would be hits {room}.", self.noun()))
+            .on_field("key")
     }
 
     /// The name of a key, if it was kept. A long name is cut.

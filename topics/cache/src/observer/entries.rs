@@ -59,7 +59,12 @@ impl Observer {
 }
 
 impl Protocol {
-    pub(crate) fn usage_of_new_entry(&self, at: Micros, key: KeyId, version: Version) -> Sealed<Usage> {
+    pub(crate) fn usage_of_new_entry(
+        &self,
+        at: Micros,
+        key: KeyId,
+        version: Version,
+    ) -> Sealed<Usage> {
         let stale = if version < self.row(key).history.0.newest { Some(at) } else { None };
         Sealed(Usage { stale, used: at, hits: 0 })
     }
@@ -73,9 +78,20 @@ impl Protocol {
         self.check_capacity(at, id);
     }
 
-    pub(crate) fn observe_evicted(&mut self, at: Micros, id: NodeId, key: KeyId, entry: &Entry, why: EvictionReason) {
-        let dirty = self.node(id).and_then(|node| node.dirty(key)).is_some_and(|it| it.version == entry.version);
-        let victim = Victim { key, at, version: entry.version, dirty, used: entry.usage.0.used, why };
+    pub(crate) fn observe_evicted(
+        &mut self,
+        at: Micros,
+        id: NodeId,
+        key: KeyId,
+        entry: &Entry,
+        why: EvictionReason,
+    ) {
+        let dirty = self
+            .node(id)
+            .and_then(|node| node.dirty(key))
+            .is_some_and(|it| it.version == entry.version);
+        let victim =
+            Victim { key, at, version: entry.version, dirty, used: entry.usage.0.used, why };
         if let Some(node) = self.node_mut(id) {
             if node.tally.0.victims.len() >= KEPT_VICTIMS {
                 node.tally.0.victims.pop_front();
@@ -87,7 +103,13 @@ impl Protocol {
         self.report_evicted(at, id, &victim);
     }
 
-    pub(crate) fn record_entry_change(&mut self, at: Micros, node: NodeId, key: KeyId, what: EntryState) {
+    pub(crate) fn record_entry_change(
+        &mut self,
+        at: Micros,
+        node: NodeId,
+        key: KeyId,
+        what: EntryState,
+    ) {
         let before = self.row(key).history.0.entry_changes;
         let place = self.observer.entry_changes.push(EntryChange { at, key, node, what, before });
         if let Some(row) = self.row_mut(key) {

@@ -1,10 +1,12 @@
-//! Writes the event log. Requests started by the user are logged in detail. Generated workload requests are logged only
-//! while there are few enough to read.
+//! Writes the event log. Requests started by the user are logged in detail. Generated workload
+//! requests are logged only while there are few enough to read.
 
 use crate::model::EvictionReason;
 use crate::protocol::Protocol;
 use crate::settings::WriteStrategy;
-use crate::subjects::{DB, client, key as key_subject, node as node_subject, request as request_subject};
+use crate::subjects::{
+    DB, client, key as key_subject, node as node_subject, request as request_subject,
+};
 use crate::types::*;
 use crate::wording::run_time;
 use draw::scene::Subject;
@@ -15,7 +17,8 @@ use std::rc::Rc;
 
 /// The log has at most this many events.
 const MAX_EVENTS: usize = 2_000;
-/// The log has at most this many events about the workload. The rest of the log is kept for the reader's actions.
+/// The log has at most this many events about the workload. The rest of the log is kept for the
+/// reader's actions.
 const MAX_WORKLOAD_EVENTS: u32 = 1_200;
 /// Above this many requests per second, workload requests are logged only if something goes wrong.
 const MAX_REPORTED_RATE: u32 = 500;
@@ -29,11 +32,19 @@ impl Protocol {
     }
 
     /// Adds an event to the log, unless the log is full.
-    pub(crate) fn log_event(&mut self, at: Micros, head: String, text: String, tone: Tone, subject: Option<Subject>) {
+    pub(crate) fn log_event(
+        &mut self,
+        at: Micros,
+        head: String,
+        text: String,
+        tone: Tone,
+        subject: Option<Subject>,
+    ) {
         let (head, text) = match self.observer.events.len() {
             MAX_EVENTS.. => return,
             n if n + 1 == MAX_EVENTS => {
-                let text = "Later events are not listed. The picture, the figures and the checks continue.";
+                let text = "Later events are not listed. The picture, the figures and the checks \
+                            continue.";
                 ("The event log is full".to_string(), text.to_string())
             }
             _ => (head, text),
@@ -42,14 +53,24 @@ impl Protocol {
     }
 
     /// Reports an event of the workload, unless there are `MAX_WORKLOAD_EVENTS` already.
-    fn report_workload(&mut self, at: Micros, head: String, text: String, tone: Tone, subject: Option<Subject>) {
+    fn report_workload(
+        &mut self,
+        at: Micros,
+        head: String,
+        text: String,
+        tone: Tone,
+        subject: Option<Subject>,
+    ) {
         self.observer.workload_events = self.observer.workload_events.saturating_add(1);
         let tone = if tone == Tone::Plain { Tone::Minor } else { tone };
         match self.observer.workload_events.cmp(&MAX_WORKLOAD_EVENTS) {
             std::cmp::Ordering::Less => self.log_event(at, head, text, tone, subject),
             std::cmp::Ordering::Equal => {
                 let most = grouped(MAX_WORKLOAD_EVENTS.into());
-                let text = format!("The log lists only its first {most} events, but the figures count all of them.");
+                let text = format!(
+                    "The log lists only its first {most} events, but the figures count all of \
+                     them."
+                );
                 self.log_event(at, "The workload continues".into(), text, Tone::Plain, None);
             }
             std::cmp::Ordering::Greater => {}
@@ -57,16 +78,25 @@ impl Protocol {
     }
 
     fn reports_workload(&self) -> bool {
-        self.settings().rate <= MAX_REPORTED_RATE && self.observer.workload_events < MAX_WORKLOAD_EVENTS
+        self.settings().rate <= MAX_REPORTED_RATE
+            && self.observer.workload_events < MAX_WORKLOAD_EVENTS
     }
 
-    /// Whether to log this request's events: always if the user started it, otherwise only while workload logging is
-    /// active.
+    /// Whether to log this request's events: always if the user started it, otherwise only while
+    /// workload logging is active.
     fn is_reported(&self, id: Option<RequestId>) -> bool {
-        self.reports_workload() || id.and_then(|id| self.request(id)).is_some_and(|request| request.own)
+        self.reports_workload()
+            || id.and_then(|id| self.request(id)).is_some_and(|request| request.own)
     }
 
-    fn report(&mut self, at: Micros, id: Option<RequestId>, head: String, text: String, tone: Tone) {
+    fn report(
+        &mut self,
+        at: Micros,
+        id: Option<RequestId>,
+        head: String,
+        text: String,
+        tone: Tone,
+    ) {
         self.report_about(at, id, head, text, tone, id.map(request_subject));
     }
 
@@ -98,33 +128,53 @@ impl Protocol {
         let (who, key, kind) = (self.naming.client(request.client), request.key, request.kind);
         let home = self.cache_for(request).map_or(String::new(), |home| self.naming.cache(home));
         let text = match (kind, self.settings().write_strategy()) {
-            (OpKind::Read, _) if self.nodes.is_empty() => format!("There is no cache, so {who} asks the database."),
+            (OpKind::Read, _) if self.nodes.is_empty() => {
+                format!("There is no cache, so {who} asks the database.")
+            }
             (OpKind::Read, _) if self.settings().bloom_bits_per_key > 0 => {
                 format!("{who} checks the Bloom filter, and then asks {home}.")
             }
             (OpKind::Read, _) => format!("{who} asks {home}."),
             (_, WriteStrategy::Delete) => {
-                format!("The write goes to the database first. Then {who} deletes the entry in {home}.")
+                format!(
+                    "The write goes to the database first. Then {who} deletes the entry in {home}."
+                )
             }
             (_, WriteStrategy::DeleteFirst) => {
-                format!("{who} deletes the entry in {home} first. Then the write goes to the database.")
+                format!(
+                    "{who} deletes the entry in {home} first. Then the write goes to the database."
+                )
             }
             (_, WriteStrategy::Set) => {
-                format!("The write goes to the database first. Then {who} sets the entry in {home}.")
+                format!(
+                    "The write goes to the database first. Then {who} sets the entry in {home}."
+                )
             }
-            (_, WriteStrategy::ChangeLog) => {
-                "The write goes to the database. Then the change log tells the cache to delete the entry.".to_string()
-            }
+            (_, WriteStrategy::ChangeLog) => "The write goes to the database. Then the change log \
+                                              tells the cache to delete the entry."
+                .to_string(),
             (_, WriteStrategy::Through) => {
-                format!("The write goes to {home}, which writes to the database before it acknowledges.")
+                format!(
+                    "The write goes to {home}, which writes to the database before it \
+                     acknowledges."
+                )
             }
             (_, WriteStrategy::Back) => {
-                format!("The write goes to {home}, which acknowledges at once and writes to the database later.")
+                format!(
+                    "The write goes to {home}, which acknowledges at once and writes to the \
+                     database later."
+                )
             }
             _ => "The write goes to the database only.".to_string(),
         };
         let verb = if kind == OpKind::Read { "reads" } else { "writes" };
-        self.report(at, Some(id), format!("{who} {verb} {}", self.naming.key(key)), text, Tone::Plain);
+        self.report(
+            at,
+            Some(id),
+            format!("{who} {verb} {}", self.naming.key(key)),
+            text,
+            Tone::Plain,
+        );
     }
 
     pub(crate) fn report_missed(&mut self, at: Micros, id: RequestId) {
@@ -133,7 +183,8 @@ impl Protocol {
         }
         let Some(request) = self.known_request(id) else { return };
         let (who, key) = (self.naming.client(request.client), request.key);
-        let home = self.cache_for(request).map_or(String::new(), |home| self.naming.cache_head(home));
+        let home =
+            self.cache_for(request).map_or(String::new(), |home| self.naming.cache_head(home));
         let asks = if self.settings().cache_loads() { home.clone() } else { who.clone() };
         let (head, text) = match (request.outcome, request.tries) {
             (Some(Outcome::Early), _) => (
@@ -145,10 +196,14 @@ impl Protocol {
                 format!("{who} asks the database, but will not store the value in the cache."),
             ),
             _ => {
-                let lease = if request.token != 0 { ", and has the lease for this key" } else { "" };
+                let lease =
+                    if request.token != 0 { ", and has the lease for this key" } else { "" };
                 (
                     format!("{who} misses {}", self.naming.key(key)),
-                    format!("{home} did not have {}. {asks} asks the database{lease}.", self.naming.key(key)),
+                    format!(
+                        "{home} did not have {}. {asks} asks the database{lease}.",
+                        self.naming.key(key)
+                    ),
                 )
             }
         };
@@ -163,14 +218,26 @@ impl Protocol {
         let (who, key) = (self.naming.client(request.client), self.naming.key(request.key));
         let head = format!("{who} waits for {key}");
         let text = match leader {
-            Some(leader) => format!("Request {} is already loading {key}, and one load is enough.", leader + 1),
-            None if self.settings().cache_loads() => format!("The cache is already loading {key} in the background."),
-            None => format!("Another read has the lease and loads {key}. {who} will ask the cache again."),
+            Some(leader) => {
+                format!("Request {} is already loading {key}, and one load is enough.", leader + 1)
+            }
+            None if self.settings().cache_loads() => {
+                format!("The cache is already loading {key} in the background.")
+            }
+            None => format!(
+                "Another read has the lease and loads {key}. {who} will ask the cache again."
+            ),
         };
         self.report(at, Some(id), head, text, Tone::Plain);
     }
 
-    pub(crate) fn report_void(&mut self, at: Micros, id: NodeId, key: KeyId, request: Option<RequestId>) {
+    pub(crate) fn report_void(
+        &mut self,
+        at: Micros,
+        id: NodeId,
+        key: KeyId,
+        request: Option<RequestId>,
+    ) {
         let (home, own) = (
             self.naming.cache_head(id),
             request.and_then(|id| self.request(id)).map(|it| self.naming.client(it.client)),
@@ -178,7 +245,8 @@ impl Protocol {
         let (head, text) = match (self.settings().cache_loads(), own) {
             (false, Some(who)) => (
                 format!("{home} refuses {who}’s value of {}", self.naming.key(key)),
-                "The key was written in the meantime, or the lease ran out, so the client’s value may be stale.",
+                "The key was written in the meantime, or the lease ran out, so the client’s value \
+                 may be stale.",
             ),
             _ => (
                 format!("{home} does not store the loaded value of {}", self.naming.key(key)),
@@ -188,7 +256,8 @@ impl Protocol {
         self.report(at, request, head, text.into(), Tone::Plain);
     }
 
-    /// Reports that a value was stored, if the value is stale or the reader's own request has stored it.
+    /// Reports that a value was stored, if the value is stale or the reader's own request has
+    /// stored it.
     pub(crate) fn report_stored(
         &mut self,
         at: Micros,
@@ -207,9 +276,14 @@ impl Protocol {
         let (version, newest) = (self.naming.value(key, version), self.naming.value(key, newest));
         if is_stale {
             let head = match who {
-                Some(who) => format!("{who} stores {version} for {name} in the cache, but {newest} is the newest"),
+                Some(who) => format!(
+                    "{who} stores {version} for {name} in the cache, but {newest} is the newest"
+                ),
                 None => {
-                    format!("{} stores {version} for {name}, but {newest} is the newest", self.naming.cache_head(id))
+                    format!(
+                        "{} stores {version} for {name}, but {newest} is the newest",
+                        self.naming.cache_head(id)
+                    )
                 }
             };
             let text = "Reads get the old value until the entry is deleted or expires.".to_string();
@@ -217,21 +291,42 @@ impl Protocol {
         }
         if by.and_then(|by| self.request(by)).is_some_and(|request| request.own) {
             let head = match self.absent(key) {
-                true => format!("{} remembers that {name} does not exist", self.naming.cache_head(id)),
+                true => {
+                    format!("{} remembers that {name} does not exist", self.naming.cache_head(id))
+                }
                 false => format!("{} has {version} for {name}", self.naming.cache_head(id)),
             };
-            let text = match self.node(id).and_then(|node| node.entry(key)).and_then(|entry| entry.expires) {
-                Some(expires) => format!("The entry expires in {}.", run_time(expires.saturating_sub(at))),
+            let text = match self
+                .node(id)
+                .and_then(|node| node.entry(key))
+                .and_then(|entry| entry.expires)
+            {
+                Some(expires) => {
+                    format!("The entry expires in {}.", run_time(expires.saturating_sub(at)))
+                }
                 None => "The entry stays until it is deleted or evicted.".to_string(),
             };
             self.report_about(at, by, head, text, Tone::Plain, Some(key_subject(key)));
         }
     }
 
-    pub(crate) fn report_bypassed(&mut self, at: Micros, id: NodeId, key: KeyId, why: EvictionReason) {
+    pub(crate) fn report_bypassed(
+        &mut self,
+        at: Micros,
+        id: NodeId,
+        key: KeyId,
+        why: EvictionReason,
+    ) {
         if self.reports_workload() {
-            let head = format!("{} does not store {}", self.naming.cache_head(id), self.naming.key(key));
-            self.report_workload(at, head, format!("Reason: {}.", why.words()), Tone::Plain, Some(key_subject(key)));
+            let head =
+                format!("{} does not store {}", self.naming.cache_head(id), self.naming.key(key));
+            self.report_workload(
+                at,
+                head,
+                format!("Reason: {}.", why.words()),
+                Tone::Plain,
+                Some(key_subject(key)),
+            );
         }
     }
 
@@ -239,13 +334,18 @@ impl Protocol {
         if !self.reports_workload() {
             return;
         }
-        let from = if self.nodes.len() > 1 { format!(" from {}", self.naming.cache(id)) } else { String::new() };
+        let from = if self.nodes.len() > 1 {
+            format!(" from {}", self.naming.cache(id))
+        } else {
+            String::new()
+        };
         let head = format!("{} is evicted{from}", self.naming.key_head(victim.key));
         let used = match victim.used {
             0 => String::new(),
             used => format!(" The last use was {} ago.", run_time(at.saturating_sub(used))),
         };
-        let dirty = if victim.dirty { " The value is dirty, and waits in the flush buffer." } else { "" };
+        let dirty =
+            if victim.dirty { " The value is dirty, and waits in the flush buffer." } else { "" };
         let text = format!("Reason: {}.{used}{dirty}", victim.why.words());
         self.report_workload(at, head, text, Tone::Plain, Some(key_subject(victim.key)));
     }
@@ -253,7 +353,11 @@ impl Protocol {
     /// The clause that follows “The entry expired”.
     pub(crate) fn after_expiry(&self, key: KeyId) -> &'static str {
         if self.entry(key).is_some() {
-            if self.settings().is_local() { "but a server has a copy" } else { "and is cached again" }
+            if self.settings().is_local() {
+                "but a server has a copy"
+            } else {
+                "and is cached again"
+            }
         } else if self.nodes.iter().any(|node| node.dirty(key).is_some()) {
             "but reads still get its unsaved write"
         } else {
@@ -278,8 +382,8 @@ impl Protocol {
         if self.reports_workload() {
             let head = format!("{} refreshes {}", self.naming.cache_head(id), self.naming.key(key));
             let text = format!(
-                "Less than {}% of the entry’s time to live is left. The read gets the cached value, and the load runs in \
-                 the background.",
+                "Less than {}% of the entry’s time to live is left. The read gets the cached \
+                 value, and the load runs in the background.",
                 self.settings().refresh_threshold.0
             );
             self.report_workload(at, head, text, Tone::Plain, Some(key_subject(key)));
@@ -294,9 +398,15 @@ impl Protocol {
         let name = self.naming.key(key);
         let head = format!("{} deletes {name}", self.naming.cache_head(id));
         let text = match self.settings().write_strategy() {
-            _ if message.from == Place::Db => format!("The change log has reported a write of {name}."),
-            _ if message.kind == MessageKind::Invalidate => format!("A broadcast has reported a write of {name}."),
-            WriteStrategy::DeleteFirst => format!("A client is about to write {name} to the database."),
+            _ if message.from == Place::Db => {
+                format!("The change log has reported a write of {name}.")
+            }
+            _ if message.kind == MessageKind::Invalidate => {
+                format!("A broadcast has reported a write of {name}.")
+            }
+            WriteStrategy::DeleteFirst => {
+                format!("A client is about to write {name} to the database.")
+            }
             _ => format!("A client has written {name}, so the next read of it is a miss."),
         };
         self.report_workload(at, head, text, Tone::Plain, Some(key_subject(key)));
@@ -325,7 +435,10 @@ impl Protocol {
         let (head, text) = match kind {
             MessageKind::Delete => (
                 format!("{who} deletes {key} from {home}"),
-                format!("The database now has {version}. If the cache has an entry of {key}, its value is older."),
+                format!(
+                    "The database now has {version}. If the cache has an entry of {key}, its \
+                     value is older."
+                ),
             ),
             _ => (
                 format!("{who} sets {key} to {version} in {home}"),
@@ -340,16 +453,24 @@ impl Protocol {
             return;
         }
         let key = message.key;
-        let entry =
-            self.entry(key).filter(|entry| entry.version < version).map(|entry| self.naming.value(key, entry.version));
+        let entry = self
+            .entry(key)
+            .filter(|entry| entry.version < version)
+            .map(|entry| self.naming.value(key, entry.version));
         let version = self.naming.value(key, version);
         let text = match entry {
-            Some(old) if self.settings().is_local() => format!("A local cache still has {old}, which is stale."),
+            Some(old) if self.settings().is_local() => {
+                format!("A local cache still has {old}, which is stale.")
+            }
             Some(old) => format!("The cache still has {old}, which is stale from now on."),
             None if self.nodes.is_empty() => format!("Reads return {version} from now on."),
             None => format!("The cache has no entry of {}.", self.naming.key(key)),
         };
-        let head = format!("{} commits {version} for {}", self.naming.database_head(), self.naming.key(key));
+        let head = format!(
+            "{} commits {version} for {}",
+            self.naming.database_head(),
+            self.naming.key(key)
+        );
         self.report(at, message.request, head, text, Tone::Plain);
     }
 
@@ -369,7 +490,8 @@ impl Protocol {
             n => format!("{n} dirty values wait"),
         };
         let text = format!(
-            "{}’s write is acknowledged at once. The database does not have it yet: {dirty} for the next flush.",
+            "{}’s write is acknowledged at once. The database does not have it yet: {dirty} for \
+             the next flush.",
             self.naming.client(it.client)
         );
         self.report(at, Some(request), head, text, Tone::Plain);
@@ -382,11 +504,17 @@ impl Protocol {
         let names: Vec<String> = batch
             .iter()
             .take(MAX_NAMES)
-            .map(|(key, v)| format!("{} for {}", self.naming.value(*key, *v), self.naming.key(*key)))
+            .map(|(key, v)| {
+                format!("{} for {}", self.naming.value(*key, *v), self.naming.key(*key))
+            })
             .collect();
         let more = batch.len().saturating_sub(MAX_NAMES);
         let more = if more > 0 { format!(" and {more} more") } else { String::new() };
-        let head = format!("{} flushes {}", self.naming.cache_head(id), count(batch.len() as u64, "value"));
+        let head = format!(
+            "{} flushes {}",
+            self.naming.cache_head(id),
+            count(batch.len() as u64, "value")
+        );
         let text = format!("One operation of the database will write {}{more}.", names.join(", "));
         self.report_workload(at, head, text, Tone::Plain, Some(node_subject(id)));
     }
@@ -394,16 +522,25 @@ impl Protocol {
     pub(crate) fn report_flushed(&mut self, at: Micros, message: &Message) {
         if self.reports_workload() {
             let n = message.batch.as_ref().map_or(0, |batch| batch.len());
-            let head = format!("{} has {}", self.naming.database_head(), count(n as u64, "flushed value"));
+            let head =
+                format!("{} has {}", self.naming.database_head(), count(n as u64, "flushed value"));
             let they = if n == 1 { "It survives" } else { "They survive" };
-            self.report_workload(at, head, format!("{they} a crash of the cache from now on."), Tone::Plain, Some(DB));
+            self.report_workload(
+                at,
+                head,
+                format!("{they} a crash of the cache from now on."),
+                Tone::Plain,
+                Some(DB),
+            );
         }
     }
 
     pub(crate) fn report_flush_failed(&mut self, at: Micros, id: NodeId, message: &Message) {
         let n = message.batch.as_ref().map_or(0, |batch| batch.len()) as u64;
         let head = format!("{} cannot flush {}", self.naming.cache_head(id), count(n, "value"));
-        let text = "The database has refused them. The values stay dirty, and the cache will try again.".into();
+        let text = "The database has refused them. The values stay dirty, and the cache will try \
+                    again."
+            .into();
         self.report_workload(at, head, text, Tone::Warn, Some(node_subject(id)));
     }
 
@@ -412,8 +549,10 @@ impl Protocol {
         let took = milliseconds_number(at.saturating_sub(request.began));
         if request.freshness.0.stale {
             let age = run_time(self.age_of(at, request.key, request.version));
-            let head =
-                format!("{who} gets {} for {key}, which is stale", self.naming.value(request.key, request.version));
+            let head = format!(
+                "{who} gets {} for {key}, which is stale",
+                self.naming.value(request.key, request.version)
+            );
             let text = format!(
                 "That {} was replaced {age} ago, and {} was acknowledged before this read began.",
                 self.naming.value_noun(),
@@ -435,13 +574,19 @@ impl Protocol {
         };
         let (head, text) = match request.kind {
             OpKind::Write => (
-                format!("{who}’s write of {} is acknowledged", self.naming.value(request.key, request.version)),
+                format!(
+                    "{who}’s write of {} is acknowledged",
+                    self.naming.value(request.key, request.version)
+                ),
                 format!("Writing {key} took {took} ms."),
             ),
             OpKind::Read => {
                 let head = match self.absent(request.key) {
                     true => format!("{who} learns that {key} does not exist"),
-                    false => format!("{who} gets {} for {key}", self.naming.value(request.key, request.version)),
+                    false => format!(
+                        "{who} gets {} for {key}",
+                        self.naming.value(request.key, request.version)
+                    ),
                 };
                 (head, format!("{how}: {took} ms."))
             }
@@ -454,14 +599,24 @@ impl Protocol {
             return;
         }
         let what = if request.kind == OpKind::Read { "read" } else { "write" };
-        let head = format!("{}’s {what} of {} fails", self.naming.client(request.client), self.naming.key(request.key));
+        let head = format!(
+            "{}’s {what} of {} fails",
+            self.naming.client(request.client),
+            self.naming.key(request.key)
+        );
         let text = match why {
             MessageKind::Down => "The database is down.",
             MessageKind::Refused => {
-                "The cache crashed while it was handling the write. Nobody knows whether the database got it."
+                "The cache crashed while it was handling the write. Nobody knows whether the \
+                 database got it."
             }
-            _ if request.began == at => "The client already has 1,000 open requests, and more are not allowed.",
-            _ => "The database is overloaded: its queue is full, or the request has waited for too long.",
+            _ if request.began == at => {
+                "The client already has 1,000 open requests, and more are not allowed."
+            }
+            _ => {
+                "The database is overloaded: its queue is full, or the request has waited for too \
+                 long."
+            }
         };
         self.report(at, Some(request.id), head, text.into(), Tone::Bad);
     }
@@ -476,22 +631,33 @@ impl Protocol {
         let (home, who) = (self.naming.cache_head(id), self.naming.client(who));
         let head = format!("{home} refuses a request of {who}");
         let text = match message.kind {
-            MessageKind::Get | MessageKind::Put => format!("{home} is down, so {who} asks the database instead."),
+            MessageKind::Get | MessageKind::Put => {
+                format!("{home} is down, so {who} asks the database instead.")
+            }
             _ => format!("{home} is down, so it has no entry that could be stale."),
         };
         self.report(at, message.request, head, text, Tone::Warn);
     }
 
     pub(crate) fn report_turned_away(&mut self, at: Micros, message: &Message, kind: MessageKind) {
-        if kind != MessageKind::Overloaded || !self.is_reported(message.request) || message.batch.is_some() {
+        if kind != MessageKind::Overloaded
+            || !self.is_reported(message.request)
+            || message.batch.is_some()
+        {
             return;
         }
         let waiting = match self.db.waiting.len() {
             1 => "1 operation waits".to_string(),
             n => format!("{n} operations wait"),
         };
-        let text = format!("The queue is full, or this request has waited for too long. {waiting} for a slot now.");
-        let head = format!("{} refuses a request for {}", self.naming.database_head(), self.naming.key(message.key));
+        let text = format!(
+            "The queue is full, or this request has waited for too long. {waiting} for a slot now."
+        );
+        let head = format!(
+            "{} refuses a request for {}",
+            self.naming.database_head(),
+            self.naming.key(message.key)
+        );
         self.report_about(at, message.request, head, text, Tone::Bad, Some(DB));
     }
 
@@ -506,16 +672,36 @@ impl Protocol {
         let dirty = match dirty {
             0 => String::new(),
             1 => " The database does not have 1 of the written values yet.".to_string(),
-            n => format!(" The database does not have {} of the written values yet.", grouped(n as i64)),
+            n => format!(
+                " The database does not have {} of the written values yet.",
+                grouped(n as i64)
+            ),
         };
-        let text = format!("{entries}{dirty} Until {} is back, clients ask the database.", self.naming.cache(id));
-        self.log_event(at, format!("{} crashes", self.naming.cache_head(id)), text, Tone::Bad, Some(node_subject(id)));
+        let text = format!(
+            "{entries}{dirty} Until {} is back, clients ask the database.",
+            self.naming.cache(id)
+        );
+        self.log_event(
+            at,
+            format!("{} crashes", self.naming.cache_head(id)),
+            text,
+            Tone::Bad,
+            Some(node_subject(id)),
+        );
     }
 
     pub(crate) fn report_restart(&mut self, at: Micros, id: NodeId) {
-        let text =
-            format!("{} has no entries yet, so the next read of each key is a miss.", self.naming.cache_head(id));
-        self.log_event(at, format!("{} is back", self.naming.cache_head(id)), text, Tone::Warn, Some(node_subject(id)));
+        let text = format!(
+            "{} has no entries yet, so the next read of each key is a miss.",
+            self.naming.cache_head(id)
+        );
+        self.log_event(
+            at,
+            format!("{} is back", self.naming.cache_head(id)),
+            text,
+            Tone::Warn,
+            Some(node_subject(id)),
+        );
     }
 
     pub(crate) fn report_down(&mut self, at: Micros) {
@@ -530,20 +716,36 @@ impl Protocol {
             " The cache still answers reads of the keys that it has."
         };
         let text = format!("{under_way}. New requests are refused.{hits}");
-        self.log_event(at, format!("{} goes down", self.naming.database_head()), text, Tone::Bad, Some(DB));
+        self.log_event(
+            at,
+            format!("{} goes down", self.naming.database_head()),
+            text,
+            Tone::Bad,
+            Some(DB),
+        );
     }
 
     pub(crate) fn report_up(&mut self, at: Micros) {
         let text = "The database still has every committed write.".into();
-        self.log_event(at, format!("{} is back", self.naming.database_head()), text, Tone::Plain, Some(DB));
+        self.log_event(
+            at,
+            format!("{} is back", self.naming.database_head()),
+            text,
+            Tone::Plain,
+            Some(DB),
+        );
     }
 
     pub(crate) fn report_wake(&mut self, at: Micros, who: ClientId, waited: usize) {
         let name = self.naming.client(who);
         let text = match waited {
             0 => "Nothing arrived during the pause.".to_string(),
-            1 => format!("{name} now handles the message or request that arrived during the pause."),
-            n => format!("{name} now handles the {n} messages and requests that arrived during the pause."),
+            1 => {
+                format!("{name} now handles the message or request that arrived during the pause.")
+            }
+            n => format!(
+                "{name} now handles the {n} messages and requests that arrived during the pause."
+            ),
         };
         self.log_event(at, format!("{name}’s pause is over"), text, Tone::Plain, Some(client(who)));
     }
@@ -554,7 +756,9 @@ impl Protocol {
         let text = match self.entry(key) {
             _ if self.settings().is_local() => "Each server asks its own cache.".into(),
             Some(_) => format!("The cache has {name}."),
-            None if self.nodes.is_empty() => "There is no cache, so all of these reads ask the database.".into(),
+            None if self.nodes.is_empty() => {
+                "There is no cache, so all of these reads ask the database.".into()
+            }
             None => format!("The cache did not have {name} when they began."),
         };
         match own {
@@ -565,8 +769,17 @@ impl Protocol {
 
     pub(crate) fn report_shift(&mut self, at: Micros) {
         let (first, last) = self.hot_spot();
-        let text =
-            format!("80% of the requests go to {} to {} from now on.", self.naming.key(first), self.naming.key(last));
-        self.log_event(at, "The hot spot shifts".into(), text, Tone::Plain, Some(key_subject(first)));
+        let text = format!(
+            "80% of the requests go to {} to {} from now on.",
+            self.naming.key(first),
+            self.naming.key(last)
+        );
+        self.log_event(
+            at,
+            "The hot spot shifts".into(),
+            text,
+            Tone::Plain,
+            Some(key_subject(first)),
+        );
     }
 }

@@ -78,20 +78,29 @@ impl Protocol {
         let reader = linked_client(&self.naming, request.client);
         let [new, old] = [written, request.version].map(|version| self.naming.value(key, version));
         let home = self.cache_for(request).unwrap_or(0);
-        let late_source =
-            self.entry_in(home, key).filter(|it| it.version == request.version).and_then(|it| self.late_source_of(it));
+        let late_source = self
+            .entry_in(home, key)
+            .filter(|it| it.version == request.version)
+            .and_then(|it| self.late_source_of(it));
         let cause = match (request.outcome, late_source) {
-            (Some(Outcome::Hit), Some(source)) => format!(", which {source} stored after that write"),
+            (Some(Outcome::Hit), Some(source)) => {
+                format!(", which {source} stored after that write")
+            }
             (Some(Outcome::Hit), _) if self.deletes_before_every_write() => {
                 ", which a read stored between the delete and the write".into()
             }
             (Some(Outcome::Hit), _) => [", which was still in ", &self.naming.cache(home)].concat(),
             (Some(Outcome::Shared), _) => ", which another read had loaded".into(),
-            _ if self.settings().replica_lag.is_zero() => ", because the database did not have that write".into(),
+            _ if self.settings().replica_lag.is_zero() => {
+                ", because the database did not have that write".into()
+            }
             _ => " from a replica that did not have that write".into(),
         };
-        let write =
-            self.requests.iter().rev().find(|it| (it.kind, it.key, it.version) == (OpKind::Write, key, written));
+        let write = self
+            .requests
+            .iter()
+            .rev()
+            .find(|it| (it.kind, it.key, it.version) == (OpKind::Write, key, written));
         format!(
             "{} had written {new} for {}, but {reader}’s {} returned {old}{cause}",
             linked_client(&self.naming, write.unwrap_or(request).client),
@@ -110,26 +119,34 @@ impl Protocol {
         }
     }
 
-    /// Whether every write has first deleted the only copy, so that a stale entry must have been stored since.
+    /// Whether every write has first deleted the only copy, so that a stale entry must have been
+    /// stored since.
     fn deletes_before_every_write(&self) -> bool {
         self.settings().write == WriteStrategy::DeleteFirst
             && !self.settings().is_local()
             && self.observer.stats.lost_deletes == 0
     }
 
-    /// Checks whether an entry that turned stale at `since` is still there. Called when the staleness bound has passed.
+    /// Checks whether an entry that turned stale at `since` is still there. Called when the
+    /// staleness bound has passed.
     pub(crate) fn check_bound(&mut self, at: Micros, id: NodeId, key: KeyId, since: Micros) {
-        let Some(entry) = self.node(id).and_then(|node| node.entry(key)).filter(|it| it.usage.0.stale == Some(since))
+        let Some(entry) = self
+            .node(id)
+            .and_then(|node| node.entry(key))
+            .filter(|it| it.usage.0.stale == Some(since))
         else {
             return;
         };
-        let (version, row, bound) =
-            (self.naming.value(key, entry.version), self.row(key), self.settings().staleness_bound.0);
+        let (version, row, bound) = (
+            self.naming.value(key, entry.version),
+            self.row(key),
+            self.settings().staleness_bound.0,
+        );
         let home = self.linked_node(id);
         self.observer.violations.add_with(Invariant::Bounded, at, || {
             format!(
-                "{home} still has {version} for {}, more than {bound} ms after it turned stale at {}. The newest \
-                 {} is {}",
+                "{home} still has {version} for {}, more than {bound} ms after it turned stale at \
+                 {}. The newest {} is {}",
                 linked_key(&self.naming, key),
                 run_time(since),
                 self.naming.value_noun(),
@@ -140,32 +157,52 @@ impl Protocol {
 
     pub(super) fn check_capacity(&mut self, at: Micros, id: NodeId) {
         let room = self.room;
-        let Some(used) = self.node(id).map(|node| node.used).filter(|used| *used > room) else { return };
+        let Some(used) = self.node(id).map(|node| node.used).filter(|used| *used > room) else {
+            return;
+        };
         let home = self.linked_node(id);
         self.observer.violations.add_with(Invariant::Capacity, at, || {
-            format!("{home} holds {}, but has room for only {}", grouped(used as i64), grouped(room as i64))
+            format!(
+                "{home} holds {}, but has room for only {}",
+                grouped(used as i64),
+                grouped(room as i64)
+            )
         });
     }
 
     /// Records that a load has begun while another load of the same key is under way.
-    pub(super) fn check_loads(&mut self, at: Micros, key: KeyId, loads: u16, request: Option<RequestId>) {
+    pub(super) fn check_loads(
+        &mut self,
+        at: Micros,
+        key: KeyId,
+        loads: u16,
+        request: Option<RequestId>,
+    ) {
         let by = request.map_or("the cache itself".to_string(), linked);
         self.observer.violations.add_with(Invariant::SingleLoad, at, || {
             let others = match loads {
                 2 => "another load of the key is".to_string(),
                 _ => format!("{} other loads of the key are", loads - 1),
             };
-            format!("{by} asks the database for {} while {others} under way", linked_key(&self.naming, key))
+            format!(
+                "{by} asks the database for {} while {others} under way",
+                linked_key(&self.naming, key)
+            )
         });
     }
 
-    /// Records acknowledged writes that are lost, because their cache crashed or their flush failed.
+    /// Records acknowledged writes that are lost, because their cache crashed or their flush
+    /// failed.
     pub(crate) fn check_lost(&mut self, at: Micros, node: Option<NodeId>, lost: u64) {
         if lost == 0 {
             return;
         }
         self.observer.stats.lost += lost;
-        let writes = if lost == 1 { "1 acknowledged write".to_string() } else { format!("{lost} acknowledged writes") };
+        let writes = if lost == 1 {
+            "1 acknowledged write".to_string()
+        } else {
+            format!("{lost} acknowledged writes")
+        };
         let (is, was) = if lost == 1 { ("is", "was") } else { ("are", "were") };
         let head = format!("{writes} {is} lost");
         let them = if lost == 1 { "it" } else { "them" };
@@ -175,10 +212,16 @@ impl Protocol {
         let who = node.map(|id| self.linked_node(id));
         self.observer.violations.add_with(Invariant::Durable, at, || match who {
             Some(who) => {
-                format!("{writes} {was} lost with {who}, which crashed before {database} had the values")
+                format!(
+                    "{writes} {was} lost with {who}, which crashed before {database} had the \
+                     values"
+                )
             }
             None => {
-                format!("{writes} {was} lost: the cache crashed during a flush, and {database} refused the values")
+                format!(
+                    "{writes} {was} lost: the cache crashed during a flush, and {database} \
+                     refused the values"
+                )
             }
         });
     }

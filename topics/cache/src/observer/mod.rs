@@ -1,5 +1,6 @@
-//! What only the picture, the log, the readouts and the checks need. The protocol writes to it and cannot read it: the
-//! fields are private to this module, and only `World` has methods that return them.
+//! What only the picture, the log, the readouts and the checks need. The protocol writes to it and
+//! cannot read it: the fields are private to this module, and only `World` has methods that return
+//! them.
 
 mod entries;
 mod event_log;
@@ -23,7 +24,8 @@ use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// Delivered messages are kept for drawing until this many messages are stored. Then the oldest are dropped.
+/// Delivered messages are kept for drawing until this many messages are stored. Then the oldest are
+/// dropped.
 pub const KEPT_MESSAGES: usize = 1_000;
 
 #[derive(Clone, Default)]
@@ -42,7 +44,8 @@ pub struct Observer {
     workload_events: u32,
     /// Messages in the order in which they were sent: all in flight, and some that have arrived.
     messages: VecDeque<Rc<Message>>,
-    /// All changes to cache entries, oldest first. `KeyHistory::entry_changes` locates each key's latest one.
+    /// All changes to cache entries, oldest first. `KeyHistory::entry_changes` locates each key's
+    /// latest one.
     entry_changes: CowVec<EntryChange>,
     /// For each key and each of its versions but the last, when the next version was written.
     replaced: CowVec<CowVec<Micros>>,
@@ -53,13 +56,23 @@ pub struct Observer {
 
 impl Hash for Observer {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (&self.stats, &self.sample, &self.times, self.busy, self.busy_counted_until, &self.violations).hash(state);
-        (&self.events, self.workload_events, &self.messages, &self.entry_changes, &self.replaced).hash(state);
+        (
+            &self.stats,
+            &self.sample,
+            &self.times,
+            self.busy,
+            self.busy_counted_until,
+            &self.violations,
+        )
+            .hash(state);
+        (&self.events, self.workload_events, &self.messages, &self.entry_changes, &self.replaced)
+            .hash(state);
         self.own_request.hash(state);
     }
 }
 
-/// What the observer has noted in one of the protocol's own records. The protocol carries it, but cannot open it.
+/// What the observer has noted in one of the protocol's own records. The protocol carries it, but
+/// cannot open it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Sealed<T>(T);
 
@@ -71,7 +84,9 @@ impl Observer {
 
     /// Drops the oldest messages that have arrived, if there are too many.
     pub fn forget_messages(&mut self, at: Micros) {
-        while self.messages.len() > KEPT_MESSAGES && self.messages.front().is_some_and(|old| !old.in_flight(at)) {
+        while self.messages.len() > KEPT_MESSAGES
+            && self.messages.front().is_some_and(|old| !old.in_flight(at))
+        {
             self.messages.pop_front();
         }
     }
@@ -101,12 +116,20 @@ impl World {
     /// The message with this number, unless it was dropped.
     pub fn message(&self, id: u32) -> Option<&Message> {
         let place = self.observer.messages.partition_point(|message| message.id < id);
-        self.observer.messages.get(place).map(|message| &**message).filter(|message| message.id == id)
+        self.observer
+            .messages
+            .get(place)
+            .map(|message| &**message)
+            .filter(|message| message.id == id)
     }
 
     /// The messages in flight at time `at`.
     pub fn in_flight(&self, at: Micros) -> impl Iterator<Item = &Message> {
-        self.observer.messages.iter().map(|message| &**message).filter(move |message| message.in_flight(at))
+        self.observer
+            .messages
+            .iter()
+            .map(|message| &**message)
+            .filter(move |message| message.in_flight(at))
     }
 
     pub fn entry_changes(&self) -> &CowVec<EntryChange> {

@@ -1,4 +1,5 @@
-//! Which version of each key is the newest, and which entries and reads have an older one. No client or cache knows this.
+//! Which version of each key is the newest, and which entries and reads have an older one. No
+//! client or cache knows this.
 
 use super::{Observer, Sealed};
 use crate::protocol::{Due, Protocol};
@@ -12,10 +13,11 @@ pub struct Freshness {
     pub newest: Version,
     /// When the newest acknowledged version of the key (`newest`) was acknowledged.
     pub newest_at: Micros,
-    /// This client's latest acknowledged write of the key when the request began. Used to check read-your-writes.
+    /// This client's latest acknowledged write of the key when the request began. Used to check
+    /// read-your-writes.
     pub mine: Option<Version>,
-    /// Whether a read returned a stale value: an older version than the newest one that had been acknowledged when the
-    /// read began.
+    /// Whether a read returned a stale value: an older version than the newest one that had been
+    /// acknowledged when the read began.
     pub stale: bool,
 }
 
@@ -24,20 +26,23 @@ pub struct Freshness {
 pub struct KeyHistory {
     /// The newest version of the key: committed by the database, or accepted by a write-back cache.
     pub newest: Version,
-    /// The newest version of the key that was acknowledged to a client. This version may have been lost since.
+    /// The newest version of the key that was acknowledged to a client. This version may have been
+    /// lost since.
     pub acked: Version,
     /// When the version `acked` was acknowledged to its client.
     pub acked_at: Micros,
     /// How many loads of the key into a cache are under way.
     pub loads: u16,
-    /// The 1-based index of the key's latest change in `World::entry_changes`, or 0 if there is none.
+    /// The 1-based index of the key's latest change in `World::entry_changes`, or 0 if there is
+    /// none.
     pub entry_changes: u32,
 }
 
 impl Request {
     /// Call this when the request has its version.
     pub(crate) fn judge_freshness(&mut self) {
-        self.freshness.0.stale = self.kind == OpKind::Read && self.version < self.freshness.0.newest;
+        self.freshness.0.stale =
+            self.kind == OpKind::Read && self.version < self.freshness.0.newest;
     }
 }
 
@@ -93,10 +98,15 @@ impl Protocol {
         }
     }
 
-    /// Recomputes the newest version of a key after writes were lost. Acknowledged versions stay acknowledged, so a
-    /// read of the older value counts as stale.
+    /// Recomputes the newest version of a key after writes were lost. Acknowledged versions stay
+    /// acknowledged, so a read of the older value counts as stale.
     pub(crate) fn recompute_newest(&mut self, key: KeyId) {
-        let kept = self.orphans.iter().filter(|orphan| orphan.key == key).map(|orphan| orphan.version).max();
+        let kept = self
+            .orphans
+            .iter()
+            .filter(|orphan| orphan.key == key)
+            .map(|orphan| orphan.version)
+            .max();
         let Some(row) = self.row_mut(key) else { return };
         let left = row.version.max(kept.unwrap_or(0));
         row.history.0.newest = row.history.0.newest.min(left);
@@ -104,13 +114,17 @@ impl Protocol {
 
     /// For how long this version of a key has been out of date. 0 if it is the latest.
     pub(super) fn age_of(&self, at: Micros, key: KeyId, version: Version) -> Micros {
-        let replaced = self.observer.replaced.get(key as usize).and_then(|times| times.get(version as usize));
+        let replaced =
+            self.observer.replaced.get(key as usize).and_then(|times| times.get(version as usize));
         replaced.map_or(0, |since| at.saturating_sub(*since))
     }
 
     /// Schedules a check that the stale entry is gone by the time the staleness bound has elapsed.
     pub(super) fn plan_bound(&mut self, id: NodeId, key: KeyId, since: Micros) {
-        self.queue.schedule(since + self.settings().staleness_bound.micros() + 1, Due::Bound(id, key, since));
+        self.queue.schedule(
+            since + self.settings().staleness_bound.micros() + 1,
+            Due::Bound(id, key, since),
+        );
     }
 
     /// Marks the entries of a key as stale, because a newer version has been written.
@@ -121,12 +135,16 @@ impl Protocol {
     fn turn_copy_stale(&mut self, at: Micros, id: NodeId, key: KeyId) {
         let newest = self.row(key).history.0.newest;
         let Some(node) = self.node_mut(id) else { return };
-        // Most writes make no entry stale. Checking first avoids cloning the copy-on-write entries, which are shared
-        // with snapshots.
-        if !node.entry(key).is_some_and(|entry| entry.version < newest && entry.usage.0.stale.is_none()) {
+        // Most writes make no entry stale. Checking first avoids cloning the copy-on-write entries,
+        // which are shared with snapshots.
+        if !node
+            .entry(key)
+            .is_some_and(|entry| entry.version < newest && entry.usage.0.stale.is_none())
+        {
             return;
         }
-        let Some(entry) = node.entries.get_mut(key as usize).and_then(|entry| entry.as_mut()) else {
+        let Some(entry) = node.entries.get_mut(key as usize).and_then(|entry| entry.as_mut())
+        else {
             return explainer::impossible!("the entry was there just now");
         };
         entry.usage.0.stale = Some(at);

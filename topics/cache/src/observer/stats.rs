@@ -15,11 +15,13 @@ pub struct Sample {
     /// The number of successful reads since the previous sample.
     pub reads: u32,
     pub hits: u32,
-    /// The number of reads since the previous sample that missed in the cache and then failed in the database.
+    /// The number of reads since the previous sample that missed in the cache and then failed in
+    /// the database.
     pub failed: u32,
     /// The sum of the latencies of the successful reads since the previous sample, in µs.
     pub time: u64,
-    /// The 99th percentile of the latencies of the successful reads since the previous sample, in µs.
+    /// The 99th percentile of the latencies of the successful reads since the previous sample, in
+    /// µs.
     pub p99: u32,
     /// The number of stale reads since the previous sample.
     pub stale: u32,
@@ -54,7 +56,8 @@ pub struct Stats {
     pub write_time: u64,
     /// The sum of the latencies of hits, in µs.
     pub hit_time: u64,
-    /// The sum of the latencies of misses, in µs. Reads that shared the load of another read do not count.
+    /// The sum of the latencies of misses, in µs. Reads that shared the load of another read do not
+    /// count.
     pub miss_time: u64,
     /// The latencies of successful reads in µs, in the order in which they ended.
     pub read_latency: CowVec<u32>,
@@ -67,7 +70,8 @@ pub struct Stats {
     /// The number of reads that belonged to a scan and found their key in the cache.
     pub scan_hits: u64,
     pub stale: u64,
-    /// The longest time from the acknowledgement of a key's latest write to a read that returned an older value, in µs.
+    /// The longest time from the acknowledgement of a key's latest write to a read that returned an
+    /// older value, in µs.
     pub oldest: Micros,
     /// The sum over the stale reads of the time since their value was first replaced, in µs.
     pub stale_ages: u64,
@@ -80,10 +84,11 @@ pub struct Stats {
     pub lost: u64,
     pub evictions: u64,
     pub expired: u64,
-    /// The number of values that a cache did not store, because the lease for loading them was no longer valid.
+    /// The number of values that a cache did not store, because the lease for loading them was no
+    /// longer valid.
     pub refused_sets: u64,
-    /// The number of values that a cache did not store, because they were too large or the eviction policy did not
-    /// admit them.
+    /// The number of values that a cache did not store, because they were too large or the eviction
+    /// policy did not admit them.
     pub bypassed: u64,
     /// The number of operations that the database has finished.
     pub queries: u64,
@@ -177,9 +182,11 @@ impl Protocol {
 
     /// Counts a failed request. `before` is the outcome that it was heading for.
     pub(crate) fn count_failure(&mut self, at: Micros, request: &Request, before: Option<Outcome>) {
-        // A read that misses and then fails in the database still counts as a miss. Else the hit ratio would rise with
-        // every failure.
-        if request.kind == OpKind::Read && matches!(before, Some(Outcome::Miss | Outcome::Shared | Outcome::Early)) {
+        // A read that misses and then fails in the database still counts as a miss. Else the hit
+        // ratio would rise with every failure.
+        if request.kind == OpKind::Read
+            && matches!(before, Some(Outcome::Miss | Outcome::Shared | Outcome::Early))
+        {
             self.observer.stats.failed_misses += 1;
             self.observer.stats.scan_reads += u64::from(request.scan);
             self.observer.sample.failed += 1;
@@ -210,8 +217,10 @@ impl Protocol {
                     _ => &mut s.misses,
                 };
                 *count += 1;
-                let asked =
-                    matches!(request.outcome, Some(Outcome::Hit | Outcome::Miss | Outcome::Shared | Outcome::Early));
+                let asked = matches!(
+                    request.outcome,
+                    Some(Outcome::Hit | Outcome::Miss | Outcome::Shared | Outcome::Early)
+                );
                 if request.scan && asked {
                     s.scan_reads += 1;
                     s.scan_hits += u64::from(request.outcome == Some(Outcome::Hit));
@@ -263,7 +272,8 @@ impl Protocol {
     /// Stores a statistics sample, and schedules the next one.
     pub(crate) fn sample(&mut self, at: Micros) {
         let sorted = quantile::sorted(&std::mem::take(&mut self.observer.times));
-        let p99 = quantile::of_sorted(&sorted, 0.99).unwrap_or(0).min(Micros::from(u32::MAX)) as u32;
+        let p99 =
+            quantile::of_sorted(&sorted, 0.99).unwrap_or(0).min(Micros::from(u32::MAX)) as u32;
         let (queue, dirty) = (self.db.waiting.len() as u32, self.dirty());
         let sample = Sample { at, p99, queue, dirty, ..std::mem::take(&mut self.observer.sample) };
         self.observer.stats.samples.push(sample);
@@ -274,7 +284,8 @@ impl Protocol {
 }
 
 impl World {
-    /// The share of time for which a slot of the database was busy, on average over all slots, from 0 to 1.
+    /// The share of time for which a slot of the database was busy, on average over all slots, from
+    /// 0 to 1.
     pub fn utilisation(&self, at: Micros) -> Option<f64> {
         let busy = self.observer.busy_time(at, &self.db);
         (at > 0).then(|| busy as f64 / (at as f64 * self.db.slots.max(1) as f64))

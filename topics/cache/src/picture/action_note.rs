@@ -18,7 +18,9 @@ pub fn fault(picture: &Picture) -> Option<String> {
         Action::Restart(_) if world.nodes.len() > 1 => {
             "One cache came back empty, so its keys have to be loaded again.".into()
         }
-        Action::Restart(_) => "The cache came back empty, so each key has to be loaded again.".into(),
+        Action::Restart(_) => {
+            "The cache came back empty, so each key has to be loaded again.".into()
+        }
         Action::Expire(key) => {
             let since = world.after_expiry(key - 1);
             let expired = format!("{} expired, {since}.", world.naming.brief_key_head(key - 1));
@@ -35,7 +37,9 @@ pub fn fault(picture: &Picture) -> Option<String> {
         Action::Slowdb(1) => "The database is as fast as usual again.".into(),
         Action::Slowdb(factor) => format!("The database is {factor} times as slow now."),
         Action::Dbup => "The database is back, with every committed write.".into(),
-        Action::LoseDelete if world.loses_next_delete => "The network will lose the next delete.".into(),
+        Action::LoseDelete if world.loses_next_delete => {
+            "The network will lose the next delete.".into()
+        }
         Action::LoseDelete => "The network has lost a delete.".into(),
         Action::Shift => "The hot spot has shifted to other keys.".into(),
         _ => return None,
@@ -45,9 +49,13 @@ pub fn fault(picture: &Picture) -> Option<String> {
 /// The progress or the result of several reads of one key.
 pub fn burst(world: &World, reads: &[&Request]) -> Option<String> {
     let counted = |test: fn(&Request) -> bool| reads.iter().filter(|it| test(it)).count();
-    let all = format!("{} of {}", count(reads.len(), "read"), world.naming.brief_key(reads.first()?.key));
+    let all =
+        format!("{} of {}", count(reads.len(), "read"), world.naming.brief_key(reads.first()?.key));
     let unanswered = [
-        (counted(|it| it.open() && it.outcome.is_some_and(|it| !it.is_hit())), "still waiting for the database"),
+        (
+            counted(|it| it.open() && it.outcome.is_some_and(|it| !it.is_hit())),
+            "still waiting for the database",
+        ),
         (counted(Request::open), "under way"),
         (counted(|it| it.outcome == Some(Outcome::Failed)), "failed"),
     ];
@@ -85,16 +93,21 @@ pub fn story(world: &World, request: &Request) -> String {
     let value = naming.value_of(request.key);
     let version = naming.value(request.key, request.version);
     let [writes, wrote] = if naming.is_plain { ["writes", "wrote"] } else { ["raises", "raised"] };
-    let is_paused = world.clients.get(usize::from(request.client)).is_some_and(|it| it.paused.is_some());
+    let is_paused =
+        world.clients.get(usize::from(request.client)).is_some_and(|it| it.paused.is_some());
     let took = request.latency().map(duration);
     match (request.outcome, took) {
-        (Some(Outcome::Failed), _) if !world.db.up => format!("{who}’s request has failed. The database is down."),
+        (Some(Outcome::Failed), _) if !world.db.up => {
+            format!("{who}’s request has failed. The database is down.")
+        }
         (Some(Outcome::Failed), _) => format!("{who}’s request has failed."),
         (_, None) if is_paused => format!("{who} is paused, so the request has to wait."),
         (_, None) if world.db.waiting.iter().any(|job| job.message.request == Some(request.id)) => {
             format!("{who}’s request waits in the database’s queue.")
         }
-        (Some(Outcome::Written), Some(took)) => format!("{who} {wrote} {value}, and waited {took}."),
+        (Some(Outcome::Written), Some(took)) => {
+            format!("{who} {wrote} {value}, and waited {took}.")
+        }
         _ if request.kind == OpKind::Write => format!("{who} {writes} {value}."),
         (_, Some(_)) if world.absent(request.key) => {
             format!("{who} learns that there is no such {}.", naming.key_noun())
@@ -105,9 +118,15 @@ pub fn story(world: &World, request: &Request) -> String {
         (Some(Outcome::Hit), Some(_)) if world.settings().is_local() => {
             format!("{what} was a hit in {who}’s local cache, with no network trip.")
         }
-        (Some(Outcome::Hit), Some(took)) => format!("{what} was a cache hit, so {who} waited only {took}."),
-        (Some(Outcome::Miss), Some(took)) => format!("{what} was a cache miss, so {who} waited {took}."),
-        (Some(Outcome::Direct), Some(took)) => format!("Without a cache, {who} waited {took} for {value}."),
+        (Some(Outcome::Hit), Some(took)) => {
+            format!("{what} was a cache hit, so {who} waited only {took}.")
+        }
+        (Some(Outcome::Miss), Some(took)) => {
+            format!("{what} was a cache miss, so {who} waited {took}.")
+        }
+        (Some(Outcome::Direct), Some(took)) => {
+            format!("Without a cache, {who} waited {took} for {value}.")
+        }
         (_, Some(took)) => format!("{who} waited {took} for {value}."),
         (outcome, None) if request.phase == Phase::Waiting || outcome == Some(Outcome::Shared) => {
             format!("{who} waits while another read loads {value}.")
@@ -124,7 +143,9 @@ pub fn story(world: &World, request: &Request) -> String {
             };
             format!("{what} {why}, so {who} waits for the database.")
         }
-        (Some(Outcome::Direct), None) => format!("Without a cache, {who} asks the database for {value}."),
+        (Some(Outcome::Direct), None) => {
+            format!("Without a cache, {who} asks the database for {value}.")
+        }
         _ => format!("{who} asks for {value}."),
     }
 }

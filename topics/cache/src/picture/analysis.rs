@@ -1,4 +1,5 @@
-//! Draws the analysis of an imported trace: miss-ratio curves, key popularity with a Zipf fit, and two small tables.
+//! Draws the analysis of an imported trace: miss-ratio curves, key popularity with a Zipf fit, and
+//! two small tables.
 
 use crate::import::answer::{Answer, WANTED, entries, keys, lru};
 use crate::model::curves::{OPTIMAL, line_name};
@@ -46,14 +47,15 @@ pub fn scene(answer: &Answer, width: f32) -> Scene {
     );
     let replayed = match answer.replayed() {
         true => {
-            " Only reads count as misses. Writes put their keys in the cache, and deletions and expiry remove keys."
+            " Only reads count as misses. Writes put their keys in the cache, and deletions and \
+             expiry remove keys."
         }
         false => "",
     };
     let said = format!(
-        "Each eviction policy handles the whole trace, beginning with an empty cache, with entries of equal \
-         size.{replayed} Bélády’s optimum knows the future. The list shows the misses at the size where LRU is farthest \
-         from the optimum."
+        "Each eviction policy handles the whole trace, beginning with an empty cache, with \
+         entries of equal size.{replayed} Bélády’s optimum knows the future. The list shows the \
+         misses at the size where LRU is farthest from the optimum."
     );
     y = paragraph(&mut sketch, &said, (EDGE, y + tall + 4.0), width - 2.0 * EDGE);
 
@@ -71,7 +73,12 @@ pub fn scene(answer: &Answer, width: f32) -> Scene {
     let one = enough(&mut sketch, answer, (EDGE, y), half);
     let (left, top) = if width < WIDE { (EDGE, one + 14.0) } else { (EDGE + half + 28.0, y) };
     let other = working(&mut sketch, answer, (left, top), width - EDGE - left);
-    Scene { width, height: libm::ceilf(one.max(other) + EDGE), base: charts.base, ..sketch.finish() }
+    Scene {
+        width,
+        height: libm::ceilf(one.max(other) + EDGE),
+        base: charts.base,
+        ..sketch.finish()
+    }
 }
 
 /// Draws a heading and returns the y coordinate below it.
@@ -81,13 +88,18 @@ fn head(sketch: &mut Sketch, x: f32, y: f32, text: &str) -> f32 {
 }
 
 /// Draws the number of requests by rank, with logarithmic axes, and Zipf's law as a line.
-fn popularity(sketch: &mut Sketch, charts: &mut Scene, answer: &Answer, rect: (f32, f32, f32, f32)) {
+fn popularity(
+    sketch: &mut Sketch,
+    charts: &mut Scene,
+    answer: &Answer,
+    rect: (f32, f32, f32, f32),
+) {
     let popularity = &answer.popularity;
     let corners = popularity.rank_frequency_points();
     let most = corners.first().map_or(1, |corner| corner.1);
     let ranks = popularity.keys.max(2) as f64;
-    // Keys with equally many requests form a step of the curve. Only the first and the last key of each visible step
-    // get a dot, so that the dots can be told apart.
+    // Keys with equally many requests form a step of the curve. Only the first and the last key of
+    // each visible step get a dot, so that the dots can be told apart.
     let mut dots: Vec<(f64, f64)> = Vec::new();
     let least = libm::log(ranks) / MAX_DOTS as f64;
     let far = |from: f64, to: f64| libm::log(to / from) >= least;
@@ -100,21 +112,44 @@ fn popularity(sketch: &mut Sketch, charts: &mut Scene, answer: &Answer, rect: (f
     }
     let law = |rank: f64| answer.zipf.map(|zipf| zipf.expected(rank, popularity));
     let top = law(1.0).unwrap_or(1.0).max(f64::from(most));
-    let x = Axis { label: "rank of the key".into(), log: true, min: 1.0, max: ranks, ticks: Vec::new() };
-    let y = Axis { label: "requests for the key".into(), log: true, min: 0.7, max: top * 1.3, ticks: Vec::new() };
-    let Some(plot) = curves::axes(Rc::make_mut(&mut charts.base), rect, &x, &y, 0.0) else { return };
+    let x = Axis {
+        label: "rank of the key".into(),
+        log: true,
+        min: 1.0,
+        max: ranks,
+        ticks: Vec::new(),
+    };
+    let y = Axis {
+        label: "requests for the key".into(),
+        log: true,
+        min: 0.7,
+        max: top * 1.3,
+        ticks: Vec::new(),
+    };
+    let Some(plot) = curves::axes(Rc::make_mut(&mut charts.base), rect, &x, &y, 0.0) else {
+        return;
+    };
     let place = |rank, count| Point::from(plot.place(rank, count));
     if let Some(zipf) = answer.zipf {
-        let points = (0..=60)
-            .map(|i| libm::exp(libm::log(ranks) * f64::from(i) / 60.0))
-            .filter_map(|rank| law(rank).filter(|count| *count >= 0.7).map(|count| place(rank, count)));
+        let points =
+            (0..=60).map(|i| libm::exp(libm::log(ranks) * f64::from(i) / 60.0)).filter_map(
+                |rank| law(rank).filter(|count| *count >= 0.7).map(|count| place(rank, count)),
+            );
         let line = Path::through(points);
         sketch.path(&line, Style::line(Token::Orange, MEDIUM).dashed());
-        let label = Text::name(&format!("Zipf, exponent {}", fixed(zipf.exponent, 2))).small().ink(Token::Orange);
+        let label = Text::name(&format!("Zipf, exponent {}", fixed(zipf.exponent, 2)))
+            .small()
+            .ink(Token::Orange);
         let beside = line.point_at(0.4).moved(EDGE, -EDGE);
-        sketch.label(label, Place::starting_at(Point { y: beside.y.max(rect.1 + 2.0 * ROW), ..beside }));
+        sketch.label(
+            label,
+            Place::starting_at(Point { y: beside.y.max(rect.1 + 2.0 * ROW), ..beside }),
+        );
     }
-    sketch.path(&Path::through(dots.iter().map(|dot| place(dot.0, dot.1))), Style::line(Token::Blue, THIN));
+    sketch.path(
+        &Path::through(dots.iter().map(|dot| place(dot.0, dot.1))),
+        Style::line(Token::Blue, THIN),
+    );
     for (rank, count) in dots {
         let label = format!("rank {}: {} requests", grouped(rank as i64), grouped(count as i64));
         sketch.hit_area(place(rank, count).into(), SubjectKind::Rank.subject(rank as u32), &label);
@@ -122,8 +157,15 @@ fn popularity(sketch: &mut Sketch, charts: &mut Scene, answer: &Answer, rect: (f
     }
 }
 
-/// Writes a table's row: its name, and cells that end at shares of its width. Returns the y below it.
-fn row(sketch: &mut Sketch, (x, y): (f32, f32), w: f32, name: Text, cells: Vec<(f32, Text)>) -> f32 {
+/// Writes a table's row: its name, and cells that end at shares of its width. Returns the y below
+/// it.
+fn row(
+    sketch: &mut Sketch,
+    (x, y): (f32, f32),
+    w: f32,
+    name: Text,
+    cells: Vec<(f32, Text)>,
+) -> f32 {
     let area = Area { x, y, w, h: ROW };
     sketch.label(name.small(), Place::left_in(area));
     // Where a narrow table has no room for a cell, the whole row of cells goes under its name.
@@ -135,8 +177,8 @@ fn row(sketch: &mut Sketch, (x, y): (f32, f32), w: f32, name: Text, cells: Vec<(
     area.bottom()
 }
 
-/// Draws a table that says how many entries a cache needs for a hit ratio: with the best policy, with LRU, and with the
-/// optimum.
+/// Draws a table that says how many entries a cache needs for a hit ratio: with the best policy,
+/// with LRU, and with the optimum.
 fn enough(sketch: &mut Sketch, answer: &Answer, (left, top): (f32, f32), width: f32) -> f32 {
     let mut y = head(sketch, left, top, "Entries needed for a hit ratio");
     let cells = |texts: [Text; 3]| Vec::from_iter(COLUMN_ENDS.into_iter().zip(texts));
@@ -161,8 +203,15 @@ fn enough(sketch: &mut Sketch, answer: &Answer, (left, top): (f32, f32), width: 
             format!("{} {}", if all { "any policy" } else { line_name(line) }, entries(n))
         };
         let said = answer.best(hits).map_or("–".into(), named);
-        let [lru, optimum] = [lru(), OPTIMAL].map(|line| Text::new(&figure(answer.entries_for_hit_ratio(line, hits))));
-        y = row(sketch, (left, y), width, Text::name(&share), cells([Text::name(&said), lru, optimum]));
+        let [lru, optimum] = [lru(), OPTIMAL]
+            .map(|line| Text::new(&figure(answer.entries_for_hit_ratio(line, hits))));
+        y = row(
+            sketch,
+            (left, y),
+            width,
+            Text::name(&share),
+            cells([Text::name(&said), lru, optimum]),
+        );
     }
     let mut note = format!(
         "Sizes between the computed ones are interpolated. A higher hit ratio is impossible: {}.",
@@ -186,7 +235,11 @@ fn working(sketch: &mut Sketch, answer: &Answer, (left, top): (f32, f32), width:
     let all = (answer.popularity.requests, answer.popularity.keys as f64);
     let means = answer.curves.working().means();
     for (window, mean) in means.into_iter().filter(|(window, _)| *window < all.0).chain([all]) {
-        let name = if window == all.0 { format!("all {}", grouped(window as i64)) } else { grouped(window as i64) };
+        let name = if window == all.0 {
+            format!("all {}", grouped(window as i64))
+        } else {
+            grouped(window as i64)
+        };
         let said = keys(mean).replace(" different keys", "");
         y = row(sketch, (left, y), width, Text::new(&name), vec![(1.0, Text::name(&said))]);
     }

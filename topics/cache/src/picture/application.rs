@@ -1,4 +1,5 @@
-//! The application: a person or a server for each client, with the product that they asked for and the price that they got.
+//! The application: a person or a server for each client, with the product that they asked for and
+//! the price that they got.
 
 use super::Picture;
 use super::pieces::{self, GROUND};
@@ -31,29 +32,46 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture) {
     if !sign.is_empty() {
         sketch.line(sign.top_left(), sign.top_right(), Style::line(Token::Line, HAIRLINE));
         let row = sign.padded(sketch.space.medium, sketch.space.small);
-        let [icon, name] = row.columns(sketch.space.medium, [Track::fixed(ICON * em), Track::rest()]);
+        let [icon, name] =
+            row.columns(sketch.space.medium, [Track::fixed(ICON * em), Track::rest()]);
         sketch.server(icon, Look::Plain);
         sketch.label(Text::name("Application").or("App"), Place::left_in(name.in_row(sign)));
     }
     for (client, id) in world.clients.iter().zip(0..) {
-        draw_client(sketch, picture, client, id, layout.client(id).in_row(people).inset(sketch.space.tiny));
+        draw_client(
+            sketch,
+            picture,
+            client,
+            id,
+            layout.client(id).in_row(people).inset(sketch.space.tiny),
+        );
     }
     if let Some(filter) = &world.setup.bloom {
         draw_filter(sketch, filter, layout.ways.flattened_to(FILTER_HEIGHT * em));
     }
 }
 
-pub fn draw_client(sketch: &mut Sketch, picture: &Picture, client: &Client, id: ClientId, area: Area) {
+pub fn draw_client(
+    sketch: &mut Sketch,
+    picture: &Picture,
+    client: &Client,
+    id: ClientId,
+    area: Area,
+) {
     let world = picture.world;
     let request = picture.trip_of(id).map(|trip| trip.request);
     let colour = request.map_or(Token::Soft, |request| pieces::colour_of(picture.world, request));
     let is_named = world.clients.len() <= MOST_NAMED || world.naming.has_named_clients();
     // A server with a local cache has the name in its heading.
     let has_caption = is_named && !world.settings().is_local();
-    let [wish, body, name] = area.rows(0.0, [Track::share(1.15), Track::rest(), sketch.lines(1).only_if(has_caption)]);
+    let [wish, body, name] =
+        area.rows(0.0, [Track::share(1.15), Track::rest(), sketch.lines(1).only_if(has_caption)]);
     sketch.hit_area(area, subjects::client(id), &world.naming.client(id));
     let jobs = world.db.serving.iter().chain(&world.db.waiting);
-    let away = jobs.filter_map(|job| world.request(job.message.request?)).filter(|it| it.client == id).count();
+    let away = jobs
+        .filter_map(|job| world.request(job.message.request?))
+        .filter(|it| it.client == id)
+        .count();
     let waiting = (client.open as usize).saturating_sub(away);
     let size = 0.92 * body.shorter_side();
     match is_named {
@@ -61,7 +79,8 @@ pub fn draw_client(sketch: &mut Sketch, picture: &Picture, client: &Client, id: 
         false => pieces::machine(sketch, body.middle(), size, colour),
     }
     let answered = request.map_or(0, |it| picture.answered_like(it));
-    let (crowd, crowd_colour) = if waiting > answered { (waiting, Token::Soft) } else { (answered, colour) };
+    let (crowd, crowd_colour) =
+        if waiting > answered { (waiting, Token::Soft) } else { (answered, colour) };
     if crowd >= LEAST_CROWD && !(picture.hides_workload && picture.own.len() == 1) {
         pieces::crowd(sketch, wish.padded(sketch.space.tiny, 0.0), crowd, sketch.em, crowd_colour);
     } else if let Some(request) = request {
@@ -74,23 +93,37 @@ pub fn draw_client(sketch: &mut Sketch, picture: &Picture, client: &Client, id: 
         sketch.label(Text::tag("answer waits", Look::Plain).optional(), Place::above(area));
     }
     if has_caption {
-        let words =
-            world.naming.own_clients.small_form(sketch, id.into(), name.w).unwrap_or_else(|| world.naming.client(id));
+        let words = world
+            .naming
+            .own_clients
+            .small_form(sketch, id.into(), name.w)
+            .unwrap_or_else(|| world.naming.client(id));
         sketch.label(Text::soft(&words).optional(), Place::inside(name));
     }
 }
 
-fn draw_request(sketch: &mut Sketch, Picture { world, .. }: &Picture, request: &Request, area: Area) {
+fn draw_request(
+    sketch: &mut Sketch,
+    Picture { world, .. }: &Picture,
+    request: &Request,
+    area: Area,
+) {
     let subject = subjects::request(request.id);
     sketch.hit_area(area, subject, &world.name(subject).unwrap_or_default());
-    if request.open() || request.outcome == Some(Outcome::Failed) || area.w < PRICED_WIDTH * sketch.em {
+    if request.open()
+        || request.outcome == Some(Outcome::Failed)
+        || area.w < PRICED_WIDTH * sketch.em
+    {
         return pieces::bubble(sketch, world, request.key, area, pieces::colour_of(world, request));
     }
     let area = area.padded(sketch.space.tiny, 0.0).narrowed_to(WIDEST_ANSWER * sketch.em);
     let (shape, price) = area.split_left(0.34 * area.w);
     pieces::bubble(sketch, world, request.key, shape, pieces::colour_of(world, request));
-    let look =
-        if world.is_stale(request) { Look::Tinted(Token::Red) } else { pieces::price_look(world, request.version) };
+    let look = if world.is_stale(request) {
+        Look::Tinted(Token::Red)
+    } else {
+        pieces::price_look(world, request.version)
+    };
     pieces::tag(sketch, world, price, &pieces::price(world, request.key, request.version), look);
 }
 
@@ -99,7 +132,8 @@ fn draw_filter(sketch: &mut Sketch, filter: &Bloom, area: Area) {
     sketch.card(area, sketch.space.tiny, Look::Tinted(Token::Blue));
     let bits = filter.bits().min(MOST_BITS);
     let grid = area.inset(sketch.space.tiny).packed(bits as usize, 1.0, 0.0);
-    let set = (0..bits).filter(|bit| filter.is_set(*bit)).map(|bit| grid.cell(bit as usize).middle());
+    let set =
+        (0..bits).filter(|bit| filter.is_set(*bit)).map(|bit| grid.cell(bit as usize).middle());
     sketch.dots(set, grid.cell(0).shorter_side() / 2.0, Token::Blue);
     let name = Text::name("Bloom filter").or("filter").small().ink(Token::Blue).on_patch();
     sketch.label(name.optional(), Place::right_of(area));

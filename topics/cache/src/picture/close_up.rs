@@ -1,4 +1,5 @@
-//! The cache alone, for steps about what it holds: bestsellers, a scan, a loop, or entries that expire together.
+//! The cache alone, for steps about what it holds: bestsellers, a scan, a loop, or entries that
+//! expire together.
 
 use super::{Extra, Picture, Shelved, foot, gestures, pieces, shelf};
 use crate::settings::KeyPattern;
@@ -76,8 +77,9 @@ fn draw_loop(sketch: &mut Sketch, Picture { world, layout, recent, .. }: &Pictur
 fn note(picture: &Picture, shelved: &[Shelved]) -> String {
     let world = picture.world;
     if has_loop(world) {
-        loop_note(picture)
-            .unwrap_or_else(|| format!("The loop reads {} in turn.", count(world.setup.keys, world.naming.key_noun())))
+        loop_note(picture).unwrap_or_else(|| {
+            format!("The loop reads {} in turn.", count(world.setup.keys, world.naming.key_noun()))
+        })
     } else if picture.has(Extra::Bestsellers) {
         let held = shelved.iter().filter(|it| is_bestseller(world, it.key)).count();
         let all = (0..world.setup.keys).filter(|key| is_bestseller(world, *key)).count();
@@ -96,13 +98,17 @@ fn note(picture: &Picture, shelved: &[Shelved]) -> String {
 }
 
 fn loop_note(Picture { world, recent, .. }: &Picture) -> Option<String> {
-    let victim = world.tally(world.node(0)?).victims.back().filter(|it| world.entry(it.key).is_none())?.key;
+    let victim =
+        world.tally(world.node(0)?).victims.back().filter(|it| world.entry(it.key).is_none())?.key;
     let when = match steps_between(world, recent.iter().find(|it| !it.open())?.key, victim) {
         0 => "now".into(),
         1 => "next".into(),
         reads => format!("only after {}", count(reads - 1, "other read")),
     };
-    Some(format!("{} was evicted, and the loop needs it {when}.", world.naming.brief_key_head(victim)))
+    Some(format!(
+        "{} was evicted, and the loop needs it {when}.",
+        world.naming.brief_key_head(victim)
+    ))
 }
 
 fn expiry_note(world: &World, shelved: &[Shelved]) -> String {
@@ -110,7 +116,10 @@ fn expiry_note(world: &World, shelved: &[Shelved]) -> String {
     let expiries = shelved.iter().filter_map(|it| world.entry(it.key)?.expires);
     match expiries.clone().min().zip(expiries.max()) {
         Some((first, last)) if first < last => {
-            format!("These {held} will expire within {} of each other.", rounded_time((last - first) as f64))
+            format!(
+                "These {held} will expire within {} of each other.",
+                rounded_time((last - first) as f64)
+            )
         }
         _ => format!("The cache holds {held}."),
     }

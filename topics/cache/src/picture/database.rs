@@ -31,30 +31,35 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture, outdated: Option<KeyId>) -> 
     }
     let row = Track::fixed((ROW_HEIGHT * em).min(inside.h / 3.0));
     let has_slots = picture.has(Extra::Slots);
-    let [stock, busy, slots] =
-        inside.rows(0.0, [Track::rest(), sketch.lines(1).only_if(has_slots), row.only_if(has_slots)]);
+    let [stock, busy, slots] = inside
+        .rows(0.0, [Track::rest(), sketch.lines(1).only_if(has_slots), row.only_if(has_slots)]);
     if has_slots {
         draw_slots(sketch, picture, busy, slots);
     }
     let asked = road::latest_errand(picture).map(|it| (it.key, road::colour_of(it)));
     let light = |key| match world.entry(key) {
-        Some(entry) if Some(key) == outdated => Some(world.stale_since(entry).map_or(pieces::WRITE, |_| Token::Red)),
+        Some(entry) if Some(key) == outdated => {
+            Some(world.stale_since(entry).map_or(pieces::WRITE, |_| Token::Red))
+        }
         _ => asked.filter(|it| it.0 == key).map(|it| it.1),
     };
     let keys = world.setup.keys;
     if keys as f32 * (LEAST_ROW_HEIGHT * em) <= stock.h {
-        let row_of = |key: KeyId| stock.row(key as usize, keys as usize).flattened_to(ROW_HEIGHT * em);
+        let row_of =
+            |key: KeyId| stock.row(key as usize, keys as usize).flattened_to(ROW_HEIGHT * em);
         (0..keys).for_each(|key| draw_row(sketch, picture, row_of(key), key, light(key)));
         return row_of(outdated.unwrap_or(0));
     }
     let lit = picture.view.follow.and_then(|subject| key_of(world, subject));
     let own = picture.own.first().map(|it| it.key).filter(|_| picture.hides_workload);
     let first = outdated.or(lit).or(own).unwrap_or(0);
-    let second = asked.map(|it| it.0).filter(|key| *key != first).unwrap_or(KeyId::from(first == 0));
+    let second =
+        asked.map(|it| it.0).filter(|key| *key != first).unwrap_or(KeyId::from(first == 0));
     let is_bare = sketch.size == Size::Phone && !has_slots && !picture.has(Extra::Order);
     let others = Track::rest().at_least(em).optional().only_if(!is_bare);
     let row = if is_bare { Track::rest().at_most(ROW_HEIGHT * em) } else { row };
-    let [upper, others, lower] = stock.rows(sketch.space.small, [row, others, row.only_if(!has_slots && keys > 1)]);
+    let [upper, others, lower] =
+        stock.rows(sketch.space.small, [row, others, row.only_if(!has_slots && keys > 1)]);
     if !others.is_empty() {
         draw_stock(sketch, picture, others);
     }
@@ -70,39 +75,69 @@ fn draw_drum(sketch: &mut Sketch, Picture { world, layout, .. }: &Picture) -> Ar
     let [name, drum] = layout.database.rows(sketch.space.tiny, [sketch.lines(1), Track::rest()]);
     let state = match world.db.slow {
         _ if !world.db.up => Text::soft("is down").ink(Token::Red),
-        1 => Text::soft(&["holds all ", &number(world.setup.keys)].concat())
-            .or(&["holds ", &number(world.setup.keys)].concat()),
+        1 => Text::soft(&["holds all ", &number(world.setup.keys)].concat()).or(&[
+            "holds ",
+            &number(world.setup.keys),
+        ]
+        .concat()),
         factor => Text::soft(&format!("{factor}× as slow")).or("slow").ink(Token::Red),
     };
     sketch.hit_area(drum, subjects::DB, &world.naming.database());
-    match world.naming.own_database.small_form(sketch, 0, NAME_REACH * name.w).map(|own| Text::name(&own).small()) {
+    match world
+        .naming
+        .own_database
+        .small_form(sketch, 0, NAME_REACH * name.w)
+        .map(|own| Text::name(&own).small())
+    {
         Some(own) if sketch.width_of(&own) > name.w => {
             sketch.label(own.on_patch(), Place::ending_at(name.right_middle()))
         }
-        own => sketch.label(own.unwrap_or(Text::name("Database")).then(state.optional()), Place::inside(name)),
+        own => sketch.label(
+            own.unwrap_or(Text::name("Database")).then(state.optional()),
+            Place::inside(name),
+        ),
     }
     let lid = drum.top_part((drum.w / 5.0).min(drum.h / 9.0));
-    let body = Path::default().arc(lid, -0.25, 0.25).arc(drum.bottom_part(lid.h), 0.25, 0.75).close();
+    let body =
+        Path::default().arc(lid, -0.25, 0.25).arc(drum.bottom_part(lid.h), 0.25, 0.75).close();
     sketch.path(&body, Style::filled(GROUND).outlined(Token::Soft, MEDIUM));
-    sketch.path(&Path::default().arc(lid, 0.0, 1.0), Style::filled(Token::Wash).outlined(Token::Soft, MEDIUM));
-    drum.split_top(lid.h).1.split_bottom(lid.h / 3.0).0.padded(sketch.space.medium, sketch.space.small)
+    sketch.path(
+        &Path::default().arc(lid, 0.0, 1.0),
+        Style::filled(Token::Wash).outlined(Token::Soft, MEDIUM),
+    );
+    drum.split_top(lid.h)
+        .1
+        .split_bottom(lid.h / 3.0)
+        .0
+        .padded(sketch.space.medium, sketch.space.small)
 }
 
 fn draw_row(sketch: &mut Sketch, picture: &Picture, row: Area, key: KeyId, light: Option<Token>) {
     let world = picture.world;
     sketch.hit_area(row, subjects::key(key), &world.naming.key(key));
     if let Some(colour) = light {
-        sketch.rect(row, CARD_CORNER * sketch.em, Style::filled(tint(colour)).outlined(colour, THIN));
+        sketch.rect(
+            row,
+            CARD_CORNER * sketch.em,
+            Style::filled(tint(colour)).outlined(colour, THIN),
+        );
     }
     let inner = row.inset(sketch.space.tiny);
-    let (shape, price) =
-        if world.naming.is_plain { inner.split_right(VERSION_SHARE * row.w) } else { inner.split_left(0.4 * row.w) };
+    let (shape, price) = if world.naming.is_plain {
+        inner.split_right(VERSION_SHARE * row.w)
+    } else {
+        inner.split_left(0.4 * row.w)
+    };
     let version = world.row(key).version;
     match Plate::fitting(sketch, world, key, shape.padded(sketch.space.tiny, 0.0)) {
         Some(plate) => plate.draw(sketch),
         None => pieces::product(sketch, world, key, shape.middle(), 0.85 * shape.shorter_side()),
     }
-    let look = if light == Some(Token::Red) { Look::Solid(pieces::WRITE) } else { pieces::price_look(world, version) };
+    let look = if light == Some(Token::Red) {
+        Look::Solid(pieces::WRITE)
+    } else {
+        pieces::price_look(world, version)
+    };
     pieces::tag(sketch, world, price, &pieces::price(world, key, version), look);
     pieces::read_handle(sketch, picture, shape.fitted(1.0), key);
     if picture.offered.contains(&key) && !world.absent(key) {
@@ -143,13 +178,22 @@ fn draw_slots(sketch: &mut Sketch, Picture { world, at, .. }: &Picture, caption:
     sketch.label(text.optional(), Place::inside(caption));
     let grid = area.packed(db.slots, 1.0, 1.0);
     if pieces::is_dot(grid.cell(0)) {
-        return sketch.meter(area.scaled(0.8).row(1, 3), db.serving.len() as f32 / db.slots as f32, pieces::MISS);
+        return sketch.meter(
+            area.scaled(0.8).row(1, 3),
+            db.serving.len() as f32 / db.slots as f32,
+            pieces::MISS,
+        );
     }
     for (index, cell) in grid.cells().take(db.slots).enumerate() {
         let (middle, size) = (cell.middle(), cell.shorter_side());
         let job = db.serving.get(index);
         let done = job.map_or(0.0, |job| between(*at, job.begun, job.ends));
-        sketch.timer_ring(middle, size / 2.0, done, job.map_or(Token::Soft, |job| road::colour_of(&job.message)));
+        sketch.timer_ring(
+            middle,
+            size / 2.0,
+            done,
+            job.map_or(Token::Soft, |job| road::colour_of(&job.message)),
+        );
         if let Some(job) = job {
             pieces::product(sketch, world, job.message.key, middle, size / 2.0);
         }

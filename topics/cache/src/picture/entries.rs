@@ -1,4 +1,5 @@
-//! The products on a shelf, each with its time to live, its price, and what the eviction policy remembers about it.
+//! The products on a shelf, each with its time to live, its price, and what the eviction policy
+//! remembers about it.
 
 use super::pieces::{self, IN_RING, Plate, WRITE};
 use super::shelf::Section;
@@ -23,11 +24,19 @@ const NAMED_WIDTH: Em = Em(3.5);
 /// In a narrower cell, a count is a bar.
 const NUMBERED_WIDTH: Em = Em(4.6);
 
-pub fn draw(sketch: &mut Sketch, picture: &Picture, node: &Node, section: &Section, shelved: &mut Vec<Shelved>) {
+pub fn draw(
+    sketch: &mut Sketch,
+    picture: &Picture,
+    node: &Node,
+    section: &Section,
+    shelved: &mut Vec<Shelved>,
+) {
     let Section { list, cells, board } = section;
     if cells.first().is_none_or(|cell| pieces::is_dot(*cell)) {
         if !list.ghost {
-            shelved.extend(list.entries.iter().zip(cells).map(|(it, &cell)| Shelved { key: it.key, cell }));
+            shelved.extend(
+                list.entries.iter().zip(cells).map(|(it, &cell)| Shelved { key: it.key, cell }),
+            );
         }
         return draw_dots(sketch, picture, node, section);
     }
@@ -35,12 +44,21 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture, node: &Node, section: &Secti
         let standing = if board.is_some() { cell.bottom_part(cell.shorter_side()) } else { cell };
         standing.fitted(1.0).scaled(IN_CELL)
     };
-    for row in cells.chunk_by(|one, next| one.y == next.y).rev().skip(1).filter(|row| row.len() > 2 && !list.ghost) {
+    for row in cells
+        .chunk_by(|one, next| one.y == next.y)
+        .rev()
+        .skip(1)
+        .filter(|row| row.len() > 2 && !list.ghost)
+    {
         let plank = row.iter().copied().reduce(Area::union).unwrap_or_default();
         sketch.line(plank.bottom_left(), plank.bottom_right(), Style::line(Token::Line, MEDIUM));
     }
     for free in cells.iter().skip(list.entries.len()).map(|cell| disc_in(*cell)) {
-        sketch.circle(free.middle(), free.w / 2.0, Style::filled(Token::Card).outlined(Token::Line, THIN).dashed());
+        sketch.circle(
+            free.middle(),
+            free.w / 2.0,
+            Style::filled(Token::Card).outlined(Token::Line, THIN).dashed(),
+        );
     }
     let count = |mark| if let Mark::Count(count) = mark { count } else { 0 };
     let most = list.entries.iter().fold(1, |most, it| count(it.mark).max(most));
@@ -48,11 +66,19 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture, node: &Node, section: &Secti
     for (index, (listed, cell)) in list.entries.iter().zip(cells).enumerate() {
         let (key, disc) = (listed.key, disc_in(*cell));
         let Some(entry) = node.entry(key) else {
-            pieces::sign(sketch, picture.world, key, disc.middle(), disc.w.min(sketch.em), tint(Token::Ink));
+            pieces::sign(
+                sketch,
+                picture.world,
+                key,
+                disc.middle(),
+                disc.w.min(sketch.em),
+                tint(Token::Ink),
+            );
             continue;
         };
         let before = match index {
-            // Cards would hide each other in passing, so this one grows in the gap that the others leave.
+            // Cards would hide each other in passing, so this one grows in the gap that the others
+            // leave.
             0 if picture.world.naming.has_named_keys() => cell.left_part(0.0),
             0 if from < list.entries.len() => cells[from],
             0 => cell.scaled(0.0),
@@ -62,7 +88,8 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture, node: &Node, section: &Secti
         let cell = before.blended(*cell, progress);
         shelved.push(Shelved { key, cell });
         let is_overtaking = index == 0 && from > 0 && progress < 1.0;
-        let (disc, front) = (disc_in(cell), board.filter(|_| !is_overtaking).map(|board| cell.in_row(board)));
+        let (disc, front) =
+            (disc_in(cell), board.filter(|_| !is_overtaking).map(|board| cell.in_row(board)));
         sketch.hit_area(
             front.map_or(cell, |front| front.union(disc)),
             subjects::key(key),
@@ -71,7 +98,13 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture, node: &Node, section: &Secti
         let plate = Plate::fitting(sketch, picture.world, key, cell.in_row(disc).padded(THIN, 0.0))
             .filter(|_| board.is_some() || cell.w >= NAMED_WIDTH * sketch.em);
         draw_product(sketch, picture, node, key, entry, disc, plate);
-        draw_mark(sketch, listed.mark, most, board.is_some() && cell.w >= NUMBERED_WIDTH * sketch.em, disc);
+        draw_mark(
+            sketch,
+            listed.mark,
+            most,
+            board.is_some() && cell.w >= NUMBERED_WIDTH * sketch.em,
+            disc,
+        );
         if let Some(front) = front {
             let look = match picture.world.stale_since(entry) {
                 Some(_) => Look::Tinted(Token::Red),
@@ -98,12 +131,17 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture, node: &Node, section: &Secti
     }
 }
 
-/// The index from which the first product is coming to the front, and how far it has come. A new product comes from
-/// beyond the last index.
-fn latest_move(picture: &Picture, node: &Node, Section { list, board, .. }: &Section) -> Option<(usize, f32)> {
+/// The index from which the first product is coming to the front, and how far it has come. A new
+/// product comes from beyond the last index.
+fn latest_move(
+    picture: &Picture,
+    node: &Node,
+    Section { list, board, .. }: &Section,
+) -> Option<(usize, f32)> {
     let key = list.entries.first().filter(|_| board.is_some() && picture.has(Extra::Order))?.key;
     // Playback is about to rest on the user's result, and must not freeze another product halfway.
-    let is_about_to_rest = picture.world.settings().rate > 0 && picture.world.shown_action().is_some();
+    let is_about_to_rest =
+        picture.world.settings().rate > 0 && picture.world.shown_action().is_some();
     if is_about_to_rest && picture.recent.iter().find(|it| it.key == key).is_none_or(|it| !it.own) {
         return None;
     }
@@ -112,10 +150,19 @@ fn latest_move(picture: &Picture, node: &Node, Section { list, board, .. }: &Sec
     let progress = |since| ease(between(picture.at, since, since + GLIDE));
     match node.cache.rule() {
         Policy::Lru if last_use(entry) > entry.since => {
-            let mut hits = picture.recent.iter().filter(|it| it.key == key && it.outcome == Some(Outcome::Hit));
-            let before = hits.nth(1).map_or(0, |it| it.began + picture.world.settings().to_cache()).max(entry.since);
+            let mut hits = picture
+                .recent
+                .iter()
+                .filter(|it| it.key == key && it.outcome == Some(Outcome::Hit));
+            let before = hits
+                .nth(1)
+                .map_or(0, |it| it.began + picture.world.settings().to_cache())
+                .max(entry.since);
             let others = list.entries.iter().skip(1).filter_map(|it| node.entry(it.key));
-            Some((others.filter(|other| last_use(other) > before).count(), progress(last_use(entry))))
+            Some((
+                others.filter(|other| last_use(other) > before).count(),
+                progress(last_use(entry)),
+            ))
         }
         Policy::Lru | Policy::Fifo | Policy::Sieve if entry.origin == Origin::Load => {
             Some((list.entries.len(), progress(entry.since)))
@@ -126,12 +173,15 @@ fn latest_move(picture: &Picture, node: &Node, Section { list, board, .. }: &Sec
 
 fn is_hit(picture: &Picture, node: &Node, key: KeyId) -> bool {
     let world = picture.world;
-    let asks_node =
-        |request| world.cache_for(request).and_then(|id| world.node(id)).is_some_and(|it| std::ptr::eq(it, node));
-    picture
-        .trips
-        .iter()
-        .any(|it| it.request.key == key && it.request.outcome == Some(Outcome::Hit) && asks_node(it.request))
+    let asks_node = |request| {
+        world
+            .cache_for(request)
+            .and_then(|id| world.node(id))
+            .is_some_and(|it| std::ptr::eq(it, node))
+    };
+    picture.trips.iter().any(|it| {
+        it.request.key == key && it.request.outcome == Some(Outcome::Hit) && asks_node(it.request)
+    })
 }
 
 fn alarm(picture: &Picture, node: &Node, key: KeyId) -> Option<Token> {
@@ -159,8 +209,11 @@ fn draw_product(
         sketch.circle(middle, radius / IN_CELL, Style::filled(tint(colour)));
     }
     if let Some(expires) = entry.expires {
-        let life =
-            if entry.origin == Origin::Warm { picture.world.settings().ttl.micros() } else { expires - entry.since };
+        let life = if entry.origin == Origin::Warm {
+            picture.world.settings().ttl.micros()
+        } else {
+            expires - entry.since
+        };
         let left = between(expires.saturating_sub(picture.at), 0, life);
         sketch.timer_ring(middle, radius, left, alarm.unwrap_or(Token::Soft));
     } else if let Some(colour) = alarm {
@@ -175,12 +228,17 @@ fn draw_product(
     }
     if picture.has(Extra::Bestsellers) && close_up::is_bestseller(picture.world, key) {
         let badge = disc.point(0.12, 0.12);
-        sketch.circle(badge, BADGE_IN_DISC * radius, Style::filled(Token::Ink).outlined(Token::Card, THIN));
+        sketch.circle(
+            badge,
+            BADGE_IN_DISC * radius,
+            Style::filled(Token::Ink).outlined(Token::Card, THIN),
+        );
         sketch.crown(badge, 1.25 * BADGE_IN_DISC * radius, Token::Card);
     }
 }
 
-/// A dot for a policy's mark, and a number or a bar for its counter. `most` is the list's highest count.
+/// A dot for a policy's mark, and a number or a bar for its counter. `most` is the list's highest
+/// count.
 fn draw_mark(sketch: &mut Sketch, mark: Mark, most: u32, is_numbered: bool, disc: Area) {
     let thickness = (DOT_RADIUS * sketch.em).min(disc.w / 6.0);
     match mark {
@@ -194,21 +252,35 @@ fn draw_mark(sketch: &mut Sketch, mark: Mark, most: u32, is_numbered: bool, disc
         }
         Mark::Count(count) if is_numbered => {
             let corner = disc.point(0.8, 1.0).up(sketch.em / 2.0 + thickness);
-            sketch.label(Text::tag(&abbreviated(count), Look::Plain).optional(), Place::starting_at(corner));
+            sketch.label(
+                Text::tag(&abbreviated(count), Look::Plain).optional(),
+                Place::starting_at(corner),
+            );
         }
         Mark::Count(count) => {
             let gauge = disc.right_part(thickness).moved(thickness / 2.0, 0.0);
             sketch.rect(gauge, 0.0, Style::filled(Token::Line));
-            sketch.rect(gauge.bottom_part(gauge.h * count as f32 / most as f32), 0.0, Style::filled(Token::Soft));
+            sketch.rect(
+                gauge.bottom_part(gauge.h * count as f32 / most as f32),
+                0.0,
+                Style::filled(Token::Soft),
+            );
         }
     }
 }
 
 /// Hundreds of entries, as one shape for each colour.
-fn draw_dots(sketch: &mut Sketch, picture: &Picture, node: &Node, Section { list, cells, .. }: &Section) {
+fn draw_dots(
+    sketch: &mut Sketch,
+    picture: &Picture,
+    node: &Node,
+    Section { list, cells, .. }: &Section,
+) {
     let radius = cells.first().map_or(0.0, |cell| IN_CELL * cell.shorter_side() / 2.0);
     let colour_at = |index: usize| match list.entries.get(index) {
-        Some(it) if !list.ghost => alarm(picture, node, it.key).unwrap_or(picture.world.naming.colour(it.key)),
+        Some(it) if !list.ghost => {
+            alarm(picture, node, it.key).unwrap_or(picture.world.naming.colour(it.key))
+        }
         _ => Token::Line,
     };
     let colours = Vec::from_iter((0..cells.len()).map(colour_at));

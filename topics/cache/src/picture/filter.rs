@@ -1,4 +1,5 @@
-//! The Bloom filter from close by: the bits of an unknown key that it stops, and those of a false positive.
+//! The Bloom filter from close by: the bits of an unknown key that it stops, and those of a false
+//! positive.
 
 use super::pieces;
 use crate::model::Bloom;
@@ -29,21 +30,35 @@ pub fn scene(world: &World, filter: &Bloom, view: &View) -> Scene {
     let sign = Track::rest().at_most(LARGEST_SIGN * sketch.em);
     let gap = Track::share(0.6).at_most(LARGEST_SIGN * sketch.em);
     let strip = Track::share(0.5).at_most(HIGHEST_BITS * sketch.em);
-    let tracks = [sketch.note_row(2), sketch.lines(2), sign, gap, sign, gap, strip, sketch.lines(1)];
-    let [note, verdict, key, _, probes, _, bits, name] = sketch.stage().rows(sketch.space.small, tracks);
+    let tracks =
+        [sketch.note_row(2), sketch.lines(2), sign, gap, sign, gap, strip, sketch.lines(1)];
+    let [note, verdict, key, _, probes, _, bits, name] =
+        sketch.stage().rows(sketch.space.small, tracks);
 
     draw_bits(&mut sketch, filter, bits);
     let noun = world.naming.key_noun();
     let size = format!("{}, set by {}", count(filter.bits(), "bit"), count(world.setup.keys, noun));
-    sketch.label(Text::name("Bloom filter").ink(Token::Blue).then(Text::soft(&size).optional()), Place::left_in(name));
+    sketch.label(
+        Text::name("Bloom filter").ink(Token::Blue).then(Text::soft(&size).optional()),
+        Place::left_in(name),
+    );
     for (index, passes) in [false, true].into_iter().enumerate() {
         let [verdict, key, probes] = [verdict, key, probes].map(|row| row.column(index, 2));
         // Lines cross least if a key's bits lie under its half of the picture.
         let middle = filter.bits() * (1 + 2 * index as u64) / 4;
-        let reach = |unknown: &KeyId| positions_of(world, *unknown).iter().map(|bit| bit.abs_diff(middle)).max();
-        let examples = (world.setup.keys..world.all_keys()).filter(|unknown| filter.may_have(*unknown) == passes);
+        let reach = |unknown: &KeyId| {
+            positions_of(world, *unknown).iter().map(|bit| bit.abs_diff(middle)).max()
+        };
+        let examples = (world.setup.keys..world.all_keys())
+            .filter(|unknown| filter.may_have(*unknown) == passes);
         match examples.take(MOST_EXAMPLES).min_by_key(reach) {
-            Some(unknown) => draw_lookup(&mut sketch, world, filter, unknown, &Rows { verdict, key, probes, bits }),
+            Some(unknown) => draw_lookup(
+                &mut sketch,
+                world,
+                filter,
+                unknown,
+                &Rows { verdict, key, probes, bits },
+            ),
             None => {
                 let words = if passes { "no false positive" } else { "nothing is stopped" };
                 sketch.label(Text::soft(words), Place::inside(verdict));
@@ -52,7 +67,11 @@ pub fn scene(world: &World, filter: &Bloom, view: &View) -> Scene {
     }
     let words = match world.stats().filtered + world.stats().passed {
         0 => format!("An unknown {noun} passes if real {noun}s have set all its bits."),
-        all => format!("Of {} of unknown {noun}s, {} got past.", count(all, "read"), number(world.stats().passed)),
+        all => format!(
+            "Of {} of unknown {noun}s, {} got past.",
+            count(all, "read"),
+            number(world.stats().passed)
+        ),
     };
     sketch.label(Text::note(&words), Place::left_in(note));
     sketch.finish()
@@ -86,7 +105,10 @@ fn draw_lookup(sketch: &mut Sketch, world: &World, filter: &Bloom, unknown: KeyI
     } else {
         ("stopped", "a bit is not set", Token::Ink)
     };
-    sketch.label(Text::name(verdict).ink(colour).over(Text::soft(reason)), Place::inside(rows.verdict));
+    sketch.label(
+        Text::name(verdict).ink(colour).over(Text::soft(reason)),
+        Place::inside(rows.verdict),
+    );
     pieces::bubble(sketch, world, unknown, rows.key, colour);
     let positions = positions_of(world, unknown);
     let style = Style::line(colour, THIN);

@@ -16,7 +16,8 @@ const RATIO_WIDTH: Em = Em(11.0);
 const LEAST_READS_FOR_SHARE: u64 = 20;
 const BAR_HEIGHT: Em = Em(0.9);
 const READ_WIDTH: Em = Em(2.4);
-/// The bars of the times keep this scale unless they outgrow it, so that a shorter time has a shorter bar.
+/// The bars of the times keep this scale unless they outgrow it, so that a shorter time has a
+/// shorter bar.
 const TIME_SCALE: Micros = 30 * MS;
 const LEAST_STEPS_WIDTH: Em = Em(20.0);
 const MOST_SAMPLES: usize = 200;
@@ -42,16 +43,22 @@ fn bar(sketch: &mut Sketch, row: Area, style: Style) {
 }
 
 fn draw_hit_ratio(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area) {
-    let [ratio_name, loads_name] = [RATIO_WIDTH, NAME_WIDTH].map(|width| Track::fixed(width * sketch.em));
+    let [ratio_name, loads_name] =
+        [RATIO_WIDTH, NAME_WIDTH].map(|width| Track::fixed(width * sketch.em));
     let [left, all, right] = area.columns(0.0, [ratio_name, Track::rest(), loads_name]);
     let (stats, asked) = (world.stats(), world.through_cache());
     bar(sketch, all, Style::filled(Token::Wash));
-    sketch.label(Text::name(&count(stats.db_reads, "load")).small().ink(MISS), Place::right_in(right));
+    sketch.label(
+        Text::name(&count(stats.db_reads, "load")).small().ink(MISS),
+        Place::right_in(right),
+    );
     // Reads that find the cache down are neither hits nor misses.
-    let (all, bypassing) = all.split_right(all.w * stats.direct as f32 / (asked + stats.direct).max(1) as f32);
+    let (all, bypassing) =
+        all.split_right(all.w * stats.direct as f32 / (asked + stats.direct).max(1) as f32);
     if stats.direct > 0 {
         let words = Text::soft(&[&number(stats.direct), " found it down"].concat()).or("down");
-        sketch.label(words.on_patch().optional(), Place::at(bypassing.middle()).within(bypassing.w));
+        sketch
+            .label(words.on_patch().optional(), Place::at(bypassing.middle()).within(bypassing.w));
     }
     let Some(ratio) = world.hit_ratio() else {
         return sketch.label(Text::soft("no hit or miss yet"), Place::left_in(left));
@@ -67,7 +74,11 @@ fn draw_hit_ratio(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Ar
         ..LEAST_READS_FOR_SHARE => Text::name(&format!("{} of {asked}", count(stats.hits, "hit"))),
         _ => {
             let share = percent_number(ratio) + "% hits of ";
-            Text::name(&[&*share, &number(asked)].concat()).or(&[&*share, &abbreviated(asked as f64)].concat())
+            Text::name(&[&*share, &number(asked)].concat()).or(&[
+                &*share,
+                &abbreviated(asked as f64),
+            ]
+            .concat())
         }
     };
     sketch.label(words.small().ink(HIT), Place::left_in(left));
@@ -78,13 +89,24 @@ fn draw_reads(sketch: &mut Sketch, picture: &Picture, area: Area) {
     let (name, row) = area.split_left(NAME_WIDTH * sketch.em);
     sketch.label(Text::soft("latest reads"), Place::left_in(name));
     let places = (row.w / (READ_WIDTH * sketch.em).max(area.h)) as usize;
-    let reads = Vec::from_iter(picture.recent.iter().copied().filter(|it| it.kind == OpKind::Read).take(places));
+    let reads = Vec::from_iter(
+        picture.recent.iter().copied().filter(|it| it.kind == OpKind::Read).take(places),
+    );
     let arm = MARK_ARM * sketch.em;
     for (index, read) in reads.into_iter().rev().enumerate() {
         let (shape, result) = row.column(index, places).split_bottom(2.0 * arm);
         match read.scan {
-            true => pieces::sign(sketch, picture.world, read.key, shape.middle(), 0.85 * shape.h, faded(Token::Soft)),
-            false => pieces::product(sketch, picture.world, read.key, shape.middle(), 0.85 * shape.h),
+            true => pieces::sign(
+                sketch,
+                picture.world,
+                read.key,
+                shape.middle(),
+                0.85 * shape.h,
+                faded(Token::Soft),
+            ),
+            false => {
+                pieces::product(sketch, picture.world, read.key, shape.middle(), 0.85 * shape.h)
+            }
         }
         let cross = sketch::Path::default().with_cross(result.middle(), 0.7 * arm);
         match read.outcome {
@@ -113,8 +135,12 @@ fn draw_write_steps(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: 
     };
     let em = sketch.em;
     let (name, mut rest) = area.split_left((NAME_WIDTH * em).min(area.w / 8.0));
-    sketch.label(Text::name("each write").or("write").small().ink(WRITE).optional(), Place::left_in(name));
-    let broadcast = Some(&("broadcast", Look::Ghost(WRITE))).filter(|_| world.settings().broadcasts());
+    sketch.label(
+        Text::name("each write").or("write").small().ink(WRITE).optional(),
+        Place::left_in(name),
+    );
+    let broadcast =
+        Some(&("broadcast", Look::Ghost(WRITE))).filter(|_| world.settings().broadcasts());
     for (index, (words, look)) in steps.iter().chain(broadcast).enumerate() {
         let text = Text::new(words).small();
         let (gap, after) = rest.split_left(if index == 0 { 0.0 } else { em });
@@ -133,10 +159,14 @@ fn draw_times(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area) 
     let (stats, is_cached) = (world.stats(), !world.nodes.is_empty());
     let (names, bars) = area.split_left(NAME_WIDTH * sketch.em);
     let hop = if is_cached { world.settings().cache_round_trip.micros() } else { 0 };
-    let miss =
-        if is_cached { stats.miss_time.checked_div(stats.misses) } else { stats.read_time.checked_div(stats.direct) };
+    let miss = if is_cached {
+        stats.miss_time.checked_div(stats.misses)
+    } else {
+        stats.read_time.checked_div(stats.direct)
+    };
     let hit = stats.hit_time.checked_div(stats.hits);
-    let longest = miss.unwrap_or(hop + world.read_times().1 as u64 * MS).max(hit.unwrap_or(0)) + hop / 2;
+    let longest =
+        miss.unwrap_or(hop + world.read_times().1 as u64 * MS).max(hit.unwrap_or(0)) + hop / 2;
     let width = |time: u64| bars.w * time as f32 / longest.max(TIME_SCALE) as f32;
     let name = |sketch: &mut Sketch, row: usize, what: &str, time: u64, colour: Token| {
         let time = milliseconds(time);
@@ -157,8 +187,10 @@ fn draw_times(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area) 
     bar(sketch, loaded.padded(1.0, 0.0), Style::filled(MISS));
     if is_cached {
         bar(sketch, asked, Style::filled(faded(MISS)));
-        let steps = bars.row(2, 3).left_part(width(longest).max(LEAST_STEPS_WIDTH * sketch.em).min(bars.w));
-        let mut captions = vec![Text::soft("1 · lookup"), Text::soft("2 · read the database").or("2 · database")];
+        let steps =
+            bars.row(2, 3).left_part(width(longest).max(LEAST_STEPS_WIDTH * sketch.em).min(bars.w));
+        let mut captions =
+            vec![Text::soft("1 · lookup"), Text::soft("2 · read the database").or("2 · database")];
         if !world.settings().cache_loads() {
             bar(sketch, after.left_part(width(hop / 2)), Style::line(MISS, THIN).dashed());
             captions.push(Text::soft("3 · store in the cache").or("3 · store"));
@@ -178,7 +210,9 @@ fn draw_history(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area
     let (samples, interval) = (&world.stats().samples, world.setup.sample);
     let latest = samples.from(samples.len().saturating_sub(MOST_SAMPLES));
     let per_second = SECOND as f64 / interval as f64;
-    let values = Vec::from_iter(latest.map(|it| (it.at.saturating_sub(interval), f64::from(it.queries) * per_second)));
+    let values = Vec::from_iter(
+        latest.map(|it| (it.at.saturating_sub(interval), f64::from(it.queries) * per_second)),
+    );
     let chart = TimeChart {
         title: "database operations a second",
         from: values.first().map_or(0, |it| it.0),
@@ -193,5 +227,8 @@ fn draw_history(sketch: &mut Sketch, Picture { world, .. }: &Picture, area: Area
 
 fn draw_legend(sketch: &mut Sketch, _picture: &Picture, area: Area) {
     let keys = [("hit", HIT), ("miss", MISS), ("write", WRITE), ("stale", Token::Red)];
-    sketch.legend(area, keys.map(|(word, colour)| Key::line(Text::soft(word), Style::line(colour, THICK))).into());
+    sketch.legend(
+        area,
+        keys.map(|(word, colour)| Key::line(Text::soft(word), Style::line(colour, THICK))).into(),
+    );
 }

@@ -1,5 +1,6 @@
-//! What the reader drags or clicks: the shelf's edge sets the capacity, the crash moves along the time, the warning
-//! about a short run applies its remedy, and a row of the steady state sets the time to live.
+//! What the reader drags or clicks: the shelf's edge sets the capacity, the crash moves along the
+//! time, the warning about a short run applies its remedy, and a row of the steady state sets the
+//! time to live.
 
 use super::layout::Layout;
 use super::short_run::Shortfall;
@@ -16,7 +17,9 @@ use sketch::{Area, Look, Place, Point, Sketch, Style, Text};
 pub struct Drags;
 
 pub(super) fn has_edge(world: &World) -> bool {
-    world.nodes.len() == 1 && !world.settings().is_local() && world.settings().capacity_unit == CapacityUnit::Entries
+    world.nodes.len() == 1
+        && !world.settings().is_local()
+        && world.settings().capacity_unit == CapacityUnit::Entries
 }
 
 fn dragged_capacity(world: &World, shelf: Area, pixels: f32) -> i64 {
@@ -37,7 +40,13 @@ fn is_on_warning(world: &World, view: &View, point: (f32, f32)) -> bool {
 }
 
 impl Strokes<World> for Drags {
-    fn gesture(&self, world: &World, _at: Micros, view: &View, point: (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        world: &World,
+        _at: Micros,
+        view: &View,
+        point: (f32, f32),
+    ) -> Option<Gesture> {
         if world.settings().is_steady {
             return clicked_ttl(world, view, point).map(|_| Gesture::Click);
         }
@@ -51,7 +60,11 @@ impl Strokes<World> for Drags {
         let reach = ICON * sketch.em;
         let grip = if world.settings().compares_writes {
             let scale = strategies::scale(&sketch, world);
-            Area::around(scale.point(strategies::crash_time(world)?, scale.plot), 2.0 * reach, view.height)
+            Area::around(
+                scale.point(strategies::crash_time(world)?, scale.plot),
+                2.0 * reach,
+                view.height,
+            )
         } else {
             let drop = has_edge(world).then(|| Layout::new(&sketch, world, view).drop)?;
             drop.left_part(reach).grown(sketch.space.small)
@@ -78,7 +91,11 @@ impl Strokes<World> for Drags {
         let assignment = if world.settings().compares_writes {
             Setting::CrashAt.to(strategies::moment_at(strategies::scale(&sketch, world), to.0) / MS)
         } else {
-            Setting::Capacity.to(dragged_capacity(world, Layout::new(&sketch, world, view).shelves, to.0 - from.0))
+            Setting::Capacity.to(dragged_capacity(
+                world,
+                Layout::new(&sketch, world, view).shelves,
+                to.0 - from.0,
+            ))
         };
         Ok(Drawn::Set(vec![assignment]))
     }
@@ -102,7 +119,10 @@ impl Strokes<World> for Drags {
     }
 }
 
-pub(super) fn draw_dragged_edge(sketch: &mut Sketch, Picture { world, view, layout, .. }: &Picture) {
+pub(super) fn draw_dragged_edge(
+    sketch: &mut Sketch,
+    Picture { world, view, layout, .. }: &Picture,
+) {
     let Some(drag) = view.drag else { return };
     let capacity = dragged_capacity(world, layout.shelves, drag.to.0 - drag.from.0);
     let width = (layout.shelves.w * capacity as f32 / world.room as f32).min(sketch.stage().w);

@@ -4,13 +4,17 @@ use super::pieces::{self, WRITE};
 use super::road;
 use crate::settings::WriteStrategy;
 use crate::subjects;
-use crate::types::{EntryState, KeyId, Message, MessageKind as Kind, Origin, Outcome, Place as Party, Request};
+use crate::types::{
+    EntryState, KeyId, Message, MessageKind as Kind, Origin, Outcome, Place as Party, Request,
+};
 use crate::world::World;
 use draw::motion::between;
 use draw::scene::{Ink, Token};
 use explainer::words::duration;
 use sim::Micros;
-use sketch::sizes::{CELL_CORNER, DOT_RADIUS, HAIRLINE, LINE_HEIGHT, MARK_ARM, MEDIUM, THICK, THIN};
+use sketch::sizes::{
+    CELL_CORNER, DOT_RADIUS, HAIRLINE, LINE_HEIGHT, MARK_ARM, MEDIUM, THICK, THIN,
+};
 use sketch::{Area, Look, Place, Point, Sketch, Style, Text, TimeScale, WIRE, faded};
 
 const SEARCHED_REQUESTS: usize = 4_000;
@@ -33,7 +37,8 @@ pub struct Lanes<'a> {
     pub replica: Area,
     pub database: Area,
     pub shows_messages: bool,
-    /// Cache and database share one band, which says where the new price is. Messages have no arrows.
+    /// Cache and database share one band, which says where the new price is. Messages have no
+    /// arrows.
     pub is_sparse: bool,
 }
 
@@ -47,13 +52,26 @@ struct Tag {
 impl Lanes<'_> {
     pub fn draw(&self, sketch: &mut Sketch) {
         let latest = self.world.requests.iter().rev().take(SEARCHED_REQUESTS);
-        let shown = latest.filter(|it| it.key == self.key && it.ended.is_none_or(|end| end > self.scale.from));
+        let shown = latest
+            .filter(|it| it.key == self.key && it.ended.is_none_or(|end| end > self.scale.from));
         let requests = Vec::from_iter(shown.take(MOST_SHOWN));
         let is_detailed = self.shows_messages && requests.len() <= MOST_DETAILED;
-        for row in self.clients.iter().chain([&self.cache, &self.replica, &self.database]).filter(|row| !row.is_empty())
+        for row in self
+            .clients
+            .iter()
+            .chain([&self.cache, &self.replica, &self.database])
+            .filter(|row| !row.is_empty())
         {
-            let future = self.scale.during(if self.clients.contains(row) { 0 } else { self.at }, self.scale.to, *row);
-            sketch.line(future.left_middle(), future.right_middle(), Style::line(Token::Line, HAIRLINE));
+            let future = self.scale.during(
+                if self.clients.contains(row) { 0 } else { self.at },
+                self.scale.to,
+                *row,
+            );
+            sketch.line(
+                future.left_middle(),
+                future.right_middle(),
+                Style::line(Token::Line, HAIRLINE),
+            );
         }
         let mut tags = Vec::new();
         self.draw_database(sketch, &mut tags);
@@ -80,9 +98,12 @@ impl Lanes<'_> {
 
     fn row(&self, party: Party) -> Area {
         match party {
-            Party::Client(id) => {
-                self.clients.get(usize::from(id)).or(self.clients.first()).copied().unwrap_or_default()
-            }
+            Party::Client(id) => self
+                .clients
+                .get(usize::from(id))
+                .or(self.clients.first())
+                .copied()
+                .unwrap_or_default(),
             Party::Node(_) => self.cache,
             Party::Db => self.database,
         }
@@ -99,13 +120,20 @@ impl Lanes<'_> {
         let mut until = node.filter(|node| !node.up).map_or(self.at, |node| node.since);
         let empty = Style::line(WIRE, HAIRLINE).dashed();
         for change in self.world.entry_changes_of(self.key).take(MOST_SHOWN) {
-            let band = self.scale.during(change.at, std::mem::replace(&mut until, change.at), self.cache);
+            let band =
+                self.scale.during(change.at, std::mem::replace(&mut until, change.at), self.cache);
             let (version, look, suffix) = match change.what {
                 _ if band.is_empty() => continue,
-                EntryState::Stored(version, Origin::Write) if self.world.settings().write == WriteStrategy::Back => {
+                EntryState::Stored(version, Origin::Write)
+                    if self.world.settings().write == WriteStrategy::Back =>
+                {
                     sketch.rect(band, CELL_CORNER * sketch.em, Style::line(WRITE, THIN).dashed());
                     if self.is_sparse {
-                        sketch.rect(band.inset(HAIRLINE), CELL_CORNER * sketch.em, Style::filled(Token::Card));
+                        sketch.rect(
+                            band.inset(HAIRLINE),
+                            CELL_CORNER * sketch.em,
+                            Style::filled(Token::Card),
+                        );
                         let words = Text::new("only in cache").small().optional();
                         sketch.label(words, Place::left_in(band.padded(sketch.space.medium, 0.0)));
                         continue;
@@ -125,19 +153,26 @@ impl Lanes<'_> {
                         _ => "deleted",
                     };
                     sketch.rect(band, CELL_CORNER * sketch.em, empty);
-                    sketch.label(Text::soft(word).optional(), Place::at(band.middle()).within(band.w));
+                    sketch.label(
+                        Text::soft(word).optional(),
+                        Place::at(band.middle()).within(band.w),
+                    );
                     continue;
                 }
             };
             let price = pieces::price(self.world, self.key, version);
             let long = [&price, suffix].concat();
-            let words = if sketch.price_tag_at(band.middle(), &long).w < band.w { long } else { price };
+            let words =
+                if sketch.price_tag_at(band.middle(), &long).w < band.w { long } else { price };
             tags.push(draw_band(sketch, Tag { band, words, look }));
         }
         let before = self.scale.during(0, until, self.cache);
         if !before.is_empty() && self.world.entry_changes_of(self.key).nth(MOST_SHOWN).is_none() {
             sketch.rect(before, CELL_CORNER * sketch.em, empty);
-            sketch.label(Text::soft("not there").optional(), Place::at(before.middle()).within(before.w));
+            sketch.label(
+                Text::soft("not there").optional(),
+                Place::at(before.middle()).within(before.w),
+            );
         }
     }
 
@@ -146,14 +181,20 @@ impl Lanes<'_> {
         let lag = self.world.settings().replica_lag.micros();
         let commits = self.world.commits_of(self.key).map(|it| (it.at, it.version));
         for (since, version) in commits.chain([(0, 0)]).take(MOST_SHOWN) {
-            let band = self.scale.during(since, std::mem::replace(&mut until, since), self.database);
+            let band =
+                self.scale.during(since, std::mem::replace(&mut until, since), self.database);
             let words = pieces::price(self.world, self.key, version);
-            tags.push(draw_band(sketch, Tag { band, words, look: pieces::price_look(self.world, version) }));
+            tags.push(draw_band(
+                sketch,
+                Tag { band, words, look: pieces::price_look(self.world, version) },
+            ));
             if version > 0 && lag > 0 && self.shows_messages && self.replica.is_empty() {
                 let behind = self.scale.during(since, self.at.min(since + lag), self.database);
                 let strip = behind.bottom_part(THICK).moved(0.0, THICK);
                 sketch.rect(strip, 0.0, Style::filled(Token::Ink));
-                let words = ["the replica still has ", &pieces::price(self.world, self.key, version - 1)].concat();
+                let words =
+                    ["the replica still has ", &pieces::price(self.world, self.key, version - 1)]
+                        .concat();
                 sketch.label(Text::soft(&words).optional(), Place::below(strip));
             }
         }
@@ -164,20 +205,31 @@ impl Lanes<'_> {
         let lag = self.world.settings().replica_lag.micros();
         let mut until = self.at;
         let arrivals = self.world.commits_of(self.key).map(|it| (it.at + lag, it.version));
-        for (since, version) in arrivals.filter(|it| it.0 <= self.at).chain([(0, 0)]).take(MOST_SHOWN) {
+        for (since, version) in
+            arrivals.filter(|it| it.0 <= self.at).chain([(0, 0)]).take(MOST_SHOWN)
+        {
             let band = self.scale.during(since, std::mem::replace(&mut until, since), self.replica);
             let words = pieces::price(self.world, self.key, version);
-            tags.push(draw_band(sketch, Tag { band, words, look: pieces::price_look(self.world, version) }));
+            tags.push(draw_band(
+                sketch,
+                Tag { band, words, look: pieces::price_look(self.world, version) },
+            ));
         }
-        for commit in self.world.commits_of(self.key).take(MOST_DETAILED).filter(|it| self.scale.shows(it.at)) {
+        for commit in
+            self.world.commits_of(self.key).take(MOST_DETAILED).filter(|it| self.scale.shows(it.at))
+        {
             let now = self.at.min(commit.at + lag).min(self.scale.to);
             let from = Point::new(self.scale.x(commit.at), self.database.y);
-            let rise = (self.database.y - self.replica.bottom()) * between(now, commit.at, commit.at + lag);
+            let rise = (self.database.y - self.replica.bottom())
+                * between(now, commit.at, commit.at + lag);
             let tip = Point::new(self.scale.x(now), from.y - rise);
             sketch.arrow(from, tip, Style::line(WRITE, THIN).dashed());
             if now == commit.at + lag {
                 let words = Text::name(&[&duration(lag), " later"].concat()).small().ink(WRITE);
-                sketch.label(words.optional(), Place::starting_at(tip.moved(sketch.space.small, rise / 2.0)));
+                sketch.label(
+                    words.optional(),
+                    Place::starting_at(tip.moved(sketch.space.small, rise / 2.0)),
+                );
             }
         }
     }
@@ -188,12 +240,21 @@ impl Lanes<'_> {
         let latest = self.at.min(miss.sent + self.world.lease_time());
         let cancels = |it: &Message| matches!(it.kind, Kind::Delete | Kind::Invalidate);
         let mut later = messages.iter().filter(|it| it.arrives > miss.sent && it.arrives <= latest);
-        let end = later.find(|it| cancels(it) || it.kind == Kind::Set && [0, miss.token].contains(&it.token));
-        let row = Area { y: self.cache.bottom() + sketch.space.tiny, h: LINE_HEIGHT * sketch.em, ..self.cache };
+        let end = later
+            .find(|it| cancels(it) || it.kind == Kind::Set && [0, miss.token].contains(&it.token));
+        let row = Area {
+            y: self.cache.bottom() + sketch.space.tiny,
+            h: LINE_HEIGHT * sketch.em,
+            ..self.cache
+        };
         let bar = self.scale.during(miss.sent, end.map_or(latest, |it| it.arrives), row);
         sketch.card(bar, CELL_CORNER * sketch.em, Look::Tinted(Token::Blue));
-        let name = Text::name(&[&self.world.naming.client(holder), "’s lease"].concat()).or("lease");
-        sketch.label(name.small().on_patch().optional(), Place::inside(bar.padded(sketch.space.medium, 0.0)));
+        let name =
+            Text::name(&[&self.world.naming.client(holder), "’s lease"].concat()).or("lease");
+        sketch.label(
+            name.small().on_patch().optional(),
+            Place::inside(bar.padded(sketch.space.medium, 0.0)),
+        );
         if end.is_some_and(|it| cancels(it)) {
             sketch.cross(bar.right_middle(), MARK_ARM * sketch.em);
             let words = Text::name("cancelled").small().ink(Token::Red).on_patch();
@@ -203,10 +264,17 @@ impl Lanes<'_> {
 
     /// A line for as long as the client waits, with the answer at its end.
     fn draw_request(&self, sketch: &mut Sketch, request: &Request, is_detailed: bool) {
-        let wait =
-            self.scale.during(request.began, request.ended.unwrap_or(self.at), self.row(Party::Client(request.client)));
+        let wait = self.scale.during(
+            request.began,
+            request.ended.unwrap_or(self.at),
+            self.row(Party::Client(request.client)),
+        );
         let colour = pieces::colour_of(self.world, request);
-        sketch.hit_area(wait, subjects::request(request.id), &format!("request {}", request.id + 1));
+        sketch.hit_area(
+            wait,
+            subjects::request(request.id),
+            &format!("request {}", request.id + 1),
+        );
         sketch.line(wait.left_middle(), wait.right_middle(), Style::line(colour, THICK));
         sketch.circle(wait.left_middle(), DOT_RADIUS * sketch.em, Style::filled(colour));
         let Some(took) = request.latency().filter(|_| is_detailed) else { return };
@@ -215,27 +283,46 @@ impl Lanes<'_> {
             Some(Outcome::Written) => {
                 Text::tag(&["ok, ", &duration(took)].concat(), Look::Solid(Token::Green)).or("ok")
             }
-            _ => Text::tag(&pieces::price(self.world, self.key, request.version), Look::Solid(colour)),
+            _ => Text::tag(
+                &pieces::price(self.world, self.key, request.version),
+                Look::Solid(colour),
+            ),
         };
-        sketch.label(text.optional(), Place::starting_at(wait.right_middle()).or(Place::above(wait.right_middle())));
+        sketch.label(
+            text.optional(),
+            Place::starting_at(wait.right_middle()).or(Place::above(wait.right_middle())),
+        );
     }
 
     fn draw_messages(&self, sketch: &mut Sketch) {
-        let is_about_key =
-            |it: &Message| it.key == self.key || it.batch.iter().any(|all| all.iter().any(|one| one.0 == self.key));
+        let is_about_key = |it: &Message| {
+            it.key == self.key || it.batch.iter().any(|all| all.iter().any(|one| one.0 == self.key))
+        };
         let all = self.world.messages().iter().map(|it| &**it);
-        let messages = Vec::from_iter(all.filter(|it| is_about_key(it) && self.scale.shows(it.sent)));
+        let messages =
+            Vec::from_iter(all.filter(|it| is_about_key(it) && self.scale.shows(it.sent)));
         for (index, message) in messages.iter().enumerate() {
             let request = message.request.and_then(|id| self.world.request(id));
             let next = messages.iter().skip(index + 1).find(|it| it.request == message.request);
-            let until = next.map(|it| it.sent).or(request.and_then(|it| it.ended)).unwrap_or(self.at);
+            let until =
+                next.map(|it| it.sent).or(request.and_then(|it| it.ended)).unwrap_or(self.at);
             if message.to == Party::Db {
-                let answer =
-                    messages.iter().skip(index).find(|it| it.request == message.request && it.from == Party::Db);
+                let answer = messages
+                    .iter()
+                    .skip(index)
+                    .find(|it| it.request == message.request && it.from == Party::Db);
                 let row = self.row_for(message, Party::Db);
-                let work = self.scale.during(message.arrives, answer.map_or(self.at, |it| it.sent), row);
-                sketch.hatch(work, sketch.em / 2.0, Style::line(faded(road::colour_of(message)), HAIRLINE));
-            } else if matches!(message.to, Party::Client(_)) && message.kind != Kind::Wait && until > message.arrives {
+                let work =
+                    self.scale.during(message.arrives, answer.map_or(self.at, |it| it.sent), row);
+                sketch.hatch(
+                    work,
+                    sketch.em / 2.0,
+                    Style::line(faded(road::colour_of(message)), HAIRLINE),
+                );
+            } else if matches!(message.to, Party::Client(_))
+                && message.kind != Kind::Wait
+                && until > message.arrives
+            {
                 self.draw_delay(sketch, message, until);
             }
             if !self.is_sparse {
@@ -256,8 +343,10 @@ impl Lanes<'_> {
         let delay = self.scale.during(answer.arrives, until, self.row(answer.to));
         sketch.card(delay, CELL_CORNER * sketch.em, Look::Ghost(Token::Soft));
         let text = match answer.carries() {
-            true => Text::soft(&["paused, holds ", &pieces::price(self.world, self.key, answer.version)].concat())
-                .or("paused"),
+            true => Text::soft(
+                &["paused, holds ", &pieces::price(self.world, self.key, answer.version)].concat(),
+            )
+            .or("paused"),
             false => Text::soft("waits"),
         };
         sketch.label(text.on_patch().optional(), Place::inside(delay.padded(THICK, 0.0)));
@@ -267,10 +356,17 @@ impl Lanes<'_> {
         let end = |party: Party, other: Party, at: Micros| {
             let row = self.row_for(message, party);
             let edge = if self.row(other).y < row.y { row.y } else { row.bottom() };
-            Point::new(self.scale.x(at), if matches!(party, Party::Client(_)) { row.middle().y } else { edge })
+            Point::new(
+                self.scale.x(at),
+                if matches!(party, Party::Client(_)) { row.middle().y } else { edge },
+            )
         };
-        let (from, to) = (end(message.from, message.to, message.sent), end(message.to, message.from, message.arrives));
-        let is_revoked = message.request.and_then(|id| self.world.request(id)).is_some_and(|it| it.void);
+        let (from, to) = (
+            end(message.from, message.to, message.sent),
+            end(message.to, message.from, message.arrives),
+        );
+        let is_revoked =
+            message.request.and_then(|id| self.world.request(id)).is_some_and(|it| it.void);
         let price = pieces::price(self.world, self.key, message.version);
         let words = match message.kind {
             Kind::Set if is_revoked && self.at >= message.arrives => [&price, " refused"].concat(),
@@ -279,7 +375,8 @@ impl Lanes<'_> {
             Kind::Flush => "flush".into(),
             _ => String::new(),
         };
-        let style = if words.is_empty() { Style::line(colour, THIN) } else { Style::line(colour, MEDIUM) };
+        let style =
+            if words.is_empty() { Style::line(colour, THIN) } else { Style::line(colour, MEDIUM) };
         sketch.arrow(from, from.along(to, message.progress(self.at)), style);
         let text = Text::name(&words).small().ink(colour).on_patch().optional();
         let lower = if from.y > to.y { from } else { to };
@@ -291,7 +388,11 @@ impl Lanes<'_> {
 }
 
 fn draw_band(sketch: &mut Sketch, tag: Tag) -> Tag {
-    let ink = if tag.look == Look::Plain { Token::Line.into() } else { Ink::with_alpha(tag.look.colour(), BAND_ALPHA) };
+    let ink = if tag.look == Look::Plain {
+        Token::Line.into()
+    } else {
+        Ink::with_alpha(tag.look.colour(), BAND_ALPHA)
+    };
     sketch.rect(tag.band, CELL_CORNER * sketch.em, Style::filled(ink));
     tag
 }

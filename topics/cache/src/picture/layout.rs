@@ -99,12 +99,27 @@ impl Layout {
             ],
         );
         let has_loop = close_up::has_loop(world);
-        let [cycle, cache] = body.columns(sketch.space.large, [Track::share(0.65).only_if(has_loop), Track::rest()]);
-        let cache =
-            if has_loop { cache.flattened_to(cache.h.min(cache.w / 2.0).min(HIGHEST_SHELF * em)) } else { cache };
+        let [cycle, cache] =
+            body.columns(sketch.space.large, [Track::share(0.65).only_if(has_loop), Track::rest()]);
+        let cache = if has_loop {
+            cache.flattened_to(cache.h.min(cache.w / 2.0).min(HIGHEST_SHELF * em))
+        } else {
+            cache
+        };
         let [head, shelves] = cache.rows(0.0, [sketch.lines(1), Track::rest()]);
         let (shelves, drop) = shelves.split_right(DROP_WIDTH * body.w);
-        Layout { note, head, shelves, drop, cycle, reads, counters, history, nodes: 1, ..Layout::default() }
+        Layout {
+            note,
+            head,
+            shelves,
+            drop,
+            cycle,
+            reads,
+            counters,
+            history,
+            nodes: 1,
+            ..Layout::default()
+        }
     }
 
     fn of_shop(sketch: &Sketch, world: &World, view: &View) -> Layout {
@@ -121,31 +136,43 @@ impl Layout {
             || world.setup.bloom.is_some();
         let is_note_on_top = sketch.size != Size::Desk || needs_middle || has(Extra::Victim);
         let is_squeezed = is_phone && has(Extra::History) && stage.h < LEAST_HEIGHT_WITH_NOTE * em;
-        // An author's figure without totals is true of its moment, however long the time to live is.
+        // An author's figure without totals is true of its moment, however long the time to live
+        // is.
         let is_authors = world.naming.is_plain || world.naming.has_named_machines();
-        let needs_expiry = !is_authors || [Extra::Counters, Extra::Reads, Extra::History].into_iter().any(has);
+        let needs_expiry =
+            !is_authors || [Extra::Counters, Extra::Reads, Extra::History].into_iter().any(has);
         let shortfall = Shortfall::of(world).filter(|it| *it != Shortfall::Expiry || needs_expiry);
         // A warning that a button has caused must not move the picture.
         let warns_at_foot = has(Extra::Times) && matches!(shortfall, Some(Shortfall::Fault(_)));
-        let [short_run, top, body, write_steps, counters, reads, times, history, legend] = stage.rows(
-            space.medium,
-            [
-                short_run::track(sketch).only_if(shortfall.is_some() && !warns_at_foot).optional(),
-                sketch.note_row(if stage.w < WIDE * em { 2 } else { 1 }).only_if(is_note_on_top && !is_squeezed),
-                Track::rest()
-                    .at_least(if has(Extra::Order) && has(Extra::Times) { ROOMY_BODY } else { LEAST_BODY } * em),
-                Track::fixed(PILL_HEIGHT * em).only_if(has(Extra::WriteSteps)).optional(),
-                sketch.lines(1).only_if(has(Extra::Counters) && nodes > 0).optional(),
-                Track::fixed(READS_HEIGHT * em).only_if(has(Extra::Reads)).optional(),
-                Track::fixed(TIMES_HEIGHT * em).only_if(has(Extra::Times)).optional(),
-                Track::share(0.36)
-                    .at_least(TimeChart::LEAST_HEIGHT * em)
-                    .at_most(HISTORY_HEIGHT * em)
-                    .only_if(has(Extra::History))
-                    .optional(),
-                sketch.lines(1).only_if(has(Extra::Legend)).optional(),
-            ],
-        );
+        let [short_run, top, body, write_steps, counters, reads, times, history, legend] = stage
+            .rows(
+                space.medium,
+                [
+                    short_run::track(sketch)
+                        .only_if(shortfall.is_some() && !warns_at_foot)
+                        .optional(),
+                    sketch
+                        .note_row(if stage.w < WIDE * em { 2 } else { 1 })
+                        .only_if(is_note_on_top && !is_squeezed),
+                    Track::rest().at_least(
+                        if has(Extra::Order) && has(Extra::Times) {
+                            ROOMY_BODY
+                        } else {
+                            LEAST_BODY
+                        } * em,
+                    ),
+                    Track::fixed(PILL_HEIGHT * em).only_if(has(Extra::WriteSteps)).optional(),
+                    sketch.lines(1).only_if(has(Extra::Counters) && nodes > 0).optional(),
+                    Track::fixed(READS_HEIGHT * em).only_if(has(Extra::Reads)).optional(),
+                    Track::fixed(TIMES_HEIGHT * em).only_if(has(Extra::Times)).optional(),
+                    Track::share(0.36)
+                        .at_least(TimeChart::LEAST_HEIGHT * em)
+                        .at_most(HISTORY_HEIGHT * em)
+                        .only_if(has(Extra::History))
+                        .optional(),
+                    sketch.lines(1).only_if(has(Extra::Legend)).optional(),
+                ],
+            );
         let nothing = Area::default();
         let [short_run, write_steps, times] = if warns_at_foot {
             [if times.is_empty() { write_steps } else { times }, nothing, nothing]
@@ -175,8 +202,9 @@ impl Layout {
 
     fn with_servers(self, sketch: &Sketch, world: &World, body: Area) -> Layout {
         let (left, database) = body.split_right(body.w * database_share(sketch, world));
-        let (shelves, road) =
-            left.split_right(body.w * if sketch.size == Size::Phone { SERVER_ROAD_ON_PHONE } else { SERVER_ROAD });
+        let (shelves, road) = left.split_right(
+            body.w * if sketch.size == Size::Phone { SERVER_ROAD_ON_PHONE } else { SERVER_ROAD },
+        );
         Layout { shelves, road, database, ..self }
     }
 
@@ -198,12 +226,15 @@ impl Layout {
             ..=MOST_LARGE_PRODUCTS => HIGHEST_SHELF * em,
             _ => HIGHEST_LOW_SHELF * em,
         };
-        let body = body.flattened_to(body.h.min(em + highest_shelf + LONGEST_WAY * em + HIGHEST_APPLICATION * em));
+        let body = body.flattened_to(
+            body.h.min(em + highest_shelf + LONGEST_WAY * em + HIGHEST_APPLICATION * em),
+        );
         let [head, shelves, ways, floor] = body.rows(
             0.0,
             [
                 sketch.lines(1),
-                Track::share(if is_high || view.parts.has(Extra::Order) { 1.5 } else { 1.1 }).at_most(highest_shelf),
+                Track::share(if is_high || view.parts.has(Extra::Order) { 1.5 } else { 1.1 })
+                    .at_most(highest_shelf),
                 Track::share(0.85).at_most(LONGEST_WAY * em),
                 Track::share(1.2).at_most(HIGHEST_APPLICATION * em),
             ],
@@ -224,14 +255,18 @@ impl Layout {
             share
         };
         let (near, middle) = left.in_row(ways.union(floor)).split_left(share * left.w);
-        let (mismatch, below) =
-            middle.split_top((MISMATCH_HEIGHT * em).min(middle.h / if is_note_on_top { 5.0 } else { 4.2 }));
-        let (open, road) = below.split_bottom((HIGHEST_ROAD * em).min(below.h * if needs_middle { 0.3 } else { 0.4 }));
+        let (mismatch, below) = middle.split_top(
+            (MISMATCH_HEIGHT * em).min(middle.h / if is_note_on_top { 5.0 } else { 4.2 }),
+        );
+        let (open, road) = below
+            .split_bottom((HIGHEST_ROAD * em).min(below.h * if needs_middle { 0.3 } else { 0.4 }));
         let open = if nodes == 0 { open.union(middle.in_row(shelves)) } else { open };
         let open = open.split_left(space.huge + space.large).1.split_right(space.large).0;
-        let [inner_note, crowd] = open.rows(0.0, [sketch.note_row(3).only_if(!is_note_on_top), Track::rest()]);
+        let [inner_note, crowd] =
+            open.rows(0.0, [sketch.note_row(3).only_if(!is_note_on_top), Track::rest()]);
         // Products travel down from the shelf on the note's left.
-        let inner_note = if world.settings().cache_loads() { inner_note.split_left(em).1 } else { inner_note };
+        let inner_note =
+            if world.settings().cache_loads() { inner_note.split_left(em).1 } else { inner_note };
         Layout {
             note: if is_note_on_top { self.note } else { inner_note.split_top(space.medium).1 },
             head: upper.in_row(head),
@@ -258,7 +293,9 @@ impl Layout {
 
 fn database_share(sketch: &Sketch, world: &World) -> f32 {
     match sketch.size {
-        Size::Phone if world.naming.has_named_keys() && world.clients.len() <= FEW_CLIENTS => WIDE_DATABASE_ON_PHONE,
+        Size::Phone if world.naming.has_named_keys() && world.clients.len() <= FEW_CLIENTS => {
+            WIDE_DATABASE_ON_PHONE
+        }
         Size::Phone => DATABASE_WIDTH_ON_PHONE,
         _ => DATABASE_WIDTH,
     }
@@ -267,7 +304,8 @@ fn database_share(sketch: &Sketch, world: &World) -> f32 {
 /// The width that named clients ask for: enough for their whole names, if those fit into `room`.
 fn named_clients_width(sketch: &Sketch, world: &World, room: f32) -> f32 {
     let count = world.clients.len();
-    let widths = (0..count).map(|id| sketch.width_of(&Text::name(&world.naming.client(id as ClientId)).small()));
+    let widths = (0..count)
+        .map(|id| sketch.width_of(&Text::name(&world.naming.client(id as ClientId)).small()));
     let whole = (widths.fold(0.0, f32::max) + sketch.space.medium) * count as f32;
     let usual = NAMED_CLIENT * sketch.em * count as f32;
     if whole <= room { whole.max(usual) } else { usual }

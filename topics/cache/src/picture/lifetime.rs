@@ -25,21 +25,36 @@ pub fn draw(sketch: &mut Sketch, lanes: &Lanes) {
         match change.what {
             EntryState::Stale(_) => {
                 let readers = lanes.clients.last().map_or(cache, |row| row.union(cache));
-                sketch.rect(scale.during(change.at, until, readers), 0.0, Style::filled(FAULT_SHADE));
+                sketch.rect(
+                    scale.during(change.at, until, readers),
+                    0.0,
+                    Style::filled(FAULT_SHADE),
+                );
             }
-            EntryState::Stored(..) if has_expired || change.before == 0 && !settings.write.deletes() => {
-                let row = Area { y: cache.bottom() + sketch.space.tiny, h: sketch.space.small, ..cache };
+            EntryState::Stored(..)
+                if has_expired || change.before == 0 && !settings.write.deletes() =>
+            {
+                let row =
+                    Area { y: cache.bottom() + sketch.space.tiny, h: sketch.space.small, ..cache };
                 draw_bracket(sketch, scale, row, change.at, settings.ttl.micros());
             }
             other => has_expired = other == EntryState::Expired,
         }
         until = change.at;
     }
-    for commit in world.commits_of(key).take(MOST_SHOWN).filter(|_| settings.write == WriteStrategy::ChangeLog) {
+    for commit in world
+        .commits_of(key)
+        .take(MOST_SHOWN)
+        .filter(|_| settings.write == WriteStrategy::ChangeLog)
+    {
         let row = Area { y: database.y - line, h: line, ..database };
-        let lag = scale.during(commit.at, at.min(commit.at + settings.change_log_lag.micros()), row);
+        let lag =
+            scale.during(commit.at, at.min(commit.at + settings.change_log_lag.micros()), row);
         sketch.card(lag, CELL_CORNER * sketch.em, Look::Tinted(WRITE));
-        sketch.label(Text::name("in the change log").or("change log").or("log").small().optional(), Place::inside(lag));
+        sketch.label(
+            Text::name("in the change log").or("change log").or("log").small().optional(),
+            Place::inside(lag),
+        );
     }
 }
 
@@ -57,7 +72,10 @@ fn draw_bracket(sketch: &mut Sketch, scale: TimeScale, row: Area, stored: Micros
         sketch.arrow_along(&open, style);
     }
     let words = ["TTL ", &rounded_time(ttl as f64)].concat();
-    sketch.label(Text::name(&words).or("TTL").small().on_patch().optional(), Place::below(life).within(life.w));
+    sketch.label(
+        Text::name(&words).or("TTL").small().on_patch().optional(),
+        Place::below(life).within(life.w),
+    );
 }
 
 pub fn note(world: &World, key: KeyId) -> Option<String> {
@@ -67,7 +85,9 @@ pub fn note(world: &World, key: KeyId) -> Option<String> {
 /// Whose price the cache has refused, because a write had cancelled the lease.
 fn refusal(world: &World, key: KeyId) -> Option<String> {
     let mut latest = world.requests.iter().rev().take(MOST_SHOWN);
-    let read = latest.find(|it| it.key == key && it.void && !it.open()).filter(|_| world.stats().refused_sets > 0)?;
+    let read = latest
+        .find(|it| it.key == key && it.void && !it.open())
+        .filter(|_| world.stats().refused_sets > 0)?;
     Some(format!(
         "{}’s lease was cancelled, so the cache refused the old {}.",
         world.naming.client(read.client),
@@ -85,11 +105,16 @@ fn stale_stretch(world: &World, key: KeyId) -> Option<String> {
         }
         let cause = match end?.what {
             EntryState::Expired => "it expired",
-            EntryState::Deleted if world.settings().write == WriteStrategy::ChangeLog => "the log’s delete came",
+            EntryState::Deleted if world.settings().write == WriteStrategy::ChangeLog => {
+                "the log’s delete came"
+            }
             EntryState::Deleted => "the writer deleted it",
             _ => return None,
         };
-        return Some(format!("The entry was stale for {}, until {cause}.", rounded_time((end?.at - change.at) as f64)));
+        return Some(format!(
+            "The entry was stale for {}, until {cause}.",
+            rounded_time((end?.at - change.at) as f64)
+        ));
     }
     None
 }

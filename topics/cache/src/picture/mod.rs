@@ -1,4 +1,5 @@
-//! The main picture: the cache is a shelf right above the application, and the database lies at the end of a long road.
+//! The main picture: the cache is a shelf right above the application, and the database lies at the
+//! end of a long road.
 
 mod action_note;
 pub mod analysis;
@@ -137,7 +138,10 @@ fn shop_scene(world: &World, at: Micros, view: &View) -> Scene {
 
     let dots = shelved.iter().filter(|it| pieces::is_dot(it.cell));
     let at = Vec::from_iter(dots.map(|it| (it.cell.middle().x, it.cell.middle().y, it.key + 1)));
-    Scene { picks: (!at.is_empty()).then(|| Rc::new(Picks { kind: SubjectKind::Key.key(), at })), ..sketch.finish() }
+    Scene {
+        picks: (!at.is_empty()).then(|| Rc::new(Picks { kind: SubjectKind::Key.key(), at })),
+        ..sketch.finish()
+    }
 }
 
 /// What all parts of one frame share.
@@ -182,12 +186,23 @@ impl<'a> Picture<'a> {
         for request in lit.into_iter().chain(drawn.iter().copied()) {
             if trips.iter().all(|trip| trip.request.client != request.client) {
                 let since = world.messages().iter().rev().take_while(|it| it.sent >= request.began);
-                let messages = since.filter(|it| it.request == Some(request.id)).map(|it| &**it).collect();
+                let messages =
+                    since.filter(|it| it.request == Some(request.id)).map(|it| &**it).collect();
                 trips.push(Trip { request, messages });
             }
         }
         let layout = Layout::new(sketch, world, view);
-        Picture { world, at, view, layout, recent, own, hides_workload, trips, offered: world.followed_keys() }
+        Picture {
+            world,
+            at,
+            view,
+            layout,
+            recent,
+            own,
+            hides_workload,
+            trips,
+            offered: world.followed_keys(),
+        }
     }
 
     fn has(&self, part: Extra) -> bool {
@@ -211,26 +226,28 @@ impl<'a> Picture<'a> {
         self.trips.iter().find(|trip| trip.request.client == client)
     }
 
-    /// How many of the user's requests have ended at the same client, and in the same way, as this one.
+    /// How many of the user's requests have ended at the same client, and in the same way, as this
+    /// one.
     fn answered_like(&self, request: &Request) -> usize {
         let result = |it: &Request| (it.client, it.outcome, self.world.is_stale(it));
         self.own.iter().filter(|it| !it.open() && result(it) == result(request)).count()
     }
 
-    /// Whether a request had ended before the user's action, so that its badges could be taken for that action's.
-    /// A step about a write keeps that write.
+    /// Whether a request had ended before the user's action, so that its badges could be taken for
+    /// that action's. A step about a write keeps that write.
     fn is_earlier(&self, request: &Request) -> bool {
         if self.has(Extra::Write) && request.kind == OpKind::Write {
             return false;
         }
-        self.world
-            .shown_action()
-            .is_some_and(|it| request.id < it.requests.start && request.ended.is_some_and(|end| end <= it.at))
+        self.world.shown_action().is_some_and(|it| {
+            request.id < it.requests.start && request.ended.is_some_and(|end| end <= it.at)
+        })
     }
 
     /// Whether a message belongs to the workload while that steps back.
     fn is_background(&self, message: &Message) -> bool {
-        self.hides_workload && message.request.is_some_and(|id| self.own.iter().all(|it| it.id != id))
+        self.hides_workload
+            && message.request.is_some_and(|id| self.own.iter().all(|it| it.id != id))
     }
 
     /// Whether a scan has put this product on the shelf, and nobody has read it since.
@@ -239,11 +256,17 @@ impl<'a> Picture<'a> {
             && self.recent.iter().find(|it| it.key == key).is_some_and(|it| it.scan)
     }
 
-    /// A product whose price on the shelf is not that in the database: the user's, or else the most popular.
+    /// A product whose price on the shelf is not that in the database: the user's, or else the most
+    /// popular.
     fn outdated(&self, shelved: &[Shelved]) -> Option<Shelved> {
-        let differs = |key| self.world.entry(key).is_some_and(|entry| entry.version != self.world.row(key).version);
+        let differs = |key| {
+            self.world.entry(key).is_some_and(|entry| entry.version != self.world.row(key).version)
+        };
         let is_own = |key| self.own.first().is_some_and(|it| it.key == key);
-        let shown = shelved.iter().copied().filter(|it| differs(it.key) && (is_own(it.key) || !self.hides_workload));
+        let shown = shelved
+            .iter()
+            .copied()
+            .filter(|it| differs(it.key) && (is_own(it.key) || !self.hides_workload));
         shown.min_by_key(|it| (!is_own(it.key), it.key))
     }
 }

@@ -24,34 +24,54 @@ const WIDE_CELL: Em = Em(4.5);
 /// A sentence, and the point to which its line leads.
 type Note = (String, Option<Point>);
 
-/// Joins a product on the shelf to its row in the database. Returns the bottom of the sign “≠” on that line.
+/// Joins a product on the shelf to its row in the database. Returns the bottom of the sign “≠” on
+/// that line.
 pub fn draw_mismatch(sketch: &mut Sketch, picture: &Picture, shelved: Shelved, row: Area) -> Point {
     let lane = picture.layout.mismatch;
-    let is_stale = picture.world.entry(shelved.key).is_some_and(|entry| picture.world.stale_since(entry).is_some());
+    let is_stale = picture
+        .world
+        .entry(shelved.key)
+        .is_some_and(|entry| picture.world.stale_since(entry).is_some());
     let style = Style::line(if is_stale { Token::Red } else { pieces::WRITE }, MEDIUM);
     let foot = Point::new(shelved.cell.middle().x, lane.y);
     // Along the free part of the plank, the line keeps clear of the ways to the shelf.
     let is_alone = matches!(&picture.world.nodes[..], [node] if node.held == 1) && foot.x < lane.x;
-    let has_gap = picture.world.nodes.len() == 1 && foot.x < lane.x && shelved.cell.w > WIDE_CELL * sketch.em;
+    let has_gap =
+        picture.world.nodes.len() == 1 && foot.x < lane.x && shelved.cell.w > WIDE_CELL * sketch.em;
     let is_sideways = is_alone || has_gap;
     let down_x = if has_gap { shelved.cell.right() } else { foot.x };
     let start = if is_sideways { foot.moved(TAG_REACH * sketch.em, -sketch.em) } else { foot };
     let low = if is_alone { lane.point(0.35, 0.5) } else { Point::new(down_x, lane.middle().y) };
     let turn = lane.right_middle().left(SIGN_RADIUS * sketch.em);
-    let corners =
-        [start, Point { x: low.x, ..start }, low, turn, Point { y: row.middle().y, ..turn }, row.left_middle()];
-    sketch.path(&Path::rounded(&corners[usize::from(!is_sideways)..], sketch.space.medium), style.dashed());
+    let corners = [
+        start,
+        Point { x: low.x, ..start },
+        low,
+        turn,
+        Point { y: row.middle().y, ..turn },
+        row.left_middle(),
+    ];
+    sketch.path(
+        &Path::rounded(&corners[usize::from(!is_sideways)..], sketch.space.medium),
+        style.dashed(),
+    );
     let radius = (SIGN_RADIUS * sketch.em).min(0.42 * lane.h);
     let middle = Point { x: low.x.max(lane.x), ..low }.along(turn, 0.5);
     sketch.circle(middle, radius, Style { fill: Some(Token::Card.into()), ..style });
     let sign = Area::of_disc(middle, radius / 2.0);
-    for stroke in [[(0.0, 0.3), (1.0, 0.3)], [(0.0, 0.7), (1.0, 0.7)], [(0.75, -0.1), (0.25, 1.1)]] {
+    for stroke in [[(0.0, 0.3), (1.0, 0.3)], [(0.0, 0.7), (1.0, 0.7)], [(0.75, -0.1), (0.25, 1.1)]]
+    {
         sketch.path(&Path::in_area(sign, &stroke), style);
     }
     middle.down(radius)
 }
 
-pub fn draw(sketch: &mut Sketch, picture: &Picture, shelved: &[Shelved], mismatch: Option<(KeyId, Point)>) {
+pub fn draw(
+    sketch: &mut Sketch,
+    picture: &Picture,
+    shelved: &[Shelved],
+    mismatch: Option<(KeyId, Point)>,
+) {
     let Picture { world, layout, .. } = picture;
     if layout.note.is_empty() {
         return;
@@ -60,19 +80,29 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture, shelved: &[Shelved], mismatc
     // From above, a line ends on a product, and only where no caption is in its way.
     let product = |key: KeyId| {
         let cell = shelved.iter().find(|it| it.key == key)?.cell;
-        let is_clear =
-            picture.is_open_above() && cell.y <= layout.shelves.y && cell.right() < layout.shelves.middle().x;
+        let is_clear = picture.is_open_above()
+            && cell.y <= layout.shelves.y
+            && cell.right() < layout.shelves.middle().x;
         is_clear.then(|| cell.bottom_part(cell.shorter_side()).point(0.45, 0.33))
     };
-    let chosen = chosen(sketch, picture, shelved).filter(|_| mismatch.is_none()).map(|(words, target)| {
-        if is_on_top && !shelved.is_empty() && target.y >= layout.ways.y {
-            (words, picture.recent.first().filter(|_| trouble(picture).is_none()).and_then(|it| product(it.key)))
-        } else {
-            (words, Some(target))
-        }
+    let chosen =
+        chosen(sketch, picture, shelved).filter(|_| mismatch.is_none()).map(|(words, target)| {
+            if is_on_top && !shelved.is_empty() && target.y >= layout.ways.y {
+                (
+                    words,
+                    picture
+                        .recent
+                        .first()
+                        .filter(|_| trouble(picture).is_none())
+                        .and_then(|it| product(it.key)),
+                )
+            } else {
+                (words, Some(target))
+            }
+        });
+    let prices = mismatch.map(|(key, sign)| {
+        (two_prices(world, key), if is_on_top { product(key) } else { Some(sign) })
     });
-    let prices =
-        mismatch.map(|(key, sign)| (two_prices(world, key), if is_on_top { product(key) } else { Some(sign) }));
     // The notes by priority: the first that applies is shown.
     let note = on_own_action(picture, chosen, prices.as_ref(), mismatch.map(|(key, _)| key))
         .or_else(|| trouble(picture).map(without_line))
@@ -90,8 +120,8 @@ fn without_line(words: String) -> Note {
     (words, None)
 }
 
-/// The note about what the user has just done, or else the one that a step has `chosen`. `prices` is the note about the
-/// key `outdated`.
+/// The note about what the user has just done, or else the one that a step has `chosen`. `prices`
+/// is the note about the key `outdated`.
 fn on_own_action(
     picture: &Picture,
     chosen: Option<Note>,
@@ -106,7 +136,8 @@ fn on_own_action(
             Some(own_request(picture.world, request, state))
         }
         [latest, ..] => {
-            let is_crowd_waiting = !picture.hides_workload && picture.own.iter().all(|it| it.open());
+            let is_crowd_waiting =
+                !picture.hides_workload && picture.own.iter().all(|it| it.open());
             let stampede = if is_crowd_waiting { stampede(picture, latest.key) } else { None };
             stampede.or_else(|| action_note::burst(picture.world, &picture.own)).map(without_line)
         }
@@ -127,12 +158,14 @@ fn on_latest_trip(picture: &Picture, shelved: &[Shelved]) -> Option<Note> {
     } else if world.dirty() > 0 {
         unsaved(world)
     } else {
-        eviction(world, world.cache_for(latest), latest.began).unwrap_or_else(|| story(world, latest))
+        eviction(world, world.cache_for(latest), latest.began)
+            .unwrap_or_else(|| story(world, latest))
     };
     Some(without_line(words))
 }
 
-/// The progress of the user's request. Once it has ended: its result, and then `state` or what else has come of it.
+/// The progress of the user's request. Once it has ended: its result, and then `state` or what else
+/// has come of it.
 fn own_request(world: &World, request: &Request, state: Option<Note>) -> Note {
     let state = state.or_else(|| Some((consequence(world, request)?, None)));
     match action_note::result(world, request).zip(state) {
@@ -150,23 +183,30 @@ fn consequence(world: &World, request: &Request) -> Option<String> {
             None => "and is not cached",
         };
         let value = naming.value(key, world.history(key).newest);
-        Some(format!("{} {} {value} now, {cached}.", naming.brief_key_head(key), naming.value_verb()))
+        Some(format!(
+            "{} {} {value} now, {cached}.",
+            naming.brief_key_head(key),
+            naming.value_verb()
+        ))
     } else if world.is_stale(request) {
-        Some(lost_writes(world)).filter(|_| world.history(key).newest < world.freshness(request).newest)
+        Some(lost_writes(world))
+            .filter(|_| world.history(key).newest < world.freshness(request).newest)
     } else {
         // Under a workload, another request may have caused the eviction.
-        eviction(world, world.cache_for(request), request.began).filter(|_| world.settings().rate == 0)
+        eviction(world, world.cache_for(request), request.began)
+            .filter(|_| world.settings().rate == 0)
     }
 }
 
 fn unsaved(world: &World) -> String {
     let naming = &world.naming;
     let mut dirty = world.nodes.iter().flat_map(|node| &node.dirty);
-    let what = match dirty
-        .find_map(|it| Some((it, world.entry(it.key).filter(|entry| world.stale_since(entry).is_some())?)))
-    {
+    let what = match dirty.find_map(|it| {
+        Some((it, world.entry(it.key).filter(|entry| world.stale_since(entry).is_some())?))
+    }) {
         Some((dirty, entry)) => {
-            let [new, old] = [dirty.version, entry.version].map(|version| naming.value(dirty.key, version));
+            let [new, old] =
+                [dirty.version, entry.version].map(|version| naming.value(dirty.key, version));
             format!("{new} for {}, and a slow read has put {old} back", naming.brief_key(dirty.key))
         }
         None => count(world.dirty(), naming.value_noun()) + " in the database",
@@ -204,7 +244,10 @@ fn totals(world: &World) -> String {
         }
         peak
     } else if world.settings().is_cut_short_by_write_back() {
-        format!("Write-back runs stop at {}", rounded_time(world.settings().workload_length() as f64))
+        format!(
+            "Write-back runs stop at {}",
+            rounded_time(world.settings().workload_length() as f64)
+        )
     } else {
         format!("The database had {}", count(stats.db_reads, "load"))
     };
@@ -221,8 +264,13 @@ fn totals(world: &World) -> String {
 fn on_shelf(picture: &Picture, shelved: &[Shelved]) -> Option<Point> {
     let Picture { world, layout, .. } = picture;
     let first = shelved.first().filter(|it| it.cell.y <= layout.shelves.y)?;
-    let point = if picture.is_open_above() { first.cell.bottom_right() } else { layout.shelves.point(0.95, 1.0) };
-    (world.nodes.len() == 1 && world.setup.bloom.is_none() && !picture.has(Extra::Loads)).then_some(point)
+    let point = if picture.is_open_above() {
+        first.cell.bottom_right()
+    } else {
+        layout.shelves.point(0.95, 1.0)
+    };
+    (world.nodes.len() == 1 && world.setup.bloom.is_none() && !picture.has(Extra::Loads))
+        .then_some(point)
 }
 
 /// The note about the subject that a step has chosen, and what it points at.
@@ -246,17 +294,27 @@ fn chosen(sketch: &Sketch, picture: &Picture, shelved: &[Shelved]) -> Option<(St
             WriteStrategy::Through => "The write went through the cache",
             WriteStrategy::Back => "The flush has reached the database",
             WriteStrategy::Around => "The stale entry left, and a miss replaced it",
-            WriteStrategy::Set => &["The writer stored the new ", world.naming.value_noun()].concat(),
+            WriteStrategy::Set => {
+                &["The writer stored the new ", world.naming.value_noun()].concat()
+            }
             _ => "The entry was invalidated, and a miss replaced it",
         };
-        Some(([how, ": both places say ", &world.naming.value(latest.key, version), "."].concat(), road))
+        Some((
+            [how, ": both places say ", &world.naming.value(latest.key, version), "."].concat(),
+            road,
+        ))
     } else {
         None
     }
 }
 
-/// The latest eviction, or else the next one. `caption` is the height of the words above the products.
-fn victim(Picture { world, layout, own, .. }: &Picture, shelved: &[Shelved], caption: f32) -> Option<(String, Point)> {
+/// The latest eviction, or else the next one. `caption` is the height of the words above the
+/// products.
+fn victim(
+    Picture { world, layout, own, .. }: &Picture,
+    shelved: &[Shelved],
+    caption: f32,
+) -> Option<(String, Point)> {
     let node = world.node(0)?;
     if let Some(gone) = world.tally(node).victims.back().filter(|it| node.entry(it.key).is_none()) {
         let hand = node.cache.lists().first()?.hand.and_then(|index| shelved.get(index));
@@ -269,12 +327,21 @@ fn victim(Picture { world, layout, own, .. }: &Picture, shelved: &[Shelved], cap
             return Some((words, layout.drop.point(0.6, 0.4)));
         };
         let [evicted, name] = [gone.key, next.key].map(|key| world.naming.brief_key(key));
-        let words = format!("The hand evicted {evicted}, which had no mark. It checks {name} next.");
+        let words =
+            format!("The hand evicted {evicted}, which had no mark. It checks {name} next.");
         return Some((words, next.cell.top_middle().up(caption)));
     }
-    let last = shelved.last().filter(|_| node.used == world.room && node.cache.rule() == Policy::Lru)?;
+    let last =
+        shelved.last().filter(|_| node.used == world.room && node.cache.rule() == Policy::Lru)?;
     Some((
-        ["One more ", world.naming.key_noun(), ", and ", &world.naming.brief_key(last.key), " is evicted."].concat(),
+        [
+            "One more ",
+            world.naming.key_noun(),
+            ", and ",
+            &world.naming.brief_key(last.key),
+            " is evicted.",
+        ]
+        .concat(),
         last.cell.point(0.25, 0.3),
     ))
 }
@@ -282,18 +349,27 @@ fn victim(Picture { world, layout, own, .. }: &Picture, shelved: &[Shelved], cap
 /// The note about many reads that wait for one key.
 pub fn stampede(Picture { world, recent, .. }: &Picture, key: KeyId) -> Option<String> {
     let loads = usize::from(world.history(key).loads);
-    let wanting = recent.iter().filter(|it| it.key == key && it.open() && it.kind == OpKind::Read).count();
+    let wanting =
+        recent.iter().filter(|it| it.key == key && it.open() && it.kind == OpKind::Read).count();
     let sharing = reads_sharing_a_load(world, key);
     Some(
         if wanting > CROWD
             && !world.settings().is_local()
             && world.nodes.iter().any(|node| node.leases.iter().any(|it| it.key == key))
         {
-            format!("One read has the lease for {}. The others wait for its result.", world.naming.brief_key(key))
+            format!(
+                "One read has the lease for {}. The others wait for its result.",
+                world.naming.brief_key(key)
+            )
         } else if loads >= CROWD && sharing < CROWD {
             match world.capped_rate() {
-                Some(rate) => format!("{loads} reads load {} at once, {rate}.", world.naming.brief_key(key)),
-                None => format!("{loads} reads ask the database the same thing: {}.", world.naming.value_of(key)),
+                Some(rate) => {
+                    format!("{loads} reads load {} at once, {rate}.", world.naming.brief_key(key))
+                }
+                None => format!(
+                    "{loads} reads ask the database the same thing: {}.",
+                    world.naming.value_of(key)
+                ),
             }
         } else if loads > 0 && sharing >= CROWD {
             format!(
@@ -325,12 +401,16 @@ fn trouble(picture: &Picture) -> Option<String> {
         words
     } else if world.db.waiting.len() >= CROWD {
         match world.failed_requests() {
-            0 if world.db.slow > 1 => format!("The database is {} times as slow, so a queue forms.", world.db.slow),
+            0 if world.db.slow > 1 => {
+                format!("The database is {} times as slow, so a queue forms.", world.db.slow)
+            }
             0 if world.nodes.iter().any(|node| node.life > 0 && node.used < world.room) => {
                 "The cache restarted empty, and its misses pile up at the database.".into()
             }
             0 => "Requests have come faster than the database can answer.".into(),
-            failed => format!("The database cannot keep up, and {} failed.", count(failed, "request")),
+            failed => {
+                format!("The database cannot keep up, and {} failed.", count(failed, "request"))
+            }
         }
     } else {
         return None;
@@ -339,7 +419,8 @@ fn trouble(picture: &Picture) -> Option<String> {
 
 /// How many reads wait for another read's load of this key.
 fn reads_sharing_a_load(world: &World, key: KeyId) -> usize {
-    let flights = world.clients.iter().flat_map(|client| &client.flights).filter(|it| it.key == key);
+    let flights =
+        world.clients.iter().flat_map(|client| &client.flights).filter(|it| it.key == key);
     let loads = world.nodes.iter().flat_map(|node| &node.loads).filter(|it| it.key == key);
     flights.map(|it| it.waiting.len()).chain(loads.map(|it| it.waiting.len())).sum()
 }
@@ -368,7 +449,10 @@ fn two_prices(world: &World, key: KeyId) -> String {
         }
         Some(since) if since == entry.since => {
             let who = world.late_source(entry).unwrap_or_default();
-            format!("{head} has a newer {}, but {who} then stored {cached}.", world.naming.value_noun())
+            format!(
+                "{head} has a newer {}, but {who} then stored {cached}.",
+                world.naming.value_noun()
+            )
         }
         Some(_) if world.is_refilled_before_writes() => {
             format!("{head} {is} {stored} now. A read stored {cached} after the delete.")
@@ -383,17 +467,26 @@ fn two_prices(world: &World, key: KeyId) -> String {
 fn summary(picture: &Picture, shelved: &[Shelved]) -> String {
     let (world, stats) = (picture.world, picture.world.stats());
     let noun = world.naming.key_noun();
-    let shows_scan = shelved.iter().any(|it| !pieces::is_dot(it.cell) && picture.is_from_scan(it.key));
+    let shows_scan =
+        shelved.iter().any(|it| !pieces::is_dot(it.cell) && picture.is_from_scan(it.key));
     if world.setup.bloom.is_some() {
         format!("The filter has stopped {} of unknown {noun}s.", count(stats.filtered, "read"))
     } else if world.settings().key_pattern == KeyPattern::Scan && shows_scan {
         format!("The scan has put the grey {noun}s in the cache.")
     } else if picture.has(Extra::Loads) {
-        format!("The database has had {} for {}.", count(stats.db_reads, "load"), count(stats.reads, "read"))
+        format!(
+            "The database has had {} for {}.",
+            count(stats.db_reads, "load"),
+            count(stats.reads, "read")
+        )
     } else if world.through_cache() == 0 {
         "The cache has not answered a read yet.".into()
     } else {
-        let answered = format!("has answered {} of {}", number(stats.hits), count(world.through_cache(), "read"));
+        let answered = format!(
+            "has answered {} of {}",
+            number(stats.hits),
+            count(world.through_cache(), "read")
+        );
         match world.failed_requests() {
             0 => format!("The cache {answered}."),
             failed => format!("The cache {answered}, and {} failed.", count(failed, "request")),

@@ -36,7 +36,14 @@ pub fn is_dot(cell: Area) -> bool {
 }
 
 /// A key's product, or among plain things a record.
-pub fn sign(sketch: &mut Sketch, world: &World, key: KeyId, middle: Point, size: f32, ink: impl Into<Ink>) {
+pub fn sign(
+    sketch: &mut Sketch,
+    world: &World,
+    key: KeyId,
+    middle: Point,
+    size: f32,
+    ink: impl Into<Ink>,
+) {
     if world.naming.is_plain {
         sketch.record(middle, size, ink);
     } else {
@@ -57,7 +64,8 @@ pub fn machine(sketch: &mut Sketch, middle: Point, size: f32, colour: Token) {
     sketch.server(Area::around(middle, 0.8 * size, size), Look::Tinted(colour));
 }
 
-/// A plain key's name on a card. Records differ only in colour, so it stands in for one wherever it fits.
+/// A plain key's name on a card. Records differ only in colour, so it stands in for one wherever it
+/// fits.
 pub struct Plate {
     name: Text,
     area: Area,
@@ -69,7 +77,8 @@ impl Plate {
         if !world.naming.is_plain || world.absent(key) || room.h < sketch.em {
             return None;
         }
-        let mut names = world.naming.key_forms(key).into_iter().map(|form| Text::new(&form).small());
+        let mut names =
+            world.naming.key_forms(key).into_iter().map(|form| Text::new(&form).small());
         let name = names.find(|name| sketch.width_of(name) + 2.0 * MEDIUM <= room.w)?;
         let width = room.w.min(sketch.width_of(&name) + sketch.em);
         let area = Area::around(room.middle(), width, room.h.min(PILL_HEIGHT * sketch.em));
@@ -97,13 +106,21 @@ pub fn product(sketch: &mut Sketch, world: &World, key: KeyId, middle: Point, si
         return sign(sketch, world, key, middle, size, world.naming.colour(key));
     }
     let square = Area::around(middle, size, size);
-    let hook = Path::default().arc(Area::between(square.point(0.28, 0.08), square.point(0.72, 0.5)), -0.25, 0.5);
+    let hook = Path::default().arc(
+        Area::between(square.point(0.28, 0.08), square.point(0.72, 0.5)),
+        -0.25,
+        0.5,
+    );
     sketch.path(&hook.line_to(square.point(0.5, 0.68)), Style::line(Token::Ink, MEDIUM));
     sketch.circle(square.point(0.5, 0.9), THIN, Style::filled(Token::Ink));
 }
 
 pub fn bubble(sketch: &mut Sketch, world: &World, key: KeyId, room: Area, colour: Token) {
-    sketch.circle(room.middle(), room.shorter_side() / 2.0, Style::filled(Token::Card).outlined(colour, THIN));
+    sketch.circle(
+        room.middle(),
+        room.shorter_side() / 2.0,
+        Style::filled(Token::Card).outlined(colour, THIN),
+    );
     product(sketch, world, key, room.middle(), IN_RING * room.shorter_side());
 }
 
@@ -111,7 +128,8 @@ pub fn price(world: &World, key: KeyId, version: Version) -> String {
     if world.absent(key) { "none".into() } else { world.naming.value(key, version) }
 }
 
-/// A price that has been written stands out from the first one, unless a workload writes all the time.
+/// A price that has been written stands out from the first one, unless a workload writes all the
+/// time.
 pub fn price_look(world: &World, version: Version) -> Look {
     if version == 0 || world.settings().rate > 0 { Look::Plain } else { Look::Solid(WRITE) }
 }
@@ -128,7 +146,10 @@ pub fn tag(sketch: &mut Sketch, world: &World, room: Area, words: &str, look: Lo
     } else if area.w.max(LEAST_TAG_ROOM * sketch.em) <= room.w && room.h >= sketch.em {
         sketch.price_tag(area.flattened_to(room.h.min(area.h)), words, look);
     } else if sketch.width_of(&Text::name(words)) <= room.w && room.h >= sketch.em {
-        sketch.label(Text::name(words).small().ink(look.colour()).optional(), Place::at(room.middle()));
+        sketch.label(
+            Text::name(words).small().ink(look.colour()).optional(),
+            Place::at(room.middle()),
+        );
     }
 }
 
@@ -138,7 +159,9 @@ const SHRINK: f32 = 0.9;
 /// The distance between neighbours in a crowd.
 fn crowd_step(area: Area, count: usize, largest: f32) -> f32 {
     let mut step = largest;
-    while step >= SMALLEST_PERSON_PX && ((area.w / step) as usize * (area.h / step) as usize) < count {
+    while step >= SMALLEST_PERSON_PX
+        && ((area.w / step) as usize * (area.h / step) as usize) < count
+    {
         step *= SHRINK;
     }
     step
@@ -159,13 +182,18 @@ pub fn crowd(sketch: &mut Sketch, area: Area, count: usize, largest: f32, colour
     let columns = ((area.w / step) as usize).max(1);
     let first = area.bottom_right().moved(-step / 2.0, -step / 2.0);
     for index in 0..count {
-        let middle = first.left(step * (index % columns) as f32).up(step * (index / columns) as f32);
+        let middle =
+            first.left(step * (index % columns) as f32).up(step * (index / columns) as f32);
         sketch.person(middle, SHRINK * step, colour);
     }
 }
 
 pub fn read_handle(sketch: &mut Sketch, picture: &Picture, area: Area, key: KeyId) {
     if picture.offered.contains(&key) {
-        sketch.handle(area, &["Read ", &picture.world.naming.value_of(key)].concat(), &Action::Read(1, key + 1));
+        sketch.handle(
+            area,
+            &["Read ", &picture.world.naming.value_of(key)].concat(),
+            &Action::Read(1, key + 1),
+        );
     }
 }

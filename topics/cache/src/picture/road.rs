@@ -1,5 +1,6 @@
-//! The long road to the database. It begins at the application, at the shelf, or at both, as the strategies say. Its
-//! length stands for the time of an operation, so products travel on it while the database works.
+//! The long road to the database. It begins at the application, at the shelf, or at both, as the
+//! strategies say. Its length stands for the time of an operation, so products travel on it while
+//! the database works.
 
 use super::{Extra, Picture, pieces, ways};
 use crate::settings::WriteStrategy;
@@ -25,12 +26,20 @@ pub fn colour_of(errand: &Message) -> Token {
 /// A step about a write keeps that write.
 pub fn latest_errand<'a>(picture: &Picture<'a>) -> Option<&'a Message> {
     let world = picture.world;
-    let is_shown =
-        |id| picture.trips.iter().any(|it| it.request.id == id) || world.request(id).is_some_and(|it| it.open());
-    let mut errands =
-        world.messages().iter().rev().map(|it| &**it).filter(|it| it.to == Sender::Db && !picture.is_background(it));
+    let is_shown = |id| {
+        picture.trips.iter().any(|it| it.request.id == id)
+            || world.request(id).is_some_and(|it| it.open())
+    };
+    let mut errands = world
+        .messages()
+        .iter()
+        .rev()
+        .map(|it| &**it)
+        .filter(|it| it.to == Sender::Db && !picture.is_background(it));
     let keeps_write = picture.has(Extra::Write);
-    let latest = errands.next().filter(|it| keeps_write && it.kind == Kind::Write || it.request.is_none_or(is_shown));
+    let latest = errands
+        .next()
+        .filter(|it| keeps_write && it.kind == Kind::Write || it.request.is_none_or(is_shown));
     latest.or_else(|| errands.find(|it| it.request.is_some_and(is_shown)))
 }
 
@@ -49,11 +58,15 @@ fn route(sketch: &Sketch, Picture { layout, .. }: &Picture, start: Sender, lane:
     let waves = waves.split_right(sketch.em).0.flattened_to(waves.h.min(waves.w / 6.0));
     let corner = ramp.point(0.65, 0.5).left(shift);
     let mut entrance = match start {
-        Sender::Node(_) => vec![Point::new(corner.x, layout.ways.y + THICK), corner, waves.left_middle()],
+        Sender::Node(_) => {
+            vec![Point::new(corner.x, layout.ways.y + THICK), corner, waves.left_middle()]
+        }
         _ => vec![ramp.left_middle(), waves.left_middle()],
     };
     let bends = if sketch.size == Size::Phone { 2 } else { 4 };
-    let crest = |index: usize| waves.point((index as f32 + 0.7) / (bends as f32 + 0.4), ((index + 1) % 2) as f32);
+    let crest = |index: usize| {
+        waves.point((index as f32 + 0.7) / (bends as f32 + 0.4), ((index + 1) % 2) as f32)
+    };
     let mut crests = Vec::from_iter((0..bends).map(crest));
     if lane != Lane::Back {
         let path = crests.into_iter().fold(Path::rounded(&entrance, sketch.em), Path::sweep_to);
@@ -61,7 +74,9 @@ fn route(sketch: &Sketch, Picture { layout, .. }: &Picture, start: Sender, lane:
     }
     crests.reverse();
     entrance.pop();
-    let path = crests.into_iter().fold(Path::at(area.right_middle()).line_to(waves.right_middle()), Path::sweep_to);
+    let path = crests
+        .into_iter()
+        .fold(Path::at(area.right_middle()).line_to(waves.right_middle()), Path::sweep_to);
     let path = path.sweep_to(waves.left_middle());
     match entrance[..] {
         [top, corner] => path.bend_to(corner, corner.up(sketch.em)).line_to(top),
@@ -77,7 +92,8 @@ pub fn first_bend(sketch: &Sketch, picture: &Picture) -> Point {
 pub fn draw(sketch: &mut Sketch, picture: &Picture) {
     let Picture { world, layout, at, .. } = picture;
     let settings = world.settings();
-    let cache_writes = matches!(settings.write_strategy(), WriteStrategy::Through | WriteStrategy::Back);
+    let cache_writes =
+        matches!(settings.write_strategy(), WriteStrategy::Through | WriteStrategy::Back);
     let clients_write = !cache_writes && settings.write_fraction() > 0.0 && settings.rate > 0;
     let has_log = settings.write_strategy() == WriteStrategy::ChangeLog;
     let starts = [
@@ -107,7 +123,9 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture) {
             continue;
         }
         // On a busy road, a product that would cover another is left out.
-        if picture.is_calm() || taken.iter().all(|other| other.distance_to(middle) > ICON * sketch.em) {
+        if picture.is_calm()
+            || taken.iter().all(|other| other.distance_to(middle) > ICON * sketch.em)
+        {
             draw_traveller(sketch, picture, &job.message, middle);
             taken.push(middle);
         }
@@ -120,7 +138,11 @@ pub fn draw(sketch: &mut Sketch, picture: &Picture) {
     if waiting > 0 {
         let (people, caption) = layout.crowd.split_bottom(LINE_HEIGHT * sketch.em);
         pieces::crowd(sketch, people, waiting, ICON * sketch.em, pieces::MISS);
-        let text = Text::name(&[&number(waiting), " in the queue"].concat()).or(&[&number(waiting), " wait"].concat());
+        let text = Text::name(&[&number(waiting), " in the queue"].concat()).or(&[
+            &number(waiting),
+            " wait",
+        ]
+        .concat());
         sketch.label(text.small().optional(), Place::right_in(caption));
     }
 }
@@ -136,33 +158,46 @@ pub fn draw_traveller(sketch: &mut Sketch, picture: &Picture, errand: &Message, 
 fn draw_trail(sketch: &mut Sketch, picture: &Picture, errand: &Message) {
     let Picture { world, layout, at, .. } = picture;
     let request = errand.request.and_then(|id| world.request(id));
-    let is_at_work = world.db.serving.iter().chain(&world.db.waiting).any(|job| job.message.id == errand.id);
+    let is_at_work =
+        world.db.serving.iter().chain(&world.db.waiting).any(|job| job.message.id == errand.id);
     let is_earlier = match request {
         Some(request) => picture.is_earlier(request),
         None => !is_at_work && world.shown_action().is_some_and(|it| errand.arrives < it.at),
     };
     let colour = if is_earlier { Token::Line } else { colour_of(errand) };
-    sketch.arrow_along(&route(sketch, picture, errand.from, Lane::There), Style::line(colour, THICK));
+    sketch
+        .arrow_along(&route(sketch, picture, errand.from, Lane::There), Style::line(colour, THICK));
     if !is_at_work && *at >= errand.arrives && world.db.up {
-        sketch.arrow_along(&route(sketch, picture, errand.from, Lane::Back), Style::line(colour, THICK));
+        sketch.arrow_along(
+            &route(sketch, picture, errand.from, Lane::Back),
+            Style::line(colour, THICK),
+        );
     }
     if !world.db.waiting.is_empty() {
         return;
     }
     let word = purpose(world, errand);
     let trip = picture.trips.iter().find(|trip| Some(trip.request.id) == errand.request);
-    let trip = trip.filter(|trip| trip.latest(&[Kind::Get, Kind::Put, Kind::Set, Kind::Delete]).is_some());
-    let step = trip.and_then(|trip| trip.road_step()).filter(|_| ways::are_numbered(sketch, picture));
+    let trip =
+        trip.filter(|trip| trip.latest(&[Kind::Get, Kind::Put, Kind::Set, Kind::Delete]).is_some());
+    let step =
+        trip.and_then(|trip| trip.road_step()).filter(|_| ways::are_numbered(sketch, picture));
     let words = step.map_or(word.into(), |step| format!("{step} · {word}"));
-    let text =
-        if is_earlier { Text::soft(&["earlier ", word].concat()) } else { Text::tag(&words, Look::Solid(colour)) };
+    let text = if is_earlier {
+        Text::soft(&["earlier ", word].concat())
+    } else {
+        Text::tag(&words, Look::Solid(colour))
+    };
     sketch.label(text.optional(), Place::above(layout.road.point(0.6, 0.1)));
 }
 
 pub fn purpose(world: &World, errand: &Message) -> &'static str {
     let request = errand.request.and_then(|id| world.request(id));
     match errand.kind {
-        Kind::Query if world.nodes.is_empty() || request.is_some_and(|it| it.outcome == Some(Outcome::Direct)) => {
+        Kind::Query
+            if world.nodes.is_empty()
+                || request.is_some_and(|it| it.outcome == Some(Outcome::Direct)) =>
+        {
             "read"
         }
         Kind::Query if request.is_none_or(|it| it.outcome == Some(Outcome::Early)) => "refresh",

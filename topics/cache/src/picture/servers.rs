@@ -1,4 +1,5 @@
-//! Local caches: each application server is a box with its user, its own shelf, and its own road to the database.
+//! Local caches: each application server is a box with its user, its own shelf, and its own road to
+//! the database.
 
 use super::pieces::{self, GROUND, WRITE};
 use super::{Picture, Shelved, application, database, foot, note, road, shelf, short_run};
@@ -29,7 +30,9 @@ pub fn scene(world: &World, at: Micros, view: &View) -> Scene {
     let margin = if world.settings().broadcasts() { BROADCAST_WIDTH * sketch.em } else { 0.0 };
     let (channel, all) = layout.shelves.split_left(margin);
     let grid = all.grid(1, world.nodes.len(), sketch.space.medium);
-    let servers = Vec::from_iter(grid.cells().map(|cell| cell.flattened_to(cell.h.min(HIGHEST_SERVER * sketch.em))));
+    let servers = Vec::from_iter(
+        grid.cells().map(|cell| cell.flattened_to(cell.h.min(HIGHEST_SERVER * sketch.em))),
+    );
     let mut shelved = Vec::new();
     for (server, id) in servers.iter().zip(0..) {
         draw_server(&mut sketch, &picture, id, *server, &mut shelved);
@@ -46,9 +49,17 @@ pub fn scene(world: &World, at: Micros, view: &View) -> Scene {
     sketch.finish()
 }
 
-fn draw_server(sketch: &mut Sketch, picture: &Picture, id: ClientId, area: Area, shelved: &mut Vec<Shelved>) {
+fn draw_server(
+    sketch: &mut Sketch,
+    picture: &Picture,
+    id: ClientId,
+    area: Area,
+    shelved: &mut Vec<Shelved>,
+) {
     let Picture { world, at, .. } = picture;
-    let Some((node, client)) = world.node(id).zip(world.clients.get(usize::from(id))) else { return };
+    let Some((node, client)) = world.node(id).zip(world.clients.get(usize::from(id))) else {
+        return;
+    };
     let em = sketch.em;
     let is_stale = node.entries.iter().flatten().any(|entry| world.stale_since(entry).is_some());
     sketch.rect(
@@ -61,29 +72,39 @@ fn draw_server(sketch: &mut Sketch, picture: &Picture, id: ClientId, area: Area,
     let [head, body] = area
         .inset(sketch.space.small)
         .rows(0.0, [sketch.lines(1).optional(), Track::rest().at_least(LEAST_SHELF * em)]);
-    let [user, lookup, cache] =
-        body.columns(0.0, [user, Track::fixed(LOOKUP_WIDTH * em).only_if(!is_phone), Track::rest()]);
+    let [user, lookup, cache] = body
+        .columns(0.0, [user, Track::fixed(LOOKUP_WIDTH * em).only_if(!is_phone), Track::rest()]);
     application::draw_client(sketch, picture, client, id, user);
     sketch.hit_area(cache, subjects::node(id), &world.naming.cache(id));
     shelf::draw_node(sketch, picture, node, cache, shelved);
 
     let owner = world.naming.client(id);
-    let name = if world.naming.is_plain { Text::name(&owner) } else { Text::name(&[&owner, "’s server"].concat()) };
-    sketch.label(name.small().optional(), Place::left_in(head));
-    let state = if world.in_flight(*at).any(|it| it.kind == Kind::Invalidate && it.to == Party::Node(id)) {
-        Text::name("a delete is on its way").or("delete coming").small().ink(WRITE)
-    } else if is_stale {
-        Text::name("local cache with a stale copy").or("stale copy").small().ink(Token::Red)
+    let name = if world.naming.is_plain {
+        Text::name(&owner)
     } else {
-        world.naming.own_caches.label(sketch, id.into(), cache.w).unwrap_or(Text::soft("local cache"))
+        Text::name(&[&owner, "’s server"].concat())
     };
+    sketch.label(name.small().optional(), Place::left_in(head));
+    let state =
+        if world.in_flight(*at).any(|it| it.kind == Kind::Invalidate && it.to == Party::Node(id)) {
+            Text::name("a delete is on its way").or("delete coming").small().ink(WRITE)
+        } else if is_stale {
+            Text::name("local cache with a stale copy").or("stale copy").small().ink(Token::Red)
+        } else {
+            world
+                .naming
+                .own_caches
+                .label(sketch, id.into(), cache.w)
+                .unwrap_or(Text::soft("local cache"))
+        };
     sketch.label(state.optional(), Place::right_in(cache.in_row(head)));
 
     let request = picture.trip_of(id).map(|trip| trip.request).filter(|it| !picture.is_earlier(it));
     if let Some(hit) = request.filter(|it| it.outcome == Some(Outcome::Hit) && !is_phone) {
         let colour = pieces::colour_of(world, hit);
         sketch.arrow(lookup.point(0.9, 0.6), lookup.point(0.0, 0.6), Style::line(colour, THICK));
-        let word = Text::name(if world.is_stale(hit) { "stale" } else { "hit" }).small().ink(colour);
+        let word =
+            Text::name(if world.is_stale(hit) { "stale" } else { "hit" }).small().ink(colour);
         sketch.label(word.optional(), Place::inside(lookup.row(0, 2)));
     }
 }
@@ -105,7 +126,11 @@ fn draw_road(sketch: &mut Sketch, picture: &Picture, id: ClientId, area: Area) {
         }
     }
     let is_ours = |from| [Party::Client(id), Party::Node(id)].contains(&from);
-    let jobs = world.db.serving.iter().filter(|job| is_ours(job.message.from) && !picture.is_background(&job.message));
+    let jobs = world
+        .db
+        .serving
+        .iter()
+        .filter(|job| is_ours(job.message.from) && !picture.is_background(&job.message));
     for job in jobs.take(road::MOST_TRAVELLERS) {
         let done = between(*at, job.begun, job.ends);
         let share = if job.message.kind == Kind::Query { 2.0 * done.min(1.0 - done) } else { done };
@@ -121,22 +146,37 @@ fn draw_road(sketch: &mut Sketch, picture: &Picture, id: ClientId, area: Area) {
 }
 
 /// The channel that joins the servers, with the deletes that travel on it.
-fn draw_broadcasts(sketch: &mut Sketch, Picture { world, at, .. }: &Picture, channel: Area, servers: &[Area]) {
+fn draw_broadcasts(
+    sketch: &mut Sketch,
+    Picture { world, at, .. }: &Picture,
+    channel: Area,
+    servers: &[Area],
+) {
     let radius = sketch.space.small;
     let route = |from: ClientId, to: ClientId| {
-        let [from, to] = [from, to].map(|id| channel.in_row(servers.get(usize::from(id)).copied().unwrap_or(channel)));
-        Path::rounded(&[from.right_middle(), from.left_middle(), to.left_middle(), to.right_middle()], radius)
+        let [from, to] = [from, to]
+            .map(|id| channel.in_row(servers.get(usize::from(id)).copied().unwrap_or(channel)));
+        Path::rounded(
+            &[from.right_middle(), from.left_middle(), to.left_middle(), to.right_middle()],
+            radius,
+        )
     };
     for id in 1..servers.len() as ClientId {
         sketch.path(&route(0, id), Style::line(Token::Line, THICK));
     }
-    for delete in world.in_flight(*at).filter(|it| it.kind == Kind::Invalidate).take(road::MOST_TRAVELLERS) {
+    for delete in
+        world.in_flight(*at).filter(|it| it.kind == Kind::Invalidate).take(road::MOST_TRAVELLERS)
+    {
         if let (Party::Client(from), Party::Node(to)) = (delete.from, delete.to)
             && from != to
         {
             let path = route(from, to);
             sketch.arrow_along(&path, Style::line(WRITE, MEDIUM));
-            sketch.circle(path.point_at(delete.progress(*at)), DOT_RADIUS * sketch.em + MEDIUM, Style::filled(WRITE));
+            sketch.circle(
+                path.point_at(delete.progress(*at)),
+                DOT_RADIUS * sketch.em + MEDIUM,
+                Style::filled(WRITE),
+            );
         }
     }
 }

@@ -59,18 +59,25 @@ fn draw_name(sketch: &mut Sketch, picture: &Picture, node: &Node, id: NodeId) {
     let Picture { world, layout, .. } = picture;
     let settings = world.settings();
     if world.nodes.len() > 1 {
-        let all: u64 = world.nodes.iter().map(|node| world.tally(node).hits + world.tally(node).misses).sum();
-        let share = whole_percent((world.tally(node).hits + world.tally(node).misses) as f64 / all.max(1) as f64);
+        let all: u64 =
+            world.nodes.iter().map(|node| world.tally(node).hits + world.tally(node).misses).sum();
+        let share = whole_percent(
+            (world.tally(node).hits + world.tally(node).misses) as f64 / all.max(1) as f64,
+        );
         let of = |base: &str| [&share, " of ", base].concat();
         let reads = match all {
             0 => Text::soft(""),
             _ => Text::soft(&of(&count(all, "read"))).or(&of(&abbreviated(all as f64))).or(&share),
         };
         if let Some(name) = world.naming.own_caches.label(sketch, id.into(), layout.shelf(id).w) {
-            return sketch.label(name.then(reads.optional()), Place::left_in(layout.shelf(id).in_row(layout.head)));
+            return sketch.label(
+                name.then(reads.optional()),
+                Place::left_in(layout.shelf(id).in_row(layout.head)),
+            );
         }
         let name = Text::name(&format!("Cache {}", id + 1)).or(&format!("{}:", id + 1));
-        return sketch.label(name.then(reads), Place::left_in(layout.shelf(id).in_row(layout.head)));
+        return sketch
+            .label(name.then(reads), Place::left_in(layout.shelf(id).in_row(layout.head)));
     }
     let mut state = match settings.capacity_unit {
         _ if !node.up => "is down".into(),
@@ -92,15 +99,22 @@ fn draw_name(sketch: &mut Sketch, picture: &Picture, node: &Node, id: NodeId) {
         (node.leases.len(), "lease"),
         (node.puts.len() + node.dirty.len(), unsaved.as_str()),
     ];
-    for (many, what) in pending.into_iter().filter(|(many, _)| *many > 0 && picture.has(Extra::Pending)) {
+    for (many, what) in
+        pending.into_iter().filter(|(many, _)| *many > 0 && picture.has(Extra::Pending))
+    {
         state += &[", ", &count(many, what)].concat();
     }
-    let name = world.naming.own_caches.label(sketch, 0, layout.shelves.w).unwrap_or(Text::name("Cache"));
+    let name =
+        world.naming.own_caches.label(sketch, 0, layout.shelves.w).unwrap_or(Text::name("Cache"));
     let name = name.then(Text::soft(&state).optional());
-    let ring = Text::soft(if settings.ttl.is_zero() { "" } else { "ring: time to live" }).optional();
+    let ring =
+        Text::soft(if settings.ttl.is_zero() { "" } else { "ring: time to live" }).optional();
     let row = layout.shelves.in_row(layout.head);
     if picture.is_open_above() {
-        sketch.label(name, Place::right_in(if sketch.size == Size::Phone { layout.head } else { row }));
+        sketch.label(
+            name,
+            Place::right_in(if sketch.size == Size::Phone { layout.head } else { row }),
+        );
         sketch.label(ring, Place::left_in(row.right_part(0.82 * row.w)));
     } else {
         sketch.label(name, Place::left_in(layout.head));
@@ -115,7 +129,13 @@ fn draw_name(sketch: &mut Sketch, picture: &Picture, node: &Node, id: NodeId) {
     }
 }
 
-pub fn draw_node(sketch: &mut Sketch, picture: &Picture, node: &Node, area: Area, shelved: &mut Vec<Shelved>) {
+pub fn draw_node(
+    sketch: &mut Sketch,
+    picture: &Picture,
+    node: &Node,
+    area: Area,
+    shelved: &mut Vec<Shelved>,
+) {
     let (em, is_ordered) = (sketch.em, picture.has(Extra::Order));
     let lists = if is_ordered { node.cache.lists() } else { vec![by_key(node)] };
     let free = match picture.world.settings().capacity_unit {
@@ -125,16 +145,23 @@ pub fn draw_node(sketch: &mut Sketch, picture: &Picture, node: &Node, area: Area
     let places = node.held as usize + free;
     let is_dial = is_ordered && node.cache.rule() == Policy::Clock && places <= MOST_ON_A_DIAL;
     let prefers_rows = picture.has(Extra::CloseUp) && !super::close_up::has_loop(picture.world);
-    let is_priced = !is_dial && !prefers_rows && (places + lists.len() - 1) as f32 * (PRICED_WIDTH * em) <= area.w;
+    let is_priced = !is_dial
+        && !prefers_rows
+        && (places + lists.len() - 1) as f32 * (PRICED_WIDTH * em) <= area.w;
     let board = if is_priced { (BOARD_HEIGHT * em).min(0.38 * area.h) } else { PLANK * em };
-    let captions = sketch.lines(1).only_if(is_ordered && !is_dial && !picture.world.settings().is_local());
+    let captions =
+        sketch.lines(1).only_if(is_ordered && !is_dial && !picture.world.settings().is_local());
     let [captions, room, board] = area.rows(0.0, [captions, Track::rest(), Track::fixed(board)]);
     let (wall, room) = room.split_left(PLANK * em);
     let (plank, front) = board.split_top(PLANK * em);
     let wood = Style::filled(if node.up { Token::Soft } else { Token::Line });
     sketch.card(board, CELL_CORNER * em, if node.up { Look::Plain } else { Look::Down });
     sketch.rect(plank, CELL_CORNER * em, wood);
-    sketch.rect(wall.union(plank.left_part(wall.w)).split_top(sketch.space.small).1, CELL_CORNER * em, wood);
+    sketch.rect(
+        wall.union(plank.left_part(wall.w)).split_top(sketch.space.small).1,
+        CELL_CORNER * em,
+        wood,
+    );
     if !node.up {
         return sketch.cross(room.middle(), room.shorter_side() / 4.0);
     }
@@ -143,13 +170,21 @@ pub fn draw_node(sketch: &mut Sketch, picture: &Picture, node: &Node, area: Area
     }
 
     let growing = lists.iter().rposition(|list| !list.ghost);
-    let size = |index: usize| lists[index].entries.len() + if Some(index) == growing { free } else { 0 };
-    let weight = |index: usize| size(index).max(1) as f32 * if lists[index].ghost { GHOST_SHARE } else { 1.0 };
-    let tracks = (0..lists.len()).map(|index| Track::share(weight(index)).at_least(LEAST_SECTION * em));
-    for (index, part) in room.columns_of(sketch.space.small, tracks.collect()).into_iter().enumerate() {
+    let size =
+        |index: usize| lists[index].entries.len() + if Some(index) == growing { free } else { 0 };
+    let weight = |index: usize| {
+        size(index).max(1) as f32 * if lists[index].ghost { GHOST_SHARE } else { 1.0 }
+    };
+    let tracks =
+        (0..lists.len()).map(|index| Track::share(weight(index)).at_least(LEAST_SECTION * em));
+    for (index, part) in
+        room.columns_of(sketch.space.small, tracks.collect()).into_iter().enumerate()
+    {
         let (list, size) = (&lists[index], size(index));
         let board = (is_priced && !list.ghost).then_some(front);
-        let pack = |area: Area| Vec::from_iter(area.inset(sketch.space.tiny).packed(size, 1.0, 0.0).cells().take(size));
+        let pack = |area: Area| {
+            Vec::from_iter(area.inset(sketch.space.tiny).packed(size, 1.0, 0.0).cells().take(size))
+        };
         let has_foot = board.is_none()
             && lists.len() == 1
             && !captions.is_empty()
@@ -158,8 +193,14 @@ pub fn draw_node(sketch: &mut Sketch, picture: &Picture, node: &Node, area: Area
         let [above, foot] = part.rows(0.0, [Track::rest(), sketch.lines(1).only_if(has_foot)]);
         let cells = match board {
             _ if is_dial => draw_dial(sketch, node, list, size, part),
-            Some(_) if picture.is_open_above() && picture.world.settings().rate == 0 && free > FEW_FREE => {
-                let track = |place| Track::share(if place < list.entries.len() { 1.0 } else { GHOST_SHARE });
+            Some(_)
+                if picture.is_open_above()
+                    && picture.world.settings().rate == 0
+                    && free > FEW_FREE =>
+            {
+                let track = |place| {
+                    Track::share(if place < list.entries.len() { 1.0 } else { GHOST_SHARE })
+                };
                 part.columns_of(0.0, (0..size).map(track).collect())
             }
             Some(_) => part.grid(size, 1, 0.0).cells().take(size).collect(),
@@ -177,10 +218,13 @@ pub fn draw_node(sketch: &mut Sketch, picture: &Picture, node: &Node, area: Area
     }
 }
 
-/// All entries in the order of their keys, so that they stand still while the eviction order is hidden.
+/// All entries in the order of their keys, so that they stand still while the eviction order is
+/// hidden.
 fn by_key(node: &Node) -> PolicyList {
-    let held = node.entries.iter().zip(0..).filter_map(|(entry, key)| Some((entry.as_ref()?.size, key)));
-    let entries = held.map(|(size, key)| crate::model::Entry { key, size, mark: Mark::None }).collect();
+    let held =
+        node.entries.iter().zip(0..).filter_map(|(entry, key)| Some((entry.as_ref()?.size, key)));
+    let entries =
+        held.map(|(size, key)| crate::model::Entry { key, size, mark: Mark::None }).collect();
     PolicyList { name: "", ghost: false, room: None, entries, hand: None }
 }
 
@@ -188,12 +232,17 @@ fn has_several_rows(cells: &[Area]) -> bool {
     cells.first().zip(cells.last()).is_some_and(|(first, last)| first.y < last.y)
 }
 
-/// Says what the order of a single list means. A list of several rows ends above `foot`, which may be empty.
+/// Says what the order of a single list means. A list of several rows ends above `foot`, which may
+/// be empty.
 fn draw_captions(sketch: &mut Sketch, policy: Policy, section: &Section, row: Area, foot: Area) {
     if let Some(cell) = section.list.hand.and_then(|hand| section.cells.get(hand)) {
         sketch.rect(*cell, CARD_CORNER * sketch.em, Style::filled(tint(Token::Gold)));
-        let pointer = Area::of_disc(cell.top_middle().up(MARK_ARM * sketch.em), MARK_ARM * sketch.em);
-        sketch.path(&Path::in_area(pointer, &[(0.0, 0.0), (1.0, 0.0), (0.5, 1.2)]).close(), Style::filled(Token::Ink));
+        let pointer =
+            Area::of_disc(cell.top_middle().up(MARK_ARM * sketch.em), MARK_ARM * sketch.em);
+        sketch.path(
+            &Path::in_area(pointer, &[(0.0, 0.0), (1.0, 0.0), (0.5, 1.2)]).close(),
+            Style::filled(Token::Ink),
+        );
         sketch.keep_clear(pointer);
         sketch.label(Text::name("hand").small().optional(), Place::left_of(pointer.in_row(row)));
     }
@@ -211,25 +260,38 @@ fn draw_captions(sketch: &mut Sketch, policy: Policy, section: &Section, row: Ar
     let text = Text::soft(last).optional();
     if !has_several_rows(&section.cells) {
         sketch.label(text, Place::right_in(row));
-    } else if let Some(cell) = section.cells.last().filter(|_| !foot.is_empty() && !last.is_empty()) {
+    } else if let Some(cell) = section.cells.last().filter(|_| !foot.is_empty() && !last.is_empty())
+    {
         if section.list.entries.len() == section.cells.len() {
             sketch.rect(*cell, CELL_CORNER * sketch.em, Style::line(WIRE, THIN).dashed());
         }
-        let below = Area::around(cell.middle(), sketch.width_of(&text) + sketch.space.small, 0.0).in_row(foot);
+        let below = Area::around(cell.middle(), sketch.width_of(&text) + sketch.space.small, 0.0)
+            .in_row(foot);
         sketch.label(text, Place::inside(below.moved_into(foot)));
     }
 }
 
 /// CLOCK's ring and hand. Returns the places on it, in the order of the list.
-fn draw_dial(sketch: &mut Sketch, node: &Node, list: &PolicyList, places: usize, room: Area) -> Vec<Area> {
+fn draw_dial(
+    sketch: &mut Sketch,
+    node: &Node,
+    list: &PolicyList,
+    places: usize,
+    room: Area,
+) -> Vec<Area> {
     const OF_HEIGHT: f32 = 0.36;
     let size = (OF_HEIGHT * room.h).min(room.w / places.max(2) as f32);
-    let ring = room.narrowed_to(room.h.max(size * places as f32 * 0.8).min(room.w)).inset(size / 2.0);
-    // The model turns the queue. Here the oldest entry keeps its place, so that the hand turns instead.
-    let age = |index: &usize| list.entries.get(*index).map(|it| (node.entry(it.key).map(|it| it.since), it.key));
+    let ring =
+        room.narrowed_to(room.h.max(size * places as f32 * 0.8).min(room.w)).inset(size / 2.0);
+    // The model turns the queue. Here the oldest entry keeps its place, so that the hand turns
+    // instead.
+    let age = |index: &usize| {
+        list.entries.get(*index).map(|it| (node.entry(it.key).map(|it| it.since), it.key))
+    };
     let oldest = (0..list.entries.len()).min_by_key(age).unwrap_or(0);
     let place = |index: usize| {
-        let unit = sketch::Point::new(0.5, 0.5).on_circle(0.5, (oldest as f32 - index as f32) / places as f32);
+        let unit = sketch::Point::new(0.5, 0.5)
+            .on_circle(0.5, (oldest as f32 - index as f32) / places as f32);
         Area::around(ring.point(unit.x, unit.y), size, size)
     };
     sketch.path(&Path::default().arc(ring, 0.0, 1.0), Style::line(WIRE, THIN));
@@ -266,5 +328,8 @@ fn draw_evicted(sketch: &mut Sketch, picture: &Picture, node: &Node, last: Optio
             faded(picture.world.naming.colour(victim.key)),
         ),
     }
-    sketch.label(Text::soft("evicted").or("out").optional(), Place::right_in(name.split_left(sketch.em).1));
+    sketch.label(
+        Text::soft("evicted").or("out").optional(),
+        Place::right_in(name.split_left(sketch.em).1),
+    );
 }

@@ -13,14 +13,16 @@ use sketch::{Em, Place, Size, Sketch, Style, Text, Track, tint};
 
 /// From this width on, the warning needs only one line.
 const WIDE: Em = Em(52.0);
-/// A workload must last as long as this many misses to show what they do. The remedy gives it the larger number.
+/// A workload must last as long as this many misses to show what they do. The remedy gives it the
+/// larger number.
 const LEAST_MISSES: Micros = 3;
 const AMPLE_MISSES: Micros = 20;
 
 /// What the workload is too short for.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Shortfall {
-    /// A node or the database has gone down, come back or been emptied at this moment, after the last request.
+    /// A node or the database has gone down, come back or been emptied at this moment, after the
+    /// last request.
     Fault(Micros),
     Misses,
     /// The replica or the change log is this far behind.
@@ -33,10 +35,22 @@ impl Shortfall {
         let settings = world.settings();
         let length = settings.workload_length();
         let can_grow = settings.rate > 0 && length == settings.duration.micros();
-        let emptied = world.entry_changes().last().filter(|it| it.what == EntryState::Emptied).map(|it| it.at);
-        let fault = world.nodes.iter().map(|node| node.since).chain(emptied).fold(world.db.since, Micros::max);
-        let log_lag =
-            if settings.write_strategy() == WriteStrategy::ChangeLog { settings.change_log_lag.micros() } else { 0 };
+        let emptied = world
+            .entry_changes()
+            .last()
+            .filter(|it| it.what == EntryState::Emptied)
+            .map(|it| it.at);
+        let fault = world
+            .nodes
+            .iter()
+            .map(|node| node.since)
+            .chain(emptied)
+            .fold(world.db.since, Micros::max);
+        let log_lag = if settings.write_strategy() == WriteStrategy::ChangeLog {
+            settings.change_log_lag.micros()
+        } else {
+            0
+        };
         let lag = log_lag.max(settings.replica_lag.micros());
         if can_grow && fault >= length {
             Some(Shortfall::Fault(fault))
@@ -65,7 +79,9 @@ impl Shortfall {
     fn warning(self, settings: &Settings) -> Text {
         let run = rounded_time(settings.workload_length() as f64);
         let (name, short_name, time) = match self {
-            Shortfall::Fault(_) => return Text::new(&format!("The workload had already ended, at {run}.")),
+            Shortfall::Fault(_) => {
+                return Text::new(&format!("The workload had already ended, at {run}."));
+            }
             Shortfall::Misses => ("cache miss", "miss", settings.miss_time()),
             Shortfall::Lag(lag) => ("lag", "lag", lag),
             Shortfall::Expiry => ("time to live", "TTL", settings.ttl.micros()),
@@ -82,7 +98,9 @@ pub fn track(sketch: &Sketch) -> Track {
 }
 
 pub fn draw(sketch: &mut Sketch, Picture { world, layout, .. }: &Picture) {
-    let Some(shortfall) = Shortfall::of(world).filter(|_| !layout.short_run.is_empty()) else { return };
+    let Some(shortfall) = Shortfall::of(world).filter(|_| !layout.short_run.is_empty()) else {
+        return;
+    };
     sketch.rect(layout.short_run, CELL_CORNER * sketch.em, Style::filled(tint(Token::Orange)));
     let name = match shortfall {
         Shortfall::Expiry if sketch.size == Size::Phone => "Steady state",
@@ -91,7 +109,8 @@ pub fn draw(sketch: &mut Sketch, Picture { world, layout, .. }: &Picture) {
     };
     let name = Text::name(name).small().ink(Token::Blue.text_on());
     let tracks = [Track::rest(), Track::fixed(sketch.width_of(&name) + sketch.em)];
-    let [words, button] = layout.short_run.padded(sketch.space.small, 0.0).columns(sketch.space.small, tracks);
+    let [words, button] =
+        layout.short_run.padded(sketch.space.small, 0.0).columns(sketch.space.small, tracks);
     let button = button.flattened_to(PILL_HEIGHT * sketch.em);
     sketch.rect(button, button.h, Style::filled(Token::Blue));
     sketch.label(name, Place::inside(button));

@@ -1,4 +1,5 @@
-//! The steady state: a bar of stale reads, fresh hits and misses for each of several times to live, and for a few keys.
+//! The steady state: a bar of stale reads, fresh hits and misses for each of several times to live,
+//! and for a few keys.
 
 use super::Extra;
 use super::pieces::{self, HIT, MISS};
@@ -38,7 +39,9 @@ impl Detail {
 
 fn answer(state: &SteadyState, detail: Detail) -> Text {
     Text::note(&match detail {
-        Detail::Bars => format!("In the long run, {} of the reads are stale.", share(state.reads.stale_share())),
+        Detail::Bars => {
+            format!("In the long run, {} of the reads are stale.", share(state.reads.stale_share()))
+        }
         Detail::Report => state.result(),
     })
 }
@@ -51,7 +54,8 @@ fn assumptions(state: &SteadyState) -> Text {
     Text::soft(&state.assumptions()).wrapping().optional()
 }
 
-/// The room for the answer, the comparison, the assumptions, the table of times to live, and the table of keys.
+/// The room for the answer, the comparison, the assumptions, the table of times to live, and the
+/// table of keys.
 fn bands(sketch: &Sketch, state: &SteadyState, detail: Detail) -> [Area; 5] {
     let stage = sketch.stage();
     let is_report = detail == Detail::Report;
@@ -59,7 +63,9 @@ fn bands(sketch: &Sketch, state: &SteadyState, detail: Detail) -> [Area; 5] {
     let text = |text: Text| Track::fixed(sketch.height_of(&text, stage.w) + 1.0);
     let table = |rows: usize| {
         let rows = (rows + 1) as f32;
-        Track::share(rows).at_least(rows * (LINE_HEIGHT * sketch.em)).at_most(rows * (highest_row * sketch.em))
+        Track::share(rows)
+            .at_least(rows * (LINE_HEIGHT * sketch.em))
+            .at_most(rows * (highest_row * sketch.em))
     };
     let tracks = [
         text(answer(state, detail)).only_if(sketch.has_note_room()),
@@ -72,20 +78,33 @@ fn bands(sketch: &Sketch, state: &SteadyState, detail: Detail) -> [Area; 5] {
 }
 
 /// The row of each time to live, under the table's head.
-pub fn ttl_rows(sketch: &Sketch, state: &SteadyState, detail: Detail) -> Vec<(Option<Micros>, Area)> {
+pub fn ttl_rows(
+    sketch: &Sketch,
+    state: &SteadyState,
+    detail: Detail,
+) -> Vec<(Option<Micros>, Area)> {
     let table = bands(sketch, state, detail)[3];
-    state.by_ttl.iter().zip(1..).map(|(it, index)| (it.ttl, table.row(index, state.by_ttl.len() + 1))).collect()
+    state
+        .by_ttl
+        .iter()
+        .zip(1..)
+        .map(|(it, index)| (it.ttl, table.row(index, state.by_ttl.len() + 1)))
+        .collect()
 }
 
-/// The name, the bar, the share of stale reads, their age, the share of misses, and the share of stale reads under the
-/// other way to write. A narrow picture lacks the last, and a phone also the age.
+/// The name, the bar, the share of stale reads, their age, the share of misses, and the share of
+/// stale reads under the other way to write. A narrow picture lacks the last, and a phone also the
+/// age.
 fn columns(sketch: &Sketch, row: Area, detail: Detail) -> [Area; 6] {
     let is_narrow = sketch.size == Size::Phone || detail == Detail::Bars;
     let name = Track::fixed(if is_narrow { NARROW_NAME_WIDTH } else { NAME_WIDTH } * sketch.em);
     let number = Track::fixed(NUMBER_WIDTH * sketch.em);
-    let rival = Track::fixed(RIVAL_WIDTH * sketch.em).only_if(!is_narrow && row.w >= RIVAL_FROM * sketch.em);
-    row.padded(sketch.space.small, 0.0)
-        .columns(sketch.space.small, [name, Track::rest(), number, number.only_if(!is_narrow), number, rival])
+    let rival = Track::fixed(RIVAL_WIDTH * sketch.em)
+        .only_if(!is_narrow && row.w >= RIVAL_FROM * sketch.em);
+    row.padded(sketch.space.small, 0.0).columns(
+        sketch.space.small,
+        [name, Track::rest(), number, number.only_if(!is_narrow), number, rival],
+    )
 }
 
 pub fn scene(world: &World, state: &Result<SteadyState, &str>, view: &View) -> Scene {
@@ -108,12 +127,17 @@ fn draw(sketch: &mut Sketch, world: &World, state: &SteadyState, detail: Detail)
     draw_head(sketch, by_ttl.row(0, state.by_ttl.len() + 1), state, detail);
     for ((ttl, row), sample) in ttl_rows(sketch, state, detail).into_iter().zip(&state.by_ttl) {
         if ttl == chosen {
-            sketch.rect(row, CELL_CORNER * sketch.em, Style::filled(tint(Token::Blue)).outlined(Token::Blue, THIN));
+            sketch.rect(
+                row,
+                CELL_CORNER * sketch.em,
+                Style::filled(tint(Token::Blue)).outlined(Token::Blue, THIN),
+            );
         }
         let name = draw_reads(sketch, row, &sample.reads, detail);
         let [.., rival] = columns(sketch, row, detail);
         if !rival.is_empty() {
-            sketch.label(Text::new(&share(sample.rival_stale_share)).small(), Place::right_in(rival));
+            sketch
+                .label(Text::new(&share(sample.rival_stale_share)).small(), Place::right_in(rival));
         }
         sketch.label(Text::name(&ttl_name(ttl)), Place::left_in(name));
     }
@@ -121,14 +145,24 @@ fn draw(sketch: &mut Sketch, world: &World, state: &SteadyState, detail: Detail)
         return;
     }
     let row = |index: usize| by_key.row(index, state.by_key.len() + 1);
-    let title = Text::soft(&["single keys by popularity; time to live: ", &ttl_name(chosen)].concat());
+    let title =
+        Text::soft(&["single keys by popularity; time to live: ", &ttl_name(chosen)].concat());
     sketch.label(title.optional(), Place::left_in(row(0).padded(sketch.space.small, 0.0)));
     for (key, index) in state.by_key.iter().zip(1..) {
-        let (icon, name) = draw_reads(sketch, row(index), &key.reads, detail).split_left(ICON * sketch.em);
+        let (icon, name) =
+            draw_reads(sketch, row(index), &key.reads, detail).split_left(ICON * sketch.em);
         let id = key.rank - 1;
-        pieces::sign(sketch, world, id, icon.middle(), 0.8 * icon.shorter_side(), world.naming.colour(id));
-        let mut text =
-            Text::name(&["#", &number(key.rank)].concat()).or(&["#", &abbreviated(key.rank)].concat()).small();
+        pieces::sign(
+            sketch,
+            world,
+            id,
+            icon.middle(),
+            0.8 * icon.shorter_side(),
+            world.naming.colour(id),
+        );
+        let mut text = Text::name(&["#", &number(key.rank)].concat())
+            .or(&["#", &abbreviated(key.rank)].concat())
+            .small();
         if key.writes_per_second > 0.0 {
             let gap = rounded_time(SECOND as f64 / key.writes_per_second);
             text = text.then(Text::soft(&["· a write every ", &gap].concat()).optional());
@@ -144,7 +178,13 @@ fn ttl_name(ttl: Option<Micros>) -> String {
 fn draw_head(sketch: &mut Sketch, row: Area, state: &SteadyState, detail: Detail) {
     let [name, bar, stale, age, misses, rival] = columns(sketch, row, detail);
     sketch.label(Text::soft("time to live").or("TTL"), Place::left_in(name));
-    sketch.legend(bar, vec![Key::square(Text::soft("fresh hits").or("fresh").optional(), Style::filled(faded(HIT)))]);
+    sketch.legend(
+        bar,
+        vec![Key::square(
+            Text::soft("fresh hits").or("fresh").optional(),
+            Style::filled(faded(HIT)),
+        )],
+    );
     sketch.label(Text::soft("stale").ink(Token::Red), Place::right_in(stale));
     if !age.is_empty() {
         sketch.label(Text::soft("mean age").or("age"), Place::right_in(age));

@@ -1,5 +1,5 @@
-//! One write under three strategies. Each panel is a small run of its own, with this run's times, its first write of
-//! the mug, and its crash.
+//! One write under three strategies. Each panel is a small run of its own, with this run's times,
+//! its first write of the mug, and its crash.
 
 use super::lanes::Lanes;
 use super::pieces::{self, GROUND};
@@ -31,7 +31,9 @@ fn first_write(world: &World) -> Option<&Request> {
 
 pub fn crash_time(world: &World) -> Option<Micros> {
     let planned = world.settings().crash_at;
-    (!planned.is_zero()).then(|| planned.micros()).or(world.node(0).filter(|node| !node.up).map(|node| node.since))
+    (!planned.is_zero())
+        .then(|| planned.micros())
+        .or(world.node(0).filter(|node| !node.up).map(|node| node.since))
 }
 
 /// Whether an action would change the panels.
@@ -76,7 +78,9 @@ pub fn moment_at(scale: TimeScale, x: f32) -> Micros {
 }
 
 fn replay(world: &World, write: WriteStrategy, crash: Option<Micros>, until: Micros) -> World {
-    let Settings { operation_time, cache_round_trip, database_round_trip, write_back_delay, .. } = *world.settings();
+    let Settings {
+        operation_time, cache_round_trip, database_round_trip, write_back_delay, ..
+    } = *world.settings();
     let settings = Settings {
         write,
         operation_time,
@@ -106,14 +110,27 @@ pub fn scene(world: &World, at: Micros, view: &View) -> Scene {
     let crash = view.drag.map(|drag| moment_at(scale, drag.to.0)).or(crash_time(world));
     let writer = first_write(world).map_or(0, |it| it.client);
     let who = &world.naming.client_within(writer, NOTE_LETTERS);
-    for ((strategy, name), panel) in PANELS.into_iter().zip(panels.grid(1, PANELS.len(), sketch.space.small).cells()) {
-        draw_panel(&mut sketch, &replay(world, strategy, crash, at.min(scale.to)), name, writer, panel, scale);
+    for ((strategy, name), panel) in
+        PANELS.into_iter().zip(panels.grid(1, PANELS.len(), sketch.space.small).cells())
+    {
+        draw_panel(
+            &mut sketch,
+            &replay(world, strategy, crash, at.min(scale.to)),
+            name,
+            writer,
+            panel,
+            scale,
+        );
     }
     if let Some(crash) = crash.filter(|crash| scale.shows(*crash)) {
         let top = scale.point(crash, head);
         sketch.label(Text::name("‹ the cache crashes ›").small().ink(Token::Red), Place::at(top));
         let line = scale.during(crash, crash, panels);
-        sketch.line_behind_labels(line.top_left(), line.bottom_left(), Style::line(Token::Red, THIN).dashed());
+        sketch.line_behind_labels(
+            line.top_left(),
+            line.bottom_left(),
+            Style::line(Token::Red, THIN).dashed(),
+        );
     }
     let change = format!("{} to {}", world.naming.value(MUG, 0), world.naming.value(MUG, 1));
     let title = match first_write(world) {
@@ -139,7 +156,14 @@ pub fn scene(world: &World, at: Micros, view: &View) -> Scene {
     sketch.finish()
 }
 
-fn draw_panel(sketch: &mut Sketch, run: &World, name: &str, writer: ClientId, panel: Area, scale: TimeScale) {
+fn draw_panel(
+    sketch: &mut Sketch,
+    run: &World,
+    name: &str,
+    writer: ClientId,
+    panel: Area,
+    scale: TimeScale,
+) {
     let who = run.naming.client_within(writer, NOTE_LETTERS);
     let frame = match run.stats().lost {
         0 => Style::filled(GROUND).outlined(Token::Line, THIN),
@@ -152,18 +176,29 @@ fn draw_panel(sketch: &mut Sketch, run: &World, name: &str, writer: ClientId, pa
     let is_sparse = icons.is_empty();
     let [title, _, client, _, cache, _, database] = plot.rows(
         0.0,
-        [sketch.lines(1), gap.only_if(is_sparse), band, gap.only_if(!is_sparse), band.only_if(!is_sparse), gap, band],
+        [
+            sketch.lines(1),
+            gap.only_if(is_sparse),
+            band,
+            gap.only_if(!is_sparse),
+            band.only_if(!is_sparse),
+            gap,
+            band,
+        ],
     );
     let cache = if is_sparse { database } else { cache };
     if !is_sparse {
-        let [person, shelf, drum] = [client, cache, database].map(|row| icons.in_row(row).fitted(1.0));
+        let [person, shelf, drum] =
+            [client, cache, database].map(|row| icons.in_row(row).fitted(1.0));
         pieces::client(sketch, run, person.middle(), person.h, Token::Ink);
         timeline::draw_icons(sketch, run, MUG, shelf, drum);
     }
     draw_result(sketch, run, result);
     sketch.label(Text::name(name), Place::aligned_in(inside, 0.0, 0.0));
     if run.settings().write == PANELS[0].0 && !is_sparse {
-        for (party, row) in [(Party::Client(writer), client), (Party::Node(0), cache), (Party::Db, database)] {
+        for (party, row) in
+            [(Party::Client(writer), client), (Party::Node(0), cache), (Party::Db, database)]
+        {
             sketch.label(
                 Text::soft(&run.naming.lane(sketch, party, names.w)).optional(),
                 Place::left_in(names.in_row(row)),
@@ -183,16 +218,20 @@ fn draw_panel(sketch: &mut Sketch, run: &World, name: &str, writer: ClientId, pa
         shows_messages: true,
     }
     .draw(sketch);
-    if let Some(node) = run.node(0).filter(|node| !node.up && (!is_sparse || run.stats().lost > 0)) {
+    if let Some(node) = run.node(0).filter(|node| !node.up && (!is_sparse || run.stats().lost > 0))
+    {
         const POINTS: u32 = 16;
         let middle = scale.point(node.since, cache);
-        let corner =
-            |index: u32| middle.on_circle(cache.h * [0.55, 0.3][index as usize % 2], index as f32 / POINTS as f32);
+        let corner = |index: u32| {
+            middle
+                .on_circle(cache.h * [0.55, 0.3][index as usize % 2], index as f32 / POINTS as f32)
+        };
         sketch.path(&Path::through((0..POINTS).map(corner)).close(), Style::filled(Token::Red));
     }
     if run.history(MUG).acked > run.row(MUG).version && !is_sparse {
         let verb = if run.stats().lost > 0 { "never comes" } else { "is not done" };
-        let words = Text::note(&format!("{who} has an ok, but the flush {verb}.")).or(&format!("The flush {verb}."));
+        let words = Text::note(&format!("{who} has an ok, but the flush {verb}."))
+            .or(&format!("The flush {verb}."));
         sketch.label(words.optional(), Place::right_in(title.right_part(0.75 * title.w)));
     }
 }
@@ -206,7 +245,13 @@ fn draw_result(sketch: &mut Sketch, run: &World, area: Area) {
     let inside = drum.bottom_part(0.66 * drum.h).split_bottom(0.08 * drum.h).0;
     let (shape, price) = inside.split_bottom(BAND_HEIGHT * sketch.em);
     pieces::product(sketch, run, MUG, shape.middle(), 0.85 * shape.shorter_side());
-    pieces::tag(sketch, run, price, &run.naming.value(MUG, version), pieces::price_look(run, version));
+    pieces::tag(
+        sketch,
+        run,
+        price,
+        &run.naming.value(MUG, version),
+        pieces::price_look(run, version),
+    );
     sketch.label(verdict(run), Place::inside(caption));
 }
 

@@ -17,7 +17,10 @@ pub fn world(settings: &[(&str, &str)], actions: &[(u64, Action)], until: u64) -
     let mut all = <Settings as SettingsSchema>::new();
     for (key, value) in settings {
         let i = Settings::SCHEMA.iter().position(|knob| knob.key == *key).expect("a setting");
-        all.set(i, Settings::SCHEMA[i].read(value).unwrap_or_else(|_| panic!("{key} takes {value}")));
+        all.set(
+            i,
+            Settings::SCHEMA[i].read(value).unwrap_or_else(|_| panic!("{key} takes {value}")),
+        );
     }
     let mut world = World::new(&all, 7, &Default::default());
     for (at, action) in actions {
@@ -82,8 +85,15 @@ fn faults(world: &World, what: &str) -> Vec<String> {
             let whole = world.scene(world.now, &complete, &mut ());
             let strip = timeline::KeyTimeline.draw(world, world.now, &view).expect("always");
             for (name, scene) in [("stage", stage), ("all of the stage", whole), ("strip", strip)] {
-                assert!(scene.width == width && scene.height <= height, "{name} is {} × {}", scene.width, scene.height);
-                all.extend(fault(&scene).map(|why| format!("{what}, {name} at {width} × {height}: {why}")));
+                assert!(
+                    scene.width == width && scene.height <= height,
+                    "{name} is {} × {}",
+                    scene.width,
+                    scene.height
+                );
+                all.extend(
+                    fault(&scene).map(|why| format!("{what}, {name} at {width} × {height}: {why}")),
+                );
             }
         }
     }
@@ -100,8 +110,12 @@ fn every_rule_at_every_size_is_in_its_frame_and_apart() {
     let mut all = Vec::new();
     for (rule, _) in laws::tier::sample(Eviction::OPTIONS) {
         for (capacity, nodes) in [("1", "1"), ("8", "1"), ("3", "4"), ("60", "2"), ("4000", "1")] {
-            let settings = [("rule", *rule), ("capacity", capacity), ("nodes", nodes), ("keys", "300")];
-            all.extend(faults(&world(&settings, &[], 160), &format!("{rule}, {capacity} on {nodes}")));
+            let settings =
+                [("rule", *rule), ("capacity", capacity), ("nodes", nodes), ("keys", "300")];
+            all.extend(faults(
+                &world(&settings, &[], 160),
+                &format!("{rule}, {capacity} on {nodes}"),
+            ));
         }
     }
     assert_no_faults(all);
@@ -110,8 +124,13 @@ fn every_rule_at_every_size_is_in_its_frame_and_apart() {
 #[test]
 fn local_caches_are_in_their_frame_and_apart() {
     for (clients, capacity, rule) in [("1", "1", "clock"), ("3", "8", "arc"), ("8", "400", "lru")] {
-        let settings =
-            [("place", "broadcast"), ("clients", clients), ("capacity", capacity), ("rule", rule), ("writes", "40")];
+        let settings = [
+            ("place", "broadcast"),
+            ("clients", clients),
+            ("capacity", capacity),
+            ("rule", rule),
+            ("writes", "40"),
+        ];
         assert_no_faults(faults(&world(&settings, &[], 90), clients));
     }
 }
@@ -145,7 +164,10 @@ fn every_strategy_is_in_its_frame_and_apart() {
     for until in [0, 480, 1_000, 1_031] {
         all.extend(faults(&world(&[], &[], until), &format!("at {until} ms")));
         let settings = [("db", "400"), ("way", "30"), ("hop", "60"), ("span", "9000")];
-        all.extend(faults(&world(&settings, &[], until * 8), &format!("slowly, at {} ms", until * 8)));
+        all.extend(faults(
+            &world(&settings, &[], until * 8),
+            &format!("slowly, at {} ms", until * 8),
+        ));
     }
     assert_no_faults(all);
 }
@@ -153,7 +175,9 @@ fn every_strategy_is_in_its_frame_and_apart() {
 #[test]
 fn crowds_are_in_their_frame_and_apart() {
     let mut all = Vec::new();
-    for (slots, unit, rate) in [("1", "bytes", "5000"), ("16", "entries", "3000"), ("100", "bytes", "5000")] {
+    for (slots, unit, rate) in
+        [("1", "bytes", "5000"), ("16", "entries", "3000"), ("100", "bytes", "5000")]
+    {
         let settings = [
             ("slots", slots),
             ("unit", unit),
@@ -172,20 +196,33 @@ fn crowds_are_in_their_frame_and_apart() {
     assert_no_faults(all);
 }
 
-/// Minimal runs (one key, one client, one entry or no requests) must render at every width and give valid numbers.
+/// Minimal runs (one key, one client, one entry or no requests) must render at every width and give
+/// valid numbers.
 #[test]
 fn empty_and_single_everything_is_drawn() {
     let mut all = Vec::new();
-    let single = [("keys", "1"), ("capacity", "1"), ("clients", "1"), ("slots", "1"), ("warm", "0")];
+    let single =
+        [("keys", "1"), ("capacity", "1"), ("clients", "1"), ("slots", "1"), ("warm", "0")];
     for read in ["none", "aside", "through", "ahead"] {
-        for (rate, writes, unit) in [("0", "0", "entries"), ("300", "0", "entries"), ("300", "100", "bytes")] {
-            let rest = [("read", read), ("rate", rate), ("writes", writes), ("unit", unit), ("queue", "1")];
+        for (rate, writes, unit) in
+            [("0", "0", "entries"), ("300", "0", "entries"), ("300", "100", "bytes")]
+        {
+            let rest = [
+                ("read", read),
+                ("rate", rate),
+                ("writes", writes),
+                ("unit", unit),
+                ("queue", "1"),
+            ];
             let settings: Vec<(&str, &str)> = single.into_iter().chain(rest).collect();
             for until in [0, 30, 1_500] {
                 let world = world(&settings, &[], until);
                 let what = format!("{read}, {rate}/s, {writes}% writes, at {until} ms");
                 all.extend(faults(&world, &what));
-                assert!(world.readouts().iter().all(|it| it.value.is_none_or(f64::is_finite)), "{what}");
+                assert!(
+                    world.readouts().iter().all(|it| it.value.is_none_or(f64::is_finite)),
+                    "{what}"
+                );
                 for width in (160..2_000).step_by(173) {
                     let scene = world.scene(world.now, &View::sized(width as f32, 420.0), &mut ());
                     let finite = |shape: &Shape| {
@@ -207,20 +244,29 @@ fn everything_in_the_picture_can_be_pointed_at() {
         let view = View::sized(width, height);
         let scene = world.scene(world.now, &view, &mut ());
         for subject in [client(0), client(1), client(2), node(0), DB] {
-            let areas = scene.hits().filter(|(_, hit)| hit.subject == Some(subject)).map(|(shape, _)| shape.bounds());
+            let areas = scene
+                .hits()
+                .filter(|(_, hit)| hit.subject == Some(subject))
+                .map(|(shape, _)| shape.bounds());
             let points = |(left, top, right, bottom): (f32, f32, f32, f32)| {
                 let area = Area::between((left, top).into(), (right, bottom).into());
                 area.grid(40, 40, 0.0).cells().map(Area::middle)
             };
-            let mut found = areas.flat_map(points).filter_map(|at| scene.hit(at.x, at.y, 0.0)?.subject);
+            let mut found =
+                areas.flat_map(points).filter_map(|at| scene.hit(at.x, at.y, 0.0)?.subject);
             assert!(found.any(|it| it == subject), "{subject:?} at {width}");
         }
         // Every cache entry must be reachable by hit testing.
-        let held: Vec<Subject> = world.nodes[0].cache.lists()[0].entries.iter().map(|entry| key(entry.key)).collect();
+        let held: Vec<Subject> =
+            world.nodes[0].cache.lists()[0].entries.iter().map(|entry| key(entry.key)).collect();
         assert!(held.len() >= 7, "{} entries", held.len());
         for subject in held {
-            let dot = scene.picks.iter().any(|picks| picks.at.iter().any(|(.., id)| *id == subject.id));
-            assert!(dot || scene.hits().any(|(_, hit)| hit.subject == Some(subject)), "{subject:?} at {width}");
+            let dot =
+                scene.picks.iter().any(|picks| picks.at.iter().any(|(.., id)| *id == subject.id));
+            assert!(
+                dot || scene.hits().any(|(_, hit)| hit.subject == Some(subject)),
+                "{subject:?} at {width}"
+            );
         }
     }
 }
@@ -236,8 +282,8 @@ fn many_entries_are_dots_that_can_be_picked() {
     assert_eq!(scene.pick(x, y, 3.0), Some(SubjectKind::Key.subject(id)));
 }
 
-/// A client pauses while its key is written, and then stores the old value. Both the main picture and the timeline must
-/// show a stale entry.
+/// A client pauses while its key is written, and then stores the old value. Both the main picture
+/// and the timeline must show a stale entry.
 #[test]
 fn a_stale_set_is_seen() {
     let settings = [("rate", "0"), ("clients", "2"), ("warm", "0")];
@@ -247,7 +293,11 @@ fn a_stale_set_is_seen() {
         let world = world(&settings, &acts, until);
         assert_eq!(world.entry(4).is_some_and(|entry| world.stale_since(entry).is_some()), stale);
         let stage = world.scene(world.now, &view, &mut ());
-        assert_eq!(says(&stage, "an earlier load then stored $20"), stale, "the stage at {until} ms");
+        assert_eq!(
+            says(&stage, "an earlier load then stored $20"),
+            stale,
+            "the stage at {until} ms"
+        );
         let strip = timeline::KeyTimeline.draw(&world, world.now, &view).expect("always");
         assert_eq!(says(&strip, "$20, stale"), stale, "the strip at {until} ms");
         assert_eq!(says(&strip, "store $20"), stale, "the late set at {until} ms");
@@ -255,7 +305,9 @@ fn a_stale_set_is_seen() {
 }
 
 pub fn says(scene: &Scene, words: &str) -> bool {
-    let texts = scene.shapes().filter_map(|it| if let Shape::Text { text, .. } = it { Some(&**text) } else { None });
+    let texts = scene
+        .shapes()
+        .filter_map(|it| if let Shape::Text { text, .. } = it { Some(&**text) } else { None });
     Vec::from_iter(texts).join(" ").contains(words)
 }
 
@@ -265,9 +317,13 @@ fn desk() -> View {
 
 #[test]
 fn each_policy_shows_its_own_structure() {
-    for (rule, words) in
-        [("lru", "just used"), ("lfu", "most reads"), ("sieve", "hand"), ("tinylfu", "window"), ("arc", "B2")]
-    {
+    for (rule, words) in [
+        ("lru", "just used"),
+        ("lfu", "most reads"),
+        ("sieve", "hand"),
+        ("tinylfu", "window"),
+        ("arc", "B2"),
+    ] {
         let world = world(&[("rule", rule)], &[], 50);
         assert!(says(&world.scene(world.now, &desk(), &mut ()), words), "{rule}");
     }
@@ -275,7 +331,8 @@ fn each_policy_shows_its_own_structure() {
 
 #[test]
 fn a_hit_reaches_the_product_that_it_reads() {
-    let settings = [("rate", "0"), ("clients", "1"), ("warm", "0"), ("capacity", "3"), ("rule", "fifo")];
+    let settings =
+        [("rate", "0"), ("clients", "1"), ("warm", "0"), ("capacity", "3"), ("rule", "fifo")];
     let reads = [(1, 1), (2, 2), (3, 3), (40, 1)].map(|(at, key)| (at, Action::Read(1, key)));
     let (world, view) = (world(&settings, &reads, 50), desk());
     let mut sketch = Sketch::new(&view);
@@ -291,7 +348,9 @@ fn a_hit_reaches_the_product_that_it_reads() {
 fn no_way_runs_into_the_cross_of_a_miss() {
     use draw::legible::straight_pieces;
     let mut crosses_seen = 0;
-    for query in [World::META.first, World::META.opening, "rate=100", "rate=100&clients=4&capacity=3"] {
+    for query in
+        [World::META.first, World::META.opening, "rate=100", "rate=100&clients=4&capacity=3"]
+    {
         let seed = link::parse(&format!("#/cache?{query}")).0.seed.unwrap_or(7);
         let (settings, _) = crate::tests::parse_query(query);
         let mut world = World::new(&settings, seed, &Default::default());
@@ -306,7 +365,9 @@ fn no_way_runs_into_the_cross_of_a_miss() {
             let (mut crosses, mut lines) = (Vec::new(), Vec::new());
             for shape in sketch.finish().shapes() {
                 let Shape::Path { segs, stroke: Some(stroke), .. } = shape else { continue };
-                let pieces = Vec::from_iter(straight_pieces(segs).into_iter().map(|it| it.map(sketch::Point::from)));
+                let pieces = Vec::from_iter(
+                    straight_pieces(segs).into_iter().map(|it| it.map(sketch::Point::from)),
+                );
                 match pieces[..] {
                     [[from, to], [other, _]] if to != other => crosses.push(from.along(to, 0.5)),
                     _ if stroke.dash.is_none() => lines.extend(pieces),
@@ -315,9 +376,14 @@ fn no_way_runs_into_the_cross_of_a_miss() {
             }
             crosses_seen += crosses.len();
             for cross in crosses {
-                let points = lines.iter().flat_map(|[from, to]| (0..=50).map(|i| from.along(*to, i as f32 / 50.0)));
+                let points = lines
+                    .iter()
+                    .flat_map(|[from, to]| (0..=50).map(|i| from.along(*to, i as f32 / 50.0)));
                 let nearest = points.map(|point| point.distance_to(cross)).fold(f32::MAX, f32::min);
-                assert!(nearest > 2.0 * arm, "{query} at {at} µs: a way is {nearest} px from a cross");
+                assert!(
+                    nearest > 2.0 * arm,
+                    "{query} at {at} µs: a way is {nearest} px from a cross"
+                );
             }
         }
     }
@@ -328,7 +394,9 @@ fn no_way_runs_into_the_cross_of_a_miss() {
 fn a_click_on_a_row_of_the_steady_state_chooses_its_time_to_live() {
     let (world, view) = (world(&[("steady", "on"), ("ttl", "60000")], &[], 0), desk());
     let scene = world.scene(0, &view, &mut ());
-    let hour = scene.shapes().find(|it| matches!(it, Shape::Text { text, .. } if text.replace('\u{a0}', " ") == "1 h"));
+    let hour = scene
+        .shapes()
+        .find(|it| matches!(it, Shape::Text { text, .. } if text.replace('\u{a0}', " ") == "1 h"));
     let (left, top, _, bottom) = hour.expect("a row").bounds();
     let point = (left, top.midpoint(bottom));
     assert_eq!(
@@ -343,7 +411,8 @@ fn a_price_glides_with_its_product() {
     let reads = [(1, 1), (2, 2), (40, 1)].map(|(at, key)| (at, Action::Read(1, key)));
     let [before, gliding, after] = [40, 42, 50].map(|until| {
         let scene = world(&settings, &reads, until).scene(until * MS, &desk(), &mut ());
-        let shirts = scene.shapes().filter(|it| matches!(it, Shape::Text { text, .. } if &**text == "$12"));
+        let shirts =
+            scene.shapes().filter(|it| matches!(it, Shape::Text { text, .. } if &**text == "$12"));
         shirts.map(|it| it.bounds().0).fold(f32::MAX, f32::min)
     });
     assert!(before < gliding && gliding < after, "{before}, {gliding}, {after}");
@@ -358,19 +427,28 @@ fn dragging_the_edge_sets_the_capacity_that_its_preview_shows() {
     assert_eq!(drag(from, to), Ok(Drawn::Set(vec![Setting::Capacity.to(4)])));
     assert_eq!(drag(from, (-900.0, 0.0)), Ok(Drawn::Set(vec![Setting::Capacity.to(1)])));
     assert!(drag(to, from).is_err());
-    assert!(says(&world.scene(world.now, &View { drag: Some(Drag { from, to }), ..desk() }, &mut ()), "holds 4"));
+    assert!(says(
+        &world.scene(world.now, &View { drag: Some(Drag { from, to }), ..desk() }, &mut ()),
+        "holds 4"
+    ));
 }
 
 #[test]
 fn the_three_lanes_lose_a_write_exactly_when_the_run_does() {
     for (crash, lost) in [("2", 0), ("33", 1), ("40", 0)] {
-        let settings = [("lanes", "on"), ("rate", "0"), ("write", "back"), ("flush", "30"), ("crash", crash)];
+        let settings =
+            [("lanes", "on"), ("rate", "0"), ("write", "back"), ("flush", "30"), ("crash", crash)];
         let world = world(&settings, &[(5, Action::Write(1, 1))], 66);
         assert_eq!(world.stats().lost, lost);
-        assert_eq!(says(&world.scene(world.now, &desk(), &mut ()), "$9 is lost"), lost == 1, "{crash}");
+        assert_eq!(
+            says(&world.scene(world.now, &desk(), &mut ()), "$9 is lost"),
+            lost == 1,
+            "{crash}"
+        );
         assert_no_faults(faults(&world, crash));
         let scale = strategies::scale(&Sketch::new(&desk()), &world);
-        let [from, to] = [world.settings().crash_at.micros(), 50 * MS].map(|at| scale.point(at, scale.plot).into());
+        let [from, to] = [world.settings().crash_at.micros(), 50 * MS]
+            .map(|at| scale.point(at, scale.plot).into());
         assert_eq!(
             gestures::Drags.stroke(&world, world.now, &desk(), from, to),
             Ok(Drawn::Set(vec![Setting::CrashAt.to(50)]))
@@ -380,7 +458,8 @@ fn the_three_lanes_lose_a_write_exactly_when_the_run_does() {
 
 #[test]
 fn no_check_fails_in_the_first_view() {
-    let mut player = (crate::ENTRY.open)(&link::parse(&format!("#/cache?{}", World::META.first)).0).0;
+    let mut player =
+        (crate::ENTRY.open)(&link::parse(&format!("#/cache?{}", World::META.first)).0).0;
     assert!(says(&player.scene(&desk()), "The mug costs $9 now"));
     player.seek(player.end());
     assert!(player.checks().iter().all(|check| check.verdict == Verdict::Holds));
@@ -434,7 +513,9 @@ proptest! {
 
 #[test]
 fn write_back_says_that_its_workload_ends_early() {
-    for (query, is_cut) in [("write=back&span=20000", true), ("write=back&span=10000", false), ("span=20000", false)] {
+    for (query, is_cut) in
+        [("write=back&span=20000", true), ("write=back&span=10000", false), ("span=20000", false)]
+    {
         let words = crate::suite::runs::texts(&format!("cache?rate=20&{query}&t=30")).join(" ");
         assert_eq!(words.contains("Write-back runs stop at 10"), is_cut, "{words}");
     }

@@ -24,7 +24,10 @@ pub struct KeyTimeline;
 
 impl Diagram<World> for KeyTimeline {
     fn draw(&self, world: &World, at: Micros, view: &View) -> Option<Scene> {
-        let asked = [view.focus, view.follow].into_iter().flatten().find_map(|subject| key_of(world, subject));
+        let asked = [view.focus, view.follow]
+            .into_iter()
+            .flatten()
+            .find_map(|subject| key_of(world, subject));
         let key = asked.or_else(|| Some(world.request(world.own_request()?)?.key)).unwrap_or(0);
         let mut sketch = Sketch::new(view);
         match view.gutters {
@@ -43,11 +46,13 @@ impl Diagram<World> for KeyTimeline {
     }
 
     fn placeholder(&self) -> &'static str {
-        "Follow a key to see who read and wrote it, and which values the cache and the database had."
+        "Follow a key to see who read and wrote it, and which values the cache and the database \
+         had."
     }
 
     fn description(&self) -> &'static str {
-        "One key over time: who reads and writes it, and which value the cache and the database have."
+        "One key over time: who reads and writes it, and which value the cache and the database \
+         have."
     }
 
     fn is_below(&self) -> bool {
@@ -55,15 +60,24 @@ impl Diagram<World> for KeyTimeline {
     }
 }
 
-fn draw_strip(sketch: &mut Sketch, world: &World, key: KeyId, at: Micros, gutters: Gutters, end: Micros) {
+fn draw_strip(
+    sketch: &mut Sketch,
+    world: &World,
+    key: KeyId,
+    at: Micros,
+    gutters: Gutters,
+    end: Micros,
+) {
     let (names, rest) = sketch.frame().padded(0.0, sketch.space.small).split_left(gutters.left);
     let plot = rest.split_right(gutters.right).0;
     let row = Track::rest().at_most(BAND_HEIGHT * sketch.em);
-    let [clients, cache, database] = plot.rows(sketch.space.small, [row, row.only_if(!world.nodes.is_empty()), row]);
+    let [clients, cache, database] =
+        plot.rows(sketch.space.small, [row, row.only_if(!world.nodes.is_empty()), row]);
     let names = names.split_right(sketch.space.medium).0;
     let icon = names.in_row(clients).right_part(ICON * sketch.em);
     pieces::product(sketch, world, key, icon.middle(), icon.shorter_side());
-    for (party, row) in [(Party::Node(world.home(key).unwrap_or(0)), cache), (Party::Db, database)] {
+    for (party, row) in [(Party::Node(world.home(key).unwrap_or(0)), cache), (Party::Db, database)]
+    {
         sketch.label(
             Text::soft(&world.naming.lane(sketch, party, names.w)).optional(),
             Place::right_in(names.in_row(row)),
@@ -88,20 +102,24 @@ fn draw_strip(sketch: &mut Sketch, world: &World, key: KeyId, at: Micros, gutter
 fn draw_in_full(sketch: &mut Sketch, world: &World, key: KeyId, at: Micros, view: &View) {
     let shows_lifetime = view.parts.has(Extra::Lifetime);
     let (em, gap) = (sketch.em, sketch.space.medium);
-    let [head, body, _axis] =
-        sketch.stage().rows(sketch.space.small, [sketch.note_row(2), Track::rest(), sketch.lines(1)]);
+    let [head, body, _axis] = sketch
+        .stage()
+        .rows(sketch.space.small, [sketch.note_row(2), Track::rest(), sketch.lines(1)]);
     let icon = Track::fixed(ICON * em);
     let [shape, note] = head.columns(gap, [icon, Track::rest()]);
     if !head.is_empty() {
         sketch.hit_area(shape, subjects::key(key), &world.naming.key(key));
         pieces::product(sketch, world, key, shape.middle(), shape.shorter_side());
     }
-    let words = lifetime::note(world, key).filter(|_| shows_lifetime).unwrap_or_else(|| state(world, key));
+    let words =
+        lifetime::note(world, key).filter(|_| shows_lifetime).unwrap_or_else(|| state(world, key));
     sketch.label(Text::note(&words), Place::left_in(note));
 
     let icon = icon.only_if(sketch.size != Size::Phone);
-    let [icons, names, plot] =
-        body.columns(gap, [icon, Track::fixed(name_width(sketch, world, NAME_WIDTH) * em), Track::rest()]);
+    let [icons, names, plot] = body.columns(
+        gap,
+        [icon, Track::fixed(name_width(sketch, world, NAME_WIDTH) * em), Track::rest()],
+    );
     let has_replica = !world.settings().replica_lag.is_zero();
     let count = world.clients.len() + 1 + world.nodes.len().min(1) + usize::from(has_replica);
     let mut index = 0;
@@ -124,19 +142,31 @@ fn draw_in_full(sketch: &mut Sketch, world: &World, key: KeyId, at: Micros, view
         .home(key)
         .map(|home| lane(sketch, &name_of(sketch, Party::Node(home)), subjects::node(home)))
         .unwrap_or_default();
-    let (replica, replica_drum) = if has_replica { lane(sketch, "replica", subjects::DB) } else { Default::default() };
+    let (replica, replica_drum) =
+        if has_replica { lane(sketch, "replica", subjects::DB) } else { Default::default() };
     draw_icons(sketch, world, key, Area::default(), replica_drum);
     let (database, drum) = lane(sketch, &name_of(sketch, Party::Db), subjects::DB);
     draw_icons(sketch, world, key, shelf, drum);
 
     let miss = world.settings().miss_time();
-    let last = at.min(world.messages().back().map_or(0, |it| it.arrives) + LONGEST_WINDOW * miss / 2);
+    let last =
+        at.min(world.messages().back().map_or(0, |it| it.arrives) + LONGEST_WINDOW * miss / 2);
     let to = (last + miss / 2).max(SHORTEST_WINDOW * miss);
     let scale = TimeScale { plot, from: to.saturating_sub(LONGEST_WINDOW * miss), to };
     sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(WIRE, HAIRLINE));
     sketch.time_axis(scale);
-    let lanes =
-        Lanes { world, key, at, scale, clients, cache, replica, database, is_sparse: false, shows_messages: true };
+    let lanes = Lanes {
+        world,
+        key,
+        at,
+        scale,
+        clients,
+        cache,
+        replica,
+        database,
+        is_sparse: false,
+        shows_messages: true,
+    };
     if shows_lifetime {
         lifetime::draw(sketch, &lanes);
     }
@@ -172,5 +202,9 @@ fn state(world: &World, key: KeyId) -> String {
         Some(entry) if entry.version == stored => "and the cache agrees".into(),
         Some(entry) => ["but the cache says ", &world.naming.value(key, entry.version)].concat(),
     };
-    format!("{name} {} {} in the database, {cached}.", world.naming.value_verb(), world.naming.value(key, stored))
+    format!(
+        "{name} {} {} in the database, {cached}.",
+        world.naming.value_verb(),
+        world.naming.value(key, stored)
+    )
 }

@@ -1,4 +1,5 @@
-//! The short ways between each client and the shelf. They stay as a trail until the client's next request.
+//! The short ways between each client and the shelf. They stay as a trail until the client's next
+//! request.
 
 use super::{Picture, Shelved, Trip, pieces};
 use crate::types::{Message, MessageKind as Kind, Outcome, Request};
@@ -11,7 +12,8 @@ const LANE_GAP: Em = Em(1.9);
 /// Narrower or shorter ways have no numbers and words.
 const LABELLED_WIDTH: Em = Em(4.6);
 const LABELLED_HEIGHT: Em = Em(3.3);
-/// The least distance from the middle of a cross to another way, and the most that a cross moves aside, in its arms.
+/// The least distance from the middle of a cross to another way, and the most that a cross moves
+/// aside, in its arms.
 const CROSS_CLEARANCE: f32 = 2.8;
 const MOST_SHIFT: u8 = 30;
 const VISITS: &[Kind] = &[Kind::Get, Kind::Put, Kind::Set, Kind::Delete];
@@ -26,24 +28,31 @@ impl Trip<'_> {
 
     /// The message to the cache that comes before the database.
     fn opening_visit(&self) -> Option<&Message> {
-        self.latest(&[Kind::Get, Kind::Put]).or(self.messages.last().copied().filter(|it| it.kind == Kind::Delete))
+        self.latest(&[Kind::Get, Kind::Put]).or(self
+            .messages
+            .last()
+            .copied()
+            .filter(|it| it.kind == Kind::Delete))
     }
 
     /// The number of the step in which this request goes to the database, if it does.
     pub fn road_step(&self) -> Option<u32> {
-        self.latest(&[Kind::Query, Kind::Write]).map(|_| 1 + u32::from(self.opening_visit().is_some()))
+        self.latest(&[Kind::Query, Kind::Write])
+            .map(|_| 1 + u32::from(self.opening_visit().is_some()))
     }
 }
 
 /// Whether there is room and time to read the numbers of a request's steps.
 pub fn are_numbered(sketch: &Sketch, picture: &Picture) -> bool {
     let Picture { world, layout, .. } = picture;
-    let has_room = layout.client(0).w >= LABELLED_WIDTH * sketch.em && layout.ways.h >= LABELLED_HEIGHT * sketch.em;
+    let has_room = layout.client(0).w >= LABELLED_WIDTH * sketch.em
+        && layout.ways.h >= LABELLED_HEIGHT * sketch.em;
     has_room && world.nodes.len() == 1 && picture.is_calm()
 }
 
 pub fn draw(sketch: &mut Sketch, picture: &Picture, shelved: &[Shelved]) {
-    let routes = Vec::from_iter(picture.trips.iter().map(|trip| Route::of(sketch, picture, trip, shelved)));
+    let routes =
+        Vec::from_iter(picture.trips.iter().map(|trip| Route::of(sketch, picture, trip, shelved)));
     let mut taken = Vec::new();
     if routes.iter().any(Route::is_refused) {
         taken.extend(routes.iter().flat_map(|route| route.outline(sketch)));
@@ -65,10 +74,23 @@ struct Route<'a> {
 }
 
 impl<'a> Route<'a> {
-    fn of(sketch: &Sketch, picture: &Picture, trip: &'a Trip<'a>, shelved: &[Shelved]) -> Route<'a> {
+    fn of(
+        sketch: &Sketch,
+        picture: &Picture,
+        trip: &'a Trip<'a>,
+        shelved: &[Shelved],
+    ) -> Route<'a> {
         let cell = shelved.iter().find(|it| it.key == trip.request.key).map(|it| it.cell);
-        let column = picture.layout.client(trip.request.client).in_row(picture.layout.ways).padded(0.0, MEDIUM);
-        let feet = Area::around(column.point(0.4, 0.5), (LANE_GAP * sketch.em).min(0.36 * column.w), column.h);
+        let column = picture
+            .layout
+            .client(trip.request.client)
+            .in_row(picture.layout.ways)
+            .padded(0.0, MEDIUM);
+        let feet = Area::around(
+            column.point(0.4, 0.5),
+            (LANE_GAP * sketch.em).min(0.36 * column.w),
+            column.h,
+        );
         Route { trip, cell, column, feet, heads: heads(picture, trip.request, cell, feet) }
     }
 
@@ -91,14 +113,15 @@ impl<'a> Route<'a> {
     }
 }
 
-/// The lane of a refused request, with its end moved aside until its cross is clear of all points that are
-/// `taken`. The cross is added to them.
+/// The lane of a refused request, with its end moved aside until its cross is clear of all points
+/// that are `taken`. The cross is added to them.
 fn clear_dead_end(sketch: &Sketch, route: &Route, taken: &mut Vec<Point>) -> [Point; 4] {
     let arm = MARK_ARM * sketch.em;
     let moved = |arms: f32| lane(route.feet, route.heads.moved(arms * arm, 0.0), 0.0);
     let is_clear = |lane: &[Point; 4]| {
         let cross = cross_of(sketch, lane);
-        cross.x >= sketch.stage().x && taken.iter().all(|point| point.distance_to(cross) > CROSS_CLEARANCE * arm)
+        cross.x >= sketch.stage().x
+            && taken.iter().all(|point| point.distance_to(cross) > CROSS_CLEARANCE * arm)
     };
     let shifts = (0..MOST_SHIFT).flat_map(|arms| [-f32::from(arms), f32::from(arms)]);
     let lane = shifts.map(moved).find(is_clear).unwrap_or(moved(0.0));
@@ -110,25 +133,35 @@ fn cross_of(sketch: &Sketch, [.., head]: &[Point; 4]) -> Point {
     head.down(1.5 * (MARK_ARM * sketch.em))
 }
 
-/// Where a request meets the shelf: under its product's `cell`, beside the other clients who want that product.
-/// It goes straight up while it misses, and through a Bloom filter.
+/// Where a request meets the shelf: under its product's `cell`, beside the other clients who want
+/// that product. It goes straight up while it misses, and through a Bloom filter.
 fn heads(picture: &Picture, request: &Request, cell: Option<Area>, feet: Area) -> Area {
     let Picture { world, layout, trips, .. } = picture;
-    let home = world.home(request.key).filter(|_| world.nodes.len() > 1).map(|home| layout.shelf(home));
+    let home =
+        world.home(request.key).filter(|_| world.nodes.len() > 1).map(|home| layout.shelf(home));
     let is_missing = request.open() && request.outcome == Some(Outcome::Miss);
     let cell = cell.filter(|_| !is_missing && world.setup.bloom.is_none());
     let Some(goal) = cell.or(home) else { return feet };
     let visits = |trip: &Trip| trip.request.id == request.id || trip.latest(VISITS).is_some();
     let rivals = trips.iter().filter(|it| it.request.key == request.key && visits(it));
-    let place = goal.column(rivals.clone().filter(|it| it.request.client < request.client).count(), rivals.count());
+    let place = goal.column(
+        rivals.clone().filter(|it| it.request.client < request.client).count(),
+        rivals.count(),
+    );
     place.narrowed_to(if picture.is_calm() { feet.w.min(place.w / 2.0) } else { 0.0 }).in_row(feet)
 }
 
-/// The corners of the left (0) or right (1) lane, from the client up to the shelf. The outer lane bends later.
+/// The corners of the left (0) or right (1) lane, from the client up to the shelf. The outer lane
+/// bends later.
 fn lane(feet: Area, heads: Area, side: f32) -> [Point; 4] {
     let lean = ((heads.middle().x - feet.middle().x) / feet.h.max(1.0)).clamp(-1.0, 1.0);
     let shift = 0.12 * lean * (side - 0.5);
-    [feet.point(side, 1.0), feet.point(side, 0.52 + shift), heads.point(side, 0.24 + shift), heads.point(side, 0.0)]
+    [
+        feet.point(side, 1.0),
+        feet.point(side, 0.52 + shift),
+        heads.point(side, 0.24 + shift),
+        heads.point(side, 0.0),
+    ]
 }
 
 /// An arrow through the first `share` of the corners.
@@ -145,14 +178,16 @@ fn draw_trip(sketch: &mut Sketch, picture: &Picture, route: &Route, dead_end: Op
     let (Picture { world, at, .. }, request) = (picture, trip.request);
     let (first, last) = (lane(feet, heads, 0.0), lane(feet, heads, 1.0));
     let back = [last[3], last[2], last[1], last[0]];
-    let colour = if picture.is_earlier(request) { Token::Line } else { pieces::colour_of(world, request) };
+    let colour =
+        if picture.is_earlier(request) { Token::Line } else { pieces::colour_of(world, request) };
     let style = Style::line(colour, if feet.w < sketch.em { MEDIUM } else { THICK });
     let ask = trip.latest(&[Kind::Get, Kind::Put]);
     let refusal = trip.latest(REFUSALS);
     let end = trip.latest(ENDS);
     let road_step = trip.road_step().filter(|_| request.outcome != Some(Outcome::Hit));
 
-    let has_product_left = cell.is_none() && end.is_some_and(|it| it.kind != Kind::Delete && it.arrives < *at);
+    let has_product_left =
+        cell.is_none() && end.is_some_and(|it| it.kind != Kind::Delete && it.arrives < *at);
     // In a rush, a cross would look wrong once somebody else has put the product on the shelf.
     let is_overtaken = !picture.is_calm() && cell.is_some() && refusal.is_some() && end.is_none();
     if has_product_left || is_overtaken {
@@ -180,11 +215,17 @@ fn draw_trip(sketch: &mut Sketch, picture: &Picture, route: &Route, dead_end: Op
         return;
     }
     let ends_in_arrowhead = road_step.is_some() && end.is_some_and(|it| it.answers());
-    let middle = |[foot, ..]: [Point; 4]| foot.up(if ends_in_arrowhead { 0.36 } else { 0.24 } * feet.h);
+    let middle =
+        |[foot, ..]: [Point; 4]| foot.up(if ends_in_arrowhead { 0.36 } else { 0.24 } * feet.h);
     if let Some(step) = road_step.filter(|_| are_numbered(sketch, picture)) {
         let end_step = if ask.is_none() && trip.opening_visit().is_some() { 1 } else { step + 1 };
-        for (_, way, number) in [(ask, first, 1), (end, last, end_step)].into_iter().filter(|it| it.0.is_some()) {
-            sketch.label(Text::tag(&number.to_string(), Look::Solid(colour)).optional(), Place::at(middle(way)));
+        for (_, way, number) in
+            [(ask, first, 1), (end, last, end_step)].into_iter().filter(|it| it.0.is_some())
+        {
+            sketch.label(
+                Text::tag(&number.to_string(), Look::Solid(colour)).optional(),
+                Place::at(middle(way)),
+            );
         }
     }
     let word = match end.or(refusal).map(|it| it.kind) {
@@ -203,8 +244,8 @@ fn draw_trip(sketch: &mut Sketch, picture: &Picture, route: &Route, dead_end: Op
             .trip_of(request.client + 1)
             .is_some_and(|it| world.is_stale(it.request) && !picture.is_earlier(it.request));
     if !is_said_next_door && column.w >= LABELLED_WIDTH * sketch.em && world.setup.bloom.is_none() {
-        let beside =
-            Place::right_of(middle(last).right(THICK)).or(Place::right_of(Area::of_disc(middle(last), feet.w / 2.0)));
+        let beside = Place::right_of(middle(last).right(THICK))
+            .or(Place::right_of(Area::of_disc(middle(last), feet.w / 2.0)));
         let text = match picture.answered_like(request) {
             many @ 2.. if !word.is_empty() => Text::name(&format!("{many} × {word}")).or(word),
             _ => Text::name(word),
@@ -218,5 +259,8 @@ fn draw_dead_end(sketch: &mut Sketch, lane: [Point; 4], colour: Token) {
     let arm = MARK_ARM * sketch.em;
     let way = Path::rounded(&[foot, knee, shoulder, head.down(2.5 * arm)], LANE_GAP * sketch.em);
     sketch.path(&way, Style::line(colour, MEDIUM).dashed());
-    sketch.path(&Path::default().with_cross(cross_of(sketch, &lane), arm), Style::line(colour, THICK));
+    sketch.path(
+        &Path::default().with_cross(cross_of(sketch, &lane), arm),
+        Style::line(colour, THICK),
+    );
 }

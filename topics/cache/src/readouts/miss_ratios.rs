@@ -1,4 +1,5 @@
-//! Incrementally computes and plots the miss-ratio curves of all eviction policies for one workload.
+//! Incrementally computes and plots the miss-ratio curves of all eviction policies for one
+//! workload.
 
 use crate::model::curves::{Curves, LINES, OPTIMAL, line_name};
 use crate::model::{Key, Policy};
@@ -11,8 +12,8 @@ use explainer::{Run, Studies, Study, grouped};
 use sim::digest;
 use std::rc::Rc;
 
-/// The number of requests that are handled in one step of computing the curves. In a browser, a step takes a
-/// millisecond or two.
+/// The number of requests that are handled in one step of computing the curves. In a browser, a
+/// step takes a millisecond or two.
 pub const SLICE: usize = 20_000;
 
 const SHORT_DASHES: Option<(f32, f32)> = Some((2.0, 3.0));
@@ -20,10 +21,12 @@ const LONG_DASHES: Option<(f32, f32)> = Some((7.0, 4.0));
 
 /// The length of the workload on which all eviction policies are compared, in requests.
 const STUDY_REQUESTS: usize = 50_000;
-/// The mean size of a value in bytes: 500 · e^½, since the sizes are log-normal with a median of 500 and σ = 1.
+/// The mean size of a value in bytes: 500 · e^½, since the sizes are log-normal with a median of
+/// 500 and σ = 1.
 const MEAN_SIZE: u64 = 824;
 
-/// The colour and dash pattern of a policy's curve. Related policies have the same colour, and the newer one is dashed.
+/// The colour and dash pattern of a policy's curve. Related policies have the same colour, and the
+/// newer one is dashed.
 fn line_style(line: usize) -> (Token, Option<(f32, f32)>) {
     match Policy::ALL.get(line) {
         None => (Token::Ink, None),
@@ -42,7 +45,8 @@ fn line_style(line: usize) -> (Token, Option<(f32, f32)>) {
     }
 }
 
-/// The miss-ratio curves in per cent, as far as they are computed. The curve of the policy `own` is bold.
+/// The miss-ratio curves in per cent, as far as they are computed. The curve of the policy `own` is
+/// bold.
 pub fn lines(curves: &Curves, own: Option<Policy>) -> Vec<Curve> {
     let one = |line: usize| {
         let point = |(i, size): (usize, &u64)| Some((*size as f64, curves.ratio(line, i)? * 100.0));
@@ -51,7 +55,8 @@ pub fn lines(curves: &Curves, own: Option<Policy>) -> Vec<Curve> {
             name: line_name(line).into(),
             ink,
             dash,
-            bold: own.is_some() && Policy::ALL.get(line).copied() == own || line == OPTIMAL && own.is_none(),
+            bold: own.is_some() && Policy::ALL.get(line).copied() == own
+                || line == OPTIMAL && own.is_none(),
             points: curves.sizes().iter().enumerate().filter_map(point).collect(),
         }
     };
@@ -60,7 +65,13 @@ pub fn lines(curves: &Curves, own: Option<Policy>) -> Vec<Curve> {
 
 /// The axes of the chart: the cache size, and the miss ratio.
 pub fn axes(keys: u64) -> (Axis, Axis) {
-    let x = Axis { label: "entries".into(), log: true, min: 1.0, max: keys.max(2) as f64, ticks: Vec::new() };
+    let x = Axis {
+        label: "entries".into(),
+        log: true,
+        min: 1.0,
+        max: keys.max(2) as f64,
+        ticks: Vec::new(),
+    };
     let y = Axis { label: "% missed".into(), log: false, min: 0.0, max: 100.0, ticks: Vec::new() };
     (x, y)
 }
@@ -78,8 +89,8 @@ pub struct Workload {
 }
 
 impl Workload {
-    /// Prepares the miss-ratio curves for `requests`, whose key IDs may be sparse. `rule` and `capacity` are the
-    /// current settings, which the chart highlights.
+    /// Prepares the miss-ratio curves for `requests`, whose key IDs may be sparse. `rule` and
+    /// `capacity` are the current settings, which the chart highlights.
     pub fn new(requests: &[Key], rule: Policy, capacity: u64, seed: u64) -> Workload {
         let key = digest(&("curves", requests, rule, capacity, seed)) as u32;
         let most = requests.iter().copied().max().map_or(0, |most| most as usize + 1);
@@ -96,7 +107,15 @@ impl Workload {
         let trace: Vec<Key> = requests.iter().map(&mut number).collect();
         let keys = u64::from(keys);
         let requests = trace.len() as u64;
-        Workload { curves: Curves::new(Rc::new(trace), keys, seed), keys, requests, rule, capacity, key, reported: 0.0 }
+        Workload {
+            curves: Curves::new(Rc::new(trace), keys, seed),
+            keys,
+            requests,
+            rule,
+            capacity,
+            key,
+            reported: 0.0,
+        }
     }
 }
 
@@ -114,7 +133,12 @@ impl Study for Workload {
     }
 
     fn found(&self) -> Vec<f64> {
-        self.curves.found().iter().map(|misses| f64::from(*misses)).chain([self.progress()]).collect()
+        self.curves
+            .found()
+            .iter()
+            .map(|misses| f64::from(*misses))
+            .chain([self.progress()])
+            .collect()
     }
 
     fn resume(&mut self, found: &[f64]) {
@@ -130,8 +154,9 @@ impl Study for Workload {
             key: "curves",
             title: "Misses by cache size, under every eviction policy".into(),
             note: format!(
-                "{} requests of this workload, from an empty cache, with entries of equal size. The list shows the \
-                 misses at the current cache size. Bélády’s policy knows the future",
+                "{} requests of this workload, from an empty cache, with entries of equal size. \
+                 The list shows the misses at the current cache size. Bélády’s policy knows the \
+                 future",
                 grouped(self.requests as i64)
             ),
             plot: Plot::Curves { x, y, cut, curves: lines(&self.curves, Some(self.rule)) },
@@ -147,8 +172,8 @@ impl Studies<World> for PolicyStudies {
         if !settings.cached() || settings.is_steady {
             return Vec::new();
         }
-        // The miss-ratio curves are for a single cache with entries of equal size. So `room` is the number of entries
-        // of average size that fit into all shards together.
+        // The miss-ratio curves are for a single cache with entries of equal size. So `room` is the
+        // number of entries of average size that fit into all shards together.
         let mean = if settings.capacity_unit == CapacityUnit::Kilobytes { MEAN_SIZE } else { 1 };
         let room = (settings.room() / mean).max(1) * settings.shards();
         let keys = workload::requested_keys(settings, run.seed, STUDY_REQUESTS);

@@ -15,10 +15,11 @@ use explainer::{Check, KeyResult, Readout, Readouts, grouped};
 use sim::cow_vec::CowVec;
 use sim::{MS, Micros, SECOND, decimal, quantile};
 
-/// How many recent reads the latency percentiles cover. This is enough for a 99th percentile, and sorting all reads
-/// would slow down every frame.
+/// How many recent reads the latency percentiles cover. This is enough for a 99th percentile, and
+/// sorting all reads would slow down every frame.
 const PERCENTILE_READS: usize = 10_000;
-/// A longer wait for a timer, after the last request, does not count towards the database's average load.
+/// A longer wait for a timer, after the last request, does not count towards the database's average
+/// load.
 const LONGEST_COUNTED_IDLE: Micros = 2 * SECOND;
 /// Fewer requests than this are no crowd.
 pub const CROWD: usize = 5;
@@ -52,7 +53,10 @@ impl Readouts for World {
         let stale = out.iter().position(|readout| readout.key == "stale").unwrap_or(0);
         out.insert(stale, self.stale_share());
         let (mean, longest) = self.stale_ages().unzip();
-        out.extend([time_readout("stale-age", mean, ""), time_readout("stale-longest", longest, "")]);
+        out.extend([
+            time_readout("stale-age", mean, ""),
+            time_readout("stale-longest", longest, ""),
+        ]);
         let stats = self.stats();
         // Unlike `hits`, this share falls while the cache is down.
         let overall = (stats.reads > 0).then(|| stats.hits as f64 / stats.reads as f64);
@@ -71,8 +75,9 @@ impl Readouts for World {
         if self.settings().is_steady {
             return Vec::new();
         }
-        let applicable =
-            Invariant::ALL.iter().filter(|it| **it != Invariant::Fresh || self.settings().checks_freshness);
+        let applicable = Invariant::ALL
+            .iter()
+            .filter(|it| **it != Invariant::Fresh || self.settings().checks_freshness);
         applicable.map(|it| self.violations().check(*it)).collect()
     }
 
@@ -84,7 +89,10 @@ impl Readouts for World {
             },
             Invariant::Durable => match self.dirty() as usize + self.orphans.len() {
                 0 => None,
-                unsaved => Some(format!("The database has yet to confirm {}.", count(unsaved, "acknowledged value"))),
+                unsaved => Some(format!(
+                    "The database has yet to confirm {}.",
+                    count(unsaved, "acknowledged value")
+                )),
             },
             _ => None,
         }
@@ -97,7 +105,9 @@ impl Readouts for World {
         }
         let cached = !self.nodes.is_empty();
         let hits = cached.then(|| charts::hits(&stretches));
-        hits.into_iter().chain([charts::latency(self, &stretches), charts::queries(self, &stretches)]).collect()
+        hits.into_iter()
+            .chain([charts::latency(self, &stretches), charts::queries(self, &stretches)])
+            .collect()
     }
 }
 
@@ -110,7 +120,11 @@ fn limited(simulated: u32, chosen: u32, what: &str) -> String {
     if simulated == chosen {
         return String::new();
     }
-    format!("; this run has only {} of your {} {what}", grouped(simulated.into()), grouped(chosen.into()))
+    format!(
+        "; this run has only {} of your {} {what}",
+        grouped(simulated.into()),
+        grouped(chosen.into())
+    )
 }
 
 fn one_decimal(value: Option<f64>) -> String {
@@ -127,12 +141,16 @@ impl World {
         Some(format!("at only {} of your {} requests/s", grouped(run), grouped(chosen)))
     }
 
-    /// A clause for a workload that is shorter than the user has asked for. Empty unless write-back is the reason.
+    /// A clause for a workload that is shorter than the user has asked for. Empty unless write-back
+    /// is the reason.
     fn early_end(&self) -> String {
         if !self.settings().is_cut_short_by_write_back() {
             return String::new();
         }
-        format!("; with write-back, the workload ends after {}", rounded_time(self.settings().workload_length() as f64))
+        format!(
+            "; with write-back, the workload ends after {}",
+            rounded_time(self.settings().workload_length() as f64)
+        )
     }
 
     fn stampede_label(&self) -> String {
@@ -147,7 +165,8 @@ impl World {
         let (s, settings) = (self.stats(), self.settings());
         let h = self.hit_ratio();
         let theory = match (settings.key_pattern, settings.capacity_unit) {
-            // All keys are equally popular, so the hit ratio is the share of the keys that fit into the cache.
+            // All keys are equally popular, so the hit ratio is the share of the keys that fit into
+            // the cache.
             (KeyPattern::Uniform, CapacityUnit::Entries)
                 if settings.ttl.is_zero() && settings.hot_key_share.is_zero() =>
             {
@@ -195,7 +214,8 @@ impl World {
         let outside = count(self.through_cache() - s.scan_reads, "read");
         let mut label = format!("of {outside} outside the scan{} were hits", self.so_far());
         if scan.is_some() {
-            label += &format!("; of the scan’s own {} {}%", count(s.scan_reads, "read"), text(scan));
+            label +=
+                &format!("; of the scan’s own {} {}%", count(s.scan_reads, "read"), text(scan));
         }
         add("hits-others", others.map(|h| h * 100.0), text(others), "%", label);
         add("hits-scan", scan.map(|h| h * 100.0), text(scan), "%", String::new());
@@ -205,11 +225,12 @@ impl World {
         let cached = !self.nodes.is_empty();
         let (hit, load) = self.read_times();
         let formula = self.by_formula();
-        let (one, both) = (one_decimal(formula.map(|it| it.0)), one_decimal(formula.map(|it| it.1)));
+        let (one, both) =
+            (one_decimal(formula.map(|it| it.0)), one_decimal(formula.map(|it| it.1)));
         let label = if cached {
             format!(
-                "average read latency; h · {hit} + (1 − h) · {load} predicts {one} ms, or {both} ms if a miss takes \
-                 both times",
+                "average read latency; h · {hit} + (1 − h) · {load} predicts {one} ms, or {both} \
+                 ms if a miss takes both times",
                 hit = decimal::fixed(hit, 0),
                 load = decimal::fixed(load, 0)
             )
@@ -230,14 +251,17 @@ impl World {
         let latencies = sorted(&s.read_latency);
         let p99 = quantile::of_sorted(&latencies, 0.99);
         let median = milliseconds_number(quantile::of_sorted(&latencies, 0.5).unwrap_or(0));
-        // Report the 99th percentile separately for hits and misses, because the mean hides the gap between them.
-        let apart = [&s.hit_latency, &s.miss_latency].map(|some| quantile::of_sorted(&sorted(some), 0.99));
+        // Report the 99th percentile separately for hits and misses, because the mean hides the gap
+        // between them.
+        let apart =
+            [&s.hit_latency, &s.miss_latency].map(|some| quantile::of_sorted(&sorted(some), 0.99));
         let covered = if s.read_latency.len() > PERCENTILE_READS { "the latest " } else { "" };
         let covered = [covered, &count(latencies.len(), "answered read")].concat();
         let label = match apart {
             [Some(hits), Some(others)] if cached => {
                 format!(
-                    "99% of {covered} took at most this; for hits alone {} ms, for other reads {} ms",
+                    "99% of {covered} took at most this; for hits alone {} ms, for other reads {} \
+                     ms",
                     milliseconds_number(hits),
                     milliseconds_number(others)
                 )
@@ -247,9 +271,21 @@ impl World {
             }
             _ => "99% of the reads take at most this".into(),
         };
-        add("p99", p99.map(|v| v as f64 / MS as f64), milliseconds_number(p99.unwrap_or(0)), "ms", label);
+        add(
+            "p99",
+            p99.map(|v| v as f64 / MS as f64),
+            milliseconds_number(p99.unwrap_or(0)),
+            "ms",
+            label,
+        );
         for (key, value) in ["p99-hits", "p99-misses"].into_iter().zip(apart) {
-            add(key, value.map(|v| v as f64 / MS as f64), milliseconds_number(value.unwrap_or(0)), "ms", String::new());
+            add(
+                key,
+                value.map(|v| v as f64 / MS as f64),
+                milliseconds_number(value.unwrap_or(0)),
+                "ms",
+                String::new(),
+            );
         }
         let slowest = latencies.last().map(|v| *v as f64 / MS as f64);
         add("slowest", slowest, one_decimal(slowest), "ms", String::new());
@@ -262,7 +298,8 @@ impl World {
         add("busiest", busiest, one_decimal(busiest), "%", String::new());
         let answered = self.answered_reads();
         if !self.nodes.is_empty() {
-            let saved = (answered > 0).then(|| (1.0 - self.stats().db_reads as f64 / answered as f64) * 100.0);
+            let saved = (answered > 0)
+                .then(|| (1.0 - self.stats().db_reads as f64 / answered as f64) * 100.0);
             add("saved", saved, one_decimal(saved), "%", String::new());
             let missed = saved.map(|saved| 100.0 - saved);
             add("missed", missed, one_decimal(missed), "%", String::new());
@@ -272,8 +309,11 @@ impl World {
     fn add_mean_write_time(&self, add: &mut AddReadout) {
         let s = self.stats();
         let n = s.writes.saturating_sub(s.failed_writes);
-        let label =
-            if n == 0 { String::new() } else { format!("average latency of {}", count(n, "acknowledged write")) };
+        let label = if n == 0 {
+            String::new()
+        } else {
+            format!("average latency of {}", count(n, "acknowledged write"))
+        };
         let mean = (n > 0).then(|| s.write_time as f64 / n as f64 / MS as f64);
         add("write-mean", mean, one_decimal(mean), "ms", label);
     }
@@ -305,13 +345,16 @@ impl World {
         let answered = self.answered_reads();
         let share = (answered > 0).then(|| self.stats().stale as f64 / answered as f64);
         let verb = if answered == 1 { "was" } else { "were" };
-        let mut label = format!("of {}{} {verb} stale", count(answered, "answered read"), self.so_far());
+        let mut label =
+            format!("of {}{} {verb} stale", count(answered, "answered read"), self.so_far());
         if self.stats().failed_reads > 0 {
             label += &format!("; {} more failed", grouped(self.stats().failed_reads as i64));
         }
         if self.settings().is_short_for_ttl() {
             let ttl = rounded_time(self.settings().ttl.micros() as f64);
-            label += &format!("; this run is too short for a time to live of {ttl}, so see the steady state");
+            label += &format!(
+                "; this run is too short for a time to live of {ttl}, so see the steady state"
+            );
         }
         share_readout("stale-share", share, &label)
     }
@@ -322,7 +365,8 @@ impl World {
         (s.stale > 0).then(|| (s.stale_ages as f64 / s.stale as f64, s.longest_stale_age as f64))
     }
 
-    /// The number of finished reads that asked the cache, including those that then failed in the database.
+    /// The number of finished reads that asked the cache, including those that then failed in the
+    /// database.
     pub fn through_cache(&self) -> u64 {
         let s = self.stats();
         s.hits + s.misses + s.shared + s.early + s.failed_misses
@@ -343,11 +387,14 @@ impl World {
     /// The latency of a cache hit, and of a database read without queueing, in ms.
     pub fn read_times(&self) -> (f64, f64) {
         let settings = self.settings();
-        (settings.cache_round_trip.0 as f64, (settings.database_round_trip.0 + settings.operation_time.0) as f64)
+        (
+            settings.cache_round_trip.0 as f64,
+            (settings.database_round_trip.0 + settings.operation_time.0) as f64,
+        )
     }
 
-    /// Two estimates of the mean read latency in ms, for the hit ratio h: h·t_cache + (1 − h)·t_db, and h·t_cache + (1
-    /// − h)·(t_cache + t_db).
+    /// Two estimates of the mean read latency in ms, for the hit ratio h: h·t_cache + (1 − h)·t_db,
+    /// and h·t_cache + (1 − h)·(t_cache + t_db).
     pub fn by_formula(&self) -> Option<(f64, f64)> {
         let (hit, load) = self.read_times();
         if self.nodes.is_empty() {
@@ -359,10 +406,15 @@ impl World {
 
     fn add_database(&self, add: &mut AddReadout) {
         let (s, settings) = (self.stats(), self.settings());
-        let active = self.messages().back().map_or(0, |it| it.arrives).max(settings.workload_length());
-        let is_long_idle = s.queries > 0 && self.db.serving.is_empty() && self.now > active + LONGEST_COUNTED_IDLE;
-        let (until, period) =
-            if is_long_idle { (active, "while requests came") } else { (self.now, "since the start") };
+        let active =
+            self.messages().back().map_or(0, |it| it.arrives).max(settings.workload_length());
+        let is_long_idle =
+            s.queries > 0 && self.db.serving.is_empty() && self.now > active + LONGEST_COUNTED_IDLE;
+        let (until, period) = if is_long_idle {
+            (active, "while requests came")
+        } else {
+            (self.now, "since the start")
+        };
         let seconds = until as f64 / SECOND as f64;
         let per = (until > 0).then(|| s.queries as f64 / seconds);
         let busy = self.utilisation(until);
@@ -373,7 +425,8 @@ impl World {
         };
         let law = per.unwrap_or(0.0) * takes / 1_000.0 / self.db.slots.max(1) as f64;
         let label = format!(
-            "operations of the database, on average {period}; {}% of {} busy (rate × {} ms predicts {}%), and up to {} waited at once",
+            "operations of the database, on average {period}; {}% of {} busy (rate × {} ms \
+             predicts {}%), and up to {} waited at once",
             percent_number(busy.unwrap_or(0.0)),
             count(self.db.slots as u64, "slot"),
             decimal::fixed(takes, 1),
@@ -381,17 +434,37 @@ impl World {
             grouped(i64::from(s.queue))
         );
         let label = label + &limited(settings.rate, self.setup.chosen.rate, "requests a second");
-        add("load", per, decimal::fixed(per.unwrap_or(0.0), rate_decimals(per.unwrap_or(0.0))), "/s", label);
-        add("busy", busy.map(|share| share * 100.0), percent_number(busy.unwrap_or(0.0)), "%", String::new());
+        add(
+            "load",
+            per,
+            decimal::fixed(per.unwrap_or(0.0), rate_decimals(per.unwrap_or(0.0))),
+            "/s",
+            label,
+        );
+        add(
+            "busy",
+            busy.map(|share| share * 100.0),
+            percent_number(busy.unwrap_or(0.0)),
+            "%",
+            String::new(),
+        );
         let whole = |n: u64| (Some(n as f64), grouped(n as i64));
         let failed = self.failed_requests();
         if let Some(filter) = &self.setup.bloom {
             let asked = s.filtered + s.passed;
             let share = (asked > 0).then(|| s.passed as f64 / asked as f64);
             let theory = percent_number(filter.false_positives(u64::from(self.setup.keys)));
-            let label =
-                format!("of {} of absent keys passed the Bloom filter; in theory {theory}%", count(asked, "read"));
-            add("false-positives", share.map(|it| it * 100.0), percent_number(share.unwrap_or(0.0)), "%", label);
+            let label = format!(
+                "of {} of absent keys passed the Bloom filter; in theory {theory}%",
+                count(asked, "read")
+            );
+            add(
+                "false-positives",
+                share.map(|it| it * 100.0),
+                percent_number(share.unwrap_or(0.0)),
+                "%",
+                label,
+            );
         }
         let (value, text) = whole(failed);
         let label = match failed {
@@ -418,7 +491,10 @@ impl World {
             ("filtered", s.filtered),
             ("passed", s.passed),
             ("evictions", s.evictions),
-            ("mug-evictions", self.entry_changes_of(0).filter(|it| it.what == EntryState::Evicted).count() as u64),
+            (
+                "mug-evictions",
+                self.entry_changes_of(0).filter(|it| it.what == EntryState::Evicted).count() as u64,
+            ),
             ("expired", s.expired),
             ("refused-sets", s.refused_sets),
             ("bypassed", s.bypassed),
@@ -460,8 +536,10 @@ impl World {
                     n => format!("{} entries are", grouped(n as i64)),
                 }
             );
-            let label = if longest > 0 { label + &self.remaining_staleness() } else { String::new() };
-            let Readout { value, text, unit, .. } = time_readout("disagree", Some(longest as f64), "");
+            let label =
+                if longest > 0 { label + &self.remaining_staleness() } else { String::new() };
+            let Readout { value, text, unit, .. } =
+                time_readout("disagree", Some(longest as f64), "");
             add("disagree", value, text, unit, label);
             let (value, text) = whole(u64::from(s.loads));
             add("loads", value, text, "", self.stampede_label());
@@ -479,7 +557,8 @@ impl World {
                 if self.dirty() == 1 { "value is" } else { "values are" },
                 count(s.flushes, "flush").replace("flushs", "flushes"),
                 count(s.flushed, "value"),
-                [count(merged, "write").as_str(), if merged == 1 { " was" } else { " were" }].concat()
+                [count(merged, "write").as_str(), if merged == 1 { " was" } else { " were" }]
+                    .concat()
             ),
             false => String::new(),
         };
@@ -489,14 +568,21 @@ impl World {
     /// A clause that says how long the stale entries can stay. Empty if there are none.
     fn remaining_staleness(&self) -> String {
         let entries = self.nodes.iter().flat_map(|node| node.entries.iter().flatten());
-        match entries.filter(|entry| self.stale_since(entry).is_some()).map(|entry| entry.expires).max() {
+        match entries
+            .filter(|entry| self.stale_since(entry).is_some())
+            .map(|entry| entry.expires)
+            .max()
+        {
             None => String::new(),
             Some(None) => ", with no time to live".into(),
-            Some(Some(last)) => format!(", for up to {} more", rounded_time(last.saturating_sub(self.now) as f64)),
+            Some(Some(last)) => {
+                format!(", for up to {} more", rounded_time(last.saturating_sub(self.now) as f64))
+            }
         }
     }
 
-    /// The number of entries that are stale now, and the longest time for which any entry was stale, in µs.
+    /// The number of entries that are stale now, and the longest time for which any entry was
+    /// stale, in µs.
     pub fn stale_entries(&self) -> (u64, Micros) {
         let entries = self.nodes.iter().flat_map(|node| node.entries.iter().flatten());
         let stale = entries.filter_map(|entry| self.stale_since(entry));
@@ -507,6 +593,7 @@ impl World {
 
     /// The latest request that the reader started, if it is a read and has been answered.
     fn last_answer(&self) -> Option<&Request> {
-        self.request(self.own_request()?).filter(|own| own.kind == OpKind::Read && own.ended.is_some())
+        self.request(self.own_request()?)
+            .filter(|own| own.kind == OpKind::Read && own.ended.is_some())
     }
 }

@@ -15,8 +15,8 @@ pub const MAX_CRASH_MS: i64 = 10_000;
 /// A run that simulates each request has at most this many keys, and this many requests a second.
 const MAX_SIMULATED_KEYS: u32 = 4_000;
 const MAX_SIMULATED_RATE: u32 = 5_000;
-/// A write-back cache repeats its flushes for as long as the database is down, which would take too long to compute for
-/// a longer workload.
+/// A write-back cache repeats its flushes for as long as the database is down, which would take too
+/// long to compute for a longer workload.
 const LONGEST_WRITE_BACK_WORKLOAD: Micros = 10 * SECOND;
 pub const MINUTE_MS: i64 = 60_000;
 const DAY_MS: i64 = (sim::time::MAX / MS) as i64;
@@ -31,7 +31,8 @@ pub enum Action {
     Read(u32, u32),
     /// `Write(client, key)`: the client writes the key.
     Write(u32, u32),
-    /// `Burst(count, key)`: starts `count` simultaneous reads of the key, spread round-robin over the clients.
+    /// `Burst(count, key)`: starts `count` simultaneous reads of the key, spread round-robin over
+    /// the clients.
     Burst(u32, u32),
     /// This cache node crashes and loses its entries.
     Crash(u32),
@@ -41,7 +42,8 @@ pub enum Action {
     Flush,
     /// The entry of this key expires now.
     Expire(u32),
-    /// `Pause(client, ms)`: pauses the client, as garbage collection would. Incoming messages are queued.
+    /// `Pause(client, ms)`: pauses the client, as garbage collection would. Incoming messages are
+    /// queued.
     Pause(u32, u32),
     /// Slows every database operation by this factor. 1 restores normal speed.
     Slowdb(u32),
@@ -85,7 +87,10 @@ explainer::choice! {
 impl WriteStrategy {
     /// Whether a write deletes its key's entry.
     pub(crate) fn deletes(self) -> bool {
-        matches!(self, WriteStrategy::Delete | WriteStrategy::ChangeLog | WriteStrategy::DeleteFirst)
+        matches!(
+            self,
+            WriteStrategy::Delete | WriteStrategy::ChangeLog | WriteStrategy::DeleteFirst
+        )
     }
 
     /// Whether a write stores its value in the cache.
@@ -206,134 +211,149 @@ impl Product {
 explainer::settings! {
     /// The settings of a run.
     pub struct Settings {
-        /// How a value gets into the cache. After a miss, the client loads the value from the database (cache-aside),
-        /// or the cache does (read-through). With refresh-ahead, the cache also loads an entry again shortly before it
-        /// expires. Without a cache, every read asks the database.
+        /// How a value gets into the cache. After a miss, the client loads the value from the
+        /// database (cache-aside), or the cache does (read-through). With refresh-ahead, the cache
+        /// also loads an entry again shortly before it expires. Without a cache, every read asks
+        /// the database.
         #[setting("read", "Read strategy")]
         read: ReadStrategy = ReadStrategy::Aside,
         /// Where a client sends a write, and how the entry in the cache is deleted or updated.
         #[setting("write", "Write strategy")]
         write: WriteStrategy = WriteStrategy::Delete,
-        /// Which entry leaves a full cache to make room for a new one. Redis’s allkeys-lru, allkeys-lfu and
-        /// allkeys-random approximate LRU, LFU and Random, and its LFU also forgets old reads. For noeviction and the
-        /// volatile policies, see “Inside Redis”.
+        /// Which entry leaves a full cache to make room for a new one. Redis’s allkeys-lru,
+        /// allkeys-lfu and allkeys-random approximate LRU, LFU and Random, and its LFU also forgets
+        /// old reads. For noeviction and the volatile policies, see “Inside Redis”.
         #[setting("rule", "Eviction policy")]
         eviction: Eviction = Eviction::Lru,
-        /// How much each cache node can hold, in entries or kilobytes. Redis’s maxmemory is in bytes. For a larger
-        /// cache, scale the capacity and the keys down together, which gives a rough answer.
+        /// How much each cache node can hold, in entries or kilobytes. Redis’s maxmemory is in
+        /// bytes. For a larger cache, scale the capacity and the keys down together, which gives a
+        /// rough answer.
         #[setting("capacity", "Cache capacity", Kind::log(1, MAX_CAPACITY))]
         capacity: u64 = 8,
-        /// How long an entry stays in the cache after it is stored. A minute is 60,000 ms, and an hour 3,600,000. 0: no
-        /// limit. Redis’s EXPIRE takes seconds.
+        /// How long an entry stays in the cache after it is stored. A minute is 60,000 ms, and an
+        /// hour 3,600,000. 0: no limit. Redis’s EXPIRE takes seconds.
         #[setting("ttl", "Time to live", Kind::log(0, DAY_MS))]
         ttl: Millis = 0,
-        /// How many reads there are for each write, on average. At 1,000, about 0.1% of the requests are writes. 0:
-        /// “Share of writes” applies instead.
+        /// How many reads there are for each write, on average. At 1,000, about 0.1% of the
+        /// requests are writes. 0: “Share of writes” applies instead.
         #[setting("ratio", "Reads for each write", Kind::log(0, 10_000_000).measuring(Measure::Ratio))]
         reads_per_write: u32 = 0,
-        /// How many requests per second the clients send in total, at random times. At 0, they send only the requests
-        /// that you start by hand. A run simulates at most 5,000 a second.
+        /// How many requests per second the clients send in total, at random times. At 0, they send
+        /// only the requests that you start by hand. A run simulates at most 5,000 a second.
         #[setting("rate", "Request rate", Kind::log(0, 1_000_000).with_unit("/s"))]
         rate: u32 = 200,
-        /// The percentage of requests that are writes rather than reads. For less than 1%, use “Reads for each write”.
+        /// The percentage of requests that are writes rather than reads. For less than 1%, use
+        /// “Reads for each write”.
         #[setting("writes", "Share of writes", Kind::linear(0, 100))]
         write_share: Percent = 10,
-        /// How long the database works on one operation, on average. This excludes the network round trip and any time
-        /// spent in the database’s queue.
+        /// How long the database works on one operation, on average. This excludes the network
+        /// round trip and any time spent in the database’s queue.
         #[setting("db", "Time of a database operation", Kind::log(1, 2 * MINUTE_MS))]
         operation_time: Millis = 20,
-        /// Whether the application servers share one cache, or each has a local (in-process) cache instead. The write
-        /// strategy then changes only the writer’s own cache, though a change log reaches all. With broadcast
-        /// invalidation, a finished write also sends the other servers a delete, and does not wait for them.
+        /// Whether the application servers share one cache, or each has a local (in-process) cache
+        /// instead. The write strategy then changes only the writer’s own cache, though a change
+        /// log reaches all. With broadcast invalidation, a finished write also sends the other
+        /// servers a delete, and does not wait for them.
         #[setting("place", "Cache placement")]
         placement: Placement = Placement::Shared,
-        /// How long a broadcast delete takes to reach the servers. Until then, they serve the old value.
+        /// How long a broadcast delete takes to reach the servers. Until then, they serve the old
+        /// value.
         #[setting("broadcast", "Broadcast delay", Kind::log(1, 1_000))]
         broadcast_delay: Millis = 10,
-        /// Shows what share of the reads is stale once the cache has run for a long time, for any time to live. The
-        /// result comes from a formula, so nothing plays. The cache has room for all keys, and the database has no
-        /// queue.
+        /// Shows what share of the reads is stale once the cache has run for a long time, for any
+        /// time to live. The result comes from a formula, so nothing plays. The cache has room for
+        /// all keys, and the database has no queue.
         #[setting("steady", "Steady state in place of a run")]
         is_steady: bool = false,
-        /// Whether the keys that are read most are also written most, or all keys are written equally often.
+        /// Whether the keys that are read most are also written most, or all keys are written
+        /// equally often.
         #[setting("written", "Writes go to")]
         written_keys: WrittenKeys = WrittenKeys::Popular,
-        /// How many deletes never reach the cache, such as after a timeout. The write is still acknowledged, and nobody
-        /// tries again. 1,000 per million are 0.1%.
+        /// How many deletes never reach the cache, such as after a timeout. The write is still
+        /// acknowledged, and nobody tries again. 1,000 per million are 0.1%.
         #[setting("lose", "Lost deletes",
             Kind::log(0, MILLION as i64).with_unit("per million").measuring(Measure::PerMillion))]
         lost_deletes: u32 = 0,
-        /// How long a client holds a value from the database before it stores it in the cache. If the key is written
-        /// meanwhile, the delete comes first, and the old value stays.
+        /// How long a client holds a value from the database before it stores it in the cache. If
+        /// the key is written meanwhile, the delete comes first, and the old value stays.
         #[setting("late", "Delay before storing a loaded value", Kind::log(0, 2 * MINUTE_MS))]
         store_delay: Millis = 0,
-        /// Whether cache capacity is measured in entries or in kilobytes (1,000 bytes). With kilobytes, values have
-        /// different sizes, from 16 to 20,000 bytes (log-normal distribution, median 500 bytes, σ = 1).
+        /// Whether cache capacity is measured in entries or in kilobytes (1,000 bytes). With
+        /// kilobytes, values have different sizes, from 16 to 20,000 bytes (log-normal
+        /// distribution, median 500 bytes, σ = 1).
         #[setting("unit", "Unit of capacity")]
         capacity_unit: CapacityUnit = CapacityUnit::Entries,
-        /// How many shards the shared cache has. Each key is stored on only one, chosen by jump consistent hash, so
-        /// two nodes never disagree. For a copy in each application server, see “Cache placement”.
+        /// How many shards the shared cache has. Each key is stored on only one, chosen by jump
+        /// consistent hash, so two nodes never disagree. For a copy in each application server, see
+        /// “Cache placement”.
         #[setting("nodes", "Cache nodes (shards)", Kind::linear(1, 4))]
         nodes: u32 = 1,
-        /// Each entry’s time to live is shortened or extended at random, by up to this percentage, so that entries do
-        /// not all expire together.
+        /// Each entry’s time to live is shortened or extended at random, by up to this percentage,
+        /// so that entries do not all expire together.
         #[setting("jitter", "Jitter of the time to live", Kind::linear(0, 100))]
         ttl_jitter: Percent = 0,
-        /// If a read finds an entry with less than this percentage of its time to live left, the cache reloads the
-        /// entry in the background. Caffeine’s refreshAfterWrite is the age instead: 48 s of 60 s is 20% here.
-        /// To match Caffeine, also choose single flight.
+        /// If a read finds an entry with less than this percentage of its time to live left, the
+        /// cache reloads the entry in the background. Caffeine’s refreshAfterWrite is the age
+        /// instead: 48 s of 60 s is 20% here. To match Caffeine, also choose single flight.
         #[setting("ahead", "Refresh-ahead threshold", Kind::linear(1, 99))]
         refresh_threshold: Percent = 20,
-        /// A read that finds its key in the cache may reload it, at random, before it expires. A reload is more likely
-        /// with a higher setting, a nearer expiry or a slower previous load. 100% means β = 1, the optimum in Vattani,
-        /// Chierichetti & Lowenstein (2015). 0: off.
+        /// A read that finds its key in the cache may reload it, at random, before it expires. A
+        /// reload is more likely with a higher setting, a nearer expiry or a slower previous load.
+        /// 100% means β = 1, the optimum in Vattani, Chierichetti & Lowenstein (2015). 0: off.
         #[setting("early", "Early refresh (β)", Kind::linear(0, 1_000))]
         early_refresh_beta: Percent = 0,
-        /// What happens when several reads miss the same key at once. By default, each read queries the database. With
-        /// single flight, reads in the same client or read-through cache share one query. With leases, the cache lets
-        /// one client load the key, and refuses the value if the key is written in the meantime (Nishtala et al. 2013).
-        /// Caffeine’s LoadingCache always uses single flight.
+        /// What happens when several reads miss the same key at once. By default, each read queries
+        /// the database. With single flight, reads in the same client or read-through cache share
+        /// one query. With leases, the cache lets one client load the key, and refuses the value if
+        /// the key is written in the meantime (Nishtala et al. 2013). Caffeine’s LoadingCache
+        /// always uses single flight.
         #[setting("flight", "Simultaneous loads of a key")]
         loads: Loads = Loads::Each,
-        /// Whether the cache also stores “not found” answers, so that repeated reads of a nonexistent key skip the
-        /// database.
+        /// Whether the cache also stores “not found” answers, so that repeated reads of a
+        /// nonexistent key skip the database.
         #[setting("negative", "Negative caching")]
         negative_caching: bool = false,
-        /// The size of the Bloom filter, which clients check to rule out nonexistent keys before they ask the cache.
-        /// More bits let fewer nonexistent keys through. 0: no filter.
+        /// The size of the Bloom filter, which clients check to rule out nonexistent keys before
+        /// they ask the cache. More bits let fewer nonexistent keys through. 0: no filter.
         #[setting("bloom", "Bloom filter", Kind::linear(0, 20).with_unit(" bits per key"))]
         bloom_bits_per_key: u32 = 0,
-        /// With write-back, how long a written value waits in the cache before the cache sends it to the database.
+        /// With write-back, how long a written value waits in the cache before the cache sends it
+        /// to the database.
         #[setting("flush", "Write-back delay", Kind::log(1, 10 * MINUTE_MS))]
         write_back_delay: Millis = 100,
         /// With write-back, how many values the cache can send to the database in one operation.
         #[setting("batch", "Write-back batch", Kind::log(1, 500))]
         write_back_batch: usize = 20,
-        /// The delay between a database write and the change log’s message that deletes the key from the cache.
+        /// The delay between a database write and the change log’s message that deletes the key
+        /// from the cache.
         #[setting("log", "Change log lag", Kind::log(0, 2 * MINUTE_MS))]
         change_log_lag: Millis = 20,
-        /// Reads of the database go to a replica that is this far behind the primary. 0: they go to the primary.
+        /// Reads of the database go to a replica that is this far behind the primary. 0: they go to
+        /// the primary.
         #[setting("replica", "Replica lag", Kind::log(0, 2 * MINUTE_MS))]
         replica_lag: Millis = 0,
-        /// The time for a message to travel to a cache node and back. The node itself answers at once.
+        /// The time for a message to travel to a cache node and back. The node itself answers at
+        /// once.
         #[setting("hop", "Cache round trip", Kind::log(1, 200))]
         cache_round_trip: Millis = 2,
-        /// The time for a message to travel to the database and back, from a client or from a cache. This excludes the
-        /// time that the database spends on the operation.
+        /// The time for a message to travel to the database and back, from a client or from a
+        /// cache. This excludes the time that the database spends on the operation.
         #[setting("way", "Database round trip", Kind::linear(0, 200))]
         database_round_trip: Millis = 2,
-        /// Whether every database operation takes the same time, or a random time with the same mean (exponential
-        /// distribution).
+        /// Whether every database operation takes the same time, or a random time with the same
+        /// mean (exponential distribution).
         #[setting("spread", "Spread of database times")]
         operation_spread: Spread = Spread::Fixed,
-        /// How many operations the database works on at once, such as the connections of all pools together.
+        /// How many operations the database works on at once, such as the connections of all pools
+        /// together.
         #[setting("slots", "Database slots", Kind::log(1, 1_000))]
         database_slots: usize = 4,
-        /// How many operations can wait while the database is busy. An operation is refused if the queue is full.
+        /// How many operations can wait while the database is busy. An operation is refused if the
+        /// queue is full.
         #[setting("queue", "Database queue limit", Kind::log(1, 8_000))]
         queue_limit: usize = 200,
-        /// An operation that has waited longer than this for a slot of the database is refused when its turn comes.
-        /// HikariCP waits 30 s for a connection by default.
+        /// An operation that has waited longer than this for a slot of the database is refused when
+        /// its turn comes. HikariCP waits 30 s for a connection by default.
         #[setting("wait", "Database queue timeout", Kind::log(1, MINUTE_MS))]
         queue_timeout: Millis = 2_000,
         /// How many clients send requests.
@@ -342,25 +362,30 @@ explainer::settings! {
         /// How long the clients send requests. They stop early if they reach 40,000 requests.
         #[setting("span", "Length of the workload", Kind::log(100, DAY_MS))]
         duration: Millis = 1_000,
-        /// How many keys exist in the database. Clients can also ask for an equal number of keys that do not exist.
+        /// How many keys exist in the database. Clients can also ask for an equal number of keys
+        /// that do not exist.
         #[setting("keys", "Existing keys", Kind::log(1, 100_000_000))]
         keys: u32 = 24,
-        /// How clients choose keys. Zipf: a few popular keys get most requests. Uniform: all keys equally often. With a
-        /// scan: half of the requests come from a scan that reads all keys in turn. Loop: all keys in turn, again and
-        /// again. Hot spot: 80% of the requests go to a fifth of the keys, and the hot spot moves four times.
+        /// How clients choose keys. Zipf: a few popular keys get most requests. Uniform: all keys
+        /// equally often. With a scan: half of the requests come from a scan that reads all keys in
+        /// turn. Loop: all keys in turn, again and again. Hot spot: 80% of the requests go to a
+        /// fifth of the keys, and the hot spot moves four times.
         #[setting("work", "Workload")]
         key_pattern: KeyPattern = KeyPattern::Zipf,
-        /// How strongly requests concentrate on the most popular keys. At 0, all keys are equally popular. The key of
-        /// rank r gets requests in proportion to 1 / r^s, where s is this setting divided by 100.
+        /// How strongly requests concentrate on the most popular keys. At 0, all keys are equally
+        /// popular. The key of rank r gets requests in proportion to 1 / r^s, where s is this
+        /// setting divided by 100.
         #[setting("skew", "Popularity skew (Zipf × 100)", Kind::linear(0, 300).measuring(Measure::Hundredths))]
         skew: u32 = 100,
         /// What share of the reads ask for keys that do not exist.
         #[setting("absent", "Reads of absent keys", Kind::linear(0, 100))]
         absent_share: Percent = 0,
-        /// The percentage of requests sent to one hot key, the mug. All other requests follow the “Workload” setting.
+        /// The percentage of requests sent to one hot key, the mug. All other requests follow the
+        /// “Workload” setting.
         #[setting("hot", "Share of the hot key", Kind::linear(0, 100))]
         hot_key_share: Percent = 0,
-        /// The interval between bursts, in which many reads of one key arrive at once. 0: no bursts.
+        /// The interval between bursts, in which many reads of one key arrive at once. 0: no
+        /// bursts.
         #[setting("every", "Time between bursts", Kind::linear(0, 10_000))]
         burst_interval: Millis = 0,
         /// How many reads of one key arrive at once, spread over the clients.
@@ -369,30 +394,31 @@ explainer::settings! {
         /// How many reads fill the cache before the run begins. 0: the cache is empty at first.
         #[setting("warm", "Warm-up requests", Kind::linear(0, 1_000_000))]
         warm_up_requests: u32 = 400,
-        /// How long the cache may keep an outdated value before the simulation reports a failed check. This does not
-        /// make entries expire.
+        /// How long the cache may keep an outdated value before the simulation reports a failed
+        /// check. This does not make entries expire.
         #[setting("bound", "Staleness bound", Kind::log(1, DAY_MS))]
         staleness_bound: Millis = 100,
         /// When the first cache node crashes. It stays down until you bring it back. 0: never.
         #[setting("crash", "Time of a cache crash", Kind::linear(0, MAX_CRASH_MS))]
         crash_at: Millis = 0,
-        /// Shows the first write of the first key under write-through, write-back and cache-aside, in place of the
-        /// shelf. The figures are still those of the chosen write strategy.
+        /// Shows the first write of the first key under write-through, write-back and cache-aside,
+        /// in place of the shelf. The figures are still those of the chosen write strategy.
         #[setting("lanes", "Three write strategies side by side")]
         compares_writes: bool = false,
-        /// Adds a check that fails if any read misses an acknowledged write. Most caches accept some stale reads.
+        /// Adds a check that fails if any read misses an acknowledged write. Most caches accept
+        /// some stale reads.
         #[setting("fresh", "Check that no read is stale")]
         checks_freshness: bool = false,
-        /// The cache that you use. It decides real defaults, such as that Caffeine is local to each server, and which
-        /// remedies “Try to break it” offers.
+        /// The cache that you use. It decides real defaults, such as that Caffeine is local to each
+        /// server, and which remedies “Try to break it” offers.
         #[setting("product", "Cache product")]
         product: Product = Product::None,
     }
 }
 
 impl Settings {
-    /// These settings, with no more keys and requests a second than a run can simulate. Local caches become one
-    /// node for each client, with no network in between.
+    /// These settings, with no more keys and requests a second than a run can simulate. Local
+    /// caches become one node for each client, with no network in between.
     pub fn within_limits(&self) -> Settings {
         let mut settings = Settings {
             keys: self.keys.min(MAX_SIMULATED_KEYS),
@@ -439,7 +465,8 @@ impl Settings {
     pub fn cache_loads(&self) -> bool {
         self.read == ReadStrategy::Through || self.read == ReadStrategy::RefreshAhead
     }
-    /// The write strategy in effect: without a cache, writes go to the database only. Local caches have no write-back.
+    /// The write strategy in effect: without a cache, writes go to the database only. Local caches
+    /// have no write-back.
     pub fn write_strategy(&self) -> WriteStrategy {
         match self.write {
             _ if !self.cached() => WriteStrategy::Around,
@@ -471,25 +498,35 @@ impl Settings {
     }
     /// How long a miss takes on average, if it need not wait in a queue.
     pub fn miss_time(&self) -> Micros {
-        self.cache_round_trip.micros() + self.database_round_trip.micros() + self.operation_time.micros()
+        self.cache_round_trip.micros()
+            + self.database_round_trip.micros()
+            + self.operation_time.micros()
     }
 
-    /// The time between two statistics samples. Slow operations and long delays prolong a run beyond its workload, so
-    /// they need fewer samples a second.
+    /// The time between two statistics samples. Slow operations and long delays prolong a run
+    /// beyond its workload, so they need fewer samples a second.
     pub(crate) fn sample_interval(&self) -> Micros {
-        let delay = self.queue_timeout.max(self.write_back_delay).max(self.change_log_lag).max(self.store_delay);
-        (self.workload_length().max(self.operation_time.micros()) / 100).max(delay.micros() / 1_000).max(5 * MS)
+        let delay = self
+            .queue_timeout
+            .max(self.write_back_delay)
+            .max(self.change_log_lag)
+            .max(self.store_delay);
+        (self.workload_length().max(self.operation_time.micros()) / 100)
+            .max(delay.micros() / 1_000)
+            .max(5 * MS)
     }
 
     pub fn time_to_live(&self) -> Option<Micros> {
         (!self.ttl.is_zero()).then(|| self.ttl.micros())
     }
-    /// How long the clients send requests. It is shorter than `duration` if the run would take too long to compute.
+    /// How long the clients send requests. It is shorter than `duration` if the run would take too
+    /// long to compute.
     pub fn workload_length(&self) -> Micros {
         if self.is_steady || self.rate == 0 && self.burst_interval.is_zero() {
             return 0;
         }
-        let mut longest = MAX_REQUESTS * SECOND / Micros::from(self.rate.clamp(1, MAX_SIMULATED_RATE));
+        let mut longest =
+            MAX_REQUESTS * SECOND / Micros::from(self.rate.clamp(1, MAX_SIMULATED_RATE));
         if self.write_strategy() == WriteStrategy::Back {
             longest = longest.min(LONGEST_WRITE_BACK_WORKLOAD);
         }

@@ -1,5 +1,6 @@
-//! A cache after it has run for a long time. A time to live of an hour needs millions of requests to show its
-//! effect, so this is computed from a formula. The picture, the words and the readouts all read one [`SteadyState`].
+//! A cache after it has run for a long time. A time to live of an hour needs millions of requests
+//! to show its effect, so this is computed from a formula. The picture, the words and the readouts
+//! all read one [`SteadyState`].
 
 mod renewal;
 mod storing;
@@ -16,7 +17,8 @@ use sim::{Micros, SECOND, zipf};
 const COMPARED_TTLS: [Micros; 6] = [SECOND, 10 * SECOND, MINUTE, 10 * MINUTE, HOUR, DAY];
 /// Keys whose ranks differ by less than one part in this many are computed as one.
 const RANK_PRECISION: u32 = 16;
-/// The formulas assume that few loads overlap a delete of their key. Above this share, they are rough.
+/// The formulas assume that few loads overlap a delete of their key. Above this share, they are
+/// rough.
 const MOST_OVERLAP: f64 = 0.1;
 
 pub struct SteadyState {
@@ -54,7 +56,8 @@ pub struct SampleKey {
     pub reads: Reads,
 }
 
-/// The ranks from 1 to `keys` in groups of nearly equal popularity: the middle rank of each, and its size.
+/// The ranks from 1 to `keys` in groups of nearly equal popularity: the middle rank of each, and
+/// its size.
 fn rank_groups(keys: u32) -> Vec<(u32, f64)> {
     let mut groups = Vec::new();
     let mut first = 1;
@@ -67,13 +70,19 @@ fn rank_groups(keys: u32) -> Vec<(u32, f64)> {
     groups
 }
 
-/// If writes store their values, the formulas need an entry to outlive the time until a load can see its write.
+/// If writes store their values, the formulas need an entry to outlive the time until a load can
+/// see its write.
 fn shortest_ttl(settings: &Settings) -> Micros {
     match settings.write {
-        WriteStrategy::Around | WriteStrategy::Delete | WriteStrategy::DeleteFirst | WriteStrategy::ChangeLog => 0,
+        WriteStrategy::Around
+        | WriteStrategy::Delete
+        | WriteStrategy::DeleteFirst
+        | WriteStrategy::ChangeLog => 0,
         WriteStrategy::Set | WriteStrategy::Through => settings.replica_lag.micros(),
         WriteStrategy::Back => {
-            settings.replica_lag.micros() + settings.write_back_delay.micros() + settings.miss_time()
+            settings.replica_lag.micros()
+                + settings.write_back_delay.micros()
+                + settings.miss_time()
         }
     }
 }
@@ -87,18 +96,25 @@ impl SteadyState {
         if settings.write == WriteStrategy::DeleteFirst {
             return Err("There is no formula for deleting first. Choose another write strategy.");
         }
-        if settings.write.stores() && !matches!(settings.read, ReadStrategy::Aside | ReadStrategy::Through) {
-            return Err("There is no formula for this read strategy. Choose “Cache-aside” or “Read-through”.");
+        if settings.write.stores()
+            && !matches!(settings.read, ReadStrategy::Aside | ReadStrategy::Through)
+        {
+            return Err("There is no formula for this read strategy. Choose “Cache-aside” or \
+                        “Read-through”.");
         }
-        let (chosen, shortest) = (settings.time_to_live().unwrap_or(Micros::MAX), shortest_ttl(settings));
+        let (chosen, shortest) =
+            (settings.time_to_live().unwrap_or(Micros::MAX), shortest_ttl(settings));
         if chosen < shortest {
-            return Err("Entries expire before the database can return their values. Choose a longer time to live.");
+            return Err("Entries expire before the database can return their values. Choose a \
+                        longer time to live.");
         }
         let conditions = Conditions::of(settings);
         let writes_per_second = f64::from(settings.rate) * settings.write_fraction();
         let reads_per_second = f64::from(settings.rate) - writes_per_second;
         if reads_per_second <= 0.0 {
-            return Err("Nobody reads. Choose a request rate above 0, and a share of writes below 100%.");
+            return Err(
+                "Nobody reads. Choose a request rate above 0, and a share of writes below 100%.",
+            );
         }
         let groups = rank_groups(settings.keys);
         let weight = |rank: u32| zipf::weight(rank - 1, f64::from(settings.skew) / 100.0);
@@ -118,10 +134,14 @@ impl SteadyState {
             sum
         };
 
-        let rival = if settings.write.deletes() { WriteStrategy::Around } else { WriteStrategy::Delete };
+        let rival =
+            if settings.write.deletes() { WriteStrategy::Around } else { WriteStrategy::Delete };
         let rival_conditions = Conditions::of(&Settings { write: rival, ..settings.clone() });
         let sample = |ttl: Option<Micros>| {
-            let with_ttl = |conditions| Conditions { ttl: ttl.map_or(f64::INFINITY, renewal::seconds), ..conditions };
+            let with_ttl = |conditions| Conditions {
+                ttl: ttl.map_or(f64::INFINITY, renewal::seconds),
+                ..conditions
+            };
             let rival_stale_share = all_keys(with_ttl(rival_conditions)).stale_share();
             SampleTtl { ttl, reads: all_keys(with_ttl(conditions)), rival_stale_share }
         };
@@ -134,7 +154,9 @@ impl SteadyState {
         // At most four ranks, each a power of ten.
         let factor = 10_u32.pow(settings.keys.max(10).ilog10().div_ceil(3));
         let ranks = std::iter::successors(Some(1_u32), |rank| rank.checked_mul(factor));
-        let by_key = Vec::from_iter(ranks.take_while(|rank| *rank <= settings.keys).map(|rank| key(rank, &conditions)));
+        let by_key = Vec::from_iter(
+            ranks.take_while(|rank| *rank <= settings.keys).map(|rank| key(rank, &conditions)),
+        );
         let is_rough = |conditions: &Conditions| {
             let most_deletes = key(1, conditions).writes_per_second * (1.0 - conditions.undeleted);
             most_deletes * (conditions.load_time() + conditions.replica_lag) > MOST_OVERLAP
@@ -154,7 +176,8 @@ impl SteadyState {
         })
     }
 
-    /// The longest time since the value of a stale read was replaced, in µs. Infinite without a time to live.
+    /// The longest time since the value of a stale read was replaced, in µs. Infinite without a
+    /// time to live.
     pub fn longest_age(&self) -> Option<f64> {
         let lag = match self.conditions.overwrite_window {
             Some(window) => window + self.conditions.cache_round_trip / 2.0,

@@ -1,8 +1,10 @@
-//! The long-run averages of one key under cache-aside, if its reads and writes come at random (Poisson) times.
+//! The long-run averages of one key under cache-aside, if its reads and writes come at random
+//! (Poisson) times.
 //!
-//! The key goes through cycles: it waits for a read, is loaded, and stays until it expires or a delete arrives. By the
-//! renewal-reward theorem, the share of stale reads is their mean number in a cycle, divided by that of all reads. All
-//! times here are in seconds, and all rates are per second.
+//! The key goes through cycles: it waits for a read, is loaded, and stays until it expires or a
+//! delete arrives. By the renewal-reward theorem, the share of stale reads is their mean number in
+//! a cycle, divided by that of all reads. All times here are in seconds, and all rates are per
+//! second.
 
 use super::storing;
 use crate::settings::{MILLION, Settings, WriteStrategy};
@@ -26,7 +28,8 @@ pub struct Conditions {
     pub store_delay: f64,
     pub miss_time: f64,
     pub cache_round_trip: f64,
-    /// If writes store their values: how long after such a store a load without that write can still replace it.
+    /// If writes store their values: how long after such a store a load without that write can
+    /// still replace it.
     pub overwrite_window: Option<f64>,
 }
 
@@ -36,7 +39,8 @@ pub struct Reads {
     pub all: f64,
     pub misses: f64,
     pub stale: f64,
-    /// The sum over the stale reads of the time since their value was replaced. Infinite if that grows for ever.
+    /// The sum over the stale reads of the time since their value was replaced. Infinite if that
+    /// grows for ever.
     pub ages: f64,
     /// How many entries the cache holds meanwhile.
     pub entries: f64,
@@ -72,9 +76,10 @@ impl Conditions {
         };
         let value_lag = settings.replica_lag.micros() + store_delay;
         let overwrite_window = match settings.write {
-            WriteStrategy::Around | WriteStrategy::Delete | WriteStrategy::DeleteFirst | WriteStrategy::ChangeLog => {
-                None
-            }
+            WriteStrategy::Around
+            | WriteStrategy::Delete
+            | WriteStrategy::DeleteFirst
+            | WriteStrategy::ChangeLog => None,
             // The cache drops its own load if the key is written meanwhile.
             _ if is_read_through => Some(0),
             WriteStrategy::Set => Some(value_lag),
@@ -89,7 +94,8 @@ impl Conditions {
             store_delay: seconds(store_delay),
             miss_time: seconds(miss_time),
             cache_round_trip: seconds(settings.cache_round_trip.micros()),
-            overwrite_window: overwrite_window.map(|window| seconds(window.min(miss_time + store_delay))),
+            overwrite_window: overwrite_window
+                .map(|window| seconds(window.min(miss_time + store_delay))),
         }
     }
 
@@ -108,12 +114,14 @@ impl Conditions {
         (self.replica_lag - self.log_lag - self.miss_time).max(0.0)
     }
 
-    /// The probability that the reads after a delete leave the replica's old value in the cache. Each read that misses
-    /// during the first load begins another one, and the value of the last load stays.
+    /// The probability that the reads after a delete leave the replica's old value in the cache.
+    /// Each read that misses during the first load begins another one, and the value of the last
+    /// load stays.
     fn replica_race(&self, reads: f64) -> f64 {
         let (load, window) = (self.load_time(), self.replica_window());
         let none_within = |time: f64| exp(-reads * time);
-        none_within((load - window).max(0.0)) - none_within((load - window).abs()).midpoint(none_within(load + window))
+        none_within((load - window).max(0.0))
+            - none_within((load - window).abs()).midpoint(none_within(load + window))
     }
 
     /// The mean time from the first miss of a cycle to its last one.
@@ -121,12 +129,13 @@ impl Conditions {
         self.load_time() - mean_wait(reads, self.load_time())
     }
 
-    /// The length of the time in which a write's delete overtakes the last load, which lacks that write. Then the part
-    /// of it in which this is repaired: the delete removes the value of an earlier load, and a read misses before the
-    /// next old value arrives.
+    /// The length of the time in which a write's delete overtakes the last load, which lacks that
+    /// write. Then the part of it in which this is repaired: the delete removes the value of an
+    /// earlier load, and a read misses before the next old value arrives.
     fn overtaking(&self, reads: f64) -> (f64, f64) {
         let of_misses = self.time_of_misses(reads);
-        let overtaking = (self.value_lag() - self.log_lag).max(0.0).min(self.load_time() + of_misses);
+        let overtaking =
+            (self.value_lag() - self.log_lag).max(0.0).min(self.load_time() + of_misses);
         let after_first_store = overtaking.min(of_misses);
         (overtaking, (after_first_store - mean_wait(2.0 * reads, after_first_store)) / 2.0)
     }
@@ -148,7 +157,8 @@ impl Conditions {
         let after_delete = chance(deletes, self.ttl) * chance(reads, window) * (1.0 + later_reads);
         let without_delete = (1.0 + reads * load) * chance(undeleted, self.replica_lag);
         let (overtaking, repaired) = self.overtaking(reads);
-        let overtaken = self.time_of_misses(reads) * chance(deletes, overtaking) + load * chance(deletes, repaired);
+        let overtaken = self.time_of_misses(reads) * chance(deletes, overtaking)
+            + load * chance(deletes, repaired);
         after_delete + without_delete + reads * overtaken
     }
 
@@ -167,18 +177,23 @@ impl Conditions {
         let mut stale = self.stale_during_loads(reads, deletes, undeleted);
         let mut ages = stale * self.value_lag() / 2.0;
         for step in 0..STEPS {
-            // The points lie closer together early in the life, where a key with many writes turns stale.
+            // The points lie closer together early in the life, where a key with many writes turns
+            // stale.
             let place = (f64::from(step) + 0.5) / f64::from(STEPS);
             let lived = longest_life * place * place * place;
             let hits = reads * exp(-deletes * lived) * 3.0 * lived / place / f64::from(STEPS);
             let in_log = lived.min(self.log_lag);
             let overwritten = -expm1(-undeleted * lived - deletes * in_log);
-            let since_overwritten = (lived - mean_wait(undeleted, lived)) + (in_log - mean_wait(deletes, in_log));
+            let since_overwritten =
+                (lived - mean_wait(undeleted, lived)) + (in_log - mean_wait(deletes, in_log));
             stale += hits * ((1.0 - fresh) + fresh * overwritten);
-            ages += hits * ((1.0 - fresh) * (lived + self.value_lag() / 2.0) + fresh * since_overwritten.max(0.0));
+            ages += hits
+                * ((1.0 - fresh) * (lived + self.value_lag() / 2.0)
+                    + fresh * since_overwritten.max(0.0));
         }
 
-        // The time to live begins anew with each load, so the last of several loads prolongs the entry.
+        // The time to live begins anew with each load, so the last of several loads prolongs the
+        // entry.
         let held = mean_wait(deletes, self.ttl) + self.time_of_misses(reads);
         let misses = 1.0 + reads * self.load_time();
         let cycle = misses / reads + held;

@@ -23,7 +23,11 @@ impl SteadyState {
         let age = match (mean.is_finite(), longest.is_finite()) {
             (false, _) => "ever longer".into(),
             (true, false) => format!("by {} on average, with no limit", rounded_time(mean)),
-            (true, true) => format!("by {} on average, and {} at most", rounded_time(mean), rounded_time(longest)),
+            (true, true) => format!(
+                "by {} on average, and {} at most",
+                rounded_time(mean),
+                rounded_time(longest)
+            ),
         };
         let written = match self.settings.written_keys {
             WrittenKeys::Popular if self.settings.skew > 0 => "most writes to popular keys",
@@ -68,11 +72,20 @@ impl SteadyState {
     /// The workload, and what can make an entry stale.
     pub fn assumptions(&self) -> String {
         let settings = &self.settings;
-        let writes = if self.writes_per_second == 0.0 { "no".into() } else { per_day(self.writes_per_second) };
+        let writes = if self.writes_per_second == 0.0 {
+            "no".into()
+        } else {
+            per_day(self.writes_per_second)
+        };
         let rough = if self.is_rough { ROUGH } else { "" };
-        let reading = if settings.write.stores() && settings.cache_loads() { "read-through" } else { "cache-aside" };
+        let reading = if settings.write.stores() && settings.cache_loads() {
+            "read-through"
+        } else {
+            "cache-aside"
+        };
         format!(
-            "Steady state of {reading}, by formula: {}, Zipf {}, no evictions. A day has {} reads and {writes} writes. {}.{rough}",
+            "Steady state of {reading}, by formula: {}, Zipf {}, no evictions. A day has {} reads \
+             and {writes} writes. {}.{rough}",
             count(settings.keys, "key"),
             decimal::trimmed(f64::from(settings.skew) / 100.0, 2),
             per_day(self.reads.all),
@@ -105,22 +118,57 @@ impl SteadyState {
 
     pub fn readouts(&self) -> Vec<Readout> {
         let reads = &self.reads;
-        let stale = format!("of the reads are stale: {} of {} a day", per_day(reads.stale), per_day(reads.all));
+        let stale = format!(
+            "of the reads are stale: {} of {} a day",
+            per_day(reads.stale),
+            per_day(reads.all)
+        );
         let (load, operations) = match self.settings.write {
-            WriteStrategy::Back => (reads.misses, "operations of the database: misses, without the flushes"),
-            _ => (reads.misses + self.writes_per_second, "operations of the database: misses and writes"),
+            WriteStrategy::Back => {
+                (reads.misses, "operations of the database: misses, without the flushes")
+            }
+            _ => (
+                reads.misses + self.writes_per_second,
+                "operations of the database: misses and writes",
+            ),
         };
-        let rival_key =
-            if self.rival == WriteStrategy::Around { "stale-without-deletes" } else { "stale-with-deletes" };
-        let rival = ["would be stale ", self.rival_name(), if self.is_rival_rough { ", roughly" } else { "" }].concat();
+        let rival_key = if self.rival == WriteStrategy::Around {
+            "stale-without-deletes"
+        } else {
+            "stale-with-deletes"
+        };
+        let rival = [
+            "would be stale ",
+            self.rival_name(),
+            if self.is_rival_rough { ", roughly" } else { "" },
+        ]
+        .concat();
         vec![
             share_readout("stale-share", Some(reads.stale_share()), &stale),
             share_readout(rival_key, Some(self.rival_stale_share), &rival),
-            time_readout("stale-age", reads.mean_age(), "average time since the value of a stale read was replaced"),
-            time_readout("stale-longest", self.longest_age(), "limit of that time, set by the time to live"),
-            share_readout("hits", Some(1.0 - reads.miss_share()), "of the reads are hits, stale ones included"),
+            time_readout(
+                "stale-age",
+                reads.mean_age(),
+                "average time since the value of a stale read was replaced",
+            ),
+            time_readout(
+                "stale-longest",
+                self.longest_age(),
+                "limit of that time, set by the time to live",
+            ),
+            share_readout(
+                "hits",
+                Some(1.0 - reads.miss_share()),
+                "of the reads are hits, stale ones included",
+            ),
             Readout::number("load", Some(load), rate_decimals(load), "/s", operations),
-            Readout::number("entries", Some(reads.entries), 0, "", "entries are in the cache, on average"),
+            Readout::number(
+                "entries",
+                Some(reads.entries),
+                0,
+                "",
+                "entries are in the cache, on average",
+            ),
         ]
     }
 }

@@ -5,7 +5,8 @@ use crate::subjects;
 use crate::world::World;
 use explainer::{Actions, Drawing, Parts, Readouts, SettingRules, Simulation, Subjects, View};
 
-/// A request's status text must always match where its messages are and what the database and caches are working on.
+/// A request's status text must always match where its messages are and what the database and
+/// caches are working on.
 #[test]
 fn a_request_is_where_its_messages_are() {
     let still = "rate=0&warm=0&keys=8&capacity=8&clients=2&";
@@ -16,10 +17,13 @@ fn a_request_is_where_its_messages_are() {
         "read=through&write=through&span=300".into(),
         format!("write=around&ttl=40&{aged}"),
         format!("write=log&log=20&ttl=200&{aged}"),
-        "rate=2000&work=uniform&keys=60&capacity=100&ttl=50&span=200&writes=0&read=through&flight=single&do=1ms:flush"
+        "rate=2000&work=uniform&keys=60&capacity=100&ttl=50&span=200&writes=0&read=through&\
+         flight=single&do=1ms:flush"
             .into(),
         format!("{still}{paused}"),
-        format!("{still}write=set&do=1ms:write(1,1);2ms:write(2,1);10ms:pause(1,40);100ms:read(2,1)"),
+        format!(
+            "{still}write=set&do=1ms:write(1,1);2ms:write(2,1);10ms:pause(1,40);100ms:read(2,1)"
+        ),
         format!("{still}flight=lease&{paused}"),
     ];
     for link in &links {
@@ -50,12 +54,16 @@ fn agrees(world: &World, request: &Request, at: u64) {
     let at_db = jobs.clone().any(|job| mine(&job.message) && job.message.from == here);
     let at_db_for_cache = jobs.clone().any(|job| mine(&job.message) && job.message.from != here);
     let between = |other: fn(&Place) -> bool| {
-        flying.iter().any(|it| (it.from == here && other(&it.to)) || (it.to == here && other(&it.from)))
+        flying
+            .iter()
+            .any(|it| (it.from == here && other(&it.to)) || (it.to == here && other(&it.from)))
     };
     let with_db = at_db || between(|place| *place == Place::Db);
     let node = world.home(request.key).and_then(|home| world.node(home));
     let loads = node.is_some_and(|node| {
-        node.loads.iter().any(|load| load.leader == Some(request.id) || load.waiting.contains(&request.id))
+        node.loads
+            .iter()
+            .any(|load| load.leader == Some(request.id) || load.waiting.contains(&request.id))
             || node.puts.iter().any(|puts| puts.waiting.contains(&request.id))
     });
     let with_cache = loads || at_db_for_cache || between(|place| matches!(place, Place::Node(_)));
@@ -105,20 +113,31 @@ fn the_picture_has_the_hit_ratio_of_the_figures() {
         let figure = &all.iter().find(|readout| readout.key == "hits").expect("a figure").text;
         let header = match world.through_cache() {
             0 => "no hit or miss yet".to_string(),
-            reads @ ..20 => format!("{} of {reads}", explainer::words::count(world.stats().hits, "hit")),
+            reads @ ..20 => {
+                format!("{} of {reads}", explainer::words::count(world.stats().hits, "hit"))
+            }
             reads => format!("{figure}% hits of {reads}"),
         };
         assert!(texts(&world, world.now).contains(&header), "{header} at {to} ms");
         seen.push(header);
     }
-    assert!(seen[0] == "no hit or miss yet" && seen.iter().any(|header| header.starts_with("59.")), "{seen:?}");
+    assert!(
+        seen[0] == "no hit or miss yet" && seen.iter().any(|header| header.starts_with("59.")),
+        "{seen:?}"
+    );
 }
 
 #[test]
 fn an_answer_that_waits_for_a_paused_client_is_said_to() {
-    let world = at("rate=0&warm=0&keys=8&capacity=8&clients=2&do=1ms:read(1,1);10ms:pause(1,60)", 28 * MS);
-    assert!(texts(&world, world.now).iter().any(|text| text == "answer waits"), "{:?}", texts(&world, world.now));
-    let world = at("rate=0&warm=0&keys=8&capacity=8&clients=2&do=1ms:read(1,1);10ms:pause(1,60)", 23 * MS);
+    let world =
+        at("rate=0&warm=0&keys=8&capacity=8&clients=2&do=1ms:read(1,1);10ms:pause(1,60)", 28 * MS);
+    assert!(
+        texts(&world, world.now).iter().any(|text| text == "answer waits"),
+        "{:?}",
+        texts(&world, world.now)
+    );
+    let world =
+        at("rate=0&warm=0&keys=8&capacity=8&clients=2&do=1ms:read(1,1);10ms:pause(1,60)", 23 * MS);
     assert!(!texts(&world, world.now).iter().any(|text| text == "answer waits"));
 }
 
@@ -129,7 +148,10 @@ fn hits_and_others_are_told_apart() {
     assert_eq!(s.hit_latency.len() as u64, s.hits);
     assert_eq!((s.hit_latency.len() + s.miss_latency.len()) as u64, s.reads - s.failed_reads);
     assert_eq!(readout(&world, "p99-hits"), 2.0);
-    assert!(readout(&world, "p99-misses") >= 24.0 && readout(&world, "p99") <= readout(&world, "p99-misses"));
+    assert!(
+        readout(&world, "p99-misses") >= 24.0
+            && readout(&world, "p99") <= readout(&world, "p99-misses")
+    );
     // Without a cache there are no hits, so their latency has no value.
     let world = run("read=none&span=200");
     assert!(World::readouts(&world).iter().any(|it| it.key == "p99-hits" && it.value.is_none()));
@@ -139,12 +161,14 @@ fn hits_and_others_are_told_apart() {
 #[test]
 fn a_scan_and_what_it_does_to_others() {
     let hits = |more: &str, key: &str| {
-        let rest = "rate=1000&keys=200&capacity=20&writes=0&slots=100&warm=20000&span=2000&flight=single&read=through";
+        let rest = "rate=1000&keys=200&capacity=20&writes=0&slots=100&warm=20000&span=2000&\
+                    flight=single&read=through";
         readout(&run(&format!("{more}&{rest}")), key)
     };
     let world = run("work=scan&rate=400&keys=200&capacity=20&warm=2000&span=500");
     let s = world.stats();
-    let scans = world.requests.iter().filter(|it| it.scan && it.kind == OpKind::Read).count() as u64;
+    let scans =
+        world.requests.iter().filter(|it| it.scan && it.kind == OpKind::Read).count() as u64;
     assert_eq!(s.scan_reads, scans);
     assert!(scans * 10 > s.reads * 4 && scans * 10 < s.reads * 6, "{scans} of {}", s.reads);
     assert!(
@@ -162,7 +186,8 @@ fn a_scan_and_what_it_does_to_others() {
     assert!(World::readouts(&run("span=100")).iter().all(|it| it.key != "hits-others"));
 }
 
-/// The default alternative strategy in the “Compare” view must give different results from the user's run.
+/// The default alternative strategy in the “Compare” view must give different results from the
+/// user's run.
 #[test]
 fn compare_begins_with_a_contrast() {
     let (plain, other) = (run(""), run(&query_of(&Settings::versus())));

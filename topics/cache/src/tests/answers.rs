@@ -42,7 +42,10 @@ fn the_note_follows_an_action_until_playback_rests() {
             press(&mut *run, action);
             for at in [run.now() + 3 * MS, run.settled_at()] {
                 let scene = frame(&mut *run, at);
-                assert!(wordings.iter().any(|it| says(&scene, it)), "{action} at {moment} ms, seen at {at} µs");
+                assert!(
+                    wordings.iter().any(|it| says(&scene, it)),
+                    "{action} at {moment} ms, seen at {at} µs"
+                );
             }
         }
     }
@@ -55,7 +58,12 @@ fn the_workload_yields_to_a_request_and_then_returns() {
     let pressed = run.now();
     let [first, held, later] = [1, 40, 150].map(|ms| {
         let scene = frame(&mut *run, pressed + ms * MS);
-        Vec::from_iter(scene.hits().filter_map(|(_, hit)| hit.subject).filter(|it| SubjectKind::Request.includes(*it)))
+        Vec::from_iter(
+            scene
+                .hits()
+                .filter_map(|(_, hit)| hit.subject)
+                .filter(|it| SubjectKind::Request.includes(*it)),
+        )
     });
     assert!(first.len() == 1 && held == first && later.len() == 2, "{first:?} {held:?} {later:?}");
 }
@@ -83,13 +91,18 @@ fn a_note_says_why_a_request_waits_or_fails() {
         ("dbdown;2ms:read(1,1)", "failed. The database is down"),
         ("dbdown;2ms:crash(1)", "no cache can answer"),
     ] {
-        assert!(says(&frame(&mut *open(&format!("{STILL}&do=1ms:{actions}")), 10 * MS), words), "{actions}");
+        assert!(
+            says(&frame(&mut *open(&format!("{STILL}&do=1ms:{actions}")), 10 * MS), words),
+            "{actions}"
+        );
     }
 }
 
 #[test]
 fn write_back_says_whether_a_crash_can_lose_a_write() {
-    for (moment, before, after) in [(50, "Dirty", "took 1 write"), (110, "A flush is now saving", "lost no write")] {
+    for (moment, before, after) in
+        [(50, "Dirty", "took 1 write"), (110, "A flush is now saving", "lost no write")]
+    {
         let mut run = open(&format!("{STILL}&write=back&do=1ms:write(1,1)"));
         assert!(says(&frame(&mut *run, moment * MS), before), "{before}");
         press(&mut *run, "crash(1)");
@@ -103,8 +116,9 @@ fn write_back_says_whether_a_crash_can_lose_a_write() {
 fn a_faster_database_has_a_shorter_bar() {
     let [fast, slow] = [5, 24].map(|db| {
         let scene = at_rest(&mut *open(&format!("{STILL}&db={db}&do=1ms:read(1,1)")));
-        let bars =
-            scene.shapes().filter(|it| matches!(it, Shape::Rect { fill, .. } if *fill == Some(Token::Pink.into())));
+        let bars = scene.shapes().filter(
+            |it| matches!(it, Shape::Rect { fill, .. } if *fill == Some(Token::Pink.into())),
+        );
         bars.map(|it| it.bounds().2 - it.bounds().0).fold(0.0, f32::max)
     });
     assert!(slow > 3.0 * fast, "{fast} and {slow} px");
@@ -112,7 +126,8 @@ fn a_faster_database_has_a_shorter_bar() {
 
 #[test]
 fn the_three_lanes_offer_only_what_they_show() {
-    let buttons = |query| Vec::from_iter(at(query, 10 * MS).action_buttons().into_iter().map(|it| it.act));
+    let buttons =
+        |query| Vec::from_iter(at(query, 10 * MS).action_buttons().into_iter().map(|it| it.act));
     assert_eq!(buttons("rate=0&lanes=on"), [Action::Write(2, 1), Action::Crash(1)]);
     assert_eq!(buttons("rate=0&lanes=on&crash=62&do=6ms:write(1,1)"), []);
 }
@@ -140,15 +155,24 @@ fn an_earlier_request_loses_its_badge() {
 
 #[test]
 fn the_write_strategy_shows_without_a_write() {
-    for (strategy, step) in [("back", "database later"), ("delete", "delete entry"), ("set", "set entry")] {
-        assert!(says(&at_rest(&mut *open(&format!("{STILL}&write={strategy}"))), step), "{strategy}");
+    for (strategy, step) in
+        [("back", "database later"), ("delete", "delete entry"), ("set", "set entry")]
+    {
+        assert!(
+            says(&at_rest(&mut *open(&format!("{STILL}&write={strategy}"))), step),
+            "{strategy}"
+        );
     }
 }
 
 #[test]
 fn a_crash_after_the_workload_leaves_the_database_in_its_place() {
     let place = |scene: &Scene| {
-        scene.hits().find(|(_, hit)| hit.subject == Some(crate::subjects::DB)).map(|it| format!("{:?}", it.1)).unwrap()
+        scene
+            .hits()
+            .find(|(_, hit)| hit.subject == Some(crate::subjects::DB))
+            .map(|it| format!("{:?}", it.1))
+            .unwrap()
     };
     let mut run = open(World::META.first);
     let before = at_rest(&mut *run);

@@ -3,11 +3,16 @@
 use super::*;
 use explainer::SettingRules;
 
-/// Ann and Ben cache the mug, and Ann writes it. Then Ben reads at once, Ann reads, and Ben reads again.
-const TWO_READERS: &str = "1ms:read(1,1);2ms:read(2,1);30ms:write(1,1);56ms:read(2,1);90ms:read(1,1);99ms:read(2,1)";
+/// Ann and Ben cache the mug, and Ann writes it. Then Ben reads at once, Ann reads, and Ben reads
+/// again.
+const TWO_READERS: &str =
+    "1ms:read(1,1);2ms:read(2,1);30ms:write(1,1);56ms:read(2,1);90ms:read(1,1);99ms:read(2,1)";
 
 fn versions_read(settings: &str, actions: &str) -> Vec<Version> {
-    answers(&run(&format!("rate=0&warm=0&clients=2&{settings}&do={actions}"))).iter().map(|it| it.2).collect()
+    answers(&run(&format!("rate=0&warm=0&clients=2&{settings}&do={actions}")))
+        .iter()
+        .map(|it| it.2)
+        .collect()
 }
 
 #[test]
@@ -39,7 +44,10 @@ fn a_local_copy_is_stale_until_a_delete_reaches_it() {
 
 #[test]
 fn each_server_loads_for_itself_even_with_leases() {
-    assert_eq!(run("rate=0&warm=0&place=local&flight=lease&clients=4&do=1ms:burst(20,1)").stats().db_reads, 4);
+    assert_eq!(
+        run("rate=0&warm=0&place=local&flight=lease&clients=4&do=1ms:burst(20,1)").stats().db_reads,
+        4
+    );
 }
 
 #[test]
@@ -58,7 +66,8 @@ fn the_check_for_stale_reads_names_the_writer_and_the_copy() {
 
 #[test]
 fn only_the_next_delete_is_lost() {
-    let actions = "1ms:read(1,1);2ms:lose-delete;30ms:write(1,1);60ms:read(1,1);70ms:write(1,1);99ms:read(1,1)";
+    let actions = "1ms:read(1,1);2ms:lose-delete;30ms:write(1,1);60ms:read(1,1);70ms:write(1,1);\
+                   99ms:read(1,1)";
     assert_eq!(versions_read("write=delete", actions), [0, 0, 2]);
 }
 

@@ -7,11 +7,13 @@ use explainer::{Actions, Drawing, Kind, Millis, Simulation, Subjects, View};
 use proptest::prelude::*;
 use sim::{SECOND, digest};
 
-/// Random settings within their ranges. Half of the numbers are chosen from the low end of their range.
+/// Random settings within their ranges. Half of the numbers are chosen from the low end of their
+/// range.
 fn any_settings(picks: &[(u16, u16)]) -> Settings {
     let mut settings = Settings::new();
     settings.placement =
-        [Placement::Shared, Placement::Shared, Placement::Local, Placement::Broadcast][picks.len() % 4];
+        [Placement::Shared, Placement::Shared, Placement::Local, Placement::Broadcast]
+            [picks.len() % 4];
     for (which, value) in picks {
         let i = usize::from(*which) % Settings::SCHEMA.len();
         let (min, max) = Settings::SCHEMA[i].range();
@@ -19,7 +21,8 @@ fn any_settings(picks: &[(u16, u16)]) -> Settings {
         let max = if small { max.min(min + 40) } else { max };
         settings.set(i, min + i64::from(*value) % (max - min + 1));
     }
-    // Runs with random settings are kept short. Another test covers runs with the highest number of requests.
+    // Runs with random settings are kept short. Another test covers runs with the highest number of
+    // requests.
     settings.duration = settings.duration.min(Millis(600));
     settings.operation_time = settings.operation_time.min(Millis(500));
     settings.write_back_delay = settings.write_back_delay.min(Millis(5_000));
@@ -41,7 +44,8 @@ fn any_action(kind: u8, a: u16, b: u16) -> Action {
         8 => Action::Flush,
         9 => Action::Pause(a % 9, b % 300),
         10 => Action::Slowdb(a % 12),
-        11 => [Action::Dbdown, Action::Dbup, Action::Shift, Action::LoseDelete][a as usize % 4].clone(),
+        11 => [Action::Dbdown, Action::Dbup, Action::Shift, Action::LoseDelete][a as usize % 4]
+            .clone(),
         12 => Action::Resize(a % 50),
         _ => Action::Expire(b % 30),
     }
@@ -50,7 +54,8 @@ fn any_action(kind: u8, a: u16, b: u16) -> Action {
 /// Checks properties that a run has at every moment.
 fn sound(world: &World) {
     for (node, id) in world.nodes.iter().zip(0..) {
-        let held: Vec<KeyId> = (0..).zip(node.entries.iter()).filter(|it| it.1.is_some()).map(|it| it.0).collect();
+        let held: Vec<KeyId> =
+            (0..).zip(node.entries.iter()).filter(|it| it.1.is_some()).map(|it| it.0).collect();
         let size: u64 = held.iter().map(|key| u64::from(world.size(*key))).sum();
         assert_eq!((node.held as usize, node.used), (held.len(), size));
         assert!(node.used <= world.room, "{} in {}", node.used, world.room);
@@ -59,7 +64,12 @@ fn sound(world: &World) {
             assert!(node.cache.contains(key) && world.holders(key).contains(&id));
             let entry = node.entry(key).expect("held");
             let newest = world.history(key).newest;
-            assert_eq!(world.stale_since(entry).is_some(), entry.version < newest, "k{} {entry:?} {newest}", key + 1);
+            assert_eq!(
+                world.stale_since(entry).is_some(),
+                entry.version < newest,
+                "k{} {entry:?} {newest}",
+                key + 1
+            );
             assert!(!world.absent(key) || world.setup.settings.negative_caching);
         }
         assert!(node.loads.iter().all(|load| node.up && load.began <= world.now));
@@ -71,12 +81,19 @@ fn sound(world: &World) {
     for (key, row) in (0..).zip(db.rows.iter()) {
         let history = world.history(key);
         assert!(
-            row.version <= history.newest && history.newest <= row.issued && history.acked <= row.issued,
+            row.version <= history.newest
+                && history.newest <= row.issued
+                && history.acked <= row.issued,
             "k{key} {row:?}"
         );
     }
-    // Write-back: every write that a cache has accepted is in the database, on its way there, dirty, or lost.
-    let held = world.nodes.iter().flat_map(|node| &node.dirty).map(|it| it.writes + it.flying.map_or(0, |it| it.1));
+    // Write-back: every write that a cache has accepted is in the database, on its way there,
+    // dirty, or lost.
+    let held = world
+        .nodes
+        .iter()
+        .flat_map(|node| &node.dirty)
+        .map(|it| it.writes + it.flying.map_or(0, |it| it.1));
     let orphaned = world.orphans.iter().map(|it| it.writes);
     let s = world.stats();
     assert_eq!(s.taken, s.flushed_writes + s.lost + u64::from(held.chain(orphaned).sum::<u32>()));
@@ -89,7 +106,9 @@ fn sound(world: &World) {
 
 /// Checks that each request has ended once, in exactly one way.
 fn conserved(world: &World) {
-    let count = |fits: &dyn Fn(&Request) -> bool| world.requests.iter().filter(|it| fits(it)).count() as u64;
+    let count = |fits: &dyn Fn(&Request) -> bool| {
+        world.requests.iter().filter(|it| fits(it)).count() as u64
+    };
     assert_eq!(count(&|it| it.open()), 0);
     let s = world.stats();
     let reads = |outcome| count(&|it| it.kind == OpKind::Read && it.outcome == Some(outcome));
@@ -102,12 +121,19 @@ fn conserved(world: &World) {
     assert_eq!(s.read_latency.len() as u64, s.reads - s.failed_reads);
     assert_eq!(world.clients.iter().map(|it| u64::from(it.open)).sum::<u64>(), 0);
     assert!(world.db.serving.is_empty() && world.db.waiting.is_empty());
-    assert!((0..world.all_keys()).all(|key| world.history(key).loads == 0), "a load never came back");
+    assert!(
+        (0..world.all_keys()).all(|key| world.history(key).loads == 0),
+        "a load never came back"
+    );
     assert!(world.nodes.iter().all(|it| it.loads.is_empty() && it.puts.is_empty()));
     assert_eq!(s.stale, count(&|it| world.is_stale(it)));
     // An acknowledged write that is not lost is in the database or dirty.
     for (key, row) in (0..).zip(world.db.rows.iter()) {
-        let dirty = world.home(key).and_then(|id| world.node(id)).and_then(|node| node.dirty(key)).map(|it| it.version);
+        let dirty = world
+            .home(key)
+            .and_then(|id| world.node(id))
+            .and_then(|node| node.dirty(key))
+            .map(|it| it.version);
         assert!(
             s.lost > 0 || world.history(key).acked <= row.version.max(dirty.unwrap_or(0)),
             "k{key} {row:?} {dirty:?}"
@@ -188,11 +214,15 @@ proptest! {
 #[test]
 fn the_largest_runs_end() {
     for query in [
-        "rate=5000&span=10000&keys=4000&capacity=4000&warm=100000&clients=8&slots=100&db=5&ttl=500&write=back",
-        "rate=5000&span=10000&keys=4000&capacity=400&db=500&slots=1&queue=1000&flight=lease&ttl=1&hot=90&hop=1",
-        "rate=5000&span=10000&keys=10&capacity=1&flight=single&read=ahead&ttl=1&ahead=99&every=1&burst=500&nodes=4",
+        "rate=5000&span=10000&keys=4000&capacity=4000&warm=100000&clients=8&slots=100&db=5&\
+         ttl=500&write=back",
+        "rate=5000&span=10000&keys=4000&capacity=400&db=500&slots=1&queue=1000&flight=lease&ttl=1&\
+         hot=90&hop=1",
+        "rate=5000&span=10000&keys=10&capacity=1&flight=single&read=ahead&ttl=1&ahead=99&every=1&\
+         burst=500&nodes=4",
         "rate=5000&span=10000&write=through&writes=100&keys=1&db=500&slots=1&clients=1",
-        "rate=5000&span=10000&write=back&flush=1&batch=1&writes=100&db=100&slots=1&do=1s:dbdown;2s:crash(1)",
+        "rate=5000&span=10000&write=back&flush=1&batch=1&writes=100&db=100&slots=1&do=1s:dbdown;\
+         2s:crash(1)",
     ] {
         let world = run(query);
         conserved(&world);

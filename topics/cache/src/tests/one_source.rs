@@ -1,4 +1,5 @@
-//! With random settings, the picture, the words and the readouts give the same numbers, and so does a second count.
+//! With random settings, the picture, the words and the readouts give the same numbers, and so does
+//! a second count.
 
 use super::*;
 use crate::picture::tests::{fault, says};
@@ -20,7 +21,11 @@ fn random_query(random: &mut Stream, choices: &[&str]) -> String {
 }
 
 fn shown(world: &World, key: &str) -> Readout {
-    world.readouts().into_iter().find(|it| it.key == key).unwrap_or_else(|| panic!("no readout {key}"))
+    world
+        .readouts()
+        .into_iter()
+        .find(|it| it.key == key)
+        .unwrap_or_else(|| panic!("no readout {key}"))
 }
 
 fn scene(world: &World, width: f32, height: f32) -> Scene {
@@ -54,28 +59,52 @@ fn a_run_shows_each_share_with_the_base_that_its_requests_give() {
             ],
         );
         let world = at(&query, MS * Micros::from(150 + random.below(1_200)));
-        let reads = Vec::from_iter(world.requests.iter().filter(|it| it.kind == OpKind::Read && !it.open()));
-        let answered = Vec::from_iter(reads.iter().filter(|it| it.outcome != Some(Outcome::Failed)));
+        let reads = Vec::from_iter(
+            world.requests.iter().filter(|it| it.kind == OpKind::Read && !it.open()),
+        );
+        let answered =
+            Vec::from_iter(reads.iter().filter(|it| it.outcome != Some(Outcome::Failed)));
         let hits = reads.iter().filter(|it| it.outcome == Some(Outcome::Hit)).count();
         let age = |read: &&&Request| {
-            let replaced = world.commits_of(read.key).filter(|it| it.version > read.version).last()?;
+            let replaced =
+                world.commits_of(read.key).filter(|it| it.version > read.version).last()?;
             Some((read.ended? - replaced.at) as f64 / MS as f64)
         };
-        let ages = Vec::from_iter(answered.iter().filter(|it| it.version < world.freshness(it).newest).filter_map(age));
+        let ages = Vec::from_iter(
+            answered.iter().filter(|it| it.version < world.freshness(it).newest).filter_map(age),
+        );
         stale_reads += ages.len();
 
         let stale = shown(&world, "stale-share");
-        assert_eq!(stale.value, Some(100.0 * (ages.len() as f64 / answered.len() as f64)), "{query}");
-        assert!(stale.label.starts_with(&format!("of {} answered", number(answered.len()))), "{query}: {stale:?}");
-        assert_eq!(stale.label.contains("so far"), world.now < world.settings().workload_length(), "{query}");
-        assert_eq!(shown(&world, "stale-longest").value, ages.iter().copied().reduce(f64::max), "{query}");
+        assert_eq!(
+            stale.value,
+            Some(100.0 * (ages.len() as f64 / answered.len() as f64)),
+            "{query}"
+        );
+        assert!(
+            stale.label.starts_with(&format!("of {} answered", number(answered.len()))),
+            "{query}: {stale:?}"
+        );
+        assert_eq!(
+            stale.label.contains("so far"),
+            world.now < world.settings().workload_length(),
+            "{query}"
+        );
+        assert_eq!(
+            shown(&world, "stale-longest").value,
+            ages.iter().copied().reduce(f64::max),
+            "{query}"
+        );
         let sum = shown(&world, "stale-age").value.unwrap_or(0.0) * ages.len() as f64;
         assert!((sum - ages.iter().sum::<f64>()).abs() < 1e-3, "{query}");
 
         let (ratio, picture) = (shown(&world, "hits"), scene(&world, 838.0, 460.0));
         let base = number((100.0 * hits as f64 / ratio.value.expect("reads")).round() as u64);
         assert!(ratio.label.starts_with(&format!("of {base} reads")), "{query}: {ratio:?}");
-        let counters = [format!("{}% hits of {base}", ratio.text), format!("{} of {base}", count(hits, "hit"))];
+        let counters = [
+            format!("{}% hits of {base}", ratio.text),
+            format!("{} of {base}", count(hits, "hit")),
+        ];
         assert!(counters.iter().any(|words| says(&picture, words)), "{query}: {counters:?}");
         let summary = format!("has answered {} of {base} reads", number(hits));
         assert_eq!(says(&picture, "has answered"), says(&picture, &summary), "{query}");
@@ -107,25 +136,45 @@ fn the_steady_state_says_the_same_everywhere() {
         );
         let world = run(&query);
         if let Some(Err(why)) = world.setup.steady_state {
-            assert!(world.settings().ttl.0 <= 200 && why.contains("Choose a longer time to live"), "{query}: {why}");
+            assert!(
+                world.settings().ttl.0 <= 200 && why.contains("Choose a longer time to live"),
+                "{query}: {why}"
+            );
             continue;
         }
         let [stale, hits] = ["stale-share", "hits"].map(|key| shown(&world, key));
-        assert!([&stale, &hits].iter().all(|it| it.value.is_some_and(|it| (0.0..=100.0).contains(&it))), "{query}");
+        assert!(
+            [&stale, &hits].iter().all(|it| it.value.is_some_and(|it| (0.0..=100.0).contains(&it))),
+            "{query}"
+        );
         let [mean, longest] = ["stale-age", "stale-longest"].map(|key| shown(&world, key).value);
-        assert!(mean.zip(longest).is_none_or(|(mean, longest)| mean <= longest), "{query}: {mean:?}, {longest:?}");
-        let claim =
-            if stale.value == Some(0.0) { "no read is stale".into() } else { format!("{}% of the", stale.text) };
-        assert!(world.describe(0).contains(&claim) && world.events()[0].text.contains(&claim), "{query}");
+        assert!(
+            mean.zip(longest).is_none_or(|(mean, longest)| mean <= longest),
+            "{query}: {mean:?}, {longest:?}"
+        );
+        let claim = if stale.value == Some(0.0) {
+            "no read is stale".into()
+        } else {
+            format!("{}% of the", stale.text)
+        };
+        assert!(
+            world.describe(0).contains(&claim) && world.events()[0].text.contains(&claim),
+            "{query}"
+        );
         for (width, height) in [(838.0, 460.0), (358.0, 480.0), (390.0, 282.0)] {
             let picture = scene(&world, width, height);
             assert!(says(&picture, &claim), "{query}");
             assert_eq!(fault(&picture), None, "{query}");
-            assert_eq!(picture.left_out().find(|it| !it.is_optional).map(|it| it.words), None, "{query}, {width} px");
+            assert_eq!(
+                picture.left_out().find(|it| !it.is_optional).map(|it| it.words),
+                None,
+                "{query}, {width} px"
+            );
         }
         let cell = [&stale.text, "%"].concat();
-        let has_cell =
-            scene(&world, 838.0, 460.0).shapes().any(|it| matches!(it, Shape::Text { text, .. } if **text == *cell));
+        let has_cell = scene(&world, 838.0, 460.0)
+            .shapes()
+            .any(|it| matches!(it, Shape::Text { text, .. } if **text == *cell));
         assert!(has_cell || cell.len() > "0.0042%".len(), "{query}: {cell}");
     }
 }

@@ -6,9 +6,10 @@ use explainer::snapshots::Screen;
 use explainer::{Player, View};
 
 /// At this moment, one entry is passing another on its way to the front.
-const FIGURE: &str = "#/cache?v=1&write=around&capacity=5&ttl=200&rate=80&clients=2&span=600&skew=120&warm=12\
-    &bound=200&rev=2&seed=187138&t=0.14982&names.cache=profile-redis-euw1&names.database=merchants-aurora-primary\
-    &names.clients=checkout-service,merchant-dashboard";
+const FIGURE: &str = "#/cache?v=1&write=around&capacity=5&ttl=200&rate=80&clients=2&span=600&\
+                      skew=120&warm=12&bound=200&rev=2&seed=187138&t=0.14982&names.\
+                      cache=profile-redis-euw1&names.database=merchants-aurora-primary&names.\
+                      clients=checkout-service,merchant-dashboard";
 const MIXED_KEYS: &str = "merchant:48213,merchant:90177,fx-rate:EUR-USD";
 
 fn open(keys: &str) -> Box<dyn Player> {
@@ -37,10 +38,20 @@ fn short_forms_are_literal_and_only_patterns_continue() {
 #[test]
 fn a_key_has_the_same_short_form_on_the_shelf_and_in_the_database() {
     let mut player = open(MIXED_KEYS);
-    for (width, rate, client) in [(690.0, "EUR-USD", "merchant-dashboard"), (356.0, "EUR…", "merchant")] {
-        let view = View { parts: player.first_parts(), ..Screen { width, height: 390.0, ..Screen::POST }.view() };
+    for (width, rate, client) in
+        [(690.0, "EUR-USD", "merchant-dashboard"), (356.0, "EUR…", "merchant")]
+    {
+        let view = View {
+            parts: player.first_parts(),
+            ..Screen { width, height: 390.0, ..Screen::POST }.view()
+        };
         let scene = player.scene(&view);
-        let count = |word| scene.shapes().filter(|it| matches!(it, Shape::Text { text, .. } if text == word)).count();
+        let count = |word| {
+            scene
+                .shapes()
+                .filter(|it| matches!(it, Shape::Text { text, .. } if text == word))
+                .count()
+        };
         assert_eq!(["48213", rate, client].map(count), [2, 1, 1], "at {width} px");
         assert_eq!(draw::legible::first_overlap(&scene), None);
     }
@@ -50,8 +61,10 @@ fn a_key_has_the_same_short_form_on_the_shelf_and_in_the_database() {
 fn a_long_time_to_live_gets_a_warning_only_beside_totals() {
     let mut player = (crate::ENTRY.open)(&link::parse(&FIGURE.replace("ttl=200", "ttl=30000")).0).0;
     for (part, warns) in [("order", false), ("counters", true)] {
-        let view = View { parts: explainer::Parts::named(player.parts(), &[part]), ..Screen::DESK.view() };
-        let is_warning = |shape: &Shape| matches!(shape, Shape::Text { text, .. } if text.contains("too short"));
+        let view =
+            View { parts: explainer::Parts::named(player.parts(), &[part]), ..Screen::DESK.view() };
+        let is_warning =
+            |shape: &Shape| matches!(shape, Shape::Text { text, .. } if text.contains("too short"));
         assert_eq!(player.scene(&view).shapes().any(is_warning), warns, "{part}");
     }
 }

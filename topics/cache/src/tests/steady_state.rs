@@ -1,4 +1,5 @@
-//! Tests of long times to live: the renewal argument, the formulas of the steady state, and long runs must agree.
+//! Tests of long times to live: the renewal argument, the formulas of the steady state, and long
+//! runs must agree.
 
 use super::*;
 use crate::picture::gestures::Drags;
@@ -27,17 +28,23 @@ fn simulated(query: &str, seeds: u64) -> [f64; 3] {
     for seed in 0..seeds {
         let mut world = World::new(&settings, seed, &Default::default());
         world.advance(settings.workload_length());
-        mean.iter_mut().zip(figures(&world)).for_each(|(mean, figure)| *mean += figure / seeds as f64);
+        mean.iter_mut()
+            .zip(figures(&world))
+            .for_each(|(mean, figure)| *mean += figure / seeds as f64);
     }
     mean
 }
 
 fn are_close(measured: &[f64], expected: &[f64], tolerance: f64) -> bool {
-    measured.iter().zip(expected).all(|(measured, expected)| (measured / expected - 1.0).abs() <= tolerance)
+    measured
+        .iter()
+        .zip(expected)
+        .all(|(measured, expected)| (measured / expected - 1.0).abs() <= tolerance)
 }
 
-/// One key that only expires. A cycle has one miss and r·T hits on average, for r reads a second and the time to live
-/// T. A hit at the age x is stale with the probability 1 − e^(−w·x), for w writes a second.
+/// One key that only expires. A cycle has one miss and r·T hits on average, for r reads a second
+/// and the time to live T. A hit at the age x is stale with the probability 1 − e^(−w·x), for w
+/// writes a second.
 fn by_renewal(reads: f64, writes: f64, ttl: f64) -> [f64; 3] {
     let stale_time = ttl - (1.0 - libm::exp(-writes * ttl)) / writes;
     let age_seconds = ttl * ttl / (2.0 * stale_time) - 1.0 / writes;
@@ -47,14 +54,24 @@ fn by_renewal(reads: f64, writes: f64, ttl: f64) -> [f64; 3] {
 
 #[test]
 fn a_time_to_live_of_a_minute_or_an_hour_is_as_stale_as_the_renewal_argument_says() {
-    // The keys are equally popular, so each has the same share. An hour has fewer cycles in a run, and so more noise.
+    // The keys are equally popular, so each has the same share. An hour has fewer cycles in a run,
+    // and so more noise.
     for (ttl, rate, keys, ratio, tolerance) in [(60, 10, 4, 200, 0.1), (3_600, 1, 20, 200, 0.15)] {
-        let query = format!("write=around&skew=0&db=1&hop=1&way=1&ttl={ttl}000&rate={rate}&keys={keys}&ratio={ratio}");
+        let query = format!(
+            "write=around&skew=0&db=1&hop=1&way=1&ttl={ttl}000&rate={rate}&keys={keys}&\
+             ratio={ratio}"
+        );
         let writes = f64::from(rate) / f64::from(keys) / f64::from(ratio + 1);
         let theory = by_renewal(writes * f64::from(ratio), writes, f64::from(ttl));
         let (formula, runs) = (figures(&steady(&query)), simulated(&query, 4));
-        assert!(are_close(&formula, &theory, 0.01), "{query}: {formula:?} by formula, {theory:?} in theory");
-        assert!(are_close(&runs, &theory, tolerance), "{query}: {runs:?} in runs, {theory:?} in theory");
+        assert!(
+            are_close(&formula, &theory, 0.01),
+            "{query}: {formula:?} by formula, {theory:?} in theory"
+        );
+        assert!(
+            are_close(&runs, &theory, tolerance),
+            "{query}: {runs:?} in runs, {theory:?} in theory"
+        );
     }
 }
 
@@ -100,7 +117,10 @@ fn writes_that_store_their_values_have_the_shares_that_long_runs_have() {
 #[test]
 fn a_cache_that_loads_and_writes_by_itself_has_no_stale_read() {
     for write in ["through", "back"] {
-        let query = format!("read=through&write={write}&replica=50&flush=50&ttl=300&rate=2000&keys=300&skew=0&ratio=3");
+        let query = format!(
+            "read=through&write={write}&replica=50&flush=50&ttl=300&rate=2000&keys=300&skew=0&\
+             ratio=3"
+        );
         let (formula, run) = (steady(&query), run(&format!("{ROOMY}&{query}&span=10000")));
         assert_eq!((readout(&formula, "stale-share"), run.stats().stale), (0.0, 0), "{query}");
         assert!(are_close(&[readout(&run, "hits")], &[readout(&formula, "hits")], 0.03), "{query}");
@@ -109,15 +129,23 @@ fn a_cache_that_loads_and_writes_by_itself_has_no_stale_read() {
 
 #[test]
 fn expiry_alone_and_deletes_each_show_the_other_one_s_share() {
-    let worlds =
-        ["around", "delete"].map(|write| steady(&format!("write={write}&ttl=60000&ratio=100&lose=1000&late=5")));
+    let worlds = ["around", "delete"]
+        .map(|write| steady(&format!("write={write}&ttl=60000&ratio=100&lose=1000&late=5")));
     let [around, delete] = &worlds;
-    for (own, key, other) in [(around, "stale-with-deletes", delete), (delete, "stale-without-deletes", around)] {
-        assert!(other.readouts().iter().all(|it| it.key != key), "a comparison would pair opposite measures");
+    for (own, key, other) in
+        [(around, "stale-with-deletes", delete), (delete, "stale-without-deletes", around)]
+    {
+        assert!(
+            other.readouts().iter().all(|it| it.key != key),
+            "a comparison would pair opposite measures"
+        );
         assert_eq!(readout(own, key), readout(other, "stale-share"));
         let said = crate::wording::share(readout(other, "stale-share") / 100.0);
         for (width, height) in [(838.0, 460.0), (358.0, 480.0)] {
-            assert!(says(&own.scene(0, &View::sized(width, height), &mut ()), &said), "{said} at {width}");
+            assert!(
+                says(&own.scene(0, &View::sized(width, height), &mut ()), &said),
+                "{said} at {width}"
+            );
         }
     }
 }
@@ -128,20 +156,27 @@ fn state_of(query: &str) -> SteadyState {
 
 #[test]
 fn the_share_with_deletes_has_its_main_cause_and_the_same_caveat_on_both_sides() {
-    for (query, cause, is_rough) in
-        [("rate=50000&late=5&lose=1000", "races", true), ("rate=100&late=0&lose=1000", "deletes are lost", false)]
-    {
+    for (query, cause, is_rough) in [
+        ("rate=50000&late=5&lose=1000", "races", true),
+        ("rate=100&late=0&lose=1000", "deletes are lost", false),
+    ] {
         let query = format!("{query}&ttl=300000&ratio=100&db=5&hop=1&way=1&keys=10000000");
         let said = state_of(&format!("write=around&{query}")).comparison();
         assert!(said.contains(cause), "{said}");
         assert_eq!(said.contains("Rough"), is_rough, "{said}");
-        assert_eq!(state_of(&format!("write=delete&{query}")).assumptions().contains("Rough"), is_rough, "{query}");
+        assert_eq!(
+            state_of(&format!("write=delete&{query}")).assumptions().contains("Rough"),
+            is_rough,
+            "{query}"
+        );
     }
 }
 
 #[test]
 fn the_headline_says_where_the_writes_go() {
-    for (query, expected) in [("written=popular", "popular keys"), ("written=even", "equally"), ("skew=0", "equally")] {
+    for (query, expected) in
+        [("written=popular", "popular keys"), ("written=even", "equally"), ("skew=0", "equally")]
+    {
         let said = state_of(&format!("write=around&ttl=60000&ratio=100&{query}")).result();
         assert!(said.contains(expected), "{said}");
     }
@@ -178,25 +213,36 @@ fn without_expiry_and_deletes_every_read_is_stale_in_the_end() {
 fn a_run_that_is_too_short_for_its_time_to_live_says_so() {
     let warns = |query| parse_query(query).0.caveats().iter().any(|(key, _)| *key == Setting::Ttl);
     assert!(warns("ttl=60000&span=10000"));
-    assert!(warns("ttl=3600000&span=86400000&rate=1000"), "the limit on requests ends this workload early");
+    assert!(
+        warns("ttl=3600000&span=86400000&rate=1000"),
+        "the limit on requests ends this workload early"
+    );
     assert!(!warns("ttl=60000&span=600000&rate=10") && !warns("ttl=60000&steady=on"));
 }
 
 /// The first view, after the reader has typed a time to live, a ratio, a rate and a number of keys.
-const OWN_NUMBERS: &str = "write=around&clients=2&bound=200&ttl=60000&ratio=1000&rate=1000&keys=4000";
+const OWN_NUMBERS: &str =
+    "write=around&clients=2&bound=200&ttl=60000&ratio=1000&rate=1000&keys=4000";
 
 #[test]
 fn a_short_and_overloaded_run_says_both_and_leads_to_the_steady_state() {
     let world = run(&format!("{OWN_NUMBERS}&capacity=5&span=600&skew=120&warm=12"));
-    let label = world.readouts().into_iter().find(|it| it.key == "stale-share").expect("a share").label;
+    let label =
+        world.readouts().into_iter().find(|it| it.key == "stale-share").expect("a share").label;
     let failed_reads = readout(&world, "reads") - world.answered_reads() as f64;
-    assert!(label.contains("too short") && label.contains(&format!("{failed_reads} more failed")), "{label}");
+    assert!(
+        label.contains("too short") && label.contains(&format!("{failed_reads} more failed")),
+        "{label}"
+    );
     for (width, height) in [(838.0, 460.0), (500.0, 384.0), (358.0, 480.0), (390.0, 282.0)] {
         let view = View::sized(width, height);
         let scene = world.scene(world.now, &view, &mut ());
         assert_eq!(fault(&scene), None, "at {width}");
         assert!(says(&scene, "too short"), "at {width}");
-        assert!(says(&scene, &format!("{} requests failed", readout(&world, "failed"))), "at {width}");
+        assert!(
+            says(&scene, &format!("{} requests failed", readout(&world, "failed"))),
+            "at {width}"
+        );
         let is_button = |shape: &&Shape| matches!(shape, Shape::Text { text, .. } if text.contains("teady state"));
         let (left, top, right, bottom) = scene.shapes().find(is_button).expect("a button").bounds();
         let point = (left.midpoint(right), top.midpoint(bottom));

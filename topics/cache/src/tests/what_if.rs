@@ -25,12 +25,17 @@ fn a_stampede_has_all_reads_that_arrive_during_a_slow_query() {
 
     let shared = at(&format!("{SLOW_QUERY}&flight=single"), 2_900 * MS);
     let waiting = shared.requests.iter().filter(|it| it.phase != Phase::Cache).count();
-    assert!(waiting > 250 && shows(&shared, &format!("{waiting} reads share 3 loads")), "{waiting}");
+    assert!(
+        waiting > 250 && shows(&shared, &format!("{waiting} reads share 3 loads")),
+        "{waiting}"
+    );
 }
 
 #[test]
 fn the_queue_timeout_decides_whether_waiting_reads_fail() {
-    let failed = |wait| run(&format!("rate=0&warm=0&db=3000&wait={wait}&do=1ms:burst(12,1)")).failed_requests();
+    let failed = |wait| {
+        run(&format!("rate=0&warm=0&db=3000&wait={wait}&do=1ms:burst(12,1)")).failed_requests()
+    };
     assert_eq!([2_000, 4_000, 30_000].map(failed), [8, 4, 0]);
 }
 
@@ -53,7 +58,9 @@ fn durability_is_pending_until_the_flush() {
 
 #[test]
 fn a_workload_that_ends_too_early_offers_a_longer_one() {
-    for query in ["rate=5&db=3000", "rate=5&replica=5000", "rate=5&do=2s:crash(1)", "rate=5&do=2s:flush"] {
+    for query in
+        ["rate=5&db=3000", "rate=5&replica=5000", "rate=5&do=2s:crash(1)", "rate=5&do=2s:flush"]
+    {
         let world = run(query);
         assert!(shows(&world, "Run longer"), "{query}");
         let button = (850.0, 20.0);
@@ -77,7 +84,10 @@ fn the_note_names_the_cause_of_a_stale_entry() {
 #[test]
 fn a_stampede_says_that_the_run_has_a_lower_rate_than_was_chosen() {
     for (rate, is_capped) in [(5_000, false), (10_000, true)] {
-        let world = at(&format!("rate={rate}&db=50&hot=100&writes=0&slots=1000&do=20ms:expire(1)"), 60 * MS);
+        let world = at(
+            &format!("rate={rate}&db=50&hot=100&writes=0&slots=1000&do=20ms:expire(1)"),
+            60 * MS,
+        );
         let label = world.readouts().into_iter().find(|it| it.key == "loads").unwrap().label;
         assert_eq!(label.contains("only 5,000 of your"), is_capped, "{label}");
         assert_eq!(shows(&world, "only 5,000 of your"), is_capped);
@@ -86,7 +96,8 @@ fn a_stampede_says_that_the_run_has_a_lower_rate_than_was_chosen() {
 
 #[test]
 fn a_hit_ratio_says_that_the_run_has_fewer_keys_than_were_chosen() {
-    let label = |query| run(query).readouts().into_iter().find(|it| it.key == "hits").unwrap().label;
+    let label =
+        |query| run(query).readouts().into_iter().find(|it| it.key == "hits").unwrap().label;
     assert!(label("keys=1000000").contains("only 4,000 of your 1,000,000 keys"));
     assert!(!label("keys=4000").contains("only"));
 }
@@ -94,5 +105,9 @@ fn a_hit_ratio_says_that_the_run_has_fewer_keys_than_were_chosen() {
 #[test]
 fn flushes_to_a_slow_database_are_not_retried_every_millisecond() {
     let world = run("db=120000&write=back&flush=1&batch=1&queue=1&slots=1&keys=4");
-    assert!(world.dirty() == 0 && (1..5_000).contains(&world.stats().turned_away), "{}", world.stats().turned_away);
+    assert!(
+        world.dirty() == 0 && (1..5_000).contains(&world.stats().turned_away),
+        "{}",
+        world.stats().turned_away
+    );
 }

@@ -1,5 +1,5 @@
-//! Five designs for two replicated registers, as state machines without time. A replica takes a request or a message,
-//! and returns what it sends and answers.
+//! Five designs for two replicated registers, as state machines without time. A replica takes a
+//! request or a message, and returns what it sends and answers.
 
 mod replica;
 mod trial;
@@ -20,13 +20,16 @@ pub const UNWRITTEN: u32 = 0;
 pub enum Design {
     /// One replica answers everything, and copies writes to the others afterwards.
     Leader,
-    /// Any replica answers after it has heard from a majority (Attiya, Bar-Noy and Dolev, with several writers).
+    /// Any replica answers after it has heard from a majority (Attiya, Bar-Noy and Dolev, with
+    /// several writers).
     Majority,
-    /// Writes pass through all replicas in order, and the last one answers everything (van Renesse and Schneider).
+    /// Writes pass through all replicas in order, and the last one answers everything (van Renesse
+    /// and Schneider).
     Chain,
     /// Every replica answers alone, and the write with the latest timestamp wins.
     Anywhere,
-    /// As `Anywhere`, but a replica holds a write back until it has applied all that the writer's replica had.
+    /// As `Anywhere`, but a replica holds a write back until it has applied all that the writer's
+    /// replica had.
     Causal,
 }
 
@@ -73,7 +76,8 @@ pub enum Operation {
     Read,
     /// A read that the asked replica answers from its own copy, whatever the design.
     LocalRead,
-    /// A conditional write: it stores its value only if the key still has `UNWRITTEN`, and otherwise reads the key.
+    /// A conditional write: it stores its value only if the key still has `UNWRITTEN`, and
+    /// otherwise reads the key.
     Claim(u32),
     /// A read that a single leader's follower answers alone if its copy is at most this old.
     ReadWithin(Micros),
@@ -122,7 +126,8 @@ pub struct Update {
 }
 
 impl Update {
-    /// Whether this write is later than `other`, but was made at a replica that had not heard of it.
+    /// Whether this write is later than `other`, but was made at a replica that had not heard of
+    /// it.
     pub fn overrules(&self, other: Version) -> bool {
         let known = self.after.get(usize::from(other.stamp.origin));
         self.version.stamp > other.stamp && known.is_some_and(|known| *known < other.stamp.time)

@@ -1,16 +1,18 @@
 //! One replica, in any of the designs.
 
 use super::{
-    Design, Effect, FIRST, Key, MOST_REPLICAS, Message, Operation, ReplicaId, Request, Stamp, UNWRITTEN, Update,
-    Version,
+    Design, Effect, FIRST, Key, MOST_REPLICAS, Message, Operation, ReplicaId, Request, Stamp,
+    UNWRITTEN, Update, Version,
 };
 use sim::Micros;
 
-/// A request that waits for a majority. Of two or three replicas, any two are a majority, so one answer is enough.
+/// A request that waits for a majority. Of two or three replicas, any two are a majority, so one
+/// answer is enough.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Waiting {
     request: Request,
-    /// The version that a second replica must store. `None` while the newest version is still being looked for.
+    /// The version that a second replica must store. `None` while the newest version is still being
+    /// looked for.
     storing: Option<Version>,
 }
 
@@ -63,8 +65,8 @@ impl Replica {
         &self.held
     }
 
-    /// The age of the leader's last write that was applied here. Writes are applied in order, so none before it is
-    /// missing. `None` before the first write.
+    /// The age of the leader's last write that was applied here. Writes are applied in order, so
+    /// none before it is missing. `None` before the first write.
     pub fn copy_age(&self, clock: u64) -> Option<Micros> {
         let complete_until = self.applied[usize::from(FIRST)];
         (complete_until > 0).then(|| clock.saturating_sub(complete_until))
@@ -74,12 +76,15 @@ impl Replica {
         !self.unconfirmed.is_empty()
     }
 
-    /// Takes a request from a client, or from the replica that forwards it. `clock` is the time of day here.
+    /// Takes a request from a client, or from the replica that forwards it. `clock` is the time of
+    /// day here.
     pub fn request(&mut self, request: Request, clock: u64) -> Vec<Effect> {
         let mut out = Vec::new();
         let in_charge = match (self.design, request.operation) {
             (_, Operation::LocalRead) => self.id,
-            (Design::Leader, Operation::ReadWithin(bound)) if self.copy_age(clock).is_some_and(|age| age <= bound) => {
+            (Design::Leader, Operation::ReadWithin(bound))
+                if self.copy_age(clock).is_some_and(|age| age <= bound) =>
+            {
                 self.id
             }
             (Design::Chain, Operation::Read | Operation::ReadWithin(_)) => self.last,
@@ -87,7 +92,9 @@ impl Replica {
             _ => self.id,
         };
         match request.operation.value_over(self.version(request.key)) {
-            _ if in_charge != self.id => out.push(Effect::Send(in_charge, Message::Forward(request))),
+            _ if in_charge != self.id => {
+                out.push(Effect::Send(in_charge, Message::Forward(request)))
+            }
             _ if self.design == Design::Majority && request.operation != Operation::LocalRead => {
                 self.waiting.push(Waiting { request, storing: None });
                 out.extend(self.others().map(|other| Effect::Send(other, Message::Query(request))));
@@ -111,14 +118,20 @@ impl Replica {
         match message {
             Message::Forward(request) => return self.request(request, clock),
             Message::Answer(request, version) => out.push(Effect::Answer(request, version)),
-            Message::Query(request) => out.push(Effect::Send(from, Message::Has(request, self.version(request.key)))),
+            Message::Query(request) => {
+                out.push(Effect::Send(from, Message::Has(request, self.version(request.key))))
+            }
             Message::Has(request, theirs) => self.compare(request, theirs, clock, &mut out),
             Message::Copy(updates) => {
-                out.push(Effect::Send(from, Message::Got(updates.iter().map(|it| it.version.stamp).collect())));
+                out.push(Effect::Send(
+                    from,
+                    Message::Got(updates.iter().map(|it| it.version.stamp).collect()),
+                ));
                 updates.into_iter().for_each(|update| self.take(update, &mut out));
             }
             Message::Got(stamps) => {
-                self.unconfirmed.retain(|(to, update)| *to != from || !stamps.contains(&update.version.stamp));
+                self.unconfirmed
+                    .retain(|(to, update)| *to != from || !stamps.contains(&update.version.stamp));
                 self.waiting.retain(|waiting| {
                     let stored = waiting.storing.filter(|version| stamps.contains(&version.stamp));
                     out.extend(stored.map(|version| Effect::Answer(waiting.request, version)));
@@ -131,7 +144,8 @@ impl Replica {
         out
     }
 
-    /// A refusal reveals that the key is written, so it waits until a read at the tail would say the same.
+    /// A refusal reveals that the key is written, so it waits until a read at the tail would say
+    /// the same.
     fn answer_refused(&mut self, out: &mut Vec<Effect>) {
         for request in std::mem::take(&mut self.refused) {
             match self.version(request.key) {
@@ -144,13 +158,15 @@ impl Replica {
     /// Sends all unconfirmed updates again, in one message for each receiver.
     pub fn resend(&self) -> Vec<Effect> {
         let batch = |other| {
-            let updates: Vec<Update> = self.unconfirmed.iter().filter(|it| it.0 == other).map(|it| it.1).collect();
+            let updates: Vec<Update> =
+                self.unconfirmed.iter().filter(|it| it.0 == other).map(|it| it.1).collect();
             (!updates.is_empty()).then_some(Effect::Send(other, Message::Copy(updates)))
         };
         self.others().filter_map(batch).collect()
     }
 
-    /// Stops working on a request whose client has given up. What the request has already written stays.
+    /// Stops working on a request whose client has given up. What the request has already written
+    /// stays.
     pub fn abandon(&mut self, request: u32) {
         self.waiting.retain(|waiting| waiting.request.id != request);
     }
@@ -182,8 +198,15 @@ impl Replica {
         }
     }
 
-    /// Gives a write a stamp that is later than all that this replica knows, applies it, and passes it on.
-    fn write(&mut self, request: Request, value: u32, clock: u64, out: &mut Vec<Effect>) -> Version {
+    /// Gives a write a stamp that is later than all that this replica knows, applies it, and passes
+    /// it on.
+    fn write(
+        &mut self,
+        request: Request,
+        value: u32,
+        clock: u64,
+        out: &mut Vec<Effect>,
+    ) -> Version {
         let stamp = Stamp { time: clock.max(self.latest.saturating_add(1)), origin: self.id };
         let update = Update { request, version: Version { value, stamp }, after: self.applied };
         self.apply(update);
@@ -200,7 +223,8 @@ impl Replica {
         }
     }
 
-    /// Applies another replica's update: at once, or in the designs that keep an order, when its turn has come.
+    /// Applies another replica's update: at once, or in the designs that keep an order, when its
+    /// turn has come.
     fn take(&mut self, update: Update, out: &mut Vec<Effect>) {
         if matches!(self.design, Design::Majority | Design::Anywhere) {
             return self.apply(update);
@@ -214,7 +238,9 @@ impl Replica {
             let next = self.held.remove(place);
             self.apply(next);
             match self.design {
-                Design::Chain if self.id == self.last => out.push(self.answer(next.request, next.version)),
+                Design::Chain if self.id == self.last => {
+                    out.push(self.answer(next.request, next.version))
+                }
                 Design::Chain => self.pass_on(next, out),
                 _ => {}
             }
@@ -227,11 +253,16 @@ impl Replica {
 
     /// Goes on with a request once a majority has said what it holds: this replica and one more.
     fn compare(&mut self, request: Request, theirs: Version, clock: u64, out: &mut Vec<Effect>) {
-        let Some(place) = self.waiting.iter().position(|it| *it == Waiting { request, storing: None }) else { return };
+        let Some(place) =
+            self.waiting.iter().position(|it| *it == Waiting { request, storing: None })
+        else {
+            return;
+        };
         self.waiting.remove(place);
         self.store(request.key, theirs);
         let mut version = self.version(request.key);
-        // Nothing stops another replica from finding the same version meanwhile, so two claims can both succeed.
+        // Nothing stops another replica from finding the same version meanwhile, so two claims can
+        // both succeed.
         match request.operation.value_over(version) {
             Some(value) => version = self.write(request, value, clock, out),
             _ if version == theirs => return out.push(Effect::Answer(request, version)),

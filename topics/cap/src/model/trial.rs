@@ -3,8 +3,8 @@
 use super::{Design, Effect, Key, Message, Operation, Replica, ReplicaId, Request};
 use sim::{Micros, Queue};
 
-/// How long a client of the replica `via` waits for its answer; `None` if it never comes. `delay` says how long a
-/// message takes from one replica to another, or that it is lost.
+/// How long a client of the replica `via` waits for its answer; `None` if it never comes. `delay`
+/// says how long a message takes from one replica to another, or that it is lost.
 pub fn trial(
     design: Design,
     replicas: ReplicaId,
@@ -12,7 +12,8 @@ pub fn trial(
     operation: Operation,
     delay: &dyn Fn(ReplicaId, ReplicaId) -> Option<Micros>,
 ) -> Option<Micros> {
-    let mut all: Vec<Replica> = (0..replicas).map(|id| Replica::new(design, id, replicas)).collect();
+    let mut all: Vec<Replica> =
+        (0..replicas).map(|id| Replica::new(design, id, replicas)).collect();
     let mut queue: Queue<(ReplicaId, ReplicaId, Message)> = Queue::default();
     queue.schedule(0, (via, via, Message::Forward(Request { id: 0, via, key: Key::X, operation })));
     while let Some((now, (from, at, message))) = queue.pop(Micros::MAX) {

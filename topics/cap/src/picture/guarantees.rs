@@ -59,11 +59,17 @@ fn is_tested(world: &World, guarantee: Guarantee) -> bool {
 
 /// In a partition, only answers on both of its sides show availability.
 fn availability(world: &World) -> Verdict {
-    let cut_since = world.record.cuts.last().filter(|(_, healed)| healed.is_none()).map(|(began, _)| *began);
-    let is_evidence = |call: &&Call| call.answer().is_some() && call.begun.at >= cut_since.unwrap_or(0);
-    let answering = BTreeSet::from_iter(world.record.calls.iter().filter(is_evidence).map(|call| call.request.via));
+    let cut_since =
+        world.record.cuts.last().filter(|(_, healed)| healed.is_none()).map(|(began, _)| *began);
+    let is_evidence =
+        |call: &&Call| call.answer().is_some() && call.begun.at >= cut_since.unwrap_or(0);
+    let answering = BTreeSet::from_iter(
+        world.record.calls.iter().filter(is_evidence).map(|call| call.request.via),
+    );
     let is_tested = match cut_since {
-        Some(_) => answering.iter().any(|one| answering.iter().any(|other| world.network.is_cut(*one, *other))),
+        Some(_) => answering
+            .iter()
+            .any(|one| answering.iter().any(|other| world.network.is_cut(*one, *other))),
         None => !answering.is_empty(),
     };
     if !world.violations.holds(AVAILABLE) {
@@ -98,13 +104,15 @@ fn draw_sign(sketch: &mut Sketch, area: Area, verdict: Verdict) {
     }
 }
 
-/// Shows at the right of the heading whether the run has been available so far, and perhaps linearizable.
+/// Shows at the right of the heading whether the run has been available so far, and perhaps
+/// linearizable.
 pub fn draw_choice(sketch: &mut Sketch, world: &World, mut heading: Area, with_consistency: bool) {
-    let consistency =
-        with_consistency.then(|| (Guarantee::Linearizable.name(), judged(world, Guarantee::Linearizable).0));
+    let consistency = with_consistency
+        .then(|| (Guarantee::Linearizable.name(), judged(world, Guarantee::Linearizable).0));
     for (name, verdict) in consistency.into_iter().chain([(AVAILABLE.key, availability(world))]) {
         let text = Text::new(name).small();
-        let badge = heading.right_part(ICON * sketch.em + sketch.width_of(&text) + sketch.space.small);
+        let badge =
+            heading.right_part(ICON * sketch.em + sketch.width_of(&text) + sketch.space.small);
         heading.w -= badge.w + sketch.space.small;
         draw_badge(sketch, badge, verdict, text);
     }

@@ -1,4 +1,5 @@
-//! The history: a line of time for each client, on which each request is a bar from its beginning to its end.
+//! The history: a line of time for each client, on which each request is a bar from its beginning
+//! to its end.
 
 use crate::model::Operation;
 use crate::record::{Call, Outcome};
@@ -8,7 +9,9 @@ use draw::scene::Token;
 use explainer::words::milliseconds;
 use sim::{MS, Micros};
 use sketch::sizes::{LINE_HEIGHT, MARK_ARM, PILL_HEIGHT, THIN};
-use sketch::{Area, Em, FAULT_SHADE, Look, Path, Place, Point, Sketch, Style, Text, TimeScale, Track, faded};
+use sketch::{
+    Area, Em, FAULT_SHADE, Look, Path, Place, Point, Sketch, Style, Text, TimeScale, Track, faded,
+};
 
 const LOWEST_LANES: Em = Em(4.9);
 const THINNEST_BAR: Em = Em(0.43);
@@ -39,7 +42,8 @@ impl Timeline {
 
     /// A request that takes no time is a dot.
     fn bar(&self, call: &Call, now: Micros) -> Area {
-        let bar = self.scale.during(call.begun.at, call.ended().unwrap_or(now), self.bars(call.client));
+        let bar =
+            self.scale.during(call.begun.at, call.ended().unwrap_or(now), self.bars(call.client));
         Area { w: bar.w.max(self.thickness), ..bar }.moved_into(self.scale.plot)
     }
 }
@@ -49,11 +53,13 @@ fn time_scale(world: &World, plot: Area, em: f32) -> TimeScale {
     const AFTER_THE_LAST: Micros = 400 * MS;
     const SHORTEST: Micros = 400 * MS;
     let record = &world.record;
-    let last_call = record.calls.iter().map(|call| call.ended().unwrap_or(world.now)).max().unwrap_or(0);
+    let last_call =
+        record.calls.iter().map(|call| call.ended().unwrap_or(world.now)).max().unwrap_or(0);
     let last_cut = record.cuts.last().map_or(0, |(begun, healed)| healed.unwrap_or(*begun));
     let end = world.now.min(last_call.max(last_cut) + AFTER_THE_LAST);
     // The words of the newest request need a margin to its right.
-    let (ms_per_em, margin) = if world.settings.has_traffic { (42.0, Em(5.0)) } else { (52.0, Em(7.5)) };
+    let (ms_per_em, margin) =
+        if world.settings.has_traffic { (42.0, Em(5.0)) } else { (52.0, Em(7.5)) };
     let longest = ((plot.w / em * ms_per_em) as Micros).clamp(900, 2_000) * MS;
     let used = 1.0 - (margin * em / plot.w.max(1.0)).min(0.5);
     let span = ((end as f32 / used) as Micros).clamp(SHORTEST, longest);
@@ -61,14 +67,20 @@ fn time_scale(world: &World, plot: Area, em: f32) -> TimeScale {
     TimeScale { plot, from, to: from + span }
 }
 
-/// Returns the place at which a note may point to the request `noted`: over its words, if a line from above
-/// gets there without crossing another request.
+/// Returns the place at which a note may point to the request `noted`: over its words, if a line
+/// from above gets there without crossing another request.
 pub fn draw(sketch: &mut Sketch, world: &World, area: Area, noted: Option<&Call>) -> Option<Point> {
-    let name = |client: u16| Text::name(&format!("Client {}", client + 1)).or(&(client + 1).to_string()).small();
-    let [lanes, axis] = area.rows(0.0, [Track::rest().at_least(LOWEST_LANES * sketch.em), sketch.lines(1).optional()]);
-    let time = Track::rest().at_least((TIME_WIDTH * sketch.em).min(lanes.w - LINE_HEIGHT * sketch.em - sketch.em));
-    let [people, names, plot] =
-        lanes.columns(sketch.space.small, [Track::fixed(sketch.em), sketch.column_for(&[name(0)]), time]);
+    let name = |client: u16| {
+        Text::name(&format!("Client {}", client + 1)).or(&(client + 1).to_string()).small()
+    };
+    let [lanes, axis] = area
+        .rows(0.0, [Track::rest().at_least(LOWEST_LANES * sketch.em), sketch.lines(1).optional()]);
+    let time = Track::rest()
+        .at_least((TIME_WIDTH * sketch.em).min(lanes.w - LINE_HEIGHT * sketch.em - sketch.em));
+    let [people, names, plot] = lanes.columns(
+        sketch.space.small,
+        [Track::fixed(sketch.em), sketch.column_for(&[name(0)]), time],
+    );
     let thickness = BAR_SHARE * plot.h / world.count() as f32;
     let timeline = &Timeline {
         scale: time_scale(world, plot, sketch.em),
@@ -104,7 +116,10 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area, noted: Option<&Call>
     }
     // For the other guarantees, the arrows of what was seen explain the breach.
     let is_stale = |call: &&Call| {
-        matches!(world.record.verdicts.broken_by(call), Some(Linearizable | Sequential | ReadYourWrites))
+        matches!(
+            world.record.verdicts.broken_by(call),
+            Some(Linearizable | Sequential | ReadYourWrites)
+        )
     };
     for read in world.record.calls.iter().rev().filter(is_stale) {
         draw_missed_write(sketch, world, read, timeline);
@@ -113,38 +128,57 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area, noted: Option<&Call>
         draw_axis(sketch, world, timeline.scale, axis);
     }
     let noted = timeline.bar(noted.filter(is_shown)?, world.now);
-    let bars = Vec::from_iter(world.record.calls.iter().filter(is_shown).map(|call| timeline.bar(call, world.now)));
+    let bars = Vec::from_iter(
+        world.record.calls.iter().filter(is_shown).map(|call| timeline.bar(call, world.now)),
+    );
     let is_reached = |target: &Point| {
-        let line = Area::between(Point { y: plot.y, ..*target }, *target).grown(sketch.space.medium);
+        let line =
+            Area::between(Point { y: plot.y, ..*target }, *target).grown(sketch.space.medium);
         !bars.iter().any(|bar| bar.y < noted.y && bar.overlaps(line))
     };
-    [1.0, 2.0, 3.0].map(|ems| noted.top_left().moved(ems * sketch.em, -timeline.words)).into_iter().find(is_reached)
+    [1.0, 2.0, 3.0]
+        .map(|ems| noted.top_left().moved(ems * sketch.em, -timeline.words))
+        .into_iter()
+        .find(is_reached)
 }
 
 /// Joins a read to the newest finished write that it did not see.
-fn draw_missed_write(sketch: &mut Sketch, world: &World, read: &Call, timeline: &Timeline) -> Option<()> {
+fn draw_missed_write(
+    sketch: &mut Sketch,
+    world: &World,
+    read: &Call,
+    timeline: &Timeline,
+) -> Option<()> {
     let write = world.record.write_missed_by(read)?;
-    let from = timeline.point(write.client, write.ended().filter(|ended| *ended >= timeline.scale.from)?);
+    let from =
+        timeline.point(write.client, write.ended().filter(|ended| *ended >= timeline.scale.from)?);
     let to = timeline.point(read.client, read.begun.at);
     let mut place = Place::along(&Path::through([from, to]));
     if (to.y - from.y).abs() < PILL_HEIGHT * sketch.em + sketch.em {
         place = place.within(to.x - from.x - sketch.em);
     }
     // Without its word, the line could not be told from those of the writes that were seen.
-    sketch.label_then(Text::tag("missed", Look::Tinted(Token::Red)).optional(), place, move |sketch, tag| {
-        if tag.is_some() {
-            sketch.line_behind_labels(from, to, Style::line(Token::Red, THIN).dashed());
-        }
-    });
+    sketch.label_then(
+        Text::tag("missed", Look::Tinted(Token::Red)).optional(),
+        place,
+        move |sketch, tag| {
+            if tag.is_some() {
+                sketch.line_behind_labels(from, to, Style::line(Token::Red, THIN).dashed());
+            }
+        },
+    );
     Some(())
 }
 
-/// Draws a thin arrow from a write to each read that returned it, unless its client knew of that write.
+/// Draws a thin arrow from a write to each read that returned it, unless its client knew of that
+/// write.
 fn draw_sources(sketch: &mut Sketch, world: &World, timeline: &Timeline) {
     for read in world.record.calls.iter().filter(|call| !call.is_write()) {
         let Some((version, ended)) = read.answer().zip(read.ended()) else { continue };
         let Some(write) = world.record.write_of(read.request.key, version.value) else { continue };
-        if (write.client != read.client || write.has_timed_out()) && write.begun.at >= timeline.scale.from {
+        if (write.client != read.client || write.has_timed_out())
+            && write.begun.at >= timeline.scale.from
+        {
             let left = write.ended().unwrap_or(ended).min(read.begun.at).max(write.begun.at);
             let from = timeline.point(write.client, left);
             let to = timeline.point(read.client, read.begun.at).towards(from, sketch.space.tiny);
@@ -157,14 +191,23 @@ fn draw_sources(sketch: &mut Sketch, world: &World, timeline: &Timeline) {
 }
 
 /// A bar, and its words above it. They stay within `room`, which ends at the client's next request.
-fn draw_call(sketch: &mut Sketch, world: &World, call: &Call, bar: Area, room: std::ops::Range<f32>) {
+fn draw_call(
+    sketch: &mut Sketch,
+    world: &World,
+    call: &Call,
+    bar: Area,
+    room: std::ops::Range<f32>,
+) {
     let is_wrong = world.record.verdicts.broken_by(call).is_some();
     let hue = if is_wrong { Token::Red } else { subjects::hue(call.client) };
     let look = if call.answer().is_some() { Look::Solid(hue) } else { Look::Ghost(hue) };
     sketch.rect(bar, bar.h, look.style());
     sketch.keep_clear(bar);
     if call.has_timed_out() {
-        sketch.cross(sketch.disc_inside(bar.right_middle(), MARK_ARM * sketch.em), MARK_ARM * sketch.em);
+        sketch.cross(
+            sketch.disc_inside(bar.right_middle(), MARK_ARM * sketch.em),
+            MARK_ARM * sketch.em,
+        );
     }
     let text = wording(world, call).small();
     let text = if is_wrong { text.bold().ink(Token::Red) } else { text };
@@ -183,8 +226,12 @@ fn wording(world: &World, call: &Call) -> Text {
         (Outcome::TimedOut(_), _) => format!("{words}: no answer"),
         (_, Some(latency @ 1..)) => format!("{words}, {}", milliseconds(latency)),
         _ if world.record.overwritten.contains(&call.request.id) => format!("{words}: overwritten"),
-        _ if call.request.via != call.client => format!("{words} at {}", world.name(call.request.via)),
-        _ if call.request.operation == Operation::LocalRead && !world.settings.design().answers_alone() => {
+        _ if call.request.via != call.client => {
+            format!("{words} at {}", world.name(call.request.via))
+        }
+        _ if call.request.operation == Operation::LocalRead
+            && !world.settings.design().answers_alone() =>
+        {
             format!("local {words}")
         }
         _ => return Text::new(&words),
@@ -193,7 +240,9 @@ fn wording(world: &World, call: &Call) -> Text {
 }
 
 fn draw_axis(sketch: &mut Sketch, world: &World, scale: TimeScale, row: Area) {
-    if let Some((begun, _)) = world.record.cuts.iter().rfind(|cut| cut.1.unwrap_or(world.now) > scale.from.max(cut.0)) {
+    if let Some((begun, _)) =
+        world.record.cuts.iter().rfind(|cut| cut.1.unwrap_or(world.now) > scale.from.max(cut.0))
+    {
         let start = scale.point(*begun, row).down(sketch.space.tiny);
         let word = Text::name("partition").small().ink(Token::Red);
         let room = sketch.area_of(&word, start.right(sketch.width_of(&word) / 2.0));

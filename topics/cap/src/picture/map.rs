@@ -27,8 +27,8 @@ pub struct Map {
     headroom: f32,
 }
 
-/// America is drawn wider than the ocean, so that messages have room on all links. What lies beyond the map is at its
-/// edge.
+/// America is drawn wider than the ocean, so that messages have room on all links. What lies beyond
+/// the map is at its edge.
 fn project(earth: Area, east: f32, north: f32) -> Point {
     const AMERICAS_EAST: f32 = -70.0;
     const AMERICAS_SHARE: f32 = 0.51;
@@ -45,10 +45,15 @@ impl Map {
     pub fn new(world: &World, area: Area, sketch: &Sketch) -> Map {
         let (places, widest): (&[f32], f32) =
             if world.count() > 2 { (&[0.135, 0.5, 0.865], 0.17) } else { (&[0.16, 0.84], 0.25) };
-        let height = (REPLICA_OF_HEIGHT * area.h).min(1.25 * widest * area.w).max(LOWEST_REPLICA * sketch.em);
+        let height = (REPLICA_OF_HEIGHT * area.h)
+            .min(1.25 * widest * area.w)
+            .max(LOWEST_REPLICA * sketch.em);
         let width = height.min(widest * area.w).max(NARROWEST_REPLICA * sketch.em);
         let above_edge = LINE_HEIGHT * sketch.em + sketch.space.medium + height / 2.0;
-        let replicas = places.iter().map(|x| Area::around(area.point(*x, 1.0).up(above_edge), width, height)).collect();
+        let replicas = places
+            .iter()
+            .map(|x| Area::around(area.point(*x, 1.0).up(above_edge), width, height))
+            .collect();
         Map { area, replicas, has_moved: false, headroom: PILL_HEIGHT * sketch.em * HEADROOM_SHARE }
     }
 
@@ -71,20 +76,27 @@ impl Map {
         } else {
             self.area
         };
-        sketch.map(self.area, |east, north| Area::from(project(earth, east, north)).moved_into(self.area).middle());
+        sketch.map(self.area, |east, north| {
+            Area::from(project(earth, east, north)).moved_into(self.area).middle()
+        });
     }
 
     pub fn replica(&self, id: NodeId) -> Area {
         self.replicas.get(usize::from(id)).copied().unwrap_or_default()
     }
 
-    /// The way of a message. Between the outer two of three regions, it passes north of the middle one.
+    /// The way of a message. Between the outer two of three regions, it passes north of the middle
+    /// one.
     pub fn link(&self, from: NodeId, to: NodeId) -> Curve {
         let (start, end) = (self.replica(from), self.replica(to));
         let (west, east) = if start.x < end.x { (start, end) } else { (end, start) };
         let curve = if self.replicas.iter().any(|it| west.x < it.x && it.x < east.x) {
             let (from, to) = (west.point(0.95, 0.08), east.point(0.05, 0.08));
-            Curve { from, control: from.along(to, 0.5).up(2.0 * (from.y - self.area.y - self.headroom)), to }
+            Curve {
+                from,
+                control: from.along(to, 0.5).up(2.0 * (from.y - self.area.y - self.headroom)),
+                to,
+            }
         } else {
             let control = west.right_middle().along(east.left_middle(), 0.5);
             Curve { from: west.right_middle(), control, to: east.left_middle() }

@@ -1,4 +1,5 @@
-//! The picture: replicas on a map, and below it their clients, a request's messages, or a table of the designs.
+//! The picture: replicas on a map, and below it their clients, a request's messages, or a table of
+//! the designs.
 
 mod designs;
 mod guarantees;
@@ -44,23 +45,33 @@ impl Layout {
         let has = |part| view.parts.has(part);
         let has_clients = !has(Extra::Designs) && !has(Extra::Route);
         let (stage, em) = (sketch.stage(), sketch.em);
-        let [heading, map, people, speech, route, _, note, history, guarantees, designs] = stage.rows(
-            sketch.space.small,
-            [
-                Track::fixed(PILL_HEIGHT * em).only_if(has_clients && !has(Extra::HideVerdicts)),
-                Track::rest().at_least(Map::LOWEST * em),
-                Track::share(0.24).at_least(PILL_HEIGHT * em).only_if(has_clients),
-                Track::share(0.28).at_least(LOWEST_SPEECH * em).only_if(has_clients && !has(Extra::History)),
-                Track::share(1.5).only_if(has(Extra::Route) && !has(Extra::Designs)),
-                Track::fixed(em / 2.0).only_if(!has(Extra::History)),
-                sketch
-                    .note_row(if stage.h > TALL * em && sketch.size == Size::Phone { 2 } else { 1 })
-                    .only_if(!has(Extra::Designs)),
-                Track::share(0.9).at_least(LOWEST_HISTORY * em).only_if(has_clients && has(Extra::History)),
-                sketch.lines(2).only_if(has_clients && has(Extra::Guarantees)),
-                Track::rest().at_least(LOWEST_TABLE * em).only_if(has(Extra::Designs)),
-            ],
-        );
+        let [heading, map, people, speech, route, _, note, history, guarantees, designs] = stage
+            .rows(
+                sketch.space.small,
+                [
+                    Track::fixed(PILL_HEIGHT * em)
+                        .only_if(has_clients && !has(Extra::HideVerdicts)),
+                    Track::rest().at_least(Map::LOWEST * em),
+                    Track::share(0.24).at_least(PILL_HEIGHT * em).only_if(has_clients),
+                    Track::share(0.28)
+                        .at_least(LOWEST_SPEECH * em)
+                        .only_if(has_clients && !has(Extra::History)),
+                    Track::share(1.5).only_if(has(Extra::Route) && !has(Extra::Designs)),
+                    Track::fixed(em / 2.0).only_if(!has(Extra::History)),
+                    sketch
+                        .note_row(if stage.h > TALL * em && sketch.size == Size::Phone {
+                            2
+                        } else {
+                            1
+                        })
+                        .only_if(!has(Extra::Designs)),
+                    Track::share(0.9)
+                        .at_least(LOWEST_HISTORY * em)
+                        .only_if(has_clients && has(Extra::History)),
+                    sketch.lines(2).only_if(has_clients && has(Extra::Guarantees)),
+                    Track::rest().at_least(LOWEST_TABLE * em).only_if(has(Extra::Designs)),
+                ],
+            );
         let mut map = Map::new(world, map, sketch);
         if !route.is_empty() {
             map.order_by_distance(world);
@@ -142,7 +153,12 @@ impl Drawing for Rules {
 }
 
 /// The clients' requests, and the verdicts on them. Returns the place of the request `noted`.
-fn draw_clients(sketch: &mut Sketch, world: &World, layout: &Layout, noted: Option<&Call>) -> Option<Point> {
+fn draw_clients(
+    sketch: &mut Sketch,
+    world: &World,
+    layout: &Layout,
+    noted: Option<&Call>,
+) -> Option<Point> {
     if !layout.heading.is_empty() {
         let name = subjects::design_name(world.settings.design());
         sketch.label(
@@ -156,10 +172,20 @@ fn draw_clients(sketch: &mut Sketch, world: &World, layout: &Layout, noted: Opti
     }
     let mut target = None;
     for client in 0..world.settings.replicas() {
-        let last = regions::draw_client(sketch, world, &layout.map, [layout.people, layout.speech], client);
+        let last = regions::draw_client(
+            sketch,
+            world,
+            &layout.map,
+            [layout.people, layout.speech],
+            client,
+        );
         target = target.or(last.filter(|_| noted.is_some_and(|call| call.client == client)));
     }
-    if layout.history.is_empty() { target } else { history::draw(sketch, world, layout.history, noted) }
+    if layout.history.is_empty() {
+        target
+    } else {
+        history::draw(sketch, world, layout.history, noted)
+    }
 }
 
 /// Follows the user's action among the automatic requests. Also returns the request to point at.
@@ -176,7 +202,8 @@ fn action_note(world: &World) -> Option<(Text, Option<&Call>)> {
         return Some((Text::note(&words), world.record.last_call_of(client)));
     };
     let sentence = subjects::sentence(world, call);
-    let with = |more: String| Text::note(&format!("{sentence}, {more}.")).or(&format!("{sentence}."));
+    let with =
+        |more: String| Text::note(&format!("{sentence}, {more}.")).or(&format!("{sentence}."));
     let text = match (call.ended(), call.latency()) {
         (None, _) => with(format!("and waits for {}", subjects::awaited(world, call))),
         (Some(at), _) if !world.is_news(at) => return None,
@@ -196,16 +223,18 @@ fn outcome(world: &World, call: &Call) -> Text {
     let broken = world.record.verdicts.broken_by(call).filter(|_| !call.is_write());
     match call.latency() {
         None => Text::note(&format!("Client {number} waits in vain for {awaited}.")),
-        _ if broken == Some(Guarantee::Linearizable) => {
-            Text::note(&format!("Client {number} reads the stale {}, after a newer write.", call.content()))
-        }
-        _ if broken.is_some() => {
-            Text::note(&(sentence + ".")).or(&format!("Client {number} reads the stale {}.", call.content()))
-        }
+        _ if broken == Some(Guarantee::Linearizable) => Text::note(&format!(
+            "Client {number} reads the stale {}, after a newer write.",
+            call.content()
+        )),
+        _ if broken.is_some() => Text::note(&(sentence + "."))
+            .or(&format!("Client {number} reads the stale {}.", call.content())),
         Some(wait @ 1..) if !call.request.operation.is_claim() => {
             Text::note(&format!("Client {number} waits {} for {awaited}.", milliseconds(wait)))
         }
-        Some(0) if !call.request.operation.is_claim() => Text::note(&(sentence + " at once, at its own replica.")),
+        Some(0) if !call.request.operation.is_claim() => {
+            Text::note(&(sentence + " at once, at its own replica."))
+        }
         _ => Text::note(&(sentence + ".")),
     }
 }
@@ -215,19 +244,33 @@ fn noted_call(world: &World) -> Option<&Call> {
     const NOTED_FOR: Micros = 100 * MS;
     let calls = &world.record.calls;
     let since = calls.iter().filter_map(Call::ended).max()?.saturating_sub(NOTED_FOR);
-    let went_wrong = |call: &&Call| call.has_timed_out() || world.record.verdicts.broken_by(call).is_some();
-    calls.iter().filter(went_wrong).max_by_key(|call| call.ended()).filter(|call| call.ended() >= Some(since))
+    let went_wrong =
+        |call: &&Call| call.has_timed_out() || world.record.verdicts.broken_by(call).is_some();
+    calls
+        .iter()
+        .filter(went_wrong)
+        .max_by_key(|call| call.ended())
+        .filter(|call| call.ended() >= Some(since))
 }
 
 /// Says why a write is held back, or points at a request, or else states the design's rule.
-fn draw_note(sketch: &mut Sketch, world: &World, area: Area, noted: Option<&Call>, target: Option<Point>) {
+fn draw_note(
+    sketch: &mut Sketch,
+    world: &World,
+    area: Area,
+    noted: Option<&Call>,
+    target: Option<Point>,
+) {
     let held = world.running().find_map(|(id, replica)| Some((id, replica.held().first()?)));
     let has_diverged = verdicts::is_broken(world, Guarantee::Eventual) && !replicas::agree(world);
     let decision = subjects::staleness_decision(world);
     let text = match (held, noted) {
         (Some((id, update)), _) => {
             let write = assignment(update.request.key, update.version.value);
-            Text::note(&format!("Replica {} holds {write} back until its cause arrives.", world.name(id)))
+            Text::note(&format!(
+                "Replica {} holds {write} back until its cause arrives.",
+                world.name(id)
+            ))
         }
         _ if decision.is_some() => Text::note(&decision.unwrap_or_default()),
         (_, Some(call)) if !has_diverged => outcome(world, call),

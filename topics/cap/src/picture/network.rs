@@ -30,7 +30,8 @@ fn is_parted(world: &World, a: NodeId, b: NodeId) -> bool {
     world.network.side.as_ref().is_some_and(|side| side.has(a) != side.has(b))
 }
 
-/// The share of the way at which a link breaks: where the partition crosses it, or else in its middle.
+/// The share of the way at which a link breaks: where the partition crosses it, or else in its
+/// middle.
 fn breaking_point(world: &World, map: &Map, from: NodeId, to: NodeId) -> f32 {
     let link = map.link(from, to);
     let border = (from.min(to)..from.max(to)).find(|west| is_parted(world, *west, west + 1));
@@ -43,7 +44,11 @@ pub fn draw_links(sketch: &mut Sketch, world: &World, map: &Map) {
         let link = map.link(west, east);
         let is_cut = world.network.is_cut(west, east) || world.network.is_cut(east, west);
         let is_chain = world.settings.design() == Design::Chain && east == west + 1;
-        let style = if is_chain { Style::line(Token::Soft, CHAIN_WIDTH) } else { Style::line(Token::Soft, MEDIUM) };
+        let style = if is_chain {
+            Style::line(Token::Soft, CHAIN_WIDTH)
+        } else {
+            Style::line(Token::Soft, MEDIUM)
+        };
         let style = if is_cut { style.dashed() } else { style };
         match is_chain {
             true => sketch.curved_arrow(&link, 1.0, style),
@@ -59,14 +64,20 @@ pub fn draw_links(sketch: &mut Sketch, world: &World, map: &Map) {
         let border = map.border(west);
         // If only the middle region is cut off, the link that passes north of it stays whole.
         let y = if is_parted(world, 0, last) { border.y } else { map.replica(1).y };
-        draw_tear(sketch, border.bottom_part(border.bottom() - y).padded(-(TEAR_WIDTH * sketch.em), 0.0));
+        draw_tear(
+            sketch,
+            border.bottom_part(border.bottom() - y).padded(-(TEAR_WIDTH * sketch.em), 0.0),
+        );
     }
 }
 
 /// A partition tears the map in two.
 fn draw_tear(sketch: &mut Sketch, area: Area) {
-    let edge = |left: f32| (0..=8_u8).map(move |it| area.point(left + f32::from(it % 2) / 2.0, f32::from(it) / 8.0));
-    sketch.path(&Path::through(edge(0.0).chain(edge(0.5).rev())).close(), Style::filled(Token::Card));
+    let edge = |left: f32| {
+        (0..=8_u8).map(move |it| area.point(left + f32::from(it % 2) / 2.0, f32::from(it) / 8.0))
+    };
+    sketch
+        .path(&Path::through(edge(0.0).chain(edge(0.5).rev())).close(), Style::filled(Token::Card));
     for left in [0.0, 0.5] {
         sketch.path(&Path::through(edge(left)), Style::line(Token::Red, MEDIUM));
     }
@@ -74,24 +85,33 @@ fn draw_tear(sketch: &mut Sketch, area: Area) {
 
 /// The upright line that cuts a single link.
 fn link_cut(sketch: &Sketch, map: &Map, west: NodeId, east: NodeId) -> Area {
-    Area::around(map.link(west, east).at(0.5), 0.0, LINK_CUT_LENGTH * sketch.em).moved_into(map.area)
+    Area::around(map.link(west, east).at(0.5), 0.0, LINK_CUT_LENGTH * sketch.em)
+        .moved_into(map.area)
 }
 
 pub fn label_cuts(sketch: &mut Sketch, world: &World, map: &Map) {
     const MOST_SHARE_OF_MAP: f32 = 0.22;
-    for west in (0..world.settings.replicas() - 1).filter(|west| is_parted(world, *west, west + 1)) {
+    for west in (0..world.settings.replicas() - 1).filter(|west| is_parted(world, *west, west + 1))
+    {
         let border = map.border(west).padded(0.0, sketch.em);
         let ends = Place::at(border.bottom_middle()).or(Place::at(border.top_middle()));
-        let text = Text::tag("network partition", Look::Solid(Token::Red)).or("partition").or("cut").optional();
+        let text = Text::tag("network partition", Look::Solid(Token::Red))
+            .or("partition")
+            .or("cut")
+            .optional();
         sketch.label_then(text, ends.within(MOST_SHARE_OF_MAP * map.area.w), |sketch, tag| {
             if let Some(tag) = tag {
                 sketch.handle(tag, "Heal the network", &Action::Heal);
             }
         });
     }
-    for (west, east) in pairs(world).filter(|(a, b)| world.network.is_cut(*a, *b) && !is_parted(world, *a, *b)) {
+    for (west, east) in
+        pairs(world).filter(|(a, b)| world.network.is_cut(*a, *b) && !is_parted(world, *a, *b))
+    {
         let cut = link_cut(sketch, map, west, east).grown(sketch.space.small);
-        let place = Place::right_of(cut.row(3, 4)).or(Place::right_of(cut.row(0, 4))).or(Place::around(cut));
+        let place = Place::right_of(cut.row(3, 4))
+            .or(Place::right_of(cut.row(0, 4)))
+            .or(Place::around(cut));
         sketch.label(Text::name("link cut").or("cut").small().ink(Token::Red), place);
     }
 }
@@ -99,18 +119,27 @@ pub fn label_cuts(sketch: &mut Sketch, world: &World, map: &Map) {
 pub fn label_round_trips(sketch: &mut Sketch, world: &World, map: &Map) {
     let flights = world.recent_flights(0);
     for (west, east) in pairs(world) {
-        let Some((there, back)) = readouts::one_way(world, west, east).zip(readouts::one_way(world, east, west)) else {
+        let Some((there, back)) =
+            readouts::one_way(world, west, east).zip(readouts::one_way(world, east, west))
+        else {
             continue;
         };
         let time = milliseconds(there + back);
         let middle = map.link(west, east).at(0.5);
         let lane = Area::around(middle, 0.0, PILL_HEIGHT * sketch.em);
         let room = map.replica(east).x - map.replica(west).right() - sketch.em;
-        let place = Place::below(lane).or(Place::above(lane)).or(Place::above(middle)).or(Place::below(middle));
+        let place = Place::below(lane)
+            .or(Place::above(lane))
+            .or(Place::above(middle))
+            .or(Place::below(middle));
         // A message comes first.
-        let is_busy =
-            flights.iter().any(|it| it.arrives > world.now && [[west, east], [east, west]].contains(&[it.from, it.to]));
-        sketch.label(Text::soft(&format!("{time} round trip")).or(&time).optional_if(is_busy), place.within(room));
+        let is_busy = flights.iter().any(|it| {
+            it.arrives > world.now && [[west, east], [east, west]].contains(&[it.from, it.to])
+        });
+        sketch.label(
+            Text::soft(&format!("{time} round trip")).or(&time).optional_if(is_busy),
+            place.within(room),
+        );
     }
 }
 
@@ -129,7 +158,9 @@ fn place<'a>(sketch: &Sketch, world: &World, map: &Map, flight: &'a Flight) -> P
     let mut share = flight.progress(world.now);
     let mut words = flight.label.text(world.count());
     let width_of = |words: &str| sketch.width_of(&Text::tag(words, Look::Plain));
-    if world.network.is_cut(flight.from, flight.to) && world.record.cuts.last().is_some_and(|it| it.0 <= flight.sent) {
+    if world.network.is_cut(flight.from, flight.to)
+        && world.record.cuts.last().is_some_and(|it| it.0 <= flight.sent)
+    {
         // The network drops a message after half of its time, and the picture does so at the cut.
         let cut_at = breaking_point(world, map, flight.from, flight.to);
         share = (2.0 * share).min(1.0) * cut_at;
@@ -151,7 +182,10 @@ fn draw_last_copy(sketch: &mut Sketch, world: &World, map: &Map) {
         && world.settings.design().answers_alone()
         && crate::replicas::agree(world);
     if let Some(write) = world.record.calls.iter().rfind(|call| is_shown && call.has_written()) {
-        let (link, hue) = (map.link(write.request.via, write.request.via ^ 1), crate::subjects::hue(write.client));
+        let (link, hue) = (
+            map.link(write.request.via, write.request.via ^ 1),
+            crate::subjects::hue(write.client),
+        );
         sketch.curved_arrow(&link, 1.0, Style::line(hue, CHAIN_WIDTH));
         sketch.label(
             Text::name(&format!("{} copied", write.content())).ink(hue).optional(),
@@ -164,7 +198,10 @@ pub fn draw_messages(sketch: &mut Sketch, world: &World, map: &Map) {
     draw_last_copy(sketch, world, map);
     let flights = world.recent_flights(LOST_SHOWN_FOR);
     let healed = world.record.cuts.last().and_then(|cut| cut.1).unwrap_or(0);
-    let shown = flights.iter().rev().filter(|it| it.lost.map_or(it.arrives > world.now, |_| it.sent >= healed));
+    let shown = flights
+        .iter()
+        .rev()
+        .filter(|it| it.lost.map_or(it.arrives > world.now, |_| it.sent >= healed));
     let mut placed: Vec<Placed> = Vec::new();
     for flight in shown {
         // A cut link shows only its newest message.
@@ -178,20 +215,32 @@ pub fn draw_messages(sketch: &mut Sketch, world: &World, map: &Map) {
     }
     // The newest messages that matter get room for their words first. The others are dots.
     for is_minor in [false, true] {
-        for it in placed.iter().filter(|it| is_minor == (it.flight.label.is_routine() || it.flight.lost.is_some())) {
+        for it in placed
+            .iter()
+            .filter(|it| is_minor == (it.flight.label.is_routine() || it.flight.lost.is_some()))
+        {
             draw_message(sketch, world, it);
         }
     }
 }
 
-fn draw_message(sketch: &mut Sketch, world: &World, Placed { flight, words, link, middle, front }: &Placed) {
+fn draw_message(
+    sketch: &mut Sketch,
+    world: &World,
+    Placed { flight, words, link, middle, front }: &Placed,
+) {
     let subject = flight.subject();
     let name = flight.name(world.count());
     let hue = flight.label.hue;
     if flight.lost.is_none() {
-        let look = if flight.label.look == MessageKind::Request { Look::Solid(hue) } else { Look::Tinted(hue) };
-        return sketch
-            .message_then(link.at(*middle), words, look, move |sketch, pill| sketch.hit_area(pill, subject, &name));
+        let look = if flight.label.look == MessageKind::Request {
+            Look::Solid(hue)
+        } else {
+            Look::Tinted(hue)
+        };
+        return sketch.message_then(link.at(*middle), words, look, move |sketch, pill| {
+            sketch.hit_area(pill, subject, &name)
+        });
     }
     let end = sketch.disc_inside(link.at(*front), BADGE_RADIUS * sketch.em);
     sketch.failure_badge(end, BADGE_RADIUS * sketch.em);

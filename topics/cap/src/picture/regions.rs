@@ -20,13 +20,20 @@ const MOST_BUBBLES: usize = 2;
 
 /// While the network is cut, a frame joins two neighbours that still form a majority.
 pub fn draw_majority(sketch: &mut Sketch, world: &World, map: &Map) {
-    let can_talk =
-        |east: &NodeId| world.is_up(east - 1) && world.is_up(*east) && !world.network.is_cut(east - 1, *east);
+    let can_talk = |east: &NodeId| {
+        world.is_up(east - 1) && world.is_up(*east) && !world.network.is_cut(east - 1, *east)
+    };
     let is_needed = world.settings.design() == Design::Majority && !world.network.is_whole();
     if let Some(east) = (1..world.settings.replicas()).find(can_talk).filter(|_| is_needed) {
-        let pair = map.replica(east - 1).union(map.replica(east)).padded(-sketch.space.medium, -sketch.space.small);
+        let pair = map
+            .replica(east - 1)
+            .union(map.replica(east))
+            .padded(-sketch.space.medium, -sketch.space.small);
         sketch.card(pair, CARD_CORNER * sketch.em, Look::Tinted(Token::Green));
-        sketch.label(Text::new("majority").small().ink(Token::Green).optional(), Place::inside(pair.row(0, 3)));
+        sketch.label(
+            Text::new("majority").small().ink(Token::Green).optional(),
+            Place::inside(pair.row(0, 3)),
+        );
     }
 }
 
@@ -35,20 +42,28 @@ pub fn draw_replica(sketch: &mut Sketch, world: &World, map: &Map, id: NodeId, r
     sketch.hit_area(area, cluster::node(id), &world.title(id));
     sketch.database(area, if world.is_up(id) { Look::Plain } else { Look::Ghost(Token::Red) }, "");
     let (keys, has_lid) = (world.record.keys(), area.shorter_side() > LEAST_WITH_LID * sketch.em);
-    let body =
-        Area::between(area.point(0.12, if has_lid || keys.len() == 1 { 0.36 } else { 0.12 }), area.point(0.88, 0.9));
+    let body = Area::between(
+        area.point(0.12, if has_lid || keys.len() == 1 { 0.36 } else { 0.12 }),
+        area.point(0.88, 0.9),
+    );
     for (key, cell) in keys.iter().zip(body.grid(1, keys.len(), sketch.space.tiny).cells()) {
         draw_value(sketch, world, cell.flattened_to(HIGHEST_VALUE * sketch.em), *key, replica);
     }
-    let (letter, city) =
-        (world.name(id), if map.has_moved && id == 0 { "moved closer" } else { world.settings.city(id).name() });
+    let (letter, city) = (
+        world.name(id),
+        if map.has_moved && id == 0 { "moved closer" } else { world.settings.city(id).name() },
+    );
     if has_lid {
         sketch.label(Text::name(&letter), Place::at(area.top_middle().down(0.16 * area.w)));
     }
     let name = if has_lid { city.into() } else { format!("{letter} · {city}") };
-    sketch.label(Text::new(&name).or(&letter).small(), Place::below(area.grown(sketch.space.small)));
+    sketch
+        .label(Text::new(&name).or(&letter).small(), Place::below(area.grown(sketch.space.small)));
 
-    let held = replica.held().first().map(|it| format!("{} waits", assignment(it.request.key, it.version.value)));
+    let held = replica
+        .held()
+        .first()
+        .map(|it| format!("{} waits", assignment(it.request.key, it.version.value)));
     let signs = [
         (world.fault_label(id), Look::Tinted(Token::Red)),
         (held, Look::Ghost(Token::Ink)),
@@ -57,8 +72,10 @@ pub fn draw_replica(sketch: &mut Sketch, world: &World, map: &Map, id: NodeId, r
     let higher = area.moved(0.0, -(PILL_HEIGHT * sketch.em + sketch.space.tiny));
     for (words, look) in signs {
         let beside = Place::left_of(area.row(0, 2)).or(Place::right_of(area.row(0, 2)));
-        sketch
-            .label(Text::tag(&words.unwrap_or_default(), look), Place::above(area).or(Place::above(higher)).or(beside));
+        sketch.label(
+            Text::tag(&words.unwrap_or_default(), look),
+            Place::above(area).or(Place::above(higher)).or(beside),
+        );
     }
 }
 
@@ -86,11 +103,17 @@ fn draw_value(sketch: &mut Sketch, world: &World, cell: Area, key: Key, replica:
     let writer = world.record.write_of(key, value).map(|call| subjects::hue(call.client));
     sketch.rect(cell, CELL_CORNER * sketch.em, Style::filled(writer.unwrap_or(Token::Card)));
     let text = Text::name(&assignment(key, value)).ink(writer.map_or(Token::Ink, Token::text_on));
-    let text = text.scaled((SHARE_OF_HEIGHT * cell.h.min(cell.w / 2.0) / sketch.em).min(LARGEST)).shrinking();
-    sketch.label(text, Place::inside(cell.padded(sketch.space.tiny, 0.0)).or(Place::at(cell.middle())));
+    let text = text
+        .scaled((SHARE_OF_HEIGHT * cell.h.min(cell.w / 2.0) / sketch.em).min(LARGEST))
+        .shrinking();
+    sketch.label(
+        text,
+        Place::inside(cell.padded(sketch.space.tiny, 0.0)).or(Place::at(cell.middle())),
+    );
 }
 
-/// A client, wired to its replica, above its latest requests. Returns the lower edge of the last one.
+/// A client, wired to its replica, above its latest requests. Returns the lower edge of the last
+/// one.
 pub fn draw_client(
     sketch: &mut Sketch,
     world: &World,
@@ -99,19 +122,31 @@ pub fn draw_client(
     client: u16,
 ) -> Option<Point> {
     let seat = map.replica(client).in_row(people).bottom_part(0.75 * people.h).fitted(1.0);
-    let via = map.replica(world.record.clients.get(usize::from(client))?.replica).in_row(map.area).bottom_middle();
-    sketch
-        .path(&Path::at(via).sweep_upright_to(seat.top_middle().up(THICK)), Style::line(subjects::hue(client), THICK));
+    let via = map
+        .replica(world.record.clients.get(usize::from(client))?.replica)
+        .in_row(map.area)
+        .bottom_middle();
+    sketch.path(
+        &Path::at(via).sweep_upright_to(seat.top_middle().up(THICK)),
+        Style::line(subjects::hue(client), THICK),
+    );
     draw_person(sketch, world, seat, client);
     let number = (client + 1).to_string();
-    let place = if client + 1 == world.settings.replicas() { Place::left_of(seat) } else { Place::right_of(seat) };
+    let place = if client + 1 == world.settings.replicas() {
+        Place::left_of(seat)
+    } else {
+        Place::right_of(seat)
+    };
     let is_tight = sketch.size == Size::Phone && world.count() > 2;
     let name = Text::name(&[if is_tight { "" } else { "Client " }, &number].concat()).or(&number);
     sketch.label(name.small().ink(subjects::hue(client)), place);
 
-    let width = (speech.w / MOST_REPLICAS as f32 - sketch.space.medium).min(WIDEST_BUBBLE * sketch.em);
+    let width =
+        (speech.w / MOST_REPLICAS as f32 - sketch.space.medium).min(WIDEST_BUBBLE * sketch.em);
     let room = Area::around(seat.in_row(speech).middle(), width, speech.h).moved_into(speech);
-    let calls = Vec::from_iter(world.record.calls.iter().filter(|call| call.client == client && !speech.is_empty()));
+    let calls = Vec::from_iter(
+        world.record.calls.iter().filter(|call| call.client == client && !speech.is_empty()),
+    );
     let calls = calls.rchunks(MOST_BUBBLES).next()?;
     let room = room.top_part(room.h.min(HIGHEST_BUBBLE * sketch.em * calls.len() as f32));
     if calls.len() > 1 && calls.iter().all(|call| call.has_timed_out()) {
@@ -128,10 +163,13 @@ pub fn draw_client(
 fn draw_bubble(sketch: &mut Sketch, world: &World, area: Area, call: &Call) {
     let (words, look) = match call.outcome {
         Outcome::Waiting => (call.words() + " …", Look::Ghost(subjects::hue(call.client))),
-        Outcome::TimedOut(_) => {
-            (if call.is_write() { "write hangs" } else { "no answer" }.into(), Look::Ghost(Token::Red))
+        Outcome::TimedOut(_) => (
+            if call.is_write() { "write hangs" } else { "no answer" }.into(),
+            Look::Ghost(Token::Red),
+        ),
+        _ if world.record.verdicts.broken_by(call).is_some() => {
+            (call.words(), Look::Solid(Token::Red))
         }
-        _ if world.record.verdicts.broken_by(call).is_some() => (call.words(), Look::Solid(Token::Red)),
         _ => (call.words(), Look::Tinted(subjects::hue(call.client))),
     };
     sketch.card(area, CARD_CORNER * sketch.em, look);
@@ -147,7 +185,11 @@ fn draw_person(sketch: &mut Sketch, world: &World, area: Area, client: u16) {
     const SIZE_IN_RING: f32 = 0.62;
     if clients::can_request(world) {
         let number = u32::from(client) + 1;
-        sketch.handle(area, &format!("Client {number} writes x"), &Action::Write(number, "x".into()));
+        sketch.handle(
+            area,
+            &format!("Client {number} writes x"),
+            &Action::Write(number, "x".into()),
+        );
     }
     sketch.keep_clear(area.inset(sketch.space.small));
     let Some(call) = world.record.last_call_of(client).filter(|call| call.ended().is_none()) else {

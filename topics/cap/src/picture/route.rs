@@ -1,5 +1,5 @@
-//! The messages since the last request began, with time running down from each replica. Once it is answered,
-//! only those that it has waited for stay, with their words and times.
+//! The messages since the last request began, with time running down from each replica. Once it is
+//! answered, only those that it has waited for stay, with their words and times.
 
 use super::map::Map;
 use crate::record::Call;
@@ -16,8 +16,11 @@ const LEAST_SPAN: Micros = 120 * MS;
 
 /// The messages that led to a request's answer, the last one first.
 fn awaited<'a>(call: &Call, flights: &'a [Flight]) -> Vec<&'a Flight> {
-    // A replica confirms a copy before it answers, so of two messages that arrive together, the second matters.
-    let cause = |to: NodeId, at| flights.iter().rfind(|it| it.to == to && it.arrives == at && it.lost.is_none());
+    // A replica confirms a copy before it answers, so of two messages that arrive together, the
+    // second matters.
+    let cause = |to: NodeId, at| {
+        flights.iter().rfind(|it| it.to == to && it.arrives == at && it.lost.is_none())
+    };
     let last = call.latency().and_then(|latency| cause(call.request.via, call.begun.at + latency));
     std::iter::successors(last, |flight| cause(flight.from, flight.sent)).collect()
 }
@@ -28,19 +31,26 @@ pub fn draw(sketch: &mut Sketch, world: &World, map: &Map, area: Area) -> Option
         sketch.line(lane.top_middle(), lane.bottom_middle(), Style::line(Token::Line, THICK));
     }
     let call = world.record.calls.last()?;
-    let (begun, ended, hue) = (call.begun.at, call.ended().unwrap_or(world.now), subjects::hue(call.client));
+    let (begun, ended, hue) =
+        (call.begun.at, call.ended().unwrap_or(world.now), subjects::hue(call.client));
     let (plot, span) = (area.padded(0.0, sketch.space.medium), (ended - begun).max(LEAST_SPAN));
-    let point = |id, at: Micros| map.replica(id).in_row(plot).point(0.5, at.saturating_sub(begun) as f32 / span as f32);
+    let point = |id, at: Micros| {
+        map.replica(id).in_row(plot).point(0.5, at.saturating_sub(begun) as f32 / span as f32)
+    };
     let mut flights = world.recent_flights(world.now - begun);
     flights.retain(|flight| (begun..ended).contains(&flight.sent));
     let awaited = awaited(call, &flights);
     for flight in &flights {
-        let (from, until) = (point(flight.from, flight.sent), flight.lost.unwrap_or(flight.arrives).min(ended));
+        let (from, until) =
+            (point(flight.from, flight.sent), flight.lost.unwrap_or(flight.arrives).min(ended));
         let to = from.along(point(flight.to, flight.arrives), flight.progress(until));
         if awaited.iter().any(|it| it.number == flight.number) {
             sketch.arrow(from, to, Style::line(hue, THICK));
             let time = milliseconds(flight.arrives - flight.sent);
-            let text = Text::tag(&format!("{} · {time}", flight.label.text(world.count())), Look::Tinted(hue));
+            let text = Text::tag(
+                &format!("{} · {time}", flight.label.text(world.count())),
+                Look::Tinted(hue),
+            );
             sketch.label(
                 text.or(&time).optional(),
                 Place::along(&Path::through([from, to])).within(0.6 * from.distance_to(to)),
@@ -50,7 +60,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, map: &Map, area: Area) -> Option
         }
     }
     let aside = if call.request.via == 0 { -sketch.em } else { sketch.em };
-    let bar = Area::between(point(call.request.via, begun), point(call.request.via, ended).right(aside));
+    let bar =
+        Area::between(point(call.request.via, begun), point(call.request.via, ended).right(aside));
     sketch.card(bar, THICK, Look::Solid(hue));
     sketch.person(bar.top_middle().moved(1.6 * aside, sketch.em), PILL_HEIGHT * sketch.em, hue);
     Some(bar.bottom_middle())

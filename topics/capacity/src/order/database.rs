@@ -1,4 +1,5 @@
-//! A database in equal shards. Every server of a shard stores its data and applies its writes; they share its reads.
+//! A database in equal shards. Every server of a shard stores its data and applies its writes; they
+//! share its reads.
 
 use super::need::{BareValues, Margin};
 use super::{Plan, checked_need};
@@ -40,27 +41,41 @@ pub struct Database {
 }
 
 impl Database {
-    /// The layout with the fewest servers, and among those with the fewest shards. `None` if the sheet has no database.
+    /// The layout with the fewest servers, and among those with the fewest shards. `None` if the
+    /// sheet has no database.
     pub fn of(
         eval: &Eval,
         bare: &BareValues,
         copies_line: Option<usize>,
         plan: Plan,
     ) -> Result<Option<Database>, String> {
-        let lines = Vec::from_iter(LINE_NAMES.iter().filter_map(|[demand, _]| eval.sheet.find(demand)));
+        let lines =
+            Vec::from_iter(LINE_NAMES.iter().filter_map(|[demand, _]| eval.sheet.find(demand)));
         if lines.is_empty() {
             return Ok(None);
         }
         let demand = Demand::of(eval, &|line| bare.value(line))?;
         let with_margins = Demand::of(eval, &|line| eval.number(line))?;
-        let margin = LINE_NAMES.iter().flatten().find_map(|name| bare.margin_in(eval, eval.sheet.find(name)?));
+        let margin = LINE_NAMES
+            .iter()
+            .flatten()
+            .find_map(|name| bare.margin_in(eval, eval.sheet.find(name)?));
         let copies = copies_line.map_or(USUAL_COPIES, |line| round_up(eval.number(line)) as u64);
         let smallest_shard = copies.max(plan.machines_for(1));
         let layout = |servers_per_shard: u64| {
             let survivors_per_shard = plan.survivors(servers_per_shard);
             let fullest = |demand: Demand| demand.size.max(demand.work(survivors_per_shard));
-            let shards = (round_up(fullest(with_margins).max(fullest(demand) / plan.target)) as u64).max(1);
-            Database { lines: lines.clone(), demand, copies, margin, shards, servers_per_shard, survivors_per_shard }
+            let shards =
+                (round_up(fullest(with_margins).max(fullest(demand) / plan.target)) as u64).max(1);
+            Database {
+                lines: lines.clone(),
+                demand,
+                copies,
+                margin,
+                shards,
+                servers_per_shard,
+                survivors_per_shard,
+            }
         };
         let layouts = (smallest_shard..=smallest_shard.max(LARGEST_SHARD_FOR_READS)).map(layout);
         Ok(layouts.min_by_key(|it| (it.machines(), it.shards)))
@@ -95,7 +110,8 @@ impl Database {
     /// Whether a line is the size of this database with all its copies.
     pub fn stores(&self, eval: &Eval, line: usize) -> bool {
         let Some(size) = eval.sheet.find(SIZE[0]) else { return false };
-        (eval.number(size) * self.copies as f64 - eval.number(line)).abs() <= eval.number(line) * 1e-9
+        (eval.number(size) * self.copies as f64 - eval.number(line)).abs()
+            <= eval.number(line) * 1e-9
     }
 
     pub fn title(&self) -> String {
@@ -104,7 +120,11 @@ impl Database {
 
     /// “5 shards × (1 primary + 2 replicas)”.
     pub fn layout(&self) -> String {
-        format!("{} × (1 primary + {})", count(self.shards, "shard"), count(self.servers_per_shard - 1, "replica"))
+        format!(
+            "{} × (1 primary + {})",
+            count(self.shards, "shard"),
+            count(self.servers_per_shard - 1, "replica")
+        )
     }
 
     /// “13.7 TB, 17,400 reads/s and 347 writes/s”.
@@ -115,12 +135,14 @@ impl Database {
     /// Why a shard has more servers than the sheet has copies, and which margin the sheet has.
     pub fn remarks(&self, eval: &Eval, plan: Plan) -> Vec<String> {
         let reason = match plan.loss() {
-            Some(loss) if self.servers_per_shard == plan.machines_for(1) => format!("to survive losing {loss}"),
+            Some(loss) if self.servers_per_shard == plan.machines_for(1) => {
+                format!("to survive losing {loss}")
+            }
             _ => "to share its reads".into(),
         };
         let (kept, asked) = (self.servers_per_shard, self.copies);
-        let more_copies =
-            (kept > asked.max(1)).then(|| format!("The database has {kept} copies, not {asked}, {reason}."));
+        let more_copies = (kept > asked.max(1))
+            .then(|| format!("The database has {kept} copies, not {asked}, {reason}."));
         more_copies.into_iter().chain(self.margin.map(|margin| margin.remark(eval))).collect()
     }
 
@@ -147,14 +169,26 @@ impl Demand {
 }
 
 /// How many servers a demand fills. 0 if the sheet does not have it.
-fn need(eval: &Eval, [demand_name, limit_name]: [&str; 2], value: &dyn Fn(usize) -> f64) -> Result<f64, String> {
+fn need(
+    eval: &Eval,
+    [demand_name, limit_name]: [&str; 2],
+    value: &dyn Fn(usize) -> f64,
+) -> Result<f64, String> {
     let Some(demand) = eval.sheet.find(demand_name) else { return Ok(0.0) };
     let Some(limit) = eval.sheet.find(limit_name) else {
-        return Err(format!("Add a line {limit_name}: how much of {demand_name} one server can take."));
+        return Err(format!(
+            "Add a line {limit_name}: how much of {demand_name} one server can take."
+        ));
     };
-    let dims = eval.sheet.outcome(demand).zip(eval.sheet.outcome(limit)).map(|(all, one)| all.dim.over(&one.dim));
+    let dims = eval
+        .sheet
+        .outcome(demand)
+        .zip(eval.sheet.outcome(limit))
+        .map(|(all, one)| all.dim.over(&one.dim));
     if !dims.is_some_and(|dim| matches!(dim.parts(), [(base, 1)] if Quantity::is_machine(base))) {
-        return Err(format!("Write {limit_name} in the unit of {demand_name}, followed by “/server”."));
+        return Err(format!(
+            "Write {limit_name} in the unit of {demand_name}, followed by “/server”."
+        ));
     }
     checked_need(eval, demand, value(demand) / value(limit))
 }

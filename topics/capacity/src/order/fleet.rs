@@ -19,7 +19,8 @@ pub struct Fleet {
     pub bare_need: f64,
     /// The minimum in whole machines, or more if each copy of the data would not have its own.
     pub needed: u64,
-    /// The further machines that bring the utilisation down to the target, or to a lower one that the sheet has.
+    /// The further machines that bring the utilisation down to the target, or to a lower one that
+    /// the sheet has.
     pub headroom: u64,
     /// The further machines that make up for the loss.
     pub spares: u64,
@@ -32,13 +33,20 @@ pub struct Fleet {
 }
 
 impl Fleet {
-    /// A fleet for each line that calculates machines, apart from steps on the way and from sums of fleets.
+    /// A fleet for each line that calculates machines, apart from steps on the way and from sums of
+    /// fleets.
     pub fn all(eval: &Eval, bare: &BareValues, plan: Plan) -> Result<Vec<Fleet>, String> {
         let is_machines = |line: usize| eval.quantity(line) == Quantity::Machines;
-        let is_sum = |line: usize| addends(eval, line).is_some_and(|all| all.iter().all(|it| !eval.is_input(*it)));
-        let is_step = |line: usize| eval.used_by[line].iter().any(|user| is_machines(*user) && !is_sum(*user));
+        let is_sum = |line: usize| {
+            addends(eval, line).is_some_and(|all| all.iter().all(|it| !eval.is_input(*it)))
+        };
+        let is_step = |line: usize| {
+            eval.used_by[line].iter().any(|user| is_machines(*user) && !is_sum(*user))
+        };
         (0..eval.sheet.lines.len())
-            .filter(|line| is_machines(*line) && !eval.is_input(*line) && !is_sum(*line) && !is_step(*line))
+            .filter(|line| {
+                is_machines(*line) && !eval.is_input(*line) && !is_sum(*line) && !is_step(*line)
+            })
             .map(|line| Fleet::of(eval, bare, line, plan))
             .collect()
     }
@@ -46,18 +54,34 @@ impl Fleet {
     fn of(eval: &Eval, bare: &BareValues, line: usize, plan: Plan) -> Result<Fleet, String> {
         let bare_need = checked_need(eval, line, bare.machines(eval, line))?;
         let with_margins = checked_need(eval, line, machines_with_margins(eval, line))?;
-        let steps = eval.sheet.dependencies(line).into_iter().filter(|it| eval.quantity(*it) == Quantity::Machines);
+        let steps = eval
+            .sheet
+            .dependencies(line)
+            .into_iter()
+            .filter(|it| eval.quantity(*it) == Quantity::Machines);
         let held = steps.flat_map(|step| eval.uses(step)).filter(|used| eval.is_data(**used));
         let data = Vec::from_iter(held.map(|used| Data::of(eval, *used)));
         let copies = round_up(data.iter().filter_map(|it| it.copies).fold(0.0, f64::max)) as u64;
-        let [for_work, within_targets] =
-            [bare_need, with_margins.max(bare_need / plan.target)].map(|need| (round_up(need) as u64).max(1));
+        let [for_work, within_targets] = [bare_need, with_margins.max(bare_need / plan.target)]
+            .map(|need| (round_up(need) as u64).max(1));
         let machines = plan.machines_for(within_targets).max(copies);
         let (needed, survivors) = (for_work.max(plan.survivors(copies)), plan.survivors(machines));
         let (headroom, spares) = (survivors - needed, machines - survivors);
         let limit = deciding_line(eval, bare, line);
-        let (bytes_per_machine, margin) = (bare.bytes_per_machine(eval, limit), bare.margin_in(eval, line));
-        Ok(Fleet { line, limit, bare_need, needed, headroom, spares, data, bytes_per_machine, copies, margin })
+        let (bytes_per_machine, margin) =
+            (bare.bytes_per_machine(eval, limit), bare.margin_in(eval, line));
+        Ok(Fleet {
+            line,
+            limit,
+            bare_need,
+            needed,
+            headroom,
+            spares,
+            data,
+            bytes_per_machine,
+            copies,
+            margin,
+        })
     }
 
     /// Whether a copy of all its data remains after the loss.
@@ -83,10 +107,14 @@ impl Fleet {
 
     /// “101 servers”, or “36 cache servers” for a line that has this name.
     pub fn title(&self, eval: &Eval) -> String {
-        let (name, noun) = (eval.written_title(self.line), eval.noun(self.line).unwrap_or("machine"));
+        let (name, noun) =
+            (eval.written_title(self.line), eval.noun(self.line).unwrap_or("machine"));
         let kind = name.strip_suffix(&plural(noun)).unwrap_or_default();
         let noun = if self.machines() == 1 { noun.into() } else { plural(noun) };
-        let words = eval.wording.own_title(&name).unwrap_or_else(|| eval.wording.shown(&[kind, &noun].concat()));
+        let words = eval
+            .wording
+            .own_title(&name)
+            .unwrap_or_else(|| eval.wording.shown(&[kind, &noun].concat()));
         format!("{} {words}", number(self.machines()))
     }
 
@@ -99,7 +127,8 @@ impl Fleet {
         ]
     }
 
-    /// “minimum 46.3, for the network”. The need is rounded up, so that it never looks as if fewer would do.
+    /// “minimum 46.3, for the network”. The need is rounded up, so that it never looks as if fewer
+    /// would do.
     pub fn reason(&self, eval: &Eval) -> String {
         let need = match self.bare_need < 1.0 {
             true => words(to_digits(self.bare_need, 2)),
@@ -118,7 +147,8 @@ impl Fleet {
     /// What the reader has to know about the lines from which the need comes.
     pub fn remarks(&self, eval: &Eval, plan: Plan) -> Vec<String> {
         let mut all = Vec::from_iter(self.margin.map(|margin| margin.remark(eval)));
-        let is_load = |line: &usize| matches!(eval.quantity(*line), Quantity::Rate | Quantity::Bandwidth);
+        let is_load =
+            |line: &usize| matches!(eval.quantity(*line), Quantity::Rate | Quantity::Bandwidth);
         if eval.uses(self.limit).iter().any(is_load) && !self.has_peak(eval) {
             all.push("The load has no peak factor.".into());
         }
@@ -132,11 +162,17 @@ impl Fleet {
     }
 }
 
-/// The line among those in `max` that needs the most, or the line that is only rounded, or else the line itself.
+/// The line among those in `max` that needs the most, or the line that is only rounded, or else the
+/// line itself.
 fn deciding_line(eval: &Eval, bare: &BareValues, line: usize) -> usize {
     if let Some(Kind::Name(name)) = bare_expression(eval, line).map(|expr| &expr.kind) {
         return eval.sheet.find(name).unwrap_or(line);
     }
-    let limits = choice(eval, line).filter(|it| it.largest).map(|it| [it.others, vec![it.chosen]].concat());
-    limits.into_iter().flatten().max_by(|a, b| bare.value(*a).total_cmp(&bare.value(*b))).unwrap_or(line)
+    let limits =
+        choice(eval, line).filter(|it| it.largest).map(|it| [it.others, vec![it.chosen]].concat());
+    limits
+        .into_iter()
+        .flatten()
+        .max_by(|a, b| bare.value(*a).total_cmp(&bare.value(*b)))
+        .unwrap_or(line)
 }

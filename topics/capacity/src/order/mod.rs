@@ -1,5 +1,5 @@
-//! How many machines to order: the sheet's minimum, with headroom, spares and database servers. The picture, the
-//! readouts, the captions and the Markdown all take their numbers from `Order`.
+//! How many machines to order: the sheet's minimum, with headroom, spares and database servers. The
+//! picture, the readouts, the captions and the Markdown all take their numbers from `Order`.
 
 mod copies;
 mod database;
@@ -21,8 +21,8 @@ use explainer::words::{count, listed};
 use need::BareValues;
 
 /// Only the editor says how to complete an order, because the readers of a figure may have none.
-pub const HINT: &str = "For database servers, add the lines database_size and database_disk. For a peak, multiply the \
-    load by a line peak_factor.";
+pub const HINT: &str = "For database servers, add the lines database_size and database_disk. For \
+                        a peak, multiply the load by a line peak_factor.";
 
 /// The largest minimum for which an order is calculated.
 const MOST_MACHINES: f64 = 1e9;
@@ -50,13 +50,20 @@ impl Order {
         let order = Order { plan, fleets: Fleet::all(eval, &bare, plan)?, database };
         if order.machines() == 0 {
             let example = servers_formula(eval).unwrap_or("load / (1000 requests/s/server)".into());
-            return Err(format!("No line calculates machines yet. Add one to the sheet, such as servers = {example}."));
+            return Err(format!(
+                "No line calculates machines yet. Add one to the sheet, such as servers = \
+                 {example}."
+            ));
         }
         Ok(order)
     }
 
     pub fn machines(&self) -> u64 {
-        self.fleets.iter().map(Fleet::machines).chain(self.database.iter().map(Database::machines)).sum()
+        self.fleets
+            .iter()
+            .map(Fleet::machines)
+            .chain(self.database.iter().map(Database::machines))
+            .sum()
     }
 
     pub fn headline(&self) -> String {
@@ -65,31 +72,48 @@ impl Order {
 
     /// One sentence for each kind of machine.
     pub fn parts(&self, eval: &Eval) -> Vec<String> {
-        let fleets = self.fleets.iter().map(|it| format!("{}: {}.", it.title(eval), it.parts().join(" ")));
-        let database = self
-            .database
-            .iter()
-            .map(|it| format!("{} for {}: {}, decided by {}.", it.title(), it.demands(eval), it.layout(), it.limit()));
+        let fleets =
+            self.fleets.iter().map(|it| format!("{}: {}.", it.title(eval), it.parts().join(" ")));
+        let database = self.database.iter().map(|it| {
+            format!(
+                "{} for {}: {}, decided by {}.",
+                it.title(),
+                it.demands(eval),
+                it.layout(),
+                it.limit()
+            )
+        });
         fleets.chain(database).collect()
     }
 
     /// The whole order in words.
     pub fn description(&self, eval: &Eval) -> String {
-        let rent = self.rent(eval).and_then(Result::ok).map(|rent| format!(" for {}", rent.text)).unwrap_or_default();
-        let head = Vec::from_iter([self.headline() + &rent + "."].into_iter().chain(self.omission(eval)));
+        let rent = self
+            .rent(eval)
+            .and_then(Result::ok)
+            .map(|rent| format!(" for {}", rent.text))
+            .unwrap_or_default();
+        let head =
+            Vec::from_iter([self.headline() + &rent + "."].into_iter().chain(self.omission(eval)));
         [head, self.parts(eval), vec![self.verdict(eval)], self.remarks(eval)].concat().join(" ")
     }
 
-    /// The data that has to survive the loss, apart from the database, which gets as many copies as it needs.
+    /// The data that has to survive the loss, apart from the database, which gets as many copies as
+    /// it needs.
     fn data_at_risk(&self, eval: &Eval) -> Vec<Data> {
         let placed = self.fleets.iter().flat_map(|fleet| fleet.data.iter().copied());
-        let unplaced = self.data_without_machines(eval).into_iter().map(|line| Data::of(eval, line));
-        placed.filter(|data| !data.is_cache(eval)).chain(unplaced.filter(|data| data.copies.is_some())).collect()
+        let unplaced =
+            self.data_without_machines(eval).into_iter().map(|line| Data::of(eval, line));
+        placed
+            .filter(|data| !data.is_cache(eval))
+            .chain(unplaced.filter(|data| data.copies.is_some()))
+            .collect()
     }
 
     /// Whether the plan has a loss, and the sheet has data that must survive it.
     pub fn risks_data(&self, eval: &Eval) -> bool {
-        self.plan.loss().is_some() && (self.database.is_some() || !self.data_at_risk(eval).is_empty())
+        self.plan.loss().is_some()
+            && (self.database.is_some() || !self.data_at_risk(eval).is_empty())
     }
 
     /// Why the loss destroys data. `None` if all data survives.
@@ -111,17 +135,23 @@ impl Order {
 
     /// What the order assumes or lacks.
     pub fn remarks(&self, eval: &Eval) -> Vec<String> {
-        let mut all = Vec::from_iter(self.database.iter().flat_map(|database| database.remarks(eval, self.plan)));
+        let mut all = Vec::from_iter(
+            self.database.iter().flat_map(|database| database.remarks(eval, self.plan)),
+        );
         for remark in self.fleets.iter().flat_map(|fleet| fleet.remarks(eval, self.plan)) {
             if !all.contains(&remark) {
                 all.push(remark);
             }
         }
         all.extend(self.rent(eval).and_then(Result::err).map(|missing| missing.remark(eval)));
-        if self.lines().any(|line| eval.sheet.outcome(line).is_some_and(|outcome| outcome.has_range)) {
+        if self
+            .lines()
+            .any(|line| eval.sheet.outcome(line).is_some_and(|outcome| outcome.has_range))
+        {
             all.push("Ranges count with their midpoints.".into());
         }
-        if self.database.is_none() && !self.fleets.iter().any(|fleet| holds_data(eval, fleet.limit)) {
+        if self.database.is_none() && !self.fleets.iter().any(|fleet| holds_data(eval, fleet.limit))
+        {
             all.push("No database servers are included.".into());
         }
         all.extend(eval.price_notice().map(|notice| notice.text()));
@@ -138,33 +168,46 @@ impl Order {
     pub fn data_without_machines(&self, eval: &Eval) -> Vec<usize> {
         let counted = Vec::from_iter(self.lines().flat_map(|line| eval.sheet.dependencies(line)));
         let is_data = |line: &usize| eval.is_data(*line);
-        let is_total =
-            |line: &usize| is_data(line) && !eval.is_input(*line) && !eval.used_by[*line].iter().any(is_data);
-        let is_placed =
-            |line: &usize| counted.contains(line) || self.database.as_ref().is_some_and(|it| it.stores(eval, *line));
-        let is_rented = |line: &usize| eval.used_by[*line].iter().any(|cost| eval.uses_price(*cost, OBJECT_STORAGE));
-        (0..eval.sheet.lines.len()).filter(|line| is_total(line) && !is_placed(line) && !is_rented(line)).collect()
+        let is_total = |line: &usize| {
+            is_data(line) && !eval.is_input(*line) && !eval.used_by[*line].iter().any(is_data)
+        };
+        let is_placed = |line: &usize| {
+            counted.contains(line)
+                || self.database.as_ref().is_some_and(|it| it.stores(eval, *line))
+        };
+        let is_rented = |line: &usize| {
+            eval.used_by[*line].iter().any(|cost| eval.uses_price(*cost, OBJECT_STORAGE))
+        };
+        (0..eval.sheet.lines.len())
+            .filter(|line| is_total(line) && !is_placed(line) && !is_rented(line))
+            .collect()
     }
 }
 
 /// Whether an order looks this line up by its name, so that no other line has to use it.
 pub fn reads_by_name(eval: &Eval, line: usize) -> bool {
-    let machines = (0..eval.sheet.lines.len()).filter(|other| eval.quantity(*other) == Quantity::Machines);
-    let mut names: Vec<String> = machines.map(|machines| rent::price_name(eval, machines)).collect();
+    let machines =
+        (0..eval.sheet.lines.len()).filter(|other| eval.quantity(*other) == Quantity::Machines);
+    let mut names: Vec<String> =
+        machines.map(|machines| rent::price_name(eval, machines)).collect();
     names.extend(database::LINE_NAMES.as_flattened().iter().map(|name| name.to_string()));
     names.push(rent::DATABASE_PRICE.into());
-    copies_line(eval) == Ok(Some(line)) || names.iter().any(|name| eval.sheet.find(name) == Some(line))
+    copies_line(eval) == Ok(Some(line))
+        || names.iter().any(|name| eval.sheet.find(name) == Some(line))
 }
 
-/// A first calculation of servers from the sheet's highest load, with a speed that the reader is to replace.
+/// A first calculation of servers from the sheet's highest load, with a speed that the reader is to
+/// replace.
 pub fn servers_formula(eval: &Eval) -> Option<String> {
     let is_load = |line: &usize| eval.named(*line) && eval.quantity(*line) == Quantity::Rate;
     let load = eval.largest(&Vec::from_iter((0..eval.sheet.lines.len()).filter(is_load)))?;
-    let (name, things) = (eval.sheet.lines[load].name.as_ref()?, estimate::plural(eval.noun(load)?));
+    let (name, things) =
+        (eval.sheet.lines[load].name.as_ref()?, estimate::plural(eval.noun(load)?));
     Some(format!("ceil({name} / (1000 {things}/s/server))"))
 }
 
-/// The name and a first calculation of the servers for an amount of data, with a size that the reader is to replace.
+/// The name and a first calculation of the servers for an amount of data, with a size that the
+/// reader is to replace.
 pub fn servers_for_data(eval: &Eval, line: usize) -> Option<(String, String)> {
     let name = eval.sheet.lines.get(line)?.name.as_ref()?;
     let size = if eval.quantity(line) == Quantity::Memory { "256 GB" } else { "200 TB" };
@@ -178,6 +221,9 @@ pub fn servers_for_data(eval: &Eval, line: usize) -> Option<(String, String)> {
 fn checked_need(eval: &Eval, line: usize, machines: f64) -> Result<f64, String> {
     match (0.0..=MOST_MACHINES).contains(&machines) {
         true => Ok(machines),
-        false => Err(format!("“{}” must need from 0 to a billion machines: check its inputs.", eval.title(line))),
+        false => Err(format!(
+            "“{}” must need from 0 to a billion machines: check its inputs.",
+            eval.title(line)
+        )),
     }
 }

@@ -1,5 +1,5 @@
-//! The minimum behind a line of the sheet: its value without its rounding, its spares and its margins. An order adds
-//! its own, and would otherwise count them twice.
+//! The minimum behind a line of the sheet: its value without its rounding, its spares and its
+//! margins. An order adds its own, and would otherwise count them twice.
 
 use crate::formula::{Factor, factors_in};
 use crate::quantity::Quantity;
@@ -21,8 +21,10 @@ impl Margin {
         let is_need = eval.quantity(line) == Quantity::Machines || eval.is_data(line);
         let leaves_room = |it: &&Factor| if it.divides { is_need } else { is_capacity };
         let factors = factors_in(eval, bare_expression(eval, line)?);
-        let found =
-            factors.iter().filter(leaves_room).find(|it| it.is_percentage && it.value > 0.0 && it.value < 1.0)?;
+        let found = factors
+            .iter()
+            .filter(leaves_room)
+            .find(|it| it.is_percentage && it.value > 0.0 && it.value < 1.0)?;
         Some(Margin { line, share: found.value, divides: found.divides })
     }
 
@@ -98,8 +100,8 @@ fn is_per_machine((base, power): &(Base, i16)) -> bool {
     *power < 0 && Quantity::is_machine(base)
 }
 
-/// A calculation of machines without its rounding and its own spares: `a / b` of `ceil(a / b) + 1 server`. Other lines
-/// stay as they are.
+/// A calculation of machines without its rounding and its own spares: `a / b` of
+/// `ceil(a / b) + 1 server`. Other lines stay as they are.
 pub fn bare_expression(eval: &Eval, line: usize) -> Option<&Expr> {
     let is_fixed = |expr: &Expr| match &expr.kind {
         Kind::Name(name) => eval.sheet.find(name).is_some_and(|line| eval.is_input(line)),
@@ -129,7 +131,9 @@ fn value_of(eval: &Eval, expr: &Expr, line_value: &dyn Fn(usize) -> f64) -> Opti
         Kind::Add(a, b) => part(a)? + part(b)?,
         Kind::Mul(a, b) => part(a)? * part(b)?,
         Kind::Div(a, b) => part(a)? / part(b)?,
-        Kind::Call(Call::Max, given) => given.iter().try_fold(f64::MIN, |most, it| Some(most.max(part(it)?)))?,
+        Kind::Call(Call::Max, given) => {
+            given.iter().try_fold(f64::MIN, |most, it| Some(most.max(part(it)?)))?
+        }
         _ => return None,
     })
 }

@@ -6,7 +6,8 @@ use explainer::words::{count, whole_percent};
 pub struct Plan {
     /// The share of its limits that a machine may use at the peak, even after the loss.
     pub target: f64,
-    /// The machines are spread evenly over this many zones, and the largest may fail. `None`: no zone fails.
+    /// The machines are spread evenly over this many zones, and the largest may fail. `None`: no
+    /// zone fails.
     pub zones: Option<u64>,
     /// How many single machines may fail, besides a zone.
     pub failing_machines: u64,
@@ -39,8 +40,12 @@ impl Plan {
     pub fn promise(self) -> String {
         let target = whole_percent(self.target);
         match self.loss() {
-            Some(loss) => format!("After losing {loss}, no machine uses more than {target} of its limits."),
-            None => format!("No machine uses more than {target} of its limits, as long as none fails."),
+            Some(loss) => {
+                format!("After losing {loss}, no machine uses more than {target} of its limits.")
+            }
+            None => {
+                format!("No machine uses more than {target} of its limits, as long as none fails.")
+            }
         }
     }
 }

@@ -32,19 +32,29 @@ impl Order {
     pub fn rent(&self, eval: &Eval) -> Option<Result<Rent, MissingPrice>> {
         let server_price = eval.sheet.find(SERVER_PRICE)?;
         let is_rent = |line: &&usize| {
-            let is_per_time = eval.sheet.outcome(**line).is_some_and(|it| it.dim.exponent(&Base::Time) == -1);
+            let is_per_time =
+                eval.sheet.outcome(**line).is_some_and(|it| it.dim.exponent(&Base::Time) == -1);
             eval.quantity(**line) == Quantity::Money && is_per_time
         };
         let cost = *eval.used_by[server_price].iter().find(is_rent)?;
         let fleets = self.fleets.iter().map(|fleet| {
             let name = price_name(eval, fleet.line);
-            (fleet.machines(), eval.title(fleet.line), name, price_of_data(eval, fleet, server_price))
+            (
+                fleet.machines(),
+                eval.title(fleet.line),
+                name,
+                price_of_data(eval, fleet, server_price),
+            )
         });
-        let database =
-            self.database.iter().map(|it| (it.machines(), "database servers".into(), DATABASE_PRICE.into(), None));
+        let database = self
+            .database
+            .iter()
+            .map(|it| (it.machines(), "database servers".into(), DATABASE_PRICE.into(), None));
         let mut per_second = 0.0;
         for (machines, kind, name, extra) in fleets.chain(database) {
-            let Some(price) = eval.sheet.find(&name).filter(|it| eval.is_comparable(*it, server_price)) else {
+            let Some(price) =
+                eval.sheet.find(&name).filter(|it| eval.is_comparable(*it, server_price))
+            else {
                 let times = 1.0 + extra.unwrap_or(0.0) / eval.number(server_price);
                 let suggestion = edit::scaled(&eval.sheet, server_price, times).or_else(|| {
                     Some(format!("{SERVER_PRICE} × {}", trimmed(times, 1)))
@@ -54,14 +64,19 @@ impl Order {
             };
             per_second += machines as f64 * eval.number(price);
         }
-        Some(Ok(Rent { per_month: per_second * MONTH_SECONDS, text: eval.rounded(cost, per_second) }))
+        Some(Ok(Rent {
+            per_month: per_second * MONTH_SECONDS,
+            text: eval.rounded(cost, per_second),
+        }))
     }
 }
 
 impl MissingPrice {
     pub fn remark(&self, eval: &Eval) -> String {
         match eval.sheet.find(&self.name) {
-            Some(_) => format!("The rent is unknown: {} is not in the unit of {SERVER_PRICE}.", self.name),
+            Some(_) => {
+                format!("The rent is unknown: {} is not in the unit of {SERVER_PRICE}.", self.name)
+            }
             None => format!("The rent is unknown: the sheet has no line {}.", self.name),
         }
     }

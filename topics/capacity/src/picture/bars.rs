@@ -37,12 +37,17 @@ pub fn draw(sketch: &mut Sketch, area: Area, bars: &[Bar]) {
         let (words, rest) = room.row(nth, shown).split_top(LINE_HEIGHT * sketch.em);
         let axis = rest.top_part(rest.h * 0.62);
         if let Some(index) = bar.line {
-            sketch.hit_area(words.union(axis), line(index), &format!("{}: {}", bar.name, bar.value));
+            sketch.hit_area(
+                words.union(axis),
+                line(index),
+                &format!("{}: {}", bar.name, bar.value),
+            );
         }
         let value = sketch.clipped(Text::new(&abbreviated(&bar.value)), words.w * WIDEST_VALUE);
         let (left, right) = words.split_right(sketch.width_of(&value) + sketch.space.small);
-        let name =
-            sketch.clipped_among(&bar.name, &names, left.w, &Text::name).then(Text::soft(&bar.detail).optional());
+        let name = sketch
+            .clipped_among(&bar.name, &names, left.w, &Text::name)
+            .then(Text::soft(&bar.detail).optional());
         sketch.label(name, Place::left_in(left));
         sketch.label(value, Place::right_in(right));
         let at = |share: f32, y: f32| axis.point(if share > 0.0 { share.min(1.0) } else { 0.0 }, y);

@@ -21,8 +21,11 @@ const COIN_HEIGHT: Em = Em(0.5);
 /// “traffic” for a line that is called `traffic_cost`.
 pub fn item_name(eval: &Eval, item: usize) -> String {
     let own = eval.wording.own_title(eval.written_title(item).trim_end_matches(" cost"));
-    let own = own
-        .map(|own| ShortNames::among_alike(&own, &eval.panel_titles(), &|form| form.chars().count() <= LONGEST_ITEM));
+    let own = own.map(|own| {
+        ShortNames::among_alike(&own, &eval.panel_titles(), &|form| {
+            form.chars().count() <= LONGEST_ITEM
+        })
+    });
     own.unwrap_or_else(|| eval.title(item).trim_end_matches(" cost").into())
 }
 
@@ -41,7 +44,9 @@ fn draw_coins(sketch: &mut Sketch, stack: Area, colour: Token) {
     let height = stack.h - face.h;
     let coins = (height / (COIN_HEIGHT * sketch.em)) as usize + 1;
     for coin in 0..=coins {
-        let outline = Path::default().arc(face.moved(0.0, -height * coin as f32 / coins as f32), 0.0, 1.0).close();
+        let outline = Path::default()
+            .arc(face.moved(0.0, -height * coin as f32 / coins as f32), 0.0, 1.0)
+            .close();
         sketch.path(&outline, Style::filled(colour).outlined(Token::Card, THIN));
     }
 }
@@ -66,9 +71,12 @@ impl Painter<'_> {
             let value = abbreviated(&eval.rounded(panel.line, eval.number(item)));
             value.split('/').next().unwrap_or_default().to_owned()
         };
-        let words = |item: &usize| Text::soft(&[item_name(eval, *item), amount(*item)].join(" ")).optional();
+        let words = |item: &usize| {
+            Text::soft(&[item_name(eval, *item), amount(*item)].join(" ")).optional()
+        };
         if body.h < sketch.em * items.len() as f32 {
-            let [mut bar, name] = body.rows(0.0, [Track::rest().at_most(ICON * sketch.em), sketch.lines(1).optional()]);
+            let [mut bar, name] = body
+                .rows(0.0, [Track::rest().at_most(ICON * sketch.em), sketch.lines(1).optional()]);
             for item in items {
                 let (part, rest) = bar.split_left(body.w * share_of(eval, *item, panel.line));
                 sketch.rect(part, 0.0, Style::filled(eval.colour(*item)));
@@ -78,14 +86,17 @@ impl Painter<'_> {
             return None;
         }
         let texts = Vec::from_iter(items.iter().map(words));
-        let has_coins =
-            body.h >= LOWEST_STACK * sketch.em && body.w >= NARROWEST_STACK * sketch.em * items.len() as f32;
+        let has_coins = body.h >= LOWEST_STACK * sketch.em
+            && body.w >= NARROWEST_STACK * sketch.em * items.len() as f32;
         let room = body.top_part(HIGHEST_ITEM * sketch.em * items.len() as f32);
-        let [names, bars] =
-            room.columns(sketch.space.small, [sketch.column_for(&texts), Track::rest().at_least(THICK)]);
+        let [names, bars] = room.columns(
+            sketch.space.small,
+            [sketch.column_for(&texts), Track::rest().at_least(THICK)],
+        );
         let highest = self.farthest_reaching(items.iter().copied(), largest);
         let reach = self.reach(highest);
-        let share_for = |value: f64| (value / reach).max(0.0) as f32 * self.fullness(highest, reach);
+        let share_for =
+            |value: f64| (value / reach).max(0.0) as f32 * self.fullness(highest, reach);
         let mut tip = None;
         for (nth, (item, text)) in items.iter().zip(texts).enumerate() {
             let (row, colour) = (room.row(nth, items.len()), eval.colour(*item));
@@ -100,12 +111,16 @@ impl Painter<'_> {
                     sketch.rect(outline, CELL_CORNER * sketch.em, baseline_style());
                     stack = stack.union(outline);
                 }
-                let name = Text::name(&item_name(eval, *item)).ink(colour).over(Text::new(&amount(*item)));
+                let name =
+                    Text::name(&item_name(eval, *item)).ink(colour).over(Text::new(&amount(*item)));
                 sketch.label(name.optional(), Place::above(stack).within(column.w));
                 stack.bottom_middle()
             } else {
-                let bar =
-                    bars.in_row(row).padded(0.0, row.h / 8.0).left_part((bars.w * share).max(THICK)).moved_into(room);
+                let bar = bars
+                    .in_row(row)
+                    .padded(0.0, row.h / 8.0)
+                    .left_part((bars.w * share).max(THICK))
+                    .moved_into(room);
                 sketch.rect(bar, CELL_CORNER * sketch.em, Style::filled(colour));
                 if let Some(w) = earlier.map(|share| bars.w * share).filter(|w| *w > THICK) {
                     sketch.rect(Area { w, ..bar }, CELL_CORNER * sketch.em, baseline_style());

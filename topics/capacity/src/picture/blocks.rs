@@ -1,4 +1,5 @@
-//! An availability as the way of a request: parts in series stand in a row, and parallel parts above each other.
+//! An availability as the way of a request: parts in series stand in a row, and parallel parts
+//! above each other.
 
 use super::bars::{self, Bar, LOWEST_ROW};
 use super::diagram::titled;
@@ -35,32 +36,42 @@ struct Block {
 }
 
 pub fn is_composed(eval: &Eval, line: usize) -> bool {
-    eval.expression(line).is_some_and(|it| matches!(it.kind, Kind::Call(Call::Series | Call::Parallel | Call::Of, _)))
+    eval.expression(line).is_some_and(|it| {
+        matches!(it.kind, Kind::Call(Call::Series | Call::Parallel | Call::Of, _))
+    })
 }
 
 /// The composed availability that a line is, or whose nines or downtime it gives.
 pub fn behind(eval: &Eval, line: usize) -> Option<usize> {
-    let converts = matches!(eval.expression(line)?.kind, Kind::Call(Call::Nines | Call::Downtime, _));
-    Some(if converts { *eval.uses(line).first()? } else { line }).filter(|line| is_composed(eval, *line))
+    let converts =
+        matches!(eval.expression(line)?.kind, Kind::Call(Call::Nines | Call::Downtime, _));
+    Some(if converts { *eval.uses(line).first()? } else { line })
+        .filter(|line| is_composed(eval, *line))
 }
 
 /// The availability with the most parts; with `part`, among those that depend on this line.
 pub fn largest(eval: &Eval, part: Option<usize>) -> Option<usize> {
-    let has_part = |line: &usize| part.is_none_or(|part| eval.sheet.dependencies(*line).contains(&part));
-    let lines = (0..eval.sheet.lines.len()).filter(|line| is_composed(eval, *line)).filter(has_part);
+    let has_part =
+        |line: &usize| part.is_none_or(|part| eval.sheet.dependencies(*line).contains(&part));
+    let lines =
+        (0..eval.sheet.lines.len()).filter(|line| is_composed(eval, *line)).filter(has_part);
     lines.max_by_key(|line| Block::whole(eval, *line).count())
 }
 
-/// The parts, and under them a bar for the downtime of each. If the latest change has shortened the downtime of the
-/// whole, one more bar shows what it was.
+/// The parts, and under them a bar for the downtime of each. If the latest change has shortened the
+/// downtime of the whole, one more bar shows what it was.
 pub fn draw_with_downtimes(sketch: &mut Sketch, eval: &Eval, before: Option<&Eval>, line: usize) {
     let whole = Block::whole(eval, line);
     let earlier = before
         .filter(|it| is_composed(it, line))
         .map(|it| Block::of_line(it, line, 0))
-        .filter(|it| it.name == whole.name && whole.downtime.is_some() && it.downtime > whole.downtime)
+        .filter(|it| {
+            it.name == whole.name && whole.downtime.is_some() && it.downtime > whole.downtime
+        })
         .map(|it| Block { name: "before".into(), ..it });
-    let remark = whole.downtime.map(|down| format!("The whole is up {} of the time.", percent(1.0 - down, down)));
+    let remark = whole
+        .downtime
+        .map(|down| format!("The whole is up {} of the time.", percent(1.0 - down, down)));
     let room = titled(sketch, &eval.title(line), Text::note(&remark.unwrap_or_default()));
     let mut compared = whole.downtime_bars(earlier.as_ref());
     let least_of_parts = (LOWEST_CELL * sketch.em * whole.size().1 as f32).min(room.h);
@@ -70,7 +81,8 @@ pub fn draw_with_downtimes(sketch: &mut Sketch, eval: &Eval, before: Option<&Eva
     }
     let least = LOWEST_ROW * sketch.em * compared.len() as f32;
     let parts = Track::share(2.0).at_least(least_of_parts);
-    let [parts, downtimes] = room.rows(sketch.space.medium, [parts, Track::rest().at_least(least).optional()]);
+    let [parts, downtimes] =
+        room.rows(sketch.space.medium, [parts, Track::rest().at_least(least).optional()]);
     whole.draw_in_rows(sketch, parts);
     if !downtimes.is_empty() {
         bars::draw(sketch, downtimes, &compared);
@@ -83,7 +95,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, eval: &Eval, line: usize) {
 
 fn yearly(downtime: f64) -> String {
     let mut shown = estimate::show(downtime * YEAR_SECONDS, &Dim::of(Base::Time));
-    shown.number = number::words(number::to_digits(downtime * YEAR_SECONDS / estimate::unit_size(&shown), 3));
+    shown.number =
+        number::words(number::to_digits(downtime * YEAR_SECONDS / estimate::unit_size(&shown), 3));
     format!("down {} a year", shown.text())
 }
 
@@ -94,14 +107,25 @@ fn wire(sketch: &mut Sketch, points: &[Point]) {
 impl Block {
     fn whole(eval: &Eval, line: usize) -> Block {
         let deeper = (1..=MOST_DEPTH).map(|depth| Block::of_line(eval, line, depth));
-        deeper.take_while(|block| block.count() <= MOST_PARTS).last().unwrap_or_else(|| Block::of_line(eval, line, 0))
+        deeper
+            .take_while(|block| block.count() <= MOST_PARTS)
+            .last()
+            .unwrap_or_else(|| Block::of_line(eval, line, 0))
     }
 
     fn of_line(eval: &Eval, line: usize, depth: usize) -> Block {
-        let inner = eval.expression(line).filter(|_| is_composed(eval, line)).map(|it| Block::of(eval, it, depth));
+        let inner = eval
+            .expression(line)
+            .filter(|_| is_composed(eval, line))
+            .map(|it| Block::of(eval, it, depth));
         let outcome = eval.sheet.outcome(line).filter(|_| eval.is_known(line));
         let downtime = outcome.map(|it| it.downtime.unwrap_or(1.0 - it.value));
-        Block { name: eval.title(line), line: eval.named(line).then_some(line), downtime, ..inner.unwrap_or_default() }
+        Block {
+            name: eval.title(line),
+            line: eval.named(line).then_some(line),
+            downtime,
+            ..inner.unwrap_or_default()
+        }
     }
 
     fn of(eval: &Eval, expr: &Expr, depth: usize) -> Block {
@@ -112,7 +136,11 @@ impl Block {
         };
         let (needed, given) = match &expr.kind {
             Kind::Name(name) => {
-                return eval.sheet.find(name).map(|it| Block::of_line(eval, it, depth)).unwrap_or_default();
+                return eval
+                    .sheet
+                    .find(name)
+                    .map(|it| Block::of_line(eval, it, depth))
+                    .unwrap_or_default();
             }
             Kind::Call(Call::Series, given) if depth > 0 => (None, &given[..]),
             Kind::Call(Call::Parallel, given) if depth > 0 => (Some(1), &given[..]),
@@ -124,24 +152,35 @@ impl Block {
         };
         let parts = Vec::from_iter(given.iter().map(|part| Block::of(eval, part, depth - 1)));
         let downtimes: Option<Vec<f64>> = parts.iter().map(|part| part.downtime).collect();
-        let downtime = downtimes.map(|all| estimate::availability::too_few(needed.unwrap_or(all.len()), &all));
-        let alike = parts.first().filter(|first| !first.name.is_empty() && parts.iter().all(|part| part == *first));
+        let downtime =
+            downtimes.map(|all| estimate::availability::too_few(needed.unwrap_or(all.len()), &all));
+        let alike = parts
+            .first()
+            .filter(|first| !first.name.is_empty() && parts.iter().all(|part| part == *first));
         let name = alike.map_or("group".into(), |part| estimate::plural(&part.name));
         Block { name, line: None, downtime, needed, parts }
     }
 
-    /// Where each part's bar ends if the outages are laid end to end, and overlap for as long as they coincide. One bar
-    /// for each part cannot show the overlaps of more than two parallel parts.
+    /// Where each part's bar ends if the outages are laid end to end, and overlap for as long as
+    /// they coincide. One bar for each part cannot show the overlaps of more than two parallel
+    /// parts.
     fn outage_ends(&self) -> Option<Vec<f64>> {
-        self.downtime.filter(|_| matches!((self.needed, self.parts.len()), (None, 2..) | (Some(1), 2)))?;
-        let downtimes = self.parts.iter().map(|part| part.downtime).collect::<Option<Vec<f64>>>()?;
-        Some((1..=downtimes.len()).map(|count| estimate::availability::too_few(count, &downtimes[..count])).collect())
+        self.downtime
+            .filter(|_| matches!((self.needed, self.parts.len()), (None, 2..) | (Some(1), 2)))?;
+        let downtimes =
+            self.parts.iter().map(|part| part.downtime).collect::<Option<Vec<f64>>>()?;
+        Some(
+            (1..=downtimes.len())
+                .map(|count| estimate::availability::too_few(count, &downtimes[..count]))
+                .collect(),
+        )
     }
 
     /// The parts' outages, above the outages of the whole that they cause.
     fn downtime_bars(&self, earlier: Option<&Block>) -> Vec<Bar> {
         let ends = self.outage_ends().unwrap_or_default();
-        let downtimes = self.parts.iter().chain([self]).chain(earlier).filter_map(|block| block.downtime);
+        let downtimes =
+            self.parts.iter().chain([self]).chain(earlier).filter_map(|block| block.downtime);
         let longest = downtimes.chain(ends.last().copied()).fold(f64::MIN_POSITIVE, f64::max);
         let share = |time: f64| (time / longest) as f32;
         let bar = |block: &Block, end: Option<&f64>| {
@@ -165,7 +204,9 @@ impl Block {
         }
         let whole = match ends.split_last() {
             None => bar(self, None),
-            Some(_) if self.needed.is_some() => Bar { detail: "while both are down".into(), ..bar(self, ends.first()) },
+            Some(_) if self.needed.is_some() => {
+                Bar { detail: "while both are down".into(), ..bar(self, ends.first()) }
+            }
             Some((_, joints)) => Bar {
                 detail: "while any part is down".into(),
                 marks: joints.iter().copied().map(share).collect(),
@@ -179,7 +220,11 @@ impl Block {
 
     /// The names of its single parts.
     fn names(&self) -> Vec<String> {
-        if self.parts.is_empty() { vec![self.name.clone()] } else { self.parts.iter().flat_map(Block::names).collect() }
+        if self.parts.is_empty() {
+            vec![self.name.clone()]
+        } else {
+            self.parts.iter().flat_map(Block::names).collect()
+        }
     }
 
     fn count(&self) -> usize {
@@ -200,7 +245,8 @@ impl Block {
         let (columns, rows) = self.size();
         let is_series = self.needed.is_none() && !self.parts.is_empty();
         let chain = if is_series { &self.parts[..] } else { std::slice::from_ref(self) };
-        let breaks = (NARROWEST_CELL * sketch.em * columns as f32 / room.w.max(1.0) * 1.05) as usize;
+        let breaks =
+            (NARROWEST_CELL * sketch.em * columns as f32 / room.w.max(1.0) * 1.05) as usize;
         let pieces = chain.chunks(chain.len().div_ceil(breaks + 1));
         let count = pieces.len();
         let room = room.narrowed_to(LARGEST_CELL.0 * sketch.em * columns as f32);
@@ -211,7 +257,12 @@ impl Block {
             if nth + 1 < count {
                 wire(
                     sketch,
-                    &[row.right_middle(), row.bottom_right(), row.bottom_left(), row.left_middle().down(row.h)],
+                    &[
+                        row.right_middle(),
+                        row.bottom_right(),
+                        row.bottom_left(),
+                        row.left_middle().down(row.h),
+                    ],
                 );
             }
         }
@@ -257,14 +308,21 @@ impl Block {
         }
         sketch.rect(card, CARD_CORNER * sketch.em, Look::Tinted(Token::Blue).style());
         let has_server = card.w >= WIDE_PART * sketch.em && card.h > ICON * sketch.em;
-        let (server, words) = card.inset(MEDIUM).split_left(if has_server { card.w / 4.0 } else { 0.0 });
+        let (server, words) =
+            card.inset(MEDIUM).split_left(if has_server { card.w / 4.0 } else { 0.0 });
         if has_server {
             sketch.server(server.fitted(1.0).scaled(0.8), Look::Plain);
         }
         let up = Text::name(&up).shrinking();
         let has_two_lines = words.h >= LINE_HEIGHT * sketch.em + sketch.em;
-        let room = if has_two_lines { words.w } else { words.w - sketch.width_of(&up) - sketch.space.medium };
-        let name = ShortNames::among_alike(&self.name, names, &|form| sketch.width_of(&Text::soft(form)) <= room);
+        let room = if has_two_lines {
+            words.w
+        } else {
+            words.w - sketch.width_of(&up) - sketch.space.medium
+        };
+        let name = ShortNames::among_alike(&self.name, names, &|form| {
+            sketch.width_of(&Text::soft(form)) <= room
+        });
         let name = Text::soft(&name).optional();
         let text = if has_two_lines { up.over(name) } else { up.then(name) };
         sketch.label(text.optional(), Place::inside(words));
@@ -285,9 +343,14 @@ mod tests {
     #[test]
     fn the_whole_is_down_under_any_outage_in_series_and_under_the_overlap_in_parallel() {
         let spans_in_thirds = |needed, downtime| {
-            let parts = [0.5; 2].map(|down| Block { downtime: Some(down), ..Block::default() }).into();
-            let bars = Block { needed, downtime: Some(downtime), parts, ..Block::default() }.downtime_bars(None);
-            Vec::from_iter(bars.iter().map(|bar| [bar.span.start, bar.span.end].map(|it| (3.0 * it).round() as u8)))
+            let parts =
+                [0.5; 2].map(|down| Block { downtime: Some(down), ..Block::default() }).into();
+            let bars = Block { needed, downtime: Some(downtime), parts, ..Block::default() }
+                .downtime_bars(None);
+            Vec::from_iter(
+                bars.iter()
+                    .map(|bar| [bar.span.start, bar.span.end].map(|it| (3.0 * it).round() as u8)),
+            )
         };
         assert_eq!(spans_in_thirds(None, 0.75), [[0, 2], [1, 3], [0, 3]]);
         assert_eq!(spans_in_thirds(Some(1), 0.25), [[0, 2], [1, 3], [1, 2]]);

@@ -1,5 +1,5 @@
-//! The load over a day. A sheet gives only its average and its peak. An example is drawn as a typical day with these
-//! two, and the reader's own sheet as two bars.
+//! The load over a day. A sheet gives only its average and its peak. An example is drawn as a
+//! typical day with these two, and the reader's own sheet as two bars.
 
 use super::{Painter, ViewCache, baseline_style};
 use crate::formula::factors;
@@ -40,12 +40,18 @@ impl Day {
     pub fn of(eval: &Eval, average: usize, peak: usize) -> Option<Day> {
         let factor = eval.number(peak) / eval.number(average);
         let is_peak = eval.quantity(peak) == Quantity::Rate && eval.is_called(peak, &["peak"]);
-        (is_peak && !eval.is_called(average, &["peak"]) && (1.0..1e3).contains(&factor)).then(|| {
-            let holds_factor =
-                |line: &usize| *line != average && eval.is_input(*line) && (eval.number(*line) - factor).abs() < 1e-9;
-            let factor_line = factors(eval, peak).iter().filter_map(|factor| factor.line).find(holds_factor);
-            Day { average, peak, factor, factor_line, loads: loads(factor) }
-        })
+        (is_peak && !eval.is_called(average, &["peak"]) && (1.0..1e3).contains(&factor)).then(
+            || {
+                let holds_factor = |line: &usize| {
+                    *line != average
+                        && eval.is_input(*line)
+                        && (eval.number(*line) - factor).abs() < 1e-9
+                };
+                let factor_line =
+                    factors(eval, peak).iter().filter_map(|factor| factor.line).find(holds_factor);
+                Day { average, peak, factor, factor_line, loads: loads(factor) }
+            },
+        )
     }
 
     /// The load at a moment of the run, as a share of the peak.
@@ -60,7 +66,8 @@ fn share_of_day(at: Micros) -> f32 {
     (PEAK_SHARE_OF_DAY + (at % DAY) as f32 / DAY as f32).fract()
 }
 
-/// A quiet night, a bump at noon and the evening's peak, raised to the power at which their mean is the average.
+/// A quiet night, a bump at noon and the evening's peak, raised to the power at which their mean is
+/// the average.
 fn loads(factor: f64) -> Vec<f32> {
     let typical = |hour: f64| {
         let bump = |middle: f64, hours: f64| {
@@ -69,9 +76,11 @@ fn loads(factor: f64) -> Vec<f32> {
         };
         0.27 + 0.36 * bump(12.5, 3.0) + 0.73 * bump(PEAK_HOUR, 2.5)
     };
-    let shape =
-        Vec::from_iter((0..SAMPLES).map(|nth| typical(24.0 * nth as f64 / SAMPLES as f64) / typical(PEAK_HOUR)));
-    let raised = |power: f64| Vec::from_iter(shape.iter().map(|load| libm::pow(*load, power) as f32));
+    let shape = Vec::from_iter(
+        (0..SAMPLES).map(|nth| typical(24.0 * nth as f64 / SAMPLES as f64) / typical(PEAK_HOUR)),
+    );
+    let raised =
+        |power: f64| Vec::from_iter(shape.iter().map(|load| libm::pow(*load, power) as f32));
     let (mut low, mut high) = (0.0, 512.0);
     for _ in 0..20 {
         let power = (low + high) / 2.0;
@@ -85,28 +94,39 @@ impl Painter<'_> {
     /// The area from the axis up to a peak of this value.
     fn plot(&self, sketch: &Sketch, body: Area, day: &Day, peak: f64) -> Area {
         let room = body.split_bottom(LINE_HEIGHT * sketch.em).0.split_top(sketch.space.small).1;
-        let usual_factor = self.usual(day.peak).zip(self.usual(day.average)).map(|(peak, average)| peak / average);
+        let usual_factor =
+            self.usual(day.peak).zip(self.usual(day.average)).map(|(peak, average)| peak / average);
         let average = self.reach(day.average);
         let highest = self.reach(day.peak);
-        let share =
-            self.fullness(day.average, average) * usual_factor.map_or(1.0, |usual| highest / average / usual) as f32;
+        let share = self.fullness(day.average, average)
+            * usual_factor.map_or(1.0, |usual| highest / average / usual) as f32;
         room.bottom_part(room.h * (share.min(1.0) * (peak / highest) as f32).max(FLATTEST))
     }
 
-    /// Cuts the load into a band for each server, if the peak alone decides their number and they are few.
+    /// Cuts the load into a band for each server, if the peak alone decides their number and they
+    /// are few.
     fn server_bands(&self, sketch: &mut Sketch, plot: Area, day: &Day) {
         const THINNEST_PX: f32 = 5.0;
         let eval = self.eval;
-        let is_servers = |line: &&usize| eval.quantity(**line) == Quantity::Machines && eval.is_known(**line);
-        let servers = eval.used_by[day.peak].iter().find(is_servers).filter(|_| self.bottleneck().is_none());
-        let Some((&servers, &[_, speed])) = servers.map(|line| (line, eval.uses(*line))) else { return };
+        let is_servers =
+            |line: &&usize| eval.quantity(**line) == Quantity::Machines && eval.is_known(**line);
+        let servers =
+            eval.used_by[day.peak].iter().find(is_servers).filter(|_| self.bottleneck().is_none());
+        let Some((&servers, &[_, speed])) = servers.map(|line| (line, eval.uses(*line))) else {
+            return;
+        };
         let share = (eval.number(speed) / eval.number(day.peak)) as f32;
         if share * plot.h < THINNEST_PX || f64::from((1.0 / share).ceil()) != eval.number(servers) {
             return;
         }
         for level in (1..eval.number(servers) as usize).map(|nth| nth as f32 * share) {
-            let start = day.loads.iter().position(|load| *load >= level).unwrap_or(0) as f32 / SAMPLES as f32;
-            sketch.line(plot.point(start, 1.0 - level), plot.point(1.0, 1.0 - level), Style::line(Token::Card, THICK));
+            let start = day.loads.iter().position(|load| *load >= level).unwrap_or(0) as f32
+                / SAMPLES as f32;
+            sketch.line(
+                plot.point(start, 1.0 - level),
+                plot.point(1.0, 1.0 - level),
+                Style::line(Token::Card, THICK),
+            );
         }
     }
 
@@ -116,16 +136,25 @@ impl Painter<'_> {
         let [peak, average, words] = room.rows(sketch.space.tiny, [bar(), bar(), sketch.lines(1)]);
         let corner = CELL_CORNER * sketch.em;
         sketch.rect(peak, corner, Style::filled(Token::Blue));
-        sketch.rect(average.left_part(average.w / day.factor as f32), corner, Style::filled(faded(Token::Blue)));
-        let text = Text::soft(&format!("{} {}", self.eval.title(day.average), self.eval.value(day.average)));
+        sketch.rect(
+            average.left_part(average.w / day.factor as f32),
+            corner,
+            Style::filled(faded(Token::Blue)),
+        );
+        let text = Text::soft(&format!(
+            "{} {}",
+            self.eval.title(day.average),
+            self.eval.value(day.average)
+        ));
         sketch.label(sketch.clipped(text.ink(Token::Blue), words.w), Place::left_in(words));
     }
 
     pub fn day_of_load(&self, sketch: &mut Sketch, head: Area, body: Area, day: &Day) {
         let plot = self.plot(sketch, body, day, self.eval.number(day.peak));
         let point = |time: f32, load: f32| plot.point(time, 1.0 - load.clamp(0.0, 1.0));
-        let curve =
-            Path::through((0..=SAMPLES).map(|nth| point(nth as f32 / SAMPLES as f32, day.loads[nth % SAMPLES])));
+        let curve = Path::through(
+            (0..=SAMPLES).map(|nth| point(nth as f32 / SAMPLES as f32, day.loads[nth % SAMPLES])),
+        );
         let under = curve.clone().line_to(plot.bottom_right()).line_to(plot.bottom_left()).close();
         sketch.path(&under, Style::filled(tint(Token::Blue)));
         self.server_bands(sketch, plot, day);
@@ -133,7 +162,11 @@ impl Painter<'_> {
         sketch.path(&curve, Style::line(Token::Blue, THICK));
         if let Some(earlier) = self.earlier(day.peak) {
             let outline = self.plot(sketch, body, day, earlier);
-            let evening = Area::around(outline.point(PEAK_SHARE_OF_DAY, 0.5), PEAK_OUTLINE * sketch.em, outline.h);
+            let evening = Area::around(
+                outline.point(PEAK_SHARE_OF_DAY, 0.5),
+                PEAK_OUTLINE * sketch.em,
+                outline.h,
+            );
             sketch.rect(evening.moved_into(body), 0.0, baseline_style());
         }
         let level = (1.0 / day.factor) as f32;
@@ -141,14 +174,22 @@ impl Painter<'_> {
         let eval = self.eval;
         if let Some(found) = self.mistake(day.peak) {
             let level = (found.value / eval.number(day.peak)) as f32;
-            sketch.line(point(0.62, level), point(1.0, level), Style::line(Token::Red, THICK).dashed());
+            sketch.line(
+                point(0.62, level),
+                point(1.0, level),
+                Style::line(Token::Red, THICK).dashed(),
+            );
         }
         let value = eval.value(day.average);
         let has_peak_s_unit = eval.rounded(day.peak, eval.number(day.average)) == value;
-        let without_unit = value.rsplit_once('\u{a0}').filter(|_| sketch.size == Size::Phone && has_peak_s_unit);
-        let name = eval.wording.own_title(&eval.written_title(day.average)).unwrap_or("average".into());
-        let words = Text::soft(&format!("{name} {}", without_unit.map_or(&*value, |it| it.0))).ink(Token::Blue);
-        sketch.label(words, Place::starting_at(point(0.02, level).up(LINE_HEIGHT * sketch.em / 2.0)));
+        let without_unit =
+            value.rsplit_once('\u{a0}').filter(|_| sketch.size == Size::Phone && has_peak_s_unit);
+        let name =
+            eval.wording.own_title(&eval.written_title(day.average)).unwrap_or("average".into());
+        let words = Text::soft(&format!("{name} {}", without_unit.map_or(&*value, |it| it.0)))
+            .ink(Token::Blue);
+        sketch
+            .label(words, Place::starting_at(point(0.02, level).up(LINE_HEIGHT * sketch.em / 2.0)));
         sketch.label(
             Text::name("An assumed day’s load").or("An assumed day").optional(),
             Place::aligned_in(head, 0.0, 0.0),
@@ -168,7 +209,11 @@ impl Painter<'_> {
                 Style::filled(Token::Card).outlined(Token::Blue, THICK),
             );
         }
-        sketch.circle(sketch.disc_inside(now, radius / 2.0), radius / 2.0, Style::filled(Token::Blue));
+        sketch.circle(
+            sketch.disc_inside(now, radius / 2.0),
+            radius / 2.0,
+            Style::filled(Token::Blue),
+        );
     }
 }
 
@@ -183,9 +228,10 @@ pub fn dragged(world: &World, view: &View, from: (f32, f32), to: (f32, f32)) -> 
         let day = cell.panel.day().filter(|day| world.eval.is_known(day.peak))?;
         let name = world.eval.sheet.lines.get(day.factor_line?)?.name.clone()?;
         let plot = painter.plot(&sketch, cell.body, day, world.eval.number(day.peak));
-        let is_held = plot.point(PEAK_SHARE_OF_DAY, 0.0).distance_to(Point::new(from.0, from.1)) <= ICON * sketch.em;
-        let factor =
-            (day.factor as f32 * (1.0 + (from.1 - to.1) / plot.h.max(sketch.em))).clamp(1.0, LARGEST_DRAGGED_FACTOR);
+        let is_held = plot.point(PEAK_SHARE_OF_DAY, 0.0).distance_to(Point::new(from.0, from.1))
+            <= ICON * sketch.em;
+        let factor = (day.factor as f32 * (1.0 + (from.1 - to.1) / plot.h.max(sketch.em)))
+            .clamp(1.0, LARGEST_DRAGGED_FACTOR);
         is_held.then(|| Action::Set(name, sim::decimal::trimmed(factor.into(), 1)))
     })
 }
@@ -193,7 +239,13 @@ pub fn dragged(world: &World, view: &View, from: (f32, f32), to: (f32, f32)) -> 
 pub struct PeakDrag;
 
 impl Strokes<World> for PeakDrag {
-    fn gesture(&self, world: &World, _at: Micros, view: &View, point: (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        world: &World,
+        _at: Micros,
+        view: &View,
+        point: (f32, f32),
+    ) -> Option<Gesture> {
         dragged(world, view, point, point).map(|_| Gesture::Drag)
     }
 
@@ -228,7 +280,10 @@ mod tests {
     fn the_drawn_day_has_the_average_and_the_peak_of_the_sheet() {
         for factor in [1.0, 1.3, 2.0, 5.0, 20.0] {
             let loads = loads(factor.into());
-            assert!((loads.iter().sum::<f32>() / SAMPLES as f32 * factor - 1.0).abs() < 0.01, "{factor}");
+            assert!(
+                (loads.iter().sum::<f32>() / SAMPLES as f32 * factor - 1.0).abs() < 0.01,
+                "{factor}"
+            );
             assert_eq!(loads.iter().copied().fold(0.0, f32::max), 1.0);
         }
     }

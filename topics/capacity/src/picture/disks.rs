@@ -48,9 +48,11 @@ impl Piles {
                 } else if *factor.dim == Dim::of(Base::Time) {
                     piles.seconds = Some(factor.value);
                 } else if factor.dim.is_plain() {
-                    piles.copies = piles.copies.max(as_whole(factor.value, MOST_COPIES).unwrap_or(1));
+                    piles.copies =
+                        piles.copies.max(as_whole(factor.value, MOST_COPIES).unwrap_or(1));
                 } else {
-                    next = next.or(factor.line.filter(|used| eval.quantity(*used) == Quantity::Storage));
+                    next = next
+                        .or(factor.line.filter(|used| eval.quantity(*used) == Quantity::Storage));
                 }
             }
         }
@@ -65,16 +67,23 @@ impl Piles {
 impl Painter<'_> {
     pub fn piles(&self, sketch: &mut Sketch, body: Area, line: usize, piles: &Piles) {
         let axis = sketch.lines(1).optional().only_if(piles.seconds.is_some());
-        let [room, axis] = body.rows(0.0, [Track::rest().at_least((LOWEST_PILE * sketch.em).min(body.h)), axis]);
+        let [room, axis] =
+            body.rows(0.0, [Track::rest().at_least((LOWEST_PILE * sketch.em).min(body.h)), axis]);
         let groups = piles.years().or(piles.seconds.map(|_| USUAL_GROUPS)).unwrap_or(1);
         let widest = if groups == 1 { WIDEST_SINGLE_PILE } else { WIDEST_PILE } * sketch.em;
         let step = piles.copies as f32 + 0.5;
-        let width = (room.w / (step * groups as f32 - 0.5)).min(widest.max(room.h / 2.5)).min(room.h);
+        let width =
+            (room.w / (step * groups as f32 - 0.5)).min(widest.max(room.h / 2.5)).min(room.h);
         let [height, earlier_height] = self.pile_heights(line, piles).map(|share| room.h * share);
         let mut group = room;
         for nth in 0..groups {
-            let grown = room.bottom_part((height * (nth + 1) as f32 / groups as f32).max(width / 2.0));
-            group = Area { x: room.x + width * step * nth as f32, w: width * piles.copies as f32, ..grown };
+            let grown =
+                room.bottom_part((height * (nth + 1) as f32 / groups as f32).max(width / 2.0));
+            group = Area {
+                x: room.x + width * step * nth as f32,
+                w: width * piles.copies as f32,
+                ..grown
+            };
             for copy in 0..piles.copies {
                 let pile = group.column(copy, piles.copies).padded(width / 24.0, 0.0);
                 draw_pile(sketch, pile, piles.filled as f32, 1.0 / (nth + 1) as f32);
@@ -85,8 +94,12 @@ impl Painter<'_> {
         }
         if let Some(seconds) = piles.seconds.filter(|_| !axis.is_empty()) {
             let after = || format!("after {}", estimate::count(seconds, &Dim::of(Base::Time)));
-            let last = Text::soft(&piles.years().map_or_else(after, |years| format!("year {years}"))).optional();
-            let place = Area::around(group.middle(), sketch.width_of(&last), 0.0).in_row(axis).moved_into(axis);
+            let last =
+                Text::soft(&piles.years().map_or_else(after, |years| format!("year {years}")))
+                    .optional();
+            let place = Area::around(group.middle(), sketch.width_of(&last), 0.0)
+                .in_row(axis)
+                .moved_into(axis);
             sketch.label(last, Place::inside(place));
             if piles.years().is_some_and(|years| years > 1) {
                 sketch.label(Text::soft("year 1").optional(), Place::left_in(axis));
@@ -96,14 +109,18 @@ impl Painter<'_> {
 
     /// The bytes of one copy, now and in the baseline.
     fn bytes_per_copy(&self, line: usize, piles: &Piles) -> [f64; 2] {
-        let earlier =
-            self.baseline_line(line).map(|(eval, line)| eval.number(line) / Piles::of(eval, line).copies as f64);
+        let earlier = self
+            .baseline_line(line)
+            .map(|(eval, line)| eval.number(line) / Piles::of(eval, line).copies as f64);
         [self.eval.number(line) / piles.copies as f64, earlier.unwrap_or(0.0)]
     }
 
-    /// As shares of the room, now and in the baseline. All piles of a picture have the scale of the highest.
+    /// As shares of the room, now and in the baseline. All piles of a picture have the scale of the
+    /// highest.
     fn pile_heights(&self, line: usize, piles: &Piles) -> [f32; 2] {
-        let one_copy = |(line, piles)| self.bytes_per_copy(line, piles).into_iter().fold(f64::MIN_POSITIVE, f64::max);
+        let one_copy = |(line, piles)| {
+            self.bytes_per_copy(line, piles).into_iter().fold(f64::MIN_POSITIVE, f64::max)
+        };
         let mut highest = (line, piles);
         for panel in self.panels {
             if let Form::Piles(other) = &panel.form
@@ -112,27 +129,36 @@ impl Painter<'_> {
                 highest = (panel.line, other);
             }
         }
-        let usual_copies = self.usual_line(highest.0).map_or(1, |line| Piles::of(&self.world.example, line).copies);
+        let usual_copies = self
+            .usual_line(highest.0)
+            .map_or(1, |line| Piles::of(&self.world.example, line).copies);
         let reach = one_copy(highest);
         let fullness = self.fullness(highest.0, reach * usual_copies as f64);
         self.bytes_per_copy(line, piles).map(|bytes| fullness * (bytes / reach).max(0.0) as f32)
     }
 }
 
-/// `filled` is the share of the pile that holds data, and `new` the share of that data which the last year has added.
+/// `filled` is the share of the pile that holds data, and `new` the share of that data which the
+/// last year has added.
 fn draw_pile(sketch: &mut Sketch, pile: Area, filled: f32, new: f32) {
     let lid = pile.bottom_part(pile.w / 3.0);
     let rise = pile.h - lid.h;
     let level = |share: f32| lid.moved(0.0, -rise * share);
-    let wall = |from: f32, to: f32| Path::default().arc(level(from), 0.25, 0.75).arc(level(to), 0.75, 0.25).close();
+    let wall = |from: f32, to: f32| {
+        Path::default().arc(level(from), 0.25, 0.75).arc(level(to), 0.75, 0.25).close()
+    };
     let edge = faded(Token::Green);
     sketch.path(&wall(0.0, filled), Style::filled(tint(Token::Green)));
     sketch.path(&wall(filled * (1.0 - new), filled), Style::filled(NEW_DATA));
     let disks = (rise / (DISK_HEIGHT * sketch.em)) as usize;
     let rims = (1..disks).map(|disk| level(disk as f32 / disks as f32));
-    let lines = rims.fold(wall(0.0, 1.0), |path, rim| path.jump_to(rim.right_middle()).arc(rim, 0.25, 0.75));
+    let lines = rims
+        .fold(wall(0.0, 1.0), |path, rim| path.jump_to(rim.right_middle()).arc(rim, 0.25, 0.75));
     sketch.path(&lines, Style::line(edge, HAIRLINE));
     let top = if filled < 1.0 { Token::Card.into() } else { tint(Token::Green) };
-    sketch.path(&Path::default().arc(level(1.0), 0.0, 1.0).close(), Style::filled(top).outlined(edge, HAIRLINE));
+    sketch.path(
+        &Path::default().arc(level(1.0), 0.0, 1.0).close(),
+        Style::filled(top).outlined(edge, HAIRLINE),
+    );
     sketch.circle(level(1.0).middle(), lid.h / 8.0, Style::filled(Token::Green));
 }

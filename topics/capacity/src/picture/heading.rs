@@ -47,27 +47,43 @@ pub fn abbreviated(value: &str) -> String {
 }
 
 impl Painter<'_> {
-    pub fn heading(&self, sketch: &Sketch, panel: &Panel, width: f32, has_formula: bool) -> Heading {
+    pub fn heading(
+        &self,
+        sketch: &Sketch,
+        panel: &Panel,
+        width: f32,
+        has_formula: bool,
+    ) -> Heading {
         let (eval, line) = (self.eval, panel.line);
-        let side = if panel.day().is_some() && self.world.is_example || panel.is_joined_pipe() { 1.0 } else { 0.0 };
+        let side = if panel.day().is_some() && self.world.is_example || panel.is_joined_pipe() {
+            1.0
+        } else {
+            0.0
+        };
         let mut heading = Heading { side, ..Heading::default() };
         let mut title = eval.title(line);
-        let is_peak_unsaid = panel.is_joined_pipe() && self.is_at_peak(line) && !eval.is_called(line, &["peak"]);
+        let is_peak_unsaid =
+            panel.is_joined_pipe() && self.is_at_peak(line) && !eval.is_called(line, &["peak"]);
         if is_peak_unsaid && title == eval.written_title(line) && sketch.size != Size::Phone {
             title = format!("peak {title}");
         }
         let has_no_value = eval.quantity(line) == Quantity::Faulty || eval.is_impossible(line);
         let words = if has_no_value { "no value".into() } else { eval.drawn_value(line) };
         let scale = if sketch.size == Size::Desk { VALUE_ON_DESK } else { 1.0 };
-        let colour =
-            if matches!(panel.form, Form::Racks { .. } | Form::Blocks) { Token::Ink } else { eval.colour(line) };
+        let colour = if matches!(panel.form, Form::Racks { .. } | Form::Blocks) {
+            Token::Ink
+        } else {
+            eval.colour(line)
+        };
         let mut value = Text::name(&words).scaled(scale).ink(colour);
         if sketch.width_of(&value) > width {
             value = sketch.clipped(Text::name(&abbreviated(&words)).small().ink(colour), width);
         }
-        let name = sketch.clipped_among(&title, &eval.panel_titles(), width, &Text::new).ink(Token::Soft);
-        let says_name =
-            words.rsplit_once('\u{a0}').is_some_and(|(_, unit)| unit == title || estimate::plural(unit) == title);
+        let name =
+            sketch.clipped_among(&title, &eval.panel_titles(), width, &Text::new).ink(Token::Soft);
+        let says_name = words
+            .rsplit_once('\u{a0}')
+            .is_some_and(|(_, unit)| unit == title || estimate::plural(unit) == title);
         if !says_name {
             let both = name.clone().then(value.clone());
             if sketch.width_of(&both) <= width {
@@ -80,44 +96,65 @@ impl Painter<'_> {
             value = value.then(Text::soft(&format!("was {previous}")).optional());
         } else if eval.whole_machines(line).is_some() {
             let need = estimate::number::words(eval.number(line));
-            value = value.then(Text::soft(&format!("rounded up from {need}")).or("rounded up").optional());
+            value = value
+                .then(Text::soft(&format!("rounded up from {need}")).or("rounded up").optional());
         } else if self.world.plays && self.is_bare_need(panel) {
             value = value.then(Text::soft("with no headroom or spares").or("no spares").optional());
         }
         heading.add(sketch, value, width);
-        if has_formula && eval.expression(line).is_some() && !eval.is_input(line) && panel.includes.len() < 2 {
+        if has_formula
+            && eval.expression(line).is_some()
+            && !eval.is_input(line)
+            && panel.includes.len() < 2
+        {
             let calculation = self.calculation(line);
             let is_nested = calculation.split(')').any(|part| part.matches('(').count() > 1);
             let text = Text::soft(&calculation).wrapping().optional();
-            if !is_nested && sketch.height_of(&text, width) <= LINE_HEIGHT * sketch.em * MOST_FORMULA_LINES {
+            if !is_nested
+                && sketch.height_of(&text, width) <= LINE_HEIGHT * sketch.em * MOST_FORMULA_LINES
+            {
                 heading.add(sketch, text, width);
             }
         }
         if let Some(range) = self.range(line).filter(|_| self.view.parts.has(Extra::Ranges)) {
-            let text = Text::new(&format!("90% range: {}", abbreviated(&range))).small().ink(colour);
+            let text =
+                Text::new(&format!("90% range: {}", abbreviated(&range))).small().ink(colour);
             heading.add(sketch, text.wrapping(), width);
         }
         if let Some(found) = self.mistake(line) {
-            heading.add(sketch, sketch.clipped(Text::soft(&found.said).ink(Token::Red), width), width);
+            heading.add(
+                sketch,
+                sketch.clipped(Text::soft(&found.said).ink(Token::Red), width),
+                width,
+            );
         }
         heading
     }
 
     /// Whether a panel shows servers that are only just enough for their bottleneck.
     fn is_bare_need(&self, panel: &Panel) -> bool {
-        let is_only_rounded = |it: Bottleneck| round_up(self.eval.number(it.binding)) == self.eval.number(panel.line);
+        let is_only_rounded =
+            |it: Bottleneck| round_up(self.eval.number(it.binding)) == self.eval.number(panel.line);
         let is_racks = matches!(panel.form, Form::Racks { .. });
         is_racks
-            && Bottleneck::of(self.eval, panel.line).is_some_and(|it| it.is_reached(self.eval) && is_only_rounded(it))
+            && Bottleneck::of(self.eval, panel.line)
+                .is_some_and(|it| it.is_reached(self.eval) && is_only_rounded(it))
     }
 
     /// A line's formula, with the values of the inputs that have no panel.
     pub fn calculation(&self, line: usize) -> String {
         let eval = self.eval;
-        let inlined =
-            |used| is_given(eval, used) && eval.is_known(used) && self.panels.iter().all(|it| it.line != used);
+        let inlined = |used| {
+            is_given(eval, used)
+                && eval.is_known(used)
+                && self.panels.iter().all(|it| it.line != used)
+        };
         let text = formula(eval, line, &inlined).replace(" / ", " ÷ ");
-        match text.strip_prefix("ceil(").and_then(|rest| rest.strip_suffix(')')).filter(|it| !it.contains('(')) {
+        match text
+            .strip_prefix("ceil(")
+            .and_then(|rest| rest.strip_suffix(')'))
+            .filter(|it| !it.contains('('))
+        {
             Some(rounded) => format!("= {rounded}, rounded up"),
             None => format!("= {text}"),
         }
@@ -126,6 +163,7 @@ impl Painter<'_> {
     /// The 90% range of a calculated line, once it is sampled.
     pub fn range(&self, line: usize) -> Option<String> {
         let spread = self.samples.spread(self.eval, line)?;
-        (self.eval.is_known(line) && !self.eval.is_input(line)).then(|| page::range(self.eval, line, spread))
+        (self.eval.is_known(line) && !self.eval.is_input(line))
+            .then(|| page::range(self.eval, line, spread))
     }
 }

@@ -1,5 +1,5 @@
-//! The sampled results of a line as a histogram with its 90% range, under the inputs that they come from. After a change,
-//! the earlier histogram stays as an outline.
+//! The sampled results of a line as a histogram with its 90% range, under the inputs that they come
+//! from. After a change, the earlier histogram stays as an outline.
 
 use super::heading::abbreviated;
 use super::samples::{Distribution, ViewCache};
@@ -25,10 +25,14 @@ const RESULT_COLOUR: Token = Token::Blue;
 /// Draws the last result that has a range. `None` if there is none.
 pub fn scene(world: &World, view: &View, samples: &mut ViewCache) -> Option<Scene> {
     let eval = &*world.eval;
-    let has_range = |line: &usize| eval.is_known(*line) && eval.sheet.outcome(*line).is_some_and(|it| it.has_range);
+    let has_range = |line: &usize| {
+        eval.is_known(*line) && eval.sheet.outcome(*line).is_some_and(|it| it.has_range)
+    };
     let line = eval.results().into_iter().rfind(has_range)?;
     let now = samples.distribution(eval, line)?;
-    let earlier = world.before_latest_action(line).and_then(|(before, line)| samples.distribution(before, line));
+    let earlier = world
+        .before_latest_action(line)
+        .and_then(|(before, line)| samples.distribution(before, line));
     let earlier = earlier.as_deref().filter(|it| it.spread != now.spread);
     let axis = Axis::over(&now, earlier.unwrap_or(&now))?;
 
@@ -47,10 +51,22 @@ pub fn scene(world: &World, view: &View, samples: &mut ViewCache) -> Option<Scen
     draw_histogram(&mut sketch, plot, &axis, &now, earlier);
     let range = |spread: Spread| abbreviated(&page::range(eval, line, spread));
     let text = Text::name(&format!("90% range: {}", range(now.spread))).ink(RESULT_COLOUR);
-    draw_bracket(&mut sketch, axis.span(span, now.spread), Style::line(RESULT_COLOUR, THICK), text, words);
+    draw_bracket(
+        &mut sketch,
+        axis.span(span, now.spread),
+        Style::line(RESULT_COLOUR, THICK),
+        text,
+        words,
+    );
     if let Some(earlier) = earlier {
         let text = Text::soft(&format!("before: {}", range(earlier.spread)));
-        draw_bracket(&mut sketch, axis.span(earlier_span, earlier.spread), earlier_style(), text, earlier_words);
+        draw_bracket(
+            &mut sketch,
+            axis.span(earlier_span, earlier.spread),
+            earlier_style(),
+            text,
+            earlier_words,
+        );
     }
     Some(sketch.finish())
 }
@@ -68,7 +84,8 @@ struct Axis {
 impl Axis {
     fn over(one: &Distribution, other: &Distribution) -> Option<Axis> {
         let low = one.sorted.first()?.min(*other.sorted.first()?).min(0.0);
-        let high = quantile::upper(&one.sorted, LAST_QUANTILE)?.max(quantile::upper(&other.sorted, LAST_QUANTILE)?);
+        let high = quantile::upper(&one.sorted, LAST_QUANTILE)?
+            .max(quantile::upper(&other.sorted, LAST_QUANTILE)?);
         if high > low { Some(Axis { low, high }) } else { None }
     }
 
@@ -77,21 +94,37 @@ impl Axis {
     }
 
     fn span(&self, row: Area, spread: Spread) -> Area {
-        Area::between(row.point(self.share(spread.low), 0.0), row.point(self.share(spread.high), 1.0))
+        Area::between(
+            row.point(self.share(spread.low), 0.0),
+            row.point(self.share(spread.high), 1.0),
+        )
     }
 
     fn counts(&self, distribution: &Distribution) -> [usize; BINS] {
-        let below = |bin: usize| distribution.sorted.partition_point(|it| self.share(*it) < bin as f32 / BINS as f32);
+        let below = |bin: usize| {
+            distribution.sorted.partition_point(|it| self.share(*it) < bin as f32 / BINS as f32)
+        };
         std::array::from_fn(|bin| below(bin + 1) - below(bin))
     }
 }
 
-fn draw_histogram(sketch: &mut Sketch, plot: Area, axis: &Axis, now: &Distribution, earlier: Option<&Distribution>) {
+fn draw_histogram(
+    sketch: &mut Sketch,
+    plot: Area,
+    axis: &Axis,
+    now: &Distribution,
+    earlier: Option<&Distribution>,
+) {
     let counts = axis.counts(now);
     let earlier_counts = earlier.map(|it| axis.counts(it));
-    let most = counts.iter().chain(earlier_counts.iter().flatten()).fold(1, |most, count| most.max(*count));
+    let most = counts
+        .iter()
+        .chain(earlier_counts.iter().flatten())
+        .fold(1, |most, count| most.max(*count));
     let height = (plot.h - sketch.space.medium).max(0.0);
-    let bar = |(bin, count): (usize, usize)| plot.column(bin, BINS).bottom_part(height * count as f32 / most as f32);
+    let bar = |(bin, count): (usize, usize)| {
+        plot.column(bin, BINS).bottom_part(height * count as f32 / most as f32)
+    };
     let band = axis.span(plot, now.spread);
     sketch.rect(band, 0.0, Style::filled(tint(RESULT_COLOUR)));
     for area in counts.into_iter().enumerate().map(bar).filter(|area| area.h > 0.0) {
@@ -100,7 +133,10 @@ fn draw_histogram(sketch: &mut Sketch, plot: Area, axis: &Axis, now: &Distributi
         sketch.rect(area.padded(HAIRLINE / 2.0, 0.0), 0.0, Style::filled(ink));
     }
     if let Some(counts) = earlier_counts {
-        sketch.path(&Path::through(counts.into_iter().enumerate().map(|it| bar(it).top_middle())), earlier_style());
+        sketch.path(
+            &Path::through(counts.into_iter().enumerate().map(|it| bar(it).top_middle())),
+            earlier_style(),
+        );
     }
     sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(WIRE, HAIRLINE));
 }
@@ -109,7 +145,8 @@ fn draw_histogram(sketch: &mut Sketch, plot: Area, axis: &Axis, now: &Distributi
 fn draw_bracket(sketch: &mut Sketch, span: Area, style: Style, text: Text, row: Area) {
     sketch.path(&Path::in_area(span, &[(0.0, 0.0), (0.0, 0.7), (1.0, 0.7), (1.0, 0.0)]), style);
     let text = sketch.clipped(text, row.w);
-    let place = Area::around(span.middle(), sketch.width_of(&text), 0.0).in_row(row).moved_into(row);
+    let place =
+        Area::around(span.middle(), sketch.width_of(&text), 0.0).in_row(row).moved_into(row);
     sketch.label(text, Place::inside(place));
 }
 
@@ -121,8 +158,10 @@ fn literals_in(eval: &Eval, line: usize) -> Vec<&Literal> {
 fn draw_inputs(sketch: &mut Sketch, area: Area, world: &World, result: usize) {
     let mut inputs = Vec::new();
     for line in world.eval.sheet.dependencies(result) {
-        let before =
-            world.before_latest_action(line).map(|(before, line)| literals_in(before, line)).unwrap_or_default();
+        let before = world
+            .before_latest_action(line)
+            .map(|(before, line)| literals_in(before, line))
+            .unwrap_or_default();
         for (nth, now) in literals_in(&world.eval, line).into_iter().enumerate() {
             let earlier = before.get(nth).copied().filter(|it| it.unit == now.unit).unwrap_or(now);
             if now.is_range() || earlier.is_range() {
@@ -130,24 +169,37 @@ fn draw_inputs(sketch: &mut Sketch, area: Area, world: &World, result: usize) {
             }
         }
     }
-    let names = Vec::from_iter(inputs.iter().map(|(line, now, _)| input_name(&world.eval, *line, now)));
+    let names =
+        Vec::from_iter(inputs.iter().map(|(line, now, _)| input_name(&world.eval, *line, now)));
     let columns = area.grid(inputs.len().clamp(1, MOST_INPUTS), 1, sketch.space.huge);
     for ((line, now, earlier), column) in inputs.into_iter().zip(columns.cells()) {
         let name = input_name(&world.eval, line, now);
         let shown = literal_text(now);
         let value = world.eval.literal_text(now).replace("..", "–");
-        let [title, bar, words] = column.rows(0.0, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
+        let [title, bar, words] =
+            column.rows(0.0, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
         sketch.hit_area(column, subjects::line(line), &format!("{name}: {value}"));
-        sketch.label(sketch.clipped_among(&name, &names, title.w, &Text::name), Place::left_in(title));
-        sketch.label(Text::soft(&value).or(&shown.number.replace("..", "–")), Place::left_in(words));
-        draw_range(sketch, bar.flattened_to(BAR_HEIGHT * sketch.em), now, earlier, world.eval.colour(line));
+        sketch.label(
+            sketch.clipped_among(&name, &names, title.w, &Text::name),
+            Place::left_in(title),
+        );
+        sketch
+            .label(Text::soft(&value).or(&shown.number.replace("..", "–")), Place::left_in(words));
+        draw_range(
+            sketch,
+            bar.flattened_to(BAR_HEIGHT * sketch.em),
+            now,
+            earlier,
+            world.eval.colour(line),
+        );
     }
 }
 
 /// A range as a bar on a line from 0, or a single number as a dot.
 fn draw_range(sketch: &mut Sketch, row: Area, now: &Literal, earlier: &Literal, colour: Token) {
     let axis = Axis { low: now.low.min(earlier.low).min(0.0), high: now.high.max(earlier.high) };
-    let span = |it: &Literal| axis.span(row, Spread { low: it.low, middle: it.middle(), high: it.high });
+    let span =
+        |it: &Literal| axis.span(row, Spread { low: it.low, middle: it.middle(), high: it.high });
     sketch.line(row.left_middle(), row.right_middle(), Style::line(WIRE, HAIRLINE));
     if earlier != now {
         sketch.rect(span(earlier), row.h / 2.0, Look::Ghost(Token::Soft).style());
@@ -155,6 +207,10 @@ fn draw_range(sketch: &mut Sketch, row: Area, now: &Literal, earlier: &Literal, 
     if now.is_range() {
         sketch.rect(span(now), row.h / 2.0, Style::filled(colour));
     } else {
-        sketch.circle(span(now).middle(), (DOT_RADIUS * sketch.em).max(row.h / 2.0), Style::filled(colour));
+        sketch.circle(
+            span(now).middle(),
+            (DOT_RADIUS * sketch.em).max(row.h / 2.0),
+            Style::filled(colour),
+        );
     }
 }

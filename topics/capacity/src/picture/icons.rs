@@ -38,15 +38,17 @@ impl Icon {
     pub fn of(eval: &Eval, line: usize) -> Icon {
         let noun = eval.noun(line).or_else(|| eval.noun(*eval.uses(line).first()?));
         // Renamed users are still people, but renamed pictures are no longer pictures.
-        let shown = noun.map(|noun| if noun == "user" { noun.into() } else { eval.wording.shown(noun) });
+        let shown =
+            noun.map(|noun| if noun == "user" { noun.into() } else { eval.wording.shown(noun) });
         match (eval.quantity(line), shown.as_deref().unwrap_or_default()) {
             (Quantity::Memory, _) => Icon::Memory,
             (Quantity::Money, _) => Icon::Coin,
             (Quantity::Duration, _) => Icon::Clock,
             (Quantity::Ratio | Quantity::Plain, _) => Icon::Square,
-            (Quantity::Count, "user" | "customer" | "people" | "person" | "visitor" | "friend" | "connection") => {
-                Icon::Person
-            }
+            (
+                Quantity::Count,
+                "user" | "customer" | "people" | "person" | "visitor" | "friend" | "connection",
+            ) => Icon::Person,
             (_, "picture" | "photo" | "image" | "view") => Icon::Picture,
             _ if eval.is_called(line, &["media"]) && shown.as_deref() == noun => Icon::Picture,
             (_, "video" | "stream") => Icon::Video,
@@ -67,30 +69,43 @@ impl Icon {
     pub fn draw(self, sketch: &mut Sketch, room: Area, colour: Token) {
         let area = room.fitted(self.aspect());
         let width = if area.h < sketch.em { HAIRLINE } else { THIN };
-        let (frame, solid) = (Style::filled(tint(colour)).outlined(colour, width), Style::filled(colour));
+        let (frame, solid) =
+            (Style::filled(tint(colour)).outlined(colour, width), Style::filled(colour));
         let line = Style::line(colour, width);
         let outline = |shares: &[(f32, f32)]| Path::in_area(area, shares);
         match self {
             Icon::Person => sketch.person(area.middle(), area.h, colour),
             Icon::Coin | Icon::Clock => sketch.circle(area.middle(), area.h / 2.0, frame),
             Icon::Message => {
-                let bubble = [(0.0, 0.0), (1.0, 0.0), (1.0, 0.78), (0.42, 0.78), (0.2, 1.0), (0.2, 0.78), (0.0, 0.78)];
+                let bubble = [
+                    (0.0, 0.0),
+                    (1.0, 0.0),
+                    (1.0, 0.78),
+                    (0.42, 0.78),
+                    (0.2, 1.0),
+                    (0.2, 0.78),
+                    (0.0, 0.78),
+                ];
                 sketch.path(&outline(&bubble).close(), frame);
             }
             _ => sketch.rect(area, area.h / 8.0, frame),
         }
         match self {
-            Icon::Picture => {
-                sketch.path(&outline(&[(0.1, 0.86), (0.36, 0.34), (0.55, 0.66), (0.69, 0.48), (0.9, 0.86)]), solid)
-            }
+            Icon::Picture => sketch.path(
+                &outline(&[(0.1, 0.86), (0.36, 0.34), (0.55, 0.66), (0.69, 0.48), (0.9, 0.86)]),
+                solid,
+            ),
             Icon::Video => sketch.path(&outline(&[(0.38, 0.25), (0.7, 0.5), (0.38, 0.75)]), solid),
             Icon::Message | Icon::Page => {
                 let first = outline(&[(0.22, 0.28), (0.78, 0.28)]);
-                sketch.path(&first.jump_to(area.point(0.22, 0.52)).line_to(area.point(0.6, 0.52)), line);
+                sketch.path(
+                    &first.jump_to(area.point(0.22, 0.52)).line_to(area.point(0.6, 0.52)),
+                    line,
+                );
             }
-            Icon::Memory => {
-                (0..3).for_each(|chip| sketch.rect(area.scaled(FILL).column(chip, 3).scaled(0.65), 0.0, solid))
-            }
+            Icon::Memory => (0..3).for_each(|chip| {
+                sketch.rect(area.scaled(FILL).column(chip, 3).scaled(0.65), 0.0, solid)
+            }),
             Icon::Coin => sketch.circle(area.middle(), area.h / 3.0, line),
             Icon::Clock => sketch.path(&outline(&[(0.5, 0.2), (0.5, 0.5), (0.72, 0.62)]), line),
             Icon::Person | Icon::Square => {}
@@ -106,9 +121,12 @@ fn memory_per_machine(eval: &Eval, line: usize) -> Option<f64> {
     let direct = &eval.used_by[line];
     let users = direct.iter().chain(direct.iter().flat_map(|user| &eval.used_by[*user]));
     users.flat_map(|user| eval.uses(*user)).find_map(|size| {
-        let outcome = eval.sheet.outcome(*size).filter(|it| it.value > 0.0 && eval.is_known(*size))?;
+        let outcome =
+            eval.sheet.outcome(*size).filter(|it| it.value > 0.0 && eval.is_known(*size))?;
         match outcome.dim.parts() {
-            [(Base::Data, 1), (machine, -1)] if Quantity::is_machine(machine) => Some(outcome.value),
+            [(Base::Data, 1), (machine, -1)] if Quantity::is_machine(machine) => {
+                Some(outcome.value)
+            }
             _ => None,
         }
     })
@@ -124,37 +142,62 @@ fn draw_part_of_module(sketch: &mut Sketch, room: Area, share: f32, colour: Toke
 
 impl Painter<'_> {
     /// Grey icons go on to the whole, or to the high end of the 90% range.
-    pub fn icons(&self, sketch: &mut Sketch, body: Area, line: usize, icon: Icon, whole: Option<usize>) {
+    pub fn icons(
+        &self,
+        sketch: &mut Sketch,
+        body: Area,
+        line: usize,
+        icon: Icon,
+        whole: Option<usize>,
+    ) {
         let eval = self.eval;
         let all = whole.unwrap_or(line);
-        let [room, key] = body.rows(0.0, [Track::rest().at_least(sketch.em), sketch.lines(1).optional()]);
+        let [room, key] =
+            body.rows(0.0, [Track::rest().at_least(sketch.em), sketch.lines(1).optional()]);
         let is_peer = |other: &usize| {
             eval.is_known(*other)
                 && eval.quantity(*other) == eval.quantity(all)
                 && eval.is_comparable(*other, all)
                 && eval.number(*other) <= COMPARABLE * eval.number(all)
         };
-        let peers = Vec::from_iter(self.panels.iter().map(|panel| panel.line).filter(is_peer).chain([all]));
+        let peers =
+            Vec::from_iter(self.panels.iter().map(|panel| panel.line).filter(is_peer).chain([all]));
         let largest = eval.largest(&peers).unwrap_or(all);
         let smallest = SMALLEST_CELL * sketch.em;
-        let most = (room.w * room.h / (smallest * smallest * icon.aspect())).clamp(20.0, MOST_ICONS);
+        let most =
+            (room.w * room.h / (smallest * smallest * icon.aspect())).clamp(20.0, MOST_ICONS);
         let unit = self.icon_value(largest, most.into());
         let round = if icon == Icon::Memory { round_up } else { libm::round };
-        let count = |value: f64| (round(value / unit).min(most.into()) as usize).max(usize::from(value > 0.0));
-        let spread =
-            self.samples.spread(eval, line).filter(|_| self.view.parts.has(Extra::Ranges) && !eval.is_input(line));
+        let count = |value: f64| {
+            (round(value / unit).min(most.into()) as usize).max(usize::from(value > 0.0))
+        };
+        let spread = self
+            .samples
+            .spread(eval, line)
+            .filter(|_| self.view.parts.has(Extra::Ranges) && !eval.is_input(line));
         let reach = eval.number(all).max(spread.map_or(0.0, |spread| spread.high));
-        let places =
-            count(eval.number(largest).max(reach).max(self.usual(largest).unwrap_or(0.0).min(100.0 * unit))).max(1);
-        let earlier =
-            self.earlier(line).map(|value| (value / unit) as f32).filter(|icons| *icons <= most).unwrap_or(0.0);
+        let places = count(
+            eval.number(largest)
+                .max(reach)
+                .max(self.usual(largest).unwrap_or(0.0).min(100.0 * unit)),
+        )
+        .max(1);
+        let earlier = self
+            .earlier(line)
+            .map(|value| (value / unit) as f32)
+            .filter(|icons| *icons <= most)
+            .unwrap_or(0.0);
         let grid = room.packed(places.max(earlier.ceil() as usize), icon.aspect(), 0.0);
         let cell = grid.cell(0).narrowed_to(LARGEST_CELL * sketch.em).fitted(icon.aspect());
         let grey = if icon == Icon::Person { Token::Line } else { Token::Soft };
         let (coloured, mut bottom) = (count(eval.number(line)), room.y);
         for nth in 0..count(reach) {
             let (column, row) = (nth % grid.columns, nth / grid.columns);
-            let place = Area { x: room.x + cell.w * column as f32, y: room.y + cell.h * row as f32, ..cell };
+            let place = Area {
+                x: room.x + cell.w * column as f32,
+                y: room.y + cell.h * row as f32,
+                ..cell
+            };
             let colour = if nth < coloured { eval.colour(line) } else { grey };
             let filled = (reach / unit - nth as f64) as f32;
             if icon == Icon::Memory && filled < 1.0 {
@@ -168,20 +211,33 @@ impl Painter<'_> {
             let columns = earlier.min(grid.columns as f32);
             let rows = (earlier / columns).ceil();
             let rest = earlier - (rows - 1.0) * columns;
-            let corners =
-                [(0.0, 0.0), (columns, 0.0), (columns, rows - 1.0), (rest, rows - 1.0), (rest, rows), (0.0, rows)];
-            sketch.path(&Path::in_area(Area { x: room.x, y: room.y, ..cell }, &corners).close(), baseline_style());
+            let corners = [
+                (0.0, 0.0),
+                (columns, 0.0),
+                (columns, rows - 1.0),
+                (rest, rows - 1.0),
+                (rest, rows),
+                (0.0, rows),
+            ];
+            sketch.path(
+                &Path::in_area(Area { x: room.x, y: room.y, ..cell }, &corners).close(),
+                baseline_style(),
+            );
             bottom = bottom.max(room.y + cell.h * rows);
         }
         if !key.is_empty() && coloured > 0 {
             let (sample, words) = Area { y: bottom, ..key }.split_left(sketch.em * icon.aspect());
             let value = format!("= {}", self.icon_words(largest, unit));
             let text = Text::soft(&value).or(&abbreviated(&value)).optional();
-            sketch.label_then(text, Place::left_in(words.split_left(sketch.space.tiny).1), move |sketch, found| {
-                if found.is_some() {
-                    icon.draw(sketch, sample.scaled(FILL), Token::Soft);
-                }
-            });
+            sketch.label_then(
+                text,
+                Place::left_in(words.split_left(sketch.space.tiny).1),
+                move |sketch, found| {
+                    if found.is_some() {
+                        icon.draw(sketch, sample.scaled(FILL), Token::Soft);
+                    }
+                },
+            );
         }
     }
 
@@ -192,16 +248,18 @@ impl Painter<'_> {
         }
     }
 
-    /// What one icon stands for: the memory of a machine, or a power of ten. It stays as in the preset for as long as it
-    /// can, so that a slider adds and removes icons.
+    /// What one icon stands for: the memory of a machine, or a power of ten. It stays as in the
+    /// preset for as long as it can, so that a slider adds and removes icons.
     fn icon_value(&self, line: usize, most_icons: f64) -> f64 {
         let value = self.eval.number(line);
         if let Some(bytes) = memory_per_machine(self.eval, line) {
             return bytes * ten((magnitude(value / bytes / most_icons) + 1).max(0));
         }
-        let unit = estimate::shown(&self.eval.sheet, line).map_or(1.0, |shown| estimate::unit_size(&shown));
+        let unit = estimate::shown(&self.eval.sheet, line)
+            .map_or(1.0, |shown| estimate::unit_size(&shown));
         let usual = magnitude(self.usual(line).unwrap_or(value) / unit / USUAL_LEAST);
-        let is_whole = matches!(self.eval.quantity(line), Quantity::Count | Quantity::Plain | Quantity::Rate);
+        let is_whole =
+            matches!(self.eval.quantity(line), Quantity::Count | Quantity::Plain | Quantity::Rate);
         let power = if is_whole { usual.max(0) } else { usual };
         unit * ten(power.min(magnitude(value / unit)).max(magnitude(value / unit / most_icons) + 1))
     }

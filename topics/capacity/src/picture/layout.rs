@@ -43,14 +43,16 @@ type Rows<'a> = Vec<Vec<&'a Panel>>;
 
 impl<'a> Painter<'a> {
     pub fn layout(&self, sketch: &Sketch) -> Layout<'a> {
-        let foot_height = if self.eval.price_notice().is_some() { LINE_HEIGHT * sketch.em } else { 0.0 };
+        let foot_height =
+            if self.eval.price_notice().is_some() { LINE_HEIGHT * sketch.em } else { 0.0 };
         let (stage, foot) = sketch.stage().split_bottom(foot_height);
         let rows = self.fitting_rows(sketch);
         let wanted = self.panels.iter().filter(|panel| self.is_wanted(sketch, panel)).count();
         let omitted = wanted - rows.iter().map(Vec::len).sum::<usize>();
         let fleet = rows.iter().position(|row| row.iter().any(|panel| panel.is_joined_pipe()));
-        let note_index =
-            fleet.filter(|_| omitted == 0 && !self.view.parts.has(Extra::Bill)).map_or(rows.len(), |row| row + 1);
+        let note_index = fleet
+            .filter(|_| omitted == 0 && !self.view.parts.has(Extra::Bill))
+            .map_or(rows.len(), |row| row + 1);
         let has_main = self.panels.iter().any(Panel::ends_row);
         let is_whole_service = fleet.is_some() && self.day().is_some();
         let weight = |row: &Vec<&Panel>| match row[..] {
@@ -60,15 +62,19 @@ impl<'a> Painter<'a> {
             [.., last] if last.ends_row() => MAIN_ROW,
             _ => 1.0,
         };
-        let mut tracks =
-            Vec::from_iter(rows.iter().map(|it| Track::share(weight(it)).at_most(HIGHEST_ROW * sketch.em)));
+        let mut tracks = Vec::from_iter(
+            rows.iter().map(|it| Track::share(weight(it)).at_most(HIGHEST_ROW * sketch.em)),
+        );
         let is_low = stage.h < LOWEST_ROW * sketch.em * (rows.len() + 1) as f32;
         let is_brief = is_low || is_whole_service && sketch.size == Size::Phone && omitted == 0;
         let lines = if stage.w >= WIDE_NOTE * sketch.em || is_brief { 1 } else { 2 };
         // An author's note does not replace the warning that lines are faulty or left out.
         let is_faulty = !self.eval.faults().is_empty() || self.eval.impossible_ratio.is_some();
         let is_warning_only = !sketch.has_note_room() && (omitted > 0 || is_faulty);
-        tracks.insert(note_index, if is_warning_only { sketch.lines(1) } else { sketch.note_row(lines) });
+        tracks.insert(
+            note_index,
+            if is_warning_only { sketch.lines(1) } else { sketch.note_row(lines) },
+        );
         let mut bands = stage.rows_of(
             if is_low || is_whole_service && stage.h < ROOMY_SERVICE * sketch.em {
                 sketch.space.medium
@@ -78,8 +84,9 @@ impl<'a> Painter<'a> {
             tracks,
         );
         let note = bands.remove(note_index);
-        let has_formulas =
-            !is_whole_service && (fleet.is_none() && !self.view.parts.has(Extra::Result) || sketch.size != Size::Phone);
+        let has_formulas = !is_whole_service
+            && (fleet.is_none() && !self.view.parts.has(Extra::Result)
+                || sketch.size != Size::Phone);
         let mut cells = Vec::new();
         for (row, band) in rows.iter().zip(bands) {
             self.add_row(sketch, row, band, has_formulas, &mut cells);
@@ -97,7 +104,14 @@ impl<'a> Painter<'a> {
         Layout { cells, note, foot, omitted }
     }
 
-    fn add_row(&self, sketch: &Sketch, row: &[&'a Panel], band: Area, has_formulas: bool, cells: &mut Vec<Cell<'a>>) {
+    fn add_row(
+        &self,
+        sketch: &Sketch,
+        row: &[&'a Panel],
+        band: Area,
+        has_formulas: bool,
+        cells: &mut Vec<Cell<'a>>,
+    ) {
         let has_bill = row.iter().any(|panel| matches!(panel.form, Form::Bill));
         let width = |panel: &&Panel| match &panel.form {
             Form::Piles(piles) if piles.copies > 1 && sketch.size != Size::Phone => 1.4,
@@ -105,12 +119,17 @@ impl<'a> Painter<'a> {
             Form::Bill => 1.2,
             _ => 1.0,
         };
-        let columns = band.columns_of(sketch.space.huge, row.iter().map(width).map(Track::share).collect());
+        let columns =
+            band.columns_of(sketch.space.huge, row.iter().map(width).map(Track::share).collect());
         let headings = |has_formulas: bool| {
-            let heading = |(panel, column): (&&Panel, &Area)| self.heading(sketch, panel, column.w, has_formulas);
+            let heading = |(panel, column): (&&Panel, &Area)| {
+                self.heading(sketch, panel, column.w, has_formulas)
+            };
             Vec::from_iter(row.iter().zip(&columns).map(heading))
         };
-        let height = |all: &[Heading]| all.iter().map(|it| it.height).fold(0.0, f32::max) + sketch.space.small;
+        let height = |all: &[Heading]| {
+            all.iter().map(|it| it.height).fold(0.0, f32::max) + sketch.space.small
+        };
         let mut all = headings(has_formulas);
         if has_formulas && band.h - height(&all) < LOWEST_SHAPE * sketch.em {
             all = headings(false);
@@ -118,7 +137,11 @@ impl<'a> Painter<'a> {
         let height = height(&all).min(band.h);
         for ((panel, column), heading) in row.iter().zip(&columns).zip(all) {
             // A bill needs a line for each item, so it begins right below its own heading.
-            let top = if matches!(panel.form, Form::Bill) { heading.height + sketch.space.small } else { height };
+            let top = if matches!(panel.form, Form::Bill) {
+                heading.height + sketch.space.small
+            } else {
+                height
+            };
             let (head, body) = column.split_top(top);
             cells.push(Cell { panel, heading, head, body });
         }
@@ -126,21 +149,27 @@ impl<'a> Painter<'a> {
 
     fn is_wanted(&self, sketch: &Sketch, panel: &Panel) -> bool {
         let is_bill = |it: &Panel| matches!(it.form, Form::Bill) && self.eval.is_known(it.line);
-        if self.view.parts.has(Extra::Bill) && sketch.size == Size::Phone && self.panels.iter().any(is_bill) {
+        if self.view.parts.has(Extra::Bill)
+            && sketch.size == Size::Phone
+            && self.panels.iter().any(is_bill)
+        {
             return is_bill(panel);
         }
         if self.view.parts.has(Extra::HideDisksOnPhone) && sketch.size == Size::Phone {
-            return !matches!(panel.form, Form::Piles(_)) || self.view.lit().and_then(index) == Some(panel.line);
+            return !matches!(panel.form, Form::Piles(_))
+                || self.view.lit().and_then(index) == Some(panel.line);
         }
         // Another sheet may have none of these panels.
-        let is_service = self.world.is_example && self.day().is_some() && self.panels.iter().any(is_bill);
+        let is_service =
+            self.world.is_example && self.day().is_some() && self.panels.iter().any(is_bill);
         if is_service && self.view.parts.has(Extra::Servers) {
             return matches!(panel.form, Form::Day(_) | Form::Racks { .. } | Form::Pipe { .. });
         }
         if is_service && self.view.parts.has(Extra::Disks) {
             return matches!(panel.form, Form::Piles(_) | Form::Bill);
         }
-        !self.view.parts.has(Extra::Bill) || matches!(panel.form, Form::Racks { .. } | Form::Pipe { .. } | Form::Bill)
+        !self.view.parts.has(Extra::Bill)
+            || matches!(panel.form, Form::Racks { .. } | Form::Pipe { .. } | Form::Bill)
     }
 
     /// The rows of as many panels as fit.
@@ -149,14 +178,20 @@ impl<'a> Painter<'a> {
         let most_rows = (((stage.h - sketch.em) / (LOWEST_ROW * sketch.em)) as usize).max(1);
         let most_columns = ((stage.w / (NARROWEST_PANEL * sketch.em)) as usize).clamp(2, 5);
         let ends_in_racks = matches!(self.panels, [_, _, Panel { form: Form::Racks { .. }, .. }]);
-        let usual_columns =
-            if ends_in_racks || sketch.size == Size::Phone && self.day().is_none() { 2 } else { most_columns.min(3) };
+        let usual_columns = if ends_in_racks || sketch.size == Size::Phone && self.day().is_none() {
+            2
+        } else {
+            most_columns.min(3)
+        };
         let mut kept = self.by_importance();
         kept.retain(|nth| self.is_wanted(sketch, &self.panels[*nth as usize]));
         kept.truncate(most_rows * most_columns);
         loop {
-            let panels = Vec::from_iter((0..).zip(self.panels).filter(|(nth, _)| kept.contains(nth)).map(|it| it.1));
-            let counts = (usual_columns..=most_columns).map(|columns| broken(&panels, columns).len());
+            let panels = Vec::from_iter(
+                (0..).zip(self.panels).filter(|(nth, _)| kept.contains(nth)).map(|it| it.1),
+            );
+            let counts =
+                (usual_columns..=most_columns).map(|columns| broken(&panels, columns).len());
             if let Some(count) = counts.into_iter().find(|count| *count <= most_rows) {
                 // Fewer columns make the rows more even.
                 let mut all = (2..=most_columns).map(|columns| broken(&panels, columns));
@@ -166,13 +201,23 @@ impl<'a> Painter<'a> {
         }
     }
 
-    /// The indices of the panels: the followed line, its neighbours, the results, and then the rest.
+    /// The indices of the panels: the followed line, its neighbours, the results, and then the
+    /// rest.
     fn by_importance(&self) -> Vec<u32> {
         let eval = self.eval;
-        let followed = self.view.follow.and_then(index).and_then(|line| Some(home_of(eval, self.panels, line)?.line));
+        let followed = self
+            .view
+            .follow
+            .and_then(index)
+            .and_then(|line| Some(home_of(eval, self.panels, line)?.line));
         let rank = |panel: &Panel| match followed {
             Some(line) if line == panel.line => 0,
-            Some(line) if eval.uses(line).contains(&panel.line) || eval.uses(panel.line).contains(&line) => 1,
+            Some(line)
+                if eval.uses(line).contains(&panel.line)
+                    || eval.uses(panel.line).contains(&line) =>
+            {
+                1
+            }
             _ if eval.used_by[panel.line].is_empty() => 2,
             _ => 3,
         };
@@ -184,7 +229,11 @@ fn broken<'a>(panels: &[&'a Panel], columns: usize) -> Rows<'a> {
     let mut rows: Rows = Vec::new();
     for panel in panels {
         match rows.last_mut() {
-            Some(row) if row.len() < columns && !panel.begins_row() && !row.iter().any(|it| it.ends_row()) => {
+            Some(row)
+                if row.len() < columns
+                    && !panel.begins_row()
+                    && !row.iter().any(|it| it.ends_row()) =>
+            {
                 row.push(panel)
             }
             _ => rows.push(vec![panel]),

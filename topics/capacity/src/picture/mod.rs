@@ -121,13 +121,15 @@ impl<'a> Painter<'a> {
         let layout = self.layout(&sketch);
         self.price_notice(&mut sketch, layout.foot);
         let (note, subject) = self.note(layout.omitted);
-        let is_about_bottleneck = subject.is_some_and(|line| Bottleneck::of(self.eval, line).is_some());
+        let is_about_bottleneck =
+            subject.is_some_and(|line| Bottleneck::of(self.eval, line).is_some());
         let (mut racks, mut target) = (None, None);
         self.arrows(&mut sketch, &layout.cells);
         for cell in layout.cells {
             self.make_touchable(&mut sketch, &cell);
             let panel = cell.panel;
-            let (shape, tip) = self.shape(&mut sketch, &cell, racks.filter(|_| panel.is_joined_pipe()));
+            let (shape, tip) =
+                self.shape(&mut sketch, &cell, racks.filter(|_| panel.is_joined_pipe()));
             racks = matches!(panel.form, Form::Racks { pipe: Some(_) }).then_some(shape);
             let is_next_to_note = (layout.note.y - cell.body.bottom()).abs() <= sketch.space.huge;
             if subject == Some(panel.line) && is_next_to_note {
@@ -146,7 +148,10 @@ impl<'a> Painter<'a> {
             Some(target) if is_about_bottleneck && self.world.plays => {
                 sketch.label_then(note, Place::left_in(layout.note), move |sketch, words| {
                     if let Some(words) = words {
-                        sketch.note_line(Point::new(target.x.max(words.x).min(words.right()), words.y), target);
+                        sketch.note_line(
+                            Point::new(target.x.max(words.x).min(words.right()), words.y),
+                            target,
+                        );
                     }
                 })
             }
@@ -159,34 +164,55 @@ impl<'a> Painter<'a> {
     /// An arrow between neighbours, if the right one is calculated from the left one.
     fn arrows(&self, sketch: &mut Sketch, cells: &[Cell]) {
         for (left, right) in cells.iter().zip(cells.iter().skip(1)) {
-            if left.head.y == right.head.y && self.eval.uses(right.panel.line).contains(&left.panel.line) {
-                let between = left.head.top_right().along(right.head.top_left(), 0.5).down(sketch.em / 2.0);
+            if left.head.y == right.head.y
+                && self.eval.uses(right.panel.line).contains(&left.panel.line)
+            {
+                let between =
+                    left.head.top_right().along(right.head.top_left(), 0.5).down(sketch.em / 2.0);
                 let half = sketch.space.huge / 2.0 - sketch.space.small;
                 sketch.arrow(between.left(half), between.right(half), Style::line(WIRE, THIN));
             }
         }
     }
 
-    /// Returns the area that the shape takes, and a point for a note below it. `racks` are those at the start of a pipe.
-    fn shape(&self, sketch: &mut Sketch, cell: &Cell, racks: Option<Area>) -> (Area, Option<Point>) {
+    /// Returns the area that the shape takes, and a point for a note below it. `racks` are those at
+    /// the start of a pipe.
+    fn shape(
+        &self,
+        sketch: &mut Sketch,
+        cell: &Cell,
+        racks: Option<Area>,
+    ) -> (Area, Option<Point>) {
         let (eval, line, body) = (self.eval, cell.panel.line, cell.body);
         match &cell.panel.form {
             _ if body.shorter_side() < sketch.em => {}
             _ if !eval.is_known(line) => {
                 sketch.rect(body, CARD_CORNER * sketch.em, Look::Ghost(eval.colour(line)).style());
-                sketch.label(Text::name("?").scaled(2.0).ink(Token::Soft).shrinking().optional(), Place::inside(body));
+                sketch.label(
+                    Text::name("?").scaled(2.0).ink(Token::Soft).shrinking().optional(),
+                    Place::inside(body),
+                );
             }
-            Form::Day(day) if self.world.is_example => self.day_of_load(sketch, cell.head, body, day),
+            Form::Day(day) if self.world.is_example => {
+                self.day_of_load(sketch, cell.head, body, day)
+            }
             Form::Day(day) => self.peak_over_average(sketch, body, day),
-            Form::Racks { pipe } => return self.racks(sketch, body, pipe.map_or(body.w, |_| sketch.stage().w), line),
-            Form::Pipe { cargo, .. } => return (self.pipe(sketch, body, line, *cargo, racks), None),
+            Form::Racks { pipe } => {
+                return self.racks(sketch, body, pipe.map_or(body.w, |_| sketch.stage().w), line);
+            }
+            Form::Pipe { cargo, .. } => {
+                return (self.pipe(sketch, body, line, *cargo, racks), None);
+            }
             Form::Piles(piles) => self.piles(sketch, body, line, piles),
             Form::Bill => return (body, self.bill(sketch, body, cell.panel)),
             Form::Blocks => blocks::draw(sketch, body, eval, line),
             Form::Icons { icon, whole } => self.icons(sketch, body, line, *icon, *whole),
-            Form::Share => {
-                draw_share(sketch, body, eval.number(line) as f32, eval.is_called(line, &["load", "utilisation"]))
-            }
+            Form::Share => draw_share(
+                sketch,
+                body,
+                eval.number(line) as f32,
+                eval.is_called(line, &["load", "utilisation"]),
+            ),
         }
         (body, None)
     }
@@ -194,10 +220,17 @@ impl<'a> Painter<'a> {
     /// A line without a panel lights the heading of the panel that uses it.
     fn make_touchable(&self, sketch: &mut Sketch, cell: &Cell) {
         let (eval, own) = (self.eval, cell.panel.line);
-        let is_here =
-            |lit: &usize| *lit != own && plan::home_of(eval, self.panels, *lit).is_some_and(|it| it.line == own);
-        for line in
-            self.view.lit().and_then(index).filter(is_here).into_iter().chain([own]).filter(|it| eval.named(*it))
+        let is_here = |lit: &usize| {
+            *lit != own && plan::home_of(eval, self.panels, *lit).is_some_and(|it| it.line == own)
+        };
+        for line in self
+            .view
+            .lit()
+            .and_then(index)
+            .filter(is_here)
+            .into_iter()
+            .chain([own])
+            .filter(|it| eval.named(*it))
         {
             let subject = subjects::line(line);
             let is_only_followed = sketch.is_lit(subject) && self.view.focus.is_none();
@@ -207,8 +240,15 @@ impl<'a> Painter<'a> {
             } else {
                 cell.head.union(cell.head.in_row(cell.body))
             };
-            let range = self.range(line).map(|range| format!(", {range} in 90 of 100 samples")).unwrap_or_default();
-            sketch.hit_area(area, subject, &format!("{}: {}{range}", eval.title(line), eval.value(line)));
+            let range = self
+                .range(line)
+                .map(|range| format!(", {range} in 90 of 100 samples"))
+                .unwrap_or_default();
+            sketch.hit_area(
+                area,
+                subject,
+                &format!("{}: {}{range}", eval.title(line), eval.value(line)),
+            );
         }
     }
 
@@ -234,7 +274,8 @@ impl<'a> Painter<'a> {
 
     /// Whether this line decides the number of servers, and is near its limit at this moment.
     fn is_limiting_now(&self, line: usize) -> bool {
-        let decides = |it: Bottleneck| it.is_reached(self.eval) && self.eval.uses(it.binding).contains(&line);
+        let decides =
+            |it: Bottleneck| it.is_reached(self.eval) && self.eval.uses(it.binding).contains(&line);
         self.load() >= NEAR_PEAK && self.bottleneck().is_some_and(decides)
     }
 
@@ -258,14 +299,16 @@ impl<'a> Painter<'a> {
     fn baseline_line(&self, line: usize) -> Option<(&'a Eval, usize)> {
         let baseline = self.world.baseline()?;
         let found = baseline.sheet.find(self.eval.sheet.lines.get(line)?.name.as_deref()?)?;
-        let is_alike = baseline.is_known(found) && baseline.quantity(found) == self.eval.quantity(line);
+        let is_alike =
+            baseline.is_known(found) && baseline.quantity(found) == self.eval.quantity(line);
         (is_alike && self.eval.is_known(line)).then_some((baseline, found))
     }
 
     /// A line's value in the baseline, if that is another.
     fn earlier(&self, line: usize) -> Option<f64> {
         let (baseline, found) = self.baseline_line(line)?;
-        Some(baseline.number(found)).filter(|value| *value > 0.0 && *value != self.eval.number(line))
+        Some(baseline.number(found))
+            .filter(|value| *value > 0.0 && *value != self.eval.number(line))
     }
 
     /// The larger of a line's values now and in the baseline, which sets the scale for both.
@@ -274,17 +317,23 @@ impl<'a> Painter<'a> {
     }
 
     fn farthest_reaching(&self, lines: impl Iterator<Item = usize>, first: usize) -> usize {
-        lines.fold(first, |best, line| if self.reach(line) >= self.reach(best) { line } else { best })
+        lines.fold(
+            first,
+            |best, line| if self.reach(line) >= self.reach(best) { line } else { best },
+        )
     }
 
-    /// The share of its room that a line's shape fills at this value. No room holds a millionfold range to scale, so
-    /// shapes grow ever more slowly, and change most near the value that the preset has.
+    /// The share of its room that a line's shape fills at this value. No room holds a millionfold
+    /// range to scale, so shapes grow ever more slowly, and change most near the value that the
+    /// preset has.
     fn fullness(&self, line: usize, value: f64) -> f32 {
         let least = if self.eval.quantity(line) == Quantity::Bandwidth { 0.14 } else { 0.3 };
         let value = value.max(f64::MIN_POSITIVE);
         let (half_full, steepness) = match (self.eval.quantity(line), self.usual(line)) {
             // The pipes of different kinds of service can be compared.
-            (Quantity::Bandwidth, Some(usual)) if self.world.preset.plays() => (libm::sqrt(usual * 1e9), 0.9),
+            (Quantity::Bandwidth, Some(usual)) if self.world.preset.plays() => {
+                (libm::sqrt(usual * 1e9), 0.9)
+            }
             (Quantity::Bandwidth, Some(usual)) => (usual, 0.9),
             (_, Some(usual)) => (usual / 4.0, 0.9),
             (Quantity::Bandwidth, None) => (1e7, 0.25),

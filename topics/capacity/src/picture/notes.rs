@@ -37,7 +37,10 @@ impl Painter<'_> {
         }
         let is_about_bill = self.view.parts.has(Extra::Bill) || self.view.parts.has(Extra::Disks);
         if let Some(found) = self.bottleneck().filter(|_| !is_about_bill) {
-            return (self.bottleneck_note(found, change), home_of(eval, self.panels, found.binding).map(|it| it.line));
+            return (
+                self.bottleneck_note(found, change),
+                home_of(eval, self.panels, found.binding).map(|it| it.line),
+            );
         }
         let remark = match self.panels.last() {
             None => Some("Write a quantity, such as users = 5 M users.".into()),
@@ -68,8 +71,10 @@ impl Painter<'_> {
     fn change(&self) -> Option<String> {
         let eval = self.eval;
         let key = self.outline_key().filter(|_| self.world.plays)?;
-        let input = (0..eval.sheet.lines.len()).find(|line| eval.is_input(*line) && self.earlier(*line).is_some());
-        let Some((input, was)) = input.zip(input.and_then(|input| self.world.previous(input))) else {
+        let input = (0..eval.sheet.lines.len())
+            .find(|line| eval.is_input(*line) && self.earlier(*line).is_some());
+        let Some((input, was)) = input.zip(input.and_then(|input| self.world.previous(input)))
+        else {
             return Some(key.into());
         };
         let title = capitalised(&eval.title(input));
@@ -84,11 +89,16 @@ impl Painter<'_> {
             let state = if is_off_peak { &format!("At this hour, {load}") } else { &verdict };
             return Text::note(&format!("{change} {state}")).or(&verdict);
         }
-        let words = if is_off_peak { format!("{verdict} Now {load}") } else { found.explanation(self.eval) };
+        let words = if is_off_peak {
+            format!("{verdict} Now {load}")
+        } else {
+            found.explanation(self.eval)
+        };
         Text::note(&words).or(&verdict)
     }
 
-    /// Repeats the caption of a goal that waits for the reader's choice, because the page may show no captions.
+    /// Repeats the caption of a goal that waits for the reader's choice, because the page may show
+    /// no captions.
     pub fn goal_note(&self) -> Option<Text> {
         let asked = self.world.events.last().filter(|_| !self.world.proposals.is_empty())?;
         Some(Text::note(&asked.head).or("Choose an input below."))
@@ -102,7 +112,9 @@ impl Painter<'_> {
         let panel = home_of(eval, self.panels, line).filter(|it| it.line == line && has_remark);
         let value = format!("{} = {}", eval.title(line), eval.value_or_range(line));
         let calculation = if eval.is_input(line) { String::new() } else { self.calculation(line) };
-        let words = panel.and_then(|panel| self.remark(panel)).unwrap_or_else(|| format!("{value} {calculation}"));
+        let words = panel
+            .and_then(|panel| self.remark(panel))
+            .unwrap_or_else(|| format!("{value} {calculation}"));
         Some(Text::note(words.trim_end()).or(&value).optional())
     }
 
@@ -114,27 +126,48 @@ impl Painter<'_> {
             Form::Day(day) if day.factor == 1.0 => "The load is the same all day.".into(),
             Form::Day(day) => format!("The peak is {} times the average.", digits(day.factor)),
             Form::Racks { .. } if value < 1.0 => {
-                format!("That fills {}% of one {}.", digits(value * 100.0), eval.wording.shown(eval.noun(line)?))
+                format!(
+                    "That fills {}% of one {}.",
+                    digits(value * 100.0),
+                    eval.wording.shown(eval.noun(line)?)
+                )
             }
             Form::Racks { .. } if self.mistake(line).is_some_and(|found| found.value > value) => {
                 "The pale machines would have nothing to do.".into()
             }
             Form::Racks { .. } => {
-                format!("At this hour, {} of {} are needed.", words(self.busy_servers(line)?), eval.drawn_value(line))
+                format!(
+                    "At this hour, {} of {} are needed.",
+                    words(self.busy_servers(line)?),
+                    eval.drawn_value(line)
+                )
             }
             Form::Piles(piles) if piles.copies > 1 && self.view.parts.has(Extra::Result) => {
                 format!("Every replica adds {}.", eval.rounded(line, value / piles.copies as f64))
             }
-            Form::Piles(piles) => format!("Every year adds {}.", eval.rounded(line, value / piles.years()? as f64)),
+            Form::Piles(piles) => {
+                format!("Every year adds {}.", eval.rounded(line, value / piles.years()? as f64))
+            }
             Form::Bill => {
                 let item = eval.largest(&panel.includes)?;
-                format!("{} of the cost is for {}.", whole_percent(share_of(eval, item, line)), item_name(eval, item))
+                format!(
+                    "{} of the cost is for {}.",
+                    whole_percent(share_of(eval, item, line)),
+                    item_name(eval, item)
+                )
             }
             Form::Icons { whole: Some(whole), .. } => {
-                format!("That is {} of {}.", whole_percent(share_of(eval, line, *whole)), eval.value(*whole))
+                format!(
+                    "That is {} of {}.",
+                    whole_percent(share_of(eval, line, *whole)),
+                    eval.value(*whole)
+                )
             }
             Form::Icons { .. } if !self.world.is_example => return None,
-            Form::Icons { .. } if eval.quantity(line) == Quantity::Rate && !eval.sheet.outcome(line)?.has_range => {
+            Form::Icons { .. }
+                if eval.quantity(line) == Quantity::Rate
+                    && !eval.sheet.outcome(line)?.has_range =>
+            {
                 format!(
                     "{} {} a day, spread over 86,400 seconds.",
                     words(value * DAY_SECONDS),

@@ -1,4 +1,5 @@
-//! The order of machines: its total, and a row for each kind of machine with its parts and its utilisation.
+//! The order of machines: its total, and a row for each kind of machine with its parts and its
+//! utilisation.
 
 use super::racks::{draw_racks, machines_per_slot};
 use super::{Extra, Painter};
@@ -63,13 +64,20 @@ impl Painter<'_> {
         let headline = Text::name(&order.headline()).scaled(scale).shrinking();
         let danger = order.danger(self.eval);
         let verdict = match &danger {
-            Some(danger) => Text::heading(danger).or("The loss may destroy data.").ink(Token::Red).wrapping(),
+            Some(danger) => {
+                Text::heading(danger).or("The loss may destroy data.").ink(Token::Red).wrapping()
+            }
             None => Text::note(&order.plan.promise()).wrapping().optional(),
         };
         let omission = order.omission(self.eval);
-        let left_out = Text::new(omission.as_deref().unwrap_or_default()).small().ink(OMITTED).wrapping().optional();
+        let left_out = Text::new(omission.as_deref().unwrap_or_default())
+            .small()
+            .ink(OMITTED)
+            .wrapping()
+            .optional();
         let height = |text: &Text| sketch.height_of(text, stage.w) + sketch.space.small;
-        let left_out_height = if omission.is_some() { height(&left_out).min(stage.h * HIGHEST_REMARKS) } else { 0.0 };
+        let left_out_height =
+            if omission.is_some() { height(&left_out).min(stage.h * HIGHEST_REMARKS) } else { 0.0 };
         let headline_height = LINE_HEIGHT * sketch.em * scale;
         let all = if self.view.parts.has(Extra::Result) {
             Vec::from_iter(self.eval.price_notice().map(|notice| notice.text()))
@@ -77,22 +85,31 @@ impl Painter<'_> {
             order.remarks(self.eval)
         };
         let fewer = (1..all.len()).rev().map(|kept| all[..kept].join(" ") + " …");
-        let remarks = fewer.fold(Text::soft(&all.join(" ")), |text, shorter| text.or(&shorter)).wrapping();
+        let remarks =
+            fewer.fold(Text::soft(&all.join(" ")), |text, shorter| text.or(&shorter)).wrapping();
         let [head, note, rows, foot] = stage.rows(
             sketch.space.medium,
             [
                 Track::fixed(headline_height + left_out_height),
                 Track::fixed(height(&verdict)).only_if(danger.is_some() || sketch.has_note_room()),
                 Track::rest(),
-                Track::fixed(height(&remarks).min(stage.h * HIGHEST_REMARKS)).only_if(!all.is_empty()),
+                Track::fixed(height(&remarks).min(stage.h * HIGHEST_REMARKS))
+                    .only_if(!all.is_empty()),
             ],
         );
         let rent = match order.rent(self.eval) {
-            Some(Ok(rent)) if self.panels.iter().any(|panel| self.eval.is_bill_beyond_machines(panel.line)) => {
-                Text::new(&format!("for {} (machines only)", rent.text)).or(&format!("for {}", rent.text))
+            Some(Ok(rent))
+                if self
+                    .panels
+                    .iter()
+                    .any(|panel| self.eval.is_bill_beyond_machines(panel.line)) =>
+            {
+                Text::new(&format!("for {} (machines only)", rent.text))
+                    .or(&format!("for {}", rent.text))
             }
             Some(Ok(rent)) => Text::new(&format!("for {}", rent.text)),
-            Some(Err(missing)) => Text::new(&format!("no price yet for the {}", missing.kind)).or("a price is missing"),
+            Some(Err(missing)) => Text::new(&format!("no price yet for the {}", missing.kind))
+                .or("a price is missing"),
             None => Text::new(""),
         };
         let (head, below_head) = head.split_top(headline_height);
@@ -108,7 +125,10 @@ impl Painter<'_> {
         let kinds = order.fleets.len() + order.database.iter().len();
         let shown = kinds.min(((area.h / (LOWEST_ROW * sketch.em)) as usize).max(1));
         let [area, more] = area.rows(0.0, [Track::rest(), sketch.lines(1).only_if(shown < kinds)]);
-        let rows = area.rows_of(sketch.space.large, vec![Track::rest().at_most(HIGHEST_ROW * sketch.em); shown]);
+        let rows = area.rows_of(
+            sketch.space.large,
+            vec![Track::rest().at_most(HIGHEST_ROW * sketch.em); shown],
+        );
         for (nth, row) in rows.into_iter().enumerate() {
             match (order.fleets.get(nth), &order.database) {
                 (Some(fleet), _) => self.fleet_row(sketch, row, order, fleet),
@@ -126,9 +146,17 @@ impl Painter<'_> {
         let eval = self.eval;
         let [needed, headroom, spares] = fleet.parts().map(|part| Text::new(&part).small());
         let parts = needed.ink(NEEDED).then(headroom.ink(HEADROOM)).then(spares.ink(SPARE));
-        let body = self.row_heading(sketch, row, fleet.line, &fleet.title(eval), parts, &fleet.reason(eval));
-        let of_size =
-            fleet.bytes_per_machine.map(|bytes| format!("of {} each", show(bytes, &Dim::of(Base::Data)).text()));
+        let body = self.row_heading(
+            sketch,
+            row,
+            fleet.line,
+            &fleet.title(eval),
+            parts,
+            &fleet.reason(eval),
+        );
+        let of_size = fleet
+            .bytes_per_machine
+            .map(|bytes| format!("of {} each", show(bytes, &Dim::of(Base::Data)).text()));
         let usual = if holds_data(eval, fleet.limit) {
             [of_size.as_deref().unwrap_or("full"), "full"]
         } else if fleet.has_peak(eval) {
@@ -145,17 +173,26 @@ impl Painter<'_> {
     }
 
     fn database_row(&self, sketch: &mut Sketch, row: Area, order: &Order, database: &Database) {
-        let tolerance = Text::new(&database.tolerance().unwrap_or_default()).small().ink(SPARE).optional();
+        let tolerance =
+            Text::new(&database.tolerance().unwrap_or_default()).small().ink(SPARE).optional();
         let parts = Text::new(&database.layout()).small().ink(DATA).then(tolerance);
         let line = database.lines.first().copied().unwrap_or_default();
-        let body =
-            self.row_heading(sketch, row, line, &database.title(), parts, &format!("decided by {}", database.limit()));
-        let busy = if order.plan.loss().is_some() { "busy after the loss" } else { "busy at the peak" };
+        let body = self.row_heading(
+            sketch,
+            row,
+            line,
+            &database.title(),
+            parts,
+            &format!("decided by {}", database.limit()),
+        );
+        let busy =
+            if order.plan.loss().is_some() { "busy after the loss" } else { "busy at the peak" };
         let disks = (database.disk_utilisation(), ["of the disks full", "full"]);
         let mut meters = vec![disks, (database.utilisation_after_loss(), [busy, "busy at most"])];
         meters.retain(|(share, _)| *share > 0.0);
         let lowest = (METER_ROW * sketch.em * meters.len() as f32).max(LOWEST_SHARDS * sketch.em);
-        let [body, demands] = body.rows(0.0, [Track::rest().at_least(lowest.min(body.h)), sketch.lines(1).optional()]);
+        let [body, demands] = body
+            .rows(0.0, [Track::rest().at_least(lowest.min(body.h)), sketch.lines(1).optional()]);
         let room = draw_meters(sketch, body, &meters, order.plan.target, DATA);
         draw_shards(sketch, room, database);
         let words = Text::soft(&format!("for {}", database.demands(self.eval))).optional();
@@ -163,11 +200,20 @@ impl Painter<'_> {
     }
 
     /// Writes the title and its parts in one line or two. Returns the room below them.
-    fn row_heading(&self, sketch: &mut Sketch, row: Area, line: usize, title: &str, parts: Text, reason: &str) -> Area {
+    fn row_heading(
+        &self,
+        sketch: &mut Sketch,
+        row: Area,
+        line: usize,
+        title: &str,
+        parts: Text,
+        reason: &str,
+    ) -> Area {
         if self.eval.named(line) {
             sketch.hit_area(row, subjects::line(line), title);
         }
-        let (title, reason) = (sketch.clipped(Text::name(title), row.w), Text::soft(reason).optional());
+        let (title, reason) =
+            (sketch.clipped(Text::name(title), row.w), Text::soft(reason).optional());
         let [title_width, parts_width, reason_width] =
             [&title, &parts, &reason].map(|text| sketch.width_of(text) + sketch.space.large);
         let (first, mut body) = row.split_top(LINE_HEIGHT * sketch.em);
@@ -184,8 +230,15 @@ impl Painter<'_> {
     }
 }
 
-/// Draws bars at the right or the foot of an area, each with a mark at the target. Returns the room that remains.
-fn draw_meters(sketch: &mut Sketch, area: Area, meters: &[Meter], target: f64, colour: Token) -> Area {
+/// Draws bars at the right or the foot of an area, each with a mark at the target. Returns the room
+/// that remains.
+fn draw_meters(
+    sketch: &mut Sketch,
+    area: Area,
+    meters: &[Meter],
+    target: f64,
+    colour: Token,
+) -> Area {
     let width = Track::fixed((METERS_WIDTH * sketch.em).min(area.w * WIDEST_METERS));
     let height = LINE_HEIGHT * sketch.em + METER_HEIGHT * sketch.em + sketch.space.medium;
     let (room, grid) = if sketch.size == Size::Phone && area.h >= METERS_BELOW_FROM * sketch.em {
@@ -204,13 +257,18 @@ fn draw_meters(sketch: &mut Sketch, area: Area, meters: &[Meter], target: f64, c
         let bar = below.top_part(METER_HEIGHT * sketch.em);
         if !bar.is_empty() && bar.h >= THINNEST_METER * sketch.em {
             sketch.meter(bar, *share as f32, colour);
-            sketch.line(bar.point(target as f32, 0.0), bar.point(target as f32, 1.0), Style::line(Token::Ink, MEDIUM));
+            sketch.line(
+                bar.point(target as f32, 0.0),
+                bar.point(target as f32, 1.0),
+                Style::line(Token::Ink, MEDIUM),
+            );
         }
     }
     room
 }
 
-/// A fleet in racks. The last zone is the largest, and has the colour of the spares, which make up for its loss.
+/// A fleet in racks. The last zone is the largest, and has the colour of the spares, which make up
+/// for its loss.
 fn draw_zones(sketch: &mut Sketch, area: Area, fleet: &Fleet, zones: Option<u64>) {
     if area.shorter_side() < sketch.em {
         return;
@@ -219,7 +277,10 @@ fn draw_zones(sketch: &mut Sketch, area: Area, fleet: &Fleet, zones: Option<u64>
     let per_slot = machines_per_slot(area, all as f64) as u64;
     let [area, key] = area.rows(0.0, [Track::rest(), sketch.lines(1).only_if(per_slot > 1)]);
     if per_slot > 1 {
-        sketch.label(Text::soft(&format!("1 slot = {}", count(per_slot, "machine"))).optional(), Place::left_in(key));
+        sketch.label(
+            Text::soft(&format!("1 slot = {}", count(per_slot, "machine"))).optional(),
+            Place::left_in(key),
+        );
     }
     let colour_of = |rank: u64| match rank {
         _ if rank < fleet.needed => Ink::from(NEEDED),
@@ -227,27 +288,36 @@ fn draw_zones(sketch: &mut Sketch, area: Area, fleet: &Fleet, zones: Option<u64>
         _ => Ink::from(SPARE),
     };
     let Some(zones) = zones else {
-        let ink = |slot: usize| Some(slot as u64 * per_slot).filter(|rank| *rank < all).map(colour_of);
+        let ink =
+            |slot: usize| Some(slot as u64 * per_slot).filter(|rank| *rank < all).map(colour_of);
         draw_racks(sketch, area, all.div_ceil(per_slot) as usize, 0, &ink);
         return;
     };
     let largest = all.div_ceil(zones);
     for (zone, frame) in (0..zones).zip(area.grid(zones as usize, 1, sketch.space.medium).cells()) {
         let (is_lost, size) = (zone + 1 == zones, (all + zone) / zones);
-        let outline = if is_lost { Style::line(SPARE, THIN).dashed() } else { Style::line(WIRE, HAIRLINE) };
+        let outline =
+            if is_lost { Style::line(SPARE, THIN).dashed() } else { Style::line(WIRE, HAIRLINE) };
         sketch.rect(frame, CARD_CORNER * sketch.em, outline);
         let tracks = [Track::rest().at_least(sketch.em), sketch.lines(1).optional()];
         let [racks, caption] = frame.inset(sketch.space.small).rows(0.0, tracks);
         let ink = |slot: usize| {
             let nth = Some(slot as u64 * per_slot).filter(|nth| *nth < size)?;
             // The zones that remain take turns, the larger ones first.
-            Some(if is_lost { SPARE.into() } else { colour_of(nth * (zones - 1) + (zones - 2 - zone)) })
+            Some(if is_lost {
+                SPARE.into()
+            } else {
+                colour_of(nth * (zones - 1) + (zones - 2 - zone))
+            })
         };
         draw_racks(sketch, racks, largest.div_ceil(per_slot) as usize, 0, &ink);
         let short = format!("zone {}: {}", zone + 1, number(size));
         let long = if is_lost { format!("{short}, may fail") } else { short.clone() };
         let short = if is_lost { [&number(size), " may fail"].concat() } else { short };
-        sketch.label(Text::soft(&long).or(&short).or(&number(size)).optional(), Place::inside(caption));
+        sketch.label(
+            Text::soft(&long).or(&short).or(&number(size)).optional(),
+            Place::inside(caption),
+        );
     }
 }
 
@@ -258,9 +328,11 @@ fn draw_shards(sketch: &mut Sketch, area: Area, database: &Database) {
         return;
     }
     let servers = database.servers_per_shard;
-    let fitting = (((area.w * area.h / LEAST_DATABASE_ROOM) as u64).min(MOST_DRAWN) / servers).max(1);
+    let fitting =
+        (((area.w * area.h / LEAST_DATABASE_ROOM) as u64).min(MOST_DRAWN) / servers).max(1);
     let shown = database.shards.min(fitting);
-    let [area, key] = area.rows(0.0, [Track::rest(), sketch.lines(1).only_if(shown < database.shards)]);
+    let [area, key] =
+        area.rows(0.0, [Track::rest(), sketch.lines(1).only_if(shown < database.shards)]);
     if shown < database.shards {
         let words = format!("and {}", count(database.shards - shown, "more shard"));
         sketch.label(Text::soft(&words).optional(), Place::left_in(key));
@@ -268,17 +340,23 @@ fn draw_shards(sketch: &mut Sketch, area: Area, database: &Database) {
     let aspect = DATABASE_ASPECT * servers as f32;
     let grid = area.packed(shown as usize, aspect, 0.0);
     let cell = grid.cell(0).flattened_to(HIGHEST_SHARD * sketch.em).fitted(aspect);
-    let used = Area { w: cell.w * grid.columns as f32, ..area.flattened_to(cell.h * grid.rows as f32) };
+    let used =
+        Area { w: cell.w * grid.columns as f32, ..area.flattened_to(cell.h * grid.rows as f32) };
     for place in used.grid(grid.columns, grid.rows, 0.0).cells().take(shown as usize) {
         let frame = place.inset(place.h / 14.0);
-        sketch.rect(frame, CELL_CORNER * sketch.em, Style::filled(Token::Wash).outlined(WIRE, HAIRLINE));
+        sketch.rect(
+            frame,
+            CELL_CORNER * sketch.em,
+            Style::filled(Token::Wash).outlined(WIRE, HAIRLINE),
+        );
         for nth in 0..servers {
             let look = match nth {
                 0 => Look::Solid(DATA),
                 _ if nth < database.survivors_per_shard => Look::Tinted(DATA),
                 _ => Look::Tinted(SPARE),
             };
-            let server = frame.inset(frame.h / 10.0).column(nth as usize, servers as usize).scaled(0.84);
+            let server =
+                frame.inset(frame.h / 10.0).column(nth as usize, servers as usize).scaled(0.84);
             sketch.database(server, look, "");
         }
     }

@@ -18,16 +18,26 @@ const SPEED: u64 = 2;
 
 impl Painter<'_> {
     /// With `racks`, the pipe leads from them to the users. Returns the pipe's area.
-    pub fn pipe(&self, sketch: &mut Sketch, body: Area, line: usize, cargo: Icon, racks: Option<Area>) -> Area {
+    pub fn pipe(
+        &self,
+        sketch: &mut Sketch,
+        body: Area,
+        line: usize,
+        cargo: Icon,
+        racks: Option<Area>,
+    ) -> Area {
         let colour = self.eval.colour(line);
         let mut room = body.top_part(body.w / 2.0);
         if let Some(racks) = racks {
             let above_key = body.top_part(2.0 * (racks.middle().y - body.y));
             let beside = Area { x: racks.right(), w: body.right() - racks.right(), ..above_key };
             let ends = Track::fixed(ICON * sketch.em);
-            let [_, between, users] = beside.columns(sketch.space.medium, [ends, Track::rest(), ends]);
+            let [_, between, users] =
+                beside.columns(sketch.space.medium, [ends, Track::rest(), ends]);
             room = between;
-            (0..USERS).for_each(|user| Icon::Person.draw(sketch, users.row(user, USERS).inset(1.0), Token::Blue));
+            (0..USERS).for_each(|user| {
+                Icon::Person.draw(sketch, users.row(user, USERS).inset(1.0), Token::Blue)
+            });
         }
         let pipe = room.flattened_to(room.h * self.diameter(line, self.eval.number(line)));
         let mouth = (pipe.h * MOUTH).min(pipe.w / 4.0);
@@ -36,7 +46,10 @@ impl Painter<'_> {
             for wire in 0..WIRES {
                 let share = (wire as f32 + 0.5) / WIRES as f32;
                 let end = back.point(0.5 - (share * (1.0 - share)).sqrt(), share);
-                sketch.path(&Path::at(racks.point(1.0, share)).sweep_to(end), Style::line(colour, THIN));
+                sketch.path(
+                    &Path::at(racks.point(1.0, share)).sweep_to(end),
+                    Style::line(colour, THIN),
+                );
             }
         }
         let is_lit = racks.is_some() && self.is_limiting_now(line);
@@ -44,8 +57,16 @@ impl Painter<'_> {
         let wall = Path::default().arc(back, 0.5, 1.0).arc(front, 0.0, 0.5).close();
         let ground = if is_lit || racks.is_none() { tint(colour) } else { Token::Card.into() };
         sketch.path(&wall, Style::filled(ground).outlined(colour, width));
-        self.cargo(sketch, pipe.padded(mouth / 3.0, pipe.h / 14.0).split_right(mouth * 2.0 / 3.0).0, cargo, colour);
-        sketch.path(&Path::default().arc(front, 0.0, 1.0).close(), Style::filled(Token::Card).outlined(colour, width));
+        self.cargo(
+            sketch,
+            pipe.padded(mouth / 3.0, pipe.h / 14.0).split_right(mouth * 2.0 / 3.0).0,
+            cargo,
+            colour,
+        );
+        sketch.path(
+            &Path::default().arc(front, 0.0, 1.0).close(),
+            Style::filled(Token::Card).outlined(colour, width),
+        );
         if let Some(earlier) = self.earlier(line) {
             let outline = room.flattened_to(room.h * self.diameter(line, earlier));
             sketch.rect(outline, outline.h * MOUTH / 2.0, baseline_style());
@@ -53,10 +74,15 @@ impl Painter<'_> {
         pipe
     }
 
-    /// As a share of the room. Among the pipes of one picture, the area of the opening shows the bandwidth.
+    /// As a share of the room. Among the pipes of one picture, the area of the opening shows the
+    /// bandwidth.
     fn diameter(&self, line: usize, value: f64) -> f32 {
         const THINNEST: f32 = 0.14;
-        let pipes = self.panels.iter().filter(|panel| matches!(panel.form, Form::Pipe { .. })).map(|panel| panel.line);
+        let pipes = self
+            .panels
+            .iter()
+            .filter(|panel| matches!(panel.form, Form::Pipe { .. }))
+            .map(|panel| panel.line);
         let widest = self.farthest_reaching(pipes, line);
         let reach = self.reach(widest);
         (self.fullness(widest, reach) * ((value / reach) as f32).sqrt()).max(THINNEST)
@@ -79,7 +105,9 @@ impl Painter<'_> {
                 let needed_load = (identity * GOLDEN_PER_MILLE % 1_000) as f32 / 1_100.0;
                 let along = place as f32 + (travelled % SECOND) as f32 / SECOND as f32;
                 // An icon grows and shrinks, so that it does not pop up.
-                let size = (2.0 * along.min(places as f32 - along)).min((load - needed_load) * 12.0).min(1.0);
+                let size = (2.0 * along.min(places as f32 - along))
+                    .min((load - needed_load) * 12.0)
+                    .min(1.0);
                 if size > 0.0 {
                     let middle = inside.row(lane, lanes).point(along / places as f32, 0.5);
                     icon.draw(

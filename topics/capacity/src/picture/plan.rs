@@ -1,4 +1,5 @@
-//! Decides which lines of a sheet get a panel, and which shape each has. No preset is treated specially.
+//! Decides which lines of a sheet get a panel, and which shape each has. No preset is treated
+//! specially.
 
 use super::blocks;
 use super::day::Day;
@@ -31,7 +32,8 @@ pub enum Form {
     Piles(Piles),
     Bill,
     Blocks,
-    /// As many icons as the value says. With a `whole`, they are the coloured part of that line's icons.
+    /// As many icons as the value says. With a `whole`, they are the coloured part of that line's
+    /// icons.
     Icons {
         icon: Icon,
         whole: Option<usize>,
@@ -62,11 +64,16 @@ impl Panel {
                         includes.push(choice.chosen);
                     }
                     let mut causes = includes.iter().flat_map(|need| eval.uses(*need)).copied();
-                    Form::Racks { pipe: causes.find(|cause| eval.quantity(*cause) == Quantity::Bandwidth) }
+                    Form::Racks {
+                        pipe: causes.find(|cause| eval.quantity(*cause) == Quantity::Bandwidth),
+                    }
                 }
                 Quantity::Bandwidth => Form::Pipe { cargo: Icon::of(eval, line), is_joined: false },
                 Quantity::Storage => Form::Piles(Piles::of(eval, line)),
-                Quantity::Plain if (0.0..1.0).contains(&eval.number(line)) || eval.value(line).ends_with('%') => {
+                Quantity::Plain
+                    if (0.0..1.0).contains(&eval.number(line))
+                        || eval.value(line).ends_with('%') =>
+                {
                     Form::Share
                 }
                 Quantity::Count | Quantity::Rate => {
@@ -117,8 +124,8 @@ fn scaled_line(eval: &Eval, line: usize) -> Option<usize> {
     lines.find(|used| eval.is_comparable(*used, line))
 }
 
-/// The panels in the order of the sheet, but with servers before their pipe. Most inputs have none, because they stand
-/// in the formulas of the results.
+/// The panels in the order of the sheet, but with servers before their pipe. Most inputs have none,
+/// because they stand in the formulas of the results.
 pub fn panels(eval: &Eval) -> Vec<Panel> {
     let lines = (0..eval.sheet.lines.len())
         .filter(|line| eval.sheet.lines[*line].outcome.is_some() && !eval.is_for_order[*line]);
@@ -126,14 +133,21 @@ pub fn panels(eval: &Eval) -> Vec<Panel> {
     let included = Vec::from_iter(all.iter().flat_map(|panel| &panel.includes).copied());
     all.retain(|panel| !included.contains(&panel.line));
     let is_result = |panel: &Panel| {
-        !is_given(eval, panel.line) || eval.used_by[panel.line].iter().all(|user| eval.sheet.outcome(*user).is_none())
+        !is_given(eval, panel.line)
+            || eval.used_by[panel.line].iter().all(|user| eval.sheet.outcome(*user).is_none())
     };
-    let has_room =
-        all.iter().filter(|it| is_result(it)).count() <= FEW_PANELS && all.iter().all(|it| it.day().is_none());
-    all.retain(|it| is_result(it) || has_room && matches!(eval.quantity(it.line), Quantity::Count | Quantity::Rate));
+    let has_room = all.iter().filter(|it| is_result(it)).count() <= FEW_PANELS
+        && all.iter().all(|it| it.day().is_none());
+    all.retain(|it| {
+        is_result(it)
+            || has_room && matches!(eval.quantity(it.line), Quantity::Count | Quantity::Rate)
+    });
     for racks in 0..all.len() {
         let Form::Racks { pipe: Some(line) } = all[racks].form else { continue };
-        let Some(pipe) = all[..racks].iter().position(|it| it.line == line && !it.is_joined_pipe()) else { continue };
+        let Some(pipe) = all[..racks].iter().position(|it| it.line == line && !it.is_joined_pipe())
+        else {
+            continue;
+        };
         if let Form::Pipe { is_joined, .. } = &mut all[pipe].form {
             *is_joined = true;
         }
@@ -145,6 +159,8 @@ pub fn panels(eval: &Eval) -> Vec<Panel> {
 
 /// The panel that shows a line, or else one whose calculation uses it.
 pub fn home_of<'a>(eval: &Eval, panels: &'a [Panel], line: usize) -> Option<&'a Panel> {
-    let showing = |line: &usize| panels.iter().find(|panel| panel.line == *line || panel.includes.contains(line));
+    let showing = |line: &usize| {
+        panels.iter().find(|panel| panel.line == *line || panel.includes.contains(line))
+    };
     showing(&line).or_else(|| eval.used_by.get(line)?.iter().find_map(showing))
 }

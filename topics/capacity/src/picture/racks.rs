@@ -1,4 +1,5 @@
-//! Servers in racks, in the colour of their bottleneck. Those that the hour's load leaves idle are pale.
+//! Servers in racks, in the colour of their bottleneck. Those that the hour's load leaves idle are
+//! pale.
 
 use super::bill::share_of;
 use super::{Painter, baseline_style};
@@ -41,8 +42,15 @@ struct Group {
 }
 
 impl Painter<'_> {
-    /// Returns the area that the racks take, and a point for a note. `key_width` is the room for the words under them.
-    pub fn racks(&self, sketch: &mut Sketch, body: Area, key_width: f32, line: usize) -> (Area, Option<Point>) {
+    /// Returns the area that the racks take, and a point for a note. `key_width` is the room for
+    /// the words under them.
+    pub fn racks(
+        &self,
+        sketch: &mut Sketch,
+        body: Area,
+        key_width: f32,
+        line: usize,
+    ) -> (Area, Option<Point>) {
         let mut servers = self.eval.number(line);
         if servers < 1.0 {
             return (part_of_one(sketch, body, servers as f32, self.eval.colour(line)), None);
@@ -54,33 +62,50 @@ impl Painter<'_> {
             groups.push(Group { up_to: found.value, colour: Token::Red, reason });
             servers = found.value;
         }
-        let needs = Bottleneck::of(self.eval, line).map_or(Vec::new(), |it| vec![it.next, it.binding]);
+        let needs =
+            Bottleneck::of(self.eval, line).map_or(Vec::new(), |it| vec![it.next, it.binding]);
         let has_bars = !needs.is_empty() && body.h >= LOWEST_WITH_BARS * sketch.em;
         let in_key = if has_bars { &[] } else { &needs[..] };
         // The earlier servers keep their slots, unless those that remain would not fill one.
-        let earlier = self.earlier(line).filter(|earlier| machines_per_slot(body, *earlier) <= servers).unwrap_or(0.0);
+        let earlier = self
+            .earlier(line)
+            .filter(|earlier| machines_per_slot(body, *earlier) <= servers)
+            .unwrap_or(0.0);
         let unit = machines_per_slot(body, servers.max(earlier));
-        let has_key = unit > 1.0 || groups.len() + in_key.len() > 1 && body.h > LOWEST_RACK * sketch.em + sketch.em;
+        let has_key = unit > 1.0
+            || groups.len() + in_key.len() > 1 && body.h > LOWEST_RACK * sketch.em + sketch.em;
         let bars = Track::fixed(BARS_HEIGHT * sketch.em).only_if(has_bars);
-        let [room, key, bars] = body.rows(sketch.space.tiny, [Track::rest(), sketch.lines(1).only_if(has_key), bars]);
+        let [room, key, bars] =
+            body.rows(sketch.space.tiny, [Track::rest(), sketch.lines(1).only_if(has_key), bars]);
         let ink = |slot: usize| {
             let before = slot as f64 * unit;
             let group = groups.iter().find(|group| before < group.up_to)?;
             Some(Ink::with_alpha(group.colour, if before < busy { u8::MAX } else { IDLE_ALPHA }))
         };
-        let [count, outlined] = [servers, earlier].map(|servers| libm::ceil(servers / unit) as usize);
-        let rows_behind =
-            (ROWS_PER_POWER * magnitude(unit) as f32).min(MOST_DEPTH * room.shorter_side() / ROW_OFFSET_PX) as u32;
+        let [count, outlined] =
+            [servers, earlier].map(|servers| libm::ceil(servers / unit) as usize);
+        let rows_behind = (ROWS_PER_POWER * magnitude(unit) as f32)
+            .min(MOST_DEPTH * room.shorter_side() / ROW_OFFSET_PX) as u32;
         let depth = ROW_OFFSET_PX * rows_behind as f32;
-        let used =
-            draw_racks(sketch, room.bottom_part(room.h - depth).left_part(room.w - depth), count, outlined, &ink);
+        let used = draw_racks(
+            sketch,
+            room.bottom_part(room.h - depth).left_part(room.w - depth),
+            count,
+            outlined,
+            &ink,
+        );
         draw_rows_behind(sketch, used, rows_behind);
         if has_key {
-            let scale =
-                if unit > 1.0 { format!("1 slot = {}", self.eval.in_unit_of(line, unit)) } else { String::new() };
+            let scale = if unit > 1.0 {
+                format!("1 slot = {}", self.eval.in_unit_of(line, unit))
+            } else {
+                String::new()
+            };
             let reason = |group: &Group| Text::soft(&group.reason).ink(group.colour).optional();
             let limits = in_key.iter().map(|need| self.need_words(*need));
-            let text = limits.chain(groups.iter().skip(1).map(reason)).fold(Text::soft(&scale), Text::then);
+            let text = limits
+                .chain(groups.iter().skip(1).map(reason))
+                .fold(Text::soft(&scale), Text::then);
             sketch.label(text.optional(), Place::left_in(Area { w: key_width, ..key }));
         }
         let tip = match has_bars {
@@ -93,18 +118,23 @@ impl Painter<'_> {
     fn need_words(&self, need: usize) -> Text {
         let (limit, servers) = (resource(self.eval, need), words(round_up(self.eval.number(need))));
         let verb = if limit.ends_with('s') { " need " } else { " needs " };
-        Text::soft(&[limit.trim_start_matches("the "), verb, &servers].concat()).ink(self.eval.colour(need)).optional()
+        Text::soft(&[limit.trim_start_matches("the "), verb, &servers].concat())
+            .ink(self.eval.colour(need))
+            .optional()
     }
 
-    /// The servers that each limit alone would take. Returns a point on the last bar, which is the longest.
+    /// The servers that each limit alone would take. Returns a point on the last bar, which is the
+    /// longest.
     fn need_bars(&self, sketch: &mut Sketch, area: Area, needs: &[usize]) -> Option<Point> {
         let (binding, area) = (*needs.last()?, area.split_top(sketch.space.medium).1);
         let texts = Vec::from_iter(needs.iter().map(|need| self.need_words(*need).bold()));
-        let [names, bars] = area.columns(sketch.space.medium, [sketch.column_for(&texts), Track::rest()]);
+        let [names, bars] =
+            area.columns(sketch.space.medium, [sketch.column_for(&texts), Track::rest()]);
         let mut bar = bars;
         for (nth, (need, text)) in needs.iter().zip(texts).enumerate() {
             let row = bars.row(nth, needs.len());
-            bar = row.flattened_to(sketch.em).left_part(row.w * share_of(self.eval, *need, binding));
+            bar =
+                row.flattened_to(sketch.em).left_part(row.w * share_of(self.eval, *need, binding));
             sketch.rect(bar, CELL_CORNER * sketch.em, Style::filled(self.eval.colour(*need)));
             sketch.label(text, Place::left_in(names.in_row(row)));
         }
@@ -116,15 +146,23 @@ impl Painter<'_> {
         let all = round_up(eval.number(line));
         let binding = Bottleneck::of(eval, line).map(|it| it.binding);
         let needed = binding.map_or(all, |need| round_up(eval.number(need)).min(all));
-        let mut groups =
-            vec![Group { up_to: needed, colour: eval.colour(binding.unwrap_or(line)), reason: String::new() }];
+        let mut groups = vec![Group {
+            up_to: needed,
+            colour: eval.colour(binding.unwrap_or(line)),
+            reason: String::new(),
+        }];
         if all > needed {
-            groups.push(Group { up_to: all, colour: Token::Soft, reason: format!("+ {} spare", words(all - needed)) });
+            groups.push(Group {
+                up_to: all,
+                colour: Token::Soft,
+                reason: format!("+ {} spare", words(all - needed)),
+            });
         }
         groups
     }
 
-    /// How many servers this hour needs: for its load, or for data, which stays all day. `None` if no days go by.
+    /// How many servers this hour needs: for its load, or for data, which stays all day. `None` if
+    /// no days go by.
     pub fn busy_servers(&self, line: usize) -> Option<f64> {
         let eval = self.eval;
         self.day().filter(|_| self.world.plays && self.world.is_example)?;
@@ -132,8 +170,9 @@ impl Painter<'_> {
             Some(choice) => [choice.others, vec![choice.chosen]].concat(),
             None => vec![line],
         };
-        let need_now =
-            |limit: usize| eval.number(limit) * if holds_data(eval, limit) { 1.0 } else { f64::from(self.load()) };
+        let need_now = |limit: usize| {
+            eval.number(limit) * if holds_data(eval, limit) { 1.0 } else { f64::from(self.load()) }
+        };
         Some(round_up(limits.into_iter().map(need_now).fold(0.0, f64::max)))
     }
 }
@@ -144,8 +183,8 @@ pub fn machines_per_slot(area: Area, machines: f64) -> f64 {
     if machines > most { ten(magnitude(machines / most) + 1) } else { 1.0 }
 }
 
-/// Racks with at least `count` slots, each of which is empty or has an ink. The first `outlined` slots were in use in
-/// the baseline. Returns the area that the racks take.
+/// Racks with at least `count` slots, each of which is empty or has an ink. The first `outlined`
+/// slots were in use in the baseline. Returns the area that the racks take.
 pub fn draw_racks(
     sketch: &mut Sketch,
     room: Area,
@@ -158,11 +197,20 @@ pub fn draw_racks(
     let (racks, aspect) = (count.div_ceil(slots), SLOT_ASPECT / slots as f32);
     let grid = room.packed(racks, aspect, 0.0);
     let cell = grid.cell(0).narrowed_to(WIDEST_RACK * sketch.em);
-    let cell = cell.narrowed_to(cell.h * aspect * MOST_STRETCH).flattened_to(cell.w / aspect * MOST_STRETCH);
-    let used = Area { w: cell.w * grid.columns as f32, ..room.flattened_to(cell.h * grid.rows as f32) };
-    for (nth, place) in used.grid(grid.columns, grid.rows, cell.w / 12.0).cells().take(racks).enumerate() {
+    let cell = cell
+        .narrowed_to(cell.h * aspect * MOST_STRETCH)
+        .flattened_to(cell.w / aspect * MOST_STRETCH);
+    let used =
+        Area { w: cell.w * grid.columns as f32, ..room.flattened_to(cell.h * grid.rows as f32) };
+    for (nth, place) in
+        used.grid(grid.columns, grid.rows, cell.w / 12.0).cells().take(racks).enumerate()
+    {
         let outline = if place.w > sketch.em { THIN } else { HAIRLINE };
-        sketch.rect(place, place.w / 14.0, Style::filled(Token::Wash).outlined(Token::Soft, outline));
+        sketch.rect(
+            place,
+            place.w / 14.0,
+            Style::filled(Token::Wash).outlined(Token::Soft, outline),
+        );
         for slot in 0..slots {
             let area = place.inset(place.shorter_side() / 14.0).row(slots - 1 - slot, slots);
             draw_slot(sketch, area.padded(0.0, area.h / 10.0), ink(nth * slots + slot));

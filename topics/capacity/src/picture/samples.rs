@@ -7,12 +7,13 @@ use std::rc::Rc;
 
 /// How many random samples are drawn from each range.
 pub const SAMPLES: usize = 10_000;
-/// The seed for samples of ranges. It is fixed, so that results do not flicker while somebody types.
+/// The seed for samples of ranges. It is fixed, so that results do not flicker while somebody
+/// types.
 pub const SEED: u64 = 7;
 /// The minimum number of sheet lines sampled per `refine` call.
 const LEAST_PER_SLICE: usize = 3;
-/// The maximum number of batches for sampling a sheet. The page updates after each batch, so long sheets use larger
-/// batches.
+/// The maximum number of batches for sampling a sheet. The page updates after each batch, so long
+/// sheets use larger batches.
 pub const MOST_SLICES: usize = 12;
 
 pub fn lines_per_slice(lines: usize) -> usize {
@@ -27,8 +28,8 @@ pub struct ViewCache {
     sampler: Option<Sampler>,
     /// The 90% range of each line, once all lines are sampled.
     spreads: Vec<Option<Spread>>,
-    /// Whether all lines are sampled. The sampler is kept after that, because it can use the samples again when the
-    /// sheet’s text has changed.
+    /// Whether all lines are sampled. The sampler is kept after that, because it can use the
+    /// samples again when the sheet’s text has changed.
     done: bool,
     /// The latest distributions, each with its sheet's revision and its line.
     distributions: Vec<((u64, usize), Rc<Distribution>)>,
@@ -54,8 +55,10 @@ impl ViewCache {
         while sampler.step() {}
         let mut values = sampler.column(line);
         values.retain(|value| value.is_finite());
-        let distribution =
-            Rc::new(Distribution { sorted: order::sorted_floats(&values), spread: sampler.spread(line)? });
+        let distribution = Rc::new(Distribution {
+            sorted: order::sorted_floats(&values),
+            spread: sampler.spread(line)?,
+        });
         self.distributions.insert(0, (key, distribution.clone()));
         self.distributions.truncate(MOST_KEPT);
         Some(distribution)
@@ -65,14 +68,17 @@ impl ViewCache {
     pub fn refine(&mut self, eval: &Eval) -> bool {
         if self.sampled_revision != eval.revision {
             let lines = 0..eval.sheet.lines.len();
-            let has_range = lines.clone().any(|i| eval.sheet.outcome(i).is_some_and(|outcome| outcome.has_range));
+            let has_range = lines
+                .clone()
+                .any(|i| eval.sheet.outcome(i).is_some_and(|outcome| outcome.has_range));
             self.sampled_revision = eval.revision;
             self.spreads = vec![None; lines.len()];
             self.done = !has_range;
             let before = self.sampler.take();
-            self.sampler = has_range.then(|| Sampler::after(eval.sheet.clone(), SAMPLES, SEED, before));
-            // The first call after a change of the sheet computes no samples, so that the page shows the change before
-            // this longer work begins.
+            self.sampler =
+                has_range.then(|| Sampler::after(eval.sheet.clone(), SAMPLES, SEED, before));
+            // The first call after a change of the sheet computes no samples, so that the page
+            // shows the change before this longer work begins.
             if self.sampler.as_ref().is_some_and(|sampler| sampler.left() > 0) {
                 return true;
             }

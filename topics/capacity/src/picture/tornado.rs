@@ -1,4 +1,5 @@
-//! How much each range matters for a result: a bar goes from the result at the range's low end to that at its high end.
+//! How much each range matters for a result: a bar goes from the result at the range's low end to
+//! that at its high end.
 
 use super::bars::{self, Bar};
 use super::diagram::titled;
@@ -11,7 +12,8 @@ use sketch::{Sketch, Style, Text, faded};
 /// The axis is logarithmic if its ends are more than this many times apart.
 const WIDEST_LINEAR: f64 = 20.0;
 
-/// What a number stands for. Within a calculation, its unit may say that better than the name of its line.
+/// What a number stands for. Within a calculation, its unit may say that better than the name of
+/// its line.
 pub fn input_name(eval: &Eval, line: usize, literal: &Literal) -> String {
     match literal.unit.dim.parts() {
         _ if eval.is_input(line) => eval.title(line),
@@ -33,7 +35,10 @@ pub fn draw(sketch: &mut Sketch, eval: &Eval, result: usize) -> bool {
         return false;
     }
     let ends = |swing: &Swing| (swing.low.min(swing.high), swing.low.max(swing.high));
-    let (low, top) = swings.iter().map(ends).fold((middle, middle), |all, it| (all.0.min(it.0), all.1.max(it.1)));
+    let (low, top) = swings
+        .iter()
+        .map(ends)
+        .fold((middle, middle), |all, it| (all.0.min(it.0), all.1.max(it.1)));
     let share = |value: f64| match low > 0.0 && top > low * WIDEST_LINEAR {
         true => (libm::log(value / low) / libm::log(top / low)) as f32,
         false => ((value - low.min(0.0)) / (top - low.min(0.0))) as f32,
@@ -47,11 +52,18 @@ pub fn draw(sketch: &mut Sketch, eval: &Eval, result: usize) -> bool {
             name: input_name(eval, *line, literal),
             value: page::between(eval, result, from, to),
             span: share(from)..share(to),
-            style: Style::filled(if nth == 0 { eval.colour(result).into() } else { faded(eval.colour(result)) }),
+            style: Style::filled(if nth == 0 {
+                eval.colour(result).into()
+            } else {
+                faded(eval.colour(result))
+            }),
             marks: vec![share(middle)],
         })
     };
-    let remark = Text::note(&format!("The line marks {}: all inputs at their midpoints.", eval.value(result)));
+    let remark = Text::note(&format!(
+        "The line marks {}: all inputs at their midpoints.",
+        eval.value(result)
+    ));
     let room = titled(sketch, &format!("What matters most for {}", eval.title(result)), remark);
     bars::draw(sketch, room, &Vec::from_iter(swings.iter().enumerate().filter_map(bar)));
     true

@@ -23,7 +23,8 @@ fn a_tenth_is_drawn_as_a_tenth_beside_its_outline() {
     let bounds = Vec::from_iter(scene.shapes().map(Shape::bounds));
     let is_bar_in_outline = |pair: &[(f32, f32, f32, f32)]| {
         let [bar, outline] = [pair[0], pair[1]];
-        (bar.1 - outline.1).abs() < 1.0 && (9.5..10.5).contains(&((outline.2 - outline.0) / (bar.2 - bar.0)))
+        (bar.1 - outline.1).abs() < 1.0
+            && (9.5..10.5).contains(&((outline.2 - outline.0) / (bar.2 - bar.0)))
     };
     assert!(bounds.windows(2).any(is_bar_in_outline));
 }
@@ -48,7 +49,9 @@ fn only_the_cost_of_a_service_has_a_better_direction() {
 
 #[test]
 fn an_order_is_compared_with_the_minimum() {
-    let servers = |query| open(query).final_results().into_iter().find(|it| it.name == "servers").unwrap().text;
+    let servers = |query| {
+        open(query).final_results().into_iter().find(|it| it.name == "servers").unwrap().text
+    };
     assert_eq!(["preset=peak-load", "preset=peak-load&order=3-zones"].map(servers), ["40", "87"]);
 }
 
@@ -60,7 +63,9 @@ fn every_preset_offers_something() {
         for round in 0..6 {
             let offers = player.action_buttons();
             let offer = &offers[round % offers.len()];
-            player.act(&offer.act).unwrap_or_else(|why| panic!("{}: {}: {why}", preset.word(), offer.act));
+            player
+                .act(&offer.act)
+                .unwrap_or_else(|why| panic!("{}: {}: {why}", preset.word(), offer.act));
             let told = player.events().last().unwrap();
             assert!(!told.head.contains("no value"), "{told:?}");
         }

@@ -22,9 +22,15 @@ fn a_goal_changes_only_the_input_that_the_reader_then_chooses() {
         asked.act(&format!("{}({goal})", asked.text_actions()[0].act)).unwrap();
         let original = Preset::PhotoSharing.text(PriceList::Own);
         assert_eq!(asked.annotated_text().text, original);
-        assert!(words(&asked.scene(&View::sized(880.0, 600.0))).contains("Choose an input below to keep"));
+        assert!(
+            words(&asked.scene(&View::sized(880.0, 600.0)))
+                .contains("Choose an input below to keep")
+        );
         let offers = proposals(&*asked);
-        assert!(offers.iter().any(|it| it.label.starts_with("Set picture size")) && offers.len() > 2, "{offers:?}");
+        assert!(
+            offers.iter().any(|it| it.label.starts_with("Set picture size")) && offers.len() > 2,
+            "{offers:?}"
+        );
         for offer in &offers {
             let mut player = open(&query);
             player.act(&offer.act).unwrap();
@@ -46,7 +52,9 @@ fn a_goal_takes_a_named_input_and_asks_for_a_missing_unit() {
     assert!(player.act("goal(stored = 5)").unwrap_err().contains("needs a unit"));
     assert!(player.act("goal(copies = 5)").unwrap_err().contains("no input"));
     player.act("goal(stored = 5 PB by kept for)").unwrap();
-    assert!(matches!(&proposals(&*player)[..], [only] if only.label.starts_with("Set kept for to 3.04")));
+    assert!(
+        matches!(&proposals(&*player)[..], [only] if only.label.starts_with("Set kept for to 3.04"))
+    );
 }
 
 #[test]
@@ -64,7 +72,9 @@ fn a_goal_may_name_its_result_by_the_unit() {
 fn no_button_solves_for_an_input_of_its_own_choice() {
     for preset in Preset::all() {
         let mut player = open(&format!("preset={}", preset.word()));
-        for offer in player.action_buttons().iter().filter(|offer| offer.label.starts_with("Solve")).take(1) {
+        for offer in
+            player.action_buttons().iter().filter(|offer| offer.label.starts_with("Solve")).take(1)
+        {
             player.act(&offer.act).unwrap();
             assert_eq!(player.annotated_text().text, preset.text(PriceList::Own));
             assert!(!proposals(&*player).is_empty(), "{offer:?}");
@@ -83,7 +93,8 @@ fn an_input_that_is_set_keeps_its_unit() {
         ("kept_for", "30 days", "30 days"),
         ("write_share", "0.01", "0.01 "),
     ] {
-        let page = open(&format!("preset=photo-sharing&do=0s:set({name},{value})")).annotated_text();
+        let page =
+            open(&format!("preset=photo-sharing&do=0s:set({name},{value})")).annotated_text();
         assert!(page.text.contains(&format!("{name} = {expected}")), "{value}: {}", page.text);
         assert!(page.notes.iter().all(|note| note.error.is_none()), "{name} = {value}");
     }
@@ -99,7 +110,9 @@ fn a_button_scales_the_present_value_each_time() {
         let text = player.annotated_text().text;
         assert!(text.contains(&format!("daily_users = {expected} users")), "{action}: {text}");
     }
-    for (action, cause) in [("divide(daily_users,0)", "1 or more"), ("multiply(cost,2)", "only an input")] {
+    for (action, cause) in
+        [("divide(daily_users,0)", "1 or more"), ("multiply(cost,2)", "only an input")]
+    {
         assert!(player.act(action).unwrap_err().contains(cause), "{action}");
     }
 }
@@ -131,7 +144,11 @@ fn the_examples_can_be_added_to_every_preset() {
         let examples = Vec::from_iter(player.annotated_text().examples.iter().map(|it| it.text));
         player.set_text(&format!("{}\n{}", preset.text(PriceList::Own), examples.join("\n")));
         for note in player.annotated_text().notes {
-            assert!(note.error.is_none() && note.clarification.is_none(), "{}: {note:?}", preset.word());
+            assert!(
+                note.error.is_none() && note.clarification.is_none(),
+                "{}: {note:?}",
+                preset.word()
+            );
         }
     }
 }
@@ -143,8 +160,11 @@ fn a_line_says_how_it_was_read_and_asks_if_it_is_ambiguous() {
     let notes = player.annotated_text().notes;
     assert_eq!(notes[0].reading, "");
     assert!(notes[1].reading.starts_with("“4k rps” is 4,000"), "{:?}", notes[1]);
-    let choices =
-        |line: usize| Vec::from_iter(notes[line].clarification.iter().flat_map(|it| &it.choices).map(|it| &it.line));
+    let choices = |line: usize| {
+        Vec::from_iter(
+            notes[line].clarification.iter().flat_map(|it| &it.choices).map(|it| &it.line),
+        )
+    };
     assert_eq!(choices(2), ["keys = 1.7 keys", "keys = 1700 keys"]);
     assert_eq!(choices(3), ["size = 2 × 500 kB", "size = 2 × 500 kbit"]);
 }
@@ -153,7 +173,10 @@ fn a_line_says_how_it_was_read_and_asks_if_it_is_ambiguous() {
 fn an_added_percentage_has_one_slider() {
     let mut player = open("");
     player.set_text("room = 8 TB + 25%");
-    assert_eq!(Vec::from_iter(player.sliders().unwrap().into_iter().map(|it| it.value)), ["8 TB", "25%"]);
+    assert_eq!(
+        Vec::from_iter(player.sliders().unwrap().into_iter().map(|it| it.value)),
+        ["8 TB", "25%"]
+    );
 }
 
 #[test]

@@ -22,7 +22,9 @@ fn assert_in_one_row(export: &str, parts: &[&str]) {
 
 #[test]
 fn all_presets_and_orders_are_exported_as_they_are_shown() {
-    for (preset, order) in Preset::all().flat_map(|preset| Provision::all().map(move |order| (preset, order))) {
+    for (preset, order) in
+        Preset::all().flat_map(|preset| Provision::all().map(move |order| (preset, order)))
+    {
         let player = open(&format!("preset={}&order={}", preset.word(), order.word()));
         let [document, markdown, csv] = &exports(&*player);
         for readout in player.readouts().iter().filter(|it| !it.label.is_empty()) {

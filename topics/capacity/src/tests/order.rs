@@ -9,7 +9,8 @@ use explainer::{Player, Verdict, View, grouped};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
-/// The word in a link, the zones of which one fails (0 for none), and the single machines that fail.
+/// The word in a link, the zones of which one fails (0 for none), and the single machines that
+/// fail.
 type Loss = (&'static str, usize, usize);
 
 const LOSSES: [Loss; 6] = [
@@ -24,7 +25,12 @@ const SERVICES: [&str; 5] = ["photo-sharing", "video", "messenger", "shop", "fil
 const ROUNDING: f64 = 1e-9;
 
 pub fn readout(player: &dyn Player, key: &str) -> f64 {
-    player.readouts().iter().find(|it| it.key == key).and_then(|it| it.value).unwrap_or_else(|| panic!("no {key}"))
+    player
+        .readouts()
+        .iter()
+        .find(|it| it.key == key)
+        .and_then(|it| it.value)
+        .unwrap_or_else(|| panic!("no {key}"))
 }
 
 fn desk() -> View {
@@ -39,7 +45,8 @@ fn survivors(machines: usize, (_, zones, failing): Loss) -> usize {
 
 fn assert_is_smallest_fleet(machines: f64, need: f64, copies: f64, loss: Loss, target: f64) {
     let utilisation = |machines: f64| need / survivors(machines as usize, loss) as f64;
-    let is_enough = |machines: f64| machines >= copies && utilisation(machines) <= target + ROUNDING;
+    let is_enough =
+        |machines: f64| machines >= copies && utilisation(machines) <= target + ROUNDING;
     assert!(is_enough(machines), "{machines} are too few for {need}");
     assert!(!is_enough(machines - 1.0), "{machines} are too many for {need}");
 }
@@ -62,7 +69,8 @@ proptest! {
         let used = 100.0 * need / survivors(machines as usize, loss) as f64;
         prop_assert!((readout(&*player, "order_used") - used).abs() < 1e-6);
 
-        // The racks have one slot for each machine, in the colour of its part. The meters are blue, too.
+        // The racks have one slot for each machine, in the colour of its part. The meters are blue,
+        // too.
         let scene = player.scene(&View::sized(1_200.0, 800.0));
         for (key, colour) in [("order_needed", Token::Blue), ("order_headroom", Token::Pink), ("order_spares", Token::Gold)] {
             let is_slot = |shape: &&Shape| matches!(shape, Shape::Rect { fill, .. } if *fill == Some(colour.into()));
@@ -139,7 +147,8 @@ fn every_preset_has_an_order_or_says_what_is_missing() {
     for preset in Preset::all() {
         let mut player = open(&format!("preset={}&order=1-spare", preset.word()));
         if player.describe().starts_with("No line calculates machines") {
-            let Some(offer) = player.action_buttons().into_iter().find(|it| it.label == "Add a line for servers")
+            let Some(offer) =
+                player.action_buttons().into_iter().find(|it| it.label == "Add a line for servers")
             else {
                 assert_eq!(preset, Preset::Nines);
                 continue;
@@ -152,31 +161,53 @@ fn every_preset_has_an_order_or_says_what_is_missing() {
 
 #[test]
 fn each_copy_of_the_data_has_a_machine_of_its_own() {
-    for (loss, copies) in LOSSES.into_iter().flat_map(|loss| (1..=5u8).map(move |copies| (loss, copies))) {
+    for (loss, copies) in
+        LOSSES.into_iter().flat_map(|loss| (1..=5u8).map(move |copies| (loss, copies)))
+    {
         let sheet = format!("0s:set(daily_users,1000 users);0s:set(copies,{copies})");
         let player = open(&format!("preset=files&order={}&do={sheet}", loss.0));
-        assert_is_smallest_fleet(fleet_size(&*player), readout(&*player, "by_disks"), copies.into(), loss, 0.7);
+        assert_is_smallest_fleet(
+            fleet_size(&*player),
+            readout(&*player, "by_disks"),
+            copies.into(),
+            loss,
+            0.7,
+        );
     }
 }
 
 #[test]
 fn too_few_copies_fail_a_check_and_the_picture_says_so() {
     let storage = ";0s:set(storage_servers,ceil(stored / (200 TB/server)))";
-    for (loss, copies) in LOSSES.into_iter().flat_map(|loss| (1..=3).map(move |copies| (loss, copies))) {
-        for (preset, more) in [("photo-sharing", ""), ("photo-sharing", storage), ("files", ""), ("kafka", "")] {
-            let mut player = open(&format!("preset={preset}&order={}&do=0s:set(copies,{copies}){more}", loss.0));
+    for (loss, copies) in
+        LOSSES.into_iter().flat_map(|loss| (1..=3).map(move |copies| (loss, copies)))
+    {
+        for (preset, more) in
+            [("photo-sharing", ""), ("photo-sharing", storage), ("files", ""), ("kafka", "")]
+        {
+            let mut player =
+                open(&format!("preset={preset}&order={}&do=0s:set(copies,{copies}){more}", loss.0));
             let is_lost = survivors(copies, loss) == 0;
-            let fails = player.checks().iter().any(|it| it.key == "durable" && it.verdict != Verdict::Holds);
+            let fails = player
+                .checks()
+                .iter()
+                .any(|it| it.key == "durable" && it.verdict != Verdict::Holds);
             assert_eq!(fails, is_lost, "{preset}, {loss:?}, {copies}");
-            for said in [words(&player.scene(&desk())), player.describe(), player.events().last().unwrap().text.clone()]
-            {
+            for said in [
+                words(&player.scene(&desk())),
+                player.describe(),
+                player.events().last().unwrap().text.clone(),
+            ] {
                 assert_eq!(said.contains("destroys data"), is_lost, "{said}");
                 assert!(!(is_lost && said.contains("rebuild")), "{said}");
             }
         }
     }
     for (query, said) in [
-        ("photo-sharing&order=3-zones&do=0s:set(copies,1)", "The database has 2 copies, not 1, to survive"),
+        (
+            "photo-sharing&order=3-zones&do=0s:set(copies,1)",
+            "The database has 2 copies, not 1, to survive",
+        ),
         ("pastes&order=2-spares", "“stored” has 2 copies, and needs 3"),
         ("adwords&order=1-spare", "counts no copies of “logs”"),
     ] {
@@ -187,18 +218,31 @@ fn too_few_copies_fail_a_check_and_the_picture_says_so() {
 
 #[test]
 fn a_margin_of_the_sheet_is_not_counted_twice() {
-    // The machines that the presets' data or traffic fill completely, and the share that each preset plans for.
+    // The machines that the presets' data or traffic fill completely, and the share that each
+    // preset plans for.
     let sheets = [
         ("kafka", 200e6 * 3.0 * 7.0 * 86_400.0 / 2e12, 70),
         ("pastes", 400e6 * 300.0 * 5.0 * 365.0 * 2.0 / 4e12, 80),
-        ("events&do=0s:drop(machines);0s:set(size,300 B/event)", 100e9 * 300.0 * 30.0 * 3.0 / 16e12, 75),
+        (
+            "events&do=0s:drop(machines);0s:set(size,300 B/event)",
+            100e9 * 300.0 * 30.0 * 3.0 / 16e12,
+            75,
+        ),
         ("photos&do=0s:set(egress,905 Gbit/s)", 90.5, 60),
     ];
-    for ((preset, need, own_target), loss) in sheets.into_iter().flat_map(|it| LOSSES.map(|loss| (it, loss))) {
+    for ((preset, need, own_target), loss) in
+        sheets.into_iter().flat_map(|it| LOSSES.map(|loss| (it, loss)))
+    {
         for target in [50, 70, 100] {
             let player = open(&format!("order={}&utilisation={target}&preset={preset}", loss.0));
             let machines = readout(&*player, "to_order");
-            assert_is_smallest_fleet(machines, need, 1.0, loss, f64::from(target.min(own_target)) / 100.0);
+            assert_is_smallest_fleet(
+                machines,
+                need,
+                1.0,
+                loss,
+                f64::from(target.min(own_target)) / 100.0,
+            );
             let used = 100.0 * need / survivors(machines as usize, loss) as f64;
             assert!((readout(&*player, "order_used") - used).abs() < 1e-6, "{preset}");
         }
@@ -219,7 +263,8 @@ fn solving_for_the_order_finds_the_limit_of_an_input() {
         ("server network for machines = 80 servers", "server_network", 0.998),
     ] {
         let mut player = open("preset=photo-sharing&order=3-zones");
-        let most: f64 = String::from_iter(request.chars().filter(char::is_ascii_digit)).parse().unwrap();
+        let most: f64 =
+            String::from_iter(request.chars().filter(char::is_ascii_digit)).parse().unwrap();
         player.act(&link::call::write(&Action::Want(request.into()))).unwrap();
         assert!(readout(&*player, "to_order") <= most, "{request}");
         let unit = if input == "daily_users" { "users" } else { "Gbit/s/server" };
@@ -243,7 +288,8 @@ fn the_request_that_a_refusal_suggests_works() {
     for preset in Preset::all() {
         let mut player = open(&format!("preset={}", preset.word()));
         let why = player.act("want(nothing = 60 by nobody)").unwrap_err();
-        let example = why.split_once("try “").unwrap_or_else(|| panic!("{}: {why}", preset.word())).1;
+        let example =
+            why.split_once("try “").unwrap_or_else(|| panic!("{}: {why}", preset.word())).1;
         let request = Action::Want(example.trim_end_matches('”').into());
         player.act(&link::call::write(&request)).unwrap_or_else(|why| panic!("{example}: {why}"));
     }
@@ -257,10 +303,14 @@ fn servers_for_files_and_cache_join_the_order() {
         let offer = player.action_buttons().into_iter().find(|it| it.label == label).unwrap();
         player.act(&offer.act).unwrap();
     }
-    let added = (readout(&*player, "stored") / 200e12).ceil() + (readout(&*player, "cache") / 256e9).ceil();
+    let added =
+        (readout(&*player, "stored") / 200e12).ceil() + (readout(&*player, "cache") / 256e9).ceil();
     assert_eq!(readout(&*player, "to_order"), before + added);
     assert!(!player.describe().contains("Not included"));
-    assert!(player.readouts().iter().all(|it| it.key != "order_rent"), "the new servers have no price");
+    assert!(
+        player.readouts().iter().all(|it| it.key != "order_rent"),
+        "the new servers have no price"
+    );
     assert!(words(&player.scene(&desk())).contains("no price yet for the storage servers"));
     for label in ["Add a line for storage server price", "Add a line for cache server price"] {
         let offer = player.action_buttons().into_iter().find(|it| it.label == label).unwrap();
@@ -268,8 +318,11 @@ fn servers_for_files_and_cache_join_the_order() {
     }
     let value = |key: &str| readout(&*player, key);
     let [storage, cache] = [("stored", 200e12, "disk_price"), ("cache", 256e9, "memory_price")]
-        .map(|(data, size, price)| (value(data) / size).ceil() * (value("server_price") + size / 1e9 * value(price)));
-    let rent = value("servers_cost") + value("order_database") * value("database_price") + storage + cache;
+        .map(|(data, size, price)| {
+            (value(data) / size).ceil() * (value("server_price") + size / 1e9 * value(price))
+        });
+    let rent =
+        value("servers_cost") + value("order_database") * value("database_price") + storage + cache;
     assert!((value("order_rent") / rent - 1.0).abs() < ROUNDING);
 }
 
@@ -284,7 +337,8 @@ fn an_order_says_what_it_assumes_and_lacks() {
         ("kafka", "“one broker” has its own target of 70%"),
         ("pastes", "“disks” has its own target of 80%"),
     ] {
-        let said = open(&format!("preset={preset}&order=no-loss")).describe().replace('\u{a0}', " ");
+        let said =
+            open(&format!("preset={preset}&order=no-loss")).describe().replace('\u{a0}', " ");
         assert!(said.contains(remark), "{preset}: {said}");
     }
     for (sheet, said) in [
@@ -293,7 +347,12 @@ fn an_order_says_what_it_assumes_and_lacks() {
         ("database_size = 1 TB\ndatabase_disk = 0 TB/server", "from 0 to a billion machines"),
         ("servers = 2 × 1e30 servers", "from 0 to a billion machines"),
         ("servers = 1 GB + 1 s", "Line 1 has no value"),
-        ("web = 2 × 3 servers\ncache_servers = 1 TB / (100 GB/server)\nall = web + cache_servers", "Order 18 machines"),
+        (
+            "web = 2 × 3 servers\n\
+             cache_servers = 1 TB / (100 GB/server)\n\
+             all = web + cache_servers",
+            "Order 18 machines",
+        ),
     ] {
         let mut player = open("order=1-spare&utilisation=100");
         player.set_text(sheet);

@@ -21,14 +21,19 @@ pub fn first_misfit(scene: &Scene, (width, height): (f32, f32)) -> Option<String
     })
 }
 
-/// Checks both pictures of a sheet: once for each element that can be highlighted, and once without a highlight.
+/// Checks both pictures of a sheet: once for each element that can be highlighted, and once without
+/// a highlight.
 fn check(player: &mut Box<dyn Player>, width: f32, height: f32, text: f32) -> Result<(), String> {
     for focus in player.followable().into_iter().map(Some).chain([None]) {
         let view = View { focus, text, ..View::sized(width, height) };
-        let of = |what: &str, why: String| format!("{what}, {width}×{height}, {text} px, {focus:?}: {why}");
+        let of = |what: &str, why: String| {
+            format!("{what}, {width}×{height}, {text} px, {focus:?}: {why}")
+        };
         let scenes = [("scene", Some(player.scene(&view))), ("diagram", player.diagram(&view))];
         for (what, scene) in scenes.into_iter().filter_map(|(what, scene)| Some((what, scene?))) {
-            if let Some(why) = first_overlap(&scene).or_else(|| first_misfit(&scene, (width, height))) {
+            if let Some(why) =
+                first_overlap(&scene).or_else(|| first_misfit(&scene, (width, height)))
+            {
                 return Err(of(what, why));
             }
         }
@@ -43,7 +48,8 @@ fn pictures_of_every_preset_can_be_read() {
         while player.refine() {}
         for width in [320.0, 360.0, 521.0, 700.0, 1_000.0] {
             for text in [13.0, 19.0] {
-                check(&mut player, width, 560.0, text).unwrap_or_else(|why| panic!("{}: {why}", preset.word()));
+                check(&mut player, width, 560.0, text)
+                    .unwrap_or_else(|why| panic!("{}: {why}", preset.word()));
             }
         }
     }
@@ -53,9 +59,13 @@ fn pictures_of_every_preset_can_be_read() {
 fn a_hit_ratio_above_100_percent_is_named_and_its_results_are_not_drawn() {
     for more in ["", "&order=3-zones"] {
         let mut player = open(&format!("preset=photo-sharing&show=quantities&prices=aws{more}"));
-        player.set_text(&player.annotated_text().text.replace("CDN_hit_ratio = 90%", "CDN_hit_ratio = 150%"));
+        player.set_text(
+            &player.annotated_text().text.replace("CDN_hit_ratio = 90%", "CDN_hit_ratio = 150%"),
+        );
         let scene = player.scene(&View::sized(850.0, 470.0));
-        let has = |words| scene.shapes().any(|it| matches!(it, Shape::Text { text, .. } if text.contains(words)));
+        let has = |words| {
+            scene.shapes().any(|it| matches!(it, Shape::Text { text, .. } if text.contains(words)))
+        };
         assert!(has("above 100%") && !has("139") && !has("$"), "{more}");
         let page = player.annotated_text();
         let line = page.text.lines().position(|line| line.contains("150%")).unwrap();
@@ -67,18 +77,29 @@ fn a_hit_ratio_above_100_percent_is_named_and_its_results_are_not_drawn() {
 fn a_bill_names_its_items_at_the_width_of_a_blog() {
     let scene = open("preset=photo-sharing&show=quantities").scene(&View::sized(600.0, 380.0));
     for item in ["servers $", "traffic $", "disks $", "cache $"] {
-        assert!(scene.shapes().any(|it| matches!(it, Shape::Text { text, .. } if text.starts_with(item))), "{item}");
+        assert!(
+            scene
+                .shapes()
+                .any(|it| matches!(it, Shape::Text { text, .. } if text.starts_with(item))),
+            "{item}"
+        );
     }
 }
 
 #[test]
 fn orders_of_every_preset_can_be_read() {
-    for (preset, order) in Preset::all().zip(["3-zones-1-spare", "1-spare", "2-zones"].iter().cycle()) {
+    for (preset, order) in
+        Preset::all().zip(["3-zones-1-spare", "1-spare", "2-zones"].iter().cycle())
+    {
         let mut player = open(&format!("preset={}&order={order}", preset.word()));
-        for (width, height, text) in [(320.0, 300.0, 14.0), (358.0, 480.0, 19.0), (838.0, 384.0, 14.0)] {
+        for (width, height, text) in
+            [(320.0, 300.0, 14.0), (358.0, 480.0, 19.0), (838.0, 384.0, 14.0)]
+        {
             let scene = player.scene(&View { text, ..View::sized(width, height) });
-            let left_out = scene.left_out().find(|it| !it.is_optional).map(|it| it.words.to_string());
-            let fault = first_overlap(&scene).or(first_misfit(&scene, (width, height))).or(left_out);
+            let left_out =
+                scene.left_out().find(|it| !it.is_optional).map(|it| it.words.to_string());
+            let fault =
+                first_overlap(&scene).or(first_misfit(&scene, (width, height))).or(left_out);
             assert_eq!(fault, None, "{}, {width}×{height}", preset.word());
         }
     }
@@ -87,7 +108,9 @@ fn orders_of_every_preset_can_be_read() {
 #[test]
 fn no_meter_of_an_order_touches_a_text() {
     let storage = "0s:set(storage_servers,ceil(stored / (200 TB/server)))";
-    for actions in [storage.into(), format!("{storage};0s:set(copies,1)"), "0s:set(copies,3)".into()] {
+    for actions in
+        [storage.into(), format!("{storage};0s:set(copies,1)"), "0s:set(copies,3)".into()]
+    {
         let mut player = open(&format!("preset=photo-sharing&order=3-zones&do={actions}"));
         for height in (300..700).step_by(20) {
             let scene = player.scene(&View::sized(358.0, height as f32));
@@ -95,15 +118,20 @@ fn no_meter_of_an_order_touches_a_text() {
             assert!(scene.shapes().any(|it| is_meter(&it)) || height < 480);
             for text in scene.shapes().filter(|it| matches!(it, Shape::Text { .. })) {
                 let (left, top, right, bottom) = text.bounds();
-                let touches =
-                    |(x0, y0, x1, y1): (f32, f32, f32, f32)| x0 < right && left < x1 && y0 < bottom && top < y1;
-                assert!(!scene.shapes().filter(is_meter).map(Shape::bounds).any(touches), "{height}: {text:?}");
+                let touches = |(x0, y0, x1, y1): (f32, f32, f32, f32)| {
+                    x0 < right && left < x1 && y0 < bottom && top < y1
+                };
+                assert!(
+                    !scene.shapes().filter(is_meter).map(Shape::bounds).any(touches),
+                    "{height}: {text:?}"
+                );
             }
         }
     }
 }
 
-/// Checks the pictures of all lesson steps, in the sizes that the page has for them and in some others.
+/// Checks the pictures of all lesson steps, in the sizes that the page has for them and in some
+/// others.
 #[test]
 fn pictures_of_every_lesson_step_can_be_read() {
     for step in (crate::ENTRY.lessons)().iter().flat_map(|lesson| lesson.steps) {
@@ -111,9 +139,12 @@ fn pictures_of_every_lesson_step_can_be_read() {
         for moment in [player.now(), step.end().max(player.now())] {
             player.seek(moment);
             while player.refine() {}
-            for (width, height) in [(320.0, 640.0), (390.0, 282.0), (500.0, 384.0), (802.0, 586.0), (1_240.0, 800.0)] {
+            for (width, height) in
+                [(320.0, 640.0), (390.0, 282.0), (500.0, 384.0), (802.0, 586.0), (1_240.0, 800.0)]
+            {
                 for text in [14.0, 20.0] {
-                    check(&mut player, width, height, text).unwrap_or_else(|why| panic!("{}: {why}", step.title));
+                    check(&mut player, width, height, text)
+                        .unwrap_or_else(|why| panic!("{}: {why}", step.title));
                 }
             }
         }
@@ -124,10 +155,15 @@ fn names() -> impl Strategy<Value = String> {
     prop_oneof!["[a-z]{1,3}q", "[a-z]{4,9}q", "[a-z]{5,9}_[a-z]{5,12}_of_[a-z]{3,9}q"]
 }
 
-/// Generates random sheets of availability formulas, each combining new components with earlier lines.
+/// Generates random sheets of availability formulas, each combining new components with earlier
+/// lines.
 fn composed() -> impl Strategy<Value = String> {
     let leaf = prop_oneof![
-        (0..4u8, 1..99u8).prop_map(|(nines, last)| format!("{}.{}{last:02}%", 99, "9".repeat(nines.into()))),
+        (0..4u8, 1..99u8).prop_map(|(nines, last)| format!(
+            "{}.{}{last:02}%",
+            99,
+            "9".repeat(nines.into())
+        )),
         (1..9_000u32, 1..40u32).prop_map(|(up, downtime)| format!("up({up} h; {downtime} h)")),
     ];
     let call = prop::sample::select(vec!["series", "parallel", "of"]);
@@ -158,7 +194,8 @@ fn composed() -> impl Strategy<Value = String> {
             if parts.concat().len() > 300 {
                 parts.truncate(different_parts.max(needed).min(6));
             }
-            let first = if call == "of" { format!("{}; ", needed.min(parts.len())) } else { String::new() };
+            let first =
+                if call == "of" { format!("{}; ", needed.min(parts.len())) } else { String::new() };
             text += &format!("{name} = {call}({first}{})\n", parts.join("; "));
             known.push(name);
         }
@@ -166,24 +203,44 @@ fn composed() -> impl Strategy<Value = String> {
     })
 }
 
-/// Makes random sheets of quantities, from very small to very large ones. Some are calculated from the quantities above
-/// them.
+/// Makes random sheets of quantities, from very small to very large ones. Some are calculated from
+/// the quantities above them.
 fn quantities() -> impl Strategy<Value = String> {
-    let unit =
-        prop::sample::select(vec!["users", "MB/s", "GB", "posts/user/day", "$/month", "", "s", "requests/server"]);
+    let unit = prop::sample::select(vec![
+        "users",
+        "MB/s",
+        "GB",
+        "posts/user/day",
+        "$/month",
+        "",
+        "s",
+        "requests/server",
+    ]);
     let given = (1..99_999u32, -6..13i32, unit, any::<bool>());
-    let line = (names(), given, prop::option::of((any::<prop::sample::Index>(), any::<prop::sample::Index>())));
+    let line = (
+        names(),
+        given,
+        prop::option::of((any::<prop::sample::Index>(), any::<prop::sample::Index>())),
+    );
     prop::collection::vec(line, 1..16).prop_map(|lines| {
         let mut known: Vec<String> = Vec::new();
         let mut text = String::new();
         for (n, (name, (number, power, unit, has_range), of)) in lines.into_iter().enumerate() {
             let name = format!("{name}{n}");
-            let range = if has_range { format!("..{}e{power}", number + number / 3 + 1) } else { String::new() };
+            let range = if has_range {
+                format!("..{}e{power}", number + number / 3 + 1)
+            } else {
+                String::new()
+            };
             let literal = format!("{number}e{power}{range} {unit}");
             text += &match of.filter(|_| !known.is_empty()) {
                 None => format!("{name} = {literal}\n"),
                 Some((a, b)) => {
-                    format!("{name} = {} × {} × 1..3\n", known[a.index(known.len())], known[b.index(known.len())])
+                    format!(
+                        "{name} = {} × {} × 1..3\n",
+                        known[a.index(known.len())],
+                        known[b.index(known.len())]
+                    )
                 }
             };
             known.push(name);

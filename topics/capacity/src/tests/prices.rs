@@ -7,7 +7,9 @@ use crate::prices::{PriceList, Row, amount};
 use crate::world::Eval;
 use crate::{Settings, World};
 use explainer::settings::Choice;
-use explainer::{Calculator, Explainer, Note, RelatedLink, SettingsSchema, Simulation, View, revision};
+use explainer::{
+    Calculator, Explainer, Note, RelatedLink, SettingsSchema, Simulation, View, revision,
+};
 
 const MONTH_SECONDS: f64 = 2_628_000.0;
 
@@ -20,11 +22,15 @@ fn monthly_at_aws(text: &str) -> f64 {
 }
 
 fn first_note(prices: &str, text: &str) -> Note {
-    open(&format!("preset=empty&prices={prices}&sheet={}", link::encode(text))).annotated_text().notes.remove(0)
+    open(&format!("preset=empty&prices={prices}&sheet={}", link::encode(text)))
+        .annotated_text()
+        .notes
+        .remove(0)
 }
 
 fn kafka_query(inputs: &[&str]) -> String {
-    let actions = Vec::from_iter(inputs.iter().map(|input| format!("0s:set({})", input.replace('%', "%25"))));
+    let actions =
+        Vec::from_iter(inputs.iter().map(|input| format!("0s:set({})", input.replace('%', "%25"))));
     format!("preset=kafka-cluster&prices=aws&do={}", actions.join(";"))
 }
 
@@ -39,7 +45,8 @@ fn assert_within(factor: f64, ours: f64, wanted: f64) {
 
 #[test]
 fn every_row_has_a_price_a_date_and_a_source() {
-    let reference = Vec::from_iter(PriceList::Aws.prices().into_iter().filter(|it| !it.tiers.is_empty()));
+    let reference =
+        Vec::from_iter(PriceList::Aws.prices().into_iter().filter(|it| !it.tiers.is_empty()));
     // A provider's own variant, such as `shared_vcpu_price`, ends with the usual name.
     let usual = |name: &str| reference.iter().find(|it| name.ends_with(it.name));
     for list in PriceList::all() {
@@ -47,8 +54,14 @@ fn every_row_has_a_price_a_date_and_a_source() {
             let place = format!("prices/{}.tsv: {line}", list.word());
             let row = Row::read(line).unwrap_or_else(|| panic!("{place}: write seven cells"));
             assert!(row.name == "dollar" || usual(row.name).is_some(), "{place}: unknown name");
-            assert!(amount(row.price).is_some() && row.price.starts_with(['$', '€']), "{place}: bad price");
-            assert!(row.from.is_empty() || row.from.ends_with('B') && amount(row.from).is_some(), "{place}: bad tier");
+            assert!(
+                amount(row.price).is_some() && row.price.starts_with(['$', '€']),
+                "{place}: bad price"
+            );
+            assert!(
+                row.from.is_empty() || row.from.ends_with('B') && amount(row.from).is_some(),
+                "{place}: bad tier"
+            );
             let date = row.date.replace(|it: char| it.is_ascii_digit(), "0");
             assert!(["0000", "0000-00"].contains(&&*date), "{place}: bad date");
             assert!(["vendor", "second-hand"].contains(&row.evidence), "{place}: bad evidence");
@@ -57,8 +70,14 @@ fn every_row_has_a_price_a_date_and_a_source() {
         for price in list.prices().iter().filter(|it| !it.tiers.is_empty()) {
             let place = format!("prices/{}.tsv: {}", list.word(), price.name);
             assert_eq!(price.dim, usual(price.name).unwrap().dim, "{place}");
-            assert!(price.tiers.iter().all(|it| it.price >= 0.0), "{place}: is the exchange rate above it?");
-            assert!(price.tiers[0].from == 0.0 && price.tiers.is_sorted_by(|a, b| a.from < b.from), "{place}: tiers");
+            assert!(
+                price.tiers.iter().all(|it| it.price >= 0.0),
+                "{place}: is the exchange rate above it?"
+            );
+            assert!(
+                price.tiers[0].from == 0.0 && price.tiers.is_sorted_by(|a, b| a.from < b.from),
+                "{place}: tiers"
+            );
         }
     }
 }
@@ -77,13 +96,16 @@ fn every_preset_calculates_with_every_list() {
 /// Infracost's test `data_transfer_test.golden`, for us-east-1.
 #[test]
 fn published_egress_bill() {
-    for text in ["57,000 GiB/month × egress_price", "cost: egress_price * sent\nsent = 57000 GiB/month"] {
+    for text in
+        ["57,000 GiB/month × egress_price", "cost: egress_price * sent\nsent = 57000 GiB/month"]
+    {
         assert_within(1.001, monthly_at_aws(text), 4_809.0);
     }
     assert_within(1.001, evaluate(PriceList::Aws, "57,000 GiB × egress_price").number(0), 4_809.0);
 }
 
-/// 37signals, “Our cloud-exit savings will now top ten million over five years”, 2024. They had a discount.
+/// 37signals, “Our cloud-exit savings will now top ten million over five years”, 2024. They had a
+/// discount.
 #[test]
 fn published_object_storage_bill() {
     assert_within(2.0, 12.0 * monthly_at_aws("10 PB × object_storage_price"), 1.3e6);
@@ -92,19 +114,29 @@ fn published_object_storage_bill() {
 /// Geocodio, “The $1,000 AWS mistake”, 2025: one day's traffic to S3.
 #[test]
 fn published_nat_gateway_bill() {
-    assert_within(1.001, evaluate(PriceList::Aws, "20,167 GiB × nat_traffic_price").number(0), 907.53);
+    assert_within(
+        1.001,
+        evaluate(PriceList::Aws, "20,167 GiB × nat_traffic_price").number(0),
+        907.53,
+    );
     assert_within(1.001, monthly_at_aws("3 × nat_gateway_price"), 3.0 * 730.0 * 0.045);
 }
 
-/// Infracost's test `compute_instance_test.golden`: an n2-standard-8 and 20 GB of a custom N2, each with 20% off.
+/// Infracost's test `compute_instance_test.golden`: an n2-standard-8 and 20 GB of a custom N2, each
+/// with 20% off.
 #[test]
 fn google_s_machines_have_no_discount() {
     for (text, discounted) in [("8 × vcpu_price", 226.87), ("20 GiB × memory_price", 51.96)] {
-        assert_within(1.001, evaluate(PriceList::Google, text).number(0) * MONTH_SECONDS, discounted / 0.8);
+        assert_within(
+            1.001,
+            evaluate(PriceList::Google, text).number(0) * MONTH_SECONDS,
+            discounted / 0.8,
+        );
     }
 }
 
-/// Kozlovski, <https://threadreaderapp.com/thread/1834968571299930527>. He bills by the GB, and AWS by the GiB.
+/// Kozlovski, <https://threadreaderapp.com/thread/1834968571299930527>. He bills by the GB, and AWS
+/// by the GiB.
 #[test]
 fn published_kafka_traffic() {
     let query = kafka_query(&["writes,30 MB/s", "consumer_groups,3"]);
@@ -119,7 +151,8 @@ fn published_kafka_brokers() {
     assert_within(2.0, readout(&query, "brokers"), 6.0);
 }
 
-/// With three zones, the factors are those of AWS's script: 6.5 for a disk, and 5.7 + 1.5 for each group for the network.
+/// With three zones, the factors are those of AWS's script: 6.5 for a disk, and 5.7 + 1.5 for each
+/// group for the network.
 #[test]
 fn kafka_leaves_room_for_one_of_its_zones() {
     for (zones, groups, tiered, share_of_a_broker) in [
@@ -144,7 +177,9 @@ fn kafka_leaves_room_for_one_of_its_zones() {
 
 #[test]
 fn only_links_with_a_corrected_figure_get_a_notice() {
-    let notice = |query: &str| revision::opened(&World::META, &link::parse(&format!("#/capacity?rev=7&{query}")).0).1;
+    let notice = |query: &str| {
+        revision::opened(&World::META, &link::parse(&format!("#/capacity?rev=7&{query}")).0).1
+    };
     assert!(notice("preset=shop&prices=google").is_some_and(|it| it.contains("Google")));
     assert!(notice(&kafka_query(&["zones,2"])).is_some_and(|it| it.contains("lost zone")));
     for query in ["preset=shop&prices=aws&order=3-zones", &kafka_query(&["writes,1 GB/s"])] {
@@ -171,12 +206,19 @@ fn kafka_follows_its_tightest_limit_and_its_choices() {
 fn the_simulator_gets_an_equally_busy_group() {
     for (megabytes, is_scaled) in [(0.5, false), (30.0, true), (5_000.0, true)] {
         let query = kafka_query(&[&format!("writes,{megabytes} MB/s")]);
-        let Some(RelatedLink::Link(label, address)) = open(&query).related().pop() else { panic!("{query}") };
+        let Some(RelatedLink::Link(label, address)) = open(&query).related().pop() else {
+            panic!("{query}")
+        };
         let parts = link::parse(&address).0.parts;
-        let setting = |key: &str| parts.iter().find(|it| it.0 == key).unwrap().1.parse::<f64>().unwrap();
+        let setting =
+            |key: &str| parts.iter().find(|it| it.0 == key).unwrap().1.parse::<f64>().unwrap();
         let busy = setting("rate") * setting("process") / 1_000.0 / setting("consumers");
         assert_within(1.01, busy, megabytes / readout(&query, "consumers"));
-        assert!(setting("rate") <= 5_000.0 && setting("consumers") <= 100.0 && setting("brokers") <= 12.0);
+        assert!(
+            setting("rate") <= 5_000.0
+                && setting("consumers") <= 100.0
+                && setting("brokers") <= 12.0
+        );
         assert_eq!(label.contains("scaled"), is_scaled, "{label}");
     }
 }
@@ -218,7 +260,11 @@ fn a_price_that_may_be_misapplied_gets_a_warning() {
 
 #[test]
 fn a_line_replaces_a_list_price() {
-    assert_within(1.001, monthly_at_aws("1 PB/month × egress_price\negress_price = $1/TB"), 1_000.0);
+    assert_within(
+        1.001,
+        monthly_at_aws("1 PB/month × egress_price\negress_price = $1/TB"),
+        1_000.0,
+    );
 }
 
 #[test]
@@ -246,14 +292,17 @@ fn the_bill_says_whose_prices_it_uses() {
 
 #[test]
 fn every_offered_name_is_understood() {
-    let text = "Daily users (DAU): 5 M users\nrow size 2 kB\nssd_price = $1/GB\nnew = 1\nlater = new × 2";
+    let text =
+        "Daily users (DAU): 5 M users\nrow size 2 kB\nssd_price = $1/GB\nnew = 1\nlater = new × 2";
     for prices in PriceList::all() {
         let data = crate::import::Data { sheet: Some(text.into()), is_edited: false };
-        let names = SheetEditor.known_names(&World::new(&Settings { prices, ..Settings::new() }, 0, &data), 3);
+        let names = SheetEditor
+            .known_names(&World::new(&Settings { prices, ..Settings::new() }, 0, &data), 3);
         assert_eq!(names.iter().filter(|it| it.name == "ssd_price").count(), 1);
         assert_eq!(names.len() > 3, prices != PriceList::Own);
         for known in names {
-            let eval = evaluate(prices, &text.replace("new = 1", &format!("new = 2 × {}", known.name)));
+            let eval =
+                evaluate(prices, &text.replace("new = 1", &format!("new = 2 × {}", known.name)));
             assert!(eval.is_known(3) && !known.value.is_empty(), "{known:?}");
         }
     }
@@ -270,6 +319,10 @@ fn a_result_takes_the_unit_that_its_line_states() {
         ("60M users × 3 = 500M posts/day", "180 million users"),
         ("10 MB/s × 10 s = 100 MB/s", "100 MB"),
     ] {
-        assert_eq!(evaluate(PriceList::Own, text).precise_value(0).replace('\u{a0}', " "), wanted, "{text}");
+        assert_eq!(
+            evaluate(PriceList::Own, text).precise_value(0).replace('\u{a0}', " "),
+            wanted,
+            "{text}"
+        );
     }
 }

@@ -20,8 +20,9 @@ fn desk() -> View {
 }
 
 pub fn words(scene: &Scene) -> String {
-    let texts =
-        scene.shapes().filter_map(|it| if let Shape::Text { text, .. } = it { Some(text.as_str()) } else { None });
+    let texts = scene.shapes().filter_map(|it| {
+        if let Shape::Text { text, .. } = it { Some(text.as_str()) } else { None }
+    });
     Vec::from_iter(texts).join(" ").replace('\u{a0}', " ")
 }
 
@@ -44,9 +45,11 @@ fn each_kind_of_service_names_its_bottleneck() {
 #[test]
 fn the_first_buttons_scale_the_users_and_results_are_rounded() {
     let mut player = open("preset=photo-sharing");
-    for (button, parts) in
-        [(0, ["463 servers", "82.1 PB"]), (0, ["4,630 servers", "821 PB"]), (1, ["463 servers", "347,000"])]
-    {
+    for (button, parts) in [
+        (0, ["463 servers", "82.1 PB"]),
+        (0, ["4,630 servers", "821 PB"]),
+        (1, ["463 servers", "347,000"]),
+    ] {
         player.act(&player.action_buttons()[button].act).unwrap();
         let said = words(&player.scene(&desk()));
         assert!(parts.iter().all(|part| said.contains(part)), "{said}");
@@ -70,10 +73,12 @@ fn the_note_points_at_the_pipe_only_while_it_is_full_and_decides() {
     let mut pointers = 0;
     for preset in ["photo-sharing", "video", "messenger", "shop", "files"] {
         for (users, factor) in [("100", 2), ("3 M", 1), ("30 M", 2), ("300 M", 10)] {
-            let mut player =
-                open(&format!("preset={preset}&do=0s:set(daily_users,{users} users);0s:set(peak_factor,{factor})"));
+            let mut player = open(&format!(
+                "preset={preset}&do=0s:set(daily_users,{users} users);0s:set(peak_factor,{factor})"
+            ));
             let by_network = super::order::readout(&*player, "by_network");
-            let decides = by_network >= 1.0 && by_network.ceil() == super::order::readout(&*player, "servers");
+            let decides = by_network >= 1.0
+                && by_network.ceil() == super::order::readout(&*player, "servers");
             for at in (0..24).map(|hour| hour * DAY / 24) {
                 player.seek(at);
                 let scene = player.scene(&desk());
@@ -95,10 +100,14 @@ fn the_note_points_at_the_pipe_only_while_it_is_full_and_decides() {
 #[test]
 fn servers_that_hold_data_stay_busy_at_night() {
     let mut player = open("preset=files&do=0s:set(server_speed,2 files/s/server)");
-    let [for_disks, all] = ["by_disks", "servers"].map(|key| super::order::readout(&*player, key).ceil());
+    let [for_disks, all] =
+        ["by_disks", "servers"].map(|key| super::order::readout(&*player, key).ceil());
     assert!(for_disks < all);
     player.seek(DAY / 3);
-    let follow = player.followable().into_iter().find(|it| player.subject_name(*it).as_deref() == Some("servers"));
+    let follow = player
+        .followable()
+        .into_iter()
+        .find(|it| player.subject_name(*it).as_deref() == Some("servers"));
     let said = words(&player.scene(&View { follow, ..desk() }));
     assert!(said.contains(&format!("{for_disks} of {all} servers are needed")), "{said}");
 }
@@ -106,7 +115,12 @@ fn servers_that_hold_data_stay_busy_at_night() {
 #[test]
 fn an_own_sheet_gets_shapes_by_its_dimensions() {
     let mut player = open("");
-    player.set_text("load = ~4k rps\npeak load = load × 3\nlogs = 2 TB/yr × 10y\nfleet = peak load / (500 rps/node)");
+    player.set_text(
+        "load = ~4k rps\n\
+         peak load = load × 3\n\
+         logs = 2 TB/yr × 10y\n\
+         fleet = peak load / (500 rps/node)",
+    );
     let said = words(&player.scene(&desk()));
     for part in ["load 4,000 requests/s", "20 TB", "year 10", "24 nodes"] {
         assert!(said.contains(part), "{part} in {said}");
@@ -115,7 +129,11 @@ fn an_own_sheet_gets_shapes_by_its_dimensions() {
 
 #[test]
 fn dragging_the_peak_changes_its_factor() {
-    let world = World::new(&Settings { preset: Preset::SmallApp, ..Settings::new() }, 0, &Default::default());
+    let world = World::new(
+        &Settings { preset: Preset::SmallApp, ..Settings::new() },
+        0,
+        &Default::default(),
+    );
     let scene = world.scene(0, &desk(), &mut Default::default());
     let upright = scene.shapes().find_map(|shape| match *shape {
         Shape::Line { x1, y1, x2, y2, .. } if x1 == x2 => Some((x1, y1, y2)),
@@ -130,8 +148,12 @@ fn dragging_the_peak_changes_its_factor() {
 #[test]
 fn a_service_keeps_its_labels_with_extreme_inputs() {
     for preset in Preset::all().filter(|preset| preset.plays()) {
-        for (name, value) in
-            preset.text(PriceList::Own).lines().skip(1).take(5).filter_map(|line| line.split_once(" = "))
+        for (name, value) in preset
+            .text(PriceList::Own)
+            .lines()
+            .skip(1)
+            .take(5)
+            .filter_map(|line| line.split_once(" = "))
         {
             for times in ["0", "0.001", "1000"] {
                 let mut player = open(&format!("preset={}", preset.word()));
@@ -142,9 +164,18 @@ fn a_service_keeps_its_labels_with_extreme_inputs() {
                     )))
                     .unwrap();
                 for view in [desk(), View::sized(390.0, 340.0)] {
-                    let (scene, place) = (player.scene(&view), format!("{}: {name} × {times}", preset.word()));
-                    assert_eq!(super::pictures::first_misfit(&scene, (view.width, view.height)), None, "{place}");
-                    assert_eq!(scene.left_out().find(|it| !it.is_optional).map(|it| it.words), None, "{place}");
+                    let (scene, place) =
+                        (player.scene(&view), format!("{}: {name} × {times}", preset.word()));
+                    assert_eq!(
+                        super::pictures::first_misfit(&scene, (view.width, view.height)),
+                        None,
+                        "{place}"
+                    );
+                    assert_eq!(
+                        scene.left_out().find(|it| !it.is_optional).map(|it| it.words),
+                        None,
+                        "{place}"
+                    );
                 }
             }
         }
@@ -156,7 +187,8 @@ fn the_markdown_has_inputs_results_bottleneck_and_cost() {
     let mut player = open("preset=photo-sharing");
     let text = player.annotated_text().copies.remove(0).1;
     for part in [
-        "**Bare need: 47 servers.** At the peak, the bottleneck is the network. For the CPU alone, 18 servers would do.",
+        "**Bare need: 47 servers.** At the peak, the bottleneck is the network. For the CPU \
+         alone, 18 servers would do.",
         "| traffic price | $0.01/GB | assumed |",
         "| bandwidth | 278 Gbit/s | peak × picture size |",
         "| cost | $557,000/month |",
@@ -168,13 +200,18 @@ fn the_markdown_has_inputs_results_bottleneck_and_cost() {
     assert!(!text.contains("278") && !text.contains("bottleneck"), "{text}");
     player.set_text("a = 2 # x | y\nc = a*a*a\ne = 1 GB + 1 s");
     let text = player.annotated_text().copies.remove(0).1;
-    assert!(["x \\| y", "a\\*a\\*a", "cannot be added"].iter().all(|part| text.contains(part)), "{text}");
+    assert!(
+        ["x \\| y", "a\\*a\\*a", "cannot be added"].iter().all(|part| text.contains(part)),
+        "{text}"
+    );
 }
 
 #[test]
 fn readouts_and_description_have_all_that_a_service_needs() {
     let player = open("preset=photo-sharing");
-    let labels = Vec::from_iter(player.readouts().into_iter().map(|it| it.label).filter(|label| !label.is_empty()));
+    let labels = Vec::from_iter(
+        player.readouts().into_iter().map(|it| it.label).filter(|label| !label.is_empty()),
+    );
     assert_eq!(labels, ["peak", "bandwidth", "stored", "cache", "servers", "cost"]);
     assert!(player.describe().contains("servers is 47"));
 }
@@ -182,8 +219,14 @@ fn readouts_and_description_have_all_that_a_service_needs() {
 #[test]
 fn racks_get_rows_behind_them_when_a_slot_stands_for_ten_servers() {
     let [hundreds, thousands] = [10, 100].map(|times| {
-        let scene = open(&format!("preset=photo-sharing&do=0s:multiply(daily_users,{times})")).scene(&desk());
-        scene.shapes().filter(|it| matches!(it, Shape::Line { stroke, .. } if stroke.ink.token == Token::Soft)).count()
+        let scene = open(&format!("preset=photo-sharing&do=0s:multiply(daily_users,{times})"))
+            .scene(&desk());
+        scene
+            .shapes()
+            .filter(
+                |it| matches!(it, Shape::Line { stroke, .. } if stroke.ink.token == Token::Soft),
+            )
+            .count()
     });
     assert!(thousands >= hundreds + 10, "{hundreds}, {thousands}");
 }
@@ -192,7 +235,8 @@ fn racks_get_rows_behind_them_when_a_slot_stands_for_ten_servers() {
 fn every_example_with_prices_takes_euros() {
     for preset in Preset::all().filter(|preset| preset.text(PriceList::Own).contains('$')) {
         let mut player = open(&format!("preset={}&order=3-zones", preset.word()));
-        let wanted = Vec::from_iter(player.readouts().into_iter().map(|it| it.text.replace('$', "€")));
+        let wanted =
+            Vec::from_iter(player.readouts().into_iter().map(|it| it.text.replace('$', "€")));
         assert!(player.action_buttons().iter().all(|it| it.act != "euros"));
         player.act("euros").unwrap();
         assert_eq!(Vec::from_iter(player.readouts().into_iter().map(|it| it.text)), wanted);
@@ -205,8 +249,12 @@ fn a_price_in_euros_relabels_assumed_prices_but_not_the_reader_s() {
     let nth = player.sliders().unwrap().iter().position(|it| it.name == "server price").unwrap();
     for typed in ["€250", "250 €", "250 EUR", "€250/server/month"] {
         let text = player.text_with_slider_at(nth, typed).unwrap();
-        let readouts = open(&format!("preset=photo-sharing&sheet={}", link::encode(&text))).readouts();
-        assert!(readouts.iter().any(|it| it.text == "€11,800/month") && !text.contains('$'), "{text}");
+        let readouts =
+            open(&format!("preset=photo-sharing&sheet={}", link::encode(&text))).readouts();
+        assert!(
+            readouts.iter().any(|it| it.text == "€11,800/month") && !text.contains('$'),
+            "{text}"
+        );
     }
     player.act("set(traffic_price,$0.09/GB)").unwrap();
     assert!(player.text_with_slider_at(nth, "€250").is_err());
@@ -227,9 +275,17 @@ fn the_vector_index_and_the_language_model_agree_with_their_sources() {
 
 #[test]
 fn only_the_editor_asks_the_reader_to_edit() {
-    for query in ["preset=posts", "preset=peak-load&order=3-zones", "preset=events&order=1-spare", "sheet=x=1"] {
+    for query in [
+        "preset=posts",
+        "preset=peak-load&order=3-zones",
+        "preset=events&order=1-spare",
+        "sheet=x=1",
+    ] {
         let mut player = open(query);
         let said = words(&player.scene(&desk())) + &player.events()[0].text;
-        assert!(["you change", "add the line", "multiply", "Write"].iter().all(|it| !said.contains(it)), "{said}");
+        assert!(
+            ["you change", "add the line", "multiply", "Write"].iter().all(|it| !said.contains(it)),
+            "{said}"
+        );
     }
 }

@@ -10,7 +10,9 @@ use explainer::settings::Choice;
 fn marked_lines(page: &Page) -> Vec<String> {
     let mut marked = Vec::new();
     for (line, note) in page.text.lines().zip(&page.notes) {
-        if note.result.is_empty() && note.doubt.as_ref().is_some_and(|it| it.starts_with("no line uses this")) {
+        if note.result.is_empty()
+            && note.doubt.as_ref().is_some_and(|it| it.starts_with("no line uses this"))
+        {
             marked.push(line.to_string());
         }
     }
@@ -28,7 +30,14 @@ fn marked_in(settings: &str, text: &str) -> Vec<String> {
 #[test]
 fn an_unused_number_says_so_under_any_name() {
     let calculations = ["db = reads * 2", "db = reads * 2 = 10000/s", "5000/s * 2", "* 2"];
-    for name in ["miss ratio = ", "hit_rate=", "Miss ratio: ", "- **zebra:** ", "egres_price = ", "copies = "] {
+    for name in [
+        "miss ratio = ",
+        "hit_rate=",
+        "Miss ratio: ",
+        "- **zebra:** ",
+        "egres_price = ",
+        "copies = ",
+    ] {
         for amount in ["10%", "0.1", "5..10%", "3", "7 kB", "$1/TB", "40 ms"] {
             for calculation in calculations {
                 let line = format!("{name}{amount}");
@@ -90,21 +99,32 @@ fn an_order_uses_the_lines_that_it_finds_by_name() {
 fn no_example_lesson_question_or_exercise_has_an_unused_number() {
     let mut queries = Vec::new();
     for preset in Preset::all() {
-        queries.extend(PriceList::all().map(|list| format!("preset={}&prices={}", preset.word(), list.word())));
+        queries.extend(
+            PriceList::all().map(|list| format!("preset={}&prices={}", preset.word(), list.word())),
+        );
     }
-    let questions = include_str!("../../questions.md").lines().filter_map(|line| line.strip_prefix("- Run: `"));
-    let exercises =
-        include_str!("../../tests/exercises.txt").lines().filter_map(|line| line.split("#/capacity?").nth(1));
+    let questions =
+        include_str!("../../questions.md").lines().filter_map(|line| line.strip_prefix("- Run: `"));
+    let exercises = include_str!("../../tests/exercises.txt")
+        .lines()
+        .filter_map(|line| line.split("#/capacity?").nth(1));
     queries.extend(questions.chain(exercises).map(|query| query.trim_end_matches('`').to_string()));
 
     let mut marked = Vec::new();
     for query in &queries {
-        marked.extend(marked_lines(&open(query).annotated_text()).into_iter().map(|line| format!("{query}: {line}")));
+        marked.extend(
+            marked_lines(&open(query).annotated_text())
+                .into_iter()
+                .map(|line| format!("{query}: {line}")),
+        );
     }
     for at in laws::steps::steps(&crate::REGISTRATION) {
         for player in [at.begun(), at.ended()] {
-            marked
-                .extend(marked_lines(&player.annotated_text()).into_iter().map(|line| format!("{}: {line}", at.place)));
+            marked.extend(
+                marked_lines(&player.annotated_text())
+                    .into_iter()
+                    .map(|line| format!("{}: {line}", at.place)),
+            );
         }
     }
     assert!(marked.is_empty(), "{marked:#?}");

@@ -38,7 +38,14 @@ impl Exchange {
         let mut request = Request { url: String::new(), headers: self.request.clone() };
         // The question is what the response allows, not what one reload has asked for.
         request.headers.remove("cache-control");
-        (request, Response { status: self.status.unwrap_or(200), headers: self.response.clone(), body: 0 })
+        (
+            request,
+            Response {
+                status: self.status.unwrap_or(200),
+                headers: self.response.clone(),
+                body: 0,
+            },
+        )
     }
 
     pub fn has_response_headers(&self) -> bool {
@@ -46,34 +53,44 @@ impl Exchange {
     }
 
     pub fn has_policy(&self) -> bool {
-        self.request.iter().chain(self.response.iter()).any(|(name, _)| name.ends_with("cache-control"))
+        self.request
+            .iter()
+            .chain(self.response.iter())
+            .any(|(name, _)| name.ends_with("cache-control"))
     }
 
     pub fn is_response(&self) -> bool {
-        self.status.map_or_else(|| self.has_response_headers(), |status| status >= 200 || status == 101)
+        self.status
+            .map_or_else(|| self.has_response_headers(), |status| status >= 200 || status == 101)
     }
 
     /// Whether a header starts the same list again, as in the output of a loop over `curl | grep`.
     pub fn is_restarted_by(&self, name: &str) -> bool {
         let mut names = self.response.iter().map(|(known, _)| known);
-        let may_repeat = ["cache-control", "cache-status", "vary", "set-cookie", "link"].contains(&name);
-        self.status.is_none() && names.next() == Some(name) && names.last().map_or(!may_repeat, |last| last != name)
+        let may_repeat =
+            ["cache-control", "cache-status", "vary", "set-cookie", "link"].contains(&name);
+        self.status.is_none()
+            && names.next() == Some(name)
+            && names.last().map_or(!may_repeat, |last| last != name)
     }
 
     pub fn is_kept_indefinitely(&self) -> bool {
         matches!(self.status, Some(301 | 308)) && terms(self, CDN).reason == Reason::NoLifetime
     }
 
-    /// Whether the paste is cut or has only the headers of CDNs, as after `grep`, so that a missing header means nothing.
+    /// Whether the paste is cut or has only the headers of CDNs, as after `grep`, so that a missing
+    /// header means nothing.
     pub fn is_excerpt(&self) -> bool {
         let is_of_cdn = |name: &str| {
             ["age", "via"].contains(&name)
-                || ["x-", "cf-", "fastly-"].iter().any(|start| name.starts_with(start)) && name != "x-accel-expires"
+                || ["x-", "cf-", "fastly-"].iter().any(|start| name.starts_with(start))
+                    && name != "x-accel-expires"
                 || is_status_header(name)
                 || targeted::is_header(name)
         };
         let headers = &self.response;
-        let is_filtered = self.status.is_none() && !DECIDING_HEADERS.iter().any(|name| headers.has(name));
+        let is_filtered =
+            self.status.is_none() && !DECIDING_HEADERS.iter().any(|name| headers.has(name));
         // Servers often leave the lifetime out of a 304.
         let may_lack_policy = self.is_cut || self.status == Some(304) && !headers.has("expires");
         is_filtered
@@ -83,7 +100,8 @@ impl Exchange {
 
     pub fn age(&self) -> Option<Time> {
         let values = self.response.all("age").flat_map(|ages| ages.split(','));
-        let seconds = values.filter_map(|age| age.split_whitespace().next()?.parse::<u32>().ok()).max()?;
+        let seconds =
+            values.filter_map(|age| age.split_whitespace().next()?.parse::<u32>().ok()).max()?;
         (seconds > 0).then(|| Time::from(seconds) * SECOND)
     }
 
@@ -101,8 +119,10 @@ impl Exchange {
 
     /// Whether the response is a redirect or an error whose caching nobody has asked for.
     pub fn is_beside_the_point(&self) -> bool {
-        let has_lifetime = terms(self, BROWSER).lifetime > 0 || targeted::cdn_terms(self).lifetime > 0;
-        !has_lifetime && self.status.is_some_and(|status| !matches!(status, 200..300 | 304 | 404 | 410))
+        let has_lifetime =
+            terms(self, BROWSER).lifetime > 0 || targeted::cdn_terms(self).lifetime > 0;
+        !has_lifetime
+            && self.status.is_some_and(|status| !matches!(status, 200..300 | 304 | 404 | 410))
     }
 
     pub fn shows_lifetime(&self) -> bool {
@@ -110,6 +130,7 @@ impl Exchange {
     }
 
     pub fn is_shared(&self) -> bool {
-        self.shows_lifetime() && (targeted::cdn_terms(self).lifetime > 0 || terms(self, CDN).lifetime > 0)
+        self.shows_lifetime()
+            && (targeted::cdn_terms(self).lifetime > 0 || terms(self, CDN).lifetime > 0)
     }
 }

@@ -31,7 +31,9 @@ pub fn terms(exchange: &Exchange, rules: Rules) -> Terms {
 pub fn lacks_date(exchange: &Exchange, terms: &Terms) -> bool {
     let is_dated = match terms.reason {
         Reason::Expires => terms.lifetime > 0,
-        Reason::AccelExpires => exchange.response.all("x-accel-expires").any(|value| value.starts_with('@')),
+        Reason::AccelExpires => {
+            exchange.response.all("x-accel-expires").any(|value| value.starts_with('@'))
+        }
         Reason::NoLifetime => terms.is_stored && exchange.response.has("last-modified"),
         _ => false,
     };
@@ -41,7 +43,9 @@ pub fn lacks_date(exchange: &Exchange, terms: &Terms) -> bool {
 pub fn span(time: Time) -> String {
     let seconds = time / SECOND;
     let units = [(86_400, "day"), (3_600, "hour"), (60, "minute")];
-    let fitting = units.into_iter().find(|(size, _)| seconds >= *size && (seconds % size == 0 || seconds >= 3 * size));
+    let fitting = units
+        .into_iter()
+        .find(|(size, _)| seconds >= *size && (seconds % size == 0 || seconds >= 3 * size));
     let (size, unit) = fitting.unwrap_or((1, "second"));
     let about = if seconds % size == 0 { "" } else { "about " };
     format!("{about}{}", count(((seconds + size / 2) / size) as usize, unit))
@@ -65,7 +69,9 @@ pub fn why(terms: &Terms) -> &'static str {
         Reason::Expires => "Expires is past or invalid",
         Reason::AccelExpires => "X-Accel-Expires",
         Reason::Immutable => "immutable",
-        Reason::Heuristic => "no lifetime is given, so it may guess a tenth of the time since Last-Modified",
+        Reason::Heuristic => {
+            "no lifetime is given, so it may guess a tenth of the time since Last-Modified"
+        }
         Reason::NoLifetime | Reason::Pushed => "no lifetime is given",
     }
 }
@@ -73,31 +79,47 @@ pub fn why(terms: &Terms) -> &'static str {
 pub fn verdict(exchange: &Exchange, rules: Rules) -> String {
     let terms = terms(exchange, rules);
     if lacks_date(exchange, &terms) {
-        return "stores it for a time that depends on the Date header, which the paste lacks".into();
+        return "stores it for a time that depends on the Date header, which the paste lacks"
+            .into();
     }
     if !terms.is_stored {
         return format!("does not store it ({})", why(&terms));
     }
     let mut words = match (terms.lifetime, terms.lifetime - terms.age) {
         (..=0, _) => format!("stores it, but it is stale at once ({})", why(&terms)),
-        (lifetime, _) if terms.age == 0 => format!("reuses it for {} ({})", span(lifetime), why(&terms)),
+        (lifetime, _) if terms.age == 0 => {
+            format!("reuses it for {} ({})", span(lifetime), why(&terms))
+        }
         (lifetime, ..=0) => {
-            format!("would reuse it for {} ({}). But its Age has used that up", span(lifetime), why(&terms))
+            format!(
+                "would reuse it for {} ({}). But its Age has used that up",
+                span(lifetime),
+                why(&terms)
+            )
         }
         (lifetime, left) => {
-            format!("reuses it for {} ({}). Its Age leaves {}", span(lifetime), why(&terms), span(left))
+            format!(
+                "reuses it for {} ({}). Its Age leaves {}",
+                span(lifetime),
+                why(&terms),
+                span(left)
+            )
         }
     };
     if terms.stale_while_revalidate > 0 {
-        words +=
-            &format!(". Then it serves it stale for up to {} while it refreshes", span(terms.stale_while_revalidate));
+        words += &format!(
+            ". Then it serves it stale for up to {} while it refreshes",
+            span(terms.stale_while_revalidate)
+        );
     }
     words
 }
 
-/// The settings under which the simulated origin sends headers with the same effect, as far as it can.
+/// The settings under which the simulated origin sends headers with the same effect, as far as it
+/// can.
 pub fn settings(exchange: &Exchange) -> Vec<(&'static str, String)> {
-    let (headers, browser, shared) = (&exchange.response, terms(exchange, BROWSER), terms(exchange, CDN));
+    let (headers, browser, shared) =
+        (&exchange.response, terms(exchange, BROWSER), terms(exchange, CDN));
     if !exchange.shows_lifetime() || lacks_date(exchange, &browser) {
         return Vec::new();
     }
@@ -118,7 +140,10 @@ pub fn settings(exchange: &Exchange) -> Vec<(&'static str, String)> {
     vec![
         (Setting::Restriction.key(), restriction.into()),
         (Setting::MaxAge.key(), seconds(browser.lifetime)),
-        (Setting::SharedMaxAge.key(), seconds(if shared.reason == Reason::SharedMaxAge { shared.lifetime } else { 0 })),
+        (
+            Setting::SharedMaxAge.key(),
+            seconds(if shared.reason == Reason::SharedMaxAge { shared.lifetime } else { 0 }),
+        ),
         (Setting::StaleWhileRevalidate.key(), seconds(browser.stale_while_revalidate)),
         (Setting::StaleIfError.key(), seconds(browser.stale_if_error)),
         (Setting::HasEtag.key(), if headers.has("etag") { "on" } else { "off" }.into()),

@@ -30,18 +30,24 @@ age: 45
 
 fn fit(text: &str) -> Fit {
     let lines = || text.lines().filter_map(|line| Printed::of(line).text());
-    let has_field = |holds: fn(&Field) -> bool| lines().filter_map(Field::of).any(|field| holds(&field));
+    let has_field =
+        |holds: fn(&Field) -> bool| lines().filter_map(Field::of).any(|field| holds(&field));
     let has_status = lines().any(|line| http::status_line(line).is_some());
-    let is_about_caching =
-        has_field(|field| ["cache-control", "cache-status", "cf-cache-status", "x-cache"].contains(&&*field.name));
+    let is_about_caching = has_field(|field| {
+        ["cache-control", "cache-status", "cf-cache-status", "x-cache"].contains(&&*field.name)
+    });
     // After `curl -i`, the body may be the data, as with the reply of a database.
     let has_json_body = lines().any(|line| line.starts_with(['{', '[']));
     if http::concerns_event_stream(text) {
         Fit::Possible.only_if(has_status)
-    } else if has_status && !has_json_body || is_about_caching && (has_status || has_field(Field::is_label)) {
+    } else if has_status && !has_json_body
+        || is_about_caching && (has_status || has_field(Field::is_label))
+    {
         Fit::Certain
     } else {
-        Fit::Likely.only_if(has_status || is_about_caching || text.to_ascii_lowercase().contains("max-age="))
+        Fit::Likely.only_if(
+            has_status || is_about_caching || text.to_ascii_lowercase().contains("max-age="),
+        )
     }
 }
 
@@ -50,7 +56,9 @@ impl OwnData for PastedHeaders {
         key: "headers",
         kind: "headers",
         title: "Response headers",
-        hint: "The output of curl -I, curl -IL or curl -v, or headers copied from a browser’s network panel. Include the status line, Age and your CDN’s own headers. Up to 20 responses and 1 MB.",
+        hint: "The output of curl -I, curl -IL or curl -v, or headers copied from a browser’s \
+               network panel. Include the status line, Age and your CDN’s own headers. Up to 20 \
+               responses and 1 MB.",
         example: EXAMPLE,
         fit,
         fields: include_str!("fields.tsv"),
@@ -66,10 +74,20 @@ fn read(text: &Text) -> Result<Reading, String> {
         0 => format!("One response with {}", count(paste.last.response.iter().count(), "header")),
         earlier => format!("The last of {}", count(earlier + 1, "response")),
     };
-    let of_policy = ["a missing lifetime", "cookies in a shared response", "conflicting or misspelt directives"];
+    let of_policy = [
+        "a missing lifetime",
+        "cookies in a shared response",
+        "conflicting or misspelt directives",
+    ];
     let imported = Imported::new("Your response headers", summary, judge(&paste, rules::RULES))
         .checked_for(paste.last.status.map(|_| "an error or a redirect"))
-        .checked_for(paste.reports.first().filter(|it| it.outcome.is_copy()).map(|_| "a copy reported as stale"))
+        .checked_for(
+            paste
+                .reports
+                .first()
+                .filter(|it| it.outcome.is_copy())
+                .map(|_| "a copy reported as stale"),
+        )
         .checked_for(of_policy.into_iter().filter(|_| paste.last.shows_lifetime()));
     Ok(Reading::Done(imported.playing((), lifetime::settings(&paste.last))))
 }

@@ -22,19 +22,23 @@ fn of_okhttp(line: &str) -> Option<String> {
 /// A status without the protocol, such as `404 Not Found`.
 fn bare_status(line: &str) -> Option<String> {
     let (status, reason) = line.split_once(' ')?;
-    let is_reason = reason.starts_with(char::is_uppercase) && reason.chars().all(|it| it.is_alphabetic() || it == ' ');
+    let is_reason = reason.starts_with(char::is_uppercase)
+        && reason.chars().all(|it| it.is_alphabetic() || it == ' ');
     status_in(status).filter(|_| is_reason).map(|status| format!("Status: {status}"))
 }
 
 /// Go prints all headers in one line: `map[Age:[5] Vary:[Origin]]`.
 fn of_go(line: &str) -> Option<String> {
     let (before, map) = line.split_once("map[")?;
-    let status = status_in(before.trim_start_matches(['&', '{'])).map(|status| format!("Status: {status}\n"));
+    let status = status_in(before.trim_start_matches(['&', '{']))
+        .map(|status| format!("Status: {status}\n"));
     Some(status.unwrap_or_default() + &map.split("]]").next()?.replace("] ", "\n"))
 }
 
 /// One or more lines, if the line has one of these notations.
 pub fn rewritten(line: &str) -> Option<String> {
     let of_python = |line: &str| line.strip_prefix("header: ").map(String::from);
-    [after_label, of_okhttp, bare_status, of_go, of_python].iter().find_map(|notation| notation(line))
+    [after_label, of_okhttp, bare_status, of_go, of_python]
+        .iter()
+        .find_map(|notation| notation(line))
 }

@@ -12,14 +12,16 @@ use parsers::margin::Margin;
 const MOST_RESPONSES: usize = 20;
 const MOST_HEADERS: usize = 500;
 const LONGEST_SEARCHED_LINE: u32 = 4_000;
-const NO_RESPONSE: &str = "No response headers were found. Paste what curl -I prints, from the line HTTP/… on; a request’s headers alone are not enough.";
+const NO_RESPONSE: &str = "No response headers were found. Paste what curl -I prints, from the \
+                           line HTTP/… on; a request’s headers alone are not enough.";
 
 #[derive(Default)]
 struct Transcript {
     done: Vec<Exchange>,
     current: Exchange,
     section: Section,
-    /// The headers since the last blank line or heading. Their neighbours show whether they are of the request.
+    /// The headers since the last blank line or heading. Their neighbours show whether they are of
+    /// the request.
     block: Vec<Field>,
     /// Whether a heading, a status or a request line has said what the block is.
     is_announced: bool,
@@ -45,12 +47,16 @@ struct Transcript {
 
 fn is_output(line: &str) -> bool {
     let name = line.split_once(':').unwrap_or_default().0.to_ascii_lowercase();
-    http::is_of_head(line) || fields::suggests_response(&name) || ["reply", "header"].contains(&&*name)
+    http::is_of_head(line)
+        || fields::suggests_response(&name)
+        || ["reply", "header"].contains(&&*name)
 }
 
 fn is_listed_header(line: &str) -> bool {
     let item = line.trim().strip_prefix("* ").and_then(|item| item.split_once(':'));
-    item.is_some_and(|(name, _)| fields::suggests_response(&name.trim_matches(['*', '`']).to_ascii_lowercase()))
+    item.is_some_and(|(name, _)| {
+        fields::suggests_response(&name.trim_matches(['*', '`']).to_ascii_lowercase())
+    })
 }
 
 impl Transcript {
@@ -62,7 +68,9 @@ impl Transcript {
         } else if self.done.len() < MOST_RESPONSES {
             self.done.push(exchange);
         } else {
-            self.refusal = Some(format!("This has more than {MOST_RESPONSES} responses. Paste those of one URL."));
+            self.refusal = Some(format!(
+                "This has more than {MOST_RESPONSES} responses. Paste those of one URL."
+            ));
         }
     }
 
@@ -73,13 +81,15 @@ impl Transcript {
             return;
         }
         // Some servers send a single header with a request's name, such as Host.
-        let of_requests = block.iter().filter(|field| field.section() == Some(Section::Request)).count();
+        let of_requests =
+            block.iter().filter(|field| field.section() == Some(Section::Request)).count();
         let is_one_head = self.is_in_head() && !self.has_split_lines && of_requests <= 1;
         let section_of = |field: &Field| field.section().filter(|_| !is_one_head);
         if !std::mem::take(&mut self.is_announced) {
             self.section = block.iter().find_map(section_of).unwrap_or(self.section);
             let is_repeated = |it: &Field| self.current.response.has(&it.name) && it.is_known();
-            let is_same_list = self.is_double_spaced || block.len() == 1 && self.current.status.is_some();
+            let is_same_list =
+                self.is_double_spaced || block.len() == 1 && self.current.status.is_some();
             if self.section == Section::Response && !is_same_list && block.iter().any(is_repeated) {
                 self.close_exchange();
             }
@@ -88,12 +98,15 @@ impl Transcript {
             let is_second_policy = field.name == "cache-control"
                 && self.current.request.has("cache-control")
                 && !self.current.has_response_headers();
-            self.section = section_of(&field).or(is_second_policy.then_some(Section::Response)).unwrap_or(self.section);
+            self.section = section_of(&field)
+                .or(is_second_policy.then_some(Section::Response))
+                .unwrap_or(self.section);
             self.store(&field);
         }
     }
 
-    /// Without a request line, `>` may mark a quote. A following `<` shows that it has marked a request.
+    /// Without a request line, `>` may mark a quote. A following `<` shows that it has marked a
+    /// request.
     fn close_request(&mut self) {
         self.close_block();
         if self.current.status.is_none() {
@@ -108,12 +121,15 @@ impl Transcript {
         if !is_request && self.current.is_restarted_by(&field.name) {
             self.close_exchange();
         }
-        let headers = if is_request { &mut self.current.request } else { &mut self.current.response };
+        let headers =
+            if is_request { &mut self.current.request } else { &mut self.current.response };
         if headers.iter().count() < MOST_HEADERS {
             headers.add(&field.name, &field.value);
             self.current.places.extend((!is_request).then(|| (field.name.clone(), field.at)));
         } else {
-            self.refusal = Some(format!("This has more than {MOST_HEADERS} headers. Paste only one response’s."));
+            self.refusal = Some(format!(
+                "This has more than {MOST_HEADERS} headers. Paste only one response’s."
+            ));
         }
     }
 
@@ -133,12 +149,16 @@ impl Transcript {
         if is_next {
             self.close_exchange();
         }
-        (self.section, self.is_announced, self.has_status_line, self.pending_name) = (section, true, false, None);
+        (self.section, self.is_announced, self.has_status_line, self.pending_name) =
+            (section, true, false, None);
     }
 
     fn status_line(&mut self, line: Line) {
         let Some(status) = http::status_line(line.text) else {
-            self.refusal = Some("A status line has no status from 100 to 599. It should look like HTTP/2 200.".into());
+            self.refusal = Some(
+                "A status line has no status from 100 to 599. It should look like HTTP/2 200."
+                    .into(),
+            );
             return;
         };
         self.begin(Section::Response);
@@ -164,7 +184,8 @@ impl Transcript {
         match (field.status(), self.block.last_mut()) {
             (Some(status), _) => {
                 // A `Status` header is the origin's, and a cache may have answered otherwise.
-                self.current.status = self.current.status.filter(|_| field.name == "status").or(Some(status));
+                self.current.status =
+                    self.current.status.filter(|_| field.name == "status").or(Some(status));
                 self.current.is_from_browser |= field.value.contains("(from ");
                 self.current.places.push(("status".into(), field.at));
             }
@@ -183,10 +204,13 @@ impl Transcript {
 
     fn header_line(&mut self, part: Line) {
         let line = part.text;
-        self.current.is_cut |= self.section == Section::Response && (http::is_ellipsis(line) || line.ends_with("..."));
+        self.current.is_cut |=
+            self.section == Section::Response && (http::is_ellipsis(line) || line.ends_with("..."));
         let field = Field::of(line).map(|field| Field { at: place(part), ..field });
         // A lone word before a whole header was a title, and not a name.
-        let is_whole = field.as_ref().is_some_and(|it| it.is_known() && !it.value.is_empty() && line.contains(':'));
+        let is_whole = field
+            .as_ref()
+            .is_some_and(|it| it.is_known() && !it.value.is_empty() && line.contains(':'));
         if let Some(name) = self.pending_name.take().filter(|_| !is_whole) {
             name.mark(part);
             return self.field(Field { value: line.into(), at: place(part), ..name }, part);
@@ -213,14 +237,16 @@ impl Transcript {
             return self.single_line(whole.with_text(line));
         }
         let rewritten = notations::rewritten(line);
-        let parts = rewritten.as_deref().unwrap_or(line).split('\n').flat_map(fields::split_headers);
+        let parts =
+            rewritten.as_deref().unwrap_or(line).split('\n').flat_map(fields::split_headers);
         parts.for_each(|part| self.single_line(whole.with_text(part)));
     }
 
     fn single_line(&mut self, part: Line) {
         let line = part.text;
         let follows_blank_line = std::mem::replace(&mut self.follows_blank_line, line.is_empty());
-        let may_be_status = self.pending_name.is_none() && line.to_ascii_lowercase().starts_with("http/");
+        let may_be_status =
+            self.pending_name.is_none() && line.to_ascii_lowercase().starts_with("http/");
         if line.is_empty() {
             self.pending_name = self.pending_name.take().filter(|_| !self.has_status_line);
             self.close_block();
@@ -269,9 +295,12 @@ impl Transcript {
                 self.message_line(whole, text);
             }
             Printed::Plain(text)
-                if !self.is_verbose && !self.last_marked.is_empty() && text.trim() == self.last_marked => {}
+                if !self.is_verbose
+                    && !self.last_marked.is_empty()
+                    && text.trim() == self.last_marked => {}
             Printed::Plain(text)
-                if !self.is_verbose || http::status_line(text).is_some() && self.follows_blank_line =>
+                if !self.is_verbose
+                    || http::status_line(text).is_some() && self.follows_blank_line =>
             {
                 self.is_verbose = false;
                 self.message_line(whole, text.trim());
@@ -280,7 +309,9 @@ impl Transcript {
                 self.current.method.get_or_insert_with(|| "POST or PUT".into());
             }
             // An item of a list in Markdown looks like a line of curl's log.
-            Printed::Remark if !self.is_verbose && is_listed_header(line) => self.message_line(whole, line.trim()),
+            Printed::Remark if !self.is_verbose && is_listed_header(line) => {
+                self.message_line(whole, line.trim())
+            }
             Printed::Plain(text) if http::is_ellipsis(text) && !self.follows_blank_line => {
                 self.current.is_cut |= self.is_in_head()
             }

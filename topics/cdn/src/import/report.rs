@@ -31,8 +31,11 @@ const SENDERS: [(&str, &str); 18] = [
     ("x-rack-cache", APPLICATION),
 ];
 /// Headers that show which CDN has sent `X-Cache`.
-const SIGNATURES: [(&str, &str); 3] =
-    [("x-amz-cf-id", "CloudFront"), ("x-azure-ref", "Azure Front Door"), ("x-fastly-request-id", "Fastly")];
+const SIGNATURES: [(&str, &str); 3] = [
+    ("x-amz-cf-id", "CloudFront"),
+    ("x-azure-ref", "Azure Front Door"),
+    ("x-fastly-request-id", "Fastly"),
+];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
@@ -64,10 +67,19 @@ const WORDS: [(&[&str], Outcome); 11] = [
     (&["refreshhit", "revalidated", "refreshunmodified"], Outcome::Revalidated),
     (&["expired", "refreshmiss", "refreshmodified"], Outcome::Expired),
     (&["miss"], Outcome::Miss),
-    (&["hit", "memhit", "imshit", "negativehit", "remotehit", "originshieldhit", "prerender"], Outcome::Hit),
+    (
+        &["hit", "memhit", "imshit", "negativehit", "remotehit", "originshieldhit", "prerender"],
+        Outcome::Hit,
+    ),
     (&["error", "denied", "limitexceeded", "capacityexceeded", "refreshfailerr"], Outcome::Error),
     (
-        &["constructed", "redirect", "noneunknown", "functiongeneratedresponse", "lambdageneratedresponse"],
+        &[
+            "constructed",
+            "redirect",
+            "noneunknown",
+            "functiongeneratedresponse",
+            "lambdageneratedresponse",
+        ],
         Outcome::Generated,
     ),
 ];
@@ -79,26 +91,35 @@ impl Outcome {
 
     fn of_words(layer: &str) -> Outcome {
         // A host name or a negated word is no status.
-        let words = layer.split([' ', '=', ';', ':', '(']).take_while(|word| !["from", "no", "not"].contains(word));
-        let letters = |word: &str| word.trim_start_matches("tcp").replace(|sign: char| !sign.is_ascii_alphabetic(), "");
+        let words = layer
+            .split([' ', '=', ';', ':', '('])
+            .take_while(|word| !["from", "no", "not"].contains(word));
+        let letters = |word: &str| {
+            word.trim_start_matches("tcp").replace(|sign: char| !sign.is_ascii_alphabetic(), "")
+        };
         let words = Vec::from_iter(words.map(letters));
         if ["hit", "miss"].iter().all(|status| words.iter().any(|word| word == status)) {
             return Outcome::Unknown;
         }
-        let known = WORDS.iter().find(|(known, _)| words.iter().any(|word| known.contains(&word.as_str())));
+        let known =
+            WORDS.iter().find(|(known, _)| words.iter().any(|word| known.contains(&word.as_str())));
         known.map_or(Outcome::Unknown, |(_, outcome)| *outcome)
     }
 
     /// Reads the parameters of a cache in `Cache-Status`, by RFC 9211.
     fn of_parameters(parameters: &str) -> Outcome {
         let value = |name: &str| {
-            let mut all = parameters.split(';').map(|it| it.trim().split_once('=').unwrap_or((it.trim(), "?1")));
+            let mut all = parameters
+                .split(';')
+                .map(|it| it.trim().split_once('=').unwrap_or((it.trim(), "?1")));
             all.find(|(known, _)| *known == name).map(|(_, value)| value)
         };
         let is_set = |name| value(name) == Some("?1");
         match value("fwd") {
             Some("stale") if is_set("hit") => Outcome::Stale,
-            None if is_set("hit") && value("ttl").is_some_and(|ttl| ttl.starts_with('-')) => Outcome::Stale,
+            None if is_set("hit") && value("ttl").is_some_and(|ttl| ttl.starts_with('-')) => {
+                Outcome::Stale
+            }
             None if is_set("hit") => Outcome::Hit,
             Some("stale") if value("fwd-status") == Some("304") => Outcome::Revalidated,
             Some("stale") => Outcome::Expired,
@@ -127,7 +148,8 @@ pub fn is_status_header(name: &str) -> bool {
     name != "no-cache" && endings.iter().any(|end| name.ends_with(end)) || name == "x-cache-remote"
 }
 
-/// The caches that a header lists, the nearest first. Each has appended its status to those that it received.
+/// The caches that a header lists, the nearest first. Each has appended its status to those that it
+/// received.
 fn layers(headers: &Headers, name: &str, sender: &'static str) -> Vec<Report> {
     let value = Vec::from_iter(headers.all(name)).join(", ");
     let mut is_quoted = false;
@@ -135,7 +157,10 @@ fn layers(headers: &Headers, name: &str, sender: &'static str) -> Vec<Report> {
         is_quoted ^= sign == '"';
         sign == ',' && !is_quoted
     });
-    let signed = SIGNATURES.iter().find(|(header, _)| name == "x-cache" && headers.has(header)).map(|(_, cdn)| *cdn);
+    let signed = SIGNATURES
+        .iter()
+        .find(|(header, _)| name == "x-cache" && headers.has(header))
+        .map(|(_, cdn)| *cdn);
     let mut all = Vec::from_iter(parts.map(str::trim).map(|part| {
         let lower = part.to_ascii_lowercase();
         let layer = String::from_iter(lower.split('"').step_by(2));
@@ -146,7 +171,10 @@ fn layers(headers: &Headers, name: &str, sender: &'static str) -> Vec<Report> {
             _ => Outcome::of_words(&layer),
         };
         let named = NAMED.into_iter().find(|it| lower.contains(&it.to_ascii_lowercase()));
-        let host = part.split_once(" from ").filter(|_| named.is_none()).map(|(_, host)| shortened(host, LONGEST_HOST));
+        let host = part
+            .split_once(" from ")
+            .filter(|_| named.is_none())
+            .map(|(_, host)| shortened(host, LONGEST_HOST));
         let sender = named.or(signed.filter(|_| host.is_none())).unwrap_or(sender);
         Report { header: name.into(), sender, outcome, evidence: quote(name, part), host }
     }));
@@ -169,7 +197,9 @@ fn indirect_report((name, value): (&str, &str)) -> Option<Report> {
             (CDN, Outcome::of_words(&metric.to_ascii_lowercase()), metric.trim())
         }
         // A hit has the number of this request, and that of the request which filled the cache.
-        "x-varnish" if value.split(',').any(|ids| ids.trim().contains(' ')) => ("Varnish", Outcome::Hit, value),
+        "x-varnish" if value.split(',').any(|ids| ids.trim().contains(' ')) => {
+            ("Varnish", Outcome::Hit, value)
+        }
         "x-varnish" => ("Varnish", Outcome::Miss, value),
         _ => return None,
     };
@@ -180,7 +210,8 @@ pub fn reports(headers: &Headers) -> Vec<Report> {
     let mut senders = Vec::from_iter(SENDERS.into_iter().filter(|(name, _)| headers.has(name)));
     for (name, _) in headers.iter().filter(|(name, _)| is_status_header(name)) {
         if senders.iter().all(|(known, _)| *known != name) {
-            let is_of_application = ["page-cache", "wp-", "magento"].iter().any(|part| name.contains(part));
+            let is_of_application =
+                ["page-cache", "wp-", "magento"].iter().any(|part| name.contains(part));
             senders.push((name, if is_of_application { APPLICATION } else { UNNAMED }));
         }
     }

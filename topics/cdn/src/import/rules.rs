@@ -1,4 +1,5 @@
-//! What follows from the headers. The rules about what happened to this one request are in `observed`.
+//! What follows from the headers. The rules about what happened to this one request are in
+//! `observed`.
 
 use super::exchange::{Exchange, Responses};
 use super::lifetime::{BROWSER, CDN, LONGEST_QUOTE, span, terms, verdict};
@@ -32,7 +33,8 @@ fn curl_failed(paste: &Responses) -> Option<Finding> {
 
 fn other_method(Responses { last, .. }: &Responses) -> Option<Finding> {
     let method = last.method.as_ref().filter(|_| !last.is_read())?;
-    let finding = Finding::note(format!("This answers a {method} request, which caches normally pass on."));
+    let finding =
+        Finding::note(format!("This answers a {method} request, which caches normally pass on."));
     Some(finding.because("Only GET and HEAD are judged here.").on_field("Request Method"))
 }
 
@@ -44,65 +46,96 @@ fn from_browser(Responses { last, .. }: &Responses) -> Option<Finding> {
 fn conflicting_policies(Responses { last, .. }: &Responses) -> Option<Finding> {
     let is_forbidden = matches!(terms(last, CDN).reason, Reason::Private | Reason::NoStore);
     let policy = Policy::of(last).filter(|it| is_forbidden && it.terms().lifetime > 0)?;
-    let finding = Finding::risk("A CDN may share what Cache-Control keeps private.").on(last.cells(&policy.name));
-    Some(finding.because(format!("It may obey “{}” instead.", policy.evidence)).check(COMPARE_USERS))
+    let finding = Finding::risk("A CDN may share what Cache-Control keeps private.")
+        .on(last.cells(&policy.name));
+    Some(
+        finding.because(format!("It may obey “{}” instead.", policy.evidence)).check(COMPARE_USERS),
+    )
 }
 
 fn personal_page(Responses { last, .. }: &Responses) -> Option<Finding> {
     let (field, reason) = if last.is_shared() && last.response.has("set-cookie") {
-        ("Set-Cookie", "Set-Cookie does not stop a CDN that follows the RFC, so even the cookie can be shared.")
+        (
+            "Set-Cookie",
+            "Set-Cookie does not stop a CDN that follows the RFC, so even the cookie can be \
+             shared.",
+        )
     } else if last.is_shared() && last.request.has("cookie") && !last.varies_by("cookie") {
         ("Cookie", "The request has a cookie, but the copy is the same for all cookies.")
-    } else if cdn_terms(last).reason == Reason::Authorization && terms(last, Rules::Nginx).is_stored {
+    } else if cdn_terms(last).reason == Reason::Authorization && terms(last, Rules::Nginx).is_stored
+    {
         ("Authorization", "The cache of nginx ignores Authorization.")
     } else {
         return None;
     };
-    let finding = Finding::risk("One user’s response can reach others.").because(reason).on_field(field);
+    let finding =
+        Finding::risk("One user’s response can reach others.").because(reason).on_field(field);
     Some(finding.check(COMPARE_USERS).decision(
-        "If it is personal: whether to send Cache-Control: private and no lifetime for CDNs on this path, and purge it.",
-        "The origin then gets all those requests. But until the purge, stored copies reach other users.",
+        "If it is personal: whether to send Cache-Control: private and no lifetime for CDNs on \
+         this path, and purge it.",
+        "The origin then gets all those requests. But until the purge, stored copies reach other \
+         users.",
         CACHING_GUIDE,
     ))
 }
 
 fn unknown_directive(Responses { last, .. }: &Responses) -> Option<Finding> {
-    let is_unknown = |name: &&str| !KNOWN_DIRECTIVES.iter().any(|known| known.eq_ignore_ascii_case(name));
-    let name = shortened(Directives::of(&last.response).names().find(is_unknown)?, LONGEST_QUOTE / 2);
+    let is_unknown =
+        |name: &&str| !KNOWN_DIRECTIVES.iter().any(|known| known.eq_ignore_ascii_case(name));
+    let name =
+        shortened(Directives::of(&last.response).names().find(is_unknown)?, LONGEST_QUOTE / 2);
     let finding = Finding::risk(format!("“{name}” is no directive that these caches know."));
     Some(
-        finding.because("It may be misspelt, or a comma is missing.").check(ASK_ORIGIN).on(last.cells("cache-control")),
+        finding
+            .because("It may be misspelt, or a comma is missing.")
+            .check(ASK_ORIGIN)
+            .on(last.cells("cache-control")),
     )
 }
 
 fn contradiction(Responses { last, .. }: &Responses) -> Option<Finding> {
     let directives = Directives::of(&last.response);
-    let reason = if directives.names().filter(|name| name.eq_ignore_ascii_case("max-age")).count() > 1 {
-        "There is more than one max-age, and caches differ in which they take."
-    } else if directives.time("max-age") > Some(0) && (directives.has("no-store") || directives.has("no-cache")) {
-        "Beside no-store or no-cache, max-age has no effect."
-    } else if terms(last, BROWSER).lifetime > 0 && last.response.all("pragma").any(|it| it.contains("no-cache")) {
-        "Some caches obey Pragma: no-cache in spite of the lifetime."
-    } else {
-        return None;
-    };
-    let finding =
-        Finding::risk("The caching headers give more than one instruction.").because(reason).on(last.cells("pragma"));
+    let reason =
+        if directives.names().filter(|name| name.eq_ignore_ascii_case("max-age")).count() > 1 {
+            "There is more than one max-age, and caches differ in which they take."
+        } else if directives.time("max-age") > Some(0)
+            && (directives.has("no-store") || directives.has("no-cache"))
+        {
+            "Beside no-store or no-cache, max-age has no effect."
+        } else if terms(last, BROWSER).lifetime > 0
+            && last.response.all("pragma").any(|it| it.contains("no-cache"))
+        {
+            "Some caches obey Pragma: no-cache in spite of the lifetime."
+        } else {
+            return None;
+        };
+    let finding = Finding::risk("The caching headers give more than one instruction.")
+        .because(reason)
+        .on(last.cells("pragma"));
     Some(finding.check(ASK_ORIGIN).on(last.cells("cache-control")))
 }
 
 fn long_lived_page(Responses { last, .. }: &Responses) -> Option<Finding> {
     let lifetime = terms(last, BROWSER).lifetime;
-    let is_page = last.response.get("content-type")?.contains("text/html") && last.status.is_none_or(|it| it == 200);
-    let finding = Finding::risk(format!("After a deploy, a browser may show the old page for {}.", span(lifetime)))
-        .because("A purge does not reach browsers. With no-cache they ask each time, which adds load on the origin.")
-        .check(ASK_ORIGIN)
-        .lesson("cdn/purge.5");
+    let is_page = last.response.get("content-type")?.contains("text/html")
+        && last.status.is_none_or(|it| it == 200);
+    let finding = Finding::risk(format!(
+        "After a deploy, a browser may show the old page for {}.",
+        span(lifetime)
+    ))
+    .because(
+        "A purge does not reach browsers. With no-cache they ask each time, which adds load on \
+         the origin.",
+    )
+    .check(ASK_ORIGIN)
+    .lesson("cdn/purge.5");
     (is_page && lifetime >= DAY && last.shows_lifetime()).then(|| finding.on(deciding(last)))
 }
 
 fn deciding(exchange: &Exchange) -> Vec<Span> {
-    let name = ["cache-control", "expires", "last-modified"].into_iter().find(|name| exchange.response.has(name));
+    let name = ["cache-control", "expires", "last-modified"]
+        .into_iter()
+        .find(|name| exchange.response.has(name));
     exchange.cells(name.unwrap_or_default()).collect()
 }
 
@@ -110,10 +143,15 @@ fn shared_lifetime(Responses { last, reports, .. }: &Responses) -> Option<Findin
     let (shared, policy) = (cdn_terms(last), Policy::of(last));
     let mut details = Vec::new();
     if shared.stale_if_error > 0 {
-        details.push(format!("If the origin fails, it may serve it stale for {}.", span(shared.stale_if_error)));
+        details.push(format!(
+            "If the origin fails, it may serve it stale for {}.",
+            span(shared.stale_if_error)
+        ));
     }
     if shared.is_never_stale && Directives::of(&last.response).has("stale-while-revalidate") {
-        details.push("By the RFC, another directive here forbids it to use stale-while-revalidate.".into());
+        details.push(
+            "By the RFC, another directive here forbids it to use stale-while-revalidate.".into(),
+        );
     }
     let finding = match policy {
         Some(policy) => {
@@ -122,7 +160,9 @@ fn shared_lifetime(Responses { last, reports, .. }: &Responses) -> Option<Findin
         }
         None => lifetime("By RFC 9111, a CDN", last, CDN),
     };
-    if reports.iter().all(|it| it.sender == report::UNNAMED) && verdict(last, Rules::Nginx) != verdict(last, CDN) {
+    if reports.iter().all(|it| it.sender == report::UNNAMED)
+        && verdict(last, Rules::Nginx) != verdict(last, CDN)
+    {
         details.push(format!("The cache of nginx 1.22 {}.", verdict(last, Rules::Nginx)));
     }
     details.insert(0, finding.reason.clone());
@@ -157,8 +197,12 @@ fn excerpt(Responses { last, .. }: &Responses) -> Option<Finding> {
 fn variants(Responses { last, .. }: &Responses) -> Option<Finding> {
     let mut names = Vec::from_iter(last.response.vary());
     names.dedup();
-    let words = format!("Vary asks for a copy per value of {}.", shortened(&listed(&names), LONGEST_QUOTE / 2));
-    let is_personal = last.is_shared() && (last.varies_by("cookie") || last.varies_by("user-agent"));
+    let words = format!(
+        "Vary asks for a copy per value of {}.",
+        shortened(&listed(&names), LONGEST_QUOTE / 2)
+    );
+    let is_personal =
+        last.is_shared() && (last.varies_by("cookie") || last.varies_by("user-agent"));
     let finding = if is_personal && last.response.has("cf-cache-status") {
         Finding::risk("By default, Cloudflare ignores this Vary.")
             .because("If it stores a copy, all users get that.")
@@ -177,26 +221,35 @@ fn variants(Responses { last, .. }: &Responses) -> Option<Finding> {
 fn earlier_responses(Responses { last, earlier, .. }: &Responses) -> Option<Finding> {
     let before = earlier.last()?;
     let describe = |(number, exchange): (usize, &Exchange)| {
-        let status = exchange.status.map(|status| format!(" has status {status}")).unwrap_or_default();
+        let status =
+            exchange.status.map(|status| format!(" has status {status}")).unwrap_or_default();
         let (browser, cdn) = (verdict(exchange, BROWSER), verdict(exchange, CDN));
         let what = match report::reports(&exchange.response).first() {
             Some(report) => format!("it reports {}", report.evidence),
-            None if exchange.is_kept_indefinitely() => "without a lifetime, a browser may keep it indefinitely".into(),
+            None if exchange.is_kept_indefinitely() => {
+                "without a lifetime, a browser may keep it indefinitely".into()
+            }
             None if browser == cdn => format!("a browser or a CDN {cdn}"),
             None => format!("a browser {browser}; a CDN {cdn}"),
         };
         format!("Response {number}{status}: {what}.")
     };
     // A 304 may leave headers out, but those that it has must be those of the 200.
-    let confirms = |it: &Exchange, name: &str| matches!(it.status, Some(200 | 304)) && it.response.has(name);
-    let is_comparable = |name: &str| before.status == last.status || confirms(before, name) && confirms(last, name);
-    let differs = |name: &&str| is_comparable(name) && !before.response.all(name).eq(last.response.all(name));
-    let changed = Vec::from_iter(["cache-control", "etag", "last-modified", "vary"].into_iter().filter(differs));
+    let confirms =
+        |it: &Exchange, name: &str| matches!(it.status, Some(200 | 304)) && it.response.has(name);
+    let is_comparable =
+        |name: &str| before.status == last.status || confirms(before, name) && confirms(last, name);
+    let differs =
+        |name: &&str| is_comparable(name) && !before.response.all(name).eq(last.response.all(name));
+    let changed = Vec::from_iter(
+        ["cache-control", "etag", "last-modified", "vary"].into_iter().filter(differs),
+    );
     let finding = match changed[..] {
         [] => Finding::note(format!("{} came before this one.", count(earlier.len(), "response"))),
-        [.., "vary"] if before.status != last.status => {
-            Finding::risk("The 304 has another Vary than the 200, so a cache may mismatch its copy.").check(ASK_ORIGIN)
-        }
+        [.., "vary"] if before.status != last.status => Finding::risk(
+            "The 304 has another Vary than the 200, so a cache may mismatch its copy.",
+        )
+        .check(ASK_ORIGIN),
         _ => Finding::note(format!("The last two responses differ in {}.", listed(&changed))),
     };
     let finding = finding.because(Vec::from_iter((1..).zip(earlier).map(describe)).join(" "));
@@ -204,18 +257,23 @@ fn earlier_responses(Responses { last, earlier, .. }: &Responses) -> Option<Find
 }
 
 fn unread_lines(Responses { unread, .. }: &Responses) -> Option<Finding> {
-    let finding = Finding::note(format!("{} could not be read.", count(unread.len(), "line"))).on(unread.clone());
+    let finding = Finding::note(format!("{} could not be read.", count(unread.len(), "line")))
+        .on(unread.clone());
     (!unread.is_empty()).then(|| finding.because("A header there could change this answer."))
 }
 
 fn assumptions(Responses { last, .. }: &Responses) -> Option<Finding> {
-    let unjudged = targeted::unjudged(last).map(|it| format!("A CDN may also obey “{it}”, which is not judged."));
+    let unjudged = targeted::unjudged(last)
+        .map(|it| format!("A CDN may also obey “{it}”, which is not judged."));
     let all = [
         unjudged.as_deref(),
         Policy::of(last).map(|_| "The run ignores the header for CDNs."),
-        last.request.get("cache-control").map(|_| "The request’s own Cache-Control holds only for that request."),
+        last.request
+            .get("cache-control")
+            .map(|_| "The request’s own Cache-Control holds only for that request."),
         last.status.is_none().then_some("The paste has no status line, so 200 is assumed."),
-        matches!(last.status, Some(206 | 304)).then_some("The verdicts are for the whole response with status 200."),
+        matches!(last.status, Some(206 | 304))
+            .then_some("The verdicts are for the whole response with status 200."),
     ];
     let words = Vec::from_iter(all.into_iter().flatten()).join(" ");
     (last.shows_lifetime() && !words.is_empty()).then(|| Finding::limit(words))

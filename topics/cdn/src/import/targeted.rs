@@ -1,4 +1,5 @@
-//! The headers that speak only to CDNs: `CDN-Cache-Control` (RFC 9213), its vendors' forms, and `Surrogate-Control`.
+//! The headers that speak only to CDNs: `CDN-Cache-Control` (RFC 9213), its vendors' forms, and
+//! `Surrogate-Control`.
 
 use super::exchange::Exchange;
 use super::lifetime::{CDN, quote, terms, verdict};
@@ -22,16 +23,24 @@ pub fn is_header(name: &str) -> bool {
 /// Whether the directives decide about reuse, in the syntax of `Cache-Control`.
 fn is_decisive(headers: &Headers) -> bool {
     let directives = Directives::of(headers);
-    let mut lifetimes =
-        headers.all("cache-control").flat_map(|it| it.split(',')).filter_map(|it| it.split_once("age="));
+    let mut lifetimes = headers
+        .all("cache-control")
+        .flat_map(|it| it.split(','))
+        .filter_map(|it| it.split_once("age="));
     lifetimes.all(|(_, seconds)| seconds.trim().parse::<u64>().is_ok())
-        && ["max-age", "s-maxage", "no-store", "no-cache", "private"].iter().any(|name| directives.has(name))
+        && ["max-age", "s-maxage", "no-store", "no-cache", "private"]
+            .iter()
+            .any(|name| directives.has(name))
 }
 
 impl Policy {
     /// The most specific header that can be judged.
     pub fn of(exchange: &Exchange) -> Option<Policy> {
-        let of_vendor = exchange.response.iter().map(|(name, _)| name).find(|it| it.ends_with("-cdn-cache-control"));
+        let of_vendor = exchange
+            .response
+            .iter()
+            .map(|(name, _)| name)
+            .find(|it| it.ends_with("-cdn-cache-control"));
         of_vendor
             .into_iter()
             .chain([STANDARD, SURROGATE, "x-litespeed-cache-control"])
@@ -44,7 +53,11 @@ impl Policy {
         exchange.response.remove("cache-control");
         exchange.response.remove("expires");
         exchange.response.add("cache-control", &value);
-        is_decisive(&exchange.response).then(|| Policy { name: name.into(), evidence: quote(name, &value), exchange })
+        is_decisive(&exchange.response).then(|| Policy {
+            name: name.into(),
+            evidence: quote(name, &value),
+            exchange,
+        })
     }
 
     pub fn terms(&self) -> Terms {
@@ -52,7 +65,11 @@ impl Policy {
     }
 
     pub fn verdict(&self) -> String {
-        format!("A cache that obeys “{}” instead of Cache-Control {}", self.evidence, verdict(&self.exchange, CDN))
+        format!(
+            "A cache that obeys “{}” instead of Cache-Control {}",
+            self.evidence,
+            verdict(&self.exchange, CDN)
+        )
     }
 }
 
@@ -64,7 +81,9 @@ pub fn cdn_terms(exchange: &Exchange) -> Terms {
 /// A header for CDNs that `Policy::of` has not chosen, for quoting.
 pub fn unjudged(exchange: &Exchange) -> Option<String> {
     let judged = Policy::of(exchange).map(|policy| policy.name);
-    let (name, value) =
-        exchange.response.iter().find(|(name, _)| is_header(name) && judged.as_deref() != Some(name))?;
+    let (name, value) = exchange
+        .response
+        .iter()
+        .find(|(name, _)| is_header(name) && judged.as_deref() != Some(name))?;
     Some(quote(name, value))
 }

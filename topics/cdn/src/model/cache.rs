@@ -1,6 +1,9 @@
 //! One cache: its entries, the requests that it has forwarded, and those that wait for them.
 
-use super::{Directives, NOT_MODIFIED, OK, Reason, Request, Response, Rules, SECOND, Terms, Time, judge, nginx};
+use super::{
+    Directives, NOT_MODIFIED, OK, Reason, Request, Response, Rules, SECOND, Terms, Time, judge,
+    nginx,
+};
 use std::rc::Rc;
 
 pub const BAD_GATEWAY: u16 = 502;
@@ -36,7 +39,8 @@ impl Entry {
 pub enum Decision {
     /// Send this response to the client.
     Hit(Response),
-    /// Send this stale response to the client. If there is a request, also send it upstream, as for `Forward`.
+    /// Send this stale response to the client. If there is a request, also send it upstream, as for
+    /// `Forward`.
     Stale(Response, Option<Request>),
     /// Send this request upstream, and pass the outcome to [`Cache::complete`].
     Forward(Request),
@@ -60,7 +64,8 @@ struct Fetch<T> {
     waiting: Vec<(T, Request)>,
 }
 
-/// `T` is the caller's ticket for a request. Requests that are under way at the same time need different tickets.
+/// `T` is the caller's ticket for a request. Requests that are under way at the same time need
+/// different tickets.
 #[derive(Clone, Debug, Hash)]
 pub struct Cache<T> {
     rules: Rules,
@@ -91,7 +96,8 @@ impl<T: PartialEq> Cache<T> {
         self.fetches.iter().map(|fetch| fetch.waiting.len()).sum()
     }
 
-    /// Removes the entries whose URL begins with `prefix`. Responses that are under way will still be stored.
+    /// Removes the entries whose URL begins with `prefix`. Responses that are under way will still
+    /// be stored.
     pub fn purge(&mut self, prefix: &str) {
         self.entries.retain(|entry| !entry.request.url.starts_with(prefix));
     }
@@ -99,8 +105,9 @@ impl<T: PartialEq> Cache<T> {
     /// Replaces all entries with uploaded ones, which never expire.
     pub fn push(&mut self, files: impl Iterator<Item = (Request, Response)>, now: Time) {
         let terms = Terms::stored(FOR_EVER, Reason::Pushed);
-        let entry =
-            |(request, response)| Rc::new(Entry { request, response, terms, stored_at: now, stale_at: FOR_EVER });
+        let entry = |(request, response)| {
+            Rc::new(Entry { request, response, terms, stored_at: now, stale_at: FOR_EVER })
+        };
         self.entries = files.take(self.capacity as usize).map(entry).collect();
     }
 
@@ -108,7 +115,8 @@ impl<T: PartialEq> Cache<T> {
         self.decide(ticket, request, now, self.collapses)
     }
 
-    /// Takes the outcome of a forwarded request: a response, or `None` if upstream could not be reached.
+    /// Takes the outcome of a forwarded request: a response, or `None` if upstream could not be
+    /// reached.
     pub fn complete(&mut self, ticket: &T, outcome: Option<Response>, now: Time) -> Completion<T>
     where
         T: Clone,
@@ -135,8 +143,11 @@ impl<T: PartialEq> Cache<T> {
             }
             (None, _) => Response::new(BAD_GATEWAY, 0),
         };
-        // If the response is of no use to those that have waited, they all go upstream: none waits a second time.
-        let resume = |(ticket, request): (T, Request)| (ticket.clone(), self.decide(ticket, request, now, false));
+        // If the response is of no use to those that have waited, they all go upstream: none waits
+        // a second time.
+        let resume = |(ticket, request): (T, Request)| {
+            (ticket.clone(), self.decide(ticket, request, now, false))
+        };
         Completion {
             response: (!is_background).then(|| response.unless_known_to(&request)),
             resumed: waiting.into_iter().map(resume).collect(),
@@ -151,8 +162,10 @@ impl<T: PartialEq> Cache<T> {
                 Usability::AsItIs => return Decision::Hit(self.serve(entry, &request, now)),
                 Usability::WhileRevalidating => {
                     let response = self.serve(entry, &request, now);
-                    let is_refreshing = self.fetches.iter().any(|fetch| entry.matches(&fetch.request));
-                    let refresh = (!is_refreshing).then(|| self.forward(ticket, request, Some(entry.clone()), true));
+                    let is_refreshing =
+                        self.fetches.iter().any(|fetch| entry.matches(&fetch.request));
+                    let refresh = (!is_refreshing)
+                        .then(|| self.forward(ticket, request, Some(entry.clone()), true));
                     return Decision::Stale(response, refresh);
                 }
                 Usability::AfterRevalidating => {}
@@ -160,7 +173,9 @@ impl<T: PartialEq> Cache<T> {
         }
         // nginx locks only entries that it does not have yet.
         let may_wait = may_wait && (self.rules != Rules::Nginx || entry.is_none());
-        if let Some(fetch) = under_way.filter(|_| may_wait).and_then(|index| self.fetches.get_mut(index)) {
+        if let Some(fetch) =
+            under_way.filter(|_| may_wait).and_then(|index| self.fetches.get_mut(index))
+        {
             fetch.waiting.push((ticket, request));
             return Decision::Wait;
         }
@@ -169,7 +184,8 @@ impl<T: PartialEq> Cache<T> {
 
     /// Finds the entry for a request, and makes it the most recently used.
     fn touch(&mut self, request: &Request) -> Option<Rc<Entry>> {
-        let entry = self.entries.remove(self.entries.iter().rposition(|entry| entry.matches(request))?);
+        let entry =
+            self.entries.remove(self.entries.iter().rposition(|entry| entry.matches(request))?);
         self.entries.push(entry.clone());
         Some(entry)
     }
@@ -183,11 +199,13 @@ impl<T: PartialEq> Cache<T> {
                 || request.headers.all("pragma").any(|pragma| pragma.contains("no-cache"))
                 || asked.time("max-age").is_some_and(|most| entry.age(now) > most)
                 || asked.time("min-fresh").is_some_and(|least| left < least)
-                || is_library && Directives::read(&entry.response.headers, true).has("must-revalidate");
+                || is_library
+                    && Directives::read(&entry.response.headers, true).has("must-revalidate");
             if is_refused {
                 return Usability::AfterRevalidating;
             }
-            let accepts_stale = asked.is_bare("max-stale") || asked.time("max-stale").is_some_and(|most| most > -left);
+            let accepts_stale = asked.is_bare("max-stale")
+                || asked.time("max-stale").is_some_and(|most| most > -left);
             if accepts_stale && !entry.terms.is_never_stale {
                 return Usability::AsItIs;
             }
@@ -208,11 +226,19 @@ impl<T: PartialEq> Cache<T> {
         response.unless_known_to(request)
     }
 
-    /// Notes a fetch, and returns the request for upstream. That names the cache's own ETag, never the client's.
-    fn forward(&mut self, ticket: T, request: Request, stale: Option<Rc<Entry>>, is_background: bool) -> Request {
+    /// Notes a fetch, and returns the request for upstream. That names the cache's own ETag, never
+    /// the client's.
+    fn forward(
+        &mut self,
+        ticket: T,
+        request: Request,
+        stale: Option<Rc<Entry>>,
+        is_background: bool,
+    ) -> Request {
         let mut upstream = request.clone();
         upstream.headers.remove("if-none-match");
-        let known = stale.as_ref().map(|entry| &entry.response).filter(|response| response.status == OK);
+        let known =
+            stale.as_ref().map(|entry| &entry.response).filter(|response| response.status == OK);
         if let Some(etag) = known.and_then(|response| response.headers.get("etag")) {
             upstream.headers.add("if-none-match", etag);
         }
@@ -221,13 +247,29 @@ impl<T: PartialEq> Cache<T> {
     }
 
     /// Stores a response if its terms allow it, and gives it back.
-    fn store(&mut self, request: &Request, response: Response, terms: Terms, now: Time) -> Response {
+    fn store(
+        &mut self,
+        request: &Request,
+        response: Response,
+        terms: Terms,
+        now: Time,
+    ) -> Response {
         if terms.is_stored {
             // nginx counts whole seconds, and still serves an entry during its last one.
-            let start = if self.rules == Rules::Nginx { now - now.rem_euclid(SECOND) + SECOND } else { now };
+            let start = if self.rules == Rules::Nginx {
+                now - now.rem_euclid(SECOND) + SECOND
+            } else {
+                now
+            };
             let stale_at = start + terms.lifetime - terms.age;
             self.entries.retain(|entry| !entry.matches(request));
-            let entry = Entry { request: request.clone(), response: response.clone(), terms, stored_at: now, stale_at };
+            let entry = Entry {
+                request: request.clone(),
+                response: response.clone(),
+                terms,
+                stored_at: now,
+                stale_at,
+            };
             self.entries.push(Rc::new(entry));
             if self.entries.len() > self.capacity as usize {
                 self.entries.remove(0);
@@ -246,7 +288,8 @@ enum Usability {
 /// A stored response with the headers of the `304 Not Modified` that has confirmed it.
 fn freshened(stored: &Response, update: &Response) -> Response {
     let mut response = Response::new(stored.status, stored.body);
-    let kept = stored.headers.iter().filter(|(name, _)| *name != "age" && !update.headers.has(name));
+    let kept =
+        stored.headers.iter().filter(|(name, _)| *name != "age" && !update.headers.has(name));
     kept.chain(update.headers.iter()).for_each(|(name, value)| response.headers.add(name, value));
     response
 }

@@ -7,8 +7,8 @@ const MOST_SECONDS: i64 = 1 << 31;
 
 pub struct Directives<'a> {
     all: Vec<(&'a str, Option<&'a str>)>,
-    /// `http-cache-semantics` knows only names in lower case, takes the last of two values, and ignores what follows a
-    /// number.
+    /// `http-cache-semantics` knows only names in lower case, takes the last of two values, and
+    /// ignores what follows a number.
     as_library: bool,
 }
 
@@ -24,7 +24,10 @@ impl<'a> Directives<'a> {
             None => (text.trim(), None),
         };
         let texts = headers.all("cache-control").flat_map(|line| line.split(','));
-        Directives { all: texts.map(directive).filter(|(name, _)| !name.is_empty()).collect(), as_library }
+        Directives {
+            all: texts.map(directive).filter(|(name, _)| !name.is_empty()).collect(),
+            as_library,
+        }
     }
 
     pub fn names(&self) -> impl Iterator<Item = &str> {
@@ -63,7 +66,11 @@ impl<'a> Directives<'a> {
 pub(super) fn leading_seconds(text: &str) -> (Time, &str) {
     let rest = text.trim_start_matches(|letter: char| letter.is_ascii_digit());
     let digits = text.bytes().take(text.len() - rest.len());
-    (digits.fold(0, |sum, digit| (sum * 10 + i64::from(digit - b'0')).min(MOST_SECONDS)) * SECOND, rest)
+    (
+        digits.fold(0, |sum, digit| (sum * 10 + i64::from(digit - b'0')).min(MOST_SECONDS))
+            * SECOND,
+        rest,
+    )
 }
 
 fn whole_seconds(text: &str) -> Option<Time> {

@@ -36,7 +36,10 @@ impl Headers {
 
     /// The names of the request headers on which a response depends.
     pub fn vary(&self) -> impl Iterator<Item = &str> {
-        self.all("vary").flat_map(|names| names.split(',')).map(str::trim).filter(|name| !name.is_empty())
+        self.all("vary")
+            .flat_map(|names| names.split(','))
+            .map(str::trim)
+            .filter(|name| !name.is_empty())
     }
 }
 
@@ -69,7 +72,8 @@ impl Response {
     /// Turns the response into `304 Not Modified` if the request names its ETag.
     pub fn unless_known_to(self, request: &Request) -> Response {
         let etag = self.headers.get("etag");
-        let is_known = self.status == OK && etag.is_some() && etag == request.headers.get("if-none-match");
+        let is_known =
+            self.status == OK && etag.is_some() && etag == request.headers.get("if-none-match");
         if is_known { Response { status: NOT_MODIFIED, ..self } } else { self }
     }
 }

@@ -1,7 +1,9 @@
-//! HTTP caches. They know no clock and no network: the caller passes the time, and carries the messages.
+//! HTTP caches. They know no clock and no network: the caller passes the time, and carries the
+//! messages.
 //!
-//! [`judge`] says whether a kind of cache stores a response, and for how long. A [`Cache`] applies that to a sequence
-//! of requests. Caches can be chained: what one forwards is a request to the next.
+//! [`judge`] says whether a kind of cache stores a response, and for how long. A [`Cache`] applies
+//! that to a sequence of requests. Caches can be chained: what one forwards is a request to the
+//! next.
 
 mod cache;
 mod date;

@@ -6,7 +6,8 @@ use super::{Directives, Request, Response, SECOND, Time, http_date, nginx};
 /// The statuses that may be stored without an explicit lifetime. Partial content is not modelled.
 const STORED_BY_DEFAULT: [u16; 11] = [200, 203, 204, 300, 301, 308, 404, 405, 410, 414, 501];
 const TEMPORARY_REDIRECTS: [u16; 3] = [302, 303, 307];
-/// The share of the time since `Last-Modified` for which a response without a lifetime is taken to be fresh.
+/// The share of the time since `Last-Modified` for which a response without a lifetime is taken to
+/// be fresh.
 const HEURISTIC_SHARE: f64 = 0.1;
 const LIBRARYS_IMMUTABLE_LIFETIME: Time = 86_400 * SECOND;
 
@@ -23,7 +24,8 @@ pub enum Rules {
     Rfc(Sharing),
     /// The npm package `http-cache-semantics` 4.3, which departs from the RFCs in a few places.
     Library(Sharing),
-    /// nginx 1.22 with `proxy_cache_revalidate` and `proxy_cache_background_update`, and no `proxy_cache_valid`.
+    /// nginx 1.22 with `proxy_cache_revalidate` and `proxy_cache_background_update`, and no
+    /// `proxy_cache_valid`.
     Nginx,
 }
 
@@ -66,7 +68,15 @@ pub struct Terms {
 impl Terms {
     pub(super) fn stored(lifetime: Time, reason: Reason) -> Terms {
         let (age, stale_while_revalidate, stale_if_error) = (0, 0, 0);
-        Terms { is_stored: true, reason, lifetime, age, stale_while_revalidate, stale_if_error, is_never_stale: false }
+        Terms {
+            is_stored: true,
+            reason,
+            lifetime,
+            age,
+            stale_while_revalidate,
+            stale_if_error,
+            is_never_stale: false,
+        }
     }
 
     pub(super) fn refused(reason: Reason) -> Terms {
@@ -82,7 +92,8 @@ pub fn judge(rules: Rules, request: &Request, response: &Response, now: Time) ->
         Rules::Nginx => return nginx::judge(response, now),
     };
     let directives = Directives::read(&response.headers, is_library);
-    Case { request, response, directives, is_shared: sharing == Sharing::Shared, is_library }.terms(now)
+    Case { request, response, directives, is_shared: sharing == Sharing::Shared, is_library }
+        .terms(now)
 }
 
 struct Case<'a> {
@@ -105,7 +116,9 @@ impl Case<'_> {
         let (lifetime, reason) = self.lifetime(now);
         let binds_shared_caches = self.says("proxy-revalidate") || self.says("s-maxage");
         let is_never_stale = !self.is_library
-            && (self.says("must-revalidate") || self.says("no-cache") || self.is_shared && binds_shared_caches);
+            && (self.says("must-revalidate")
+                || self.says("no-cache")
+                || self.is_shared && binds_shared_caches);
         let grace = |name| self.directives.time(name).filter(|_| !is_never_stale).unwrap_or(0);
         Terms {
             age: self.response.headers.get("age").map_or(0, |age| leading_seconds(age).0),
@@ -119,7 +132,8 @@ impl Case<'_> {
     /// RFC 9111, section 3.
     fn refusal(&self) -> Option<Reason> {
         let (status, headers) = (self.response.status, &self.response.headers);
-        let is_for_all = self.says("public") || self.says("s-maxage") || self.says("must-revalidate");
+        let is_for_all =
+            self.says("public") || self.says("s-maxage") || self.says("must-revalidate");
         let is_understood = match self.is_library {
             true => STORED_BY_DEFAULT.contains(&status) || TEMPORARY_REDIRECTS.contains(&status),
             false => status >= 200 && status != 206 && status != 304,
@@ -128,8 +142,14 @@ impl Case<'_> {
             || headers.has("expires")
             || self.says("max-age")
             || self.says("public")
-            || if self.is_shared { self.says("s-maxage") } else { self.says("private") && !self.is_library };
-        if self.says("no-store") || Directives::read(&self.request.headers, self.is_library).has("no-store") {
+            || if self.is_shared {
+                self.says("s-maxage")
+            } else {
+                self.says("private") && !self.is_library
+            };
+        if self.says("no-store")
+            || Directives::read(&self.request.headers, self.is_library).has("no-store")
+        {
             Some(Reason::NoStore)
         } else if self.is_shared && self.says("private") {
             Some(Reason::Private)
@@ -157,13 +177,16 @@ impl Case<'_> {
         if let Some(lifetime) = self.directives.time("max-age") {
             return (lifetime, Reason::MaxAge);
         }
-        let least = if self.is_library && self.says("immutable") { LIBRARYS_IMMUTABLE_LIFETIME } else { 0 };
-        let at_least =
-            |lifetime, reason| if lifetime < least { (least, Reason::Immutable) } else { (lifetime, reason) };
+        let least =
+            if self.is_library && self.says("immutable") { LIBRARYS_IMMUTABLE_LIFETIME } else { 0 };
+        let at_least = |lifetime, reason| {
+            if lifetime < least { (least, Reason::Immutable) } else { (lifetime, reason) }
+        };
         let date = headers.get("date").and_then(http_date).unwrap_or(now);
         if let Some(expires) = headers.get("expires") {
             let expires = http_date(expires).filter(|expires| *expires >= date);
-            return expires.map_or((0, Reason::Expires), |expires| at_least(expires - date, Reason::Expires));
+            return expires
+                .map_or((0, Reason::Expires), |expires| at_least(expires - date, Reason::Expires));
         }
         match headers.get("last-modified").and_then(http_date).filter(|modified| *modified < date) {
             Some(modified) => {
@@ -174,14 +197,21 @@ impl Case<'_> {
         }
     }
 
-    /// The library takes some responses to be stale at once, although RFC 9111 would allow their reuse.
+    /// The library takes some responses to be stale at once, although RFC 9111 would allow their
+    /// reuse.
     fn librarys_caution(&self) -> Option<Reason> {
         let headers = &self.response.headers;
         if !self.is_library {
             None
-        } else if !headers.has("cache-control") && headers.all("pragma").any(|it| it.contains("no-cache")) {
+        } else if !headers.has("cache-control")
+            && headers.all("pragma").any(|it| it.contains("no-cache"))
+        {
             Some(Reason::NoCache)
-        } else if self.is_shared && headers.has("set-cookie") && !self.says("public") && !self.says("immutable") {
+        } else if self.is_shared
+            && headers.has("set-cookie")
+            && !self.says("public")
+            && !self.says("immutable")
+        {
             Some(Reason::SetCookie)
         } else {
             (self.is_shared && self.says("proxy-revalidate")).then_some(Reason::MustRevalidate)

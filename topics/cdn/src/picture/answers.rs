@@ -13,7 +13,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area) {
     let trips = world.trips.iter().skip(world.trips.len().saturating_sub(VISITS));
     for (cell, trip) in body.grid(VISITS, 1, sketch.space.medium).cells().zip(trips) {
         let slip = cell.flattened_to(sketch.em + sketch.space.medium);
-        let (area, look, text) = match trip.outcome.map(|outcome| (outcome.source, outcome.content)) {
+        let (area, look, text) = match trip.outcome.map(|outcome| (outcome.source, outcome.content))
+        {
             Some((Source::Origin, Some(content))) => {
                 let tag = content.tag(&world.settings);
                 (
@@ -22,7 +23,9 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area) {
                     Text::name(&format!("whole page, {tag}")).or(&tag),
                 )
             }
-            Some((Source::Confirmed, _)) => (slip, Look::Plain, Text::name("304 Not Modified").or("only “304”")),
+            Some((Source::Confirmed, _)) => {
+                (slip, Look::Plain, Text::name("304 Not Modified").or("only “304”"))
+            }
             Some(_) => (slip, Look::Ghost(Token::Soft), Text::new("nothing")),
             None => (slip, Look::Ghost(Token::Soft), Text::new("…")),
         };

@@ -1,4 +1,5 @@
-//! The map of the world. The coasts are simplified from Natural Earth, which is in the public domain.
+//! The map of the world. The coasts are simplified from Natural Earth, which is in the public
+//! domain.
 
 use draw::scene::{Ink, Token};
 use sketch::{Area, Path, Point, Sketch, Style, tint};
@@ -14,10 +15,16 @@ pub fn point(sheet: Area, (x, y): Spot) -> Point {
     sheet.point(f32::from(x) / 255.0, f32::from(y) / 255.0)
 }
 
-/// A sheet that ends at the right of `window`, with Frankfurt at the top of `window` and Sydney at its bottom.
+/// A sheet that ends at the right of `window`, with Frankfurt at the top of `window` and Sydney at
+/// its bottom.
 pub fn sheet(window: Area, width: f32) -> Area {
     let step = window.h / f32::from(CITIES[0].1 - FRANKFURT.1);
-    Area { x: window.right() - width, y: window.y - step * f32::from(FRANKFURT.1), w: width, h: 255.0 * step }
+    Area {
+        x: window.right() - width,
+        y: window.y - step * f32::from(FRANKFURT.1),
+        w: width,
+        h: 255.0 * step,
+    }
 }
 
 /// Draws the part of the sheet that lies in `window`.

@@ -49,7 +49,11 @@ pub struct Layout {
 
 impl Layout {
     pub fn new(sketch: &Sketch, room: Area, shot: Shot) -> Layout {
-        if shot == Shot::CloseUp { Layout::close_up(sketch, room) } else { Layout::map(sketch, room, shot) }
+        if shot == Shot::CloseUp {
+            Layout::close_up(sketch, room)
+        } else {
+            Layout::map(sketch, room, shot)
+        }
     }
 
     fn close_up(sketch: &Sketch, room: Area) -> Layout {
@@ -64,8 +68,18 @@ impl Layout {
         let edge = sydney.in_row(top).narrowed_to(width).bottom_part(PIN_SHAPE * width);
         let origin = origin.top_part(0.7 * body.h).flattened_to(1.9 * origin.w);
         let regions = [Region { edge, ground: sydney.in_row(bottom) }; 4];
-        let frankfurt = Point::new(origin.right(), (edge.y + width / 2.0).max(origin.y + sketch.em));
-        Layout { shot: Shot::CloseUp, sea, sheet: sea, origin, frankfurt, note, regions, gap: BROWSER_GAP * sketch.em }
+        let frankfurt =
+            Point::new(origin.right(), (edge.y + width / 2.0).max(origin.y + sketch.em));
+        Layout {
+            shot: Shot::CloseUp,
+            sea,
+            sheet: sea,
+            origin,
+            frankfurt,
+            note,
+            regions,
+            gap: BROWSER_GAP * sketch.em,
+        }
     }
 
     fn map(sketch: &Sketch, room: Area, shot: Shot) -> Layout {
@@ -75,11 +89,13 @@ impl Layout {
         let is_east = matches!(shot, Shot::East { .. });
         let bubble = Track::share(2.4).at_most(ORIGIN_HEIGHT * em).at_least(LOWEST_ORIGIN * em);
         let south = Track::share(if shot == (Shot::East { regions: 1 }) { 2.4 } else { 1.9 });
-        let [north, _, middle, south] = room.rows(0.0, [bubble, Track::fixed(em), Track::share(5.4), south]);
+        let [north, _, middle, south] =
+            room.rows(0.0, [bubble, Track::fixed(em), Track::share(5.4), south]);
         let zoom = if sketch.size == Size::Phone { 1.6 } else { 1.5 };
         let sheet = atlas::sheet(sea.in_row(middle), if is_east { zoom * sea.w } else { sea.w });
         let frankfurt = atlas::point(sheet, atlas::FRANKFURT);
-        let mut origin = Area::around(frankfurt, ORIGIN_WIDTH * em, 0.0).in_row(north).moved_into(room);
+        let mut origin =
+            Area::around(frankfurt, ORIGIN_WIDTH * em, 0.0).in_row(north).moved_into(room);
         if shot == Shot::World {
             origin.x -= origin.w / 3.0;
         }
@@ -97,20 +113,29 @@ impl Layout {
             if shot == Shot::Shelves {
                 let half = room.row(usize::from(city.y > middle.middle().y), 2);
                 let corner = Area::around(city, 0.29 * room.w, 0.0).in_row(half).moved_into(room);
-                let [edge, _, ground] =
-                    corner.padded(0.0, sketch.space.tiny).rows(0.0, [7.0, 0.6, 2.0].map(Track::share));
+                let [edge, _, ground] = corner
+                    .padded(0.0, sketch.space.tiny)
+                    .rows(0.0, [7.0, 0.6, 2.0].map(Track::share));
                 return Region { edge, ground };
             }
             let edge = Area::around(city.up(PIN_SHAPE * pin / 2.0), pin, PIN_SHAPE * pin);
-            let ground =
-                Area::around(city.down(0.65 * south.h), (sheet.w / 5.0).min(WIDEST_GROUND * em), 0.7 * south.h);
+            let ground = Area::around(
+                city.down(0.65 * south.h),
+                (sheet.w / 5.0).min(WIDEST_GROUND * em),
+                0.7 * south.h,
+            );
             Region { edge, ground: ground.moved_into(room) }
         });
         let note = if shot == Shot::Shelves {
-            let west = regions.iter().map(|it| it.edge).filter(|it| it.x < frankfurt.x).map(|it| it.right());
+            let west = regions
+                .iter()
+                .map(|it| it.edge)
+                .filter(|it| it.x < frankfurt.x)
+                .map(|it| it.right());
             let east = regions.iter().map(|it| it.edge.x).filter(|x| *x >= frankfurt.x);
             let x = west.fold(room.x, f32::max);
-            Area { x, w: east.fold(room.right(), f32::min) - x, ..room.row(2, 3) }.padded(sketch.space.small, 0.0)
+            Area { x, w: east.fold(room.right(), f32::min) - x, ..room.row(2, 3) }
+                .padded(sketch.space.small, 0.0)
         } else {
             Area::between(origin.top_right().right(em), north.bottom_right())
         };
@@ -144,11 +169,17 @@ impl Layout {
         let edge = self.region(region).edge;
         let (city, to) = (edge.bottom_middle(), self.frankfurt);
         match (near, far, self.shot) {
-            (Station::User(user), Station::Edge(_), _) => straight(self.user(user, region).top_middle(), city),
+            (Station::User(user), Station::Edge(_), _) => {
+                straight(self.user(user, region).top_middle(), city)
+            }
             (Station::Shield, ..) => straight(to, self.origin.bottom_middle()),
             (.., Shot::CloseUp) => straight(edge.top_part(edge.w).left_middle(), to),
             (.., Shot::Shelves) => straight(edge.edge_towards(to, 0.0), to),
-            _ => Curve { from: city, control: city.along(to, 0.55).down(city.distance_to(to) / 5.0), to },
+            _ => Curve {
+                from: city,
+                control: city.along(to, 0.55).down(city.distance_to(to) / 5.0),
+                to,
+            },
         }
     }
 }

@@ -48,7 +48,10 @@ pub fn draw_wires(sketch: &mut Sketch, stage: &Stage) {
             return draw_round_trips(sketch, stage, route);
         } else if has_crowd {
             let share = (world.totals.origin_requests as f32 / crowd(world) as f32).min(1.0);
-            sketch.path(&route.path(0.9), Style::line(faded(region_colour(region)), THIN + share * sketch.space.large));
+            sketch.path(
+                &route.path(0.9),
+                Style::line(faded(region_colour(region)), THIN + share * sketch.space.large),
+            );
             sketch.curved_arrow(&route, 0.96, Style::line(region_colour(region), THICK));
         } else {
             draw_wire(sketch, stage, Station::Edge(region), route);
@@ -80,7 +83,9 @@ fn draw_round_trips(sketch: &mut Sketch, stage: &Stage, route: Curve) {
     sketch.path(&route.path(1.0), Style::line(WIRE, THIN).dashed());
     let Some(trip) = stage.world.trips.last() else { return };
     let round_trip = site::region(0).round_trip;
-    for ((_, phase), side) in trip.phases.iter().zip([1.0, 0.0, -1.0]).filter(|it| it.0.0 + round_trip <= stage.at) {
+    for ((_, phase), side) in
+        trip.phases.iter().zip([1.0, 0.0, -1.0]).filter(|it| it.0.0 + round_trip <= stage.at)
+    {
         let aside = side * route.length() / 5.0;
         let arc = Curve { control: route.control.moved(aside / 2.0, -aside), ..route };
         let (colour, ..) = super::trips::look(*phase);
@@ -118,8 +123,11 @@ fn appearance(stage: &Stage, message: &Message, arrives: Micros) -> (f32, String
             (share, "refused".into(), Look::Solid(Token::Red))
         }
         Payload::Response(_, response, source) => {
-            let colour =
-                if matches!(source, Source::Refused(_) | Source::Unreachable) { Token::Red } else { Token::Green };
+            let colour = if matches!(source, Source::Refused(_) | Source::Unreachable) {
+                Token::Red
+            } else {
+                Token::Green
+            };
             (share, response.status.to_string(), Look::Solid(colour))
         }
         Payload::Purge => (share, "purge".into(), Look::Solid(Token::Red)),
@@ -140,9 +148,13 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
         let (share, words, look) = appearance(stage, message, arrives);
         let at = point_between(stage, message.from, message.to, message.region, share);
         match &message.payload {
-            Payload::Request(visit, _) | Payload::Response(visit, ..) if visit.user >= NAMED_USERS => {
+            Payload::Request(visit, _) | Payload::Response(visit, ..)
+                if visit.user >= NAMED_USERS =>
+            {
                 let spread = if visit.is_in_crowd { CROWD_SPREAD * sketch.em } else { 0.0 };
-                let aside = |steps: u32| ((visit.id / REGIONS.len() as u32) % steps) as f32 / (steps - 1) as f32;
+                let aside = |steps: u32| {
+                    ((visit.id / REGIONS.len() as u32) % steps) as f32 / (steps - 1) as f32
+                };
                 let at = Area::around(at, spread, spread).point(aside(3), aside(5));
                 let radius = DOT_RADIUS * sketch.em;
                 sketch.circle(sketch.disc_inside(at, radius), radius, look.style());

@@ -77,10 +77,16 @@ impl Drawing for World {
         let link = sketch.lines(1).only_if(self.link.is_some());
         let bars = Track::fixed(BARS_HEIGHT * sketch.em).only_if(has_way || has_funnel);
         let charts = if has_tail { Track::rest() } else { bars };
-        let rows = [headers::row(&sketch, self).only_if(has_headers), link, Track::share(MAP_TO_CHART), charts];
+        let rows = [
+            headers::row(&sketch, self).only_if(has_headers),
+            link,
+            Track::share(MAP_TO_CHART),
+            charts,
+        ];
         let page = sketch.frame().padded(sketch.space.medium, sketch.space.small);
         let [headers, link, map, charts] = page.rows(sketch.space.small, rows);
-        let [way, tail] = charts.columns(sketch.space.large, [has_way, has_tail].map(|it| Track::rest().only_if(it)));
+        let [way, tail] = charts
+            .columns(sketch.space.large, [has_way, has_tail].map(|it| Track::rest().only_if(it)));
 
         if has_headers {
             headers::draw(&mut sketch, self, headers);
@@ -105,13 +111,24 @@ impl Drawing for World {
 /// The closest shot that shows all that is in use, asked for, or pointed at.
 fn shot(world: &World, view: &View) -> Shot {
     let has = |part| view.parts.has(part);
-    let mut regions = if has(Extra::Sydney) { 1 } else { world.regions_in_use.max(1 + u32::from(has(Extra::Tokyo))) };
-    for station in world.places().filter(|station| [view.focus, view.follow].contains(&Some(station.subject()))) {
+    let mut regions = if has(Extra::Sydney) {
+        1
+    } else {
+        world.regions_in_use.max(1 + u32::from(has(Extra::Tokyo)))
+    };
+    for station in world
+        .places()
+        .filter(|station| [view.focus, view.follow].contains(&Some(station.subject())))
+    {
         regions = regions.max(region_of(station) + 1);
     }
     if world.settings.rate > 0 && world.settings.has_edges() {
         Shot::Shelves
-    } else if has(Extra::Cities) || regions > 2 || world.settings.rate > 0 || world.settings.is_shielded() {
+    } else if has(Extra::Cities)
+        || regions > 2
+        || world.settings.rate > 0
+        || world.settings.is_shielded()
+    {
         Shot::World
     } else if has(Extra::Distance) || regions > 1 || !world.settings.has_edges() {
         Shot::East { regions }
@@ -146,14 +163,21 @@ fn region_colour(region: u32) -> Token {
 
 /// The number of visitors in a run that has only crowds.
 fn crowd(world: &World) -> u32 {
-    if world.settings.rate == 0 && world.trips.is_empty() { world.totals.begun.max(world.crowd_unanswered) } else { 0 }
+    if world.settings.rate == 0 && world.trips.is_empty() {
+        world.totals.begun.max(world.crowd_unanswered)
+    } else {
+        0
+    }
 }
 
-/// The request that the latest action has made, once it has its answer. A page for the wrong user goes first.
+/// The request that the latest action has made, once it has its answer. A page for the wrong user
+/// goes first.
 fn answered(world: &World) -> Option<(Visit, Outcome)> {
     let trip = world.trips.last().filter(|trip| trip.visit.began >= world.last_action)?;
     let is_leak = |trip: &&Trip| {
-        trip.outcome.and_then(|it| it.content).is_some_and(|it| it.audience != trip.visit.wanted.audience)
+        trip.outcome
+            .and_then(|it| it.content)
+            .is_some_and(|it| it.audience != trip.visit.wanted.audience)
     };
     let trip = world.trips.iter().rfind(is_leak).unwrap_or(trip);
     Some((trip.visit, trip.outcome?))
@@ -161,7 +185,8 @@ fn answered(world: &World) -> Option<(Visit, Outcome)> {
 
 /// Neighbouring versions, languages and users differ in colour.
 fn colour(settings: &Settings, content: Content) -> Token {
-    let index = if settings.page == Page::File { u32::from(content.version) + 1 } else { content.audience };
+    let index =
+        if settings.page == Page::File { u32::from(content.version) + 1 } else { content.audience };
     if index.is_multiple_of(2) { Token::Blue } else { Token::Orange }
 }
 
@@ -184,7 +209,13 @@ fn time_left(entry: &Entry, at: Micros) -> (f32, String) {
 }
 
 /// A sheet with a folded corner, in the colour of its content. A stale one is dashed.
-fn draw_file(sketch: &mut Sketch, room: Area, settings: &Settings, content: Content, is_fresh: bool) {
+fn draw_file(
+    sketch: &mut Sketch,
+    room: Area,
+    settings: &Settings,
+    content: Content,
+    is_fresh: bool,
+) {
     const OUTLINE: [(f32, f32); 5] = [(0.0, 0.0), (0.72, 0.0), (1.0, 0.22), (1.0, 1.0), (0.0, 1.0)];
     let area = room.fitted(FILE_ASPECT);
     let colour = colour(settings, content);
@@ -196,6 +227,10 @@ fn draw_file(sketch: &mut Sketch, room: Area, settings: &Settings, content: Cont
     }
     sketch.label(tag.scaled(1.3).shrinking(), Place::inside(area.top_part(0.75 * area.h)));
     for (length, depth) in [(0.8, 0.72), (0.6, 0.84)] {
-        sketch.line(area.point(0.2, depth), area.point(length, depth), Style::line(look.text(), THIN));
+        sketch.line(
+            area.point(0.2, depth),
+            area.point(length, depth),
+            Style::line(look.text(), THIN),
+        );
     }
 }

@@ -8,12 +8,15 @@ use sketch::{Area, Em, Place, Point, Sketch, Text};
 const WIDEST_NOTE: Em = Em(14.5);
 
 fn words(world: &World, visit: Visit, outcome: Outcome) -> &'static str {
-    let is_foreign = outcome.content.is_some_and(|content| content.audience != visit.wanted.audience);
+    let is_foreign =
+        outcome.content.is_some_and(|content| content.audience != visit.wanted.audience);
     match outcome.source {
         Source::Fresh(Station::User(_)) | Source::Stale(Station::User(_)) if outcome.is_wrong => {
             "This browser reuses its own old copy."
         }
-        Source::Fresh(Station::User(_)) | Source::Stale(Station::User(_)) => "This browser uses its own copy.",
+        Source::Fresh(Station::User(_)) | Source::Stale(Station::User(_)) => {
+            "This browser uses its own copy."
+        }
         Source::Fresh(_) if is_foreign => "This page belongs to somebody else.",
         Source::Fresh(_) if outcome.is_wrong => "This copy was old, but within its TTL.",
         Source::Fresh(_) => "A hit: this edge already has a copy.",
@@ -32,7 +35,8 @@ fn words(world: &World, visit: Visit, outcome: Outcome) -> &'static str {
 pub fn draw(sketch: &mut Sketch, Stage { world, layout, .. }: &Stage) {
     let origin = layout.origin.right_middle();
     if crowd(world) > 0 && world.totals.origin_requests > 0 {
-        let words = format!("{} of {} requests came here.", world.totals.origin_requests, crowd(world));
+        let words =
+            format!("{} of {} requests came here.", world.totals.origin_requests, crowd(world));
         return write_on_map(sketch, layout.note, &words, origin);
     }
     if layout.shot == Shot::Shelves
@@ -40,35 +44,53 @@ pub fn draw(sketch: &mut Sketch, Stage { world, layout, .. }: &Stage) {
     {
         return draw_latest_event(sketch, world, layout.note);
     }
-    let Some((visit, outcome)) = answered(world).filter(|it| layout.shows(Station::User(it.0.user))) else { return };
+    let Some((visit, outcome)) =
+        answered(world).filter(|it| layout.shows(Station::User(it.0.user)))
+    else {
+        return;
+    };
     let words = words(world, visit, outcome);
     let source = outcome.source.place(world, visit);
     let (user, region) = (layout.user(visit.user, visit.region), layout.region(visit.region));
     let is_at_user = source == Station::User(visit.user);
     match layout.shot {
         Shot::CloseUp => {
-            let subject =
-                if is_at_user || outcome.is_wrong || world.settings.is_versioned { user } else { region.edge };
+            let subject = if is_at_user || outcome.is_wrong || world.settings.is_versioned {
+                user
+            } else {
+                region.edge
+            };
             sketch.note(layout.note, Text::note(words), subject.bottom_middle())
         }
-        Shot::East { .. } | Shot::World if source == Station::Origin && !world.settings.has_edges() => {
+        Shot::East { .. } | Shot::World
+            if source == Station::Origin && !world.settings.has_edges() =>
+        {
             write_on_map(sketch, layout.note, words, origin)
         }
         Shot::East { .. } if visit.region == 0 => {
-            let room = Area::between(layout.sea.bottom_left(), region.ground.top_left()).padded(sketch.em, 0.0);
+            let room = Area::between(layout.sea.bottom_left(), region.ground.top_left())
+                .padded(sketch.em, 0.0);
             let target = if is_at_user { user.left_middle() } else { region.edge.bottom_middle() };
             write_on_map(sketch, room.moved(0.0, -sketch.space.medium), words, target);
         }
         Shot::East { .. } => {
-            write_on_map(sketch, layout.note, words, if is_at_user { user } else { region.edge }.point(0.15, 0.12));
+            write_on_map(
+                sketch,
+                layout.note,
+                words,
+                if is_at_user { user } else { region.edge }.point(0.15, 0.12),
+            );
         }
         Shot::World | Shot::Shelves => {}
     }
 }
 
-/// The first event describes the setup, and minor ones the background traffic. All others follow from actions.
+/// The first event describes the setup, and minor ones the background traffic. All others follow
+/// from actions.
 fn draw_latest_event(sketch: &mut Sketch, world: &World, room: Area) {
-    let Some(event) = world.events.iter().skip(1).rfind(|event| event.tone != Tone::Minor) else { return };
+    let Some(event) = world.events.iter().skip(1).rfind(|event| event.tone != Tone::Minor) else {
+        return;
+    };
     let head = format!("{}.", event.head);
     let text = Text::note(&format!("{head} {}", event.text)).or(&head);
     sketch.label(text.on_patch().optional(), Place::inside(room));
@@ -79,7 +101,8 @@ fn write_on_map(sketch: &mut Sketch, room: Area, words: &str, target: Point) {
     let text = Text::note(words);
     let (width, padding) = (room.w.min(WIDEST_NOTE * sketch.em), sketch.space.small);
     let height = sketch.height_of(&text, width - 2.0 * padding) + 2.0 * padding;
-    let block = if target.x < room.right() { room.left_part(width) } else { room.right_part(width) };
+    let block =
+        if target.x < room.right() { room.left_part(width) } else { room.right_part(width) };
     let block = sketch.inside(Area::around(block.middle(), width, height));
     sketch.label(text, Place::inside(block.padded(padding, 0.0)));
     sketch.note_line(block.edge_towards(target, 0.0), target);

@@ -14,15 +14,22 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area) {
     let hit = Style::filled(Token::Green);
     let miss = Style::filled(tint(Token::Gold)).outlined(Token::Gold, THIN);
     let title = Key::words(Text::soft("Responses by the file’s rank").or("By the file’s rank"));
-    sketch.legend(legend, vec![title, Key::square(Text::soft("hit"), hit), Key::square(Text::soft("miss"), miss)]);
+    sketch.legend(
+        legend,
+        vec![title, Key::square(Text::soft("hit"), hit), Key::square(Text::soft("miss"), miss)],
+    );
 
     let files = world.settings.files;
     let groups = files.max(1).ilog2() as usize + 1;
     let most = world.totals.by_rank.iter().map(|tally| tally.answers).fold(LEAST_TOP, u32::max);
     for (group, tally) in world.totals.by_rank.iter().take(groups).enumerate() {
-        let column = plot.column(group, groups).padded(sketch.space.medium, 0.0).narrowed_to(WIDEST_BAR * sketch.em);
+        let column = plot
+            .column(group, groups)
+            .padded(sketch.space.medium, 0.0)
+            .narrowed_to(WIDEST_BAR * sketch.em);
         let height = |answers: u32| column.h * answers as f32 / most as f32;
-        let (misses, hits) = column.bottom_part(height(tally.answers)).split_bottom(height(tally.hits));
+        let (misses, hits) =
+            column.bottom_part(height(tally.answers)).split_bottom(height(tally.hits));
         sketch.rect(hits, 0.0, hit);
         sketch.rect(misses, 0.0, miss);
 

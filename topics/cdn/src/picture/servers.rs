@@ -20,7 +20,9 @@ const SHIELD: [(f32, f32); 7] =
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage) {
     draw_origin(sketch, stage);
-    for region in (0..REGIONS.len() as u32).filter(|region| stage.layout.shows(Station::Edge(*region))) {
+    for region in
+        (0..REGIONS.len() as u32).filter(|region| stage.layout.shows(Station::Edge(*region)))
+    {
         draw_city(sketch, stage, region);
     }
 }
@@ -33,10 +35,15 @@ fn draw_origin(sketch: &mut Sketch, Stage { world, layout, .. }: &Stage) {
     sketch.keep_clear(layout.origin);
     let gap = sketch.space.small + THIN;
     let [body, mut title] = layout.origin.inset(gap).rows(0.0, [Track::rest(), sketch.lines(1)]);
-    let halves = if is_close { body.inset(gap).grid(1, 2, 2.0 * gap) } else { body.grid(2, 1, gap) };
+    let halves =
+        if is_close { body.inset(gap).grid(1, 2, 2.0 * gap) } else { body.grid(2, 1, gap) };
     let (beside, rack) = (halves.cell(0), halves.cell(1).fitted(1.1));
     if !is_close {
-        let root = Area::around(Point { y: layout.origin.bottom() - HAIRLINE, ..layout.frankfurt }, sketch.em, 0.0);
+        let root = Area::around(
+            Point { y: layout.origin.bottom() - HAIRLINE, ..layout.frankfurt },
+            sketch.em,
+            0.0,
+        );
         sketch.path(&Path::through([root.top_left(), layout.frankfurt, root.top_right()]), frame);
         sketch.circle(layout.frankfurt, DOT_RADIUS * sketch.em, Style::filled(Token::Ink));
     }
@@ -54,8 +61,18 @@ fn draw_origin(sketch: &mut Sketch, Stage { world, layout, .. }: &Stage) {
     } else if (crowd(world) > 0 || world.crowd_unanswered > 0) && world.building > 0 {
         sketch.pile(beside, world.building as usize, FULL_PILE, DOT_RADIUS * sketch.em, Token::Ink);
     } else {
-        let audience = world.trips.iter().rfind(|it| it.outcome.is_some()).map_or(0, |it| it.visit.wanted.audience);
-        draw_file(sketch, beside, &world.settings, Content { file: 1, version: world.version, audience }, true);
+        let audience = world
+            .trips
+            .iter()
+            .rfind(|it| it.outcome.is_some())
+            .map_or(0, |it| it.visit.wanted.audience);
+        draw_file(
+            sketch,
+            beside,
+            &world.settings,
+            Content { file: 1, version: world.version, audience },
+            true,
+        );
     }
     sketch.label(
         Text::name("Origin").small().then(Text::soft("Frankfurt").optional()),
@@ -67,31 +84,40 @@ fn draw_city(sketch: &mut Sketch, stage: &Stage, region: u32) {
     let station = Station::Edge(region);
     let (area, ground) = (stage.layout.region(region).edge, stage.layout.region(region).ground);
     let (city, colour) = (site::region(region).name, region_colour(region));
-    let Some(cache) = stage.world.cache(station).filter(|_| stage.world.settings.has_edges()) else {
+    let Some(cache) = stage.world.cache(station).filter(|_| stage.world.settings.has_edges())
+    else {
         sketch.circle(area.bottom_middle(), DOT_RADIUS * sketch.em, Style::filled(colour));
         let place = Place::left_of(ground).or(Place::below(ground));
         return sketch.label(Text::name(city).small().ink(colour).optional_if(region > 0), place);
     };
-    // The cache's own order changes with every hit, so the copies stand in the order of popularity and version.
+    // The cache's own order changes with every hit, so the copies stand in the order of popularity
+    // and version.
     let all: Vec<&Entry> = cache.entries().collect();
     let bodies: Vec<u64> = all.iter().map(|entry| entry.response.body).collect();
     let order = sim::order::sorted_indices(&bodies);
-    let entries: Vec<&Entry> = order.into_iter().filter_map(|index| all.get(index as usize).copied()).collect();
+    let entries: Vec<&Entry> =
+        order.into_iter().filter_map(|index| all.get(index as usize).copied()).collect();
     let name = Text::name(&format!("{city} edge")).or(city).small().ink(colour);
     sketch.hit_area(area, station.subject(), &station.name());
     if stage.layout.shot == Shot::Shelves {
-        let [title, shelf] = area.inset(sketch.space.small).rows(0.0, [sketch.lines(1), Track::rest()]);
-        sketch.rect(area, CARD_CORNER * sketch.em, Style::filled(Token::Card).outlined(colour, MEDIUM));
+        let [title, shelf] =
+            area.inset(sketch.space.small).rows(0.0, [sketch.lines(1), Track::rest()]);
+        sketch.rect(
+            area,
+            CARD_CORNER * sketch.em,
+            Style::filled(Token::Card).outlined(colour, MEDIUM),
+        );
         sketch.label(name, Place::inside(title));
         return draw_cells(sketch, stage, shelf, &entries);
     }
     let latest = entries.get(entries.len().saturating_sub(2)..).unwrap_or_default();
     draw_pin(sketch, stage, area, colour, latest);
     sketch.keep_clear(area);
-    let has_served_old =
-        answered(stage.world).is_some_and(|(_, it)| it.is_wrong && it.source == Source::Fresh(station));
-    if let Some(entry) =
-        latest.last().filter(|_| has_served_old && region == 1 && matches!(stage.layout.shot, Shot::East { .. }))
+    let has_served_old = answered(stage.world)
+        .is_some_and(|(_, it)| it.is_wrong && it.source == Source::Fresh(station));
+    if let Some(entry) = latest
+        .last()
+        .filter(|_| has_served_old && region == 1 && matches!(stage.layout.shot, Shot::East { .. }))
     {
         draw_stopwatch(sketch, stage, entry, region);
     }
@@ -102,7 +128,10 @@ fn draw_city(sketch: &mut Sketch, stage: &Stage, region: u32) {
             Shot::East { .. } if region > 0 => (short, Place::right_of(area.top_part(area.w))),
             _ => (short.optional_if(region > 1), Place::above(area)),
         };
-        return sketch.label(name, first.or(Place::left_of(area)).or(Place::below(ground)).or(Place::left_of(ground)));
+        return sketch.label(
+            name,
+            first.or(Place::left_of(area)).or(Place::below(ground)).or(Place::left_of(ground)),
+        );
     }
     describe_copies(sketch, stage, area, name, latest);
 }
@@ -113,7 +142,11 @@ fn draw_stopwatch(sketch: &mut Sketch, stage: &Stage, entry: &Entry, region: u32
     let (sea, ink) = (stage.layout.sea, region_colour(region));
     let (centre, radius) = (sea.point(0.22, 0.66), (0.2 * sea.h).min(0.14 * sea.w));
     let (dial, (left, words)) = (Area::of_disc(centre, radius), time_left(entry, stage.at));
-    sketch.rect(Area::around(dial.top_middle(), radius / 3.0, radius / 3.0), MEDIUM, Style::filled(ink));
+    sketch.rect(
+        Area::around(dial.top_middle(), radius / 3.0, radius / 3.0),
+        MEDIUM,
+        Style::filled(ink),
+    );
     sketch.circle(centre, radius, Style::filled(Token::Card).outlined(ink, 2.0 * MEDIUM));
     sketch.sector(centre, 0.72 * radius..0.9 * radius, 0.0..left, faded(ink));
     for mark in 0..MARKS {
@@ -124,9 +157,18 @@ fn draw_stopwatch(sketch: &mut Sketch, stage: &Stage, entry: &Entry, region: u32
         );
     }
     sketch.arrow(centre, centre.on_circle(0.9 * radius, left), Style::line(Token::Ink, MEDIUM));
-    draw_file(sketch, dial.scaled(0.46), &stage.world.settings, Content::of(&entry.response), left > 0.0);
+    draw_file(
+        sketch,
+        dial.scaled(0.46),
+        &stage.world.settings,
+        Content::of(&entry.response),
+        left > 0.0,
+    );
     let owner = Text::soft(&format!("for {}’s copy", site::region(region).name)).optional();
-    sketch.label(Text::name(&words).scaled(1.3).ink(ink).over(owner), Place::below(dial.grown(MEDIUM)));
+    sketch.label(
+        Text::name(&words).scaled(1.3).ink(ink).over(owner),
+        Place::below(dial.grown(MEDIUM)),
+    );
 }
 
 /// Beside a pin: its name, its latest copies, and the time left to the last one.
@@ -152,13 +194,17 @@ fn describe_copies(sketch: &mut Sketch, stage: &Stage, area: Area, name: Text, l
     sketch.label(text, Place::right_of(area.top_part(area.w).grown(sketch.space.small)));
 }
 
-/// A pin with its copies, or with a rack if it has none. In the close-up, a ring shows the time left to the last copy.
+/// A pin with its copies, or with a rack if it has none. In the close-up, a ring shows the time
+/// left to the last copy.
 fn draw_pin(sketch: &mut Sketch, stage: &Stage, area: Area, ink: Token, entries: &[&Entry]) {
     let settings = &stage.world.settings;
     let head = area.top_part(area.w);
     let radius = WINDOW * head.w / 2.0;
     let is_close = stage.layout.shot == Shot::CloseUp;
-    sketch.path(&Path::default().arc(head, -0.365, 0.365).line_to(area.bottom_middle()).close(), Style::filled(ink));
+    sketch.path(
+        &Path::default().arc(head, -0.365, 0.365).line_to(area.bottom_middle()).close(),
+        Style::filled(ink),
+    );
     sketch.circle(
         head.middle(),
         if is_close { head.w / 2.0 - 2.0 * MEDIUM } else { radius },
@@ -180,23 +226,42 @@ fn draw_pin(sketch: &mut Sketch, stage: &Stage, area: Area, ink: Token, entries:
     }
     let shelf = head.scaled(if is_close && entries.len() == 1 { 0.52 } else { 0.62 });
     for (room, entry) in shelf.grid(entries.len().max(1), 1, MEDIUM).cells().zip(entries) {
-        draw_file(sketch, room, settings, Content::of(&entry.response), time_left(entry, stage.at).0 > 0.0);
+        draw_file(
+            sketch,
+            room,
+            settings,
+            Content::of(&entry.response),
+            time_left(entry, stage.at).0 > 0.0,
+        );
     }
 }
 
 /// A cell for each copy, with the file's rank in popularity if there is room. A stale copy is pale.
 fn draw_cells(sketch: &mut Sketch, stage: &Stage, area: Area, entries: &[&Entry]) {
     let settings = &stage.world.settings;
-    let seats =
-        if settings.is_pushed() { settings.files } else { settings.capacity.min(settings.files.max(FEWEST_CELLS)) };
-    for (seat, entry) in area.packed((seats as usize).max(entries.len()), CELL_ASPECT, 0.0).cells().zip(entries) {
+    let seats = if settings.is_pushed() {
+        settings.files
+    } else {
+        settings.capacity.min(settings.files.max(FEWEST_CELLS))
+    };
+    for (seat, entry) in
+        area.packed((seats as usize).max(entries.len()), CELL_ASPECT, 0.0).cells().zip(entries)
+    {
         let content = Content::of(&entry.response);
         let colour = colour(settings, content);
-        let look = if time_left(entry, stage.at).0 > 0.0 { Look::Solid(colour) } else { Look::Tinted(colour) };
+        let look = if time_left(entry, stage.at).0 > 0.0 {
+            Look::Solid(colour)
+        } else {
+            Look::Tinted(colour)
+        };
         sketch.card(seat.scaled(0.8), HAIRLINE, look);
         if seat.h > PILL_HEIGHT * sketch.em {
-            let words = if settings.files == 1 { content.tag(settings) } else { content.file.to_string() };
-            sketch.label(Text::new(&words).small().ink(look.text()).optional(), Place::inside(seat.scaled(0.8)));
+            let words =
+                if settings.files == 1 { content.tag(settings) } else { content.file.to_string() };
+            sketch.label(
+                Text::new(&words).small().ink(look.text()).optional(),
+                Place::inside(seat.scaled(0.8)),
+            );
         }
     }
 }

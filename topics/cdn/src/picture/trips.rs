@@ -1,4 +1,5 @@
-//! The latest requests of named users, each as a bar of its round trips. A crowd has its longest wait, or a funnel.
+//! The latest requests of named users, each as a bar of its round trips. A crowd has its longest
+//! wait, or a funnel.
 
 use crate::site::{self, EDGE_ROUND_TRIP, SHIELD_ROUND_TRIP};
 use crate::world::{Phase, Trip, World};
@@ -28,7 +29,8 @@ pub fn look(phase: Phase) -> (Token, &'static str, &'static str) {
 }
 
 pub fn draw(sketch: &mut Sketch, world: &World, now: Micros, area: Area) {
-    let has_crowd = world.settings.rate == 0 && (world.crowd_unanswered > 0 || world.totals.begun > 0);
+    let has_crowd =
+        world.settings.rate == 0 && (world.crowd_unanswered > 0 || world.totals.begun > 0);
     if has_crowd && world.trips.is_empty() && world.settings.has_edges() {
         return draw_longest_wait(sketch, world, area);
     }
@@ -37,7 +39,11 @@ pub fn draw(sketch: &mut Sketch, world: &World, now: Micros, area: Area) {
     let trips = world.trips.iter().skip(world.trips.len().saturating_sub(count));
     // The scale is that of the longest way, so that it stands still while a request runs.
     let far = site::region(0).round_trip;
-    let way = if world.settings.has_edges() { 3 * EDGE_ROUND_TRIP + far + SHIELD_ROUND_TRIP } else { 3 * far };
+    let way = if world.settings.has_edges() {
+        3 * EDGE_ROUND_TRIP + far + SHIELD_ROUND_TRIP
+    } else {
+        3 * far
+    };
     let duration = |trip: &Trip| end_of(trip, now) - trip.visit.began;
     let span = trips.clone().map(duration).fold(way + world.settings.work.micros(), Micros::max);
     for (row, trip) in rows.cells().zip(trips) {
@@ -49,10 +55,16 @@ pub fn draw(sketch: &mut Sketch, world: &World, now: Micros, area: Area) {
 pub fn draw_funnel(sketch: &mut Sketch, world: &World, area: Area) {
     let (asked, reached) = (world.totals.begun, world.totals.origin_requests);
     let neck = 0.25 * (1.0 - (reached as f32 / asked.max(1) as f32).min(1.0));
-    let upper = Path::at(area.top_left()).line_to(area.point(0.4, 0.0)).sweep_to(area.point(0.5, neck));
-    let spout =
-        upper.line_to(area.point(1.0, neck)).line_to(area.point(1.0, 1.0 - neck)).line_to(area.point(0.5, 1.0 - neck));
-    sketch.path(&spout.sweep_to(area.point(0.4, 1.0)).line_to(area.bottom_left()).close(), Style::filled(Token::Wash));
+    let upper =
+        Path::at(area.top_left()).line_to(area.point(0.4, 0.0)).sweep_to(area.point(0.5, neck));
+    let spout = upper
+        .line_to(area.point(1.0, neck))
+        .line_to(area.point(1.0, 1.0 - neck))
+        .line_to(area.point(0.5, 1.0 - neck));
+    sketch.path(
+        &spout.sweep_to(area.point(0.4, 1.0)).line_to(area.bottom_left()).close(),
+        Style::filled(Token::Wash),
+    );
     let (mouth, spout) = area.split_left(0.47 * area.w);
     for (half, count, words) in [(mouth, asked, "requests"), (spout, reached, "at the origin")] {
         let (dots, rest) = half.inset(sketch.space.small).split_left(area.w / 5.0);
@@ -60,9 +72,14 @@ pub fn draw_funnel(sketch: &mut Sketch, world: &World, area: Area) {
         let cells = || grid.cells().take(count.min(MOST_DOTS) as usize);
         let used = cells().fold(grid.cell(0), Area::union);
         let radius = (grid.cell(0).shorter_side() / 2.5).min(DOT_RADIUS * sketch.em);
-        let shift = |cell: Area| cell.middle().moved(dots.right() - used.right(), dots.middle().y - used.middle().y);
+        let shift = |cell: Area| {
+            cell.middle().moved(dots.right() - used.right(), dots.middle().y - used.middle().y)
+        };
         sketch.dots(cells().map(shift), radius, Token::Ink);
-        sketch.label(Text::name(&count.to_string()).then(Text::soft(words)), Place::right_of(rest.left_middle()));
+        sketch.label(
+            Text::name(&count.to_string()).then(Text::soft(words)),
+            Place::right_of(rest.left_middle()),
+        );
     }
 }
 
@@ -74,7 +91,8 @@ fn draw_longest_wait(sketch: &mut Sketch, world: &World, area: Area) {
     let names = bars.map(|(name, ..)| Text::name(name).small());
     for (index, (name, time, colour)) in bars.into_iter().enumerate() {
         let row = area.row(index, bars.len()).flattened_to(PILL_HEIGHT * sketch.em);
-        let tracks = [sketch.column_for(&names), Track::rest(), Track::fixed(TIME_WIDTH * sketch.em)];
+        let tracks =
+            [sketch.column_for(&names), Track::rest(), Track::fixed(TIME_WIDTH * sketch.em)];
         let [head, plot, _] = row.columns(sketch.space.small, tracks);
         sketch.label(Text::name(name).small(), Place::left_in(head));
         if time == 0 {
@@ -92,8 +110,11 @@ fn end_of(trip: &Trip, now: Micros) -> Micros {
 }
 
 fn draw_trip(sketch: &mut Sketch, row: Area, trip: &Trip, now: Micros, span: Micros) {
-    let tracks =
-        [Track::fixed(sketch.em), Track::share(BAR_TO_RESULT), Track::rest().at_most(WIDEST_RESULT * sketch.em)];
+    let tracks = [
+        Track::fixed(sketch.em),
+        Track::share(BAR_TO_RESULT),
+        Track::rest().at_most(WIDEST_RESULT * sketch.em),
+    ];
     let [name, plot, _] = row.columns(sketch.space.small, tracks);
     sketch.label(Text::name(site::user_name(trip.visit.user)).small(), Place::left_in(name));
 
@@ -101,7 +122,8 @@ fn draw_trip(sketch: &mut Sketch, row: Area, trip: &Trip, now: Micros, span: Mic
     let end = end_of(trip, now);
     let ends = trip.phases.iter().skip(1).map(|(at, _)| *at).chain([end]);
     let mut is_returning = false;
-    for ((from, phase), until) in trip.phases.iter().zip(ends).filter(|((from, _), _)| *from < end) {
+    for ((from, phase), until) in trip.phases.iter().zip(ends).filter(|((from, _), _)| *from < end)
+    {
         let bar = scale.during(*from, until.min(end), plot);
         let bar = Area { w: (bar.w - HAIRLINE).max(HAIRLINE), ..bar };
         let (colour, long, short) = look(*phase);
@@ -115,6 +137,9 @@ fn draw_trip(sketch: &mut Sketch, row: Area, trip: &Trip, now: Micros, span: Mic
         let source = Text::soft(outcome.source.words().0).optional();
         let time = Text::name(&milliseconds(end - trip.visit.began)).small();
         let bar_end = scale.point(end, row);
-        sketch.label(time.then(source), Place::right_of(bar_end).within(row.right() - bar_end.x - sketch.space.small));
+        sketch.label(
+            time.then(source),
+            Place::right_of(bar_end).within(row.right() - bar_end.x - sketch.space.small),
+        );
     }
 }

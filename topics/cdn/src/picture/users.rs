@@ -52,12 +52,19 @@ fn draw_crowd(sketch: &mut Sketch, stage: &Stage, region: u32, mut visitors: usi
 
 fn draw_person(sketch: &mut Sketch, stage: &Stage, area: Area, user: u32) {
     let colour = region_colour(site::home_of(user));
-    let outcome = stage.world.trips.iter().rfind(|trip| trip.visit.user == user).and_then(|trip| trip.outcome);
+    let outcome = stage
+        .world
+        .trips
+        .iter()
+        .rfind(|trip| trip.visit.user == user)
+        .and_then(|trip| trip.outcome);
     let (letter, figure, answer) = if stage.layout.shot == Shot::Shelves {
-        let (letter, rest) = area.narrowed_to(area.w.min(sketch.em + 2.0 * area.h)).split_left(sketch.em);
+        let (letter, rest) =
+            area.narrowed_to(area.w.min(sketch.em + 2.0 * area.h)).split_left(sketch.em);
         (letter, rest.column(0, 2), rest.column(1, 2))
     } else {
-        let (figure, letter) = if outcome.is_some() { area.column(0, 2) } else { area }.split_bottom(sketch.em);
+        let (figure, letter) =
+            if outcome.is_some() { area.column(0, 2) } else { area }.split_bottom(sketch.em);
         (letter, figure, area.column(1, 2))
     };
     sketch.label(Text::name(site::user_name(user)).small().ink(colour), Place::at(letter.middle()));
@@ -70,10 +77,16 @@ fn draw_person(sketch: &mut Sketch, stage: &Stage, area: Area, user: u32) {
 fn draw_answer(sketch: &mut Sketch, stage: &Stage, area: Area, outcome: Outcome, is_fresh: bool) {
     match outcome.content {
         Some(content) => draw_file(sketch, area, &stage.world.settings, content, is_fresh),
-        None => sketch.label(Text::name(&outcome.status.to_string()).ink(Token::Red), Place::at(area.middle())),
+        None => sketch.label(
+            Text::name(&outcome.status.to_string()).ink(Token::Red),
+            Place::at(area.middle()),
+        ),
     }
     if outcome.is_wrong {
-        sketch.failure_badge(area.fitted(FILE_ASPECT).top_right().up(THICK), BADGE_RADIUS * sketch.em);
+        sketch.failure_badge(
+            area.fitted(FILE_ASPECT).top_right().up(THICK),
+            BADGE_RADIUS * sketch.em,
+        );
     }
 }
 
@@ -92,12 +105,18 @@ fn draw_browser(sketch: &mut Sketch, stage: &Stage, area: Area, user: u32) {
     sketch.rect(area, CARD_CORNER * sketch.em, Style::filled(Token::Card).outlined(ink, width));
     sketch.line(bar.bottom_left(), bar.bottom_right(), Style::line(WIRE, HAIRLINE));
     sketch.person(face.middle(), sketch.em, Token::Green);
-    sketch.label(Text::name(&format!("{}’s browser", site::user_name(user))).small(), Place::left_in(title));
+    sketch.label(
+        Text::name(&format!("{}’s browser", site::user_name(user))).small(),
+        Place::left_in(title),
+    );
     let is_shown = |entry: &&Entry| Some(Content::of(&entry.response)) == outcome.content;
     let copy = world.cache(Station::User(user)).and_then(|cache| cache.entries().find(is_shown));
     let (share, left) = copy.map_or((1.0, "not kept".into()), |entry| time_left(entry, stage.at));
     let (file, words) = page.split_left(0.42 * page.w);
     draw_answer(sketch, stage, file.inset(LINE_HEIGHT * sketch.em / 2.0), outcome, share > 0.0);
     let wait = milliseconds(outcome.at.saturating_sub(trip.visit.began));
-    sketch.label(Text::new(&format!("took {wait}")).or(&wait).small().over(Text::soft(&left)), Place::left_in(words));
+    sketch.label(
+        Text::new(&format!("took {wait}")).or(&wait).small().over(Text::soft(&left)),
+        Place::left_in(words),
+    );
 }

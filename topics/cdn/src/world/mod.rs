@@ -151,7 +151,10 @@ impl Simulation for World {
             is_origin_down: false,
             regions_in_use: 0,
             link: None,
-            browsers: vec![Cache::new(Rules::Rfc(Sharing::Private), BROWSER_CAPACITY); NAMED_USERS as usize],
+            browsers: vec![
+                Cache::new(Rules::Rfc(Sharing::Private), BROWSER_CAPACITY);
+                NAMED_USERS as usize
+            ],
             edges: vec![edge.clone(); REGIONS.len()],
             shield: edge,
             agenda: Queue::default(),
@@ -194,9 +197,11 @@ impl Simulation for World {
     }
 
     fn settled(&self) -> Micros {
-        // Even a request that waits at every cache on its way, and is then sent again, has ended by then.
+        // Even a request that waits at every cache on its way, and is then sent again, has ended by
+        // then.
         let longest_request = 4 * self.settings.work.micros() + 2 * SECOND;
-        longest_request + if self.settings.rate > 0 { END.max(self.last_action) } else { self.last_action }
+        longest_request
+            + if self.settings.rate > 0 { END.max(self.last_action) } else { self.last_action }
     }
 
     fn events(&self) -> &[Event] {
@@ -204,7 +209,8 @@ impl Simulation for World {
     }
 
     fn played_until(&self) -> Option<Micros> {
-        Some((self.last_action + PLAYED_AFTER_ACTION).min(self.settled())).filter(|_| self.settings.rate > 0)
+        Some((self.last_action + PLAYED_AFTER_ACTION).min(self.settled()))
+            .filter(|_| self.settings.rate > 0)
     }
 }
 
@@ -225,7 +231,8 @@ impl World {
 
     /// All places that the settings provide for.
     pub fn places(&self) -> impl Iterator<Item = Place> {
-        let edges = (0..REGIONS.len() as u32).map(Place::Edge).filter(|_| self.settings.has_edges());
+        let edges =
+            (0..REGIONS.len() as u32).map(Place::Edge).filter(|_| self.settings.has_edges());
         let shield = self.settings.is_shielded().then_some(Place::Shield);
         (0..NAMED_USERS).map(Place::User).chain(edges).chain(shield).chain([Place::Origin])
     }
@@ -252,7 +259,14 @@ impl World {
         }
     }
 
-    pub fn report(&mut self, at: Micros, tone: Tone, head: String, text: String, place: Option<Place>) {
+    pub fn report(
+        &mut self,
+        at: Micros,
+        tone: Tone,
+        head: String,
+        text: String,
+        place: Option<Place>,
+    ) {
         self.events.push(Event { at, head, text, tone, subject: place.map(Place::subject) });
     }
 }

@@ -40,7 +40,14 @@ impl World {
     }
 
     /// Starts the request of a named user, or of a new visitor.
-    pub fn begin(&mut self, at: Micros, named: Option<u32>, region: u32, file: u16, is_in_crowd: bool) {
+    pub fn begin(
+        &mut self,
+        at: Micros,
+        named: Option<u32>,
+        region: u32,
+        file: u16,
+        is_in_crowd: bool,
+    ) {
         self.totals.begun += 1;
         self.regions_in_use = self.regions_in_use.max(region + 1);
         let id = self.totals.begun;
@@ -53,17 +60,29 @@ impl World {
         self.ask(at, Place::User(user), visit, site::request(&self.settings, wanted, user));
     }
 
-    pub(super) fn deliver(&mut self, at: Micros, Message { from, to, region, payload, .. }: Message) {
+    pub(super) fn deliver(
+        &mut self,
+        at: Micros,
+        Message { from, to, region, payload, .. }: Message,
+    ) {
         match payload {
             Payload::Request(visit, request) => match self.check_link(at, from) {
-                Err(refusal) => self.answer(at, to, visit, Response::new(FORBIDDEN, 0), Source::Refused(refusal)),
+                Err(refusal) => self.answer(
+                    at,
+                    to,
+                    visit,
+                    Response::new(FORBIDDEN, 0),
+                    Source::Refused(refusal),
+                ),
                 Ok(()) if to == Place::Origin && self.is_origin_down => {
                     self.answer(at, to, visit, Response::new(BAD_GATEWAY, 0), Source::Unreachable);
                 }
                 Ok(()) if to == Place::Origin => self.start_building(at, visit, request),
                 Ok(()) => self.ask(at, to, visit, request),
             },
-            Payload::Response(visit, response, source) => self.complete(at, to, visit, response, source),
+            Payload::Response(visit, response, source) => {
+                self.complete(at, to, visit, response, source)
+            }
             Payload::Purge => self.cache_mut(to).into_iter().for_each(|cache| cache.purge("/")),
             Payload::Upload { version } => self.receive_upload(at, region, version),
         }
@@ -85,7 +104,14 @@ impl World {
         self.carry_out(at, place, visit, decision, Source::Fresh(place));
     }
 
-    fn carry_out(&mut self, at: Micros, place: Place, visit: Visit, decision: Decision, source_of_hit: Source) {
+    fn carry_out(
+        &mut self,
+        at: Micros,
+        place: Place,
+        visit: Visit,
+        decision: Decision,
+        source_of_hit: Source,
+    ) {
         match decision {
             Decision::Hit(response) => self.answer(at, place, visit, response, source_of_hit),
             Decision::Stale(response, refresh) => {
@@ -100,7 +126,8 @@ impl World {
         }
     }
 
-    /// A user opens a new connection, with one round trip for TCP and one for TLS 1.3. Servers keep theirs open.
+    /// A user opens a new connection, with one round trip for TCP and one for TLS 1.3. Servers keep
+    /// theirs open.
     fn forward(&mut self, at: Micros, from: Place, visit: Visit, request: Request) {
         let to = self.upstream_of(from, visit.region);
         let mut left = at;
@@ -116,7 +143,14 @@ impl World {
         self.send(left, from, to, visit.region, Payload::Request(visit, request));
     }
 
-    fn answer(&mut self, at: Micros, from: Place, visit: Visit, response: Response, source: Source) {
+    fn answer(
+        &mut self,
+        at: Micros,
+        from: Place,
+        visit: Visit,
+        response: Response,
+        source: Source,
+    ) {
         if let Place::User(_) = from {
             return self.finish(at, visit, &response, source);
         }
@@ -127,16 +161,33 @@ impl World {
             Place::Edge(_) => self.totals.edge_kb += body_kb,
             _ => {}
         }
-        self.mark(visit, at, if matches!(to, Place::User(_)) { Phase::Request } else { Phase::Upstream });
+        self.mark(
+            visit,
+            at,
+            if matches!(to, Place::User(_)) { Phase::Request } else { Phase::Upstream },
+        );
         self.send(at, from, to, visit.region, Payload::Response(visit, response, source));
     }
 
-    fn complete(&mut self, at: Micros, place: Place, visit: Visit, response: Response, source: Source) {
-        let Some(cache) = self.cache_mut(place) else { return self.answer(at, place, visit, response, source) };
+    fn complete(
+        &mut self,
+        at: Micros,
+        place: Place,
+        visit: Visit,
+        response: Response,
+        source: Source,
+    ) {
+        let Some(cache) = self.cache_mut(place) else {
+            return self.answer(at, place, visit, response, source);
+        };
         let has_failed = source == Source::Unreachable;
         let completion = cache.complete(&visit, (!has_failed).then_some(response), at as Time);
         if let Some(response) = completion.response {
-            let source = if has_failed && response.status != BAD_GATEWAY { Source::Rescued(place) } else { source };
+            let source = if has_failed && response.status != BAD_GATEWAY {
+                Source::Rescued(place)
+            } else {
+                source
+            };
             self.answer(at, place, visit, response, source);
         }
         for (visit, decision) in completion.resumed {
@@ -155,8 +206,10 @@ impl World {
         self.building -= 1;
         let is_named_by_version = self.settings.is_versioned && self.settings.page == Page::File;
         let version = if is_named_by_version { visit.wanted.version } else { self.version };
-        let response = site::response(&self.settings, Content { version, ..visit.wanted }).unless_known_to(request);
-        let source = if response.status == NOT_MODIFIED { Source::Confirmed } else { Source::Origin };
+        let response = site::response(&self.settings, Content { version, ..visit.wanted })
+            .unless_known_to(request);
+        let source =
+            if response.status == NOT_MODIFIED { Source::Confirmed } else { Source::Origin };
         self.answer(at, Place::Origin, visit, response, source);
     }
 

@@ -13,8 +13,11 @@ pub const OWN: Claim = Claim::new(
     "Nobody gets a page that was made for somebody else",
     "Somebody got a page that was made for somebody else",
 );
-pub const CURRENT: Claim =
-    Claim::new("current", "Nobody gets an old version after a deploy", "Somebody got an old version after a deploy");
+pub const CURRENT: Claim = Claim::new(
+    "current",
+    "Nobody gets an old version after a deploy",
+    "Somebody got an old version after a deploy",
+);
 pub const LOAD: Claim = Claim::new(
     "load",
     "The origin never works on more than 30 requests at once",
@@ -45,36 +48,58 @@ pub enum Source {
 
 impl Source {
     fn is_hit(self) -> bool {
-        matches!(self, Source::Fresh(_) | Source::Stale(_) | Source::Collapsed(_) | Source::Rescued(_))
+        matches!(
+            self,
+            Source::Fresh(_) | Source::Stale(_) | Source::Collapsed(_) | Source::Rescued(_)
+        )
     }
 
     /// The place at which the answer has set out.
     pub fn place(self, world: &World, visit: Visit) -> Place {
         match self {
-            Source::Fresh(place) | Source::Stale(place) | Source::Collapsed(place) | Source::Rescued(place) => place,
+            Source::Fresh(place)
+            | Source::Stale(place)
+            | Source::Collapsed(place)
+            | Source::Rescued(place) => place,
             Source::Origin | Source::Confirmed => Place::Origin,
-            Source::Refused(_) | Source::Unreachable => world.upstream_of(Place::User(visit.user), visit.region),
+            Source::Refused(_) | Source::Unreachable => {
+                world.upstream_of(Place::User(visit.user), visit.region)
+            }
         }
     }
 
     /// A few words for the picture, and a sentence for the caption.
     pub fn words(self) -> (&'static str, &'static str) {
         match self {
-            Source::Fresh(Place::User(_)) => ("browser cache", "The browser had a fresh copy, and asked nobody."),
-            Source::Fresh(Place::Shield) => ("hit at the shield", "The edge had no fresh copy, but the shield had."),
+            Source::Fresh(Place::User(_)) => {
+                ("browser cache", "The browser had a fresh copy, and asked nobody.")
+            }
+            Source::Fresh(Place::Shield) => {
+                ("hit at the shield", "The edge had no fresh copy, but the shield had.")
+            }
             Source::Fresh(_) => ("hit", "The edge had a fresh copy, and did not ask the origin."),
             Source::Stale(Place::User(_)) => {
                 ("stale, browser", "The browser used its stale copy, and refreshes it afterwards.")
             }
-            Source::Stale(_) => ("stale hit", "A stale copy was served at once, and is refreshed afterwards."),
-            Source::Collapsed(_) => ("collapsed", "The request waited for one that was already under way."),
+            Source::Stale(_) => {
+                ("stale hit", "A stale copy was served at once, and is refreshed afterwards.")
+            }
+            Source::Collapsed(_) => {
+                ("collapsed", "The request waited for one that was already under way.")
+            }
             Source::Origin => ("from the origin", "The whole response came from the origin."),
             Source::Confirmed => ("304", "The origin answered 304 Not Modified, and sent no body."),
-            Source::Rescued(_) => ("stale, on error", "The origin is down, and stale-if-error allows the stale copy."),
-            Source::Unreachable => ("origin down", "The origin is down, and no cache has a copy that it may use."),
+            Source::Rescued(_) => {
+                ("stale, on error", "The origin is down, and stale-if-error allows the stale copy.")
+            }
+            Source::Unreachable => {
+                ("origin down", "The origin is down, and no cache has a copy that it may use.")
+            }
             Source::Refused(Refusal::Unsigned) => ("unsigned", "The request had no signed URL."),
             Source::Refused(Refusal::Expired) => ("expired", "The signed URL has expired."),
-            Source::Refused(Refusal::WrongSignature) => ("bad signature", "The signature does not fit the URL."),
+            Source::Refused(Refusal::WrongSignature) => {
+                ("bad signature", "The signature does not fit the URL.")
+            }
         }
     }
 }
@@ -129,10 +154,13 @@ impl World {
     pub(super) fn start_trip(&mut self, visit: Visit) {
         self.trips.push(Trip { visit, phases: Vec::new(), is_served: false, outcome: None });
         let is_superseded = |index: &usize| match self.trips.get(*index..) {
-            Some([trip, later @ ..]) => later.iter().any(|other| other.visit.user == trip.visit.user),
+            Some([trip, later @ ..]) => {
+                later.iter().any(|other| other.visit.user == trip.visit.user)
+            }
             _ => false,
         };
-        if let Some(index) = (0..self.trips.len().saturating_sub(RECENT_TRIPS)).find(is_superseded) {
+        if let Some(index) = (0..self.trips.len().saturating_sub(RECENT_TRIPS)).find(is_superseded)
+        {
             self.trips.remove(index);
         }
     }
@@ -159,7 +187,11 @@ impl World {
         self.totals.origin_requests += 1;
         self.totals.most_at_origin = self.totals.most_at_origin.max(self.building);
         if self.building > MOST_AT_ORIGIN && self.violations.holds(LOAD) {
-            self.violations.add(LOAD, at, format!("[The origin](origin-1) works on {} requests.", self.building));
+            self.violations.add(
+                LOAD,
+                at,
+                format!("[The origin](origin-1) works on {} requests.", self.building),
+            );
         }
     }
 
@@ -180,9 +212,11 @@ impl World {
             trip.outcome = Some(Outcome { at, status: response.status, content, source, is_wrong });
         }
         if visit.user < NAMED_USERS {
-            let error = if source == Source::Unreachable { "502 Bad Gateway" } else { "403 Forbidden" };
+            let error =
+                if source == Source::Unreachable { "502 Bad Gateway" } else { "403 Forbidden" };
             let what = content.map_or(error.into(), |content| content.in_words(&self.settings));
-            let head = format!("{} gets {what} after {}", user_name(visit.user), milliseconds(waited));
+            let head =
+                format!("{} gets {what} after {}", user_name(visit.user), milliseconds(waited));
             let tone = if is_wrong { Tone::Bad } else { Tone::Plain };
             self.report(at, tone, head, source.words().1.into(), Some(Place::User(visit.user)));
         }
@@ -193,20 +227,31 @@ impl World {
                     "By then, the origin had received {} in all.",
                     count(self.totals.origin_requests as usize, "request")
                 );
-                self.report(at, Tone::Plain, "The traffic spike is served".into(), text, Some(Place::Origin));
+                self.report(
+                    at,
+                    Tone::Plain,
+                    "The traffic spike is served".into(),
+                    text,
+                    Some(Place::Origin),
+                );
             }
         }
     }
 
     /// Returns whether the content is the wrong one.
     fn check(&mut self, at: Micros, visit: Visit, content: Content) -> bool {
-        let (is_foreign, is_old) = (content.audience != visit.wanted.audience, content.version < visit.wanted.version);
+        let (is_foreign, is_old) =
+            (content.audience != visit.wanted.audience, content.version < visit.wanted.version);
         self.totals.misdelivered += u32::from(is_foreign);
         self.totals.outdated += u32::from(is_old);
         let who = || capitalised(user_name(visit.user));
         if is_foreign && self.violations.holds(OWN) {
             let what = content.in_words(&self.settings);
-            self.violations.add(OWN, at, format!("{} got {what}, which a cache had stored for somebody else.", who()));
+            self.violations.add(
+                OWN,
+                at,
+                format!("{} got {what}, which a cache had stored for somebody else.", who()),
+            );
         }
         if is_old && self.violations.holds(CURRENT) {
             let (old, new) = (content.version, visit.wanted.version);
@@ -222,9 +267,15 @@ impl World {
     pub(super) fn summarise(&mut self, at: Micros) {
         let text = match self.settings.has_edges() {
             true => "An edge answers what it holds, and fetches the rest from the origin.",
-            false => "Every request crosses the world three times: for TCP, for TLS, and for the file.",
+            false => {
+                "Every request crosses the world three times: for TCP, for TLS, and for the file."
+            }
         };
-        if self.events.last().is_none_or(|event| event.text != text && event.at + SUMMARY_INTERVAL <= at) {
+        if self
+            .events
+            .last()
+            .is_none_or(|event| event.text != text && event.at + SUMMARY_INTERVAL <= at)
+        {
             self.report(at, Tone::Minor, "Visitors keep coming".into(), text.into(), None);
         }
         if at < END {

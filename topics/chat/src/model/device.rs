@@ -85,7 +85,9 @@ impl Device {
 
     pub fn cursor(&self) -> Cursor {
         match self.order {
-            Order::Clock => Cursor::Stamp(self.entries().map(|entry| entry.stamp).max().unwrap_or(0)),
+            Order::Clock => {
+                Cursor::Stamp(self.entries().map(|entry| entry.stamp).max().unwrap_or(0))
+            }
             Order::Number | Order::Arrival => {
                 let has = |number: &u32| self.entries().any(|entry| entry.number == Some(*number));
                 Cursor::Number((1..).take_while(has).last().unwrap_or(0))
@@ -99,7 +101,9 @@ impl Device {
     }
 
     fn has(&self, entry: Entry) -> bool {
-        self.entries().any(|known| known.stamp == entry.stamp || self.knows_ids && known.message == entry.message)
+        self.entries().any(|known| {
+            known.stamp == entry.stamp || self.knows_ids && known.message == entry.message
+        })
     }
 
     fn draft_of(&self, message: MessageId) -> Option<usize> {
@@ -111,13 +115,17 @@ impl Device {
         if let Some(draft) = draft {
             self.screen.remove(draft);
         }
-        let first_later =
-            |is_later: &dyn Fn(Entry) -> bool| self.screen.iter().position(|bubble| bubble.entry.is_none_or(is_later));
+        let first_later = |is_later: &dyn Fn(Entry) -> bool| {
+            self.screen.iter().position(|bubble| bubble.entry.is_none_or(is_later))
+        };
         let place = match self.order {
             Order::Number => first_later(&|other| other.number > entry.number),
             Order::Clock => first_later(&|other| other.stamp > entry.stamp),
             Order::Arrival => draft,
         };
-        self.screen.insert(place.unwrap_or(self.screen.len()), Bubble { message: entry.message, entry: Some(entry) });
+        self.screen.insert(
+            place.unwrap_or(self.screen.len()),
+            Bubble { message: entry.message, entry: Some(entry) },
+        );
     }
 }

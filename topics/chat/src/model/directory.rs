@@ -30,9 +30,13 @@ impl Directory {
         let ring = ring(is_member, 1);
         let place = |user: &&str| {
             let key = ["member_", user].concat();
-            (ring.position(key.as_bytes()), ring.owner(key.as_bytes()).map(|server| server as usize))
+            (
+                ring.position(key.as_bytes()),
+                ring.owner(key.as_bytes()).map(|server| server as usize),
+            )
         };
-        let points = ring.points().iter().map(|point| (point.position, point.server as usize)).collect();
+        let points =
+            ring.points().iter().map(|point| (point.position, point.server as usize)).collect();
         Directory { points, users: users.iter().map(place).collect() }
     }
 

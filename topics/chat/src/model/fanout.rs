@@ -21,7 +21,8 @@ impl Fanout {
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Backlog {
     arrived: u32,
-    /// The comments of the current round, counted from 0. All before them have reached every reader.
+    /// The comments of the current round, counted from 0. All before them have reached every
+    /// reader.
     round: Range<u32>,
 }
 

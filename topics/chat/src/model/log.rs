@@ -47,7 +47,9 @@ impl Log {
 
     /// Stores a message under the next number. A duplicate gets the answer that its first try got.
     pub fn append(&mut self, message: MessageId, stamp: u64) -> Appended {
-        if let Some(known) = self.entries.iter().find(|entry| self.knows_ids && entry.message == message) {
+        if let Some(known) =
+            self.entries.iter().find(|entry| self.knows_ids && entry.message == message)
+        {
             return Appended { entry: *known, is_duplicate: true };
         }
         let entry = Entry { message, stamp, number: Some(self.entries.len() as u32 + 1) };

@@ -34,7 +34,9 @@ impl Tracker {
 
     /// When the user will count as offline, unless a heartbeat comes.
     pub fn deadline(&self) -> Option<u64> {
-        self.heard.filter(|_| self.detection == Detection::Heartbeat).map(|heard| heard.saturating_add(self.timeout))
+        self.heard
+            .filter(|_| self.detection == Detection::Heartbeat)
+            .map(|heard| heard.saturating_add(self.timeout))
     }
 
     /// A heartbeat or a new connection has arrived.

@@ -1,4 +1,5 @@
-//! A channel: the store at the top, the servers, and under each the crowd of its readers, coloured by their latest comment.
+//! A channel: the store at the top, the servers, and under each the crowd of its readers, coloured
+//! by their latest comment.
 
 use super::{draw_store_frame, phone};
 use crate::model::Fanout;
@@ -10,7 +11,9 @@ use draw::scene::{Ink, Token};
 use explainer::words::{count, number, seconds};
 use sim::Micros;
 use sketch::sizes::{DOT_RADIUS, HAIRLINE, ICON, LINE_HEIGHT, PILL_HEIGHT, THIN};
-use sketch::{Area, Em, Entry, Look, Path, Place, Point, Size, Sketch, Style, Text, Track, WIRE, hue};
+use sketch::{
+    Area, Em, Entry, Look, Path, Place, Point, Size, Sketch, Style, Text, Track, WIRE, hue,
+};
 
 /// The most dots that stand for all readers together.
 const MOST_DOTS: u32 = 1_000;
@@ -34,9 +37,12 @@ const RACK_ASPECT: f32 = 1.25;
 const COMMENT_WIDTH: Em = Em(3.2);
 const COMMENT_PITCH: Em = Em(2.1);
 
-/// The colour of the comment with this number, which is counted from 1. A reader without a comment is grey.
+/// The colour of the comment with this number, which is counted from 1. A reader without a comment
+/// is grey.
 fn colour(comment: u32) -> Ink {
-    comment.checked_sub(1).map_or(Ink::with_alpha(Token::Soft, 90), |index| hue(index as usize).into())
+    comment
+        .checked_sub(1)
+        .map_or(Ink::with_alpha(Token::Soft, 90), |index| hue(index as usize).into())
 }
 
 fn comment_look(comment: u32) -> Look {
@@ -57,8 +63,8 @@ pub fn draw(sketch: &mut Sketch, channel: &Channel, at: Micros, note: Area, stag
             sketch.lines(1),
         ],
     );
-    let [authors, store] =
-        top.columns(0.0, [Track::rest().at_least(NARROWEST_AUTHORS * em), Track::share(STORE_WEIGHT)]);
+    let [authors, store] = top
+        .columns(0.0, [Track::rest().at_least(NARROWEST_AUTHORS * em), Track::share(STORE_WEIGHT)]);
     let per_dot = channel.settings.readers.div_ceil(MOST_DOTS);
 
     let inlet = draw_authors(sketch, channel, authors);
@@ -68,18 +74,25 @@ pub fn draw(sketch: &mut Sketch, channel: &Channel, at: Micros, note: Area, stag
         let column = system.grid(SERVERS, 1, space.medium).cell(index);
         let (crowd, caption) = column.in_row(crowds).split_bottom(LINE_HEIGHT * em);
         let rack = draw_server(sketch, channel, index, column.in_row(servers), crowd);
-        let way = Path::at(store.column(index, SERVERS).bottom_middle()).sweep_upright_to(rack.top_middle());
+        let way = Path::at(store.column(index, SERVERS).bottom_middle())
+            .sweep_upright_to(rack.top_middle());
         sketch.wire(&way);
         ways.push(way);
         draw_crowd(sketch, channel, &channel.servers[index], at, crowd, per_dot);
         let readers = channel.servers[index].readers as usize;
-        sketch.label(Text::soft(&count(readers, "reader")).or(&number(readers)), Place::inside(caption));
+        sketch.label(
+            Text::soft(&count(readers, "reader")).or(&number(readers)),
+            Place::inside(caption),
+        );
     }
     draw_new_comments(sketch, channel, at, &inlet, &ways);
     let dot = ["A dot is ", &count(per_dot as usize, "reader")].concat();
     let ending = |end: &str| [&dot, end].concat();
     let words = Text::soft(&ending(", in the colour of the latest comment received."));
-    sketch.label(words.or(&ending(". Colour: latest comment.")).or(&ending(".")), Place::left_in(key));
+    sketch.label(
+        words.or(&ending(". Colour: latest comment.")).or(&ending(".")),
+        Place::left_in(key),
+    );
 
     let words = Text::note(&remark(channel, at));
     if phone.is_empty() {
@@ -92,8 +105,12 @@ pub fn draw(sketch: &mut Sketch, channel: &Channel, at: Micros, note: Area, stag
 
 fn remark(channel: &Channel, at: Micros) -> String {
     match (channel.lag(at), channel.longest) {
-        (Some(lag), Some(longest)) => format!("The longest wait so far is {}.", seconds(longest.max(lag))),
-        (Some(lag), None) => format!("The last reader has waited {} for #{}.", seconds(lag), channel.delivered + 1),
+        (Some(lag), Some(longest)) => {
+            format!("The longest wait so far is {}.", seconds(longest.max(lag)))
+        }
+        (Some(lag), None) => {
+            format!("The last reader has waited {} for #{}.", seconds(lag), channel.delivered + 1)
+        }
         (None, Some(longest)) => format!("No reader has waited longer than {}.", seconds(longest)),
         (None, None) => "The readers wait for the first comment.".into(),
     }
@@ -111,17 +128,27 @@ fn draw_authors(sketch: &mut Sketch, channel: &Channel, area: Area) -> Path {
     let size = (area.h / 2.0).min(LARGEST_AUTHOR * sketch.em);
     let person = area.left_part(size + sketch.space.small).flattened_to(size);
     sketch.person(person.middle(), size, Token::Ink);
-    sketch.label(Text::soft(if channel.settings.rate > 0 { "authors" } else { "A" }), Place::below(person));
+    sketch.label(
+        Text::soft(if channel.settings.rate > 0 { "authors" } else { "A" }),
+        Place::below(person),
+    );
     sketch.arrow(person.right_middle(), area.right_middle(), Style::line(WIRE, THIN));
     let waiting = channel.servers.first().map_or(0, |server| server.backlog.waiting());
     if channel.settings.fanout == Fanout::Inbox && waiting > 0 {
-        sketch.label(waiting_words(waiting), Place::starting_at(area.bottom_left().down(sketch.em)));
+        sketch
+            .label(waiting_words(waiting), Place::starting_at(area.bottom_left().down(sketch.em)));
     }
     Path::at(person.right_middle()).line_to(area.right_middle())
 }
 
 /// The latest comments on their way to the store, and from there to the servers.
-fn draw_new_comments(sketch: &mut Sketch, channel: &Channel, at: Micros, inlet: &Path, ways: &[Path]) {
+fn draw_new_comments(
+    sketch: &mut Sketch,
+    channel: &Channel,
+    at: Micros,
+    inlet: &Path,
+    ways: &[Path],
+) {
     const MOST_SHOWN: usize = 4;
     /// The share of a way at each end that a comment stays clear of.
     const MARGIN: f32 = 0.3;
@@ -154,7 +181,10 @@ fn draw_store(sketch: &mut Sketch, channel: &Channel, at: Micros, area: Area) {
         Fanout::Inbox => Text::name(&(number(channel.settings.readers as usize) + " inboxes")),
         Fanout::Log | Fanout::Batch => Text::name("Log of the channel").or("Log"),
     };
-    sketch.label(name.small().then(Text::soft(&count(channel.writes(at) as usize, "write"))), Place::left_in(title));
+    sketch.label(
+        name.small().then(Text::soft(&count(channel.writes(at) as usize, "write"))),
+        Place::left_in(title),
+    );
     if channel.settings.fanout == Fanout::Inbox {
         return draw_inboxes(sketch, channel, at, title, body);
     }
@@ -162,8 +192,12 @@ fn draw_store(sketch: &mut Sketch, channel: &Channel, at: Micros, area: Area) {
     let slots = ((body.w / (COMMENT_WIDTH * sketch.em)) as usize).max(1);
     for slot in 0..slots {
         let comment = (stored.saturating_sub(slots) + slot + 1) as u32;
-        let entry = Entry { head: &comment_name(comment), content: "", look: comment_look(comment) };
-        sketch.log_cell(body.column(slot, slots).inset(THIN), Some(entry).filter(|_| comment as usize <= stored));
+        let entry =
+            Entry { head: &comment_name(comment), content: "", look: comment_look(comment) };
+        sketch.log_cell(
+            body.column(slot, slots).inset(THIN),
+            Some(entry).filter(|_| comment as usize <= stored),
+        );
     }
 }
 
@@ -174,7 +208,9 @@ fn draw_inboxes(sketch: &mut Sketch, channel: &Channel, at: Micros, title: Area,
     const MOST_IN_ONE_ROW: u32 = 40;
     let Some(server) = channel.servers.first() else { return };
     let readers = channel.settings.readers;
-    let rows = ((area.h / (LOWEST * sketch.em)) as u32).min(readers.div_ceil(MOST_IN_ONE_ROW)).clamp(1, MOST_ROWS);
+    let rows = ((area.h / (LOWEST * sketch.em)) as u32)
+        .min(readers.div_ceil(MOST_IN_ONE_ROW))
+        .clamp(1, MOST_ROWS);
     let columns = ((area.w / (NARROWEST * sketch.em)) as u32).min(readers.div_ceil(rows)).max(1);
     if readers >= 2 * rows * columns {
         sketch.label(Text::soft("a square is many inboxes").optional(), Place::right_in(title));
@@ -182,27 +218,44 @@ fn draw_inboxes(sketch: &mut Sketch, channel: &Channel, at: Micros, title: Area,
     let grid = area.grid(columns as usize, rows as usize, 0.0);
     let written = (server.progress(at) * (rows * columns) as f32) as u32;
     for inbox in 0..rows * columns {
-        let latest = if inbox < written { server.backlog.round().end } else { server.backlog.delivered() };
+        let latest =
+            if inbox < written { server.backlog.round().end } else { server.backlog.delivered() };
         let square = grid.at((inbox / rows) as usize, (inbox % rows) as usize).inset(HAIRLINE);
         sketch.rect(square, THIN, Style::filled(colour(latest)));
     }
 }
 
-/// A rack with a fan of wires to its crowd, and beside it the pile of the comments that wait. Returns the rack.
-fn draw_server(sketch: &mut Sketch, channel: &Channel, index: usize, area: Area, crowd: Area) -> Area {
+/// A rack with a fan of wires to its crowd, and beside it the pile of the comments that wait.
+/// Returns the rack.
+fn draw_server(
+    sketch: &mut Sketch,
+    channel: &Channel,
+    index: usize,
+    area: Area,
+    crowd: Area,
+) -> Area {
     const RAYS: usize = 9;
     let em = sketch.em;
     let backlog = &channel.servers[index].backlog;
     let wires = Track::rest().at_least(em);
     let [_, row, _] = area.rows(0.0, [wires, Track::share(2.0), wires]);
-    let [rack, beside] = row.columns(sketch.space.tiny, [Track::share(RACK_SHARE), Track::share(1.0 - RACK_SHARE)]);
+    let [rack, beside] =
+        row.columns(sketch.space.tiny, [Track::share(RACK_SHARE), Track::share(1.0 - RACK_SHARE)]);
     let rack = rack.bottom_part(rack.w / RACK_ASPECT).fitted(RACK_ASPECT);
     let mut fan = Path::default();
     for ray in 0..RAYS {
-        fan = fan.jump_to(rack.bottom_middle()).sweep_upright_to(crowd.column(ray, RAYS).top_middle());
+        fan = fan
+            .jump_to(rack.bottom_middle())
+            .sweep_upright_to(crowd.column(ray, RAYS).top_middle());
     }
     let round = backlog.round();
-    sketch.path(&fan, Style::line(if round.is_empty() { Token::Line.into() } else { colour(round.end) }, HAIRLINE));
+    sketch.path(
+        &fan,
+        Style::line(
+            if round.is_empty() { Token::Line.into() } else { colour(round.end) },
+            HAIRLINE,
+        ),
+    );
     sketch.hit_area(rack, server_subject(index), &server_name(index));
     sketch.server(rack, Look::Plain);
     if channel.settings.fanout != Fanout::Inbox && backlog.waiting() > 0 {
@@ -214,12 +267,21 @@ fn draw_server(sketch: &mut Sketch, channel: &Channel, index: usize, area: Area,
     rack
 }
 
-fn draw_crowd(sketch: &mut Sketch, channel: &Channel, server: &Server, at: Micros, area: Area, per_dot: u32) {
+fn draw_crowd(
+    sketch: &mut Sketch,
+    channel: &Channel,
+    server: &Server,
+    at: Micros,
+    area: Area,
+    per_dot: u32,
+) {
     /// A dot's radius, as a share of its cell's shorter side.
     const DOT_SHARE: f32 = 0.36;
     const REPLACED_OPACITY: f32 = 0.35;
     let dots = server.readers.div_ceil(per_dot) as usize;
-    let most = channel.servers.iter().map(|server| server.readers).max().unwrap_or(0).div_ceil(per_dot) as usize;
+    let most =
+        channel.servers.iter().map(|server| server.readers).max().unwrap_or(0).div_ceil(per_dot)
+            as usize;
     let columns = ((most as f32 * area.w / area.h.max(1.0)).sqrt().ceil() as usize).max(1);
     let grid = area.grid(columns, most.div_ceil(columns), 0.0);
     let place = |dot: usize| grid.cell(dot).middle();
@@ -246,10 +308,13 @@ fn draw_crowd(sketch: &mut Sketch, channel: &Channel, server: &Server, at: Micro
 
 /// The phone of the reader whom each comment reaches last.
 fn draw_last_reader(sketch: &mut Sketch, channel: &Channel, area: Area) {
-    let screen = phone::draw(sketch, area, Text::name("last reader").or("last"), Token::Ink, true).screen;
+    let screen =
+        phone::draw(sketch, area, Text::name("last reader").or("last"), Token::Ink, true).screen;
     let (list, foot) = screen.split_bottom(PILL_HEIGHT * sketch.em);
     let rows = ((list.h / (COMMENT_PITCH * sketch.em)) as u32).max(1);
-    for (row, comment) in (channel.delivered.saturating_sub(rows) + 1..=channel.delivered).enumerate() {
+    for (row, comment) in
+        (channel.delivered.saturating_sub(rows) + 1..=channel.delivered).enumerate()
+    {
         let name = comment_name(comment);
         let words = Text::new(&["comment ", &name].concat()).or(&name);
         let pill = list.row(row, rows as usize).padded(0.0, sketch.space.tiny);

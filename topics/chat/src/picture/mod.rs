@@ -43,5 +43,9 @@ impl Drawing for World {
 
 /// The frame of the log or the inboxes.
 fn draw_store_frame(sketch: &mut Sketch, area: Area) {
-    sketch.rect(area, CARD_CORNER * sketch.em, Style::filled(Token::Card).outlined(Token::Soft, THIN));
+    sketch.rect(
+        area,
+        CARD_CORNER * sketch.em,
+        Style::filled(Token::Card).outlined(Token::Soft, THIN),
+    );
 }

@@ -24,12 +24,15 @@ pub fn draw(sketch: &mut Sketch, area: Area, name: Text, colour: Token, has_sign
         .union(inside.moved(0.0, -space.small))
         .padded(space.small, 0.0)
         .split_top(LINE_HEIGHT * em + space.small);
-    let [face, words, signal] = head.columns(space.tiny, [Track::fixed(em), Track::rest(), Track::fixed(em)]);
+    let [face, words, signal] =
+        head.columns(space.tiny, [Track::fixed(em), Track::rest(), Track::fixed(em)]);
     sketch.person(face.middle(), em - HAIRLINE, colour);
     sketch.label(name.small(), Place::left_in(words));
     let bars = Area::of_disc(signal.middle(), MARK_ARM * em + HAIRLINE);
     for index in 0..SIGNAL_BARS {
-        let bar = bars.column(index, SIGNAL_BARS).bottom_part(bars.h * (index + 1) as f32 / SIGNAL_BARS as f32);
+        let bar = bars
+            .column(index, SIGNAL_BARS)
+            .bottom_part(bars.h * (index + 1) as f32 / SIGNAL_BARS as f32);
         let ink = if has_signal { Token::Ink } else { Token::Line };
         sketch.rect(bar.padded(HAIRLINE / 2.0, 0.0), HAIRLINE, Style::filled(ink));
     }
@@ -42,15 +45,24 @@ pub fn draw(sketch: &mut Sketch, area: Area, name: Text, colour: Token, has_sign
 /// A clock while a message waits, one tick for sent, two for delivered, and two on a disc for read.
 pub fn mark(sketch: &mut Sketch, at: Point, mark: Mark) {
     let arm = DOT_RADIUS * sketch.em;
-    let tick = |at: Point| Path::in_area(Area::of_disc(at, arm), &[(0.0, 0.5), (0.35, 0.9), (1.0, 0.05)]);
+    let tick =
+        |at: Point| Path::in_area(Area::of_disc(at, arm), &[(0.0, 0.5), (0.35, 0.9), (1.0, 0.05)]);
     if mark == Mark::Read {
-        sketch.rect(Area::around(at, MARK_WIDTH * sketch.em, 3.6 * arm), sketch.em, Style::filled(Token::Blue));
+        sketch.rect(
+            Area::around(at, MARK_WIDTH * sketch.em, 3.6 * arm),
+            sketch.em,
+            Style::filled(Token::Blue),
+        );
     }
-    let style = Style::line(if mark == Mark::Read { Token::Blue.text_on() } else { Token::Ink }, THIN);
+    let style =
+        Style::line(if mark == Mark::Read { Token::Blue.text_on() } else { Token::Ink }, THIN);
     match mark {
         Mark::Waiting => {
             sketch.circle(at, 1.5 * arm, style);
-            sketch.path(&Path::in_area(Area::of_disc(at, arm), &[(0.5, 0.05), (0.5, 0.5), (0.9, 0.5)]), style);
+            sketch.path(
+                &Path::in_area(Area::of_disc(at, arm), &[(0.5, 0.05), (0.5, 0.5), (0.9, 0.5)]),
+                style,
+            );
         }
         Mark::Sent => sketch.path(&tick(at), style),
         Mark::Delivered | Mark::Read => {

@@ -36,8 +36,18 @@ pub const ESTIMATE: Estimate = Estimate {
     sheet: include_str!("../estimate.txt"),
     results: include_str!("../estimate.results"),
     heaps: [
-        Heap { line: "users", words: "a day", icon: icons::person, each: (1_000_000.0, "each figure is a million") },
-        Heap { line: "servers", words: "hold the connections", icon: icons::server, each: (5.0, "each box is five") },
+        Heap {
+            line: "users",
+            words: "a day",
+            icon: icons::person,
+            each: (1_000_000.0, "each figure is a million"),
+        },
+        Heap {
+            line: "servers",
+            words: "hold the connections",
+            icon: icons::server,
+            each: (5.0, "each box is five"),
+        },
     ],
     rule: "A fifth are online; a server holds 80,000",
 };
@@ -67,8 +77,18 @@ fn map_of_talk(talk: &Talk) -> Map {
     let running = talk.servers.iter().filter(|server| server.crashed.is_none()).count();
     let rate = if talk.messages.is_empty() { 0.0 } else { 1.0 };
     let devices = map.add(Block::new(Sign::Phone, "Devices", &format!("{connected} connected")));
-    let servers = map.add(with_door(Sign::Server, "Connections", &count(running, "server"), CONNECTIONS_DOOR));
-    let ring = map.add(with_door(Sign::Ring, "Hash ring", &count(talk.directory.points.len(), "server"), RING_DOOR));
+    let servers = map.add(with_door(
+        Sign::Server,
+        "Connections",
+        &count(running, "server"),
+        CONNECTIONS_DOOR,
+    ));
+    let ring = map.add(with_door(
+        Sign::Ring,
+        "Hash ring",
+        &count(talk.directory.points.len(), "server"),
+        RING_DOOR,
+    ));
     map.join(devices, servers, rate);
     map.join(servers, ring, rate);
     if talk.settings.order_in_use() == Order::Clock {
@@ -76,12 +96,23 @@ fn map_of_talk(talk: &Talk) -> Map {
         map.join(servers, ids, rate);
     }
     if talk.settings.has_log() {
-        let log = map.add(with_door(Sign::Database, "Log", &count(talk.log.entries().len(), "message"), STORE_DOOR));
+        let log = map.add(with_door(
+            Sign::Database,
+            "Log",
+            &count(talk.log.entries().len(), "message"),
+            STORE_DOOR,
+        ));
         map.join(servers, log, rate);
-        let waking = map.add(standing_by(with_door(Sign::Cloud, "Notifications", "wake a phone", NOTIFICATIONS_DOOR)));
+        let waking = map.add(standing_by(with_door(
+            Sign::Cloud,
+            "Notifications",
+            "wake a phone",
+            NOTIFICATIONS_DOOR,
+        )));
         map.join(log, waking, 0.0);
     }
-    let presence = map.add(standing_by(with_door(Sign::Cache, "Presence", "who is online", PRESENCE_DOOR)));
+    let presence =
+        map.add(standing_by(with_door(Sign::Cache, "Presence", "who is online", PRESENCE_DOOR)));
     map.join(servers, presence, 0.0);
     map
 }
@@ -90,20 +121,40 @@ fn map_of_channel(channel: &Channel) -> Map {
     let mut map = Map::default();
     let settings = &channel.settings;
     let rate = f64::from(settings.rate);
-    let slowest = channel.servers.iter().map(|server| server.round_time).max().unwrap_or(0) as f64 / SECOND as f64;
+    let slowest = channel.servers.iter().map(|server| server.round_time).max().unwrap_or(0) as f64
+        / SECOND as f64;
     let rounds = if settings.fanout == Fanout::Batch { rate.min(1.0 / slowest) } else { rate };
     let load = Some((rounds * slowest) as f32);
-    let authors = map.add(Block::new(Sign::People, "Authors", &format!("{} a second", settings.rate)));
-    let servers = with_door(Sign::Server, "Connections", &count(channel::SERVERS, "server"), CONNECTIONS_DOOR);
+    let authors =
+        map.add(Block::new(Sign::People, "Authors", &format!("{} a second", settings.rate)));
+    let servers = with_door(
+        Sign::Server,
+        "Connections",
+        &count(channel::SERVERS, "server"),
+        CONNECTIONS_DOOR,
+    );
     let (store, servers) = match settings.fanout {
-        Fanout::Inbox => (Block { load, ..with_door(Sign::Queue, "Inboxes", "one per reader", QUEUE_DOOR) }, servers),
-        _ => (with_door(Sign::Database, "Log", "one for all", STORE_DOOR), Block { load, ..servers }),
+        Fanout::Inbox => (
+            Block { load, ..with_door(Sign::Queue, "Inboxes", "one per reader", QUEUE_DOOR) },
+            servers,
+        ),
+        _ => {
+            (with_door(Sign::Database, "Log", "one for all", STORE_DOOR), Block { load, ..servers })
+        }
     };
     let store = map.add(store);
     let servers = map.add(servers);
-    let crowd = map.add(Block::new(Sign::Phone, "Readers", &explainer::words::number(settings.readers as usize)));
+    let crowd = map.add(Block::new(
+        Sign::Phone,
+        "Readers",
+        &explainer::words::number(settings.readers as usize),
+    ));
     map.join(authors, store, rate);
-    map.join(store, servers, rate * f64::from(settings.fanout.writes(settings.readers).max(channel::SERVERS as u32)));
+    map.join(
+        store,
+        servers,
+        rate * f64::from(settings.fanout.writes(settings.readers).max(channel::SERVERS as u32)),
+    );
     map.join(servers, crowd, rounds * f64::from(settings.readers));
     map
 }
@@ -112,13 +163,24 @@ fn map_of_presence(presence: &Presence) -> Map {
     let mut map = Map::default();
     let is_online = presence.tracker.status() == Status::Online;
     let rate = if presence.has_signal() { 1.0 } else { 0.0 };
-    let phone =
-        map.add(Block::new(Sign::Phone, "B’s phone", if presence.has_signal() { "has a signal" } else { "no signal" }));
+    let phone = map.add(Block::new(
+        Sign::Phone,
+        "B’s phone",
+        if presence.has_signal() { "has a signal" } else { "no signal" },
+    ));
     let server = map.add(with_door(Sign::Server, "Connections", "B’s server", CONNECTIONS_DOOR));
-    let status =
-        with_door(Sign::Cache, "Presence", if is_online { "B is online" } else { "B is offline" }, PRESENCE_DOOR);
-    let status = map.add(Block { look: if is_online { Look::Tinted(Token::Green) } else { Look::Plain }, ..status });
-    let friends = map.add(Block::new(Sign::People, "Friends", &count(presence.updates(), "update")));
+    let status = with_door(
+        Sign::Cache,
+        "Presence",
+        if is_online { "B is online" } else { "B is offline" },
+        PRESENCE_DOOR,
+    );
+    let status = map.add(Block {
+        look: if is_online { Look::Tinted(Token::Green) } else { Look::Plain },
+        ..status
+    });
+    let friends =
+        map.add(Block::new(Sign::People, "Friends", &count(presence.updates(), "update")));
     map.join(phone, server, rate);
     map.join(server, status, rate);
     map.join(status, friends, 0.0);

@@ -8,8 +8,12 @@ use draw::motion::between;
 use draw::scene::{Ink, Token};
 use explainer::words::{count, duration, number, seconds};
 use sim::{Micros, SECOND};
-use sketch::sizes::{BADGE_RADIUS, CELL_CORNER, DOT_RADIUS, HAIRLINE, ICON, MARK_ARM, PILL_HEIGHT, THICK, THIN};
-use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, TimeScale, Track, WIRE, hue};
+use sketch::sizes::{
+    BADGE_RADIUS, CELL_CORNER, DOT_RADIUS, HAIRLINE, ICON, MARK_ARM, PILL_HEIGHT, THICK, THIN,
+};
+use sketch::{
+    Area, Em, Look, Path, Place, Point, Sketch, Style, Text, TimeScale, Track, WIRE, hue,
+};
 
 /// The time that the history shows.
 const SPAN: Micros = 15 * SECOND;
@@ -29,10 +33,11 @@ const FAN_INK: Ink = Ink::with_alpha(Token::Soft, 110);
 pub fn draw(sketch: &mut Sketch, presence: &Presence, at: Micros, note: Area, stage: Area) {
     let history = Track::rest().at_least(LOWEST_HISTORY * sketch.em);
     let [top, history] = stage.rows(sketch.space.medium, [Track::share(2.0), history]);
-    let [phone, server, friends] =
-        top.columns(0.0, [Track::rest(), Track::share(SERVER_WEIGHT), Track::share(FRIENDS_WEIGHT)]);
+    let [phone, server, friends] = top
+        .columns(0.0, [Track::rest(), Track::share(SERVER_WEIGHT), Track::share(FRIENDS_WEIGHT)]);
     let phone = phone.flattened_to(phone.w / PHONE_ASPECT);
-    let timer = server.narrowed_to(TIMER_SHARE * server.w).padded(0.0, PILL_HEIGHT * sketch.em).fitted(1.0);
+    let timer =
+        server.narrowed_to(TIMER_SHARE * server.w).padded(0.0, PILL_HEIGHT * sketch.em).fitted(1.0);
 
     draw_phone(sketch, presence, phone);
     draw_friends(sketch, presence, at, friends, timer.right_middle());
@@ -48,14 +53,18 @@ fn remark(presence: &Presence) -> String {
     match (presence.tracker.status(), has_signal) {
         (Status::Online, false) => "B has no signal, but still counts as online.".into(),
         (Status::Offline, _) => match presence.noticed_after.filter(|_| !has_signal) {
-            Some(after) => format!("B counts as offline, {} after the signal was lost.", seconds(after)),
+            Some(after) => {
+                format!("B counts as offline, {} after the signal was lost.", seconds(after))
+            }
             None => "B counts as offline.".into(),
         },
         (Status::Online, true) if gaps > 0 => {
             let changes = count(presence.status_changes.len(), "change");
             format!("{} in the signal, {changes} of B’s status.", count(gaps, "gap"))
         }
-        (Status::Online, true) if presence.has_heartbeats() => "Each heartbeat starts the timer again.".into(),
+        (Status::Online, true) if presence.has_heartbeats() => {
+            "Each heartbeat starts the timer again.".into()
+        }
         (Status::Online, true) => "B counts as online while the connection is open.".into(),
     }
 }
@@ -64,12 +73,14 @@ fn draw_phone(sketch: &mut Sketch, presence: &Presence, area: Area) {
     /// The heart's radius, as a share of the screen's shorter side.
     const HEART_SHARE: f32 = 0.17;
     sketch.hit_area(area, device_subject(PHONE), "B");
-    let screen = phone::draw(sketch, area, Text::name("B"), hue(PHONE), presence.has_signal()).screen;
+    let screen =
+        phone::draw(sketch, area, Text::name("B"), hue(PHONE), presence.has_signal()).screen;
     if !presence.has_signal() {
         sketch.label(Text::name("no signal").small().wrapping(), Place::inside(screen));
     } else if presence.has_heartbeats() {
         let radius = HEART_SHARE * screen.shorter_side();
-        let [heart, words] = screen.rows(sketch.space.small, [Track::fixed(2.0 * radius), sketch.lines(2)]);
+        let [heart, words] =
+            screen.rows(sketch.space.small, [Track::fixed(2.0 * radius), sketch.lines(2)]);
         sketch.heart(heart.middle(), radius);
         let interval = ["every ", &duration(presence.settings.beat.micros())].concat();
         sketch.label(Text::soft(&interval).wrapping(), Place::inside(words));
@@ -78,7 +89,13 @@ fn draw_phone(sketch: &mut Sketch, presence: &Presence, area: Area) {
     }
 }
 
-fn draw_connection(sketch: &mut Sketch, presence: &Presence, at: Micros, phone: Point, server: Point) {
+fn draw_connection(
+    sketch: &mut Sketch,
+    presence: &Presence,
+    at: Micros,
+    phone: Point,
+    server: Point,
+) {
     let radius = BADGE_RADIUS * sketch.em;
     if presence.has_signal() {
         sketch.line(phone, server, Style::line(hue(PHONE), THICK));
@@ -86,8 +103,13 @@ fn draw_connection(sketch: &mut Sketch, presence: &Presence, at: Micros, phone: 
         sketch.line(phone, server, Style::line(WIRE, THIN).dashed());
         sketch.failure_badge(phone.along(server, 0.5), radius);
     }
-    if let Some(sent) = presence.beats.last().filter(|sent| at < **sent + OUTER_DELAY && presence.has_heartbeats()) {
-        sketch.heart(phone.right(radius).along(server, between(at, *sent, sent + OUTER_DELAY)), radius);
+    if let Some(sent) =
+        presence.beats.last().filter(|sent| at < **sent + OUTER_DELAY && presence.has_heartbeats())
+    {
+        sketch.heart(
+            phone.right(radius).along(server, between(at, *sent, sent + OUTER_DELAY)),
+            radius,
+        );
     }
 }
 
@@ -107,8 +129,10 @@ fn draw_server(sketch: &mut Sketch, presence: &Presence, at: Micros, ring: Area)
         "B’s server".into()
     };
     sketch.label(Text::soft(&caption), Place::below(ring));
-    let status = Track::fixed(PILL_HEIGHT * sketch.em).only_if(ring.w >= TIMER_WITH_STATUS * sketch.em);
-    let [rack, status] = ring.rows(sketch.space.small, [Track::fixed(RACK_SHARE * ring.w / RACK_ASPECT), status]);
+    let status =
+        Track::fixed(PILL_HEIGHT * sketch.em).only_if(ring.w >= TIMER_WITH_STATUS * sketch.em);
+    let [rack, status] =
+        ring.rows(sketch.space.small, [Track::fixed(RACK_SHARE * ring.w / RACK_ASPECT), status]);
     sketch.server(rack.fitted(RACK_ASPECT), Look::Plain);
     if !status.is_empty() {
         let words = match presence.tracker.status() {
@@ -119,7 +143,8 @@ fn draw_server(sketch: &mut Sketch, presence: &Presence, at: Micros, ring: Area)
     }
 }
 
-/// A dot for each friend. Those who are told stand first, and have the colour of the status that they know.
+/// A dot for each friend. Those who are told stand first, and have the colour of the status that
+/// they know.
 fn draw_friends(sketch: &mut Sketch, presence: &Presence, at: Micros, area: Area, source: Point) {
     /// A dot's radius, as a share of its cell's shorter side.
     const DOT_SHARE: f32 = 0.34;
@@ -127,17 +152,20 @@ fn draw_friends(sketch: &mut Sketch, presence: &Presence, at: Micros, area: Area
     const HOLE_SHARE: f32 = 0.65;
     let friends = presence.settings.friends as usize;
     let told = presence.audience();
-    let [title, crowd, foot] = area.rows(sketch.space.medium, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
+    let [title, crowd, foot] =
+        area.rows(sketch.space.medium, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
     let rows = ((friends as f32 * crowd.h / crowd.w.max(1.0)).sqrt().ceil() as usize).max(1);
     // Columns of ten or twenty can be counted, and a round number of friends fills them.
     let rows = if rows >= 8 { (rows + 5) / 10 * 10 } else { rows };
     let grid = crowd.grid(friends.div_ceil(rows), rows, 0.0);
     let place = |friend: usize| grid.at(friend / rows, friend % rows).middle();
     let radius = DOT_SHARE * grid.cell(0).shorter_side();
-    let fan = (0..told.min(rows)).fold(Path::default(), |fan, friend| fan.jump_to(source).sweep_to(place(friend)));
+    let fan = (0..told.min(rows))
+        .fold(Path::default(), |fan, friend| fan.jump_to(source).sweep_to(place(friend)));
     sketch.path(&fan, Style::line(FAN_INK, HAIRLINE));
 
-    let ink_after = |changes: usize| if changes.is_multiple_of(2) { Token::Green } else { Token::Ink };
+    let ink_after =
+        |changes: usize| if changes.is_multiple_of(2) { Token::Green } else { Token::Ink };
     let known = presence.status_changes.partition_point(|change| change + OUTER_DELAY <= at);
     let is_seen_online = known.is_multiple_of(2);
     sketch.dots((told..friends).map(place), radius, Token::Line);
@@ -147,7 +175,11 @@ fn draw_friends(sketch: &mut Sketch, presence: &Presence, at: Micros, area: Area
     }
     if let Some(change) = presence.status_changes.get(known) {
         let share = between(at, *change, change + OUTER_DELAY);
-        sketch.dots((0..told).map(|friend| source.along(place(friend), share)), radius / 2.0, ink_after(known + 1));
+        sketch.dots(
+            (0..told).map(|friend| source.along(place(friend), share)),
+            radius / 2.0,
+            ink_after(known + 1),
+        );
     }
     sketch.label(Text::name(&count(friends, "friend")).small(), Place::inside(title));
     let who = if told == friends { "all".into() } else { number(told) };
@@ -157,7 +189,10 @@ fn draw_friends(sketch: &mut Sketch, presence: &Presence, at: Micros, area: Area
 
 /// The part of the present gap in which the timeout has kept B online.
 fn misleading_stretch(presence: &Presence, at: Micros) -> Option<(Micros, Micros)> {
-    let lost = *presence.signal_changes.last().filter(|_| presence.has_heartbeats() && !presence.has_signal())?;
+    let lost = *presence
+        .signal_changes
+        .last()
+        .filter(|_| presence.has_heartbeats() && !presence.has_signal())?;
     let end = match presence.tracker.status() {
         Status::Online => at,
         Status::Offline => *presence.status_changes.last()?,
@@ -169,10 +204,12 @@ fn draw_history(sketch: &mut Sketch, presence: &Presence, at: Micros, area: Area
     let em = sketch.em;
     let from = at.saturating_sub(SPAN);
     let lane = |name: &str| (Text::soft(name), Track::rest().only_if(!name.is_empty()));
-    let names = ["signal", if presence.has_heartbeats() { "heartbeats" } else { "" }, "status", "updates"];
+    let names =
+        ["signal", if presence.has_heartbeats() { "heartbeats" } else { "" }, "status", "updates"];
     let lanes = sketch.lanes(area.split_right(em).0, from, from + SPAN, names.map(lane).into());
     let scale = lanes.scale;
-    let [signal, beats, status, updates] = [0, 1, 2, 3].map(|index| lanes.row(index).flattened_to(ICON * em));
+    let [signal, beats, status, updates] =
+        [0, 1, 2, 3].map(|index| lanes.row(index).flattened_to(ICON * em));
     for row in [signal, beats, status].into_iter().filter(|row| !row.is_empty()) {
         sketch.line(row.left_middle(), row.right_middle(), Style::line(Token::Line, HAIRLINE));
     }
@@ -185,7 +222,11 @@ fn draw_history(sketch: &mut Sketch, presence: &Presence, at: Micros, area: Area
     let looks = [(Look::Solid(Token::Green), "online"), (Look::Plain, "offline")];
     draw_states(sketch, scale, status, &presence.status_changes, at, looks);
     if let Some((start, end)) = misleading_stretch(presence, at).filter(|(_, end)| *end > from) {
-        sketch.rect(scale.during(start, end, status), CELL_CORNER * em, Style::line(Token::Red, THICK));
+        sketch.rect(
+            scale.during(start, end, status),
+            CELL_CORNER * em,
+            Style::line(Token::Red, THICK),
+        );
     }
     draw_updates(sketch, presence, scale, updates);
 }
@@ -208,7 +249,10 @@ fn draw_states(
             let ink = if let Look::Solid(colour) = look { colour.text_on() } else { Token::Ink };
             // The word moves left where the outline of a misleading stretch would cut it.
             let room = bar.padded(sketch.space.tiny, 0.0);
-            sketch.label(Text::soft(words).ink(ink).optional(), Place::inside(room).or(Place::left_in(room)));
+            sketch.label(
+                Text::soft(words).ink(ink).optional(),
+                Place::inside(room).or(Place::left_in(room)),
+            );
         }
         start = end;
     }
@@ -225,7 +269,9 @@ fn draw_updates(sketch: &mut Sketch, presence: &Presence, scale: TimeScale, row:
         sketch.rect(column.bottom_part(share * row.h), HAIRLINE, Style::filled(Token::Blue));
         sketch.keep_clear(column);
         let is_last_of_many = changes.len() > 2 && changes.last() == Some(change);
-        let words = Text::soft(&[told.as_str(), if is_last_of_many { " each" } else { "" }].concat()).or(&told);
+        let words =
+            Text::soft(&[told.as_str(), if is_last_of_many { " each" } else { "" }].concat())
+                .or(&told);
         sketch.label(words.optional(), Place::right_of(column));
     }
 }

@@ -1,4 +1,5 @@
-//! A channel with many readers. Readers are counted, not simulated one by one: a server goes through them at an even pace.
+//! A channel with many readers. Readers are counted, not simulated one by one: a server goes
+//! through them at an even pace.
 
 use super::{END, INNER_DELAY, Journal, belongs_elsewhere};
 use crate::model::{Backlog, Fanout, spread_readers};
@@ -8,8 +9,11 @@ use explainer::report::Claim;
 use explainer::words::{count, seconds, within};
 use sim::{Micros, Queue, SECOND};
 
-pub const PROMPT: Claim =
-    Claim::new("prompt", "Every reader has each comment within 2 s", "A comment took more than 2 s to reach a reader");
+pub const PROMPT: Claim = Claim::new(
+    "prompt",
+    "Every reader has each comment within 2 s",
+    "A comment took more than 2 s to reach a reader",
+);
 pub const DEADLINE: Micros = 2 * SECOND;
 pub const SERVERS: usize = 4;
 /// The assumed number of inboxes that the store writes to in a second.
@@ -56,7 +60,9 @@ impl Server {
     pub fn progress(&self, at: Micros) -> f32 {
         match self.backlog.round().is_empty() {
             true => 0.0,
-            false => draw::motion::between(at, self.round_began, self.round_began + self.round_time),
+            false => {
+                draw::motion::between(at, self.round_began, self.round_began + self.round_time)
+            }
         }
     }
 }
@@ -73,14 +79,29 @@ impl Channel {
         };
         let mut journal = Journal::default();
         let text = format!("{SERVERS} servers hold their connections.");
-        journal.tell(0, Tone::Plain, None, &(count(settings.readers as usize, "reader") + " are connected"), &text);
+        journal.tell(
+            0,
+            Tone::Plain,
+            None,
+            &(count(settings.readers as usize, "reader") + " are connected"),
+            &text,
+        );
         let mut agenda = Queue::default();
         if settings.rate > 0 {
             agenda.schedule(SECOND / u64::from(settings.rate), Due::Regular(1));
         }
         let servers = spread_readers(settings.readers, SERVERS).into_iter().map(server).collect();
         let settings = settings.clone();
-        Channel { settings, servers, posted: Vec::new(), delivered: 0, longest: None, journal, agenda, now: 0 }
+        Channel {
+            settings,
+            servers,
+            posted: Vec::new(),
+            delivered: 0,
+            longest: None,
+            journal,
+            agenda,
+            now: 0,
+        }
     }
 
     pub fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
@@ -89,7 +110,13 @@ impl Channel {
         self.now = at;
         (0..comments).for_each(|_| self.post());
         let text = format!("The channel has {}.", count(self.settings.readers as usize, "reader"));
-        self.journal.tell(at, Tone::Plain, None, &format!("A posts {}", count(comments as usize, "comment")), &text);
+        self.journal.tell(
+            at,
+            Tone::Plain,
+            None,
+            &format!("A posts {}", count(comments as usize, "comment")),
+            &text,
+        );
         Ok(())
     }
 
@@ -140,7 +167,8 @@ impl Channel {
     pub fn writes(&self, at: Micros) -> u64 {
         match (self.settings.fanout, self.servers.first()) {
             (Fanout::Inbox, Some(server)) => {
-                let comments = f64::from(server.backlog.delivered()) + f64::from(server.progress(at));
+                let comments =
+                    f64::from(server.backlog.delivered()) + f64::from(server.progress(at));
                 (comments * f64::from(self.settings.readers) + 0.5) as u64
             }
             _ => self.stored(at) as u64,
@@ -164,12 +192,16 @@ impl Channel {
     fn end_round(&mut self, server: usize) {
         self.servers[server].backlog.end_round();
         self.begin_round(server);
-        let delivered = self.servers.iter().map(|server| server.backlog.delivered()).min().unwrap_or(0);
+        let delivered =
+            self.servers.iter().map(|server| server.backlog.delivered()).min().unwrap_or(0);
         if let Some(took) = self.lag(self.now).filter(|_| delivered > self.delivered) {
             let first = self.delivered + 1;
             let (head, text) = match first == delivered {
                 true => (format!("Comment #{first} has reached all readers"), "That took"),
-                false => (format!("Comments #{first}–{delivered} have reached all readers"), "The oldest took"),
+                false => (
+                    format!("Comments #{first}–{delivered} have reached all readers"),
+                    "The oldest took",
+                ),
             };
             let tone = if took > DEADLINE { Tone::Warn } else { Tone::Plain };
             self.journal.tell(self.now, tone, None, &head, &format!("{text} {}.", seconds(took)));
@@ -180,7 +212,11 @@ impl Channel {
 
     fn judge(&mut self, comment: u32) {
         if comment >= self.delivered && self.journal.violations.holds(PROMPT) {
-            let why = format!("After {}, some readers still lack comment #{}.", seconds(DEADLINE), comment + 1);
+            let why = format!(
+                "After {}, some readers still lack comment #{}.",
+                seconds(DEADLINE),
+                comment + 1
+            );
             self.journal.tell(self.now, Tone::Bad, None, "A comment is late", &why);
             self.journal.violations.add(PROMPT, self.now, why);
         }

@@ -15,7 +15,8 @@ use talk::Talk;
 
 /// The time between a phone and its server.
 pub const OUTER_DELAY: Micros = 150 * MS;
-/// The time between two machines of the service. It is far longer than a real one, so that it can be watched.
+/// The time between two machines of the service. It is far longer than a real one, so that it can
+/// be watched.
 pub const INNER_DELAY: Micros = 100 * MS;
 /// Comments and heartbeats stop at this moment, and no action may be later.
 pub const END: Micros = 120 * SECOND;
@@ -42,7 +43,14 @@ pub struct Journal {
 }
 
 impl Journal {
-    pub fn tell(&mut self, at: Micros, tone: Tone, subject: Option<Subject>, head: &str, text: &str) {
+    pub fn tell(
+        &mut self,
+        at: Micros,
+        tone: Tone,
+        subject: Option<Subject>,
+        head: &str,
+        text: &str,
+    ) {
         self.events.push(Event { at, head: head.into(), text: text.into(), tone, subject });
     }
 }
@@ -107,7 +115,9 @@ impl Simulation for World {
     fn played_until(&self) -> Option<Micros> {
         let until = match &self.stage {
             Stage::Channel(_) if self.settings.rate > 0 => self.last_action + 4 * SECOND,
-            Stage::Presence(presence) => presence.last_change().max(self.last_action) + presence.time_to_notice(),
+            Stage::Presence(presence) => {
+                presence.last_change().max(self.last_action) + presence.time_to_notice()
+            }
             _ => return None,
         };
         Some(until.min(END))

@@ -125,7 +125,10 @@ impl Presence {
             Action::Offline(_) | Action::Online(_) => {
                 let has_signal = matches!(action, Action::Online(_));
                 if has_signal == self.has_signal() {
-                    return Err(format!("B’s phone has {} signal already", if has_signal { "a" } else { "no" }));
+                    return Err(format!(
+                        "B’s phone has {} signal already",
+                        if has_signal { "a" } else { "no" }
+                    ));
                 }
                 self.stop_flapping(at);
                 self.set_signal(has_signal);
@@ -141,7 +144,11 @@ impl Presence {
                 }
                 match self.has_signal() {
                     true => self.set_signal(false),
-                    false => self.tell(Tone::Plain, "B’s signal will come and go", "It is gone at the moment."),
+                    false => self.tell(
+                        Tone::Plain,
+                        "B’s signal will come and go",
+                        "It is gone at the moment.",
+                    ),
                 }
                 Ok(())
             }
@@ -152,11 +159,20 @@ impl Presence {
     pub fn advance(&mut self, to: Micros) {
         while let Some((at, due)) = self.agenda.pop(to.min(END)) {
             self.now = at;
-            let (before, changes_so_far) = (self.tracker.status(), self.signal_changes.len() as u32);
+            let (before, changes_so_far) =
+                (self.tracker.status(), self.signal_changes.len() as u32);
             match due {
                 Due::Beat { changes } if changes == changes_so_far => self.beat(),
-                Due::LongGap { changes } if changes == changes_so_far && before == Status::Online => {
-                    self.violate(FRESH, &format!("B has been gone for {}, and is shown as online.", seconds(LONG_GAP)));
+                Due::LongGap { changes }
+                    if changes == changes_so_far && before == Status::Online =>
+                {
+                    self.violate(
+                        FRESH,
+                        &format!(
+                            "B has been gone for {}, and is shown as online.",
+                            seconds(LONG_GAP)
+                        ),
+                    );
                 }
                 Due::Beat { .. } | Due::LongGap { .. } => {}
                 Due::Heard => {
@@ -193,15 +209,25 @@ impl Presence {
         let lasted = self.now - self.signal_changes.last().copied().unwrap_or(0);
         self.signal_changes.push(self.now);
         if has_signal {
-            self.tell(Tone::Plain, "B’s phone has a signal again", &format!("The gap lasted {}.", seconds(lasted)));
+            self.tell(
+                Tone::Plain,
+                "B’s phone has a signal again",
+                &format!("The gap lasted {}.", seconds(lasted)),
+            );
             self.beat();
             if lasted < SHORT_GAP && self.tracker.status() == Status::Offline {
-                self.violate(STEADY, &format!("A gap of {} has shown B as offline.", seconds(lasted)));
+                self.violate(
+                    STEADY,
+                    &format!("A gap of {} has shown B as offline.", seconds(lasted)),
+                );
             }
         } else {
             self.tell(Tone::Warn, "B’s phone loses its signal", "Its connection breaks.");
             self.agenda.schedule(self.now + OUTER_DELAY, Due::Broken);
-            self.agenda.schedule(self.now + LONG_GAP, Due::LongGap { changes: self.signal_changes.len() as u32 });
+            self.agenda.schedule(
+                self.now + LONG_GAP,
+                Due::LongGap { changes: self.signal_changes.len() as u32 },
+            );
         }
     }
 
@@ -209,7 +235,11 @@ impl Presence {
         self.status_changes.push(self.now);
         let is_online = self.tracker.status() == Status::Online;
         let head = if is_online { "B counts as online" } else { "B counts as offline" };
-        self.tell(Tone::Plain, head, &format!("An update goes to {}.", count(self.audience(), "friend")));
+        self.tell(
+            Tone::Plain,
+            head,
+            &format!("An update goes to {}.", count(self.audience(), "friend")),
+        );
         let since = self.signal_changes.last().copied();
         if !is_online && !self.has_signal() {
             self.noticed_after = since.map(|since| self.now - since);

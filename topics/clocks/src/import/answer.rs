@@ -7,14 +7,19 @@ use explainer::settings::Choice;
 use explainer::words::{count, measured_time, quantity};
 use std::collections::BTreeMap;
 
-/// Real chains of servers are shorter. Servers that hand out their own clock are usually set to 8 or 10.
+/// Real chains of servers are shorter. Servers that hand out their own clock are usually set to 8
+/// or 10.
 const HIGH_STRATUM: f64 = 8.0;
 /// The stratum of a server that is not synchronised.
 pub const NO_STRATUM: f64 = 16.0;
 const MOST_EXPLAINED_CLOCKS: usize = 3;
-pub const CHECK_UPSTREAM: &str = "`chronyc tracking` or `ntpq -p` on a server shows where it gets its time.";
-pub const CHECK_RIVALS: &str = "`ps -e` shows whether a second time service or a hypervisor’s agent may set the clock.";
-pub const STEP_RISK: &str = "The time jumps for every running program. Forwards, leases and TTLs end early. Backwards, ids can repeat, and new writes can lose to older ones.";
+pub const CHECK_UPSTREAM: &str =
+    "`chronyc tracking` or `ntpq -p` on a server shows where it gets its time.";
+pub const CHECK_RIVALS: &str =
+    "`ps -e` shows whether a second time service or a hypervisor’s agent may set the clock.";
+pub const STEP_RISK: &str = "The time jumps for every running program. Forwards, leases and TTLs \
+                             end early. Backwards, ids can repeat, and new writes can lose to \
+                             older ones.";
 
 /// What a synchronised machine knows about its own clock, in microseconds.
 pub struct Estimate {
@@ -71,25 +76,35 @@ pub fn judge_each<Report>(reports: &[Report], rules: &[Rule<Report>]) -> Vec<Fin
 /// Adds the bound of the least certain clock, which holds only if no finding warns.
 pub fn conclude(reports: usize, mut findings: Vec<Finding>, estimates: &[Estimate]) -> Reading {
     let mut settings = Vec::new();
-    if let Some(Estimate { ahead, bound }) = estimates.iter().max_by(|a, b| a.bound.total_cmp(&b.bound)) {
-        let clock = if reports == 1 { "Your clock" } else { "The least certain synchronised clock" };
-        let (offset, most) = (format!("{clock} is {} its source", distance(ahead.value)), span(*bound));
+    if let Some(Estimate { ahead, bound }) =
+        estimates.iter().max_by(|a, b| a.bound.total_cmp(&b.bound))
+    {
+        let clock =
+            if reports == 1 { "Your clock" } else { "The least certain synchronised clock" };
+        let (offset, most) =
+            (format!("{clock} is {} its source", distance(ahead.value)), span(*bound));
         let finding = if findings.iter().any(|finding| finding.rank <= Rank::Risk) {
             Finding::note(offset + ", as last measured.")
                 .because(format!("It may be wrong by more than its own bound of {most}."))
         } else {
-            Finding::note(format!("{offset}, and can be wrong by up to {most}."))
-                .because(format!("On two such machines, a write can lose to one from {} earlier.", span(2.0 * bound)))
+            Finding::note(format!("{offset}, and can be wrong by up to {most}.")).because(format!(
+                "On two such machines, a write can lose to one from {} earlier.",
+                span(2.0 * bound)
+            ))
         };
         findings.insert(0, finding.on([ahead.at]));
         let error = ((bound / 1e3).round() as i64).clamp(1, LARGEST_ERROR);
-        findings.push(Finding::limit(format!("The diagram shows two writes on clocks that are {error} ms wrong.")));
+        findings.push(Finding::limit(format!(
+            "The diagram shows two writes on clocks that are {error} ms wrong."
+        )));
         settings.extend([
             (Setting::Example.key(), Example::Call.word().into()),
             (Setting::Stamps.key(), Stamps::Wall.word().into()),
             (Setting::Drift.key(), "0".into()),
         ]);
-        settings.extend([Setting::Skew, Setting::Uncertainty].map(|setting| (setting.key(), error.to_string())));
+        settings.extend(
+            [Setting::Skew, Setting::Uncertainty].map(|setting| (setting.key(), error.to_string())),
+        );
     }
     let imported = Imported::new("Your clock", count(reports, "report"), findings).checked_for([
         "a clock without a source",

@@ -1,4 +1,5 @@
-//! Reads what chrony and ntpd report about a machine's clock, and sets up two writes on clocks that are that wrong.
+//! Reads what chrony and ntpd report about a machine's clock, and sets up two writes on clocks that
+//! are that wrong.
 
 mod answer;
 mod chrony;
@@ -51,12 +52,20 @@ fn number(text: &str) -> Option<f64> {
 }
 
 fn time_in(unit: Unit, text: &str, units: &[(&str, Unit)]) -> Option<f64> {
-    Notation::strict(units).parse(text).ok().filter(|time| time.number.value.abs() < LARGEST_NUMBER)?.in_unit(unit)
+    Notation::strict(units)
+        .parse(text)
+        .ok()
+        .filter(|time| time.number.value.abs() < LARGEST_NUMBER)?
+        .in_unit(unit)
 }
 
 /// A value of `when` or `poll`: “41”, “17m”.
 fn seconds(text: &str) -> Option<f64> {
-    time_in(Unit::SECOND, text, &[("m", Unit::MINUTE), ("h", Unit::HOUR), ("d", Unit::DAY), ("y", Unit::YEAR)])
+    time_in(
+        Unit::SECOND,
+        text,
+        &[("m", Unit::MINUTE), ("h", Unit::HOUR), ("d", Unit::DAY), ("y", Unit::YEAR)],
+    )
 }
 
 /// A time in milliseconds, or with the unit that chronyc and `ntpq -u` add.

@@ -2,7 +2,8 @@
 
 use super::{MAX_MACHINES, Machine};
 
-/// What a message carries: for each receiver, how many messages each sender is known to have sent to it.
+/// What a message carries: for each receiver, how many messages each sender is known to have sent
+/// to it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Header([[u32; MAX_MACHINES]; MAX_MACHINES]);
 
@@ -24,7 +25,8 @@ impl CausalOrder {
         CausalOrder { me: index(me), known: Header::default(), delivered: [0; MAX_MACHINES] }
     }
 
-    /// Counts a message that goes to each of these machines, and returns the header that all of them get.
+    /// Counts a message that goes to each of these machines, and returns the header that all of
+    /// them get.
     pub fn send(&mut self, receivers: impl Iterator<Item = Machine>) -> Header {
         for receiver in receivers {
             self.known.0[index(receiver)][self.me] += 1;
@@ -40,7 +42,8 @@ impl CausalOrder {
 
     pub fn deliver(&mut self, sender: Machine, header: &Header) {
         self.delivered[index(sender)] += 1;
-        for (known, told) in self.known.0.as_flattened_mut().iter_mut().zip(header.0.as_flattened()) {
+        for (known, told) in self.known.0.as_flattened_mut().iter_mut().zip(header.0.as_flattened())
+        {
             *known = (*known).max(*told);
         }
     }

@@ -2,8 +2,9 @@
 
 use super::plan::LEAST_DELAY;
 use super::{
-    CausalOrder, Correction, Discard, Event, Exchange, GAP, Header, Hybrid, Id, Jump, Kind, Lamport, Machine, Mark, Ms,
-    Plan, Replica, Rules, Run, SERVER_TIME, Sample, Scheme, Vector, WallClock,
+    CausalOrder, Correction, Discard, Event, Exchange, GAP, Header, Hybrid, Id, Jump, Kind,
+    Lamport, Machine, Mark, Ms, Plan, Replica, Rules, Run, SERVER_TIME, Sample, Scheme, Vector,
+    WallClock,
 };
 
 #[derive(Clone)]
@@ -47,10 +48,14 @@ impl Run {
             end: 0,
         };
         let waits_for_event = |mark: &&Mark| mark.kind.is_event() && mark.kind.cause().is_some();
-        let agenda =
-            plan.marks().iter().filter(|mark| !waits_for_event(mark)).map(|mark| (mark.at, Step::Begin(*mark)));
+        let agenda = plan
+            .marks()
+            .iter()
+            .filter(|mark| !waits_for_event(mark))
+            .map(|mark| (mark.at, Step::Begin(*mark)));
         let orders = (0..plan.machines()).map(CausalOrder::new).collect();
-        let mut execution = Execution { plan, run, now: 0, agenda: agenda.collect(), orders, held: Vec::new() };
+        let mut execution =
+            Execution { plan, run, now: 0, agenda: agenda.collect(), orders, held: Vec::new() };
         while let Some(step) = execution.next_step() {
             execution.take(step);
         }
@@ -72,7 +77,8 @@ impl Execution<'_> {
             Step::Arrive(message) if self.can_deliver(&message) => self.deliver(message),
             Step::Arrive(message) => self.held.push(message),
             Step::Release(machine) => {
-                let is_ready = |held: &Message| held.receive.machine == machine && self.can_deliver(held);
+                let is_ready =
+                    |held: &Message| held.receive.machine == machine && self.can_deliver(held);
                 if let Some(index) = self.held.iter().position(is_ready) {
                     let message = self.held.remove(index);
                     self.deliver(message);
@@ -115,17 +121,36 @@ impl Execution<'_> {
         }
         let (lamport, vector) = (lamport.tick(), vector.ticked(machine));
         let before = previous.map_or(Hybrid::START, |event| event.hybrid);
-        // A refused timestamp leaves the clock as it was. The explainer's clocks are never wrong enough for that.
+        // A refused timestamp leaves the clock as it was. The explainer's clocks are never wrong
+        // enough for that.
         let hybrid = before.next(wall, sender.map(|event| event.hybrid)).unwrap_or(before);
-        let value = kind.is_write().then(|| run.events.iter().filter(|event| event.value.is_some()).count() as u32 + 1);
-        self.run.events.push(Event { id, machine, kind, arrived, at, done: at, wall, lamport, vector, hybrid, value });
+        let value = kind
+            .is_write()
+            .then(|| run.events.iter().filter(|event| event.value.is_some()).count() as u32 + 1);
+        self.run.events.push(Event {
+            id,
+            machine,
+            kind,
+            arrived,
+            at,
+            done: at,
+            wall,
+            lamport,
+            vector,
+            hybrid,
+            value,
+        });
     }
 
     fn try_commit(&mut self, id: Id) {
         let (Some(write), Ok(mark)) = (self.run.event(id), self.plan.mark(id)) else { return };
         let earliest = self.run.read_clock(write.machine, self.now) - self.run.rules.uncertainty;
         if earliest > self.run.commit_timestamp(write) {
-            self.run.events.iter_mut().filter(|event| event.id == id).for_each(|event| event.done = self.now);
+            self.run
+                .events
+                .iter_mut()
+                .filter(|event| event.id == id)
+                .for_each(|event| event.done = self.now);
             self.finish(mark);
         } else {
             self.agenda.push((self.now + 1, Step::TryCommit(id)));
@@ -138,14 +163,24 @@ impl Execution<'_> {
             self.store(mark.machine, mark.id);
         }
         let receives = self.plan.effects(mark.id).filter(|effect| !effect.kind.is_write());
-        let header = self.orders[usize::from(mark.machine)].send(receives.map(|receive| receive.machine));
+        let header =
+            self.orders[usize::from(mark.machine)].send(receives.map(|receive| receive.machine));
         for &effect in self.plan.effects(mark.id) {
             self.agenda.push(if effect.kind.is_write() {
                 (self.now + effect.at - mark.at, Step::Begin(effect))
             } else {
                 let arrived = effect.at.max(self.now + LEAST_DELAY);
                 let writes = self.run.kept(mark.machine, self.now).to_vec();
-                (arrived, Step::Arrive(Message { receive: effect, sender: mark.machine, arrived, header, writes }))
+                (
+                    arrived,
+                    Step::Arrive(Message {
+                        receive: effect,
+                        sender: mark.machine,
+                        arrived,
+                        header,
+                        writes,
+                    }),
+                )
             });
         }
     }
@@ -175,7 +210,9 @@ impl Execution<'_> {
             return;
         }
         candidates.push(write);
-        let beats = |id: Id, other: Id| run.event(id).zip(run.event(other)).is_some_and(|(a, b)| run.beats(a, b));
+        let beats = |id: Id, other: Id| {
+            run.event(id).zip(run.event(other)).is_some_and(|(a, b)| run.beats(a, b))
+        };
         let (mut writes, mut discards) = (Vec::new(), Vec::new());
         for &candidate in &candidates {
             match candidates.iter().find(|other| beats(**other, candidate)) {
@@ -193,9 +230,17 @@ impl Execution<'_> {
         let Some(Ok(ask)) = serve.kind.cause().map(|ask| self.plan.mark(ask)) else { return };
         let (asked, served, answered) = (ask.at, serve.at, self.now);
         let read = |at| self.run.read_clock(machine, at);
-        let sample = Sample { t1: read(asked), t2: served, t3: served + SERVER_TIME, t4: read(answered) };
+        let sample =
+            Sample { t1: read(asked), t2: served, t3: served + SERVER_TIME, t4: read(answered) };
         self.correct(machine, sample.offset_micros(), self.run.rules.correction);
-        self.run.exchanges.push(Exchange { ids: [ask.id, serve.id, id], machine, asked, served, answered, sample });
+        self.run.exchanges.push(Exchange {
+            ids: [ask.id, serve.id, id],
+            machine,
+            asked,
+            served,
+            answered,
+            sample,
+        });
     }
 
     fn correct(&mut self, machine: Machine, by_micros: i64, how: Correction) {

@@ -17,8 +17,8 @@ pub struct Overtaking<'a> {
 }
 
 impl Run {
-    /// “Happened before” consists of steps along a machine and along a message. So timestamps agree with it if they
-    /// rise with each such step.
+    /// “Happened before” consists of steps along a machine and along a message. So timestamps agree
+    /// with it if they rise with each such step.
     pub fn inversions(&self, now: Ms) -> Vec<Inversion<'_>> {
         let mut found = Vec::new();
         for effect in self.events_until(now).filter(|_| self.rules.scheme != Scheme::CommitWait) {
@@ -56,17 +56,23 @@ impl Run {
         self.events_until(now).filter_map(overtaking).collect()
     }
 
-    /// Whether the messages of `first` left before those of `second`, by “happened before”. The messages of a write
-    /// leave only after its commit wait, so the order of the two events does not settle that.
+    /// Whether the messages of `first` left before those of `second`, by “happened before”. The
+    /// messages of a write leave only after its commit wait, so the order of the two events does
+    /// not settle that.
     fn has_sent_before(&self, first: &Event, second: &Event) -> bool {
         let leaves_later = |it: &Event| it.machine == first.machine && it.done > first.done;
-        let tells_of_first = |receive: &Event| self.sender(receive).is_some_and(|it| it == first || leaves_later(it));
-        let mut known = self.events.iter().filter(|event| *event == second || event.happened_before(second));
+        let tells_of_first = |receive: &Event| {
+            self.sender(receive).is_some_and(|it| it == first || leaves_later(it))
+        };
+        let mut known =
+            self.events.iter().filter(|event| *event == second || event.happened_before(second));
         first.happened_before(second) && (leaves_later(second) || known.any(tells_of_first))
     }
 
     /// How many other events so far have this relation to an event, by “happened before”.
     pub fn count_related(&self, event: &Event, relation: Relation, now: Ms) -> usize {
-        self.events_until(now).filter(|other| other.vector.relation(&event.vector) == relation).count()
+        self.events_until(now)
+            .filter(|other| other.vector.relation(&event.vector) == relation)
+            .count()
     }
 }

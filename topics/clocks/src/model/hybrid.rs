@@ -2,7 +2,8 @@
 
 use super::Ms;
 
-/// The highest wall-clock time that a machine has heard of, and a counter for the events that share this time.
+/// The highest wall-clock time that a machine has heard of, and a counter for the events that share
+/// this time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Hybrid {
     pub time: Ms,
@@ -22,7 +23,8 @@ impl Hybrid {
     /// Five minutes, as in `@actual-app/crdt`.
     pub const MAX_LEAD: Ms = 300_000;
 
-    /// The timestamp of the next event, at which the wall clock shows `wall` and perhaps a message is received.
+    /// The timestamp of the next event, at which the wall clock shows `wall` and perhaps a message
+    /// is received.
     pub fn next(self, wall: Ms, received: Option<Hybrid>) -> Result<Hybrid, HybridError> {
         let highest = received.map_or(self, |received| received.max(self));
         if wall > highest.time {

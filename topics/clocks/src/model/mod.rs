@@ -1,7 +1,7 @@
 //! Physical and logical clocks, and the space-time diagram that they stamp.
 //!
-//! A [`Plan`] says what happens on which machine, and when. [`Run::of`] carries it out under some [`Rules`], and gives
-//! each event its wall-clock, Lamport, vector and hybrid timestamp.
+//! A [`Plan`] says what happens on which machine, and when. [`Run::of`] carries it out under some
+//! [`Rules`], and gives each event its wall-clock, Lamport, vector and hybrid timestamp.
 
 mod delivery;
 mod execution;

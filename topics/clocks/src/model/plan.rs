@@ -21,7 +21,8 @@ pub enum Kind {
     Local,
     /// A write to the value `x`, of which every machine has a replica.
     Write,
-    /// A write by a user who has heard on the phone that this other write is done. No message tells the machine so.
+    /// A write by a user who has heard on the phone that this other write is done. No message tells
+    /// the machine so.
     WriteAfterCall(Id),
     /// The arrival of a message from this event.
     Receive(Id),
@@ -38,7 +39,9 @@ pub enum Kind {
 impl Kind {
     pub fn cause(self) -> Option<Id> {
         match self {
-            Kind::WriteAfterCall(id) | Kind::Receive(id) | Kind::Serve(id) | Kind::Adjust(id) => Some(id),
+            Kind::WriteAfterCall(id) | Kind::Receive(id) | Kind::Serve(id) | Kind::Adjust(id) => {
+                Some(id)
+            }
             Kind::Local | Kind::Write | Kind::Jump(_) | Kind::Ask => None,
         }
     }
@@ -70,7 +73,11 @@ pub struct Mark {
 
 impl Mark {
     pub fn lane(&self) -> Lane {
-        if matches!(self.kind, Kind::Serve(_)) { Lane::TimeServer } else { Lane::Machine(self.machine) }
+        if matches!(self.kind, Kind::Serve(_)) {
+            Lane::TimeServer
+        } else {
+            Lane::Machine(self.machine)
+        }
     }
 }
 
@@ -114,7 +121,13 @@ impl Plan {
     }
 
     /// Adds the three marks of an NTP exchange, and returns the last.
-    pub fn add_exchange(&mut self, machine: Machine, asked: Ms, served: Ms, answered: Ms) -> Result<Id, String> {
+    pub fn add_exchange(
+        &mut self,
+        machine: Machine,
+        asked: Ms,
+        served: Ms,
+        answered: Ms,
+    ) -> Result<Id, String> {
         let mut edited = self.clone();
         let ask = edited.add(machine, asked, Kind::Ask)?;
         let serve = edited.add(machine, served, Kind::Serve(ask))?;
@@ -138,7 +151,8 @@ impl Plan {
         }
         let mut removed = vec![id];
         self.marks.retain(|mark| {
-            let goes = mark.id == id || mark.kind.cause().is_some_and(|cause| removed.contains(&cause));
+            let goes =
+                mark.id == id || mark.kind.cause().is_some_and(|cause| removed.contains(&cause));
             removed.extend(goes.then_some(mark.id));
             !goes
         });
@@ -160,23 +174,39 @@ impl Plan {
     /// Checks a new or moved mark against all others.
     fn check(&self, mark: &Mark) -> Result<(), String> {
         if mark.machine >= self.machines {
-            return Err(format!("there is no such machine: the machines are numbered 1 to {}", self.machines));
+            return Err(format!(
+                "there is no such machine: the machines are numbered 1 to {}",
+                self.machines
+            ));
         }
         if !(EARLIEST..=LATEST).contains(&mark.at) {
-            return Err(format!("{} ms is outside the diagram; choose {EARLIEST} to {LATEST} ms", mark.at));
+            return Err(format!(
+                "{} ms is outside the diagram; choose {EARLIEST} to {LATEST} ms",
+                mark.at
+            ));
         }
         let name = machine_name(mark.machine);
-        let on_line = || self.marks.iter().filter(|other| other.id != mark.id && other.lane() == mark.lane());
+        let on_line =
+            || self.marks.iter().filter(|other| other.id != mark.id && other.lane() == mark.lane());
         if on_line().count() >= MOST_MARKS_ON_A_LINE {
-            return Err(format!("{name} already has {MOST_MARKS_ON_A_LINE} events; remove one first"));
+            return Err(format!(
+                "{name} already has {MOST_MARKS_ON_A_LINE} events; remove one first"
+            ));
         }
         if let Some(near) = on_line().find(|other| (other.at - mark.at).abs() < GAP) {
-            return Err(format!("this line has an event at {} ms; stay at least {GAP} ms away from it", near.at));
+            return Err(format!(
+                "this line has an event at {} ms; stay at least {GAP} ms away from it",
+                near.at
+            ));
         }
         let has_twin = on_line().any(|other| other.kind == mark.kind);
         match mark.kind {
-            Kind::Ask if has_twin => Err(format!("{name} already asks the time server; move or remove that request")),
-            Kind::Receive(_) if has_twin => Err(format!("that event already sends to {name}; choose another one")),
+            Kind::Ask if has_twin => {
+                Err(format!("{name} already asks the time server; move or remove that request"))
+            }
+            Kind::Receive(_) if has_twin => {
+                Err(format!("that event already sends to {name}; choose another one"))
+            }
             Kind::Jump(by) if by == 0 || !(-LARGEST_JUMP..=LARGEST_JUMP).contains(&by) => {
                 Err(format!("a clock can be set by 1 to {LARGEST_JUMP} ms"))
             }
@@ -188,14 +218,18 @@ impl Plan {
 fn check_cause(cause: &Mark, effect: &Mark) -> Result<(), String> {
     let is_same_machine = cause.machine == effect.machine;
     let fits = match effect.kind {
-        Kind::Receive(_) if is_same_machine => return Err("a message must go to another machine".into()),
+        Kind::Receive(_) if is_same_machine => {
+            return Err("a message must go to another machine".into());
+        }
         Kind::Receive(_) => cause.kind.is_event(),
         Kind::WriteAfterCall(_) => cause.kind.is_write(),
         Kind::Serve(_) => cause.kind == Kind::Ask && is_same_machine,
         _ => matches!(cause.kind, Kind::Serve(_)) && is_same_machine,
     };
     if !fits {
-        return Err("nothing can be sent from there; choose an event with a name, such as A1".into());
+        return Err(
+            "nothing can be sent from there; choose an event with a name, such as A1".into()
+        );
     }
     check_delay(cause, effect)
 }
@@ -203,7 +237,9 @@ fn check_cause(cause: &Mark, effect: &Mark) -> Result<(), String> {
 fn check_delay(cause: &Mark, effect: &Mark) -> Result<(), String> {
     let leaves = cause.at + if cause.lane() == Lane::TimeServer { SERVER_TIME } else { 0 };
     if effect.at < leaves + LEAST_DELAY {
-        return Err(format!("a message cannot arrive before it is sent; give it at least {LEAST_DELAY} ms"));
+        return Err(format!(
+            "a message cannot arrive before it is sent; give it at least {LEAST_DELAY} ms"
+        ));
     }
     Ok(())
 }

@@ -1,6 +1,9 @@
 //! What has become of a plan: stamped events, corrected clocks, and the replicas of `x`.
 
-use super::{Correction, Hybrid, Id, Kind, Lamport, Machine, Ms, Relation, Sample, Vector, WallClock, machine_name};
+use super::{
+    Correction, Hybrid, Id, Kind, Lamport, Machine, Ms, Relation, Sample, Vector, WallClock,
+    machine_name,
+};
 
 /// The timestamps by which the machines order events and writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -9,8 +12,8 @@ pub enum Scheme {
     Lamport,
     Vector,
     Hybrid,
-    /// Spanner's rule. A write gets the latest time that it can be, and is done when that time has certainly passed.
-    /// Other events get no timestamp.
+    /// Spanner's rule. A write gets the latest time that it can be, and is done when that time has
+    /// certainly passed. Other events get no timestamp.
     CommitWait,
 }
 
@@ -44,7 +47,8 @@ pub struct Event {
     /// When its message arrived. That is before `at` if the message was held back.
     pub arrived: Ms,
     pub at: Ms,
-    /// When it takes effect and its messages leave. That is after `at` for a write with commit wait.
+    /// When it takes effect and its messages leave. That is after `at` for a write with commit
+    /// wait.
     pub done: Ms,
     pub wall: Ms,
     pub lamport: Lamport,
@@ -131,7 +135,9 @@ impl Run {
 
     /// The event before this one on its machine.
     pub fn previous(&self, event: &Event) -> Option<&Event> {
-        self.events.iter().rfind(|other| other.machine == event.machine && other.happened_before(event))
+        self.events
+            .iter()
+            .rfind(|other| other.machine == event.machine && other.happened_before(event))
     }
 
     /// The event whose message this one receives.
@@ -144,7 +150,10 @@ impl Run {
     }
 
     pub fn clock_error_micros(&self, machine: Machine, true_micros: i64) -> i64 {
-        self.rules.clocks.get(usize::from(machine)).map_or(0, |clock| clock.error_micros(true_micros))
+        self.rules
+            .clocks
+            .get(usize::from(machine))
+            .map_or(0, |clock| clock.error_micros(true_micros))
     }
 
     /// The timestamp of a write with commit wait: the latest time that it can be.
@@ -162,7 +171,8 @@ impl Run {
         }
     }
 
-    /// Whether a write replaces another. With equal timestamps the larger value wins, as in Cassandra.
+    /// Whether a write replaces another. With equal timestamps the larger value wins, as in
+    /// Cassandra.
     pub fn beats(&self, write: &Event, other: &Event) -> bool {
         match self.compare(write, other) {
             Relation::Equal => write.value > other.value,
@@ -172,7 +182,10 @@ impl Run {
 
     /// The writes that a machine keeps at a moment.
     pub fn kept(&self, machine: Machine, now: Ms) -> &[Id] {
-        let replica = self.replicas.iter().rfind(|replica| replica.machine == machine && replica.since <= now);
+        let replica = self
+            .replicas
+            .iter()
+            .rfind(|replica| replica.machine == machine && replica.since <= now);
         replica.map_or(&[], |replica| &replica.writes)
     }
 

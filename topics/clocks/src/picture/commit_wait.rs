@@ -1,5 +1,5 @@
-//! Commit wait. A machine's interval of possible times slides along the axis of true time, and a write waits until all
-//! of it has passed the write's timestamp.
+//! Commit wait. A machine's interval of possible times slides along the axis of true time, and a
+//! write waits until all of it has passed the write's timestamp.
 
 use super::{Picture, colour};
 use crate::model::{Event, Machine, Scheme};
@@ -18,7 +18,8 @@ impl Picture<'_> {
         if self.run.rules.scheme != Scheme::CommitWait {
             return;
         }
-        let writes = Vec::from_iter(self.run.events_until(self.now).filter(|event| event.value.is_some()));
+        let writes =
+            Vec::from_iter(self.run.events_until(self.now).filter(|event| event.value.is_some()));
         for machine in 0..self.world.plan.machines() {
             // The interval stays where a wait has ended, as its proof.
             let latest = writes.iter().rfind(|write| write.machine == machine);
@@ -38,14 +39,19 @@ impl Picture<'_> {
     /// A true time, at the height at which a machine's interval stands.
     fn on_interval(&self, machine: Machine, true_time: f32) -> Point {
         let on_line = Point::new(self.layout.x(true_time), self.layout.y(machine));
-        self.layout.outer_side(machine).away_from(on_line, self.layout.radius + TO_INTERVAL * self.sketch.em)
+        self.layout
+            .outer_side(machine)
+            .away_from(on_line, self.layout.radius + TO_INTERVAL * self.sketch.em)
     }
 
     fn draw_interval(&mut self, machine: Machine, at: f32) -> Area {
         let uncertainty = self.run.rules.uncertainty as f32;
-        let shows = at + self.run.clock_error_micros(machine, (at * 1_000.0) as i64) as f32 / 1_000.0;
-        let [earliest, latest] = [shows - uncertainty, shows + uncertainty].map(|end| self.on_interval(machine, end));
-        let area = Area::between(earliest, latest).padded(0.0, -(INTERVAL_HEIGHT * self.sketch.em) / 2.0);
+        let shows =
+            at + self.run.clock_error_micros(machine, (at * 1_000.0) as i64) as f32 / 1_000.0;
+        let [earliest, latest] =
+            [shows - uncertainty, shows + uncertainty].map(|end| self.on_interval(machine, end));
+        let area =
+            Area::between(earliest, latest).padded(0.0, -(INTERVAL_HEIGHT * self.sketch.em) / 2.0);
         let serif = area.h / 4.0;
         self.sketch.rect(area, 0.0, Style::filled(tint(Token::Gold)));
         for (side, inward) in [(0.0, serif), (1.0, -serif)] {
@@ -63,14 +69,20 @@ impl Picture<'_> {
         let bar = self.draw_wait(write.machine, write.at..write.done, colour(write.machine));
         let radius = OK_RADIUS * self.sketch.em;
         let free = bar.split_left(self.layout.radius).1.split_right(radius).0;
-        self.sketch.label(Text::new("commit wait").or("wait").small().optional(), Place::inside(free));
+        self.sketch
+            .label(Text::new("commit wait").or("wait").small().optional(), Place::inside(free));
         if write.done <= self.now {
-            self.sketch.circle(bar.right_middle(), radius, Style::filled(Token::Card).outlined(Token::Green, THIN));
+            self.sketch.circle(
+                bar.right_middle(),
+                radius,
+                Style::filled(Token::Card).outlined(Token::Green, THIN),
+            );
             self.sketch.tick(bar.right_middle(), MARK_ARM * self.sketch.em);
         }
     }
 
-    /// A write's timestamp, on a pole that stands at that true time. It flies beyond the interval if there is room.
+    /// A write's timestamp, on a pole that stands at that true time. It flies beyond the interval
+    /// if there is room.
     fn draw_flag(&mut self, write: &Event) {
         let is_lost = self.run.lost_writes(self.now).iter().any(|lost| lost.loser == write.id);
         let ink = if is_lost { Token::Red } else { colour(write.machine) };
@@ -82,7 +94,10 @@ impl Picture<'_> {
         let beyond = side.away_from(at_interval, (size.h + INTERVAL_HEIGHT * self.sketch.em) / 2.0);
         let has_room = self.layout.plot.contains(side.away_from(beyond, size.h / 2.0));
         let top = if has_room { beyond } else { at_interval };
-        let foot = side.away_from(Point { y: self.layout.y(write.machine), ..top }, OK_RADIUS * self.sketch.em);
+        let foot = side.away_from(
+            Point { y: self.layout.y(write.machine), ..top },
+            OK_RADIUS * self.sketch.em,
+        );
         self.sketch.line(foot, top, Style::line(ink, MEDIUM));
         self.label_mark(write.id, flag(top), stamp, Place::ending_at(top), None);
     }

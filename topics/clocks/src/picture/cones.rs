@@ -12,8 +12,11 @@ impl Picture<'_> {
     fn border(&self, lit: &Event, machine: Machine, relation: Relation) -> f32 {
         let layout = &self.layout;
         let reach = layout.radius + self.sketch.space.small;
-        let is_inside = |event: &&Event| event.machine == machine && event.vector.relation(&lit.vector) == relation;
-        let mut inside = self.run.events.iter().filter(is_inside).map(|event| layout.x(event.at as f32));
+        let is_inside = |event: &&Event| {
+            event.machine == machine && event.vector.relation(&lit.vector) == relation
+        };
+        let mut inside =
+            self.run.events.iter().filter(is_inside).map(|event| layout.x(event.at as f32));
         match relation {
             _ if machine == lit.machine => layout.x(lit.at as f32),
             Relation::Before => inside.next_back().map_or(layout.plot.x, |x| x + reach),
@@ -26,11 +29,14 @@ impl Picture<'_> {
         let plot = self.layout.plot.padded(0.0, self.sketch.space.medium);
         let last = self.world.plan.machines() - 1;
         let bottom = self.layout.y(last) + self.layout.y(0) - plot.y;
-        let sides =
-            [(Relation::Before, plot.x, Token::Sky), (Relation::After, self.layout.x(self.exact_now), Token::Orange)];
+        let sides = [
+            (Relation::Before, plot.x, Token::Sky),
+            (Relation::After, self.layout.x(self.exact_now), Token::Orange),
+        ];
         for (relation, edge, colour) in sides {
             let border = |machine| self.border(lit, machine, relation);
-            let outline = (0..=last).map(|machine| Point::new(border(machine), self.layout.y(machine)));
+            let outline =
+                (0..=last).map(|machine| Point::new(border(machine), self.layout.y(machine)));
             let top = [edge, border(0)].map(|x| Point::new(x, plot.y));
             let bottom = [border(last), edge].map(|x| Point::new(x, bottom));
             let corners = Vec::from_iter(top.into_iter().chain(outline).chain(bottom));
@@ -42,20 +48,28 @@ impl Picture<'_> {
     pub(super) fn label_cones(&mut self) {
         let Some(lit) = self.spotlight else { return };
         let event = self.layout.point(lit.machine, lit.at);
-        for (word, edge, side) in [("past", self.layout.plot.x, 0.0), ("future", self.layout.x(self.exact_now), 1.0)] {
-            let line = Area::between(event, Point { x: edge, ..event }).padded(self.sketch.space.medium, 0.0);
+        for (word, edge, side) in
+            [("past", self.layout.plot.x, 0.0), ("future", self.layout.x(self.exact_now), 1.0)]
+        {
+            let line = Area::between(event, Point { x: edge, ..event })
+                .padded(self.sketch.space.medium, 0.0);
             let room = line.w - self.layout.radius;
-            let [below, above] = [1.0, -1.0].map(|down| line.point(side, 0.0).down(down * self.sketch.em));
+            let [below, above] =
+                [1.0, -1.0].map(|down| line.point(side, 0.0).down(down * self.sketch.em));
             let at = if side == 0.0 { Place::starting_at } else { Place::ending_at };
             // A region that is narrower than its name has only just begun.
             let text = Text::new(&format!("{word} of {}", lit.name())).or(word).optional();
             self.sketch.label(text, at(below).or(at(above)).within(room));
         }
-        let is_concurrent = |event: &&Event| event.vector.relation(&lit.vector) == Relation::Concurrent;
+        let is_concurrent =
+            |event: &&Event| event.vector.relation(&lit.vector) == Relation::Concurrent;
         let beside = self.run.events_until(self.now).filter(is_concurrent).map(|event| {
             let disc = self.layout.disc(self.layout.point(event.machine, event.at));
             let shifted = disc.moved(disc.w, 0.0);
-            Place::above(disc).or(Place::below(disc)).or(Place::below(shifted)).or(Place::above(shifted))
+            Place::above(disc)
+                .or(Place::below(disc))
+                .or(Place::below(shifted))
+                .or(Place::above(shifted))
         });
         if let Some(place) = beside.reduce(Place::or) {
             self.sketch.label(Text::soft("concurrent").optional(), place);

@@ -1,5 +1,5 @@
-//! The reader clicks a line to add an event, drags an event or a message along the lines to move it, and drags an event
-//! to another line to send a message.
+//! The reader clicks a line to add an event, drags an event or a message along the lines to move
+//! it, and drags an event to another line to send a message.
 
 use super::layout::Layout;
 use super::messages::{crosses, route};
@@ -31,31 +31,45 @@ enum Grip {
 fn grip(world: &World, layout: &Layout, point: Point) -> Option<Grip> {
     let marks = || world.plan.marks().iter().copied();
     let is_under = |mark: &Mark| {
-        layout.mark_point(world, mark, world.now() as f32).distance_to(point) <= layout.radius + MARK_REACH
+        layout.mark_point(world, mark, world.now() as f32).distance_to(point)
+            <= layout.radius + MARK_REACH
     };
     let has_arrow_under = |mark: &Mark| {
-        let ends = world.run.event(mark.id).and_then(|event| route(layout, &world.run, event, world.now()));
+        let ends = world
+            .run
+            .event(mark.id)
+            .and_then(|event| route(layout, &world.run, event, world.now()));
         ends.is_some_and(|ends| crosses(ends, Area::around(point, REACH, REACH)))
     };
     let is_on_line = (layout.plot.x..=layout.plot.right()).contains(&point.x)
         && (layout.y(layout.machine_nearest(point.y)) - point.y).abs() <= REACH;
     let mark = marks().find(is_under).map(Grip::Mark);
-    mark.or(is_on_line.then_some(Grip::Line)).or_else(|| marks().find(has_arrow_under).map(Grip::Arrow))
+    mark.or(is_on_line.then_some(Grip::Line))
+        .or_else(|| marks().find(has_arrow_under).map(Grip::Arrow))
 }
 
-fn intended(world: &World, layout: &Layout, Drag { from, to }: Drag) -> Result<Action, &'static str> {
+fn intended(
+    world: &World,
+    layout: &Layout,
+    Drag { from, to }: Drag,
+) -> Result<Action, &'static str> {
     let [from, to] = [from, to].map(Point::from);
     let machine = layout.machine_nearest(to.y);
     let time = layout.time_at(to.x);
     let number = u32::from(machine) + 1;
     let first_possible = |time: Ms, action: &dyn Fn(u32) -> Action| {
-        let mut actions = SHIFTS.iter().filter_map(|shift| u32::try_from(time + shift).ok()).map(action);
+        let mut actions =
+            SHIFTS.iter().filter_map(|shift| u32::try_from(time + shift).ok()).map(action);
         actions.find(|action| world.edit(&mut world.plan.clone(), action).is_ok())
     };
     match grip(world, layout, from).ok_or("")? {
         Grip::Line => first_possible(time, &|at| Action::Event(number, at)).ok_or(NO_ROOM),
         Grip::Mark(mark) if mark.kind.is_event() && mark.machine != machine => {
-            let refusal = if world.plan.effects(mark.id).any(|it| it.machine == machine && !it.kind.is_write()) {
+            let refusal = if world
+                .plan
+                .effects(mark.id)
+                .any(|it| it.machine == machine && !it.kind.is_write())
+            {
                 "this event already sends a message to that machine"
             } else if time <= mark.at {
                 "a message must arrive later than it is sent, so let go further to the right"
@@ -66,7 +80,9 @@ fn intended(world: &World, layout: &Layout, Drag { from, to }: Drag) -> Result<A
         }
         Grip::Mark(mark) | Grip::Arrow(mark) => {
             first_possible(mark.at + time - layout.time_at(from.x), &|at| Action::Move(mark.id, at))
-                .ok_or("an event needs a free place, and a message must arrive later than it is sent")
+                .ok_or(
+                    "an event needs a free place, and a message must arrive later than it is sent",
+                )
         }
     }
 }
@@ -79,7 +95,13 @@ pub(super) fn preview(world: &World, at: Micros, layout: &Layout, drag: Drag) ->
 }
 
 impl Strokes<World> for Editing {
-    fn gesture(&self, world: &World, _at: Micros, view: &View, point: (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        world: &World,
+        _at: Micros,
+        view: &View,
+        point: (f32, f32),
+    ) -> Option<Gesture> {
         match grip(world, &Layout::new(world, view), point.into())? {
             Grip::Line => Some(Gesture::Click),
             Grip::Mark(_) | Grip::Arrow(_) => Some(Gesture::Drag),
@@ -98,6 +120,7 @@ impl Strokes<World> for Editing {
     }
 
     fn hint(&self, _settings: &Settings) -> &'static str {
-        "Click a line to add an event. Drag an event along its line, or to another line to send a message."
+        "Click a line to add an event. Drag an event along its line, or to another line to send a \
+         message."
     }
 }

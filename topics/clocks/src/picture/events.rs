@@ -20,9 +20,12 @@ const STAMP: f32 = 0.9;
 const LARGEST_STAMP: f32 = 1.25;
 
 impl Picture<'_> {
-    /// A write after a phone call is not drawn before the call, because its place would tell how long a wait takes.
+    /// A write after a phone call is not drawn before the call, because its place would tell how
+    /// long a wait takes.
     pub(super) fn is_shown(&self, event: &Event) -> bool {
-        let Some(cause) = event.kind.cause().and_then(|cause| self.run.event(cause)) else { return true };
+        let Some(cause) = event.kind.cause().and_then(|cause| self.run.event(cause)) else {
+            return true;
+        };
         let is_waiting = cause.at < cause.done && self.now < cause.done;
         self.is_shown(cause) && !(is_waiting && event.value.is_some())
     }
@@ -34,7 +37,10 @@ impl Picture<'_> {
             if !self.is_shown(event) || is_held {
                 continue;
             }
-            let disc = Area::of_disc(self.layout.event_point(event, self.exact_now), self.layout.radius_of(event));
+            let disc = Area::of_disc(
+                self.layout.event_point(event, self.exact_now),
+                self.layout.radius_of(event),
+            );
             self.sketch.hit_area(disc, mark_subject(event.id), &format!("Event {}", event.name()));
             if self.spotlight == Some(event) {
                 let ring = Style::filled(Token::Card).outlined(Token::Ink, MEDIUM);
@@ -44,17 +50,19 @@ impl Picture<'_> {
             self.sketch.label(name, Place::inside(disc.grown(RING)));
             self.sketch.keep_clear(disc.inset(MEDIUM));
             if lost.iter().any(|lost| lost.loser == event.id) {
-                self.sketch.failure_badge(disc.top_right().right(MEDIUM), BADGE * self.layout.radius);
+                self.sketch
+                    .failure_badge(disc.top_right().right(MEDIUM), BADGE * self.layout.radius);
             }
         }
     }
 
-    /// A disc, or a square for a write. It is hollow if it is concurrent with the event in the spotlight. Returns the
-    /// name to write on it.
+    /// A disc, or a square for a write. It is hollow if it is concurrent with the event in the
+    /// spotlight. Returns the name to write on it.
     pub(super) fn draw_event(&mut self, event: &Event, disc: Area) -> Text {
         let colour = colour(event.machine);
-        let is_concurrent =
-            self.spotlight.is_some_and(|lit| lit.vector.relation(&event.vector) == Relation::Concurrent);
+        let is_concurrent = self
+            .spotlight
+            .is_some_and(|lit| lit.vector.relation(&event.vector) == Relation::Concurrent);
         let (style, ink) = match (event.at <= self.now, is_concurrent) {
             (false, _) => (Look::Ghost(colour).style(), Token::Soft),
             (true, true) => (Style::filled(Token::Card).outlined(colour, MEDIUM), Token::Ink),
@@ -62,11 +70,17 @@ impl Picture<'_> {
         };
         self.sketch.rect(disc, corner(event, disc), style);
         if self.layout.detail == Detail::Writes {
-            return Text::name(&event.value.map(|value| format!("x={value}")).unwrap_or_default()).small().ink(ink);
+            return Text::name(&event.value.map(|value| format!("x={value}")).unwrap_or_default())
+                .small()
+                .ink(ink);
         }
-        // The name of a delivery that is still to come would tell whether its message is held back, and a name
-        // would skip a number after an event that is not shown.
-        let mut earlier = self.run.events.iter().filter(|other| other.machine == event.machine && other.at < event.at);
+        // The name of a delivery that is still to come would tell whether its message is held back,
+        // and a name would skip a number after an event that is not shown.
+        let mut earlier = self
+            .run
+            .events
+            .iter()
+            .filter(|other| other.machine == event.machine && other.at < event.at);
         let hides_none = earlier.all(|other| self.is_shown(other));
         let is_named = event.at <= self.now || (hides_none && !self.run.rules.delivers_causally);
         Text::name(&if is_named { event.name() } else { String::new() })
@@ -80,35 +94,54 @@ impl Picture<'_> {
         let lost = run.lost_writes(self.now);
         let mut values = Vec::new();
         for event in run.events_until(self.now) {
-            let is_wrong =
-                inversions.iter().any(|it| it.effect.id == event.id) || lost.iter().any(|it| it.loser == event.id);
+            let is_wrong = inversions.iter().any(|it| it.effect.id == event.id)
+                || lost.iter().any(|it| it.loser == event.id);
             let is_bare = self.layout.detail == Detail::Order || self.layout.is_dot(event);
             let words = if run.rules.scheme == Scheme::CommitWait || is_bare {
                 String::new()
             } else {
                 words::stamp(run, event)
             };
-            let stamp = self.stamp(&words, if is_wrong { Token::Red } else { colour(event.machine) });
-            let disc = Area::of_disc(self.layout.point(event.machine, event.at), self.layout.radius_of(event));
+            let stamp =
+                self.stamp(&words, if is_wrong { Token::Red } else { colour(event.machine) });
+            let disc = Area::of_disc(
+                self.layout.point(event.machine, event.at),
+                self.layout.radius_of(event),
+            );
             let disc = if self.spotlight == Some(event) { disc.grown(RING) } else { disc };
             let width = self.sketch.width_of(&stamp);
             let scale = self.stamp_scale();
-            let underline: Decorate = Box::new(move |sketch, area| underline_entries(sketch, area, &words, scale));
+            let underline: Decorate =
+                Box::new(move |sketch, area| underline_entries(sketch, area, &words, scale));
             let underline = (run.rules.scheme == Scheme::Vector).then_some(underline);
-            self.label_mark(event.id, disc, stamp, self.around_event(event, disc, width), underline);
+            self.label_mark(
+                event.id,
+                disc,
+                stamp,
+                self.around_event(event, disc, width),
+                underline,
+            );
             values.extend(
-                event.value.filter(|_| self.layout.detail != Detail::Writes).map(|value| (event, disc, width, value)),
+                event
+                    .value
+                    .filter(|_| self.layout.detail != Detail::Writes)
+                    .map(|value| (event, disc, width, value)),
             );
         }
         // A value stands beside the first place of its timestamp, or else across the line.
         for (write, disc, stamp_width, value) in values {
             let text = Text::name(&format!("x={value}")).scaled(self.stamp_scale());
             let outer = self.layout.outer_side(write.machine);
-            let stamp = Area::around(outer.away_from(disc.middle(), disc.h / 2.0 + self.sketch.em), stamp_width, 0.0);
+            let stamp = Area::around(
+                outer.away_from(disc.middle(), disc.h / 2.0 + self.sketch.em),
+                stamp_width,
+                0.0,
+            );
             let across = self.around_event(write, disc, self.sketch.width_of(&text) + disc.w);
             let wider = stamp.padded(-disc.w, 0.0);
             let left = Place::left_of(stamp).or(Place::left_of(wider));
-            self.sketch.label(text, left.or(Place::right_of(stamp)).or(Place::right_of(wider)).or(across));
+            self.sketch
+                .label(text, left.or(Place::right_of(stamp)).or(Place::right_of(wider)).or(across));
         }
     }
 
@@ -126,14 +159,21 @@ impl Picture<'_> {
         }
     }
 
-    /// The places for a label of this width beside an event: straight above or below it, and then shifted sideways.
+    /// The places for a label of this width beside an event: straight above or below it, and then
+    /// shifted sideways.
     fn around_event(&self, event: &Event, disc: Area, width: f32) -> Place {
         const SHIFT: f32 = 0.4;
         let outer = self.layout.outer_side(event.machine);
         let disc = disc.padded(0.0, THIN);
         let [right, left] = [SHIFT, -SHIFT].map(|shift| disc.moved(shift * width, 0.0));
         let inner = outer.opposite();
-        outer.of(disc).or(inner.of(disc)).or(outer.of(right)).or(outer.of(left)).or(inner.of(right)).or(inner.of(left))
+        outer
+            .of(disc)
+            .or(inner.of(disc))
+            .or(outer.of(right))
+            .or(outer.of(left))
+            .or(inner.of(right))
+            .or(inner.of(left))
     }
 }
 
@@ -141,7 +181,8 @@ impl Picture<'_> {
 fn underline_entries(sketch: &mut Sketch, area: Area, stamp: &str, scale: f32) {
     let width = |sketch: &Sketch, words: &str| sketch.width_of(&Text::name(words).scaled(scale));
     let left = Point::new(area.middle().x - width(sketch, stamp) / 2.0, area.bottom() - THIN);
-    for (machine, (index, digit)) in (0..).zip(stamp.match_indices(|it: char| it.is_ascii_digit())) {
+    for (machine, (index, digit)) in (0..).zip(stamp.match_indices(|it: char| it.is_ascii_digit()))
+    {
         let start = left.right(width(sketch, stamp.get(..index).unwrap_or_default()));
         sketch.line(start, start.right(width(sketch, digit)), Style::line(colour(machine), THICK));
     }

@@ -30,7 +30,8 @@ impl Picture<'_> {
         }
         if !self.run.exchanges.is_empty() {
             self.draw_line(Lane::TimeServer, Token::Soft);
-            let dial = self.draw_header(Lane::TimeServer, Text::name("time server").or("server").shrinking());
+            let dial = self
+                .draw_header(Lane::TimeServer, Text::name("time server").or("server").shrinking());
             self.draw_dial(dial, self.exact_now, Token::Soft);
         }
     }
@@ -38,7 +39,8 @@ impl Picture<'_> {
     fn draw_axis(&mut self) {
         let Layout { plot, axis, headers, span, .. } = self.layout;
         if self.layout.detail != Detail::Full {
-            let end = self.layout.point(0, span).down(self.sketch.em).left(self.sketch.space.medium);
+            let end =
+                self.layout.point(0, span).down(self.sketch.em).left(self.sketch.space.medium);
             let words = if self.spotlight.is_none() { "time" } else { "" };
             return self.sketch.label(Text::soft(words).optional(), Place::ending_at(end));
         }
@@ -51,8 +53,10 @@ impl Picture<'_> {
         for time in (0..=span).step_by(if span > 200 { 100 } else { 20 }).skip(1) {
             let tick = Point::new(self.layout.x(time as f32), axis.y);
             self.sketch.line(tick, tick.down(arm / 2.0), rule);
-            self.sketch
-                .label(Text::soft(&time.to_string()).optional(), Place::at(Point { y: numbers.middle().y, ..tick }));
+            self.sketch.label(
+                Text::soft(&time.to_string()).optional(),
+                Place::at(Point { y: numbers.middle().y, ..tick }),
+            );
         }
         if self.now < span {
             let tip = Point::new(self.layout.x(self.exact_now), axis.y);
@@ -62,7 +66,10 @@ impl Picture<'_> {
                 Point { y: plot.bottom(), ..tip },
                 Style::line(NOW_LINE, THIN),
             );
-            self.sketch.path(&Path::through([base.left(arm), base.right(arm), tip]).close(), Style::filled(Token::Ink));
+            self.sketch.path(
+                &Path::through([base.left(arm), base.right(arm), tip]).close(),
+                Style::filled(Token::Ink),
+            );
         }
     }
 
@@ -73,7 +80,11 @@ impl Picture<'_> {
         if self.now >= self.layout.span {
             return self.sketch.arrow(row.left_middle(), now, Style::line(colour, THICK));
         }
-        self.sketch.line(now, row.right_middle(), Style::line(Ink::with_alpha(colour, TO_COME_ALPHA), MEDIUM));
+        self.sketch.line(
+            now,
+            row.right_middle(),
+            Style::line(Ink::with_alpha(colour, TO_COME_ALPHA), MEDIUM),
+        );
         self.sketch.line(row.left_middle(), now, Style::line(colour, THICK));
     }
 
@@ -90,8 +101,10 @@ impl Picture<'_> {
     fn draw_header(&mut self, lane: Lane, name: Text) -> Area {
         const OF_WIDTH: f32 = 0.7;
         const OF_HEIGHT: f32 = 0.38;
-        let header = self.layout.headers.in_row(self.layout.row(lane)).moved(-self.sketch.space.small, 0.0);
-        let square = header.narrowed_to(OF_WIDTH * header.w).flattened_to(OF_HEIGHT * header.h).fitted(1.0);
+        let header =
+            self.layout.headers.in_row(self.layout.row(lane)).moved(-self.sketch.space.small, 0.0);
+        let square =
+            header.narrowed_to(OF_WIDTH * header.w).flattened_to(OF_HEIGHT * header.h).fitted(1.0);
         self.sketch.label(name, Place::above(square).within(self.layout.plot.x));
         square
     }
@@ -99,7 +112,8 @@ impl Picture<'_> {
     pub(super) fn draw_machine(&mut self, machine: Machine) {
         const RACK_ASPECT: f32 = 0.8;
         let name = machine_name(machine);
-        let square = self.draw_header(Lane::Machine(machine), Text::name(name).ink(colour(machine)));
+        let square =
+            self.draw_header(Lane::Machine(machine), Text::name(name).ink(colour(machine)));
         self.sketch.hit_area(square, machine_subject(machine), &format!("Machine {name}"));
         if !self.run.rules.scheme.reads_wall_clock() || self.layout.detail == Detail::Order {
             return self.sketch.server(square.fitted(RACK_ASPECT), Look::Tinted(colour(machine)));
@@ -112,7 +126,8 @@ impl Picture<'_> {
         };
         let signed = [sign, &words::millis(error)].concat();
         let text = Text::soft(&long).or(&signed).or(signed.trim_end_matches(" ms"));
-        self.sketch.label(text, Place::below(square).within(self.layout.plot.x - self.sketch.space.small));
+        self.sketch
+            .label(text, Place::below(square).within(self.layout.plot.x - self.sketch.space.small));
     }
 
     /// A clock face. A red wedge lies between its hand and true time.
@@ -124,9 +139,17 @@ impl Picture<'_> {
         let centre = dial.middle();
         let face = dial.scaled(0.8);
         let on_face = |turns: f32| centre.on_circle(face.w / 2.0, turns);
-        self.sketch.circle(centre, dial.w / 2.0, Style::filled(Token::Card).outlined(colour, MEDIUM));
+        self.sketch.circle(
+            centre,
+            dial.w / 2.0,
+            Style::filled(Token::Card).outlined(colour, MEDIUM),
+        );
         if (turns - true_turns).abs() > THINNEST_WEDGE {
-            let wedge = Path::at(centre).arc(face, true_turns, turns.max(true_turns - 1.0).min(true_turns + 1.0));
+            let wedge = Path::at(centre).arc(
+                face,
+                true_turns,
+                turns.max(true_turns - 1.0).min(true_turns + 1.0),
+            );
             self.sketch.path(&wedge.close(), Style::filled(ERROR_WEDGE));
         }
         self.sketch.dots(
@@ -143,14 +166,22 @@ impl Picture<'_> {
         const FACE: f32 = 0.7;
         let kept = self.run.kept(machine, self.now);
         let values = words::values(self.run, kept, ",");
-        let text = if kept.is_empty() { Text::name("no x") } else { Text::name(&["x=", &values].concat()).or(&values) };
+        let text = if kept.is_empty() {
+            Text::name("no x")
+        } else {
+            Text::name(&["x=", &values].concat()).or(&values)
+        };
         let writer = kept.first().filter(|_| kept.len() == 1).and_then(|id| self.run.event(*id));
         let look = writer.map_or(Look::Plain, |write| Look::Tinted(colour(write.machine)));
         let room = self.layout.replicas.in_row(self.layout.row(Lane::Machine(machine)));
-        let room = room.split_left(self.sketch.space.medium).1.padded(0.0, self.sketch.space.medium);
+        let room =
+            room.split_left(self.sketch.space.medium).1.padded(0.0, self.sketch.space.medium);
         let cylinder = room.flattened_to(room.w);
         self.sketch.database(cylinder, look, "");
-        self.sketch.label(text.shrinking(), Place::inside(cylinder.bottom_part(FACE * cylinder.h).padded(THICK, 0.0)));
+        self.sketch.label(
+            text.shrinking(),
+            Place::inside(cylinder.bottom_part(FACE * cylinder.h).padded(THICK, 0.0)),
+        );
     }
 
     /// A clock that is set by hand: a bolt on its line.
@@ -161,7 +192,8 @@ impl Picture<'_> {
             self.sketch.hit_area(disc, mark_subject(jump.id), &name);
             self.draw_bolt(disc, jump.at <= self.now);
 
-            let words = [if jump.by > 0 { "+" } else { "" }, &words::millis(jump.by * 1_000)].concat();
+            let words =
+                [if jump.by > 0 { "+" } else { "" }, &words::millis(jump.by * 1_000)].concat();
             let outer = self.layout.outer_side(jump.machine);
             let place = outer.opposite().of(disc).or(outer.of(disc));
             self.label_mark(jump.id, disc, Text::name(&words).small().ink(Token::Red), place, None);

@@ -118,8 +118,11 @@ pub struct Layout {
 /// The shortest time between two events of one machine.
 fn closest_gap(world: &World) -> Ms {
     let events = &world.run.events;
-    let gap_after =
-        |event: &Event| Some(events.iter().find(|it| it.machine == event.machine && it.at > event.at)?.at - event.at);
+    let gap_after = |event: &Event| {
+        Some(
+            events.iter().find(|it| it.machine == event.machine && it.at > event.at)?.at - event.at,
+        )
+    };
     events.iter().filter_map(gap_after).fold(world.span(), Ms::min)
 }
 
@@ -138,7 +141,8 @@ impl Layout {
         };
 
         let is_full = detail == Detail::Full;
-        let note_row = sketch.note_row(if view.width >= NARROWEST_WITH_ONE_LINE * em { 1 } else { 2 });
+        let note_row =
+            sketch.note_row(if view.width >= NARROWEST_WITH_ONE_LINE * em { 1 } else { 2 });
         let strip = |part: Extra, weight: f32, least: Em| {
             Track::share(weight).at_least(least * em).optional().only_if(view.parts.has(part))
         };
@@ -152,8 +156,9 @@ impl Layout {
                 strip(Extra::Sorted, 2.0, LOWEST_SORTED).only_if(scheme.sorts_events()),
             ],
         );
-        let lines =
-            Track::rest().at_least(if is_full { LOWEST_LANE_OVER_NOTE } else { LOWEST_LANE } * em * lanes as f32);
+        let lines = Track::rest().at_least(
+            if is_full { LOWEST_LANE_OVER_NOTE } else { LOWEST_LANE } * em * lanes as f32,
+        );
         let has_room = if is_full {
             sketch.size != Size::Phone
         } else {
@@ -167,8 +172,8 @@ impl Layout {
             _ if world.plan.has(Kind::is_write) => margins.replicas * em,
             _ => em,
         };
-        let [headers, plot, replicas] =
-            lines.columns(0.0, [Track::fixed(margins.left * em), Track::rest(), Track::fixed(right)]);
+        let [headers, plot, replicas] = lines
+            .columns(0.0, [Track::fixed(margins.left * em), Track::rest(), Track::fixed(right)]);
 
         let span = world.span();
         let lane = plot.h / lanes as f32;
@@ -179,7 +184,8 @@ impl Layout {
         };
         let radius = (RADIUS_SHARE * lane).min(widest_ms * plot.w / span as f32);
         let radius = radius.min(LARGEST_EVENT_RADIUS * em).max(SMALLEST_EVENT_RADIUS * em);
-        let margin = (lane / 2.0).min(margins.ends * em).max(radius + STAMP_ROOM * em).min(plot.h / 2.0);
+        let margin =
+            (lane / 2.0).min(margins.ends * em).max(radius + STAMP_ROOM * em).min(plot.h / 2.0);
         let margin = if detail == Detail::Order || is_full {
             margin
         } else {
@@ -211,7 +217,8 @@ impl Layout {
     }
 
     pub fn time_at(&self, x: f32) -> Ms {
-        (((x - self.plot.x) / self.plot.w.max(1.0)).clamp(0.0, 1.0) * self.span as f32).round() as Ms
+        (((x - self.plot.x) / self.plot.w.max(1.0)).clamp(0.0, 1.0) * self.span as f32).round()
+            as Ms
     }
 
     pub fn row(&self, lane: Lane) -> Area {
@@ -220,7 +227,11 @@ impl Layout {
             Lane::TimeServer => self.machines,
         };
         let y = self.plot.y + self.margin + index as f32 * self.spacing;
-        Area::around(Point { y, ..self.plot.middle() }, self.plot.w, self.plot.h / self.lanes as f32)
+        Area::around(
+            Point { y, ..self.plot.middle() },
+            self.plot.w,
+            self.plot.h / self.lanes as f32,
+        )
     }
 
     pub fn y(&self, machine: Machine) -> f32 {
@@ -242,11 +253,15 @@ impl Layout {
 
     /// The side of a line on which the fewest messages run.
     pub fn outer_side(&self, machine: Machine) -> Side {
-        if machine > 0 && usize::from(machine) + 1 == self.lanes { Side::Below } else { Side::Above }
+        if machine > 0 && usize::from(machine) + 1 == self.lanes {
+            Side::Below
+        } else {
+            Side::Above
+        }
     }
 
-    /// Where an event is drawn. Until it happens, it stands where its message arrives, which does not tell how long
-    /// the message will be held back.
+    /// Where an event is drawn. Until it happens, it stands where its message arrives, which does
+    /// not tell how long the message will be held back.
     pub fn event_point(&self, event: &Event, now: f32) -> Point {
         self.point(event.machine, if now >= event.at as f32 { event.at } else { event.arrived })
     }

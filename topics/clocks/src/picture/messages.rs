@@ -22,7 +22,8 @@ pub type Ends = [Point; 2];
 /// The ends of the message or the call that leads to an event.
 pub fn route(layout: &Layout, run: &Run, event: &Event, now: Ms) -> Option<Ends> {
     let cause = run.event(event.kind.cause()?)?;
-    let from = layout.point(cause.machine, if now < cause.at { cause.arrived } else { cause.done.min(now) });
+    let from = layout
+        .point(cause.machine, if now < cause.at { cause.arrived } else { cause.done.min(now) });
     Some([from, layout.point(event.machine, event.arrived)])
 }
 
@@ -48,14 +49,19 @@ impl<'a> Picture<'a> {
         let inversions = self.run.inversions(now);
         let overtakings = self.run.overtakings(now);
         for (cause, event, [from, to]) in self.routes() {
-            let is_wrong = inversions.iter().any(|it| it.effect.id == event.id && it.cause.id == cause.id)
-                || overtakings.iter().any(|it| it.early.id == event.id);
+            let is_wrong =
+                inversions.iter().any(|it| it.effect.id == event.id && it.cause.id == cause.id)
+                    || overtakings.iter().any(|it| it.early.id == event.id);
             let colour = match event.kind {
                 Kind::WriteAfterCall(_) => Token::Gold,
                 _ if is_wrong && !self.layout.is_dot(event) => Token::Red,
                 _ => Token::Ink,
             };
-            let gap = if event.was_held_by(now) { 2.0 * MEDIUM } else { self.layout.radius_of(event) + MEDIUM };
+            let gap = if event.was_held_by(now) {
+                2.0 * MEDIUM
+            } else {
+                self.layout.radius_of(event) + MEDIUM
+            };
             self.draw_flight([from, to.towards(from, gap)], cause.done..event.arrived, colour);
         }
     }
@@ -66,7 +72,9 @@ impl<'a> Picture<'a> {
         if self.now >= flight.end {
             return self.sketch.arrow(from, to, style);
         }
-        let share = ((self.exact_now - flight.start as f32) / (flight.end - flight.start).max(1) as f32).max(0.0);
+        let share = ((self.exact_now - flight.start as f32)
+            / (flight.end - flight.start).max(1) as f32)
+            .max(0.0);
         let head = from.along(to, share);
         self.sketch.arrow(head, to, Style::line(WAY_TO_COME, THIN).dashed());
         if share > 0.0 {
@@ -77,25 +85,35 @@ impl<'a> Picture<'a> {
 
     /// A message that is held back waits on the line, from its arrival to its delivery.
     fn draw_held(&mut self, event: &Event) {
-        let ends = [event.arrived, event.at.min(self.now)].map(|at| self.layout.point(event.machine, at));
+        let ends =
+            [event.arrived, event.at.min(self.now)].map(|at| self.layout.point(event.machine, at));
         self.sketch.line(ends[0], ends[1], Style::line(Token::Orange, 3.0 * MEDIUM));
         let bar = Area::between(ends[0], ends[1]).padded(0.0, -self.sketch.em / 2.0);
-        let words = Text::name("held back").or("held").ink(Token::Orange).small().optional_if(self.now < event.at);
+        let words = Text::name("held back")
+            .or("held")
+            .ink(Token::Orange)
+            .small()
+            .optional_if(self.now < event.at);
         self.sketch.label(words, Place::below(bar.left_part(bar.w / 2.0)));
         if self.now < event.at {
-            let envelope = self.sketch.inside(Area::around(bar.right_middle(), ENVELOPE_WIDTH * self.sketch.em, bar.h));
+            let envelope = self.sketch.inside(Area::around(
+                bar.right_middle(),
+                ENVELOPE_WIDTH * self.sketch.em,
+                bar.h,
+            ));
             self.sketch.hit_area(envelope, mark_subject(event.id), "A message that is held back");
             self.sketch.envelope(envelope, Look::Solid(Token::Orange), "");
             self.label_mark(event.id, envelope, Text::new(""), Place::inside(envelope), None);
         }
     }
 
-    /// A message's name, and the logical timestamp that it carries. Among more than two machines, only a message
-    /// without a name has room for that, and only while it is on its way.
+    /// A message's name, and the logical timestamp that it carries. Among more than two machines,
+    /// only a message without a name has room for that, and only while it is on its way.
     fn message_label(&self, cause: &Event, event: &Event) -> Option<String> {
         let name = message_words(self.world.settings.example, event.id);
         let is_logical = !matches!(self.run.rules.scheme, Scheme::Wall | Scheme::CommitWait);
-        let has_room = self.world.plan.machines() == 2 || (name.is_none() && self.now < event.arrived);
+        let has_room =
+            self.world.plan.machines() == 2 || (name.is_none() && self.now < event.arrived);
         if is_logical && has_room && cause.done <= self.now {
             Some(format!(
                 "{} {}",
@@ -115,28 +133,43 @@ impl<'a> Picture<'a> {
             let tag = match event.kind {
                 Kind::WriteAfterCall(_) => Text::tag("phone call", Look::Tinted(Token::Gold)),
                 _ if cause.done <= self.now && !carried.is_empty() => {
-                    let still = if cause.value.is_some() && !carried.contains(&cause.id) { "still " } else { "" };
-                    Text::tag(&format!("{still}x={}", words::values(self.run, carried, ",")), Look::Plain)
+                    let still = if cause.value.is_some() && !carried.contains(&cause.id) {
+                        "still "
+                    } else {
+                        ""
+                    };
+                    Text::tag(
+                        &format!("{still}x={}", words::values(self.run, carried, ",")),
+                        Look::Plain,
+                    )
                 }
                 _ => {
                     let is_named = message_words(self.world.settings.example, event.id).is_some();
-                    Text::tag(&self.message_label(cause, event).unwrap_or_default(), Look::Plain).optional_if(!is_named)
+                    Text::tag(&self.message_label(cause, event).unwrap_or_default(), Look::Plain)
+                        .optional_if(!is_named)
                 }
             };
             self.label_arrow(tag, ends, &arrows);
         }
     }
 
-    /// Puts a tag on one of the arrows, if possible where it hides neither another arrow nor a machine's line.
+    /// Puts a tag on one of the arrows, if possible where it hides neither another arrow nor a
+    /// machine's line.
     pub(super) fn label_arrow(&mut self, tag: Text, [from, to]: Ends, arrows: &[Ends]) {
         let points = ALONG.map(|share| from.along(to, share));
         let hides_nothing = |point: &&Point| {
             let pill = self.sketch.area_of(&tag, **point);
-            let is_on_line = (0..self.world.plan.machines()).any(|it| (self.layout.y(it) - point.y).abs() < pill.h);
+            let is_on_line = (0..self.world.plan.machines())
+                .any(|it| (self.layout.y(it) - point.y).abs() < pill.h);
             !is_on_line
-                && arrows.iter().filter(|arrow| crosses(**arrow, pill.padded(-self.sketch.em, 0.0))).count() <= 1
+                && arrows
+                    .iter()
+                    .filter(|arrow| crosses(**arrow, pill.padded(-self.sketch.em, 0.0)))
+                    .count()
+                    <= 1
         };
-        let on_arrow = points.iter().filter(hides_nothing).chain(&points).map(|point| Place::at(*point));
+        let on_arrow =
+            points.iter().filter(hides_nothing).chain(&points).map(|point| Place::at(*point));
         let middle = from.along(to, 0.5);
         let beside = Place::starting_at(middle).or(Place::ending_at(middle));
         let place = on_arrow.rfold(beside, |later, place| place.or(later));

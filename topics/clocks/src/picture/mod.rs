@@ -47,7 +47,8 @@ impl Drawing for World {
         let micros = shown.true_micros(at);
         let now = micros / 1_000;
 
-        let chosen = view.lit().filter(|lit| lit.kind == "event").and_then(|lit| shown.run.event(lit.id));
+        let chosen =
+            view.lit().filter(|lit| lit.kind == "event").and_then(|lit| shown.run.event(lit.id));
         let chosen = chosen.filter(|event| event.at <= now);
         let spotlight = chosen.or(shown.spotlight_event()).filter(|_| view.parts.has(Extra::Cones));
         let mut picture = Picture {
@@ -80,7 +81,8 @@ impl Drawing for World {
         picture.label_cones();
         picture.draw_strips();
         if let Some(drag) = view.drag.filter(|_| edited.is_none()) {
-            let [from, to] = [drag.from, drag.to].map(|end| picture.sketch.disc_inside(end.into(), THIN));
+            let [from, to] =
+                [drag.from, drag.to].map(|end| picture.sketch.disc_inside(end.into(), THIN));
             picture.sketch.begin_overlay();
             picture.sketch.line(from, to, Style::line(Token::Soft, THIN).dashed());
         }

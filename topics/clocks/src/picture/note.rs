@@ -17,8 +17,8 @@ pub struct Note {
 }
 
 impl Picture<'_> {
-    /// The note is about the event that the reader has chosen, or else the latest fault, the shaded event or the latest
-    /// happening.
+    /// The note is about the event that the reader has chosen, or else the latest fault, the shaded
+    /// event or the latest happening.
     pub(super) fn choose_note(&mut self, chosen: Option<&Event>) {
         if let Some(words) = self.invitation() {
             return self.sketch.label(Text::note(words), Place::inside(self.layout.note));
@@ -27,32 +27,54 @@ impl Picture<'_> {
             Some(_) => (event.id, words::cones(self.run, event, self.now)),
             None => (event.id, words::derivation(self.run, event, self.now)),
         };
-        let note = chosen.map(about).or_else(|| self.latest_fault()).or_else(|| self.spotlight.map(about));
-        let Some((id, words)) = note.or_else(|| self.misleading_order()).or_else(|| self.latest_happening()) else {
+        let note =
+            chosen.map(about).or_else(|| self.latest_fault()).or_else(|| self.spotlight.map(about));
+        let Some((id, words)) =
+            note.or_else(|| self.misleading_order()).or_else(|| self.latest_happening())
+        else {
             return;
         };
-        let is_lowest = self.world.plan.mark(id).is_ok_and(|mark| self.layout.outer_side(mark.machine) == Side::Below);
+        let is_lowest = self
+            .world
+            .plan
+            .mark(id)
+            .is_ok_and(|mark| self.layout.outer_side(mark.machine) == Side::Below);
         let text = Text::note(&words);
         let band = match is_lowest {
             true if !self.layout.note_below.is_empty() => self.layout.note_below,
             // Between two machines, the arrows and their tags leave no way for the note's line.
-            true if self.world.plan.machines() == 2 => return self.sketch.label(text, Place::inside(self.layout.note)),
+            true if self.world.plan.machines() == 2 => {
+                return self.sketch.label(text, Place::inside(self.layout.note));
+            }
             _ => self.layout.note,
         };
         self.note = Some(Note { about: id, text, band });
     }
 
-    /// Asks for the label of a mark, which may be empty. If the note is about the mark, its line ends at the mark's
-    /// `body`, or at the label if that stands between them. `decorate` gets the label's area.
-    pub(super) fn label_mark(&mut self, id: Id, body: Area, text: Text, place: Place, decorate: Option<Decorate>) {
+    /// Asks for the label of a mark, which may be empty. If the note is about the mark, its line
+    /// ends at the mark's `body`, or at the label if that stands between them. `decorate` gets the
+    /// label's area.
+    pub(super) fn label_mark(
+        &mut self,
+        id: Id,
+        body: Area,
+        text: Text,
+        place: Place,
+        decorate: Option<Decorate>,
+    ) {
         let note = self.note.take_if(|note| note.about == id);
         self.sketch.label_then(text, place, move |sketch, label| {
             if let Some((decorate, label)) = decorate.zip(label) {
                 decorate(sketch, label);
             }
             if let Some(Note { text, band, .. }) = note {
-                let extent = body.in_row(body.union(label.unwrap_or(body))).grown(sketch.space.tiny);
-                sketch.note(band, text, if band.y > body.y { extent.bottom_middle() } else { extent.top_middle() });
+                let extent =
+                    body.in_row(body.union(label.unwrap_or(body))).grown(sketch.space.tiny);
+                sketch.note(
+                    band,
+                    text,
+                    if band.y > body.y { extent.bottom_middle() } else { extent.top_middle() },
+                );
             }
         });
     }
@@ -68,36 +90,54 @@ impl Picture<'_> {
         }
     }
 
-    /// In the finished row of Lamport timestamps, the first event that stands before an earlier one.
+    /// In the finished row of Lamport timestamps, the first event that stands before an earlier
+    /// one.
     fn misleading_order(&self) -> Option<(Id, String)> {
         let run = self.run;
-        if self.layout.sorted.is_empty() || run.rules.scheme != Scheme::Lamport || self.now <= run.end {
+        if self.layout.sorted.is_empty()
+            || run.rules.scheme != Scheme::Lamport
+            || self.now <= run.end
+        {
             return None;
         }
         run.events.iter().find_map(|later| {
-            let earlier = run.events_until(later.at - 1).find(|it| it.lamport.counter > later.lamport.counter)?;
+            let earlier = run
+                .events_until(later.at - 1)
+                .find(|it| it.lamport.counter > later.lamport.counter)?;
             let [name, other] = [later, earlier].map(Event::name);
-            Some((later.id, format!("{name} took place after {other}, but has the lower timestamp.")))
+            Some((
+                later.id,
+                format!("{name} took place after {other}, but has the lower timestamp."),
+            ))
         })
     }
 
     fn latest_fault(&self) -> Option<(Id, String)> {
         let Picture { run, now, .. } = *self;
-        let lost = run.lost_writes(now).pop().map(|lost| (lost.loser, words::lost_write(run, lost)));
-        // Once a write has replaced another, that matters more than an earlier timestamp that is out of order.
-        let replaced = run.discards.iter().rfind(|discard| discard.at <= now).map_or(0, |discard| discard.at);
-        let inversion = run
-            .inversions(now)
-            .pop()
-            .filter(|inversion| inversion.effect.at > replaced && !self.layout.is_dot(inversion.effect));
-        lost.or_else(|| run.overtakings(now).pop().map(|it| (it.early.id, self.about_overtaking(it))))
-            .or_else(|| inversion.map(|it| (it.effect.id, words::inversion(run, it))))
+        let lost =
+            run.lost_writes(now).pop().map(|lost| (lost.loser, words::lost_write(run, lost)));
+        // Once a write has replaced another, that matters more than an earlier timestamp that is
+        // out of order.
+        let replaced =
+            run.discards.iter().rfind(|discard| discard.at <= now).map_or(0, |discard| discard.at);
+        let inversion = run.inversions(now).pop().filter(|inversion| {
+            inversion.effect.at > replaced && !self.layout.is_dot(inversion.effect)
+        });
+        lost.or_else(|| {
+            run.overtakings(now).pop().map(|it| (it.early.id, self.about_overtaking(it)))
+        })
+        .or_else(|| inversion.map(|it| (it.effect.id, words::inversion(run, it))))
     }
 
     fn about_overtaking(&self, overtaking: Overtaking) -> String {
-        match [overtaking.early, overtaking.late].map(|event| message_words(self.world.settings.example, event.id)) {
+        match [overtaking.early, overtaking.late]
+            .map(|event| message_words(self.world.settings.example, event.id))
+        {
             [Some(early), Some(late)] => {
-                format!("{} shows the {early} before the {late}.", machine_name(overtaking.early.machine))
+                format!(
+                    "{} shows the {early} before the {late}.",
+                    machine_name(overtaking.early.machine)
+                )
             }
             _ => words::overtaking(self.run, overtaking),
         }
@@ -108,27 +148,44 @@ impl Picture<'_> {
         if let Some(held) = run.events.iter().rfind(|event| event.was_held_by(now)) {
             return Some((held.id, words::held_back(held, now)));
         }
-        let is_stamped = |event: &&Event| run.rules.scheme != Scheme::CommitWait || event.value.is_some();
-        let event = run.events_until(now).rfind(is_stamped).map(|event| (event.at, event.id, self.about_event(event)));
+        let is_stamped =
+            |event: &&Event| run.rules.scheme != Scheme::CommitWait || event.value.is_some();
+        let event = run
+            .events_until(now)
+            .rfind(is_stamped)
+            .map(|event| (event.at, event.id, self.about_event(event)));
         let exchange = run.exchanges.iter().rfind(|exchange| exchange.answered <= now);
-        let exchange = exchange.map(|exchange| (exchange.answered, exchange.ids[2], words::offset(exchange)));
+        let exchange =
+            exchange.map(|exchange| (exchange.answered, exchange.ids[2], words::offset(exchange)));
         let jump = run.jumps.iter().rfind(|jump| jump.at <= now).map(|jump| {
             let shows = run.read_clock(jump.machine, jump.at);
             let [from, to] = [shows - jump.by, shows].map(words::number);
-            (jump.at, jump.id, format!("{}’s clock jumps from {from} to {to}.", machine_name(jump.machine)))
+            (
+                jump.at,
+                jump.id,
+                format!("{}’s clock jumps from {from} to {to}.", machine_name(jump.machine)),
+            )
         });
         let happenings: [Option<(Ms, Id, String)>; 3] = [exchange, jump, event];
-        happenings.into_iter().flatten().max_by_key(|(at, ..)| *at).map(|(_, id, words)| (id, words))
+        happenings
+            .into_iter()
+            .flatten()
+            .max_by_key(|(at, ..)| *at)
+            .map(|(_, id, words)| (id, words))
     }
 
     fn about_event(&self, event: &Event) -> String {
         let kept = self.run.kept(event.machine, event.at);
-        let is_here = |discard: &&Discard| discard.machine == event.machine && discard.at == event.at;
+        let is_here =
+            |discard: &&Discard| discard.machine == event.machine && discard.at == event.at;
         match (self.run.discards.iter().find(is_here), event.kind) {
             (_, Kind::Receive(_)) if kept.len() > 1 => {
                 let values = words::values(self.run, kept, " and x=");
                 let all = if kept.len() == 2 { "both" } else { "them all" };
-                format!("x={values} are concurrent, so {} keeps {all}.", machine_name(event.machine))
+                format!(
+                    "x={values} are concurrent, so {} keeps {all}.",
+                    machine_name(event.machine)
+                )
             }
             (Some(&discard), _) => words::replaced_write(self.run, discard),
             _ => words::derivation(self.run, event, self.now),

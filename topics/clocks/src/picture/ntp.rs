@@ -29,15 +29,32 @@ impl Picture<'_> {
                 let name = mark_name(self.world, id).unwrap_or_default();
                 self.sketch.hit_area(self.layout.disc(centre), mark_subject(id), &name);
             }
-            self.draw_flight([t1, t2.towards(t1, dot)], exchange.asked..exchange.served, Token::Ink);
-            self.draw_flight([t3, t4.towards(t3, 2.0 * dot)], replied..exchange.answered, Token::Ink);
+            self.draw_flight(
+                [t1, t2.towards(t1, dot)],
+                exchange.asked..exchange.served,
+                Token::Ink,
+            );
+            self.draw_flight(
+                [t3, t4.towards(t3, 2.0 * dot)],
+                replied..exchange.answered,
+                Token::Ink,
+            );
             let client = colour(exchange.machine);
-            let dots = [(t1, exchange.asked, client), (t2, exchange.served, Token::Soft), (t3, replied, Token::Soft)];
-            let has_stepped = exchange.answered <= self.now && self.run.rules.correction == Correction::Step;
+            let dots = [
+                (t1, exchange.asked, client),
+                (t2, exchange.served, Token::Soft),
+                (t3, replied, Token::Soft),
+            ];
+            let has_stepped =
+                exchange.answered <= self.now && self.run.rules.correction == Correction::Step;
             for (centre, at, colour) in
                 dots.into_iter().chain((!has_stepped).then_some((t4, exchange.answered, client)))
             {
-                let style = if at <= self.now { Style::filled(colour) } else { Look::Ghost(colour).style() };
+                let style = if at <= self.now {
+                    Style::filled(colour)
+                } else {
+                    Look::Ghost(colour).style()
+                };
                 self.sketch.circle(centre, dot, style);
             }
             if has_stepped {
@@ -54,7 +71,9 @@ impl Picture<'_> {
             let replied = served + SERVER_TIME;
             let on_client = |corner: Point| {
                 let disc = self.layout.disc(corner);
-                Place::above(disc).or(Place::above(disc.moved(disc.w / 2.0, 0.0))).or(Place::below(disc))
+                Place::above(disc)
+                    .or(Place::above(disc.moved(disc.w / 2.0, 0.0)))
+                    .or(Place::below(disc))
             };
             let under = |corner: Point| corner.down(LINE_HEIGHT * self.sketch.em);
             let stamps = [
@@ -64,7 +83,8 @@ impl Picture<'_> {
                 (answered, sample.t4, on_client(t4)),
             ];
             for (number, (_, time, place)) in (1..).zip(stamps).filter(|(_, (at, ..))| *at <= now) {
-                let text = Text::name(&format!("T{number}={}", words::number(time))).scaled(self.stamp_scale());
+                let text = Text::name(&format!("T{number}={}", words::number(time)))
+                    .scaled(self.stamp_scale());
                 match number {
                     4 => self.label_mark(exchange.ids[2], self.layout.disc(t4), text, place, None),
                     _ => self.sketch.label(text, place),

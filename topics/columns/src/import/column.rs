@@ -30,8 +30,10 @@ fn with_clock(text: &str) -> String {
 }
 
 fn is_date(text: &str) -> bool {
-    let is_time_of_day = text.trim_start_matches(|letter: char| letter.is_ascii_digit()).starts_with(':');
-    let has_moment = Part::Time(0).find(&with_clock(text)).is_some_and(|it| it.len() > "00:00:00".len());
+    let is_time_of_day =
+        text.trim_start_matches(|letter: char| letter.is_ascii_digit()).starts_with(':');
+    let has_moment =
+        Part::Time(0).find(&with_clock(text)).is_some_and(|it| it.len() > "00:00:00".len());
     has_moment && !is_time_of_day && parsers::duration::number(text).is_none()
 }
 
@@ -65,7 +67,8 @@ impl RawColumn {
 
     /// `None`: some cell is neither a gap nor readable.
     fn read_with(&self, mut read: impl FnMut(&str) -> Option<Cell>) -> Option<Column> {
-        let cells = self.texts.iter().map(|text| if is_gap(text) { Some(Cell::Null) } else { read(text) });
+        let cells =
+            self.texts.iter().map(|text| if is_gap(text) { Some(Cell::Null) } else { read(text) });
         Some(Column::new(&self.name, &cells.collect::<Option<Vec<_>>>()?))
     }
 
@@ -82,7 +85,8 @@ impl RawColumn {
     /// A leading zero, as in a postal code, makes a text. So does a whole number beyond 64 bits.
     fn numbers(&self) -> Option<Column> {
         let is_code = |text: &String| {
-            let is_too_long = text.bytes().all(|byte| byte.is_ascii_digit()) && text.parse::<i64>().is_err();
+            let is_too_long =
+                text.bytes().all(|byte| byte.is_ascii_digit()) && text.parse::<i64>().is_err();
             is_too_long || text.contains('_') || matches!(text.as_bytes(), [b'0', b'0'..=b'9', ..])
         };
         if self.filled().next().is_none() || self.filled().any(is_code) {
@@ -94,14 +98,17 @@ impl RawColumn {
         if let Some(column) = exact.filter(|_| self.notation == Notation::DecimalPoint) {
             return Some(Column { decimals, ..column });
         }
-        let whole = |text: &str| self.notation.number(text).filter(|it| it.fract() == 0.0 && it.abs() < LARGEST_EXACT);
+        let whole = |text: &str| {
+            self.notation.number(text).filter(|it| it.fract() == 0.0 && it.abs() < LARGEST_EXACT)
+        };
         if decimals == 0
             && let Some(column) = self.read_with(|text| Some(Cell::Number(whole(text)? as i64)))
         {
             return Some(column);
         }
-        let doubles =
-            self.read_with(|text| self.notation.number(text.trim_matches(CURRENCIES).trim()).map(Cell::double))?;
+        let doubles = self.read_with(|text| {
+            self.notation.number(text.trim_matches(CURRENCIES).trim()).map(Cell::double)
+        })?;
         Some(self.with_spellings(doubles, Kind::Double))
     }
 

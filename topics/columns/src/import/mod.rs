@@ -1,4 +1,5 @@
-//! The reader’s own table, which is written as Parquet, or their own record, which is written in four formats.
+//! The reader’s own table, which is written as Parquet, or their own record, which is written in
+//! four formats.
 
 mod column;
 mod record;
@@ -35,7 +36,9 @@ impl OwnData for Data {
             key: "table",
             kind: "parquet",
             title: "Your table as Parquet",
-            hint: "Paste rows in the order in which you store them: CSV, JSON, or the output of a database. You see the size of each column as Parquet, and what a filter can skip. Up to 50,000 rows, 40 columns and 8 MB are read.",
+            hint: "Paste rows in the order in which you store them: CSV, JSON, or the output of a \
+                   database. You see the size of each column as Parquet, and what a filter can \
+                   skip. Up to 50,000 rows, 40 columns and 8 MB are read.",
             example: "date,shop,items,amount\n2026-03-01,north,2,19.90\n2026-03-04,south,1,4.50\n2026-03-02,north,5,61.00\n2026-03-03,north,1,7.25\n2026-03-01,south,3,22.10\n2026-03-04,north,2,12.00\n2026-03-02,south,1,3.80\n2026-03-03,north,4,40.00\n",
             fit: |text| records::fit(text, table::fit),
             fields: include_str!("fields.tsv"),
@@ -47,7 +50,8 @@ impl OwnData for Data {
             key: "record",
             kind: "record",
             title: "Your record in four formats",
-            hint: "Paste one JSON object of up to 16 kB. It may have lists and further objects in it. You see its bytes as JSON, Protobuf, Thrift and Avro.",
+            hint: "Paste one JSON object of up to 16 kB. It may have lists and further objects in \
+                   it. You see its bytes as JSON, Protobuf, Thrift and Avro.",
             example: "{\"order\": 70412, \"paid\": true, \"discount\": -5, \"items\": [\"tea\", \"rice\"]}\n",
             fit: record::fit,
             fields: include_str!("record.tsv"),
@@ -72,7 +76,8 @@ impl OwnData for Data {
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
-        (key == "record").then(|| record::parse(value).map(|parsed| self.record = Some(parsed.fields.into())))
+        (key == "record")
+            .then(|| record::parse(value).map(|parsed| self.record = Some(parsed.fields.into())))
     }
 
     fn replaces(&self, setting: &SettingSpec) -> bool {

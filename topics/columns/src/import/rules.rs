@@ -27,7 +27,8 @@ pub fn groups_for(rows: usize) -> usize {
 
 /// How many row groups a query reads, on average over the column’s different values.
 fn mean_groups_read(column: &Column, groups: usize) -> String {
-    let covered: usize = split(0..column.ranks.len(), groups).map(|rows| column.bounds(rows).count()).sum();
+    let covered: usize =
+        split(0..column.ranks.len(), groups).map(|rows| column.bounds(rows).count()).sum();
     quantity(covered as f64 / column.values.len() as f64)
 }
 
@@ -36,22 +37,33 @@ fn quoted(column: &Column) -> String {
 }
 
 fn size(File { store, groups, csv_bytes, .. }: &File) -> Option<Finding> {
-    let [parquet, csv, footer] = [store.bytes(), *csv_bytes, store.cost(&Query::Total).footer_bytes].map(bytes);
+    let [parquet, csv, footer] =
+        [store.bytes(), *csv_bytes, store.cost(&Query::Total).footer_bytes].map(bytes);
     let mut reason = format!(
-        "That is in {groups} row groups, with dictionaries and without compression. The footer takes {footer}."
+        "That is in {groups} row groups, with dictionaries and without compression. The footer \
+         takes {footer}."
     );
     if store.table.rows() < FEW_ROWS {
         reason += " With so few rows, headers and the footer weigh far more than in a full file.";
     }
-    Some(Finding::note(format!("It takes {parquet} as Parquet, and about {csv} as CSV.")).because(reason))
+    Some(
+        Finding::note(format!("It takes {parquet} as Parquet, and about {csv} as CSV."))
+            .because(reason),
+    )
 }
 
 fn largest_columns(File { store, .. }: &File) -> Option<Finding> {
-    let mut columns =
-        Vec::from_iter(store.table.columns.iter().enumerate().map(|(at, column)| (store.column_bytes(at), column)));
+    let mut columns = Vec::from_iter(
+        store.table.columns.iter().enumerate().map(|(at, column)| (store.column_bytes(at), column)),
+    );
     columns.sort_by_key(|(size, _)| *size);
     let sizes = columns.iter().rev().take(MOST_NAMED).map(|(size, column)| {
-        format!("{} takes {} for {}", quoted(column), bytes(*size), count(column.values.len(), "different value"))
+        format!(
+            "{} takes {} for {}",
+            quoted(column),
+            bytes(*size),
+            count(column.values.len(), "different value")
+        )
     });
     Some(
         Finding::note(format!("The largest column is {}.", quoted(columns.last()?.1)))
@@ -61,23 +73,32 @@ fn largest_columns(File { store, .. }: &File) -> Option<Finding> {
 
 fn skipping(File { store, filter, groups, .. }: &File) -> Option<Finding> {
     let column = &store.table.columns[*filter];
-    let [now, sorted] =
-        [column, &store.table.sorted_by(*filter).columns[*filter]].map(|it| mean_groups_read(it, *groups));
-    let head = format!("On average, a query for one value of {} reads {now} of the row groups.", quoted(column));
-    Some(Finding::note(head).because(format!("After sorting by that column, it reads {sorted}.")).on_field("filter"))
+    let [now, sorted] = [column, &store.table.sorted_by(*filter).columns[*filter]]
+        .map(|it| mean_groups_read(it, *groups));
+    let head = format!(
+        "On average, a query for one value of {} reads {now} of the row groups.",
+        quoted(column)
+    );
+    Some(
+        Finding::note(head)
+            .because(format!("After sorting by that column, it reads {sorted}."))
+            .on_field("filter"),
+    )
 }
 
 fn digits_as_text(file: &File) -> Option<Finding> {
     let column = &file.store.table.columns[file.filter];
     let has_digit = |value| column.written(value).contains(|letter: char| letter.is_ascii_digit());
-    let finding = Finding::note("The filter is compared as text, in which 10 comes before 9.").on_field("filter");
+    let finding = Finding::note("The filter is compared as text, in which 10 comes before 9.")
+        .on_field("filter");
     (column.is_text() && column.values.iter().any(has_digit)).then_some(finding)
 }
 
 fn types(file: &File) -> Option<Finding> {
     let (table, mut sentences) = (&file.store.table, Vec::new());
     let mut name_columns = |what: &str, applies: &dyn Fn(&Column) -> bool| {
-        let names = Vec::from_iter(table.columns.iter().filter(|column| applies(column)).map(quoted));
+        let names =
+            Vec::from_iter(table.columns.iter().filter(|column| applies(column)).map(quoted));
         sentences.extend((!names.is_empty()).then(|| format!("{what}: {}.", listed(&names))));
     };
     name_columns("Stored as dates", &|column| column.kind == Kind::Date);
@@ -86,9 +107,13 @@ fn types(file: &File) -> Option<Finding> {
     name_columns("Stored as floating-point numbers", &|column| column.kind == Kind::Double);
     name_columns("Stored as text", &Column::is_text);
     let nulls: usize = table.columns.iter().map(|column| column.nulls_in(0..table.rows())).sum();
-    sentences.extend(
-        (nulls > 0).then(|| format!("Minimums and maximums ignore {}, stored as null.", count(nulls, "missing value"))),
+    sentences.extend((nulls > 0).then(|| {
+        format!("Minimums and maximums ignore {}, stored as null.", count(nulls, "missing value"))
+    }));
+    sentences.push(
+        "With the usual settings, a table of this size would be compressed, and have one row \
+         group."
+            .into(),
     );
-    sentences.push("With the usual settings, a table of this size would be compressed, and have one row group.".into());
     Some(Finding::limit(sentences.join(" ")))
 }

@@ -26,7 +26,9 @@ fn stored(table: &Table, query: &Query, row: usize, column: usize, is_scanned: b
 /// Without an index, a sum scans all rows.
 pub fn by_rows(table: &Table, query: &Query) -> Vec<Stored> {
     let width = table.columns.len();
-    (0..table.rows() * width).map(|cell| stored(table, query, cell / width, cell % width, true)).collect()
+    (0..table.rows() * width)
+        .map(|cell| stored(table, query, cell / width, cell % width, true))
+        .collect()
 }
 
 pub fn by_columns(table: &Table, query: &Query, group: &Group) -> Vec<Stored> {

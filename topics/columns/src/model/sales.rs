@@ -9,11 +9,15 @@ pub const ID: usize = 3;
 pub const FIRST_ID: i64 = 101;
 const DAYS: usize = 30;
 const HIGHEST_PRICE: u32 = 99;
-const CITIES: [&str; 10] = ["Baku", "Bern", "Doha", "Kyiv", "Lima", "Oslo", "Pune", "Riga", "Rome", "Suva"];
+const CITIES: [&str; 10] =
+    ["Baku", "Bern", "Doha", "Kyiv", "Lima", "Oslo", "Pune", "Riga", "Rome", "Suva"];
 
 /// Few enough to draw each cell.
 pub fn dozen() -> Table {
-    let cities = ["Oslo", "Lima", "Lima", "Oslo", "Oslo", "Lima", "Oslo", "Lima", "Oslo", "Lima", "Lima", "Oslo"];
+    let cities = [
+        "Oslo", "Lima", "Lima", "Oslo", "Oslo", "Lima", "Oslo", "Lima", "Oslo", "Lima", "Lima",
+        "Oslo",
+    ];
     let columns = vec![
         Column::new("day", &[1, 1, 2, 2, 2, 3, 3, 4, 4, 5, 5, 5].map(Cell::Number)),
         Column::new("city", &cities.map(|city| Cell::Text(city.into()))),
@@ -38,8 +42,16 @@ pub fn month(rows: usize, seed: u64) -> Table {
     let mut drawn = |kinds: u32| Vec::from_iter((0..rows).map(|_| random.below(kinds)));
     let up_to = |last: i64| (1..=last).map(Cell::Number).collect();
     let columns = vec![
-        Column::ranked("day", up_to(DAYS as i64), (0..rows).map(|row| (row * DAYS / rows) as u32).collect()),
-        Column::ranked("city", CITIES.map(|city| Cell::Text(city.into())).into(), drawn(CITIES.len() as u32)),
+        Column::ranked(
+            "day",
+            up_to(DAYS as i64),
+            (0..rows).map(|row| (row * DAYS / rows) as u32).collect(),
+        ),
+        Column::ranked(
+            "city",
+            CITIES.map(|city| Cell::Text(city.into())).into(),
+            drawn(CITIES.len() as u32),
+        ),
         Column::ranked("price", up_to(HIGHEST_PRICE.into()), drawn(HIGHEST_PRICE)),
     ];
     let mut table = with_ids(Table { columns, summed: Some(PRICE) });

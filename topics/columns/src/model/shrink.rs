@@ -7,7 +7,8 @@ use std::ops::Range;
 
 #[derive(Clone, Hash)]
 pub enum Shrunk {
-    /// The ranks of the values in the order of their first use, and for each row its place in that list.
+    /// The ranks of the values in the order of their first use, and for each row its place in that
+    /// list.
     Dictionary { entries: Vec<u32>, codes: Vec<u32> },
     /// The stretches of rows with equal values.
     Runs(Vec<Range<usize>>),
@@ -49,14 +50,20 @@ impl Shrunk {
     }
 
     pub fn deltas(column: &Column) -> Shrunk {
-        let delta = |row| Some(column.cell(row).number()?.wrapping_sub(column.cell(row - 1).number()?));
-        (1..column.ranks.len()).map(delta).collect::<Option<_>>().map_or(Shrunk::Unchanged, Shrunk::Deltas)
+        let delta =
+            |row| Some(column.cell(row).number()?.wrapping_sub(column.cell(row - 1).number()?));
+        (1..column.ranks.len())
+            .map(delta)
+            .collect::<Option<_>>()
+            .map_or(Shrunk::Unchanged, Shrunk::Deltas)
     }
 
     /// The bytes of the values that are still stored in full.
     pub fn value_bytes(&self, column: &Column) -> u64 {
         match self {
-            Shrunk::Dictionary { entries, .. } => entries.iter().map(|rank| bytes_of(column.value(*rank))).sum(),
+            Shrunk::Dictionary { entries, .. } => {
+                entries.iter().map(|rank| bytes_of(column.value(*rank))).sum()
+            }
             Shrunk::Runs(runs) => runs.iter().map(|run| bytes_of(column.cell(run.start))).sum(),
             Shrunk::Deltas(_) => bytes_of(column.cell(0)),
             Shrunk::Unchanged => plain_bytes(column),
@@ -66,8 +73,12 @@ impl Shrunk {
     /// The bytes of the codes, counts or differences.
     pub fn extra_bytes(&self) -> u64 {
         let bytes = match self {
-            Shrunk::Dictionary { entries, codes } => (codes.len() * code_bits(entries.len()) as usize).div_ceil(8),
-            Shrunk::Runs(runs) => runs.iter().map(|run| varint::unsigned(run.len() as u64).len()).sum(),
+            Shrunk::Dictionary { entries, codes } => {
+                (codes.len() * code_bits(entries.len()) as usize).div_ceil(8)
+            }
+            Shrunk::Runs(runs) => {
+                runs.iter().map(|run| varint::unsigned(run.len() as u64).len()).sum()
+            }
             Shrunk::Deltas(deltas) => deltas.iter().map(|delta| varint::zigzag(*delta).len()).sum(),
             Shrunk::Unchanged => 0,
         };

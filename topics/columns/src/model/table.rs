@@ -63,14 +63,24 @@ impl Column {
             rank_of.insert(cell, 0);
         }
         rank_of.values_mut().zip(0..).for_each(|(rank, index)| *rank = index);
-        let ranks = cells.iter().map(|cell| rank_of.get(cell).copied().unwrap_or(NULL_RANK)).collect();
+        let ranks =
+            cells.iter().map(|cell| rank_of.get(cell).copied().unwrap_or(NULL_RANK)).collect();
         Column::ranked(name, rank_of.into_keys().cloned().collect(), ranks)
     }
 
     pub fn ranked(name: &str, values: Vec<Cell>, ranks: Vec<u32>) -> Column {
-        let kind = if matches!(values.first(), Some(Cell::Text(_))) { Kind::Text } else { Kind::Integer };
+        let kind =
+            if matches!(values.first(), Some(Cell::Text(_))) { Kind::Text } else { Kind::Integer };
         let has_nulls = ranks.contains(&NULL_RANK);
-        Column { name: name.into(), values: values.into(), ranks, decimals: 0, kind, has_nulls, spellings: Rc::new([]) }
+        Column {
+            name: name.into(),
+            values: values.into(),
+            ranks,
+            decimals: 0,
+            kind,
+            has_nulls,
+            spellings: Rc::new([]),
+        }
     }
 
     pub fn value(&self, rank: u32) -> &Cell {
@@ -78,7 +88,11 @@ impl Column {
     }
 
     pub fn nulls_in(&self, rows: Range<usize>) -> usize {
-        if self.has_nulls { self.ranks[rows].iter().filter(|rank| **rank == NULL_RANK).count() } else { 0 }
+        if self.has_nulls {
+            self.ranks[rows].iter().filter(|rank| **rank == NULL_RANK).count()
+        } else {
+            0
+        }
     }
 
     pub fn cell(&self, row: usize) -> &Cell {
@@ -98,13 +112,17 @@ impl Column {
         least..=most
     }
 
-    /// Whether rows with these bounds can hold a value. This is all that a reader knows without reading them.
+    /// Whether rows with these bounds can hold a value. This is all that a reader knows without
+    /// reading them.
     pub fn may_hold(&self, bounds: &RangeInclusive<u32>, wanted: &Cell) -> bool {
-        !bounds.is_empty() && (self.value(*bounds.start())..=self.value(*bounds.end())).contains(&wanted)
+        !bounds.is_empty()
+            && (self.value(*bounds.start())..=self.value(*bounds.end())).contains(&wanted)
     }
 
     pub fn written(&self, cell: &Cell) -> String {
-        if let Some(spelling) = self.values.binary_search(cell).ok().and_then(|rank| self.spellings.get(rank)) {
+        if let Some(spelling) =
+            self.values.binary_search(cell).ok().and_then(|rank| self.spellings.get(rank))
+        {
             return spelling.clone();
         }
         match cell {
@@ -114,7 +132,12 @@ impl Column {
             Cell::Number(number) => {
                 let (unit, size) = (10u64.pow(self.decimals), number.unsigned_abs());
                 let sign = if *number < 0 { "-" } else { "" };
-                format!("{sign}{}.{:0digits$}", size / unit, size % unit, digits = self.decimals as usize)
+                format!(
+                    "{sign}{}.{:0digits$}",
+                    size / unit,
+                    size % unit,
+                    digits = self.decimals as usize
+                )
             }
         }
     }
@@ -124,7 +147,11 @@ impl Column {
         match self.kind {
             Kind::Text => Some(Cell::Text(text.into())),
             Kind::Integer => scaled(text, self.decimals).map(Cell::Number),
-            _ => self.spellings.iter().position(|it| it == text).map(|rank| self.values[rank].clone()),
+            _ => self
+                .spellings
+                .iter()
+                .position(|it| it == text)
+                .map(|rank| self.values[rank].clone()),
         }
     }
 }
@@ -132,7 +159,9 @@ impl Column {
 /// A decimal number as a whole one: “12.5” with 2 decimals is 1250.
 pub fn scaled(text: &str, decimals: u32) -> Option<i64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
-    let zeros = decimals.checked_sub(fraction.len() as u32).filter(|_| !fraction.starts_with(['+', '-']))?;
+    let zeros = decimals
+        .checked_sub(fraction.len() as u32)
+        .filter(|_| !fraction.starts_with(['+', '-']))?;
     [whole, fraction].concat().parse::<i64>().ok()?.checked_mul(10i64.checked_pow(zeros)?)
 }
 
@@ -170,7 +199,9 @@ impl Table {
     }
 
     pub fn sorted_by(&self, column: usize) -> Table {
-        self.ordered_by(&Vec::from_iter(self.columns[column].ranks.iter().map(|rank| u64::from(*rank))))
+        self.ordered_by(&Vec::from_iter(
+            self.columns[column].ranks.iter().map(|rank| u64::from(*rank)),
+        ))
     }
 
     pub fn needs_column(&self, query: &Query, column: usize) -> bool {
@@ -192,15 +223,25 @@ impl Table {
     pub fn needs_group(&self, query: &Query, group: &Group) -> bool {
         match query {
             Query::Total => self.summed.is_some(),
-            Query::Where(filter, wanted) => self.columns[*filter].may_hold(&group.chunks[*filter].bounds, wanted),
+            Query::Where(filter, wanted) => {
+                self.columns[*filter].may_hold(&group.chunks[*filter].bounds, wanted)
+            }
             Query::Row(row) => group.rows.contains(row),
         }
     }
 
     /// The chunks of a row group that a query reads, each with its column.
-    pub fn needed_chunks<'a>(&'a self, query: &'a Query, group: &'a Group) -> impl Iterator<Item = (usize, &'a Chunk)> {
+    pub fn needed_chunks<'a>(
+        &'a self,
+        query: &'a Query,
+        group: &'a Group,
+    ) -> impl Iterator<Item = (usize, &'a Chunk)> {
         let is_needed = self.needs_group(query, group);
-        group.chunks.iter().enumerate().filter(move |(column, _)| is_needed && self.needs_column(query, *column))
+        group
+            .chunks
+            .iter()
+            .enumerate()
+            .filter(move |(column, _)| is_needed && self.needs_column(query, *column))
     }
 }
 

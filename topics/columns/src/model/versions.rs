@@ -38,7 +38,8 @@ pub struct Version {
 }
 
 impl Sale {
-    /// The sale in the old schema, or in the new one after a change. Fields are numbered in their order.
+    /// The sale in the old schema, or in the new one after a change. Fields are numbered in their
+    /// order.
     pub fn version(&self, change: Option<Change>) -> Version {
         use Meaning::{City, Id, Price, Tip};
         let meanings = match change {
@@ -89,10 +90,17 @@ impl Exchange {
     }
 
     pub fn fates(&self) -> Vec<Fate> {
-        let fate = |(slot, meaning): (&Slot, &Meaning)| match self.writer.meanings.iter().position(|it| it == meaning) {
+        let fate = |(slot, meaning): (&Slot, &Meaning)| match self
+            .writer
+            .meanings
+            .iter()
+            .position(|it| it == meaning)
+        {
             sent if slot.source.is_some() && slot.source != sent => Fate::Mixed,
             None => Fate::NotSent,
-            Some(sent) if slot.value.as_ref() == Some(&self.writer.fields[sent].value) => Fate::Right,
+            Some(sent) if slot.value.as_ref() == Some(&self.writer.fields[sent].value) => {
+                Fate::Right
+            }
             Some(_) => Fate::Lost,
         };
         self.slots().iter().zip(&self.reader.meanings).map(fate).collect()

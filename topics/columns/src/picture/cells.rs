@@ -34,7 +34,14 @@ impl Light {
     }
 }
 
-pub fn draw_cell(sketch: &mut Sketch, area: Area, table: &Table, column: usize, rank: u32, light: Light) {
+pub fn draw_cell(
+    sketch: &mut Sketch,
+    area: Area,
+    table: &Table,
+    column: usize,
+    rank: u32,
+    light: Light,
+) {
     let colour = hue(column);
     let (ground, ink) = match light {
         _ if sketch.is_lit(subject(COLUMN, column)) => {
@@ -42,22 +49,36 @@ pub fn draw_cell(sketch: &mut Sketch, area: Area, table: &Table, column: usize, 
         }
         Light::Resting => (Style::filled(tint(colour)), colour.into()),
         Light::Read => (Style::filled(tint(colour)).outlined(colour, THIN), colour.into()),
-        Light::Skipped => {
-            (Style::filled(Ink::with_alpha(colour, SKIPPED_GROUND_ALPHA)), Ink::with_alpha(colour, SKIPPED_SIGN_ALPHA))
-        }
+        Light::Skipped => (
+            Style::filled(Ink::with_alpha(colour, SKIPPED_GROUND_ALPHA)),
+            Ink::with_alpha(colour, SKIPPED_SIGN_ALPHA),
+        ),
     };
     sketch.rect(area, CELL_CORNER * sketch.em, ground);
-    let (side, number) = (area.shorter_side(), table.columns[column].value(rank).number().unwrap_or(0));
+    let (side, number) =
+        (area.shorter_side(), table.columns[column].value(rank).number().unwrap_or(0));
     let sign = area.fitted(1.0).scaled(SIGN_SIZE);
     match column {
         DAY => {
-            let pairs = PIP_PAIRS.into_iter().take(number as usize / 2).flatten().map(|(x, y)| sign.point(x, y));
-            sketch.dots(pairs.chain((number % 2 == 1).then(|| sign.middle())), side * PIP_RADIUS, ink);
+            let pairs = PIP_PAIRS
+                .into_iter()
+                .take(number as usize / 2)
+                .flatten()
+                .map(|(x, y)| sign.point(x, y));
+            sketch.dots(
+                pairs.chain((number % 2 == 1).then(|| sign.middle())),
+                side * PIP_RADIUS,
+                ink,
+            );
         }
         CITY => draw_city(sketch, sign, rank, ink),
         PRICE => {
             let full = Area::around(area.middle(), side * BAR_WIDTH, area.h * BAR_HEIGHT);
-            sketch.rect(full.bottom_part(full.h * number as f32 / HIGHEST_PRICE), THIN, Style::filled(ink));
+            sketch.rect(
+                full.bottom_part(full.h * number as f32 / HIGHEST_PRICE),
+                THIN,
+                Style::filled(ink),
+            );
         }
         _ => sketch.label(Text::new(&number.to_string()).shrinking(), Place::at(area.middle())),
     }
@@ -67,7 +88,10 @@ pub fn draw_cell(sketch: &mut Sketch, area: Area, table: &Table, column: usize, 
 pub fn draw_price_digit(sketch: &mut Sketch, cell: Area, table: &Table, row: usize) {
     let prices = &table.columns[PRICE];
     let (_, room) = cell.split_right((cell.w - cell.shorter_side() * BAR_WIDTH) / 2.0);
-    sketch.label(Text::new(&prices.written(prices.cell(row))).small().optional(), Place::inside(room));
+    sketch.label(
+        Text::new(&prices.written(prices.cell(row))).small().optional(),
+        Place::inside(room),
+    );
 }
 
 pub fn draw_city(sketch: &mut Sketch, sign: Area, rank: u32, ink: Ink) {

@@ -9,7 +9,9 @@ use crate::world::World;
 use draw::scene::Token;
 use explainer::words::{bytes, number};
 use sketch::sizes::{CELL_CORNER, PILL_HEIGHT, THIN};
-use sketch::{Area, Em, Grid, Look, Path, Place, Point, Sketch, Style, Text, Track, faded, hue, tint};
+use sketch::{
+    Area, Em, Grid, Look, Path, Place, Point, Sketch, Style, Text, Track, faded, hue, tint,
+};
 use std::ops::Range;
 
 const TAB_WIDTH: Em = Em(5.0);
@@ -37,19 +39,33 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32, detail: Detail) {
     let tabs = Track::fixed(PILL_HEIGHT * sketch.em).only_if(detail == Detail::Full);
     let [tabs, plain, encoded, _, cells, below] = stage.rows(
         sketch.space.medium,
-        [tabs, sketch.lines(1), sketch.lines(1), Track::fixed(sketch.space.small), cell, Track::rest()],
+        [
+            tabs,
+            sketch.lines(1),
+            sketch.lines(1),
+            Track::fixed(sketch.space.small),
+            cell,
+            Track::rest(),
+        ],
     );
 
     match detail {
         Detail::Full => draw_tabs(sketch, world, tabs),
         Detail::Focused => mark_thing(sketch, world, cells, COLUMN, world.settings.column as usize),
     }
-    let strip = Strip { world, cells: cells.grid(rows, 1, sketch.space.small), below, done: reached(rows, progress) };
+    let strip = Strip {
+        world,
+        cells: cells.grid(rows, 1, sketch.space.small),
+        below,
+        done: reached(rows, progress),
+    };
     for (row, rank) in column.ranks.iter().enumerate() {
         strip.draw_value(sketch, strip.cells.cell(row), *rank, Light::Resting);
     }
     let target = match &shrunk {
-        Shrunk::Dictionary { entries, codes } => Some(strip.draw_dictionary(sketch, entries, codes)),
+        Shrunk::Dictionary { entries, codes } => {
+            Some(strip.draw_dictionary(sketch, entries, codes))
+        }
         Shrunk::Runs(runs) => strip.draw_runs(sketch, runs, &column.ranks),
         Shrunk::Deltas(deltas) => Some(strip.draw_deltas(sketch, deltas, column.ranks[0])),
         Shrunk::Unchanged => None,
@@ -58,16 +74,30 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32, detail: Detail) {
     let colour = hue(strip.index());
     draw_bar(sketch, plain, &format!("Plain {}", column.name), [plain_bytes(column); 2], colour);
     if world.has_ended {
-        draw_bar(sketch, encoded, "Encoded", [shrunk.value_bytes(column), shrunk.bytes(column)], colour);
+        draw_bar(
+            sketch,
+            encoded,
+            "Encoded",
+            [shrunk.value_bytes(column), shrunk.bytes(column)],
+            colour,
+        );
     }
     draw_note(sketch, world, note, target);
 }
 
 fn draw_tabs(sketch: &mut Sketch, world: &World, row: Area) {
     let columns = &world.store.table.columns;
-    let tabs = row.left_part(TAB_WIDTH * sketch.em * columns.len() as f32).grid(columns.len(), 1, sketch.space.small);
+    let tabs = row.left_part(TAB_WIDTH * sketch.em * columns.len() as f32).grid(
+        columns.len(),
+        1,
+        sketch.space.small,
+    );
     for (index, (column, tab)) in columns.iter().zip(tabs.cells()).enumerate() {
-        let look = if index == world.settings.column as usize { Look::Solid(hue(index)) } else { Look::Down };
+        let look = if index == world.settings.column as usize {
+            Look::Solid(hue(index))
+        } else {
+            Look::Down
+        };
         mark_thing(sketch, world, tab, COLUMN, index);
         sketch.rect(tab, tab.h / 2.0, look.style());
         sketch.label(Text::name(&column.name).ink(look.text()), Place::inside(tab));
@@ -101,7 +131,8 @@ impl Strip<'_> {
 
     /// The bands for the values that are kept, and for what stands below them.
     fn bands(&self, sketch: &Sketch) -> [Area; 2] {
-        let (value, extra) = (Track::fixed(self.cells.cell(0).h), Track::fixed(PILL_HEIGHT * sketch.em));
+        let (value, extra) =
+            (Track::fixed(self.cells.cell(0).h), Track::fixed(PILL_HEIGHT * sketch.em));
         let [_, values, extras] = self.below.rows(sketch.space.tiny, [Track::rest(), value, extra]);
         [values, extras]
     }
@@ -114,7 +145,8 @@ impl Strip<'_> {
         let entry = |code: usize| shelf.cell(code).narrowed_to(width);
         for (row, code) in codes.iter().enumerate().take(self.done) {
             let area = self.cells.cell(row).in_row(self.below.top_part(PILL_HEIGHT * sketch.em));
-            let wire = Path::at(area.bottom_middle()).sweep_upright_to(entry(*code as usize).top_middle());
+            let wire =
+                Path::at(area.bottom_middle()).sweep_upright_to(entry(*code as usize).top_middle());
             sketch.path(&wire, Style::line(faded(hue(self.index())), THIN));
             draw_extra(sketch, area, &code.to_string());
         }
@@ -131,7 +163,12 @@ impl Strip<'_> {
         entry(0).in_row(names).bottom_middle()
     }
 
-    fn draw_runs(&self, sketch: &mut Sketch, runs: &[Range<usize>], ranks: &[u32]) -> Option<Point> {
+    fn draw_runs(
+        &self,
+        sketch: &mut Sketch,
+        runs: &[Range<usize>],
+        ranks: &[u32],
+    ) -> Option<Point> {
         let mut foot = None;
         let [values, counts] = self.bands(sketch);
         for run in runs.iter().filter(|run| run.start < self.done) {
@@ -139,8 +176,13 @@ impl Strip<'_> {
             let span = first.union(self.cells.cell(end - 1)).moved(0.0, sketch.space.small);
             let kept = span.narrowed_to(first.w.max(values.h)).in_row(values);
             let neck = kept.narrowed_to(kept.w / 2.0);
-            let funnel = Path::at(span.bottom_left()).sweep_upright_to(neck.top_left()).line_to(neck.top_right());
-            sketch.path(&funnel.sweep_upright_to(span.bottom_right()).close(), Style::filled(tint(hue(self.index()))));
+            let funnel = Path::at(span.bottom_left())
+                .sweep_upright_to(neck.top_left())
+                .line_to(neck.top_right());
+            sketch.path(
+                &funnel.sweep_upright_to(span.bottom_right()).close(),
+                Style::filled(tint(hue(self.index()))),
+            );
             self.draw_value(sketch, kept, ranks[run.start], Light::Read);
             draw_extra(sketch, kept.in_row(counts), &format!("×{}", end - run.start));
             foot = foot.or((run.len() > 1).then(|| kept.in_row(counts).bottom_middle()));
@@ -159,9 +201,14 @@ impl Strip<'_> {
                 continue;
             };
             let area = cell.in_row(values).flattened_to(PILL_HEIGHT * sketch.em);
-            let from_both = Path::at(self.cells.cell(before).bottom_middle()).sweep_upright_to(area.top_middle());
+            let from_both = Path::at(self.cells.cell(before).bottom_middle())
+                .sweep_upright_to(area.top_middle());
             sketch.path(&from_both.line_to(cell.bottom_middle()), wire);
-            draw_extra(sketch, area, &[if deltas[before] > 0 { "+" } else { "" }, &number(deltas[before])].concat());
+            draw_extra(
+                sketch,
+                area,
+                &[if deltas[before] > 0 { "+" } else { "" }, &number(deltas[before])].concat(),
+            );
         }
         self.cells.cell(0).in_row(values).bottom_middle()
     }

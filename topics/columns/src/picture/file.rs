@@ -1,4 +1,5 @@
-//! Parquet to scale: one file with the minimums and maximums in its footer, or many files side by side.
+//! Parquet to scale: one file with the minimums and maximums in its footer, or many files side by
+//! side.
 
 use super::cells::Light;
 use super::{Detail, above_note, draw_query, mark_thing, phase, query_row, reached, write_note};
@@ -16,7 +17,8 @@ use sketch::{Area, Em, Path, Place, Point, Sketch, Style, Text, Track, faded, hu
 const MOST_NAMED_COLUMNS: usize = 5;
 const LEADER_HEIGHT: Em = Em(1.5);
 const GUTTER: Em = Em(1.6);
-/// Names without details take this width together, and begin this far left of the thin first columns.
+/// Names without details take this width together, and begin this far left of the thin first
+/// columns.
 const NAMES_WIDTH: Em = Em(20.0);
 const NAMES_OVERHANG: Em = Em(3.0);
 const GROUPS_TO_FOOTER_WIDTH: f32 = 2.4;
@@ -37,15 +39,18 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32, detail: Detail) {
     };
     let [stage, note] = above_note(sketch, sketch.stage());
     let names = sketch.lines(lines).only_if(is_single || detail == Detail::Full);
-    let [query, names, body] = stage.rows(sketch.space.medium, [query_row(sketch), names, Track::rest()]);
+    let [query, names, body] =
+        stage.rows(sketch.space.medium, [query_row(sketch), names, Track::rest()]);
     draw_query(sketch, world, query);
     let (words, target) = if is_single {
-        let [footer, groups] = body.columns(GUTTER * sketch.em, [Track::rest(), Track::share(GROUPS_TO_FOOTER_WIDTH)]);
+        let [footer, groups] =
+            body.columns(GUTTER * sketch.em, [Track::rest(), Track::share(GROUPS_TO_FOOTER_WIDTH)]);
         let names = match detail {
             Detail::Full => groups.in_row(names),
-            Detail::Focused => {
-                groups.in_row(names).left_part(NAMES_WIDTH * sketch.em).moved(-(NAMES_OVERHANG * sketch.em), 0.0)
-            }
+            Detail::Focused => groups
+                .in_row(names)
+                .left_part(NAMES_WIDTH * sketch.em)
+                .moved(-(NAMES_OVERHANG * sketch.em), 0.0),
         };
         draw_names(sketch, world, names, Some(bands(sketch, groups)[1]), detail);
         draw_footer(sketch, world, footer, phase(progress, 0, 2));
@@ -76,16 +81,19 @@ fn encoding_name(encoding: Encoding) -> Text {
     }
 }
 
-/// The filter column and the largest others, each with a line to its place in the first of the `strips`.
+/// The filter column and the largest others, each with a line to its place in the first of the
+/// `strips`.
 fn draw_names(sketch: &mut Sketch, world: &World, row: Area, strips: Option<Area>, detail: Detail) {
     let (store, columns) = (&world.store, &world.store.table.columns);
-    let weight = |column| if column == world.filter { u64::MAX } else { store.column_bytes(column) };
+    let weight =
+        |column| if column == world.filter { u64::MAX } else { store.column_bytes(column) };
     let by_weight = sim::order::sorted_indices(&Vec::from_iter((0..columns.len()).map(weight)));
     let named = &by_weight[columns.len().saturating_sub(MOST_NAMED_COLUMNS)..];
     let areas = row.grid(named.len(), 1, 0.0).cells();
     for (index, area) in (0..columns.len()).filter(|it| named.contains(&(*it as u32))).zip(areas) {
         mark_thing(sketch, world, area, COLUMN, index);
-        let mut text = sketch.clipped(Text::soft(&brief(&columns[index].name)).ink(hue(index)), area.w);
+        let mut text =
+            sketch.clipped(Text::soft(&brief(&columns[index].name)).ink(hue(index)), area.w);
         if detail == Detail::Full {
             if has_mixed_encodings(world) {
                 text = text.over(encoding_name(store.encodings[index]).small());
@@ -94,16 +102,20 @@ fn draw_names(sketch: &mut Sketch, world: &World, row: Area, strips: Option<Area
         }
         sketch.label(text, Place::aligned_in(area, 0.5, 0.0));
         if let Some((strips, first)) = strips.zip(store.groups().next()) {
-            let leader =
-                Path::at(area.bottom_middle()).sweep_upright_to(chunk_areas(strips, first)[index].top_middle());
+            let leader = Path::at(area.bottom_middle())
+                .sweep_upright_to(chunk_areas(strips, first)[index].top_middle());
             sketch.path(&leader, Style::line(hue(index), HAIRLINE));
         }
     }
 }
 
-/// The title, the rows and the line below them, which lie at the same heights for row groups and footer.
+/// The title, the rows and the line below them, which lie at the same heights for row groups and
+/// footer.
 fn bands(sketch: &Sketch, area: Area) -> [Area; 3] {
-    area.rows(sketch.space.small, [Track::fixed(LEADER_HEIGHT * sketch.em), Track::rest(), sketch.lines(1)])
+    area.rows(
+        sketch.space.small,
+        [Track::fixed(LEADER_HEIGHT * sketch.em), Track::rest(), sketch.lines(1)],
+    )
 }
 
 /// Returns a point on the line to the last group that is read.
@@ -120,7 +132,10 @@ fn draw_groups(sketch: &mut Sketch, world: &World, area: Area, progress: f32) ->
     for (index, group) in store.groups().enumerate() {
         let row = body.row(index, groups);
         let strip = if is_dense { row } else { row.padded(0.0, THIN) };
-        let light = Light::of(index < reached(groups, progress), store.table.needs_group(&world.query, group));
+        let light = Light::of(
+            index < reached(groups, progress),
+            store.table.needs_group(&world.query, group),
+        );
         mark_thing(sketch, world, strip, GROUP, index);
         if light == Light::Read || !is_dense {
             draw_chunks(sketch, world, strip, group, light);
@@ -141,7 +156,12 @@ fn chunk_areas(strip: Area, group: &Group) -> Vec<Area> {
     let all_bytes = group.bytes() as f32;
     strip.columns_of(
         0.0,
-        Vec::from_iter(group.chunks.iter().map(|it| Track::share((it.bytes as f32 / all_bytes).max(THINNEST_CHUNK)))),
+        Vec::from_iter(
+            group
+                .chunks
+                .iter()
+                .map(|it| Track::share((it.bytes as f32 / all_bytes).max(THINNEST_CHUNK))),
+        ),
     )
 }
 
@@ -158,18 +178,24 @@ fn draw_chunks(sketch: &mut Sketch, world: &World, strip: Area, group: &Group, l
     }
 }
 
-/// A bar from each row group’s minimum to its maximum. The query is a line that passes down through them.
+/// A bar from each row group’s minimum to its maximum. The query is a line that passes down through
+/// them.
 fn draw_footer(sketch: &mut Sketch, world: &World, area: Area, progress: f32) {
     let (store, column) = (&world.store, &world.store.table.columns[world.filter]);
     let [title, card, ends] = bands(sketch, area);
     sketch.label(
-        Text::name("Footer").then(Text::soft(&bytes(store.cost(&world.query).footer_bytes)).optional()),
+        Text::name("Footer")
+            .then(Text::soft(&bytes(store.cost(&world.query).footer_bytes)).optional()),
         Place::left_in(title),
     );
     mark_thing(sketch, world, area, FOOTER, 0);
     let offer = world.next_offer();
     sketch.handle(card, &offer.label, &offer.act);
-    sketch.rect(card, CELL_CORNER * sketch.em, Style::filled(Token::Wash).outlined(Token::Line, THIN));
+    sketch.rect(
+        card,
+        CELL_CORNER * sketch.em,
+        Style::filled(Token::Wash).outlined(Token::Line, THIN),
+    );
 
     let (plot, groups) = (card.padded(sketch.space.small, 0.0), store.groups().count());
     let slot = |rank: u32| plot.column(rank as usize, column.values.len());
@@ -179,48 +205,90 @@ fn draw_footer(sketch: &mut Sketch, world: &World, area: Area, progress: f32) {
             continue;
         }
         let middle = slot(*bounds.start()).union(slot(*bounds.end())).in_row(row);
-        let bar = Area::around(middle.middle(), middle.w.max(MEDIUM), (row.h * FILLED).min(RANGE_HEIGHT * sketch.em));
-        let light = Light::of(index < reached(groups, progress), store.table.needs_group(&world.query, group));
-        let ink = if light == Light::Read { hue(world.filter).into() } else { tint(hue(world.filter)) };
+        let bar = Area::around(
+            middle.middle(),
+            middle.w.max(MEDIUM),
+            (row.h * FILLED).min(RANGE_HEIGHT * sketch.em),
+        );
+        let light = Light::of(
+            index < reached(groups, progress),
+            store.table.needs_group(&world.query, group),
+        );
+        let ink =
+            if light == Light::Read { hue(world.filter).into() } else { tint(hue(world.filter)) };
         if light == Light::Read {
-            sketch.line(bar.right_middle(), card.in_row(row).right_middle(), Style::line(Token::Ink, MEDIUM));
+            sketch.line(
+                bar.right_middle(),
+                card.in_row(row).right_middle(),
+                Style::line(Token::Ink, MEDIUM),
+            );
         }
-        sketch.rect(bar, CELL_CORNER * sketch.em, Style::filled(ink).outlined(hue(world.filter), HAIRLINE));
+        sketch.rect(
+            bar,
+            CELL_CORNER * sketch.em,
+            Style::filled(ink).outlined(hue(world.filter), HAIRLINE),
+        );
     }
-    let written = |sketch: &Sketch, value| sketch.clipped(Text::soft(&brief(&column.written(value))), ends.w / 2.0);
+    let written = |sketch: &Sketch, value| {
+        sketch.clipped(Text::soft(&brief(&column.written(value))), ends.w / 2.0)
+    };
     if let Query::Where(_, wanted) = &world.query {
         let x = match column.values.binary_search(wanted) {
             Ok(rank) => slot(rank as u32).middle().x,
             Err(next) => plot.point(next as f32 / column.values.len() as f32, 0.0).x,
         };
-        sketch.line(Point::new(x, card.y), Point::new(x, card.y + card.h * progress), Style::line(Token::Ink, MEDIUM));
-        let text = sketch.clipped(Text::name(&brief(&format!("{} {}", column.name, column.written(wanted)))), ends.w);
-        let place = Area::around(Point::new(x, ends.y), sketch.width_of(&text), ends.h).moved_into(ends);
+        sketch.line(
+            Point::new(x, card.y),
+            Point::new(x, card.y + card.h * progress),
+            Style::line(Token::Ink, MEDIUM),
+        );
+        let text = sketch.clipped(
+            Text::name(&brief(&format!("{} {}", column.name, column.written(wanted)))),
+            ends.w,
+        );
+        let place =
+            Area::around(Point::new(x, ends.y), sketch.width_of(&text), ends.h).moved_into(ends);
         sketch.label(text, Place::at(place.middle()));
     }
-    sketch.label(written(sketch, column.value(column.values.len() as u32 - 1)).optional(), Place::right_in(ends));
+    sketch.label(
+        written(sketch, column.value(column.values.len() as u32 - 1)).optional(),
+        Place::right_in(ends),
+    );
 }
 
-/// Each file is a sheet with its footer at the bottom. The query opens them in turn. Returns the last one’s foot.
+/// Each file is a sheet with its footer at the bottom. The query opens them in turn. Returns the
+/// last one’s foot.
 fn draw_files(sketch: &mut Sketch, world: &World, area: Area, progress: f32) -> Option<Point> {
     let (table, files) = (&world.store.table, &world.store.files);
     let [title, body] = area.rows(sketch.space.small, [sketch.lines(1), Track::rest()]);
     let (mut needed, mut foot) = (0_usize, None);
-    for (index, (file, cell)) in files.iter().zip(body.packed(files.len(), TILE_ASPECT, 0.0).cells()).enumerate() {
-        let (is_opened, tile) = (index < reached(files.len(), progress), cell.fitted(TILE_ASPECT).scaled(FILLED));
-        let is_needed = is_opened && file.groups.iter().any(|group| table.needs_group(&world.query, group));
+    for (index, (file, cell)) in
+        files.iter().zip(body.packed(files.len(), TILE_ASPECT, 0.0).cells()).enumerate()
+    {
+        let (is_opened, tile) =
+            (index < reached(files.len(), progress), cell.fitted(TILE_ASPECT).scaled(FILLED));
+        let is_needed =
+            is_opened && file.groups.iter().any(|group| table.needs_group(&world.query, group));
         sketch.path(
             &Path::in_area(tile, &SHEET).close(),
             Style::filled(if is_needed { Token::Blue } else { Token::Line }),
         );
-        let footer = tile.bottom_part((tile.h * file.footer_bytes as f32 / file.bytes as f32).max(THICK));
-        sketch.rect(footer, 0.0, Style::filled(if is_opened { Token::Orange.into() } else { faded(Token::Soft) }));
+        let footer =
+            tile.bottom_part((tile.h * file.footer_bytes as f32 / file.bytes as f32).max(THICK));
+        sketch.rect(
+            footer,
+            0.0,
+            Style::filled(if is_opened { Token::Orange.into() } else { faded(Token::Soft) }),
+        );
         needed += usize::from(is_needed);
         foot = Some(tile.bottom_middle());
     }
     sketch.label(Text::name(&count(files.len(), "file")), Place::left_in(title));
     if needed > 0 {
-        sketch.label(Text::name(&format!("{needed} worth reading")).ink(Token::Blue), Place::right_in(title));
+        sketch.label(
+            Text::name(&format!("{needed} worth reading")).ink(Token::Blue),
+            Place::right_in(title),
+        );
     }
     foot
 }

@@ -13,30 +13,47 @@ const ROOMY_LINE_BYTES: usize = 18;
 
 pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
     let [stage, note] = above_note(sketch, sketch.stage());
-    let (messages, colours) = (Format::ALL.map(|format| world.message(format)), world.field_colours());
+    let (messages, colours) =
+        (Format::ALL.map(|format| world.message(format)), world.field_colours());
     let longest = messages.iter().map(|message| message.bytes.len()).max().unwrap_or(1);
     let written = reached(longest, progress);
 
     // Messages wrap if every byte can then be read. Otherwise each is one bar.
     let (gap, heading) = (sketch.space.large, LINE_HEIGHT * sketch.em + sketch.space.tiny);
     let room = stage.h + gap - messages.len() as f32 * (gap + heading);
-    let lines_of = |message: &Message, per_line: usize| message.bytes.len().div_ceil(per_line).max(1);
-    let line_height = |per_line| room / messages.iter().map(|it| lines_of(it, per_line)).sum::<usize>() as f32;
+    let lines_of =
+        |message: &Message, per_line: usize| message.bytes.len().div_ceil(per_line).max(1);
+    let line_height =
+        |per_line| room / messages.iter().map(|it| lines_of(it, per_line)).sum::<usize>() as f32;
     let readable = ((stage.w / (READABLE_BYTE * sketch.em)) as usize).clamp(1, longest);
     let wraps = [readable.min(ROOMY_LINE_BYTES), readable];
-    let per_line = wraps.into_iter().find(|bytes| line_height(*bytes) >= heading).unwrap_or(longest);
+    let per_line =
+        wraps.into_iter().find(|bytes| line_height(*bytes) >= heading).unwrap_or(longest);
     let height = line_height(per_line).max(0.0).min(HIGHEST_BYTE * sketch.em);
-    let tracks = messages.each_ref().map(|it| Track::fixed(heading + height * lines_of(it, per_line) as f32));
+    let tracks = messages
+        .each_ref()
+        .map(|it| Track::fixed(heading + height * lines_of(it, per_line) as f32));
 
     for (message, lane) in messages.iter().zip(stage.rows(gap, tracks)) {
         let (title, body) = lane.split_top(heading);
         let length = message.bytes.len();
-        let size = count(length.min(written), "byte") + if written < length { " so far" } else { "" };
-        sketch.label(Text::name(&[message.format.name(), ": ", &size].concat()), Place::left_in(title));
+        let size =
+            count(length.min(written), "byte") + if written < length { " so far" } else { "" };
+        sketch.label(
+            Text::name(&[message.format.name(), ": ", &size].concat()),
+            Place::left_in(title),
+        );
         let lines = body.grid(1, lines_of(message, per_line), sketch.space.tiny);
         for piece in &message.pieces {
             if per_line == longest {
-                draw_piece(sketch, span_in(body, &piece.bytes, longest), message, piece, written, &colours);
+                draw_piece(
+                    sketch,
+                    span_in(body, &piece.bytes, longest),
+                    message,
+                    piece,
+                    written,
+                    &colours,
+                );
                 continue;
             }
             for offset in piece.bytes.clone().filter(|offset| *offset < written) {

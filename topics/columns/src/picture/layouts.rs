@@ -1,7 +1,10 @@
-//! Twelve sales: the table, its file by rows, and its file by columns. A query lights what it reads.
+//! Twelve sales: the table, its file by rows, and its file by columns. A query lights what it
+//! reads.
 
 use super::cells::{Light, draw_cell, draw_city, draw_price_digit};
-use super::{Detail, above_note, draw_note, draw_query, mark_thing, query_row, reached, write_note};
+use super::{
+    Detail, above_note, draw_note, draw_query, mark_thing, query_row, reached, write_note,
+};
 use crate::actions::value_offer;
 use crate::model::layout::{Stored, bytes_read, places_read};
 use crate::model::sales::{CITY, PRICE};
@@ -41,27 +44,48 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, detail: Detail) {
     let has_columns = world.settings.show == Show::Layouts;
     let has_table = sketch.size != Size::Phone && detail == Detail::Full;
     let has_rows = has_table || !has_columns;
-    let table_width = if sketch.size == Size::Desk { TABLE_WIDTH } else { NARROW_TABLE_WIDTH } * sketch.em;
-    let [table, files] =
-        sketch.stage().columns(sketch.space.large, [Track::fixed(table_width).only_if(has_table), Track::rest()]);
+    let table_width =
+        if sketch.size == Size::Desk { TABLE_WIDTH } else { NARROW_TABLE_WIDTH } * sketch.em;
+    let [table, files] = sketch
+        .stage()
+        .columns(sketch.space.large, [Track::fixed(table_width).only_if(has_table), Track::rest()]);
     let [files, note] = above_note(sketch, files);
-    let tracks = [query_row(sketch), Track::rest().only_if(has_rows), Track::rest().only_if(has_columns)];
+    let tracks =
+        [query_row(sketch), Track::rest().only_if(has_rows), Track::rest().only_if(has_columns)];
     let [query, by_rows, by_columns] = files.rows(sketch.space.medium, tracks);
 
     draw_query(sketch, world, query);
     let homes = if has_table { draw_table(sketch, world, table) } else { Vec::new() };
     let bounds_width = if has_table && groups > 1 { BOUNDS_WIDTH * sketch.em } else { 0.0 };
-    let frame = Frame { world, at, homes, lines: if groups > 1 { groups } else { LINES_WITHOUT_GROUPS }, bounds_width };
+    let frame = Frame {
+        world,
+        at,
+        homes,
+        lines: if groups > 1 { groups } else { LINES_WITHOUT_GROUPS },
+        bounds_width,
+    };
     let mut target = None;
     if has_rows {
-        target = frame.draw_file(sketch, by_rows, Text::name("Stored by rows").or("By rows"), &world.by_rows(), 1);
+        target = frame.draw_file(
+            sketch,
+            by_rows,
+            Text::name("Stored by rows").or("By rows"),
+            &world.by_rows(),
+            1,
+        );
     }
     if has_columns {
         let title = Text::name("Stored by columns").or("By columns");
         target = frame.draw_file(sketch, by_columns, title, &world.by_columns(), groups);
     }
     if target.is_none() && groups > 1 {
-        write_note(sketch, world, note, "The query skips this row group.", Some(by_columns.bottom_middle()));
+        write_note(
+            sketch,
+            world,
+            note,
+            "The query skips this row group.",
+            Some(by_columns.bottom_middle()),
+        );
     } else {
         draw_note(sketch, world, note, target);
     }
@@ -69,14 +93,19 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, detail: Detail) {
 
 fn draw_name(sketch: &mut Sketch, world: &World, area: Area, column: usize) {
     mark_thing(sketch, world, area, COLUMN, column);
-    sketch.label(Text::name(&world.store.table.columns[column].name).ink(hue(column)), Place::at(area.middle()));
+    sketch.label(
+        Text::name(&world.store.table.columns[column].name).ink(hue(column)),
+        Place::at(area.middle()),
+    );
 }
 
 /// The sign of each city.
 fn draw_key(sketch: &mut Sketch, world: &World, cities: Area) {
     let columns = &world.store.table.columns;
     let keys = columns[CITY].values.iter().zip(0..).map(|(city, rank)| {
-        let sign = move |sketch: &mut Sketch, area: Area| draw_city(sketch, area.fitted(1.0), rank, hue(CITY).into());
+        let sign = move |sketch: &mut Sketch, area: Area| {
+            draw_city(sketch, area.fitted(1.0), rank, hue(CITY).into())
+        };
         Key::drawn(Text::soft(&columns[CITY].written(city)), CITY_SIGN, sign)
     });
     sketch.legend(cities, keys.collect());
@@ -85,15 +114,18 @@ fn draw_key(sketch: &mut Sketch, world: &World, cities: Area) {
 /// Frames the rows that the query asks for. Returns the area of each cell.
 fn draw_table(sketch: &mut Sketch, world: &World, area: Area) -> Vec<Vec<Area>> {
     let table = &world.store.table;
-    let [names, body, cities] = area.rows(sketch.space.small, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
-    (0..=PRICE).for_each(|column| draw_name(sketch, world, names.column(column, PRICE + 1), column));
+    let [names, body, cities] =
+        area.rows(sketch.space.small, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
+    (0..=PRICE)
+        .for_each(|column| draw_name(sketch, world, names.column(column, PRICE + 1), column));
     draw_key(sketch, world, cities);
     let blocks = body.grid(1, world.store.groups().count(), sketch.space.medium);
     let mut homes = Vec::new();
     for (group, block) in world.store.groups().zip(blocks.cells()) {
         let grid = block.grid(table.columns.len(), group.rows.len(), sketch.space.tiny);
         for (line, row) in group.rows.clone().enumerate() {
-            let areas = Vec::from_iter((0..table.columns.len()).map(|column| grid.at(column, line)));
+            let areas =
+                Vec::from_iter((0..table.columns.len()).map(|column| grid.at(column, line)));
             for (column, area) in areas.iter().enumerate() {
                 draw_asking_cell(sketch, world, *area, row, column, Light::Resting);
             }
@@ -104,7 +136,9 @@ fn draw_table(sketch: &mut Sketch, world: &World, area: Area) -> Vec<Vec<Area>> 
         }
         let rows = Vec::from_iter(group.rows.clone());
         for wanted in rows.split(|row| !table.needs_row(&world.query, *row)) {
-            if let Some(frame) = wanted.iter().flat_map(|row| homes[*row].iter().copied()).reduce(Area::union) {
+            if let Some(frame) =
+                wanted.iter().flat_map(|row| homes[*row].iter().copied()).reduce(Area::union)
+            {
                 sketch.rect(frame, CELL_CORNER * sketch.em, Style::line(Token::Ink, THIN));
             }
         }
@@ -113,7 +147,14 @@ fn draw_table(sketch: &mut Sketch, world: &World, area: Area) -> Vec<Vec<Area>> 
 }
 
 /// A cell that asks for its own value when it is clicked.
-fn draw_asking_cell(sketch: &mut Sketch, world: &World, area: Area, row: usize, index: usize, light: Light) {
+fn draw_asking_cell(
+    sketch: &mut Sketch,
+    world: &World,
+    area: Area,
+    row: usize,
+    index: usize,
+    light: Light,
+) {
     let column = &world.store.table.columns[index];
     let offer = value_offer(column, column.cell(row));
     sketch.handle(area.inset(sketch.space.small), &offer.label, &offer.act);
@@ -122,17 +163,31 @@ fn draw_asking_cell(sketch: &mut Sketch, world: &World, area: Area, row: usize, 
 
 impl Frame<'_> {
     /// Draws a file as `boxes` boxes under a title. Returns the foot of what its last line reads.
-    fn draw_file(&self, sketch: &mut Sketch, area: Area, title: Text, cells: &[Stored], boxes: usize) -> Option<Point> {
+    fn draw_file(
+        &self,
+        sketch: &mut Sketch,
+        area: Area,
+        title: Text,
+        cells: &[Stored],
+        boxes: usize,
+    ) -> Option<Point> {
         let world = self.world;
         let has_names = self.homes.is_empty();
         let has_names_beside = has_names && boxes == 1 && world.settings.show == Show::Layouts;
-        let tracks = [sketch.lines(1), sketch.lines(1).only_if(has_names && !has_names_beside), Track::rest()];
+        let tracks = [
+            sketch.lines(1),
+            sketch.lines(1).only_if(has_names && !has_names_beside),
+            Track::rest(),
+        ];
         let [heading, above, body] = area.rows(sketch.space.small, tracks);
-        let (beside, body) = body.split_left(if has_names_beside { NAME_WIDTH * sketch.em } else { 0.0 });
+        let (beside, body) =
+            body.split_left(if has_names_beside { NAME_WIDTH * sketch.em } else { 0.0 });
         let scanned = reached(cells.len(), world.progress(self.at));
         if scanned > 0 {
             let amount = match world.query {
-                Query::Row(_) => ["from ", &count(places_read(&cells[..scanned]), "place")].concat(),
+                Query::Row(_) => {
+                    ["from ", &count(places_read(&cells[..scanned]), "place")].concat()
+                }
                 _ => bytes(bytes_read(&cells[..scanned])),
             };
             let read = Text::soft("reads").then(Text::name(&amount));
@@ -143,8 +198,11 @@ impl Frame<'_> {
         let places = self.draw_boxes(sketch, body, cells, boxes, scanned);
         for column in (0..=PRICE).filter(|_| has_names) {
             let from_first = cells.iter().zip(&places).skip_while(|it| it.0.column != column);
-            let span =
-                from_first.take_while(|it| it.0.column == column).map(|it| *it.1).reduce(Area::union).unwrap_or(body);
+            let span = from_first
+                .take_while(|it| it.0.column == column)
+                .map(|it| *it.1)
+                .reduce(Area::union)
+                .unwrap_or(body);
             let area = if has_names_beside { beside.in_row(span) } else { span.in_row(above) };
             if column == CITY && world.filter == CITY && boxes > 1 {
                 mark_thing(sketch, world, area, COLUMN, column);
@@ -154,17 +212,31 @@ impl Frame<'_> {
             }
         }
         self.draw_cells(sketch, cells, &places, scanned);
-        let is_wasted = |cell: &Stored| cell.is_read && !world.store.table.needs_column(&world.query, cell.column);
-        let lit = places[cells.iter().rposition(is_wasted).or(cells.iter().rposition(|cell| cell.is_read))?];
-        (lit.bottom() > places.last()?.y).then(|| if boxes > 1 { lit.in_row(body) } else { lit }.bottom_middle())
+        let is_wasted = |cell: &Stored| {
+            cell.is_read && !world.store.table.needs_column(&world.query, cell.column)
+        };
+        let lit = places
+            [cells.iter().rposition(is_wasted).or(cells.iter().rposition(|cell| cell.is_read))?];
+        (lit.bottom() > places.last()?.y)
+            .then(|| if boxes > 1 { lit.in_row(body) } else { lit }.bottom_middle())
     }
 
     /// Returns the place of each cell.
-    fn draw_boxes(&self, sketch: &mut Sketch, body: Area, cells: &[Stored], boxes: usize, scanned: usize) -> Vec<Area> {
+    fn draw_boxes(
+        &self,
+        sketch: &mut Sketch,
+        body: Area,
+        cells: &[Stored],
+        boxes: usize,
+        scanned: usize,
+    ) -> Vec<Area> {
         let (world, per_box) = (self.world, cells.len() / boxes);
         let mut places = Vec::new();
-        for (index, (frame, group)) in
-            body.grid(1, boxes, CARD_CORNER * sketch.em).cells().zip(world.store.groups()).enumerate()
+        for (index, (frame, group)) in body
+            .grid(1, boxes, CARD_CORNER * sketch.em)
+            .cells()
+            .zip(world.store.groups())
+            .enumerate()
         {
             let room = frame.inset(CELL_CORNER * sketch.em + THIN);
             let (inside, side) = if boxes > 1 && self.homes.is_empty() {
@@ -172,8 +244,10 @@ impl Frame<'_> {
             } else {
                 room.split_right(self.bounds_width)
             };
-            let light =
-                Light::of(boxes > 1 && scanned > index * per_box, world.store.table.needs_group(&world.query, group));
+            let light = Light::of(
+                boxes > 1 && scanned > index * per_box,
+                world.store.table.needs_group(&world.query, group),
+            );
             if boxes > 1 {
                 mark_thing(sketch, world, frame, GROUP, index);
                 draw_bounds(sketch, world, side.padded(0.0, -sketch.space.small), group, light);
@@ -183,10 +257,18 @@ impl Frame<'_> {
                     Place::inside(side.padded(sketch.space.small, 0.0)),
                 );
             }
-            let outline =
-                if light == Light::Read { Style::line(Token::Ink, MEDIUM) } else { Style::line(Token::Line, THIN) };
+            let outline = if light == Light::Read {
+                Style::line(Token::Ink, MEDIUM)
+            } else {
+                Style::line(Token::Line, THIN)
+            };
             sketch.rect(frame, CARD_CORNER * sketch.em, outline);
-            places.extend(self.wrapped(sketch, inside, &cells[index * per_box..][..per_box], self.lines / boxes));
+            places.extend(self.wrapped(
+                sketch,
+                inside,
+                &cells[index * per_box..][..per_box],
+                self.lines / boxes,
+            ));
         }
         places
     }
@@ -199,7 +281,14 @@ impl Frame<'_> {
             if flown > 0.0 || self.homes.is_empty() {
                 let home = self.homes.get(cell.row).map_or(*place, |row| row[cell.column]);
                 let light = Light::of(index < scanned, cell.is_read);
-                draw_asking_cell(sketch, world, home.blended(*place, ease(flown)), cell.row, cell.column, light);
+                draw_asking_cell(
+                    sketch,
+                    world,
+                    home.blended(*place, ease(flown)),
+                    cell.row,
+                    cell.column,
+                    light,
+                );
             }
         }
     }
@@ -207,12 +296,14 @@ impl Frame<'_> {
     /// The places of cells in some lines. Each is as wide as it has bytes.
     fn wrapped(&self, sketch: &Sketch, area: Area, cells: &[Stored], lines: usize) -> Vec<Area> {
         let line_bytes = self.world.store.bytes() / self.lines as u64;
-        let (grid, byte_width) = (area.grid(1, lines, sketch.space.small), area.w / line_bytes as f32);
+        let (grid, byte_width) =
+            (area.grid(1, lines, sketch.space.small), area.w / line_bytes as f32);
         let mut offset = 0;
         let place = |cell: &Stored| {
             let line = grid.cell((offset / line_bytes) as usize);
-            let place =
-                line.left_part(cell.bytes as f32 * byte_width).moved((offset % line_bytes) as f32 * byte_width, 0.0);
+            let place = line
+                .left_part(cell.bytes as f32 * byte_width)
+                .moved((offset % line_bytes) as f32 * byte_width, 0.0);
             offset += cell.bytes;
             place.padded(THIN, 0.0)
         };
@@ -222,21 +313,27 @@ impl Frame<'_> {
 
 /// A row group’s minimum and maximum, and whether the query has to read it.
 fn draw_bounds(sketch: &mut Sketch, world: &World, area: Area, group: &Group, light: Light) {
-    let (column, bounds) = (&world.store.table.columns[world.filter], &group.chunks[world.filter].bounds);
-    let [least, most] = [bounds.start(), bounds.end()].map(|rank| column.written(column.value(*rank)));
+    let (column, bounds) =
+        (&world.store.table.columns[world.filter], &group.chunks[world.filter].bounds);
+    let [least, most] =
+        [bounds.start(), bounds.end()].map(|rank| column.written(column.value(*rank)));
     let (mark, words) = area.split_left(ICON * sketch.em);
     let range = if least == most { format!("{least} only") } else { format!("{least} to {most}") };
     let range = if column.is_text() { range } else { format!("{} {range}", column.name) };
     let verdict = ["", ": read", ": skipped"][light as usize];
     let text = Text::soft(&[&range, verdict].concat());
     let text = if area.w > 2.0 * (BOUNDS_WIDTH * sketch.em) { text } else { Text::soft(&range) };
-    sketch.label(if light == Light::Read { text.ink(Token::Ink) } else { text }, Place::left_in(words));
+    sketch.label(
+        if light == Light::Read { text.ink(Token::Ink) } else { text },
+        Place::left_in(words),
+    );
     let arm = MARK_ARM * sketch.em;
     match light {
         Light::Read => sketch.tick(mark.middle(), arm),
-        Light::Skipped => {
-            sketch.path(&Path::default().with_cross(mark.middle(), arm), Style::line(Token::Soft, MEDIUM))
-        }
+        Light::Skipped => sketch.path(
+            &Path::default().with_cross(mark.middle(), arm),
+            Style::line(Token::Soft, MEDIUM),
+        ),
         Light::Resting => {}
     }
 }

@@ -123,7 +123,8 @@ fn draw_query(sketch: &mut Sketch, world: &World, row: Area) {
 pub struct Headings;
 
 fn setting_at(world: &World, at: Micros, view: &View, (x, y): (f32, f32)) -> Option<Assignment> {
-    let subject = world.scene(at, view, &mut ()).hit(x, y, 0.0)?.subject.filter(|it| it.kind == COLUMN)?;
+    let subject =
+        world.scene(at, view, &mut ()).hit(x, y, 0.0)?.subject.filter(|it| it.kind == COLUMN)?;
     let column = world.index_of(subject)?;
     if world.settings.show == Show::Column {
         Some(Setting::Column.to(SalesColumn::all().nth(column)?))
@@ -137,7 +138,13 @@ fn setting_at(world: &World, at: Micros, view: &View, (x, y): (f32, f32)) -> Opt
 }
 
 impl Strokes<World> for Headings {
-    fn gesture(&self, world: &World, at: Micros, view: &View, point: (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        world: &World,
+        at: Micros,
+        view: &View,
+        point: (f32, f32),
+    ) -> Option<Gesture> {
         setting_at(world, at, view, point).map(|_| Gesture::Click)
     }
 

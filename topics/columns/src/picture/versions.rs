@@ -1,4 +1,5 @@
-//! The writer’s fields above, the bytes in the middle, and the reader’s fields below. Wires show where each value goes.
+//! The writer’s fields above, the bytes in the middle, and the reader’s fields below. Wires show
+//! where each value goes.
 
 use super::bytes::{draw_piece, span_in};
 use super::record::{draw_field, draw_written_field};
@@ -21,15 +22,23 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
     let (exchange, colours, settings) = (world.exchange(), world.field_colours(), &world.settings);
     let message = &exchange.message;
     let [stage, note] = above_note(sketch, sketch.stage());
-    let code = || Track::fixed(if sketch.size == Size::Phone { LOW_CODE_HEIGHT } else { CODE_HEIGHT } * sketch.em);
+    let code = || {
+        Track::fixed(
+            if sketch.size == Size::Phone { LOW_CODE_HEIGHT } else { CODE_HEIGHT } * sketch.em,
+        )
+    };
     let bytes = Track::share(0.7).at_most(LARGEST_BYTE * sketch.em);
-    let [writer, _, row, _, reader] = stage.rows(0.0, [code(), Track::rest(), bytes, Track::rest(), code()]);
+    let [writer, _, row, _, reader] =
+        stage.rows(0.0, [code(), Track::rest(), bytes, Track::rest(), code()]);
     let row = row.narrowed_to(LARGEST_BYTE * sketch.em * message.bytes.len() as f32);
-    let span_of = |field| message.span_of(field).map(|bytes| span_in(row, &bytes, message.bytes.len()));
+    let span_of =
+        |field| message.span_of(field).map(|bytes| span_in(row, &bytes, message.bytes.len()));
     let places = exchange.writer.fields.len().max(exchange.reader.fields.len());
-    let [writer_age, reader_age] = if settings.reader == Age::Old { ["New", "Old"] } else { ["Old", "New"] };
+    let [writer_age, reader_age] =
+        if settings.reader == Age::Old { ["New", "Old"] } else { ["Old", "New"] };
 
-    let [title, cards] = draw_panel(sketch, writer).rows(sketch.space.tiny, [sketch.lines(1), Track::rest()]);
+    let [title, cards] =
+        draw_panel(sketch, writer).rows(sketch.space.tiny, [sketch.lines(1), Track::rest()]);
     sketch.label(
         Text::name(&format!("{writer_age} code writes")).then(Text::new(settings.format.name())),
         Place::left_in(title),
@@ -52,10 +61,18 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
     }
     let written = reached(message.bytes.len(), phase(progress, 1, 3));
     for piece in &message.pieces {
-        draw_piece(sketch, span_in(row, &piece.bytes, message.bytes.len()), message, piece, written, &colours);
+        draw_piece(
+            sketch,
+            span_in(row, &piece.bytes, message.bytes.len()),
+            message,
+            piece,
+            written,
+            &colours,
+        );
     }
 
-    let [cards, title] = draw_panel(sketch, reader).rows(sketch.space.tiny, [Track::rest(), sketch.lines(1)]);
+    let [cards, title] =
+        draw_panel(sketch, reader).rows(sketch.space.tiny, [Track::rest(), sketch.lines(1)]);
     let way = match settings.format {
         Format::Json => "by name",
         Format::Protobuf | Format::Thrift => "by field number",
@@ -63,7 +80,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
         Format::Avro => "by position, with its own schema",
     };
     sketch.label(
-        Text::name(&format!("{reader_age} code reads")).then(Text::soft(way).or(way.split(',').next().unwrap_or(way))),
+        Text::name(&format!("{reader_age} code reads"))
+            .then(Text::soft(way).or(way.split(',').next().unwrap_or(way))),
         Place::left_in(title),
     );
     let cards = cards.grid(places, 1, sketch.space.medium);
@@ -81,9 +99,17 @@ pub fn draw(sketch: &mut Sketch, world: &World, progress: f32) {
     draw_read_fields(sketch, world, &exchange, &cards);
     if world.has_ended && exchange.result.is_err() {
         let between = row.bottom_middle().along(reader.top_middle(), 0.5);
-        sketch.label(Text::tag("error: the record is refused", Look::Solid(Token::Red)), Place::at(between));
+        sketch.label(
+            Text::tag("error: the record is refused", Look::Solid(Token::Red)),
+            Place::at(between),
+        );
     }
-    draw_note(sketch, world, note, worst_field(&exchange).map(|(field, _)| cards.cell(field).bottom_middle()));
+    draw_note(
+        sketch,
+        world,
+        note,
+        worst_field(&exchange).map(|(field, _)| cards.cell(field).bottom_middle()),
+    );
 }
 
 /// Returns the room within it.
@@ -96,7 +122,10 @@ fn draw_panel(sketch: &mut Sketch, area: Area) -> Area {
 fn draw_wire(sketch: &mut Sketch, from: Point, to: Point, colour: Token, progress: f32) {
     let wire = Path::at(from).sweep_upright_to(to);
     if progress > 0.0 {
-        sketch.path(&wire, Style::line(if progress < 1.0 { faded(colour) } else { colour.into() }, MEDIUM));
+        sketch.path(
+            &wire,
+            Style::line(if progress < 1.0 { faded(colour) } else { colour.into() }, MEDIUM),
+        );
         sketch.circle(wire.point_at(progress), DOT_RADIUS * sketch.em, Style::filled(colour));
     }
 }
@@ -112,7 +141,9 @@ fn draw_read_fields(sketch: &mut Sketch, world: &World, exchange: &Exchange, car
             None if lacks_defaults && !is_sent => ("no default".into(), Look::Ghost(colour)),
             None => ("?".into(), Look::Ghost(colour)),
             Some((None, _)) => ("unset".into(), Look::Ghost(colour)),
-            Some((Some(value), None)) => (["default ", &shown(value)].concat(), Look::Ghost(colour)),
+            Some((Some(value), None)) => {
+                (["default ", &shown(value)].concat(), Look::Ghost(colour))
+            }
             Some((Some(value), Some(_))) => (shown(value), Look::Tinted(colour)),
         };
         let is_wrong = slot.is_some() && fates[index] >= Fate::Lost;

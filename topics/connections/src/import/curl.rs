@@ -1,4 +1,5 @@
-//! The times of `curl -w`, under curl's names or the usual labels. Each counts from the start of the request.
+//! The times of `curl -w`, under curl's names or the usual labels. Each counts from the start of
+//! the request.
 
 use super::rules::explanation;
 use super::{FIELDS, HOUR_MS, Request, Requests, ms, slowest};
@@ -16,7 +17,8 @@ const REUSED_MS: f64 = 0.1;
 /// curl waits a second for “100 Continue”, and then sends the body anyway.
 const CONTINUE_MS: std::ops::Range<f64> = 1_000.0..1_050.0;
 const UPLOAD_OPTIONS: [&str; 7] = ["POST", "-XPOST", "PUT", "-d", "-F", "-T", "--json"];
-const ALL_TIMES: &str = "`curl -so /dev/null -w '%{json}' URL` prints all times of one request (from curl 7.70).";
+const ALL_TIMES: &str =
+    "`curl -so /dev/null -w '%{json}' URL` prints all times of one request (from curl 7.70).";
 const ADVICE: &str = "Paste what curl -so /dev/null -w '%{json}' URL prints, or a HAR file.";
 
 /// Times are in ms.
@@ -37,7 +39,8 @@ impl Row {
     }
 
     fn wait(&self) -> Option<f64> {
-        Some(self.get("time_starttransfer")? - self.get("time_pretransfer")?).filter(|wait| *wait >= 0.0)
+        Some(self.get("time_starttransfer")? - self.get("time_pretransfer")?)
+            .filter(|wait| *wait >= 0.0)
     }
 
     fn set(&mut self, field: &'static str, (number, unit): (f64, &str), at: Span) {
@@ -60,14 +63,20 @@ struct Labels {
 impl Labels {
     fn of(lines: &[&str]) -> Labels {
         let fields = || Meaning::all_in(FIELDS).filter(|field| field.name().contains('_'));
-        let endings =
-            fields().flat_map(|field| field.names().filter_map(move |it| Some((it.strip_prefix('*')?, field.name()))));
-        let exact = fields().map(|field| field.name()).filter(|name| lines.iter().any(|line| line.contains(name)));
+        let endings = fields().flat_map(|field| {
+            field.names().filter_map(move |it| Some((it.strip_prefix('*')?, field.name())))
+        });
+        let exact = fields()
+            .map(|field| field.name())
+            .filter(|name| lines.iter().any(|line| line.contains(name)));
         Labels { endings: endings.collect(), exact: exact.collect() }
     }
 
     fn field(&self, label: &str) -> Option<&'static str> {
-        let letters = label.to_ascii_lowercase().replace(|it: char| !it.is_ascii_alphabetic(), "").replace("time", "");
+        let letters = label
+            .to_ascii_lowercase()
+            .replace(|it: char| !it.is_ascii_alphabetic(), "")
+            .replace("time", "");
         let (_, name) = self.endings.iter().find(|(ending, _)| letters.ends_with(ending))?;
         (label.contains(name) || !self.exact.contains(name)).then_some(name)
     }
@@ -96,7 +105,8 @@ fn words(line: &str) -> Vec<&str> {
 
 /// Whether a line may come from `-w`, and is not the command, curl's log or a body.
 fn is_output(line: &str) -> bool {
-    let is_json_body = line.starts_with(['{', '[']) && !line.contains("connect") && !line.contains("time_");
+    let is_json_body =
+        line.starts_with(['{', '[']) && !line.contains("connect") && !line.contains("time_");
     !is_json_body && !line.contains("%{") && !line.starts_with("* ") && !line.starts_with("< ")
 }
 
@@ -130,11 +140,19 @@ fn commands(text: &Text) -> impl Iterator<Item = &str> {
 
 /// Numbers without known labels stand in the order of the variables in the command.
 fn rows_by_format(labels: &Labels, text: &Text) -> Vec<Row> {
-    let Some(format) = commands(text).find(|line| line.contains("%{time_")) else { return Vec::new() };
-    let header = Vec::from_iter(format.split("%{").skip(1).map(|rest| labels.field(rest.split('}').next()?)));
-    let numbers = |line| Vec::from_iter(words(line).into_iter().filter(|word| number(word).is_some()));
+    let Some(format) = commands(text).find(|line| line.contains("%{time_")) else {
+        return Vec::new();
+    };
+    let header = Vec::from_iter(
+        format.split("%{").skip(1).map(|rest| labels.field(rest.split('}').next()?)),
+    );
+    let numbers =
+        |line| Vec::from_iter(words(line).into_iter().filter(|word| number(word).is_some()));
     let lines = text.as_str().lines().filter(|line| is_output(line)).map(numbers);
-    lines.filter(|cells| cells.len() == header.len()).map(|cells| table_row(&header, &cells, text)).collect()
+    lines
+        .filter(|cells| cells.len() == header.len())
+        .map(|cells| table_row(&header, &cells, text))
+        .collect()
 }
 
 /// A field that the last row has already begins the next row.
@@ -145,7 +163,11 @@ fn read_labelled(words: &[&str], labels: &Labels, rows: &mut Vec<Row>, text: &Te
         let label = &words[std::mem::replace(&mut start, index + 1)..index];
         let Some(last) = label.last() else { continue };
         let is_plain_size = last.eq_ignore_ascii_case("size") && is_size_of_body(&label.concat());
-        let Some(field) = labels.field(&label.concat()).or(is_plain_size.then_some("size_download")) else { continue };
+        let Some(field) =
+            labels.field(&label.concat()).or(is_plain_size.then_some("size_download"))
+        else {
+            continue;
+        };
         let unit = words.get(index + 1).filter(|_| unit.is_empty()).unwrap_or(&unit);
         let mut row = rows.pop_if(|row| row.get(field).is_none()).unwrap_or_default();
         text.mark(last, field);
@@ -166,25 +188,34 @@ fn table_row(header: &[Option<&'static str>], cells: &[&str], text: &Text) -> Ro
 }
 
 pub fn has_times(text: &str) -> bool {
-    let has_two = |row: &Row| row.get("time_starttransfer").or(row.get("time_namelookup")).and(row.get("time_connect"));
+    let has_two = |row: &Row| {
+        row.get("time_starttransfer").or(row.get("time_namelookup")).and(row.get("time_connect"))
+    };
     rows(&Text::new(text, "")).iter().any(|row| has_two(row).or(row.wait()).is_some())
 }
 
-/// Whether a line has only rising numbers with as many decimals as curl prints. The command may name them.
+/// Whether a line has only rising numbers with as many decimals as curl prints. The command may
+/// name them.
 pub fn has_bare_times(line: &str) -> bool {
     let time = |word: &str| {
         number(word)
             .filter(|_| word.split_once(['.', ',']).is_some_and(|it| matches!(it.1.len(), 3 | 6)))
             .map(|it| it.0)
     };
-    let times: Option<Vec<_>> =
-        words(line).into_iter().filter(|word| word.contains(char::is_alphanumeric)).map(time).collect();
+    let times: Option<Vec<_>> = words(line)
+        .into_iter()
+        .filter(|word| word.contains(char::is_alphanumeric))
+        .map(time)
+        .collect();
     times.is_some_and(|times| times.len() > 2 && times.is_sorted())
 }
 
 fn wait_alone(row: &Row, awaits_continue: bool) -> Option<Finding> {
     let (reason, advice) = explanation(if awaits_continue { "continue" } else { "wait alone" })?;
-    let head = format!("The wait for the first byte took {}; the other phases are not judged.", ms(row.wait()?));
+    let head = format!(
+        "The wait for the first byte took {}; the other phases are not judged.",
+        ms(row.wait()?)
+    );
     Some(Finding::risk(head).because(reason).advice_in(advice))
 }
 
@@ -202,18 +233,28 @@ fn failure(row: &Row) -> Option<Finding> {
     } else {
         "no answer"
     })?;
-    let end = row.get("time_total").map_or(String::new(), |total| format!("It ended after {}.", ms(total)));
+    let end = row
+        .get("time_total")
+        .map_or(String::new(), |total| format!("It ended after {}.", ms(total)));
     Some(Finding::fault(head).because(end).advice_in(advice).quoting(row.at("time_total")))
 }
 
 fn sends_body(command: &str) -> bool {
-    command.split([' ', '=']).any(|word| UPLOAD_OPTIONS.contains(&word) || word.starts_with("--data"))
+    command
+        .split([' ', '='])
+        .any(|word| UPLOAD_OPTIONS.contains(&word) || word.starts_with("--data"))
 }
 
 fn request(row: &Row, has_body: bool) -> Result<Request, Box<Finding>> {
     failure(row).map_or(Ok(()), Err)?;
-    let fields =
-        ["time_queue", "time_namelookup", "time_connect", "time_appconnect", "time_starttransfer", "time_total"];
+    let fields = [
+        "time_queue",
+        "time_namelookup",
+        "time_connect",
+        "time_appconnect",
+        "time_starttransfer",
+        "time_total",
+    ];
     let [_, dns, connect, tls, first_byte, total] = fields.map(|field| row.get(field));
     let has_body = has_body || row.get("size_upload") > Some(0.0);
     let awaits_continue = has_body && row.wait().is_some_and(|wait| CONTINUE_MS.contains(&wait));
@@ -224,31 +265,45 @@ fn request(row: &Row, has_body: bool) -> Result<Request, Box<Finding>> {
     };
     let is_quic = row.get("http_version") == Some(3.0);
     let ready = connect.max(tls.unwrap_or(0.0)).max(dns.unwrap_or(0.0));
-    let (resolved, connected) = (dns.unwrap_or(0.0), if is_quic || connect == 0.0 { ready } else { connect });
+    let (resolved, connected) =
+        (dns.unwrap_or(0.0), if is_quic || connect == 0.0 { ready } else { connect });
     let first = first_byte.unwrap_or(total);
     if let Some(time) = row.get("time_redirect").filter(|time| *time > 0.0) {
-        let finding =
-            Finding::risk(format!("Redirects took {} of {}.", ms(time), ms(total))).quoting(row.at("time_redirect"));
-        let reason =
-            format!("The other times add up several requests, such as {} until they were connected.", ms(connect));
+        let finding = Finding::risk(format!("Redirects took {} of {}.", ms(time), ms(total)))
+            .quoting(row.at("time_redirect"));
+        let reason = format!(
+            "The other times add up several requests, such as {} until they were connected.",
+            ms(connect)
+        );
         return Err(finding.because(reason).check("Measure the final address, without -L.").into());
     }
-    if ![resolved, connected, tls.filter(|it| *it > 0.0).unwrap_or(ready), first, total].is_sorted() {
+    if ![resolved, connected, tls.filter(|it| *it > 0.0).unwrap_or(ready), first, total].is_sorted()
+    {
         return Err(Finding::risk(
-            "The times do not rise from DNS to the total, although curl counts each from the start.",
+            "The times do not rise from DNS to the total, although curl counts each from the \
+             start.",
         )
         .check(ALL_TIMES)
         .into());
     }
-    // With a body to send, many versions of curl stop this clock when the upload begins, or at “100 Continue”.
+    // With a body to send, many versions of curl stop this clock when the upload begins, or at “100
+    // Continue”.
     let is_instant = row.get("time_pretransfer").is_some_and(|asked| first - asked < INSTANT_MS);
     let has_upload = has_body || is_instant;
     let is_undivided = first_byte.is_none() || has_upload && total - first > first - ready;
     let answered = if is_undivided { total } else { first };
     let is_reused = connect == 0.0 && !is_quic || connected == resolved && connected < REUSED_MS;
-    let [queue_at, dns_at, connect_at, tls_at, first_at, total_at] = fields.map(|field| row.at(field));
+    let [queue_at, dns_at, connect_at, tls_at, first_at, total_at] =
+        fields.map(|field| row.at(field));
     Ok(Request {
-        cells: [queue_at, dns_at, connect_at, tls_at, if is_undivided { total_at } else { first_at }, total_at],
+        cells: [
+            queue_at,
+            dns_at,
+            connect_at,
+            tls_at,
+            if is_undivided { total_at } else { first_at },
+            total_at,
+        ],
         dns,
         connect: connected - resolved,
         tls: tls.map(|_| ready - connected),
@@ -265,7 +320,9 @@ fn request(row: &Row, has_body: bool) -> Result<Request, Box<Finding>> {
 
 pub fn read(text: &Text) -> Result<Requests, String> {
     if text.as_str().len() > MOST_BYTES {
-        return Err(format!("This is no HAR file, and curl’s times are read only up to 1 MB. {ADVICE}"));
+        return Err(format!(
+            "This is no HAR file, and curl’s times are read only up to 1 MB. {ADVICE}"
+        ));
     }
     let mut rows = rows(text);
     let times = || rows.iter().flat_map(Row::times);
@@ -277,8 +334,13 @@ pub fn read(text: &Text) -> Result<Requests, String> {
     }
     if rows.is_empty() {
         return Err(format!("No time with a name such as time_connect was found. {ADVICE}"));
-    } else if rows.iter().any(|row| row.get("time_connect").or(row.wait()).is_none() || row.times().count() == 1) {
-        return Err(format!("A time such as time_connect or time_total is missing, or stands twice. {ADVICE}"));
+    } else if rows
+        .iter()
+        .any(|row| row.get("time_connect").or(row.wait()).is_none() || row.times().count() == 1)
+    {
+        return Err(format!(
+            "A time such as time_connect or time_total is missing, or stands twice. {ADVICE}"
+        ));
     } else if rows.iter().flat_map(Row::times).any(|(time, _)| !(0.0..HOUR_MS).contains(&time)) {
         return Err("A time is negative or longer than an hour. Times must be in seconds.".into());
     }
@@ -289,15 +351,22 @@ pub fn read(text: &Text) -> Result<Requests, String> {
             Ok(request) => all.answered.push(Request { number, ..request }),
             Err(why) => all.unusable.push(why.on(row.times().map(|(_, at)| at))),
         }
-        all.statuses
-            .extend(row.get("http_code").filter(|it| *it > 0.0).map(|it| (number, it as u32, row.at("http_code"))));
+        all.statuses.extend(
+            row.get("http_code")
+                .filter(|it| *it > 0.0)
+                .map(|it| (number, it as u32, row.at("http_code"))),
+        );
     }
-    let logged = text.lines().filter_map(|line| Some((status_line(line.text.trim_start_matches("< "))?, line))).last();
+    let logged = text
+        .lines()
+        .filter_map(|line| Some((status_line(line.text.trim_start_matches("< "))?, line)))
+        .last();
     if let Some((status, line)) = logged.filter(|_| rows.len() == 1 && all.statuses.is_empty()) {
         all.statuses.push((1, status.into(), line.mark(line.text, "http_code")));
     }
-    let error =
-        text.lines().find(|it| it.text.contains("curl: (") || it.text.replace(' ', "").contains("\"errormsg\":\""));
+    let error = text.lines().find(|it| {
+        it.text.contains("curl: (") || it.text.replace(' ', "").contains("\"errormsg\":\"")
+    });
     all.curls_error = error.map(|line| line.mark(line.text, "errormsg"));
     all.played = slowest(all.answered.iter().filter(|it| it.open_trip.is_none())).copied();
     Ok(all)

@@ -1,4 +1,5 @@
-//! A HAR file. These types name all that is read of it; addresses, headers, cookies and bodies are skipped.
+//! A HAR file. These types name all that is read of it; addresses, headers, cookies and bodies are
+//! skipped.
 
 use super::{HOUR_MS, Request, Requests, slowest};
 use explainer::own_data::{Span, Text};
@@ -58,12 +59,15 @@ struct Response {
 pub fn start(text: &str) -> Option<&str> {
     let json = &text[text.find('{')?..];
     let start = String::from_iter(json.chars().filter(|it| !it.is_whitespace()).take(START.len()));
-    (start == START && (json.contains("\"creator\"") || json.contains("\"startedDateTime\""))).then_some(json)
+    (start == START && (json.contains("\"creator\"") || json.contains("\"startedDateTime\"")))
+        .then_some(json)
 }
 
-/// Marks each `timings` object, and returns the cells of its phases. Within a string, these quotes would be escaped.
+/// Marks each `timings` object, and returns the cells of its phases. Within a string, these quotes
+/// would be escaped.
 fn mark_timings(json: &str, text: &Text) -> Vec<[Span; 6]> {
-    let objects = json.split("\"timings\"").skip(1).filter(|rest| rest.trim_start().starts_with(':'));
+    let objects =
+        json.split("\"timings\"").skip(1).filter(|rest| rest.trim_start().starts_with(':'));
     let mark = |rest: &str| {
         let mut cells = [Span::default(); 6];
         for member in rest.split('}').next().unwrap_or_default().split(['{', ',']) {
@@ -82,12 +86,14 @@ impl Entry {
     /// `None` unless the request was answered.
     fn request(&self, total_is_sound: bool) -> Option<Request> {
         let Phases { blocked, dns, connect, ssl, send, wait, receive } = *self.timings.as_ref()?;
-        let times = [blocked, dns, connect, ssl, send, wait, receive].map(|time| time.unwrap_or(0.0).max(0.0));
+        let times = [blocked, dns, connect, ssl, send, wait, receive]
+            .map(|time| time.unwrap_or(0.0).max(0.0));
         let [queued, dns, connect, tls, send, wait, download] = times;
         let sum: f64 = times.iter().sum();
-        // By the specification, `connect` includes `ssl`. Some writers keep them apart, which their total reveals.
-        let is_apart =
-            tls > connect || total_is_sound && self.time.is_some_and(|total| (total - sum).abs() < tls / 2.0);
+        // By the specification, `connect` includes `ssl`. Some writers keep them apart, which their
+        // total reveals.
+        let is_apart = tls > connect
+            || total_is_sound && self.time.is_some_and(|total| (total - sum).abs() < tls / 2.0);
         let handshakes = if is_apart { connect + tls } else { connect };
         let version = self.response.http_version.as_deref().unwrap_or("").to_ascii_lowercase();
         let is_quic = version.starts_with("h3") || version.starts_with("http/3");
@@ -99,7 +105,10 @@ impl Entry {
             tls: ssl.map(|_| tls),
             wait: send + wait,
             download,
-            bytes: [self.response.transfer_size, self.response.body_size].into_iter().flatten().find(|it| *it >= 0.0),
+            bytes: [self.response.transfer_size, self.response.body_size]
+                .into_iter()
+                .flatten()
+                .find(|it| *it >= 0.0),
             is_quic,
             ..Request::default()
         })
@@ -109,12 +118,14 @@ impl Entry {
 pub fn read(json: &str, text: &Text) -> Result<Requests, String> {
     // The parser's own message may quote the file, and with it a secret.
     let file =
-        File::deserialize(&mut serde_json::Deserializer::from_str(json)).map_err(|error| match error.is_eof() {
-            true => "The HAR file is cut off. Drop the whole file here.".to_string(),
-            false => format!(
-                "Line {} is not valid in a HAR file. Export the file again.",
-                error.line() + text.span(json).line as usize - 1
-            ),
+        File::deserialize(&mut serde_json::Deserializer::from_str(json)).map_err(|error| {
+            match error.is_eof() {
+                true => "The HAR file is cut off. Drop the whole file here.".to_string(),
+                false => format!(
+                    "Line {} is not valid in a HAR file. Export the file again.",
+                    error.line() + text.span(json).line as usize - 1
+                ),
+            }
         })?;
     let Log { creator, entries } = file.log;
     // Playwright's total counts TLS twice.
@@ -123,13 +134,18 @@ pub fn read(json: &str, text: &Text) -> Result<Requests, String> {
     let mut all = Requests { count: entries.len(), ..Requests::default() };
     for (number, entry) in (1..).zip(&entries) {
         let cells = entry.timings.as_ref().and_then(|_| places.next()).unwrap_or_default();
-        all.answered.extend(entry.request(total_is_sound).map(|request| Request { number, cells, ..request }));
+        all.answered.extend(entry.request(total_is_sound).map(|request| Request {
+            number,
+            cells,
+            ..request
+        }));
         let at = cells.into_iter().max().unwrap_or_default();
         all.statuses.extend(entry.response.status.map(|status| (number, status as u32, at)));
     }
     let slowest = *slowest(&all.answered).ok_or(
-    "No request in this HAR file has both an answer and timings. Record it again without the cache; in Playwright, use the mode “full”.",
-)?;
+        "No request in this HAR file has both an answer and timings. Record it again without the \
+         cache; in Playwright, use the mode “full”.",
+    )?;
     // An answer from the browser's cache has no bytes.
     let waits = all.answered.iter().filter(|it| it.bytes != Some(0.0)).map(|it| it.wait);
     let reused = Request { open_trip: Some(waits.fold(slowest.wait, f64::min)), ..slowest };

@@ -1,12 +1,14 @@
-//! Reads the timings of `curl -w` or of a HAR file. Only numbers are kept, as settings: no address, header, cookie or
-//! body reaches the run, a link or a message.
+//! Reads the timings of `curl -w` or of a HAR file. Only numbers are kept, as settings: no address,
+//! header, cookie or body reaches the run, a link or a message.
 
 mod curl;
 mod har;
 mod rules;
 
 use crate::settings::{LONGEST_TRIP_MS, LONGEST_WORK_MS, MOST_KILOBYTES, Setting};
-use explainer::own_data::{Finding, Fit, Import, Imported, InputMode, OwnData, Reading, Span, Text, judge};
+use explainer::own_data::{
+    Finding, Fit, Import, Imported, InputMode, OwnData, Reading, Span, Text, judge,
+};
 use explainer::words::{count, quantity};
 
 const FIELDS: &str = include_str!("fields.tsv");
@@ -25,8 +27,15 @@ impl OwnData for Timings {
         key: "timings",
         kind: "timings",
         title: "Timings of a request",
-        hint: "What curl -so /dev/null -w '%{json}' URL prints, curl’s times with their names, or a HAR file of up to 64 MB. Only times and a size are kept, never an address, a cookie or a token.",
-        example: "time_namelookup: 0.012\ntime_connect: 0.094\ntime_appconnect: 0.183\ntime_starttransfer: 0.305\ntime_total: 0.478\nsize_download: 84000\n",
+        hint: "What curl -so /dev/null -w '%{json}' URL prints, curl’s times with their names, or \
+               a HAR file of up to 64 MB. Only times and a size are kept, never an address, a \
+               cookie or a token.",
+        example: "time_namelookup: 0.012\n\
+                  time_connect: 0.094\n\
+                  time_appconnect: 0.183\n\
+                  time_starttransfer: 0.305\n\
+                  time_total: 0.478\n\
+                  size_download: 84000\n",
         fit,
         fields: FIELDS,
         input_mode: InputMode::Whole,
@@ -36,7 +45,8 @@ impl OwnData for Timings {
 }
 
 fn fit(text: &str) -> Fit {
-    // Other explainers read HAR files too, and logs whose fields have the same labels as these times.
+    // Other explainers read HAR files too, and logs whose fields have the same labels as these
+    // times.
     let has_times = curl::has_times(text);
     let is_verbose_curl = has_times && text.lines().any(|line| line.starts_with("< HTTP/"));
     let is_bare = text.trim().lines().next().is_some_and(curl::has_bare_times);
@@ -100,12 +110,21 @@ fn read(text: &Text) -> Result<Reading, String> {
         Some(json) => har::read(json, text)?,
         None => curl::read(text)?,
     };
-    let mut imported = Imported::new("Your timings", count(requests.count, "request"), judge(&requests, rules::RULES))
-        .checked_for(["requests without an answer", "a phase of half a second or more", "slow handshakes"])
-        .checked_for(requests.statuses.first().map(|_| "an error status"));
+    let mut imported = Imported::new(
+        "Your timings",
+        count(requests.count, "request"),
+        judge(&requests, rules::RULES),
+    )
+    .checked_for([
+        "requests without an answer",
+        "a phase of half a second or more",
+        "slow handshakes",
+    ])
+    .checked_for(requests.statuses.first().map(|_| "an error status"));
     if let Some(request) = requests.played {
         let (set, mut assumptions) = request.settings();
-        assumptions.extend((requests.count > 1).then(|| format!("It plays request {}", request.number)));
+        assumptions
+            .extend((requests.count > 1).then(|| format!("It plays request {}", request.number)));
         imported.findings.push(Finding::limit(assumptions.join(". ") + "."));
         imported = imported.playing(Timings, set);
     }
@@ -122,16 +141,28 @@ impl Request {
     }
 
     fn total(&self) -> f64 {
-        self.queued.unwrap_or(0.0) + self.dns.unwrap_or(0.0) + self.handshakes() + self.wait + self.download
+        self.queued.unwrap_or(0.0)
+            + self.dns.unwrap_or(0.0)
+            + self.handshakes()
+            + self.wait
+            + self.download
     }
 
     /// Each with its time and its name.
     fn phases(&self) -> [(Phase, f64, &'static str); 6] {
-        let wait = if self.is_undivided { "the request with its answer" } else { "the wait for the first byte" };
+        let wait = if self.is_undivided {
+            "the request with its answer"
+        } else {
+            "the wait for the first byte"
+        };
         [
             (Phase::Queue, self.queued.unwrap_or(0.0), "a stall in the browser"),
             (Phase::Dns, self.dns.unwrap_or(0.0), "DNS"),
-            (Phase::Connect, self.connect, if self.dns.is_some() { "connecting" } else { "DNS with connecting" }),
+            (
+                Phase::Connect,
+                self.connect,
+                if self.dns.is_some() { "connecting" } else { "DNS with connecting" },
+            ),
             (Phase::Tls, self.tls.unwrap_or(0.0), "TLS"),
             (Phase::Wait, self.wait, wait),
             (Phase::Download, self.download, "the transfer"),
@@ -149,18 +180,27 @@ impl Request {
         let rtt = self.open_trip.unwrap_or(shorter);
         let tls = match self.tls.filter(|time| *time > 0.0) {
             None => "none",
-            Some(time) if rtt >= SHORTEST_TELLING_TRIP_MS && time >= TRIPS_OF_OLD_TLS * rtt => "1.2",
+            Some(time) if rtt >= SHORTEST_TELLING_TRIP_MS && time >= TRIPS_OF_OLD_TLS * rtt => {
+                "1.2"
+            }
             Some(_) => "1.3",
         };
         let mut sentences = vec![format!(
-            "The run takes {} as the round trip and the rest of the wait as the server’s work; it leaves out DNS, and assumes 100 Mbit/s without loss",
+            "The run takes {} as the round trip and the rest of the wait as the server’s work; it \
+             leaves out DNS, and assumes 100 Mbit/s without loss",
             ms(rtt)
         )];
         if self.open_trip.is_some() {
-            sentences.push("No handshake is shown, so the shortest wait stands in for the round trip".into());
+            sentences.push(
+                "No handshake is shown, so the shortest wait stands in for the round trip".into(),
+            );
         }
         if tls == "1.2" {
-            sentences.push("TLS took about two round trips or more, so it is drawn as TLS 1.2; a repeated hello, large certificates or a busy machine look the same".into());
+            sentences.push(
+                "TLS took about two round trips or more, so it is drawn as TLS 1.2; a repeated \
+                 hello, large certificates or a busy machine look the same"
+                    .into(),
+            );
         }
         if self.bytes.is_none() {
             sentences.push("No size is given, so the run sends 1 kB".into());

@@ -15,44 +15,70 @@ const RETRY_MS: f64 = 700.0;
 /// No version of TLS needs this many round trips.
 const TOO_MANY_TLS_TRIPS: f64 = 5.0;
 
-pub const RULES: &[Rule<Requests>] =
-    &[unusable, curl_failed, unit, longest_phase, bad_status, other_slow_phase, comparison, breakdown];
+pub const RULES: &[Rule<Requests>] = &[
+    unusable,
+    curl_failed,
+    unit,
+    longest_phase,
+    bad_status,
+    other_slow_phase,
+    comparison,
+    breakdown,
+];
 
 fn unusable(all: &Requests) -> Option<Finding> {
     let mut worst = all.unusable.iter().min_by_key(|finding| finding.rank)?.clone();
     if all.count > 1 {
-        let omitted = format!("The other findings leave out {} of {} requests.", all.unusable.len(), all.count);
+        let omitted = format!(
+            "The other findings leave out {} of {} requests.",
+            all.unusable.len(),
+            all.count
+        );
         worst.reason = [worst.reason, omitted].join(" ").trim().into();
     }
     Some(worst)
 }
 
 fn curl_failed(all: &Requests) -> Option<Finding> {
-    let at = all.curls_error.filter(|_| all.count > 1 || all.unusable.iter().all(|it| it.rank != Rank::Fault))?;
-    let finding = Finding::fault("Your curl reports an error, so an answer may be incomplete.").on([at]);
+    let at = all
+        .curls_error
+        .filter(|_| all.count > 1 || all.unusable.iter().all(|it| it.rank != Rank::Fault))?;
+    let finding =
+        Finding::fault("Your curl reports an error, so an answer may be incomplete.").on([at]);
     Some(finding.check("`curl -v -o /dev/null URL` shows at which step it fails."))
 }
 
 fn unit(all: &Requests) -> Option<Finding> {
-    all.is_in_microseconds.then(|| Finding::note("The times are read as microseconds, which curl 7.74.0 prints."))
+    all.is_in_microseconds
+        .then(|| Finding::note("The times are read as microseconds, which curl 7.74.0 prints."))
 }
 
 fn bad_status(all: &Requests) -> Option<Finding> {
-    let is_bad = |status| !(100..400).contains(&status) || all.count == 1 && matches!(status, 301..=303 | 307 | 308);
+    let is_bad = |status| {
+        !(100..400).contains(&status) || all.count == 1 && matches!(status, 301..=303 | 307 | 308)
+    };
     let bad = Vec::from_iter(all.statuses.iter().filter(|(_, status, _)| is_bad(*status)));
     let head = match bad.first()? {
         (number, ..100, _) => format!("Request {number} got no answer."),
-        (_, status @ ..400, _) => format!("The answer was only a redirect, HTTP {status}, so measure its target too."),
+        (_, status @ ..400, _) => {
+            format!("The answer was only a redirect, HTTP {status}, so measure its target too.")
+        }
         (number, status, _) => format!("Request {number} got an error, HTTP {status}."),
     };
     let finding = Finding::risk(head).on(bad.iter().map(|(.., at)| *at));
-    Some(if bad.len() > 1 { finding.because(format!("In all, {} requests failed.", bad.len())) } else { finding })
+    Some(if bad.len() > 1 {
+        finding.because(format!("In all, {} requests failed.", bad.len()))
+    } else {
+        finding
+    })
 }
 
 fn is_unusual(request: &Request, phase: Phase) -> bool {
     let (time, trip) = (request.time(phase), request.connect.max(SHORTEST_TELLING_TRIP_MS));
     match phase {
-        Phase::Connect => time >= SYN_TIMEOUT_MS || time > SHORTEST_TELLING_TRIP_MS.max(2.0 * request.wait),
+        Phase::Connect => {
+            time >= SYN_TIMEOUT_MS || time > SHORTEST_TELLING_TRIP_MS.max(2.0 * request.wait)
+        }
         Phase::Tls => time > TOO_MANY_TLS_TRIPS * trip,
         _ => time >= SLOW_MS,
     }
@@ -81,7 +107,9 @@ fn cause(request: &Request, phase: Phase) -> &'static str {
 
 /// What a cause means, and the cells with its advice.
 pub fn explanation(cause: &str) -> Option<(&'static str, &'static str)> {
-    include_str!("causes.tsv").lines().find_map(|row| row.strip_prefix(cause)?.strip_prefix('\t')?.split_once('\t'))
+    include_str!("causes.tsv")
+        .lines()
+        .find_map(|row| row.strip_prefix(cause)?.strip_prefix('\t')?.split_once('\t'))
 }
 
 fn explained(head: String, request: &Request, phase: Phase) -> Option<Finding> {
@@ -103,45 +131,77 @@ fn place(all: &Requests, request: &Request) -> String {
 fn longest_phase(all: &Requests) -> Option<Finding> {
     let request = slowest(&all.answered)?;
     let (phase, time, name) = longest(request)?;
-    let head = format!("The longest part{} is {name}: {} of {}.", place(all, request), ms(time), ms(request.total()));
+    let head = format!(
+        "The longest part{} is {name}: {} of {}.",
+        place(all, request),
+        ms(time),
+        ms(request.total())
+    );
     explained(head, request, phase)
 }
 
 fn other_slow_phase(all: &Requests) -> Option<Finding> {
     let (main, ..) = longest(slowest(&all.answered)?)?;
-    let phases = all
-        .answered
-        .iter()
-        .flat_map(|request| request.phases().map(|(phase, time, name)| (time, request, phase, name)));
-    let unusual = phases.filter(|(_, request, phase, _)| *phase != main && is_unusual(request, *phase));
+    let phases = all.answered.iter().flat_map(|request| {
+        request.phases().map(|(phase, time, name)| (time, request, phase, name))
+    });
+    let unusual =
+        phases.filter(|(_, request, phase, _)| *phase != main && is_unusual(request, *phase));
     let (time, request, phase, name) = unusual.max_by(|one, other| one.0.total_cmp(&other.0))?;
-    explained(format!("{} took {}{}.", capitalised(name), ms(time), place(all, request)), request, phase)
+    explained(
+        format!("{} took {}{}.", capitalised(name), ms(time), place(all, request)),
+        request,
+        phase,
+    )
 }
 
 fn comparison(all: &Requests) -> Option<Finding> {
     let slow = slowest(&all.answered)?;
     let others = || all.answered.iter().filter(|request| request.number != slow.number);
-    let (next, quick) = (slowest(others())?, others().min_by(|one, other| one.total().total_cmp(&other.total()))?);
+    let (next, quick) =
+        (slowest(others())?, others().min_by(|one, other| one.total().total_cmp(&other.total()))?);
     let gaps = slow.phases().map(|(phase, time, name)| (time - quick.time(phase), phase, name));
     let (gap, phase, name) = gaps.into_iter().max_by(|one, other| one.0.total_cmp(&other.0))?;
-    let head = format!("{} took at most {}.", count(others().count(), "other answer"), ms(next.total()));
-    let reason = format!("The quickest, request {}, differs most in {name}: {} less.", quick.number, ms(gap));
-    Some(Finding::note(head).because(reason).on([slow, quick].map(|request| request.cells[phase as usize])))
+    let head =
+        format!("{} took at most {}.", count(others().count(), "other answer"), ms(next.total()));
+    let reason = format!(
+        "The quickest, request {}, differs most in {name}: {} less.",
+        quick.number,
+        ms(gap)
+    );
+    Some(
+        Finding::note(head)
+            .because(reason)
+            .on([slow, quick].map(|request| request.cells[phase as usize])),
+    )
 }
 
 fn breakdown(all: &Requests) -> Option<Finding> {
     let request = slowest(&all.answered).filter(|request| request.total() > LEAST_TOLD_MS)?;
     let told = request.phases().into_iter().filter(|(_, time, _)| *time >= LEAST_TOLD_MS);
-    let each = listed(&Vec::from_iter(told.map(|(_, time, name)| format!("{} for {name}", ms(time)))));
+    let each =
+        listed(&Vec::from_iter(told.map(|(_, time, name)| format!("{} for {name}", ms(time)))));
     let head = match request.tls {
-        _ if request.cells[Phase::Download as usize].line == 0 => "The time of the transfer is not given.".into(),
-        _ if request.handshakes() == 0.0 => format!("No time went into connecting{}.", place(all, request)),
-        Some(_) => format!("An open connection would save {}{}.", ms(request.handshakes()), place(all, request)),
+        _ if request.cells[Phase::Download as usize].line == 0 => {
+            "The time of the transfer is not given.".into()
+        }
+        _ if request.handshakes() == 0.0 => {
+            format!("No time went into connecting{}.", place(all, request))
+        }
+        Some(_) => format!(
+            "An open connection would save {}{}.",
+            ms(request.handshakes()),
+            place(all, request)
+        ),
         None => "The time of TLS is not given, so it counts towards another part.".into(),
     };
     let bytes = request.bytes.filter(|_| request.download >= SLOW_MS);
-    let speed = bytes.map_or(String::new(), |bytes| format!(", at {} kB/s", quantity(bytes / request.download)));
-    let hint =
-        if request.queued.is_none() { " In curl, each time counts from the start, so they do not add up." } else { "" };
+    let speed = bytes
+        .map_or(String::new(), |bytes| format!(", at {} kB/s", quantity(bytes / request.download)));
+    let hint = if request.queued.is_none() {
+        " In curl, each time counts from the start, so they do not add up."
+    } else {
+        ""
+    };
     Some(Finding::note(head).because(format!("It took {each}{speed}.{hint}")).on(request.cells))
 }

@@ -1,4 +1,5 @@
-//! ChaCha20-Poly1305 (RFC 8439), one of the ciphers of TLS, without associated data. It is for showing, not for secrets.
+//! ChaCha20-Poly1305 (RFC 8439), one of the ciphers of TLS, without associated data. It is for
+//! showing, not for secrets.
 
 pub const TAG_BYTES: usize = 16;
 const LIMB_BITS: usize = 26;
@@ -24,24 +25,36 @@ impl Cipher {
     }
 
     fn scramble(&self, bytes: &[u8]) -> Vec<u8> {
-        bytes.iter().zip((1..).flat_map(|counter| self.block(counter))).map(|(byte, mask)| byte ^ mask).collect()
+        bytes
+            .iter()
+            .zip((1..).flat_map(|counter| self.block(counter)))
+            .map(|(byte, mask)| byte ^ mask)
+            .collect()
     }
 
     fn block(&self, counter: u32) -> Vec<u8> {
-        let input = [&b"expand 32-byte k"[..], &self.key, &counter.to_le_bytes(), &self.nonce].concat();
+        let input =
+            [&b"expand 32-byte k"[..], &self.key, &counter.to_le_bytes(), &self.nonce].concat();
         let start = Vec::from_iter(input.chunks(4).map(|word| little_endian(word) as u32));
         let mut words = start.clone();
         for round in 0..20 {
             for column in 0..4 {
                 // Even rounds mix columns, and odd ones diagonals.
-                let [a, b, c, d] = [0, 1, 2, 3].map(|row| 4 * row + (column + row * (round % 2)) % 4);
-                for (sum, added, rotated, bits) in [(a, b, d, 16), (c, d, b, 12), (a, b, d, 8), (c, d, b, 7)] {
+                let [a, b, c, d] =
+                    [0, 1, 2, 3].map(|row| 4 * row + (column + row * (round % 2)) % 4);
+                for (sum, added, rotated, bits) in
+                    [(a, b, d, 16), (c, d, b, 12), (a, b, d, 8), (c, d, b, 7)]
+                {
                     words[sum] = words[sum].wrapping_add(words[added]);
                     words[rotated] = (words[rotated] ^ words[sum]).rotate_left(bits);
                 }
             }
         }
-        words.iter().zip(start).flat_map(|(word, first)| word.wrapping_add(first).to_le_bytes()).collect()
+        words
+            .iter()
+            .zip(start)
+            .flat_map(|(word, first)| word.wrapping_add(first).to_le_bytes())
+            .collect()
     }
 
     /// Evaluates a polynomial modulo 2^130 − 5, in five limbs. What overflows comes back times 5.
@@ -51,7 +64,9 @@ impl Cipher {
         let secret = self.block(0);
         let factor = little_endian(&secret[..16]) & 0x0fff_fffc_0fff_fffc_0fff_fffc_0fff_ffff;
         let mut sum = [0_u64; 5];
-        for chunk in encrypted.chunks(16).map(little_endian).chain([(encrypted.len() as u128) << 64]) {
+        for chunk in
+            encrypted.chunks(16).map(little_endian).chain([(encrypted.len() as u128) << 64])
+        {
             sum[4] += 1 << (128 - 4 * LIMB_BITS);
             for (i, earlier) in std::mem::take(&mut sum).into_iter().enumerate() {
                 for j in 0..5 {
@@ -64,8 +79,12 @@ impl Cipher {
             }
         }
         let reaches_modulus = sum[1..] == [LIMB_MASK; 4] && sum[0] + 5 > LIMB_MASK;
-        let value = sum.iter().rev().fold(0, |value: u128, limb| value << LIMB_BITS | u128::from(*limb));
-        value.wrapping_add(5 * u128::from(reaches_modulus)).wrapping_add(little_endian(&secret[16..32])).to_le_bytes()
+        let value =
+            sum.iter().rev().fold(0, |value: u128, limb| value << LIMB_BITS | u128::from(*limb));
+        value
+            .wrapping_add(5 * u128::from(reaches_modulus))
+            .wrapping_add(little_endian(&secret[16..32]))
+            .to_le_bytes()
     }
 }
 

@@ -1,4 +1,5 @@
-//! Puts segments back in order. TCP has one stream for the whole connection, and QUIC one for each file.
+//! Puts segments back in order. TCP has one stream for the whole connection, and QUIC one for each
+//! file.
 
 use std::collections::VecDeque;
 
@@ -9,7 +10,8 @@ pub struct Receiver {
 }
 
 impl Receiver {
-    /// Gives a new segment the next place in a stream. Real segments carry their place in their header.
+    /// Gives a new segment the next place in a stream. Real segments carry their place in their
+    /// header.
     pub fn assign(&mut self, stream: usize, segment: u32) {
         self.streams.resize(self.streams.len().max(stream + 1), VecDeque::new());
         self.streams[stream].push_back((segment, false));

@@ -1,8 +1,10 @@
-//! A TCP sender: Reno (RFC 5681) with selective acks and proportional rate reduction (RFC 6937), as Linux runs it.
+//! A TCP sender: Reno (RFC 5681) with selective acks and proportional rate reduction (RFC 6937), as
+//! Linux runs it.
 
 use std::collections::{BTreeSet, VecDeque};
 
-/// How many segments must arrive behind a hole before the sender stops hoping that the missing one is merely late.
+/// How many segments must arrive behind a hole before the sender stops hoping that the missing one
+/// is merely late.
 const PROOF_OF_LOSS: u32 = 3;
 const LEAST_THRESHOLD: u32 = 2;
 
@@ -12,8 +14,8 @@ enum Phase {
     Open,
     /// The window shrinks ack by ack, until all segments before `until` have arrived.
     Recovery { until: u32, window_before: u32, delivered: u32, sent: u32 },
-    /// Slow start after a timeout. While `is_doubted`, the first ack releases new data before further repeats, to find
-    /// out whether the timeout was a false alarm (F-RTO, RFC 5682).
+    /// Slow start after a timeout. While `is_doubted`, the first ack releases new data before
+    /// further repeats, to find out whether the timeout was a false alarm (F-RTO, RFC 5682).
     TimedOut { until: u32, is_doubted: bool },
 }
 
@@ -50,9 +52,14 @@ impl Sender {
         Sender { window: initial_window, threshold: u32::MAX, ..Sender::default() }
     }
 
-    /// The same connection, for its next response. The window halves for each timeout that has passed in silence.
+    /// The same connection, for its next response. The window halves for each timeout that has
+    /// passed in silence.
     pub fn reused(&self, initial_window: u32, silent_timeouts: u32) -> Sender {
-        let window = self.window.checked_shr(silent_timeouts).unwrap_or(0).max(initial_window.min(self.window));
+        let window = self
+            .window
+            .checked_shr(silent_timeouts)
+            .unwrap_or(0)
+            .max(initial_window.min(self.window));
         let remembered = if silent_timeouts > 0 { self.window / 2 + self.window / 4 } else { 0 };
         Sender { window, threshold: self.threshold.max(remembered), ..Sender::default() }
     }
@@ -73,11 +80,14 @@ impl Sender {
         &self.overtaken
     }
 
-    /// The segments that may leave now. There is data up to `written`, and room for it at the receiver up to `limit`.
+    /// The segments that may leave now. There is data up to `written`, and room for it at the
+    /// receiver up to `limit`.
     pub fn send(&mut self, written: u32, limit: u32) -> Vec<u32> {
         let (has_backlog, has_new_data) = (self.next < written, self.next < limit);
         let is_testing = match &mut self.phase {
-            Phase::TimedOut { is_doubted, .. } if self.window > 1 => std::mem::take(is_doubted) && has_new_data,
+            Phase::TimedOut { is_doubted, .. } if self.window > 1 => {
+                std::mem::take(is_doubted) && has_new_data
+            }
             _ => false,
         };
         let mut leaving = Vec::new();
@@ -92,7 +102,9 @@ impl Sender {
         }
         let was_full = self.in_flight() >= self.window;
         let is_record = !self.usage.was_full && self.outstanding() > self.usage.most_outstanding;
-        if has_backlog && was_full || has_new_data && (is_record || self.first_unacked >= self.usage.until) {
+        if has_backlog && was_full
+            || has_new_data && (is_record || self.first_unacked >= self.usage.until)
+        {
             self.usage = Usage { was_full, most_outstanding: self.outstanding(), until: self.next };
         }
         leaving
@@ -105,7 +117,8 @@ impl Sender {
         })
     }
 
-    /// `is_overdue` says whether an overtaken segment was sent too long before this one to be merely out of order.
+    /// `is_overdue` says whether an overtaken segment was sent too long before this one to be
+    /// merely out of order.
     pub fn acknowledge(&mut self, segment: u32, is_overdue: impl Fn(u32) -> bool) {
         let Some(position) = self.travelling.iter().position(|it| *it == segment) else { return };
         self.overtaken.extend(self.travelling.drain(..position));
@@ -119,7 +132,9 @@ impl Sender {
             Phase::Recovery { until, .. } if self.first_unacked >= until => {
                 (self.phase, self.window) = (Phase::Open, self.threshold);
             }
-            Phase::TimedOut { until, .. } if self.first_unacked >= until => self.phase = Phase::Open,
+            Phase::TimedOut { until, .. } if self.first_unacked >= until => {
+                self.phase = Phase::Open
+            }
             _ => {}
         }
         let is_proven = !self.is_open() || self.acked_behind_hole.len() as u32 >= PROOF_OF_LOSS;
@@ -139,7 +154,8 @@ impl Sender {
         }
     }
 
-    /// No acks come. One more segment goes out to provoke one: a new one, or else the last one again.
+    /// No acks come. One more segment goes out to provoke one: a new one, or else the last one
+    /// again.
     pub fn probe(&mut self, limit: u32) -> Option<u32> {
         let segment = self.take_new(limit).or_else(|| self.travelling.pop_back())?;
         self.travelling.push_back(segment);
@@ -165,14 +181,21 @@ impl Sender {
         if finds_loss && self.is_open() {
             self.threshold = (self.window / 2).max(LEAST_THRESHOLD);
             self.acks_towards_growth = 0;
-            self.phase = Phase::Recovery { until: self.next, window_before: self.window.max(1), delivered: 0, sent: 0 };
+            self.phase = Phase::Recovery {
+                until: self.next,
+                window_before: self.window.max(1),
+                delivered: 0,
+                sent: 0,
+            };
         }
         finds_loss
     }
 
     fn shrink(&mut self, is_healing: bool) {
         let in_flight = self.in_flight();
-        let Phase::Recovery { window_before, delivered, sent, .. } = &mut self.phase else { return };
+        let Phase::Recovery { window_before, delivered, sent, .. } = &mut self.phase else {
+            return;
+        };
         *delivered += 1;
         let allowed = match self.threshold.checked_sub(in_flight) {
             None => (self.threshold * *delivered).div_ceil(*window_before).saturating_sub(*sent),
@@ -183,7 +206,8 @@ impl Sender {
 
     fn grow(&mut self) {
         if self.window < self.threshold {
-            self.window += u32::from(self.usage.was_full || self.window < 2 * self.usage.most_outstanding);
+            self.window +=
+                u32::from(self.usage.was_full || self.window < 2 * self.usage.most_outstanding);
         } else if self.usage.was_full {
             self.acks_towards_growth += 1;
             if self.acks_towards_growth >= self.window {

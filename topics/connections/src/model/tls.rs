@@ -31,17 +31,28 @@ pub struct Exchange {
 }
 
 impl Exchange {
-    pub fn new(tls: Tls, stranger: Stranger, checks_certificate: bool, cipher: &Cipher) -> Exchange {
+    pub fn new(
+        tls: Tls,
+        stranger: Stranger,
+        checks_certificate: bool,
+        cipher: &Cipher,
+    ) -> Exchange {
         let is_encrypted = tls != Tls::None;
         if is_encrypted && stranger == Stranger::Poses && checks_certificate {
             return Exchange::default();
         }
-        let open = |record: &[u8]| if is_encrypted { cipher.open(record) } else { Some(record.to_vec()) };
+        let open =
+            |record: &[u8]| if is_encrypted { cipher.open(record) } else { Some(record.to_vec()) };
         let mut record = if is_encrypted { cipher.seal(MESSAGE) } else { MESSAGE.to_vec() };
         if stranger == Stranger::Poses {
-            // The phone has agreed on its key with the stranger, who passes the message on over a second connection.
+            // The phone has agreed on its key with the stranger, who passes the message on over a
+            // second connection.
             let message = open(&record).unwrap_or_default();
-            return Exchange { is_read: message == MESSAGE, at_stranger: message.clone(), accepted: Some(message) };
+            return Exchange {
+                is_read: message == MESSAGE,
+                at_stranger: message.clone(),
+                accepted: Some(message),
+            };
         }
         let is_read = record.starts_with(MESSAGE);
         if stranger == Stranger::Changes {

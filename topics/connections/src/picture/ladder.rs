@@ -63,12 +63,20 @@ impl Picture<'_> {
     }
 
     /// A message from the phone, with words at a share of its way.
-    fn draw_upward(&self, sketch: &mut Sketch, leaves: Micros, style: Style, words: Option<(Text, f32)>) {
+    fn draw_upward(
+        &self,
+        sketch: &mut Sketch,
+        leaves: Micros,
+        style: Style,
+        words: Option<(Text, f32)>,
+    ) {
         let progress = self.progress(leaves);
         if progress > 0.0 {
             sketch.arrow(self.phone(leaves), self.way_up(leaves, progress), style);
         }
-        if let Some((text, share)) = words.filter(|(_, share)| progress > *share && self.has_room_for_words(sketch)) {
+        if let Some((text, share)) =
+            words.filter(|(_, share)| progress > *share && self.has_room_for_words(sketch))
+        {
             sketch.label(text.on_patch().optional(), Place::at(self.way_up(leaves, share)));
         }
     }
@@ -79,11 +87,16 @@ impl Picture<'_> {
 
     fn draw_ends(&self, sketch: &mut Sketch) {
         let (plot, line) = (self.scale.plot, LINE_HEIGHT * sketch.em);
-        let size = (LARGEST_DEVICE * sketch.em).min(plot.h - 2.0 * line).min(plot.h / 3.0).max(sketch.em);
+        let size =
+            (LARGEST_DEVICE * sketch.em).min(plot.h - 2.0 * line).min(plot.h / 3.0).max(sketch.em);
         let device = |y| Area::around(Point::new(self.names.middle().x, y), size, size);
         let (server, phone) = (device(plot.y), device(plot.bottom()));
         for area in [server, phone] {
-            sketch.line(area.middle(), Point::new(plot.right(), area.middle().y), Style::line(Token::Ink, MEDIUM));
+            sketch.line(
+                area.middle(),
+                Point::new(plot.right(), area.middle().y),
+                Style::line(Token::Ink, MEDIUM),
+            );
         }
         sketch.hit_area(server, SERVER, "The server");
         sketch.server(server, Look::Plain);
@@ -94,7 +107,8 @@ impl Picture<'_> {
     }
 
     fn draw_round_trip(&self, sketch: &mut Sketch) {
-        let (start, knob, radius) = (self.phone(0), self.phone(2 * self.one_way), DOT_RADIUS * sketch.em + THIN);
+        let (start, knob, radius) =
+            (self.phone(0), self.phone(2 * self.one_way), DOT_RADIUS * sketch.em + THIN);
         sketch.line(start, knob, Style::line(Token::Ink, 2.0 * MEDIUM));
         sketch.circle(knob, radius, Style::filled(Token::Card).outlined(Token::Ink, MEDIUM));
     }
@@ -102,17 +116,26 @@ impl Picture<'_> {
     /// A bar under each finished round trip.
     pub(super) fn draw_trips(&self, sketch: &mut Sketch) {
         for trip in 0..self.finished_trips().min(MOST_BADGES) {
-            let colour = self.world.settings.handshakes().get(trip).map_or(Token::Blue, |it| signs::colour(*it));
+            let colour = self
+                .world
+                .settings
+                .handshakes()
+                .get(trip)
+                .map_or(Token::Blue, |it| signs::colour(*it));
             let (bar, look, nth) = (self.trip_bar(trip), Look::Solid(colour), number(trip + 1));
             sketch.card(bar, CELL_CORNER * sketch.em, look);
-            let text =
-                Text::name(&format!("round trip {nth}")).or(&format!("trip {nth}")).or(&nth).small().ink(look.text());
+            let text = Text::name(&format!("round trip {nth}"))
+                .or(&format!("trip {nth}"))
+                .or(&nth)
+                .small()
+                .ink(look.text());
             sketch.label(text.optional(), Place::inside(bar.padded(sketch.em / 2.0, 0.0)));
         }
     }
 
     pub(super) fn finished_trips(&self) -> usize {
-        (self.now / self.world.settings.rtt.micros()).min(self.world.round_trips() as Micros) as usize
+        (self.now / self.world.settings.rtt.micros()).min(self.world.round_trips() as Micros)
+            as usize
     }
 
     pub(super) fn trip_bar(&self, trip: usize) -> Area {
@@ -122,11 +145,15 @@ impl Picture<'_> {
 
     fn draw_handshakes(&self, sketch: &mut Sketch) {
         for (id, &handshake) in (1..).zip(self.world.settings.handshakes()) {
-            let [begins, turns, ends] = [2, 1, 0].map(|before| (2 * Micros::from(id) - before) * self.one_way);
-            let (area, colour) = (self.scale.during(begins, ends, self.scale.plot), signs::colour(handshake));
+            let [begins, turns, ends] =
+                [2, 1, 0].map(|before| (2 * Micros::from(id) - before) * self.one_way);
+            let (area, colour) =
+                (self.scale.during(begins, ends, self.scale.plot), signs::colour(handshake));
             sketch.hit_area(area, Subject { kind: "handshake", id }, "A handshake");
             if self.now >= ends {
-                let tent = Path::through([self.phone(begins), self.server(turns), self.phone(ends)]).close();
+                let tent =
+                    Path::through([self.phone(begins), self.server(turns), self.phone(ends)])
+                        .close();
                 sketch.path(&tent, Style::filled(tint(colour)));
                 let size = (LARGEST_SIGN * sketch.em).min(area.shorter_side() / 2.5);
                 signs::handshake(sketch, Area::around(area.point(0.5, 0.7), size, size), handshake);
@@ -153,11 +180,25 @@ impl Picture<'_> {
     fn draw_requests(&self, sketch: &mut Sketch) {
         let requests = &self.world.transfer.requests;
         for at in requests {
-            self.draw_upward(sketch, *at, Style::line(Token::Ink, MEDIUM), Some((Text::new("request").small(), 0.5)));
+            self.draw_upward(
+                sketch,
+                *at,
+                Style::line(Token::Ink, MEDIUM),
+                Some((Text::new("request").small(), 0.5)),
+            );
         }
         if let Some(begins) = requests.first().map(|at| at + self.one_way) {
-            let text = if self.world.settings.files > 1 { "works on the data" } else { "the server works" };
-            self.draw_wait(sketch, begins, begins + self.world.settings.work.micros(), Text::soft(text).or("works"));
+            let text = if self.world.settings.files > 1 {
+                "works on the data"
+            } else {
+                "the server works"
+            };
+            self.draw_wait(
+                sketch,
+                begins,
+                begins + self.world.settings.work.micros(),
+                Text::soft(text).or("works"),
+            );
         }
     }
 
@@ -165,7 +206,11 @@ impl Picture<'_> {
     fn draw_wait(&self, sketch: &mut Sketch, from: Micros, until: Micros, text: Text) {
         if self.now.min(until) > from {
             let line = Area::around(self.server(from), 0.0, 2.0 * THICK).moved(0.0, THICK);
-            sketch.rect(self.scale.during(from, until.min(self.now), line), 0.0, Style::filled(Token::Soft));
+            sketch.rect(
+                self.scale.during(from, until.min(self.now), line),
+                0.0,
+                Style::filled(Token::Soft),
+            );
             let width = self.scale.during(from, until, line).w;
             sketch.label(text.optional(), self.head(from.midpoint(until)).within(width * 0.8));
         }
@@ -177,7 +222,9 @@ impl Picture<'_> {
             true => self.is_held(segment),
             false => segment.in_order > segment.arrives && self.now >= segment.arrives,
         };
-        if packet.is_repeat || packet.fate != Fate::Arrives && self.progress(packet.leaves) >= reach(packet) {
+        if packet.is_repeat
+            || packet.fate != Fate::Arrives && self.progress(packet.leaves) >= reach(packet)
+        {
             Token::Red
         } else if packet.fate == Fate::Arrives && has_waited {
             Token::Orange
@@ -191,27 +238,41 @@ impl Picture<'_> {
         let gap = |pair: &[Packet]| self.scale.x(pair[1].leaves) - self.scale.x(pair[0].leaves);
         let width = packets.windows(2).next().map_or(THICK, |pair| line_width(gap(pair)));
         let sent = &packets[..packets.partition_point(|packet| packet.leaves < self.now)];
-        let tip = |packet: &Packet| self.way_down(packet.leaves, self.progress(packet.leaves).min(reach(packet)));
+        let tip = |packet: &Packet| {
+            self.way_down(packet.leaves, self.progress(packet.leaves).min(reach(packet)))
+        };
         if let ([answer], 1) = (sent, packets.len()) {
-            return sketch.arrow(self.server(answer.leaves), tip(answer), Style::line(Token::Blue, THICK));
+            return sketch.arrow(
+                self.server(answer.leaves),
+                tip(answer),
+                Style::line(Token::Blue, THICK),
+            );
         }
         for colour in FILES.map(|file| file.1).into_iter().chain([Token::Orange, Token::Red]) {
             let own = Vec::from_iter(sent.iter().filter(|packet| self.colour_of(packet) == colour));
             if own.is_empty() {
                 continue;
             }
-            let width = if colour == Token::Red && self.has_room_for_words(sketch) { THICK } else { width };
-            let lines =
-                own.iter().fold(Path::default(), |path, it| path.jump_to(self.server(it.leaves)).line_to(tip(it)));
+            let width =
+                if colour == Token::Red && self.has_room_for_words(sketch) { THICK } else { width };
+            let lines = own.iter().fold(Path::default(), |path, it| {
+                path.jump_to(self.server(it.leaves)).line_to(tip(it))
+            });
             let is_band = colour != Token::Red && packets.len() > MOST_SOLID_LINES;
-            sketch.path(&lines, Style::line(if is_band { faded(colour) } else { colour.into() }, width));
-            let travelling = own.into_iter().filter(|packet| self.progress(packet.leaves) < reach(packet));
+            sketch.path(
+                &lines,
+                Style::line(if is_band { faded(colour) } else { colour.into() }, width),
+            );
+            let travelling =
+                own.into_iter().filter(|packet| self.progress(packet.leaves) < reach(packet));
             sketch.dots(travelling.map(tip), THICK, colour);
         }
         if packets.iter().any(|packet| packet.fate == Fate::Dropped) {
             self.draw_router(sketch);
         }
-        let gone = sent.iter().filter(|it| it.fate != Fate::Arrives && self.progress(it.leaves) >= reach(it));
+        let gone = sent
+            .iter()
+            .filter(|it| it.fate != Fate::Arrives && self.progress(it.leaves) >= reach(it));
         let between_lines = packets.windows(2).next().map_or(0.0, gap) - THICK;
         let radius = BADGE_RADIUS * sketch.em;
         let radius = if between_lines > THICK { radius.min(between_lines) } else { radius };
@@ -236,16 +297,24 @@ impl Picture<'_> {
     fn draw_flights(&self, sketch: &mut Sketch) {
         let transfer = &self.world.transfer;
         let mut earlier: Option<&Packet> = None;
-        let is_narrow = self.trip_width() < NARROWEST_NAMED_FLIGHT * sketch.em && transfer.segments.len() > 1;
+        let is_narrow =
+            self.trip_width() < NARROWEST_NAMED_FLIGHT * sketch.em && transfer.segments.len() > 1;
         if is_narrow {
             self.name_all_flights(sketch);
         }
         for flight in transfer.packets.chunk_by(|one, next| one.flight == next.flight) {
             let (first, last) = (&flight[0], &flight[flight.len() - 1]);
             if let Some(acked) = earlier.filter(|_| !first.is_repeat) {
-                let words = (acked.flight == 1 && self.world.lost.is_empty() && self.lower == Lower::Segments)
+                let words = (acked.flight == 1
+                    && self.world.lost.is_empty()
+                    && self.lower == Lower::Segments)
                     .then(|| (Text::soft("acks"), 0.55));
-                self.draw_upward(sketch, acked.leaves + self.one_way, Style::line(Token::Soft, THIN).dashed(), words);
+                self.draw_upward(
+                    sketch,
+                    acked.leaves + self.one_way,
+                    Style::line(Token::Soft, THIN).dashed(),
+                    words,
+                );
             }
             earlier = flight.iter().find(|packet| packet.fate == Fate::Arrives);
             let sent = flight.iter().filter(|packet| packet.leaves < self.now).count();
@@ -270,9 +339,12 @@ impl Picture<'_> {
 
     fn name_all_flights(&self, sketch: &mut Sketch) {
         let packets = &self.world.transfer.packets;
-        let sent = packets.split(|it| it.is_repeat || it.leaves >= self.now).next().unwrap_or_default();
+        let sent =
+            packets.split(|it| it.is_repeat || it.leaves >= self.now).next().unwrap_or_default();
         let [first, .., last] = sent else { return };
-        let sizes = Vec::from_iter(sent.chunk_by(|one, next| one.flight == next.flight).map(|it| number(it.len())));
+        let sizes = Vec::from_iter(
+            sent.chunk_by(|one, next| one.flight == next.flight).map(|it| number(it.len())),
+        );
         let text = Text::name(&(sizes.join(" + ") + " segments")).or(&count(sent.len(), "segment"));
         let start = self.scale.point(first.leaves, self.heads).left(sketch.em);
         let place = self.head(first.leaves.midpoint(last.leaves)).or(Place::starting_at(start));
@@ -294,11 +366,17 @@ impl Picture<'_> {
                 ))),
             );
         }
-        let last_acked = packets.iter().filter(|it| it.fate == Fate::Arrives).take(repeat.acks_before as usize).last();
+        let last_acked = packets
+            .iter()
+            .filter(|it| it.fate == Fate::Arrives)
+            .take(repeat.acks_before as usize)
+            .last();
         if let Some(since) = repeat.silence_since {
             self.draw_wait(sketch, since, repeat.leaves, Text::soft("a timer runs").or("timer"));
         }
-        if let Some(acked) = last_acked.filter(|it| self.progress(it.leaves + self.one_way) > LOST_AT) {
+        if let Some(acked) =
+            last_acked.filter(|it| self.progress(it.leaves + self.one_way) > LOST_AT)
+        {
             let words = match repeat.silence_since {
                 Some(_) => format!("ack for {}", acked.segment + 1),
                 None => format!("ack: {} is missing", repeat.segment + 1),
@@ -306,7 +384,12 @@ impl Picture<'_> {
             let text = Text::soft(&words);
             let fits = sketch.width_of(&text) < self.trip_width() * 0.6;
             let style = Style::line(Token::Ink, THIN).dashed();
-            self.draw_upward(sketch, acked.leaves + self.one_way, style, fits.then_some((text, 0.6)));
+            self.draw_upward(
+                sketch,
+                acked.leaves + self.one_way,
+                style,
+                fits.then_some((text, 0.6)),
+            );
         }
     }
 }

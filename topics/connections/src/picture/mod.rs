@@ -1,4 +1,5 @@
-//! The pictures. A page or a call is a ladder of messages over time, above the segments as the phone holds them.
+//! The pictures. A page or a call is a ladder of messages over time, above the segments as the
+//! phone holds them.
 
 mod ladder;
 mod notes;
@@ -20,7 +21,8 @@ const NAMES_WIDTH: Em = Em(3.7);
 const PLOT_MARGIN: Em = Em(0.7);
 const LOWEST_ROW: Em = Em(1.4);
 const KNOB_REACH: Em = Em(1.3);
-const FILES: [(&str, Token); 3] = [("data", Token::Blue), ("style", Token::Pink), ("photo", Token::Sky)];
+const FILES: [(&str, Token); 3] =
+    [("data", Token::Blue), ("style", Token::Pink), ("photo", Token::Sky)];
 
 explainer::parts! {
     pub enum Extra {
@@ -51,8 +53,16 @@ impl Drawing for World {
                 if let Some(drag) = view.drag {
                     let rtt = picture.rtt_ms_at(drag.to.0) as Micros * MS;
                     sketch.begin_overlay();
-                    sketch.line(picture.phone(0), picture.phone(rtt), Style::line(Token::Blue, THICK));
-                    sketch.circle(picture.phone(rtt), DOT_RADIUS * sketch.em, Style::filled(Token::Blue));
+                    sketch.line(
+                        picture.phone(0),
+                        picture.phone(rtt),
+                        Style::line(Token::Blue, THICK),
+                    );
+                    sketch.circle(
+                        picture.phone(rtt),
+                        DOT_RADIUS * sketch.em,
+                        Style::filled(Token::Blue),
+                    );
                 }
             }
         }
@@ -97,9 +107,15 @@ impl<'a> Picture<'a> {
             sketch.lines(1),
             sketch.lines(1),
             Track::share(5.0),
-            Track::share(if lower == Lower::Segments && settings.file_count() == 1 { 1.6 } else { 0.1 })
-                .at_least(row + sketch.space.medium),
-            Track::share(strip_share).at_least(row * settings.file_count() as f32).only_if(has_lower),
+            Track::share(if lower == Lower::Segments && settings.file_count() == 1 {
+                1.6
+            } else {
+                0.1
+            })
+            .at_least(row + sketch.space.medium),
+            Track::share(strip_share)
+                .at_least(row * settings.file_count() as f32)
+                .only_if(has_lower),
             sketch.lines(1).only_if(has_lower),
             Track::fixed(if has_lower { sketch.space.medium } else { sketch.em }),
             sketch.note_row(2),
@@ -107,10 +123,24 @@ impl<'a> Picture<'a> {
         let [axis, heads, ladder, funnels, strip, counts, _rule, note] =
             sketch.stage().rows(sketch.space.small, tracks);
         let (names, plot) = ladder.split_left(NAMES_WIDTH * sketch.em);
-        let (scale, one_way) =
-            (time_scale(world, view, plot.padded(PLOT_MARGIN * sketch.em, 0.0)), settings.rtt.micros() / 2);
+        let (scale, one_way) = (
+            time_scale(world, view, plot.padded(PLOT_MARGIN * sketch.em, 0.0)),
+            settings.rtt.micros() / 2,
+        );
         let strip = if has_lower { strip } else { funnels.bottom_part(row) };
-        Picture { world, now: world.elapsed, one_way, lower, scale, names, axis, heads, strip, counts, note }
+        Picture {
+            world,
+            now: world.elapsed,
+            one_way,
+            lower,
+            scale,
+            names,
+            axis,
+            heads,
+            strip,
+            counts,
+            note,
+        }
     }
 
     fn server(&self, at: Micros) -> Point {
@@ -136,7 +166,13 @@ fn time_scale(world: &World, view: &View, plot: Area) -> TimeScale {
 pub struct Distance;
 
 impl Strokes<World> for Distance {
-    fn gesture(&self, world: &World, _at: Micros, view: &View, (x, y): (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        world: &World,
+        _at: Micros,
+        view: &View,
+        (x, y): (f32, f32),
+    ) -> Option<Gesture> {
         let sketch = Sketch::new(view);
         let knob = Picture::new(&sketch, world, view).phone(world.settings.rtt.micros());
         let is_near = knob.distance_to(Point::new(x, y)) <= KNOB_REACH * sketch.em;
@@ -151,7 +187,9 @@ impl Strokes<World> for Distance {
         _: (f32, f32),
         to: (f32, f32),
     ) -> Result<Drawn<Action>, &'static str> {
-        Ok(Drawn::Set(vec![Setting::Rtt.to(Picture::new(&Sketch::new(view), world, view).rtt_ms_at(to.0))]))
+        Ok(Drawn::Set(vec![
+            Setting::Rtt.to(Picture::new(&Sketch::new(view), world, view).rtt_ms_at(to.0)),
+        ]))
     }
 
     fn hint(&self, settings: &Settings) -> &'static str {

@@ -17,12 +17,21 @@ impl Picture<'_> {
             Some((number, segment)) => {
                 let cell = self.cell(sketch, segment);
                 // The line passes beside the numbers of the cells below.
-                let target = if world.settings.file_count() > 1 { cell.point(0.1, 1.0) } else { cell.bottom_middle() };
+                let target = if world.settings.file_count() > 1 {
+                    cell.point(0.1, 1.0)
+                } else {
+                    cell.bottom_middle()
+                };
                 sketch.note(self.note, Text::note(&self.about_hole(number)), target);
             }
-            None if world.is_done() && self.lower != Lower::Windows && world.settings.file_count() == 1 => {
+            None if world.is_done()
+                && self.lower != Lower::Windows
+                && world.settings.file_count() == 1 =>
+            {
                 let target = match self.lower {
-                    Lower::Trips => self.trip_bar(self.finished_trips().saturating_sub(1)).point(0.95, 1.0),
+                    Lower::Trips => {
+                        self.trip_bar(self.finished_trips().saturating_sub(1)).point(0.95, 1.0)
+                    }
                     _ => self.strip.point(0.81, 1.0),
                 };
                 sketch.note(self.note, Text::note(&self.about_progress()), target);
@@ -42,7 +51,10 @@ impl Picture<'_> {
             }
             (0, _) => format!("Lost {unit} {number} holds up all behind it."),
             (missed, _) => {
-                format!("Over {transport}, the listener misses {} of sound.", milliseconds(missed as Micros * PIECE))
+                format!(
+                    "Over {transport}, the listener misses {} of sound.",
+                    milliseconds(missed as Micros * PIECE)
+                )
             }
         }
     }
@@ -50,7 +62,10 @@ impl Picture<'_> {
     fn about_progress(&self) -> String {
         let (world, settings) = (self.world, &self.world.settings);
         if settings.is_call() {
-            return format!("A packet is played {} after it should arrive.", milliseconds(settings.delay.micros()));
+            return format!(
+                "A packet is played {} after it should arrive.",
+                milliseconds(settings.delay.micros())
+            );
         }
         if world.is_done() {
             return self.result();
@@ -88,8 +103,9 @@ impl Picture<'_> {
         let packets = &world.transfer.packets;
         let dropped = packets.iter().filter(|packet| packet.fate == Fate::Dropped).count();
         let trips = count(world.round_trips(), "round trip");
-        let is_explained_by_trips =
-            self.now / settings.rtt.micros() == world.round_trips() as Micros && settings.work.micros() == 0;
+        let is_explained_by_trips = self.now / settings.rtt.micros()
+            == world.round_trips() as Micros
+            && settings.work.micros() == 0;
         let why = if dropped > 0 {
             format!(". The router dropped {}", count(dropped, "segment"))
         } else if packets.iter().any(|packet| packet.silence_since.is_some()) {

@@ -16,9 +16,16 @@ const NARROWEST_NUMBERED: Em = Em(3.4);
 const DEVICE: Em = Em(2.6);
 
 pub fn draw(sketch: &mut Sketch, world: &World, view: &View) {
-    let tracks = [sketch.lines(1), sketch.lines(1), Track::rest(), Track::fixed(sketch.em / 2.0), sketch.note_row(2)];
+    let tracks = [
+        sketch.lines(1),
+        sketch.lines(1),
+        Track::rest(),
+        Track::fixed(sketch.em / 2.0),
+        sketch.note_row(2),
+    ];
     let [axis, heads, lanes, _, note] = sketch.stage().rows(sketch.space.medium, tracks);
-    let [ends, plot] = lanes.columns(sketch.space.medium, [Track::fixed(DEVICE * sketch.em), Track::rest()]);
+    let [ends, plot] =
+        lanes.columns(sketch.space.medium, [Track::fixed(DEVICE * sketch.em), Track::rest()]);
     let scale = time_scale(world, view, plot);
     let row = |lane: u32| {
         let row = plot.row(lane as usize, world.settings.pool as usize);
@@ -28,12 +35,18 @@ pub fn draw(sketch: &mut Sketch, world: &World, view: &View) {
     sketch.hit_area(plot, REQUESTS, "The requests");
     for (nth, lane) in (1_u32..).zip((0..world.settings.pool).map(row)) {
         let [database, server] = [0, 2].map(|third| ends.in_row(lane).row(third, 3).fitted(1.0));
-        sketch.line(database.bottom_middle(), server.top_middle(), Style::line(Token::Blue, MEDIUM));
+        sketch.line(
+            database.bottom_middle(),
+            server.top_middle(),
+            Style::line(Token::Blue, MEDIUM),
+        );
         sketch.database(database, Look::Tinted(Token::Blue), "");
         sketch.server(server, Look::Plain);
         let over = lane.top_part(lane.h / 4.0).moved(0.0, -lane.h / 4.0);
-        sketch
-            .label(Text::soft(&format!("connection {nth}")).optional(), Place::left_in(over.union(ends.in_row(over))));
+        sketch.label(
+            Text::soft(&format!("connection {nth}")).optional(),
+            Place::left_in(over.union(ends.in_row(over))),
+        );
         sketch.line(lane.bottom_left(), lane.bottom_right(), Style::line(WIRE, HAIRLINE));
     }
     for (index, turn) in world.turns.iter().enumerate() {
@@ -72,9 +85,12 @@ fn draw_turn(sketch: &mut Sketch, world: &World, scale: TimeScale, turn: &Turn, 
     for trip in 0..=handshakes.len() {
         let begins = turn.begins + trip as Micros * rtt;
         let area = scale.during(begins, begins + rtt, scale.plot);
-        let colour = handshakes.get(trip).map_or(Token::Blue, |handshake| signs::colour(*handshake));
+        let colour =
+            handshakes.get(trip).map_or(Token::Blue, |handshake| signs::colour(*handshake));
         let share = between(world.elapsed, begins, begins + rtt);
-        let way = Path::through([0.0, share.min(0.5), share].map(|x| area.point(x, (1.0 - 2.0 * x).abs())));
+        let way = Path::through(
+            [0.0, share.min(0.5), share].map(|x| area.point(x, (1.0 - 2.0 * x).abs())),
+        );
         if share < 1.0 {
             return sketch.path(&way, Style::line(colour, MEDIUM));
         }

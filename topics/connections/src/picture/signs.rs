@@ -17,7 +17,9 @@ pub fn colour(handshake: Handshake) -> Token {
 /// Two links of a chain, or a padlock.
 pub fn handshake(sketch: &mut Sketch, square: Area, handshake: Handshake) {
     let outline = Style::line(colour(handshake), MEDIUM);
-    let part = |left, top, right, bottom| Area::between(square.point(left, top), square.point(right, bottom));
+    let part = |left, top, right, bottom| {
+        Area::between(square.point(left, top), square.point(right, bottom))
+    };
     if handshake == Handshake::Connect {
         for link in [part(0.0, 0.5, 0.6, 0.86), part(0.4, 0.5, 1.0, 0.86)] {
             sketch.rect(link, link.h / 2.0, outline);
@@ -27,7 +29,8 @@ pub fn handshake(sketch: &mut Sketch, square: Area, handshake: Handshake) {
     }
 }
 
-/// Unlike `time_axis`, it stands above its plot and never changes to seconds, because the texts count in ms.
+/// Unlike `time_axis`, it stands above its plot and never changes to seconds, because the texts
+/// count in ms.
 pub fn axis(sketch: &mut Sketch, scale: TimeScale, row: Area) {
     let least = (scale.to as f32 * (TICK_SPACING * sketch.em) / scale.plot.w.max(1.0)) as Micros;
     let mut steps = (0..7).flat_map(|power| [1, 2, 5].map(|digit| digit * MS * 10_u64.pow(power)));

@@ -19,7 +19,8 @@ const SEAL_CELLS: usize = 2;
 pub fn draw(sketch: &mut Sketch, world: &World) {
     let (now, exchange) = (world.elapsed, &world.exchange);
     let is_encrypted = world.settings.tls != Tls::None;
-    let [body, note] = sketch.stage().rows(sketch.space.medium, [Track::rest(), sketch.note_row(2)]);
+    let [body, note] =
+        sketch.stage().rows(sketch.space.medium, [Track::rest(), sketch.note_row(2)]);
     let tracks = [
         Track::share(1.0).at_least(NAMES_WIDTH * sketch.em),
         Track::share(4.5),
@@ -29,7 +30,10 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
     for (row, (subject, title)) in
         [(SERVER, "server"), (STRANGER, "attacker"), (PHONE, "phone")].into_iter().enumerate()
     {
-        let (icon, name) = names.row(row, 3).padded(0.0, sketch.space.medium).split_bottom(LINE_HEIGHT * sketch.em);
+        let (icon, name) = names
+            .row(row, 3)
+            .padded(0.0, sketch.space.medium)
+            .split_bottom(LINE_HEIGHT * sketch.em);
         let icon = icon.fitted(1.0).scaled(0.85);
         sketch.hit_area(icon, subject, title);
         match subject.kind {
@@ -42,7 +46,8 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
 
     let cells = MESSAGE.len() + if is_encrypted { SEAL_CELLS } else { 0 };
     let width = bytes.w * MESSAGE.len() as f32 / cells as f32;
-    let [server, stranger, phone] = [0, 1, 2].map(|row| bytes.row(row, 3).flattened_to(bytes.h / 6.5).left_part(width));
+    let [server, stranger, phone] =
+        [0, 1, 2].map(|row| bytes.row(row, 3).flattened_to(bytes.h / 6.5).left_part(width));
     draw_bytes(sketch, phone, MESSAGE, false);
     let is_changed = world.settings.stranger == Stranger::Changes;
     let at_server = exchange.accepted.as_ref().unwrap_or(&exchange.at_stranger);
@@ -51,13 +56,21 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
         (stranger, server, AT_STRANGER..AT_SERVER, at_server),
     ];
     for (from, to, time, content) in legs {
-        let (start, end) = (from.top_middle().up(sketch.space.small), to.bottom_middle().down(sketch.space.small));
-        let (colour, words) = if is_encrypted { (Token::Green, "encrypted") } else { (Token::Blue, "plain text") };
+        let (start, end) =
+            (from.top_middle().up(sketch.space.small), to.bottom_middle().down(sketch.space.small));
+        let (colour, words) =
+            if is_encrypted { (Token::Green, "encrypted") } else { (Token::Blue, "plain text") };
         sketch.line(start, end, Style::line(WIRE, THIN).dashed());
         if now > time.start {
-            sketch.arrow(start, start.along(end, between(now, time.start, time.end)), Style::line(colour, THICK));
-            sketch
-                .label(Text::soft(words).ink(colour), Place::left_of(start.along(end, 0.5).left(sketch.space.medium)));
+            sketch.arrow(
+                start,
+                start.along(end, between(now, time.start, time.end)),
+                Style::line(colour, THICK),
+            );
+            sketch.label(
+                Text::soft(words).ink(colour),
+                Place::left_of(start.along(end, 0.5).left(sketch.space.medium)),
+            );
         }
         if now < time.end {
             sketch.card(to, CARD_CORNER * sketch.em, Look::Ghost(Token::Soft));
@@ -65,13 +78,20 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
         }
         draw_bytes(sketch, to, content, is_changed);
         if is_changed && time.end == AT_STRANGER {
-            sketch.label(Text::soft("changed").ink(Token::Red), Place::below(to.column(CHANGED_BYTE, MESSAGE.len())));
+            sketch.label(
+                Text::soft("changed").ink(Token::Red),
+                Place::below(to.column(CHANGED_BYTE, MESSAGE.len())),
+            );
         }
         if content.len() > MESSAGE.len() {
             let seal = bytes.in_row(to).split_left(width).1.padded(sketch.space.tiny, 0.0);
-            let (words, colour) = if time.end == AT_SERVER { ("bad tag", Token::Red) } else { ("tag", Token::Green) };
+            let (words, colour) =
+                if time.end == AT_SERVER { ("bad tag", Token::Red) } else { ("tag", Token::Green) };
             sketch.card(seal, CARD_CORNER * sketch.em, Look::Solid(colour));
-            sketch.label(Text::name(words).or("bad").ink(Look::Solid(colour).text()), Place::inside(seal));
+            sketch.label(
+                Text::name(words).or("bad").ink(Look::Solid(colour).text()),
+                Place::inside(seal),
+            );
         }
     }
     if is_encrypted {
@@ -88,8 +108,11 @@ fn draw_bytes(sketch: &mut Sketch, row: Area, bytes: &[u8], is_changed: bool) {
     let is_sealed = bytes.len() > MESSAGE.len();
     for (index, byte) in bytes.iter().take(MESSAGE.len()).enumerate() {
         let cell = row.column(index, MESSAGE.len()).padded(sketch.space.tiny, 0.0);
-        let (words, colour) =
-            if is_sealed { (format!("{byte:02x}"), Token::Green) } else { (char::from(*byte).into(), Token::Blue) };
+        let (words, colour) = if is_sealed {
+            (format!("{byte:02x}"), Token::Green)
+        } else {
+            (char::from(*byte).into(), Token::Blue)
+        };
         let colour = if is_changed && index == CHANGED_BYTE { Token::Red } else { colour };
         sketch.card(cell, CARD_CORNER * sketch.em, Look::Tinted(colour));
         if words != " " {
@@ -117,7 +140,12 @@ fn draw_papers(sketch: &mut Sketch, world: &World, column: Area) {
         certificate(sketch, server, "trusted", Token::Green);
         certificate(sketch, stranger, "self-signed", Token::Orange);
         if is_agreed {
-            certificate(sketch, phone, if world.exchange.is_sent() { "unchecked" } else { "refused" }, Token::Red);
+            certificate(
+                sketch,
+                phone,
+                if world.exchange.is_sent() { "unchecked" } else { "refused" },
+                Token::Red,
+            );
         }
         if !is_agreed || !world.exchange.is_sent() {
             let (start, end) = (papers(stranger).0.bottom_middle(), papers(phone).0.top_middle());

@@ -25,7 +25,8 @@ impl Picture<'_> {
         }
         let (place, all) = (segment.place_in_file as usize, settings.segments_per_file() as usize);
         // In one row, so many narrow cells would shimmer.
-        let is_folded = settings.file_count() == 1 && all <= MOST_CELLS && row.w < all as f32 * sketch.em;
+        let is_folded =
+            settings.file_count() == 1 && all <= MOST_CELLS && row.w < all as f32 * sketch.em;
         let rows = if is_folded { 2 } else { 1 };
         let cell = row.column(place / rows, all.div_ceil(rows)).row(place % rows, rows);
         cell.padded((cell.w / 10.0).min(sketch.space.tiny), HAIRLINE)
@@ -45,7 +46,8 @@ impl Picture<'_> {
             for file in 0..world.settings.files {
                 let own = Vec::from_iter(segments.iter().filter(|segment| segment.file == file));
                 for run in own.chunk_by(|one, next| world.state_of(one) == world.state_of(next)) {
-                    let bar = self.cell(sketch, run[0]).union(self.cell(sketch, run[run.len() - 1]));
+                    let bar =
+                        self.cell(sketch, run[0]).union(self.cell(sketch, run[run.len() - 1]));
                     sketch.rect(bar, 0.0, self.style_of(run[0]));
                 }
             }
@@ -77,22 +79,31 @@ impl Picture<'_> {
         let order_matters = self.world.settings.file_count() == 1 || !self.world.lost.is_empty();
         let is_few = self.world.transfer.segments.len() <= MOST_NUMBERED;
         let turn = self.world.due(segment);
-        if self.world.settings.is_call() && !self.world.is_done() && (turn..turn + PIECE).contains(&self.now) {
+        if self.world.settings.is_call()
+            && !self.world.is_done()
+            && (turn..turn + PIECE).contains(&self.now)
+        {
             sketch.rect(cell, CELL_CORNER * sketch.em, Style::line(Token::Ink, MEDIUM));
             sketch.label(Text::name("its turn").optional(), Place::above(cell));
         }
         if self.world.settings.is_call() {
             self.draw_sound(sketch, cell, segment);
         } else if order_matters && is_few && cell.w >= NARROWEST_NUMBERED * sketch.em {
-            let ink = if self.is_held(segment) { Look::Solid(Token::Orange).text() } else { Token::Ink };
-            sketch.label(Text::new(&number(id)).small().ink(ink).optional(), Place::at(cell.middle()));
+            let ink =
+                if self.is_held(segment) { Look::Solid(Token::Orange).text() } else { Token::Ink };
+            sketch.label(
+                Text::new(&number(id)).small().ink(ink).optional(),
+                Place::at(cell.middle()),
+            );
         }
     }
 
     /// A wave in each piece that is played.
     fn draw_sound(&self, sketch: &mut Sketch, cell: Area, segment: &Segment) {
         for bar in (0..BARS_PER_PIECE).filter(|_| self.world.state_of(segment) == State::Handed) {
-            let height = cell.h * LOUDNESS[(segment.place_in_file as usize * BARS_PER_PIECE + bar) % LOUDNESS.len()];
+            let height = cell.h
+                * LOUDNESS
+                    [(segment.place_in_file as usize * BARS_PER_PIECE + bar) % LOUDNESS.len()];
             sketch.rect(
                 Area::around(cell.column(bar, BARS_PER_PIECE).middle(), cell.w / 8.0, height),
                 MEDIUM,
@@ -104,8 +115,11 @@ impl Picture<'_> {
     fn draw_funnels(&self, sketch: &mut Sketch) {
         let world = self.world;
         let is_long = world.transfer.segments.len() > MOST_CELLS;
-        let kind = |it: &Segment| (world.state_of(it), (!is_long).then_some((it.flight, it.arrives == it.expected)));
-        let together = |one: &Segment, next: &Segment| kind(one) == kind(next) && !world.settings.is_call();
+        let kind = |it: &Segment| {
+            (world.state_of(it), (!is_long).then_some((it.flight, it.arrives == it.expected)))
+        };
+        let together =
+            |one: &Segment, next: &Segment| kind(one) == kind(next) && !world.settings.is_call();
         let runs = world
             .transfer
             .segments
@@ -137,15 +151,24 @@ impl Picture<'_> {
     fn draw_counts(&self, sketch: &mut Sketch) {
         let world = self.world;
         if world.settings.is_call() {
-            let tally = format!("{} of {} played", number(world.count(State::Handed)), world.transfer.segments.len());
-            sketch.label(Text::name(&tally).ink(Token::Blue), Place::aligned_in(self.counts, 1.0, 0.5));
+            let tally = format!(
+                "{} of {} played",
+                number(world.count(State::Handed)),
+                world.transfer.segments.len()
+            );
+            sketch.label(
+                Text::name(&tally).ink(Token::Blue),
+                Place::aligned_in(self.counts, 1.0, 0.5),
+            );
             return;
         }
-        for (state, words, colour, side) in
-            [(State::Handed, "delivered", Token::Blue, 0.0), (State::Waiting, "waiting", Token::Orange, 1.0)]
-        {
+        for (state, words, colour, side) in [
+            (State::Handed, "delivered", Token::Blue, 0.0),
+            (State::Waiting, "waiting", Token::Orange, 1.0),
+        ] {
             if world.count(state) > 0 {
-                let text = Text::name(&format!("{} {words}", number(world.count(state)))).ink(colour);
+                let text =
+                    Text::name(&format!("{} {words}", number(world.count(state)))).ink(colour);
                 sketch.label(text, Place::aligned_in(self.counts, side, 0.5));
             }
         }

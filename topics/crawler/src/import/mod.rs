@@ -66,18 +66,28 @@ impl OwnData for Pasted {
 /// HTTP headers also have `User-Agent` and `Allow`, so a rule must look like a path.
 fn fit(text: &str) -> Fit {
     let robots = Robots::parse(text);
-    let is_rule = |line: &Line| line.field.is_rule() && (line.value.is_empty() || line.value.starts_with(['/', '*']));
-    if robots.lines.iter().any(|line| line.group > 0 && (is_rule(line) || line.value.contains("Disallow: /"))) {
+    let is_rule = |line: &Line| {
+        line.field.is_rule() && (line.value.is_empty() || line.value.starts_with(['/', '*']))
+    };
+    if robots
+        .lines
+        .iter()
+        .any(|line| line.group > 0 && (is_rule(line) || line.value.contains("Disallow: /")))
+    {
         return Fit::Certain;
     }
-    Fit::Possible.only_if(!text.trim().is_empty() && text.split_whitespace().all(|word| Address::parse(word).is_some()))
+    Fit::Possible.only_if(
+        !text.trim().is_empty()
+            && text.split_whitespace().all(|word| Address::parse(word).is_some()),
+    )
 }
 
 fn parse(text: &str) -> Result<(Pasted, LineErrors), String> {
     if text.len() > MOST_BYTES {
         return Err("the text has more than 512 kB; paste only the groups that matter".into());
     }
-    // `rules` and `kept` have every line, perhaps empty, so that line numbers stay. Headers may hold cookies.
+    // `rules` and `kept` have every line, perhaps empty, so that line numbers stay. Headers may
+    // hold cookies.
     let (mut rules, mut kept, mut addresses, mut faults) =
         (String::new(), String::new(), Vec::new(), LineErrors::new());
     let (mut status, mut is_in_head) = (None, false);
@@ -93,7 +103,8 @@ fn parse(text: &str) -> Result<(Pasted, LineErrors), String> {
         match read_line(line) {
             Ok(Content::Address) => {
                 if lacks_value {
-                    let why = "this is read as a URL to try; if it belongs to the line above, join the two";
+                    let why = "this is read as a URL to try; if it belongs to the line above, \
+                               join the two";
                     faults.push((number, why));
                 }
                 addresses.push(line.to_string());
@@ -126,9 +137,14 @@ fn parse(text: &str) -> Result<(Pasted, LineErrors), String> {
     } else if robots.agents().any(|line| line.value.to_ascii_lowercase().contains("allow:")) {
         return Err("a rule stands in the same line as User-agent; give each its own line".into());
     } else if !has_groups && robots.lines.iter().any(|line| line.field.is_rule()) {
-        return Err("the rules apply to no crawler; put a line such as “User-agent: *” above them".into());
+        return Err(
+            "the rules apply to no crawler; put a line such as “User-agent: *” above them".into()
+        );
     } else if !has_groups && addresses.is_empty() {
-        let first = faults.first().map(|(number, why)| format!(" (line {number}: {why})")).unwrap_or_default();
+        let first = faults
+            .first()
+            .map(|(number, why)| format!(" (line {number}: {why})"))
+            .unwrap_or_default();
         return Err(format!("there is no User-agent line and no URL{first}"));
     }
     let robots = has_groups.then(|| Rc::new(robots));
@@ -168,7 +184,8 @@ fn read_line(line: &str) -> Result<Content, &'static str> {
 }
 
 fn read(text: &Text) -> Result<Reading, String> {
-    let (pasted, faults) = parse(text.as_str()).map_err(|why| format!("This cannot be read: {why}."))?;
+    let (pasted, faults) =
+        parse(text.as_str()).map_err(|why| format!("This cannot be read: {why}."))?;
     faults.into_iter().for_each(|(line, why)| text.reject(line, why));
     for (line, kept) in text.lines().zip(pasted.text.lines().chain(std::iter::repeat(""))) {
         match read_line(kept) {
@@ -181,13 +198,16 @@ fn read(text: &Text) -> Result<Reading, String> {
     let links = count(pasted.addresses.len(), "link");
     let (imported, set) = match &pasted.robots {
         Some(robots) => {
-            let rules = count(robots.lines.iter().filter(|line| line.field.is_rule()).count(), "rule");
+            let rules =
+                count(robots.lines.iter().filter(|line| line.field.is_rule()).count(), "rule");
             let findings = judge(&rules::Site::new(robots, &pasted.addresses), rules::RULES);
-            let imported = Imported::new("Your robots.txt", format!("{rules} and {links}"), findings).checked_for([
-                "a rule that closes the site to unnamed crawlers",
-                "malformed rules",
-                "groups that run together",
-            ]);
+            let imported =
+                Imported::new("Your robots.txt", format!("{rules} and {links}"), findings)
+                    .checked_for([
+                        "a rule that closes the site to unnamed crawlers",
+                        "malformed rules",
+                        "groups that run together",
+                    ]);
             (imported, [(Setting::Show, "robots"), (Setting::Agent, "ourbot")])
         }
         None => (
@@ -195,7 +215,9 @@ fn read(text: &Text) -> Result<Reading, String> {
             [(Setting::Show, "addresses"), (Setting::Normalises, "on")],
         ),
     };
-    Ok(Reading::Done(imported.playing(pasted, set.map(|(setting, value)| (setting.key(), value.into())).into())))
+    Ok(Reading::Done(
+        imported.playing(pasted, set.map(|(setting, value)| (setting.key(), value.into())).into()),
+    ))
 }
 
 /// The name of a line's field in the table, even if it is misspelt.

@@ -36,9 +36,15 @@ impl Site {
         let (robots, slips) = slips::standardised(robots.clone());
         let mut tried = addresses.to_vec();
         if tried.is_empty() {
-            let paths = robots.lines.iter().filter(|line| line.field.is_rule()).map(|line| &*line.value);
-            let plain = paths.filter(|path| path.starts_with('/') && !path.contains(['*', '$', ' ']));
-            tried.extend(BTreeSet::from_iter(plain.take(MOST_SAMPLES).chain(["/"])).into_iter().map(String::from));
+            let paths =
+                robots.lines.iter().filter(|line| line.field.is_rule()).map(|line| &*line.value);
+            let plain =
+                paths.filter(|path| path.starts_with('/') && !path.contains(['*', '$', ' ']));
+            tried.extend(
+                BTreeSet::from_iter(plain.take(MOST_SAMPLES).chain(["/"]))
+                    .into_iter()
+                    .map(String::from),
+            );
         }
         Site { general: robots.groups_for(Agent::Ours.product_name()), robots, slips, tried }
     }
@@ -74,10 +80,14 @@ impl Outcome {
 
 /// A remark if the result depends on how the length of a rule is counted.
 fn doubt(robots: &Robots, ruling: &Ruling) -> Option<String> {
-    let longest = ruling.0.iter().max_by_key(|rule| (robots.lines[rule.line].written_length(), rule.allows))?;
+    let longest = ruling
+        .0
+        .iter()
+        .max_by_key(|rule| (robots.lines[rule.line].written_length(), rule.allows))?;
     let number = robots.lines[longest.line].number;
-    (longest.allows != ruling.allows())
-        .then(|| format!(", but crawlers that count a rule’s length as it is written follow line {number}"))
+    (longest.allows != ruling.allows()).then(|| {
+        format!(", but crawlers that count a rule’s length as it is written follow line {number}")
+    })
 }
 
 fn named_crawlers(Site { robots, general, tried, .. }: &Site) -> Option<Finding> {
@@ -87,12 +97,16 @@ fn named_crawlers(Site { robots, general, tried, .. }: &Site) -> Option<Finding>
             continue;
         }
         let groups = robots.groups_for(name);
-        let differing =
-            tried.iter().find(|it| robots.judge(&groups, it).allows() != robots.judge(general, it).allows());
+        let differing = tried
+            .iter()
+            .find(|it| robots.judge(&groups, it).allows() != robots.judge(general, it).allows());
         if differing.is_some() {
             rank = Rank::Risk;
         }
-        sentences.push(format!("{name}: {}", Outcome::of(robots, &groups, differing.or(tried.first())?).sentence));
+        sentences.push(format!(
+            "{name}: {}",
+            Outcome::of(robots, &groups, differing.or(tried.first())?).sentence
+        ));
         examined.push(name);
     }
     let named = robots.agents().filter(|line| general.binary_search(&line.group).is_err());
@@ -101,7 +115,8 @@ fn named_crawlers(Site { robots, general, tried, .. }: &Site) -> Option<Finding>
     if !others.is_empty() {
         sentences.push(format!("Not examined: {others}."));
     }
-    let finding = Finding::new(rank, "A named crawler obeys only the groups that name it.").on_field("User-agent");
+    let finding = Finding::new(rank, "A named crawler obeys only the groups that name it.")
+        .on_field("User-agent");
     (!sentences.is_empty()).then(|| finding.because(sentences.join(" ")))
 }
 
@@ -123,48 +138,79 @@ fn closed_site(Site { robots, general, .. }: &Site) -> Option<Finding> {
     let ruling = robots.judge(general, "/any-page");
     let rule = &robots.lines[ruling.winner().filter(|rule| !rule.allows)?.line];
     let finding = Finding::risk("Crawlers that are not named may fetch only what an Allow opens.")
-        .because(format!("{} matches every URL. That stops fetching, but not indexing.", quoted(&rule.text())))
-        .check("`curl -i https://HOST/robots.txt` shows what each host serves. On a test site, this may be intended.");
+        .because(format!(
+            "{} matches every URL. That stops fetching, but not indexing.",
+            quoted(&rule.text())
+        ))
+        .check(
+            "`curl -i https://HOST/robots.txt` shows what each host serves. On a test site, this \
+             may be intended.",
+        );
     ["/", "/*", "*"].contains(&&*rule.value).then(|| finding.on([Span::whole_line(rule.number)]))
 }
 
 fn misleading_lines(Site { slips, .. }: &Site) -> Option<Finding> {
     let named = || slips.iter().take(MOST_NAMED);
-    let finding = Finding::risk(format!("{} may not do what you meant.", count(slips.len(), "line")))
-        .because(Vec::from_iter(named().map(|(line, why)| format!("Line {line}: {why}."))).join(" "));
-    (!slips.is_empty())
-        .then(|| finding.check(TRY).lesson("crawler/robots.2").on(named().map(|(line, _)| Span::whole_line(*line))))
+    let finding =
+        Finding::risk(format!("{} may not do what you meant.", count(slips.len(), "line")))
+            .because(
+                Vec::from_iter(named().map(|(line, why)| format!("Line {line}: {why}."))).join(" "),
+            );
+    (!slips.is_empty()).then(|| {
+        finding
+            .check(TRY)
+            .lesson("crawler/robots.2")
+            .on(named().map(|(line, _)| Span::whole_line(*line)))
+    })
 }
 
 fn pace(site: &Site) -> Option<Finding> {
     let wish = site.robots.lines.iter().find(|line| line.field == Field::Pace)?;
-    Some(Finding::note("Googlebot ignores wishes such as Crawl-delay.").on([Span::whole_line(wish.number)]))
+    Some(
+        Finding::note("Googlebot ignores wishes such as Crawl-delay.")
+            .on([Span::whole_line(wish.number)]),
+    )
 }
 
 fn several_hosts(site: &Site) -> Option<Finding> {
-    let hosts = Vec::from_iter(site.tried.iter().filter_map(|address| Some(Address::parse(address)?.host)));
-    let finding = Finding::risk("Your URLs have several hosts, but a robots.txt holds only for its own.");
-    hosts.windows(2).any(|pair| !pair[0].eq_ignore_ascii_case(pair[1])).then(|| finding.on_field("address"))
+    let hosts =
+        Vec::from_iter(site.tried.iter().filter_map(|address| Some(Address::parse(address)?.host)));
+    let finding =
+        Finding::risk("Your URLs have several hosts, but a robots.txt holds only for its own.");
+    hosts
+        .windows(2)
+        .any(|pair| !pair[0].eq_ignore_ascii_case(pair[1]))
+        .then(|| finding.on_field("address"))
 }
 
 pub fn about_spellings(addresses: &[String]) -> Vec<Finding> {
-    let keys = Vec::from_iter(addresses.iter().map(|address| spellings(address).map(|(_, normal)| normal)));
+    let keys = Vec::from_iter(
+        addresses.iter().map(|address| spellings(address).map(|(_, normal)| normal)),
+    );
     let repeats = Vec::from_iter(keys.iter().enumerate().filter_map(|(index, key)| {
         let first = keys[..index].iter().position(|earlier| earlier == key)?;
         Some(format!("{} is the same as {}.", quoted(&addresses[index]), quoted(&addresses[first])))
     }));
-    let head = format!("A crawler that normalises them sends {}.", count(keys.len() - repeats.len(), "request"));
-    let mut findings =
-        vec![Finding::note(head).because(repeats[..repeats.len().min(MOST_NAMED)].join(" ")).on_field("address")];
+    let head = format!(
+        "A crawler that normalises them sends {}.",
+        count(keys.len() - repeats.len(), "request")
+    );
+    let mut findings = vec![
+        Finding::note(head)
+            .because(repeats[..repeats.len().min(MOST_NAMED)].join(" "))
+            .on_field("address"),
+    ];
     let whole = Vec::from_iter(addresses.iter().filter_map(|address| Address::parse(address)));
     if whole.iter().any(Address::has_default_port) {
-        findings
-            .push(Finding::limit("Like Scrapy, it keeps a default port such as :443, although the page is the same."));
+        findings.push(Finding::limit(
+            "Like Scrapy, it keeps a default port such as :443, although the page is the same.",
+        ));
     }
     if whole.len() < addresses.len() {
         findings.push(Finding::limit("A path without a host counts as a page of shop.test."));
     }
-    findings
-        .push(Finding::limit("Nothing was fetched. To check them against a robots.txt, paste its text above them."));
+    findings.push(Finding::limit(
+        "Nothing was fetched. To check them against a robots.txt, paste its text above them.",
+    ));
     findings
 }

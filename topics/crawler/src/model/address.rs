@@ -21,7 +21,8 @@ impl Address<'_> {
     /// `None` unless the text begins with `http://` or `https://`.
     pub fn parse(text: &str) -> Option<Address<'_>> {
         let (scheme, rest) = cut(text, '#').0.split_once("://")?;
-        let scheme = ["http", "https"].into_iter().find(|known| known.eq_ignore_ascii_case(scheme))?;
+        let scheme =
+            ["http", "https"].into_iter().find(|known| known.eq_ignore_ascii_case(scheme))?;
         let (host, target) = rest.split_at(rest.find(['/', '?', '\\']).unwrap_or(rest.len()));
         Some(Address { scheme, host, target })
     }
@@ -38,17 +39,21 @@ pub fn cut(text: &str, sign: char) -> (&str, &str) {
 
 /// The normal form of an address, or what is wrong with it.
 pub fn normalise(text: &str) -> Result<String, &'static str> {
-    let address = Address::parse(text.trim_ascii()).ok_or("a URL must begin with http:// or https://")?;
+    let address =
+        Address::parse(text.trim_ascii()).ok_or("a URL must begin with http:// or https://")?;
     let (path, query) = cut(address.target, '?');
     let query = normal_query(query);
     let mark = if query.is_empty() { "" } else { "?" };
-    Ok([address.scheme, "://", &normal_host(address.host)?, &normal_path(path), mark, &query].concat())
+    Ok([address.scheme, "://", &normal_host(address.host)?, &normal_path(path), mark, &query]
+        .concat())
 }
 
 fn normal_host(host: &str) -> Result<String, &'static str> {
     let (name, port) = cut(host, ':');
     if name.is_empty() || host.contains('@') || encode(name.as_bytes(), b"") != name {
-        return Err("the host must have only ASCII letters, digits, dots and dashes, and no user name");
+        return Err(
+            "the host must have only ASCII letters, digits, dots and dashes, and no user name",
+        );
     }
     let name = name.to_ascii_lowercase();
     if port.is_empty() {
@@ -86,6 +91,7 @@ fn normal_query(query: &str) -> String {
         let pair = [decode(key, b""), decode(value, b"")];
         sorted.insert(sorted.partition_point(|earlier| *earlier <= pair), pair);
     }
-    let fields = sorted.iter().map(|[key, value]| [encode(key, b" "), encode(value, b" ")].join("="));
+    let fields =
+        sorted.iter().map(|[key, value]| [encode(key, b" "), encode(value, b" ")].join("="));
     Vec::from_iter(fields).join("&").replace(' ', "+")
 }

@@ -48,7 +48,9 @@ impl Frontier {
 
     /// Counts one more link to a page, if it still waits.
     pub fn promote(&mut self, link: Link) {
-        if let Some(waiting) = self.waiting.iter_mut().find(|waiting| waiting.link.page == link.page) {
+        if let Some(waiting) =
+            self.waiting.iter_mut().find(|waiting| waiting.link.page == link.page)
+        {
             waiting.priority += 1;
         }
     }
@@ -59,7 +61,8 @@ impl Frontier {
 
     /// Takes the oldest address of the highest priority, among the hosts that may be asked.
     pub fn take(&mut self, is_ready: impl Fn(Host) -> bool) -> Option<Link> {
-        let ready = self.waiting.iter().enumerate().filter(|(_, waiting)| is_ready(waiting.link.host()));
+        let ready =
+            self.waiting.iter().enumerate().filter(|(_, waiting)| is_ready(waiting.link.host()));
         let (index, _) = ready.min_by_key(|(_, waiting)| Reverse(waiting.priority))?;
         Some(self.waiting.remove(index).link)
     }

@@ -20,10 +20,11 @@ impl Field {
         Some(match name.trim().to_ascii_lowercase().as_str() {
             "user-agent" | "useragent" | "user agent" => Field::Agent,
             "allow" => Field::Allow,
-            "disallow" | "dissallow" | "dissalow" | "disalow" | "diasllow" | "disallaw" => Field::Disallow,
-            "crawl-delay" | "crawl delay" | "request-rate" | "request rate" | "visit-time" | "visit time" => {
-                Field::Pace
+            "disallow" | "dissallow" | "dissalow" | "disalow" | "diasllow" | "disallaw" => {
+                Field::Disallow
             }
+            "crawl-delay" | "crawl delay" | "request-rate" | "request rate" | "visit-time"
+            | "visit time" => Field::Pace,
             "sitemap" | "sitemaps" | "site-map" | "host" => Field::SiteWide,
             _ => return None,
         })
@@ -58,7 +59,8 @@ impl Line {
         [name, &self.value].concat()
     }
 
-    /// The length of a rule if only bytes outside ASCII are escaped. Protego also escapes signs such as `?`.
+    /// The length of a rule if only bytes outside ASCII are escaped. Protego also escapes signs
+    /// such as `?`.
     pub fn written_length(&self) -> usize {
         self.value.bytes().map(|byte| if byte.is_ascii() { 1 } else { "%00".len() }).sum()
     }
@@ -127,16 +129,21 @@ impl Robots {
     /// The groups that a crawler obeys, in order: those with the longest name that fits it.
     pub fn groups_for(&self, agent: &str) -> Vec<u32> {
         let agent = agent.trim().to_ascii_lowercase();
-        let signs = agent.match_indices(|sign: char| !sign.is_ascii_alphanumeric() && !"-_".contains(sign));
+        let signs =
+            agent.match_indices(|sign: char| !sign.is_ascii_alphanumeric() && !"-_".contains(sign));
         let word_starts = Vec::from_iter(signs.map(|(at, sign)| at + sign.len()).chain([0]));
         let mut best = String::new();
         for name in self.agents().flat_map(Line::names) {
-            let fits = name == "*" || word_starts.iter().any(|start| agent[*start..].starts_with(&name));
+            let fits =
+                name == "*" || word_starts.iter().any(|start| agent[*start..].starts_with(&name));
             if fits && name.len() > best.len() {
                 best = name;
             }
         }
-        self.agents().filter(|line| !best.is_empty() && line.names().contains(&best)).map(|line| line.group).collect()
+        self.agents()
+            .filter(|line| !best.is_empty() && line.names().contains(&best))
+            .map(|line| line.group)
+            .collect()
     }
 
     /// Judges an address or a path by the rules of the groups from `groups_for`.
@@ -147,9 +154,18 @@ impl Robots {
             return Ruling::default();
         }
         let path = ["/", &uniform(target.strip_prefix('/').unwrap_or(target), b"/%")].concat();
-        let obeyed = self.lines.iter().enumerate().filter(|(_, line)| groups.binary_search(&line.group).is_ok());
+        let obeyed = self
+            .lines
+            .iter()
+            .enumerate()
+            .filter(|(_, line)| groups.binary_search(&line.group).is_ok());
         let matches = obeyed.filter_map(|(index, line)| {
-            let length = line.patterns.iter().filter(|pattern| fits(pattern, &path)).map(String::len).max()?;
+            let length = line
+                .patterns
+                .iter()
+                .filter(|pattern| fits(pattern, &path))
+                .map(String::len)
+                .max()?;
             Some(Match { line: index, length, allows: line.field == Field::Allow })
         });
         Ruling(matches.collect())
@@ -171,8 +187,12 @@ pub fn directive(line: &str) -> Option<(Field, String)> {
         }
     }
     let words = Vec::from_iter(line.split_whitespace());
-    let with_name_of = |count: usize| Some((Field::named(&words.get(..count)?.join(" "))?, words[count..].join(" ")));
-    with_name_of(1).or_else(|| with_name_of(2)).or(line.contains(':').then_some((Field::Unknown, String::new())))
+    let with_name_of = |count: usize| {
+        Some((Field::named(&words.get(..count)?.join(" "))?, words[count..].join(" ")))
+    };
+    with_name_of(1)
+        .or_else(|| with_name_of(2))
+        .or(line.contains(':').then_some((Field::Unknown, String::new())))
 }
 
 /// Spells escapes in one way. A sign in `distinct` is not the same as its escape.
@@ -184,12 +204,16 @@ fn patterns(field: Field, value: &str) -> Vec<String> {
     if !field.is_rule() || value.is_empty() {
         return Vec::new();
     }
-    let slash = if value.starts_with("http://") || value.starts_with("https://") { "/" } else { "" };
+    let slash =
+        if value.starts_with("http://") || value.starts_with("https://") { "/" } else { "" };
     let spelled = |value: &str| [slash, &uniform(value, b"/%*")].concat();
     // A final `$` is read both as the sign itself and as the end of the address.
     let literal = spelled(value);
     let anchored = value.strip_suffix('$').map(|start| spelled(start) + "$");
-    let folder = literal.strip_suffix("/index.html").filter(|_| field == Field::Allow).map(|it| [it, "/$"].concat());
+    let folder = literal
+        .strip_suffix("/index.html")
+        .filter(|_| field == Field::Allow)
+        .map(|it| [it, "/$"].concat());
     [Some(literal), anchored, folder].into_iter().flatten().collect()
 }
 

@@ -19,7 +19,9 @@ pub fn is_set(hash: u64, position: usize) -> bool {
 
 /// For each bit, the words whose hash has a 1 there, less those with a 0.
 pub fn votes(hashes: &[u64]) -> [i32; BITS] {
-    std::array::from_fn(|bit| hashes.iter().map(|hash| if is_set(*hash, bit) { 1 } else { -1 }).sum())
+    std::array::from_fn(|bit| {
+        hashes.iter().map(|hash| if is_set(*hash, bit) { 1 } else { -1 }).sum()
+    })
 }
 
 /// The majority of each bit. A tie gives 0.

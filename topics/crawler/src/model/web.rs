@@ -86,7 +86,14 @@ impl Link {
             CART => "cart".into(),
             page => (page + 1).to_string(),
         };
-        ["https://", self.host().name(), ".test/", &path, if self.has_fragment { "#top" } else { "" }].concat()
+        [
+            "https://",
+            self.host().name(),
+            ".test/",
+            &path,
+            if self.has_fragment { "#top" } else { "" },
+        ]
+        .concat()
     }
 }
 
@@ -96,7 +103,9 @@ pub fn links(from: Page) -> Vec<Link> {
         Some(pages) => pages.iter().map(|&page| Link { page, has_fragment: page < from }).collect(),
         None => {
             let earlier = (from - CALENDAR).saturating_mul(BRANCHES);
-            (1..=BRANCHES).map(|branch| Link::to(earlier.saturating_add(CALENDAR + branch))).collect()
+            (1..=BRANCHES)
+                .map(|branch| Link::to(earlier.saturating_add(CALENDAR + branch)))
+                .collect()
         }
     }
 }

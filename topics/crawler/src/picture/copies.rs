@@ -16,7 +16,8 @@ pub fn draw(sketch: &mut Sketch, stage: Area, copies: &Copies, method: Fingerpri
     let (line, rest) = (sketch.lines(1), Track::rest());
     let [upper_title, upper, upper_bits, between, lower_bits, lower, lower_title] =
         stage.rows(sketch.space.small, [line, rest, line, line, line, rest, line]);
-    let [margin, bits] = stage.columns(sketch.space.medium, [Track::fixed(MARGIN_WIDTH * sketch.em), rest]);
+    let [margin, bits] =
+        stage.columns(sketch.space.medium, [Track::fixed(MARGIN_WIDTH * sketch.em), rest]);
     let words = copies.original.hashes.len();
     sketch.label(heading("Original", &count(words, "word")), Place::left_in(upper_title));
     sketch.label(
@@ -31,10 +32,18 @@ pub fn draw(sketch: &mut Sketch, stage: Area, copies: &Copies, method: Fingerpri
     sketch.label(Text::soft(explanation), Place::right_in(upper_title));
 
     if progress >= 1.0 {
-        sketch.label(Text::soft("different").ink(Token::Red), Place::left_in(margin.in_row(between)));
-        for column in (0..BITS).filter(|bit| is_set(copies.difference(), *bit)).map(|bit| bits.column(bit, BITS)) {
+        sketch
+            .label(Text::soft("different").ink(Token::Red), Place::left_in(margin.in_row(between)));
+        for column in (0..BITS)
+            .filter(|bit| is_set(copies.difference(), *bit))
+            .map(|bit| bits.column(bit, BITS))
+        {
             if method == Fingerprint::SimHash {
-                sketch.rect(column.in_row(upper.union(lower)), 0.0, Style::filled(tint(Token::Red)));
+                sketch.rect(
+                    column.in_row(upper.union(lower)),
+                    0.0,
+                    Style::filled(tint(Token::Red)),
+                );
             }
             let gap = column.in_row(between);
             sketch.line(gap.top_middle(), gap.bottom_middle(), Style::line(Token::Red, MEDIUM));
@@ -46,7 +55,9 @@ pub fn draw(sketch: &mut Sketch, stage: Area, copies: &Copies, method: Fingerpri
         let (sheet, work) = (margin.in_row(row), bits.in_row(row));
         let counted = (progress * words as f32) as usize;
         match method {
-            Fingerprint::SimHash if words == SHORT => draw_words(sketch, sheet, work, page, counted),
+            Fingerprint::SimHash if words == SHORT => {
+                draw_words(sketch, sheet, work, page, counted)
+            }
             Fingerprint::SimHash => {
                 draw_sheet(sketch, sheet, page);
                 draw_votes(sketch, work, page, counted);
@@ -56,18 +67,31 @@ pub fn draw(sketch: &mut Sketch, stage: Area, copies: &Copies, method: Fingerpri
                 let end = if strip.y > row.y { work.bottom_middle() } else { work.top_middle() };
                 let route = Path::rounded(&[work.left_middle(), work.middle(), end], sketch.em);
                 sketch.arrow_along(&route, Style::line(WIRE, MEDIUM));
-                sketch.message(work.point(0.15 + 0.15 * progress, 0.5), "hash", sketch::Look::Plain);
+                sketch.message(
+                    work.point(0.15 + 0.15 * progress, 0.5),
+                    "hash",
+                    sketch::Look::Plain,
+                );
             }
         }
         sketch.label(Text::name("fingerprint").small(), Place::left_in(margin.in_row(strip)));
-        draw_bits(sketch, bits.in_row(strip), if progress >= 1.0 { page.fingerprint } else { 0 }, Token::Blue.into());
+        draw_bits(
+            sketch,
+            bits.in_row(strip),
+            if progress >= 1.0 { page.fingerprint } else { 0 },
+            Token::Blue.into(),
+        );
     }
 }
 
 fn draw_bits(sketch: &mut Sketch, strip: Area, hash: u64, ink: Ink) {
     for bit in 0..BITS {
         let fill = if is_set(hash, bit) { ink } else { tint(Token::Soft) };
-        sketch.rect(strip.column(bit, BITS).padded(HAIRLINE / 2.0, 0.0), HAIRLINE, Style::filled(fill));
+        sketch.rect(
+            strip.column(bit, BITS).padded(HAIRLINE / 2.0, 0.0),
+            HAIRLINE,
+            Style::filled(fill),
+        );
     }
 }
 
@@ -101,7 +125,9 @@ fn draw_words(sketch: &mut Sketch, names: Area, strips: Area, page: &Document, c
 fn draw_votes(sketch: &mut Sketch, area: Area, page: &Document, counted: usize) {
     // A lead is rarely more than three standard deviations.
     let longest = 3.0 * (page.hashes.len() as f32).sqrt();
-    for (bit, lead) in votes(&page.hashes[..counted]).into_iter().enumerate().filter(|(_, lead)| *lead != 0) {
+    for (bit, lead) in
+        votes(&page.hashes[..counted]).into_iter().enumerate().filter(|(_, lead)| *lead != 0)
+    {
         let column = area.column(bit, BITS).padded(HAIRLINE / 2.0, 0.0);
         let tip = column.point(1.0, (0.5 - 0.5 * lead as f32 / longest).clamp(0.0, 1.0));
         let ink = if lead > 0 { Token::Blue.into() } else { faded(Token::Soft) };

@@ -27,14 +27,17 @@ pub fn draw(sketch: &mut Sketch, crawl: &Crawl, focus: Focus, at: Micros) {
     let has_set = settings.memory != Memory::None && matches!(focus, Focus::All | Focus::Seen);
     let has_frontier = !matches!(focus, Focus::Seen | Focus::Host(Host::Shop));
     let is_about_timers = focus == Focus::Queues && settings.queues == Queues::Hosts;
-    let is_note_below = is_about_timers || matches!(focus, Focus::Seen | Focus::Host(Host::Shop | Host::Calendar));
+    let is_note_below =
+        is_about_timers || matches!(focus, Focus::Seen | Focus::Host(Host::Shop | Host::Calendar));
     let note = sketch.note_row(if sketch.size == Size::Phone { 2 } else { 1 });
     let [above, web, set, queues, below] = sketch.stage().rows(
         sketch.space.large,
         [
             note.only_if(!is_note_below),
             Track::rest(),
-            Track::share(if has_frontier { 0.2 } else { 0.55 }).at_least(LOWEST_SET * em).only_if(has_set),
+            Track::share(if has_frontier { 0.2 } else { 0.55 })
+                .at_least(LOWEST_SET * em)
+                .only_if(has_set),
             Track::share(if is_about_timers { 0.85 } else { 0.35 })
                 .at_least(LOWEST_FRONTIER * em)
                 .only_if(has_frontier),
@@ -46,13 +49,14 @@ pub fn draw(sketch: &mut Sketch, crawl: &Crawl, focus: Focus, at: Micros) {
     if has_set {
         draw_memory(sketch, set, crawl, &layout);
     }
-    let lanes = if is_about_timers && Host::ALL.iter().all(|host| crawl.host(*host).budget.is_some()) {
-        frontier::draw_budgets(sketch, queues, crawl, &layout)
-    } else if has_frontier {
-        frontier::draw(sketch, queues, crawl, &layout, at)
-    } else {
-        [set; 4]
-    };
+    let lanes =
+        if is_about_timers && Host::ALL.iter().all(|host| crawl.host(*host).budget.is_some()) {
+            frontier::draw_budgets(sketch, queues, crawl, &layout)
+        } else if has_frontier {
+            frontier::draw(sketch, queues, crawl, &layout, at)
+        } else {
+            [set; 4]
+        };
     if has_set {
         draw_found_links(sketch, set, crawl, &layout, at);
     }
@@ -60,17 +64,28 @@ pub fn draw(sketch: &mut Sketch, crawl: &Crawl, focus: Focus, at: Micros) {
     let (words, page) = notes::of_crawl(crawl);
     let with_fetchers = format!("{words} We have {}.", count(settings.fetchers, "fetcher"));
     let lane = |host: Host| Some(lanes[host as usize].point(BESIDE_CAPTION, 1.0));
-    let subject = |page| if Host::of(page) == Host::Calendar { layout.site(Host::Calendar) } else { layout.sign(page) };
+    let subject = |page| {
+        if Host::of(page) == Host::Calendar {
+            layout.site(Host::Calendar)
+        } else {
+            layout.sign(page)
+        }
+    };
     let flooded = layout.hosts().find(|(host, _)| crawl.at_once(*host) > 1);
     let (words, target) = match focus {
-        Focus::Seen if settings.memory == Memory::Exact => {
-            (format!("The seen set has stopped {} to known pages.", count(crawl.seen_before, "link")), lane(Host::News))
-        }
+        Focus::Seen if settings.memory == Memory::Exact => (
+            format!(
+                "The seen set has stopped {} to known pages.",
+                count(crawl.seen_before, "link")
+            ),
+            lane(Host::News),
+        ),
         Focus::Seen => (words, page.and(lane(Host::News))),
         Focus::Host(Host::Calendar) => (words, page.and(lane(Host::Calendar))),
-        Focus::Host(Host::Shop) => {
-            (words, page.filter(|page| *page == CART).map(|page| layout.sign(page).point(0.5, 0.95)))
-        }
+        Focus::Host(Host::Shop) => (
+            words,
+            page.filter(|page| *page == CART).map(|page| layout.sign(page).point(0.5, 0.95)),
+        ),
         _ if is_about_timers => match notes::of_queues(crawl) {
             Some((words, host)) => (words, lane(host)),
             None => (with_fetchers, None),
@@ -79,7 +94,9 @@ pub fn draw(sketch: &mut Sketch, crawl: &Crawl, focus: Focus, at: Micros) {
         _ => (words, flooded.map(|it| it.1).or(page.map(subject)).map(|area| area.top_middle())),
     };
     let (words, target) = match notes::of_submission(crawl) {
-        Some((words, page)) if focus == Focus::All => (words.into(), Some(subject(page).top_middle())),
+        Some((words, page)) if focus == Focus::All => {
+            (words.into(), Some(subject(page).top_middle()))
+        }
         Some((words, _)) => (words.into(), None),
         None => notes::of_restriction(crawl).map_or((words, target), |words| (words, None)),
     };
@@ -107,12 +124,15 @@ fn draw_found_links(sketch: &mut Sketch, set: Area, crawl: &Crawl, layout: &Layo
 fn draw_memory(sketch: &mut Sketch, set: Area, crawl: &Crawl, layout: &Layout) {
     sketch.hit_area(set, SEEN, "The seen set");
     sketch.card(set, CARD_CORNER * sketch.em, Look::Plain);
-    let [inner, title] =
-        set.padded(sketch.space.medium, sketch.space.small).rows(0.0, [Track::rest(), sketch.lines(1)]);
+    let [inner, title] = set
+        .padded(sketch.space.medium, sketch.space.small)
+        .rows(0.0, [Track::rest(), sketch.lines(1)]);
     if let Seen::Filter(filter) = &crawl.seen {
         draw_bits(sketch, inner, filter, crawl);
-        return sketch
-            .label(Text::name(&format!("Bloom filter of {} bits", filter.shape().bits())), Place::inside(title));
+        return sketch.label(
+            Text::name(&format!("Bloom filter of {} bits", filter.shape().bits())),
+            Place::inside(title),
+        );
     }
     for (host, site) in layout.hosts() {
         let entries = crawl.host(host).accepted as usize;
@@ -130,7 +150,8 @@ fn draw_bits(sketch: &mut Sketch, area: Area, filter: &Bloom, crawl: &Crawl) {
         sketch.rect(
             cell,
             THIN,
-            Style::filled(if is_set { Token::Soft } else { Token::Card }).outlined(Token::Line, HAIRLINE),
+            Style::filled(if is_set { Token::Soft } else { Token::Card })
+                .outlined(Token::Line, HAIRLINE),
         );
     }
     let lost = crawl.with_fate(Fate::Lost).next().map(|page| (page, Token::Red));

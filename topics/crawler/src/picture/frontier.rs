@@ -25,7 +25,13 @@ const FEWEST_SLOTS: usize = 4;
 const MOST_SLOTS: usize = 120;
 
 /// Returns the queue of each host.
-pub fn draw(sketch: &mut Sketch, area: Area, crawl: &Crawl, layout: &Layout, at: Micros) -> [Area; 4] {
+pub fn draw(
+    sketch: &mut Sketch,
+    area: Area,
+    crawl: &Crawl,
+    layout: &Layout,
+    at: Micros,
+) -> [Area; 4] {
     sketch.hit_area(area, FRONTIER, "The frontier");
     let [body, captions] = area.rows(sketch.space.tiny, [Track::rest(), sketch.lines(1)]);
     let mut lanes = [body; 4];
@@ -41,7 +47,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, crawl: &Crawl, layout: &Layout, at:
         };
         let timer = timer.fitted(1.0);
         let caption = draw_host_queue(sketch, lane, crawl, host);
-        let row = if lane.w > 2.0 * sketch.width_of(&caption) { lane } else { site }.in_row(captions);
+        let row =
+            if lane.w > 2.0 * sketch.width_of(&caption) { lane } else { site }.in_row(captions);
         sketch.label(caption.ink(colour(host)), Place::left_in(row));
         draw_timer(sketch, timer, crawl, host, at);
         for fetch in crawl.fetching.iter().filter(|fetch| fetch.0.host() == host) {
@@ -67,37 +74,62 @@ pub fn draw_budgets(sketch: &mut Sketch, area: Area, crawl: &Crawl, layout: &Lay
 }
 
 /// The fetchers and their one queue, which a close-up leaves out while it is empty.
-fn draw_shared(sketch: &mut Sketch, body: Area, captions: Area, crawl: &Crawl, layout: &Layout, at: Micros) {
+fn draw_shared(
+    sketch: &mut Sketch,
+    body: Area,
+    captions: Area,
+    crawl: &Crawl,
+    layout: &Layout,
+    at: Micros,
+) {
     let (fetchers, waiting) = (crawl.settings.fetchers, &crawl.frontier.waiting);
     let has_queue = !layout.is_close_up || !waiting.is_empty();
-    let tracks = [Track::share(if fetchers > 1 { 0.9 } else { 0.3 }), Track::rest().only_if(has_queue)];
+    let tracks =
+        [Track::share(if fetchers > 1 { 0.9 } else { 0.3 }), Track::rest().only_if(has_queue)];
     let [gears, lane] = body.columns(sketch.space.huge, tracks);
     sketch.label(Text::name(&count(fetchers, "fetcher")), Place::inside(gears.in_row(captions)));
     // Fetches are matched to the gears from left to right, so that their lines do not cross.
     let mut from_left: Vec<&(Link, Micros)> = Vec::new();
     for fetch in &crawl.fetching {
-        from_left.insert(from_left.partition_point(|it| layout.sign(it.0.page).x < layout.sign(fetch.0.page).x), fetch);
+        from_left.insert(
+            from_left.partition_point(|it| layout.sign(it.0.page).x < layout.sign(fetch.0.page).x),
+            fetch,
+        );
     }
     for index in 0..fetchers {
         let gear = gears.column(index, fetchers).fitted(1.0).scaled(0.9);
         let fetch = from_left.get(index).copied();
-        let (turns, look) = fetch.map_or((0.0, Look::Plain), |it| (gear_turns(at), Look::Tinted(colour(it.0.host()))));
+        let (turns, look) = fetch
+            .map_or((0.0, Look::Plain), |it| (gear_turns(at), Look::Tinted(colour(it.0.host()))));
         sketch.gear(gear.middle(), gear.w / 2.0, turns, look);
         if let Some(fetch) = fetch {
             draw_fetch(sketch, gear.top_middle(), fetch, layout, at);
         }
         if has_queue && index + 1 == fetchers {
-            sketch.arrow(lane.left_middle(), gear.right_middle().right(sketch.space.small), Style::line(WIRE, MEDIUM));
+            sketch.arrow(
+                lane.left_middle(),
+                gear.right_middle().right(sketch.space.small),
+                Style::line(WIRE, MEDIUM),
+            );
         }
     }
     if has_queue {
         sketch.card(lane, CARD_CORNER * sketch.em, Look::Plain);
         draw_waiting(sketch, lane, waiting, crawl);
-        sketch.label(heading("Frontier", &format!("{} waiting", waiting.len())), Place::inside(lane.in_row(captions)));
+        sketch.label(
+            heading("Frontier", &format!("{} waiting", waiting.len())),
+            Place::inside(lane.in_row(captions)),
+        );
     }
 }
 
-fn draw_fetch(sketch: &mut Sketch, from: Point, (link, began): &(Link, Micros), layout: &Layout, at: Micros) {
+fn draw_fetch(
+    sketch: &mut Sketch,
+    from: Point,
+    (link, began): &(Link, Micros),
+    layout: &Layout,
+    at: Micros,
+) {
     let (page, ink) = (layout.sign(link.page), colour(link.host()));
     let to = if page.is_empty() {
         layout.site(link.host()).bottom_middle()
@@ -105,7 +137,11 @@ fn draw_fetch(sketch: &mut Sketch, from: Point, (link, began): &(Link, Micros), 
         page.middle().towards(from, page.w / 2.0)
     };
     sketch.line_behind_labels(from, to, Style::line(ink, MEDIUM).dashed());
-    sketch.circle(from.along(to, share(at, *began, FETCH_TIME)), DOT_RADIUS * sketch.em, Style::filled(ink));
+    sketch.circle(
+        from.along(to, share(at, *began, FETCH_TIME)),
+        DOT_RADIUS * sketch.em,
+        Style::filled(ink),
+    );
 }
 
 /// The middle and the radius of each of `count` addresses in a box.
@@ -116,7 +152,8 @@ pub fn slots(sketch: &Sketch, area: Area, count: usize) -> Vec<(Point, f32)> {
     } else {
         area.packed(count.min(MOST_SLOTS), 1.0, 0.0)
     };
-    let slot = |cell: Area| (cell.middle(), (0.35 * cell.shorter_side()).min(LARGEST_ADDRESS * sketch.em));
+    let slot =
+        |cell: Area| (cell.middle(), (0.35 * cell.shorter_side()).min(LARGEST_ADDRESS * sketch.em));
     grid.cells().take(count).map(slot).collect()
 }
 
@@ -124,7 +161,9 @@ pub fn slots(sketch: &Sketch, area: Area, count: usize) -> Vec<(Point, f32)> {
 fn draw_host_queue(sketch: &mut Sketch, lane: Area, crawl: &Crawl, host: Host) -> Text {
     let (state, waiting) = (crawl.host(host), Vec::from_iter(crawl.frontier.queue(host).copied()));
     sketch.rect(lane, CARD_CORNER * sketch.em, Style::line(colour(host), THIN));
-    let Some(budget) = state.budget.filter(|budget| (state.accepted..=MOST_SLOTS as u32).contains(budget)) else {
+    let Some(budget) =
+        state.budget.filter(|budget| (state.accepted..=MOST_SLOTS as u32).contains(budget))
+    else {
         draw_waiting(sketch, lane, &waiting, crawl);
         return Text::soft(&format!("{} waiting", waiting.len())).or(&waiting.len().to_string());
     };
@@ -132,7 +171,9 @@ fn draw_host_queue(sketch: &mut Sketch, lane: Area, crawl: &Crawl, host: Host) -
     for (index, (at, radius)) in slots(sketch, lane, budget as usize).into_iter().enumerate() {
         let style = match index.checked_sub(fetched) {
             None => Style::filled(colour(host)),
-            Some(place) if place < waiting.len() + crawl.at_once(host) => Style::line(colour(host), THIN),
+            Some(place) if place < waiting.len() + crawl.at_once(host) => {
+                Style::line(colour(host), THIN)
+            }
             Some(_) => Style::filled(Token::Line),
         };
         page_sign(sketch, host, at, radius, style);
@@ -143,14 +184,17 @@ fn draw_host_queue(sketch: &mut Sketch, lane: Area, crawl: &Crawl, host: Host) -
 fn draw_waiting(sketch: &mut Sketch, lane: Area, waiting: &[Waiting], crawl: &Crawl) {
     for (entry, (at, radius)) in waiting.iter().zip(slots(sketch, lane, waiting.len())) {
         page_sign(sketch, entry.link.host(), at, radius, hollow(entry.link.host()));
-        if entry.link.page == STORY && crawl.settings.queues == Queues::Hosts && notes::of_crawl(crawl).1 == Some(STORY)
+        if entry.link.page == STORY
+            && crawl.settings.queues == Queues::Hosts
+            && notes::of_crawl(crawl).1 == Some(STORY)
         {
             sketch.circle(at, 1.4 * radius, Style::line(Token::Ink, THIN));
         }
         if crawl.settings.order == Order::Links {
             // One dot for each link to the page.
             let spread = if entry.priority > 1 { 0.4 * radius } else { 0.0 };
-            let dots = (0..entry.priority).map(|link| at.on_circle(spread, link as f32 / entry.priority as f32));
+            let dots = (0..entry.priority)
+                .map(|link| at.on_circle(spread, link as f32 / entry.priority as f32));
             sketch.dots(dots, 0.3 * radius, Token::Ink);
         }
     }
@@ -159,14 +203,19 @@ fn draw_waiting(sketch: &mut Sketch, lane: Area, waiting: &[Waiting], crawl: &Cr
 fn draw_timer(sketch: &mut Sketch, area: Area, crawl: &Crawl, host: Host, at: Micros) {
     let (state, middle, radius) = (crawl.host(host), area.middle(), area.w / 2.0);
     let wait = state.ready_at.saturating_sub(at);
-    let left = if wait == 0 { 0.0 } else { 1.0 - share(at, state.paused_at, state.ready_at - state.paused_at) };
+    let left = if wait == 0 {
+        0.0
+    } else {
+        1.0 - share(at, state.paused_at, state.ready_at - state.paused_at)
+    };
     sketch.timer_ring(middle, radius, left, colour(host));
     if crawl.at_once(host) > 0 {
         sketch.gear(middle, 0.6 * radius, gear_turns(at), Look::Solid(colour(host)));
     } else if wait == 0 {
         sketch.tick(middle, radius / 3.0);
     } else if radius >= SMALLEST_WITH_NUMBER * sketch.em {
-        sketch.label(Text::name(&format!("{} s", wait.div_ceil(SECOND))).small(), Place::at(middle));
+        sketch
+            .label(Text::name(&format!("{} s", wait.div_ceil(SECOND))).small(), Place::at(middle));
     }
 }
 

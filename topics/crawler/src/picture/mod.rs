@@ -31,7 +31,11 @@ enum Focus {
 impl Focus {
     fn of(view: &View) -> Focus {
         let has = |part| view.parts != Parts::ALL && view.parts.has(part);
-        let hosts = [(Extra::News, Host::News), (Extra::Shop, Host::Shop), (Extra::Calendar, Host::Calendar)];
+        let hosts = [
+            (Extra::News, Host::News),
+            (Extra::Shop, Host::Shop),
+            (Extra::Calendar, Host::Calendar),
+        ];
         match hosts.into_iter().find(|(part, _)| has(*part)) {
             Some((_, host)) => Focus::Host(host),
             None if has(Extra::Seen) => Focus::Seen,
@@ -62,7 +66,8 @@ impl Drawing for World {
     fn scene(&self, at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
         let mut sketch = Sketch::new(view);
         let lines = if sketch.size == Size::Phone { 2 } else { 1 };
-        let [stage, band] = sketch.stage().rows(sketch.space.large, [Track::rest(), sketch.note_row(lines)]);
+        let [stage, band] =
+            sketch.stage().rows(sketch.space.large, [Track::rest(), sketch.note_row(lines)]);
         let progress = self.progress(at);
         let shows_groups = view.parts.has(Extra::Groups);
 
@@ -71,15 +76,26 @@ impl Drawing for World {
                 crawl::draw(&mut sketch, it, Focus::of(view), at.min(self.ends));
                 return sketch.finish();
             }
-            Mechanism::Robots(it) => {
-                trials::draw_rules(&mut sketch, stage, it, self.settings.agent, shows_groups, progress)
-            }
+            Mechanism::Robots(it) => trials::draw_rules(
+                &mut sketch,
+                stage,
+                it,
+                self.settings.agent,
+                shows_groups,
+                progress,
+            ),
             Mechanism::Addresses(it) => {
                 trials::draw_spellings(&mut sketch, stage, it, self.settings.normalises, progress)
             }
-            Mechanism::Copies(it) => copies::draw(&mut sketch, stage, it, self.settings.fingerprint, progress),
-            Mechanism::Revisits(it) => revisits::draw(&mut sketch, stage, it, at.saturating_sub(self.began)),
-            Mechanism::Workers(it) => workers::draw(&mut sketch, stage, it, self.settings.split, progress),
+            Mechanism::Copies(it) => {
+                copies::draw(&mut sketch, stage, it, self.settings.fingerprint, progress)
+            }
+            Mechanism::Revisits(it) => {
+                revisits::draw(&mut sketch, stage, it, at.saturating_sub(self.began))
+            }
+            Mechanism::Workers(it) => {
+                workers::draw(&mut sketch, stage, it, self.settings.split, progress)
+            }
         }
         sketch.label(Text::note(&notes::summary(self)), Place::left_in(band));
         sketch.finish()
@@ -98,7 +114,9 @@ fn page_sign(sketch: &mut Sketch, host: Host, at: Point, radius: f32, style: Sty
         Host::News => sketch.circle(at, radius, style),
         Host::Blog => sketch.path(&outline(&[(0.5, 0.0), (1.0, 0.85), (0.0, 0.85)]), style),
         Host::Shop => sketch.rect(area.scaled(0.88), THIN, style),
-        Host::Calendar => sketch.path(&outline(&[(0.5, 0.0), (1.0, 0.5), (0.5, 1.0), (0.0, 0.5)]), style),
+        Host::Calendar => {
+            sketch.path(&outline(&[(0.5, 0.0), (1.0, 0.5), (0.5, 1.0), (0.0, 0.5)]), style)
+        }
     }
 }
 

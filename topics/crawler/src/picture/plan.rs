@@ -16,7 +16,12 @@ pub const ESTIMATE: Estimate = Estimate {
             icon: icons::page,
             each: (50_000_000.0, "each sheet is 50 million"),
         },
-        Heap { line: "fetchers", words: "fetchers at once", icon: icons::gear, each: (10.0, "each gear is ten") },
+        Heap {
+            line: "fetchers",
+            words: "fetchers at once",
+            icon: icons::gear,
+            each: (10.0, "each gear is ten"),
+        },
     ],
     rule: "A fetcher gets one page a second",
 };
@@ -39,12 +44,26 @@ pub fn plan(world: &World) -> Plan {
     let mut add = |sign, name, detail: &str, door: &str, subject| {
         map.add(Block { door: Some(door.into()), subject, ..Block::new(sign, name, detail) })
     };
-    let frontier = add(Sign::Queue, "Frontier", &format!("{waiting} waiting"), "#/queues", Some(FRONTIER));
+    let frontier =
+        add(Sign::Queue, "Frontier", &format!("{waiting} waiting"), "#/queues", Some(FRONTIER));
     let fetchers = add(Sign::Workers, "Fetchers", &format!("{busy} busy"), "#/connections", None);
     let seen = add(Sign::Cache, "Seen set", "deduplicates", "#/sketches", Some(SEEN));
-    let hosts = add(Sign::Cloud, "The web", &count(world.settings.hosts().len(), "host"), "#/dns", None);
-    let store = add(Sign::Database, "Page store", &count(number(Crawl::fetches), "page"), "#/object-storage", None);
-    for (from, to) in [(frontier, fetchers), (fetchers, hosts), (fetchers, store), (fetchers, seen), (seen, frontier)] {
+    let hosts =
+        add(Sign::Cloud, "The web", &count(world.settings.hosts().len(), "host"), "#/dns", None);
+    let store = add(
+        Sign::Database,
+        "Page store",
+        &count(number(Crawl::fetches), "page"),
+        "#/object-storage",
+        None,
+    );
+    for (from, to) in [
+        (frontier, fetchers),
+        (fetchers, hosts),
+        (fetchers, store),
+        (fetchers, seen),
+        (seen, frontier),
+    ] {
         map.join(from, to, busy as f64);
     }
     Plan { brief: &BRIEF, estimate: &ESTIMATE, map }

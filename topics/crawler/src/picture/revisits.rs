@@ -15,7 +15,8 @@ const ARROW_KEY: Em = Em(0.8);
 
 pub fn draw(sketch: &mut Sketch, stage: Area, pages: &Revisits, elapsed: Micros) {
     let now = elapsed.min(MONTH);
-    let [legend, body, axis] = stage.rows(sketch.space.small, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
+    let [legend, body, axis] =
+        stage.rows(sketch.space.small, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
     let visit = Style::line(Token::Ink, MEDIUM);
     let keys = vec![
         Key::dot(Text::soft("change"), Style::filled(Token::Ink)),
@@ -30,14 +31,21 @@ pub fn draw(sketch: &mut Sketch, stage: Area, pages: &Revisits, elapsed: Micros)
     sketch.label(Text::soft("day 30"), Place::right_in(axis));
 
     for (page, host) in pages.0.iter().zip(Host::ALL) {
-        let row = body.row(host as usize, pages.0.len()).padded(sketch.space.small, sketch.space.small);
+        let row =
+            body.row(host as usize, pages.0.len()).padded(sketch.space.small, sketch.space.small);
         let [title, changes, bar, visits] =
             row.rows(0.0, [sketch.lines(1), Track::rest(), Track::share(1.6), Track::share(1.2)]);
-        let counts = format!("{}, {}", count(page.changes.len(), "change"), count(page.visits.len(), "visit"));
+        let counts = format!(
+            "{}, {}",
+            count(page.changes.len(), "change"),
+            count(page.visits.len(), "visit")
+        );
         sketch.label(host_name(host).then(Text::soft(&counts)), Place::left_in(title));
         if now == MONTH {
-            sketch
-                .label(Text::name(&format!("{} fresh", whole_percent(page.fresh_share(now)))), Place::right_in(title));
+            sketch.label(
+                Text::name(&format!("{} fresh", whole_percent(page.fresh_share(now)))),
+                Place::right_in(title),
+            );
         }
         let x = |at: Micros| share(at, 0, MONTH);
         sketch.rect(bar.left_part(bar.w * x(now)), 0.0, Style::filled(Token::Line));

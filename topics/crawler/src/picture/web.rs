@@ -21,7 +21,8 @@ const PLACES: [(u8, u8); CALENDAR as usize] = [
     (50, 26), (18, 54), (88, 54), (0, 82), (20, 100), (46, 86), (100, 100),
     (50, 14), (22, 56), (78, 56), (0, 100), (50, 100), (100, 100),
 ];
-/// For each level of the calendar, its distance from the middle as a share of the host, and the size of its pages.
+/// For each level of the calendar, its distance from the middle as a share of the host, and the
+/// size of its pages.
 const LEVELS: [(f32, f32); 4] = [(0.0, 0.9), (0.18, 0.75), (0.34, 0.6), (0.48, 0.45)];
 const BEYOND_LEVELS: (f32, f32) = (0.55, 0.0);
 
@@ -46,13 +47,19 @@ pub struct Layout {
 impl Layout {
     pub fn new(sketch: &Sketch, area: Area, crawl: &Crawl, focus: Focus) -> Layout {
         let is_close_up = crawl.settings.hosts().iter().any(|host| focus == Focus::Host(*host));
-        let is_shown =
-            |host| if is_close_up { focus == Focus::Host(host) } else { crawl.settings.hosts().contains(&host) };
+        let is_shown = |host| {
+            if is_close_up {
+                focus == Focus::Host(host)
+            } else {
+                crawl.settings.hosts().contains(&host)
+            }
+        };
         let sites = area.columns(
             sketch.space.large,
             Host::ALL.map(|host| Track::share(WIDTHS[host as usize]).only_if(is_shown(host))),
         );
-        let [names, graph] = area.inset(sketch.space.small).rows(0.0, [sketch.lines(1), Track::rest()]);
+        let [names, graph] =
+            area.inset(sketch.space.small).rows(0.0, [sketch.lines(1), Track::rest()]);
         let narrowest = if is_close_up { area } else { sites[Host::Blog as usize] };
         let radius = match focus {
             Focus::Host(Host::Shop) => graph.shorter_side() / 9.0,
@@ -75,7 +82,10 @@ impl Layout {
         let room = site.in_row(self.graph).padded(site.w / 8.0, 1.5 * self.radius);
         if let Some((x, y)) = PLACES.get(page as usize) {
             let scale = if page == HOME { HOUSE_SCALE } else { 1.0 };
-            return Area::of_disc(room.point(f32::from(*x) / 100.0, f32::from(*y) / 100.0), scale * self.radius);
+            return Area::of_disc(
+                room.point(f32::from(*x) / 100.0, f32::from(*y) / 100.0),
+                scale * self.radius,
+            );
         }
         let (mut index, mut width, mut level) = (page - CALENDAR, 1, 0);
         while index >= width {
@@ -94,9 +104,17 @@ impl Layout {
         for (host, site) in self.hosts() {
             sketch.hit_area(site, host_subject(host), &format!("The host {}", host.name()));
             let ground = Style::filled(Ink::with_alpha(colour(host), GROUND_ALPHA));
-            let flooded = Style::filled(Ink::with_alpha(Token::Red, GROUND_ALPHA)).outlined(Token::Red, MEDIUM);
-            sketch.rect(site, CARD_CORNER * sketch.em, if crawl.at_once(host) > 1 { flooded } else { ground });
-            sketch.label(host_name(host), Place::left_in(site.in_row(self.names).padded(sketch.space.medium, 0.0)));
+            let flooded = Style::filled(Ink::with_alpha(Token::Red, GROUND_ALPHA))
+                .outlined(Token::Red, MEDIUM);
+            sketch.rect(
+                site,
+                CARD_CORNER * sketch.em,
+                if crawl.at_once(host) > 1 { flooded } else { ground },
+            );
+            sketch.label(
+                host_name(host),
+                Place::left_in(site.in_row(self.names).padded(sketch.space.medium, 0.0)),
+            );
         }
         let pages = (HOME..DRAWN_PAGES).filter(|page| self.shows(*page));
         pages.clone().for_each(|page| self.draw_links(sketch, crawl, page));
@@ -111,25 +129,44 @@ impl Layout {
         let (cart, width) = (self.sign(CART), SIGN_WIDTH * sketch.em);
         let board = Area::around(cart.in_row(self.graph).top_middle(), width, width / 2.0)
             .moved_into(self.site(Host::Shop).inset(sketch.em));
-        sketch.arrow(cart.in_row(board).bottom_middle(), cart.top_middle(), Style::line(Token::Red, MEDIUM).dashed());
-        sketch.rect(board, CARD_CORNER * sketch.em, Style::filled(Token::Card).outlined(Token::Red, THICK));
-        sketch.label(Text::name("robots.txt").over(Text::new("Disallow: /cart")), Place::inside(board));
+        sketch.arrow(
+            cart.in_row(board).bottom_middle(),
+            cart.top_middle(),
+            Style::line(Token::Red, MEDIUM).dashed(),
+        );
+        sketch.rect(
+            board,
+            CARD_CORNER * sketch.em,
+            Style::filled(Token::Card).outlined(Token::Red, THICK),
+        );
+        sketch.label(
+            Text::name("robots.txt").over(Text::new("Disallow: /cart")),
+            Place::inside(board),
+        );
         sketch.label(Text::name("/cart"), Place::left_of(cart));
     }
 
     fn draw_links(&self, sketch: &mut Sketch, crawl: &Crawl, page: Page) {
         let from = self.sign(page).middle();
         for link in web::links(page).into_iter().filter(|link| self.shows(link.page)) {
-            let (sign, known) = (self.sign(link.page), Style::line(faded(colour(Host::of(page))), THIN));
-            let to =
-                if link.page == CALENDAR { Point::new(self.site(Host::Calendar).x, from.y) } else { sign.middle() };
+            let (sign, known) =
+                (self.sign(link.page), Style::line(faded(colour(Host::of(page))), THIN));
+            let to = if link.page == CALENDAR {
+                Point::new(self.site(Host::Calendar).x, from.y)
+            } else {
+                sign.middle()
+            };
             match crawl.page(page).fetches {
                 _ if sign.is_empty() && !self.is_close_up => {}
                 _ if link.page < page && crawl.page(link.page).fetches < 2 => {}
                 0 => sketch.line(from, to, Style::line(Token::Line, HAIRLINE)),
                 _ if link.page == CALENDAR => sketch.arrow(from, to, known),
                 _ if crawl.settings.has_trap => sketch.line(from, to, known),
-                _ => sketch.arrow(from.towards(to, 0.6 * self.sign(page).w), to.towards(from, 0.7 * sign.w), known),
+                _ => sketch.arrow(
+                    from.towards(to, 0.6 * self.sign(page).w),
+                    to.towards(from, 0.7 * sign.w),
+                    known,
+                ),
             }
         }
     }
@@ -145,13 +182,16 @@ impl Layout {
         }
         match state.fate {
             _ if page == HOME => {
-                let style = if state.fetches > 0 { Style::filled(colour(host)) } else { hollow(host) };
+                let style =
+                    if state.fetches > 0 { Style::filled(colour(host)) } else { hollow(host) };
                 sketch.path(&Path::in_area(Area::of_disc(at, radius), &HOUSE).close(), style);
             }
             _ if state.fetches > 0 && self.is_close_up && host == Host::Shop => {
                 blueprint::icons::page(sketch, sign, colour(host))
             }
-            _ if state.fetches > 0 => page_sign(sketch, host, at, radius, Style::filled(colour(host))),
+            _ if state.fetches > 0 => {
+                page_sign(sketch, host, at, radius, Style::filled(colour(host)))
+            }
             None => page_sign(sketch, host, at, 0.8 * radius, Style::filled(Token::Line)),
             Some(Fate::Accepted) => page_sign(sketch, host, at, 0.9 * radius, hollow(host)),
             Some(_) => {

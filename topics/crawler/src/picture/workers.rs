@@ -23,7 +23,10 @@ pub fn draw(sketch: &mut Sketch, stage: Area, workers: &Workers, split: Split, p
     let [legend, body] = stage.rows(sketch.space.small, [sketch.lines(1), Track::rest()]);
     let [ring, list] = body.columns(sketch.space.large, [Track::share(1.15), Track::rest()]);
     let (news, other) = (Style::filled(Token::Blue), Style::filled(faded(Token::Soft)));
-    let mut keys = vec![Key::dot(Text::soft("page of news"), news), Key::dot(Text::soft("of other hosts"), other)];
+    let mut keys = vec![
+        Key::dot(Text::soft("page of news"), news),
+        Key::dot(Text::soft("of other hosts"), other),
+    ];
     if workers.pages.iter().any(Placed::has_moved) {
         keys.push(Key::dot(Text::soft("moved"), Style::line(Token::Ink, THIN)));
     }
@@ -33,21 +36,29 @@ pub fn draw(sketch: &mut Sketch, stage: Area, workers: &Workers, split: Split, p
     let key = if split == Split::Host { "by host" } else { "by URL" };
     sketch.label(Text::name("Hash ring").over(Text::soft(key)), Place::at(centre));
 
-    let trays =
-        Vec::from_iter((0..workers.count).map(|worker| draw_worker(sketch, list, workers, worker, progress >= 1.0)));
+    let trays = Vec::from_iter(
+        (0..workers.count)
+            .map(|worker| draw_worker(sketch, list, workers, worker, progress >= 1.0)),
+    );
     for (index, page) in workers.pages.iter().enumerate().rev() {
-        let is_below = |earlier: &&Placed| (turn(earlier.position) - turn(page.position)).abs() < PAGE_TURNS;
+        let is_below =
+            |earlier: &&Placed| (turn(earlier.position) - turn(page.position)).abs() < PAGE_TURNS;
         let height = workers.pages[..index].iter().filter(is_below).count().min(PAGES_OF_HOST - 1);
         let distance = OUTER + PAGE * (1.3 + 2.1 * height as f32);
         let on_ring = centre.on_circle(distance * room, turn(page.position));
         let style = if index < PAGES_OF_HOST { news } else { other };
         let style = if page.has_moved() { style.outlined(Token::Ink, THIN) } else { style };
         sketch.circle(on_ring, PAGE * room, style);
-        let slot = workers.pages[..index].iter().filter(|earlier| earlier.worker == page.worker).count();
+        let slot =
+            workers.pages[..index].iter().filter(|earlier| earlier.worker == page.worker).count();
         let cell = trays[page.worker as usize].cell(slot);
         let way = if page.before == Some(page.worker) { 1.0 } else { progress };
         if way > 0.0 {
-            sketch.circle(on_ring.along(cell.middle(), way), (PAGE * room).min(0.45 * cell.shorter_side()), style);
+            sketch.circle(
+                on_ring.along(cell.middle(), way),
+                (PAGE * room).min(0.45 * cell.shorter_side()),
+                style,
+            );
         }
     }
 }
@@ -57,22 +68,41 @@ fn draw_ring(sketch: &mut Sketch, centre: Point, room: f32, workers: &Workers) {
     let ends = workers.points.iter().map(|point| (turn(point.position), point.server));
     let mut start = 0.0;
     for (end, worker) in ends.chain(workers.points.first().map(|first| (1.0, first.server))) {
-        sketch.sector(centre, INNER * room..OUTER * room, start..end, COLOURS[worker as usize].into());
+        sketch.sector(
+            centre,
+            INNER * room..OUTER * room,
+            start..end,
+            COLOURS[worker as usize].into(),
+        );
         start = end;
     }
 }
 
 /// Returns the places for the worker's pages.
-fn draw_worker(sketch: &mut Sketch, list: Area, workers: &Workers, worker: u32, has_pages: bool) -> Grid {
+fn draw_worker(
+    sketch: &mut Sketch,
+    list: Area,
+    workers: &Workers,
+    worker: u32,
+    has_pages: bool,
+) -> Grid {
     let row = list.row(worker as usize, workers.count as usize).padded(0.0, sketch.space.tiny);
-    let [title, body] = row.rows(sketch.space.tiny, [sketch.lines(1), Track::rest().at_most(TRAY_HEIGHT * sketch.em)]);
-    let [tray, timer] = body.columns(sketch.space.medium, [Track::rest(), Track::fixed(ICON * sketch.em)]);
+    let [title, body] = row
+        .rows(sketch.space.tiny, [sketch.lines(1), Track::rest().at_most(TRAY_HEIGHT * sketch.em)]);
+    let [tray, timer] =
+        body.columns(sketch.space.medium, [Track::rest(), Track::fixed(ICON * sketch.em)]);
     let colour = COLOURS[worker as usize];
-    sketch.label(Text::name(&format!("Worker {}", char::from(b'A' + worker as u8))).ink(colour), Place::left_in(title));
+    sketch.label(
+        Text::name(&format!("Worker {}", char::from(b'A' + worker as u8))).ink(colour),
+        Place::left_in(title),
+    );
     sketch.rect(tray, CARD_CORNER * sketch.em, Style::filled(tint(colour)).outlined(colour, THIN));
     if has_pages && workers.asks_news(worker) {
         sketch.timer_ring(timer.middle(), timer.shorter_side() / 2.0, 0.7, Token::Blue);
-        sketch.label(Text::soft("timer for news").or("timer").ink(Token::Blue), Place::right_in(title));
+        sketch.label(
+            Text::soft("timer for news").or("timer").ink(Token::Blue),
+            Place::right_in(title),
+        );
     }
     let pages = workers.pages.iter().filter(|page| page.worker == worker).count();
     let columns = 3 * PAGES_OF_HOST;

@@ -4,7 +4,8 @@ use crate::model::simhash::{fingerprint, hash};
 use crate::settings::{Fingerprint, Settings};
 use sim::random::stream;
 
-/// The first words of the original, and what the copy may have in their place. All further words are made up.
+/// The first words of the original, and what the copy may have in their place. All further words
+/// are made up.
 const FIRST_WORDS: [[&str; 2]; SHORT] = [["fresh", "cheap"], ["green", "black"], ["tea", "rice"]];
 /// A page of this many words is shown word by word.
 pub const SHORT: usize = 3;
@@ -31,7 +32,9 @@ impl Copies {
             let mut random = stream(seed, "words");
             let mut words = Vec::from_iter((0..settings.words).map(|index| {
                 let version = usize::from(index < changed);
-                FIRST_WORDS.get(index).map_or(format!("{}-{version}", random.next_u32()), |word| word[version].into())
+                FIRST_WORDS
+                    .get(index)
+                    .map_or(format!("{}-{version}", random.next_u32()), |word| word[version].into())
             }));
             let hashes = Vec::from_iter(words.iter().map(|word| hash(word)));
             let fingerprint = match settings.fingerprint {

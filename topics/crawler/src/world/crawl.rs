@@ -18,7 +18,8 @@ pub const FETCH_TIME: Micros = SECOND;
 /// An endless crawl stops this long after the latest action.
 const HORIZON: Micros = 60 * SECOND;
 const HASHES: u32 = 2;
-/// The pages whose state is kept for the picture: the three small hosts, and four levels of the calendar.
+/// The pages whose state is kept for the picture: the three small hosts, and four levels of the
+/// calendar.
 pub const DRAWN_PAGES: Page = CALENDAR + 1 + 3 + 9 + 27;
 
 /// What has become of a link.
@@ -114,7 +115,11 @@ impl Crawl {
             last_answer: at,
             last_useful_answer: at,
             violations: Violations::default(),
-            shop_rules: Rc::new(Robots::parse(if settings.rules == Rules::Absent { "" } else { SHOP_ROBOTS })),
+            shop_rules: Rc::new(Robots::parse(if settings.rules == Rules::Absent {
+                ""
+            } else {
+                SHOP_ROBOTS
+            })),
         };
         crawl.sift(Link::to(HOME));
         crawl.frontier.push(Link::to(HOME));
@@ -125,7 +130,8 @@ impl Crawl {
         self.now + TICK
     }
 
-    /// Prepares for an action: skips the ticks since the crawl came to rest, and forgets the previous action.
+    /// Prepares for an action: skips the ticks since the crawl came to rest, and forgets the
+    /// previous action.
     pub fn wake(&mut self, at: Micros) {
         self.now += at.saturating_sub(self.now) / TICK * TICK;
         self.submission = None;
@@ -133,13 +139,17 @@ impl Crawl {
     }
 
     pub fn is_finished(&self) -> bool {
-        self.frontier.waiting.is_empty() && self.fetching.is_empty() && self.found.is_empty() && self.sifted.is_empty()
+        self.frontier.waiting.is_empty()
+            && self.fetching.is_empty()
+            && self.found.is_empty()
+            && self.sifted.is_empty()
     }
 
     /// When all is fetched and all timers have run out, or else the horizon.
     pub fn end(&self) -> Micros {
         let mut ahead = self.clone();
-        let is_at_rest = |it: &Crawl| it.is_finished() && it.hosts.iter().all(|host| host.ready_at <= it.now);
+        let is_at_rest =
+            |it: &Crawl| it.is_finished() && it.hosts.iter().all(|host| host.ready_at <= it.now);
         while !is_at_rest(&ahead) && ahead.now < self.now + HORIZON {
             ahead.tick();
         }
@@ -153,7 +163,9 @@ impl Crawl {
         for (link, fate) in take(&mut self.sifted) {
             match fate {
                 Fate::Accepted => self.frontier.push(link),
-                Fate::SeenBefore if self.settings.order == Order::Links => self.frontier.promote(link),
+                Fate::SeenBefore if self.settings.order == Order::Links => {
+                    self.frontier.promote(link)
+                }
                 _ => {}
             }
             news = Some("Links are queued or dropped");
@@ -191,11 +203,18 @@ impl Crawl {
         let at_once = self.at_once(link.host());
         self.most_at_once = self.most_at_once.max(at_once);
         if at_once > 1 && self.violations.holds(POLITE) {
-            let why = format!("The host {} gets a request before it has answered the last.", link.host().name());
+            let why = format!(
+                "The host {} gets a request before it has answered the last.",
+                link.host().name()
+            );
             self.violations.add(POLITE, self.now, why);
         }
         if self.is_disallowed(link) {
-            self.violations.add(OBEDIENT, self.now, format!("{} is disallowed, but fetched.", link.address()));
+            self.violations.add(
+                OBEDIENT,
+                self.now,
+                format!("{} is disallowed, but fetched.", link.address()),
+            );
         }
     }
 
@@ -214,10 +233,16 @@ impl Crawl {
                 self.last_useful_answer = self.now;
             }
             if page.fetches == 2 {
-                self.violations.add(ONCE, self.now, format!("The page at {} is fetched again.", link.address()));
+                self.violations.add(
+                    ONCE,
+                    self.now,
+                    format!("The page at {} is fetched again.", link.address()),
+                );
             }
         }
-        let links = web::links(link.page).into_iter().filter(|to| self.settings.hosts().contains(&to.host()));
+        let links = web::links(link.page)
+            .into_iter()
+            .filter(|to| self.settings.hosts().contains(&to.host()));
         self.found.extend(links.map(|to| (link.page, to)));
     }
 
@@ -233,7 +258,12 @@ impl Crawl {
     pub fn limit(&mut self, host: Host) {
         self.hosts[host as usize].budget = Some(0);
         let mut dropped = Vec::from_iter(self.frontier.queue(host).map(|waiting| waiting.link));
-        dropped.extend(self.sifted.iter().filter(|it| it.0.host() == host && it.1 == Fate::Accepted).map(|it| it.0));
+        dropped.extend(
+            self.sifted
+                .iter()
+                .filter(|it| it.0.host() == host && it.1 == Fate::Accepted)
+                .map(|it| it.0),
+        );
         self.frontier.waiting.retain(|waiting| waiting.link.host() != host);
         self.sifted.retain(|(link, _)| link.host() != host);
         dropped.into_iter().for_each(|link| self.record(link, Fate::OverBudget));
@@ -274,10 +304,17 @@ impl Crawl {
     }
 
     fn record(&mut self, link: Link, fate: Fate) {
-        let Some(page) = self.pages.get_mut(link.page as usize).filter(|page| page.fetches == 0) else { return };
+        let Some(page) = self.pages.get_mut(link.page as usize).filter(|page| page.fetches == 0)
+        else {
+            return;
+        };
         page.fate = Some(fate);
         if link.page < CALENDAR && matches!(fate, Fate::Lost | Fate::OverBudget) {
-            self.violations.add(COMPLETE, self.now, format!("{} is dropped, and was never fetched.", link.address()));
+            self.violations.add(
+                COMPLETE,
+                self.now,
+                format!("{} is dropped, and was never fetched.", link.address()),
+            );
         }
     }
 

@@ -37,7 +37,9 @@ impl Mechanism {
             Show::Addresses => Mechanism::Addresses(Trials::new(settings, pasted)),
             Show::Copies => Mechanism::Copies(Copies::new(settings, seed)),
             Show::Revisits => Mechanism::Revisits(Revisits::new(settings, seed)),
-            Show::Workers => Mechanism::Workers(Workers::new(settings.workers, settings.split, seed)),
+            Show::Workers => {
+                Mechanism::Workers(Workers::new(settings.workers, settings.split, seed))
+            }
         }
     }
 
@@ -73,8 +75,16 @@ impl Simulation for World {
     fn new(settings: &Settings, seed: u64, pasted: &Pasted) -> World {
         let mechanism = Mechanism::new(settings, seed, pasted, 0);
         let (settings, pasted) = (settings.clone(), pasted.clone());
-        let mut world =
-            World { settings, seed, pasted, mechanism, began: 0, ends: 0, is_done: false, events: Vec::new() };
+        let mut world = World {
+            settings,
+            seed,
+            pasted,
+            mechanism,
+            began: 0,
+            ends: 0,
+            is_done: false,
+            events: Vec::new(),
+        };
         world.begin(0, "The crawler starts".into());
         world
     }
@@ -124,7 +134,13 @@ impl World {
     }
 
     fn report(&mut self, at: Micros, tone: Tone, head: String) {
-        self.events.push(Event { at, head, text: crate::notes::summary(self), tone, subject: None });
+        self.events.push(Event {
+            at,
+            head,
+            text: crate::notes::summary(self),
+            tone,
+            subject: None,
+        });
     }
 }
 

@@ -16,14 +16,19 @@ pub struct Revisits(pub Vec<History>);
 impl Revisits {
     pub fn new(settings: &Settings, seed: u64) -> Revisits {
         let mut random = stream(seed, "changes");
-        let weights = CHANGES.map(|changes| if settings.revisit == Revisit::Equal { 1 } else { changes });
-        let pages = CHANGES.into_iter().zip(share_out(settings.visits.into(), weights)).map(|(changes, visits)| {
-            let moments = std::iter::successors(Some(0), |at| Some(at + random.exponential(MONTH / changes)));
-            History {
-                changes: moments.skip(1).take_while(|at| *at < MONTH).collect(),
-                visits: (0..visits).map(|visit| visit * MONTH / visits).collect(),
-            }
-        });
+        let weights =
+            CHANGES.map(|changes| if settings.revisit == Revisit::Equal { 1 } else { changes });
+        let pages = CHANGES.into_iter().zip(share_out(settings.visits.into(), weights)).map(
+            |(changes, visits)| {
+                let moments = std::iter::successors(Some(0), |at| {
+                    Some(at + random.exponential(MONTH / changes))
+                });
+                History {
+                    changes: moments.skip(1).take_while(|at| *at < MONTH).collect(),
+                    visits: (0..visits).map(|visit| visit * MONTH / visits).collect(),
+                }
+            },
+        );
         Revisits(pages.collect())
     }
 

@@ -12,7 +12,8 @@ const MOST_SHOWN: usize = 5;
 const LONGEST_ADDRESS: usize = 1_000;
 const TIME_FOR_ONE: Micros = SECOND / 2;
 const PATHS: &[&str] = &["/tea", "/menu.pdf", "/cart"];
-const SPELLINGS: &[&str] = &["shop.test/tea", "SHOP.test/tea", "shop.test/tea#price", "shop.test/sale/../tea"];
+const SPELLINGS: &[&str] =
+    &["shop.test/tea", "SHOP.test/tea", "shop.test/tea#price", "shop.test/sale/../tea"];
 
 #[derive(Clone, Hash)]
 pub struct Trial {
@@ -37,7 +38,13 @@ impl Trials {
     pub fn new(settings: &Settings, pasted: &Pasted) -> Trials {
         let robots = pasted.robots.clone().unwrap_or_else(|| Rc::new(Robots::parse(SHOP_ROBOTS)));
         let groups = robots.groups_for(settings.agent.product_name());
-        let mut trials = Trials { robots, groups, shown: Vec::new(), recent: 0, normalises: settings.normalises };
+        let mut trials = Trials {
+            robots,
+            groups,
+            shown: Vec::new(),
+            recent: 0,
+            normalises: settings.normalises,
+        };
         let own = Vec::from_iter(pasted.addresses.iter().take(MOST_SHOWN).map(String::as_str));
         let first = match settings.show {
             _ if !own.is_empty() => &own[..],
@@ -55,7 +62,11 @@ impl Trials {
         if self.shown.len() == MOST_SHOWN {
             self.shown.remove(0);
         }
-        self.shown.push(Trial { typed: typed.into(), key: if self.normalises { normal } else { whole }, ruling });
+        self.shown.push(Trial {
+            typed: typed.into(),
+            key: if self.normalises { normal } else { whole },
+            ruling,
+        });
         self.recent = 1;
         Ok(())
     }

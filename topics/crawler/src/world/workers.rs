@@ -31,7 +31,11 @@ pub struct Workers {
 
 impl Workers {
     pub fn new(count: u32, split: Split, seed: u64) -> Workers {
-        let server = |worker| Server { name: format!("worker-{seed}-{worker}"), weight: 100, tokens: Vec::new() };
+        let server = |worker| Server {
+            name: format!("worker-{seed}-{worker}"),
+            weight: 100,
+            tokens: Vec::new(),
+        };
         let method = Method::Ring { hash: HashFn::Md5, vnodes: POINTS_OF_WORKER };
         let ring = Placement::build(&method, &Vec::from_iter((0..count).map(server)));
         let pages = (0..HOSTS * PAGES_OF_HOST).map(|page| {
@@ -45,7 +49,10 @@ impl Workers {
 
     pub fn resize(&mut self, count: u32, split: Split, seed: u64) {
         let earlier = std::mem::replace(self, Workers::new(count, split, seed));
-        self.pages.iter_mut().zip(earlier.pages).for_each(|(page, earlier)| page.before = Some(earlier.worker));
+        self.pages
+            .iter_mut()
+            .zip(earlier.pages)
+            .for_each(|(page, earlier)| page.before = Some(earlier.worker));
     }
 
     pub fn asks_news(&self, worker: u32) -> bool {

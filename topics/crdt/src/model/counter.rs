@@ -2,7 +2,8 @@
 
 use super::{Author, MOST_REPLICAS};
 
-/// A merge that adds can double the count with every message. It stops here, where `f64` is still exact.
+/// A merge that adds can double the count with every message. It stops here, where `f64` is still
+/// exact.
 const LARGEST: i64 = 999_999_999_999;
 
 explainer::choice! {
@@ -26,7 +27,12 @@ pub struct Counter {
 
 impl Counter {
     pub fn new(rule: CounterRule, start: u32) -> Counter {
-        Counter { rule, base: start.into(), added: Default::default(), subtracted: Default::default() }
+        Counter {
+            rule,
+            base: start.into(),
+            added: Default::default(),
+            subtracted: Default::default(),
+        }
     }
 
     pub fn value(&self) -> i64 {
@@ -47,7 +53,8 @@ impl Counter {
         }
     }
 
-    /// The most that this replica lets its user subtract. No replica goes below zero by what it knows.
+    /// The most that this replica lets its user subtract. No replica goes below zero by what it
+    /// knows.
     pub fn available(&self, author: Author, replicas: usize) -> i64 {
         match self.rule {
             CounterRule::Bounded => self.share(author, replicas),
@@ -61,7 +68,9 @@ impl Counter {
         match self.rule {
             CounterRule::Max | CounterRule::Sum => self.base -= i64::from(amount),
             CounterRule::G => self.added[author.index()] -= i64::from(amount),
-            CounterRule::Pn | CounterRule::Bounded => self.subtracted[author.index()] += i64::from(amount),
+            CounterRule::Pn | CounterRule::Bounded => {
+                self.subtracted[author.index()] += i64::from(amount)
+            }
         }
     }
 

@@ -15,7 +15,8 @@ pub enum Author {
     A,
     B,
     C,
-    /// The server of operational transformation. It is also the author of the text that all replicas start with.
+    /// The server of operational transformation. It is also the author of the text that all
+    /// replicas start with.
     Server,
 }
 

@@ -1,5 +1,5 @@
-//! Operational transformation: edits name positions, and each site shifts them past the edits that their sender had
-//! not seen. With a server, this is the Jupiter protocol.
+//! Operational transformation: edits name positions, and each site shifts them past the edits that
+//! their sender had not seen. With a server, this is the Jupiter protocol.
 
 use super::{Author, Id, MOST_REPLICAS, Seen};
 use std::rc::Rc;
@@ -11,7 +11,8 @@ pub enum Step {
     Insert(Rc<str>),
 }
 
-/// A walk through a text from its start. It keeps what follows its last step. Lengths count characters.
+/// A walk through a text from its start. It keeps what follows its last step. Lengths count
+/// characters.
 #[derive(Clone, Debug, Default, PartialEq, Hash)]
 pub struct Operation(pub Vec<Step>);
 
@@ -45,7 +46,9 @@ impl Operation {
                 Step::Keep(length) => (*length, true),
                 Step::Delete(length) => (*length, false),
                 Step::Insert(text) => {
-                    if let Some(own) = rest.pop_if(|own| tie == Tie::First && matches!(own, Step::Insert(_))) {
+                    if let Some(own) =
+                        rest.pop_if(|own| tie == Tie::First && matches!(own, Step::Insert(_)))
+                    {
                         result.push(own);
                     }
                     result.push(Step::Keep(text.chars().count() as u32));
@@ -85,7 +88,10 @@ impl Operation {
                 Step::Keep(length) => position = after(*length),
                 Step::Delete(length) => drop(text.drain(position..after(*length))),
                 Step::Insert(inserted) => {
-                    text.splice(position..position, inserted.chars().map(|character| (character, author)));
+                    text.splice(
+                        position..position,
+                        inserted.chars().map(|character| (character, author)),
+                    );
                     position += inserted.chars().count();
                 }
             }
@@ -96,10 +102,13 @@ impl Operation {
         match (self.0.last_mut(), step) {
             (_, Step::Keep(0) | Step::Delete(0)) => {}
             (_, Step::Insert(text)) if text.is_empty() => {}
-            (Some(Step::Keep(last)), Step::Keep(more)) | (Some(Step::Delete(last)), Step::Delete(more)) => {
+            (Some(Step::Keep(last)), Step::Keep(more))
+            | (Some(Step::Delete(last)), Step::Delete(more)) => {
                 *last = last.saturating_add(more);
             }
-            (Some(Step::Insert(last)), Step::Insert(more)) => *last = [&**last, &*more].concat().into(),
+            (Some(Step::Insert(last)), Step::Insert(more)) => {
+                *last = [&**last, &*more].concat().into()
+            }
             (_, step) => self.0.push(step),
         }
     }
@@ -136,12 +145,14 @@ pub struct Site {
     pub waiting: Vec<Edit>,
     own: Author,
     seen: Seen,
-    /// For each site that sends to this one: the edits that were applied here, and that it is not known to have seen.
+    /// For each site that sends to this one: the edits that were applied here, and that it is not
+    /// known to have seen.
     unseen: [Option<Vec<(Id, Operation)>>; MOST_REPLICAS + 1],
 }
 
 impl Site {
-    /// A site that transforms what it gets from these senders. It applies the positions of any other as they are.
+    /// A site that transforms what it gets from these senders. It applies the positions of any
+    /// other as they are.
     pub fn new(own: Author, text: &str, transforms_from: &[Author]) -> Site {
         Site {
             text: text.chars().map(|character| (character, Author::Server)).collect(),
@@ -166,15 +177,24 @@ impl Site {
             self.waiting.push(edit.clone());
         }
         let mut applied = Vec::new();
-        while let Some(ready) = self.waiting.iter().position(|waiting| self.seen.includes(&waiting.after)) {
+        while let Some(ready) =
+            self.waiting.iter().position(|waiting| self.seen.includes(&waiting.after))
+        {
             let Edit { id, sender, after, operation: received } = self.waiting.remove(ready);
             let mut operation = received.clone();
             if let Some(unseen) = &mut self.unseen[sender.index()] {
                 unseen.retain(|(other, _)| !after.has(*other));
                 for (other_id, other) in unseen {
                     let is_first = id.author < other_id.author;
-                    let (tie, other_tie) = if is_first { (Tie::First, Tie::Second) } else { (Tie::Second, Tie::First) };
-                    (operation, *other) = (operation.transformed(other, tie), other.transformed(&operation, other_tie));
+                    let (tie, other_tie) = if is_first {
+                        (Tie::First, Tie::Second)
+                    } else {
+                        (Tie::Second, Tie::First)
+                    };
+                    (operation, *other) = (
+                        operation.transformed(other, tie),
+                        other.transformed(&operation, other_tie),
+                    );
                 }
             }
             applied.push(Applied { received, edit: self.perform(id.author, sender, operation) });

@@ -38,7 +38,8 @@ impl Register {
         self.writes.iter().map(|write| &*write.value).collect()
     }
 
-    /// A local write obeys the same rule as one that arrives, so it can lose to a higher timestamp at once.
+    /// A local write obeys the same rule as one that arrives, so it can lose to a higher timestamp
+    /// at once.
     pub fn write(&mut self, author: Author, value: &str, timestamp: u64) -> Write {
         let id = self.seen.count_next(author);
         let write = Write { id, value: value.into(), timestamp, seen: self.seen };

@@ -5,7 +5,8 @@ use std::collections::VecDeque;
 
 const AUTHORS: usize = Author::ALL.len();
 
-/// A character, with the two between which it was typed. `None` is the start or the end of the text.
+/// A character, with the two between which it was typed. `None` is the start or the end of the
+/// text.
 #[derive(Clone, Copy, Debug, PartialEq, Hash)]
 pub struct Item {
     pub id: Id,
@@ -26,9 +27,11 @@ pub struct Update {
 pub struct Sequence {
     /// In the order of the text, with tombstones.
     pub items: Vec<Item>,
-    /// Characters that have arrived before a neighbour, or before an earlier one of their author. Sorted by id.
+    /// Characters that have arrived before a neighbour, or before an earlier one of their author.
+    /// Sorted by id.
     pub waiting: Vec<Item>,
-    /// For each author, the number of the character after whose arrival the waiting ones are tried again.
+    /// For each author, the number of the character after whose arrival the waiting ones are tried
+    /// again.
     awaited: [Option<u32>; AUTHORS],
     /// Deletes that have arrived before their character.
     early_deletes: Vec<Id>,
@@ -47,9 +50,17 @@ impl Sequence {
     }
 
     /// Deletes and then inserts at a position of the visible text. Both stop at its end.
-    pub fn edit(&mut self, author: Author, position: usize, deleted: usize, inserted: &str) -> Update {
+    pub fn edit(
+        &mut self,
+        author: Author,
+        position: usize,
+        deleted: usize,
+        inserted: &str,
+    ) -> Update {
         let mut update = Update::default();
-        for item in self.items.iter_mut().filter(|item| !item.is_tombstone).skip(position).take(deleted) {
+        for item in
+            self.items.iter_mut().filter(|item| !item.is_tombstone).skip(position).take(deleted)
+        {
             item.is_tombstone = true;
             update.deleted.push(*item);
         }
@@ -70,8 +81,10 @@ impl Sequence {
     pub fn apply(&mut self, update: &Update) {
         let awaited = self.awaited;
         self.place_all(&update.inserted);
-        // As in Yjs, a character may wait longer than it has to, if another one's gap is noticed before its own.
-        let has_arrived = |author: &Author| awaited[author.index()].is_some_and(|it| it <= self.seen.of(*author));
+        // As in Yjs, a character may wait longer than it has to, if another one's gap is noticed
+        // before its own.
+        let has_arrived =
+            |author: &Author| awaited[author.index()].is_some_and(|it| it <= self.seen.of(*author));
         if Author::ALL.iter().any(has_arrived) {
             self.awaited = Default::default();
             let waiting = std::mem::take(&mut self.waiting);
@@ -100,7 +113,8 @@ impl Sequence {
 
     /// Places what it can of these characters, which are sorted by id. The others wait.
     fn place_all(&mut self, items: &[Item]) {
-        let mut queues = Author::ALL.map(|author| items.iter().filter(|it| it.id.author == author).copied().collect());
+        let mut queues = Author::ALL
+            .map(|author| items.iter().filter(|it| it.id.author == author).copied().collect());
         for author in Author::ALL.into_iter().rev() {
             while self.place_next(author, &mut queues).is_some() {}
         }
@@ -150,8 +164,8 @@ impl Sequence {
         *awaited = Some(awaited.map_or(id.number, |number| number.min(id.number)));
     }
 
-    /// Where a character belongs, or `None` if a neighbour was forgotten. All that stands between its two neighbours
-    /// was typed concurrently with it.
+    /// Where a character belongs, or `None` if a neighbour was forgotten. All that stands between
+    /// its two neighbours was typed concurrently with it.
     fn place_for(&self, new: &Item) -> Option<usize> {
         let start = new.left.map_or(Some(0), |left| Some(self.find(left)? + 1))?;
         let end = new.right.map_or(Some(self.items.len()), |right| self.find(right))?;
@@ -167,7 +181,8 @@ impl Sequence {
                 }
                 continue;
             }
-            // A character stays on the same side of the new one as its left neighbour, which keeps words together.
+            // A character stays on the same side of the new one as its left neighbour, which keeps
+            // words together.
             match self.items[start..scanned].iter().rposition(|item| Some(item.id) == other.left) {
                 Some(neighbour) if start + neighbour < place => place = scanned + 1,
                 Some(_) => {}

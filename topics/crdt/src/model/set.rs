@@ -58,7 +58,10 @@ impl Set {
 
     /// Removes the item as far as this replica has seen it added.
     pub fn remove(&mut self, item: &str) {
-        self.members.iter_mut().filter(|member| *member.item == *item).for_each(|member| member.is_tombstone = true);
+        self.members
+            .iter_mut()
+            .filter(|member| *member.item == *item)
+            .for_each(|member| member.is_tombstone = true);
         if self.rule == SetRule::Union {
             self.forget_tombstones();
         }
@@ -68,7 +71,8 @@ impl Set {
         other.members.iter().for_each(|member| self.join(member));
     }
 
-    /// This is safe only after every replica has seen the removes, and no older message is on its way.
+    /// This is safe only after every replica has seen the removes, and no older message is on its
+    /// way.
     pub fn forget_tombstones(&mut self) {
         self.members.retain(|member| !member.is_tombstone);
     }
@@ -78,7 +82,8 @@ impl Set {
     }
 
     fn find(&self, member: &Member) -> Result<usize, usize> {
-        self.members.binary_search_by(|held| (held.tag, &held.item).cmp(&(member.tag, &member.item)))
+        self.members
+            .binary_search_by(|held| (held.tag, &held.item).cmp(&(member.tag, &member.item)))
     }
 
     fn join(&mut self, new: &Member) {

@@ -35,7 +35,14 @@ fn key(id: Id) -> u32 {
 
 impl Entry {
     fn new(key: u32, head: String, body: String, author: Option<Author>) -> Entry {
-        Entry { key, heads: [head, String::new()], body, author, status: Status::Live, amount: None }
+        Entry {
+            key,
+            heads: [head, String::new()],
+            body,
+            author,
+            status: Status::Live,
+            amount: None,
+        }
     }
 
     pub fn character(item: &Item) -> Entry {
@@ -61,31 +68,40 @@ fn typist(author: Author) -> Option<Author> {
 pub fn entries(world: &World, replica: &Replica) -> Vec<Entry> {
     match replica {
         Replica::Counter(counter) => counter_entries(world, counter),
-        Replica::Register(register) => register.writes.iter().map(|write| write_entry(world, write)).collect(),
-        Replica::Set(set) => Vec::from_iter(world.everything.members.iter().enumerate().filter_map(|(column, add)| {
-            let member = set.members.iter().find(|it| it.is_same_add(add))?;
-            let tag = member.tag.map(id).unwrap_or_default();
-            let heads = [tag, String::new()];
-            let status = if member.is_tombstone { Status::Tombstone } else { Status::Live };
-            let body = clipped(&member.item, 12);
-            let author = member.tag.map(|tag| tag.author);
-            Some(Entry { key: column as u32, heads, body, author, status, amount: None })
-        })),
+        Replica::Register(register) => {
+            register.writes.iter().map(|write| write_entry(world, write)).collect()
+        }
+        Replica::Set(set) => Vec::from_iter(
+            world.everything.members.iter().enumerate().filter_map(|(column, add)| {
+                let member = set.members.iter().find(|it| it.is_same_add(add))?;
+                let tag = member.tag.map(id).unwrap_or_default();
+                let heads = [tag, String::new()];
+                let status = if member.is_tombstone { Status::Tombstone } else { Status::Live };
+                let body = clipped(&member.item, 12);
+                let author = member.tag.map(|tag| tag.author);
+                Some(Entry { key: column as u32, heads, body, author, status, amount: None })
+            }),
+        ),
         Replica::Sequence(sequence) => {
-            let waiting =
-                sequence.waiting.iter().map(|item| Entry { status: Status::Waiting, ..Entry::character(item) });
+            let waiting = sequence
+                .waiting
+                .iter()
+                .map(|item| Entry { status: Status::Waiting, ..Entry::character(item) });
             sequence.items.iter().map(Entry::character).chain(waiting).collect()
         }
-        Replica::Positions(site) => Vec::from_iter((0u32..).zip(&site.text).map(|(position, (character, author))| {
-            Entry::new(position, position.to_string(), glyph(*character), typist(*author))
-        })),
+        Replica::Positions(site) => {
+            Vec::from_iter((0u32..).zip(&site.text).map(|(position, (character, author))| {
+                Entry::new(position, position.to_string(), glyph(*character), typist(*author))
+            }))
+        }
     }
 }
 
 fn counter_entries(world: &World, counter: &Counter) -> Vec<Entry> {
     let mut entries = Vec::new();
     let mut add = |heads: [String; 2], amount: i64, author| {
-        let entry = Entry::new(entries.len() as u32, String::new(), explainer::grouped(amount), author);
+        let entry =
+            Entry::new(entries.len() as u32, String::new(), explainer::grouped(amount), author);
         entries.push(Entry { heads, amount: Some(amount), ..entry });
     };
     if matches!(counter.rule, CounterRule::Max | CounterRule::Sum) {
@@ -116,14 +132,29 @@ fn write_entry(world: &World, write: &Write) -> Entry {
     let heads = match world.settings.register {
         RegisterRule::Lww => times_of_day(write.timestamp),
         RegisterRule::Multi => {
-            let latest = world.replicas().iter().map(|author| Id { author: *author, number: write.seen.of(*author) });
-            let seen = Vec::from_iter(latest.filter(|it| it.number > 0 && it.author != write.id.author).map(id));
+            let latest = world
+                .replicas()
+                .iter()
+                .map(|author| Id { author: *author, number: write.seen.of(*author) });
+            let seen = Vec::from_iter(
+                latest.filter(|it| it.number > 0 && it.author != write.id.author).map(id),
+            );
             let own = id(write.id);
-            [if seen.is_empty() { own.clone() } else { format!("{own}, saw {}", seen.join(" ")) }, own]
+            [
+                if seen.is_empty() {
+                    own.clone()
+                } else {
+                    format!("{own}, saw {}", seen.join(" "))
+                },
+                own,
+            ]
         }
         RegisterRule::Arrival => [["by ", letter(write.id.author)].concat(), String::new()],
     };
-    Entry { heads, ..Entry::new(key(write.id), String::new(), clipped(&write.value, 12), Some(write.id.author)) }
+    Entry {
+        heads,
+        ..Entry::new(key(write.id), String::new(), clipped(&write.value, 12), Some(write.id.author))
+    }
 }
 
 /// Which of a site's entries the note about its latest change means.
@@ -137,10 +168,13 @@ pub fn focus(world: &World, site: Author, now: &[Entry], note: &str) -> Option<u
     let mut known = before.iter().peekable();
     let first_changed = now
         .iter()
-        .position(|entry| known.next_if(|old| old.key == entry.key).is_none() && entry.status != Status::Tombstone)
+        .position(|entry| {
+            known.next_if(|old| old.key == entry.key).is_none() && entry.status != Status::Tombstone
+        })
         .or_else(|| now.iter().enumerate().position(|(nth, entry)| before.get(nth) != Some(entry)));
     match change.before {
-        // A merge of sets can change several items, and the note names one of them, which may be unchanged.
+        // A merge of sets can change several items, and the note names one of them, which may be
+        // unchanged.
         Replica::Set(_) => {
             let is_named = |entry: &Entry| note.contains(&quoted(&entry.body));
             let changed = now.iter().position(|entry| is_named(entry) && !before.contains(entry));

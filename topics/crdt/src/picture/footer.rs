@@ -26,7 +26,10 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, view: &View) -> Area
         [
             Track::share(5.0),
             Track::fixed(PILL_HEIGHT * em).only_if(world.settings.has_server()),
-            Track::rest().at_least(LOWEST_ORDERS * em).at_most(HIGHEST_ORDERS * em).only_if(shows(Extra::Orders)),
+            Track::rest()
+                .at_least(LOWEST_ORDERS * em)
+                .at_most(HIGHEST_ORDERS * em)
+                .only_if(shows(Extra::Orders)),
             Track::share(2.0).at_least(TimeChart::LEAST_HEIGHT * em).only_if(shows(Extra::Growth)),
         ],
     );
@@ -50,14 +53,16 @@ fn draw_log(sketch: &mut Sketch, world: &World, line: Area) {
     }
     let pitch = NARROWEST_EDIT * sketch.em;
     let name = sketch.column_for(std::slice::from_ref(&title));
-    let [name, edits] = line.columns(sketch.space.medium, [name, Track::rest().at_least(FEWEST_EDITS * pitch)]);
+    let [name, edits] =
+        line.columns(sketch.space.medium, [name, Track::rest().at_least(FEWEST_EDITS * pitch)]);
     sketch.label(title, Place::left_in(name));
     let places = edits.grid(((edits.w + 1.0) / pitch) as usize, 1, sketch.space.small);
     let latest = world.log.iter().enumerate().skip(world.log.len().saturating_sub(places.columns));
     for ((index, entry), place) in latest.zip(places.cells()) {
         let author = entry.edit.id.author;
         let operation = words::operation(&entry.edit.operation);
-        let text = Text::new(&format!("{}. {}: {operation}", index + 1, letter(author))).or(&operation);
+        let text =
+            Text::new(&format!("{}. {}: {operation}", index + 1, letter(author))).or(&operation);
         sketch.pill(place, Look::Tinted(colour(author)), text.or(letter(author)));
     }
 }
@@ -80,9 +85,15 @@ fn draw_orders(sketch: &mut Sketch, world: &World, area: Area) {
         sketch.rect(cell, CARD_CORNER * sketch.em, look.style());
         let lines = cell.inset(sketch.space.tiny);
         let letters = Vec::from_iter(order.iter().map(|site| letter(*site)));
-        sketch.label(Text::new(&letters.join(" → ")).or(&letters.join(" ")).small(), Place::inside(lines.row(0, 2)));
+        sketch.label(
+            Text::new(&letters.join(" → ")).or(&letters.join(" ")).small(),
+            Place::inside(lines.row(0, 2)),
+        );
         let [long, short, shortest] = [24, 12, 5].map(|most| clipped(&merged.value(), most));
-        sketch.label(Text::name(&long).or(&short).or(&shortest).small(), Place::inside(lines.row(1, 2)));
+        sketch.label(
+            Text::name(&long).or(&short).or(&shortest).small(),
+            Place::inside(lines.row(1, 2)),
+        );
     }
 }
 
@@ -100,8 +111,21 @@ fn draw_growth(sketch: &mut Sketch, world: &World, at: Micros, area: Area) {
         Series { label: &labels[1], colour: Token::Blue, is_filled: false, values: &visible },
     ];
     let to = at.max(if world.settings.edits > 0 { 65 * SECOND } else { 20 * SECOND });
-    let title =
-        if world.settings.data_type == DataType::Text { "characters that A stores" } else { "items that A stores" };
-    sketch
-        .time_chart(area, &TimeChart { title, from: 0, to, series: &series, least_top: 10.0, limit: None, bands: &[] });
+    let title = if world.settings.data_type == DataType::Text {
+        "characters that A stores"
+    } else {
+        "items that A stores"
+    };
+    sketch.time_chart(
+        area,
+        &TimeChart {
+            title,
+            from: 0,
+            to,
+            series: &series,
+            least_top: 10.0,
+            limit: None,
+            bands: &[],
+        },
+    );
 }

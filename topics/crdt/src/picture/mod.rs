@@ -1,5 +1,6 @@
-//! The picture: a phone for each replica, with what it held before its latest merge. Its entries flow down into a slip
-//! of paper with what it holds now. Replicas that hold the same share one slip.
+//! The picture: a phone for each replica, with what it held before its latest merge. Its entries
+//! flow down into a slip of paper with what it holds now. Replicas that hold the same share one
+//! slip.
 
 mod entries;
 mod footer;
@@ -46,7 +47,9 @@ impl Drawing for World {
         for slip in slips::draw(&mut sketch, self, bottom, note) {
             wires::draw_flows(&mut sketch, self, &phones, &slip);
         }
-        wires::draw_messages(&mut sketch, self, at, &|from, to| wires::to_slip(&phones, bottom, from, to));
+        wires::draw_messages(&mut sketch, self, at, &|from, to| {
+            wires::to_slip(&phones, bottom, from, to)
+        });
         sketch.finish()
     }
 

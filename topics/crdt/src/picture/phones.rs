@@ -22,9 +22,15 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, row: Area) -> Vec<Tr
     let sites = world.sites();
     let head = Track::rest().at_least(LINE_HEIGHT * sketch.em).at_most(HIGHEST_HEAD * sketch.em);
     let mut trays = Vec::new();
-    for (site, column) in sites.iter().copied().zip(row.grid(sites.len(), 1, sketch.space.large).cells()) {
+    for (site, column) in
+        sites.iter().copied().zip(row.grid(sites.len(), 1, sketch.space.large).cells())
+    {
         let [head, body] = column.rows(sketch.space.small, [head, Track::share(4.0)]);
-        let merge = world.node(site).latest.as_ref().filter(|it| it.message.is_some() && !wires::awaits(world, site));
+        let merge = world
+            .node(site)
+            .latest
+            .as_ref()
+            .filter(|it| it.message.is_some() && !wires::awaits(world, site));
         sketch.hit_area(body, subject(site), name(site));
         let caption = caption(world, at, site, merge.is_some());
         draw_head(sketch, world, site, head.padded(sketch.space.small, 0.0), caption);
@@ -32,7 +38,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, row: Area) -> Vec<Tr
         let held = entries(
             world,
             match (merge, world.node(site).sent.as_deref()) {
-                // Among three, the state before the latest merge would already hide what this user did.
+                // Among three, the state before the latest merge would already hide what this user
+                // did.
                 (Some(_), Some(Content::State { state, .. })) if sites.len() > 2 => state,
                 (Some(change), _) => &change.before,
                 (None, _) => world.replica(site),
@@ -51,7 +58,11 @@ pub fn draw_case(sketch: &mut Sketch, site: Author, body: Area) -> Area {
     if site == Author::Server {
         sketch.card(body, CARD_CORNER * sketch.em, Look::Plain);
     } else {
-        sketch.rect(body, body.shorter_side() / 6.0, Style::filled(Token::Card).outlined(colour(site), THICK));
+        sketch.rect(
+            body,
+            body.shorter_side() / 6.0,
+            Style::filled(Token::Card).outlined(colour(site), THICK),
+        );
         let speaker = body.flattened_to(body.h / 4.0).moved(rim, 0.0);
         sketch.line(speaker.top_left(), speaker.bottom_left(), Style::line(colour(site), THICK));
     }
@@ -61,11 +72,13 @@ pub fn draw_case(sketch: &mut Sketch, site: Author, body: Area) -> Area {
 pub fn draw_head(sketch: &mut Sketch, world: &World, site: Author, head: Area, caption: Text) {
     let icon = Track::fixed(head.h);
     let has_user = head.w >= NARROWEST_WITH_USER * sketch.em && site != Author::Server;
-    let [user, words, signal] = head.columns(sketch.space.tiny, [icon.only_if(has_user), Track::rest(), icon]);
+    let [user, words, signal] =
+        head.columns(sketch.space.tiny, [icon.only_if(has_user), Track::rest(), icon]);
     if has_user {
         sketch.person(user.middle(), user.h, colour(site));
     }
-    let who = Text::name(if site == Author::Server { "Server" } else { letter(site) }).or(letter(site));
+    let who =
+        Text::name(if site == Author::Server { "Server" } else { letter(site) }).or(letter(site));
     sketch.label(who.ink(colour(site)).then(caption.optional()), Place::left_in(words));
     let (label, act) = switch(world, site);
     sketch.handle(signal, &label, &act);

@@ -1,4 +1,5 @@
-//! The plainer picture: each phone shows what its replica holds now, and the messages pass below the phones.
+//! The plainer picture: each phone shows what its replica holds now, and the messages pass below
+//! the phones.
 
 use super::entries::{entries, focus};
 use super::tiles::{Surface, Tray};
@@ -16,19 +17,28 @@ const HIGHEST_PHONE: Em = Em(13.0);
 pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, stage: Area, note_row: Track) {
     let head = Track::rest().at_least(LINE_HEIGHT * sketch.em).at_most(HIGHEST_HEAD * sketch.em);
     let body = Track::share(5.0).at_most(HIGHEST_PHONE * sketch.em);
-    let [heads, bodies, lane, note] = stage.rows(sketch.space.small, [head, body, Track::share(2.0), note_row]);
+    let [heads, bodies, lane, note] =
+        stage.rows(sketch.space.small, [head, body, Track::share(2.0), note_row]);
 
     let sites = world.sites();
     let columns = bodies.grid(sites.len(), 1, sketch.space.large);
     let frames = Vec::from_iter(sites.iter().copied().zip(columns.cells()));
     for &(site, frame) in &frames {
         let caption = phones::caption(world, at, site, false);
-        phones::draw_head(sketch, world, site, frame.in_row(heads).padded(sketch.space.small, 0.0), caption);
+        phones::draw_head(
+            sketch,
+            world,
+            site,
+            frame.in_row(heads).padded(sketch.space.small, 0.0),
+            caption,
+        );
         draw_phone(sketch, world, site, frame, note);
     }
     slips::draw_opening_note(sketch, world, note);
 
-    let port = |site| frames.iter().find(|(other, _)| *other == site).map(|(_, frame)| frame.bottom_middle());
+    let port = |site| {
+        frames.iter().find(|(other, _)| *other == site).map(|(_, frame)| frame.bottom_middle())
+    };
     wires::draw_messages(sketch, world, at, &|sender, receiver| {
         // Each direction has its own depth, so that two messages pass each other.
         let dip = lane.h * if sender < receiver { 0.5 } else { 1.1 };

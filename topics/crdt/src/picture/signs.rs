@@ -4,32 +4,51 @@ use draw::scene::Token;
 use sketch::sizes::{MEDIUM, THICK, THIN};
 use sketch::{Area, Path, Sketch, Style, faded};
 
-const CARTON: &[(f32, f32)] =
-    &[(0.35, 0.04), (0.65, 0.04), (0.65, 0.15), (0.77, 0.33), (0.77, 0.95), (0.23, 0.95), (0.23, 0.33), (0.35, 0.15)];
+const CARTON: &[(f32, f32)] = &[
+    (0.35, 0.04),
+    (0.65, 0.04),
+    (0.65, 0.15),
+    (0.77, 0.33),
+    (0.77, 0.95),
+    (0.23, 0.95),
+    (0.23, 0.33),
+    (0.35, 0.15),
+];
 const EGG_BOX: &[(f32, f32)] =
     &[(0.02, 0.58), (0.98, 0.58), (0.86, 0.9), (0.6, 0.9), (0.5, 0.78), (0.4, 0.9), (0.14, 0.9)];
 
 /// Returns whether the item has a drawing.
 pub fn grocery(sketch: &mut Sketch, square: Area, item: &str, is_removed: bool) -> bool {
     let at = |x, y| square.point(x, y);
-    let line = if is_removed { Style::line(Token::Soft, THIN).dashed() } else { Style::line(Token::Ink, MEDIUM) };
+    let line = if is_removed {
+        Style::line(Token::Soft, THIN).dashed()
+    } else {
+        Style::line(Token::Ink, MEDIUM)
+    };
     let filled = |style: Style| if is_removed { line } else { style.outlined(Token::Ink, MEDIUM) };
     match item {
         "milk" => {
             sketch.path(&Path::in_area(square, CARTON).close(), filled(Style::filled(Token::Card)));
             sketch.line(at(0.23, 0.33), at(0.77, 0.33), line);
-            let drop = Path::at(at(0.5, 0.45)).curve_to(at(0.95, 0.95), at(0.05, 0.95), at(0.5, 0.45));
+            let drop =
+                Path::at(at(0.5, 0.45)).curve_to(at(0.95, 0.95), at(0.05, 0.95), at(0.5, 0.45));
             sketch.path(&drop, Style::filled(if is_removed { Token::Line } else { Token::Sky }));
         }
         "eggs" => {
             for x in [0.1, 0.52] {
-                let egg = Path::at(at(x, 0.58)).curve_to(at(x, 0.0), at(x + 0.38, 0.0), at(x + 0.38, 0.58));
+                let egg = Path::at(at(x, 0.58)).curve_to(
+                    at(x, 0.0),
+                    at(x + 0.38, 0.0),
+                    at(x + 0.38, 0.58),
+                );
                 sketch.path(&egg, filled(Style::filled(Token::Card)));
             }
-            sketch.path(&Path::in_area(square, EGG_BOX).close(), filled(Style::filled(Token::Line)));
+            sketch
+                .path(&Path::in_area(square, EGG_BOX).close(), filled(Style::filled(Token::Line)));
         }
         "bread" => {
-            let loaf = Path::at(at(0.05, 0.85)).curve_to(at(0.0, 0.05), at(1.0, 0.05), at(0.95, 0.85));
+            let loaf =
+                Path::at(at(0.05, 0.85)).curve_to(at(0.0, 0.05), at(1.0, 0.05), at(0.95, 0.85));
             sketch.path(&loaf.close(), filled(Style::filled(faded(Token::Orange))));
             for x in [0.27, 0.46, 0.65] {
                 sketch.line(at(x, 0.62), at(x + 0.08, 0.43), line);

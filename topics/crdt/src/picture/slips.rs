@@ -18,13 +18,16 @@ pub fn draw(sketch: &mut Sketch, world: &World, row: Area, note: Area) -> Vec<Tr
     let mut sites = world.sites();
     let preview = preview(world);
     let first = entries(world, world.replica(Author::A));
-    let are_same = world.network.is_quiet() && sites.iter().all(|site| entries(world, world.replica(*site)) == first);
+    let are_same = world.network.is_quiet()
+        && sites.iter().all(|site| entries(world, world.replica(*site)) == first);
     let is_shared = are_same || preview.is_some();
     if is_shared {
         sites = vec![world.note.as_ref().map_or(Author::A, |(site, _)| *site)];
     }
     let mut trays = Vec::new();
-    for (site, column) in sites.iter().copied().zip(row.grid(sites.len(), 1, sketch.space.large).cells()) {
+    for (site, column) in
+        sites.iter().copied().zip(row.grid(sites.len(), 1, sketch.space.large).cells())
+    {
         let paper = column.narrowed_to(WIDEST * sketch.em);
         let replica = preview.as_ref().unwrap_or(world.replica(site));
         let title = match preview {
@@ -54,7 +57,10 @@ pub fn draw(sketch: &mut Sketch, world: &World, row: Area, note: Area) -> Vec<Tr
 
 pub fn draw_opening_note(sketch: &mut Sketch, world: &World, note: Area) {
     if world.events.len() == 1 {
-        sketch.label(Text::note("Nobody has edited yet, so the replicas agree."), Place::inside(note));
+        sketch.label(
+            Text::note("Nobody has edited yet, so the replicas agree."),
+            Place::inside(note),
+        );
     }
 }
 
@@ -95,8 +101,10 @@ pub fn title(world: &World, site: Author, is_shared: bool) -> Text {
 fn draw_paper(sketch: &mut Sketch, paper: Area, title: Text) -> Area {
     let tooth = TOOTH * sketch.em;
     let corners = 2 * ((paper.w / tooth / 3.0) as usize).max(1);
-    let edge = (0..=corners).map(|nth| paper.point(nth as f32 / corners as f32, 1.0).up(tooth * (nth % 2) as f32));
-    let outline = edge.fold(Path::at(paper.top_left()), Path::line_to).line_to(paper.top_right()).close();
+    let edge = (0..=corners)
+        .map(|nth| paper.point(nth as f32 / corners as f32, 1.0).up(tooth * (nth % 2) as f32));
+    let outline =
+        edge.fold(Path::at(paper.top_left()), Path::line_to).line_to(paper.top_right()).close();
     sketch.path(&outline, Style::filled(Token::Card).outlined(Token::Ink, MEDIUM));
     let head = Track::rest().at_least(LINE_HEIGHT * sketch.em).at_most(HIGHEST_HEAD * sketch.em);
     let [head, body, _] = paper

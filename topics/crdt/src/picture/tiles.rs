@@ -45,7 +45,10 @@ impl Tray {
         all: Vec<Entry>,
         lit: Option<usize>,
     ) -> Tray {
-        let first = lit.unwrap_or(0).saturating_sub(MOST_TILES / 2).min(all.len().saturating_sub(MOST_TILES));
+        let first = lit
+            .unwrap_or(0)
+            .saturating_sub(MOST_TILES / 2)
+            .min(all.len().saturating_sub(MOST_TILES));
         let count = all.len().clamp(1, MOST_TILES);
         let aspect = if all.iter().any(|entry| entry.amount.is_some()) { 4.0 } else { 1.8 };
         let grid = match room.w / count as f32 >= NARROWEST_IN_ONE_ROW * sketch.em {
@@ -68,14 +71,21 @@ impl Tray {
         let is_phone = matches!(self.surface, Surface::Phone(_));
         if let Some(tile) = self.lit {
             let hue = if slips::is_wrong(world) { Token::Red } else { Token::Green };
-            sketch.rect(tile, CARD_CORNER * sketch.em, Style::filled(tint(hue)).outlined(hue, THIN));
+            sketch.rect(
+                tile,
+                CARD_CORNER * sketch.em,
+                Style::filled(tint(hue)).outlined(hue, THIN),
+            );
         }
         if self.tiles.is_empty() && is_phone {
             sketch.label(Text::soft("empty").optional(), Place::inside(self.frame));
         }
         for (entry, tile) in &self.tiles {
             let tile = tile.inset(MARGIN * tile.shorter_side());
-            let foot = Track::rest().at_least(LOWEST_LINE * sketch.em).at_most(PILL_HEIGHT * sketch.em).optional();
+            let foot = Track::rest()
+                .at_least(LOWEST_LINE * sketch.em)
+                .at_most(PILL_HEIGHT * sketch.em)
+                .optional();
             let body = Track::share(2.0).at_least(LOWEST_LINE * sketch.em).at_most(tile.w);
             let [body, foot] = tile.rows(sketch.space.tiny, [body, foot]);
             let body = if foot.is_empty() { tile } else { body };
@@ -96,12 +106,17 @@ impl Tray {
                 Replica::Register(_) => draw_word(sketch, body, entry),
                 Replica::Sequence(_) | Replica::Positions(_) => {
                     draw_word(sketch, body.narrowed_to(body.h), entry);
-                    if entry.author.is_none() && !matches!(self.surface, Surface::SharedSlip | Surface::Present) {
+                    if entry.author.is_none()
+                        && !matches!(self.surface, Surface::SharedSlip | Surface::Present)
+                    {
                         continue;
                     }
                 }
             }
-            sketch.label(caption.ink(entry.author.map_or(Token::Soft, colour)).optional(), Place::inside(foot));
+            sketch.label(
+                caption.ink(entry.author.map_or(Token::Soft, colour)).optional(),
+                Place::inside(foot),
+            );
         }
     }
 }
@@ -121,7 +136,11 @@ fn draw_word(sketch: &mut Sketch, area: Area, entry: &Entry) {
         return sketch.rect(
             area,
             THIN,
-            Style::filled(if is_dead { Token::Line } else { entry.author.map_or(Token::Soft, colour) }),
+            Style::filled(if is_dead {
+                Token::Line
+            } else {
+                entry.author.map_or(Token::Soft, colour)
+            }),
         );
     }
     sketch.card(area, CELL_CORNER * sketch.em, look(entry));
@@ -141,14 +160,22 @@ fn draw_item(sketch: &mut Sketch, body: Area, foot: Area, entry: &Entry) {
     if body.h < sketch.em || !signs::grocery(sketch, body.fitted(1.0), &entry.body, is_dead) {
         draw_word(sketch, body, entry);
     } else if tag.is_empty() {
-        sketch.label(Text::soft(if is_dead { "tombstone" } else { &entry.body }).optional(), Place::inside(foot));
+        sketch.label(
+            Text::soft(if is_dead { "tombstone" } else { &entry.body }).optional(),
+            Place::inside(foot),
+        );
     }
     if !tag.is_empty() && !foot.is_empty() {
-        sketch.price_tag(foot.narrowed_to(sketch.price_tag_at(foot.middle(), tag).w), tag, look(entry));
+        sketch.price_tag(
+            foot.narrowed_to(sketch.price_tag_at(foot.middle(), tag).w),
+            tag,
+            look(entry),
+        );
     }
 }
 
-/// A heart for each like, or a box for each item of a stock. Likes that a total has lost or doubled are hollow.
+/// A heart for each like, or a box for each item of a stock. Likes that a total has lost or doubled
+/// are hollow.
 fn draw_amount(sketch: &mut Sketch, world: &World, area: Area, entry: &Entry, is_phone: bool) {
     const FEWEST_PLACES: usize = 3;
     let amount = entry.amount.unwrap_or(0);

@@ -1,4 +1,5 @@
-//! Between phones and slips: the messages on their way, and an arrow from where each merged entry came.
+//! Between phones and slips: the messages on their way, and an arrow from where each merged entry
+//! came.
 
 use super::colour;
 use super::entries::{Entry, Status, entries};
@@ -37,7 +38,8 @@ fn wire(from: Point, to: Point) -> Path {
 }
 
 pub fn draw_flows(sketch: &mut Sketch, world: &World, phones: &[Tray], slip: &Tray) {
-    let is_noted = world.note.as_ref().is_some_and(|(site, _)| slip.surface == Surface::Slip(*site));
+    let is_noted =
+        world.note.as_ref().is_some_and(|(site, _)| slip.surface == Surface::Slip(*site));
     let has_arrows = (slip.surface == Surface::SharedSlip || is_noted && world.network.is_quiet())
         && slip.is_one_row()
         && phones.iter().all(Tray::is_one_row);
@@ -56,7 +58,10 @@ pub fn draw_flows(sketch: &mut Sketch, world: &World, phones: &[Tray], slip: &Tr
         }
         if needs_arrow && !phone.tiles.is_empty() {
             let from = phone.frame.bottom_middle();
-            let to = Point::new(from.x.max(slip.frame.x + sketch.em).min(slip.frame.right() - sketch.em), slip.frame.y);
+            let to = Point::new(
+                from.x.max(slip.frame.x + sketch.em).min(slip.frame.right() - sketch.em),
+                slip.frame.y,
+            );
             sketch.arrow_along(&wire(from, to), Style::line(WIRE, THIN));
         }
     }
@@ -65,13 +70,22 @@ pub fn draw_flows(sketch: &mut Sketch, world: &World, phones: &[Tray], slip: &Tr
 /// The tile on a phone from which a merged entry comes, unless all had it already.
 fn source(world: &World, phones: &[Tray], phone: &Tray, entry: &Entry) -> Option<Area> {
     let has_ids = !matches!(world.replica(Author::A), Replica::Positions(_));
-    let is_same =
-        |own: &Entry| if has_ids { own == entry } else { own.body == entry.body && own.author == entry.author };
-    let find = |phone: &Tray| phone.tiles.iter().find(|(own, _)| is_same(own)).map(|(_, tile)| *tile);
+    let is_same = |own: &Entry| {
+        if has_ids { own == entry } else { own.body == entry.body && own.author == entry.author }
+    };
+    let find =
+        |phone: &Tray| phone.tiles.iter().find(|(own, _)| is_same(own)).map(|(_, tile)| *tile);
     match phones.iter().filter_map(find).count() {
-        _ if world.settings.counter == CounterRule::Sum && entry.amount.is_some() => Some(phone.frame),
+        _ if world.settings.counter == CounterRule::Sum && entry.amount.is_some() => {
+            Some(phone.frame)
+        }
         1 => find(phone),
-        holders if holders < phones.len() && entry.author.map(Surface::Phone) == Some(phone.surface) => find(phone),
+        holders
+            if holders < phones.len()
+                && entry.author.map(Surface::Phone) == Some(phone.surface) =>
+        {
+            find(phone)
+        }
         _ => None,
     }
 }
@@ -79,7 +93,9 @@ fn source(world: &World, phones: &[Tray], phone: &Tray, entry: &Entry) -> Option
 /// The entries of a counter or a set, and a summary as their shortest wording.
 fn state_tag(world: &World, state: &Replica, look: Look) -> Text {
     let entries = entries(world, state);
-    let word = |entry: &Entry| [if entry.status == Status::Tombstone { "−" } else { "" }, &entry.body].concat();
+    let word = |entry: &Entry| {
+        [if entry.status == Status::Tombstone { "−" } else { "" }, &entry.body].concat()
+    };
     let words = Vec::from_iter(entries.iter().map(word));
     let summary = match state {
         Replica::Counter(_) => ["sum ", &clipped(&state.value(), 6)].concat(),
@@ -92,13 +108,16 @@ fn state_tag(world: &World, state: &Replica, look: Look) -> Text {
 /// What a message carries, in a few characters.
 fn tag(world: &World, message: &network::Message, look: Look) -> Text {
     let characters = |sign: &str, items: &[Item]| {
-        [sign, &glyphs(&String::from_iter(items.iter().take(6).map(|item| item.character)))].concat()
+        [sign, &glyphs(&String::from_iter(items.iter().take(6).map(|item| item.character)))]
+            .concat()
     };
     let words = match Vec::from_iter(message.cargo.contents.iter().map(|content| &**content))[..] {
         [Content::Edit(edit)] => words::operation(&edit.operation),
         [Content::Update(update)] if update.inserted.is_empty() => characters("−", &update.deleted),
         [Content::Update(update)] => characters("+", &update.inserted),
-        [Content::State { state: Replica::Register(register), .. }] => clipped(&register.values().join(" "), 7),
+        [Content::State { state: Replica::Register(register), .. }] => {
+            clipped(&register.values().join(" "), 7)
+        }
         [Content::State { state: Replica::Counter(counter), .. }]
             if matches!(counter.rule, CounterRule::Max | CounterRule::Sum) =>
         {
@@ -112,12 +131,19 @@ fn tag(world: &World, message: &network::Message, look: Look) -> Text {
 
 /// The wire from the sender's phone to the receiver's slip.
 pub fn to_slip(phones: &[Tray], slips: Area, sender: Author, receiver: Author) -> Option<Path> {
-    let frame = |site| phones.iter().find(|phone| phone.surface == Surface::Phone(site)).map(|phone| phone.frame);
+    let frame = |site| {
+        phones.iter().find(|phone| phone.surface == Surface::Phone(site)).map(|phone| phone.frame)
+    };
     Some(wire(frame(sender)?.bottom_middle(), frame(receiver)?.in_row(slips).top_middle()))
 }
 
 /// `route` gives the wire from a sender to a receiver.
-pub fn draw_messages(sketch: &mut Sketch, world: &World, at: Micros, route: &dyn Fn(Author, Author) -> Option<Path>) {
+pub fn draw_messages(
+    sketch: &mut Sketch,
+    world: &World,
+    at: Micros,
+    route: &dyn Fn(Author, Author) -> Option<Path>,
+) {
     let room = WIDEST_MESSAGE * sketch.em;
     let travelling = world.network.travelling.iter().take(MOST_MESSAGES).map(|message| {
         let share = lerp(DEPARTURE, ARRIVAL, between(at, message.left, message.arrives));
@@ -125,18 +151,28 @@ pub fn draw_messages(sketch: &mut Sketch, world: &World, at: Micros, route: &dyn
     });
     // Sets show what they will merge into instead.
     let shows_held = !matches!(world.replica(Author::A), Replica::Set(_));
-    let held = world.network.held.iter().map(|message| (message, HELD, Look::Ghost(colour(author(message)))));
+    let held = world
+        .network
+        .held
+        .iter()
+        .map(|message| (message, HELD, Look::Ghost(colour(author(message)))));
     for (message, share, look) in travelling.chain(held.filter(|_| shows_held)) {
         let Some(path) = route(message.from, message.to) else { continue };
         sketch.path(&path, Style::line(WIRE, THIN).dashed());
         let at = path.point_at(share);
-        let place = SHIFTS.iter().fold(Place::at(at), |place, shift| place.or(Place::at(path.point_at(share + shift))));
-        sketch.label_then(tag(world, message, look).optional(), place.within(room), move |sketch, pill| {
-            // Without room for its words, a message is a dot.
-            if pill.is_none() {
-                sketch.message(at, "", look);
-            }
-        });
+        let place = SHIFTS
+            .iter()
+            .fold(Place::at(at), |place, shift| place.or(Place::at(path.point_at(share + shift))));
+        sketch.label_then(
+            tag(world, message, look).optional(),
+            place.within(room),
+            move |sketch, pill| {
+                // Without room for its words, a message is a dot.
+                if pill.is_none() {
+                    sketch.message(at, "", look);
+                }
+            },
+        );
     }
 }
 

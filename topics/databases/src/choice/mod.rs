@@ -1,4 +1,5 @@
-//! The choice of one store. The site's needs rule stores out, and the costs of its mix decide among the rest.
+//! The choice of one store. The site's needs rule stores out, and the costs of its mix decide among
+//! the rest.
 
 mod needs;
 mod products;
@@ -10,8 +11,8 @@ use crate::import::{Mix, Task};
 use crate::model::{Indexes, Layout};
 use explainer::settings::Choice;
 
-/// A column store drops out if a larger share of the mix is about single users or posts. Counting cells hides what
-/// those operations cost in packed columns.
+/// A column store drops out if a larger share of the mix is about single users or posts. Counting
+/// cells hides what those operations cost in packed columns.
 const MOST_SINGLE_PERCENT: u32 = 25;
 
 /// How far the choice has come.
@@ -32,8 +33,8 @@ pub struct Contest {
     pub wrong: Vec<Layout>,
 }
 
-/// How much of the tables' cost a store must save to replace them. No saving is worth it for a small site. On many
-/// machines less is asked, because tables are harder to run there.
+/// How much of the tables' cost a store must save to replace them. No saving is worth it for a
+/// small site. On many machines less is asked, because tables are harder to run there.
 fn least_saving_percent(size: Size) -> Option<u32> {
     match size {
         Size::Small => None,
@@ -48,8 +49,13 @@ impl Contest {
     }
 
     pub fn winner(&self) -> Layout {
-        let is_in = |layout: &Layout| self.obstacle(*layout).is_none() && self.lack_of_gain(*layout).is_none();
-        Layout::all().filter(is_in).min_by_key(|layout| self.cost(*layout)).unwrap_or(Layout::Tables)
+        let is_in = |layout: &Layout| {
+            self.obstacle(*layout).is_none() && self.lack_of_gain(*layout).is_none()
+        };
+        Layout::all()
+            .filter(is_in)
+            .min_by_key(|layout| self.cost(*layout))
+            .unwrap_or(Layout::Tables)
     }
 
     /// When and why a store drops out. Only the winner never does.
@@ -58,7 +64,8 @@ impl Contest {
         if layout == winner {
             return None;
         }
-        let compared = |words: &str, short| Reason::new(&format!("{words} {}", winner.label()), short);
+        let compared =
+            |words: &str, short| Reason::new(&format!("{words} {}", winner.label()), short);
         let on_cost = match self.lack_of_gain(layout) {
             _ if self.cost(layout) > self.cost(winner) => compared("costs more than", "costs more"),
             Some(reason) if self.cost(layout) < self.cost(winner) => reason,
@@ -75,12 +82,16 @@ impl Contest {
             }
         }
         if self.wrong.contains(&layout) {
-            return Some((Round::Costs, Reason::new("stale copies gave wrong answers", "wrong answers")));
+            return Some((
+                Round::Costs,
+                Reason::new("stale copies gave wrong answers", "wrong answers"),
+            ));
         }
         let all: u32 = self.mix.tasks().map(|(_, times)| times).sum();
         let single = all - self.mix.times(Task::Total) - self.mix.times(Task::Word);
-        (layout == Layout::Columns && 100 * single > MOST_SINGLE_PERCENT * all)
-            .then(|| (Round::Costs, Reason::new("made for reports, not single rows", "poor at single rows")))
+        (layout == Layout::Columns && 100 * single > MOST_SINGLE_PERCENT * all).then(|| {
+            (Round::Costs, Reason::new("made for reports, not single rows", "poor at single rows"))
+        })
     }
 
     /// Why a store is not worth leaving the tables for.
@@ -92,7 +103,10 @@ impl Contest {
         match least_saving_percent(self.needs.size) {
             None => Some(Reason::new("cheaper, but the machine has room", "saving not needed")),
             Some(least) => (saved < least).then(|| {
-                Reason::new(&format!("saves {saved}%, but must save {least}%"), &format!("saves only {saved}%"))
+                Reason::new(
+                    &format!("saves {saved}%, but must save {least}%"),
+                    &format!("saves only {saved}%"),
+                )
             }),
         }
     }
@@ -107,7 +121,9 @@ impl Contest {
     pub fn merit(&self) -> Reason {
         match self.winner() {
             Layout::Tables => Reason::new("ready for new queries, too", "most flexible"),
-            _ if self.obstacle(Layout::Tables).is_some() => Reason::new("the cheapest that is left", "cheapest left"),
+            _ if self.obstacle(Layout::Tables).is_some() => {
+                Reason::new("the cheapest that is left", "cheapest left")
+            }
             winner => {
                 let short = format!("saves {}%", self.saving_percent(winner));
                 Reason::new(&format!("{short} against Tables"), &short)
@@ -119,19 +135,28 @@ impl Contest {
     pub fn advice(&self) -> Vec<&'static str> {
         let winner = self.winner();
         let lacks = |task, index| self.mix.times(task) > 0 && self.indexes != index;
-        let mut advice =
-            Vec::from_iter((!self.wrong.is_empty()).then_some("Mend the stale copies, then choose again."));
+        let mut advice = Vec::from_iter(
+            (!self.wrong.is_empty()).then_some("Mend the stale copies, then choose again."),
+        );
         advice.extend(match winner {
-            Layout::Tables if lacks(Task::Word, Indexes::Words) => Some("Add a word index once searches get slow."),
+            Layout::Tables if lacks(Task::Word, Indexes::Words) => {
+                Some("Add a word index once searches get slow.")
+            }
             Layout::Tables => None,
             _ if self.indexes == Indexes::None => Some("First try the tables with indexes."),
-            _ if lacks(Task::Word, Indexes::Words) => Some("First try the tables with a word index."),
-            _ if lacks(Task::Total, Indexes::Likes) => Some("First try the tables with an index of likes."),
+            _ if lacks(Task::Word, Indexes::Words) => {
+                Some("First try the tables with a word index.")
+            }
+            _ if lacks(Task::Total, Indexes::Likes) => {
+                Some("First try the tables with an index of likes.")
+            }
             _ => None,
         });
-        advice.extend(Question::all().filter_map(|question| match fit(winner, question, self.needs) {
-            Fit::WithCare(care) => Some(care),
-            Fit::Yes | Fit::No(_) => None,
+        advice.extend(Question::all().filter_map(|question| {
+            match fit(winner, question, self.needs) {
+                Fit::WithCare(care) => Some(care),
+                Fit::Yes | Fit::No(_) => None,
+            }
         }));
         advice.extend(match winner {
             Layout::Documents => Some("Embed only lists that stay short."),
@@ -158,7 +183,10 @@ impl Contest {
 
     pub fn caption(&self, round: Round) -> (String, String) {
         match round {
-            Round::Start => ("Seven candidates".into(), "The mix has run in each. Three questions follow.".into()),
+            Round::Start => (
+                "Seven candidates".into(),
+                "The mix has run in each. Three questions follow.".into(),
+            ),
             Round::Asked(question) => (
                 format!("{}: {}", question.label(), self.needs.answer(question).label),
                 self.exits_in_words(round..=round),

@@ -36,13 +36,16 @@ impl Question {
     pub fn in_full(self) -> &'static str {
         match self {
             Question::Size => {
-                "Size: how much room do the data and the load need? A small site leaves most of one machine idle."
+                "Size: how much room do the data and the load need? A small site leaves most of \
+                 one machine idle."
             }
             Question::Transactions => {
-                "Transactions: must the records of several users be checked and changed together, as in a payment?"
+                "Transactions: must the records of several users be checked and changed together, \
+                 as in a payment?"
             }
             Question::Consistency => {
-                "Consistency: may a read lag behind for a moment (eventual), or must it show every finished write (strong)?"
+                "Consistency: may a read lag behind for a moment (eventual), or must it show every \
+                 finished write (strong)?"
             }
         }
     }
@@ -114,5 +117,7 @@ impl Needs {
 
 fn read<C: Choice>(what: &str, word: &str) -> Result<C, String> {
     let words = || Vec::from_iter(C::all().map(C::word)).join(", ");
-    C::all().find(|it| it.word() == word).ok_or_else(|| format!("the {what} must be one of these: {}", words()))
+    C::all()
+        .find(|it| it.word() == word)
+        .ok_or_else(|| format!("the {what} must be one of these: {}", words()))
 }

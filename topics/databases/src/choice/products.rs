@@ -52,9 +52,15 @@ fn no(long: &str, short: &str) -> Fit {
 
 fn for_size(layout: Layout, size: Size) -> Fit {
     match (layout, size) {
-        (Layout::Wide, Size::Small | Size::Full) => no("made for many machines", "for many machines"),
-        (Layout::Keys, Size::Full | Size::Many) => Fit::WithCare("Buy enough memory for all the data."),
-        (Layout::Tables, Size::Many) => Fit::WithCare("Shard them with an extension such as Citus."),
+        (Layout::Wide, Size::Small | Size::Full) => {
+            no("made for many machines", "for many machines")
+        }
+        (Layout::Keys, Size::Full | Size::Many) => {
+            Fit::WithCare("Buy enough memory for all the data.")
+        }
+        (Layout::Tables, Size::Many) => {
+            Fit::WithCare("Shard them with an extension such as Citus.")
+        }
         (Layout::Graph, Size::Many) => no("all links must fit on one machine", "hard to shard"),
         _ => Fit::Yes,
     }
@@ -62,7 +68,9 @@ fn for_size(layout: Layout, size: Size) -> Fit {
 
 fn for_transactions(layout: Layout, size: Size) -> Fit {
     match (layout, size) {
-        (Layout::Tables | Layout::Documents, Size::Many) => Fit::WithCare("Transactions across machines are slower."),
+        (Layout::Tables | Layout::Documents, Size::Many) => {
+            Fit::WithCare("Transactions across machines are slower.")
+        }
         (Layout::Tables | Layout::Documents | Layout::Graph, _) => Fit::Yes,
         (Layout::Keys, Size::Many) => no("no transactions across machines", "limited transactions"),
         (Layout::Keys, _) => Fit::WithCare("Check first: a transaction is never rolled back."),

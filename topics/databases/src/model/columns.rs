@@ -1,4 +1,5 @@
-//! The column store: a list for each field. The position in a list is the id of the user or the post.
+//! The column store: a list for each field. The position in a list is the id of the user or the
+//! post.
 
 use super::run::Run;
 use super::site::{Field, Operation, Value, two_hops};
@@ -13,19 +14,26 @@ pub fn run(run: &mut Run, operation: Operation) -> Vec<Value> {
                 answer.extend(run.cell(column, id, 0));
             }
             if !run.has(Shelf::CopiedCities) {
-                answer.extend(Field::User.first(&answer).and_then(|author| run.cell(Shelf::Cities, author, 0)));
+                answer.extend(
+                    Field::User
+                        .first(&answer)
+                        .and_then(|author| run.cell(Shelf::Cities, author, 0)),
+                );
             }
         }
         Operation::Profile(user) => {
             answer.extend(run.cell(Shelf::Cities, user, 0));
             for id in matching(run, Shelf::Authors, &|author| author.number == user) {
                 answer.push(Field::Post.of(id));
-                answer.extend([Shelf::Likes, Shelf::Texts].into_iter().filter_map(|column| run.cell(column, id, 0)));
+                answer.extend(
+                    [Shelf::Likes, Shelf::Texts]
+                        .into_iter()
+                        .filter_map(|column| run.cell(column, id, 0)),
+                );
             }
         }
-        Operation::Total => {
-            answer.push(Field::Likes.of(Field::Likes.all(&run.scan(Shelf::Likes).concat()).iter().sum()))
-        }
+        Operation::Total => answer
+            .push(Field::Likes.of(Field::Likes.all(&run.scan(Shelf::Likes).concat()).iter().sum())),
         Operation::Word(word) => {
             let ids = matching(run, Shelf::Texts, &|text| text.has_word(word));
             answer.extend(ids.into_iter().map(|id| Field::Post.of(id)));
@@ -62,5 +70,9 @@ pub fn run(run: &mut Run, operation: Operation) -> Vec<Value> {
 
 /// Scans a column, and returns the positions of the wanted cells.
 fn matching(run: &mut Run, column: Shelf, is_wanted: &dyn Fn(Value) -> bool) -> Vec<u32> {
-    (0..).zip(run.scan(column).concat()).filter(|(_, cell)| is_wanted(*cell)).map(|(position, _)| position).collect()
+    (0..)
+        .zip(run.scan(column).concat())
+        .filter(|(_, cell)| is_wanted(*cell))
+        .map(|(position, _)| position)
+        .collect()
 }

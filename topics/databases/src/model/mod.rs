@@ -1,4 +1,5 @@
-//! One small site in seven layouts. Each layout runs queries and writes on its own cells, and notes which it touches.
+//! One small site in seven layouts. Each layout runs queries and writes on its own cells, and notes
+//! which it touches.
 
 mod columns;
 mod graph;

@@ -1,5 +1,5 @@
-//! Tables, key-value pairs and the search index: each has a record for a user and one for a post, and reads it whole.
-//! They differ in where the follows are, and in how much an update writes.
+//! Tables, key-value pairs and the search index: each has a record for a user and one for a post,
+//! and reads it whole. They differ in where the follows are, and in how much an update writes.
 
 use super::run::Run;
 use super::site::{Field, Operation, Value, two_hops};
@@ -26,12 +26,15 @@ pub fn run(run: &mut Run, operation: Operation) -> Vec<Value> {
         Operation::Word(word) => {
             let rows = run.scan(Shelf::Posts);
             answer.extend(
-                rows.iter().filter(|row| row.iter().any(|cell| cell.has_word(word))).filter_map(|it| it.first()),
+                rows.iter()
+                    .filter(|row| row.iter().any(|cell| cell.has_word(word)))
+                    .filter_map(|it| it.first()),
             );
         }
         Operation::Friends(user) => {
             let shelf = if run.has(Shelf::Follows) { Shelf::Follows } else { Shelf::Users };
-            answer = two_hops(user, |user| Field::Followed.all(&run.get(shelf, Field::User.of(user))));
+            answer =
+                two_hops(user, |user| Field::Followed.all(&run.get(shelf, Field::User.of(user))));
         }
         Operation::Publish { id, post } => {
             let city = if run.copies() == Copies::None { None } else { city_of(run, post.author) };
@@ -67,17 +70,21 @@ fn posts_of(run: &mut Run, user: u32) -> Records {
     run.scan(Shelf::Posts).into_iter().filter(|row| row.contains(&author)).collect()
 }
 
-/// A table changes one cell of a row. A key-value store does not look into a value, so all of it is written. A search
-/// index replaces the document, and with it each posting.
+/// A table changes one cell of a row. A key-value store does not look into a value, so all of it is
+/// written. A search index replaces the document, and with it each posting.
 fn update(run: &mut Run, shelf: Shelf, record: u32, value: Value) {
     let cells = run.record(shelf, record);
     if run.layout() != Layout::Tables {
         let skipped = usize::from(run.layout() == Layout::Keys);
-        (0..).zip(&cells).skip(skipped).for_each(|(cell, old)| run.write(shelf, record, cell, *old));
+        (0..)
+            .zip(&cells)
+            .skip(skipped)
+            .for_each(|(cell, old)| run.write(shelf, record, cell, *old));
     }
     run.set(shelf, record, value);
     if run.layout() == Layout::Search && shelf == Shelf::Posts {
-        let words = cells.iter().filter(|cell| cell.field == Field::Text).flat_map(|text| text.words());
+        let words =
+            cells.iter().filter(|cell| cell.field == Field::Text).flat_map(|text| text.words());
         let author = Field::User.first(&cells).map(|author| (Shelf::ByAuthor, author));
         let id = Field::Post.of(record);
         for (index, term) in words.map(|word| (Shelf::ByWord, word)).chain(author) {

@@ -79,8 +79,14 @@ impl<'a> Run<'a> {
         self.store.records(shelf).len() as u32
     }
 
-    /// The positions of the wanted cells in a record. Like finding a key, finding them is not counted.
-    pub fn positions(&self, shelf: Shelf, record: u32, is_wanted: &dyn Fn(Value) -> bool) -> Vec<u32> {
+    /// The positions of the wanted cells in a record. Like finding a key, finding them is not
+    /// counted.
+    pub fn positions(
+        &self,
+        shelf: Shelf,
+        record: u32,
+        is_wanted: &dyn Fn(Value) -> bool,
+    ) -> Vec<u32> {
         let cells = self.store.records(shelf).get(record as usize).into_iter().flatten();
         (0..).zip(cells).filter(|(_, value)| is_wanted(**value)).map(|(cell, _)| cell).collect()
     }
@@ -114,7 +120,12 @@ impl<'a> Run<'a> {
     }
 
     /// Reads neighbouring records with one jump, until one of them is the last that is needed.
-    pub fn read_on(&mut self, shelf: Shelf, range: Range<u32>, is_last: &dyn Fn(&[Value]) -> bool) -> Records {
+    pub fn read_on(
+        &mut self,
+        shelf: Shelf,
+        range: Range<u32>,
+        is_last: &dyn Fn(&[Value]) -> bool,
+    ) -> Records {
         let mut records = Records::new();
         for record in range {
             records.push(self.record(shelf, record));
@@ -147,9 +158,14 @@ impl<'a> Run<'a> {
         self.store.shelves.iter_mut().find(|(known, _)| *known == shelf).map(|(_, records)| records)
     }
 
-    /// Writes a cell, or adds it at the end of its record. Like all writes, it does nothing if the store has no such shelf.
+    /// Writes a cell, or adds it at the end of its record. Like all writes, it does nothing if the
+    /// store has no such shelf.
     pub fn write(&mut self, shelf: Shelf, record: u32, cell: u32, value: Value) {
-        let Some(cells) = self.records_mut(shelf).and_then(|records| records.get_mut(record as usize)) else { return };
+        let Some(cells) =
+            self.records_mut(shelf).and_then(|records| records.get_mut(record as usize))
+        else {
+            return;
+        };
         match cells.get_mut(cell as usize) {
             Some(old) => *old = value,
             None => cells.push(value),

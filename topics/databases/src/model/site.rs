@@ -58,7 +58,9 @@ impl Value {
 
     /// “A”, “Oslo”, “#7”, “3”, “cat tea”.
     pub fn label(self) -> String {
-        let name = |names: &[&'static str], number: u32| names.get(number as usize).copied().unwrap_or("?");
+        let name = |names: &[&'static str], number: u32| {
+            names.get(number as usize).copied().unwrap_or("?")
+        };
         match self.field {
             Field::User | Field::Followed => char::from(b'A' + (self.number % 26) as u8).into(),
             Field::City => name(&CITIES, self.number).into(),
@@ -88,7 +90,11 @@ impl Post {
     /// A post without likes.
     pub fn random(author: u32, chance: &mut Stream) -> Post {
         let first = chance.below(WORD_COUNT);
-        Post { author, likes: 0, words: [first, (first + 1 + chance.below(WORD_COUNT - 1)) % WORD_COUNT] }
+        Post {
+            author,
+            likes: 0,
+            words: [first, (first + 1 + chance.below(WORD_COUNT - 1)) % WORD_COUNT],
+        }
     }
 
     /// Its id, likes and text: what a profile shows of it.
@@ -99,11 +105,15 @@ impl Post {
     /// Its id, author, likes and text, and perhaps a copy of the author's city.
     pub fn row(&self, id: u32, city: Option<u32>) -> Vec<Value> {
         let [id, likes, text] = self.entry(id);
-        [id, Field::User.of(self.author), likes, text].into_iter().chain(city.map(|it| Field::City.of(it))).collect()
+        [id, Field::User.of(self.author), likes, text]
+            .into_iter()
+            .chain(city.map(|it| Field::City.of(it)))
+            .collect()
     }
 }
 
-/// A query or a write. The doc comment of a query names the cells of its answer; a write answers with none.
+/// A query or a write. The doc comment of a query names the cells of its answer; a write answers
+/// with none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Operation {
     /// The post's id, author, likes and text, and its author's city.
@@ -155,7 +165,8 @@ impl Site {
         let mut chance = stream(seed, "users");
         for user in 0..users {
             let mut others = Vec::from_iter((0..users).filter(|other| *other != user));
-            let chosen = Vec::from_iter((0..FOLLOWS_EACH).filter_map(|_| take(&mut others, &mut chance)));
+            let chosen =
+                Vec::from_iter((0..FOLLOWS_EACH).filter_map(|_| take(&mut others, &mut chance)));
             let follows = (0..users).filter(|other| chosen.contains(other)).collect();
             site.users.push(User { city: user % CITIES.len() as u32, follows });
         }
@@ -165,7 +176,10 @@ impl Site {
                 waiting.extend(0..users);
             }
             let Some(author) = take(&mut waiting, &mut chance) else { break };
-            site.posts.push(Post { likes: chance.below(MOST_FIRST_LIKES), ..Post::random(author, &mut chance) });
+            site.posts.push(Post {
+                likes: chance.below(MOST_FIRST_LIKES),
+                ..Post::random(author, &mut chance)
+            });
         }
         site
     }
@@ -174,7 +188,10 @@ impl Site {
         self.users.get(user as usize).map(|user| user.city)
     }
 
-    pub fn posts_with(&self, is_wanted: impl Fn(&Post) -> bool) -> impl Iterator<Item = (u32, &Post)> {
+    pub fn posts_with(
+        &self,
+        is_wanted: impl Fn(&Post) -> bool,
+    ) -> impl Iterator<Item = (u32, &Post)> {
         (0..).zip(&self.posts).filter(move |(_, post)| is_wanted(post))
     }
 
@@ -183,22 +200,38 @@ impl Site {
         let mut answer = Vec::new();
         match operation {
             Operation::Post(id) => {
-                answer.extend(self.posts.get(id as usize).iter().flat_map(|it| it.row(id, self.city_of(it.author))));
+                answer.extend(
+                    self.posts
+                        .get(id as usize)
+                        .iter()
+                        .flat_map(|it| it.row(id, self.city_of(it.author))),
+                );
             }
             Operation::Profile(user) => {
                 answer.extend(self.city_of(user).map(|city| Field::City.of(city)));
-                answer.extend(self.posts_with(|post| post.author == user).flat_map(|(id, post)| post.entry(id)));
+                answer.extend(
+                    self.posts_with(|post| post.author == user)
+                        .flat_map(|(id, post)| post.entry(id)),
+                );
             }
-            Operation::Total => answer.push(Field::Likes.of(self.posts.iter().map(|post| post.likes).sum())),
+            Operation::Total => {
+                answer.push(Field::Likes.of(self.posts.iter().map(|post| post.likes).sum()))
+            }
             Operation::Word(word) => {
-                answer.extend(self.posts_with(|post| post.words.contains(&word)).map(|(id, _)| Field::Post.of(id)));
+                answer.extend(
+                    self.posts_with(|post| post.words.contains(&word))
+                        .map(|(id, _)| Field::Post.of(id)),
+                );
             }
             Operation::Friends(user) => {
-                let follows = |user: u32| self.users.get(user as usize).map(|it| it.follows.clone());
+                let follows =
+                    |user: u32| self.users.get(user as usize).map(|it| it.follows.clone());
                 answer = two_hops(user, |user| follows(user).unwrap_or_default());
             }
             Operation::Publish { post, .. } => self.posts.push(post),
-            Operation::Like(id) => self.posts.get_mut(id as usize).into_iter().for_each(|post| post.likes += 1),
+            Operation::Like(id) => {
+                self.posts.get_mut(id as usize).into_iter().for_each(|post| post.likes += 1)
+            }
             Operation::Move { user, city } => {
                 self.users.get_mut(user as usize).into_iter().for_each(|it| it.city = city)
             }

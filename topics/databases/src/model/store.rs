@@ -34,12 +34,20 @@ explainer::choice! {
 }
 
 impl Layout {
-    pub const EVERY: [Layout; 7] =
-        [Layout::Tables, Layout::Documents, Layout::Keys, Layout::Wide, Layout::Columns, Layout::Graph, Layout::Search];
+    pub const EVERY: [Layout; 7] = [
+        Layout::Tables,
+        Layout::Documents,
+        Layout::Keys,
+        Layout::Wide,
+        Layout::Columns,
+        Layout::Graph,
+        Layout::Search,
+    ];
 }
 
-/// A list of records of one kind: a table, a collection, a column or an index. Records are sorted by their first cell,
-/// which is their key. Columns and edges have no key, and are found by their position.
+/// A list of records of one kind: a table, a collection, a column or an index. Records are sorted
+/// by their first cell, which is their key. Columns and edges have no key, and are found by their
+/// position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Shelf {
     Users,
@@ -97,7 +105,9 @@ impl Store {
             ],
             Layout::Documents => &[(Nests, true), (ById, index)],
             Layout::Keys => &[(Users, true), (Posts, true), (ByAuthor, index)],
-            Layout::Wide => &[(Nests, true), (Follows, true), (Posts, copy), (ById, index && !copy)],
+            Layout::Wide => {
+                &[(Nests, true), (Follows, true), (Posts, copy), (ById, index && !copy)]
+            }
             Layout::Columns => &[
                 (Cities, true),
                 (Authors, true),
@@ -113,7 +123,8 @@ impl Store {
         let words = (ByWord, indexes == Indexes::Words && layout != Layout::Search);
         let shelves = wanted.iter().chain([&words]).filter(|(_, is_wanted)| *is_wanted);
         let has_copies = copy && layout != Layout::Graph;
-        let shelves = shelves.map(|(shelf, _)| (*shelf, fill(*shelf, layout, site, has_copies))).collect();
+        let shelves =
+            shelves.map(|(shelf, _)| (*shelf, fill(*shelf, layout, site, has_copies))).collect();
         Store { layout, copies, shelves }
     }
 
@@ -169,10 +180,14 @@ fn fill(shelf: Shelf, layout: Layout, site: &Site, has_copies: bool) -> Records 
         match (shelf, layout) {
             (Shelf::Users, Layout::Tables | Layout::Graph) => records.push(vec![key, city]),
             (Shelf::Users, _) => records.push([&[key, city], &*follows].concat()),
-            (Shelf::Follows, Layout::Tables) => records.extend(follows.iter().map(|other| vec![key, *other])),
+            (Shelf::Follows, Layout::Tables) => {
+                records.extend(follows.iter().map(|other| vec![key, *other]))
+            }
             (Shelf::Follows, Layout::Graph) => records.push(follows),
             (Shelf::Follows, _) => records.push([&[key], &*follows].concat()),
-            (Shelf::Nests, Layout::Documents) => records.push([&[key, city], &*follows, &*entries].concat()),
+            (Shelf::Nests, Layout::Documents) => {
+                records.push([&[key, city], &*follows, &*entries].concat())
+            }
             (Shelf::Nests, _) => records.push([&[key, city], &*entries].concat()),
             (Shelf::ByAuthor, _) => records.push([&[key], &*ids].concat()),
             (Shelf::Wrote, _) => records.push(ids),
@@ -184,7 +199,9 @@ fn fill(shelf: Shelf, layout: Layout, site: &Site, has_copies: bool) -> Records 
     }
     for (id, post) in (0..).zip(&site.posts) {
         let row = post.row(id, site.city_of(post.author).filter(|_| has_copies));
-        let only = |fields: &[Field]| row.iter().filter(|cell| fields.contains(&cell.field)).copied().collect();
+        let only = |fields: &[Field]| {
+            row.iter().filter(|cell| fields.contains(&cell.field)).copied().collect()
+        };
         records.push(match shelf {
             Shelf::Posts => row.clone(),
             Shelf::ById => only(&[Field::Post, Field::User]),
@@ -198,7 +215,9 @@ fn fill(shelf: Shelf, layout: Layout, site: &Site, has_copies: bool) -> Records 
     }
     if shelf == Shelf::ByWord {
         for word in 0..WORDS.len() as u32 {
-            let ids = site.posts_with(|post| post.words.contains(&word)).map(|(id, _)| Field::Post.of(id));
+            let ids = site
+                .posts_with(|post| post.words.contains(&word))
+                .map(|(id, _)| Field::Post.of(id));
             records.push([Field::Word.of(word)].into_iter().chain(ids).collect());
         }
     }

@@ -1,4 +1,5 @@
-//! A tile: the cells of one user, one post or one entry of an index, in the colour of the user whose data it is.
+//! A tile: the cells of one user, one post or one entry of an index, in the colour of the user
+//! whose data it is.
 
 use super::direction::Direction;
 use super::{meaning, signs};
@@ -64,7 +65,8 @@ impl Painter<'_> {
 
     /// Whether a single operation has a use for the cell, now or later.
     pub fn needs(&self, place: Place) -> bool {
-        let is_useful = |operation| !meaning::is_in_vain(&self.stores.site, self.store, operation, place);
+        let is_useful =
+            |operation| !meaning::is_in_vain(&self.stores.site, self.store, operation, place);
         match self.stores.activity {
             Activity::One { operation, .. } => {
                 self.touches().iter().any(|it| it.place == place) && is_useful(operation)
@@ -75,7 +77,12 @@ impl Painter<'_> {
 
     /// How many cells of a shelf were read or written.
     pub fn work_on(&self, shelf: Shelf) -> u32 {
-        self.usage.cells.iter().filter(|(it, _)| it.shelf == shelf).map(|(_, heat)| heat.times).sum()
+        self.usage
+            .cells
+            .iter()
+            .filter(|(it, _)| it.shelf == shelf)
+            .map(|(_, heat)| heat.times)
+            .sum()
     }
 
     pub fn state(&self, (place, value): Cell) -> State {
@@ -91,7 +98,8 @@ impl Painter<'_> {
     }
 
     pub fn colour(&self, (place, value): Cell) -> Token {
-        let post = meaning::post_of(self.store, place).and_then(|id| self.stores.site.posts.get(id as usize));
+        let post = meaning::post_of(self.store, place)
+            .and_then(|id| self.stores.site.posts.get(id as usize));
         match value.field {
             _ if matches!(self.stores.activity, Activity::Mix { .. }) => shelf_colour(place.shelf),
             Field::Word => Token::Soft,
@@ -136,8 +144,13 @@ impl Painter<'_> {
             self.cell(sketch, own, *cell);
             rest = others;
         }
-        let is_lit = cells.iter().any(|cell| matches!(self.state(*cell), State::Read | State::Written));
-        let colour = if !is_lit && self.state(first) == State::InVain { Token::Soft } else { self.colour(first) };
+        let is_lit =
+            cells.iter().any(|cell| matches!(self.state(*cell), State::Read | State::Written));
+        let colour = if !is_lit && self.state(first) == State::InVain {
+            Token::Soft
+        } else {
+            self.colour(first)
+        };
         sketch.rect(
             area,
             corner,
@@ -151,14 +164,17 @@ impl Painter<'_> {
         let state = self.state(*main);
         let is_low = self.direction.area(area).h < LOWEST_CELL * sketch.em * cells.len() as f32;
         let is_idle = state == State::Untouched && !self.has_all_values;
-        let is_alike = |cell: &Cell| cell.1.field == Field::Followed && is_low || self.state(*cell) == state;
+        let is_alike =
+            |cell: &Cell| cell.1.field == Field::Followed && is_low || self.state(*cell) == state;
         let is_mix = matches!(self.stores.activity, Activity::Mix { .. });
         (is_mix || (is_low || is_idle) && cells.iter().all(is_alike)).then_some(main)
     }
 
     fn cell(&self, sketch: &mut Sketch, area: Area, cell: Cell) {
         let (place, state, own) = (cell.0, self.state(cell), self.colour(cell));
-        let Some(value) = (if state == State::Untouched { self.before } else { self.store }).value(place) else {
+        let Some(value) =
+            (if state == State::Untouched { self.before } else { self.store }).value(place)
+        else {
             return;
         };
         let (ground, colour) = match state {
@@ -177,9 +193,12 @@ impl Painter<'_> {
         let is_name = value.field == Field::Word
             && self.touches().iter().any(|it| Place { cell: 0, ..it.place } == place)
             || value.field == Field::User && self.store.layout == Layout::Graph;
-        let is_wanted =
-            is_name || self.has_all_values || state == State::Stale || state != State::Untouched && self.needs(place);
-        let has_words = is_wanted && area.h >= sketch.em && sketch.width_of(&text) + 2.0 * MEDIUM <= area.w;
+        let is_wanted = is_name
+            || self.has_all_values
+            || state == State::Stale
+            || state != State::Untouched && self.needs(place);
+        let has_words =
+            is_wanted && area.h >= sketch.em && sketch.width_of(&text) + 2.0 * MEDIUM <= area.w;
         let large = area.scaled(SIGN_SHARE);
         let small = large.flattened_to(LARGEST_DETAIL * sketch.em);
         match value.field {
@@ -193,17 +212,30 @@ impl Painter<'_> {
                     && !meaning::is_stacked(place.shelf) =>
             {
                 let (face, name) = match self.direction {
-                    Direction::Across => large.flattened_to(large.w + sketch.em).split_bottom(sketch.em),
-                    Direction::Down => large.narrowed_to(large.h + sketch.em).split_right(sketch.em),
+                    Direction::Across => {
+                        large.flattened_to(large.w + sketch.em).split_bottom(sketch.em)
+                    }
+                    Direction::Down => {
+                        large.narrowed_to(large.h + sketch.em).split_right(sketch.em)
+                    }
                 };
                 sketch.person(face.middle(), SIGN_SHARE * face.shorter_side(), colour);
                 return sketch.label(text, sketch::Place::at(name.middle()));
             }
-            Field::User if place.cell == 0 => sketch.person(area.middle(), large.shorter_side(), colour),
-            Field::User | Field::Followed => sketch.person(area.middle(), small.shorter_side(), colour),
+            Field::User if place.cell == 0 => {
+                sketch.person(area.middle(), large.shorter_side(), colour)
+            }
+            Field::User | Field::Followed => {
+                sketch.person(area.middle(), small.shorter_side(), colour)
+            }
             Field::Post if meaning::is_index(place.shelf) => {
                 let post = self.stores.site.posts.get(value.number as usize);
-                signs::draw(sketch, large, post.map_or(signs::LINE, |post| signs::of_word(post.words[0])), colour);
+                signs::draw(
+                    sketch,
+                    large,
+                    post.map_or(signs::LINE, |post| signs::of_word(post.words[0])),
+                    colour,
+                );
             }
             Field::Post => signs::draw(sketch, small, signs::LINE, colour),
             Field::City => signs::draw(sketch, small, signs::HOUSE, colour),

@@ -1,4 +1,5 @@
-//! The choice as a flow chart: each need of the site sends some stores aside. Costs rank those that are left.
+//! The choice as a flow chart: each need of the site sends some stores aside. Costs rank those that
+//! are left.
 
 use super::ranking::{NAME_WIDTH, draw_name};
 use crate::choice::{self, Contest, Question, Round};
@@ -21,11 +22,16 @@ const QUESTION_ROWS: f32 = 2.5;
 
 pub fn draw(sketch: &mut Sketch, area: Area, contest: &Contest, round: Round) {
     let advice = sketch.lines(1).only_if(sketch.size != Size::Phone);
-    let [mut rest, verdict, advice] = area.rows(sketch.space.medium, [Track::rest(), sketch.note_row(1), advice]);
-    let asked = || Question::all().filter(|it| Round::Asked(*it) <= round && contest.needs.includes(*it));
-    let is_left = |layout: &Layout| contest.exit(*layout).is_none_or(|(exit, _)| exit > round || exit == Round::Costs);
+    let [mut rest, verdict, advice] =
+        area.rows(sketch.space.medium, [Track::rest(), sketch.note_row(1), advice]);
+    let asked =
+        || Question::all().filter(|it| Round::Asked(*it) <= round && contest.needs.includes(*it));
+    let is_left = |layout: &Layout| {
+        contest.exit(*layout).is_none_or(|(exit, _)| exit > round || exit == Round::Costs)
+    };
     let left = Layout::all().filter(is_left).count();
-    let has_payment = asked().last() == Some(Question::Transactions) && area.h >= LOWEST_WITH_PAYMENT * sketch.em;
+    let has_payment =
+        asked().last() == Some(Question::Transactions) && area.h >= LOWEST_WITH_PAYMENT * sketch.em;
     let weight = |question| match question {
         _ if !has_payment => 1.0,
         Question::Transactions => 2.4,
@@ -42,24 +48,35 @@ pub fn draw(sketch: &mut Sketch, area: Area, contest: &Contest, round: Round) {
         draw_candidate(sketch, rest.row(nth, left), contest, layout, round);
     }
     if round == Round::Costs {
-        let text = Text::note(&contest.verdict()).or(&[contest.winner().label(), &contest.merit().short].join(": "));
+        let text =
+            Text::note(&contest.verdict())
+                .or(&[contest.winner().label(), &contest.merit().short].join(": "));
         sketch.label(text.ink(CHOSEN).optional(), Place::inside(verdict));
         let all = contest.advice();
         let first = |count: usize| all.get(..count).unwrap_or_default().join(" ");
-        let text = (1..all.len()).rev().fold(Text::soft(&all.join(" ")), |text, count| text.or(&first(count)));
+        let text = (1..all.len())
+            .rev()
+            .fold(Text::soft(&all.join(" ")), |text, count| text.or(&first(count)));
         sketch.label(text.optional(), Place::inside(advice));
     }
 }
 
 /// Returns the room beside the question.
-fn draw_question(sketch: &mut Sketch, row: Area, contest: &Contest, question: Question, has_payment: bool) -> Area {
+fn draw_question(
+    sketch: &mut Sketch,
+    row: Area,
+    contest: &Contest,
+    question: Question,
+    has_payment: bool,
+) -> Area {
     let words = match question {
         Question::Size if contest.needs.size == choice::Size::Many => "Suits many machines?",
         Question::Size => "Suits one machine?",
         Question::Transactions => "Transactions across users?",
         Question::Consistency => "Strong consistency?",
     };
-    let (body, gap) = row.split_bottom((row.h / if has_payment { 3.0 } else { 4.0 }).min(ARROW_LENGTH * sketch.em));
+    let (body, gap) = row
+        .split_bottom((row.h / if has_payment { 3.0 } else { 4.0 }).min(ARROW_LENGTH * sketch.em));
     let share = if has_payment { 0.38 } else { 0.25 };
     let (card, aside) = body.split_left((NAME_WIDTH * sketch.em + sketch.em).max(share * row.w));
     let is_lit = has_payment && question == Question::Transactions;
@@ -68,16 +85,22 @@ fn draw_question(sketch: &mut Sketch, row: Area, contest: &Contest, question: Qu
         CARD_CORNER * sketch.em,
         if is_lit || !has_payment { Look::Tinted(Token::Blue) } else { Look::Plain },
     );
-    let [title, payment] =
-        card.padded(sketch.space.medium, 0.0).rows(0.0, [Track::rest(), Track::share(2.6).only_if(is_lit)]);
-    sketch
-        .label(if is_lit { Text::name(words) } else { Text::new(words) }.wrapping().shrinking(), Place::inside(title));
+    let [title, payment] = card
+        .padded(sketch.space.medium, 0.0)
+        .rows(0.0, [Track::rest(), Track::share(2.6).only_if(is_lit)]);
+    sketch.label(
+        if is_lit { Text::name(words) } else { Text::new(words) }.wrapping().shrinking(),
+        Place::inside(title),
+    );
     if is_lit {
         draw_payment(sketch, payment);
     }
     let way = card.in_row(gap);
     sketch.arrow(way.top_middle(), way.bottom_middle(), Style::line(Token::Blue, MEDIUM));
-    sketch.label(Text::soft("yes").ink(Token::Blue).optional(), Place::right_of(way.narrowed_to(sketch.em)));
+    sketch.label(
+        Text::soft("yes").ink(Token::Blue).optional(),
+        Place::right_of(way.narrowed_to(sketch.em)),
+    );
     aside
 }
 
@@ -87,24 +110,36 @@ fn draw_payment(sketch: &mut Sketch, area: Area) {
     for (column, change, colour) in [(0, "−5", Token::Pink), (2, "+5", Token::Green)] {
         let seat = people.column(column, 3);
         sketch.person(seat.middle(), 0.9 * seat.shorter_side(), colour);
-        sketch.label(Text::name(change).scaled(1.3).ink(colour).shrinking(), Place::inside(seat.in_row(changes)));
+        sketch.label(
+            Text::name(change).scaled(1.3).ink(colour).shrinking(),
+            Place::inside(seat.in_row(changes)),
+        );
     }
-    let (way, tie, line) = (people.column(1, 3), tie.padded(tie.w / 6.0, 0.0), Style::line(Token::Ink, MEDIUM));
+    let (way, tie, line) =
+        (people.column(1, 3), tie.padded(tie.w / 6.0, 0.0), Style::line(Token::Ink, MEDIUM));
     sketch.arrow(way.left_middle(), way.right_middle(), line);
     sketch.circle(way.point(0.42, 0.5), way.w / 5.0, Style::filled(Token::Orange));
-    sketch.path(&Path::through([tie.top_left(), tie.bottom_left(), tie.bottom_right(), tie.top_right()]), line);
+    sketch.path(
+        &Path::through([tie.top_left(), tie.bottom_left(), tie.bottom_right(), tie.top_right()]),
+        line,
+    );
     sketch.label(Text::new("both or neither").shrinking(), Place::inside(words));
 }
 
 fn draw_ruled_out(sketch: &mut Sketch, area: Area, contest: &Contest, question: Question) {
-    let exit = |layout| Some((layout, contest.exit(layout).filter(|(exit, _)| *exit == Round::Asked(question))?.1));
+    let exit = |layout| {
+        Some((layout, contest.exit(layout).filter(|(exit, _)| *exit == Round::Asked(question))?.1))
+    };
     let count = Layout::all().filter_map(exit).count();
     if count == 0 {
         return;
     }
     let (way, tray) = area.split_left((ARROW_LENGTH * sketch.em).max(area.w / 10.0));
     sketch.arrow(way.left_middle(), way.right_middle(), Style::line(Token::Red, MEDIUM));
-    sketch.label(Text::soft("no").ink(Token::Red).optional(), Place::above(way.middle().up(sketch.space.small)));
+    sketch.label(
+        Text::soft("no").ink(Token::Red).optional(),
+        Place::above(way.middle().up(sketch.space.small)),
+    );
     let grid = tray.inset(sketch.space.small).grid(count.min(2), count.div_ceil(2), 0.0);
     for ((layout, reason), cell) in Layout::all().filter_map(exit).zip(grid.cells()) {
         let is_high = count > 1 && cell.h >= HIGH_CELL * sketch.em;
@@ -133,12 +168,21 @@ fn draw_candidate(sketch: &mut Sketch, row: Area, contest: &Contest, layout: Lay
     let (drum, room) = lane.split_left(lane.h);
     if round == Round::Costs {
         let (cost, most) = (contest.cost(layout), contest.costs.into_iter().fold(1, u32::max));
-        let (bar, free) = room.padded(0.0, room.h / 6.0).split_left(room.w * cost as f32 / most as f32);
-        sketch.rect(bar, THIN, Style::filled(if is_chosen { colour.into() } else { faded(colour) }));
+        let (bar, free) =
+            room.padded(0.0, room.h / 6.0).split_left(room.w * cost as f32 / most as f32);
+        sketch.rect(
+            bar,
+            THIN,
+            Style::filled(if is_chosen { colour.into() } else { faded(colour) }),
+        );
         let cost = number(cost as usize);
         let cells = [&cost, " cells"].concat();
-        let text =
-            if is_chosen { Text::name(&["costs ", &cells].concat()).or(&cells) } else { Text::new(&cells) }.or(&cost);
+        let text = if is_chosen {
+            Text::name(&["costs ", &cells].concat()).or(&cells)
+        } else {
+            Text::new(&cells)
+        }
+        .or(&cost);
         sketch.label(
             text.small().ink(ink).optional(),
             Place::left_in(free.union(after).padded(sketch.space.medium, 0.0)),

@@ -1,4 +1,5 @@
-//! The graph: the users in a row, with arrows to those whom they follow, and lines down to their posts.
+//! The graph: the users in a row, with arrows to those whom they follow, and lines down to their
+//! posts.
 
 use super::cells::{Cell, Painter, State};
 use super::strip::arc;
@@ -8,9 +9,11 @@ use sketch::{Area, Sketch, Style, Track, WIRE, hue};
 
 pub fn draw(sketch: &mut Sketch, area: Area, painter: &Painter, has_posts: bool) {
     let below = |weight| Track::share(weight).only_if(has_posts);
-    let [air, users, _, posts] = area.rows(0.0, [Track::share(3.0), Track::share(3.0), below(1.0), below(4.0)]);
+    let [air, users, _, posts] =
+        area.rows(0.0, [Track::share(3.0), Track::share(3.0), below(1.0), below(4.0)]);
     let count = painter.store.records(Shelf::Users).len();
-    let node = |user: u32| users.column(user as usize, count).padded(THICK, 0.0).narrowed_to(users.h);
+    let node =
+        |user: u32| users.column(user as usize, count).padded(THICK, 0.0).narrowed_to(users.h);
     for user in 0..count as u32 {
         let style = |edge: Cell| match painter.state(edge) {
             State::Untouched => Style::line(WIRE, HAIRLINE),
@@ -18,13 +21,20 @@ pub fn draw(sketch: &mut Sketch, area: Area, painter: &Painter, has_posts: bool)
         };
         for edge in painter.cells(Shelf::Follows, user) {
             let side = if edge.1.number > user { 0.15 } else { 0.85 };
-            sketch.arrow_along(&arc(node(user).top_middle(), node(edge.1.number).point(side, 0.0), air), style(edge));
+            sketch.arrow_along(
+                &arc(node(user).top_middle(), node(edge.1.number).point(side, 0.0), air),
+                style(edge),
+            );
         }
         let wrote = painter.cells(Shelf::Wrote, user);
         for (nth, edge) in wrote.iter().enumerate().filter(|_| has_posts) {
             let slot = posts.column(user as usize, count).column(nth, wrote.len());
             sketch.line(node(user).bottom_middle(), slot.top_middle(), style(*edge));
-            painter.tile(sketch, slot.padded(slot.w / 16.0, 0.0), &painter.cells(Shelf::Posts, edge.1.number));
+            painter.tile(
+                sketch,
+                slot.padded(slot.w / 16.0, 0.0),
+                &painter.cells(Shelf::Posts, edge.1.number),
+            );
         }
         painter.tile(sketch, node(user), &painter.cells(Shelf::Users, user));
     }

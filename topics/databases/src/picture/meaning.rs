@@ -35,9 +35,12 @@ pub fn heading(layout: Layout, shelf: Shelf) -> &'static str {
 /// The post that a cell is a part of, or that it points to.
 pub fn post_of(store: &Store, place: Place) -> Option<u32> {
     match place.shelf {
-        Shelf::Posts | Shelf::Authors | Shelf::Likes | Shelf::Texts | Shelf::CopiedCities => Some(place.record),
+        Shelf::Posts | Shelf::Authors | Shelf::Likes | Shelf::Texts | Shelf::CopiedCities => {
+            Some(place.record)
+        }
         shelf => {
-            let cells = store.records(shelf).get(place.record as usize)?.get(..=place.cell as usize)?;
+            let cells =
+                store.records(shelf).get(place.record as usize)?.get(..=place.cell as usize)?;
             cells.iter().rfind(|cell| cell.field == Field::Post).map(|cell| cell.number)
         }
     }
@@ -51,11 +54,16 @@ pub fn is_in_vain(site: &Site, store: &Store, operation: Operation, place: Place
     let is_of_user = |user: u32| place.record == user && value.field != Field::Followed;
     let is_needed = match operation {
         Operation::Post(wanted) if id.is_some() => id == Some(wanted),
-        Operation::Post(wanted) => site.posts.get(wanted as usize).is_some_and(|post| is_of_user(post.author)),
-        Operation::Profile(user) => post.map_or(is_of_user(user), |it| it.author == user && value.field != Field::City),
+        Operation::Post(wanted) => {
+            site.posts.get(wanted as usize).is_some_and(|post| is_of_user(post.author))
+        }
+        Operation::Profile(user) => {
+            post.map_or(is_of_user(user), |it| it.author == user && value.field != Field::City)
+        }
         Operation::Total => value.field == Field::Likes,
         Operation::Word(word) => {
-            matches!(value.field, Field::Post | Field::Text) && post.is_some_and(|post| post.words.contains(&word))
+            matches!(value.field, Field::Post | Field::Text)
+                && post.is_some_and(|post| post.words.contains(&word))
         }
         Operation::Friends(_) => matches!(value.field, Field::User | Field::Followed),
         Operation::Publish { .. } | Operation::Like(_) | Operation::Move { .. } => true,

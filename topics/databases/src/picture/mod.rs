@@ -1,4 +1,5 @@
-//! The picture: a page asks for something, and in each layout a head hops along a strip to fetch it.
+//! The picture: a page asks for something, and in each layout a head hops along a strip to fetch
+//! it.
 
 mod cells;
 mod choice;
@@ -61,15 +62,24 @@ impl Drawing for Stores {
             shown.truncate(1);
         }
         let top = Track::rest().at_least(LOWEST_PAGE * sketch.em).at_most(HIGHEST_PAGE * sketch.em);
-        let body = Track::share(if shown.len() == 1 && sketch.size != Size::Phone { 6.0 } else { 11.0 });
+        let body =
+            Track::share(if shown.len() == 1 && sketch.size != Size::Phone { 6.0 } else { 11.0 });
         let [top, body] = stage.rows(sketch.space.medium, [top, body]);
         page::draw(&mut sketch, top, stores);
-        let is_mix_ahead = matches!(stores.activity, Activity::None) && stores.mix != Mix::default();
-        match Layout::EVERY.into_iter().find(|layout| view.follow == Some(subjects::layout(*layout))) {
+        let is_mix_ahead =
+            matches!(stores.activity, Activity::None) && stores.mix != Mix::default();
+        match Layout::EVERY
+            .into_iter()
+            .find(|layout| view.follow == Some(subjects::layout(*layout)))
+        {
             _ if shown.len() <= 2 => draw_lanes(&mut sketch, body, moment, view, &shown),
             Some(enlarged) => draw_lanes(&mut sketch, body, moment, view, &[enlarged]),
-            None if is_chosen(view, Extra::Costs) && is_mix_ahead => workload::draw(&mut sketch, body, stores),
-            None if is_chosen(view, Extra::Costs) => ranking::draw(&mut sketch, body, moment, !view.parts.hides_note()),
+            None if is_chosen(view, Extra::Costs) && is_mix_ahead => {
+                workload::draw(&mut sketch, body, stores)
+            }
+            None if is_chosen(view, Extra::Costs) => {
+                ranking::draw(&mut sketch, body, moment, !view.parts.hides_note())
+            }
             None if is_chosen(view, Extra::Pair) => {
                 draw_lanes(&mut sketch, body, moment, view, &[Layout::Documents, Layout::Tables])
             }
@@ -84,11 +94,17 @@ fn is_chosen(view: &View, part: Extra) -> bool {
     view.parts.has(part) && view.parts != Parts::ALL
 }
 
-fn painter<'a>(moment: &'a Moment<Stores>, view: &View, layout: Layout, direction: Direction) -> Option<Painter<'a>> {
+fn painter<'a>(
+    moment: &'a Moment<Stores>,
+    view: &View,
+    layout: Layout,
+    direction: Direction,
+) -> Option<Painter<'a>> {
     let stores = moment.after;
     let is_running = matches!(stores.activity, Activity::One { .. }) && !stores.is_done;
     let is_toured = stores.toured.is_some_and(|last| layout as u32 <= last as u32);
-    let has_sample = matches!(stores.activity, Activity::None) && (is_toured || is_chosen(view, Extra::Sample));
+    let has_sample =
+        matches!(stores.activity, Activity::None) && (is_toured || is_chosen(view, Extra::Sample));
     Some(Painter {
         direction,
         stores,
@@ -101,7 +117,13 @@ fn painter<'a>(moment: &'a Moment<Stores>, view: &View, layout: Layout, directio
 }
 
 /// The first layout comes last, next to the note about it.
-fn draw_lanes(sketch: &mut Sketch, area: Area, moment: &Moment<Stores>, view: &View, layouts: &[Layout]) {
+fn draw_lanes(
+    sketch: &mut Sketch,
+    area: Area,
+    moment: &Moment<Stores>,
+    view: &View,
+    layouts: &[Layout],
+) {
     let note = sketch.note_row(1);
     let [lanes, note] = area.rows(
         sketch.space.medium + sketch.space.tiny,
@@ -131,13 +153,17 @@ fn draw_overview(sketch: &mut Sketch, area: Area, moment: &Moment<Stores>, view:
     let has_answers = is_chosen(view, Extra::Answers);
     for layout in Layout::EVERY {
         let Some(painter) = painter(moment, view, layout, Direction::Across) else { continue };
-        let ink = if cheapest.contains(&layout) && !has_answers { Token::Green } else { Token::Ink };
-        let [tape, after] = ranking::draw_name(sketch, area.row(layout as usize, Layout::EVERY.len()), layout, ink);
+        let ink =
+            if cheapest.contains(&layout) && !has_answers { Token::Green } else { Token::Ink };
+        let [tape, after] =
+            ranking::draw_name(sketch, area.row(layout as usize, Layout::EVERY.len()), layout, ink);
         Strip::new(sketch, tape, &painter, &panel::shelves(&painter, view)).draw(sketch, &painter);
         let cost = number(painter.usage.cost.total(stores.settings.jump) as usize);
         let result = match panel::wrong_answer(stores, layout) {
             Some(wrong) => wrong,
-            None if has_answers && stores.is_done && stores.is_query() => Text::new("right").ink(Token::Green),
+            None if has_answers && stores.is_done && stores.is_query() => {
+                Text::new("right").ink(Token::Green)
+            }
             None if has_answers || painter.usage.cost.cells == 0 => continue,
             None => Text::new(&["cost ", &cost].concat()).or(&cost).ink(ink),
         };

@@ -18,10 +18,16 @@ pub fn of(painter: &Painter) -> Option<(String, Place)> {
     let index = places().find(|place| is_index(place.shelf));
     let wasted = places().filter(|place| !painter.needs(*place)).count();
     let (words, place) = match (operation, painter.store.layout) {
-        _ if stores.wrong.contains(&painter.store.layout) => ("This copy of the city is stale.", last),
-        (Operation::Publish { .. }, _) if index.is_some() => ("Every index must list the post.", last),
+        _ if stores.wrong.contains(&painter.store.layout) => {
+            ("This copy of the city is stale.", last)
+        }
+        (Operation::Publish { .. }, _) if index.is_some() => {
+            ("Every index must list the post.", last)
+        }
         _ if !stores.is_query() => ("The solid cells are written.", last),
-        (Operation::Profile(_), Layout::Documents | Layout::Wide) => ("The posts lie beside their author.", last),
+        (Operation::Profile(_), Layout::Documents | Layout::Wide) => {
+            ("The posts lie beside their author.", last)
+        }
         _ if wasted > 0 => {
             let words = format!("The query reads {} in vain.", count(wasted, "grey cell"));
             return Some((words, places().rfind(|place| !painter.needs(*place))?));

@@ -44,34 +44,64 @@ pub fn shelves(painter: &Painter, view: &View) -> Vec<Shelf> {
         LikesById,
     ];
     let is_shown = |shelf: &Shelf| match shelf {
-        _ if is_chosen(view, Extra::All) || painter.touches().iter().any(|touch| touch.place.shelf == *shelf) => true,
+        _ if is_chosen(view, Extra::All)
+            || painter.touches().iter().any(|touch| touch.place.shelf == *shelf) =>
+        {
+            true
+        }
         _ if is_chosen(view, Extra::Follows) => matches!(shelf, Users | Follows),
         Users | Cities => painter.touches().is_empty(),
         Follows | Followers | Followed | Wrote => false,
         ById => !is_chosen(view, Extra::Lean),
         _ => true,
     };
-    // An operation that begins at a post has the posts first, so that its arcs do not run back over each other.
-    let first = painter.touches().first().map(|touch| touch.place.shelf).filter(|shelf| *shelf == Posts);
-    first.into_iter().chain(ORDER.into_iter().filter(|shelf| is_shown(shelf) && Some(*shelf) != first)).collect()
+    // An operation that begins at a post has the posts first, so that its arcs do not run back over
+    // each other.
+    let first =
+        painter.touches().first().map(|touch| touch.place.shelf).filter(|shelf| *shelf == Posts);
+    first
+        .into_iter()
+        .chain(ORDER.into_iter().filter(|shelf| is_shown(shelf) && Some(*shelf) != first))
+        .collect()
 }
 
-pub fn draw(sketch: &mut Sketch, area: Area, painter: &Painter, view: &View, note_band: Option<Area>) {
+pub fn draw(
+    sketch: &mut Sketch,
+    area: Area,
+    painter: &Painter,
+    view: &View,
+    note_band: Option<Area>,
+) {
     match painter.direction {
         Direction::Across => draw_lying(sketch, area, painter, view, note_band),
         Direction::Down => draw_upright(sketch, area, painter, view, note_band),
     }
 }
 
-fn draw_upright(sketch: &mut Sketch, area: Area, painter: &Painter, view: &View, note_band: Option<Area>) {
+fn draw_upright(
+    sketch: &mut Sketch,
+    area: Area,
+    painter: &Painter,
+    view: &View,
+    note_band: Option<Area>,
+) {
     let (layout, em) = (painter.store.layout, sketch.em);
-    let [head, body, foot] = area.rows(0.0, [Track::fixed(DRUM_HEIGHT * em), Track::rest(), sketch.lines(1)]);
+    let [head, body, foot] =
+        area.rows(0.0, [Track::fixed(DRUM_HEIGHT * em), Track::rest(), sketch.lines(1)]);
     let captions = Track::fixed(CAPTION_WIDTH * em).only_if(area.w >= sketch.stage().w - em);
-    let tracks =
-        [Track::rest().at_least(NARROWEST_AIR * em), Track::share(2.4), Track::fixed(sketch.space.large), captions];
+    let tracks = [
+        Track::rest().at_least(NARROWEST_AIR * em),
+        Track::share(2.4),
+        Track::fixed(sketch.space.large),
+        captions,
+    ];
     let [air, tape, gutter, captions] = body.columns(0.0, tracks);
     let drum = tape.in_row(head);
-    sketch.rect(drum.row(1, 2).union(tape), 0.0, Style::filled(Token::Wash).outlined(sketch::WIRE, HAIRLINE));
+    sketch.rect(
+        drum.row(1, 2).union(tape),
+        0.0,
+        Style::filled(Token::Wash).outlined(sketch::WIRE, HAIRLINE),
+    );
     sketch.hit_area(drum.inset(GLOW), subjects::layout(layout), layout.label());
     sketch.database(drum.padded(-sketch.space.tiny, 0.0), Look::Plain, "");
     sketch.label(Text::name(layout.label()).small(), Place::at(drum.point(0.5, 0.67)));
@@ -96,12 +126,21 @@ fn draw_upright(sketch: &mut Sketch, area: Area, painter: &Painter, view: &View,
 }
 
 /// The strip, and in the air beside it the way of the head or the work of a mix.
-fn draw_strip(sketch: &mut Sketch, [air, tape]: [Area; 2], start: Point, painter: &Painter, view: &View) -> Strip {
+fn draw_strip(
+    sketch: &mut Sketch,
+    [air, tape]: [Area; 2],
+    start: Point,
+    painter: &Painter,
+    view: &View,
+) -> Strip {
     let tape = draw_missing_index(sketch, tape, painter);
-    let (strip, air) = (Strip::new(sketch, tape, painter, &shelves(painter, view)), painter.direction.area(air));
+    let (strip, air) =
+        (Strip::new(sketch, tape, painter, &shelves(painter, view)), painter.direction.area(air));
     strip.draw(sketch, painter);
     match painter.stores.activity {
-        Activity::Mix { .. } => strip.draw_work(sketch, painter, air.padded(0.0, sketch.space.small)),
+        Activity::Mix { .. } => {
+            strip.draw_work(sketch, painter, air.padded(0.0, sketch.space.small))
+        }
         _ => strip.draw_way(sketch, painter, air, painter.direction.point(start)),
     }
     strip
@@ -109,7 +148,8 @@ fn draw_strip(sketch: &mut Sketch, [air, tape]: [Area; 2], start: Point, painter
 
 /// In a mix, tables without an index keep a place for one. Returns the rest of the tape.
 fn draw_missing_index(sketch: &mut Sketch, tape: Area, painter: &Painter) -> Area {
-    let is_missing = painter.store.layout == Layout::Tables && painter.store.records(Shelf::ByAuthor).is_empty();
+    let is_missing =
+        painter.store.layout == Layout::Tables && painter.store.records(Shelf::ByAuthor).is_empty();
     if !is_missing || !matches!(painter.stores.activity, Activity::Mix { .. }) {
         return tape;
     }
@@ -124,18 +164,28 @@ fn draw_missing_index(sketch: &mut Sketch, tape: Area, painter: &Painter) -> Are
     painter.direction.area(rest)
 }
 
-fn draw_lying(sketch: &mut Sketch, area: Area, painter: &Painter, view: &View, note_band: Option<Area>) {
+fn draw_lying(
+    sketch: &mut Sketch,
+    area: Area,
+    painter: &Painter,
+    view: &View,
+    note_band: Option<Area>,
+) {
     let layout = painter.store.layout;
-    let is_graph =
-        layout == Layout::Graph && painter.touches().first().is_none_or(|it| it.place.shelf != Shelf::ByWord);
+    let is_graph = layout == Layout::Graph
+        && painter.touches().first().is_none_or(|it| it.place.shelf != Shelf::ByWord);
     let is_wide = sketch.size != Size::Phone && !is_graph;
-    let (left, right) = area.split_left(if is_wide { DRUM_WIDTH } else { NARROW_DRUM_WIDTH } * sketch.em);
+    let (left, right) =
+        area.split_left(if is_wide { DRUM_WIDTH } else { NARROW_DRUM_WIDTH } * sketch.em);
     let line = sketch.lines(1);
 
-    let [head, air, tape, captions] =
-        right.rows(0.0, [line, Track::rest(), Track::share(1.9).at_most(HIGHEST_STRIP * sketch.em), line]);
+    let [head, air, tape, captions] = right.rows(
+        0.0,
+        [line, Track::rest(), Track::share(1.9).at_most(HIGHEST_STRIP * sketch.em), line],
+    );
     let name = Text::name(layout.label()).shrinking();
-    let drum = if is_graph { left.in_row(head) } else { left.in_row(tape).padded(0.0, -left.w / 8.0) };
+    let drum =
+        if is_graph { left.in_row(head) } else { left.in_row(tape).padded(0.0, -left.w / 8.0) };
     sketch.hit_area(drum.inset(GLOW), subjects::layout(layout), layout.label());
     sketch.database(drum, Look::Plain, "");
     sketch.label(
@@ -143,14 +193,19 @@ fn draw_lying(sketch: &mut Sketch, area: Area, painter: &Painter, view: &View, n
         if is_wide {
             Place::at(drum.middle().down(sketch.space.medium))
         } else {
-            Place::left_in(if is_graph { head.padded(sketch.space.medium, 0.0) } else { area.in_row(head) })
+            Place::left_in(if is_graph {
+                head.padded(sketch.space.medium, 0.0)
+            } else {
+                area.in_row(head)
+            })
         },
     );
     draw_counts(sketch, head, painter);
     if is_graph {
         return graph::draw(sketch, air.union(captions), painter, !is_chosen(view, Extra::Follows));
     }
-    let strip = draw_strip(sketch, [air, tape], drum.top_middle().down(drum.w / 8.0), painter, view);
+    let strip =
+        draw_strip(sketch, [air, tape], drum.top_middle().down(drum.w / 8.0), painter, view);
     let mut target = None;
     if let Some((band, (words, place))) = note_band.zip(note::of(painter))
         && let Some(slot) = strip.slot_of(place)
@@ -165,17 +220,24 @@ fn draw_lying(sketch: &mut Sketch, area: Area, painter: &Painter, view: &View, n
 fn draw_counts(sketch: &mut Sketch, row: Area, painter: &Painter) {
     let (stores, layout, cost) = (painter.stores, painter.store.layout, painter.usage.cost);
     let cells = match cost.written {
-        written if written > 0 && !painter.touches().is_empty() => count(written as usize, "cell") + " written",
+        written if written > 0 && !painter.touches().is_empty() => {
+            count(written as usize, "cell") + " written"
+        }
         _ => count(cost.cells as usize, "cell"),
     };
     let is_best = stores.settings.shown().len() > 1 && stores.cheapest() == [layout];
     let jumps = count(cost.jumps as usize, "seek");
     // Between two lying strips, counts without a name could belong to either.
-    let is_stacked = matches!(painter.direction, Direction::Across) && stores.settings.shown().len() > 1;
+    let is_stacked =
+        matches!(painter.direction, Direction::Across) && stores.settings.shown().len() > 1;
     let needs_name = is_stacked && sketch.size != Size::Phone && layout != Layout::Graph;
     let name = if needs_name { [layout.label(), ": "].concat() } else { String::new() };
     let counts = Text::name(&[name.as_str(), &jumps, ", ", &cells].concat()).or(&jumps);
-    let text = wrong_answer(stores, layout).unwrap_or(counts.ink(if is_best { Token::Green } else { Token::Ink }));
+    let text = wrong_answer(stores, layout).unwrap_or(counts.ink(if is_best {
+        Token::Green
+    } else {
+        Token::Ink
+    }));
     if cost.cells > 0 {
         let scale = if sketch.size == Size::Phone { 1.0 } else { COUNT_SCALE };
         sketch.label(text.scaled(scale).shrinking(), Place::right_in(row));
@@ -183,7 +245,13 @@ fn draw_counts(sketch: &mut Sketch, row: Area, painter: &Painter) {
 }
 
 /// The name of each shelf, on the wider side of the note's line.
-fn draw_captions(sketch: &mut Sketch, row: Area, strip: &Strip, layout: Layout, line: Option<Point>) {
+fn draw_captions(
+    sketch: &mut Sketch,
+    row: Area,
+    strip: &Strip,
+    layout: Layout,
+    line: Option<Point>,
+) {
     for (shelf, span) in strip.shelves() {
         let mut room = span.in_row(row).padded(-sketch.space.large, 0.0);
         if let Some(line) = line.filter(|line| (room.x..room.right()).contains(&line.x)) {
@@ -191,16 +259,22 @@ fn draw_captions(sketch: &mut Sketch, row: Area, strip: &Strip, layout: Layout, 
             room = if left.w > right.w { left } else { right }.padded(sketch.space.small, 0.0);
         }
         let name = meaning::heading(layout, shelf);
-        let short = if meaning::is_index(shelf) { "index" } else { name.split(',').next().unwrap_or(name) };
+        let short =
+            if meaning::is_index(shelf) { "index" } else { name.split(',').next().unwrap_or(name) };
         sketch.label(Text::soft(name).or(short).optional(), Place::inside(room));
     }
 }
 
 pub fn wrong_answer(stores: &Stores, layout: Layout) -> Option<Text> {
     let city = match &stores.activity {
-        Activity::One { traces, .. } => traces.get(layout as usize).and_then(|trace| Field::City.first(&trace.answer)),
+        Activity::One { traces, .. } => {
+            traces.get(layout as usize).and_then(|trace| Field::City.first(&trace.answer))
+        }
         _ => None,
     };
-    let words = city.map_or("wrong answers".into(), |city| ["wrong: says ", &Field::City.of(city).label()].concat());
-    (stores.is_done && stores.wrong.contains(&layout)).then(|| Text::name(&words).or("wrong").ink(Token::Red))
+    let words = city.map_or("wrong answers".into(), |city| {
+        ["wrong: says ", &Field::City.of(city).label()].concat()
+    });
+    (stores.is_done && stores.wrong.contains(&layout))
+        .then(|| Text::name(&words).or("wrong").ink(Token::Red))
 }

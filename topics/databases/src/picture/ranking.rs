@@ -16,12 +16,18 @@ const NUMBER_WIDTH: Em = Em(3.6);
 /// A fixed scale for a small operation lets the bars be seen to grow.
 const LEAST_SCALE: u32 = 20;
 
-/// Names a layout in its row of the list. Returns the room for its picture, and for a number after that.
+/// Names a layout in its row of the list. Returns the room for its picture, and for a number after
+/// that.
 pub fn draw_name(sketch: &mut Sketch, row: Area, layout: Layout, ink: Token) -> [Area; 2] {
-    let tracks = [Track::fixed(NAME_WIDTH * sketch.em), Track::rest(), Track::fixed(NUMBER_WIDTH * sketch.em)];
+    let tracks = [
+        Track::fixed(NAME_WIDTH * sketch.em),
+        Track::rest(),
+        Track::fixed(NUMBER_WIDTH * sketch.em),
+    ];
     let [name, picture, after] = row.columns(sketch.space.small, tracks);
     sketch.hit_area(name.inset(GLOW), subjects::layout(layout), layout.label());
-    sketch.label(Text::name(layout.label()).small().ink(ink), Place::ending_at(name.right_middle()));
+    sketch
+        .label(Text::name(layout.label()).small().ink(ink), Place::ending_at(name.right_middle()));
     [picture.padded(0.0, row.h / 10.0), after]
 }
 
@@ -46,12 +52,15 @@ pub fn draw(sketch: &mut Sketch, list: Area, moment: &Moment<Stores>, marks_best
             continue;
         }
         if layout == Layout::Tables {
-            sketch.label(Text::soft("cells").ink(colour.text_on()).optional(), Place::inside(cells));
+            sketch
+                .label(Text::soft("cells").ink(colour.text_on()).optional(), Place::inside(cells));
             sketch.label(Text::soft("seeks").ink(Token::Ink).optional(), Place::inside(jumps));
         }
         let total = Text::name(&number(cost.total(price) as usize)).small().ink(ink);
-        let text = if is_best { total.then(Text::soft("least work").ink(ink).optional()) } else { total };
-        let room = Area::between(whole.top_right().right(sketch.space.medium), list.bottom_right()).in_row(lane);
+        let text =
+            if is_best { total.then(Text::soft("least work").ink(ink).optional()) } else { total };
+        let room = Area::between(whole.top_right().right(sketch.space.medium), list.bottom_right())
+            .in_row(lane);
         sketch.label(text, Place::left_in(room));
     }
 }

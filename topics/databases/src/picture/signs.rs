@@ -1,4 +1,5 @@
-//! Small drawings: a picture for each word that a post can begin with, a heart, and the reading head.
+//! Small drawings: a picture for each word that a post can begin with, a heart, and the reading
+//! head.
 
 use draw::scene::{Ink, Token};
 use sketch::{Area, Path, Sketch, Style};
@@ -13,14 +14,25 @@ pub enum Piece {
 }
 use Piece::{Bar, Disc, Hole, Shape};
 
-pub const HEART: &[Piece] = &[Disc(30, 36, 24), Disc(70, 36, 24), Shape(&[(12, 52), (50, 30), (88, 52), (50, 92)])];
-pub const HEAD: &[Piece] = &[Shape(&[(10, 0), (90, 0), (90, 60), (50, 100), (10, 60)]), Hole(50, 40, 14)];
-pub const SIDEWAYS_HEAD: &[Piece] = &[Shape(&[(0, 10), (0, 90), (60, 90), (100, 50), (60, 10)]), Hole(40, 50, 14)];
-pub const HOUSE: &[Piece] = &[Shape(&[(50, 10), (95, 50), (80, 50), (80, 90), (20, 90), (20, 50), (5, 50)])];
+pub const HEART: &[Piece] =
+    &[Disc(30, 36, 24), Disc(70, 36, 24), Shape(&[(12, 52), (50, 30), (88, 52), (50, 92)])];
+pub const HEAD: &[Piece] =
+    &[Shape(&[(10, 0), (90, 0), (90, 60), (50, 100), (10, 60)]), Hole(50, 40, 14)];
+pub const SIDEWAYS_HEAD: &[Piece] =
+    &[Shape(&[(0, 10), (0, 90), (60, 90), (100, 50), (60, 10)]), Hole(40, 50, 14)];
+pub const HOUSE: &[Piece] =
+    &[Shape(&[(50, 10), (95, 50), (80, 50), (80, 90), (20, 90), (20, 50), (5, 50)])];
 pub const LINE: &[Piece] = &[Bar(5, 42, 95, 58)];
-const ART: &[Piece] = &[Disc(50, 50, 44), Hole(28, 46, 8), Hole(44, 26, 8), Hole(68, 32, 8), Hole(60, 70, 13)];
-const BUS: &[Piece] =
-    &[Bar(2, 20, 98, 74), Disc(26, 76, 12), Disc(74, 76, 12), Hole(22, 40, 10), Hole(50, 40, 10), Hole(78, 40, 10)];
+const ART: &[Piece] =
+    &[Disc(50, 50, 44), Hole(28, 46, 8), Hole(44, 26, 8), Hole(68, 32, 8), Hole(60, 70, 13)];
+const BUS: &[Piece] = &[
+    Bar(2, 20, 98, 74),
+    Disc(26, 76, 12),
+    Disc(74, 76, 12),
+    Hole(22, 40, 10),
+    Hole(50, 40, 10),
+    Hole(78, 40, 10),
+];
 const CAT: &[Piece] = &[
     Disc(50, 58, 37),
     Shape(&[(13, 56), (14, 6), (50, 34), (86, 6), (87, 56)]),
@@ -36,7 +48,8 @@ const FOG: &[Piece] = &[
     Bar(8, 71, 76, 78),
     Bar(26, 85, 92, 92),
 ];
-const ICE: &[Piece] = &[Disc(50, 25, 23), Bar(20, 32, 80, 48), Shape(&[(27, 53), (73, 53), (50, 100)])];
+const ICE: &[Piece] =
+    &[Disc(50, 25, 23), Bar(20, 32, 80, 48), Shape(&[(27, 53), (73, 53), (50, 100)])];
 const JAM: &[Piece] = &[Bar(24, 6, 76, 20), Bar(16, 25, 84, 94), Hole(50, 60, 19), Disc(50, 60, 8)];
 const SUN: &[Piece] = &[
     Shape(&[(50, 0), (100, 50), (50, 100), (0, 50)]),
@@ -64,7 +77,9 @@ pub fn draw(sketch: &mut Sketch, area: Area, pieces: &[Piece], colour: Token) {
     let style = Style::filled(colour);
     for piece in pieces {
         match *piece {
-            Shape(corners) => sketch.path(&Path::through(corners.iter().map(|(x, y)| at(*x, *y))).close(), style),
+            Shape(corners) => {
+                sketch.path(&Path::through(corners.iter().map(|(x, y)| at(*x, *y))).close(), style)
+            }
             Disc(x, y, radius) => sketch.circle(at(x, y), length(radius), style),
             Hole(x, y, radius) => sketch.circle(
                 at(x, y),
@@ -78,7 +93,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, pieces: &[Piece], colour: Token) {
     }
 }
 
-/// Makes what has been drawn in an area pale. Pale ink would show where the pieces of a sign overlap.
+/// Makes what has been drawn in an area pale. Pale ink would show where the pieces of a sign
+/// overlap.
 pub fn veil(sketch: &mut Sketch, area: Area) {
     const VEIL: Ink = Ink::with_alpha(Token::Card, 110);
     sketch.rect(area, 0.0, Style::filled(VEIL));

@@ -14,7 +14,8 @@ use sketch::{Area, Em, Path, Point, Sketch, Style, Text, WIRE};
 const STACK: usize = 3;
 /// An upright strip has one side by side for each such width.
 const STACKED_WIDTH: Em = Em(1.9);
-/// What an operation needs gets this width, as long as that takes no more than `MOST_ENLARGED` of the strip.
+/// What an operation needs gets this width, as long as that takes no more than `MOST_ENLARGED` of
+/// the strip.
 const LEGIBLE_WIDTH: Em = Em(3.6);
 const LEGIBLE_HEIGHT: Em = Em(1.5);
 const MOST_ENLARGED: f32 = 0.52;
@@ -46,14 +47,22 @@ impl Strip {
         let area = painter.direction.area(area);
         let (stack_size, least, legible) = match painter.direction {
             Direction::Across => (STACK, NARROWEST_UNSTACKED, LEGIBLE_WIDTH),
-            Direction::Down => {
-                (((area.h / (STACKED_WIDTH * sketch.em)) as usize).max(STACK), LOWEST_UNSTACKED, LEGIBLE_HEIGHT)
-            }
+            Direction::Down => (
+                ((area.h / (STACKED_WIDTH * sketch.em)) as usize).max(STACK),
+                LOWEST_UNSTACKED,
+                LEGIBLE_HEIGHT,
+            ),
         };
-        let nested = if painter.store.records(Shelf::Nests).is_empty() { 0 } else { painter.stores.site.posts.len() };
+        let nested = if painter.store.records(Shelf::Nests).is_empty() {
+            0
+        } else {
+            painter.stores.site.posts.len()
+        };
         let records: usize = shelves.iter().map(|shelf| painter.store.records(*shelf).len()).sum();
         let is_crowded = area.w < least * sketch.em * (records + nested) as f32;
-        let stacks = |tile: &Vec<Cell>| area.h >= LOWEST_STACKED * sketch.em && can_stack(painter, tile, is_crowded);
+        let stacks = |tile: &Vec<Cell>| {
+            area.h >= LOWEST_STACKED * sketch.em && can_stack(painter, tile, is_crowded)
+        };
         let mut slots = Vec::new();
         for &shelf in shelves {
             let mut tiles = Vec::new();
@@ -65,8 +74,11 @@ impl Strip {
                         .map(<[Cell]>::to_vec),
                 );
             }
-            let nest = |tile: &[Cell]| tile.first().filter(|_| shelf == Shelf::Nests).map(|cell| cell.0.record);
-            let runs = tiles.chunk_by(|one, next| stacks(one) && stacks(next) && nest(one) == nest(next));
+            let nest = |tile: &[Cell]| {
+                tile.first().filter(|_| shelf == Shelf::Nests).map(|cell| cell.0.record)
+            };
+            let runs =
+                tiles.chunk_by(|one, next| stacks(one) && stacks(next) && nest(one) == nest(next));
             for stack in runs.flat_map(|run| run.chunks(stack_size)) {
                 let Some(&(first, _)) = stack.iter().flatten().next() else { continue };
                 let is_needed = stack.iter().flatten().any(|(place, _)| painter.needs(*place));
@@ -80,12 +92,14 @@ impl Strip {
     }
 
     fn spread(&mut self, sketch: &Sketch, legible: Em) {
-        let room = self.area.padded(sketch.space.medium, (self.area.h / 12.0).min(sketch.space.medium));
+        let room =
+            self.area.padded(sketch.space.medium, (self.area.h / 12.0).min(sketch.space.medium));
         let gap = (sketch.space.medium + MEDIUM).min(room.w / self.slots.len().max(1) as f32);
-        let width = room.w - gap * self.slots.chunk_by(is_same_group).count().saturating_sub(1) as f32;
+        let width =
+            room.w - gap * self.slots.chunk_by(is_same_group).count().saturating_sub(1) as f32;
 
-        let [needed, others] =
-            [true, false].map(|kind| self.slots.iter().filter(|it| it.is_needed == kind).count() as f32);
+        let [needed, others] = [true, false]
+            .map(|kind| self.slots.iter().filter(|it| it.is_needed == kind).count() as f32);
         let legible = (legible * sketch.em).min(MOST_ENLARGED * width / needed.max(1.0));
         let large = legible.max(width / (needed + others).max(1.0));
         let small = (width - large * needed) / others.max(1.0);
@@ -102,23 +116,35 @@ impl Strip {
 
     pub fn shelves(&self) -> impl Iterator<Item = (Shelf, Area)> {
         let shelves = self.slots.chunk_by(|one, next| one.first.shelf == next.first.shelf);
-        shelves.filter_map(|slots| Some((slots.first()?.first.shelf, slots.first()?.area.union(slots.last()?.area))))
+        shelves.filter_map(|slots| {
+            Some((slots.first()?.first.shelf, slots.first()?.area.union(slots.last()?.area)))
+        })
     }
 
     pub fn slot_of(&self, place: Place) -> Option<Area> {
-        self.slots.iter().rfind(|slot| slot.first.shelf == place.shelf && slot.first <= place).map(|slot| slot.area)
+        self.slots
+            .iter()
+            .rfind(|slot| slot.first.shelf == place.shelf && slot.first <= place)
+            .map(|slot| slot.area)
     }
 
     pub fn draw(&self, sketch: &mut Sketch, painter: &Painter) {
         let direction = painter.direction;
-        sketch.rect(direction.area(self.area), THIN, Style::filled(Token::Wash).outlined(WIRE, HAIRLINE));
+        sketch.rect(
+            direction.area(self.area),
+            THIN,
+            Style::filled(Token::Wash).outlined(WIRE, HAIRLINE),
+        );
         for group in self.slots.chunk_by(is_same_group) {
             if let Some((user, last)) = group.first().zip(group.last())
                 && user.first.shelf == Shelf::Nests
             {
-                let style = Style::filled(Token::Card).outlined(sketch::hue(user.first.record as usize), THIN);
+                let style = Style::filled(Token::Card)
+                    .outlined(sketch::hue(user.first.record as usize), THIN);
                 sketch.rect(
-                    direction.area(user.area.union(last.area)).grown(sketch.space.small.min(THICK + THIN)),
+                    direction
+                        .area(user.area.union(last.area))
+                        .grown(sketch.space.small.min(THICK + THIN)),
                     CELL_CORNER * sketch.em,
                     style,
                 );
@@ -126,7 +152,8 @@ impl Strip {
         }
         for (one, next) in self.slots.iter().zip(self.slots.iter().skip(1)) {
             if one.first.shelf != next.first.shelf {
-                let border = Area::between(one.area.top_right(), next.area.bottom_left()).in_row(self.area);
+                let border =
+                    Area::between(one.area.top_right(), next.area.bottom_left()).in_row(self.area);
                 sketch.line(
                     direction.point(border.top_middle()),
                     direction.point(border.bottom_middle()),
@@ -135,24 +162,28 @@ impl Strip {
             }
         }
         for slot in &self.slots {
-            for (cells, area) in
-                slot.tiles.iter().zip(slot.area.grid(1, slot.rows, sketch.space.small.min(slot.area.h / 30.0)).cells())
-            {
+            for (cells, area) in slot.tiles.iter().zip(
+                slot.area.grid(1, slot.rows, sketch.space.small.min(slot.area.h / 30.0)).cells(),
+            ) {
                 painter.tile(sketch, direction.area(area), cells);
             }
         }
     }
 
-    /// For a mix: a bar over each shelf, as high as the number of cells that were read or written there.
+    /// For a mix: a bar over each shelf, as high as the number of cells that were read or written
+    /// there.
     pub fn draw_work(&self, sketch: &mut Sketch, painter: &Painter, air: Area) {
         const LEAST_SCALE: u32 = 800;
         let most = painter.usage.cost.cells.max(LEAST_SCALE);
         let is_upright = painter.direction == Direction::Down;
-        let room = if is_upright { air.h } else { (air.h - sketch.em - sketch.space.medium).max(0.0) };
+        let room =
+            if is_upright { air.h } else { (air.h - sketch.em - sketch.space.medium).max(0.0) };
         for (shelf, span) in self.shelves() {
             let (work, colour) = (painter.work_on(shelf), shelf_colour(shelf));
-            let bar =
-                span.in_row(air).bottom_part(room * work as f32 / most as f32).narrowed_to(WORK_WIDTH * sketch.em);
+            let bar = span
+                .in_row(air)
+                .bottom_part(room * work as f32 / most as f32)
+                .narrowed_to(WORK_WIDTH * sketch.em);
             let bar = painter.direction.area(bar);
             sketch.rect(bar, THIN, Style::filled(colour));
             let text = Text::name(&count(work as usize, "cell")).small().ink(colour).optional();
@@ -165,7 +196,8 @@ impl Strip {
         }
     }
 
-    /// A numbered arc for each jump so far, a line wherever the head has read on, and the head itself.
+    /// A numbered arc for each jump so far, a line wherever the head has read on, and the head
+    /// itself.
     pub fn draw_way(&self, sketch: &mut Sketch, painter: &Painter, air: Area, start: Point) {
         let size = (HEAD_SIZE * sketch.em).min(air.h / 2.0);
         let on_screen = |point| painter.direction.point(point);
@@ -176,7 +208,8 @@ impl Strip {
             let to = Point::new(slot.middle().x, air.bottom() - size / 3.0);
             if touch.is_jump {
                 let from = head.right(if to.x < head.x { -size / 2.0 } else { THICK });
-                let arc = arc(from, to.up(size / 3.0), air.split_top(NUMBER_RADIUS * sketch.em).1).mapped(&on_screen);
+                let arc = arc(from, to.up(size / 3.0), air.split_top(NUMBER_RADIUS * sketch.em).1)
+                    .mapped(&on_screen);
                 match painter.usage.cost.jumps as usize {
                     0..=MOST_NUMBERED => sketch.arrow_along(&arc, Style::line(Token::Ink, MEDIUM)),
                     _ => sketch.path(&arc, Style::line(Token::Ink, HAIRLINE)),
@@ -188,8 +221,17 @@ impl Strip {
             head = to;
         }
         if !tops.is_empty() {
-            let sign = if painter.direction == Direction::Down { signs::SIDEWAYS_HEAD } else { signs::HEAD };
-            signs::draw(sketch, Area::around(on_screen(head.down(size / 6.0)), size, size), sign, Token::Ink);
+            let sign = if painter.direction == Direction::Down {
+                signs::SIDEWAYS_HEAD
+            } else {
+                signs::HEAD
+            };
+            signs::draw(
+                sketch,
+                Area::around(on_screen(head.down(size / 6.0)), size, size),
+                sign,
+                Token::Ink,
+            );
         }
         draw_numbers(sketch, &tops);
     }
@@ -200,7 +242,9 @@ fn can_stack(painter: &Painter, tile: &[Cell], is_crowded: bool) -> bool {
     let Some((first, _)) = tile.first() else { return false };
     let is_needed = tile.iter().any(|(place, _)| painter.needs(*place));
     match painter.stores.activity {
-        Activity::One { operation: Operation::Total, .. } if meaning::is_stacked(first.shelf) => true,
+        Activity::One { operation: Operation::Total, .. } if meaning::is_stacked(first.shelf) => {
+            true
+        }
         _ if is_needed => false,
         Activity::Mix { .. } => true,
         _ => {
@@ -213,11 +257,16 @@ fn can_stack(painter: &Painter, tile: &[Cell], is_crowded: bool) -> bool {
 /// The jumps are numbered only if all numbers have room.
 fn draw_numbers(sketch: &mut Sketch, tops: &[Point]) {
     let radius = NUMBER_RADIUS * sketch.em;
-    let is_apart = |top: &Point| tops.iter().filter(|other| other.distance_to(*top) < 2.0 * radius).count() == 1;
+    let is_apart = |top: &Point| {
+        tops.iter().filter(|other| other.distance_to(*top) < 2.0 * radius).count() == 1
+    };
     if tops.len() <= MOST_NUMBERED && tops.iter().all(is_apart) {
         for (number, top) in (1u32..).zip(tops) {
             sketch.circle(*top, radius, Style::filled(Token::Ink));
-            sketch.label(Text::name(&number.to_string()).small().ink(Token::Card).optional(), sketch::Place::at(*top));
+            sketch.label(
+                Text::name(&number.to_string()).small().ink(Token::Card).optional(),
+                sketch::Place::at(*top),
+            );
         }
     }
 }
@@ -238,5 +287,6 @@ pub fn arc(from: Point, to: Point, air: Area) -> Path {
 }
 
 fn is_same_group(one: &Slot, next: &Slot) -> bool {
-    one.first.shelf == next.first.shelf && (one.first.shelf != Shelf::Nests || one.first.record == next.first.record)
+    one.first.shelf == next.first.shelf
+        && (one.first.shelf != Shelf::Nests || one.first.record == next.first.record)
 }

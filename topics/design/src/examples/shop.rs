@@ -1,4 +1,5 @@
-//! The online shop that the article builds. Links name its designs, so a released one stays as it is.
+//! The online shop that the article builds. Links name its designs, so a released one stays as it
+//! is.
 
 use crate::model::edit;
 use crate::settings::Settings;
@@ -42,14 +43,24 @@ impl Shop {
             Shop::Simple => &["users: clients rate=1000/s writes=5% -> web", WEB, DB],
             Shop::Reading => &[READERS, WEB, DB],
             Shop::Cached => &[READERS, WEB_WITH_CACHE, "cache: cache", DB],
-            Shop::Impatient => &["users: clients rate=1000/s writes=0% timeout=500ms -> web", WEB, DB],
+            Shop::Impatient => {
+                &["users: clients rate=1000/s writes=0% timeout=500ms -> web", WEB, DB]
+            }
             Shop::Direct => &["users: clients rate=1000/s -> web", WEB, DB],
-            Shop::Balanced => &["users: clients rate=1000/s -> balancer", "balancer: balancer -> web", WEB, DB],
+            Shop::Balanced => {
+                &["users: clients rate=1000/s -> balancer", "balancer: balancer -> web", WEB, DB]
+            }
             Shop::Writing => &[WRITERS, WEB, DB],
             Shop::WritingCached => &[WRITERS, WEB_WITH_CACHE, "cache: cache ttl=5s", DB],
-            Shop::Mail => {
-                &["design 2", VISITORS, BUYERS, "web: service timeout=30s -> db, mail", DB, MAIL, "goal errors <= 1%"]
-            }
+            Shop::Mail => &[
+                "design 2",
+                VISITORS,
+                BUYERS,
+                "web: service timeout=30s -> db, mail",
+                DB,
+                MAIL,
+                "goal errors <= 1%",
+            ],
             Shop::MailQueued => &[
                 "design 2",
                 VISITORS,
@@ -61,9 +72,12 @@ impl Shop {
                 MAIL,
                 "goal errors <= 1%",
             ],
-            Shop::Stock => {
-                &["design 2", "users: clients rate=50/s writes=100% keys=1 -> web", WEB, "db: database hold=10ms"]
-            }
+            Shop::Stock => &[
+                "design 2",
+                "users: clients rate=50/s writes=100% keys=1 -> web",
+                WEB,
+                "db: database hold=10ms",
+            ],
             Shop::Payments => &[
                 "design 2",
                 "users: clients rate=100/s writes=100% timeout=500ms -> web",
@@ -102,7 +116,11 @@ impl Shop {
 pub fn text(settings: &Settings) -> Option<String> {
     let either = |is_on: bool, on: &str, off: &str| if is_on { on } else { off }.to_string();
     let options = [
-        ("users", "skew", format!("{}.{:02}", settings.skew_hundredths / 100, settings.skew_hundredths % 100)),
+        (
+            "users",
+            "skew",
+            format!("{}.{:02}", settings.skew_hundredths / 100, settings.skew_hundredths % 100),
+        ),
         ("users", "retries", settings.retries.to_string()),
         ("users", "backoff", either(settings.backoff, "jitter", "none")),
         ("balancer", "machines", settings.balancers.to_string()),
@@ -123,9 +141,9 @@ pub fn text(settings: &Settings) -> Option<String> {
     ];
     let plain = settings.shop.lines()?.join("\n");
     // An edit fails if this shop has no such part.
-    Some(
-        options.iter().fold(plain, |text, (part, option, value)| edit::set(&text, part, option, value).unwrap_or(text)),
-    )
+    Some(options.iter().fold(plain, |text, (part, option, value)| {
+        edit::set(&text, part, option, value).unwrap_or(text)
+    }))
 }
 
 #[cfg(test)]

@@ -10,7 +10,9 @@ use crate::picture::shown;
 use crate::workbench::{self, Run};
 use crate::world::World;
 use draw::scene::Subject;
-use explainer::form::{Button, Command, CommandContext, Control, Effect, Form, Reveal, Room, Select, TextStyle};
+use explainer::form::{
+    Button, Command, CommandContext, Control, Effect, Form, Reveal, Room, Select, TextStyle,
+};
 use explainer::{View, Workbench};
 use sim::SECOND;
 use trials::Trials;
@@ -38,7 +40,8 @@ pub struct Desk {
     /// `None` until the reader chooses.
     page: Option<Page>,
     shows_hint: bool,
-    /// A copy of the run on its way to the end, so that the verdict stands still while the picture plays.
+    /// A copy of the run on its way to the end, so that the verdict stands still while the picture
+    /// plays.
     forecast: Option<Run>,
     /// The last finished forecast. Its verdict stays for the moment that the next one takes.
     foreseen: Option<Run>,
@@ -84,7 +87,9 @@ impl Desk {
 fn examples() -> Vec<Control> {
     let buttons = |is_stage: bool| {
         let examples = EXAMPLES.iter().filter(|example| example.is_stage == is_stage);
-        Control::Buttons(examples.map(|it| Button::new(&["example/", it.slug].concat(), it.title)).collect())
+        Control::Buttons(
+            examples.map(|it| Button::new(&["example/", it.slug].concat(), it.title)).collect(),
+        )
     };
     vec![
         TextStyle::Soft.text("An example replaces your design. Undo brings yours back."),
@@ -99,7 +104,9 @@ fn challenges() -> Vec<Control> {
         Button::new(&["challenge/", it.slug].concat(), &format!("{number}. {}", it.title))
     };
     vec![
-        TextStyle::Soft.text("Each gives a load, faults, goals and a budget of machines. They go from easy to hard."),
+        TextStyle::Soft.text(
+            "Each gives a load, faults, goals and a budget of machines. They go from easy to hard.",
+        ),
         Control::Menu((1..).zip(CHALLENGES).map(button).collect()),
     ]
 }
@@ -118,39 +125,48 @@ impl Workbench<World> for DesignForm {
     fn form(&self, world: &World, desk: &Desk, follow: Option<Subject>) -> Form {
         let (run, page, task) = (&world.run, desk.page(world), world.challenge());
         let pages = PAGES.iter().filter(|(page, _)| task.is_some() || *page != Page::Task);
-        let switch = |(it, label): &(Page, &str)| Button::new(&["page/", label].concat(), label).switch(*it == page);
+        let switch = |(it, label): &(Page, &str)| {
+            Button::new(&["page/", label].concat(), label).switch(*it == page)
+        };
         let mut controls = Vec::from_iter(task.map(|task| Control::Title(task.title.into())));
         controls.push(Control::Buttons(pages.map(switch).collect()));
 
         let judged = desk.judged(run);
-        let mut status = if page == Page::Test { workbench::status(judged) } else { workbench::verdict(judged) };
+        let mut status =
+            if page == Page::Test { workbench::status(judged) } else { workbench::verdict(judged) };
         if let Some(task) = task {
             challenge::add_verdict(&mut status, judged, task, desk.trials.verdict(world));
         } else if page == Page::Build
             && matches!(status.first(), Some(Control::Text(it)) if it.text_style == TextStyle::Good)
         {
-            status.push(TextStyle::Soft.text("Next, find its limit and its weak spots under “Test”."));
+            status.push(
+                TextStyle::Soft.text("Next, find its limit and its weak spots under “Test”."),
+            );
         }
         if world.load_percent != 100 {
-            status.push(TextStyle::Doubtful.text(&format!("The setting “Load” is at {}%.", world.load_percent)));
+            status.push(
+                TextStyle::Doubtful
+                    .text(&format!("The setting “Load” is at {}%.", world.load_percent)),
+            );
         }
         // The status changes its length, so the buttons that are pressed in a row stand above it.
-        let (above, below) = match (page, task) {
-            (Page::Task, Some(task)) => (challenge::task(task, world, desk), Vec::new()),
-            (Page::Task | Page::Build, _) => {
-                let mut overview = workbench::overview(run, follow);
-                overview.extend(
-                    task.is_none().then(|| Control::Buttons(vec![Button::new("nothing", "Start from nothing")])),
-                );
-                (Vec::new(), overview)
-            }
-            (Page::Test, _) => (Vec::new(), desk.trials.controls(world, follow)),
-            (Page::Examples, _) => (examples(), Vec::new()),
-            (Page::Challenges, _) => {
-                status.clear();
-                (challenges(), Vec::new())
-            }
-        };
+        let (above, below) =
+            match (page, task) {
+                (Page::Task, Some(task)) => (challenge::task(task, world, desk), Vec::new()),
+                (Page::Task | Page::Build, _) => {
+                    let mut overview = workbench::overview(run, follow);
+                    overview.extend(task.is_none().then(|| {
+                        Control::Buttons(vec![Button::new("nothing", "Start from nothing")])
+                    }));
+                    (Vec::new(), overview)
+                }
+                (Page::Test, _) => (Vec::new(), desk.trials.controls(world, follow)),
+                (Page::Examples, _) => (examples(), Vec::new()),
+                (Page::Challenges, _) => {
+                    status.clear();
+                    (challenges(), Vec::new())
+                }
+            };
         controls.extend([above, status, below].concat());
         Form { room: Room::Beside, controls, board: Some(workbench::board(run, follow)) }
     }
@@ -174,7 +190,8 @@ impl Workbench<World> for DesignForm {
         let (verb, object) = command.key.split_once('/').unwrap_or((&command.key, ""));
         if let Some(start) = Start::read(verb, object) {
             *data = Data::at(start?);
-            (desk.page, desk.shows_hint) = (data.challenge().is_none().then_some(Page::Examples), false);
+            (desk.page, desk.shows_hint) =
+                (data.challenge().is_none().then_some(Page::Examples), false);
             return Ok(play(""));
         }
         match verb {

@@ -1,8 +1,8 @@
 //! The page “Test”: the limit, the single points of failure, and one request.
 
 use crate::model::{
-    Analysis, BreakEach, Breakage, Design, Ending, FindLimit, Judge, Kind, Op, Outcome, Trace, Trouble, Unit, Verdict,
-    WHOLE,
+    Analysis, BreakEach, Breakage, Design, Ending, FindLimit, Judge, Kind, Op, Outcome, Trace,
+    Trouble, Unit, Verdict, WHOLE,
 };
 use crate::workbench::{Action, request_subject, with_rate};
 use crate::world::World;
@@ -40,7 +40,8 @@ fn progress(label: &str, analysis: &dyn Analysis) -> Control {
     Control::Progress { label: label.into(), percent: (100.0 * analysis.progress()) as u8 }
 }
 
-/// A button that plays the run of an analysis: the reader's design, with the rate and the crash that were tried.
+/// A button that plays the run of an analysis: the reader's design, with the rate and the crash
+/// that were tried.
 pub fn play_button(world: &World, outcome: &Outcome, label: &str) -> Button {
     let (own, tried) = (design(world), &outcome.design);
     let keeps_faults = tried.faults.starts_with(&own.faults);
@@ -64,7 +65,10 @@ impl Trials {
 
     fn forget_other_design(&mut self, world: &World) {
         if self.current(world).is_none() {
-            let judge = world.run.brief().map(|brief| Judge::new(world.run.written(), brief, world.run.seed()));
+            let judge = world
+                .run
+                .brief()
+                .map(|brief| Judge::new(world.run.written(), brief, world.run.seed()));
             *self = Trials { of: identity(world), judge, ..Trials::default() };
         }
     }
@@ -84,7 +88,8 @@ impl Trials {
         ];
         analyses.into_iter().flatten().any(|analysis| {
             let before = analysis.progress();
-            // The step that finishes an analysis is work too: the page shows results only after work.
+            // The step that finishes an analysis is work too: the page shows results only after
+            // work.
             !analysis.step() || before < 1.0
         })
     }
@@ -98,7 +103,9 @@ impl Trials {
     ) -> Result<Effect, String> {
         self.forget_other_design(world);
         match verb {
-            "limit" | "break" | "follow" if !world.run.can_run() => return Err("Finish the design first.".into()),
+            "limit" | "break" | "follow" if !world.run.can_run() => {
+                return Err("Finish the design first.".into());
+            }
             "limit" => self.limit = Some(FindLimit::new(&design(world), world.run.seed())),
             "break" => self.breaks = Some(BreakEach::new(&design(world), world.run.seed())),
             "follow" => {
@@ -119,47 +126,64 @@ impl Trials {
             Button::new("limit", "Find the limit"),
             Button::new("break", "Break each part"),
         ])];
-        let (limit, breaks) = (current.and_then(|it| it.limit.as_ref()), current.and_then(|it| it.breaks.as_ref()));
+        let (limit, breaks) =
+            (current.and_then(|it| it.limit.as_ref()), current.and_then(|it| it.breaks.as_ref()));
         if limit.is_none() && breaks.is_none() {
             controls.push(TextStyle::Soft.text(
-                "The first raises the load until a goal is missed. The second crashes one machine of each part in turn. \
-                 To crash a part yourself, select it and use the buttons under the picture.",
+                "The first raises the load until a goal is missed. The second crashes one machine \
+                 of each part in turn. To crash a part yourself, select it and use the buttons \
+                 under the picture.",
             ));
         }
         controls.extend(limit.into_iter().flat_map(|search| limit_controls(world, search)));
         controls.extend(breaks.into_iter().flat_map(|breaks| break_controls(world, breaks)));
 
         controls.push(Control::Heading("Follow one request".into()));
-        let mut buttons = Vec::from_iter(REQUESTS.map(|(word, label)| Button::new(&["follow/", word].concat(), label)));
-        buttons.extend(world.run.trace(follow).map(|_| Button::new("page/Test", "Back to the figures")));
-        controls.push(Control::Buttons(buttons));
-        controls.push(
-            TextStyle::Soft.text("The picture shows its calls as a waterfall. A few requests of each second are kept."),
+        let mut buttons = Vec::from_iter(
+            REQUESTS.map(|(word, label)| Button::new(&["follow/", word].concat(), label)),
         );
+        buttons.extend(
+            world.run.trace(follow).map(|_| Button::new("page/Test", "Back to the figures")),
+        );
+        controls.push(Control::Buttons(buttons));
+        controls.push(TextStyle::Soft.text(
+            "The picture shows its calls as a waterfall. A few requests of each second are kept.",
+        ));
         controls
     }
 }
 
 fn limit_controls(world: &World, search: &FindLimit) -> Vec<Control> {
     let heading = Control::Heading("The limit".into());
-    let Some(limit) = search.limit() else { return vec![heading, progress("Trying other loads", search)] };
-    let play =
-        |outcome: &Outcome| play_button(world, outcome, &format!("Play {}", Unit::Rate.show(outcome.design.rate())));
+    let Some(limit) = search.limit() else {
+        return vec![heading, progress("Trying other loads", search)];
+    };
+    let play = |outcome: &Outcome| {
+        play_button(world, outcome, &format!("Play {}", Unit::Rate.show(outcome.design.rate())))
+    };
     let buttons = [&limit.held, &limit.missed].into_iter().flatten().map(play).collect();
     vec![heading, TextStyle::Plain.text(&limit.sentence()), Control::Buttons(buttons)]
 }
 
 fn break_controls(world: &World, breaks: &BreakEach) -> Vec<Control> {
     let results = breaks.results();
-    let name = |part: usize| world.run.written().parts.get(part).map_or("", |part| part.name.as_str());
-    let is_partner = |it: &&Breakage| world.run.written().parts.get(it.part).is_some_and(|it| it.kind == Kind::Outside);
-    let single = Vec::from_iter(results.iter().filter(|it| it.is_single_point).map(|it| name(it.part)));
+    let name =
+        |part: usize| world.run.written().parts.get(part).map_or("", |part| part.name.as_str());
+    let is_partner = |it: &&Breakage| {
+        world.run.written().parts.get(it.part).is_some_and(|it| it.kind == Kind::Outside)
+    };
+    let single =
+        Vec::from_iter(results.iter().filter(|it| it.is_single_point).map(|it| name(it.part)));
     let partner_advice = match results.iter().filter(is_partner).find(|it| it.is_single_point) {
-        Some(it) => format!(" You cannot add one to “{}”: its work must wait until it is back.", name(it.part)),
+        Some(it) => format!(
+            " You cannot add one to “{}”: its work must wait until it is back.",
+            name(it.part)
+        ),
         None => String::new(),
     };
     let is_unclear = |it: &&Breakage| !it.is_single_point && it.outcome.last_errors > WHOLE / 100;
-    let unclear = Vec::from_iter(results.iter().filter(is_unclear).map(|it| name(it.part))).join(", ");
+    let unclear =
+        Vec::from_iter(results.iter().filter(is_unclear).map(|it| name(it.part))).join(", ");
     let single = single.join(", ");
     let summary = if breaks.progress() < 1.0 {
         progress("Crashing one machine of each part", breaks)
@@ -169,20 +193,23 @@ fn break_controls(world: &World, breaks: &BreakEach) -> Vec<Control> {
              rows name, and test again."
         ))
     } else if single.is_empty() && results.iter().any(|it| it.outcome.figures.lost > 0) {
-        TextStyle::Doubtful.text("No single point of failure was found, but a crash can lose confirmed writes.")
+        TextStyle::Doubtful
+            .text("No single point of failure was found, but a crash can lose confirmed writes.")
     } else if single.is_empty() {
         TextStyle::Plain.text("No single point of failure was found.")
     } else {
         TextStyle::Strong.text(&format!(
-            "Single points of failure: {single}. Each needs a redundant machine or a replica that gets the work, and has the headroom.{partner_advice}"
+            "Single points of failure: {single}. Each needs a redundant machine or a replica that \
+             gets the work, and has the headroom.{partner_advice}"
         ))
     };
     let row = |it: &Breakage| {
-        let text_style = match (it.is_single_point, it.outcome.meets_goals() && it.outcome.figures.lost == 0) {
-            (true, _) => TextStyle::Bad,
-            (false, false) => TextStyle::Doubtful,
-            (false, true) => TextStyle::Good,
-        };
+        let text_style =
+            match (it.is_single_point, it.outcome.meets_goals() && it.outcome.figures.lost == 0) {
+                (true, _) => TextStyle::Bad,
+                (false, false) => TextStyle::Doubtful,
+                (false, true) => TextStyle::Good,
+            };
         let play = Cell::Button(play_button(world, &it.outcome, "Play"));
         vec![TextStyle::Strong.cell(name(it.part)), text_style.cell(&it.sentence), play]
     };
@@ -204,12 +231,16 @@ fn request(world: &World, follow: Option<Subject>, sort: &str) -> Result<Subject
         _ => ending(trace).is_some_and(Ending::is_failure),
     };
     let traces = world.run.engine().traces().iter().enumerate();
-    let fitting = Vec::from_iter(traces.filter(|(_, trace)| fits(trace)).map(|(index, _)| request_subject(index)));
+    let fitting = Vec::from_iter(
+        traces.filter(|(_, trace)| fits(trace)).map(|(index, _)| request_subject(index)),
+    );
     let before = fitting.iter().take_while(|subject| Some(**subject) != follow).last();
     let found = if sort == "slowest" {
         world.run.slowest_trace().map(request_subject)
     } else {
         before.or(fitting.last()).copied()
     };
-    found.ok_or_else(|| "No such request has been kept so far. Let the run play, and try again.".into())
+    found.ok_or_else(|| {
+        "No such request has been kept so far. Let the run play, and try again.".into()
+    })
 }

@@ -38,34 +38,50 @@ pub struct Chain<'a> {
 
 impl<'a> Chain<'a> {
     pub fn of(output: &'a Output) -> Result<Chain<'a>, String> {
-        let (name, kind) =
-            output.asked().ok_or("This does not show which name was asked for. Paste the whole output")?;
+        let (name, kind) = output
+            .asked()
+            .ok_or("This does not show which name was asked for. Paste the whole output")?;
         if !name.contains('.') {
             return Err("The name needs at least two labels, such as example.org".into());
         }
         let (aliases, answers, guessed) = Default::default();
         let (target, zones) = (name.clone(), vec![zone("", TWO_DAYS)]);
-        let mut chain = Chain { output, target, name: name.clone(), kind, aliases, answers, zones, guessed };
+        let mut chain =
+            Chain { output, target, name: name.clone(), kind, aliases, answers, zones, guessed };
         chain.add_zones()?;
-        while let Some(Entry { name, ttl, content: Content::Alias(target), .. }) =
-            output.records.iter().find(|it| it.name == chain.target && matches!(it.content, Content::Alias(_)))
+        while let Some(Entry { name, ttl, content: Content::Alias(target), .. }) = output
+            .records
+            .iter()
+            .find(|it| it.name == chain.target && matches!(it.content, Content::Alias(_)))
         {
             if chain.aliases.len() == MOST_ALIASES || !target.contains('.') {
-                return Err(format!("The aliases form a loop, lead to no domain, or are more than {MOST_ALIASES}"));
+                return Err(format!(
+                    "The aliases form a loop, lead to no domain, or are more than {MOST_ALIASES}"
+                ));
             }
-            chain.aliases.push(Record { name: name.clone(), data: Data::Alias(target.clone()), ttl: *ttl });
+            chain.aliases.push(Record {
+                name: name.clone(),
+                data: Data::Alias(target.clone()),
+                ttl: *ttl,
+            });
             chain.target = target.clone();
             chain.add_zones()?;
         }
         let wants_address = matches!(kind, "A" | "AAAA" | "CNAME");
-        if let Some(other) = output.records.iter().find(|it| wants_address && chain.is_second_lookup(it)) {
-            return Err(format!("This has answers for {name} and for {}. Paste one name at a time", other.name));
+        if let Some(other) =
+            output.records.iter().find(|it| wants_address && chain.is_second_lookup(it))
+        {
+            return Err(format!(
+                "This has answers for {name} and for {}. Paste one name at a time",
+                other.name
+            ));
         }
         let is_wanted = |it: &&Entry| match it.content {
             Content::Address(_) => wants_address,
             _ => it.kind == kind && (it.is_answer() || !output.is_missing()),
         };
-        chain.answers = output.records.iter().filter(|it| it.name == chain.target).filter(is_wanted).collect();
+        chain.answers =
+            output.records.iter().filter(|it| it.name == chain.target).filter(is_wanted).collect();
         Ok(chain)
     }
 
@@ -83,14 +99,25 @@ impl<'a> Chain<'a> {
     /// Whether the whole answer of a resolver, which should follow aliases, ends at one.
     pub fn is_unfollowed(&self) -> bool {
         let output = self.output;
-        let shown = output.records.iter().filter(|it| matches!(&*it.kind, "CNAME" | "DNAME" | "RRSIG")).count();
-        let is_whole = output.answer_count.is_some_and(|answers| answers <= shown) && !output.has_flag("tc");
+        let shown = output
+            .records
+            .iter()
+            .filter(|it| matches!(&*it.kind, "CNAME" | "DNAME" | "RRSIG"))
+            .count();
+        let is_whole =
+            output.answer_count.is_some_and(|answers| answers <= shown) && !output.has_flag("tc");
         let kind = output.question.as_ref().map(|(_, kind)| kind).or(output.command.kind.as_ref());
-        let wants_target = kind.map_or(output.command.name.is_some(), |kind| kind != "CNAME" && kind != "ANY");
-        self.end() == End::Alias && is_whole && wants_target && output.has_flag("rd") && output.has_flag("ra")
+        let wants_target =
+            kind.map_or(output.command.name.is_some(), |kind| kind != "CNAME" && kind != "ANY");
+        self.end() == End::Alias
+            && is_whole
+            && wants_target
+            && output.has_flag("rd")
+            && output.has_flag("ra")
     }
 
-    /// How long the records or their denial may be cached, and the nearest time that the run allows.
+    /// How long the records or their denial may be cached, and the nearest time that the run
+    /// allows.
     pub fn ttl(&self) -> Option<(u32, u32)> {
         let (ttl, longest) = match self.end() {
             End::Missing | End::Empty => (self.output.start_of_authority()?.1, HOUR),
@@ -101,17 +128,23 @@ impl<'a> Chain<'a> {
 
     /// Without NS records, an address outside the chain cannot be that of a name server.
     fn is_second_lookup(&self, record: &Entry) -> bool {
-        let has_name_servers = self.output.records.iter().any(|it| matches!(it.content, Content::NameServer));
-        let is_answer = record.kind == "CNAME" || !has_name_servers && matches!(record.content, Content::Address(_));
-        is_answer && record.name != self.target && self.aliases.iter().all(|alias| alias.name != record.name)
+        let has_name_servers =
+            self.output.records.iter().any(|it| matches!(it.content, Content::NameServer));
+        let is_answer = record.kind == "CNAME"
+            || !has_name_servers && matches!(record.content, Content::Address(_));
+        is_answer
+            && record.name != self.target
+            && self.aliases.iter().all(|alias| alias.name != record.name)
     }
 
-    /// Adds the zones above `target`. If the output shows no domain, the last two labels are taken for one.
+    /// Adds the zones above `target`. If the output shows no domain, the last two labels are taken
+    /// for one.
     fn add_zones(&mut self) -> Result<(), String> {
         let target = self.target.clone();
         let shown = |name: &str| {
-            let is_top =
-                |it: &&Entry| *it.name == *name && matches!(it.content, Content::NameServer | Content::Start(_));
+            let is_top = |it: &&Entry| {
+                *it.name == *name && matches!(it.content, Content::NameServer | Content::Start(_))
+            };
             self.output
                 .records
                 .iter()
@@ -135,7 +168,10 @@ impl<'a> Chain<'a> {
         }
         match self.zones.iter().filter(|zone| is_within(&target, &zone.name)).count() {
             0..=MOST_LEVELS => Ok(()),
-            _ => Err(format!("The way to {target} has more than {MOST_LEVELS} zones, which the picture cannot show")),
+            _ => Err(format!(
+                "The way to {target} has more than {MOST_LEVELS} zones, which the picture cannot \
+                 show"
+            )),
         }
     }
 
@@ -147,24 +183,42 @@ impl<'a> Chain<'a> {
         // Parents must stand before their children, whichever name has brought them in.
         let mut zones: Vec<Zone> = Vec::new();
         for zone in &self.zones {
-            let place = zones.iter().position(|other| other.name.len() > zone.name.len()).unwrap_or(zones.len());
+            let place = zones
+                .iter()
+                .position(|other| other.name.len() > zone.name.len())
+                .unwrap_or(zones.len());
             zones.insert(place, zone.clone());
         }
         let (name, target) = (self.name.clone(), self.target.clone());
-        Site { zones: Zones { zones, records: self.aliases.clone() }, names: vec![name.clone()], name, target, address }
+        Site {
+            zones: Zones { zones, records: self.aliases.clone() },
+            names: vec![name.clone()],
+            name,
+            target,
+            address,
+        }
     }
 
     /// Lines from which the same site is read again.
     pub fn lines(&self) -> Vec<String> {
         let site = self.site();
-        let zones = site.zones.zones.iter().skip(1).map(|zone| format!("{} {} NS ns", zone.name, zone.referral_ttl));
-        let aliases = self.aliases.iter().map(|it| format!("{} {} CNAME {}", it.name, it.ttl, value(&it.data)));
+        let zones = site
+            .zones
+            .zones
+            .iter()
+            .skip(1)
+            .map(|zone| format!("{} {} NS ns", zone.name, zone.referral_ttl));
+        let aliases = self
+            .aliases
+            .iter()
+            .map(|it| format!("{} {} CNAME {}", it.name, it.ttl, value(&it.data)));
         zones.chain(aliases).chain([format!("{} 0 A {}", site.target, site.address)]).collect()
     }
 
     pub fn settings(&self) -> Vec<(&'static str, String)> {
         let is_negative = matches!(self.end(), End::Missing | End::Empty);
-        let (exists, lifetime) = if is_negative { ("off", Setting::NegativeTtl) } else { ("on", Setting::Ttl) };
+        let (exists, lifetime) =
+            if is_negative { ("off", Setting::NegativeTtl) } else { ("on", Setting::Ttl) };
         let mut set = vec![(Setting::Exists.key(), exists.into())];
         set.extend(self.ttl().map(|(_, ttl)| (lifetime.key(), ttl.to_string())));
         set
@@ -172,6 +226,10 @@ impl<'a> Chain<'a> {
 
     /// The parts in which two lookups must be equal to agree.
     pub fn result(&self) -> (&str, bool, BTreeSet<&'a str>) {
-        (&self.target, self.end() == End::Missing, self.answers.iter().map(|it| &*it.data).collect())
+        (
+            &self.target,
+            self.end() == End::Missing,
+            self.answers.iter().map(|it| &*it.data).collect(),
+        )
     }
 }

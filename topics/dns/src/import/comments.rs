@@ -1,4 +1,5 @@
-//! Reads what `dig`, `drill` and `kdig` print around the records: command, header, question, errors and statistics.
+//! Reads what `dig`, `drill` and `kdig` print around the records: command, header, question, errors
+//! and statistics.
 
 use super::dig::{Output, name, shortened};
 use crate::model::Name;
@@ -6,8 +7,10 @@ use explainer::own_data::Line;
 use std::net::IpAddr;
 
 const MOST_EXTENDED_ERRORS: usize = 3;
-const TYPES: [&str; 14] =
-    ["A", "AAAA", "CNAME", "NS", "SOA", "MX", "TXT", "SRV", "CAA", "PTR", "HTTPS", "DS", "DNSKEY", "ANY"];
+const TYPES: [&str; 14] = [
+    "A", "AAAA", "CNAME", "NS", "SOA", "MX", "TXT", "SRV", "CAA", "PTR", "HTTPS", "DS", "DNSKEY",
+    "ANY",
+];
 const NETWORK_ERRORS: [&str; 6] = [
     "communications error",
     "connection timed out",
@@ -16,9 +19,15 @@ const NETWORK_ERRORS: [&str; 6] = [
     "response timeout",
     "unexpected source",
 ];
-const MALFORMED: [&str; 5] =
-    ["Got bad packet", "malformed message", "ID mismatch", "Question section mismatch", "query response not set"];
-const NO_SERVER: [&str; 3] = ["no servers could be reached", "failed to query server", "error sending query"];
+const MALFORMED: [&str; 5] = [
+    "Got bad packet",
+    "malformed message",
+    "ID mismatch",
+    "Question section mismatch",
+    "query response not set",
+];
+const NO_SERVER: [&str; 3] =
+    ["no servers could be reached", "failed to query server", "error sending query"];
 
 /// An extended DNS error (RFC 8914).
 pub struct ExtendedError {
@@ -53,7 +62,8 @@ pub fn arguments(line: &str) -> Option<&str> {
 /// The name and the type, if the line is a question.
 pub fn question(line: &str) -> Option<(Name, String)> {
     let comment = line.strip_prefix(';')?;
-    let (asked, kind) = match Vec::from_iter(comment.trim_start_matches(';').split_whitespace())[..] {
+    let (asked, kind) = match Vec::from_iter(comment.trim_start_matches(';').split_whitespace())[..]
+    {
         [asked, "IN" | "CH", kind] => (asked, kind),
         [asked, kind] if asked.ends_with('.') && !comment.starts_with([';', ' ']) => (asked, kind),
         _ => return None,
@@ -67,7 +77,8 @@ pub fn question(line: &str) -> Option<(Name, String)> {
 impl Output {
     pub fn read_command(&mut self, arguments: &str) {
         let words = || arguments.split_whitespace();
-        let mut names = words().filter(|word| word.contains('.') && word.parse::<IpAddr>().is_err());
+        let mut names =
+            words().filter(|word| word.contains('.') && word.parse::<IpAddr>().is_err());
         self.server = words().find_map(|word| word.strip_prefix('@')).map(shortened);
         self.command = Command {
             name: names.find_map(|word| name(word).ok()),
@@ -85,7 +96,9 @@ impl Output {
             self.unresolved_server = Some(shortened(server.trim_matches(['\'', '‘', '’'])));
         } else if has(&MALFORMED) {
             self.is_malformed = true;
-        } else if text.starts_with("BAD") && text.ends_with("REFERRAL") || text == "dig: too many lookups" {
+        } else if text.starts_with("BAD") && text.ends_with("REFERRAL")
+            || text == "dig: too many lookups"
+        {
             self.has_bad_referral = true;
         } else if (has(&NETWORK_ERRORS) || has(&NO_SERVER)) && !text.starts_with("EDE") {
             self.has_no_server |= has(&NO_SERVER);
@@ -104,7 +117,8 @@ impl Output {
 
     pub fn read_comment(&mut self, line: Line) {
         let text = line.text.trim_start_matches([';', ' ']);
-        let words = Vec::from_iter(text.split([' ', '\t', ',', ';']).filter(|word| !word.is_empty()));
+        let words =
+            Vec::from_iter(text.split([' ', '\t', ',', ';']).filter(|word| !word.is_empty()));
         let after = |label: &str| words.iter().skip_while(|word| **word != label).nth(1).copied();
         let label = text.split([':', '=']).next().unwrap_or_default();
         if let Some(field) = line.paste.field(label) {
@@ -119,11 +133,17 @@ impl Output {
                 self.has_no_server = false;
             }
             ["flags:" | "Flags:", ref rest @ ..] => {
-                self.flags = rest.iter().take_while(|word| !word.ends_with(':')).map(|flag| shortened(flag)).collect();
+                self.flags = rest
+                    .iter()
+                    .take_while(|word| !word.ends_with(':'))
+                    .map(|flag| shortened(flag))
+                    .collect();
                 rest.iter().take(self.flags.len()).for_each(|flag| _ = line.mark(flag, flag));
                 self.answer_count = after("ANSWER:").and_then(|count| count.parse().ok());
             }
-            ["EDE:", code, ..] => self.add_extended_error(code.trim_end_matches(':').parse().ok(), text),
+            ["EDE:", code, ..] => {
+                self.add_extended_error(code.trim_end_matches(':').parse().ok(), text)
+            }
             // Older versions print the option's bytes.
             ["OPT=15:", high, low, ..] => {
                 let code = u16::from_str_radix(&[high, low].concat(), 16).ok();
@@ -155,7 +175,8 @@ impl Output {
 
     fn add_extended_error(&mut self, code: Option<u16>, line: &str) {
         if self.extended_errors.len() < MOST_EXTENDED_ERRORS {
-            self.extended_errors.push(ExtendedError { code: code.unwrap_or(0), line: shortened(line) });
+            self.extended_errors
+                .push(ExtendedError { code: code.unwrap_or(0), line: shortened(line) });
         }
     }
 
@@ -165,7 +186,8 @@ impl Output {
         // A referral begins with NS records. An answer or a denial ends the trace.
         let start = self.replies.iter().nth_back(1).map_or(0, |reply| reply.records);
         let records = self.records.get(start..).unwrap_or_default();
-        self.is_complete = records.first().is_some_and(|first| first.is_answer() || first.kind == "SOA");
+        self.is_complete =
+            records.first().is_some_and(|first| first.is_answer() || first.kind == "SOA");
         self.has_no_server = false;
     }
 }

@@ -6,8 +6,8 @@ use explainer::own_data::Finding;
 use explainer::words::listed;
 use std::net::IpAddr;
 
-pub const CHECK_DELEGATION: &str =
-    "`dig +norecurse ZONE SOA @SERVER`, for each NS record, shows which servers have the zone: they set the flag aa.";
+pub const CHECK_DELEGATION: &str = "`dig +norecurse ZONE SOA @SERVER`, for each NS record, shows \
+                                    which servers have the zone: they set the flag aa.";
 
 /// Codes of extended errors.
 const UNREACHABLE: u16 = 22;
@@ -20,7 +20,8 @@ const REFUSALS: [u16; 3] = [18, 20, 21];
 /// The row of `causes.tsv` for a status, a code of RFC 8914, or the name of another cause.
 fn cause(key: &str) -> Option<Finding> {
     let mut rows = include_str!("causes.tsv").lines().filter_map(|row| row.split_once('\t'));
-    let (head, advice) = rows.find(|(keys, _)| keys.split(' ').any(|known| known == key))?.1.split_once('\t')?;
+    let (head, advice) =
+        rows.find(|(keys, _)| keys.split(' ').any(|known| known == key))?.1.split_once('\t')?;
     Some(Finding::fault(head).advice_in(advice))
 }
 
@@ -31,7 +32,8 @@ pub fn meaning(code: u16) -> Option<Finding> {
     }
     Some(finding.decision(
         "Whether to change the zone’s keys or its DS record.",
-        "A mismatch takes the whole domain down until caches expire. Without a DS record, forged answers pass.",
+        "A mismatch takes the whole domain down until caches expire. Without a DS record, forged \
+         answers pass.",
         "https://bind9.readthedocs.io/en/stable/dnssec-guide.html#recipes",
     ))
 }
@@ -39,9 +41,14 @@ pub fn meaning(code: u16) -> Option<Finding> {
 pub fn extended_cause(output: &Output) -> Option<Finding> {
     // Unreachable name servers also make keys seem missing, and a cached failure hides its cause.
     let codes = output.extended_errors.iter().map(|error| error.code);
-    let code = codes.min_by_key(|code| (*code != UNREACHABLE, *code == CACHED_FAILURE || meaning(*code).is_none()))?;
-    let lines = listed(&Vec::from_iter(output.extended_errors.iter().map(|error| format!("“{}”", error.line))));
-    let is_answered = output.status.as_deref() == Some("NOERROR") && output.first_answer().is_some();
+    let code = codes.min_by_key(|code| {
+        (*code != UNREACHABLE, *code == CACHED_FAILURE || meaning(*code).is_none())
+    })?;
+    let lines = listed(&Vec::from_iter(
+        output.extended_errors.iter().map(|error| format!("“{}”", error.line)),
+    ));
+    let is_answered =
+        output.status.as_deref() == Some("NOERROR") && output.first_answer().is_some();
     let finding = match meaning(code) {
         Some(_) if is_answered && REFUSALS.contains(&code) => {
             Finding::risk("The server answered, but a server that it asked may have refused.")
@@ -54,24 +61,37 @@ pub fn extended_cause(output: &Output) -> Option<Finding> {
 
 /// Where and why a trace has ended without an answer.
 fn broken_trace(output: &Output) -> Option<Finding> {
-    let last_reply =
-        output.replies.last().filter(|_| output.first_answer().is_none() && output.start_of_authority().is_none())?;
-    let referrals = output.records.iter().filter(|record| matches!(record.content, Content::NameServer));
+    let last_reply = output
+        .replies
+        .last()
+        .filter(|_| output.first_answer().is_none() && output.start_of_authority().is_none())?;
+    let referrals =
+        output.records.iter().filter(|record| matches!(record.content, Content::NameServer));
     let mut zones = Vec::from_iter(referrals.map(|record| zone_name(&record.name)));
     zones.dedup();
     let Some((zone, passed)) = zones.split_last() else {
         return Some(cause("no-roots")?.on(output.cells("Received")));
     };
-    let is_empty_reply = output.replies.iter().nth_back(1).is_some_and(|before| before.records == last_reply.records);
+    let is_empty_reply = output
+        .replies
+        .iter()
+        .nth_back(1)
+        .is_some_and(|before| before.records == last_reply.records);
     let reason = if output.has_bad_referral {
-        "A referral leads no closer to the name: the NS records are wrong, or a firewall redirects DNS.".into()
+        "A referral leads no closer to the name: the NS records are wrong, or a firewall redirects \
+         DNS."
+            .into()
     } else if is_empty_reply {
         format!(
             "{} replied without records: it does not serve the zone, or a firewall redirects DNS.",
             last_reply.server
         )
-    } else if let Some(server) = output.unresolved_server.as_ref().filter(|_| !output.has_no_server) {
-        format!("No address was found for its name server {server}: that name may be wrong, or lack a glue record.")
+    } else if let Some(server) = output.unresolved_server.as_ref().filter(|_| !output.has_no_server)
+    {
+        format!(
+            "No address was found for its name server {server}: that name may be wrong, or lack a \
+             glue record."
+        )
     } else if output.has_no_server || output.network_error.is_some() {
         "Its name servers are down or unreachable from here.".into()
     } else if output.command.kind.as_deref() == Some("NS") {
@@ -79,9 +99,11 @@ fn broken_trace(output: &Output) -> Option<Finding> {
     } else {
         "The output ends without an answer, so the paste may be cut off.".into()
     };
-    let elsewhere = "The same trace from another network shows whether yours blocks or redirects port 53.";
+    let elsewhere =
+        "The same trace from another network shows whether yours blocks or redirects port 53.";
     let check = if passed.is_empty() { elsewhere } else { CHECK_DELEGATION };
-    let finding = Finding::fault(format!("The trace stopped at {zone}.")).because(reason).check(check);
+    let finding =
+        Finding::fault(format!("The trace stopped at {zone}.")).because(reason).check(check);
     Some(finding.on(output.cells("Received").last()).on(output.cells("Error")))
 }
 
@@ -89,14 +111,18 @@ fn wrong_question(output: &Output) -> Option<Finding> {
     let (name, _) = output.asked()?;
     let finding = if name.parse::<IpAddr>().is_ok() {
         cause("address-as-name")?
-    } else if name.strip_suffix(".in-addr.arpa").is_some_and(|it| !it.contains(|sign: char| sign.is_ascii_digit())) {
+    } else if name
+        .strip_suffix(".in-addr.arpa")
+        .is_some_and(|it| !it.contains(|sign: char| sign.is_ascii_digit()))
+    {
         cause("name-as-address")?
     } else if name.contains([':', '/']) && !name.ends_with(".arpa") {
         cause("url")?
     } else if !name.contains('.') && output.is_missing() {
         cause("short-name")?
     } else {
-        let record = output.first_answer().filter(|it| it.kind == "HINFO" && it.data.contains("RFC8482"))?;
+        let record =
+            output.first_answer().filter(|it| it.kind == "HINFO" && it.data.contains("RFC8482"))?;
         cause("any")?.on([record.data_at])
     };
     Some(finding.on(output.cells("Question")))
@@ -106,24 +132,37 @@ pub fn damaged_reply(output: &Output) -> Option<Finding> {
     if output.is_malformed {
         return Some(cause("malformed")?.on(output.cells("Error")));
     }
-    Some(cause("truncated").filter(|_| output.has_flag("tc"))?.on_field("tc").lesson("dns/lookup.2"))
+    Some(
+        cause("truncated").filter(|_| output.has_flag("tc"))?.on_field("tc").lesson("dns/lookup.2"),
+    )
 }
 
 fn failed_status(output: &Output) -> Option<Finding> {
-    let status = output.status.as_ref().filter(|status| !matches!(status.as_str(), "NOERROR" | "NXDOMAIN"))?;
-    let is_short =
-        output.asked().is_some_and(|(name, kind)| kind.starts_with('A') && !name.is_empty() && !name.contains('.'));
+    let status = output
+        .status
+        .as_ref()
+        .filter(|status| !matches!(status.as_str(), "NOERROR" | "NXDOMAIN"))?;
+    let is_short = output.asked().is_some_and(|(name, kind)| {
+        kind.starts_with('A') && !name.is_empty() && !name.contains('.')
+    });
     let key = match status.as_str() {
         "SERVFAIL" | "REFUSED" if is_short => "short-name",
-        "SERVFAIL" | "REFUSED" if output.has_flag("ra") && output.lacks_flag("rd") => "no-recursion",
-        "SERVFAIL" | "REFUSED" if output.first_answer().is_some_and(|it| it.kind == "CNAME") => "at-target",
+        "SERVFAIL" | "REFUSED" if output.has_flag("ra") && output.lacks_flag("rd") => {
+            "no-recursion"
+        }
+        "SERVFAIL" | "REFUSED" if output.first_answer().is_some_and(|it| it.kind == "CNAME") => {
+            "at-target"
+        }
         "SERVFAIL" if output.lacks_flag("ra") => "not-loaded",
         "SERVFAIL" if output.has_flag("cd") => "not-validated",
         word if word.starts_with(char::is_uppercase) && cause(word).is_some() => word,
         _ => "other-status",
     };
     let finding = extended_cause(output).or_else(|| cause(key))?.lesson("dns/outage.1");
-    Some(Finding { head: format!("{status}: {}", finding.head), ..finding }.on(output.cells("Status")))
+    Some(
+        Finding { head: format!("{status}: {}", finding.head), ..finding }
+            .on(output.cells("Status")),
+    )
 }
 
 fn no_reply(output: &Output) -> Option<Finding> {

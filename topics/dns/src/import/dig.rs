@@ -38,7 +38,8 @@ pub struct Entry {
 
 impl Entry {
     pub fn of(words: &[&str]) -> Result<Entry, String> {
-        let ([owner, ttl, "IN" | "CH", kind, data @ ..] | [owner, ttl, kind, data @ ..]) = words else {
+        let ([owner, ttl, "IN" | "CH", kind, data @ ..] | [owner, ttl, kind, data @ ..]) = words
+        else {
             return Err(EXPECTED.into());
         };
         let ttl = seconds(ttl).ok_or(EXPECTED)?;
@@ -50,9 +51,13 @@ impl Entry {
             },
             ("CNAME", [target]) => Content::Alias(name(target)?),
             ("NS", [_]) => Content::NameServer,
-            ("SOA", [_, _, _, _, _, _, minimum]) => Content::Start(seconds(minimum).ok_or(EXPECTED)?),
+            ("SOA", [_, _, _, _, _, _, minimum]) => {
+                Content::Start(seconds(minimum).ok_or(EXPECTED)?)
+            }
             ("A" | "AAAA" | "CNAME" | "NS" | "SOA", _) | (_, []) => return Err(EXPECTED.into()),
-            _ if kind.bytes().all(|it| it.is_ascii_uppercase() || it.is_ascii_digit()) => Content::Other,
+            _ if kind.bytes().all(|it| it.is_ascii_uppercase() || it.is_ascii_digit()) => {
+                Content::Other
+            }
             _ => return Err(EXPECTED.into()),
         };
         let data = data.join(" ").trim_end_matches('.').into();
@@ -99,7 +104,8 @@ pub struct Output {
 pub fn name(word: &str) -> Result<Name, String> {
     let bare = word.strip_suffix('.').unwrap_or(word);
     let is_label = |label: &str| {
-        (1..=63).contains(&label.len()) && label.bytes().all(|it| it.is_ascii_alphanumeric() || b"-_*".contains(&it))
+        (1..=63).contains(&label.len())
+            && label.bytes().all(|it| it.is_ascii_alphanumeric() || b"-_*".contains(&it))
     };
     match word == "." || bare.len() <= LONGEST_NAME && bare.split('.').all(is_label) {
         true => Ok(bare.to_ascii_lowercase().into()),
@@ -121,12 +127,14 @@ fn seconds(word: &str) -> Option<u32> {
     if seconds <= f64::from(LONGEST_TTL) { Some(seconds as u32) } else { None }
 }
 
-/// Whether the words are only the data of a record, as `+short` prints an address, an alias, MX or TXT.
+/// Whether the words are only the data of a record, as `+short` prints an address, an alias, MX or
+/// TXT.
 pub fn is_bare_value(words: &[&str]) -> bool {
     let Some((last, before)) = words.split_last() else { return false };
     let is_target = last.ends_with('.') || last.parse::<IpAddr>().is_ok();
     let is_text =
-        words.first().is_some_and(|first| first.starts_with('"') && !first.ends_with(':')) && last.ends_with('"');
+        words.first().is_some_and(|first| first.starts_with('"') && !first.ends_with(':'))
+            && last.ends_with('"');
     is_text || is_target && before.iter().all(|word| word.parse::<u16>().is_ok())
 }
 
@@ -149,15 +157,22 @@ impl Output {
     }
 
     pub fn has_result(&self) -> bool {
-        self.status.is_some() || !self.records.is_empty() || !self.replies.is_empty() || self.has_no_server
+        self.status.is_some()
+            || !self.records.is_empty()
+            || !self.replies.is_empty()
+            || self.has_no_server
     }
 
-    /// The first record that answers a question. The addresses of name servers do not, unless they were asked for.
+    /// The first record that answers a question. The addresses of name servers do not, unless they
+    /// were asked for.
     pub fn first_answer(&self) -> Option<&Entry> {
         let is_glue = |record: &Entry| {
             self.is_trace()
                 && self.command.name.as_ref() != Some(&record.name)
-                && self.records.iter().any(|it| it.kind == "NS" && it.data.eq_ignore_ascii_case(&record.name))
+                && self
+                    .records
+                    .iter()
+                    .any(|it| it.kind == "NS" && it.data.eq_ignore_ascii_case(&record.name))
         };
         self.records.iter().find(|record| record.is_answer() && !is_glue(record))
     }
@@ -172,8 +187,10 @@ impl Output {
 
     /// The name and the type that were asked for, by the question, the records or the command.
     pub fn asked(&self) -> Option<(&Name, &str)> {
-        if let Some((name, kind)) =
-            self.question.as_ref().filter(|(_, kind)| kind != "ANY" || self.first_answer().is_none())
+        if let Some((name, kind)) = self
+            .question
+            .as_ref()
+            .filter(|(_, kind)| kind != "ANY" || self.first_answer().is_none())
         {
             return Some((name, kind));
         }
@@ -182,9 +199,16 @@ impl Output {
             let end = from_first.find(|it| it.is_answer() && it.kind != "CNAME");
             return Some((&first.name, end.map_or("A", |it| &it.kind)));
         }
-        let commanded = self.command.name.as_ref().map(|name| (name, self.command.kind.as_deref().unwrap_or("A")));
+        let commanded = self
+            .command
+            .name
+            .as_ref()
+            .map(|name| (name, self.command.kind.as_deref().unwrap_or("A")));
         let alone = self.records.first().filter(|_| {
-            !self.is_trace() && self.status.is_none() && self.answer_count != Some(0) && !self.begins_with_authority
+            !self.is_trace()
+                && self.status.is_none()
+                && self.answer_count != Some(0)
+                && !self.begins_with_authority
         });
         commanded.or(alone.map(|record| (&record.name, &*record.kind)))
     }
@@ -195,7 +219,9 @@ impl Output {
 
     pub fn add(&mut self, record: Entry) -> Result<(), String> {
         if self.records.len() == MOST_RECORDS {
-            return Err(format!("This has more than {MOST_RECORDS} records. Paste the output for one name."));
+            return Err(format!(
+                "This has more than {MOST_RECORDS} records. Paste the output for one name."
+            ));
         }
         self.records.push(record);
         Ok(())
@@ -204,12 +230,18 @@ impl Output {
 
 /// The words of a record, without its comment. A semicolon in quoted text begins none.
 pub fn words(line: &str) -> Vec<&str> {
-    line.split(';').next().filter(|data| !data.contains('"')).unwrap_or(line).split_whitespace().collect()
+    line.split(';')
+        .next()
+        .filter(|data| !data.contains('"'))
+        .unwrap_or(line)
+        .split_whitespace()
+        .collect()
 }
 
 /// Whether somebody has hidden an address, as in `10.x.x.x` or `<redacted>`.
 fn is_masked(address: &str) -> bool {
-    !address.ends_with('.') && address.contains(|sign: char| !sign.is_ascii_digit() && !".:".contains(sign))
+    !address.ends_with('.')
+        && address.contains(|sign: char| !sign.is_ascii_digit() && !".:".contains(sign))
 }
 
 pub fn shortened(text: &str) -> String {

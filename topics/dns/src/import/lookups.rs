@@ -32,7 +32,8 @@ impl<'a> Lookup<'a> {
 struct Parser<'a> {
     done: Vec<Output>,
     current: Output,
-    /// Whether a line without a record precedes this one. A command with a prompt arrives as a blank line.
+    /// Whether a line without a record precedes this one. A command with a prompt arrives as a
+    /// blank line.
     follows_gap: bool,
     /// The words of a record whose brackets are still open, as with `+multiline`.
     open: Vec<&'a str>,
@@ -58,7 +59,9 @@ impl<'a> Parser<'a> {
             false
         } else if line.contains(">HEADER<") {
             current.status.is_some() || !current.records.is_empty()
-        } else if line.starts_with(";; communications error") || line.contains("no servers could be reached") {
+        } else if line.starts_with(";; communications error")
+            || line.contains("no servers could be reached")
+        {
             current.is_complete || !current.records.is_empty()
         } else {
             question(line).is_some() && (current.question.is_some() || !current.records.is_empty())
@@ -75,11 +78,14 @@ impl<'a> Parser<'a> {
         if matches!(record.content, Content::NameServer) && !earlier.iter().all(is_same_set) {
             return false;
         }
-        // The records of one set stand together, share their TTL and differ in their data. A name has one alias.
+        // The records of one set stand together, share their TTL and differ in their data. A name
+        // has one alias.
         let is_apart = self.follows_gap || matches!(record.content, Content::Alias(_));
-        let conflicts = |it: &Entry| is_same_set(it) && (is_apart || it.ttl != record.ttl || it.data == record.data);
-        let starts_again =
-            record.is_answer() && earlier.first().is_some_and(|it| it.is_answer() && it.name == record.name);
+        let conflicts = |it: &Entry| {
+            is_same_set(it) && (is_apart || it.ttl != record.ttl || it.data == record.data)
+        };
+        let starts_again = record.is_answer()
+            && earlier.first().is_some_and(|it| it.is_answer() && it.name == record.name);
         earlier.iter().any(conflicts) || self.follows_gap && starts_again
     }
 
@@ -114,7 +120,9 @@ impl<'a> Parser<'a> {
             return None;
         }
         let (words, program) = (std::mem::take(&mut self.open), other_tools::program(line.text));
-        if program.is_some() || dig::is_bare_value(&words) && line.text.contains(char::is_alphanumeric) {
+        if program.is_some()
+            || dig::is_bare_value(&words) && line.text.contains(char::is_alphanumeric)
+        {
             self.other_program = self.other_program.or(program);
             self.uncompared.push(line.whole());
             return None;
@@ -124,9 +132,9 @@ impl<'a> Parser<'a> {
             && (words.contains(&"IN") || words.contains(&"CNAME") && words[0].contains('.'))
         {
             line.reject(why);
-            self.current
-                .broken
-                .get_or_insert_with(|| format!("The line “{}” cannot be read: {why}", shortened(&words.join(" "))));
+            self.current.broken.get_or_insert_with(|| {
+                format!("The line “{}” cannot be read: {why}", shortened(&words.join(" ")))
+            });
         }
         Some(marked(record.ok()?, &words, line.paste))
     }
@@ -134,10 +142,12 @@ impl<'a> Parser<'a> {
     fn refusal(&self) -> String {
         match self.other_program {
             Some(program) => other_tools::refusal(program),
-            None if self.uncompared.is_empty() => {
-                "No status and no record of dig was found. Paste what “dig NAME” prints, without options.".into()
+            None if self.uncompared.is_empty() => "No status and no record of dig was found. \
+                                                   Paste what “dig NAME” prints, without options."
+                .into(),
+            None => {
+                "This has no TTLs, like the output of “dig +short”. Run dig without +short.".into()
             }
-            None => "This has no TTLs, like the output of “dig +short”. Run dig without +short.".into(),
         }
     }
 }
@@ -146,15 +156,17 @@ fn marked(record: Entry, words: &[&str], text: &Text) -> Entry {
     let [name, ttl, rest @ ..] = words else { return record };
     text.mark(name, "Name");
     let ttl_at = text.mark(ttl, "TTL");
-    let cells =
-        Vec::from_iter(rest.iter().map(|word| text.mark(word, if *word == "IN" { word } else { &record.kind })));
+    let cells = Vec::from_iter(
+        rest.iter().map(|word| text.mark(word, if *word == "IN" { word } else { &record.kind })),
+    );
     Entry { ttl_at, data_at: cells.last().copied().unwrap_or_default(), ..record }
 }
 
 fn parse(text: &Text) -> Result<Parser<'_>, String> {
     let (mut parser, mut margin) = (Parser::default(), Margin::default());
     for line in text.lines() {
-        let bare = margin.strip(line.text, |rest| rest.starts_with(";; ") || rest.starts_with("; <<>>"));
+        let bare =
+            margin.strip(line.text, |rest| rest.starts_with(";; ") || rest.starts_with("; <<>>"));
         parser.line(line.with_text(bare.trim().trim_start_matches(['\u{feff}', '>', ' '])))?;
         if parser.done.len() + usize::from(parser.current.has_result()) > MOST_LOOKUPS {
             return Err(format!("This has more than {MOST_LOOKUPS} lookups. Paste fewer."));
@@ -175,9 +187,17 @@ fn findings(lookups: &[Lookup]) -> Vec<Finding> {
     }
     let mut all = Vec::from_iter(rules::comparison(lookups));
     for (number, lookup) in (1..).zip(lookups) {
-        let server = lookup.output.server.as_ref().map(|server| format!(", at {server}")).unwrap_or_default();
-        let own = judge(lookup, rules::RULES).into_iter().filter(|finding| finding.rank != Rank::Limit);
-        all.extend(own.map(|it| Finding { head: format!("Lookup {number}{server}: {}", it.head), ..it }));
+        let server = lookup
+            .output
+            .server
+            .as_ref()
+            .map(|server| format!(", at {server}"))
+            .unwrap_or_default();
+        let own =
+            judge(lookup, rules::RULES).into_iter().filter(|finding| finding.rank != Rank::Limit);
+        all.extend(
+            own.map(|it| Finding { head: format!("Lookup {number}{server}: {}", it.head), ..it }),
+        );
     }
     all
 }
@@ -189,15 +209,24 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     let summary = format!("{} with {}", count(done.len(), "lookup"), count(records, "record"));
     let mut imported = Imported::new("Your output of dig", summary, findings(&lookups))
         .checked_for(done.iter().all(|it| it.status.is_some()).then_some("an error status"))
-        .checked_for(["an alias beside other records", "mistyped targets", "addresses that lead nowhere"])
+        .checked_for([
+            "an alias beside other records",
+            "mistyped targets",
+            "addresses that lead nowhere",
+        ])
         .checked_for(done.iter().all(|it| it.query_ms.is_some()).then_some("a slow reply"));
     if !uncompared.is_empty() {
-        imported.findings.push(Finding::note("The lines of +short, nslookup or host are not compared.").on(uncompared));
+        imported.findings.push(
+            Finding::note("The lines of +short, nslookup or host are not compared.").on(uncompared),
+        );
     }
     // The run shows the last lookup that a zone's own server answered, or else the last answered.
-    let answered = (1..).zip(&lookups).filter_map(|(number, it)| Some((number, it.output, it.answer()?)));
+    let answered =
+        (1..).zip(&lookups).filter_map(|(number, it)| Some((number, it.output, it.answer()?)));
     if let Some((number, _, chain)) = answered.max_by_key(|(_, output, _)| output.has_flag("aa")) {
-        imported.findings.extend((done.len() > 1).then(|| Finding::limit(format!("The run shows lookup {number}."))));
+        imported.findings.extend(
+            (done.len() > 1).then(|| Finding::limit(format!("The run shows lookup {number}."))),
+        );
         imported = imported.playing(Pasted::of(chain), chain.settings());
     }
     Ok(Reading::Done(imported))

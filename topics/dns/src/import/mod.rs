@@ -1,4 +1,5 @@
-//! The reader's own name, from the output of `dig`. The run gets its zones, its aliases, its address and its TTLs.
+//! The reader's own name, from the output of `dig`. The run gets its zones, its aliases, its
+//! address and its TTLs.
 
 mod chain;
 mod comments;
@@ -17,7 +18,8 @@ use std::any::Any;
 use std::rc::Rc;
 
 /// Parts of lines that only `dig` and its relatives print.
-const MARKS: [&str; 6] = ["<<>> DiG", "->>HEADER<<-", "SECTION:", ";; Received ", "; EDE: ", ";; flags: "];
+const MARKS: [&str; 6] =
+    ["<<>> DiG", "->>HEADER<<-", "SECTION:", ";; Received ", "; EDE: ", ";; flags: "];
 
 #[derive(Clone, Default)]
 pub struct Pasted {
@@ -33,12 +35,16 @@ impl Pasted {
 }
 
 fn fit(text: &str) -> Fit {
-    let is_record = |line: &str| line.split_whitespace().nth(2) == Some("IN") && Entry::of(&dig::words(line)).is_ok();
+    let is_record = |line: &str| {
+        line.split_whitespace().nth(2) == Some("IN") && Entry::of(&dig::words(line)).is_ok()
+    };
     let lines = || text.lines().map(str::trim).filter(|line| !line.is_empty());
-    let is_error =
-        |line: &str| (line.starts_with(";;") || line.starts_with("dig:")) && Output::default().read_error(line);
-    let is_marked =
-        |line: &str| is_error(line) || line.starts_with(';') && MARKS.iter().any(|mark| line.contains(mark));
+    let is_error = |line: &str| {
+        (line.starts_with(";;") || line.starts_with("dig:")) && Output::default().read_error(line)
+    };
+    let is_marked = |line: &str| {
+        is_error(line) || line.starts_with(';') && MARKS.iter().any(|mark| line.contains(mark))
+    };
     let has_record = lines().any(|line| is_record(line) && line.contains('.'));
     if lines().any(is_marked) || has_record && lines().all(is_record) {
         Fit::Certain
@@ -54,7 +60,10 @@ impl OwnData for Pasted {
         key: "dig",
         kind: "dig",
         title: "Output of dig",
-        hint: "Paste the output of “dig NAME” or “dig +trace NAME”, also if it failed. Up to 8 lookups are compared. The run then has your zones, aliases and TTLs. A made-up address stands for records such as MX, TXT or NS. Up to 6 aliases, 500 records and 1 MB are read.",
+        hint: "Paste the output of “dig NAME” or “dig +trace NAME”, also if it failed. Up to 8 \
+               lookups are compared. The run then has your zones, aliases and TTLs. A made-up \
+               address stands for records such as MX, TXT or NS. Up to 6 aliases, 500 records and \
+               1 MB are read.",
         example: ";; ->>HEADER<<- opcode: QUERY, status: NOERROR, id: 4711\n;; flags: qr rd ra; QUERY: 1, ANSWER: 2, AUTHORITY: 0, ADDITIONAL: 1\n\n;; QUESTION SECTION:\n;app.example.com.\t\tIN\tA\n\n;; ANSWER SECTION:\napp.example.com.\t3600\tIN\tCNAME\tlb.example.net.\nlb.example.net.\t\t45\tIN\tA\t198.51.100.20\n\n;; Query time: 24 msec\n",
         fit,
         fields: include_str!("fields.tsv"),

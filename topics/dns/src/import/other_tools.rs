@@ -22,16 +22,20 @@ const OF_HOST: [&str; 7] = [
 /// The program that prints such a line.
 pub fn program(line: &str) -> Option<&'static str> {
     let has = |parts: &[&str]| parts.iter().any(|part| line.contains(part));
-    let address = line.strip_prefix("Address").and_then(|rest| rest.split_once(':')?.1.trim().split(['#', ' ']).next());
+    let address = line
+        .strip_prefix("Address")
+        .and_then(|rest| rest.split_once(':')?.1.trim().split(['#', ' ']).next());
     if has(&OF_HOST) || line.starts_with("Host ") && line.contains(" not found: ") {
         Some("host")
     } else {
-        (has(&OF_NSLOOKUP) || address.is_some_and(|it| it.parse::<std::net::IpAddr>().is_ok())).then_some("nslookup")
+        (has(&OF_NSLOOKUP) || address.is_some_and(|it| it.parse::<std::net::IpAddr>().is_ok()))
+            .then_some("nslookup")
     }
 }
 
 pub fn refusal(program: &str) -> String {
     format!(
-        "This is the output of {program}, which is not read: it normally shows neither TTLs nor the cause of a failure. Paste what “dig NAME” prints, with +search for a short name."
+        "This is the output of {program}, which is not read: it normally shows neither TTLs nor \
+         the cause of a failure. Paste what “dig NAME” prints, with +search for a short name."
     )
 }

@@ -30,7 +30,8 @@ impl Entry {
     }
 }
 
-/// Expired entries stay until they are replaced, because a resolver may serve them as stale answers.
+/// Expired entries stay until they are replaced, because a resolver may serve them as stale
+/// answers.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Cache {
     entries: Vec<Entry>,
@@ -48,22 +49,33 @@ impl Cache {
 
     /// A name's fresh alias, or else its fresh address.
     pub fn record(&self, name: &str, now: u32) -> Option<&Entry> {
-        let fresh = || self.entries.iter().filter(|entry| entry.is_fresh(now) && *entry.name == *name);
+        let fresh =
+            || self.entries.iter().filter(|entry| entry.is_fresh(now) && *entry.name == *name);
         let alias = fresh().find(|entry| matches!(entry.data, Data::Alias(_)));
         alias.or_else(|| fresh().find(|entry| matches!(entry.data, Data::Address(_))))
     }
 
-    /// The lowest zone above a name whose name servers are known. The root's are always known. A zone does not count
-    /// while a referral above it has expired, because its parent may have withdrawn it.
+    /// The lowest zone above a name whose name servers are known. The root's are always known. A
+    /// zone does not count while a referral above it has expired, because its parent may have
+    /// withdrawn it.
     pub fn closest_zone(&self, name: &str, now: u32) -> Name {
-        let above = || self.entries.iter().filter(|it| it.data == Data::NameServers && is_within(name, &it.name));
-        let first_expired = above().filter(|entry| !entry.is_fresh(now)).map(|entry| entry.name.len()).min();
-        let known = above().filter(|entry| first_expired.is_none_or(|length| entry.name.len() < length));
-        known.max_by_key(|entry| entry.name.len()).map(|entry| entry.name.clone()).unwrap_or_default()
+        let above = || {
+            self.entries
+                .iter()
+                .filter(|it| it.data == Data::NameServers && is_within(name, &it.name))
+        };
+        let first_expired =
+            above().filter(|entry| !entry.is_fresh(now)).map(|entry| entry.name.len()).min();
+        let known =
+            above().filter(|entry| first_expired.is_none_or(|length| entry.name.len() < length));
+        known
+            .max_by_key(|entry| entry.name.len())
+            .map(|entry| entry.name.clone())
+            .unwrap_or_default()
     }
 
-    /// Stores an entry and returns what the cache then has. Hearing a record again does not prolong it, if it is
-    /// still fresh in the second `keep_until`.
+    /// Stores an entry and returns what the cache then has. Hearing a record again does not prolong
+    /// it, if it is still fresh in the second `keep_until`.
     pub fn store(&mut self, entry: Entry, keep_until: u32) -> Entry {
         match self.entries.iter_mut().find(|old| old.has_place_of(&entry)) {
             Some(old) if old.data == entry.data && old.is_fresh(keep_until) => return old.clone(),

@@ -1,5 +1,5 @@
-//! The algorithm: name servers, and a resolver that walks them and caches what they say. It has no clock of its own
-//! and no picture. Times and TTLs are whole seconds.
+//! The algorithm: name servers, and a resolver that walks them and caches what they say. It has no
+//! clock of its own and no picture. Times and TTLs are whole seconds.
 
 mod cache;
 mod resolver;

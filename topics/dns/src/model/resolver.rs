@@ -1,5 +1,5 @@
-//! A recursive resolver (RFC 1034, section 5.3.3), with negative caching (RFC 2308) and stale answers (RFC 8767).
-//! Where the RFCs leave a choice, it does what Unbound 1.17 does.
+//! A recursive resolver (RFC 1034, section 5.3.3), with negative caching (RFC 2308) and stale
+//! answers (RFC 8767). Where the RFCs leave a choice, it does what Unbound 1.17 does.
 
 use super::cache::{Cache, Entry};
 use super::zones::{Data, Name, Record, Reply, is_within};
@@ -71,7 +71,8 @@ pub struct Lookup {
     pub question: Option<Question>,
     pub answer: Option<Answer>,
     chain: Vec<Entry>,
-    /// The second in which the first link of the chain expires, by the TTLs that the lookup has seen.
+    /// The second in which the first link of the chain expires, by the TTLs that the lookup has
+    /// seen.
     expires: u32,
 }
 
@@ -103,7 +104,11 @@ pub struct Resolver {
 
 fn answer(chain: &[Entry], source: Source, now: u32) -> Answer {
     let ttl = |entry: &Entry| if entry.is_fresh(now) { entry.time_left(now) } else { STALE_TTL };
-    let record = |entry: &Entry| Record { name: entry.name.clone(), data: entry.data.clone(), ttl: ttl(entry) };
+    let record = |entry: &Entry| Record {
+        name: entry.name.clone(),
+        data: entry.data.clone(),
+        ttl: ttl(entry),
+    };
     Answer { chain: chain.iter().map(record).collect(), source }
 }
 
@@ -113,7 +118,12 @@ impl Resolver {
     }
 
     /// Runs a whole lookup within one second. `ask` gives the reply of a name server.
-    pub fn resolve(&mut self, name: &Name, now: u32, mut ask: impl FnMut(&Question) -> Reply) -> Answer {
+    pub fn resolve(
+        &mut self,
+        name: &Name,
+        now: u32,
+        mut ask: impl FnMut(&Question) -> Reply,
+    ) -> Answer {
         let mut lookup = self.begin(name, now);
         while let Some(reply) = lookup.question.as_ref().map(&mut ask) {
             self.receive(&mut lookup, reply, now);
@@ -145,8 +155,10 @@ impl Resolver {
         };
         let Some(record) = reply.filter(is_useful) else { return self.fail(lookup, now) };
         let heard = self.entry(record, zone, now);
-        let (expires, keep_until) =
-            (heard.expires, if heard.data == Data::NameServers { now } else { lookup.horizon(now) });
+        let (expires, keep_until) = (
+            heard.expires,
+            if heard.data == Data::NameServers { now } else { lookup.horizon(now) },
+        );
         let entry = self.store(heard, keep_until);
         match entry.data.clone() {
             Data::NameServers => lookup.question = Some(Question { zone: entry.name, name }),
@@ -171,7 +183,9 @@ impl Resolver {
             let soa = self.denials.entries().iter().position(|soa| soa.name == entry.zone);
             soa.and_then(|index| self.denials.expire(index, now));
         }
-        for remembered in self.answers.iter_mut().filter(|it| it.chain.iter().any(|link| link.name == entry.name)) {
+        for remembered in
+            self.answers.iter_mut().filter(|it| it.chain.iter().any(|link| link.name == entry.name))
+        {
             remembered.expires = remembered.expires.min(entry.expires);
         }
         Some(entry)
@@ -196,9 +210,14 @@ impl Resolver {
         while lookup.chain.len() < LONGEST_CHAIN {
             let record = || self.cache.record(&name, now).map(|entry| vec![entry.clone()]);
             // A refresh after a stale answer asks for every link of the chain again.
-            let known = lookup.answer.is_none().then(|| self.fresh_chain(&name, now).or_else(record)).flatten();
+            let known = lookup
+                .answer
+                .is_none()
+                .then(|| self.fresh_chain(&name, now).or_else(record))
+                .flatten();
             let Some(known) = known else {
-                lookup.question = Some(Question { zone: self.first_zone(&name, now, lookup.horizon(now)), name });
+                lookup.question =
+                    Some(Question { zone: self.first_zone(&name, now, lookup.horizon(now)), name });
                 return;
             };
             let Some(last) = known.last().map(|entry| entry.data.clone()) else { break };
@@ -212,7 +231,8 @@ impl Resolver {
         self.fail(lookup, now);
     }
 
-    /// The zone to ask first. Once a day, the resolver renews its list of root servers, and then begins at the root.
+    /// The zone to ask first. Once a day, the resolver renews its list of root servers, and then
+    /// begins at the root.
     fn first_zone(&mut self, name: &str, now: u32, horizon: u32) -> Name {
         if Some(horizon) <= self.root_expires {
             return self.cache.closest_zone(name, horizon);
@@ -249,16 +269,23 @@ impl Resolver {
     fn stale_answer(&self, name: &str, now: u32) -> Option<Answer> {
         let old = self.remembered(name).filter(|it| !it.chain.is_empty() && it.expires < now)?;
         let chain = self.current_chain(old)?;
-        // As measured: after a failure, Unbound gives up a denial that outlasted its SOA record by more than 30 s.
-        let is_outlasted = |it: &Entry| it.data == Data::Missing && it.expires.saturating_add(STALE_TTL) < old.expires;
+        // As measured: after a failure, Unbound gives up a denial that outlasted its SOA record by
+        // more than 30 s.
+        let is_outlasted = |it: &Entry| {
+            it.data == Data::Missing && it.expires.saturating_add(STALE_TTL) < old.expires
+        };
         let is_given_up = self.policy.stale == Stale::OnFailure && chain.iter().any(is_outlasted);
         (!is_given_up).then(|| answer(&chain, Source::Stale, now))
     }
 
-    /// The entries of an earlier answer as they are now, unless an alias no longer leads to the next record.
+    /// The entries of an earlier answer as they are now, unless an alias no longer leads to the
+    /// next record.
     fn current_chain(&self, earlier: &Remembered) -> Option<Vec<Entry>> {
         let current = |link: &Entry| match link.data {
-            Data::Missing => Some(Entry { expires: self.denials.current(&soa_of(link))?.expires, ..link.clone() }),
+            Data::Missing => Some(Entry {
+                expires: self.denials.current(&soa_of(link))?.expires,
+                ..link.clone()
+            }),
             _ => self.cache.current(link).cloned(),
         };
         let chain = earlier.chain.iter().map(current).collect::<Option<Vec<Entry>>>()?;

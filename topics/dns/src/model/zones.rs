@@ -1,4 +1,5 @@
-//! The authoritative side: a tree of zones, each of which knows its own records and its children's name servers.
+//! The authoritative side: a tree of zones, each of which knows its own records and its children's
+//! name servers.
 
 use std::rc::Rc;
 
@@ -7,7 +8,8 @@ pub type Name = Rc<str>;
 
 /// Whether a name is the zone's own, or lies below it.
 pub fn is_within(name: &str, zone: &str) -> bool {
-    zone.is_empty() || name.strip_suffix(zone).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
+    zone.is_empty()
+        || name.strip_suffix(zone).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -70,14 +72,20 @@ impl Zones {
         }
     }
 
-    /// What a zone's servers say about a name: a referral to the zone below, the record, or that there is none.
+    /// What a zone's servers say about a name: a referral to the zone below, the record, or that
+    /// there is none.
     pub fn reply(&self, zone: &str, name: &Name) -> Reply {
         let mut path = self.path(name).skip_while(|above| *above.name != *zone);
         let asked = path.next().filter(|asked| !asked.is_down)?;
         if let Some(child) = path.next() {
-            return Some(Record { name: child.name.clone(), data: Data::NameServers, ttl: child.referral_ttl });
+            return Some(Record {
+                name: child.name.clone(),
+                data: Data::NameServers,
+                ttl: child.referral_ttl,
+            });
         }
-        let missing = || Record { name: name.clone(), data: Data::Missing, ttl: asked.negative_ttl };
+        let missing =
+            || Record { name: name.clone(), data: Data::Missing, ttl: asked.negative_ttl };
         Some(self.record(name).cloned().unwrap_or_else(missing))
     }
 }

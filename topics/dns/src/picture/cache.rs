@@ -14,7 +14,13 @@ const LOWEST_UPRIGHT: Em = Em(6.0);
 
 impl Picture<'_> {
     fn find_entry(&self, is_wanted: &dyn Fn(usize, &Entry) -> bool) -> Option<usize> {
-        self.world.resolver.cache.entries().iter().enumerate().rposition(|(index, entry)| is_wanted(index, entry))
+        self.world
+            .resolver
+            .cache
+            .entries()
+            .iter()
+            .enumerate()
+            .rposition(|(index, entry)| is_wanted(index, entry))
     }
 
     pub(super) fn referral_to(&self, zone: &str) -> Option<usize> {
@@ -25,36 +31,47 @@ impl Picture<'_> {
         self.find_entry(&|_, entry| entry.data != Data::NameServers && *entry.name == *name)
     }
 
-    /// An entry that is not on the way to the name: the one pointed at, the alias, or the latest answer.
+    /// An entry that is not on the way to the name: the one pointed at, the alias, or the latest
+    /// answer.
     pub(super) fn other_entry(&self, name: &str) -> Option<usize> {
         let is_other = |entry: &Entry| !crate::model::is_within(name, &entry.name);
-        self.find_entry(&|index, entry| is_other(entry) && self.sketch.is_lit(subjects::entry(index)))
-            .or(self
-                .world
-                .walk
-                .as_ref()
-                .filter(|walk| *walk.name != *name)
-                .and_then(|walk| self.answer_for(&walk.name)))
-            .or(self.find_entry(&|_, entry| is_other(entry) && entry.data != Data::NameServers))
+        self.find_entry(&|index, entry| {
+            is_other(entry) && self.sketch.is_lit(subjects::entry(index))
+        })
+        .or(self
+            .world
+            .walk
+            .as_ref()
+            .filter(|walk| *walk.name != *name)
+            .and_then(|walk| self.answer_for(&walk.name)))
+        .or(self.find_entry(&|_, entry| is_other(entry) && entry.data != Data::NameServers))
     }
 
     /// Draws the entry with this index, or an empty place.
     pub(super) fn draw_entry(&mut self, row: Area, index: Option<usize>) {
         let corner = CELL_CORNER * self.sketch.em;
-        let Some((index, entry)) = index.and_then(|it| Some((it, self.world.resolver.cache.entries().get(it)?))) else {
+        let Some((index, entry)) =
+            index.and_then(|it| Some((it, self.world.resolver.cache.entries().get(it)?)))
+        else {
             return self.sketch.rect(row, corner, Style::line(WIRE, HAIRLINE).dashed());
         };
         let [clock, words] = self.clock_and_words(row);
         self.sketch.hit_area(row, subjects::entry(index), &subjects::entry_name(entry));
         self.sketch.rect(row, corner, Style::filled(Token::Card).outlined(WIRE, HAIRLINE));
-        let place = if words.y > clock.middle().y { Place::inside(words) } else { Place::left_in(words) };
+        let place =
+            if words.y > clock.middle().y { Place::inside(words) } else { Place::left_in(words) };
         self.sketch.label(self.entry_text(entry), place);
-        let clock = if words.y > clock.middle().y { self.draw_stopwatch_case(clock) } else { clock };
+        let clock =
+            if words.y > clock.middle().y { self.draw_stopwatch_case(clock) } else { clock };
         if !entry.is_fresh(self.now) {
             self.sketch.circle(clock.middle(), clock.w / 2.0, Look::Ghost(Token::Red).style());
             return self.sketch.cross(clock.middle(), clock.w / 6.0);
         }
-        self.draw_clock(clock, entry.time_left(self.now) as f32 / entry.ttl.max(1) as f32, self.colour_of(&entry.data));
+        self.draw_clock(
+            clock,
+            entry.time_left(self.now) as f32 / entry.ttl.max(1) as f32,
+            self.colour_of(&entry.data),
+        );
         let label = format!("Let the entry for {} expire", entry.name);
         self.sketch.handle(clock, &label, &Action::Expire(index as u32 + 1));
     }
@@ -71,7 +88,11 @@ impl Picture<'_> {
         self.sketch.circle(case.middle(), radius, metal);
         for tick in 0..TICKS {
             let rim = case.middle().on_circle(radius, f32::from(tick) / f32::from(TICKS));
-            self.sketch.line(rim, rim.along(case.middle(), 0.15), Style::line(Token::Soft, HAIRLINE));
+            self.sketch.line(
+                rim,
+                rim.along(case.middle(), 0.15),
+                Style::line(Token::Soft, HAIRLINE),
+            );
         }
         case.scaled(0.76)
     }
@@ -79,24 +100,35 @@ impl Picture<'_> {
     fn clock_and_words(&self, row: Area) -> [Area; 2] {
         let em = self.sketch.em;
         let space = self.sketch.space;
-        let icon = Track::fixed(if self.detail == Detail::Full { ICON * em } else { em + space.small });
+        let icon =
+            Track::fixed(if self.detail == Detail::Full { ICON * em } else { em + space.small });
         let [clock, words] = match row.h >= LOWEST_UPRIGHT * em {
-            true => {
-                row.inset(space.medium).rows(space.small, [Track::rest().at_most(row.w - em), self.sketch.lines(2)])
-            }
+            true => row
+                .inset(space.medium)
+                .rows(space.small, [Track::rest().at_most(row.w - em), self.sketch.lines(2)]),
             false => row.padded(space.small, 0.0).columns(space.small, [icon, Track::rest()]),
         };
         [clock.inset(HAIRLINE).fitted(1.0), words]
     }
 
     fn entry_text(&self, entry: &Entry) -> Text {
-        let time = if entry.is_fresh(self.now) { span(entry.time_left(self.now)) + " left" } else { "expired".into() };
+        let time = if entry.is_fresh(self.now) {
+            span(entry.time_left(self.now)) + " left"
+        } else {
+            "expired".into()
+        };
         let what = value(&entry.data);
         let label = first_label(&entry.name);
         let text = match entry.data {
-            Data::NameServers if self.detail == Detail::Bare => return or_cut(plain(&entry.name), &entry.name),
-            Data::NameServers => or_cut(plain(&["NS of ", &entry.name].concat()).or(&entry.name), &entry.name),
-            Data::Alias(_) => strong(&[label, " = ", what].concat()).or(&[label, ": CNAME"].concat()).or("alias"),
+            Data::NameServers if self.detail == Detail::Bare => {
+                return or_cut(plain(&entry.name), &entry.name);
+            }
+            Data::NameServers => {
+                or_cut(plain(&["NS of ", &entry.name].concat()).or(&entry.name), &entry.name)
+            }
+            Data::Alias(_) => {
+                strong(&[label, " = ", what].concat()).or(&[label, ": CNAME"].concat()).or("alias")
+            }
             _ if self.detail == Detail::Bare => or_cut(strong(what), what),
             _ => or_cut(strong(&[label, ": ", what].concat()).or(what), what),
         };

@@ -26,14 +26,22 @@ impl Picture<'_> {
     pub(super) fn draw_exchange(&mut self, lane: Area, zone: &Zone, name: &str) {
         let Some(walk) = &self.world.walk else { return };
         let line = self.sketch.lines(1);
-        let question = line.only_if(self.detail == Detail::Full && lane.h >= LOWEST_WITH_QUESTION * self.sketch.em);
+        let question = line.only_if(
+            self.detail == Detail::Full && lane.h >= LOWEST_WITH_QUESTION * self.sketch.em,
+        );
         let tracks = [question, Track::fixed(BETWEEN_ARROWS * self.sketch.em), line.optional()];
         let [above, arrows, below] = lane.padded(THICK, 0.0).rows(THIN, tracks);
-        let Some(exchange) =
-            walk.exchanges.iter().rfind(|it| *it.question.name == *name && it.question.zone == zone.name)
+        let Some(exchange) = walk
+            .exchanges
+            .iter()
+            .rfind(|it| *it.question.name == *name && it.question.zone == zone.name)
         else {
             if walk.is_delivered {
-                self.sketch.line(arrows.left_middle(), arrows.right_middle(), Style::line(WIRE, THIN).dashed());
+                self.sketch.line(
+                    arrows.left_middle(),
+                    arrows.right_middle(),
+                    Style::line(WIRE, THIN).dashed(),
+                );
                 self.sketch.label(Text::soft("not asked").optional(), Place::inside(below));
             }
             return;
@@ -43,10 +51,20 @@ impl Picture<'_> {
         let Some(reply) = &exchange.reply else { return };
         let ink = reply.as_ref().map_or(Token::Red, |record| self.colour_of(&record.data));
         match reply {
-            Some(_) => self.draw_message(arrows.bottom_right(), arrows.bottom_left(), exchange.sent + HOP, ink),
-            None => self.sketch.line(arrows.bottom_right(), arrows.bottom_left(), Style::line(ink, THIN).dashed()),
+            Some(_) => self.draw_message(
+                arrows.bottom_right(),
+                arrows.bottom_left(),
+                exchange.sent + HOP,
+                ink,
+            ),
+            None => self.sketch.line(
+                arrows.bottom_right(),
+                arrows.bottom_left(),
+                Style::line(ink, THIN).dashed(),
+            ),
         }
-        self.sketch.label(reply_text(reply).ink(ink).optional_if(below.is_empty()), Place::inside(below));
+        self.sketch
+            .label(reply_text(reply).ink(ink).optional_if(below.is_empty()), Place::inside(below));
     }
 
     /// An arrow, with a dot while the message travels.
@@ -54,7 +72,11 @@ impl Picture<'_> {
         self.sketch.arrow(from, to, Style::line(ink, MEDIUM));
         let share = between(self.at, sent, sent + HOP);
         if share < 1.0 {
-            self.sketch.circle(from.along(to, share), MARK_ARM * self.sketch.em, Style::filled(ink));
+            self.sketch.circle(
+                from.along(to, share),
+                MARK_ARM * self.sketch.em,
+                Style::filled(ink),
+            );
         }
     }
 }

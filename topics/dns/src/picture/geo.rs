@@ -1,4 +1,5 @@
-//! With GeoDNS, the latest query of one distant resolver: what it tells the name servers, and what they answer.
+//! With GeoDNS, the latest query of one distant resolver: what it tells the name servers, and what
+//! they answer.
 
 use super::{Picture, colour, plain, strong};
 use crate::settings::Routing;
@@ -9,7 +10,12 @@ use sketch::{Area, Place, Style, Track};
 
 /// A resolver that is far from its clients. It is the same one throughout a run.
 pub fn distant_resolver(world: &World) -> Option<&Member> {
-    world.fleet.members.iter().find(|member| member.is_remote).filter(|_| world.settings.routing == Routing::Geo)
+    world
+        .fleet
+        .members
+        .iter()
+        .find(|member| member.is_remote)
+        .filter(|_| world.settings.routing == Routing::Geo)
 }
 
 impl Picture<'_> {
@@ -24,7 +30,11 @@ impl Picture<'_> {
         self.draw_resolver(member, resolver);
         let sketch = &mut self.sketch;
         sketch.person(client.middle(), client.h, Token::Soft);
-        sketch.arrow(client.right_middle(), resolver.left_middle().left(gap), Style::line(Token::Soft, THIN));
+        sketch.arrow(
+            client.right_middle(),
+            resolver.left_middle().left(gap),
+            Style::line(Token::Soft, THIN),
+        );
         sketch.label(plain(&format!("client in {home}")).or(home), Place::left_of(client));
         sketch.label(plain(&format!("resolver in {abroad}")).or(abroad), Place::right_of(resolver));
 
@@ -36,13 +46,21 @@ impl Picture<'_> {
             strong("client unknown")
         };
         sketch.arrow(lane.bottom_left(), lane.top_left(), Style::line(Token::Ink, MEDIUM));
-        sketch.label(plain(&format!("query from {abroad}")).or("query").over(subnet), Place::left_of(words));
+        sketch.label(
+            plain(&format!("query from {abroad}")).or("query").over(subnet),
+            Place::left_of(words),
+        );
         if let Gives::Address(server) = member.gives
             && !member.is_stale
         {
             let distance = if server == member.home { "near" } else { "far" };
-            let answer = strong(&format!("server {} ({distance})", server.letter())).ink(colour(server));
-            sketch.arrow(lane.top_right(), lane.bottom_right(), Style::line(colour(server), MEDIUM));
+            let answer =
+                strong(&format!("server {} ({distance})", server.letter())).ink(colour(server));
+            sketch.arrow(
+                lane.top_right(),
+                lane.bottom_right(),
+                Style::line(colour(server), MEDIUM),
+            );
             sketch.label(plain("answer").over(answer), Place::right_of(words));
         }
     }

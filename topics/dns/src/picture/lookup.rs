@@ -1,4 +1,5 @@
-//! One lookup: the client and its resolver on the left, the name servers on the right, and the messages between them.
+//! One lookup: the client and its resolver on the left, the name servers on the right, and the
+//! messages between them.
 
 use super::{Picture, note, or_cut, plain, strong};
 use crate::model::Name;
@@ -35,22 +36,30 @@ impl<'a> Picture<'a> {
             ],
         );
         let [cache, lane, tree] = body.columns(0.0, [0.35, 0.35, 0.3].map(Track::share));
-        let [head, rows] = cache.inset(space.small).rows(space.tiny, [self.sketch.lines(1), Track::rest()]);
+        let [head, rows] =
+            cache.inset(space.small).rows(space.tiny, [self.sketch.lines(1), Track::rest()]);
         self.draw_client(client, arrows);
-        self.sketch.rect(cache, CARD_CORNER * em, Style::filled(Token::Wash).outlined(Token::Soft, THIN));
+        self.sketch.rect(
+            cache,
+            CARD_CORNER * em,
+            Style::filled(Token::Wash).outlined(Token::Soft, THIN),
+        );
         self.sketch.label(strong("resolver’s cache").or("resolver"), Place::inside(head));
         let first_row = self.draw_levels(rows, lane, tree);
         if is_alias {
-            let beside = lane.union(tree).in_row(head.union(first_row)).split_left(2.0 * space.huge).1;
+            let beside =
+                lane.union(tree).in_row(head.union(first_row)).split_left(2.0 * space.huge).1;
             if let Some(text) = action_note {
                 return self.sketch.label(text, Place::left_in(beside));
             }
             let text = Text::note(&["The alias starts a new search, for ", name, "."].concat())
                 .or("The alias starts a new search.");
-            self.sketch.note_line(beside.left_middle().left(space.medium), first_row.right_middle());
+            self.sketch
+                .note_line(beside.left_middle().left(space.medium), first_row.right_middle());
             return self.sketch.label(text, Place::left_in(beside));
         }
-        let over_tree = if self.other_entry(name).is_some() { first_row.bottom_part(head.h) } else { head };
+        let over_tree =
+            if self.other_entry(name).is_some() { first_row.bottom_part(head.h) } else { head };
         self.sketch.label(strong("name servers"), Place::inside(tree.in_row(over_tree)));
         if note.is_empty() {
             return;
@@ -62,7 +71,8 @@ impl<'a> Picture<'a> {
         }
     }
 
-    /// Each zone on the way to the name is level with the entry that its reply fills. Returns the first entry.
+    /// Each zone on the way to the name is level with the entry that its reply fills. Returns the
+    /// first entry.
     fn draw_levels(&mut self, cache: Area, lane: Area, tree: Area) -> Area {
         let name = self.shown_name();
         let zones = Vec::from_iter(self.world.authority.zones.path(name));
@@ -99,7 +109,8 @@ impl<'a> Picture<'a> {
 
     fn draw_client(&mut self, row: Area, arrows: Area) {
         let walk = self.world.walk.as_ref();
-        let [person, words] = row.columns(self.sketch.space.medium, [Track::fixed(1.5 * row.h), Track::rest()]);
+        let [person, words] =
+            row.columns(self.sketch.space.medium, [Track::fixed(1.5 * row.h), Track::rest()]);
         let name = walk.map_or(&self.world.site.name, |walk| &walk.name);
         self.sketch.person(person.middle(), person.h, Token::Soft);
         self.sketch.label(
@@ -116,7 +127,9 @@ impl<'a> Picture<'a> {
     }
 
     fn client_status(&self) -> Text {
-        let Some(walk) = &self.world.walk else { return Text::soft("the client needs an address").or("the client") };
+        let Some(walk) = &self.world.walk else {
+            return Text::soft("the client needs an address").or("the client");
+        };
         let Some(answer) = walk.delivered() else {
             return Text::soft("the client waits for an address").or("the client waits");
         };

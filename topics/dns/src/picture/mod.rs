@@ -1,5 +1,5 @@
-//! The picture. It shows one lookup on its way through the tree, with the other resolvers under it; or, zoomed out,
-//! all resolvers under the site's name servers.
+//! The picture. It shows one lookup on its way through the tree, with the other resolvers under it;
+//! or, zoomed out, all resolvers under the site's name servers.
 
 mod cache;
 mod exchanges;
@@ -92,7 +92,9 @@ impl Picture<'_> {
 
     fn colour_of(&self, data: &Data) -> Token {
         match data {
-            Data::Address(address) => self.world.authority.server_at(address).map_or(Token::Soft, colour),
+            Data::Address(address) => {
+                self.world.authority.server_at(address).map_or(Token::Soft, colour)
+            }
             Data::Alias(_) => Token::Gold,
             Data::NameServers => REFERRAL,
             Data::Missing => Token::Pink,
@@ -118,6 +120,8 @@ fn strong(words: &str) -> Text {
 /// Adds wordings that cut a name short. The reader's own names and addresses can have any length.
 fn or_cut(text: Text, name: &str) -> Text {
     const LETTERS: [usize; 5] = [26, 20, 15, 11, 7];
-    let starts = LETTERS.iter().filter_map(|letters| name.get(..*letters).filter(|start| start.len() + 1 < name.len()));
+    let starts = LETTERS
+        .iter()
+        .filter_map(|letters| name.get(..*letters).filter(|start| start.len() + 1 < name.len()));
     starts.fold(text, |text, start| text.or(&[start, "…"].concat()))
 }

@@ -13,12 +13,16 @@ pub fn of_action(world: &World, at: Micros, shows_fleet: bool) -> Option<Text> {
     let event = world.events.get(index)?;
     let result = match action {
         Action::Ask(_) => return None,
-        Action::Move | Action::Create | Action::Crash(_) if shows_fleet && world.change.is_some() => {
+        Action::Move | Action::Create | Action::Crash(_)
+            if shows_fleet && world.change.is_some() =>
+        {
             of_fleet(world, at)
         }
         _ => event.text.clone(),
     };
-    Some(Text::note(&format!("{}. {result}", event.head)).or(&format!("{}.", event.head)).optional())
+    Some(
+        Text::note(&format!("{}. {result}", event.head)).or(&format!("{}.", event.head)).optional(),
+    )
 }
 
 pub fn of_lookup(world: &World, now: u32) -> Option<&'static str> {
@@ -27,14 +31,19 @@ pub fn of_lookup(world: &World, now: u32) -> Option<&'static str> {
     };
     let latest = walk.exchanges.iter().rev().find_map(|exchange| exchange.reply.as_ref());
     let is_outdated = |data: &Data| match data {
-        Data::Address(address) => world.authority.server_at(address).is_some_and(|it| !world.authority.hands_out(it)),
+        Data::Address(address) => {
+            world.authority.server_at(address).is_some_and(|it| !world.authority.hands_out(it))
+        }
         _ => world.authority.exists,
     };
     let is_cached = |record: &Record| {
         let mut entries = world.resolver.cache.entries().iter();
-        entries.any(|entry| entry.name == record.name && entry.data == record.data && entry.is_fresh(now))
+        entries.any(|entry| {
+            entry.name == record.name && entry.data == record.data && entry.is_fresh(now)
+        })
     };
-    let has_expired = walk.answer.as_ref().is_some_and(|(answer, _)| !answer.chain.iter().all(is_cached));
+    let has_expired =
+        walk.answer.as_ref().is_some_and(|(answer, _)| !answer.chain.iter().all(is_cached));
     let answer = walk.answer.as_ref().map(|(answer, _)| (answer.source, answer.outcome()));
     let words = match (answer, latest.map(|reply| reply.as_ref().map(|record| &record.data))) {
         (Some((Source::Stale, _)), Some(None)) => "An expired address is better than none.",
@@ -44,7 +53,9 @@ pub fn of_lookup(world: &World, now: u32) -> Option<&'static str> {
             Stale::Never => "The next lookup must ask again.",
             _ => "The entry has expired, but is still there.",
         },
-        (Some((Source::Cache, Some(data))), _) if is_outdated(data) => "The cache still gives the old answer.",
+        (Some((Source::Cache, Some(data))), _) if is_outdated(data) => {
+            "The cache still gives the old answer."
+        }
         (Some((Source::Cache, _)), _) => "The cache answers, and its clock runs on.",
         (_, Some(Some(Data::Missing))) => "“No such name” is cached, too.",
         (_, Some(Some(Data::Address(_)))) => "The answer is cached for its TTL.",
@@ -60,7 +71,9 @@ pub fn of_lookup(world: &World, now: u32) -> Option<&'static str> {
 /// The overview does not draw the client, so its note tells the client's lookup.
 pub fn of_overview(world: &World, at: Micros) -> Text {
     let fleet = of_fleet(world, at);
-    let (Some((Action::Ask(_), _)), Some(walk)) = (world.latest_action, &world.walk) else { return Text::note(&fleet) };
+    let (Some((Action::Ask(_), _)), Some(walk)) = (world.latest_action, &world.walk) else {
+        return Text::note(&fleet);
+    };
     let lookup = match walk.delivered() {
         Some(answer) => format!("One client got {}.", outcome(answer)),
         None => format!("One client looks up {}.", walk.name),
@@ -82,29 +95,45 @@ fn of_fleet(world: &World, at: Micros) -> String {
     match world.change {
         Some(change) if wrong > 0 => {
             let since = at.saturating_sub(change.at) / SECOND;
-            let is_dead_end = |server| authority.host(server).is_down && authority.hands_out(server);
+            let is_dead_end =
+                |server| authority.host(server).is_down && authority.hands_out(server);
             match Server::BOTH.into_iter().any(is_dead_end) {
-                true => format!("{since} s after the {}, the record still names a dead server.", change.noun),
+                true => format!(
+                    "{since} s after the {}, the record still names a dead server.",
+                    change.noun
+                ),
                 false if fleet.count(|it| world.is_wrong(it) && it.is_stubborn) == wrong => {
-                    format!("These resolvers ignore the TTL, and keep an answer for {STUBBORN_TTL} s.")
+                    format!(
+                        "These resolvers ignore the TTL, and keep an answer for {STUBBORN_TTL} s."
+                    )
                 }
-                false => format!("{since} s after the {}, the old answer is still in use.", change.noun),
+                false => {
+                    format!("{since} s after the {}, the old answer is still in use.", change.noun)
+                }
             }
         }
         Some(change) => match change.took {
             Some(took) => {
-                format!("The last wrong answer came {} s after the {}.", (took + SECOND / 2) / SECOND, change.noun)
+                format!(
+                    "The last wrong answer came {} s after the {}.",
+                    (took + SECOND / 2) / SECOND,
+                    change.noun
+                )
             }
             None => "No resolver has a wrong answer.".into(),
         },
         None => match world.settings.routing {
             _ if !authority.exists => "Each resolver remembers that the name does not exist.",
-            Routing::Weighted => "The name servers draw a server for each resolver, not for each client.",
+            Routing::Weighted => {
+                "The name servers draw a server for each resolver, not for each client."
+            }
             Routing::Geo if world.settings.sends_subnet => {
                 "With the subnet, even distant resolvers (dots) get the client’s near server."
             }
             Routing::Geo => "A dot marks a resolver that stands on the other continent.",
-            Routing::Simple | Routing::Failover => "Each resolver asks again when its entry expires.",
+            Routing::Simple | Routing::Failover => {
+                "Each resolver asks again when its entry expires."
+            }
         }
         .into(),
     }

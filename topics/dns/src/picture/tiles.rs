@@ -9,8 +9,13 @@ use sketch::sizes::THIN;
 use sketch::{Area, Em, Look, Place, Style, Track};
 
 /// From left to right.
-pub const KINDS: [Gives; 5] =
-    [Gives::Address(Server::A), Gives::Nothing, Gives::Missing, Gives::Failure, Gives::Address(Server::B)];
+pub const KINDS: [Gives; 5] = [
+    Gives::Address(Server::A),
+    Gives::Nothing,
+    Gives::Missing,
+    Gives::Failure,
+    Gives::Address(Server::B),
+];
 
 /// A resolver with less room is a dot.
 const SMALLEST_CLOCK: Em = Em(0.8);
@@ -35,7 +40,8 @@ pub fn ink(gives: Gives) -> Token {
 
 pub fn census(world: &World) -> Vec<Group> {
     let group = |(gives, is_stale): (Gives, bool)| {
-        let members = world.fleet.count(|member| member.gives == gives && member.is_stale == is_stale);
+        let members =
+            world.fleet.count(|member| member.gives == gives && member.is_stale == is_stale);
         let stale = if is_stale { ", stale" } else { "" };
         let [long, short] = match gives {
             Gives::Address(server) => server.pick(["server A", "to A"], ["server B", "to B"]),
@@ -60,14 +66,21 @@ fn tile(area: Area, index: usize, count: usize) -> Area {
 }
 
 impl Picture<'_> {
-    /// The place of each resolver with this answer. Equal answers stand together, unless regions matter.
+    /// The place of each resolver with this answer. Equal answers stand together, unless regions
+    /// matter.
     pub(super) fn places(&self, grid: Area, gives: Gives) -> Vec<Area> {
         let fleet = &self.world.fleet;
         let all = fleet.members.len();
-        let before: usize = KINDS.into_iter().take_while(|it| *it != gives).map(|it| fleet.giving(it)).sum();
+        let before: usize =
+            KINDS.into_iter().take_while(|it| *it != gives).map(|it| fleet.giving(it)).sum();
         let [west, east] = grid.columns(self.sketch.space.huge, [Track::rest(); 2]);
-        let members = fleet.members.iter().enumerate().rev().filter(|(_, member)| member.gives == gives);
-        let place = |(rank, (index, member)): (usize, (usize, &Member))| match self.world.settings.routing {
+        let members =
+            fleet.members.iter().enumerate().rev().filter(|(_, member)| member.gives == gives);
+        let place = |(rank, (index, member)): (usize, (usize, &Member))| match self
+            .world
+            .settings
+            .routing
+        {
             Routing::Geo => tile(member.home.pick(west, east), index / 2, all.div_ceil(2)),
             _ => tile(grid, before + rank, all),
         };
@@ -76,7 +89,11 @@ impl Picture<'_> {
 
     /// Draws the resolvers under their counts. Returns the area that they fill.
     pub(super) fn draw_resolvers(&mut self, grid: Area, counts: Area) -> Area {
-        let grid = if self.world.settings.routing == Routing::Geo { self.draw_regions(grid) } else { grid };
+        let grid = if self.world.settings.routing == Routing::Geo {
+            self.draw_regions(grid)
+        } else {
+            grid
+        };
         for gives in KINDS {
             let places = self.places(grid, gives);
             let Some(size) = places.first().map(|it| it.w) else { continue };
@@ -84,23 +101,28 @@ impl Picture<'_> {
                 self.sketch.dots(places.iter().map(|it| it.middle()), size / 2.0, ink(gives));
                 continue;
             }
-            for (member, place) in self.world.fleet.members.iter().rev().filter(|it| it.gives == gives).zip(places) {
+            for (member, place) in
+                self.world.fleet.members.iter().rev().filter(|it| it.gives == gives).zip(places)
+            {
                 self.draw_resolver(member, place);
             }
         }
         let groups = census(self.world);
         for (index, group) in groups.iter().enumerate() {
-            let side = if groups.len() > 1 { index as f32 / (groups.len() - 1) as f32 } else { 0.5 };
+            let side =
+                if groups.len() > 1 { index as f32 / (groups.len() - 1) as f32 } else { 0.5 };
             let text = strong(&group.long)
                 .or(&group.short)
                 .or(group.short.split(' ').next().unwrap_or_default())
                 .ink(ink(group.gives));
-            self.sketch.label(text, Place::aligned_in(counts.column(index, groups.len()), side, 0.5));
+            self.sketch
+                .label(text, Place::aligned_in(counts.column(index, groups.len()), side, 0.5));
         }
         grid
     }
 
-    /// With GeoDNS, the tiles stand in two blocks, by the region of their clients. Returns their room.
+    /// With GeoDNS, the tiles stand in two blocks, by the region of their clients. Returns their
+    /// room.
     fn draw_regions(&mut self, grid: Area) -> Area {
         let blocks = Track::rest().at_least(LOWEST_BLOCK * self.sketch.em);
         let [heading, blocks] = grid.rows(0.0, [self.sketch.lines(1).optional(), blocks]);
@@ -114,7 +136,11 @@ impl Picture<'_> {
     /// The share of the entry's time that is left.
     fn share_left(&self, member: &Member) -> f32 {
         let whole = member.expires.saturating_sub(member.asked).max(1);
-        if member.has_timer() { (member.expires.saturating_sub(self.now) as f32 / whole as f32).min(1.0) } else { 0.0 }
+        if member.has_timer() {
+            (member.expires.saturating_sub(self.now) as f32 / whole as f32).min(1.0)
+        } else {
+            0.0
+        }
     }
 
     pub(super) fn draw_resolver(&mut self, member: &Member, place: Area) {
@@ -129,7 +155,11 @@ impl Picture<'_> {
             self.draw_clock(place, self.share_left(member), ink);
         }
         if member.is_remote && self.world.settings.routing == Routing::Geo {
-            self.sketch.circle(place.middle(), radius / 2.0, Style::filled(Token::Ink).outlined(Token::Card, THIN));
+            self.sketch.circle(
+                place.middle(),
+                radius / 2.0,
+                Style::filled(Token::Ink).outlined(Token::Card, THIN),
+            );
         }
     }
 }

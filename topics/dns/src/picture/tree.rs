@@ -1,4 +1,5 @@
-//! The tree of name servers. The zones on the way to the name are cards, and the last one shows its record.
+//! The tree of name servers. The zones on the way to the name are cards, and the last one shows its
+//! record.
 
 use super::{Detail, Picture, RACK_ASPECT, REFERRAL, colour, or_cut, plain, strong};
 use crate::model::Zone;
@@ -7,7 +8,9 @@ use crate::subjects;
 use crate::words::{span, value, zone_name};
 use crate::world::{Server, World};
 use draw::scene::{Ink, Token};
-use sketch::sizes::{BADGE_RADIUS, CARD_CORNER, CELL_CORNER, DOT_RADIUS, HAIRLINE, ICON, MARK_ARM, THICK, THIN};
+use sketch::sizes::{
+    BADGE_RADIUS, CARD_CORNER, CELL_CORNER, DOT_RADIUS, HAIRLINE, ICON, MARK_ARM, THICK, THIN,
+};
 use sketch::{Area, Em, Look, Path, Place, Style, Text, Track, WIRE, tint};
 
 const LOWEST_PARENT: Em = Em(1.3);
@@ -18,8 +21,16 @@ const STRIKE: Ink = Ink::with_alpha(Token::Ink, 95);
 impl Picture<'_> {
     fn draw_zone_card(&mut self, card: Area, zone: &Zone) {
         let outline = if zone.is_down { Token::Red } else { Token::Soft };
-        self.sketch.hit_area(card, subjects::zone(self.world, &zone.name), &subjects::zone_title(&zone.name));
-        self.sketch.rect(card, CARD_CORNER * self.sketch.em, Style::filled(Token::Card).outlined(outline, THIN));
+        self.sketch.hit_area(
+            card,
+            subjects::zone(self.world, &zone.name),
+            &subjects::zone_title(&zone.name),
+        );
+        self.sketch.rect(
+            card,
+            CARD_CORNER * self.sketch.em,
+            Style::filled(Token::Card).outlined(outline, THIN),
+        );
     }
 
     /// A zone that refers to others. The branch towards the name is lit.
@@ -31,9 +42,17 @@ impl Picture<'_> {
         for share in LEAVES.into_iter().filter(|_| twigs.h > em && self.detail == Detail::Full) {
             let leaf = twigs.point(share, 0.75);
             self.sketch.path(&Path::at(fork).sweep_upright_to(leaf), Style::line(WIRE, HAIRLINE));
-            self.sketch.circle(leaf, DOT_RADIUS * em, Style::filled(Token::Wash).outlined(WIRE, HAIRLINE));
+            self.sketch.circle(
+                leaf,
+                DOT_RADIUS * em,
+                Style::filled(Token::Wash).outlined(WIRE, HAIRLINE),
+            );
         }
-        self.sketch.line(fork, row.bottom_middle().down(self.sketch.space.small), Style::line(REFERRAL, THICK));
+        self.sketch.line(
+            fork,
+            row.bottom_middle().down(self.sketch.space.small),
+            Style::line(REFERRAL, THICK),
+        );
         self.draw_zone_card(card, zone);
         let name = zone_name(&zone.name);
         self.sketch.label(or_cut(strong(name), name), Place::inside(card));
@@ -49,7 +68,10 @@ impl Picture<'_> {
                 || settings.routing != Routing::Simple
                 || self.sketch.is_lit(subjects::server(Server::B)));
         let record = authority.zones.record(name);
-        let ttl = record.map_or(if is_site { authority.ttl } else { settings.negative_ttl.0 as u32 }, |it| it.ttl);
+        let ttl = record
+            .map_or(if is_site { authority.ttl } else { settings.negative_ttl.0 as u32 }, |it| {
+                it.ttl
+            });
         let rack = Track::share(3.0).at_least(ICON * em).at_most(HIGHEST_RACK * em).optional();
         let margin = Track::fixed(self.sketch.space.medium).optional();
         let line = Track::rest().at_least(em + THIN).at_most(ICON * em);
@@ -58,8 +80,10 @@ impl Picture<'_> {
             .rows(0.0, [rack, line, line, line.only_if(has_two), line, margin]);
         self.draw_zone_card(card, zone);
         if !rack.is_empty() {
-            self.sketch
-                .server(rack.scaled(0.75).fitted(RACK_ASPECT), if zone.is_down { Look::Down } else { Look::Plain });
+            self.sketch.server(
+                rack.scaled(0.75).fitted(RACK_ASPECT),
+                if zone.is_down { Look::Down } else { Look::Plain },
+            );
         }
         self.sketch.label(or_cut(strong(zone_name(&zone.name)), &zone.name), Place::inside(title));
         self.sketch.label(Text::soft(&["TTL ", &span(ttl)].concat()), Place::inside(timer));
@@ -86,7 +110,10 @@ impl Picture<'_> {
         if is_used {
             self.sketch.rect(row, CELL_CORNER * em, Style::filled(tint(colour(server))));
         }
-        let address = or_cut(if is_used { strong(&host.address) } else { Text::soft(&host.address) }, &host.address);
+        let address = or_cut(
+            if is_used { strong(&host.address) } else { Text::soft(&host.address) },
+            &host.address,
+        );
         let place = if dot.is_empty() { Place::inside(words) } else { Place::left_in(words) };
         self.sketch.label_then(address, place, move |sketch, text| {
             if let Some(text) = text.filter(|_| !is_used) {
@@ -99,8 +126,10 @@ impl Picture<'_> {
             self.sketch.label(name, Place::right_in(words));
         }
         if host.is_down {
-            self.sketch
-                .failure_badge(if dot.is_empty() { row.right_middle() } else { dot.middle() }, BADGE_RADIUS * em);
+            self.sketch.failure_badge(
+                if dot.is_empty() { row.right_middle() } else { dot.middle() },
+                BADGE_RADIUS * em,
+            );
         }
     }
 }

@@ -72,8 +72,14 @@ impl Authority {
         for zone in &mut zones.zones {
             zone.negative_ttl = settings.negative_ttl.0 as u32;
         }
-        let host = |address: &str| Host { address: address.into(), is_down: false, is_healthy: true, streak: 0 };
-        let zone = zones.path(&site.target).last().map(|zone| zone.name.clone()).unwrap_or_default();
+        let host = |address: &str| Host {
+            address: address.into(),
+            is_down: false,
+            is_healthy: true,
+            streak: 0,
+        };
+        let zone =
+            zones.path(&site.target).last().map(|zone| zone.name.clone()).unwrap_or_default();
         Authority {
             zone,
             zones,
@@ -128,7 +134,8 @@ impl Authority {
             Routing::Weighted => self.weight != server.pick(100, 0),
             Routing::Geo => true,
         };
-        self.exists && Server::BOTH.into_iter().any(|it| is_preferred(it) && self.or_healthy(it) == server)
+        self.exists
+            && Server::BOTH.into_iter().any(|it| is_preferred(it) && self.or_healthy(it) == server)
     }
 
     /// The reply to a question that seems to come from the region of the server `nearest`.
@@ -152,6 +159,10 @@ impl Authority {
 
     /// If both servers are unhealthy, both count as healthy, as in Route 53.
     fn or_healthy(&self, server: Server) -> Server {
-        if !self.host(server).is_healthy && self.host(server.other()).is_healthy { server.other() } else { server }
+        if !self.host(server).is_healthy && self.host(server.other()).is_healthy {
+            server.other()
+        } else {
+            server
+        }
     }
 }

@@ -1,4 +1,5 @@
-//! The other resolvers. Each has a cache of its own, and clients that keep asking for the site's name.
+//! The other resolvers. Each has a cache of its own, and clients that keep asking for the site's
+//! name.
 
 use super::EPOCH;
 use super::authority::{Authority, Server};
@@ -79,7 +80,8 @@ impl Fleet {
         };
         let ttl = if authority.exists { authority.ttl } else { settings.negative_ttl.0 as u32 };
         for index in 0..settings.resolvers {
-            let kept = if is_among(index, settings.stubborn.0) { ttl.max(STUBBORN_TTL) } else { ttl };
+            let kept =
+                if is_among(index, settings.stubborn.0) { ttl.max(STUBBORN_TTL) } else { ttl };
             let age = (kept + fleet.gap) * (settings.resolvers - 1 - index) / settings.resolvers;
             fleet.ask(index as usize, authority, EPOCH - age);
         }
@@ -91,8 +93,12 @@ impl Fleet {
         let mut questions = 0;
         for index in 0..self.members.len() {
             match self.members.get_mut(index) {
-                Some(member) if member.next_question <= now => questions += self.ask(index, authority, now),
-                Some(member) if member.has_timer() && member.expires < now => member.gives = Gives::Nothing,
+                Some(member) if member.next_question <= now => {
+                    questions += self.ask(index, authority, now)
+                }
+                Some(member) if member.has_timer() && member.expires < now => {
+                    member.gives = Gives::Nothing
+                }
                 _ => {}
             }
         }
@@ -109,14 +115,17 @@ impl Fleet {
 
     fn ask(&mut self, index: usize, authority: &Authority, now: u32) -> u32 {
         let Some(member) = self.members.get_mut(index) else { return 0 };
-        let nearest = if member.is_remote && !self.sends_subnet { member.home.other() } else { member.home };
+        let nearest =
+            if member.is_remote && !self.sends_subnet { member.home.other() } else { member.home };
         let mut questions = 0;
         let answer = member.resolver.resolve(&self.name, now, |question| {
             questions += u32::from(question.zone == authority.zone);
             authority.reply(question, nearest, &mut self.weights)
         });
         member.gives = match answer.outcome() {
-            Some(Data::Address(address)) => authority.server_at(address).map_or(Gives::Failure, Gives::Address),
+            Some(Data::Address(address)) => {
+                authority.server_at(address).map_or(Gives::Failure, Gives::Address)
+            }
             Some(_) => Gives::Missing,
             None => Gives::Failure,
         };

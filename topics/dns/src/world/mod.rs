@@ -1,4 +1,5 @@
-//! The model in simulated time: one client with its resolver, many other resolvers, and the name servers.
+//! The model in simulated time: one client with its resolver, many other resolvers, and the name
+//! servers.
 
 mod authority;
 mod fleet;
@@ -26,8 +27,11 @@ pub const CURRENT: Claim = Claim::new(
     "One TTL after a move, no resolver gives the old address",
     "A resolver still gave the old address one TTL after a move",
 );
-pub const RESOLVES: Claim =
-    Claim::new("resolves", "A name that has an address always resolves", "A name with an address did not resolve");
+pub const RESOLVES: Claim = Claim::new(
+    "resolves",
+    "A name that has an address always resolves",
+    "A name with an address did not resolve",
+);
 pub const ALIVE: Claim = Claim::new(
     "alive",
     "No resolver sends clients to a server that is down",
@@ -148,7 +152,12 @@ impl Simulation for World {
             site,
         };
         let head = format!("Clients need the address of {}", world.site.name);
-        world.report(0, Tone::Plain, head, "Each asks a resolver, and each resolver has its own cache.".into());
+        world.report(
+            0,
+            Tone::Plain,
+            head,
+            "Each asks a resolver, and each resolver has its own cache.".into(),
+        );
         world.advance(0);
         world
     }
@@ -182,7 +191,9 @@ impl World {
     /// Whether a resolver gives what the name servers no longer would, or a server that is down.
     pub fn is_wrong(&self, member: &Member) -> bool {
         match member.gives {
-            Gives::Address(server) => self.authority.host(server).is_down || !self.authority.hands_out(server),
+            Gives::Address(server) => {
+                self.authority.host(server).is_down || !self.authority.hands_out(server)
+            }
             Gives::Missing => self.authority.exists,
             Gives::Failure | Gives::Nothing => false,
         }
@@ -191,7 +202,8 @@ impl World {
     /// Questions a second at the site's name servers.
     pub fn load(&self) -> Option<f64> {
         let seconds = self.history.len().saturating_sub(1).min(LOAD_WINDOW);
-        let questions: u32 = self.history.iter().rev().take(seconds).map(|it| u32::from(it.questions)).sum();
+        let questions: u32 =
+            self.history.iter().rev().take(seconds).map(|it| u32::from(it.questions)).sum();
         (seconds > 0).then(|| f64::from(questions) / seconds as f64)
     }
 
@@ -199,7 +211,10 @@ impl World {
         if self.settings.has_health_checks() && at.is_multiple_of(self.settings.interval.micros()) {
             self.check_health(at);
         }
-        let mut sample = Sample { questions: self.fleet.tick(&self.authority, clock(at)) as u16, ..Sample::default() };
+        let mut sample = Sample {
+            questions: self.fleet.tick(&self.authority, clock(at)) as u16,
+            ..Sample::default()
+        };
         for member in &self.fleet.members {
             match member.gives {
                 Gives::Address(Server::A) => sample.a += 1,
@@ -211,11 +226,13 @@ impl World {
         self.history.push(sample);
         self.judge(at, sample);
         if self.fleet.members.iter().any(|member| self.is_wrong(member)) {
-            self.totals.wrong_time += self.change.map_or(SECOND, |change| at.saturating_sub(change.at).min(SECOND));
+            self.totals.wrong_time +=
+                self.change.map_or(SECOND, |change| at.saturating_sub(change.at).min(SECOND));
         } else if let Some(change) = self.change.filter(|it| it.took.is_none()) {
             let took = at.saturating_sub(SECOND).saturating_sub(change.at);
             self.change = Some(Change { took: Some(took), ..change });
-            let text = format!("The last wrong answer came after {} s.", (took + SECOND / 2) / SECOND);
+            let text =
+                format!("The last wrong answer came after {} s.", (took + SECOND / 2) / SECOND);
             self.report(at, Tone::Plain, "No resolver has a wrong answer left".into(), text);
         }
     }
@@ -229,9 +246,18 @@ impl World {
             if let Some(change) = self.change.as_mut().filter(|_| !is_healthy) {
                 change.noticed.get_or_insert(at.saturating_sub(change.at));
             }
-            let (status, result) = if is_healthy { ("healthy", "passed") } else { ("unhealthy", "failed") };
-            let text = format!("It has {result} {} in a row.", count(self.settings.threshold as usize, "check"));
-            self.report(at, Tone::Warn, format!("Server {} is considered {status}", server.letter()), text);
+            let (status, result) =
+                if is_healthy { ("healthy", "passed") } else { ("unhealthy", "failed") };
+            let text = format!(
+                "It has {result} {} in a row.",
+                count(self.settings.threshold as usize, "check")
+            );
+            self.report(
+                at,
+                Tone::Warn,
+                format!("Server {} is considered {status}", server.letter()),
+                text,
+            );
         }
     }
 
@@ -239,25 +265,45 @@ impl World {
         let giving = |server: Server| usize::from(server.pick(sample.a, sample.b));
         let resolvers = |number: usize| count(number, "resolver");
         let old = giving(self.authority.primary.other());
-        if let Some((_, ttl)) = self.moved.filter(|(moved, ttl)| at > moved + Micros::from(*ttl) * SECOND)
+        if let Some((_, ttl)) =
+            self.moved.filter(|(moved, ttl)| at > moved + Micros::from(*ttl) * SECOND)
             && old > 0
             && self.violations.holds(CURRENT)
         {
-            let why = format!("More than {} after the move, {} still gave the old address.", span(ttl), resolvers(old));
+            let why = format!(
+                "More than {} after the move, {} still gave the old address.",
+                span(ttl),
+                resolvers(old)
+            );
             self.violations.add(CURRENT, at, why);
         }
         if self.authority.exists && sample.no_address > 0 && self.violations.holds(RESOLVES) {
-            let why = format!("The record existed, but {} gave no address.", resolvers(sample.no_address.into()));
+            let why = format!(
+                "The record existed, but {} gave no address.",
+                resolvers(sample.no_address.into())
+            );
             self.violations.add(RESOLVES, at, why);
         }
-        let dead: usize = Server::BOTH.into_iter().filter(|it| self.authority.host(*it).is_down).map(giving).sum();
+        let dead: usize = Server::BOTH
+            .into_iter()
+            .filter(|it| self.authority.host(*it).is_down)
+            .map(giving)
+            .sum();
         if dead > 0 && self.violations.holds(ALIVE) {
-            self.violations.add(ALIVE, at, format!("A server was down, and {} gave its address.", resolvers(dead)));
+            self.violations.add(
+                ALIVE,
+                at,
+                format!("A server was down, and {} gave its address.", resolvers(dead)),
+            );
         }
     }
 
     pub fn claims(&self) -> &'static [Claim] {
-        if self.settings.routing == Routing::Simple { &[CURRENT, RESOLVES, ALIVE] } else { &[RESOLVES, ALIVE] }
+        if self.settings.routing == Routing::Simple {
+            &[CURRENT, RESOLVES, ALIVE]
+        } else {
+            &[RESOLVES, ALIVE]
+        }
     }
 
     pub fn report(&mut self, at: Micros, tone: Tone, head: String, text: String) {

@@ -38,7 +38,15 @@ pub struct Walk {
 impl Walk {
     pub fn new(name: Name, at: Micros) -> Walk {
         let due = Some(at + HOP);
-        Walk { name, began: at, exchanges: Vec::new(), answer: None, is_delivered: false, due, lookup: None }
+        Walk {
+            name,
+            began: at,
+            exchanges: Vec::new(),
+            answer: None,
+            is_delivered: false,
+            due,
+            lookup: None,
+        }
     }
 
     pub fn delivered(&self) -> Option<&Answer> {
@@ -47,7 +55,10 @@ impl Walk {
 
     /// The questions for which the client had to wait.
     pub fn awaited(&self) -> usize {
-        self.exchanges.iter().filter(|it| self.answer.as_ref().is_none_or(|(_, sent)| it.sent < *sent)).count()
+        self.exchanges
+            .iter()
+            .filter(|it| self.answer.as_ref().is_none_or(|(_, sent)| it.sent < *sent))
+            .count()
     }
 
     pub fn real_wait(&self) -> Micros {
@@ -67,10 +78,13 @@ impl World {
                 send(&mut walk, at);
             }
             (Some(_), Some(exchange)) if exchange.reply.is_none() => {
-                exchange.reply = Some(self.authority.reply(&exchange.question, Server::A, &mut self.chance));
+                exchange.reply =
+                    Some(self.authority.reply(&exchange.question, Server::A, &mut self.chance));
                 walk.due = Some(at + HOP);
             }
-            (Some(lookup), Some(Exchange { question, reply: Some(reply), .. })) if lookup.question.is_some() => {
+            (Some(lookup), Some(Exchange { question, reply: Some(reply), .. }))
+                if lookup.question.is_some() =>
+            {
                 self.resolver.receive(lookup, reply.clone(), clock(at));
                 self.tell_reply(at, question, reply);
                 send(&mut walk, at);
@@ -93,12 +107,20 @@ impl World {
         };
         let (what, ttl) = (value(&record.data), span(record.ttl));
         let (head, text) = match record.data {
-            Data::NameServers => {
-                (format!("A referral from {zone}"), format!("Its NS records name the servers of {}.", record.name))
+            Data::NameServers => (
+                format!("A referral from {zone}"),
+                format!("Its NS records name the servers of {}.", record.name),
+            ),
+            Data::Alias(_) => {
+                (format!("An alias from {zone}"), format!("The name {name} stands for {what}."))
             }
-            Data::Alias(_) => (format!("An alias from {zone}"), format!("The name {name} stands for {what}.")),
-            Data::Address(_) => (format!("An address from {zone}"), format!("It is {what}, with a TTL of {ttl}.")),
-            Data::Missing => (format!("NXDOMAIN from {zone}"), format!("There is no {name}. This holds for {ttl}.")),
+            Data::Address(_) => {
+                (format!("An address from {zone}"), format!("It is {what}, with a TTL of {ttl}."))
+            }
+            Data::Missing => (
+                format!("NXDOMAIN from {zone}"),
+                format!("There is no {name}. This holds for {ttl}."),
+            ),
         };
         self.report(at, Tone::Plain, head, text);
     }
@@ -107,12 +129,22 @@ impl World {
         let Some(answer) = walk.delivered() else { return };
         let text = match answer.source {
             Source::Cache => "The resolver answered from its cache.".into(),
-            Source::Servers => format!("The resolver queried name servers {}.", count(walk.awaited(), "time")),
+            Source::Servers => {
+                format!("The resolver queried name servers {}.", count(walk.awaited(), "time"))
+            }
             Source::Stale => "The resolver answered with an entry whose TTL has run out.".into(),
         };
-        let tone = if matches!(answer.outcome(), Some(Data::Address(_))) { Tone::Plain } else { Tone::Warn };
+        let tone = if matches!(answer.outcome(), Some(Data::Address(_))) {
+            Tone::Plain
+        } else {
+            Tone::Warn
+        };
         if tone == Tone::Warn && self.authority.exists {
-            let why = format!("The client got “{}” for {}, which has an address.", outcome(answer), walk.name);
+            let why = format!(
+                "The client got “{}” for {}, which has an address.",
+                outcome(answer),
+                walk.name
+            );
             self.violations.add(super::RESOLVES, at, why);
         }
         self.report(at, tone, format!("The client gets {}", outcome(answer)), text);

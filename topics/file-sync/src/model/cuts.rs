@@ -15,7 +15,8 @@ pub enum Cutter {
     Fixed(usize),
     /// Cuts after each window whose hash is below this line.
     Below(u32),
-    /// Cuts where the Gear hash is a multiple of this average size, however small or large the chunk becomes.
+    /// Cuts where the Gear hash is a multiple of this average size, however small or large the
+    /// chunk becomes.
     Unlimited(u32),
     Fast(FastCdc),
 }
@@ -35,9 +36,8 @@ impl Cutter {
         match self {
             Cutter::Whole => None,
             Cutter::Fixed(size) => Some(start + size),
-            Cutter::Below(line) => {
-                (WINDOW.max(start + 1)..file.len()).find(|end| window_hash(&file[end - WINDOW..*end]) < line)
-            }
+            Cutter::Below(line) => (WINDOW.max(start + 1)..file.len())
+                .find(|end| window_hash(&file[end - WINDOW..*end]) < line),
             Cutter::Unlimited(average) => first_multiple(file, start..file.len(), |_| average),
             Cutter::Fast(sizes) => Some(start + sizes.first_length(&file[start..])),
         }
@@ -49,7 +49,11 @@ pub fn window_hash(window: &[u8]) -> u32 {
 }
 
 /// The position after the first byte at which the hash is a multiple of that byte's divisor.
-fn first_multiple(file: &[u8], mut searched: Range<usize>, divisor: impl Fn(usize) -> u32) -> Option<usize> {
+fn first_multiple(
+    file: &[u8],
+    mut searched: Range<usize>,
+    divisor: impl Fn(usize) -> u32,
+) -> Option<usize> {
     let mut hash = 0;
     searched.find_map(|at| {
         hash = roll(hash, file[at]);
@@ -71,7 +75,8 @@ impl FastCdc {
         FastCdc { least: average / 4, average, most: average * 8 }
     }
 
-    /// A cut is rare early in a chunk, and four times as likely later. That keeps the sizes near the average.
+    /// A cut is rare early in a chunk, and four times as likely later. That keeps the sizes near
+    /// the average.
     fn first_length(self, rest: &[u8]) -> usize {
         let nearest_power = 1u32 << (self.average.max(2) as u64).pow(2).ilog2().div_ceil(2);
         let strict_until = self.average.saturating_sub(self.least + self.least.div_ceil(2));

@@ -1,4 +1,5 @@
-//! Two devices keep a file of four chunks in step, through a server with metadata and a chunk store.
+//! Two devices keep a file of four chunks in step, through a server with metadata and a chunk
+//! store.
 
 use super::store::{ChunkHash, Store};
 
@@ -82,7 +83,11 @@ impl Device {
 
     /// The chunks of its files that it does not have.
     pub fn holes(&self) -> impl Iterator<Item = ChunkHash> {
-        self.file.iter().chain(self.conflicted_copies.iter().flatten()).copied().filter(|hash| !self.store.has(*hash))
+        self.file
+            .iter()
+            .chain(self.conflicted_copies.iter().flatten())
+            .copied()
+            .filter(|hash| !self.store.has(*hash))
     }
 }
 
@@ -110,9 +115,16 @@ impl Service {
         let is_missing = |hash: &&ChunkHash| !self.store.has(**hash);
         if device.progress == Progress::Edited {
             device.progress = Progress::Asked;
-            return Some(Exchange::Asked { missing: device.file.iter().filter(is_missing).count() });
+            return Some(Exchange::Asked {
+                missing: device.file.iter().filter(is_missing).count(),
+            });
         }
-        let next = device.file.iter().chain(&device.owed).filter(is_missing).find_map(|hash| device.store.get(*hash));
+        let next = device
+            .file
+            .iter()
+            .chain(&device.owed)
+            .filter(is_missing)
+            .find_map(|hash| device.store.get(*hash));
         if device.progress == Progress::Asked && (next.is_none() || self.rules.records_first) {
             device.owed.extend(device.file.iter().filter(is_missing));
             return Some(self.record(index));

@@ -1,4 +1,5 @@
-//! Your file above the chunk store, and another user's chunks below it, each with the server's answer.
+//! Your file above the chunk store, and another user's chunks below it, each with the server's
+//! answer.
 
 use super::pieces::{NEW, old_colour, panel, tile};
 use crate::model::store::ChunkHash;
@@ -15,21 +16,40 @@ pub fn draw(sketch: &mut Sketch, room: Area, accounts: &Accounts) {
     let gap = sketch.space.small;
     let row = || Track::share(1.0).at_most(HIGHEST_TILE * sketch.em);
     let line = || sketch.lines(if sketch.size == Size::Phone { 1 } else { 2 });
-    let tracks =
-        [line(), row(), Track::share(0.7), Track::share(2.2), Track::share(1.3), sketch.lines(1), row(), line()];
+    let tracks = [
+        line(),
+        row(),
+        Track::share(0.7),
+        Track::share(2.2),
+        Track::share(1.3),
+        sketch.lines(1),
+        row(),
+        line(),
+    ];
     let [you, yours, _, server, _, answers, theirs, other] = room.rows(0.0, tracks);
     user(sketch, you, "your file");
-    user(sketch, other, if accounts.is_guessing { "another user’s guesses" } else { "another user’s file" });
+    user(
+        sketch,
+        other,
+        if accounts.is_guessing { "another user’s guesses" } else { "another user’s file" },
+    );
     let shelves = stores(sketch, server, accounts);
     let yours = yours.narrowed_to(WIDEST_FILE * sketch.em).grid(FILE.len(), 1, gap);
     let stored = |store: usize, at: usize| shelves[store].column(at, FILE.len());
     for (at, word) in FILE.iter().enumerate() {
         tile(sketch, yours.cell(at), Look::Tinted(old_colour(at)), Text::name(word));
-        join(sketch, yours.cell(at).bottom_middle(), stored(0, at).top_middle(), Style::line(old_colour(at), MEDIUM));
+        join(
+            sketch,
+            yours.cell(at).bottom_middle(),
+            stored(0, at).top_middle(),
+            Style::line(old_colour(at), MEDIUM),
+        );
     }
     let (offered, last) = (accounts.offered(), shelves.len() - 1);
-    let theirs = theirs.narrowed_to(WIDEST_FILE * sketch.em * offered.len() as f32 / FILE.len() as f32);
-    for (index, (area, word)) in theirs.grid(offered.len(), 1, gap).cells().zip(offered).enumerate() {
+    let theirs =
+        theirs.narrowed_to(WIDEST_FILE * sketch.em * offered.len() as f32 / FILE.len() as f32);
+    for (index, (area, word)) in theirs.grid(offered.len(), 1, gap).cells().zip(offered).enumerate()
+    {
         let Some(&was_there) = accounts.answers.get(index) else {
             tile(sketch, area, Look::Plain, Text::name(word));
             continue;
@@ -48,7 +68,9 @@ pub fn draw(sketch: &mut Sketch, room: Area, accounts: &Accounts) {
         );
         let (to, style) = match accounts.stores[last].position(ChunkHash::of(word.as_bytes())) {
             Some(at) => (stored(last, at), Style::line(colour, THICK)),
-            None => (shelves[last].column(index, offered.len()), Style::line(WIRE, MEDIUM).dashed()),
+            None => {
+                (shelves[last].column(index, offered.len()), Style::line(WIRE, MEDIUM).dashed())
+            }
         };
         join(sketch, answer.top_middle(), to.in_row(server).bottom_middle(), style);
     }
@@ -76,13 +98,21 @@ fn stores(sketch: &mut Sketch, area: Area, accounts: &Accounts) -> Vec<Area> {
     let (panels, mut shelves) = (area.grid(names.len(), 1, sketch.space.large), Vec::new());
     for (index, store) in accounts.stores.iter().enumerate() {
         panel(sketch, panels.cell(index));
-        let inner = panels.cell(index).inset(sketch.space.medium).narrowed_to(WIDEST_FILE * sketch.em);
-        let [shelf, name] =
-            inner.rows(sketch.space.small, [Track::rest().at_most(HIGHEST_TILE * sketch.em), sketch.lines(1)]);
+        let inner =
+            panels.cell(index).inset(sketch.space.medium).narrowed_to(WIDEST_FILE * sketch.em);
+        let [shelf, name] = inner.rows(
+            sketch.space.small,
+            [Track::rest().at_most(HIGHEST_TILE * sketch.em), sketch.lines(1)],
+        );
         sketch.label(Text::new(names[index]), Place::inside(name));
         let cells = shelf.grid(FILE.len(), 1, sketch.space.small);
         for (at, (_, word)) in store.chunks.iter().enumerate() {
-            tile(sketch, cells.cell(at), Look::Tinted(if index == 0 { old_colour(at) } else { NEW }), Text::name(word));
+            tile(
+                sketch,
+                cells.cell(at),
+                Look::Tinted(if index == 0 { old_colour(at) } else { NEW }),
+                Text::name(word),
+            );
         }
         shelves.push(shelf);
     }

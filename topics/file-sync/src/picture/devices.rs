@@ -11,7 +11,9 @@ use draw::scene::Token;
 use explainer::View;
 use explainer::words::{capitalised, count};
 use sketch::sizes::{BADGE_RADIUS, HAIRLINE, LINE_HEIGHT, MEDIUM, THICK, THIN};
-use sketch::{Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text, Track, WIRE, faded, tint};
+use sketch::{
+    Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text, Track, WIRE, faded, tint,
+};
 
 const LOWEST_DEVICE: Em = Em(6.6);
 const LOWEST_SERVER: Em = Em(6.2);
@@ -32,7 +34,8 @@ struct Picture<'a> {
 }
 
 pub fn draw(sketch: &mut Sketch, room: Area, all: &Devices, motion: f32, view: &View) -> Remark {
-    let [has_store, is_server_alone] = [Extra::Store, Extra::NoDevices].map(|part| view.parts.has(part));
+    let [has_store, is_server_alone] =
+        [Extra::Store, Extra::NoDevices].map(|part| view.parts.has(part));
     let picture = Picture { all, has_store, travelling: all.exchange.filter(|_| motion < 1.0) };
     if is_server_alone {
         return picture.close_up(sketch, room);
@@ -51,14 +54,22 @@ pub fn draw(sketch: &mut Sketch, room: Area, all: &Devices, motion: f32, view: &
     if let Some((index, exchange)) = picture.travelling {
         sketch.begin_overlay();
         let is_upwards = matches!(exchange, Exchange::Downloaded(_) | Exchange::Told(_));
-        let at = wires.column(index, NAMES.len()).point(0.5, if is_upwards { 1.0 - motion } else { motion });
+        let at = wires
+            .column(index, NAMES.len())
+            .point(0.5, if is_upwards { 1.0 - motion } else { motion });
         match exchange {
             Exchange::Uploaded(hash) | Exchange::Downloaded(hash) => {
-                sketch.message(at, all.service.store.get(hash).unwrap_or_default(), Look::Solid(picture.colour(hash)));
+                sketch.message(
+                    at,
+                    all.service.store.get(hash).unwrap_or_default(),
+                    Look::Solid(picture.colour(hash)),
+                );
             }
-            Exchange::Asked { .. } | Exchange::Told(_) => {
-                sketch.envelope(Area::around(at, LINE_HEIGHT * sketch.em, sketch.em), Look::Plain, "")
-            }
+            Exchange::Asked { .. } | Exchange::Told(_) => sketch.envelope(
+                Area::around(at, LINE_HEIGHT * sketch.em, sketch.em),
+                Look::Plain,
+                "",
+            ),
             _ => {}
         }
     }
@@ -74,24 +85,39 @@ impl Picture<'_> {
     }
 
     /// A file as a list. Where it is not `spelt_out`, a stroke stands for each unchanged word.
-    fn file(&self, sketch: &mut Sketch, area: Area, hashes: &Hashes, store: &Store, spelt_out: bool) {
+    fn file(
+        &self,
+        sketch: &mut Sketch,
+        area: Area,
+        hashes: &Hashes,
+        store: &Store,
+        spelt_out: bool,
+    ) {
         for (slot, hash) in hashes.iter().enumerate() {
             let (row, colour) = (area.row(slot, CHUNKS), self.colour(*hash));
             let is_coming = self.travelling.is_some_and(|(index, exchange)| {
-                exchange == Exchange::Downloaded(*hash) && std::ptr::eq(store, &self.all.service.devices[index].store)
+                exchange == Exchange::Downloaded(*hash)
+                    && std::ptr::eq(store, &self.all.service.devices[index].store)
             });
             let word = store.get(*hash).filter(|_| !is_coming);
             let (style, ink) = match word {
-                None if self.all.service.store.has(*hash) => (Look::Ghost(Token::Soft).style(), Token::Soft),
+                None if self.all.service.store.has(*hash) => {
+                    (Look::Ghost(Token::Soft).style(), Token::Soft)
+                }
                 None => (Look::Ghost(Token::Red).style(), Token::Red),
                 Some(_) if colour == NEW => (Style::filled(NEW), NEW.text_on()),
                 Some(_) => (Style::filled(tint(colour)), Token::Ink),
             };
             sketch.rect(row.inset(HAIRLINE), THICK, style);
             if spelt_out || colour == NEW {
-                sketch.label(Text::new(word.unwrap_or("?")).ink(ink).shrinking(), Place::inside(row));
+                sketch
+                    .label(Text::new(word.unwrap_or("?")).ink(ink).shrinking(), Place::inside(row));
             } else {
-                sketch.line(row.point(0.3, 0.5), row.point(0.7, 0.5), Style::line(faded(colour), THICK));
+                sketch.line(
+                    row.point(0.3, 0.5),
+                    row.point(0.7, 0.5),
+                    Style::line(faded(colour), THICK),
+                );
             }
         }
     }
@@ -106,10 +132,12 @@ impl Picture<'_> {
             Text::name(NAMES[index]).then(Text::soft(&format!(" version {}", it.base))),
             Place::aligned_in(name, 0.5, 0.0),
         );
-        let screen = if index == LAPTOP { laptop(sketch, body) } else { sketch.phone(body, Token::Soft) };
+        let screen =
+            if index == LAPTOP { laptop(sketch, body) } else { sketch.phone(body, Token::Soft) };
         let sheet = Track::rest().at_most(WIDEST_FILE * sketch.em);
-        let [file, beside] =
-            screen.inset(sketch.space.tiny).columns(sketch.space.medium, [sheet, sheet.only_if(copy.is_some())]);
+        let [file, beside] = screen
+            .inset(sketch.space.tiny)
+            .columns(sketch.space.medium, [sheet, sheet.only_if(copy.is_some())]);
         let is_crowded = sketch.size == Size::Phone && (self.has_store || copy.is_some());
         self.file(sketch, file, &it.file, &it.store, !is_crowded);
         if let Some(copy) = copy {
@@ -130,7 +158,8 @@ impl Picture<'_> {
         if !self.all.service.devices[index].is_online {
             sketch.line(top, bottom, Style::line(WIRE, THIN).dashed());
             sketch.failure_badge(area.middle(), BADGE_RADIUS * sketch.em);
-            return sketch.label(Text::name("offline").small().ink(Token::Red), Place::right_of(handle));
+            return sketch
+                .label(Text::name("offline").small().ink(Token::Red), Place::right_of(handle));
         }
         sketch.line(top, bottom, Style::line(WIRE, THIN));
         for (chunks, from, to) in [(uploaded, top, bottom), (downloaded, bottom, top)] {
@@ -139,7 +168,10 @@ impl Picture<'_> {
             }
         }
         if self.has_store && uploaded + downloaded > 0 {
-            sketch.label(Text::name(&count(uploaded + downloaded, "chunk")).small().ink(NEW), Place::right_of(handle));
+            sketch.label(
+                Text::name(&count(uploaded + downloaded, "chunk")).small().ink(NEW),
+                Place::right_of(handle),
+            );
         }
     }
 
@@ -148,7 +180,8 @@ impl Picture<'_> {
         panel(sketch, area);
         sketch.hit_area(area, SERVER, "Server");
         let gap = sketch.space.large;
-        let [head, body, foot] = area.inset(gap).rows(gap, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
+        let [head, body, foot] =
+            area.inset(gap).rows(gap, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
         sketch.label(Text::name("Metadata: lists of hashes"), Place::inside(head));
         sketch.label(Text::name("Chunk store"), Place::inside(foot));
         self.versions(sketch, body).filter(|_| self.travelling.is_none())
@@ -159,9 +192,10 @@ impl Picture<'_> {
         panel(sketch, area);
         sketch.hit_area(area, SERVER, "Server");
         let name = Text::name("server").small();
-        let [sign, body] = area
-            .inset(space.medium)
-            .columns(space.large, [Track::fixed(sketch.width_of(&name) + space.medium), Track::rest()]);
+        let [sign, body] = area.inset(space.medium).columns(
+            space.large,
+            [Track::fixed(sketch.width_of(&name) + space.medium), Track::rest()],
+        );
         let sign = sign.fitted(1.0).inset(space.small);
         sketch.server(sign, Look::Plain);
         sketch.label(name, Place::below(sign));
@@ -177,11 +211,22 @@ impl Picture<'_> {
         for (column, row) in body.grid(rows.len(), 1, space.huge).cells().zip(rows) {
             let name = row.version.map_or("copy".into(), |number| format!("version {number}"));
             sketch.label(Text::new(&name).small(), Place::inside(column.in_row(names)));
-            if let Some(offer) = row.version.filter(|number| *number < service.newest.0).map(restore) {
-                sketch.handle(column.in_row(names.union(body.row(0, CHUNKS))), &offer.label, &offer.act);
+            if let Some(offer) =
+                row.version.filter(|number| *number < service.newest.0).map(restore)
+            {
+                sketch.handle(
+                    column.in_row(names.union(body.row(0, CHUNKS))),
+                    &offer.label,
+                    &offer.act,
+                );
             }
             if self.has_store {
-                self.hashes(sketch, column.row(0, CHUNKS).top_part(HIGHEST_HASH * sketch.em), &row.hashes, body);
+                self.hashes(
+                    sketch,
+                    column.row(0, CHUNKS).top_part(HIGHEST_HASH * sketch.em),
+                    &row.hashes,
+                    body,
+                );
                 continue;
             }
             let sheet = column.narrowed_to(WIDEST_FILE * sketch.em);
@@ -192,7 +237,8 @@ impl Picture<'_> {
                 }
                 _ => (
                     Token::Line,
-                    (row.version > Some(service.devices[PHONE].base)).then_some("The phone has not seen this version."),
+                    (row.version > Some(service.devices[PHONE].base))
+                        .then_some("The phone has not seen this version."),
                 ),
             };
             sketch.rect(sheet, THICK, Style::filled(Token::Card).outlined(outline, MEDIUM));
@@ -206,14 +252,23 @@ impl Picture<'_> {
         let service = &self.all.service;
         for (at, (hash, word)) in service.store.chunks.iter().enumerate() {
             if self.travelling.is_none_or(|(_, exchange)| exchange != Exchange::Uploaded(*hash)) {
-                let look = if at < CHUNKS { Look::Tinted(old_colour(at)) } else { Look::Solid(NEW) };
-                tile(sketch, self.shelf(sketch, body, at), look, Text::new(word).ink(look.text()).optional());
+                let look =
+                    if at < CHUNKS { Look::Tinted(old_colour(at)) } else { Look::Solid(NEW) };
+                tile(
+                    sketch,
+                    self.shelf(sketch, body, at),
+                    look,
+                    Text::new(word).ink(look.text()).optional(),
+                );
             }
         }
-        let is_one_new =
-            service.store.chunks.len() == CHUNKS + 1 && service.newest.1.iter().all(|it| service.store.has(*it));
+        let is_one_new = service.store.chunks.len() == CHUNKS + 1
+            && service.newest.1.iter().all(|it| service.store.has(*it));
         is_one_new.then(|| {
-            ("Only this chunk is new. The versions share the rest.", self.shelf(sketch, body, CHUNKS).bottom_middle())
+            (
+                "Only this chunk is new. The versions share the rest.",
+                self.shelf(sketch, body, CHUNKS).bottom_middle(),
+            )
         })
     }
 
@@ -230,7 +285,8 @@ impl Picture<'_> {
             let mut look = Look::Ghost(Token::Red);
             if let Some(at) = self.all.service.store.position(hash) {
                 look = Look::Tinted(self.colour(hash));
-                let way = Path::at(cell.bottom_middle()).sweep_upright_to(self.shelf(sketch, body, at).top_middle());
+                let way = Path::at(cell.bottom_middle())
+                    .sweep_upright_to(self.shelf(sketch, body, at).top_middle());
                 sketch.path(&way, Style::line(look.colour(), MEDIUM));
             }
             tile(sketch, cell, look, Text::soft(&hash.short()).optional());

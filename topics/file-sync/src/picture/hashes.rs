@@ -20,11 +20,18 @@ fn y_of(plot: Area, hash: f32) -> f32 {
 }
 
 fn line_at(plot: Area, y: f32) -> u32 {
-    (((plot.bottom() - y) / plot.h * HASH_VALUES as f32).round() as u32).clamp(1, HIGHEST_LINE as u32)
+    (((plot.bottom() - y) / plot.h * HASH_VALUES as f32).round() as u32)
+        .clamp(1, HIGHEST_LINE as u32)
 }
 
 /// `seen` is the text as far as the window has come. Returns the top of a cut’s dot.
-pub fn draw(sketch: &mut Sketch, layout: &Layout, seen: &[u8], cut_line: u32, view: &View) -> Option<Point> {
+pub fn draw(
+    sketch: &mut Sketch,
+    layout: &Layout,
+    seen: &[u8],
+    cut_line: u32,
+    view: &View,
+) -> Option<Point> {
     let plot = layout.plot;
     let held = view.drag.map_or(cut_line, |drag| line_at(plot, drag.to.1));
     // The line lies between the highest hash that cuts and the lowest that does not.
@@ -36,21 +43,36 @@ pub fn draw(sketch: &mut Sketch, layout: &Layout, seen: &[u8], cut_line: u32, vi
         (hash, Point::new(layout.x(end), y_of(plot, hash as f32)))
     }));
     for (_, point) in &hashes {
-        sketch.line(*point, Point::new(point.x, low.y.max(point.y)), Style::line(Token::Line, THICK));
+        sketch.line(
+            *point,
+            Point::new(point.x, low.y.max(point.y)),
+            Style::line(Token::Line, THICK),
+        );
         sketch.circle(*point, THICK, Style::filled(Token::Soft));
     }
     for (_, point) in hashes.iter().filter(|(hash, _)| *hash < held) {
-        sketch.line_behind_labels(*point, Point::new(point.x, layout.new.y), Style::line(Token::Blue, THICK));
+        sketch.line_behind_labels(
+            *point,
+            Point::new(point.x, layout.new.y),
+            Style::line(Token::Blue, THICK),
+        );
         sketch.circle(*point, MARK_ARM * sketch.em, Style::filled(Token::Blue));
     }
     let name = format!("threshold: {held}");
-    let cut = hashes.iter().rfind(|(hash, _)| *hash < held).map(|(_, point)| point.up(MARK_ARM * sketch.em + THIN));
+    let cut = hashes
+        .iter()
+        .rfind(|(hash, _)| *hash < held)
+        .map(|(_, point)| point.up(MARK_ARM * sketch.em + THIN));
     if layout.gutter.is_empty() {
-        sketch.label(Text::soft("hash"), Place::aligned_in(plot, 0.0, 0.0).or(Place::above(plot.top_left())));
+        sketch.label(
+            Text::soft("hash"),
+            Place::aligned_in(plot, 0.0, 0.0).or(Place::above(plot.top_left())),
+        );
         sketch.label(Text::soft("cut"), Place::starting_at(low.top_left().up(sketch.space.large)));
         return cut;
     }
-    let grip = Area::around(low.top_left().right(sketch.em), GRIP_WIDTH * sketch.em, sketch.space.medium);
+    let grip =
+        Area::around(low.top_left().right(sketch.em), GRIP_WIDTH * sketch.em, sketch.space.medium);
     sketch.rect(grip, grip.h / 2.0, Style::filled(Token::Card).outlined(Token::Ink, MEDIUM));
     sketch.label(Text::name(&name).small(), Place::at(Point::new(layout.gutter.middle().x, low.y)));
     let title = Text::name("hash").over(Text::soft("of window").optional());
@@ -69,7 +91,13 @@ fn plot_of(run: &Run, view: &View) -> Option<Area> {
 }
 
 impl Strokes<World<Run>> for DraggedLine {
-    fn gesture(&self, world: &World<Run>, _at: Micros, view: &View, (_, y): (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        world: &World<Run>,
+        _at: Micros,
+        view: &View,
+        (_, y): (f32, f32),
+    ) -> Option<Gesture> {
         let line = y_of(plot_of(world.shown(), view)?, world.shown().settings.cut_line as f32);
         ((y - line).abs() <= REACH_PX).then_some(Gesture::Drag)
     }

@@ -1,4 +1,5 @@
-//! The new version above the old one, a bar for each byte. Ribbons join equal chunks, and the others cross the wire.
+//! The new version above the old one, a bar for each byte. Ribbons join equal chunks, and the
+//! others cross the wire.
 
 use super::pieces::{NEW, laptop, old_colour};
 use super::{Extra, hashes};
@@ -53,16 +54,22 @@ pub struct Layout {
 impl Layout {
     pub fn new(sketch: &Sketch, view: &View, method: Method, editor: &Editor) -> Layout {
         let is_phone = sketch.size == Size::Phone;
-        let [has_plot, has_server] = [Extra::Matching, Extra::Cutting].map(|part| !view.parts.has(part));
-        let [note, room] =
-            sketch.stage().rows(sketch.space.medium, [sketch.note_row(1 + usize::from(is_phone)), Track::rest()]);
+        let [has_plot, has_server] =
+            [Extra::Matching, Extra::Cutting].map(|part| !view.parts.has(part));
+        let [note, room] = sketch
+            .stage()
+            .rows(sketch.space.medium, [sketch.note_row(1 + usize::from(is_phone)), Track::rest()]);
         let gutter = Track::fixed(GUTTER * sketch.em).only_if(!is_phone);
-        let [gutter, room] = room.padded(sketch.space.tiny, 0.0).columns(sketch.space.medium, [gutter, Track::rest()]);
+        let [gutter, room] = room
+            .padded(sketch.space.tiny, 0.0)
+            .columns(sketch.space.medium, [gutter, Track::rest()]);
         let plot = match method {
             Method::Content => Track::share(1.7).only_if(has_plot),
             _ => sketch.lines(if is_phone { 1 } else { 2 }).only_if(method == Method::Rsync),
         };
-        let card = || Track::share(1.0).at_least(LOWEST_CARD * sketch.em).at_most(HIGHEST_CARD * sketch.em);
+        let card = || {
+            Track::share(1.0).at_least(LOWEST_CARD * sketch.em).at_most(HIGHEST_CARD * sketch.em)
+        };
         let heading = Track::fixed(LINE_HEIGHT * sketch.em + 2.0 * sketch.space.small);
         let wire = Track::share(1.1).only_if(has_server);
         let footing = if is_phone { sketch.lines(1) } else { Track::fixed(sketch.space.medium) };
@@ -117,25 +124,39 @@ pub fn draw(sketch: &mut Sketch, editor: &Editor, moment: &Moment<Run>, view: &V
         (Phase::Edited, Method::Content) => Some(0..WINDOW.min(length)),
         (Phase::Edited, Method::Rsync) => Some(0..settings.text_chunk.min(length)),
         (_, Method::Content) => Some(length.saturating_sub(WINDOW)..length),
-        (_, Method::Rsync) => {
-            editor.delta.pieces.iter().rfind(|it| it.source != Source::Upload).map(|it| it.bytes.clone())
-        }
+        (_, Method::Rsync) => editor
+            .delta
+            .pieces
+            .iter()
+            .rfind(|it| it.source != Source::Upload)
+            .map(|it| it.bytes.clone()),
         (_, Method::Fixed) => None,
     };
     let mut cut = None;
     if let Some(window) = window {
         if settings.method == Method::Content && !picture.layout.plot.is_empty() {
-            cut = hashes::draw(sketch, &picture.layout, &editor.new.as_bytes()[..window.end], settings.cut_line, view);
+            cut = hashes::draw(
+                sketch,
+                &picture.layout,
+                &editor.new.as_bytes()[..window.end],
+                settings.cut_line,
+                view,
+            );
         }
         if !editor.has_uploaded() || !has_server || settings.method == Method::Rsync {
             picture.window(sketch, window);
         }
     }
     if editor.has_uploaded() && has_server {
-        picture.uploads(sketch, if editor.phase == Phase::Uploading { moment.motion() } else { 1.0 });
+        picture
+            .uploads(sketch, if editor.phase == Phase::Uploading { moment.motion() } else { 1.0 });
     }
     match cut.filter(|_| !has_server) {
-        Some(cut) => sketch.note(picture.layout.note, Text::note("A hash below the threshold makes a cut."), cut),
+        Some(cut) => sketch.note(
+            picture.layout.note,
+            Text::note("A hash below the threshold makes a cut."),
+            cut,
+        ),
         None => picture.note(sketch, &moment.after.note),
     }
 }
@@ -144,7 +165,10 @@ impl Picture<'_> {
     /// The top of the first byte that the reader has typed, if a line can reach it.
     fn edit(&self) -> Option<Point> {
         let first = self.editor.is_typed.iter().position(|is_typed| *is_typed)?;
-        self.layout.plot.is_empty().then(|| self.layout.span(self.layout.new, &(first..first + 1)).top_middle())
+        self.layout
+            .plot
+            .is_empty()
+            .then(|| self.layout.span(self.layout.new, &(first..first + 1)).top_middle())
     }
 
     fn note(&self, sketch: &mut Sketch, words: &str) {
@@ -162,20 +186,34 @@ impl Picture<'_> {
         let Layout { gutter, heading, new, old, footing, .. } = self.layout;
         sketch.hit_area(new, device(0), "Laptop");
         if old.is_empty() {
-            return sketch.label(Text::name("the file").optional(), Place::inside(gutter.in_row(new)));
+            return sketch
+                .label(Text::name("the file").optional(), Place::inside(gutter.in_row(new)));
         }
         sketch.hit_area(old, SERVER, "Server");
         if gutter.is_empty() {
-            let side = if self.edit().is_some_and(|edit| edit.x < new.point(0.2, 0.0).x) { 1.0 } else { 0.0 };
+            let side = if self.edit().is_some_and(|edit| edit.x < new.point(0.2, 0.0).x) {
+                1.0
+            } else {
+                0.0
+            };
             sketch.label(Text::name("laptop"), Place::aligned_in(heading, side, 0.5));
-            return sketch
-                .label(Text::name("server"), Place::aligned_in(footing.moved(0.0, sketch.space.small), side, 0.5));
+            return sketch.label(
+                Text::name("server"),
+                Place::aligned_in(footing.moved(0.0, sketch.space.small), side, 0.5),
+            );
         }
         let name = |sketch: &mut Sketch, row: Area, name: &str, version: &str| {
-            let words = gutter.in_row(row).bottom_middle().up(LINE_HEIGHT * sketch.em - sketch.space.medium);
+            let words = gutter
+                .in_row(row)
+                .bottom_middle()
+                .up(LINE_HEIGHT * sketch.em - sketch.space.medium);
             sketch.label(Text::name(name).over(Text::soft(version)), Place::at(words));
             let height = (HIGHEST_SIGN * sketch.em).min(row.h / 2.0);
-            Area::around(words.up(LINE_HEIGHT * sketch.em + sketch.space.small + height / 2.0), gutter.w, height)
+            Area::around(
+                words.up(LINE_HEIGHT * sketch.em + sketch.space.small + height / 2.0),
+                gutter.w,
+                height,
+            )
         };
         let sign = name(sketch, new, "laptop", "new version");
         laptop(sketch, sign.fitted(LAPTOP_ASPECT));
@@ -194,10 +232,21 @@ impl Picture<'_> {
                 .line_to(to.bottom_right())
                 .sweep_upright_to(from.right_middle())
                 .line_to(from.top_right());
-            sketch.path(&outline.close(), Style::filled(Ink::with_alpha(old_colour(index), RIBBON_ALPHA)));
-            let equals = Area::around(from.point(0.5, 0.35), sketch.em.min(from.w / 2.0), MARK_ARM * sketch.em);
+            sketch.path(
+                &outline.close(),
+                Style::filled(Ink::with_alpha(old_colour(index), RIBBON_ALPHA)),
+            );
+            let equals = Area::around(
+                from.point(0.5, 0.35),
+                sketch.em.min(from.w / 2.0),
+                MARK_ARM * sketch.em,
+            );
             for share in [0.0, 1.0] {
-                sketch.line(equals.point(0.0, share), equals.point(1.0, share), Style::line(old_colour(index), MEDIUM));
+                sketch.line(
+                    equals.point(0.0, share),
+                    equals.point(1.0, share),
+                    Style::line(old_colour(index), MEDIUM),
+                );
             }
         }
     }
@@ -205,10 +254,17 @@ impl Picture<'_> {
     fn old_version(&self, sketch: &mut Sketch) {
         let delta = &self.editor.delta;
         for (index, chunk) in delta.old_chunks.iter().enumerate() {
-            let is_unused = self.editor.has_uploaded() && delta.pieces.iter().all(|it| it.source != Source::Old(index));
+            let is_unused = self.editor.has_uploaded()
+                && delta.pieces.iter().all(|it| it.source != Source::Old(index));
             let content = Content { bytes: &OLD.as_bytes()[chunk.clone()], is_typed: &[] };
             let look = Look::Tinted(if is_unused { Token::Soft } else { old_colour(index) });
-            self.card(sketch, self.layout.span(self.layout.old, chunk), content, look, self.title(content));
+            self.card(
+                sketch,
+                self.layout.span(self.layout.old, chunk),
+                content,
+                look,
+                self.title(content),
+            );
         }
     }
 
@@ -223,10 +279,13 @@ impl Picture<'_> {
             };
             // Only fixed cuts are known before the window has passed.
             let is_uncut = !is_decided && self.method != Method::Fixed;
-            let bytes = piece.bytes.start..if is_uncut { editor.new.len() } else { piece.bytes.end };
+            let bytes =
+                piece.bytes.start..if is_uncut { editor.new.len() } else { piece.bytes.end };
             let content = self.content(&bytes);
-            let is_named = is_decided && (self.method == Method::Fixed || piece.source != Source::Upload);
-            let title = self.title(content).map(|title| if is_named { title } else { Text::new("") });
+            let is_named =
+                is_decided && (self.method == Method::Fixed || piece.source != Source::Upload);
+            let title =
+                self.title(content).map(|title| if is_named { title } else { Text::new("") });
             self.card(sketch, layout.span(layout.new, &bytes), content, look, title);
             if is_uncut {
                 break;
@@ -255,10 +314,15 @@ impl Picture<'_> {
             );
         } else if self.method == Method::Rsync {
             let text = Text::name("window:").then(Text::new(&self.calculation(window)));
-            let area = sketch.area_of(&text, frame.in_row(layout.plot).middle()).moved_into(layout.plot);
+            let area =
+                sketch.area_of(&text, frame.in_row(layout.plot).middle()).moved_into(layout.plot);
             sketch.label(text, Place::at(area.middle()));
             let foot = frame.point(0.9, 0.0);
-            sketch.line_behind_labels(Point::new(foot.x, area.bottom()), foot, Style::line(Token::Ink, HAIRLINE));
+            sketch.line_behind_labels(
+                Point::new(foot.x, area.bottom()),
+                foot,
+                Style::line(Token::Ink, HAIRLINE),
+            );
         }
     }
 
@@ -266,12 +330,21 @@ impl Picture<'_> {
     fn calculation(&self, Range { start, end }: Range<usize>) -> String {
         let bytes = self.editor.new.as_bytes();
         let sum = Checksum::of(&bytes[start..end]).sum;
-        let is_full = self.editor.delta.old_chunks.first().is_some_and(|chunk| chunk.len() == end - start);
-        if start == 0 || !is_full || !self.editor.delta.uploads().any(|piece| piece.bytes.contains(&(start - 1))) {
+        let is_full =
+            self.editor.delta.old_chunks.first().is_some_and(|chunk| chunk.len() == end - start);
+        if start == 0
+            || !is_full
+            || !self.editor.delta.uploads().any(|piece| piece.bytes.contains(&(start - 1)))
+        {
             return format!("sum {sum}");
         }
-        let named =
-            |byte: u8| if byte == b' ' { format!("{byte} (space)") } else { format!("{byte} ({})", letter(byte)) };
+        let named = |byte: u8| {
+            if byte == b' ' {
+                format!("{byte} (space)")
+            } else {
+                format!("{byte} ({})", letter(byte))
+            }
+        };
         let before = Checksum::of(&bytes[start - 1..end - 1]).sum;
         format!("sum {before} − {} + {} = {sum}", named(bytes[start - 1]), named(bytes[end - 1]))
     }
@@ -281,13 +354,17 @@ impl Picture<'_> {
         for piece in self.editor.delta.uploads() {
             let lane = self.layout.span(wire, &piece.bytes).top_part(motion * wire.h);
             sketch.path(&Path::in_area(lane, &ARROW).close(), Style::filled(faded(NEW)));
-            let size = Text::name(&count(piece.bytes.len(), "byte")).scaled(LARGE_WORDS).shrinking();
+            let size =
+                Text::name(&count(piece.bytes.len(), "byte")).scaled(LARGE_WORDS).shrinking();
             sketch.label(size.optional(), Place::inside(lane.scaled(0.5)));
         }
     }
 
     fn content(&self, bytes: &Range<usize>) -> Content<'_> {
-        Content { bytes: &self.editor.new.as_bytes()[bytes.clone()], is_typed: &self.editor.is_typed[bytes.clone()] }
+        Content {
+            bytes: &self.editor.new.as_bytes()[bytes.clone()],
+            is_typed: &self.editor.is_typed[bytes.clone()],
+        }
     }
 
     /// The number by which the method recognises a chunk.
@@ -300,7 +377,14 @@ impl Picture<'_> {
         Some(Text::soft(&format!("{name} {value}")).or(&value).optional())
     }
 
-    fn card(&self, sketch: &mut Sketch, area: Area, content: Content, look: Look, title: Option<Text>) {
+    fn card(
+        &self,
+        sketch: &mut Sketch,
+        area: Area,
+        content: Content,
+        look: Look,
+        title: Option<Text>,
+    ) {
         sketch.card(area.padded(HAIRLINE, 0.0), CORNER * sketch.em, look);
         let tracks = [sketch.lines(1).only_if(title.is_some()), Track::rest(), sketch.lines(1)];
         let [head, bars, words] = area.padded(0.0, sketch.space.small).rows(0.0, tracks);
@@ -312,11 +396,19 @@ impl Picture<'_> {
         for (index, byte) in content.bytes.iter().enumerate() {
             let is_typed = content.is_typed.get(index) == Some(&true);
             let column = bars.padded(MEDIUM, 0.0).column(index, content.bytes.len());
-            let bar = column.narrowed_to(column.w * BAR_SHARE).bottom_part(column.h * bar_height(*byte));
-            sketch.rect(bar, MEDIUM, Style::filled(if is_typed { NEW.into() } else { faded(colour) }));
+            let bar =
+                column.narrowed_to(column.w * BAR_SHARE).bottom_part(column.h * bar_height(*byte));
+            sketch.rect(
+                bar,
+                MEDIUM,
+                Style::filled(if is_typed { NEW.into() } else { faded(colour) }),
+            );
             if self.has_letters && *byte != b' ' {
                 let text = Text::new(&letter(*byte).to_string()).shrinking().optional();
-                sketch.label(if is_typed { text.ink(NEW) } else { text }, Place::inside(column.in_row(words)));
+                sketch.label(
+                    if is_typed { text.ink(NEW) } else { text },
+                    Place::inside(column.in_row(words)),
+                );
             }
         }
         if !self.has_letters && words.w >= LETTER_WIDTH_PX {
@@ -325,14 +417,22 @@ impl Picture<'_> {
     }
 }
 
-/// A chunk's text in one piece. A long one is set in pairs of words, so that each pair stands under its own bytes.
+/// A chunk's text in one piece. A long one is set in pairs of words, so that each pair stands under
+/// its own bytes.
 fn phrases(sketch: &mut Sketch, row: Area, bytes: &[u8]) {
     let words = Vec::from_iter(bytes.split_inclusive(|byte| *byte == b' '));
     let mut rest = row;
-    for phrase in words.chunks(if bytes.len() > LONGEST_PHRASE { 2 } else { LONGEST_PHRASE }).map(|it| it.concat()) {
+    for phrase in words
+        .chunks(if bytes.len() > LONGEST_PHRASE { 2 } else { LONGEST_PHRASE })
+        .map(|it| it.concat())
+    {
         let (area, after) = rest.split_left(row.w * phrase.len() as f32 / bytes.len() as f32);
         let text = Text::new(String::from_iter(phrase.into_iter().map(letter)).trim()).optional();
-        let text = if sketch.size == Size::Phone { text.small() } else { text.scaled(LARGE_WORDS).shrinking() };
+        let text = if sketch.size == Size::Phone {
+            text.small()
+        } else {
+            text.scaled(LARGE_WORDS).shrinking()
+        };
         sketch.label(text, Place::inside(area));
         rest = after;
     }

@@ -41,7 +41,8 @@ impl Accounts {
 
     pub fn duplicate(mut self, teller: &mut Teller) {
         self.ask_for_each("Another user saves the same file.", teller);
-        let note = format!("The server stores {} for the two files.", count(self.stored(), "chunk"));
+        let note =
+            format!("The server stores {} for the two files.", count(self.stored(), "chunk"));
         teller.say(State::Accounts(self), STEP, "Both files are saved", &note);
     }
 
@@ -49,7 +50,12 @@ impl Accounts {
         self.is_guessing = true;
         self.ask_for_each("Another user offers the hash of each guess.", teller);
         let Some(found) = self.answers.iter().position(|was_there| *was_there) else {
-            return teller.say(State::Accounts(self), STEP, "Nothing leaks", "Every guess gets the same answer.");
+            return teller.say(
+                State::Accounts(self),
+                STEP,
+                "Nothing leaks",
+                "Every guess gets the same answer.",
+            );
         };
         let note = format!("The other user now knows that somebody has stored {}.", GUESSES[found]);
         teller.fail(State::Accounts(self), PRIVATE, "The answer leaks", &note);

@@ -11,8 +11,12 @@ pub const NAMES: [&str; 2] = ["laptop", "phone"];
 pub const LAPTOP: usize = 0;
 pub const PHONE: usize = 1;
 /// The words that each place of the list goes through.
-pub const WORDS: [[&str; 3]; CHUNKS] =
-    [["milk", "figs", "corn"], ["eggs", "tuna", "beef"], ["rice", "peas", "nuts"], ["soap", "kiwi", "oats"]];
+pub const WORDS: [[&str; 3]; CHUNKS] = [
+    ["milk", "figs", "corn"],
+    ["eggs", "tuna", "beef"],
+    ["rice", "peas", "nuts"],
+    ["soap", "kiwi", "oats"],
+];
 /// How many rows of the metadata the picture has room for.
 pub const SHOWN_ROWS: usize = 3;
 const MOST_ROWS: usize = 99;
@@ -43,8 +47,10 @@ pub fn index_of(device: u32) -> Result<usize, String> {
 
 impl Devices {
     pub fn new(settings: &Settings) -> Devices {
-        let rules =
-            Rules { records_first: settings.first == First::Version, checks_base: settings.conflict == Conflict::Copy };
+        let rules = Rules {
+            records_first: settings.first == First::Version,
+            checks_base: settings.conflict == Conflict::Copy,
+        };
         let service = Service::new(WORDS.map(|words| words[0]), rules);
         Devices { service, traffic: Default::default(), exchange: None, overwritten: None }
     }
@@ -59,7 +65,8 @@ impl Devices {
     }
 
     pub fn interrupt(&mut self, chunks: u32, teller: &mut Teller) -> Result<(), String> {
-        let chunks = within(chunks, 1..=CHUNKS as u32 - 1, "the number of chunks that arrive")? as usize;
+        let chunks =
+            within(chunks, 1..=CHUNKS as u32 - 1, "the number of chunks that arrive")? as usize;
         self.check_room()?;
         for slot in 0..CHUNKS {
             self.write_next(LAPTOP, slot);
@@ -68,7 +75,12 @@ impl Devices {
         while self.traffic[LAPTOP].uploaded < chunks && self.play_exchange(LAPTOP, teller) {}
         self.service.devices[LAPTOP].disconnect();
         self.exchange = None;
-        teller.say(self.state(), STEP, "The connection breaks", "The laptop has lost its connection.");
+        teller.say(
+            self.state(),
+            STEP,
+            "The connection breaks",
+            "The laptop has lost its connection.",
+        );
         self.settle(PHONE, teller);
         Ok(())
     }
@@ -108,7 +120,8 @@ impl Devices {
 
     fn write_next(&mut self, index: usize, slot: usize) -> &'static str {
         let (device, words) = (&mut self.service.devices[index], WORDS[slot]);
-        let current = words.iter().position(|word| device.store.get(device.file[slot]) == Some(word));
+        let current =
+            words.iter().position(|word| device.store.get(device.file[slot]) == Some(word));
         let word = words[current.map_or(0, |at| at + 1) % words.len()];
         device.write(slot, word);
         word
@@ -131,14 +144,18 @@ impl Devices {
         }
         self.exchange = None;
         let devices = &self.service.devices;
-        if let Some(index) = devices.iter().position(|device| device.is_online && device.holes().next().is_some()) {
+        if let Some(index) =
+            devices.iter().position(|device| device.is_online && device.holes().next().is_some())
+        {
             let note = format!("The {} needs a chunk that has never arrived.", NAMES[index]);
             teller.fail(self.state(), COMPLETE, "A version cannot be read", &note);
         } else if let Some(version) = self.overwritten.filter(|_| self.overwritten != overwritten) {
-            let note = format!("Version {version} was overwritten by a device that had never seen it.");
+            let note =
+                format!("Version {version} was overwritten by a device that had never seen it.");
             teller.fail(self.state(), KEPT, "An edit is overwritten", &note);
         } else if devices.iter().all(|device| device.is_online) {
-            let copy = if devices[first].conflicted_copies.is_empty() { "" } else { " and the copy" };
+            let copy =
+                if devices[first].conflicted_copies.is_empty() { "" } else { " and the copy" };
             teller.say(
                 self.state(),
                 STEP,
@@ -157,7 +174,10 @@ impl Devices {
         let (head, note) = match exchange {
             Exchange::Asked { missing } => (
                 "Hashes go first",
-                format!("The {name} sends its hashes. The server lacks {}.", count(missing, "chunk")),
+                format!(
+                    "The {name} sends its hashes. The server lacks {}.",
+                    count(missing, "chunk")
+                ),
             ),
             Exchange::Uploaded(hash) => {
                 self.traffic[index].uploaded += 1;
@@ -167,16 +187,26 @@ impl Devices {
                 self.traffic[index].downloaded += 1;
                 ("A download", format!("The {name} downloads “{}”.", word(hash)))
             }
-            Exchange::Recorded(version) => ("A new version", format!("The server records version {version}.")),
+            Exchange::Recorded(version) => {
+                ("A new version", format!("The server records version {version}."))
+            }
             Exchange::Overwrote(version) => {
                 self.overwritten = Some(version);
-                ("A new version", format!("The server takes the {name}’s file as version {}.", version + 1))
+                (
+                    "A new version",
+                    format!("The server takes the {name}’s file as version {}.", version + 1),
+                )
             }
             Exchange::Conflicted => {
                 let (base, newest) = (service.devices[index].base, service.newest.0);
-                ("A conflict", format!("The {name} has edited version {base}, but the newest is {newest}."))
+                (
+                    "A conflict",
+                    format!("The {name} has edited version {base}, but the newest is {newest}."),
+                )
             }
-            Exchange::Told(_) => ("A notification", format!("The server tells the {name} what is new.")),
+            Exchange::Told(_) => {
+                ("A notification", format!("The server tells the {name} what is new."))
+            }
         };
         teller.say(self.state(), STEP, head, &note);
         true

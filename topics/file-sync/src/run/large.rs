@@ -63,7 +63,11 @@ pub fn compare(chunk: usize, old: &[u8], new: &[u8]) -> Vec<Outcome> {
     vec![
         Outcome { key: "whole", name: "whole file", delta: cut(Cutter::Whole) },
         Outcome { key: "fixed", name: "fixed chunks", delta: cut(Cutter::Fixed(chunk)) },
-        Outcome { key: "fastcdc", name: "FastCDC", delta: cut(Cutter::Fast(FastCdc::around(chunk))) },
+        Outcome {
+            key: "fastcdc",
+            name: "FastCDC",
+            delta: cut(Cutter::Fast(FastCdc::around(chunk))),
+        },
         Outcome { key: "rsync", name: "rsync", delta: rolling::delta(chunk, old, new) },
     ]
 }
@@ -71,8 +75,16 @@ pub fn compare(chunk: usize, old: &[u8], new: &[u8]) -> Vec<Outcome> {
 fn compare_sizes(chunk: usize, file: &[u8]) -> Vec<Outcome> {
     let cut = |cutter| Delta::by_chunks(cutter, &[], file);
     vec![
-        Outcome { key: "smallest-plain", name: "chance alone", delta: cut(Cutter::Unlimited(chunk as u32)) },
-        Outcome { key: "smallest", name: "FastCDC", delta: cut(Cutter::Fast(FastCdc::around(chunk))) },
+        Outcome {
+            key: "smallest-plain",
+            name: "chance alone",
+            delta: cut(Cutter::Unlimited(chunk as u32)),
+        },
+        Outcome {
+            key: "smallest",
+            name: "FastCDC",
+            delta: cut(Cutter::Fast(FastCdc::around(chunk))),
+        },
     ]
 }
 
@@ -114,7 +126,8 @@ impl Large {
         let is_about_sizes = settings.stage == Stage::Sizes;
         let is_waiting = data.is_waiting() && !is_about_sizes;
         let change = if is_about_sizes { Change::Append } else { settings.change };
-        let ([old, new], edits) = data.pair().map_or_else(|| made_up(change, seed), |pair| (pair, Vec::new()));
+        let ([old, new], edits) =
+            data.pair().map_or_else(|| made_up(change, seed), |pair| (pair, Vec::new()));
         let what = match change {
             Change::Insert => "one line inserted".into(),
             Change::Append => "one line appended".into(),
@@ -122,21 +135,32 @@ impl Large {
             Change::Encrypt => "one line inserted, then encrypted".into(),
         };
         let chunk = settings.large_chunk;
-        let outcomes = if is_about_sizes { compare_sizes(chunk, &new) } else { compare(chunk, &old, &new) };
+        let outcomes =
+            if is_about_sizes { compare_sizes(chunk, &new) } else { compare(chunk, &old, &new) };
         let conclusion = match outcomes.iter().min_by_key(|it| it.delta.total_bytes()) {
-            _ if is_about_sizes => format!("Each bar is a chunk. Both rules aim at {}.", count(chunk, "byte")),
+            _ if is_about_sizes => {
+                format!("Each bar is a chunk. Both rules aim at {}.", count(chunk, "byte"))
+            }
             _ if is_waiting => "One more step: the new version is still missing.".into(),
             _ if old == new => "Your two versions are equal, so only hashes are sent.".into(),
-            _ if new.len() <= chunk => "The new version fits into one chunk. Try a larger file.".into(),
+            _ if new.len() <= chunk => {
+                "The new version fits into one chunk. Try a larger file.".into()
+            }
             _ if outcomes.iter().all(|it| it.delta.uploaded_bytes() == new.len()) => {
                 "No chunk can be reused, so every method sends the whole file.".into()
             }
             best => {
-                format!("Chunks of {}. The least traffic: {}.", count(chunk, "byte"), best.map_or("", |it| it.name))
+                format!(
+                    "Chunks of {}. The least traffic: {}.",
+                    count(chunk, "byte"),
+                    best.map_or("", |it| it.name)
+                )
             }
         };
         let title = match data.pair() {
-            Some(_) => format!("Your file: {}, now {}", count(old.len(), "byte"), number(new.len())),
+            Some(_) => {
+                format!("Your file: {}, now {}", count(old.len(), "byte"), number(new.len()))
+            }
             None => format!("A file of {}: {what}", bytes(new.len() as u64)),
         };
         Large {
@@ -152,11 +176,19 @@ impl Large {
 
     pub fn play(mut self, teller: &mut Teller) {
         if self.is_waiting {
-            return teller.say(State::Large(self.clone()), STEP, "Nothing to compare yet", &self.conclusion);
+            return teller.say(
+                State::Large(self.clone()),
+                STEP,
+                "Nothing to compare yet",
+                &self.conclusion,
+            );
         }
         // The first outcome is the one to beat, so it is there from the start.
         self.shown = 1;
-        let note = format!("The same file, in chunks of {}.", count(teller.run.settings.large_chunk, "byte"));
+        let note = format!(
+            "The same file, in chunks of {}.",
+            count(teller.run.settings.large_chunk, "byte")
+        );
         teller.say(State::Large(self.clone()), STEP, "The file is saved", &note);
         while self.shown < self.outcomes.len() {
             self.shown += 1;

@@ -1,4 +1,5 @@
-//! The state of a run. Each module below is one stage, and tells what the actions do to it, step by step.
+//! The state of a run. Each module below is one stage, and tells what the actions do to it, step by
+//! step.
 
 pub mod accounts;
 pub mod devices;
@@ -43,11 +44,18 @@ impl Simulation for Run {
 
     fn new(settings: &Settings, seed: u64, data: &Versions) -> Run {
         let (note, state) = match settings.stage {
-            Stage::Text => ("Both versions are equal. Edit the new one.".into(), State::Text(Editor::new(settings))),
-            Stage::Devices => ("Both devices have version 1.".into(), State::Devices(Devices::new(settings).into())),
-            Stage::Accounts => {
-                ("Your file is in the chunk store.".into(), State::Accounts(Accounts::new(settings.scope)))
-            }
+            Stage::Text => (
+                "Both versions are equal. Edit the new one.".into(),
+                State::Text(Editor::new(settings)),
+            ),
+            Stage::Devices => (
+                "Both devices have version 1.".into(),
+                State::Devices(Devices::new(settings).into()),
+            ),
+            Stage::Accounts => (
+                "Your file is in the chunk store.".into(),
+                State::Accounts(Accounts::new(settings.scope)),
+            ),
             Stage::Large | Stage::Sizes => {
                 let large = Large::new(settings, seed, data);
                 (large.conclusion.clone(), State::Large(large))

@@ -59,15 +59,26 @@ impl Editor {
     }
 
     /// `position` and `deleted` count characters. Deleting stops at the end of the text.
-    pub fn edited(&self, settings: &Settings, position: u32, deleted: u32, inserted: &str) -> Result<Editor, String> {
+    pub fn edited(
+        &self,
+        settings: &Settings,
+        position: u32,
+        deleted: u32,
+        inserted: &str,
+    ) -> Result<Editor, String> {
         within(position, 0..=self.new.chars().count() as u32, "the position in the text")?;
-        let offset = |index: u32| self.new.char_indices().nth(index as usize).map_or(self.new.len(), |(at, _)| at);
+        let offset = |index: u32| {
+            self.new.char_indices().nth(index as usize).map_or(self.new.len(), |(at, _)| at)
+        };
         let (start, end) = (offset(position), offset(position.saturating_add(deleted)));
         let text = [&self.new[..start], inserted, &self.new[end..]].concat();
         if text.len() > MOST_BYTES {
-            return Err(format!("the picture has room for {MOST_BYTES} bytes; delete some, or use “Your data”"));
+            return Err(format!(
+                "the picture has room for {MOST_BYTES} bytes; delete some, or use “Your data”"
+            ));
         }
-        let is_typed = [&self.is_typed[..start], &vec![true; inserted.len()], &self.is_typed[end..]].concat();
+        let is_typed =
+            [&self.is_typed[..start], &vec![true; inserted.len()], &self.is_typed[end..]].concat();
         Ok(Editor::of(settings, &text, &is_typed))
     }
 
@@ -78,7 +89,9 @@ impl Editor {
             (0, 0) => String::new(),
             (0, deleted) => count(deleted, "byte") + " deleted",
             (_, 0) => count(typed, "byte") + " inserted",
-            (_, deleted) => count(typed, "byte") + if deleted == typed { " replaced" } else { " typed" },
+            (_, deleted) => {
+                count(typed, "byte") + if deleted == typed { " replaced" } else { " typed" }
+            }
         }
     }
 
@@ -104,10 +117,12 @@ impl Editor {
         for piece in &delta.pieces {
             let Range { start, end } = piece.bytes;
             match (method, piece.source) {
-                (Method::Content, _) => (WINDOW.max(start + 1)..=end)
-                    .for_each(|at| look(at - WINDOW..at, if at == end { end } else { start }, SLIDE)),
+                (Method::Content, _) => (WINDOW.max(start + 1)..=end).for_each(|at| {
+                    look(at - WINDOW..at, if at == end { end } else { start }, SLIDE)
+                }),
                 (Method::Rsync, Source::Upload) => {
-                    (start..end).for_each(|at| look(at..length.min(at + text_chunk), start, COMPARISON));
+                    (start..end)
+                        .for_each(|at| look(at..length.min(at + text_chunk), start, COMPARISON));
                 }
                 _ => look(start..end, end, COMPARISON),
             }

@@ -1,7 +1,10 @@
-//! Members of the crate `foca` on a simulated network, in virtual time. Events of the same moment happen in the order
-//! in which they were scheduled.
+//! Members of the crate `foca` on a simulated network, in virtual time. Events of the same moment
+//! happen in the order in which they were scheduled.
 
-use foca::{AccumulatingRuntime, Config, Foca, Identity, Member, NoCustomBroadcast, PeriodicParams, PostcardCodec};
+use foca::{
+    AccumulatingRuntime, Config, Foca, Identity, Member, NoCustomBroadcast, PeriodicParams,
+    PostcardCodec,
+};
 use foca::{State, Timer};
 use rand::rngs::SmallRng;
 use rand::{RngExt, SeedableRng};
@@ -23,7 +26,8 @@ pub struct Settings {
     pub suspicion_periods: u32,
     pub indirect_probes: usize,
     pub sends: NonZeroU8,
-    /// Whether members contact those that they hold for down, which then come back under a new identity.
+    /// Whether members contact those that they hold for down, which then come back under a new
+    /// identity.
     pub rejoins: bool,
 }
 
@@ -79,13 +83,15 @@ pub struct Cluster {
 }
 
 fn config(settings: Settings) -> Config {
-    let contact_dead = PeriodicParams { frequency: CONTACT_DEAD_EVERY, num_members: NonZeroUsize::MIN };
+    let contact_dead =
+        PeriodicParams { frequency: CONTACT_DEAD_EVERY, num_members: NonZeroUsize::MIN };
     let usual = Config::simple();
     Config {
         probe_period: PERIOD,
         probe_rtt: PING_TIMEOUT,
         // foca has no setting for “none”, so `Cluster::run` keeps it from asking.
-        num_indirect_probes: NonZeroUsize::new(settings.indirect_probes).unwrap_or(usual.num_indirect_probes),
+        num_indirect_probes: NonZeroUsize::new(settings.indirect_probes)
+            .unwrap_or(usual.num_indirect_probes),
         max_transmissions: settings.sends,
         suspect_to_down_after: settings.suspicion_periods * PERIOD,
         notify_down_members: settings.rejoins,
@@ -121,7 +127,12 @@ impl Cluster {
 
     fn add_node(&mut self) -> Id {
         let id = Id { place: self.nodes.len(), life: self.settings.rejoins.then_some(0) };
-        self.nodes.push(Foca::new(id, config(self.settings), SmallRng::from_rng(&mut self.random), PostcardCodec));
+        self.nodes.push(Foca::new(
+            id,
+            config(self.settings),
+            SmallRng::from_rng(&mut self.random),
+            PostcardCodec,
+        ));
         id
     }
 
@@ -163,7 +174,11 @@ impl Cluster {
     }
 
     /// Calls a member, and schedules the messages and timers that it asks for.
-    fn run(&mut self, place: usize, call: impl FnOnce(&mut Node, &mut Runtime) -> Result<(), foca::Error>) {
+    fn run(
+        &mut self,
+        place: usize,
+        call: impl FnOnce(&mut Node, &mut Runtime) -> Result<(), foca::Error>,
+    ) {
         let mut runtime = Runtime::new();
         call(&mut self.nodes[place], &mut runtime).expect("a call that foca accepts");
         while let Some((to, data)) = runtime.to_send() {
@@ -173,25 +188,35 @@ impl Cluster {
             if let Timer::SendIndirectProbe { probed_id, .. } = &mut timer
                 && self.settings.indirect_probes == 0
             {
-                // foca needs this timer to fire, but asks nobody if it names a member that is not being probed.
+                // foca needs this timer to fire, but asks nobody if it names a member that is not
+                // being probed.
                 probed_id.place = place;
             }
             self.schedule(after, place, Due::Timer(timer));
         }
     }
 
-    /// Runs until `is_over` or for `most`, and returns after how many periods it was over. `is_over` is asked after
-    /// each event, and is given the member that has handled it.
-    pub fn watch(&mut self, most: Duration, mut is_over: impl FnMut(&Cluster, usize) -> bool) -> Option<f64> {
+    /// Runs until `is_over` or for `most`, and returns after how many periods it was over.
+    /// `is_over` is asked after each event, and is given the member that has handled it.
+    pub fn watch(
+        &mut self,
+        most: Duration,
+        mut is_over: impl FnMut(&Cluster, usize) -> bool,
+    ) -> Option<f64> {
         let began = self.now;
-        while let Some(next) = self.queue.first_entry().filter(|next| next.key().0 <= began + most) {
+        while let Some(next) = self.queue.first_entry().filter(|next| next.key().0 <= began + most)
+        {
             let ((at, _), (place, due)) = next.remove_entry();
             self.now = at;
             match due {
                 _ if matches!(self.fault, Fault::Crash) && place == VICTIM => continue,
                 Due::Message { from, .. } if self.is_cut(from, place) => continue,
-                Due::Message { data, .. } => self.run(place, |node, runtime| node.handle_data(&data, runtime)),
-                Due::Timer(timer) => self.run(place, |node, runtime| node.handle_timer(timer, runtime)),
+                Due::Message { data, .. } => {
+                    self.run(place, |node, runtime| node.handle_data(&data, runtime))
+                }
+                Due::Timer(timer) => {
+                    self.run(place, |node, runtime| node.handle_timer(timer, runtime))
+                }
             }
             if is_over(self, place) {
                 return Some((at - began).div_duration_f64(PERIOD));

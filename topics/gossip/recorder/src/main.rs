@@ -1,4 +1,5 @@
-//! `swim-recorder SEED COUNT` prints random scenarios, and the distributions that the crate `foca` gives in them.
+//! `swim-recorder SEED COUNT` prints random scenarios, and the distributions that the crate `foca`
+//! gives in them.
 
 mod cluster;
 mod trials;
@@ -47,8 +48,14 @@ fn summary(samples: &[Sample]) -> Value {
     }
 }
 
-fn record(event: Value, settings: Settings, random: &mut SmallRng, trial: impl Fn(Cluster) -> Samples) -> Value {
-    let runs: Vec<Samples> = (0..RUNS).map(|_| trial(Cluster::new(settings, random.random()))).collect();
+fn record(
+    event: Value,
+    settings: Settings,
+    random: &mut SmallRng,
+    trial: impl Fn(Cluster) -> Samples,
+) -> Value {
+    let runs: Vec<Samples> =
+        (0..RUNS).map(|_| trial(Cluster::new(settings, random.random()))).collect();
     let mut vector = json!({
         "event": event,
         "members": settings.members,
@@ -97,10 +104,12 @@ fn scenario(nth: u64, random: &mut SmallRng) -> Value {
 }
 
 fn main() {
-    let numbers: Vec<u64> = std::env::args().skip(1).map(|word| word.parse().expect("a number")).collect();
+    let numbers: Vec<u64> =
+        std::env::args().skip(1).map(|word| word.parse().expect("a number")).collect();
     let [seed, count] = numbers[..] else { panic!("usage: swim-recorder SEED COUNT") };
     let mut random = SmallRng::seed_from_u64(seed);
-    let vectors: Vec<String> = (0..count).map(|nth| scenario(nth, &mut random).to_string()).collect();
+    let vectors: Vec<String> =
+        (0..count).map(|nth| scenario(nth, &mut random).to_string()).collect();
     let what = "random scenarios: distributions over many runs, in protocol periods";
     println!(r#"{{"source": "crate foca 2.0.0", "what": "{what}", "seed": {seed}, "vectors": ["#);
     println!("{}\n]}}", vectors.join(",\n"));

@@ -38,19 +38,23 @@ pub fn crash(mut cluster: Cluster) -> Samples {
         ("first_suspected", Sample::Number(suspected)),
         ("declared_down", Sample::Number(declared)),
         ("known_by_all", Sample::Number(known_by_all)),
-        ("from_declared_to_all", Sample::Number(known_by_all.zip(declared).map(|(all, one)| all - one))),
+        (
+            "from_declared_to_all",
+            Sample::Number(known_by_all.zip(declared).map(|(all, one)| all - one)),
+        ),
     ]
 }
 
 pub fn join(mut cluster: Cluster) -> Samples {
     let new = cluster.join();
-    let known_by_all =
-        cluster.watch(40 * PERIOD, |cluster, _| (0..new).all(|holder| is_listed(cluster.state(holder, new))));
+    let known_by_all = cluster.watch(40 * PERIOD, |cluster, _| {
+        (0..new).all(|holder| is_listed(cluster.state(holder, new)))
+    });
     vec![("known_by_all", Sample::Number(known_by_all))]
 }
 
-/// Watches for 50 periods, or until the bad member is declared down. Its own verdicts count only once a
-/// healthy member has heard them.
+/// Watches for 50 periods, or until the bad member is declared down. Its own verdicts count only
+/// once a healthy member has heard them.
 pub fn bad_member(mut cluster: Cluster, fault: Fault) -> Samples {
     cluster.fault = fault;
     // A suspicion counts once for each member and incarnation.
@@ -77,9 +81,11 @@ pub fn bad_member(mut cluster: Cluster, fault: Fault) -> Samples {
 
 pub fn cut(mut cluster: Cluster, side: usize, periods: u32) -> Samples {
     let members = cluster.settings.members;
-    let across: Vec<_> = (0..side).flat_map(|a| (side..members).flat_map(move |b| [(a, b), (b, a)])).collect();
+    let across: Vec<_> =
+        (0..side).flat_map(|a| (side..members).flat_map(move |b| [(a, b), (b, a)])).collect();
     let share_down = |cluster: &Cluster| {
-        let down = across.iter().filter(|(holder, of)| cluster.state(*holder, *of) == Some(State::Down));
+        let down =
+            across.iter().filter(|(holder, of)| cluster.state(*holder, *of) == Some(State::Down));
         Sample::Number(Some(down.count() as f64 / across.len() as f64))
     };
     cluster.fault = Fault::Cut(side);
@@ -87,7 +93,8 @@ pub fn cut(mut cluster: Cluster, side: usize, periods: u32) -> Samples {
     let at_heal = share_down(&cluster);
     cluster.fault = Fault::None;
     cluster.wait(60 * PERIOD);
-    let is_whole = (0..members).all(|holder| cluster.list(holder).all(|member| member.state() != State::Down));
+    let is_whole =
+        (0..members).all(|holder| cluster.list(holder).all(|member| member.state() != State::Down));
     vec![
         ("pairs_down_at_heal", at_heal),
         ("pairs_down_60_periods_later", share_down(&cluster)),

@@ -1,5 +1,5 @@
-//! A table of heartbeat counters (van Renesse, Minsky and Hayden, 1998). Each member raises its own counter once a
-//! period. A member whose counter has not risen for too long is considered dead.
+//! A table of heartbeat counters (van Renesse, Minsky and Hayden, 1998). Each member raises its own
+//! counter once a period. A member whose counter has not risen for too long is considered dead.
 
 use super::{Change, MemberId, State};
 use std::rc::Rc;
@@ -10,9 +10,11 @@ pub type Counters = Rc<Vec<u16>>;
 #[derive(Clone, Debug, Hash)]
 pub struct Table {
     id: MemberId,
-    /// A member is considered dead once its heartbeat counter has not increased for more than this many periods.
+    /// A member is considered dead once its heartbeat counter has not increased for more than this
+    /// many periods.
     timeout: u8,
-    /// The highest heartbeat counter received for each member, or 0 if the member is unknown or forgotten.
+    /// The highest heartbeat counter received for each member, or 0 if the member is unknown or
+    /// forgotten.
     pub counters: Vec<u16>,
     /// For each member, the number of gossip periods since its heartbeat counter last increased.
     pub ages: Vec<u8>,
@@ -34,21 +36,26 @@ impl Table {
         }
     }
 
-    /// Increments this member's counter, to at least `least`, and returns it. After a restart, `least` must come from
-    /// the clock, or peers would discard the new heartbeats as stale.
+    /// Increments this member's counter, to at least `least`, and returns it. After a restart,
+    /// `least` must come from the clock, or peers would discard the new heartbeats as stale.
     pub fn beat(&mut self, least: u16) -> u16 {
         let own = &mut self.counters[usize::from(self.id)];
         *own = least.max(own.saturating_add(1));
         *own
     }
 
-    /// Ages all entries by one period. Dead members are kept for `remember` periods, so that stale gossip cannot revive
-    /// them.
+    /// Ages all entries by one period. Dead members are kept for `remember` periods, so that stale
+    /// gossip cannot revive them.
     pub fn age(&mut self, remember: u8, changes: &mut Vec<Change>) {
         for ((counter, age), subject) in self.counters.iter_mut().zip(&mut self.ages).zip(0..) {
             if *counter > 0 && subject != self.id {
                 if *age == self.timeout {
-                    changes.push(Change { subject, was: State::Alive, now: State::Dead, is_own: true });
+                    changes.push(Change {
+                        subject,
+                        was: State::Alive,
+                        now: State::Dead,
+                        is_own: true,
+                    });
                 }
                 *age += 1;
                 if *age > self.timeout + remember {
@@ -79,15 +86,24 @@ impl Table {
         }
     }
 
-    /// Merges received counters, keeping the higher one for each member. If they come from a central monitor, a counter
-    /// of 0 marks that member as dead.
+    /// Merges received counters, keeping the higher one for each member. If they come from a
+    /// central monitor, a counter of 0 marks that member as dead.
     pub fn merge(&mut self, counters: &[u16], is_from_monitor: bool, changes: &mut Vec<Change>) {
         for (&counter, subject) in counters.iter().zip(0..) {
             if counter > self.counters.get(usize::from(subject)).copied().unwrap_or(0) {
                 self.merge_counter(subject, counter, changes);
-            } else if is_from_monitor && counter == 0 && subject != self.id && self.state(subject) == State::Alive {
+            } else if is_from_monitor
+                && counter == 0
+                && subject != self.id
+                && self.state(subject) == State::Alive
+            {
                 self.ages[usize::from(subject)] = self.timeout + 1;
-                changes.push(Change { subject, was: State::Alive, now: State::Dead, is_own: false });
+                changes.push(Change {
+                    subject,
+                    was: State::Alive,
+                    now: State::Dead,
+                    is_own: false,
+                });
             }
         }
     }

@@ -1,5 +1,5 @@
-//! Two cluster membership protocols: gossiped heartbeats and SWIM. Neither reads a clock; the caller signals the end of
-//! each protocol period.
+//! Two cluster membership protocols: gossiped heartbeats and SWIM. Neither reads a clock; the
+//! caller signals the end of each protocol period.
 
 pub mod heartbeats;
 pub mod swim;
@@ -34,7 +34,12 @@ pub struct Change {
 }
 
 /// Picks up to `wanted` distinct ids from `0..count` that satisfy `fits`, uniformly at random.
-pub fn choose(count: usize, wanted: usize, random: &mut Stream, fits: &dyn Fn(MemberId) -> bool) -> Vec<MemberId> {
+pub fn choose(
+    count: usize,
+    wanted: usize,
+    random: &mut Stream,
+    fits: &dyn Fn(MemberId) -> bool,
+) -> Vec<MemberId> {
     let mut chosen = Vec::new();
     while chosen.len() < wanted {
         let is_free = |id: &MemberId| fits(*id) && !chosen.contains(id);

@@ -1,18 +1,20 @@
-//! SWIM with suspicion (Das, Gupta and Motivala, 2002). Where the paper leaves a choice, this behaves as the crate
-//! `foca` does.
+//! SWIM with suspicion (Das, Gupta and Motivala, 2002). Where the paper leaves a choice, this
+//! behaves as the crate `foca` does.
 
 use super::{Change, MemberId, State, choose};
 use sim::random::Stream;
 use std::rc::Rc;
 
-/// The maximum number of membership updates piggybacked on one packet. The newest updates have priority.
+/// The maximum number of membership updates piggybacked on one packet. The newest updates have
+/// priority.
 const NEWS_PER_PACKET: usize = 32;
-/// A member that refutes a suspicion or rejoins tells as many peers at once as it asks for an indirect probe. Without
-/// indirect probes, it tells this many.
+/// A member that refutes a suspicion or rejoins tells as many peers at once as it asks for an
+/// indirect probe. Without indirect probes, it tells this many.
 const TOLD_AT_ONCE: usize = 3;
 
-/// A member's status, packed so that a greater value supersedes a smaller one. From the highest bits down: identity
-/// (incremented on rejoining), dead marker, incarnation number, suspect flag. 0 means that the member is unknown.
+/// A member's status, packed so that a greater value supersedes a smaller one. From the highest
+/// bits down: identity (incremented on rejoining), dead marker, incarnation number, suspect flag. 0
+/// means that the member is unknown.
 pub type Version = u32;
 const IDENTITY: Version = 1 << 16;
 const DEAD: Version = IDENTITY - 1;
@@ -42,16 +44,19 @@ pub struct Options {
     pub indirect_probes: usize,
     /// How many times a member transmits each membership update.
     pub sends: u8,
-    /// If true, a member that is declared dead is notified and rejoins under a new identity. If false, it stops.
+    /// If true, a member that is declared dead is notified and rejoins under a new identity. If
+    /// false, it stops.
     pub rejoins: bool,
 }
 
-/// One liveness check of `target` by `origin`. The ping and ack travel directly or are relayed by another member.
+/// One liveness check of `target` by `origin`. The ping and ack travel directly or are relayed by
+/// another member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Probe {
     pub origin: MemberId,
     pub target: MemberId,
-    /// The target's version when the probe began. A relaying member uses this version even if it knows a newer one.
+    /// The target's version when the probe began. A relaying member uses this version even if it
+    /// knows a newer one.
     version: Version,
     number: u32,
     pub is_indirect: bool,
@@ -71,12 +76,14 @@ pub enum Kind {
 pub struct Packet {
     pub kind: Kind,
     sender: Version,
-    /// The receiver's version as known to the sender. A receiver that has since changed identity ignores the packet.
+    /// The receiver's version as known to the sender. A receiver that has since changed identity
+    /// ignores the packet.
     receiver: Version,
     pub news: Vec<(MemberId, Version)>,
 }
 
-/// The context of one protocol step: a random source, and output buffers for packets and state changes.
+/// The context of one protocol step: a random source, and output buffers for packets and state
+/// changes.
 pub struct Effects<'a> {
     pub random: &'a mut Stream,
     pub packets: Vec<(MemberId, Packet)>,
@@ -89,15 +96,16 @@ pub struct Member {
     options: Options,
     /// The latest known version of every member, including this one, indexed by member id.
     pub versions: Rc<Vec<Version>>,
-    /// The membership updates still to be gossiped, as (member, remaining transmissions), newest last.
+    /// The membership updates still to be gossiped, as (member, remaining transmissions), newest
+    /// last.
     news: Vec<(MemberId, u8)>,
     /// The members already probed in the current round.
     probed: Vec<MemberId>,
     probes: u32,
     /// The current period's probe, until its ack arrives.
     unanswered: Option<Probe>,
-    /// Whether probing is paused. A member that joins, or rejoins after being declared dead, waits until a peer
-    /// contacts it.
+    /// Whether probing is paused. A member that joins, or rejoins after being declared dead, waits
+    /// until a peer contacts it.
     pub is_idle: bool,
 }
 
@@ -161,8 +169,9 @@ impl Member {
         effects.packets.push((to, Packet { kind, sender: self.version(self.id), receiver, news }));
     }
 
-    /// Starts the next protocol period by sending a ping. If the previous probe went unanswered, returns its target and
-    /// version, so that the caller can start a suspicion timer on this member.
+    /// Starts the next protocol period by sending a ping. If the previous probe went unanswered,
+    /// returns its target and version, so that the caller can start a suspicion timer on this
+    /// member.
     pub fn next_period(&mut self, effects: &mut Effects) -> Option<(MemberId, Version)> {
         if self.is_idle || self.state(self.id) == State::Dead {
             return None;
@@ -191,7 +200,8 @@ impl Member {
         failed
     }
 
-    /// Handles a ping timeout by asking other members to ping the target. Returns the target if any member was asked.
+    /// Handles a ping timeout by asking other members to ping the target. Returns the target if any
+    /// member was asked.
     pub fn probe_indirectly(&mut self, effects: &mut Effects) -> Option<MemberId> {
         let probe = self.unanswered.filter(|probe| self.state(probe.target).is_listed())?;
         let helpers = self.listed(self.options.indirect_probes, &[probe.target], effects.random);
@@ -201,7 +211,8 @@ impl Member {
         if helpers.is_empty() { None } else { Some(probe.target) }
     }
 
-    /// Handles a suspicion timeout: declares member `id` dead unless the suspicion has been refuted.
+    /// Handles a suspicion timeout: declares member `id` dead unless the suspicion has been
+    /// refuted.
     pub fn end_suspicion(&mut self, id: MemberId, version: Version, effects: &mut Effects) {
         if self.version(id) == version && self.state(self.id) != State::Dead {
             self.apply_member_update(id, version | DEAD, true, effects);
@@ -211,7 +222,8 @@ impl Member {
         }
     }
 
-    /// Rejoins with a new identity number of at least `least`, so that gossip about the old identity no longer applies.
+    /// Rejoins with a new identity number of at least `least`, so that gossip about the old
+    /// identity no longer applies.
     pub fn take_new_identity(&mut self, least: u16, effects: &mut Effects) {
         self.set(self.id, ((self.version(self.id) | DEAD) + 1).max(u32::from(least) * IDENTITY));
         self.unanswered = None;
@@ -219,21 +231,31 @@ impl Member {
     }
 
     fn announce_alive(&mut self, effects: &mut Effects) {
-        let told = if self.options.indirect_probes > 0 { self.options.indirect_probes } else { TOLD_AT_ONCE };
+        let told = if self.options.indirect_probes > 0 {
+            self.options.indirect_probes
+        } else {
+            TOLD_AT_ONCE
+        };
         for to in self.listed(told, &[], effects.random) {
             self.send(to, Kind::StillAlive, effects);
         }
     }
 
-    fn apply_member_update(&mut self, subject: MemberId, version: Version, is_own: bool, effects: &mut Effects) {
+    fn apply_member_update(
+        &mut self,
+        subject: MemberId,
+        version: Version,
+        is_own: bool,
+        effects: &mut Effects,
+    ) {
         if subject == self.id {
             return self.handle_update_about_self(version, effects);
         }
         if version > self.version(subject) {
             let was = self.state(subject);
             if !was.is_listed() && !self.probed.is_empty() {
-                // Give a new or returning member a random position in the probe order. If the round is already past
-                // that position, mark the member as probed.
+                // Give a new or returning member a random position in the probe order. If the round
+                // is already past that position, mark the member as probed.
                 let listed = self.versions.iter().filter(|it| state_of(**it).is_listed()).count();
                 let position = effects.random.below(listed as u32) as usize;
                 if position < self.probed.len() {
@@ -267,11 +289,21 @@ impl Member {
             _ => {}
         }
         if self.version(self.id) != own {
-            effects.changes.push(Change { subject: self.id, was, now: self.state(self.id), is_own: true });
+            effects.changes.push(Change {
+                subject: self.id,
+                was,
+                now: self.state(self.id),
+                is_own: true,
+            });
         }
     }
 
-    pub fn receive(&mut self, from: MemberId, Packet { kind, sender, receiver, news }: Packet, effects: &mut Effects) {
+    pub fn receive(
+        &mut self,
+        from: MemberId,
+        Packet { kind, sender, receiver, news }: Packet,
+        effects: &mut Effects,
+    ) {
         let own = self.version(self.id);
         if kind != Kind::Join && receiver != 0 && receiver / IDENTITY != own / IDENTITY {
             return;
@@ -294,7 +326,9 @@ impl Member {
         }
         match kind {
             _ if self.state(self.id) == State::Dead => {}
-            Kind::Ping(probe) if probe.target == self.id => self.send(from, Kind::Ack(probe), effects),
+            Kind::Ping(probe) if probe.target == self.id => {
+                self.send(from, Kind::Ack(probe), effects)
+            }
             Kind::Ping(probe) => self.send(probe.target, kind, effects),
             Kind::Ack(probe) if probe.origin == self.id => {
                 _ = self.unanswered.take_if(|own| own.number == probe.number)

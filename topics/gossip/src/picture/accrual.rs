@@ -1,4 +1,5 @@
-//! The level of suspicion, phi, that one node would have about another, beside the verdict of its fixed timeout.
+//! The level of suspicion, phi, that one node would have about another, beside the verdict of its
+//! fixed timeout.
 
 use super::beliefs::{ALIVE, SUSPECT};
 use super::title;
@@ -8,7 +9,9 @@ use crate::trace::{Belief, OBSERVER};
 use draw::scene::Token;
 use sim::{Micros, SECOND};
 use sketch::sizes::THIN;
-use sketch::{Area, Band, Em, FAULT_SHADE, Key, Place, Point, Series, Sketch, Style, Text, TimeChart, Track};
+use sketch::{
+    Area, Band, Em, FAULT_SHADE, Key, Place, Point, Series, Sketch, Style, Text, TimeChart, Track,
+};
 
 const SHORTEST_SPAN: Micros = 10 * SECOND;
 const LONGEST_SPAN: Micros = 26 * SECOND;
@@ -33,33 +36,57 @@ pub fn verdicts(world: &World) -> Vec<(Micros, Micros)> {
 }
 
 /// Shades the times in `verdicts`. Returns the point of the present phi, if there is one.
-pub fn draw(sketch: &mut Sketch, world: &World, area: Area, verdicts: &[(Micros, Micros)]) -> Option<Point> {
+pub fn draw(
+    sketch: &mut Sketch,
+    world: &World,
+    area: Area,
+    verdicts: &[(Micros, Micros)],
+) -> Option<Point> {
     let area = area.flattened_to(HIGHEST_PANEL * sketch.em);
     let Some((member, arrivals)) = phi::watched(world) else {
         let rest = title(sketch, area, Text::new("Phi accrual"));
-        let words = format!("Phi is shown for the methods with heartbeats, in clusters of up to {MOST_NODES} nodes.");
+        let words = format!(
+            "Phi is shown for the methods with heartbeats, in clusters of up to {MOST_NODES} \
+             nodes."
+        );
         sketch.label(Text::soft(&words).wrapping(), Place::aligned_in(rest, 0.0, 0.0));
         return None;
     };
     let to = world.now.max(SHORTEST_SPAN);
     let from = to.saturating_sub(LONGEST_SPAN);
-    let moments = (0..SAMPLES).map(|sample| from + (to - from) * sample / SAMPLES).filter(|at| *at < world.now);
-    let values = Vec::from_iter(moments.chain([world.now]).map(|at| (at, arrivals.phi(at).min(HIGHEST))));
+    let moments = (0..SAMPLES)
+        .map(|sample| from + (to - from) * sample / SAMPLES)
+        .filter(|at| *at < world.now);
+    let values =
+        Vec::from_iter(moments.chain([world.now]).map(|at| (at, arrivals.phi(at).min(HIGHEST))));
     let spans = if member == world.record.story.subject { verdicts } else { &[] };
     let bands = Vec::from_iter(spans.iter().map(|&(from, until)| Band { from, until, label: "" }));
     let series = [Series { label: "", colour: SUSPECT, is_filled: true, values: &values }];
-    let chart = TimeChart { title: "", from, to, series: &series, least_top: HIGHEST, limit: None, bands: &bands };
+    let chart = TimeChart {
+        title: "",
+        from,
+        to,
+        series: &series,
+        least_top: HIGHEST,
+        limit: None,
+        bands: &bands,
+    };
 
     let observer = world.name(OBSERVER);
     let name = world.name(member);
     // The title stands in the line that the chart keeps for its own.
     let heading = Text::new(&format!("Phi: how strongly {observer} suspects {name}"));
     title(sketch, area, heading.or(&format!("Phi of {name} at {observer}")));
-    let [chart_area, legend] = area.rows(0.0, [Track::rest(), sketch.lines(1).only_if(!spans.is_empty())]);
+    let [chart_area, legend] =
+        area.rows(0.0, [Track::rest(), sketch.lines(1).only_if(!spans.is_empty())]);
     let scale = sketch.time_chart(chart_area, &chart);
     let plot = scale.plot;
     let y = |phi: f64| plot.bottom() - plot.h * (phi / HIGHEST).min(1.0) as f32;
-    let beats = arrivals.times.iter().filter(|at| **at >= from).map(|at| Point::new(scale.x(*at), plot.bottom()));
+    let beats = arrivals
+        .times
+        .iter()
+        .filter(|at| **at >= from)
+        .map(|at| Point::new(scale.x(*at), plot.bottom()));
     let radius = HEARTBEAT_RADIUS * sketch.em;
     sketch.dots(beats, radius, ALIVE);
     let (above, below) = plot.split_top(y(THRESHOLD) - plot.y);
@@ -70,10 +97,14 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area, verdicts: &[(Micros,
 
     if let Some(first) = arrivals.times.iter().find(|at| **at >= from) {
         let start = Point::new(scale.x(*first), y(1.6) - sketch.em / 2.0);
-        sketch.label(Text::name("heartbeats").small().ink(ALIVE).optional(), Place::starting_at(start));
+        sketch.label(
+            Text::name("heartbeats").small().ink(ALIVE).optional(),
+            Place::starting_at(start),
+        );
     }
     if !spans.is_empty() {
-        let text = Text::soft(&format!("dead by the {} s timeout", world.settings.heartbeat_timeout.0));
+        let text =
+            Text::soft(&format!("dead by the {} s timeout", world.settings.heartbeat_timeout.0));
         sketch.legend(legend, vec![Key::square(text.or("timed out"), Style::filled(FAULT_SHADE))]);
     }
     Some(Point::new(scale.x(world.now), y(arrivals.phi(world.now))))

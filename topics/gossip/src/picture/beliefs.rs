@@ -42,7 +42,8 @@ pub fn focus(world: &World) -> Focus {
 pub fn false_return(world: &World) -> Option<&Update> {
     const SEARCHED: usize = 20;
     let latest = world.record.trace.updates.iter().rev().take(SEARCHED);
-    let first = latest.filter(|update| update.belief == Belief::Joined).min_by_key(|update| update.at);
+    let first =
+        latest.filter(|update| update.belief == Belief::Joined).min_by_key(|update| update.at);
     first.filter(|_| !world.is_up(world.record.story.subject))
 }
 
@@ -65,7 +66,8 @@ pub fn word(belief: Belief) -> &'static str {
     }
 }
 
-/// The ground and the text colour of an entry in a member list. What was always believed is pale, and news is strong.
+/// The ground and the text colour of an entry in a member list. What was always believed is pale,
+/// and news is strong.
 pub fn entry_style(belief: Belief) -> (Style, Token) {
     match belief {
         Belief::Alive(0) => (Style::filled(Ink::with_alpha(ALIVE, 40)), Token::Ink),
@@ -104,7 +106,8 @@ pub fn look(world: &World, id: NodeId, node: &Node) -> Look {
     }
 }
 
-/// Whether a node considers others dead, or at least suspects them. In a large cluster, a sample of its list decides.
+/// Whether a node considers others dead, or at least suspects them. In a large cluster, a sample of
+/// its list decides.
 fn worst_opinion(world: &World, node: &Node) -> Look {
     const SAMPLE: usize = 30;
     let others = || (0..world.count() as NodeId).step_by(world.count().div_ceil(SAMPLE));
@@ -117,7 +120,8 @@ fn worst_opinion(world: &World, node: &Node) -> Look {
     }
 }
 
-/// The share of its timeout that a node will still wait for a heartbeat, after `age` rounds without one.
+/// The share of its timeout that a node will still wait for a heartbeat, after `age` rounds without
+/// one.
 pub fn patience_left(world: &World, age: impl Into<f32>) -> f32 {
     1.0 - age.into() / (world.settings.heartbeat_timeout.0 + 1) as f32
 }

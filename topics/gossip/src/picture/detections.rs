@@ -1,4 +1,5 @@
-//! The last two faults on one time axis: for each, what the node really does, over what the failure detector says.
+//! The last two faults on one time axis: for each, what the node really does, over what the failure
+//! detector says.
 
 use super::beliefs::{entry_style, word};
 use crate::World;
@@ -20,38 +21,51 @@ pub fn is_shown(world: &World, view: &View) -> bool {
 }
 
 pub fn draw(sketch: &mut Sketch, world: &World) {
-    let detections = Vec::from_iter(world.record.trace.previous.into_iter().chain(Detection::latest(world)));
-    let [body, _axis, caption] = sketch.stage().rows(0.0, [Track::rest(), sketch.lines(1), sketch.lines(1)]);
+    let detections =
+        Vec::from_iter(world.record.trace.previous.into_iter().chain(Detection::latest(world)));
+    let [body, _axis, caption] =
+        sketch.stage().rows(0.0, [Track::rest(), sketch.lines(1), sketch.lines(1)]);
     let names = sketch.column_for(&[Text::soft("seen as")]);
-    let [_names, plot, _] = body.columns(sketch.space.medium, [names, Track::rest(), Track::fixed(sketch.em)]);
+    let [_names, plot, _] =
+        body.columns(sketch.space.medium, [names, Track::rest(), Track::fixed(sketch.em)]);
     let longest_pause = detections.iter().filter_map(|it| it.pause).max().unwrap_or(0);
-    let to = (world.settings.suspicion_time.micros() + AROUND_SUSPICION).max(longest_pause + AFTER_PAUSE);
+    let to = (world.settings.suspicion_time.micros() + AROUND_SUSPICION)
+        .max(longest_pause + AFTER_PAUSE);
     let scale = TimeScale { plot, from: 0, to };
     sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(WIRE, HAIRLINE));
     sketch.time_axis(scale);
     sketch.label(Text::soft("time since the node fell silent"), Place::inside(caption));
     for (index, detection) in detections.iter().enumerate() {
         let panel = plot.row(index, 2).padded(0.0, sketch.space.medium);
-        draw_detection(sketch, &world.name(detection.node), detection, TimeScale { plot: panel, ..scale });
+        draw_detection(
+            sketch,
+            &world.name(detection.node),
+            detection,
+            TimeScale { plot: panel, ..scale },
+        );
     }
 }
 
 fn draw_detection(sketch: &mut Sketch, name: &str, detection: &Detection, scale: TimeScale) {
     let lane = Track::rest().at_most(HIGHEST_LANE * sketch.em);
-    let [title, truth, seen] = scale.plot.rows(sketch.space.small, [sketch.note_row(1), lane, lane]);
+    let [title, truth, seen] =
+        scale.plot.rows(sketch.space.small, [sketch.note_row(1), lane, lane]);
     sketch.hit_area(truth, cluster::node(detection.node), name);
     sketch.label(outcome(name, detection), Place::left_in(title));
     sketch.label(Text::name(&format!("{name} is")), Place::left_of(truth));
     sketch.label(Text::soft("seen as"), Place::left_of(seen));
 
     let end = detection.observed.min(scale.to);
-    let mut paint =
-        |lane: Area, from: Option<Micros>, to: Option<Micros>, (style, ink): (Style, Token), words: &str| {
-            let Some(from) = from.filter(|from| *from < end) else { return };
-            let area = scale.during(from, to.unwrap_or(end).min(end), lane);
-            sketch.rect(area, CELL_CORNER * sketch.em, style);
-            sketch.label(Text::new(words).ink(ink).optional(), Place::inside(area));
-        };
+    let mut paint = |lane: Area,
+                     from: Option<Micros>,
+                     to: Option<Micros>,
+                     (style, ink): (Style, Token),
+                     words: &str| {
+        let Some(from) = from.filter(|from| *from < end) else { return };
+        let area = scale.during(from, to.unwrap_or(end).min(end), lane);
+        sketch.rect(area, CELL_CORNER * sketch.em, style);
+        sketch.label(Text::new(words).ink(ink).optional(), Place::inside(area));
+    };
     let Detection { pause, suspected, refuted, declared, .. } = *detection;
     let fault = if pause.is_some() { "paused" } else { "down" };
     paint(truth, Some(0), pause, (Style::filled(tint(Token::Red)), Token::Red), fault);
@@ -69,12 +83,16 @@ fn draw_detection(sketch: &mut Sketch, name: &str, detection: &Detection, scale:
 
 fn outcome(name: &str, detection: &Detection) -> Text {
     match (detection.pause, detection.declared) {
-        (Some(_), Some(_)) => Text::note(&format!("False positive: {name} is declared dead.")).ink(Token::Red),
+        (Some(_), Some(_)) => {
+            Text::note(&format!("False positive: {name} is declared dead.")).ink(Token::Red)
+        }
         (None, Some(after)) => {
             let seconds = decimal::fixed(after as f64 / SECOND as f64, 1);
             Text::note(&format!("{name} is declared dead after {seconds} s."))
         }
-        _ if detection.refuted.is_some() => Text::note(&format!("{name} refutes the suspicion in time.")),
+        _ if detection.refuted.is_some() => {
+            Text::note(&format!("{name} refutes the suspicion in time."))
+        }
         (Some(_), None) => Text::note(&format!("{name} has only paused.")),
         (None, None) => Text::note(&format!("{name} has crashed.")),
     }

@@ -11,9 +11,13 @@ use draw::scene::Token;
 use explainer::grouped;
 use sim::{MS, Micros, SECOND};
 use sketch::sizes::{HAIRLINE, LINE_HEIGHT, MEDIUM};
-use sketch::{Area, Em, FAULT_SHADE, Key, Path, Place, Point, Sketch, Style, Text, TimeScale, Track, WIRE, tint};
+use sketch::{
+    Area, Em, FAULT_SHADE, Key, Path, Place, Point, Sketch, Style, Text, TimeScale, Track, WIRE,
+    tint,
+};
 
-/// The room left of a plot, for names and numbers. The history and the curve have the same, so that they share an axis.
+/// The room left of a plot, for names and numbers. The history and the curve have the same, so that
+/// they share an axis.
 pub const LABELS_WIDTH: Em = Em(2.4);
 const LABELS_WIDTH_FOR_THOUSANDS: Em = Em(3.0);
 /// The room at an end of a plot, for half of a node or of a moment on the axis.
@@ -24,12 +28,14 @@ const LEAD_IN: Micros = 700 * MS;
 
 pub struct Timeline {
     pub scale: TimeScale,
-    /// The last moment that is drawn. It stops a while after the last change, so that the story stays in view.
+    /// The last moment that is drawn. It stops a while after the last change, so that the story
+    /// stays in view.
     pub now: Micros,
 }
 
 impl Timeline {
-    /// The axis grows with the story, so that its length does not tell how long the story will take.
+    /// The axis grows with the story, so that its length does not tell how long the story will
+    /// take.
     fn new(world: &World, plot: Area) -> Timeline {
         let story = &world.record.story;
         let trace = &world.record.trace;
@@ -39,11 +45,16 @@ impl Timeline {
             _ if story.known_by_all.is_none() => (2 * SECOND, LONGEST_HISTORY / 2),
             _ => (2 * SECOND, 300 * MS),
         };
-        let now = world.now.min(trace.updates.last().map_or(story.began, |update| update.at) + patience);
+        let now =
+            world.now.min(trace.updates.last().map_or(story.began, |update| update.at) + patience);
         let to = now.max(story.began + shortest);
         // With counters, nothing happens for a whole timeout, which would take most of the room.
         let skips_wait = world.settings.method == Method::Counters && focus(world) == Focus::Member;
-        let first = trace.updates.get(0).filter(|_| skips_wait).map_or(0, |update| update.at.saturating_sub(LEAD_IN));
+        let first = trace
+            .updates
+            .get(0)
+            .filter(|_| skips_wait)
+            .map_or(0, |update| update.at.saturating_sub(LEAD_IN));
         let from = to.saturating_sub(LONGEST_HISTORY).max(story.began).max(first);
         Timeline { scale: TimeScale { plot, from, to }, now }
     }
@@ -60,7 +71,8 @@ impl Timeline {
         let TimeScale { plot, from, to } = self.scale;
         let began = world.record.story.began;
         for round in (from - began) / SECOND + 1..=(to - began).div_ceil(SECOND) {
-            let area = self.scale.during(began + (round - 1) * SECOND, began + round * SECOND, plot);
+            let area =
+                self.scale.during(began + (round - 1) * SECOND, began + round * SECOND, plot);
             if round % 2 == 1 {
                 sketch.rect(area, 0.0, Style::filled(Token::Wash));
             }
@@ -97,14 +109,19 @@ pub fn draw(
     let name = world.name(world.record.story.subject);
     let has_lanes = focus(world) == Focus::Member && lanes::fit(sketch, world, area);
     let heading = match focus(world) {
-        _ if has_lanes => Text::new(&format!("What each node thinks of {name}")).or(&format!("Views of {name}")),
-        Focus::Member | Focus::Newcomer => Text::new(&format!("Who told whom about {name}")).or("Who told whom"),
+        _ if has_lanes => {
+            Text::new(&format!("What each node thinks of {name}")).or(&format!("Views of {name}"))
+        }
+        Focus::Member | Focus::Newcomer => {
+            Text::new(&format!("Who told whom about {name}")).or("Who told whom")
+        }
         _ => Text::new("Who told whom, round by round").or("Who told whom"),
     };
     let has_labels = has_lanes || !has_axis;
     // The rounds of a rumour are its axis.
     let has_axis = has_axis && focus(world) == Focus::Member;
-    let [body, _axis, caption] = area.rows(0.0, [Track::rest(), sketch.lines(1).only_if(has_axis), sketch.lines(1)]);
+    let [body, _axis, caption] =
+        area.rows(0.0, [Track::rest(), sketch.lines(1).only_if(has_axis), sketch.lines(1)]);
     sketch.label(heading.bold().small(), Place::inside(caption));
     // A tree alone needs no margin for labels.
     let mut timeline = Timeline::new(world, plot_in(sketch, world, body, has_labels));
@@ -121,7 +138,13 @@ pub fn draw(
     }
     let mut end = body.top_left();
     for (index, wave) in waves.iter().enumerate() {
-        end = tree::draw(sketch, world, timeline.scale, wave, traced.filter(|_| index + 1 == waves.len()));
+        end = tree::draw(
+            sketch,
+            world,
+            timeline.scale,
+            wave,
+            traced.filter(|_| index + 1 == waves.len()),
+        );
     }
     end
 }
@@ -133,8 +156,10 @@ type Count<'a> = (&'a dyn Fn(Micros) -> usize, Token, &'a str);
 pub fn draw_curve(sketch: &mut Sketch, world: &World, area: Area) {
     let story = &world.record.story;
     let updates = &world.record.trace.updates;
-    let [legend, _, body, _axis] =
-        area.rows(0.0, [sketch.lines(1), Track::fixed(sketch.em / 2.0), Track::rest(), sketch.lines(1)]);
+    let [legend, _, body, _axis] = area.rows(
+        0.0,
+        [sketch.lines(1), Track::fixed(sketch.em / 2.0), Track::rest(), sketch.lines(1)],
+    );
     let timeline = Timeline::new(world, plot_in(sketch, world, body, true));
     let knowing = |at: Micros| {
         let known = story.curve.partition_point(|(after, _)| story.began + after <= at);
@@ -142,7 +167,10 @@ pub fn draw_curve(sketch: &mut Sketch, world: &World, area: Area) {
     };
     let suspecting = |at: Micros| {
         let known = updates.partition_point(|update| update.at <= at);
-        known.checked_sub(1).and_then(|last| updates.get(last)).map_or(0, |update| update.suspecting)
+        known
+            .checked_sub(1)
+            .and_then(|last| updates.get(last))
+            .map_or(0, |update| update.suspecting)
     };
     let mut curves: Vec<Count> = match focus(world) {
         Focus::Member => vec![(&knowing, DEAD, "say dead")],
@@ -156,7 +184,11 @@ pub fn draw_curve(sketch: &mut Sketch, world: &World, area: Area) {
     }
     let plot = timeline.scale.plot;
     if let Topic::Pause(until) = world.record.trace.topic {
-        sketch.rect(timeline.scale.during(0, until.min(world.now), plot), 0.0, Style::filled(FAULT_SHADE));
+        sketch.rect(
+            timeline.scale.during(0, until.min(world.now), plot),
+            0.0,
+            Style::filled(FAULT_SHADE),
+        );
     }
     sketch.line(plot.top_left(), plot.top_right(), Style::line(Token::Soft, HAIRLINE).dashed());
     timeline.draw_axis(sketch, world);
@@ -169,16 +201,26 @@ pub fn draw_curve(sketch: &mut Sketch, world: &World, area: Area) {
     }
     sketch.legend(legend, keys);
     sketch.label(Text::soft(&grouped(all as i64)), Place::left_of(plot.top_left()));
-    sketch.label(Text::soft("0").optional(), Place::left_of(plot.bottom_left().up(sketch.space.small)));
+    sketch.label(
+        Text::soft("0").optional(),
+        Place::left_of(plot.bottom_left().up(sketch.space.small)),
+    );
 }
 
 /// A filled line of a share of the nodes, from 0 to 1.
-fn draw_count(sketch: &mut Sketch, timeline: &Timeline, share_at: &dyn Fn(Micros) -> f32, colour: Token) {
+fn draw_count(
+    sketch: &mut Sketch,
+    timeline: &Timeline,
+    share_at: &dyn Fn(Micros) -> f32,
+    colour: Token,
+) {
     const SAMPLES: Micros = 200;
     let TimeScale { plot, from, to } = timeline.scale;
-    let point = |at: Micros| Point::new(timeline.scale.x(at), plot.bottom() - plot.h * share_at(at));
+    let point =
+        |at: Micros| Point::new(timeline.scale.x(at), plot.bottom() - plot.h * share_at(at));
     let moments = (0..SAMPLES).map(|sample| from + (to - from) * sample / SAMPLES);
-    let line = Path::through(moments.filter(|at| *at < timeline.now).chain([timeline.now]).map(point));
+    let line =
+        Path::through(moments.filter(|at| *at < timeline.now).chain([timeline.now]).map(point));
     let end = point(timeline.now);
     let under = line.clone().line_to(Point { y: plot.bottom(), ..end }).line_to(plot.bottom_left());
     sketch.path(&under.close(), Style::filled(tint(colour)));

@@ -1,5 +1,5 @@
-//! What each node has believed about one member over time, with an arrow for each time that one node told another.
-//! The top lane is the truth about the member.
+//! What each node has believed about one member over time, with an arrow for each time that one
+//! node told another. The top lane is the truth about the member.
 
 use super::beliefs::{self, entry_style};
 use super::history::{LABELS_WIDTH, Timeline};
@@ -27,7 +27,8 @@ const ARROW_END_PX: f32 = 2.0;
 
 pub fn fit(sketch: &Sketch, world: &World, panel: Area) -> bool {
     let below_title_and_above_axis = panel.padded(0.0, LINE_HEIGHT * sketch.em);
-    world.count() <= MOST_LANES && below_title_and_above_axis.row(0, world.count()).h >= LOWEST_LANE * sketch.em
+    world.count() <= MOST_LANES
+        && below_title_and_above_axis.row(0, world.count()).h >= LOWEST_LANE * sketch.em
 }
 
 /// Returns the moment of a false return, or else of the member's latest change, on the top lane.
@@ -37,15 +38,21 @@ pub fn draw(sketch: &mut Sketch, world: &World, timeline: &Timeline) -> Point {
     let scale = timeline.scale;
     let lanes = scale.plot.split_bottom(sketch.space.tiny).0;
     let pitch = lanes.row(0, world.count()).h;
-    let height = (pitch * LANE_OF_ROW).max(pitch.min(LANE_WITH_WORDS * em) - THIN).min(HIGHEST_LANE * em);
+    let height =
+        (pitch * LANE_OF_ROW).max(pitch.min(LANE_WITH_WORDS * em) - THIN).min(HIGHEST_LANE * em);
     let lane = |id: NodeId| {
         let place = if id == subject { 0 } else { usize::from(id) + usize::from(id < subject) };
         lanes.row(place, world.count()).flattened_to(height)
     };
     let all = &world.record.trace.updates;
-    let first = all.partition_point(|update| update.at < scale.from).max(all.len().saturating_sub(MOST_CHANGES));
+    let first = all
+        .partition_point(|update| update.at < scale.from)
+        .max(all.len().saturating_sub(MOST_CHANGES));
     let updates = Vec::from_iter(all.from(first));
-    let start = first.checked_sub(1).and_then(|before| all.get(before)).map_or(scale.from, |update| update.at);
+    let start = first
+        .checked_sub(1)
+        .and_then(|before| all.get(before))
+        .map_or(scale.from, |update| update.at);
 
     let noted = beliefs::false_return(world).map(|update| (update.at, update.node));
     // One lane names the colours for all.
@@ -55,7 +62,10 @@ pub fn draw(sketch: &mut Sketch, world: &World, timeline: &Timeline) -> Point {
         let name = world.name(id);
         let label = lane.moved(-(LABELS_WIDTH * em), 0.0).left_part(LABELS_WIDTH * em);
         sketch.hit_area(label.inset(sketch.space.small), cluster::node(id), &name);
-        sketch.label(Text::name(&name).small().optional_if(id != subject && pitch < em), Place::left_of(lane));
+        sketch.label(
+            Text::name(&name).small().optional_if(id != subject && pitch < em),
+            Place::left_of(lane),
+        );
         sketch.rect(lane, CELL_CORNER * em, Style::line(Token::Line, HAIRLINE));
         let mut stripe = Stripe { sketch, timeline, lane, has_words: id == subject || id == named };
         let own = Vec::from_iter(updates.iter().copied().filter(|update| update.node == id));
@@ -74,7 +84,10 @@ pub fn draw(sketch: &mut Sketch, world: &World, timeline: &Timeline) -> Point {
         }
         // An objection reaches all at almost the same moment, so its arrows would cover each other.
         let has_arrow = is_noted || noted.is_none() && !matches!(update.belief, Belief::Alive(_));
-        let Some(from) = update.teller.filter(|_| has_arrow).map(|teller| to.in_row(lane(teller))) else { continue };
+        let Some(from) = update.teller.filter(|_| has_arrow).map(|teller| to.in_row(lane(teller)))
+        else {
+            continue;
+        };
         let to = to.padded(0.0, ARROW_END_PX);
         let [tail, tip] = if from.y < to.y {
             [from.bottom_middle(), to.top_middle()]
@@ -99,7 +112,8 @@ struct Stripe<'a> {
 }
 
 impl Stripe<'_> {
-    /// Colours the lane between two moments. The words stand where no arrow crosses them, if there is such a place.
+    /// Colours the lane between two moments. The words stand where no arrow crosses them, if there
+    /// is such a place.
     fn paint(&mut self, from: Micros, to: Micros, (style, ink): (Style, Token), text: Text) {
         let area = self.timeline.scale.during(from, to.min(self.timeline.now), self.lane);
         self.sketch.rect(area, CELL_CORNER * self.sketch.em, style);
@@ -107,19 +121,30 @@ impl Stripe<'_> {
             return;
         }
         // The arrows gather where a change begins, so its words prefer the other end.
-        let end = if from <= self.timeline.scale.from && to < self.timeline.now { 0.0 } else { 1.0 };
+        let end =
+            if from <= self.timeline.scale.from && to < self.timeline.now { 0.0 } else { 1.0 };
         let room = area.padded(self.sketch.space.small, 0.0);
-        let place =
-            Place::aligned_in(room, end, 0.5).or(Place::inside(room)).or(Place::aligned_in(room, 1.0 - end, 0.5));
+        let place = Place::aligned_in(room, end, 0.5)
+            .or(Place::inside(room))
+            .or(Place::aligned_in(room, 1.0 - end, 0.5));
         self.sketch.label(text.small().ink(ink).optional(), place);
     }
 }
 
-fn draw_beliefs(stripe: &mut Stripe, world: &World, id: NodeId, start: Micros, updates: &[&Update]) {
+fn draw_beliefs(
+    stripe: &mut Stripe,
+    world: &World,
+    id: NodeId,
+    start: Micros,
+    updates: &[&Update],
+) {
     let Some(node) = world.node(id) else { return };
     if updates.is_empty() && !(world.is_up(id) && node.state(id).is_listed()) {
         let (text, style) = if world.is_up(id) {
-            (Text::name("expelled"), (Style::filled(tint(Token::Red)).outlined(Token::Red, THIN), Token::Red))
+            (
+                Text::name("expelled"),
+                (Style::filled(tint(Token::Red)).outlined(Token::Red, THIN), Token::Red),
+            )
         } else {
             (Text::new("down"), (Style::filled(Token::Wash), Token::Soft))
         };
@@ -134,7 +159,9 @@ fn draw_beliefs(stripe: &mut Stripe, world: &World, id: NodeId, start: Micros, u
         Some(State::Unknown) => Belief::Nothing,
     };
     let mut since = start;
-    for (until, next) in updates.iter().map(|update| (update.at, update.belief)).chain([(world.now, belief)]) {
+    for (until, next) in
+        updates.iter().map(|update| (update.at, update.belief)).chain([(world.now, belief)])
+    {
         let word = beliefs::word(belief);
         let text = match belief {
             Belief::Alive(number @ 1..) => {

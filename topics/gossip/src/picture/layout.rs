@@ -1,4 +1,5 @@
-//! Decides which panels are shown, and divides the room between the note, the cluster and the panels.
+//! Decides which panels are shown, and divides the room between the note, the cluster and the
+//! panels.
 
 use super::Extra;
 use super::beliefs::{Focus, focus};
@@ -7,13 +8,15 @@ use crate::settings::Method;
 use explainer::View;
 use sketch::{Area, Em, Size, Sketch, Track};
 
-/// A cluster of at most this size can be flattened, so that a phone has the whole width for a panel below it.
+/// A cluster of at most this size can be flattened, so that a phone has the whole width for a panel
+/// below it.
 const MOST_FLAT: usize = 6;
 /// On a phone, a flat cluster stands above its panel if there is this much height.
 const LOWEST_STACK: Em = Em(19.0);
 /// In less width, the note has two lines.
 const WIDTH_OF_ONE_LINE: Em = Em(55.0);
-/// The steps of a probe are a strip below the other panels, if the picture is at least this wide and high.
+/// The steps of a probe are a strip below the other panels, if the picture is at least this wide
+/// and high.
 const NARROWEST_WITH_STRIP: Em = Em(48.0);
 const LOWEST_ABOVE_STRIP: Em = Em(18.4);
 const STRIP_HEIGHT: Em = Em(3.0);
@@ -60,10 +63,13 @@ pub struct Layout {
 /// Whether the history takes the cluster's place.
 pub fn is_history_alone(world: &World, view: &View) -> bool {
     let shows = |part| view.parts.has(part);
-    shows(Extra::HistoryAlone) && !shows(Extra::History) && !matches!(focus(world), Focus::Routine | Focus::Partition)
+    shows(Extra::HistoryAlone)
+        && !shows(Extra::History)
+        && !matches!(focus(world), Focus::Routine | Focus::Partition)
 }
 
-/// The panels that have something to show, the most important first. Without news, the lists stand in for its history.
+/// The panels that have something to show, the most important first. Without news, the lists stand
+/// in for its history.
 fn wanted_panels(world: &World, view: &View) -> Vec<Panel> {
     let has_news = !matches!(focus(world), Focus::Routine | Focus::Partition);
     let shows = |part| view.parts.has(part);
@@ -100,7 +106,9 @@ impl Arrangement {
         let can_flatten = world.count() <= MOST_FLAT && body.h > LOWEST_STACK * sketch.em;
         match wanted {
             [] => Arrangement::ClusterAlone,
-            _ if sketch.size == Size::Phone && (can_flatten || body.w < UPRIGHT_ASPECT * body.h) => {
+            _ if sketch.size == Size::Phone
+                && (can_flatten || body.w < UPRIGHT_ASPECT * body.h) =>
+            {
                 Arrangement::Stacked
             }
             _ if has_only_steps => Arrangement::BesideSteps,
@@ -117,12 +125,13 @@ impl Layout {
         let [note, body] = stage.rows(space.large, [note, Track::rest()]);
 
         let mut wanted = wanted_panels(world, view);
-        let has_probes =
-            world.settings.method == Method::Swim && matches!(focus(world), Focus::Routine | Focus::Member);
+        let has_probes = world.settings.method == Method::Swim
+            && matches!(focus(world), Focus::Routine | Focus::Member);
         let wants_steps = view.parts.has(Extra::Probe) && has_probes && sketch.size != Size::Phone;
         let wants_strip = wants_steps && !wanted.is_empty() && body.w > NARROWEST_WITH_STRIP * em;
         let strip = Track::fixed(STRIP_HEIGHT * em).optional().only_if(wants_strip);
-        let [body, strip] = body.rows(space.small, [Track::rest().at_least(LOWEST_ABOVE_STRIP * em), strip]);
+        let [body, strip] =
+            body.rows(space.small, [Track::rest().at_least(LOWEST_ABOVE_STRIP * em), strip]);
         if wants_steps && wanted.is_empty() {
             wanted.push(Panel::Steps);
         }
@@ -131,12 +140,14 @@ impl Layout {
             Arrangement::ClusterAlone => [body, Area::default()],
             Arrangement::Stacked => body.rows(space.tiny, [Track::share(11.0), Track::share(9.0)]),
             Arrangement::BesideSteps => {
-                let steps = Track::share(3.0).at_least(NARROWEST_STEPS * em).at_most(WIDEST_STEPS * em);
+                let steps =
+                    Track::share(3.0).at_least(NARROWEST_STEPS * em).at_most(WIDEST_STEPS * em);
                 body.columns(space.large, [Track::share(7.0), steps])
             }
-            Arrangement::SideBySide => {
-                body.columns(space.medium, [Track::share(9.0).at_most(CLUSTER_ASPECT * body.h), Track::share(8.0)])
-            }
+            Arrangement::SideBySide => body.columns(
+                space.medium,
+                [Track::share(9.0).at_most(CLUSTER_ASPECT * body.h), Track::share(8.0)],
+            ),
         };
         let mut panels = stack(sketch, &wanted, rest);
         if !strip.is_empty() {

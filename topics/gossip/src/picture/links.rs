@@ -19,7 +19,8 @@ const CRACK: Em = Em(0.9);
 /// Where the name of a broken link may stand, below the crack.
 const BELOW_CRACK: [Em; 4] = [Em(2.1), Em(-2.1), Em(3.4), Em(-3.4)];
 
-/// The part of the ring that a partition cuts off: all between two angles that is further out than `depth`.
+/// The part of the ring that a partition cuts off: all between two angles that is further out than
+/// `depth`.
 pub struct Sector {
     from: f32,
     to: f32,
@@ -34,7 +35,8 @@ impl Sector {
 
     fn border(&self, ring: &Ring) -> Vec<Point> {
         const PIECES: u8 = 5;
-        let inner = (0..=PIECES).map(|piece| lerp(self.from, self.to, f32::from(piece) / f32::from(PIECES)));
+        let inner = (0..=PIECES)
+            .map(|piece| lerp(self.from, self.to, f32::from(piece) / f32::from(PIECES)));
         let mut border = vec![ring.point(self.from, ring.outer_depth())];
         border.extend(inner.map(|turn| ring.point(turn, self.depth)));
         border.push(ring.point(self.to, ring.outer_depth()));
@@ -42,7 +44,8 @@ impl Sector {
     }
 }
 
-/// One sector for each run of neighbours on the side of the partition that the first node is not on.
+/// One sector for each run of neighbours on the side of the partition that the first node is not
+/// on.
 pub fn sectors(world: &World, ring: &Ring) -> Vec<Sector> {
     const MOST: usize = 12;
     let Some(side) = &world.network.side else { return Vec::new() };
@@ -78,21 +81,31 @@ pub fn draw(sketch: &mut Sketch, world: &World, ring: &Ring) {
     let senders = match (ring.formation, ring.hub) {
         (Formation::Crowd, _) | (Formation::Circle, None) => 0,
         (_, Some(_)) => 1,
-        (Formation::Mesh, None) if probes::shown(world).is_some() || silent(world, ring).is_some() => 0,
+        (Formation::Mesh, None)
+            if probes::shown(world).is_some() || silent(world, ring).is_some() =>
+        {
+            0
+        }
         (Formation::Mesh, None) => count,
     };
     let pairs = (0..senders).flat_map(|a| (a + 1..count).map(move |b| (a, b)));
-    let is_parted = |a, b| world.network.side.as_ref().is_some_and(|side| side.has(a) != side.has(b));
+    let is_parted =
+        |a, b| world.network.side.as_ref().is_some_and(|side| side.has(a) != side.has(b));
     let whole = pairs.filter(|&(a, b)| !is_broken(world, a, b) && !is_parted(a, b));
-    let mesh =
-        whole.fold(Path::default(), |path, (a, b)| path.jump_to(ring.home(a).centre).line_to(ring.home(b).centre));
-    sketch.path(&mesh, Style::line(Token::Line, if world.count() <= MOST_IN_SMALL_MESH { MEDIUM } else { THIN }));
+    let mesh = whole.fold(Path::default(), |path, (a, b)| {
+        path.jump_to(ring.home(a).centre).line_to(ring.home(b).centre)
+    });
+    sketch.path(
+        &mesh,
+        Style::line(Token::Line, if world.count() <= MOST_IN_SMALL_MESH { MEDIUM } else { THIN }),
+    );
 
     for &(a, b) in world.network.cut_links.iter().filter(|(a, b)| a < b) {
         draw_broken_link(sketch, ring, a, b);
     }
     for sector in sectors(world, ring) {
-        for ends in sector.border(ring).windows(2).filter(|ends| ends[0].distance_to(ends[1]) > 1.0) {
+        for ends in sector.border(ring).windows(2).filter(|ends| ends[0].distance_to(ends[1]) > 1.0)
+        {
             sketch.zigzag(ends[0], ends[1]);
         }
     }
@@ -105,7 +118,8 @@ fn draw_broken_link(sketch: &mut Sketch, ring: &Ring, a: NodeId, b: NodeId) {
     let gap = (CRACK * sketch.em).min(middle.distance_to(ring.home(a).centre) / 5.0);
     for (from, to) in [(a, b), (b, a)] {
         let end = 0.5 - (gap / ring.route(from, to).length()).min(0.3);
-        let corner = |piece: u8| on_link(ring, from, to, end * f32::from(piece) / f32::from(PIECES));
+        let corner =
+            |piece: u8| on_link(ring, from, to, end * f32::from(piece) / f32::from(PIECES));
         let stump = (0..=PIECES).map(corner).fold(Path::at(ring.home(from).centre), Path::line_to);
         sketch.path(&stump, Style::line(Token::Red, THICK));
     }
@@ -121,23 +135,31 @@ pub fn label_faults(sketch: &mut Sketch, world: &World, ring: &Ring) {
         label_cut(sketch, "broken link", &BELOW_CRACK.map(|by| crack.down(by * sketch.em)));
     }
     if let Some(sector) = sectors(world, ring).first() {
-        let points = [0.0, 0.5, 0.75].map(|depth: f32| ring.point(sector.to, depth.max(sector.depth)));
+        let points =
+            [0.0, 0.5, 0.75].map(|depth: f32| ring.point(sector.to, depth.max(sector.depth)));
         label_cut(sketch, "partition", &points);
     }
     if !world.settings.loss.is_zero() {
         let (sign, words) = ring.area.bottom_part(LINE_HEIGHT * sketch.em).split_left(sketch.em);
         sketch.cross(sign.middle(), DOT_RADIUS * sketch.em);
         // In a small picture, the ring reaches into this corner.
-        let text = Text::name(&format!("{}% lost", world.settings.loss.0)).small().ink(Token::Red).on_patch();
+        let text = Text::name(&format!("{}% lost", world.settings.loss.0))
+            .small()
+            .ink(Token::Red)
+            .on_patch();
         sketch.label(text, Place::left_in(words));
     }
 }
 
 /// The name of a cut is a handle that heals it.
 fn label_cut(sketch: &mut Sketch, name: &str, points: &[Point]) {
-    sketch.label_then(Text::tag(name, Look::Solid(Token::Red)).or("cut"), at_one_of(points), |sketch, tag| {
-        if let Some(tag) = tag {
-            sketch.handle(tag, "Heal the network", &Action::Heal);
-        }
-    });
+    sketch.label_then(
+        Text::tag(name, Look::Solid(Token::Red)).or("cut"),
+        at_one_of(points),
+        |sketch, tag| {
+            if let Some(tag) = tag {
+                sketch.handle(tag, "Heal the network", &Action::Heal);
+            }
+        },
+    );
 }

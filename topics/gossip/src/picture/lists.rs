@@ -1,4 +1,5 @@
-//! All member lists as a table: a row for each node, and a column for each member. A large cluster shows a sample.
+//! All member lists as a table: a row for each node, and a column for each member. A large cluster
+//! shows a sample.
 
 use super::beliefs::{self, Focus, entry_style, focus, sample};
 use super::traffic::shown_request;
@@ -33,27 +34,41 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area, lit: Option<NodeId>)
     let most = ((side / (SMALLEST_CELL * em)) as usize).clamp(FEWEST_ROWS, MOST_ROWS);
     // The table looks at one node's list, or else at one member in all lists.
     let row = shown_request(world).map(|request| request.entry).or(lit);
-    let column = Some(world.record.story.subject).filter(|_| focus(world) == Focus::Member && row.is_none());
+    let column =
+        Some(world.record.story.subject).filter(|_| focus(world) == Focus::Member && row.is_none());
     let ids = sample(count, most, row.or(column).unwrap_or(0));
 
     let shown = ids.len();
     let highest = table.w.min(HIGHEST_CELL * em * shown as f32);
-    let cells = Track::rest().at_least(highest.min(LOWEST_WITH_TEXT * em * shown as f32)).at_most(highest);
+    let cells =
+        Track::rest().at_least(highest.min(LOWEST_WITH_TEXT * em * shown as f32)).at_most(highest);
     let line = sketch.lines(1);
     let legend = Track::fixed(LINE_HEIGHT * em + sketch.space.medium).optional();
     let [heading, members, grid, legend] = table.rows(0.0, [line, line, cells, legend]);
 
     let noun = if has_counters { "Heartbeat counters" } else { "Membership lists" };
-    let whose =
-        if shown < count { format!("{shown} of {}", grouped(count as i64)) } else { "a row for each node".into() };
+    let whose = if shown < count {
+        format!("{shown} of {}", grouped(count as i64))
+    } else {
+        "a row for each node".into()
+    };
     title(sketch, area.in_row(heading), Text::new(&format!("{noun}: {whose}")).or(noun));
     let looked_at = row.or(column);
     for (place, id) in ids.iter().copied().enumerate() {
         draw_list(sketch, world, grid.row(place, shown), id, &ids, has_counters);
-        write_names(sketch, world, id, grid.row(place, shown), members.column(place, shown), place, looked_at);
+        write_names(
+            sketch,
+            world,
+            id,
+            grid.row(place, shown),
+            members.column(place, shown),
+            place,
+            looked_at,
+        );
     }
     if let Some(place) = ids.iter().position(|id| Some(*id) == looked_at) {
-        let outline = if row.is_some() { grid.row(place, shown) } else { grid.column(place, shown) };
+        let outline =
+            if row.is_some() { grid.row(place, shown) } else { grid.column(place, shown) };
         sketch.rect(outline, CELL_CORNER * em, Style::line(Token::Ink, MEDIUM));
     }
     if !legend.is_empty() {
@@ -61,8 +76,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area, lit: Option<NodeId>)
     }
 }
 
-/// Names a node beside its row and at the head of its column. In a dense table, only the one that is looked at has to
-/// have its name.
+/// Names a node beside its row and at the head of its column. In a dense table, only the one that
+/// is looked at has to have its name.
 fn write_names(
     sketch: &mut Sketch,
     world: &World,
@@ -74,15 +89,30 @@ fn write_names(
 ) {
     let name = world.name(id);
     let is_spare = looked_at != Some(id);
-    sketch.label(Text::name(&name).small().optional_if(is_spare && row.h < sketch.em), Place::left_of(row));
-    // All columns have the same form of name. Of those that are wider than their column, every other one stays.
-    let words = if longest_name(sketch, world) + sketch.space.tiny < head.w { &name } else { short_name(&name) };
+    sketch.label(
+        Text::name(&name).small().optional_if(is_spare && row.h < sketch.em),
+        Place::left_of(row),
+    );
+    // All columns have the same form of name. Of those that are wider than their column, every
+    // other one stays.
+    let words = if longest_name(sketch, world) + sketch.space.tiny < head.w {
+        &name
+    } else {
+        short_name(&name)
+    };
     let room = if is_spare && place % 2 == 1 { head.w - sketch.space.small } else { f32::MAX };
     sketch.label(Text::soft(words).optional_if(is_spare), Place::at(head.middle()).within(room));
 }
 
 /// The list of one node.
-fn draw_list(sketch: &mut Sketch, world: &World, row: Area, holder: NodeId, members: &[NodeId], has_counters: bool) {
+fn draw_list(
+    sketch: &mut Sketch,
+    world: &World,
+    row: Area,
+    holder: NodeId,
+    members: &[NodeId],
+    has_counters: bool,
+) {
     if !world.is_up(holder) {
         sketch.rect(row.inset(1.0), CELL_CORNER * sketch.em, Style::filled(Token::Wash));
         let place = Place::inside(row).or(Place::left_in(row.padded(sketch.space.medium, 0.0)));
@@ -93,7 +123,14 @@ fn draw_list(sketch: &mut Sketch, world: &World, row: Area, holder: NodeId, memb
     }
 }
 
-fn draw_entry(sketch: &mut Sketch, world: &World, cell: Area, holder: NodeId, member: NodeId, has_counters: bool) {
+fn draw_entry(
+    sketch: &mut Sketch,
+    world: &World,
+    cell: Area,
+    holder: NodeId,
+    member: NodeId,
+    has_counters: bool,
+) {
     /// Shares of the cell's shorter side.
     const MARGIN: f32 = 0.06;
     const CORNER: f32 = 0.16;
@@ -107,14 +144,26 @@ fn draw_entry(sketch: &mut Sketch, world: &World, cell: Area, holder: NodeId, me
         _ if cell.h < LOWEST_WITH_TEXT * em => return,
         Detector::Heartbeats(table) if has_counters && belief != Belief::Nothing => {
             let is_watched = focus(world) == Focus::Member && member == world.record.story.subject;
-            if is_watched && holder != member && belief != Belief::Dead && cell.h >= LOWEST_WITH_TIMER * em {
+            if is_watched
+                && holder != member
+                && belief != Belief::Dead
+                && cell.h >= LOWEST_WITH_TIMER * em
+            {
                 let bar = Area::around(cell.point(0.5, 0.84), 0.7 * cell.w, TIMER_HEIGHT_PX);
-                sketch.meter(bar, beliefs::patience_left(world, table.ages[usize::from(member)]), beliefs::SUSPECT);
+                sketch.meter(
+                    bar,
+                    beliefs::patience_left(world, table.ages[usize::from(member)]),
+                    beliefs::SUSPECT,
+                );
             }
             Text::name(&table.counters[usize::from(member)].to_string())
         }
         _ if cell.w < NARROWEST_WITH_WORD * em => return,
-        _ => Text::new(beliefs::word(belief)).or(if matches!(belief, Belief::Suspect(_)) { "?" } else { "" }),
+        _ => Text::new(beliefs::word(belief)).or(if matches!(belief, Belief::Suspect(_)) {
+            "?"
+        } else {
+            ""
+        }),
     };
     sketch.label(text.small().ink(ink).optional(), Place::inside(cell));
 }

@@ -16,22 +16,38 @@ const SWIM_LOAD: usize = 2;
 const DOT_OF_STEP: f32 = 0.4;
 
 pub fn draw(sketch: &mut Sketch, world: &World, area: Area) {
-    let body = title(sketch, area, Text::new("Messages per node and second").or("Messages/s per node"));
+    let body =
+        title(sketch, area, Text::new("Messages per node and second").or("Messages/s per node"));
     let small_pile = Track::rest().at_least(sketch.space.large);
     let [measured, measured_pile, swim, swim_pile, all_to_all, large_pile] = body.rows(
         sketch.space.tiny,
-        [sketch.lines(1), small_pile, sketch.lines(1), small_pile, sketch.lines(2), Track::share(5.0)],
+        [
+            sketch.lines(1),
+            small_pile,
+            sketch.lines(1),
+            small_pile,
+            sketch.lines(2),
+            Track::share(5.0),
+        ],
     );
     // All dots have the size at which the largest pile fits.
-    let columns = (LARGE_CLUSTER as f32 * large_pile.w / large_pile.h.max(1.0)).sqrt().ceil() as usize + 1;
-    let step = (large_pile.w / columns as f32).min(large_pile.h / LARGE_CLUSTER.div_ceil(columns) as f32);
+    let columns =
+        (LARGE_CLUSTER as f32 * large_pile.w / large_pile.h.max(1.0)).sqrt().ceil() as usize + 1;
+    let step =
+        (large_pile.w / columns as f32).min(large_pile.h / LARGE_CLUSTER.div_ceil(columns) as f32);
     let mut draw_row = |line: Area, pile: Area, value: Option<f64>, colour: Token, source: Text| {
         let number = value.map_or("–".into(), |value| trimmed(value, 1));
         sketch.label(Text::name(&number).ink(colour).then(source), Place::left_in(line));
         let fitting = columns * (pile.h / step.max(0.1) + 0.01) as usize;
         let first = Point::new(pile.x + step / 2.0, pile.y + step / 2.0);
-        let dot = |index: usize| first.moved(step * (index % columns) as f32, step * (index / columns) as f32);
-        sketch.dots((0..fitting.min(value.unwrap_or(0.0).round() as usize)).map(dot), step * DOT_OF_STEP, colour);
+        let dot = |index: usize| {
+            first.moved(step * (index % columns) as f32, step * (index / columns) as f32)
+        };
+        sketch.dots(
+            (0..fitting.min(value.unwrap_or(0.0).round() as usize)).map(dot),
+            step * DOT_OF_STEP,
+            colour,
+        );
     };
 
     let source = Text::soft(&format!("measured, {} nodes", world.count())).or("measured");

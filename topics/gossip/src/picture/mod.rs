@@ -1,5 +1,5 @@
-//! The picture: the cluster as a ring, on which one probe or one piece of news is lit, and panels beside it that show
-//! how it came about.
+//! The picture: the cluster as a ring, on which one probe or one piece of news is lit, and panels
+//! beside it that show how it came about.
 
 mod accrual;
 mod beliefs;
@@ -78,7 +78,9 @@ impl Drawing for Rules {
                 }
                 Panel::Curve => history::draw_curve(&mut sketch, world, area),
                 Panel::Lists => lists::draw(&mut sketch, world, area, lit),
-                Panel::Phi => phi_now = accrual::draw(&mut sketch, world, area, &accrual::verdicts(world)),
+                Panel::Phi => {
+                    phi_now = accrual::draw(&mut sketch, world, area, &accrual::verdicts(world))
+                }
                 Panel::Load => load::draw(&mut sketch, world, area),
             }
         }
@@ -91,14 +93,20 @@ impl Drawing for Rules {
         links::label_faults(&mut sketch, world, &ring);
         nodes::label_opinions(&mut sketch, world, &ring);
         for caption in captions {
-            sketch.label(Text::tag(&caption.words, caption.look).optional(), at_one_of(&caption.places));
+            sketch.label(
+                Text::tag(&caption.words, caption.look).optional(),
+                at_one_of(&caption.places),
+            );
         }
         note::draw(&mut sketch, world, &layout, &ring, phi_now, waves.last());
         Scene { picks: picks(&ring), ..sketch.finish() }
     }
 
     fn places(world: &World, view: &View) -> Vec<Option<(f32, f32)>> {
-        if pair::is_shown(world, view) || detections::is_shown(world, view) || layout::is_history_alone(world, view) {
+        if pair::is_shown(world, view)
+            || detections::is_shown(world, view)
+            || layout::is_history_alone(world, view)
+        {
             return vec![None; world.count()];
         }
         let sketch = Sketch::new(view);
@@ -111,8 +119,8 @@ impl Drawing for Rules {
     }
 }
 
-/// The node whose way to the latest news is lit: the one that the reader points at, or else the last one to hear it.
-/// While news spreads through a crowd, the last one changes too quickly.
+/// The node whose way to the latest news is lit: the one that the reader points at, or else the
+/// last one to hear it. While news spreads through a crowd, the last one changes too quickly.
 fn traced_node(world: &World, wave: Option<&Wave>, lit: Option<NodeId>) -> Option<NodeId> {
     let is_steady = world.count() <= MOST_IN_MESH || world.record.story.known_by_all.is_some();
     let lit = lit.or(beliefs::false_return(world).map(|update| update.node));

@@ -57,7 +57,12 @@ fn draw_node(sketch: &mut Sketch, world: &World, ring: &Ring, id: NodeId, node: 
     sketch.hit_area(area, cluster::node(id), &world.name(id));
     sketch.keep_clear(area.scaled(KEPT_CLEAR));
     if let Some(timer) = countdown(world, ring, id) {
-        sketch.timer_ring(centre, radius + (radius * TIMER_WIDTH).clamp(3.5, 7.5), timer.left, timer.colour);
+        sketch.timer_ring(
+            centre,
+            radius + (radius * TIMER_WIDTH).clamp(3.5, 7.5),
+            timer.left,
+            timer.colour,
+        );
     }
     sketch.circle(centre, radius, Style::filled(Token::Card));
     if ring.hub == Some(id) {
@@ -74,20 +79,23 @@ fn draw_node(sketch: &mut Sketch, world: &World, ring: &Ring, id: NodeId, node: 
         {
             return;
         }
-        let (text, room) = match ring.formation == Formation::Mesh && has_opinion_inside(sketch, world, radius) {
-            true => (
-                large_name(sketch, world, id, radius).over(opinion(world, id, node)),
-                area.padded(radius / 8.0, radius / 4.0),
-            ),
-            false => (small_name(sketch, world, id, radius), area.grown(sketch.space.small)),
-        };
+        let (text, room) =
+            match ring.formation == Formation::Mesh && has_opinion_inside(sketch, world, radius) {
+                true => (
+                    large_name(sketch, world, id, radius).over(opinion(world, id, node)),
+                    area.padded(radius / 8.0, radius / 4.0),
+                ),
+                false => (small_name(sketch, world, id, radius), area.grown(sketch.space.small)),
+            };
         sketch.label(text.ink(look.text()).important(), Place::inside(room));
     }
 }
 
 fn has_opinion_inside(sketch: &Sketch, world: &World, radius: f32) -> bool {
     let names_member = focus(world) == Focus::Member && world.count() <= MOST_LETTERED;
-    radius >= if names_member { LEAST_RADIUS_WITH_VERDICT } else { LEAST_RADIUS_WITH_OPINION } * sketch.em
+    radius
+        >= if names_member { LEAST_RADIUS_WITH_VERDICT } else { LEAST_RADIUS_WITH_OPINION }
+            * sketch.em
 }
 
 /// Nodes that are too small for their opinion have it beside them, once it is news.
@@ -97,9 +105,12 @@ pub fn label_opinions(sketch: &mut Sketch, world: &World, ring: &Ring) {
     }
     for (id, node) in world.nodes() {
         let Disc { centre, radius } = ring.disc(id);
-        if !has_opinion_inside(sketch, world, radius) && beliefs::look(world, id, node) != Look::Plain {
+        if !has_opinion_inside(sketch, world, radius)
+            && beliefs::look(world, id, node) != Look::Plain
+        {
             let area = Area::of_disc(centre, radius);
-            let outside = if centre.x < ring.centre.x { Place::left_of(area) } else { Place::right_of(area) };
+            let outside =
+                if centre.x < ring.centre.x { Place::left_of(area) } else { Place::right_of(area) };
             // A verdict may hide an arrow.
             let is_verdict = Belief::about(world.record.story.subject, node) == Belief::Dead;
             let text = opinion(world, id, node);
@@ -124,7 +135,9 @@ fn small_name(sketch: &Sketch, world: &World, id: NodeId, radius: f32) -> Text {
     const LARGEST: f32 = 1.2;
     let name = world.name(id);
     let longest = longest_name(sketch, world);
-    let scale = (WIDTH_OF_RADIUS * radius / longest).min(LETTERS_OF_RADIUS * radius / sketch.em).min(LARGEST);
+    let scale = (WIDTH_OF_RADIUS * radius / longest)
+        .min(LETTERS_OF_RADIUS * radius / sketch.em)
+        .min(LARGEST);
     Text::name(if longest < 2.0 * radius { &name } else { short_name(&name) }).scaled(scale)
 }
 
@@ -139,11 +152,15 @@ fn opinion(world: &World, id: NodeId, node: &Node) -> Text {
     let name = world.name(subject);
     let text = match focus(world) {
         _ if !world.is_up(id) => Text::new(""),
-        Focus::Member if id != subject && world.count() <= MOST_LETTERED => match Belief::about(subject, node) {
-            Belief::Suspect(_) => Text::soft(&format!("{name} suspect")).or(&format!("{name} dead?")).or("unsure"),
-            Belief::Nothing => Text::soft(&format!("forgot {name}")).or(&format!("no {name}")),
-            belief => Text::soft(&format!("{name} {}", beliefs::word(belief))),
-        },
+        Focus::Member if id != subject && world.count() <= MOST_LETTERED => {
+            match Belief::about(subject, node) {
+                Belief::Suspect(_) => {
+                    Text::soft(&format!("{name} suspect")).or(&format!("{name} dead?")).or("unsure")
+                }
+                Belief::Nothing => Text::soft(&format!("forgot {name}")).or(&format!("no {name}")),
+                belief => Text::soft(&format!("{name} {}", beliefs::word(belief))),
+            }
+        }
         Focus::Partition => Text::soft(&format!("lists {}", beliefs::listed_count(world, node))),
         _ => Text::new(""),
     };
@@ -153,14 +170,22 @@ fn opinion(world: &World, id: NodeId, node: &Node) -> Text {
 /// The suspicion timer of a node, as its start and its end, unless the suspicion is settled.
 pub fn suspicion_timer(world: &World, id: NodeId, suspect: NodeId) -> Option<(Micros, Micros)> {
     let Detector::Swim(member) = &world.node(id)?.detector else { return None };
-    let is_pending =
-        |timer| matches!(timer, Timer::Suspicion(of, version, _) if of == suspect && member.version(of) == version);
+    let is_pending = |timer| matches!(timer, Timer::Suspicion(of, version, _) if of == suspect && member.version(of) == version);
     world.timers(id).find(|(timer, ..)| is_pending(*timer)).map(|(_, from, until)| (from, until))
 }
 
 impl Countdown {
-    fn running(now: Micros, (from, until): (Micros, Micros), colour: Token, name: &str) -> Countdown {
-        let words = if now < until { format!("{name} {}", seconds(until - now)) } else { "timed out".into() };
+    fn running(
+        now: Micros,
+        (from, until): (Micros, Micros),
+        colour: Token,
+        name: &str,
+    ) -> Countdown {
+        let words = if now < until {
+            format!("{name} {}", seconds(until - now))
+        } else {
+            "timed out".into()
+        };
         Countdown { left: 1.0 - between(now, from, until), colour, words }
     }
 }
@@ -200,12 +225,14 @@ fn probe_countdown(world: &World, trail: &ProbeTrail) -> Option<Countdown> {
     })
 }
 
-/// How long a node will still wait for the member's next heartbeat. In a large cluster, only the monitor shows that.
+/// How long a node will still wait for the member's next heartbeat. In a large cluster, only the
+/// monitor shows that.
 fn heartbeat_countdown(world: &World, ring: &Ring, id: NodeId) -> Option<Countdown> {
     let Detector::Heartbeats(table) = &world.node(id)?.detector else { return None };
     let subject = world.record.story.subject;
     let is_shown = ring.hub.map_or(world.count() <= MOST_LETTERED, |hub| hub == id);
-    let is_waiting = focus(world) == Focus::Member && id != subject && table.state(subject) == State::Alive;
+    let is_waiting =
+        focus(world) == Focus::Member && id != subject && table.state(subject) == State::Alive;
     let age = table.ages.get(usize::from(subject)).filter(|_| is_shown && is_waiting)?;
     let left = beliefs::patience_left(world, *age);
     Some(Countdown { left, colour: SUSPECT, words: format!("timeout for {}", world.name(subject)) })
@@ -237,14 +264,22 @@ fn draw_crowd(sketch: &mut Sketch, world: &World, ring: &Ring, lit: Option<NodeI
         sketch.dots(dots, ring.radius, ink);
     }
     for &(id, at) in &ring.close_up {
-        sketch.line(ring.home(id).centre, at, Style::line(Ink::with_alpha(Token::Soft, 70), HAIRLINE).dashed());
+        sketch.line(
+            ring.home(id).centre,
+            at,
+            Style::line(Ink::with_alpha(Token::Soft, 70), HAIRLINE).dashed(),
+        );
         sketch.circle(ring.home(id).centre, ring.radius + MARK_GAP_PX, Style::line(WIRE, THIN));
     }
     for at in troubled {
         sketch.circle(at, ring.radius + MARK_GAP_PX, Style::line(Token::Red, MEDIUM));
     }
     if let Some(id) = lit {
-        sketch.circle(ring.home(id).centre, ring.radius + MARK_GAP_PX, Style::line(Token::Ink, MEDIUM));
+        sketch.circle(
+            ring.home(id).centre,
+            ring.radius + MARK_GAP_PX,
+            Style::line(Token::Ink, MEDIUM),
+        );
     }
     if ring.close_up.is_empty() && ring.hub.is_none() && world.network.is_whole() {
         draw_headcount(sketch, world, ring);
@@ -266,7 +301,8 @@ fn draw_headcount(sketch: &mut Sketch, world: &World, ring: &Ring) {
         Focus::Routine | Focus::Partition => (world.count(), Token::Ink, "nodes".into()),
     };
     let scale = (NUMBER_OF_RING * ring.area.shorter_side() / sketch.em).clamp(SMALLEST, LARGEST);
-    let text = Text::name(&grouped(count as i64)).scaled(scale).ink(colour).over(Text::soft(&words));
+    let text =
+        Text::name(&grouped(count as i64)).scaled(scale).ink(colour).over(Text::soft(&words));
     let plate = sketch.inside(sketch.area_of(&text, ring.centre).grown(sketch.space.medium));
     sketch.rect(plate, sketch.em, Style::filled(Ink::with_alpha(Token::Card, 225)));
     sketch.label(text, Place::at(ring.centre));

@@ -36,12 +36,21 @@ pub fn draw(
     phi_now: Option<Point>,
     wave: Option<&Wave>,
 ) {
-    let special = phi_now.and_then(|at| phi_note(world, at)).or(shown_request(world).map(|it| request_note(world, it)));
-    let (words, target) = special.or_else(|| action_note(world)).unwrap_or_else(|| on_story(world, ring, wave));
+    let special = phi_now
+        .and_then(|at| phi_note(world, at))
+        .or(shown_request(world).map(|it| request_note(world, it)));
+    let (words, target) =
+        special.or_else(|| action_note(world)).unwrap_or_else(|| on_story(world, ring, wave));
     let point = match target {
         Target::Node(_) if ring.formation == Formation::Crowd && focus(world) == Focus::Rumour => {
-            let knowing = wave.iter().flat_map(|wave| &wave.updates).map(|update| ring.home(update.node).centre);
-            knowing.reduce(|top, at| if at.y < top.y { at } else { top }).unwrap_or(ring.centre).up(ring.radius)
+            let knowing = wave
+                .iter()
+                .flat_map(|wave| &wave.updates)
+                .map(|update| ring.home(update.node).centre);
+            knowing
+                .reduce(|top, at| if at.y < top.y { at } else { top })
+                .unwrap_or(ring.centre)
+                .up(ring.radius)
         }
         Target::Node(id) => point_on_rim(ring, id),
         Target::Link(a, b) => break_point(ring, a, b).along(ring.home(b).centre, 0.4),
@@ -58,7 +67,11 @@ fn action_note(world: &World) -> Option<Note> {
         Some(id) => focus(world) == Focus::Member && world.is_up(id),
         None => focus(world) != Focus::Partition && world.network.is_whole(),
     };
-    if is_untold { Some((event.head.clone(), Target::Node(id.unwrap_or(world.record.story.subject)))) } else { None }
+    if is_untold {
+        Some((event.head.clone(), Target::Node(id.unwrap_or(world.record.story.subject))))
+    } else {
+        None
+    }
 }
 
 pub fn on_story(world: &World, ring: &Ring, wave: Option<&Wave>) -> Note {
@@ -71,8 +84,8 @@ pub fn on_story(world: &World, ring: &Ring, wave: Option<&Wave>) -> Note {
     }
 }
 
-/// Where a line from above touches a node. It ends at a side, where it misses the tags: at the inner side, unless other
-/// nodes are in the way there.
+/// Where a line from above touches a node. It ends at a side, where it misses the tags: at the
+/// inner side, unless other nodes are in the way there.
 fn point_on_rim(ring: &Ring, id: NodeId) -> Point {
     /// The top of the monitor's rack, as a share of its radius.
     const TOP_OF_RACK: f32 = 0.75;
@@ -85,9 +98,16 @@ fn point_on_rim(ring: &Ring, id: NodeId) -> Point {
     }
     let inwards = if centre.x < ring.centre.x { SIDE } else { -SIDE };
     let [inner, outer] = [inwards, -inwards].map(|turn| centre.on_circle(radius + GAP_PX, turn));
-    let is_hidden =
-        |end: Point| ring.homes.iter().any(|other| other.y < centre.y - radius && (other.x - end.x).abs() < radius);
-    if ring.formation != Formation::Crowd && is_hidden(inner) && !is_hidden(outer) { outer } else { inner }
+    let is_hidden = |end: Point| {
+        ring.homes
+            .iter()
+            .any(|other| other.y < centre.y - radius && (other.x - end.x).abs() < radius)
+    };
+    if ring.formation != Formation::Crowd && is_hidden(inner) && !is_hidden(outer) {
+        outer
+    } else {
+        inner
+    }
 }
 
 fn routine_note(world: &World, ring: &Ring) -> Note {
@@ -98,13 +118,19 @@ fn routine_note(world: &World, ring: &Ring) -> Note {
             Some(trail) => return probe_note(world, trail),
             None => "Once a second, each node pings one other node and waits for its ack.".into(),
         },
-        Method::Counters => format!("{node}, like every node, sends all its counters to random partners each second."),
+        Method::Counters => format!(
+            "{node}, like every node, sends all its counters to random partners each second."
+        ),
         Method::AllToAll => {
-            format!("{node}, like every node, sends a heartbeat to all {} others each second.", world.count() - 1)
+            format!(
+                "{node}, like every node, sends a heartbeat to all {} others each second.",
+                world.count() - 1
+            )
         }
         Method::Monitor => {
             return (
-                "Each node sends the monitor a heartbeat, and gets the membership list back.".into(),
+                "Each node sends the monitor a heartbeat, and gets the membership list back."
+                    .into(),
                 Target::Node(MONITOR),
             );
         }
@@ -114,18 +140,24 @@ fn routine_note(world: &World, ring: &Ring) -> Note {
 
 /// Whether nobody repeats the rumour, although some have not heard it.
 pub fn has_rumour_died(world: &World) -> bool {
-    focus(world) == Focus::Rumour && world.record.story.spread_time().is_none() && !is_rumour_repeated(world)
+    focus(world) == Focus::Rumour
+        && world.record.story.spread_time().is_none()
+        && !is_rumour_repeated(world)
 }
 
 fn is_rumour_repeated(world: &World) -> bool {
     let latest = world.nodes().map(|(_, node)| node.rumour).max();
-    world.running().any(|(_, node)| Some(node.rumour) == latest && node.repeats_rumour(&world.settings))
+    world
+        .running()
+        .any(|(_, node)| Some(node.rumour) == latest && node.repeats_rumour(&world.settings))
 }
 
 fn spread_note(world: &World, wave: &Wave) -> Note {
     let story = &world.record.story;
     let path = wave.path_to(wave.updates.last().map(|update| update.node));
-    let (&[first, .., last] | &[first @ last]) = &path[..] else { return (String::new(), Target::Node(story.subject)) };
+    let (&[first, .., last] | &[first @ last]) = &path[..] else {
+        return (String::new(), Target::Node(story.subject));
+    };
     let node = world.title(last);
     let hops = count(path.len() - 1, "hop");
     let words = match (story.spread_time(), &path[..]) {
@@ -137,10 +169,16 @@ fn spread_note(world: &World, wave: &Wave) -> Note {
             )
         }
         (_, [_]) if focus(world) == Focus::Rumour => {
-            format!("Only {} knows the rumour. It adds it to the messages that it sends anyway.", world.name(last))
+            format!(
+                "Only {} knows the rumour. It adds it to the messages that it sends anyway.",
+                world.name(last)
+            )
         }
         (Some(0), _) if focus(world) == Focus::Newcomer => {
-            let words = format!("{} is back so soon that all others still list it.", world.title(story.subject));
+            let words = format!(
+                "{} is back so soon that all others still list it.",
+                world.title(story.subject)
+            );
             return (words, Target::Node(story.subject));
         }
         (None, _) if world.network.side.is_some() => format!(
@@ -148,13 +186,24 @@ fn spread_note(world: &World, wave: &Wave) -> Note {
             number(story.informed_count()),
             number(story.audience)
         ),
-        (_, [_]) => format!("{} has started, and introduces itself to one member.", world.title(story.subject)),
+        (_, [_]) => format!(
+            "{} has started, and introduces itself to one member.",
+            world.title(story.subject)
+        ),
         (Some(took), _) if world.count() > MOST_IN_MESH => {
-            format!("All {} nodes have heard the news after {} rounds.", number(story.audience), rounds(took))
+            format!(
+                "All {} nodes have heard the news after {} rounds.",
+                number(story.audience),
+                rounds(took)
+            )
         }
 
         (Some(took), _) => {
-            format!("{node} hears it last, {hops} from {}. All know after {} rounds.", world.name(first), rounds(took))
+            format!(
+                "{node} hears it last, {hops} from {}. All know after {} rounds.",
+                world.name(first),
+                rounds(took)
+            )
         }
         (None, _) => format!(
             "{} of {} nodes know, and each of them tells others.",
@@ -170,12 +219,20 @@ fn swim_note(world: &World) -> Note {
     let story = &world.record.story;
     let subject = story.subject;
     let name = world.name(story.subject);
-    let own_belief = world.node(subject).filter(|_| world.is_up(subject)).map(|node| Belief::about(subject, node));
+    let own_belief = world
+        .node(subject)
+        .filter(|_| world.is_up(subject))
+        .map(|node| Belief::about(subject, node));
     let trail = probes::shown(world);
-    let is_refuted = |trail: &ProbeTrail| world.record.trace.refutation.first().is_some_and(|it| it.sent > trail.began);
+    let is_refuted = |trail: &ProbeTrail| {
+        world.record.trace.refutation.first().is_some_and(|it| it.sent > trail.began)
+    };
     let words = match (own_belief, trail) {
         (Some(Belief::Dead), _) => {
-            format!("{} has not crashed. But it hears that it was declared dead, and stops.", world.title(subject))
+            format!(
+                "{} has not crashed. But it hears that it was declared dead, and stops.",
+                world.title(subject)
+            )
         }
         (None, _) if story.known_by_all.is_some() => all_know(world),
         (Some(Belief::Alive(incarnation @ 1..)), Some(trail))
@@ -188,7 +245,10 @@ fn swim_note(world: &World) -> Note {
             )
         }
         (_, Some(trail)) => return probe_note(world, trail),
-        (None, None) => format!("{} has crashed. The others can find out only by pinging it.", world.title(subject)),
+        (None, None) => format!(
+            "{} has crashed. The others can find out only by pinging it.",
+            world.title(subject)
+        ),
         (_, None) => format!("The others can judge {name} only by how it answers their pings."),
     };
     (words, Target::Node(subject))
@@ -196,7 +256,8 @@ fn swim_note(world: &World) -> Note {
 
 fn all_know(world: &World) -> String {
     let story = &world.record.story;
-    let verdict = format!("{} stays silent, so the cluster considers it dead.", world.title(story.subject));
+    let verdict =
+        format!("{} stays silent, so the cluster considers it dead.", world.title(story.subject));
     match world.running().find(|(id, node)| *id != story.subject && !node.state(*id).is_listed()) {
         Some((id, _)) => format!("{verdict} But healthy {} is out, too.", world.name(id)),
         None => verdict,
@@ -214,18 +275,29 @@ fn probe_note(world: &World, trail: &ProbeTrail) -> Note {
     let is_down = !world.is_up(target);
     let words = match trail.outcome {
         Outcome::Open if helpers > 0 => {
-            format!("No ack in time, so {name} asks {} to ping {other}, too.", count(helpers, "other node"))
+            format!(
+                "No ack in time, so {name} asks {} to ping {other}, too.",
+                count(helpers, "other node")
+            )
         }
         Outcome::Open => format!("{node} pings {other}, and waits for the ack."),
-        Outcome::Acked(None) if is_down => format!("{node} has an ack that {other} sent before it crashed."),
-        Outcome::Acked(None) => format!("{node} has pinged {other} and has its ack, so {other} is alive."),
+        Outcome::Acked(None) if is_down => {
+            format!("{node} has an ack that {other} sent before it crashed.")
+        }
+        Outcome::Acked(None) => {
+            format!("{node} has pinged {other} and has its ack, so {other} is alive.")
+        }
         Outcome::Acked(Some(helper)) => {
             let words = format!(
-                "No direct ack comes, but {} relays ping and ack. So {name} does not suspect {other}.",
+                "No direct ack comes, but {} relays ping and ack. So {name} does not suspect \
+                 {other}.",
                 world.name(helper)
             );
             let is_broken = world.network.cut_links.contains(&(origin, target));
-            return (words, if is_broken { Target::Link(origin, target) } else { Target::Node(helper) });
+            return (
+                words,
+                if is_broken { Target::Link(origin, target) } else { Target::Node(helper) },
+            );
         }
         Outcome::Suspected => match story.suspected.filter(|_| is_down) {
             Some(after) => format!(
@@ -234,15 +306,20 @@ fn probe_note(world: &World, trail: &ProbeTrail) -> Note {
             ),
             None => format!("No ack from {other}: {name} suspects it, and waits for a refutation."),
         },
-        Outcome::Refuted(_) => format!("{node} has heard that {other} is alive, and drops its suspicion."),
+        Outcome::Refuted(_) => {
+            format!("{node} has heard that {other} is alive, and drops its suspicion.")
+        }
         Outcome::Declared => match story.declared.filter(|_| is_down) {
             Some(after) => {
                 format!(
-                    "{name} hears no ack or refutation: {other} is declared dead, {} after the crash.",
+                    "{name} hears no ack or refutation: {other} is declared dead, {} after the \
+                     crash.",
                     seconds(after)
                 )
             }
-            None => format!("No ack in time: {name} considers {other} dead, although {other} has not crashed."),
+            None => format!(
+                "No ack in time: {name} considers {other} dead, although {other} has not crashed."
+            ),
         },
     };
     (words, Target::Node(origin))
@@ -288,11 +365,17 @@ fn heartbeat_note(world: &World) -> Note {
             (words, Target::Node(first))
         }
         _ if story.informed_count() > 0 => (
-            format!("{} has not crashed, but its heartbeats are late. It is considered dead.", world.title(subject)),
+            format!(
+                "{} has not crashed, but its heartbeats are late. It is considered dead.",
+                world.title(subject)
+            ),
             Target::Node(subject),
         ),
         _ => (
-            format!("Without a new heartbeat for more than {timeout} s, {name} will be considered dead."),
+            format!(
+                "Without a new heartbeat for more than {timeout} s, {name} will be considered \
+                 dead."
+            ),
             Target::Node(subject),
         ),
     }
@@ -303,18 +386,25 @@ fn request_note(world: &World, request: &Request) -> Note {
     let to = world.name(request.to);
     let words = match world.record.requests.last() {
         Some(true) => {
-            format!("By the list of {}, {to} serves the key. The request is answered.", world.name(request.entry))
+            format!(
+                "By the list of {}, {to} serves the key. The request is answered.",
+                world.name(request.entry)
+            )
         }
         _ if world.now < request.at + REQUEST_TIMEOUT => {
             format!("{entry} has {to} on its list, so it forwards the request there.")
         }
-        _ => format!("{entry} had {to} on its list and forwarded the request there. No answer came."),
+        _ => {
+            format!("{entry} had {to} on its list and forwarded the request there. No answer came.")
+        }
     };
     (words, Target::Node(request.to))
 }
 
 fn partition_note(world: &World) -> Note {
-    let Some((id, node)) = active(world).next() else { return ("No node is left.".into(), Target::Node(0)) };
+    let Some((id, node)) = active(world).next() else {
+        return ("No node is left.".into(), Target::Node(0));
+    };
     let listed = number(listed_count(world, node));
     let all = number(world.count());
     let lists = format!("{} lists {listed} of {all} nodes.", world.title(id));
@@ -322,12 +412,23 @@ fn partition_note(world: &World) -> Note {
         return (format!("No message crosses the partition. {lists}"), Target::Node(id));
     }
     match world.record.trace.reunion.first() {
-        Some(hello) if world.node(hello.from).is_some_and(|node| has_rejoined(world, hello.from, node)) => (
-            format!("{} learns that it was declared dead, and rejoins. {lists}", world.title(hello.from)),
-            Target::Node(hello.from),
-        ),
+        Some(hello)
+            if world.node(hello.from).is_some_and(|node| has_rejoined(world, hello.from, node)) =>
+        {
+            (
+                format!(
+                    "{} learns that it was declared dead, and rejoins. {lists}",
+                    world.title(hello.from)
+                ),
+                Target::Node(hello.from),
+            )
+        }
         Some(hello) => (
-            format!("{} contacts {}, which it considers dead.", world.title(hello.from), world.name(hello.to)),
+            format!(
+                "{} contacts {}, which it considers dead.",
+                world.title(hello.from),
+                world.name(hello.to)
+            ),
             Target::Node(hello.from),
         ),
         None => (format!("The network has healed. {lists}"), Target::Node(id)),
@@ -343,12 +444,19 @@ fn phi_note(world: &World, at: Point) -> Option<Note> {
     let phi = fixed(level, 1);
     let words = match is_timed_out {
         _ if level >= phi::THRESHOLD => {
-            format!("After {silence} of silence, phi is {phi}. Cassandra would now mark {name} as down.")
+            format!(
+                "After {silence} of silence, phi is {phi}. Cassandra would now mark {name} as \
+                 down."
+            )
         }
-        true => format!("The fixed timeout says that {name} is dead. Phi is only {phi}, below the threshold."),
+        true => format!(
+            "The fixed timeout says that {name} is dead. Phi is only {phi}, below the threshold."
+        ),
         false => {
             return Some((
-                format!("Phi rises while {name} is silent, and falls to 0 with each of its heartbeats."),
+                format!(
+                    "Phi rises while {name} is silent, and falls to 0 with each of its heartbeats."
+                ),
                 Target::Node(member),
             ));
         }

@@ -22,8 +22,9 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
     let Sketch { em, space, .. } = *sketch;
     let gap = Track::fixed(space.medium);
     let node = Track::fixed(NODE * em);
-    let [note, _, chart, _, pair, states] =
-        sketch.stage().rows(space.small, [sketch.note_row(2), gap, Track::rest(), gap, node, sketch.lines(1)]);
+    let [note, _, chart, _, pair, states] = sketch
+        .stage()
+        .rows(space.small, [sketch.note_row(2), gap, Track::rest(), gap, node, sketch.lines(1)]);
     let pair = pair.padded(space.huge, 0.0).narrowed_to(WIDEST_PAIR * em);
     let [sender, link, listener] = pair.columns(space.small, [node, Track::rest(), node]);
     for (id, area, role) in [(member, sender, "sends"), (OBSERVER, listener, "listens")] {
@@ -37,10 +38,14 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
     }
     sketch.arrow(link.left_middle(), link.right_middle(), Style::line(WIRE, MEDIUM).dashed());
     let ago = seconds(arrivals.silence(world.now)) + " ago";
-    sketch.label(Text::new(&format!("last heartbeat {ago}")).or(&ago).small(), Place::inside(link.row(0, 2)));
+    sketch.label(
+        Text::new(&format!("last heartbeat {ago}")).or(&ago).small(),
+        Place::inside(link.row(0, 2)),
+    );
 
     let level = arrivals.phi(world.now);
-    let (side, verdict) = if level < phi::THRESHOLD { ("is below", "alive") } else { ("has reached", "dead") };
+    let (side, verdict) =
+        if level < phi::THRESHOLD { ("is below", "alive") } else { ("has reached", "dead") };
     let words = format!("Phi {side} the threshold, so {} counts as {verdict}.", world.name(member));
     if let Some(now) = accrual::draw(sketch, world, chart, &[]) {
         sketch.note(note, Text::note(&words), now);

@@ -1,5 +1,5 @@
-//! Where the nodes stand, and which way their messages take. The nodes go clockwise in the order of their numbers, so
-//! that a range of them is one arc, and a partition one line.
+//! Where the nodes stand, and which way their messages take. The nodes go clockwise in the order of
+//! their numbers, so that a range of them is one arc, and a partition one line.
 
 use crate::World;
 use crate::member::MONITOR;
@@ -91,13 +91,17 @@ impl Formation {
             Formation::Mesh => 1.6,
             Formation::Circle | Formation::Crowd => 1.1,
         };
-        let most_height_per_width = if self == Formation::Mesh || room.w < NARROWEST_ROUND * em { 1.2 } else { 1.0 };
-        let outline = room.narrowed_to(room.h * most_width_per_height).flattened_to(room.w * most_height_per_width);
+        let most_height_per_width =
+            if self == Formation::Mesh || room.w < NARROWEST_ROUND * em { 1.2 } else { 1.0 };
+        let outline = room
+            .narrowed_to(room.h * most_width_per_height)
+            .flattened_to(room.w * most_height_per_width);
         outline.union(Area::of_disc(area.middle(), 1.0))
     }
 }
 
-/// The radius of a disc in a mesh: all discs together take a share of the ring, and few discs leave room for links.
+/// The radius of a disc in a mesh: all discs together take a share of the ring, and few discs leave
+/// room for links.
 fn radius_in_mesh(mean_radius: f32, least_radius: f32, count: usize) -> f32 {
     let side_by_side = (1.55 * mean_radius).min(1.9 * least_radius) / count as f32;
     side_by_side.min(0.19 * mean_radius).min(0.28 * least_radius)
@@ -118,10 +122,15 @@ impl Ring {
         let outline = formation.outline(sketch, area, count);
         let mean_radius = (outline.w + outline.h) / 4.0;
         let least_radius = outline.shorter_side() / 2.0;
-        let dot_spacing = (PI * (1.0 - HOLE * HOLE) * outline.w * outline.h / 4.0 / count as f32).sqrt();
+        let dot_spacing =
+            (PI * (1.0 - HOLE * HOLE) * outline.w * outline.h / 4.0 / count as f32).sqrt();
         let radius = match formation {
-            Formation::Mesh => radius_in_mesh(mean_radius, least_radius, count).min(LARGEST_DISC * em),
-            Formation::Circle => mean_radius * DISC_OF_SPACING * TAU / (count as f32 + DISC_OF_SPACING * TAU + 1.0),
+            Formation::Mesh => {
+                radius_in_mesh(mean_radius, least_radius, count).min(LARGEST_DISC * em)
+            }
+            Formation::Circle => {
+                mean_radius * DISC_OF_SPACING * TAU / (count as f32 + DISC_OF_SPACING * TAU + 1.0)
+            }
             Formation::Crowd => (dot_spacing * DOT_OF_SPACING).min(LARGEST_DOT * em),
         };
         let large_radius = match formation {
@@ -140,7 +149,11 @@ impl Ring {
             large_radius,
         };
 
-        let rows = if is_crowd { ((mean_radius * (1.0 - HOLE) / dot_spacing).round() as usize).max(1) } else { 1 };
+        let rows = if is_crowd {
+            ((mean_radius * (1.0 - HOLE) / dot_spacing).round() as usize).max(1)
+        } else {
+            1
+        };
         for id in usize::from(ring.hub.is_some())..count {
             let depth = lerp(1.0, HOLE, (id % rows) as f32 / rows as f32);
             ring.homes[id] = ring.point(ring.turn(id as f32), depth);
@@ -158,7 +171,8 @@ impl Ring {
         self.orbit.scaled(depth / 2.0).point(0.5 + unit.x, 0.5 + unit.y)
     }
 
-    /// The angle of a node, or of the gap between two. The first is on the left, and the ring is symmetrical.
+    /// The angle of a node, or of the gap between two. The first is on the left, and the ring is
+    /// symmetrical.
     pub fn turn(&self, id: f32) -> f32 {
         let skipped = usize::from(self.hub.is_some());
         let places = self.homes.len() - skipped;
@@ -174,8 +188,10 @@ impl Ring {
     /// The inverse of `point`.
     pub fn turn_and_depth(&self, point: Point) -> (f32, f32) {
         let share = |offset: f32, diameter: f32| 2.0 * offset / diameter.max(1.0);
-        let unit =
-            Point::new(share(point.x - self.centre.x, self.orbit.w), share(point.y - self.centre.y, self.orbit.h));
+        let unit = Point::new(
+            share(point.x - self.centre.x, self.orbit.w),
+            share(point.y - self.centre.y, self.orbit.h),
+        );
         (Point::default().turn_to(unit), Point::default().distance_to(unit))
     }
 
@@ -193,7 +209,10 @@ impl Ring {
     /// A node where it is drawn largest.
     pub fn disc(&self, id: NodeId) -> Disc {
         let enlarged = self.close_up.iter().find(|(known, _)| *known == id);
-        enlarged.map_or(self.home(id), |(_, centre)| Disc { centre: *centre, radius: self.large_radius })
+        enlarged.map_or(self.home(id), |(_, centre)| Disc {
+            centre: *centre,
+            radius: self.large_radius,
+        })
     }
 
     /// Whether a node is large enough for a name and a timer.
@@ -201,7 +220,8 @@ impl Ring {
         self.formation != Formation::Crowd || self.disc(id).radius > self.radius
     }
 
-    /// The way between two nodes on the ring. It keeps to the right, so that a reply does not cover its request.
+    /// The way between two nodes on the ring. It keeps to the right, so that a reply does not cover
+    /// its request.
     pub fn route(&self, from: NodeId, to: NodeId) -> Curve {
         /// How far a route is drawn towards the middle.
         const BEND: f32 = 0.62;
@@ -224,11 +244,15 @@ impl Ring {
         const MOST_ASIDE_PX: f32 = 5.0;
         /// It begins and ends this many radii from the centres, outside the timers.
         const CLEARANCE: f32 = 1.22;
-        let aside = (a.radius.min(b.radius) * ASIDE).min(MOST_ASIDE_PX) / a.centre.distance_to(b.centre).max(1.0);
-        let shifted = |at: Point| at.moved((a.centre.y - b.centre.y) * aside, (b.centre.x - a.centre.x) * aside);
+        let aside = (a.radius.min(b.radius) * ASIDE).min(MOST_ASIDE_PX)
+            / a.centre.distance_to(b.centre).max(1.0);
+        let shifted = |at: Point| {
+            at.moved((a.centre.y - b.centre.y) * aside, (b.centre.x - a.centre.x) * aside)
+        };
         let bent = a.centre.along(b.centre, 0.5).along(self.centre, bend);
-        let [from, to] =
-            [a, b].map(|it| it.centre.towards(bent, (it.radius * CLEARANCE).min(it.centre.distance_to(bent))));
+        let [from, to] = [a, b].map(|it| {
+            it.centre.towards(bent, (it.radius * CLEARANCE).min(it.centre.distance_to(bent)))
+        });
         let control = if bend > 0.0 { bent } else { from.along(to, 0.5) };
         Curve { from: shifted(from), control: shifted(control), to: shifted(to) }
     }

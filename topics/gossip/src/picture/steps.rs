@@ -51,7 +51,12 @@ fn progress(world: &World, trail: &ProbeTrail) -> [Progress; STEPS] {
         Outcome::Acked(Some(_)) => [TimedOut, Answered, NotReached, NotReached],
         Outcome::Suspected => {
             let timer = suspicion_timer(world, trail.probe.origin, trail.probe.target);
-            [TimedOut, helpers, timer.map_or(NotReached, |(from, until)| Running(from, until)), NotReached]
+            [
+                TimedOut,
+                helpers,
+                timer.map_or(NotReached, |(from, until)| Running(from, until)),
+                NotReached,
+            ]
         }
         Outcome::Refuted(_) => [TimedOut, helpers, Answered, NotReached],
         Outcome::Declared => [TimedOut, helpers, TimedOut, Reached],
@@ -76,14 +81,20 @@ fn steps(world: &World) -> [Step; STEPS] {
     [
         Step { name: Text::name("Ping"), colour: Token::Ink, wait: Some((PING_TIMEOUT, "ack")) },
         Step { name: ask, colour: HELP, wait: Some((SECOND - PING_TIMEOUT, "ack")) },
-        Step { name: Text::name("Suspect"), colour: SUSPECT, wait: Some((suspicion, "refutation")) },
+        Step {
+            name: Text::name("Suspect"),
+            colour: SUSPECT,
+            wait: Some((suspicion, "refutation")),
+        },
         Step { name: Text::name("Declare dead").or("Dead"), colour: DEAD, wait: None },
     ]
 }
 
 /// The line under a step's name.
 fn remark(world: &World, step: &Step, progress: Progress) -> Text {
-    let Some((wait, awaited)) = step.wait else { return Text::soft("and tell the others").or("and gossip it") };
+    let Some((wait, awaited)) = step.wait else {
+        return Text::soft("and tell the others").or("and gossip it");
+    };
     let wait = sim::time::seconds(wait) + " s";
     let [long, short] = match progress {
         Progress::Running(_, until) => {
@@ -92,7 +103,9 @@ fn remark(world: &World, step: &Step, progress: Progress) -> Text {
         }
         Progress::TimedOut => [format!("no {awaited} in {wait}"), format!("{wait} passed")],
         Progress::Answered => [format!("{awaited} in time"), "in time".into()],
-        Progress::NotReached | Progress::Reached => [format!("waits up to {wait}"), format!("up to {wait}")],
+        Progress::NotReached | Progress::Reached => {
+            [format!("waits up to {wait}"), format!("up to {wait}")]
+        }
     };
     Text::soft(&long).or(&short)
 }
@@ -107,18 +120,27 @@ pub fn draw(sketch: &mut Sketch, world: &World, area: Area) {
     } else {
         area.flattened_to(HIGHEST_COLUMN * em).grid(1, STEPS, 0.0)
     };
-    let reached = probes::shown(world).map_or([Progress::NotReached; STEPS], |trail| progress(world, trail));
+    let reached =
+        probes::shown(world).map_or([Progress::NotReached; STEPS], |trail| progress(world, trail));
     for (index, (step, progress)) in steps(world).iter().zip(reached).enumerate() {
         let cell = grid.cell(index);
-        let radius = (cell.w * RADIUS_OF_WIDTH).min(cell.h * RADIUS_OF_HEIGHT).min(LARGEST_RADIUS * em);
+        let radius =
+            (cell.w * RADIUS_OF_WIDTH).min(cell.h * RADIUS_OF_HEIGHT).min(LARGEST_RADIUS * em);
         let centre = cell.left_middle().right(radius);
         if !is_strip && index + 1 < STEPS {
             let clear = radius + space.small;
-            sketch.arrow(centre.down(clear), centre.down(cell.h - clear), Style::line(Token::Line, MEDIUM));
+            sketch.arrow(
+                centre.down(clear),
+                centre.down(cell.h - clear),
+                Style::line(Token::Line, MEDIUM),
+            );
         }
         draw_sign(sketch, world.now, centre, radius, index + 1, step.colour, progress);
         let words = cell.split_left(2.0 * radius + space.medium).1.flattened_to(2.0 * (LINE * em));
-        sketch.label(step.name.clone().ink(progress.ink()).shrinking(), Place::left_in(words.row(0, 2)));
+        sketch.label(
+            step.name.clone().ink(progress.ink()).shrinking(),
+            Place::left_in(words.row(0, 2)),
+        );
         sketch.label(remark(world, step, progress), Place::left_in(words.row(1, 2)));
     }
 }
@@ -134,9 +156,15 @@ fn draw_sign(
     progress: Progress,
 ) {
     match progress {
-        Progress::Running(from, until) => sketch.timer_ring(centre, radius, 1.0 - between(now, from, until), colour),
-        Progress::NotReached => sketch.circle(centre, radius - 1.0, Style::line(Token::Line, MEDIUM)),
-        Progress::TimedOut | Progress::Answered => sketch.circle(centre, radius - 1.0, Style::line(colour, MEDIUM)),
+        Progress::Running(from, until) => {
+            sketch.timer_ring(centre, radius, 1.0 - between(now, from, until), colour)
+        }
+        Progress::NotReached => {
+            sketch.circle(centre, radius - 1.0, Style::line(Token::Line, MEDIUM))
+        }
+        Progress::TimedOut | Progress::Answered => {
+            sketch.circle(centre, radius - 1.0, Style::line(colour, MEDIUM))
+        }
         Progress::Reached => sketch.circle(centre, radius, Style::filled(colour)),
     }
     let ink = match progress {

@@ -29,7 +29,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, ring: &Ring) {
     }
     if let Some(hub) = ring.hub {
         let tag = match world.is_up(hub) {
-            true => Text::tag(&format!("monitor {}", world.name(hub)), Look::Solid(Token::Ink)).or("monitor"),
+            true => Text::tag(&format!("monitor {}", world.name(hub)), Look::Solid(Token::Ink))
+                .or("monitor"),
             false => Text::tag("monitor down", Look::Solid(Token::Red)),
         };
         tag_node(sketch, ring, hub, tag);
@@ -51,7 +52,8 @@ fn tag_node(sketch: &mut Sketch, ring: &Ring, id: NodeId, tag: Text) {
     sketch.label(tag, place);
 }
 
-/// Next to a node and within the cluster's area, on the side that faces away from the others if that is free.
+/// Next to a node and within the cluster's area, on the side that faces away from the others if
+/// that is free.
 fn beside(sketch: &Sketch, ring: &Ring, id: NodeId, tag: &Text) -> Place {
     let Disc { centre, radius } = ring.disc(id);
     let is_hub = ring.hub == Some(id);
@@ -61,13 +63,14 @@ fn beside(sketch: &Sketch, ring: &Ring, id: NodeId, tag: &Text) -> Place {
     let away = if centre.y < ring.centre.y + 1.0 && !is_hub { -1.0 } else { 1.0 };
     let near = away * (radius.midpoint(OUTSIDE_TIMER * radius) + height / 2.0 + 1.0);
     let upright = Area::from(centre).moved_into(room).middle();
-    let [first, second, opposite] =
-        [near, near + away * (height + sketch.space.tiny), -near].map(|by| upright.down(by + centre.y - upright.y));
+    let [first, second, opposite] = [near, near + away * (height + sketch.space.tiny), -near]
+        .map(|by| upright.down(by + centre.y - upright.y));
     let sideways = (OUTSIDE_TIMER * radius + half_width).copysign(centre.x - ring.centre.x);
     let outside = centre.right(sideways);
     let inside = centre.left(sideways);
     // In a tight ring, a tag between two neighbours could belong to either.
-    let has_close_neighbours = ring.formation != Formation::Crowd && ring.homes.len() > MOST_LETTERED;
+    let has_close_neighbours =
+        ring.formation != Formation::Crowd && ring.homes.len() > MOST_LETTERED;
     let mut points = match has_close_neighbours && !is_hub {
         true => vec![first, outside, inside, second, opposite],
         false => vec![first, second, opposite, outside, inside],
@@ -85,19 +88,28 @@ fn tag_state(sketch: &mut Sketch, world: &World, ring: &Ring, id: NodeId, node: 
     let fault = world.fault_label(id);
     if let Some(fault) = fault.as_ref().filter(|_| ring.hub != Some(id) || is_up) {
         let name = world.name(id);
-        let words = if has_name(sketch, ring, id) { fault.clone() } else { format!("{name} {fault}") };
+        let words =
+            if has_name(sketch, ring, id) { fault.clone() } else { format!("{name} {fault}") };
         let tag = Text::tag(&words, Look::Solid(Token::Red));
         let place = beside(sketch, ring, id, &tag);
         sketch.label_then(tag, place, move |sketch, area| {
             if let Some(area) = area.filter(|_| !is_up) {
-                sketch.handle(area, &format!("Restart {name}"), &Action::Restart(u32::from(id) + 1));
+                sketch.handle(
+                    area,
+                    &format!("Restart {name}"),
+                    &Action::Restart(u32::from(id) + 1),
+                );
             }
         });
     }
     let tag = match Belief::about(id, node) {
         _ if !is_up => return,
-        Belief::Dead if is_followed || ring.formation == Formation::Mesh => Text::tag("stopped", Look::Ghost(DEAD)),
-        Belief::Alive(number @ 1..) if is_followed => Text::tag(&format!("incarnation {number}"), Look::Solid(ALIVE)),
+        Belief::Dead if is_followed || ring.formation == Formation::Mesh => {
+            Text::tag("stopped", Look::Ghost(DEAD))
+        }
+        Belief::Alive(number @ 1..) if is_followed => {
+            Text::tag(&format!("incarnation {number}"), Look::Solid(ALIVE))
+        }
         _ if is_followed && fault.is_none() => Text::tag("running", Look::Tinted(ALIVE)),
         _ => return,
     };
@@ -107,7 +119,8 @@ fn tag_state(sketch: &mut Sketch, world: &World, ring: &Ring, id: NodeId, node: 
 /// Whether this node has made the first contact after a partition, and has taken a new identity.
 pub fn has_rejoined(world: &World, id: NodeId, node: &Node) -> bool {
     let is_first = world.record.trace.reunion.first().is_some_and(|hello| hello.from == id);
-    is_first && matches!(&node.detector, Detector::Swim(member) if has_new_identity(member.version(id)))
+    is_first
+        && matches!(&node.detector, Detector::Swim(member) if has_new_identity(member.version(id)))
 }
 
 /// The client of a request, in the corner that is nearest to the node that it asks.
@@ -123,9 +136,16 @@ fn draw_client(sketch: &mut Sketch, ring: &Ring, request: &Request) {
     let tail = person.edge_towards(entry.centre, sketch.space.small);
     let tip = entry.centre.towards(at, OUTSIDE_TIMER * entry.radius);
     sketch.arrow(tail, tip, Style::line(Token::Blue, MEDIUM));
-    for area in [person, Area::of_disc(tail.along(tip, 0.5), 1.0), Area::of_disc(tip.towards(tail, sketch.em), 1.0)] {
+    for area in [
+        person,
+        Area::of_disc(tail.along(tip, 0.5), 1.0),
+        Area::of_disc(tip.towards(tail, sketch.em), 1.0),
+    ] {
         sketch.keep_clear(area);
     }
-    sketch.label(Text::soft("client"), if is_left { Place::right_of(person) } else { Place::left_of(person) });
+    sketch.label(
+        Text::soft("client"),
+        if is_left { Place::right_of(person) } else { Place::left_of(person) },
+    );
     tag_node(sketch, ring, request.owner, Text::tag("has the key", Look::Tinted(Token::Blue)));
 }

@@ -1,4 +1,5 @@
-//! The messages: everyday traffic in the background, and in front of it the trail of a probe, a request or the news.
+//! The messages: everyday traffic in the background, and in front of it the trail of a probe, a
+//! request or the news.
 
 use super::beliefs::{self, ALIVE, DEAD, Focus, HELP, RUMOUR, focus};
 use super::links::{Sector, sectors};
@@ -34,7 +35,8 @@ const LETTER: Em = Em(0.4);
 /// The words of a monitor's message stand this far from its arrow.
 const BESIDE_SPOKE: Em = Em(1.3);
 
-/// The words of a message, which are written after the nodes, at the first of their places that is free.
+/// The words of a message, which are written after the nodes, at the first of their places that is
+/// free.
 pub struct Caption {
     pub words: String,
     pub look: Look,
@@ -53,7 +55,12 @@ struct Traffic<'a> {
 
 /// The request that the picture shows, until a while after its timeout.
 pub fn shown_request(world: &World) -> Option<&Request> {
-    world.record.trace.request.as_ref().filter(|request| world.now < request.at + REQUEST_TIMEOUT + 2 * SECOND)
+    world
+        .record
+        .trace
+        .request
+        .as_ref()
+        .filter(|request| world.now < request.at + REQUEST_TIMEOUT + 2 * SECOND)
 }
 
 /// The node whose heartbeats stand for those of all.
@@ -78,7 +85,8 @@ pub fn draw(
     wave: Option<&Wave>,
     traced: Option<NodeId>,
 ) -> Vec<Caption> {
-    let mut traffic = Traffic { sketch, world, ring, sectors: sectors(world, ring), captions: Vec::new() };
+    let mut traffic =
+        Traffic { sketch, world, ring, sectors: sectors(world, ring), captions: Vec::new() };
     let flights = world.recent_flights(SECOND);
     if ring.formation != Formation::Crowd || !has_rumour_died(world) {
         traffic.background(&flights);
@@ -92,7 +100,9 @@ pub fn draw(
             traffic.heartbeats(&flights, lit.or(speaker(world, ring)));
         }
         (.., Some(wave)) if wave.has_tellers() => traffic.news(wave, &wave.path_to(traced)),
-        _ if world.settings.method != Method::Swim => traffic.heartbeats(&flights, lit.or(speaker(world, ring))),
+        _ if world.settings.method != Method::Swim => {
+            traffic.heartbeats(&flights, lit.or(speaker(world, ring)))
+        }
         _ => {}
     }
     traffic.name_those_in_the_air(&flights, lit);
@@ -104,10 +114,15 @@ impl Traffic<'_> {
     fn progress(&self, flight: &Flight, route: &Curve) -> (f32, bool) {
         let now = self.world.now;
         let Some(lost) = flight.lost.filter(|lost| *lost < flight.arrives) else {
-            return (between(now, flight.sent, flight.arrives), flight.lost.is_some_and(|lost| lost <= now));
+            return (
+                between(now, flight.sent, flight.arrives),
+                flight.lost.is_some_and(|lost| lost <= now),
+            );
         };
         // A message that the partition stops is lost at its line.
-        let is_cut_off = |share: f32| self.sectors.iter().any(|sector| sector.contains(self.ring, route.at(share)));
+        let is_cut_off = |share: f32| {
+            self.sectors.iter().any(|sector| sector.contains(self.ring, route.at(share)))
+        };
         let mut shares = (0..40u8).map(|step| f32::from(step) / 40.0);
         let side = is_cut_off(0.0);
         let at_line = shares.find(|share| is_cut_off(share + 0.05) != side);
@@ -120,14 +135,21 @@ impl Traffic<'_> {
         (end * between(now, flight.sent, lost), lost <= now)
     }
 
-    /// Thin lines with a dot at their head. A large cluster shows a sample, always of the same messages.
+    /// Thin lines with a dot at their head. A large cluster shows a sample, always of the same
+    /// messages.
     fn background(&mut self, flights: &[Flight]) {
         let world = self.world;
         let ring = self.ring;
-        let is_busy = !ring.close_up.is_empty() || ring.formation == Formation::Mesh && focus(world) == Focus::Member;
+        let is_busy = !ring.close_up.is_empty()
+            || ring.formation == Formation::Mesh && focus(world) == Focus::Member;
         let stride = world.count().div_ceil(SAMPLED_NODES) as u32;
-        let is_recent = |flight: &&Flight| flight.lost.unwrap_or(flight.arrives) + AFTERGLOW >= world.now;
-        let shown = flights.iter().rev().filter(|flight| flight.number % stride == 0 && !is_busy).filter(is_recent);
+        let is_recent =
+            |flight: &&Flight| flight.lost.unwrap_or(flight.arrives) + AFTERGLOW >= world.now;
+        let shown = flights
+            .iter()
+            .rev()
+            .filter(|flight| flight.number % stride == 0 && !is_busy)
+            .filter(is_recent);
         let mut lines = Path::default();
         let mut plain = Vec::new();
         let mut with_news = Vec::new();
@@ -143,7 +165,8 @@ impl Traffic<'_> {
             match flight.label.hue {
                 _ if is_lost => losses.push(route.at(share)),
                 _ if share >= 1.0
-                    || ring.formation == Formation::Circle && world.settings.method == Method::AllToAll => {}
+                    || ring.formation == Formation::Circle
+                        && world.settings.method == Method::AllToAll => {}
                 RUMOUR if focus(world) == Focus::Rumour => with_news.push(route.at(share)),
                 _ => plain.push(route.at(share)),
             }
@@ -160,7 +183,8 @@ impl Traffic<'_> {
         self.sketch.curved_arrow(route, share, Style::line(ink, width));
     }
 
-    /// An arrow that grows as its message travels, and stays. It ends at a cross if the message is lost.
+    /// An arrow that grows as its message travels, and stays. It ends at a cross if the message is
+    /// lost.
     fn trail(&mut self, flight: &Flight, route: Curve, look: Look, words: &str) {
         let colour = look.colour();
         let (share, is_lost) = self.progress(&trace::current(self.world, flight), &route);
@@ -169,7 +193,12 @@ impl Traffic<'_> {
         let is_small = self.sketch.size == Size::Phone || !self.ring.is_large(flight.to);
         match look {
             Look::Ghost(_) => self.arrow(&route, tip, Ink::with_alpha(colour, 90), THIN),
-            _ => self.arrow(&route, tip, colour.into(), if is_small { MEDIUM } else { BOLD_ARROW_PX }),
+            _ => self.arrow(
+                &route,
+                tip,
+                colour.into(),
+                if is_small { MEDIUM } else { BOLD_ARROW_PX },
+            ),
         }
         if is_lost {
             self.sketch.cross(route.at(share), arm);
@@ -184,10 +213,13 @@ impl Traffic<'_> {
     /// Names a message, unless another one has the same words, or the words would hide its arrow.
     fn caption(&mut self, route: &Curve, share: f32, look: Look, words: &str) {
         let length = share * route.length();
-        if words.is_empty() || length < ARROW_ENDS * self.sketch.em + LETTER * self.sketch.em * words.len() as f32 {
+        if words.is_empty()
+            || length < ARROW_ENDS * self.sketch.em + LETTER * self.sketch.em * words.len() as f32
+        {
             return;
         }
-        // Arrows to helpers cross others in their middle, and a fan of heartbeats is widest near its end.
+        // Arrows to helpers cross others in their middle, and a fan of heartbeats is widest near
+        // its end.
         let best = match self.ring.formation {
             Formation::Mesh if look == Look::Tinted(HELP) => 0.39,
             Formation::Circle if self.world.settings.method == Method::AllToAll => 0.75,
@@ -201,7 +233,12 @@ impl Traffic<'_> {
                 caption.length = length;
             }
             Some(caption) => caption.places.extend(places),
-            None => self.captions.push(Caption { words: words.into(), look, places: places.into(), length }),
+            None => self.captions.push(Caption {
+                words: words.into(),
+                look,
+                places: places.into(),
+                length,
+            }),
         }
     }
 
@@ -216,17 +253,33 @@ impl Traffic<'_> {
                 _ => is_refuted,
             };
             let (look, words) = match (leg.way, leg.helper) {
-                (Way::Out, _) if is_beside_the_point => (Look::Ghost(leg.helper.map_or(Token::Ink, |_| HELP)), ""),
+                (Way::Out, _) if is_beside_the_point => {
+                    (Look::Ghost(leg.helper.map_or(Token::Ink, |_| HELP)), "")
+                }
                 (Way::Back, _) if is_beside_the_point => continue,
                 (Way::Back, _) => (Look::Tinted(ALIVE), "ack"),
                 (Way::Out, None) => (Look::Solid(Token::Ink), "ping"),
-                (Way::Out, Some(helper)) if helper == leg.flight.to => (Look::Tinted(HELP), ask.as_str()),
+                (Way::Out, Some(helper)) if helper == leg.flight.to => {
+                    (Look::Tinted(HELP), ask.as_str())
+                }
                 (Way::Out, Some(_)) => (Look::Solid(HELP), ""),
             };
-            self.trail(&leg.flight, self.ring.probe_route(leg.flight.from, leg.flight.to), look, words);
+            self.trail(
+                &leg.flight,
+                self.ring.probe_route(leg.flight.from, leg.flight.to),
+                look,
+                words,
+            );
         }
-        for flight in refutation.iter().filter(|_| is_refuted && self.ring.formation != Formation::Crowd) {
-            self.trail(flight, self.ring.route(flight.from, flight.to), Look::Solid(ALIVE), "I am alive");
+        for flight in
+            refutation.iter().filter(|_| is_refuted && self.ring.formation != Formation::Crowd)
+        {
+            self.trail(
+                flight,
+                self.ring.route(flight.from, flight.to),
+                Look::Solid(ALIVE),
+                "I am alive",
+            );
         }
     }
 
@@ -245,28 +298,35 @@ impl Traffic<'_> {
         for (flight, (number, colour)) in self.world.record.trace.reunion.iter().zip(steps) {
             let words = format!("{number}. {}", flight.label.text(self.world.count()));
             let Curve { from, to, .. } = self.ring.route(flight.from, flight.to);
-            let aside = from.along(to, 0.5).on_circle(BOW * from.distance_to(to), from.turn_to(to) + QUARTER_TURN);
+            let aside = from
+                .along(to, 0.5)
+                .on_circle(BOW * from.distance_to(to), from.turn_to(to) + QUARTER_TURN);
             let control = Area::from(aside).moved_into(self.ring.area).middle();
             self.trail(flight, Curve { from, control, to }, Look::Solid(colour), &words);
         }
     }
 
-    /// An arrow to each node from the one that told it. In a crowd, only the way to one node is lit.
+    /// An arrow to each node from the one that told it. In a crowd, only the way to one node is
+    /// lit.
     fn news(&mut self, wave: &Wave, path: &[NodeId]) {
         let ring = self.ring;
         let colour = beliefs::colour(wave.belief);
         if ring.formation != Formation::Crowd {
-            for (teller, node) in wave.updates.iter().filter_map(|update| Some((update.teller?, update.node))) {
+            for (teller, node) in
+                wave.updates.iter().filter_map(|update| Some((update.teller?, update.node)))
+            {
                 self.arrow(&ring.route(teller, node), 1.0, Ink::with_alpha(colour, 150), THIN);
             }
         }
-        let (ink, width) = if ring.formation == Formation::Crowd { (Token::Ink, MEDIUM) } else { (colour, THICK) };
+        let (ink, width) =
+            if ring.formation == Formation::Crowd { (Token::Ink, MEDIUM) } else { (colour, THICK) };
         for hop in path.windows(2) {
             self.arrow(&ring.route(hop[0], hop[1]), 1.0, ink.into(), width);
         }
     }
 
-    /// What one node has sent in the last round, and the monitor's reply. While a node is silent, what it has heard.
+    /// What one node has sent in the last round, and the monitor's reply. While a node is silent,
+    /// what it has heard.
     fn heartbeats(&mut self, flights: &[Flight], speaker: Option<NodeId>) {
         let world = self.world;
         let ring = self.ring;
@@ -276,10 +336,15 @@ impl Traffic<'_> {
             self.sketch.curved_arrow(&route, 1.0, Style::line(Token::Red, THICK).dashed());
             self.caption(&route, 1.0, Look::Solid(Token::Red), "no heartbeat");
         }
-        for flight in flights.iter().filter(|flight| flight.label.is_routine() && flight.sent + SECOND > world.now) {
+        for flight in flights
+            .iter()
+            .filter(|flight| flight.label.is_routine() && flight.sent + SECOND > world.now)
+        {
             let (look, words) = match world.settings.method {
                 Method::Monitor if Some(flight.to) == speaker => (Look::Tinted(ALIVE), "list"),
-                _ if silence.is_some() && Some(flight.to) == speaker => (Look::Tinted(ALIVE), "heartbeat"),
+                _ if silence.is_some() && Some(flight.to) == speaker => {
+                    (Look::Tinted(ALIVE), "heartbeat")
+                }
                 _ if silence.is_some() || Some(flight.from) != speaker => continue,
                 Method::Counters => (Look::Solid(Token::Ink), "all counters"),
                 _ => (Look::Solid(Token::Ink), "heartbeat"),
@@ -291,13 +356,15 @@ impl Traffic<'_> {
             }
             // The spokes of a monitor are so short that words on them would hide the arrows.
             let aside = BESIDE_SPOKE * self.sketch.em;
-            let places = vec![route.at(0.5).down(if ring.hub == Some(flight.to) { aside } else { -aside })];
+            let places =
+                vec![route.at(0.5).down(if ring.hub == Some(flight.to) { aside } else { -aside })];
             self.captions.push(Caption { words: words.into(), look, places, length: 0.0 });
             self.trail(flight, route, look, "");
         }
     }
 
-    /// The messages of the node that the reader points at have their words, and so has a rumour in a small cluster.
+    /// The messages of the node that the reader points at have their words, and so has a rumour in
+    /// a small cluster.
     fn name_those_in_the_air(&mut self, flights: &[Flight], lit: Option<NodeId>) {
         let world = self.world;
         let is_small_talk = self.ring.formation == Formation::Mesh && focus(world) == Focus::Rumour;
@@ -309,7 +376,12 @@ impl Traffic<'_> {
         for flight in flights.iter().filter(is_named).take(4) {
             let at = self.ring.route(flight.from, flight.to).at(flight.progress(world.now));
             let words = flight.label.text(world.count());
-            self.captions.push(Caption { words, look: Look::Tinted(flight.label.hue), places: vec![at], length: 0.0 });
+            self.captions.push(Caption {
+                words,
+                look: Look::Tinted(flight.label.hue),
+                places: vec![at],
+                length: 0.0,
+            });
         }
     }
 }

@@ -44,14 +44,19 @@ pub fn waves(world: &World) -> Vec<Wave> {
             beliefs.push(update.belief);
         }
     }
-    beliefs[beliefs.len().saturating_sub(MOST_WAVES)..].iter().map(|belief| Wave::new(world, *belief)).collect()
+    beliefs[beliefs.len().saturating_sub(MOST_WAVES)..]
+        .iter()
+        .map(|belief| Wave::new(world, *belief))
+        .collect()
 }
 
 impl Wave {
     fn new(world: &World, belief: Belief) -> Wave {
         let mut is_seen = vec![false; world.count()];
-        let is_latest = |update: &&Update| !std::mem::replace(&mut is_seen[usize::from(update.node)], true);
-        let latest_first = world.record.trace.updates.iter().rev().filter(|update| update.belief == belief);
+        let is_latest =
+            |update: &&Update| !std::mem::replace(&mut is_seen[usize::from(update.node)], true);
+        let latest_first =
+            world.record.trace.updates.iter().rev().filter(|update| update.belief == belief);
         let mut updates = Vec::from_iter(latest_first.filter(is_latest).copied());
         updates.reverse();
         let mut index_of = vec![None; world.count()];
@@ -77,20 +82,26 @@ impl Wave {
     pub fn path_to(&self, node: Option<NodeId>) -> Vec<NodeId> {
         let way = self.way_back_from(node);
         // The first teller need not be part of the wave: it may never have changed its mind.
-        let source = way.last().and_then(|first| self.updates[*first].teller).filter(|_| self.belief == Belief::Joined);
+        let source = way
+            .last()
+            .and_then(|first| self.updates[*first].teller)
+            .filter(|_| self.belief == Belief::Joined);
         source.into_iter().chain(way.iter().rev().map(|index| self.updates[*index].node)).collect()
     }
 
-    /// The row of each update, and the number of rows. A node's children go above and below it in turn, the earliest
-    /// furthest out, so that the branches do not cross.
+    /// The row of each update, and the number of rows. A node's children go above and below it in
+    /// turn, the earliest furthest out, so that the branches do not cross.
     fn rows(&self, now: Micros) -> (Vec<f32>, f32) {
-        let mut heights = Vec::from_iter(self.updates.iter().map(|it| ease(between(now, it.at, it.at + UNFOLDING))));
+        let mut heights = Vec::from_iter(
+            self.updates.iter().map(|it| ease(between(now, it.at, it.at + UNFOLDING))),
+        );
         for (index, parent) in self.parents.iter().enumerate().rev() {
             if let Some(parent) = *parent {
                 heights[parent] += heights[index];
             }
         }
-        // For each update: the rows that it has not yet given to its children, and whether the next child goes above.
+        // For each update: the rows that it has not yet given to its children, and whether the next
+        // child goes above.
         let mut free: Vec<(f32, f32, bool)> = Vec::new();
         let mut total = 0.0;
         for (parent, height) in self.parents.iter().zip(heights) {
@@ -115,7 +126,13 @@ impl Wave {
 }
 
 /// Returns the top of the traced node, or else of the first.
-pub fn draw(sketch: &mut Sketch, world: &World, scale: TimeScale, wave: &Wave, traced: Option<NodeId>) -> Point {
+pub fn draw(
+    sketch: &mut Sketch,
+    world: &World,
+    scale: TimeScale,
+    wave: &Wave,
+    traced: Option<NodeId>,
+) -> Point {
     let plot = scale.plot;
     let em = sketch.em;
     let colour = beliefs::colour(wave.belief);
@@ -123,8 +140,11 @@ pub fn draw(sketch: &mut Sketch, world: &World, scale: TimeScale, wave: &Wave, t
     // The size of a node does not change while the tree grows.
     let final_pitch = (plot.h / world.count() as f32).min(WIDEST_PITCH * em);
     let radius = (final_pitch * RADIUS_OF_PITCH).min(LARGEST_RADIUS * em).max(SMALLEST_RADIUS_PX);
-    let pitch = ((plot.h - 2.0 * radius).max(0.0) / total.max(1.0)).min(final_pitch.max(NARROWEST_PITCH * em));
-    let place = |(update, row): (&Update, f32)| scale.point(update.at, plot).down((row - total / 2.0) * pitch);
+    let pitch = ((plot.h - 2.0 * radius).max(0.0) / total.max(1.0))
+        .min(final_pitch.max(NARROWEST_PITCH * em));
+    let place = |(update, row): (&Update, f32)| {
+        scale.point(update.at, plot).down((row - total / 2.0) * pitch)
+    };
     let places: Vec<Point> = wave.updates.iter().zip(rows).map(place).collect();
     let branch = |path: Path, index: usize| match wave.parents[index] {
         Some(parent) => path.jump_to(places[parent]).sweep_to(places[index]),
@@ -135,31 +155,52 @@ pub fn draw(sketch: &mut Sketch, world: &World, scale: TimeScale, wave: &Wave, t
         31..=200 => (140, HAIRLINE),
         _ => (50, HAIRLINE),
     };
-    sketch.path(&(0..places.len()).fold(Path::default(), branch), Style::line(Ink::with_alpha(colour, alpha), width));
+    sketch.path(
+        &(0..places.len()).fold(Path::default(), branch),
+        Style::line(Ink::with_alpha(colour, alpha), width),
+    );
     let way = wave.way_back_from(traced);
-    let end = places.get(way.first().copied().unwrap_or(0)).map_or(plot.top_left(), |at| at.up(radius));
+    let end =
+        places.get(way.first().copied().unwrap_or(0)).map_or(plot.top_left(), |at| at.up(radius));
     let has_names = radius >= LEAST_RADIUS_WITH_NAME * em;
-    let way_style = if has_names { Style::line(colour, THICK) } else { Style::line(Token::Ink, MEDIUM) };
+    let way_style =
+        if has_names { Style::line(colour, THICK) } else { Style::line(Token::Ink, MEDIUM) };
     sketch.path(&way.iter().copied().fold(Path::default(), branch), way_style);
     if has_names {
         for (update, at) in wave.updates.iter().zip(places) {
             draw_named(sketch, world, update.node, at, radius, colour);
         }
     } else {
-        let radius =
-            radius.max(((plot.w * plot.h / world.count() as f32).sqrt() * DOT_OF_SPACING).min(DOT_RADIUS * em));
+        let radius = radius.max(
+            ((plot.w * plot.h / world.count() as f32).sqrt() * DOT_OF_SPACING).min(DOT_RADIUS * em),
+        );
         sketch.dots(places.iter().copied(), radius, colour);
-        sketch.dots(way.iter().map(|index| places[*index]), radius.max(SMALLEST_LIT_RADIUS_PX), Token::Ink);
+        sketch.dots(
+            way.iter().map(|index| places[*index]),
+            radius.max(SMALLEST_LIT_RADIUS_PX),
+            Token::Ink,
+        );
     }
     end
 }
 
-fn draw_named(sketch: &mut Sketch, world: &World, id: NodeId, at: Point, radius: f32, colour: Token) {
+fn draw_named(
+    sketch: &mut Sketch,
+    world: &World,
+    id: NodeId,
+    at: Point,
+    radius: f32,
+    colour: Token,
+) {
     let name = world.name(id);
     let area = Area::of_disc(at, radius);
     sketch.hit_area(area, cluster::node(id), &name);
     sketch.circle(at, radius, Style::filled(colour));
-    let name = if longest_name(sketch, world) + sketch.space.small <= area.w { &name } else { short_name(&name) };
+    let name = if longest_name(sketch, world) + sketch.space.small <= area.w {
+        &name
+    } else {
+        short_name(&name)
+    };
     // Nodes that hear the news at almost the same time may overlap.
     sketch.label(Text::name(name).small().ink(colour.text_on()).optional(), Place::inside(area));
 }

@@ -31,7 +31,10 @@ impl Detection {
             Topic::Pause(until) => Some(until.saturating_sub(story.began)),
             _ => return None,
         };
-        let refutation = trace.updates.from(0).find(|it| it.node == node && matches!(it.belief, Belief::Alive(_)));
+        let refutation = trace
+            .updates
+            .from(0)
+            .find(|it| it.node == node && matches!(it.belief, Belief::Alive(_)));
         Some(Detection {
             node,
             pause,

@@ -1,5 +1,5 @@
-//! What the picture needs to know about the past: who told whom, and the way of probes and requests. Nothing here
-//! influences the run, and all of it is bounded in size.
+//! What the picture needs to know about the past: who told whom, and the way of probes and
+//! requests. Nothing here influences the run, and all of it is bounded in size.
 
 pub mod detection;
 pub mod phi;
@@ -44,7 +44,9 @@ impl Belief {
         };
         match node.state(member) {
             State::Unknown => Belief::Nothing,
-            State::Alive if has_new_identity(version) && incarnation(version) == 0 => Belief::Joined,
+            State::Alive if has_new_identity(version) && incarnation(version) == 0 => {
+                Belief::Joined
+            }
             State::Alive => Belief::Alive(incarnation(version)),
             State::Suspect => Belief::Suspect(incarnation(version)),
             State::Dead => Belief::Dead,
@@ -91,7 +93,8 @@ pub struct Request {
 #[derive(Clone, Default)]
 #[derive_where(Hash)]
 pub struct Trace {
-    /// What became of the fault before the latest. It only summarises an earlier state, so the digest leaves it out.
+    /// What became of the fault before the latest. It only summarises an earlier state, so the
+    /// digest leaves it out.
     #[derive_where(skip)]
     pub previous: Option<Detection>,
     pub topic: Topic,
@@ -101,7 +104,8 @@ pub struct Trace {
     pub request: Option<Request>,
     /// The messages with which the story's member has last announced that it is alive.
     pub refutation: Vec<Flight>,
-    /// After a partition: the first message that gets through to a node that is considered dead, and its reply.
+    /// After a partition: the first message that gets through to a node that is considered dead,
+    /// and its reply.
     pub reunion: Vec<Flight>,
     /// For each member, when the observer saw its heartbeat counter rise.
     pub arrivals: CowVec<phi::Arrivals>,
@@ -123,8 +127,12 @@ pub enum Sighting {
 
 pub fn observe(world: &mut World, id: NodeId, sighting: Sighting) {
     match sighting {
-        Sighting::Packet(to, Kind::Ping(probe)) => probes::sent(world, (id, to), probe, probes::Way::Out),
-        Sighting::Packet(to, Kind::Ack(probe)) => probes::sent(world, (id, to), probe, probes::Way::Back),
+        Sighting::Packet(to, Kind::Ping(probe)) => {
+            probes::sent(world, (id, to), probe, probes::Way::Out)
+        }
+        Sighting::Packet(to, Kind::Ack(probe)) => {
+            probes::sent(world, (id, to), probe, probes::Way::Back)
+        }
         Sighting::Packet(to, Kind::StillAlive) if id == world.record.story.subject => {
             let (flight, now) = (latest_flight(world, (id, to)), world.now);
             world.record.trace.refutation.retain(|earlier| earlier.sent == now && earlier.to != to);
@@ -134,7 +142,8 @@ pub fn observe(world: &mut World, id: NodeId, sighting: Sighting) {
         Sighting::RequestOrAnswer(to) => {
             let flight = latest_flight(world, (id, to));
             if let Some(request) = &mut world.record.trace.request
-                && [(request.entry, request.to), (request.to, request.entry)].get(request.flights.len())
+                && [(request.entry, request.to), (request.to, request.entry)]
+                    .get(request.flights.len())
                     == Some(&(id, to))
             {
                 request.flights.extend(flight);
@@ -148,8 +157,12 @@ pub fn observe(world: &mut World, id: NodeId, sighting: Sighting) {
 
 /// The message that the handler which has just run has sent between two nodes.
 fn latest_flight(world: &World, ends: (NodeId, NodeId)) -> Option<Flight> {
-    let latest_first = (1..=world.network.sent).rev().map_while(|number| world.network.flight(number));
-    latest_first.take_while(|flight| flight.sent == world.now).find(|flight| (flight.from, flight.to) == ends).copied()
+    let latest_first =
+        (1..=world.network.sent).rev().map_while(|number| world.network.flight(number));
+    latest_first
+        .take_while(|flight| flight.sent == world.now)
+        .find(|flight| (flight.from, flight.to) == ends)
+        .copied()
 }
 
 /// A recorded message, with what has happened to it since.
@@ -203,25 +216,36 @@ pub fn begin_story(world: &mut World) {
 }
 
 pub fn rumour_heard(world: &mut World, node: NodeId, teller: Option<NodeId>) {
-    let update = Update { at: world.now, node, teller, was: State::Unknown, belief: Belief::Rumour, suspecting: 0 };
+    let update = Update {
+        at: world.now,
+        node,
+        teller,
+        was: State::Unknown,
+        belief: Belief::Rumour,
+        suspecting: 0,
+    };
     world.record.trace.updates.push(update);
 }
 
 pub fn belief_changed(world: &mut World, id: NodeId, change: Change, sender: Option<NodeId>) {
     let story = &world.record.story;
-    let is_followed = change.subject == story.subject && matches!(story.news, UpdateKind::Alive | UpdateKind::Dead);
+    let is_followed = change.subject == story.subject
+        && matches!(story.news, UpdateKind::Alive | UpdateKind::Dead);
     let Some(node) = world.node(id).filter(|_| is_followed) else { return };
     let belief = match Belief::about(change.subject, node) {
         Belief::Alive(_) if !change.was.is_listed() => Belief::Joined,
         belief => belief,
     };
     let suspecting = match world.record.trace.updates.last() {
-        None => active(world).filter(|(_, node)| node.state(change.subject) == State::Suspect).count(),
+        None => {
+            active(world).filter(|(_, node)| node.state(change.subject) == State::Suspect).count()
+        }
         Some(last) if id == change.subject => last.suspecting,
         Some(last) => (last.suspecting + usize::from(change.now == State::Suspect))
             .saturating_sub(usize::from(change.was == State::Suspect)),
     };
-    let update = Update { at: world.now, node: id, teller: sender, was: change.was, belief, suspecting };
+    let update =
+        Update { at: world.now, node: id, teller: sender, was: change.was, belief, suspecting };
     let trace = &mut world.record.trace;
     if trace.updates.len() > MOST_UPDATES {
         trace.updates.drop_front_if(|_| true);

@@ -1,5 +1,5 @@
-//! The level of suspicion that a phi accrual detector would have. It is only shown: the nodes decide by a fixed
-//! timeout.
+//! The level of suspicion that a phi accrual detector would have. It is only shown: the nodes
+//! decide by a fixed timeout.
 
 use super::OBSERVER;
 use crate::World;
@@ -13,7 +13,8 @@ pub const THRESHOLD: f64 = 8.0;
 /// Arrivals are recorded in clusters up to this size.
 pub const MOST_NODES: usize = 40;
 const MOST_ARRIVALS: usize = 32;
-/// As in Cassandra, longer gaps do not count towards the mean, so that an outage does not make the detector patient.
+/// As in Cassandra, longer gaps do not count towards the mean, so that an outage does not make the
+/// detector patient.
 const LONGEST_GAP: Micros = 2 * SECOND;
 
 /// When one member's latest heartbeats reached the observer.
@@ -29,11 +30,14 @@ impl Arrivals {
         now - self.times.last().copied().unwrap_or(0)
     }
 
-    /// Cassandra's formula: −log₁₀ of the chance of so long a silence, if the gaps are distributed exponentially.
+    /// Cassandra's formula: −log₁₀ of the chance of so long a silence, if the gaps are distributed
+    /// exponentially.
     pub fn phi(&self, at: Micros) -> f64 {
         let times = &self.times[..self.times.partition_point(|time| *time <= at)];
-        let gaps = || times.windows(2).map(|pair| pair[1] - pair[0]).filter(|gap| *gap <= LONGEST_GAP);
-        let mean_gap = gaps().sum::<Micros>().checked_div(gaps().count() as Micros).unwrap_or(SECOND);
+        let gaps =
+            || times.windows(2).map(|pair| pair[1] - pair[0]).filter(|gap| *gap <= LONGEST_GAP);
+        let mean_gap =
+            gaps().sum::<Micros>().checked_div(gaps().count() as Micros).unwrap_or(SECOND);
         times.last().map_or(0.0, |last| LOG10_E * (at - last) as f64 / mean_gap.max(1) as f64)
     }
 }
@@ -46,7 +50,8 @@ pub fn watched(world: &World) -> Option<(NodeId, &Arrivals)> {
 }
 
 pub fn record_arrivals(world: &mut World) {
-    let detector = world.node(OBSERVER).filter(|_| world.count() <= MOST_NODES).map(|node| &node.detector);
+    let detector =
+        world.node(OBSERVER).filter(|_| world.count() <= MOST_NODES).map(|node| &node.detector);
     let Some(Detector::Heartbeats(table)) = detector else { return };
     for (member, counter) in table.counters.clone().into_iter().enumerate() {
         let arrivals = world.record.trace.arrivals.entry(member);

@@ -55,15 +55,22 @@ pub struct ProbeTrail {
 
 impl ProbeTrail {
     pub fn helpers(&self) -> impl Iterator<Item = NodeId> {
-        self.legs.iter().filter(|leg| leg.flight.from == self.probe.origin).filter_map(|leg| leg.helper)
+        self.legs
+            .iter()
+            .filter(|leg| leg.flight.from == self.probe.origin)
+            .filter_map(|leg| leg.helper)
     }
 
     /// Whether this probe, which is over, should stay in the picture in place of a later one.
     fn outranks(&self, later: Outcome, now: Micros) -> bool {
         match (self.outcome, later) {
             (Outcome::Suspected | Outcome::Declared, _) => true,
-            (Outcome::Refuted(at), Outcome::Open | Outcome::Acked(_)) => now < at + TROUBLE_SHOWN_FOR,
-            (Outcome::Acked(Some(_)), Outcome::Open | Outcome::Acked(None)) => now < self.began + TROUBLE_SHOWN_FOR,
+            (Outcome::Refuted(at), Outcome::Open | Outcome::Acked(_)) => {
+                now < at + TROUBLE_SHOWN_FOR
+            }
+            (Outcome::Acked(Some(_)), Outcome::Open | Outcome::Acked(None)) => {
+                now < self.began + TROUBLE_SHOWN_FOR
+            }
             _ => false,
         }
     }
@@ -83,7 +90,10 @@ impl Probes {
     }
 
     pub fn belief_changed(&mut self, update: &Update) {
-        let Some(trail) = self.closed.as_mut().filter(|trail| trail.probe.origin == update.node) else { return };
+        let Some(trail) = self.closed.as_mut().filter(|trail| trail.probe.origin == update.node)
+        else {
+            return;
+        };
         trail.outcome = match (trail.outcome, update.belief) {
             (Outcome::Suspected, Belief::Dead) => Outcome::Declared,
             (Outcome::Suspected, _) => Outcome::Refuted(update.at),
@@ -96,13 +106,15 @@ impl Probes {
 /// The probe that the picture shows.
 pub fn shown(world: &World) -> Option<&ProbeTrail> {
     let Probes { open, closed } = &world.record.trace.probes;
-    let is_running = |trail: &&ProbeTrail| world.is_up(trail.probe.origin) && world.now <= trail.ends;
+    let is_running =
+        |trail: &&ProbeTrail| world.is_up(trail.probe.origin) && world.now <= trail.ends;
     let Some(running) = open.iter().find(is_running) else { return closed.as_ref() };
     let standing = closed.as_ref().filter(|closed| closed.outranks(Outcome::Open, world.now));
     standing.or(Some(running))
 }
 
-/// Without a member to follow, the picture follows the probes across a broken link, or else those of the first node.
+/// Without a member to follow, the picture follows the probes across a broken link, or else those
+/// of the first node.
 fn is_followed(world: &World, probe: Probe) -> bool {
     let story = &world.record.story;
     match story.news {
@@ -127,14 +139,25 @@ pub fn sent(world: &mut World, (from, to): (NodeId, NodeId), probe: Probe, way: 
     let helper = [from, to].into_iter().find(|id| ![probe.origin, probe.target].contains(id));
     let leg = Leg { flight, way, helper };
     if way == Way::Out && helper.is_none() {
-        let due = |wanted| world.timers(from).find(|(timer, ..)| *timer == wanted).map_or(world.now, |(.., at)| at);
+        let due = |wanted| {
+            world.timers(from).find(|(timer, ..)| *timer == wanted).map_or(world.now, |(.., at)| at)
+        };
         let (began, ping_ends, ends) = (world.now, due(Timer::Ping), due(Timer::Period));
         let open = &mut world.record.trace.probes.open;
         if open.len() == MOST_OPEN {
             open.remove(0);
         }
-        open.push(ProbeTrail { probe, began, ping_ends, ends, legs: vec![leg], outcome: Outcome::Open });
-    } else if let Some(trail) = world.record.trace.probes.open.iter_mut().find(|trail| trail.probe == direct(probe)) {
+        open.push(ProbeTrail {
+            probe,
+            began,
+            ping_ends,
+            ends,
+            legs: vec![leg],
+            outcome: Outcome::Open,
+        });
+    } else if let Some(trail) =
+        world.record.trace.probes.open.iter_mut().find(|trail| trail.probe == direct(probe))
+    {
         trail.legs.push(leg);
     }
 }
@@ -145,7 +168,9 @@ pub fn acked(world: &mut World, from: NodeId, probe: Probe) {
 
 pub fn failed(world: &mut World, origin: NodeId, target: NodeId) {
     let mut probes = world.record.trace.probes.open.iter().map(|trail| trail.probe);
-    let Some(probe) = probes.find(|probe| (probe.origin, probe.target) == (origin, target)) else { return };
+    let Some(probe) = probes.find(|probe| (probe.origin, probe.target) == (origin, target)) else {
+        return;
+    };
     let outcome = match world.node(origin).map(|node| node.state(target)) {
         Some(State::Suspect) => Outcome::Suspected,
         Some(State::Alive) => Outcome::Refuted(world.now),

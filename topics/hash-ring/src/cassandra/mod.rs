@@ -1,4 +1,5 @@
-//! What Cassandra adds to a plain ring: racks, tokens that are chosen for even shares, and ranges that are streamed.
+//! What Cassandra adds to a plain ring: racks, tokens that are chosen for even shares, and ranges
+//! that are streamed.
 
 pub mod allocator;
 pub mod racks;
@@ -23,30 +24,42 @@ pub enum TokenOrigin {
     Allocated,
 }
 
-/// Gives a server that joins its tokens. It keeps those that it has, unless another server has taken one of them.
+/// Gives a server that joins its tokens. It keeps those that it has, unless another server has
+/// taken one of them.
 pub fn choose_tokens(servers: &mut [Server], id: usize, settings: &Settings, seed: u64) {
     if settings.placement != KeyPlacement::Cassandra {
         return;
     }
-    let Some(server) = servers.get(id) else { return impossible!("a server is listed before it gets tokens") };
+    let Some(server) = servers.get(id) else {
+        return impossible!("a server is listed before it gets tokens");
+    };
     let mut members = Vec::new();
     if settings.allocation == Allocation::Allocated {
-        let others = servers.iter().enumerate().filter(|(other, _)| *other != id).map(|(_, other)| other);
+        let others =
+            servers.iter().enumerate().filter(|(other, _)| *other != id).map(|(_, other)| other);
         let others = others.filter(|other| other.state == State::Up && !other.tokens.is_empty());
         members.extend(others.map(|other| Member { rack: other.rack, tokens: &other.tokens }));
     }
     let is_taken = |token: &i64| members.iter().any(|member| member.tokens.contains(token));
-    let has_clash = || server.returned && allocator::has_room(&members, 0) && server.tokens.iter().any(is_taken);
+    let has_clash = || {
+        server.returned && allocator::has_room(&members, 0) && server.tokens.iter().any(is_taken)
+    };
     if !server.tokens.is_empty() && !has_clash() {
         return;
     }
-    let random = cassandra_tokens_for(&server.name, (settings.vnodes * server.weight).div_ceil(100).max(1), seed);
-    let newcomer = Newcomer { rack: server.rack, token_count: random.len(), random_token: random[0] };
+    let random = cassandra_tokens_for(
+        &server.name,
+        (settings.vnodes * server.weight).div_ceil(100).max(1),
+        seed,
+    );
+    let newcomer =
+        Newcomer { rack: server.rack, token_count: random.len(), random_token: random[0] };
     let allocated = match settings.allocation {
         Allocation::Random => None,
         Allocation::Allocated => allocate(&members, &newcomer, settings.replication_factor),
     };
-    servers[id].token_origin = if allocated.is_some() { TokenOrigin::Allocated } else { TokenOrigin::Random };
+    servers[id].token_origin =
+        if allocated.is_some() { TokenOrigin::Allocated } else { TokenOrigin::Random };
     servers[id].tokens = Rc::new(allocated.unwrap_or(random));
 }
 
@@ -67,7 +80,11 @@ impl World {
         let mut origins = Vec::new();
         for point in self.placement.points() {
             let server = self.servers.get(usize::from(self.id_of(point.server)))?;
-            let origin = if is_placed_by_hand(point.position) { TokenOrigin::Given } else { server.token_origin };
+            let origin = if is_placed_by_hand(point.position) {
+                TokenOrigin::Given
+            } else {
+                server.token_origin
+            };
             if !origins.contains(&origin) {
                 origins.push(origin);
             }
@@ -104,7 +121,8 @@ impl World {
         });
     }
 
-    /// The points from a position to its last replica, as (point, index of the server, gets a replica).
+    /// The points from a position to its last replica, as (point, index of the server, gets a
+    /// replica).
     pub fn walk(&self, position: u64) -> Vec<(u32, u32, bool)> {
         let count = self.setup.settings.replication_factor;
         if !self.has_racks() {

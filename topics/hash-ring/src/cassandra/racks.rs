@@ -1,4 +1,5 @@
-//! Cassandra's NetworkTopologyStrategy within one data centre: the replicas of a key go to different racks.
+//! Cassandra's NetworkTopologyStrategy within one data centre: the replicas of a key go to
+//! different racks.
 
 use crate::model::Point;
 
@@ -13,16 +14,24 @@ pub struct Racks {
 
 impl Racks {
     pub fn new(of_server: Vec<u16>) -> Racks {
-        let mut is_used = vec![false; of_server.iter().max().map_or(0, |last| usize::from(*last) + 1)];
+        let mut is_used =
+            vec![false; of_server.iter().max().map_or(0, |last| usize::from(*last) + 1)];
         for rack in &of_server {
             is_used[usize::from(*rack)] = true;
         }
         Racks { of_server, count: is_used.iter().filter(|is_used| **is_used).count() }
     }
 
-    /// Walks clockwise from a position until `replicas` servers are taken. A rack gets a second replica only if there
-    /// are fewer racks than replicas. Calls `visit` with the index of each point, its server, and whether that is taken.
-    pub fn walk(&self, points: &[Point], position: u64, replicas: usize, mut visit: impl FnMut(u32, u32, bool)) {
+    /// Walks clockwise from a position until `replicas` servers are taken. A rack gets a second
+    /// replica only if there are fewer racks than replicas. Calls `visit` with the index of each
+    /// point, its server, and whether that is taken.
+    pub fn walk(
+        &self,
+        points: &[Point],
+        position: u64,
+        replicas: usize,
+        mut visit: impl FnMut(u32, u32, bool),
+    ) {
         let rack_of = |server: u32| self.of_server.get(server as usize);
         let start = points.partition_point(|point| point.position < position);
         let mut repeats_left = replicas.saturating_sub(self.count);

@@ -21,7 +21,8 @@ struct Range {
     is_lost: bool,
 }
 
-/// One server's bytes: what it stores after the latest change, and what that change makes it send and receive.
+/// One server's bytes: what it stores after the latest change, and what that change makes it send
+/// and receive.
 #[derive(Clone, Copy, Default)]
 pub struct Volume {
     pub stored: u64,
@@ -45,7 +46,8 @@ pub struct Ranges {
 pub enum Start {
     /// No handover is under way.
     Settled,
-    /// Cassandra adds or removes one node at a time, so the change streams only its own part, after the previous one.
+    /// Cassandra adds or removes one node at a time, so the change streams only its own part, after
+    /// the previous one.
     Queued,
     /// A crash has interrupted a handover.
     Interrupted,
@@ -56,7 +58,8 @@ impl Ranges {
     pub fn first(world: &World) -> Option<Ranges> {
         let nobody = [NONE; MOST_REPLICAS];
         let whole = Range { end: u64::MAX, holders: nobody, confirmed: nobody, is_lost: false };
-        Ranges { ranges: vec![whole], volumes: Vec::new(), lost_bytes: 0 }.next(world, Start::Settled)
+        Ranges { ranges: vec![whole], volumes: Vec::new(), lost_bytes: 0 }
+            .next(world, Start::Settled)
     }
 
     /// The ranges under the world's new placement.
@@ -66,14 +69,17 @@ impl Ranges {
         let mut volumes = vec![Volume::default(); world.servers.len()];
         let (mut lost_bytes, mut bytes_before) = (0, 0);
         for range in &mut ranges {
-            let bytes_to_end = (((u128::from(range.end) + 1) * u128::from(data_bytes)) >> 64) as u64;
+            let bytes_to_end =
+                (((u128::from(range.end) + 1) * u128::from(data_bytes)) >> 64) as u64;
             let bytes = bytes_to_end - std::mem::replace(&mut bytes_before, bytes_to_end);
             let previous = std::mem::replace(&mut range.holders, holders_at(world, range.end));
             if start == Start::Settled {
                 range.confirmed = previous;
             }
             let old = if start == Start::Interrupted { range.confirmed } else { previous };
-            for id in range.confirmed.iter_mut().filter(|id| world.state_of(**id) == Some(State::Down)) {
+            for id in
+                range.confirmed.iter_mut().filter(|id| world.state_of(**id) == Some(State::Down))
+            {
                 *id = NONE;
             }
             let copies = sources(&old, &range.holders, |id| world.has_data(id));
@@ -131,10 +137,12 @@ impl Ranges {
         most as f64 / (f64::from(mib_per_second) * MIB)
     }
 
-    /// The server that receives the most, and the mean rate in bit/s that it has to take for `streaming_seconds` to hold.
+    /// The server that receives the most, and the mean rate in bit/s that it has to take for
+    /// `streaming_seconds` to hold.
     pub fn inbound(&self, mib_per_second: u32) -> Option<(u16, f64)> {
         let (id, volume) = (0..).zip(&self.volumes).max_by_key(|(_, volume)| volume.received)?;
-        (volume.received > 0).then(|| (id, 8.0 * volume.received as f64 / self.streaming_seconds(mib_per_second)))
+        (volume.received > 0)
+            .then(|| (id, 8.0 * volume.received as f64 / self.streaming_seconds(mib_per_second)))
     }
 
     pub fn memory_bytes(&self) -> usize {

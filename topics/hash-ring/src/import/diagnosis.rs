@@ -7,7 +7,8 @@ use parsers::diagnosis::{self, Product};
 
 pub const IMPORT: Import = Import {
     kind: "ring-config",
-    hint: "An error of Redis Cluster or of a Cassandra node that joins or leaves; cassandra.yaml; the hashing options of nginx, HAProxy or Envoy; or a diff of these.",
+    hint: "An error of Redis Cluster or of a Cassandra node that joins or leaves; cassandra.yaml; \
+           the hashing options of nginx, HAProxy or Envoy; or a diff of these.",
     example: "num_tokens: 4\nallocate_tokens_for_local_replication_factor: 3",
     fit: |text| RING.fit(text),
     read: |text| RING.read(text),
@@ -17,7 +18,12 @@ pub const IMPORT: Import = Import {
 pub const RING: Product<Settings> = Product {
     context: &["maglev", "consistent;"],
     errors: include_str!("errors.tsv"),
-    dialect: Dialect { spellings: SPELLINGS, repeatable: &["hash"], convert, find: |_, _| Vec::new() },
+    dialect: Dialect {
+        spellings: SPELLINGS,
+        repeatable: &["hash"],
+        convert,
+        find: |_, _| Vec::new(),
+    },
     clients: None,
     replication: &[Setting::ReplicationFactor.key()],
     absent_side: |_, _| None,
@@ -28,12 +34,20 @@ pub const RING: Product<Settings> = Product {
 
 const MEGABITS: &str = "stream_throughput_outbound_megabits_per_sec";
 const MIB_PER_MEGABIT: f64 = 1e6 / 8.0 / (1 << 20) as f64;
-const SPELLINGS: &[&str] =
-    &["?replication_factor", "?table_size", "?hash", "lb_policy", "cluster-enabled", "cluster-replicas", MEGABITS];
+const SPELLINGS: &[&str] = &[
+    "?replication_factor",
+    "?table_size",
+    "?hash",
+    "lb_policy",
+    "cluster-enabled",
+    "cluster-replicas",
+    MEGABITS,
+];
 
 fn convert(statement: &Statement, all: &[Statement], _: &Settings) -> Option<Conversion> {
     use KeyPlacement::*;
-    let is_bounded = Statement::last(all, "hash-balance-factor").and_then(Statement::count) > Some(0);
+    let is_bounded =
+        Statement::last(all, "hash-balance-factor").and_then(Statement::count) > Some(0);
     let ring = if is_bounded { Bounded } else { Ring };
     let like = |placement: KeyPlacement| {
         Conversion::Approximate(
@@ -47,7 +61,9 @@ fn convert(statement: &Statement, all: &[Statement], _: &Settings) -> Option<Con
         "hash" if statement.value.contains('$') => {
             like(if statement.value.ends_with(" consistent") { KetamaWeighted } else { ModN })
         }
-        "hash-balance-factor" if statement.count() == Some(0) => Conversion::Unused("0 sets no bound".into()),
+        "hash-balance-factor" if statement.count() == Some(0) => {
+            Conversion::Unused("0 sets no bound".into())
+        }
         // INFO has `cluster_enabled:1`, and is no configuration.
         "cluster-enabled" if statement.count().is_none() && switch(&statement.value)? => {
             Conversion::of(Some(Setting::Placement.to(Redis)))
@@ -61,8 +77,12 @@ fn convert(statement: &Statement, all: &[Statement], _: &Settings) -> Option<Con
             Setting::ReplicationFactor.to(statement.count()?),
         ]),
         MEGABITS => {
-            let limit = Setting::StreamLimit.to((statement.count()? as f64 * MIB_PER_MEGABIT).round() as i64);
-            Conversion::Approximate(vec![Setting::Placement.to(Cassandra), limit], "it counts whole MiB/s".into())
+            let limit = Setting::StreamLimit
+                .to((statement.count()? as f64 * MIB_PER_MEGABIT).round() as i64);
+            Conversion::Approximate(
+                vec![Setting::Placement.to(Cassandra), limit],
+                "it counts whole MiB/s".into(),
+            )
         }
         _ => return None,
     })

@@ -1,5 +1,5 @@
-//! Imports the user's own keys and servers: from plain lists, from the output of tools for Cassandra and Redis Cluster,
-//! and from the configuration of proxies.
+//! Imports the user's own keys and servers: from plain lists, from the output of tools for
+//! Cassandra and Redis Cluster, and from the configuration of proxies.
 
 mod diagnosis;
 mod keys;
@@ -37,7 +37,8 @@ pub const IMPORTS: &[Import] = &[
         key: "keys",
         kind: "keys",
         title: "Keys",
-        hint: "One key per line, up to 1,000,000 keys or 64 MB. You can paste the output of “redis-cli --scan”.",
+        hint: "One key per line, up to 1,000,000 keys or 64 MB. You can paste the output of \
+               “redis-cli --scan”.",
         example: "user:8812\nuser:1047\ncart:77\nsession:ab12",
         fit: keys::fit,
         fields: include_str!("keys/fields.tsv"),
@@ -49,7 +50,9 @@ pub const IMPORTS: &[Import] = &[
         key: "servers",
         kind: "servers",
         title: "Servers",
-        hint: "One server per line: its name and, if you like, its weight (2 or 200% is twice the normal weight). You can also paste the configuration of nginx, HAProxy or twemproxy.",
+        hint: "One server per line: its name and, if you like, its weight (2 or 200% is twice the \
+               normal weight). You can also paste the configuration of nginx, HAProxy or \
+               twemproxy.",
         example: "cache-a 1\ncache-b 2\ncache-c 50%",
         fit: servers::fit,
         fields: include_str!("servers/fields.tsv"),
@@ -61,8 +64,14 @@ pub const IMPORTS: &[Import] = &[
         key: "nodetool",
         kind: "cassandra",
         title: "nodetool ring",
-        hint: "The output of “nodetool status” or “nodetool ring” on any node of a Cassandra or Scylla cluster.",
-        example: "Datacenter: dc1\n==========\nAddress    Rack   Status State   Load        Owns    Token\n                                                     3074457345618258602\n10.0.0.1   rack1  Up     Normal  105.94 KiB  33.3%   -9223372036854775808\n10.0.0.2   rack1  Up     Normal  99.10 KiB   33.3%   -3074457345618258603\n10.0.0.3   rack1  Up     Normal  101.7 KiB   33.3%   3074457345618258602",
+        hint: "The output of “nodetool status” or “nodetool ring” on any node of a Cassandra or \
+               Scylla cluster.",
+        example: "Datacenter: dc1\n\
+             ==========\n\
+             Address    Rack   Status State   Load        Owns    Token\n                                                     3074457345618258602\n\
+             10.0.0.1   rack1  Up     Normal  105.94 KiB  33.3%   -9223372036854775808\n\
+             10.0.0.2   rack1  Up     Normal  99.10 KiB   33.3%   -3074457345618258603\n\
+             10.0.0.3   rack1  Up     Normal  101.7 KiB   33.3%   3074457345618258602",
         fit: nodetool::fit,
         fields: include_str!("nodetool/fields.tsv"),
         input_mode: InputMode::Whole,
@@ -74,7 +83,9 @@ pub const IMPORTS: &[Import] = &[
         kind: "redis",
         title: "redis-cli cluster nodes",
         hint: "The output of “redis-cli cluster nodes” on any node of a Redis or Valkey cluster.",
-        example: "e7d1eecce10fd6bb5eb35b9f99a514335d9ba9ca 10.0.0.1:6379@16379 myself,master - 0 0 1 connected 0-5460\n67ed2db8d677e59ec4a4cefb06858cf2a1a89fa1 10.0.0.2:6379@16379 master - 0 1426238316232 2 connected 5461-10922\n292f8b365bb7edb5e285caf0b7e6ddc7265d2f4f 10.0.0.3:6379@16379 master - 0 1426238318243 3 connected 10923-16383",
+        example: "e7d1eecce10fd6bb5eb35b9f99a514335d9ba9ca 10.0.0.1:6379@16379 myself,master - 0 0 1 connected 0-5460\n\
+                  67ed2db8d677e59ec4a4cefb06858cf2a1a89fa1 10.0.0.2:6379@16379 master - 0 1426238316232 2 connected 5461-10922\n\
+                  292f8b365bb7edb5e285caf0b7e6ddc7265d2f4f 10.0.0.3:6379@16379 master - 0 1426238318243 3 connected 10923-16383",
         fit: redis::fit,
         fields: include_str!("redis/fields.tsv"),
         input_mode: InputMode::Whole,
@@ -98,7 +109,8 @@ pub struct OwnServer {
     pub down: bool,
 }
 
-/// The user's own keys, servers and Redis slots. They leave the browser only if the user shares a link.
+/// The user's own keys, servers and Redis slots. They leave the browser only if the user shares a
+/// link.
 #[derive(Clone, Debug, Default)]
 pub struct Data {
     pub keys: Option<Rc<KeySet>>,
@@ -126,7 +138,9 @@ pub fn adopt(data: &mut Data, made: Box<dyn Any>) {
     match made.downcast::<ImportedData>().map(|made| *made) {
         Ok(ImportedData::Keys(keys)) => data.keys = Some(keys),
         Ok(ImportedData::Servers(servers)) => (data.servers, data.slots) = (Some(servers), None),
-        Ok(ImportedData::Slots(servers, slots)) => (data.servers, data.slots) = (Some(servers), Some(slots)),
+        Ok(ImportedData::Slots(servers, slots)) => {
+            (data.servers, data.slots) = (Some(servers), Some(slots))
+        }
         Err(_) => {}
     }
 }
@@ -150,11 +164,17 @@ impl KeyList {
         }
         if key.len() > MAX_KEY_BYTES {
             let length = grouped(key.len() as i64);
-            return Err(format!("the key has {length} bytes; shorten it to at most {}", grouped(MAX_KEY_BYTES as i64)));
+            return Err(format!(
+                "the key has {length} bytes; shorten it to at most {}",
+                grouped(MAX_KEY_BYTES as i64)
+            ));
         }
         if self.keys.len() >= MAX_KEYS {
             self.is_full = true;
-            return Err(format!("{} keys were read; the rest was left out", grouped(MAX_KEYS as i64)));
+            return Err(format!(
+                "{} keys were read; the rest was left out",
+                grouped(MAX_KEYS as i64)
+            ));
         }
         if self.seen.insert(xxh64(key, 0)) {
             self.keys.push(key);
@@ -196,7 +216,13 @@ impl ServerList {
             ));
         }
         self.seen.insert(xxh64(name.as_bytes(), 0));
-        self.servers.push(OwnServer { name: name.to_string(), weight, tokens: Vec::new(), rack: 0, down: false });
+        self.servers.push(OwnServer {
+            name: name.to_string(),
+            weight,
+            tokens: Vec::new(),
+            rack: 0,
+            down: false,
+        });
         Ok(&mut self.servers[server])
     }
 }
@@ -222,7 +248,11 @@ struct Subject {
 impl Subject {
     fn of<'a>(servers: impl Iterator<Item = (&'a str, Span)>) -> Option<Subject> {
         let (names, cells): (Vec<_>, _) = servers.unzip();
-        Some(Subject { is_plural: names.iter().any(|name| *name != names[0]), names: list_names(names)?, cells })
+        Some(Subject {
+            is_plural: names.iter().any(|name| *name != names[0]),
+            names: list_names(names)?,
+            cells,
+        })
     }
 
     /// In `head`, WHO stands for the names. An “is” or “has” after it agrees with their number.
@@ -233,10 +263,13 @@ impl Subject {
     }
 }
 
-/// Says what else a text is. Each line of `table` has some signs and then the answer, with tabs between them.
+/// Says what else a text is. Each line of `table` has some signs and then the answer, with tabs
+/// between them.
 fn refusal(text: &str, table: &'static str) -> Option<&'static str> {
     let mut entries = table.lines().filter_map(|line| line.rsplit_once('\t'));
-    entries.find(|(signs, _)| signs.split('\t').any(|sign| text.contains(sign))).map(|(_, answer)| answer)
+    entries
+        .find(|(signs, _)| signs.split('\t').any(|sign| text.contains(sign)))
+        .map(|(_, answer)| answer)
 }
 
 /// Whether more than half of the first lines are of a kind.

@@ -1,4 +1,5 @@
-//! Findings that need only a sign in the paste. A row has the signs, a rank, a head, a reason and advice.
+//! Findings that need only a sign in the paste. A row has the signs, a rank, a head, a reason and
+//! advice.
 
 use super::Subject;
 use super::diagnosis::RING;
@@ -8,7 +9,9 @@ use parsers::known_errors::{self, Occurrence};
 /// `find` says who shows one of a row's signs.
 pub fn findings(table: &'static str, find: impl Fn(&[&str]) -> Option<Subject>) -> Vec<Finding> {
     let finding = |row: &'static str| {
-        let [signs, rank, head, reason, advice] = Vec::from_iter(row.splitn(5, '\t'))[..] else { return None };
+        let [signs, rank, head, reason, advice] = Vec::from_iter(row.splitn(5, '\t'))[..] else {
+            return None;
+        };
         let subject = find(&Vec::from_iter(signs.split(" | ")))?;
         let rank = match rank {
             "fault" => Rank::Fault,
@@ -20,7 +23,8 @@ pub fn findings(table: &'static str, find: impl Fn(&[&str]) -> Option<Subject>) 
     table.lines().filter_map(finding).collect()
 }
 
-/// Marks and explains the error messages around a listing. `table` has those that mean something only there.
+/// Marks and explains the error messages around a listing. `table` has those that mean something
+/// only there.
 pub fn messages(text: &Text, table: &'static str) -> Vec<Finding> {
     let known = known_errors::find(text, RING.errors);
     let others = findings(table, |signs| {

@@ -1,5 +1,5 @@
-//! What a whole line looks like in the output of `redis-cli` and `nodetool`. These tests are stricter than the readers,
-//! because they decide how wrapped lines are joined.
+//! What a whole line looks like in the output of `redis-cli` and `nodetool`. These tests are
+//! stricter than the readers, because they decide how wrapped lines are joined.
 
 use super::nodetool::node::{after_load, is_host_id, is_share, is_state, status_at_end, token};
 use super::redis::cluster::{is_id, is_link_state, slot_ranges};
@@ -21,18 +21,23 @@ fn is_address(word: &str) -> bool {
     address.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok())
 }
 
-/// Redis lists a node's slots in ascending order, and then those that are being moved. The last range may be out of
-/// order, so that a long list is followed even if every line break splits a number.
+/// Redis lists a node's slots in ascending order, and then those that are being moved. The last
+/// range may be out of order, so that a long list is followed even if every line break splits a
+/// number.
 fn is_slot_list(words: &[&str]) -> bool {
-    let (mut ranges, moves) = words.split_at(words.iter().take_while(|word| !word.starts_with('[')).count());
-    let is_slot = |text: &str| text.is_empty() || text.parse::<u32>().is_ok_and(|slot| slot < SLOTS);
+    let (mut ranges, moves) =
+        words.split_at(words.iter().take_while(|word| !word.starts_with('[')).count());
+    let is_slot =
+        |text: &str| text.is_empty() || text.parse::<u32>().is_ok_and(|slot| slot < SLOTS);
     if let [before @ .., last] = ranges
         && !last.starts_with('-')
         && last.splitn(2, '-').all(is_slot)
     {
         ranges = before;
     }
-    let is_move = |word: &&str| word.strip_suffix(']').and_then(|word| word.rsplit('-').next()).is_some_and(is_id);
+    let is_move = |word: &&str| {
+        word.strip_suffix(']').and_then(|word| word.rsplit('-').next()).is_some_and(is_id)
+    };
     let ascends = |ranges: Vec<(u32, u32)>| ranges.windows(2).all(|pair| pair[0].1 < pair[1].0);
     moves.iter().all(is_move) && slot_ranges(ranges).is_ok_and(ascends)
 }
@@ -42,7 +47,9 @@ pub fn of_redis_cluster(line: &str) -> bool {
     match line.split_whitespace().collect::<Vec<_>>()[..] {
         ["M:" | "S:", id, address] => is_id(id) && is_address(address),
         ["replicates", id] => is_id(id),
-        [slots, count, "slots)", "master" | "slave"] => slots.starts_with("slots:") && count.starts_with('('),
+        [slots, count, "slots)", "master" | "slave"] => {
+            slots.starts_with("slots:") && count.starts_with('(')
+        }
         [id, address, _flags, master, ping, pong, epoch, link, ref slots @ ..] => {
             is_id(id)
                 && is_address(address)
@@ -56,13 +63,19 @@ pub fn of_redis_cluster(line: &str) -> bool {
 }
 
 fn is_ring_row(words: &[&str]) -> bool {
-    let Some(state) = words.iter().position(|word| is_state(word)).filter(|state| *state >= 2) else { return false };
-    // Only `dsetool ring` has more than a data centre, a rack and a status between the address and the state.
+    let Some(state) = words.iter().position(|word| is_state(word)).filter(|state| *state >= 2)
+    else {
+        return false;
+    };
+    // Only `dsetool ring` has more than a data centre, a rack and a status between the address and
+    // the state.
     let (is_dsetool, status) = (state == 6, words[state - 1]);
     let has_status = status_at_end(status).is_some();
     let has_token = match after_load(&words[state + 1..]) {
         [share, last] => is_share(share) && token(last).is_some(),
-        [share, last, health] => is_dsetool && is_share(share) && token(last).is_some() && health.contains('.'),
+        [share, last, health] => {
+            is_dsetool && is_share(share) && token(last).is_some() && health.contains('.')
+        }
         _ => false,
     };
     (state <= 4 || is_dsetool) && has_status && has_token
@@ -71,8 +84,12 @@ fn is_ring_row(words: &[&str]) -> bool {
 fn is_status_row(words: &[&str]) -> bool {
     let [code, _address, rest @ ..] = words else { return false };
     let has_columns = match after_load(rest) {
-        [count, share, id, _rack] if is_host_id(id) => (is_number(count) || *count == "?") && is_share(share),
-        [share, id, only_token, _rack] => is_share(share) && is_host_id(id) && token(only_token).is_some(),
+        [count, share, id, _rack] if is_host_id(id) => {
+            (is_number(count) || *count == "?") && is_share(share)
+        }
+        [share, id, only_token, _rack] => {
+            is_share(share) && is_host_id(id) && token(only_token).is_some()
+        }
         _ => false,
     };
     code.len() == 2 && has_columns

@@ -1,5 +1,6 @@
-//! Joins the lines of wide output that a terminal, an editor or a mail program has wrapped. The format decides what
-//! belongs together: lines are joined only if the result is a whole line of that format.
+//! Joins the lines of wide output that a terminal, an editor or a mail program has wrapped. The
+//! format decides what belongs together: lines are joined only if the result is a whole line of
+//! that format.
 
 use explainer::own_data::{Line, Located, Span, Text, offset_in};
 
@@ -27,8 +28,9 @@ impl Breaks {
         let wrapped = Breaks::default().split(lines, is_whole).filter(|(parts, _)| parts.len() > 1);
         let width = wrapped.map(|(parts, _)| width_of(parts)).max()?;
         let anywhere = Breaks { width, keeps_words: false };
-        let keeps_words =
-            anywhere.split(lines, is_whole).any(|(parts, line)| parts.len() > 1 && line != anywhere.join(parts));
+        let keeps_words = anywhere
+            .split(lines, is_whole)
+            .any(|(parts, line)| parts.len() > 1 && line != anywhere.join(parts));
         Some(Breaks { width, keeps_words })
     }
 
@@ -50,14 +52,16 @@ impl Breaks {
         [self, other_way].into_iter().map(|breaks| breaks.join(parts)).find(|line| is_whole(line))
     }
 
-    /// Whether `parts` end with a row that is whole without the first of them. What is before that row is then no part
-    /// of it, though it may pass for the beginning of a name.
+    /// Whether `parts` end with a row that is whole without the first of them. What is before that
+    /// row is then no part of it, though it may pass for the beginning of a name.
     fn ends_with_row(self, parts: &[&str], is_whole: IsWhole) -> bool {
-        let mut rests = (1..parts.len().min(LOOKAHEAD)).filter_map(|skip| self.whole_line(&parts[skip..], is_whole));
+        let mut rests = (1..parts.len().min(LOOKAHEAD))
+            .filter_map(|skip| self.whole_line(&parts[skip..], is_whole));
         rests.any(|rest| rest.trim().contains(' '))
     }
 
-    /// The longest whole line at the start of `lines` and the number of its parts, if it has several.
+    /// The longest whole line at the start of `lines` and the number of its parts, if it has
+    /// several.
     fn longest_line(self, lines: &[&str], is_whole: IsWhole) -> Option<(usize, String)> {
         let mut longest: Option<(usize, String)> = None;
         for count in 1..=lines.len().min(MOST_PARTS) {
@@ -77,10 +81,15 @@ impl Breaks {
     }
 
     /// The lines as they were before the wrapping, each with its parts.
-    fn split<'a>(self, mut lines: &'a [&'a str], is_whole: IsWhole) -> impl Iterator<Item = (&'a [&'a str], String)> {
+    fn split<'a>(
+        self,
+        mut lines: &'a [&'a str],
+        is_whole: IsWhole,
+    ) -> impl Iterator<Item = (&'a [&'a str], String)> {
         std::iter::from_fn(move || {
             let first = lines.first()?;
-            let (count, line) = self.longest_line(lines, is_whole).unwrap_or_else(|| (1, first.to_string()));
+            let (count, line) =
+                self.longest_line(lines, is_whole).unwrap_or_else(|| (1, first.to_string()));
             let (parts, rest) = lines.split_at(count);
             lines = rest;
             Some((parts, line))
@@ -114,7 +123,11 @@ pub fn rows(text: &Text, is_whole: IsWhole) -> Vec<Row<'_>> {
             *start += joined.get(*start..)?.find(pair[1])?;
             Some(*start)
         });
-        Some(Row { line: text.line(text.span(parts[0]).line)?, breaks: starts.collect(), text: joined })
+        Some(Row {
+            line: text.line(text.span(parts[0]).line)?,
+            breaks: starts.collect(),
+            text: joined,
+        })
     };
     breaks.split(&lines, is_whole).filter_map(row).collect()
 }

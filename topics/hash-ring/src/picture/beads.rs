@@ -14,7 +14,8 @@ use sketch::{Area, Path, Point, Sketch, Style, faded};
 const SHAPE_IN_DISC: f32 = 1.25;
 /// Keys that fly between the same servers take this many ways side by side.
 const LANES: usize = 2;
-/// The share of its way in which a key grows out of one rack, and in which it shrinks into the other.
+/// The share of its way in which a key grows out of one rack, and in which it shrinks into the
+/// other.
 const DOORWAY: f32 = 0.2;
 
 /// The way from one post to another, along the inside of the ring.
@@ -36,13 +37,23 @@ impl Flight {
 
     fn path(self, ring: &Ring, lane: f32, from: f32, to: f32) -> Path {
         const PIECES: u8 = 16;
-        Path::through((0..=PIECES).map(|it| self.at(ring, lane, lerp(from, to, f32::from(it) / f32::from(PIECES)))))
+        Path::through(
+            (0..=PIECES)
+                .map(|it| self.at(ring, lane, lerp(from, to, f32::from(it) / f32::from(PIECES)))),
+        )
     }
 }
 
 impl Picture<'_> {
     /// The product that a key names, or the sign of a key.
-    pub(super) fn draw_shape(&self, sketch: &mut Sketch, at: Point, size: f32, key: &[u8], ink: Ink) {
+    pub(super) fn draw_shape(
+        &self,
+        sketch: &mut Sketch,
+        at: Point,
+        size: f32,
+        key: &[u8],
+        ink: Ink,
+    ) {
         match self.world.product(key) {
             Some(product) => sketch.product(at, size, product, ink),
             None => sketch.key(at, size, ink.token),
@@ -50,14 +61,25 @@ impl Picture<'_> {
     }
 
     /// A key that stands out.
-    pub(super) fn draw_disc(&self, sketch: &mut Sketch, at: Point, radius: f32, key: &[u8], colour: Token) {
+    pub(super) fn draw_disc(
+        &self,
+        sketch: &mut Sketch,
+        at: Point,
+        radius: f32,
+        key: &[u8],
+        colour: Token,
+    ) {
         sketch.circle(at, radius, Style::filled(colour));
         self.draw_shape(sketch, at, SHAPE_IN_DISC * radius, key, Token::Card.into());
     }
 
     pub(super) fn key_thing(&self, sketch: &mut Sketch, at: Point, radius: f32, rank: u32) {
         let id = self.key_id(rank);
-        sketch.hit_area(Area::of_disc(at, 0.8 * radius), subjects::key(id), &self.world.key_name(id));
+        sketch.hit_area(
+            Area::of_disc(at, 0.8 * radius),
+            subjects::key(id),
+            &self.world.key_name(id),
+        );
     }
 
     pub(super) fn position_of(&self, rank: u32) -> u64 {
@@ -67,17 +89,24 @@ impl Picture<'_> {
     /// The owner of a key. During a drag, it is the server that would get it.
     pub(super) fn owner_of(&self, ring: &Ring, rank: u32) -> u16 {
         match self.stage.held {
-            Some(_) => ring.posts_from(self.position_of(rank)).find(|post| !post.is_gone).map_or(NONE, |post| post.id),
+            Some(_) => ring
+                .posts_from(self.position_of(rank))
+                .find(|post| !post.is_gone)
+                .map_or(NONE, |post| post.id),
             None => self.world.owner.get(rank as usize).copied().unwrap_or(NONE),
         }
     }
 
     pub(super) fn flight(&self, ring: &Ring, transfer: &Transfer) -> Option<Flight> {
-        let post = |id: u16| ring.posts_from(self.position_of(transfer.rank)).find(|post| post.id == id);
+        let post =
+            |id: u16| ring.posts_from(self.position_of(transfer.rank)).find(|post| post.id == id);
         let from = match self.change().map(|change| change.cause) {
             // A point that gives keys away by moving now stands before them.
             Some(Cause::Move(id)) if id == transfer.from => {
-                ring.posts_from(self.position_of(transfer.rank)).filter(|post| post.id == id).last()?.turn
+                ring.posts_from(self.position_of(transfer.rank))
+                    .filter(|post| post.id == id)
+                    .last()?
+                    .turn
             }
             _ => post(transfer.from)?.turn,
         };
@@ -95,7 +124,11 @@ impl Picture<'_> {
                 _ => colour.into(),
             };
             self.key_thing(sketch, at, ring.bead, rank);
-            sketch.circle(at, ring.bead - THIN / 2.0, Style::filled(Token::Card).outlined(faded(colour), THIN));
+            sketch.circle(
+                at,
+                ring.bead - THIN / 2.0,
+                Style::filled(Token::Card).outlined(faded(colour), THIN),
+            );
             self.draw_shape(sketch, at, SHAPE_IN_DISC * ring.bead, self.key_bytes(rank), ink);
             if is_lost {
                 sketch.cross(at, ring.bead / 2.0);
@@ -116,11 +149,19 @@ impl Picture<'_> {
             let lane = (nth % LANES) as f32 / (LANES - 1) as f32;
             if way < 1.0 {
                 sketch.path(&flight.path(ring, lane, 0.0, way), Style::line(pale(colour), MEDIUM));
-                sketch.arrow_along(&flight.path(ring, lane, way, 1.0), Style::line(colour, THIN).dashed());
+                sketch.arrow_along(
+                    &flight.path(ring, lane, way, 1.0),
+                    Style::line(colour, THIN).dashed(),
+                );
                 let rack = ring.at(if way < 0.5 { flight.from } else { flight.to }, 0.0);
                 let outside = (way.min(1.0 - way) / DOORWAY).min(1.0);
                 let radius = lerp(0.5, 1.0, outside) * ring.bead;
-                flying.push((rack.along(flight.at(ring, lane, way), outside), radius, transfer.rank, colour));
+                flying.push((
+                    rack.along(flight.at(ring, lane, way), outside),
+                    radius,
+                    transfer.rank,
+                    colour,
+                ));
             } else if last.replace(flight) != Some(flight) {
                 sketch.arrow_along(&flight.path(ring, 0.0, 0.0, 1.0), Style::line(colour, MEDIUM));
             }

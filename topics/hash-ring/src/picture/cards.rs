@@ -1,4 +1,5 @@
-//! The card beside a ring that compares: with hash mod N, or, in a run that counts bytes, with the time before a change.
+//! The card beside a ring that compares: with hash mod N, or, in a run that counts bytes, with the
+//! time before a change.
 
 use super::Picture;
 use super::piles::{Fate, Replica};
@@ -20,7 +21,11 @@ pub fn card_parts(sketch: &Sketch, card: Area) -> (Area, Area) {
 }
 
 pub fn draw_ground(sketch: &mut Sketch, card: Area) {
-    sketch.rect(card, CARD_CORNER * sketch.em, Style::filled(Token::Paper).outlined(Token::Line, HAIRLINE));
+    sketch.rect(
+        card,
+        CARD_CORNER * sketch.em,
+        Style::filled(Token::Paper).outlined(Token::Line, HAIRLINE),
+    );
 }
 
 pub fn draw_card(sketch: &mut Sketch, card: Area, title: Text, result: Text) {
@@ -33,12 +38,16 @@ pub fn draw_card(sketch: &mut Sketch, card: Area, title: Text, result: Text) {
 fn balance_title(world: &World) -> Text {
     let tokens = world.tokens_text().unwrap_or("no tokens");
     // The first space of the tokens' words does not break, so that a line ends before the bracket.
-    Text::soft(&format!("Fullest node vs. average ({})", tokens.replacen(' ', "\u{a0}", 1))).wrapping()
+    Text::soft(&format!("Fullest node vs. average ({})", tokens.replacen(' ', "\u{a0}", 1)))
+        .wrapping()
 }
 
 pub fn balance_height(sketch: &Sketch, world: &World, width: f32) -> f32 {
     let margins = 2.0 * sketch.space.medium;
-    sketch.height_of(&balance_title(world), width - margins) + sketch.space.tiny + LINE_HEIGHT * sketch.em + margins
+    sketch.height_of(&balance_title(world), width - margins)
+        + sketch.space.tiny
+        + LINE_HEIGHT * sketch.em
+        + margins
 }
 
 impl Picture<'_> {
@@ -61,7 +70,8 @@ impl Picture<'_> {
             None => Text::name(&now),
         };
         draw_ground(sketch, self.stage.comparison);
-        let (title, line) = self.stage.comparison.inset(sketch.space.medium).split_bottom(LINE_HEIGHT * sketch.em);
+        let (title, line) =
+            self.stage.comparison.inset(sketch.space.medium).split_bottom(LINE_HEIGHT * sketch.em);
         sketch.label(balance_title(self.world), Place::left_in(title));
         sketch.label(result, Place::left_in(line));
     }
@@ -78,8 +88,8 @@ impl Picture<'_> {
     fn draw_mod_n(&self, sketch: &mut Sketch) {
         let (room, world) = (self.stage.comparison, self.world);
         let has_stacks = self.stage.servers == Servers::Stacks;
-        // The card is about one change, so it cannot stand beside a handover of several. It also counts all keys,
-        // while the ring cannot move those that were lost earlier.
+        // The card is about one change, so it cannot stand beside a handover of several. It also
+        // counts all keys, while the ring cannot move those that were lost earlier.
         let is_compared = |it: &&Change| {
             it.servers_before != it.servers_after
                 && it.servers_after > 0
@@ -98,17 +108,29 @@ impl Picture<'_> {
         let moves_more = change.is_some_and(|change| change.moved_by_mod_n > change.moved);
         let colour = if moves_more { Token::Red } else { Token::Ink };
         let result = match change {
-            Some(change) => self.moving_share(change.moved_by_mod_n.into(), colour, words.or("move")),
+            Some(change) => {
+                self.moving_share(change.moved_by_mod_n.into(), colour, words.or("move"))
+            }
             None if self.server_change().is_some() => Text::soft("not compared"),
             None => Text::soft(&world.unit().text(world.total())),
         };
         if self.stage.servers == Servers::Legend {
-            return sketch.label(Text::soft("With hash mod N,").or("Mod N:").then(result), Place::inside(room));
+            return sketch.label(
+                Text::soft("With hash mod N,").or("Mod N:").then(result),
+                Place::inside(room),
+            );
         }
         draw_card(sketch, room, title, result);
         if has_stacks {
             let columns = slots(world, self.stage.shown.len());
-            let stacks = Stacks::new(sketch, world, room, &self.stage.shown, columns, replicas_by_mod_n(world, change));
+            let stacks = Stacks::new(
+                sketch,
+                world,
+                room,
+                &self.stage.shown,
+                columns,
+                replicas_by_mod_n(world, change),
+            );
             self.draw_products(sketch, &stacks);
         } else if let Some(change) = change {
             let meter = card_parts(sketch, room).1.flattened_to(METER_HEIGHT * sketch.em);
@@ -117,10 +139,12 @@ impl Picture<'_> {
     }
 }
 
-/// Where hash mod N would have the replicas, if the server that joins or leaves were the last of its list.
+/// Where hash mod N would have the replicas, if the server that joins or leaves were the last of
+/// its list.
 fn replicas_by_mod_n(world: &World, change: Option<&Change>) -> Vec<Replica> {
     let last = change.map(|change| change.cause).map(Cause::server);
-    let list = Vec::from_iter(world.live.iter().copied().filter(|id| Some(*id) != last).chain(last));
+    let list =
+        Vec::from_iter(world.live.iter().copied().filter(|id| Some(*id) != last).chain(last));
     let after = world.live.len() as u32;
     let before = change.map_or(after, |change| change.servers_before);
     let holders = |hash: u64, servers: u32| {
@@ -130,9 +154,18 @@ fn replicas_by_mod_n(world: &World, change: Option<&Change>) -> Vec<Replica> {
     let mut all = Vec::new();
     for (rank, hash) in (0..).zip(&world.setup.mod_n_hashes) {
         let (old, new) = (holders(*hash, before), holders(*hash, after));
-        all.extend(new.iter().filter(|id| old.contains(id)).map(|id| Replica::new(rank, Fate::Stays, *id, *id)));
+        all.extend(
+            new.iter()
+                .filter(|id| old.contains(id))
+                .map(|id| Replica::new(rank, Fate::Stays, *id, *id)),
+        );
         for (from, to) in sources(&old, &new, |_| true).into_iter().flatten() {
-            all.push(Replica::new(rank, if new.contains(&from) { Fate::Copied } else { Fate::Moves }, from, to));
+            all.push(Replica::new(
+                rank,
+                if new.contains(&from) { Fate::Copied } else { Fate::Moves },
+                from,
+                to,
+            ));
         }
     }
     all

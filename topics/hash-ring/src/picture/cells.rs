@@ -1,4 +1,5 @@
-//! Many servers, as one cell each. Cassandra's cells stand in their racks, and are filled as high as their share.
+//! Many servers, as one cell each. Cassandra's cells stand in their racks, and are filled as high
+//! as their share.
 
 use super::{Extra, LOAD_HUES, Picture, shows};
 use crate::amounts::Unit;
@@ -31,7 +32,8 @@ impl Picture<'_> {
         self.draw_racks(sketch);
         let most = self.world.live.iter().map(|id| self.world.burden(*id)).fold(1, u64::max) as f32;
         for id in self.stage.shown.iter().copied() {
-            let (cell, colour, is_lit) = (self.stage.seat(id), self.hue(id), self.lit_server() == Some(id));
+            let (cell, colour, is_lit) =
+                (self.stage.seat(id), self.hue(id), self.lit_server() == Some(id));
             let ink = if is_lit { colour.into() } else { faded(colour) };
             let style = match self.world.live.binary_search(&id) {
                 Ok(_) if has_levels(self.world) => {
@@ -52,7 +54,9 @@ impl Picture<'_> {
     /// Whether each cell has room for its server's amount.
     fn has_cell_labels(&self, sketch: &Sketch) -> bool {
         let is_roomy = |id: &u16| self.stage.seat(*id).h >= SMALLEST_LABELLED * sketch.em;
-        !has_levels(self.world) && self.stage.shown.len() <= MOST_LABELLED && self.stage.shown.iter().all(is_roomy)
+        !has_levels(self.world)
+            && self.stage.shown.len() <= MOST_LABELLED
+            && self.stage.shown.iter().all(is_roomy)
     }
 
     pub(super) fn label_cells(&self, sketch: &mut Sketch) {
@@ -60,11 +64,16 @@ impl Picture<'_> {
             return;
         }
         for (id, server) in self.world.up() {
-            let ink = if self.lit_server() == Some(id) { self.hue(id).text_on() } else { Token::Ink };
+            let ink =
+                if self.lit_server() == Some(id) { self.hue(id).text_on() } else { Token::Ink };
             let name = Text::soft(server.shown_name()).or(&format!("#{}", id + 1)).ink(ink);
             let amount = Text::name(&number(self.amount(id))).ink(ink);
             let cell = self.stage.seat(id);
-            let text = if cell.h >= SMALLEST_NAMED * sketch.em { name.over(amount) } else { amount.small() };
+            let text = if cell.h >= SMALLEST_NAMED * sketch.em {
+                name.over(amount)
+            } else {
+                amount.small()
+            };
             sketch.label(text.optional(), Place::inside(cell));
         }
     }
@@ -86,14 +95,19 @@ impl Picture<'_> {
         }
         if shows(self.view, Extra::Colours) {
             let (words, keys) = legend.split_top(title.h);
-            sketch.label(Text::soft(&format!("{what} ÷ average")).or(&format!("{what} ÷ mean")), Place::left_in(words));
+            sketch.label(
+                Text::soft(&format!("{what} ÷ average")).or(&format!("{what} ÷ mean")),
+                Place::left_in(words),
+            );
             let key = |(_, colour, words)| Key::square(Text::soft(words), Style::filled(colour));
             sketch.legend(keys, LOAD_HUES.map(key).into());
         }
     }
 
     fn draw_extreme(&self, sketch: &mut Sketch, line: Area, id: u16, [long, short]: [&str; 2]) {
-        let words = Text::soft(&format!("{long}, {}:", self.short_name(id))).or(&format!("{long}:")).or(short);
+        let words = Text::soft(&format!("{long}, {}:", self.short_name(id)))
+            .or(&format!("{long}:"))
+            .or(short);
         let (unit, stored) = (self.world.unit(), self.world.stored(id));
         let amount = Text::name(&unit.text(stored)).small().or(&unit.short_text(stored));
         sketch.label(words.then(amount), Place::left_in(line));

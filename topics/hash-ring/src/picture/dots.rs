@@ -43,7 +43,9 @@ impl Picture<'_> {
     pub(super) fn key_radius(&self) -> f32 {
         let drawn = self.world.setup.keys.len() as f32 / self.sample_step() as f32;
         match (&self.stage.ring, &self.stage.piles, &self.stage.stacks) {
-            (Some(ring), ..) if ring.beads.is_empty() => (0.28 * (belt_area(ring) / drawn).sqrt()).clamp(1.4, 6.0),
+            (Some(ring), ..) if ring.beads.is_empty() => {
+                (0.28 * (belt_area(ring) / drawn).sqrt()).clamp(1.4, 6.0)
+            }
             (Some(ring), ..) => ring.bead,
             (_, Some(piles), _) => 0.38 * piles.pitch,
             (.., Some(stacks)) => 0.45 * stacks.piles.pitch,
@@ -81,8 +83,8 @@ impl Picture<'_> {
         }
     }
 
-    /// The keys that stand out are those of the server that the reader or the step points at, or else those that
-    /// have moved. Lost keys and a hot key go before these.
+    /// The keys that stand out are those of the server that the reader or the step points at, or
+    /// else those that have moved. Lost keys and a hot key go before these.
     fn dot_ink(&self, id: u16, has_moved: bool) -> Ink {
         let is_strong = match self.view.lit() {
             _ if self.stage.held.is_some() => true,
@@ -98,13 +100,18 @@ impl Picture<'_> {
     /// The keys that are not on their way. A lost key is a cross.
     pub(super) fn resting_dots(&self, sketch: &mut Sketch, picks: &mut Picks) -> Swarm {
         let (mut swarm, mut crosses, radius) = (self.swarm(), Path::default(), self.key_radius());
-        let moved_radius =
-            if self.stage.ring.is_some() && self.change().is_some() { MOVED_SCALE * radius } else { radius };
+        let moved_radius = if self.stage.ring.is_some() && self.change().is_some() {
+            MOVED_SCALE * radius
+        } else {
+            radius
+        };
         let mut add = |rank: u32, at: Point, id: u16, fate: Fate| {
             picks.at.push((at.x, at.y, self.key_id(rank)));
             match fate {
                 Fate::Lost if self.paints_pixels() => swarm.add(at, radius, Token::Red.into()),
-                Fate::Lost => crosses = std::mem::take(&mut crosses).with_cross(at, radius.max(THIN)),
+                Fate::Lost => {
+                    crosses = std::mem::take(&mut crosses).with_cross(at, radius.max(THIN))
+                }
                 Fate::Stays => swarm.add(at, radius, self.dot_ink(id, false)),
                 Fate::Moves | Fate::Copied if self.is_busy() => {}
                 Fate::Moves | Fate::Copied => swarm.add(at, moved_radius, self.dot_ink(id, true)),
@@ -118,13 +125,16 @@ impl Picture<'_> {
             }
         } else if let Some(ring) = self.stage.ring.as_ref().filter(|ring| ring.beads.is_empty()) {
             for rank in (0..self.world.owner.len() as u32).step_by(self.sample_step() as usize) {
-                // A key that has moved has the colour of the server that got it, which may not be its owner.
+                // A key that has moved has the colour of the server that got it, which may not be
+                // its owner.
                 let (fate, id) = match transfer_of(self.world, rank) {
                     Some((_, transfer)) if self.change().is_some() && self.view.lit().is_none() => {
                         (Fate::Moves, transfer.to)
                     }
                     Some(_) => (Fate::Moves, self.owner_of(ring, rank)),
-                    None if self.world.lost.binary_search(&rank).is_ok() => (Fate::Lost, self.owner_of(ring, rank)),
+                    None if self.world.lost.binary_search(&rank).is_ok() => {
+                        (Fate::Lost, self.owner_of(ring, rank))
+                    }
                     None => (Fate::Stays, self.owner_of(ring, rank)),
                 };
                 add(rank, self.spot_on(ring, rank), id, fate);
@@ -143,15 +153,28 @@ impl Picture<'_> {
         }
         let hues = Vec::from_iter((0..self.world.servers.len() as u16).map(|id| self.hue(id)));
         let door = |id: u16| match self.stage.servers {
-            Servers::Rows if self.world.has_racks() => self.stage.side.in_row(self.stage.seat(id)).left_middle(),
+            Servers::Rows if self.world.has_racks() => {
+                self.stage.side.in_row(self.stage.seat(id)).left_middle()
+            }
             Servers::Bars => self.stage.seat(id).left_middle(),
             Servers::Rows => self.stage.seat(id).left_middle().right(self.view.text),
             _ => self.stage.seat(id).middle(),
         };
-        let mut piled = self.stage.piles.iter().flat_map(|piles| &piles.replicas).filter(|replica| replica.travels());
-        for (nth, transfer) in transfers(self.world).iter().enumerate().filter(|(_, it)| it.rank.is_multiple_of(step)) {
+        let mut piled = self
+            .stage
+            .piles
+            .iter()
+            .flat_map(|piles| &piles.replicas)
+            .filter(|replica| replica.travels());
+        for (nth, transfer) in
+            transfers(self.world).iter().enumerate().filter(|(_, it)| it.rank.is_multiple_of(step))
+        {
             let way = self.progress(nth);
-            let id = if way < HALFWAY || self.stage.piles.is_some() { transfer.from } else { transfer.to };
+            let id = if way < HALFWAY || self.stage.piles.is_some() {
+                transfer.from
+            } else {
+                transfer.to
+            };
             let ink = hues.get(usize::from(id)).copied().unwrap_or(Token::Red).into();
             let is_flying = 0.0 < way && way < 1.0;
             if let Some(replica) = piled.next() {
@@ -163,7 +186,13 @@ impl Picture<'_> {
                     let at = match self.flight(ring, transfer) {
                         Some(flight) => flight.at(ring, scattered(nth as u32), way),
                         None if self.stage.side.is_empty() => spot,
-                        None => quad(door(transfer.from).into(), spot.into(), door(transfer.to).into(), way).into(),
+                        None => quad(
+                            door(transfer.from).into(),
+                            spot.into(),
+                            door(transfer.to).into(),
+                            way,
+                        )
+                        .into(),
                     };
                     let at = sketch.disc_inside(at, MOVED_SCALE * radius);
                     if !self.stage.has_words_near(at, MOVED_SCALE * radius) {

@@ -10,7 +10,8 @@ use sketch::{Path, Point, Sketch, Style};
 
 /// How much wider an arrow is if it carries the whole handover.
 const WIDEST_ARROW_PX: f32 = 4.0;
-/// From here on, a flying key counts for its receiver instead of its sender, so that the counts always add up.
+/// From here on, a flying key counts for its receiver instead of its sender, so that the counts
+/// always add up.
 pub const HALFWAY: f32 = 0.5;
 
 /// The replicas that the latest change copies, in the order of their keys' ranks.
@@ -21,7 +22,10 @@ pub fn transfers(world: &World) -> &[Transfer] {
 /// The first transfer of a key, with its index.
 pub fn transfer_of(world: &World, rank: u32) -> Option<(usize, &Transfer)> {
     let index = transfers(world).partition_point(|transfer| transfer.rank < rank);
-    transfers(world).get(index).filter(|transfer| transfer.rank == rank).map(|transfer| (index, transfer))
+    transfers(world)
+        .get(index)
+        .filter(|transfer| transfer.rank == rank)
+        .map(|transfer| (index, transfer))
 }
 
 /// How far the `nth` of `count` keys has come, from 0 to 1. They leave one after the other.
@@ -58,7 +62,8 @@ impl Tally {
                 let arrived = (received as f64 * way) as u64;
                 // A sender owns its ranges until the streams are complete.
                 let sent = if begun.is_some() { 0 } else { given_up };
-                *traffic = Traffic { awaited: received - arrived, arrived, unsent: given_up - sent, sent };
+                *traffic =
+                    Traffic { awaited: received - arrived, arrived, unsent: given_up - sent, sent };
             }
             return Tally { by_server };
         }
@@ -100,7 +105,8 @@ impl Tally {
 }
 
 impl Picture<'_> {
-    /// An arrow from each sender's row to each of its receivers', as wide as its share of the handover.
+    /// An arrow from each sender's row to each of its receivers', as wide as its share of the
+    /// handover.
     pub(super) fn draw_handover_arrows(&self, sketch: &mut Sketch) {
         let room = self.stage.arrows;
         if room.is_empty() {
@@ -113,14 +119,19 @@ impl Picture<'_> {
             let distance = (f32::from(id) - f32::from(other)) / rows;
             self.stage.seat(id).point(0.0, 0.5 + 0.8 * distance - 0.35 * distance.signum())
         };
-        for (from, to) in self.stage.shown.iter().flat_map(|from| self.stage.shown.iter().map(|to| (*from, *to))) {
+        for (from, to) in
+            self.stage.shown.iter().flat_map(|from| self.stage.shown.iter().map(|to| (*from, *to)))
+        {
             let keys = all.iter().filter(|it| it.from == from && it.to == to).count();
             if keys == 0 {
                 continue;
             }
             let [tail, tip] = [end(from, to), end(to, from)].map(|at| at.left(sketch.space.small));
             let x = room.right() - room.w * (1.0 + f32::from(from.abs_diff(to))) / rows;
-            let route = Path::rounded(&[tail, Point::new(x, tail.y), Point::new(x, tip.y), tip], sketch.space.medium);
+            let route = Path::rounded(
+                &[tail, Point::new(x, tail.y), Point::new(x, tip.y), tip],
+                sketch.space.medium,
+            );
             let width = THIN + WIDEST_ARROW_PX * keys as f32 / all.len() as f32;
             sketch.arrow_along(&route, Style::line(self.hue(from), width));
         }

@@ -31,10 +31,12 @@ impl Held {
         let posts = ring.posts.iter().filter(|post| !post.is_gone);
         let racks = posts.map(|post| (ring.rack_of(post), post.id, Some(post.position)));
         let spare = ring.spare.map(|rack| (rack, world.servers.len() as u16, None));
-        let (rack, id, origin) = racks.chain(spare).min_by_key(|(rack, ..)| rack.middle().distance_to(press) as u32)?;
+        let (rack, id, origin) =
+            racks.chain(spare).min_by_key(|(rack, ..)| rack.middle().distance_to(press) as u32)?;
         let is_taken = rack.contains(press) || rack.middle().distance_to(press) <= REACH_PX;
         let is_near = (ring.centre.distance_to(pointer) - ring.radius).abs() <= SNAP * ring.radius;
-        let degrees = is_near.then(|| (ring.centre.turn_to(pointer) * FULL_TURN as f32 + 0.5) as u32 % FULL_TURN);
+        let degrees = is_near
+            .then(|| (ring.centre.turn_to(pointer) * FULL_TURN as f32 + 0.5) as u32 % FULL_TURN);
         if !is_taken || !world.setup.settings.has_movable_points() {
             return None;
         }
@@ -53,13 +55,22 @@ fn small_ring(world: &World, view: &View) -> Option<Ring> {
 
 /// The key of the bead at a point, if it can stand in an action without escapes.
 fn key_at(world: &World, ring: &Ring, point: (f32, f32)) -> Option<String> {
-    let rank = ring.beads.iter().position(|turn| ring.at(*turn, 0.0).distance_to(point.into()) <= ring.bead)?;
+    let rank = ring
+        .beads
+        .iter()
+        .position(|turn| ring.at(*turn, 0.0).distance_to(point.into()) <= ring.bead)?;
     let key = world.setup.keys.text(*world.setup.order.get(rank)?);
     key.bytes().all(|byte| byte.is_ascii_alphanumeric() || b":-_.".contains(&byte)).then_some(key)
 }
 
 impl Strokes<World> for Hands {
-    fn gesture(&self, world: &World, _at: Micros, view: &View, point: (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        world: &World,
+        _at: Micros,
+        view: &View,
+        point: (f32, f32),
+    ) -> Option<Gesture> {
         let ring = small_ring(world, view)?;
         match key_at(world, &ring, point) {
             Some(_) => Some(Gesture::Click),
@@ -83,7 +94,9 @@ impl Strokes<World> for Hands {
         let server = u32::from(held.id) + 1;
         Ok(Drawn::Act(match (held.origin, held.degrees) {
             (Some(origin), Some(degrees)) => {
-                let point = world.points_of(held.id).partition_point(|position| *position < origin) as u32 + 1;
+                let point = world.points_of(held.id).partition_point(|position| *position < origin)
+                    as u32
+                    + 1;
                 Action::Move(server, point, degrees)
             }
             (Some(_), None) => Action::Leave(server),
@@ -93,7 +106,9 @@ impl Strokes<World> for Hands {
     }
 
     fn hint(&self, settings: &Settings) -> &'static str {
-        if settings.has_movable_points() && settings.servers * settings.vnodes as usize <= FEW_POINTS {
+        if settings.has_movable_points()
+            && settings.servers * settings.vnodes as usize <= FEW_POINTS
+        {
             "Drag a server along the ring, or off it."
         } else {
             ""

@@ -1,5 +1,6 @@
-//! The picture. A small run shows each key as a product, and servers that stand on the ring. A large one shows dots,
-//! and a list of the servers. Without a ring, the keys lie in a pile for each server.
+//! The picture. A small run shows each key as a product, and servers that stand on the ring. A
+//! large one shows dots, and a list of the servers. Without a ring, the keys lie in a pile for each
+//! server.
 
 mod beads;
 mod cards;
@@ -37,10 +38,12 @@ use std::rc::Rc;
 use trace::Trace;
 
 /// Sky comes last, because it is close to both blue and green.
-const HUES: [Token; 7] = [Token::Blue, Token::Orange, Token::Pink, Token::Green, Token::Gold, Token::Soft, Token::Sky];
+const HUES: [Token; 7] =
+    [Token::Blue, Token::Orange, Token::Pink, Token::Green, Token::Gold, Token::Soft, Token::Sky];
 /// The shop starts with three servers, so its first newcomer has the warmest colour.
 const SHOP_HUES: [Token; 4] = [Token::Blue, Token::Pink, Token::Green, Token::Orange];
-/// Up to this many servers have a name and a look of their own: each colour once plain, and once with a stripe.
+/// Up to this many servers have a name and a look of their own: each colour once plain, and once
+/// with a stripe.
 pub const MOST_NAMED: usize = 2 * HUES.len();
 /// With more servers, a colour stands for the load: up to which multiple of the mean, and in words.
 const LOAD_HUES: [(f32, Token, &str); 4] = [
@@ -86,16 +89,28 @@ impl Drawing for World {
 
     fn scene(&self, at: Micros, view: &View, cache: &mut ViewCache) -> Scene {
         let (from, to) = view.drag.map(|drag| (drag.from, drag.to)).unwrap_or_default();
-        let lengths = [view.width, view.height, view.text, from.0, from.1, to.0, to.1].map(f32::to_bits);
+        let lengths =
+            [view.width, view.height, view.text, from.0, from.1, to.0, to.1].map(f32::to_bits);
         let has_note_room = view.note == NotePlace::Inside;
-        let layout =
-            sim::digest(&(lengths, view.parts, has_note_room, self.revision, Rc::as_ptr(&self.setup) as usize));
+        let layout = sim::digest(&(
+            lengths,
+            view.parts,
+            has_note_room,
+            self.revision,
+            Rc::as_ptr(&self.setup) as usize,
+        ));
         cache.stage.take_if(|(known, _)| *known != layout);
         let (_, stage) = cache.stage.get_or_insert_with(|| (layout, Stage::new(self, view)));
         let trace = if view.drag.is_none() { Trace::new(self, at, view) } else { None };
-        let lights_fullest = shows(view, Extra::Fullest) && at >= self.busy_until && trace.is_none();
-        let fullest = if lights_fullest { self.live.iter().copied().max_by_key(|id| self.stored(*id)) } else { None };
-        let picture = Picture { world: self, at, view, stage, trace, fullest, tally: Tally::new(self, at) };
+        let lights_fullest =
+            shows(view, Extra::Fullest) && at >= self.busy_until && trace.is_none();
+        let fullest = if lights_fullest {
+            self.live.iter().copied().max_by_key(|id| self.stored(*id))
+        } else {
+            None
+        };
+        let picture =
+            Picture { world: self, at, view, stage, trace, fullest, tally: Tally::new(self, at) };
         if let Some(form) = &stage.close_up {
             return picture.close_up(form);
         }
@@ -190,7 +205,9 @@ impl Picture<'_> {
         if self.stage.held.is_some() || self.hides_owners() {
             return None;
         }
-        let is_latest = |change: &&Change| self.world.lookup.as_ref().is_none_or(|lookup| lookup.at < change.at);
+        let is_latest = |change: &&Change| {
+            self.world.lookup.as_ref().is_none_or(|lookup| lookup.at < change.at)
+        };
         self.world.change.as_ref().filter(is_latest)
     }
 
@@ -203,7 +220,9 @@ impl Picture<'_> {
     fn lit_server(&self) -> Option<u16> {
         match (self.stage.held, self.view.lit(), self.change().map(|change| change.cause)) {
             (Some(held), ..) => Some(held.id),
-            (_, Some(lit), _) if SubjectKind::Server.includes(lit) => u16::try_from(lit.id).ok()?.checked_sub(1),
+            (_, Some(lit), _) if SubjectKind::Server.includes(lit) => {
+                u16::try_from(lit.id).ok()?.checked_sub(1)
+            }
             (_, None, _) if self.fullest.is_some() => self.fullest,
             _ if self.change().is_some_and(|change| change.newcomers() > 1) => None,
             (_, None, Some(Cause::Join(id) | Cause::Weight(id) | Cause::Move(id))) => Some(id),
@@ -221,7 +240,8 @@ impl Picture<'_> {
     }
 
     fn look(&self, id: u16) -> Look {
-        let holds_key = self.change().is_none() && self.trace.as_ref().is_some_and(|it| it.holders.contains(&id));
+        let holds_key = self.change().is_none()
+            && self.trace.as_ref().is_some_and(|it| it.holders.contains(&id));
         match self.world.servers.get(usize::from(id)).map(|server| server.state) {
             Some(State::Down) => Look::Down,
             Some(State::Leaving(_) | State::Left) => Look::Ghost(self.hue(id)),
@@ -230,7 +250,8 @@ impl Picture<'_> {
         }
     }
 
-    /// What stands for a server where its name has no room: a short form, two letters of a tree, or its number.
+    /// What stands for a server where its name has no room: a short form, two letters of a tree, or
+    /// its number.
     fn initials(&self, id: u16) -> String {
         const MOST_LETTERS: usize = 3;
         if let Some(names) = &self.stage.names {
@@ -246,7 +267,9 @@ impl Picture<'_> {
     /// The words for pointing at a server.
     fn tip(&self, id: u16) -> String {
         let server = self.world.servers.get(usize::from(id));
-        server.map_or("A new server".into(), |it| format!("{}, {}", it.shown_name(), self.world.holdings_text(id)))
+        server.map_or("A new server".into(), |it| {
+            format!("{}, {}", it.shown_name(), self.world.holdings_text(id))
+        })
     }
 
     fn key_id(&self, rank: u32) -> u32 {
@@ -285,5 +308,8 @@ pub fn hue(world: &World, id: u16) -> Token {
         };
     }
     let (load, mean) = (world.burden(id) as f32, world.mean_burden() as f32);
-    LOAD_HUES.iter().find(|(most, ..)| load == 0.0 || load < most * mean).map_or(Token::Red, |(_, colour, _)| *colour)
+    LOAD_HUES
+        .iter()
+        .find(|(most, ..)| load == 0.0 || load < most * mean)
+        .map_or(Token::Red, |(_, colour, _)| *colour)
 }

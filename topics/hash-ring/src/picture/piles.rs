@@ -39,14 +39,21 @@ pub fn replicas(world: &World) -> Vec<Replica> {
     let mut transfers = transfers(world).iter().peekable();
     let mut all = Vec::with_capacity(world.holders.len());
     for (rank, holders) in (0..).zip(world.holders.chunks(copies)) {
-        let (fate, count) =
-            if world.lost.binary_search(&rank).is_ok() { (Fate::Lost, 1) } else { (Fate::Stays, copies) };
+        let (fate, count) = if world.lost.binary_search(&rank).is_ok() {
+            (Fate::Lost, 1)
+        } else {
+            (Fate::Stays, copies)
+        };
         for id in holders.iter().copied().take(count).filter(|id| *id != NONE) {
-            all.push(match transfers.next_if(|transfer| transfer.rank == rank && transfer.to == id) {
-                Some(transfer) if world.relieves_sender(transfer) => Replica::new(rank, Fate::Moves, transfer.from, id),
-                Some(transfer) => Replica::new(rank, Fate::Copied, transfer.from, id),
-                None => Replica::new(rank, fate, id, id),
-            });
+            all.push(
+                match transfers.next_if(|transfer| transfer.rank == rank && transfer.to == id) {
+                    Some(transfer) if world.relieves_sender(transfer) => {
+                        Replica::new(rank, Fate::Moves, transfer.from, id)
+                    }
+                    Some(transfer) => Replica::new(rank, Fate::Copied, transfer.from, id),
+                    None => Replica::new(rank, fate, id, id),
+                },
+            );
         }
     }
     all
@@ -54,7 +61,8 @@ pub fn replicas(world: &World) -> Vec<Replica> {
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Growth {
-    /// A stack of products. Each can be told apart, so it leaves from where it lay, and those above it sink.
+    /// A stack of products. Each can be told apart, so it leaves from where it lay, and those above
+    /// it sink.
     Up,
     /// A bar of dots, which leave from its end.
     Right,
@@ -70,11 +78,19 @@ pub struct Piles {
 }
 
 impl Piles {
-    /// `trays` has the room for each server's pile, by its id. All that are used have the same size, and
-    /// take at least `room_for` replicas.
-    pub fn new(mut replicas: Vec<Replica>, trays: &[Area], growth: Growth, room_for: u32, largest: f32) -> Piles {
+    /// `trays` has the room for each server's pile, by its id. All that are used have the same
+    /// size, and take at least `room_for` replicas.
+    pub fn new(
+        mut replicas: Vec<Replica>,
+        trays: &[Area],
+        growth: Growth,
+        room_for: u32,
+        largest: f32,
+    ) -> Piles {
         let take = |heights: &mut [u32], id: u16| {
-            heights.get_mut(usize::from(id)).map_or(0, |height| std::mem::replace(height, *height + 1))
+            heights
+                .get_mut(usize::from(id))
+                .map_or(0, |height| std::mem::replace(height, *height + 1))
         };
         let mut settled = vec![0; trays.len()];
         let mut after = settled.clone();
@@ -83,21 +99,33 @@ impl Piles {
         }
         let mut before = if growth == Growth::Up { settled.clone() } else { after.clone() };
         let places = Vec::from_iter(replicas.iter().map(|replica| {
-            let end = take(if replica.fate == Fate::Stays { &mut settled } else { &mut after }, replica.to);
+            let end = take(
+                if replica.fate == Fate::Stays { &mut settled } else { &mut after },
+                replica.to,
+            );
             match (replica.fate, growth) {
-                (Fate::Moves, _) | (Fate::Stays, Growth::Up) => (take(&mut before, replica.from), end),
-                (Fate::Copied, _) => (settled.get(usize::from(replica.from)).map_or(0, |it| it.saturating_sub(1)), end),
+                (Fate::Moves, _) | (Fate::Stays, Growth::Up) => {
+                    (take(&mut before, replica.from), end)
+                }
+                (Fate::Copied, _) => (
+                    settled.get(usize::from(replica.from)).map_or(0, |it| it.saturating_sub(1)),
+                    end,
+                ),
                 _ => (end, end),
             }
         }));
 
         let tray_of = |id: u16| trays.get(usize::from(id)).copied().unwrap_or_default();
         let tray = tray_of(replicas.first().map_or(0, |replica| replica.to));
-        let (length, breadth) = if growth == Growth::Up { (tray.h, tray.w) } else { (tray.w, tray.h) };
-        let most = before.iter().chain(&after).fold(room_for.max(1), |most, height| most.max(*height));
-        let pitch_with =
-            |abreast: u32| (length / most.div_ceil(abreast) as f32).min(breadth / abreast as f32).min(largest);
-        let better = |best: u32, next: u32| if pitch_with(next) > pitch_with(best) { next } else { best };
+        let (length, breadth) =
+            if growth == Growth::Up { (tray.h, tray.w) } else { (tray.w, tray.h) };
+        let most =
+            before.iter().chain(&after).fold(room_for.max(1), |most, height| most.max(*height));
+        let pitch_with = |abreast: u32| {
+            (length / most.div_ceil(abreast) as f32).min(breadth / abreast as f32).min(largest)
+        };
+        let better =
+            |best: u32, next: u32| if pitch_with(next) > pitch_with(best) { next } else { best };
         let abreast = (2..=most.isqrt() * 2).fold(1, better);
         let pitch = pitch_with(abreast);
         let spot = |id: u16, place: u32| {
@@ -111,12 +139,18 @@ impl Piles {
         for (replica, (start, end)) in replicas.iter_mut().zip(places) {
             (replica.start, replica.end) = (spot(replica.from, start), spot(replica.to, end));
         }
-        Piles { travelling: replicas.iter().filter(|replica| replica.travels()).count(), replicas, pitch, abreast }
+        Piles {
+            travelling: replicas.iter().filter(|replica| replica.travels()).count(),
+            replicas,
+            pitch,
+            abreast,
+        }
     }
 
     /// Where the first replica of a key comes to lie.
     pub fn spot_of(&self, rank: u32) -> Option<Point> {
-        let first = self.replicas.get(self.replicas.partition_point(|replica| replica.rank < rank))?;
+        let first =
+            self.replicas.get(self.replicas.partition_point(|replica| replica.rank < rank))?;
         (first.rank == rank).then_some(first.end)
     }
 }

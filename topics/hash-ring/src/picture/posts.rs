@@ -14,7 +14,10 @@ pub fn draw_spare(sketch: &mut Sketch, rack: Area) {
     sketch.rect(rack, 0.16 * rack.h, Look::Ghost(Token::Soft).style());
     let plus = rack.fitted(1.0).scaled(0.36);
     let across = Path::through([plus.left_middle(), plus.right_middle()]);
-    sketch.path(&across.jump_to(plus.top_middle()).line_to(plus.bottom_middle()), Style::line(Token::Soft, MEDIUM));
+    sketch.path(
+        &across.jump_to(plus.top_middle()).line_to(plus.bottom_middle()),
+        Style::line(Token::Soft, MEDIUM),
+    );
 }
 
 fn draw_rack(sketch: &mut Sketch, rack: Area, look: Look) {
@@ -42,8 +45,10 @@ impl Picture<'_> {
                 Text::name(&self.initials(post.id))
             };
             let (right, down) = (rack.middle().x - ring.centre.x, rack.middle().y - ring.centre.y);
-            let beside = |area: Area| if right > 0.0 { Place::right_of(area) } else { Place::left_of(area) };
-            let beyond = |area: Area| if down > 0.0 { Place::below(area) } else { Place::above(area) };
+            let beside =
+                |area: Area| if right > 0.0 { Place::right_of(area) } else { Place::left_of(area) };
+            let beyond =
+                |area: Area| if down > 0.0 { Place::below(area) } else { Place::above(area) };
             // On a slope, a name moves outwards, away from the next things on the ring.
             let side = beside(rack.moved(0.0, 0.5 * ring.rack * down / ring.radius));
             let end = beyond(rack.moved(ring.rack * right / ring.radius, 0.0));
@@ -54,7 +59,9 @@ impl Picture<'_> {
 
     /// A server that is dragged away from the ring follows the pointer.
     pub(super) fn draw_held_server(&self, sketch: &mut Sketch) {
-        if let (Some(ring), Some(held)) = (&self.stage.ring, self.stage.held.filter(|held| held.degrees.is_none())) {
+        if let (Some(ring), Some(held)) =
+            (&self.stage.ring, self.stage.held.filter(|held| held.degrees.is_none()))
+        {
             sketch.begin_overlay();
             let rack = sketch.inside(Area::around(held.pointer, ring.rack, ring.rack));
             draw_rack(sketch, rack, Look::Ghost(self.hue(held.id)));

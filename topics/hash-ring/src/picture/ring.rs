@@ -13,7 +13,8 @@ use sketch::sizes::{HAIRLINE, LINE_HEIGHT};
 use sketch::{Area, Em, Place, Point, Size, Sketch, Style, Text, tint};
 use std::f32::consts::TAU;
 
-/// With more arcs, most are narrower than a pixel, so the ring is sampled at this many positions instead.
+/// With more arcs, most are narrower than a pixel, so the ring is sampled at this many positions
+/// instead.
 const MOST_ARCS: usize = 1_440;
 /// The lit server's points are always marked if it has at most this many.
 const MOST_UNASKED_POINTS: usize = 40;
@@ -23,10 +24,12 @@ const NAME_WIDTH: Em = Em(4.4);
 const WIDEST_OWN_NAME: Em = Em(6.0);
 /// The shortest arc that gets the number of its server.
 const NUMBERED_ARC: Em = Em(1.6);
-/// The side of a rack and the radius of a bead, as shares of the ring's radius, unless the ring is crowded.
+/// The side of a rack and the radius of a bead, as shares of the ring's radius, unless the ring is
+/// crowded.
 const RACK_SHARE: f32 = 0.19;
 const BEAD_SHARE: f32 = 0.068;
-/// On a ring with a smaller radius, beads take more of it, so that their products can be told apart.
+/// On a ring with a smaller radius, beads take more of it, so that their products can be told
+/// apart.
 const SMALL_RADIUS_PX: f32 = 140.0;
 /// With many keys, the lengths of the arcs matter, so racks are smaller and push each other less.
 const SCALE_AMONG_DOTS: f32 = 0.75;
@@ -55,7 +58,8 @@ pub struct Ring {
     pub bead: f32,
     /// In clockwise order. A ring with many points has none.
     pub posts: Vec<Post>,
-    /// The angle of each key, by its rank. With many keys it is empty, and they are dots inside the ring.
+    /// The angle of each key, by its rank. With many keys it is empty, and they are dots inside the
+    /// ring.
     pub beads: Vec<f32>,
     /// Whether the posts have their names beside them, and not only their numbers.
     pub has_names: bool,
@@ -80,7 +84,8 @@ impl Ring {
             let line = LINE_HEIGHT * sketch.em;
             let is_roomy = sketch.size != Size::Phone || room.w >= sketch.stage().w;
             ring.has_names = is_roomy && world.setup.servers <= MOST_STACKS;
-            inner = room.padded(if ring.has_names { name_width(sketch, world) } else { line }, line);
+            inner =
+                room.padded(if ring.has_names { name_width(sketch, world) } else { line }, line);
             for point in world.placement.points() {
                 ring.add_post(world.id_of(point.server), point.position, false);
             }
@@ -90,8 +95,10 @@ impl Ring {
         }
         ring.radius = (inner.shorter_side() / (2.0 + RACK_SHARE)).max(1.0);
         ring.band = ring.radius * if world.has_few_points() { 0.058 } else { 0.085 };
-        let corner =
-            room.inset(sketch.space.small).top_part(RACK_SHARE * ring.radius).left_part(RACK_SHARE * ring.radius);
+        let corner = room
+            .inset(sketch.space.small)
+            .top_part(RACK_SHARE * ring.radius)
+            .left_part(RACK_SHARE * ring.radius);
         ring.spare = (has_spare && world.has_few_points()).then_some(corner);
         ring.arrange(world);
         ring
@@ -104,8 +111,9 @@ impl Ring {
 
     /// Makes the ring what it will be if the reader lets go now.
     pub fn preview(&mut self, world: &World, held: Held) {
-        let is_taken =
-            |post: &Post| post.id == held.id && (held.degrees.is_none() || Some(post.position) == held.origin);
+        let is_taken = |post: &Post| {
+            post.id == held.id && (held.degrees.is_none() || Some(post.position) == held.origin)
+        };
         self.posts.retain(|post| !is_taken(post));
         if let Some(degrees) = held.degrees {
             self.add_post(held.id, position_at(degrees), false);
@@ -113,19 +121,27 @@ impl Ring {
         self.arrange(world);
     }
 
-    /// Gives racks and beads their sizes and angles. They keep their order, so each key stays on its owner's arc.
+    /// Gives racks and beads their sizes and angles. They keep their order, so each key stays on
+    /// its owner's arc.
     fn arrange(&mut self, world: &World) {
-        let keys = if world.setup.position.len() <= FEW_KEYS { &world.setup.position[..] } else { &[] };
-        let bead = BEAD_SHARE * if keys.len() <= FEW_KEYS / 3 || self.radius < SMALL_RADIUS_PX { 1.3 } else { 1.0 };
-        let needed = RACK_SPAN * RACK_SHARE * self.posts.len() as f32 + 2.0 * bead * keys.len() as f32;
-        let scale = self.radius * (0.92 * TAU / needed).min(if keys.is_empty() { SCALE_AMONG_DOTS } else { 1.0 });
+        let keys =
+            if world.setup.position.len() <= FEW_KEYS { &world.setup.position[..] } else { &[] };
+        let bead = BEAD_SHARE
+            * if keys.len() <= FEW_KEYS / 3 || self.radius < SMALL_RADIUS_PX { 1.3 } else { 1.0 };
+        let needed =
+            RACK_SPAN * RACK_SHARE * self.posts.len() as f32 + 2.0 * bead * keys.len() as f32;
+        let scale = self.radius
+            * (0.92 * TAU / needed).min(if keys.is_empty() { SCALE_AMONG_DOTS } else { 1.0 });
         (self.rack, self.bead) = (RACK_SHARE * scale, bead * scale);
 
         let positions = keys.iter().copied().chain(self.posts.iter().map(|post| post.position));
         let mut sorted = Vec::from_iter(positions.zip(0..));
         order::sort(&mut sorted);
-        let reach = |index: u32| if (index as usize) < keys.len() { self.bead } else { RACK_SPAN * self.rack / 2.0 };
-        let mut things = Vec::from_iter(sorted.iter().map(|(at, index)| (turn(*at), self.turns(reach(*index)))));
+        let reach = |index: u32| {
+            if (index as usize) < keys.len() { self.bead } else { RACK_SPAN * self.rack / 2.0 }
+        };
+        let mut things =
+            Vec::from_iter(sorted.iter().map(|(at, index)| (turn(*at), self.turns(reach(*index)))));
         // Without posts, the arcs are at their true angles, and so the keys must be.
         if !self.posts.is_empty() {
             push_apart(&mut things);
@@ -141,18 +157,25 @@ impl Ring {
 
     /// The angle at which a position is drawn: between the posts that it lies between.
     pub fn turn_of(&self, position: u64) -> f32 {
-        let (Some(next), Some(last)) = (self.posts_from(position).next(), self.posts_from(position).last()) else {
+        let (Some(next), Some(last)) =
+            (self.posts_from(position).next(), self.posts_from(position).last())
+        else {
             return turn(position);
         };
         match next.position.wrapping_sub(last.position) {
             0 => turn(position),
-            arc => last.turn + clockwise(last.turn, next.turn) * turn(position.wrapping_sub(last.position)) / turn(arc),
+            arc => {
+                last.turn
+                    + clockwise(last.turn, next.turn) * turn(position.wrapping_sub(last.position))
+                        / turn(arc)
+            }
         }
     }
 
     /// All posts, clockwise from a position.
     pub fn posts_from(&self, position: u64) -> impl Iterator<Item = &Post> {
-        let (before, after) = self.posts.split_at(self.posts.partition_point(|post| post.position < position));
+        let (before, after) =
+            self.posts.split_at(self.posts.partition_point(|post| post.position < position));
         after.iter().chain(before)
     }
 
@@ -175,9 +198,14 @@ impl Ring {
         let points = world.placement.points();
         let mut ends = Vec::new();
         if world.has_few_points() {
-            self.posts.iter().filter(|post| !post.is_gone).for_each(|post| ends.push((post.turn, post.id)));
+            self.posts
+                .iter()
+                .filter(|post| !post.is_gone)
+                .for_each(|post| ends.push((post.turn, post.id)));
         } else if points.len() <= MOST_ARCS {
-            points.iter().for_each(|point| ends.push((turn(point.position), world.id_of(point.server))));
+            points
+                .iter()
+                .for_each(|point| ends.push((turn(point.position), world.id_of(point.server))));
         } else {
             ends = sampled_owners(world, MOST_ARCS as u64);
         }
@@ -195,19 +223,24 @@ pub fn sampled_owners(world: &World, samples: u64) -> Vec<(f32, u16)> {
     let step = u64::MAX / samples.max(1);
     let mut ends: Vec<(f32, u16)> = Vec::new();
     for sample in 1..=samples {
-        let id = world.placement.owner_at(sample * step - step / 2).map_or(NONE, |index| world.id_of(index));
+        let id = world
+            .placement
+            .owner_at(sample * step - step / 2)
+            .map_or(NONE, |index| world.id_of(index));
         ends.pop_if(|(_, last)| *last == id);
         ends.push((turn(sample * step), id));
     }
     ends
 }
 
-/// Moves neighbours on a circle apart until none overlap. Each has an angle, and reaches so far to both sides.
+/// Moves neighbours on a circle apart until none overlap. Each has an angle, and reaches so far to
+/// both sides.
 fn push_apart(things: &mut [(f32, f32)]) {
     const ROUNDS: usize = 200;
     for index in (0..things.len()).cycle().take(ROUNDS * things.len()) {
         let (next, lap) = if index + 1 == things.len() { (0, 1.0) } else { (index + 1, 0.0) };
-        let overlap = (things[index].0 + things[index].1 - (things[next].0 + lap - things[next].1)).max(0.0);
+        let overlap =
+            (things[index].0 + things[index].1 - (things[next].0 + lap - things[next].1)).max(0.0);
         things[index].0 -= overlap / 2.0;
         things[next].0 += overlap / 2.0;
     }
@@ -220,15 +253,22 @@ impl Picture<'_> {
             return sketch.circle(ring.centre, ring.radius, Style::line(Token::Line, ring.band));
         }
         let lit = self.lit_server();
-        let is_quiet =
-            lit.is_some() || self.change().is_some() || !ring.beads.is_empty() || !self.world.lost.is_empty();
+        let is_quiet = lit.is_some()
+            || self.change().is_some()
+            || !ring.beads.is_empty()
+            || !self.world.lost.is_empty();
         let is_named = self.stage.servers != Servers::Cells;
         // Each server's arcs are one shape. With very many servers, all arcs of one colour are.
         let mut groups: Vec<((u16, Ink), Vec<_>)> = Vec::new();
         for (from, to, id) in arcs.iter().copied() {
-            let ink = if is_quiet && lit != Some(id) { pale(self.hue(id)) } else { self.hue(id).into() };
+            let ink =
+                if is_quiet && lit != Some(id) { pale(self.hue(id)) } else { self.hue(id).into() };
             let group = (if is_named || lit == Some(id) { id } else { NONE }, ink);
-            let gap = if to - from > ring.turns(4.0 * HAIRLINE) { ring.turns(0.8 * HAIRLINE) } else { 0.0 };
+            let gap = if to - from > ring.turns(4.0 * HAIRLINE) {
+                ring.turns(0.8 * HAIRLINE)
+            } else {
+                0.0
+            };
             match groups.iter_mut().find(|(known, _)| *known == group) {
                 Some((_, spans)) => spans.push((from + gap, to - gap)),
                 None => groups.push((group, vec![(from + gap, to - gap)])),
@@ -274,7 +314,11 @@ impl Picture<'_> {
         let radius = (0.22 * ring.band).min(ring.radius / positions.len() as f32);
         if shows_all || positions.len() <= MOST_UNASKED_POINTS {
             for (radius, colour) in [(radius + HAIRLINE, Token::Ink), (radius, Token::Card)] {
-                sketch.dots(positions.iter().map(|position| ring.at(turn(*position), 0.0)), radius, colour);
+                sketch.dots(
+                    positions.iter().map(|position| ring.at(turn(*position), 0.0)),
+                    radius,
+                    colour,
+                );
             }
         }
     }
@@ -283,6 +327,7 @@ impl Picture<'_> {
 fn name_width(sketch: &Sketch, world: &World) -> f32 {
     let usual = NAME_WIDTH * sketch.em;
     let Some(names) = world.short_names() else { return usual };
-    let own = (0..world.setup.servers).map(|index| sketch.name_within(&names, index, WIDEST_OWN_NAME * sketch.em));
+    let own = (0..world.setup.servers)
+        .map(|index| sketch.name_within(&names, index, WIDEST_OWN_NAME * sketch.em));
     own.map(|name| sketch.width_of(&name) + sketch.space.small).fold(usual, f32::max)
 }

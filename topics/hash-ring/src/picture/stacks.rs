@@ -17,7 +17,8 @@ const LARGEST_PRODUCT: Em = Em(4.6);
 const SMALLEST_PRODUCT: Em = Em(1.15);
 /// The share of all keys for which a stack beside a ring has room.
 const TALLEST_STACK: f32 = 0.46;
-/// Stacks beside a ring settle this many times as fast as its keys fly, so that they do not draw the eye from it.
+/// Stacks beside a ring settle this many times as fast as its keys fly, so that they do not draw
+/// the eye from it.
 const CARD_PACE: u64 = 3;
 const SHELF_ALPHA: u8 = 16;
 const RACK_ASPECT: f32 = 1.4;
@@ -47,23 +48,35 @@ impl Stacks {
         let room = if is_card { card_parts(sketch, room).1 } else { room };
         let room = room.narrowed_to(WIDEST_COLUMN * sketch.em * columns as f32);
         let rack = Track::fixed((0.82 * room.w / columns as f32 / RACK_ASPECT).min(0.17 * room.h));
-        let words = sketch.lines(if is_card { 1 } else { 2 }).only_if(!is_card || room.h > sketch.stage().h / 2.0);
+        let words = sketch
+            .lines(if is_card { 1 } else { 2 })
+            .only_if(!is_card || room.h > sketch.stage().h / 2.0);
         let [piles, racks, words] = room.rows(sketch.space.small, [Track::rest(), rack, words]);
         let rack = |index| racks.column(index, columns).fitted(RACK_ASPECT);
         let mut trays = vec![Area::default(); world.servers.len()];
         let mut racks = Vec::new();
-        let shift =
-            if world.setup.settings.placement == KeyPlacement::ModN { HASH_WIDTH * sketch.em / 2.0 } else { 0.0 };
+        let shift = if world.setup.settings.placement == KeyPlacement::ModN {
+            HASH_WIDTH * sketch.em / 2.0
+        } else {
+            0.0
+        };
         for (index, id) in ids.iter().enumerate() {
-            trays[usize::from(*id)] = piles.column(index, columns).padded(sketch.space.tiny, 0.0).moved(-shift, 0.0);
+            trays[usize::from(*id)] =
+                piles.column(index, columns).padded(sketch.space.tiny, 0.0).moved(-shift, 0.0);
             racks.push((*id, rack(index), words.column(index, columns)));
         }
-        // Products get smaller to stay in single file, which leaves room for each hash and is easy to compare.
-        let highest =
-            if is_card { replicas.len() as f32 * TALLEST_STACK } else { highest_stack(ids, &replicas) as f32 };
+        // Products get smaller to stay in single file, which leaves room for each hash and is easy
+        // to compare.
+        let highest = if is_card {
+            replicas.len() as f32 * TALLEST_STACK
+        } else {
+            highest_stack(ids, &replicas) as f32
+        };
         let largest = match piles.h / highest {
             single_file if single_file < SMALLEST_PRODUCT * sketch.em => LINE_HEIGHT * sketch.em,
-            single_file => single_file.min(LARGEST_PRODUCT * sketch.em).min(0.5 * room.w / columns as f32),
+            single_file => {
+                single_file.min(LARGEST_PRODUCT * sketch.em).min(0.5 * room.w / columns as f32)
+            }
         };
         let spare = (ids.len() < columns).then(|| rack(ids.len()));
         Stacks { racks, spare, piles: Piles::new(replicas, &trays, Growth::Up, 0, largest) }
@@ -73,15 +86,21 @@ impl Stacks {
 /// The most replicas that a server has before or after the latest change.
 fn highest_stack(ids: &[u16], replicas: &[Replica]) -> usize {
     let height = |id: &u16| {
-        replicas.iter().filter(|it| it.from == *id).count().max(replicas.iter().filter(|it| it.to == *id).count())
+        replicas
+            .iter()
+            .filter(|it| it.from == *id)
+            .count()
+            .max(replicas.iter().filter(|it| it.to == *id).count())
     };
     ids.iter().map(height).fold(1, usize::max)
 }
 
-/// Under hash mod N: a small number that leaves the same remainder as the key's hash, if there is one.
+/// Under hash mod N: a small number that leaves the same remainder as the key's hash, if there is
+/// one.
 pub fn short_hash(world: &World, key: &[u8]) -> Option<u64> {
     let settings = &world.setup.settings;
-    let fits = settings.placement == KeyPlacement::ModN && SHORT_HASHES.is_multiple_of(world.live.len() as u64);
+    let fits = settings.placement == KeyPlacement::ModN
+        && SHORT_HASHES.is_multiple_of(world.live.len() as u64);
     fits.then(|| settings.hash().hash(key) % SHORT_HASHES)
 }
 
@@ -97,7 +116,8 @@ impl Picture<'_> {
                         .then(Text::soft("keys lost").or("lost").optional())
                 }
                 Some(_) => {
-                    let words = Text::soft(&format!("{} move", self.world.unit().noun())).or("move");
+                    let words =
+                        Text::soft(&format!("{} move", self.world.unit().noun())).or("move");
                     self.moving_share(self.world.copied(), Token::Ink, words)
                 }
                 None => Text::soft(&self.world.unit().text(stacks.piles.replicas.len() as u64)),
@@ -109,15 +129,23 @@ impl Picture<'_> {
         let tally = Tally::new(self.world, self.moment_in_stacks());
         for (id, rack, words) in stacks.racks.iter().copied() {
             if self.stage.ring.is_none() {
-                let shelf = words.in_row(self.stage.side).padded(sketch.space.tiny, -sketch.space.small);
-                sketch.rect(shelf, CARD_CORNER * sketch.em, Style::filled(Ink::with_alpha(self.hue(id), SHELF_ALPHA)));
+                let shelf =
+                    words.in_row(self.stage.side).padded(sketch.space.tiny, -sketch.space.small);
+                sketch.rect(
+                    shelf,
+                    CARD_CORNER * sketch.em,
+                    Style::filled(Ink::with_alpha(self.hue(id), SHELF_ALPHA)),
+                );
             }
             sketch.hit_area(rack, subjects::server(id), &self.tip(id));
             if self.stage.ring.is_none() {
                 let text = self.name(sketch, id, words.w).over(self.number_in_list(id).optional());
                 sketch.label(text, Place::aligned_in(words, 0.5, 0.0));
             } else if !words.is_empty() {
-                sketch.label(Text::name(&number(tally.held_by(self.world, id))), Place::inside(words));
+                sketch.label(
+                    Text::name(&number(tally.held_by(self.world, id))),
+                    Place::inside(words),
+                );
             }
         }
         self.draw_products(sketch, stacks);
@@ -132,7 +160,8 @@ impl Picture<'_> {
         begun + self.at.saturating_sub(begun) * CARD_PACE
     }
 
-    /// A product that the latest change moves is a disc in the colour of the server that it comes from.
+    /// A product that the latest change moves is a disc in the colour of the server that it comes
+    /// from.
     pub(super) fn draw_products(&self, sketch: &mut Sketch, Stacks { racks, piles, .. }: &Stacks) {
         for (id, rack, _) in racks {
             sketch.server(*rack, self.look(*id));
@@ -140,7 +169,9 @@ impl Picture<'_> {
         let radius = 0.47 * piles.pitch;
         let now = self.moment_in_stacks();
         for travels in [false, true] {
-            for (nth, replica) in piles.replicas.iter().filter(|replica| replica.travels() == travels).enumerate() {
+            for (nth, replica) in
+                piles.replicas.iter().filter(|replica| replica.travels() == travels).enumerate()
+            {
                 let nth = if travels { nth } else { piles.travelling };
                 let way = progress(self.world, now, nth, piles.travelling);
                 let at = replica.start.along(replica.end, way);
@@ -148,14 +179,19 @@ impl Picture<'_> {
                 self.key_thing(sketch, at, 0.85 * radius, replica.rank);
                 match replica.fate {
                     Fate::Lost => sketch.cross(at, radius / 2.0),
-                    Fate::Stays if piles.travelling > 0 => self.draw_shape(sketch, at, 1.6 * radius, key, pale(colour)),
+                    Fate::Stays if piles.travelling > 0 => {
+                        self.draw_shape(sketch, at, 1.6 * radius, key, pale(colour))
+                    }
                     Fate::Stays => self.draw_shape(sketch, at, 1.6 * radius, key, colour.into()),
                     Fate::Moves | Fate::Copied => self.draw_disc(sketch, at, radius, key, colour),
                 }
                 if piles.abreast == 1
                     && let Some(hash) = short_hash(self.world, key)
                 {
-                    sketch.label(Text::new(&number(hash)).optional(), Place::right_of(at.right(1.1 * radius)));
+                    sketch.label(
+                        Text::new(&number(hash)).optional(),
+                        Place::right_of(at.right(1.1 * radius)),
+                    );
                 }
             }
         }
@@ -172,11 +208,15 @@ impl Picture<'_> {
             return sketch.name_within(names, id.into(), width).ink(ink);
         }
         let name = Text::name(self.world.server_name(id)).ink(ink);
-        // The example's names may differ only at their ends, so a name that is cut begins with the server's number.
+        // The example's names may differ only at their ends, so a name that is cut begins with the
+        // server's number.
         if sketch.width_of(&name) <= width {
             name.or(&self.initials(id))
         } else {
-            sketch.clipped(Text::name(&format!("{} {}", id + 1, self.world.server_name(id))).ink(ink), width)
+            sketch.clipped(
+                Text::name(&format!("{} {}", id + 1, self.world.server_name(id))).ink(ink),
+                width,
+            )
         }
     }
 }

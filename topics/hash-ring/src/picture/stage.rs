@@ -42,7 +42,8 @@ const LOWEST_RACK: Em = Em(1.7);
 /// The least height of cells in racks under a ring, with their words and their card.
 const RACKED_CELL_LINES: usize = 12;
 const HIGHEST_ROW: Em = Em(4.6);
-/// The lowest card with stacks. If two do not fit above each other, they stand side by side where there is room.
+/// The lowest card with stacks. If two do not fit above each other, they stand side by side where
+/// there is room.
 const LOWEST_CARD: Em = Em(14.0);
 /// In a narrower picture, one card of stacks would leave the ring too little room.
 const NARROWEST_WITH_CARD: Em = Em(46.0);
@@ -102,13 +103,21 @@ impl Stage {
             return Stage { close_up: Some(form), names, ..Stage::default() };
         }
         let sketch = Sketch::new(view);
-        // A server that has left stays until the next change, because its keys are seen to move away from it.
+        // A server that has left stays until the next change, because its keys are seen to move
+        // away from it.
         let last = world.change.as_ref().map(|change| change.cause);
         let all = (0u16..).zip(&world.servers);
-        let shown = all.filter(|(id, server)| server.state != State::Left || last == Some(Cause::Leave(*id)));
+        let shown = all
+            .filter(|(id, server)| server.state != State::Left || last == Some(Cause::Leave(*id)));
         let shown = Vec::from_iter(shown.map(|(id, _)| id));
         let seats = vec![Area::default(); world.servers.len()];
-        let mut stage = Stage { servers: form(world, view, shown.len()), names, shown, seats, ..Stage::default() };
+        let mut stage = Stage {
+            servers: form(world, view, shown.len()),
+            names,
+            shown,
+            seats,
+            ..Stage::default()
+        };
         if world.setup.settings.ring_like() {
             let room = stage.divide_beside_ring(&sketch, world, view);
             let mut ring = Ring::new(&sketch, world, room, shows(view, Extra::Spare));
@@ -121,16 +130,27 @@ impl Stage {
             use KeyPlacement::*;
             let has_table = matches!(world.setup.settings.placement, Redis | Maglev | MaglevXx);
             let table = Track::fixed(TABLE_HEIGHT * sketch.em).only_if(has_table);
-            [stage.note, stage.table, stage.side] =
-                sketch.stage().rows(sketch.space.medium, [sketch.note_row(2), table, Track::rest()]);
+            [stage.note, stage.table, stage.side] = sketch
+                .stage()
+                .rows(sketch.space.medium, [sketch.note_row(2), table, Track::rest()]);
         }
         match stage.servers {
             Servers::Stacks => {
                 let has_spare = stage.ring.is_some() || shows(view, Extra::Spare);
-                let columns = if has_spare { slots(world, stage.shown.len()) } else { stage.shown.len() };
-                stage.stacks = Some(Stacks::new(&sketch, world, stage.side, &stage.shown, columns, replicas(world)))
+                let columns =
+                    if has_spare { slots(world, stage.shown.len()) } else { stage.shown.len() };
+                stage.stacks = Some(Stacks::new(
+                    &sketch,
+                    world,
+                    stage.side,
+                    &stage.shown,
+                    columns,
+                    replicas(world),
+                ))
             }
-            Servers::Rows | Servers::Bars => stage.place_rows(&sketch, world, shows(view, Extra::Stayed)),
+            Servers::Rows | Servers::Bars => {
+                stage.place_rows(&sketch, world, shows(view, Extra::Stayed))
+            }
             Servers::Cells => stage.place_cells(&sketch, world, view),
             Servers::OnlyOnRing | Servers::Legend => {}
         }
@@ -157,7 +177,8 @@ impl Stage {
         let em = sketch.em;
         let mut all = sketch.stage();
         if shows(view, Extra::Typical) && world.typical_peak().is_some() {
-            let list = Track::rest().at_least(LINE_HEIGHT * em * self.shown.len().min(MOST_NAMED) as f32);
+            let list =
+                Track::rest().at_least(LINE_HEIGHT * em * self.shown.len().min(MOST_NAMED) as f32);
             [all, self.gauge] = all.rows(sketch.space.small, [list, sketch.lines(1).optional()]);
         }
         let compares = shows(view, Extra::ModN);
@@ -166,10 +187,14 @@ impl Stage {
         match self.servers {
             Servers::OnlyOnRing => ring = all,
             Servers::Legend => {
-                [ring, self.side, self.comparison] =
-                    all.rows(sketch.space.small, [rest, sketch.lines(1), sketch.lines(1).only_if(compares)]);
+                [ring, self.side, self.comparison] = all.rows(
+                    sketch.space.small,
+                    [rest, sketch.lines(1), sketch.lines(1).only_if(compares)],
+                );
             }
-            Servers::Stacks if compares && all.h / 2.0 < LOWEST_CARD * em && all.w > 2.0 * all.h => {
+            Servers::Stacks
+                if compares && all.h / 2.0 < LOWEST_CARD * em && all.w > 2.0 * all.h =>
+            {
                 let card = Track::fixed((all.w - all.h) * 0.4);
                 [ring, self.side, self.comparison] = all.columns(gap, [rest, card, card]);
             }
@@ -181,31 +206,43 @@ impl Stage {
                 let share = if sketch.size == Size::Phone { SLIM_BARS_SHARE } else { SIDE_SHARE };
                 [ring, side] = all.columns(sketch.space.large, [rest, Track::fixed(share * all.w)]);
                 let bars = rest.at_most(BAR_ROW * em * self.shown.len() as f32);
-                [self.heading, self.side, self.caption] = side.rows(0.0, [sketch.lines(1), bars, sketch.lines(1)]);
+                [self.heading, self.side, self.caption] =
+                    side.rows(0.0, [sketch.lines(1), bars, sketch.lines(1)]);
             }
             Servers::Rows | Servers::Cells => {
                 let is_racked = self.servers == Servers::Cells && world.has_racks();
-                let lines = if is_racked { RACKED_CELL_LINES } else { self.shown.len().min(MOST_NAMED) };
+                let lines =
+                    if is_racked { RACKED_CELL_LINES } else { self.shown.len().min(MOST_NAMED) };
                 let rows = LINE_HEIGHT * em * lines as f32;
                 [ring, side] = if all.h > all.w + rows / 2.0 {
                     all.rows(gap, [rest.at_most(all.w), rest.at_least(rows)])
                 } else {
-                    all.columns(sketch.space.large, [rest, Track::fixed(self.list_width(sketch, world))])
+                    all.columns(
+                        sketch.space.large,
+                        [rest, Track::fixed(self.list_width(sketch, world))],
+                    )
                 };
                 let tells_data = !world.counts_requests();
-                let caption = sketch.lines(1).optional().only_if(tells_data && world.tokens_text().is_some());
+                let caption =
+                    sketch.lines(1).optional().only_if(tells_data && world.tokens_text().is_some());
                 let card = match world.unit() {
-                    Unit::Bytes => Track::fixed(balance_height(sketch, world, side.w)).optional().only_if(tells_data),
+                    Unit::Bytes => Track::fixed(balance_height(sketch, world, side.w))
+                        .optional()
+                        .only_if(tells_data),
                     _ => Track::fixed(COMPARISON_HEIGHT * em).optional().only_if(compares),
                 };
                 let least = match self.servers {
                     Servers::Rows => rows,
                     _ if extreme_lines(world) == 0 => 0.0,
-                    _ => LINE_HEIGHT * em * heading_lines(sketch, world, view) as f32 + LARGEST_CELL * em,
+                    _ => {
+                        LINE_HEIGHT * em * heading_lines(sketch, world, view) as f32
+                            + LARGEST_CELL * em
+                    }
                 };
                 let list;
                 [list, self.comparison] = side.rows(gap, [rest.at_least(least), card]);
-                [self.caption, self.side] = list.rows(sketch.space.tiny, [caption, rest.at_least(least)]);
+                [self.caption, self.side] =
+                    list.rows(sketch.space.tiny, [caption, rest.at_least(least)]);
             }
         }
         if self.servers == Servers::Rows && shows(view, Extra::Handovers) {
@@ -221,7 +258,11 @@ impl Stage {
     }
 
     fn list_width(&self, sketch: &Sketch, world: &World) -> f32 {
-        let names = self.shown.iter().take(MOST_NAMED).map(|id| sketch.width_of(&Text::name(world.server_name(*id))));
+        let names = self
+            .shown
+            .iter()
+            .take(MOST_NAMED)
+            .map(|id| sketch.width_of(&Text::name(world.server_name(*id))));
         let wanted = names.fold(0.0, f32::max) + ROW_EXTRAS * sketch.em;
         let whole = sketch.stage().w;
         let rows = wanted.min(whole / 3.0).max(SIDE_SHARE * whole).max(NARROWEST_LIST * sketch.em);
@@ -230,14 +271,24 @@ impl Stage {
     }
 
     fn place_rows(&mut self, sketch: &Sketch, world: &World, is_brief: bool) {
-        let count = if self.servers == Servers::Bars { self.shown.len() } else { slots(world, self.shown.len()) };
+        let count = if self.servers == Servers::Bars {
+            self.shown.len()
+        } else {
+            slots(world, self.shown.len())
+        };
         let (rows, width) = match self.ring {
-            Some(_) => (self.side.flattened_to(HIGHEST_ROW * sketch.em * count as f32), self.side.w),
+            Some(_) => {
+                (self.side.flattened_to(HIGHEST_ROW * sketch.em * count as f32), self.side.w)
+            }
             None if count > MOST_STACKS => (self.side, self.list_width(sketch, world)),
-            None if is_brief && count < MOST_STACKS - 1 => (self.side, BRIEF_LIST_SHARE * self.side.w),
+            None if is_brief && count < MOST_STACKS - 1 => {
+                (self.side, BRIEF_LIST_SHARE * self.side.w)
+            }
             None => (
                 self.side,
-                self.list_width(sketch, world).max(NARROWEST_BESIDE_PILES * sketch.em).min(self.side.w / 2.0),
+                self.list_width(sketch, world)
+                    .max(NARROWEST_BESIDE_PILES * sketch.em)
+                    .min(self.side.w / 2.0),
             ),
         };
         if world.has_racks() {
@@ -249,25 +300,34 @@ impl Stage {
             (self.seats[id], trays[id]) = (seat, tray.padded(sketch.space.medium, 0.1 * tray.h));
         }
         if self.ring.is_none() {
-            // There is room for the keys of one server that leaves, so that the dots keep their size.
-            let room_for = world.holders.len() * 9 / 8 / (world.setup.servers.max(2) - usize::from(!is_brief));
+            // There is room for the keys of one server that leaves, so that the dots keep their
+            // size.
+            let room_for =
+                world.holders.len() * 9 / 8 / (world.setup.servers.max(2) - usize::from(!is_brief));
             let largest = LARGEST_DOT_CELL * sketch.em;
-            self.piles = Some(Piles::new(replicas(world), &trays, Growth::Right, room_for as u32, largest));
+            self.piles =
+                Some(Piles::new(replicas(world), &trays, Growth::Right, room_for as u32, largest));
         }
     }
 
     /// The ids of the servers that are shown, for each rack that has any.
     fn by_rack(&self, world: &World) -> Vec<(u16, Vec<u16>)> {
-        let mut all = Vec::from_iter(self.shown.iter().map(|id| (u64::from(world.rack_of(*id)), u32::from(*id))));
+        let mut all = Vec::from_iter(
+            self.shown.iter().map(|id| (u64::from(world.rack_of(*id)), u32::from(*id))),
+        );
         order::sort(&mut all);
         let racks = all.chunk_by(|a, b| a.0 == b.0);
-        racks.map(|rack| (rack[0].0 as u16, rack.iter().map(|(_, id)| *id as u16).collect())).collect()
+        racks
+            .map(|rack| (rack[0].0 as u16, rack.iter().map(|(_, id)| *id as u16).collect()))
+            .collect()
     }
 
-    /// Returns the room for the rack's servers. Its name gives way until that is `wanted_width` wide.
+    /// Returns the room for the rack's servers. Its name gives way until that is `wanted_width`
+    /// wide.
     fn add_rack(&mut self, sketch: &Sketch, rack: u16, area: Area, wanted_width: Em) -> Area {
         let (inner, em) = (area.padded(RACK_PADDING * sketch.em, 0.0), sketch.em);
-        let name_width = (RACK_NAME_WIDTH * em).min(inner.w - wanted_width * em).max(RACK_NUMBER_WIDTH * em);
+        let name_width =
+            (RACK_NAME_WIDTH * em).min(inner.w - wanted_width * em).max(RACK_NUMBER_WIDTH * em);
         let (name, servers) = inner.split_left(name_width);
         self.racks.push((rack, area, name));
         servers
@@ -293,13 +353,16 @@ impl Stage {
             return self.seat_in_grid(sketch, cells, &ids, ids.len());
         }
         let racks = self.by_rack(world);
-        let columns = racks.len().div_ceil(((cells.h / (LOWEST_RACK * sketch.em)) as usize).max(1)).max(1);
+        let columns =
+            racks.len().div_ceil(((cells.h / (LOWEST_RACK * sketch.em)) as usize).max(1)).max(1);
         let grid = cells.grid(columns, racks.len().div_ceil(columns), sketch.space.small);
         let places = racks.iter().map(|(_, ids)| ids.len()).max().unwrap_or(1);
         for ((rack, ids), area) in racks.iter().zip(grid.cells()) {
-            let room = self.add_rack(sketch, *rack, area, LARGEST_CELL).padded(0.0, sketch.space.tiny);
+            let room =
+                self.add_rack(sketch, *rack, area, LARGEST_CELL).padded(0.0, sketch.space.tiny);
             let fitted = room.packed(places, 1.0, 0.0);
-            let height = fitted.rows as f32 * fitted.cell(0).shorter_side().min(LARGEST_CELL * sketch.em);
+            let height =
+                fitted.rows as f32 * fitted.cell(0).shorter_side().min(LARGEST_CELL * sketch.em);
             self.seat_in_grid(sketch, room.flattened_to(height), ids, places);
         }
     }
@@ -327,19 +390,23 @@ fn heading_lines(sketch: &Sketch, world: &World, view: &View) -> usize {
     1 + extreme_lines(world) + legend
 }
 
-/// How many servers get room. There is a spare place, so that nothing shifts when the first newcomer joins.
+/// How many servers get room. There is a spare place, so that nothing shifts when the first
+/// newcomer joins.
 pub fn slots(world: &World, shown: usize) -> usize {
     shown.max(world.setup.servers + 1)
 }
 
 fn form(world: &World, view: &View, shown: usize) -> Servers {
     let is_small = world.setup.keys.len() <= FEW_KEYS && shown <= MOST_STACKS;
-    let has_side = [Extra::Counts, Extra::ModN, Extra::Average].into_iter().any(|part| shows(view, part));
-    let is_narrow =
-        Size::of(view) == Size::Phone || view.width < NARROWEST_WITH_CARD * view.text && !shows(view, Extra::ModN);
+    let has_side =
+        [Extra::Counts, Extra::ModN, Extra::Average].into_iter().any(|part| shows(view, part));
+    let is_narrow = Size::of(view) == Size::Phone
+        || view.width < NARROWEST_WITH_CARD * view.text && !shows(view, Extra::ModN);
     match (world.setup.settings.ring_like(), world.has_few_points()) {
         _ if world.servers.len() > MOST_NAMED => Servers::Cells,
-        _ if world.counts_requests() || world.has_racks() || world.unit() == Unit::Bytes => Servers::Rows,
+        _ if world.counts_requests() || world.has_racks() || world.unit() == Unit::Bytes => {
+            Servers::Rows
+        }
         (false, _) if is_small => Servers::Stacks,
         (true, _) if shows(view, Extra::Fullest) && shows(view, Extra::Average) => Servers::Bars,
         (true, true) if !has_side && shown <= MOST_STACKS => Servers::OnlyOnRing,

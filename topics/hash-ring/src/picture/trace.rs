@@ -1,4 +1,5 @@
-//! The key that the reader follows or looks up: it is hashed to the ring, and walks clockwise to its servers.
+//! The key that the reader follows or looks up: it is hashed to the ring, and walks clockwise to
+//! its servers.
 
 use super::ring::{Ring, clockwise, turn};
 use super::stage::FEW_KEYS;
@@ -33,16 +34,20 @@ pub struct Trace<'a> {
 }
 
 impl<'a> Trace<'a> {
-    /// A lookup that is under way goes before the key that the reader points at, and a finished one after it.
+    /// A lookup that is under way goes before the key that the reader points at, and a finished one
+    /// after it.
     pub fn new(world: &'a World, at: Micros, view: &View) -> Option<Trace<'a>> {
         let lookup = world.lookup.as_deref().filter(|lookup| {
             let is_latest = world.change.as_ref().is_none_or(|change| change.at <= lookup.at);
             let owner = world.placement.owner_at(lookup.position).map(|index| world.id_of(index));
-            let is_still_true = world.has_few_points() && lookup.replicas.is_empty() && owner == Some(lookup.owner);
+            let is_still_true =
+                world.has_few_points() && lookup.replicas.is_empty() && owner == Some(lookup.owner);
             is_latest || is_still_true && at < lookup.ends_at()
         });
         match view.lit().filter(|lit| SubjectKind::Key.includes(*lit)) {
-            Some(key) if lookup.is_none_or(|lookup| at >= lookup.ends_at()) => Trace::of_key(world, key.id),
+            Some(key) if lookup.is_none_or(|lookup| at >= lookup.ends_at()) => {
+                Trace::of_key(world, key.id)
+            }
             _ => lookup.map(|lookup| Trace::of_lookup(world, at, lookup)),
         }
     }
@@ -69,10 +74,19 @@ impl<'a> Trace<'a> {
         if at >= lookup.found_at() && lookup.owner != NONE {
             holders.push(lookup.owner);
         }
-        holders.extend((0..).zip(&lookup.replicas).filter(|(nth, _)| at >= lookup.replica_at(*nth)).map(|(_, id)| id));
+        holders.extend(
+            (0..)
+                .zip(&lookup.replicas)
+                .filter(|(nth, _)| at >= lookup.replica_at(*nth))
+                .map(|(_, id)| id),
+        );
         Trace {
             key,
-            rank: setup.order.get(rank).filter(|id| setup.keys.get(**id) == key).map(|_| rank as u32),
+            rank: setup
+                .order
+                .get(rank)
+                .filter(|id| setup.keys.get(**id) == key)
+                .map(|_| rank as u32),
             position: lookup.position,
             owner: lookup.owner,
             holders,
@@ -83,21 +97,28 @@ impl<'a> Trace<'a> {
     }
 
     pub fn turn(&self, ring: &Ring) -> f32 {
-        self.rank.and_then(|rank| ring.beads.get(rank as usize)).copied().unwrap_or_else(|| ring.turn_of(self.position))
+        self.rank
+            .and_then(|rank| ring.beads.get(rank as usize))
+            .copied()
+            .unwrap_or_else(|| ring.turn_of(self.position))
     }
 }
 
 impl Picture<'_> {
     /// Whether the key also stands inside the ring, with an arrow to its position.
     pub(super) fn shows_hashing(&self, ring: &Ring) -> bool {
-        self.trace.is_some() && self.world.setup.keys.len() <= FEW_KEYS && ring.radius >= ROOMY * self.view.text
+        self.trace.is_some()
+            && self.world.setup.keys.len() <= FEW_KEYS
+            && ring.radius >= ROOMY * self.view.text
     }
 
     /// The angle of a server's first point clockwise from a position.
     fn next_point(&self, ring: &Ring, position: u64, id: u16) -> Option<f32> {
         let points = self.world.placement.points();
-        let (before, after) = points.split_at(points.partition_point(|point| point.position < position));
-        let point = after.iter().chain(before).find(|point| self.world.id_of(point.server) == id)?;
+        let (before, after) =
+            points.split_at(points.partition_point(|point| point.position < position));
+        let point =
+            after.iter().chain(before).find(|point| self.world.id_of(point.server) == id)?;
         Some(ring.turn_of(point.position))
     }
 
@@ -107,18 +128,26 @@ impl Picture<'_> {
             return None;
         }
         let ring = self.stage.ring.as_ref()?;
-        ring.posts_from(trace.position).find(|post| !post.is_gone && post.id != trace.owner).map(|post| post.id)
+        ring.posts_from(trace.position)
+            .find(|post| !post.is_gone && post.id != trace.owner)
+            .map(|post| post.id)
     }
 
     /// That client's walk, which ends in a cross.
     fn draw_old_walk(&self, sketch: &mut Sketch, ring: &Ring, trace: &Trace, depth: f32) {
-        let Some(end) = self.owner_by_old_list(trace).and_then(|id| self.next_point(ring, trace.position, id)) else {
+        let Some(end) =
+            self.owner_by_old_list(trace).and_then(|id| self.next_point(ring, trace.position, id))
+        else {
             return;
         };
         let start = trace.turn(ring);
         let gap = ring.turns(ring.bead);
         let circle = Area::of_disc(ring.centre, ring.radius - depth);
-        let walk = Path::default().arc(circle, start + gap, start + (clockwise(start, end) - gap).max(gap));
+        let walk = Path::default().arc(
+            circle,
+            start + gap,
+            start + (clockwise(start, end) - gap).max(gap),
+        );
         sketch.arrow_along(&walk, Style::line(Token::Red, MEDIUM).dashed());
         sketch.cross(ring.at(end, depth), ring.bead / 2.0);
     }
@@ -129,8 +158,15 @@ impl Picture<'_> {
         let colour = trace.holders.first().map_or(Token::Ink, |id| self.hue(*id));
         let (source, lane) = (0.5 * ring.radius, 0.18 * ring.radius);
         if self.shows_hashing(ring) {
-            let (tail, tip) = (ring.at(start, source - 0.65 * ring.rack), ring.at(start, 1.3 * ring.bead));
-            self.draw_shape(sketch, ring.at(start, source), 0.9 * ring.rack, trace.key, colour.into());
+            let (tail, tip) =
+                (ring.at(start, source - 0.65 * ring.rack), ring.at(start, 1.3 * ring.bead));
+            self.draw_shape(
+                sketch,
+                ring.at(start, source),
+                0.9 * ring.rack,
+                trace.key,
+                colour.into(),
+            );
             sketch.arrow(tail, tail.along(tip, trace.hashed), pen);
             let beside = tail.along(tip, 0.35).on_circle(0.75 * ring.rack, start - 0.25);
             sketch.label(Text::new("hash").optional(), Place::at(beside));
@@ -139,11 +175,16 @@ impl Picture<'_> {
             self.draw_search(sketch, ring, trace);
         }
         let last = trace.holders.last().copied().unwrap_or(trace.owner);
-        let way = self.next_point(ring, trace.position, last).map_or(0.0, |end| clockwise(start, end)) * trace.walked;
+        let way =
+            self.next_point(ring, trace.position, last).map_or(0.0, |end| clockwise(start, end))
+                * trace.walked;
         let first_step = ring.turns(ring.bead);
         if way - first_step > ring.turns(SHORTEST_ARROW_PX) {
             let circle = Area::of_disc(ring.centre, ring.radius - lane);
-            sketch.arrow_along(&Path::default().arc(circle, start + first_step, start + way), pen.dashed());
+            sketch.arrow_along(
+                &Path::default().arc(circle, start + first_step, start + way),
+                pen.dashed(),
+            );
         }
         self.draw_old_walk(sketch, ring, trace, lane + ring.bead);
         // On a ring with many points, the key stays inside, so that it hides none of them.
@@ -163,7 +204,8 @@ impl Picture<'_> {
         }
     }
 
-    /// A replica beside each point at which the walk has left one, and a word at each that it has skipped.
+    /// A replica beside each point at which the walk has left one, and a word at each that it has
+    /// skipped.
     fn draw_stops(&self, sketch: &mut Sketch, ring: &Ring, trace: &Trace, lane: f32) {
         let mut missing = trace.holders.clone();
         for post in ring.posts_from(trace.position).filter(|post| !post.is_gone) {
@@ -178,14 +220,18 @@ impl Picture<'_> {
         }
     }
 
-    /// A line across the ring for each point that the binary search has compared, and a dot on each that was chosen.
+    /// A line across the ring for each point that the binary search has compared, and a dot on each
+    /// that was chosen.
     fn draw_search(&self, sketch: &mut Sketch, ring: &Ring, trace: &Trace) {
         if trace.holders.len() < 2
             && let Some(lookup @ Lookup { found: Found::Search(probes), .. }) = trace.lookup
         {
             let seen = (0..).zip(probes).filter(|(nth, _)| self.at >= lookup.probe_at(*nth));
-            for point in seen.filter_map(|(_, index)| self.world.placement.points().get(*index as usize)) {
-                let [inside, outside] = [ring.band, -ring.band].map(|depth| ring.at(turn(point.position), depth));
+            for point in
+                seen.filter_map(|(_, index)| self.world.placement.points().get(*index as usize))
+            {
+                let [inside, outside] =
+                    [ring.band, -ring.band].map(|depth| ring.at(turn(point.position), depth));
                 sketch.line(inside, outside, Style::line(Token::Ink, THICK));
             }
         }

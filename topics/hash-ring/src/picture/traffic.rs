@@ -1,4 +1,5 @@
-//! Example lookups on a ring with many keys: each goes from its key's dot to the ring, and from there to its server.
+//! Example lookups on a ring with many keys: each goes from its key's dot to the ring, and from
+//! there to its server.
 
 use super::Picture;
 use super::dots::scattered;
@@ -14,7 +15,8 @@ const LOOKUP_TIME: Micros = 2_000 * MS;
 const AT_RING: Micros = 500 * MS;
 const LEAVES_RING: Micros = 700 * MS;
 const AT_SERVER: Micros = 1_800 * MS;
-/// The examples lie on an arc of this many turns that faces the servers, so that none crosses the words in the ring.
+/// The examples lie on an arc of this many turns that faces the servers, so that none crosses the
+/// words in the ring.
 const FACING_ARC: f32 = 0.36;
 
 impl Picture<'_> {
@@ -22,7 +24,8 @@ impl Picture<'_> {
         let nth = self.at / LOOKUP_TIME;
         let start = nth * LOOKUP_TIME;
         // A lookup in flight would pass for one of the keys that a handover moves.
-        let is_due = start >= self.world.busy_until && start + LOOKUP_TIME <= self.world.example_lookups_end();
+        let is_due = start >= self.world.busy_until
+            && start + LOOKUP_TIME <= self.world.example_lookups_end();
         let is_user_busy = self.trace.is_some() || self.stage.held.is_some();
         let has_dots_and_list = ring.beads.is_empty() && !self.stage.side.is_empty();
         if !is_due || is_user_busy || !has_dots_and_list {
@@ -39,13 +42,17 @@ impl Picture<'_> {
         let server = self.stage.seat(owner).left_middle().left(ring.bead);
         let progress = |from, to| ease(between(self.at, start + from, start + to));
         let corner = dot.along(on_ring, progress(0, AT_RING));
-        let at = sketch.disc_inside(corner.along(server, progress(LEAVES_RING, AT_SERVER)), ring.bead);
+        let at =
+            sketch.disc_inside(corner.along(server, progress(LEAVES_RING, AT_SERVER)), ring.bead);
 
         let trail = Style::line(self.hue(owner), THIN);
         sketch.line(dot, corner, trail);
         sketch.line(corner, at, trail);
         self.draw_disc(sketch, at, ring.bead, self.key_bytes(rank), self.hue(owner));
-        sketch.label(Text::tag("lookup", Look::Plain).optional(), Place::above(Area::of_disc(at, ring.bead)));
+        sketch.label(
+            Text::tag("lookup", Look::Plain).optional(),
+            Place::above(Area::of_disc(at, ring.bead)),
+        );
     }
 
     /// The rank of the key of the `nth` lookup.

@@ -50,7 +50,8 @@ impl World {
         self.broken.add_with(check, at, || why);
     }
 
-    /// Re-evaluates all invariant checks. `by` holds the cause of the cluster change and each key's previous owner.
+    /// Re-evaluates all invariant checks. `by` holds the cause of the cluster change and each key's
+    /// previous owner.
     pub(crate) fn update_checks(&mut self, at: Micros, by: Option<(Cause, &Rc<Vec<u16>>)>) {
         let setup = self.setup.clone();
         let orphans = self.owner.iter().filter(|owner| **owner == NONE).count();
@@ -60,7 +61,11 @@ impl World {
                 at,
                 match orphans {
                     1 => format!("{} has no owner", self.key_at(rank)),
-                    _ => format!("{} keys have no owner, among them {}", grouped(orphans as i64), self.key_at(rank)),
+                    _ => format!(
+                        "{} keys have no owner, among them {}",
+                        grouped(orphans as i64),
+                        self.key_at(rank)
+                    ),
                 },
             );
         }
@@ -71,20 +76,28 @@ impl World {
                 let mut all = moved.filter(|(_, (old, new))| old != new && !fits(**old, **new));
                 let (rank, (old, new)) = all.next()?;
                 let count = 1 + all.count() as i64;
-                let (name, from, to) = (self.server_name(id), self.server_name(*old), self.server_name(*new));
+                let (name, from, to) =
+                    (self.server_name(id), self.server_name(*old), self.server_name(*new));
                 let keys = format!("{} key{}", grouped(count), plural(count));
-                Some(format!("when {name} {did}, {keys} {whose}, such as {} from {from} to {to}", self.key_at(rank)))
+                Some(format!(
+                    "when {name} {did}, {keys} {whose}, such as {} from {from} to {to}",
+                    self.key_at(rank)
+                ))
             };
-            let down = |id: u16| self.servers.get(usize::from(id)).is_some_and(|server| server.state == State::Down);
+            let down = |id: u16| {
+                self.servers.get(usize::from(id)).is_some_and(|server| server.state == State::Down)
+            };
             let found = match cause {
                 Cause::Join(id) => {
-                    let goes_to_newcomer = |_, new| self.change.as_ref().is_some_and(|change| change.is_about(new));
+                    let goes_to_newcomer =
+                        |_, new| self.change.as_ref().is_some_and(|change| change.is_about(new));
                     stray(id, "joined", "moved between other servers", &goes_to_newcomer)
                         .map(|why| (Invariant::JoinOnly, why))
                 }
                 Cause::Leave(id) | Cause::Crash(id) | Cause::Overload(id) => {
                     let did = if matches!(cause, Cause::Leave(_)) { "left" } else { "failed" };
-                    // Keys may also move off other servers that failed at the same time without violating `LeaveOnly`.
+                    // Keys may also move off other servers that failed at the same time without
+                    // violating `LeaveOnly`.
                     stray(id, did, "of other servers moved", &|old, _| old == id || down(old))
                         .map(|why| (Invariant::LeaveOnly, why))
                 }
@@ -96,10 +109,9 @@ impl World {
         }
         let copies = setup.settings.replication_factor;
         if copies > 1 {
-            let doubled = self
-                .holders
-                .chunks(copies)
-                .position(|holders| holders.iter().enumerate().any(|(i, id)| *id != NONE && holders[..i].contains(id)));
+            let doubled = self.holders.chunks(copies).position(|holders| {
+                holders.iter().enumerate().any(|(i, id)| *id != NONE && holders[..i].contains(id))
+            });
             if let Some(rank) = doubled {
                 self.break_check(
                     Invariant::Distinct,
@@ -121,7 +133,11 @@ impl World {
         let above = |limit: u64| {
             let mut over = self.up().filter(|(_, server)| server.load > limit);
             over.next().map(|(id, server)| {
-                (self.server_name(id).to_string(), grouped(server.load as i64), grouped(limit as i64))
+                (
+                    self.server_name(id).to_string(),
+                    grouped(server.load as i64),
+                    grouped(limit as i64),
+                )
             })
         };
         let (unbound, full) = (self.bound.and_then(above), setup.capacity.and_then(above));

@@ -19,22 +19,33 @@ use sim::order;
 const MOST_UNSORTED: usize = 40;
 
 fn share(key: &'static str, share: Option<f64>, label: &str) -> Readout {
-    Readout { unit: "%", ..Readout::word(key, share.map(|share| (share * 100.0, percent_number(share))), label) }
+    Readout {
+        unit: "%",
+        ..Readout::word(key, share.map(|share| (share * 100.0, percent_number(share))), label)
+    }
 }
 
 fn ratio(key: &'static str, ratio: Option<f64>, label: &str) -> Readout {
-    Readout { unit: "×", ..Readout::word(key, ratio.map(|ratio| (ratio, ratio_text(ratio))), label) }
+    Readout {
+        unit: "×",
+        ..Readout::word(key, ratio.map(|ratio| (ratio, ratio_text(ratio))), label)
+    }
 }
 
 /// The value is in GB, and the text has the unit that fits.
 fn size(key: &'static str, bytes: Option<u64>, label: &str) -> Readout {
-    Readout::word(key, bytes.map(|bytes| (bytes as f64 / GB as f64, Unit::Bytes.text(bytes))), label)
+    Readout::word(
+        key,
+        bytes.map(|bytes| (bytes as f64 / GB as f64, Unit::Bytes.text(bytes))),
+        label,
+    )
 }
 
 impl Readouts for World {
     fn readouts(&self) -> Vec<Readout> {
         // A hot key moves keys only with bounded loads.
-        let change = self.change.as_ref().filter(|change| change.cause != Cause::HotKey || change.moved > 0);
+        let change =
+            self.change.as_ref().filter(|change| change.cause != Cause::HotKey || change.moved > 0);
         let mut out = self.movement_readouts(change);
         out.extend(self.balance_readouts());
         if self.servers.iter().any(|server| server.state == State::Down) || self.lost_amount() > 0 {
@@ -48,7 +59,10 @@ impl Readouts for World {
             });
         }
         if let Some(Found::Search(probes)) = self.lookup.as_ref().map(|lookup| &lookup.found) {
-            let label = format!("of {} points compared by the search", number(self.placement.points().len()));
+            let label = format!(
+                "of {} points compared by the search",
+                number(self.placement.points().len())
+            );
             out.push(Readout::count("probes", probes.len(), &label));
         }
         if let Some(capacity) = self.setup.capacity {
@@ -61,9 +75,21 @@ impl Readouts for World {
             let (noun, when) = (self.unit().noun(), self.when());
             let moved = format!("{noun} {} by the last change", self.moved_verb());
             out.push(Readout::count("moved-keys", self.moved() as usize, &moved));
-            out.push(Readout::count("mod-n-keys", change.map_or(0, |it| it.moved_by_mod_n as usize), ""));
-            out.push(Readout::count("most", most as usize, &format!("{noun} on the fullest server{when}")));
-            out.push(Readout::count("newest", newest as usize, &format!("{noun} on the newest server{when}")));
+            out.push(Readout::count(
+                "mod-n-keys",
+                change.map_or(0, |it| it.moved_by_mod_n as usize),
+                "",
+            ));
+            out.push(Readout::count(
+                "most",
+                most as usize,
+                &format!("{noun} on the fullest server{when}"),
+            ));
+            out.push(Readout::count(
+                "newest",
+                newest as usize,
+                &format!("{noun} on the newest server{when}"),
+            ));
             out.push(Readout::count("running", self.live.len(), "servers are running"));
             out.extend(self.server_readouts());
         }
@@ -107,16 +133,23 @@ impl Readouts for World {
         let many = bars.len() > MOST_UNSORTED;
         if many {
             let keys: Vec<u64> = bars.iter().map(|bar| !order::sort_key(bar.value)).collect();
-            bars = order::sorted_indices(&keys).into_iter().filter_map(|i| bars.get(i as usize).cloned()).collect();
+            bars = order::sorted_indices(&keys)
+                .into_iter()
+                .filter_map(|i| bars.get(i as usize).cloned())
+                .collect();
         }
         let mean = bars.iter().map(|bar| bar.value).sum::<f64>() / bars.len().max(1) as f64;
         let limit = match (self.setup.capacity, self.bound) {
-            (Some(capacity), _) => Some((capacity as f64, format!("capacity {}", number(capacity)))),
+            (Some(capacity), _) => {
+                Some((capacity as f64, format!("capacity {}", number(capacity))))
+            }
             (None, Some(bound)) => Some((bound as f64, format!("bound {}", number(bound)))),
             _ => None,
         };
-        let order = if many { format!("; {} servers first", self.most_burdened()) } else { String::new() };
-        let owned = if self.unit() == Unit::Bytes && !self.counts_requests() { " owned" } else { "" };
+        let order =
+            if many { format!("; {} servers first", self.most_burdened()) } else { String::new() };
+        let owned =
+            if self.unit() == Unit::Bytes && !self.counts_requests() { " owned" } else { "" };
         vec![Chart {
             key: "load",
             title: format!("{}{owned} per server{}", capitalised(unit), self.when()),
@@ -144,7 +177,11 @@ impl World {
     fn question_readouts(&self) -> [Readout; 4] {
         [
             ratio("peak-stored", self.balance(World::stored).map(|balance| balance.peak), ""),
-            share("lost-share", Some(self.lost_amount() as f64 / self.unreplicated().max(1) as f64), ""),
+            share(
+                "lost-share",
+                Some(self.lost_amount() as f64 / self.unreplicated().max(1) as f64),
+                "",
+            ),
             ratio("storage", Some(self.replicas_per_key() as f64), ""),
             Readout::count("hot-servers", self.servers_of_hot_key(), ""),
         ]
@@ -153,11 +190,14 @@ impl World {
     /// How many servers get requests for the hot key.
     fn servers_of_hot_key(&self) -> usize {
         let Some(rank) = self.hot.and_then(|(key, _)| self.rank_of(key)) else { return 0 };
-        let gets_spill = |id: u16| self.spilled.iter().any(|(spilled, to, _)| *spilled as usize == rank && *to == id);
+        let gets_spill = |id: u16| {
+            self.spilled.iter().any(|(spilled, to, _)| *spilled as usize == rank && *to == id)
+        };
         self.live.iter().filter(|id| self.owner.get(rank) == Some(id) || gets_spill(**id)).count()
     }
 
-    /// For exercises: the owner of the key that was looked up, and both ends of the latest change's first transfer.
+    /// For exercises: the owner of the key that was looked up, and both ends of the latest change's
+    /// first transfer.
     fn server_readouts(&self) -> [Readout; 3] {
         let server = |key, id: Option<u16>| {
             let id = id.filter(|id| *id != NONE);
@@ -172,14 +212,30 @@ impl World {
     }
 
     fn movement_readouts(&self, change: Option<&Change>) -> Vec<Readout> {
-        let (noun, verb, total) = (self.unit().noun(), self.moved_verb(), self.total().max(1) as f64);
+        let (noun, verb, total) =
+            (self.unit().noun(), self.moved_verb(), self.total().max(1) as f64);
         let mut out = Vec::new();
         if let Some(seconds) = self.streaming_seconds() {
-            let label = format!("at least, with {} MiB/s for each sender", number(self.setup.settings.stream_limit));
-            out.push(size("streamed", change.map(|_| self.moved()), "to stream in the latest handover"));
-            out.push(Readout::word("hours", change.map(|_| (seconds / 3_600.0, time_text(seconds))), &label));
+            let label = format!(
+                "at least, with {} MiB/s for each sender",
+                number(self.setup.settings.stream_limit)
+            );
+            out.push(size(
+                "streamed",
+                change.map(|_| self.moved()),
+                "to stream in the latest handover",
+            ));
+            out.push(Readout::word(
+                "hours",
+                change.map(|_| (seconds / 3_600.0, time_text(seconds))),
+                &label,
+            ));
             let rate = self.inbound().map(|(_, rate)| (rate / 1e9, rate_text(rate)));
-            out.push(Readout::word("inbound", rate, "into one server for that time; a slower receiver needs longer"));
+            out.push(Readout::word(
+                "inbound",
+                rate,
+                "into one server for that time; a slower receiver needs longer",
+            ));
         }
         let label = match change.and_then(|change| self.ideal_text(change)) {
             Some(ideal) => format!("of {noun} {verb}; ideal {ideal}"),
@@ -188,11 +244,16 @@ impl World {
         };
         out.push(share("moved", change.map(|_| self.moved() as f64 / total), &label));
         if self.setup.settings.placement != KeyPlacement::ModN && self.unit() != Unit::Bytes {
-            let compared = change.filter(|it| it.servers_before != it.servers_after && it.servers_after > 0);
+            let compared =
+                change.filter(|it| it.servers_before != it.servers_after && it.servers_after > 0);
             let moved = compared.map(|change| f64::from(change.moved_by_mod_n) / total);
             let is_merged = change.is_some_and(|change| change.changes_in_handover > 1);
             let when = if is_merged { ", in the last change" } else { "" };
-            out.push(share("mod-n", moved, &format!("of {noun} would move under hash mod N{when}")));
+            out.push(share(
+                "mod-n",
+                moved,
+                &format!("of {noun} would move under hash mod N{when}"),
+            ));
         }
         if let Some(changes) = change.and_then(|change| self.merged_changes(change)) {
             let label = format!("{noun} in the handover of the last {changes} changes");
@@ -201,17 +262,27 @@ impl World {
         out
     }
 
-    /// The fair share of one server that has joined or left, if nothing but its weight decides that.
+    /// The fair share of one server that has joined or left, if nothing but its weight decides
+    /// that.
     fn ideal_text(&self, change: &Change) -> Option<String> {
         let (before, after) = (change.servers_before, change.servers_after);
         let copies = self.setup.settings.replication_factor as u32;
         let is_free = copies == 1 || before.min(after) >= copies && !self.has_racks();
-        if change.ideal_ppm == 0 || before.abs_diff(after) != 1 || change.changes_in_handover > 1 || !is_free {
+        if change.ideal_ppm == 0
+            || before.abs_diff(after) != 1
+            || change.changes_in_handover > 1
+            || !is_free
+        {
             return None;
         }
-        let (share, servers) = (percent_number(f64::from(change.ideal_ppm) / 1e6), before.max(after));
+        let (share, servers) =
+            (percent_number(f64::from(change.ideal_ppm) / 1e6), before.max(after));
         let has_equal_weights = change.ideal_ppm == 1_000_000 / servers;
-        Some(if has_equal_weights { format!("1/{servers} = {share}%") } else { format!("{share}%") })
+        Some(if has_equal_weights {
+            format!("1/{servers} = {share}%")
+        } else {
+            format!("{share}%")
+        })
     }
 
     fn balance_readouts(&self) -> Vec<Readout> {
@@ -221,7 +292,10 @@ impl World {
         let what = if self.counts_requests() { "requests" } else { noun };
         let peak = self.balance(World::burden).map(|balance| balance.peak);
         let tokens = self.tokens_text().map(|tokens| format!("; {tokens}")).unwrap_or_default();
-        let label = format!("{} server’s {what}{per} compared with the mean{when}{tokens}", self.most_burdened());
+        let label = format!(
+            "{} server’s {what}{per} compared with the mean{when}{tokens}",
+            self.most_burdened()
+        );
         let mut out = vec![ratio("peak", peak, &label)];
         if self.unit() == Unit::Bytes {
             let before = self.balance_before.map(|balance| balance.peak);
@@ -234,18 +308,30 @@ impl World {
             out.push(size("fullest", most, &format!("owned by the fullest server{when}")));
         }
         let theory = self.setup.settings.expected_deviation(self.live.len(), self.setup.keys.len());
-        let with_many = self.setup.settings.deviation_with_many_keys(self.live.len(), self.setup.keys.len());
+        let with_many =
+            self.setup.settings.deviation_with_many_keys(self.live.len(), self.setup.keys.len());
         let theory = match (theory.filter(|_| !is_weighted), with_many) {
             (Some(value), Some(least)) => {
-                format!("; theory {}% with so few keys, {}% with many", percent_number(value), percent_number(least))
+                format!(
+                    "; theory {}% with so few keys, {}% with many",
+                    percent_number(value),
+                    percent_number(least)
+                )
             }
             (Some(value), None) => format!("; theory {}%", percent_number(value)),
             _ => String::new(),
         };
         let label = format!("standard deviation of {noun} per server{when}{theory}");
-        out.push(share("spread", self.balance(World::stored).map(|balance| balance.spread), &label));
+        out.push(share(
+            "spread",
+            self.balance(World::stored).map(|balance| balance.spread),
+            &label,
+        ));
         if let Some(typical) = self.typical_peak() {
-            let label = format!("is typical for the fullest server; 8 in 10 such rings have {}", typical.range_text());
+            let label = format!(
+                "is typical for the fullest server; 8 in 10 such rings have {}",
+                typical.range_text()
+            );
             out.push(ratio("typical", Some(typical.median), &label));
         }
         out

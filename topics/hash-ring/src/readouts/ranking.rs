@@ -24,7 +24,10 @@ impl World {
     pub(super) fn ranked_results(&self) -> Vec<KeyResult> {
         let count = |key, count: usize| Readout::count(key, count, "");
         let counts_bytes = self.unit() == Unit::Bytes;
-        let mut all = vec![count("up", self.live.len()), count("tolerated", self.replicas_per_key() as usize - 1)];
+        let mut all = vec![
+            count("up", self.live.len()),
+            count("tolerated", self.replicas_per_key() as usize - 1),
+        ];
         if counts_bytes {
             all.extend(self.movement_readouts(self.change.as_ref().filter(|_| self.moved() > 0)));
             all.push(size("lost-data", Some(self.lost_amount()), ""));
@@ -35,10 +38,18 @@ impl World {
         // Losing data can make servers emptier and more even, which is no gain.
         if self.lost_amount() == 0 {
             let most = self.live.iter().map(|id| self.stored(*id)).max().unwrap_or(0);
-            all.push(if counts_bytes { size("fullest", Some(most), "") } else { count("most", most as usize) });
+            all.push(if counts_bytes {
+                size("fullest", Some(most), "")
+            } else {
+                count("most", most as usize)
+            });
             // With weights, the loads are meant to differ.
             if !self.has_weights() {
-                all.push(ratio("peak", self.balance(World::burden).map(|balance| balance.peak), ""));
+                all.push(ratio(
+                    "peak",
+                    self.balance(World::burden).map(|balance| balance.peak),
+                    "",
+                ));
             }
         }
         if self.setup.settings.ring_like() {

@@ -6,14 +6,19 @@ use explainer::Fit;
 use parsers::cells::bare_key;
 use parsers::records::{Field, Guess, Sample, names};
 
-/// Names of a record's own id, the surest last. `id_str` is the text of a number that a program may have rounded.
+/// Names of a record's own id, the surest last. `id_str` is the text of a number that a program may
+/// have rounded.
 const OWN_NAMES: [&str; 3] = ["id", "_id", "id_str"];
 
 /// Reads an id as programs print it: `ObjectId('…')`, `0x…`, or after a type, as in `user_…`.
 fn wrapped(text: &str) -> Option<Id> {
-    let is_name = |name: &str| name.chars().all(|letter| letter.is_ascii_alphabetic() || " .:_".contains(letter));
+    let is_name = |name: &str| {
+        name.chars().all(|letter| letter.is_ascii_alphabetic() || " .:_".contains(letter))
+    };
     if let Some((name, argument)) = text.strip_suffix(')').and_then(|call| call.split_once('(')) {
-        return Id::parse(argument.trim_matches(['"', '\''])).ok().filter(|_| !name.is_empty() && is_name(name));
+        return Id::parse(argument.trim_matches(['"', '\'']))
+            .ok()
+            .filter(|_| !name.is_empty() && is_name(name));
     }
     let typed = text.rsplit_once('_').filter(|(name, _)| is_name(name)).map(|(_, id)| id);
     let bare = typed.or(text.strip_prefix("0x")).or(text.strip_prefix("\\x"))?;
@@ -25,7 +30,8 @@ pub fn read(text: &str) -> Result<Id, &'static str> {
     let text = bare_key(text).trim();
     let text = text.strip_suffix([',', ';']).unwrap_or(text);
     if !text.starts_with("https://") && !text.starts_with("http://") {
-        return Id::parse(text.strip_prefix('\'').unwrap_or(text)).or_else(|why| wrapped(text).ok_or(why));
+        return Id::parse(text.strip_prefix('\'').unwrap_or(text))
+            .or_else(|why| wrapped(text).ok_or(why));
     }
     let path = text.split(['?', '#']).next().unwrap_or(text).trim_end_matches('/');
     // A short number at the end of a link is rather a page or a photo.
@@ -77,7 +83,8 @@ fn own_rank(field: &Field) -> Option<usize> {
     OWN_NAMES.iter().position(|name| field.name.eq_ignore_ascii_case(name))
 }
 
-/// The field that most likely has the ids. A field whose values repeat rather refers to other records.
+/// The field that most likely has the ids. A field whose values repeat rather refers to other
+/// records.
 pub fn likeliest<'a>(sample: &'a Sample) -> Guess<Option<&'a Field>> {
     let is_unique = |field: &Field| field.distinct() == field.filled().count();
     let is_own = |field: &Field| own_rank(field).is_some() && field.filled().next().is_some();
@@ -93,11 +100,13 @@ pub fn likeliest<'a>(sample: &'a Sample) -> Guess<Option<&'a Field>> {
             is_unique(field),
         )
     };
-    let candidates = Vec::from_iter(sample.fields.iter().filter(|field| has_ids(field) || is_own(field)));
+    let candidates =
+        Vec::from_iter(sample.fields.iter().filter(|field| has_ids(field) || is_own(field)));
     let best = candidates.iter().copied().rev().max_by_key(rank);
     let is_sure = best.is_some_and(|best| {
         let is_long = has_long_ids(best);
-        let is_alone = candidates.iter().filter(|field| has_long_ids(field) == is_long).count() == 1;
+        let is_alone =
+            candidates.iter().filter(|field| has_long_ids(field) == is_long).count() == 1;
         let is_plausible = is_long || has_id_name(&best.name) && is_unique(best);
         is_own(best) || sample.fields.len() == 1 || !has_own && is_alone && is_plausible
     });
@@ -106,21 +115,33 @@ pub fn likeliest<'a>(sample: &'a Sample) -> Guess<Option<&'a Field>> {
 
 /// Whether one object lists ids under their positions, as the reply to MongoDB's `insertMany` does.
 pub fn is_numbered(sample: &Sample) -> bool {
-    let is_position = |field: &Field| field.name.rsplit('.').next().is_some_and(|last| last.parse::<u32>().is_ok());
+    let is_position = |field: &Field| {
+        field.name.rsplit('.').next().is_some_and(|last| last.parse::<u32>().is_ok())
+    };
     let long = Vec::from_iter(sample.fields.iter().filter(|field| has_long_ids(field)));
     sample.len() == 1 && long.len() > 1 && long.into_iter().all(is_position)
 }
 
 pub fn fit(sample: &Sample, lines: &[&str]) -> Fit {
-    if 2 * lines.iter().filter(|line| is_long_id(line)).count() > lines.len() || is_numbered(sample) {
+    if 2 * lines.iter().filter(|line| is_long_id(line)).count() > lines.len() || is_numbered(sample)
+    {
         return Fit::Likely;
     }
     match likeliest(sample).value.filter(|field| has_ids(field)) {
-        Some(field) if has_long_ids(field) && (own_rank(field).is_some() || sample.fields.len() <= 2) => Fit::Likely,
-        Some(field) => {
-            let is_counter = field.is_counter() && (sample.fields.len() == 1 || has_id_name(&field.name));
-            Fit::Possible.only_if(has_long_ids(field) || sample.len() > 1 && own_rank(field).is_some() || is_counter)
+        Some(field)
+            if has_long_ids(field) && (own_rank(field).is_some() || sample.fields.len() <= 2) =>
+        {
+            Fit::Likely
         }
-        None => Fit::Possible.only_if(2 * lines.iter().filter(|line| !long_ids(line).is_empty()).count() > lines.len()),
+        Some(field) => {
+            let is_counter =
+                field.is_counter() && (sample.fields.len() == 1 || has_id_name(&field.name));
+            Fit::Possible.only_if(
+                has_long_ids(field) || sample.len() > 1 && own_rank(field).is_some() || is_counter,
+            )
+        }
+        None => Fit::Possible.only_if(
+            2 * lines.iter().filter(|line| !long_ids(line).is_empty()).count() > lines.len(),
+        ),
     }
 }

@@ -26,7 +26,11 @@ impl OwnData for Data {
         key: "ids",
         kind: "ids",
         title: "Your ids",
-        hint: "Paste Snowflake ids, UUIDs, ULIDs, ObjectIds or counters, to see whether they repeat and are in order: one per line, or a table (CSV), a log or JSON with a field of ids. A link that ends in an id works too. For Snowflake ids, choose whose epoch they have; your own epoch and fields are settings. Up to 100,000 ids or 64 MB are read.",
+        hint: "Paste Snowflake ids, UUIDs, ULIDs, ObjectIds or counters, to see whether they \
+               repeat and are in order: one per line, or a table (CSV), a log or JSON with a \
+               field of ids. A link that ends in an id works too. For Snowflake ids, choose whose \
+               epoch they have; your own epoch and fields are settings. Up to 100,000 ids or 64 \
+               MB are read.",
         example: "1541815603606036480\n019e830e-0a07-7cc3-98c4-dc0c0c07398f\n01KT1GW2G7Q8N5V3ZC4M6XH0RB\n3f2b8c1e-6d4a-4b7f-9a35-0c1d2e8f7a64\n",
         fit: |text| records::fit(text, find::fit),
         fields: include_str!("fields.tsv"),
@@ -44,15 +48,21 @@ impl OwnData for Data {
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
         match self.0.as_ref().map(|pasted| &pasted.ids) {
             None => (Vec::new(), None),
-            Some(ids) if ids.len() > MOST_IN_LINK => (Vec::new(), Some(format!("your {}", count(ids.len(), "id")))),
-            Some(ids) => (vec![("ids", Vec::from_iter(ids.iter().map(|id| id.text())).join(","))], None),
+            Some(ids) if ids.len() > MOST_IN_LINK => {
+                (Vec::new(), Some(format!("your {}", count(ids.len(), "id"))))
+            }
+            Some(ids) => {
+                (vec![("ids", Vec::from_iter(ids.iter().map(|id| id.text())).join(","))], None)
+            }
         }
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
         (key == "ids").then(|| {
             if value.split(',').count() > MOST_IN_LINK {
-                return Err(format!("a link may have at most {MOST_IN_LINK} ids; paste them instead"));
+                return Err(format!(
+                    "a link may have at most {MOST_IN_LINK} ids; paste them instead"
+                ));
             }
             let ids = value.split(',').map(Id::parse).collect::<Result<_, _>>()?;
             self.0 = Some(Rc::new(Pasted::new(ids)));
@@ -68,7 +78,9 @@ impl OwnData for Data {
             Setting::Epoch,
             Setting::EpochMs,
         ]);
-        self.0.as_ref().is_some_and(|pasted| !setting.is(Setting::Scheme) && (pasted.is_counted || !is_layout))
+        self.0
+            .as_ref()
+            .is_some_and(|pasted| !setting.is(Setting::Scheme) && (pasted.is_counted || !is_layout))
     }
 
     fn setting_chosen(&mut self, setting: &SettingSpec) {

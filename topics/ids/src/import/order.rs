@@ -8,9 +8,10 @@ use explainer::own_data::Finding;
 use explainer::words::{capitalised, number, quantity};
 use std::cmp::Ordering;
 
-const CLOCK: &str = "If they are listed as they were made, a clock stepped back or the machines’ clocks differ, so the ids do not give the order of events";
-const COUNTER: &str =
-    "Blocks of ids, late commits or a query without ORDER BY cause that, so a larger id need not be a later row";
+const CLOCK: &str = "If they are listed as they were made, a clock stepped back or the machines’ \
+                     clocks differ, so the ids do not give the order of events";
+const COUNTER: &str = "Blocks of ids, late commits or a query without ORDER BY cause that, so a \
+                       larger id need not be a later row";
 
 /// Two neighbours in the list.
 struct Step {
@@ -43,11 +44,14 @@ fn steps(ids: &[Id], settings: &Settings) -> Vec<Step> {
 
 /// Whether the newest ids come first. Steps within one tick of the clock say nothing about that.
 fn is_descending(steps: &[Step]) -> bool {
-    let going = |way| steps.iter().filter(|step| step.direction == way && step.elapsed_ms != Some(0)).count();
+    let going = |way| {
+        steps.iter().filter(|step| step.direction == way && step.elapsed_ms != Some(0)).count()
+    };
     going(Ordering::Less) > 2 * going(Ordering::Greater)
 }
 
-/// SQL Server's `NEWSEQUENTIALID()` makes a UUIDv1, and reverses the bytes in each of its first three groups.
+/// SQL Server's `NEWSEQUENTIALID()` makes a UUIDv1, and reverses the bytes in each of its first
+/// three groups.
 pub fn sequential_guid_times(ids: &[Id]) -> Option<Vec<u64>> {
     /// Version 1, and the highest bits of any time from 1811 to 2039.
     const VERSION_AND_ERA: u64 = 0x11;
@@ -57,44 +61,64 @@ pub fn sequential_guid_times(ids: &[Id]) -> Option<Vec<u64>> {
         let ticks = ((bits >> 64) as u64).swap_bytes();
         (bits as u64 == machine && ticks >> 56 == VERSION_AND_ERA).then_some(ticks)
     };
-    ids.iter().map(ticks).collect::<Option<_>>().filter(|_| ids.len() > 1 && !ids.iter().any(|id| is_version_1(*id)))
+    ids.iter()
+        .map(ticks)
+        .collect::<Option<_>>()
+        .filter(|_| ids.len() > 1 && !ids.iter().any(|id| is_version_1(*id)))
 }
 
 /// Says that the ids are in order only if none is missing from the list.
 pub fn order(facts: &Ids) -> Option<Finding> {
     let (ids, steps) = (&facts.pasted.ids, steps(&facts.pasted.ids, &facts.settings));
     let first = steps.first()?.ids[0];
-    let unchecked =
-        String::from_iter(facts.time_field.iter().map(|it| format!("Their order is not compared with {it}.")));
-    let in_order = |words: &str| facts.gap.is_none().then(|| Finding::note(words).because(&unchecked));
+    let unchecked = String::from_iter(
+        facts.time_field.iter().map(|it| format!("Their order is not compared with {it}.")),
+    );
+    let in_order =
+        |words: &str| facts.gap.is_none().then(|| Finding::note(words).because(&unchecked));
     if ids.iter().any(|id| kind(*id) != kind(first)) {
-        return Some(Finding::note("The order of the ids is not judged, because they are of different kinds."));
+        return Some(Finding::note(
+            "The order of the ids is not judged, because they are of different kinds.",
+        ));
     }
     if let Some(times) = sequential_guid_times(ids) {
         const ORIGIN: &str = "The ids seem to come from SQL Server’s NEWSEQUENTIALID()";
         if times.is_sorted() {
-            return in_order(&format!("{ORIGIN}, and ascend as it compares them, which is not as text."));
+            return in_order(&format!(
+                "{ORIGIN}, and ascend as it compares them, which is not as text."
+            ));
         }
         return Some(
-            Finding::risk(format!("{ORIGIN}, but do not ascend as it compares them.")).on(facts.cells.clone()),
+            Finding::risk(format!("{ORIGIN}, but do not ascend as it compares them."))
+                .on(facts.cells.clone()),
         );
     }
-    let (order, wrong) =
-        if is_descending(&steps) { ("descending", Ordering::Greater) } else { ("ascending", Ordering::Less) };
+    let (order, wrong) = if is_descending(&steps) {
+        ("descending", Ordering::Greater)
+    } else {
+        ("ascending", Ordering::Less)
+    };
     let breaks = Vec::from_iter(steps.iter().filter(|step| step.direction == wrong));
     if matches!(first, Id::Uuid(bits) if uuid::unix_ms(bits).is_none()) {
         if breaks.is_empty() {
-            return in_order("The ids are sorted, but that order need not be the one in which they were made.");
+            return in_order(
+                "The ids are sorted, but that order need not be the one in which they were made.",
+            );
         }
         let reason = "Their sorted order need not be the one in which they were made.";
         return Some(Finding::note("The ids are not in order.").because(reason));
     }
     let subject = if is_version_1(first) { "the ids’ times" } else { "the ids" };
     let Some(worst) = breaks.iter().rev().max_by_key(|step| step.elapsed_ms.map(i64::abs)) else {
-        let condition = if wrong.is_gt() { ", which is right only if the newest is listed first" } else { "" };
+        let condition =
+            if wrong.is_gt() { ", which is right only if the newest is listed first" } else { "" };
         return in_order(&format!("As listed, {subject} are in {order} order{condition}."));
     };
-    let places = if breaks.len() > 1 { format!(" in {} places", number(breaks.len())) } else { String::new() };
+    let places = if breaks.len() > 1 {
+        format!(" in {} places", number(breaks.len()))
+    } else {
+        String::new()
+    };
     let finding = Finding::risk(format!("As listed, {subject} are not in {order} order{places}."));
     let cells = facts.cells[worst.position - 2..worst.position].iter().copied();
     Some(finding.because(capitalised(&worst.explained(&facts.settings)) + ".").on(cells))
@@ -103,12 +127,16 @@ pub fn order(facts: &Ids) -> Option<Finding> {
 impl Step {
     fn explained(&self, settings: &Settings) -> String {
         let (this, previous) = (ordinal(self.position), ordinal(self.position - 1));
-        let (size, side) = if self.direction.is_lt() { ("smaller", "before") } else { ("larger", "after") };
+        let (size, side) =
+            if self.direction.is_lt() { ("smaller", "before") } else { ("larger", "after") };
         let is_assumed = Pasted::is_snowflake(self.ids[0]) && settings.known_layout().is_none();
         let assumption = if is_assumed { "with Snowflake’s usual fields, " } else { "" };
         match self.elapsed_ms {
             None => format!("the {this} is {size} than the {previous}. {COUNTER}"),
-            Some(0) => format!("{assumption}the {this} is {size} than the {previous}, {}", self.within_tick(settings)),
+            Some(0) => format!(
+                "{assumption}the {this} is {size} than the {previous}, {}",
+                self.within_tick(settings)
+            ),
             Some(ms) => format!(
                 "{assumption}the time of the {this} is {} {side} that of the {previous}. {CLOCK}",
                 span(ms.abs())
@@ -119,23 +147,31 @@ impl Step {
     fn within_tick(&self, settings: &Settings) -> &'static str {
         let machine = |number| settings.layout().split(number).machine;
         match self.ids {
-            [Id::Object(one), Id::Object(next)] if object_id::process(one) != object_id::process(next) => {
-                "from another process in the same second. Within a second, ObjectIds sort by process"
+            [Id::Object(one), Id::Object(next)]
+                if object_id::process(one) != object_id::process(next) =>
+            {
+                "from another process in the same second. Within a second, ObjectIds sort by \
+                 process"
             }
             [Id::Object(_), _] => {
-                "from the same process and second. Its counter wrapped around, or the ids are not listed as they were made"
+                "from the same process and second. Its counter wrapped around, or the ids are not \
+                 listed as they were made"
             }
             [Id::Number(one), Id::Number(next)] if machine(one) != machine(next) => {
-                "from another machine in the same millisecond. Within a millisecond, such ids sort by machine"
+                "from another machine in the same millisecond. Within a millisecond, such ids sort \
+                 by machine"
             }
             [Id::Number(_), _] => {
-                "from the same machine and millisecond. Its sequence started again, which risks duplicates, or the ids are not listed as they were made"
+                "from the same machine and millisecond. Its sequence started again, which risks \
+                 duplicates, or the ids are not listed as they were made"
             }
             [Id::Uuid(bits), _] if uuid::ticks(bits).is_some() => {
-                "in the same millisecond. They come from several generators, or are not listed as they were made"
+                "in the same millisecond. They come from several generators, or are not listed as \
+                 they were made"
             }
             _ => {
-                "in the same millisecond. Within a millisecond their bits may be random, unless all come from one monotonic generator"
+                "in the same millisecond. Within a millisecond their bits may be random, unless \
+                 all come from one monotonic generator"
             }
         }
     }
@@ -153,7 +189,9 @@ fn ordinal(position: usize) -> String {
 }
 
 fn span(ms: i64) -> String {
-    const UNITS: [(i64, &str); 4] = [(86_400_000, "days"), (3_600_000, "hours"), (60_000, "minutes"), (1_000, "s")];
-    let (unit_ms, unit) = UNITS.into_iter().find(|(unit_ms, _)| ms >= 2 * unit_ms).unwrap_or((1, "ms"));
+    const UNITS: [(i64, &str); 4] =
+        [(86_400_000, "days"), (3_600_000, "hours"), (60_000, "minutes"), (1_000, "s")];
+    let (unit_ms, unit) =
+        UNITS.into_iter().find(|(unit_ms, _)| ms >= 2 * unit_ms).unwrap_or((1, "ms"));
     format!("{} {unit}", quantity(ms as f64 / unit_ms as f64))
 }

@@ -12,8 +12,8 @@ use explainer::words::count;
 use parsers::records::{self, Field, Format, Guess, Picker, Place, Records, Sample, names};
 
 const MOST_IDS: usize = 100_000;
-const NO_IDS: &str =
-    "No ids were found: paste numbers in plain digits, UUIDs, ULIDs or ObjectIds, one per line or in a column.";
+const NO_IDS: &str = "No ids were found: paste numbers in plain digits, UUIDs, ULIDs or \
+                      ObjectIds, one per line or in a column.";
 const NO_FIELD: &str = "No field is chosen: choose the one with the ids.";
 /// Where a bare number can come from: the option, its epoch, and its fields.
 const ORIGINS: [(&str, Epoch, Layout); 5] = [
@@ -26,8 +26,11 @@ const ORIGINS: [(&str, Epoch, Layout); 5] = [
 
 /// The index in `ORIGINS` of the site to which a line links, or 0.
 fn linked_origin(line: &str) -> usize {
-    let sites =
-        [("://x.com/", Epoch::Twitter), ("://twitter.com/", Epoch::Twitter), ("://discord.com/", Epoch::Discord)];
+    let sites = [
+        ("://x.com/", Epoch::Twitter),
+        ("://twitter.com/", Epoch::Twitter),
+        ("://discord.com/", Epoch::Discord),
+    ];
     let epoch = sites.into_iter().find(|(site, _)| line.contains(site)).map(|(_, epoch)| epoch);
     ORIGINS.iter().position(|origin| Some(origin.1) == epoch).unwrap_or(0)
 }
@@ -84,14 +87,20 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     let whole_lines = lines.iter().filter(|line| is_id(line)).count();
     let has_header = !format.header().is_empty() && !lines.first().is_some_and(|line| is_id(line));
     let guess = find::likeliest(&sample);
-    let is_one_line = !has_header && !format.is_json() && matches!(lines, [line] if long_ids(line).len() > 1);
-    let is_list = !has_header && !format.is_json() && (is_one_line || 2 * whole_lines >= lines.len());
+    let is_one_line =
+        !has_header && !format.is_json() && matches!(lines, [line] if long_ids(line).len() > 1);
+    let is_list =
+        !has_header && !format.is_json() && (is_one_line || 2 * whole_lines >= lines.len());
     let origin = lines.first().map(|line| linked_origin(line));
-    let origin =
-        origin.filter(|origin| is_list && lines.iter().all(|line| linked_origin(line) == *origin)).unwrap_or(0);
+    let origin = origin
+        .filter(|origin| is_list && lines.iter().all(|line| linked_origin(line) == *origin))
+        .unwrap_or(0);
     let source = if is_one_line || find::is_numbered(&sample) {
         Source::Anywhere
-    } else if !format.is_json() && !format.is_printed() && lines.iter().any(|line| find::labelled(line).is_some()) {
+    } else if !format.is_json()
+        && !format.is_printed()
+        && lines.iter().any(|line| find::labelled(line).is_some())
+    {
         Source::Labelled
     } else if guess.value.is_none() && (format.is_json() || format.is_printed()) {
         return Err(NO_IDS.into());
@@ -99,17 +108,29 @@ pub fn read(text: &Text) -> Result<Reading, String> {
         Source::List
     } else {
         let chosen = picker.field("id", &sample, guess).ok_or(NO_FIELD)?;
-        if let Some(Err(why)) =
-            chosen.filled().next().filter(|_| !chosen.filled().any(is_id) && !find::has_ids(chosen)).map(find::read)
+        if let Some(Err(why)) = chosen
+            .filled()
+            .next()
+            .filter(|_| !chosen.filled().any(is_id) && !find::has_ids(chosen))
+            .map(find::read)
         {
             return Err(format!("The ids in {} are not read: {why}.", chosen.label));
         }
         let roles = vec![(common_field(chosen, text), chosen.place.clone())];
         Source::Field(Box::new(Records::new(&sample.layout, roles)), chosen.place.clone())
     };
-    let is_other = |field: &Field| matches!(&source, Source::Field(_, place) if *place != field.place);
+    let is_other =
+        |field: &Field| matches!(&source, Source::Field(_, place) if *place != field.place);
     let time_field = sample.best(&names::TIME, is_other).map(|field| field.label.clone());
-    let reader = IdReader { source, picker, origin, ids: Vec::new(), stop: None, is_at_start: true, time_field };
+    let reader = IdReader {
+        source,
+        picker,
+        origin,
+        ids: Vec::new(),
+        stop: None,
+        is_at_start: true,
+        time_field,
+    };
     Ok(Reading::Rows(Box::new(reader)))
 }
 
@@ -134,7 +155,9 @@ impl IdReader {
     fn gap(&self, text: &Text) -> Option<String> {
         let rejected = text.rejected().lines.len() as u64 + text.rejected().more;
         match &self.source {
-            _ if self.stop == Some(Stop::Limit) => Some(format!("Only the first {} were read", count(MOST_IDS, "id"))),
+            _ if self.stop == Some(Stop::Limit) => {
+                Some(format!("Only the first {} were read", count(MOST_IDS, "id")))
+            }
             Source::Field(records, _) if records.is_cut_off() => Some("The text is cut off".into()),
             _ => (rejected > 0).then(|| format!("{} could not be read", count(rejected, "line"))),
         }
@@ -147,7 +170,8 @@ impl IdReader {
             self.origin = self.picker.option("epoch", options, guess);
         }
         let (_, epoch, layout) = ORIGINS.get(self.origin).copied().unwrap_or(ORIGINS[0]);
-        let (width, machine_bits, sequence_bits) = (layout.width(), layout.machine_bits(), layout.sequence_bits());
+        let (width, machine_bits, sequence_bits) =
+            (layout.width(), layout.machine_bits(), layout.sequence_bits());
         Settings { epoch, width, machine_bits, sequence_bits, ..Settings::new() }
     }
 }
@@ -173,7 +197,9 @@ impl Rows for IdReader {
         };
         let mut push_slice = |value: &str| push(value, line.span(value.trim()));
         match &mut self.source {
-            Source::Anywhere => find::long_values(text).map(push_slice).reduce(Result::and).unwrap_or(Ok(())),
+            Source::Anywhere => {
+                find::long_values(text).map(push_slice).reduce(Result::and).unwrap_or(Ok(()))
+            }
             Source::Labelled => find::labelled(text).map_or(Ok(()), push_slice),
             Source::List if text.is_empty() || records::is_decoration(text) => Ok(()),
             Source::List => match long_ids(text)[..] {
@@ -184,7 +210,12 @@ impl Rows for IdReader {
             Source::Field(records, place) => records.line(line, &mut |row| {
                 row.unless_total()?;
                 let at = row.span(place);
-                push(row.find(place).filter(|text| !records::is_missing(text)).ok_or("the id is missing")?, at)?;
+                push(
+                    row.find(place)
+                        .filter(|text| !records::is_missing(text))
+                        .ok_or("the id is missing")?,
+                    at,
+                )?;
                 row.further(place).try_for_each(|value| push(value, at))
             }),
         }
@@ -200,7 +231,8 @@ impl Rows for IdReader {
         }
         let (settings, gap) = (self.settings(), self.gap(text));
         let (all, cells) = self.ids.into_iter().unzip();
-        let ids = Ids { pasted: Pasted::new(all), cells, settings, gap, time_field: self.time_field };
+        let ids =
+            Ids { pasted: Pasted::new(all), cells, settings, gap, time_field: self.time_field };
         let mut findings = judge(&ids, RULES);
         if self.stop == Some(Stop::SortedCopy) {
             findings.push(Finding::note("The second, sorted list was not read."));
@@ -208,11 +240,18 @@ impl Rows for IdReader {
         if let Source::Field(records, _) = &self.source {
             findings.extend(records.shortfall().filter(|_| !records.is_cut_off()));
         }
-        let Ids { pasted, settings: Settings { epoch, width, machine_bits, sequence_bits, .. }, .. } = ids;
+        let Ids {
+            pasted,
+            settings: Settings { epoch, width, machine_bits, sequence_bits, .. },
+            ..
+        } = ids;
         let mut settings = vec![(Setting::Scheme.key(), scheme_of(&pasted).word().to_string())];
         if !pasted.is_counted {
-            let fields =
-                [(Setting::Width, width), (Setting::MachineBits, machine_bits), (Setting::SequenceBits, sequence_bits)];
+            let fields = [
+                (Setting::Width, width),
+                (Setting::MachineBits, machine_bits),
+                (Setting::SequenceBits, sequence_bits),
+            ];
             settings.extend(fields.map(|(setting, bits)| (setting.key(), bits.to_string())));
             settings.push((Setting::Epoch.key(), epoch.word().into()));
         }

@@ -61,7 +61,9 @@ impl Dissection {
 
     /// Each field with the number of bits on its left.
     fn placed(&self) -> impl Iterator<Item = (u32, Field)> {
-        self.fields.iter().scan(0, |before, field| Some((std::mem::replace(before, *before + field.1), *field)))
+        self.fields
+            .iter()
+            .scan(0, |before, field| Some((std::mem::replace(before, *before + field.1), *field)))
     }
 
     fn bits_of(&self, role: Role) -> u32 {
@@ -72,7 +74,8 @@ impl Dissection {
     fn value_of(&self, role: Role) -> Option<u128> {
         let id = self.id?.bits();
         let join = |value: u128, (before, (_, bits)): (u32, Field)| {
-            value.unbounded_shl(bits) | low_bits(id.unbounded_shr(self.width() - before - bits), bits)
+            value.unbounded_shl(bits)
+                | low_bits(id.unbounded_shr(self.width() - before - bits), bits)
         };
         Some(self.placed().filter(|(_, field)| field.0 == role).fold(0, join))
     }
@@ -92,7 +95,9 @@ impl Picture<'_> {
             id,
             fields: self.fields(),
             unix_ms: id.and_then(|id| id.unix_ms(Some(&self.settings.layout()))),
-            machine_colour: hue(answer.filter(|_| self.bands.panel == Panel::Both).map_or(1, |it| it.machine.into())),
+            machine_colour: hue(answer
+                .filter(|_| self.bands.panel == Panel::Both)
+                .map_or(1, |it| it.machine.into())),
         };
         self.draw_bits(rows.bits, &dissection);
         match self.settings.only_random_bits().filter(|_| self.bands.has_limits) {
@@ -114,11 +119,20 @@ impl Picture<'_> {
         use Role::{Random, Sequence, Time, Unused, Version};
         let settings = &self.settings;
         match settings.scheme {
-            Scheme::Random => vec![(Unused, 64 - settings.random_bits), (Random, settings.random_bits)],
+            Scheme::Random => {
+                vec![(Unused, 64 - settings.random_bits), (Random, settings.random_bits)]
+            }
             Scheme::Uuid4 => Id::Uuid(uuid::v4(0)).fields(&settings.layout()),
             Scheme::Uuid7 => {
                 let counter = if settings.is_monotonic { Sequence } else { Random };
-                vec![(Time, 48), (Version, 4), (counter, 12), (Version, 2), (counter, 20), (Random, 42)]
+                vec![
+                    (Time, 48),
+                    (Version, 4),
+                    (counter, 12),
+                    (Version, 2),
+                    (counter, 20),
+                    (Random, 42),
+                ]
             }
             Scheme::Ulid => Id::Ulid(0).fields(&settings.layout()),
             _ => settings.layout().fields().into(),
@@ -128,7 +142,9 @@ impl Picture<'_> {
     /// What the id would be with the fields that the reader is dragging.
     fn in_dragged_fields(&self, id: Id) -> Option<Id> {
         match (id, self.settings.scheme) {
-            (Id::Number(number), Scheme::Random) => Some(low_bits(number.into(), self.settings.random_bits) as u64),
+            (Id::Number(number), Scheme::Random) => {
+                Some(low_bits(number.into(), self.settings.random_bits) as u64)
+            }
             (Id::Number(number), _) => {
                 let parts = self.world.settings.layout().split(number);
                 let layout = self.settings.layout();
@@ -151,7 +167,8 @@ impl Picture<'_> {
             let [mut full, mut pale, mut ones, mut zeros] = [(); 4].map(|()| Path::default());
             for place in before..before + bits {
                 let cell = row.column(place as usize, width as usize).inset(gap / 2.0);
-                let digit = Area::of_disc(cell.middle(), MARK_ARM * sketch.em).narrowed_to(DIGIT_WIDTH * pitch);
+                let digit = Area::of_disc(cell.middle(), MARK_ARM * sketch.em)
+                    .narrowed_to(DIGIT_WIDTH * pitch);
                 match dissection.id.map(|id| id.bits() >> (width - 1 - place) & 1) {
                     Some(1) => {
                         let [flag, top, foot] = ONE.map(|(across, down)| digit.point(across, down));
@@ -171,7 +188,13 @@ impl Picture<'_> {
             sketch.path(&pale, Style::filled(if is_unused { UNUSED_BIT } else { tint(colour) }));
             if pitch >= NARROWEST_BIT_WITH_DIGIT * sketch.em {
                 sketch.path(&ones, Style::line(Token::Card, THIN));
-                sketch.path(&zeros, Style::line(if is_unused { UNUSED_DIGIT } else { Token::Soft.into() }, HAIRLINE));
+                sketch.path(
+                    &zeros,
+                    Style::line(
+                        if is_unused { UNUSED_DIGIT } else { Token::Soft.into() },
+                        HAIRLINE,
+                    ),
+                );
             }
         }
     }
@@ -181,26 +204,42 @@ impl Picture<'_> {
         let width = dissection.width() as usize;
         let is_widest = |(before, (role, _)): &(u32, Field)| {
             let alike = dissection.placed().filter(|(_, field)| field.0 == *role);
-            *role != Role::Unused && alike.max_by_key(|(_, field)| field.1).is_some_and(|widest| widest.0 == *before)
+            *role != Role::Unused
+                && alike.max_by_key(|(_, field)| field.1).is_some_and(|widest| widest.0 == *before)
         };
-        let named = Vec::from_iter(dissection.placed().filter(is_widest).filter(|(_, (_, bits))| *bits > 0));
+        let named = Vec::from_iter(
+            dissection.placed().filter(is_widest).filter(|(_, (_, bits))| *bits > 0),
+        );
         let [_, boxes] = rows.below.rows(0.0, [Track::rest(), Track::share(BOXES_TO_FUNNELS)]);
         let boxes = boxes.grid(named.len(), 1, self.sketch.space.small);
         for ((before, (role, bits)), area) in named.into_iter().zip(boxes.cells()) {
-            let [first, last] =
-                [before, (before + bits).saturating_sub(1)].map(|bit| rows.bits.column(bit as usize, width));
+            let [first, last] = [before, (before + bits).saturating_sub(1)]
+                .map(|bit| rows.bits.column(bit as usize, width));
             let field = first.union(last).moved(0.0, HAIRLINE);
-            let left = Path::at(field.bottom_left()).sweep_upright_to(area.top_left()).line_to(area.bottom_left());
-            let funnel =
-                left.line_to(area.bottom_right()).line_to(area.top_right()).sweep_upright_to(field.bottom_right());
+            let left = Path::at(field.bottom_left())
+                .sweep_upright_to(area.top_left())
+                .line_to(area.bottom_left());
+            let funnel = left
+                .line_to(area.bottom_right())
+                .line_to(area.top_right())
+                .sweep_upright_to(field.bottom_right());
             let colour = dissection.colour(role);
-            let ground = Ink::with_alpha(colour, if colour == Token::Ink { BLACK_BOX_ALPHA } else { BOX_ALPHA });
-            self.sketch.path(&funnel.close(), Style::filled(ground).outlined(faded(colour), HAIRLINE));
+            let ground = Ink::with_alpha(
+                colour,
+                if colour == Token::Ink { BLACK_BOX_ALPHA } else { BOX_ALPHA },
+            );
+            self.sketch
+                .path(&funnel.close(), Style::filled(ground).outlined(faded(colour), HAIRLINE));
             if self.bands.panel == Panel::Top {
-                let [sign, words] = area
-                    .padded(0.0, self.sketch.space.medium)
-                    .rows(self.sketch.space.medium, [Track::rest(), self.sketch.lines(3).at_least(area.h / 3.0)]);
-                self.draw_sign(sign.narrowed_to(area.w - SIGN_MARGINS * self.sketch.em).fitted(1.0), role, colour);
+                let [sign, words] = area.padded(0.0, self.sketch.space.medium).rows(
+                    self.sketch.space.medium,
+                    [Track::rest(), self.sketch.lines(3).at_least(area.h / 3.0)],
+                );
+                self.draw_sign(
+                    sign.narrowed_to(area.w - SIGN_MARGINS * self.sketch.em).fitted(1.0),
+                    role,
+                    colour,
+                );
                 self.write_box(words, role, dissection);
                 self.explain(area, role, dissection);
             } else {
@@ -218,13 +257,22 @@ impl Picture<'_> {
         match role {
             Role::Time => {
                 sketch.circle(area.middle(), area.w / 2.0, face);
-                sketch.path(&Path::through(HANDS.map(|(x, y)| area.point(x, y))), Style::line(Token::Ink, THICK));
+                sketch.path(
+                    &Path::through(HANDS.map(|(x, y)| area.point(x, y))),
+                    Style::line(Token::Ink, THICK),
+                );
             }
             Role::Machine => sketch.server(area, Look::Tinted(colour)),
             _ => {
                 for step in 0..STEPS {
-                    let bar = area.column(step, STEPS).bottom_part(area.h * (step + 1) as f32 / STEPS as f32);
-                    sketch.rect(bar.padded(THIN, 0.0), CELL_CORNER * sketch.em, Style::filled(Token::Soft));
+                    let bar = area
+                        .column(step, STEPS)
+                        .bottom_part(area.h * (step + 1) as f32 / STEPS as f32);
+                    sketch.rect(
+                        bar.padded(THIN, 0.0),
+                        CELL_CORNER * sketch.em,
+                        Style::filled(Token::Soft),
+                    );
                 }
             }
         }
@@ -233,7 +281,10 @@ impl Picture<'_> {
     fn explain(&mut self, area: Area, role: Role, dissection: &Dissection) {
         let words = match role {
             Role::Time if self.bands.has_limits => {
-                format!("The timestamp gets the {} bits that the other fields leave.", dissection.bits_of(role))
+                format!(
+                    "The timestamp gets the {} bits that the other fields leave.",
+                    dissection.bits_of(role)
+                )
             }
             Role::Time => "The timestamp is first, so newer ids are larger.".into(),
             _ => return,
@@ -264,14 +315,17 @@ impl Picture<'_> {
             Role::Version => Text::new("version and variant"),
             _ => Text::new(&with_bits(term)).or(&with_bits(name)).or(term),
         };
-        let has_limits =
-            is_number && (self.bands.has_limits || self.is_dragging) && !matches!(role, Role::Random | Role::Opaque);
+        let has_limits = is_number
+            && (self.bands.has_limits || self.is_dragging)
+            && !matches!(role, Role::Random | Role::Opaque);
         // Limits would answer a question that is asked before the first request.
-        let has_capacity = has_limits && (dissection.id.is_some() || self.is_dragging || self.world.ledger.refused > 0);
+        let has_capacity = has_limits
+            && (dissection.id.is_some() || self.is_dragging || self.world.ledger.refused > 0);
         let capacities = if has_capacity { self.capacities(role) } else { Vec::new() };
         let em = self.sketch.em;
         let heading = heading.or(name);
-        let mut lines = vec![if area.w < NARROWEST_BOLD_BOX * em { heading } else { heading.bold() }];
+        let mut lines =
+            vec![if area.w < NARROWEST_BOLD_BOX * em { heading } else { heading.bold() }];
         let has_three_lines = self.bands.panel != Panel::Top && area.h >= 3.0 * (LINE_HEIGHT * em);
         // The cards show a made id's fields, but nothing else shows those of a pasted id.
         let prefers_contents = !has_limits || self.world.pasted.is_some() && !self.is_dragging;
@@ -291,7 +345,8 @@ impl Picture<'_> {
     /// Wordings of what a Snowflake field has room for.
     fn capacities(&self, role: Role) -> Vec<String> {
         let layout = self.settings.layout();
-        let [machines, per_ms] = [layout.machines(), layout.ids_per_ms()].map(|it| amount(it as f64));
+        let [machines, per_ms] =
+            [layout.machines(), layout.ids_per_ms()].map(|it| amount(it as f64));
         match role {
             Role::Time => {
                 let lifetime = lifetime(&layout);
@@ -319,12 +374,21 @@ impl Picture<'_> {
     fn draw_rounding(&mut self, rows: &Rows, id: u64) {
         let sketch = &mut self.sketch;
         let lost = javascript::lost_bits(id);
-        let printed = Text::name(&format!("in JavaScript: {}", javascript::printed(id))).shrinking();
-        sketch.label(printed.ink(if lost > 0 { Token::Red } else { Token::Ink }), Place::inside(rows.second_title));
+        let printed =
+            Text::name(&format!("in JavaScript: {}", javascript::printed(id))).shrinking();
+        sketch.label(
+            printed.ink(if lost > 0 { Token::Red } else { Token::Ink }),
+            Place::inside(rows.second_title),
+        );
         if lost > 0 {
             let area = rows.bits.right_part(rows.bits.w * lost as f32 / u64::BITS as f32);
-            sketch.rect(area, CELL_CORNER * sketch.em, Style::filled(tint(Token::Red)).outlined(Token::Red, THICK));
-            let text = Text::name(&format!("{} lost", count(lost, "bit"))).or(&format!("{lost} lost"));
+            sketch.rect(
+                area,
+                CELL_CORNER * sketch.em,
+                Style::filled(tint(Token::Red)).outlined(Token::Red, THICK),
+            );
+            let text =
+                Text::name(&format!("{} lost", count(lost, "bit"))).or(&format!("{lost} lost"));
             sketch.label(
                 text.small().ink(Token::Red),
                 Place::right_in(rows.second_title).or(Place::right_in(rows.title)),
@@ -347,11 +411,15 @@ fn contents(role: Role, dissection: &Dissection) -> Vec<String> {
             let time = time_of_day(ms);
             vec![format!("{date} {time} UTC"), format!("{date} {time}"), time]
         }
-        (Role::Time, None, _) => vec![format!("{} ms after an epoch", value as u64), "epoch not known".into()],
+        (Role::Time, None, _) => {
+            vec![format!("{} ms after an epoch", value as u64), "epoch not known".into()]
+        }
         (Role::Version, ..) => vec![format!("UUIDv{}", value as u64 >> 2)],
         (Role::Machine, _, Id::Number(_)) => vec![format!("number {}", value as u64)],
         (Role::Machine, ..) => vec![format!("{:012x}", value as u64)],
-        (Role::Sequence, ..) if dissection.bits_of(role) == u32::BITS => vec![format!("{:08x}", value as u64)],
+        (Role::Sequence, ..) if dissection.bits_of(role) == u32::BITS => {
+            vec![format!("{:08x}", value as u64)]
+        }
         (Role::Random, _, Id::Number(_)) | (Role::Sequence, ..) => vec![(value as u64).to_string()],
         (Role::Random, _, Id::Ulid(_)) => vec![ulid::text(value).split_off(10)],
         (Role::Random, ..) => vec![format!("…{:08x}", value as u32)],

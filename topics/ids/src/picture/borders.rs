@@ -2,7 +2,9 @@
 
 use super::Picture;
 use super::layout::{Bands, Rows};
-use crate::settings::{Action, LEAST_RANDOM_BITS, LEAST_WIDTH, Scheme, Setting, Settings, WIDEST_FIELD};
+use crate::settings::{
+    Action, LEAST_RANDOM_BITS, LEAST_WIDTH, Scheme, Setting, Settings, WIDEST_FIELD,
+};
 use crate::world::World;
 use draw::scene::Token;
 use explainer::{Drag, Drawn, Gesture, Strokes, View};
@@ -51,8 +53,12 @@ pub fn dragged(world: &World, view: &View, Drag { from, to }: Drag) -> Option<Se
     let sketch = Sketch::new(view);
     let mut settings = world.settings.clone();
     let row = Rows::new(&sketch, world, Bands::new(&sketch, world, view)).bits;
-    let is_on_row = !row.is_empty() && (row.y - REACH / 2.0..=row.bottom() + REACH / 2.0).contains(&from.y);
-    let has_grips = world.pasted.as_ref().is_none_or(|pasted| super::table::shows_snowflake(pasted, view.follow));
+    let is_on_row =
+        !row.is_empty() && (row.y - REACH / 2.0..=row.bottom() + REACH / 2.0).contains(&from.y);
+    let has_grips = world
+        .pasted
+        .as_ref()
+        .is_none_or(|pasted| super::table::shows_snowflake(pasted, view.follow));
     let distance = |bits: u32| (x_of(row, bits) - from.x).abs();
     let mut near = borders(world, &settings);
     near.retain(|(_, bits)| is_on_row && has_grips && distance(*bits) <= REACH);
@@ -65,9 +71,12 @@ pub fn dragged(world: &World, view: &View, Drag { from, to }: Drag) -> Option<Se
     let both = settings.machine_bits + settings.sequence_bits;
     match border {
         Border::Time => settings.width = bits.clamp(LEAST_WIDTH, u64::BITS),
-        Border::Machine => settings.machine_bits = bits.saturating_sub(settings.sequence_bits).min(WIDEST_FIELD),
+        Border::Machine => {
+            settings.machine_bits = bits.saturating_sub(settings.sequence_bits).min(WIDEST_FIELD)
+        }
         Border::Sequence => {
-            settings.sequence_bits = bits.min(both).min(WIDEST_FIELD).max(both.saturating_sub(WIDEST_FIELD));
+            settings.sequence_bits =
+                bits.min(both).min(WIDEST_FIELD).max(both.saturating_sub(WIDEST_FIELD));
             settings.machine_bits = both - settings.sequence_bits;
         }
         Border::Random => settings.random_bits = bits.clamp(LEAST_RANDOM_BITS, u64::BITS),
@@ -78,7 +87,13 @@ pub fn dragged(world: &World, view: &View, Drag { from, to }: Drag) -> Option<Se
 pub struct Borders;
 
 impl Strokes<World> for Borders {
-    fn gesture(&self, world: &World, _at: Micros, view: &View, point: (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        world: &World,
+        _at: Micros,
+        view: &View,
+        point: (f32, f32),
+    ) -> Option<Gesture> {
         dragged(world, view, Drag { from: point, to: point }).map(|_| Gesture::Drag)
     }
 
@@ -119,8 +134,14 @@ impl Picture<'_> {
             let foot = Point::new(x_of(row, bits), row.bottom());
             let grip = Area::around(foot, GRIP_WIDTH * sketch.em, GRIP_HEIGHT * sketch.em);
             sketch.line(foot.up(row.h), foot, Style::line(Token::Ink, THICK));
-            sketch.rect(grip, CELL_CORNER * sketch.em, Style::filled(Token::Card).outlined(Token::Ink, THIN));
-            for (half, heading) in grip.inset(THIN).grid(2, 1, 0.0).cells().zip([LEFTWARDS, RIGHTWARDS]) {
+            sketch.rect(
+                grip,
+                CELL_CORNER * sketch.em,
+                Style::filled(Token::Card).outlined(Token::Ink, THIN),
+            );
+            for (half, heading) in
+                grip.inset(THIN).grid(2, 1, 0.0).cells().zip([LEFTWARDS, RIGHTWARDS])
+            {
                 sketch.chevron(half.middle(), CHEVRON_ARM * sketch.em, heading, Token::Ink);
             }
         }

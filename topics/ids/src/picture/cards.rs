@@ -43,7 +43,8 @@ pub fn row_names(settings: &Settings) -> &'static [&'static str] {
 }
 
 impl Picture<'_> {
-    /// The rows of an id's card. A time has only its milliseconds, and a long field only its first and last digits.
+    /// The rows of an id's card. A time has only its milliseconds, and a long field only its first
+    /// and last digits.
     pub(super) fn labels(&self, answer: &Answer) -> Vec<String> {
         let Ok(id) = answer.result else { return Vec::new() };
         let settings = &self.world.settings;
@@ -52,9 +53,15 @@ impl Picture<'_> {
         match (settings.scheme, self.world.parts(answer), id) {
             _ if settings.uses_clock() && self.bands.row_names.len() == 1 => vec![ms],
             (_, Some(parts), _) => {
-                vec![(parts.unix_ms % 1_000).to_string(), parts.machine.to_string(), parts.sequence.to_string()]
+                vec![
+                    (parts.unix_ms % 1_000).to_string(),
+                    parts.machine.to_string(),
+                    parts.sequence.to_string(),
+                ]
             }
-            (Scheme::Uuid7, ..) => vec![ms, hex(68), hex(if settings.is_monotonic { 42 } else { 0 })],
+            (Scheme::Uuid7, ..) => {
+                vec![ms, hex(68), hex(if settings.is_monotonic { 42 } else { 0 })]
+            }
             (_, _, Id::Ulid(_)) => {
                 let text = id.text();
                 vec![ms, text[10..12].into(), text[24..].into()]
@@ -72,7 +79,11 @@ impl Picture<'_> {
         self.name_rows();
         if seats.is_empty() {
             let line = self.bands.stream.in_row(self.bands.cards);
-            self.sketch.rect(line, CORNER * self.sketch.em, Style::line(Token::Line, THIN).dashed());
+            self.sketch.rect(
+                line,
+                CORNER * self.sketch.em,
+                Style::line(Token::Line, THIN).dashed(),
+            );
         }
         let ids = Vec::from_iter(seats.iter().filter(|seat| answers[seat.index].result.is_ok()));
         let is_gliding = seats.iter().any(|seat| seat.progress < 1.0);
@@ -92,12 +103,17 @@ impl Picture<'_> {
             false => Text::name("Sorted by id").or("Sorted"),
         };
         if self.bands.row_names == ["id"] {
-            return self.sketch.label(heading.small(), Place::left_in(self.bands.gutter.in_row(self.bands.cards)));
+            return self.sketch.label(
+                heading.small(),
+                Place::left_in(self.bands.gutter.in_row(self.bands.cards)),
+            );
         }
-        let over_cards = self.beside_wires(self.bands.threads.bottom_part(LINE_HEIGHT * self.sketch.em));
+        let over_cards =
+            self.beside_wires(self.bands.threads.bottom_part(LINE_HEIGHT * self.sketch.em));
         self.sketch.label(heading.small(), Place::left_in(over_cards));
         let names = self.bands.row_names;
-        let column = self.bands.gutter.in_row(self.bands.cards).split_right(self.sketch.space.small).0;
+        let column =
+            self.bands.gutter.in_row(self.bands.cards).split_right(self.sketch.space.small).0;
         for (row, name) in names.iter().enumerate() {
             let text = Text::soft(name).or(name.rsplit(": ").next().unwrap_or(name));
             self.sketch.label(text, Place::right_in(column.row(row, names.len())));
@@ -109,8 +125,10 @@ impl Picture<'_> {
         let answers = &self.world.ledger.answers;
         for seat in ids {
             let own = seat.sorted_column(self.bands.cards);
-            let is_twin =
-                |other: &Seat| answers[other.index].value == answers[seat.index].value && other.progress > NEARLY_THERE;
+            let is_twin = |other: &Seat| {
+                answers[other.index].value == answers[seat.index].value
+                    && other.progress > NEARLY_THERE
+            };
             if ids.iter().any(|other| is_twin(other) && other.sorted_column(own).x > own.x + THIN) {
                 self.draw_equals_sign(own.top_right().up(self.sketch.em / 2.0));
             }
@@ -136,7 +154,8 @@ impl Picture<'_> {
 
     fn draw_thread(&mut self, seat: &Seat) {
         let machine = usize::from(self.world.ledger.answers[seat.index].machine);
-        let is_lit = self.lit_index("id") == Some(seat.index) || self.lit_index("machine") == Some(machine);
+        let is_lit =
+            self.lit_index("id") == Some(seat.index) || self.lit_index("machine") == Some(machine);
         let style = match hue(machine) {
             colour if is_lit => Style::line(colour, BOLD_PX),
             colour if self.lit_index("machine").is_some() => {
@@ -149,7 +168,8 @@ impl Picture<'_> {
                 .sweep_upright_to(seat.made_column(self.bands.lanes).top_middle());
             self.sketch.path(&trip.line_to(self.made_point(seat)), style.dashed());
         }
-        let thread = Path::at(self.made_point(seat)).line_to(seat.made_column(self.bands.threads).top_middle());
+        let thread = Path::at(self.made_point(seat))
+            .line_to(seat.made_column(self.bands.threads).top_middle());
         self.sketch.path(&thread.sweep_upright_to(self.card(seat).top_middle()), style);
     }
 
@@ -172,7 +192,8 @@ impl Picture<'_> {
         }
         let rows = card.padded(0.0, THIN).grid(1, labels.len(), 0.0);
         for (label, row) in labels.iter().zip(rows.cells()) {
-            let scale = ((DIGITS_TO_ROW * row.h).min(DIGITS_TO_CARD * row.w) / sketch.em).clamp(1.0, LARGEST_DIGITS);
+            let scale = ((DIGITS_TO_ROW * row.h).min(DIGITS_TO_CARD * row.w) / sketch.em)
+                .clamp(1.0, LARGEST_DIGITS);
             let text = if labels.len() == 1 { Text::name(label) } else { Text::new(label) };
             sketch.label(
                 text.ink(look.text()).scaled(scale).shrinking().optional_if(is_gliding),

@@ -18,7 +18,8 @@ const AROUND_DIGITS: Em = Em(0.35);
 const SERVER_MARGINS: Em = Em(2.0);
 /// The height of the room over the line, as a multiple of the line's.
 const ABOVE_TO_LINE: f32 = 1.5;
-/// A curve rises to three quarters of its control points, so these lie higher than the room for the hops.
+/// A curve rises to three quarters of its control points, so these lie higher than the room for the
+/// hops.
 const HOP_CONTROL: f32 = 1.2;
 const WIDEST_SERVER: Em = Em(6.0);
 /// A disk's lid takes up to this share of its height.
@@ -36,7 +37,9 @@ impl NumberLine {
         match number.checked_sub(self.numbers.start) {
             None => self.row.left_part(0.0),
             Some(_) if number >= self.numbers.end => self.row.right_part(0.0),
-            Some(index) => self.row.column(index as usize, (self.numbers.end - self.numbers.start) as usize),
+            Some(index) => {
+                self.row.column(index as usize, (self.numbers.end - self.numbers.start) as usize)
+            }
         }
     }
 }
@@ -58,20 +61,22 @@ impl Picture<'_> {
         let has_servers = !self.world.servers.is_empty();
         let area = if has_servers { bands.stream.in_row(bands.top) } else { bands.top };
         let numbers = Track::rest().at_least(PILL_HEIGHT * sketch.em);
-        let [above, row, _] = area.rows(sketch.space.tiny, [Track::share(ABOVE_TO_LINE), numbers, sketch.lines(1)]);
+        let [above, row, _] =
+            area.rows(sketch.space.tiny, [Track::share(ABOVE_TO_LINE), numbers, sketch.lines(1)]);
         let line = self.number_line(row);
         self.sketch.hit_area(row, TOP, "The latest id");
-        line.numbers
-            .clone()
-            .for_each(|number| self.draw_number(line.cell(number).padded(THIN, 0.0), number, self.look_of(number)));
+        line.numbers.clone().for_each(|number| {
+            self.draw_number(line.cell(number).padded(THIN, 0.0), number, self.look_of(number))
+        });
 
         if has_servers {
             self.draw_ticket_servers(self.bands.gutter.in_row(self.bands.top));
             self.draw_blocks(above, &line);
         } else {
             let count = self.world.machines.len();
-            (0..count)
-                .for_each(|index| self.draw_hops(above.h * (index + 2) as f32 / (count + 1) as f32, &line, index));
+            (0..count).for_each(|index| {
+                self.draw_hops(above.h * (index + 2) as f32 / (count + 1) as f32, &line, index)
+            });
         }
     }
 
@@ -93,18 +98,24 @@ impl Picture<'_> {
 
     fn draw_number(&mut self, cell: Area, number: u64, look: Look) {
         self.sketch.rect(cell, CELL_CORNER * self.sketch.em, look.style());
-        self.sketch.label(Text::name(&number.to_string()).shrinking().ink(look.text()), Place::inside(cell));
+        self.sketch.label(
+            Text::name(&number.to_string()).shrinking().ink(look.text()),
+            Place::inside(cell),
+        );
         if look == Look::Solid(Token::Red) && self.bands.panel == Panel::Both {
             self.draw_equals_sign(cell.top_right().left(self.sketch.space.small));
         }
     }
 
     fn look_of(&self, number: u64) -> Look {
-        let mut owners = self.world.machines.iter().enumerate().filter(|(_, machine)| match &machine.generator {
-            Generator::Increment(column) => column.is_in_series(number),
-            Generator::Block(block) => block.contains(&number),
-            _ => false,
-        });
+        let mut owners =
+            self.world.machines.iter().enumerate().filter(|(_, machine)| {
+                match &machine.generator {
+                    Generator::Increment(column) => column.is_in_series(number),
+                    Generator::Block(block) => block.contains(&number),
+                    _ => false,
+                }
+            });
         match (self.world.ledger.first_with(number.into()), owners.next(), owners.next()) {
             (Some(answer), ..) if answer.is_repeated => Look::Solid(Token::Red),
             (Some(answer), ..) => Look::Solid(hue(answer.machine.into())),
@@ -118,13 +129,17 @@ impl Picture<'_> {
         let world = self.world;
         for index in 0..world.machines.len() {
             let lane = self.lane(self.bands.stream, index);
-            let [above, row, _] = lane.rows(0.0, [Track::rest(), Track::share(ABOVE_TO_LINE), Track::rest()]);
+            let [above, row, _] =
+                lane.rows(0.0, [Track::rest(), Track::share(ABOVE_TO_LINE), Track::rest()]);
             let line = self.number_line(row);
             self.draw_machine(index);
             self.draw_hops(above.h, &line, index);
             for number in line.numbers.clone() {
-                let is_used =
-                    world.ledger.answers.iter().any(|it| usize::from(it.machine) == index && it.value == number.into());
+                let is_used = world
+                    .ledger
+                    .answers
+                    .iter()
+                    .any(|it| usize::from(it.machine) == index && it.value == number.into());
                 let cell = line.cell(number).padded(THICK, 0.0);
                 if is_used {
                     let look = self.look_of(number);
@@ -134,7 +149,11 @@ impl Picture<'_> {
                         if look.colour() == Token::Red { look } else { Look::Tinted(hue(index)) },
                     );
                 } else {
-                    self.sketch.rect(cell, CELL_CORNER * self.sketch.em, Style::filled(Token::Wash));
+                    self.sketch.rect(
+                        cell,
+                        CELL_CORNER * self.sketch.em,
+                        Style::filled(Token::Wash),
+                    );
                 }
             }
             if let Some(latest) = self.shown_id().filter(|it| usize::from(it.machine) == index) {
@@ -152,10 +171,14 @@ impl Picture<'_> {
         let step = u64::from(self.world.settings.step);
         let Generator::Increment(column) = &self.world.machines[index].generator else { return };
         let rise = (HOP_CONTROL * height).min(line.row.y);
-        let targets = line.numbers.start..(line.numbers.end + step).min(column.upcoming().unwrap_or(0));
+        let targets =
+            line.numbers.start..(line.numbers.end + step).min(column.upcoming().unwrap_or(0));
         for target in targets.filter(|number| *number > step && column.is_in_series(*number)) {
             let [from, to] = [target - step, target].map(|number| line.cell(number).top_middle());
-            self.sketch.path(&Path::at(from).curve_to(from.up(rise), to.up(rise), to), Style::line(hue(index), MEDIUM));
+            self.sketch.path(
+                &Path::at(from).curve_to(from.up(rise), to.up(rise), to),
+                Style::line(hue(index), MEDIUM),
+            );
         }
     }
 
@@ -168,9 +191,18 @@ impl Picture<'_> {
             if !shown.is_empty() {
                 let cells = line.cell(shown.start).union(line.cell(shown.end - 1));
                 let bracket = cells.padded(THIN, 0.0).in_row(area.bottom_part(sketch.em / 2.0));
-                let corners = [bracket.bottom_left(), bracket.top_left(), bracket.top_right(), bracket.bottom_right()];
-                sketch.path(&Path::rounded(&corners, CELL_CORNER * sketch.em), Style::line(hue(index), MEDIUM));
-                let text = Text::new(&format!("rest of {}’s block", letter(index))).or(letter(index));
+                let corners = [
+                    bracket.bottom_left(),
+                    bracket.top_left(),
+                    bracket.top_right(),
+                    bracket.bottom_right(),
+                ];
+                sketch.path(
+                    &Path::rounded(&corners, CELL_CORNER * sketch.em),
+                    Style::line(hue(index), MEDIUM),
+                );
+                let text =
+                    Text::new(&format!("rest of {}’s block", letter(index))).or(letter(index));
                 sketch.label(text.small(), Place::above(bracket).within(cells.w));
             }
         }
@@ -179,25 +211,42 @@ impl Picture<'_> {
     fn draw_ticket_servers(&mut self, area: Area) {
         let servers = &self.world.servers;
         let sketch = &mut self.sketch;
-        let [title, disks, wires] = area.rows(0.0, [sketch.lines(1), Track::rest(), Track::fixed(sketch.space.medium)]);
+        let [title, disks, wires] =
+            area.rows(0.0, [sketch.lines(1), Track::rest(), Track::fixed(sketch.space.medium)]);
         let name = if servers.len() > 1 { "Ticket servers" } else { "Ticket server" };
-        sketch.label(Text::name(name), Place::inside(title).or(Place::starting_at(title.left_middle())));
-        let disks = disks.padded(sketch.space.small, 0.0).grid(servers.len(), 1, sketch.space.small);
+        sketch.label(
+            Text::name(name),
+            Place::inside(title).or(Place::starting_at(title.left_middle())),
+        );
+        let disks =
+            disks.padded(sketch.space.small, 0.0).grid(servers.len(), 1, sketch.space.small);
         let junction = disks.area.in_row(wires).bottom_middle();
         for (index, (server, column)) in servers.iter().zip(disks.cells()).enumerate() {
             let disk = column.narrowed_to(WIDEST_SERVER * sketch.em);
-            sketch.wire(&Path::through([disk.bottom_middle(), disk.in_row(wires).bottom_middle(), junction]));
-            sketch.hit_area(disk, subject("server", index), &format!("Ticket server {}", index + 1));
+            sketch.wire(&Path::through([
+                disk.bottom_middle(),
+                disk.in_row(wires).bottom_middle(),
+                junction,
+            ]));
+            sketch.hit_area(
+                disk,
+                subject("server", index),
+                &format!("Ticket server {}", index + 1),
+            );
             sketch.database(disk, if server.is_running { Look::Plain } else { Look::Down }, "");
 
             let face = disk.split_top(LID_SHARE * disk.shorter_side()).1.inset(THIN);
             let series = sketch.lines(1).optional().only_if(servers.len() > 1);
             let [series, next] = face.rows(0.0, [series, sketch.lines(1)]);
             if servers.len() > 1 {
-                sketch.label(Text::soft(if index == 0 { "odd" } else { "even" }).optional(), Place::inside(series));
+                sketch.label(
+                    Text::soft(if index == 0 { "odd" } else { "even" }).optional(),
+                    Place::inside(series),
+                );
             }
             if let Some(block) = server.tickets.upcoming().filter(|_| server.is_running) {
-                let text = Text::name(&format!("next: {}", block.start)).or(&block.start.to_string());
+                let text =
+                    Text::name(&format!("next: {}", block.start)).or(&block.start.to_string());
                 sketch.label(text.small(), Place::inside(next));
             }
         }
@@ -214,8 +263,13 @@ impl Picture<'_> {
         let wire = Path::rounded(&corners, CELL_CORNER * self.sketch.em);
         self.sketch.wire(&wire);
         if let Some(back) = self.world.machines.get(machine).and_then(|machine| machine.wakes) {
-            let share = 1.0 - (1.0 - 2.0 * between(self.at, back.saturating_sub(ROUND_TRIP), back)).abs();
-            self.sketch.circle(wire.point_at(share), MARK_ARM * self.sketch.em, Style::filled(hue(machine)));
+            let share =
+                1.0 - (1.0 - 2.0 * between(self.at, back.saturating_sub(ROUND_TRIP), back)).abs();
+            self.sketch.circle(
+                wire.point_at(share),
+                MARK_ARM * self.sketch.em,
+                Style::filled(hue(machine)),
+            );
         }
     }
 }

@@ -24,16 +24,23 @@ impl Picture<'_> {
     /// A mark stands after the last answer before it, and leaves the picture with that answer.
     pub(super) fn draw_incidents(&mut self, plot: Area, seats: &[Seat]) {
         let Picture { sketch, world, .. } = self;
-        let together =
-            world.ledger.incidents.chunk_by(|a, b| (a.answers_before, a.machine) == (b.answers_before, b.machine));
+        let together = world
+            .ledger
+            .incidents
+            .chunk_by(|a, b| (a.answers_before, a.machine) == (b.answers_before, b.machine));
         for group in together.rev().take(MOST_MARKS) {
-            let Some(seat) = seats.iter().find(|seat| seat.index + 1 == group[0].answers_before) else { continue };
-            let lane = group[0].machine.map_or(plot, |machine| plot.row(machine, world.machines.len()));
+            let Some(seat) = seats.iter().find(|seat| seat.index + 1 == group[0].answers_before)
+            else {
+                continue;
+            };
+            let lane =
+                group[0].machine.map_or(plot, |machine| plot.row(machine, world.machines.len()));
             let before = seat.made_column(lane);
             let is_repair = matches!(group, [.., last] if matches!(last.change, Change::Server { is_running: true }));
             let colour = if is_repair { Token::Ink } else { Token::Red };
             sketch.line(before.top_right(), before.bottom_right(), Style::line(colour, THICK));
-            let label = Vec::from_iter(group.iter().take(2).map(|incident| words(incident.change))).join(", ");
+            let label = Vec::from_iter(group.iter().take(2).map(|incident| words(incident.change)))
+                .join(", ");
             let label = if group.len() > 2 { label + ", …" } else { label };
             let text = Text::name(&label).small().ink(colour).on_patch();
             // The words keep clear of the dots. Across all lanes, they stand between two.
@@ -41,7 +48,9 @@ impl Picture<'_> {
                 (None, lanes @ 2..) => plot.h / 2.0 - plot.h / lanes as f32,
                 _ => (lane.h / 2.0 - sketch.em).max(sketch.em),
             };
-            let middle = Area::around(before.right_middle(), sketch.width_of(&text), 0.0).moved_into(plot).middle();
+            let middle = Area::around(before.right_middle(), sketch.width_of(&text), 0.0)
+                .moved_into(plot)
+                .middle();
             sketch.label(text, Place::at(middle.up(rise)).or(Place::at(middle.down(rise))));
         }
     }

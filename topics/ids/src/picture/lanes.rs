@@ -1,4 +1,5 @@
-//! A lane for each machine, with its latest answers. The answers stand in the order in which they were given.
+//! A lane for each machine, with its latest answers. The answers stand in the order in which they
+//! were given.
 
 use super::layout::Panel;
 use super::{GLIDE, Picture};
@@ -46,10 +47,12 @@ impl Seat {
     }
 }
 
-/// The indexes of the last answers. Up to a third of the columns go to the older ids that these repeat.
+/// The indexes of the last answers. Up to a third of the columns go to the older ids that these
+/// repeat.
 fn shown(answers: &[Answer], columns: usize) -> Vec<usize> {
     let start = answers.len().saturating_sub(columns - columns / 3);
-    let originals = answers[start..].iter().rev().filter_map(|answer| Some(answer.repeats? as usize));
+    let originals =
+        answers[start..].iter().rev().filter_map(|answer| Some(answer.repeats? as usize));
     let mut shown = Vec::from_iter(start..answers.len());
     for index in originals.chain((0..start).rev()) {
         if shown.len() == columns {
@@ -66,13 +69,24 @@ fn seats(answers: &[Answer], plot: Area, most_columns: usize) -> Vec<Seat> {
     let shown = shown(answers, most_columns);
     let columns = shown.len().max(FEWEST_COLUMNS.min(most_columns));
     let x = |column: usize| plot.column(column, columns).middle().x;
-    // The cards use the columns of the ids, so that threads are straight where nothing is out of order.
-    let with_id = Vec::from_iter(shown.iter().copied().enumerate().filter(|(_, index)| answers[*index].result.is_ok()));
+    // The cards use the columns of the ids, so that threads are straight where nothing is out of
+    // order.
+    let with_id = Vec::from_iter(
+        shown.iter().copied().enumerate().filter(|(_, index)| answers[*index].result.is_ok()),
+    );
     let seat = |(column, index): (usize, usize)| {
-        let is_before = |other: usize| (answers[other].value, other) < (answers[index].value, index);
+        let is_before =
+            |other: usize| (answers[other].value, other) < (answers[index].value, index);
         let rank = with_id.iter().filter(|(_, other)| is_before(*other)).count();
-        let sorted_column = with_id.get(rank).filter(|_| answers[index].result.is_ok()).map_or(column, |it| it.0);
-        Seat { index, made_x: x(column), sorted_x: x(sorted_column), width: plot.w / columns as f32, progress: 1.0 }
+        let sorted_column =
+            with_id.get(rank).filter(|_| answers[index].result.is_ok()).map_or(column, |it| it.0);
+        Seat {
+            index,
+            made_x: x(column),
+            sorted_x: x(sorted_column),
+            width: plot.w / columns as f32,
+            progress: 1.0,
+        }
     };
     shown.iter().copied().enumerate().map(seat).collect()
 }
@@ -93,7 +107,11 @@ impl Picture<'_> {
         self.draw_omissions(plot, &seats);
         for machine in 0..world.machines.len() {
             let lane = self.lane(plot, machine);
-            self.sketch.arrow(lane.left_middle(), lane.right_middle(), Style::line(Token::Line, MEDIUM));
+            self.sketch.arrow(
+                lane.left_middle(),
+                lane.right_middle(),
+                Style::line(Token::Line, MEDIUM),
+            );
             self.draw_machine(machine);
         }
         self.draw_cards(&seats);
@@ -117,7 +135,8 @@ impl Picture<'_> {
         let labels = answers.iter().rev().take(MOST_COLUMNS).flat_map(|answer| self.labels(answer));
         let digits = labels.map(|it| it.len()).max().unwrap_or(0);
         let width = digits as f32 * self.sketch.width_of(&Text::soft("0")) + AROUND_DIGITS * em;
-        let most_columns = ((plot.w / width.max(self.bands.widths.column * em)) as usize).clamp(2, MOST_COLUMNS);
+        let most_columns =
+            ((plot.w / width.max(self.bands.widths.column * em)) as usize).clamp(2, MOST_COLUMNS);
         let mut now = seats(answers, plot, most_columns);
         let latest = answers.last().map_or(0, |answer| answer.at);
         let progress = ease(between(self.at, latest, latest + GLIDE));
@@ -140,7 +159,9 @@ impl Picture<'_> {
         let all = self.world.ledger.answers.len();
         let text = if shown < all {
             let some = format!("{shown} of {}", number(all));
-            Text::name(&format!("{some} shown")).or(&some).or(&format!("{shown} of {}", abbreviated(all as f64)))
+            Text::name(&format!("{some} shown"))
+                .or(&some)
+                .or(&format!("{shown} of {}", abbreviated(all as f64)))
         } else if self.world.settings.uses_clock() {
             Text::name("Made at")
         } else if !self.world.servers.is_empty() {
@@ -160,22 +181,40 @@ impl Picture<'_> {
         for group in seats.chunk_by(|left, right| millisecond(left) == millisecond(right)) {
             let (Some(first), Some(last)) = (group.first(), group.last()) else { continue };
             let area = first.made_column(bands.heading).union(last.made_column(plot));
-            sketch.rect(area.padded(HAIRLINE, 0.0), CELL_CORNER * sketch.em, Style::filled(Token::Wash));
+            sketch.rect(
+                area.padded(HAIRLINE, 0.0),
+                CELL_CORNER * sketch.em,
+                Style::filled(Token::Wash),
+            );
             let ms = millisecond(first);
             let head = area.in_row(bands.heading);
-            let place = Place::inside(head).or(Place::right_in(head.padded(sketch.space.small, 0.0)));
+            let place =
+                Place::inside(head).or(Place::right_in(head.padded(sketch.space.small, 0.0)));
             sketch.label(Text::soft(&format!("{ms} ms")).or(&ms.to_string()).optional(), place);
         }
     }
 
-    /// A dashed line wherever answers are left out. The last one says how many, and the others do if there is room.
+    /// A dashed line wherever answers are left out. The last one says how many, and the others do
+    /// if there is room.
     fn draw_omissions(&mut self, plot: Area, seats: &[Seat]) {
         let head = plot.in_row(self.bands.heading);
-        for (nth, pair) in seats.windows(2).rev().filter(|pair| pair[0].index + 1 < pair[1].index).enumerate() {
+        for (nth, pair) in
+            seats.windows(2).rev().filter(|pair| pair[0].index + 1 < pair[1].index).enumerate()
+        {
             let before = pair[0].made_column(plot);
-            self.sketch.line(before.top_right(), before.bottom_right(), Style::line(Token::Soft, THIN).dashed());
-            let text = Text::name(&format!("{} between", number(pair[1].index - pair[0].index - 1))).small();
-            let room = Area::around(before.in_row(head).right_middle(), self.sketch.width_of(&text), head.h);
+            self.sketch.line(
+                before.top_right(),
+                before.bottom_right(),
+                Style::line(Token::Soft, THIN).dashed(),
+            );
+            let text =
+                Text::name(&format!("{} between", number(pair[1].index - pair[0].index - 1)))
+                    .small();
+            let room = Area::around(
+                before.in_row(head).right_middle(),
+                self.sketch.width_of(&text),
+                head.h,
+            );
             self.sketch.label(text.optional_if(nth > 0), Place::inside(room.moved_into(head)));
         }
     }
@@ -186,7 +225,8 @@ impl Picture<'_> {
     }
 
     fn dot_radius(&self, seat: &Seat) -> f32 {
-        let radius = (DOT_TO_LANE * self.lane(self.bands.stream, 0).h).min(DOT_TO_COLUMN * seat.width);
+        let radius =
+            (DOT_TO_LANE * self.lane(self.bands.stream, 0).h).min(DOT_TO_COLUMN * seat.width);
         radius.min(LARGEST_DOT * self.sketch.em).max(SMALLEST_DOT * self.sketch.em)
     }
 
@@ -196,7 +236,8 @@ impl Picture<'_> {
         let radius = self.dot_radius(seat);
         match answer.result {
             Ok(_) if self.bands.panel == Panel::Lanes => {
-                let size = (PERSON_TO_SEAT * self.lane(self.bands.stream, 0).h.min(seat.width)).max(radius);
+                let size = (PERSON_TO_SEAT * self.lane(self.bands.stream, 0).h.min(seat.width))
+                    .max(radius);
                 self.sketch.person(at.up(radius / 2.0), size, hue(answer.machine.into()));
             }
             Ok(_) => self.sketch.circle(at, radius, Style::filled(hue(answer.machine.into()))),
@@ -204,13 +245,15 @@ impl Picture<'_> {
         }
     }
 
-    /// The note is about the lit id, a duplicate, waiting requests, an id out of order or with a kept time, or else the
-    /// last answer.
+    /// The note is about the lit id, a duplicate, waiting requests, an id out of order or with a
+    /// kept time, or else the last answer.
     fn draw_note(&mut self, seats: &[Seat], pile: Option<(usize, Point)>) {
         let world = self.world;
         let answers = &world.ledger.answers;
         let lit = seats.iter().find(|seat| Some(seat.index) == self.lit_index("id"));
-        let last_with = |is_notable: fn(&Answer) -> bool| seats.iter().rfind(|it| is_notable(&answers[it.index]));
+        let last_with = |is_notable: fn(&Answer) -> bool| {
+            seats.iter().rfind(|it| is_notable(&answers[it.index]))
+        };
         let fault = last_with(|answer| answer.repeats.is_some() || answer.result.is_err());
         let waiting = pile.and_then(|(machine, at)| Some((world.why_waiting(machine)?, at)));
         let about = |seat: &Seat| {
@@ -221,9 +264,14 @@ impl Picture<'_> {
         };
         let is_crossed = |seat: &&Seat| {
             let answer = &answers[seat.index];
-            answer.sorts_before.is_some_and(|larger| seats.iter().any(|other| other.index == larger as usize))
+            answer
+                .sorts_before
+                .is_some_and(|larger| seats.iter().any(|other| other.index == larger as usize))
         };
-        let usual = seats.iter().rfind(|seat| is_crossed(seat) || world.is_held(&answers[seat.index])).or(seats.last());
+        let usual = seats
+            .iter()
+            .rfind(|seat| is_crossed(seat) || world.is_held(&answers[seat.index]))
+            .or(seats.last());
         if let Some((words, target)) = lit.or(fault).map(about).or(waiting).or(usual.map(about)) {
             self.sketch.note(self.bands.note, Text::note(&words), target);
         }

@@ -89,14 +89,20 @@ impl Bands {
         let row_names = cards::row_names(&world.settings);
         let row_names = if is_chosen(view, Extra::Time) { &row_names[..1] } else { row_names };
         let card_rows = (row_names.len() as f32).max(FEWEST_CARD_ROWS);
-        let cards = Track::share(CARD_ROW_WEIGHT * card_rows).at_least(LOWEST_CARD_ROW * em * card_rows);
+        let cards =
+            Track::share(CARD_ROW_WEIGHT * card_rows).at_least(LOWEST_CARD_ROW * em * card_rows);
         let is_dispensing = panel == Panel::Lanes && !world.servers.is_empty();
         let tracks = [
-            top_track(em, world, has_limits).only_if(panel != Panel::Lanes || !world.servers.is_empty()),
+            top_track(em, world, has_limits)
+                .only_if(panel != Panel::Lanes || !world.servers.is_empty()),
             Track::fixed(sketch.space.small),
             sketch.lines(if is_dispensing { 2 } else { 1 }),
             Track::share(LANES_WEIGHT).at_least(em * world.machines.len() as f32),
-            Track::share(THREADS_WEIGHT).at_least(em).at_most(if is_dispensing { em } else { page.h }),
+            Track::share(THREADS_WEIGHT).at_least(em).at_most(if is_dispensing {
+                em
+            } else {
+                page.h
+            }),
             cards.at_most(HIGHEST_CARD_ROW * em * card_rows),
             Track::fixed(if panel == Panel::Both { sketch.space.large } else { sketch.space.huge }),
             sketch.note_row(if page.w < LONGEST_NOTE * em { 2 } else { 1 }),
@@ -112,7 +118,20 @@ impl Bands {
         }
         let widths = if sketch.size == Size::Phone { NARROW } else { WIDE };
         let (gutter, stream) = page.split_left(widths.gutter * em);
-        Bands { has_limits, panel, row_names, top, heading, lanes, threads, cards, note, gutter, stream, widths }
+        Bands {
+            has_limits,
+            panel,
+            row_names,
+            top,
+            heading,
+            lanes,
+            threads,
+            cards,
+            note,
+            gutter,
+            stream,
+            widths,
+        }
     }
 }
 
@@ -126,7 +145,9 @@ fn top_track(em: f32, world: &World, has_limits: bool) -> Track {
     let fields = Track::share(FIELDS_WEIGHT).at_least(LOWEST_FIELDS * em + second_title);
     match world.settings.scheme {
         Scheme::Increment | Scheme::Ticket if world.pasted.is_none() => {
-            Track::share(NUMBER_LINE_WEIGHT).at_least(LOWEST_NUMBER_LINE * em).at_most(HIGHEST_NUMBER_LINE * em)
+            Track::share(NUMBER_LINE_WEIGHT)
+                .at_least(LOWEST_NUMBER_LINE * em)
+                .at_most(HIGHEST_NUMBER_LINE * em)
         }
         Scheme::Random | Scheme::Uuid4 if has_limits && world.pasted.is_none() => {
             Track::share(CHART_WEIGHT).at_least(LOWEST_CHART * em)
@@ -153,7 +174,8 @@ impl Rows {
         let share = if panel == Panel::Top { 2.0 * TOP_ROW_SHARE } else { TOP_ROW_SHARE };
         let row = Track::rest().at_least(LINE_HEIGHT * sketch.em).at_most(share * sketch.frame().h);
         let second_title = sketch.lines(1).only_if(has_second_title(world));
-        let [title, second_title, bits, below] = top.rows(0.0, [row, second_title, row, Track::share(BELOW_TO_BITS)]);
+        let [title, second_title, bits, below] =
+            top.rows(0.0, [row, second_title, row, Track::share(BELOW_TO_BITS)]);
         // A grip at either end needs room.
         Rows { title, second_title, bits: bits.padded(sketch.space.small, 0.0), below }
     }

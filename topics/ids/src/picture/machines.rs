@@ -1,4 +1,5 @@
-//! What stands beside the lanes: on the left each machine with its state, and on the right its waiting requests.
+//! What stands beside the lanes: on the left each machine with its state, and on the right its
+//! waiting requests.
 
 use super::Picture;
 use super::layout::Panel;
@@ -35,7 +36,8 @@ impl Picture<'_> {
     pub(super) fn rack(&self, machine: usize) -> Area {
         let lane = self.beside_wires(self.lane(self.bands.gutter, machine));
         if self.bands.panel != Panel::Both {
-            let room = lane.split_right(NAME_ROOM * self.sketch.em).0.padded(0.0, self.sketch.space.small);
+            let room =
+                lane.split_right(NAME_ROOM * self.sketch.em).0.padded(0.0, self.sketch.space.small);
             return room.flattened_to(HIGHEST_RACK * self.sketch.em).fitted(RACK_ASPECT);
         }
         let rack = lane.left_part(self.bands.widths.rack * self.sketch.em);
@@ -59,20 +61,25 @@ impl Picture<'_> {
             sketch.label(Text::name(letter(index)).ink(hue(index)), Place::right_of(rack));
         } else {
             sketch.rect(rack, CELL_CORNER * sketch.em, look.style());
-            sketch.label(Text::name(letter(index)).ink(look.text()).shrinking(), Place::inside(rack));
+            sketch
+                .label(Text::name(letter(index)).ink(look.text()).shrinking(), Place::inside(rack));
         }
         let beside = area.right_part(area.right() - rack.right() - sketch.space.small);
         if self.bands.panel == Panel::Both {
             self.write_state(beside, index);
         } else if let error_ms @ 1.. = self.world.machines[index].clock_error_ms {
-            sketch.label(Text::soft(&format!("{error_ms} ms ahead")).ink(Token::Red), Place::below(rack));
+            sketch.label(
+                Text::soft(&format!("{error_ms} ms ahead")).ink(Token::Red),
+                Place::below(rack),
+            );
         }
     }
 
     /// A low lane has only one line of the state: the first that is wrong, or else the first.
     fn write_state(&mut self, area: Area, index: usize) {
         let world = self.world;
-        let error_ms = if world.settings.uses_clock() { world.machines[index].clock_error_ms } else { 0 };
+        let error_ms =
+            if world.settings.uses_clock() { world.machines[index].clock_error_ms } else { 0 };
         let lines = machine_lines(world, index).unwrap_or_default();
         let is_wrong_clock = |line: usize| error_ms != 0 && line + 1 == lines.len();
         let shows_shared_identity = world.shares_identity(index) && !world.settings.is_time_only();
@@ -89,9 +96,17 @@ impl Picture<'_> {
             let short = if is_wrong_clock(line) {
                 format!("{}{} ms", if error_ms > 0 { '+' } else { '−' }, error_ms.abs())
             } else {
-                words.replace("machine id", "no.").replace("clock ", "").replace(" ids", "").replace(" id", "")
+                words
+                    .replace("machine id", "no.")
+                    .replace("clock ", "")
+                    .replace(" ids", "")
+                    .replace(" id", "")
             };
-            let text = Text::soft(words).or(&short).ink(if is_wrong(line) { Token::Red } else { Token::Soft });
+            let text = Text::soft(words).or(&short).ink(if is_wrong(line) {
+                Token::Red
+            } else {
+                Token::Soft
+            });
             let has_no_state = words.starts_with("no ");
             self.sketch.label(text.optional_if(has_no_state), Place::left_in(row));
         }
@@ -103,12 +118,17 @@ impl Picture<'_> {
         let area = area.split_left(sketch.space.small).1;
         sketch.label(Text::name("waiting").small(), Place::inside(area.in_row(bands.heading)));
         let mut last = None;
-        for (index, machine) in world.machines.iter().enumerate().filter(|(_, machine)| !machine.waiting.is_empty()) {
+        for (index, machine) in
+            world.machines.iter().enumerate().filter(|(_, machine)| !machine.waiting.is_empty())
+        {
             let waiting = machine.waiting.len();
             let text = Text::name(&number(waiting)).small();
             let lane = area.row(index, world.machines.len());
             let pitch = REQUEST_PITCH * sketch.em;
-            let tracks = [Track::rest().at_most(pitch * waiting as f32), Track::fixed(sketch.width_of(&text))];
+            let tracks = [
+                Track::rest().at_most(pitch * waiting as f32),
+                Track::fixed(sketch.width_of(&text)),
+            ];
             let [pile, total] = lane.columns(sketch.space.small, tracks);
             let rows = if waiting <= SHORT_QUEUE { 1 } else { SHORT_QUEUE };
             let pile = pile.padded(0.0, HAIRLINE).flattened_to(pitch * rows as f32);

@@ -1,5 +1,5 @@
-//! The picture. Above: the bits of one id, or the line of counted ids. Below: the machines, whose ids hang by threads
-//! on one sorted line. Threads cross where ids are out of order.
+//! The picture. Above: the bits of one id, or the line of counted ids. Below: the machines, whose
+//! ids hang by threads on one sorted line. Threads cross where ids are out of order.
 
 mod birthday;
 mod bits;
@@ -49,9 +49,12 @@ impl<'a> Picture<'a> {
     fn shown_id(&self) -> Option<&'a Answer> {
         let answers = &self.world.ledger.answers;
         let is_id = |answer: &&Answer| answer.result.is_ok();
-        let latest_of = |machine| answers.iter().filter(is_id).rfind(|it| usize::from(it.machine) == machine);
+        let latest_of =
+            |machine| answers.iter().filter(is_id).rfind(|it| usize::from(it.machine) == machine);
         let pointed = self.lit_index("id").and_then(|index| answers.get(index)).filter(is_id);
-        pointed.or_else(|| latest_of(self.lit_index("machine")?)).or_else(|| self.world.ledger.latest_id())
+        pointed
+            .or_else(|| latest_of(self.lit_index("machine")?))
+            .or_else(|| self.world.ledger.latest_id())
     }
 }
 
@@ -76,16 +79,21 @@ impl Drawing for World {
         let dragged = view.drag.and_then(|drag| borders::dragged(self, view, drag));
         let mut bands = Bands::new(&sketch, self, view);
         let is_empty = self.ledger.answers.is_empty();
-        let has_recipe = at == 0 && is_empty && self.pasted.is_none() && is_chosen(view, Extra::Recipe);
+        let has_recipe =
+            at == 0 && is_empty && self.pasted.is_none() && is_chosen(view, Extra::Recipe);
         if has_recipe {
             bands.lanes = bands.lanes.union(bands.cards);
         }
         let is_dragging = dragged.is_some();
         let settings = dragged.unwrap_or_else(|| self.settings.clone());
-        let mut picture = Picture { sketch, world: self, settings, is_dragging, at, lit: view.lit(), bands };
+        let mut picture =
+            Picture { sketch, world: self, settings, is_dragging, at, lit: view.lit(), bands };
         match &self.pasted {
             Some(pasted) => picture.draw_pasted(pasted),
-            None if !has_recipe && self.settings.only_random_bits().is_some() && is_chosen(view, Extra::Sorted) => {
+            None if !has_recipe
+                && self.settings.only_random_bits().is_some()
+                && is_chosen(view, Extra::Sorted) =>
+            {
                 picture.draw_ring()
             }
             None if bands.panel == Panel::Top => match self.settings.scheme {
@@ -100,7 +108,10 @@ impl Drawing for World {
                 }
                 if has_recipe {
                     picture.draw_recipe();
-                } else if !is_empty && self.settings.is_rounded() && is_chosen(view, Extra::Rounding) {
+                } else if !is_empty
+                    && self.settings.is_rounded()
+                    && is_chosen(view, Extra::Rounding)
+                {
                     picture.draw_stretches();
                 } else {
                     picture.draw_stream();

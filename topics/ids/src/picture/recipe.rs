@@ -1,4 +1,5 @@
-//! Before the first id: the rule by which ids will be made, so that a question has its facts in view.
+//! Before the first id: the rule by which ids will be made, so that a question has its facts in
+//! view.
 
 use super::Picture;
 use crate::settings::{Scheme, WhenUsedUp};
@@ -31,7 +32,10 @@ impl Picture<'_> {
         let words = if settings.is_rounded() {
             format!("JavaScript will keep {} bits, from the first 1 on.", f64::MANTISSA_DIGITS)
         } else if settings.scheme == Scheme::Snowflake && settings.overflow == WhenUsedUp::Wrap {
-            format!("After {}, the sequence starts again at 0.", number((1u64 << settings.sequence_bits) - 1))
+            format!(
+                "After {}, the sequence starts again at 0.",
+                number((1u64 << settings.sequence_bits) - 1)
+            )
         } else {
             return;
         };
@@ -47,14 +51,26 @@ impl Picture<'_> {
         let random = ("new for each id", "random bits".into(), Token::Pink);
         match settings.scheme {
             Scheme::Snowflake => {
-                vec![time, ("machine", number(machine.number), own), ("sequence", "0, 1, 2 …".into(), Token::Soft)]
+                vec![
+                    time,
+                    ("machine", number(machine.number), own),
+                    ("sequence", "0, 1, 2 …".into(), Token::Soft),
+                ]
             }
             Scheme::Increment => {
-                let offset = machine.identity().map_or(String::new(), |(_, offset)| offset.to_string());
-                vec![("first id", offset, own), ("each further id", format!("+ {}", settings.step), own)]
+                let offset =
+                    machine.identity().map_or(String::new(), |(_, offset)| offset.to_string());
+                vec![
+                    ("first id", offset, own),
+                    ("each further id", format!("+ {}", settings.step), own),
+                ]
             }
             Scheme::Ticket => {
-                vec![("fetched in one trip", format!("a block of {}", count(settings.block as usize, "id")), own)]
+                vec![(
+                    "fetched in one trip",
+                    format!("a block of {}", count(settings.block as usize, "id")),
+                    own,
+                )]
             }
             Scheme::Uuid7 | Scheme::Ulid if settings.is_monotonic => {
                 vec![time, ("then + 1, + 1 …", "a random start".into(), own)]

@@ -24,13 +24,17 @@ impl Picture<'_> {
         let area = self.bands.heading.union(self.bands.note).inset(sketch.space.medium);
         let tracks = [sketch.lines(2), sketch.lines(2), Track::rest(), sketch.lines(3)];
         let [head, mut rest, funnels, foot] = area.rows(0.0, tracks);
-        sketch.label(Text::name(&format!("On the server: {}", count(made, "id"))), Place::left_in(head));
+        sketch.label(
+            Text::name(&format!("On the server: {}", count(made, "id"))),
+            Place::left_in(head),
+        );
         for ids in stretches.values() {
             let stretch;
             (stretch, rest) = rest.split_left(area.w * *ids as f32 / made as f32);
             let stretch = stretch.narrowed_to((stretch.w - THIN).max(HAIRLINE));
             let tip = stretch.in_row(funnels).bottom_middle();
-            let funnel = Path::through([stretch.bottom_left(), stretch.bottom_right(), tip]).close();
+            let funnel =
+                Path::through([stretch.bottom_left(), stretch.bottom_right(), tip]).close();
             sketch.path(&funnel, Style::filled(tint(Token::Blue)));
             sketch.rect(stretch, 0.0, Style::filled(Token::Blue));
             sketch.circle(tip, DOT_RADIUS * sketch.em + THIN, Style::filled(Token::Red));

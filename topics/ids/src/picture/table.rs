@@ -13,7 +13,8 @@ use explainer::words::number;
 use sketch::sizes::{CELL_CORNER, THIN};
 use sketch::{Area, Em, FAULT_SHADE, Place, Size, Style, Text, Track};
 
-/// The least heights of a row in which an id and its facts share a line, and of one in which they do not.
+/// The least heights of a row in which an id and its facts share a line, and of one in which they
+/// do not.
 const ONE_LINE_ROW: Em = Em(2.0);
 const TWO_LINE_ROW: Em = Em(2.7);
 
@@ -47,15 +48,24 @@ impl Picture<'_> {
         };
         self.draw_bits(rows.bits, &dissection);
         self.draw_boxes(&rows, &dissection);
-        let below = Area::between(bands.top.bottom_left().down(space.large), bands.note.bottom_right());
+        let below =
+            Area::between(bands.top.bottom_left().down(space.large), bands.note.bottom_right());
         let note = Track::fixed(bands.note.h).only_if(Pasted::is_snowflake(id));
         let [note, list] = below.rows(space.small, [note, Track::rest()]);
         if let (true, Id::Number(number)) = (Pasted::is_snowflake(id), id) {
             self.draw_grips(rows.bits);
             let words = match self.settings.known_layout() {
-                _ if number.unbounded_shr(layout.width()) > 0 => "This number has more bits than the fields.".into(),
-                Some(layout) => format!("The time is right only if the epoch is {}.", date(layout.epoch_ms as i64)),
-                None => format!("The epoch is not in the id: it would be from {}.", possible_dates(number)),
+                _ if number.unbounded_shr(layout.width()) > 0 => {
+                    "This number has more bits than the fields.".into()
+                }
+                Some(layout) => format!(
+                    "The time is right only if the epoch is {}.",
+                    date(layout.epoch_ms as i64)
+                ),
+                None => format!(
+                    "The epoch is not in the id: it would be from {}.",
+                    possible_dates(number)
+                ),
             };
             self.sketch.note(note, Text::note(&words), bands.top.bottom_left().right(space.huge));
         }
@@ -77,16 +87,30 @@ impl Picture<'_> {
             let facts = self.facts(id, is_duplicate);
             let sketch = &mut self.sketch;
             let ground = Style::filled(if is_duplicate { FAULT_SHADE } else { Token::Wash.into() });
-            sketch.hit_area(row.inset(sketch.space.small), subject("id", index), &format!("Id {}", index + 1));
-            sketch.rect(row, CELL_CORNER * em, if index == shown { ground.outlined(Token::Ink, THIN) } else { ground });
+            sketch.hit_area(
+                row.inset(sketch.space.small),
+                subject("id", index),
+                &format!("Id {}", index + 1),
+            );
+            sketch.rect(
+                row,
+                CELL_CORNER * em,
+                if index == shown { ground.outlined(Token::Ink, THIN) } else { ground },
+            );
             let words = row.padded(sketch.space.medium, THIN);
-            let [first, last] = if has_two_lines { words.rows(0.0, [Track::rest(); 2]) } else { [words; 2] };
+            let [first, last] =
+                if has_two_lines { words.rows(0.0, [Track::rest(); 2]) } else { [words; 2] };
             sketch.label(Text::name(&id.text()).small(), Place::left_in(first));
             sketch.label(facts, Place::right_in(last));
         }
         if pasted.ids.len() > fitting {
             let end = (start + fitting).min(pasted.ids.len());
-            let words = format!("ids {} to {} of {}", number(start + 1), number(end), number(pasted.ids.len()));
+            let words = format!(
+                "ids {} to {} of {}",
+                number(start + 1),
+                number(end),
+                number(pasted.ids.len())
+            );
             self.sketch.label(Text::soft(&words), Place::right_in(footer));
         }
     }
@@ -94,11 +118,17 @@ impl Picture<'_> {
     /// What an id holds. Where room is short, the last facts go first.
     fn facts(&self, id: Id, is_duplicate: bool) -> Text {
         let mut facts = Vec::from_iter(is_duplicate.then(|| "duplicate".to_string()));
-        facts.extend(Pasted::unix_ms(id, &self.settings).map(|ms| format!("{} {}", date(ms), time_of_day(ms))));
+        facts.extend(
+            Pasted::unix_ms(id, &self.settings)
+                .map(|ms| format!("{} {}", date(ms), time_of_day(ms))),
+        );
         match id {
             Id::Number(number) if Pasted::is_snowflake(id) => {
                 let parts = self.settings.layout().split(number);
-                facts.extend([format!("machine {}", parts.machine), format!("sequence {}", parts.sequence)]);
+                facts.extend([
+                    format!("machine {}", parts.machine),
+                    format!("sequence {}", parts.sequence),
+                ]);
             }
             Id::Number(_) => facts.push("counter".into()),
             _ => facts.push(kind(id)),

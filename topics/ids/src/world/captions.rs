@@ -31,11 +31,22 @@ impl World {
             Scheme::Snowflake => "An id joins the timestamp, the machine id and a sequence number.",
             Scheme::Increment => "Each machine is a database that counts by itself.",
             Scheme::Ticket => "The machines get their ids from a database that only counts.",
-            Scheme::Random | Scheme::Uuid4 => "Each machine draws its ids at random, and asks nobody.",
-            Scheme::Uuid7 | Scheme::Ulid => "An id begins with the time, and ends with random bits.",
+            Scheme::Random | Scheme::Uuid4 => {
+                "Each machine draws its ids at random, and asks nobody."
+            }
+            Scheme::Uuid7 | Scheme::Ulid => {
+                "An id begins with the time, and ends with random bits."
+            }
         };
         let link = if self.servers.is_empty() { "on" } else { "for" };
-        (format!("{} {link} {}", self.settings.scheme.label(), count(self.machines.len(), "machine")), text.into())
+        (
+            format!(
+                "{} {link} {}",
+                self.settings.scheme.label(),
+                count(self.machines.len(), "machine")
+            ),
+            text.into(),
+        )
     }
 
     /// Reports the answers that a machine has just given, from the index `first` on.
@@ -49,7 +60,9 @@ impl World {
             Some(last) if last.result.is_err() => {
                 (Tone::Bad, format!("{name} refuses {}", count(answers.len(), "request")))
             }
-            Some(only) if answers.len() == 1 && duplicates == 0 => (tone, format!("{name} makes {}", only.text())),
+            Some(only) if answers.len() == 1 && duplicates == 0 => {
+                (tone, format!("{name} makes {}", only.text()))
+            }
             Some(last) if self.is_rounded_together(last) => (
                 Tone::Bad,
                 format!(
@@ -58,21 +71,30 @@ impl World {
                     count(duplicates, "duplicate")
                 ),
             ),
-            Some(only) if answers.len() == 1 => (Tone::Bad, format!("{name} makes a duplicate: {}", only.text())),
-            Some(_) if duplicates == 0 => (tone, format!("{name} makes {}", count(answers.len(), "id"))),
+            Some(only) if answers.len() == 1 => {
+                (Tone::Bad, format!("{name} makes a duplicate: {}", only.text()))
+            }
+            Some(_) if duplicates == 0 => {
+                (tone, format!("{name} makes {}", count(answers.len(), "id")))
+            }
             Some(_) => {
-                let (ids, duplicates) = (count(answers.len(), "id"), count(duplicates, "duplicate"));
+                let (ids, duplicates) =
+                    (count(answers.len(), "id"), count(duplicates, "duplicate"));
                 (Tone::Bad, format!("{name} makes {ids}, with {duplicates}"))
             }
         };
         let why_waiting = self.why_waiting(machine).filter(|_| tone != Tone::Bad);
-        let text = why_waiting.or_else(|| telling.map(|answer| self.remark(answer))).unwrap_or_default();
+        let text =
+            why_waiting.or_else(|| telling.map(|answer| self.remark(answer))).unwrap_or_default();
         self.report(at, tone, head, text, Some(subject("machine", machine)));
     }
 
     /// Whether an id equals an earlier one only after JavaScript has read both.
     fn is_rounded_together(&self, answer: &Answer) -> bool {
-        answer.repeats.and_then(|index| self.ledger.get(index)).is_some_and(|original| original.result != answer.result)
+        answer
+            .repeats
+            .and_then(|index| self.ledger.get(index))
+            .is_some_and(|original| original.result != answer.result)
     }
 
     pub fn why_waiting(&self, machine: usize) -> Option<String> {
@@ -84,9 +106,15 @@ impl World {
                 format!("{requests} at {} {verb} for the ticket server.", letter(machine))
             }
             Generator::Block(_) => {
-                format!("{} has no id left. {requests} {verb} for the ticket server.", letter(machine))
+                format!(
+                    "{} has no id left. {requests} {verb} for the ticket server.",
+                    letter(machine)
+                )
             }
-            _ => format!("{}’s sequence has run out. {requests} {verb} for a new millisecond.", letter(machine)),
+            _ => format!(
+                "{}’s sequence has run out. {requests} {verb} for a new millisecond.",
+                letter(machine)
+            ),
         })
     }
 
@@ -106,10 +134,14 @@ impl World {
         match failure {
             Failure::NoTicketServer => format!("{name} needs an id, but no ticket server answers."),
             Failure::Refused(Refusal::ClockBehind { .. }) => {
-                format!("{name}’s clock has not yet reached the time in its last id, so {name} refuses.")
+                format!(
+                    "{name}’s clock has not yet reached the time in its last id, so {name} \
+                     refuses."
+                )
             }
             Failure::Refused(_) => {
-                let [from, to] = [layout.epoch_ms, layout.last_ms()].map(|ms| date(ms.min(i64::MAX as u64) as i64));
+                let [from, to] = [layout.epoch_ms, layout.last_ms()]
+                    .map(|ms| date(ms.min(i64::MAX as u64) as i64));
                 format!("The timestamp holds only {from} to {to}, so {name} refuses.")
             }
         }
@@ -120,18 +152,28 @@ impl World {
         match (self.settings.scheme, answer.result) {
             (_, Ok(Id::Number(id))) if self.is_rounded_together(answer) => {
                 let lost = count(javascript::lost_bits(id) as usize, "bit");
-                let (ids, numbers) = (count(self.ledger.made(), "id"), count(self.ledger.different(), "number"));
+                let (ids, numbers) =
+                    (count(self.ledger.made(), "id"), count(self.ledger.different(), "number"));
                 format!("JavaScript rounds {lost} away, so the {ids} so far become {numbers}.")
             }
             _ if self.settings.is_time_only() => "The same millisecond gives the same id.".into(),
             (Scheme::Snowflake, _) if name != other => {
-                format!("{other} and {name} share a machine id, so they make the same id in the same millisecond.")
+                format!(
+                    "{other} and {name} share a machine id, so they make the same id in the same \
+                     millisecond."
+                )
             }
             (Scheme::Snowflake, _) if answer.at / MS == original.at / MS => {
-                format!("{name}’s sequence has begun again within one millisecond, so an id repeats.")
+                format!(
+                    "{name}’s sequence has begun again within one millisecond, so an id repeats."
+                )
             }
-            (Scheme::Snowflake, _) => format!("{name} uses a millisecond for the second time, so an id repeats."),
-            (Scheme::Increment, _) => format!("{other} and {name} have both made the id {}.", answer.text()),
+            (Scheme::Snowflake, _) => {
+                format!("{name} uses a millisecond for the second time, so an id repeats.")
+            }
+            (Scheme::Increment, _) => {
+                format!("{other} and {name} have both made the id {}.", answer.text())
+            }
             _ => format!("{name} draws {}, which {other} has drawn before.", answer.text()),
         }
     }
@@ -143,13 +185,21 @@ impl World {
             Scheme::Increment => format!("{other} has counted further"),
             Scheme::Ticket if self.settings.block > 1 => format!("{other} has a higher block"),
             Scheme::Ticket => "the other ticket server has counted further".into(),
-            Scheme::Random | Scheme::Uuid4 => return "A random id lands anywhere among the earlier ones.".into(),
+            Scheme::Random | Scheme::Uuid4 => {
+                return "A random id lands anywhere among the earlier ones.".into();
+            }
             _ if !is_same_ms && name == other => "its clock has gone back".into(),
-            _ if !is_same_ms && larger.clock_ms > START_MS + larger.at / MS => format!("{other}’s clock is ahead"),
+            _ if !is_same_ms && larger.clock_ms > START_MS + larger.at / MS => {
+                format!("{other}’s clock is ahead")
+            }
             _ if !is_same_ms => format!("its clock is behind {other}’s"),
-            Scheme::Snowflake if name != other => "within a millisecond, the machine id decides".into(),
+            Scheme::Snowflake if name != other => {
+                "within a millisecond, the machine id decides".into()
+            }
             Scheme::Snowflake => "its sequence has begun again".into(),
-            _ if self.settings.is_monotonic && name != other => "each machine counts from a random start".into(),
+            _ if self.settings.is_monotonic && name != other => {
+                "each machine counts from a random start".into()
+            }
             Scheme::Uuid7 | Scheme::Ulid => "within a millisecond, the random bits decide".into(),
         };
         format!("{name}’s id sorts before an older one: {reason}.")
@@ -166,17 +216,31 @@ impl World {
         }
         match (settings.scheme, self.parts(answer)) {
             _ if self.is_held(answer) => {
-                format!("{name}’s clock is behind, so it keeps the time of its last id and counts on.")
+                format!(
+                    "{name}’s clock is behind, so it keeps the time of its last id and counts on."
+                )
             }
-            _ if settings.is_time_only() => format!("{name} takes the time on its clock as the id."),
+            _ if settings.is_time_only() => {
+                format!("{name} takes the time on its clock as the id.")
+            }
             (_, Some(Parts { sequence: 0, .. })) => {
                 format!("{name} joins the timestamp, its machine id and the sequence 0.")
             }
-            (_, Some(Parts { sequence, .. })) => format!("{name} counts on: this id has the sequence {sequence}."),
-            (Scheme::Increment, _) => format!("{name} counts in steps of {}, and asks nobody.", settings.step),
-            (Scheme::Ticket, _) if settings.block > 1 => format!("{name} takes {} from its block.", answer.text()),
-            (Scheme::Ticket, _) => format!("{name} has fetched {} from a ticket server.", answer.text()),
-            (Scheme::Random | Scheme::Uuid4, _) => "A random id lands anywhere, this time at the end.".into(),
+            (_, Some(Parts { sequence, .. })) => {
+                format!("{name} counts on: this id has the sequence {sequence}.")
+            }
+            (Scheme::Increment, _) => {
+                format!("{name} counts in steps of {}, and asks nobody.", settings.step)
+            }
+            (Scheme::Ticket, _) if settings.block > 1 => {
+                format!("{name} takes {} from its block.", answer.text())
+            }
+            (Scheme::Ticket, _) => {
+                format!("{name} has fetched {} from a ticket server.", answer.text())
+            }
+            (Scheme::Random | Scheme::Uuid4, _) => {
+                "A random id lands anywhere, this time at the end.".into()
+            }
             _ if settings.is_monotonic && self.shares_millisecond(answer) => {
                 format!("Within a millisecond, {name} counts up from its last id.")
             }
@@ -191,19 +255,29 @@ impl World {
 
     /// Whether the machine has made a smaller id with the same time.
     fn shares_millisecond(&self, answer: &Answer) -> bool {
-        let is_earlier = |other: &&Answer| other.machine == answer.machine && other.value < answer.value;
-        self.ledger.answers.iter().rfind(is_earlier).is_some_and(|earlier| self.stamp(earlier) == self.stamp(answer))
+        let is_earlier =
+            |other: &&Answer| other.machine == answer.machine && other.value < answer.value;
+        self.ledger
+            .answers
+            .iter()
+            .rfind(is_earlier)
+            .is_some_and(|earlier| self.stamp(earlier) == self.stamp(answer))
     }
 
     /// The fields of a Snowflake id, as the client has read it.
     pub fn parts(&self, answer: &Answer) -> Option<Parts> {
         let is_snowflake = self.settings.scheme == Scheme::Snowflake && answer.result.is_ok();
-        is_snowflake.then(|| self.settings.layout().split(u64::try_from(answer.value).unwrap_or(u64::MAX)))
+        is_snowflake
+            .then(|| self.settings.layout().split(u64::try_from(answer.value).unwrap_or(u64::MAX)))
     }
 
     /// The Unix time in an id.
     pub fn stamp(&self, answer: &Answer) -> Option<i64> {
-        answer.result.ok().filter(|_| self.settings.uses_clock())?.unix_ms(Some(&self.settings.layout()))
+        answer
+            .result
+            .ok()
+            .filter(|_| self.settings.uses_clock())?
+            .unix_ms(Some(&self.settings.layout()))
     }
 
     /// How the last answer breaks a claim.
@@ -211,7 +285,9 @@ impl World {
         let Some(answer) = self.ledger.answers.last() else { return String::new() };
         let link = format!("[Request {0}](id-{0})", self.ledger.answers.len());
         let remark = match answer.sorts_before.and_then(|larger| self.ledger.get(larger)) {
-            Some(larger) if claim == ORDERED || claim == GROWING => self.why_smaller(answer, larger),
+            Some(larger) if claim == ORDERED || claim == GROWING => {
+                self.why_smaller(answer, larger)
+            }
             _ => self.remark(answer),
         };
         format!("{link} gets {}. {remark}", answer.text())

@@ -16,7 +16,8 @@ pub const GROWING: Claim = Claim::new(
     "An id is never smaller than the same machine’s last one",
     "An id is smaller than the same machine’s last one",
 );
-pub const ANSWERED: Claim = Claim::new("answered", "No request is refused", "A request was refused");
+pub const ANSWERED: Claim =
+    Claim::new("answered", "No request is refused", "A request was refused");
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Failure {
@@ -112,13 +113,19 @@ impl Ledger {
             answer.repeats = Some(first);
             self.duplicates += 1;
         }
-        answer.sorts_before = largest.filter(|(largest, _)| *largest > value).map(|(_, index)| index);
+        answer.sorts_before =
+            largest.filter(|(largest, _)| *largest > value).map(|(_, index)| index);
         self.out_of_order += usize::from(answer.sorts_before.is_some());
         self.answers.push(answer);
-        let last_value =
-            self.last_values.get_mut(usize::from(machine)).map_or(0, |last| std::mem::replace(last, value));
-        let verdicts =
-            [(UNIQUE, first != index), (ORDERED, value < self.largest_before), (GROWING, value < last_value)];
+        let last_value = self
+            .last_values
+            .get_mut(usize::from(machine))
+            .map_or(0, |last| std::mem::replace(last, value));
+        let verdicts = [
+            (UNIQUE, first != index),
+            (ORDERED, value < self.largest_before),
+            (GROWING, value < last_value),
+        ];
         verdicts.into_iter().filter(|(_, is_broken)| *is_broken).map(|(claim, _)| claim).collect()
     }
 }

@@ -42,7 +42,9 @@ impl Generator {
         match settings.scheme {
             Scheme::Snowflake => {
                 let (overflow, rollback) = settings.rules();
-                Generator::Snowflake(Snowflake::new(settings.layout(), 0).with_rules(overflow, rollback))
+                Generator::Snowflake(
+                    Snowflake::new(settings.layout(), 0).with_rules(overflow, rollback),
+                )
             }
             Scheme::Increment => Generator::Increment(AutoIncrement::new(1, 1)),
             Scheme::Ticket => Generator::Block(0..0),
@@ -57,7 +59,8 @@ impl Generator {
 impl Machine {
     pub fn new(settings: &Settings, number: u16, random: Stream) -> Machine {
         let (generator, waiting) = (Generator::new(settings), VecDeque::new());
-        let mut machine = Machine { generator, number, clock_error_ms: 0, waiting, wakes: None, random };
+        let mut machine =
+            Machine { generator, number, clock_error_ms: 0, waiting, wakes: None, random };
         machine.set_number(settings, number);
         machine
     }
@@ -66,8 +69,12 @@ impl Machine {
     pub fn set_number(&mut self, settings: &Settings, number: u16) {
         self.number = number;
         match &mut self.generator {
-            Generator::Snowflake(generator) => generator.machine = u64::from(number) % generator.layout.machines(),
-            Generator::Increment(column) => *column = column.with_series(settings.step as u16, number),
+            Generator::Snowflake(generator) => {
+                generator.machine = u64::from(number) % generator.layout.machines()
+            }
+            Generator::Increment(column) => {
+                *column = column.with_series(settings.step as u16, number)
+            }
             _ => {}
         }
     }
@@ -98,7 +105,9 @@ impl Machine {
         let random = u128::from(self.random.next_u64()) << 64 | u128::from(self.random.next_u64());
         match &mut self.generator {
             Generator::Snowflake(generator) => generator.generate(clock_ms).map(Id::Number),
-            Generator::Increment(column) => column.generate().map(Id::Number).ok_or(Refusal::UsedUp),
+            Generator::Increment(column) => {
+                column.generate().map(Id::Number).ok_or(Refusal::UsedUp)
+            }
             Generator::Block(block) => block.next().map(Id::Number).ok_or(Refusal::UsedUp),
             Generator::Random { bits } => Ok(Id::Number(low_bits(random, *bits) as u64)),
             Generator::Uuid4 => Ok(Id::Uuid(uuid::v4(random))),

@@ -71,9 +71,14 @@ impl Simulation for World {
 
     fn new(settings: &Settings, seed: u64, data: &Data) -> World {
         let pasted = data.0.clone();
-        let machine = |index: usize| Machine::new(settings, index as u16 + 1, stream(seed, letter(index)));
-        let servers = if settings.scheme == Scheme::Ticket { settings.ticket_servers as u16 } else { 0 };
-        let server = |number| Server { tickets: TicketServer::new(number, servers, settings.block), is_running: true };
+        let machine =
+            |index: usize| Machine::new(settings, index as u16 + 1, stream(seed, letter(index)));
+        let servers =
+            if settings.scheme == Scheme::Ticket { settings.ticket_servers as u16 } else { 0 };
+        let server = |number| Server {
+            tickets: TicketServer::new(number, servers, settings.block),
+            is_running: true,
+        };
         let mut world = World {
             settings: settings.clone(),
             machines: (0..settings.machines).map(machine).collect(),
@@ -164,7 +169,10 @@ impl World {
             _ => (self.settings.layout().ids_per_ms(), MS),
         };
         let drained = |machine: &Machine| {
-            Some(machine.wakes? + (machine.waiting.len() as u64).saturating_sub(1) / batch * interval)
+            Some(
+                machine.wakes?
+                    + (machine.waiting.len() as u64).saturating_sub(1) / batch * interval,
+            )
         };
         let latest = self.events.last().map_or(0, |event| event.at);
         self.machines
@@ -175,11 +183,13 @@ impl World {
             .min(LAST_ANSWER)
     }
 
-    /// Each request comes in its own share of a millisecond, so that a picture never stands still for long.
+    /// Each request comes in its own share of a millisecond, so that a picture never stands still
+    /// for long.
     fn plan_arrival(&mut self) {
         let rate = u64::from(self.settings.rate);
         let within_share = 200 + u64::from(self.arrivals.below(600));
-        self.next_arrival = (self.arrived as u64 * MS + within_share).checked_div(rate).filter(|at| *at < END);
+        self.next_arrival =
+            (self.arrived as u64 * MS + within_share).checked_div(rate).filter(|at| *at < END);
     }
 
     fn arrive(&mut self, at: Micros) {
@@ -188,7 +198,9 @@ impl World {
         let machine = match self.settings.traffic {
             Traffic::Random => any,
             Traffic::Turn => self.arrived % machines,
-            Traffic::Uneven if self.arrived % 4 == 3 && machines > 1 => 1 + self.arrived / 4 % (machines - 1),
+            Traffic::Uneven if self.arrived % 4 == 3 && machines > 1 => {
+                1 + self.arrived / 4 % (machines - 1)
+            }
             Traffic::Uneven => 0,
         };
         self.arrived += 1;
@@ -241,7 +253,8 @@ impl World {
             let result = self.machines[machine].generate(at);
             if result == Err(Refusal::UsedUp) {
                 let is_ticket = self.settings.scheme == Scheme::Ticket;
-                self.machines[machine].wakes = Some(if is_ticket { at + ROUND_TRIP } else { (at / MS + 1) * MS });
+                self.machines[machine].wakes =
+                    Some(if is_ticket { at + ROUND_TRIP } else { (at / MS + 1) * MS });
                 return;
             }
             self.answer(at, machine, result.map_err(Failure::Refused));
@@ -259,8 +272,16 @@ impl World {
             Err(_) => 0,
         };
         let (clock_ms, machine) = (self.machines[machine].clock_ms(at), machine as u8);
-        let answer =
-            Answer { at, machine, clock_ms, result, value, repeats: None, is_repeated: false, sorts_before: None };
+        let answer = Answer {
+            at,
+            machine,
+            clock_ms,
+            result,
+            value,
+            repeats: None,
+            is_repeated: false,
+            sorts_before: None,
+        };
         for claim in Rc::make_mut(&mut self.ledger).add(answer) {
             if self.violations.holds(claim) {
                 self.violations.add(claim, at, self.counterexample(claim));
@@ -268,7 +289,14 @@ impl World {
         }
     }
 
-    pub fn report(&mut self, at: Micros, tone: Tone, head: String, text: String, subject: Option<Subject>) {
+    pub fn report(
+        &mut self,
+        at: Micros,
+        tone: Tone,
+        head: String,
+        text: String,
+        subject: Option<Subject>,
+    ) {
         Rc::make_mut(&mut self.events).push(Event { at, head, text, tone, subject });
     }
 }

@@ -51,7 +51,13 @@ fn choose(record: &mut Record, command: &Command) -> Result<Effect, String> {
     match split(command) {
         ("start", key) => {
             let (problem, sheet) = (Some(Problem::read(key)?), std::mem::take(&mut record.sheet));
-            *record = Record { format: Format::LATEST, problem, sheet, since_s: command.clock_s, ..record.blank() };
+            *record = Record {
+                format: Format::LATEST,
+                problem,
+                sheet,
+                since_s: command.clock_s,
+                ..record.blank()
+            };
             return Ok(play(""));
         }
         ("clock", "") => record.shows_clock = command.value == "on",
@@ -61,7 +67,12 @@ fn choose(record: &mut Record, command: &Command) -> Result<Effect, String> {
     Ok(Effect::default())
 }
 
-fn take_step(record: &mut Record, world: &World, command: &Command, follow: Option<Subject>) -> Result<Effect, String> {
+fn take_step(
+    record: &mut Record,
+    world: &World,
+    command: &Command,
+    follow: Option<Subject>,
+) -> Result<Effect, String> {
     let sheet_fits = within_limit(&record.sheet, MOST_SHEET_BYTES, "a sheet");
     match (split(command), record.step) {
         (("step" | "on", key), _) => {
@@ -78,13 +89,19 @@ fn take_step(record: &mut Record, world: &World, command: &Command, follow: Opti
                 ..record.blank()
             };
         }
-        (("leave", ""), _) => *record = Record { variant: record.variant % LAST_VARIANT + 1, ..record.blank() },
+        (("leave", ""), _) => {
+            *record = Record { variant: record.variant % LAST_VARIANT + 1, ..record.blank() }
+        }
         (("ask", key), Step::Ask) => {
             record.ask(Question::read(key, record.format)?)?;
             return Ok(play_with(&Action::Ask(key.into())));
         }
         (("estimate", key), Step::Estimate) if !record.has_handed_in() => {
-            record.sheet = with_line(&record.sheet, named(key, &Quantity::ALL, Quantity::key)?, &command.value);
+            record.sheet = with_line(
+                &record.sheet,
+                named(key, &Quantity::ALL, Quantity::key)?,
+                &command.value,
+            );
             within_limit(&record.sheet, MOST_SHEET_BYTES, "a sheet")?;
             return Ok(Effect::default());
         }
@@ -93,7 +110,9 @@ fn take_step(record: &mut Record, world: &World, command: &Command, follow: Opti
             record.seen = record.seen.max(Seen::Estimates);
             return Ok(play_with(&Action::HandIn));
         }
-        (("decision" | "next", key), Step::Decide) => (record.matter, record.trying) = (Matter::read(key)?, None),
+        (("decision" | "next", key), Step::Decide) => {
+            (record.matter, record.trying) = (Matter::read(key)?, None)
+        }
         (("pick", key), Step::Decide) => {
             record.pick(Pick::read(key)?);
             return Ok(watch());

@@ -15,10 +15,15 @@ fn text_style(verdict: &Verdict) -> TextStyle {
 /// There is a run once the reader has chosen.
 pub fn decide(record: &Record, facts: &Facts, run: Option<&Run>) -> Vec<Control> {
     let (matter, decision) = (record.matter, record.matter.decision(facts.problem));
-    let tab = |it: Matter| Button::new(&["decision/", it.key()].concat(), it.title()).switch(it == matter);
+    let tab = |it: Matter| {
+        Button::new(&["decision/", it.key()].concat(), it.title()).switch(it == matter)
+    };
     let offer = |pick: Pick| {
         let approach = matter.approach(facts.problem, pick);
-        let button = Button::new(&["pick/", pick.key()].concat(), &[approach.name, ". ", approach.words].concat());
+        let button = Button::new(
+            &["pick/", pick.key()].concat(),
+            &[approach.name, ". ", approach.words].concat(),
+        );
         if record.shown_pick() == Some(pick) { button.switch(true) } else { button }
     };
     let exchange = format!("{} “{}”", decision.question, matter.case(facts).answer);
@@ -31,19 +36,23 @@ pub fn decide(record: &Record, facts: &Facts, run: Option<&Run>) -> Vec<Control>
         )),
         match (record.has_asked(matter.question()), run) {
             (true, _) => TextStyle::Strong.text(&exchange),
-            (false, Some(_)) => TextStyle::Doubtful.text(&["You did not ask: ", &exchange].concat()),
-            (false, None) => {
-                TextStyle::Doubtful.text("This depends on an answer that you lack. You can go back and ask.")
+            (false, Some(_)) => {
+                TextStyle::Doubtful.text(&["You did not ask: ", &exchange].concat())
             }
+            (false, None) => TextStyle::Doubtful
+                .text("This depends on an answer that you lack. You can go back and ask."),
         },
         Control::Menu(Pick::ALL.map(offer).into()),
         TextStyle::Soft.text(
-            "Use these numbers, and not your estimates. Your first choice counts, and more than one may work. \
-             Afterwards you can run the others.",
+            "Use these numbers, and not your estimates. Your first choice counts, and more than \
+             one may work. Afterwards you can run the others.",
         ),
     ];
     let Some(run) = run else { return controls };
-    controls.push(Control::Buttons(vec![match Matter::ALL.into_iter().find(|it| record.choice(*it).is_none()) {
+    controls.push(Control::Buttons(vec![match Matter::ALL
+        .into_iter()
+        .find(|it| record.choice(*it).is_none())
+    {
         Some(next) => Button::new(&["next/", next.key()].concat(), "Next decision").primary(),
         None => go_on(Step::Build, "Go on to build"),
     }]));
@@ -63,14 +72,22 @@ pub fn decide(record: &Record, facts: &Facts, run: Option<&Run>) -> Vec<Control>
 pub fn results(facts: &Facts, report: &Report) -> Vec<Control> {
     let row = |result: &DecisionResult| {
         let decision = result.matter.decision(facts.problem);
-        let chosen = result.chosen.as_ref().map_or(TextStyle::Soft.cell("no choice"), |(choice, verdict)| {
-            let name = result.matter.approach(facts.problem, choice.pick).name;
-            let (text_style, remark) =
-                if choice.is_late { (TextStyle::Soft, ", chosen too late") } else { (text_style(verdict), "") };
-            text_style.cell(&format!("{name}{remark}. {}", verdict.sentence()))
-        });
+        let chosen = result.chosen.as_ref().map_or(
+            TextStyle::Soft.cell("no choice"),
+            |(choice, verdict)| {
+                let name = result.matter.approach(facts.problem, choice.pick).name;
+                let (text_style, remark) = if choice.is_late {
+                    (TextStyle::Soft, ", chosen too late")
+                } else {
+                    (text_style(verdict), "")
+                };
+                text_style.cell(&format!("{name}{remark}. {}", verdict.sentence()))
+            },
+        );
         vec![TextStyle::Plain.cell(decision.title), chosen, TextStyle::Plain.cell(decision.moral)]
     };
     let rows = Vec::from_iter(report.decisions.iter().map(row));
-    Vec::from_iter((!rows.is_empty()).then(|| table(&["Decision", "You chose", "What matters"], rows)))
+    Vec::from_iter(
+        (!rows.is_empty()).then(|| table(&["Decision", "You chose", "What matters"], rows)),
+    )
 }

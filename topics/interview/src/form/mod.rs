@@ -25,24 +25,44 @@ impl Workbench<World> for InterviewForm {
 
     fn form(&self, world: &World, _view_cache: &(), follow: Option<Subject>) -> Form {
         let Some(facts) = &world.facts else {
-            return Form { room: Room::Leading, controls: steps::choose(&world.record), board: None };
+            return Form {
+                room: Room::Leading,
+                controls: steps::choose(&world.record),
+                board: None,
+            };
         };
         let step = world.record.step;
         let mut controls = head(world, facts);
         controls.extend(match (&world.run, &world.ended, &world.report) {
-            (run, ..) if step == Step::Decide => decisions::decide(&world.record, facts, run.as_ref()),
+            (run, ..) if step == Step::Decide => {
+                decisions::decide(&world.record, facts, run.as_ref())
+            }
             (Some(run), Some(ended), _) => trials::build(&world.record, facts, run, ended, follow),
             (Some(run), ..) => trials::predict(&world.record, facts, run),
             (.., Some(report)) => report::controls(&world.record, facts, report),
             _ if step == Step::Ask => steps::ask(&world.record, facts),
             _ => steps::estimate(world, facts),
         });
-        let board = world.run.as_ref().filter(|_| step == Step::Build).map(|run| workbench::board(&run.live, follow));
-        Form { room: if world.run.is_some() { Room::Beside } else { Room::Leading }, controls, board }
+        let board = world
+            .run
+            .as_ref()
+            .filter(|_| step == Step::Build)
+            .map(|run| workbench::board(&run.live, follow));
+        Form {
+            room: if world.run.is_some() { Room::Beside } else { Room::Leading },
+            controls,
+            board,
+        }
     }
 
     fn dropped(&self, world: &World, view: &View, key: &str, point: (f32, f32)) -> Option<Command> {
-        Some(workbench::dropped(&world.run.as_ref()?.live, view, running::shown(&world.record), key, point.into()))
+        Some(workbench::dropped(
+            &world.run.as_ref()?.live,
+            view,
+            running::shown(&world.record),
+            key,
+            point.into(),
+        ))
     }
 
     fn command(&self, context: CommandContext<World>, command: &Command) -> Result<Effect, String> {
@@ -52,10 +72,13 @@ impl Workbench<World> for InterviewForm {
 
 fn head(world: &World, facts: &Facts) -> Vec<Control> {
     let present = world.record.step;
-    let steps = Step::all(facts.format).map(|step| go_to(step, step.title()).switch(step == present));
+    let steps =
+        Step::all(facts.format).map(|step| go_to(step, step.title()).switch(step == present));
     let page = if present == Step::Decide { world.record.matter.title() } else { present.title() };
-    let mut controls =
-        vec![Control::Title(format!("{}: {page}", facts.problem.profile().title)), Control::Buttons(steps.collect())];
+    let mut controls = vec![
+        Control::Title(format!("{}: {page}", facts.problem.profile().title)),
+        Control::Buttons(steps.collect()),
+    ];
     controls.extend(world.record.ends_s().map(|ends_s| Control::Clock { ends_s }));
     controls
 }
@@ -64,13 +87,17 @@ fn go_to(step: Step, label: &str) -> Button {
     Button::new(&["step/", step.key()].concat(), label)
 }
 
-/// The button for the usual next step. Its key differs from that of the same step in the form's head.
+/// The button for the usual next step. Its key differs from that of the same step in the form's
+/// head.
 fn go_on(step: Step, label: &str) -> Button {
     Button::new(&["on/", step.key()].concat(), label).primary()
 }
 
 fn start_anew() -> [Button; 2] {
-    [Button::new("another", "Same problem, other answers"), Button::new("leave", "Choose another problem")]
+    [
+        Button::new("another", "Same problem, other answers"),
+        Button::new("leave", "Choose another problem"),
+    ]
 }
 
 fn table(head: &[&str], rows: Vec<Vec<explainer::form::Cell>>) -> Control {

@@ -14,10 +14,16 @@ use explainer::form::{Cell, Control, TextStyle};
 pub fn controls(record: &Record, facts: &Facts, report: &Report) -> Vec<Control> {
     let mut controls = vec![TextStyle::Strong.text(&report.summary())];
     if record.has_changed_after_report {
-        controls.push(TextStyle::Doubtful.text("You changed the design after you had seen this report."));
+        controls.push(
+            TextStyle::Doubtful.text("You changed the design after you had seen this report."),
+        );
     }
     controls.extend([
-        TextStyle::Soft.text(&format!("Variant {}. “{}”", facts.variant, facts.problem.profile().prompt)),
+        TextStyle::Soft.text(&format!(
+            "Variant {}. “{}”",
+            facts.variant,
+            facts.problem.profile().prompt
+        )),
         Control::PrintAndShare,
     ]);
     let sections = [
@@ -28,7 +34,10 @@ pub fn controls(record: &Record, facts: &Facts, report: &Report) -> Vec<Control>
         ("Goals", goals(record, facts, report)),
         ("Predictions", predictions(facts, report)),
         ("Time", time(record)),
-        ("What this page cannot judge", not_judged(facts.format).map(|words| TextStyle::Plain.text(words)).into()),
+        (
+            "What this page cannot judge",
+            not_judged(facts.format).map(|words| TextStyle::Plain.text(words)).into(),
+        ),
     ];
     for (heading, section) in sections.into_iter().filter(|(_, section)| !section.is_empty()) {
         controls.push(Control::Heading(heading.into()));
@@ -43,7 +52,9 @@ fn questions(record: &Record, facts: &Facts, report: &Report) -> Vec<Control> {
         let state = match record.asked.iter().find(|it| it.0 == question).map(|it| it.1) {
             None => TextStyle::Bad.cell("missed"),
             Some(Seen::Report) => TextStyle::Bad.cell("asked only after the report"),
-            Some(Seen::Estimates) if is_factor(question) => TextStyle::Doubtful.cell("asked after the estimates"),
+            Some(Seen::Estimates) if is_factor(question) => {
+                TextStyle::Doubtful.cell("asked after the estimates")
+            }
             Some(_) => TextStyle::Good.cell("asked"),
         };
         vec![
@@ -52,15 +63,24 @@ fn questions(record: &Record, facts: &Facts, report: &Report) -> Vec<Control> {
             state,
         ]
     };
-    let mut controls = vec![table(&["Question", "Answer", "You"], Question::useful(facts.format).map(row).collect())];
+    let mut controls = vec![table(
+        &["Question", "Answer", "You"],
+        Question::useful(facts.format).map(row).collect(),
+    )];
     if !report.missed.is_empty() {
-        controls.push(
-            TextStyle::Plain.text("What you did not ask held all the same: estimates and design are judged by it."),
-        );
+        controls.push(TextStyle::Plain.text(
+            "What you did not ask held all the same: estimates and design are judged by it.",
+        ));
     }
     if !report.of_little_use.is_empty() {
-        let words = Vec::from_iter(report.of_little_use.iter().map(|question| question.words(facts.problem))).join(" ");
-        controls.push(TextStyle::Doubtful.text(&["You also asked these, which fix no requirement: ", &words].concat()));
+        let words = Vec::from_iter(
+            report.of_little_use.iter().map(|question| question.words(facts.problem)),
+        )
+        .join(" ");
+        controls.push(
+            TextStyle::Doubtful
+                .text(&["You also asked these, which fix no requirement: ", &words].concat()),
+        );
     }
     controls
 }
@@ -79,15 +99,21 @@ pub fn estimates(record: &Record, estimates: &[Estimate], facts: &Facts) -> Vec<
             text_style.cell(&estimate.verdict()),
         ]
     };
-    let workings = estimates.iter().map(|it| [it.quantity.key(), " = ", &it.quantity.working(facts)].concat());
+    let workings =
+        estimates.iter().map(|it| [it.quantity.key(), " = ", &it.quantity.working(facts)].concat());
     let mut controls = vec![
         table(&["Quantity", "You", "True", "Difference"], estimates.iter().map(row).collect()),
-        TextStyle::Soft
-            .text("A good estimate has the right unit, and is within a factor of 3. The true values come from:"),
+        TextStyle::Soft.text(
+            "A good estimate has the right unit, and is within a factor of 3. The true values \
+             come from:",
+        ),
         TextStyle::Code.text(&Vec::from_iter(workings).join("\n")),
     ];
     if !record.sheet.trim().is_empty() {
-        controls.extend([TextStyle::Soft.text("Your sheet:"), TextStyle::Code.text(record.sheet.trim())]);
+        controls.extend([
+            TextStyle::Soft.text("Your sheet:"),
+            TextStyle::Code.text(record.sheet.trim()),
+        ]);
     }
     controls
 }
@@ -96,8 +122,13 @@ fn goals(record: &Record, facts: &Facts, report: &Report) -> Vec<Control> {
     let rows = report.findings.iter().map(|finding| {
         let remark = if report.is_unasked(finding.goal) { " (you did not ask)" } else { "" };
         let (text_style, measured) =
-            finding.standing.map_or((TextStyle::Soft, finding.measured.clone()), |it| marked(it, &finding.measured));
-        vec![TextStyle::Plain.cell(&(finding.goal.demand(facts) + remark)), text_style.cell(&measured)]
+            finding.standing.map_or((TextStyle::Soft, finding.measured.clone()), |it| {
+                marked(it, &finding.measured)
+            });
+        vec![
+            TextStyle::Plain.cell(&(finding.goal.demand(facts) + remark)),
+            text_style.cell(&measured),
+        ]
     });
     let mut controls = vec![
         table(&["Goal", "Your final design"], rows.collect()),
@@ -112,16 +143,24 @@ fn goals(record: &Record, facts: &Facts, report: &Report) -> Vec<Control> {
 }
 
 fn predictions(facts: &Facts, report: &Report) -> Vec<Control> {
-    let failed = |outcome: &Option<Outcome>| outcome.as_ref().map_or("not run".into(), Outcome::failed);
+    let failed =
+        |outcome: &Option<Outcome>| outcome.as_ref().map_or("not run".into(), Outcome::failed);
     let row = |result: &TrialResult| {
         let predicted = match (&result.prediction, result.was_right()) {
             (None, _) => TextStyle::Soft.cell("no prediction"),
-            (Some(it), None) if it.is_late => TextStyle::Soft.cell(&[it.harm.range(), ", made too late"].concat()),
+            (Some(it), None) if it.is_late => {
+                TextStyle::Soft.cell(&[it.harm.range(), ", made too late"].concat())
+            }
             (Some(it), None) => TextStyle::Soft.cell(it.harm.range()),
-            (Some(it), Some(is_right)) => if is_right { TextStyle::Good } else { TextStyle::Bad }.cell(it.harm.range()),
+            (Some(it), Some(is_right)) => {
+                if is_right { TextStyle::Good } else { TextStyle::Bad }.cell(it.harm.range())
+            }
         };
         let mut run = failed(&result.watched);
-        let has_changed = result.prediction.as_ref().is_some_and(|prediction| prediction.earlier_design.is_some());
+        let has_changed = result
+            .prediction
+            .as_ref()
+            .is_some_and(|prediction| prediction.earlier_design.is_some());
         if has_changed {
             run += " with the design at that time";
         }
@@ -129,14 +168,24 @@ fn predictions(facts: &Facts, report: &Report) -> Vec<Control> {
             run += &[". ", &outcome.why()].concat();
         }
         if has_changed {
-            run = [run.trim_end_matches('.'), ". With your final design: ", &failed(&result.last)].concat();
+            run = [run.trim_end_matches('.'), ". With your final design: ", &failed(&result.last)]
+                .concat();
         }
-        vec![TextStyle::Plain.cell(result.trial.words(facts.problem).0), predicted, TextStyle::Plain.cell(&run)]
+        vec![
+            TextStyle::Plain.cell(result.trial.words(facts.problem).0),
+            predicted,
+            TextStyle::Plain.cell(&run),
+        ]
     };
     vec![
-        table(&["Run", "You predicted", "Requests that failed"], report.trials.iter().map(row).collect()),
-        TextStyle::Soft
-            .text("From 0.5% to 2%, and from 40% to 60%, the predictions on both sides of the border are right."),
+        table(
+            &["Run", "You predicted", "Requests that failed"],
+            report.trials.iter().map(row).collect(),
+        ),
+        TextStyle::Soft.text(
+            "From 0.5% to 2%, and from 40% to 60%, the predictions on both sides of the border \
+             are right.",
+        ),
     ]
 }
 
@@ -145,17 +194,21 @@ fn time(record: &Record) -> Vec<Control> {
         return vec![TextStyle::Soft.text("No time was recorded.")];
     }
     let row = |name: &str, spent: u64, planned: u64| {
-        [name, &time_taken(spent), &time_taken(planned)].map(|words| TextStyle::Plain.cell(words)).to_vec()
+        [name, &time_taken(spent), &time_taken(planned)]
+            .map(|words| TextStyle::Plain.cell(words))
+            .to_vec()
     };
 
-    let mut rows = Vec::from_iter(
-        record.times().map(|(step, spent)| row(step.title(), spent.into(), 60 * step.planned_minutes(record.format))),
-    );
+    let mut rows = Vec::from_iter(record.times().map(|(step, spent)| {
+        row(step.title(), spent.into(), 60 * step.planned_minutes(record.format))
+    }));
     rows.push(row("In all", record.total_s(), LENGTH_S));
     let mut controls = vec![table(&["Step", "You took", "We suggest"], rows)];
     let overtime = record.total_s().saturating_sub(LENGTH_S);
     controls
-        .extend((overtime > 0).then(|| TextStyle::Doubtful.text(&format!("You were {} over.", time_taken(overtime)))));
+        .extend((overtime > 0).then(|| {
+            TextStyle::Doubtful.text(&format!("You were {} over.", time_taken(overtime)))
+        }));
     controls
 }
 

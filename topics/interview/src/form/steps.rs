@@ -14,21 +14,27 @@ use explainer::words::count;
 pub fn choose(record: &Record) -> Vec<Control> {
     let start = |problem: Problem| {
         let profile = problem.profile();
-        Button::new(&["start/", profile.key].concat(), &[profile.title, ". ", profile.prompt].concat())
+        Button::new(
+            &["start/", profile.key].concat(),
+            &[profile.title, ". ", profile.prompt].concat(),
+        )
     };
     let hint = "Each number has other answers.".into();
     vec![
         Control::Title("Choose a problem".into()),
         TextStyle::Plain.text(
-            "Ask for the requirements, estimate the load, choose an API and keys, build a design, and predict how it \
-             breaks. All of it really runs, and a report says how you did.",
+            "Ask for the requirements, estimate the load, choose an API and keys, build a design, \
+             and predict how it breaks. All of it really runs, and a report says how you did.",
         ),
         Control::Menu(Problem::ALL.map(start).into()),
         Control::Ticks(
             "Time".into(),
             vec![Button::new("clock", "Show a clock with 45 minutes").switch(record.shows_clock)],
         ),
-        Control::Inputs(vec![Input { hint, ..Input::field("variant", "Variant", &record.variant.to_string()) }]),
+        Control::Inputs(vec![Input {
+            hint,
+            ..Input::field("variant", "Variant", &record.variant.to_string())
+        }]),
     ]
 }
 
@@ -37,7 +43,9 @@ pub fn ask(record: &Record, facts: &Facts) -> Vec<Control> {
     let button = |question: Question| {
         let (key, words) = (["ask/", question.key()].concat(), question.words(facts.problem));
         match record.has_asked(question) {
-            true => Button::new(&key, &format!("{words} “{}”", question.answer(facts))).switch(true),
+            true => {
+                Button::new(&key, &format!("{words} “{}”", question.answer(facts))).switch(true)
+            }
             false => Button::new(&key, &words),
         }
     };
@@ -46,13 +54,13 @@ pub fn ask(record: &Record, facts: &Facts) -> Vec<Control> {
     vec![
         TextStyle::Strong.text(&["“", profile.prompt, "”"].concat()),
         TextStyle::Plain.text(&format!(
-            "That is all you are told. There is time for {most} questions, and not all of these are useful. A \
-             requirement holds even if you do not ask for it."
+            "That is all you are told. There is time for {most} questions, and not all of these \
+             are useful. A requirement holds even if you do not ask for it."
         )),
         Control::Menu(Question::menu(facts).into_iter().map(button).collect()),
         TextStyle::Soft.text(&format!(
-            "Questions asked: {} of at most {most}. You can come back and ask more. Going past “Estimate” hands in \
-             your estimates, and opening “Report” ends the interview.",
+            "Questions asked: {} of at most {most}. You can come back and ask more. Going past \
+             “Estimate” hands in your estimates, and opening “Report” ends the interview.",
             record.asked.len()
         )),
         Control::Buttons(buttons),
@@ -61,7 +69,9 @@ pub fn ask(record: &Record, facts: &Facts) -> Vec<Control> {
 
 pub fn estimate(world: &World, facts: &Facts) -> Vec<Control> {
     if world.record.has_handed_in() {
-        let mut controls = vec![TextStyle::Plain.text("Your estimates are handed in. The design gets the true load.")];
+        let mut controls = vec![
+            TextStyle::Plain.text("Your estimates are handed in. The design gets the true load."),
+        ];
         controls.extend(report::estimates(&world.record, &world.estimates, facts));
         controls.push(Control::Buttons(vec![match facts.format {
             Format::First => go_on(Step::Build, "Go on to build"),
@@ -70,21 +80,28 @@ pub fn estimate(world: &World, facts: &Facts) -> Vec<Control> {
         return controls;
     }
     let known = known(world, facts, &is_factor);
-    let unknown = Question::useful(facts.format).filter(|question| is_factor(*question)).count() - known.len();
+    let unknown = Question::useful(facts.format).filter(|question| is_factor(*question)).count()
+        - known.len();
     let mut controls = vec![TextStyle::Plain.text(
-        "Type a number or a calculation with units, such as “3 million * 4/day” or “writes * 7”. Within \
-             a factor of 3 is good. The tab “Text” has the whole sheet, with room for more lines.",
+        "Type a number or a calculation with units, such as “3 million * 4/day” or “writes * 7”. \
+         Within a factor of 3 is good. The tab “Text” has the whole sheet, with room for more \
+         lines.",
     )];
     controls.extend((!known.is_empty()).then(|| TextStyle::Strong.text(&(known.join("; ") + "."))));
     if unknown > 0 {
-        let words = format!("You lack {} for these estimates. You can go back and ask.", count(unknown, "number"));
+        let words = format!(
+            "You lack {} for these estimates. You can go back and ask.",
+            count(unknown, "number")
+        );
         controls.push(TextStyle::Doubtful.text(&words));
     }
     controls.extend(world.estimates.iter().flat_map(field));
-    controls.push(
-        TextStyle::Soft.text("Going on to a later step also hands the estimates in. After that, they cannot change."),
-    );
-    controls.push(Control::Buttons(vec![Button::new("hand-in", "Hand in, and see the true values").primary()]));
+    controls.push(TextStyle::Soft.text(
+        "Going on to a later step also hands the estimates in. After that, they cannot change.",
+    ));
+    controls.push(Control::Buttons(vec![
+        Button::new("hand-in", "Hand in, and see the true values").primary(),
+    ]));
     controls
 }
 
@@ -93,16 +110,27 @@ fn field(estimate: &Estimate) -> [Control; 2] {
     let quantity = estimate.quantity;
     let label = format!("{} (“{}”)", quantity.field_label(), quantity.key());
     let result = match &estimate.guess {
-        Guess::Missing => TextStyle::Soft.text(&["The result is ", quantity.unit_words(), "."].concat()),
+        Guess::Missing => {
+            TextStyle::Soft.text(&["The result is ", quantity.unit_words(), "."].concat())
+        }
         Guess::Unreadable(why) => TextStyle::Doubtful.text(&["No result: ", why].concat()),
         Guess::WrongUnit(_) => TextStyle::Doubtful.text(&format!(
             "That gives {}, but the result must be {}.",
             estimate.result(),
             quantity.unit_words()
         )),
-        Guess::Value(_) if estimate.has_small_b() => TextStyle::Doubtful
-            .text(&format!("That gives {}. A small b means bits, and a capital B bytes.", estimate.result())),
+        Guess::Value(_) if estimate.has_small_b() => TextStyle::Doubtful.text(&format!(
+            "That gives {}. A small b means bits, and a capital B bytes.",
+            estimate.result()
+        )),
         Guess::Value(_) => TextStyle::Plain.text(&["= ", &estimate.result()].concat()),
     };
-    [Control::Inputs(vec![Input::field(&["estimate/", quantity.key()].concat(), &label, &estimate.typed)]), result]
+    [
+        Control::Inputs(vec![Input::field(
+            &["estimate/", quantity.key()].concat(),
+            &label,
+            &estimate.typed,
+        )]),
+        result,
+    ]
 }

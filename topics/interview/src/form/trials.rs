@@ -12,7 +12,9 @@ use draw::scene::Subject;
 use explainer::form::{Button, Control, TextStyle};
 
 fn known_goals(record: &Record, facts: &Facts) -> impl Iterator<Item = Goal> {
-    Goal::all(facts).into_iter().filter(|goal| goal.question().is_none_or(|question| record.has_asked(question)))
+    Goal::all(facts)
+        .into_iter()
+        .filter(|goal| goal.question().is_none_or(|question| record.has_asked(question)))
 }
 
 fn verdict(demand: &str, (standing, measured): (Standing, String)) -> Control {
@@ -29,16 +31,20 @@ pub fn build(
     follow: Option<Subject>,
 ) -> Vec<Control> {
     let mut controls = workbench::status(ended);
-    let (reads, writes) = (Unit::Count.show(facts.peak_reads()), Unit::Count.show(facts.peak_writes()));
+    let (reads, writes) =
+        (Unit::Count.show(facts.peak_reads()), Unit::Count.show(facts.peak_writes()));
     controls.push(TextStyle::Soft.text(&format!(
-        "This is the peak of {reads} reads and {writes} writes a second, without a fault. Faults come in the next step."
+        "This is the peak of {reads} reads and {writes} writes a second, without a fault. Faults \
+         come in the next step."
     )));
     controls.extend(workbench::overview(&run.live, follow));
     controls.push(Control::Heading("The goals that you know".into()));
     let peak = Outcome::of(ended.engine());
     for goal in known_goals(record, facts) {
         let result = match goal {
-            Goal::Job if !run.objections.is_empty() => Some((Standing::Misses, run.objections.join(" "))),
+            Goal::Job if !run.objections.is_empty() => {
+                Some((Standing::Misses, run.objections.join(" ")))
+            }
             _ if run.objections.is_empty() => goal.judge_at_peak(facts, &peak),
             _ => None,
         };
@@ -47,7 +53,8 @@ pub fn build(
             None => TextStyle::Soft.text(&(goal.demand(facts) + ".")),
         });
     }
-    controls.push(TextStyle::Soft.text("A goal that you have not asked for is not shown, but holds."));
+    controls
+        .push(TextStyle::Soft.text("A goal that you have not asked for is not shown, but holds."));
     controls.push(Control::Buttons(vec![go_on(Step::Break, "Go on to break it")]));
     controls
 }
@@ -60,7 +67,8 @@ pub fn predict(record: &Record, facts: &Facts, run: &Run) -> Vec<Control> {
         ];
     }
     let choose = |trial: Trial, label: &str| Button::new(&["trial/", trial.key()].concat(), label);
-    let trials = Trial::ALL.map(|trial| choose(trial, trial.words(facts.problem).0).switch(trial == record.trial));
+    let trials = Trial::ALL
+        .map(|trial| choose(trial, trial.words(facts.problem).0).switch(trial == record.trial));
     let (name, story) = record.trial.words(facts.problem);
     let mut controls = vec![
         Control::Buttons(trials.into()),
@@ -69,28 +77,38 @@ pub fn predict(record: &Record, facts: &Facts, run: &Run) -> Vec<Control> {
     ];
     let Some(prediction) = record.prediction(record.trial) else {
         let button = |harm: Harm| {
-            let label = format!("{} fail: {}", explainer::words::capitalised(harm.key()), harm.range());
+            let label =
+                format!("{} fail: {}", explainer::words::capitalised(harm.key()), harm.range());
             Button::new(&["predict/", harm.key()].concat(), &label)
         };
         controls.push(TextStyle::Strong.text("How many of the run’s requests will fail?"));
         controls.push(Control::Menu(Harm::ALL.map(button).into()));
         controls.push(TextStyle::Soft.text(match record.seen() {
-            Seen::Report => "Your answer starts the run. It does not count, because you have seen the report.",
+            Seen::Report => {
+                "Your answer starts the run. It does not count, because you have seen the report."
+            }
             _ => "Your answer starts the run.",
         }));
         return controls;
     };
     let (predicted, failed) = (prediction.harm.range(), Unit::Share.show(run.failed()));
     controls.push(match (run.is_over(), &prediction.earlier_design) {
-        (false, None) => TextStyle::Plain.text(&format!("You predicted {predicted}. So far, {failed} have failed…")),
-        (false, Some(_)) => TextStyle::Plain.text(&format!("With the changed design, {failed} have failed so far…")),
+        (false, None) => TextStyle::Plain
+            .text(&format!("You predicted {predicted}. So far, {failed} have failed…")),
+        (false, Some(_)) => {
+            TextStyle::Plain.text(&format!("With the changed design, {failed} have failed so far…"))
+        }
         (true, Some(_)) => TextStyle::Plain.text(&format!(
-            "With the changed design, {failed} failed. Your prediction is still judged by the design that it was about."
+            "With the changed design, {failed} failed. Your prediction is still judged by the \
+             design that it was about."
         )),
         (true, None) => {
             let is_right = prediction.harm.fits(&run.totals());
-            let remark =
-                if is_right && Harm::of(&run.totals()) != prediction.harm { " That is near enough." } else { "" };
+            let remark = if is_right && Harm::of(&run.totals()) != prediction.harm {
+                " That is near enough."
+            } else {
+                ""
+            };
             let text_style = if is_right { TextStyle::Good } else { TextStyle::Bad };
             text_style.text(&format!("You predicted {predicted}, and {failed} failed.{remark}"))
         }

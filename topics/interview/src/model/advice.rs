@@ -14,16 +14,21 @@ const MOST_LESSONS: usize = 6;
 pub type Lesson = (&'static str, &'static str);
 
 const ASKING: Lesson = ("Requirements: ask before you design", "#/interview?lesson=ask.1");
-const ESTIMATING: Lesson = ("Back-of-the-envelope estimates with units", "#/interview?lesson=estimate.1");
-const DECIDING: Lesson = ("API and data model: pagination, shard keys", "#/interview?lesson=decide.1");
+const ESTIMATING: Lesson =
+    ("Back-of-the-envelope estimates with units", "#/interview?lesson=estimate.1");
+const DECIDING: Lesson =
+    ("API and data model: pagination, shard keys", "#/interview?lesson=decide.1");
 const DIVING: Lesson = ("The deep dive: a seat sold twice", "#/interview?lesson=dive.1");
 const REPEATS: Lesson = ("Saga timeouts, retries and idempotency", "#/sagas?lesson=retries.1");
-const BREAKING: Lesson = ("High-level design: failures and bottlenecks", "#/interview?lesson=break.1");
+const BREAKING: Lesson =
+    ("High-level design: failures and bottlenecks", "#/interview?lesson=break.1");
 const SERVERS: Lesson = ("Vertical and horizontal scaling", "#/scale-out?lesson=servers.1");
 const DATABASE: Lesson = ("Scaling reads: replicas and caches", "#/scale-out?lesson=reads.1");
-const STORAGE: Lesson = ("Estimating storage: retention and replication", "#/capacity?lesson=storage.1");
+const STORAGE: Lesson =
+    ("Estimating storage: retention and replication", "#/capacity?lesson=storage.1");
 const SPARES: Lesson = ("Single points of failure", "#/design?lesson=spares.1");
-const DISTANCE: Lesson = ("CDN, message queue and second data centre", "#/scale-out?lesson=distance.1");
+const DISTANCE: Lesson =
+    ("CDN, message queue and second data centre", "#/scale-out?lesson=distance.1");
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Advice {
@@ -35,14 +40,24 @@ pub struct Advice {
 pub fn for_problem(problem: Problem) -> Lesson {
     match problem {
         Problem::Shortener => ("Design a URL shortener", "#/url-shortener?lesson=design.1"),
-        Problem::Feed => ("News feed design: fan-out on read or write", "#/news-feed?lesson=design.1"),
+        Problem::Feed => {
+            ("News feed design: fan-out on read or write", "#/news-feed?lesson=design.1")
+        }
         Problem::Chat => ("Designing a chat system", "#/chat?lesson=design.1"),
-        Problem::Notifications => ("Notification design: priority queues", "#/notifications?lesson=campaign.1"),
-        Problem::Payments => ("Distributed transactions: half an order", "#/sagas?lesson=half-done.1"),
-        Problem::Rides => ("Location updates and sharding by region", "#/proximity?lesson=drivers.1"),
+        Problem::Notifications => {
+            ("Notification design: priority queues", "#/notifications?lesson=campaign.1")
+        }
+        Problem::Payments => {
+            ("Distributed transactions: half an order", "#/sagas?lesson=half-done.1")
+        }
+        Problem::Rides => {
+            ("Location updates and sharding by region", "#/proximity?lesson=drivers.1")
+        }
         Problem::Video => ("CDN hit ratio, push or pull, and cost", "#/cdn?lesson=tail.1"),
         Problem::Photos => ("CDN edge caching: a copy near the user", "#/cdn?lesson=near.1"),
-        Problem::Tickets => ("Lost updates and locking: the last seat", "#/isolation?lesson=last-seat.1"),
+        Problem::Tickets => {
+            ("Lost updates and locking: the last seat", "#/isolation?lesson=last-seat.1")
+        }
     }
 }
 
@@ -50,20 +65,25 @@ pub fn for_problem(problem: Problem) -> Lesson {
 pub fn for_overload(kind: Kind) -> Lesson {
     match kind {
         Kind::Database => DATABASE,
-        Kind::Queue | Kind::Workers => ("Queue backlog and back-pressure", "#/queues?lesson=backlog.1"),
+        Kind::Queue | Kind::Workers => {
+            ("Queue backlog and back-pressure", "#/queues?lesson=backlog.1")
+        }
         Kind::Outside | Kind::Store => DISTANCE,
         _ => SERVERS,
     }
 }
 
-/// For a goal that was missed in the run without a fault, or whose lesson does not depend on the run.
+/// For a goal that was missed in the run without a fault, or whose lesson does not depend on the
+/// run.
 pub fn for_goal(goal: Goal, cause: Option<&Cause>) -> Lesson {
     match (goal, cause) {
         (Goal::Freshness, _) => ("Stale reads and lost writes", "#/design?lesson=copies.1"),
         (Goal::Durability, _) => ("Failover and data loss", "#/replication?lesson=failover.1"),
         (Goal::SoldOnce, _) => DIVING,
         (Goal::ChargedOnce, _) => REPEATS,
-        (Goal::Budget, _) => ("Finding the bottleneck: CPU or bandwidth", "#/capacity?lesson=binds.1"),
+        (Goal::Budget, _) => {
+            ("Finding the bottleneck: CPU or bandwidth", "#/capacity?lesson=binds.1")
+        }
         (_, Some(cause)) => for_overload(cause.kind),
         (Goal::Latency, None) => DISTANCE,
         (Goal::Job | Goal::Peak | Goal::Failures, None) => SERVERS,
@@ -71,7 +91,8 @@ pub fn for_goal(goal: Goal, cause: Option<&Cause>) -> Lesson {
 }
 
 pub fn for_trial(trial: Trial, problem: Problem, cause: Option<&Cause>) -> Lesson {
-    let overloaded = cause.filter(|cause| cause.is_overloaded).map(|cause| for_overload(cause.kind));
+    let overloaded =
+        cause.filter(|cause| cause.is_overloaded).map(|cause| for_overload(cause.kind));
     match (trial, problem) {
         (Trial::Service | Trial::Database, _) => overloaded.unwrap_or(SPARES),
         (Trial::Tenfold, _) => cause.map_or(SERVERS, |cause| for_overload(cause.kind)),
@@ -80,30 +101,51 @@ pub fn for_trial(trial: Trial, problem: Problem, cause: Option<&Cause>) -> Lesso
         (_, Problem::Rides) => overloaded.unwrap_or(SERVERS),
         (_, Problem::Video) => for_overload(Kind::Workers),
         (_, Problem::Shortener) => ("The cache stampede", "#/cache?lesson=stampede.1"),
-        (_, Problem::Feed | Problem::Tickets) => ("Hot shards: choosing a shard key", "#/sharding?lesson=hot.1"),
-        (_, Problem::Notifications) => ("Notification retries and deduplication", "#/notifications?lesson=failures.1"),
+        (_, Problem::Feed | Problem::Tickets) => {
+            ("Hot shards: choosing a shard key", "#/sharding?lesson=hot.1")
+        }
+        (_, Problem::Notifications) => {
+            ("Notification retries and deduplication", "#/notifications?lesson=failures.1")
+        }
         (_, Problem::Photos) => ("Request collapsing and origin shields", "#/cdn?lesson=crowd.1"),
     }
 }
 
-/// Missed goals come first, and the problem's own lesson last. A lesson has all the reasons that lead to it.
+/// Missed goals come first, and the problem's own lesson last. A lesson has all the reasons that
+/// lead to it.
 pub fn advice(report: &Report, problem: Problem) -> Vec<Advice> {
     let mut all: Vec<Advice> = Vec::new();
-    let mut add = |lesson: Lesson, reason: String| match all.iter_mut().find(|earlier| earlier.lesson == lesson) {
+    let mut add = |lesson: Lesson, reason: String| match all
+        .iter_mut()
+        .find(|earlier| earlier.lesson == lesson)
+    {
         Some(earlier) if earlier.reason.contains(&reason) => {}
         Some(earlier) => earlier.reason += &[" ", &reason].concat(),
         None => all.push(Advice { lesson, reason }),
     };
-    let cause_in = |trial: Option<Trial>| report.runs.as_ref().and_then(|runs| runs.of(trial).cause.as_ref());
-    let is_missed =
-        |goal: Goal| report.findings.iter().any(|it| it.goal == goal && it.standing == Some(Standing::Misses));
-    for finding in report.findings.iter().filter(|finding| finding.standing == Some(Standing::Misses)) {
+    let cause_in =
+        |trial: Option<Trial>| report.runs.as_ref().and_then(|runs| runs.of(trial).cause.as_ref());
+    let is_missed = |goal: Goal| {
+        report.findings.iter().any(|it| it.goal == goal && it.standing == Some(Standing::Misses))
+    };
+    for finding in
+        report.findings.iter().filter(|finding| finding.standing == Some(Standing::Misses))
+    {
         let lesson = match (finding.goal, finding.trial) {
             // No fault is to blame if the design fails without one too.
-            (Goal::Failures, Some(trial)) if !is_missed(Goal::Peak) => for_trial(trial, problem, cause_in(Some(trial))),
+            (Goal::Failures, Some(trial)) if !is_missed(Goal::Peak) => {
+                for_trial(trial, problem, cause_in(Some(trial)))
+            }
             (goal, _) => for_goal(goal, cause_in(None)),
         };
-        add(lesson, format!("“{}” was missed: {}.", finding.goal.names()[0], finding.measured.trim_end_matches('.')));
+        add(
+            lesson,
+            format!(
+                "“{}” was missed: {}.",
+                finding.goal.names()[0],
+                finding.measured.trim_end_matches('.')
+            ),
+        );
     }
     if !report.missed.is_empty() {
         add(ASKING, format!("You missed {} of the useful questions.", report.missed.len()));
@@ -123,7 +165,10 @@ pub fn advice(report: &Report, problem: Problem) -> Vec<Advice> {
         let lesson = if result.matter == Matter::Dive { DIVING } else { DECIDING };
         match result.works() {
             Some(true) => {}
-            Some(false) => add(lesson, format!("Your choice under “{}” missed its goals.", result.matter.title())),
+            Some(false) => add(
+                lesson,
+                format!("Your choice under “{}” missed its goals.", result.matter.title()),
+            ),
             None => add(DECIDING, "Not every decision has a choice that counts.".into()),
         }
     }
@@ -137,6 +182,9 @@ pub fn advice(report: &Report, problem: Problem) -> Vec<Advice> {
         }
     }
     all.truncate(MOST_LESSONS - 1);
-    all.push(Advice { lesson: for_problem(problem), reason: "It goes deeper into this problem.".into() });
+    all.push(Advice {
+        lesson: for_problem(problem),
+        reason: "It goes deeper into this problem.".into(),
+    });
     all
 }

@@ -5,7 +5,8 @@ use estimate::{Base, Dim, Sheet};
 use explainer::words::in_byte_unit;
 use sim::decimal;
 
-/// An estimate is good if it is off by at most half an order of magnitude: a factor of 3, and a small margin.
+/// An estimate is good if it is off by at most half an order of magnitude: a factor of 3, and a
+/// small margin.
 pub const GOOD_FACTOR: f64 = 3.2;
 pub const ROUGH_FACTOR: f64 = 10.0;
 
@@ -20,7 +21,8 @@ pub enum Quantity {
 }
 
 impl Quantity {
-    pub const ALL: [Quantity; 4] = [Quantity::Writes, Quantity::Reads, Quantity::Storage, Quantity::Bandwidth];
+    pub const ALL: [Quantity; 4] =
+        [Quantity::Writes, Quantity::Reads, Quantity::Storage, Quantity::Bandwidth];
 
     /// The name of its line in the sheet.
     pub fn key(self) -> &'static str {
@@ -28,19 +30,28 @@ impl Quantity {
     }
 
     pub fn label(self) -> &'static str {
-        ["Writes, on average", "Reads, at the peak", "Storage, one copy", "Bandwidth of peak reads"][self as usize]
+        ["Writes, on average", "Reads, at the peak", "Storage, one copy", "Bandwidth of peak reads"]
+            [self as usize]
     }
 
     /// The label of its field. It names the second, so a rate needs no unit of time.
     pub fn field_label(self) -> &'static str {
-        ["Writes a second, on average", "Reads a second, at the peak", self.label(), "Data read a second, at the peak"]
-            [self as usize]
+        [
+            "Writes a second, on average",
+            "Reads a second, at the peak",
+            self.label(),
+            "Data read a second, at the peak",
+        ][self as usize]
     }
 
     /// The kind of unit that it has, in words.
     pub fn unit_words(self) -> &'static str {
-        ["a rate, such as 50/s", "a rate, such as 50/s", "bytes, such as 5 GB", "a data rate, such as 5 MB/s"]
-            [self as usize]
+        [
+            "a rate, such as 50/s",
+            "a rate, such as 50/s",
+            "bytes, such as 5 GB",
+            "a data rate, such as 5 MB/s",
+        ][self as usize]
     }
 
     /// The exponents of data and of time in its unit.
@@ -51,11 +62,14 @@ impl Quantity {
     /// The true value, in bytes and seconds.
     pub fn truth(self, facts: &Facts) -> f64 {
         let daily_writes = (facts.daily_users * facts.daily_writes_per_100_users) as f64 / 100.0;
-        let peak_reads = (facts.daily_users * facts.daily_reads_per_user * facts.peak_factor) as f64 / DAY_S;
+        let peak_reads =
+            (facts.daily_users * facts.daily_reads_per_user * facts.peak_factor) as f64 / DAY_S;
         match self {
             Quantity::Writes => daily_writes / DAY_S,
             Quantity::Reads => peak_reads,
-            Quantity::Storage => daily_writes * 365.0 * (facts.years_kept * facts.item_bytes) as f64,
+            Quantity::Storage => {
+                daily_writes * 365.0 * (facts.years_kept * facts.item_bytes) as f64
+            }
             Quantity::Bandwidth => peak_reads * facts.item_bytes as f64,
         }
     }
@@ -66,7 +80,9 @@ impl Quantity {
         let size = bytes(facts.item_bytes as f64).replace('\u{a0}', " ");
         match self {
             Quantity::Writes => format!("{users} × {}/user/day", facts.daily_writes_per_user()),
-            Quantity::Reads => format!("{users} × {}/user/day × {}", facts.daily_reads_per_user, facts.peak_factor),
+            Quantity::Reads => {
+                format!("{users} × {}/user/day × {}", facts.daily_reads_per_user, facts.peak_factor)
+            }
             Quantity::Storage => format!("writes × {size} × {}", facts.time_kept()),
             Quantity::Bandwidth => format!("reads × {size}"),
         }
@@ -81,7 +97,8 @@ impl Quantity {
         }
     }
 
-    /// Whether a result has this quantity's unit. Nouns such as “links” are free, unless a “per user” is left over.
+    /// Whether a result has this quantity's unit. Nouns such as “links” are free, unless a “per
+    /// user” is left over.
     fn fits(self, dim: &Dim) -> bool {
         let nouns = dim.parts().iter().filter(|(base, _)| matches!(base, Base::Thing(_)));
         let has_money = dim.exponent(&Base::Dollar) != 0 || dim.exponent(&Base::Euro) != 0;
@@ -93,7 +110,8 @@ impl Quantity {
 
 /// A number to three significant digits: “0.579”, “11,600”, “2.5 billion”.
 pub fn rounded(value: f64) -> String {
-    const WORDS: [(f64, &str); 3] = [(1e12, "\u{a0}trillion"), (1e9, "\u{a0}billion"), (1e6, "\u{a0}million")];
+    const WORDS: [(f64, &str); 3] =
+        [(1e12, "\u{a0}trillion"), (1e9, "\u{a0}billion"), (1e6, "\u{a0}million")];
     if value >= 1e15 {
         return "over 1,000\u{a0}trillion".into();
     }
@@ -104,8 +122,10 @@ pub fn rounded(value: f64) -> String {
     let value = value / size;
     let decimals = 2 - libm::floor(libm::log10(value)) as i32;
     let step = libm::pow(10.0, f64::from(-decimals));
-    decimal::with_thousands_separators(&decimal::trimmed(libm::round(value / step) * step, decimals.max(0) as u32))
-        + word
+    decimal::with_thousands_separators(&decimal::trimmed(
+        libm::round(value / step) * step,
+        decimals.max(0) as u32,
+    )) + word
 }
 
 /// “1.2”, “25.9”, “1,830”.
@@ -170,7 +190,8 @@ fn guess(sheet: &Sheet, index: usize, quantity: Quantity) -> Guess {
     }
 }
 
-/// The sheet with the units that people leave out or only say: “/86400” divides by seconds, and “a day” by a day.
+/// The sheet with the units that people leave out or only say: “/86400” divides by seconds, and “a
+/// day” by a day.
 fn with_implied_units(sheet: &str) -> String {
     const MEANINGS: [(&str, &str); 7] = [
         ("86400", "(86400 s)"),
@@ -188,8 +209,11 @@ fn with_implied_units(sheet: &str) -> String {
         for rest in pieces {
             let is_digit = |letter: char| letter.is_ascii_digit() || letter == '.' || letter == ',';
             let goes_on = changed.ends_with(is_digit) || rest.starts_with(is_digit);
-            let has_unit = rest.trim_start_matches(' ').starts_with(|it: char| it.is_alphabetic() && it != 'x');
-            changed += if said.starts_with(is_digit) && (goes_on || has_unit) { said } else { meant };
+            let has_unit = rest
+                .trim_start_matches(' ')
+                .starts_with(|it: char| it.is_alphabetic() && it != 'x');
+            changed +=
+                if said.starts_with(is_digit) && (goes_on || has_unit) { said } else { meant };
             changed += rest;
         }
         text = changed;
@@ -201,9 +225,11 @@ fn with_implied_units(sheet: &str) -> String {
 fn with_seconds(text: &str) -> Sheet {
     let (mut text, mut sheet) = (text.to_string(), Sheet::read(text));
     for quantity in [Quantity::Writes, Quantity::Reads, Quantity::Bandwidth] {
-        let lacks_unit = |index: &usize| matches!(guess(&sheet, *index, quantity), Guess::WrongUnit(_));
+        let lacks_unit =
+            |index: &usize| matches!(guess(&sheet, *index, quantity), Guess::WrongUnit(_));
         let Some(index) = line_of(&sheet, quantity).filter(lacks_unit) else { continue };
-        let changed = with_line(&text, quantity, &format!("({}) / (1 s)", sheet.lines[index].calculation()));
+        let changed =
+            with_line(&text, quantity, &format!("({}) / (1 s)", sheet.lines[index].calculation()));
         let reading = Sheet::read(&changed);
         if matches!(guess(&reading, index, quantity), Guess::Value(_)) {
             (text, sheet) = (changed, reading);
@@ -218,8 +244,11 @@ pub fn judge(text: &str, facts: &Facts) -> [Estimate; 4] {
     let readings = [&sheet, &Sheet::read(&implied), &with_seconds(text), &with_seconds(&implied)];
     Quantity::ALL.map(|quantity| {
         let index = line_of(&sheet, quantity);
-        let typed = index.and_then(|index| sheet.lines.get(index)).map_or("", |line| line.calculation().trim());
-        let read = |sheet: &Sheet| index.map_or(Guess::Missing, |index| guess(sheet, index, quantity));
+        let typed = index
+            .and_then(|index| sheet.lines.get(index))
+            .map_or("", |line| line.calculation().trim());
+        let read =
+            |sheet: &Sheet| index.map_or(Guess::Missing, |index| guess(sheet, index, quantity));
         let fitting = readings.into_iter().map(read).find(|guess| matches!(guess, Guess::Value(_)));
         let guess = fitting.unwrap_or_else(|| read(&sheet));
         Estimate { quantity, typed: typed.into(), guess, truth: quantity.truth(facts) }
@@ -231,7 +260,8 @@ pub fn with_line(text: &str, quantity: Quantity, calculation: &str) -> String {
     let calculation = calculation.trim().replace(['\n', '\r'], " ");
     let new = (!calculation.is_empty()).then(|| [quantity.key(), " = ", &calculation].concat());
     let mut lines: Vec<&str> = text.lines().collect();
-    let place = line_of(&Sheet::read(text), quantity).map_or(lines.len()..lines.len(), |index| index..index + 1);
+    let place = line_of(&Sheet::read(text), quantity)
+        .map_or(lines.len()..lines.len(), |index| index..index + 1);
     lines.splice(place, new.as_deref());
     lines.join("\n")
 }
@@ -291,7 +321,9 @@ impl Estimate {
         let times = shown_factor(factor);
         match factor < 1.05 {
             true => "within 5%".into(),
-            false => format!("{times}\u{a0}× too {}", if value > self.truth { "high" } else { "low" }),
+            false => {
+                format!("{times}\u{a0}× too {}", if value > self.truth { "high" } else { "low" })
+            }
         }
     }
 }

@@ -59,7 +59,8 @@ impl Facts {
             may_lose_writes: draw(Question::Durability) == 1,
             machines: 0,
         };
-        facts.machines = (reference::machines(&facts) * (100 + draw(Question::Budget))).div_ceil(100);
+        facts.machines =
+            (reference::machines(&facts) * (100 + draw(Question::Budget))).div_ceil(100);
         facts
     }
 
@@ -90,8 +91,8 @@ impl Facts {
         (Quantity::Writes.truth(self) * self.peak_factor as f64 + 0.5) as u64
     }
 
-    /// The factor between the largest and the smallest value that a quantity can still have, given which answers are
-    /// known.
+    /// The factor between the largest and the smallest value that a quantity can still have, given
+    /// which answers are known.
     pub fn doubt(&self, quantity: Quantity, is_known: &dyn Fn(Question) -> bool) -> f64 {
         let span = |question: &Question| {
             let options = question.options(self.problem.profile()).iter();

@@ -40,7 +40,8 @@ pub struct Finding {
     pub trial: Option<Trial>,
 }
 
-/// Chance decides which requests a fault hits. So failures up to this far above their limit are too close to call.
+/// Chance decides which requests a fault hits. So failures up to this far above their limit are too
+/// close to call.
 const MARGIN_PERCENT: u64 = 10;
 
 /// How a figure stands, given the engine's doubts about a sampled run.
@@ -53,10 +54,16 @@ fn standing(outcome: &Outcome, metric: Metric, is_met: bool) -> Standing {
 }
 
 /// Work that keeps piling up misses a goal, however few requests have failed so far.
-fn unless_growing(outcome: &Outcome, (standing, measured): (Standing, String)) -> (Standing, String) {
+fn unless_growing(
+    outcome: &Outcome,
+    (standing, measured): (Standing, String),
+) -> (Standing, String) {
     match outcome.figures.growth {
         0 => (standing, measured),
-        growth => (Standing::Misses, format!("{measured}; the backlog grows by {}/s", Unit::Count.show(growth))),
+        growth => (
+            Standing::Misses,
+            format!("{measured}; the backlog grows by {}/s", Unit::Count.show(growth)),
+        ),
     }
 }
 
@@ -65,9 +72,15 @@ fn longest_backlog(facts: &Facts) -> u64 {
     facts.peak_writes().max(10)
 }
 
-/// The goals for one run and the budget, as far as the reader knows them, for the controls and picture of the design.
-pub fn known(facts: &Facts, trial: Option<Trial>, has_asked: &dyn Fn(Question) -> bool) -> (Vec<model::Goal>, u64) {
-    let is_known = |goal: Goal| Goal::all(facts).contains(&goal) && goal.question().is_none_or(has_asked);
+/// The goals for one run and the budget, as far as the reader knows them, for the controls and
+/// picture of the design.
+pub fn known(
+    facts: &Facts,
+    trial: Option<Trial>,
+    has_asked: &dyn Fn(Question) -> bool,
+) -> (Vec<model::Goal>, u64) {
+    let is_known =
+        |goal: Goal| Goal::all(facts).contains(&goal) && goal.question().is_none_or(has_asked);
     let is_fault = trial.is_some_and(|trial| Trial::FAULTS.contains(&trial));
     let limits = [
         (trial.is_none(), Metric::Errors, USUAL_ERRORS),
@@ -79,7 +92,11 @@ pub fn known(facts: &Facts, trial: Option<Trial>, has_asked: &dyn Fn(Question) -
         (is_known(Goal::SoldOnce), Metric::Clashes, 0),
         (is_known(Goal::ChargedOnce), Metric::Duplicates, 0),
     ];
-    let goals = limits.into_iter().filter(|it| it.0).map(|(_, metric, most)| model::Goal { metric, most }).collect();
+    let goals = limits
+        .into_iter()
+        .filter(|it| it.0)
+        .map(|(_, metric, most)| model::Goal { metric, most })
+        .collect();
     (goals, if is_known(Goal::Budget) { facts.machines } else { u64::MAX })
 }
 
@@ -137,10 +154,17 @@ impl Goal {
     pub fn demand(self, facts: &Facts) -> String {
         match self {
             Goal::Job => "Reads and writes reach the parts that they need".into(),
-            Goal::Peak => "At the peak, at most 0.1% of the requests fail, and no work piles up".into(),
-            Goal::Latency => format!("At the peak, 99% of the responses come within {} ms", facts.p99_ms),
+            Goal::Peak => {
+                "At the peak, at most 0.1% of the requests fail, and no work piles up".into()
+            }
+            Goal::Latency => {
+                format!("At the peak, 99% of the responses come within {} ms", facts.p99_ms)
+            }
             Goal::Failures => {
-                format!("Under each of three faults, at most {}% of the requests fail", facts.failed_percent)
+                format!(
+                    "Under each of three faults, at most {}% of the requests fail",
+                    facts.failed_percent
+                )
             }
             Goal::Freshness => "No read returns an old value".into(),
             Goal::Durability => "No confirmed write is lost".into(),
@@ -150,30 +174,48 @@ impl Goal {
         }
     }
 
-    /// Whether the run at the peak meets the goal, and what it measured. `None` for a goal that needs the faults.
+    /// Whether the run at the peak meets the goal, and what it measured. `None` for a goal that
+    /// needs the faults.
     pub fn judge_at_peak(self, facts: &Facts, outcome: &Outcome) -> Option<(Standing, String)> {
         let peak = &outcome.figures;
         Some(match self {
             Goal::Job => (Standing::Meets, "they do".into()),
             Goal::Peak => {
-                let (errors, keeps_up) = (peak.get(Metric::Errors), peak.backlog <= longest_backlog(facts));
-                let backlog =
-                    if keeps_up { String::new() } else { format!("; backlog of {}", Unit::Count.show(peak.backlog)) };
+                let (errors, keeps_up) =
+                    (peak.get(Metric::Errors), peak.backlog <= longest_backlog(facts));
+                let backlog = if keeps_up {
+                    String::new()
+                } else {
+                    format!("; backlog of {}", Unit::Count.show(peak.backlog))
+                };
                 let answered = standing(outcome, Metric::Errors, errors <= USUAL_ERRORS);
                 let worse = answered.max(standing(outcome, Metric::Backlog, keeps_up));
-                unless_growing(outcome, (worse, format!("{} fail{backlog}", Unit::Share.show(errors))))
+                unless_growing(
+                    outcome,
+                    (worse, format!("{} fail{backlog}", Unit::Share.show(errors))),
+                )
             }
-            Goal::Latency if peak.reads + peak.writes == 0 => (Standing::Misses, "no responses".into()),
-            // Timeouts cut off the slow requests, so the latency of the others would flatter an overloaded design.
+            Goal::Latency if peak.reads + peak.writes == 0 => {
+                (Standing::Misses, "no responses".into())
+            }
+            // Timeouts cut off the slow requests, so the latency of the others would flatter an
+            // overloaded design.
             Goal::Latency if peak.get(Metric::Errors) > WHOLE / 100 => {
                 (Standing::Misses, Unit::Share.show(peak.get(Metric::Errors)) + " get none")
             }
-            Goal::Latency => (standing(outcome, Metric::P99, peak.p99 <= facts.p99_ms * MS), Unit::Time.show(peak.p99)),
+            Goal::Latency => (
+                standing(outcome, Metric::P99, peak.p99 <= facts.p99_ms * MS),
+                Unit::Time.show(peak.p99),
+            ),
             Goal::Budget => (
                 standing(outcome, Metric::Machines, peak.machines <= facts.machines),
                 count(peak.machines as usize, "machine"),
             ),
-            Goal::Failures | Goal::Freshness | Goal::Durability | Goal::SoldOnce | Goal::ChargedOnce => return None,
+            Goal::Failures
+            | Goal::Freshness
+            | Goal::Durability
+            | Goal::SoldOnce
+            | Goal::ChargedOnce => return None,
         })
     }
 
@@ -199,7 +241,9 @@ impl Goal {
                 "at risk (replication is async, although this run lost none)".into()
             }
             Goal::Durability => count(value as usize, "lost write"),
-            Goal::SoldOnce if outcome.figures.clashes == 0 => "at risk (the database’s rows have no locking)".into(),
+            Goal::SoldOnce if outcome.figures.clashes == 0 => {
+                "at risk (the database’s rows have no locking)".into()
+            }
             Goal::SoldOnce => count(value as usize, "seat") + " sold twice",
             Goal::ChargedOnce if outcome.figures.duplicates == 0 => {
                 "at risk (database and bank both need idempotency keys)".into()
@@ -210,13 +254,21 @@ impl Goal {
         if self != Goal::Failures {
             return (if value <= most { Standing::Meets } else { Standing::Misses }, measured);
         }
-        // Clips are so few that chance can hide the growth of their backlog, so its length counts too.
+        // Clips are so few that chance can hide the growth of their backlog, so its length counts
+        // too.
         let backlog = outcome.figures.backlog;
         if facts.problem == Problem::Video && backlog > longest_backlog(facts) {
-            return (Standing::Misses, format!("{measured}; backlog of {}", Unit::Count.show(backlog)));
+            return (
+                Standing::Misses,
+                format!("{measured}; backlog of {}", Unit::Count.show(backlog)),
+            );
         }
         let is_in_margin = value > most && 100 * value <= (100 + MARGIN_PERCENT) * most;
-        let standing = if is_in_margin { Standing::TooClose } else { standing(outcome, Metric::Errors, value <= most) };
+        let standing = if is_in_margin {
+            Standing::TooClose
+        } else {
+            standing(outcome, Metric::Errors, value <= most)
+        };
         unless_growing(outcome, (standing, measured))
     }
 
@@ -225,13 +277,18 @@ impl Goal {
             return Finding { goal: self, standing: Some(standing), measured, trial: None };
         }
         let figure = |trial: Option<Trial>| {
-            (self.judge_under_fault(facts, runs.of(trial)).0, self.under_fault(facts, runs.of(trial)).0)
+            (
+                self.judge_under_fault(facts, runs.of(trial)).0,
+                self.under_fault(facts, runs.of(trial)).0,
+            )
         };
-        let worse = |worst, trial| if figure(Some(trial)) > figure(worst) { Some(trial) } else { worst };
+        let worse =
+            |worst, trial| if figure(Some(trial)) > figure(worst) { Some(trial) } else { worst };
         let trial = Trial::FAULTS.into_iter().fold(None, worse);
         let (standing, mut measured) = self.judge_under_fault(facts, runs.of(trial));
         if figure(trial) > (Standing::Meets, 0) {
-            measured += &format!(" (“{}”)", trial.map_or("No fault", |trial| trial.words(facts.problem).0));
+            measured +=
+                &format!(" (“{}”)", trial.map_or("No fault", |trial| trial.words(facts.problem).0));
         }
         Finding { goal: self, standing: Some(standing), measured, trial }
     }

@@ -13,7 +13,14 @@ pub mod report;
 pub mod trial;
 
 /// The one of `all` that has this key, or a message that lists the keys.
-pub(crate) fn named<T: Copy>(key: &str, all: &[T], key_of: fn(T) -> &'static str) -> Result<T, String> {
+pub(crate) fn named<T: Copy>(
+    key: &str,
+    all: &[T],
+    key_of: fn(T) -> &'static str,
+) -> Result<T, String> {
     let keys = || Vec::from_iter(all.iter().map(|it| key_of(*it))).join(", ");
-    all.iter().copied().find(|it| key_of(*it) == key).ok_or_else(|| ["write one of ", &keys()].concat())
+    all.iter()
+        .copied()
+        .find(|it| key_of(*it) == key)
+        .ok_or_else(|| ["write one of ", &keys()].concat())
 }

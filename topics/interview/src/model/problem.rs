@@ -15,7 +15,8 @@ pub enum Problem {
     Video,
 }
 
-/// A problem's words and possible answers. Released variants draw from these lists, so they must not change.
+/// A problem's words and possible answers. Released variants draw from these lists, so they must
+/// not change.
 pub struct Profile {
     pub key: &'static str,
     pub title: &'static str,
@@ -52,7 +53,8 @@ const MILLION: u64 = 1_000_000;
 const SHORTENER: Profile = Profile {
     key: "shortener",
     title: "URL shortener",
-    prompt: "Design a service that turns long links into short ones, and redirects whoever opens them.",
+    prompt: "Design a service that turns long links into short ones, and redirects whoever opens \
+             them.",
     item: "link",
     writes: "new links",
     reads: "redirects",
@@ -75,7 +77,8 @@ const SHORTENER: Profile = Profile {
 const FEED: Profile = Profile {
     key: "feed",
     title: "News feed",
-    prompt: "Design a news feed. Users post, and workers copy each post into the feeds of the author’s followers.",
+    prompt: "Design a news feed. Users post, and workers copy each post into the feeds of the \
+             author’s followers.",
     item: "post",
     writes: "posts",
     reads: "posts read",
@@ -93,7 +96,8 @@ const FEED: Profile = Profile {
 const CHAT: Profile = Profile {
     key: "chat",
     title: "Chat",
-    prompt: "Design the back end of a chat, which stores the messages that users send until others fetch them.",
+    prompt: "Design the back end of a chat, which stores the messages that users send until \
+             others fetch them.",
     item: "message",
     writes: "messages sent",
     reads: "messages read",
@@ -114,7 +118,8 @@ const CHAT: Profile = Profile {
 const NOTIFICATIONS: Profile = Profile {
     key: "notifications",
     title: "Notifications",
-    prompt: "Design a service that sends notifications through an outside provider, and lists them in an inbox.",
+    prompt: "Design a service that sends notifications through an outside provider, and lists \
+             them in an inbox.",
     item: "notification",
     writes: "notifications",
     reads: "inbox views",
@@ -132,7 +137,8 @@ const NOTIFICATIONS: Profile = Profile {
 const PHOTOS: Profile = Profile {
     key: "photos",
     title: "Photo service",
-    prompt: "Design a service to which users upload photos, and from which everybody can view them.",
+    prompt: "Design a service to which users upload photos, and from which everybody can view \
+             them.",
     item: "photo",
     writes: "uploads",
     reads: "photo views",
@@ -150,7 +156,8 @@ const PHOTOS: Profile = Profile {
 const TICKETS: Profile = Profile {
     key: "tickets",
     title: "Ticket shop",
-    prompt: "Design a shop in which users look at free seats, and pay for a ticket through an outside provider.",
+    prompt: "Design a shop in which users look at free seats, and pay for a ticket through an \
+             outside provider.",
     item: "ticket",
     writes: "purchases",
     reads: "seat views",
@@ -171,7 +178,8 @@ const TICKETS: Profile = Profile {
 const PAYMENTS: Profile = Profile {
     key: "payments",
     title: "Payments",
-    prompt: "Design a service that charges cards through an outside bank, and records each payment exactly once.",
+    prompt: "Design a service that charges cards through an outside bank, and records each \
+             payment exactly once.",
     item: "payment",
     writes: "payments",
     reads: "status views",
@@ -189,7 +197,8 @@ const PAYMENTS: Profile = Profile {
 const RIDES: Profile = Profile {
     key: "rides",
     title: "Ride hailing",
-    prompt: "Design a service to which phones report their positions, so that riders can find a car nearby.",
+    prompt: "Design a service to which phones report their positions, so that riders can find a \
+             car nearby.",
     item: "position",
     writes: "positions",
     reads: "searches",
@@ -208,7 +217,8 @@ const RIDES: Profile = Profile {
 const VIDEO: Profile = Profile {
     key: "video",
     title: "Video",
-    prompt: "Design a service for short videos. Users upload clips, workers encode them, and everybody can watch.",
+    prompt: "Design a service for short videos. Users upload clips, workers encode them, and \
+             everybody can watch.",
     item: "clip",
     reads: "clip views",
     user_writes: "clips does a user upload",

@@ -50,7 +50,8 @@ impl Theme {
     pub const ALL: [Theme; 3] = [Theme::Load, Theme::Data, Theme::Goals];
 
     pub fn title(self, format: Format) -> &'static str {
-        ["Load", if format == Format::First { "Data" } else { "Data and use" }, "Goals"][self as usize]
+        ["Load", if format == Format::First { "Data" } else { "Data and use" }, "Goals"]
+            [self as usize]
     }
 
     pub fn questions(self, format: Format) -> impl Iterator<Item = Question> {
@@ -126,7 +127,8 @@ impl Question {
             Users | Writes | Reads | Peak | Api => Some(Theme::Load),
             Size | Retention | Popularity | Keys | Dive => Some(Theme::Data),
             Latency | Failures | Freshness | Durability | Budget => Some(Theme::Goals),
-            Language | Cloud | Containers | Encoding | Team | Solution | FirstAside | SecondAside => None,
+            Language | Cloud | Containers | Encoding | Team | Solution | FirstAside
+            | SecondAside => None,
         }
     }
 
@@ -192,16 +194,28 @@ impl Question {
         let (value, label) = self.note(facts);
         match self {
             Users | Writes | Reads => format!("About {value} {label}."),
-            Peak => format!("The peak is {} times the average, for reads and writes alike.", facts.peak_factor),
+            Peak => format!(
+                "The peak is {} times the average, for reads and writes alike.",
+                facts.peak_factor
+            ),
             Size => format!("About {value}. A read returns one."),
             Retention => format!("For {value}."),
-            Popularity if facts.has_hot_keys() => "Yes. A small part of the data gets most of the reads.".into(),
+            Popularity if facts.has_hot_keys() => {
+                "Yes. A small part of the data gets most of the reads.".into()
+            }
             Popularity => "Hardly. The reads are spread over all of the data.".into(),
-            Latency => format!("At the peak, 99% of the answers must come within {} ms.", facts.p99_ms),
-            Failures => format!("A few. In a 10 s run with a fault, at most {}% may fail.", facts.failed_percent),
+            Latency => {
+                format!("At the peak, 99% of the answers must come within {} ms.", facts.p99_ms)
+            }
+            Failures => format!(
+                "A few. In a 10 s run with a fault, at most {}% may fail.",
+                facts.failed_percent
+            ),
             Freshness if facts.may_be_stale => "Yes, an old value does no harm.".into(),
             Freshness => "No. A read must see every confirmed write.".into(),
-            Durability if facts.may_lose_writes => "Yes, the last moments before a crash may be lost.".into(),
+            Durability if facts.may_lose_writes => {
+                "Yes, the last moments before a crash may be lost.".into()
+            }
             Durability => "No. What we have confirmed must survive a crash.".into(),
             Budget => format!("At most {} machines.", facts.machines),
             Language => "Whichever you like.".into(),
@@ -216,31 +230,48 @@ impl Question {
         }
     }
 
-    /// The answer as a note on the whiteboard: a value, and what it means. Empty for a question of little use.
+    /// The answer as a note on the whiteboard: a value, and what it means. Empty for a question of
+    /// little use.
     pub fn note(self, facts: &Facts) -> (String, String) {
         let profile = facts.problem.profile();
-        let either = |is_first: bool, first: &str, second: &str| if is_first { first } else { second }.to_string();
-        let own_note = |it: Matter| (it.case(facts).note.into(), it.decision(facts.problem).note_label.into());
+        let either = |is_first: bool, first: &str, second: &str| {
+            if is_first { first } else { second }.to_string()
+        };
+        let own_note =
+            |it: Matter| (it.case(facts).note.into(), it.decision(facts.problem).note_label.into());
         match self {
             Users => (rounded(facts.daily_users as f64), "users a day".into()),
             Writes if facts.daily_writes_per_100_users == 100 => {
                 ("1".into(), format!("{} per user and day", profile.item))
             }
-            Writes => (facts.daily_writes_per_user(), format!("{} per user and day", profile.writes)),
-            Reads => (facts.daily_reads_per_user.to_string(), format!("{} per user and day", profile.reads)),
+            Writes => {
+                (facts.daily_writes_per_user(), format!("{} per user and day", profile.writes))
+            }
+            Reads => (
+                facts.daily_reads_per_user.to_string(),
+                format!("{} per user and day", profile.reads),
+            ),
             Peak => (format!("{} × average", facts.peak_factor), "at the peak".into()),
             Size => (bytes(facts.item_bytes as f64), format!("per {}", profile.item)),
             Retention => (facts.time_kept(), "until deletion".into()),
-            Popularity => (either(facts.has_hot_keys(), "A few keys", "All keys"), "get the reads".into()),
+            Popularity => {
+                (either(facts.has_hot_keys(), "A few keys", "All keys"), "get the reads".into())
+            }
             Latency => (format!("{} ms", facts.p99_ms), "for 99% of answers".into()),
             Failures => (format!("{}% may fail", facts.failed_percent), "during a fault".into()),
-            Freshness => ("Stale reads".into(), either(facts.may_be_stale, "are allowed", "are forbidden")),
-            Durability => ("Lost writes".into(), either(facts.may_lose_writes, "are allowed", "are forbidden")),
+            Freshness => {
+                ("Stale reads".into(), either(facts.may_be_stale, "are allowed", "are forbidden"))
+            }
+            Durability => (
+                "Lost writes".into(),
+                either(facts.may_lose_writes, "are allowed", "are forbidden"),
+            ),
             Budget => (format!("{} machines", facts.machines), "at most".into()),
             Api => own_note(Matter::Api),
             Keys => own_note(Matter::Keys),
             Dive => own_note(Matter::Dive),
-            Language | Cloud | Containers | Encoding | Team | Solution | FirstAside | SecondAside => Default::default(),
+            Language | Cloud | Containers | Encoding | Team | Solution | FirstAside
+            | SecondAside => Default::default(),
         }
     }
 
@@ -260,7 +291,8 @@ impl Question {
             Durability => profile.may_lose_writes,
             Budget => profile.spare_percent,
             Api | Keys | Dive => &[0, 1],
-            Language | Cloud | Containers | Encoding | Team | Solution | FirstAside | SecondAside => &[],
+            Language | Cloud | Containers | Encoding | Team | Solution | FirstAside
+            | SecondAside => &[],
         }
     }
 }

@@ -41,7 +41,8 @@ pub enum Step {
 }
 
 impl Step {
-    const ALL: [Step; 6] = [Step::Ask, Step::Estimate, Step::Decide, Step::Build, Step::Break, Step::Report];
+    const ALL: [Step; 6] =
+        [Step::Ask, Step::Estimate, Step::Decide, Step::Build, Step::Break, Step::Report];
 
     pub fn all(format: Format) -> impl Iterator<Item = Step> {
         Step::ALL.into_iter().filter(move |step| *step != Step::Decide || format > Format::First)
@@ -201,12 +202,15 @@ impl Record {
             return Ok(());
         }
 
-        if Matter::ALL.into_iter().any(|it| it.question() == question && self.choice(it).is_some()) {
+        if Matter::ALL.into_iter().any(|it| it.question() == question && self.choice(it).is_some())
+        {
             return Err("you have decided without this answer; the step “Decide” shows it".into());
         }
         let most = Question::most(self.format);
         if self.asked.len() >= most {
-            return Err(format!("the interviewer has time for {most} questions; go on with what you know"));
+            return Err(format!(
+                "the interviewer has time for {most} questions; go on with what you know"
+            ));
         }
         self.asked.push((question, self.seen()));
         Ok(())
@@ -223,7 +227,9 @@ impl Record {
 
     /// The approach whose run the present step shows.
     pub fn shown_pick(&self) -> Option<Pick> {
-        self.trying.or(self.choice(self.matter).map(|choice| choice.pick)).filter(|_| self.step == Step::Decide)
+        self.trying
+            .or(self.choice(self.matter).map(|choice| choice.pick))
+            .filter(|_| self.step == Step::Decide)
     }
 
     /// Runs an approach to the present decision. Only the first one counts.
@@ -236,7 +242,9 @@ impl Record {
     /// Ends the present step at this moment of the reader's clock, and begins another.
     pub fn go_to(&mut self, step: Step, clock_s: u64) {
         if let Some(spent) = self.spent_s.get_mut(self.step as usize).filter(|_| self.since_s > 0) {
-            *spent = spent.saturating_add(u32::try_from(clock_s.saturating_sub(self.since_s)).unwrap_or(u32::MAX));
+            *spent = spent.saturating_add(
+                u32::try_from(clock_s.saturating_sub(self.since_s)).unwrap_or(u32::MAX),
+            );
         }
         self.seen = self.seen();
         self.step = step;
@@ -264,7 +272,9 @@ impl Record {
 
     pub fn predict(&mut self, trial: Trial, harm: Harm) -> Result<(), String> {
         if self.prediction(trial).is_some() {
-            return Err("you have seen this run, so its prediction stays; choose another fault".into());
+            return Err(
+                "you have seen this run, so its prediction stays; choose another fault".into()
+            );
         }
         let is_late = self.seen() == Seen::Report || self.is_demonstration;
         self.predictions[trial as usize] = Some(Prediction { harm, earlier_design: None, is_late });
@@ -281,7 +291,8 @@ impl Record {
     pub fn set_design(&mut self, text: &str) {
         let before = self.design_text();
         // Moving a part or writing a note changes only the text.
-        let differs = |other: &str| designer::model::read(other).design != designer::model::read(text).design;
+        let differs =
+            |other: &str| designer::model::read(other).design != designer::model::read(text).design;
         for prediction in self.predictions.iter_mut().flatten() {
             let about = prediction.earlier_design.take().unwrap_or_else(|| before.clone());
             prediction.earlier_design = differs(&about).then_some(about);

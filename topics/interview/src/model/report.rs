@@ -1,4 +1,5 @@
-//! The judgement of an interview. It is computed from the record, with a run of each design that it names.
+//! The judgement of an interview. It is computed from the record, with a run of each design that it
+//! names.
 
 use super::decisions::{Matter, Verdict};
 use super::estimates::{self, Estimate, Grade, Quantity};
@@ -31,7 +32,8 @@ pub fn not_judged(format: Format) -> [&'static str; 5] {
 
 #[derive(Clone, Debug)]
 pub struct Report {
-    /// The useful questions that were asked before the report was first seen, each with what had been seen by then.
+    /// The useful questions that were asked before the report was first seen, each with what had
+    /// been seen by then.
     pub asked: Vec<(Question, Seen)>,
     pub missed: Vec<Question>,
     pub of_little_use: Vec<Question>,
@@ -50,7 +52,8 @@ pub struct Report {
 pub struct TrialResult {
     pub trial: Trial,
     pub prediction: Option<Prediction>,
-    /// The run of the design that the prediction was about; without a prediction, that of the final design.
+    /// The run of the design that the prediction was about; without a prediction, that of the final
+    /// design.
     pub watched: Option<Outcome>,
     /// The run of the final design.
     pub last: Option<Outcome>,
@@ -73,7 +76,10 @@ pub struct DecisionResult {
 impl DecisionResult {
     /// `None` if there is no choice that counts.
     pub fn works(&self) -> Option<bool> {
-        self.chosen.as_ref().filter(|(choice, _)| !choice.is_late).map(|(_, verdict)| verdict.works())
+        self.chosen
+            .as_ref()
+            .filter(|(choice, _)| !choice.is_late)
+            .map(|(_, verdict)| verdict.works())
     }
 }
 
@@ -88,35 +94,51 @@ impl Report {
         let trials = Trial::ALL.map(|trial| {
             let prediction = record.prediction(trial).cloned();
             let last = runs.as_ref().map(|runs| runs.of(Some(trial)).clone());
-            let watched = match prediction.as_ref().and_then(|prediction| prediction.earlier_design.as_ref()) {
-                Some(earlier) => {
-                    trial::objections(facts, earlier).is_empty().then(|| trial::run(facts, earlier, Some(trial)))
-                }
-                None => last.clone(),
-            };
+            let watched =
+                match prediction.as_ref().and_then(|prediction| prediction.earlier_design.as_ref())
+                {
+                    Some(earlier) => trial::objections(facts, earlier)
+                        .is_empty()
+                        .then(|| trial::run(facts, earlier, Some(trial))),
+                    None => last.clone(),
+                };
             TrialResult { trial, prediction, watched, last }
         });
         let finding = |goal: Goal| match &runs {
             Some(runs) => goal.judge(facts, runs),
-            None if goal == Goal::Job => {
-                Finding { goal, standing: Some(Standing::Misses), measured: objections.join(" "), trial: None }
-            }
+            None if goal == Goal::Job => Finding {
+                goal,
+                standing: Some(Standing::Misses),
+                measured: objections.join(" "),
+                trial: None,
+            },
             None => Finding { goal, standing: None, measured: "not run".into(), trial: None },
         };
         let findings = Goal::all(facts).into_iter().map(finding).collect();
-        let counts = |(question, seen): &(Question, Seen)| question.theme().is_some() && *seen < Seen::Report;
+        let counts = |(question, seen): &(Question, Seen)| {
+            question.theme().is_some() && *seen < Seen::Report
+        };
         let asked = Vec::from_iter(record.asked.iter().copied().filter(counts));
         let decide = |matter: Matter| DecisionResult {
             matter,
             chosen: record.choice(matter).map(|choice| (choice, matter.judge(facts, choice.pick))),
         };
         Report {
-            decisions: Matter::ALL.into_iter().filter(|_| facts.format > Format::First).map(decide).collect(),
+            decisions: Matter::ALL
+                .into_iter()
+                .filter(|_| facts.format > Format::First)
+                .map(decide)
+                .collect(),
             missed: Question::useful(facts.format)
                 .filter(|question| asked.iter().all(|it| it.0 != *question))
                 .collect(),
             asked,
-            of_little_use: record.asked.iter().map(|it| it.0).filter(|question| question.theme().is_none()).collect(),
+            of_little_use: record
+                .asked
+                .iter()
+                .map(|it| it.0)
+                .filter(|question| question.theme().is_none())
+                .collect(),
             estimates: estimates::judge(&record.sheet, facts),
             trials,
             objections,
@@ -175,8 +197,8 @@ impl Report {
             close => format!(" ({close} too close to call)"),
         };
         format!(
-            "Useful questions asked: {asked}. Good estimates: {estimates}.{decisions} Goals met: {goals}{close}. Right \
-             predictions: {predictions}."
+            "Useful questions asked: {asked}. Good estimates: {estimates}.{decisions} Goals met: \
+             {goals}{close}. Right predictions: {predictions}."
         )
     }
 }

@@ -6,7 +6,8 @@ use super::problem::Problem;
 use super::record::Format;
 use designer::model::choices::{Commit, Guard, Idempotent};
 use designer::model::{
-    self, Brief, Engine, Fault, Figures, GoalResult, Health, Key, Kind, Metric, Need, Op, Target, Trouble, Unit, WHOLE,
+    self, Brief, Engine, Fault, Figures, GoalResult, Health, Key, Kind, Metric, Need, Op, Target,
+    Trouble, Unit, WHOLE,
 };
 use sim::{Micros, SECOND};
 
@@ -25,7 +26,8 @@ pub enum Trial {
 
 impl Trial {
     pub const ALL: [Trial; 4] = [Trial::Service, Trial::Database, Trial::Special, Trial::Tenfold];
-    /// The trials in which the goals must hold. Nobody has asked for a design that carries ten times the peak.
+    /// The trials in which the goals must hold. Nobody has asked for a design that carries ten
+    /// times the peak.
     pub const FAULTS: [Trial; 3] = [Trial::Service, Trial::Database, Trial::Special];
 
     pub fn key(self) -> &'static str {
@@ -39,20 +41,34 @@ impl Trial {
     /// Its name, and what happens.
     pub fn words(self, problem: Problem) -> (&'static str, &'static str) {
         match (self, problem) {
-            (Trial::Service, _) => ("Server crash", "One machine of each service crashes, and stays down."),
-            (Trial::Database, _) => ("Database crash", "The first primary of each database crashes, and stays down."),
-            (Trial::Tenfold, _) => ("Tenfold load", "The load rises to ten times the peak, and stays there."),
-            (_, Problem::Shortener) => ("Empty cache", "Every cache of your design loses all its keys."),
+            (Trial::Service, _) => {
+                ("Server crash", "One machine of each service crashes, and stays down.")
+            }
+            (Trial::Database, _) => {
+                ("Database crash", "The first primary of each database crashes, and stays down.")
+            }
+            (Trial::Tenfold, _) => {
+                ("Tenfold load", "The load rises to ten times the peak, and stays there.")
+            }
+            (_, Problem::Shortener) => {
+                ("Empty cache", "Every cache of your design loses all its keys.")
+            }
             (_, Problem::Feed) => ("Hot post", "One celebrity’s post draws half of all requests."),
-            (_, Problem::Chat) => ("Slow database", "The database takes three times as long, for 2 s."),
-            (_, Problem::Notifications) => ("Provider down", "The outside provider is down for 3 s."),
+            (_, Problem::Chat) => {
+                ("Slow database", "The database takes three times as long, for 2 s.")
+            }
+            (_, Problem::Notifications) => {
+                ("Provider down", "The outside provider is down for 3 s.")
+            }
             (_, Problem::Photos) => ("Empty CDN", "Every CDN of your design loses all its copies."),
             (_, Problem::Tickets) => ("Hot concert", "One concert draws half of all requests."),
             (_, Problem::Payments) => {
                 ("Slow bank", "The bank takes five times as long, for 2 s. Users retry after 1 s.")
             }
             (_, Problem::Rides) => ("Sudden rain", "The load rises by half, for 3 s."),
-            (_, Problem::Video) => ("Encoder crash", "One machine of the workers crashes, and stays down."),
+            (_, Problem::Video) => {
+                ("Encoder crash", "One machine of the workers crashes, and stays down.")
+            }
         }
     }
 
@@ -69,7 +85,9 @@ impl Trial {
             (_, Problem::Chat) => (Trouble::Slow(all(Kind::Database), 3 * WHOLE), Some(2 * SECOND)),
             (_, Problem::Notifications) => (Trouble::Crash(all(Kind::Outside)), Some(3 * SECOND)),
             (_, Problem::Photos) => (Trouble::Empty(all(Kind::Cdn)), None),
-            (_, Problem::Payments) => (Trouble::Slow(all(Kind::Outside), 5 * WHOLE), Some(2 * SECOND)),
+            (_, Problem::Payments) => {
+                (Trouble::Slow(all(Kind::Outside), 5 * WHOLE), Some(2 * SECOND))
+            }
             (_, Problem::Rides) => (Trouble::Load(3 * WHOLE / 2), Some(3 * SECOND)),
             (_, Problem::Video) => (Trouble::Crash(first(Kind::Workers)), None),
         };
@@ -102,7 +120,8 @@ impl Harm {
         ["under 1%", "1% to 50%", "50% or more"][self as usize]
     }
 
-    /// Whether a run bears this prediction out. Near a border, where chance decides, both sides are right.
+    /// Whether a run bears this prediction out. Near a border, where chance decides, both sides are
+    /// right.
     pub fn fits(self, figures: &Figures) -> bool {
         const TOLERATED_PER_MILLE: [(u64, u64); 3] = [(0, 20), (5, 600), (400, 1_000)];
         let (least, most) = TOLERATED_PER_MILLE[self as usize];
@@ -128,7 +147,8 @@ pub fn clients_line(facts: &Facts) -> String {
     format!("users: clients rate={rate}/s writes={writes}%{own}")
 }
 
-/// The load, the hardware and the parts that a problem needs, and the fault of a trial. It has no goals.
+/// The load, the hardware and the parts that a problem needs, and the fault of a trial. It has no
+/// goals.
 pub fn brief(facts: &Facts, trial: Option<Trial>) -> Brief {
     let (distance_ms, hardware) = match facts.problem {
         Problem::Shortener | Problem::Chat | Problem::Rides => (20, ""),
@@ -141,14 +161,21 @@ pub fn brief(facts: &Facts, trial: Option<Trial>) -> Brief {
         Problem::Video => (100, "files: store slots=2000\nworkers: workers work=1s slots=4"),
     };
     let skew = sim::decimal::trimmed(facts.skew as f64 / 100.0, 2);
-    let mut brief = Brief::read(&format!("{} skew={skew} distance={distance_ms}ms\n{hardware}", clients_line(facts)));
+    let mut brief = Brief::read(&format!(
+        "{} skew={skew} distance={distance_ms}ms\n{hardware}",
+        clients_line(facts)
+    ));
     let (read, write) = ((Op::Read, Kind::Database), (Op::Write, Kind::Database));
     let needs: &[(Op, Kind)] = match facts.problem {
         Problem::Shortener | Problem::Chat | Problem::Rides => &[read, write],
         Problem::Feed => &[read, write, (Op::Write, Kind::Workers)],
-        Problem::Notifications | Problem::Tickets | Problem::Payments => &[read, write, (Op::Write, Kind::Outside)],
+        Problem::Notifications | Problem::Tickets | Problem::Payments => {
+            &[read, write, (Op::Write, Kind::Outside)]
+        }
         Problem::Photos => &[write, (Op::Read, Kind::Store), (Op::Write, Kind::Store)],
-        Problem::Video => &[write, (Op::Read, Kind::Store), (Op::Write, Kind::Store), (Op::Write, Kind::Workers)],
+        Problem::Video => {
+            &[write, (Op::Read, Kind::Store), (Op::Write, Kind::Store), (Op::Write, Kind::Workers)]
+        }
     };
     brief.needs = needs.iter().map(|&(op, kind)| Need { clients: None, op, kind }).collect();
     brief.faults.extend(trial.map(|trial| trial.fault(facts.problem)));
@@ -170,11 +197,13 @@ pub struct Outcome {
     pub figures: Figures,
     /// `None` if hardly any request failed, and no work piled up.
     pub cause: Option<Cause>,
-    /// Whether a database with asynchronous replicas crashed, so that it was chance if no write was lost.
+    /// Whether a database with asynchronous replicas crashed, so that it was chance if no write was
+    /// lost.
     pub has_risked_writes: bool,
     /// Whether no database guards its rows, so that it was chance if no writes clashed.
     pub has_risked_clashes: bool,
-    /// Whether a database or provider lacks idempotency keys, so that it was chance if no write was doubled.
+    /// Whether a database or provider lacks idempotency keys, so that it was chance if no write was
+    /// doubled.
     pub has_risked_duplicates: bool,
     /// The engine's verdicts, which know how far a sampled run can be trusted.
     pub goals: Vec<GoalResult>,
@@ -191,30 +220,47 @@ pub struct Cause {
 }
 
 impl Outcome {
-    /// Trouble that lasts to the end explains more than the worst second, which is usually that of the crash itself.
+    /// Trouble that lasts to the end explains more than the worst second, which is usually that of
+    /// the crash itself.
     pub fn of(engine: &Engine) -> Outcome {
         let figures = engine.totals();
         let lasting = engine.bottleneck().filter(|it| it.is_trouble);
         let has_passed = lasting.is_none();
         let is_harmful = !has_passed || figures.get(Metric::Errors) > USUAL_ERRORS;
-        let trouble = lasting.or_else(|| engine.worst_bottleneck()).filter(|it| it.is_trouble && is_harmful);
+        let trouble =
+            lasting.or_else(|| engine.worst_bottleneck()).filter(|it| it.is_trouble && is_harmful);
         let cause = trouble.and_then(|it| {
             let kind = engine.design().parts.get(it.part)?.kind;
-            let is_running = engine.machines(it.part).iter().any(|machine| machine.health != Health::Crashed);
-            Some(Cause { kind, is_overloaded: is_running && it.load > WHOLE, has_passed, sentence: it.sentence })
+            let is_running =
+                engine.machines(it.part).iter().any(|machine| machine.health != Health::Crashed);
+            Some(Cause {
+                kind,
+                is_overloaded: is_running && it.load > WHOLE,
+                has_passed,
+                sentence: it.sentence,
+            })
         });
         let has_risked_writes = engine.design().parts.iter().enumerate().any(|(index, part)| {
             let is_async = part.kind == Kind::Database
                 && part.get(Key::Replicas) > 0
                 && !part.chosen::<Commit>().waits_for_followers();
-            is_async && engine.machines(index).iter().any(|machine| machine.health == Health::Crashed)
+            is_async
+                && engine.machines(index).iter().any(|machine| machine.health == Health::Crashed)
         });
         let parts = |kind: Kind| engine.design().parts.iter().filter(move |part| part.kind == kind);
-        let has_risked_clashes = parts(Kind::Database).all(|part| part.chosen::<Guard>() == Guard::None);
+        let has_risked_clashes =
+            parts(Kind::Database).all(|part| part.chosen::<Guard>() == Guard::None);
         let has_risked_duplicates = parts(Kind::Database)
             .chain(parts(Kind::Outside))
             .any(|part| part.chosen::<Idempotent>() == Idempotent::Off);
-        Outcome { figures, cause, has_risked_writes, has_risked_clashes, has_risked_duplicates, goals: engine.goals() }
+        Outcome {
+            figures,
+            cause,
+            has_risked_writes,
+            has_risked_clashes,
+            has_risked_duplicates,
+            goals: engine.goals(),
+        }
     }
 
     /// The share of the requests that failed.
@@ -224,7 +270,9 @@ impl Outcome {
 
     /// Why requests failed or waited. Empty without a cause.
     pub fn why(&self) -> String {
-        let tell = |it: &Cause| [if it.has_passed { "For a while: " } else { "At the end: " }, &it.sentence].concat();
+        let tell = |it: &Cause| {
+            [if it.has_passed { "For a while: " } else { "At the end: " }, &it.sentence].concat()
+        };
         self.cause.as_ref().map(tell).unwrap_or_default()
     }
 }

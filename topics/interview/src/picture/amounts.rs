@@ -35,7 +35,8 @@ fn write_truth(sketch: &mut Sketch, row: Area, name: &str, estimate: &Estimate, 
 
 /// `shown` is how far the true value has appeared, from 0 to 1.
 pub fn draw_rush(sketch: &mut Sketch, area: Area, estimate: &Estimate, facts: &Facts, shown: f32) {
-    let [note, plot, foot] = area.rows(sketch.space.medium, [sketch.note_row(2), Track::rest(), sketch.lines(1)]);
+    let [note, plot, foot] =
+        area.rows(sketch.space.medium, [sketch.note_row(2), Track::rest(), sketch.lines(1)]);
     let plot = plot.split_top(sketch.space.medium).1;
     let covered = covered(estimate);
     let (peak, average) = (1.0 / covered.max(1.0), 1.0 / facts.peak_factor as f32);
@@ -58,7 +59,11 @@ pub fn draw_rush(sketch: &mut Sketch, area: Area, estimate: &Estimate, facts: &F
         }
     }
     sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(Token::Soft, THIN));
-    sketch.line(plot.point(0.0, 1.0 - level), plot.point(1.0, 1.0 - level), Style::line(Token::Blue, MEDIUM));
+    sketch.line(
+        plot.point(0.0, 1.0 - level),
+        plot.point(1.0, 1.0 - level),
+        Style::line(Token::Blue, MEDIUM),
+    );
     let lead = if shown > 0.0 && (covered / average - 1.0).abs() < 1.0 - ENOUGH {
         "Your estimate, the average: "
     } else {
@@ -74,21 +79,32 @@ pub fn draw_rush(sketch: &mut Sketch, area: Area, estimate: &Estimate, facts: &F
             Style::line(Token::Soft, THIN).dashed(),
         );
     }
-    write_truth(sketch, plot.top_part(2.0 * (PILL_HEIGHT * sketch.em)), "the peak:", estimate, shown);
+    write_truth(
+        sketch,
+        plot.top_part(2.0 * (PILL_HEIGHT * sketch.em)),
+        "the peak:",
+        estimate,
+        shown,
+    );
     if shown >= 1.0 {
         let words = match covered >= ENOUGH {
             true => "Built for your estimate, the design carries the whole spike.",
             false => "Built for your estimate, the design turns these users away.",
         };
-        sketch.note(note, Text::note(words), bars.cell(PEAK_BAR - 1).point(0.5, 1.0 - height_of(RUSH[PEAK_BAR - 1])));
+        sketch.note(
+            note,
+            Text::note(words),
+            bars.cell(PEAK_BAR - 1).point(0.5, 1.0 - height_of(RUSH[PEAK_BAR - 1])),
+        );
     }
 }
 
 /// A disk for each month, and a row of them for each year. The estimate fills them from the first.
 pub fn draw_years(sketch: &mut Sketch, area: Area, estimate: &Estimate, facts: &Facts, shown: f32) {
-    let [note, shelves, foot] = area.rows(sketch.space.medium, [sketch.note_row(2), Track::rest(), sketch.lines(2)]);
-    let [names, shelves] =
-        shelves.columns(sketch.space.small, [sketch.column_for(&[Text::soft("year 10")]), Track::rest()]);
+    let [note, shelves, foot] =
+        area.rows(sketch.space.medium, [sketch.note_row(2), Track::rest(), sketch.lines(2)]);
+    let [names, shelves] = shelves
+        .columns(sketch.space.small, [sketch.column_for(&[Text::soft("year 10")]), Track::rest()]);
     let years = facts.years_kept as usize;
     let disks = shelves.split_top(sketch.space.small).1.grid(MONTHS, years, sketch.space.small);
     let disk = |month: usize| disks.cell(month).flattened_to(1.6 * disks.cell(month).w);

@@ -8,7 +8,9 @@ use draw::motion::{ease, lerp};
 use draw::scene::Token;
 use sim::{Micros, SECOND};
 use sketch::sizes::{CARD_CORNER, HAIRLINE, MEDIUM, THICK, THIN};
-use sketch::{Area, Em, Grid, Look, Path, Place, Sketch, Style, Text, Track, WIRE, faded, hue, tint};
+use sketch::{
+    Area, Em, Grid, Look, Path, Place, Sketch, Style, Text, Track, WIRE, faded, hue, tint,
+};
 use std::ops::Range;
 
 const STEP_HEIGHT: Em = Em(1.8);
@@ -27,17 +29,31 @@ const CORNER_PX: f32 = 4.0;
 /// The cards of the problems, and the rows of the steps: their title, their bar and their purposes.
 pub fn layout(sketch: &Sketch) -> (Grid, [Area; 3]) {
     let words = sketch.lines(1).optional();
-    let tracks = [Track::rest().at_least(LEAST_CARDS * sketch.em), words, Track::fixed(STEP_HEIGHT * sketch.em), words];
+    let tracks = [
+        Track::rest().at_least(LEAST_CARDS * sketch.em),
+        words,
+        Track::fixed(STEP_HEIGHT * sketch.em),
+        words,
+    ];
     let [cards, title, bar, purposes] = sketch.stage().rows(sketch.space.small, tracks);
 
     let cards = cards.split_bottom(sketch.space.small).0;
-    (cards.grid(CARDS_IN_A_ROW, Problem::ALL.len() / CARDS_IN_A_ROW, sketch.space.medium), [title, bar, purposes])
+    (
+        cards.grid(CARDS_IN_A_ROW, Problem::ALL.len() / CARDS_IN_A_ROW, sketch.space.medium),
+        [title, bar, purposes],
+    )
 }
 
 pub fn draw(sketch: &mut Sketch, world: &World, at: Micros) {
     let (cards, steps) = layout(sketch);
     for (problem, card) in Problem::ALL.into_iter().zip(cards.cells()) {
-        draw_card(sketch, card, problem, world.spotlight == problem, (at % LOOP) as f32 / SECOND as f32);
+        draw_card(
+            sketch,
+            card,
+            problem,
+            world.spotlight == problem,
+            (at % LOOP) as f32 / SECOND as f32,
+        );
     }
     draw_steps(sketch, steps);
 }
@@ -47,7 +63,8 @@ fn draw_card(sketch: &mut Sketch, card: Area, problem: Problem, is_chosen: bool,
     let colour = hue(problem as usize);
     sketch.hit_area(card, problem_subject(problem), title);
     let ground = Style::filled(Token::Card);
-    let style = if is_chosen { ground.outlined(colour, THICK) } else { ground.outlined(Token::Line, THIN) };
+    let style =
+        if is_chosen { ground.outlined(colour, THICK) } else { ground.outlined(Token::Line, THIN) };
     sketch.rect(card, CARD_CORNER * sketch.em, style);
 
     let inside = card.inset(sketch.space.small + THICK);
@@ -55,7 +72,8 @@ fn draw_card(sketch: &mut Sketch, card: Area, problem: Problem, is_chosen: bool,
     let scale = (card.w / (TITLE_WIDTH * sketch.em)).min(TITLE_SCALE);
     sketch.label(Text::name(title).scaled(scale).shrinking(), Place::inside(card.in_row(name)));
     let stage = room.flattened_to(room.w / MOTIF_SHAPE.start).narrowed_to(room.h * MOTIF_SHAPE.end);
-    let motif = [shortener, feed, chat, notifications, photos, tickets, payments, rides, video][problem as usize];
+    let motif = [shortener, feed, chat, notifications, photos, tickets, payments, rides, video]
+        [problem as usize];
     motif(sketch, stage, seconds, colour);
 }
 
@@ -68,13 +86,21 @@ fn draw_steps(sketch: &mut Sketch, [title, bar, purposes]: [Area; 3]) {
         (Step::Build, "a design that runs"),
         (Step::Break, "predict, then watch"),
     ];
-    sketch.label(Text::name("45 minutes, five steps, one report").optional(), Place::left_in(title));
-    let parts = bar
-        .columns(sketch.space.tiny, STEPS.map(|(step, _)| Track::share(step.planned_minutes(Format::LATEST) as f32)));
+    sketch
+        .label(Text::name("45 minutes, five steps, one report").optional(), Place::left_in(title));
+    let parts = bar.columns(
+        sketch.space.tiny,
+        STEPS.map(|(step, _)| Track::share(step.planned_minutes(Format::LATEST) as f32)),
+    );
     for ((step, purpose), part) in STEPS.into_iter().zip(parts) {
         let text =
-            Text::new(&format!("{}, {} min", step.title(), step.planned_minutes(Format::LATEST))).or(step.title());
-        sketch.labelled_bar(part, Look::Plain, if step == Step::Estimate { text.or("Est.") } else { text });
+            Text::new(&format!("{}, {} min", step.title(), step.planned_minutes(Format::LATEST)))
+                .or(step.title());
+        sketch.labelled_bar(
+            part,
+            Look::Plain,
+            if step == Step::Estimate { text.or("Est.") } else { text },
+        );
         sketch.label(Text::soft(purpose).optional(), Place::inside(part.in_row(purposes)));
     }
 }
@@ -84,7 +110,11 @@ fn slip(sketch: &mut Sketch, area: Area, colour: Token) {
     sketch.rect(area, 0.3 * area.h, Look::Tinted(colour).style());
     let line = area.padded(area.h / 2.0, 0.0);
     if area.h > CORNER_PX && !line.is_empty() {
-        sketch.line(line.left_middle(), line.right_middle(), Style::line(faded(colour), (0.16 * area.h).min(THICK)));
+        sketch.line(
+            line.left_middle(),
+            line.right_middle(),
+            Style::line(faded(colour), (0.16 * area.h).min(THICK)),
+        );
     }
 }
 
@@ -102,7 +132,10 @@ fn shortener(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
         sketch.circle(from.along(short.middle(), way), 0.035 * stage.h, Style::filled(colour));
     }
     sketch.rect(short, 0.3 * short.h, Style::filled(colour));
-    sketch.label(Text::name("x7Kq").small().ink(colour.text_on()).optional(), Place::inside(short.inset(1.0)));
+    sketch.label(
+        Text::name("x7Kq").small().ink(colour.text_on()).optional(),
+        Place::inside(short.inset(1.0)),
+    );
 }
 
 fn feed(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
@@ -117,7 +150,11 @@ fn feed(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
         sketch.rect(row, CORNER_PX, Look::Plain.style());
         for post in 0..=(way as usize + follower) % 4 {
             let look = if post == 0 { Look::Solid(colour) } else { Look::Tinted(colour) };
-            sketch.rect(row.inset(2.0).column(post, 4).inset(0.02 * stage.h), CORNER_PX / 2.0, look.style());
+            sketch.rect(
+                row.inset(2.0).column(post, 4).inset(0.02 * stage.h),
+                CORNER_PX / 2.0,
+                look.style(),
+            );
         }
     }
 }
@@ -134,7 +171,8 @@ fn chat(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
         let bottom = ((row as f32 + 0.8 - slide) / ROWS as f32).min(1.0);
         let width = 0.3 + 0.07 * ((sent + row) * 7 % 4) as f32;
         let is_own = (sent + row).is_multiple_of(2);
-        let (span, ink) = if is_own { (0.81 - width..0.81, colour) } else { (0.19..0.19 + width, Token::Soft) };
+        let (span, ink) =
+            if is_own { (0.81 - width..0.81, colour) } else { (0.19..0.19 + width, Token::Soft) };
         if bottom > top {
             slip(sketch, part(stage, span, top..bottom), ink);
         }
@@ -150,8 +188,14 @@ fn notifications(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) 
         sketch.wire(&route);
         sketch.rect(body, 0.2 * body.w, Look::Plain.style());
         match 2.0 * (0.45 * seconds + 0.31 * phone as f32).fract() {
-            way if way < 1.0 => sketch.circle(route.point_at(way), 0.04 * stage.h, Style::filled(colour)),
-            _ => sketch.rect(part(body, 0.14..0.86, 0.14..0.38), CORNER_PX / 2.0, Style::filled(colour)),
+            way if way < 1.0 => {
+                sketch.circle(route.point_at(way), 0.04 * stage.h, Style::filled(colour))
+            }
+            _ => sketch.rect(
+                part(body, 0.14..0.86, 0.14..0.38),
+                CORNER_PX / 2.0,
+                Style::filled(colour),
+            ),
         }
     }
     sketch.server(server, Look::Tinted(colour));
@@ -171,7 +215,11 @@ fn photos(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
             let peak = lerp(0.3, 0.5, (photo % 3) as f32 / 2.0);
             let hills = [(0.08, 0.9), (peak, 0.42), (0.62, 0.72), (0.74, 0.6), (0.92, 0.9)];
             sketch.path(&Path::in_area(frame, &hills).close(), Style::filled(colour));
-            sketch.circle(frame.point(0.75, 0.25), 0.09 * frame.shorter_side(), Style::filled(Token::Gold));
+            sketch.circle(
+                frame.point(0.75, 0.25),
+                0.09 * frame.shorter_side(),
+                Style::filled(Token::Gold),
+            );
         }
     }
 }
@@ -182,7 +230,8 @@ fn tickets(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
     sketch.rect(part(stage, 0.2..0.8, 0.0..0.1), CORNER_PX, Look::Plain.style());
     let sold = (9 + (3.0 * seconds) as usize) % (SEATS + 4);
     for seat in 0..SEATS {
-        let place = part(stage, 0.0..1.0, 0.2..1.0).row(seat / COLUMNS, 4).column(seat % COLUMNS, COLUMNS);
+        let place =
+            part(stage, 0.0..1.0, 0.2..1.0).row(seat / COLUMNS, 4).column(seat % COLUMNS, COLUMNS);
         // 11 and the number of seats have no common factor, so every seat has a turn of its own.
         let look = if seat * 11 % SEATS < sold { Look::Solid(colour) } else { Look::Plain };
         sketch.rect(place.inset(0.13 * place.shorter_side()), 0.2 * place.h, look.style());
@@ -196,9 +245,16 @@ pub fn draw_credit_card(sketch: &mut Sketch, card: Area, colour: Token) {
 }
 
 pub fn draw_bank(sketch: &mut Sketch, bank: Area, colour: Token) {
-    sketch.path(&Path::in_area(bank, &[(0.0, 0.3), (0.5, 0.0), (1.0, 0.3)]).close(), Style::filled(colour));
+    sketch.path(
+        &Path::in_area(bank, &[(0.0, 0.3), (0.5, 0.0), (1.0, 0.3)]).close(),
+        Style::filled(colour),
+    );
     for pillar in [1, 3, 5] {
-        sketch.rect(part(bank, 0.0..1.0, 0.36..0.84).column(pillar, 7), 0.0, Look::Tinted(colour).style());
+        sketch.rect(
+            part(bank, 0.0..1.0, 0.36..0.84).column(pillar, 7),
+            0.0,
+            Look::Tinted(colour).style(),
+        );
     }
     sketch.rect(part(bank, 0.0..1.0, 0.9..1.0), 0.0, Style::filled(colour));
 }
@@ -227,9 +283,16 @@ fn video(sketch: &mut Sketch, stage: Area, seconds: f32, colour: Token) {
     const SEGMENTS: usize = 8;
     let screen = part(stage, 0.0..1.0, 0.0..0.78);
     sketch.rect(screen, CORNER_PX, Look::Tinted(colour).style());
-    sketch.path(&Path::in_area(screen, &[(0.4, 0.27), (0.64, 0.5), (0.4, 0.73)]).close(), Style::filled(colour));
+    sketch.path(
+        &Path::in_area(screen, &[(0.4, 0.27), (0.64, 0.5), (0.4, 0.73)]).close(),
+        Style::filled(colour),
+    );
     for segment in 0..SEGMENTS {
-        let look = if segment <= (1.5 * seconds) as usize % SEGMENTS { Look::Solid(colour) } else { Look::Plain };
+        let look = if segment <= (1.5 * seconds) as usize % SEGMENTS {
+            Look::Solid(colour)
+        } else {
+            Look::Plain
+        };
         let place = part(stage, 0.0..1.0, 0.85..1.0).column(segment, SEGMENTS);
         sketch.rect(place.inset(0.015 * stage.h), CORNER_PX / 2.0, look.style());
     }

@@ -10,14 +10,16 @@ use crate::model::trial::Harm;
 use designer::model::{Metric, Standing, Unit, WHOLE};
 use draw::scene::Token;
 use sketch::sizes::{
-    BADGE_RADIUS, CARD_CORNER, CELL_CORNER, DOT_RADIUS, HAIRLINE, ICON, LINE_HEIGHT, MARK_ARM, THICK, THIN,
+    BADGE_RADIUS, CARD_CORNER, CELL_CORNER, DOT_RADIUS, HAIRLINE, ICON, LINE_HEIGHT, MARK_ARM,
+    THICK, THIN,
 };
 use sketch::{Area, Em, Key, Look, Place, Sketch, Style, Text, Track, WIRE, tint};
 
 /// A lower picture leaves the decisions to the written report.
 const LEAST_WITH_DECISIONS: Em = Em(24.0);
 const HIGHEST_TIME: Em = Em(4.0);
-/// The width of the predictions with the whole names of their trials, and the most that they take of the picture.
+/// The width of the predictions with the whole names of their trials, and the most that they take
+/// of the picture.
 const PREDICTIONS_WIDTH: Em = Em(16.0);
 const PREDICTIONS_SHARE: f32 = 0.6;
 /// In a higher panel than this, the score grows.
@@ -43,20 +45,31 @@ pub fn draw(sketch: &mut Sketch, record: &Record, report: &Report, problem: Prob
     let [goals, predictions] = lower.columns(gap, [Track::rest(), wider]);
 
     let scores = report.scores();
-    let questions = draw_panel(sketch, questions, Text::name("Useful questions asked").or("Asked"), &scores[0]);
+    let questions =
+        draw_panel(sketch, questions, Text::name("Useful questions asked").or("Asked"), &scores[0]);
     draw_questions(sketch, questions, report, record.format);
-    let estimates = draw_panel(sketch, estimates, Text::name("Good estimates").or("Estimates"), &scores[1]);
+    let estimates =
+        draw_panel(sketch, estimates, Text::name("Good estimates").or("Estimates"), &scores[1]);
     draw_estimates(sketch, estimates, report);
     let goals = draw_panel(sketch, goals, Text::name("Goals met").or("Goals"), &scores[2]);
     draw_goals(sketch, goals, report);
-    let predictions = draw_panel(sketch, predictions, Text::name("Right predictions").or("Predictions"), &scores[3]);
+    let predictions = draw_panel(
+        sketch,
+        predictions,
+        Text::name("Right predictions").or("Predictions"),
+        &scores[3],
+    );
     draw_predictions(sketch, predictions, report, problem);
     draw_time(sketch, time, record);
 }
 
 /// A frame with a title and a score. Returns the room below them.
 fn draw_panel(sketch: &mut Sketch, panel: Area, title: Text, score: &str) -> Area {
-    sketch.rect(panel, CARD_CORNER * sketch.em, Style::filled(Token::Card).outlined(Token::Line, THIN));
+    sketch.rect(
+        panel,
+        CARD_CORNER * sketch.em,
+        Style::filled(Token::Card).outlined(Token::Line, THIN),
+    );
     let inside = panel.padded(sketch.space.medium, sketch.space.small);
     let scale = (panel.h / (ROOMY_PANEL * sketch.em)).clamp(1.0, LARGEST_SCORE);
     let head = Track::fixed(LINE_HEIGHT * (scale * sketch.em));
@@ -69,18 +82,28 @@ fn draw_panel(sketch: &mut Sketch, panel: Area, title: Text, score: &str) -> Are
 }
 
 fn draw_decisions(sketch: &mut Sketch, row: Area, report: &Report) {
-    for (result, cell) in report.decisions.iter().zip(row.grid(report.decisions.len(), 1, sketch.space.small).cells()) {
+    for (result, cell) in
+        report.decisions.iter().zip(row.grid(report.decisions.len(), 1, sketch.space.small).cells())
+    {
         let (look, words) = match result.works() {
             Some(true) => (Look::Tinted(Token::Green), "works"),
             Some(false) => (Look::Tinted(Token::Red), "fails"),
             None => (Look::Ghost(Token::Soft), "open"),
         };
-        sketch.labelled_bar(cell, look, Text::new(&[result.matter.title(), ": ", words].concat()).or(words).small());
+        sketch.labelled_bar(
+            cell,
+            look,
+            Text::new(&[result.matter.title(), ": ", words].concat()).or(words).small(),
+        );
     }
 }
 
 fn draw_questions(sketch: &mut Sketch, area: Area, report: &Report, format: Format) {
-    let columns = if format == Format::First && area.w < 3.0 * (NARROWEST_QUESTION * sketch.em) { 2 } else { 3 };
+    let columns = if format == Format::First && area.w < 3.0 * (NARROWEST_QUESTION * sketch.em) {
+        2
+    } else {
+        3
+    };
     let grid = area.grid(columns, Question::useful(format).count() / columns, sketch.space.small);
     for (index, question) in Question::useful(format).enumerate() {
         let place = grid.at(index / grid.rows, index % grid.rows);
@@ -90,7 +113,10 @@ fn draw_questions(sketch: &mut Sketch, area: Area, report: &Report, format: Form
         };
         sketch.rect(place, CELL_CORNER * sketch.em, look.style());
         let short = String::from_iter(question.key().chars().take(3)) + ".";
-        sketch.label(Text::new(question.key()).or(&short).small().ink(look.text()), Place::inside(place));
+        sketch.label(
+            Text::new(question.key()).or(&short).small().ink(look.text()),
+            Place::inside(place),
+        );
     }
 }
 
@@ -104,13 +130,20 @@ struct Table {
 /// Writes the names of a table.
 fn draw_table(sketch: &mut Sketch, area: Area, names: Vec<Text>) -> Table {
     let [body, foot] = area.rows(0.0, [Track::rest(), sketch.lines(1)]);
-    let [left, right] = body.columns(sketch.space.medium, [sketch.column_for(&names), Track::rest()]);
+    let [left, right] =
+        body.columns(sketch.space.medium, [sketch.column_for(&names), Track::rest()]);
     let count = names.len();
     for (row, name) in names.into_iter().enumerate() {
         sketch.label(name, Place::left_in(left.row(row, count)));
     }
-    let scale = |row| right.row(row, count).padded(0.0, sketch.space.tiny).flattened_to(HIGHEST_TRACK * sketch.em);
-    Table { scales: (0..count).map(scale).collect(), under_names: left.in_row(foot), under_scales: right.in_row(foot) }
+    let scale = |row| {
+        right.row(row, count).padded(0.0, sketch.space.tiny).flattened_to(HIGHEST_TRACK * sketch.em)
+    };
+    Table {
+        scales: (0..count).map(scale).collect(),
+        under_names: left.in_row(foot),
+        under_scales: right.in_row(foot),
+    }
 }
 
 fn draw_estimates(sketch: &mut Sketch, area: Area, report: &Report) {
@@ -126,7 +159,9 @@ fn draw_estimates(sketch: &mut Sketch, area: Area, report: &Report) {
         };
         let radius = (row.h / 2.0 - THIN).min(BADGE_RADIUS * sketch.em);
         let track = row.padded(radius, 0.0);
-        let place = |factor: f64| track.point((0.5 + libm::log10(factor) / REACH / 2.0).clamp(0.0, 1.0) as f32, 0.5);
+        let place = |factor: f64| {
+            track.point((0.5 + libm::log10(factor) / REACH / 2.0).clamp(0.0, 1.0) as f32, 0.5)
+        };
         let good = Area::between(place(1.0 / GOOD_FACTOR), place(GOOD_FACTOR)).in_row(track);
         sketch.rect(good, CELL_CORNER * sketch.em, Style::filled(tint(Token::Green)));
         sketch.line(track.left_middle(), track.right_middle(), Style::line(WIRE, HAIRLINE));
@@ -148,17 +183,25 @@ fn draw_goals(sketch: &mut Sketch, area: Area, report: &Report) {
     let grid = area.grid(columns, count.div_ceil(columns), 0.0);
     for (index, finding) in report.findings.iter().enumerate() {
         let cell = grid.at(index / grid.rows, index % grid.rows);
-        let [sign, words] = cell.columns(sketch.space.small, [Track::fixed(sketch.em), Track::rest()]);
+        let [sign, words] =
+            cell.columns(sketch.space.small, [Track::fixed(sketch.em), Track::rest()]);
         match finding.standing {
             Some(Standing::Meets) => sketch.tick(sign.middle(), arm),
-            Some(Standing::TooClose) => sketch.circle(sign.middle(), arm, Look::Solid(Token::Orange).style()),
+            Some(Standing::TooClose) => {
+                sketch.circle(sign.middle(), arm, Look::Solid(Token::Orange).style())
+            }
             Some(Standing::Misses) => sketch.cross(sign.middle(), arm),
             None => sketch.circle(sign.middle(), arm, Look::Ghost(Token::Soft).style()),
         }
         let [name, short] = finding.goal.names();
         let (_, rest) = words.split_left(sketch.width_of(&Text::new(name)) + sketch.space.medium);
         sketch.label(Text::new(name).or(short).shrinking(), Place::left_in(words));
-        let measured = finding.measured.split(" (").next().filter(|_| finding.goal.question().is_some()).unwrap_or("");
+        let measured = finding
+            .measured
+            .split(" (")
+            .next()
+            .filter(|_| finding.goal.question().is_some())
+            .unwrap_or("");
         let remark = match report.is_unasked(finding.goal) {
             true => Text::soft(&[measured, ", not asked"].concat()).or("not asked"),
             false => Text::soft(measured),
@@ -173,7 +216,8 @@ pub fn harm_place(failed: u64) -> f32 {
     const USED: f32 = 0.76;
     let borders = [0, Harm::BORDERS[0], Harm::BORDERS[1], WHOLE];
     let zone = Harm::BORDERS.iter().filter(|border| failed >= **border).count();
-    let within = (failed.min(WHOLE) - borders[zone]) as f32 / (borders[zone + 1] - borders[zone]) as f32;
+    let within =
+        (failed.min(WHOLE) - borders[zone]) as f32 / (borders[zone + 1] - borders[zone]) as f32;
     (zone as f32 + 0.5 + USED * (within - 0.5)) / Harm::ALL.len() as f32
 }
 
@@ -183,15 +227,22 @@ fn draw_predictions(sketch: &mut Sketch, area: Area, report: &Report, problem: P
     let gap = sketch.space.tiny;
     let zone = |row: Area, harm: Harm| row.grid(Harm::ALL.len(), 1, gap).cell(harm as usize);
     for (result, row) in report.trials.iter().zip(table.scales) {
-        let ink = result.was_right().map_or(Token::Soft, |is_right| if is_right { Token::Green } else { Token::Red });
+        let ink = result
+            .was_right()
+            .map_or(Token::Soft, |is_right| if is_right { Token::Green } else { Token::Red });
         for harm in Harm::ALL {
-            let is_predicted = result.prediction.as_ref().is_some_and(|prediction| prediction.harm == harm);
-            let style = if is_predicted { Look::Tinted(ink).style() } else { Style::filled(Token::Wash) };
+            let is_predicted =
+                result.prediction.as_ref().is_some_and(|prediction| prediction.harm == harm);
+            let style =
+                if is_predicted { Look::Tinted(ink).style() } else { Style::filled(Token::Wash) };
             sketch.rect(zone(row, harm), CELL_CORNER * sketch.em, style);
         }
         if let Some(figures) = result.watched.as_ref().map(|outcome| &outcome.figures) {
             let failed = figures.get(Metric::Errors);
-            let dot = Area::of_disc(row.point(harm_place(failed), 0.5), (row.h / 4.0).max(DOT_RADIUS * sketch.em));
+            let dot = Area::of_disc(
+                row.point(harm_place(failed), 0.5),
+                (row.h / 4.0).max(DOT_RADIUS * sketch.em),
+            );
             sketch.circle(dot.middle(), dot.w / 2.0, Style::filled(Token::Ink));
             let room = zone(row, Harm::of(figures)).padded(sketch.space.small, 0.0);
             let left = Place::left_of(dot).within(dot.x - room.x);
@@ -216,10 +267,15 @@ fn draw_predictions(sketch: &mut Sketch, area: Area, report: &Report, problem: P
     sketch.legend(table.under_names, keys);
 }
 
-/// The time that each step took. Its words stand above the bar if there is room, and else before it.
+/// The time that each step took. Its words stand above the bar if there is room, and else before
+/// it.
 fn draw_time(sketch: &mut Sketch, area: Area, record: &Record) {
     let total = record.total_s();
-    let words = if total == 0 { "No time was recorded".into() } else { format!("{} of 45 min", time_taken(total)) };
+    let words = if total == 0 {
+        "No time was recorded".into()
+    } else {
+        format!("{} of 45 min", time_taken(total))
+    };
     let text = Text::name(&words);
     let bar = Track::rest().at_least(ICON * sketch.em);
     let [caption, track] = match area.rows(sketch.space.tiny, [sketch.lines(1).optional(), bar]) {
@@ -236,7 +292,8 @@ fn draw_time(sketch: &mut Sketch, area: Area, record: &Record) {
     for (step, spent) in record.times().filter(|(_, spent)| *spent > 0) {
         let part;
         (part, rest) = rest.split_left(width(spent.into()));
-        let text = Text::new(&format!("{}, {}", step.title(), time_taken(spent.into()))).or(step.title());
+        let text =
+            Text::new(&format!("{}, {}", step.title(), time_taken(spent.into()))).or(step.title());
         sketch.labelled_bar(part, Look::Tinted(Token::Blue), text.optional());
     }
     if total > LENGTH_S {

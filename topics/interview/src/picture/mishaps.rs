@@ -30,7 +30,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, engine: &Engine, mishap: Mishap) {
     }
     for ((damaged, sound), heap) in counts.into_iter().zip(heaps.cells()) {
         let grid = heap.packed(places as usize, 1.0, 0.0);
-        let from_bottom = |dot: u64| grid.cell(grid.columns * grid.rows - 1 - dot as usize).middle();
+        let from_bottom =
+            |dot: u64| grid.cell(grid.columns * grid.rows - 1 - dot as usize).middle();
         let radius = DOT_SHARE * grid.cell(0).shorter_side();
         sketch.dots((0..sound).map(from_bottom), radius, faded(Token::Green));
         sketch.dots((sound..sound + damaged).map(from_bottom), radius, Token::Red);

@@ -32,9 +32,15 @@ impl Drawing for World {
         let mut sketch = Sketch::new(view);
         match (&self.facts, &self.run, &self.report) {
             (None, ..) => choice::draw(&mut sketch, self, at),
-            (Some(facts), Some(run), _) => running::draw(&mut sketch, &self.record, facts, run, at, view),
-            (Some(facts), _, Some(report)) => glance::draw(&mut sketch, &self.record, report, facts.problem),
-            (Some(facts), ..) if self.record.step != Step::Estimate => whiteboard::draw(&mut sketch, self, facts, at),
+            (Some(facts), Some(run), _) => {
+                running::draw(&mut sketch, &self.record, facts, run, at, view)
+            }
+            (Some(facts), _, Some(report)) => {
+                glance::draw(&mut sketch, &self.record, report, facts.problem)
+            }
+            (Some(facts), ..) if self.record.step != Step::Estimate => {
+                whiteboard::draw(&mut sketch, self, facts, at)
+            }
             (Some(facts), ..) => scales::draw(&mut sketch, self, facts, at, view.follow),
         }
         sketch.finish()

@@ -1,4 +1,5 @@
-//! The running design. In a trial, a band above it names the fault, and shows how many requests have failed.
+//! The running design. In a trial, a band above it names the fault, and shows how many requests
+//! have failed.
 
 use super::glance::harm_place;
 use super::{Extra, dives, mishaps};
@@ -29,12 +30,20 @@ pub fn shown(record: &Record) -> Shown {
     Shown { figures: !record.is_demonstration, chart: !record.is_demonstration, ..Shown::USUAL }
 }
 
-pub fn draw(sketch: &mut Sketch, record: &Record, facts: &Facts, run: &Run, at: Micros, view: &View) {
+pub fn draw(
+    sketch: &mut Sketch,
+    record: &Record,
+    facts: &Facts,
+    run: &Run,
+    at: Micros,
+    view: &View,
+) {
     let stage = sketch.stage();
     if record.shown_pick().is_some() {
         return draw_decision(sketch, record, facts, run, at, view);
     }
-    let Some(trial) = run.trial.filter(|_| run.objections.is_empty() && !record.is_demonstration) else {
+    let Some(trial) = run.trial.filter(|_| run.objections.is_empty() && !record.is_demonstration)
+    else {
         return workbench::draw(sketch, stage, &run.live, at, view, shown(record));
     };
     let tracks = [
@@ -51,7 +60,14 @@ pub fn draw(sketch: &mut Sketch, record: &Record, facts: &Facts, run: &Run, at: 
     workbench::draw(sketch, design, &run.live, at, view, Shown { figures, ..shown(record) });
 }
 
-fn draw_decision(sketch: &mut Sketch, record: &Record, facts: &Facts, run: &Run, at: Micros, view: &View) {
+fn draw_decision(
+    sketch: &mut Sketch,
+    record: &Record,
+    facts: &Facts,
+    run: &Run,
+    at: Micros,
+    view: &View,
+) {
     let Some(pick) = record.shown_pick() else { return };
     let (stage, engine) = (sketch.stage(), run.live.engine());
     // A followed request needs the room for its waterfall.
@@ -59,15 +75,18 @@ fn draw_decision(sketch: &mut Sketch, record: &Record, facts: &Facts, run: &Run,
     let close_up = dives::picture(facts.problem, record.matter, pick).filter(|_| has_room);
     let least = LEAST_FOR_CLOSE_UP * sketch.em;
     let close_up = close_up.filter(|_| stage.h >= least);
-    let mishap = Mishap::of(facts.problem, run.live.design()).filter(|_| has_room && close_up.is_none());
+    let mishap =
+        Mishap::of(facts.problem, run.live.design()).filter(|_| has_room && close_up.is_none());
     let (line, design) = match close_up {
-        Some(_) => {
-            (sketch.lines(1).optional().only_if(record.choice(record.matter).is_some()), Track::rest().at_least(least))
-        }
+        Some(_) => (
+            sketch.lines(1).optional().only_if(record.choice(record.matter).is_some()),
+            Track::rest().at_least(least),
+        ),
         None => (sketch.lines(1), Track::rest()),
     };
     let strip = Track::fixed(MISHAPS_SHARE * stage.h).only_if(mishap.is_some());
-    let [choice, result, design, strip] = stage.rows(sketch.space.small, [line, line, design, strip]);
+    let [choice, result, design, strip] =
+        stage.rows(sketch.space.small, [line, line, design, strip]);
     if let Some(mishap) = mishap {
         mishaps::draw(sketch, strip, engine, mishap);
     }
@@ -85,12 +104,23 @@ fn draw_decision(sketch: &mut Sketch, record: &Record, facts: &Facts, run: &Run,
             draw(
                 sketch,
                 design,
-                dives::Dive { engine, at, pick, case: facts.cases[record.matter as usize], notes_guard },
+                dives::Dive {
+                    engine,
+                    at,
+                    pick,
+                    case: facts.cases[record.matter as usize],
+                    notes_guard,
+                },
             )
         }
-        None => {
-            workbench::draw(sketch, design, &run.live, at, view, Shown { figures: false, chart: false, ..Shown::USUAL })
-        }
+        None => workbench::draw(
+            sketch,
+            design,
+            &run.live,
+            at,
+            view,
+            Shown { figures: false, chart: false, ..Shown::USUAL },
+        ),
     }
 }
 
@@ -100,7 +130,10 @@ fn draw_choice(sketch: &mut Sketch, row: Area, record: &Record, facts: &Facts, p
     let (_, rest) = row.split_left(sketch.width_of(&name) + sketch.space.large);
     let (value, label) = record.matter.question().note(facts);
     sketch.label(name, Place::left_in(row));
-    sketch.label(Text::new(&[&*value, " ", &label].concat()).or(&value).optional(), Place::right_in(rest));
+    sketch.label(
+        Text::new(&[&*value, " ", &label].concat()).or(&value).optional(),
+        Place::right_in(rest),
+    );
 }
 
 fn draw_verdict(sketch: &mut Sketch, row: Area, verdict: Option<Verdict>) {
@@ -119,7 +152,10 @@ fn draw_verdict(sketch: &mut Sketch, row: Area, verdict: Option<Verdict>) {
 fn draw_title(sketch: &mut Sketch, row: Area, facts: &Facts, trial: Trial, failed: Option<u64>) {
     let (name, _) = trial.words(facts.problem);
     let Some(failed) = failed.map(|failed| Unit::Share.show(failed)) else {
-        return sketch.label(Text::name(&["Coming: ", &name.to_ascii_lowercase()].concat()), Place::left_in(row));
+        return sketch.label(
+            Text::name(&["Coming: ", &name.to_ascii_lowercase()].concat()),
+            Place::left_in(row),
+        );
     };
     let (_, rest) = row.split_left(sketch.width_of(&Text::name(name)) + sketch.space.large);
     sketch.label(Text::name(name), Place::left_in(row));
@@ -129,13 +165,18 @@ fn draw_title(sketch: &mut Sketch, row: Area, facts: &Facts, trial: Trial, faile
 
 /// The three outcomes side by side, with a pointer at the share of requests that have failed.
 fn draw_gauge(sketch: &mut Sketch, area: Area, predicted: Option<Harm>, failed: Option<u64>) {
-    for (harm, zone) in Harm::ALL.into_iter().zip(area.grid(Harm::ALL.len(), 1, sketch.space.tiny).cells()) {
+    for (harm, zone) in
+        Harm::ALL.into_iter().zip(area.grid(Harm::ALL.len(), 1, sketch.space.tiny).cells())
+    {
         let (style, lead) = match predicted == Some(harm) {
             true => (Look::Tinted(Token::Blue).style(), "you predicted "),
             false => (Style::filled(Token::Wash), ""),
         };
         sketch.rect(zone, CELL_CORNER * sketch.em, style);
-        sketch.label(Text::new(&[lead, harm.range()].concat()).or(harm.range()).small(), Place::inside(zone));
+        sketch.label(
+            Text::new(&[lead, harm.range()].concat()).or(harm.range()).small(),
+            Place::inside(zone),
+        );
     }
     if let Some(failed) = failed {
         let height = POINTER_HEIGHT * sketch.em;

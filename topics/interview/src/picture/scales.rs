@@ -1,4 +1,5 @@
-//! The reader's estimates on logarithmic scales. The true values join them once the sheet is handed in.
+//! The reader's estimates on logarithmic scales. The true values join them once the sheet is handed
+//! in.
 
 use super::amounts;
 use super::whiteboard::draw_sticky;
@@ -35,29 +36,47 @@ pub fn colour(grade: Grade) -> Token {
     }
 }
 
-/// The powers of ten at the ends of a quantity's scale, and the labels of every third power. They are the same for
-/// every problem, so that they tell nothing.
+/// The powers of ten at the ends of a quantity's scale, and the labels of every third power. They
+/// are the same for every problem, so that they tell nothing.
 fn scale(quantity: Quantity) -> (i32, i32, &'static [&'static str]) {
     match quantity {
-        Quantity::Writes | Quantity::Reads => (-3, 6, &["0.001/s", "1/s", "1,000/s", "1 million/s"]),
+        Quantity::Writes | Quantity::Reads => {
+            (-3, 6, &["0.001/s", "1/s", "1,000/s", "1 million/s"])
+        }
         Quantity::Storage => (6, 18, &["1 MB", "1 GB", "1 TB", "1 PB", "1 EB"]),
         Quantity::Bandwidth => (3, 12, &["1 kB/s", "1 MB/s", "1 GB/s", "1 TB/s"]),
     }
 }
 
 /// The scale that the reader follows takes the whole room.
-pub fn draw(sketch: &mut Sketch, world: &World, facts: &Facts, at: Micros, follow: Option<Subject>) {
+pub fn draw(
+    sketch: &mut Sketch,
+    world: &World,
+    facts: &Facts,
+    at: Micros,
+    follow: Option<Subject>,
+) {
     let em = sketch.em;
     let stage = sketch.stage();
-    let shown = world.handed_in_at.map_or(1.0, |since| ease(between(at, since, since + ANSWER_TIME)));
+    let shown =
+        world.handed_in_at.map_or(1.0, |since| ease(between(at, since, since + ANSWER_TIME)));
     let shown = world.record.has_handed_in().then_some(shown);
-    if let Some(estimate) = world.estimates.iter().find(|it| Some(quantity_subject(it.quantity)) == follow) {
-        return draw_followed(sketch, stage, estimate, facts, world.record.has_asked(Question::Retention), shown);
+    if let Some(estimate) =
+        world.estimates.iter().find(|it| Some(quantity_subject(it.quantity)) == follow)
+    {
+        return draw_followed(
+            sketch,
+            stage,
+            estimate,
+            facts,
+            world.record.has_asked(Question::Retention),
+            shown,
+        );
     }
     let rows = if stage.w < LEAST_FOR_ONE_ROW * em { 2 } else { 1 };
     let answers = Track::fixed(STICKY_HEIGHT * em * rows as f32).optional();
-    let [answers, scales] =
-        stage.rows(sketch.space.medium, [answers, Track::rest().at_least(LEAST_UNDER_ANSWERS * em)]);
+    let [answers, scales] = stage
+        .rows(sketch.space.medium, [answers, Track::rest().at_least(LEAST_UNDER_ANSWERS * em)]);
     if !answers.is_empty() {
         draw_answers(sketch, answers, rows, world, facts);
     }
@@ -75,7 +94,9 @@ pub fn draw(sketch: &mut Sketch, world: &World, facts: &Facts, at: Micros, follo
 /// The answers from which the estimates follow.
 fn draw_answers(sketch: &mut Sketch, area: Area, rows: usize, world: &World, facts: &Facts) {
     let factors = || Question::useful(facts.format).filter(|question| is_factor(*question));
-    for (question, place) in factors().zip(area.grid(factors().count() / rows, rows, sketch.space.small).cells()) {
+    for (question, place) in
+        factors().zip(area.grid(factors().count() / rows, rows, sketch.space.small).cells())
+    {
         if world.record.has_asked(question) {
             draw_sticky(sketch, facts, question, place);
         } else {
@@ -96,14 +117,17 @@ fn draw_followed(
 ) {
     let quantity = estimate.quantity;
     match (quantity, estimate.value()) {
-        (Quantity::Reads, Some(_)) => amounts::draw_rush(sketch, area, estimate, facts, shown.unwrap_or(0.0)),
+        (Quantity::Reads, Some(_)) => {
+            amounts::draw_rush(sketch, area, estimate, facts, shown.unwrap_or(0.0))
+        }
         (Quantity::Storage, Some(_)) if knows_years => {
             amounts::draw_years(sketch, area, estimate, facts, shown.unwrap_or(0.0))
         }
         _ => {
-            let [head, scale] = area
-                .inset(sketch.space.large)
-                .rows(sketch.space.huge, [sketch.lines(2), Track::rest().at_most(2.0 * (HIGHEST_SCALE * sketch.em))]);
+            let [head, scale] = area.inset(sketch.space.large).rows(
+                sketch.space.huge,
+                [sketch.lines(2), Track::rest().at_most(2.0 * (HIGHEST_SCALE * sketch.em))],
+            );
             sketch.hit_area(head, quantity_subject(quantity), quantity.label());
             sketch.label(
                 Text::name(&estimate.typed).ink(Token::Blue).scaled(LARGEST_TEXT).shrinking(),
@@ -114,23 +138,31 @@ fn draw_followed(
     }
 }
 
-/// A title with the verdict, the two values, their marks on the scale, and its ticks. `shown` is how far the true value
-/// has appeared, from 0 to 1.
+/// A title with the verdict, the two values, their marks on the scale, and its ticks. `shown` is
+/// how far the true value has appeared, from 0 to 1.
 fn draw_scale(sketch: &mut Sketch, area: Area, estimate: &Estimate, shown: Option<f32>) {
     let em = sketch.em;
     let quantity = estimate.quantity;
-    let size = (area.h / (ROOMY_HEIGHT * em)).min(area.w / (ROOMY_WIDTH * em)).clamp(1.0, LARGEST_TEXT);
+    let size =
+        (area.h / (ROOMY_HEIGHT * em)).min(area.w / (ROOMY_WIDTH * em)).clamp(1.0, LARGEST_TEXT);
     let [head, values, marks, ticks] = area.rows(0.0, [Track::rest(); 4]);
-    let track = marks.padded(END_MARGIN * em, sketch.space.tiny).flattened_to(LARGEST_MARK * (size * size * em));
+    let track = marks
+        .padded(END_MARGIN * em, sketch.space.tiny)
+        .flattened_to(LARGEST_MARK * (size * size * em));
     let (low, high, tick_labels) = scale(quantity);
-    let place = |power: f64| track.point(((power as f32 - low as f32) / (high - low) as f32).clamp(0.0, 1.0), 0.5);
+    let place = |power: f64| {
+        track.point(((power as f32 - low as f32) / (high - low) as f32).clamp(0.0, 1.0), 0.5)
+    };
     let in_row = |point: Point, row: Area| Point { y: row.middle().y, ..point };
 
     let ink = shown.map_or(Token::Soft, |_| colour(estimate.grade()));
     let title = Text::name(quantity.label()).scaled(size);
     let (_, rest) = head.split_left(sketch.width_of(&title) + sketch.space.medium);
     sketch.label(title, Place::left_in(head));
-    sketch.label(remark(estimate, shown.is_some()).scaled(size).ink(ink).shrinking(), Place::right_in(rest));
+    sketch.label(
+        remark(estimate, shown.is_some()).scaled(size).ink(ink).shrinking(),
+        Place::right_in(rest),
+    );
 
     let truth = libm::log10(estimate.truth);
     if let Some(shown) = shown {
@@ -141,7 +173,11 @@ fn draw_scale(sketch: &mut Sketch, area: Area, estimate: &Estimate, shown: Optio
     sketch.line(track.left_middle(), track.right_middle(), Style::line(WIRE, THIN));
     for power in low..=high {
         let arm = track.h / if power % 3 == 0 { 2.0 } else { 4.0 };
-        sketch.line(place(power.into()).up(arm), place(power.into()).down(arm), Style::line(WIRE, HAIRLINE));
+        sketch.line(
+            place(power.into()).up(arm),
+            place(power.into()).down(arm),
+            Style::line(WIRE, HAIRLINE),
+        );
     }
     for (power, words) in (low..).step_by(3).zip(tick_labels) {
         sketch.label(Text::soft(words).optional(), Place::at(in_row(place(power.into()), ticks)));
@@ -154,13 +190,24 @@ fn draw_scale(sketch: &mut Sketch, area: Area, estimate: &Estimate, shown: Optio
             sketch.line(guess, guess.along(place(truth), shown), Style::line(ink, THICK + THIN));
         }
         sketch.circle(guess, radius, Look::Solid(Token::Blue).style());
-        labels.push((in_row(guess, values), Text::name(&["you: ", &estimate.result()].concat()).ink(Token::Blue)));
+        labels.push((
+            in_row(guess, values),
+            Text::name(&["you: ", &estimate.result()].concat()).ink(Token::Blue),
+        ));
     }
     if let Some(shown) = shown {
         let mark = Area::of_disc(place(truth), (radius - HAIRLINE) * shown);
-        let diamond = Path::through([mark.left_middle(), mark.top_middle(), mark.right_middle(), mark.bottom_middle()]);
+        let diamond = Path::through([
+            mark.left_middle(),
+            mark.top_middle(),
+            mark.right_middle(),
+            mark.bottom_middle(),
+        ]);
         sketch.path(&diamond.close(), Style::filled(Token::Ink).outlined(Token::Card, HAIRLINE));
-        labels.push((in_row(place(truth), values), Text::name(&["true: ", &quantity.shown(estimate.truth)].concat())));
+        labels.push((
+            in_row(place(truth), values),
+            Text::name(&["true: ", &quantity.shown(estimate.truth)].concat()),
+        ));
     }
     write_apart(sketch, values, labels, 0.9 * size);
 }
@@ -168,7 +215,9 @@ fn draw_scale(sketch: &mut Sketch, area: Area, estimate: &Estimate, shown: Optio
 /// The verdict on an estimate, or before the sheet is handed in, why the scale does not have it.
 fn remark(estimate: &Estimate, is_judged: bool) -> Text {
     match (&estimate.guess, is_judged) {
-        (Guess::WrongUnit(result), true) => Text::name(&format!("wrong unit: {result}")).or("wrong unit"),
+        (Guess::WrongUnit(result), true) => {
+            Text::name(&format!("wrong unit: {result}")).or("wrong unit")
+        }
         (_, true) => Text::name(&estimate.verdict()),
         (Guess::Missing, false) => Text::name("no estimate yet"),
         (Guess::Unreadable(_), false) => Text::name("no result"),
@@ -182,13 +231,16 @@ fn remark(estimate: &Estimate, is_judged: bool) -> Text {
 /// Writes one or two labels in a row, as near to their points as they can be without touching.
 fn write_apart(sketch: &mut Sketch, row: Area, labels: Vec<(Point, Text)>, scale: f32) {
     let mut areas = Vec::from_iter(labels.iter().map(|(at, text)| {
-        Area::around(*at, sketch.width_of(&text.clone().scaled(scale)) + sketch.space.large, row.h).moved_into(row)
+        Area::around(*at, sketch.width_of(&text.clone().scaled(scale)) + sketch.space.large, row.h)
+            .moved_into(row)
     }));
     if let [first, second] = &mut areas[..]
         && first.overlaps(*second)
     {
-        let both = Area::around(first.union(*second).middle(), first.w + second.w, row.h).moved_into(row);
-        let [left, right] = if labels[0].0.x <= labels[1].0.x { [first, second] } else { [second, first] };
+        let both =
+            Area::around(first.union(*second).middle(), first.w + second.w, row.h).moved_into(row);
+        let [left, right] =
+            if labels[0].0.x <= labels[1].0.x { [first, second] } else { [second, first] };
         (*left, *right) = both.split_left(left.w);
     }
     for ((_, text), area) in labels.into_iter().zip(areas) {

@@ -1,4 +1,5 @@
-//! The whiteboard, which fills with the answers that fix a requirement, and how much is still unknown.
+//! The whiteboard, which fills with the answers that fix a requirement, and how much is still
+//! unknown.
 
 use super::note_row;
 use crate::model::estimates::Quantity;
@@ -31,17 +32,27 @@ pub fn colour(theme: Theme) -> Token {
     [Token::Blue, Token::Pink, Token::Orange][theme as usize]
 }
 
-/// The two speakers, the servers that are still in doubt, and the answers so far, which take their room first.
+/// The two speakers, the servers that are still in doubt, and the answers so far, which take their
+/// room first.
 pub fn draw(sketch: &mut Sketch, world: &World, facts: &Facts, at: Micros) {
     let em = sketch.em;
-    let answers = Vec::from_iter(world.record.asked.iter().map(|it| it.0).filter(|it| it.theme().is_some()));
-    let columns = if sketch.size == Size::Phone || answers.len() <= 6 { answers.len().clamp(1, 3) } else { 5 };
+    let answers =
+        Vec::from_iter(world.record.asked.iter().map(|it| it.0).filter(|it| it.theme().is_some()));
+    let columns = if sketch.size == Size::Phone || answers.len() <= 6 {
+        answers.len().clamp(1, 3)
+    } else {
+        5
+    };
     let rows = answers.len().div_ceil(columns);
     let talk = Track::content(LOWEST_TALK * em, HIGHEST_TALK * em).optional();
     // A single answer already stands in its bubble.
     let is_repeated = answers.len() == 1 && answers.last().copied() == world.latest_question();
     let board = Track::content(LOWEST_STICKY * em * rows as f32, STICKY_HEIGHT * em * rows as f32);
-    let tracks = [talk, Track::rest().at_least(LEAST_DOUBT * em).optional(), board.only_if(rows > 0 && !is_repeated)];
+    let tracks = [
+        talk,
+        Track::rest().at_least(LEAST_DOUBT * em).optional(),
+        board.only_if(rows > 0 && !is_repeated),
+    ];
     let [talk, doubt, board] = sketch.stage().rows(sketch.space.medium, tracks);
     if !talk.is_empty() {
         draw_talk(sketch, world, facts, talk);
@@ -50,7 +61,9 @@ pub fn draw(sketch: &mut Sketch, world: &World, facts: &Facts, at: Micros) {
         draw_doubt(sketch, doubt, world, facts, at);
     }
     if !board.is_empty() {
-        for (question, place) in answers.into_iter().zip(board.grid(columns, rows, sketch.space.small).cells()) {
+        for (question, place) in
+            answers.into_iter().zip(board.grid(columns, rows, sketch.space.small).cells())
+        {
             draw_sticky(sketch, facts, question, place);
         }
     }
@@ -61,11 +74,18 @@ pub fn draw_sticky(sketch: &mut Sketch, facts: &Facts, question: Question, area:
     let em = sketch.em;
     let (value, label) = question.note(facts);
     sketch.hit_area(area, question_subject(question), &[&*value, " ", &label].concat());
-    sketch.rect(area, STICKY_CORNER * em, Look::Tinted(question.theme().map_or(Token::Soft, colour)).style());
+    sketch.rect(
+        area,
+        STICKY_CORNER * em,
+        Look::Tinted(question.theme().map_or(Token::Soft, colour)).style(),
+    );
 
-    let scale = (area.h / (STICKY_HEIGHT * em)).min(area.w / (STICKY_WIDTH * em)).min(LARGEST_VALUE);
+    let scale =
+        (area.h / (STICKY_HEIGHT * em)).min(area.w / (STICKY_WIDTH * em)).min(LARGEST_VALUE);
     let line = |scale: f32| Track::content(em - 1.0, LINE_HEIGHT * (scale * em));
-    let [first, second] = area.padded(sketch.space.small, THIN).rows(0.0, [line(scale.max(1.0)), line(1.0).optional()]);
+    let [first, second] = area
+        .padded(sketch.space.small, THIN)
+        .rows(0.0, [line(scale.max(1.0)), line(1.0).optional()]);
     sketch.label(Text::name(&value).scaled(scale).shrinking(), Place::inside(first));
     let shortest = match question {
         Question::Writes => "writes/user/day",
@@ -73,7 +93,8 @@ pub fn draw_sticky(sketch: &mut Sketch, facts: &Facts, question: Question, area:
         Question::Latency => "at p99",
         _ => "",
     };
-    let meaning = Text::new(&label).or(&label.replace(" per user and day", "/user/day")).or(shortest);
+    let meaning =
+        Text::new(&label).or(&label.replace(" per user and day", "/user/day")).or(shortest);
     sketch.label(meaning.small(), Place::inside(second));
 }
 
@@ -97,12 +118,14 @@ impl Speaker {
 fn draw_talk(sketch: &mut Sketch, world: &World, facts: &Facts, area: Area) {
     let size = SPEAKER_HEIGHT * sketch.em;
     let has_names = sketch.size != Size::Phone;
-    let column =
-        |speaker: Speaker| Track::fixed(if has_names { sketch.width_of(&speaker.name()).max(size) } else { size });
+    let column = |speaker: Speaker| {
+        Track::fixed(if has_names { sketch.width_of(&speaker.name()).max(size) } else { size })
+    };
     let tracks = [column(Speaker::You), Track::rest(), column(Speaker::Interviewer)];
     let [you, bubbles, interviewer] = area.columns(sketch.space.large, tracks);
     for (speaker, place) in [(Speaker::You, you), (Speaker::Interviewer, interviewer)] {
-        let [person, name] = place.rows(sketch.space.small, [Track::fixed(size), sketch.lines(1).only_if(has_names)]);
+        let [person, name] = place
+            .rows(sketch.space.small, [Track::fixed(size), sketch.lines(1).only_if(has_names)]);
         sketch.person(person.middle(), size, speaker.colour());
         if has_names {
             sketch.label(speaker.name(), Place::inside(name));
@@ -118,10 +141,24 @@ fn draw_talk(sketch: &mut Sketch, world: &World, facts: &Facts, area: Area) {
         None => draw_bubble(sketch, bubbles, prompt, Speaker::Interviewer),
         Some(question) => {
             if question.theme().is_some() {
-                sketch.hit_area(answered.right_part(width), question_subject(question), &question.answer(facts));
+                sketch.hit_area(
+                    answered.right_part(width),
+                    question_subject(question),
+                    &question.answer(facts),
+                );
             }
-            draw_bubble(sketch, asked.left_part(width), &question.words(facts.problem), Speaker::You);
-            draw_bubble(sketch, answered.right_part(width), &question.answer(facts), Speaker::Interviewer);
+            draw_bubble(
+                sketch,
+                asked.left_part(width),
+                &question.words(facts.problem),
+                Speaker::You,
+            );
+            draw_bubble(
+                sketch,
+                answered.right_part(width),
+                &question.answer(facts),
+                Speaker::Interviewer,
+            );
         }
     }
 }
@@ -129,15 +166,23 @@ fn draw_talk(sketch: &mut Sketch, world: &World, facts: &Facts, area: Area) {
 fn draw_bubble(sketch: &mut Sketch, area: Area, words: &str, speaker: Speaker) {
     let arm = MARK_ARM * sketch.em;
     let root = area.point(speaker as u8 as f32, 0.5);
-    let tail = Path::through([root.up(arm), root.towards(area.middle(), -2.0 * arm), root.down(arm)]);
+    let tail =
+        Path::through([root.up(arm), root.towards(area.middle(), -2.0 * arm), root.down(arm)]);
     sketch.path(&tail.close(), Style::filled(speaker.colour()));
-    sketch.rect(area, sketch.space.medium, Style::filled(Token::Card).outlined(speaker.colour(), THIN));
-    let text =
-        Text::new(words).scaled(if sketch.size == Size::Phone { 1.0 } else { SPEECH_SCALE }).wrapping().shrinking();
+    sketch.rect(
+        area,
+        sketch.space.medium,
+        Style::filled(Token::Card).outlined(speaker.colour(), THIN),
+    );
+    let text = Text::new(words)
+        .scaled(if sketch.size == Size::Phone { 1.0 } else { SPEECH_SCALE })
+        .wrapping()
+        .shrinking();
     sketch.label(text, Place::inside(area.padded(sketch.space.medium, THIN)));
 }
 
-/// The least and the most that the peak of reads can still be, as multiples of the lightest that the problem has.
+/// The least and the most that the peak of reads can still be, as multiples of the lightest that
+/// the problem has.
 fn load_range(facts: &Facts, is_known: &dyn Fn(Question) -> bool) -> [f32; 2] {
     let factors = [
         (Question::Users, facts.daily_users),
@@ -146,7 +191,8 @@ fn load_range(facts: &Facts, is_known: &dyn Fn(Question) -> bool) -> [f32; 2] {
     ];
     let mut least = 1.0;
     for (question, value) in factors.into_iter().filter(|it| is_known(it.0)) {
-        least *= value as f32 / *question.options(facts.problem.profile()).iter().min().unwrap_or(&1) as f32;
+        least *= value as f32
+            / *question.options(facts.problem.profile()).iter().min().unwrap_or(&1) as f32;
     }
     [least, least * facts.doubt(Quantity::Reads, is_known) as f32]
 }
@@ -157,21 +203,30 @@ fn draw_doubt(sketch: &mut Sketch, area: Area, world: &World, facts: &Facts, at:
         .split_top(sketch.space.medium)
         .1
         .rows(sketch.space.medium, [note_row(sketch), Track::rest(), sketch.lines(1)]);
-    let arrived = world.arriving.map_or(1.0, |(_, since)| ease(between(at, since, since + ANSWER_TIME)));
+    let arrived =
+        world.arriving.map_or(1.0, |(_, since)| ease(between(at, since, since + ANSWER_TIME)));
     let latest = world.arriving.map(|(question, _)| question);
-    let before = load_range(facts, &|question| world.record.has_asked(question) && Some(question) != latest);
+    let before =
+        load_range(facts, &|question| world.record.has_asked(question) && Some(question) != latest);
     let after = load_range(facts, &|question| world.record.has_asked(question));
     let [least, most] = [0, 1].map(|end| (lerp(before[end], after[end], arrived) + 0.5) as usize);
     let all = (facts.doubt(Quantity::Reads, &|_| false) + 0.5) as usize;
 
-    let racks = room.split_top(sketch.space.small).1.grid(all.div_ceil(SERVER_ROWS), 1, sketch.space.large);
+    let racks =
+        room.split_top(sketch.space.small).1.grid(all.div_ceil(SERVER_ROWS), 1, sketch.space.large);
     for (index, rack) in racks.cells().enumerate() {
         let frame = if index * SERVER_ROWS < most { Token::Soft } else { Token::Line };
         sketch.rect(rack, sketch.space.small, Style::line(frame, THIN));
     }
     let groups = [
         (0..least, Token::Blue.into(), Token::Blue, "needed", 0.0),
-        (least..most, faded(Token::Orange), Token::Orange, "in doubt", if most < all { 0.33 } else { 0.5 }),
+        (
+            least..most,
+            faded(Token::Orange),
+            Token::Orange,
+            "in doubt",
+            if most < all { 0.33 } else { 0.5 },
+        ),
         (most..all, Token::Wash.into(), Token::Soft, "ruled out", 1.0),
     ];
     for (servers, fill, ink, words, across) in groups.into_iter().filter(|it| !it.0.is_empty()) {
@@ -183,10 +238,18 @@ fn draw_doubt(sketch: &mut Sketch, area: Area, world: &World, facts: &Facts, at:
             let rack = racks.cell(server / SERVER_ROWS).inset(sketch.space.tiny + THIN);
             let slot = rack.row(SERVER_ROWS - 1 - server % SERVER_ROWS, SERVER_ROWS);
             sketch.rect(slot.padded(0.0, slot.h / 10.0), THIN, Style::filled(fill));
-            sketch.circle(slot.point(0.15, 0.5), slot.shorter_side() / 7.0, Style::filled(Token::Card));
+            sketch.circle(
+                slot.point(0.15, 0.5),
+                slot.shorter_side() / 7.0,
+                Style::filled(Token::Card),
+            );
         }
     }
     let range = if least == most { format!("{most}") } else { format!("{least} to {most}") };
     let words = ["If the lightest load needs one server, yours may need ", &range, "."].concat();
-    sketch.note(note, Text::note(&words), racks.cell((least + most).saturating_sub(1) / 2 / SERVER_ROWS).top_middle());
+    sketch.note(
+        note,
+        Text::note(&words),
+        racks.cell((least + most).saturating_sub(1) / 2 / SERVER_ROWS).top_middle(),
+    );
 }

@@ -62,7 +62,8 @@ pub struct Wait {
     pub behind: Session,
 }
 
-/// PostgreSQL at serializable: one transaction has read something that another, concurrent one has then changed.
+/// PostgreSQL at serializable: one transaction has read something that another, concurrent one has
+/// then changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Conflict {
     pub reader: Session,

@@ -81,7 +81,8 @@ pub enum Answer {
 pub enum Failure {
     /// PostgreSQL: the row has been changed or deleted since the snapshot.
     ConcurrentUpdate,
-    /// PostgreSQL: serializable snapshot isolation has found a dangerous pattern of reads and writes.
+    /// PostgreSQL: serializable snapshot isolation has found a dangerous pattern of reads and
+    /// writes.
     Dependencies,
     Deadlock,
     LockTimeout,

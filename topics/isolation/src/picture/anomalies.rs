@@ -45,14 +45,17 @@ impl Table {
         let [products, levels, body, legend] =
             sketch.stage().rows(sketch.space.small, [line, levels, Track::rest(), line]);
         let cells = Track::rest().at_least(SHARE_OF_CELLS * body.w);
-        let [names, cells] = body.columns(sketch.space.small, [sketch.column_for(&row_names()).at_least(0.0), cells]);
+        let [names, cells] = body
+            .columns(sketch.space.small, [sketch.column_for(&row_names()).at_least(0.0), cells]);
         Table { products, levels, names, cells, legend, gap: sketch.space.medium }
     }
 
     fn cell(&self, cell: usize) -> Area {
         let (row, column) = table::place(cell);
-        let area = self.cells.split_right(self.gap).0.row(row, ROWS.len()).column(column, COLUMNS.len());
-        let is_second = COLUMNS.get(column).is_some_and(|(product, _)| *product == Product::MariaDb);
+        let area =
+            self.cells.split_right(self.gap).0.row(row, ROWS.len()).column(column, COLUMNS.len());
+        let is_second =
+            COLUMNS.get(column).is_some_and(|(product, _)| *product == Product::MariaDb);
         area.moved(if is_second { self.gap } else { 0.0 }, 0.0)
     }
 }
@@ -91,7 +94,9 @@ pub fn scene(world: &World, view: &View) -> Scene {
 fn draw_products(sketch: &mut Sketch, table: &Table) {
     for product in [Product::Postgres, Product::MariaDb] {
         let columns = COLUMNS.iter().enumerate().filter(|(_, (it, _))| *it == product);
-        let Some(cells) = columns.map(|(column, _)| table.cell(column)).reduce(Area::union) else { continue };
+        let Some(cells) = columns.map(|(column, _)| table.cell(column)).reduce(Area::union) else {
+            continue;
+        };
         let head = cells.in_row(table.products).padded(sketch.space.tiny, 0.0);
         sketch.label(Text::name(option(product).1).shrinking(), Place::inside(head));
         sketch.line(head.bottom_left(), head.bottom_right(), Style::line(WIRE, HAIRLINE));
@@ -108,7 +113,8 @@ fn draw_levels(sketch: &mut Sketch, table: &Table) {
             Isolation::Serializable => ("", "serializable", "serial.", "S"),
         };
         let in_full = Text::soft(first).over(Text::soft(second).or(short));
-        let text = if head.w < NARROWEST_UNDER_NAME * sketch.em { Text::soft(initials) } else { in_full };
+        let text =
+            if head.w < NARROWEST_UNDER_NAME * sketch.em { Text::soft(initials) } else { in_full };
         sketch.label(text, Place::aligned_in(head, 0.5, 1.0));
     }
 }
@@ -117,8 +123,13 @@ fn draw_cell(sketch: &mut Sketch, slot: Area, index: usize, cell: Cell) {
     let em = sketch.em;
     let area = slot.inset(sketch.space.tiny);
     sketch.hit_area(area.inset(sketch.space.small), cell_subject(index), cell.words());
-    let ground = Style::filled(if cell == Cell::Occurs { tint(Token::Red) } else { Token::Wash.into() });
-    let style = if sketch.is_lit(cell_subject(index)) { ground.outlined(Token::Orange, THICK) } else { ground };
+    let ground =
+        Style::filled(if cell == Cell::Occurs { tint(Token::Red) } else { Token::Wash.into() });
+    let style = if sketch.is_lit(cell_subject(index)) {
+        ground.outlined(Token::Orange, THICK)
+    } else {
+        ground
+    };
     sketch.rect(area, CELL_CORNER * em, style);
     let has_word = area.h >= LOWEST_WITH_WORD * em && area.w >= NARROWEST_WITH_WORD * em;
     let line = Track::fixed(LINE_HEIGHT * em);
@@ -136,6 +147,8 @@ fn draw_sign(sketch: &mut Sketch, cell: Cell, at: Point) {
         Cell::Occurs => sketch.circle(at, arm + HAIRLINE, Style::filled(Token::Red)),
         Cell::Snapshot => icons::eye(sketch, at, radius, Token::Green),
         Cell::Wait => icons::hourglass(sketch, at, arm + HAIRLINE, Token::Green),
-        Cell::Error => sketch.path(&Path::default().with_cross(at, arm), Style::line(Token::Green, MEDIUM)),
+        Cell::Error => {
+            sketch.path(&Path::default().with_cross(at, arm), Style::line(Token::Green, MEDIUM))
+        }
     }
 }

@@ -18,15 +18,23 @@ fn hollow(ink: Token) -> Style {
 
 /// A read.
 pub fn eye(sketch: &mut Sketch, centre: Point, radius: f32, ink: Token) {
-    let lids = Path::at(at(-1.0, 0.0)).bend_to(at(0.0, -1.2), at(1.0, 0.0)).bend_to(at(0.0, 1.2), at(-1.0, 0.0));
+    let lids = Path::at(at(-1.0, 0.0))
+        .bend_to(at(0.0, -1.2), at(1.0, 0.0))
+        .bend_to(at(0.0, 1.2), at(-1.0, 0.0));
     place(sketch, &lids.close(), centre, radius, hollow(ink));
     sketch.circle(centre, radius / 3.0, Style::filled(ink));
 }
 
 pub fn hourglass(sketch: &mut Sketch, centre: Point, radius: f32, ink: Token) {
     let square = Area::of_disc(centre, radius);
-    sketch.path(&Path::in_area(square, &[(0.15, 0.0), (0.85, 0.0), (0.15, 1.0), (0.85, 1.0)]).close(), hollow(ink));
-    sketch.path(&Path::in_area(square, &[(0.5, 0.7), (0.75, 1.0), (0.25, 1.0)]).close(), Style::filled(ink));
+    sketch.path(
+        &Path::in_area(square, &[(0.15, 0.0), (0.85, 0.0), (0.15, 1.0), (0.85, 1.0)]).close(),
+        hollow(ink),
+    );
+    sketch.path(
+        &Path::in_area(square, &[(0.5, 0.7), (0.75, 1.0), (0.25, 1.0)]).close(),
+        Style::filled(ink),
+    );
 }
 
 /// What the value of a row counts.
@@ -53,11 +61,23 @@ impl Thing {
         let outline = |corners: &[Point]| Path::rounded(corners, 0.25).close();
         let path = match self {
             Thing::Mug => {
-                let handle = Path::at(at(0.35, -0.4)).curve_to(at(1.15, -0.5), at(1.15, 0.45), at(0.35, 0.35));
+                let handle = Path::at(at(0.35, -0.4)).curve_to(
+                    at(1.15, -0.5),
+                    at(1.15, 0.45),
+                    at(0.35, 0.35),
+                );
                 place(sketch, &handle, centre, radius, Style { fill: None, ..style });
-                outline(&[at(-0.8, -0.75), at(0.35, -0.75), at(0.35, 0.75), at(-0.8, 0.75), at(-0.8, -0.75)])
+                outline(&[
+                    at(-0.8, -0.75),
+                    at(0.35, -0.75),
+                    at(0.35, 0.75),
+                    at(-0.8, 0.75),
+                    at(-0.8, -0.75),
+                ])
             }
-            Thing::Bowl => Path::at(at(-0.9, -0.4)).curve_to(at(-0.8, 0.9), at(0.8, 0.9), at(0.9, -0.4)).close(),
+            Thing::Bowl => Path::at(at(-0.9, -0.4))
+                .curve_to(at(-0.8, 0.9), at(0.8, 0.9), at(0.9, -0.4))
+                .close(),
             Thing::Seat => outline(&[
                 at(-0.85, -0.9),
                 at(-0.45, -0.95),
@@ -74,7 +94,9 @@ impl Thing {
             ]),
             Thing::Person => {
                 sketch.circle(centre.up(0.5 * radius), 0.42 * radius, style);
-                Path::at(at(-0.75, 0.9)).curve_to(at(-0.75, -0.2), at(0.75, -0.2), at(0.75, 0.9)).close()
+                Path::at(at(-0.75, 0.9))
+                    .curve_to(at(-0.75, -0.2), at(0.75, -0.2), at(0.75, 0.9))
+                    .close()
             }
         };
         place(sketch, &path, centre, radius, style);

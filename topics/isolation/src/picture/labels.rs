@@ -45,7 +45,13 @@ pub fn height(sketch: &Sketch, lines: &[Text], width: f32) -> f32 {
 }
 
 /// The lines beside a step. Without a beat, the step is still to come.
-pub fn lines(sketch: &Sketch, world: &World, layout: &Layout, step: u32, beat: Option<&Beat>) -> Vec<Text> {
+pub fn lines(
+    sketch: &Sketch,
+    world: &World,
+    layout: &Layout,
+    step: u32,
+    beat: Option<&Beat>,
+) -> Vec<Text> {
     let schedule = &world.case.schedule;
     let names = &schedule.names;
     let Some(step) = schedule.steps.get(step as usize) else { return Vec::new() };
@@ -62,7 +68,9 @@ pub fn lines(sketch: &Sketch, world: &World, layout: &Layout, step: u32, beat: O
     let answer = Answer::of(world, beat);
     match layout.detail {
         Detail::Verb => vec![label.without_sql(beat, &answer).bold()],
-        _ if beat.has_waited => vec![line(&[&answer.long, answer.without_prefix(), &answer.short], answer.ink)],
+        _ if beat.has_waited => {
+            vec![line(&[&answer.long, answer.without_prefix(), &answer.short], answer.ink)]
+        }
         Detail::OneLine => vec![label.on_one_line(beat, &answer)],
         Detail::Full | Detail::Brief => {
             let mut lines = label.statement_lines(sketch, beat);
@@ -84,8 +92,8 @@ struct Answer {
 impl Answer {
     fn of(world: &World, beat: &Beat) -> Answer {
         let names = &world.case.schedule.names;
-        let has_booked =
-            names.roles[usize::from(beat.session)].starts_with("books ") && world.case.commits_a_write(beat);
+        let has_booked = names.roles[usize::from(beat.session)].starts_with("books ")
+            && world.case.commits_a_write(beat);
         let (long, short) = if has_booked {
             ("has booked".into(), "booked".into())
         } else {
@@ -156,9 +164,13 @@ impl StepLabel<'_> {
         match beat.outcome {
             _ if answer.has_booked => booked_tag(ink),
             Outcome::Skipped => line(&["no write"], ink),
-            _ if beat.read().is_some() => line(&[&["sees ", short.trim_end_matches(" rows")].concat(), short], ink),
+            _ if beat.read().is_some() => {
+                line(&[&["sees ", short.trim_end_matches(" rows")].concat(), short], ink)
+            }
             _ if answer.long.is_empty() || beat.matched() > Some(0) => self.statement(ink),
-            _ if self.keyword == "COMMIT" && beat.failure().is_none() => line(&[short, "aborted"], ink),
+            _ if self.keyword == "COMMIT" && beat.failure().is_none() => {
+                line(&[short, "aborted"], ink)
+            }
             _ => line(&[short], ink),
         }
     }
@@ -168,7 +180,10 @@ impl StepLabel<'_> {
             return self.statement(answer.ink);
         }
         let answered = |statement: &str| [statement, ": ", &answer.short].concat();
-        line(&[&answered(&self.brief), &answered(self.keyword), &answered(self.verb), &answer.short], answer.ink)
+        line(
+            &[&answered(&self.brief), &answered(self.keyword), &answered(self.verb), &answer.short],
+            answer.ink,
+        )
     }
 
     fn statement_lines(&self, sketch: &Sketch, beat: &Beat) -> Vec<Text> {
@@ -176,18 +191,25 @@ impl StepLabel<'_> {
         let fits = |text: &Text| sketch.width_of(text) <= layout.text_width();
         let mut lines = Vec::new();
         match &beat.statement {
-            Some(command) if layout.detail == Detail::Full && !matches!(command, Command::Begin(_)) => {
+            Some(command)
+                if layout.detail == Detail::Full && !matches!(command, Command::Begin(_)) =>
+            {
                 for clause in clauses(command, &world.case.schedule.names, world.settings.product) {
                     let is_long = !fits(&line(&[&clause], Token::Ink));
-                    let line_break = if is_long { clause.find("BETWEEN").or(clause.find("AND")) } else { None };
+                    let line_break =
+                        if is_long { clause.find("BETWEEN").or(clause.find("AND")) } else { None };
                     let (first, second) = clause.split_at(line_break.unwrap_or(clause.len()));
-                    for part in [first.trim_end(), second].into_iter().filter(|part| !part.is_empty()) {
+                    for part in
+                        [first.trim_end(), second].into_iter().filter(|part| !part.is_empty())
+                    {
                         lines.push(line(&[part], Token::Ink).wrapping());
                     }
                 }
             }
             // Where the sessions share one column of text, only the colour tells them apart.
-            Some(_) if layout.arrangement == Arrangement::OneSide => lines.push(self.statement(colour(beat.session))),
+            Some(_) if layout.arrangement == Arrangement::OneSide => {
+                lines.push(self.statement(colour(beat.session)))
+            }
             Some(_) => lines.push(self.statement(Token::Ink)),
             None if layout.is_plain => lines.push(line(&[self.keyword], Token::Soft)),
             None => lines.push(self.statement(Token::Soft)),
@@ -210,7 +232,9 @@ impl StepLabel<'_> {
             return None;
         }
         let base = beat.computed_from.as_ref()?;
-        let [(_, Expression::Apply(operator, operands))] = self.step.command.query().map(Query::assignments)? else {
+        let [(_, Expression::Apply(operator, operands))] =
+            self.step.command.query().map(Query::assignments)?
+        else {
             return None;
         };
         let [_, Expression::Constant(amount)] = &operands[..] else { return None };
@@ -234,7 +258,9 @@ impl StepLabel<'_> {
             return None;
         }
         let longest = match self.condition() {
-            Some(condition) if beat.statement.is_none() => condition.replacen("if", "not sent: needs", 1),
+            Some(condition) if beat.statement.is_none() => {
+                condition.replacen("if", "not sent: needs", 1)
+            }
             _ => long.clone(),
         };
         let seen = if beat.read().is_some() { ["sees ", short].concat() } else { short.clone() };

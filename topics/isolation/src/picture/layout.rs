@@ -37,7 +37,8 @@ pub enum Arrangement {
 pub struct Measures {
     /// The width of a column of text, as a share of the picture's.
     text_share: f32,
-    /// The distance between the lines of two sessions, and what lies between their room and the texts.
+    /// The distance between the lines of two sessions, and what lies between their room and the
+    /// texts.
     line_pitch: Em,
     before_text: Em,
     widest_card: Em,
@@ -67,7 +68,8 @@ const NARROW: Measures = Measures {
     densities: &[(Detail::Brief, Em(2.6)), (Detail::Brief, Em(1.6)), (Detail::OneLine, Em(1.4))],
     ..ONE_SIDE
 };
-const NARROW_WITH_MANY_ROWS: Measures = Measures { text_share: 0.235, before_text: Em(0.15), ..NARROW };
+const NARROW_WITH_MANY_ROWS: Measures =
+    Measures { text_share: 0.235, before_text: Em(0.15), ..NARROW };
 
 const BOTH_SIDES: Measures = Measures {
     text_share: 0.26,
@@ -98,7 +100,12 @@ const PLAIN_NARROW: Measures = Measures {
 const PLAIN_WIDE: Measures = Measures {
     text_share: 0.23,
     widest_card: Em(11.0),
-    densities: &[(Detail::Brief, Em(4.2)), (Detail::Brief, Em(3.4)), (Detail::Brief, Em(2.6)), (Detail::Verb, Em(2.0))],
+    densities: &[
+        (Detail::Brief, Em(4.2)),
+        (Detail::Brief, Em(3.4)),
+        (Detail::Brief, Em(2.6)),
+        (Detail::Verb, Em(2.0)),
+    ],
     ..BOTH_SIDES
 };
 
@@ -138,7 +145,8 @@ pub struct Layout {
 /// The rows that are ever in the table, in order.
 fn row_ids(world: &World) -> Vec<Id> {
     let mut ids: Vec<Id> = Vec::new();
-    let inserted = world.case.run.beats.iter().flat_map(|beat| &beat.plan).flat_map(|plan| plan.new_ids());
+    let inserted =
+        world.case.run.beats.iter().flat_map(|beat| &beat.plan).flat_map(|plan| plan.new_ids());
     for id in world.case.schedule.rows.iter().map(|row| row.0).chain(inserted) {
         if let Err(place) = ids.binary_search(&id) {
             ids.insert(place, id);
@@ -153,9 +161,17 @@ impl Layout {
         let is_plain = view.parts.has(Extra::Plain);
         let mut ids = row_ids(world);
         ids.retain(|id| {
-            !is_plain || world.case.run.beats.iter().flat_map(|beat| &beat.plan).any(|plan| plan.may_touch(*id))
+            !is_plain
+                || world
+                    .case
+                    .run
+                    .beats
+                    .iter()
+                    .flat_map(|beat| &beat.plan)
+                    .any(|plan| plan.may_touch(*id))
         });
-        let sessions = if world.case.schedule.sessions().contains(&2) { SESSIONS } else { SESSIONS - 1 };
+        let sessions =
+            if world.case.schedule.sessions().contains(&2) { SESSIONS } else { SESSIONS - 1 };
         let (arrangement, measures) = match (sketch.size, sessions, ids.len()) {
             (Size::Phone, 2, _) if is_plain => (Arrangement::Narrow, &PLAIN_NARROW),
             (Size::Phone, 2, 0..=1) => (Arrangement::Narrow, &NARROW),
@@ -167,13 +183,22 @@ impl Layout {
         let has_right = arrangement != Arrangement::OneSide;
         let is_wide = arrangement == Arrangement::BothSides;
 
-        let stage = sketch.frame().padded(space.medium, if is_plain { space.medium } else { space.small });
+        let stage =
+            sketch.frame().padded(space.medium, if is_plain { space.medium } else { space.small });
         let heads = Track::fixed(2.0 * (measures.head_radius * em));
-        let rims = Track::fixed(if is_wide { RIM * em } else { 0.0 } + space.small).only_if(is_wide || is_plain);
+        let rims = Track::fixed(if is_wide { RIM * em } else { 0.0 } + space.small)
+            .only_if(is_wide || is_plain);
         let title = sketch.lines(1).only_if(arrangement == Arrangement::Narrow && !is_plain);
         let [title, heads, _, body, _, foot] = stage.rows(
             space.small,
-            [title, heads, rims, Track::rest(), Track::fixed(space.medium).only_if(is_plain), sketch.note_row(2)],
+            [
+                title,
+                heads,
+                rims,
+                Track::rest(),
+                Track::fixed(space.medium).only_if(is_plain),
+                sketch.note_row(2),
+            ],
         );
         let setup = sketch.column_for(&[Text::soft(&world.setup())]).only_if(is_wide);
         let [note, beside_note] = foot.columns(space.large, [Track::rest(), setup]);
@@ -181,11 +206,13 @@ impl Layout {
         let on_left = if has_right { 1 } else { sessions };
         let on_right = sessions - on_left;
         let texts = Track::fixed((measures.text_share * stage.w).min(WIDEST_TEXT * em));
-        let lines = |count: usize| Track::fixed(measures.line_pitch * em * count as f32).only_if(count > 0);
-        let [left_texts, left_lines, table, right_lines, right_texts] = body.padded(0.0, space.tiny).columns(
-            measures.before_text * em,
-            [texts, lines(on_left), Track::rest(), lines(on_right), texts.only_if(has_right)],
-        );
+        let lines =
+            |count: usize| Track::fixed(measures.line_pitch * em * count as f32).only_if(count > 0);
+        let [left_texts, left_lines, table, right_lines, right_texts] =
+            body.padded(0.0, space.tiny).columns(
+                measures.before_text * em,
+                [texts, lines(on_left), Track::rest(), lines(on_right), texts.only_if(has_right)],
+            );
         let table = if is_wide { table.padded(space.small, 0.0) } else { table };
 
         let mut layout = Layout {
@@ -232,7 +259,8 @@ impl Layout {
         self.ys.iter_mut().for_each(|y| *y = first + (*y - packed_first) * scale);
     }
 
-    /// Puts each beat as high as it can be, measured from the top of the table. Returns the height that all take.
+    /// Puts each beat as high as it can be, measured from the top of the table. Returns the height
+    /// that all take.
     fn pack(&mut self, sketch: &Sketch, world: &World) -> f32 {
         let Layout { em, measures, card_height, .. } = *self;
         let case = &world.case;
@@ -240,13 +268,15 @@ impl Layout {
         let mut cards_end = card_height;
         let mut texts_end = [0.0; 2];
         let mut has_arrow = false;
-        let has_conflicts = self.is_plain && case.run.beats.iter().any(|beat| !beat.inside.conflicts.is_empty());
+        let has_conflicts =
+            self.is_plain && case.run.beats.iter().any(|beat| !beat.inside.conflicts.is_empty());
         self.ys.clear();
         let beats = case.run.beats.iter().map(|beat| (beat.step, Some(beat)));
         for (step, beat) in beats.chain(case.run.unsent.iter().map(|step| (*step, None))) {
             let side = usize::from(self.is_left(case.session_of(step)));
             let statement = beat.and_then(|beat| beat.statement.as_ref());
-            // The arrow of the beat before runs across the columns, and a version must not cover it.
+            // The arrow of the beat before runs across the columns, and a version must not cover
+            // it.
             let below_arrow = if has_conflicts {
                 y + RIM * em
             } else if has_arrow {
@@ -254,9 +284,13 @@ impl Layout {
             } else {
                 0.0
             };
-            has_arrow = !matches!(statement, None | Some(Command::Begin(_))) && !beat.is_some_and(Beat::is_plain_read);
-            y = (y + measures.beat_pitch * em).max(texts_end[side]).max(cards_end + CARD_TO_BEAT * em);
-            // The first BEGIN draws nothing in the columns, and needs no distance from the first versions.
+            has_arrow = !matches!(statement, None | Some(Command::Begin(_)))
+                && !beat.is_some_and(Beat::is_plain_read);
+            y = (y + measures.beat_pitch * em)
+                .max(texts_end[side])
+                .max(cards_end + CARD_TO_BEAT * em);
+            // The first BEGIN draws nothing in the columns, and needs no distance from the first
+            // versions.
             if self.ys.is_empty() && matches!(statement, Some(Command::Begin(_))) {
                 y = card_height + sketch.space.small;
             }
@@ -264,13 +298,20 @@ impl Layout {
                 y = y.max(below_arrow.max(cards_end + CARD_TO_CARD * em) + card_height / 2.0);
                 cards_end = y + card_height / 2.0;
             }
-            let height =
-                |beat| labels::height(sketch, &labels::lines(sketch, world, self, step, beat), self.text_width());
+            let height = |beat| {
+                labels::height(
+                    sketch,
+                    &labels::lines(sketch, world, self, step, beat),
+                    self.text_width(),
+                )
+            };
             let to_come = if beat.is_some_and(|it| it.has_waited) { 0.0 } else { height(None) };
             texts_end[side] = y + height(beat).max(to_come) + measures.between_texts * em;
             self.ys.push(y);
         }
-        (y + HALF_LINE * em).max(cards_end).max(texts_end[0].max(texts_end[1]) - LINE_HEIGHT * em / 2.0)
+        (y + HALF_LINE * em)
+            .max(cards_end)
+            .max(texts_end[0].max(texts_end[1]) - LINE_HEIGHT * em / 2.0)
     }
 
     /// The height of the versions with which the table begins.
@@ -285,9 +326,11 @@ impl Layout {
     /// The height that time has reached after this many beats.
     pub fn after(&self, beats: usize) -> f32 {
         const SHARE_OF_WAY_TO_NEXT: f32 = 0.6;
-        let last = beats.checked_sub(1).map_or(self.table.y + self.card_height, |last| self.y(last));
+        let last =
+            beats.checked_sub(1).map_or(self.table.y + self.card_height, |last| self.y(last));
         let past_card = self.card_height / 2.0 + CARD_TO_BEAT * self.em;
-        (last + (SHARE_OF_WAY_TO_NEXT * (self.y(beats) - last)).min(past_card)).min(self.table.bottom())
+        (last + (SHARE_OF_WAY_TO_NEXT * (self.y(beats) - last)).min(past_card))
+            .min(self.table.bottom())
     }
 
     pub fn is_left(&self, session: Session) -> bool {
@@ -303,7 +346,8 @@ impl Layout {
         if self.is_left(session) { 1.0 } else { -1.0 }
     }
 
-    /// The point of an area at a share of its width, counted from a session's side, and a share of its height.
+    /// The point of an area at a share of its width, counted from a session's side, and a share of
+    /// its height.
     pub fn facing(&self, session: Session, area: Area, x_share: f32, y_share: f32) -> Point {
         area.point(if self.is_left(session) { x_share } else { 1.0 - x_share }, y_share)
     }
@@ -334,7 +378,10 @@ impl Layout {
 
     /// The middle of a row's column. An id that is never in the table lies between two columns.
     pub fn x(&self, id: Id) -> f32 {
-        let columns = self.ids.binary_search(&id).map_or_else(|place| place as f32, |place| place as f32 + 0.5);
+        let columns = self
+            .ids
+            .binary_search(&id)
+            .map_or_else(|place| place as f32, |place| place as f32 + 0.5);
         self.table.x + columns * self.column_width()
     }
 
@@ -347,7 +394,9 @@ impl Layout {
         const FARTHEST: Em = Em(1.5);
         /// How far each session's lock is from the middle, in quarters of a version's width.
         const OFFSETS: [f32; SESSIONS] = [-1.0, 1.0, 1.8];
-        self.x(id) + (self.card_width / 4.0).min(FARTHEST * self.em) * OFFSETS[usize::from(session) % SESSIONS]
+        self.x(id)
+            + (self.card_width / 4.0).min(FARTHEST * self.em)
+                * OFFSETS[usize::from(session) % SESSIONS]
     }
 
     /// The area of a beat's mark and the first line of its text, by which it is dragged.

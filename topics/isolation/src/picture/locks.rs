@@ -1,4 +1,5 @@
-//! Locks on rows and gaps, the sessions that wait for them, and PostgreSQL's conflicts between reads and writes.
+//! Locks on rows and gaps, the sessions that wait for them, and PostgreSQL's conflicts between
+//! reads and writes.
 
 use super::{Picture, bold, colour, icons, remark};
 use crate::model::{Conflict, Failure, Id, Lock, Mode, Session, Target};
@@ -20,7 +21,9 @@ pub struct Span {
 /// Whether a statement may need the lock on a row or a gap.
 fn may_need(beat: &Beat, target: Target) -> bool {
     beat.plan.as_ref().is_some_and(|plan| match target {
-        Target::Gap { after, before } => plan.new_ids().any(|id| after < Some(id) && before.is_none_or(|it| id < it)),
+        Target::Gap { after, before } => {
+            plan.new_ids().any(|id| after < Some(id) && before.is_none_or(|it| id < it))
+        }
         Target::Row(id) => plan.may_touch(id),
     })
 }
@@ -31,7 +34,11 @@ impl Picture<'_> {
         for (index, beat) in self.beats.iter().enumerate() {
             let earlier = &self.case.run.inside(index).locks;
             for lock in beat.inside.locks.iter().filter(|lock| !earlier.contains(lock)) {
-                let held = self.beats.iter().skip(index).position(|later| !later.inside.locks.contains(lock));
+                let held = self
+                    .beats
+                    .iter()
+                    .skip(index)
+                    .position(|later| !later.inside.locks.contains(lock));
                 let to = held.map_or(self.now, |beats| self.layout.y(index + beats));
                 spans.push(Span { lock: *lock, from: self.layout.y(index), to });
             }
@@ -49,9 +56,16 @@ impl Picture<'_> {
         const CLEAR_OF_ROW: f32 = 0.42;
         let Target::Gap { after, before } = span.lock.target else { return None };
         let layout = &self.layout;
-        let left = after.map_or(layout.table.x, |id| layout.x(id) + CLEAR_OF_ROW * layout.card_width);
-        let right = before.map_or(layout.table.right(), |id| layout.x(id) - CLEAR_OF_ROW * layout.card_width);
-        Some(Area { x: left, y: span.from, w: (right - left).max(MEDIUM), h: (span.to - span.from).max(0.0) })
+        let left =
+            after.map_or(layout.table.x, |id| layout.x(id) + CLEAR_OF_ROW * layout.card_width);
+        let right = before
+            .map_or(layout.table.right(), |id| layout.x(id) - CLEAR_OF_ROW * layout.card_width);
+        Some(Area {
+            x: left,
+            y: span.from,
+            w: (right - left).max(MEDIUM),
+            h: (span.to - span.from).max(0.0),
+        })
     }
 
     pub(super) fn draw_gap_locks(&mut self, spans: &[Span]) {
@@ -61,7 +75,8 @@ impl Picture<'_> {
         for span in spans {
             let Some(area) = self.gap_area(span).filter(|area| area.h > HAIRLINE) else { continue };
             let ink = colour(span.lock.session);
-            let style = Style::filled(Ink::with_alpha(ink, FILL_ALPHA)).outlined(faded(ink), HAIRLINE);
+            let style =
+                Style::filled(Ink::with_alpha(ink, FILL_ALPHA)).outlined(faded(ink), HAIRLINE);
             self.sketch.rect(area, CELL_CORNER * self.sketch.em, style);
             self.sketch.hatch(
                 area,
@@ -73,7 +88,12 @@ impl Picture<'_> {
 
     fn bar(&self, span: &Span, id: Id) -> Area {
         let w = BAR_WIDTH * self.sketch.em;
-        Area { x: self.layout.lock_x(id, span.lock.session) - w / 2.0, y: span.from, w, h: span.to - span.from }
+        Area {
+            x: self.layout.lock_x(id, span.lock.session) - w / 2.0,
+            y: span.from,
+            w,
+            h: span.to - span.from,
+        }
     }
 
     /// An exclusive lock is a full bar, and a shared one is hollow.
@@ -89,11 +109,15 @@ impl Picture<'_> {
             };
             self.sketch.rect(bar, CELL_CORNER * self.sketch.em, style);
             self.protect(bar);
-            let is_released =
-                span.to < self.now && self.world.ended.is_none_or(|_| span.to <= self.layout.y(self.beats.len() - 1));
+            let is_released = span.to < self.now
+                && self.world.ended.is_none_or(|_| span.to <= self.layout.y(self.beats.len() - 1));
             if is_released {
                 let end = Point::new(self.layout.line_x(span.lock.session), span.to);
-                self.sketch.line(bar.bottom_middle(), end, Style::line(Ink::with_alpha(ink, RELEASE_ALPHA), HAIRLINE));
+                self.sketch.line(
+                    bar.bottom_middle(),
+                    end,
+                    Style::line(Ink::with_alpha(ink, RELEASE_ALPHA), HAIRLINE),
+                );
                 self.protect_line(bar.bottom_middle(), end);
             }
         }
@@ -118,7 +142,8 @@ impl Picture<'_> {
                     let words = words("gap lock");
                     let text = bold(&words, colour(session)).or(letter(session));
                     let first_line = gap.top_middle().down(LINE_HEIGHT * self.sketch.em / 2.0);
-                    let place = Place::at(first_line).or(Place::above(gap)).or(Place::at(gap.middle()));
+                    let place =
+                        Place::at(first_line).or(Place::above(gap)).or(Place::at(gap.middle()));
                     let second_line_above = gap.top_middle().up(LINE_HEIGHT * self.sketch.em);
                     (words, text, place.or(Place::at(second_line_above)).or(Place::below(gap)))
                 }
@@ -131,15 +156,17 @@ impl Picture<'_> {
         }
     }
 
-    /// A padlock stands at the top of its bar, or below the version that covers that. If it has room, this returns the
-    /// places of its name.
+    /// A padlock stands at the top of its bar, or below the version that covers that. If it has
+    /// room, this returns the places of its name.
     fn draw_padlock(&mut self, span: &Span, id: Id) -> Option<Place> {
         let radius = self.layout.measures.padlock_radius * self.sketch.em;
         let bar = self.bar(span, id);
         let top = Area::of_disc(bar.top_middle(), radius);
-        let below_card = top.moved(0.0, self.layout.card_height / 2.0 + radius + self.sketch.space.small);
+        let below_card =
+            top.moved(0.0, self.layout.card_height / 2.0 + radius + self.sketch.space.small);
         let is_free = |disc: &Area| {
-            let is_on_bar = disc.middle().y + self.sketch.space.small < span.to || span.to >= self.now;
+            let is_on_bar =
+                disc.middle().y + self.sketch.space.small < span.to || span.to >= self.now;
             is_on_bar && !self.cards.iter().chain(&self.signs).any(|it| it.overlaps(*disc))
         };
         let disc = [top, below_card].into_iter().find(is_free)?;
@@ -151,7 +178,11 @@ impl Picture<'_> {
             0 => Place::left_of(disc).or(Place::right_of(disc)),
             _ => Place::right_of(disc).or(Place::left_of(disc)),
         };
-        Some(beside(disc).or(beside(disc.moved(0.0, radius))).or(beside(Area::of_disc(bar.middle(), radius))))
+        Some(
+            beside(disc)
+                .or(beside(disc.moved(0.0, radius)))
+                .or(beside(Area::of_disc(bar.middle(), radius))),
+        )
     }
 
     /// The lock that a beat has asked for in vain, and its holder.
@@ -162,10 +193,12 @@ impl Picture<'_> {
                 return Some((wait.target, wait.behind));
             }
         }
-        let is_refused = !beat.has_waited && matches!(beat.failure(), Some(Failure::Deadlock | Failure::NoWait));
+        let is_refused =
+            !beat.has_waited && matches!(beat.failure(), Some(Failure::Deadlock | Failure::NoWait));
         let locks = &self.case.run.inside(index).locks;
-        let lock =
-            locks.iter().find(|lock| is_refused && lock.session != beat.session && may_need(beat, lock.target))?;
+        let lock = locks.iter().find(|lock| {
+            is_refused && lock.session != beat.session && may_need(beat, lock.target)
+        })?;
         Some((lock.target, lock.session))
     }
 
@@ -179,7 +212,10 @@ impl Picture<'_> {
             let x = match (target, beat.id()) {
                 // PostgreSQL stores an inserted row before it waits for the key.
                 (Target::Row(id), _)
-                    if beat.written.iter().any(|it| self.card(*it) == self.layout.card(id, from.y)) =>
+                    if beat
+                        .written
+                        .iter()
+                        .any(|it| self.card(*it) == self.layout.card(id, from.y)) =>
                 {
                     self.layout.facing(session, self.layout.card(id, from.y), 0.0, 0.5).x
                 }
@@ -228,18 +264,31 @@ impl Picture<'_> {
         const NEAR_READ: f32 = 0.14;
         const SHORTEST_WITH_TAG: Em = Em(7.0);
         const SHORTEST_WITH_ROOM: Em = Em(9.0);
-        let reads =
-            self.beats.iter().enumerate().take(found + 1).filter(|(_, it)| it.session == reader && it.plan.is_some());
+        let reads = self
+            .beats
+            .iter()
+            .enumerate()
+            .take(found + 1)
+            .filter(|(_, it)| it.session == reader && it.plan.is_some());
         let mut written = self.versions();
-        written.retain(|(number, it)| it.writer == Some(writer) && self.case.run.origin(*number) <= Some(found));
-        let pairs = Vec::from_iter(reads.flat_map(|read| written.iter().rev().map(move |version| (read, *version))));
-        let exact = pairs.iter().find(|((_, beat), (_, version))| may_need(beat, Target::Row(version.id)));
+        written.retain(|(number, it)| {
+            it.writer == Some(writer) && self.case.run.origin(*number) <= Some(found)
+        });
+        let pairs = Vec::from_iter(
+            reads.flat_map(|read| written.iter().rev().map(move |version| (read, *version))),
+        );
+        let exact =
+            pairs.iter().find(|((_, beat), (_, version))| may_need(beat, Target::Row(version.id)));
         let Some(((read, _), (number, _))) = exact.or(pairs.first()) else { return };
         let from = self.layout.mark(*read, reader);
         let card = self.card(*number);
         let to = self.layout.facing(reader, card, INDENT, if from.y < card.y { 0.0 } else { 1.0 });
         let curve = Curve { from, control: Point { x: to.x, ..from }, to };
-        self.sketch.curved_arrow(&curve, self.progress_of(found), Style::line(Token::Orange, THICK));
+        self.sketch.curved_arrow(
+            &curve,
+            self.progress_of(found),
+            Style::line(Token::Orange, THICK),
+        );
         if curve.length() < SHORTEST_WITH_TAG * self.sketch.em {
             return;
         }

@@ -1,5 +1,5 @@
-//! The picture. Time runs down: each session has a line with its steps, and each row a column with its versions.
-//! Snapshots wrap the versions that they see, and locks run down the columns.
+//! The picture. Time runs down: each session has a line with its steps, and each row a column with
+//! its versions. Snapshots wrap the versions that they see, and locks run down the columns.
 
 mod anomalies;
 mod icons;
@@ -42,11 +42,19 @@ impl Drawing for World {
         }
         let sketch = Sketch::new(view);
         let layout = Layout::new(&sketch, self, view);
-        // A beat's motion leads up to its time, so that a run which is stopped at a beat shows all of it.
-        let begun = self.case.run.beats.iter().take_while(|beat| self.time_of(beat) < at + self.motion()).count();
+        // A beat's motion leads up to its time, so that a run which is stopped at a beat shows all
+        // of it.
+        let begun = self
+            .case
+            .run
+            .beats
+            .iter()
+            .take_while(|beat| self.time_of(beat) < at + self.motion())
+            .count();
         let beats = self.case.run.beats.get(..begun.max(self.told as usize)).unwrap_or_default();
         let latest = beats.last().filter(|_| self.ended.is_none()).map(|beat| self.time_of(beat));
-        let progress = latest.map_or(1.0, |to| ease(between(at, to.saturating_sub(self.motion()), to)));
+        let progress =
+            latest.map_or(1.0, |to| ease(between(at, to.saturating_sub(self.motion()), to)));
         let now = match self.ended {
             Some(_) => layout.after(layout.ys.len()),
             None => lerp(
@@ -131,7 +139,8 @@ impl Picture<'_> {
         if beat + 1 == self.beats.len() { self.progress } else { 1.0 }
     }
 
-    /// Keeps remarks off a bar, an arrow or a sign, except where it passes a version, whose value must stay.
+    /// Keeps remarks off a bar, an arrow or a sign, except where it passes a version, whose value
+    /// must stay.
     fn protect(&mut self, mut rest: Area) {
         for card in &self.cards {
             if card.overlaps(rest) {
@@ -156,7 +165,11 @@ impl Picture<'_> {
         let Layout { table, corner, arrangement, .. } = self.layout;
         let style = Style::line(WIRE, HAIRLINE);
         if self.world.ended.is_none() {
-            self.sketch.line(Point::new(table.x, self.now), Point::new(table.right(), self.now), style.dashed());
+            self.sketch.line(
+                Point::new(table.x, self.now),
+                Point::new(table.right(), self.now),
+                style.dashed(),
+            );
         }
         if arrangement == Arrangement::BothSides {
             let top = Point::new(corner.x + self.sketch.em, table.y - self.sketch.space.small);
@@ -169,15 +182,19 @@ impl Picture<'_> {
     fn draw_setup(&mut self) {
         let setup = self.world.setup();
         match self.layout.arrangement {
-            Arrangement::BothSides => {
-                self.sketch.label(Text::soft(&setup), Place::aligned_in(self.layout.setup, 1.0, 1.0))
-            }
+            Arrangement::BothSides => self
+                .sketch
+                .label(Text::soft(&setup), Place::aligned_in(self.layout.setup, 1.0, 1.0)),
             Arrangement::Narrow if self.layout.is_plain => {}
-            Arrangement::Narrow => self.sketch.label(Text::soft(&setup), Place::inside(self.layout.setup)),
+            Arrangement::Narrow => {
+                self.sketch.label(Text::soft(&setup), Place::inside(self.layout.setup))
+            }
             Arrangement::OneSide => {
                 let (product, level) = setup.split_once(", ").unwrap_or((&setup, ""));
-                self.sketch
-                    .label(Text::soft(product).over(Text::soft(level)), Place::aligned_in(self.layout.setup, 0.0, 0.0));
+                self.sketch.label(
+                    Text::soft(product).over(Text::soft(level)),
+                    Place::aligned_in(self.layout.setup, 0.0, 0.0),
+                );
             }
         }
     }
@@ -189,43 +206,60 @@ impl Picture<'_> {
             return Some((format!("{head}. {why}"), None));
         }
         if let Some(finding) = self.case.finding.as_ref().filter(|_| self.world.ended.is_some()) {
-            return Some((format!("{head}. {why}"), finding.version.map(|version| self.card(version).bottom_middle())));
+            return Some((
+                format!("{head}. {why}"),
+                finding.version.map(|version| self.card(version).bottom_middle()),
+            ));
         }
         let mut latest = self.beats.iter().enumerate().rev();
         let failed = latest.clone().find_map(|(index, beat)| {
             let failure = beat.failure().filter(|failure| *failure != Failure::Aborted)?;
-            let undone =
-                self.versions().pop().filter(|(_, it)| it.fate == Fate::Undone && it.writer == Some(beat.session));
+            let undone = self
+                .versions()
+                .pop()
+                .filter(|(_, it)| it.fate == Fate::Undone && it.writer == Some(beat.session));
             Some((
                 words::cause(beat, failure),
                 Some(undone.map_or(self.beside_step(index), |it| self.card(it.0).bottom_middle())),
             ))
         });
         let waits = &self.case.run.inside(self.beats.len()).waits;
-        let is_waiting =
-            |beat: &Beat| beat.outcome == Outcome::Waits && waits.iter().any(|it| it.session == beat.session);
+        let is_waiting = |beat: &Beat| {
+            beat.outcome == Outcome::Waits && waits.iter().any(|it| it.session == beat.session)
+        };
         let waiting = latest.find(|(_, beat)| is_waiting(beat));
         let waiting = waiting.map(|(_, beat)| (words::wait(beat, &self.case.schedule.names), None));
-        failed.or(waiting).or(self.world.ended.map(|_| self.ending().unwrap_or((format!("{head}. {why}"), None))))
+        failed
+            .or(waiting)
+            .or(self.world.ended.map(|_| self.ending().unwrap_or((format!("{head}. {why}"), None))))
     }
 
     /// What has become of the newest version, in a run without an anomaly.
     fn ending(&self) -> Option<(String, Option<Point>)> {
         let (number, version) = self.versions().pop().filter(|_| self.layout.is_plain)?;
         let writer = letter(version.writer?);
-        let words =
-            match self.beats.iter().find(|beat| beat.has_waited).map(|beat| (letter(beat.session), beat.matched())) {
-                _ if version.fate == Fate::Undone => {
-                    format!("{writer} never commits this version, so nobody else sees it.")
-                }
-                Some((waiter, Some(0))) => format!("The version has changed, so {waiter}’s write matches no row."),
-                Some((waiter, _)) if waiter == writer => {
-                    format!("{waiter} waits for the lock, and then starts from the newest value.")
-                }
-                Some((waiter, _)) => format!("{waiter} waits for {writer}’s lock, and then sees this new version."),
-                None => format!("Only a snapshot taken after {writer}’s commit has this version."),
-            };
-        // The line would cross the arrow of a wait below the version, so it ends at the step that has waited.
+        let words = match self
+            .beats
+            .iter()
+            .find(|beat| beat.has_waited)
+            .map(|beat| (letter(beat.session), beat.matched()))
+        {
+            _ if version.fate == Fate::Undone => {
+                format!("{writer} never commits this version, so nobody else sees it.")
+            }
+            Some((waiter, Some(0))) => {
+                format!("The version has changed, so {waiter}’s write matches no row.")
+            }
+            Some((waiter, _)) if waiter == writer => {
+                format!("{waiter} waits for the lock, and then starts from the newest value.")
+            }
+            Some((waiter, _)) => {
+                format!("{waiter} waits for {writer}’s lock, and then sees this new version.")
+            }
+            None => format!("Only a snapshot taken after {writer}’s commit has this version."),
+        };
+        // The line would cross the arrow of a wait below the version, so it ends at the step that
+        // has waited.
         let card = self.card(number);
         let is_barred = self.signs.first().is_some_and(|sign| sign.y > card.y);
         let waited = self.beats.iter().position(|beat| beat.has_waited).filter(|_| is_barred);
@@ -236,14 +270,19 @@ impl Picture<'_> {
     fn beside_step(&self, beat: usize) -> Point {
         const BESIDE_LINES: Em = Em(0.62);
         let session = self.beats.get(beat).map_or(0, |beat| beat.session);
-        let x = self.layout.innermost_line_x(session) + self.layout.inwards(session) * (BESIDE_LINES * self.sketch.em);
+        let x = self.layout.innermost_line_x(session)
+            + self.layout.inwards(session) * (BESIDE_LINES * self.sketch.em);
         Point::new(x, self.layout.y(beat))
     }
 
     fn draw_note(&mut self) {
         match self.note() {
-            Some((words, Some(target))) => self.sketch.note(self.layout.note, Text::note(&words), target),
-            Some((words, None)) => self.sketch.label(Text::note(&words), Place::aligned_in(self.layout.note, 0.0, 0.0)),
+            Some((words, Some(target))) => {
+                self.sketch.note(self.layout.note, Text::note(&words), target)
+            }
+            Some((words, None)) => {
+                self.sketch.label(Text::note(&words), Place::aligned_in(self.layout.note, 0.0, 0.0))
+            }
             None => {}
         }
     }

@@ -41,12 +41,20 @@ fn places(case: &Case, layout: &Layout, drag: Drag) -> Option<(usize, usize)> {
 }
 
 impl Strokes<World> for Pointer {
-    fn gesture(&self, world: &World, _at: Micros, view: &View, point: (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        world: &World,
+        _at: Micros,
+        view: &View,
+        point: (f32, f32),
+    ) -> Option<Gesture> {
         let point = Point::from(point);
         let sketch = Sketch::new(view);
         match world.settings.show {
             Show::Table => anomalies::cell_at(&sketch, point).map(|_| Gesture::Click),
-            Show::Schedule => held(&world.case, &Layout::new(&sketch, world, view), point).map(|_| Gesture::Drag),
+            Show::Schedule => {
+                held(&world.case, &Layout::new(&sketch, world, view), point).map(|_| Gesture::Drag)
+            }
         }
     }
 
@@ -62,7 +70,8 @@ impl Strokes<World> for Pointer {
         let case = &world.case;
         if world.settings.show == Show::Table {
             let (row, column) = table::place(anomalies::cell_at(&sketch, from.into()).ok_or("")?);
-            let ((_, preset), (product, level)) = ROWS.get(row).zip(COLUMNS.get(column)).ok_or("")?;
+            let ((_, preset), (product, level)) =
+                ROWS.get(row).zip(COLUMNS.get(column)).ok_or("")?;
             return Ok(Drawn::Set(vec![
                 Setting::Preset.to(*preset),
                 Setting::Product.to(*product),
@@ -70,7 +79,8 @@ impl Strokes<World> for Pointer {
                 Setting::Show.to(Show::Schedule),
             ]));
         }
-        let (from, to) = places(case, &Layout::new(&sketch, world, view), Drag { from, to }).ok_or("")?;
+        let (from, to) =
+            places(case, &Layout::new(&sketch, world, view), Drag { from, to }).ok_or("")?;
         let steps = moves::moved(case, from, to);
         if steps == case.taken() {
             return Err(if from == to {
@@ -95,7 +105,9 @@ impl Picture<'_> {
     pub(super) fn draw_dragged_step(&mut self, drag: Drag) {
         let place = held(self.case, &self.layout, drag.from.into());
         let step = place.and_then(|place| self.case.taken().get(place).copied());
-        let Some(step) = step.and_then(|step| self.case.schedule.steps.get(step as usize)) else { return };
+        let Some(step) = step.and_then(|step| self.case.schedule.steps.get(step as usize)) else {
+            return;
+        };
         let (_, word) = words::brief(&step.command, &self.case.schedule.names);
         let ink = colour(step.session);
         let at = Point { x: self.layout.line_x(step.session), ..drag.to.into() };

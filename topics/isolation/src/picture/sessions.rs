@@ -31,15 +31,28 @@ impl Picture<'_> {
         for session in sessions.iter().copied() {
             let ink = colour(session);
             let head = Point::new(self.layout.line_x(session), self.layout.heads.middle().y);
-            self.sketch.hit_area(Area::of_disc(head, radius), session_subject(session), letter(session));
-            self.sketch.line(head, Point { y: self.layout.table.bottom(), ..head }, Style::line(Token::Line, THIN));
+            self.sketch.hit_area(
+                Area::of_disc(head, radius),
+                session_subject(session),
+                letter(session),
+            );
+            self.sketch.line(
+                head,
+                Point { y: self.layout.table.bottom(), ..head },
+                Style::line(Token::Line, THIN),
+            );
             self.sketch.keep_clear(self.layout.side(session).lines.padded(radius / 2.0, 0.0));
             self.draw_transactions(session);
             self.draw_mark(session, head, radius, Style::filled(ink));
-            self.sketch.label(Text::name(letter(session)).small().ink(ink.text_on()), Place::at(head));
+            self.sketch
+                .label(Text::name(letter(session)).small().ink(ink.text_on()), Place::at(head));
             if self.layout.arrangement == Arrangement::Narrow && self.layout.is_plain {
                 let size = PERSON_HEIGHT * self.sketch.em;
-                self.sketch.person(head.moved(-self.layout.inwards(session) * size, size / 3.0), size, ink);
+                self.sketch.person(
+                    head.moved(-self.layout.inwards(session) * size, size / 3.0),
+                    size,
+                    ink,
+                );
             } else if self.layout.arrangement != Arrangement::OneSide {
                 self.label_role(session, session > 0 && sessions.len() > 2);
             }
@@ -48,16 +61,31 @@ impl Picture<'_> {
 
     /// A session's line is solid while a transaction is open, and dashed while it waits.
     fn draw_transactions(&mut self, session: Session) {
-        for (index, beat) in self.beats.iter().enumerate().filter(|(_, beat)| beat.session == session) {
-            let next = self.case.run.beats.iter().enumerate().skip(index + 1).find(|(_, it)| it.session == session);
-            let goes_on = beat.transaction.is_some() && next.is_some_and(|(_, it)| it.transaction == beat.transaction);
+        for (index, beat) in
+            self.beats.iter().enumerate().filter(|(_, beat)| beat.session == session)
+        {
+            let next = self
+                .case
+                .run
+                .beats
+                .iter()
+                .enumerate()
+                .skip(index + 1)
+                .find(|(_, it)| it.session == session);
+            let goes_on = beat.transaction.is_some()
+                && next.is_some_and(|(_, it)| it.transaction == beat.transaction);
             let waits = beat.outcome == Outcome::Waits;
             if goes_on || waits {
                 let from = self.layout.mark(index, session);
-                let y =
-                    next.filter(|(next, _)| *next < self.beats.len()).map_or(self.now, |(next, _)| self.layout.y(next));
+                let y = next
+                    .filter(|(next, _)| *next < self.beats.len())
+                    .map_or(self.now, |(next, _)| self.layout.y(next));
                 let line = Style::line(colour(session), THICK);
-                self.sketch.line(from, Point { y, ..from }, if waits { line.dashed() } else { line });
+                self.sketch.line(
+                    from,
+                    Point { y, ..from },
+                    if waits { line.dashed() } else { line },
+                );
             }
         }
     }
@@ -65,14 +93,34 @@ impl Picture<'_> {
     /// What a session wants to do.
     fn label_role(&mut self, session: Session, shares_side: bool) {
         let role = &self.case.schedule.names.roles[usize::from(session)];
-        let words = if shares_side && !role.is_empty() { [letter(session), ": ", role].concat() } else { role.clone() };
+        let words = if shares_side && !role.is_empty() {
+            [letter(session), ": ", role].concat()
+        } else {
+            role.clone()
+        };
         let down = if shares_side && session == 2 { LINE_HEIGHT * self.sketch.em } else { 0.0 };
-        let row = self.layout.side(session).texts.in_row(self.layout.heads).padded(self.sketch.space.small, 0.0);
+        let row = self
+            .layout
+            .side(session)
+            .texts
+            .in_row(self.layout.heads)
+            .padded(self.sketch.space.small, 0.0);
         let start = self.layout.facing(session, row, 1.0, 0.5).down(down);
-        let place = if self.layout.is_left(session) { Place::ending_at(start) } else { Place::starting_at(start) };
+        let place = if self.layout.is_left(session) {
+            Place::ending_at(start)
+        } else {
+            Place::starting_at(start)
+        };
         let text = Text::name(&words).ink(colour(session));
-        let text = if self.layout.arrangement == Arrangement::Narrow { text.small().optional() } else { text };
-        self.sketch.label(if shares_side { text.shrinking() } else { text.wrapping() }, place.within(row.w));
+        let text = if self.layout.arrangement == Arrangement::Narrow {
+            text.small().optional()
+        } else {
+            text
+        };
+        self.sketch.label(
+            if shares_side { text.shrinking() } else { text.wrapping() },
+            place.within(row.w),
+        );
     }
 
     pub(super) fn draw_steps(&mut self) {
@@ -97,11 +145,24 @@ impl Picture<'_> {
         let session = self.case.session_of(step);
         let at = self.layout.mark(index, session);
         let ink = colour(session);
-        self.sketch.hit_area(self.sketch.inside(self.layout.grip(index, session)), self.case.subject(step), "A step");
+        self.sketch.hit_area(
+            self.sketch.inside(self.layout.grip(index, session)),
+            self.case.subject(step),
+            "A step",
+        );
         match beat.filter(|beat| beat.outcome != Outcome::Skipped) {
-            None => self.draw_mark(session, at, MARK_ARM * em, Style::filled(Token::Card).outlined(Token::Soft, THIN)),
-            Some(beat) if beat.failure().is_some() => self.sketch.failure_badge(at, BADGE_RADIUS * em),
-            Some(beat) if beat.read().is_some() => icons::eye(&mut self.sketch, at, EYE_RADIUS * em, ink),
+            None => self.draw_mark(
+                session,
+                at,
+                MARK_ARM * em,
+                Style::filled(Token::Card).outlined(Token::Soft, THIN),
+            ),
+            Some(beat) if beat.failure().is_some() => {
+                self.sketch.failure_badge(at, BADGE_RADIUS * em)
+            }
+            Some(beat) if beat.read().is_some() => {
+                icons::eye(&mut self.sketch, at, EYE_RADIUS * em, ink)
+            }
             Some(_) => self.draw_mark(
                 session,
                 at,
@@ -113,7 +174,10 @@ impl Picture<'_> {
         for line in labels::lines(&self.sketch, self.world, &self.layout, step, beat) {
             row.h = self.sketch.height_of(&line, row.w);
             let pitch = labels::height(&self.sketch, std::slice::from_ref(&line), row.w);
-            self.sketch.label(line, Place::aligned_in(row, if self.layout.is_left(session) { 1.0 } else { 0.0 }, 0.5));
+            self.sketch.label(
+                line,
+                Place::aligned_in(row, if self.layout.is_left(session) { 1.0 } else { 0.0 }, 0.5),
+            );
             row.y += pitch;
         }
     }

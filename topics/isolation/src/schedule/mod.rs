@@ -1,4 +1,5 @@
-//! A schedule: what the applications of several sessions send, and in which order. It knows no time and no picture.
+//! A schedule: what the applications of several sessions send, and in which order. It knows no time
+//! and no picture.
 
 mod anomaly;
 mod grammar;
@@ -71,13 +72,16 @@ impl Schedule {
 
     /// The same steps, one session after the other.
     pub fn serial(&self) -> Schedule {
-        let of_session = |session| self.steps.iter().filter(move |step| step.session == session).cloned();
+        let of_session =
+            |session| self.steps.iter().filter(move |step| step.session == session).cloned();
         Schedule { steps: (0..SESSIONS as Session).flat_map(of_session).collect(), ..self.clone() }
     }
 
     /// The sessions that have a step.
     pub fn sessions(&self) -> Vec<Session> {
-        (0..SESSIONS as Session).filter(|session| self.steps.iter().any(|step| step.session == *session)).collect()
+        (0..SESSIONS as Session)
+            .filter(|session| self.steps.iter().any(|step| step.session == *session))
+            .collect()
     }
 }
 

@@ -9,7 +9,8 @@ use crate::model::sql::{Datum, Schema};
 pub struct Names {
     pub(super) table: Option<String>,
     pub schema: Schema,
-    /// Whether the text has `CREATE TABLE`. Otherwise, the first use of the second column gives it its name.
+    /// Whether the text has `CREATE TABLE`. Otherwise, the first use of the second column gives it
+    /// its name.
     pub(super) is_declared: bool,
     pub(super) is_value_named: bool,
     /// The secondary indexes. They are not modelled, so a statement that depends on one is refused.
@@ -31,8 +32,12 @@ pub struct Index {
 
 impl Index {
     pub fn refusal(&self, names: &Names) -> String {
-        let columns = Vec::from_iter(self.columns.iter().map(|column| names.schema.name(*column))).join(", ");
-        format!("this depends on the index on {columns}, which is not modelled; use the primary key instead")
+        let columns =
+            Vec::from_iter(self.columns.iter().map(|column| names.schema.name(*column))).join(", ");
+        format!(
+            "this depends on the index on {columns}, which is not modelled; use the primary key \
+             instead"
+        )
     }
 }
 

@@ -8,18 +8,25 @@ use crate::model::{Failure, Id};
 pub struct Numbering {
     /// The last number that was handed out.
     pub serial: i32,
-    /// The highest number that a row was given by its statement. MariaDB counts on from there, PostgreSQL does not.
+    /// The highest number that a row was given by its statement. MariaDB counts on from there,
+    /// PostgreSQL does not.
     highest_given: i32,
     /// The last id in a table without a key.
     row: Id,
 }
 
 impl Numbering {
-    pub fn record(&mut self, schema: &Schema, values: &[Expression], skips_given: bool) -> Result<Record, Failure> {
+    pub fn record(
+        &mut self,
+        schema: &Schema,
+        values: &[Expression],
+        skips_given: bool,
+    ) -> Result<Record, Failure> {
         let mut row = Vec::from_iter(values.iter().map(|value| value.value(&[])));
         match schema.serial.and_then(|serial| row.get_mut(serial)) {
             Some(cell @ Datum::Null) => {
-                let last = if skips_given { self.serial.max(self.highest_given) } else { self.serial };
+                let last =
+                    if skips_given { self.serial.max(self.highest_given) } else { self.serial };
                 self.serial = last.checked_add(1).ok_or(Failure::OutOfRange)?;
                 *cell = self.serial.into();
             }

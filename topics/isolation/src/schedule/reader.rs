@@ -1,4 +1,5 @@
-//! Reads the text of a schedule: the table and its first rows, and then the statements of the sessions.
+//! Reads the text of a schedule: the table and its first rows, and then the statements of the
+//! sessions.
 
 use super::grammar::{Parser, Setting};
 use super::setup::Setup;
@@ -38,7 +39,9 @@ struct SessionState {
 
 pub fn read(text: &str) -> Schedule {
     let Transcript { pieces, remarks, decoration, mut faults, .. } = Transcript::new(text);
-    let has_session_zero = pieces.iter().any(|it| it.label.as_ref().or(it.heading.as_ref()) == Some(&Label::Number(0)));
+    let has_session_zero = pieces
+        .iter()
+        .any(|it| it.label.as_ref().or(it.heading.as_ref()) == Some(&Label::Number(0)));
     let mut reader = Reader { has_session_zero, ..Reader::default() };
     reader.schedule.session_lines = decoration;
     for piece in &pieces {
@@ -47,7 +50,11 @@ pub fn read(text: &str) -> Schedule {
         match trial.piece(piece) {
             Ok(()) => reader = trial,
             Err(fault) => {
-                faults.push(ParseError { from: piece.start + fault.from, to: piece.start + fault.to, ..fault });
+                faults.push(ParseError {
+                    from: piece.start + fault.from,
+                    to: piece.start + fault.to,
+                    ..fault
+                });
                 // Without the table and its rows, every later answer would be wrong.
                 if reader.is_setup(piece) {
                     break;
@@ -69,17 +76,29 @@ fn located(text: &str, fault: ParseError) -> (usize, ParseError) {
     let before = text.get(..fault.from).unwrap_or(text);
     let start = before.rfind('\n').map_or(0, |end| end + 1);
     let line = text.get(start..).and_then(|rest| rest.lines().next()).unwrap_or("");
-    let place = |offset: usize| Some(offset - start).filter(|it| line.is_char_boundary(*it)).unwrap_or(line.len());
-    (before.matches('\n').count(), ParseError { from: place(fault.from), to: place(fault.to), ..fault })
+    let place = |offset: usize| {
+        Some(offset - start).filter(|it| line.is_char_boundary(*it)).unwrap_or(line.len())
+    };
+    (
+        before.matches('\n').count(),
+        ParseError { from: place(fault.from), to: place(fault.to), ..fault },
+    )
 }
 
-/// The text with its steps in the order of these sessions. `None` unless that has each step exactly once.
+/// The text with its steps in the order of these sessions. `None` unless that has each step exactly
+/// once.
 pub fn reordered(text: &str, schedule: &Schedule, order: &[Session]) -> Option<String> {
     let (mut left, mut order) = (Vec::from_iter(&schedule.steps), order.iter());
     let mut lines = Vec::new();
     for (number, line) in text.split('\n').enumerate() {
         if schedule.session_lines.contains(&number) {
-            lines.extend(schedule.setup_source.iter().filter(|(at, _)| *at == number).map(|(_, sql)| sql.as_str()));
+            lines.extend(
+                schedule
+                    .setup_source
+                    .iter()
+                    .filter(|(at, _)| *at == number)
+                    .map(|(_, sql)| sql.as_str()),
+            );
         } else {
             lines.push(line);
         }
@@ -94,17 +113,24 @@ pub fn reordered(text: &str, schedule: &Schedule, order: &[Session]) -> Option<S
 
 /// A statement on a line of its own, with its session.
 fn source(piece: &Piece, session: Session) -> String {
-    let comment = if piece.comments.is_empty() { String::new() } else { format!(" -- {}", piece.comments.join(", ")) };
+    let comment = if piece.comments.is_empty() {
+        String::new()
+    } else {
+        format!(" -- {}", piece.comments.join(", "))
+    };
     format!("{}: {};{comment}", letter(session), Tokens::new(&piece.code).compact())
 }
 
 impl Reader {
-    /// `-- A: sells mugs` says what a session does, and `-- row 12: noon` names a row that is inserted later.
+    /// `-- A: sells mugs` says what a session does, and `-- row 12: noon` names a row that is
+    /// inserted later.
     fn remark(&mut self, remark: &str) {
         let names = &mut self.schedule.names;
         if let Some((label, rest)) = leading(remark)
-            && let Some(role) = rest.strip_prefix([':', ',']).filter(|_| !remark.starts_with(char::is_numeric))
-            && let Some(session) = self.sessions.iter().position(|state| state.label.as_ref() == Some(&label))
+            && let Some(role) =
+                rest.strip_prefix([':', ',']).filter(|_| !remark.starts_with(char::is_numeric))
+            && let Some(session) =
+                self.sessions.iter().position(|state| state.label.as_ref() == Some(&label))
             && names.roles[session].is_empty()
         {
             names.roles[session] = shortened(role.trim());
@@ -114,8 +140,10 @@ impl Reader {
     }
 
     fn is_setup(&self, piece: &Piece) -> bool {
-        let verb = Tokens::new(&piece.code).take_any(&["CREATE", "DROP", "TRUNCATE", "ALTER", "INSERT"]);
-        let is_step = piece.label.as_ref().is_some_and(|label| *label != Label::Setup) && !self.setup.is_by(piece)
+        let verb =
+            Tokens::new(&piece.code).take_any(&["CREATE", "DROP", "TRUNCATE", "ALTER", "INSERT"]);
+        let is_step = piece.label.as_ref().is_some_and(|label| *label != Label::Setup)
+            && !self.setup.is_by(piece)
             || piece.heading.is_some() && self.sessions.iter().any(|state| state.is_autocommit_off);
         self.schedule.steps.is_empty() && verb.is_some_and(|verb| verb != "INSERT" || !is_step)
     }
@@ -125,20 +153,31 @@ impl Reader {
     }
 
     fn session(&mut self, piece: &Piece) -> Result<Option<Session>, &'static str> {
-        let place_of = |label: Option<&Label>| self.sessions.iter().position(|state| state.label.as_ref() == label);
+        let place_of = |label: Option<&Label>| {
+            self.sessions.iter().position(|state| state.label.as_ref() == label)
+        };
         let label = piece.label.as_ref().or(piece.heading.as_ref());
         let place = match label {
             None | Some(Label::Setup) => return Ok(None),
             Some(Label::Any) => {
-                return Ok(self.sessions.iter().position(|it| !it.is_in_transaction).map(|it| it as Session));
+                return Ok(self
+                    .sessions
+                    .iter()
+                    .position(|it| !it.is_in_transaction)
+                    .map(|it| it as Session));
             }
-            Some(Label::Number(number)) => usize::from(*number).checked_sub(usize::from(!self.has_session_zero)),
+            Some(Label::Number(number)) => {
+                usize::from(*number).checked_sub(usize::from(!self.has_session_zero))
+            }
             Some(Label::Name(_)) => place_of(label).or(place_of(None)),
         };
         let is_free = |place: &usize| {
-            self.sessions.get(*place).is_some_and(|it| it.label.is_none() || it.label.as_ref() == label)
+            self.sessions
+                .get(*place)
+                .is_some_and(|it| it.label.is_none() || it.label.as_ref() == label)
         };
-        let place = place.filter(is_free).ok_or("there are three sessions; call them A, B and C")?;
+        let place =
+            place.filter(is_free).ok_or("there are three sessions; call them A, B and C")?;
         self.sessions[place].label = label.cloned();
         if let Some(Label::Name(name)) = label {
             self.schedule.names.roles[place] = capitalised(&shortened(name));
@@ -160,7 +199,10 @@ impl Reader {
         if parser.is_harmless() {
             return Ok(());
         }
-        if ["InnoDB", "AUTO_INCREMENT", "UNIQUE KEY", "SET autocommit"].iter().any(|words| parser.tokens.has(words)) {
+        if ["InnoDB", "AUTO_INCREMENT", "UNIQUE KEY", "SET autocommit"]
+            .iter()
+            .any(|words| parser.tokens.has(words))
+        {
             self.schedule.mysql_line.get_or_insert(piece.first_line);
         }
         if self.is_setup(piece) {
@@ -171,40 +213,60 @@ impl Reader {
             return Ok(());
         } else {
             // A last look at the table gives the same answer in any session.
-            let is_last_look = is_after_steps && parser.tokens.peek().eq_ignore_ascii_case("SELECT");
+            let is_last_look =
+                is_after_steps && parser.tokens.peek().eq_ignore_ascii_case("SELECT");
             let session = self.session(piece).map_err(fault)?.or(is_last_look.then_some(0));
             parser.names.roles = self.schedule.names.roles.clone();
-            self.schedule.session_lines.extend((piece.first_line..=piece.last_line).filter(|_| session.is_some()));
+            self.schedule
+                .session_lines
+                .extend((piece.first_line..=piece.last_line).filter(|_| session.is_some()));
             match (parser.setting()?, session) {
                 (Some(Setting::GlobalLevel(level)), _) if self.schedule.steps.is_empty() => {
-                    self.schedule.session_lines.retain(|line| *line < piece.first_line || *line > piece.last_line);
+                    self.schedule
+                        .session_lines
+                        .retain(|line| *line < piece.first_line || *line > piece.last_line);
                     self.sessions.iter_mut().for_each(|state| state.level = Some(level));
                 }
-                (Some(setting), Some(session)) => self.set(setting, session, piece).map_err(fault)?,
+                (Some(setting), Some(session)) => {
+                    self.set(setting, session, piece).map_err(fault)?
+                }
                 (None, Some(session)) => {
-                    let step = Step { source: vec![source(piece, session)], ..parser.step(session, piece.last_line)? };
+                    let step = Step {
+                        source: vec![source(piece, session)],
+                        ..parser.step(session, piece.last_line)?
+                    };
                     step.queries()
                         .try_for_each(|query| self.setup.admit(query, &parser.names))
                         .map_err(|why| fault(&why))?;
                     self.add_step(step).map_err(|why| fault(&why))?;
                 }
-                (None, None) if self.schedule.steps.is_empty() && self.setup.is_looked_at(&mut parser) => {}
+                (None, None)
+                    if self.schedule.steps.is_empty() && self.setup.is_looked_at(&mut parser) => {}
                 (_, None) => return Err(fault(NO_SESSION)),
             }
         }
         if !parser.tokens.peek().is_empty() {
-            return Err(parser.tokens.fault("the statement is not modelled from here on; end it here"));
+            return Err(parser
+                .tokens
+                .fault("the statement is not modelled from here on; end it here"));
         }
         self.schedule.names = parser.names;
         Ok(())
     }
 
-    fn set(&mut self, setting: Setting, session: Session, piece: &Piece) -> Result<(), &'static str> {
+    fn set(
+        &mut self,
+        setting: Setting,
+        session: Session,
+        piece: &Piece,
+    ) -> Result<(), &'static str> {
         let state = &mut self.sessions[usize::from(session)];
         if state.is_in_transaction {
             let last = self.schedule.steps.iter_mut().rfind(|step| step.session == session);
-            let (Setting::NextLevel(level), Some(Step { command: Command::Begin(begun_at), source: lines, .. })) =
-                (setting, last)
+            let (
+                Setting::NextLevel(level),
+                Some(Step { command: Command::Begin(begun_at), source: lines, .. }),
+            ) = (setting, last)
             else {
                 return Err("the transaction has already begun; set the level before its BEGIN");
             };
@@ -214,7 +276,9 @@ impl Reader {
         }
         state.settings.push(source(piece, session));
         match setting {
-            Setting::GlobalLevel(_) => return Err("a global level applies only to new sessions; write SET SESSION"),
+            Setting::GlobalLevel(_) => {
+                return Err("a global level applies only to new sessions; write SET SESSION");
+            }
             Setting::SessionLevel(level) => state.level = Some(level),
             Setting::Autocommit(is_on) => state.is_autocommit_off = !is_on,
             Setting::NextLevel(level) => {
@@ -229,25 +293,38 @@ impl Reader {
         let state = &self.sessions[usize::from(step.session)];
         if state.is_autocommit_off && !state.is_in_transaction && step.queries().next().is_some() {
             let source = vec![format!("{}: BEGIN;", letter(step.session))];
-            self.add_step(Step { source, condition: None, command: Command::Begin(None), otherwise: None, ..step })?;
+            self.add_step(Step {
+                source,
+                condition: None,
+                command: Command::Begin(None),
+                otherwise: None,
+                ..step
+            })?;
         }
         let state = &mut self.sessions[usize::from(step.session)];
         let is_begin = |command: &Command| matches!(command, Command::Begin(_));
         let is_end = |command: &Command| matches!(command, Command::Commit | Command::Rollback);
-        if step.condition.is_some() && step.commands().any(|it| is_begin(it) || *it == Command::Timeout) {
+        if step.condition.is_some()
+            && step.commands().any(|it| is_begin(it) || *it == Command::Timeout)
+        {
             return Err("BEGIN and TIMEOUT cannot have a condition; remove the IF".into());
         }
         if step.condition.is_some() && step.commands().filter(|it| is_end(it)).count() == 1 {
-            return Err("the transaction must end either way; write IF … THEN COMMIT ELSE ROLLBACK".into());
+            return Err("the transaction must end either way; write IF … THEN COMMIT ELSE \
+                        ROLLBACK"
+                .into());
         }
         if is_begin(&step.command) && state.is_in_transaction {
-            return Err("this session is already in a transaction; end that with COMMIT or ROLLBACK first".into());
+            return Err("this session is already in a transaction; end that with COMMIT or \
+                        ROLLBACK first"
+                .into());
         }
         if !state.is_in_transaction && !is_end(&step.command) && step.command != Command::Timeout {
             self.transactions += 1;
             step.level = state.next_level.take().or(state.level);
         }
-        state.is_in_transaction = is_begin(&step.command) || state.is_in_transaction && !is_end(&step.command);
+        state.is_in_transaction =
+            is_begin(&step.command) || state.is_in_transaction && !is_end(&step.command);
         if let Command::Begin(level) = &mut step.command {
             *level = level.or(step.level);
         }

@@ -5,7 +5,12 @@ use crate::model::Level;
 use crate::model::sql::{Query, Verb};
 use explainer::ParseError;
 
-fn refusal(query: &Query, names: &Names, product: Product, is_serializable: bool) -> Option<String> {
+fn refusal(
+    query: &Query,
+    names: &Names,
+    product: Product,
+    is_serializable: bool,
+) -> Option<String> {
     let locks = query.verb != Verb::Read;
     let why = match product {
         Product::Postgres if locks && query.aggregates() => {
@@ -19,9 +24,16 @@ fn refusal(query: &Query, names: &Names, product: Product, is_serializable: bool
         }
         // Otherwise, a statement gets the same rows and locks with any index.
         _ if is_serializable || locks && product == Product::MariaDb => {
-            let search = query.filter.as_ref().filter(|_| query.wanted_key(&names.schema).is_none());
-            let is_used = |column: &usize| query.assigns(*column) || search.is_some_and(|it| it.uses(*column));
-            return names.indexes.iter().find(|index| index.columns.iter().any(is_used)).map(|it| it.refusal(names));
+            let search =
+                query.filter.as_ref().filter(|_| query.wanted_key(&names.schema).is_none());
+            let is_used = |column: &usize| {
+                query.assigns(*column) || search.is_some_and(|it| it.uses(*column))
+            };
+            return names
+                .indexes
+                .iter()
+                .find(|index| index.columns.iter().any(is_used))
+                .map(|it| it.refusal(names));
         }
         _ => return None,
     };
@@ -29,13 +41,18 @@ fn refusal(query: &Query, names: &Names, product: Product, is_serializable: bool
 }
 
 impl Schedule {
-    /// Turns the steps that cannot run there into faults. `level` is that of every `BEGIN` which names none.
+    /// Turns the steps that cannot run there into faults. `level` is that of every `BEGIN` which
+    /// names none.
     pub fn for_server(mut self, product: Product, level: Level) -> Schedule {
-        let level_of =
-            |step: &Step| if let Command::Begin(own) = step.command { own.or(Some(level)) } else { step.level };
-        let is_serializable = self.steps.iter().any(|step| level_of(step) == Some(Level::Serializable));
+        let level_of = |step: &Step| {
+            if let Command::Begin(own) = step.command { own.or(Some(level)) } else { step.level }
+        };
+        let is_serializable =
+            self.steps.iter().any(|step| level_of(step) == Some(Level::Serializable));
         for step in std::mem::take(&mut self.steps) {
-            let why = step.queries().find_map(|query| refusal(query, &self.names, product, is_serializable));
+            let why = step
+                .queries()
+                .find_map(|query| refusal(query, &self.names, product, is_serializable));
             match why {
                 Some(why) => self.add_fault(step.line as usize, ParseError { from: 0, to: 0, why }),
                 None => self.steps.push(step),

@@ -1,8 +1,13 @@
-//! Sends a schedule's steps to a database. The later steps of a waiting session move to when it is free.
+//! Sends a schedule's steps to a database. The later steps of a waiting session move to when it is
+//! free.
 
 use super::{Command, Numbering, Product, SESSIONS, Schedule, Step, letter};
-use crate::model::sql::{Aggregate, Cells, Datum, Expression, Plan, Query, Record, Schema, SqlEngine, Variable, Verb};
-use crate::model::{Answer, Failure, Id, Inside, Level, MariaDb, Postgres, Row, Session, Statement};
+use crate::model::sql::{
+    Aggregate, Cells, Datum, Expression, Plan, Query, Record, Schema, SqlEngine, Variable, Verb,
+};
+use crate::model::{
+    Answer, Failure, Id, Inside, Level, MariaDb, Postgres, Row, Session, Statement,
+};
 use std::sync::Arc;
 
 #[derive(Clone, Debug, Default, Hash)]
@@ -116,7 +121,10 @@ impl Application {
     }
 
     fn command<'a>(&self, step: &'a Step) -> Option<&'a Command> {
-        let holds = step.condition.as_ref().is_none_or(|it| it.filled(&|part| self.variable(part)).holds(&[]));
+        let holds = step
+            .condition
+            .as_ref()
+            .is_none_or(|it| it.filled(&|part| self.variable(part)).holds(&[]));
         if holds { Some(&step.command) } else { step.otherwise.as_ref() }
     }
 
@@ -124,7 +132,9 @@ impl Application {
     fn statement(&self, command: &Command, level: Level) -> Option<Command> {
         Some(match command {
             Command::Begin(own) => Command::Begin(own.or(Some(level))),
-            Command::Query(query) => Command::Query(query.filled(&|part| self.variable(part))?.into()),
+            Command::Query(query) => {
+                Command::Query(query.filled(&|part| self.variable(part))?.into())
+            }
             other => other.clone(),
         })
     }
@@ -138,7 +148,8 @@ impl Application {
         }
     }
 
-    /// `:seen` and `:sum` are about the first selected column beside the key. For `*`, that is `main_column`.
+    /// `:seen` and `:sum` are about the first selected column beside the key. For `*`, that is
+    /// `main_column`.
     fn remember_rows(&mut self, plan: &Plan, found: &[Record], main_column: usize) {
         let (output, result) = (&plan.query.output, plan.result(found));
         let place = if output.is_empty() {
@@ -146,7 +157,8 @@ impl Application {
         } else {
             output.iter().position(|it| !plan.schema.is_key(it)).unwrap_or(0)
         };
-        let values = Vec::from_iter(result.iter().filter_map(|(_, cells)| cells.get(place).cloned()));
+        let values =
+            Vec::from_iter(result.iter().filter_map(|(_, cells)| cells.get(place).cloned()));
         let rows = if plan.query.aggregates() { found } else { &result };
         let first = rows.first().and_then(|(id, _)| found.iter().find(|row| row.0 == *id));
         let key = first.and_then(|(_, cells)| cells.get(plan.schema.key.unwrap_or(0)));
@@ -190,7 +202,9 @@ impl Run {
         };
         let mut left = Vec::from_iter((0..).zip(&schedule.steps));
         let mut turn = 0;
-        while let Some(next) = left.iter().position(|(index, step)| runner.can_take(*index, step, &left)) {
+        while let Some(next) =
+            left.iter().position(|(index, step)| runner.can_take(*index, step, &left))
+        {
             let (index, step) = left.remove(next);
             runner.take(index, step, turn);
             turn += 1;
@@ -205,7 +219,10 @@ impl Run {
 
     /// The database after this many beats.
     pub fn inside(&self, beats: usize) -> &Inside {
-        beats.checked_sub(1).and_then(|last| self.beats.get(last)).map_or(&self.first, |beat| &beat.inside)
+        beats
+            .checked_sub(1)
+            .and_then(|last| self.beats.get(last))
+            .map_or(&self.first, |beat| &beat.inside)
     }
 
     /// The beat with which a version has appeared. `None` for the rows with which the table began.
@@ -220,9 +237,18 @@ fn returned_rows(beat: &Beat, run: &Run, engine: &dyn SqlEngine) -> Option<Vec<R
     if let Some(read) = beat.read() {
         return read.iter().map(|((id, _), version)| record(*id, *version)).collect();
     }
-    let written = beat.matched().filter(|_| beat.query().is_some_and(|query| !query.output.is_empty()))?;
-    let own = engine.inside().versions.into_iter().enumerate().filter(|(_, it)| it.writer == Some(beat.session));
-    own.rev().take(written as usize).map(|(number, version)| record(version.id, number as u32)).collect()
+    let written =
+        beat.matched().filter(|_| beat.query().is_some_and(|query| !query.output.is_empty()))?;
+    let own = engine
+        .inside()
+        .versions
+        .into_iter()
+        .enumerate()
+        .filter(|(_, it)| it.writer == Some(beat.session));
+    own.rev()
+        .take(written as usize)
+        .map(|(number, version)| record(version.id, number as u32))
+        .collect()
 }
 
 impl Runner {
@@ -237,16 +263,20 @@ impl Runner {
         let application = &mut self.applications[usize::from(session)];
         let command = application.command(step);
         let statement = command.and_then(|command| application.statement(command, self.level));
-        let statement = statement.filter(|it| *it != Command::Timeout || self.engine.is_waiting(session));
+        let statement =
+            statement.filter(|it| *it != Command::Timeout || self.engine.is_waiting(session));
         let computed_from = match command.and_then(Command::query).map(Query::assignments) {
-            Some([(_, Expression::Apply(_, operands))]) => operands.first().and_then(|it| application.variable(it)),
+            Some([(_, Expression::Apply(_, operands))]) => {
+                operands.first().and_then(|it| application.variable(it))
+            }
             _ => None,
         };
         let can_begin = !matches!(statement, None | Some(Command::Commit | Command::Rollback));
         if can_begin && application.transaction.is_none() {
             let transactions = &mut self.run.transactions;
             let nth = 1 + transactions.iter().filter(|it| it.session == session).count();
-            let name = if nth == 1 { letter(session).into() } else { format!("{}{nth}", letter(session)) };
+            let name =
+                if nth == 1 { letter(session).into() } else { format!("{}{nth}", letter(session)) };
             application.transaction = Some(transactions.len() as u32);
             transactions.push(Transaction { session, name, committed: None, is_open: true });
         }
@@ -257,7 +287,10 @@ impl Runner {
             turn,
             has_waited: false,
             statement: statement.clone(),
-            plan: statement.as_ref().and_then(Command::query).map(|query| self.plan(query, transaction)),
+            plan: statement
+                .as_ref()
+                .and_then(Command::query)
+                .map(|query| self.plan(query, transaction)),
             result: Vec::new(),
             outcome: if statement.is_some() { Outcome::Waits } else { Outcome::Skipped },
             computed_from,
@@ -271,7 +304,9 @@ impl Runner {
         }
         let answers = match (&own.plan, statement) {
             (Some(plan), _) => self.engine.submit(session, plan.clone(), step.level),
-            (_, Some(Command::Begin(Some(level)))) => self.engine.execute(session, Statement::Begin(level)),
+            (_, Some(Command::Begin(Some(level)))) => {
+                self.engine.execute(session, Statement::Begin(level))
+            }
             (_, Some(Command::Commit)) => self.engine.execute(session, Statement::Commit),
             (_, Some(Command::Rollback)) => self.engine.execute(session, Statement::Rollback),
             (_, Some(Command::Timeout)) => self.engine.execute(session, Statement::Timeout),
@@ -292,31 +327,47 @@ impl Runner {
     fn plan(&mut self, query: &Query, transaction: Option<u32>) -> Arc<Plan> {
         let is_for_mariadb = self.product == Product::MariaDb;
         // An aborted transaction draws no serial numbers.
-        let is_open = transaction.and_then(|it| self.run.transactions.get(it as usize)).is_some_and(|it| it.is_open);
+        let is_open = transaction
+            .and_then(|it| self.run.transactions.get(it as usize))
+            .is_some_and(|it| it.is_open);
         let rows = query.inserted().iter().filter(|_| is_open);
-        let new_rows = rows.map(|row| self.numbering.record(&self.schema, row, is_for_mariadb)).collect();
-        Arc::new(Plan { schema: self.schema.clone(), query: query.clone(), new_rows, is_for_mariadb })
+        let new_rows =
+            rows.map(|row| self.numbering.record(&self.schema, row, is_for_mariadb)).collect();
+        Arc::new(Plan {
+            schema: self.schema.clone(),
+            query: query.clone(),
+            new_rows,
+            is_for_mariadb,
+        })
     }
 
     fn receive(&mut self, session: Session, answer: Answer, turn: u32) -> Option<Beat> {
         let application = self.applications.get_mut(usize::from(session))?;
         application.remember(&answer);
-        let (has_ended, has_failed) = (!self.engine.is_in_transaction(session), matches!(answer, Answer::Failed(_)));
-        if let Some(transaction) = application.transaction.and_then(|it| self.run.transactions.get_mut(it as usize)) {
+        let (has_ended, has_failed) =
+            (!self.engine.is_in_transaction(session), matches!(answer, Answer::Failed(_)));
+        if let Some(transaction) =
+            application.transaction.and_then(|it| self.run.transactions.get_mut(it as usize))
+        {
             let is_aborted = has_failed && self.product == Product::Postgres;
             transaction.is_open &= !has_ended && !is_aborted;
-            transaction.committed = (has_ended && !has_failed && answer != Answer::RolledBack).then_some(turn);
+            transaction.committed =
+                (has_ended && !has_failed && answer != Answer::RolledBack).then_some(turn);
         }
         application.transaction.take_if(|_| has_ended);
-        let mut beat = Beat { turn, outcome: Outcome::Answered(answer), ..application.sent.take()? };
-        if let (Some(plan), Some(found)) = (&beat.plan, returned_rows(&beat, &self.run, &*self.engine)) {
+        let mut beat =
+            Beat { turn, outcome: Outcome::Answered(answer), ..application.sent.take()? };
+        if let (Some(plan), Some(found)) =
+            (&beat.plan, returned_rows(&beat, &self.run, &*self.engine))
+        {
             application.remember_rows(plan, &found, self.main_column);
             beat.result = plan.result(&found);
         }
         Some(beat)
     }
 
-    /// Adds the beats of one turn. A session keeps its earlier locks and waits until its own beat has come.
+    /// Adds the beats of one turn. A session keeps its earlier locks and waits until its own beat
+    /// has come.
     fn record(&mut self, mut beats: Vec<Beat>, before: &Inside) {
         let after = self.engine.inside();
         let sessions = Vec::from_iter(beats.iter().map(|beat| beat.session));
@@ -330,7 +381,11 @@ impl Runner {
             inside.locks.retain(|lock| !later.contains(&lock.session));
             inside.locks.extend(before.locks.iter().filter(|lock| later.contains(&lock.session)));
             inside.waits.extend(before.waits.iter().filter(|wait| later.contains(&wait.session)));
-            self.run.beats.push(Beat { inside, committed_rows: self.engine.committed_records(), ..beat });
+            self.run.beats.push(Beat {
+                inside,
+                committed_rows: self.engine.committed_records(),
+                ..beat
+            });
         }
     }
 }

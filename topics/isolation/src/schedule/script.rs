@@ -50,23 +50,35 @@ pub fn sql(expression: &Expression, schema: &Schema) -> String {
         (Operator::Not, [only], _) => format!("NOT {only}"),
         (Operator::In, [left, list @ ..], _) => format!("{left} IN ({})", list.join(", ")),
         (Operator::Between, [left, from, to], _) => format!("{left} BETWEEN {from} AND {to}"),
-        (Operator::Case, [test, then, otherwise], _) => format!("CASE WHEN {test} THEN {then} ELSE {otherwise} END"),
+        (Operator::Case, [test, then, otherwise], _) => {
+            format!("CASE WHEN {test} THEN {then} ELSE {otherwise} END")
+        }
         (_, [left, right], Some((word, _))) => format!("{left} {word} {right}"),
         (_, [], _) => "count(*)".into(),
         _ => {
-            let opening = FUNCTIONS.iter().find(|(_, known)| known == operator).map_or("", |(words, _)| words);
+            let opening = FUNCTIONS
+                .iter()
+                .find(|(_, known)| known == operator)
+                .map_or("", |(words, _)| words);
             format!("{opening} {})", parts.join(", ")).replacen(" ( ", "(", 1)
         }
     }
 }
 
-/// With `spells_order`, a query for several rows asks for the order of the key, which the model assumes.
-fn query_clauses(query: &Query, names: &Names, product: Product, spells_order: bool) -> Vec<String> {
+/// With `spells_order`, a query for several rows asks for the order of the key, which the model
+/// assumes.
+fn query_clauses(
+    query: &Query,
+    names: &Names,
+    product: Product,
+    spells_order: bool,
+) -> Vec<String> {
     let (table, schema) = (names.table(), &names.schema);
     let mut clauses = match &query.verb {
         Verb::Update(assignments) => {
-            let each =
-                assignments.iter().map(|(column, value)| format!("{} = {}", schema.name(*column), sql(value, schema)));
+            let each = assignments.iter().map(|(column, value)| {
+                format!("{} = {}", schema.name(*column), sql(value, schema))
+            });
             vec![format!("UPDATE {table}"), format!("SET {}", listed(each))]
         }
         Verb::Insert(rows) => {
@@ -76,23 +88,35 @@ fn query_clauses(query: &Query, names: &Names, product: Product, spells_order: b
                 true => "DEFAULT".into(),
                 false => sql(value, schema),
             };
-            let each = rows.iter().map(|row| format!("({})", listed(row.iter().enumerate().map(cell))));
+            let each =
+                rows.iter().map(|row| format!("({})", listed(row.iter().enumerate().map(cell))));
             vec![format!("INSERT INTO {table}"), format!("VALUES {}", listed(each))]
         }
         Verb::Delete => vec![format!("DELETE FROM {table}")],
         _ if query.output.is_empty() => vec![format!("SELECT * FROM {table}")],
-        _ => vec![format!("SELECT {}", listed(query.output.iter().map(|it| sql(it, schema)))), format!("FROM {table}")],
+        _ => vec![
+            format!("SELECT {}", listed(query.output.iter().map(|it| sql(it, schema)))),
+            format!("FROM {table}"),
+        ],
     };
     clauses.extend(query.filter.iter().map(|filter| format!("WHERE {}", sql(filter, schema))));
     let lists_rows = !query.writes() && !query.aggregates() && query.wanted_key(schema).is_none();
-    let key = schema.key.filter(|_| query.is_in_key_order || spells_order && lists_rows && query.order.is_empty());
-    let sorts =
-        query.order.iter().map(|it| [schema.name(it.column), if it.is_descending { " DESC" } else { "" }].concat());
+    let key = schema
+        .key
+        .filter(|_| query.is_in_key_order || spells_order && lists_rows && query.order.is_empty());
+    let sorts = query
+        .order
+        .iter()
+        .map(|it| [schema.name(it.column), if it.is_descending { " DESC" } else { "" }].concat());
     let order = listed(sorts.chain(key.map(|key| schema.name(key).into())));
     let order = (!order.is_empty()).then(|| format!("ORDER BY {order}"));
-    clauses.push(Vec::from_iter(order.into_iter().chain(query.limit.map(|most| format!("LIMIT {most}")))).join(" "));
+    clauses.push(
+        Vec::from_iter(order.into_iter().chain(query.limit.map(|most| format!("LIMIT {most}"))))
+            .join(" "),
+    );
     if query.writes() && !query.output.is_empty() {
-        clauses.push(format!("RETURNING {}", listed(query.output.iter().map(|it| sql(it, schema)))));
+        clauses
+            .push(format!("RETURNING {}", listed(query.output.iter().map(|it| sql(it, schema)))));
     }
     if let Verb::Lock(mode, if_locked) = query.verb {
         let mode = match (mode, product) {
@@ -114,13 +138,17 @@ fn query_clauses(query: &Query, names: &Names, product: Product, spells_order: b
 /// A command as SQL, in the pieces between which a line may break.
 pub fn clauses(command: &Command, names: &Names, product: Product) -> Vec<String> {
     match command {
-        Command::Begin(level) => match (LEVELS.iter().find(|(known, _)| Some(*known) == *level), product) {
-            (None, _) => vec!["BEGIN".into()],
-            (Some((_, level)), Product::Postgres) => vec!["BEGIN ISOLATION LEVEL".into(), (*level).into()],
-            (Some((_, level)), Product::MariaDb) => {
-                vec!["SET TRANSACTION ISOLATION LEVEL".into(), format!("{level}; BEGIN")]
+        Command::Begin(level) => {
+            match (LEVELS.iter().find(|(known, _)| Some(*known) == *level), product) {
+                (None, _) => vec!["BEGIN".into()],
+                (Some((_, level)), Product::Postgres) => {
+                    vec!["BEGIN ISOLATION LEVEL".into(), (*level).into()]
+                }
+                (Some((_, level)), Product::MariaDb) => {
+                    vec!["SET TRANSACTION ISOLATION LEVEL".into(), format!("{level}; BEGIN")]
+                }
             }
-        },
+        }
         Command::Query(query) => query_clauses(query, names, product, false),
         Command::Commit => vec!["COMMIT".into()],
         Command::Rollback => vec!["ROLLBACK".into()],
@@ -163,24 +191,26 @@ fn setup(schedule: &Schedule, product: Product) -> Vec<String> {
     let definitions = listed(schema.columns.iter().enumerate().map(definition).chain(checks));
     let has_counter = product == Product::MariaDb && schema.serial.is_some();
     let option = if has_counter { format!(" AUTO_INCREMENT = {next}") } else { String::new() };
-    let inserts = schedule
-        .rows
-        .iter()
-        .map(|(_, cells)| format!("INSERT INTO {table} VALUES ({});", listed(cells.iter().map(literal))));
+    let inserts = schedule.rows.iter().map(|(_, cells)| {
+        format!("INSERT INTO {table} VALUES ({});", listed(cells.iter().map(literal)))
+    });
     [format!("CREATE TABLE {table} ({definitions}){option};")].into_iter().chain(inserts).collect()
 }
 
-/// The statements of a run in the order in which they were sent, each with its session and answer as a comment.
+/// The statements of a run in the order in which they were sent, each with its session and answer
+/// as a comment.
 pub fn script(schedule: &Schedule, run: &Run, product: Product) -> String {
     let names = &schedule.names;
     let table = names.table();
-    let mut lines =
-        vec!["-- Open a connection for each session. Run each statement in the session that its comment names.".into()];
+    let mut lines = vec![
+        "-- Open a connection for each session. Run each statement in the session that its \
+         comment names."
+            .into(),
+    ];
     lines.extend(
-        schedule
-            .faults
-            .iter()
-            .map(|(line, _)| format!("-- Line {} was not understood, and is missing here.", line + 1)),
+        schedule.faults.iter().map(|(line, _)| {
+            format!("-- Line {} was not understood, and is missing here.", line + 1)
+        }),
     );
     lines.extend(setup(schedule, product));
     for beat in &run.beats {
@@ -192,18 +222,24 @@ pub fn script(schedule: &Schedule, run: &Run, product: Product) -> String {
             .and_then(|step| step.level)
             .filter(|_| beat.plan.is_some() && !beat.has_waited);
         if let Some((_, level)) = LEVELS.iter().find(|(known, _)| Some(*known) == level) {
-            let scope = if product == Product::Postgres { "SESSION CHARACTERISTICS AS" } else { "SESSION" };
+            let scope =
+                if product == Product::Postgres { "SESSION CHARACTERISTICS AS" } else { "SESSION" };
             lines.push(format!("SET {scope} TRANSACTION ISOLATION LEVEL {level}; -- {session}"));
         }
         let sql = match statement {
-            Command::Query(query) => {
-                query_clauses(query, names, product, product == Product::Postgres && names.schema.is_pair())
-            }
+            Command::Query(query) => query_clauses(
+                query,
+                names,
+                product,
+                product == Product::Postgres && names.schema.is_pair(),
+            ),
             _ => clauses(statement, names, product),
         };
         lines.push(match &beat.outcome {
             _ if beat.has_waited => format!("-- Now {session} goes on: {answer}"),
-            _ if *statement == Command::Timeout => format!("-- Let {session} wait until its lock timeout."),
+            _ if *statement == Command::Timeout => {
+                format!("-- Let {session} wait until its lock timeout.")
+            }
             Outcome::Answered(_) if answer.is_empty() => format!("{}; -- {session}", sql.join(" ")),
             _ => format!("{}; -- {session}: {answer}", sql.join(" ")),
         });

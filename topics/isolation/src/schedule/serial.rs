@@ -1,10 +1,12 @@
-//! Looks for an order in which the committed transactions, one after the other, give the same answers and rows.
+//! Looks for an order in which the committed transactions, one after the other, give the same
+//! answers and rows.
 
 use super::{Beat, Run};
 use crate::model::Failure;
 use crate::model::sql::{Record, Verb};
 
-/// Runs a beat's statement on a table that nobody else uses. Returns whether the answer is the same.
+/// Runs a beat's statement on a table that nobody else uses. Returns whether the answer is the
+/// same.
 fn repeats(beat: &Beat, table: &mut Vec<Record>) -> bool {
     let (Some(plan), Some(_)) = (&beat.plan, beat.answer()) else { return true };
     if beat.failure().is_some_and(|failure| failure != Failure::DuplicateKey) {
@@ -13,14 +15,18 @@ fn repeats(beat: &Beat, table: &mut Vec<Record>) -> bool {
     if let Verb::Insert(_) = plan.query.verb {
         let mut grown = table.clone();
         for row in plan.new_rows.iter().flatten() {
-            let Err(place) = grown.binary_search_by_key(&row.0, |it| it.0) else { return beat.failure().is_some() };
+            let Err(place) = grown.binary_search_by_key(&row.0, |it| it.0) else {
+                return beat.failure().is_some();
+            };
             grown.insert(place, row.clone());
         }
         *table = grown;
         return beat.failure().is_none();
     }
     let found = Vec::from_iter(table.iter().filter(|(_, cells)| plan.matches(cells)).cloned());
-    let is_result = |rows: &[Record]| plan.result(rows).iter().map(|it| &it.1).eq(beat.result.iter().map(|it| &it.1));
+    let is_result = |rows: &[Record]| {
+        plan.result(rows).iter().map(|it| &it.1).eq(beat.result.iter().map(|it| &it.1))
+    };
     if beat.read().is_some() {
         return is_result(&found);
     }
@@ -33,13 +39,16 @@ fn repeats(beat: &Beat, table: &mut Vec<Record>) -> bool {
             table.insert(table.partition_point(|row| row.0 < *id), (*id, new));
         }
     }
-    beat.matched() == Some(found.len() as u32) && (plan.query.output.is_empty() || is_result(&written))
+    beat.matched() == Some(found.len() as u32)
+        && (plan.query.output.is_empty() || is_result(&written))
 }
 
 impl Run {
     /// The committed transactions, in the order of their commits.
     pub fn committed(&self) -> Vec<u32> {
-        let in_turn = |turn: u32| (0..).zip(&self.transactions).filter(move |(_, it)| it.committed == Some(turn));
+        let in_turn = |turn: u32| {
+            (0..).zip(&self.transactions).filter(move |(_, it)| it.committed == Some(turn))
+        };
         (0..self.beats.len() as u32).flat_map(in_turn).map(|(index, _)| index).collect()
     }
 
@@ -53,19 +62,26 @@ impl Run {
     }
 
     pub(super) fn order_of(&self, transactions: &[u32]) -> Option<Vec<u32>> {
-        let first_rows =
-            (0..).zip(&self.first.versions).filter_map(|(number, it)| Some((it.id, self.cells(number)?.clone())));
+        let first_rows = (0..)
+            .zip(&self.first.versions)
+            .filter_map(|(number, it)| Some((it.id, self.cells(number)?.clone())));
         self.continued(&Vec::from_iter(first_rows), transactions)
     }
 
     fn continued(&self, table: &[Record], left: &[u32]) -> Option<Vec<u32>> {
         if left.is_empty() {
-            return self.beats.last().is_none_or(|beat| beat.committed_rows == table).then(Vec::new);
+            return self
+                .beats
+                .last()
+                .is_none_or(|beat| beat.committed_rows == table)
+                .then(Vec::new);
         }
-        let session = |transaction: u32| self.transactions.get(transaction as usize).map(|it| it.session);
+        let session =
+            |transaction: u32| self.transactions.get(transaction as usize).map(|it| it.session);
         left.iter().copied().find_map(|next| {
             let mut table = table.to_vec();
-            let is_next = left.iter().all(|other| *other >= next || session(*other) != session(next));
+            let is_next =
+                left.iter().all(|other| *other >= next || session(*other) != session(next));
             if !is_next || !self.beats_of(next).all(|beat| repeats(beat, &mut table)) {
                 return None;
             }

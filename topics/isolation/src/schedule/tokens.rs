@@ -25,7 +25,8 @@ pub fn quoted_length(code: &str) -> Option<usize> {
 impl<'a> Tokens<'a> {
     /// The tokens of a statement without its comments. Names lose their quotes.
     pub fn new(code: &'a str) -> Tokens<'a> {
-        let is_space = |letter: char| letter.is_whitespace() || ['`', '"', '\u{feff}'].contains(&letter);
+        let is_space =
+            |letter: char| letter.is_whitespace() || ['`', '"', '\u{feff}'].contains(&letter);
         let mut all = Vec::new();
         let mut rest = code.trim_start_matches(is_space);
         while let Some(first) = rest.chars().next() {
@@ -69,7 +70,10 @@ impl<'a> Tokens<'a> {
     }
 
     fn are_ahead(&self, count: usize, words: &str) -> bool {
-        words.split(' ').enumerate().all(|(nth, word)| self.ahead(count + nth).eq_ignore_ascii_case(word))
+        words
+            .split(' ')
+            .enumerate()
+            .all(|(nth, word)| self.ahead(count + nth).eq_ignore_ascii_case(word))
     }
 
     pub fn follows(&self, words: &str) -> bool {

@@ -13,7 +13,8 @@ use std::ops::Range;
 
 /// By how many seconds a stalled consumer exceeds its timeout.
 const OVERDUE: u32 = 5;
-/// In a traffic spike, a broker gets one record in this many network latencies, so that a crash can meet one.
+/// In a traffic spike, a broker gets one record in this many network latencies, so that a crash can
+/// meet one.
 const LATENCIES_PER_RECORD: Micros = 3;
 /// In records a second.
 const HIGHEST_SPIKE: u32 = 500;
@@ -33,13 +34,17 @@ impl Episodes<'_> {
         let optional = |name, episodes| FaultKind { name, is_default: false, episodes };
         let replicas = self.replicas();
         let leader = replicas[0];
-        let replace = recovery(on_broker(leader, Action::Replace, "returns")).after(self.failover());
+        let replace =
+            recovery(on_broker(leader, Action::Replace, "returns")).after(self.failover());
         let freeze = |number| Action::Hang(number, settings.session_timeout.0 as u32 + OVERDUE);
         let stall = |number| Action::Slow(number, settings.longest_record().0 as u32 + OVERDUE);
         vec![
             usual("broker crashes", self.broker_crashes()),
             // Always the same disk, because no setting withstands the loss of all.
-            usual("lost disks", vec![vec![wipe(leader)], vec![wipe(leader).after(self.failover())]]),
+            usual(
+                "lost disks",
+                vec![vec![wipe(leader)], vec![wipe(leader).after(self.failover())]],
+            ),
             usual("consumer crashes", self.consumer_crashes()),
             usual("frozen consumers", self.on_each_consumer(&freeze, "freezes")),
             usual("consumer restarts", self.on_each_consumer(&Action::Restart, "restarts")),
@@ -49,12 +54,19 @@ impl Episodes<'_> {
                 episodes: self.growth(),
             },
             FaultKind {
-                name: if settings.client.has_poll_limit() { "poll timeouts" } else { "slow records" },
+                name: if settings.client.has_poll_limit() {
+                    "poll timeouts"
+                } else {
+                    "slow records"
+                },
                 is_default: settings.can_fall_silent_at_work(),
                 episodes: self.on_each_consumer(&stall, "is slow"),
             },
             optional("several lost disks", replicas.iter().map(|id| vec![wipe(*id)]).collect()),
-            optional("restarts with an empty disk", vec![vec![wipe(leader).after(SECONDS_LATER), replace]]),
+            optional(
+                "restarts with an empty disk",
+                vec![vec![wipe(leader).after(SECONDS_LATER), replace]],
+            ),
             optional("network partitions", Vec::new()),
             optional("power cuts", Vec::new()),
         ]
@@ -70,13 +82,21 @@ impl Episodes<'_> {
 
     fn consumer_name(&self, who: ConsumerId) -> Option<String> {
         let ours = self.run.name_groups().into_iter().find(|it| it.key == CONSUMERS)?.defaults;
-        self.run.overlay().names.get(CONSUMERS, who.into()).or_else(|| ours.into_iter().nth(who.into()))
+        self.run
+            .overlay()
+            .names
+            .get(CONSUMERS, who.into())
+            .or_else(|| ours.into_iter().nth(who.into()))
     }
 
     /// The brokers of a partition that gets records, with its leader first.
     fn replicas(&self) -> Vec<BrokerId> {
         let of_first_key = self.settings.partition_for(1, self.settings.partitions_per_topic());
-        consecutive_brokers(of_first_key as usize, self.settings.replication_factor, self.brokers().count())
+        consecutive_brokers(
+            of_first_key as usize,
+            self.settings.replication_factor,
+            self.brokers().count(),
+        )
     }
 
     /// The time from a crash until the cluster has worked for some seconds without that broker.
@@ -87,14 +107,20 @@ impl Episodes<'_> {
 
     fn broker_crashes(&self) -> Vec<Episode> {
         let replicas = self.replicas();
-        let followers = Vec::from_iter(replicas[1..].iter().map(|id| fail(*id).after(MOMENTS_LATER)));
+        let followers =
+            Vec::from_iter(replicas[1..].iter().map(|id| fail(*id).after(MOMENTS_LATER)));
         let mut whole_outage = followers.clone();
         whole_outage.push(fail(replicas[0]).after(self.failover()));
         whole_outage.extend(replicas.iter().rev().map(|id| repair(*id).after(SECONDS_LATER)));
         let mut episodes = Vec::new();
         for id in self.brokers() {
             let crash = vec![fail(id), repair(id).after(SECOND..self.failover().end)];
-            episodes.extend([crash, self.crash_under_load(id), followers.clone(), whole_outage.clone()]);
+            episodes.extend([
+                crash,
+                self.crash_under_load(id),
+                followers.clone(),
+                whole_outage.clone(),
+            ]);
         }
         episodes.retain(|episode| !episode.is_empty());
         episodes
@@ -102,7 +128,8 @@ impl Episodes<'_> {
 
     fn crash_under_load(&self, id: BrokerId) -> Episode {
         let settings = self.settings;
-        let spike = settings.brokers as Micros * SECOND / (LATENCIES_PER_RECORD * settings.latency());
+        let spike =
+            settings.brokers as Micros * SECOND / (LATENCIES_PER_RECORD * settings.latency());
         let spike = HIGHEST_SPIKE.min(spike as u32);
         if spike < 2 * settings.rate {
             return vec![fail(id)];
@@ -114,24 +141,40 @@ impl Episodes<'_> {
 
     fn consumer_crashes(&self) -> Vec<Episode> {
         // A commit in the background has to meet the record before the crash does.
-        let wait = if self.settings.commits_record_in_hand() { self.settings.commit_interval.micros() } else { 0 };
+        let wait = if self.settings.commits_record_in_hand() {
+            self.settings.commit_interval.micros()
+        } else {
+            0
+        };
         let before_crash = wait + SECONDS_LATER.start..wait + SECONDS_LATER.end;
         let slow_seconds = 2 + wait.div_ceil(SECOND) as u32;
         let mut episodes = Vec::new();
         for who in self.consumers() {
             let crash = self.on_consumer(who, &Action::Crash, "crashes");
-            let start = recovery(self.on_consumer(who, &Action::Start, "starts")).after(SECONDS_LATER);
+            let start =
+                recovery(self.on_consumer(who, &Action::Start, "starts")).after(SECONDS_LATER);
             // A quick consumer is rarely caught in the middle of a batch.
-            let busy = self.on_consumer(who, &|number| Action::Slow(number, slow_seconds), "is slow");
+            let busy =
+                self.on_consumer(who, &|number| Action::Slow(number, slow_seconds), "is slow");
             episodes.push(vec![crash.clone(), start.clone()]);
-            episodes.push(vec![Move { is_fault: false, ..busy }, crash.after(before_crash.clone()), start]);
+            episodes.push(vec![
+                Move { is_fault: false, ..busy },
+                crash.after(before_crash.clone()),
+                start,
+            ]);
         }
         episodes
     }
 
     fn growth(&self) -> Vec<Episode> {
-        let grow = |more| vec![Move::fault(Action::Grow(topic_name(0), more), "Topic grows").about(partition(0))];
-        if self.run.has_own_data() { Vec::new() } else { (1..=MOST_ADDED_PARTITIONS).map(grow).collect() }
+        let grow = |more| {
+            vec![Move::fault(Action::Grow(topic_name(0), more), "Topic grows").about(partition(0))]
+        };
+        if self.run.has_own_data() {
+            Vec::new()
+        } else {
+            (1..=MOST_ADDED_PARTITIONS).map(grow).collect()
+        }
     }
 
     fn on_each_consumer(&self, action: &dyn Fn(u32) -> Action, does: &str) -> Vec<Episode> {

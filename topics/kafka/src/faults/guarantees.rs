@@ -54,18 +54,25 @@ impl Case<'_> {
     }
 
     fn idempotence(&self) -> Premise {
-        Premise::new(Setting::Idempotent, self.wording.idempotence[usize::from(self.settings.is_idempotent())])
+        Premise::new(
+            Setting::Idempotent,
+            self.wording.idempotence[usize::from(self.settings.is_idempotent())],
+        )
     }
 
     fn no_loss(&self) -> Guarantee {
         let settings = self.settings;
-        let election = if settings.unclean_election { "unclean elections" } else { "clean elections" };
+        let election =
+            if settings.unclean_election { "unclean elections" } else { "clean elections" };
         let rests_on_usual_replicas = settings.acks == Acks::All
             && settings.min_in_sync > 1
             && settings.replication_factor == USUAL_REPLICAS
             && self.is_assumed(Setting::ReplicationFactor);
         let not_judged = if rests_on_usual_replicas {
-            Some("the paste does not state the replication factor, and a broker’s default is 1".into())
+            Some(
+                "the paste does not state the replication factor, and a broker’s default is 1"
+                    .into(),
+            )
         } else {
             self.open_default(Setting::Acks, "acks")
         };
@@ -77,7 +84,10 @@ impl Case<'_> {
             premises: vec![
                 self.acks(),
                 Premise::new(Setting::ReplicationFactor, count(settings.replicas(), "replica")),
-                Premise::new(Setting::MinInSync, format!("min.insync.replicas={}", settings.min_in_sync)),
+                Premise::new(
+                    Setting::MinInSync,
+                    format!("min.insync.replicas={}", settings.min_in_sync),
+                ),
                 Premise::new(Setting::UncleanElection, election),
             ],
             not_judged,
@@ -89,11 +99,19 @@ impl Case<'_> {
     fn hidden_duplicates(&self) -> Option<String> {
         let settings = self.settings;
         // The model has duplicates only while a leader waits for its followers.
-        let answers_at_once = settings.acks == Acks::Leader || settings.acks == Acks::All && settings.replicas() == 1;
+        let answers_at_once =
+            settings.acks == Acks::Leader || settings.acks == Acks::All && settings.replicas() == 1;
         if settings.client == Client::Streams && settings.commit != Commit::Transaction {
-            Some("after a crash, Streams writes its output again, and the model has no output topic".into())
+            Some(
+                "after a crash, Streams writes its output again, and the model has no output topic"
+                    .into(),
+            )
         } else if answers_at_once && !settings.is_idempotent() {
-            Some("without idempotence, a lost acknowledgement makes a duplicate, and the model loses none".into())
+            Some(
+                "without idempotence, a lost acknowledgement makes a duplicate, and the model \
+                 loses none"
+                    .into(),
+            )
         } else if settings.is_idempotent() {
             self.open_default(Setting::Idempotent, "idempotence")
         } else {
@@ -129,7 +147,8 @@ impl Case<'_> {
             premises.push(Premise::new(Setting::Processing, self.order_of_work()));
         }
         let is_unknown = settings.client == Client::Unknown && settings.commit == Commit::Auto;
-        let reason = "the client is not known, and librdkafka’s automatic commits can skip a record";
+        let reason =
+            "the client is not known, and librdkafka’s automatic commits can skip a record";
         Guarantee {
             check: Invariant::Processed.key(),
             title: "No record is skipped",
@@ -154,14 +173,25 @@ impl Case<'_> {
         }
     }
 
-    /// The model always fences a frozen consumer. With these clients, that depends on the application.
+    /// The model always fences a frozen consumer. With these clients, that depends on the
+    /// application.
     fn fencing(&self) -> Option<&'static str> {
         match self.settings.client {
-            Client::KafkaJs => Some("one transactional id for each partition, and no freeze before its first use"),
-            Client::Sarama => Some("offsets are added with the group’s metadata, at Version 2.5 or later"),
-            Client::KafkaPython => Some("offsets are sent with a group_metadata() from before the work"),
+            Client::KafkaJs => {
+                Some("one transactional id for each partition, and no freeze before its first use")
+            }
+            Client::Sarama => {
+                Some("offsets are added with the group’s metadata, at Version 2.5 or later")
+            }
+            Client::KafkaPython => {
+                Some("offsets are sent with a group_metadata() from before the work")
+            }
             Client::Unknown => Some("the client fences a frozen consumer"),
-            Client::Java | Client::Spring | Client::Streams | Client::Librdkafka | Client::FranzGo => None,
+            Client::Java
+            | Client::Spring
+            | Client::Streams
+            | Client::Librdkafka
+            | Client::FranzGo => None,
         }
     }
 
@@ -178,9 +208,12 @@ impl Case<'_> {
             premises.extend(self.fencing().map(|words| Premise::new(Setting::Processing, words)));
         }
         // This stands in for a commit on a timer, which can come after the work, too.
-        let is_greedy = settings.client == Client::FranzGo && settings.commit == Commit::BeforeBatch;
+        let is_greedy =
+            settings.client == Client::FranzGo && settings.commit == Commit::BeforeBatch;
         let not_judged = match may_hold {
-            true if is_greedy => Some("franz-go’s greedy commits run on a timer, and the model’s do not".into()),
+            true if is_greedy => {
+                Some("franz-go’s greedy commits run on a timer, and the model’s do not".into())
+            }
             true => self.hidden_duplicates(),
             false => None,
         };

@@ -17,19 +17,21 @@ use sim::SECOND;
 
 /// In records a second. More would make the search slow.
 const HIGHEST_RATE: u32 = 50;
-/// Producers write for two broker sessions and this many seconds, which covers two failovers in a row.
+/// Producers write for two broker sessions and this many seconds, which covers two failovers in a
+/// row.
 const EXTRA_PRODUCTION: u64 = 12;
 /// Producers have to find added partitions before they stop.
 const LONGEST_METADATA_AGE: Seconds = Seconds(15);
-/// Without acks=all, a crash loses the records that are on their way to the followers. On a faster network, random
-/// crashes seldom meet one.
+/// Without acks=all, a crash loses the records that are on their way to the followers. On a faster
+/// network, random crashes seldom meet one.
 const SHORTEST_LATENCY: Millis = Millis(20);
 const USUAL_REPLICAS: usize = 3;
 
 pub fn plan(run: &dyn Player) -> Result<Plan, String> {
     let settings: Settings = settings_of(run);
     let mut workload_settings = vec![
-        Setting::ProductionTime.to(Seconds(2 * settings.broker_session_timeout.0 + EXTRA_PRODUCTION)),
+        Setting::ProductionTime
+            .to(Seconds(2 * settings.broker_session_timeout.0 + EXTRA_PRODUCTION)),
         Setting::Rate.to(settings.rate.min(HIGHEST_RATE)),
         Setting::SideBySide.to(settings.alone().side_by_side),
     ];
@@ -54,21 +56,39 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
 }
 
 fn setup(settings: &Settings, is_pasted: bool) -> String {
-    let client = if settings.client == Client::Unknown { "Unknown client" } else { settings.client.release() };
+    let client = if settings.client == Client::Unknown {
+        "Unknown client"
+    } else {
+        settings.client.release()
+    };
     let replicas = count(settings.replicas(), "replica");
     let cluster = if is_pasted { "your group" } else { &replicas };
-    format!("{client}, {cluster}, {}, {}", settings.acks.property(), guarantees::commits_in_words(settings))
+    format!(
+        "{client}, {cluster}, {}, {}",
+        settings.acks.property(),
+        guarantees::commits_in_words(settings)
+    )
 }
 
 fn sentence(step: &Move, _events: &[Event]) -> String {
     let label = &step.label;
     match link::call::read(&step.action) {
-        Ok(Action::Fail(_)) => format!("Broker {label}. It no longer takes, copies or acknowledges records."),
-        Ok(Action::Repair(_)) => format!("Broker {label}, with only the records from before its crash."),
-        Ok(Action::Wipe(number)) => format!("Broker B{number} loses its disk, and every record on it."),
+        Ok(Action::Fail(_)) => {
+            format!("Broker {label}. It no longer takes, copies or acknowledges records.")
+        }
+        Ok(Action::Repair(_)) => {
+            format!("Broker {label}, with only the records from before its crash.")
+        }
+        Ok(Action::Wipe(number)) => {
+            format!("Broker B{number} loses its disk, and every record on it.")
+        }
         Ok(Action::Replace(_)) => format!("Broker {label} with a new, empty disk."),
-        Ok(Action::Crash(_)) => format!("{label}. The next reader will begin at the committed offset."),
-        Ok(Action::Hang(_, seconds)) => format!("{label} for {seconds} s, so the group takes the partitions away."),
+        Ok(Action::Crash(_)) => {
+            format!("{label}. The next reader will begin at the committed offset.")
+        }
+        Ok(Action::Hang(_, seconds)) => {
+            format!("{label} for {seconds} s, so the group takes the partitions away.")
+        }
         Ok(Action::Slow(_, seconds)) => format!("{label}: one record takes {seconds} s longer."),
         Ok(Action::Rate(rate)) => format!("{label} to {} a second.", count(rate, "record")),
         Ok(Action::Grow(_, more)) => {

@@ -1,4 +1,5 @@
-//! How each client applies each remedy. `recorder/record_remedies.py` tries all lines with their client.
+//! How each client applies each remedy. `recorder/record_remedies.py` tries all lines with their
+//! client.
 
 use crate::client::Client;
 use explainer::faults::Instruction;
@@ -17,8 +18,12 @@ pub fn acks_all(client: Client) -> Instruction {
         Client::KafkaJs => "producer.send({ ...record, acks: -1 })",
         Client::Sarama => "config.Producer.RequiredAcks = sarama.WaitForAll",
         Client::FranzGo => "kgo.RequiredAcks(kgo.AllISRAcks()),",
-        Client::KafkaPython => "# Before KafkaProducer(**producer_config):\nproducer_config.update(acks='all')",
-        Client::Unknown => return Instruction::manual("Set your producer’s acks to all.", PRODUCER_MANUAL),
+        Client::KafkaPython => {
+            "# Before KafkaProducer(**producer_config):\nproducer_config.update(acks='all')"
+        }
+        Client::Unknown => {
+            return Instruction::manual("Set your producer’s acks to all.", PRODUCER_MANUAL);
+        }
     })
 }
 
@@ -45,11 +50,13 @@ pub fn idempotence(client: Client) -> Vec<Instruction> {
              producer_config.update(acks='all', enable_idempotence=True)"
         }
         Client::FranzGo => {
-            let text = "Remove kgo.DisableIdempotentWrite and kgo.MaxProduceRequestsInflightPerBroker.";
+            let text =
+                "Remove kgo.DisableIdempotentWrite and kgo.MaxProduceRequestsInflightPerBroker.";
             return vec![Instruction::manual(text, FRANZ_GO_MANUAL), acks_all(client)];
         }
         Client::Unknown => {
-            let text = "Turn on your producer’s idempotence, which Java calls enable.idempotence, with acks=all.";
+            let text = "Turn on your producer’s idempotence, which Java calls enable.idempotence, \
+                        with acks=all.";
             return vec![Instruction::manual(text, PRODUCER_MANUAL)];
         }
     };
@@ -57,12 +64,17 @@ pub fn idempotence(client: Client) -> Vec<Instruction> {
 }
 
 pub fn idempotent_input() -> Instruction {
-    Instruction::manual("The producer that writes the input needs idempotence and acks=all, too.", DESIGN_MANUAL)
+    Instruction::manual(
+        "The producer that writes the input needs idempotence and acks=all, too.",
+        DESIGN_MANUAL,
+    )
 }
 
 pub fn cost_of_idempotence(client: Client) -> &'static str {
     match client {
-        Client::KafkaJs | Client::Sarama => "The producer sends one request at a time to each broker.",
+        Client::KafkaJs | Client::Sarama => {
+            "The producer sends one request at a time to each broker."
+        }
         Client::FranzGo => "You can no longer choose how many requests are in flight.",
         Client::Unknown => "Most clients then limit the requests in flight.",
         _ => "The producer has at most 5 requests in flight to each broker.",
@@ -74,8 +86,12 @@ pub fn conflicts_of_idempotence(client: Client) -> &'static str {
     match client {
         Client::KafkaJs | Client::Sarama => "The producer refuses to start without retries.",
         Client::FranzGo => "The client refuses to start if a later option sets other acks.",
-        Client::Unknown => "Your client may lack idempotence, or refuse it with your other settings.",
-        _ => "The producer refuses to start without retries, or with more than 5 requests in flight.",
+        Client::Unknown => {
+            "Your client may lack idempotence, or refuse it with your other settings."
+        }
+        _ => {
+            "The producer refuses to start without retries, or with more than 5 requests in flight."
+        }
     }
 }
 
@@ -89,11 +105,12 @@ pub fn earliest(client: Client) -> Instruction {
         Client::Sarama => "config.Consumer.Offsets.Initial = sarama.OffsetOldest",
         Client::FranzGo => "kgo.ConsumeStartOffset(kgo.NewOffset().AtStart()),",
         Client::KafkaPython => {
-            "# Before KafkaConsumer(**consumer_config):\nconsumer_config.update(auto_offset_reset='earliest')"
+            "# Before KafkaConsumer(**consumer_config):\n\
+             consumer_config.update(auto_offset_reset='earliest')"
         }
         Client::Unknown => {
-            let text = "Let a consumer without a committed offset begin with the oldest record. Java calls this \
-                        setting auto.offset.reset.";
+            let text = "Let a consumer without a committed offset begin with the oldest record. \
+                        Java calls this setting auto.offset.reset.";
             return Instruction::manual(text, CONSUMER_MANUAL);
         }
     })
@@ -101,7 +118,9 @@ pub fn earliest(client: Client) -> Instruction {
 
 pub fn late_commits(client: Client) -> Instruction {
     match client {
-        Client::Java => Instruction::lines("enable.auto.commit=false\n# Commit each batch when its work is done."),
+        Client::Java => Instruction::lines(
+            "enable.auto.commit=false\n# Commit each batch when its work is done.",
+        ),
         Client::Spring => Instruction::lines(
             "spring.kafka.consumer.properties.enable.auto.commit=false\n\
              # Finish the work before the listener returns.",
@@ -115,15 +134,16 @@ pub fn late_commits(client: Client) -> Instruction {
              enable.auto.offset.store=false\n\
              # After each record’s work, call store_offsets (Go: StoreMessage, .NET: StoreOffset).",
         ),
-        Client::KafkaJs => {
-            Instruction::lines("consumer.run({ ...runOptions, autoCommit: true })\n// Await the work in eachMessage.")
-        }
+        Client::KafkaJs => Instruction::lines(
+            "consumer.run({ ...runOptions, autoCommit: true })\n// Await the work in eachMessage.",
+        ),
         Client::Sarama => Instruction::lines(
-            "config.Consumer.Offsets.AutoCommit.Enable = true\n// Call MarkMessage after each record’s work.",
+            "config.Consumer.Offsets.AutoCommit.Enable = true\n\
+             // Call MarkMessage after each record’s work.",
         ),
         Client::FranzGo => Instruction::manual(
-            "Use kgo.AutoCommitMarks in place of any kgo.GreedyAutoCommit or kgo.DisableAutoCommit, and call \
-             MarkCommitRecords after each record’s work.",
+            "Use kgo.AutoCommitMarks in place of any kgo.GreedyAutoCommit or \
+             kgo.DisableAutoCommit, and call MarkCommitRecords after each record’s work.",
             FRANZ_GO_MANUAL,
         ),
         Client::KafkaPython => Instruction::lines(
@@ -145,7 +165,8 @@ pub fn risk_of_late_commits(client: Client) -> &'static str {
             "Work that goes on after your function has returned is still skipped after a crash."
         }
         _ => {
-            "If your code never marks or commits a record, each restart begins at the old offset, or skips to the end."
+            "If your code never marks or commits a record, each restart begins at the old offset, \
+             or skips to the end."
         }
     }
 }
@@ -171,7 +192,11 @@ pub fn transactions(client: Client) -> Vec<Instruction> {
              spring.kafka.producer.transaction-id-prefix=APP-INSTANCE-\n\
              # Send the results with Spring Boot’s KafkaTemplate, in the listener’s thread."
         }
-        Client::Streams => "processing.guarantee=exactly_once_v2\nproducer.acks=all\nproducer.enable.idempotence=true",
+        Client::Streams => {
+            "processing.guarantee=exactly_once_v2\n\
+             producer.acks=all\n\
+             producer.enable.idempotence=true"
+        }
         Client::Librdkafka => {
             "enable.auto.commit=false\n\
              isolation.level=read_committed\n\
@@ -210,11 +235,12 @@ pub fn transactions(client: Client) -> Vec<Instruction> {
         }
         Client::FranzGo => {
             let lines = "// Options of kgo.NewGroupTransactSession; call Begin and End around each batch.\n\
-                 kgo.RequiredAcks(kgo.AllISRAcks()),\n\
-                 kgo.FetchIsolationLevel(kgo.ReadCommitted()),\n\
-                 // An id of its own in each process:\n\
-                 kgo.TransactionalID(\"APP-INSTANCE\"),";
-            let text = "Remove any kgo.DisableIdempotentWrite and kgo.MaxProduceRequestsInflightPerBroker.";
+                         kgo.RequiredAcks(kgo.AllISRAcks()),\n\
+                         kgo.FetchIsolationLevel(kgo.ReadCommitted()),\n\
+                         // An id of its own in each process:\n\
+                         kgo.TransactionalID(\"APP-INSTANCE\"),";
+            let text = "Remove any kgo.DisableIdempotentWrite and \
+                        kgo.MaxProduceRequestsInflightPerBroker.";
             return vec![Instruction::manual(text, FRANZ_GO_MANUAL), Instruction::lines(lines)];
         }
         Client::KafkaPython => {
@@ -226,8 +252,9 @@ pub fn transactions(client: Client) -> Vec<Instruction> {
              # Give that call the consumer’s group_metadata(), taken right after the poll."
         }
         Client::Unknown => {
-            let text = "Send each batch’s results and offsets in one transaction. Look up in your client’s manual how \
-                        to choose the transactional id: clients differ in how they fence a frozen consumer.";
+            let text = "Send each batch’s results and offsets in one transaction. Look up in your \
+                        client’s manual how to choose the transactional id: clients differ in how \
+                        they fence a frozen consumer.";
             return vec![Instruction::manual(text, DESIGN_MANUAL)];
         }
     };
@@ -240,22 +267,27 @@ pub fn risk_of_transactions(client: Client) -> &'static str {
             "Processes that share a transactional id stop each other."
         }
         Client::Spring => {
-            "Every send outside a transaction then throws, such as one from a web request: wrap it in \
-             executeInTransaction. Processes that share a prefix stop each other."
+            "Every send outside a transaction then throws, such as one from a web request: wrap it \
+             in executeInTransaction. Processes that share a prefix stop each other."
         }
-        Client::Streams => "A transaction that outlasts transaction.timeout.ms, here 10 s by default, is aborted.",
+        Client::Streams => {
+            "A transaction that outlasts transaction.timeout.ms, here 10 s by default, is aborted."
+        }
         Client::KafkaPython => {
-            "With a group_metadata() that is taken after the work, a frozen consumer can still commit a second result. \
-             Processes that share a transactional id stop each other."
+            "With a group_metadata() that is taken after the work, a frozen consumer can still \
+             commit a second result. Processes that share a transactional id stop each other."
         }
         Client::KafkaJs => {
-            "KafkaJS fences a frozen consumer only by the id, so an id for each process does not help. A consumer that \
-             freezes before its producer’s first transaction still commits a second result."
+            "KafkaJS fences a frozen consumer only by the id, so an id for each process does not \
+             help. A consumer that freezes before its producer’s first transaction still commits a \
+             second result."
         }
         Client::Sarama => {
-            "With AddMessageToTxn, or a Version below 2.5, a frozen consumer still commits a second result. Processes \
-             that share a transactional id stop each other."
+            "With AddMessageToTxn, or a Version below 2.5, a frozen consumer still commits a \
+             second result. Processes that share a transactional id stop each other."
         }
-        Client::Unknown => "Your client may lack transactions, or let a frozen consumer commit a second result.",
+        Client::Unknown => {
+            "Your client may lack transactions, or let a frozen consumer commit a second result."
+        }
     }
 }

@@ -6,23 +6,27 @@ use crate::settings::{Acks, Commit, OffsetReset, Setting, Settings};
 use explainer::faults::{Instruction, Recipe, Remedy};
 
 const MINIMUM_COMMAND: &str = "# Only for a topic with 3 or more replicas:\n\
-    kafka-configs.sh --bootstrap-server BROKER --alter --topic TOPIC --add-config min.insync.replicas=2";
-const CLEAN_ELECTIONS_COMMAND: &str = "kafka-configs.sh --bootstrap-server BROKER --alter --topic TOPIC --add-config unclean.leader.election.enable=false";
+                               kafka-configs.sh --bootstrap-server BROKER --alter --topic TOPIC --add-config min.insync.replicas=2";
+const CLEAN_ELECTIONS_COMMAND: &str = "kafka-configs.sh --bootstrap-server BROKER --alter --topic \
+                                       TOPIC --add-config unclean.leader.election.enable=false";
 
 pub fn against_loss(settings: &Settings) -> Vec<Remedy> {
     let mut changes = Vec::from_iter(acks_all(settings));
     if settings.unclean_election {
-        changes.push(Remedy::new("clean elections", vec![Setting::UncleanElection.to(false)]).in_product(
-            vec![Instruction::lines(CLEAN_ELECTIONS_COMMAND)],
-            "A partition stays offline until a replica returns that was in sync.",
-            "If none ever returns, it stays offline until somebody accepts the loss.",
-        ));
+        changes.push(
+            Remedy::new("clean elections", vec![Setting::UncleanElection.to(false)]).in_product(
+                vec![Instruction::lines(CLEAN_ELECTIONS_COMMAND)],
+                "A partition stays offline until a replica returns that was in sync.",
+                "If none ever returns, it stays offline until somebody accepts the loss.",
+            ),
+        );
     }
     changes.extend(spare_replica(settings));
     singly_then_together(changes)
 }
 
-/// Two replicas in sync, and one to spare. Without the third, every restart of a broker would stop writes.
+/// Two replicas in sync, and one to spare. Without the third, every restart of a broker would stop
+/// writes.
 fn spare_replica(settings: &Settings) -> Option<Remedy> {
     let minimum = Setting::MinInSync.to(2);
     if settings.replicas() < USUAL_REPLICAS {
@@ -35,8 +39,8 @@ fn spare_replica(settings: &Settings) -> Option<Remedy> {
         Some(Remedy::new("3 replicas, min.insync=2", changes).in_product(
             vec![add_replica, Instruction::lines(MINIMUM_COMMAND)],
             "Three brokers store every record, and copying the log loads them.",
-            "Writes stop while two replicas are down. Set before the third replica is in sync, the minimum stops them at \
-             every restart of a broker.",
+            "Writes stop while two replicas are down. Set before the third replica is in sync, \
+             the minimum stops them at every restart of a broker.",
         ))
     } else if settings.min_in_sync == 1 {
         Some(Remedy::new("min.insync=2", vec![minimum]).in_product(
@@ -54,7 +58,8 @@ fn acks_all(settings: &Settings) -> Option<Remedy> {
         return None;
     }
     let risk = if settings.min_in_sync >= settings.replicas() && settings.replicas() > 1 {
-        "Your min.insync.replicas needs all replicas, so every restart of a broker then stops writes."
+        "Your min.insync.replicas needs all replicas, so every restart of a broker then stops \
+         writes."
     } else {
         "Writes fail while fewer replicas are in sync than min.insync.replicas."
     };
@@ -101,11 +106,15 @@ pub fn against_skips(settings: &Settings) -> Vec<Remedy> {
         ));
     }
     if settings.reset == OffsetReset::Latest {
-        changes.push(Remedy::new("a reset to earliest", vec![Setting::Reset.to(OffsetReset::Earliest)]).in_product(
-            vec![recipes::earliest(settings.client)],
-            "A new group begins with the oldest record.",
-            "A group that is renamed, or whose offsets have expired, processes the whole log again.",
-        ));
+        changes.push(
+            Remedy::new("a reset to earliest", vec![Setting::Reset.to(OffsetReset::Earliest)])
+                .in_product(
+                    vec![recipes::earliest(settings.client)],
+                    "A new group begins with the oldest record.",
+                    "A group that is renamed, or whose offsets have expired, processes the whole \
+                     log again.",
+                ),
+        );
     }
     singly_then_together(changes)
 }
@@ -117,11 +126,16 @@ pub fn against_repeats(settings: &Settings) -> Vec<Remedy> {
         return Vec::from_iter(idempotence);
     }
     let risk = recipes::risk_of_transactions(settings.client);
-    let own = Remedy::new("transactions", vec![Setting::Commit.to(Commit::Transaction)]).in_product(
-        recipes::transactions(settings.client),
-        "Results appear only when their transaction commits, and their readers need read_committed.",
-        format!("Transactions cover only output to Kafka: a payment or a database write is still made twice. {risk}"),
-    );
+    let own = Remedy::new("transactions", vec![Setting::Commit.to(Commit::Transaction)])
+        .in_product(
+            recipes::transactions(settings.client),
+            "Results appear only when their transaction commits, and their readers need \
+             read_committed.",
+            format!(
+                "Transactions cover only output to Kafka: a payment or a database write is still \
+                 made twice. {risk}"
+            ),
+        );
     let mut changes = vec![own];
     // Its lines are among those of transactions already.
     changes.extend(idempotence.map(|it| with_instructions(it, vec![recipes::idempotent_input()])));

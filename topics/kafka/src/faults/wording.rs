@@ -43,7 +43,9 @@ const KAFKA_PYTHON: Wording = Wording {
 
 pub fn of(client: Client) -> &'static Wording {
     match client {
-        Client::Java | Client::Spring | Client::Streams | Client::Librdkafka | Client::Unknown => &JAVA,
+        Client::Java | Client::Spring | Client::Streams | Client::Librdkafka | Client::Unknown => {
+            &JAVA
+        }
         Client::KafkaJs => &KAFKA_JS,
         Client::Sarama => &SARAMA,
         Client::FranzGo => &FRANZ_GO,

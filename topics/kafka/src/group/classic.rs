@@ -1,5 +1,6 @@
-//! The coordinator of a classic group: all members join, one of them (the leader) assigns the partitions, and all
-//! members sync. The code follows `GroupMetadataManager` and `ClassicGroup` of Apache Kafka 4.3.1.
+//! The coordinator of a classic group: all members join, one of them (the leader) assigns the
+//! partitions, and all members sync. The code follows `GroupMetadataManager` and `ClassicGroup` of
+//! Apache Kafka 4.3.1.
 
 mod join;
 mod members;
@@ -24,8 +25,8 @@ pub struct Classic {
     protocol: Option<Id>,
     /// The group's members, in the order in which they were added.
     members: Vec<Rc<Member>>,
-    /// The table size of the Java hash map in which Kafka keeps the members. It never shrinks, and the order of
-    /// iteration depends on it.
+    /// The table size of the Java hash map in which Kafka keeps the members. It never shrinks, and
+    /// the order of iteration depends on it.
     table: u32,
     /// Member ids that have been issued but not yet used in a JoinGroup.
     pending: Vec<Id>,
@@ -41,8 +42,8 @@ pub struct Classic {
     persisted: Rc<Persisted>,
 }
 
-/// The group's latest record in `__consumer_offsets`. It is written when the leader assigns partitions, when the group
-/// is new or empty, and when a static member rejoins a stable group.
+/// The group's latest record in `__consumer_offsets`. It is written when the leader assigns
+/// partitions, when the group is new or empty, and when a static member rejoins a stable group.
 #[derive(Clone, Debug, Default, Hash)]
 struct Persisted {
     generation: i32,
@@ -73,12 +74,13 @@ impl Classic {
         }
     }
 
-    /// Restores the group on another broker. Unpersisted changes are lost, pending requests go unanswered, and session
-    /// timers restart.
+    /// Restores the group on another broker. Unpersisted changes are lost, pending requests go
+    /// unanswered, and session timers restart.
     pub fn failover(&mut self, now: Micros) {
         let written = self.persisted.clone();
         let before = std::mem::replace(self, Classic::new(self.config.clone()));
-        (self.exists, self.ids_made, self.persisted) = (before.exists, before.ids_made, written.clone());
+        (self.exists, self.ids_made, self.persisted) =
+            (before.exists, before.ids_made, written.clone());
         (self.generation, self.protocol) = (written.generation, written.protocol.clone());
         for member in &written.members {
             self.insert(Member::clone(member));
@@ -91,14 +93,17 @@ impl Classic {
     }
 
     fn persist(&mut self) {
-        let members = self.in_java_order().into_iter().filter_map(|place| self.members.get(place as usize));
-        let members = members.map(|member| Rc::new(member.to_persisted(self.protocol.as_ref()))).collect();
+        let members =
+            self.in_java_order().into_iter().filter_map(|place| self.members.get(place as usize));
+        let members =
+            members.map(|member| Rc::new(member.to_persisted(self.protocol.as_ref()))).collect();
         let (leader, protocol) = (self.leader.clone(), self.protocol.clone());
-        self.persisted = Rc::new(Persisted { generation: self.generation, leader, protocol, members });
+        self.persisted =
+            Rc::new(Persisted { generation: self.generation, leader, protocol, members });
     }
 
-    /// Handles a request and returns all responses that are now ready. The request's own response may come from a later
-    /// call, or never. `now` must not decrease between calls.
+    /// Handles a request and returns all responses that are now ready. The request's own response
+    /// may come from a later call, or never. `now` must not decrease between calls.
     pub fn handle(&mut self, now: Micros, from: Token, request: Request) -> Vec<Answer> {
         let mut out = Vec::new();
         match request {
@@ -122,7 +127,8 @@ impl Classic {
         out
     }
 
-    /// Shifts all timers back by `by`, so that the clock can be reset to 0 after the group has formed.
+    /// Shifts all timers back by `by`, so that the clock can be reset to 0 after the group has
+    /// formed.
     pub fn rebase(&mut self, by: Micros) {
         self.timers.rebase(by);
     }
@@ -141,7 +147,8 @@ impl Classic {
         self.timers.due()
     }
 
-    /// Fires the next timer that is due at `now`, if there is one. A timer that is out of date has no effect.
+    /// Fires the next timer that is due at `now`, if there is one. A timer that is out of date has
+    /// no effect.
     pub fn fire(&mut self, now: Micros) -> Option<Fired> {
         let (at, timer, _) = self.timers.pop(now)?;
         let mut answers = Vec::new();
@@ -182,7 +189,10 @@ impl Classic {
             joining: member.awaiting_join.is_some(),
             syncing: member.awaiting_sync.is_some(),
             assignment: &member.assignment,
-            session_ends: self.timers.at(&Timer::Heartbeat(member.id.clone())).filter(|_| !member.waits_for_answer()),
+            session_ends: self
+                .timers
+                .at(&Timer::Heartbeat(member.id.clone()))
+                .filter(|_| !member.waits_for_answer()),
         })
     }
 
@@ -197,7 +207,8 @@ impl Classic {
     }
 
     fn sync(&mut self, now: Micros, from: Token, request: SyncGroup, out: &mut Vec<Answer>) {
-        let refuse = |error| (from, Response::SyncGroup(SyncAnswer { error, assignment: Rc::from([]) }));
+        let refuse =
+            |error| (from, Response::SyncGroup(SyncAnswer { error, assignment: Rc::from([]) }));
         if let Some(error) = self.sync_error(&request) {
             return out.push(refuse(error));
         }
@@ -210,10 +221,11 @@ impl Classic {
                 self.synced(&request.member);
                 if self.leader.as_ref() == Some(&request.member) {
                     for member in &mut self.members {
-                        // If the leader's list of assignments names a member twice, the last entry counts, as in a hash
-                        // map.
+                        // If the leader's list of assignments names a member twice, the last entry
+                        // counts, as in a hash map.
                         let given = request.assignments.iter().rfind(|(id, _)| *id == member.id);
-                        Rc::make_mut(member).assignment = given.map_or(Rc::from([]), |(_, parts)| parts.clone());
+                        Rc::make_mut(member).assignment =
+                            given.map_or(Rc::from([]), |(_, parts)| parts.clone());
                     }
                     self.persist();
                     self.answer_waiting_syncs(now, Error::None, out);
@@ -222,8 +234,13 @@ impl Classic {
             }
             ClassicState::Stable => {
                 self.synced(&request.member);
-                let assignment = self.member(&request.member).map_or(Rc::from([]), |member| member.assignment.clone());
-                out.push((from, Response::SyncGroup(SyncAnswer { error: Error::None, assignment })));
+                let assignment = self
+                    .member(&request.member)
+                    .map_or(Rc::from([]), |member| member.assignment.clone());
+                out.push((
+                    from,
+                    Response::SyncGroup(SyncAnswer { error: Error::None, assignment }),
+                ));
             }
             ClassicState::Empty | ClassicState::Dead => out.push(refuse(Error::UnknownMemberId)),
         }
@@ -239,7 +256,8 @@ impl Classic {
         if request.generation != self.generation {
             return Some(Error::IllegalGeneration);
         }
-        let other = request.protocol.as_ref().is_some_and(|name| self.protocol.as_ref() != Some(name));
+        let other =
+            request.protocol.as_ref().is_some_and(|name| self.protocol.as_ref() != Some(name));
         (other && self.protocol.is_some()).then_some(Error::InconsistentGroupProtocol)
     }
 
@@ -257,7 +275,10 @@ impl Classic {
             let Some(token) = member.awaiting_sync else { continue };
             let member = Rc::make_mut(member);
             member.awaiting_sync = None;
-            out.push((token, Response::SyncGroup(SyncAnswer { error, assignment: member.assignment.clone() })));
+            out.push((
+                token,
+                Response::SyncGroup(SyncAnswer { error, assignment: member.assignment.clone() }),
+            ));
             let (id, timeout) = (member.id.clone(), member.session_timeout);
             self.timers.schedule(now + timeout, Timer::Heartbeat(id), 0);
         }
@@ -293,7 +314,9 @@ impl Classic {
         out.push((from, Response::LeaveGroup(Error::None, answers)));
         if left {
             match self.state {
-                ClassicState::Stable | ClassicState::CompletingRebalance => self.prepare_rebalance(now, out),
+                ClassicState::Stable | ClassicState::CompletingRebalance => {
+                    self.prepare_rebalance(now, out)
+                }
                 ClassicState::PreparingRebalance => self.complete_if_all_joined(now, out),
                 ClassicState::Empty | ClassicState::Dead => {}
             }
@@ -328,7 +351,9 @@ impl Classic {
         }
         let error = self.commit_error(request);
         // A commit keeps the member's session alive.
-        if error == Error::None && matches!(self.state, ClassicState::Stable | ClassicState::PreparingRebalance) {
+        if error == Error::None
+            && matches!(self.state, ClassicState::Stable | ClassicState::PreparingRebalance)
+        {
             self.renew_session(now, &request.member);
         }
         error
@@ -352,7 +377,8 @@ impl Classic {
         if rebalancing { Error::RebalanceInProgress } else { Error::None }
     }
 
-    /// Handles a session timeout, either of a member or of an issued member id that was never used to join.
+    /// Handles a session timeout, either of a member or of an issued member id that was never used
+    /// to join.
     fn session_ended(&mut self, now: Micros, id: &Id, out: &mut Vec<Answer>) {
         if self.pending.contains(id) {
             self.remove(id);
@@ -362,8 +388,12 @@ impl Classic {
         } else if self.member(id).is_some_and(|member| !member.waits_for_answer()) {
             self.remove_and_refuse(id, out);
             match self.state {
-                ClassicState::Stable | ClassicState::CompletingRebalance => self.prepare_rebalance(now, out),
-                ClassicState::PreparingRebalance if self.all_joined() => self.complete_join(now, out),
+                ClassicState::Stable | ClassicState::CompletingRebalance => {
+                    self.prepare_rebalance(now, out)
+                }
+                ClassicState::PreparingRebalance if self.all_joined() => {
+                    self.complete_join(now, out)
+                }
                 _ => {}
             }
         }

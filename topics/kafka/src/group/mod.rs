@@ -1,5 +1,6 @@
-//! The group coordinator, the part of a broker that manages groups: the classic protocol and the consumer group
-//! protocol (KIP-848). It is a state machine without a clock: requests and times go in, answers and timers come out.
+//! The group coordinator, the part of a broker that manages groups: the classic protocol and the
+//! consumer group protocol (KIP-848). It is a state machine without a clock: requests and times go
+//! in, answers and timers come out.
 
 pub mod classic;
 mod ids;

@@ -1,5 +1,6 @@
-//! The coordinator of a KIP-848 consumer group, which computes the assignment and delivers it in heartbeat responses.
-//! The code follows `GroupMetadataManager` and `ConsumerGroup` of Apache Kafka 4.3.1.
+//! The coordinator of a KIP-848 consumer group, which computes the assignment and delivers it in
+//! heartbeat responses. The code follows `GroupMetadataManager` and `ConsumerGroup` of Apache Kafka
+//! 4.3.1.
 
 mod reconcile;
 mod target;
@@ -33,8 +34,8 @@ pub struct Modern {
     metadata: Rc<[(TopicId, u32)]>,
     /// The group's members, in the order in which they were added.
     members: Vec<Rc<Member>>,
-    /// The table size of the hash map in which Kafka keeps the members. It never shrinks, and the order of iteration
-    /// depends on it.
+    /// The table size of the hash map in which Kafka keeps the members. It never shrinks, and the
+    /// order of iteration depends on it.
     table: u32,
     timers: Timers,
 }
@@ -45,8 +46,8 @@ struct Member {
     client: Id,
     instance: Option<Id>,
     rebalance_timeout: Micros,
-    /// The topics to which the member subscribes, sorted and without duplicates. The member's lists of partitions are
-    /// sorted, too.
+    /// The topics to which the member subscribes, sorted and without duplicates. The member's lists
+    /// of partitions are sorted, too.
     subscribed: Rc<[TopicId]>,
     assignor: Option<Assignor>,
     state: MemberState,
@@ -87,8 +88,11 @@ impl Member {
 
     /// The epoch at which `tp` was assigned to the member, even if it is pending revocation.
     fn assigned_since(&self, tp: Tp) -> Option<i32> {
-        let of = |parts: &[Tp], epochs: &[i32]| parts.binary_search(&tp).ok().and_then(|at| epochs.get(at).copied());
-        of(&self.assigned, &self.assigned_epochs).or_else(|| of(&self.pending, &self.pending_epochs))
+        let of = |parts: &[Tp], epochs: &[i32]| {
+            parts.binary_search(&tp).ok().and_then(|at| epochs.get(at).copied())
+        };
+        of(&self.assigned, &self.assigned_epochs)
+            .or_else(|| of(&self.pending, &self.pending_epochs))
     }
 }
 
@@ -116,29 +120,38 @@ impl Modern {
             Request::ConsumerGroupHeartbeat(request) => {
                 let member = request.member.clone();
                 let answer = self.heartbeat(now, request);
-                Response::ConsumerGroupHeartbeat(answer.unwrap_or_else(|error| ConsumerAnswer::refused(error, member)))
+                Response::ConsumerGroupHeartbeat(
+                    answer.unwrap_or_else(|error| ConsumerAnswer::refused(error, member)),
+                )
             }
             Request::OffsetCommit(request) => Response::OffsetCommit(self.commit(&request)),
-            // Members of the classic protocol are refused, as with `group.consumer.migration.policy=disabled`.
-            Request::JoinGroup(request) => {
-                Response::JoinGroup(JoinAnswer::refused(Error::InconsistentGroupProtocol, request.member))
-            }
-            Request::SyncGroup(_) => {
-                Response::SyncGroup(SyncAnswer { error: Error::UnknownMemberId, assignment: Rc::from([]) })
-            }
+            // Members of the classic protocol are refused, as with
+            // `group.consumer.migration.policy=disabled`.
+            Request::JoinGroup(request) => Response::JoinGroup(JoinAnswer::refused(
+                Error::InconsistentGroupProtocol,
+                request.member,
+            )),
+            Request::SyncGroup(_) => Response::SyncGroup(SyncAnswer {
+                error: Error::UnknownMemberId,
+                assignment: Rc::from([]),
+            }),
             Request::Heartbeat(_) => Response::Heartbeat(Error::UnknownMemberId),
-            Request::LeaveGroup(leaving) => Response::LeaveGroup(Error::None, self.removed(leaving)),
+            Request::LeaveGroup(leaving) => {
+                Response::LeaveGroup(Error::None, self.removed(leaving))
+            }
         };
         vec![(from, response)]
     }
 
-    /// Shifts all timestamps back by `by`, so that the clock can be reset to 0 after the group has formed.
+    /// Shifts all timestamps back by `by`, so that the clock can be reset to 0 after the group has
+    /// formed.
     pub fn rebase(&mut self, by: Micros) {
         self.timers.rebase(by);
         self.assigned_at = self.assigned_at.map(|at| at.saturating_sub(by));
     }
 
-    /// Sets the current and the target assignment of each member, so that a run can begin with a pasted group.
+    /// Sets the current and the target assignment of each member, so that a run can begin with a
+    /// pasted group.
     pub fn set_assignments(&mut self, given: &[(Id, Partitions)]) {
         for member in &mut self.members {
             if let Some((_, parts)) = given.iter().find(|(id, _)| *id == member.id) {
@@ -154,23 +167,30 @@ impl Modern {
         self.timers.due()
     }
 
-    /// Fires the next timer that is due at `now`, if there is one. A timer that is out of date has no effect.
+    /// Fires the next timer that is due at `now`, if there is one. A timer that is out of date has
+    /// no effect.
     pub fn fire(&mut self, now: Micros) -> Option<Fired> {
         let (at, timer, epoch) = self.timers.pop(now)?;
         let late = match &timer {
             Timer::Session(id) => self.place(id),
-            // The rebalance timeout applies only if the member is still in the epoch in which the timer was set.
-            Timer::Rebalance(id) => self.place(id).filter(|&place| self.at(place).is_some_and(|m| m.epoch == epoch)),
+            // The rebalance timeout applies only if the member is still in the epoch in which the
+            // timer was set.
+            Timer::Rebalance(id) => {
+                self.place(id).filter(|&place| self.at(place).is_some_and(|m| m.epoch == epoch))
+            }
             _ => None,
         };
-        let removed: Vec<Id> =
-            late.and_then(|place| self.at(place)).map(|member| member.id.clone()).into_iter().collect();
+        let removed: Vec<Id> = late
+            .and_then(|place| self.at(place))
+            .map(|member| member.id.clone())
+            .into_iter()
+            .collect();
         self.fence(&removed);
         Some(Fired { at, timer, removed, answers: Vec::new() })
     }
 
-    /// Restores the group from `__consumer_offsets` on another broker. Timers are not persisted, so session and
-    /// rebalance timeouts restart.
+    /// Restores the group from `__consumer_offsets` on another broker. Timers are not persisted, so
+    /// session and rebalance timeouts restart.
     pub fn failover(&mut self, now: Micros) {
         (self.timers, self.refresh) = (Timers::default(), true);
         for member in &self.members {
@@ -183,11 +203,14 @@ impl Modern {
         }
     }
 
-    /// Sets the topics, after partitions were added. The next heartbeat of any member starts a new assignment.
+    /// Sets the topics, after partitions were added. The next heartbeat of any member starts a new
+    /// assignment.
     pub fn set_topics(&mut self, topics: Rc<[Topic]>) {
-        let partitions = |topics: &[Topic], topic: TopicId| topics.get(usize::from(topic)).map(|t| t.partitions);
+        let partitions =
+            |topics: &[Topic], topic: TopicId| topics.get(usize::from(topic)).map(|t| t.partitions);
         let subscribed = self.members.iter().flat_map(|member| member.subscribed.iter());
-        let changed = |topic: &TopicId| partitions(&topics, *topic) != partitions(&self.topics, *topic);
+        let changed =
+            |topic: &TopicId| partitions(&topics, *topic) != partitions(&self.topics, *topic);
         self.refresh |= subscribed.into_iter().any(changed);
         self.topics = topics;
     }
@@ -248,7 +271,11 @@ impl Modern {
         self.members.iter().position(|member| member.instance.as_ref() == Some(instance))
     }
 
-    fn heartbeat(&mut self, now: Micros, request: ConsumerGroupHeartbeat) -> Result<ConsumerAnswer, Error> {
+    fn heartbeat(
+        &mut self,
+        now: Micros,
+        request: ConsumerGroupHeartbeat,
+    ) -> Result<ConsumerAnswer, Error> {
         let assignor = self.check(&request)?;
         if request.epoch < JOIN {
             return self.leave(request);
@@ -257,13 +284,16 @@ impl Modern {
         if !self.exists && !joins {
             return Err(Error::GroupIdNotFound);
         }
-        let back = request.instance.as_ref().is_some_and(|instance| self.member_of_instance(instance).is_some());
+        let back = request
+            .instance
+            .as_ref()
+            .is_some_and(|instance| self.member_of_instance(instance).is_some());
         let full = self.members.len() >= self.config.consumer_max_size as usize;
         if full && !back && self.place(&request.member).is_none() {
             return Err(Error::GroupMaxSizeReached);
         }
-        // `before` is the member's state before the current request. `place` is the member's index in the list of
-        // members, or `None` if the member is new.
+        // `before` is the member's state before the current request. `place` is the member's index
+        // in the list of members, or `None` if the member is new.
         let (before, mut place) = self.sender(&request, joins)?;
         if back && joins {
             place = Some(self.replace(&before, place));
@@ -301,7 +331,8 @@ impl Modern {
         });
         self.reconcile(now, &mut member, changed, owned.as_deref());
 
-        let full_request = request.rebalance_timeout.is_some() && request.subscribed.is_some() && owned.is_some();
+        let full_request =
+            request.rebalance_timeout.is_some() && request.subscribed.is_some() && owned.is_some();
         let sends_assignment = joins || full_request || member.assigned != before.assigned;
         let answer = ConsumerAnswer {
             error: Error::None,
@@ -316,15 +347,16 @@ impl Modern {
         Ok(answer)
     }
 
-    /// Checks the fields of a request that do not depend on the group's state. Returns the assignor that the request
-    /// names.
+    /// Checks the fields of a request that do not depend on the group's state. Returns the assignor
+    /// that the request names.
     fn check(&self, request: &ConsumerGroupHeartbeat) -> Result<Option<Assignor>, Error> {
         let nameless = request.instance.as_ref().is_some_and(|instance| instance.trim().is_empty());
         if request.member.trim().is_empty() || nameless || request.epoch < LEAVE_TEMPORARILY {
             return Err(Error::InvalidRequest);
         }
         let owns_nothing = request.owned.as_ref().is_some_and(|owned| owned.is_empty());
-        let joins_in_full = request.rebalance_timeout.is_some() && request.subscribed.is_some() && owns_nothing;
+        let joins_in_full =
+            request.rebalance_timeout.is_some() && request.subscribed.is_some() && owns_nothing;
         if request.epoch == JOIN && !joins_in_full {
             return Err(Error::InvalidRequest);
         }
@@ -332,18 +364,32 @@ impl Modern {
             return Err(Error::InvalidRequest);
         }
         let Some(name) = &request.assignor else { return Ok(None) };
-        let known = self.config.consumer_assignors.iter().find(|assignor| server_name(**assignor) == &**name);
+        let known = self
+            .config
+            .consumer_assignors
+            .iter()
+            .find(|assignor| server_name(**assignor) == &**name);
         known.copied().map(Some).ok_or(Error::UnsupportedAssignor)
     }
 
-    /// Finds the member that sent a request, and its index in the list of members. If the member is new, there is no
-    /// index yet.
-    fn sender(&self, request: &ConsumerGroupHeartbeat, joins: bool) -> Result<(Rc<Member>, Option<usize>), Error> {
+    /// Finds the member that sent a request, and its index in the list of members. If the member is
+    /// new, there is no index yet.
+    fn sender(
+        &self,
+        request: &ConsumerGroupHeartbeat,
+        joins: bool,
+    ) -> Result<(Rc<Member>, Option<usize>), Error> {
         let place = match &request.instance {
             None => self.place(&request.member),
             Some(instance) => {
-                let Some((at, old)) = self.member_of_instance(instance).and_then(|at| Some((at, self.at(at)?))) else {
-                    let place = if joins { self.place(&request.member) } else { return Err(Error::UnknownMemberId) };
+                let Some((at, old)) =
+                    self.member_of_instance(instance).and_then(|at| Some((at, self.at(at)?)))
+                else {
+                    let place = if joins {
+                        self.place(&request.member)
+                    } else {
+                        return Err(Error::UnknownMemberId);
+                    };
                     return Ok((self.member_or_new(place, &request.member), place));
                 };
                 if joins {
@@ -351,7 +397,8 @@ impl Modern {
                         return Err(Error::UnreleasedInstanceId);
                     }
                     let mut back = Member::clone(old);
-                    (back.id, back.epoch, back.previous_epoch) = (request.member.clone(), JOIN, JOIN);
+                    (back.id, back.epoch, back.previous_epoch) =
+                        (request.member.clone(), JOIN, JOIN);
                     return Ok((Rc::new(back), Some(at)));
                 }
                 if old.id != request.member {
@@ -364,13 +411,12 @@ impl Modern {
             return Err(Error::UnknownMemberId);
         }
         let member = self.member_or_new(place, &request.member);
-        // The member may have missed the response that raised its epoch. Accept its previous epoch if it claims only
-        // partitions assigned to it.
+        // The member may have missed the response that raised its epoch. Accept its previous epoch
+        // if it claims only partitions assigned to it.
         let repeats = request.epoch == member.previous_epoch
-            && request
-                .owned
-                .as_ref()
-                .is_some_and(|owned| owned.iter().all(|tp| member.assigned.binary_search(tp).is_ok()));
+            && request.owned.as_ref().is_some_and(|owned| {
+                owned.iter().all(|tp| member.assigned.binary_search(tp).is_ok())
+            });
         if joins || request.epoch == member.epoch || request.epoch < member.epoch && repeats {
             Ok((member, place))
         } else {
@@ -379,11 +425,14 @@ impl Modern {
     }
 
     fn member_or_new(&self, place: Option<usize>, id: &Id) -> Rc<Member> {
-        place.and_then(|place| self.at(place)).cloned().unwrap_or_else(|| Rc::new(Member::new(id.clone())))
+        place
+            .and_then(|place| self.at(place))
+            .cloned()
+            .unwrap_or_else(|| Rc::new(Member::new(id.clone())))
     }
 
-    /// Replaces a static member that was away and comes back with a new member id. Returns the member's index in the
-    /// list of members.
+    /// Replaces a static member that was away and comes back with a new member id. Returns the
+    /// member's index in the list of members.
     fn replace(&mut self, back: &Rc<Member>, old: Option<usize>) -> usize {
         if let Some(old) = old {
             self.members.remove(old);
@@ -432,8 +481,8 @@ impl Modern {
         Ok(answer)
     }
 
-    /// Removes members for an administrator, who names them by member id. Static members may also be named by instance
-    /// id, with an empty member id.
+    /// Removes members for an administrator, who names them by member id. Static members may also
+    /// be named by instance id, with an empty member id.
     fn removed(&mut self, leaving: Vec<Leaving>) -> Vec<(Leaving, Error)> {
         let mut gone: Vec<Id> = Vec::new();
         let mut each = Vec::with_capacity(leaving.len());
@@ -444,7 +493,9 @@ impl Modern {
             };
             let error = match place.and_then(|place| self.at(place)) {
                 None => Error::UnknownMemberId,
-                Some(member) if !who.member.is_empty() && member.id != who.member => Error::FencedInstanceId,
+                Some(member) if !who.member.is_empty() && member.id != who.member => {
+                    Error::FencedInstanceId
+                }
                 Some(member) => {
                     gone.push(member.id.clone());
                     Error::None
@@ -480,7 +531,8 @@ impl Modern {
         let Some(member) = self.place(&request.member).and_then(|place| self.at(place)) else {
             return Error::UnknownMemberId;
         };
-        let had = |tp: &Tp| member.assigned_since(*tp).is_some_and(|since| since <= request.generation);
+        let had =
+            |tp: &Tp| member.assigned_since(*tp).is_some_and(|since| since <= request.generation);
         let current = request.generation == member.epoch;
         if current || request.generation < member.epoch && request.partitions.iter().all(had) {
             Error::None

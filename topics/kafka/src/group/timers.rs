@@ -15,7 +15,8 @@ pub struct Timers {
 struct Entry {
     at: Micros,
     place: u64,
-    /// The member's epoch when the timer was scheduled, for timers that are valid only in this epoch.
+    /// The member's epoch when the timer was scheduled, for timers that are valid only in this
+    /// epoch.
     epoch: i32,
 }
 
@@ -35,7 +36,8 @@ impl Timers {
         self.entries.values().map(|entry| entry.at).min()
     }
 
-    /// Removes the next timer if it is due at `now`. Returns when it was due, its key, and its epoch.
+    /// Removes the next timer if it is due at `now`. Returns when it was due, its key, and its
+    /// epoch.
     pub fn pop(&mut self, now: Micros) -> Option<(Micros, Timer, i32)> {
         let next = self.entries.iter().min_by_key(|(_, entry)| (entry.at, entry.place));
         let timer = next.filter(|(_, entry)| entry.at <= now)?.0.clone();
@@ -43,7 +45,8 @@ impl Timers {
         Some((entry.at, timer, entry.epoch))
     }
 
-    /// Shifts all timers back by `by`, so that the clock can be reset to 0 after the group has formed.
+    /// Shifts all timers back by `by`, so that the clock can be reset to 0 after the group has
+    /// formed.
     pub fn rebase(&mut self, by: Micros) {
         self.entries.values_mut().for_each(|entry| entry.at = entry.at.saturating_sub(by));
     }

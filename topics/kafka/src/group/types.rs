@@ -1,5 +1,5 @@
-//! Requests, answers, timers and views of a group coordinator. Names are those of Apache Kafka 4.3; times are in
-//! virtual microseconds.
+//! Requests, answers, timers and views of a group coordinator. Names are those of Apache Kafka 4.3;
+//! times are in virtual microseconds.
 
 use crate::model::{Assignor, Tp};
 use sim::{MS, Micros, SECOND};
@@ -17,12 +17,15 @@ pub type Partitions = Rc<[Tp]>;
 /// The broker settings of the group coordinator.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Config {
-    /// `group.min.session.timeout.ms` and `group.max.session.timeout.ms`: the limits for classic members.
+    /// `group.min.session.timeout.ms` and `group.max.session.timeout.ms`: the limits for classic
+    /// members.
     pub min_session_timeout: Micros,
     pub max_session_timeout: Micros,
-    /// `group.initial.rebalance.delay.ms`: how long an empty classic group waits for more members to join.
+    /// `group.initial.rebalance.delay.ms`: how long an empty classic group waits for more members
+    /// to join.
     pub initial_rebalance_delay: Micros,
-    /// The timeout for a new classic member whose first JoinGroup is pending (fixed at 5 min in Kafka).
+    /// The timeout for a new classic member whose first JoinGroup is pending (fixed at 5 min in
+    /// Kafka).
     pub new_member_join_timeout: Micros,
     /// `group.max.size` of a classic group.
     pub max_size: u32,
@@ -30,11 +33,13 @@ pub struct Config {
     pub consumer_session_timeout: Micros,
     /// `group.consumer.heartbeat.interval.ms`, which the coordinator sends to each member.
     pub consumer_heartbeat_interval: Micros,
-    /// `group.consumer.assignment.interval.ms` (new in 4.3): the least time between two target assignments.
+    /// `group.consumer.assignment.interval.ms` (new in 4.3): the least time between two target
+    /// assignments.
     pub assignment_interval: Micros,
     /// `group.consumer.max.size`.
     pub consumer_max_size: u32,
-    /// `group.consumer.assignors`, the default first: `Assignor::Uniform` and `Assignor::ServerRange`.
+    /// `group.consumer.assignors`, the default first: `Assignor::Uniform` and
+    /// `Assignor::ServerRange`.
     pub consumer_assignors: Vec<Assignor>,
     /// The seed of generated member ids.
     pub seed: u64,
@@ -59,8 +64,8 @@ impl Default for Config {
     }
 }
 
-/// The data that a classic member sends to the group's leader for one assignor. The coordinator only compares and
-/// forwards the data.
+/// The data that a classic member sends to the group's leader for one assignor. The coordinator
+/// only compares and forwards the data.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Subscription {
     pub topics: Rc<[TopicId]>,
@@ -95,11 +100,11 @@ pub struct SyncGroup {
     pub member: Id,
     pub instance: Option<Id>,
     pub generation: i32,
-    /// The protocol (assignor) that the member believes the group has chosen. If it is absent, the coordinator does not
-    /// check it.
+    /// The protocol (assignor) that the member believes the group has chosen. If it is absent, the
+    /// coordinator does not check it.
     pub protocol: Option<Id>,
-    /// The assignments of all members, if the request comes from the group's leader; empty if it comes from another
-    /// member.
+    /// The assignments of all members, if the request comes from the group's leader; empty if it
+    /// comes from another member.
     pub assignments: Vec<(Id, Partitions)>,
 }
 
@@ -110,24 +115,25 @@ pub struct Heartbeat {
     pub generation: i32,
 }
 
-/// A member that leaves, with its member id. For a static member, the instance id is enough, and the member id may be
-/// empty.
+/// A member that leaves, with its member id. For a static member, the instance id is enough, and
+/// the member id may be empty.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Leaving {
     pub member: Id,
     pub instance: Option<Id>,
 }
 
-/// A request to commit offsets. The coordinator only checks whether the commit is allowed, and does not store the
-/// offsets.
+/// A request to commit offsets. The coordinator only checks whether the commit is allowed, and does
+/// not store the offsets.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct OffsetCommit {
     pub member: Id,
     pub instance: Option<Id>,
-    /// The member's generation, or its epoch with KIP-848. It is negative for a client without a group.
+    /// The member's generation, or its epoch with KIP-848. It is negative for a client without a
+    /// group.
     pub generation: i32,
-    /// The partitions being committed. A stale member epoch is accepted for partitions that the member has owned since
-    /// that epoch (KIP-1251, new in Kafka 4.3).
+    /// The partitions being committed. A stale member epoch is accepted for partitions that the
+    /// member has owned since that epoch (KIP-1251, new in Kafka 4.3).
     pub partitions: Partitions,
 }
 
@@ -145,8 +151,8 @@ pub struct ConsumerGroupHeartbeat {
     pub subscribed: Option<Rc<[TopicId]>>,
     /// The partitions that the member owns; absent if unchanged since its last heartbeat.
     pub owned: Option<Partitions>,
-    /// The assignor that the member prefers, `uniform` or `range`; absent if the member has no preference, or the same
-    /// as in its last heartbeat.
+    /// The assignor that the member prefers, `uniform` or `range`; absent if the member has no
+    /// preference, or the same as in its last heartbeat.
     pub assignor: Option<Id>,
 }
 
@@ -225,7 +231,8 @@ pub struct JoinAnswer {
     pub generation: i32,
     pub protocol: Option<Id>,
     pub leader: Id,
-    /// Whether the leader should skip running the assignor, because it is a static member rejoining a stable group.
+    /// Whether the leader should skip running the assignor, because it is a static member rejoining
+    /// a stable group.
     pub skip_assignment: bool,
     /// All members, in the answer to the leader; empty in all other answers.
     pub members: Vec<Joined>,
@@ -234,7 +241,15 @@ pub struct JoinAnswer {
 impl JoinAnswer {
     pub fn refused(error: Error, member: Id) -> JoinAnswer {
         let (leader, members) = (Rc::from(""), Vec::new());
-        JoinAnswer { error, member, generation: -1, protocol: None, leader, skip_assignment: false, members }
+        JoinAnswer {
+            error,
+            member,
+            generation: -1,
+            protocol: None,
+            leader,
+            skip_assignment: false,
+            members,
+        }
     }
 }
 
@@ -265,11 +280,11 @@ pub enum Response {
     JoinGroup(JoinAnswer),
     SyncGroup(SyncAnswer),
     Heartbeat(Error),
-    /// The answer to a LeaveGroup: an error for the whole request, then one for each leaving member, in the order of
-    /// the request.
+    /// The answer to a LeaveGroup: an error for the whole request, then one for each leaving
+    /// member, in the order of the request.
     LeaveGroup(Error, Vec<(Leaving, Error)>),
-    /// The answer to a commit. There is one error for all partitions, because the whole commit is refused if one
-    /// partition is.
+    /// The answer to a commit. There is one error for all partitions, because the whole commit is
+    /// refused if one partition is.
     OffsetCommit(Error),
     ConsumerGroupHeartbeat(ConsumerAnswer),
 }
@@ -339,8 +354,8 @@ pub struct ClassicView<'a> {
     /// Whether the member's SyncGroup waits for an answer.
     pub syncing: bool,
     pub assignment: &'a [Tp],
-    /// When the member's session expires unless a heartbeat arrives; `None` while its JoinGroup or SyncGroup is
-    /// pending.
+    /// When the member's session expires unless a heartbeat arrives; `None` while its JoinGroup or
+    /// SyncGroup is pending.
     pub session_ends: Option<Micros>,
 }
 
@@ -355,7 +370,8 @@ pub struct ModernView<'a> {
     pub epoch: i32,
     pub previous_epoch: i32,
     pub subscribed: &'a [TopicId],
-    /// The partitions that are assigned to the member, sorted. The member's other lists of partitions are sorted, too.
+    /// The partitions that are assigned to the member, sorted. The member's other lists of
+    /// partitions are sorted, too.
     pub assigned: &'a [Tp],
     pub pending_revocation: &'a [Tp],
     pub target: &'a [Tp],

@@ -1,5 +1,5 @@
-//! Presents “what if” results for the user's group (for example, a consumer crash) as text, bars and a chart, comparing
-//! the group's rebalance protocol with alternatives.
+//! Presents “what if” results for the user's group (for example, a consumer crash) as text, bars
+//! and a chart, comparing the group's rebalance protocol with alternatives.
 
 use super::described::{Data, Described};
 use super::link::text;
@@ -11,7 +11,9 @@ use draw::chart::{Cell, Chart, Heads, Plot};
 use draw::scene::Scene;
 use explainer::own_data::{Finding, judge};
 use explainer::words::{count, seconds};
-use explainer::{ImportAnalysis, Millis, SettingRules, SettingSpec, SettingsSchema, Study, grouped};
+use explainer::{
+    ImportAnalysis, Millis, SettingRules, SettingSpec, SettingsSchema, Study, grouped,
+};
 use sim::{Micros, digest};
 use std::rc::Rc;
 
@@ -23,7 +25,8 @@ pub fn secs(time: Micros) -> String {
     if time == 0 { "0 s".into() } else { seconds(time).replace('\u{a0}', " ") }
 }
 
-/// The answers to the “what if” questions about a group, such as what happens if a consumer crashes.
+/// The answers to the “what if” questions about a group, such as what happens if a consumer
+/// crashes.
 pub struct Answer {
     group: Rc<Described>,
     pub runs: WhatIf,
@@ -32,16 +35,24 @@ pub struct Answer {
 }
 
 impl Answer {
-    /// Prepares the answers to the “what if” questions. Returns `None` if the paste names no members of the group.
+    /// Prepares the answers to the “what if” questions. Returns `None` if the paste names no
+    /// members of the group.
     pub fn new(settings: &Settings, seed: u64, data: &Data) -> Option<Answer> {
         let group = data.group.clone().filter(|group| !group.members.is_empty())?;
-        Some(Answer { group, runs: WhatIf::new(settings, seed, data), settings: settings.clone(), seed })
+        Some(Answer {
+            group,
+            runs: WhatIf::new(settings, seed, data),
+            settings: settings.clone(),
+            seed,
+        })
     }
 
-    /// With the settings that the simulator gets for this paste: `set`, and otherwise Kafka's defaults.
+    /// With the settings that the simulator gets for this paste: `set`, and otherwise Kafka's
+    /// defaults.
     pub fn of_paste(group: &Rc<Described>, set: &[(&str, String)]) -> Option<Answer> {
         let mut settings = Settings::new();
-        let stated = |knob: &SettingSpec| knob.read(&set.iter().rfind(|it| it.0 == knob.key)?.1).ok();
+        let stated =
+            |knob: &SettingSpec| knob.read(&set.iter().rfind(|it| it.0 == knob.key)?.1).ok();
         for (i, knob) in Settings::SCHEMA.iter().enumerate() {
             settings.set(i, stated(knob).unwrap_or(knob.default));
         }
@@ -71,7 +82,9 @@ impl Answer {
     /// Why a “what if” case, such as the crash of a consumer, cannot be computed for the group.
     pub fn why_not(&self, case: Case) -> String {
         let why = match case {
-            Case::Crash if self.group.members.len() == 1 => "no other consumer is left to read its partitions".into(),
+            Case::Crash if self.group.members.len() == 1 => {
+                "no other consumer is left to read its partitions".into()
+            }
             Case::Join if self.group.members.len() >= MAX_CONSUMERS => {
                 format!("{} consumers are the limit here", grouped(MAX_CONSUMERS as i64))
             }
@@ -99,8 +112,8 @@ impl Answer {
             None => "the change is not over after an hour".into(),
         };
         format!(
-            "{what}, {name}: {} without a consumer, added up over all partitions, and {} in the longest pause; {} \
-             changed owners, in {}; {over}",
+            "{what}, {name}: {} without a consumer, added up over all partitions, and {} in the \
+             longest pause; {} changed owners, in {}; {over}",
             secs(found.unread),
             secs(found.longest),
             count(found.moved as usize, "partition"),
@@ -114,20 +127,21 @@ impl Answer {
 
     fn cost_of_crash(&self) -> Option<Finding> {
         let pause = secs(self.outcome(Case::Crash, 0)?.longest);
-        let finding = Finding::note(format!("In the simulation, a crash stops a consumer’s partitions for {pause}."));
-        Some(
-            finding.because(format!(
-                "The group first waits for a session timeout of {} s.",
-                self.settings.session_timeout.0
-            )),
-        )
+        let finding = Finding::note(format!(
+            "In the simulation, a crash stops a consumer’s partitions for {pause}."
+        ));
+        Some(finding.because(format!(
+            "The group first waits for a session timeout of {} s.",
+            self.settings.session_timeout.0
+        )))
     }
 
     /// Notes on the “what if” results: the settings used, and the costs that are not included.
     pub fn notes(&self) -> String {
         let settings = &self.settings;
         let mut out = format!(
-            "Each is one run on invented traffic, and does not rank the protocols. Computed with session.timeout {} s, metadata.max.age {} s, restarts of {} s and {} per record.",
+            "Each is one run on invented traffic, and does not rank the protocols. Computed with \
+             session.timeout {} s, metadata.max.age {} s, restarts of {} s and {} per record.",
             settings.session_timeout.0,
             settings.metadata_max_age.0,
             settings.restart_time.0,
@@ -137,11 +151,12 @@ impl Answer {
                 secs(settings.processing_time.micros())
             }
         );
-        out += " With the classic protocol, clients learn of new partitions when they refresh their metadata; with KIP-848 \
-                the broker tells them at once.";
+        out += " With the classic protocol, clients learn of new partitions when they refresh \
+                their metadata; with KIP-848 the broker tells them at once.";
         if settings.eager() {
-            out += " Changing the protocol takes rolling deploys, which are not included: two for cooperative-sticky (one if \
-                    the group has Kafka’s default list of assignors, KIP-429), and one for KIP-848.";
+            out += " Changing the protocol takes rolling deploys, which are not included: two for \
+                    cooperative-sticky (one if the group has Kafka’s default list of assignors, \
+                    KIP-429), and one for KIP-848.";
         }
         out
     }
@@ -165,10 +180,12 @@ impl ImportAnalysis for Answer {
     }
 }
 
-/// A background `Study` that computes the “what if” results for a pasted group, using the current run's settings.
+/// A background `Study` that computes the “what if” results for a pasted group, using the current
+/// run's settings.
 pub struct WhatIfStudy(pub Answer);
 
-/// The number of `f64` values in a serialised `Option<Outcome>`. The first value is 1 for `Some` and 0 for `None`.
+/// The number of `f64` values in a serialised `Option<Outcome>`. The first value is 1 for `Some`
+/// and 0 for `None`.
 const FIGURES: usize = 6;
 
 impl Study for WhatIfStudy {
@@ -181,8 +198,8 @@ impl Study for WhatIfStudy {
     }
 
     fn key(&self) -> u32 {
-        // Hash the group's link encoding, which omits host names, so that everyone who opens a shared link gets the
-        // same key.
+        // Hash the group's link encoding, which omits host names, so that everyone who opens a
+        // shared link gets the same key.
         digest(&("what if", &self.0.settings, self.0.seed, text(&self.0.group))) as u32
     }
 
@@ -205,7 +222,13 @@ impl Study for WhatIfStudy {
             let [1.0, moved, unread, longest, rebalances, took] = *it else { return None };
             let took = (took >= 0.0).then_some(took as Micros);
             let (unread, longest) = (unread as Micros, longest as Micros);
-            Some(Outcome { moved: moved as u32, unread, longest, rebalances: rebalances as u32, took })
+            Some(Outcome {
+                moved: moved as u32,
+                unread,
+                longest,
+                rebalances: rebalances as u32,
+                took,
+            })
         };
         let found = cells.chunks_exact(FIGURES).map(one).take(self.0.runs.runs()).collect();
         self.0.runs.resume((*victim >= 0.0).then_some(*victim as u16), found);
@@ -221,23 +244,33 @@ impl Study for WhatIfStudy {
             for plan in 0..plans.len() {
                 let known = plan * CASES.len() + case < answer.runs.found.len();
                 let lines = match answer.runs.outcome(case, plan) {
-                    Some(found) => vec![secs(found.unread), format!("{} moved", grouped(i64::from(found.moved)))],
+                    Some(found) => vec![
+                        secs(found.unread),
+                        format!("{} moved", grouped(i64::from(found.moved))),
+                    ],
                     None if known => vec!["–".into()],
                     None => vec!["…".into()],
                 };
                 let name = answer.full(case, plan);
-                cells.push(Cell { lines, heat: unread(plan) as f64 / most as f64, here: plan == 0, name });
+                cells.push(Cell {
+                    lines,
+                    heat: unread(plan) as f64 / most as f64,
+                    here: plan == 0,
+                    name,
+                });
             }
         }
-        let across = plans.iter().enumerate().map(|(i, plan)| if i == 0 { "as it is" } else { plan.short });
+        let across =
+            plans.iter().enumerate().map(|(i, plan)| if i == 0 { "as it is" } else { plan.short });
         let across = across.map(String::from).collect();
         let down = ["crash", "join", "doubled", "deploy"].map(String::from).to_vec();
         Chart {
             key: "what-if",
             title: "Your group: what if".into(),
             note: format!(
-                "The time without a consumer, added up over all partitions, and the number of partitions that moved: if a consumer \
-                 crashes, if one joins, if every topic gets twice the partitions, and if all consumers restart one by one. {}",
+                "The time without a consumer, added up over all partitions, and the number of \
+                 partitions that moved: if a consumer crashes, if one joins, if every topic gets \
+                 twice the partitions, and if all consumers restart one by one. {}",
                 answer.notes()
             ),
             plot: Plot::Grid { heads: Heads { across, down }, cells },

@@ -35,11 +35,16 @@ impl Played {
     }
 
     pub fn settings(&self) -> Vec<(&'static str, String)> {
-        /// Light traffic that outlasts a session timeout, and the usual number of replicas where the paste has none.
-        const ASSUMED: [(Setting, &str); 3] =
-            [(Setting::Rate, "12"), (Setting::ProductionTime, "300"), (Setting::ReplicationFactor, "3")];
+        /// Light traffic that outlasts a session timeout, and the usual number of replicas where
+        /// the paste has none.
+        const ASSUMED: [(Setting, &str); 3] = [
+            (Setting::Rate, "12"),
+            (Setting::ProductionTime, "300"),
+            (Setting::ReplicationFactor, "3"),
+        ];
         let is_static = self.group.members.iter().any(|member| member.instance.is_some());
-        let assignor = assignor(&self.group).map(|(name, _)| (Setting::Assignor.key(), name.into()));
+        let assignor =
+            assignor(&self.group).map(|(name, _)| (Setting::Assignor.key(), name.into()));
         assignor
             .into_iter()
             .chain([(Setting::StaticMembership.key(), if is_static { "on" } else { "off" }.into())])
@@ -47,34 +52,65 @@ impl Played {
             .collect()
     }
 
-    /// The fewest replicas and the lowest `min.insync.replicas`, each if the paste has it for all partitions.
+    /// The fewest replicas and the lowest `min.insync.replicas`, each if the paste has it for all
+    /// partitions.
     pub fn replication(&self, cluster: &Cluster) -> Vec<(Setting, usize)> {
         let topics = self.group.topics.iter();
-        let keys = topics.flat_map(|topic| topic.partitions.iter().map(|it| (topic.name.clone(), it.number)));
-        let lines = Vec::from_iter(keys.map(|key| cluster.partitions.get(&key).and_then(|lines| lines.first())));
+        let keys = topics
+            .flat_map(|topic| topic.partitions.iter().map(|it| (topic.name.clone(), it.number)));
+        let lines = Vec::from_iter(
+            keys.map(|key| cluster.partitions.get(&key).and_then(|lines| lines.first())),
+        );
         // `None` sorts first, so one partition without a value leaves the setting unstated.
-        let replicas = lines.iter().map(|line| line.map(|it| it.replicas.len()).filter(|count| *count > 0)).min();
+        let replicas = lines
+            .iter()
+            .map(|line| line.map(|it| it.replicas.len()).filter(|count| *count > 0))
+            .min();
         let minimum = lines.iter().map(|line| line.and_then(|it| cluster.minimum(it))).min();
-        let found = [(Setting::ReplicationFactor, replicas.flatten()), (Setting::MinInSync, minimum.flatten())];
+        let found = [
+            (Setting::ReplicationFactor, replicas.flatten()),
+            (Setting::MinInSync, minimum.flatten()),
+        ];
         found.into_iter().filter_map(|(setting, value)| Some((setting, value?))).collect()
     }
 
-    /// The group's partitions in the order of the paste, then the others of its topics. Without a group, those of all
-    /// topics but Kafka's own.
+    /// The group's partitions in the order of the paste, then the others of its topics. Without a
+    /// group, those of all topics but Kafka's own.
     fn choose_partitions(&mut self, first: &Snapshot, cluster: &Cluster) -> Vec<Key> {
-        let mut own = BTreeSet::from_iter(first.partitions.iter().map(|(key, row)| (row.at(Column::Partition), key)));
-        own.extend(first.assigned.iter().filter(|(key, _)| !key.0.is_empty()).map(|(key, id)| (id.at, key)));
+        let mut own = BTreeSet::from_iter(
+            first.partitions.iter().map(|(key, row)| (row.at(Column::Partition), key)),
+        );
+        own.extend(
+            first
+                .assigned
+                .iter()
+                .filter(|(key, _)| !key.0.is_empty())
+                .map(|(key, id)| (id.at, key)),
+        );
         let topics = BTreeSet::from_iter(own.iter().map(|(_, key)| &key.0));
-        let is_read = |topic: &String| topics.contains(topic) || topics.is_empty() && !topic.starts_with("__");
+        let is_read = |topic: &String| {
+            topics.contains(topic) || topics.is_empty() && !topic.starts_with("__")
+        };
         let described = cluster.counts.iter().chain(cluster.partitions.keys()).map(|it| &it.0);
-        self.left_out.push((BTreeSet::from_iter(described.filter(|it| !is_read(it))).len() as u64, "other topic"));
+        self.left_out.push((
+            BTreeSet::from_iter(described.filter(|it| !is_read(it))).len() as u64,
+            "other topic",
+        ));
 
         let counts = cluster.counts.iter().filter(|it| is_read(&it.0));
-        let counted = counts.clone().flat_map(|(topic, count)| (0..*count).map(|number| (topic.clone(), number)));
-        let listed = BTreeSet::from_iter(cluster.partitions.iter().map(|(key, lines)| (lines[0].cells[1], key)));
-        let mut keys = Vec::from_iter(own.iter().map(|it| it.1.clone()).chain(counted.take(2 * MAX_PARTITIONS)));
+        let counted = counts
+            .clone()
+            .flat_map(|(topic, count)| (0..*count).map(|number| (topic.clone(), number)));
+        let listed = BTreeSet::from_iter(
+            cluster.partitions.iter().map(|(key, lines)| (lines[0].cells[1], key)),
+        );
+        let mut keys = Vec::from_iter(
+            own.iter().map(|it| it.1.clone()).chain(counted.take(2 * MAX_PARTITIONS)),
+        );
         keys.extend(listed.iter().map(|it| it.1.clone()).filter(|key| is_read(&key.0)));
-        if let Some((only, _)) = keys.first().filter(|one| keys.iter().all(|key| key.0 == one.0)).cloned() {
+        if let Some((only, _)) =
+            keys.first().filter(|one| keys.iter().all(|key| key.0 == one.0)).cloned()
+        {
             keys.extend(first.assigned.keys().map(|key| (only.clone(), key.1)));
         }
         let mut seen = BTreeSet::new();
@@ -96,7 +132,8 @@ impl Played {
             let nameless = first.assigned.get(&(String::new(), key.1)).filter(|_| has_one_topic);
             let assigned = first.assigned.get(key).or(nameless).map(|id| &id.value);
             let row = first.partitions.get(key);
-            let reader = row.filter(|row| row.has_reader_column).map_or(assigned, |row| row.reader.as_ref());
+            let reader =
+                row.filter(|row| row.has_reader_column).map_or(assigned, |row| row.reader.as_ref());
             let line = cluster.partitions.get(key).and_then(|lines| lines.first());
             let place = *places.entry(&key.0).or_insert_with(|| {
                 topics.push(DescribedTopic { name: key.0.clone(), partitions: Vec::new() });
@@ -128,20 +165,27 @@ impl Played {
 }
 
 fn members(first: &Snapshot) -> Vec<DescribedMember> {
-    let in_order = BTreeMap::from_iter(first.members.values().map(|member| (member.at, &member.described)));
+    let in_order =
+        BTreeMap::from_iter(first.members.values().map(|member| (member.at, &member.described)));
     let mut members = Vec::from_iter(in_order.into_values().take(MAX_CONSUMERS).cloned());
     if !first.lists_members() {
-        // The id of a static member of the classic protocol begins with its instance id, not with its client id.
-        for member in members.iter_mut().filter(|member| member.instance.is_none() && !member.client.is_empty()) {
-            let name = before_uuid(&member.id).filter(|name| *name != member.client && !name.is_empty());
+        // The id of a static member of the classic protocol begins with its instance id, not with
+        // its client id.
+        for member in members
+            .iter_mut()
+            .filter(|member| member.instance.is_none() && !member.client.is_empty())
+        {
+            let name =
+                before_uuid(&member.id).filter(|name| *name != member.client && !name.is_empty());
             member.instance = name.map(Into::into);
         }
     }
     members
 }
 
-/// Guesses each member's subscription: by default, every topic that any member reads. If the members form subgroups
-/// with no topic in common and their partition counts are unbalanced, each gets only its subgroup's topics.
+/// Guesses each member's subscription: by default, every topic that any member reads. If the
+/// members form subgroups with no topic in common and their partition counts are unbalanced, each
+/// gets only its subgroup's topics.
 fn guess_subscriptions(group: &mut Described) {
     // For each member that reads, the topic of each of its partitions.
     let mut reads = BTreeMap::<usize, Vec<usize>>::new();
@@ -157,7 +201,9 @@ fn guess_subscriptions(group: &mut Described) {
         subgroups.iter_mut().filter(|it| **it == merged).for_each(|it| *it = kept);
     }
     let read = BTreeSet::from_iter(reads.values().flatten().copied());
-    let all = Vec::from_iter((0..group.topics.len()).filter(|topic| read.is_empty() || read.contains(topic)));
+    let all = Vec::from_iter(
+        (0..group.topics.len()).filter(|topic| read.is_empty() || read.contains(topic)),
+    );
     let loads = || reads.values().map(Vec::len);
     let is_uneven = loads().max() > loads().min().map(|least| least + 1);
     for (index, member) in group.members.iter_mut().enumerate() {
@@ -168,18 +214,21 @@ fn guess_subscriptions(group: &mut Described) {
 }
 
 fn uses_kip_848(group: &Described) -> bool {
-    let by_member = group.members.iter().any(|member| member.epoch.is_some() || is_short_uuid(&member.id));
+    let by_member =
+        group.members.iter().any(|member| member.epoch.is_some() || is_short_uuid(&member.id));
     by_member || group.epoch.is_some() || group.strategy.as_deref() == Some("uniform")
 }
 
 fn state(group: &Described, first: &Snapshot) -> Option<GroupState> {
-    let moving = if uses_kip_848(group) { GroupState::Reconciling } else { GroupState::PreparingRebalance };
-    let implied = first.rebalance().map(|_| moving).or(first.has_no_members().then_some(GroupState::Empty));
+    let moving =
+        if uses_kip_848(group) { GroupState::Reconciling } else { GroupState::PreparingRebalance };
+    let implied =
+        first.rebalance().map(|_| moving).or(first.has_no_members().then_some(GroupState::Empty));
     first.state.map(|state| state.value).or(implied)
 }
 
-/// The value of the `assignor` setting closest to the group's assignor, and whether it is an exact match. `None` if the
-/// assignor is unknown.
+/// The value of the `assignor` setting closest to the group's assignor, and whether it is an exact
+/// match. `None` if the assignor is unknown.
 pub fn assignor(group: &Described) -> Option<(&'static str, bool)> {
     Some(match (group.strategy.as_deref(), uses_kip_848(group)) {
         (Some("range"), true) => ("server-range", true),
@@ -188,8 +237,8 @@ pub fn assignor(group: &Described) -> Option<(&'static str, bool)> {
         (Some("roundrobin"), _) => ("roundrobin", true),
         (Some("sticky"), _) => ("sticky", true),
         (Some("cooperative-sticky"), _) => ("cooperative-sticky", true),
-        // Kafka Streams has an assignor of its own. It rebalances cooperatively, so `cooperative-sticky` is the closest
-        // setting.
+        // Kafka Streams has an assignor of its own. It rebalances cooperatively, so
+        // `cooperative-sticky` is the closest setting.
         (Some("stream"), _) => ("cooperative-sticky", false),
         (Some(_), false) => ("range", false),
         // With KIP-848, a group without a known assignor uses the broker's default.

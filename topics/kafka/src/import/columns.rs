@@ -1,6 +1,7 @@
-//! Tables of Kafka's tools: the header names the columns, and each row has a field for each column. Versions of Kafka
-//! differ in the columns and their order. Fields may be blank (the instance id of a dynamic member) or contain spaces
-//! (a client id). A table may also have been through `grep`, `awk`, a spreadsheet or a narrow terminal.
+//! Tables of Kafka's tools: the header names the columns, and each row has a field for each column.
+//! Versions of Kafka differ in the columns and their order. Fields may be blank (the instance id of
+//! a dynamic member) or contain spaces (a client id). A table may also have been through `grep`,
+//! `awk`, a spreadsheet or a narrow terminal.
 
 use super::FIELDS;
 use super::described::is_complete_id;
@@ -48,7 +49,8 @@ pub enum Column {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Listing {
-    /// The output of `kafka-consumer-groups.sh --describe`, which is the same with `--offsets` and without.
+    /// The output of `kafka-consumer-groups.sh --describe`, which is the same with `--offsets` and
+    /// without.
     Offsets,
     /// The output of `kafka-consumer-groups.sh --describe --members`.
     Members,
@@ -74,12 +76,22 @@ pub struct Header {
 
 /// Whether a field is blank or a placeholder such as “-” or “N/A”.
 pub fn missing(text: &str) -> bool {
-    matches!(text, "" | "-" | "none" | "None" | "N/A" | "null" | "NULL" | "unknown" | "<none>" | "—" | "–")
+    matches!(
+        text,
+        "" | "-" | "none" | "None" | "N/A" | "null" | "NULL" | "unknown" | "<none>" | "—" | "–"
+    )
 }
 
 /// Column names that are recognised even when truncated.
-const CUT_NAMES: [&str; 7] =
-    ["CURRENT-OFFSET", "LOG-END-OFFSET", "CONSUMER-ID", "CLIENT-ID", "HOST", "OWNER", "GROUP-INSTANCE-ID"];
+const CUT_NAMES: [&str; 7] = [
+    "CURRENT-OFFSET",
+    "LOG-END-OFFSET",
+    "CONSUMER-ID",
+    "CLIENT-ID",
+    "HOST",
+    "OWNER",
+    "GROUP-INSTANCE-ID",
+];
 
 /// Each column with its first name in `fields.tsv`.
 const NAMES: &[(Column, &str)] = &[
@@ -123,10 +135,13 @@ impl Column {
     }
 }
 
-/// Finds a column by any of its names, in any letter case, and with spaces or underscores instead of hyphens.
+/// Finds a column by any of its names, in any letter case, and with spaces or underscores instead
+/// of hyphens.
 pub fn column(name: &str) -> Option<Column> {
     static BY_NAME: LazyLock<BTreeMap<&str, Column>> = LazyLock::new(|| {
-        let names = |field| Meaning::all_in(FIELDS).filter(move |it| it.name() == field).flat_map(|it| it.names());
+        let names = |field| {
+            Meaning::all_in(FIELDS).filter(move |it| it.name() == field).flat_map(|it| it.names())
+        };
         NAMES.iter().flat_map(|(column, field)| names(*field).map(|name| (name, *column))).collect()
     });
     BY_NAME.get(&*name.to_ascii_uppercase().replace([' ', '_'], "-")).copied()
@@ -134,10 +149,13 @@ pub fn column(name: &str) -> Option<Column> {
 
 /// Whether a word could be the name of a column in a later version of Kafka.
 fn is_heading(word: &str) -> bool {
-    !word.is_empty() && word.chars().all(|c| c.is_ascii_uppercase() || c == '-' || c == '#') && word != "-"
+    !word.is_empty()
+        && word.chars().all(|c| c.is_ascii_uppercase() || c == '-' || c == '#')
+        && word != "-"
 }
 
-/// Reads a whole number, even if it is bold, or a spreadsheet has changed it to `1,234` or `1234.0`.
+/// Reads a whole number, even if it is bold, or a spreadsheet has changed it to `1,234` or
+/// `1234.0`.
 pub fn number(text: &str) -> Option<i64> {
     let text = text.strip_prefix("**").and_then(|bold| bold.strip_suffix("**")).unwrap_or(text);
     quantity::integer(text.strip_suffix(".0").unwrap_or(text), Separators::Printed)
@@ -153,21 +171,36 @@ impl Header {
                 .iter()
                 .any(|it| it.to_ascii_uppercase().ends_with(" OFFSET") && column(it).is_some())
         };
-        let separator = if separator == Separator::Spaces && has_spaced_names() { Separator::Gap } else { separator };
+        let separator = if separator == Separator::Spaces && has_spaced_names() {
+            Separator::Gap
+        } else {
+            separator
+        };
         let mut cells = separator.split(line);
         // “COORDINATOR (ID)” is the name of one column.
         cells.retain(|cell| *cell != "(ID)");
         let known = cells.iter().filter(|cell| column(cell).is_some()).count();
-        let other_words = cells.iter().filter(|cell| column(cell).is_none() && !is_heading(cell)).count();
-        let is_prose = other_words > 0 && (known < 3 || separator == Separator::Spaces && other_words * 3 > known);
+        let other_words =
+            cells.iter().filter(|cell| column(cell).is_none() && !is_heading(cell)).count();
+        let is_prose = other_words > 0
+            && (known < 3 || separator == Separator::Spaces && other_words * 3 > known);
         if is_prose || cells.len() > MAX_COLUMNS {
             return None;
         }
-        let cut =
-            |cell: &str| CUT_NAMES.into_iter().find(|name| cell.len() > 1 && name.starts_with(cell)).and_then(column);
-        let placed = |cell: &&str| (column(cell).or(cut(cell)).unwrap_or(Column::Other), column_of(line, cell));
+        let cut = |cell: &str| {
+            CUT_NAMES
+                .into_iter()
+                .find(|name| cell.len() > 1 && name.starts_with(cell))
+                .and_then(column)
+        };
+        let placed = |cell: &&str| {
+            (column(cell).or(cut(cell)).unwrap_or(Column::Other), column_of(line, cell))
+        };
         let columns = Vec::from_iter(cells.iter().map(placed));
-        let cut_at = cells.last().filter(|it| column(it).is_none() && cut(it).is_some()).map(|_| line.chars().count());
+        let cut_at = cells
+            .last()
+            .filter(|it| column(it).is_none() && cut(it).is_some())
+            .map(|_| line.chars().count());
         let has = |column| columns.iter().any(|(one, _)| *one == column);
         let named = |name: &str| cells.iter().any(|cell| cell.eq_ignore_ascii_case(name));
         let offsets = has(Column::Committed) || has(Column::End) || has(Column::Lag);
@@ -177,7 +210,10 @@ impl Header {
             Listing::Offsets
         } else if has(Column::Partition) && named("NEW-OFFSET") {
             Listing::NewOffsets
-        } else if has(Column::Member) && !has(Column::Topic) && (has(Column::Client) || has(Column::PartitionCount)) {
+        } else if has(Column::Member)
+            && !has(Column::Topic)
+            && (has(Column::Client) || has(Column::PartitionCount))
+        {
             Listing::Members
         } else if has(Column::Coordinator) && has(Column::State) {
             Listing::State
@@ -191,17 +227,22 @@ impl Header {
 
     /// Infers the header from a data row, for output whose header was removed by `grep`.
     pub fn guess(line: &str) -> Option<Header> {
-        let separator = if line.contains('\t') { Separator::Byte(b'\t') } else { Separator::Spaces };
+        let separator =
+            if line.contains('\t') { Separator::Byte(b'\t') } else { Separator::Spaces };
         let cells = separator.split(line);
         let cell = |i: usize| cells.get(i).map_or("", |cell| *cell);
         let offsets = |i: usize| {
             let [partition, committed, end, lag] = [0, 1, 2, 3].map(|n| cell(i + n));
             let fits = match (number(committed), number(end), number(lag)) {
                 (Some(committed), Some(end), Some(lag)) => end.checked_sub(committed) == Some(lag),
-                (None, log_end, None) => missing(committed) && missing(lag) && (log_end.is_some() || missing(end)),
+                (None, log_end, None) => {
+                    missing(committed) && missing(lag) && (log_end.is_some() || missing(end))
+                }
                 _ => false,
             };
-            fits && i + 4 <= cells.len() && !partition.is_empty() && partition.bytes().all(|byte| byte.is_ascii_digit())
+            fits && i + 4 <= cells.len()
+                && !partition.is_empty()
+                && partition.bytes().all(|byte| byte.is_ascii_digit())
         };
         let is_host = |text: &str| text.starts_with('/');
         let mut names = Vec::new();
@@ -214,14 +255,23 @@ impl Header {
                 _ => names.extend([Column::Member, Column::Host, Column::Client]),
             }
             Listing::Offsets
-        } else if let Some(place) = [1, 0].into_iter().find(|i| is_complete_id(cell(*i)) && is_host(cell(i + 1))) {
+        } else if let Some(place) =
+            [1, 0].into_iter().find(|i| is_complete_id(cell(*i)) && is_host(cell(i + 1)))
+        {
             names.extend([Column::Group].into_iter().take(place));
-            names.extend([Column::Member, Column::Host, Column::Client, Column::PartitionCount, Column::Assignment]);
+            names.extend([
+                Column::Member,
+                Column::Host,
+                Column::Client,
+                Column::PartitionCount,
+                Column::Assignment,
+            ]);
             Listing::Members
         } else {
             return None;
         };
-        let columns = names.into_iter().zip(cells.iter().map(|cell| column_of(line, cell))).collect();
+        let columns =
+            names.into_iter().zip(cells.iter().map(|cell| column_of(line, cell))).collect();
         Some(Header { listing, columns, separator, cut_at: None })
     }
 
@@ -231,8 +281,11 @@ impl Header {
 
     /// Whether the line `next` could continue this header after a terminal wrapped it.
     pub fn can_continue(&self, next: &str) -> bool {
-        let is_new = |word: &str| column(word).map_or(is_heading(word) || word == "(ID)", |column| !self.has(column));
-        next.split_whitespace().any(|word| column(word).is_some()) && next.split_whitespace().all(is_new)
+        let is_new = |word: &str| {
+            column(word).map_or(is_heading(word) || word == "(ID)", |column| !self.has(column))
+        };
+        next.split_whitespace().any(|word| column(word).is_some())
+            && next.split_whitespace().all(is_new)
     }
 
     pub fn ends_with(&self, last: Column) -> bool {

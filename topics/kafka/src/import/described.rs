@@ -9,18 +9,20 @@ pub struct Data {
     pub group: Option<Rc<Described>>,
 }
 
-/// A consumer group with at most `world::MAX_PARTITIONS` partitions, `world::MAX_CONSUMERS` members and `MAX_BROKERS`
-/// brokers.
+/// A consumer group with at most `world::MAX_PARTITIONS` partitions, `world::MAX_CONSUMERS` members
+/// and `MAX_BROKERS` brokers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Described {
     /// The group's name; empty if the paste does not have it.
     pub group: String,
-    /// The topics in the order in which they were pasted. Each has a unique name and at least one partition.
+    /// The topics in the order in which they were pasted. Each has a unique name and at least one
+    /// partition.
     pub topics: Vec<DescribedTopic>,
-    /// The members in the order in which they were pasted, with unique ids. Empty if the members are unknown or `state`
-    /// is `Empty`.
+    /// The members in the order in which they were pasted, with unique ids. Empty if the members
+    /// are unknown or `state` is `Empty`.
     pub members: Vec<DescribedMember>,
-    /// The assignor, as Kafka names it: `range`, `roundrobin`, `sticky`, `cooperative-sticky`, `uniform` and others.
+    /// The assignor, as Kafka names it: `range`, `roundrobin`, `sticky`, `cooperative-sticky`,
+    /// `uniform` and others.
     pub strategy: Option<String>,
     /// The id of the broker that coordinates the group.
     pub coordinator: Option<i32>,
@@ -46,7 +48,8 @@ pub struct DescribedPartition {
     pub end: Option<u64>,
     /// The partition's reader, as an index into `Described::members`.
     pub owner: Option<usize>,
-    /// The id of the leader. `None`: the partition has no leader, or (with empty `replicas`) the leader is unknown.
+    /// The id of the leader. `None`: the partition has no leader, or (with empty `replicas`) the
+    /// leader is unknown.
     pub leader: Option<i32>,
     /// The unique broker ids of the replicas, preferred leader first; empty if unknown.
     pub replicas: Vec<i32>,
@@ -66,7 +69,8 @@ pub struct DescribedMember {
     pub host: String,
     /// The member epoch (KIP-848).
     pub epoch: Option<i32>,
-    /// The topics to which the member presumably subscribes, as ascending indices into `Described::topics`.
+    /// The topics to which the member presumably subscribes, as ascending indices into
+    /// `Described::topics`.
     pub topics: Vec<u16>,
 }
 
@@ -112,8 +116,8 @@ impl GroupState {
 
 /// The limit for the number of brokers in a pasted group. The picture has no room for more.
 pub const MAX_BROKERS: usize = 60;
-/// The limit for the length of a name or an id in a pasted group, in bytes. Kafka allows topic names of up to 249
-/// characters.
+/// The limit for the length of a name or an id in a pasted group, in bytes. Kafka allows topic
+/// names of up to 249 characters.
 pub const MAX_NAME_BYTES: usize = 255;
 
 impl Described {
@@ -121,7 +125,8 @@ impl Described {
     pub fn brokers(&self) -> Vec<i32> {
         let mut all: Vec<i32> = Vec::new();
         let parts = self.topics.iter().flat_map(|topic| &topic.partitions);
-        let named = parts.flat_map(|part| part.leader.iter().chain(&part.replicas).chain(&part.isr));
+        let named =
+            parts.flat_map(|part| part.leader.iter().chain(&part.replicas).chain(&part.isr));
         for broker in self.coordinator.iter().chain(named) {
             if let Err(place) = all.binary_search(broker) {
                 all.insert(place, *broker);
@@ -145,13 +150,16 @@ pub fn is_consistent(leader: Option<i32>, replicas: &[i32], isr: &[i32]) -> bool
 pub fn before_uuid(id: &str) -> Option<&str> {
     let (name, uuid) = id.split_at_checked(id.len().checked_sub(36)?)?;
     let hyphens = [8, 13, 18, 23];
-    let fits = |(i, byte): (usize, u8)| if hyphens.contains(&i) { byte == b'-' } else { byte.is_ascii_hexdigit() };
+    let fits = |(i, byte): (usize, u8)| {
+        if hyphens.contains(&i) { byte == b'-' } else { byte.is_ascii_hexdigit() }
+    };
     uuid.bytes().enumerate().all(fits).then(|| name.strip_suffix('-')).flatten()
 }
 
 /// Whether `id` is a UUID in Kafka's short form, which KIP-848 clients use as their member id.
 pub fn is_short_uuid(id: &str) -> bool {
-    id.len() == 22 && id.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_'))
+    id.len() == 22
+        && id.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_'))
 }
 
 /// Whether a member id ends in a full UUID, and so was not truncated.
@@ -159,12 +167,13 @@ pub fn is_complete_id(id: &str) -> bool {
     before_uuid(id).is_some() || is_short_uuid(id)
 }
 
-/// The limit for the length of a member's name in the picture, in characters. Longer names are shortened.
+/// The limit for the length of a member's name in the picture, in characters. Longer names are
+/// shortened.
 const MAX_NAME_CHARS: usize = 14;
 
 impl Described {
-    /// A short, unique name for each member, from its instance id, client id or host. A common prefix is removed, and
-    /// duplicates are numbered.
+    /// A short, unique name for each member, from its instance id, client id or host. A common
+    /// prefix is removed, and duplicates are numbered.
     pub fn names(&self) -> Vec<String> {
         let mut clients: BTreeMap<&str, usize> = BTreeMap::new();
         let mut hosts: BTreeMap<(&str, &str), usize> = BTreeMap::new();
@@ -203,16 +212,21 @@ impl Described {
     }
 }
 
-/// The length in bytes of the common prefix to strip from all names. The remainder must still look like a name: “app-1”
-/// does, “1” does not.
+/// The length in bytes of the common prefix to strip from all names. The remainder must still look
+/// like a name: “app-1” does, “1” does not.
 fn common(all: &[String]) -> usize {
-    let (Some(first), true) = (all.first(), all.iter().any(|one| Some(one) != all.first())) else { return 0 };
+    let (Some(first), true) = (all.first(), all.iter().any(|one| Some(one) != all.first())) else {
+        return 0;
+    };
     let alike = |a: &str, b: &str| a.bytes().zip(b.bytes()).take_while(|(a, b)| a == b).count();
     let most = all.iter().map(|one| alike(first, one)).min().unwrap_or(0);
     let name = |rest: &str| rest.len() > 2 && rest.starts_with(char::is_alphabetic);
     let after = |place: usize| all.iter().all(|one| one.get(place..).is_some_and(name));
-    let parts =
-        first.bytes().take(most).enumerate().filter(|(_, byte)| matches!(byte, b'-' | b'_' | b'.' | b':' | b'/'));
+    let parts = first
+        .bytes()
+        .take(most)
+        .enumerate()
+        .filter(|(_, byte)| matches!(byte, b'-' | b'_' | b'.' | b':' | b'/'));
     parts.map(|(place, _)| place + 1).rfind(|place| after(*place)).unwrap_or(0)
 }
 

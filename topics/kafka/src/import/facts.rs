@@ -74,7 +74,8 @@ pub struct Snapshot {
 }
 
 impl Snapshot {
-    /// Joins the tables that fit the first. A mixture of before and after a rebalance would be a group that never was.
+    /// Joins the tables that fit the first. A mixture of before and after a rebalance would be a
+    /// group that never was.
     fn of(tables: &[&Snapshot]) -> Snapshot {
         let mut all = Snapshot::default();
         let mut is_past = false;
@@ -87,8 +88,12 @@ impl Snapshot {
                 all.absorb(table);
             }
         }
-        if all.lists_members() && !all.has_cut_ids && all.members.values().any(|it| it.partition_count.is_none()) {
-            let others = Vec::from_iter(tables.iter().copied().filter(|table| !table.lists_members()));
+        if all.lists_members()
+            && !all.has_cut_ids
+            && all.members.values().any(|it| it.partition_count.is_none())
+        {
+            let others =
+                Vec::from_iter(tables.iter().copied().filter(|table| !table.lists_members()));
             return Snapshot { omits_members: true, ..Snapshot::of(&others) };
         }
         all
@@ -100,10 +105,13 @@ impl Snapshot {
 
     fn is_contradicted_by(&self, table: &Snapshot) -> bool {
         let is_said_empty = table.message.is_some_and(|it| it.value == GroupState::Empty);
-        let has_new_reader = |(key, row)| self.partitions.get(key).is_some_and(|it| it.has_other_reader_than(row));
+        let has_new_reader =
+            |(key, row)| self.partitions.get(key).is_some_and(|it| it.has_other_reader_than(row));
         let has_new_member = table.members.keys().any(|id| !self.members.contains_key(id));
-        let is_reassigned =
-            table.assigned.iter().any(|(key, id)| self.assigned.get(key).is_some_and(|it| it.value != id.value));
+        let is_reassigned = table
+            .assigned
+            .iter()
+            .any(|(key, id)| self.assigned.get(key).is_some_and(|it| it.value != id.value));
         is_said_empty && !self.members.is_empty()
             || table.partitions.iter().any(has_new_reader)
             || self.lists_members() && table.lists_members() && (has_new_member || is_reassigned)
@@ -134,7 +142,8 @@ impl Snapshot {
     }
 
     pub fn add_member(&mut self, member: &Member) {
-        let known = self.members.entry(member.described.id.clone()).or_insert_with(|| member.clone());
+        let known =
+            self.members.entry(member.described.id.clone()).or_insert_with(|| member.clone());
         known.partition_count = known.partition_count.or(member.partition_count);
         let (known, new) = (&mut known.described, &member.described);
         if known.client.is_empty() {
@@ -149,7 +158,11 @@ impl Snapshot {
 
     pub fn rebalance(&self) -> Option<Span> {
         let settled = [GroupState::Stable, GroupState::Empty, GroupState::Dead];
-        self.state.into_iter().chain(self.message).find(|it| !settled.contains(&it.value)).map(|it| it.at)
+        self.state
+            .into_iter()
+            .chain(self.message)
+            .find(|it| !settled.contains(&it.value))
+            .map(|it| it.at)
     }
 
     pub fn consumers(&self) -> u64 {
@@ -157,7 +170,8 @@ impl Snapshot {
     }
 
     pub fn has_no_members(&self) -> bool {
-        let is_shown = self.state.or(self.message).is_some() || self.partitions.values().any(|it| it.has_reader_column);
+        let is_shown = self.state.or(self.message).is_some()
+            || self.partitions.values().any(|it| it.has_reader_column);
         is_shown && self.consumers() == 0 && self.rebalance().is_none()
     }
 }
@@ -182,7 +196,8 @@ pub struct Group {
 }
 
 impl Group {
-    /// In the order of the paste. A table without a name belongs to the group that was named last, or else first.
+    /// In the order of the paste. A table without a name belongs to the group that was named last,
+    /// or else first.
     pub fn all_in(tables: &[Snapshot], is_doubtful: bool) -> Vec<Group> {
         let mut name = tables.iter().find_map(|table| table.group.as_deref()).unwrap_or_default();
         let mut by_name: BTreeMap<&str, Vec<&Snapshot>> = BTreeMap::new();
@@ -192,7 +207,10 @@ impl Group {
             names.push(name);
             by_name.entry(name).or_default().push(table);
         }
-        names.into_iter().filter_map(|name| Some(Group::new(name, by_name.remove(name)?, is_doubtful))).collect()
+        names
+            .into_iter()
+            .filter_map(|name| Some(Group::new(name, by_name.remove(name)?, is_doubtful)))
+            .collect()
     }
 
     fn new(name: &str, mut tables: Vec<&Snapshot>, is_doubtful: bool) -> Group {
@@ -216,12 +234,15 @@ impl Group {
 
     /// `None` if there is no such row.
     pub fn rows_where(&self, is: impl Fn(&Partition) -> bool) -> Option<Rows<'_>> {
-        Some(Vec::from_iter(self.rows().into_iter().filter(|row| is(row)))).filter(|rows| !rows.is_empty())
+        Some(Vec::from_iter(self.rows().into_iter().filter(|row| is(row))))
+            .filter(|rows| !rows.is_empty())
     }
 
     pub fn by_reader(&self) -> BTreeMap<&str, Rows<'_>> {
         let mut all = BTreeMap::<_, Rows>::new();
-        for (reader, row) in self.now.partitions.values().filter_map(|row| Some((row.reader.as_deref()?, row))) {
+        for (reader, row) in
+            self.now.partitions.values().filter_map(|row| Some((row.reader.as_deref()?, row)))
+        {
             all.entry(reader).or_default().push(row);
         }
         all
@@ -229,7 +250,9 @@ impl Group {
 
     /// How many partitions each member reads.
     pub fn loads(&self) -> BTreeMap<&str, u64> {
-        let mut loads = BTreeMap::from_iter(self.by_reader().into_iter().map(|(id, rows)| (id, rows.len() as u64)));
+        let mut loads = BTreeMap::from_iter(
+            self.by_reader().into_iter().map(|(id, rows)| (id, rows.len() as u64)),
+        );
         for (id, member) in &self.now.members {
             loads.entry(id).or_insert(member.partition_count.unwrap_or(0));
         }

@@ -16,7 +16,8 @@ pub fn those_that_hold<'a>(all: &[(bool, &'a str)]) -> Vec<&'a str> {
 
 pub fn of_paste(group: &Group) -> Vec<Finding> {
     let (rows, now) = (group.rows(), &group.now);
-    let with_gaps = by_topic(&rows).filter(|rows| rows.iter().any(|row| row.number as usize >= rows.len()));
+    let with_gaps =
+        by_topic(&rows).filter(|rows| rows.iter().any(|row| row.number as usize >= rows.len()));
     let with_gaps = Vec::from_iter(with_gaps.flatten().copied());
     let gaps = format!("The other partitions of {} are not in the paste.", topics(&with_gaps));
     let hides_readers = now.members.is_empty() && rows.iter().any(|row| !row.has_reader_column);
@@ -24,7 +25,8 @@ pub fn of_paste(group: &Group) -> Vec<Finding> {
     let limits = those_that_hold(&[
         (
             group.runs() > 1,
-            "The tables carry no times, so we cannot say how fast the lag changes. A repeated partition counts as a later run, which is wrong if two names were masked alike.",
+            "The tables carry no times, so we cannot say how fast the lag changes. A repeated \
+             partition counts as a later run, which is wrong if two names were masked alike.",
         ),
         (!with_gaps.is_empty(), &gaps),
         (hides_readers, "The paste does not say who reads."),
@@ -32,32 +34,46 @@ pub fn of_paste(group: &Group) -> Vec<Finding> {
         (lacks_topics, "The listing of members has no topics: Kafka 3.7 to 3.9 do not print them."),
         (
             now.omits_members,
-            "The listing of members is left out: it lacks a consumer, so it is incomplete or of another moment.",
+            "The listing of members is left out: it lacks a consumer, so it is incomplete or of \
+             another moment.",
         ),
     ]);
     limits.into_iter().map(Finding::limit).collect()
 }
 
-pub fn of_simulation(group: &Group, played: &Played, configuration: &Configuration<Settings>) -> Vec<Finding> {
-    let left_out = Vec::from_iter(played.left_out.iter().filter(|it| it.0 > 0).map(|(n, what)| count(*n, what)));
+pub fn of_simulation(
+    group: &Group,
+    played: &Played,
+    configuration: &Configuration<Settings>,
+) -> Vec<Finding> {
+    let left_out = Vec::from_iter(
+        played.left_out.iter().filter(|it| it.0 > 0).map(|(n, what)| count(*n, what)),
+    );
     let omitted = format!("The simulation leaves out {}.", listed(&left_out));
     let first = &group.first;
     let differing = first.partitions.iter().filter(|(key, row)| {
-        row.has_reader_column && first.assigned.get(key).is_some_and(|id| Some(&id.value) != row.reader.as_ref())
+        row.has_reader_column
+            && first.assigned.get(key).is_some_and(|id| Some(&id.value) != row.reader.as_ref())
     });
     let differing = differing.count();
     let differs = format!(
         "The listing of members has another consumer for {}: the one beside the offsets counts.",
         count(differing, "partition")
     );
-    let unless = if configuration.taken_count() == 0 { "" } else { ", unless your settings state them" };
-    let assumes = format!("The simulation uses its own values for {}{unless}.", assumed(group, played));
+    let unless =
+        if configuration.taken_count() == 0 { "" } else { ", unless your settings state them" };
+    let assumes =
+        format!("The simulation uses its own values for {}{unless}.", assumed(group, played));
     let limits = those_that_hold(&[
         (group.runs() > 1 || first.omits_table, "The simulation starts from the first listing."),
         (differing > 0, &differs),
         (!left_out.is_empty(), &omitted),
         (true, &assumes),
-        (true, "A link to it has the names of the group, its topics and its clients, but no host names."),
+        (
+            true,
+            "A link to it has the names of the group, its topics and its clients, but no host \
+             names.",
+        ),
     ]);
     vec![Finding::limit(limits.join(" "))]
 }

@@ -1,7 +1,8 @@
-//! Encodes a pasted consumer group for a link as `name,assignor,coordinator,state,epoch!members!topics`. Members and
-//! topics are separated by `~`, their fields by commas. The link omits what can be inferred: a member id is rebuilt
-//! from its client id, the leader is the first replica, and partitions are numbered from 0 unless a field such as `:27`
-//! gives the next number.
+//! Encodes a pasted consumer group for a link as
+//! `name,assignor,coordinator,state,epoch!members!topics`. Members and topics are separated by `~`,
+//! their fields by commas. The link omits what can be inferred: a member id is rebuilt from its
+//! client id, the leader is the first replica, and partitions are numbered from 0 unless a field
+//! such as `:27` gives the next number.
 
 use super::described::*;
 use crate::import;
@@ -25,15 +26,16 @@ impl OwnData for Data {
         import::adopt(self, made);
     }
 
-    /// Returns the URL parameters that encode the pasted group. If the group is too large, returns no parameters and a
-    /// description of what was omitted.
+    /// Returns the URL parameters that encode the pasted group. If the group is too large, returns
+    /// no parameters and a description of what was omitted.
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
         let Some(group) = &self.group else { return (Vec::new(), None) };
         let text = text(group);
         if encode_value(&text).len() <= MAX_LINK_BYTES {
             return (vec![(KEY, text)], None);
         }
-        let (members, partitions) = (count(group.members.len(), "member"), count(group.parts(), "partition"));
+        let (members, partitions) =
+            (count(group.members.len(), "member"), count(group.parts(), "partition"));
         (Vec::new(), Some(format!("your group ({members}, {partitions})")))
     }
 
@@ -43,7 +45,8 @@ impl OwnData for Data {
         }
         let expected = || {
             format!(
-                "this part of the link is damaged at “{}”: paste the output of “kafka-consumer-groups.sh --describe” again",
+                "this part of the link is damaged at “{}”: paste the output of \
+                 “kafka-consumer-groups.sh --describe” again",
                 shorten(value)
             )
         };
@@ -59,7 +62,11 @@ impl OwnData for Data {
         } else if setting.is(Setting::StaticMembership) {
             group.members.iter().any(|member| member.instance.is_some())
         } else if setting.is_among(&[Setting::Brokers, Setting::ReplicationFactor]) {
-            group.topics.iter().flat_map(|topic| &topic.partitions).any(|part| !part.replicas.is_empty())
+            group
+                .topics
+                .iter()
+                .flat_map(|topic| &topic.partitions)
+                .any(|part| !part.replicas.is_empty())
         } else {
             setting.is_among(&[Setting::Partitions, Setting::Topics, Setting::InitialGroup])
         }
@@ -82,7 +89,8 @@ fn unescape(text: &str) -> Option<String> {
     let mut parts = text.split('%');
     let mut out = parts.next()?.to_string();
     for part in parts {
-        let sign = u8::from_str_radix(part.get(..2)?, 16).ok().filter(|byte| SEPARATORS.contains(byte))?;
+        let sign =
+            u8::from_str_radix(part.get(..2)?, 16).ok().filter(|byte| SEPARATORS.contains(byte))?;
         out.push(char::from(sign));
         out += part.get(2..)?;
     }
@@ -116,14 +124,17 @@ fn packed(uuid: &str) -> Option<String> {
 
 fn unpacked(bits: u128) -> String {
     let hex = format!("{bits:032x}");
-    [(0, 8), (8, 12), (12, 16), (16, 20), (20, 32)].map(|(from, to)| hex.get(from..to).unwrap_or_default()).join("-")
+    [(0, 8), (8, 12), (12, 16), (16, 20), (20, 32)]
+        .map(|(from, to)| hex.get(from..to).unwrap_or_default())
+        .join("-")
 }
 
 fn bits(packed: &str) -> Option<u128> {
     let mut bits = 0u128;
     for (i, byte) in packed.bytes().enumerate() {
         let digit = DIGITS.iter().position(|digit| *digit == byte)? as u128;
-        // 22 base-64 digits hold 132 bits and a UUID only 128, so the last digit must be less than 4.
+        // 22 base-64 digits hold 132 bits and a UUID only 128, so the last digit must be less than
+        // 4.
         if i >= 22 || i == 21 && digit > 3 {
             return None;
         }
@@ -137,7 +148,9 @@ fn member(member: &DescribedMember, before: &DescribedMember) -> String {
     let named = member.instance.as_deref().unwrap_or(&member.client);
     let uuid = before_uuid(&member.id).filter(|name| *name == named);
     let uuid = uuid.and_then(|name| packed(member.id.get(name.len() + 1..)?));
-    let same = |text: &str, before: &str| if text == before && !text.is_empty() { "*".into() } else { escape(text) };
+    let same = |text: &str, before: &str| {
+        if text == before && !text.is_empty() { "*".into() } else { escape(text) }
+    };
     let topics = match member.topics == before.topics {
         true => String::new(),
         false if member.topics.is_empty() => "-".into(),
@@ -231,7 +244,11 @@ fn natural(text: &str) -> Option<Option<i32>> {
 }
 
 fn list<T: std::str::FromStr>(text: &str) -> Option<Vec<T>> {
-    if text.is_empty() { Some(Vec::new()) } else { text.split('.').map(|part| part.parse().ok()).collect() }
+    if text.is_empty() {
+        Some(Vec::new())
+    } else {
+        text.split('.').map(|part| part.parse().ok()).collect()
+    }
 }
 
 /// Parses an optional name, encoded as `:name` or as the empty string.
@@ -247,7 +264,9 @@ fn read_member(text: &str, before: &DescribedMember) -> Option<DescribedMember> 
     let mut next = || fields.next().unwrap_or_default();
     let (id, client, host) = (next(), next(), next());
     let (instance, epoch, topics) = (named(next())?, natural(next())?, next());
-    let same = |text: &str, before: &str| if text == "*" { Some(before.to_string()) } else { unescape(text) };
+    let same = |text: &str, before: &str| {
+        if text == "*" { Some(before.to_string()) } else { unescape(text) }
+    };
     let client = same(client, &before.client)?;
     let id = match id.strip_prefix('*') {
         None => unescape(id)?,
@@ -286,8 +305,9 @@ fn read_part(text: &str) -> Option<DescribedPartition> {
     let replicas = list(halves.next().unwrap_or_default())?;
     let isr = halves.next().map_or_else(|| Some(replicas.clone()), list)?;
     let leader = halves.next().map_or_else(|| Some(replicas.first().copied()), natural)?;
-    let once =
-        |list: &[i32]| list.iter().enumerate().all(|(i, id)| *id >= 0 && !list.iter().skip(i + 1).any(|b| b == id));
+    let once = |list: &[i32]| {
+        list.iter().enumerate().all(|(i, id)| *id >= 0 && !list.iter().skip(i + 1).any(|b| b == id))
+    };
     let small = |offset: Option<u64>| offset.is_none_or(|offset| i64::try_from(offset).is_ok());
     let fits = fields.next().is_none()
         && small(end)
@@ -316,7 +336,10 @@ fn read_topic(text: &str, room: usize) -> Option<DescribedTopic> {
             continue;
         }
         let (one, times) = field.split_once('*').unwrap_or((field, "1"));
-        let times = times.parse::<usize>().ok().filter(|times| *times > 0 && *times <= room - partitions.len())?;
+        let times = times
+            .parse::<usize>()
+            .ok()
+            .filter(|times| *times > 0 && *times <= room - partitions.len())?;
         let one = read_part(one)?;
         let end = next.checked_add(times as u32)?;
         partitions.extend((next..end).map(|number| DescribedPartition { number, ..one.clone() }));
@@ -332,11 +355,14 @@ fn read(text: &str) -> Option<Described> {
     let (name, strategy, coordinator) = (unescape(next())?, named(next())?, natural(next())?);
     let (state, epoch) = (next(), natural(next())?);
     let state = if state.is_empty() { None } else { Some(GroupState::of(state)?) };
-    let mut group = Described { group: name, strategy, coordinator, state, epoch, ..Described::default() };
+    let mut group =
+        Described { group: name, strategy, coordinator, state, epoch, ..Described::default() };
     for text in parts.next()?.split('~').filter(|text| !text.is_empty()) {
         let nobody = DescribedMember::default();
         let one = read_member(text, group.members.last().unwrap_or(&nobody))?;
-        if group.members.len() >= MAX_CONSUMERS || group.members.iter().any(|other| other.id == one.id) {
+        if group.members.len() >= MAX_CONSUMERS
+            || group.members.iter().any(|other| other.id == one.id)
+        {
             return None;
         }
         group.members.push(one);
@@ -351,9 +377,18 @@ fn read(text: &str) -> Option<Described> {
         group.topics.push(one);
     }
     let (members, topics) = (group.members.len(), group.topics.len());
-    let mut owners = group.topics.iter().flat_map(|topic| &topic.partitions).filter_map(|part| part.owner);
+    let mut owners =
+        group.topics.iter().flat_map(|topic| &topic.partitions).filter_map(|part| part.owner);
     let owned = owners.all(|owner| owner < members);
-    let known = group.members.iter().flat_map(|member| &member.topics).all(|topic| usize::from(*topic) < topics);
-    let whole = parts.next().is_none() && topics > 0 && owned && known && group.brokers().len() <= MAX_BROKERS;
+    let known = group
+        .members
+        .iter()
+        .flat_map(|member| &member.topics)
+        .all(|topic| usize::from(*topic) < topics);
+    let whole = parts.next().is_none()
+        && topics > 0
+        && owned
+        && known
+        && group.brokers().len() <= MAX_BROKERS;
     whole.then_some(group)
 }

@@ -47,7 +47,10 @@ pub const IMPORTS: &[Import] = &[
         key: "group",
         kind: "kafka",
         title: "Your group",
-        hint: "Paste what “kafka-consumer-groups.sh --bootstrap-server BROKER --describe --group NAME” prints, also with --members, --verbose or --state. You can add what “kafka-topics.sh --describe” prints, and “rpk group describe” works, too. Paste two runs to see whether the group is stuck, too slow or catching up.",
+        hint: "Paste what “kafka-consumer-groups.sh --bootstrap-server BROKER --describe --group \
+               NAME” prints, also with --members, --verbose or --state. You can add what \
+               “kafka-topics.sh --describe” prints, and “rpk group describe” works, too. Paste \
+               two runs to see whether the group is stuck, too slow or catching up.",
         example: EXAMPLE,
         fit: other_text::fit,
         fields: FIELDS,
@@ -57,8 +60,12 @@ pub const IMPORTS: &[Import] = &[
     },
     Import {
         kind: "kafka-config",
-        hint: "An error or a log of a broker, the Java client, Spring, librdkafka, KafkaJS, sarama, franz-go or kafka-python. Or their settings: properties, YAML, environment variables, code, a client’s logged values, or a diff.",
-        example: "max.poll.interval.ms=20000\nmax.poll.records=200\nWARN consumer poll timeout has expired.",
+        hint: "An error or a log of a broker, the Java client, Spring, librdkafka, KafkaJS, \
+               sarama, franz-go or kafka-python. Or their settings: properties, YAML, environment \
+               variables, code, a client’s logged values, or a diff.",
+        example: "max.poll.interval.ms=20000\n\
+                  max.poll.records=200\n\
+                  WARN consumer poll timeout has expired.",
         fit: diagnosis::fit,
         fields: FIELDS,
         read,
@@ -95,7 +102,8 @@ Topic: invoices\tTopicId: 5Yk0mB2nQ0u4s1aVb7c8dw\tPartitionCount: 6\tReplication
 \tTopic: invoices\tPartition: 5\tLeader: 3\tReplicas: 3,1\tIsr: 3,1\tElr: N/A\tLastKnownElr: N/A";
 
 fn read(text: &Text) -> Result<Reading, String> {
-    let has_no_listing = other_text::fit(text.as_str()) < Fit::Likely && !text.as_str().contains("CURRENT-OFFSET");
+    let has_no_listing =
+        other_text::fit(text.as_str()) < Fit::Likely && !text.as_str().contains("CURRENT-OFFSET");
     if has_no_listing && let Some(reading) = diagnosis::read(text) {
         return Ok(reading);
     }
@@ -107,7 +115,11 @@ fn read(text: &Text) -> Result<Reading, String> {
     }
     output.rejected.iter().for_each(|(line, why)| text.reject(*line, why));
     let no_group = Group::default();
-    let group = groups.iter().find(|group| !group.history.is_empty()).or(groups.first()).unwrap_or(&no_group);
+    let group = groups
+        .iter()
+        .find(|group| !group.history.is_empty())
+        .or(groups.first())
+        .unwrap_or(&no_group);
     let known = known_errors::find(text, KAFKA.errors);
     let findings = findings(&groups, &output, errors(&known, &output, text));
     let mut imported = Imported::new(title(&groups), summary(&groups, &output), findings);
@@ -119,7 +131,8 @@ fn read(text: &Text) -> Result<Reading, String> {
     }
     played.left_out.push((groups.len().saturating_sub(1) as u64, "other group"));
     let mut read_lines = BTreeSet::from_iter(text.marks().iter().map(|(at, _)| at.line));
-    read_lines.extend(text.lines().filter(|line| line.text.contains("Topic:")).map(|line| line.number));
+    read_lines
+        .extend(text.lines().filter(|line| line.text.contains("Topic:")).map(|line| line.number));
     let configuration = KAFKA.configuration(text, Version::After, &read_lines);
     let mut set = played.settings();
     let stated = played.replication(cluster);
@@ -140,7 +153,8 @@ fn read(text: &Text) -> Result<Reading, String> {
 fn findings(groups: &[Group], output: &Output, errors: Vec<Finding>) -> Vec<Finding> {
     // A fault of the brokers may be the cause of the group's, so it comes first.
     let of_brokers = judge(&output.cluster, rules::brokers::RULES);
-    let (mut all, lesser): (Vec<_>, Vec<_>) = of_brokers.into_iter().partition(|it| it.rank == Rank::Fault);
+    let (mut all, lesser): (Vec<_>, Vec<_>) =
+        of_brokers.into_iter().partition(|it| it.rank == Rank::Fault);
     all.extend(errors);
     match groups {
         [group] => all.extend(judge(group, rules::RULES)),
@@ -152,7 +166,8 @@ fn findings(groups: &[Group], output: &Output, errors: Vec<Finding>) -> Vec<Find
 
 fn errors(known: &[Occurrence], output: &Output, text: &Text) -> Vec<Finding> {
     let described = &output.cluster.partitions;
-    let is_other = |topic: &&str| !described.is_empty() && described.keys().all(|key| key.0 != *topic);
+    let is_other =
+        |topic: &&str| !described.is_empty() && described.keys().all(|key| key.0 != *topic);
     let mut all = Vec::new();
     for found in known {
         let mut finding = found.finding();
@@ -163,20 +178,33 @@ fn errors(known: &[Occurrence], output: &Output, text: &Text) -> Vec<Finding> {
             .find_map(|at| other_text::topic_in_error(text.at(*at)))
             .filter(is_other)
         {
-            finding.reason.insert_str(0, &format!("The error is about another topic, “{}”. ", shorten(topic)));
+            finding.reason.insert_str(
+                0,
+                &format!("The error is about another topic, “{}”. ", shorten(topic)),
+            );
         }
         all.push(finding);
     }
-    let known_lines: BTreeSet<u32> = known.iter().flat_map(|found| &found.lines).map(|at| at.line).collect();
+    let known_lines: BTreeSet<u32> =
+        known.iter().flat_map(|found| &found.lines).map(|at| at.line).collect();
     // A known message may begin in the line above, unless the known line begins a message itself.
-    let continues =
-        |line: u32| text.line(line).is_some_and(|it| !["WARN", "ERROR"].iter().any(|level| it.text.contains(level)));
-    let is_known =
-        |line: u32| known_lines.contains(&line) || (known_lines.contains(&(line + 1)) && continues(line + 1));
+    let continues = |line: u32| {
+        text.line(line)
+            .is_some_and(|it| !["WARN", "ERROR"].iter().any(|level| it.text.contains(level)))
+    };
+    let is_known = |line: u32| {
+        known_lines.contains(&line) || (known_lines.contains(&(line + 1)) && continues(line + 1))
+    };
     let unknown: Vec<_> = output.errors.iter().copied().filter(|at| !is_known(at.line)).collect();
     if let Some(first) = unknown.first() {
-        let finding = Finding::risk(format!("Line {} reports a problem that we cannot explain.", first.line));
-        all.push(finding.because("It may matter more than the other findings.").on(unknown.iter().copied()).leading());
+        let finding =
+            Finding::risk(format!("Line {} reports a problem that we cannot explain.", first.line));
+        all.push(
+            finding
+                .because("It may matter more than the other findings.")
+                .on(unknown.iter().copied())
+                .leading(),
+        );
     }
     all
 }
@@ -186,7 +214,10 @@ fn findings_of_several(groups: &[Group]) -> Vec<Finding> {
     by_lag.sort_by_cached_key(|group| u64::MAX - facts::lag(&group.rows()));
     let mut all = Vec::new();
     for group in by_lag {
-        let named = |it: Finding| Finding { head: format!("“{}”: {}", shorten(&group.name), it.head), ..it };
+        let named = |it: Finding| Finding {
+            head: format!("“{}”: {}", shorten(&group.name), it.head),
+            ..it
+        };
         all.extend(judge(group, rules::RULES).into_iter().map(named));
         all.extend(rules::left_over(group, groups).map(named));
     }
@@ -212,12 +243,17 @@ fn title(groups: &[Group]) -> String {
 
 fn summary(groups: &[Group], output: &Output) -> String {
     if groups.is_empty() {
-        let topics = output.cluster.counts.iter().chain(output.cluster.partitions.keys()).map(|it| &it.0);
-        return format!("{}, and no consumer group", count(BTreeSet::from_iter(topics).len(), "topic"));
+        let topics =
+            output.cluster.counts.iter().chain(output.cluster.partitions.keys()).map(|it| &it.0);
+        return format!(
+            "{}, and no consumer group",
+            count(BTreeSet::from_iter(topics).len(), "topic")
+        );
     }
     let partitions = groups.iter().map(|group| group.history.len() as u64).sum();
     let consumers = groups.iter().map(|group| group.now.consumers()).fold(0, u64::saturating_add);
-    let counts = [(partitions, "partition"), (consumers, "consumer")].into_iter().filter(|it| it.0 > 0);
+    let counts =
+        [(partitions, "partition"), (consumers, "consumer")].into_iter().filter(|it| it.0 > 0);
     let counts = listed(&Vec::from_iter(counts.map(|(n, what)| count(n, what))));
     match groups.iter().map(Group::runs).max() {
         _ if counts.is_empty() => "Only its state".into(),
@@ -236,8 +272,8 @@ pub fn adopt(data: &mut Data, made: Box<dyn Any>) {
 pub struct WhatIfStudies;
 
 impl Studies<World> for WhatIfStudies {
-    /// The background computation that answers “what if” questions about a pasted group, such as what happens if a consumer
-    /// crashes.
+    /// The background computation that answers “what if” questions about a pasted group, such as
+    /// what happens if a consumer crashes.
     fn studies(&self, run: &Run<World>) -> Vec<Box<dyn Study>> {
         let beside = Answer::new(run.settings, run.seed, run.data).map(WhatIfStudy);
         beside.into_iter().map(|study| Box::new(study) as Box<dyn Study>).collect()

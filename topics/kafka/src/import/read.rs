@@ -65,7 +65,9 @@ impl Parser {
             line.skip("a border");
         } else if let Some(pairs) = topics::client_pairs(line.text) {
             self.output.cluster.add_of_client(line, &pairs)?;
-            self.output.errors.extend(line.text.split_once("Broker: ").map(|(_, error)| line.mark(error, "ERROR")));
+            self.output.errors.extend(
+                line.text.split_once("Broker: ").map(|(_, error)| line.mark(error, "ERROR")),
+            );
         } else if let Some(joined) = topics::line_at(line) {
             self.consume(&joined);
             self.table = None;
@@ -102,8 +104,8 @@ impl Parser {
 
     fn command(&mut self, line: Line) {
         let next = line.paste.line(line.number + 1).map_or("", |next| next.text.trim_end());
-        let goes_on =
-            line.text.len() >= MIN_COMMAND_WIDTH && (next.contains("--") || !next.trim().contains([' ', '\t', ',']));
+        let goes_on = line.text.len() >= MIN_COMMAND_WIDTH
+            && (next.contains("--") || !next.trim().contains([' ', '\t', ',']));
         let lost_space = if line.text.ends_with("--group") { " " } else { "" };
         let command = [line.text, lost_space, if goes_on { next } else { "" }].concat();
         self.group = group_in_command(&command).map(String::from).or(self.group.take());
@@ -128,8 +130,10 @@ impl Parser {
 
     /// A line of the summary that `rpk group describe` prints above its table.
     fn summary_pair<'a>(&self, line: Line<'a>) -> Option<(&'static str, &'a str)> {
-        let (key, value) = line.text.trim().split_once(char::is_whitespace).unwrap_or((line.text, ""));
-        let is_pair = !key.contains(char::is_lowercase) && !value.trim().contains(char::is_whitespace);
+        let (key, value) =
+            line.text.trim().split_once(char::is_whitespace).unwrap_or((line.text, ""));
+        let is_pair =
+            !key.contains(char::is_lowercase) && !value.trim().contains(char::is_whitespace);
         let field = is_pair.then(|| line.paste.field(key))??.name();
         let is_in_summary = self.group.is_some() && self.table.is_none() && field != "ERROR";
         (is_in_summary || field == "GROUP" && !value.is_empty()).then_some((field, value.trim()))
@@ -156,7 +160,8 @@ impl Parser {
             return Ok(());
         }
         if let Some(mut table) = Table::without_header(line)
-            && (self.table.is_none() || table.header.has(Column::Group) && table.header.has(Column::Host))
+            && (self.table.is_none()
+                || table.header.has(Column::Group) && table.header.has(Column::Host))
         {
             let result = self.row(&mut table, line);
             self.table.get_or_insert(table);
@@ -166,8 +171,11 @@ impl Parser {
             self.output.errors.push(line.mark(line.text, "ERROR"));
             return Ok(());
         }
-        let words = Vec::from_iter(line.text.split([' ', '\t', ',', ';', '|']).filter(|word| !word.is_empty()));
-        let looks_like_row = words.windows(2).any(|pair| pair.iter().all(|word| number(word).is_some()));
+        let words = Vec::from_iter(
+            line.text.split([' ', '\t', ',', ';', '|']).filter(|word| !word.is_empty()),
+        );
+        let looks_like_row =
+            words.windows(2).any(|pair| pair.iter().all(|word| number(word).is_some()));
         misfit
             .filter(|_| {
                 looks_like_row
@@ -199,18 +207,27 @@ impl Parser {
             && let index @ 1.. = self.identity_index(group.clone(), &member.described)
         {
             member.described.id = limited(&format!("{}#{}", member.described.id, index + 1))?;
-            // The simulation names a member by its client id, and a link has no hosts to tell equal ones apart.
+            // The simulation names a member by its client id, and a link has no hosts to tell equal
+            // ones apart.
             if !member.described.client.is_empty() {
-                member.described.client = limited(&format!("{}#{}", member.described.client, index + 1))?;
+                member.described.client =
+                    limited(&format!("{}#{}", member.described.client, index + 1))?;
             }
-            partition = partition.map(|it| Partition { reader: Some(member.described.id.clone()), ..it });
+            partition =
+                partition.map(|it| Partition { reader: Some(member.described.id.clone()), ..it });
             shared_id = Some(member.at);
         }
-        let cells = Vec::from_iter(row.fields.iter().map(|(column, it)| (*column, joined.mark(it, column.field()))));
+        let cells = Vec::from_iter(
+            row.fields.iter().map(|(column, it)| (*column, joined.mark(it, column.field()))),
+        );
         self.output.errors.extend(row.get(Column::Error).map(|error| joined.span(error)));
         let key = partition.as_ref().map(|it| (it.topic.clone(), it.number));
-        let repeats =
-            self.output.tables.last().zip(key.as_ref()).is_some_and(|(it, key)| it.partitions.contains_key(key));
+        let repeats = self
+            .output
+            .tables
+            .last()
+            .zip(key.as_ref())
+            .is_some_and(|(it, key)| it.partitions.contains_key(key));
         let snapshot = self.snapshot(group, repeats || header.listing == Listing::State);
         snapshot.shared_id = snapshot.shared_id.or(shared_id);
         snapshot.listing = Some(header.listing);
@@ -220,7 +237,12 @@ impl Parser {
         if let Some(member) = member {
             snapshot.has_cut_ids |= row.ends_in_cut_id();
             snapshot.add_member(&member);
-            values::assign(snapshot, joined, row.get(Column::Assignment).unwrap_or_default(), &member)?;
+            values::assign(
+                snapshot,
+                joined,
+                row.get(Column::Assignment).unwrap_or_default(),
+                &member,
+            )?;
         }
         snapshot.partitions.extend(key.zip(partition.map(|it| Partition { cells, ..it })));
         self.has_rows = true;
@@ -230,9 +252,14 @@ impl Parser {
     /// Which of the members with this id it is, from 0. Masked ids can be equal.
     fn identity_index(&mut self, group: Option<String>, member: &DescribedMember) -> usize {
         // A remark may follow the client id, and a line may be cut off after a complete id.
-        let own = [&member.host, &member.client].map(|it| it.split(' ').next().unwrap_or_default().to_string());
-        let is_cut = |part: &str, whole: &str| part.is_empty() || whole.starts_with(part) && is_complete_id(&member.id);
-        let agrees = |other: &[String; 2]| own.iter().zip(other).all(|(a, b)| a == b || is_cut(a, b) || is_cut(b, a));
+        let own = [&member.host, &member.client]
+            .map(|it| it.split(' ').next().unwrap_or_default().to_string());
+        let is_cut = |part: &str, whole: &str| {
+            part.is_empty() || whole.starts_with(part) && is_complete_id(&member.id)
+        };
+        let agrees = |other: &[String; 2]| {
+            own.iter().zip(other).all(|(a, b)| a == b || is_cut(a, b) || is_cut(b, a))
+        };
         let known = self.identities.entry((group, member.id.clone())).or_default();
         known.iter().position(agrees).unwrap_or_else(|| {
             known.truncate(MAX_SHARING_ID - 1);
@@ -246,7 +273,11 @@ impl Parser {
         let tables = &mut self.output.tables;
         let is_open = |it: &Snapshot| it.listing.is_none() || self.has_rows && !repeats;
         if !tables.last().is_some_and(|it| is_open(it) && (group.is_none() || it.group == group)) {
-            tables.push(Snapshot { group: group.clone(), shares_header: self.has_rows, ..Snapshot::default() });
+            tables.push(Snapshot {
+                group: group.clone(),
+                shares_header: self.has_rows,
+                ..Snapshot::default()
+            });
         }
         let last = tables.len() - 1;
         tables[last].is_named_by_warning &= group.is_none();

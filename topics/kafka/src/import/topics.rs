@@ -8,7 +8,8 @@ use explainer::own_data::{Line, Located, Span, offset_in};
 use std::collections::BTreeMap;
 
 const MAX_PARTS: usize = 20;
-const EXPECTED: &str = "“Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3” with ids of brokers was expected";
+const EXPECTED: &str =
+    "“Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3” with ids of brokers was expected";
 
 pub struct Replicated {
     pub topic: String,
@@ -19,7 +20,8 @@ pub struct Replicated {
     pub isr: Vec<i32>,
     /// Observers, and replicas that a reassignment is still filling. Neither is expected in `isr`.
     exempt: Vec<i32>,
-    /// The brokers that can be elected without an unclean election. Empty if the paste does not say.
+    /// The brokers that can be elected without an unclean election. Empty if the paste does not
+    /// say.
     candidates: Vec<i32>,
     /// How often the id of a topic with this name has changed above this line.
     generation: usize,
@@ -56,7 +58,9 @@ pub struct Cluster {
 fn pairs(line: &str) -> Vec<(&str, &str)> {
     let mut all = Vec::new();
     let Some((mut key, mut rest)) = line.split_once(':') else { return all };
-    while let Some((before, after)) = rest.split_once(':').filter(|it| key != "Configs" || it.0.ends_with("Deletion")) {
+    while let Some((before, after)) =
+        rest.split_once(':').filter(|it| key != "Configs" || it.0.ends_with("Deletion"))
+    {
         let value = before.trim_end_matches(char::is_alphabetic);
         let value = value.trim_end_matches("Adding ").trim_end_matches("Removing ");
         all.push((key.trim(), value.trim()));
@@ -70,7 +74,9 @@ fn pairs(line: &str) -> Vec<(&str, &str)> {
 pub fn line_at(line: Line<'_>) -> Option<Joined<'_>> {
     let text = &line.text[line.text.find("Topic:")?..];
     let mut joined = Joined::of(line.with_text(text));
-    let is_key = |key: &str| key.starts_with(char::is_uppercase) && key != "Error" && line.paste.field(key).is_some();
+    let is_key = |key: &str| {
+        key.starts_with(char::is_uppercase) && key != "Error" && line.paste.field(key).is_some()
+    };
     let keys = |text: &str| pairs(text).iter().filter(|pair| is_key(pair.0)).count();
     for next in following(line).take(MAX_PARTS).take_while(|next| !next.text.contains("Topic:")) {
         let rest = next.text.trim();
@@ -91,17 +97,20 @@ fn client_topic(line: &str) -> Option<Vec<(&'static str, &str)>> {
     let (before, after) = line.split_once("opic")?.1.split_once(" with ")?;
     let name = before.trim_matches([':', ' ', '"', '\'']);
     let count = after.split_once(" partition")?.0;
-    (!name.contains(' ') && index(count).is_ok()).then(|| vec![("Topic", name), ("PartitionCount", count)])
+    (!name.contains(' ') && index(count).is_ok())
+        .then(|| vec![("Topic", name), ("PartitionCount", count)])
 }
 
 /// The values in a client's words, such as `partition 0, leader 1, replicas: 1,2, isrs: 1,2`.
 pub fn client_partition(line: &str) -> Option<Vec<(&'static str, &str)>> {
     let lower = line.to_ascii_lowercase();
     let pair = |key: &'static str| {
-        let rest =
-            line[lower.find(&key.to_ascii_lowercase())? + key.len()..].trim_start_matches(['s', ':', '=', ' ', '[']);
-        let value = rest.split(|sign: char| !sign.is_ascii_digit() && !", -".contains(sign)).next()?;
-        Some((key, value.trim_end_matches([',', ' ', '-']))).filter(|it| !it.1.is_empty() || key == "Isr")
+        let rest = line[lower.find(&key.to_ascii_lowercase())? + key.len()..]
+            .trim_start_matches(['s', ':', '=', ' ', '[']);
+        let value =
+            rest.split(|sign: char| !sign.is_ascii_digit() && !", -".contains(sign)).next()?;
+        Some((key, value.trim_end_matches([',', ' ', '-'])))
+            .filter(|it| !it.1.is_empty() || key == "Isr")
     };
     lower.trim_start().strip_prefix("partition ")?;
     ["Partition", "Leader", "Replicas", "Isr"].into_iter().map(pair).collect()
@@ -119,7 +128,11 @@ fn first_word(text: &str) -> &str {
 fn brokers(text: &str) -> Option<Vec<i32>> {
     let mut all = Vec::new();
     for part in text.split(',').map(first_word).filter(|part| !part.is_empty()) {
-        all.push(part.parse().ok().filter(|id| *id >= 0 && all.len() < MAX_BROKERS && !all.contains(id))?);
+        all.push(
+            part.parse()
+                .ok()
+                .filter(|id| *id >= 0 && all.len() < MAX_BROKERS && !all.contains(id))?,
+        );
     }
     Some(all)
 }
@@ -127,7 +140,9 @@ fn brokers(text: &str) -> Option<Vec<i32>> {
 fn sign_of_trouble(key: &str, value: &str) -> Option<&'static str> {
     let has_brokers = value.starts_with(|letter: char| letter.is_ascii_digit());
     match key {
-        "Adding Replicas" | "Removing Replicas" if has_brokers => Some("a reassignment in progress"),
+        "Adding Replicas" | "Removing Replicas" if has_brokers => {
+            Some("a reassignment in progress")
+        }
         "Offline" if has_brokers => Some("offline replicas"),
         "MarkedForDeletion" if value == "true" => Some("a topic that is marked for deletion"),
         _ => None,
@@ -136,7 +151,10 @@ fn sign_of_trouble(key: &str, value: &str) -> Option<&'static str> {
 
 impl Cluster {
     pub fn latest(&self) -> impl Iterator<Item = &Replicated> {
-        let logs = self.partitions.values().flat_map(|lines| lines.chunk_by(|a, b| a.generation == b.generation));
+        let logs = self
+            .partitions
+            .values()
+            .flat_map(|lines| lines.chunk_by(|a, b| a.generation == b.generation));
         logs.filter_map(|lines| lines.last())
     }
 
@@ -147,7 +165,8 @@ impl Cluster {
     pub fn add(&mut self, line: &Joined) -> Result<(), String> {
         let mut values = BTreeMap::new();
         for (key, value) in pairs(&line.text) {
-            let with_colon = offset_in(&line.text, key).and_then(|from| line.text.get(from..=from + key.len()));
+            let with_colon =
+                offset_in(&line.text, key).and_then(|from| line.text.get(from..=from + key.len()));
             line.mark(with_colon.unwrap_or(key), key);
             let at = line.mark(value, key);
             self.signs.extend(sign_of_trouble(key, value).map(|value| Located { value, at }));
@@ -162,7 +181,8 @@ impl Cluster {
     /// A client names the topic only once, above its partitions.
     pub fn add_of_client(&mut self, line: Line, pairs: &[(&str, &str)]) -> Result<(), String> {
         let topic = self.counts.last().map_or("unnamed".into(), |it| it.0.clone());
-        let mut values = BTreeMap::from([("Topic", Located { value: topic.as_str(), at: Span::default() })]);
+        let mut values =
+            BTreeMap::from([("Topic", Located { value: topic.as_str(), at: Span::default() })]);
         for &(key, value) in pairs {
             if value.split(',').any(|id| id.trim().contains(' ')) {
                 return Err(EXPECTED.into());
@@ -174,16 +194,20 @@ impl Cluster {
 
     fn add_values(&mut self, values: &BTreeMap<&str, Located<&str>>) -> Result<(), String> {
         let get = |key: &str| values.get(key).map(|it| it.value).ok_or(EXPECTED);
-        let topic = limited(get("Topic")?.split_whitespace().next().ok_or("a topic’s name was expected")?)?;
+        let topic =
+            limited(get("Topic")?.split_whitespace().next().ok_or("a topic’s name was expected")?)?;
         let ids = self.ids.entry(topic.clone()).or_default();
-        if let Some(id) = values.get("TopicId").filter(|id| ids.last().is_none_or(|last| last != id.value)) {
+        if let Some(id) =
+            values.get("TopicId").filter(|id| ids.last().is_none_or(|last| last != id.value))
+        {
             self.shared_name = self.shared_name.or(ids.last().map(|_| id.at));
             ids.push(id.value.into());
         }
         let generation = ids.len().saturating_sub(1);
         if let Ok(count) = get("PartitionCount") {
             let mut settings = get("Configs").unwrap_or_default().split([',', ' ', '\t', '*']);
-            let minimum = settings.find_map(|it| it.strip_prefix("min.insync.replicas=")?.parse().ok());
+            let minimum =
+                settings.find_map(|it| it.strip_prefix("min.insync.replicas=")?.parse().ok());
             self.min_in_sync.extend(minimum.map(|minimum| ((topic.clone(), generation), minimum)));
             self.counts.push((topic, index(first_word(count))?));
             return Ok(());
@@ -196,9 +220,13 @@ impl Cluster {
         let replicas = brokers(get("Replicas")?).filter(|all| !all.is_empty()).ok_or(EXPECTED)?;
         let isr = brokers(get("Isr")?).ok_or(EXPECTED)?;
         if !is_consistent(leader, &replicas, &isr) {
-            self.signs
-                .push(Located { value: "an Isr that does not fit its leader or replicas", at: values["Leader"].at });
-            return Err("in-sync replicas (Isr) have to be replicas, and the leader has to be one of them".into());
+            self.signs.push(Located {
+                value: "an Isr that does not fit its leader or replicas",
+                at: values["Leader"].at,
+            });
+            return Err("in-sync replicas (Isr) have to be replicas, and the leader has to be \
+                        one of them"
+                .into());
         }
         let list = |key: &str| get(key).ok().and_then(brokers).unwrap_or_default();
         let exempt = ["Observers", "Adding Replicas"].map(list).concat();
@@ -207,9 +235,20 @@ impl Cluster {
             .into_iter()
             .find(|ids| ids.iter().any(|id| replicas.contains(id)))
             .unwrap_or_default();
-        let cells = ["Leader", "Replicas", "Isr"].map(|key| values.get(key).map(|it| it.at).unwrap_or_default());
+        let cells = ["Leader", "Replicas", "Isr"]
+            .map(|key| values.get(key).map(|it| it.at).unwrap_or_default());
         let lines = self.partitions.entry((topic.clone(), number)).or_default();
-        lines.push(Replicated { topic, number, leader, replicas, isr, exempt, candidates, generation, cells });
+        lines.push(Replicated {
+            topic,
+            number,
+            leader,
+            replicas,
+            isr,
+            exempt,
+            candidates,
+            generation,
+            cells,
+        });
         Ok(())
     }
 }

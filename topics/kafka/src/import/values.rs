@@ -1,4 +1,5 @@
-//! Reads the values in the rows and messages of Kafka's tools: names, numbers and lists of partitions.
+//! Reads the values in the rows and messages of Kafka's tools: names, numbers and lists of
+//! partitions.
 
 use super::columns::{Column, Header, Listing, missing, number};
 use super::described::{DescribedMember, GroupState, MAX_NAME_BYTES, is_complete_id};
@@ -8,10 +9,12 @@ use super::wrapped::Joined;
 use explainer::own_data::{Located, Span};
 use link::shorten;
 
-/// The name after `--group` in a command. `None`: there is none, or it is a variable or a placeholder, such as `$GROUP`
-/// or `<group>`.
+/// The name after `--group` in a command. `None`: there is none, or it is a variable or a
+/// placeholder, such as `$GROUP` or `<group>`.
 pub fn group_in_command(line: &str) -> Option<&str> {
-    let mut words = line.split_whitespace().skip_while(|word| *word != "--group" && !word.starts_with("--group="));
+    let mut words = line
+        .split_whitespace()
+        .skip_while(|word| *word != "--group" && !word.starts_with("--group="));
     let name = match words.next()?.split_once('=') {
         Some((_, name)) => name,
         None => words.next()?,
@@ -43,20 +46,33 @@ fn id_or_epoch(text: Option<&str>) -> Option<i32> {
 }
 
 pub fn index(text: &str) -> Result<u32, String> {
-    let index = number(text).and_then(|index| u32::try_from(index).ok()).filter(|index| *index < u32::MAX);
-    index.ok_or_else(|| format!("a partition’s number must be a whole number from 0, not “{}”", shorten(text)))
+    let index =
+        number(text).and_then(|index| u32::try_from(index).ok()).filter(|index| *index < u32::MAX);
+    index.ok_or_else(|| {
+        format!("a partition’s number must be a whole number from 0, not “{}”", shorten(text))
+    })
 }
 
-/// Reads a member's partitions by topic. Kafka 2 and 3 print `orders(0,1), payments(2)`, without the names
-/// in 3.7 to 3.9, and Kafka 4 prints `orders:0,1;payments:2`.
-pub fn assign(table: &mut Snapshot, line: &Joined, text: &str, member: &Member) -> Result<(), String> {
-    let expected = || format!("partitions such as orders:0,1;payments:2 were expected, not “{}”", shorten(text));
+/// Reads a member's partitions by topic. Kafka 2 and 3 print `orders(0,1), payments(2)`, without
+/// the names in 3.7 to 3.9, and Kafka 4 prints `orders:0,1;payments:2`.
+pub fn assign(
+    table: &mut Snapshot,
+    line: &Joined,
+    text: &str,
+    member: &Member,
+) -> Result<(), String> {
+    let expected = || {
+        format!("partitions such as orders:0,1;payments:2 were expected, not “{}”", shorten(text))
+    };
     for part in text.split_terminator([';', ')']) {
         let (topic, numbers) = part.split_once([':', '(']).ok_or_else(expected)?;
         let topic = limited(topic.trim_matches([',', ' ']))?;
         let reader = Located { value: member.described.id.clone(), at: line.span(part) };
         for number in numbers.split(',') {
-            table.assigned.entry((topic.clone(), index(number.trim())?)).or_insert_with(|| reader.clone());
+            table
+                .assigned
+                .entry((topic.clone(), index(number.trim())?))
+                .or_insert_with(|| reader.clone());
         }
     }
     Ok(())
@@ -70,11 +86,15 @@ fn member_id<'a>(row: &'a Row) -> Option<&'a str> {
 
 pub fn member(header: &Header, row: &Row, line: &Joined) -> Result<Option<Member>, String> {
     let Some(id) = member_id(row) else { return Ok(None) };
-    let [mut client, mut host] = [Column::Client, Column::Host].map(|column| row.get(column).unwrap_or_default());
+    let [mut client, mut host] =
+        [Column::Client, Column::Host].map(|column| row.get(column).unwrap_or_default());
     if let Some(end) = row.get(Column::Owner).and(id.find("_/")) {
-        // Kafka 0.9 and 0.10 print the client id and the host as one word, such as “consumer-1_/10.0.0.1”.
+        // Kafka 0.9 and 0.10 print the client id and the host as one word, such as
+        // “consumer-1_/10.0.0.1”.
         (client, host) = (&id[..end], &id[end + 1..]);
-    } else if let Some(rest) = row.get(Column::Member).and_then(|it| it.get(id.len()..)).filter(|it| !it.is_empty()) {
+    } else if let Some(rest) =
+        row.get(Column::Member).and_then(|it| it.get(id.len()..)).filter(|it| !it.is_empty())
+    {
         (client, host) = (if host.is_empty() { client } else { host }, rest);
     }
     let described = DescribedMember {
@@ -113,7 +133,10 @@ pub fn partition(header: &Header, row: &Row) -> Result<Option<Partition>, String
         start: offset(row.get(Column::Start))?,
         committed,
         end,
-        lag: end.zip(committed).and_then(|(end, at)| end.checked_sub(at)).map(|difference| lag.unwrap_or(difference)),
+        lag: end
+            .zip(committed)
+            .and_then(|(end, at)| end.checked_sub(at))
+            .map(|difference| lag.unwrap_or(difference)),
         reader: member_id(row).map(String::from),
         has_reader_column: header.has(Column::Member) || header.has(Column::Owner),
         has_offsets,
@@ -127,12 +150,16 @@ pub fn set(table: &mut Snapshot, column: Column, value: &str, at: Span) -> Resul
     match column {
         _ if missing(value) => {}
         Column::State => {
-            let unknown = || format!("a group’s state, such as Stable, was expected, not “{}”", shorten(value));
+            let unknown = || {
+                format!("a group’s state, such as Stable, was expected, not “{}”", shorten(value))
+            };
             table.state = Some(Located { value: GroupState::of(value).ok_or_else(unknown)?, at });
         }
         Column::Strategy => table.strategy = Some(limited(value)?),
         Column::GroupEpoch => table.epoch = id_or_epoch(Some(value)),
-        Column::Coordinator => table.coordinator = id_or_epoch(value.trim_end_matches(')').rsplit('(').next()),
+        Column::Coordinator => {
+            table.coordinator = id_or_epoch(value.trim_end_matches(')').rsplit('(').next())
+        }
         Column::MemberCount => table.member_count = count(),
         Column::TotalLag => table.total_lag = count(),
         _ => {}

@@ -1,5 +1,6 @@
-//! The runs that answer “what if” for the user's group: a consumer crashes, one joins, every topic gets twice the
-//! partitions, or all consumers restart one by one. Each case runs with the group's protocol and with others.
+//! The runs that answer “what if” for the user's group: a consumer crashes, one joins, every topic
+//! gets twice the partitions, or all consumers restart one by one. Each case runs with the group's
+//! protocol and with others.
 
 use super::described::Data;
 use crate::World;
@@ -9,14 +10,15 @@ use crate::types::*;
 use explainer::{Actions, Seconds, Simulation};
 use sim::{MS, Micros, SECOND};
 
-/// The time at which each “what if” event, such as a crash, is injected. All consumers are reading by then.
+/// The time at which each “what if” event, such as a crash, is injected. All consumers are reading
+/// by then.
 const CHANGE_TIME: Micros = 5 * SECOND;
 /// A run is over when no partition has changed hands for this long.
 const QUIET_TIME: Micros = 10 * SECOND;
 /// The longest simulated time of a run.
 const MAX_RUN_TIME: Micros = 3_600 * SECOND;
-/// The maximum number of consumers for simulating a rolling deploy. Larger groups take too long, because each restart
-/// affects every consumer.
+/// The maximum number of consumers for simulating a rolling deploy. Larger groups take too long,
+/// because each restart affects every consumer.
 pub const MAX_DEPLOYED: usize = 120;
 /// The simulated time per step. After each step, the run checks whether the group has settled.
 const STEP_TIME: Micros = 100 * MS;
@@ -45,8 +47,8 @@ pub struct Plan {
 pub struct Outcome {
     /// The total number of partition reassignments in the run.
     pub moved: u32,
-    /// How long partitions had no reader in the run: `unread` is the sum over all partitions, `longest` the longest
-    /// pause of one partition.
+    /// How long partitions had no reader in the run: `unread` is the sum over all partitions,
+    /// `longest` the longest pause of one partition.
     pub unread: Micros,
     pub longest: Micros,
     pub rebalances: u32,
@@ -58,7 +60,8 @@ pub struct Outcome {
 struct Busy {
     world: World,
     at: Micros,
-    /// The partitions that had a reader at `CHANGE_TIME`. `before` is the total partition count at that time.
+    /// The partitions that had a reader at `CHANGE_TIME`. `before` is the total partition count at
+    /// that time.
     read: Vec<PartId>,
     before: usize,
     /// The time at which the group settled; `None` while it is still changing.
@@ -69,11 +72,12 @@ pub struct WhatIf {
     data: Data,
     seed: u64,
     pub plans: Vec<Plan>,
-    /// A protocol's index and its simulation snapshot at `CHANGE_TIME`. Each case for that protocol starts from a
-    /// clone.
+    /// A protocol's index and its simulation snapshot at `CHANGE_TIME`. Each case for that protocol
+    /// starts from a clone.
     ready: Option<(usize, World)>,
     busy: Option<Busy>,
-    /// The results of the runs that are complete, by protocol and then by case. `None`: the case cannot be computed.
+    /// The results of the runs that are complete, by protocol and then by case. `None`: the case
+    /// cannot be computed.
     pub found: Vec<Option<Outcome>>,
     /// The consumer to kill in the crash scenario.
     pub victim: Option<ConsumerId>,
@@ -94,7 +98,9 @@ impl WhatIf {
     pub fn new(settings: &Settings, seed: u64, data: &Data) -> WhatIf {
         let mut plans: Vec<Plan> = Vec::new();
         // The protocols are the group's own assignor, cooperative-sticky, and KIP-848.
-        for assignor in [settings.assignor, AssignorChoice::CooperativeSticky, AssignorChoice::Uniform] {
+        for assignor in
+            [settings.assignor, AssignorChoice::CooperativeSticky, AssignorChoice::Uniform]
+        {
             // Start with a stable group, and keep the producers running for all of `MAX_RUN_TIME`.
             let settings = Settings {
                 assignor,
@@ -107,7 +113,15 @@ impl WhatIf {
                 plans.push(Plan { name: name(assignor), short, settings });
             }
         }
-        WhatIf { data: data.clone(), seed, plans, ready: None, busy: None, found: Vec::new(), victim: None }
+        WhatIf {
+            data: data.clone(),
+            seed,
+            plans,
+            ready: None,
+            busy: None,
+            found: Vec::new(),
+            victim: None,
+        }
     }
 
     /// Resumes from results computed by a web worker.
@@ -131,7 +145,9 @@ impl WhatIf {
     pub fn step(&mut self) -> bool {
         let done = self.found.len();
         let (plan, case) = (done / CASES.len(), done % CASES.len());
-        let (Some(plan_of), Some(case)) = (self.plans.get(plan), CASES.get(case)) else { return false };
+        let (Some(plan_of), Some(case)) = (self.plans.get(plan), CASES.get(case)) else {
+            return false;
+        };
         let Some(mut busy) = self.busy.take() else {
             match &self.ready {
                 Some((ready, world)) if *ready == plan => {
@@ -164,22 +180,31 @@ impl WhatIf {
     }
 
     fn begin(&mut self, mut world: World, case: Case) -> Option<Busy> {
-        let reads = |part: &PartId| world.part(*part).is_some_and(|part| matches!(part.holder(), Holder::Reads(_)));
+        let reads = |part: &PartId| {
+            world.part(*part).is_some_and(|part| matches!(part.holder(), Holder::Reads(_)))
+        };
         let read: Vec<PartId> = world.cluster().rows().filter(reads).collect();
         let before = world.cluster().partitions.len();
         let acts: Vec<Action> = match case {
             Case::Crash => {
                 // If the only consumer crashes, nobody takes over.
                 world.consumers().iter().filter(|it| it.up()).nth(1)?;
-                let most = world.consumers().iter().filter(|it| it.up()).map(|it| it.claims.len()).max()?;
-                let victim = world.consumers().iter().find(|it| it.up() && it.claims.len() == most)?.id;
+                let most = world
+                    .consumers()
+                    .iter()
+                    .filter(|it| it.up())
+                    .map(|it| it.claims.len())
+                    .max()?;
+                let victim =
+                    world.consumers().iter().find(|it| it.up() && it.claims.len() == most)?.id;
                 self.victim = self.victim.or(Some(victim));
                 vec![Action::Crash(u32::from(victim) + 1)]
             }
             Case::Join => vec![Action::Join],
             Case::Double => {
                 let read_of = |topic: &&Topic| topic.parts.iter().any(|part| read.contains(part));
-                let grow = |topic: &Topic| Action::Grow(topic.name.to_string(), topic.parts.len() as u32);
+                let grow =
+                    |topic: &Topic| Action::Grow(topic.name.to_string(), topic.parts.len() as u32);
                 world.cluster().topics.iter().filter(read_of).map(grow).collect()
             }
             Case::Deploy if world.consumers().len() > MAX_DEPLOYED => return None,
@@ -196,7 +221,8 @@ impl WhatIf {
 }
 
 impl Busy {
-    /// The partitions that should have a reader after the change: those that had one before it, and new ones.
+    /// The partitions that should have a reader after the change: those that had one before it, and
+    /// new ones.
     fn parts(&self) -> impl Iterator<Item = PartitionView<'_>> {
         let new = (self.before..self.world.cluster().partitions.len()).map(|part| part as PartId);
         self.read.iter().copied().chain(new).filter_map(|part| self.world.part(part))
@@ -217,8 +243,21 @@ impl Busy {
             unread += pauses.total;
             longest = longest.max(pauses.longest);
         }
-        let moved = self.world.observer.rebalances.iter().filter(|it| it.began >= CHANGE_TIME).map(|it| it.moved).sum();
+        let moved = self
+            .world
+            .observer
+            .rebalances
+            .iter()
+            .filter(|it| it.began >= CHANGE_TIME)
+            .map(|it| it.moved)
+            .sum();
         let rebalances = self.world.observer.rebalances_since(CHANGE_TIME);
-        Outcome { moved, unread, longest, rebalances, took: self.quiet.map(|quiet| quiet - CHANGE_TIME) }
+        Outcome {
+            moved,
+            unread,
+            longest,
+            rebalances,
+            took: self.quiet.map(|quiet| quiet - CHANGE_TIME),
+        }
     }
 }

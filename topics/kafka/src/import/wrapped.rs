@@ -32,7 +32,10 @@ impl<'a> Joined<'a> {
         let Some(from) = offset_in(&self.text, cell) else { return Vec::new() };
         let piece = |(start, line): &(usize, Line)| {
             let end = (from + cell.len()).checked_sub(*start)?.min(line.text.len());
-            line.text.get(from.saturating_sub(*start)..end).filter(|it| !it.is_empty()).map(|it| line.span(it))
+            line.text
+                .get(from.saturating_sub(*start)..end)
+                .filter(|it| !it.is_empty())
+                .map(|it| line.span(it))
         };
         self.parts.iter().filter_map(piece).collect()
     }
@@ -50,7 +53,9 @@ impl<'a> Joined<'a> {
 /// The lines that may be the rest of `line`.
 pub fn following(line: Line<'_>) -> impl Iterator<Item = Line<'_>> {
     let lines = (line.number + 1..).map_while(move |number| line.paste.line(number));
-    lines.map(|it| it.with_text(it.text.trim_end())).take_while(|it| (1..MAX_WIDTH).contains(&it.text.len()))
+    lines
+        .map(|it| it.with_text(it.text.trim_end()))
+        .take_while(|it| (1..MAX_WIDTH).contains(&it.text.len()))
 }
 
 pub struct Table {
@@ -67,7 +72,8 @@ impl Table {
 
     /// The table whose header begins in this line.
     pub fn at(line: Line<'_>) -> Option<(Table, Joined<'_>)> {
-        let mut table = Table { header: Header::read(line.text)?, header_lines: 1, width: line.text.len() };
+        let mut table =
+            Table { header: Header::read(line.text)?, header_lines: 1, width: line.text.len() };
         let mut heading = Joined::of(line);
         for next in following(line).take(MAX_PARTS) {
             let last = heading.text.split_whitespace().next_back().unwrap_or_default();
@@ -78,7 +84,11 @@ impl Table {
             }
             let longer = heading.clone().and(if is_split { "" } else { " " }, next);
             let Some(header) = Header::read(&longer.text) else { break };
-            table = Table { header, header_lines: longer.parts.len(), width: table.width.max(next.text.len()) };
+            table = Table {
+                header,
+                header_lines: longer.parts.len(),
+                width: table.width.max(next.text.len()),
+            };
             heading = longer;
         }
         Some((table, heading))
@@ -100,22 +110,34 @@ impl Table {
     /// The fewest lines that have a word for each column, or else as many as the header has.
     fn with_all_cells<'a>(&mut self, line: Line<'a>) -> Option<Joined<'a>> {
         let is_exact = |row: &&Joined| self.header.exact_row(&row.text).is_some();
-        let may_wrap = line.text.len() < MAX_WIDTH && (self.header_lines > 1 || line.text.len() >= MIN_WIDTH);
-        // For each number of lines, the ways to join them with or without spaces. The first is the likeliest.
+        let may_wrap =
+            line.text.len() < MAX_WIDTH && (self.header_lines > 1 || line.text.len() >= MIN_WIDTH);
+        // For each number of lines, the ways to join them with or without spaces. The first is the
+        // likeliest.
         let (mut ways, mut last) = (vec![vec![Joined::of(line)]], line);
         for next in following(line).take(self.header_lines) {
             let shorter = ways.last()?;
-            let is_prose = self.header_lines == 1 && !next.text.contains(['/', '-']) && last.text.len() < self.width;
+            let is_prose = self.header_lines == 1
+                && !next.text.contains(['/', '-'])
+                && last.text.len() < self.width;
             if !may_wrap || is_prose || is_exact(&&shorter[0]) || self.begins_row(next.text) {
                 break;
             }
             let gaps = if last.text.len() >= self.width { ["", " "] } else { [" ", ""] };
-            ways.push(shorter.iter().flat_map(|way| gaps.map(|gap| way.clone().and(gap, next))).collect());
+            ways.push(
+                shorter.iter().flat_map(|way| gaps.map(|gap| way.clone().and(gap, next))).collect(),
+            );
             last = next;
         }
-        let exact = ways.last()?.iter().take(1).chain(ways.iter().skip(self.header_lines - 1).flatten()).find(is_exact);
-        let row = exact
-            .or_else(|| ways.get(self.header_lines - 1)?.first().filter(|it| self.header.row(&it.text).is_ok()))?;
+        let exact = ways
+            .last()?
+            .iter()
+            .take(1)
+            .chain(ways.iter().skip(self.header_lines - 1).flatten())
+            .find(is_exact);
+        let row = exact.or_else(|| {
+            ways.get(self.header_lines - 1)?.first().filter(|it| self.header.row(&it.text).is_ok())
+        })?;
         self.width = row.parts.iter().map(|part| part.1.text.len()).fold(self.width, usize::max);
         Some(row.clone())
     }
@@ -136,7 +158,9 @@ impl Table {
         let completes_client = || {
             let text = [&row.text, next].concat();
             let Ok(row) = self.header.row(&text) else { return false };
-            row.get(Column::Member).and_then(before_uuid).is_some_and(|it| row.get(Column::Client) == Some(it))
+            row.get(Column::Member)
+                .and_then(before_uuid)
+                .is_some_and(|it| row.get(Column::Client) == Some(it))
         };
         row.parts.len() < MAX_PARTS
             && (self.header_lines > 1 && last.text.len() >= self.width

@@ -1,12 +1,13 @@
-//! The parts of Java that influence Kafka's results: comparing and hashing strings, and the iteration order of hash
-//! maps.
+//! The parts of Java that influence Kafka's results: comparing and hashing strings, and the
+//! iteration order of hash maps.
 
 use sim::order;
 use std::cmp::Ordering;
 
 /// `String.hashCode`: 31·h + each UTF-16 unit, in 32 bits.
 pub fn string_hash(text: &str) -> u32 {
-    text.encode_utf16().fold(0, |hash: u32, unit| hash.wrapping_mul(31).wrapping_add(u32::from(unit)))
+    text.encode_utf16()
+        .fold(0, |hash: u32, unit| hash.wrapping_mul(31).wrapping_add(u32::from(unit)))
 }
 
 /// `String.compareTo`: by UTF-16 units, which differs from the order of code points above U+D7FF.
@@ -14,13 +15,15 @@ pub fn compare(a: &str, b: &str) -> Ordering {
     a.encode_utf16().cmp(b.encode_utf16())
 }
 
-/// Sorts strings as `String.compareTo` does, and returns their indexes. Equal strings stay in the order given.
+/// Sorts strings as `String.compareTo` does, and returns their indexes. Equal strings stay in the
+/// order given.
 pub fn sorted(texts: &[&str]) -> Vec<u32> {
-    // This is a radix sort by four UTF-16 units at a time, from the end of the strings to their beginning. Shorter
-    // strings are padded with zeros, so they come first.
+    // This is a radix sort by four UTF-16 units at a time, from the end of the strings to their
+    // beginning. Shorter strings are padded with zeros, so they come first.
     let longest = texts.iter().map(|text| text.len()).max().unwrap_or(0);
     let units: Vec<Vec<u16>> = texts.iter().map(|text| text.encode_utf16().collect()).collect();
-    let mut places: Vec<(u64, u32)> = units.iter().zip(0..).map(|(units, at)| (units.len() as u64, at)).collect();
+    let mut places: Vec<(u64, u32)> =
+        units.iter().zip(0..).map(|(units, at)| (units.len() as u64, at)).collect();
     order::sort(&mut places);
     for chunk in (0..longest.div_ceil(4)).rev() {
         for place in &mut places {
@@ -33,8 +36,8 @@ pub fn sorted(texts: &[&str]) -> Vec<u32> {
     places.iter().map(|place| place.1).collect()
 }
 
-/// The order in which `new HashMap<>()` iterates over keys with these hash codes, as indexes into `hashes`. The keys
-/// are inserted in the order given, and all are different.
+/// The order in which `new HashMap<>()` iterates over keys with these hash codes, as indexes into
+/// `hashes`. The keys are inserted in the order given, and all are different.
 pub fn hash_map_order(hashes: &[u32]) -> Vec<u32> {
     let mut table = Table::new(16);
     hashes.iter().for_each(|&hash| table.push(hash));
@@ -46,11 +49,11 @@ pub fn capacity_for_copy(size: usize) -> u32 {
     (size as u32 * 4 / 3 + 1).max(16)
 }
 
-/// The table of a `java.util.HashMap` or `HashSet` (JDK 8 to 25), as far as its iteration order needs it: by bucket,
-/// and in a bucket by insertion.
+/// The table of a `java.util.HashMap` or `HashSet` (JDK 8 to 25), as far as its iteration order
+/// needs it: by bucket, and in a bucket by insertion.
 ///
-/// Not covered: in a table of 64 or more, a bucket with nine keys becomes a tree, which reorders a few of them. With
-/// random ids this happens in about one of 10 million buckets.
+/// Not covered: in a table of 64 or more, a bucket with nine keys becomes a tree, which reorders a
+/// few of them. With random ids this happens in about one of 10 million buckets.
 #[derive(Clone, Debug)]
 pub struct Table {
     buckets: u32,
@@ -65,7 +68,8 @@ impl Table {
 
     /// Inserts a key that is not in the table yet.
     pub fn push(&mut self, hash: u32) {
-        // If a hash table has fewer than 64 buckets, Java doubles it as soon as a ninth key falls into the same bucket.
+        // If a hash table has fewer than 64 buckets, Java doubles it as soon as a ninth key falls
+        // into the same bucket.
         if self.buckets < 64 {
             let to = bucket(hash, self.buckets);
             if self.hashes.iter().filter(|&&other| bucket(other, self.buckets) == to).count() >= 8 {
@@ -102,14 +106,15 @@ impl Table {
     }
 }
 
-/// Sorts keys by their bucket in a hash table, and returns their indexes. Keys in the same bucket stay in the order
-/// given. The number of buckets must be a power of two.
+/// Sorts keys by their bucket in a hash table, and returns their indexes. Keys in the same bucket
+/// stay in the order given. The number of buckets must be a power of two.
 pub fn walk(hashes: &[u32], buckets: u32) -> Vec<u32> {
     let buckets: Vec<u64> = hashes.iter().map(|&hash| u64::from(bucket(hash, buckets))).collect();
     order::sorted_indices(&buckets)
 }
 
-/// The number of buckets of a `java.util.HashMap` with this initial capacity after `size` insertions.
+/// The number of buckets of a `java.util.HashMap` with this initial capacity after `size`
+/// insertions.
 pub fn buckets(capacity: u32, size: usize) -> u32 {
     let mut buckets = capacity.max(1).next_power_of_two();
     while size as u64 > room(buckets) {
@@ -127,7 +132,8 @@ fn bucket(hash: u32, buckets: u32) -> u32 {
     (hash ^ hash >> 16) & (buckets - 1)
 }
 
-/// A topic's id (`org.apache.kafka.common.Uuid`): two 64-bit numbers, written as base64 for URLs without padding.
+/// A topic's id (`org.apache.kafka.common.Uuid`): two 64-bit numbers, written as base64 for URLs
+/// without padding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Uuid {
     pub high: u64,
@@ -148,7 +154,8 @@ impl Uuid {
             b'_' => Some(63),
             _ => None,
         };
-        // The 22 characters have 132 bits, but an id has only 128, so the last four bits are not used.
+        // The 22 characters have 132 bits, but an id has only 128, so the last four bits are not
+        // used.
         let (last, head) = text.as_bytes().split_last()?;
         let mut all = 0u128;
         for &byte in head {
@@ -160,9 +167,11 @@ impl Uuid {
 
     /// The id as Kafka writes it.
     pub fn text(self) -> String {
-        const DIGITS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+        const DIGITS: &[u8; 64] =
+            b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
         let all = u128::from(self.high) << 64 | u128::from(self.low);
-        let digit = |bits: u128| DIGITS.get(bits as usize & 63).map_or('A', |&byte| char::from(byte));
+        let digit =
+            |bits: u128| DIGITS.get(bits as usize & 63).map_or('A', |&byte| char::from(byte));
         (0..21).map(|i| digit(all >> (122 - 6 * i))).chain([digit(all << 4)]).collect()
     }
 
@@ -208,8 +217,8 @@ mod tests {
 
     #[test]
     fn a_crowded_bucket_doubles_a_small_table() {
-        // Nine keys that fall into the same bucket of a table with 16 or 32 buckets, but not with 64. The expected
-        // order was taken from `java.util.HashMap` in JDK 17.
+        // Nine keys that fall into the same bucket of a table with 16 or 32 buckets, but not
+        // with 64. The expected order was taken from `java.util.HashMap` in JDK 17.
         let hashes: Vec<u32> = (0..9).rev().map(|i| i * 32).collect();
         assert_eq!(hash_map_order(&hashes[..8]), [0, 1, 2, 3, 4, 5, 6, 7]);
         assert_eq!(hash_map_order(&hashes), [0, 1, 2, 3, 4, 5, 6, 7, 8]);

@@ -1,4 +1,5 @@
-//! The cost of a rebalance: how many partitions move between members, and the minimum that must move.
+//! The cost of a rebalance: how many partitions move between members, and the minimum that must
+//! move.
 
 use super::assign::{Member, PartitionNumbers, Topic};
 use super::{Tp, assign};
@@ -6,8 +7,8 @@ use super::{Tp, assign};
 /// Sentinel for “no member”.
 const NONE: u32 = u32::MAX;
 
-/// How one rebalance changes partition ownership. If several current members claim a partition, the first one with the
-/// highest generation counts as its previous owner.
+/// How one rebalance changes partition ownership. If several current members claim a partition, the
+/// first one with the highest generation counts as its previous owner.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Moves {
     /// How many partitions stay with the same member.
@@ -16,13 +17,13 @@ pub struct Moves {
     pub moved: u32,
     /// How many partitions had no owner among the current members, and have one now.
     pub placed: u32,
-    /// How many partitions had an owner, and have none now. Either they are withheld until a second rebalance, or
-    /// nobody subscribes to them any more.
+    /// How many partitions had an owner, and have none now. Either they are withheld until a second
+    /// rebalance, or nobody subscribes to them any more.
     pub withheld: u32,
 }
 
-/// Compares the partitions that the members owned before a rebalance with those that they have after it (`assigned`).
-/// Both lists have the members in the same order.
+/// Compares the partitions that the members owned before a rebalance with those that they have
+/// after it (`assigned`). Both lists have the members in the same order.
 pub fn moves(topics: &[Topic], members: &[Member], assigned: &[Vec<Tp>]) -> Moves {
     let numbers = PartitionNumbers::new(topics);
     let before = owners(&numbers, members);
@@ -60,21 +61,24 @@ fn owners(numbers: &PartitionNumbers, members: &[Member]) -> Vec<u32> {
     owners.into_iter().map(|owner| owner.0).collect()
 }
 
-/// Whether the number of partition moves that [`min_partition_moves`] returns is an exact minimum or a lower bound.
+/// Whether the number of partition moves that [`min_partition_moves`] returns is an exact minimum
+/// or a lower bound.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Certainty {
-    /// The result is the exact minimum. All members subscribe to the same topics, so their loads differ by at most one.
+    /// The result is the exact minimum. All members subscribe to the same topics, so their loads
+    /// differ by at most one.
     Balanced,
-    /// The result is the exact minimum for the most even loads that the subscriptions allow (the lowest sum of squared
-    /// loads). Kafka's assignors may stop at a less even assignment, and so move fewer partitions.
+    /// The result is the exact minimum for the most even loads that the subscriptions allow (the
+    /// lowest sum of squared loads). Kafka's assignors may stop at a less even assignment, and so
+    /// move fewer partitions.
     MostEven,
-    /// The result is only a lower bound, since the group is too large for a search. It counts the partitions whose
-    /// owners no longer subscribe to them.
+    /// The result is only a lower bound, since the group is too large for a search. It counts the
+    /// partitions whose owners no longer subscribe to them.
     AtLeast,
 }
 
-/// The search for the most even assignment is limited to this many steps: enough for 500 partitions and 30 members, in
-/// some hundredths of a second.
+/// The search for the most even assignment is limited to this many steps: enough for 500 partitions
+/// and 30 members, in some hundredths of a second.
 const STEPS: u64 = 10_000_000;
 
 /// The least number of partitions that must move between current members for a balanced assignment.
@@ -93,12 +97,14 @@ pub fn min_partition_moves(topics: &[Topic], members: &[Member]) -> (u32, Certai
         }
     }
     let mut search = Search { loads: vec![0; members.len()], units: Vec::new() };
-    // Collects the subscribed partitions. `forced` counts the partitions that must move because their owner has
-    // unsubscribed.
+    // Collects the subscribed partitions. `forced` counts the partitions that must move because
+    // their owner has unsubscribed.
     let mut forced = 0;
     let mut held = vec![0u32; members.len()];
     for (topic, at) in topics.iter().zip(0u16..) {
-        let Some(subscribers) = subscribers.get(usize::from(at)).filter(|members| !members.is_empty()) else {
+        let Some(subscribers) =
+            subscribers.get(usize::from(at)).filter(|members| !members.is_empty())
+        else {
             continue;
         };
         for index in 0..topic.partitions {
@@ -142,14 +148,15 @@ struct PartitionPlacement {
 }
 
 impl PartitionPlacement {
-    /// The cost of giving the partition to this member: 1 if it has to move away from an earlier owner, or else 0.
+    /// The cost of giving the partition to this member: 1 if it has to move away from an earlier
+    /// owner, or else 0.
     fn cost(&self, member: u32) -> i64 {
         i64::from(self.owner != NONE && self.owner != member)
     }
 }
 
-/// Searches for the most even assignment with the fewest moves. Partitions are added one by one along the cheapest
-/// chain of moves between members (successive shortest paths).
+/// Searches for the most even assignment with the fewest moves. Partitions are added one by one
+/// along the cheapest chain of moves between members (successive shortest paths).
 struct Search {
     loads: Vec<u32>,
     units: Vec<PartitionPlacement>,
@@ -157,10 +164,11 @@ struct Search {
 
 impl Search {
     fn place(&mut self, unit: usize, subscribers: &[Vec<u32>]) {
-        let of = |topic: u16| subscribers.get(usize::from(topic)).map_or(&[][..], |members| members);
+        let of =
+            |topic: u16| subscribers.get(usize::from(topic)).map_or(&[][..], |members| members);
         let count = self.loads.len();
-        // The weight of a member's load in the cost. It is greater than the cost of all moves together, so that even
-        // loads matter more than few moves.
+        // The weight of a member's load in the cost. It is greater than the cost of all moves
+        // together, so that even loads matter more than few moves.
         let weight = self.units.len() as i64 + 1;
         // For each pair of members, the cheapest move from one to the other: (cost, partition).
         let mut edges = vec![(i64::MAX, usize::MAX); count * count];
@@ -175,17 +183,24 @@ impl Search {
             }
         }
         let Some(new) = self.units.get(unit) else { return };
-        // For each member, the cheapest way to gain a partition: (cost, member that gives it up, partition).
+        // For each member, the cheapest way to gain a partition: (cost, member that gives it up,
+        // partition).
         let mut reach = vec![(i64::MAX, usize::MAX, usize::MAX); count];
         for &member in of(new.topic) {
-            reach.get_mut(member as usize).into_iter().for_each(|slot| *slot = (new.cost(member), usize::MAX, unit));
+            reach
+                .get_mut(member as usize)
+                .into_iter()
+                .for_each(|slot| *slot = (new.cost(member), usize::MAX, unit));
         }
         let mut changed = true;
         while changed {
             changed = false;
             for from in 0..count {
-                let Some(&(cost, ..)) = reach.get(from).filter(|slot| slot.0 < i64::MAX) else { continue };
-                for (to, &(step, place)) in edges.iter().skip(from * count).take(count).enumerate() {
+                let Some(&(cost, ..)) = reach.get(from).filter(|slot| slot.0 < i64::MAX) else {
+                    continue;
+                };
+                for (to, &(step, place)) in edges.iter().skip(from * count).take(count).enumerate()
+                {
                     if step < i64::MAX
                         && let Some(slot) = reach.get_mut(to)
                         && cost + step < slot.0
@@ -217,7 +232,11 @@ mod tests {
     use proptest::prelude::*;
 
     fn topics(partitions: &[u32]) -> Vec<Topic> {
-        let topic = |(place, &partitions): (usize, &u32)| Topic { name: format!("t{place}"), partitions, id: None };
+        let topic = |(place, &partitions): (usize, &u32)| Topic {
+            name: format!("t{place}"),
+            partitions,
+            id: None,
+        };
         partitions.iter().enumerate().map(topic).collect()
     }
 
@@ -231,35 +250,56 @@ mod tests {
         let topics = topics(&[9]);
         let tp = |index| Tp { topic: 0, index };
         let owned: Vec<Tp> = (0..9).map(tp).collect();
-        let members = [member(0, &[0], &owned[..5]), member(1, &[0], &owned[5..]), member(2, &[0], &[])];
+        let members =
+            [member(0, &[0], &owned[..5]), member(1, &[0], &owned[5..]), member(2, &[0], &[])];
         assert_eq!(min_partition_moves(&topics, &members), (3, Certainty::Balanced));
         let range = crate::model::assign(Assignor::Range, &topics, &members);
-        assert_eq!(moves(&topics, &members, &range), Moves { kept: 4, moved: 5, placed: 0, withheld: 0 });
+        assert_eq!(
+            moves(&topics, &members, &range),
+            Moves { kept: 4, moved: 5, placed: 0, withheld: 0 }
+        );
         let sticky = crate::model::assign(Assignor::Sticky, &topics, &members);
-        assert_eq!(moves(&topics, &members, &sticky), Moves { kept: 6, moved: 3, placed: 0, withheld: 0 });
+        assert_eq!(
+            moves(&topics, &members, &sticky),
+            Moves { kept: 6, moved: 3, placed: 0, withheld: 0 }
+        );
         let cooperative = crate::model::assign(Assignor::CooperativeSticky, &topics, &members);
-        assert_eq!(moves(&topics, &members, &cooperative), Moves { kept: 6, moved: 0, placed: 0, withheld: 3 });
+        assert_eq!(
+            moves(&topics, &members, &cooperative),
+            Moves { kept: 6, moved: 0, placed: 0, withheld: 3 }
+        );
     }
 
     #[test]
     fn what_is_not_subscribed_to_any_more_has_to_go() {
         let topics = topics(&[2, 2]);
-        let all: Vec<Tp> = (0..2).flat_map(|topic| (0..2).map(move |index| Tp { topic, index })).collect();
+        let all: Vec<Tp> =
+            (0..2).flat_map(|topic| (0..2).map(move |index| Tp { topic, index })).collect();
         let members = [member(0, &[1], &all), member(1, &[0, 1], &[])];
         assert_eq!(min_partition_moves(&topics, &members), (2, Certainty::MostEven));
-        let many: Vec<Member> = (0..400).map(|i| member(i, if i == 0 { &[1] } else { &[0, 1] }, &[])).collect();
+        let many: Vec<Member> =
+            (0..400).map(|i| member(i, if i == 0 { &[1] } else { &[0, 1] }, &[])).collect();
         let mut many = many;
         many[0].owned = all;
-        assert_eq!(min_partition_moves(&super::tests::topics(&[200, 200]), &many), (2, Certainty::AtLeast));
+        assert_eq!(
+            min_partition_moves(&super::tests::topics(&[200, 200]), &many),
+            (2, Certainty::AtLeast)
+        );
     }
 
-    /// Finds by brute force the fewest moves needed for a most even assignment (lowest sum of squared loads).
+    /// Finds by brute force the fewest moves needed for a most even assignment (lowest sum of
+    /// squared loads).
     fn by_trying(topics: &[Topic], members: &[Member]) -> u32 {
         let numbers = PartitionNumbers::new(topics);
         let before = owners(&numbers, members);
-        let places = topics.iter().zip(0..).flat_map(|(topic, at)| vec![at; topic.partitions as usize]);
+        let places =
+            topics.iter().zip(0..).flat_map(|(topic, at)| vec![at; topic.partitions as usize]);
         let choices: Vec<Vec<u32>> = places
-            .map(|topic| (0..members.len() as u32).filter(|&m| members[m as usize].topics.contains(&topic)).collect())
+            .map(|topic| {
+                (0..members.len() as u32)
+                    .filter(|&m| members[m as usize].topics.contains(&topic))
+                    .collect()
+            })
             .collect();
         let mut best = (u32::MAX, u32::MAX);
         let mut digits = vec![0; choices.len()];
@@ -272,7 +312,11 @@ mod tests {
                 }
             }
             best = best.min((loads.iter().map(|load| load * load).sum(), moved));
-            let Some(place) = (0..digits.len()).find(|&place| digits[place] + 1 < choices[place].len()) else { break };
+            let Some(place) =
+                (0..digits.len()).find(|&place| digits[place] + 1 < choices[place].len())
+            else {
+                break;
+            };
             digits[..place].fill(0);
             digits[place] += 1;
         }

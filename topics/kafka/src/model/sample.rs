@@ -13,24 +13,38 @@ pub enum Subscriptions {
     Equal,
     /// Each member subscribes to six of ten topics.
     Unequal,
-    /// Each member subscribes to six of ten topics, except for one member, which subscribes to everything and owns all
-    /// partitions.
+    /// Each member subscribes to six of ten topics, except for one member, which subscribes to
+    /// everything and owns all partitions.
     OneHasAll,
 }
 
-/// A large group that is about to rebalance, with topics of equal size. Fifty of its members have just been replaced.
-pub fn large(assignor: Assignor, topics: u16, subscriptions: Subscriptions) -> (Vec<Topic>, Vec<Member>) {
+/// A large group that is about to rebalance, with topics of equal size. Fifty of its members have
+/// just been replaced.
+pub fn large(
+    assignor: Assignor,
+    topics: u16,
+    subscriptions: Subscriptions,
+) -> (Vec<Topic>, Vec<Member>) {
     let topic = |place: u16| {
         let number = u64::from(place) + 1;
-        // The topics' ids are multiples of two odd constants (those of SplitMix64 and PCG), so they look random.
-        let (high, low) = (number.wrapping_mul(0x9e37_79b9_7f4a_7c15), number.wrapping_mul(0x5851_f42d_4c95_7f2d));
+        // The topics' ids are multiples of two odd constants (those of SplitMix64 and PCG), so they
+        // look random.
+        let (high, low) = (
+            number.wrapping_mul(0x9e37_79b9_7f4a_7c15),
+            number.wrapping_mul(0x5851_f42d_4c95_7f2d),
+        );
         let name = ["topic-", &place.to_string()].concat();
-        Topic { name, partitions: PARTITIONS / u32::from(topics.max(1)), id: Some(Uuid { high, low }) }
+        Topic {
+            name,
+            partitions: PARTITIONS / u32::from(topics.max(1)),
+            id: Some(Uuid { high, low }),
+        }
     };
     let all: Vec<Topic> = (0..topics).map(topic).collect();
     let member = |place: u32| {
-        let spread =
-            |topic: &u16| subscriptions == Subscriptions::Equal || (u32::from(*topic) * 7 + place * 13) % 10 < 6;
+        let spread = |topic: &u16| {
+            subscriptions == Subscriptions::Equal || (u32::from(*topic) * 7 + place * 13) % 10 < 6
+        };
         // The first member subscribes to all topics.
         let topics = (0..topics).filter(|topic| place == 0 || spread(topic)).collect();
         let id = ["consumer-group-1-", &place.wrapping_mul(2_654_435_761).to_string()].concat();
@@ -84,9 +98,19 @@ mod tests {
             let (topics, members) = large(assignor, topics, subscriptions);
             let lists = assign(assignor, &topics, &members);
             let moved = moves(&topics, &members, &lists);
-            assert_eq!(moved.kept + moved.moved + moved.placed + moved.withheld, PARTITIONS, "{name}");
-            if subscriptions == Subscriptions::Equal && matches!(assignor, Assignor::Sticky | Assignor::Uniform) {
-                assert_eq!((moved.moved, Certainty::Balanced), min_partition_moves(&topics, &members), "{name}");
+            assert_eq!(
+                moved.kept + moved.moved + moved.placed + moved.withheld,
+                PARTITIONS,
+                "{name}"
+            );
+            if subscriptions == Subscriptions::Equal
+                && matches!(assignor, Assignor::Sticky | Assignor::Uniform)
+            {
+                assert_eq!(
+                    (moved.moved, Certainty::Balanced),
+                    min_partition_moves(&topics, &members),
+                    "{name}"
+                );
             }
         }
     }

@@ -11,7 +11,8 @@ use std::rc::Rc;
 pub struct PartitionHistory {
     /// Its holders since it exists, or since time 0. The last one is the present holder.
     pub holds: CowVec<OwnershipEntry>,
-    /// Periods in which no leader served the partition. A period that is not over yet ends at `Micros::MAX`.
+    /// Periods in which no leader served the partition. A period that is not over yet ends at
+    /// `Micros::MAX`.
     pub leaderless: CowVec<(Micros, Micros)>,
     /// What each replica had when its disk was lost, until the disk is replaced.
     pub(super) erased: Vec<Rc<[RecordId]>>,
@@ -100,7 +101,8 @@ impl PartitionHistory {
         let mut holds = self.holds.from(first);
         let pauses = std::iter::from_fn(move || {
             let start = holds.find(|hold| hold.holder.reader().is_none())?.from;
-            let end = holds.find(|hold| hold.holder.reader().is_some()).map_or(to, |hold| hold.from);
+            let end =
+                holds.find(|hold| hold.holder.reader().is_some()).map_or(to, |hold| hold.from);
             Some(start.max(from)..end.min(to))
         });
         pauses.filter(|pause| !pause.is_empty())

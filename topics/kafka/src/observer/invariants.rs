@@ -62,11 +62,19 @@ pub enum LossCause {
 impl LossCause {
     pub fn words(self) -> String {
         match self {
-            LossCause::NeverArrived => "a producer wrote to a dead leader, and waited for no acknowledgement".into(),
-            LossCause::NotReplicated => "the old leader crashed before the new one had a copy".into(),
+            LossCause::NeverArrived => {
+                "a producer wrote to a dead leader, and waited for no acknowledgement".into()
+            }
+            LossCause::NotReplicated => {
+                "the old leader crashed before the new one had a copy".into()
+            }
             LossCause::UncleanElection => "the new leader was not in sync, and has no copy".into(),
-            LossCause::LostDisk(id) => format!("the last copy was on the disk of {}", broker_name(id)),
-            LossCause::EmptyLeader(id) => format!("{} leads again, and its empty log now counts", broker_name(id)),
+            LossCause::LostDisk(id) => {
+                format!("the last copy was on the disk of {}", broker_name(id))
+            }
+            LossCause::EmptyLeader(id) => {
+                format!("{} leads again, and its empty log now counts", broker_name(id))
+            }
         }
     }
 }
@@ -94,8 +102,8 @@ impl Observation<'_> {
         *passed = fork.min(*passed);
     }
 
-    /// When a consumer begins to read a partition at the offset `start`, checks that all records before this offset
-    /// have been processed.
+    /// When a consumer begins to read a partition at the offset `start`, checks that all records
+    /// before this offset have been processed.
     pub(super) fn watch_start(&mut self, who: ConsumerId, part: PartId, start: u64) {
         self.watch_owner(who, part);
         let partition = self.system.cluster.partition(part);
@@ -104,11 +112,15 @@ impl Observation<'_> {
         *passed = start.max(*passed);
 
         let is_undone = |offset: &u64| {
-            let fate = partition.record(*offset).and_then(|record| self.seen.fates.get(record.id as usize));
+            let fate = partition
+                .record(*offset)
+                .and_then(|record| self.seen.fates.get(record.id as usize));
             fate.is_some_and(|fate| fate.processed == 0 && !fate.set_aside && !fate.poison)
         };
         // A record that a running consumer has fetched may still be processed.
-        let mut skipped = (from..start).filter(is_undone).filter(|offset| !self.is_fetched_unprocessed(part, *offset));
+        let mut skipped = (from..start)
+            .filter(is_undone)
+            .filter(|offset| !self.is_fetched_unprocessed(part, *offset));
         if let Some(first) = skipped.next() {
             let records = 1 + skipped.count();
             self.on_skip(who, part, first..start, records);
@@ -126,10 +138,16 @@ impl Observation<'_> {
         let (origin, cause) = if self.has_no_commit(part) {
             ("the latest offset", "")
         } else {
-            ("the committed offset", ". A commit is the group’s bookmark, and it was moved before the work was done")
+            (
+                "the committed offset",
+                ". A commit is the group’s bookmark, and it was moved before the work was done",
+            )
         };
         self.violate(Invariant::Processed, || {
-            format!("C{} begins at {origin} {start} of {name}, but nobody has processed {some}{cause}", who + 1)
+            format!(
+                "C{} begins at {origin} {start} of {name}, but nobody has processed {some}{cause}",
+                who + 1
+            )
         });
         self.seen.stats.skipped += records as u64;
         self.caption_skipped(who, part, first, records);
@@ -137,15 +155,21 @@ impl Observation<'_> {
 
     fn is_fetched_unprocessed(&self, part: PartId, offset: u64) -> bool {
         let it = |hand: &FetchedRecord| (hand.part, hand.offset) == (part, offset);
-        self.system.consumers.iter().any(|consumer| consumer.up() && consumer.unprocessed.iter().any(it))
+        self.system
+            .consumers
+            .iter()
+            .any(|consumer| consumer.up() && consumer.unprocessed.iter().any(it))
     }
 
     /// Checks that records with the same key are processed in order.
     pub(super) fn watch_order(&mut self, who: ConsumerId, Work { job, failed, .. }: Work) {
         // Records without a key have no order, and those from before the run have no key.
-        let Some(fate) = self.seen.fates.get(job.record as usize).filter(|_| job.key > 0) else { return };
+        let Some(fate) = self.seen.fates.get(job.record as usize).filter(|_| job.key > 0) else {
+            return;
+        };
         let producer = fate.producer;
-        let source = usize::from(fate.topic) * self.system.settings.producers + usize::from(producer);
+        let source =
+            usize::from(fate.topic) * self.system.settings.producers + usize::from(producer);
         let keys = self.system.settings.keys as usize + 1;
         let latest = entry(&mut self.seen.invariants.latest, source * keys + job.key as usize);
         let Some(later) = latest.filter(|latest| *latest > job.record) else {
@@ -156,7 +180,8 @@ impl Observation<'_> {
         self.violate(Invariant::Order, || {
             let does = if failed > 0 { "tries again to process" } else { "processes" };
             format!(
-                "C{} {does} record #{} (key k{} of P{}, offset {} of {name}) after record #{}, which was made later",
+                "C{} {does} record #{} (key k{} of P{}, offset {} of {name}) after record #{}, \
+                 which was made later",
                 who + 1,
                 job.record + 1,
                 job.key,
@@ -171,8 +196,8 @@ impl Observation<'_> {
         let me = &self.system.consumers[usize::from(who)];
         let modern = self.system.settings.modern();
         if modern && !self.is_member(me) {
-            // A member that was removed while it hung still applies its old assignment. This breaks no invariant,
-            // because the coordinator no longer accepts the member's epoch.
+            // A member that was removed while it hung still applies its old assignment. This breaks
+            // no invariant, because the coordinator no longer accepts the member's epoch.
             return;
         }
         let other = self.system.consumers.iter().find(|it| {
@@ -183,7 +208,9 @@ impl Observation<'_> {
         });
         if let Some(other) = other.map(|it| it.id + 1) {
             let name = self.naming().part_name(part);
-            self.violate(Invariant::OneOwner, || format!("C{other} and C{} own {name} at the same time", who + 1));
+            self.violate(Invariant::OneOwner, || {
+                format!("C{other} and C{} own {name} at the same time", who + 1)
+            });
         }
     }
 
@@ -204,24 +231,36 @@ impl Observation<'_> {
         let names = self.naming().parts_named(parts);
         let promise = match self.system.settings.acks {
             Acks::None => "With acks=0, a producer waits for no broker at all",
-            Acks::Leader => "With acks=1, a leader confirms a record before any other broker has copied it",
-            Acks::All => "With acks=all, a leader waits only for the replicas that are in sync at that time",
+            Acks::Leader => {
+                "With acks=1, a leader confirms a record before any other broker has copied it"
+            }
+            Acks::All => {
+                "With acks=all, a leader waits only for the replicas that are in sync at that time"
+            }
         };
         self.violate(Invariant::Acked, || {
-            format!("Kafka has lost {} of {names}: {}. {promise}", count(lost, "record"), cause.words())
+            format!(
+                "Kafka has lost {} of {names}: {}. {promise}",
+                count(lost, "record"),
+                cause.words()
+            )
         });
     }
 
     pub(super) fn watch_duplicate(&mut self, part: PartId) {
         let name = self.naming().part_name(part);
         self.violate(Invariant::StoredOnce, || {
-            format!("a producer got no acknowledgement and sent a record again, so {name} has it twice")
+            format!(
+                "a producer got no acknowledgement and sent a record again, so {name} has it twice"
+            )
         });
     }
 
     pub(super) fn watch_repeat(&mut self, who: ConsumerId, part: PartId, why: &str) {
         let name = self.naming().part_name(part);
-        self.violate(Invariant::ProcessedOnce, || format!("C{} processes records of {name} again: {why}", who + 1));
+        self.violate(Invariant::ProcessedOnce, || {
+            format!("C{} processes records of {name} again: {why}", who + 1)
+        });
     }
 
     pub(super) fn watch_moves(&mut self, moved: u32, least: u32) {
@@ -235,10 +274,12 @@ impl Observation<'_> {
     /// Checks that every partition is read again after the faults have ended.
     pub(super) fn watch_recovery(&mut self, is_deploying: bool) {
         let system = self.system;
-        let is_wanted = |topic| system.consumers.iter().any(|it| it.up() && it.topics.contains(&topic));
+        let is_wanted =
+            |topic| system.consumers.iter().any(|it| it.up() && it.topics.contains(&topic));
         let orphans = system.cluster.read_rows().filter_map(|id| {
             let hold = self.seen.partitions.get(usize::from(id))?.holds.last()?;
-            let is_orphan = hold.holder.reader().is_none() && is_wanted(system.cluster.partition(id).tp.topic);
+            let is_orphan =
+                hold.holder.reader().is_none() && is_wanted(system.cluster.partition(id).tp.topic);
             if is_orphan { Some((hold.from, id)) } else { None }
         });
         // Otherwise, all are read.
@@ -246,8 +287,13 @@ impl Observation<'_> {
         if is_deploying || self.is_fault_pending() {
             self.seen.invariants.last_fault = self.at;
         }
-        let heartbeat = system.settings.heartbeat_interval.micros().max(Config::default().consumer_heartbeat_interval);
-        let allowed = 2 * (heartbeat + system.settings.initial_rebalance_delay.micros()) + MESSAGE_TIME;
+        let heartbeat = system
+            .settings
+            .heartbeat_interval
+            .micros()
+            .max(Config::default().consumer_heartbeat_interval);
+        let allowed =
+            2 * (heartbeat + system.settings.initial_rebalance_delay.micros()) + MESSAGE_TIME;
         let since = unread_since.max(self.seen.invariants.last_fault).max(self.seen.last_action);
         if self.at > since + allowed {
             let why = format!(
@@ -259,11 +305,16 @@ impl Observation<'_> {
         }
     }
 
-    /// Whether the group still has to wait: for a coordinator, a timer, a busy consumer or a silent member's session.
+    /// Whether the group still has to wait: for a coordinator, a timer, a busy consumer or a silent
+    /// member's session.
     fn is_fault_pending(&self) -> bool {
         self.system.cluster.coordinator.is_none()
             || self.at <= self.seen.last_timer
-            || self.system.consumers.iter().any(|it| it.process.revoking || it.process.lost_membership)
+            || self
+                .system
+                .consumers
+                .iter()
+                .any(|it| it.process.revoking || it.process.lost_membership)
             || self.seen.consumers.iter().any(|it| it.late_since.is_some())
             || self.system.has_absent_member()
     }

@@ -1,4 +1,5 @@
-//! What consumers did with each record, for the pictures that follow single records. Only short runs are covered.
+//! What consumers did with each record, for the pictures that follow single records. Only short
+//! runs are covered.
 
 use crate::types::{ConsumerId, FetchedRecord, RecordId};
 use sim::Micros;
@@ -50,7 +51,8 @@ impl Journal {
 
     pub(super) fn add_attempt(&mut self, who: ConsumerId, job: FetchedRecord, at: Micros) {
         if self.has_all_batches()
-            && let Some(batch) = Rc::make_mut(&mut self.batches).iter_mut().rfind(|it| it.who == who)
+            && let Some(batch) =
+                Rc::make_mut(&mut self.batches).iter_mut().rfind(|it| it.who == who)
         {
             batch.last_attempt = at;
         }
@@ -59,9 +61,19 @@ impl Journal {
         }
     }
 
-    pub(super) fn add_batch(&mut self, at: Micros, who: ConsumerId, first: FetchedRecord, end: u64, records: usize) {
+    pub(super) fn add_batch(
+        &mut self,
+        at: Micros,
+        who: ConsumerId,
+        first: FetchedRecord,
+        end: u64,
+        records: usize,
+    ) {
         if self.has_all_batches() {
-            let is_repeat = self.batches.iter().any(|it| it.first_record == first.record && it.records == records);
+            let is_repeat = self
+                .batches
+                .iter()
+                .any(|it| it.first_record == first.record && it.records == records);
             Rc::make_mut(&mut self.batches).push(Batch {
                 who,
                 start: first.offset,

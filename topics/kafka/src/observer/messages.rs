@@ -97,7 +97,9 @@ impl Observation<'_> {
     /// Evicts the oldest delivered message if the buffer is full.
     fn draw(&mut self, message: SentMessage) {
         let messages = &mut self.seen.messages;
-        while messages.len() >= MAX_MESSAGES && messages.front().is_some_and(|old| !old.in_flight(self.at)) {
+        while messages.len() >= MAX_MESSAGES
+            && messages.front().is_some_and(|old| !old.in_flight(self.at))
+        {
             messages.pop_front();
         }
         self.seen.stats.group_messages += u64::from(message.of_group());
@@ -105,16 +107,27 @@ impl Observation<'_> {
     }
 
     pub(super) fn draw_search_for_coordinator(&mut self, who: ConsumerId, broker: BrokerId) {
-        self.draw(self.message(MessageKind::FindCoordinator, Place::Consumer(who), Place::Broker(broker)));
+        self.draw(self.message(
+            MessageKind::FindCoordinator,
+            Place::Consumer(who),
+            Place::Broker(broker),
+        ));
     }
 
-    pub(super) fn draw_request(&mut self, who: ConsumerId, request: &CoordinatorRequest, epoch: i32) {
+    pub(super) fn draw_request(
+        &mut self,
+        who: ConsumerId,
+        request: &CoordinatorRequest,
+        epoch: i32,
+    ) {
         let kind = match request {
             CoordinatorRequest::Group(Request::JoinGroup(_)) => MessageKind::JoinGroup,
             CoordinatorRequest::Group(Request::SyncGroup(_)) => MessageKind::SyncGroup,
             CoordinatorRequest::Group(Request::Heartbeat(_)) => MessageKind::Heartbeat,
             CoordinatorRequest::Group(Request::LeaveGroup(_)) => MessageKind::LeaveGroup,
-            CoordinatorRequest::Group(Request::ConsumerGroupHeartbeat(_)) => MessageKind::GroupHeartbeat,
+            CoordinatorRequest::Group(Request::ConsumerGroupHeartbeat(_)) => {
+                MessageKind::GroupHeartbeat
+            }
             CoordinatorRequest::Group(Request::OffsetCommit(_)) | CoordinatorRequest::Commit(_) => {
                 MessageKind::OffsetCommit
             }
@@ -131,22 +144,33 @@ impl Observation<'_> {
 
     pub(super) fn draw_reply(&mut self, who: ConsumerId, reply: &CoordinatorReply) {
         let (kind, error, epoch) = match reply {
-            CoordinatorReply::Group(Response::JoinGroup(it)) => {
-                (MessageKind::JoinAnswer, it.error, Some(it.generation).filter(|generation| *generation >= 0))
+            CoordinatorReply::Group(Response::JoinGroup(it)) => (
+                MessageKind::JoinAnswer,
+                it.error,
+                Some(it.generation).filter(|generation| *generation >= 0),
+            ),
+            CoordinatorReply::Group(Response::SyncGroup(it)) => {
+                (MessageKind::SyncAnswer, it.error, None)
             }
-            CoordinatorReply::Group(Response::SyncGroup(it)) => (MessageKind::SyncAnswer, it.error, None),
-            CoordinatorReply::Group(Response::Heartbeat(error)) => (MessageKind::HeartbeatAnswer, *error, None),
-            CoordinatorReply::Group(Response::LeaveGroup(error, _)) => (MessageKind::LeaveAnswer, *error, None),
+            CoordinatorReply::Group(Response::Heartbeat(error)) => {
+                (MessageKind::HeartbeatAnswer, *error, None)
+            }
+            CoordinatorReply::Group(Response::LeaveGroup(error, _)) => {
+                (MessageKind::LeaveAnswer, *error, None)
+            }
             CoordinatorReply::Group(Response::ConsumerGroupHeartbeat(it)) => {
                 (MessageKind::GroupHeartbeatAnswer, it.error, Some(it.epoch))
             }
-            CoordinatorReply::Group(Response::OffsetCommit(error)) | CoordinatorReply::Commit(error) => {
-                (MessageKind::CommitAnswer, *error, None)
-            }
+            CoordinatorReply::Group(Response::OffsetCommit(error))
+            | CoordinatorReply::Commit(error) => (MessageKind::CommitAnswer, *error, None),
             CoordinatorReply::Offsets(_) => (MessageKind::Offsets, Error::None, None),
         };
         let error = if error == Error::None { "" } else { error.name() };
-        self.draw(SentMessage { error, epoch, ..self.message(kind, Place::Coordinator, Place::Consumer(who)) });
+        self.draw(SentMessage {
+            error,
+            epoch,
+            ..self.message(kind, Place::Coordinator, Place::Consumer(who))
+        });
     }
 
     /// Draws a fetch or its response, if the picture has room for each.
@@ -157,13 +181,19 @@ impl Observation<'_> {
     }
 
     fn drawn_leader(&self, part: PartId) -> Option<BrokerId> {
-        self.system.cluster.partition(part).leader.filter(|_| self.system.producers.rate <= MAX_SHOWN_RATE)
+        self.system
+            .cluster
+            .partition(part)
+            .leader
+            .filter(|_| self.system.producers.rate <= MAX_SHOWN_RATE)
     }
 
     pub(super) fn draw_produce_request(&mut self, id: ProducerId, part: PartId, record: RecordId) {
         if let Some(leader) = self.drawn_leader(part) {
-            let message = self.message(MessageKind::Produce, Place::Producer(id), Place::Broker(leader));
-            let lost = if self.system.cluster.serves(leader) { None } else { Some(message.arrives) };
+            let message =
+                self.message(MessageKind::Produce, Place::Producer(id), Place::Broker(leader));
+            let lost =
+                if self.system.cluster.serves(leader) { None } else { Some(message.arrives) };
             self.draw(SentMessage { lost, part: Some(part), record: Some(record), ..message });
         }
     }
@@ -176,7 +206,8 @@ impl Observation<'_> {
         error: &'static str,
     ) {
         if let Some(leader) = self.drawn_leader(part) {
-            let message = self.message(MessageKind::ProduceAck, Place::Broker(leader), Place::Producer(id));
+            let message =
+                self.message(MessageKind::ProduceAck, Place::Broker(leader), Place::Producer(id));
             self.draw(SentMessage { error, part: Some(part), record: Some(record), ..message });
         }
     }

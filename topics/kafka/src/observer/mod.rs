@@ -1,5 +1,5 @@
-//! All that only the picture, the notes and the readouts need. The observer gets the system's reports and may read the
-//! system, which cannot read the observer.
+//! All that only the picture, the notes and the readouts need. The observer gets the system's
+//! reports and may read the system, which cannot read the observer.
 
 mod captions;
 pub mod history;
@@ -32,7 +32,8 @@ use sim::cow_vec::CowVec;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// With more partitions than this, only the total lag is sampled, and not the lag of each partition.
+/// With more partitions than this, only the total lag is sampled, and not the lag of each
+/// partition.
 const MAX_LAG_CURVES: usize = 60;
 /// In a larger group, what each consumer does is left out.
 const MAX_SMALL_GROUP: usize = 12;
@@ -81,8 +82,8 @@ pub struct Observer {
     /// That action, with a join as the start of the new consumer.
     #[derive_where(skip)]
     pub latest_action: Option<Action>,
-    /// When the last timer that an action has started is due. Those that the group starts by itself do not count,
-    /// because they can follow each other for ever.
+    /// When the last timer that an action has started is due. Those that the group starts by itself
+    /// do not count, because they can follow each other for ever.
     pub last_timer: Micros,
 }
 
@@ -172,8 +173,11 @@ impl<'a> Observation<'a> {
         self.watch_recovery(is_deploying);
         let cluster = &self.system.cluster;
         let capped = |lag: u64| lag.min(u64::from(u32::MAX)) as u32;
-        let lag_of = |id| if cluster.is_read(cluster.partition(id)) { capped(self.system.lag_of(id)) } else { 0 };
-        let curves = if cluster.partitions.len() <= MAX_LAG_CURVES { cluster.partition_ids() } else { 0..0 };
+        let lag_of = |id| {
+            if cluster.is_read(cluster.partition(id)) { capped(self.system.lag_of(id)) } else { 0 }
+        };
+        let curves =
+            if cluster.partitions.len() <= MAX_LAG_CURVES { cluster.partition_ids() } else { 0..0 };
         self.seen.stats.lag.push((self.at, capped(self.system.lag())));
         self.seen.stats.lags.push(curves.map(lag_of).collect());
     }
@@ -226,11 +230,15 @@ impl<'a> Observation<'a> {
                 history.late_since = None;
                 history.last_exception = None;
             }
-            ConsumerReport::FindsCoordinator(broker) => self.draw_search_for_coordinator(who, broker),
+            ConsumerReport::FindsCoordinator(broker) => {
+                self.draw_search_for_coordinator(who, broker)
+            }
             ConsumerReport::Request { request, epoch } => self.draw_request(who, &request, epoch),
             ConsumerReport::Reply(reply) => self.draw_reply(who, &reply),
             ConsumerReport::HeardOfRebalance => self.caption_rebalance_notice(who),
-            ConsumerReport::SawNewPartitions => self.set_cause(format!("C{} sees that topics have changed", who + 1)),
+            ConsumerReport::SawNewPartitions => {
+                self.set_cause(format!("C{} sees that topics have changed", who + 1))
+            }
             ConsumerReport::Assigned { generation, members, least, most } => {
                 self.caption_assignment(who, generation, members, least, most);
             }
@@ -253,7 +261,8 @@ impl<'a> Observation<'a> {
                 });
                 self.caption_fenced(who, error);
             }
-            // The assignor never learns which partitions it had, so the next rebalance may move any number.
+            // The assignor never learns which partitions it had, so the next rebalance may move any
+            // number.
             ConsumerReport::LostPartitions => self.seen.baseline.exits = None,
             ConsumerReport::Fetch(broker) => {
                 self.draw_fetch(MessageKind::Fetch, Place::Consumer(who), Place::Broker(broker))
@@ -268,7 +277,9 @@ impl<'a> Observation<'a> {
                     self.seen.late_polls.push(LatePoll { who, from, until: at });
                 }
             }
-            ConsumerReport::Batch { first, end, records } => self.seen.journal.add_batch(at, who, first, end, records),
+            ConsumerReport::Batch { first, end, records } => {
+                self.seen.journal.add_batch(at, who, first, end, records)
+            }
             ConsumerReport::SlowRecordDone(slow) => self.seen.last_slow_record = Some(slow),
             ConsumerReport::Attempted(work, outcome) => self.on_attempt(who, work, outcome),
             ConsumerReport::ResultCommitted(work) => self.count_processed(who, work),

@@ -68,18 +68,25 @@ impl Observation<'_> {
             ClusterReport::Erased { part, replica, records } => {
                 *entry(&mut self.partition(part).erased, replica) = records
             }
-            ClusterReport::Elected { part, leader, is_clean } => self.seen.outage.led.push((part, leader, is_clean)),
+            ClusterReport::Elected { part, leader, is_clean } => {
+                self.seen.outage.led.push((part, leader, is_clean))
+            }
             ClusterReport::Offline(part) => self.seen.outage.offline.push(part),
             ClusterReport::LogReplaced { part, gone, gained } => {
                 if !gone.is_empty() {
-                    self.recheck_from(part, self.system.cluster.partition(part).end() - gained.len() as u64);
+                    self.recheck_from(
+                        part,
+                        self.system.cluster.partition(part).end() - gained.len() as u64,
+                    );
                 }
                 self.count_lost(part, &gone, &gained);
             }
             ClusterReport::CutOff(records) => self.seen.outage.cut_off += records,
             ClusterReport::BelowMinIsr(part) => self.seen.outage.below_min_isr.push(part),
             ClusterReport::JoinedIsr(broker) => {
-                if self.seen.returning.contains(&broker) && self.partitions_behind(broker).next().is_none() {
+                if self.seen.returning.contains(&broker)
+                    && self.partitions_behind(broker).next().is_none()
+                {
                     self.seen.returning.retain(|it| *it != broker);
                     self.caption_in_sync(broker);
                 }
@@ -117,7 +124,10 @@ impl Observation<'_> {
         }
         self.caption_registered_broker(broker, &outage, coordinator);
         let leads_empty = was_empty && outage.led.iter().any(|(_, leader, _)| *leader == broker);
-        self.on_losses(&outage, if leads_empty { LossCause::EmptyLeader(broker) } else { outage.election_cause() });
+        self.on_losses(
+            &outage,
+            if leads_empty { LossCause::EmptyLeader(broker) } else { outage.election_cause() },
+        );
         self.caption_rewound(&outage.rewound);
     }
 
@@ -134,7 +144,9 @@ impl Observation<'_> {
     pub(super) fn partitions_behind(&self, id: BrokerId) -> impl Iterator<Item = &Rc<Partition>> {
         let cluster = &self.system.cluster;
         cluster.partitions.iter().filter(move |it| {
-            it.replicas.contains(&id) && !it.isr.contains(&id) && it.leader.is_some_and(|leader| cluster.serves(leader))
+            it.replicas.contains(&id)
+                && !it.isr.contains(&id)
+                && it.leader.is_some_and(|leader| cluster.serves(leader))
         })
     }
 

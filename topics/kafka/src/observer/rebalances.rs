@@ -18,7 +18,8 @@ use std::rc::Rc;
 pub struct Rebalance {
     pub began: Micros,
     pub ended: Option<Micros>,
-    /// When further rebalances began, before all members had finished this one. The other fields cover them all.
+    /// When further rebalances began, before all members had finished this one. The other fields
+    /// cover them all.
     pub follow_ups: Vec<Micros>,
     /// A human-readable cause, such as “C4 joins”.
     #[derive_where(skip)]
@@ -30,8 +31,8 @@ pub struct Rebalance {
     pub moved: u32,
     /// The least number of partitions that have to move for a balanced assignment.
     pub least: u32,
-    /// How long the rebalance left partitions without a consumer, in µs, summed over all partitions. `longest` is
-    /// the longest pause of one partition.
+    /// How long the rebalance left partitions without a consumer, in µs, summed over all
+    /// partitions. `longest` is the longest pause of one partition.
     pub unread: Micros,
     pub longest: Micros,
     /// The number of partitions that had no reader for some time because of the rebalance.
@@ -59,8 +60,9 @@ pub(super) struct Baseline {
     epoch: i32,
     /// By `PartId`.
     owners: Rc<Vec<Option<ConsumerId>>>,
-    /// The total number of consumer exits. Only if it stays the same are the next rebalance's moves checked, since a new
-    /// member's old partitions may go to anyone. `None` skips that check anyway.
+    /// The total number of consumer exits. Only if it stays the same are the next rebalance's moves
+    /// checked, since a new member's old partitions may go to anyone. `None` skips that check
+    /// anyway.
     pub exits: Option<u64>,
     /// A digest of the assignor's last input.
     assignor_input: u64,
@@ -71,7 +73,14 @@ pub(super) struct Baseline {
 
 impl Default for Baseline {
     fn default() -> Baseline {
-        Baseline { since: 0, epoch: 0, owners: Rc::default(), exits: Some(0), assignor_input: 0, cause: None }
+        Baseline {
+            since: 0,
+            epoch: 0,
+            owners: Rc::default(),
+            exits: Some(0),
+            assignor_input: 0,
+            cause: None,
+        }
     }
 }
 
@@ -98,11 +107,14 @@ impl Observer {
 
     /// Takes the present owners as those that the next rebalance is compared with.
     pub fn remember_owners(&mut self) {
-        self.baseline.owners = Rc::new(self.partitions.iter().map(|part| part.holder().owner()).collect());
+        self.baseline.owners =
+            Rc::new(self.partitions.iter().map(|part| part.holder().owner()).collect());
     }
 
     fn open_rebalance(&mut self) -> Option<&mut Rebalance> {
-        self.rebalances.get_mut(self.rebalances.len().checked_sub(1)?).filter(|it| it.ended.is_none())
+        self.rebalances
+            .get_mut(self.rebalances.len().checked_sub(1)?)
+            .filter(|it| it.ended.is_none())
     }
 }
 
@@ -123,32 +135,49 @@ impl Observation<'_> {
                 self.set_cause("Topics have changed".into());
                 self.on_group_change(before);
             }
-            GroupReport::CommitWentBack { who, part, from, to } => self.watch_commit(who, part, from, to),
+            GroupReport::CommitWentBack { who, part, from, to } => {
+                self.watch_commit(who, part, from, to)
+            }
             GroupReport::Progress => self.update_rebalance(),
         }
     }
 
     /// What a consumer does with a request, if that can cause a rebalance.
-    fn as_cause(&self, who: ConsumerId, request: &CoordinatorRequest, before: GroupStatus) -> Option<&'static str> {
+    fn as_cause(
+        &self,
+        who: ConsumerId,
+        request: &CoordinatorRequest,
+        before: GroupStatus,
+    ) -> Option<&'static str> {
         let member_ids = || self.system.owners.members.values().filter(|it| **it == who).count();
         let CoordinatorRequest::Group(request) = request else { return None };
         Some(match request {
-            Request::JoinGroup(it) if it.member.is_empty() && (it.instance.is_none() || member_ids() == 0) => "joins",
+            Request::JoinGroup(it)
+                if it.member.is_empty() && (it.instance.is_none() || member_ids() == 0) =>
+            {
+                "joins"
+            }
             Request::JoinGroup(it) if it.member.is_empty() => "comes back",
             Request::JoinGroup(_) if before.state.is_settled() => {
                 // A new member sends JoinGroup twice: the first request only obtains a member id.
-                if member_ids() > 1 || self.system.consumer(who)?.epoch > 0 { "joins again" } else { "joins" }
+                if member_ids() > 1 || self.system.consumer(who)?.epoch > 0 {
+                    "joins again"
+                } else {
+                    "joins"
+                }
             }
             Request::ConsumerGroupHeartbeat(it) if it.epoch == 0 => "joins",
             Request::ConsumerGroupHeartbeat(it) if it.epoch == -1 => "leaves",
-            Request::ConsumerGroupHeartbeat(it) if it.subscribed.is_some() => "changes its subscription",
+            Request::ConsumerGroupHeartbeat(it) if it.subscribed.is_some() => {
+                "changes its subscription"
+            }
             Request::LeaveGroup(_) => "leaves",
             _ => return None,
         })
     }
 
-    /// In a classic group, the first change is the cause. With KIP-848 each change has its own epoch, and the latest
-    /// change is the cause.
+    /// In a classic group, the first change is the cause. With KIP-848 each change has its own
+    /// epoch, and the latest change is the cause.
     pub(super) fn set_cause(&mut self, why: String) {
         if self.seen.baseline.cause.is_none() || self.system.settings.modern() {
             self.seen.baseline.cause = Some(why.into());
@@ -156,7 +185,9 @@ impl Observation<'_> {
     }
 
     fn on_evictions(&mut self, timer: &Timer, removed: &[Id]) {
-        let gone = Vec::from_iter(removed.iter().filter_map(|member| self.system.owners.consumer_of(member)));
+        let gone = Vec::from_iter(
+            removed.iter().filter_map(|member| self.system.owners.consumer_of(member)),
+        );
         self.seen.stats.evictions += gone.len() as u32;
         for who in &gone {
             self.set_cause(format!("C{} has been silent for too long", who + 1));
@@ -169,7 +200,8 @@ impl Observation<'_> {
         if now.epoch != before.epoch {
             self.on_new_epoch(before.epoch);
         }
-        let begins_round = (before.state, now.state) == (GroupState::Stable, GroupState::PreparingRebalance);
+        let begins_round =
+            (before.state, now.state) == (GroupState::Stable, GroupState::PreparingRebalance);
         if begins_round && !self.system.is_second_round() {
             self.count_follow_up();
         }
@@ -199,11 +231,13 @@ impl Observation<'_> {
     fn assignor_input(&self) -> u64 {
         let view = self.system.group_view();
         let members = view.members.iter().filter_map(|member| self.system.consumer(member.who?));
-        let members = Vec::from_iter(members.map(|it| (it.id, &it.topics, &it.process.known_partitions)));
+        let members =
+            Vec::from_iter(members.map(|it| (it.id, &it.topics, &it.process.known_partitions)));
         sim::digest(&(members, self.system.cluster.partition_counts()))
     }
 
-    /// Counts another rebalance, if the group has changed before all members had finished the last one.
+    /// Counts another rebalance, if the group has changed before all members had finished the last
+    /// one.
     fn count_follow_up(&mut self) {
         if let Some(open) = self.seen.open_rebalance() {
             open.follow_ups.push(self.at);
@@ -213,7 +247,8 @@ impl Observation<'_> {
     fn update_rebalance(&mut self) {
         let status = self.system.coordinator.group.status();
         let is_open = self.seen.is_rebalancing();
-        // A returning static member gets its partitions back without a new generation, which is no rebalance.
+        // A returning static member gets its partitions back without a new generation, which is no
+        // rebalance.
         let has_changed = status.epoch != self.seen.baseline.epoch || !status.state.is_settled();
         if !is_open && !has_changed {
             self.seen.baseline.cause = None;
@@ -234,8 +269,11 @@ impl Observation<'_> {
     fn finish_rebalance(&mut self, status: GroupStatus) {
         let mut cost = self.cost();
         // In a group without members, no partition can move.
-        let (least, certainty) =
-            if status.state == GroupState::Empty { (0, moves::Certainty::Balanced) } else { self.least_moves() };
+        let (least, certainty) = if status.state == GroupState::Empty {
+            (0, moves::Certainty::Balanced)
+        } else {
+            self.least_moves()
+        };
         cost.least = least;
         self.seen.baseline.cause = None;
         self.seen.baseline.epoch = status.epoch;
@@ -250,7 +288,15 @@ impl Observation<'_> {
             return self.seen.rebalances.truncate(self.seen.rebalances.len() - 1);
         }
         let Rebalance { began, follow_ups, cause, from, .. } = std::mem::take(open);
-        *open = Rebalance { began, ended: Some(self.at), follow_ups, cause, from, to: status.epoch, ..cost };
+        *open = Rebalance {
+            began,
+            ended: Some(self.at),
+            follow_ups,
+            cause,
+            from,
+            to: status.epoch,
+            ..cost
+        };
 
         let exits = Some(self.system.consumers.iter().map(|it| u64::from(it.life)).sum());
         if self.seen.baseline.exits == exits && certainty == moves::Certainty::Balanced {
@@ -259,7 +305,8 @@ impl Observation<'_> {
         // A dead member that still holds partitions will not remember them when it restarts.
         let has_forgotten = |who| self.system.consumer(who).is_none_or(|it| it.claims.is_empty());
         let mut holders = self.seen.partitions.iter().map(|part| part.holder());
-        let is_any_forgotten = holders.any(|holder| matches!(holder, Holder::Silent(who) if has_forgotten(who)));
+        let is_any_forgotten =
+            holders.any(|holder| matches!(holder, Holder::Silent(who) if has_forgotten(who)));
         self.seen.baseline.exits = if is_any_forgotten { None } else { exits };
         self.caption_rebalanced();
     }
@@ -274,9 +321,11 @@ impl Observation<'_> {
                 pauses = history.pauses(self.seen.baseline.since, self.at);
             }
             cost.unread += pauses.total;
-            // A partition that nobody had read before is new, so it does not count as moved or stopped.
+            // A partition that nobody had read before is new, so it does not count as moved or
+            // stopped.
             if let Some(former) = self.seen.baseline.owner(id) {
-                cost.moved += u32::from(history.holder().owner().is_some_and(|owner| owner != former));
+                cost.moved +=
+                    u32::from(history.holder().owner().is_some_and(|owner| owner != former));
                 cost.longest = cost.longest.max(pauses.longest);
                 cost.stopped += u32::from(pauses.total > 0);
             }
@@ -284,20 +333,26 @@ impl Observation<'_> {
         cost
     }
 
-    /// The minimum number of partitions that had to be reassigned, given the previous owners and the current members.
+    /// The minimum number of partitions that had to be reassigned, given the previous owners and
+    /// the current members.
     fn least_moves(&self) -> (u32, moves::Certainty) {
         let cluster = &self.system.cluster;
         let baseline = &self.seen.baseline;
         let mut topics = cluster.topics_to_assign();
         for (topic, known) in topics.iter_mut().zip(cluster.topics.iter()) {
-            // A partition without an owner before and after the rebalance is new, and the group does not know it yet.
-            let is_known = |id: &PartId| baseline.owner(*id).or(self.system.owners.holder(*id).owner()).is_some();
-            topic.partitions = known.parts.iter().rposition(is_known).map_or(0, |last| last as u32 + 1);
+            // A partition without an owner before and after the rebalance is new, and the group
+            // does not know it yet.
+            let is_known = |id: &PartId| {
+                baseline.owner(*id).or(self.system.owners.holder(*id).owner()).is_some()
+            };
+            topic.partitions =
+                known.parts.iter().rposition(is_known).map_or(0, |last| last as u32 + 1);
         }
         let view = self.system.group_view();
         let is_member = |who: ConsumerId| view.members.iter().any(|member| member.who == Some(who));
         let as_member = |consumer: &Rc<Consumer>| {
-            let owned = cluster.partition_ids().filter(|id| baseline.owner(*id) == Some(consumer.id));
+            let owned =
+                cluster.partition_ids().filter(|id| baseline.owner(*id) == Some(consumer.id));
             assign::Member {
                 id: consumer.id.to_string(),
                 instance: None,
@@ -306,7 +361,9 @@ impl Observation<'_> {
                 generation: -1,
             }
         };
-        let members = Vec::from_iter(self.system.consumers.iter().filter(|it| is_member(it.id)).map(as_member));
+        let members = Vec::from_iter(
+            self.system.consumers.iter().filter(|it| is_member(it.id)).map(as_member),
+        );
         let freed = baseline.owners.iter().flatten().filter(|who| !is_member(**who)).count();
         let (least, certainty) = moves::min_partition_moves(&topics, &members);
         (least + freed as u32, certainty)

@@ -39,7 +39,8 @@ pub struct Stats {
     pub acked: u64,
     /// The times from a record's creation to its acknowledgement, added up.
     pub ack_wait: Micros,
-    /// Three counters: producer retries, duplicates written by those retries, and acknowledged records that were lost.
+    /// Three counters: producer retries, duplicates written by those retries, and acknowledged
+    /// records that were lost.
     pub retries: u64,
     pub copies: u64,
     pub lost: u64,
@@ -57,9 +58,11 @@ pub struct Stats {
     pub group_messages: u64,
     /// For each record, the time from its append to the end of its first processing, in ms.
     pub delays: CowVec<u32>,
-    /// Samples of the group's total lag: the time of each sample, and the lag as a number of records.
+    /// Samples of the group's total lag: the time of each sample, and the lag as a number of
+    /// records.
     pub lag: CowVec<(Micros, u32)>,
-    /// The lag of each partition at the times in `lag`, by `PartId`; empty if there are too many partitions.
+    /// The lag of each partition at the times in `lag`, by `PartId`; empty if there are too many
+    /// partitions.
     pub lags: CowVec<Rc<[u32]>>,
 }
 
@@ -75,12 +78,21 @@ impl Observation<'_> {
     pub(super) fn on_producer(&mut self, id: ProducerId, report: ProducerReport) {
         match report {
             ProducerReport::Made { record: Record { key, poison, at, .. }, topic } => {
-                self.seen.fates.push(RecordStatus { producer: id, topic, key, made: at, poison, ..Default::default() });
+                self.seen.fates.push(RecordStatus {
+                    producer: id,
+                    topic,
+                    key,
+                    made: at,
+                    poison,
+                    ..Default::default()
+                });
                 self.seen.stats.produced += 1;
                 self.producer(id).made += 1;
             }
             ProducerReport::Request { part, record } => self.draw_produce_request(id, part, record),
-            ProducerReport::Response { part, record, error } => self.draw_produce_response(id, part, record, error),
+            ProducerReport::Response { part, record, error } => {
+                self.draw_produce_response(id, part, record, error)
+            }
             ProducerReport::SentUnconfirmed(record) => self.count_written(record, false),
             ProducerReport::Acknowledged(record) => {
                 self.count_written(record, true);
@@ -88,7 +100,9 @@ impl Observation<'_> {
                 producer.is_refused = false;
                 producer.gives_up = false;
             }
-            ProducerReport::NeverArrived { part, records } => self.count_never_arrived(part, &records),
+            ProducerReport::NeverArrived { part, records } => {
+                self.count_never_arrived(part, &records)
+            }
             ProducerReport::TooFewInSync(part) => {
                 if !std::mem::replace(&mut self.producer(id).is_refused, true) {
                     self.caption_too_few_in_sync(id, part);
@@ -132,7 +146,9 @@ impl Observation<'_> {
 
     /// Returns whether the record counted as written until now.
     fn lose(&mut self, record: RecordId) -> bool {
-        let Some(fate) = self.fate(record).filter(|fate| fate.acked && !fate.lost) else { return false };
+        let Some(fate) = self.fate(record).filter(|fate| fate.acked && !fate.lost) else {
+            return false;
+        };
         fate.lost = true;
         self.seen.stats.lost += 1;
         true
@@ -146,7 +162,8 @@ impl Observation<'_> {
         }
     }
 
-    /// Counts the acknowledged records that no log has any more, and the lost ones that are in a log again.
+    /// Counts the acknowledged records that no log has any more, and the lost ones that are in a
+    /// log again.
     pub(super) fn count_lost(&mut self, part: PartId, gone: &[Record], gained: &[Record]) {
         let partition = self.system.cluster.partition(part);
         if !self.system.cluster.is_source(partition) {
@@ -235,10 +252,12 @@ impl Observation<'_> {
         self.caption_repeat(who, job, why);
     }
 
-    /// Whether a fetched record is a duplicate: its partition's log has the same record at an earlier offset.
+    /// Whether a fetched record is a duplicate: its partition's log has the same record at an
+    /// earlier offset.
     fn is_copy(&self, job: FetchedRecord) -> bool {
         let part = self.system.cluster.partition(job.part);
         let earlier = || part.log.iter().take(job.offset.saturating_sub(part.base) as usize);
-        self.seen.stats.copies > 0 && part.record(job.offset).is_some_and(|now| earlier().any(|it| it.id == now.id))
+        self.seen.stats.copies > 0
+            && part.record(job.offset).is_some_and(|now| earlier().any(|it| it.id == now.id))
     }
 }

@@ -9,7 +9,9 @@ const WRITES_REFUSED: &str = "Writes with acks=all are refused.";
 impl Picture<'_> {
     pub(super) fn on_broker_action(&self, number: u32, does: &str) -> Option<Note> {
         let detail = match self.world.observer.stats.lost {
-            0 if self.rows.iter().any(|(id, _)| self.world.refuses_writes(*id)) => WRITES_REFUSED.into(),
+            0 if self.rows.iter().any(|(id, _)| self.world.refuses_writes(*id)) => {
+                WRITES_REFUSED.into()
+            }
             0 => self.controller_wait().unwrap_or_default(),
             lost => format!("Lost so far: {}.", count(lost, "record")),
         };
@@ -18,15 +20,18 @@ impl Picture<'_> {
 
     /// How long the controller still takes a crashed broker for alive.
     fn controller_wait(&self) -> Option<String> {
-        let unnoticed = self.world.cluster().brokers.iter().filter(|it| it.registered && !it.serving);
-        let noticed_at = unnoticed.map(|it| it.since).max()? + self.world.settings().broker_session_timeout.micros();
+        let unnoticed =
+            self.world.cluster().brokers.iter().filter(|it| it.registered && !it.serving);
+        let noticed_at = unnoticed.map(|it| it.since).max()?
+            + self.world.settings().broker_session_timeout.micros();
         Some(format!("Kafka notices the crash in {} s.", self.seconds_until(noticed_at)))
     }
 
     pub(super) fn on_brokers(&self) -> Option<Note> {
         let world = self.world;
         let wait = self.controller_wait();
-        let mut leaderless = self.rows.iter().filter(|(id, _)| world.cluster().leader(*id).is_none());
+        let mut leaderless =
+            self.rows.iter().filter(|(id, _)| world.cluster().leader(*id).is_none());
         if let Some((id, _)) = leaderless.next() {
             let head = match 1 + leaderless.count() {
                 1 => format!("No leader serves {}.", self.part_label(*id)),
@@ -36,7 +41,11 @@ impl Picture<'_> {
             return note(&head, detail, Some(About::Waiting(*id)));
         }
         if let Some((_, part)) = self.rows.iter().find(|(id, _)| world.refuses_writes(*id)) {
-            let short = format!("{} in sync; min.insync.replicas is {}.", part.isr.len(), world.settings().min_in_sync);
+            let short = format!(
+                "{} in sync; min.insync.replicas is {}.",
+                part.isr.len(),
+                world.settings().min_in_sync
+            );
             let long = format!("NOT_ENOUGH_REPLICAS: {short}");
             return Some(Note::plain(note_text(WRITES_REFUSED, &long).or(&short)));
         }
@@ -48,9 +57,11 @@ impl Picture<'_> {
 
     pub(super) fn on_damage(&self) -> Option<Note> {
         match (self.world.observer.stats.lost, self.world.observer.stats.copies) {
-            (lost @ 1.., _) => {
-                note(&format!("The brokers have lost {}.", count(lost, "record")), "The producers do not know.", None)
-            }
+            (lost @ 1.., _) => note(
+                &format!("The brokers have lost {}.", count(lost, "record")),
+                "The producers do not know.",
+                None,
+            ),
             (_, copies @ 1..) if self.shows(Extra::Brokers) => {
                 note(&format!("Retries have left {}.", count(copies, "duplicate")), "", None)
             }

@@ -14,7 +14,8 @@ use sketch::{Area, Em, Look, Place, Size, Sketch, Text};
 pub const HEAD_HEIGHT: Em = Em(3.0);
 
 impl Picture<'_> {
-    /// Once a broker has failed, or while writes are refused, brokers show unasked. A phone lacks the room.
+    /// Once a broker has failed, or while writes are refused, brokers show unasked. A phone lacks
+    /// the room.
     pub(super) fn has_brokers(&self, size: Size) -> bool {
         let has_trouble = self.world.cluster().brokers.iter().any(|it| it.life > 0)
             || self.rows.iter().any(|(id, _)| self.world.refuses_writes(*id));
@@ -30,7 +31,8 @@ impl Picture<'_> {
     pub(super) fn draw_brokers(&self, sketch: &mut Sketch, area: Area, logs: &[Log]) {
         for (broker, id) in self.world.cluster().brokers.iter().zip(0..) {
             let column = area.column(usize::from(id), self.world.cluster().brokers.len());
-            let (caption, server) = column.top_part(HEAD_HEIGHT * sketch.em).split_top(LINE_HEIGHT * sketch.em);
+            let (caption, server) =
+                column.top_part(HEAD_HEIGHT * sketch.em).split_top(LINE_HEIGHT * sketch.em);
             let name = format!("B{}", id + 1);
             sketch.hit_area(column, subjects::broker(id), &name);
             sketch.label(Text::name(&name).small().optional(), Place::inside(caption));
@@ -41,9 +43,14 @@ impl Picture<'_> {
             }
             for log in logs {
                 let Some(replica) = log.part.replica(id) else { continue };
-                let mark = column.in_row(log.band).padded(sketch.space.tiny, 0.0).flattened_to(0.8 * column.w);
-                let is_lost = |id| self.world.observer.fates.get(id as usize).is_some_and(|fate| fate.lost);
-                let divergent = log.part.followers[replica].divergent.iter().map(|record| record.id);
+                let mark = column
+                    .in_row(log.band)
+                    .padded(sketch.space.tiny, 0.0)
+                    .flattened_to(0.8 * column.w);
+                let is_lost =
+                    |id| self.world.observer.fates.get(id as usize).is_some_and(|fate| fate.lost);
+                let divergent =
+                    log.part.followers[replica].divergent.iter().map(|record| record.id);
                 let records = divergent.chain(log.part.history.erased(replica).iter().copied());
                 let lost = records.filter(|record| is_lost(*record)).count();
                 let is_in_sync = broker.up && log.part.isr.contains(&id);
@@ -54,7 +61,10 @@ impl Picture<'_> {
                 };
                 sketch.card(mark, CELL_CORNER * sketch.em, look);
                 if lost > 0 {
-                    sketch.label(Text::name(&number(lost)).small().ink(look.text()).optional(), Place::inside(mark));
+                    sketch.label(
+                        Text::name(&number(lost)).small().ink(look.text()).optional(),
+                        Place::inside(mark),
+                    );
                 } else if broker.disk == Disk::Lost {
                     sketch.cross(mark.middle(), mark.shorter_side() / 5.0);
                 } else if log.part.leader == Some(id) {

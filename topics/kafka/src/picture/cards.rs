@@ -25,13 +25,15 @@ const MOST_CARDS: usize = 12;
 /// Where a card lies among `count` cards in the middle of a hand, which has room for `capacity`.
 pub fn card_in(sketch: &Sketch, hand: Area, index: usize, count: usize, capacity: usize) -> Area {
     let hand = hand.inset(sketch.space.small);
-    let pitch = (hand.w / capacity.max(count).max(1) as f32).min(hand.h * CARD_ASPECT + sketch.space.small);
+    let pitch =
+        (hand.w / capacity.max(count).max(1) as f32).min(hand.h * CARD_ASPECT + sketch.space.small);
     let slot = hand.narrowed_to(pitch * count as f32).column(index, count);
     slot.padded(sketch.space.small / 2.0, 0.0).fitted(CARD_ASPECT)
 }
 
 pub fn draw_ground(sketch: &mut Sketch, area: Area) {
-    let style = Style::filled(Ink::with_alpha(Token::Wash, GROUND_ALPHA)).outlined(Token::Line, HAIRLINE);
+    let style =
+        Style::filled(Ink::with_alpha(Token::Wash, GROUND_ALPHA)).outlined(Token::Line, HAIRLINE);
     sketch.rect(area, CARD_CORNER * sketch.em, style);
 }
 
@@ -53,7 +55,12 @@ impl Picture<'_> {
     /// The consumer that owned a partition before the latest rebalance.
     pub(super) fn owner_before(&self, part: PartitionView) -> Option<ConsumerId> {
         let began = self.world.observer.rebalances.last().map_or(self.at, |it| it.began);
-        part.history.holds.iter().rev().filter(|hold| hold.from <= began).find_map(|hold| hold.holder.owner())
+        part.history
+            .holds
+            .iter()
+            .rev()
+            .filter(|hold| hold.from <= began)
+            .find_map(|hold| hold.holder.owner())
     }
 
     pub(super) fn draw_card(&self, sketch: &mut Sketch, area: Area, id: PartId, look: Look) {
@@ -98,9 +105,12 @@ mod tests {
         let view = View::sized(800.0, 500.0);
         for assignor in ["range", "roundrobin", "sticky", "cooperative-sticky", "uniform"] {
             for action in [Action::Join, Action::Leave(1)] {
-                let world = world(&[("assignor", assignor), ("consumers", "4")], &[(2.0, action)], 15.0);
+                let world =
+                    world(&[("assignor", assignor), ("consumers", "4")], &[(2.0, action)], 15.0);
                 let picture = Picture::new(&world, world.now, &view);
-                let moved = world.partitions().filter(|it| picture.owner_before(*it) != it.holder().owner());
+                let moved = world
+                    .partitions()
+                    .filter(|it| picture.owner_before(*it) != it.holder().owner());
                 assert_eq!(
                     Some(moved.count() as u32),
                     world.observer.rebalances.last().map(|it| it.moved),

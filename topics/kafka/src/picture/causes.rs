@@ -1,4 +1,5 @@
-//! Why partitions pause: what the coordinator and each consumer do, above the partitions' lanes, on one time axis.
+//! Why partitions pause: what the coordinator and each consumer do, above the partitions' lanes, on
+//! one time axis.
 
 use super::notes::note_text;
 use super::{Extra, Picture};
@@ -36,14 +37,19 @@ impl Picture<'_> {
         ];
         let [_, body, _, note] = sketch.stage().rows(sketch.space.small, tracks);
         let (names, plot) = body.split_left((NAMES_WIDTH * sketch.em).min(body.w / 3.0));
-        let lane = |index| self.time_scale(plot.row(index, lanes).padded(0.0, plot.h / lanes as f32 / 10.0));
+        let lane = |index| {
+            self.time_scale(plot.row(index, lanes).padded(0.0, plot.h / lanes as f32 / 10.0))
+        };
 
         self.draw_coordinators_lane(sketch, lane(0));
         for (index, who) in (1..actors).zip(self.world.consumers()) {
             self.draw_consumers_lane(sketch, lane(index), who);
         }
         let heading = plot.row(actors, lanes);
-        sketch.label(Text::name("Who reads each partition").small().optional(), Place::aligned_in(heading, 0.0, 1.0));
+        sketch.label(
+            Text::name("Who reads each partition").small().optional(),
+            Place::aligned_in(heading, 0.0, 1.0),
+        );
         let readers = self.time_scale(plot.bottom_part(plot.bottom() - heading.bottom()));
         self.draw_lanes(sketch, readers, Some(names));
         self.draw_now(sketch, self.time_scale(plot.top_part(heading.y - plot.y)));
@@ -56,7 +62,8 @@ impl Picture<'_> {
     fn times_in(&self, who: &Consumer, wanted: Phase) -> Vec<Range<Micros>> {
         let all = &self.world.history_of(who).phases;
         let ends = all.iter().skip(1).map(|(from, _)| *from).chain([self.at]);
-        let phases = all.iter().zip(ends).filter(|((from, phase), until)| *phase == wanted && from < until);
+        let phases =
+            all.iter().zip(ends).filter(|((from, phase), until)| *phase == wanted && from < until);
         phases.map(|((from, _), until)| *from..until).collect()
     }
 
@@ -77,24 +84,35 @@ impl Picture<'_> {
     /// Until when the coordinator has kept the place of a member that was silent.
     fn kept_until(&self, who: &Consumer, silence: &Range<Micros>) -> Micros {
         let id = format!("C{} ", who.id + 1);
-        let removal =
-            self.world.observer.rebalances.iter().find(|it| silence.contains(&it.began) && it.cause.starts_with(&id));
-        removal.map_or(silence.end, |it| it.began).min(silence.start + self.world.settings().session_timeout.micros())
+        let removal = self
+            .world
+            .observer
+            .rebalances
+            .iter()
+            .find(|it| silence.contains(&it.began) && it.cause.starts_with(&id));
+        removal
+            .map_or(silence.end, |it| it.began)
+            .min(silence.start + self.world.settings().session_timeout.micros())
     }
 
     /// The waits of a new group for more members.
     fn initial_delays(&self) -> Vec<Range<Micros>> {
         let settings = self.world.settings();
         let delay = settings.initial_rebalance_delay.micros();
-        let is_delayed = settings.initial_group == InitialGroup::Empty && delay > 0 && !settings.modern();
-        let Some(first) = self.world.observer.rebalances.iter().next().filter(|_| is_delayed) else {
+        let is_delayed =
+            settings.initial_group == InitialGroup::Empty && delay > 0 && !settings.modern();
+        let Some(first) = self.world.observer.rebalances.iter().next().filter(|_| is_delayed)
+        else {
             return Vec::new();
         };
         let waits = match first.ended {
             Some(ended) => ended.saturating_sub(first.began) / delay,
             None => self.at.saturating_sub(first.began).div_ceil(delay),
         };
-        (0..waits).map(|wait| first.began + wait * delay).map(|from| from..self.at.min(from + delay)).collect()
+        (0..waits)
+            .map(|wait| first.began + wait * delay)
+            .map(|from| from..self.at.min(from + delay))
+            .collect()
     }
 
     fn draw_coordinators_lane(&self, sketch: &mut Sketch, lane: TimeScale) {
@@ -115,13 +133,17 @@ impl Picture<'_> {
         }
         let delays = self.initial_delays();
         for (index, time) in delays.iter().enumerate() {
-            let words = if index == 0 { "waits for more members" } else { "more came: waits again" };
+            let words =
+                if index == 0 { "waits for more members" } else { "more came: waits again" };
             draw_bar(sketch, lane, time, Look::Tinted(Token::Ink), Text::new(words).or("waits"));
         }
-        for rebalance in self.world.observer.rebalances.iter().skip(usize::from(!delays.is_empty())) {
+        for rebalance in self.world.observer.rebalances.iter().skip(usize::from(!delays.is_empty()))
+        {
             let ends = rebalance.starts().skip(1).chain([rebalance.ended.unwrap_or(self.at)]);
             for (from, until) in rebalance.starts().zip(ends) {
-                let words = Text::new(&format!("rebalance, {}", length(until.saturating_sub(from)))).or("rebalance");
+                let words =
+                    Text::new(&format!("rebalance, {}", length(until.saturating_sub(from))))
+                        .or("rebalance");
                 draw_bar(sketch, lane, &(from..until), Look::Tinted(Token::Ink), words);
                 let bar = lane.during(from, until, lane.plot);
                 let name = Text::soft("rebalance").optional();
@@ -151,7 +173,8 @@ impl Picture<'_> {
         for (batch, time) in self.long_batches(who) {
             let settings = self.world.settings();
             let limit = time.start + settings.max_poll_interval.micros();
-            let deadline = if settings.client.has_poll_limit() { time.end.min(limit) } else { time.end };
+            let deadline =
+                if settings.client.has_poll_limit() { time.end.min(limit) } else { time.end };
             let size = number(batch.records);
             let words = if batch.is_repeat {
                 Text::new(&format!("the same {size} again")).or(&format!("same {size}"))
@@ -159,7 +182,13 @@ impl Picture<'_> {
                 Text::new(&format!("batch of {size}"))
             };
             draw_bar(sketch, lane, &(time.start..deadline), Look::Tinted(colour), words.or(&size));
-            draw_bar(sketch, lane, &(deadline..time.end), Look::Solid(Token::Red), Text::new("too late").or("late"));
+            draw_bar(
+                sketch,
+                lane,
+                &(deadline..time.end),
+                Look::Solid(Token::Red),
+                Text::new("too late").or("late"),
+            );
         }
         for (phase, look, long, short) in [
             (Phase::Joining, Look::Plain, "asks to join, and waits", "waits"),
@@ -180,7 +209,9 @@ impl Picture<'_> {
     fn long_batches(&self, who: &Consumer) -> Vec<(Batch, Range<Micros>)> {
         let journal = &self.world.observer.journal;
         let mut long = Vec::new();
-        if !journal.has_all_batches() || !self.world.settings().processes_in_poll_loop() || !self.shows(Extra::Fetched)
+        if !journal.has_all_batches()
+            || !self.world.settings().processes_in_poll_loop()
+            || !self.shows(Extra::Fetched)
         {
             return long;
         }
@@ -217,20 +248,33 @@ impl Picture<'_> {
         for who in world.consumers() {
             let name = self.consumer_name(who.id);
             if !self.times_in(who, Phase::Hung).is_empty() {
-                return note_text(&format!("{name} only froze."), &format!("That has caused {rebalances}."));
+                return note_text(
+                    &format!("{name} only froze."),
+                    &format!("That has caused {rebalances}."),
+                );
             }
             if let Some(absence) = self.absences(who).last().filter(|_| who.instance.is_some()) {
                 let is_kept = self.kept_until(who, absence) == absence.end;
-                let head = if is_kept { "’s place is kept." } else { "’s absence outlasted the session." };
+                let head = if is_kept {
+                    "’s place is kept."
+                } else {
+                    "’s absence outlasted the session."
+                };
                 return note_text(&(name + head), &cost);
             }
         }
         let batches = world.consumers().iter().flat_map(|who| self.long_batches(who));
-        let last = world.observer.rebalances.last().map_or(0..0, |it| it.began..it.ended.unwrap_or(self.at) + 1);
+        let last = world
+            .observer
+            .rebalances
+            .last()
+            .map_or(0..0, |it| it.began..it.ended.unwrap_or(self.at) + 1);
         let awaited = batches.filter(|(_, time)| last.contains(&time.end) && time.end < self.at);
         let head = match awaited.max_by_key(|(_, time)| time.end) {
             _ if self.is_rebalancing() => "The group is in a rebalance.".into(),
-            Some((batch, _)) => format!("All waited for {}’s batch.", self.consumer_name(batch.who)),
+            Some((batch, _)) => {
+                format!("All waited for {}’s batch.", self.consumer_name(batch.who))
+            }
             None if !self.initial_delays().is_empty() => {
                 let delay = duration(settings.initial_rebalance_delay.micros());
                 format!("The coordinator waited {} × {delay}.", self.initial_delays().len())

@@ -67,7 +67,11 @@ impl Seat {
     /// Where the wire from the coordinator arrives.
     pub fn left_socket(&self) -> Option<Point> {
         let caption = self.caption?;
-        Some(if caption.y > self.centre.y { self.centre.left(self.radius) } else { caption.left_middle() })
+        Some(if caption.y > self.centre.y {
+            self.centre.left(self.radius)
+        } else {
+            caption.left_middle()
+        })
     }
 }
 
@@ -134,7 +138,11 @@ impl Picture<'_> {
     pub(super) fn draw_consumer(&self, sketch: &mut Sketch, who: &Consumer, seat: &Seat) {
         let name = self.world.naming().consumer_name(who.id);
         let disc = Area::of_disc(seat.centre, seat.radius);
-        sketch.hit_area(seat.caption.map_or(disc.scaled(0.5), |it| it.union(disc)), subjects::consumer(who.id), &name);
+        sketch.hit_area(
+            seat.caption.map_or(disc.scaled(0.5), |it| it.union(disc)),
+            subjects::consumer(who.id),
+            &name,
+        );
         let mut status = Text::soft(self.status(who));
         let mut radius = seat.radius;
         let mut centre = seat.centre;
@@ -144,13 +152,15 @@ impl Picture<'_> {
             status = Text::soft(&format!("{} {left}", timer.name)).or(&left).ink(timer.colour);
         };
         let members = || self.group.members.iter().filter(|it| it.who == Some(who.id));
-        let old_timer = members().find(|it| it.is_replaced).and_then(|it| self.session_timer(who, it));
+        let old_timer =
+            members().find(|it| it.is_replaced).and_then(|it| self.session_timer(who, it));
         if old_timer.is_some() {
             radius *= SHARED_SCALE;
             centre = sketch.disc_inside(disc.point(0.75, 0.68), radius);
         }
         let outer = radius;
-        let session = members().find(|it| !it.is_replaced).and_then(|it| self.session_timer(who, it));
+        let session =
+            members().find(|it| !it.is_replaced).and_then(|it| self.session_timer(who, it));
         for timer in [session, self.poll_timer(who)].into_iter().flatten() {
             draw_timer(sketch, timer, centre, radius);
             radius *= INSIDE_RING;
@@ -168,19 +178,25 @@ impl Picture<'_> {
 
         let Some(caption) = seat.caption else { return };
         let number = u32::from(who.id) + 1;
-        let (does, act) = if who.up() { ("crashes", Action::Crash(number)) } else { ("starts", Action::Start(number)) };
+        let (does, act) = if who.up() {
+            ("crashes", Action::Crash(number))
+        } else {
+            ("starts", Action::Start(number))
+        };
         sketch.handle(disc.scaled(0.5), &format!("{name} {does}"), &act);
         let ink = if self.is_spare(who) { Token::Soft } else { colour_of(who.id) };
         let text = self.consumer_label(sketch, who.id, caption.w).ink(ink);
         let has_two_lines = caption.h > PILL_HEIGHT * sketch.em;
-        let text = if has_two_lines { text.over(status.optional()) } else { text.then(status.optional()) };
+        let text =
+            if has_two_lines { text.over(status.optional()) } else { text.then(status.optional()) };
         let is_below = caption.y > seat.centre.y;
         sketch.label(text, Place::aligned_in(caption, 0.5, if is_below { 0.0 } else { 0.5 }));
     }
 
     fn draw_gear(&self, sketch: &mut Sketch, who: &Consumer, centre: Point, radius: f32) {
         if !who.up() {
-            let look = if self.world.has_closed(who.id) { Look::Ghost(Token::Soft) } else { Look::Down };
+            let look =
+                if self.world.has_closed(who.id) { Look::Ghost(Token::Soft) } else { Look::Down };
             return sketch.gear(centre, radius, 0.0, look);
         }
         if self.is_spare(who) {
@@ -205,15 +221,24 @@ impl Picture<'_> {
         );
         if who.phase == Phase::Hung {
             sketch.pause_badge(centre, hub);
-        } else if let Some(job) = who.busy.and(who.unprocessed.front()).filter(|_| !self.shows(Extra::CloseUp)) {
-            let fate = self.world.observer.fates.get(job.record as usize).copied().unwrap_or_default();
+        } else if let Some(job) =
+            who.busy.and(who.unprocessed.front()).filter(|_| !self.shows(Extra::CloseUp))
+        {
+            let fate =
+                self.world.observer.fates.get(job.record as usize).copied().unwrap_or_default();
             let colour = if fate.poison { Token::Red } else { self.record_colour(fate.key) };
             let sign = Area::of_disc(centre, 0.9 * hub);
             let offset = Text::name(&job.offset.to_string()).small().optional();
             // Stories write the numbers of records, which are not their offsets.
             let is_story = matches!(Form::of(self.world, self.view), Form::SingleRecords(_));
-            if self.shows_offsets() && !is_story && sketch.width_of(&offset).max(sketch.em) <= sign.w {
-                sketch.label(offset.ink(if fate.poison { Token::Red } else { colour_of(who.id) }), Place::at(centre));
+            if self.shows_offsets()
+                && !is_story
+                && sketch.width_of(&offset).max(sketch.em) <= sign.w
+            {
+                sketch.label(
+                    offset.ink(if fate.poison { Token::Red } else { colour_of(who.id) }),
+                    Place::at(centre),
+                );
             } else {
                 self.draw_key(sketch, sign, fate.key, colour.into());
             }
@@ -227,7 +252,9 @@ impl Picture<'_> {
 
     fn status(&self, who: &Consumer) -> &'static str {
         match who.phase {
-            Phase::Down if who.life > 0 && self.world.system.start_time(who.id).is_some() => "restarts",
+            Phase::Down if who.life > 0 && self.world.system.start_time(who.id).is_some() => {
+                "restarts"
+            }
             Phase::Down if self.world.has_closed(who.id) => "has left",
             Phase::Down => "is down",
             Phase::Hung => "is frozen",
@@ -236,7 +263,10 @@ impl Picture<'_> {
             _ if who.slow_record().is_some() => "is busy",
             _ if who.process.closing => "closes",
             _ if self.is_spare(who) => "is idle",
-            _ if who.claims.is_empty() && !self.world.history_of(who).has_processed && who.process.started > 0 => {
+            _ if who.claims.is_empty()
+                && !self.world.history_of(who).has_processed
+                && who.process.started > 0 =>
+            {
                 "is new"
             }
             _ if who.claims.is_empty() => "waits",
@@ -249,7 +279,8 @@ impl Picture<'_> {
     fn session_timer(&self, who: &Consumer, member: &MemberView) -> Option<Timer> {
         let is_silent = member.is_replaced
             || matches!(who.phase, Phase::Down | Phase::Hung)
-            || (who.is_silent_at_work(self.world.settings(), self.world.cluster()) && who.slow_record().is_some());
+            || (who.is_silent_at_work(self.world.settings(), self.world.cluster())
+                && who.slow_record().is_some());
         if !is_silent && !self.shows(Extra::Session) {
             return None;
         }
@@ -263,9 +294,14 @@ impl Picture<'_> {
     /// The time until a consumer has to poll again. It always shows once half of it is gone.
     fn poll_timer(&self, who: &Consumer) -> Option<Timer> {
         let length = self.world.settings().max_poll_interval.micros();
-        let is_kept_from_polling =
-            who.busy.is_some() && self.world.settings().processes_in_poll_loop() || who.phase == Phase::Revoking;
-        let left = if is_kept_from_polling { (who.last_poll + length).saturating_sub(self.at) } else { length };
+        let is_kept_from_polling = who.busy.is_some()
+            && self.world.settings().processes_in_poll_loop()
+            || who.phase == Phase::Revoking;
+        let left = if is_kept_from_polling {
+            (who.last_poll + length).saturating_sub(self.at)
+        } else {
+            length
+        };
         let is_urgent = left < length / 2;
         let colour = if is_urgent { Token::Red } else { Token::Soft };
         let has_limit = self.world.settings().client.has_poll_limit();

@@ -1,4 +1,5 @@
-//! The group coordinator, its wires to the consumers, and the messages and partitions that travel on them.
+//! The group coordinator, its wires to the consumers, and the messages and partitions that travel
+//! on them.
 
 use super::consumers::Seat;
 use super::{Extra, Picture, held_since};
@@ -20,7 +21,8 @@ use sketch::{Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text, WIRE
 /// The coordinator's height on a phone, where it stands above the consumers.
 pub const HEIGHT_ON_TOP: Em = Em(3.0);
 const SERVER_SIZE: Em = Em(3.3);
-/// Where the first wires leave the server on a phone, as shares of its width. The others leave at its left edge.
+/// Where the first wires leave the server on a phone, as shares of its width. The others leave at
+/// its left edge.
 const PORTS: [f32; 3] = [0.8, 0.43, 0.16];
 /// Real messages are too quick to see, so each takes this long in the picture.
 const TRAVEL: Micros = 700 * MS;
@@ -38,16 +40,25 @@ impl Picture<'_> {
             Area::around(room.point(0.45, 0.5), size, size)
         };
         sketch.hit_area(server, COORDINATOR, "the group coordinator");
-        sketch.server(server, if self.world.cluster().coordinator.is_some() { Look::Plain } else { Look::Down });
+        sketch.server(
+            server,
+            if self.world.cluster().coordinator.is_some() { Look::Plain } else { Look::Down },
+        );
         let (name_place, version_place) = if is_on_top {
-            (Place::starting_at(room.top_part(line).left_middle()), Place::right_of(server).within(room.w - server.w))
+            (
+                Place::starting_at(room.top_part(line).left_middle()),
+                Place::right_of(server).within(room.w - server.w),
+            )
         } else {
             (Place::above(server), Place::below(server).within(room.w))
         };
         sketch.label(Text::name("Coordinator").small(), name_place);
         if self.shows(Extra::Generation) {
-            let (long, short) =
-                if self.world.settings().modern() { ("epoch", "epoch") } else { ("generation", "gen.") };
+            let (long, short) = if self.world.settings().modern() {
+                ("epoch", "epoch")
+            } else {
+                ("generation", "gen.")
+            };
             let epoch = self.group.epoch;
             sketch.label(
                 Text::soft(&format!("{long} {epoch}")).or(&format!("{short} {epoch}")).optional(),
@@ -57,8 +68,9 @@ impl Picture<'_> {
 
         let unused_line = if self.shows(Extra::Generation) { 0.0 } else { line };
         let (block, _) = server.padded(0.0, -line - sketch.space.small).split_bottom(unused_line);
-        let held = self
-            .partitions_that(&|part| self.is_unread(part) && part.holder() == Holder::Nobody && !self.travels(part));
+        let held = self.partitions_that(&|part| {
+            self.is_unread(part) && part.holder() == Holder::Nobody && !self.travels(part)
+        });
         if let Some(words) = held.filter(|_| !is_on_top) {
             let look = Look::Solid(self.heir.map_or(Token::Red, colour_of));
             sketch.message(block.bottom_middle().down(PILL_HEIGHT * sketch.em), &words, look);
@@ -76,13 +88,19 @@ impl Picture<'_> {
                     (from, Point::new(room.right(), y.midpoint(from.y)))
                 }
             };
-            self.draw_wire(sketch, who, &Path::at(from).curve_to(via, via, to), &Path::at(to).curve_to(via, via, from));
+            self.draw_wire(
+                sketch,
+                who,
+                &Path::at(from).curve_to(via, via, to),
+                &Path::at(to).curve_to(via, via, from),
+            );
         }
     }
 
     /// A consumer's messages that are on its wire, the latest first.
     fn travelling_messages(&self, who: &Consumer) -> impl Iterator<Item = &SentMessage> {
-        let recent = self.world.observer.messages.iter().rev().take_while(|it| self.at < it.sent + TRAVEL);
+        let recent =
+            self.world.observer.messages.iter().rev().take_while(|it| self.at < it.sent + TRAVEL);
         recent.map(|it| &**it).filter(|it| consumer_of(it) == Some(who.id))
     }
 
@@ -92,7 +110,8 @@ impl Picture<'_> {
     }
 
     pub(super) fn is_commit_rejected(&self, who: &Consumer) -> bool {
-        self.travelling_messages(who).any(|it| it.kind == MessageKind::CommitAnswer && it.error == "UNKNOWN_MEMBER_ID")
+        self.travelling_messages(who)
+            .any(|it| it.kind == MessageKind::CommitAnswer && it.error == "UNKNOWN_MEMBER_ID")
     }
 
     fn travels(&self, part: PartitionView) -> bool {
@@ -117,7 +136,9 @@ impl Picture<'_> {
         let gets = |part: PartitionView| part.is_of(who.id) && self.travels(part);
         let ways: [(Test, &Path); 2] = [(&gets, out), (&gives, back)];
         for (moves, route) in ways {
-            let Some(&(_, part)) = self.rows.iter().find(|(_, part)| moves(*part)) else { continue };
+            let Some(&(_, part)) = self.rows.iter().find(|(_, part)| moves(*part)) else {
+                continue;
+            };
             sketch.arrow_along(route, style);
             if let Some(words) = self.partitions_that(moves).filter(|_| self.travels(part)) {
                 sketch.message(self.point_on(route, held_since(part)), &words, Look::Solid(colour));
@@ -130,10 +151,15 @@ impl Picture<'_> {
             sketch.path(out, Style::line(WIRE, THIN).dashed());
         }
         for sent in self.rejection_of(who).into_iter().chain(self.travelling_messages(who)) {
-            let at = self.point_on(if sent.to == messages::Place::Coordinator { back } else { out }, sent.sent);
+            let at = self.point_on(
+                if sent.to == messages::Place::Coordinator { back } else { out },
+                sent.sent,
+            );
             if let Some((words, look)) = self.wording(sent, colour) {
                 let subject = message(sent);
-                return sketch.message_then(at, words, look, move |sketch, pill| sketch.hit_area(pill, subject, words));
+                return sketch.message_then(at, words, look, move |sketch, pill| {
+                    sketch.hit_area(pill, subject, words)
+                });
             }
             if matches!(sent.kind, MessageKind::Heartbeat | MessageKind::GroupHeartbeat)
                 && !self.shows(Extra::HideHearts)
@@ -144,7 +170,8 @@ impl Picture<'_> {
         }
     }
 
-    /// Where something is that has set out at a moment. It keeps away from both ends, where names stand.
+    /// Where something is that has set out at a moment. It keeps away from both ends, where names
+    /// stand.
     fn point_on(&self, route: &Path, since: Micros) -> Point {
         route.point_at(0.2 + 0.6 * between(self.at, since, since + TRAVEL))
     }

@@ -1,4 +1,5 @@
-//! Partitions that are too many for a log each: a tile in the reader's colour, with the lag as a length.
+//! Partitions that are too many for a log each: a tile in the reader's colour, with the lag as a
+//! length.
 
 use super::Picture;
 use crate::names::colour_of;
@@ -24,7 +25,8 @@ impl Picture<'_> {
             Text::soft(&bar).or("and their lag")
         } else {
             let unused = format!("{} get no key", number(keyless.len()));
-            let why = format!("{unused} (dashed): only {}", count(self.world.settings().keys, "key"));
+            let why =
+                format!("{unused} (dashed): only {}", count(self.world.settings().keys, "key"));
             Text::soft(&format!("{why}; {bar}"))
                 .or(&format!("{why}; bars: lag"))
                 .or(&format!("{unused}; bars: lag"))
@@ -45,7 +47,9 @@ impl Picture<'_> {
             self.partition_thing(sketch, tile.padded(tile.w / 8.0, tile.h / 2.0), id, part);
             let is_keyless = keyless.next_if_eq(&&id).is_some();
             let (colour, ground) = match part.holder().reader().map_or(Token::Soft, colour_of) {
-                _ if self.is_unread(part) && is_keyless => (Token::Red, Style::line(Token::Red, THIN).dashed()),
+                _ if self.is_unread(part) && is_keyless => {
+                    (Token::Red, Style::line(Token::Red, THIN).dashed())
+                }
                 colour if is_keyless => (colour, Style::line(colour, HAIRLINE).dashed()),
                 _ if self.is_unread(part) => (Token::Red, Style::line(Token::Red, THIN)),
                 colour => (colour, Style::filled(tint(colour))),
@@ -55,8 +59,11 @@ impl Picture<'_> {
             if has_names && tile.h >= sketch.em {
                 sketch.rect(lag, HAIRLINE, Style::filled(tint(colour)));
                 let name = self.or_shorter(Text::new(&self.part_label(id)), part);
-                let lag =
-                    if is_keyless { Text::soft("no key") } else { Text::name(&format!("lag {}", number(part.lag()))) };
+                let lag = if is_keyless {
+                    Text::soft("no key")
+                } else {
+                    Text::name(&format!("lag {}", number(part.lag())))
+                };
                 sketch.label(
                     name.then(lag.optional()).small().optional(),
                     Place::left_in(tile.padded(sketch.space.small, 0.0)),

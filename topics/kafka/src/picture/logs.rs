@@ -52,7 +52,8 @@ pub struct Log<'a> {
     pub pitch: f32,
     /// Whether its cells show their offsets.
     pub has_offsets: bool,
-    /// Where the first record begins. While it slides out, that is left of `left_x`, where it is cut off.
+    /// Where the first record begins. While it slides out, that is left of `left_x`, where it is
+    /// cut off.
     first_x: f32,
     left_x: f32,
     /// The room for the bookmark and the lag.
@@ -64,7 +65,9 @@ pub struct Log<'a> {
 
 impl Log<'_> {
     fn x(&self, offset: u64) -> f32 {
-        (self.first_x + offset.saturating_sub(self.first) as f32 * self.pitch).max(self.left_x).min(self.band.right())
+        (self.first_x + offset.saturating_sub(self.first) as f32 * self.pitch)
+            .max(self.left_x)
+            .min(self.band.right())
     }
 
     /// The cells from one offset up to another.
@@ -91,7 +94,11 @@ impl Log<'_> {
     }
 
     pub fn read_head(&self) -> Area {
-        let cell = if self.head < self.part.end() { self.cells(self.head, self.head + 1) } else { self.slot() };
+        let cell = if self.head < self.part.end() {
+            self.cells(self.head, self.head + 1)
+        } else {
+            self.slot()
+        };
         cell.grown(MEDIUM)
     }
 }
@@ -103,19 +110,24 @@ impl<'a> Picture<'a> {
         if row_height < LOWEST_ROW * sketch.em {
             return Vec::new();
         }
-        let lane =
-            if self.has_second_group() { (second_group::LANE_HEIGHT * sketch.em).min(0.35 * row_height) } else { 0.0 };
+        let lane = if self.has_second_group() {
+            (second_group::LANE_HEIGHT * sketch.em).min(0.35 * row_height)
+        } else {
+            0.0
+        };
         let row_height = row_height - lane;
         let shows_whole = self.shows(Extra::WholeLogs) || self.has_second_group();
         let is_roomy = row_height >= ROOMY_ROW * sketch.em;
-        let has_long_names =
-            self.world.cluster().topics.len() > 1 || sketch.size != Size::Phone && area.w > sketch.frame().w / 2.0;
-        let name_width = if is_roomy { 0.0 } else { NAME_WIDTH[usize::from(has_long_names)] * sketch.em };
+        let has_long_names = self.world.cluster().topics.len() > 1
+            || sketch.size != Size::Phone && area.w > sketch.frame().w / 2.0;
+        let name_width =
+            if is_roomy { 0.0 } else { NAME_WIDTH[usize::from(has_long_names)] * sketch.em };
         let (names, area) = area.split_left(name_width.min(area.w / 2.0));
         let top = if is_roomy { LINE_HEIGHT * sketch.em } else { 0.2 * row_height };
         let fewest = FEWEST_CELLS[usize::from(area.w < NARROW_LOG * sketch.em)];
         let widest_cell = area.w / if self.shows(Extra::CloseUp) { CLOSE_UP_CELLS } else { fewest };
-        let height = (0.7 * (row_height - top)).min(HIGHEST_CELL * sketch.em).min(widest_cell / CELL_ASPECT);
+        let height =
+            (0.7 * (row_height - top)).min(HIGHEST_CELL * sketch.em).min(widest_cell / CELL_ASPECT);
         let drop = (0.6 * (row_height - top - height)).min(WIRE_DROP * sketch.em);
         let edge = TORN_EDGE * sketch.em;
         let room = (area.w - edge - CELL_ASPECT * height).max(1.0);
@@ -126,12 +138,17 @@ impl<'a> Picture<'a> {
 
         let mut logs = Vec::new();
         for (index, &(id, part)) in self.rows.iter().enumerate() {
-            let (above, rest) =
-                area.row(index, self.rows.len()).flattened_to(top + height + lane + drop).split_top(top);
+            let (above, rest) = area
+                .row(index, self.rows.len())
+                .flattened_to(top + height + lane + drop)
+                .split_top(top);
             let band = rest.top_part(height);
             let head = self.world.read_head(id);
-            let oldest =
-                if self.shows(Extra::Bookmarks) || self.shows(Extra::Lag) { head.min(part.done_to()) } else { head };
+            let oldest = if self.shows(Extra::Bookmarks) || self.shows(Extra::Lag) {
+                head.min(part.done_to())
+            } else {
+                head
+            };
             let needed = (part.end() - oldest).saturating_add(1);
             let places = needed.max(fitting).max(if shows_whole { longest } else { 0 });
             let first = part.end().saturating_sub(places);
@@ -140,8 +157,11 @@ impl<'a> Picture<'a> {
             let slide = newest.map_or(0.0, |it| 1.0 - ease(between(self.at, it.at, it.at + SLIDE)));
             let name = if is_roomy { above } else { names.in_row(band) };
             let left_x = band.x + edge;
-            let (first, first_x) =
-                if slide > 0.0 { (first - 1, left_x - (1.0 - slide) * pitch) } else { (first, left_x) };
+            let (first, first_x) = if slide > 0.0 {
+                (first - 1, left_x - (1.0 - slide) * pitch)
+            } else {
+                (first, left_x)
+            };
             logs.push(Log {
                 id,
                 part,
@@ -162,7 +182,13 @@ impl<'a> Picture<'a> {
         logs
     }
 
-    pub(super) fn draw_partitions(&self, sketch: &mut Sketch, area: Area, logs: &[Log], seats: &[Seat]) {
+    pub(super) fn draw_partitions(
+        &self,
+        sketch: &mut Sketch,
+        area: Area,
+        logs: &[Log],
+        seats: &[Seat],
+    ) {
         if logs.is_empty() {
             self.draw_crowd(sketch, area);
         }
@@ -187,7 +213,10 @@ impl<'a> Picture<'a> {
             let under_head = self.head_owner(log.part).map_or(0.0, |_| log.read_head().w - MEDIUM);
             if self.is_unread(log.part) && log.waiting().w > under_head {
                 let frame = Path::in_area(log.waiting().split_left(under_head).1, &OPEN_FRAME);
-                sketch.path(&if under_head > 0.0 { frame } else { frame.close() }, Style::line(Token::Red, THICK));
+                sketch.path(
+                    &if under_head > 0.0 { frame } else { frame.close() },
+                    Style::line(Token::Red, THICK),
+                );
             }
             if self.world.cluster().is_read(&log.part) {
                 self.draw_reader(sketch, log, seats, index == 0 && !is_tight);
@@ -200,38 +229,53 @@ impl<'a> Picture<'a> {
     }
 
     fn draw_name(&self, sketch: &mut Sketch, log: &Log) {
-        let name = if self.is_one_log() && !self.world.setup.is_pasted && !self.shows(Extra::CloseUp) {
-            // The bracket of a squeezed log takes the room of its name.
-            if log.is_squeezed() {
-                return;
-            }
-            self.world.naming().topic_heading().unwrap_or("log".into())
-        } else if !self.world.cluster().is_read(&log.part) {
-            "dead letters".into()
-        } else {
-            self.part_label(log.id)
-        };
+        let name =
+            if self.is_one_log() && !self.world.setup.is_pasted && !self.shows(Extra::CloseUp) {
+                // The bracket of a squeezed log takes the room of its name.
+                if log.is_squeezed() {
+                    return;
+                }
+                self.world.naming().topic_heading().unwrap_or("log".into())
+            } else if !self.world.cluster().is_read(&log.part) {
+                "dead letters".into()
+            } else {
+                self.part_label(log.id)
+            };
         let name = self.or_shorter(Text::soft(&name), log.part).optional();
 
-        let is_news = !self.shows(Extra::NewcomerNote) && self.at < held_since(log.part) + MOVE_IS_NEWS;
-        let before =
-            previous_owner(log.part).filter(|it| is_news && log.part.holder().reader().is_some_and(|now| now != *it));
+        let is_news =
+            !self.shows(Extra::NewcomerNote) && self.at < held_since(log.part) + MOVE_IS_NEWS;
+        let before = previous_owner(log.part)
+            .filter(|it| is_news && log.part.holder().reader().is_some_and(|now| now != *it));
         let from = before.map_or(Text::new(""), |who| {
-            Text::name(&format!("from {}", self.consumer_name(who))).small().ink(colour_of(who)).optional()
+            Text::name(&format!("from {}", self.consumer_name(who)))
+                .small()
+                .ink(colour_of(who))
+                .optional()
         });
         if !log.is_roomy {
-            sketch.label(name, Place::ending_at(log.name.right_middle().left(THICK)).within(log.name.w));
+            sketch.label(
+                name,
+                Place::ending_at(log.name.right_middle().left(THICK)).within(log.name.w),
+            );
             let slot = log.slot().grown(THICK);
-            let place = Place::right_of(slot).within(log.band.right() - slot.right()).or(Place::inside(log.band));
+            let place = Place::right_of(slot)
+                .within(log.band.right() - slot.right())
+                .or(Place::inside(log.band));
             return sketch.label(from.on_patch(), place);
         }
         let start = log.name.point(0.0, 0.4).right(THICK);
         let bookmark = log.bookmark_top().x - TORN_EDGE * sketch.em;
         if self.shows(Extra::Lag) && !self.shows(Extra::CloseUp) && bookmark > start.x + sketch.em {
-            return sketch.label(name.then(from), Place::starting_at(start).within(bookmark - start.x));
+            return sketch
+                .label(name.then(from), Place::starting_at(start).within(bookmark - start.x));
         }
-        let after_bookmark = Point::new(log.x(log.part.done_to()), start.y).right(TORN_EDGE * sketch.em + THICK);
-        sketch.label(name.then(from), Place::starting_at(start).or(Place::starting_at(after_bookmark)));
+        let after_bookmark =
+            Point::new(log.x(log.part.done_to()), start.y).right(TORN_EDGE * sketch.em + THICK);
+        sketch.label(
+            name.then(from),
+            Place::starting_at(start).or(Place::starting_at(after_bookmark)),
+        );
     }
 
     /// Whose read head stands on a partition: its owner's, or that of the consumer who will get it.
@@ -297,9 +341,10 @@ impl<'a> Picture<'a> {
     fn draw_lag(&self, sketch: &mut Sketch, log: &Log) {
         let is_squeezed = log.is_squeezed();
         let (span, words) = match log.part.lag() {
-            lag @ 1.. if self.shows(Extra::Lag) => {
-                (log.cells(log.part.done_to(), log.part.high_watermark), format!("lag {}", number(lag)))
-            }
+            lag @ 1.. if self.shows(Extra::Lag) => (
+                log.cells(log.part.done_to(), log.part.high_watermark),
+                format!("lag {}", number(lag)),
+            ),
             _ if is_squeezed && !self.shows(Extra::NewcomerNote) => {
                 (log.waiting(), format!("{} waiting", number(self.world.waiting_in(log.id))))
             }
@@ -321,12 +366,19 @@ impl<'a> Picture<'a> {
         let gap = if is_from_bookmark { bookmark.w / 2.0 } else { 0.0 };
         sketch.line_behind_labels(end.left((span.w - gap).max(0.0)), end, style);
         if log.is_roomy {
-            let on_bracket = |share: f32| Place::at(end.left(share * span.w)).within(span.w - sketch.em);
-            let place = on_bracket(0.47).or(on_bracket(0.25)).or(Place::right_of(end)).or(Place::left_of(bookmark));
+            let on_bracket =
+                |share: f32| Place::at(end.left(share * span.w)).within(span.w - sketch.em);
+            let place = on_bracket(0.47)
+                .or(on_bracket(0.25))
+                .or(Place::right_of(end))
+                .or(Place::left_of(bookmark));
             sketch.label(text.optional(), place);
         } else if is_squeezed || self.world.setup.is_pasted {
-            let place =
-                if span.w > log.band.w / 2.0 { Place::at(span.middle()) } else { Place::left_of(span.grown(THICK)) };
+            let place = if span.w > log.band.w / 2.0 {
+                Place::at(span.middle())
+            } else {
+                Place::left_of(span.grown(THICK))
+            };
             sketch.label(text.on_patch().optional(), place);
         }
     }
@@ -334,22 +386,36 @@ impl<'a> Picture<'a> {
 
 /// Where a wire to a socket begins to run straight, so that it keeps clear of the consumers' names.
 fn neck(sketch: &Sketch, log: &Log, socket: Point) -> Point {
-    socket.right((log.name.x - socket.x - sketch.space.huge - sketch.space.medium).max(sketch.space.medium))
+    socket.right(
+        (log.name.x - socket.x - sketch.space.huge - sketch.space.medium).max(sketch.space.medium),
+    )
 }
 
-/// The paper under the records, which is torn where older ones are left out, and the slot for the next.
+/// The paper under the records, which is torn where older ones are left out, and the slot for the
+/// next.
 fn draw_ground(sketch: &mut Sketch, log: &Log) {
     const TEETH: u8 = 6;
     let all = log.cells(log.first, log.part.end());
     let tooth = |index: u8| {
-        let x = if log.first == 0 { all.x } else { log.band.x + f32::from(index % 2) * (TORN_EDGE * sketch.em) / 2.0 };
+        let x = if log.first == 0 {
+            all.x
+        } else {
+            log.band.x + f32::from(index % 2) * (TORN_EDGE * sketch.em) / 2.0
+        };
         Point::new(x, all.y + all.h * f32::from(index) / f32::from(TEETH))
     };
-    let outline = Path::through((0..=TEETH).map(tooth)).line_to(all.bottom_right()).line_to(all.top_right()).close();
+    let outline = Path::through((0..=TEETH).map(tooth))
+        .line_to(all.bottom_right())
+        .line_to(all.top_right())
+        .close();
     sketch.path(&outline, Style::filled(Token::Wash));
     sketch.rect(log.waiting(), 0.0, Style::filled(Token::Card));
     sketch.path(&outline, Style::line(WIRE, THIN));
-    sketch.rect(log.slot().padded(THIN, 0.0), CELL_CORNER * sketch.em, Style::line(WIRE, HAIRLINE).dashed());
+    sketch.rect(
+        log.slot().padded(THIN, 0.0),
+        CELL_CORNER * sketch.em,
+        Style::line(WIRE, HAIRLINE).dashed(),
+    );
 }
 
 /// A bookmark's ribbon, which hangs down from a point. Returns its area.
@@ -364,7 +430,11 @@ pub fn draw_ribbon(sketch: &mut Sketch, top: Point, height: f32, colour: Token) 
 fn draw_bookmark(sketch: &mut Sketch, log: &Log, is_named: bool) {
     let height = (BOOKMARK_HEIGHT * sketch.em).min(1.3 * log.above.h);
     let top = log.bookmark_top();
-    sketch.line(top.down(height / 2.0), Point::new(top.x, log.band.bottom()), Style::line(Token::Ink, MEDIUM));
+    sketch.line(
+        top.down(height / 2.0),
+        Point::new(top.x, log.band.bottom()),
+        Style::line(Token::Ink, MEDIUM),
+    );
     let ribbon = draw_ribbon(sketch, top, height, Token::Ink);
     if is_named && log.is_roomy {
         sketch.label(

@@ -1,5 +1,5 @@
-//! The picture: producers append records to logs, consumers read them, and the coordinator passes partitions between
-//! the consumers.
+//! The picture: producers append records to logs, consumers read them, and the coordinator passes
+//! partitions between the consumers.
 
 mod assignment;
 mod broker_notes;
@@ -55,7 +55,8 @@ const HEADING_HEIGHT: Em = Em(1.6);
 const LOWEST_MECHANISM: Em = Em(11.0);
 /// The most height that the mechanism takes for each log or consumer.
 const HIGHEST_ROW: Em = Em(11.0);
-/// From this moment on, an empty partition says that no key goes there. Before it, all are still empty.
+/// From this moment on, an empty partition says that no key goes there. Before it, all are still
+/// empty.
 const KEYLESS_FROM: Micros = SECOND;
 /// The partition that a close-up shows, or the last one if there are fewer.
 const CLOSE_UP_ROW: usize = 1;
@@ -141,7 +142,9 @@ impl Drawing for World {
         let mut sketch = Sketch::new(view);
         match Form::of(self, view) {
             Form::Cluster => Picture::new(self, at, view).draw(&mut sketch),
-            Form::SingleRecords(story) => Picture::new(self, at, view).draw_story(&mut sketch, story),
+            Form::SingleRecords(story) => {
+                Picture::new(self, at, view).draw_story(&mut sketch, story)
+            }
             Form::SideBySide => side_by_side::draw(&mut sketch, self, at, view),
             Form::Assignment => Picture::new(self, at, view).draw_assignment(&mut sketch),
             Form::Reconciliation => Picture::new(self, at, view).draw_reconciliation(&mut sketch),
@@ -168,15 +171,33 @@ struct Picture<'a> {
 
 impl<'a> Picture<'a> {
     fn new(world: &'a World, at: Micros, view: &'a View) -> Picture<'a> {
-        let only = world.cluster().rows().take(CLOSE_UP_ROW + 1).last().filter(|_| view.parts.has(Extra::CloseUp));
+        let only = world
+            .cluster()
+            .rows()
+            .take(CLOSE_UP_ROW + 1)
+            .last()
+            .filter(|_| view.parts.has(Extra::CloseUp));
         let shown = world.cluster().rows().filter(|id| only.is_none_or(|only| only == *id));
         let rows = shown.filter_map(|id| Some((id, world.part(id)?))).collect();
         let record = view.lit().filter(|it| SubjectKind::Record.includes(*it));
         let lit_log = record.and_then(|it| Some(place_of(world, it.id.checked_sub(1)?)?.0));
-        let mut newcomers = world.consumers().iter().filter(|it| it.up() && !it.claims.iter().any(|claim| claim.ready));
+        let mut newcomers = world
+            .consumers()
+            .iter()
+            .filter(|it| it.up() && !it.claims.iter().any(|claim| claim.ready));
         let moves_few = world.settings().is_sticky() && !world.settings().eager();
-        let heir = newcomers.next().filter(|_| moves_few && newcomers.next().is_none()).map(|it| it.id);
-        Picture { world, at, view, group: world.system.group_view(), own: OwnNames::of(world), rows, lit_log, heir }
+        let heir =
+            newcomers.next().filter(|_| moves_few && newcomers.next().is_none()).map(|it| it.id);
+        Picture {
+            world,
+            at,
+            view,
+            group: world.system.group_view(),
+            own: OwnNames::of(world),
+            rows,
+            lit_log,
+            heir,
+        }
     }
 
     fn shows(&self, extra: Extra) -> bool {
@@ -191,7 +212,9 @@ impl<'a> Picture<'a> {
         let [mechanism, note, strip, legend] = sketch.stage().rows(
             sketch.space.medium,
             [
-                Track::rest().at_least(LOWEST_MECHANISM * sketch.em).at_most(HIGHEST_ROW * sketch.em * rows as f32),
+                Track::rest()
+                    .at_least(LOWEST_MECHANISM * sketch.em)
+                    .at_most(HIGHEST_ROW * sketch.em * rows as f32),
                 sketch.note_row(2),
                 self.strip_track(sketch).optional().only_if(self.shows(Extra::Readers)),
                 sketch.lines(2).optional().only_if(self.shows(Extra::Legend)),
@@ -202,7 +225,8 @@ impl<'a> Picture<'a> {
             self.draw_strip(sketch, strip);
         }
         if !legend.is_empty() {
-            let words = "Frame: position. Ribbon: committed offset. Pale: processed. Red outline: nobody reads.";
+            let words = "Frame: position. Ribbon: committed offset. Pale: processed. Red outline: \
+                         nobody reads.";
             sketch.label(Text::soft(words).wrapping().optional(), Place::inside(legend));
         }
     }
@@ -210,8 +234,8 @@ impl<'a> Picture<'a> {
     fn draw_mechanism(&self, sketch: &mut Sketch, area: Area, note: Area) {
         let is_phone = sketch.size == Size::Phone;
         let width = |widths: [Em; 2]| widths[usize::from(is_phone)] * sketch.em;
-        let brokers_width =
-            (width(BROKER_WIDTH) * self.world.cluster().brokers.len() as f32).min(MAX_BROKERS_SHARE * area.w);
+        let brokers_width = (width(BROKER_WIDTH) * self.world.cluster().brokers.len() as f32)
+            .min(MAX_BROKERS_SHARE * area.w);
         let names_width = self.seats_width(sketch, MAX_NAMES_SHARE * area.w, area.h);
         let [coordinator, consumers, _, partitions, brokers, producers] = area.columns(
             0.0,
@@ -221,7 +245,9 @@ impl<'a> Picture<'a> {
                 Track::fixed(sketch.space.huge),
                 Track::rest().at_least(area.w / 4.0),
                 Track::fixed(brokers_width).only_if(self.has_brokers(sketch.size)),
-                Track::fixed(width(PRODUCERS_WIDTH)).optional().only_if(self.shows(Extra::Producers)),
+                Track::fixed(width(PRODUCERS_WIDTH))
+                    .optional()
+                    .only_if(self.shows(Extra::Producers)),
             ],
         );
         // On a desk, the note leaves the room below the consumers to them.
@@ -265,7 +291,8 @@ impl<'a> Picture<'a> {
         }
         let (_, partitions) = partitions.split_top(above_logs);
         // The lowest wire keeps clear of the note's rule.
-        let (partitions, _) = partitions.split_bottom(if is_phone { sketch.space.medium } else { 0.0 });
+        let (partitions, _) =
+            partitions.split_bottom(if is_phone { sketch.space.medium } else { 0.0 });
         let logs = self.logs(sketch, partitions);
         if self.has_second_group() {
             self.draw_second_group(sketch, billing, &logs);
@@ -278,7 +305,11 @@ impl<'a> Picture<'a> {
             self.draw_brokers(sketch, brokers, &logs);
         }
         if !coordinator.is_empty() {
-            let room = if is_phone { heading.union(coordinator.in_row(heading)) } else { coordinator.in_row(panel) };
+            let room = if is_phone {
+                heading.union(coordinator.in_row(heading))
+            } else {
+                coordinator.in_row(panel)
+            };
             self.draw_coordinator(sketch, room, &seats);
         }
         self.draw_consumers(sketch, &seats);
@@ -287,7 +318,9 @@ impl<'a> Picture<'a> {
 
     fn consumers_heading(&self, sketch: &Sketch, width: f32) -> Text {
         let name = match self.world.consumers().len() {
-            _ if self.has_second_group() => return self.group_label(sketch, FIRST_GROUP, width).shrinking(),
+            _ if self.has_second_group() => {
+                return self.group_label(sketch, FIRST_GROUP, width).shrinking();
+            }
             1 => "Consumer",
             _ => "Consumers",
         };
@@ -298,10 +331,13 @@ impl<'a> Picture<'a> {
         if self.at < KEYLESS_FROM { Vec::new() } else { self.world.keyless() }
     }
 
-    /// Makes an area a partition that can be pointed at. It also glows while something that belongs to it is lit.
+    /// Makes an area a partition that can be pointed at. It also glows while something that belongs
+    /// to it is lit.
     fn partition_thing(&self, sketch: &mut Sketch, area: Area, id: PartId, part: PartitionView) {
         let is_related = self.view.lit().is_some_and(|lit| match SubjectKind::of(lit) {
-            Some(SubjectKind::Consumer) => part.holder().owner().map(subjects::consumer) == Some(lit),
+            Some(SubjectKind::Consumer) => {
+                part.holder().owner().map(subjects::consumer) == Some(lit)
+            }
             Some(SubjectKind::Broker) => part.leader.map(subjects::broker) == Some(lit),
             Some(SubjectKind::Topic) => subjects::topic(part.tp.topic) == lit,
             Some(SubjectKind::Key) => self.first_topic_part_of(lit.id) == Some(id),
@@ -319,7 +355,9 @@ impl<'a> Picture<'a> {
 
     fn first_topic_part_of(&self, key: u32) -> Option<PartId> {
         let parts = &self.world.cluster().topics.first()?.parts;
-        parts.get(self.world.settings().partition_for(key, parts.len().max(1) as u32) as usize).copied()
+        parts
+            .get(self.world.settings().partition_for(key, parts.len().max(1) as u32) as usize)
+            .copied()
     }
 
     /// Whether the group should read a partition, but nobody does.

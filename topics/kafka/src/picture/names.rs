@@ -22,12 +22,15 @@ impl OwnNames {
     pub fn of(world: &World) -> OwnNames {
         let mut own = OwnNames { consumers: None, topics: None };
         if world.naming().has_own_consumers() {
-            own.consumers =
-                Some(ShortNames::of(world.consumers().iter().map(|it| world.naming().consumer_name(it.id)).collect()));
+            own.consumers = Some(ShortNames::of(
+                world.consumers().iter().map(|it| world.naming().consumer_name(it.id)).collect(),
+            ));
         }
         if world.setup.is_pasted || world.setup.names.has(TOPICS) {
             let topics = 0..world.cluster().topics.len() as u16;
-            own.topics = Some(ShortNames::of(topics.map(|topic| world.naming().topic_label(topic)).collect()));
+            own.topics = Some(ShortNames::of(
+                topics.map(|topic| world.naming().topic_label(topic)).collect(),
+            ));
         }
         own
     }
@@ -35,7 +38,9 @@ impl OwnNames {
 
 impl Picture<'_> {
     fn in_sentence(&self, names: &ShortNames, index: usize) -> String {
-        names.within(index, LETTERS_IN_SENTENCE[usize::from(Size::of(self.view) == Size::Phone)]).into()
+        names
+            .within(index, LETTERS_IN_SENTENCE[usize::from(Size::of(self.view) == Size::Phone)])
+            .into()
     }
 
     /// A consumer's name within a sentence.
@@ -63,8 +68,16 @@ impl Picture<'_> {
 
     /// The width that the consumers' own names take, if they may take at most this much.
     pub(super) fn own_names_width(&self, sketch: &Sketch, most: f32) -> f32 {
-        let width = |level: &Vec<String>| level.iter().map(|it| sketch.width_of(&Text::name(it))).fold(0.0, f32::max);
-        self.own.consumers.iter().flat_map(ShortNames::levels).map(width).find(|it| *it <= most).unwrap_or(0.0)
+        let width = |level: &Vec<String>| {
+            level.iter().map(|it| sketch.width_of(&Text::name(it))).fold(0.0, f32::max)
+        };
+        self.own
+            .consumers
+            .iter()
+            .flat_map(ShortNames::levels)
+            .map(width)
+            .find(|it| *it <= most)
+            .unwrap_or(0.0)
     }
 
     pub(super) fn topic_label(&self, sketch: &Sketch, topic: u16, width: f32) -> Text {
@@ -78,26 +91,40 @@ impl Picture<'_> {
         if !self.world.setup.names.has(GROUPS) {
             return Text::name(&self.world.naming().group_title(index));
         }
-        let names = ShortNames::of([FIRST_GROUP, SECOND_GROUP].map(|it| self.world.naming().group_title(it)).into());
+        let names = ShortNames::of(
+            [FIRST_GROUP, SECOND_GROUP].map(|it| self.world.naming().group_title(it)).into(),
+        );
         sketch.name_within(&names, index, width)
     }
 
     /// A partition's name within a sentence or a tag.
     pub(super) fn part_label(&self, id: PartId) -> String {
-        match self.own.topics.as_ref().zip(self.world.part(id)).filter(|_| self.world.cluster().topics.len() > 1) {
-            Some((names, part)) => format!("{}-{}", self.in_sentence(names, part.tp.topic.into()), part.number),
+        match self
+            .own
+            .topics
+            .as_ref()
+            .zip(self.world.part(id))
+            .filter(|_| self.world.cluster().topics.len() > 1)
+        {
+            Some((names, part)) => {
+                format!("{}-{}", self.in_sentence(names, part.tp.topic.into()), part.number)
+            }
             None => self.world.naming().part_name(id),
         }
     }
 
-    /// Adds shorter wordings to a partition's name. Among several topics, something of its topic's name stays longest.
+    /// Adds shorter wordings to a partition's name. Among several topics, something of its topic's
+    /// name stays longest.
     pub(super) fn or_shorter(&self, name: Text, part: PartitionView) -> Text {
         const TOPIC_LETTERS: usize = 8;
         let with_topic = |name: Text, topic: &str| name.or(&format!("{topic}-{}", part.number));
         let name = match &self.own.topics {
             _ if self.world.cluster().topics.len() == 1 => name,
             Some(names) => names.forms(part.tp.topic.into()).fold(name, with_topic),
-            None => with_topic(name, &shortened(&self.world.naming().topic_label(part.tp.topic), TOPIC_LETTERS)),
+            None => with_topic(
+                name,
+                &shortened(&self.world.naming().topic_label(part.tp.topic), TOPIC_LETTERS),
+            ),
         };
         name.or(&number(part.number))
     }

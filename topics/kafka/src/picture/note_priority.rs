@@ -1,4 +1,5 @@
-//! Which note the picture shows. A note says only whether it is true; when it is wanted is decided here alone.
+//! Which note the picture shows. A note says only whether it is true; when it is wanted is decided
+//! here alone.
 
 use super::logs::MOVE_IS_NEWS;
 use super::notes::Note;
@@ -10,7 +11,8 @@ use sim::{Micros, SECOND};
 const ACTION_IS_NEWS: Micros = 2 * SECOND;
 const VIOLATION_IS_NEWS: Micros = 3 * SECOND;
 /// These parts have their own notes on the result of an action.
-const WITH_OWN_RESULT: [Extra; 4] = [Extra::Readers, Extra::WholeLogs, Extra::ShareNote, Extra::Numbers];
+const WITH_OWN_RESULT: [Extra; 4] =
+    [Extra::Readers, Extra::WholeLogs, Extra::ShareNote, Extra::Numbers];
 
 /// When a note has a certain rank.
 #[derive(Clone, Copy)]
@@ -98,15 +100,22 @@ impl<'a> Picture<'a> {
         match when {
             When::Always => true,
             When::ActionIsNew => self.at < world.observer.last_action + ACTION_IS_NEWS,
-            When::LossIsNew => self.is_news(Invariant::Acked) || self.is_news(Invariant::StoredOnce),
+            When::LossIsNew => {
+                self.is_news(Invariant::Acked) || self.is_news(Invariant::StoredOnce)
+            }
             When::SkipOrRepeatIsNew => {
-                let is_new = self.is_news(Invariant::Processed) || self.is_news(Invariant::ProcessedOnce);
+                let is_new =
+                    self.is_news(Invariant::Processed) || self.is_news(Invariant::ProcessedOnce);
                 is_new && !self.is_time(When::LossIsNew)
             }
-            When::PartitionHasNoLeader => self.rows.iter().any(|(id, _)| world.cluster().leader(*id).is_none()),
+            When::PartitionHasNoLeader => {
+                self.rows.iter().any(|(id, _)| world.cluster().leader(*id).is_none())
+            }
             When::ActionIsHeldUp => self.is_action_held_up(),
             When::ActionIsUnderWay => self.is_action_after_deploy() && self.is_action_under_way(),
-            When::ActionEndedPlainly => self.is_action_after_deploy() && self.is_result_new() && !self.has_finding(),
+            When::ActionEndedPlainly => {
+                self.is_action_after_deploy() && self.is_result_new() && !self.has_finding()
+            }
             When::ConsumersAreIdle => world.idle_consumers().next().is_some(),
         }
     }
@@ -123,8 +132,10 @@ impl<'a> Picture<'a> {
             return true;
         }
         let waits_for_session = who.up() && who.claims.is_empty() && silent.is_some();
-        // An eager stop, and a hand-over to this consumer, are told from the side of the unread partitions.
-        let is_about_partitions = who.up() && (self.world.settings().eager() || self.heir == Some(who.id));
+        // An eager stop, and a hand-over to this consumer, are told from the side of the unread
+        // partitions.
+        let is_about_partitions =
+            who.up() && (self.world.settings().eager() || self.heir == Some(who.id));
         let is_any_unread = self.rows.iter().any(|(_, part)| self.is_unread(*part));
         let waits_for_moves = !is_about_partitions && self.is_actions_rebalance() && is_any_unread;
         (waits_for_session || waits_for_moves) && !self.world.rollout.is_under_way()
@@ -132,7 +143,9 @@ impl<'a> Picture<'a> {
 
     fn is_action_under_way(&self) -> bool {
         let Some(who) = self.actor() else { return false };
-        self.is_actions_rebalance() || who.process.closing || self.world.system.start_time(who.id).is_some()
+        self.is_actions_rebalance()
+            || who.process.closing
+            || self.world.system.start_time(who.id).is_some()
     }
 
     /// Poll timeouts cause rebalances, too.
@@ -146,13 +159,16 @@ impl<'a> Picture<'a> {
 
     fn is_result_new(&self) -> bool {
         let last_phase = self.actor().and_then(|who| self.world.history_of(who).phases.last());
-        last_phase.is_some_and(|(since, _)| self.at < self.world.observer.quiet_since().max(*since) + MOVE_IS_NEWS)
+        last_phase.is_some_and(|(since, _)| {
+            self.at < self.world.observer.quiet_since().max(*since) + MOVE_IS_NEWS
+        })
     }
 
     /// Whether the run has more to tell than that an action has ended.
     fn has_finding(&self) -> bool {
         let world = self.world;
-        let have_producers_stopped = (world.observer.last_action..=self.at).contains(&world.system.producers.until);
+        let have_producers_stopped =
+            (world.observer.last_action..=self.at).contains(&world.system.producers.until);
         have_producers_stopped
             || world.idle_consumers().next().is_some()
             || world.observer.poll_timeouts > 0

@@ -1,4 +1,5 @@
-//! The note: the most important thing that is true at this moment. `note_priority.rs` decides which that is.
+//! The note: the most important thing that is true at this moment. `note_priority.rs` decides which
+//! that is.
 
 use super::consumers::Seat;
 use super::logs::{Log, MOVE_IS_NEWS};
@@ -31,14 +32,17 @@ pub(super) enum About {
 }
 
 impl About {
-    /// Only the lowest log is within reach: a line to any other would cross the logs below it. `seats` stand below it.
+    /// Only the lowest log is within reach: a line to any other would cross the logs below it.
+    /// `seats` stand below it.
     fn target(self, log: &Log, seats: &[Seat]) -> Option<Point> {
         let read_head = log.read_head().point(0.9, 1.0);
         let is_clear = |point: &Point| seats.last().is_none_or(|seat| seat.flank().x < point.x);
         match self {
             About::Waiting(id) if id != log.id || log.waiting().is_empty() => None,
             About::Waiting(_) => Some(log.waiting().point(0.8, 1.0)).filter(is_clear),
-            About::Consumer(who) if seats.is_empty() => (log.part.holder().reader() == Some(who)).then_some(read_head),
+            About::Consumer(who) if seats.is_empty() => {
+                (log.part.holder().reader() == Some(who)).then_some(read_head)
+            }
             About::Consumer(who) => seats.get(usize::from(who)).map(Seat::flank),
             About::ReadHead => Some(read_head),
             About::EndOfLog => Some(log.slot().point(0.8, 1.0)).filter(is_clear),
@@ -80,13 +84,14 @@ impl Picture<'_> {
         let unread = self.rows.iter().filter(|(_, part)| self.is_unread(*part));
         let &(id, part) = unread.max_by_key(|(_, part)| part.end() > 0)?;
         let name = |who| self.consumer_name(who);
-        let slow = self
-            .world
-            .consumers()
-            .iter()
-            .find(|it| it.slow_record().is_some() && !it.is_out() && self.world.settings().eager());
+        let slow =
+            self.world.consumers().iter().find(|it| {
+                it.slow_record().is_some() && !it.is_out() && self.world.settings().eager()
+            });
         let head = match (part.holder(), self.giver(part), self.heir, slow) {
-            (Holder::Silent(who), ..) if self.group.members.iter().any(|it| it.who == Some(who)) => {
+            (Holder::Silent(who), ..)
+                if self.group.members.iter().any(|it| it.who == Some(who)) =>
+            {
                 if self.world.settings().static_membership && self.world.has_closed(who) {
                     format!("{} is gone, but the place is kept.", name(who))
                 } else {
@@ -94,19 +99,30 @@ impl Picture<'_> {
                 }
             }
             (Holder::Silent(who), ..) => format!("{}’s session has ended.", name(who)),
-            _ if self.rows.iter().all(|(_, part)| self.giver(*part).is_some()) => "Every partition has stopped.".into(),
+            _ if self.rows.iter().all(|(_, part)| self.giver(*part).is_some()) => {
+                "Every partition has stopped.".into()
+            }
             (_, None, ..) => format!("Nobody has been given {}.", self.part_label(id)),
             (.., Some(slow)) => format!("The whole group waits for {}.", name(slow.id)),
             (_, Some(giver), Some(heir), _) if heir != giver.id => {
                 format!("{} has let go, {} has not begun.", name(giver.id), name(heir))
             }
-            (_, Some(giver), ..) => format!("{} no longer has {}.", name(giver.id), self.part_label(id)),
+            (_, Some(giver), ..) => {
+                format!("{} no longer has {}.", name(giver.id), self.part_label(id))
+            }
         };
         let detail = match self.world.producers_stopped() {
-            _ if part.history.holds.len() == 1 && held_since(part) > 0 && !self.world.system.in_progress() => {
+            _ if part.history.holds.len() == 1
+                && held_since(part) > 0
+                && !self.world.system.in_progress() =>
+            {
                 "The group waits for a metadata refresh."
             }
-            _ if self.rows.iter().all(|(id, part)| !self.is_unread(*part) || self.world.waiting_in(*id) == 0) => {
+            _ if self
+                .rows
+                .iter()
+                .all(|(id, part)| !self.is_unread(*part) || self.world.waiting_in(*id) == 0) =>
+            {
                 "No record waits there."
             }
             Some(_) => "Producers have stopped, so the pile does not grow.",
@@ -117,12 +133,20 @@ impl Picture<'_> {
 
     pub(super) fn on_newcomer(&self) -> Option<Note> {
         let world = self.world;
-        let newest = world.consumers().last().filter(|it| self.shows(Extra::NewcomerNote) && it.up())?;
-        let slow =
-            world.consumers().iter().find(|it| it.slow_record().is_some() && !world.observer.rebalances.is_empty())?;
-        let state = if newest.claims.is_empty() { "has no partition yet" } else { "is already reading" };
+        let newest =
+            world.consumers().last().filter(|it| self.shows(Extra::NewcomerNote) && it.up())?;
+        let slow = world
+            .consumers()
+            .iter()
+            .find(|it| it.slow_record().is_some() && !world.observer.rebalances.is_empty())?;
+        let state =
+            if newest.claims.is_empty() { "has no partition yet" } else { "is already reading" };
         let detail = format!("{} is still busy.", self.consumer_name(slow.id));
-        note(&format!("{} {state}.", self.consumer_name(newest.id)), &detail, Some(About::Consumer(newest.id)))
+        note(
+            &format!("{} {state}.", self.consumer_name(newest.id)),
+            &detail,
+            Some(About::Consumer(newest.id)),
+        )
     }
 
     pub(super) fn on_members(&self) -> Option<Note> {
@@ -132,7 +156,9 @@ impl Picture<'_> {
             let job = who.unprocessed.front();
             let (state, detail) = match who.phase {
                 Phase::Hung => ("is frozen", "The others go on reading."),
-                _ if self.is_commit_rejected(who) => ("is back, but too late", "The coordinator refuses the commit."),
+                _ if self.is_commit_rejected(who) => {
+                    ("is back, but too late", "The coordinator refuses the commit.")
+                }
                 _ if self.rejection_of(who).is_some() => {
                     ("is back, but too late", "The partitions have other consumers.")
                 }
@@ -166,11 +192,16 @@ impl Picture<'_> {
     pub(super) fn on_rebalance(&self) -> Option<Note> {
         let world = self.world;
         let rebalance = world.observer.rebalances.last().filter(|_| self.is_rebalancing())?;
-        note(&(world.naming().with_names(&rebalance.cause) + "."), "The partitions have to be shared anew.", None)
+        note(
+            &(world.naming().with_names(&rebalance.cause) + "."),
+            "The partitions have to be shared anew.",
+            None,
+        )
     }
 
     pub(super) fn on_back_pressure(&self) -> Option<Note> {
-        let paused = self.world.consumers().iter().rfind(|who| who.claims.iter().any(|claim| claim.paused));
+        let paused =
+            self.world.consumers().iter().rfind(|who| who.claims.iter().any(|claim| claim.paused));
         let name = self.consumer_name(paused.filter(|_| self.shows(Extra::Fetched))?.id);
         note(&format!("{name} has paused, but still polls."), "New records wait in the log.", None)
     }
@@ -178,13 +209,26 @@ impl Picture<'_> {
     pub(super) fn on_records(&self) -> Option<Note> {
         let (stats, settings) = (&self.world.observer.stats, self.world.settings());
         if stats.skipped > 0 && !self.shows(Extra::WholeLogs) {
-            let commits_early = settings.commits_early() || !self.world.settings().processes_in_poll_loop();
-            let detail = if settings.reset == OffsetReset::Latest && !commits_early { WHY_LATEST_SKIPS } else { "" };
-            return note(&format!("The group has skipped {}.", count(stats.skipped, "record")), detail, None);
+            let commits_early =
+                settings.commits_early() || !self.world.settings().processes_in_poll_loop();
+            let detail = if settings.reset == OffsetReset::Latest && !commits_early {
+                WHY_LATEST_SKIPS
+            } else {
+                ""
+            };
+            return note(
+                &format!("The group has skipped {}.", count(stats.skipped, "record")),
+                detail,
+                None,
+            );
         }
-        let faults =
-            [(stats.skipped, "never processed"), (stats.set_aside, "set aside"), (stats.again, "processed twice")];
-        let (records, fate) = faults.into_iter().find(|(records, _)| *records > 0 && self.shows(Extra::WholeLogs))?;
+        let faults = [
+            (stats.skipped, "never processed"),
+            (stats.set_aside, "set aside"),
+            (stats.again, "processed twice"),
+        ];
+        let (records, fate) =
+            faults.into_iter().find(|(records, _)| *records > 0 && self.shows(Extra::WholeLogs))?;
         note(&format!("In red: {}, {fate}.", count(records, "record")), "", None)
     }
 
@@ -192,7 +236,11 @@ impl Picture<'_> {
         self.world.settings().second_group_start()?;
         let name = self.world.naming().group_title(SECOND_GROUP);
         let Some(billing) = self.world.second_progress() else {
-            return note(&format!("{name} has not started yet."), "It will be a new group, without offsets.", None);
+            return note(
+                &format!("{name} has not started yet."),
+                "It will be a new group, without offsets.",
+                None,
+            );
         };
         if billing.skipped > 0 {
             let head = format!("{name} has skipped {}.", count(billing.skipped, "old record"));
@@ -224,7 +272,9 @@ impl Picture<'_> {
 
     pub(super) fn on_deploy(&self) -> Option<Note> {
         let (world, deploy) = (self.world, &self.world.rollout);
-        let ended = deploy.ended.filter(|ended| world.observer.rebalances.last().is_none_or(|it| it.began < *ended))?;
+        let ended = deploy
+            .ended
+            .filter(|ended| world.observer.rebalances.last().is_none_or(|it| it.began < *ended))?;
         let longest = length(world.pauses(deploy.began, ended).longest);
         let rebalances = count(world.observer.rebalances_since(deploy.began), "rebalance");
         let head = format!("The deploy’s longest pause was {longest}.");
@@ -234,7 +284,11 @@ impl Picture<'_> {
             return Some(note);
         }
         let Some(waits) = world.longest_pause_waits(deploy.began, ended) else {
-            return note(&head, &format!("It took {}, with {rebalances}.", secs(ended - deploy.began)), None);
+            return note(
+                &head,
+                &format!("It took {}, with {rebalances}.", secs(ended - deploy.began)),
+                None,
+            );
         };
         let [_, advice, short] = waits.advice(world.settings());
         Some(Note { text: note_text(&head, &advice).or(&short), about: None })
@@ -251,8 +305,11 @@ impl Picture<'_> {
             .first_topic_part_of(1)
             .filter(|id| world.system.producers.hot > 0 && world.waiting_in(*id) >= BACKLOG)?;
         let part = world.part(id)?;
-        let head =
-            format!("{} is behind, with a lag of {}.", self.consumer_name(part.holder().reader()?), number(part.lag()));
+        let head = format!(
+            "{} is behind, with a lag of {}.",
+            self.consumer_name(part.holder().reader()?),
+            number(part.lag())
+        );
         note(&head, "Idle consumers cannot share a hot key.", None)
     }
 
@@ -263,33 +320,54 @@ impl Picture<'_> {
             1 => format!("{} has nothing to read.", self.consumer_name(first.id)),
             idle => format!("{idle} of {} consumers are idle.", world.shares().len()),
         };
-        let [long, short] = world.idle_cause(first).wordings().map(|cause| capitalised(&cause) + ".");
-        Some(Note { text: note_text(&head, &long).or(&short), about: Some(About::Consumer(first.id)) })
+        let [long, short] =
+            world.idle_cause(first).wordings().map(|cause| capitalised(&cause) + ".");
+        Some(Note {
+            text: note_text(&head, &long).or(&short),
+            about: Some(About::Consumer(first.id)),
+        })
     }
 
     pub(super) fn on_shares(&self) -> Option<Note> {
         let world = self.world;
         let is_news = |ended| self.at < ended + MOVE_IS_NEWS || self.shows(Extra::Readers);
-        let last = world.observer.rebalances.last().filter(|it| it.moved > 0 && it.ended.is_some_and(is_news))?;
+        let last = world
+            .observer
+            .rebalances
+            .last()
+            .filter(|it| it.moved > 0 && it.ended.is_some_and(is_news))?;
         if self.shows(Extra::Readers) {
-            let head = format!("The longest pause so far is {}.", length(world.pauses(0, self.at).longest));
-            return note(&head, &format!("The last rebalance moved {}.", count(last.moved, "partition")), None);
+            let head = format!(
+                "The longest pause so far is {}.",
+                length(world.pauses(0, self.at).longest)
+            );
+            return note(
+                &head,
+                &format!("The last rebalance moved {}.", count(last.moved, "partition")),
+                None,
+            );
         }
         let head = "The rebalance is over.";
-        self.with_restart_outcome(head)
-            .or_else(|| note(head, &format!("It has moved {}.", count(last.moved, "partition")), None))
+        self.with_restart_outcome(head).or_else(|| {
+            note(head, &format!("It has moved {}.", count(last.moved, "partition")), None)
+        })
     }
 
     pub(super) fn on_reading(&self) -> Option<Note> {
         let world = self.world;
         if self.shows(Extra::Brokers) {
-            return note("Every partition has a leader.", "A crown marks it, and a tick a replica in sync.", None);
+            return note(
+                "Every partition has a leader.",
+                "A crown marks it, and a tick a replica in sync.",
+                None,
+            );
         }
-        let first_key = if world.naming().is_plain() && world.settings().keys > 0 && !world.setup.is_pasted {
-            Some("record with key k1")
-        } else {
-            world.naming().product_of(1).map(|product| product.name())
-        };
+        let first_key =
+            if world.naming().is_plain() && world.settings().keys > 0 && !world.setup.is_pasted {
+                Some("record with key k1")
+            } else {
+                world.naming().product_of(1).map(|product| product.name())
+            };
         if let Some(record) = first_key.filter(|_| self.shows(Extra::Keys)) {
             let home = self.first_topic_part_of(1)?;
             return note(
@@ -298,13 +376,19 @@ impl Picture<'_> {
                 Some(About::Waiting(home)),
             );
         }
-        if let Some((_, part)) = self.rows.first().filter(|_| self.shows(Extra::CloseUp) && self.is_one_log()) {
+        if let Some((_, part)) =
+            self.rows.first().filter(|_| self.shows(Extra::CloseUp) && self.is_one_log())
+        {
             let head = format!("Offset {} is committed.", part.done_to());
             return note(&head, "A new consumer would begin here.", Some(About::Bookmark));
         }
         if let Some((id, part)) = self.rows.first().filter(|_| self.shows(Extra::Numbers)) {
             let detail = format!("A new consumer of {} would begin there.", self.part_label(*id));
-            return note(&format!("The top log’s committed offset is {}.", part.done_to()), &detail, None);
+            return note(
+                &format!("The top log’s committed offset is {}.", part.done_to()),
+                &detail,
+                None,
+            );
         }
         if world.settings().keys == 0 && self.shows(Extra::WholeLogs) {
             return note("Each batch goes to any partition.", "", None);
@@ -334,22 +418,35 @@ impl Picture<'_> {
             waiting @ BACKLOG.. => {
                 let head = format!("{reader} is behind.");
                 match world.overload().filter(|it| it.round_trip.is_some()) {
-                    Some(overload) => Some(Note { text: overload_text(&head, overload), about: None }),
-                    None => {
-                        note(&head, &format!("{} wait in {log}.", count(waiting, "record")), Some(About::Waiting(id)))
+                    Some(overload) => {
+                        Some(Note { text: overload_text(&head, overload), about: None })
                     }
+                    None => note(
+                        &head,
+                        &format!("{} wait in {log}.", count(waiting, "record")),
+                        Some(About::Waiting(id)),
+                    ),
                 }
             }
             _ if keyless > 0 => {
-                let detail = format!("The records have only {}.", count(world.settings().keys, "key"));
-                note(&format!("No key goes to {} of the partitions.", number(keyless)), &detail, None)
+                let detail =
+                    format!("The records have only {}.", count(world.settings().keys, "key"));
+                note(
+                    &format!("No key goes to {} of the partitions.", number(keyless)),
+                    &detail,
+                    None,
+                )
             }
             _ if self.rows.len() == 1 => note(
                 "New records go to the end.",
                 &format!("{reader} reads from left to right."),
                 Some(About::EndOfLog),
             ),
-            _ => note("Every partition has one consumer.", "Each reads at its own pace.", Some(About::ReadHead)),
+            _ => note(
+                "Every partition has one consumer.",
+                "Each reads at its own pace.",
+                Some(About::ReadHead),
+            ),
         }
     }
 }

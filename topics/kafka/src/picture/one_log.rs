@@ -1,4 +1,5 @@
-//! A single log, across the whole picture: its producer stands above its end, and its consumers below.
+//! A single log, across the whole picture: its producer stands above its end, and its consumers
+//! below.
 
 use super::consumers::Seat;
 use super::{Extra, Picture};
@@ -12,7 +13,9 @@ const LARGEST_GEAR: Em = Em(7.0);
 impl Picture<'_> {
     /// Whether there is little enough to draw for this form.
     pub(super) fn is_one_log(&self) -> bool {
-        let needs_columns = [Extra::Coordinator, Extra::Brokers, Extra::Readers].into_iter().any(|it| self.shows(it));
+        let needs_columns = [Extra::Coordinator, Extra::Brokers, Extra::Readers]
+            .into_iter()
+            .any(|it| self.shows(it));
         self.rows.len() == 1
             && (self.world.system.producers.all.len() == 1 || self.shows(Extra::CloseUp))
             && self.world.consumers().len() <= MOST_CONSUMERS
@@ -33,8 +36,10 @@ impl Picture<'_> {
         let count = self.world.consumers().len();
         let (title, below) = below.split_left(below.w / 4.0);
         let below = below.left_part(title.w * count as f32).bottom_part(0.85 * below.h);
-        let seats =
-            Vec::from_iter((0..count).map(|index| Seat::over_name(sketch, below.column(index, count), LARGEST_GEAR)));
+        let seats = Vec::from_iter(
+            (0..count)
+                .map(|index| Seat::over_name(sketch, below.column(index, count), LARGEST_GEAR)),
+        );
         let logs = self.logs(sketch, row);
         self.draw_partitions(sketch, row, &logs, &seats);
         self.draw_consumers(sketch, &seats);
@@ -46,7 +51,11 @@ impl Picture<'_> {
             self.draw_person(sketch, person, 0);
             let tip = log.slot().top_middle().up(sketch.space.small);
             let start = person.bottom_middle().down(sketch.space.small);
-            self.draw_way(sketch, log, &Path::at(start).sweep_upright_to(tip.up((tip.y - start.y) / 2.0)).line_to(tip));
+            self.draw_way(
+                sketch,
+                log,
+                &Path::at(start).sweep_upright_to(tip.up((tip.y - start.y) / 2.0)).line_to(tip),
+            );
         }
         self.draw_note(
             sketch,

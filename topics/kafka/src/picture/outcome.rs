@@ -1,4 +1,5 @@
-//! Notes on what a run has come to, so that its last frame still shows the consequence of a setting or an action.
+//! Notes on what a run has come to, so that its last frame still shows the consequence of a setting
+//! or an action.
 
 use super::notes::{Note, note_text};
 use super::{Extra, Picture};
@@ -19,7 +20,10 @@ impl Picture<'_> {
         let batch = duration(settings.full_batch_time());
         let limit = duration(settings.max_poll_interval.micros());
         let long = format!("A full batch takes {batch}; max.poll.interval.ms allows {limit}.");
-        Some(Note::plain(note_text(&head, &long).or(&format!("A full batch takes {batch}; the limit is {limit}."))))
+        Some(Note::plain(
+            note_text(&head, &long)
+                .or(&format!("A full batch takes {batch}; the limit is {limit}.")),
+        ))
     }
 
     pub(super) fn on_poll_timeouts(&self) -> Option<Note> {
@@ -27,7 +31,9 @@ impl Picture<'_> {
         match self.world.observer.poll_timeouts {
             0 => None,
             1 => Some(self.with_costs("A consumer missed its poll deadline.")),
-            timeouts => Some(self.with_costs(&format!("Consumers missed {} poll deadlines.", number(timeouts)))),
+            timeouts => Some(
+                self.with_costs(&format!("Consumers missed {} poll deadlines.", number(timeouts))),
+            ),
         }
     }
 

@@ -22,14 +22,18 @@ impl Picture<'_> {
             Action::Fail(broker) => return self.on_broker_action(*broker, "has failed"),
             Action::Repair(broker) => return self.on_broker_action(*broker, "starts again"),
             Action::Wipe(broker) => return self.on_broker_action(*broker, "has lost its disk"),
-            Action::Replace(broker) => return self.on_broker_action(*broker, "starts with an empty disk"),
+            Action::Replace(broker) => {
+                return self.on_broker_action(*broker, "starts with an empty disk");
+            }
             Action::Subscribe(who, _) | Action::Unsubscribe(who, _) => {
                 format!("{}’s subscription changes.", self.consumer_name((who - 1) as ConsumerId))
             }
             Action::Slow(..) if world.producers_stopped().is_some() && world.unprocessed() == 0 => {
                 "No record is left to be slow.".into()
             }
-            Action::Slow(who, _) => format!("{} gets a slow record.", self.consumer_name((who - 1) as ConsumerId)),
+            Action::Slow(who, _) => {
+                format!("{} gets a slow record.", self.consumer_name((who - 1) as ConsumerId))
+            }
             _ => return self.on_actor(),
         };
         note(&head, "", None)
@@ -58,7 +62,9 @@ impl Picture<'_> {
         let share = world.partitions().filter(|part| part.is_of(who.id)).count();
         let reads = format!("now reads {}", count(share, "partition"));
         let state = match who.phase {
-            Phase::Down if has_closed && is_member && who.instance.is_some() => "is gone, but the place is kept",
+            Phase::Down if has_closed && is_member && who.instance.is_some() => {
+                "is gone, but the place is kept"
+            }
             Phase::Down if world.system.start_time(who.id).is_some() => "restarts",
             Phase::Down if has_closed => "has left",
             Phase::Down if is_member => "is down, but still a member",
@@ -70,13 +76,16 @@ impl Picture<'_> {
             _ if self.silent_member().is_some() => "has no partition yet",
             _ => return self.on_idle(),
         };
-        let rebalance = world
-            .observer
-            .rebalances
-            .last()
-            .filter(|it| it.ended > Some(world.observer.last_action) && !world.system.in_progress());
-        let result = rebalance.map(|it| format!("The rebalance has moved {}.", count(it.moved, "partition")));
-        note(&format!("{} {state}.", self.consumer_name(who.id)), &self.wait(who).or(result).unwrap_or_default(), None)
+        let rebalance = world.observer.rebalances.last().filter(|it| {
+            it.ended > Some(world.observer.last_action) && !world.system.in_progress()
+        });
+        let result = rebalance
+            .map(|it| format!("The rebalance has moved {}.", count(it.moved, "partition")));
+        note(
+            &format!("{} {state}.", self.consumer_name(who.id)),
+            &self.wait(who).or(result).unwrap_or_default(),
+            None,
+        )
     }
 
     pub(super) fn on_deploy_step(&self) -> Option<Note> {
@@ -84,7 +93,8 @@ impl Picture<'_> {
         let progress = world.rollout.progress()?;
         let (who, doing) = match world.rollout.current {
             None => {
-                let wait = self.session_wait().unwrap_or("It begins when the rebalance is over.".into());
+                let wait =
+                    self.session_wait().unwrap_or("It begins when the rebalance is over.".into());
                 return note("The deploy waits for a stable group.", &wait, None);
             }
             Some((who, Stage::Restarting)) => (who, "restarts"),
@@ -114,10 +124,9 @@ impl Picture<'_> {
             Some(wait) => return Some(wait),
             None if world.shares().is_empty() => "No consumer is left to read.",
             None if !self.is_rebalancing() => return None,
-            None if world
-                .consumers()
-                .iter()
-                .any(|it| world.history_of(it).late_since.is_some() && it.slow_record().is_some()) =>
+            None if world.consumers().iter().any(|it| {
+                world.history_of(it).late_since.is_some() && it.slow_record().is_some()
+            }) =>
             {
                 "The rebalance waits for a slow record."
             }
@@ -133,17 +142,23 @@ impl Picture<'_> {
         let member = self.silent_member()?;
         let name = self.consumer_name(member.who?);
         let process = if member.is_replaced { "’s old process" } else { "" };
-        Some(format!("Kafka waits {} s more for {name}{process}.", self.seconds_until(member.session_ends?)))
+        Some(format!(
+            "Kafka waits {} s more for {name}{process}.",
+            self.seconds_until(member.session_ends?)
+        ))
     }
 
-    /// A member that sends no heartbeats, and has not asked to leave: that of the latest action, if there is a choice.
+    /// A member that sends no heartbeats, and has not asked to leave: that of the latest action, if
+    /// there is a choice.
     pub(super) fn silent_member(&self) -> Option<&MemberView> {
         let is_silent = |who: &Consumer| {
-            who.phase == Phase::Hung || !who.up() && (who.instance.is_some() || !self.world.has_closed(who.id))
+            who.phase == Phase::Hung
+                || !who.up() && (who.instance.is_some() || !self.world.has_closed(who.id))
         };
         let members = self.group.members.iter();
-        let silent = members
-            .filter(|it| it.is_replaced || it.who.and_then(|who| self.world.consumer(who)).is_some_and(is_silent));
+        let silent = members.filter(|it| {
+            it.is_replaced || it.who.and_then(|who| self.world.consumer(who)).is_some_and(is_silent)
+        });
         silent.max_by_key(|it| it.who == self.actor().map(|who| who.id))
     }
 

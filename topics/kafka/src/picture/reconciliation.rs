@@ -1,4 +1,5 @@
-//! KIP-848: each member's target at the coordinator, what the member has, and the heartbeat with the difference.
+//! KIP-848: each member's target at the coordinator, what the member has, and the heartbeat with
+//! the difference.
 
 use super::Picture;
 use super::cards::{HIGHEST_HAND, card_in, draw_ground, members_track};
@@ -49,7 +50,9 @@ impl Picture<'_> {
             [
                 Track::fixed(LINE_HEIGHT * sketch.em + sketch.space.small),
                 hand(),
-                Track::share(1.6).at_least(LOWEST_WIRE * sketch.em).at_most(HIGHEST_WIRE * sketch.em),
+                Track::share(1.6)
+                    .at_least(LOWEST_WIRE * sketch.em)
+                    .at_most(HIGHEST_WIRE * sketch.em),
                 hand(),
                 members_track(sketch),
                 Track::fixed(sketch.space.medium),
@@ -57,8 +60,10 @@ impl Picture<'_> {
             ],
         );
         let heartbeat = if sketch.size == Size::Phone { "" } else { "heartbeat" };
-        let names = [Text::name("target").small(), Text::soft(heartbeat), Text::name("has").small()];
-        let [margin, table] = hands.columns(sketch.space.small, [sketch.column_for(&names), Track::rest()]);
+        let names =
+            [Text::name("target").small(), Text::soft(heartbeat), Text::name("has").small()];
+        let [margin, table] =
+            hands.columns(sketch.space.small, [sketch.column_for(&names), Track::rest()]);
         for (name, row) in names.into_iter().zip([targets, wires.top_part(wires.h / 2.0), hands]) {
             sketch.label(name, Place::right_in(margin.in_row(row)));
         }
@@ -68,24 +73,33 @@ impl Picture<'_> {
         let epoch = Text::soft(&format!("group epoch {}", self.group.epoch));
         sketch.label(Text::name("Coordinator").then(epoch), Place::inside(table.in_row(heading)));
 
-        let capacity = members.iter().map(|it| it.target.len().max(it.who.claims.len())).max().unwrap_or(0);
+        let capacity =
+            members.iter().map(|it| it.target.len().max(it.who.claims.len())).max().unwrap_or(0);
         for member in &members {
             let who = member.who;
-            let [target, wire, hand] =
-                [targets, wires, hands].map(|row| self.column_of(sketch, table.in_row(row), who.id));
+            let [target, wire, hand] = [targets, wires, hands]
+                .map(|row| self.column_of(sketch, table.in_row(row), who.id));
             draw_ground(sketch, hand);
             let mut cards = member.target.clone();
-            cards.extend(who.claims.iter().map(|it| it.part).filter(|id| !member.target.contains(id)));
+            cards.extend(
+                who.claims.iter().map(|it| it.part).filter(|id| !member.target.contains(id)),
+            );
             for (index, &id) in cards.iter().enumerate() {
                 let owner = target_owner(&members, id);
                 let colour = owner.map_or(Token::Soft, colour_of);
                 let stays = self.world.part(id).and_then(|part| self.owner_before(part)) == owner;
                 let look = if stays { Look::Tinted(colour) } else { Look::Solid(colour) };
-                let [upper, lower] = [target, hand].map(|row| card_in(sketch, row, index, cards.len(), capacity));
+                let [upper, lower] =
+                    [target, hand].map(|row| card_in(sketch, row, index, cards.len(), capacity));
                 if owner == Some(who.id) {
                     self.draw_card(sketch, upper, id, look);
                 }
-                self.draw_card(sketch, lower, id, if who.claim(id).is_some() { look } else { Look::Ghost(colour) });
+                self.draw_card(
+                    sketch,
+                    lower,
+                    id,
+                    if who.claim(id).is_some() { look } else { Look::Ghost(colour) },
+                );
             }
             self.draw_heartbeat(sketch, wire, member);
             let status = match who.slow_record() {
@@ -98,18 +112,22 @@ impl Picture<'_> {
     }
 
     fn member_in<'a>(&self, group: &Modern, who: &'a Consumer) -> Member<'a> {
-        let Some(known) = group.members().find(|it| self.world.system.owners.members.get(it.member) == Some(&who.id))
+        let Some(known) = group
+            .members()
+            .find(|it| self.world.system.owners.members.get(it.member) == Some(&who.id))
         else {
             return Member { who, target: Vec::new(), assigned: Vec::new(), last_heartbeat: None };
         };
-        let ids =
-            |parts: &[Tp]| -> Vec<PartId> { parts.iter().filter_map(|tp| self.world.cluster().part_of(*tp)).collect() };
+        let ids = |parts: &[Tp]| -> Vec<PartId> {
+            parts.iter().filter_map(|tp| self.world.cluster().part_of(*tp)).collect()
+        };
         let session = self.world.settings().session_timeout.micros();
         let last_heartbeat = known.session_ends.map(|ends| ends.saturating_sub(session));
         Member { who, target: ids(known.target), assigned: ids(known.assigned), last_heartbeat }
     }
 
-    /// A heart in a ring that runs out at the next heartbeat, and the response, which is dashed until it is sent.
+    /// A heart in a ring that runs out at the next heartbeat, and the response, which is dashed
+    /// until it is sent.
     fn draw_heartbeat(&self, sketch: &mut Sketch, area: Area, member: &Member) {
         let Some(last) = member.last_heartbeat else { return };
         let colour = colour_of(member.who.id);
@@ -121,7 +139,8 @@ impl Picture<'_> {
         }
         let centre = area.point(0.5, 0.25);
         let radius = (LARGEST_RING * sketch.em).min(area.h / 6.0);
-        let left = 1.0 - between(self.at, last, last + Config::default().consumer_heartbeat_interval);
+        let left =
+            1.0 - between(self.at, last, last + Config::default().consumer_heartbeat_interval);
         sketch.circle(centre, radius, Style::filled(Token::Card));
         sketch.timer_ring(centre, radius, left, Token::Soft);
         sketch.heart(centre, radius / 2.0);
@@ -134,10 +153,13 @@ impl Picture<'_> {
         }
     }
 
-    /// What the latest rebalance changes for a member. If it both loses and gains partitions, the loss comes first.
+    /// What the latest rebalance changes for a member. If it both loses and gains partitions, the
+    /// loss comes first.
     fn response_to(&self, member: &Member) -> Option<(String, Look)> {
         let who = member.who;
-        let is_changed = |id: PartId, part| member.target.contains(&id) != (self.owner_before(part) == Some(who.id));
+        let is_changed = |id: PartId, part| {
+            member.target.contains(&id) != (self.owner_before(part) == Some(who.id))
+        };
         let changes = || self.rows.iter().filter(|(id, part)| is_changed(*id, *part));
         let has_surplus = who.claims.iter().any(|it| !member.target.contains(&it.part));
         let gains = !has_surplus && changes().any(|(id, _)| member.target.contains(id));
@@ -147,7 +169,8 @@ impl Picture<'_> {
             return None;
         }
         let is_sent = named().all(|(id, _)| member.assigned.contains(id) == gains);
-        let look = if is_sent { Look::Solid(colour_of(who.id)) } else { Look::Ghost(colour_of(who.id)) };
+        let look =
+            if is_sent { Look::Solid(colour_of(who.id)) } else { Look::Ghost(colour_of(who.id)) };
         Some((format!("{} {}", if gains { "assign" } else { "revoke" }, numbers.join(", ")), look))
     }
 
@@ -158,19 +181,25 @@ impl Picture<'_> {
         let name = |who| self.consumer_name(who);
         for &(id, _) in &self.rows {
             let holder = members.iter().find(|it| it.who.claim(id).is_some()).map(|it| it.who.id);
-            let Some(taker) = target_owner(members, id).filter(|it| Some(*it) != holder).map(name) else { continue };
+            let Some(taker) = target_owner(members, id).filter(|it| Some(*it) != holder).map(name)
+            else {
+                continue;
+            };
             let partition = self.part_label(id);
             let is_busy = holder.and_then(|who| self.world.consumer(who)?.slow_record()).is_some();
             return match holder.map(name) {
-                Some(giver) if is_busy => {
-                    note_text(&format!("{giver} is too busy to let go."), &format!("{taker} waits for {partition}."))
-                }
-                Some(giver) => {
-                    note_text(&format!("{giver} still has {partition}."), &format!("The target gives it to {taker}."))
-                }
-                None => {
-                    note_text(&format!("Nobody has {partition}."), &format!("It waits for {taker}’s next heartbeat."))
-                }
+                Some(giver) if is_busy => note_text(
+                    &format!("{giver} is too busy to let go."),
+                    &format!("{taker} waits for {partition}."),
+                ),
+                Some(giver) => note_text(
+                    &format!("{giver} still has {partition}."),
+                    &format!("The target gives it to {taker}."),
+                ),
+                None => note_text(
+                    &format!("Nobody has {partition}."),
+                    &format!("It waits for {taker}’s next heartbeat."),
+                ),
             };
         }
         note_text("Every member has its target.", "")

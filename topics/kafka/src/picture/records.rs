@@ -1,5 +1,5 @@
-//! The records in a log: products, parcels where there are more keys than products, and stripes where they are squeezed.
-//! Plain records show their offsets.
+//! The records in a log: products, parcels where there are more keys than products, and stripes
+//! where they are squeezed. Plain records show their offsets.
 
 use super::logs::Log;
 use super::{Extra, Picture};
@@ -29,7 +29,11 @@ impl Picture<'_> {
     }
 
     pub(super) fn record_colour(&self, key: KeyId) -> Token {
-        if self.shows_offsets() && self.view.lit() != Some(subjects::key(key)) { Token::Soft } else { key_colour(key) }
+        if self.shows_offsets() && self.view.lit() != Some(subjects::key(key)) {
+            Token::Soft
+        } else {
+            key_colour(key)
+        }
     }
 
     /// The width of a cell that holds any offset of these logs. `None` if they are not written.
@@ -37,7 +41,12 @@ impl Picture<'_> {
         if !self.shows_offsets() || cell_height < LOWEST_WRITTEN_CELL * sketch.em {
             return None;
         }
-        let highest = self.rows.iter().map(|(_, part)| part.end()).max().filter(|it| *it <= HIGHEST_WRITTEN_OFFSET)?;
+        let highest = self
+            .rows
+            .iter()
+            .map(|(_, part)| part.end())
+            .max()
+            .filter(|it| *it <= HIGHEST_WRITTEN_OFFSET)?;
         Some(sketch.width_of(&Text::name(&"0".repeat(highest.to_string().len())).small()) + THIN)
     }
 
@@ -48,8 +57,12 @@ impl Picture<'_> {
         while let Some(record) = log.part.record(offset) {
             let next = offset.saturating_add(stride).min(log.part.end());
             let cell = log.cells(offset, next);
-            let is_lit = self.view.lit().map_or(self.shows(Extra::Keys), |lit| lit == subjects::key(record.key));
-            let is_faulty = (offset..next).take(MOST_EXAMINED).any(|offset| self.is_faulty(log, offset));
+            let is_lit = self
+                .view
+                .lit()
+                .map_or(self.shows(Extra::Keys), |lit| lit == subjects::key(record.key));
+            let is_faulty =
+                (offset..next).take(MOST_EXAMINED).any(|offset| self.is_faulty(log, offset));
             let ink = match self.record_colour(record.key) {
                 _ if is_faulty => Token::Red.into(),
                 colour if offset < log.head && !is_lit => Ink::with_alpha(colour, PROCESSED_ALPHA),
@@ -64,7 +77,11 @@ impl Picture<'_> {
             } else {
                 walls = walls.jump_to(cell.top_left()).line_to(cell.bottom_left());
                 if is_faulty {
-                    sketch.rect(cell, 0.0, Style::filled(tint(Token::Red)).outlined(Token::Red, MEDIUM));
+                    sketch.rect(
+                        cell,
+                        0.0,
+                        Style::filled(tint(Token::Red)).outlined(Token::Red, MEDIUM),
+                    );
                 }
                 self.draw_cell(sketch, log, record, offset, ink);
             }
@@ -76,15 +93,24 @@ impl Picture<'_> {
             && let Some(claim) = self.world.consumer(who).and_then(|it| it.claim(log.id))
         {
             let colour = colour_of(who);
-            sketch.rect(log.cells(log.head, claim.position), 0.0, Style::filled(tint(colour)).outlined(colour, MEDIUM));
+            sketch.rect(
+                log.cells(log.head, claim.position),
+                0.0,
+                Style::filled(tint(colour)).outlined(colour, MEDIUM),
+            );
         }
     }
 
     /// Whether a record is poison or was passed over. Whole logs also show the repeated ones.
     fn is_faulty(&self, log: &Log, offset: u64) -> bool {
-        let fate = log.part.record(offset).and_then(|record| self.world.observer.fates.get(record.id as usize));
+        let fate = log
+            .part
+            .record(offset)
+            .and_then(|record| self.world.observer.fates.get(record.id as usize));
         fate.is_some_and(|it| {
-            it.poison || it.processed > 1 && self.shows(Extra::WholeLogs) || it.processed == 0 && offset < log.head
+            it.poison
+                || it.processed > 1 && self.shows(Extra::WholeLogs)
+                || it.processed == 0 && offset < log.head
         })
     }
 
@@ -92,7 +118,11 @@ impl Picture<'_> {
         let cell = log.cells(offset, offset + 1);
         // The records of a pasted backlog are not known one by one.
         if self.world.observer.fates.get(record.id as usize).is_some() {
-            sketch.hit_area(cell.scaled(0.5), subjects::record(record.id), &format!("offset {offset}"));
+            sketch.hit_area(
+                cell.scaled(0.5),
+                subjects::record(record.id),
+                &format!("offset {offset}"),
+            );
         }
         if self.shows(Extra::CloseUp) {
             let (sign, foot) = cell.split_bottom(LINE_HEIGHT * sketch.em);
@@ -103,9 +133,15 @@ impl Picture<'_> {
             let digits = offset.to_string();
             let text = match offset < log.head {
                 _ if self.is_faulty(log, offset) => Text::name(&digits).ink(Token::Red),
-                _ if self.view.lit() == Some(subjects::key(record.key)) => Text::name(&digits).ink(ink),
+                _ if self.view.lit() == Some(subjects::key(record.key)) => {
+                    Text::name(&digits).ink(ink)
+                }
                 true => Text::soft(&digits),
-                false => Text::name(&digits).ink(if self.is_unread(log.part) { Token::Red } else { Token::Ink }),
+                false => Text::name(&digits).ink(if self.is_unread(log.part) {
+                    Token::Red
+                } else {
+                    Token::Ink
+                }),
             };
             // The oldest cell is cut off while it slides out.
             if cell.w + HAIRLINE >= log.pitch {
@@ -124,11 +160,17 @@ impl Picture<'_> {
             }
             return self.draw_key(sketch, cell, record.key, ink);
         }
-        let has_plain_key =
-            self.shows(Extra::Keys) && record.key > 0 && self.world.naming().product_of(record.key).is_none();
-        let is_numbered = self.shows(Extra::Numbers) && (log.id == 0 || offset == log.part.done_to());
-        let written = if is_numbered { Some(offset) } else { has_plain_key.then_some(record.key.into()) };
-        match written.map(|it| Text::soft(&number(it))).filter(|text| sketch.width_of(text) < cell.w) {
+        let has_plain_key = self.shows(Extra::Keys)
+            && record.key > 0
+            && self.world.naming().product_of(record.key).is_none();
+        let is_numbered =
+            self.shows(Extra::Numbers) && (log.id == 0 || offset == log.part.done_to());
+        let written =
+            if is_numbered { Some(offset) } else { has_plain_key.then_some(record.key.into()) };
+        match written
+            .map(|it| Text::soft(&number(it)))
+            .filter(|text| sketch.width_of(text) < cell.w)
+        {
             Some(text) => sketch.label(text.optional(), Place::at(cell.middle())),
             None => self.draw_key(sketch, cell, record.key, ink),
         }
@@ -136,8 +178,16 @@ impl Picture<'_> {
 
     /// The sign of a record with this key, in the middle of an area.
     pub(super) fn draw_key(&self, sketch: &mut Sketch, area: Area, key: KeyId, ink: Ink) {
-        const PARCEL: [(f32, f32); 8] =
-            [(0.1, 0.15), (0.4, 0.15), (0.4, 0.45), (0.6, 0.45), (0.6, 0.15), (0.9, 0.15), (0.9, 0.85), (0.1, 0.85)];
+        const PARCEL: [(f32, f32); 8] = [
+            (0.1, 0.15),
+            (0.4, 0.15),
+            (0.4, 0.45),
+            (0.6, 0.45),
+            (0.6, 0.15),
+            (0.9, 0.15),
+            (0.9, 0.85),
+            (0.1, 0.85),
+        ];
         let square = area.fitted(1.0).scaled(0.78);
         match self.world.naming().product_of(key) {
             Some(product) => sketch.product(square.middle(), square.w, product, ink),

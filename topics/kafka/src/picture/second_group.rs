@@ -1,4 +1,5 @@
-//! Billing, the second group: its gear, and under each log a lane with what it has skipped and read.
+//! Billing, the second group: its gear, and under each log a lane with what it has skipped and
+//! read.
 
 use super::Picture;
 use super::logs::{Log, draw_ribbon};
@@ -21,11 +22,23 @@ impl Picture<'_> {
     pub(super) fn draw_second_group(&self, sketch: &mut Sketch, area: Area, logs: &[Log]) {
         let has_started = self.world.second_progress().is_some();
         let [name, panel] = area.rows(sketch.space.tiny, [sketch.lines(1), Track::rest()]);
-        sketch.label(self.group_label(sketch, SECOND_GROUP, name.w).ink(COLOUR).shrinking(), Place::inside(name));
+        sketch.label(
+            self.group_label(sketch, SECOND_GROUP, name.w).ink(COLOUR).shrinking(),
+            Place::inside(name),
+        );
         let outline = Style::line(Token::Line, THIN);
-        sketch.rect(panel, CARD_CORNER * sketch.em, if has_started { outline } else { outline.dashed() });
+        sketch.rect(
+            panel,
+            CARD_CORNER * sketch.em,
+            if has_started { outline } else { outline.dashed() },
+        );
         let look = if has_started { Look::Tinted(COLOUR) } else { Look::Ghost(COLOUR) };
-        sketch.gear(panel.middle(), panel.inset(sketch.space.small).shorter_side() / 2.0, 0.0, look);
+        sketch.gear(
+            panel.middle(),
+            panel.inset(sketch.space.small).shorter_side() / 2.0,
+            0.0,
+            look,
+        );
         logs.iter().for_each(|log| self.draw_second_lane(sketch, log));
     }
 
@@ -39,13 +52,16 @@ impl Picture<'_> {
             sketch.rect(skipped, THIN, Style::line(Token::Red, HAIRLINE));
             sketch.hatch(skipped, HATCH_STEP_PX, Style::line(faded(Token::Red), HAIRLINE));
             let records = number(bookmark.began.saturating_sub(log.part.base));
-            let words = Text::name(&format!("{name} skipped {records}")).or(&format!("skipped {records}"));
-            sketch.label(words.small().ink(Token::Red).on_patch().optional(), Place::inside(skipped));
+            let words =
+                Text::name(&format!("{name} skipped {records}")).or(&format!("skipped {records}"));
+            sketch
+                .label(words.small().ink(Token::Red).on_patch().optional(), Place::inside(skipped));
         }
         sketch.rect(read, THIN, Style::filled(tint(COLOUR)).outlined(COLOUR, HAIRLINE));
         let records = number(bookmark.committed - bookmark.began);
         let words = Text::new(&format!("{name} read {records}")).or(&format!("read {records}"));
-        sketch.label(words.small().optional(), Place::left_in(read.padded(sketch.space.small, 0.0)));
+        sketch
+            .label(words.small().optional(), Place::left_in(read.padded(sketch.space.small, 0.0)));
         draw_ribbon(sketch, Point::new(read.right(), lane.y), lane.h, COLOUR);
     }
 }

@@ -1,4 +1,5 @@
-//! Three runs above each other, on one time axis. Where the protocols differ, each log continues as its lane.
+//! Three runs above each other, on one time axis. Where the protocols differ, each log continues as
+//! its lane.
 
 use super::notes::{note_text, overload_text};
 use super::timeline::PRODUCERS_STOPPED;
@@ -27,15 +28,17 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, view: &View) {
     let shows_deploys = world.settings().side_by_side == SideBySide::Deploys;
     let own = Picture::new(world, at, &view);
     // Deploys are drawn without consumers, so only the note can show what has happened to one.
-    let news =
-        own.note_on_new_action().filter(|_| shows_deploys && world.observer.latest_action != Some(Action::Deploy));
+    let news = own
+        .note_on_new_action()
+        .filter(|_| shows_deploys && world.observer.latest_action != Some(Action::Deploy));
     let note = news.map(|it| it.text).or(winner).or_else(|| note(&own, shows_deploys));
     let note_row = sketch.note_row(2).only_if(note.is_some());
     let title_height = line + sketch.space.small;
     let advice_height = if shows_deploys { line + sketch.space.small } else { 0.0 };
     let gap = if shows_deploys { sketch.space.medium } else { sketch.space.large };
 
-    let [panels, axis, note_area] = sketch.stage().rows(0.0, [Track::rest(), sketch.lines(1), note_row]);
+    let [panels, axis, note_area] =
+        sketch.stage().rows(0.0, [Track::rest(), sketch.lines(1), note_row]);
     let panels = panels.grid(1, runs.len(), gap);
     let lanes_height = panels.cell(0).h - title_height - advice_height - MARKS_HEIGHT * sketch.em;
     if shows_deploys && lanes_height < LOWEST_LANES * sketch.em {
@@ -58,10 +61,15 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, view: &View) {
         if shows_deploys {
             picture.draw_advice(sketch, advice.top_part(line));
         }
-        let seats_width = picture.seats_width(sketch, body.w / 6.0, body.h).max(CONSUMERS_WIDTH * sketch.em);
+        let seats_width =
+            picture.seats_width(sketch, body.w / 6.0, body.h).max(CONSUMERS_WIDTH * sketch.em);
         let [consumers, partitions, plot] = body.columns(
             sketch.space.large,
-            [Track::fixed(seats_width).only_if(has_logs), Track::share(0.7).only_if(has_logs), Track::rest()],
+            [
+                Track::fixed(seats_width).only_if(has_logs),
+                Track::share(0.7).only_if(has_logs),
+                Track::rest(),
+            ],
         );
         if has_logs {
             let seats = picture.seats(sketch, consumers);
@@ -88,18 +96,28 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, view: &View) {
 }
 
 /// The form for a low picture. The results stay; the note goes first, and then the advice.
-fn draw_without_lanes(sketch: &mut Sketch, world: &World, at: Micros, view: &View, note: Option<Text>) {
+fn draw_without_lanes(
+    sketch: &mut Sketch,
+    world: &World,
+    at: Micros,
+    view: &View,
+    note: Option<Text>,
+) {
     let runs = world.side_by_side();
     let line = LINE_HEIGHT * sketch.em;
     let with_advice = 2.0 * line * runs.len() as f32;
-    let tracks = [Track::rest().at_least(with_advice), sketch.note_row(2).optional().only_if(note.is_some())];
+    let tracks = [
+        Track::rest().at_least(with_advice),
+        sketch.note_row(2).optional().only_if(note.is_some()),
+    ];
     let [panels, note_area] = sketch.stage().rows(sketch.space.small, tracks);
     if let Some(note) = note.filter(|_| !note_area.is_empty()) {
         sketch.label(note, Place::inside(note_area));
     }
     for (index, (variant, run)) in runs.iter().enumerate() {
         let picture = Picture::new(run, at, view);
-        let [title, advice] = panels.row(index, runs.len()).rows(0.0, [sketch.lines(1), sketch.lines(1).optional()]);
+        let [title, advice] =
+            panels.row(index, runs.len()).rows(0.0, [sketch.lines(1), sketch.lines(1).optional()]);
         picture.draw_title(sketch, variant, title);
         if !advice.is_empty() {
             picture.draw_advice(sketch, advice);
@@ -108,7 +126,8 @@ fn draw_without_lanes(sketch: &mut Sketch, world: &World, at: Micros, view: &Vie
 }
 
 impl Picture<'_> {
-    /// The run's name and its costs. Between them stands how far a deploy has come, or else what the name means.
+    /// The run's name and its costs. Between them stands how far a deploy has come, or else what
+    /// the name means.
     fn draw_title(&self, sketch: &mut Sketch, variant: &Variant, title: Area) {
         let is_phone = sketch.size == Size::Phone;
         let name = Text::heading(variant.name).bold();
@@ -116,8 +135,11 @@ impl Picture<'_> {
         sketch.label(name.important(), Place::left_in(title));
         let progress = self.world.rollout.progress();
         if let Some(done) = &progress {
-            let words =
-                if sketch.size == Size::Desk { format!("unfinished: {done} done") } else { format!("{done} done") };
+            let words = if sketch.size == Size::Desk {
+                format!("unfinished: {done} done")
+            } else {
+                format!("{done} done")
+            };
             let words = Text::name(&words).small();
             let (room, after) = rest.split_left(sketch.width_of(&words) + sketch.space.small);
             sketch.label(words.important(), Place::left_in(room));
@@ -144,14 +166,19 @@ impl Picture<'_> {
 
     /// How long the consumer that joined last has waited for its first partition.
     fn draw_newcomers_wait(&self, sketch: &mut Sketch, title: Area) {
-        let Some((who, rebalance)) = self.world.consumers().last().zip(self.world.observer.rebalances.last()) else {
+        let Some((who, rebalance)) =
+            self.world.consumers().last().zip(self.world.observer.rebalances.last())
+        else {
             return;
         };
         let holds = self.rows.iter().flat_map(|(_, part)| part.history.holds.iter());
-        let first_read = holds.filter(|it| it.holder.reader() == Some(who.id)).map(|it| it.from).min();
+        let first_read =
+            holds.filter(|it| it.holder.reader() == Some(who.id)).map(|it| it.from).min();
         let name = self.consumer_name(who.id);
         let words = match first_read {
-            Some(from) => format!("{name} reads after {}", length(from.saturating_sub(rebalance.began))),
+            Some(from) => {
+                format!("{name} reads after {}", length(from.saturating_sub(rebalance.began)))
+            }
             None => format!("{name} waits"),
         };
         sketch.label(Text::name(&words).ink(colour_of(who.id)), Place::right_in(title));
@@ -161,7 +188,10 @@ impl Picture<'_> {
     fn draw_advice(&self, sketch: &mut Sketch, area: Area) {
         let Some(waits) = self.world.longest_pause_waits(0, self.at) else { return };
         let [long, middle, short] = waits.advice(self.world.settings());
-        sketch.label(Text::new(&long).or(&middle).or(&short).small().optional(), Place::right_in(area));
+        sketch.label(
+            Text::new(&long).or(&middle).or(&short).small().optional(),
+            Place::right_in(area),
+        );
     }
 }
 
@@ -176,9 +206,11 @@ fn note(picture: &Picture, shows_deploys: bool) -> Option<Text> {
     shows_deploys.then(|| protocol_note(picture.world.settings()))
 }
 
-/// Names the run whose pauses add up to the least, once its deploy is done. The other sums can only grow.
+/// Names the run whose pauses add up to the least, once its deploy is done. The other sums can only
+/// grow.
 fn winner_note(world: &World, at: Micros) -> Option<Text> {
-    let (variant, run) = world.side_by_side().into_iter().min_by_key(|(_, run)| run.pauses(0, at).total)?;
+    let (variant, run) =
+        world.side_by_side().into_iter().min_by_key(|(_, run)| run.pauses(0, at).total)?;
     run.rollout.ended?;
     let detail = format!("Its pauses add up to {}.", length(run.pauses(0, at).total));
     Some(note_text(&format!("{} pauses least here.", variant.name), &detail))
@@ -186,7 +218,10 @@ fn winner_note(world: &World, at: Micros) -> Option<Text> {
 
 fn protocol_note(settings: &Settings) -> Text {
     if settings.eager() {
-        note_text("An eager rebalance stops all partitions.", "That is brief only while all members are quick.")
+        note_text(
+            "An eager rebalance stops all partitions.",
+            "That is brief only while all members are quick.",
+        )
     } else {
         note_text("Only partitions that move have to stop.", "That pays off when members are slow.")
     }

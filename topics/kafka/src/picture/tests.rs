@@ -1,4 +1,5 @@
-//! Tests of the pictures: shapes stay inside the frame, and texts do not overlap, for any world and size.
+//! Tests of the pictures: shapes stay inside the frame, and texts do not overlap, for any world and
+//! size.
 
 use super::*;
 use crate::settings::{Action, Settings};
@@ -16,7 +17,10 @@ pub fn world(settings: &[(&str, &str)], actions: &[(f64, Action)], until: f64) -
     let mut all = <Settings as SettingsSchema>::new();
     for (key, value) in settings {
         let i = Settings::SCHEMA.iter().position(|knob| knob.key == *key).expect("a setting");
-        all.set(i, Settings::SCHEMA[i].read(value).unwrap_or_else(|_| panic!("{key} takes {value}")));
+        all.set(
+            i,
+            Settings::SCHEMA[i].read(value).unwrap_or_else(|_| panic!("{key} takes {value}")),
+        );
     }
     let mut world = World::new(&all, 7, &Data::default());
     for (at, action) in actions {
@@ -39,7 +43,9 @@ fn texts(query: &str) -> Vec<String> {
     let scene = player.scene(&View { parts: player.first_parts(), ..View::sized(880.0, 600.0) });
     scene
         .shapes()
-        .filter_map(|shape| if let Shape::Text { text, .. } = shape { Some(text.clone()) } else { None })
+        .filter_map(
+            |shape| if let Shape::Text { text, .. } = shape { Some(text.clone()) } else { None },
+        )
         .collect()
 }
 
@@ -48,7 +54,9 @@ fn middles(scene: &Scene, kind: &str) -> Vec<(Subject, (f32, f32))> {
     let middle = |(x0, y0, x1, y1): (f32, f32, f32, f32)| ((x0 + x1) / 2.0, (y0 + y1) / 2.0);
     scene
         .hits()
-        .filter_map(|(shape, hit)| Some((hit.subject.filter(|it| it.kind == kind)?, middle(shape.bounds()))))
+        .filter_map(|(shape, hit)| {
+            Some((hit.subject.filter(|it| it.kind == kind)?, middle(shape.bounds())))
+        })
         .collect()
 }
 
@@ -91,13 +99,19 @@ fn everything_is_in_its_frame_and_apart() {
                 ("topics", topics.to_string()),
                 ("assignor", assignor.to_string()),
             ];
-            let settings: Vec<(&str, &str)> = settings.iter().map(|(key, value)| (*key, value.as_str())).collect();
+            let settings: Vec<(&str, &str)> =
+                settings.iter().map(|(key, value)| (*key, value.as_str())).collect();
             for until in [4.0, 5.1] {
-                let world = world(&settings, &[(5.0, Action::Crash(1))][..usize::from(until > 5.0)], until);
+                let world =
+                    world(&settings, &[(5.0, Action::Crash(1))][..usize::from(until > 5.0)], until);
                 for (width, height) in SIZES {
                     for (focus, parts) in [
                         (None, Parts::NONE),
-                        (Some(consumer(0)), Parts::ALL.with_buttons(<crate::Registered as explainer::Drawing>::PARTS)),
+                        (
+                            Some(consumer(0)),
+                            Parts::ALL
+                                .with_buttons(<crate::Registered as explainer::Drawing>::PARTS),
+                        ),
                         (Some(partition(0)), Parts::NONE),
                     ] {
                         let view = View { focus, parts, ..View::sized(width, height) };
@@ -105,7 +119,10 @@ fn everything_is_in_its_frame_and_apart() {
                         assert_eq!((scene.width, scene.height), (width, height));
                         inside(
                             &scene,
-                            &format!("{consumers} × {partitions} × {topics} {assignor} at {width} × {height}"),
+                            &format!(
+                                "{consumers} × {partitions} × {topics} {assignor} at {width} × \
+                                 {height}"
+                            ),
                         );
                     }
                 }
@@ -121,7 +138,9 @@ fn what_is_pointed_at_is_what_is_there() {
         let view = View::sized(width, height);
         let scene = world.scene(world.now, &view, &mut ());
         let at = |(x, y): (f32, f32)| scene.hit(x, y, 0.0).and_then(|hit| hit.subject);
-        let grid = (0..width as u16).step_by(7).flat_map(|x| (0..height as u16).step_by(7).map(move |y| (x, y)));
+        let grid = (0..width as u16)
+            .step_by(7)
+            .flat_map(|x| (0..height as u16).step_by(7).map(move |y| (x, y)));
         let reached: Vec<Subject> = grid.filter_map(|(x, y)| at((x.into(), y.into()))).collect();
         for subject in (0..3).map(consumer).chain(world.cluster().rows().map(partition)) {
             assert!(reached.contains(&subject), "{subject:?} at {width} × {height}");
@@ -136,7 +155,11 @@ fn what_is_pointed_at_is_what_is_there() {
 fn the_poster_shows_a_partition_between_two_readers() {
     let all = texts(World::META.opening);
     assert!(all.contains(&"Ben has let go, Cleo has not begun.".into()), "{all:?}");
-    assert_eq!(all.iter().filter(|it| *it == "partition 3").count(), 2, "at its log and at the coordinator: {all:?}");
+    assert_eq!(
+        all.iter().filter(|it| *it == "partition 3").count(),
+        2,
+        "at its log and at the coordinator: {all:?}"
+    );
 }
 
 #[test]
@@ -146,7 +169,9 @@ fn the_first_view_has_no_epoch() {
 
 #[test]
 fn leaving_does_not_look_like_a_crash() {
-    for (actions, status) in [("1s:leave(2)", "has left"), ("1s:leave(2);5s:start(2);12s:crash(2)", "is down")] {
+    for (actions, status) in
+        [("1s:leave(2)", "has left"), ("1s:leave(2);5s:start(2);12s:crash(2)", "is down")]
+    {
         let all = texts(&format!("session=6&heartbeat=2&do={actions}&t=25"));
         assert!(all.contains(&status.into()), "{all:?}");
     }
@@ -167,7 +192,11 @@ fn timers_appear_when_they_run_down() {
 fn a_gear_crashes_its_consumer_and_starts_it_again() {
     for (query, wanted) in [("t=2", "crash(2)"), ("do=1s:crash(2)&t=2", "start(2)")] {
         let scene = open(query).scene(&View::sized(760.0, 460.0));
-        assert!(scene.hits().any(|(_, hit)| hit.act.as_deref() == Some(wanted) && hit.label.starts_with("Ben")));
+        assert!(
+            scene
+                .hits()
+                .any(|(_, hit)| hit.act.as_deref() == Some(wanted) && hit.label.starts_with("Ben"))
+        );
     }
 }
 
@@ -238,9 +267,13 @@ fn each_partition_of_a_crowd_has_its_own_tile() {
 /// The description of a group that a user pastes may list no members or no partitions.
 #[test]
 fn an_empty_group_has_a_picture_at_any_size() {
-    use super::super::import::{Described, DescribedMember, DescribedPartition, DescribedTopic, GroupState};
-    let part = DescribedPartition { committed: Some(4), end: Some(9), ..DescribedPartition::default() };
-    let topic = |n: usize| DescribedTopic { name: "orders".into(), partitions: vec![part.clone(); n] };
+    use super::super::import::{
+        Described, DescribedMember, DescribedPartition, DescribedTopic, GroupState,
+    };
+    let part =
+        DescribedPartition { committed: Some(4), end: Some(9), ..DescribedPartition::default() };
+    let topic =
+        |n: usize| DescribedTopic { name: "orders".into(), partitions: vec![part.clone(); n] };
     let member = DescribedMember { id: "a".into(), topics: vec![0], ..DescribedMember::default() };
     for (topics, members) in [
         (vec![topic(1)], vec![]),
@@ -252,16 +285,28 @@ fn an_empty_group_has_a_picture_at_any_size() {
         let state = members.is_empty().then_some(GroupState::Empty);
         let group = Described { topics, members, state, ..Described::default() };
         let what = format!("{} topics, {} members", group.topics.len(), group.members.len());
-        let mut run = World::new(&<Settings as SettingsSchema>::new(), 7, &Data { group: Some(Rc::new(group)) });
+        let mut run = World::new(
+            &<Settings as SettingsSchema>::new(),
+            7,
+            &Data { group: Some(Rc::new(group)) },
+        );
         for at in [0, 5 * SECOND] {
             run.advance(at);
-            for (width, height) in SIZES.into_iter().chain((3..16).map(|i| (i as f32 * 100.0 + 15.0, 384.0))) {
-                for parts in [Parts::NONE, Parts::ALL.with_buttons(<crate::Registered as explainer::Drawing>::PARTS)] {
+            for (width, height) in
+                SIZES.into_iter().chain((3..16).map(|i| (i as f32 * 100.0 + 15.0, 384.0)))
+            {
+                for parts in [
+                    Parts::NONE,
+                    Parts::ALL.with_buttons(<crate::Registered as explainer::Drawing>::PARTS),
+                ] {
                     let view = View { parts, ..View::sized(width, height) };
                     inside(&run.scene(at, &view, &mut ()), &what);
                     let gutters = Some(Gutters { left: 122.0, right: 78.0 });
                     for view in [View { gutters, ..view.clone() }, view] {
-                        timeline::Timeline.draw(&run, at, &view).iter().for_each(|scene| inside(scene, &what));
+                        timeline::Timeline
+                            .draw(&run, at, &view)
+                            .iter()
+                            .for_each(|scene| inside(scene, &what));
                     }
                 }
             }
@@ -269,19 +314,24 @@ fn an_empty_group_has_a_picture_at_any_size() {
     }
 }
 
-/// The picture shows the lag of a pasted consumer group, even though records that predate the run are not stored.
+/// The picture shows the lag of a pasted consumer group, even though records that predate the run
+/// are not stored.
 #[test]
 fn a_backlog_from_before_the_run_is_seen() {
     use super::super::import::{Described, DescribedMember, DescribedPartition, DescribedTopic};
     let (committed, end, owner) = (Some(1_000), Some(89_000), Some(0));
     let part = DescribedPartition { committed, end, owner, ..DescribedPartition::default() };
     let topics = vec![DescribedTopic { name: "orders".into(), partitions: vec![part; 6] }];
-    let members = vec![DescribedMember { id: "a".into(), topics: vec![0], ..DescribedMember::default() }];
+    let members =
+        vec![DescribedMember { id: "a".into(), topics: vec![0], ..DescribedMember::default() }];
     let data = Data { group: Some(Rc::new(Described { topics, members, ..Described::default() })) };
     let mut run = World::new(&<Settings as SettingsSchema>::new(), 7, &data);
     let count = |run: &World, wanted: &str| {
         let scene = run.scene(run.now, &View::sized(815.0, 560.0), &mut ());
-        scene.shapes().filter(|shape| matches!(shape, Shape::Text { text, .. } if text == wanted)).count()
+        scene
+            .shapes()
+            .filter(|shape| matches!(shape, Shape::Text { text, .. } if text == wanted))
+            .count()
     };
     assert_eq!(count(&run, "88,000 waiting"), 6);
     run.advance(20_000_000);
@@ -291,5 +341,8 @@ fn a_backlog_from_before_the_run_is_seen() {
 #[test]
 fn the_tiles_of_many_partitions_are_labelled() {
     let texts = texts("partitions=40&t=5");
-    assert!(texts.iter().any(|it| it.ends_with("39")) && texts.iter().any(|it| it == "no key"), "{texts:?}");
+    assert!(
+        texts.iter().any(|it| it.ends_with("39")) && texts.iter().any(|it| it == "no key"),
+        "{texts:?}"
+    );
 }

@@ -1,4 +1,5 @@
-//! Who reads each partition, over time: a lane in the reader's colour, which is hatched where nobody reads.
+//! Who reads each partition, over time: a lane in the reader's colour, which is hatched where
+//! nobody reads.
 
 use super::{Extra, Picture};
 use crate::names::colour_of;
@@ -12,7 +13,9 @@ use explainer::words::{count, seconds};
 use explainer::{Diagram, Gutters, View};
 use sim::{Micros, SECOND};
 use sketch::sizes::{HAIRLINE, LINE_HEIGHT, MARK_ARM, THIN};
-use sketch::{Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text, TimeScale, Track, faded, tint};
+use sketch::{
+    Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text, TimeScale, Track, faded, tint,
+};
 
 const SHORTEST_SPAN: Micros = 9 * SECOND;
 /// The height of a lane in the strip, on a desk and on a phone.
@@ -23,7 +26,8 @@ const STRIP_LANES: usize = 6;
 const FULL_LANES: usize = 4;
 const HIGHEST_LANE: Em = Em(3.4);
 const NAMES_WIDTH: Em = Em(6.8);
-/// Where lanes would be thinner, each stands for several partitions, and shows the one with the longest pause.
+/// Where lanes would be thinner, each stands for several partitions, and shows the one with the
+/// longest pause.
 const THINNEST_LANE_PX: f32 = 2.0;
 const HATCH_STEP_PX: f32 = 6.0;
 const READ_ALPHA: u8 = 125;
@@ -48,25 +52,38 @@ impl Picture<'_> {
 
     pub(super) fn strip_track(&self, sketch: &Sketch) -> Track {
         let lane = STRIP_LANE[usize::from(sketch.size == Size::Phone)] * sketch.em;
-        Track::fixed(lane * self.rows.len().min(STRIP_LANES) as f32 + 2.0 * (LINE_HEIGHT * sketch.em))
+        Track::fixed(
+            lane * self.rows.len().min(STRIP_LANES) as f32 + 2.0 * (LINE_HEIGHT * sketch.em),
+        )
     }
 
     /// The slim form, below the mechanism.
     pub(super) fn draw_strip(&self, sketch: &mut Sketch, area: Area) {
         let line = LINE_HEIGHT * sketch.em;
         let is_phone = sketch.size == Size::Phone;
-        let (title, rest) = area.split_left(if is_phone { 0.0 } else { NAMES_WIDTH * sketch.em + sketch.space.medium });
+        let (title, rest) = area.split_left(if is_phone {
+            0.0
+        } else {
+            NAMES_WIDTH * sketch.em + sketch.space.medium
+        });
         let scale = self.time_scale(rest.padded(sketch.space.tiny, line));
         if !is_phone {
-            sketch.label(Text::name("Who reads").over(Text::soft("each partition")), Place::left_in(title));
+            sketch.label(
+                Text::name("Who reads").over(Text::soft("each partition")),
+                Place::left_in(title),
+            );
         }
         if let Some(gap) = self.draw_lanes(sketch, scale, None) {
-            let words = Text::name(&format!("nobody, for {}", length(gap.length))).small().ink(Token::Red);
+            let words =
+                Text::name(&format!("nobody, for {}", length(gap.length))).small().ink(Token::Red);
             sketch.label(words, Place::below(gap.bar.in_row(scale.plot)));
         }
         let start = if is_phone { "who reads".into() } else { seconds(self.at) + " ago" };
         sketch.label(Text::soft(&start).optional(), Place::aligned_in(rest, 0.0, 1.0));
-        sketch.label(Text::soft("now").optional(), Place::below(Point::new(scale.x(self.at), scale.plot.bottom())));
+        sketch.label(
+            Text::soft("now").optional(),
+            Place::below(Point::new(scale.x(self.at), scale.plot.bottom())),
+        );
         self.draw_producers_stop(sketch, scale, self.rows.len());
         if self.shows(Extra::Rounds) {
             self.draw_rounds(sketch, scale, rest.top_part(line));
@@ -76,18 +93,27 @@ impl Picture<'_> {
         self.draw_now(sketch, scale);
     }
 
-    /// A bar for each round of the latest rebalance, from its first request to join until all members have joined.
+    /// A bar for each round of the latest rebalance, from its first request to join until all
+    /// members have joined.
     fn draw_rounds(&self, sketch: &mut Sketch, scale: TimeScale, row: Area) {
         let first_after = |moment: Micros, wanted: Phase| {
-            let phases = self.world.consumers().iter().flat_map(|who| self.world.history_of(who).phases.iter());
-            phases.filter(|(from, phase)| *phase == wanted && *from > moment).map(|(from, _)| *from).min()
+            let phases = self
+                .world
+                .consumers()
+                .iter()
+                .flat_map(|who| self.world.history_of(who).phases.iter());
+            phases
+                .filter(|(from, phase)| *phase == wanted && *from > moment)
+                .map(|(from, _)| *from)
+                .min()
         };
         let mut next = self.world.observer.rebalances.last().map(|it| it.began);
         let mut round = 0;
         while let Some(start) = next {
             round += 1;
             let end = first_after(start, Phase::Syncing).unwrap_or(self.at);
-            let name = Text::name(&format!("round {round}")).or(&round.to_string()).small().optional();
+            let name =
+                Text::name(&format!("round {round}")).or(&round.to_string()).small().optional();
             sketch.labelled_bar(scale.during(start, end, row), Look::Tinted(Token::Ink), name);
             next = first_after(end, Phase::Joining);
         }
@@ -97,11 +123,17 @@ impl Picture<'_> {
         sketch.moment_line(scale, self.at, Style::line(Token::Ink, THIN));
     }
 
-    /// Marks the moment at which the producers stopped, with a square above the plot. A dashed line goes on through
-    /// the lanes if they are too thin to have words. Returns the square.
-    pub(super) fn mark_producers_stop(&self, sketch: &mut Sketch, scale: TimeScale, lanes: usize) -> Option<Area> {
+    /// Marks the moment at which the producers stopped, with a square above the plot. A dashed line
+    /// goes on through the lanes if they are too thin to have words. Returns the square.
+    pub(super) fn mark_producers_stop(
+        &self,
+        sketch: &mut Sketch,
+        scale: TimeScale,
+        lanes: usize,
+    ) -> Option<Area> {
         let (end, arm) = (self.world.producers_stopped()?, MARK_ARM * sketch.em);
-        let mark = sketch.inside(Area::of_disc(Point::new(scale.x(end), scale.plot.y - 1.5 * arm), arm));
+        let mark =
+            sketch.inside(Area::of_disc(Point::new(scale.x(end), scale.plot.y - 1.5 * arm), arm));
         sketch.rect(mark, 0.0, Style::filled(Token::Ink));
         if scale.plot.h < sketch.em * lanes as f32 {
             sketch.moment_line(scale, end, Style::line(Token::Ink, THIN).dashed());
@@ -121,7 +153,8 @@ impl Picture<'_> {
         sketch.label(Text::new(PRODUCERS_STOPPED).small().on_patch().optional(), place);
     }
 
-    /// The form under the play bar, whose axis it shares. Its top left corner stays free for the name of a compared run.
+    /// The form under the play bar, whose axis it shares. Its top left corner stays free for the
+    /// name of a compared run.
     fn draw_under_play_bar(&self, sketch: &mut Sketch, gutters: Gutters) {
         let line = LINE_HEIGHT * sketch.em;
         let tracks = [Track::fixed(gutters.left), Track::rest(), Track::fixed(gutters.right)];
@@ -169,7 +202,9 @@ impl Picture<'_> {
         };
         let total = length(pauses.total);
         let total = match total.strip_suffix(" s") {
-            Some(seconds) => Text::soft(&format!("{seconds} partition-seconds")).or(&format!("{total} in all")),
+            Some(seconds) => {
+                Text::soft(&format!("{seconds} partition-seconds")).or(&format!("{total} in all"))
+            }
             None => Text::soft(&format!("{total} in all")),
         };
         let rebalances = match self.world.observer.rebalances_since(0) {
@@ -179,50 +214,84 @@ impl Picture<'_> {
         [longest, total.optional(), Text::soft(&rebalances).optional()]
     }
 
-    /// Marks the start of each rebalance above the plot, hollow until it is over. The last `named` ones get their cause.
+    /// Marks the start of each rebalance above the plot, hollow until it is over. The last `named`
+    /// ones get their cause.
     pub(super) fn draw_rebalances(&self, sketch: &mut Sketch, scale: TimeScale, named: usize) {
         const TRIANGLE: [(f32, f32); 3] = [(0.0, 0.2), (1.0, 0.2), (0.5, 1.0)];
         let arm = MARK_ARM * sketch.em;
         for (age, rebalance) in self.world.observer.rebalances.iter().rev().enumerate() {
             for (index, start) in (0..).zip(rebalance.starts()) {
-                let mark = sketch.inside(Area::of_disc(Point::new(scale.x(start), scale.plot.y - 1.5 * arm), arm));
+                let mark = sketch.inside(Area::of_disc(
+                    Point::new(scale.x(start), scale.plot.y - 1.5 * arm),
+                    arm,
+                ));
                 let is_over = index < rebalance.finished();
-                let style = if is_over { Style::filled(Token::Soft) } else { Style::line(Token::Soft, THIN) };
+                let style = if is_over {
+                    Style::filled(Token::Soft)
+                } else {
+                    Style::line(Token::Soft, THIN)
+                };
                 sketch.path(&Path::in_area(mark, &TRIANGLE).close(), style);
                 if named > 0 {
                     sketch.keep_clear(mark);
                 }
                 if age < named && index == 0 {
-                    let cause = Text::soft(&self.world.naming().with_names(&rebalance.cause)).optional();
+                    let cause =
+                        Text::soft(&self.world.naming().with_names(&rebalance.cause)).optional();
                     let beside = mark.moved(0.0, -arm / 2.0);
                     // Between two marks, a cause always belongs to the right one.
-                    let (left, is_only) = (Place::left_of(beside), self.world.observer.rebalances.len() == 1);
-                    sketch.label(cause, if is_only { left.or(Place::right_of(beside)) } else { left });
+                    let (left, is_only) =
+                        (Place::left_of(beside), self.world.observer.rebalances.len() == 1);
+                    sketch.label(
+                        cause,
+                        if is_only { left.or(Place::right_of(beside)) } else { left },
+                    );
                 }
             }
         }
     }
 
     /// Draws the lanes, with their names in a column if there is one. Returns the longest gap.
-    pub(super) fn draw_lanes(&self, sketch: &mut Sketch, scale: TimeScale, names: Option<Area>) -> Option<Gap> {
-        let per_lane = (THINNEST_LANE_PX * self.rows.len() as f32 / scale.plot.h.max(1.0)) as usize + 1;
+    pub(super) fn draw_lanes(
+        &self,
+        sketch: &mut Sketch,
+        scale: TimeScale,
+        names: Option<Area>,
+    ) -> Option<Gap> {
+        let per_lane =
+            (THINNEST_LANE_PX * self.rows.len() as f32 / scale.plot.h.max(1.0)) as usize + 1;
         let lanes = self.rows.len().div_ceil(per_lane);
         let mut longest: Option<Gap> = None;
         for (index, parts) in self.rows.chunks(per_lane).enumerate() {
-            // Among equals, the lanes take turns, so that a regular assignment does not show only one consumer.
+            // Among equals, the lanes take turns, so that a regular assignment does not show only
+            // one consumer.
             let weight = |(place, (_, part)): &(usize, &(PartId, PartitionView))| {
-                (part.history.pauses(0, self.at).longest, part.history.leaderless.len(), *place == index % per_lane)
+                (
+                    part.history.pauses(0, self.at).longest,
+                    part.history.leaderless.len(),
+                    *place == index % per_lane,
+                )
             };
-            let read = parts.iter().enumerate().filter(|(_, (_, part))| self.world.cluster().is_read(part.partition));
+            let read = parts
+                .iter()
+                .enumerate()
+                .filter(|(_, (_, part))| self.world.cluster().is_read(part.partition));
             let Some((_, &(id, part))) = read.max_by_key(weight) else { continue };
             let row = scale.plot.row(index, lanes);
-            let named_every = ((sketch.em / row.h.max(1.0)).ceil() as usize).max(lanes.div_ceil(MOST_NAMES));
+            let named_every =
+                ((sketch.em / row.h.max(1.0)).ceil() as usize).max(lanes.div_ceil(MOST_NAMES));
             if let Some(names) = names.filter(|_| index.is_multiple_of(named_every)) {
                 let name = self.or_shorter(Text::soft(&self.part_label(id)), part).optional();
                 sketch.label(name, Place::left_of(row).within(names.w - sketch.space.small));
             }
             let margin = row.h / if self.view.gutters.is_some() { 24.0 } else { 8.0 };
-            self.draw_lane(sketch, TimeScale { plot: row.padded(0.0, margin), ..scale }, id, part, &mut longest);
+            self.draw_lane(
+                sketch,
+                TimeScale { plot: row.padded(0.0, margin), ..scale },
+                id,
+                part,
+                &mut longest,
+            );
         }
         longest
     }
@@ -240,22 +309,31 @@ impl Picture<'_> {
         while let Some(hold) = holds.next() {
             let Some(who) = hold.holder.reader() else { continue };
             while holds.next_if(|next| next.holder.reader() == Some(who)).is_some() {}
-            self.draw_reading(sketch, scale, hold.from, holds.peek().map_or(self.at, |next| next.from), who);
+            self.draw_reading(
+                sketch,
+                scale,
+                hold.from,
+                holds.peek().map_or(self.at, |next| next.from),
+                who,
+            );
         }
         for pause in part.history.each_pause(0, self.at) {
-            let (bar, length) = (scale.during(pause.start, pause.end, scale.plot), pause.end - pause.start);
+            let (bar, length) =
+                (scale.during(pause.start, pause.end, scale.plot), pause.end - pause.start);
             self.draw_gap(sketch, bar, "nobody", length, Token::Red);
             if length > longest.as_ref().map_or(0, |it| it.length) {
                 *longest = Some(Gap { bar, length });
             }
         }
-        // Under the play bar, the lanes go on in grey. In a young run, the readers' names stand there.
+        // Under the play bar, the lanes go on in grey. In a young run, the readers' names stand
+        // there.
         if self.view.gutters.is_some() && self.at < scale.to {
-            let (ahead, reader) = (scale.during(self.at, scale.to, scale.plot), part.holder().reader());
+            let (ahead, reader) =
+                (scale.during(self.at, scale.to, scale.plot), part.holder().reader());
             sketch.rect(ahead, THIN, Style::filled(Token::Wash));
-            if let Some(who) =
-                reader.filter(|_| ahead.x < scale.plot.x + 2.0 * sketch.space.large && ahead.h >= sketch.em)
-            {
+            if let Some(who) = reader.filter(|_| {
+                ahead.x < scale.plot.x + 2.0 * sketch.space.large && ahead.h >= sketch.em
+            }) {
                 let name = self.consumer_text(who, Text::new).small().optional();
                 sketch.label(name, Place::left_in(ahead.padded(sketch.space.small, 0.0)));
             }
@@ -272,10 +350,21 @@ impl Picture<'_> {
         }
     }
 
-    fn draw_reading(&self, sketch: &mut Sketch, scale: TimeScale, from: Micros, until: Micros, who: ConsumerId) {
+    fn draw_reading(
+        &self,
+        sketch: &mut Sketch,
+        scale: TimeScale,
+        from: Micros,
+        until: Micros,
+        who: ConsumerId,
+    ) {
         let mut bar = scale.during(from, until, scale.plot);
         sketch.rect(bar, THIN, Style::filled(Ink::with_alpha(colour_of(who), READ_ALPHA)));
-        let slow = self.world.consumer(who).and_then(|it| it.slow_record()).or(self.world.observer.last_slow_record);
+        let slow = self
+            .world
+            .consumer(who)
+            .and_then(|it| it.slow_record())
+            .or(self.world.observer.last_slow_record);
         if let Some(slow) = slow.filter(|it| it.who == who && it.from < until && from < it.until) {
             let busy = scale.during(slow.from.max(from), slow.until.min(until), bar);
             sketch.rect(busy, 0.0, Style::filled(faded(Token::Card)));
@@ -291,9 +380,13 @@ impl Picture<'_> {
 
     /// The form that fills a picture. The part “work” adds a lane for each consumer.
     fn draw_timeline(&self, sketch: &mut Sketch) {
-        let consumers =
-            if self.shows(Extra::Fetched) { self.world.consumers().len().min(MOST_CONSUMER_LANES) } else { 0 };
-        let (names, rest) = sketch.stage().split_left((NAMES_WIDTH * sketch.em).min(sketch.stage().w / 4.0));
+        let consumers = if self.shows(Extra::Fetched) {
+            self.world.consumers().len().min(MOST_CONSUMER_LANES)
+        } else {
+            0
+        };
+        let (names, rest) =
+            sketch.stage().split_left((NAMES_WIDTH * sketch.em).min(sketch.stage().w / 4.0));
         let lanes = Track::rest().at_most(HIGHEST_LANE * sketch.em * self.rows.len() as f32);
         let [title, phases, _, plot, _] = rest.rows(
             sketch.space.tiny,
@@ -322,9 +415,19 @@ impl Picture<'_> {
             );
             let mut until = self.at;
             // A consumer that joins later did not exist before its first start.
-            for &(from, phase) in self.world.history_of(who).phases.iter().rev().filter(|it| **it != (0, Phase::Down)) {
-                let look = if phase == Phase::Steady { Look::Tinted(colour_of(who.id)) } else { Look::Plain };
-                sketch.labelled_bar(scale.during(from, until, row), look, Text::new(phase_words(phase)).optional());
+            for &(from, phase) in
+                self.world.history_of(who).phases.iter().rev().filter(|it| **it != (0, Phase::Down))
+            {
+                let look = if phase == Phase::Steady {
+                    Look::Tinted(colour_of(who.id))
+                } else {
+                    Look::Plain
+                };
+                sketch.labelled_bar(
+                    scale.during(from, until, row),
+                    look,
+                    Text::new(phase_words(phase)).optional(),
+                );
                 until = from;
                 if until <= scale.from {
                     break;
@@ -333,7 +436,14 @@ impl Picture<'_> {
         }
     }
 
-    fn draw_gap(&self, sketch: &mut Sketch, bar: Area, what: &str, duration: Micros, colour: Token) {
+    fn draw_gap(
+        &self,
+        sketch: &mut Sketch,
+        bar: Area,
+        what: &str,
+        duration: Micros,
+        colour: Token,
+    ) {
         if bar.shorter_side() < HATCH_STEP_PX / 2.0 || self.rows.len() > MOST_HATCHED {
             return sketch.rect(Area { w: bar.w.max(HAIRLINE), ..bar }, 0.0, Style::filled(colour));
         }
@@ -343,7 +453,10 @@ impl Picture<'_> {
         if bar.h >= sketch.em {
             let time = length(duration);
             let words = Text::name(&format!("{what}, for {time}")).or(&time).small().ink(colour);
-            sketch.label(words.on_patch().optional(), Place::inside(bar.padded(sketch.space.small, 0.0)));
+            sketch.label(
+                words.on_patch().optional(),
+                Place::inside(bar.padded(sketch.space.small, 0.0)),
+            );
         }
     }
 }
@@ -363,7 +476,8 @@ impl Diagram<World> for Timeline {
     }
 
     fn placeholder(&self) -> &'static str {
-        "The time line shows who reads which partition; click a consumer or a partition to follow it."
+        "The time line shows who reads which partition; click a consumer or a partition to follow \
+         it."
     }
 
     fn description(&self) -> &'static str {

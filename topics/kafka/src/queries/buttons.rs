@@ -27,10 +27,14 @@ impl World {
             out.push(offer("A consumer joins".into(), Action::Join, None, Some('j')));
         }
         let last = self.consumer_to_stop().map(|who| u32::from(who) + 1);
-        let mut leave = last.map(|number| offer(format!("C{number} leaves"), Action::Leave(number), None, Some('l')));
+        let mut leave = last.map(|number| {
+            offer(format!("C{number} leaves"), Action::Leave(number), None, Some('l'))
+        });
         // A start takes the place of the leave, so that it is in sight, and no other button moves.
         match self.consumer_to_start().map(|who| u32::from(who) + 1) {
-            Some(number) => out.push(offer(format!("C{number} starts"), Action::Start(number), None, None)),
+            Some(number) => {
+                out.push(offer(format!("C{number} starts"), Action::Start(number), None, None))
+            }
             None => out.extend(leave.take()),
         }
         if let Some(number) = last {
@@ -43,15 +47,31 @@ impl World {
         for (it, number) in self.consumers().iter().zip(1u32..) {
             let subject = Some(consumer(it.id));
             if !it.up() {
-                out.push(offer(format!("C{number} starts"), Action::Start(number), subject, Some('s')));
+                out.push(offer(
+                    format!("C{number} starts"),
+                    Action::Start(number),
+                    subject,
+                    Some('s'),
+                ));
                 continue;
             }
             out.push(offer(format!("C{number} leaves"), Action::Leave(number), subject, Some('l')));
-            out.push(offer(format!("C{number} crashes"), Action::Crash(number), subject, Some('c')));
-            out.push(offer(format!("C{number} restarts"), Action::Restart(number), subject, Some('s')));
+            out.push(offer(
+                format!("C{number} crashes"),
+                Action::Crash(number),
+                subject,
+                Some('c'),
+            ));
+            out.push(offer(
+                format!("C{number} restarts"),
+                Action::Restart(number),
+                subject,
+                Some('s'),
+            ));
             let hang = self.settings().session_timeout.0 as u32 + 5;
             if it.hangs.is_none() {
-                let (label, act) = (format!("C{number} hangs for {hang} s"), Action::Hang(number, hang));
+                let (label, act) =
+                    (format!("C{number} hangs for {hang} s"), Action::Hang(number, hang));
                 out.push(offer(label, act, subject, Some('g')));
             }
             let slow = self.settings().longest_record().0 as u32 + 5;
@@ -61,8 +81,13 @@ impl World {
                 subject,
                 Some('w'),
             ));
-            for (topic, i) in
-                self.cluster().topics.iter().zip(0u16..).filter(|(topic, _)| topic.role == Role::Source).take(3)
+            for (topic, i) in self
+                .cluster()
+                .topics
+                .iter()
+                .zip(0u16..)
+                .filter(|(topic, _)| topic.role == Role::Source)
+                .take(3)
             {
                 let name = &topic.name;
                 let (act, verb) = if !it.topics.contains(&i) {
@@ -72,7 +97,12 @@ impl World {
                 } else {
                     continue;
                 };
-                out.push(offer(format!("C{number} {verb} {}", self.naming().topic_label(i)), act, subject, None));
+                out.push(offer(
+                    format!("C{number} {verb} {}", self.naming().topic_label(i)),
+                    act,
+                    subject,
+                    None,
+                ));
             }
         }
         for (it, id) in self.cluster().brokers.iter().zip(0..) {
@@ -80,11 +110,21 @@ impl World {
             let (label, act) = self.broker_toggle(id);
             out.push(offer(label, act, Some(broker(id)), Some(if it.up { 'f' } else { 'b' })));
             if it.disk != Disk::Lost {
-                out.push(offer(format!("B{number} loses its disk"), Action::Wipe(number), Some(broker(id)), None));
+                out.push(offer(
+                    format!("B{number} loses its disk"),
+                    Action::Wipe(number),
+                    Some(broker(id)),
+                    None,
+                ));
             }
         }
-        for (topic, i) in
-            self.cluster().topics.iter().zip(0u16..).filter(|(topic, _)| topic.role == Role::Source).take(3)
+        for (topic, i) in self
+            .cluster()
+            .topics
+            .iter()
+            .zip(0u16..)
+            .filter(|(topic, _)| topic.role == Role::Source)
+            .take(3)
         {
             if self.cluster().partitions.len() + topic.parts.len() > MAX_PARTITIONS
                 || !self.cluster().brokers.iter().any(|it| it.serving)
@@ -100,7 +140,9 @@ impl World {
                 Some('p'),
             ));
         }
-        out.extend(self.faster_rate().map(|act| offer(FASTER.into(), act, Some(producer(0)), None)));
+        out.extend(
+            self.faster_rate().map(|act| offer(FASTER.into(), act, Some(producer(0)), None)),
+        );
         out
     }
 
@@ -115,31 +157,39 @@ impl World {
         (format!("B{number} {does}"), action)
     }
 
-    /// The action that doubles the producers' rate, unless they pause, have stopped or are fast already.
+    /// The action that doubles the producers' rate, unless they pause, have stopped or are fast
+    /// already.
     pub fn faster_rate(&self) -> Option<Action> {
-        let can_double =
-            (1..=MAX_DOUBLED_RATE).contains(&self.system.producers.rate) && self.producers_stopped().is_none();
+        let can_double = (1..=MAX_DOUBLED_RATE).contains(&self.system.producers.rate)
+            && self.producers_stopped().is_none();
         if can_double { Some(Action::Rate(2 * self.system.producers.rate)) } else { None }
     }
 
-    /// The consumer that stopped last, unless it will start by itself or a surge deploy has replaced it.
+    /// The consumer that stopped last, unless it will start by itself or a surge deploy has
+    /// replaced it.
     fn consumer_to_start(&self) -> Option<ConsumerId> {
-        let is_replaced = |who| self.settings().surge && self.rollout.size > 0 && self.has_closed(who);
-        let stopped = self
-            .consumers()
-            .iter()
-            .filter(|it| !it.up() && !is_replaced(it.id) && self.system.start_time(it.id).is_none());
-        self.deploy_blocker()
-            .or(stopped.max_by_key(|it| self.history_of(it).phases.last().map(|(since, _)| *since)).map(|it| it.id))
+        let is_replaced =
+            |who| self.settings().surge && self.rollout.size > 0 && self.has_closed(who);
+        let stopped = self.consumers().iter().filter(|it| {
+            !it.up() && !is_replaced(it.id) && self.system.start_time(it.id).is_none()
+        });
+        self.deploy_blocker().or(stopped
+            .max_by_key(|it| self.history_of(it).phases.last().map(|(since, _)| *since))
+            .map(|it| it.id))
     }
 
-    /// The last consumer that runs and is not closing, preferably one that gets records. Each partition counts for its
-    /// latest owner, so that the choice stays the same during a rebalance.
+    /// The last consumer that runs and is not closing, preferably one that gets records. Each
+    /// partition counts for its latest owner, so that the choice stays the same during a rebalance.
     fn consumer_to_stop(&self) -> Option<ConsumerId> {
         let keyless = self.keyless();
-        let with_records = self.cluster().read_rows().filter(|id| !keyless.contains(id)).filter_map(|id| self.part(id));
-        let owners =
-            with_records.filter_map(|part| part.history.holds.iter().rev().find_map(|hold| hold.holder.owner()));
+        let with_records = self
+            .cluster()
+            .read_rows()
+            .filter(|id| !keyless.contains(id))
+            .filter_map(|id| self.part(id));
+        let owners = with_records.filter_map(|part| {
+            part.history.holds.iter().rev().find_map(|hold| hold.holder.owner())
+        });
         let stays = |it: &Consumer| it.up() && !it.process.closing;
         let last_busy = owners.filter(|who| self.consumer(*who).is_some_and(stays)).max();
         last_busy.or_else(|| self.consumers().iter().rfind(|it| stays(it)).map(|it| it.id))

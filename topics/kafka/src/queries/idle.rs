@@ -9,7 +9,8 @@ use explainer::words::count;
 pub enum IdleCause {
     Rebalance,
     NoSubscription,
-    /// A range assignor begins each topic with the same consumers. The largest topic has `partitions`.
+    /// A range assignor begins each topic with the same consumers. The largest topic has
+    /// `partitions`.
     RangePerTopic {
         partitions: usize,
     },
@@ -34,9 +35,15 @@ impl IdleCause {
                 let cause = "range assigns each topic separately";
                 [format!("{cause}, to the same {}", count(partitions, "consumer")), cause.into()]
             }
-            IdleCause::TooFewPartitions { partitions: 1, .. } => only("each log has only one consumer"),
+            IdleCause::TooFewPartitions { partitions: 1, .. } => {
+                only("each log has only one consumer")
+            }
             IdleCause::TooFewPartitions { consumers, partitions } => {
-                let cause = format!("{} for {}", count(consumers, "consumer"), count(partitions, "partition"));
+                let cause = format!(
+                    "{} for {}",
+                    count(consumers, "consumer"),
+                    count(partitions, "partition")
+                );
                 [format!("{cause}, each with one owner"), cause]
             }
             IdleCause::NotReassigned => only("a partition waits for the next rebalance"),
@@ -52,17 +59,24 @@ impl World {
     }
 
     pub fn idle_cause(&self, idle: &Consumer) -> IdleCause {
-        let topics: Vec<&Topic> =
-            idle.topics.iter().filter_map(|id| self.cluster().topics.get(usize::from(*id))).collect();
+        let topics: Vec<&Topic> = idle
+            .topics
+            .iter()
+            .filter_map(|id| self.cluster().topics.get(usize::from(*id)))
+            .collect();
         let Some(largest) = topics.iter().map(|topic| topic.parts.len()).max() else {
             return IdleCause::NoSubscription;
         };
         let partitions: usize = topics.iter().map(|topic| topic.parts.len()).sum();
-        let competitors =
-            || self.consumers().iter().filter(|it| it.up() && it.topics.iter().any(|id| idle.topics.contains(id)));
+        let competitors = || {
+            self.consumers()
+                .iter()
+                .filter(|it| it.up() && it.topics.iter().any(|id| idle.topics.contains(id)))
+        };
         let consumers = competitors().count();
         let readers = competitors().filter(|it| !it.claims.is_empty()).count();
-        let is_unread = |id: &PartId| self.part(*id).is_some_and(|part| part.holder().reader().is_none());
+        let is_unread =
+            |id: &PartId| self.part(*id).is_some_and(|part| part.holder().reader().is_none());
         if self.system.in_progress() {
             IdleCause::Rebalance
         } else if topics.iter().flat_map(|topic| &topic.parts).any(is_unread) {
@@ -80,13 +94,15 @@ impl World {
 
     /// Whether the assignor begins each topic with the same consumers.
     pub fn favours_first_consumers(&self) -> bool {
-        self.settings().assigns_by_topic() && self.consumers().windows(2).all(|pair| pair[0].topics == pair[1].topics)
+        self.settings().assigns_by_topic()
+            && self.consumers().windows(2).all(|pair| pair[0].topics == pair[1].topics)
     }
 
     /// How many consumers can have a partition at once.
     pub fn most_readers(&self) -> usize {
         if self.favours_first_consumers() {
-            let readers = self.consumers().iter().filter(|it| !it.claims.is_empty() && !it.is_out()).count();
+            let readers =
+                self.consumers().iter().filter(|it| !it.claims.is_empty() && !it.is_out()).count();
             self.cluster().topics.iter().map(|topic| topic.parts.len()).fold(readers, usize::max)
         } else {
             self.cluster().sources()

@@ -1,5 +1,6 @@
-//! Whether consumers get their partitions back after a restart. Range and round robin deal partitions in the order of
-//! the member ids, and a dynamic member gets a new id each time it starts.
+//! Whether consumers get their partitions back after a restart. Range and round robin deal
+//! partitions in the order of the member ids, and a dynamic member gets a new id each time it
+//! starts.
 
 use crate::system::consumer::Consumer;
 use crate::types::Phase;
@@ -11,7 +12,8 @@ use sim::Micros;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum MemberOrder {
     ByClientId,
-    /// The run orders the members of a KIP-848 group by client id, although their real ids do not contain it.
+    /// The run orders the members of a KIP-848 group by client id, although their real ids do not
+    /// contain it.
     Simplified,
     Random,
 }
@@ -28,18 +30,24 @@ impl RestartOutcome {
     /// A long and a short wording for the picture's note.
     pub fn wordings(self) -> [String; 2] {
         let fixed = match (self.order, self.swapped) {
-            (MemberOrder::ByClientId, _) => {
-                ["Partitions came back only because each client.id differs.", "Distinct client ids kept the owners."]
-            }
-            (MemberOrder::Simplified, _) => {
-                ["Partitions came back here; in Kafka, they may swap.", "In Kafka, owners may swap."]
-            }
-            (MemberOrder::Random, 0) => {
-                ["Partitions came back by chance: member ids are random.", "Owners stayed only by chance."]
-            }
+            (MemberOrder::ByClientId, _) => [
+                "Partitions came back only because each client.id differs.",
+                "Distinct client ids kept the owners.",
+            ],
+            (MemberOrder::Simplified, _) => [
+                "Partitions came back here; in Kafka, they may swap.",
+                "In Kafka, owners may swap.",
+            ],
+            (MemberOrder::Random, 0) => [
+                "Partitions came back by chance: member ids are random.",
+                "Owners stayed only by chance.",
+            ],
             (MemberOrder::Random, swapped) => {
                 let swapped = count(swapped, "partition");
-                return [format!("With new member ids, {swapped} changed owner."), format!("{swapped} changed owner.")];
+                return [
+                    format!("With new member ids, {swapped} changed owner."),
+                    format!("{swapped} changed owner."),
+                ];
             }
         };
         fixed.map(String::from)
@@ -48,18 +56,23 @@ impl RestartOutcome {
     pub fn cause(self) -> &'static str {
         match self.order {
             MemberOrder::ByClientId => {
-                "distinct client ids keep the members in order; with Kafka’s default, a shared client.id, owners can swap"
+                "distinct client ids keep the members in order; with Kafka’s default, a shared \
+                 client.id, owners can swap"
             }
             MemberOrder::Simplified => {
-                "this run keeps the members in order; real KIP-848 ids are random, as with shared client ids, so owners can swap"
+                "this run keeps the members in order; real KIP-848 ids are random, as with shared \
+                 client ids, so owners can swap"
             }
-            MemberOrder::Random => "new member ids sort at random; static membership keeps the order",
+            MemberOrder::Random => {
+                "new member ids sort at random; static membership keeps the order"
+            }
         }
     }
 }
 
 impl World {
-    /// `None` unless member ids decide the assignment, and the same consumers run as before the latest restart.
+    /// `None` unless member ids decide the assignment, and the same consumers run as before the
+    /// latest restart.
     pub fn restart_outcome(&self) -> Option<RestartOutcome> {
         let running = || self.consumers().iter().filter(|it| it.up());
         let dynamic = || running().filter(|it| it.instance.is_none());
@@ -71,7 +84,8 @@ impl World {
             return None;
         }
         let stopped = dynamic().filter_map(|it| self.last_stop(it)).max()?;
-        let is_of_deploy = self.rollout.ended.is_some_and(|ended| (self.rollout.began..=ended).contains(&stopped));
+        let is_of_deploy =
+            self.rollout.ended.is_some_and(|ended| (self.rollout.began..=ended).contains(&stopped));
         let before = if is_of_deploy { self.rollout.began } else { stopped }.saturating_sub(1);
         if self.consumers().iter().any(|it| self.was_up_at(it, before) != it.up()) {
             return None;
@@ -81,7 +95,9 @@ impl World {
             let old = part.history.holds.iter().take_while(|hold| hold.from <= before).last()?;
             swapped += u64::from(old.holder.owner()? != part.holder().owner()?);
         }
-        let order = if dynamic().any(|one| dynamic().any(|other| one.id != other.id && one.name == other.name)) {
+        let order = if dynamic()
+            .any(|one| dynamic().any(|other| one.id != other.id && one.name == other.name))
+        {
             MemberOrder::Random
         } else if swapped > 0 {
             // The order is the same, so something else has moved them, such as a new subscription.

@@ -103,7 +103,11 @@ impl World {
 
     /// The messages in flight at time `at`.
     pub fn in_flight(&self, at: Micros) -> impl Iterator<Item = &SentMessage> {
-        self.observer.messages.iter().map(|message| &**message).filter(move |message| message.in_flight(at))
+        self.observer
+            .messages
+            .iter()
+            .map(|message| &**message)
+            .filter(move |message| message.in_flight(at))
     }
 
     /// `None` until the second group has started.
@@ -114,10 +118,13 @@ impl World {
     /// Whether a partition's leader answers producers with NOT_ENOUGH_REPLICAS.
     pub fn refuses_writes(&self, id: PartId) -> bool {
         let cluster = self.cluster();
-        self.settings().acks == Acks::All && cluster.leader(id).is_some() && cluster.partition(id).is_under_min_isr()
+        self.settings().acks == Acks::All
+            && cluster.leader(id).is_some()
+            && cluster.partition(id).is_under_min_isr()
     }
 
-    /// The offset of the record that a partition's reader processes now or next. Without a reader, it is the committed one.
+    /// The offset of the record that a partition's reader processes now or next. Without a reader,
+    /// it is the committed one.
     pub fn read_head(&self, id: PartId) -> u64 {
         let Some(part) = self.part(id) else { return 0 };
         let claim = part.holder().owner().and_then(|who| self.consumer(who)?.claim(id));
@@ -129,21 +136,28 @@ impl World {
         self.part(id).map_or(0, |part| part.end() - self.read_head(id))
     }
 
-    /// The empty partitions to which no key goes. A pasted group has none, because its keys are unknown.
+    /// The empty partitions to which no key goes. A pasted group has none, because its keys are
+    /// unknown.
     pub fn keyless(&self) -> Vec<PartId> {
         if self.setup.is_pasted {
             return Vec::new();
         }
         let is_empty = |id: &PartId| self.part(*id).is_some_and(|part| part.log.is_empty());
         let mut keyless = Vec::new();
-        for topic in self.cluster().topics.iter().filter(|topic| topic.role == Role::Source && self.settings().keys > 0)
+        for topic in self
+            .cluster()
+            .topics
+            .iter()
+            .filter(|topic| topic.role == Role::Source && self.settings().keys > 0)
         {
             let mut empty: Vec<PartId> = topic.parts.iter().copied().filter(is_empty).collect();
             for key in 1..=self.settings().keys {
                 if empty.is_empty() {
                     break;
                 }
-                let home = topic.parts.get(self.settings().partition_for(key, topic.parts.len() as u32) as usize);
+                let home = topic
+                    .parts
+                    .get(self.settings().partition_for(key, topic.parts.len() as u32) as usize);
                 if let Some(place) = home.and_then(|home| empty.binary_search(home).ok()) {
                     empty.remove(place);
                 }

@@ -8,10 +8,12 @@ impl World {
     /// The pauses between two moments, of the partitions that the group should read.
     pub fn pauses(&self, from: Micros, to: Micros) -> Pauses {
         let read = self.partitions().filter(|part| self.cluster().is_read(part.partition));
-        read.flat_map(|part| part.history.each_pause(from, to)).fold(Pauses::default(), Pauses::with)
+        read.flat_map(|part| part.history.each_pause(from, to))
+            .fold(Pauses::default(), Pauses::with)
     }
 
-    /// The longest time in which one partition had no leader. That is no pause, because the partition keeps its reader.
+    /// The longest time in which one partition had no leader. That is no pause, because the
+    /// partition keeps its reader.
     pub fn longest_leaderless(&self, at: Micros) -> Micros {
         self.leaderless_times(at).max().unwrap_or(0)
     }

@@ -1,5 +1,6 @@
-//! What a pause consists of. At each moment, it waits for one consumer: the silent owner, the one that gives the
-//! partition up, the last to join a round of the classic protocol, or else the next reader.
+//! What a pause consists of. At each moment, it waits for one consumer: the silent owner, the one
+//! that gives the partition up, the last to join a round of the classic protocol, or else the next
+//! reader.
 
 use crate::observer::history::{ConsumerHistory, PartitionHistory};
 use crate::settings::Settings;
@@ -47,8 +48,12 @@ impl Wait {
     fn remedy(self, settings: &Settings) -> String {
         match self {
             Wait::Heartbeat if settings.modern() => "Lower the broker’s heartbeat interval.".into(),
-            Wait::Heartbeat if settings.heartbeat_interval.0 <= 1 => "This model has no shorter interval.".into(),
-            Wait::Heartbeat => format!("Lower heartbeat.interval (now {} s).", settings.heartbeat_interval.0),
+            Wait::Heartbeat if settings.heartbeat_interval.0 <= 1 => {
+                "This model has no shorter interval.".into()
+            }
+            Wait::Heartbeat => {
+                format!("Lower heartbeat.interval (now {} s).", settings.heartbeat_interval.0)
+            }
             Wait::Batch if settings.max_poll_records == 1 => "Process records faster.".into(),
             Wait::Batch => "Lower max.poll.records.".into(),
             Wait::Revoke => "Shorten that callback.".into(),
@@ -69,24 +74,38 @@ impl Waits {
     pub fn advice(&self, settings: &Settings) -> [String; 3] {
         let (main, remedy) = (self.main().name(), self.main().remedy(settings));
         if self.main() == Wait::Expiry {
-            let since = if settings.restart_time < settings.session_timeout { " from the last heartbeat" } else { "" };
-            let cause = format!("The restart outlasts session.timeout ({} s{since})", settings.session_timeout.0);
+            let since = if settings.restart_time < settings.session_timeout {
+                " from the last heartbeat"
+            } else {
+                ""
+            };
+            let cause = format!(
+                "The restart outlasts session.timeout ({} s{since})",
+                settings.session_timeout.0
+            );
             return [
                 format!("{cause}, so static membership is lost. {remedy}"),
                 format!("{cause}: membership is lost. {remedy}"),
                 format!("Restart outlasts session.timeout. {remedy}"),
             ];
         }
-        let shortest = if remedy.is_empty() { format!("It waits for {main}.") } else { remedy.clone() };
-        [format!("It waits {}. {remedy}", self.listed()), format!("It waits for {main}. {remedy}"), shortest]
-            .map(|words| words.trim_end().into())
+        let shortest =
+            if remedy.is_empty() { format!("It waits for {main}.") } else { remedy.clone() };
+        [
+            format!("It waits {}. {remedy}", self.listed()),
+            format!("It waits for {main}. {remedy}"),
+            shortest,
+        ]
+        .map(|words| words.trim_end().into())
     }
 
-    /// Such as “1.9 s for the next heartbeat, 0.4 s for a batch to end”. Leaves out parts below a twentieth of the pause.
+    /// Such as “1.9 s for the next heartbeat, 0.4 s for a batch to end”. Leaves out parts below a
+    /// twentieth of the pause.
     pub fn listed(&self) -> String {
         let whole: Micros = self.0.iter().map(|(_, time)| time).sum();
         let notable = self.0.iter().filter(|(_, time)| 20 * time >= whole);
-        Vec::from_iter(notable.map(|(wait, time)| format!("{} for {}", length(*time), wait.name()))).join(", ")
+        Vec::from_iter(notable.map(|(wait, time)| format!("{} for {}", length(*time), wait.name())))
+            .join(", ")
     }
 }
 
@@ -94,22 +113,30 @@ impl ConsumerHistory {
     /// The consumer's phase at a moment, and the end of that phase if it is over.
     fn phase_at(&self, at: Micros) -> (Phase, Option<Micros>) {
         let next = self.phases.partition_point(|(from, _)| *from <= at);
-        let phase = self.phases.get(next.saturating_sub(1)).map_or(Phase::Down, |(_, phase)| *phase);
+        let phase =
+            self.phases.get(next.saturating_sub(1)).map_or(Phase::Down, |(_, phase)| *phase);
         (phase, self.phases.get(next).map(|(from, _)| *from))
     }
 
     /// The moments in a time at which the consumer entered a phase.
     fn entries(&self, phase: Phase, during: Range<Micros>) -> impl Iterator<Item = Micros> {
-        let later = self.phases.from(self.phases.partition_point(|(from, _)| *from <= during.start));
-        later.take_while(move |(from, _)| *from < during.end).filter(move |it| it.1 == phase).map(|(from, _)| *from)
+        let later =
+            self.phases.from(self.phases.partition_point(|(from, _)| *from <= during.start));
+        later
+            .take_while(move |(from, _)| *from < during.end)
+            .filter(move |it| it.1 == phase)
+            .map(|(from, _)| *from)
     }
 }
 
 impl World {
-    /// The parts of the longest pause between two moments. `None` if there is no pause, or the longest is not over.
+    /// The parts of the longest pause between two moments. `None` if there is no pause, or the
+    /// longest is not over.
     pub fn longest_pause_waits(&self, from: Micros, to: Micros) -> Option<Waits> {
         let read = self.partitions().filter(|part| self.cluster().is_read(part.partition));
-        let pauses = read.flat_map(|part| part.history.each_pause(from, to).map(move |pause| (part.history, pause)));
+        let pauses = read.flat_map(|part| {
+            part.history.each_pause(from, to).map(move |pause| (part.history, pause))
+        });
         let (part, pause) = pauses.max_by_key(|(_, pause)| pause.end - pause.start)?;
         let next_reader = self.consumer(holder_at(part, pause.end).0.reader()?)?;
         // A new reader ends the pause with a request for the committed offsets.
@@ -129,15 +156,24 @@ impl World {
     }
 
     /// What the rest of a pause waits for first, and until when.
-    fn wait_at(&self, part: &PartitionHistory, next_reader: &Consumer, rest: Range<Micros>) -> (Wait, Micros) {
+    fn wait_at(
+        &self,
+        part: &PartitionHistory,
+        next_reader: &Consumer,
+        rest: Range<Micros>,
+    ) -> (Wait, Micros) {
         let at = rest.start;
         let (holder, hold_end) = holder_at(part, at);
-        let earliest = |ends: &[Option<Micros>]| ends.iter().flatten().copied().fold(rest.end, Micros::min);
+        let earliest =
+            |ends: &[Option<Micros>]| ends.iter().flatten().copied().fold(rest.end, Micros::min);
         if let Some(owner) = last_owner(part, at).and_then(|who| self.consumer(who)) {
             let (phase, phase_end) = self.history_of(owner).phase_at(at);
-            // With KIP-848, the old owner confirms its revocation only after the batch that it began right then.
-            let mut polls =
-                self.observer.late_polls.from(self.observer.late_polls.partition_point(|poll| poll.until <= at));
+            // With KIP-848, the old owner confirms its revocation only after the batch that it
+            // began right then.
+            let mut polls = self
+                .observer
+                .late_polls
+                .from(self.observer.late_polls.partition_point(|poll| poll.until <= at));
             if self.settings().modern()
                 && let Some(poll) = polls.find(|poll| poll.who == owner.id && poll.from == at)
             {
@@ -150,10 +186,13 @@ impl World {
                     if owner.instance.is_some()
                         && (phase_end.is_some() || self.system.start_time(owner.id).is_some()) =>
                 {
-                    let is_back_in_time = phase_end.is_some_and(|back| hold_end.is_none_or(|end| back <= end));
+                    let is_back_in_time =
+                        phase_end.is_some_and(|back| hold_end.is_none_or(|end| back <= end));
                     Some(if is_back_in_time { Wait::Restart } else { Wait::Expiry })
                 }
-                Phase::Finding | Phase::Joining | Phase::Syncing if owner.instance.is_some() => Some(Wait::Coordinator),
+                Phase::Finding | Phase::Joining | Phase::Syncing if owner.instance.is_some() => {
+                    Some(Wait::Coordinator)
+                }
                 _ => Some(Wait::Session),
             };
             if let Some(wait) = wait {
@@ -163,8 +202,10 @@ impl World {
         let round = self.last_to_join(rest.clone());
         let awaited = round.map_or(next_reader, |(last, _)| last);
         let (phase, phase_end) = self.history_of(awaited).phase_at(at);
-        let mut later_polls =
-            self.observer.late_polls.from(self.observer.late_polls.partition_point(|poll| poll.until <= at));
+        let mut later_polls = self
+            .observer
+            .late_polls
+            .from(self.observer.late_polls.partition_point(|poll| poll.until <= at));
         let late_poll = later_polls.find(|poll| poll.who == awaited.id);
         let is_late = late_poll.is_some_and(|poll| poll.from <= at);
         let wait = match phase {
@@ -179,15 +220,20 @@ impl World {
         (wait, earliest(&[phase_end, hold_end, poll_change, round.map(|(_, end)| end)]))
     }
 
-    /// Of the first round of joining that ends in a time: the member that joins last, and the round's end.
+    /// Of the first round of joining that ends in a time: the member that joins last, and the
+    /// round's end.
     fn last_to_join(&self, during: Range<Micros>) -> Option<(&Consumer, Micros)> {
         let end = self
             .consumers()
             .iter()
             .filter_map(|it| self.history_of(it).entries(Phase::Syncing, during.clone()).next())
             .min()?;
-        let joined = |it: &Consumer| self.history_of(it).entries(Phase::Joining, during.start..end).last();
-        let members = self.consumers().iter().filter(|it| self.history_of(it).phase_at(end).0 == Phase::Syncing);
+        let joined =
+            |it: &Consumer| self.history_of(it).entries(Phase::Joining, during.start..end).last();
+        let members = self
+            .consumers()
+            .iter()
+            .filter(|it| self.history_of(it).phase_at(end).0 == Phase::Syncing);
         Some((members.max_by_key(|it| joined(it))?, end))
     }
 }

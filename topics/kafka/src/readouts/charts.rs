@@ -24,18 +24,22 @@ fn secs(at: Micros) -> f64 {
     at as f64 / SECOND as f64
 }
 
-/// Charts the lag (uncommitted records): the total, plus a curve for each of the partitions that lag most.
+/// Charts the lag (uncommitted records): the total, plus a curve for each of the partitions that
+/// lag most.
 pub fn lag(world: &World) -> Chart {
     let stats = &world.observer.stats;
     let every = stats.lag.len().div_ceil(MAX_POINTS).max(1);
-    let points = stats.lag.iter().step_by(every).map(|(at, lag)| (secs(*at), f64::from(*lag))).collect();
+    let points =
+        stats.lag.iter().step_by(every).map(|(at, lag)| (secs(*at), f64::from(*lag))).collect();
     let whole = Series { name: "all".into(), ink: Token::Ink, dashed: false, points };
     let mut series = vec![whole];
-    // Plot the partitions with the largest lag summed over time. Consumer colours are not used, since one consumer may
-    // read several partitions.
+    // Plot the partitions with the largest lag summed over time. Consumer colours are not used,
+    // since one consumer may read several partitions.
     let parts: Vec<PartId> = world.cluster().read_rows().collect();
     let area = |part: &PartId| -> u64 {
-        let of = |sample: &std::rc::Rc<[u32]>| u64::from(sample.get(usize::from(*part)).copied().unwrap_or(0));
+        let of = |sample: &std::rc::Rc<[u32]>| {
+            u64::from(sample.get(usize::from(*part)).copied().unwrap_or(0))
+        };
         u64::MAX - stats.lags.iter().map(of).sum::<u64>()
     };
     let few = parts.len() > 1 && stats.lags.last().is_some_and(|last| !last.is_empty());
@@ -45,9 +49,12 @@ pub fn lag(world: &World) -> Chart {
         order.into_iter().take(worst).filter_map(|i| parts.get(i as usize).copied()).collect();
     chosen.sort_unstable();
     for (part, ink) in chosen.into_iter().zip(Token::HUES) {
-        let value = |sample: &std::rc::Rc<[u32]>| f64::from(sample.get(usize::from(part)).copied().unwrap_or(0));
+        let value = |sample: &std::rc::Rc<[u32]>| {
+            f64::from(sample.get(usize::from(part)).copied().unwrap_or(0))
+        };
         let both = stats.lag.iter().zip(stats.lags.iter()).step_by(every);
-        let points: Vec<(f64, f64)> = both.map(|((at, _), sample)| (secs(*at), value(sample))).collect();
+        let points: Vec<(f64, f64)> =
+            both.map(|((at, _), sample)| (secs(*at), value(sample))).collect();
         series.push(Series { name: world.naming().part_name(part), ink, dashed: false, points });
     }
     Chart {
@@ -62,7 +69,8 @@ pub fn lag(world: &World) -> Chart {
 fn latest(world: &World) -> impl Iterator<Item = (String, &Rebalance)> {
     let first = world.observer.rebalances.len().saturating_sub(MAX_BARS);
     world.observer.rebalances.from(first).map(|it| {
-        let label = if it.ended.is_some() { it.to.to_string() } else { format!("{}…", it.from + 1) };
+        let label =
+            if it.ended.is_some() { it.to.to_string() } else { format!("{}…", it.from + 1) };
         (label, it)
     })
 }
@@ -83,15 +91,23 @@ pub fn unread(world: &World) -> Chart {
     Chart {
         key: "unread",
         title: format!("Time without a consumer, by {}", epoch_name(world)),
-        note: "the cost of each rebalance, added up over all partitions; rebalances that overlap share a bar".into(),
+        note: "the cost of each rebalance, added up over all partitions; rebalances that overlap \
+               share a bar"
+            .into(),
         plot: Plot::Bars { bars: bars.collect(), mean: None, limit: None, unit: "s" },
     }
 }
 
-/// Charts how many partitions each rebalance reassigned. A bar is orange if more moved than necessary.
+/// Charts how many partitions each rebalance reassigned. A bar is orange if more moved than
+/// necessary.
 pub fn moved(world: &World) -> Chart {
     let bars = latest(world).map(|(label, it)| Bar {
-        name: format!("{}: {} moved, {}", it.cause, it.moved, super::necessary_moves(it.moved, it.least)),
+        name: format!(
+            "{}: {} moved, {}",
+            it.cause,
+            it.moved,
+            super::necessary_moves(it.moved, it.least)
+        ),
         label,
         value: f64::from(it.moved),
         ink: if it.moved > it.least { Token::Orange } else { Token::Blue },
@@ -102,7 +118,10 @@ pub fn moved(world: &World) -> Chart {
     Chart {
         key: "moved",
         title: format!("Partitions moved, by {}", epoch_name(world)),
-        note: format!("{all} moved, and {}; orange: more moved than necessary", super::necessary_moves(all, least)),
+        note: format!(
+            "{all} moved, and {}; orange: more moved than necessary",
+            super::necessary_moves(all, least)
+        ),
         plot: Plot::Bars { bars: bars.collect(), mean: None, limit: None, unit: "" },
     }
 }
@@ -125,8 +144,13 @@ mod tests {
         let Plot::Lines { series, .. } = &charts[0].plot else { panic!("lag is curves") };
         // At any time, the total lag is the sum of the lags of all partitions.
         let totals: Vec<f64> = series[0].points.iter().map(|point| point.1).collect();
-        let sums: Vec<f64> =
-            run.observer.stats.lags.iter().map(|lags| lags.iter().map(|lag| f64::from(*lag)).sum()).collect();
+        let sums: Vec<f64> = run
+            .observer
+            .stats
+            .lags
+            .iter()
+            .map(|lags| lags.iter().map(|lag| f64::from(*lag)).sum())
+            .collect();
         assert_eq!(totals, sums);
         assert_eq!(series.len(), 1 + 6);
         let Plot::Bars { bars, .. } = &charts[1].plot else { panic!("unread time is bars") };

@@ -19,9 +19,14 @@ use sim::{MS, Micros, SECOND, decimal, quantile};
 /// Delay statistics cover this many of the most recent records.
 const WINDOW: usize = 10_000;
 
-/// Compares the moves of a rebalance with the fewest that give even shares. Range may move fewer, and stay uneven.
+/// Compares the moves of a rebalance with the fewest that give even shares. Range may move fewer,
+/// and stay uneven.
 fn necessary_moves(moved: u32, least: u32) -> String {
-    if moved < least { format!("even shares would take {least}") } else { format!("{least} had to") }
+    if moved < least {
+        format!("even shares would take {least}")
+    } else {
+        format!("{least} had to")
+    }
 }
 
 /// Adds a readout, given its key, value, text, unit and label.
@@ -108,7 +113,11 @@ impl World {
     fn add_side_by_side(&self, add: &mut AddReadout) {
         for (variant, run) in self.side_by_side() {
             let ([longest, unread], pauses) = (variant.readouts, run.pauses(0, self.now));
-            let name = format!("{}{}", variant.name, if run.rollout.is_under_way() { ", unfinished" } else { "" });
+            let name = format!(
+                "{}{}",
+                variant.name,
+                if run.rollout.is_under_way() { ", unfinished" } else { "" }
+            );
             let (value, text) = seconds(pauses.longest);
             add(longest, value, text, "s", format!("longest pause of a partition: {name}"));
             let (value, text) = seconds(pauses.total);
@@ -117,12 +126,25 @@ impl World {
     }
 
     fn add_pauses(&self, add: &mut AddReadout) {
-        // A comparison shows the first four readouts with only one label each, so these labels have no numbers.
+        // A comparison shows the first four readouts with only one label each, so these labels have
+        // no numbers.
         let pauses = self.pauses(0, self.now);
         let (value, text) = seconds(pauses.longest);
-        add("longest", value, text, "s", "longest pause so far, in which a partition had no consumer".into());
+        add(
+            "longest",
+            value,
+            text,
+            "s",
+            "longest pause so far, in which a partition had no consumer".into(),
+        );
         let (value, text) = seconds(pauses.total);
-        add("unread", value, text, "s", "without a consumer, added up over all partitions (partition-seconds)".into());
+        add(
+            "unread",
+            value,
+            text,
+            "s",
+            "without a consumer, added up over all partitions (partition-seconds)".into(),
+        );
         let rebalances = self.observer.rebalances_since(0);
         let (value, text) = whole(rebalances.into());
         add(
@@ -137,9 +159,15 @@ impl World {
     fn add_lag(&self, add: &mut AddReadout) {
         let (value, text) = whole(self.system.lag());
         let (lag_warning, _) = self.traffic_warnings();
-        let label = format!("records of lag: the group can read them, and has not committed them{lag_warning}");
+        let label = format!(
+            "records of lag: the group can read them, and has not committed them{lag_warning}"
+        );
         add("lag", value, text, "", label);
-        let worst = self.cluster().read_rows().filter_map(|id| Some((self.part(id)?.lag(), id))).max_by_key(|it| it.0);
+        let worst = self
+            .cluster()
+            .read_rows()
+            .filter_map(|id| Some((self.part(id)?.lag(), id)))
+            .max_by_key(|it| it.0);
         let (most_lag, id) = worst.unwrap_or_default();
         let (value, text) = whole(most_lag);
         let label = format!("records of that lag are in {}", self.naming().part_name(id));
@@ -166,24 +194,38 @@ impl World {
     fn add_peak_lag_and_deploy(&self, add: &mut AddReadout) {
         let peak = self.observer.stats.lag.iter().map(|(_, lag)| *lag).max().unwrap_or(0);
         let (value, text) = whole(peak.into());
-        add("lag-peak", value, text, if peak == 1 { "record" } else { "records" }, "of lag at its peak".into());
+        add(
+            "lag-peak",
+            value,
+            text,
+            if peak == 1 { "record" } else { "records" },
+            "of lag at its peak".into(),
+        );
         let took = self.rollout.ended.map(|ended| ended - self.rollout.began);
         let (value, text) = seconds(took.unwrap_or(0));
-        add("deploy-time", took.and(value), text, "s", took.map_or("", |_| "for the last deploy").into());
+        add(
+            "deploy-time",
+            took.and(value),
+            text,
+            "s",
+            took.map_or("", |_| "for the last deploy").into(),
+        );
     }
 
     fn add_partitions_without_traffic(&self, add: &mut AddReadout) {
         let leaderless = self.leaderless(self.now);
         let (value, text) = seconds(leaderless);
         let label = if leaderless > 0 {
-            "without a leader, added up over all partitions: nobody can write to a partition then, or read it"
+            "without a leader, added up over all partitions: nobody can write to a partition then, \
+             or read it"
         } else {
             ""
         };
         add("leaderless", value, text, "s", label.into());
         let keyless = self.keyless().len();
         let (value, text) = whole(keyless as u64);
-        let (all, keys) = (count(self.cluster().sources(), "partition"), count(self.settings().keys, "key"));
+        let (all, keys) =
+            (count(self.cluster().sources(), "partition"), count(self.settings().keys, "key"));
         let label = format!("of {all} cannot get records: with {keys}, no key goes there");
         add("keyless", value, text, "", if keyless > 0 { label } else { String::new() });
     }
@@ -193,19 +235,29 @@ impl World {
         let moved = last.map(|it| f64::from(it.moved));
         let least = last.map_or(0, |it| it.least);
         let text = last.map_or(String::new(), |it| it.moved.to_string());
-        let had = last.map_or(String::new(), |it| format!("; {}", necessary_moves(it.moved, it.least)));
+        let had =
+            last.map_or(String::new(), |it| format!("; {}", necessary_moves(it.moved, it.least)));
         let parts = if last.is_some_and(|it| it.moved == 1) { "partition" } else { "partitions" };
-        add("moved", moved, text, "", format!("{parts} got another consumer in the last rebalance{had}"));
+        add(
+            "moved",
+            moved,
+            text,
+            "",
+            format!("{parts} got another consumer in the last rebalance{had}"),
+        );
         add("least", last.map(|it| f64::from(it.least)), least.to_string(), "", String::new());
         let restart = self.restart_outcome();
-        let label = restart
-            .map_or(String::new(), |it| format!("of the partitions changed owner across the restart: {}", it.cause()));
+        let label = restart.map_or(String::new(), |it| {
+            format!("of the partitions changed owner across the restart: {}", it.cause())
+        });
         let (value, text) = whole(restart.map_or(0, |it| it.swapped));
         add("swapped", restart.and(value), text, "", label);
         let took = last.and_then(|it| Some(it.ended?.saturating_sub(it.began)));
         let (value, text) = seconds(took.unwrap_or(0));
         let label = match last.map(|it| it.finished()) {
-            Some(several @ 2..) => format!("for the last {several} rebalances, which overlapped and count as one here"),
+            Some(several @ 2..) => {
+                format!("for the last {several} rebalances, which overlapped and count as one here")
+            }
             _ => "for the last rebalance".into(),
         };
         add("took", took.and(value), text, "s", label);
@@ -214,7 +266,10 @@ impl World {
         let (value, text) = whole(u64::from(last.map_or(0, |it| it.stopped)));
         let label = last.filter(|it| it.stopped > 0).map_or(String::new(), |it| {
             let all = count(self.cluster().read_rows().count(), "partition");
-            format!("of {all} had no consumer during the last rebalance; the longest pause was {}", length(it.longest))
+            format!(
+                "of {all} had no consumer during the last rebalance; the longest pause was {}",
+                length(it.longest)
+            )
         });
         add("stopped", last.and(value), text, "", label);
     }
@@ -242,12 +297,16 @@ impl World {
     fn add_delays(&self, add: &mut AddReadout) {
         let delays = quantile::sorted_latest(&self.observer.stats.delays, WINDOW);
         let at_p = |p: f64| quantile::of_sorted(&delays, p);
-        let ms = |v: Option<Micros>| (v.map(|v| v as f64), v.map_or(String::new(), |v| grouped(v as i64)));
+        let ms = |v: Option<Micros>| {
+            (v.map(|v| v as f64), v.map_or(String::new(), |v| grouped(v as i64)))
+        };
         let (value, text) = ms(at_p(0.5));
         let (_, delay_warning) = self.traffic_warnings();
         let p99 = ms(at_p(0.99)).1;
-        let label =
-            format!("from a record’s append until it is processed, median; 99th percentile: {p99} ms{delay_warning}");
+        let label = format!(
+            "from a record’s append until it is processed, median; 99th percentile: {p99} \
+             ms{delay_warning}"
+        );
         add("delay", value, text, "ms", label);
         let (value, text) = ms(at_p(0.99));
         add("delay-p99", value, text, "ms", String::new());
@@ -255,18 +314,31 @@ impl World {
 
     fn add_mishaps(&self, add: &mut AddReadout) {
         let s = &self.observer.stats;
-        // With acks=0 there are no acknowledgements, so a record counts as lost if the producer considers it written.
+        // With acks=0 there are no acknowledgements, so a record counts as lost if the producer
+        // considers it written.
         let lost = match self.settings().acks {
             Acks::None => "records that producers consider written, and that no log has any more",
             Acks::All | Acks::Leader => "acknowledged records that no log has any more",
         };
         for (key, n, label) in [
-            ("skipped", s.skipped, "records that the group has passed over, and will never process"),
+            (
+                "skipped",
+                s.skipped,
+                "records that the group has passed over, and will never process",
+            ),
             ("lost", s.lost, lost),
             ("copies", s.copies, "duplicates that producers’ retries left in logs"),
             ("retries", s.retries, ""),
-            ("set-aside", s.set_aside, "records that could not be processed: they were skipped, or are dead letters"),
-            ("refused", s.commits_refused, if s.commits_refused == 1 { "commit refused" } else { "commits refused" }),
+            (
+                "set-aside",
+                s.set_aside,
+                "records that could not be processed: they were skipped, or are dead letters",
+            ),
+            (
+                "refused",
+                s.commits_refused,
+                if s.commits_refused == 1 { "commit refused" } else { "commits refused" },
+            ),
             (
                 "poll-timeouts",
                 self.observer.poll_timeouts.into(),
@@ -281,8 +353,15 @@ impl World {
     }
 
     fn add_write_costs(&self, add: &mut AddReadout) {
-        let (value, text) = whole(self.observer.stats.ack_wait / self.observer.stats.acked.max(1) / MS);
-        add("ack-wait", value, text, "ms", "that a producer waits for an acknowledgement, on average".into());
+        let (value, text) =
+            whole(self.observer.stats.ack_wait / self.observer.stats.acked.max(1) / MS);
+        add(
+            "ack-wait",
+            value,
+            text,
+            "ms",
+            "that a producer waits for an acknowledgement, on average".into(),
+        );
         let failed = self.observer.fates.iter().filter(|fate| fate.given_up).count();
         let (value, text) = whole(failed as u64);
         let label = if failed > 0 { "records that producers gave up with an error" } else { "" };
@@ -310,10 +389,27 @@ impl World {
         let (value, text) = whole(members);
         add("members", value, text, "", String::new());
         let held = self.latest_owner();
-        add("owner", held.map(f64::from), held.map_or(String::new(), |who| who.to_string()), "", String::new());
-        let throughput = (self.now > 0).then(|| s.processed as f64 * SECOND as f64 / self.now as f64);
-        add("throughput", throughput, decimal::fixed(throughput.unwrap_or(0.0), 1), "/s", String::new());
-        let waiting = self.cluster().read_rows().map(|part| self.waiting_in(part)).fold(0, u64::saturating_add);
+        add(
+            "owner",
+            held.map(f64::from),
+            held.map_or(String::new(), |who| who.to_string()),
+            "",
+            String::new(),
+        );
+        let throughput =
+            (self.now > 0).then(|| s.processed as f64 * SECOND as f64 / self.now as f64);
+        add(
+            "throughput",
+            throughput,
+            decimal::fixed(throughput.unwrap_or(0.0), 1),
+            "/s",
+            String::new(),
+        );
+        let waiting = self
+            .cluster()
+            .read_rows()
+            .map(|part| self.waiting_in(part))
+            .fold(0, u64::saturating_add);
         let readers = self.shares().iter().filter(|share| **share > 0).count() as u64;
         for (key, n) in [
             ("waiting", waiting),
@@ -327,7 +423,8 @@ impl World {
         }
     }
 
-    /// What the labels of the lag and of the delay add if the traffic makes these numbers look too good.
+    /// What the labels of the lag and of the delay add if the traffic makes these numbers look too
+    /// good.
     fn traffic_warnings(&self) -> (&'static str, &'static str) {
         const STOPPED: &str = "; producers have stopped, so it no longer grows";
         match (self.producers_stopped(), self.overload()) {
@@ -337,7 +434,9 @@ impl World {
             }
             (None, Some(_)) => ("; producers write more than the group can handle", ""),
             (Some(_), Some(_)) => (STOPPED, "; it would keep growing if producers had not stopped"),
-            _ if self.has_paused_without_traffic() => (STOPPED, "; too low, because pauses met no traffic"),
+            _ if self.has_paused_without_traffic() => {
+                (STOPPED, "; too low, because pauses met no traffic")
+            }
             _ => (STOPPED, ""),
         }
     }
@@ -347,11 +446,14 @@ impl World {
         self.consumers().iter().filter(|it| it.up()).map(|it| it.claims.len()).collect()
     }
 
-    /// The number of keys that map to a different partition of the first topic than at the start of the run.
+    /// The number of keys that map to a different partition of the first topic than at the start of
+    /// the run.
     fn rekeyed(&self) -> u64 {
         let now = self.cluster().topics.first().map_or(1, |topic| topic.parts.len() as u32);
         let before = self.settings().partitions_per_topic().min(now);
-        let moved = |key: &u32| self.settings().partition_for(*key, before) != self.settings().partition_for(*key, now);
+        let moved = |key: &u32| {
+            self.settings().partition_for(*key, before) != self.settings().partition_for(*key, now)
+        };
         (1..=self.settings().keys).filter(moved).count() as u64
     }
 

@@ -9,10 +9,12 @@ use explainer::words::count;
 pub fn reason(world: &World, check: Invariant) -> Option<String> {
     match check {
         Invariant::Processed
-            if world.cluster().rows().any(|id| world.refuses_writes(id)) && world.unacknowledged() > 0 =>
+            if world.cluster().rows().any(|id| world.refuses_writes(id))
+                && world.unacknowledged() > 0 =>
         {
             Some(format!(
-                "Writes are refused below min.insync.replicas: producers have no acknowledgement for {}.",
+                "Writes are refused below min.insync.replicas: producers have no acknowledgement \
+                 for {}.",
                 count(world.unacknowledged(), "record")
             ))
         }
@@ -21,29 +23,42 @@ pub fn reason(world: &World, check: Invariant) -> Option<String> {
             0 => Some("More records will come.".into()),
             records => Some(format!("The group has yet to process {}.", count(records, "record"))),
         },
-        Invariant::Acked if world.cluster().rows().any(|id| world.cluster().leader(id).is_none()) => {
+        Invariant::Acked
+            if world.cluster().rows().any(|id| world.cluster().leader(id).is_none()) =>
+        {
             Some("A partition has no leader, and its next one may lack records.".into())
         }
-        Invariant::Order if world.settings().keys > 0 && world.are_new_partitions_unused() => {
-            Some("Producers have not written to the new partitions, so no key has moved yet.".into())
-        }
+        Invariant::Order if world.settings().keys > 0 && world.are_new_partitions_unused() => Some(
+            "Producers have not written to the new partitions, so no key has moved yet.".into(),
+        ),
         Invariant::Recovers => {
             let is_read = |id: PartId| {
-                world.cluster().leader(id).and(world.part(id)).is_some_and(|it| it.holder().reader().is_some())
+                world
+                    .cluster()
+                    .leader(id)
+                    .and(world.part(id))
+                    .is_some_and(|it| it.holder().reader().is_some())
             };
             let unread = world.cluster().read_rows().find(|id| !is_read(*id))?;
             Some(format!("Nobody reads {} at the moment.", world.naming().part_name(unread)))
         }
-        Invariant::LeastMoves if world.system.in_progress() => Some("A rebalance is under way.".into()),
+        Invariant::LeastMoves if world.system.in_progress() => {
+            Some("A rebalance is under way.".into())
+        }
         _ => None,
     }
 }
 
 impl World {
-    /// The number of records that still wait for their first processing, including a pasted backlog.
+    /// The number of records that still wait for their first processing, including a pasted
+    /// backlog.
     pub fn unprocessed(&self) -> u64 {
-        let waits = |fate: &&RecordStatus| fate.processed == 0 && !fate.set_aside && !fate.lost && !fate.given_up;
-        let backlog = |id: PartId| self.part(id).map_or(0, |part| part.base.saturating_sub(self.read_head(id)));
+        let waits = |fate: &&RecordStatus| {
+            fate.processed == 0 && !fate.set_aside && !fate.lost && !fate.given_up
+        };
+        let backlog = |id: PartId| {
+            self.part(id).map_or(0, |part| part.base.saturating_sub(self.read_head(id)))
+        };
         self.cluster()
             .read_rows()
             .map(backlog)
@@ -57,7 +72,8 @@ impl World {
 
     fn are_new_partitions_unused(&self) -> bool {
         let sources = self.partitions().filter(|part| self.cluster().is_source(part.partition));
-        let added = sources.filter(|part| part.history.holds.get(0).is_some_and(|first| first.from > 0));
+        let added =
+            sources.filter(|part| part.history.holds.get(0).is_some_and(|first| first.from > 0));
         added.map(|part| part.log.len()).max() == Some(0)
     }
 }

@@ -37,19 +37,24 @@ impl System {
             Group::Modern(group) => Some(group.assignment_epoch()),
         };
         let members = match &self.coordinator.group {
-            Group::Classic(group) => Vec::from_iter(group.members().map(|it: ClassicView| MemberView {
-                who: self.owners.consumer_of(it.member),
-                is_replaced: self.successor_of(it.member).is_some_and(|new| new.instance.is_none()),
-                epoch: status.epoch,
-                session_ends: it.session_ends,
-            })),
-            Group::Modern(group) => Vec::from_iter(group.members().map(|it: ModernView| MemberView {
-                who: self.owners.consumer_of(it.member),
-                // A static member that has closed has a negative epoch, and frees its place.
-                is_replaced: it.epoch >= 0 && self.successor_of(it.member).is_some(),
-                epoch: it.epoch,
-                session_ends: it.session_ends,
-            })),
+            Group::Classic(group) => {
+                Vec::from_iter(group.members().map(|it: ClassicView| MemberView {
+                    who: self.owners.consumer_of(it.member),
+                    is_replaced:
+                        self.successor_of(it.member).is_some_and(|new| new.instance.is_none()),
+                    epoch: status.epoch,
+                    session_ends: it.session_ends,
+                }))
+            }
+            Group::Modern(group) => {
+                Vec::from_iter(group.members().map(|it: ModernView| MemberView {
+                    who: self.owners.consumer_of(it.member),
+                    // A static member that has closed has a negative epoch, and frees its place.
+                    is_replaced: it.epoch >= 0 && self.successor_of(it.member).is_some(),
+                    epoch: it.epoch,
+                    session_ends: it.session_ends,
+                }))
+            }
         };
         GroupView { state: status.state, epoch: status.epoch, target_epoch, members }
     }
@@ -60,14 +65,17 @@ impl System {
 
     /// The consumer that had a member id before it restarted.
     fn successor_of(&self, member: &str) -> Option<&Consumer> {
-        self.consumer_of_member(member).filter(|it| it.life > 0 && it.member.as_deref() != Some(member))
+        self.consumer_of_member(member)
+            .filter(|it| it.life > 0 && it.member.as_deref() != Some(member))
     }
 
     /// Whether the group has a member whose id no running consumer uses.
     pub fn has_absent_member(&self) -> bool {
         self.coordinator.group.has_member(&|member| {
             let consumer = self.consumer_of_member(member);
-            consumer.is_none_or(|it| !it.up() || it.topics.is_empty() || it.member.as_deref() != Some(member))
+            consumer.is_none_or(|it| {
+                !it.up() || it.topics.is_empty() || it.member.as_deref() != Some(member)
+            })
         })
     }
 
@@ -82,14 +90,20 @@ impl System {
     fn awaits_assignment(&self) -> bool {
         let Group::Modern(group) = &self.coordinator.group else { return false };
         group.assigned_counts().any(|(member, assigned)| {
-            let is_alive = |it: &&Consumer| it.up() && it.hangs.is_none() && it.member.as_ref() == Some(member);
-            self.consumer_of_member(member).filter(is_alive).is_some_and(|it| it.claims.len() != assigned)
+            let is_alive = |it: &&Consumer| {
+                it.up() && it.hangs.is_none() && it.member.as_ref() == Some(member)
+            };
+            self.consumer_of_member(member)
+                .filter(is_alive)
+                .is_some_and(|it| it.claims.len() != assigned)
         })
     }
 
-    /// Whether a round of joining begins because cooperative members have given up partitions, and join again.
+    /// Whether a round of joining begins because cooperative members have given up partitions, and
+    /// join again.
     pub fn is_second_round(&self) -> bool {
-        self.settings.cooperative() && self.consumers.iter().any(|it| it.phase == Phase::Joining && it.epoch > 0)
+        self.settings.cooperative()
+            && self.consumers.iter().any(|it| it.phase == Phase::Joining && it.epoch > 0)
     }
 
     /// When a consumer's process will start, if that is scheduled.

@@ -1,7 +1,8 @@
 //! Kafka itself, divided as Kafka is: brokers, the group coordinator, consumers and producers.
 //!
-//! Each part changes only its own state, and reaches the others by messages. `System` delivers these, and hands on the
-//! parts' reports. It has no observer, so nothing that only the picture or the readouts need can affect the protocol.
+//! Each part changes only its own state, and reaches the others by messages. `System` delivers
+//! these, and hands on the parts' reports. It has no observer, so nothing that only the picture or
+//! the readouts need can affect the protocol.
 
 pub mod cluster;
 pub mod consumer;
@@ -51,8 +52,9 @@ pub struct System {
     pub random: RandomStreams,
 }
 
-/// What a client has while it handles a message. It may read the brokers' state, which stands for metadata requests
-/// and for the contents of fetch responses, and the committed offsets, to leave out commits that change nothing.
+/// What a client has while it handles a message. It may read the brokers' state, which stands for
+/// metadata requests and for the contents of fetch responses, and the committed offsets, to leave
+/// out commits that change nothing.
 pub struct Context<'a> {
     pub now: Micros,
     pub settings: &'a Settings,
@@ -97,10 +99,12 @@ impl System {
         self.cluster.coordinator.and_then(|_| self.coordinator.group.due())
     }
 
-    /// Moves on to the next message or timer, and handles it. Returns `false` if there is none until `to`.
+    /// Moves on to the next message or timer, and handles it. Returns `false` if there is none
+    /// until `to`.
     fn start_next(&mut self, to: Micros) -> bool {
-        // If a message and a timer of the coordinator are due at the same moment, the timer comes first. A real
-        // heartbeat is always a little late, and so learns of a session that has just ended.
+        // If a message and a timer of the coordinator are due at the same moment, the timer comes
+        // first. A real heartbeat is always a little late, and so learns of a session that has just
+        // ended.
         let limit = self.net.queue.next_at().map_or(to, |next| next.min(to));
         if let Some(due) = self.next_group_timer().filter(|due| *due <= limit) {
             self.net.set_time(due);
@@ -118,7 +122,9 @@ impl System {
     fn deliver(&mut self, message: Message) {
         match message {
             Message::Cluster(message) => self.cluster.handle(message, &mut self.net),
-            Message::Coordinator(message) => self.coordinator.handle(message, &self.cluster, &mut self.net),
+            Message::Coordinator(message) => {
+                self.coordinator.handle(message, &self.cluster, &mut self.net)
+            }
             Message::Consumer(who, message) => {
                 let (clients, mut cx) = self.clients();
                 match clients.consumers.get_mut(usize::from(who)) {
@@ -136,7 +142,12 @@ impl System {
                 clients.second_group.handle(message, rate, &mut cx);
             }
             Message::Owners(message) => {
-                self.owners.handle(message, &self.consumers, &self.coordinator.group, &mut self.net);
+                self.owners.handle(
+                    message,
+                    &self.consumers,
+                    &self.coordinator.group,
+                    &mut self.net,
+                );
             }
             Message::Reply(to, reply, generation) => self.send_reply(to, reply, generation),
             Message::News(news) => self.announce(news),
@@ -145,7 +156,8 @@ impl System {
     }
 
     fn send_reply(&mut self, to: Connection, reply: Rc<CoordinatorReply>, generation: Option<i32>) {
-        let is_open = self.consumer(to.who).is_some_and(|consumer| consumer.life == to.life && consumer.up());
+        let is_open =
+            self.consumer(to.who).is_some_and(|consumer| consumer.life == to.life && consumer.up());
         if is_open {
             self.net.report(Report::Consumer(to.who, ConsumerReport::Reply(reply.clone())));
             let step = Step::Reply(reply, generation);
@@ -165,10 +177,15 @@ impl System {
             News::Truncated { part, fork } => {
                 self.coordinator.offsets.note_truncation(part, fork);
                 self.second_group.rewind(part, fork);
-                self.tell_consumers(&ConsumerMessage::Rewind { part, fork }, &|it| it.claim(part).is_some());
+                self.tell_consumers(&ConsumerMessage::Rewind { part, fork }, &|it| {
+                    it.claim(part).is_some()
+                });
             }
             News::BrokerDown { broker, was_coordinator } => {
-                self.tell_consumers(&ConsumerMessage::BrokerDown { broker, was_coordinator }, &Consumer::up);
+                self.tell_consumers(
+                    &ConsumerMessage::BrokerDown { broker, was_coordinator },
+                    &Consumer::up,
+                );
             }
             News::TopicsGrew => {
                 let (clients, mut cx) = self.clients();
@@ -196,7 +213,11 @@ impl System {
         }
     }
 
-    fn tell_consumers(&mut self, message: &ConsumerMessage, is_concerned: &dyn Fn(&Consumer) -> bool) {
+    fn tell_consumers(
+        &mut self,
+        message: &ConsumerMessage,
+        is_concerned: &dyn Fn(&Consumer) -> bool,
+    ) {
         for consumer in self.consumers.iter().filter(|it| is_concerned(it)) {
             self.net.tell(Message::Consumer(consumer.id, message.clone()));
         }

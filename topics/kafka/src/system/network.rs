@@ -1,4 +1,5 @@
-//! The network between the parts: the messages that they exchange, and the order in which these arrive.
+//! The network between the parts: the messages that they exchange, and the order in which these
+//! arrive.
 
 use super::cluster::ClusterMessage;
 use super::consumer::ConsumerMessage;
@@ -22,7 +23,8 @@ pub enum Message {
     Producers(ProducerMessage),
     SecondGroup(SecondGroupMessage),
     Owners(OwnersMessage),
-    /// Leaves the coordinator, unless the connection is closed. The number is the generation in the request, if any.
+    /// Leaves the coordinator, unless the connection is closed. The number is the generation in the
+    /// request, if any.
     Reply(Connection, Rc<CoordinatorReply>, Option<i32>),
     News(News),
     Alarm(Alarm),
@@ -45,7 +47,8 @@ pub enum News {
     TransactionCommitted { who: ConsumerId, part: PartId, offsets: Range<u64> },
 }
 
-/// A timer of something outside Kafka. It is in the queue so that it has a fixed place among simultaneous messages.
+/// A timer of something outside Kafka. It is in the queue so that it has a fixed place among
+/// simultaneous messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Alarm {
     SampleLag,
@@ -74,7 +77,8 @@ pub struct Network {
     pub queue: Queue<Message>,
     /// The effects of the latest handler, in order.
     outbox: Vec<Effect>,
-    /// Whether that handler has called `tell`. Until then, its messages can skip the outbox and keep their order.
+    /// Whether that handler has called `tell`. Until then, its messages can skip the outbox and
+    /// keep their order.
     has_told: bool,
     /// The remaining effects of earlier handlers, with the next one last.
     pending: Vec<Effect>,
@@ -83,14 +87,24 @@ pub struct Network {
 /// Between two moments, only the queue is left.
 impl Hash for Network {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        debug_assert!(self.outbox.is_empty() && self.pending.is_empty(), "an effect has not been handled");
+        debug_assert!(
+            self.outbox.is_empty() && self.pending.is_empty(),
+            "an effect has not been handled"
+        );
         self.queue.hash(state);
     }
 }
 
 impl Network {
     pub(super) fn new(latency: Micros) -> Network {
-        Network { now: 0, latency, queue: Queue::default(), outbox: Vec::new(), has_told: false, pending: Vec::new() }
+        Network {
+            now: 0,
+            latency,
+            queue: Queue::default(),
+            outbox: Vec::new(),
+            has_told: false,
+            pending: Vec::new(),
+        }
     }
 
     pub fn now(&self) -> Micros {
@@ -116,7 +130,8 @@ impl Network {
         }
     }
 
-    /// Delivers a message as soon as the present handler has returned, and before that handler's later effects.
+    /// Delivers a message as soon as the present handler has returned, and before that handler's
+    /// later effects.
     pub fn tell(&mut self, message: Message) {
         self.has_told = true;
         self.outbox.push(Effect::Now(message));

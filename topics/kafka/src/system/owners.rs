@@ -1,5 +1,6 @@
-//! Who in fact reads each partition, and which consumer has each member id. No single machine of Kafka knows that. The
-//! simulation needs it to wake a partition's consumer, in place of simulating every fetch that finds nothing.
+//! Who in fact reads each partition, and which consumer has each member id. No single machine of
+//! Kafka knows that. The simulation needs it to wake a partition's consumer, in place of simulating
+//! every fetch that finds nothing.
 
 use super::consumer::Consumer;
 use super::coordinator::Group;
@@ -53,7 +54,8 @@ impl Owners {
     }
 
     pub fn is_still_member(&self, consumer: &Consumer, group: &Group) -> bool {
-        let is_known = consumer.member.as_ref().is_some_and(|member| self.members.contains_key(member));
+        let is_known =
+            consumer.member.as_ref().is_some_and(|member| self.members.contains_key(member));
         is_known && group.has_member(&|member| self.consumer_of(member) == Some(consumer.id))
     }
 
@@ -64,11 +66,19 @@ impl Owners {
         }
     }
 
-    pub(super) fn handle(&mut self, message: OwnersMessage, all: &[Rc<Consumer>], group: &Group, net: &mut Network) {
+    pub(super) fn handle(
+        &mut self,
+        message: OwnersMessage,
+        all: &[Rc<Consumer>],
+        group: &Group,
+        net: &mut Network,
+    ) {
         let consumer = |who: ConsumerId| &*all[usize::from(who)];
         match message {
             OwnersMessage::Identify(who) => {
-                if let Some(member) = consumer(who).member.as_ref().filter(|it| !self.members.contains_key(*it)) {
+                if let Some(member) =
+                    consumer(who).member.as_ref().filter(|it| !self.members.contains_key(*it))
+                {
                     Rc::make_mut(&mut self.members).insert(member.clone(), who);
                 }
             }
@@ -90,13 +100,23 @@ impl Owners {
         }
     }
 
-    fn holder_after(&self, change: Change, part: PartId, consumer: &Consumer, group: &Group) -> Holder {
+    fn holder_after(
+        &self,
+        change: Change,
+        part: PartId,
+        consumer: &Consumer,
+        group: &Group,
+    ) -> Holder {
         let holder = self.holder(part);
         let reads = Holder::Reads(consumer.id);
         let silent = Holder::Silent(consumer.id);
         match change {
             // A member that was removed while it hung does not displace the partition's new owner.
-            Change::Begins if holder.reader().is_none() || self.is_still_member(consumer, group) => reads,
+            Change::Begins
+                if holder.reader().is_none() || self.is_still_member(consumer, group) =>
+            {
+                reads
+            }
             Change::FallsSilent if holder == reads => silent,
             Change::Resumes if holder == silent => reads,
             Change::Revokes if holder == reads => Holder::Nobody,
@@ -105,7 +125,8 @@ impl Owners {
         }
     }
 
-    /// A new coordinator restores the last finished generation, and with it a member that the old one had removed.
+    /// A new coordinator restores the last finished generation, and with it a member that the old
+    /// one had removed.
     fn restore(&mut self, consumer: &Consumer, net: &mut Network) {
         for claim in &consumer.claims {
             if claim.ready && self.holder(claim.part) == Holder::Nobody {
@@ -120,7 +141,9 @@ impl Owners {
         let is_out = consumer.member.as_ref().is_some_and(|member| removed.contains(member));
         for part in 0..self.holders.len() as PartId {
             let holder = self.holder(part);
-            if holder == Holder::Silent(consumer.id) || (is_out && holder == Holder::Reads(consumer.id)) {
+            if holder == Holder::Silent(consumer.id)
+                || (is_out && holder == Holder::Reads(consumer.id))
+            {
                 self.set(part, Holder::Nobody, net);
             }
         }

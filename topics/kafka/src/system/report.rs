@@ -58,7 +58,8 @@ pub enum ClusterReport {
     BelowMinIsr(PartId),
     JoinedIsr(BrokerId),
     PartitionsAdded,
-    /// This and the next three follow the reports on single partitions. `coordinator` is the group's new one.
+    /// This and the next three follow the reports on single partitions. `coordinator` is the
+    /// group's new one.
     Fenced {
         broker: BrokerId,
         coordinator: Option<BrokerId>,
@@ -196,7 +197,8 @@ pub enum ProducerReport {
     },
     TooFewInSync(PartId),
     Retried,
-    /// Retries of records that were in the log already: appended again, or recognised by their sequence numbers.
+    /// Retries of records that were in the log already: appended again, or recognised by their
+    /// sequence numbers.
     RetriesArrived {
         part: PartId,
         copies: u64,

@@ -1,5 +1,5 @@
-//! Billing, a second consumer group. It reads the same logs as the first, with committed offsets of its own. It has one
-//! consumer, which never fails, so it needs no rebalance protocol.
+//! Billing, a second consumer group. It reads the same logs as the first, with committed offsets of
+//! its own. It has one consumer, which never fails, so it needs no rebalance protocol.
 
 use super::Context;
 use super::cluster::Cluster;
@@ -22,7 +22,8 @@ pub enum SecondGroupMessage {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct SecondGroup {
-    /// One for each partition that the group reads, sorted by partition. Empty until the group starts.
+    /// One for each partition that the group reads, sorted by partition. Empty until the group
+    /// starts.
     pub bookmarks: Vec<Bookmark>,
     is_poll_scheduled: bool,
     /// Each poll begins at another partition, so that none starves.
@@ -62,7 +63,8 @@ impl SecondGroup {
         if self.bookmarks.is_empty() { None } else { Some(all) }
     }
 
-    /// Schedules the group's start, or from then on its next metadata refresh, at which it finds new partitions.
+    /// Schedules the group's start, or from then on its next metadata refresh, at which it finds
+    /// new partitions.
     pub(super) fn schedule_assignment(cx: &mut Context) {
         if let Some(start) = cx.settings.second_group_start() {
             let age = cx.settings.metadata_max_age.micros();
@@ -116,7 +118,8 @@ impl SecondGroup {
         let (before, from_first) = self.bookmarks.split_at_mut(first);
         let mut room = (SPEED * rate * POLL_INTERVAL).div_ceil(SECOND);
         for bookmark in from_first.iter_mut().chain(before) {
-            let waiting = cx.cluster.readable(bookmark.part).unwrap_or(0).saturating_sub(bookmark.committed);
+            let waiting =
+                cx.cluster.readable(bookmark.part).unwrap_or(0).saturating_sub(bookmark.committed);
             let taken = waiting.min(room);
             bookmark.committed += taken;
             room -= taken;

@@ -1,4 +1,5 @@
-//! Setting a system up: its machines, a group that is running when the clock starts, and a pasted group's state.
+//! Setting a system up: its machines, a group that is running when the clock starts, and a pasted
+//! group's state.
 
 use super::cluster::Cluster;
 use super::consumer::{Consumer, ConsumerMessage, Step};
@@ -16,7 +17,8 @@ use crate::types::{ConsumerId, Holder, PartId, Phase, Role};
 use sim::{MS, Micros};
 use std::rc::Rc;
 
-/// The `client.id` that the Java client gives to the first consumer of a process in the group “shipping”.
+/// The `client.id` that the Java client gives to the first consumer of a process in the group
+/// “shipping”.
 const DEFAULT_CLIENT_ID: &str = "consumer-shipping-1";
 /// The time between the starts of two consumers, if the group is empty when the run begins.
 const START_INTERVAL: Micros = 100 * MS;
@@ -42,7 +44,9 @@ impl System {
                 system.add_pasted_consumers(group);
             }
             _ => {
-                let read = (0..).zip(system.cluster.topics.iter()).filter(|(_, topic)| topic.role != Role::DeadLetter);
+                let read = (0..)
+                    .zip(system.cluster.topics.iter())
+                    .filter(|(_, topic)| topic.role != Role::DeadLetter);
                 let read = Vec::from_iter(read.map(|(topic, _)| topic));
                 for _ in 0..system.settings.consumers {
                     system.add_consumer(read.clone(), pasted.is_some());
@@ -58,7 +62,10 @@ impl System {
             system.load_pasted_offsets(group);
         }
         for who in 0..system.consumers.len() as ConsumerId {
-            system.start_consumer(if is_running { 0 } else { Micros::from(who) * START_INTERVAL }, who);
+            system.start_consumer(
+                if is_running { 0 } else { Micros::from(who) * START_INTERVAL },
+                who,
+            );
         }
         system
     }
@@ -72,7 +79,12 @@ impl System {
         self.add_named_consumer(name, None, topics)
     }
 
-    fn add_named_consumer(&mut self, name: Id, mut instance: Option<Id>, topics: Vec<u16>) -> ConsumerId {
+    fn add_named_consumer(
+        &mut self,
+        name: Id,
+        mut instance: Option<Id>,
+        topics: Vec<u16>,
+    ) -> ConsumerId {
         let who = self.consumers.len() as ConsumerId;
         if instance.is_none() && self.settings.static_membership {
             instance = Some(Id::from(format!("i{}", who + 1)));
@@ -83,7 +95,10 @@ impl System {
 
     pub fn start_consumer(&mut self, at: Micros, who: ConsumerId) {
         let life = self.consumer(who).map_or(0, |consumer| consumer.life);
-        self.net.schedule(at, Message::Consumer(who, ConsumerMessage::Step { life, step: Step::Start }));
+        self.net.schedule(
+            at,
+            Message::Consumer(who, ConsumerMessage::Step { life, step: Step::Start }),
+        );
     }
 
     /// Sets the clock back to 0, after the group has formed.
@@ -112,25 +127,34 @@ impl System {
             } else {
                 member.topics.clone()
             };
-            self.add_named_consumer(Id::from(name.as_str()), member.instance.as_deref().map(Id::from), topics);
+            self.add_named_consumer(
+                Id::from(name.as_str()),
+                member.instance.as_deref().map(Id::from),
+                topics,
+            );
         }
     }
 
     pub fn load_pasted_offsets(&mut self, group: &Described) {
         let pasted = group.topics.iter().flat_map(|topic| &topic.partitions);
         for ((id, part), pasted) in (0..).zip(&self.cluster.partitions).zip(pasted) {
-            // A committed offset beyond the end is out of range: reading begins at the earliest record.
-            self.coordinator.offsets.load(id, pasted.committed.filter(|offset| *offset <= part.base));
+            // A committed offset beyond the end is out of range: reading begins at the earliest
+            // record.
+            self.coordinator
+                .offsets
+                .load(id, pasted.committed.filter(|offset| *offset <= part.base));
         }
     }
 
-    /// Gives a stable group the pasted assignment. Partitions with no pasted owner keep the assignor's choice.
+    /// Gives a stable group the pasted assignment. Partitions with no pasted owner keep the
+    /// assignor's choice.
     pub fn adopt_pasted_assignment(&mut self, group: &Described) {
         let mut pasted = group.topics.iter().flat_map(|topic| &topic.partitions);
         let mut shares: Vec<Vec<PartId>> = vec![Vec::new(); self.consumers.len()];
         for (id, part) in (0..).zip(&self.cluster.partitions) {
             let pasted_owner = pasted.next().and_then(|it| self.consumers.get(it.owner?));
-            let able_owner = pasted_owner.filter(|it| it.phase == Phase::Steady && it.topics.contains(&part.tp.topic));
+            let able_owner = pasted_owner
+                .filter(|it| it.phase == Phase::Steady && it.topics.contains(&part.tp.topic));
             let owner = able_owner.map(|it| it.id).or(self.owners.holder(id).reader());
             self.owners.set(id, owner.map_or(Holder::Nobody, Holder::Reads), &mut self.net);
             if let Some(who) = owner {
@@ -139,7 +163,9 @@ impl System {
         }
         let mut given: Vec<(Id, Partitions)> = Vec::new();
         let (clients, mut cx) = self.clients();
-        for (consumer, share) in clients.consumers.iter_mut().zip(shares).filter(|(it, _)| it.phase == Phase::Steady) {
+        for (consumer, share) in
+            clients.consumers.iter_mut().zip(shares).filter(|(it, _)| it.phase == Phase::Steady)
+        {
             let assignment = Rc::make_mut(consumer).adopt(&share, &mut cx);
             given.extend(consumer.member.clone().map(|member| (member, assignment)));
         }

@@ -2,7 +2,8 @@
 
 use super::*;
 
-/// Output of the wrong command produces one message naming the expected input, instead of an error per line.
+/// Output of the wrong command produces one message naming the expected input, instead of an error
+/// per line.
 #[test]
 fn other_output_is_named() {
     for (text, start) in [
@@ -10,12 +11,18 @@ fn other_output_is_named() {
             "GROUP           TOPIC           PARTITION  NEW-OFFSET\nshop            orders          0          17\n",
             "This is the result of --reset-offsets",
         ),
-        ("GROUP   STATE\nshop    Stable\nbatch   Empty\n", "This text has no partitions or offsets"),
+        (
+            "GROUP   STATE\nshop    Stable\nbatch   Empty\n",
+            "This text has no partitions or offsets",
+        ),
         ("shop\nbatch\n", "This text has no partitions or offsets"),
         ("orders:0:123\norders:1:99\n", "These are offsets of topics"),
         ("{\"group\": \"shop\"}", "This is JSON"),
         ("GROUP TOPIC PARTITION START-OFFSET LAG\nshop orders 0 5 4\n", "This is a share group"),
-        ("Error: Consumer group 'gone' does not exist.", "Kafka says that there is no group “gone”"),
+        (
+            "Error: Consumer group 'gone' does not exist.",
+            "Kafka says that there is no group “gone”",
+        ),
         (&offsets(&[]), "This is the header of a table without a row"),
         (&"a b ".repeat(50_000), "These lines are too long"),
     ] {
@@ -24,11 +31,16 @@ fn other_output_is_named() {
         assert!(sentence.starts_with(start) && sentence.ends_with('.'), "{text:.60}: {sentence}");
         assert!(imported.bad.is_empty() && imported.found.data.is_none());
     }
-    assert!(read("Consumer group 'shop' has no active members.").words.contains("The group has no members"));
+    assert!(
+        read("Consumer group 'shop' has no active members.")
+            .words
+            .contains("The group has no members")
+    );
     assert!(read("").instead.is_some_and(|sentence| sentence.starts_with("There is no text")));
 }
 
-/// `grep` leaves rows without their header, `awk` and `cut` leave columns out, and spreadsheets have other separators.
+/// `grep` leaves rows without their header, `awk` and `cut` leave columns out, and spreadsheets
+/// have other separators.
 #[test]
 fn tables_that_other_tools_have_changed() {
     let rows = [("orders", 7, "5", "9", A), ("orders", 2, "7", "9", B)];
@@ -42,7 +54,11 @@ fn tables_that_other_tools_have_changed() {
         text.replace(' ', ","),
         text.replace(' ', "\t"),
         text.replace(' ', ";"),
-        format!("|{}|\n|---|---|\n|{}", header.replace(' ', " | "), body.replace(' ', "|").replace('\n', "|\n|")),
+        format!(
+            "|{}|\n|---|---|\n|{}",
+            header.replace(' ', " | "),
+            body.replace(' ', "|").replace('\n', "|\n|")
+        ),
         text.to_lowercase().replace("group topic", "group,topic").replace(' ', ","),
     ] {
         let found = group_of(read(changed.trim_end_matches('|')));
@@ -56,13 +72,17 @@ fn tables_that_other_tools_have_changed() {
 /// A narrow terminal wraps long lines, even in the middle of a word.
 #[test]
 fn wrapped_tables_read_as_whole_ones() {
-    let rows = [("orders", 0, "5", "9", A), ("orders", 1, "7", "9", B), ("payments", 0, "12", "12", A)];
+    let rows =
+        [("orders", 0, "5", "9", A), ("orders", 1, "7", "9", B), ("payments", 0, "12", "12", A)];
     let text = offsets(&rows);
     let whole = canonical(&group(&text));
     for width in 40..=120 {
         let wrap = |line: &str| -> Vec<String> {
             let chars: Vec<char> = line.chars().collect();
-            chars.chunks(width).map(|part| part.iter().collect::<String>().trim_end().to_string()).collect()
+            chars
+                .chunks(width)
+                .map(|part| part.iter().collect::<String>().trim_end().to_string())
+                .collect()
         };
         let wrapped = text.lines().flat_map(wrap).collect::<Vec<_>>().join("\n");
         let imported = read(&wrapped);
@@ -80,7 +100,8 @@ fn wrapped_output_of_several_commands_reads_as_the_whole() {
          shop            {B}  /10.0.0.2       orders-2        0               -\n",
         ""
     );
-    let older_members = members.replace("orders:", "orders(").replace(";payments:0,1", "), payments(0,1)");
+    let older_members =
+        members.replace("orders:", "orders(").replace(";payments:0,1", "), payments(0,1)");
     let without_reader = IMPORTS[0].example.replace(
         "billing-c-c94a5f03-7d2e-4b86-a1f0-58e3d6b7029a /10.1.0.13      billing-c",
         &format!("{:47}{:16}-", "-", "-"),
@@ -88,17 +109,25 @@ fn wrapped_output_of_several_commands_reads_as_the_whole() {
     let mut wrong = Vec::new();
     for text in [IMPORTS[0].example, &without_reader, &members, &older_members] {
         let whole = canonical(&group(text));
-        let lines =
-            text.lines().filter(|line| !line.starts_with("$ kafka-topics")).map(|line| line.replace('\t', "    "));
+        let lines = text
+            .lines()
+            .filter(|line| !line.starts_with("$ kafka-topics"))
+            .map(|line| line.replace('\t', "    "));
         let lines: Vec<String> = lines.collect();
         for (width, trims) in (60..=180).flat_map(|width| [(width, false), (width, true)]) {
             let wrap = |line: &String| {
-                let parts = line.as_bytes().chunks(width).map(|part| if trims { part.trim_ascii_end() } else { part });
+                let parts = line
+                    .as_bytes()
+                    .chunks(width)
+                    .map(|part| if trims { part.trim_ascii_end() } else { part });
                 parts.collect::<Vec<_>>().join(&b'\n')
             };
             let imported = read_in(&[&lines.iter().map(wrap).collect::<Vec<_>>().join(&b'\n')]);
             let bad = imported.bad.clone();
-            if !bad.is_empty() || imported.found.data.is_none() || canonical(&group_of(imported)) != whole {
+            if !bad.is_empty()
+                || imported.found.data.is_none()
+                || canonical(&group_of(imported)) != whole
+            {
                 wrong.push(format!(
                     "{} bytes, {width} columns, trimmed: {trims}: {:.150}",
                     text.len(),
@@ -110,7 +139,8 @@ fn wrapped_output_of_several_commands_reads_as_the_whole() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// PowerShell's `>` writes UTF-16 with a byte order mark, in little-endian order. Big-endian files can be read, too.
+/// PowerShell's `>` writes UTF-16 with a byte order mark, in little-endian order. Big-endian files
+/// can be read, too.
 #[test]
 fn utf_16_files_read_like_others() {
     let text = offsets(&[("orders", 0, "5", "9", A), ("été-𝄞", 0, "7", "9", B)]);
@@ -134,8 +164,8 @@ fn members_and_partitions_over_the_limits_are_left_out_with_a_message() {
     for i in 0..530 {
         text += &format!("shop orders {i} 1 2 1 c-{i}-{} /10.0.0.1 c-{i}\n", &A[9..]);
     }
-    // The topic has 2,003 partitions, three more than the limit. The pasted text lists each partition twice: in the
-    // table with offsets, and in the description of the topic.
+    // The topic has 2,003 partitions, three more than the limit. The pasted text lists each
+    // partition twice: in the table with offsets, and in the description of the topic.
     text += &(530..2_003).map(|i| format!("shop orders {i} 1 2 1 - - -\n")).collect::<String>();
     text += "Topic: orders\tPartitionCount: 2003\n";
     text += &(0..2_003)
@@ -148,7 +178,11 @@ fn members_and_partitions_over_the_limits_are_left_out_with_a_message() {
     let group = group_of(imported);
     assert_eq!((group.members.len(), group.parts()), (500, 2_000));
     assert!(group.topics[0].partitions[510].owner.is_none());
-    assert!(read("Topic: orders\tPartitionCount: 4000000000\n").words.contains("3,999,998,000 partitions"));
+    assert!(
+        read("Topic: orders\tPartitionCount: 4000000000\n")
+            .words
+            .contains("3,999,998,000 partitions")
+    );
 
     let mut text = offsets(&[("orders", 0, "1", "1", A)]);
     for i in 0..70 {

@@ -1,4 +1,5 @@
-//! Output of Kafka’s tools in all its forms: of every version, changed by other tools, and wrapped by a terminal.
+//! Output of Kafka’s tools in all its forms: of every version, changed by other tools, and wrapped
+//! by a terminal.
 
 use super::*;
 use explainer::OwnData;
@@ -15,7 +16,10 @@ fn the_example_reads_without_complaint() {
     ] {
         assert!(imported.words.contains(said), "{}", imported.words);
     }
-    assert_eq!((set(&imported, "assignor"), set(&imported, "static")), (Some("range"), Some("off")));
+    assert_eq!(
+        (set(&imported, "assignor"), set(&imported, "static")),
+        (Some("range"), Some("off"))
+    );
     let group = group_of(imported);
     assert_eq!(group.names(), ["billing-a", "billing-b", "billing-c"]);
     assert_eq!((group.coordinator, group.brokers()), (Some(2), vec![1, 2, 3]));
@@ -39,11 +43,16 @@ my-other-topic                 1          7901            8652            751   
 ";
     let imported = read(text);
     assert!(imported.bad.is_empty(), "{:?}", imported.bad);
-    let first = "3 consumers.\n1. Fault: No member reads partition 1 of “my-other-topic”. The lag there is 751.";
+    let first = "3 consumers.\n\
+                 1. Fault: No member reads partition 1 of “my-other-topic”. The lag there is 751.";
     assert!(imported.words.contains(first), "{}", imported.words);
     assert!(imported.words.contains("17,328 records behind"), "{}", imported.words);
     assert!(imported.words.contains("no committed offset for partition 1"), "{}", imported.words);
-    assert!(imported.words.contains("other partitions of “my-other-topic” are not in the paste"), "{}", imported.words);
+    assert!(
+        imported.words.contains("other partitions of “my-other-topic” are not in the paste"),
+        "{}",
+        imported.words
+    );
     let group = group_of(imported);
     assert_eq!((&*group.group, group.members.len(), group.topics.len()), ("shop", 3, 2));
     assert_eq!(group.topics[1].partitions.iter().map(|part| part.number).collect::<Vec<_>>(), [1]);
@@ -64,14 +73,24 @@ shop            my shop app-0b7e9d14-35ac-47d2-8e61-f2a90c4d7b18                
     assert!(imported.bad.is_empty(), "{:?}", imported.bad);
     assert_eq!(set(&imported, "static"), Some("on"));
     let group = group_of(imported);
-    let members: Vec<_> = group.members.iter().map(|one| (one.instance.as_deref(), &*one.client, &*one.host)).collect();
+    let members: Vec<_> = group
+        .members
+        .iter()
+        .map(|one| (one.instance.as_deref(), &*one.client, &*one.host))
+        .collect();
     let app = "my shop app";
-    assert_eq!(members, [(Some("node-a"), app, "/10.0.0.1"), (None, app, "/10.0.0.2"), (None, app, "/10.0.0.3")]);
+    assert_eq!(
+        members,
+        [(Some("node-a"), app, "/10.0.0.1"), (None, app, "/10.0.0.2"), (None, app, "/10.0.0.3")]
+    );
     assert_eq!(group.names(), ["node-a", "10.0.0.2", "10.0.0.3"]);
     assert!(owner(&group, "orders", 1).is_some_and(|id| id.starts_with("node-a")));
     assert!(owner(&group, "payments", 0).is_some_and(|id| id.ends_with("19c2")));
     assert!(Data { group: Some(group.clone()) }.replaces(knob(Setting::StaticMembership)));
-    assert!(!Data { group: Some(group) }.replaces(knob(Setting::ReplicationFactor)), "the paste has no leaders");
+    assert!(
+        !Data { group: Some(group) }.replaces(knob(Setting::ReplicationFactor)),
+        "the paste has no leaders"
+    );
 }
 
 #[test]
@@ -85,9 +104,18 @@ fn without_padding_fields_are_found_by_counting_words() {
         offsets(&[("orders", 0, "5", "9", A)])
     );
     let group = group(&text);
-    assert_eq!((group.members[0].instance.as_deref(), &*group.members[0].client), (Some("node-a"), "orders-1"));
-    assert_eq!((group.members[1].instance.as_deref(), &*group.members[1].host), (None, "/10.0.0.2"));
-    assert_eq!((group.state, group.coordinator, &group.strategy), (Some(GroupState::Empty), Some(2), &None));
+    assert_eq!(
+        (group.members[0].instance.as_deref(), &*group.members[0].client),
+        (Some("node-a"), "orders-1")
+    );
+    assert_eq!(
+        (group.members[1].instance.as_deref(), &*group.members[1].host),
+        (None, "/10.0.0.2")
+    );
+    assert_eq!(
+        (group.state, group.coordinator, &group.strategy),
+        (Some(GroupState::Empty), Some(2), &None)
+    );
     assert_eq!(owner(&group, "orders", 0), Some(A));
 }
 

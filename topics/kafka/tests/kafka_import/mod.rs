@@ -6,7 +6,9 @@ mod moments;
 mod print;
 mod whatif;
 
-use crate::import::{self, Data, Described, DescribedMember, DescribedPartition, DescribedTopic, GroupState, IMPORTS};
+use crate::import::{
+    self, Data, Described, DescribedMember, DescribedPartition, DescribedTopic, GroupState, IMPORTS,
+};
 use crate::settings::Setting;
 use crate::{Holder, Phase, Settings};
 use draw::scene::{Shape, text_width};
@@ -81,9 +83,12 @@ fn owner<'a>(group: &'a Described, topic: &str, number: usize) -> Option<&'a str
 const A: &str = "orders-1-3f2b8a4e-6c1d-4e7a-9b05-d2c4f6a81e37";
 const B: &str = "orders-2-91c7d05e-2f48-4b3a-8d66-0a5e3b7f19c2";
 
-/// Prints the table with offsets, but with single spaces between columns, as after a tool that removes padding.
+/// Prints the table with offsets, but with single spaces between columns, as after a tool that
+/// removes padding.
 fn offsets(rows: &[(&str, u32, &str, &str, &str)]) -> String {
-    let mut out = "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID\n".to_string();
+    let mut out =
+        "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID\n"
+            .to_string();
     for (topic, number, at, end, owner) in rows {
         let client = owner.get(..8).unwrap_or("-");
         let host = if *owner == "-" { "-" } else { "/10.0.0.1" };
@@ -102,7 +107,10 @@ fn the_first_of_several_groups_counts() {
     assert!(imported.bad.is_empty(), "{:?}", imported.bad);
     assert!(imported.words.contains("leaves out 2 other groups"), "{}", imported.words);
     let group = group_of(imported);
-    assert_eq!((&*group.group, group.topics.len(), group.members.len(), group.state), ("shop", 1, 1, None));
+    assert_eq!(
+        (&*group.group, group.topics.len(), group.members.len(), group.state),
+        ("shop", 1, 1, None)
+    );
 }
 
 #[test]
@@ -113,10 +121,14 @@ fn a_bad_row_has_its_own_message() {
     assert!(bad.bad[0].1.contains("“9x” stands where a number belongs"), "{:?}", bad.bad);
 }
 
-/// Pods of one deployment often have the same client id, so the page names them by their hosts. Links have no hosts.
+/// Pods of one deployment often have the same client id, so the page names them by their hosts.
+/// Links have no hosts.
 #[test]
 fn members_of_one_client_id_have_names_of_their_own() {
-    let mut group = Described::clone(&group(&offsets(&[("orders", 0, "5", "9", A), ("orders", 1, "5", "9", B)])));
+    let mut group = Described::clone(&group(&offsets(&[
+        ("orders", 0, "5", "9", A),
+        ("orders", 1, "5", "9", B),
+    ])));
     for (member, host) in group.members.iter_mut().zip(["/10.1.0.11", "/10.1.0.12"]) {
         (member.client, member.host) = ("consumer-billing-1".into(), host.into());
     }
@@ -135,18 +147,24 @@ fn groups_without_members_and_groups_in_a_rebalance() {
         assert_eq!((group.state, group.members.len()), (Some(GroupState::Empty), 0));
         assert!(Data { group: Some(group) }.replaces(knob(Setting::Consumers)));
     }
-    let imported =
-        read(&format!("Warning: Consumer group 'shop' is rebalancing.\n{}", offsets(&[("orders", 0, "5", "9", A)])));
+    let imported = read(&format!(
+        "Warning: Consumer group 'shop' is rebalancing.\n{}",
+        offsets(&[("orders", 0, "5", "9", A)])
+    ));
     assert!(imported.words.contains("1. Fault: The group is rebalancing"), "{}", imported.words);
     // During a rebalance, Kafka may list no consumers although the group has members.
-    let moving =
-        format!("Warning: Consumer group 'shop' is rebalancing.\n{}", offsets(&[("orders", 0, "5", "9", "-")]));
+    let moving = format!(
+        "Warning: Consumer group 'shop' is rebalancing.\n{}",
+        offsets(&[("orders", 0, "5", "9", "-")])
+    );
     let imported = read(&moving);
     assert!(imported.words.contains("print it again when it is stable"), "{}", imported.words);
     assert_eq!(group_of(imported).state, Some(GroupState::PreparingRebalance));
-    // If the paste has topics but no group, the setting “consumers” decides how many consumers there are.
+    // If the paste has topics but no group, the setting “consumers” decides how many consumers
+    // there are.
     let imported = read(
-        "Topic:orders\tPartitionCount:3\tReplicationFactor:1\tConfigs:\nTopic: __consumer_offsets\tPartitionCount: 50\n",
+        "Topic:orders\tPartitionCount:3\tReplicationFactor:1\tConfigs:\n\
+         Topic: __consumer_offsets\tPartitionCount: 50\n",
     );
     assert!(imported.words.contains("2 topics, and no consumer group."));
     let group = group_of(imported);
@@ -168,7 +186,9 @@ fn topics_that_the_group_does_not_read_are_left_out() {
     let imported = read(&text);
     assert_eq!(lines(&imported), [8]);
     assert!(
-        imported.words.contains("1. Fault: Partition 0 of “orders” has replicas that are out of sync"),
+        imported
+            .words
+            .contains("1. Fault: Partition 0 of “orders” has replicas that are out of sync"),
         "{}",
         imported.words
     );
@@ -177,7 +197,10 @@ fn topics_that_the_group_does_not_read_are_left_out() {
     let parts = &group.topics[0].partitions;
     assert_eq!((group.topics.len(), parts.len()), (1, 3));
     assert_eq!((parts[0].leader, &*parts[0].isr), (Some(1), &[1][..]));
-    assert_eq!((parts[1].leader, &*parts[1].replicas, &*parts[1].isr), (None, &[2, 1][..], &[][..]));
+    assert_eq!(
+        (parts[1].leader, &*parts[1].replicas, &*parts[1].isr),
+        (None, &[2, 1][..], &[][..])
+    );
     assert!(parts[2].replicas.is_empty());
 }
 
@@ -191,7 +214,11 @@ fn the_listing_with_offsets_wins_over_that_of_members() {
     for text in [format!("{members}{table}"), format!("{table}{members}")] {
         let imported = read(&text);
         assert!(imported.words.contains("another consumer for 1 partition"), "{}", imported.words);
-        assert!(imported.words.contains("The consumer of partition 0 of “orders” has changed"), "{}", imported.words);
+        assert!(
+            imported.words.contains("The consumer of partition 0 of “orders” has changed"),
+            "{}",
+            imported.words
+        );
         let group = group_of(imported);
         assert_eq!((owner(&group, "orders", 0), owner(&group, "orders", 1)), (Some(A), Some(B)));
         assert_eq!(group.topics[0].partitions[0].committed, Some(5));
@@ -206,7 +233,9 @@ fn kafka_3_8_prints_no_topics_but_a_single_one_can_be_guessed() {
     );
     let group = group(&format!("{members}Topic: orders\tPartitionCount: 4\n"));
     assert_eq!((owner(&group, "orders", 2), owner(&group, "orders", 3)), (Some(A), Some(B)));
-    let imported = read(&format!("{members}Topic: orders\tPartitionCount: 4\nTopic: audit\tPartitionCount: 4\n"));
+    let imported = read(&format!(
+        "{members}Topic: orders\tPartitionCount: 4\nTopic: audit\tPartitionCount: 4\n"
+    ));
     assert!(imported.words.contains("listing of members has no topics"), "{}", imported.words);
     assert!(imported.words.contains("who reads which partition"), "{}", imported.words);
     let imported = read(&members);
@@ -216,7 +245,10 @@ fn kafka_3_8_prints_no_topics_but_a_single_one_can_be_guessed() {
 #[test]
 fn protocol_and_assignor_follow_from_member_ids_and_state() {
     let state = |strategy: &str| {
-        format!("GROUP COORDINATOR (ID) ASSIGNMENT-STRATEGY STATE #MEMBERS\nshop k:9 (1) {strategy} Stable 2\n")
+        format!(
+            "GROUP COORDINATOR (ID) ASSIGNMENT-STRATEGY STATE #MEMBERS\n\
+             shop k:9 (1) {strategy} Stable 2\n"
+        )
     };
     let classic = offsets(&[("orders", 0, "5", "9", A)]);
     let modern = classic.replace(A, "v1Kd0mB2nQ0u4s1aVb7c8w");
@@ -233,9 +265,17 @@ fn protocol_and_assignor_follow_from_member_ids_and_state() {
         let imported = read(&text);
         assert!(imported.bad.is_empty(), "{:?}", imported.bad);
         assert_eq!(set(&imported, "assignor"), assignor, "{text}");
-        let is_known = assignor.is_some() && !text.contains("stream") && !text.contains("acme") && text != modern;
+        let is_known = assignor.is_some()
+            && !text.contains("stream")
+            && !text.contains("acme")
+            && text != modern;
         assert_eq!(imported.words.contains("the assignor"), !is_known, "{}", imported.words);
-        assert_eq!(imported.words.contains("1 of 2 consumers"), text.contains("Stable"), "{}", imported.words);
+        assert_eq!(
+            imported.words.contains("1 of 2 consumers"),
+            text.contains("Stable"),
+            "{}",
+            imported.words
+        );
     }
     // In the classic protocol, a static member's member id contains its instance id.
     let imported = read(&classic.replace("orders-1-", "node-7-"));
@@ -250,9 +290,10 @@ fn members_that_share_no_topic_may_subscribe_to_different_ones() {
         rows.extend((0..second).map(|i| ("audit", i, "1", "1", B)));
         offsets(&rows)
     };
-    // With one partition each, both members may subscribe to both topics. A split of one to three rules that out,
-    // because any assignor would have balanced the partitions.
-    let topics = |text: &str| group(text).members.iter().map(|one| one.topics.clone()).collect::<Vec<_>>();
+    // With one partition each, both members may subscribe to both topics. A split of one to three
+    // rules that out, because any assignor would have balanced the partitions.
+    let topics =
+        |text: &str| group(text).members.iter().map(|one| one.topics.clone()).collect::<Vec<_>>();
     assert_eq!(topics(&rows(1)), [[0, 1], [0, 1]]);
     assert_eq!(topics(&rows(3)), [[0], [1]]);
 }
@@ -270,9 +311,11 @@ fn canonical(group: &Described) -> Vec<String> {
             part.isr
         )
     };
-    let member =
-        |one: &DescribedMember| format!("{} {:?} {} {} {:?}", one.id, one.instance, one.client, one.host, one.epoch);
-    let mut all: Vec<String> = print::all(group).map(part).chain(group.members.iter().map(member)).collect();
+    let member = |one: &DescribedMember| {
+        format!("{} {:?} {} {} {:?}", one.id, one.instance, one.client, one.host, one.epoch)
+    };
+    let mut all: Vec<String> =
+        print::all(group).map(part).chain(group.members.iter().map(member)).collect();
     all.push(format!(
         "{} {:?} {:?} {:?} {:?}",
         group.group, group.strategy, group.coordinator, group.state, group.epoch
@@ -295,13 +338,16 @@ prop_compose! {
 
 fn part(members: usize) -> impl Strategy<Value = DescribedPartition> {
     let brokers = prop::sample::subsequence(vec![3, 1, 4, 1001], 0..=4).prop_shuffle();
-    let owner = prop::option::of(0..members.max(1)).prop_map(move |owner| owner.filter(|_| members > 0));
+    let owner =
+        prop::option::of(0..members.max(1)).prop_map(move |owner| owner.filter(|_| members > 0));
     let offset = || prop::option::of(prop_oneof![0u64..1_000, 0u64..i64::MAX as u64]);
     (offset(), offset(), owner, brokers, any::<prop::sample::Index>(), any::<bool>()).prop_map(
         |(committed, end, owner, replicas, at, led)| {
-            let isr: Vec<i32> = replicas.iter().skip(at.index(4) % replicas.len().max(1)).copied().collect();
+            let isr: Vec<i32> =
+                replicas.iter().skip(at.index(4) % replicas.len().max(1)).copied().collect();
             let leader = isr.first().copied().filter(|_| led);
-            // If a partition has neither a consumer nor a committed offset, Kafka's tool does not print its end offset.
+            // If a partition has neither a consumer nor a committed offset, Kafka's tool does not
+            // print its end offset.
             let end = end.filter(|_| committed.is_some() || owner.is_some());
             DescribedPartition { number: 0, committed, end, owner, leader, replicas, isr }
         },
@@ -313,9 +359,23 @@ fn described() -> impl Strategy<Value = Described> {
     members.prop_flat_map(|members| {
         let parts = prop::collection::vec(part(members.len()), 1..9);
         let topics = prop::collection::vec(parts, 1..4);
-        let state = if members.is_empty() { vec![GroupState::Empty] } else { GroupState::ALL[1..].to_vec() };
-        let strategy = prop::option::of(prop::sample::select(vec!["range", "sticky", "uniform", "com.acme.Own"]));
-        let name = prop::sample::select(vec!["shop", "a.very-long.name.of_a_group.of.more.than.15", "at", "WARN"]);
+        let state = if members.is_empty() {
+            vec![GroupState::Empty]
+        } else {
+            GroupState::ALL[1..].to_vec()
+        };
+        let strategy = prop::option::of(prop::sample::select(vec![
+            "range",
+            "sticky",
+            "uniform",
+            "com.acme.Own",
+        ]));
+        let name = prop::sample::select(vec![
+            "shop",
+            "a.very-long.name.of_a_group.of.more.than.15",
+            "at",
+            "WARN",
+        ]);
         let state = prop::sample::select(state);
         (name, topics, state, strategy, 0i32..3000, prop::option::of(0i32..99)).prop_map(
             move |(name, topics, state, strategy, coordinator, epoch)| {
@@ -347,7 +407,10 @@ fn readable_part(group: &Described, kafka: Kafka) -> Described {
     }
     // Topics without offsets and consumers are left out, unless all topics are without them.
     let touched = |topic: &DescribedTopic| {
-        topic.partitions.iter().any(|part| part.committed.or(part.end).is_some() || part.owner.is_some())
+        topic
+            .partitions
+            .iter()
+            .any(|part| part.committed.or(part.end).is_some() || part.owner.is_some())
     };
     if readable.topics.iter().any(touched) {
         readable.topics.retain(touched);
@@ -368,15 +431,22 @@ fn readable_part(group: &Described, kafka: Kafka) -> Described {
 
 /// Cuts one line of a text after `at` characters.
 fn with_cut_line(text: &str, line: usize, at: usize) -> String {
-    let cut = |(i, one): (usize, &str)| if i == line { one.chars().take(at).collect() } else { one.to_string() };
+    let cut = |(i, one): (usize, &str)| {
+        if i == line { one.chars().take(at).collect() } else { one.to_string() }
+    };
     text.lines().enumerate().map(cut).collect::<Vec<String>>().join("\n")
 }
 
 fn damaged_output() -> impl Strategy<Value = Vec<u8>> {
     let text = IMPORTS[0].example;
     let words: Vec<&str> = text.split([' ', '\t']).collect();
-    let extra =
-        ["Consumer group 'billing' has no active members.\n", "Error: x\n", "at ", "\"(0,1), a(2)\" ", "a:0;b:1 "];
+    let extra = [
+        "Consumer group 'billing' has no active members.\n",
+        "Error: x\n",
+        "at ",
+        "\"(0,1), a(2)\" ",
+        "a:0;b:1 ",
+    ];
     let word = prop::sample::select(words).prop_map(|word| [word.as_bytes(), b" "].concat());
     let line = prop::sample::select(text.lines().collect::<Vec<_>>());
     let one = prop_oneof![
@@ -395,7 +465,8 @@ proptest! {
     #[test]
     fn what_each_version_prints_reads_as_it_was(group in described(), kafka in prop::sample::select(print::ALL.to_vec()),
                                                 verbose in any::<bool>(), crlf in any::<bool>(), turn in 0usize..4) {
-        // Only verbose tables have epochs. Kafka 3.8 prints partition owners only in the table with offsets.
+        // Only verbose tables have epochs. Kafka 3.8 prints partition owners only in the table with
+        // offsets.
         let verbose = verbose || group.epoch.is_some() || group.members.iter().any(|one| one.epoch.is_some());
         let mut all = [
             print::members(&group, kafka, verbose),
@@ -426,8 +497,8 @@ proptest! {
         prop_assert!(whole.bad.is_empty());
         prop_assert!(cut.bad.iter().all(|(named, _)| *named == line as u64 + 1), "{:?}", cut.bad);
         let (whole, cut) = (canonical(&group_of(whole)), canonical(&group_of(cut)));
-        // Truncating one line loses at most two entries: a partition and its consumer, or the remainder of a topic that
-        // has no other row.
+        // Truncating one line loses at most two entries: a partition and its consumer, or the
+        // remainder of a topic that has no other row.
         let told = |one: &&String| one.contains("Some(") && !one.contains(" None None None ");
         let lost = whole.iter().filter(told).filter(|one| !cut.contains(one)).count();
         prop_assert!(lost <= 2, "{whole:#?} {cut:#?}");

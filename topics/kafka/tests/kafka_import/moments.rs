@@ -10,7 +10,9 @@ fn before() -> String {
 }
 
 fn members(rows: &[(&str, &str)]) -> String {
-    let row = |(id, partitions): &(&str, &str)| format!("shop {id} /10.0.0.1 {} 1 orders({partitions})\n", &id[..8]);
+    let row = |(id, partitions): &(&str, &str)| {
+        format!("shop {id} /10.0.0.1 {} 1 orders({partitions})\n", &id[..8])
+    };
     "\nGROUP CONSUMER-ID HOST CLIENT-ID #PARTITIONS ASSIGNMENT\n".to_string()
         + &rows.iter().map(row).collect::<String>()
 }
@@ -25,7 +27,11 @@ fn assert_shows(text: &str, part: &str, said: &str) {
 #[test]
 fn of_a_group_before_and_after_a_rebalance_the_first_listing_counts() {
     let replaced = offsets(&[("orders", 0, "8", "9", A), ("orders", 1, "9", "9", C)]);
-    let grown = offsets(&[("orders", 2, "0", "1", C), ("orders", 0, "8", "9", A), ("orders", 1, "9", "9", A)]);
+    let grown = offsets(&[
+        ("orders", 2, "0", "1", C),
+        ("orders", 0, "8", "9", A),
+        ("orders", 1, "9", "9", A),
+    ]);
     let without_readers = offsets(&[("orders", 0, "8", "9", "-"), ("orders", 1, "9", "9", "-")]);
     for after in [
         format!("\n{replaced}"),
@@ -55,7 +61,11 @@ fn listings_of_members_are_not_mixed() {
 fn listings_that_agree_add_up() {
     let payments = offsets(&[("payments", 0, "1", "2", C)]);
     let imported = read(&format!("{}\n{}\n{payments}", before(), before().replace(" 5 ", " 6 ")));
-    assert!(!imported.words.contains("has changed") && imported.words.contains("Two runs"), "{}", imported.words);
+    assert!(
+        !imported.words.contains("has changed") && imported.words.contains("Two runs"),
+        "{}",
+        imported.words
+    );
     let group = group_of(imported);
     assert_eq!((group.members.len(), group.parts()), (3, 3));
 }

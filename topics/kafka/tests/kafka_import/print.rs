@@ -1,5 +1,5 @@
-//! Prints a consumer group as the tools of each version of Kafka do. The formats follow ConsumerGroupCommand and
-//! TopicCommand of these releases.
+//! Prints a consumer group as the tools of each version of Kafka do. The formats follow
+//! ConsumerGroupCommand and TopicCommand of these releases.
 
 use crate::import::{Described, DescribedMember, DescribedPartition};
 use std::fmt::Write;
@@ -36,7 +36,10 @@ fn or_dash(value: Option<impl ToString>) -> String {
 
 /// Every partition of the group with its topic and number.
 pub fn all(group: &Described) -> impl Iterator<Item = (&str, usize, &DescribedPartition)> {
-    let parts = group.topics.iter().flat_map(|topic| topic.partitions.iter().map(|part| (&*topic.name, part)));
+    let parts = group
+        .topics
+        .iter()
+        .flat_map(|topic| topic.partitions.iter().map(|part| (&*topic.name, part)));
     parts.map(|(topic, part)| (topic, part.number as usize, part))
 }
 
@@ -57,21 +60,36 @@ fn strings(all: &[&str]) -> Vec<String> {
     all.iter().map(|text| text.to_string()).collect()
 }
 
-/// The output of `kafka-consumer-groups.sh --describe`. From Kafka 4.0 on, `--verbose` adds a column.
+/// The output of `kafka-consumer-groups.sh --describe`. From Kafka 4.0 on, `--verbose` adds a
+/// column.
 pub fn offsets(group: &Described, kafka: Kafka, verbose: bool) -> String {
-    let nobody = DescribedMember { id: "-".into(), host: "-".into(), client: "-".into(), ..DescribedMember::default() };
+    let nobody = DescribedMember {
+        id: "-".into(),
+        host: "-".into(),
+        client: "-".into(),
+        ..DescribedMember::default()
+    };
     let of = |part: &DescribedPartition| part.owner.map_or(&nobody, |owner| &group.members[owner]);
     // Rows with a consumer come first, sorted by consumer.
-    let mut parts: Vec<_> =
-        all(group).filter(|(_, _, part)| part.committed.is_some() || part.owner.is_some()).collect();
+    let mut parts: Vec<_> = all(group)
+        .filter(|(_, _, part)| part.committed.is_some() || part.owner.is_some())
+        .collect();
     parts.sort_by_key(|(_, _, part)| part.owner.unwrap_or(usize::MAX));
     let topic = longest(15, parts.iter().map(|part| part.0));
     let id = longest(15, parts.iter().map(|part| &*of(part.2).id));
     let host = longest(15, parts.iter().map(|part| &*of(part.2).host));
     let client = longest(15, parts.iter().map(|part| &*of(part.2).client));
     let verbose = verbose && kafka == Kafka::V4;
-    let mut header =
-        strings(&["TOPIC", "PARTITION", "CURRENT-OFFSET", "LOG-END-OFFSET", "LAG", "CONSUMER-ID", "HOST", "CLIENT-ID"]);
+    let mut header = strings(&[
+        "TOPIC",
+        "PARTITION",
+        "CURRENT-OFFSET",
+        "LOG-END-OFFSET",
+        "LAG",
+        "CONSUMER-ID",
+        "HOST",
+        "CLIENT-ID",
+    ]);
     let mut widths = vec![topic, 10, 15, 15, 15, id, host];
     if verbose {
         header.insert(2, "LEADER-EPOCH".into());
@@ -81,11 +99,21 @@ pub fn offsets(group: &Described, kafka: Kafka, verbose: bool) -> String {
     for (topic, i, part) in parts {
         let lag = part.committed.zip(part.end).map(|(at, end)| end as i64 - at as i64);
         let owner = of(part);
-        let mut row = vec![topic.to_string(), i.to_string(), or_dash(part.committed), or_dash(part.end), or_dash(lag)];
+        let mut row = vec![
+            topic.to_string(),
+            i.to_string(),
+            or_dash(part.committed),
+            or_dash(part.end),
+            or_dash(lag),
+        ];
         if verbose {
             row.insert(2, "5".into());
         }
-        rows.push(row.into_iter().chain([owner.id.clone(), owner.host.clone(), owner.client.clone()]).collect());
+        rows.push(
+            row.into_iter()
+                .chain([owner.id.clone(), owner.host.clone(), owner.client.clone()])
+                .collect(),
+        );
     }
     with_group(&mut rows, &mut widths, group, kafka, client);
     let mut out = String::from("\n");
@@ -93,9 +121,16 @@ pub fn offsets(group: &Described, kafka: Kafka, verbose: bool) -> String {
     out
 }
 
-/// Adds the column with the group's name, which Kafka 2.0 does not have. It is the last column in Kafka 2.2 and the
-/// first one in later versions. In Kafka 2.2, the column before it has the width `before`.
-fn with_group(rows: &mut [Vec<String>], widths: &mut Vec<usize>, group: &Described, kafka: Kafka, before: usize) {
+/// Adds the column with the group's name, which Kafka 2.0 does not have. It is the last column in
+/// Kafka 2.2 and the first one in later versions. In Kafka 2.2, the column before it has the width
+/// `before`.
+fn with_group(
+    rows: &mut [Vec<String>],
+    widths: &mut Vec<usize>,
+    group: &Described,
+    kafka: Kafka,
+    before: usize,
+) {
     match kafka {
         Kafka::V2_0 => return,
         Kafka::V2_2 => widths.push(before),
@@ -110,7 +145,8 @@ fn with_group(rows: &mut [Vec<String>], widths: &mut Vec<usize>, group: &Describ
 fn assignment(group: &Described, place: usize, kafka: Kafka) -> String {
     let mut by_topic: Vec<String> = Vec::new();
     for topic in &group.topics {
-        let owned = topic.partitions.iter().enumerate().filter(|(_, part)| part.owner == Some(place));
+        let owned =
+            topic.partitions.iter().enumerate().filter(|(_, part)| part.owner == Some(place));
         let numbers: Vec<String> = owned.map(|(i, _)| i.to_string()).collect();
         if !numbers.is_empty() {
             let list = numbers.join(",");
@@ -130,8 +166,8 @@ fn assignment(group: &Described, place: usize, kafka: Kafka) -> String {
 
 /// The output of `kafka-consumer-groups.sh --describe --members`, with or without `--verbose`.
 pub fn members(group: &Described, kafka: Kafka, verbose: bool) -> String {
-    let instances =
-        !matches!(kafka, Kafka::V2_0 | Kafka::V2_2) && group.members.iter().any(|one| one.instance.is_some());
+    let instances = !matches!(kafka, Kafka::V2_0 | Kafka::V2_2)
+        && group.members.iter().any(|one| one.instance.is_some());
     let id = longest(15, group.members.iter().map(|one| &*one.id));
     let host = longest(15, group.members.iter().map(|one| &*one.host));
     let client = longest(15, group.members.iter().map(|one| &*one.client));
@@ -139,13 +175,19 @@ pub fn members(group: &Described, kafka: Kafka, verbose: bool) -> String {
     let name = longest(15, std::iter::once(&*group.group));
     let mut header = strings(&["CONSUMER-ID", "HOST", "CLIENT-ID", "#PARTITIONS"]);
     let mut widths = vec![id, host, client, 15];
-    let assignments: Vec<String> = (0..group.members.len()).map(|place| assignment(group, place, kafka)).collect();
+    let assignments: Vec<String> =
+        (0..group.members.len()).map(|place| assignment(group, place, kafka)).collect();
     if instances {
         header.insert(1, "GROUP-INSTANCE-ID".into());
         widths.insert(1, instance);
     }
     if verbose && kafka == Kafka::V4 {
-        header.extend(strings(&["CURRENT-EPOCH", "CURRENT-ASSIGNMENT", "TARGET-EPOCH", "TARGET-ASSIGNMENT"]));
+        header.extend(strings(&[
+            "CURRENT-EPOCH",
+            "CURRENT-ASSIGNMENT",
+            "TARGET-EPOCH",
+            "TARGET-ASSIGNMENT",
+        ]));
         let most = longest(20, assignments.iter().map(|text| &**text));
         widths.extend([15, most, 15, most]);
     } else if verbose {
@@ -181,7 +223,8 @@ pub fn members(group: &Described, kafka: Kafka, verbose: bool) -> String {
     out
 }
 
-/// The output of `kafka-consumer-groups.sh --describe --state`. From Kafka 4.0 on, `--verbose` adds columns.
+/// The output of `kafka-consumer-groups.sh --describe --state`. From Kafka 4.0 on, `--verbose` adds
+/// columns.
 pub fn state(group: &Described, kafka: Kafka, verbose: bool) -> String {
     let gap = if matches!(kafka, Kafka::V3_8 | Kafka::V4) { "  " } else { " " };
     let id = group.coordinator.unwrap_or(-1);
@@ -199,7 +242,8 @@ pub fn state(group: &Described, kafka: Kafka, verbose: bool) -> String {
     let mut widths = match kafka {
         Kafka::V2_0 => vec![wide, 25, 20],
         Kafka::V2_2 => vec![wide, 25, 20, 15],
-        // In Kafka 2.4 to 3.9, the first column has the group's name, but is as wide as the name of the coordinator.
+        // In Kafka 2.4 to 3.9, the first column has the group's name, but is as wide as the name of
+        // the coordinator.
         Kafka::V2_4 | Kafka::V3_8 => vec![wide, 25, 20, 15],
         Kafka::V4 => vec![longest(15, std::iter::once(&*group.group)), wide, 20, 20],
     };
@@ -234,18 +278,28 @@ pub fn topics(group: &Described, kafka: Kafka) -> String {
         let copies = topic.partitions[0].replicas.len();
         let _ = match kafka {
             Kafka::V2_0 | Kafka::V2_2 => {
-                writeln!(out, "Topic:{name}\tPartitionCount:{count}\tReplicationFactor:{copies}\tConfigs:")
+                writeln!(
+                    out,
+                    "Topic:{name}\tPartitionCount:{count}\tReplicationFactor:{copies}\tConfigs:"
+                )
             }
             Kafka::V2_4 => {
-                writeln!(out, "Topic: {name}\tPartitionCount: {count}\tReplicationFactor: {copies}\tConfigs: ")
+                writeln!(
+                    out,
+                    "Topic: {name}\tPartitionCount: {count}\tReplicationFactor: \
+                     {copies}\tConfigs: "
+                )
             }
             _ => writeln!(
                 out,
-                "Topic: {name}\tTopicId: 0Ty_QX5HSyKVIz5mCN3mXQ\tPartitionCount: {count}\tReplicationFactor: {copies}\t\
-                 Configs: retention.ms=1,follower.replication.throttled.replicas=0:1,Partition: 7"
+                "Topic: {name}\tTopicId: 0Ty_QX5HSyKVIz5mCN3mXQ\tPartitionCount: \
+                 {count}\tReplicationFactor: {copies}\tConfigs: \
+                 retention.ms=1,follower.replication.throttled.replicas=0:1,Partition: 7"
             ),
         };
-        for (i, part) in topic.partitions.iter().enumerate().filter(|(_, part)| !part.replicas.is_empty()) {
+        for (i, part) in
+            topic.partitions.iter().enumerate().filter(|(_, part)| !part.replicas.is_empty())
+        {
             let leader = part.leader.map_or("none".into(), |id| id.to_string());
             let _ = write!(out, "\tTopic: {name}\tPartition: {i}\tLeader: {leader}");
             let _ = write!(out, "\tReplicas: {}\tIsr: {}", ids(&part.replicas), ids(&part.isr));

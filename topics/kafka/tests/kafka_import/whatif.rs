@@ -9,7 +9,8 @@ use explainer::player::*;
 use explainer::settings::Choice;
 use explainer::{Actions, ImportAnalysis, OwnData, Readouts, Seconds, Simulation};
 
-/// Finishes the computation of a “what if” answer. Returns the answer as text, and the finished computation.
+/// Finishes the computation of a “what if” answer. Returns the answer as text, and the finished
+/// computation.
 fn answer(imported: Read) -> (String, Answer) {
     assert!(imported.found.inquiry.is_some());
     let set = imported.found.set.clone();
@@ -21,16 +22,18 @@ fn answer(imported: Read) -> (String, Answer) {
     }
     assert_eq!(inquiry.progress(), 1.0);
     assert_eq!(inquiry.findings().len(), 1);
-    let runs = (0..inquiry.runs.runs()).map(|run| inquiry.full(run % CASES.len(), run / CASES.len()));
+    let runs =
+        (0..inquiry.runs.runs()).map(|run| inquiry.full(run % CASES.len(), run / CASES.len()));
     (Vec::from_iter(runs).join("\n"), inquiry)
 }
 
-/// The durations in seconds that the answer gives for a scenario such as “A rolling deploy”, one per protocol.
+/// The durations in seconds that the answer gives for a scenario such as “A rolling deploy”, one
+/// per protocol.
 fn figures(words: &str, case: &str) -> Vec<f64> {
     let lines = words.lines().filter(|line| line.starts_with(case));
-    let figures = Vec::from_iter(
-        lines.filter_map(|line| line.split_once(": ")?.1.split_once(" s")?.0.replace(',', "").parse().ok()),
-    );
+    let figures = Vec::from_iter(lines.filter_map(|line| {
+        line.split_once(": ")?.1.split_once(" s")?.0.replace(',', "").parse().ok()
+    }));
     assert!(figures.len() >= 3, "{words}");
     figures
 }
@@ -38,26 +41,46 @@ fn figures(words: &str, case: &str) -> Vec<f64> {
 #[test]
 fn what_if_answers_for_the_example() {
     let (words, inquiry) = answer(read(IMPORTS[0].example));
-    assert_eq!(words, answer(read(IMPORTS[0].example)).0, "the same paste must have the same answer");
-    assert!(inquiry.runs.plans.iter().map(|plan| plan.name).eq(["range", "cooperative-sticky", "KIP-848, uniform"]));
-    // When a consumer dies, its three partitions wait for the session timeout of 45 s, with any protocol.
+    assert_eq!(
+        words,
+        answer(read(IMPORTS[0].example)).0,
+        "the same paste must have the same answer"
+    );
+    assert!(inquiry.runs.plans.iter().map(|plan| plan.name).eq([
+        "range",
+        "cooperative-sticky",
+        "KIP-848, uniform"
+    ]));
+    // When a consumer dies, its three partitions wait for the session timeout of 45 s, with any
+    // protocol.
     // It counts from the last heartbeat, up to 3 s earlier.
     for seconds in figures(&words, "“billing-a” crashes") {
         assert!((3.0 * 42.0..3.0 * 48.0).contains(&seconds), "{words}");
     }
-    // New partitions have no consumer until the clients fetch new metadata (300 s), except with KIP-848.
+    // New partitions have no consumer until the clients fetch new metadata (300 s), except with
+    // KIP-848.
     let double = figures(&words, "Twice the partitions");
-    assert!(double[0] > 9.0 * 250.0 && double[1] > 9.0 * 250.0 && double[2] < 9.0 * 30.0, "{words}");
+    assert!(
+        double[0] > 9.0 * 250.0 && double[1] > 9.0 * 250.0 && double[2] < 9.0 * 30.0,
+        "{words}"
+    );
     assert!(figures(&words, "A rolling deploy").iter().all(|seconds| *seconds > 1.0), "{words}");
     for width in [280.0, 336.0, 720.0, 1_000.0] {
         let scene = inquiry.scene(width);
         for shape in scene.shapes() {
             if let Shape::Text { x, size, weight, face, text, .. } = shape {
                 let right = x + text_width(text, *size, *weight, *face);
-                assert!(*size >= 12.0 && right <= scene.width && *x >= 0.0, "“{text}” ends at {right} of {width}");
+                assert!(
+                    *size >= 12.0 && right <= scene.width && *x >= 0.0,
+                    "“{text}” ends at {right} of {width}"
+                );
             }
         }
-        assert!(scene.hits().all(|(_, hit)| hit.label.contains(" s") || hit.label.contains("not computed")));
+        assert!(
+            scene
+                .hits()
+                .all(|(_, hit)| hit.label.contains(" s") || hit.label.contains("not computed"))
+        );
     }
 }
 
@@ -78,8 +101,8 @@ fn the_simulator_agrees_with_the_findings() {
 
 #[test]
 fn a_run_begins_with_the_pasted_readers_and_offsets() {
-    // In the pasted group, one consumer reads three partitions and the other one reads a single partition. No assignor
-    // would do that, but the run must still begin with this assignment.
+    // In the pasted group, one consumer reads three partitions and the other one reads a single
+    // partition. No assignor would do that, but the run must still begin with this assignment.
     let text = offsets(&[
         ("orders", 0, "500", "509", A),
         ("orders", 1, "7", "9", A),
@@ -92,29 +115,46 @@ fn a_run_begins_with_the_pasted_readers_and_offsets() {
         let readers: Vec<Holder> = world.partitions().map(|part| part.holder()).collect();
         let [a, b] = [0, 1].map(Holder::Reads);
         assert_eq!(readers, [a, a, a, b], "{assignor:?}");
-        let committed: Vec<Option<u64>> = world.partitions().map(|part| part.offset.committed).collect();
+        let committed: Vec<Option<u64>> =
+            world.partitions().map(|part| part.offset.committed).collect();
         assert_eq!(committed, [Some(500), Some(7), None, None]);
         assert_eq!((world.part(0).unwrap().lag(), world.part(1).unwrap().lag()), (9, 2));
         // While nothing happens, the consumers keep their partitions and work off the lag.
         world.advance(20_000_000);
         assert_eq!(world.observer.rebalances.len(), 0, "{assignor:?}");
-        assert!(world.part(0).unwrap().offset.committed >= Some(509), "{:?}", world.part(0).unwrap().offset.committed);
-        // When a third consumer joins, the sticky assignors balance the group by moving one partition.
+        assert!(
+            world.part(0).unwrap().offset.committed >= Some(509),
+            "{:?}",
+            world.part(0).unwrap().offset.committed
+        );
+        // When a third consumer joins, the sticky assignors balance the group by moving one
+        // partition.
         world.act(20_000_000, &Action::Join).expect("a third one");
         world.advance(60_000_000);
         let after: Vec<Holder> = world.partitions().map(|part| part.holder()).collect();
-        assert!(after.iter().all(|holder| matches!(holder, Holder::Reads(_))), "{assignor:?}: {after:?}");
+        assert!(
+            after.iter().all(|holder| matches!(holder, Holder::Reads(_))),
+            "{assignor:?}: {after:?}"
+        );
         let moved = readers.iter().zip(&after).filter(|(before, after)| before != after).count();
         let sticky = matches!(assignor, AssignorChoice::Sticky | AssignorChoice::CooperativeSticky);
         assert!(!sticky || moved == 1, "{assignor:?}: {after:?}");
-        assert!(world.checks().iter().all(|check| check.verdict == Verdict::Holds), "{:?}", world.checks());
+        assert!(
+            world.checks().iter().all(|check| check.verdict == Verdict::Holds),
+            "{:?}",
+            world.checks()
+        );
     }
 }
 
 #[test]
 fn an_empty_group_has_no_consumers_until_one_joins() {
-    let data = Data { group: Some(group(&offsets(&[("orders", 0, "5", "9", "-"), ("orders", 1, "5", "9", "-")]))) };
-    for assignor in [AssignorChoice::Range, AssignorChoice::CooperativeSticky, AssignorChoice::Uniform] {
+    let data = Data {
+        group: Some(group(&offsets(&[("orders", 0, "5", "9", "-"), ("orders", 1, "5", "9", "-")]))),
+    };
+    for assignor in
+        [AssignorChoice::Range, AssignorChoice::CooperativeSticky, AssignorChoice::Uniform]
+    {
         let mut world = World::new(&Settings { assignor, ..Settings::new() }, 7, &data);
         assert!(world.consumers().is_empty());
         world.advance(1_000_000);
@@ -128,15 +168,24 @@ fn an_empty_group_has_no_consumers_until_one_joins() {
 fn a_group_too_large_for_a_link_is_named() {
     let mut text = offsets(&[]);
     for i in 0..500 {
-        text += &format!("shop orders {i} 1 2 1 c-{}-{} /10.0.0.1 c-{}\n", i % 100, &A[9..], i % 100);
+        text +=
+            &format!("shop orders {i} 1 2 1 c-{}-{} /10.0.0.1 c-{}\n", i % 100, &A[9..], i % 100);
     }
     let (mut run, _) = session(&Link { slug: "kafka".into(), ..Link::default() });
     assert!(run.use_imported_data(read(&text).found).is_empty());
-    assert_eq!(run.data_missing_from_link().as_deref(), Some("your group (100 members, 500 partitions)"));
+    assert_eq!(
+        run.data_missing_from_link().as_deref(),
+        Some("your group (100 members, 500 partitions)")
+    );
     let (_, bad) = session(&link::parse(&link::write(&run.link())).0);
     assert_eq!(bad.iter().map(|bad| &*bad.part).collect::<Vec<_>>(), ["Your data"]);
-    assert!(run.describe().contains("500 partitions and 100 running consumers"), "{}", run.describe());
-    // If the paste has topics but no group, the setting “consumers” decides how many consumers there are.
+    assert!(
+        run.describe().contains("500 partitions and 100 running consumers"),
+        "{}",
+        run.describe()
+    );
+    // If the paste has topics but no group, the setting “consumers” decides how many consumers
+    // there are.
     assert!(run.use_imported_data(read("Topic: orders\tPartitionCount: 4\n").found).is_empty());
     assert!(run.describe().contains("4 partitions and 3 running consumers"), "{}", run.describe());
     assert!(run.studies().is_empty());
@@ -151,7 +200,9 @@ fn static_members_come_back_without_a_rebalance() {
         ("b", "0b7e9d14-35ac-47d2-8e61-f2a90c4d7b18"),
         ("c", "c94a5f03-7d2e-4b86-a1f0-58e3d6b7029a"),
     ] {
-        text += &format!("billing billing-{letter}-{uuid} node-{letter} /10.1.0.1 billing-{letter} 3\n");
+        text += &format!(
+            "billing billing-{letter}-{uuid} node-{letter} /10.1.0.1 billing-{letter} 3\n"
+        );
     }
     let imported = read(&text);
     assert_eq!(set(&imported, "static"), Some("on"));
@@ -164,8 +215,8 @@ fn static_members_come_back_without_a_rebalance() {
         })
     };
     assert!(deploy("range") && deploy("cooperative-sticky"), "{words}");
-    // During the rolling deploy, each of nine partitions waits for the process that reads it to restart: 4 s, and a
-    // little more.
+    // During the rolling deploy, each of nine partitions waits for the process that reads it to
+    // restart: 4 s, and a little more.
     let range = figures(&words, "A rolling deploy")[0];
     assert!((9.0 * 4.0..9.0 * 10.0).contains(&range), "{words}");
 }
@@ -196,7 +247,8 @@ fn a_run_with_a_pasted_group_travels_in_its_link() {
     run.seek(run.end());
     copy.seek(copy.end());
     assert_eq!(copy.digest(), run.digest());
-    // A copy of the run can resume the original's study (a long computation for a chart) from its results.
+    // A copy of the run can resume the original's study (a long computation for a chart) from its
+    // results.
     let mut study = run.studies().remove(0);
     while study.step() {}
     let mut other = copy.studies().remove(0);
@@ -271,6 +323,9 @@ fn small_and_empty_groups_have_pictures_at_every_width() {
             let _ = run.act(act);
         }
         run.seek(run.end());
-        assert!(!run.describe().is_empty() && run.scene(&View::sized(815.0, 560.0)).shapes().count() > 0);
+        assert!(
+            !run.describe().is_empty()
+                && run.scene(&View::sized(815.0, 560.0)).shapes().count() > 0
+        );
     }
 }

@@ -5,8 +5,8 @@ use crate::ENTRY;
 use explainer::Verdict;
 use laws::Json;
 
-/// For each recording: the broken check, the real outcome that shows it, and the rows in which the model is known to
-/// differ. The README explains those.
+/// For each recording: the broken check, the real outcome that shows it, and the rows in which the
+/// model is known to differ. The README explains those.
 const CASES: [(&str, &str, &[&str]); 5] = [
     ("processed", "skipped", &[]),
     ("acked", "lost", &[]),
@@ -19,7 +19,9 @@ const CASES: [(&str, &str, &[&str]); 5] = [
 fn each_breaks_the_same_guarantee_on_kafka() {
     let recording = runs::truth("counterexamples");
     assert_eq!(recording.list("scripts").len(), CASES.len());
-    for (recorded, (check, damage, known_differences)) in recording.list("scripts").iter().zip(CASES) {
+    for (recorded, (check, damage, known_differences)) in
+        recording.list("scripts").iter().zip(CASES)
+    {
         let link = recorded.text("link");
         let checks = (ENTRY.open)(&link::parse(link).0).0.checks();
         assert!(checks.iter().any(|it| it.key == check && it.verdict != Verdict::Holds), "{link}");
@@ -27,8 +29,11 @@ fn each_breaks_the_same_guarantee_on_kafka() {
 
         let script = Script::read(recorded);
         let real = serde_json::from_value(recorded["outcome"].clone()).unwrap();
-        let table = Outcome::of(&script.own_run()).beside(&real, &Tolerance::of(&script.inputs), link).to_string();
-        let differences = table.lines().filter_map(|row| row.strip_prefix("≠ ")?.split("  ").next());
+        let table = Outcome::of(&script.own_run())
+            .beside(&real, &Tolerance::of(&script.inputs), link)
+            .to_string();
+        let differences =
+            table.lines().filter_map(|row| row.strip_prefix("≠ ")?.split("  ").next());
         assert_eq!(Vec::from_iter(differences), known_differences, "{table}");
     }
 }

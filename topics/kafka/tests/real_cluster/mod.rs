@@ -1,4 +1,5 @@
-//! Replays the scripts that `recorder/` has run on real brokers and consumers. The README explains the method.
+//! Replays the scripts that `recorder/` has run on real brokers and consumers. The README explains
+//! the method.
 
 mod counterexamples;
 #[path = "../../recorder/inputs.rs"]
@@ -29,10 +30,12 @@ impl Script {
     fn read(recorded: &Value) -> Script {
         let mut inputs = Inputs::of(recorded.text("link")).unwrap();
         // The model's brokers start at once, so they start when the real ones were ready.
-        let of_brokers = inputs
-            .actions
-            .iter_mut()
-            .filter(|it| matches!(it.1, Action::Fail(_) | Action::Repair(_) | Action::Wipe(_) | Action::Replace(_)));
+        let of_brokers = inputs.actions.iter_mut().filter(|it| {
+            matches!(
+                it.1,
+                Action::Fail(_) | Action::Repair(_) | Action::Wipe(_) | Action::Replace(_)
+            )
+        });
         for (index, (at, _)) in of_brokers.enumerate() {
             *at = recorded["broker_actions_ms"].u64(index) * MS;
         }
@@ -54,7 +57,8 @@ impl Script {
     }
 }
 
-/// One run of the model must agree with the real one in every row. If none does, the table shows the link's own run.
+/// One run of the model must agree with the real one in every row. If none does, the table shows
+/// the link's own run.
 fn compare(recorded: &Value) -> Comparison {
     let link = recorded.text("link");
     let script = Script::read(recorded);
@@ -65,7 +69,9 @@ fn compare(recorded: &Value) -> Comparison {
         return own;
     }
     let mut samples = (1..=SAMPLES).filter_map(|number| {
-        let title = format!("{own}That run differs, but sample {number}, with other member ids and timing, agrees:");
+        let title = format!(
+            "{own}That run differs, but sample {number}, with other member ids and timing, agrees:"
+        );
         Some(Outcome::of(&sample::run(&script, number)?).beside(&real, &tolerance, &title))
     });
     samples.find(Comparison::agrees).unwrap_or(own)
@@ -76,7 +82,9 @@ fn recorded_scripts_end_as_on_a_real_cluster() {
     let scripts = Vec::from_iter(runs::truth("cluster").list("scripts").iter().map(compare));
     assert_all_agree(&scripts);
     runs::agrees(
-        "scripts: a running cluster of Apache Kafka 4.3.1 with Java clients, on owners, evictions, errors and leaders, and within tolerances on repeats, skips, losses and pauses; real member ids and timing are random, so up to 300 samples are tried",
+        "scripts: a running cluster of Apache Kafka 4.3.1 with Java clients, on owners, \
+         evictions, errors and leaders, and within tolerances on repeats, skips, losses and \
+         pauses; real member ids and timing are random, so up to 300 samples are tried",
         scripts.len(),
     );
 }
@@ -85,10 +93,17 @@ fn recorded_scripts_end_as_on_a_real_cluster() {
 fn readers_see_the_recorded_pauses_beside_ours() {
     const STEP: &str = "partitions=4&consumers=2&rate=6&process=120&copies=1&even=on";
     // Readers see the stored recording, not a new one.
-    let stored: Value = serde_json::from_str(&files::read(&REGISTRATION, "tests/truth/cluster.json")).unwrap();
-    let scripts = Vec::from_iter(stored.list("scripts").iter().filter(|it| it.text("link").contains(STEP)));
-    assert_eq!(scripts.len(), 3 * 5 + 1, "three protocols at five values of the slider, and the step before");
-    let scripts = Vec::from_iter(scripts.into_iter().filter(|it| it.text("link").contains("assignor=")));
+    let stored: Value =
+        serde_json::from_str(&files::read(&REGISTRATION, "tests/truth/cluster.json")).unwrap();
+    let scripts =
+        Vec::from_iter(stored.list("scripts").iter().filter(|it| it.text("link").contains(STEP)));
+    assert_eq!(
+        scripts.len(),
+        3 * 5 + 1,
+        "three protocols at five values of the slider, and the step before"
+    );
+    let scripts =
+        Vec::from_iter(scripts.into_iter().filter(|it| it.text("link").contains("assignor=")));
     let line = |recorded: &&Value| {
         let real = &recorded["outcome"];
         format!("{} {}\n", Script::read(recorded).own_run().script.0, real.u64("longest_pause_ms"))
@@ -104,8 +119,12 @@ fn readers_see_the_recorded_pauses_beside_ours() {
     }
     for recorded in scripts {
         let link = format!("{}&beside=on&t=30", recorded.text("link").trim_start_matches("#/"));
-        let real = format!("real Kafka: {}", length(recorded["outcome"].u64("longest_pause_ms") * MS));
+        let real =
+            format!("real Kafka: {}", length(recorded["outcome"].u64("longest_pause_ms") * MS));
         assert!(runs::texts(&link).concat().contains(&real), "{link}: {real}");
-        assert!(!runs::texts(&format!("{link}&heartbeat=2")).concat().contains("real Kafka"), "{link}");
+        assert!(
+            !runs::texts(&format!("{link}&heartbeat=2")).concat().contains("real Kafka"),
+            "{link}"
+        );
     }
 }

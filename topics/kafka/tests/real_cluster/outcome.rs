@@ -31,7 +31,8 @@ pub struct Outcome {
 }
 
 pub struct Tolerance {
-    /// Otherwise random member ids decide who gets which partition, and only the sizes of the shares are compared.
+    /// Otherwise random member ids decide who gets which partition, and only the sizes of the
+    /// shares are compared.
     are_owners_fixed: bool,
     pause_ms: u64,
     records: u64,
@@ -39,13 +40,23 @@ pub struct Tolerance {
 
 impl Tolerance {
     pub fn of(Inputs { settings, actions, .. }: &Inputs) -> Tolerance {
-        let sorts_members = matches!(settings.assignor, AssignorChoice::Range | AssignorChoice::RoundRobin);
+        let sorts_members =
+            matches!(settings.assignor, AssignorChoice::Range | AssignorChoice::RoundRobin);
         let round_trip = 2 * settings.latency();
-        let failover =
-            if actions.iter().any(|it| matches!(it.1, Action::Fail(_) | Action::Wipe(_))) { 2 * SECOND } else { 0 };
+        let failover = if actions.iter().any(|it| matches!(it.1, Action::Fail(_) | Action::Wipe(_)))
+        {
+            2 * SECOND
+        } else {
+            0
+        };
         Tolerance {
-            are_owners_fixed: sorts_members && (settings.static_membership || settings.client_ids == ClientIds::Own),
-            pause_ms: (500 * MS + 4 * round_trip + settings.full_batch_time().min(SECOND) + failover) / MS,
+            are_owners_fixed: sorts_members
+                && (settings.static_membership || settings.client_ids == ClientIds::Own),
+            pause_ms: (500 * MS
+                + 4 * round_trip
+                + settings.full_batch_time().min(SECOND)
+                + failover)
+                / MS,
             records: settings.max_poll_records.clamp(2, 5) as u64,
         }
     }
@@ -57,7 +68,8 @@ impl Outcome {
         let stats = &world.observer.stats;
         let pauses = world.pauses(0, world.now);
         let delays = quantile::sorted_latest(&stats.delays, usize::MAX);
-        let errors = Vec::from_iter(world.observer.exceptions.iter().map(|it| it.name().to_string()));
+        let errors =
+            Vec::from_iter(world.observer.exceptions.iter().map(|it| it.name().to_string()));
         Outcome {
             running: world.consumers().iter().filter(|it| it.up()).map(|it| it.id + 1).collect(),
             owners: partitions().map(|it| it.holder().reader().map_or(0, |who| who + 1)).collect(),
@@ -78,10 +90,13 @@ impl Outcome {
         }
     }
 
-    /// A transaction's timeout has two names, depending on which of the producer's requests meets it first.
+    /// A transaction's timeout has two names, depending on which of the producer's requests meets
+    /// it first.
     fn exceptions(&self) -> BTreeSet<&str> {
         let names = self.errors.iter().map(|name| match name.as_str() {
-            "InvalidProducerEpochException" | "ProducerFencedException" => "InvalidProducerEpoch or ProducerFenced",
+            "InvalidProducerEpochException" | "ProducerFencedException" => {
+                "InvalidProducerEpoch or ProducerFenced"
+            }
             name => name,
         });
         names.collect()
@@ -96,8 +111,9 @@ impl Outcome {
 
     pub fn beside(&self, real: &Outcome, tolerance: &Tolerance, title: &str) -> Comparison {
         let mut table = Comparison::new(title);
-        let mut same =
-            |what, ours: &dyn Debug, real: &dyn Debug| table.exact(what, format!("{ours:?}"), format!("{real:?}"));
+        let mut same = |what, ours: &dyn Debug, real: &dyn Debug| {
+            table.exact(what, format!("{ours:?}"), format!("{real:?}"))
+        };
         same("running consumers", &self.running, &real.running);
         if tolerance.are_owners_fixed {
             same("owners", &self.owners, &real.owners);
@@ -116,7 +132,12 @@ impl Outcome {
             ("duplicates in the logs", self.duplicates, real.duplicates, tolerance.records),
         ] {
             // Whether it happens at all has no tolerance.
-            table.row(what, ours, real, (ours == 0) == (real == 0) && ours.abs_diff(real) <= allowed.max(real / 4));
+            table.row(
+                what,
+                ours,
+                real,
+                (ours == 0) == (real == 0) && ours.abs_diff(real) <= allowed.max(real / 4),
+            );
         }
         let throughput = |records: u64| tolerance.records.max(records / 10);
         let partitions = real.owners.len() as u64;
@@ -130,7 +151,12 @@ impl Outcome {
                 throughput(real.second_group_read),
             ),
             ("longest pause, ms", self.longest_pause_ms, real.longest_pause_ms, tolerance.pause_ms),
-            ("all pauses, ms", self.total_pause_ms, real.total_pause_ms, partitions * tolerance.pause_ms),
+            (
+                "all pauses, ms",
+                self.total_pause_ms,
+                real.total_pause_ms,
+                partitions * tolerance.pause_ms,
+            ),
             ("median delay, ms", self.median_delay_ms, real.median_delay_ms, delay),
         ] {
             table.row(what, ours, format!("{real} (±{allowed})"), ours.abs_diff(real) <= allowed);

@@ -1,5 +1,5 @@
-//! Runs a script with the same records, but draws anew what a real run leaves to chance: member ids, processing times,
-//! and the small delays that decide races.
+//! Runs a script with the same records, but draws anew what a real run leaves to chance: member
+//! ids, processing times, and the small delays that decide races.
 
 use super::Script;
 use crate::settings::Action;
@@ -15,11 +15,14 @@ use sim::random::{Stream, stream};
 use sim::{MS, Micros};
 use std::rc::Rc;
 
-/// How much earlier or later an action takes effect. Real timers drift, and a client needs time to connect.
+/// How much earlier or later an action takes effect. Real timers drift, and a client needs time to
+/// connect.
 const ACTION_SHIFT: Micros = 300 * MS;
-/// How late a client's timer or fetch can be. Its heartbeat thread and its poll loop each wake every 100 ms.
+/// How late a client's timer or fetch can be. Its heartbeat thread and its poll loop each wake
+/// every 100 ms.
 const CLIENT_DELAY: Micros = 200 * MS;
-/// A member that has lost its coordinator needs this many such delays to find it and to connect again.
+/// A member that has lost its coordinator needs this many such delays to find it and to connect
+/// again.
 const RECONNECT_STEPS: u64 = 8;
 /// How much a busy broker adds to the latency.
 const BROKER_DELAY_MS: u32 = 30;
@@ -40,18 +43,24 @@ pub fn run(script: &Script, number: u64) -> Option<World> {
     let mut random = stream(number, "jitter");
     let mut settings = script.inputs.settings.clone();
     settings.network_latency.0 += u64::from(random.below(BROKER_DELAY_MS));
-    let mut world = World::new(&settings, script.inputs.seed.wrapping_add(number), &Data::default());
+    let mut world =
+        World::new(&settings, script.inputs.seed.wrapping_add(number), &Data::default());
     let own = RandomStreams::new(script.inputs.seed);
     world.system.random.arrivals = own.arrivals;
     world.system.random.keys = own.keys;
     world.tell(Message::Producers(ProducerMessage::Start));
 
-    let longest_delays =
-        (0..MAX_CONSUMERS).map(|_| Micros::from(random.below(CLIENT_DELAY as u32) * random.below(2))).collect();
+    let longest_delays = (0..MAX_CONSUMERS)
+        .map(|_| Micros::from(random.below(CLIENT_DELAY as u32) * random.below(2)))
+        .collect();
     let mut sample = Sample { world, random, longest_delays, delayed_to: Vec::new() };
     for (at, action) in script.actions() {
         let decides_records = matches!(action, Action::Rate(_) | Action::Hot(_));
-        let at = if decides_records { *at } else { (at + sample.up_to(2 * ACTION_SHIFT)).saturating_sub(ACTION_SHIFT) };
+        let at = if decides_records {
+            *at
+        } else {
+            (at + sample.up_to(2 * ACTION_SHIFT)).saturating_sub(ACTION_SHIFT)
+        };
         sample.advance(at);
         sample.world.act(sample.world.now, action).ok()?;
     }
@@ -87,7 +96,9 @@ impl Sample {
         let longest = self.longest_delays[usize::from(who)];
         match step {
             Step::Heartbeat(_) | Step::PollToCommit | Step::FetchArrived(_) => Some(longest),
-            Step::CoordinatorFound(Some(_)) if self.world.consumer(who)?.epoch > 0 => Some(RECONNECT_STEPS * longest),
+            Step::CoordinatorFound(Some(_)) if self.world.consumer(who)?.epoch > 0 => {
+                Some(RECONNECT_STEPS * longest)
+            }
             _ => None,
         }
     }
@@ -96,10 +107,13 @@ impl Sample {
         let tasks = Vec::from_iter(std::iter::from_fn(|| self.world.system.net.queue.pop(due)));
         for (_, task) in tasks {
             // Whether a poll bypasses the background thread is a race between two threads.
-            if let Message::Consumer(who, ConsumerMessage::Step { step: Step::RecordDone(_), .. }) = task
+            if let Message::Consumer(who, ConsumerMessage::Step { step: Step::RecordDone(_), .. }) =
+                task
                 && self.random.below(RACE_ODDS) == 0
             {
-                Rc::make_mut(&mut self.world.system.consumers[usize::from(who)]).process.may_bypass_thread = false;
+                Rc::make_mut(&mut self.world.system.consumers[usize::from(who)])
+                    .process
+                    .may_bypass_thread = false;
             }
             let at = due + self.longest_delay_of(&task).map_or(0, |most| self.up_to(most));
             self.delayed_to.push(at);

@@ -31,7 +31,8 @@ impl Attempts {
         Attempts { each: Distribution::Fixed(timeout), timeout, backoffs, success: 0.0 }
     }
 
-    /// The `p` quantile of the whole step. Attempts are independent, and a step with more of them always takes longer.
+    /// The `p` quantile of the whole step. Attempts are independent, and a step with more of them
+    /// always takes longer.
     pub fn at(&self, mut p: f64) -> f64 {
         let mut waited = 0.0;
         for backoff in &self.backoffs {
@@ -59,7 +60,12 @@ impl Attempts {
 
     pub fn scaled(&self, factor: f64) -> Attempts {
         let backoffs = self.backoffs.iter().map(|ns| ns * factor).collect();
-        Attempts { each: self.each.scaled(factor), timeout: self.timeout * factor, backoffs, success: self.success }
+        Attempts {
+            each: self.each.scaled(factor),
+            timeout: self.timeout * factor,
+            backoffs,
+            success: self.success,
+        }
     }
 
     pub fn words(&self) -> String {
@@ -69,7 +75,10 @@ impl Attempts {
         match (count, self.success > 0.0) {
             (1, true) => format!("capped by a timeout of {timeout}"),
             (1, false) => format!("times out after {timeout}"),
-            (_, true) => format!("{} if all {count} attempts time out", time(waits + count as f64 * self.timeout)),
+            (_, true) => format!(
+                "{} if all {count} attempts time out",
+                time(waits + count as f64 * self.timeout)
+            ),
             (_, false) if waits == 0.0 => format!("{count} attempts of {timeout}"),
             (_, false) => format!("{count} attempts of {timeout} + {} of backoff", time(waits)),
         }

@@ -80,12 +80,12 @@ pub fn distance_km(a: &City, b: &City) -> f64 {
     2.0 * RADIUS_KM * libm::asin(libm::sqrt(h.min(1.0)))
 }
 
-/// The speed of light in a fibre, in km/s: the speed in a vacuum, divided by the group index of common single-mode
-/// fibre (ITU-T G.652 at 1,550 nm: about 1.468).
+/// The speed of light in a fibre, in km/s: the speed in a vacuum, divided by the group index of
+/// common single-mode fibre (ITU-T G.652 at 1,550 nm: about 1.468).
 pub const FIBRE_KM_S: f64 = 299_792.458 / 1.468;
 
-/// The one-way travel time of light through `km` of fibre, in ns. For a great-circle distance, this is a lower bound on
-/// latency.
+/// The one-way travel time of light through `km` of fibre, in ns. For a great-circle distance, this
+/// is a lower bound on latency.
 pub fn light_ns(km: f64) -> f64 {
     km / FIBRE_KM_S * 1e9
 }
@@ -93,7 +93,8 @@ pub fn light_ns(km: f64) -> f64 {
 /// A measured round trip between the regions of two cities, in ns, with its source.
 pub fn measured(a: &City, b: &City) -> Option<(f64, &'static str)> {
     use Region::*;
-    let is = |x: Region, y: Region| (a.region, b.region) == (x, y) || (a.region, b.region) == (y, x);
+    let is =
+        |x: Region, y: Region| (a.region, b.region) == (x, y) || (a.region, b.region) == (y, x);
     let california = |city: &City| matches!(city.name, "San Francisco" | "Los Angeles");
     if (california(a) && b.name == "Amsterdam") || (california(b) && a.name == "Amsterdam") {
         return Some((150.0 * MS, "California – Netherlands, Dean 2010"));

@@ -1,5 +1,5 @@
-//! Microbenchmarks that run on the user's machine; the caller times them. Each returns a number that depends on all of
-//! its work, so that the compiler cannot optimise the work away.
+//! Microbenchmarks that run on the user's machine; the caller times them. Each returns a number
+//! that depends on all of its work, so that the compiler cannot optimise the work away.
 
 use sim::random::{Stream, stream};
 use std::hint::black_box;
@@ -71,22 +71,25 @@ impl Default for Sweep {
     }
 }
 
-/// Takes one of two branches for each byte, depending on the byte's value. Each branch gets about half of the bytes.
-/// The bytes are in random order, which a processor cannot predict, or sorted.
+/// Takes one of two branches for each byte, depending on the byte's value. Each branch gets about
+/// half of the bytes. The bytes are in random order, which a processor cannot predict, or sorted.
 pub struct Branches {
     bytes: Vec<u8>,
     at: usize,
 }
 
 impl Branches {
-    /// The buffer size. With one branch per byte, the pattern is too long for a branch predictor to learn.
+    /// The buffer size. With one branch per byte, the pattern is too long for a branch predictor to
+    /// learn.
     const BYTES: usize = 1 << 16;
 
     pub fn new(shuffled: bool) -> Branches {
         let mut chance = stream(2, "branches");
         let mut bytes: Vec<u8> = (0..Branches::BYTES).map(|_| chance.below(256) as u8).collect();
         if !shuffled {
-            bytes = (0..=255u8).flat_map(|b| vec![b; bytes.iter().filter(|other| **other == b).count()]).collect();
+            bytes = (0..=255u8)
+                .flat_map(|b| vec![b; bytes.iter().filter(|other| **other == b).count()])
+                .collect();
         }
         Branches { bytes, at: 0 }
     }
@@ -96,8 +99,8 @@ impl Branches {
         for _ in 0..times {
             let byte = self.bytes.get(self.at).copied().unwrap_or(0);
             self.at = (self.at + 1) & (Branches::BYTES - 1);
-            // The compiler cannot compute the result of `black_box`. So it has to keep this branch, and cannot replace
-            // it by a calculation.
+            // The compiler cannot compute the result of `black_box`. So it has to keep this branch,
+            // and cannot replace it by a calculation.
             if byte < 128 {
                 low = black_box(low.wrapping_add(u32::from(byte)));
             } else {
@@ -129,8 +132,20 @@ impl Hashing {
 
 /// Generates log-like text from numbers and a short list of words.
 fn text(bytes: usize) -> Vec<u8> {
-    const WORDS: [&str; 12] =
-        ["GET", "/api/items/", "200", "user=", "cache", "hit", "miss", "in", "ms", "eu-west", "retry", "ok"];
+    const WORDS: [&str; 12] = [
+        "GET",
+        "/api/items/",
+        "200",
+        "user=",
+        "cache",
+        "hit",
+        "miss",
+        "in",
+        "ms",
+        "eu-west",
+        "retry",
+        "ok",
+    ];
     let mut chance: Stream = stream(3, "text");
     let mut out = Vec::with_capacity(bytes + 16);
     while out.len() < bytes {
@@ -165,29 +180,39 @@ impl Compress {
                 *first = b'A' + (time % 26) as u8;
             }
             self.compress();
-            sum =
-                sum.wrapping_mul(31).wrapping_add(self.out.len() as u32 + self.out.last().map_or(0, |b| u32::from(*b)));
+            sum = sum
+                .wrapping_mul(31)
+                .wrapping_add(self.out.len() as u32 + self.out.last().map_or(0, |b| u32::from(*b)));
         }
         sum
     }
 
-    /// Compresses the buffer into literals and back-references. A tag byte below 128 is the length of the literal that
-    /// follows. Any other tag is a match length plus 124, followed by a two-byte distance.
+    /// Compresses the buffer into literals and back-references. A tag byte below 128 is the length
+    /// of the literal that follows. Any other tag is a match length plus 124, followed by a
+    /// two-byte distance.
     fn compress(&mut self) {
         let (bytes, out) = (&self.bytes, &mut self.out);
         self.seen.fill(0);
         out.clear();
-        let four = |at: usize| bytes.get(at..at + 4).map(|b| u32::from_le_bytes([b[0], b[1], b[2], b[3]]));
+        let four =
+            |at: usize| bytes.get(at..at + 4).map(|b| u32::from_le_bytes([b[0], b[1], b[2], b[3]]));
         let (mut at, mut plain) = (0, 0);
         while let Some(word) = four(at) {
             let slot = (word.wrapping_mul(0x9e37_79b1) >> 22) as usize;
-            let before = self.seen.get_mut(slot).map_or(0, |seen| std::mem::replace(seen, at as u16 + 1));
+            let before =
+                self.seen.get_mut(slot).map_or(0, |seen| std::mem::replace(seen, at as u16 + 1));
             let from = usize::from(before).wrapping_sub(1);
             if before == 0 || four(from) != Some(word) {
                 at += 1;
                 continue;
             }
-            let same = bytes.iter().skip(from).zip(bytes.iter().skip(at)).take(131).take_while(|(a, b)| a == b).count();
+            let same = bytes
+                .iter()
+                .skip(from)
+                .zip(bytes.iter().skip(at))
+                .take(131)
+                .take_while(|(a, b)| a == b)
+                .count();
             literal(out, bytes.get(plain..at).unwrap_or_default());
             out.push((same + 124) as u8);
             out.extend(((at - from) as u16).to_le_bytes());
@@ -205,7 +230,8 @@ fn literal(out: &mut Vec<u8>, bytes: &[u8]) {
     }
 }
 
-/// Sorts a thousand numbers, different ones each time (quicksort, with insertion sort for short parts).
+/// Sorts a thousand numbers, different ones each time (quicksort, with insertion sort for short
+/// parts).
 pub struct Sort {
     numbers: Vec<u32>,
     next: u32,
@@ -220,8 +246,8 @@ impl Sort {
         let mut sum = 0u32;
         for _ in 0..times {
             for number in &mut self.numbers {
-                // Makes numbers with a linear congruential generator (Numerical Recipes). It is fast, and random enough
-                // for numbers that are only sorted.
+                // Makes numbers with a linear congruential generator (Numerical Recipes). It is
+                // fast, and random enough for numbers that are only sorted.
                 self.next = self.next.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
                 *number = self.next;
             }
@@ -257,7 +283,8 @@ fn sort(mut of: &mut [u32]) {
             j -= 1;
         }
         let (low, high) = of.split_at_mut(j + 1);
-        // The smaller part is sorted by recursion and the larger one by this loop, so the stack stays small.
+        // The smaller part is sorted by recursion and the larger one by this loop, so the stack
+        // stays small.
         let (few, many) = if low.len() < high.len() { (low, high) } else { (high, low) };
         sort(few);
         of = many;
@@ -280,7 +307,8 @@ pub struct Json {
 impl Json {
     pub fn new() -> Json {
         let mut json = Json { text: String::new(), values: Vec::new() };
-        json.values = (0..24u32).map(|i| (i * 7_919, format!("item-{}", i * 31), i % 3 == 0)).collect();
+        json.values =
+            (0..24u32).map(|i| (i * 7_919, format!("item-{}", i * 31), i % 3 == 0)).collect();
         json.write();
         json
     }
@@ -313,8 +341,8 @@ impl Json {
         self.text.push(']');
     }
 
-    /// Parses the JSON subset that the benchmark needs: an array of objects with numbers, booleans and strings without
-    /// escapes.
+    /// Parses the JSON subset that the benchmark needs: an array of objects with numbers, booleans
+    /// and strings without escapes.
     fn read(&mut self) {
         self.values.clear();
         let bytes = self.text.as_bytes();
@@ -323,7 +351,11 @@ impl Json {
         while let Some(byte) = bytes.get(at) {
             match byte {
                 b'"' => {
-                    let end = bytes.iter().skip(at + 1).position(|b| *b == b'"').map_or(bytes.len(), |n| at + 1 + n);
+                    let end = bytes
+                        .iter()
+                        .skip(at + 1)
+                        .position(|b| *b == b'"')
+                        .map_or(bytes.len(), |n| at + 1 + n);
                     let word = self.text.get(at + 1..end).unwrap_or_default();
                     match bytes.get(end + 1) {
                         Some(b':') => key = word,
@@ -333,8 +365,14 @@ impl Json {
                     at = end;
                 }
                 b'0'..=b'9' => {
-                    let end = bytes.iter().skip(at).position(|b| !b.is_ascii_digit()).map_or(bytes.len(), |n| at + n);
-                    id = bytes[at..end].iter().fold(0u32, |n, b| n.wrapping_mul(10).wrapping_add(u32::from(b - b'0')));
+                    let end = bytes
+                        .iter()
+                        .skip(at)
+                        .position(|b| !b.is_ascii_digit())
+                        .map_or(bytes.len(), |n| at + n);
+                    id = bytes[at..end]
+                        .iter()
+                        .fold(0u32, |n, b| n.wrapping_mul(10).wrapping_add(u32::from(b - b'0')));
                     at = end - 1;
                 }
                 b't' | b'f' => {

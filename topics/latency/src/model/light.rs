@@ -1,17 +1,21 @@
-//! The time that light in a fibre needs between two cities, and a check for steps that claim to be faster.
+//! The time that light in a fibre needs between two cities, and a check for steps that claim to be
+//! faster.
 
 use super::cities::{self, City, distance_km, light_ns};
 use super::path::Distribution;
 use super::read::Step;
 use super::show::{SECOND, time, two};
 
-/// Returns a warning if the step's duration is implausible, and whether the step would be faster than light.
+/// Returns a warning if the step's duration is implausible, and whether the step would be faster
+/// than light.
 pub fn plausibility_warning(step: &Step) -> (Option<String>, bool) {
-    let found: Vec<&City> = cities::CITIES.iter().filter(|city| mentions(&step.label, city.name)).collect();
+    let found: Vec<&City> =
+        cities::CITIES.iter().filter(|city| mentions(&step.label, city.name)).collect();
     if let [a, b] = found.as_slice()
         && !step.delays.is_empty()
     {
-        let back = ["↔", "round trip", "and back", "RTT"].iter().any(|word| step.label.contains(word));
+        let back =
+            ["↔", "round trip", "and back", "RTT"].iter().any(|word| step.label.contains(word));
         let ways = if back { 2.0 } else { 1.0 };
         let (km, least) = (distance_km(a, b), ways * light_ns(distance_km(a, b)));
         let least_said: f64 = step
@@ -37,7 +41,10 @@ pub fn plausibility_warning(step: &Step) -> (Option<String>, bool) {
     }
     let long = step.delays.iter().map(|delay| delay.quantile(0.99)).sum::<f64>();
     if long > 10.0 * SECOND && step.attempts.is_none() {
-        return (Some("More than 10 s for one step: most clients stop waiting before that.".into()), false);
+        return (
+            Some("More than 10 s for one step: most clients stop waiting before that.".into()),
+            false,
+        );
     }
     (None, false)
 }
@@ -54,13 +61,17 @@ pub fn mentions(text: &str, name: &str) -> bool {
 /// Reads the two cities that a fibre connects, such as `Amsterdam – San Francisco, round trip`.
 pub fn fibre(text: &str) -> Result<(Distribution, String), String> {
     let text = text.trim().trim_start_matches(':').trim();
-    let back = ["round trip", "there and back", "and back"].into_iter().find_map(|word| text.strip_suffix(word));
+    let back = ["round trip", "there and back", "and back"]
+        .into_iter()
+        .find_map(|word| text.strip_suffix(word));
     let (ways, text) = match back {
         Some(text) => (2.0, text),
         None => (1.0, text.strip_suffix("one way").unwrap_or(text)),
     };
     let text = text.trim_end().trim_end_matches(',');
-    let ends = [" – ", " - ", " to ", "–", " → ", " ↔ "].into_iter().find_map(|dash| text.split_once(dash));
+    let ends = [" – ", " - ", " to ", "–", " → ", " ↔ "]
+        .into_iter()
+        .find_map(|dash| text.split_once(dash));
     let Some((a, b)) = ends else {
         return Err("two cities were expected, such as “fibre Amsterdam – New York”".into());
     };
@@ -79,7 +90,17 @@ pub fn fibre(text: &str) -> Result<(Distribution, String), String> {
     }
     if let Some((round, who)) = cities::measured(a, b) {
         let times = round / (2.0 * light_ns(km));
-        said = [&said, "; measured round trip ", &time(round), " (", who, "), ", &two(times), " × light"].concat();
+        said = [
+            &said,
+            "; measured round trip ",
+            &time(round),
+            " (",
+            who,
+            "), ",
+            &two(times),
+            " × light",
+        ]
+        .concat();
     }
     Ok((Distribution::Fixed(ns), said))
 }

@@ -1,5 +1,5 @@
-//! Latency: the well-known numbers with their sources, the time of a request that is made of steps, and the speed of
-//! light in a fibre.
+//! Latency: the well-known numbers with their sources, the time of a request that is made of steps,
+//! and the speed of light in a fibre.
 
 pub(crate) mod attempts;
 pub mod cities;

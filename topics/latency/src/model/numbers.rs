@@ -1,6 +1,8 @@
-//! The two sets of known numbers: the classic table, and today's measurements from `data/today.tsv`.
+//! The two sets of known numbers: the classic table, and today's measurements from
+//! `data/today.tsv`.
 //!
-//! A number's *row* is its index in `NUMBERS`. The numbers that only today's set has follow after those.
+//! A number's *row* is its index in `NUMBERS`. The numbers that only today's set has follow after
+//! those.
 
 use super::read::time_ns;
 use super::show::{SECOND, time};
@@ -11,7 +13,8 @@ use std::sync::LazyLock;
 pub(crate) const TODAY_TSV: &str = include_str!("../../data/today.tsv");
 const KIB: f64 = 1024.0;
 
-/// Where both sets have a number, this chooses its time. A number that only one set has is known in both.
+/// Where both sets have a number, this chooses its time. A number that only one set has is known in
+/// both.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum NumberSet {
     #[default]
@@ -52,7 +55,9 @@ impl Measurement {
     /// It gets `new_row` unless its first name is that of a classic number.
     pub fn parse(line: &'static str, new_row: usize) -> Option<Measurement> {
         let cells = Vec::from_iter(line.split('\t'));
-        let [names, typical, low, high, kib, rate, place, source, year, basis, conditions] = cells[..] else {
+        let [names, typical, low, high, kib, rate, place, source, year, basis, conditions] =
+            cells[..]
+        else {
             return None;
         };
         let name = names.split(';').next()?;
@@ -76,14 +81,20 @@ impl Measurement {
     /// `None` if the source does not cover this size.
     pub fn ns_for(&self, bytes: f64) -> Option<f64> {
         let more_kib = bytes / KIB - self.kib?;
-        Some(if more_kib > 0.0 { self.ns + more_kib / KIB / self.mib_per_second? * SECOND } else { self.ns })
+        Some(if more_kib > 0.0 {
+            self.ns + more_kib / KIB / self.mib_per_second? * SECOND
+        } else {
+            self.ns
+        })
     }
 }
 
 impl NumberSet {
     /// `None` if the classic table gives the row's time.
     pub(crate) fn measurement(self, row: usize) -> Option<&'static Measurement> {
-        MEASUREMENTS.iter().find(|it| it.row == row && (self == NumberSet::Today || row >= NUMBERS.len()))
+        MEASUREMENTS
+            .iter()
+            .find(|it| it.row == row && (self == NumberSet::Today || row >= NUMBERS.len()))
     }
 
     /// A row of the table, with this set's time.
@@ -91,7 +102,8 @@ impl NumberSet {
         let classic = NUMBERS.get(row)?;
         Some(match self.measurement(row) {
             Some(today) if today.ns != classic.ns => {
-                let conditions = if today.conditions.is_empty() { classic.conditions } else { today.conditions };
+                let conditions =
+                    if today.conditions.is_empty() { classic.conditions } else { today.conditions };
                 Number { ns: today.ns, conditions, why: "", note: "", ..*classic }
             }
             _ => *classic,
@@ -116,7 +128,10 @@ impl NumberSet {
     pub(crate) fn values(self, row: usize) -> Vec<(f64, bool, Vec<&'static str>)> {
         let Some(classic) = NUMBERS.get(row) else { return Vec::new() };
         match self.measurement(row) {
-            Some(it) => vec![(it.ns, false, vec![it.source, it.year]), (classic.ns, false, vec!["the classic number"])],
+            Some(it) => vec![
+                (it.ns, false, vec![it.source, it.year]),
+                (classic.ns, false, vec!["the classic number"]),
+            ],
             None => classic.values(),
         }
     }
@@ -128,7 +143,8 @@ impl NumberSet {
             let figure = number.said.iter().find(|said| said.ns == number.ns)?;
             return Some(PUBLICATIONS.get(usize::from(figure.by))?.name.into());
         };
-        let range = if it.low.is_empty() { String::new() } else { [it.low, " to ", it.high].concat() };
+        let range =
+            if it.low.is_empty() { String::new() } else { [it.low, " to ", it.high].concat() };
         let basis = if it.basis == "measured" { "" } else { it.basis };
         let set = if self == NumberSet::Classic { "from today’s numbers" } else { "" };
         let mut words = [it.source, " ", it.year].concat();

@@ -1,17 +1,20 @@
-//! The path of a request as a text with one step on each line. Indented lines belong to the line above them.
+//! The path of a request as a text with one step on each line. Indented lines belong to the line
+//! above them.
 //!
-//! - `name lookup 1..30 ms`: a step and its time. `5 ms` is always the same time, `1..30 ms` log-uniform between two
-//!   times, and `10 ms p99 60 ms` log-normal with this median and 99th percentile. Times may be added: `2 ms + proxy`.
-//!   `docs/notepad.md` lists the counts, sizes and arithmetic that a line may have.
-//! - `p50 10 ms, p95 40 ms, p99 60 ms`, or the table of percentiles that a load generator prints: a distribution
-//!   through all these percentiles.
+//! - `name lookup 1..30 ms`: a step and its time. `5 ms` is always the same time, `1..30 ms`
+//!   log-uniform between two times, and `10 ms p99 60 ms` log-normal with this median and 99th
+//!   percentile. Times may be added: `2 ms + proxy`. `docs/notepad.md` lists the counts, sizes and
+//!   arithmetic that a line may have.
+//! - `p50 10 ms, p95 40 ms, p99 60 ms`, or the table of percentiles that a load generator prints: a
+//!   distribution through all these percentiles.
 //! - `cache: memory read`: a number from the table, by its name.
-//! - `cable: fibre Amsterdam – New York, round trip`: the time of light along the great circle. Without “round trip” it
-//!   is one way.
+//! - `cable: fibre Amsterdam – New York, round trip`: the time of light along the great circle.
+//!   Without “round trip” it is one way.
 //! - `3 × query`, or `3 ×:` with lines under it: in series.
-//! - `all of 100 × 10 ms p99 60 ms`, `first of 2 × …`, `2 of 3 × …`: in parallel, waiting for all, the first, or two.
-//!   With `:` at the end, the lines under it are copied that many times. If there are as many lines as the number says,
-//!   or no number (`all of:`, `first of:`), each line is a branch.
+//! - `all of 100 × 10 ms p99 60 ms`, `first of 2 × …`, `2 of 3 × …`: in parallel, waiting for all,
+//!   the first, or two. With `:` at the end, the lines under it are copied that many times. If
+//!   there are as many lines as the number says, or no number (`all of:`, `first of:`), each line
+//!   is a branch.
 //! - `cache 0.5 ms, hit 90%, else:`: the lines under it are the steps of a miss.
 //! - `budget 200 ms`: the longest time that the request should take. `# …`: a remark.
 
@@ -26,7 +29,8 @@ use sim::order::sorted_floats;
 use std::rc::Rc;
 
 pub const MOST_LINES: usize = 60;
-/// The maximum number of delays to sample for one request, counting repetitions and parallel copies.
+/// The maximum number of delays to sample for one request, counting repetitions and parallel
+/// copies.
 pub const MOST_WAITS: f64 = 2_000.0;
 /// A step may have at most this many repetitions or copies.
 pub const MOST_TIMES: u32 = 100_000;
@@ -48,8 +52,9 @@ pub enum Distribution {
 pub const Z99: f64 = 2.326_347_874_040_841;
 
 impl Distribution {
-    /// The `p` quantile of the step's time. For a log-normal distribution, only the median and the 99th percentile are
-    /// known here: `p` up to 0.5 gives the median, any greater `p` the 99th percentile.
+    /// The `p` quantile of the step's time. For a log-normal distribution, only the median and the
+    /// 99th percentile are known here: `p` up to 0.5 gives the median, any greater `p` the 99th
+    /// percentile.
     pub fn quantile(&self, p: f64) -> f64 {
         match self {
             Distribution::Fixed(ns) => *ns,
@@ -81,8 +86,12 @@ impl Distribution {
     pub(super) fn scaled(&self, factor: f64) -> Distribution {
         match self {
             Distribution::Fixed(ns) => Distribution::Fixed(ns * factor),
-            Distribution::LogUniform(from, to) => Distribution::LogUniform(from * factor, to * factor),
-            Distribution::LogNormal(median, p99) => Distribution::LogNormal(median * factor, p99 * factor),
+            Distribution::LogUniform(from, to) => {
+                Distribution::LogUniform(from * factor, to * factor)
+            }
+            Distribution::LogNormal(median, p99) => {
+                Distribution::LogNormal(median * factor, p99 * factor)
+            }
             Distribution::Measured(known) => Distribution::Measured(Rc::new(known.scaled(factor))),
         }
     }
@@ -96,7 +105,8 @@ impl Distribution {
     }
 }
 
-/// The `p` quantile of the standard normal distribution, with a relative error below 2 · 10⁻⁹ (Acklam 2003).
+/// The `p` quantile of the standard normal distribution, with a relative error below 2 · 10⁻⁹
+/// (Acklam 2003).
 pub fn normal(p: f64) -> f64 {
     const A: [f64; 6] = [
         -39.696_830_286_653_76,
@@ -122,8 +132,13 @@ pub fn normal(p: f64) -> f64 {
         4.374_664_141_464_968,
         2.938_163_982_698_783,
     ];
-    const D: [f64; 5] =
-        [0.007_784_695_709_041_462, 0.322_467_129_070_039_8, 2.445_134_137_142_996, 3.754_408_661_907_416, 1.0];
+    const D: [f64; 5] = [
+        0.007_784_695_709_041_462,
+        0.322_467_129_070_039_8,
+        2.445_134_137_142_996,
+        3.754_408_661_907_416,
+        1.0,
+    ];
     let of = |all: &[f64], x: f64| all.iter().fold(0.0, |sum, c| sum * x + c);
     let p = p.clamp(1e-300, 1.0 - f64::EPSILON / 2.0);
     let tail = |p: f64| {
@@ -142,8 +157,8 @@ pub fn normal(p: f64) -> f64 {
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Node {
-    /// One or more delays in series. `line` is `None` for a parallel copy, whose source line belongs to the enclosing
-    /// `Fan`.
+    /// One or more delays in series. `line` is `None` for a parallel copy, whose source line
+    /// belongs to the enclosing `Fan`.
     Wait {
         line: Option<usize>,
         times: u32,
@@ -156,7 +171,8 @@ pub enum Node {
         share: f64,
         miss: Vec<Node>,
     },
-    /// Copies of one branch, or different branches, in parallel. The request goes on when `need` of them have ended.
+    /// Copies of one branch, or different branches, in parallel. The request goes on when `need` of
+    /// them have ended.
     Fan {
         line: usize,
         need: u32,
@@ -203,7 +219,14 @@ pub struct Line {
 
 impl Line {
     pub(super) fn note() -> Line {
-        Line { kind: Kind::Note, depth: 0, label: String::new(), working: String::new(), doubt: None, too_fast: false }
+        Line {
+            kind: Kind::Note,
+            depth: 0,
+            label: String::new(),
+            working: String::new(),
+            doubt: None,
+            too_fast: false,
+        }
     }
 }
 
@@ -211,7 +234,8 @@ impl Line {
 pub struct Path {
     pub lines: Vec<Line>,
     pub body: Vec<Node>,
-    /// The longest time that the request should take, in ns, and the index of the line that sets it.
+    /// The longest time that the request should take, in ns, and the index of the line that sets
+    /// it.
     pub budget: Option<(f64, usize)>,
 }
 
@@ -246,9 +270,9 @@ impl Path {
                     path.close(&mut heads, head);
                 }
                 kept.depth = heads.len();
-                let parent = entries[..line]
-                    .iter()
-                    .rfind(|it| it.source.indent < indent && matches!(it.role, Role::Step(_) | Role::Faulty(_)));
+                let parent = entries[..line].iter().rfind(|it| {
+                    it.source.indent < indent && matches!(it.role, Role::Step(_) | Role::Faulty(_))
+                });
                 if let Some(head) = heads.last_mut() {
                     head.under += 1;
                 } else if let Some(parent) = parent {
@@ -256,9 +280,13 @@ impl Path {
                         Role::Faulty(_) if parent.source.text.ends_with(':') => {
                             "the line above, to which this one belongs, is not understood"
                         }
-                        _ => "an indented line belongs to a line that ends with “:”, and none above does",
+                        _ => {
+                            "an indented line belongs to a line that ends with “:”, and none above \
+                             does"
+                        }
                     };
-                    kept = Line { kind: entry.fault(0..entry.source.text.len(), why), ..Line::note() };
+                    kept =
+                        Line { kind: entry.fault(0..entry.source.text.len(), why), ..Line::note() };
                     readings[line] = Reading::default();
                 }
             }
@@ -292,17 +320,19 @@ impl Path {
         let OpenLine { line, step, body, under, at, .. } = head;
         if body.is_empty() {
             if let Some(line) = self.lines.get_mut(line) {
-                let why =
-                    "the steps under this line are missing: write them on the next lines, with spaces before them"
-                        .into();
+                let why = "the steps under this line are missing: write them on the next lines, \
+                           with spaces before them"
+                    .into();
                 line.kind = Kind::Faulty(Fault { from: at.0, to: at.1, why });
             }
             return;
         }
         let node = match (step.share, step.many) {
-            (Some(share), _) => Node::Hit { line, times: step.times, delays: step.delays, share, miss: body },
-            // If there are three lines under `2 of 3:`, each line is a branch. With any other number of lines, all of
-            // them together are one branch, which is copied.
+            (Some(share), _) => {
+                Node::Hit { line, times: step.times, delays: step.delays, share, miss: body }
+            }
+            // If there are three lines under `2 of 3:`, each line is a branch. With any other
+            // number of lines, all of them together are one branch, which is copied.
             (None, Amount::Fan { need, of: Some(of) }) if of == 1 || of != under => {
                 Node::Fan { line, need: need.unwrap_or(of).min(of), of, branches: vec![body] }
             }
@@ -316,7 +346,8 @@ impl Path {
         self.put(heads, node);
     }
 
-    /// Drops the steps that would take a request over `MOST_WAITS`, and marks their lines as faulty.
+    /// Drops the steps that would take a request over `MOST_WAITS`, and marks their lines as
+    /// faulty.
     fn limit(&mut self) {
         let mut all = 0.0;
         let mut kept = Vec::new();
@@ -333,8 +364,8 @@ impl Path {
         self.body = kept;
     }
 
-    /// Whether a request runs the step on `line` more than once. If so, the step's median and p99 describe a single
-    /// run.
+    /// Whether a request runs the step on `line` more than once. If so, the step's median and p99
+    /// describe a single run.
     pub fn runs_often(&self, line: usize) -> bool {
         runs_often(&self.body, line, false).unwrap_or(false)
     }
@@ -405,12 +436,16 @@ impl Node {
     fn line(&self) -> Option<usize> {
         match self {
             Node::Wait { line, .. } => *line,
-            Node::Hit { line, .. } | Node::Fan { line, .. } | Node::Repeat { line, .. } => Some(*line),
+            Node::Hit { line, .. } | Node::Fan { line, .. } | Node::Repeat { line, .. } => {
+                Some(*line)
+            }
         }
     }
 
     fn varies(&self) -> bool {
-        let chance = |delays: &[Distribution]| delays.iter().any(|delay| !matches!(delay, Distribution::Fixed(_)));
+        let chance = |delays: &[Distribution]| {
+            delays.iter().any(|delay| !matches!(delay, Distribution::Fixed(_)))
+        };
         match self {
             Node::Wait { delays, .. } => chance(delays),
             Node::Hit { delays, share, miss, .. } => {
@@ -421,27 +456,32 @@ impl Node {
         }
     }
 
-    /// The `p` quantile of this node's duration, if it has a closed form. That is the case for a sum with at most one
-    /// random term, and for the slowest or fastest of parallel copies.
+    /// The `p` quantile of this node's duration, if it has a closed form. That is the case for a
+    /// sum with at most one random term, and for the slowest or fastest of parallel copies.
     pub fn at(&self, p: f64) -> Option<f64> {
         match self {
             Node::Wait { times, delays, .. } => delays_at(*times, delays, p),
-            Node::Hit { times, delays, share, .. } => (*share >= 1.0).then(|| delays_at(*times, delays, p))?,
+            Node::Hit { times, delays, share, .. } => {
+                (*share >= 1.0).then(|| delays_at(*times, delays, p))?
+            }
             Node::Repeat { times, body, .. } if *times == 1 || !self.varies() => {
                 Some(body_at(body, p)? * f64::from(*times))
             }
             Node::Repeat { .. } => None,
             Node::Fan { need, of, branches, .. } => match branches.as_slice() {
                 [one] if need == of => body_at(one, libm::pow(p, 1.0 / f64::from(*of))),
-                // With n copies, this expression equals 1 − (1 − p)^(1/n), but it is also precise for small p.
+                // With n copies, this expression equals 1 − (1 − p)^(1/n), but it is also precise
+                // for small p.
                 [one] if *need == 1 => body_at(one, -libm::expm1(libm::log1p(-p) / f64::from(*of))),
                 [_] => None,
                 all => {
-                    let varying = all.iter().filter(|branch| branch.iter().any(Node::varies)).count();
+                    let varying =
+                        all.iter().filter(|branch| branch.iter().any(Node::varies)).count();
                     if varying > 1 {
                         return None;
                     }
-                    let ends: Vec<f64> = all.iter().map(|branch| body_at(branch, p)).collect::<Option<_>>()?;
+                    let ends: Vec<f64> =
+                        all.iter().map(|branch| body_at(branch, p)).collect::<Option<_>>()?;
                     sorted_floats(&ends).get((*need as usize).saturating_sub(1)).copied()
                 }
             },
@@ -451,10 +491,12 @@ impl Node {
     fn draws(&self) -> f64 {
         let sum = |body: &[Node]| body.iter().map(Node::draws).sum::<f64>();
         match self {
-            // If there is a formula for the time of parallel copies, it replaces their many random draws. The formula
-            // costs about as much as 8 draws.
+            // If there is a formula for the time of parallel copies, it replaces their many random
+            // draws. The formula costs about as much as 8 draws.
             Node::Fan { branches, .. } if branches.len() == 1 && self.at(0.5).is_some() => 8.0,
-            Node::Hit { times, delays, miss, .. } => f64::from(*times) * (waits(1, delays) + sum(miss)),
+            Node::Hit { times, delays, miss, .. } => {
+                f64::from(*times) * (waits(1, delays) + sum(miss))
+            }
             Node::Fan { of, branches, .. } => match branches.as_slice() {
                 [one] => f64::from(*of) * sum(one),
                 all => all.iter().map(|branch| sum(branch)).sum(),
@@ -468,7 +510,9 @@ impl Node {
         let sum = |body: &[Node]| body.iter().map(Node::waits).sum::<f64>();
         match self {
             Node::Wait { times, delays, .. } => waits(*times, delays),
-            Node::Hit { times, delays, miss, .. } => f64::from(*times) * (waits(1, delays) + sum(miss)),
+            Node::Hit { times, delays, miss, .. } => {
+                f64::from(*times) * (waits(1, delays) + sum(miss))
+            }
             Node::Fan { of, branches, .. } => match branches.as_slice() {
                 [one] => f64::from(*of) * sum(one),
                 all => all.iter().map(|branch| sum(branch)).sum(),
@@ -505,7 +549,8 @@ fn body_at(body: &[Node], p: f64) -> Option<f64> {
     body.iter().map(|node| node.at(p)).sum()
 }
 
-/// The number of random draws for a step that runs `times` times. If all its times are fixed, it counts as one draw.
+/// The number of random draws for a step that runs `times` times. If all its times are fixed, it
+/// counts as one draw.
 fn waits(times: u32, delays: &[Distribution]) -> f64 {
     let drawn = delays.iter().filter(|delay| !matches!(delay, Distribution::Fixed(_))).count();
     (f64::from(times) * drawn as f64).max(1.0)

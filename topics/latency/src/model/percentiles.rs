@@ -19,10 +19,11 @@ pub struct Percentiles {
 }
 
 impl Percentiles {
-    /// Makes a distribution from measured points. `None` if there are fewer than two, or if they do not rise.
+    /// Makes a distribution from measured points. `None` if there are fewer than two, or if they do
+    /// not rise.
     pub fn new(mut points: Vec<(f64, f64)>) -> Option<Percentiles> {
-        // Drops the points that a log-normal curve cannot pass through: the minimum (0%), the maximum (100%), and times
-        // that were rounded down to 0.
+        // Drops the points that a log-normal curve cannot pass through: the minimum (0%), the
+        // maximum (100%), and times that were rounded down to 0.
         points.retain(|(share, ns)| *share > 0.0 && *share < 1.0 && *ns > 0.0);
         points.dedup_by(|later, first| later.0 == first.0);
         let rises = points.windows(2).all(|pair| pair[0].0 < pair[1].0 && pair[0].1 <= pair[1].1);
@@ -32,7 +33,11 @@ impl Percentiles {
 
     pub(super) fn scaled(&self, factor: f64) -> Percentiles {
         let points = self.points.iter().map(|(share, ns)| (*share, ns * factor)).collect();
-        let curve = self.curve.iter().map(|(deviations, ln)| (*deviations, ln + libm::log(factor))).collect();
+        let curve = self
+            .curve
+            .iter()
+            .map(|(deviations, ln)| (*deviations, ln + libm::log(factor)))
+            .collect();
         Percentiles { points, curve, attempts: self.attempts.as_ref().map(|it| it.scaled(factor)) }
     }
 
@@ -43,11 +48,16 @@ impl Percentiles {
     /// The logarithm of the time (ns) at a number of standard deviations from the median.
     pub fn ln_at(&self, deviations: f64) -> f64 {
         if let Some(attempts) = &self.attempts {
-            return libm::log(attempts.at(libm::erfc(-deviations / std::f64::consts::SQRT_2) / 2.0));
+            return libm::log(
+                attempts.at(libm::erfc(-deviations / std::f64::consts::SQRT_2) / 2.0),
+            );
         }
-        let above = self.curve.iter().position(|(known, _)| *known > deviations).unwrap_or(usize::MAX);
+        let above =
+            self.curve.iter().position(|(known, _)| *known > deviations).unwrap_or(usize::MAX);
         let from = above.clamp(1, self.curve.len().saturating_sub(1).max(1)) - 1;
-        let (Some(a), Some(b)) = (self.curve.get(from), self.curve.get(from + 1)) else { return 0.0 };
+        let (Some(a), Some(b)) = (self.curve.get(from), self.curve.get(from + 1)) else {
+            return 0.0;
+        };
         a.1 + (b.1 - a.1) * (deviations - a.0) / (b.0 - a.0)
     }
 
@@ -67,7 +77,9 @@ impl Percentiles {
         if self.attempts.is_some() {
             return [time(self.at(0.5)), time(self.at(0.99))].join(" p99 ");
         }
-        let one = |(share, ns): &(f64, f64)| ["p", &sim::decimal::trimmed(share * 100.0, 6), " ", &time(*ns)].concat();
+        let one = |(share, ns): &(f64, f64)| {
+            ["p", &sim::decimal::trimmed(share * 100.0, 6), " ", &time(*ns)].concat()
+        };
         Vec::from_iter(self.points.iter().map(one)).join(" ")
     }
 
@@ -75,12 +87,14 @@ impl Percentiles {
         if let Some(attempts) = &self.attempts {
             return attempts.words();
         }
-        let one = |(share, ns): &(f64, f64)| [&two_or_more(share * 100.0), "% ", &time(*ns)].concat();
+        let one =
+            |(share, ns): &(f64, f64)| [&two_or_more(share * 100.0), "% ", &time(*ns)].concat();
         ["measured: ", &self.points.iter().map(one).collect::<Vec<_>>().join(", ")].concat()
     }
 }
 
-/// Formats a percentage with two significant digits, or more above 99, so that 99.9 does not round to 100.
+/// Formats a percentage with two significant digits, or more above 99, so that 99.9 does not round
+/// to 100.
 fn two_or_more(percent: f64) -> String {
     if percent > 99.0 { estimate::digits(percent) } else { two(percent) }
 }
@@ -121,7 +135,9 @@ pub fn roles(text: &str, most_lines: usize) -> Vec<Option<Role>> {
         let mut rows: Vec<(usize, (f64, f64))> = Vec::new();
         for (i, line) in lines.iter().enumerate().skip(from) {
             match row(line, bare) {
-                Some(point) if rows.last().is_none_or(|(_, last)| last.0 < point.0) => rows.push((i, point)),
+                Some(point) if rows.last().is_none_or(|(_, last)| last.0 < point.0) => {
+                    rows.push((i, point))
+                }
                 None if line.trim().is_empty() && !rows.is_empty() => {}
                 _ => break,
             }
@@ -136,7 +152,9 @@ pub fn roles(text: &str, most_lines: usize) -> Vec<Option<Role>> {
     if found && printed {
         roles.iter_mut().for_each(|role| *role = role.take().or(Some(Role::Skipped)));
     } else if !found && has("thread stats") {
-        let summary = |line: &str| if line.trim().starts_with("Latency") { Role::Summary } else { Role::Skipped };
+        let summary = |line: &str| {
+            if line.trim().starts_with("Latency") { Role::Summary } else { Role::Skipped }
+        };
         roles = lines.iter().map(|line| Some(summary(line))).collect();
     } else if !found {
         roles.clear();
@@ -144,8 +162,8 @@ pub fn roles(text: &str, most_lines: usize) -> Vec<Option<Role>> {
     roles
 }
 
-/// Parses a row such as `50% 264us`, `99% in 0.0432 secs` or `p99: 60 ms`. `bare` is the default unit, in ns, for times
-/// without a unit.
+/// Parses a row such as `50% 264us`, `99% in 0.0432 secs` or `p99: 60 ms`. `bare` is the default
+/// unit, in ns, for times without a unit.
 fn row(line: &str, bare: Option<f64>) -> Option<(f64, f64)> {
     let (share, rest) = percentile(line.trim().trim_start_matches(['|', '-', '*', ' ']))?;
     let (ns, rest) = amount(rest, bare)?;
@@ -153,11 +171,14 @@ fn row(line: &str, bare: Option<f64>) -> Option<(f64, f64)> {
     (rest.is_empty() || rest.starts_with(['(', '|'])).then_some((share, ns))
 }
 
-/// Reads `50%`, `p50`, `p(50)`, `50th percentile` or `median` at the beginning of a text. Returns the share, and the
-/// text after it.
+/// Reads `50%`, `p50`, `p(50)`, `50th percentile` or `median` at the beginning of a text. Returns
+/// the share, and the text after it.
 pub(super) fn percentile(text: &str) -> Option<(f64, &str)> {
     for word in ["median", "med"] {
-        let rest = text.get(..word.len()).filter(|head| head.eq_ignore_ascii_case(word)).and(text.get(word.len()..));
+        let rest = text
+            .get(..word.len())
+            .filter(|head| head.eq_ignore_ascii_case(word))
+            .and(text.get(word.len()..));
         if let Some(rest) = rest.filter(|rest| !rest.starts_with(char::is_alphanumeric)) {
             return Some((0.5, rest));
         }
@@ -165,20 +186,26 @@ pub(super) fn percentile(text: &str) -> Option<(f64, &str)> {
     let short = text.strip_prefix(['p', 'P']);
     let bracketed = short.and_then(|short| short.strip_prefix('('));
     let digits = bracketed.or(short).unwrap_or(text);
-    let (number, rest) =
-        Number::at_start(digits, Separators::Printed).ok().filter(|_| digits.starts_with(char::is_numeric))?;
+    let (number, rest) = Number::at_start(digits, Separators::Printed)
+        .ok()
+        .filter(|_| digits.starts_with(char::is_numeric))?;
     let rest = if bracketed.is_some() { rest.strip_prefix(')')? } else { rest };
     // `p999` is the 99.9th percentile.
     let has_no_point = short.is_some() && digits.starts_with("99") && number.value > 100.0;
-    let percent = if has_no_point { number.value / ten(magnitude(number.value) - 1) } else { number.value };
-    let marked = ["th percentile", "th %ile", "th", "%"].into_iter().find_map(|mark| rest.strip_prefix(mark));
+    let percent =
+        if has_no_point { number.value / ten(magnitude(number.value) - 1) } else { number.value };
+    let marked = ["th percentile", "th %ile", "th", "%"]
+        .into_iter()
+        .find_map(|mark| rest.strip_prefix(mark));
     let rest = marked.or(short.map(|_| rest))?;
-    (!rest.starts_with(char::is_alphanumeric) && percent <= 100.0).then_some((percent / 100.0, rest))
+    (!rest.starts_with(char::is_alphanumeric) && percent <= 100.0)
+        .then_some((percent / 100.0, rest))
 }
 
 /// Reads a time after `in`, `<=`, `:` and the like. Returns the time in ns, and the text after it.
 fn amount(text: &str, bare: Option<f64>) -> Option<(f64, &str)> {
-    let text = text.trim_start_matches(|letter: char| letter.is_whitespace() || "<=:~≤|".contains(letter));
+    let text =
+        text.trim_start_matches(|letter: char| letter.is_whitespace() || "<=:~≤|".contains(letter));
     let text = text.strip_prefix("in ").unwrap_or(text).trim_start();
     let (time, rest) = Notation::printed(&[]).at_start(text).ok()?;
     let ns = match time.unit {
@@ -188,10 +215,11 @@ fn amount(text: &str, bare: Option<f64>) -> Option<(f64, &str)> {
     if ns < 0.0 { None } else { Some((ns, rest)) }
 }
 
-/// Reads a name and its percentiles from a line such as `db p50 10 ms, p95 40 ms, p99 60 ms`. `None` if the line has
-/// fewer than two percentiles, or anything else.
+/// Reads a name and its percentiles from a line such as `db p50 10 ms, p95 40 ms, p99 60 ms`.
+/// `None` if the line has fewer than two percentiles, or anything else.
 pub fn in_one_line(text: &str) -> Option<(&str, Percentiles)> {
-    let starts = std::iter::once(0).chain(text.match_indices([' ', ',', '\t']).map(|(at, _)| at + 1));
+    let starts =
+        std::iter::once(0).chain(text.match_indices([' ', ',', '\t']).map(|(at, _)| at + 1));
     let begins = |at: &usize| text.get(*at..).is_some_and(|rest| percentile(rest).is_some());
     let from = starts.into_iter().find(begins)?;
     let (mut rest, mut points) = (text.get(from..)?, Vec::new());
@@ -222,9 +250,14 @@ mod tests {
             ("| p99 | 10 ms |", 0.99, 10e6),
         ] {
             let (found, time) = row(line, None).unwrap_or_else(|| panic!("{line}"));
-            assert!((found - share).abs() < 1e-12 && (time / ns - 1.0).abs() < 1e-9, "{line}: {found} {time}");
+            assert!(
+                (found - share).abs() < 1e-12 && (time / ns - 1.0).abs() < 1e-9,
+                "{line}: {found} {time}"
+            );
         }
-        for line in ["50% 264", "5 ms", "hit 90%", "p99", "90% hit 5 ms", "50% 5 ms, else:", "medium 5 ms"] {
+        for line in
+            ["50% 264", "5 ms", "hit 90%", "p99", "90% hit 5 ms", "50% 5 ms, else:", "medium 5 ms"]
+        {
             assert_eq!(row(line, None), None, "{line}");
         }
         assert_eq!(row("  66%    283", Some(MS)), Some((0.66, 283e6)));
@@ -238,7 +271,9 @@ mod tests {
         assert!(between.is_sorted(), "{between:?}");
         assert_eq!(Percentiles::new(vec![(0.5, 2.0), (0.9, 1.0)]), None);
         assert_eq!(Percentiles::new(vec![(0.5, 2.0), (1.0, 3.0)]), None);
-        assert!(in_one_line("db: p50=10ms, p95=40ms, p99=60ms").is_some_and(|(name, _)| name == "db"));
+        assert!(
+            in_one_line("db: p50=10ms, p95=40ms, p99=60ms").is_some_and(|(name, _)| name == "db")
+        );
         assert_eq!(in_one_line("db 10 ms p99 60 ms"), None);
     }
 }

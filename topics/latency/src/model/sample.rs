@@ -31,15 +31,16 @@ pub struct Requests {
     runs: Vec<StepRun>,
     /// For each line of the path: (maximum number of samples, sampled durations in ns).
     own: Vec<(usize, Vec<f64>)>,
-    /// Whether only the total time of a request is needed. Parallel copies are then replaced by a formula, if there is
-    /// one.
+    /// Whether only the total time of a request is needed. Parallel copies are then replaced by a
+    /// formula, if there is one.
     quick: bool,
 }
 
 impl Requests {
     pub fn new(path: Rc<Path>, seed: u64) -> Requests {
         let lines = path.lines.len().min(MOST_LINES);
-        // If there is a formula for the quantiles of a line, its sampled times are not needed, and none are kept.
+        // If there is a formula for the quantiles of a line, its sampled times are not needed, and
+        // none are kept.
         let drawn: Vec<bool> = (0..lines).map(|line| path.own(line).is_none()).collect();
         let each = KEPT / drawn.iter().filter(|drawn| **drawn).count().max(1);
         let own = drawn.iter().map(|drawn| (if *drawn { each } else { 0 }, Vec::new())).collect();
@@ -75,8 +76,8 @@ impl Requests {
                     let took = self.wait(1, delays);
                     self.add_run(*line, at, took);
                     self.count_last_run(*line, at, took);
-                    // If the hit ratio is 0 or 100%, the result of the look-up is certain, and no random number is
-                    // drawn.
+                    // If the hit ratio is 0 or 100%, the result of the look-up is certain, and no
+                    // random number is drawn.
                     match *share < 1.0 && (*share <= 0.0 || self.chance.unit() >= *share) {
                         true => self.body(miss, at + took),
                         false => at + took,
@@ -100,8 +101,7 @@ impl Requests {
                     all => self.branches(all, *need, start),
                 };
                 self.add_run(*line, start, end - start);
-                let bare =
-                    matches!(branches.as_slice(), [one] if matches!(one.as_slice(), [Node::Wait { line: None, .. }]));
+                let bare = matches!(branches.as_slice(), [one] if matches!(one.as_slice(), [Node::Wait { line: None, .. }]));
                 if bare {
                     self.count_last_run(*line, start, end - start);
                 }
@@ -110,13 +110,14 @@ impl Requests {
         }
     }
 
-    /// Runs `of` copies of `body` in parallel until `need` have finished. Records only the copy on the critical path.
+    /// Runs `of` copies of `body` in parallel until `need` have finished. Records only the copy on
+    /// the critical path.
     fn copies(&mut self, body: &[Node], need: u32, of: u32, start: f64) -> f64 {
         let from = self.runs.len();
         // For each copy, the time at which it ends, and the range of its runs in `self.runs`.
         let mut ends: Vec<(f64, usize, usize)> = Vec::new();
-        // To find the slowest or the fastest copy, a running maximum or minimum is enough. Any other rank needs the end
-        // times of all copies.
+        // To find the slowest or the fastest copy, a running maximum or minimum is enough. Any
+        // other rank needs the end times of all copies.
         let (last, first) = (need == of, need == 1);
         for _ in 0..of {
             let here = self.runs.len();
@@ -137,15 +138,16 @@ impl Requests {
         }
         let ranks: Vec<u64> = ends.iter().map(|end| order::sort_key(end.0)).collect();
         let place = if last || first { 0 } else { (need as usize).saturating_sub(1) };
-        let chosen = order::sorted_indices(&ranks).get(place).and_then(|i| ends.get(*i as usize)).copied();
+        let chosen =
+            order::sorted_indices(&ranks).get(place).and_then(|i| ends.get(*i as usize)).copied();
         let Some((end, a, b)) = chosen else { return start };
         self.runs.copy_within(a..b, from);
         self.runs.truncate(from + b - a);
         end
     }
 
-    /// Runs different branches in parallel until `need` have finished. Records all branches, but only the last one
-    /// needed is on the critical path.
+    /// Runs different branches in parallel until `need` have finished. Records all branches, but
+    /// only the last one needed is on the critical path.
     fn branches(&mut self, all: &[Vec<Node>], need: u32, start: f64) -> f64 {
         let mut ends = Vec::with_capacity(all.len());
         for branch in all {
@@ -154,12 +156,16 @@ impl Requests {
             ends.push((end, here, self.runs.len()));
         }
         let ranks: Vec<u64> = ends.iter().map(|end| order::sort_key(end.0)).collect();
-        let place = order::sorted_indices(&ranks).get((need as usize).saturating_sub(1)).copied().unwrap_or(0) as usize;
+        let place = order::sorted_indices(&ranks)
+            .get((need as usize).saturating_sub(1))
+            .copied()
+            .unwrap_or(0) as usize;
         let Some(&(over, ..)) = ends.get(place) else { return start };
         for (i, (_, from, to)) in ends.iter().enumerate() {
             for run in self.runs.get_mut(*from..*to).into_iter().flatten() {
                 run.counts &= i == place;
-                // The request does not wait for slower branches, so their runs are cut at the end of the wait.
+                // The request does not wait for slower branches, so their runs are cut at the end
+                // of the wait.
                 run.took = run.took.min((over - run.start).max(0.0));
             }
         }
@@ -170,7 +176,8 @@ impl Requests {
         if let Some((_, own)) = self.own.get_mut(line).filter(|(most, own)| own.len() < *most) {
             own.push(took);
         }
-        // `counts` defaults to `false`, because a line that only groups other steps adds no waiting time itself.
+        // `counts` defaults to `false`, because a line that only groups other steps adds no waiting
+        // time itself.
         self.runs.push(StepRun { line: line as u32, start, took, counts: false });
     }
 
@@ -235,7 +242,8 @@ pub struct Share {
 pub struct Row {
     /// The share of all requests in which the line ran, 0 to 1.
     pub ran: f64,
-    /// The median and the 99th percentile of the line's own time, over the requests in which it ran.
+    /// The median and the 99th percentile of the line's own time, over the requests in which it
+    /// ran.
     pub median: f64,
     pub p99: f64,
     /// Whether the median and p99 come from sampling, and so have at most two reliable digits.
@@ -244,9 +252,11 @@ pub struct Row {
     pub middle: Share,
     /// This step's average timing in the 0.5% of requests nearest to the p99 latency.
     pub slow: Share,
-    /// This step's timing in one request near the median latency, which spends its time much as `middle` says.
+    /// This step's timing in one request near the median latency, which spends its time much as
+    /// `middle` says.
     pub usual: Share,
-    /// This step's timing in one request near the p99 latency, which spends its time much as `slow` says.
+    /// This step's timing in one request near the p99 latency, which spends its time much as `slow`
+    /// says.
     pub tail: Share,
 }
 
@@ -256,23 +266,26 @@ pub struct Outcome {
     pub requests: usize,
     pub median: f64,
     pub p99: f64,
-    /// The sampling error of the median and of p99: two standard errors, in ns. It is 0 if the value comes from a
-    /// formula.
+    /// The sampling error of the median and of p99: two standard errors, in ns. It is 0 if the
+    /// value comes from a formula.
     pub median_error: f64,
     pub p99_error: f64,
     pub mean: f64,
     /// The share of requests within the budget, 0 to 1.
     pub within: Option<f64>,
     pub rows: Vec<Row>,
-    /// The average total time of two groups of sampled requests: those near the median, and those near p99.
+    /// The average total time of two groups of sampled requests: those near the median, and those
+    /// near p99.
     pub middle: f64,
     pub slow: f64,
 }
 
 impl Outcome {
-    /// Whether p99 is within the budget. `None` if p99 and the budget differ by no more than the sampling error of p99.
+    /// Whether p99 is within the budget. `None` if p99 and the budget differ by no more than the
+    /// sampling error of p99.
     pub fn keeps(&self, budget: f64) -> Option<bool> {
-        ((self.p99 - budget).abs() > self.p99_error || self.p99_error == 0.0).then_some(self.p99 <= budget)
+        ((self.p99 - budget).abs() > self.p99_error || self.p99_error == 0.0)
+            .then_some(self.p99 <= budget)
     }
 }
 
@@ -281,35 +294,38 @@ const DRAWS: f64 = 600_000.0;
 /// At most this many requests are sampled.
 const MAX_REQUESTS: f64 = 200_000.0;
 
-/// The number of requests to sample: as many as can be sampled in some hundredths of a second, or one if all requests
-/// take the same time.
+/// The number of requests to sample: as many as can be sampled in some hundredths of a second, or
+/// one if all requests take the same time.
 pub fn request_count(path: &Path) -> usize {
     if !path.varies() {
         return 1;
     }
-    // If there is a formula for the total time, samples are needed only for the times of the single steps.
+    // If there is a formula for the total time, samples are needed only for the times of the single
+    // steps.
     if path.at(0.5).is_some() {
         return inspected_requests(path);
     }
     libm::floor((DRAWS / path.draws().max(1.0)).clamp(250.0, MAX_REQUESTS)) as usize
 }
 
-/// How many requests get per-step timings: 10,000, or fewer if each request has many delays to sample.
+/// How many requests get per-step timings: 10,000, or fewer if each request has many delays to
+/// sample.
 fn inspected_requests(path: &Path) -> usize {
     let waits = path.waits().max(1.0);
     let rows = path.lines.len().clamp(1, MOST_LINES) as f64;
     libm::floor((500_000.0 / waits).min(400_000.0 / rows).clamp(250.0, 10_000.0)) as usize
 }
 
-/// The share of requests that take no longer than `ns`. `None` if there is no formula for the quantiles of the total
-/// time.
+/// The share of requests that take no longer than `ns`. `None` if there is no formula for the
+/// quantiles of the total time.
 fn known_within(path: &Path, ns: f64) -> Option<f64> {
     let (mut low, mut high) = (0.0, 1.0);
     for _ in 0..50 {
         let p = (low + high) / 2.0;
         if path.at(p)? <= ns { low = p } else { high = p }
     }
-    // If no request takes longer than `ns`, the search ends just below 1, so the result is set to 1.
+    // If no request takes longer than `ns`, the search ends just below 1, so the result is set to
+    // 1.
     Some(if low > 1.0 - 1e-12 { 1.0 } else { low })
 }
 
@@ -320,7 +336,8 @@ pub fn run(path: &Rc<Path>, requests: usize, seed: u64) -> Outcome {
     sampler.outcome()
 }
 
-/// Samples requests in batches, with an interim result after each. The final result does not depend on the batch sizes.
+/// Samples requests in batches, with an interim result after each. The final result does not depend
+/// on the batch sizes.
 pub struct Sampler {
     draw: Requests,
     /// The number of lines in the path, but at most `MOST_LINES`.
@@ -329,14 +346,15 @@ pub struct Sampler {
     /// The number of requests for which the times of all steps are kept.
     inspected: usize,
     totals: Vec<f64>,
-    /// One entry per inspected request and line: (start, duration, time on the critical path). The start is negative if
-    /// the line did not run.
+    /// One entry per inspected request and line: (start, duration, time on the critical path). The
+    /// start is negative if the line did not run.
     all: Vec<[f32; 3]>,
 }
 
 impl Sampler {
     pub fn new(path: Rc<Path>, requests: usize, seed: u64) -> Sampler {
-        let (lines, inspected) = (path.lines.len().min(MOST_LINES), requests.min(inspected_requests(&path)));
+        let (lines, inspected) =
+            (path.lines.len().min(MOST_LINES), requests.min(inspected_requests(&path)));
         let draw = Requests::new(path, seed);
         let all = Vec::with_capacity(inspected * lines);
         Sampler { draw, lines, requests, inspected, totals: Vec::with_capacity(requests), all }
@@ -372,12 +390,16 @@ impl Sampler {
         to < self.requests
     }
 
-    /// The inspected request that comes nearest to a total time, and to these times of its lines on the critical path.
+    /// The inspected request that comes nearest to a total time, and to these times of its lines on
+    /// the critical path.
     fn most_like(&self, total_ns: f64, lines_ns: &[f64]) -> Option<u32> {
         /// A difference in the total time counts this many times as much as one in a line's time.
         const WEIGHT_OF_TOTAL: f64 = 8.0;
         let distance = |(total, cells): (&f64, &[[f32; 3]])| {
-            let lines = cells.iter().zip(lines_ns).map(|([_, _, counts], ns)| (f64::from(*counts) - ns).abs());
+            let lines = cells
+                .iter()
+                .zip(lines_ns)
+                .map(|([_, _, counts], ns)| (f64::from(*counts) - ns).abs());
             WEIGHT_OF_TOTAL * (total - total_ns).abs() + lines.sum::<f64>()
         };
         let distances = self.totals.iter().zip(self.all.chunks(self.lines.max(1))).map(distance);
@@ -390,12 +412,16 @@ impl Sampler {
         order::sorted_indices(&ranks.collect::<Vec<_>>())
     }
 
-    /// For each hundredth of the inspected requests, the fastest first: in how many of them this line ran.
+    /// For each hundredth of the inspected requests, the fastest first: in how many of them this
+    /// line ran.
     pub(crate) fn runs_by_percentile(&self, line: usize) -> [u32; 100] {
         let by_time = self.inspected_by_time();
         let mut runs = [0; 100];
         for (rank, index) in by_time.iter().enumerate() {
-            let has_run = self.all.get(*index as usize * self.lines + line).is_some_and(|[start, ..]| *start >= 0.0);
+            let has_run = self
+                .all
+                .get(*index as usize * self.lines + line)
+                .is_some_and(|[start, ..]| *start >= 0.0);
             runs[rank * 100 / by_time.len()] += u32::from(has_run);
         }
         runs
@@ -413,13 +439,16 @@ impl Sampler {
             let (a, b) = (rank(inspected, from).unwrap_or(0), rank(inspected, to).unwrap_or(0));
             by_time.get(a..=b).unwrap_or_default().to_vec()
         };
-        let mean = |of: &[u32]| of.iter().filter_map(|i| totals.get(*i as usize)).sum::<f64>() / of.len().max(1) as f64;
+        let mean = |of: &[u32]| {
+            of.iter().filter_map(|i| totals.get(*i as usize)).sum::<f64>() / of.len().max(1) as f64
+        };
         let (middle, slow) = (band(0.45, 0.55), band(0.987_5, 0.992_5));
         let (middle_mean, slow_mean) = (mean(&middle), mean(&slow));
         let ascending = sorted_floats(totals);
-        let quantile = |p: f64| rank(totals.len(), p).and_then(|i| ascending.get(i)).copied().unwrap_or(0.0);
-        // Estimates a quantile and its error. The error is half the gap between the samples ranked two standard errors
-        // below and above the quantile.
+        let quantile =
+            |p: f64| rank(totals.len(), p).and_then(|i| ascending.get(i)).copied().unwrap_or(0.0);
+        // Estimates a quantile and its error. The error is half the gap between the samples ranked
+        // two standard errors below and above the quantile.
         let drawn = |p: f64| {
             let off = 2.0 * libm::sqrt(p * (1.0 - p) / totals.len() as f64);
             (quantile(p), (quantile((p + off).min(1.0)) - quantile((p - off).max(0.0))) / 2.0)
@@ -448,11 +477,13 @@ impl Sampler {
         };
         let (usual, tail) = (example_of(&middle, median), example_of(&slow, p99));
         let rows = (0..n).map(|line| {
-            let own = self.draw.own.get(line).map(|(_, own)| sorted_floats(own)).unwrap_or_default();
+            let own =
+                self.draw.own.get(line).map(|(_, own)| sorted_floats(own)).unwrap_or_default();
             let of = |p: f64| rank(own.len(), p).and_then(|i| own.get(i)).copied().unwrap_or(0.0);
             let known = path.own(line);
             let (median, p99) = known.unwrap_or_else(|| (of(0.5), of(0.99)));
-            let ran = self.all.iter().skip(line).step_by(n.max(1)).filter(|cell| cell[0] >= 0.0).count();
+            let ran =
+                self.all.iter().skip(line).step_by(n.max(1)).filter(|cell| cell[0] >= 0.0).count();
             Row {
                 ran: ran as f64 / inspected as f64,
                 median,
@@ -466,7 +497,8 @@ impl Sampler {
         });
         let rows = rows.collect();
         let within = |budget: f64| {
-            let kept = || totals.iter().filter(|ns| **ns <= budget).count() as f64 / totals.len() as f64;
+            let kept =
+                || totals.iter().filter(|ns| **ns <= budget).count() as f64 / totals.len() as f64;
             known_within(path, budget).unwrap_or_else(kept)
         };
         Outcome {

@@ -6,22 +6,26 @@ pub const US: f64 = 1e3;
 pub const MS: f64 = 1e6;
 pub const SECOND: f64 = 1e9;
 
-/// A time with three significant digits, in the unit that makes it shortest: `0.5 ns`, `250 µs`, `1.25 ms`, `2 s`.
+/// A time with three significant digits, in the unit that makes it shortest: `0.5 ns`, `250 µs`,
+/// `1.25 ms`, `2 s`.
 pub fn time(ns: f64) -> String {
     rounded(ns, 3)
 }
 
-/// Formats a duration with one to three significant digits, depending on its uncertainty `slack` (in ns).
+/// Formats a duration with one to three significant digits, depending on its uncertainty `slack`
+/// (in ns).
 pub fn about(ns: f64, slack: f64) -> String {
     time(round_to_uncertainty(ns, slack))
 }
 
-/// Rounds a duration to one to three significant digits, depending on its uncertainty `slack` (in ns).
+/// Rounds a duration to one to three significant digits, depending on its uncertainty `slack` (in
+/// ns).
 pub fn round_to_uncertainty(ns: f64, slack: f64) -> f64 {
     significant(ns, certain_figures(ns, slack))
 }
 
-/// How many digits of a duration mean something, given its uncertainty `slack` (in ns): one to three.
+/// How many digits of a duration mean something, given its uncertainty `slack` (in ns): one to
+/// three.
 pub(crate) fn certain_figures(ns: f64, slack: f64) -> u32 {
     match slack / ns.max(1e-9) {
         off if off < 0.005 => 3,
@@ -38,12 +42,14 @@ pub(crate) fn exact_time(ns: f64) -> String {
     rounded(ns, MOST_FIGURES)
 }
 
-/// Formats a sampled duration with two significant digits, since a few thousand samples justify no more.
+/// Formats a sampled duration with two significant digits, since a few thousand samples justify no
+/// more.
 pub fn format_sampled_duration(ns: f64) -> String {
     rounded(ns, 2)
 }
 
-/// Formats a fraction as a percentage, without ever rounding up to 100, or to the 99 that keeps a budget.
+/// Formats a fraction as a percentage, without ever rounding up to 100, or to the 99 that keeps a
+/// budget.
 pub fn part(share: f64) -> String {
     let tenths = libm::round(share * 1_000.0);
     match share {
@@ -131,8 +137,14 @@ mod tests {
         ] {
             assert_eq!(time(ns), text);
         }
-        assert_eq!((about(19_800.0, 0.0), about(19_840.0, 300.0)), ("19.8 µs".into(), "20 µs".into()));
-        assert_eq!((about(187e6, 30e6), format_sampled_duration(14.6)), ("200 ms".into(), "15 ns".into()));
+        assert_eq!(
+            (about(19_800.0, 0.0), about(19_840.0, 300.0)),
+            ("19.8 µs".into(), "20 µs".into())
+        );
+        assert_eq!(
+            (about(187e6, 30e6), format_sampled_duration(14.6)),
+            ("200 ms".into(), "15 ns".into())
+        );
         let parts = [1.0, 0.99999, 0.9996, 0.9976, 0.99, 0.98975, 0.366, 0.0].map(part);
         assert_eq!(parts, ["100", "over 99.99", "99.96", "99.8", "99", "98.97", "36.6", "0"]);
         assert_eq!(two(8.66), "8.7");

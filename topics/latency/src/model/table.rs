@@ -1,6 +1,6 @@
-//! The table of latency numbers. Each number has its sources, and an explanation if these differ. Nothing is
-//! extrapolated: a number is in the table if somebody published it, or if it follows from a published rate by one
-//! division.
+//! The table of latency numbers. Each number has its sources, and an explanation if these differ.
+//! Nothing is extrapolated: a number is in the table if somebody published it, or if it follows
+//! from a published rate by one division.
 
 use sim::spelling::Lowercase;
 
@@ -14,7 +14,8 @@ pub enum Group {
 }
 
 impl Group {
-    pub const ALL: [Group; 5] = [Group::Processor, Group::Memory, Group::Storage, Group::Network, Group::Service];
+    pub const ALL: [Group; 5] =
+        [Group::Processor, Group::Memory, Group::Storage, Group::Network, Group::Service];
 
     pub fn name(self) -> &'static str {
         match self {
@@ -114,16 +115,18 @@ const fn derived(by: u8, ns: f64, name: &'static str) -> Figure {
     Figure { by, ns, name, derived: true }
 }
 
-/// An entry of the latency table: an operation and its duration. Sizes in kB and MB are decimal; KiB is binary.
+/// An entry of the latency table: an operation and its duration. Sizes in kB and MB are decimal;
+/// KiB is binary.
 #[derive(Clone, Copy)]
 pub struct Number {
     pub key: &'static str,
     pub name: &'static str,
     pub group: Group,
-    /// Details that the operation's name omits, such as one-way or round trip, sequential or random.
+    /// Details that the operation's name omits, such as one-way or round trip, sequential or
+    /// random.
     pub conditions: &'static str,
-    /// The displayed latency in ns. It comes from Dean’s 2010 talk, else from his 2007 talk, else from the latest
-    /// measurement (`said[0]`).
+    /// The displayed latency in ns. It comes from Dean’s 2010 talk, else from his 2007 talk, else
+    /// from the latest measurement (`said[0]`).
     pub ns: f64,
     /// The lower-case aliases by which a request path can refer to this entry.
     pub names: &'static [&'static str],
@@ -142,15 +145,22 @@ impl Number {
 
     /// The shortest and the longest time of all sources.
     pub fn range(&self) -> (f64, f64) {
-        self.said.iter().fold((f64::INFINITY, 0.0), |(low, high), said| (said.ns.min(low), said.ns.max(high)))
+        self.said
+            .iter()
+            .fold((f64::INFINITY, 0.0), |(low, high), said| (said.ns.min(low), said.ns.max(high)))
     }
 
-    /// The distinct published latencies, shortest first, as (ns, whether derived from a rate, source names).
+    /// The distinct published latencies, shortest first, as (ns, whether derived from a rate,
+    /// source names).
     pub fn values(&self) -> Vec<(f64, bool, Vec<&'static str>)> {
         let mut values: Vec<(f64, bool, Vec<&'static str>)> = Vec::new();
         for said in self.said {
-            let name = PUBLICATIONS.get(usize::from(said.by)).map_or("", |publication| publication.name);
-            match values.iter_mut().find(|(ns, derived, _)| *ns == said.ns && *derived == said.derived) {
+            let name =
+                PUBLICATIONS.get(usize::from(said.by)).map_or("", |publication| publication.name);
+            match values
+                .iter_mut()
+                .find(|(ns, derived, _)| *ns == said.ns && *derived == said.derived)
+            {
                 Some((_, _, names)) => names.push(name),
                 None => {
                     let place = values.iter().filter(|(ns, ..)| *ns < said.ns).count();
@@ -165,21 +175,25 @@ impl Number {
 /// The index in `NUMBERS` of the entry with the name or alias `text`.
 pub fn named(text: &str) -> Option<usize> {
     let text = text.trim().lowercase();
-    NUMBERS.iter().position(|number| number.name.lowercase() == text || number.names.contains(&text.as_str()))
+    NUMBERS
+        .iter()
+        .position(|number| number.name.lowercase() == text || number.names.contains(&text.as_str()))
 }
 
-/// The index in `NUMBERS` of the entry whose name starts with `text`. The prefix must be unambiguous and have at least
-/// three letters.
+/// The index in `NUMBERS` of the entry whose name starts with `text`. The prefix must be
+/// unambiguous and have at least three letters.
 pub fn begins(text: &str) -> Option<usize> {
     let text = text.trim().lowercase();
     let with = |name: &str| name.lowercase().starts_with(&text);
-    let mut all = (0..NUMBERS.len())
-        .filter(|i| NUMBERS.get(*i).is_some_and(|it| with(it.name) || it.names.iter().any(|name| with(name))));
+    let mut all = (0..NUMBERS.len()).filter(|i| {
+        NUMBERS.get(*i).is_some_and(|it| with(it.name) || it.names.iter().any(|name| with(name)))
+    });
     let first = all.next().filter(|_| text.chars().count() >= 3);
     first.filter(|_| all.next().is_none())
 }
 
-/// The indexes of `NUMBERS`, sorted by ascending latency. On a tie, the entry with more sources comes first.
+/// The indexes of `NUMBERS`, sorted by ascending latency. On a tie, the entry with more sources
+/// comes first.
 pub fn by_length() -> Vec<usize> {
     super::numbers::NumberSet::Classic.by_length()
 }
@@ -201,7 +215,8 @@ pub static NUMBERS: &[Number] = &[
             published_figure(SP, 5.0, "Branch mispredict"),
         ],
         why: "",
-        note: "The processor guessed wrong which way a branch goes, and throws away the work that it had begun.",
+        note: "The processor guessed wrong which way a branch goes, and throws away the work that \
+               it had begun.",
     },
     Number {
         key: "hash",
@@ -212,7 +227,8 @@ pub static NUMBERS: &[Number] = &[
         names: &["hash"],
         said: &[published_figure(NM, 10.0, "Hashing, not crypto-safe (64 bytes)")],
         why: "",
-        note: "A fast hash function reads one cache line. By napkin-math’s figures, a cryptographic one takes about 100 ns.",
+        note: "A fast hash function reads one cache line. By napkin-math’s figures, a \
+               cryptographic one takes about 100 ns.",
     },
     Number {
         key: "mutex",
@@ -229,8 +245,10 @@ pub static NUMBERS: &[Number] = &[
             published_figure(SP, 25.0, "Mutex lock/unlock"),
             published_figure(NN, 10.0, "CPU Mutex Lock + Unlock"),
         ],
-        why: "Dean changed his own slide from 100 to 25 ns between 2007 and 2010, and 10 ns were measured in 2026: atomic instructions have become faster.",
-        note: "This is a few atomic instructions. If another thread holds the lock, you wait until it is released.",
+        why: "Dean changed his own slide from 100 to 25 ns between 2007 and 2010, and 10 ns were \
+              measured in 2026: atomic instructions have become faster.",
+        note: "This is a few atomic instructions. If another thread holds the lock, you wait \
+               until it is released.",
     },
     Number {
         key: "syscall",
@@ -239,8 +257,12 @@ pub static NUMBERS: &[Number] = &[
         conditions: "",
         ns: 100.0,
         names: &["system call", "syscall"],
-        said: &[published_figure(NN, 100.0, "CPU System Call"), published_figure(NM, 300.0, "System Call")],
-        why: "100 ns is the simplest call, which returns a number that the kernel has at hand. Calls that look something up took 200 ns to 1 µs on the same machines.",
+        said: &[
+            published_figure(NN, 100.0, "CPU System Call"),
+            published_figure(NM, 300.0, "System Call"),
+        ],
+        why: "100 ns is the simplest call, which returns a number that the kernel has at hand. \
+              Calls that look something up took 200 ns to 1 µs on the same machines.",
         note: "A program calls the kernel, which does hardly any work and returns.",
     },
     Number {
@@ -258,8 +280,10 @@ pub static NUMBERS: &[Number] = &[
             derived(NM, 1_907.348_632_812_5, "Compression"),
             published_figure(NN, 3_000.0, "CPU Compress (lz4, zstd -1, 1 KiB), 1 thread"),
         ],
-        why: "Dean’s slides say 10 µs in 2007 and 3 µs in 2010, and later lists copied one or the other; 1.9 µs follows from napkin-math’s 500 MiB/s.",
-        note: "Fast compressors such as Snappy (once called Zippy) and LZ4 save less space than gzip, but take far less time.",
+        why: "Dean’s slides say 10 µs in 2007 and 3 µs in 2010, and later lists copied one or the \
+              other; 1.9 µs follows from napkin-math’s 500 MiB/s.",
+        note: "Fast compressors such as Snappy (once called Zippy) and LZ4 save less space than \
+               gzip, but take far less time.",
     },
     Number {
         key: "switch",
@@ -268,9 +292,14 @@ pub static NUMBERS: &[Number] = &[
         conditions: "",
         ns: 1_000.0,
         names: &["context switch"],
-        said: &[published_figure(NN, 1_000.0, "CPU Context Switch"), published_figure(NM, 10_000.0, "Context Switch")],
-        why: "1 µs was measured between two threads that wake each other on one core. The 10 µs were taken over from articles of 2010 and 2018.",
-        note: "The kernel lets another thread run. Cache misses that follow from it are not counted.",
+        said: &[
+            published_figure(NN, 1_000.0, "CPU Context Switch"),
+            published_figure(NM, 10_000.0, "Context Switch"),
+        ],
+        why: "1 µs was measured between two threads that wake each other on one core. The 10 µs \
+              were taken over from articles of 2010 and 2018.",
+        note: "The kernel lets another thread run. Cache misses that follow from it are not \
+               counted.",
     },
     Number {
         key: "l1",
@@ -288,7 +317,8 @@ pub static NUMBERS: &[Number] = &[
             published_figure(BB, 1.0, "L1 cache"),
             published_figure(NN, 2.0, "L1 Cache Read (64 B), 1 thread"),
         ],
-        why: "A core of today takes 4 or 5 cycles for an L1 hit, which is 1.3 to 1.7 ns at 3 GHz. The 0.5 ns have been copied since the lists of the 2000s.",
+        why: "A core of today takes 4 or 5 cycles for an L1 hit, which is 1.3 to 1.7 ns at 3 GHz. \
+              The 0.5 ns have been copied since the lists of the 2000s.",
         note: "Reads a word from the cache that is nearest to the core.",
     },
     Number {
@@ -316,7 +346,13 @@ pub static NUMBERS: &[Number] = &[
         group: Group::Memory,
         conditions: "one word, at random",
         ns: 100.0,
-        names: &["memory read", "main memory read", "main memory reference", "memory reference", "ram"],
+        names: &[
+            "memory read",
+            "main memory read",
+            "main memory reference",
+            "memory reference",
+            "ram",
+        ],
         said: &[
             published_figure(D07, 100.0, "Main memory reference"),
             published_figure(D10, 100.0, "Main memory reference"),
@@ -327,7 +363,8 @@ pub static NUMBERS: &[Number] = &[
             published_figure(NM, 20.0, "Random Memory R/W (64 bytes)"),
             published_figure(NN, 100.0, "Memory Random Read (64 B), 1 thread"),
         ],
-        why: "napkin-math’s 20 ns of March 2026 follow from a rate of 3 GiB/s, with several reads under way at once. 100 ns is a single read that the next one has to wait for.",
+        why: "napkin-math’s 20 ns of March 2026 follow from a rate of 3 GiB/s, with several reads \
+              under way at once. 100 ns is a single read that the next one has to wait for.",
         note: "Reads a word that is in no cache. A linked list takes this long for every link.",
     },
     Number {
@@ -346,8 +383,10 @@ pub static NUMBERS: &[Number] = &[
             published_figure(NM, 50_000.0, "Sequential memory, single thread"),
             derived(NN, 31_044.085_820_515_946, "Memory Sequential Read (64 B), 1 thread"),
         ],
-        why: "250 µs for 1 MB is 4 GB/s, the speed of a machine of the 2000s. In 2026, one thread read 20 to 30 GiB/s.",
-        note: "The processor fetches the next words ahead, so each word takes far less time than a random read.",
+        why: "250 µs for 1 MB is 4 GB/s, the speed of a machine of the 2000s. In 2026, one thread \
+              read 20 to 30 GiB/s.",
+        note: "The processor fetches the next words ahead, so each word takes far less time than \
+               a random read.",
     },
     Number {
         key: "ssd",
@@ -364,7 +403,8 @@ pub static NUMBERS: &[Number] = &[
             published_figure(NN, 100_000.0, "SSD Random Read (64 KiB), 1 thread"),
         ],
         why: "",
-        note: "napkin-math reads 8 KiB, and later found that 64 KiB take no longer; ByteByteGo names no size.",
+        note: "napkin-math reads 8 KiB, and later found that 64 KiB take no longer; ByteByteGo \
+               names no size.",
     },
     Number {
         key: "fsync",
@@ -377,8 +417,11 @@ pub static NUMBERS: &[Number] = &[
             published_figure(NN, 50_000.0, "SSD Sequential Durable Write (64 KiB), 1 thread"),
             published_figure(NM, 300_000.0, "Sequential SSD write, +fsync (8KiB)"),
         ],
-        why: "50 µs is a write into a file that has its space already. A file that grows has to store its new length, too. On the SSDs of these clouds, a sync has no buffered data to wait for.",
-        note: "The write returns when the data is safe on the drive. Without the sync, napkin-math has 2 µs: the data is only in memory then.",
+        why: "50 µs is a write into a file that has its space already. A file that grows has to \
+              store its new length, too. On the SSDs of these clouds, a sync has no buffered data \
+              to wait for.",
+        note: "The write returns when the data is safe on the drive. Without the sync, \
+               napkin-math has 2 µs: the data is only in memory then.",
     },
     Number {
         key: "ssd-mb",
@@ -393,7 +436,8 @@ pub static NUMBERS: &[Number] = &[
             published_figure(NM, 100_000.0, "Sequential SSD read (8 KiB)"),
             derived(NN, 186_264.514_923_095_7, "SSD Sequential Read (8 KiB), 1 thread"),
         ],
-        why: "The list of 2012 assumes an SSD of about 1 GB/s; the local SSDs that napkin-math measured read 5 to 8 GiB/s.",
+        why: "The list of 2012 assumes an SSD of about 1 GB/s; the local SSDs that napkin-math \
+              measured read 5 to 8 GiB/s.",
         note: "",
     },
     Number {
@@ -413,7 +457,8 @@ pub static NUMBERS: &[Number] = &[
             published_figure(NN, 10_000_000.0, "HDD Random Read (256 KiB), 1 thread"),
         ],
         why: "",
-        note: "The head moves and the disk turns. These mechanics have hardly become faster in twenty years.",
+        note: "The head moves and the disk turns. These mechanics have hardly become faster in \
+               twenty years.",
     },
     Number {
         key: "disk-mb",
@@ -431,7 +476,9 @@ pub static NUMBERS: &[Number] = &[
             published_figure(NM, 2_000_000.0, "Sequential HDD Read (8 KiB)"),
             derived(NN, 4_768_371.582_031_25, "HDD Sequential Read (16 KiB), 1 thread"),
         ],
-        why: "20 and 30 ms are for disks that read 50 and 33 MB/s. Disks of today read about 200 MB/s, or 1 MB in 5 ms. napkin-math rounded its 2 ms of March 2026 to be easy to calculate with.",
+        why: "20 and 30 ms are for disks that read 50 and 33 MB/s. Disks of today read about 200 \
+              MB/s, or 1 MB in 5 ms. napkin-math rounded its 2 ms of March 2026 to be easy to \
+              calculate with.",
         note: "",
     },
     Number {
@@ -447,7 +494,8 @@ pub static NUMBERS: &[Number] = &[
             published_figure(NV, 20_000.0, "send 2K bytes over 1Gbps network"),
         ],
         why: "",
-        note: "Sending the bits takes 16 µs of this. Later lists have 10 µs for 1 kB, which is the same rate.",
+        note: "Sending the bits takes 16 µs of this. Later lists have 10 µs for 1 kB, which is \
+               the same rate.",
     },
     Number {
         key: "datacenter",
@@ -464,8 +512,11 @@ pub static NUMBERS: &[Number] = &[
             published_figure(NM, 250_000.0, "Network within same region"),
             published_figure(NN, 100_000.0, "Network Same-Zone (16 KiB)"),
         ],
-        why: "500 µs is typical of a network of the 2000s. In 2026, 100 µs were measured within a zone of a cloud and 500 µs between two zones of a region, which are different buildings.",
-        note: "There and back. In this time, light in a fibre travels 50 km and back, so nearly all of it is spent in machines and switches.",
+        why: "500 µs is typical of a network of the 2000s. In 2026, 100 µs were measured within a \
+              zone of a cloud and 500 µs between two zones of a region, which are different \
+              buildings.",
+        note: "There and back. In this time, light in a fibre travels 50 km and back, so nearly \
+               all of it is spent in machines and switches.",
     },
     Number {
         key: "net-mb",
@@ -479,7 +530,8 @@ pub static NUMBERS: &[Number] = &[
             published_figure(SP, 10_000_000.0, "Read 1 MB sequentially from 1 Gbps"),
         ],
         why: "",
-        note: "Receiving the bits takes 8 ms of this. Links in a datacenter of today are 10 to 100 times as fast.",
+        note: "Receiving the bits takes 8 ms of this. Links in a datacenter of today are 10 to \
+               100 times as fast.",
     },
     Number {
         key: "coasts",
@@ -508,7 +560,9 @@ pub static NUMBERS: &[Number] = &[
             published_figure(BB, 100_000_000.0, "Send packet CA->Netherlands->CA"),
         ],
         why: "",
-        note: "There and back. Light in a fibre along the great circle needs 86 ms: no solid fibre gets below that. Radio, hollow-core fibres and lasers between satellites are nearly as fast as light in a vacuum, which would need 59 ms.",
+        note: "There and back. Light in a fibre along the great circle needs 86 ms: no solid \
+               fibre gets below that. Radio, hollow-core fibres and lasers between satellites are \
+               nearly as fast as light in a vacuum, which would need 59 ms.",
     },
     Number {
         key: "proxy",
@@ -521,7 +575,8 @@ pub static NUMBERS: &[Number] = &[
             published_figure(NN, 20_000.0, "Proxy Request (HAProxy, Nginx) (+1 RTT)"),
             published_figure(NM, 50_000.0, "Proxy: Envoy/ProxySQL/Nginx/HAProxy"),
         ],
-        why: "20 µs is the proxy alone, measured within one machine. The time on the network comes on top.",
+        why: "20 µs is the proxy alone, measured within one machine. The time on the network \
+              comes on top.",
         note: "The time that Envoy, nginx or HAProxy adds to a request.",
     },
     Number {
@@ -535,8 +590,11 @@ pub static NUMBERS: &[Number] = &[
             published_figure(NM, 500_000.0, "{MySQL, Memcached, Redis, ..} Query"),
             published_figure(BB, 100.0, "Redis read"),
         ],
-        why: "ByteByteGo’s 100 ns for a read from Redis is the memory access inside Redis alone. A client waits for the network and for two kernels too, and that is nearly all of it.",
-        note: "The server itself works for 20 to 30 µs, by napkin-math’s measurements of November 2026. With the network of one zone, that makes about 0.12 ms.",
+        why: "ByteByteGo’s 100 ns for a read from Redis is the memory access inside Redis alone. \
+              A client waits for the network and for two kernels too, and that is nearly all of \
+              it.",
+        note: "The server itself works for 20 to 30 µs, by napkin-math’s measurements of November \
+               2026. With the network of one zone, that makes about 0.12 ms.",
     },
     Number {
         key: "commit",
@@ -547,7 +605,8 @@ pub static NUMBERS: &[Number] = &[
         names: &["database insert", "commit"],
         said: &[published_figure(BB, 1_000_000.0, "Database insert operation")],
         why: "",
-        note: "ByteByteGo’s figure for a commit in PostgreSQL: the row, the index, and the log flushed to disk.",
+        note: "ByteByteGo’s figure for a commit in PostgreSQL: the row, the index, and the log \
+               flushed to disk.",
     },
     Number {
         key: "blob",
@@ -557,7 +616,11 @@ pub static NUMBERS: &[Number] = &[
         ns: 100_000_000.0,
         names: &["slow blob get"],
         said: &[
-            published_figure(NN, 100_000_000.0, "Blob Storage, Regional Read (128 KiB), 1 connection"),
+            published_figure(
+                NN,
+                100_000_000.0,
+                "Blob Storage, Regional Read (128 KiB), 1 connection",
+            ),
             published_figure(NM, 80_000_000.0, "Blob Storage GET, 1 conn (128KiB)"),
         ],
         why: "",

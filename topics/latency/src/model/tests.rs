@@ -14,7 +14,8 @@ fn of(text: &str) -> super::sample::Outcome {
     run(&path, ALL, 7)
 }
 
-/// Asserts that the fraction of requests taking at most `most` ns is within 4.5 standard errors of `expected`.
+/// Asserts that the fraction of requests taking at most `most` ns is within 4.5 standard errors of
+/// `expected`.
 fn part(text: &str, most: f64, expected: f64) {
     let path = Rc::new(Path::read(text));
     let mut draw = Requests::new(path.clone(), 11);
@@ -26,19 +27,23 @@ fn part(text: &str, most: f64, expected: f64) {
 #[test]
 fn the_slowest_of_many_follows_its_law() {
     for n in [1, 2, 10, 100] {
-        // One server answers within its 99th percentile with a probability of 0.99. All of n servers do so with a
-        // probability of 0.99^n, which is 37% for 100 servers.
+        // One server answers within its 99th percentile with a probability of 0.99. All of n
+        // servers do so with a probability of 0.99^n, which is 37% for 100 servers.
         let all = libm::pow(0.99, f64::from(n));
         part(&format!("all of {n} × 10 ms p99 100 ms"), 100.0 * MS, all);
         part(&format!("all of {n}:\n  shard 10 ms p99 100 ms"), 100.0 * MS, all);
         part(&format!("all of {n} × 1..100 ms"), 10.0 * MS, libm::pow(0.5, f64::from(n)));
-        part(&format!("first of {n} × 10 ms p99 100 ms"), 10.0 * MS, 1.0 - libm::pow(0.5, f64::from(n)));
+        part(
+            &format!("first of {n} × 10 ms p99 100 ms"),
+            10.0 * MS,
+            1.0 - libm::pow(0.5, f64::from(n)),
+        );
     }
     // The probability that at least two of three servers are faster than their median: 3 · ⅛ + ⅛.
     part("2 of 3 × 10 ms p99 100 ms", 10.0 * MS, 0.5);
     part("2 of 3:\n\tcopy 10 ms p99 100 ms", 10.0 * MS, 0.5);
-    // A server with log-uniform latency from 1 to 16 ms answers within 2 ms with probability ¼. So at least four of
-    // five do with probability 5 · ¼⁴ · ¾ + ¼⁵.
+    // A server with log-uniform latency from 1 to 16 ms answers within 2 ms with probability ¼. So
+    // at least four of five do with probability 5 · ¼⁴ · ¾ + ¼⁵.
     part("4 of 5 × 1..16 ms", 2.0 * MS, 5.0 * 0.75 / 256.0 + 1.0 / 1_024.0);
     part("all of:\n a 10 ms p99 100 ms\n b 10 ms p99 100 ms\n c 1 ms", 10.0 * MS, 0.25);
     part("first of:\n a 10 ms p99 100 ms\n b 10 ms p99 100 ms\n c 900 ms", 10.0 * MS, 0.75);
@@ -48,8 +53,8 @@ fn the_slowest_of_many_follows_its_law() {
 #[test]
 fn what_is_known_is_what_is_drawn() {
     for (text, p99) in [
-        // The p99 of the slowest of 100 calls is the 0.99^(1/100) quantile of a single call. This is 3.7178 standard
-        // deviations above the median: 10 · 6^(3.7178 / 2.3263) ms.
+        // The p99 of the slowest of 100 calls is the 0.99^(1/100) quantile of a single call. This
+        // is 3.7178 standard deviations above the median: 10 · 6^(3.7178 / 2.3263) ms.
         ("all of 100 × 10 ms p99 60 ms", 175.3),
         ("all of 100:\n first of 2 × 10 ms p99 60 ms", 59.96),
         ("first of 4 × 1..100 ms", 23.4),
@@ -72,11 +77,17 @@ fn what_is_known_is_what_is_drawn() {
 /// Total latency has the same distribution with and without per-step timings.
 #[test]
 fn many_more_are_of_the_same_kind() {
-    let text = "budget 60 ms\na 5 ms p99 20 ms\nb: all of 50 × 10 ms p99 60 ms\nc: first of 3 × 1..90 ms";
+    let text =
+        "budget 60 ms\na 5 ms p99 20 ms\nb: all of 50 × 10 ms p99 60 ms\nc: first of 3 × 1..90 ms";
     let path = Rc::new(Path::read(text));
     let (few, many) = (run(&path, 8_000, 3), run(&path, 60_000, 4));
     assert!(path.at(0.5).is_none() && (few.median / many.median - 1.0).abs() < 0.02);
-    assert!((few.p99 - many.p99).abs() < 1.5 * (few.p99_error + many.p99_error), "{} {}", few.p99, many.p99);
+    assert!(
+        (few.p99 - many.p99).abs() < 1.5 * (few.p99_error + many.p99_error),
+        "{} {}",
+        few.p99,
+        many.p99
+    );
     assert!((few.within.unwrap() - many.within.unwrap()).abs() < 0.025);
     assert!(many.p99_error < few.p99_error && many.p99_error < 0.03 * many.p99);
     let single = of("budget 60 ms\nall of 100 × 10 ms p99 60 ms");
@@ -87,7 +98,8 @@ fn many_more_are_of_the_same_kind() {
 fn hits_and_misses() {
     part("cache 1 ms, hit 90%, else:\n  db 10 ms", 1.0 * MS, 0.9);
     part("cache 1 ms, hit 90%, else:\n  db 10 ms p99 50 ms", 51.0 * MS, 0.999);
-    let out = of("cache 1 ms, hit 80%, else:\n  second 2 ms, hit 50%, else:\n    db 10 ms\nend 1 ms");
+    let out =
+        of("cache 1 ms, hit 80%, else:\n  second 2 ms, hit 50%, else:\n    db 10 ms\nend 1 ms");
     assert!((out.mean / MS - (1.0 + 0.2 * 2.0 + 0.1 * 10.0 + 1.0)).abs() < 0.1);
     assert!((out.rows[2].ran - 0.1).abs() < 0.01);
     assert_eq!((out.median, out.rows[2].median), (2.0 * MS, 10.0 * MS));
@@ -123,10 +135,15 @@ fn times_as_written() {
     }
     let light = of("fibre Amsterdam – San Francisco").median;
     assert!((light / MS - 43.0).abs() < 0.5, "{light}");
-    assert!((of("cable: fibre amsterdam - san francisco, round trip").median / light - 2.0).abs() < 1e-12);
-    for text in
-        ["fibre Paris to Tokyo and back", "fibre Paris - Tokyo there and back", "fibre Paris – Tokyo, round trip"]
-    {
+    assert!(
+        (of("cable: fibre amsterdam - san francisco, round trip").median / light - 2.0).abs()
+            < 1e-12
+    );
+    for text in [
+        "fibre Paris to Tokyo and back",
+        "fibre Paris - Tokyo there and back",
+        "fibre Paris – Tokyo, round trip",
+    ] {
         assert_eq!(of(text).median, 2.0 * of("fibre Tokyo to Paris").median, "{text}");
     }
     let path = Rc::new(Path::read("db 5 ms p99 40 ms\nbudget 20 ms"));
@@ -186,7 +203,8 @@ fn no_time_is_swallowed_by_a_name() {
 #[test]
 fn what_is_under_a_line_that_is_not_understood_says_so() {
     let path = Path::read("a 1 ms\nservice 5 ms:\n  b 1 ms\n  c 1 ms\nd 1 ms\n  e 1 ms");
-    let faults: Vec<(usize, &str)> = path.faults().map(|(line, fault)| (line, fault.why.as_str())).collect();
+    let faults: Vec<(usize, &str)> =
+        path.faults().map(|(line, fault)| (line, fault.why.as_str())).collect();
     assert_eq!(faults.iter().map(|fault| fault.0).collect::<Vec<_>>(), [1, 2, 3, 5]);
     assert!(faults[1].1.contains("is not understood") && faults[2].1.contains("is not understood"));
     assert!(faults[3].1.contains("none above does"));
@@ -227,7 +245,10 @@ fn laws_have_their_quantiles() {
         part(text, ns * MS, p);
     }
     let out = of("1..100 ms");
-    assert!((out.rows[0].median / MS - 10.0).abs() < 1e-9 && (out.rows[0].p99 / MS - 95.499).abs() < 0.01);
+    assert!(
+        (out.rows[0].median / MS - 10.0).abs() < 1e-9
+            && (out.rows[0].p99 / MS - 95.499).abs() < 0.01
+    );
 }
 
 #[test]
@@ -301,7 +322,8 @@ fn any_line() -> impl Strategy<Value = String> {
 proptest! {
     #![proptest_config(ProptestConfig { cases: ::laws::tier::count(200), ..ProptestConfig::default() })]
 
-    /// Any input can be parsed and sampled, and the times on a request's critical path add up to its total latency.
+    /// Any input can be parsed and sampled, and the times on a request's critical path add up to
+    /// its total latency.
     #[test]
     fn any_text_adds_up(lines in prop::collection::vec(any_line(), 0..12)) {
         let text = lines.join("\n");
@@ -320,7 +342,8 @@ proptest! {
         prop_assert_eq!(run(&path, 100, 3), run(&path, 100, 3));
     }
 
-    /// Fixed delays add up in series and multiply when repeated. In parallel, the result is their maximum or minimum.
+    /// Fixed delays add up in series and multiply when repeated. In parallel, the result is their
+    /// maximum or minimum.
     #[test]
     fn fixed_times_are_exact(a in 1u32..1_000, b in 1u32..1_000, n in 1u32..50) {
         let near = |text: String, wanted: f64| (run(&Rc::new(Path::read(&text)), 3, 1).median / MS - wanted).abs() <= 1e-9 * wanted;
@@ -351,10 +374,14 @@ fn steps_and_notes_are_told_apart() {
     assert_eq!(kinds, [&Kind::Note, &Kind::Note, &Kind::Budget(1e9), &Kind::Step]);
 }
 
-/// Sampling in batches, as the page does while the user types, gives the same result as sampling all at once.
+/// Sampling in batches, as the page does while the user types, gives the same result as sampling
+/// all at once.
 #[test]
 fn slices_give_the_same_requests() {
-    for text in ["a 1..30 ms\nb 10 ms p99 60 ms", "3 of 5 × 10 ms p99 60 ms\nc 1 ms, hit 90%, else:\n  d 1..9 ms"] {
+    for text in [
+        "a 1..30 ms\nb 10 ms p99 60 ms",
+        "3 of 5 × 10 ms p99 60 ms\nc 1 ms, hit 90%, else:\n  d 1..9 ms",
+    ] {
         let path = Rc::new(Path::read(text));
         let all = request_count(&path);
         let mut sampler = Sampler::new(path.clone(), all, 7);
@@ -383,7 +410,10 @@ fn the_number_of_a_list_is_no_part_of_a_step() {
 
 #[test]
 fn steps_beside_a_typed_table_of_percentiles_are_kept() {
-    assert_eq!(labels("login 5 ms\n50% 10 ms\n90% 20 ms\n99% 60 ms"), ["login", "Measured requests"]);
+    assert_eq!(
+        labels("login 5 ms\n50% 10 ms\n90% 20 ms\n99% 60 ms"),
+        ["login", "Measured requests"]
+    );
 }
 
 #[test]

@@ -10,7 +10,8 @@ use sketch::{Area, Em, Path, Place, Point, Size, Sketch, Style, Text};
 const PLUS_RADIUS: Em = Em(0.64);
 const NARROWEST_PILL: Em = Em(2.0);
 
-/// A handle reaches beyond its area. This is the area whose handle fills a cell and leaves its neighbours alone.
+/// A handle reaches beyond its area. This is the area whose handle fills a cell and leaves its
+/// neighbours alone.
 pub fn touchable(cell: Area) -> Area {
     const REACH_PX: f32 = 5.0;
     cell.inset(REACH_PX)
@@ -22,7 +23,10 @@ pub fn plus(sketch: &mut Sketch, centre: Point, colour: Token) {
     sketch.circle(centre, radius, Style::filled(colour));
     let face = Area::of_disc(centre, radius / 2.0);
     let across = Path::at(face.left_middle()).line_to(face.right_middle());
-    sketch.path(&across.jump_to(face.top_middle()).line_to(face.bottom_middle()), Style::line(Token::Card, MEDIUM));
+    sketch.path(
+        &across.jump_to(face.top_middle()).line_to(face.bottom_middle()),
+        Style::line(Token::Card, MEDIUM),
+    );
 }
 
 /// The buttons of one step, at the right end of a row. Returns the rest of the row.
@@ -53,7 +57,13 @@ pub fn pill(sketch: &mut Sketch, row: Area, words: &str, act: Action) -> Area {
 }
 
 /// `button` is its label and its action. Without them, it is grey.
-fn draw_pill(sketch: &mut Sketch, row: Area, words: &str, button: Option<(String, Action)>, is_on: bool) -> Area {
+fn draw_pill(
+    sketch: &mut Sketch,
+    row: Area,
+    words: &str,
+    button: Option<(String, Action)>,
+    is_on: bool,
+) -> Area {
     let (style, ink) = match button {
         _ if is_on => (Style::filled(Token::Blue), Token::Blue.text_on()),
         Some(_) => (Style::line(Token::Blue, HAIRLINE), Token::Blue),

@@ -1,4 +1,5 @@
-//! Shows what a change of the request did: in words, and against the dashed outline of the earlier request.
+//! Shows what a change of the request did: in words, and against the dashed outline of the earlier
+//! request.
 
 use crate::costs::shown_times;
 use crate::legs::Leg;
@@ -31,9 +32,14 @@ pub fn answer(world: &World) -> Option<[String; 2]> {
         Some(leg) if previous.legs.iter().any(|it| it.line == leg.line && it.time != leg.time) => {
             "Now this step’s time varies.".into()
         }
-        Some(leg) => ["Now ", &counted(setup, leg), if leg.is_parallel() { " at once." } else { "." }].concat(),
+        Some(leg) => {
+            ["Now ", &counted(setup, leg), if leg.is_parallel() { " at once." } else { "." }]
+                .concat()
+        }
         None => {
-            let is_gone = |leg: &&Leg| setup.text.lines().nth(leg.line) != previous.text.lines().nth(leg.line);
+            let is_gone = |leg: &&Leg| {
+                setup.text.lines().nth(leg.line) != previous.text.lines().nth(leg.line)
+            };
             ["Dropped: ", &counted(previous, previous.legs.iter().find(is_gone)?), "."].concat()
         }
     };
@@ -51,7 +57,14 @@ fn effect(previous: &Setup, setup: &Setup) -> String {
     let earlier_ns = previous.outcome().median;
     let added_ns = setup.outcome().median - earlier_ns;
     if added_ns == 0.0 || previous.legs.is_empty() {
-        return ["The request ", if added_ns == 0.0 { "still " } else { "" }, "takes ", &after, "."].concat();
+        return [
+            "The request ",
+            if added_ns == 0.0 { "still " } else { "" },
+            "takes ",
+            &after,
+            ".",
+        ]
+        .concat();
     }
     let only = if added_ns.abs() < INVISIBLE * earlier_ns { "only " } else { "" };
     let verb = if added_ns > 0.0 { "That adds " } else { "That saves " };
@@ -61,7 +74,8 @@ fn effect(previous: &Setup, setup: &Setup) -> String {
 /// Outlines `band` up to `x`, where the baseline ends.
 pub fn draw_baseline(sketch: &mut Sketch, band: Area, x: f32, label: &str, ns: f64) {
     let outline = band.left_part(x - band.x);
-    let corners = [outline.top_left(), outline.top_right(), outline.bottom_right(), outline.bottom_left()];
+    let corners =
+        [outline.top_left(), outline.top_right(), outline.bottom_right(), outline.bottom_left()];
     for edge in corners.windows(2) {
         sketch.line_behind_labels(edge[0], edge[1], Style::line(Token::Soft, THIN).dashed());
     }

@@ -16,7 +16,11 @@ use sketch::sizes::THIN;
 use sketch::{Area, Look, Place, Point, Sketch, Style, Text};
 
 fn globe_in(journey: &Journey) -> Option<Lens> {
-    journey.stops.iter().find(|stop| stop.station.subject == Some(number(OCEAN))).map(|stop| stop.lens)
+    journey
+        .stops
+        .iter()
+        .find(|stop| stop.station.subject == Some(number(OCEAN)))
+        .map(|stop| stop.lens)
 }
 
 /// The globe on which the user can be dragged.
@@ -30,7 +34,9 @@ pub fn globe(frame: Frame) -> Option<Lens> {
 }
 
 fn nearest_city(globe: Lens, point: Point) -> User {
-    User::all().min_by_key(|user| globe.city(user.label()).distance_to(point) as u32).unwrap_or(globe.user)
+    User::all()
+        .min_by_key(|user| globe.city(user.label()).distance_to(point) as u32)
+        .unwrap_or(globe.user)
 }
 
 /// The user in the reader's hand, and the cities in which they can be put down.
@@ -42,7 +48,8 @@ pub(super) fn draw_drag(sketch: &mut Sketch, journey: &Journey, frame: Frame) {
         sketch.circle(
             globe.city(user.label()),
             radius / 2.0,
-            Style::filled(if user == nearest { Token::Blue } else { Token::Card }).outlined(Token::Blue, THIN),
+            Style::filled(if user == nearest { Token::Blue } else { Token::Card })
+                .outlined(Token::Blue, THIN),
         );
     }
     user_badge(sketch, sketch.disc_inside(drag.to.into(), radius), radius);
@@ -53,15 +60,22 @@ pub(super) fn draw_drag(sketch: &mut Sketch, journey: &Journey, frame: Frame) {
 pub struct Gestures;
 
 impl Strokes<World> for Gestures {
-    fn gesture(&self, world: &World, at: Micros, view: &View, point: (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        world: &World,
+        at: Micros,
+        view: &View,
+        point: (f32, f32),
+    ) -> Option<Gesture> {
         let frame = Frame { world, view, at };
         if frame.form() == Form::Table {
             // A shortened axis would keep the table open after the reader has closed it.
             return (!world.is_table_open).then_some(Gesture::Line);
         }
         let globe = globe(frame)?;
-        (globe.city(globe.user.label()).distance_to(point.into()) <= globe.user_radius().max(view.text))
-            .then_some(Gesture::Drag)
+        (globe.city(globe.user.label()).distance_to(point.into())
+            <= globe.user_radius().max(view.text))
+        .then_some(Gesture::Drag)
     }
 
     fn stroke(
@@ -74,27 +88,42 @@ impl Strokes<World> for Gestures {
     ) -> Result<Drawn<Action>, &'static str> {
         let (frame, settings) = (Frame { world, view, at }, &world.setup.settings);
         if self.gesture(world, at, view, from).ok_or("")? == Gesture::Drag {
-            let user = globe(frame).map(|globe| nearest_city(globe, to.into())).filter(|user| *user != settings.user);
+            let user = globe(frame)
+                .map(|globe| nearest_city(globe, to.into()))
+                .filter(|user| *user != settings.user);
             return Ok(Drawn::Set(vec![Setting::User.to(user.ok_or("")?)]));
         }
         let sketch = Sketch::new(view);
-        let [start, end] =
-            Table::new(&sketch, frame.bands(&sketch, sketch.stage()).numbers, frame).times_between(from.0, to.0);
+        let [start, end] = Table::new(&sketch, frame.bands(&sketch, sketch.stage()).numbers, frame)
+            .times_between(from.0, to.0);
         let (zoomed, why_not) = if from.0 > to.0 {
-            (settings.whole(), "the whole axis is shown already: draw a line to the right to zoom in")
+            (
+                settings.whole(),
+                "the whole axis is shown already: draw a line to the right to zoom in",
+            )
         } else {
-            (settings.zoomed(start, end), "there is no shorter axis for this line: draw a shorter one")
+            (
+                settings.zoomed(start, end),
+                "there is no shorter axis for this line: draw a shorter one",
+            )
         };
         if zoomed == *settings {
             return Err(why_not);
         }
-        Ok(Drawn::Set(vec![Setting::AxisStart.to(zoomed.axis_start), Setting::AxisEnd.to(zoomed.axis_end)]))
+        Ok(Drawn::Set(vec![
+            Setting::AxisStart.to(zoomed.axis_start),
+            Setting::AxisEnd.to(zoomed.axis_end),
+        ]))
     }
 
     fn hint(&self, settings: &Settings) -> &'static str {
         match settings.pictures {
-            _ if settings.table() => "Draw a line to the right to zoom in, to the left to zoom out.",
-            Pictures::Journey => "Press a place to add its trip, or a bar to change it. Drag the user on the globe.",
+            _ if settings.table() => {
+                "Draw a line to the right to zoom in, to the left to zoom out."
+            }
+            Pictures::Journey => {
+                "Press a place to add its trip, or a bar to change it. Drag the user on the globe."
+            }
             _ => "",
         }
     }

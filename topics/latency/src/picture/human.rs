@@ -28,20 +28,26 @@ pub fn draw(sketch: &mut Sketch, area: Area, journey: &Journey, frame: Frame) {
     sketch.rect(area.padded(-sketch.space.small, 0.0), CARD_CORNER * sketch.em, panel);
     let [head, signs, words] = area.inset(sketch.space.small).rows(
         sketch.space.tiny,
-        [sketch.lines(1), Track::rest(), sketch.lines(if sketch.size == Size::Phone { 2 } else { 1 })],
+        [
+            sketch.lines(1),
+            Track::rest(),
+            sketch.lines(if sketch.size == Size::Phone { 2 } else { 1 }),
+        ],
     );
     let title = Text::name("If a nanosecond were a second");
     let title_ends = head.x + sketch.width_of(&title);
     sketch.label(title, Place::left_in(head));
     for stop in &journey.stops {
-        let (room, colour) = (stop.caption.in_row(signs).inset(sketch.space.tiny), stop.lens.site.colour());
+        let (room, colour) =
+            (stop.caption.in_row(signs).inset(sketch.space.tiny), stop.lens.site.colour());
         let Some(ns) = stop.station.ns else {
             sketch.label(Text::name("?").ink(colour), Place::inside(room));
             continue;
         };
         let since = frame.world.since;
         let fills = stop.station.role == Role::Current && frame.at > since && since > 0;
-        let passed = ns as f32 * if fills { between(frame.at, since, since + GROWTH_TIME) } else { 1.0 };
+        let passed =
+            ns as f32 * if fills { between(frame.at, since, since + GROWTH_TIME) } else { 1.0 };
         let sign = room.flattened_to(HIGHEST_SIGN * sketch.em);
         let said = humanised(ns).replace("half a", "½");
         let (amount, unit) = said.split_once(' ').unwrap_or_default();
@@ -59,9 +65,15 @@ pub fn draw(sketch: &mut Sketch, area: Area, journey: &Journey, frame: Frame) {
         match ns as f32 {
             seconds if seconds < 2.0 * MINUTE => stopwatch(sketch, sign, passed / MINUTE, colour),
             seconds if seconds < 2.0 * HOUR => stopwatch(sketch, sign, passed / HOUR, colour),
-            seconds if seconds < DAYS_OF_WEEK as f32 * DAY => week(sketch, sign.fitted(2.8), passed / DAY, colour),
+            seconds if seconds < DAYS_OF_WEEK as f32 * DAY => {
+                week(sketch, sign.fitted(2.8), passed / DAY, colour)
+            }
             seconds if seconds < DAYS_OF_YEAR * DAY => {
-                Squares::filling(sign.scaled(0.7), seconds / DAY).draw(sketch, passed / DAY, colour.into());
+                Squares::filling(sign.scaled(0.7), seconds / DAY).draw(
+                    sketch,
+                    passed / DAY,
+                    colour.into(),
+                );
             }
             _ => {
                 years(
@@ -75,14 +87,19 @@ pub fn draw(sketch: &mut Sketch, area: Area, journey: &Journey, frame: Frame) {
                 }
             }
         }
-        sketch.label(text, Place::inside(stop.caption.in_row(words).padded(-sketch.space.tiny, 0.0)));
+        sketch
+            .label(text, Place::inside(stop.caption.in_row(words).padded(-sketch.space.tiny, 0.0)));
     }
 }
 
 fn stopwatch(sketch: &mut Sketch, area: Area, turns: f32, colour: Token) {
     let radius = 0.42 * area.shorter_side();
     let centre = area.middle().down(0.15 * radius);
-    sketch.rect(Area::around(centre.up(1.2 * radius), 0.45 * radius, 0.22 * radius), 1.5, Style::filled(colour));
+    sketch.rect(
+        Area::around(centre.up(1.2 * radius), 0.45 * radius, 0.22 * radius),
+        1.5,
+        Style::filled(colour),
+    );
     sketch.circle(centre, radius, Style::filled(Token::Card).outlined(colour, THIN));
     if turns >= 1.0 {
         sketch.circle(centre, 0.85 * radius, Style::filled(tint(colour)));
@@ -98,7 +115,11 @@ fn week(sketch: &mut Sketch, area: Area, days: f32, colour: Token) {
     for day in 0..DAYS_OF_WEEK {
         let cell = page.inset(0.1 * page.h).column(day, DAYS_OF_WEEK).scaled(0.84);
         sketch.rect(cell, corner / 2.0, Style::filled(Token::Wash));
-        sketch.rect(cell.left_part(cell.w * (days - day as f32).clamp(0.0, 1.0)), corner / 2.0, Style::filled(colour));
+        sketch.rect(
+            cell.left_part(cell.w * (days - day as f32).clamp(0.0, 1.0)),
+            corner / 2.0,
+            Style::filled(colour),
+        );
     }
 }
 
@@ -110,6 +131,10 @@ fn years(sketch: &mut Sketch, area: Area, days: f32, colour: Token) {
             columns: YEAR_COLUMNS,
             side: area.w / YEAR_COLUMNS as f32,
         };
-        block.draw(sketch, (days - DAYS_OF_YEAR * year as f32).clamp(0.0, DAYS_OF_YEAR), colour.into());
+        block.draw(
+            sketch,
+            (days - DAYS_OF_YEAR * year as f32).clamp(0.0, DAYS_OF_YEAR),
+            colour.into(),
+        );
     }
 }

@@ -18,15 +18,19 @@ const MEDIAN_OVERHANG: Em = Em(3.2);
 pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
     let setup = &frame.world.setup;
     let (all, outcome) = (setup.hundred(), setup.outcome());
-    let [_, plot, foot] = area.rows(sketch.space.tiny, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
+    let [_, plot, foot] =
+        area.rows(sketch.space.tiny, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
     let slowest = all.last().copied().unwrap_or(0.0).min(HIGHEST * outcome.p99).max(1.0);
     let budget = super::waterfall::budget_near(setup, slowest);
     let top = slowest.max(budget.unwrap_or(0.0));
     let height = |ns: f64| (plot.h * (ns / top).min(1.0) as f32).max(THIN);
     let column = |index: usize, ns: f64| {
-        plot.column(index, all.len()).bottom_part(height(ns)).narrowed_to(0.72 * plot.w / all.len() as f32)
+        plot.column(index, all.len())
+            .bottom_part(height(ns))
+            .narrowed_to(0.72 * plot.w / all.len() as f32)
     };
-    let in_time = outcome.within.map_or(all.len(), |within| (within * all.len() as f64 + 1e-9) as usize);
+    let in_time =
+        outcome.within.map_or(all.len(), |within| (within * all.len() as f64 + 1e-9) as usize);
     let now = frame.progress().map_or(f64::MAX, |share| top * f64::from(share));
     let misses = setup.misses();
     for (index, ns) in all.iter().enumerate() {
@@ -43,21 +47,33 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
     }
     if let Some(budget) = budget {
         let level = plot.bottom_part(height(budget));
-        sketch.line_behind_labels(level.top_left(), level.top_right(), Style::line(Token::Ink, THIN).dashed());
+        sketch.line_behind_labels(
+            level.top_left(),
+            level.top_right(),
+            Style::line(Token::Ink, THIN).dashed(),
+        );
         let words = Text::soft(&["budget ", &exact_time(budget)].concat()).on_patch();
         sketch.label(words, Place::starting_at(level.top_left().up(sketch.em)));
     }
-    for (index, ns, name, said) in
-        [(MEDIAN, outcome.median, "median ", median(frame.world)), (P99, outcome.p99, "p99 ", p99(frame.world))]
-    {
+    for (index, ns, name, said) in [
+        (MEDIAN, outcome.median, "median ", median(frame.world)),
+        (P99, outcome.p99, "p99 ", p99(frame.world)),
+    ] {
         let tip = column(index, ns).top_middle();
         sketch.circle(tip, DOT_RADIUS * sketch.em, Style::filled(Token::Ink));
-        let place =
-            Place::left_of(tip.up(sketch.em).right(if index == P99 { 0.0 } else { MEDIAN_OVERHANG * sketch.em }));
-        sketch.label(Text::name(&[name, &said].concat()).on_patch(), place.or(Place::above(tip.up(sketch.em))));
+        let place = Place::left_of(tip.up(sketch.em).right(if index == P99 {
+            0.0
+        } else {
+            MEDIAN_OVERHANG * sketch.em
+        }));
+        sketch.label(
+            Text::name(&[name, &said].concat()).on_patch(),
+            place.or(Place::above(tip.up(sketch.em))),
+        );
     }
     if let Some(within) = outcome.within.map(part) {
-        let words = Text::name(&[&within, "% within the budget"].concat()).or(&(within + "% in time"));
+        let words =
+            Text::name(&[&within, "% within the budget"].concat()).or(&(within + "% in time"));
         let colour = if misses.is_some() { Token::Soft } else { Token::Blue };
         sketch.label(words.small().ink(colour), Place::right_in(foot.column(1, 2)));
     }

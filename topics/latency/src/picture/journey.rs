@@ -1,5 +1,5 @@
-//! The places in a row, each a magnified spot of the next. All trips run on one clock, which is set so that the current
-//! trip can be watched: shorter ones are a blur, and longer ones stand still.
+//! The places in a row, each a magnified spot of the next. All trips run on one clock, which is set
+//! so that the current trip can be watched: shorter ones are a blur, and longer ones stand still.
 
 use super::lens::{Lens, Motion};
 use super::stations::{self, Role, Station};
@@ -54,13 +54,18 @@ impl<'a> Journey<'a> {
         let total: f32 = stations.iter().map(|station| size_of(station.site)).sum();
         let tallest = stations.iter().map(|station| size_of(station.site)).fold(0.0, f32::max);
         let row = Track::rest().at_most(area.w * tallest / total + sketch.em);
-        let [mut note, _, lenses, captions] =
-            area.rows(sketch.space.small, [sketch.note_row(2), Track::fixed(sketch.em), row, sketch.lines(2)]);
+        let [mut note, _, lenses, captions] = area.rows(
+            sketch.space.small,
+            [sketch.note_row(2), Track::fixed(sketch.em), row, sketch.lines(2)],
+        );
         // On a wide picture, the globe rises beside the note.
         let is_wide = sketch.size != Size::Phone && stations.len() > 3;
-        let rises = |index: usize, site: Site| is_wide && index + 1 == stations.len() && site == Site::Earth;
+        let rises = |index: usize, site: Site| {
+            is_wide && index + 1 == stations.len() && site == Site::Earth
+        };
         let top = note.y;
-        let highest = |index, site| if rises(index, site) { lenses.bottom() - top } else { lenses.h };
+        let highest =
+            |index, site| if rises(index, site) { lenses.bottom() - top } else { lenses.h };
 
         let unit = (area.w / total).min(lenses.h / tallest.min(size_of(Site::Datacenter)));
         let track = |station: &Station| {
@@ -92,14 +97,21 @@ impl<'a> Journey<'a> {
     }
 
     pub fn draw(&self, sketch: &mut Sketch, frame: Frame) {
-        let Some(current) = self.stops.iter().find(|stop| stop.station.role == Role::Current) else { return };
-        let has_ratios = sketch.size != Size::Phone || self.stops.len() <= MOST_WITH_RATIOS_ON_PHONE;
+        let Some(current) = self.stops.iter().find(|stop| stop.station.role == Role::Current)
+        else {
+            return;
+        };
+        let has_ratios =
+            sketch.size != Size::Phone || self.stops.len() <= MOST_WITH_RATIOS_ON_PHONE;
         for (near, far) in self.stops.iter().zip(self.stops.iter().skip(1)).filter(|_| has_ratios) {
             draw_ratio(sketch, near, far);
         }
-        // From the farthest inwards, so that each beam lies on the larger lens and under the smaller.
+        // From the farthest inwards, so that each beam lies on the larger lens and under the
+        // smaller.
         for (index, stop) in self.stops.iter().enumerate().rev() {
-            if let Some(far) = self.stops.get(index + 1).filter(|far| far.lens.site > stop.lens.site) {
+            if let Some(far) =
+                self.stops.get(index + 1).filter(|far| far.lens.site > stop.lens.site)
+            {
                 draw_beam(sketch, stop.lens, far.lens);
             }
             draw_stop(sketch, stop, frame, motion(frame, stop.station, current.station));
@@ -109,16 +121,25 @@ impl<'a> Journey<'a> {
         let longer = stations::compared(self.stations)
             .filter(|_| answer.is_none())
             .map_or(Role::Current, |(long, ..)| long.role);
-        let lens = self.stops.iter().find(|stop| stop.station.role == longer).unwrap_or(current).lens;
+        let lens =
+            self.stops.iter().find(|stop| stop.station.role == longer).unwrap_or(current).lens;
         let top = lens.centre.up(lens.radius);
         let is_below_note = top.y > self.note.bottom() + sketch.space.medium;
         let is_globe_alone = lens.site == Site::Earth && self.stops.len() == 1;
-        let target = if is_below_note && !is_globe_alone { top } else { lens.origin().up(lens.user_radius()) };
+        let target = if is_below_note && !is_globe_alone {
+            top
+        } else {
+            lens.origin().up(lens.user_radius())
+        };
         match answer.map(|[change, effect]| stations::two_lines(&change, &effect)) {
             _ if frame.is_places_only() => {}
             Some(answer) if frame.edited_trip().is_some() => sketch.note(self.note, answer, target),
             Some(answer) => sketch.label(answer, Place::left_in(self.note)),
-            None => sketch.note(self.note, stations::note(frame, self.stations, current.station), target),
+            None => sketch.note(
+                self.note,
+                stations::note(frame, self.stations, current.station),
+                target,
+            ),
         }
         gestures::draw_drag(sketch, self, frame);
     }
@@ -132,10 +153,19 @@ fn motion(frame: Frame, station: &Station, current: &Station) -> Motion {
         None => (frame.world.changed, f64::from(station.laps)),
     };
     let laps = frame.at.saturating_sub(since) as f64 / TIME_PER_NUMBER as f64;
-    if speed > BLURS_FROM { Motion::Blur(laps.fract() as f32) } else { Motion::At((laps * speed).fract() as f32) }
+    if speed > BLURS_FROM {
+        Motion::Blur(laps.fract() as f32)
+    } else {
+        Motion::At((laps * speed).fract() as f32)
+    }
 }
 
-fn draw_stop(sketch: &mut Sketch, Stop { station, lens, caption }: &Stop, frame: Frame, motion: Motion) {
+fn draw_stop(
+    sketch: &mut Sketch,
+    Stop { station, lens, caption }: &Stop,
+    frame: Frame,
+    motion: Motion,
+) {
     if let Some(subject) = station.subject {
         let words = caption.narrowed_to(sketch.width_of(&station.caption) + sketch.em);
         sketch.hit_area(words.inset(sketch.space.small), subject, &station.name);
@@ -143,8 +173,11 @@ fn draw_stop(sketch: &mut Sketch, Stop { station, lens, caption }: &Stop, frame:
     lens.draw(sketch, motion, station.role == Role::Current);
     sketch.label(station.caption.clone().important(), Place::inside(*caption));
     let Some(place) = station.subject.and_then(number_of) else { return };
-    let (label, act) =
-        if frame.world.is_journey() { add_button(&frame.world.setup, place) } else { look_button(place) };
+    let (label, act) = if frame.world.is_journey() {
+        add_button(&frame.world.setup, place)
+    } else {
+        look_button(place)
+    };
     sketch.handle(Area::of_disc(lens.centre, lens.radius).inset(sketch.space.small), &label, &act);
     if frame.world.is_journey() {
         buttons::plus(sketch, lens.centre.on_circle(lens.radius, PLUS_TURN), lens.site.colour());
@@ -154,26 +187,38 @@ fn draw_stop(sketch: &mut Sketch, Stop { station, lens, caption }: &Stop, frame:
 /// A beam from the spot in the far lens that the near lens magnifies.
 fn draw_beam(sketch: &mut Sketch, near: Lens, far: Lens) {
     const TANGENT_TURNS: f32 = 0.18;
-    let edge = |turns: f32| near.centre.on_circle(near.radius, near.centre.turn_to(far.origin()) + turns);
+    let edge =
+        |turns: f32| near.centre.on_circle(near.radius, near.centre.turn_to(far.origin()) + turns);
     let beam = Path::through([edge(-TANGENT_TURNS), far.origin(), edge(TANGENT_TURNS)]).close();
     sketch.path(&beam, Style::filled(Ink::with_alpha(near.site.colour(), 30)));
 }
 
 fn draw_ratio(sketch: &mut Sketch, near: &Stop, far: &Stop) {
-    let Some(times) = far.station.ns.zip(near.station.ns).map(|(far, near)| far / near) else { return };
-    let words = [if times < 1.0 { "÷ " } else { "× " }, &stations::ratio(times.max(1.0 / times))].concat();
+    let Some(times) = far.station.ns.zip(near.station.ns).map(|(far, near)| far / near) else {
+        return;
+    };
+    let words =
+        [if times < 1.0 { "÷ " } else { "× " }, &stations::ratio(times.max(1.0 / times))].concat();
     let (near, far) = (near.lens, far.lens);
     let text = Text::name(&words).ink(far.site.colour()).optional();
     let gap = near.centre.right(near.radius).along(far.centre.left(far.radius), 0.5);
-    let lowest = Area::around(Point::new(gap.x, near.centre.y - near.radius), sketch.width_of(&text), sketch.em);
+    let lowest = Area::around(
+        Point::new(gap.x, near.centre.y - near.radius),
+        sketch.width_of(&text),
+        sketch.em,
+    );
     let touches = |area: Area, lens: Lens| {
-        Area::from(lens.centre).moved_into(area).middle().distance_to(lens.centre) < lens.radius + sketch.space.small
+        Area::from(lens.centre).moved_into(area).middle().distance_to(lens.centre)
+            < lens.radius + sketch.space.small
     };
     // It rises between the two lenses, and leans towards the smaller, until it touches neither.
-    let tries = (0..LEANS * RATIO_TRIES)
-        .map(|nth| lowest.moved(-lowest.w * (nth % LEANS) as f32 / 4.0, -lowest.h * (nth / LEANS) as f32 / 3.0));
+    let tries = (0..LEANS * RATIO_TRIES).map(|nth| {
+        lowest.moved(-lowest.w * (nth % LEANS) as f32 / 4.0, -lowest.h * (nth / LEANS) as f32 / 3.0)
+    });
     let free = tries.filter(|area| !touches(*area, near) && !touches(*area, far));
-    if let Some(place) = free.take(RATIO_TRIES).map(|area| Place::at(area.middle())).reduce(Place::or) {
+    if let Some(place) =
+        free.take(RATIO_TRIES).map(|area| Place::at(area.middle())).reduce(Place::or)
+    {
         sketch.label(text, place);
     }
 }

@@ -1,4 +1,5 @@
-//! One place of the journey: a round window on the hardware, and the trip in it. Lengths are shares of its radius.
+//! One place of the journey: a round window on the hardware, and the trip in it. Lengths are shares
+//! of its radius.
 
 use crate::legs::CALIFORNIA;
 use crate::model::cities;
@@ -51,7 +52,8 @@ impl Lens {
     }
 
     pub fn city(self, name: &str) -> Point {
-        cities::find(name).map_or(self.centre, |city| self.globe().project(city.east as f32, city.north as f32).0)
+        cities::find(name)
+            .map_or(self.centre, |city| self.globe().project(city.east as f32, city.north as f32).0)
     }
 
     pub fn user_radius(self) -> f32 {
@@ -79,12 +81,17 @@ impl Lens {
             Site::Earth => self.earth(sketch),
             _ => self.machine(sketch, motion),
         };
-        sketch.circle(self.centre, self.radius, Style::line(colour, if is_current { THICK } else { THIN }));
+        sketch.circle(
+            self.centre,
+            self.radius,
+            Style::line(colour, if is_current { THICK } else { THIN }),
+        );
         for way in &ways {
             if self.radius < SMALL_RADIUS_PX {
                 sketch.path(way, Style::line(colour, THIN));
             } else {
-                sketch.arrow_along(way, Style::line(colour, (0.02 * self.radius).clamp(THIN, THICK)));
+                sketch
+                    .arrow_along(way, Style::line(colour, (0.02 * self.radius).clamp(THIN, THICK)));
             }
         }
         let dot = (0.05 * self.radius).clamp(2.6, 7.0);
@@ -96,7 +103,9 @@ impl Lens {
                 traveller(sketch, on_round_trip(&ways, share, reach), dot);
             }
             Motion::Blur(share) => {
-                let at = |nth: usize| on_round_trip(&ways, (3.0 * share + nth as f32 / BLUR_DOTS as f32).fract(), 1.0);
+                let at = |nth: usize| {
+                    on_round_trip(&ways, (3.0 * share + nth as f32 / BLUR_DOTS as f32).fract(), 1.0)
+                };
                 sketch.dots((0..BLUR_DOTS).map(at), 0.7 * dot, colour);
             }
         }
@@ -125,12 +134,24 @@ impl Lens {
         let turn = if let Motion::At(share) | Motion::Blur(share) = motion { share } else { 0.0 };
         let is_drive = self.site >= Site::Ssd;
         if is_drive {
-            sketch.rect(self.area(self.centre, 1.66, 0.96), corner, Style::filled(Token::Card).outlined(WIRE, THIN));
-            sketch.rect(self.area(self.point(-0.5, 0.33), 0.42, 0.1), 1.0, Look::Tinted(Token::Sky).style());
+            sketch.rect(
+                self.area(self.centre, 1.66, 0.96),
+                corner,
+                Style::filled(Token::Card).outlined(WIRE, THIN),
+            );
+            sketch.rect(
+                self.area(self.point(-0.5, 0.33), 0.42, 0.1),
+                1.0,
+                Look::Tinted(Token::Sky).style(),
+            );
         }
         let side = if is_drive { 0.24 } else { 0.34 };
         chip(sketch, self.area(self.origin(), side, side), Token::Soft);
-        sketch.rect(self.area(self.origin(), 0.4 * side, 0.4 * side), 1.0, Style::filled(Token::Card));
+        sketch.rect(
+            self.area(self.origin(), 0.4 * side, 0.4 * side),
+            1.0,
+            Style::filled(Token::Card),
+        );
         match self.site {
             Site::Work => sketch.gear(part, 0.27 * self.radius, turn / 4.0, Look::Tinted(colour)),
             Site::Disk => {
@@ -138,14 +159,25 @@ impl Lens {
                 sketch.circle(part, platter, case);
                 sketch.circle(part, 0.65 * platter, Style::line(tint(colour), HAIRLINE));
                 sketch.dots([part, part.on_circle(0.65 * platter, turn)], 0.15 * platter, colour);
-                sketch.line(self.point(0.74, 0.38), self.point(0.46, 0.17), Style::line(Token::Soft, THICK));
+                sketch.line(
+                    self.point(0.74, 0.38),
+                    self.point(0.46, 0.17),
+                    Style::line(Token::Soft, THICK),
+                );
             }
             _ => {
-                let (board, chips) =
-                    if is_drive { (self.area(part, 0.46, 0.7), 3) } else { (self.area(part, 0.32, 1.12), 4) };
+                let (board, chips) = if is_drive {
+                    (self.area(part, 0.46, 0.7), 3)
+                } else {
+                    (self.area(part, 0.32, 1.12), 4)
+                };
                 sketch.rect(board, corner, case);
                 for index in 0..chips {
-                    sketch.rect(board.scaled(0.88).row(index, chips).scaled(0.62), 1.0, Style::filled(colour));
+                    sketch.rect(
+                        board.scaled(0.88).row(index, chips).scaled(0.62),
+                        1.0,
+                        Style::filled(colour),
+                    );
                 }
             }
         }
@@ -164,7 +196,8 @@ impl Lens {
                     sketch.rect(
                         rack.row(unit, 3),
                         2.0,
-                        Style::filled(Token::Card).outlined(Ink::with_alpha(Token::Soft, 95), HAIRLINE),
+                        Style::filled(Token::Card)
+                            .outlined(Ink::with_alpha(Token::Soft, 95), HAIRLINE),
                     );
                 }
             }
@@ -177,7 +210,8 @@ impl Lens {
 
     fn earth(self, sketch: &mut Sketch) -> [Path; 2] {
         sketch.globe(self.globe());
-        let (home, server, badge) = (self.city(self.user.label()), self.origin(), self.user_radius());
+        let (home, server, badge) =
+            (self.city(self.user.label()), self.origin(), self.user_radius());
         server_badge(sketch, server, badge);
         user_badge(sketch, home, badge);
         round_trip(home.towards(server, badge), server.towards(home, badge), -0.3)
@@ -199,15 +233,20 @@ fn chip(sketch: &mut Sketch, body: Area, fill: Token) {
 /// The way there and the way back. Each bends to its left by a share of its length.
 pub fn round_trip(from: Point, to: Point, bend: f32) -> [Path; 2] {
     [(from, to), (to, from)].map(|(from, to)| {
-        let aside =
-            |point: Point, share: f32| point.on_circle(share * bend * from.distance_to(to), from.turn_to(to) - 0.25);
+        let aside = |point: Point, share: f32| {
+            point.on_circle(share * bend * from.distance_to(to), from.turn_to(to) - 0.25)
+        };
         Path::at(aside(from, 0.12)).bend_to(aside(from.along(to, 0.5), 1.0), aside(to, 0.12))
     })
 }
 
 /// `reach` is the share of each way that is travelled.
 fn on_round_trip([there, back]: &[Path; 2], share: f32, reach: f32) -> Point {
-    if share < 0.5 { there.point_at(2.0 * share * reach) } else { back.point_at((2.0 * share - 1.0) * reach) }
+    if share < 0.5 {
+        there.point_at(2.0 * share * reach)
+    } else {
+        back.point_at((2.0 * share - 1.0) * reach)
+    }
 }
 
 /// The request or the answer on its way.
@@ -223,6 +262,10 @@ pub fn user_badge(sketch: &mut Sketch, at: Point, radius: f32) {
 pub fn server_badge(sketch: &mut Sketch, at: Point, radius: f32) {
     sketch.circle(at, radius, Style::filled(Token::Card).outlined(Token::Pink, MEDIUM));
     for unit in 0..3 {
-        sketch.rect(Area::of_disc(at, 0.65 * radius).row(unit, 3).scaled(0.75), 1.5, Style::filled(Token::Pink));
+        sketch.rect(
+            Area::of_disc(at, 0.65 * radius).row(unit, 3).scaled(0.75),
+            1.5,
+            Style::filled(Token::Pink),
+        );
     }
 }

@@ -100,8 +100,13 @@ impl Frame<'_> {
 
     fn form(self) -> Form {
         let world = self.world;
-        let needs_places = [Extra::Scale, Extra::Sources, Extra::Human, Extra::Places].iter().any(|it| self.has(*it));
-        if world.is_table_open || world.setup.settings.table() || self.has(Extra::All) && world.shows_numbers() {
+        let needs_places = [Extra::Scale, Extra::Sources, Extra::Human, Extra::Places]
+            .iter()
+            .any(|it| self.has(*it));
+        if world.is_table_open
+            || world.setup.settings.table()
+            || self.has(Extra::All) && world.shows_numbers()
+        {
             Form::Table
         } else if world.shows_numbers() && self.has(Extra::Ruler) {
             Form::Ruler
@@ -124,11 +129,13 @@ impl Frame<'_> {
 
     /// Whether the journey's places are the request before and after its latest change.
     fn compares_requests(self) -> bool {
-        self.has(Extra::Request) && self.has(Extra::Scale) && self.world.setup.settings.hidden == Hidden::Unseen
+        self.has(Extra::Request)
+            && self.has(Extra::Scale)
+            && self.world.setup.settings.hidden == Hidden::Unseen
     }
 
-    /// The latency number that the picture is about: one that is still to be guessed, the trip that the reader has just
-    /// changed, or else the current one.
+    /// The latency number that the picture is about: one that is still to be guessed, the trip that
+    /// the reader has just changed, or else the current one.
     fn number(self) -> usize {
         let asked = self.view.follow.and_then(number_of).filter(|place| !self.world.shown(*place));
         asked.or(self.edited_trip()).unwrap_or(self.world.current_number())
@@ -154,19 +161,28 @@ impl Frame<'_> {
         let builds = world.is_journey() && !is_table;
         let is_step_lit = self.view.lit().is_some_and(|lit| step_of(world, lit).is_some());
         let has_request =
-            (builds || world.answers_edit() || self.has(Extra::Request) || is_step_lit) && !self.compares_requests();
-        let request =
-            waterfall::height(sketch, self).max(LEAST_REQUEST_SHARE * stage.h).min(MOST_REQUEST_SHARE * stage.h);
-        let is_plain =
-            world.setup.settings.hidden != Hidden::Unseen && !self.has(Extra::Scale) && !self.has(Extra::Sources);
-        let has_room = !self.has(Extra::LargePlaces) && (!has_request || stage.h >= THREE_BANDS * sketch.em);
+            (builds || world.answers_edit() || self.has(Extra::Request) || is_step_lit)
+                && !self.compares_requests();
+        let request = waterfall::height(sketch, self)
+            .max(LEAST_REQUEST_SHARE * stage.h)
+            .min(MOST_REQUEST_SHARE * stage.h);
+        let is_plain = world.setup.settings.hidden != Hidden::Unseen
+            && !self.has(Extra::Scale)
+            && !self.has(Extra::Sources);
+        let has_room =
+            !self.has(Extra::LargePlaces) && (!has_request || stage.h >= THREE_BANDS * sketch.em);
         let has_human = self.has(Extra::Human) || is_plain && has_room && !self.is_places_only();
         let is_table_chosen = world.is_table_open || world.setup.settings.table();
         let has_sources = self.has(Extra::Sources) || is_table_chosen && !world.answers_edit();
         let band = |share: f32| Track::share(share).at_least(LOWEST_BAND * sketch.em).optional();
-        let gap = if builds && stage.h >= THREE_BANDS * sketch.em { sketch.space.large } else { sketch.space.medium };
+        let gap = if builds && stage.h >= THREE_BANDS * sketch.em {
+            sketch.space.large
+        } else {
+            sketch.space.medium
+        };
         let tracks = [
-            Track::rest().at_least(if is_table { LOWEST_TABLE } else { LOWEST_JOURNEY } * sketch.em),
+            Track::rest()
+                .at_least(if is_table { LOWEST_TABLE } else { LOWEST_JOURNEY } * sketch.em),
             band(0.42).at_most(HIGHEST_HUMAN * sketch.em).only_if(has_human && !is_table),
             band(0.5).only_if(self.has(Extra::Scale)),
             sketch.lines(sources::LINES).optional().only_if(has_sources),
@@ -223,7 +239,9 @@ fn numbers_scene(frame: Frame, view_cache: &ViewCache) -> Scene {
     let bands = frame.bands(&sketch, sketch.stage());
     let stations = stations::of(frame);
     // Measurements take the place of a band, so that what can be dragged stays where it is.
-    let spare = [bands.human, bands.sources].into_iter().find(|it| !it.is_empty() && !view_cache.found.is_empty());
+    let spare = [bands.human, bands.sources]
+        .into_iter()
+        .find(|it| !it.is_empty() && !view_cache.found.is_empty());
     let is_free = |band: Area| !band.is_empty() && spare != Some(band);
     if let Some(band) = spare {
         measurements::draw(&mut sketch, band, view_cache);

@@ -10,7 +10,8 @@ use sketch::sizes::HAIRLINE;
 use sketch::{Area, Em, Place, Size, Sketch, Style, Text, Track};
 
 const WIDEST: Em = Em(36.0);
-/// The shares of the table's width: a name, the median, p99, and the share of the time of slow requests.
+/// The shares of the table's width: a name, the median, p99, and the share of the time of slow
+/// requests.
 const COLUMNS: [f32; 4] = [2.3, 1.0, 1.0, 1.5];
 
 /// The time of one call, if all calls have the same.
@@ -51,20 +52,36 @@ pub fn draw(sketch: &mut Sketch, area: Area, world: &World, parts: &[&Leg]) {
     if let Some(call) = one_call(setup) {
         rows.push(vec![plain("one call"), plain(&time(call.at(0.5))), plain(&time(call.at(0.99)))]);
     }
-    if let Some((leg, row)) = replicated(setup).and_then(|leg| Some((leg, outcome.rows.get(leg.line)?))) {
+    if let Some((leg, row)) =
+        replicated(setup).and_then(|leg| Some((leg, outcome.rows.get(leg.line)?)))
+    {
         let [median, p99] = step_times(row);
-        rows.push([format!("first of {} replicas", leg.count), median, p99].iter().map(|words| plain(words)).collect());
+        rows.push(
+            [format!("first of {} replicas", leg.count), median, p99]
+                .iter()
+                .map(|words| plain(words))
+                .collect(),
+        );
     }
     for leg in listed(parts) {
         let Some(row) = outcome.rows.get(leg.line) else { continue };
         let [median, p99] = part_times(setup, row);
         let share = slow_percent(&outcome, row.slow.took) + "%";
-        let text_of =
-            |label: &str| plain(&if sketch.size == Size::Phone { leg.counted(label) } else { leg.arranged(label) });
+        let text_of = |label: &str| {
+            plain(&if sketch.size == Size::Phone {
+                leg.counted(label)
+            } else {
+                leg.arranged(label)
+            })
+        };
         let name = sketch.clipped_among(&leg.label, &setup.labels(), columns[0].w, &text_of);
         rows.push(vec![name, plain(&median), plain(&p99), plain(&share)]);
     }
-    let whole = [("whole request".into(), Token::Ink), (median(world), Token::Blue), (p99(world), Token::Orange)];
+    let whole = [
+        ("whole request".into(), Token::Ink),
+        (median(world), Token::Blue),
+        (p99(world), Token::Orange),
+    ];
     rows.push(whole.iter().map(|(words, colour)| Text::name(words).small().ink(*colour)).collect());
 
     let count = rows.len();

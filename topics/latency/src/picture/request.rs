@@ -26,7 +26,8 @@ impl Frame<'_> {
     }
 }
 
-/// Draws the answer to a button, or the warning about a p99 below its median. Returns the room that is left.
+/// Draws the answer to a button, or the warning about a p99 below its median. Returns the room that
+/// is left.
 fn stage_below_remark(sketch: &mut Sketch, frame: Frame) -> Area {
     let stage = sketch.stage();
     let answer = change::answer(frame.world).filter(|_| frame.form() == Form::Request);
@@ -52,8 +53,10 @@ pub fn scene(frame: Frame) -> Scene {
     let has_hundred = frame.has(Extra::Hundred) && setup.path.varies();
     let parts = calls::parts(setup);
     if !parts.is_empty() {
-        let below = Track::share(0.3).at_least(LOWEST_HUNDRED * sketch.em).optional().only_if(has_hundred);
-        let [above, below] = stage.rows(sketch.space.large, [Track::rest().at_least(LOWEST_TRACE * sketch.em), below]);
+        let below =
+            Track::share(0.3).at_least(LOWEST_HUNDRED * sketch.em).optional().only_if(has_hundred);
+        let [above, below] = stage
+            .rows(sketch.space.large, [Track::rest().at_least(LOWEST_TRACE * sketch.em), below]);
         trace::draw(&mut sketch, above, frame, &parts);
         if !below.is_empty() {
             hundred::draw(&mut sketch, below, frame);
@@ -65,9 +68,12 @@ pub fn scene(frame: Frame) -> Scene {
         scenery.draw(&mut sketch, stage.fitted(1.0 / SCENERY_ASPECT), frame);
         return sketch.finish();
     }
-    let has_steps = !has_hundred || scenery.is_none() || setup.title().is_none() && stage.h >= THREE_BANDS * sketch.em;
+    let has_steps = !has_hundred
+        || scenery.is_none()
+        || setup.title().is_none() && stage.h >= THREE_BANDS * sketch.em;
     let lowest_hundred = if has_hundred { LOWEST_HUNDRED * sketch.em } else { 0.0 };
-    let least = (SQUEEZED * waterfall::height(&sketch, frame)).min(stage.h - lowest_hundred - sketch.space.large);
+    let least = (SQUEEZED * waterfall::height(&sketch, frame))
+        .min(stage.h - lowest_hundred - sketch.space.large);
     let tracks = [
         Track::share(1.2)
             .at_least(LOWEST_SCENERY * sketch.em)

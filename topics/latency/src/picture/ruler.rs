@@ -25,17 +25,29 @@ const ROWS_BELOW: f32 = 4.0;
 
 pub fn scene(frame: Frame) -> Scene {
     let mut sketch = Sketch::new(frame.view);
-    let (long, short): (Vec<_>, Vec<_>) = flagged(frame).partition(|(_, it)| it.ns >= FIRST_ABOVE_NS);
+    let (long, short): (Vec<_>, Vec<_>) =
+        flagged(frame).partition(|(_, it)| it.ns >= FIRST_ABOVE_NS);
     let rows_above = if long.is_empty() { 1.0 } else { ROWS_ABOVE };
     let rows = |count: f32| Track::share(count).at_most(HIGHEST_ROW * sketch.em * count);
-    let tracks = [sketch.note_row(2), rows(rows_above), Track::fixed(RULER_HEIGHT * sketch.em), rows(ROWS_BELOW)];
+    let tracks = [
+        sketch.note_row(2),
+        rows(rows_above),
+        Track::fixed(RULER_HEIGHT * sketch.em),
+        rows(ROWS_BELOW),
+    ];
     let [note, above, ruler, below] = sketch.stage().rows(sketch.space.small, tracks);
     draw_ruler(&mut sketch, ruler);
     draw_note(&mut sketch, note, frame);
     // Few flags spread out, up to twice their final distance.
     let height = above.h / (long.len() as f32).max(ROWS_ABOVE / 2.0);
     for (nth, flag) in long.into_iter().enumerate() {
-        draw_flag(&mut sketch, frame, flag, ruler, above.bottom_part(height).moved(0.0, -height * nth as f32));
+        draw_flag(
+            &mut sketch,
+            frame,
+            flag,
+            ruler,
+            above.bottom_part(height).moved(0.0, -height * nth as f32),
+        );
     }
     for (nth, flag) in short.iter().rev().enumerate() {
         draw_flag(&mut sketch, frame, *flag, ruler, below.row(nth, short.len()));
@@ -43,9 +55,12 @@ pub fn scene(frame: Frame) -> Scene {
     sketch.finish()
 }
 
-/// Two landmarks, the numbers that were asked before, and the current one once it is revealed. The shortest is first.
+/// Two landmarks, the numbers that were asked before, and the current one once it is revealed. The
+/// shortest is first.
 fn flagged(frame: Frame) -> impl Iterator<Item = (usize, Number)> {
-    let turn = |place: usize| ASKED.iter().position(|key| NUMBERS.get(place).is_some_and(|it| it.key == *key));
+    let turn = |place: usize| {
+        ASKED.iter().position(|key| NUMBERS.get(place).is_some_and(|it| it.key == *key))
+    };
     let current = frame.number();
     let is_flagged = move |place: &usize| {
         if *place == current {
@@ -64,11 +79,16 @@ fn flagged(frame: Frame) -> impl Iterator<Item = (usize, Number)> {
 }
 
 fn x_of(ruler: Area, ns: f64) -> f32 {
-    ruler.x + ruler.w * ((libm::log10(ns) - LEFT_END) / (RIGHT_END - LEFT_END)).clamp(0.0, 1.0) as f32
+    ruler.x
+        + ruler.w * ((libm::log10(ns) - LEFT_END) / (RIGHT_END - LEFT_END)).clamp(0.0, 1.0) as f32
 }
 
 fn draw_ruler(sketch: &mut Sketch, ruler: Area) {
-    sketch.rect(ruler, CELL_CORNER * sketch.em, Style::filled(Token::Wash).outlined(Token::Soft, HAIRLINE));
+    sketch.rect(
+        ruler,
+        CELL_CORNER * sketch.em,
+        Style::filled(Token::Wash).outlined(Token::Soft, HAIRLINE),
+    );
     let length = ruler.h / 6.0;
     for power in 0..=LAST_MARK {
         let ns = f64::from(10_u32.pow(power));
@@ -102,7 +122,13 @@ fn draw_note(sketch: &mut Sketch, area: Area, frame: Frame) {
 }
 
 /// The current number's flag grows out of a band that spans its sources.
-fn draw_flag(sketch: &mut Sketch, frame: Frame, (place, it): (usize, Number), ruler: Area, row: Area) {
+fn draw_flag(
+    sketch: &mut Sketch,
+    frame: Frame,
+    (place, it): (usize, Number),
+    ruler: Area,
+    row: Area,
+) {
     let trip = Trip::of(place);
     let colour = trip.site.colour();
     let is_above = row.y < ruler.y;
@@ -119,7 +145,10 @@ fn draw_flag(sketch: &mut Sketch, frame: Frame, (place, it): (usize, Number), ru
     sketch.hit_area(head, number(place), it.name);
     let text = if is_current {
         let (least, most) = it.range();
-        let sources = Area::between(Point { x: x_of(ruler, least), ..foot }, Point { x: x_of(ruler, most), ..foot });
+        let sources = Area::between(
+            Point { x: x_of(ruler, least), ..foot },
+            Point { x: x_of(ruler, most), ..foot },
+        );
         sketch.rect(sources.grown(radius), radius, Style::filled(faded(colour)));
         let grown = between(frame.at, frame.world.since, frame.world.since + GROWTH_TIME);
         sketch.line(foot, foot.along(tip, grown), Style::line(colour, THICK));

@@ -12,12 +12,16 @@ use sketch::{Area, Look, Path, Place, Point, Sketch, Style, Text, Track, WIRE};
 const LEAST_SIDE_PX: f32 = 2.0;
 
 pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame, stations: &[Station]) {
-    let [_, caption, field] =
-        area.rows(sketch.space.small, [Track::fixed(sketch.space.small), sketch.lines(1), Track::rest()]);
+    let [_, caption, field] = area.rows(
+        sketch.space.small,
+        [Track::fixed(sketch.space.small), sketch.lines(1), Track::rest()],
+    );
     let Some((long, short, times)) = stations::compared(stations) else {
         sketch.rect(field, CARD_CORNER * sketch.em, Style::line(WIRE, HAIRLINE).dashed());
-        return sketch
-            .label(Text::soft("Two times will be compared here, as squares.").wrapping(), Place::inside(field));
+        return sketch.label(
+            Text::soft("Two times will be compared here, as squares.").wrapping(),
+            Place::inside(field),
+        );
     };
     let since = if frame.compares_requests() { frame.world.changed } else { frame.world.since };
     let squares = Squares::filling(field, times as f32);
@@ -29,7 +33,10 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame, stations: &[Station])
     let start = bend.right(sketch.em);
     sketch.path(&Path::through([first, bend, start]), Style::line(one, THIN));
     let words = Text::name(&short.name).small().ink(one);
-    sketch.label(words, Place::left_in(caption.right_part(caption.right() - start.x - sketch.space.small)));
+    sketch.label(
+        words,
+        Place::left_in(caption.right_part(caption.right() - start.x - sketch.space.small)),
+    );
     sketch.label(Text::tag(&long.name, Look::Plain).optional(), Place::inside(field));
 }
 
@@ -60,9 +67,10 @@ impl Squares {
         let rows = (count / columns).floor();
         let rest = (count - rows * columns).max(0.0).min(columns);
         let point = |column: f32, row: f32| self.corner.moved(column * self.side, row * self.side);
-        for filled in
-            [Area::between(self.corner, point(columns, rows)), Area::between(point(0.0, rows), point(rest, rows + 1.0))]
-        {
+        for filled in [
+            Area::between(self.corner, point(columns, rows)),
+            Area::between(point(0.0, rows), point(rest, rows + 1.0)),
+        ] {
             if !filled.is_empty() {
                 sketch.rect(filled, 0.0, Style::filled(ink));
             }
@@ -72,8 +80,9 @@ impl Squares {
         }
         let mut gaps = Path::default();
         for column in (1..self.columns.min(count as u32 + 1)).map(|column| column as f32) {
-            gaps =
-                gaps.jump_to(point(column, 0.0)).line_to(point(column, if column <= rest { rows + 1.0 } else { rows }));
+            gaps = gaps
+                .jump_to(point(column, 0.0))
+                .line_to(point(column, if column <= rest { rows + 1.0 } else { rows }));
         }
         for row in (1..=rows as u32).map(|row| row as f32) {
             gaps = gaps.jump_to(point(0.0, row)).line_to(point(columns, row));

@@ -20,7 +20,8 @@ const LARGEST_SERVER: Em = Em(7.5);
 const MOST_REPLICAS: usize = 3;
 /// A chain of more steps than this is not drawn as machines.
 const LONGEST_CHAIN: usize = 3;
-/// Shuffles the servers, so that the slow ones stand anywhere. It is a prime above the number of drawn servers.
+/// Shuffles the servers, so that the slow ones stand anywhere. It is a prime above the number of
+/// drawn servers.
 const STRIDE: usize = 137;
 /// The part of the world that the map shows, in degrees.
 const WEST: f32 = -176.0;
@@ -39,7 +40,8 @@ pub enum Scenery<'a> {
 impl<'a> Scenery<'a> {
     pub fn of(setup: &'a Setup) -> Option<Scenery<'a>> {
         let (legs, varies) = (&setup.legs, setup.path.varies());
-        if let Some(leg) = legs.iter().find(|leg| varies && leg.depth == 0 && leg.copies.is_some()) {
+        if let Some(leg) = legs.iter().find(|leg| varies && leg.depth == 0 && leg.copies.is_some())
+        {
             return Some(Scenery::Servers(leg));
         }
         if legs.iter().any(|leg| leg.route.is_some()) {
@@ -49,7 +51,12 @@ impl<'a> Scenery<'a> {
             // A single step before the cache has room, too.
             Some(1) => legs.get(..LONGEST_CHAIN)?,
             Some(cache) => legs.get(cache..=cache + 1)?,
-            None if varies && legs.len() <= LONGEST_CHAIN && legs.iter().all(|leg| leg.depth == 0) => legs,
+            None if varies
+                && legs.len() <= LONGEST_CHAIN
+                && legs.iter().all(|leg| leg.depth == 0) =>
+            {
+                legs
+            }
             None => return None,
         };
         Some(Scenery::Chain(chain.iter().collect()))
@@ -80,12 +87,19 @@ fn user(sketch: &mut Sketch, area: Area) -> Point {
 
 fn servers(sketch: &mut Sketch, area: Area, frame: Frame, leg: &Leg) -> Note {
     let (setup, copies) = (&frame.world.setup, leg.copies.as_ref()?);
-    let inner = setup.legs.iter().find(|it| it.line > leg.line).filter(|it| it.depth > 0 && it.is_parallel());
+    let inner = setup
+        .legs
+        .iter()
+        .find(|it| it.line > leg.line)
+        .filter(|it| it.depth > 0 && it.is_parallel());
     let replicas = inner.map_or(1, |it| it.count as usize);
     let (drawn, sides) = (copies.ns.len(), replicas.min(MOST_REPLICAS));
     let awaited = *copies.ns.get(copies.need - 1)?;
-    let slowest =
-        copies.ns.last()?.max(setup.path.budget.map_or(0.0, |(budget, _)| budget).min(4.0 * awaited)).max(1.0);
+    let slowest = copies
+        .ns
+        .last()?
+        .max(setup.path.budget.map_or(0.0, |(budget, _)| budget).min(4.0 * awaited))
+        .max(1.0);
     let now = frame.progress().map_or(f64::MAX, |share| awaited * f64::from(share));
     let [area, caption] = area.rows(sketch.space.tiny, [Track::rest(), sketch.lines(1)]);
     let (start, hall) = (user(sketch, area), area.right_part(0.8 * area.w));
@@ -99,12 +113,14 @@ fn servers(sketch: &mut Sketch, area: Area, frame: Frame, leg: &Leg) -> Note {
     for row in 0..rows {
         let wire = Path::at(start).sweep_to(grid.at(0, row).left_middle());
         let last = (row..drawn).step_by(rows).next_back().unwrap_or(row);
-        sketch.path(&wire.line_to(rack_at(last).middle()), Style::line(faded(Token::Blue), HAIRLINE));
+        sketch
+            .path(&wire.line_to(rack_at(last).middle()), Style::line(faded(Token::Blue), HAIRLINE));
     }
     let mut target = start;
     for (rank, ns) in copies.ns.iter().enumerate() {
         // The awaited server stands in the top row, where the note can reach it.
-        let rack = rack_at(((rank + 1 + drawn - copies.need) * STRIDE + drawn / rows / 2 * rows) % drawn);
+        let rack =
+            rack_at(((rank + 1 + drawn - copies.need) * STRIDE + drawn / rows / 2 * rows) % drawn);
         let is_awaited = rank + 1 == copies.need;
         let colour = if is_awaited { Token::Orange } else { Token::Blue };
         sketch.rect(rack, 2.0, Style::filled(Token::Card));
@@ -112,19 +128,31 @@ fn servers(sketch: &mut Sketch, area: Area, frame: Frame, leg: &Leg) -> Note {
             let unit = rack.column(side, sides);
             if side == rank % sides {
                 let waited = unit.bottom_part(unit.h * (ns.min(now) / slowest) as f32);
-                sketch.rect(waited, 2.0, Style::filled(if is_awaited { colour.into() } else { faded(colour) }));
+                sketch.rect(
+                    waited,
+                    2.0,
+                    Style::filled(if is_awaited { colour.into() } else { faded(colour) }),
+                );
             } else {
                 // Nobody waits for the slower replica.
                 sketch.rect(unit, 2.0, Style::filled(Token::Wash));
             }
-            sketch.rect(unit, 2.0, Style::line(faded(if is_awaited { colour } else { Token::Soft }), HAIRLINE));
+            sketch.rect(
+                unit,
+                2.0,
+                Style::line(faded(if is_awaited { colour } else { Token::Soft }), HAIRLINE),
+            );
             if unit.shorter_side() > sketch.em {
                 sketch.circle(
                     unit.point(0.22, 0.22),
                     0.06 * unit.shorter_side(),
                     Style::filled(if *ns <= now { Token::Green } else { Token::Line }),
                 );
-                sketch.line(unit.point(0.45, 0.22), unit.point(0.82, 0.22), Style::line(faded(Token::Soft), HAIRLINE));
+                sketch.line(
+                    unit.point(0.45, 0.22),
+                    unit.point(0.82, 0.22),
+                    Style::line(faded(Token::Soft), HAIRLINE),
+                );
             }
         }
         if is_awaited {
@@ -134,16 +162,25 @@ fn servers(sketch: &mut Sketch, area: Area, frame: Frame, leg: &Leg) -> Note {
     let some = if leg.count as usize > drawn { number(drawn) + " of " } else { String::new() };
     let name = some
         + &count(leg.count, "server")
-        + &if replicas > 1 { [" × ", &count(replicas, "replica")].concat() } else { String::new() };
+        + &if replicas > 1 {
+            [" × ", &count(replicas, "replica")].concat()
+        } else {
+            String::new()
+        };
     let key = if replicas > 1 {
         Text::soft("grey: the slower one, not needed").or("grey: not needed")
     } else {
         Text::soft("the fuller, the later its response").or("fuller is slower")
     };
-    let name =
-        if leg.is_renamed() { Text::name(&[&leg.label, ": ", &name].concat()).or(&name) } else { Text::name(&name) };
+    let name = if leg.is_renamed() {
+        Text::name(&[&leg.label, ": ", &name].concat()).or(&name)
+    } else {
+        Text::name(&name)
+    };
     sketch.label(name.then(key.optional()), Place::inside(hall.in_row(caption)));
-    if replicas > 1 && inner.is_some_and(|it| matches!(it.amount, Amount::Fan { need: Some(1), .. })) {
+    if replicas > 1
+        && inner.is_some_and(|it| matches!(it.amount, Amount::Fan { need: Some(1), .. }))
+    {
         return Some((Text::note("Among replicas, the first response counts."), target));
     }
     let which = match copies.need {
@@ -159,8 +196,10 @@ fn chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> Note {
     const WIDEST_ROAD: f32 = 0.5;
     let width_in_servers = 2.0 + 2.5 * legs.len() as f32;
     let area = area.narrowed_to(LARGEST_SERVER * sketch.em * width_in_servers);
-    let [row, names] =
-        area.rows(sketch.space.small, [Track::rest().at_most(LARGEST_SERVER * sketch.em), sketch.lines(2)]);
+    let [row, names] = area.rows(
+        sketch.space.small,
+        [Track::rest().at_most(LARGEST_SERVER * sketch.em), sketch.lines(2)],
+    );
     let mut start = user(sketch, row);
     let (machines, outcome) = (row.right_part(0.8 * row.w), frame.world.setup.outcome());
     let (mut share, mut note) = (1.0, None);
@@ -169,13 +208,16 @@ fn chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> Note {
         let machine = column.narrowed_to(row.h.min(column.w / 2.0));
         let colour = if leg.depth > 0 { Token::Orange } else { Token::Blue };
         let end = machine.left_middle().left(sketch.space.small);
-        let road = Area::between(start, end).padded(0.0, -(WIDEST_ROAD * row.h * share as f32).max(HAIRLINE) / 2.0);
+        let road = Area::between(start, end)
+            .padded(0.0, -(WIDEST_ROAD * row.h * share as f32).max(HAIRLINE) / 2.0);
         sketch.rect(road.grown(MEDIUM), MEDIUM, Style::filled(tint(colour)));
         // A dot for each of a hundred requests, in five lanes.
         let dots = libm::round(100.0 * share) as usize;
         let lanes = dots.div_ceil(20).max(1);
         let along = |dot: usize| {
-            (((dot / lanes) as f32 + 0.5) / dots.div_ceil(lanes) as f32 + frame.progress().unwrap_or(0.0)).fract()
+            (((dot / lanes) as f32 + 0.5) / dots.div_ceil(lanes) as f32
+                + frame.progress().unwrap_or(0.0))
+            .fract()
         };
         let radius = (DOT_RADIUS * sketch.em).min(road.w / 50.0).min(WIDEST_ROAD * row.h / 12.0);
         sketch.dots(
@@ -190,7 +232,8 @@ fn chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> Note {
             sketch.server(machine, Look::Tinted(colour));
         }
         let usual = format_sampled_duration(outcome.rows.get(leg.line)?.median);
-        let name = sketch.clipped_among(&leg.label, &frame.world.setup.labels(), column.w, &Text::name);
+        let name =
+            sketch.clipped_among(&leg.label, &frame.world.setup.labels(), column.w, &Text::name);
         sketch.label(
             name.over(Text::soft(&["typically ", &usual].concat()).or(&usual)),
             Place::inside(column.in_row(names)),
@@ -199,7 +242,11 @@ fn chain(sketch: &mut Sketch, area: Area, frame: Frame, legs: &[&Leg]) -> Note {
         let text = match leg.depth {
             0 if legs.len() == 1 && outcome.p99 > outcome.median => {
                 let slow = road.row(0, lanes).point(0.525, 0.5);
-                sketch.circle(slow, 2.0 * radius, Style::filled(Token::Orange).outlined(Token::Card, HAIRLINE));
+                sketch.circle(
+                    slow,
+                    2.0 * radius,
+                    Style::filled(Token::Orange).outlined(Token::Card, HAIRLINE),
+                );
                 target = slow.up(2.0 * radius + THICK);
                 Text::note(&["One request in 100 takes over ", &p99(frame.world), "."].concat())
             }
@@ -227,7 +274,8 @@ fn about_misses(share: f64, fallback: &Row) -> Text {
         .or(&format!("{percent}% miss."))
 }
 
-/// The pieces of a round trip, in order. One over the Pacific leaves the map at one edge, and comes in at the other.
+/// The pieces of a round trip, in order. One over the Pacific leaves the map at one edge, and comes
+/// in at the other.
 fn ways_on_map(map: Area, start: Point, end: Point, badge: f32) -> Vec<Path> {
     let mut ways = Vec::new();
     let mut hop = |from: Point, to: Point| {
@@ -238,7 +286,8 @@ fn ways_on_map(map: Area, start: Point, end: Point, badge: f32) -> Vec<Path> {
     };
     let apart = (end.x - start.x).abs();
     if apart > map.w / 2.0 {
-        let (out, back_in) = if start.x < end.x { (map.x, map.right()) } else { (map.right(), map.x) };
+        let (out, back_in) =
+            if start.x < end.x { (map.x, map.right()) } else { (map.right(), map.x) };
         let y = start.along(end, (out - start.x).abs() / (map.w - apart)).y;
         hop(start, Point::new(out, y));
         hop(Point::new(back_in, y), end);
@@ -249,7 +298,8 @@ fn ways_on_map(map: Area, start: Point, end: Point, badge: f32) -> Vec<Path> {
 }
 
 fn map(sketch: &mut Sketch, area: Area, frame: Frame) -> Note {
-    let project = |east: f32, north: f32| area.point((east - WEST) / MAP_WIDTH, (NORTH - north) / MAP_HEIGHT);
+    let project =
+        |east: f32, north: f32| area.point((east - WEST) / MAP_WIDTH, (NORTH - north) / MAP_HEIGHT);
 
     sketch.flat_globe(area, &project);
     let (setup, badge) = (&frame.world.setup, (0.05 * area.h).max(MARK_ARM * sketch.em));
@@ -263,11 +313,17 @@ fn map(sketch: &mut Sketch, area: Area, frame: Frame) -> Note {
         point => point,
     };
     let name_of = |city: &City| {
-        if city.name == CALIFORNIA && !setup.text.contains(CALIFORNIA) { "California" } else { city.name }
+        if city.name == CALIFORNIA && !setup.text.contains(CALIFORNIA) {
+            "California"
+        } else {
+            city.name
+        }
     };
     let (outcome, mut note, mut cities) = (setup.outcome(), None, Vec::<&City>::new());
     for leg in setup.legs.iter() {
-        let (Some([from, to]), Some(row)) = (leg.route, outcome.rows.get(leg.line)) else { continue };
+        let (Some([from, to]), Some(row)) = (leg.route, outcome.rows.get(leg.line)) else {
+            continue;
+        };
         let (start, end) = (spot(from), spot(to));
         let mut ways = ways_on_map(area, start, end, badge);
         let style = if row.usual.counts > 0.0 {
@@ -286,14 +342,21 @@ fn map(sketch: &mut Sketch, area: Area, frame: Frame) -> Note {
         if let Some(share) = frame.progress() {
             let laps = if leg.is_parallel() { 1.0 } else { leg.count as f32 };
             let done = (share * laps).fract() * ways.len() as f32;
-            traveller(sketch, ways.get(done as usize)?.point_at(done.fract()), MARK_ARM * sketch.em);
+            traveller(
+                sketch,
+                ways.get(done as usize)?.point_at(done.fract()),
+                MARK_ARM * sketch.em,
+            );
         }
         if note.is_none() || leg.is_too_fast {
             let words = match leg.is_too_fast {
                 true => ["Even light in a fibre needs ", &time(light_ns(km)), " one way."].concat(),
-                false if frame.has(Extra::Work) => {
-                    ["The server’s work is ", &part(1.0 - row.median / outcome.median), "% of the latency."].concat()
-                }
+                false if frame.has(Extra::Work) => [
+                    "The server’s work is ",
+                    &part(1.0 - row.median / outcome.median),
+                    "% of the latency.",
+                ]
+                .concat(),
                 false => [name_of(to), " is ", &two(km), " km away."].concat(),
             };
             note = Some((Text::note(&words), end.up(badge)));
@@ -305,7 +368,8 @@ fn map(sketch: &mut Sketch, area: Area, frame: Frame) -> Note {
         }
     }
     for (index, city) in cities.iter().enumerate() {
-        let (disc, draw_badge) = (Area::of_disc(spot(city), badge), if index == 0 { user_badge } else { server_badge });
+        let (disc, draw_badge) =
+            (Area::of_disc(spot(city), badge), if index == 0 { user_badge } else { server_badge });
         draw_badge(sketch, disc.middle(), badge);
         sketch.keep_clear(disc);
         let is_north = cities.iter().all(|other| other.north <= city.north);

@@ -14,7 +14,9 @@ const TIME_WIDTH: Em = Em(4.2);
 
 pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
     let place = frame.view.focus.and_then(number_of).unwrap_or(frame.number());
-    let Some(number) = frame.world.number(place).filter(|_| frame.world.shown(place)) else { return };
+    let Some(number) = frame.world.number(place).filter(|_| frame.world.shown(place)) else {
+        return;
+    };
     let (trip, rule) = (Trip::of(place), area.moved(0.0, -sketch.space.small));
     sketch.line(rule.top_left(), rule.top_right(), Style::line(Token::Line, HAIRLINE));
     let head = Text::name(number.name).or(trip.name).then(Text::soft("by source"));
@@ -27,15 +29,18 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
         let tracks = [Track::fixed(TIME_WIDTH * sketch.em), bar, Track::rest()];
         let [value, bar, who] = area.row(line, LINES).columns(sketch.space.medium, tracks);
         sketch.label(Text::name(&time(ns)).small(), Place::right_in(value));
-        let bar = bar.left_part((bar.w * (ns / longest) as f32).max(HAIRLINE)).flattened_to(bar.h / 2.0);
-        let ink = if ns == number.ns { trip.site.colour().into() } else { faded(trip.site.colour()) };
+        let bar =
+            bar.left_part((bar.w * (ns / longest) as f32).max(HAIRLINE)).flattened_to(bar.h / 2.0);
+        let ink =
+            if ns == number.ns { trip.site.colour().into() } else { faded(trip.site.colour()) };
         sketch.rect(bar, CELL_CORNER * sketch.em, Style::filled(ink));
         let listed = |names: &[&str], end: &str| Text::soft(&(names.join(", ") + end));
         let end = if is_derived { ", from a rate" } else { "" };
         let (mut rest, mut room) = (names.as_slice(), who);
         // Many names go on in the lines that the other times leave free.
         while spare > 0 && rest.len() > 1 && sketch.width_of(&listed(rest, end)) > who.w {
-            let fit = (1..rest.len()).rfind(|count| sketch.width_of(&listed(&rest[..*count], ",")) <= who.w);
+            let fit = (1..rest.len())
+                .rfind(|count| sketch.width_of(&listed(&rest[..*count], ",")) <= who.w);
             let (these, later) = rest.split_at(fit.unwrap_or(1));
             sketch.label(sketch.clipped(listed(these, ","), who.w), Place::left_in(room));
             (rest, room, line, spare) = (later, room.moved(0.0, who.h), line + 1, spare - 1);

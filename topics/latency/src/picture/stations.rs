@@ -55,7 +55,8 @@ pub fn of(frame: Frame) -> Vec<Station> {
     }
     let places = places(frame);
     let nearer = places.iter().copied().take_while(|place| *place != frame.number()).last();
-    let yardstick = world.compared_with().filter(|_| world.setup.settings.hidden == Hidden::Unseen).or(nearer);
+    let yardstick =
+        world.compared_with().filter(|_| world.setup.settings.hidden == Hidden::Unseen).or(nearer);
     let role = |place: usize| match place {
         _ if place == frame.number() => Role::Current,
         _ if Some(place) == yardstick => Role::Yardstick,
@@ -64,29 +65,44 @@ pub fn of(frame: Frame) -> Vec<Station> {
     places.iter().map(|place| of_number(frame, *place, role(*place))).collect()
 }
 
-/// At most five latency numbers, the shortest first. One that is to be guessed stands last, so that its place tells
-/// nothing.
+/// At most five latency numbers, the shortest first. One that is to be guessed stands last, so that
+/// its place tells nothing.
 fn places(frame: Frame) -> Vec<usize> {
     let world = frame.world;
     let only_seen = world.setup.settings.hidden == Hidden::Unseen;
-    let [focused, followed] = [frame.view.focus, frame.view.follow].map(|subject| subject.and_then(number_of));
+    let [focused, followed] =
+        [frame.view.focus, frame.view.follow].map(|subject| subject.and_then(number_of));
     let current = frame.edited_trip().unwrap_or(world.current_number());
     let needed = [Some(current), focused, followed, world.compared_with().filter(|_| only_seen)];
     let is_needed = |place: &usize| needed.contains(&Some(*place));
-    let is_wanted = |place: &usize| if only_seen { world.shown(*place) } else { JOURNEY.contains(place) };
+    let is_wanted =
+        |place: &usize| if only_seen { world.shown(*place) } else { JOURNEY.contains(place) };
     let mut places = Vec::new();
     for is_shown in [true, false] {
         let numbers = world.setup.order.iter().filter(|place| world.shown(**place) == is_shown);
         places.extend(numbers.copied().filter(|place| is_needed(place) || is_wanted(place)));
     }
-    // A phone has room for five places only if they have the short names of the journey, and little stands below.
-    let has_long_name = places.iter().any(|place| !JOURNEY.contains(place) && Trip::of(*place).name.len() > SHORT_NAME);
-    let is_tight = has_long_name || !world.is_journey() && (frame.has(Extra::Human) || frame.has(Extra::Request));
-    while places.len() > JOURNEY.len() - usize::from(is_tight && Size::of(frame.view) == Size::Phone) {
+    // A phone has room for five places only if they have the short names of the journey, and little
+    // stands below.
+    let has_long_name = places
+        .iter()
+        .any(|place| !JOURNEY.contains(place) && Trip::of(*place).name.len() > SHORT_NAME);
+    let is_tight = has_long_name
+        || !world.is_journey() && (frame.has(Extra::Human) || frame.has(Extra::Request));
+    while places.len()
+        > JOURNEY.len() - usize::from(is_tight && Size::of(frame.view) == Size::Phone)
+    {
         // A number that is not of the journey takes the place of its neighbour.
-        let guest =
-            places.iter().position(|place| !JOURNEY.contains(place)).filter(|_| !frame.has(Extra::Human)).unwrap_or(0);
-        let spare = places.iter().enumerate().filter(|(_, place)| !is_needed(place)).map(|(index, _)| index);
+        let guest = places
+            .iter()
+            .position(|place| !JOURNEY.contains(place))
+            .filter(|_| !frame.has(Extra::Human))
+            .unwrap_or(0);
+        let spare = places
+            .iter()
+            .enumerate()
+            .filter(|(_, place)| !is_needed(place))
+            .map(|(index, _)| index);
         places.remove(spare.rev().min_by_key(|index| index.abs_diff(guest)).unwrap_or(0));
     }
     places
@@ -98,16 +114,30 @@ fn of_number(frame: Frame, place: usize, role: Role) -> Station {
     let (name, ns) = match trip.site {
         Site::Earth => {
             let short = if user == User::Amsterdam { trip.name } else { user.label() };
-            (Text::name(&[user.label(), " to California"].concat()).or(short), Some(user.round_trip_ns()))
+            (
+                Text::name(&[user.label(), " to California"].concat()).or(short),
+                Some(user.round_trip_ns()),
+            )
         }
         _ => (Text::name(trip.name), frame.world.number(place).map(|it| it.ns)),
     };
     let ns = ns.filter(|_| frame.world.shown(place));
     let said = ns.map_or("?".into(), time);
     let back = if trip.site == Site::Earth { "and back: " } else { "" };
-    let caption = name.ink(trip.site.colour()).shrinking().over(Text::new(&[back, &said].concat()).or(&said));
+    let caption =
+        name.ink(trip.site.colour()).shrinking().over(Text::new(&[back, &said].concat()).or(&said));
     let (site, subject) = (trip.site, Some(number(place)));
-    Station { site, subject, trip: Some(trip), laps: 1, name: ["one ", &trip.one()].concat(), caption, ns, user, role }
+    Station {
+        site,
+        subject,
+        trip: Some(trip),
+        laps: 1,
+        name: ["one ", &trip.one()].concat(),
+        caption,
+        ns,
+        user,
+        role,
+    }
 }
 
 fn of_request(setup: &Setup, role: Role, is_renamed: bool) -> Station {
@@ -116,11 +146,16 @@ fn of_request(setup: &Setup, role: Role, is_renamed: bool) -> Station {
     let (ns, total) = (setup.outcome().median, request_median_and_p99(setup));
     let sum = match setup.legs.as_slice() {
         [leg] if leg.count > 1 && !leg.is_parallel() && !setup.path.varies() => {
-            [&words::number(leg.count), " × ", &time(ns / f64::from(leg.count)), " = ", &total].concat()
+            [&words::number(leg.count), " × ", &time(ns / f64::from(leg.count)), " = ", &total]
+                .concat()
         }
         _ => total.clone(),
     };
-    let heading = if setup.legs.iter().any(|leg| leg.is_renamed()) { title.clone() } else { capitalised(&title) };
+    let heading = if setup.legs.iter().any(|leg| leg.is_renamed()) {
+        title.clone()
+    } else {
+        capitalised(&title)
+    };
     let caption = Text::name(&heading).ink(site.colour()).over(Text::new(&sum).or(&total));
     let subject = setup.legs.first().filter(|_| role == Role::Current).map(|leg| step(leg.line));
     let name = match role {
@@ -164,23 +199,32 @@ pub fn note(frame: Frame, stations: &[Station], current: &Station) -> Text {
                 return two_lines(&head, &(frame.time(ns) + ", if 1 ns were a second."));
             }
             let Some(trip) = short.trip else {
-                return two_lines(&head, &[&ratio(times), " times as long as ", &short.name, "."].concat());
+                return two_lines(
+                    &head,
+                    &[&ratio(times), " times as long as ", &short.name, "."].concat(),
+                );
             };
             let first = trip.counted(&ratio(times));
-            let memory = stations.iter().find(|it| it.subject == Some(number(MEMORY)) && short.site > Site::Memory);
+            let memory = stations
+                .iter()
+                .find(|it| it.subject == Some(number(MEMORY)) && short.site > Site::Memory);
             let second = memory.and_then(|it| Some(it.trip?.counted(&ratio(long.ns? / it.ns?))));
             let both = second.map_or(first.clone(), |second| [&first, ", or ", &second].concat());
-            let head = Text::note(&(head + " as long as")).or(&(capitalised(&long.name) + " =")).bold();
+            let head =
+                Text::note(&(head + " as long as")).or(&(capitalised(&long.name) + " =")).bold();
             return head.over(Text::note(&(both + ".")).or(&(first + ".")));
         }
-        _ if current.trip.is_none() => ("The program waits".into(), "until its last trip is over.".into()),
+        _ if current.trip.is_none() => {
+            ("The program waits".into(), "until its last trip is over.".into())
+        }
         (None, None) => ("How long does it take?".into(), capitalised(&current.name) + "."),
         _ if current.site == Site::Earth => {
             ("The request travels to the server,".into(), "and the page comes back.".into())
         }
         (None, Some(ns)) => {
             let metres = ns * LIGHT_METRES_PER_NS;
-            let far = if metres < 1.0 { two(metres * 100.0) + " cm." } else { ratio(metres) + " m." };
+            let far =
+                if metres < 1.0 { two(metres * 100.0) + " cm." } else { ratio(metres) + " m." };
             (["During ", &current.name, ","].concat(), ["light travels ", &far].concat())
         }
     };

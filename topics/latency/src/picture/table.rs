@@ -35,40 +35,75 @@ pub struct Table<'a> {
 
 impl<'a> Table<'a> {
     pub fn new(sketch: &Sketch, area: Area, frame: Frame<'a>) -> Table<'a> {
-        let [head, body, _] = area.rows(0.0, [Track::fixed(PILL_HEIGHT * sketch.em), Track::rest(), sketch.lines(1)]);
+        let [head, body, _] =
+            area.rows(0.0, [Track::fixed(PILL_HEIGHT * sketch.em), Track::rest(), sketch.lines(1)]);
         let count = if body.h < EASY_ROW * sketch.em * NUMBERS.len() as f32 { 2 } else { 1 };
-        let rows = ((body.h / (LOWEST_ROW * sketch.em)) as usize).clamp(1, NUMBERS.len().div_ceil(count));
+        let rows =
+            ((body.h / (LOWEST_ROW * sketch.em)) as usize).clamp(1, NUMBERS.len().div_ceil(count));
         let columns = body.grid(count, 1, sketch.space.large);
         let first = columns.cell(0);
         let is_narrow = first.w < NARROW * sketch.em;
-        let time =
-            if frame.has(Extra::Human) { TIME_WIDTH * sketch.em } else { sketch.width_of(&Text::name("150 ms")) };
-        let name = Track::share(0.55).at_least(if is_narrow { 0.0 } else { NAME_WIDTH * sketch.em });
-        let year = Track::fixed(sketch.width_of(&Text::soft(if is_narrow { "’00" } else { "2000" })) + HAIRLINE);
-        let [names, times, years, bars] =
-            first.columns(sketch.space.medium, [name, Track::fixed(time), year, Track::rest().only_if(!is_narrow)]);
-        Table { frame, head, columns, rows, names, times, years, bars: if is_narrow { first } else { bars }, is_narrow }
+        let time = if frame.has(Extra::Human) {
+            TIME_WIDTH * sketch.em
+        } else {
+            sketch.width_of(&Text::name("150 ms"))
+        };
+        let name =
+            Track::share(0.55).at_least(if is_narrow { 0.0 } else { NAME_WIDTH * sketch.em });
+        let year = Track::fixed(
+            sketch.width_of(&Text::soft(if is_narrow { "’00" } else { "2000" })) + HAIRLINE,
+        );
+        let [names, times, years, bars] = first.columns(
+            sketch.space.medium,
+            [name, Track::fixed(time), year, Track::rest().only_if(!is_narrow)],
+        );
+        Table {
+            frame,
+            head,
+            columns,
+            rows,
+            names,
+            times,
+            years,
+            bars: if is_narrow { first } else { bars },
+            is_narrow,
+        }
     }
 
     /// Where a time stands in the first column.
     pub fn x(&self, ns: f64) -> f32 {
         let (from, to) = self.frame.world.setup.settings.axis();
-        self.bars.x + self.bars.w * (libm::log(ns.max(from).min(to) / from) / libm::log(to / from)) as f32
+        self.bars.x
+            + self.bars.w * (libm::log(ns.max(from).min(to) / from) / libm::log(to / from)) as f32
     }
 
     /// The times in ns at both ends of a line, on the axis of the column in which it begins.
     pub fn times_between(&self, left: f32, right: f32) -> [f64; 2] {
         let (from, to) = self.frame.world.setup.settings.axis();
-        let shift = self.columns.cells().filter(|it| it.x <= left).last().map_or(0.0, |it| it.x - self.head.x);
-        [left, right]
-            .map(|x| from * libm::pow(to / from, f64::from((x - shift - self.bars.x) / self.bars.w).clamp(0.0, 1.0)))
+        let shift = self
+            .columns
+            .cells()
+            .filter(|it| it.x <= left)
+            .last()
+            .map_or(0.0, |it| it.x - self.head.x);
+        [left, right].map(|x| {
+            from * libm::pow(
+                to / from,
+                f64::from((x - shift - self.bars.x) / self.bars.w).clamp(0.0, 1.0),
+            )
+        })
     }
 
     pub fn draw(&self, sketch: &mut Sketch, view_cache: &ViewCache) {
         let world = self.frame.world;
-        let head =
-            if world.is_table_open { buttons::pill(sketch, self.head, "Close", Action::Table) } else { self.head };
-        let hint = Text::soft("each grey line is ten times the one before").or("× 10 at each line").optional();
+        let head = if world.is_table_open {
+            buttons::pill(sketch, self.head, "Close", Action::Table)
+        } else {
+            self.head
+        };
+        let hint = Text::soft("each grey line is ten times the one before")
+            .or("× 10 at each line")
+            .optional();
         sketch.label(Text::name("Latency numbers").then(hint), Place::left_in(head));
         // If not all numbers fit, the table turns to the page of the current one.
         let page = self.rows * self.columns.cells().count();
@@ -84,8 +119,9 @@ impl<'a> Table<'a> {
 
     fn draw_axis(&self, sketch: &mut Sketch, column: Area) {
         let (from, to) = self.frame.world.setup.settings.axis();
-        for (power, ns) in
-            POWERS.map(|power| (power, f64::from(10_u32.pow(power)))).filter(|(_, ns)| (from..=to).contains(ns))
+        for (power, ns) in POWERS
+            .map(|power| (power, f64::from(10_u32.pow(power))))
+            .filter(|(_, ns)| (from..=to).contains(ns))
         {
             let foot = Point::new(self.x(ns) + column.x - self.head.x, column.bottom());
             sketch.line(foot.up(column.h), foot, Style::line(faded(Token::Line), HAIRLINE));
@@ -98,10 +134,11 @@ impl<'a> Table<'a> {
     fn draw_row(&self, sketch: &mut Sketch, row: Area, place: usize, view_cache: &ViewCache) {
         let Some(it) = &self.frame.world.number(place) else { return };
         let (world, trip, shift) = (self.frame.world, Trip::of(place), row.x - self.head.x);
-        let [name, time, year, bar] =
-            [self.names, self.times, self.years, self.bars].map(|part| part.moved(shift, 0.0).in_row(row));
+        let [name, time, year, bar] = [self.names, self.times, self.years, self.bars]
+            .map(|part| part.moved(shift, 0.0).in_row(row));
         let at = |ns: f64| Point::new(self.x(ns) + shift, row.middle().y);
-        let (is_current, is_shown, colour) = (place == world.current_number(), world.shown(place), trip.site.colour());
+        let (is_current, is_shown, colour) =
+            (place == world.current_number(), world.shown(place), trip.site.colour());
         let (label, act) = look_button(place);
         sketch.hit_area(buttons::touchable(row), number(place), it.name);
         sketch.handle(buttons::touchable(row), &label, &act);
@@ -117,18 +154,29 @@ impl<'a> Table<'a> {
         if is_shown && !self.is_narrow {
             let radius = DOT_RADIUS * sketch.em;
             for said in it.said.iter().filter(|_| is_current || self.frame.has(Extra::Sources)) {
-                sketch.circle(at(said.ns), radius, Style::filled(Token::Card).outlined(Token::Ink, HAIRLINE));
+                sketch.circle(
+                    at(said.ns),
+                    radius,
+                    Style::filled(Token::Card).outlined(Token::Ink, HAIRLINE),
+                );
             }
             if let Some(found) = view_cache.measurement(it) {
-                let mark =
-                    Path::in_area(Area::of_disc(at(found.middle), 1.4 * radius), &[(0.0, 0.0), (1.0, 0.0), (0.5, 1.0)]);
+                let mark = Path::in_area(
+                    Area::of_disc(at(found.middle), 1.4 * radius),
+                    &[(0.0, 0.0), (1.0, 0.0), (0.5, 1.0)],
+                );
                 sketch.path(&mark.close(), Style::filled(Token::Ink));
             }
         }
-        let text = |words: &str| if is_current { Text::name(words) } else { Text::new(words) }.small();
-        let words = if sketch.width_of(&text(it.name).bold()) <= name.w { it.name } else { trip.name };
+        let text =
+            |words: &str| if is_current { Text::name(words) } else { Text::new(words) }.small();
+        let words =
+            if sketch.width_of(&text(it.name).bold()) <= name.w { it.name } else { trip.name };
         sketch.label(sketch.clipped(text(words), name.w), Place::left_in(name));
-        sketch.label(text(&if is_shown { self.frame.time(it.ns) } else { "?".into() }), Place::right_in(time));
+        sketch.label(
+            text(&if is_shown { self.frame.time(it.ns) } else { "?".into() }),
+            Place::right_in(time),
+        );
         if let Some(published) = world.number_set().year(place) {
             let short = format!("’{:02}", published % 100);
             sketch.label(Text::soft(&published.to_string()).or(&short), Place::right_in(year));

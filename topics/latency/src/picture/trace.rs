@@ -1,4 +1,5 @@
-//! Calls in series and in parallel, as a tracing tool shows them: in typical requests, and in slow ones.
+//! Calls in series and in parallel, as a tracing tool shows them: in typical requests, and in slow
+//! ones.
 
 use super::waterfall::budget_colour;
 use super::{Frame, change, percentiles};
@@ -77,7 +78,11 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame, parts: &[&Leg]) {
     let names = sketch.column_for(&names).at_most(area.w / 4.0).only_if(!is_phone);
     let [names, plot] = area.columns(sketch.space.medium, [names, Track::rest()]);
     let slow_ns = setup.outcome().p99;
-    let budget = setup.path.budget.map(|(budget, _)| budget).filter(|budget| *budget <= BUDGET_TOO_FAR * slow_ns);
+    let budget = setup
+        .path
+        .budget
+        .map(|(budget, _)| budget)
+        .filter(|budget| *budget <= BUDGET_TOO_FAR * slow_ns);
     let end = slow_ns.max(budget.unwrap_or(0.0)).max(world.baseline_end());
     let now = frame.progress().map_or(f64::MAX, |share| slow_ns * f64::from(share));
     let trace = Trace { frame, parts, names, plot, end, now };
@@ -86,7 +91,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame, parts: &[&Leg]) {
     let targets = trace.panel(sketch, slow, Group::Slow);
     if !note.is_empty() {
         let cause = Text::note(&costs::cause(world));
-        let slowest = costs::slowest(world).and_then(|line| parts.iter().rposition(|leg| leg.line <= line));
+        let slowest =
+            costs::slowest(world).and_then(|line| parts.iter().rposition(|leg| leg.line <= line));
         match slowest.and_then(|index| targets.get(index)) {
             Some(target) => sketch.note(note, cause, *target),
             None => sketch.label(cause, Place::inside(note)),
@@ -108,31 +114,43 @@ impl Trace<'_> {
         let (world, outcome) = (self.frame.world, self.frame.world.setup.outcome());
         let [head, body] = area.rows(sketch.space.tiny, [sketch.lines(1), Track::rest()]);
         let (long, short, said, stretch) = match group {
-            Group::Typical => {
-                ("Typical requests, p50: ", "Typical, p50: ", median(world), outcome.median / outcome.middle)
+            Group::Typical => (
+                "Typical requests, p50: ",
+                "Typical, p50: ",
+                median(world),
+                outcome.median / outcome.middle,
+            ),
+            Group::Slow => {
+                ("Slow requests, p99: ", "Slow, p99: ", p99(world), outcome.p99 / outcome.slow)
             }
-            Group::Slow => ("Slow requests, p99: ", "Slow, p99: ", p99(world), outcome.p99 / outcome.slow),
         };
         let words = [if sketch.size == Size::Phone { short } else { long }, &said].concat();
         let title = Text::name(&words).ink(group.colour()).important();
         let rest_of_head = head.split_left(sketch.width_of(&title) + sketch.space.medium).1;
         sketch.label(title, Place::left_in(head));
         if group == Group::Slow {
-            let words = Text::soft("drawn as their average: which call is slow varies").or("their average");
+            let words =
+                Text::soft("drawn as their average: which call is slow varies").or("their average");
             sketch.label(words.optional(), Place::left_in(rest_of_head));
         }
 
         let has_lanes = |leg: &Leg| leg.copies.is_some();
-        let tracks = self.parts.iter().map(|leg| Track::share(if has_lanes(leg) { FAN_OUT_SHARE } else { 1.0 }));
+        let tracks = self
+            .parts
+            .iter()
+            .map(|leg| Track::share(if has_lanes(leg) { FAN_OUT_SHARE } else { 1.0 }));
         let (mut start, mut targets) = (0.0, Vec::new());
         for (leg, row) in self.parts.iter().zip(body.rows_of(sketch.space.tiny, tracks.collect())) {
-            // The group's requests lie around its percentile, so their average is stretched to end exactly there.
-            let took = stretch * outcome.rows.get(leg.line).map_or(0.0, |row| group.share(row).took);
+            // The group's requests lie around its percentile, so their average is stretched to end
+            // exactly there.
+            let took =
+                stretch * outcome.rows.get(leg.line).map_or(0.0, |row| group.share(row).took);
             let name = leg.arranged_label();
             sketch.hit_area(row.inset(sketch.space.tiny), step(leg.line), &name);
             if !self.names.is_empty() {
                 let text_of = |label: &str| Text::soft(&leg.arranged(label)).optional();
-                let name = sketch.clipped_among(&leg.label, &world.setup.labels(), self.names.w, &text_of);
+                let name =
+                    sketch.clipped_among(&leg.label, &world.setup.labels(), self.names.w, &text_of);
                 sketch.label(name, Place::right_in(self.names.in_row(row)));
             } else if group == Group::Typical {
                 self.name_beside(sketch, row, leg, self.x(start)..self.x(start + took));
@@ -154,7 +172,13 @@ impl Trace<'_> {
 
     /// Where the budget's line stands, if it has one.
     fn budget_x(&self) -> Option<f32> {
-        self.frame.world.setup.path.budget.filter(|(ns, _)| *ns <= self.end).map(|(ns, _)| self.x(ns))
+        self.frame
+            .world
+            .setup
+            .path
+            .budget
+            .filter(|(ns, _)| *ns <= self.end)
+            .map(|(ns, _)| self.x(ns))
     }
 
     /// Writes a part's name after its bars or before them, clear of the budget's line.
@@ -167,7 +191,11 @@ impl Trace<'_> {
             let text = Text::soft(&name).optional();
             let w = sketch.width_of(&text) + 2.0 * gap;
             let fits = |(from, to): &&(f32, f32)| to - from >= w;
-            let x = after.iter().find(fits).map(|room| room.0).or(before.iter().find(fits).map(|room| room.1 - w));
+            let x = after
+                .iter()
+                .find(fits)
+                .map(|room| room.0)
+                .or(before.iter().find(fits).map(|room| room.1 - w));
             if let Some(x) = x {
                 return sketch.label(text, Place::inside(Area { x, w, ..row }));
             }
@@ -182,19 +210,35 @@ impl Trace<'_> {
     }
 
     /// Draws calls behind each other, and returns their lane.
-    fn series(&self, sketch: &mut Sketch, row: Area, leg: &Leg, span: Range<f64>, colour: Token) -> Area {
+    fn series(
+        &self,
+        sketch: &mut Sketch,
+        row: Area,
+        leg: &Leg,
+        span: Range<f64>,
+        colour: Token,
+    ) -> Area {
         let lane = row.flattened_to(row.h.min(THICKEST_CALL * sketch.em));
         let fit = ((self.x(span.end) - self.x(span.start)) / LEAST_CALL_PX) as u32;
         let drawn = if leg.is_parallel() { 1 } else { leg.count.min(fit).max(1) };
-        let begin_of = |call: u32| span.start + (span.end - span.start) * f64::from(call) / f64::from(drawn);
+        let begin_of =
+            |call: u32| span.start + (span.end - span.start) * f64::from(call) / f64::from(drawn);
         for call in 0..drawn {
             self.call(sketch, lane, begin_of(call), begin_of(call + 1), colour.into());
         }
         lane
     }
 
-    /// Draws calls that start together, and returns the lane of the one that ends the wait. That lane is the lowest.
-    fn fan_out(&self, sketch: &mut Sketch, row: Area, leg: &Leg, span: Range<f64>, colour: Token) -> Area {
+    /// Draws calls that start together, and returns the lane of the one that ends the wait. That
+    /// lane is the lowest.
+    fn fan_out(
+        &self,
+        sketch: &mut Sketch,
+        row: Area,
+        leg: &Leg,
+        span: Range<f64>,
+        colour: Token,
+    ) -> Area {
         let times = leg.copies.as_ref().map_or(&[][..], |copies| &copies.ns);
         let lanes = times.len().min((row.h / LEAST_CALL_PX) as usize).max(1);
         let lane_at = |index: usize| {
@@ -212,7 +256,8 @@ impl Trace<'_> {
         *lowest
     }
 
-    /// Draws the budget across a panel's body. `words` is the room for the share of requests that keep it.
+    /// Draws the budget across a panel's body. `words` is the room for the share of requests that
+    /// keep it.
     fn budget(&self, sketch: &mut Sketch, body: Area, words: Option<Area>) {
         let setup = &self.frame.world.setup;
         let Some((budget, within)) = Budget::of(setup).zip(setup.outcome().within) else { return };
@@ -224,13 +269,21 @@ impl Trace<'_> {
         if let Some(room) = words {
             let said = |middle: &str| [&part(within), middle, &budget.time()].concat();
             let text = match budget.standing {
-                Standing::TooClose => Text::name(&["budget ", &budget.time(), ": too close to call"].concat())
-                    .or(&(budget.time() + ": too close to call"))
-                    .or(&(budget.time() + ": too close")),
-                _ => Text::name(&said("% within the budget of ")).or(&said("% within ")).or(&said("% ≤ ")),
+                Standing::TooClose => {
+                    Text::name(&["budget ", &budget.time(), ": too close to call"].concat())
+                        .or(&(budget.time() + ": too close to call"))
+                        .or(&(budget.time() + ": too close"))
+                }
+                _ => Text::name(&said("% within the budget of "))
+                    .or(&said("% within "))
+                    .or(&said("% ≤ ")),
             };
             let text = text.small().ink(colour);
-            let at_line = Area::around(Point::new(self.x(budget.ns), room.middle().y), sketch.width_of(&text), room.h);
+            let at_line = Area::around(
+                Point::new(self.x(budget.ns), room.middle().y),
+                sketch.width_of(&text),
+                room.h,
+            );
             sketch.label(text, Place::inside(at_line.narrowed_to(room.w).moved_into(room)));
         }
     }

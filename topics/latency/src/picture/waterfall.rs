@@ -1,5 +1,5 @@
-//! The steps of a request as bars, with time to the right. If its time varies, each step has two bars: one of a typical
-//! request, and one of a slow request.
+//! The steps of a request as bars, with time to the right. If its time varies, each step has two
+//! bars: one of a typical request, and one of a slow request.
 
 use super::rows::bar::draw_attempts;
 use super::stations::two_lines;
@@ -34,7 +34,8 @@ const NEAR_BUDGET: Em = Em(3.0);
 /// Closer cuts in a bar would flicker.
 pub const NARROWEST_PIECE_PX: f32 = 5.0;
 const MOST_COUNTED: u32 = 7;
-/// The journey keeps room for this many steps, so that its places stay put while the reader presses them.
+/// The journey keeps room for this many steps, so that its places stay put while the reader presses
+/// them.
 const JOURNEY_ROWS: usize = 4;
 /// A budget beyond this multiple of the request's time would make the bars too short.
 const BUDGET_TOO_FAR: f64 = 12.0;
@@ -51,21 +52,30 @@ pub fn budget_near(setup: &Setup, ns: f64) -> Option<f64> {
 
 /// The time in ns until which the steps are drawn.
 pub fn end_of_steps(outcome: &Outcome) -> f64 {
-    let ends = outcome.rows.iter().map(|row| (row.usual.start + row.usual.took).max(row.tail.start + row.tail.took));
+    let ends = outcome
+        .rows
+        .iter()
+        .map(|row| (row.usual.start + row.usual.took).max(row.tail.start + row.tail.took));
     ends.fold(outcome.p99, f64::max).min(MOST_OVERRUN * outcome.p99)
 }
 
 pub fn budget_colour(setup: &Setup) -> Token {
-    if Budget::of(setup).is_some_and(|it| it.standing == Standing::Missed) { Token::Red } else { Token::Soft }
+    if Budget::of(setup).is_some_and(|it| it.standing == Standing::Missed) {
+        Token::Red
+    } else {
+        Token::Soft
+    }
 }
 
 fn has_buttons(frame: Frame) -> bool {
     frame.world.is_journey() && frame.form() != Form::Bars
 }
 
-/// The step whose buttons are shown: the one that the reader has pressed, or else the one that they changed last.
+/// The step whose buttons are shown: the one that the reader has pressed, or else the one that they
+/// changed last.
 fn selected(frame: Frame<'_>) -> Option<&Leg> {
-    let followed = frame.world.setup.legs.iter().find(|leg| frame.view.follow == Some(step(leg.line)));
+    let followed =
+        frame.world.setup.legs.iter().find(|leg| frame.view.follow == Some(step(leg.line)));
     followed.or(frame.world.edited_leg()).filter(|_| has_buttons(frame))
 }
 
@@ -92,12 +102,16 @@ struct Waterfall<'a> {
 fn area_below_note(sketch: &mut Sketch, area: Area, frame: Frame) -> Area {
     let setup = &frame.world.setup;
     let outcome = setup.outcome();
-    let slowest = costs::slowest(frame.world).and_then(|line| outcome.rows.get(line).zip(setup.path.lines.get(line)));
+    let slowest = costs::slowest(frame.world)
+        .and_then(|line| outcome.rows.get(line).zip(setup.path.lines.get(line)));
     let text = match slowest {
         _ if setup.path.varies() => Text::note(&costs::cause(frame.world)),
         Some((row, line)) => {
             let percent = costs::slow_percent(&outcome, row.slow.counts);
-            two_lines(&shortened(&line.label), &["takes ", &percent, "% of the request’s time."].concat())
+            two_lines(
+                &shortened(&line.label),
+                &["takes ", &percent, "% of the request’s time."].concat(),
+            )
         }
         None => Text::note("No single step dominates this request."),
     };
@@ -122,7 +136,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
     let [head, note, body, foot] = area.rows(gap, tracks);
     draw_head(sketch, head, frame);
     if setup.legs.is_empty() {
-        return sketch.label(Text::soft("Each trip that it makes will be a bar here."), Place::inside(body));
+        return sketch
+            .label(Text::soft("Each trip that it makes will be a bar here."), Place::inside(body));
     }
     let (outcome, varies) = (setup.outcome(), setup.path.varies());
     let fit = ((body.h / (LOWEST_ROW * sketch.em)) as usize).max(1);
@@ -131,27 +146,43 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
     let left_out = setup.legs.len() - legs.len();
     let rows = legs.len() + usize::from(left_out > 0 || before.is_some());
     let rows = if world.is_journey() { rows.max(JOURNEY_ROWS.min(fit)) } else { rows };
-    let user = Track::fixed(ICON * sketch.em).only_if(!varies && !is_named && sketch.size != Size::Phone);
+    let user =
+        Track::fixed(ICON * sketch.em).only_if(!varies && !is_named && sketch.size != Size::Phone);
     let has_name_column = varies || is_named && body.h < STACKED_ROW * sketch.em * rows as f32;
-    let [asks, names, plot, gets] =
-        body.columns(sketch.space.medium, [user, Track::share(0.85).only_if(has_name_column), Track::rest(), user]);
+    let [asks, names, plot, gets] = body.columns(
+        sketch.space.medium,
+        [user, Track::share(0.85).only_if(has_name_column), Track::rest(), user],
+    );
     let end = end_of_steps(&outcome).max(world.baseline_end()).max(f64::MIN_POSITIVE);
     let budget = budget_near(setup, end);
     let needs_room = !varies && !is_named && setup.legs.iter().any(Leg::has_retries);
-    let end =
-        if needs_room { end / f64::from((1.0 - ROOM_BESIDE_ATTEMPTS * sketch.em / plot.w).max(0.5)) } else { end };
+    let end = if needs_room {
+        end / f64::from((1.0 - ROOM_BESIDE_ATTEMPTS * sketch.em / plot.w).max(0.5))
+    } else {
+        end
+    };
     let waterfall = Waterfall { frame, names, plot, end: end.max(budget.unwrap_or(0.0)) };
 
     // The user's own trip lies around the work of the server: half of it before, and half after.
-    let around =
-        setup.legs.first().filter(|leg| leg.is_user_trip() && leg.count == 1 && !varies && setup.legs.len() > 1);
+    let around = setup
+        .legs
+        .first()
+        .filter(|leg| leg.is_user_trip() && leg.count == 1 && !varies && setup.legs.len() > 1);
     // On a phone, half of the trip is too short for an author's name.
     let around = around.filter(|leg| !leg.is_renamed() || sketch.size != Size::Phone);
-    let way_back = around.and_then(|leg| outcome.rows.get(leg.line)).map_or(0.0, |row| row.usual.took / 2.0);
-    let noted = world.edited_leg().or(setup.legs.iter().find(|leg| leg.count > 1)).filter(|_| !note.is_empty());
+    let way_back =
+        around.and_then(|leg| outcome.rows.get(leg.line)).map_or(0.0, |row| row.usual.took / 2.0);
+    let noted = world
+        .edited_leg()
+        .or(setup.legs.iter().find(|leg| leg.count > 1))
+        .filter(|_| !note.is_empty());
     for (index, leg) in legs.into_iter().enumerate() {
-        let (Some(times), row) = (outcome.rows.get(leg.line), body.row(index, rows)) else { continue };
-        if selected(frame).is_some_and(|it| it.line == leg.line) && frame.view.lit() != Some(step(leg.line)) {
+        let (Some(times), row) = (outcome.rows.get(leg.line), body.row(index, rows)) else {
+            continue;
+        };
+        if selected(frame).is_some_and(|it| it.line == leg.line)
+            && frame.view.lit() != Some(step(leg.line))
+        {
             sketch.rect(row, row.h / 4.0, Style::filled(Token::Wash));
         }
         sketch.hit_area(
@@ -166,11 +197,20 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
         } else if around.is_some_and(|it| it.line == leg.line) {
             waterfall.there_and_back(sketch, row, leg, way_back);
         } else {
-            let bar = waterfall.step(sketch, row, leg, Share { start: times.usual.start - way_back, ..times.usual });
+            let bar = waterfall.step(
+                sketch,
+                row,
+                leg,
+                Share { start: times.usual.start - way_back, ..times.usual },
+            );
             if noted.is_some_and(|it| it.line == leg.line) {
-                let trips = leg.plain_trip().map_or(leg.name(), |trip| trip.counted(&number(leg.count)));
-                let how =
-                    if leg.is_parallel() { "in parallel: all at once." } else { "in series: one after the other." };
+                let trips =
+                    leg.plain_trip().map_or(leg.name(), |trip| trip.counted(&number(leg.count)));
+                let how = if leg.is_parallel() {
+                    "in parallel: all at once."
+                } else {
+                    "in series: one after the other."
+                };
                 sketch.note(note, two_lines(&trips, how), bar.top_middle());
             }
         }
@@ -186,7 +226,10 @@ pub fn draw(sketch: &mut Sketch, area: Area, frame: Frame) {
     if let Some((before, label)) = before {
         waterfall.before(sketch, last, before, label);
     } else if left_out > 0 {
-        sketch.label(Text::soft(&["and ", &count(left_out, "shorter step")].concat()), Place::left_in(last));
+        sketch.label(
+            Text::soft(&["and ", &count(left_out, "shorter step")].concat()),
+            Place::left_in(last),
+        );
     }
     waterfall.budget(sketch, foot);
     if let Some(share) = frame.progress() {
@@ -202,8 +245,18 @@ fn draw_head(sketch: &mut Sketch, mut head: Area, frame: Frame) {
         && !matches!(frame.form(), Form::Table | Form::Named)
         && (selected.is_none() || head.w >= ALL_BUTTONS_FROM * sketch.em)
     {
-        head = buttons::pill(sketch, head, if is_phone { "Table" } else { "All numbers" }, Action::Table);
-        head = buttons::pill(sketch, head, if is_phone { "Anew" } else { "Start anew" }, Action::Clear);
+        head = buttons::pill(
+            sketch,
+            head,
+            if is_phone { "Table" } else { "All numbers" },
+            Action::Table,
+        );
+        head = buttons::pill(
+            sketch,
+            head,
+            if is_phone { "Anew" } else { "Start anew" },
+            Action::Clear,
+        );
         head.w -= if selected.is_some() { sketch.space.large } else { 0.0 };
     }
     if let Some(leg) = selected {
@@ -213,23 +266,33 @@ fn draw_head(sketch: &mut Sketch, mut head: Area, frame: Frame) {
         // The buttons leave no room for a legend.
         let typical = Text::name(&["p50 ", &median(world)].concat()).or(&median(world)).small();
         let slow = Text::name(&["p99 ", &p99(world)].concat()).small();
-        return sketch.label(typical.ink(Token::Blue).then(slow.ink(Token::Orange)), Place::left_in(head));
+        return sketch
+            .label(typical.ink(Token::Blue).then(slow.ink(Token::Orange)), Place::left_in(head));
     }
     if world.setup.path.varies() {
         let key = |name: &str, term: &str, said: String, colour: Token| {
             let short = [term, ": ", &said].concat();
             let text = match sketch.size {
-                Size::Phone => Text::name(&[name, ": ", &said].concat()).small().or(&short).or(&said),
+                Size::Phone => {
+                    Text::name(&[name, ": ", &said].concat()).small().or(&short).or(&said)
+                }
                 _ => Text::name(&[name, " (", term, "): ", &said].concat()).or(&short).or(&said),
             };
             Key::square(text, Style::filled(colour))
         };
         return sketch.legend(
             head,
-            vec![key("typical", "median", median(world), Token::Blue), key("slow", "p99", p99(world), Token::Orange)],
+            vec![
+                key("typical", "median", median(world), Token::Blue),
+                key("slow", "p99", p99(world), Token::Orange),
+            ],
         );
     }
-    let total = if frame.has(Extra::Human) { frame.time(world.setup.outcome().median) } else { median(world) };
+    let total = if frame.has(Extra::Human) {
+        frame.time(world.setup.outcome().median)
+    } else {
+        median(world)
+    };
     let takes = if world.setup.legs.is_empty() {
         Text::new("is empty")
     } else {
@@ -244,11 +307,14 @@ fn draw_head(sketch: &mut Sketch, mut head: Area, frame: Frame) {
 fn longest(frame: Frame<'_>, most: usize) -> Vec<&Leg> {
     let (legs, outcome) = (&frame.world.setup.legs, frame.world.setup.outcome());
     let weight = |leg: &Leg| {
-        let ns = outcome.rows.get(leg.line).map_or(0.0, |row| row.slow.counts.max(row.middle.counts));
+        let ns =
+            outcome.rows.get(leg.line).map_or(0.0, |row| row.slow.counts.max(row.middle.counts));
         let is_selected = selected(frame).is_some_and(|it| it.line == leg.line);
         (frame.view.lit() == Some(step(leg.line)), is_selected, ns, leg.line)
     };
-    legs.iter().filter(|leg| legs.iter().filter(|other| weight(other) > weight(leg)).count() < most).collect()
+    legs.iter()
+        .filter(|leg| legs.iter().filter(|other| weight(other) > weight(leg)).count() < most)
+        .collect()
 }
 
 impl Waterfall<'_> {
@@ -257,23 +323,40 @@ impl Waterfall<'_> {
     }
 
     fn bar(&self, sketch: &Sketch, row: Area, start: f64, took: f64) -> Area {
-        let bar = Area { x: self.x(start), w: (self.x(start + took) - self.x(start)).max(THINNEST_PX), ..row };
+        let bar = Area {
+            x: self.x(start),
+            w: (self.x(start + took) - self.x(start)).max(THINNEST_PX),
+            ..row
+        };
         bar.flattened_to((0.8 * row.h).min(THICKEST_BAR * sketch.em))
     }
 
-    /// Writes the first of the names that fits, and a time: beside a bar, around it, or on it. `fill` is the bar's colour.
-    fn caption(&self, sketch: &mut Sketch, row: Area, bar: Area, names: &[String], said: &str, fill: Option<Token>) {
+    /// Writes the first of the names that fits, and a time: beside a bar, around it, or on it.
+    /// `fill` is the bar's colour.
+    fn caption(
+        &self,
+        sketch: &mut Sketch,
+        row: Area,
+        bar: Area,
+        names: &[String],
+        said: &str,
+        fill: Option<Token>,
+    ) {
         let (row, gap) = (self.plot.in_row(row), CAPTION_GAP * sketch.em);
         // The words stand clear of a budget's line that passes close to the bar.
         let budget = self.frame.world.setup.path.budget.map(|(ns, _)| self.x(ns));
         let reach = NEAR_BUDGET * sketch.em;
-        let line = budget.filter(|x| (bar.x - reach..bar.right() + reach).contains(x)).unwrap_or(bar.x);
+        let line =
+            budget.filter(|x| (bar.x - reach..bar.right() + reach).contains(x)).unwrap_or(bar.x);
         let left = row.left_part(bar.x.min(line) - row.x - gap);
         let right = row.right_part(row.right() - bar.right().max(line) - gap);
         let value = Text::name(said).small().ink(fill.unwrap_or(Token::Soft));
         let with_value = |name: Text| name.then(value.clone());
         if self.frame.form() == Form::Bars && bar.w > row.w / 4.0 && row.h > 2.0 * bar.h {
-            return sketch.label(with_value(Text::soft(names.last().map_or("", String::as_str))), Place::below(bar));
+            return sketch.label(
+                with_value(Text::soft(names.last().map_or("", String::as_str))),
+                Place::below(bar),
+            );
         }
         for name in names {
             let (alone, both) = (Text::soft(name), with_value(Text::soft(&[name, ":"].concat())));
@@ -292,7 +375,8 @@ impl Waterfall<'_> {
                     0.0,
                     fill.map(Style::filled).unwrap_or_default(),
                 );
-                return sketch.label(both.ink(fill.map_or(Token::Soft, Token::text_on)), Place::inside(bar));
+                return sketch
+                    .label(both.ink(fill.map_or(Token::Soft, Token::text_on)), Place::inside(bar));
             }
         }
         let name = names.last().map_or("", String::as_str);
@@ -308,7 +392,8 @@ impl Waterfall<'_> {
         paint(sketch, bar, leg, share, leg.colour());
         let (times, mut said) = (number(leg.count), self.frame.time(share.took));
         let is_short = |form: &str| sketch.width_of(&Text::soft(form)) <= self.plot.w / 3.0;
-        let short = ShortNames::among_alike(&leg.label, &self.frame.world.setup.labels(), &is_short);
+        let short =
+            ShortNames::among_alike(&leg.label, &self.frame.world.setup.labels(), &is_short);
         let names = match leg.plain_trip() {
             Some(trip) if leg.is_parallel() => vec![
                 trip.counted(&times) + ", in parallel, if none is late",
@@ -316,12 +401,17 @@ impl Waterfall<'_> {
                 [&times, ", if none is late"].concat(),
                 count(leg.count, "trip"),
             ],
-            Some(trip) => vec![trip.counted(&times), [&times, " × ", trip.name].concat(), count(leg.count, "trip")],
-            None if leg.count > 1 && leg.is_parallel() => {
-                [&leg.label, &short].map(|label| [label, ", ", &times, " in parallel"].concat()).into()
-            }
+            Some(trip) => vec![
+                trip.counted(&times),
+                [&times, " × ", trip.name].concat(),
+                count(leg.count, "trip"),
+            ],
+            None if leg.count > 1 && leg.is_parallel() => [&leg.label, &short]
+                .map(|label| [label, ", ", &times, " in parallel"].concat())
+                .into(),
             None if leg.count > 1 => {
-                said = [&times, " × ", &self.frame.time(share.took / f64::from(leg.count))].concat();
+                said =
+                    [&times, " × ", &self.frame.time(share.took / f64::from(leg.count))].concat();
                 vec![leg.label.clone(), short]
             }
             None => vec![leg.label.clone(), short],
@@ -344,12 +434,14 @@ impl Waterfall<'_> {
         let working = match leg.count {
             0 | 1 => String::new(),
             _ if leg.is_parallel() => ["(", &count, " in parallel)"].concat(),
-            _ => ["(", &count, " × ", &self.frame.time(share.took / f64::from(leg.count)), ")"].concat(),
+            _ => ["(", &count, " × ", &self.frame.time(share.took / f64::from(leg.count)), ")"]
+                .concat(),
         };
         let time = Text::name(&total).small().ink(leg.colour());
         let width = room.w - sketch.width_of(&time) - sketch.em;
         let labels = self.frame.world.setup.labels();
-        let name = sketch.clipped_among(&leg.name(), &labels, width, &|name| Text::new(name).small());
+        let name =
+            sketch.clipped_among(&leg.name(), &labels, width, &|name| Text::new(name).small());
         sketch.label(name.then(time).then(Text::soft(&working).optional()), Place::left_in(room));
     }
 
@@ -357,7 +449,9 @@ impl Waterfall<'_> {
         let (total, said) = (self.frame.world.setup.outcome().median, self.frame.time(each));
         let labels = self.frame.world.setup.labels();
         let room = self.bar(sketch, row, 0.0, each).w - sketch.em;
-        let fits = |label: &str| sketch.width_of(&Text::name(&[label, ": ", &said].concat()).small()) <= room;
+        let fits = |label: &str| {
+            sketch.width_of(&Text::name(&[label, ": ", &said].concat()).small()) <= room
+        };
         let own = ShortNames::among_alike(&leg.label, &labels, &fits) + ": ";
         let there = if leg.is_renamed() {
             &own
@@ -366,10 +460,12 @@ impl Waterfall<'_> {
         } else {
             "to California: "
         };
-        for (start, long, short) in [(0.0, there, "out: "), (total - each, "and back: ", "back: ")] {
+        for (start, long, short) in [(0.0, there, "out: "), (total - each, "and back: ", "back: ")]
+        {
             let bar = self.bar(sketch, row, start, each);
             let neck = 1.0 - (0.4 * bar.h / bar.w).min(0.5);
-            let arrow = Path::in_area(bar, &[(0.0, 0.0), (neck, 0.0), (1.0, 0.5), (neck, 1.0), (0.0, 1.0)]);
+            let arrow =
+                Path::in_area(bar, &[(0.0, 0.0), (neck, 0.0), (1.0, 0.5), (neck, 1.0), (0.0, 1.0)]);
             sketch.path(&arrow.close(), Style::filled(leg.colour()));
             let words = Text::name(&[long, &said].concat()).or(&[short, &said].concat()).or(&said);
             sketch.label(
@@ -385,14 +481,20 @@ impl Waterfall<'_> {
     }
 
     fn typical_and_slow(&self, sketch: &mut Sketch, row: Area, leg: &Leg, times: &Row) {
-        sketch.line(row.bottom_left(), row.bottom_right(), Style::line(faded(Token::Line), HAIRLINE));
+        sketch.line(
+            row.bottom_left(),
+            row.bottom_right(),
+            Style::line(faded(Token::Line), HAIRLINE),
+        );
         for (index, (share, colour)) in
             [(times.usual, Token::Blue), (times.tail, Token::Orange)].into_iter().enumerate()
         {
             if share.took > 0.0 {
                 paint(
                     sketch,
-                    self.bar(sketch, row, share.start, share.took).row(index, 2).padded(0.0, HAIRLINE / 2.0),
+                    self.bar(sketch, row, share.start, share.took)
+                        .row(index, 2)
+                        .padded(0.0, HAIRLINE / 2.0),
                     leg,
                     share,
                     colour,
@@ -403,9 +505,13 @@ impl Waterfall<'_> {
         let room = room.split_left((sketch.space.large * leg.depth as f32).min(room.w / 2.0)).1;
         let ink = if leg.is_too_fast { Token::Red } else { Token::Ink };
         let text_of = |label: &str| Text::new(&leg.counted(label)).small().ink(ink);
-        let name = sketch.clipped_among(&leg.label, &self.frame.world.setup.labels(), room.w, &text_of);
+        let name =
+            sketch.clipped_among(&leg.label, &self.frame.world.setup.labels(), room.w, &text_of);
         let said = if self.frame.has(Extra::SlowTimes) {
-            Text::name(&format_sampled_duration(times.tail.took)).small().ink(Token::Orange).optional()
+            Text::name(&format_sampled_duration(times.tail.took))
+                .small()
+                .ink(Token::Orange)
+                .optional()
         } else {
             Text::soft(&median_and_p99(self.frame.world, leg.line)).optional()
         };
@@ -422,7 +528,8 @@ impl Waterfall<'_> {
             let median = Point::new(self.x(outcome.median), bar.y);
             sketch.line_behind_labels(median, median.down(bar.h), style);
         }
-        let is_replaced = world.previous.is_some() && !world.is_edited && before.title() != world.setup.title();
+        let is_replaced =
+            world.previous.is_some() && !world.is_edited && before.title() != world.setup.title();
         let name = before.title().filter(|_| is_replaced).unwrap_or(label);
         let said = if self.frame.has(Extra::Human) && !before.path.varies() {
             self.frame.time(outcome.median)
@@ -443,7 +550,11 @@ impl Waterfall<'_> {
         let colour = budget_colour(setup);
         let (top, is_drawn) = (Point::new(self.x(budget), self.plot.y), budget <= self.end);
         if is_drawn {
-            sketch.line_behind_labels(top, top.down(self.plot.h), Style::line(colour, THIN).dashed());
+            sketch.line_behind_labels(
+                top,
+                top.down(self.plot.h),
+                Style::line(colour, THIN).dashed(),
+            );
         }
         let remark = match Budget::of(setup).map(|it| it.standing) {
             Some(Standing::TooClose) => ": too close to call",
@@ -460,8 +571,8 @@ pub fn is_awaited(share: Share) -> bool {
     share.counts >= NEGLIGIBLE * share.took
 }
 
-/// A bar, cut into its trips: across if they run in series, and lengthwise if in parallel. It is hollow if it only groups
-/// other steps, or if the request does not wait for it.
+/// A bar, cut into its trips: across if they run in series, and lengthwise if in parallel. It is
+/// hollow if it only groups other steps, or if the request does not wait for it.
 pub fn paint(sketch: &mut Sketch, bar: Area, leg: &Leg, share: Share, colour: Token) {
     if !is_awaited(share) {
         return sketch.rect(bar, 2.0, Style::line(colour, HAIRLINE));

@@ -14,9 +14,9 @@ const JOURNEY: &str = "request=trips&show=journey&t=5";
 fn assert_says(session: &mut Session<World>, wanted: &[&str]) {
     for view in [View::sized(900.0, 440.0), View::sized(390.0, 370.0)] {
         let scene = session.scene(&view);
-        let texts = scene
-            .shapes()
-            .filter_map(|it| if let Shape::Text { text, .. } = it { Some(text.to_string()) } else { None });
+        let texts = scene.shapes().filter_map(|it| {
+            if let Shape::Text { text, .. } = it { Some(text.to_string()) } else { None }
+        });
         let said = Vec::from_iter(texts).join(" ").replace('\u{a0}', " ");
         assert!(wanted.iter().all(|words| said.contains(words)), "{wanted:?}: {said}");
     }
@@ -66,7 +66,10 @@ fn a_request_that_nobody_saw_is_not_called_before() {
 
 #[test]
 fn all_cities_share_the_scale_of_amsterdam() {
-    assert_says(&mut open("request=trips&show=path&user=chicago&t=1"), &["57 ms", "from Amsterdam: 167 ms"]);
+    assert_says(
+        &mut open("request=trips&show=path&user=chicago&t=1"),
+        &["57 ms", "from Amsterdam: 167 ms"],
+    );
 }
 
 #[test]
@@ -96,7 +99,9 @@ fn a_faulty_line_is_no_gain() {
 #[test]
 fn the_key_results_of_a_typed_request_are_final() {
     let mut session = open("show=sheet");
-    session.set_text("service 1 ms p99 5 ms\ncache: query, hit 95%, else:\n    database 8 ms p99 60 ms");
+    session.set_text(
+        "service 1 ms p99 5 ms\ncache: query, hit 95%, else:\n    database 8 ms p99 60 ms",
+    );
     let first = session.final_results();
     assert!(session.refine(), "the picture has to be painted again");
     while session.refine() {}

@@ -6,7 +6,8 @@ use explainer::{Readout, Verdict};
 
 fn shown_ms(readout: &Readout) -> f64 {
     let units = [("ns", 1e-6), ("µs", 1e-3), ("ms", 1.0), ("s", 1e3)];
-    readout.text.replace(',', "").parse::<f64>().unwrap() * units.iter().find(|it| it.0 == readout.unit).unwrap().1
+    readout.text.replace(',', "").parse::<f64>().unwrap()
+        * units.iter().find(|it| it.0 == readout.unit).unwrap().1
 }
 
 #[test]
@@ -23,7 +24,8 @@ fn the_shown_numbers_add_up_and_every_budget_gets_a_verdict() {
             let session = open(&query);
             let readouts = session.readouts();
             let of = |key: &str| readouts.iter().find(|readout| readout.key == key).unwrap();
-            let (gap, within) = (shown_ms(of("p99")) - budget, of("within").text.parse::<f64>().unwrap_or(100.0));
+            let (gap, within) =
+                (shown_ms(of("p99")) - budget, of("within").text.parse::<f64>().unwrap_or(100.0));
             assert!(
                 (gap.abs() - shown_ms(of("over"))).abs() < 0.005 * gap.abs() + 1e-6,
                 "{query}: {gap}, {:?}",
@@ -33,11 +35,16 @@ fn the_shown_numbers_add_up_and_every_budget_gets_a_verdict() {
             let check = session.checks().into_iter().find(|it| it.key == "budget").expect(&query);
             let (verdict, agrees) = match check.verdict {
                 Verdict::Holds => ("below", gap <= 1e-6 && within >= 99.0),
-                Verdict::Broken(_, why) if why.contains("too close") => ("too close", (within - 99.0).abs() < 0.15),
+                Verdict::Broken(_, why) if why.contains("too close") => {
+                    ("too close", (within - 99.0).abs() < 0.15)
+                }
                 Verdict::Broken(..) => ("over", gap > 0.0 && within < 99.0),
             };
             assert!(agrees, "{query}: {verdict}, with a gap of {gap} and {within}% in time");
-            assert!(of("over").label.contains(verdict) && session.describe().contains(verdict), "{query}");
+            assert!(
+                of("over").label.contains(verdict) && session.describe().contains(verdict),
+                "{query}"
+            );
             verdicts.insert(verdict);
         }
     }

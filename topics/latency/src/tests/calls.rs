@@ -1,4 +1,5 @@
-//! Compares the request of calls and a fan-out with theory, which is computed here without the model's code.
+//! Compares the request of calls and a fan-out with theory, which is computed here without the
+//! model's code.
 
 use super::{open, value};
 use draw::scene::Shape;
@@ -20,7 +21,11 @@ impl Density {
 
     /// The density of the sum of two independent times.
     fn plus(&self, other: &Density) -> Density {
-        Density((0..BINS).map(|sum| (0..=sum).map(|bin| self.0[bin] * other.0[sum - bin]).sum()).collect())
+        Density(
+            (0..BINS)
+                .map(|sum| (0..=sum).map(|bin| self.0[bin] * other.0[sum - bin]).sum())
+                .collect(),
+        )
     }
 
     fn within(&self, ms: f64) -> f64 {
@@ -58,14 +63,15 @@ fn calls_and_a_fan_out_agree_with_the_convolution_of_their_laws() {
     ] {
         let one = Density::of(|ms| call_within(call, ms));
         let series = (1..calls).fold(Density(one.0.clone()), |sum, _| sum.plus(&one));
-        // The slowest of n independent calls is on time only if each is. The first of them is late only if each is.
+        // The slowest of n independent calls is on time only if each is. The first of them is late
+        // only if each is.
         let first_within = |ms| 1.0 - libm::pow(1.0 - call_within(fanned, ms), f64::from(replicas));
         let slowest = Density::of(|ms| libm::pow(first_within(ms), f64::from(width)));
         let whole = series.plus(&slowest);
 
         let query = format!(
-            "request=calls&show=path&calls={calls}&p50={}&p99={}&fan-out={width}&fan-out-times=on&fan-out-p50={}\
-             &fan-out-p99={}&replicas={replicas}&budget=150",
+            "request=calls&show=path&calls={calls}&p50={}&p99={}&fan-out={width}&fan-out-times=on&\
+             fan-out-p50={}&fan-out-p99={}&replicas={replicas}&budget=150",
             call.0, call.1, fanned.0, fanned.1
         );
         let session = open(&query);
@@ -77,19 +83,30 @@ fn calls_and_a_fan_out_agree_with_the_convolution_of_their_laws() {
             ("within", 100.0 * whole.within(150.0), 0.01),
         ] {
             let found = value(&session, key);
-            assert!((found / expected - 1.0).abs() < tolerance, "{query}: {key} is {found}, and not {expected}");
+            assert!(
+                (found / expected - 1.0).abs() < tolerance,
+                "{query}: {key} is {found}, and not {expected}"
+            );
         }
 
         // The fan-out's expected share of a request that takes exactly p99.
         let p99 = whole.quantile_bin(0.99);
-        let weighted: f64 = (0..=p99).map(|bin| bin as f64 * slowest.0[bin] * series.0[p99 - bin]).sum();
+        let weighted: f64 =
+            (0..=p99).map(|bin| bin as f64 * slowest.0[bin] * series.0[p99 - bin]).sum();
         let in_fan_out = 100.0 * weighted / whole.0[p99] / p99 as f64;
         match session.readouts().into_iter().find(|it| it.key == "share") {
             Some(share) => {
-                let expected = if share.label.contains("fan-out") { in_fan_out } else { 100.0 - in_fan_out };
-                assert!((share.value.unwrap() - expected).abs() < 8.0, "{query}: {share:?}, and not {expected}");
+                let expected =
+                    if share.label.contains("fan-out") { in_fan_out } else { 100.0 - in_fan_out };
+                assert!(
+                    (share.value.unwrap() - expected).abs() < 8.0,
+                    "{query}: {share:?}, and not {expected}"
+                );
             }
-            None => assert!((32.0..68.0).contains(&in_fan_out), "{query}: no cause is named for {in_fan_out}"),
+            None => assert!(
+                (32.0..68.0).contains(&in_fan_out),
+                "{query}: no cause is named for {in_fan_out}"
+            ),
         }
     }
 }
@@ -103,13 +120,16 @@ fn a_p99_below_the_median_is_raised_and_reported() {
 
 #[test]
 fn the_picture_says_that_a_p99_is_below_its_median() {
-    for (query, is_low) in
-        [("p99=5", true), ("fan-out-times=on&fan-out-p99=5", true), ("p99=10", false), ("p99=60", false)]
-    {
+    for (query, is_low) in [
+        ("p99=5", true),
+        ("fan-out-times=on&fan-out-p99=5", true),
+        ("p99=10", false),
+        ("p99=60", false),
+    ] {
         for (width, height) in [(838.0, 460.0), (358.0, 480.0)] {
-            let scene = open(&format!("request=calls&show=path&{query}")).scene(&View::sized(width, height));
-            let warns =
-                |shape: &Shape| matches!(shape, Shape::Text { text, .. } if text.contains("p99 of 5 ms is below"));
+            let scene = open(&format!("request=calls&show=path&{query}"))
+                .scene(&View::sized(width, height));
+            let warns = |shape: &Shape| matches!(shape, Shape::Text { text, .. } if text.contains("p99 of 5 ms is below"));
             assert_eq!(scene.shapes().any(warns), is_low, "{query} at {width}");
         }
     }

@@ -12,7 +12,8 @@ fn pick<T: Copy>(chance: &mut Stream, all: &[T]) -> T {
     all[chance.below(all.len() as u32) as usize]
 }
 
-/// A run with random settings and up to two random actions. Half of the runs are of calls and a fan-out.
+/// A run with random settings and up to two random actions. Half of the runs are of calls and a
+/// fan-out.
 fn random_run(chance: &mut Stream) -> Session<crate::World> {
     let other = pick(chance, &["page", "fan-out", "cache", "ocean", "trips", "connection"]);
     let mut query = format!("request={}", pick(chance, &["calls", other]));
@@ -62,14 +63,22 @@ fn picture_and_words_have_the_numbers_of_the_readouts() {
             for time in ["median", "p99"].into_iter().filter_map(said) {
                 let time = format!("{} {}", time.text, time.unit);
                 assert!(picture.contains(&time), "{link} at {width}: {time} is not in {picture}");
-                assert!(session.describe().contains(&time), "{link}: {time} is not in {}", session.describe());
+                assert!(
+                    session.describe().contains(&time),
+                    "{link}: {time} is not in {}",
+                    session.describe()
+                );
             }
             if said("series-p99").is_some() && link.contains("show=path") {
                 assert!(picture.contains("independently"), "{link} at {width}");
                 for part in ["series-p99", "parallel-p99"].into_iter().filter_map(said) {
-                    assert!(picture.contains(&format!("{} {}", part.text, part.unit)), "{link}: {part:?}, {picture}");
+                    assert!(
+                        picture.contains(&format!("{} {}", part.text, part.unit)),
+                        "{link}: {part:?}, {picture}"
+                    );
                 }
-                let cause = said("share").map_or("No single step".into(), |it| format!("spend about {}%", it.text));
+                let cause = said("share")
+                    .map_or("No single step".into(), |it| format!("spend about {}%", it.text));
                 assert!(picture.contains(&cause), "{link} at {width}: {cause} is not in {picture}");
             }
         }
@@ -79,11 +88,20 @@ fn picture_and_words_have_the_numbers_of_the_readouts() {
 /// The waterfall draws single requests, and the words give averages.
 #[test]
 fn the_drawn_requests_spend_their_time_as_the_words_say() {
-    for text in ["a: 3 × 10 ms p99 60 ms\nb: all of 20 × 10 ms p99 60 ms", "a 10 ms p99 60 ms\nb 10 ms p99 70 ms"] {
+    for text in [
+        "a: 3 × 10 ms p99 60 ms\nb: all of 20 × 10 ms p99 60 ms",
+        "a 10 ms p99 60 ms\nb 10 ms p99 70 ms",
+    ] {
         let outcome = world(text).setup.outcome();
         for row in &outcome.rows {
-            assert!((row.usual.counts - row.middle.counts).abs() < 0.05 * outcome.median, "{text}: {row:?}");
-            assert!((row.tail.counts - row.slow.counts).abs() < 0.2 * outcome.p99, "{text}: {row:?}");
+            assert!(
+                (row.usual.counts - row.middle.counts).abs() < 0.05 * outcome.median,
+                "{text}: {row:?}"
+            );
+            assert!(
+                (row.tail.counts - row.slow.counts).abs() < 0.2 * outcome.p99,
+                "{text}: {row:?}"
+            );
         }
         let total: f64 = outcome.rows.iter().map(|row| row.tail.counts).sum();
         assert!((total / outcome.p99 - 1.0).abs() < 0.04, "{text}: {total}");
@@ -92,11 +110,17 @@ fn the_drawn_requests_spend_their_time_as_the_words_say() {
 
 #[test]
 fn the_chart_is_about_the_request_after_the_actions() {
-    let session = open("show=path&path=budget%2060%20ms%0A10%20ms%20p99%2060%20ms&do=1s:more(2);2s:more(2)&t=3");
+    let session = open(
+        "show=path&path=budget%2060%20ms%0A10%20ms%20p99%2060%20ms&do=1s:more(2);2s:more(2)&t=3",
+    );
     let mut study = session.studies().pop().expect("a chart");
     study.step();
     let late = explainer::words::percent_number(1.0 - value(&session, "within") / 100.0);
-    assert!(study.chart().note.contains(&format!("; {late}% take longer")), "{}", study.chart().note);
+    assert!(
+        study.chart().note.contains(&format!("; {late}% take longer")),
+        "{}",
+        study.chart().note
+    );
 }
 
 #[test]
@@ -119,10 +143,18 @@ fn texts(scene: &Scene) -> impl Iterator<Item = (String, &Shape)> {
 fn a_step_dominates_if_its_shown_share_is_at_least_sixty_per_cent() {
     let mut is_sixty_seen = false;
     for fan_out in [40, 60, 80, 100, 150] {
-        let scene = open(&format!("calls=5&fan-out={fan_out}&p99=25&p50=4&request=calls&show=path&t=1"))
-            .scene(&View::sized(838.0, 460.0));
-        let most = texts(&scene).filter_map(|(text, _)| text.strip_suffix('%')?.parse::<u32>().ok()).max().unwrap();
-        assert_eq!(texts(&scene).any(|(text, _)| text.contains("No single step")), most < 60, "{fan_out}: {most}%");
+        let scene =
+            open(&format!("calls=5&fan-out={fan_out}&p99=25&p50=4&request=calls&show=path&t=1"))
+                .scene(&View::sized(838.0, 460.0));
+        let most = texts(&scene)
+            .filter_map(|(text, _)| text.strip_suffix('%')?.parse::<u32>().ok())
+            .max()
+            .unwrap();
+        assert_eq!(
+            texts(&scene).any(|(text, _)| text.contains("No single step")),
+            most < 60,
+            "{fan_out}: {most}%"
+        );
         is_sixty_seen |= most == 60;
     }
     assert!(is_sixty_seen);
@@ -141,13 +173,22 @@ fn replicas_are_named_in_the_picture_and_are_no_step_of_their_own() {
 #[test]
 fn on_a_phone_the_names_keep_clear_of_the_budget() {
     for budget in [30, 60, 100, 150, 180, 300] {
-        let scene = open(&format!("request=calls&show=path&budget={budget}&t=1")).scene(&View::sized(358.0, 480.0));
-        let is_upright = |(left, top, right, bottom): &(f32, f32, f32, f32)| right - left < 4.0 && bottom - top > 30.0;
-        let (x, top, _, bottom) = scene.shapes().map(Shape::bounds).find(is_upright).expect("the budget's line");
-        let is_beside = |bounds: &(f32, f32, f32, f32)| (top..bottom).contains(&bounds.1.midpoint(bounds.3));
-        let names = Vec::from_iter(texts(&scene).map(|(_, shape)| shape.bounds()).filter(is_beside));
+        let scene = open(&format!("request=calls&show=path&budget={budget}&t=1"))
+            .scene(&View::sized(358.0, 480.0));
+        let is_upright = |(left, top, right, bottom): &(f32, f32, f32, f32)| {
+            right - left < 4.0 && bottom - top > 30.0
+        };
+        let (x, top, _, bottom) =
+            scene.shapes().map(Shape::bounds).find(is_upright).expect("the budget's line");
+        let is_beside =
+            |bounds: &(f32, f32, f32, f32)| (top..bottom).contains(&bounds.1.midpoint(bounds.3));
+        let names =
+            Vec::from_iter(texts(&scene).map(|(_, shape)| shape.bounds()).filter(is_beside));
         assert_eq!(names.len(), 2, "{budget}");
-        assert!(names.iter().all(|name| x < name.0 - 2.0 || x > name.2 + 2.0), "{budget}: {x} in {names:?}");
+        assert!(
+            names.iter().all(|name| x < name.0 - 2.0 || x > name.2 + 2.0),
+            "{budget}: {x} in {names:?}"
+        );
     }
 }
 
@@ -155,6 +196,9 @@ fn on_a_phone_the_names_keep_clear_of_the_budget() {
 fn a_trip_that_the_own_request_does_not_make_is_only_a_comparison() {
     let session = open("request=trips&show=journey&path=ssd%20read&t=9");
     let heads = Vec::from_iter(session.events().iter().map(|event| event.head.clone()));
-    assert!(heads[0].starts_with("A request") && heads[1].starts_with("For comparison"), "{heads:?}");
+    assert!(
+        heads[0].starts_with("A request") && heads[1].starts_with("For comparison"),
+        "{heads:?}"
+    );
     assert!(heads[2].starts_with("SSD"), "{heads:?}");
 }

@@ -11,16 +11,24 @@ use link::Link;
 use proptest::prelude::*;
 
 fn open(text: &str) -> Session<World> {
-    let (mut session, _) = Session::<World>::open(&Link { slug: "latency".into(), ..Link::default() });
+    let (mut session, _) =
+        Session::<World>::open(&Link { slug: "latency".into(), ..Link::default() });
     session.set_text(text);
     session
 }
 
-/// Checks that no texts overlap in the main picture and in the diagram, with and without something highlighted.
-fn check(session: &mut Session<World>, (width, height): (f32, f32), size: f32) -> Result<(), String> {
+/// Checks that no texts overlap in the main picture and in the diagram, with and without something
+/// highlighted.
+fn check(
+    session: &mut Session<World>,
+    (width, height): (f32, f32),
+    size: f32,
+) -> Result<(), String> {
     for focus in session.followable().into_iter().step_by(4).map(Some).chain([None]) {
         let view = View { focus, text: size, ..View::sized(width, height) };
-        let of = |what: &str, why: String| format!("{what}, {width}×{height}, {size} px, {focus:?}: {why}");
+        let of = |what: &str, why: String| {
+            format!("{what}, {width}×{height}, {size} px, {focus:?}: {why}")
+        };
         if let Some(why) = first_overlap(&session.scene(&view)) {
             return Err(of("scene", why));
         }
@@ -37,16 +45,21 @@ fn pictures_of_every_example_can_be_read() {
         let mut session = open(&Settings { preset, ..Settings::new() }.example());
         for width in [320.0, 360.0, 540.0, 585.0, 815.0, 1_200.0] {
             for (height, size) in [(300.0, 13.0), (560.0, 13.0), (900.0, 13.0), (560.0, 19.0)] {
-                check(&mut session, (width, height), size).unwrap_or_else(|why| panic!("{preset:?}: {why}"));
+                check(&mut session, (width, height), size)
+                    .unwrap_or_else(|why| panic!("{preset:?}: {why}"));
             }
         }
     }
 }
 
-/// Descriptions of random requests, whose steps have short and long names and times. Some steps are nested.
+/// Descriptions of random requests, whose steps have short and long names and times. Some steps are
+/// nested.
 fn paths() -> impl Strategy<Value = String> {
-    let name =
-        prop_oneof!["[a-z]{1,4}", "[a-z]{3,9} [a-z]{3,9}", "[a-z]{5,9} [a-z]{5,12} to the [a-z]{5,9} [a-z]{6,9}"];
+    let name = prop_oneof![
+        "[a-z]{1,4}",
+        "[a-z]{3,9} [a-z]{3,9}",
+        "[a-z]{5,9} [a-z]{5,12} to the [a-z]{5,9} [a-z]{6,9}"
+    ];
     let unit = prop::sample::select(vec!["ns", "µs", "ms", "s"]);
     let time = (1..900u32, unit, 0..3u8).prop_map(|(n, unit, delay)| match delay {
         0 => format!("{n} {unit}"),

@@ -16,7 +16,15 @@ fn marked_lines(text: &str) -> Vec<&str> {
 
 #[test]
 fn an_unused_number_says_so_under_any_name() {
-    for name in ["miss ratio", "hit rate", "miss_ratio", "**Miss Ratio**", "- retry rate", "remaining", "zebra"] {
+    for name in [
+        "miss ratio",
+        "hit rate",
+        "miss_ratio",
+        "**Miss Ratio**",
+        "- retry rate",
+        "remaining",
+        "zebra",
+    ] {
         for amount in ["10%", "2 MB", "500/s", "1 - share", "share * 2"] {
             let line = format!("{name} = {amount}");
             let text = format!("share = 90%\ncache = 2 ms\n{line}\nshare * 40 ms");
@@ -29,7 +37,11 @@ fn an_unused_number_says_so_under_any_name() {
 #[test]
 fn a_used_number_or_a_result_is_not_marked() {
     for text in [
-        "cache = 2 ms\ndb = 40 ms\nhit rate = 95%\nmiss ratio = 1 - hit rate\ncache + miss ratio * db",
+        "cache = 2 ms\n\
+         db = 40 ms\n\
+         hit rate = 95%\n\
+         miss ratio = 1 - hit rate\n\
+         cache + miss ratio * db",
         "rate = 500/s\nwait = 20 ms\nconcurrency = rate * wait\nthreads = concurrency * 2",
         "rate = 500/s\ndb 20 ms\nconcurrency = rate * 20 ms",
         "budget 100 ms\ndb 40 ms\nleft = budget - total",
@@ -48,11 +60,14 @@ fn a_number_beside_a_load_test_says_that_it_is_not_used() {
 #[test]
 fn no_lesson_question_or_exercise_has_an_unused_number() {
     let lessons = steps(&REGISTRATION).map(|at| at.ended().annotated_text());
-    let questions = include_str!("../../questions.md").lines().filter_map(|line| line.strip_prefix("- Run: `"));
-    let exercises =
-        include_str!("../../tests/exercises.txt").lines().filter_map(|line| line.split("#/latency?").nth(1));
-    let others =
-        questions.chain(exercises).map(|query| open(&REGISTRATION, query.trim_end_matches('`')).0.annotated_text());
+    let questions =
+        include_str!("../../questions.md").lines().filter_map(|line| line.strip_prefix("- Run: `"));
+    let exercises = include_str!("../../tests/exercises.txt")
+        .lines()
+        .filter_map(|line| line.split("#/latency?").nth(1));
+    let others = questions
+        .chain(exercises)
+        .map(|query| open(&REGISTRATION, query.trim_end_matches('`')).0.annotated_text());
     for page in lessons.chain(others) {
         assert!(!page.notes.iter().any(is_marked), "{}", page.text);
     }

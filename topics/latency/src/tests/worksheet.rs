@@ -9,7 +9,8 @@ use explainer::page::Worksheet;
 use explainer::player::*;
 use explainer::{Session, View};
 
-const TYPED: &str = "3 round trips x 70 ms\ndb 20ms x 3\ncache 20\n30 disk seeks\n\nsend 5 MB over 100 Mbps";
+const TYPED: &str =
+    "3 round trips x 70 ms\ndb 20ms x 3\ncache 20\n30 disk seeks\n\nsend 5 MB over 100 Mbps";
 
 fn typed(text: &str) -> Session<World> {
     let mut session = open("show=sheet");
@@ -18,7 +19,9 @@ fn typed(text: &str) -> Session<World> {
 }
 
 fn beside_editor(text: &str) -> Scene {
-    let height = Worksheet::HEAD_PX + Worksheet::row_count(text) as u16 * Worksheet::ROW_PX + Worksheet::TOTAL_PX;
+    let height = Worksheet::HEAD_PX
+        + Worksheet::row_count(text) as u16 * Worksheet::ROW_PX
+        + Worksheet::TOTAL_PX;
     typed(text).scene(&View::sized(810.0, height.into()))
 }
 
@@ -53,7 +56,10 @@ fn the_journey_and_the_notepad_give_one_total() {
     let mut session = open("numbers=today&request=trips&show=journey");
     let total = session.annotated_text().total.unwrap().value;
     let texts = texts(&session.scene(&View::sized(810.0, 500.0)));
-    assert!(texts.iter().any(|(text, _)| text.ends_with(&format!("takes {total}"))), "{total}: {texts:?}");
+    assert!(
+        texts.iter().any(|(text, _)| text.ends_with(&format!("takes {total}"))),
+        "{total}: {texts:?}"
+    );
 }
 
 #[test]
@@ -77,7 +83,10 @@ fn the_note_predicts_the_total_of_the_changed_sheet() {
     ] {
         let total = typed(&format!("dns 7 ms\n{faster}")).annotated_text().total.unwrap().value;
         let texts = texts(&beside_editor(&format!("dns 7 ms\n{line}")));
-        assert!(texts.iter().any(|(text, _)| text.ends_with(&format!("request {total}."))), "{line}: {texts:?}");
+        assert!(
+            texts.iter().any(|(text, _)| text.ends_with(&format!("request {total}."))),
+            "{line}: {texts:?}"
+        );
     }
 }
 
@@ -97,16 +106,25 @@ fn every_button_adds_a_line_that_counts() {
 fn every_row_of_the_table_has_its_year() {
     for width in [390.0, 800.0] {
         let texts = texts(&open("show=table").scene(&View::sized(width, 640.0)));
-        let years = texts.iter().filter(|(text, _)| text.parse().is_ok_and(|year: u16| year > 1990));
+        let years =
+            texts.iter().filter(|(text, _)| text.parse().is_ok_and(|year: u16| year > 1990));
         assert_eq!(years.count(), NUMBERS.len());
     }
 }
 
 #[test]
 fn each_line_shows_its_role() {
-    let notes = typed("SLO 300 ms\nrtt = 50 ms\ntls: 2 * rtt\ndb 20 ms\ntimeout 1 s\nlog 5 ms (async)\nTotal: 90 ms")
-        .annotated_text()
-        .notes;
+    let notes = typed(
+        "SLO 300 ms\n\
+         rtt = 50 ms\n\
+         tls: 2 * rtt\n\
+         db 20 ms\n\
+         timeout 1 s\n\
+         log 5 ms (async)\n\
+         Total: 90 ms",
+    )
+    .annotated_text()
+    .notes;
     let roles = Vec::from_iter(notes.iter().map(|note| note.reading.as_str()));
     assert_eq!(
         roles,
@@ -136,7 +154,9 @@ fn retries_are_drawn_attempt_by_attempt() {
 #[test]
 fn a_retry_has_the_same_chance_as_the_first_attempt() {
     // Half of all attempts time out, and a quarter take at most 10 ms.
-    let path = std::rc::Rc::new(crate::model::path::Path::read("db 1..10000 ms, timeout 100 ms, 1 retry after 50 ms"));
+    let path = std::rc::Rc::new(crate::model::path::Path::read(
+        "db 1..10000 ms, timeout 100 ms, 1 retry after 50 ms",
+    ));
     for (share, ms) in [(0.25, 10.0), (0.625, 160.0), (0.8, 250.0)] {
         assert!((path.at(share).unwrap() / 1e6 - ms).abs() < 1e-6, "{share}");
     }

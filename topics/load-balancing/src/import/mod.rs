@@ -17,8 +17,10 @@ pub const CONFIGURATION: Import = Import {
     key: "upstream",
     kind: "upstream",
     title: "nginx or HAProxy",
-    hint: "An upstream block of nginx or a backend of HAProxy, alone or in its whole file. It sets the policy, the servers with their weights and limits, and the health checks.",
-    example: "upstream app {\n    least_conn;\n    server 192.0.2.11:8080 weight=3 max_fails=2;\n    server 192.0.2.12:8080;\n    server 192.0.2.13:8080 backup;\n}\n",
+    hint: "An upstream block of nginx or a backend of HAProxy, alone or in its whole file. It \
+           sets the policy, the servers with their weights and limits, and the health checks.",
+    example: "upstream app {\n    least_conn;\n    server 192.0.2.11:8080 weight=3 max_fails=2;\n    server 192.0.2.12:8080;\n    server 192.0.2.13:8080 backup;\n\
+         }\n",
     fit: |text| Fit::Certain.only_if(Product::of(text).is_some()),
     fields: proxy::FIELDS,
     input_mode: InputMode::Whole,
@@ -26,7 +28,8 @@ pub const CONFIGURATION: Import = Import {
     read,
 };
 
-/// A configuration says nothing about traffic. The run takes this service time, and a rate that gives this load.
+/// A configuration says nothing about traffic. The run takes this service time, and a rate that
+/// gives this load.
 const WORK_MS: usize = 400;
 const LOAD_PERCENT: usize = 70;
 /// Directives that have no effect on which server gets a request, or when.
@@ -68,7 +71,10 @@ fn read(text: &Text) -> Result<Reading, String> {
     };
     if group.servers.len() > MOST_SERVERS {
         let (name, servers) = (shorten(&group.name), count(group.servers.len(), "server"));
-        return Err(format!("The {noun} {name} has {servers}, and the run has room for {MOST_SERVERS}. Paste fewer."));
+        return Err(format!(
+            "The {noun} {name} has {servers}, and the run has room for {MOST_SERVERS}. Paste \
+             fewer."
+        ));
     }
     let (set, taken, sentences, differences) = Default::default();
     let mut run = Translation { product, group, set, taken, sentences, differences };
@@ -78,27 +84,34 @@ fn read(text: &Text) -> Result<Reading, String> {
     run.options();
     let mut findings = Vec::from_iter(proxy::logged_error(text));
     findings.extend(judge(&configuration, rules::RULES));
-    let setup = Finding::note(format!("The policy is “{}”.", policy.label())).on(group.servers.iter().map(|it| it.at));
+    let setup = Finding::note(format!("The policy is “{}”.", policy.label()))
+        .on(group.servers.iter().map(|it| it.at));
     findings.push(setup.because(std::mem::take(&mut run.sentences).join(". ") + "."));
     run.name_servers();
     run.traffic(&fleet);
     run.name_what_is_missing();
     let Translation { set, mut sentences, .. } = run;
-    let others = groups.iter().filter(|other| !std::ptr::eq(*other, group)).map(|other| other.name.as_str());
+    let others =
+        groups.iter().filter(|other| !std::ptr::eq(*other, group)).map(|other| other.name.as_str());
     if groups.len() > 1 {
-        sentences.push(format!("To run another {noun} ({}), paste it without this one", listed(others)));
+        sentences
+            .push(format!("To run another {noun} ({}), paste it without this one", listed(others)));
     }
     findings.extend(sentences.into_iter().map(|sentence| Finding::limit(sentence + ".")));
     configuration.reject_mistakes(text);
     let title = format!("Your {} {noun} {}", product.name(), shorten(&group.name));
-    let imported = Imported::new(title.trim_end(), summary(&fleet), findings).checked_for(rules::checked(product));
+    let imported = Imported::new(title.trim_end(), summary(&fleet), findings)
+        .checked_for(rules::checked(product));
     Ok(Reading::Done(imported.playing(fleet, set)))
 }
 
 fn summary(fleet: &Fleet) -> String {
-    let roles = [(Role::Ordinary, "server"), (Role::Backup, "backup"), (Role::Disabled, "disabled server")];
-    let amounts = roles.map(|(role, noun)| (fleet.0.iter().filter(|spec| spec.role == role).count(), noun));
-    Vec::from_iter(amounts.iter().filter(|it| it.0 > 0).map(|(amount, noun)| count(*amount, noun))).join(", ")
+    let roles =
+        [(Role::Ordinary, "server"), (Role::Backup, "backup"), (Role::Disabled, "disabled server")];
+    let amounts =
+        roles.map(|(role, noun)| (fleet.0.iter().filter(|spec| spec.role == role).count(), noun));
+    Vec::from_iter(amounts.iter().filter(|it| it.0 > 0).map(|(amount, noun)| count(*amount, noun)))
+        .join(", ")
 }
 
 /// The weights, made smaller in proportion if they are too large for the run.
@@ -114,10 +127,14 @@ fn fitted_weights(servers: &[Server]) -> Vec<u32> {
         }
         a
     };
-    let (divisor, heaviest) = weights.iter().fold((0, 1), |(divisor, most), it| (common(divisor, *it), most.max(*it)));
-    let scaled = |by: u64, per: u64| Vec::from_iter(weights.iter().map(|it| ((it * by + per / 2) / per).max(1)));
+    let (divisor, heaviest) =
+        weights.iter().fold((0, 1), |(divisor, most), it| (common(divisor, *it), most.max(*it)));
+    let scaled = |by: u64, per: u64| {
+        Vec::from_iter(weights.iter().map(|it| ((it * by + per / 2) / per).max(1)))
+    };
     let exact = [scaled(1, 1), scaled(1, divisor.max(1))].into_iter().find(fits);
-    let fitted = exact.unwrap_or_else(|| scaled(u64::from(MOST_TOTAL_WEIGHT) / MOST_SERVERS as u64, heaviest));
+    let fitted = exact
+        .unwrap_or_else(|| scaled(u64::from(MOST_TOTAL_WEIGHT) / MOST_SERVERS as u64, heaviest));
     fitted.into_iter().map(|weight| weight as u32).collect()
 }
 
@@ -153,13 +170,16 @@ impl<'a> Translation<'a> {
         let off = [&["no"][..], &on].concat();
         self.taken.push(name);
         let mut latest_first = self.group.directives.iter().rev();
-        latest_first.find_map(|it| it.after(&on).map(|_| true).or(it.after(&off).map(|_| false))).unwrap_or(false)
+        latest_first
+            .find_map(|it| it.after(&on).map(|_| true).or(it.after(&off).map(|_| false)))
+            .unwrap_or(false)
     }
 
     fn servers(&mut self) -> Fleet {
         let servers = &self.group.servers;
         let weights = fitted_weights(servers);
-        let has_active_checks = servers.iter().any(|server| matches!(server.check, Check::Active { .. }));
+        let has_active_checks =
+            servers.iter().any(|server| matches!(server.check, Check::Active { .. }));
         let spec = |(server, weight): (&Server, &u32)| {
             let role = match server {
                 Server { is_down: true, .. } | Server { weight: 0, .. } => Role::Disabled,
@@ -167,11 +187,14 @@ impl<'a> Translation<'a> {
                 _ => Role::Ordinary,
             };
             let max_connections = server.max_connections;
-            let spec = ServerSpec { weight: *weight, role, max_connections, ..ServerSpec::default() };
+            let spec =
+                ServerSpec { weight: *weight, role, max_connections, ..ServerSpec::default() };
             match server.check {
-                Check::Passive { max_fails, fail_timeout_ms } => {
-                    ServerSpec { max_fails, fail_timeout_s: fail_timeout_ms.div_ceil(1_000), ..spec }
-                }
+                Check::Passive { max_fails, fail_timeout_ms } => ServerSpec {
+                    max_fails,
+                    fail_timeout_s: fail_timeout_ms.div_ceil(1_000),
+                    ..spec
+                },
                 Check::None => ServerSpec { is_checked: !has_active_checks, ..spec },
                 Check::Active { .. } => spec,
             }
@@ -187,7 +210,9 @@ impl<'a> Translation<'a> {
 
     fn name_servers(&mut self) {
         let servers = self.group.servers.iter().enumerate();
-        let names = servers.map(|(index, server)| format!("{} is {}", Place::letter(index), shorten(&server.name)));
+        let names = servers.map(|(index, server)| {
+            format!("{} is {}", Place::letter(index), shorten(&server.name))
+        });
         self.sentences.push(format!("In the run, {}", Vec::from_iter(names).join("; ")));
     }
 
@@ -203,20 +228,29 @@ impl<'a> Translation<'a> {
     fn nginx_policy(&mut self) -> Policy {
         const METHODS: [&str; 5] = ["least_conn", "least_time", "ip_hash", "hash", "random"];
         self.taken.extend(METHODS);
-        let method = self.group.directives.iter().rfind(|directive| METHODS.contains(&directive.words[0].as_str()));
-        let words = Vec::from_iter(method.iter().flat_map(|directive| &directive.words).map(String::as_str));
+        let method = self
+            .group
+            .directives
+            .iter()
+            .rfind(|directive| METHODS.contains(&directive.words[0].as_str()));
+        let words = Vec::from_iter(
+            method.iter().flat_map(|directive| &directive.words).map(String::as_str),
+        );
         let (policy, difference) = match words[..] {
             ["least_conn", ..] => (Policy::LeastConnections, None),
             ["ip_hash", ..] => (Policy::IpHash, None),
-            ["least_time", ..] => {
-                (Policy::LeastTime, Some("response times are estimated in the model’s own way".into()))
-            }
-            ["random", "two", ..] => {
-                (Policy::BestOfTwo, Some("the two draws may hit the same server, and compare open requests".into()))
-            }
+            ["least_time", ..] => (
+                Policy::LeastTime,
+                Some("response times are estimated in the model’s own way".into()),
+            ),
+            ["random", "two", ..] => (
+                Policy::BestOfTwo,
+                Some("the two draws may hit the same server, and compare open requests".into()),
+            ),
             ["random", ..] => (Policy::Random, None),
             ["hash", key, ref rest @ ..] => {
-                let policy = if rest == ["consistent"] { Policy::ConsistentHash } else { Policy::UserHash };
+                let policy =
+                    if rest == ["consistent"] { Policy::ConsistentHash } else { Policy::UserHash };
                 (policy, Some(format!("the user is hashed in place of {}", shorten(key))))
             }
             _ => (Policy::RoundRobin, None),
@@ -226,7 +260,8 @@ impl<'a> Translation<'a> {
     }
 
     fn haproxy_policy(&mut self) -> Policy {
-        let balance = self.take("balance").and_then(|words| words.first().copied()).unwrap_or("roundrobin");
+        let balance =
+            self.take("balance").and_then(|words| words.first().copied()).unwrap_or("roundrobin");
         let hash_type = self.take("hash-type").unwrap_or_default();
         let is_consistent = hash_type.first() == Some(&"consistent");
         let hash = if is_consistent { Policy::HaproxyConsistent } else { Policy::HaproxySource };
@@ -235,7 +270,9 @@ impl<'a> Translation<'a> {
             "static-rr" => (Policy::HaproxyStaticRr, balance),
             "leastconn" => (Policy::HaproxyLeastConn, balance),
             "first" => (Policy::HaproxyFirst, balance),
-            "random" => (Policy::HaproxyRandom, if balance == "random" { balance } else { "random(2)" }),
+            "random" => {
+                (Policy::HaproxyRandom, if balance == "random" { balance } else { "random(2)" })
+            }
             "source" | "uri" | "url_param" | "hdr" | "hash" | "rdp-cookie" => (hash, "source"),
             _ => (Policy::HaproxyRoundRobin, "roundrobin"),
         };
@@ -261,22 +298,31 @@ impl<'a> Translation<'a> {
                 self.differences.push("all checks have the timing of the first".into());
             }
             let interval = self.set_nearest(Setting::ProbeInterval, "inter", interval_ms, 1_000);
-            let (fall, rise) =
-                (self.set_nearest(Setting::Fall, "fall", fall, 1), self.set_nearest(Setting::Rise, "rise", rise, 1));
+            let (fall, rise) = (
+                self.set_nearest(Setting::Fall, "fall", fall, 1),
+                self.set_nearest(Setting::Rise, "rise", rise, 1),
+            );
             let (health, what) = match asks_for_page {
                 true => (HealthChecks::Probes, "sends a request"),
                 false => (HealthChecks::Connect, "only opens a connection"),
             };
             (health, format!("A health check {what} every {interval} s (fall {fall}, rise {rise})"))
-        } else if !checks.iter().any(|check| matches!(check, Check::Passive { max_fails: 1.., .. })) {
+        } else if !checks.iter().any(|check| matches!(check, Check::Passive { max_fails: 1.., .. }))
+        {
             (HealthChecks::None, "There are no health checks".into())
         } else if conditions.iter().any(|condition| condition.starts_with("http_5")) {
             if !["http_500", "http_503"].iter().all(|status| conditions.contains(status)) {
                 self.differences.push("every error response counts, whatever its status".into());
             }
-            (HealthChecks::PassiveErrors, "Failed connections and error responses take a server out".into())
+            (
+                HealthChecks::PassiveErrors,
+                "Failed connections and error responses take a server out".into(),
+            )
         } else {
-            (HealthChecks::Passive, "Failed connections take a server out, but error responses do not".into())
+            (
+                HealthChecks::Passive,
+                "Failed connections take a server out, but error responses do not".into(),
+            )
         };
         self.set(Setting::HealthChecks, health.word());
         self.sentences.push(sentence);
@@ -286,12 +332,18 @@ impl<'a> Translation<'a> {
     }
 
     fn options(&mut self) {
-        let is_sticky = ["cookie", "stick on", "sticky"].map(|name| self.take(name).is_some()).contains(&true);
+        let is_sticky =
+            ["cookie", "stick on", "sticky"].map(|name| self.take(name).is_some()).contains(&true);
         let uses_all_backups = self.take_option("option allbackups");
         for (setting, is_on, [off, on], sentence) in [
             (Setting::Sessions, is_sticky, ["shared", "sticky"], "Sessions are sticky"),
             (Setting::Layer, self.group.is_tcp, ["7", "4"], "The balancer works at layer 4"),
-            (Setting::UsesAllBackups, uses_all_backups, ["off", "on"], "All backups are used at once"),
+            (
+                Setting::UsesAllBackups,
+                uses_all_backups,
+                ["off", "on"],
+                "All backups are used at once",
+            ),
         ] {
             self.set(setting, if is_on { on } else { off });
             if is_on {
@@ -300,16 +352,28 @@ impl<'a> Translation<'a> {
         }
         let servers = &self.group.servers;
         let slow_start_ms = servers.iter().map(|server| server.slow_start_ms).max().unwrap_or(0);
-        if let seconds @ 1.. = self.set_nearest(Setting::SlowStart, "slow start", slow_start_ms, 1_000) {
+        if let seconds @ 1.. =
+            self.set_nearest(Setting::SlowStart, "slow start", slow_start_ms, 1_000)
+        {
             self.sentences.push(format!("Slow start takes {seconds} s, for every server"));
         }
-        if self.product == Product::Haproxy && servers.iter().any(|server| server.max_connections > 0) {
+        if self.product == Product::Haproxy
+            && servers.iter().any(|server| server.max_connections > 0)
+        {
             let timeout = self.take("timeout queue").or_else(|| self.take("timeout connect"));
-            let timeout_ms = timeout.and_then(|words| proxy::haproxy_time_ms(words.first()?)).filter(|ms| *ms > 0);
+            let timeout_ms = timeout
+                .and_then(|words| proxy::haproxy_time_ms(words.first()?))
+                .filter(|ms| *ms > 0);
             // Without either timeout, HAProxy lets a request wait for ever.
-            let seconds =
-                self.set_nearest(Setting::QueueTimeout, "the wait in the queue", timeout_ms.unwrap_or(u32::MAX), 1_000);
-            self.sentences.push(format!("If the servers are full, a request waits up to {seconds} s in the balancer"));
+            let seconds = self.set_nearest(
+                Setting::QueueTimeout,
+                "the wait in the queue",
+                timeout_ms.unwrap_or(u32::MAX),
+                1_000,
+            );
+            self.sentences.push(format!(
+                "If the servers are full, a request waits up to {seconds} s in the balancer"
+            ));
         }
     }
 
@@ -328,7 +392,8 @@ impl<'a> Translation<'a> {
         }
         self.set(Setting::RouteByPath, "off");
         self.sentences.push(format!(
-            "The run assumes a capacity that follows the weight, {WORK_MS} ms of work per request, and a rate of {} a second unless you load request times",
+            "The run assumes a capacity that follows the weight, {WORK_MS} ms of work per \
+             request, and a rate of {} a second unless you load request times",
             grouped(rate as i64)
         ));
     }
@@ -338,10 +403,12 @@ impl<'a> Translation<'a> {
             self.sentences.push(format!("The run differs: {}", self.differences.join("; ")));
         }
         let name = |words: &[String]| {
-            let length = if matches!(words[0].as_str(), "option" | "timeout" | "stick") { 2 } else { 1 };
+            let length =
+                if matches!(words[0].as_str(), "option" | "timeout" | "stick") { 2 } else { 1 };
             words[..length.min(words.len())].join(" ")
         };
-        let directives = Vec::from_iter(self.group.directives.iter().map(|directive| name(&directive.words)));
+        let directives =
+            Vec::from_iter(self.group.directives.iter().map(|directive| name(&directive.words)));
         let options = self.group.servers.iter().flat_map(|server| &server.other_options);
         let is_missing = |name: &&str| {
             name.starts_with(char::is_lowercase)
@@ -350,7 +417,8 @@ impl<'a> Translation<'a> {
                 && !IRRELEVANT.contains(name)
         };
         // The group's own directives come last, and matter more than inherited ones.
-        let missing = listed(options.chain(directives.iter().rev()).map(String::as_str).filter(is_missing));
+        let missing =
+            listed(options.chain(directives.iter().rev()).map(String::as_str).filter(is_missing));
         if !missing.is_empty() {
             self.sentences.push(format!("Not in the model: {missing}"));
         }

@@ -49,7 +49,10 @@ fn draw_name(sketch: &mut Sketch, lane: &Lane, dial: Dial, gate: usize) {
     let layer = if is_layer_4 { 4 } else { 7 };
     let with_layer = format!("{name}, layer {layer}");
     let longest = if is_layer_4 || lane.shown.layer { &with_layer } else { &name };
-    sketch.label(Text::name(longest).or(&name).shrinking(), Place::inside(dial.name.padded(-sketch.space.medium, 0.0)));
+    sketch.label(
+        Text::name(longest).or(&name).shrinking(),
+        Place::inside(dial.name.padded(-sketch.space.medium, 0.0)),
+    );
 }
 
 fn draw_housing(sketch: &mut Sketch, dial: Dial, style: Style) {
@@ -63,7 +66,8 @@ fn draw_housing(sketch: &mut Sketch, dial: Dial, style: Style) {
 /// The number of requests that wait for a server with a free connection, on the rim of the housing.
 fn draw_waiting(sketch: &mut Sketch, dial: Dial, waiting: usize) {
     if waiting > 0 {
-        let text = Text::tag(&format!("{} waiting", grouped(waiting as i64)), Look::Solid(Token::Ink));
+        let text =
+            Text::tag(&format!("{} waiting", grouped(waiting as i64)), Look::Solid(Token::Ink));
         let rim = dial.area.bottom_part(PILL_HEIGHT * sketch.em);
         sketch.label(text.important(), Place::at(rim.middle()).or(Place::at(rim.left_middle())));
     }
@@ -87,7 +91,8 @@ fn draw_report_timer(sketch: &mut Sketch, lane: &Lane, dial: Dial) {
     }
 }
 
-/// The machine without the address: it listens, counts the silence, or has crashed and been replaced.
+/// The machine without the address: it listens, counts the silence, or has crashed and been
+/// replaced.
 fn draw_spare(sketch: &mut Sketch, lane: &Lane, dial: Dial) {
     let pool = lane.pool;
     let area = dial.area;
@@ -103,7 +108,10 @@ fn draw_spare(sketch: &mut Sketch, lane: &Lane, dial: Dial) {
         let left = pool.dead_until.saturating_sub(lane.now());
         let ring = area.fitted(1.0).scaled(0.8);
         sketch.timer_ring(ring.middle(), ring.h / 2.0, between(left, 0, TAKEOVER), Token::Orange);
-        sketch.label(Text::name(&seconds(left)).scaled(1.5).shrinking(), Place::inside(ring.scaled(0.85)));
+        sketch.label(
+            Text::name(&seconds(left)).scaled(1.5).shrinking(),
+            Place::inside(ring.scaled(0.85)),
+        );
     } else {
         sketch.label(Text::soft("stands by").or("waits"), Place::inside(area));
     }
@@ -116,7 +124,8 @@ fn draw_heartbeat(sketch: &mut Sketch, lane: &Lane, is_beating: bool) {
     /// How far from its top a disc's rim is at that place.
     const RIM: f32 = 0.23;
     const WIDEST_PULSE: Em = Em(1.4);
-    const PULSE: [(f32, f32); 6] = [(0.5, 0.0), (0.5, 0.33), (0.0, 0.42), (1.0, 0.58), (0.5, 0.67), (0.5, 1.0)];
+    const PULSE: [(f32, f32); 6] =
+        [(0.5, 0.0), (0.5, 0.33), (0.0, 0.42), (1.0, 0.58), (0.5, 0.67), (0.5, 1.0)];
     let upper = lane.plan.dials[0];
     let Some(lower) = lane.plan.standby else { return };
     let rim = if upper.is_disc() { RIM } else { 0.0 };
@@ -127,12 +136,16 @@ fn draw_heartbeat(sketch: &mut Sketch, lane: &Lane, is_beating: bool) {
     }
     let widest = WIDEST_PULSE * sketch.em;
     let width = lerp(widest, widest / 3.0, between(lane.now() % SECOND, 0, SECOND));
-    sketch.path(&Path::in_area(link.padded(-width / 2.0, 0.0), &PULSE), Style::line(Token::Green, MEDIUM));
+    sketch.path(
+        &Path::in_area(link.padded(-width / 2.0, 0.0), &PULSE),
+        Style::line(Token::Green, MEDIUM),
+    );
     let end = link.middle().moved(-widest / 2.0, sketch.em);
     sketch.label(Text::soft("heartbeat").optional(), Place::ending_at(end).within(end.x));
 }
 
-/// The address stands at the corner of its machine that is turned away from the other machine, or else beside its name.
+/// The address stands at the corner of its machine that is turned away from the other machine, or
+/// else beside its name.
 fn draw_address(sketch: &mut Sketch, dial: Dial, spare: Dial) {
     const HALF_OF_NAME: Em = Em(2.8);
     let em = sketch.em;
@@ -140,5 +153,8 @@ fn draw_address(sketch: &mut Sketch, dial: Dial, spare: Dial) {
     let corner = if dial.area.y < spare.area.y { inner.top_left() } else { inner.bottom_left() };
     let beside_name = dial.name.bottom_middle().moved(HALF_OF_NAME * em, -(PILL_HEIGHT * em) / 2.0);
     let place = Place::ending_at(corner).within(corner.x).or(Place::starting_at(beside_name));
-    sketch.label(Text::tag(ADDRESS, Look::Solid(Token::Ink)), place.or(Place::at(dial.area.bottom_middle())));
+    sketch.label(
+        Text::tag(ADDRESS, Look::Solid(Token::Ink)),
+        place.or(Place::at(dial.area.bottom_middle())),
+    );
 }

@@ -1,4 +1,5 @@
-//! The left edge: the requests that are about to arrive, the users who send them, and the requests that are refused.
+//! The left edge: the requests that are about to arrive, the users who send them, and the requests
+//! that are refused.
 
 use super::faces::draw_cookie;
 use super::lane::Lane;
@@ -74,12 +75,14 @@ fn stream_style(sketch: &Sketch, rate: u64) -> Style {
     Style::line(WIRE, WIDTH_PER_DECADE * sketch.em * libm::log10f(rate as f32 / RATE_WITHOUT_WIDTH))
 }
 
-/// Names the requests, and shows their users as a crowd if these matter but are too many to draw one by one.
+/// Names the requests, and shows their users as a crowd if these matter but are too many to draw
+/// one by one.
 fn draw_source(sketch: &mut Sketch, lane: &Lane) {
     let Sketch { em, space, .. } = *sketch;
     let area = lane.plan.clients;
     let (above, below) = area.split_top(source(lane).y - area.y);
-    let caption = Place::aligned_in(below.split_top(LARGEST_REQUEST_RADIUS * em + space.medium).1, 0.0, 0.0);
+    let caption =
+        Place::aligned_in(below.split_top(LARGEST_REQUEST_RADIUS * em + space.medium).1, 0.0, 0.0);
     if lane.shown.users {
         let users = user_count(lane);
         sketch.label(Text::soft(&format!("{} users", grouped(users as i64))).wrapping(), caption);
@@ -94,7 +97,11 @@ fn draw_source(sketch: &mut Sketch, lane: &Lane) {
 fn source(lane: &Lane) -> Point {
     const INDENT_PX: f32 = 8.0;
     let plan = lane.plan;
-    let machines = plan.dials.iter().chain(&plan.standby).fold(plan.dials[0].area, |all, dial| all.union(dial.area));
+    let machines = plan
+        .dials
+        .iter()
+        .chain(&plan.standby)
+        .fold(plan.dials[0].area, |all, dial| all.union(dial.area));
     Point::new(plan.clients.x + INDENT_PX.min(plan.clients.w / 2.0), machines.middle().y)
 }
 
@@ -127,7 +134,11 @@ fn places_of(sketch: &Sketch, lane: &Lane, user: usize) -> [Area; 4] {
         cell,
         number,
         figure,
-        rest.left_part(if has_cookie { size.max(LOWEST_USER * em) + sketch.space.tiny } else { 0.0 }),
+        rest.left_part(if has_cookie {
+            size.max(LOWEST_USER * em) + sketch.space.tiny
+        } else {
+            0.0
+        }),
     ]
 }
 
@@ -144,8 +155,10 @@ fn draw_user(sketch: &mut Sketch, lane: &Lane, user: usize) {
     let pool = lane.pool;
     let state = pool.users.get(user).copied().unwrap_or_default();
     if !pool.settings.keeps_connections() {
-        let is_latest = lane.decision(pool.gate_of(user)).is_some_and(|it| usize::from(it.user) == user);
-        let style = if is_latest { Style::line(Token::Ink, MEDIUM) } else { Style::line(QUIET, HAIRLINE) };
+        let is_latest =
+            lane.decision(pool.gate_of(user)).is_some_and(|it| usize::from(it.user) == user);
+        let style =
+            if is_latest { Style::line(Token::Ink, MEDIUM) } else { Style::line(QUIET, HAIRLINE) };
         sketch.path(&way_in(sketch, lane, user), style);
     }
     let [cell, number, figure, cookie] = places_of(sketch, lane, user);
@@ -156,7 +169,8 @@ fn draw_user(sketch: &mut Sketch, lane: &Lane, user: usize) {
     if let Some(process) = state.session.filter(|_| !cookie.is_empty()) {
         draw_cookie(sketch, cookie.middle(), cookie.shorter_side() / 2.0, process.server);
     }
-    let under = Area { y: figure.middle().y + figure.w / 2.0, h: (cell.h - figure.w) * 0.75, ..cell };
+    let under =
+        Area { y: figure.middle().y + figure.w / 2.0, h: (cell.h - figure.w) * 0.75, ..cell };
     draw_lost_logins(sketch, under, state.sessions_lost);
 }
 
@@ -181,9 +195,12 @@ fn draw_lost_logins(sketch: &mut Sketch, area: Area, lost: usize) {
 /// Requests that a balancer has just refused bounce off it.
 fn draw_refusals(sketch: &mut Sketch, lane: &Lane) {
     const MOST: usize = 4;
-    let recent = lane.system.hops.iter().rev().take_while(|hop| hop.at + REFUSAL_SHOWN > lane.now());
-    for (nth, hop) in
-        recent.filter(|hop| hop.from == hop.to && matches!(hop.to, flow::Place::Gate(_))).take(MOST).enumerate()
+    let recent =
+        lane.system.hops.iter().rev().take_while(|hop| hop.at + REFUSAL_SHOWN > lane.now());
+    for (nth, hop) in recent
+        .filter(|hop| hop.from == hop.to && matches!(hop.to, flow::Place::Gate(_)))
+        .take(MOST)
+        .enumerate()
     {
         let dial = lane.dial_of(lane.pool.gate_of(hop.request.user.into()));
         let share = (nth + 1) as f32 / MOST as f32;

@@ -1,4 +1,5 @@
-//! The words around a lane: its policy, its result, its latest picks, the titles of its columns, and the legend.
+//! The words around a lane: its policy, its result, its latest picks, the titles of its columns,
+//! and the legend.
 
 use super::lane::{Lane, draw_chip};
 use super::layout::{Form, Heading};
@@ -15,8 +16,10 @@ pub fn draw(sketch: &mut Sketch, lane: &Lane) {
     let Sketch { em, space, .. } = *sketch;
     let settings = &lane.pool.settings;
     // Two lanes differ only in their policy, so they keep its name.
-    let is_named_by_cookie = settings.sessions == Sessions::Sticky && settings.beside.policy().is_none();
-    let is_beside_haproxy = settings.beside.policy().is_some_and(|other| other.haproxy_method().is_some());
+    let is_named_by_cookie =
+        settings.sessions == Sessions::Sticky && settings.beside.policy().is_none();
+    let is_beside_haproxy =
+        settings.beside.policy().is_some_and(|other| other.haproxy_method().is_some());
     let policy = Text::name(match settings.policy {
         _ if is_named_by_cookie => "Sticky sessions",
         Policy::RoundRobin if is_beside_haproxy => "nginx round robin",
@@ -32,7 +35,8 @@ pub fn draw(sketch: &mut Sketch, lane: &Lane) {
     let result = result.or(&shorter).shrinking();
     match lane.plan.heading {
         (Heading::UnderBalancer, area) => {
-            let line = |nth: f32| area.top_part(LINE_HEIGHT * em).moved(0.0, nth * (LINE_HEIGHT * em));
+            let line =
+                |nth: f32| area.top_part(LINE_HEIGHT * em).moved(0.0, nth * (LINE_HEIGHT * em));
             sketch.label(policy.scaled(1.1).shrinking(), Place::at(line(0.0).middle()));
             sketch.label(result, Place::inside(line(1.0)));
             if lane.shown.picks {
@@ -62,7 +66,12 @@ fn result(lane: &Lane) -> String {
         let refused = pool.trail.refused_by_balancer;
         return if refused > 0 { format!("{} refused", count(refused, "request")) } else { failed };
     }
-    system.stats.latency.mean().map(|mean| format!("mean latency {}", milliseconds(mean))).unwrap_or_default()
+    system
+        .stats
+        .latency
+        .mean()
+        .map(|mean| format!("mean latency {}", milliseconds(mean)))
+        .unwrap_or_default()
 }
 
 /// The servers of the latest requests, from left to right.
@@ -71,12 +80,17 @@ fn draw_picks(sketch: &mut Sketch, lane: &Lane, line: Area) {
     let title = Text::soft("latest picks").optional();
     let chips = Track::fixed((line.h + space.tiny) * PICKS_KEPT as f32);
     let rest = Track::rest().only_if(lane.plan.heading.0 != Heading::UnderBalancer);
-    let [words, chips, _] = line.columns(space.small, [Track::fixed(sketch.width_of(&title)).optional(), chips, rest]);
+    let [words, chips, _] =
+        line.columns(space.small, [Track::fixed(sketch.width_of(&title)).optional(), chips, rest]);
     sketch.label(title, Place::right_in(words));
     sketch.keep_clear(chips);
     let picks = &lane.pool.trail.picks;
     for (index, server) in picks.iter().enumerate() {
-        let look = if index + 1 == picks.len() { Look::Solid(hue(*server)) } else { Look::Tinted(hue(*server)) };
+        let look = if index + 1 == picks.len() {
+            Look::Solid(hue(*server))
+        } else {
+            Look::Tinted(hue(*server))
+        };
         draw_chip(sketch, chips.grid(PICKS_KEPT, 1, space.tiny).cell(index), *server, look);
     }
 }
@@ -95,7 +109,8 @@ pub fn draw_column_titles(sketch: &mut Sketch, lane: &Lane) {
     }
     let card = above(seat.card).padded(space.small, 0.0);
     if lane.shown.speed {
-        sketch.label(Text::soft("speed").optional(), Place::right_in(card.padded(space.medium, 0.0)));
+        sketch
+            .label(Text::soft("speed").optional(), Place::right_in(card.padded(space.medium, 0.0)));
     }
 }
 
@@ -105,10 +120,15 @@ pub fn draw_legend(sketch: &mut Sketch, area: Area, lane: &Lane) {
     let words = |words| Text::soft(words).optional();
     let mut keys = Vec::new();
     if settings.sends_probes() && settings.health_checks != HealthChecks::Connect {
-        keys.push(Key::drawn(words("probe"), Em(1.0), |sketch, sign| sketch.heart(sign.middle(), sign.w / 2.0)));
+        keys.push(Key::drawn(words("probe"), Em(1.0), |sketch, sign| {
+            sketch.heart(sign.middle(), sign.w / 2.0)
+        }));
     }
     if !has_rows && (0..lane.plan.seats.len()).any(|server| lane.marks_report(server)) {
-        keys.push(Key::line(words("queue at the last report").or("reported queue"), reported_style()));
+        keys.push(Key::line(
+            words("queue at the last report").or("reported queue"),
+            reported_style(),
+        ));
     }
     if !area.is_empty() {
         sketch.legend(area, keys);

@@ -7,7 +7,9 @@ use explainer::settings::Choice;
 use explainer::words::milliseconds;
 use sim::{MS, Micros, SECOND};
 use sketch::sizes::{HAIRLINE, LINE_HEIGHT, THICK};
-use sketch::{Area, Band, Em, Path, Place, Point, Series, Sketch, Style, Text, TimeChart, Track, WIRE};
+use sketch::{
+    Area, Band, Em, Path, Place, Point, Series, Sketch, Style, Text, TimeChart, Track, WIRE,
+};
 
 /// The time that the chart of errors covers.
 const WINDOW: Micros = 10 * SECOND;
@@ -24,10 +26,13 @@ struct Axis {
 
 impl Axis {
     fn new(area: Area, lanes: &[Lane]) -> Axis {
-        let service_time = lanes.first().map_or(MS, |lane| lane.pool.settings.service_time.micros());
+        let service_time =
+            lanes.first().map_or(MS, |lane| lane.pool.settings.service_time.micros());
         let lowest = (10 as Micros).pow((service_time / 10).max(MS / 10).ilog10());
-        let slowest =
-            lanes.iter().filter_map(|lane| lane.system.stats.latency.percentile(99)).fold(lowest, Micros::max);
+        let slowest = lanes
+            .iter()
+            .filter_map(|lane| lane.system.stats.latency.percentile(99))
+            .fold(lowest, Micros::max);
         Axis { area, lowest, decades: ((slowest / lowest).ilog10() + 1).max(3) }
     }
 
@@ -39,16 +44,21 @@ impl Axis {
 
 /// The row for the latencies of this many lanes, with their axis.
 pub fn latency_row(sketch: &Sketch, lanes: usize) -> Track {
-    Track::fixed((STRIP_HEIGHT * sketch.em + 2.0 * sketch.space.tiny) * lanes as f32 + LINE_HEIGHT * sketch.em)
+    Track::fixed(
+        (STRIP_HEIGHT * sketch.em + 2.0 * sketch.space.tiny) * lanes as f32
+            + LINE_HEIGHT * sketch.em,
+    )
 }
 
-/// For each lane, a stroke for each of the latest requests, and marks at the percentiles of the whole run.
+/// For each lane, a stroke for each of the latest requests, and marks at the percentiles of the
+/// whole run.
 pub fn draw_latencies(sketch: &mut Sketch, area: Area, lanes: &[Lane]) {
     let Sketch { em, space, .. } = *sketch;
     let (strips, foot) = area.split_bottom(LINE_HEIGHT * em);
     let title = Text::soft("latency");
     let policy = |lane: &Lane| Text::name(lane.pool.settings.policy.label()).small();
-    let longest = lanes.iter().fold(0.0, |longest, lane| sketch.width_of(&policy(lane)).max(longest));
+    let longest =
+        lanes.iter().fold(0.0, |longest, lane| sketch.width_of(&policy(lane)).max(longest));
     let has_policies = lanes.len() > 1 && longest <= area.w / 4.0;
     let names_width = if has_policies { longest } else { sketch.width_of(&title) + space.large };
     let [names, plot] = strips.columns(space.large, [Track::fixed(names_width), Track::rest()]);
@@ -83,7 +93,8 @@ pub fn draw_latencies(sketch: &mut Sketch, area: Area, lanes: &[Lane]) {
     }
 }
 
-/// Marks p50, p90 and p99. Each label stands above its mark, or as near to it as the other labels allow.
+/// Marks p50, p90 and p99. Each label stands above its mark, or as near to it as the other labels
+/// allow.
 fn draw_percentiles(sketch: &mut Sketch, lane: &Lane, axis: &Axis, strip: Area) {
     let Sketch { em, space, .. } = *sketch;
     let (mut free, marks) = strip.split_top(em);
@@ -95,9 +106,14 @@ fn draw_percentiles(sketch: &mut Sketch, lane: &Lane, axis: &Axis, strip: Area) 
         let words = format!("p{percent} {}", milliseconds(latency));
         let text = if percent == 99 { Text::name(&words) } else { Text::new(&words) }.small();
         let w = sketch.width_of(&text);
-        // The labels of p90 and p99 reach away from each other, because their marks are often close.
+        // The labels of p90 and p99 reach away from each other, because their marks are often
+        // close.
         let x = if percent == 99 { top.x - em / 2.0 } else { top.x + em / 2.0 - w };
-        let label = Area { x: x.max(free.x + labels_before * (w + space.medium)).min(free.right() - w), w, ..free };
+        let label = Area {
+            x: x.max(free.x + labels_before * (w + space.medium)).min(free.right() - w),
+            w,
+            ..free
+        };
         sketch.label(text, Place::inside(label));
         let foot = Point::new(top.x.max(label.x).min(label.right()), label.bottom());
         sketch.line(foot, top, Style::line(WIRE, HAIRLINE));
@@ -110,15 +126,26 @@ pub fn draw_tails(sketch: &mut Sketch, area: Area, lanes: &[Lane]) {
     const BAR_OF_ROW: f32 = 0.65;
     let percentile = |lane: &Lane, percent| lane.system.stats.latency.percentile(percent);
     let longest = lanes.iter().filter_map(|lane| percentile(lane, 99)).fold(1, Micros::max);
-    let [marks, times] = ["p99", "88,888 ms"].map(|widest| Track::fixed(sketch.width_of(&Text::name(widest))));
-    let [names, marks, bars, _] = area.columns(sketch.space.medium, [Track::rest(), marks, Track::share(2.5), times]);
+    let [marks, times] =
+        ["p99", "88,888 ms"].map(|widest| Track::fixed(sketch.width_of(&Text::name(widest))));
+    let [names, marks, bars, _] =
+        area.columns(sketch.space.medium, [Track::rest(), marks, Track::share(2.5), times]);
     let rows = area.grid(1, lanes.len(), sketch.space.small);
     for ((lane, rows), position) in lanes.iter().zip(rows.cells()).zip(["upper", "lower"]) {
-        let name = Text::name(lane.pool.settings.policy.label()).or(if lanes.len() > 1 { position } else { "latency" });
+        let name = Text::name(lane.pool.settings.policy.label()).or(if lanes.len() > 1 {
+            position
+        } else {
+            "latency"
+        });
         sketch.label(name.small().optional(), Place::left_in(names.in_row(rows)));
-        for (index, (percent, colour)) in [(50, Token::Soft), (99, Token::Red)].into_iter().enumerate() {
+        for (index, (percent, colour)) in
+            [(50, Token::Soft), (99, Token::Red)].into_iter().enumerate()
+        {
             let row = rows.row(index, 2);
-            sketch.label(Text::name(&format!("p{percent}")).small().ink(colour), Place::left_in(marks.in_row(row)));
+            sketch.label(
+                Text::name(&format!("p{percent}")).small().ink(colour),
+                Place::left_in(marks.in_row(row)),
+            );
             let Some(latency) = percentile(lane, percent) else { continue };
             let bar = bars.in_row(row).left_part(bars.w * latency as f32 / longest as f32);
             sketch.rect(bar.flattened_to(BAR_OF_ROW * row.h), 0.0, Style::filled(colour));
@@ -130,15 +157,22 @@ pub fn draw_tails(sketch: &mut Sketch, area: Area, lanes: &[Lane]) {
 pub fn draw_errors(sketch: &mut Sketch, area: Area, lanes: &[Lane]) {
     let Some(first) = lanes.first() else { return };
     let from = first.now().saturating_sub(WINDOW);
-    let errors = |lane: &Lane| lane.system.per_second(from, |counts| counts.failed + counts.refused);
+    let errors =
+        |lane: &Lane| lane.system.per_second(from, |counts| counts.failed + counts.refused);
     let (title, lines) = match lanes.get(1) {
         Some(second) => (
             "errors a second",
-            [("upper lane", Token::Soft, errors(first)), ("lower lane", Token::Red, errors(second))],
+            [
+                ("upper lane", Token::Soft, errors(first)),
+                ("lower lane", Token::Red, errors(second)),
+            ],
         ),
         None => {
             let good = first.system.per_second(from, |counts| counts.good);
-            ("requests a second", [("succeed", Token::Green, good), ("fail", Token::Red, errors(first))])
+            (
+                "requests a second",
+                [("succeed", Token::Green, good), ("fail", Token::Red, errors(first))],
+            )
         }
     };
     let series = lines.each_ref().map(|(label, colour, values)| Series {
@@ -150,8 +184,14 @@ pub fn draw_errors(sketch: &mut Sketch, area: Area, lanes: &[Lane]) {
     let mut bands = first.system.fault_bands("");
     let outage = if first.pool.settings.has_standby { TAKEOVER } else { first.now() };
     let crashes = first.pool.trail.balancer_crashes.iter();
-    bands.extend(crashes.map(|at| Band { from: *at, until: first.now().min(at + outage), label: "no balancer" }));
+    bands.extend(crashes.map(|at| Band {
+        from: *at,
+        until: first.now().min(at + outage),
+        label: "no balancer",
+    }));
     let to = from + WINDOW;
-    sketch
-        .time_chart(area, &TimeChart { title, from, to, series: &series, least_top: 0.0, limit: None, bands: &bands });
+    sketch.time_chart(
+        area,
+        &TimeChart { title, from, to, series: &series, least_top: 0.0, limit: None, bands: &bands },
+    );
 }

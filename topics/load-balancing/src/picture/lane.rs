@@ -24,12 +24,15 @@ impl Lane<'_> {
         self.system.now
     }
 
-    /// The dial of the machine that has a balancer's address. The first balancer and its standby change places at each
-    /// takeover.
+    /// The dial of the machine that has a balancer's address. The first balancer and its standby
+    /// change places at each takeover.
     pub fn dial_of(&self, gate: usize) -> Dial {
         let is_waiting = !self.pool.is_balancer_up(0, self.now());
         let takeovers = self.pool.trail.balancer_crashes.len().saturating_sub(is_waiting.into());
-        self.plan.standby.filter(|_| gate == 0 && takeovers % 2 == 1).unwrap_or(self.plan.dials[gate])
+        self.plan
+            .standby
+            .filter(|_| gate == 0 && takeovers % 2 == 1)
+            .unwrap_or(self.plan.dials[gate])
     }
 
     /// The dial of the first balancer's other machine, which stands by or has been replaced.
@@ -47,7 +50,8 @@ impl Lane<'_> {
     }
 
     pub fn is_chosen(&self, server: usize) -> bool {
-        (0..self.pool.balancers.len()).any(|gate| self.decision(gate).is_some_and(|it| it.server == server))
+        (0..self.pool.balancers.len())
+            .any(|gate| self.decision(gate).is_some_and(|it| it.server == server))
     }
 
     /// The way from a balancer to the entrance of a server's queue.
@@ -58,12 +62,16 @@ impl Lane<'_> {
             Form::Rows => Path::at(from).sweep_to(to),
             Form::Columns { rail } => {
                 let corner = Point { y: rail.y, ..to };
-                Path::at(from).sweep_to(rail).line_to(corner.left(to.y - rail.y)).bend_to(corner, to)
+                Path::at(from)
+                    .sweep_to(rail)
+                    .line_to(corner.left(to.y - rail.y))
+                    .bend_to(corner, to)
             }
         }
     }
 
-    /// The radius of a request, whose area is its work. `largest` is the most that there is room for.
+    /// The radius of a request, whose area is its work. `largest` is the most that there is room
+    /// for.
     pub fn radius_of(&self, work: Micros, largest: f32) -> f32 {
         const SMALLEST_PX: f32 = 2.0;
         (largest * self.share_of(work).sqrt()).max(SMALLEST_PX).min(largest)
@@ -81,7 +89,8 @@ impl Lane<'_> {
         (work as f32 / settings.service_time.micros().max(1) as f32 / most_work).min(1.0)
     }
 
-    /// Whether a column has a mark at its reported length. Of two lanes, only a queue that stands out has one.
+    /// Whether a column has a mark at its reported length. Of two lanes, only a queue that stands
+    /// out has one.
     pub fn marks_report(&self, server: usize) -> bool {
         let is_alone = self.pool.settings.beside.policy().is_none();
         self.report_age().is_some() && (is_alone || self.pool.trail.jam == Some(server))
@@ -117,7 +126,10 @@ pub fn letter(server: usize) -> String {
 /// A small square with a server's letter, which is left out if it does not fit.
 pub fn draw_chip(sketch: &mut Sketch, area: Area, server: usize, look: Look) {
     sketch.rect(area, area.shorter_side() / 4.0, look.style());
-    sketch.label(Text::name(&letter(server)).small().ink(look.text()).optional(), Place::inside(area));
+    sketch.label(
+        Text::name(&letter(server)).small().ink(look.text()).optional(),
+        Place::inside(area),
+    );
 }
 
 /// The look of a server in a balancer's reckoning.

@@ -1,4 +1,5 @@
-//! Where everything stands. The layout depends on the room, the settings and the number of servers, never on the load.
+//! Where everything stands. The layout depends on the room, the settings and the number of servers,
+//! never on the load.
 
 use super::{Shown, history};
 use crate::pool::Pool;
@@ -35,7 +36,8 @@ pub struct Layout {
 pub enum Form {
     /// Each server has a row, and its queue grows to the left.
     Rows,
-    /// Each server has a column, and its queue piles up. Requests come along a rail that begins at this point.
+    /// Each server has a column, and its queue piles up. Requests come along a rail that begins at
+    /// this point.
     Columns { rail: Point },
 }
 
@@ -119,17 +121,24 @@ impl Layout {
         let planner = Planner { sketch, shown, pool: &first.topic, has_several_slots };
         let is_pair = count > 1;
 
-        // The past gets only the room that the lanes can spare. Where two lanes leave too little for both, their
-        // latencies matter more than the note.
+        // The past gets only the room that the lanes can spare. Where two lanes leave too little
+        // for both, their latencies matter more than the note.
         let lowest = match (shown.standby, is_pair) {
             (true, _) => LOWEST_WITH_STANDBY * em,
             (false, true) => LOWEST_TWO_LANES * em,
             (false, false) => LOWEST_LANE * em,
         };
-        let upper = Track::rest().at_least(if is_pair { lowest } else { lowest + 2.0 * (LINE_HEIGHT * em) });
-        let latency = history::latency_row(sketch, count).optional().only_if(shown.latency || shown.tail);
-        let choices = Track::share(0.45).at_least(LOWEST_CHOICES * em).optional().only_if(shown.choices);
-        let [upper, latency, choices] = sketch.stage().rows(space.medium, [upper, latency, choices]);
+        let upper = Track::rest().at_least(if is_pair {
+            lowest
+        } else {
+            lowest + 2.0 * (LINE_HEIGHT * em)
+        });
+        let latency =
+            history::latency_row(sketch, count).optional().only_if(shown.latency || shown.tail);
+        let choices =
+            Track::share(0.45).at_least(LOWEST_CHOICES * em).optional().only_if(shown.choices);
+        let [upper, latency, choices] =
+            sketch.stage().rows(space.medium, [upper, latency, choices]);
         let errors = Track::fixed(planner.pixels(ERRORS_HEIGHT)).optional().only_if(shown.errors);
         let lane = Track::rest().at_least(lowest / count as f32);
 
@@ -139,18 +148,32 @@ impl Layout {
             let [note, lane, errors] = upper.rows(space.medium, [note, lane, errors]);
             // The note's line may run down the right margin.
             let lane = lane.split_right(space.large).0;
-            let plan = planner.lane(lane, if is_phone { Heading::Below } else { Heading::UnderBalancer }, true);
+            let plan = planner.lane(
+                lane,
+                if is_phone { Heading::Below } else { Heading::UnderBalancer },
+                true,
+            );
             let before_servers = plan.seats.first().map_or(lane.w, |seat| seat.track.x - lane.x);
-            let foot = lane.bottom_part(LINE_HEIGHT * em).left_part(if is_phone { 0.0 } else { before_servers });
+            let foot = lane.bottom_part(LINE_HEIGHT * em).left_part(if is_phone {
+                0.0
+            } else {
+                before_servers
+            });
             let legend = foot.split_left(if shown.users { plan.clients.w } else { 0.0 }).1;
             return Layout { lanes: vec![plan], note, legend, latency, errors, choices };
         }
-        // The note stands after the first lane, so that its line reaches either lane without crossing the other.
-        let note = if latency.is_empty() { sketch.note_row(2) } else { sketch.note_row(2).optional() };
+        // The note stands after the first lane, so that its line reaches either lane without
+        // crossing the other.
+        let note =
+            if latency.is_empty() { sketch.note_row(2) } else { sketch.note_row(2).optional() };
         let [first, band, second, errors] = upper.rows(space.medium, [lane, note, lane, errors]);
         let legend = Track::rest().at_least(NARROWEST_LEGEND * em).optional();
-        let [note, legend] = band.columns(space.small, [Track::share(2.0).at_least(NARROWEST_NOTE * em), legend]);
-        let lanes = vec![planner.lane(first, Heading::Above, false), planner.lane(second, Heading::Above, true)];
+        let [note, legend] =
+            band.columns(space.small, [Track::share(2.0).at_least(NARROWEST_NOTE * em), legend]);
+        let lanes = vec![
+            planner.lane(first, Heading::Above, false),
+            planner.lane(second, Heading::Above, true),
+        ];
         Layout { lanes, note, legend, latency, errors, choices }
     }
 }
@@ -160,7 +183,8 @@ impl Planner<'_> {
         const PHONE_WIDTH: Em = Em(28.0);
         const DESK_WIDTH: Em = Em(52.0);
         let em = self.sketch.em;
-        let share = (self.sketch.frame().w - PHONE_WIDTH * em) / (DESK_WIDTH * em - PHONE_WIDTH * em);
+        let share =
+            (self.sketch.frame().w - PHONE_WIDTH * em) / (DESK_WIDTH * em - PHONE_WIDTH * em);
         lerp(on_phone * em, on_desk * em, share.clamp(0.0, 1.0))
     }
 
@@ -182,12 +206,15 @@ impl Planner<'_> {
             area.rows(space.tiny, [line.only_if(!is_below), Track::rest(), line.only_if(is_below)]);
         let titles = if is_below { below } else { above };
         let servers = self.pool.servers.len();
-        let has_rows = servers <= ALWAYS_IN_ROWS || servers <= MOST_ROWS && body.h / servers as f32 >= TIGHT_LINE * em;
+        let has_rows = servers <= ALWAYS_IN_ROWS
+            || servers <= MOST_ROWS && body.h / servers as f32 >= TIGHT_LINE * em;
         let has_shelves = self.pool.settings.has_local_sessions();
         let machines = self.pool.balancers.len() + usize::from(shown.standby);
         // The policy, its result, a line for the picks, and the legend.
-        let lines_under = if heading != Heading::UnderBalancer { 0 } else { 3 + usize::from(shown.picks) };
-        let (dial_row, under) = body.split_bottom((LINE_HEIGHT * em + space.tiny) * lines_under as f32);
+        let lines_under =
+            if heading != Heading::UnderBalancer { 0 } else { 3 + usize::from(shown.picks) };
+        let (dial_row, under) =
+            body.split_bottom((LINE_HEIGHT * em + space.tiny) * lines_under as f32);
 
         let queue_share = if shown.sessions { 1.9 } else { 4.1 };
         let dials = Track::share(if has_rows { 5.6 } else { 2.8 });
@@ -206,7 +233,8 @@ impl Planner<'_> {
         let mut lowest = body.y;
         for index in 0..machines {
             let slot = column.in_row(dial_row).row(index, machines);
-            let dial = if machines == 1 { self.only_dial(slot, body.middle()) } else { self.dial(slot) };
+            let dial =
+                if machines == 1 { self.only_dial(slot, body.middle()) } else { self.dial(slot) };
             lowest = dial.area.bottom();
             dials.push(dial);
         }
@@ -227,7 +255,11 @@ impl Planner<'_> {
         };
         let store = sessions.split_left(sessions.w / 4.0).1.padded(1.0, sessions.h / 5.0);
         LanePlan {
-            form: if has_rows { Form::Rows } else { Form::Columns { rail: queues.top_left().down(space.tiny) } },
+            form: if has_rows {
+                Form::Rows
+            } else {
+                Form::Columns { rail: queues.top_left().down(space.tiny) }
+            },
             heading: (heading, heading_area),
             is_note_above,
             titles,
@@ -242,7 +274,8 @@ impl Planner<'_> {
     /// A single balancer stands as near to the middle of the servers as its slot allows.
     fn only_dial(&self, slot: Area, servers_middle: Point) -> Dial {
         let size = slot.shorter_side();
-        let area = Area::around(Point { y: servers_middle.y, ..slot.middle() }, size, size).moved_into(slot);
+        let area = Area::around(Point { y: servers_middle.y, ..slot.middle() }, size, size)
+            .moved_into(slot);
         let line = LINE_HEIGHT * self.sketch.em;
         let above = slot.top_part(area.y - slot.y - self.sketch.space.tiny);
         Dial { area, name: above.bottom_part(if above.h >= line { line } else { 0.0 }) }
@@ -257,10 +290,15 @@ impl Planner<'_> {
         const SMALLEST_DISC: Em = Em(5.5);
         let Sketch { em, space, .. } = *self.sketch;
         let lowest = if self.shown.standby { LOWEST_STANDBY_WITH_NAME } else { LOWEST_WITH_NAME };
-        let tracks = [Track::fixed(NAME_WITH_GAP * em).optional(), Track::rest().at_least(lowest * em)];
+        let tracks =
+            [Track::fixed(NAME_WITH_GAP * em).optional(), Track::rest().at_least(lowest * em)];
         let [name, room] = slot.padded(0.0, space.tiny).rows(0.0, tracks);
         let size = room.shorter_side();
-        let area = Area::around(room.middle(), if size >= SMALLEST_DISC * em { size } else { room.w }, size);
+        let area = Area::around(
+            room.middle(),
+            if size >= SMALLEST_DISC * em { size } else { room.w },
+            size,
+        );
         Dial { area, name: name.bottom_part(LINE_HEIGHT * em).moved(0.0, area.y - room.y) }
     }
 
@@ -272,13 +310,17 @@ impl Planner<'_> {
         const WIDEST_BENCH: Em = Em(4.7);
         const NARROWEST_PLATE: Em = Em(1.5);
         let Sketch { em, space, .. } = *self.sketch;
-        let line = Track::rest().at_least(self.pixels(LOWEST_CARD_WITH_CAPTION)).at_most(self.pixels(HIGHEST_CARD));
-        let [caption, line] = row.padded(0.0, space.tiny).rows(0.0, [Track::fixed(TIGHT_LINE * em).optional(), line]);
+        let line = Track::rest()
+            .at_least(self.pixels(LOWEST_CARD_WITH_CAPTION))
+            .at_most(self.pixels(HIGHEST_CARD));
+        let [caption, line] =
+            row.padded(0.0, space.tiny).rows(0.0, [Track::fixed(TIGHT_LINE * em).optional(), line]);
         let track = line.flattened_to(TRACK_HEIGHT * line.h);
         let probes = if self.pool.settings.sends_probes() { PROBES_WIDTH * em } else { 0.0 };
         let card = cards.in_row(line);
         let bench = if self.has_several_slots { 2.0 * card.h } else { card.h };
-        let (bench, plate) = card.split_left(bench.min(card.w - NARROWEST_PLATE * em).min(WIDEST_BENCH * em));
+        let (bench, plate) =
+            card.split_left(bench.min(card.w - NARROWEST_PLATE * em).min(WIDEST_BENCH * em));
         Seat {
             entrance: track.left_middle(),
             track,
@@ -286,7 +328,11 @@ impl Planner<'_> {
             card,
             bench,
             plate,
-            caption: if self.shown.sessions { caption.union(cards.in_row(caption)) } else { caption },
+            caption: if self.shown.sessions {
+                caption.union(cards.in_row(caption))
+            } else {
+                caption
+            },
             count: counts.in_row(line),
             shelf: shelves.in_row(line).split_left(space.small).1,
         }
@@ -305,9 +351,12 @@ impl Planner<'_> {
         let bend = space.tiny + em.min(column.w) / 2.0;
         let tracks = [
             Track::rest().at_least(LOWEST_TRACK_WITH_BENCH * em),
-            Track::fixed(column.w.min(HIGHEST_BENCH * em)).optional().only_if(column.w >= TIGHT_LINE * em),
+            Track::fixed(column.w.min(HIGHEST_BENCH * em))
+                .optional()
+                .only_if(column.w >= TIGHT_LINE * em),
         ];
-        let shelf_height = if self.pool.settings.has_local_sessions() { column.h / 7.0 } else { 0.0 };
+        let shelf_height =
+            if self.pool.settings.has_local_sessions() { column.h / 7.0 } else { 0.0 };
         let has_count = self.shown.counts && column.w >= NARROWEST_WITH_COUNT * em;
         let (upper, shelf) = column.split_top(bend).1.split_bottom(shelf_height);
         let (upper, count) = upper.split_bottom(if has_count { COUNT_HEIGHT * em } else { 0.0 });

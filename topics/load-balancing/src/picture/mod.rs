@@ -1,5 +1,5 @@
-//! The picture: requests come from the left, a balancer shows how it decides, and the servers work through their
-//! queues. A second lane stands under the first.
+//! The picture: requests come from the left, a balancer shows how it decides, and the servers work
+//! through their queues. A second lane stands under the first.
 
 pub mod balancers;
 mod choices;
@@ -54,7 +54,8 @@ impl Shown {
             sessions,
             users: sessions || is_asked(Extra::Layer) || pool.settings.keeps_connections(),
             layer: is_asked(Extra::Layer),
-            standby: pool.settings.has_standby && (is_asked(Extra::Standby) || !pool.trail.balancer_crashes.is_empty()),
+            standby: pool.settings.has_standby
+                && (is_asked(Extra::Standby) || !pool.trail.balancer_crashes.is_empty()),
         }
     }
 }
@@ -88,7 +89,8 @@ impl Drawing for Pool {
             all => all,
         };
         let layout = Layout::new(&sketch, world.first(), drawn.len(), shown);
-        let longest_queue = world.lanes.iter().map(|lane| lane.topic.longest_queue).max().unwrap_or(0);
+        let longest_queue =
+            world.lanes.iter().map(|lane| lane.topic.longest_queue).max().unwrap_or(0);
         let lanes = Vec::from_iter(drawn.iter().zip(&layout.lanes).map(|(lane, plan)| Lane {
             pool: &lane.topic,
             system: &lane.system,

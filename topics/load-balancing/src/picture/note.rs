@@ -23,8 +23,17 @@ type Note = (String, Point);
 type Finder = fn(&Lane) -> Option<Note>;
 
 /// From the gravest event to the most ordinary.
-const FINDERS: [Finder; 9] =
-    [balancer_crash, ejection, broken_server, deploy, lost_session, unused_server, old_report, full_servers, jam];
+const FINDERS: [Finder; 9] = [
+    balancer_crash,
+    ejection,
+    broken_server,
+    deploy,
+    lost_session,
+    unused_server,
+    old_report,
+    full_servers,
+    jam,
+];
 
 pub fn draw(sketch: &mut Sketch, area: Area, lanes: &[Lane], recent: Option<RecentAction<Action>>) {
     // An event that is in both lanes is told of the lane in which it does more harm.
@@ -36,10 +45,15 @@ pub fn draw(sketch: &mut Sketch, area: Area, lanes: &[Lane], recent: Option<Rece
         order.reverse();
     }
     let event = FINDERS.iter().find_map(|finder| order.iter().find_map(|lane| finder(lane)));
-    let usual = event.or(lanes.first().map(policy)).map(|(words, target)| (Text::note(&words), target));
-    if let Some((text, target)) = recent.and_then(|recent| action(lanes.first()?, &recent)).or(usual) {
+    let usual =
+        event.or(lanes.first().map(policy)).map(|(words, target)| (Text::note(&words), target));
+    if let Some((text, target)) =
+        recent.and_then(|recent| action(lanes.first()?, &recent)).or(usual)
+    {
         match lanes {
-            [only] if target.x >= only.plan.titles.right() - HAIRLINE => draw_by_margin(sketch, area, text, target),
+            [only] if target.x >= only.plan.titles.right() - HAIRLINE => {
+                draw_by_margin(sketch, area, text, target)
+            }
             _ => sketch.note(area, text, target),
         }
     }
@@ -63,7 +77,9 @@ fn draw_by_margin(sketch: &mut Sketch, area: Area, text: Text, target: Point) {
 fn rim(lane: &Lane, dial: Dial) -> Point {
     const CLEAR_OF_HOUSING_PX: f32 = 5.0;
     if dial.is_disc() && lane.plan.dials.len() == 1 && lane.plan.standby.is_none() {
-        dial.area.middle().on_circle(dial.area.h / 2.0, if lane.plan.is_note_above { 0.13 } else { 0.34 })
+        dial.area
+            .middle()
+            .on_circle(dial.area.h / 2.0, if lane.plan.is_note_above { 0.13 } else { 0.34 })
     } else {
         dial.area.right_middle().right(CLEAR_OF_HOUSING_PX)
     }
@@ -87,11 +103,15 @@ fn balancer_crash(lane: &Lane) -> Option<Note> {
     let pool = lane.pool;
     let crashed_at = *pool.trail.balancer_crashes.last()?;
     let Some(spare) = lane.spare_dial() else {
-        return Some(("The balancer is down, and no standby takes its place.".into(), rim(lane, lane.dial_of(0))));
+        return Some((
+            "The balancer is down, and no standby takes its place.".into(),
+            rim(lane, lane.dial_of(0)),
+        ));
     };
     if lane.now() < pool.dead_until {
         return Some((
-            "The standby hears no heartbeat. It waits 3 s to be sure, and requests are refused.".into(),
+            "The standby hears no heartbeat. It waits 3 s to be sure, and requests are refused."
+                .into(),
             rim(lane, spare),
         ));
     }
@@ -120,13 +140,22 @@ fn ejection(lane: &Lane) -> Option<Note> {
     let are_healthy = out.iter().all(|server| lane.system.stations[*server].health == Health::Up);
     let is_busy = are_healthy && !lane.system.stations[server].queue.is_empty();
     let words = if is_passive {
-        format!("{name} failed a request, so it is taken out for {} s.", pool.servers[server].spec.fail_timeout_s)
+        format!(
+            "{name} failed a request, so it is taken out for {} s.",
+            pool.servers[server].spec.fail_timeout_s
+        )
     } else if is_busy && out.len() > 1 {
-        format!("These {} servers are only busy, but their probes (hearts) wait too long.", out.len())
+        format!(
+            "These {} servers are only busy, but their probes (hearts) wait too long.",
+            out.len()
+        )
     } else if is_busy {
         format!("{name} is only busy, but its probes wait too long. It is taken out.")
     } else {
-        format!("{name} failed {}, so it gets no more requests.", probes_in_a_row(pool.settings.fall))
+        format!(
+            "{name} failed {}, so it gets no more requests.",
+            probes_in_a_row(pool.settings.fall)
+        )
     };
     Some((words, queues::tail(lane, server)))
 }
@@ -134,14 +163,18 @@ fn ejection(lane: &Lane) -> Option<Note> {
 fn broken_server(lane: &Lane) -> Option<Note> {
     let pool = lane.pool;
     let stations = &lane.system.stations;
-    let server = (0..stations.len()).find(|it| stations[*it].health != Health::Up && pool.balancers[0].uses(*it))?;
+    let server = (0..stations.len())
+        .find(|it| stations[*it].health != Health::Up && pool.balancers[0].uses(*it))?;
     let letter = letter(server);
     let errors = count(pool.servers[server].errors, "error");
-    let checks_connections = matches!(pool.settings.health_checks, HealthChecks::Passive | HealthChecks::Connect);
+    let checks_connections =
+        matches!(pool.settings.health_checks, HealthChecks::Passive | HealthChecks::Connect);
     let is_check_blind = checks_connections && stations[server].health == Health::Failing;
     let words = match pool.settings.policy.family() {
         _ if is_check_blind => {
-            format!("Server {letter} answers with errors, but accepts connections. So it stays in use.")
+            format!(
+                "Server {letter} answers with errors, but accepts connections. So it stays in use."
+            )
         }
         _ if pool.is_probed(server) => {
             format!(
@@ -149,11 +182,15 @@ fn broken_server(lane: &Lane) -> Option<Note> {
                 probes_in_a_row(pool.settings.fall)
             )
         }
-        Family::Fastest => format!("Errors take no time, so server {letter} looks fastest. It has returned {errors}."),
+        Family::Fastest => format!(
+            "Errors take no time, so server {letter} looks fastest. It has returned {errors}."
+        ),
         Family::FewestOpen | Family::TwoDice | Family::FewestBytes | Family::FirstFree => {
             format!("Errors take no time, so server {letter} looks idle. It has returned {errors}.")
         }
-        _ => format!("Server {letter} is broken, but still gets its share. It has returned {errors}."),
+        _ => format!(
+            "Server {letter} is broken, but still gets its share. It has returned {errors}."
+        ),
     };
     Some((words, queues::tail(lane, server)))
 }
@@ -161,7 +198,11 @@ fn broken_server(lane: &Lane) -> Option<Note> {
 fn deploy(lane: &Lane) -> Option<Note> {
     let pool = lane.pool;
     if let Some(server) = pool.draining {
-        let end = if pool.settings.has_local_sessions() { "restarts and forgets its sessions" } else { "restarts" };
+        let end = if pool.settings.has_local_sessions() {
+            "restarts and forgets its sessions"
+        } else {
+            "restarts"
+        };
         let words = if lane.system.stations[server].health == Health::Up {
             format!("Server {} finishes its requests. Then it {end}.", letter(server))
         } else {
@@ -185,7 +226,10 @@ fn lost_session(lane: &Lane) -> Option<Note> {
     let to = letter(lost.to);
     let seat = &lane.plan.seats[lost.to];
     let words = if lost.was_erased {
-        format!("User {user} had a session on server {from}, which forgot it. The user logged in again on {to}.")
+        format!(
+            "User {user} had a session on server {from}, which forgot it. The user logged in \
+             again on {to}."
+        )
     } else {
         format!("User {user} was a stranger to server {to}, and had to log in again.")
     };
@@ -196,7 +240,8 @@ fn lost_session(lane: &Lane) -> Option<Note> {
 fn unused_server(lane: &Lane) -> Option<Note> {
     let pool = lane.pool;
     let stations = &lane.system.stations;
-    let server = (pool.settings.servers..stations.len()).find(|server| stations[*server].received == 0)?;
+    let server =
+        (pool.settings.servers..stations.len()).find(|server| stations[*server].received == 0)?;
     let words = format!("No connection leads to server {}, so it stays idle.", letter(server));
     pool.settings.keeps_connections().then(|| (words, lane.plan.seats[server].entrance))
 }
@@ -218,7 +263,8 @@ fn old_report(lane: &Lane) -> Option<Note> {
 
 fn full_servers(lane: &Lane) -> Option<Note> {
     let gate = lane.pool.balancers.iter().position(|balancer| balancer.queue.waiting() > 0)?;
-    let words = "A server at its limit of connections gets no more. Requests wait in the balancer until one is free.";
+    let words = "A server at its limit of connections gets no more. Requests wait in the balancer \
+                 until one is free.";
     Some((words.into(), rim(lane, lane.dial_of(gate))))
 }
 
@@ -233,12 +279,16 @@ fn jam(lane: &Lane) -> Option<Note> {
         [Some(job)] if job.request.work > large => format!("server {letter} behind a large one"),
         _ => format!("server {letter}"),
     };
-    let in_use = stations.iter().zip(&lane.pool.servers).filter(|(_, other)| other.spec.role == Role::Ordinary);
-    let idle = match in_use.filter(|(other, _)| other.load() == 0 && other.health == Health::Up).count() {
-        0 => String::new(),
-        1 => ", while another server is idle".into(),
-        idle => format!(", while {idle} servers are idle"),
-    };
+    let in_use = stations
+        .iter()
+        .zip(&lane.pool.servers)
+        .filter(|(_, other)| other.spec.role == Role::Ordinary);
+    let idle =
+        match in_use.filter(|(other, _)| other.load() == 0 && other.health == Health::Up).count() {
+            0 => String::new(),
+            1 => ", while another server is idle".into(),
+            idle => format!(", while {idle} servers are idle"),
+        };
     let verb = if station.queue.len() == 1 { "waits" } else { "wait" };
     let words = format!("{} {verb} at {place}{idle}.", count(station.queue.len(), "request"));
     Some((words, queues::tail(lane, server)))
@@ -252,31 +302,52 @@ fn policy(lane: &Lane) -> Note {
     }
     let is_weighted = lane.pool.is_weighted();
     let words = match settings.policy.family() {
-        _ if settings.keeps_connections() => "All requests of a user travel over one connection, which stays open.",
-        _ if settings.sessions == Sessions::Sticky => "Each user’s cookie names the server that holds the session.",
+        _ if settings.keeps_connections() => {
+            "All requests of a user travel over one connection, which stays open."
+        }
+        _ if settings.sessions == Sessions::Sticky => {
+            "Each user’s cookie names the server that holds the session."
+        }
         _ if settings.sends_probes() && settings.probe_interval.0 == 1 => {
             "The balancer probes each server every second."
         }
-        _ if lane.pool.routes_by_path() => "Requests for /reports go to server A, and all others to the rest.",
+        _ if lane.pool.routes_by_path() => {
+            "Requests for /reports go to server A, and all others to the rest."
+        }
         _ if lane.shown.layer && settings.is_layer_4() => {
             "Each request opens a new connection, which gets a new choice."
         }
         _ if lane.shown.layer => "The balancer reads each request, and chooses a server for it.",
         _ if lane.system.stations.iter().all(|station| station.queue.len() > 1) => {
-            return ("The servers cannot keep up, so requests wait at every one.".into(), queues::tail(lane, 0));
+            return (
+                "The servers cannot keep up, so requests wait at every one.".into(),
+                queues::tail(lane, 0),
+            );
         }
         _ if lane.pool.servers.len() == 1 => "There is only one server, so it gets every request.",
-        Family::Turns if is_weighted => "A server gets as many turns as its weight, and they are spread out.",
+        Family::Turns if is_weighted => {
+            "A server gets as many turns as its weight, and they are spread out."
+        }
         Family::Turns => "Round robin gives each server its turn, busy or not.",
-        Family::FewestOpen if is_weighted => "The server with the fewest open requests for its weight gets the next.",
+        Family::FewestOpen if is_weighted => {
+            "The server with the fewest open requests for its weight gets the next."
+        }
         Family::FewestOpen => "The balancer counts open requests, and steers around busy servers.",
         Family::FirstFree => "The first server with a free slot gets the next request.",
-        Family::Fastest => "The server from which a response is expected soonest gets the next request.",
-        Family::FewestBytes => "The server that has lately sent the fewest bytes gets the next request.",
+        Family::Fastest => {
+            "The server from which a response is expected soonest gets the next request."
+        }
+        Family::FewestBytes => {
+            "The server that has lately sent the fewest bytes gets the next request."
+        }
         Family::OneDie => "The server is picked at random, busy or not.",
         Family::TwoDice => "Of two random servers, the one with fewer open requests gets the next.",
-        Family::HashTable => "The same user always has the same hash, and so goes to the same server.",
-        Family::HashRing => "A user’s hash is a place on a ring, and the server there gets the request.",
+        Family::HashTable => {
+            "The same user always has the same hash, and so goes to the same server."
+        }
+        Family::HashRing => {
+            "A user’s hash is a place on a ring, and the server there gets the request."
+        }
     };
     (words.into(), rim(lane, lane.dial_of(0)))
 }

@@ -65,11 +65,19 @@ pub fn free_room(lane: &Lane, server: usize) -> Area {
 
 fn radius_in(lane: &Lane, request: &Request, room: Area) -> f32 {
     let largest = FILL * room.shorter_side() / 2.0;
-    if request.kind == RequestKind::Internal { PROBE * largest } else { lane.radius_of(request.work, largest) }
+    if request.kind == RequestKind::Internal {
+        PROBE * largest
+    } else {
+        lane.radius_of(request.work, largest)
+    }
 }
 
 fn line_length(lane: &Lane, server: usize, room: Area) -> f32 {
-    lane.system.stations[server].queue.iter().map(|request| 2.0 * radius_in(lane, request, room) + GAP).sum()
+    lane.system.stations[server]
+        .queue
+        .iter()
+        .map(|request| 2.0 * radius_in(lane, request, room) + GAP)
+        .sum()
 }
 
 /// Draws a request on its way to its place if it has only just arrived, and returns whether it did.
@@ -83,9 +91,13 @@ fn draw_traveller(
 ) -> bool {
     let settings = &lane.pool.settings;
     // Of evenly spaced requests, one is in its place before the next leaves the balancer.
-    let gap = if settings.pattern == Pattern::Steady { SECOND / settings.rate.max(1) } else { SECOND };
+    let gap =
+        if settings.pattern == Pattern::Steady { SECOND / settings.rate.max(1) } else { SECOND };
     let arrives = request.born + TRAVEL.min(request.work * 2 / 3).min(gap * 9 / 10);
-    if lane.now() >= arrives || settings.rate > MOST_SINGLE_REQUESTS || request.kind == RequestKind::Internal {
+    if lane.now() >= arrives
+        || settings.rate > MOST_SINGLE_REQUESTS
+        || request.kind == RequestKind::Internal
+    {
         return false;
     }
     let way = match lane.plan.form {
@@ -121,11 +133,15 @@ fn draw_line(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat) {
         } else {
             in_line
         };
-        let (place, radius) = (cell.middle(), radius.min((cell.shorter_side() - GAP).max(GAP) / 2.0));
+        let (place, radius) =
+            (cell.middle(), radius.min((cell.shorter_side() - GAP).max(GAP) / 2.0));
         if request.kind == RequestKind::Internal {
             sketch.heart(place, radius);
             if queue.len() == 1 {
-                sketch.label(Text::soft("probe").optional(), Place::right_in(free.split_right(GAP).0));
+                sketch.label(
+                    Text::soft("probe").optional(),
+                    Place::right_in(free.split_right(GAP).0),
+                );
             }
         } else if !draw_traveller(sketch, lane, server, request, place, radius) {
             draw_request(sketch, place, radius, server);
@@ -133,7 +149,8 @@ fn draw_line(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat) {
     }
 }
 
-/// Fills a track with a dot for each request, in as few rows as they need, or with colour if the dots are too small.
+/// Fills a track with a dot for each request, in as few rows as they need, or with colour if the
+/// dots are too small.
 fn draw_mass(sketch: &mut Sketch, room: Area, count: usize, colour: Token) {
     const SMALLEST_STEP_PX: f32 = 2.5;
     let room = room.inset(GAP);
@@ -144,19 +161,25 @@ fn draw_mass(sketch: &mut Sketch, room: Area, count: usize, colour: Token) {
         return sketch.rect(room, GAP, Style::filled(colour));
     }
     let place = |index: usize| {
-        room.point(1.0 - ((index / rows) as f32 + 0.5) / columns as f32, ((index % rows) as f32 + 0.5) / rows as f32)
+        room.point(
+            1.0 - ((index / rows) as f32 + 0.5) / columns as f32,
+            ((index % rows) as f32 + 0.5) / rows as f32,
+        )
     };
     sketch.dots((0..count).map(place), FILL * step / 2.0, colour);
 }
 
-/// The part of a column that a queue of this length fills. All columns have one scale, which grows in steps.
+/// The part of a column that a queue of this length fills. All columns have one scale, which grows
+/// in steps.
 fn filled(lane: &Lane, seat: &Seat, length: usize) -> Area {
     const CAPACITIES: [usize; 7] = [12, 24, 50, 100, 200, 500, 1_000];
-    let capacity = CAPACITIES.into_iter().find(|it| *it >= lane.longest_queue).unwrap_or(lane.longest_queue);
+    let capacity =
+        CAPACITIES.into_iter().find(|it| *it >= lane.longest_queue).unwrap_or(lane.longest_queue);
     seat.track.bottom_part(seat.track.h * length as f32 / capacity as f32)
 }
 
-/// A queue in a column: equally thick plates, each as wide as its work, so that the height is the queue's length.
+/// A queue in a column: equally thick plates, each as wide as its work, so that the height is the
+/// queue's length.
 fn draw_stack(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat) {
     const THINNEST_PLATE_PX: f32 = 4.0;
     /// The shares of the column's width for a request without work, and for the largest ones.
@@ -167,9 +190,12 @@ fn draw_stack(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat) {
     let thickness = filled(lane, seat, 1).h;
     let style = Style::filled(hue(server));
     if thickness >= THINNEST_PLATE_PX {
-        for (index, request) in station.queue.iter().enumerate().take((track.h / thickness) as usize + 1) {
+        for (index, request) in
+            station.queue.iter().enumerate().take((track.h / thickness) as usize + 1)
+        {
             let cell = filled(lane, seat, index + 1).top_part(thickness);
-            let width = (PLATE_WIDTHS.start + PLATE_GROWTH * lane.share_of(request.work)).min(PLATE_WIDTHS.end);
+            let width = (PLATE_WIDTHS.start + PLATE_GROWTH * lane.share_of(request.work))
+                .min(PLATE_WIDTHS.end);
             let radius = (track.w / 5.0).min(MARK_ARM * sketch.em);
             if request.kind == RequestKind::Internal {
                 sketch.heart(cell.middle(), PROBE * thickness.min(track.w / 2.0));
@@ -191,7 +217,9 @@ fn draw_stack(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat) {
 
 /// A dashed line across the columns, at the length of the longest queue so far.
 fn draw_record(sketch: &mut Sketch, lane: &Lane) {
-    let (Some(first), Some(last)) = (lane.plan.seats.first(), lane.plan.seats.last()) else { return };
+    let (Some(first), Some(last)) = (lane.plan.seats.first(), lane.plan.seats.last()) else {
+        return;
+    };
     let longest = lane.pool.longest_queue;
     if longest == 0 {
         return;
@@ -200,7 +228,9 @@ fn draw_record(sketch: &mut Sketch, lane: &Lane) {
     let (above, record) = tracks.split_bottom(filled(lane, first, longest).h);
     sketch.line(record.top_left(), record.top_right(), Style::line(Token::Ink, HAIRLINE).dashed());
     let number = grouped(longest as i64);
-    let text = Text::new(&["longest queue so far: ", &number].concat()).or(&["longest: ", &number].concat()).small();
+    let text = Text::new(&["longest queue so far: ", &number].concat())
+        .or(&["longest: ", &number].concat())
+        .small();
     let line = LINE_HEIGHT * sketch.em;
     let words = |row: Area| Place::left_in(row.padded(GAP, 0.0).left_part(row.w / 2.0));
     if above.h >= sketch.em {
@@ -226,14 +256,19 @@ fn draw_jobs(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat) {
         let centre = cell.middle();
         let largest = FILL * cell.shorter_side() / 2.0;
         match job {
-            Some(job) if job.request.kind == RequestKind::Internal => sketch.heart(centre, PROBE * largest),
+            Some(job) if job.request.kind == RequestKind::Internal => {
+                sketch.heart(centre, PROBE * largest)
+            }
             Some(job) => {
-                let radius = if has_one_slot { lane.radius_of(job.request.work, largest) } else { largest };
+                let radius =
+                    if has_one_slot { lane.radius_of(job.request.work, largest) } else { largest };
                 if !draw_traveller(sketch, lane, server, &job.request, centre, radius) {
                     draw_job(sketch, lane.now(), job, centre, radius, hue(server));
                 }
             }
-            None if !has_one_slot => sketch.circle(centre, largest, Style::line(WIRE, HAIRLINE).dashed()),
+            None if !has_one_slot => {
+                sketch.circle(centre, largest, Style::line(WIRE, HAIRLINE).dashed())
+            }
             None if station.health == Health::Up => {
                 sketch.label(Text::soft("idle").optional(), Place::at(centre).within(cell.w - GAP));
             }
@@ -243,7 +278,14 @@ fn draw_jobs(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat) {
 }
 
 /// A request in work, as a pie of what is left to do.
-fn draw_job(sketch: &mut Sketch, now: Micros, job: &Job, centre: Point, radius: f32, colour: Token) {
+fn draw_job(
+    sketch: &mut Sketch,
+    now: Micros,
+    job: &Job,
+    centre: Point,
+    radius: f32,
+    colour: Token,
+) {
     sketch.sector(centre, 0.0..radius, between(now, job.began, job.ends)..1.0, colour.into());
     sketch.circle(centre, radius, Style::line(colour, HAIRLINE));
 }
@@ -251,14 +293,17 @@ fn draw_job(sketch: &mut Sketch, now: Micros, job: &Job, centre: Point, radius: 
 /// The errors that a server has just returned run back through a part of its track.
 pub fn draw_errors(sketch: &mut Sketch, lane: &Lane, server: usize, room: Area) {
     const MOST: usize = 12;
-    let arm = (room.shorter_side() / 4.0).min(room.w.max(room.h) / (2 * MOST) as f32).min(MARK_ARM * sketch.em);
+    let arm = (room.shorter_side() / 4.0)
+        .min(room.w.max(room.h) / (2 * MOST) as f32)
+        .min(MARK_ARM * sketch.em);
     let way = room.inset(2.0 * arm);
     let [from, to] = match lane.plan.form {
         Form::Rows => [way.right_middle(), way.left_middle()],
         Form::Columns { .. } => [way.bottom_middle(), way.top_middle()],
     };
     let recent = lane.system.hops.iter().rev().take_while(|hop| hop.at + ERROR_SHOWN > lane.now());
-    let errors = recent.filter(|hop| hop.from == hop.to && hop.request.kind != RequestKind::Internal);
+    let errors =
+        recent.filter(|hop| hop.from == hop.to && hop.request.kind != RequestKind::Internal);
     for hop in errors.take(MOST).filter(|hop| hop.to == flow::Place::Station(server)) {
         sketch.cross(from.along(to, between(lane.now(), hop.at, hop.at + ERROR_SHOWN)), arm);
     }

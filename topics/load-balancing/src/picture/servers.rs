@@ -1,4 +1,5 @@
-//! The servers: the track before each, its card with name, speed and fault, and how many requests it has received.
+//! The servers: the track before each, its card with name, speed and fault, and how many requests
+//! it has received.
 
 use super::lane::{Lane, exclusion, letter};
 use super::layout::{Form, Seat, TIGHT_LINE};
@@ -35,7 +36,8 @@ fn draw_track(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat) {
     let has_rows = lane.plan.form == Form::Rows;
     // In a row, the track's round end on the right is hidden under the card.
     let hidden = if has_rows { (track.h / 2.0).min(seat.card.w) } else { 0.0 };
-    let corner = if has_rows && barrier.is_none() { track.h / 4.0 } else { CELL_CORNER * sketch.em };
+    let corner =
+        if has_rows && barrier.is_none() { track.h / 4.0 } else { CELL_CORNER * sketch.em };
     let is_whole = !has_rows || lane.pool.settings.sends_probes();
     if is_whole || !lane.system.stations[server].queue.is_empty() {
         let used = if is_whole { track } else { track.split_left(free_room(lane, server).w).1 };
@@ -57,7 +59,10 @@ fn draw_card(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat) {
     };
     sketch.rect(seat.card, (seat.card.shorter_side() / 4.0).min(CARD_CORNER * sketch.em), style);
     if health != Health::Up && !seat.bench.is_empty() {
-        sketch.cross(seat.bench.middle(), (seat.bench.shorter_side() / 5.0).min(BADGE_RADIUS * sketch.em));
+        sketch.cross(
+            seat.bench.middle(),
+            (seat.bench.shorter_side() / 5.0).min(BADGE_RADIUS * sketch.em),
+        );
     }
 }
 
@@ -67,7 +72,9 @@ fn draw_row_details(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat
 
     let excluded = exclusion(lane.pool, server).map(|(words, colour)| (words.to_string(), colour));
     let mut way_of_errors = seat.waiting_room;
-    if let Some((words, colour)) = excluded.or(lane.system.fault(server).filter(|_| !has_told_fault)) {
+    if let Some((words, colour)) =
+        excluded.or(lane.system.fault(server).filter(|_| !has_told_fault))
+    {
         let status = Text::name(&words).small().ink(colour);
         if seat.caption.is_empty() {
             // Without a line of its own, the status gives way to the queue.
@@ -84,7 +91,8 @@ fn draw_row_details(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &Seat
     draw_errors(sketch, lane, server, way_of_errors);
 }
 
-/// A server's rack and name, with its speed or a remark. Returns whether these tell its fault in words.
+/// A server's rack and name, with its speed or a remark. Returns whether these tell its fault in
+/// words.
 fn draw_plate(sketch: &mut Sketch, lane: &Lane, server: usize, plate: Area) -> bool {
     const NARROWEST_WORDS: Em = Em(4.6);
     const NARROWEST_BESIDE_RACK: Em = Em(5.2);
@@ -95,15 +103,18 @@ fn draw_plate(sketch: &mut Sketch, lane: &Lane, server: usize, plate: Area) -> b
     let tracks = [Track::fixed(ICON * em).optional(), Track::rest().at_least(words * em)];
     let [rack, plate] = plate.columns(space.tiny, tracks);
     if !rack.is_empty() {
-        let look = if station.health == Health::Down { Look::Down } else { Look::Tinted(hue(server)) };
+        let look =
+            if station.health == Health::Down { Look::Down } else { Look::Tinted(hue(server)) };
         sketch.server(rack.padded(1.0, space.small).flattened_to(ICON * em), look);
     }
 
     let is_broken = station.health != Health::Up;
-    let has_speed = !is_broken && !is_letter && (lane.shown.speed || lane.system.fault(server).is_some());
+    let has_speed =
+        !is_broken && !is_letter && (lane.shown.speed || lane.system.fault(server).is_some());
     let remark = remark(lane, server).filter(|_| !has_speed && plate.w >= NARROWEST_WORDS * em);
     let line = Track::fixed(TIGHT_LINE * em);
-    let [mut name, mut second] = plate.rows(0.0, [line, line.optional().only_if(has_speed || remark.is_some())]);
+    let [mut name, mut second] =
+        plate.rows(0.0, [line, line.optional().only_if(has_speed || remark.is_some())]);
     let has_remark = !second.is_empty() && remark.is_some();
     if second.is_empty() && has_speed {
         (name, second) = name.split_left(TIGHT_LINE * em);
@@ -129,7 +140,8 @@ fn remark(lane: &Lane, server: usize) -> Option<(String, Token)> {
     lane.system.fault(server).or(has_deploy.then(version)).or(pool.is_weighted().then(weight))
 }
 
-/// Chevrons for a server's speed, which are a handle to change it. Returns whether there was room to say it in figures.
+/// Chevrons for a server's speed, which are a handle to change it. Returns whether there was room
+/// to say it in figures.
 fn draw_speed(sketch: &mut Sketch, lane: &Lane, server: usize, area: Area) -> bool {
     const CHEVRONS: u32 = 4;
     const CHEVRON_WIDTH: Em = Em(0.65);
@@ -143,16 +155,26 @@ fn draw_speed(sketch: &mut Sketch, lane: &Lane, server: usize, area: Area) -> bo
         Track::rest().at_least(FIGURE_WIDTH * em),
     ];
     let [figure, gauge] = area.split_right(sketch.space.small).0.columns(0.0, tracks);
-    let text = if slow > 1 { Text::name(&format!("1/{slow}")).small().ink(colour) } else { Text::soft("1×") };
+    let text = if slow > 1 {
+        Text::name(&format!("1/{slow}")).small().ink(colour)
+    } else {
+        Text::soft("1×")
+    };
     sketch.label(text.optional(), Place::starting_at(figure.left_middle()).within(2.0 * figure.w));
 
     let step = (gauge.w / CHEVRONS as f32).min(CHEVRON_WIDTH * em);
     if step >= NARROWEST_CHEVRON_PX {
         for index in 0..CHEVRONS {
             let ink = if index < (CHEVRONS / slow).max(1) { colour } else { Token::Line };
-            sketch.chevron(gauge.left_middle().right(step * (index as f32 + 0.5)), step / 2.0, 0.25, ink);
+            sketch.chevron(
+                gauge.left_middle().right(step * (index as f32 + 0.5)),
+                step / 2.0,
+                0.25,
+                ink,
+            );
         }
-        let (label, factor) = if slow > 1 { ("Speed it up", 1) } else { ("Slow it down", SLOWDOWN) };
+        let (label, factor) =
+            if slow > 1 { ("Speed it up", 1) } else { ("Slow it down", SLOWDOWN) };
         sketch.handle(area, label, &Action::Slow(server as u32 + 1, factor));
     }
     !figure.is_empty()
@@ -177,7 +199,8 @@ fn draw_column_details(sketch: &mut Sketch, lane: &Lane, server: usize, seat: &S
     let look = match lane.system.fault(server) {
         Some((_, colour)) => Some(Look::Solid(colour)),
         // Without a bench, only the colour of the card can say that the server is busy.
-        None => (seat.bench.is_empty() && lane.system.stations[server].load() > 0).then_some(Look::Tinted(hue(server))),
+        None => (seat.bench.is_empty() && lane.system.stations[server].load() > 0)
+            .then_some(Look::Tinted(hue(server))),
     };
     if let Some(look) = look {
         sketch.rect(seat.plate, CELL_CORNER * sketch.em, look.style());
@@ -193,16 +216,23 @@ fn draw_count(sketch: &mut Sketch, lane: &Lane, server: usize, area: Area) {
     let Sketch { em, space, .. } = *sketch;
     let received = lane.system.stations[server].received;
     let errors = lane.pool.servers[server].errors;
-    let [number, bar] =
-        area.rows(space.tiny, [Track::fixed(TIGHT_LINE * em), Track::fixed(BAR_HEIGHT * em).optional()]);
+    let [number, bar] = area.rows(
+        space.tiny,
+        [Track::fixed(TIGHT_LINE * em), Track::fixed(BAR_HEIGHT * em).optional()],
+    );
     let ink = if 2 * errors > received { Token::Red } else { Token::Ink };
     sketch.label(Text::name(&grouped(received as i64)).ink(ink).shrinking(), Place::inside(number));
     if !bar.is_empty() {
-        let most = lane.system.stations.iter().map(|station| station.received).fold(1, usize::max) as f32;
+        let most =
+            lane.system.stations.iter().map(|station| station.received).fold(1, usize::max) as f32;
         let bar = bar.padded(bar.w / 7.0, 0.0);
         sketch.meter(bar, received as f32 / most, Token::Soft);
         if errors > 0 {
-            sketch.rect(bar.left_part(bar.w * errors as f32 / most), bar.h, Style::filled(Token::Red));
+            sketch.rect(
+                bar.left_part(bar.w * errors as f32 / most),
+                bar.h,
+                Style::filled(Token::Red),
+            );
         }
     }
 }

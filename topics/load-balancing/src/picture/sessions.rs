@@ -15,37 +15,67 @@ pub fn draw(sketch: &mut Sketch, lane: &Lane) {
     }
 }
 
-/// The sessions that a server holds, and those that it has lost and whose users have not come back yet.
+/// The sessions that a server holds, and those that it has lost and whose users have not come back
+/// yet.
 fn draw_memory(sketch: &mut Sketch, lane: &Lane, server: usize) {
     let pool = lane.pool;
     let shelf = lane.plan.seats[server].shelf;
     sketch.rect(shelf, (CARD_CORNER * sketch.em).min(shelf.h / 4.0), Style::filled(Token::Wash));
     let sessions = pool.users.iter().enumerate().filter_map(|(user, state)| {
         let process = state.session.filter(|process| process.server == server)?;
-        Some((user, if pool.is_running(&process) { Look::Solid(hue(server)) } else { Look::Ghost(Token::Red) }))
+        Some((
+            user,
+            if pool.is_running(&process) {
+                Look::Solid(hue(server))
+            } else {
+                Look::Ghost(Token::Red)
+            },
+        ))
     });
     let capacity = pool.settings.users / pool.servers.len() + 1;
-    draw_sessions(sketch, shelf.inset(sketch.space.tiny), &Vec::from_iter(sessions), capacity, hue(server));
+    draw_sessions(
+        sketch,
+        shelf.inset(sketch.space.tiny),
+        &Vec::from_iter(sessions),
+        capacity,
+        hue(server),
+    );
 }
 
 fn draw_store(sketch: &mut Sketch, lane: &Lane) {
     let store = lane.plan.store;
-    for (server, seat) in lane.plan.seats.iter().enumerate().filter(|_| lane.plan.form == Form::Rows) {
-        let style = if lane.is_chosen(server) { Style::line(hue(server), THICK) } else { Style::line(QUIET, THIN) };
+    for (server, seat) in
+        lane.plan.seats.iter().enumerate().filter(|_| lane.plan.form == Form::Rows)
+    {
+        let style = if lane.is_chosen(server) {
+            Style::line(hue(server), THICK)
+        } else {
+            Style::line(QUIET, THIN)
+        };
         sketch.path(&Path::at(seat.count.right_middle()).sweep_to(store.left_middle()), style);
     }
     sketch.database(store, Look::Plain, "");
-    sketch.label(Text::name("Shared store").or("Store").small(), Place::above(store).within(store.w + sketch.em));
-    let logged_in = lane.pool.users.iter().enumerate().filter(|(_, state)| state.connection.is_some());
+    sketch.label(
+        Text::name("Shared store").or("Store").small(),
+        Place::above(store).within(store.w + sketch.em),
+    );
+    let logged_in =
+        lane.pool.users.iter().enumerate().filter(|(_, state)| state.connection.is_some());
     let sessions = Vec::from_iter(logged_in.map(|(user, _)| (user, Look::Solid(Token::Soft))));
     let lid = (store.w / 3.0).min(store.h / 3.0);
     let inside = store.split_top(lid).1.split_bottom(lid / 3.0).0.inset(sketch.space.small);
     draw_sessions(sketch, inside, &sessions, lane.pool.settings.users, Token::Soft);
 }
 
-/// A card with its user's number for each session, or a pile of dots if cards would be too small. The
-/// store has no server's colour, and shows the users themselves.
-fn draw_sessions(sketch: &mut Sketch, area: Area, sessions: &[(usize, Look)], capacity: usize, colour: Token) {
+/// A card with its user's number for each session, or a pile of dots if cards would be too small.
+/// The store has no server's colour, and shows the users themselves.
+fn draw_sessions(
+    sketch: &mut Sketch,
+    area: Area,
+    sessions: &[(usize, Look)],
+    capacity: usize,
+    colour: Token,
+) {
     const SMALLEST_CARD: Em = Em(1.1);
     const LARGEST_CARD: Em = Em(2.0);
     /// With more sessions, no grid is even tried.
@@ -59,7 +89,9 @@ fn draw_sessions(sketch: &mut Sketch, area: Area, sessions: &[(usize, Look)], ca
         return sketch.pile(area, kept, capacity, DOT_RADIUS * em, colour);
     }
     let cards = Area::around(area.middle(), step * grid.columns as f32, step * grid.rows as f32);
-    for ((user, look), cell) in sessions.iter().zip(cards.grid(grid.columns, grid.rows, 0.0).cells()) {
+    for ((user, look), cell) in
+        sessions.iter().zip(cards.grid(grid.columns, grid.rows, 0.0).cells())
+    {
         if colour == Token::Soft {
             sketch.person(cell.middle(), cell.inset(sketch.space.tiny).h, Token::Green);
             continue;

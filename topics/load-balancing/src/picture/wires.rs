@@ -28,19 +28,28 @@ pub fn draw(sketch: &mut Sketch, lane: &Lane) {
         for server in 0..pool.servers.len() {
             let is_open = balancer.uses(server) && pool.is_balancer_up(gate, lane.now());
             let open = if has_rows { stream(lane, server) } else { quiet };
-            sketch.path(&to_server(lane, gate, server), if is_open { open } else { quiet.dashed() });
+            sketch
+                .path(&to_server(lane, gate, server), if is_open { open } else { quiet.dashed() });
         }
     }
     for gate in 0..pool.balancers.len() {
-        let Some(decision) = lane.decision(gate).filter(|it| lane.system.stations[it.server].health == Health::Up)
+        let Some(decision) =
+            lane.decision(gate).filter(|it| lane.system.stations[it.server].health == Health::Up)
         else {
             continue;
         };
-        for rival in decision.pair.into_iter().flat_map(<[usize; 2]>::from).filter(|server| *server != decision.server)
+        for rival in decision
+            .pair
+            .into_iter()
+            .flat_map(<[usize; 2]>::from)
+            .filter(|server| *server != decision.server)
         {
             sketch.path(&lane.route(gate, rival), Style::line(hue(rival), THIN).dashed());
         }
-        sketch.path(&to_server(lane, gate, decision.server), Style::line(hue(decision.server), THICK));
+        sketch.path(
+            &to_server(lane, gate, decision.server),
+            Style::line(hue(decision.server), THICK),
+        );
     }
 }
 
@@ -66,7 +75,8 @@ pub fn draw_kept_connections(sketch: &mut Sketch, lane: &Lane) {
     }
     for user in 0..lane.pool.users.len().min(MOST_CONNECTIONS) {
         let Some((server, path)) = kept_connection(sketch, lane, user) else { continue };
-        let is_latest = lane.decision(lane.pool.gate_of(user)).is_some_and(|it| usize::from(it.user) == user);
+        let is_latest =
+            lane.decision(lane.pool.gate_of(user)).is_some_and(|it| usize::from(it.user) == user);
         let quiet = Style::line(faded(hue(server)), MEDIUM);
         sketch.path(&path, if is_latest { Style::line(hue(server), THICK) } else { quiet });
     }
@@ -79,14 +89,16 @@ pub fn port_of(lane: &Lane, user: usize) -> Point {
 
 /// The place of a user's connection among those that are drawn, from 0 to 1.
 fn share_of(lane: &Lane, user: usize) -> f32 {
-    ((user % MOST_CONNECTIONS) as f32 + 0.5) / clients::user_count(lane).min(MOST_CONNECTIONS) as f32
+    ((user % MOST_CONNECTIONS) as f32 + 0.5)
+        / clients::user_count(lane).min(MOST_CONNECTIONS) as f32
 }
 
 /// The server and the whole way of a user's connection, if it is open.
 fn kept_connection(sketch: &Sketch, lane: &Lane, user: usize) -> Option<(usize, Path)> {
     let pool = lane.pool;
     let gate = pool.gate_of(user);
-    let is_open = |process: &_| pool.can_reach(gate, process) && pool.is_balancer_up(gate, lane.now());
+    let is_open =
+        |process: &_| pool.can_reach(gate, process) && pool.is_balancer_up(gate, lane.now());
     let server = pool.users[user].connection.filter(is_open)?.server;
     let dial = lane.dial_of(gate);
     let user_share = share_of(lane, user);

@@ -33,13 +33,19 @@ pub enum Focus {
 
 impl Focus {
     fn of(view: &View) -> Focus {
-        let choices = [(Extra::Bottom, Focus::Bottom), (Extra::Memory, Focus::Memory), (Extra::Sizes, Focus::Sizes)];
-        let chosen = choices.into_iter().find(|(part, _)| view.parts != Parts::ALL && view.parts.has(*part));
+        let choices = [
+            (Extra::Bottom, Focus::Bottom),
+            (Extra::Memory, Focus::Memory),
+            (Extra::Sizes, Focus::Sizes),
+        ];
+        let chosen =
+            choices.into_iter().find(|(part, _)| view.parts != Parts::ALL && view.parts.has(*part));
         chosen.map_or(Focus::Everything, |(_, focus)| focus)
     }
 }
 
-/// From the top. Those of the tree begin to the right of their names. A band that is not shown is empty.
+/// From the top. Those of the tree begin to the right of their names. A band that is not shown is
+/// empty.
 #[derive(Clone, Copy)]
 pub struct Bands {
     pub focus: Focus,
@@ -64,43 +70,68 @@ impl Bands {
         let has_replica = store.replica.is_some();
         let has_log = has(Extra::Log) && !has_replica;
         // This part hides the memtable, unless a write needs it.
-        let has_memtable = !has(Extra::Files) || has_log || has_replica || !store.lsm.memtable().is_empty();
+        let has_memtable =
+            !has(Extra::Files) || has_log || has_replica || !store.lsm.memtable().is_empty();
         // A run with few tables is about the way of a write, so its wires get room.
-        let is_short =
-            store.operations() <= 3 * store.lsm.config().memtable_entries && !has(Extra::Costs) && !has_chart;
+        let is_short = store.operations() <= 3 * store.lsm.config().memtable_entries
+            && !has(Extra::Costs)
+            && !has_chart;
         let is_phone = sketch.size == Size::Phone;
 
-        let row = Track::share(if is_short { 1.5 } else { 1.0 }).at_least(LOWEST_ROW * em).at_most(HIGHEST_ROW * em);
-        let wires = Track::share(if is_short && has_log { 2.4 } else { 0.7 }).at_most(LONGEST_WIRES * em);
+        let row = Track::share(if is_short { 1.5 } else { 1.0 })
+            .at_least(LOWEST_ROW * em)
+            .at_most(HIGHEST_ROW * em);
+        let wires =
+            Track::share(if is_short && has_log { 2.4 } else { 0.7 }).at_most(LONGEST_WIRES * em);
         let row = if focus == Focus::Memory { Track::rest() } else { row };
         let wires = if focus == Focus::Memory { Track::share(2.0) } else { wires };
         let is_low = focus != Focus::Everything;
         let note = sketch.note_row(if is_phone && !has_chart && !is_low { 2 } else { 1 });
         let axis = Track::fixed(AXIS_HEIGHT * em);
-        let [high_axis, above, _, memtable, _, high_note, disk, _, low_note, low_axis, legend, chart, costs] =
-            sketch.stage().rows(
-                sketch.space.small,
-                [
-                    axis.only_if(matches!(focus, Focus::Bottom | Focus::Memory)),
-                    row.only_if(has_log || has_replica),
-                    wires.only_if(has_log || has_replica),
-                    row.only_if(has_memtable && focus != Focus::Sizes),
-                    Track::share(0.3).only_if(!is_low),
-                    note.only_if(!is_low),
-                    Track::share(11.0)
-                        .at_least(if has_chart { DISK_OVER_LEGEND * em } else { 0.0 })
-                        .only_if(focus != Focus::Memory),
-                    Track::fixed(if focus == Focus::Memory { AXIS_HEIGHT * em + em } else { em / 2.0 }).only_if(is_low),
-                    note.only_if(is_low),
-                    axis.only_if(!is_low),
-                    sketch.lines(1).optional().only_if(!is_phone && !is_low),
-                    Track::share(4.0).at_least(LOWEST_CHART * em).at_most(HIGHEST_CHART * em).only_if(has_chart),
-                    sketch.lines(if is_low || sketch.size == Size::Desk { 4 } else { 3 }).only_if(has(Extra::Costs)),
-                ],
-            );
+        let [
+            high_axis,
+            above,
+            _,
+            memtable,
+            _,
+            high_note,
+            disk,
+            _,
+            low_note,
+            low_axis,
+            legend,
+            chart,
+            costs,
+        ] = sketch.stage().rows(
+            sketch.space.small,
+            [
+                axis.only_if(matches!(focus, Focus::Bottom | Focus::Memory)),
+                row.only_if(has_log || has_replica),
+                wires.only_if(has_log || has_replica),
+                row.only_if(has_memtable && focus != Focus::Sizes),
+                Track::share(0.3).only_if(!is_low),
+                note.only_if(!is_low),
+                Track::share(11.0)
+                    .at_least(if has_chart { DISK_OVER_LEGEND * em } else { 0.0 })
+                    .only_if(focus != Focus::Memory),
+                Track::fixed(if focus == Focus::Memory { AXIS_HEIGHT * em + em } else { em / 2.0 })
+                    .only_if(is_low),
+                note.only_if(is_low),
+                axis.only_if(!is_low),
+                sketch.lines(1).optional().only_if(!is_phone && !is_low),
+                Track::share(4.0)
+                    .at_least(LOWEST_CHART * em)
+                    .at_most(HIGHEST_CHART * em)
+                    .only_if(has_chart),
+                sketch
+                    .lines(if is_low || sketch.size == Size::Desk { 4 } else { 3 })
+                    .only_if(has(Extra::Costs)),
+            ],
+        );
         let [note, axis] = if is_low { [low_note, high_axis] } else { [high_note, low_axis] };
         let names = if is_phone { NAMES_WIDTH_ON_PHONE } else { NAMES_WIDTH } * em;
-        let (names, tree) = sketch.stage().split_left(if focus == Focus::Memory { 0.0 } else { names });
+        let (names, tree) =
+            sketch.stage().split_left(if focus == Focus::Memory { 0.0 } else { names });
         let above_if = |is_shown: bool| if is_shown { tree.in_row(above) } else { Area::default() };
         Bands {
             focus,

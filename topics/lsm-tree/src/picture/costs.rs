@@ -20,7 +20,8 @@ impl Picture<'_> {
         if !self.bands.costs.is_empty() {
             self.draw_amplifications(self.bands.costs);
         }
-        let charts = [Extra::Disk, Extra::Tables].map(|part| Track::rest().only_if(view.parts.has(part)));
+        let charts =
+            [Extra::Disk, Extra::Tables].map(|part| Track::rest().only_if(view.parts.has(part)));
         let [disk, tables] = self.bands.chart.columns(self.sketch.space.medium, charts);
         if !disk.is_empty() {
             self.draw_disk_chart(disk);
@@ -38,19 +39,30 @@ impl Picture<'_> {
             ("writes per put", self.store.write_amplification(), Token::Orange),
             ("entries per key", self.store.space_amplification(), Token::Soft),
         ];
-        let most = factors.iter().filter_map(|it| it.1).fold(FEWEST_BLOCKS, f64::max).ceil() as usize;
-        let tracks =
-            [Track::fixed(FACTOR_WIDTH * sketch.em), sketch.column_for(&[Text::new(factors[0].0)]), Track::rest()];
+        let most =
+            factors.iter().filter_map(|it| it.1).fold(FEWEST_BLOCKS, f64::max).ceil() as usize;
+        let tracks = [
+            Track::fixed(FACTOR_WIDTH * sketch.em),
+            sketch.column_for(&[Text::new(factors[0].0)]),
+            Track::rest(),
+        ];
         for (index, (name, factor, colour)) in factors.into_iter().enumerate() {
             let row = area.split_top(sketch.space.medium).1.row(index, factors.len());
             let [number, words, bar] = row.columns(sketch.space.medium, tracks);
             let value = factor.map_or("–".into(), |it| decimal::fixed(it, 1));
-            sketch.label(Text::name(&value).small().ink(colour), Place::ending_at(number.right_middle()));
+            sketch.label(
+                Text::name(&value).small().ink(colour),
+                Place::ending_at(number.right_middle()),
+            );
             sketch.label(Text::new(name).small(), Place::starting_at(words.left_middle()));
             let factor = factor.unwrap_or(0.0) as f32;
             for block in 0..(factor.ceil() as usize).min(MOST_POINTS) {
                 let cell = bar.column(block, most).scaled(0.8);
-                sketch.rect(cell.left_part(cell.w * (factor - block as f32).min(1.0)), HAIRLINE, Style::filled(colour));
+                sketch.rect(
+                    cell.left_part(cell.w * (factor - block as f32).min(1.0)),
+                    HAIRLINE,
+                    Style::filled(colour),
+                );
             }
         }
     }
@@ -59,16 +71,29 @@ impl Picture<'_> {
     fn history(&self, figure: fn(&Sample) -> u64) -> Vec<(u64, f64)> {
         let history = &self.store.history;
         let stride = history.len().div_ceil(MOST_POINTS).max(1);
-        let highest =
-            |first: usize| Some((history.get(first)?.at, history.from(first).take(stride).map(figure).max()? as f64));
+        let highest = |first: usize| {
+            Some((
+                history.get(first)?.at,
+                history.from(first).take(stride).map(figure).max()? as f64,
+            ))
+        };
         let now = history.last().map(|last| (self.moment.now, figure(last) as f64));
         (0..history.len()).step_by(stride).filter_map(highest).chain(now).collect()
     }
 
-    fn draw_chart(&mut self, area: Area, title: &str, series: &[Series], limit: Option<(f64, &str)>) {
+    fn draw_chart(
+        &mut self,
+        area: Area,
+        title: &str,
+        series: &[Series],
+        limit: Option<(f64, &str)>,
+    ) {
         let end = (self.moment.now + self.store.work_left()).max(10 * SECOND);
         let least_top = limit.map_or(4.0, |limit| limit.0);
-        self.sketch.time_chart(area, &TimeChart { title, from: 0, to: end, series, least_top, limit, bands: &[] });
+        self.sketch.time_chart(
+            area,
+            &TimeChart { title, from: 0, to: end, series, least_top, limit, bands: &[] },
+        );
     }
 
     fn draw_disk_chart(&mut self, area: Area) {
@@ -76,8 +101,10 @@ impl Picture<'_> {
         let live = self.history(|sample| sample.live);
         let labels = [(self.store.lsm.disk_entries(), " used"), (self.store.live(), " live")]
             .map(|(size, word)| decimal::grouped(size as i64) + word);
-        let limit =
-            self.store.capacity().map(|size| (size as f64, format!("disk size: {}", decimal::grouped(size as i64))));
+        let limit = self
+            .store
+            .capacity()
+            .map(|size| (size as f64, format!("disk size: {}", decimal::grouped(size as i64))));
         let series = [
             Series { label: &labels[0], colour: Token::Orange, is_filled: true, values: &used },
             Series { label: &labels[1], colour: Token::Soft, is_filled: false, values: &live },
@@ -95,7 +122,11 @@ impl Picture<'_> {
         let label = self.store.level_zero_tables().to_string();
         self.draw_chart(
             area,
-            if self.store.settings.strategy == Strategy::Leveled { "SSTables in level 0" } else { "SSTables" },
+            if self.store.settings.strategy == Strategy::Leveled {
+                "SSTables in level 0"
+            } else {
+                "SSTables"
+            },
             &[Series { label: &label, colour: Token::Blue, is_filled: true, values: &values }],
             None,
         );

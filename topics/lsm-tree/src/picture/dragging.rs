@@ -25,14 +25,22 @@ fn layout(world: &World<Store>, view: &View) -> (Bands, KeyScale) {
 }
 
 impl Strokes<steps::World<Store>> for DraggedGet {
-    fn gesture(&self, world: &World<Store>, _at: Micros, view: &View, (x, y): (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        world: &World<Store>,
+        _at: Micros,
+        view: &View,
+        (x, y): (f32, f32),
+    ) -> Option<Gesture> {
         let (bands, scale) = layout(world, view);
         let is_getting = world.moment().step().is_some_and(|step| step.detail == Detail::Get);
         let get = world.shown().last_get.as_ref().filter(|_| is_getting);
         let is_on_get = get.is_some_and(|get| (x - scale.x(get.lookup.key)).abs() <= REACH);
-        let grip = if is_on_get { bands.axis.union(bands.memtable).union(bands.disk) } else { bands.axis };
-        (matches!(bands.focus, Focus::Everything | Focus::Bottom) && grip.contains(Point::new(x, y)))
-            .then_some(Gesture::Drag)
+        let grip =
+            if is_on_get { bands.axis.union(bands.memtable).union(bands.disk) } else { bands.axis };
+        (matches!(bands.focus, Focus::Everything | Focus::Bottom)
+            && grip.contains(Point::new(x, y)))
+        .then_some(Gesture::Drag)
     }
 
     fn stroke(
@@ -57,7 +65,11 @@ impl Picture<'_> {
         let key = self.scale.key_at(pointer.x);
         let top = self.at(key, self.bands.memtable).middle();
         self.sketch.begin_overlay();
-        self.sketch.line(top, Point { y: self.bands.disk.bottom(), ..top }, Style::line(Token::Blue, THICK));
+        self.sketch.line(
+            top,
+            Point { y: self.bands.disk.bottom(), ..top },
+            Style::line(Token::Blue, THICK),
+        );
         self.sketch.label(get_tag(key, Token::Blue), Place::at(top));
     }
 }

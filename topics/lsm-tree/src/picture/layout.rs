@@ -1,4 +1,5 @@
-//! Where everything stands: keys run from left to right, and each row of tables lies below the newer ones.
+//! Where everything stands: keys run from left to right, and each row of tables lies below the
+//! newer ones.
 
 use crate::settings::Strategy;
 use crate::store::Store;
@@ -44,7 +45,8 @@ impl KeyScale {
     }
 }
 
-/// Tables that belong together: a level, a bucket or a time window. The output of a compaction is one too.
+/// Tables that belong together: a level, a bucket or a time window. The output of a compaction is
+/// one too.
 pub struct Group<'a> {
     pub name: String,
     pub remark: String,
@@ -74,14 +76,21 @@ pub fn short(number: u64) -> String {
 }
 
 fn levels<'a>(store: &Store, tables: &[&'a Table]) -> Vec<Group<'a>> {
-    let levels = tables.iter().map(|table| table.level).chain(store.lsm.compaction().map(|running| running.level));
+    let levels = tables
+        .iter()
+        .map(|table| table.level)
+        .chain(store.lsm.compaction().map(|running| running.level));
     let level = |level: u32| {
         let members = Vec::from_iter(tables.iter().copied().filter(|table| table.level == level));
         let name = format!("level {level}");
         if level == 0 {
             return Group::stacked(name, "overlapping".into(), &members);
         }
-        let remark = format!("{} of {}", short(size_of(&members)), short(store.lsm.leveled_options().target(level)));
+        let remark = format!(
+            "{} of {}",
+            short(size_of(&members)),
+            short(store.lsm.leveled_options().target(level))
+        );
         Group { name, remark, rows: vec![members], is_output: false }
     };
     (0..=levels.max().unwrap_or(0).max(1)).map(level).collect()
@@ -91,8 +100,13 @@ fn buckets<'a>(store: &Store, tables: &[&'a Table]) -> Vec<Group<'a>> {
     let min_table_size = store.lsm.size_tiered_options().min_table_size;
     let bucket = |mut positions: Vec<usize>| {
         positions.sort_unstable();
-        let members = Vec::from_iter(positions.iter().filter_map(|position| tables.get(*position).copied()));
-        let remark = format!("{} × {}", members.len(), short(size_of(&members) / members.len().max(1) as u64));
+        let members =
+            Vec::from_iter(positions.iter().filter_map(|position| tables.get(*position).copied()));
+        let remark = format!(
+            "{} × {}",
+            members.len(),
+            short(size_of(&members) / members.len().max(1) as u64)
+        );
         Group::stacked(BUCKET.into(), remark, &members)
     };
     size_tiered::buckets(&store.lsm.summaries(), min_table_size).into_iter().map(bucket).collect()
@@ -102,9 +116,13 @@ fn windows<'a>(store: &Store, tables: &[&'a Table]) -> Vec<Group<'a>> {
     let days = store.lsm.config().window_days;
     let window_of = |table: &Table| time_window::window_of(table.newest_day, days);
     let window = |members: &[&'a Table]| {
-        let first = members.first().map_or(0, |table| u32::from(window_of(table)) * u32::from(days));
-        let name =
-            if days == 1 { format!("day {first}") } else { format!("days {first}–{}", first + u32::from(days) - 1) };
+        let first =
+            members.first().map_or(0, |table| u32::from(window_of(table)) * u32::from(days));
+        let name = if days == 1 {
+            format!("day {first}")
+        } else {
+            format!("days {first}–{}", first + u32::from(days) - 1)
+        };
         Group::stacked(name, short(size_of(members)) + " entries", members)
     };
     tables.chunk_by(|newer, older| window_of(newer) == window_of(older)).map(window).collect()
@@ -119,17 +137,23 @@ fn groups(store: &Store) -> Vec<Group<'_>> {
     /// With so few keys, the size of each table can be seen, and needs no bucket.
     const MOST_KEYS_WITHOUT_BUCKETS: u64 = 24;
     let tables = Vec::from_iter(store.lsm.tables().iter().map(|table| &**table));
-    let is_tiny = store.settings.strategy == Strategy::SizeTiered && store.key_range() <= MOST_KEYS_WITHOUT_BUCKETS;
+    let is_tiny = store.settings.strategy == Strategy::SizeTiered
+        && store.key_range() <= MOST_KEYS_WITHOUT_BUCKETS;
     let is_plain = is_tiny || tables.is_empty() || store.settings.speed == 0;
     let mut groups = match store.settings.strategy {
         Strategy::Leveled => levels(store, &tables),
-        _ if is_plain && (1..=MOST_NAMED_TABLES).contains(&tables.len()) => tables.iter().map(named).collect(),
+        _ if is_plain && (1..=MOST_NAMED_TABLES).contains(&tables.len()) => {
+            tables.iter().map(named).collect()
+        }
         _ if is_plain => vec![Group::stacked("SSTables".into(), "newest first".into(), &tables)],
         Strategy::SizeTiered => buckets(store, &tables),
         Strategy::TimeWindow => windows(store, &tables),
     };
-    if let Some(running) = store.lsm.compaction().filter(|running| running.reason != Reason::Expired) {
-        let has_input = |group: &Group| group.rows.iter().flatten().any(|table| running.has_input(table.id));
+    if let Some(running) =
+        store.lsm.compaction().filter(|running| running.reason != Reason::Expired)
+    {
+        let has_input =
+            |group: &Group| group.rows.iter().flatten().any(|table| running.has_input(table.id));
         let after_inputs = groups.iter().rposition(has_input).map_or(0, |last| last + 1);
         let place = if running.level > 0 { running.level as usize } else { after_inputs };
         let rows = vec![running.outputs.iter().map(|table| &**table).collect()];
@@ -171,8 +195,8 @@ pub fn shelves<'a>(store: &'a Store, disk: Area, scale: KeyScale, em: f32) -> Sh
     let rows = || groups.iter().flat_map(|group| &group.rows);
     let fullest_row = rows().map(|row| size_of(row)).max().unwrap_or(0);
     // However many rows there are, a group with few of them keeps room for its name.
-    let least_weight =
-        rows().map(weight).sum::<f32>() * (ROOM_FOR_NAME * em / disk.h.max(1.0)).min(0.7 / groups.len() as f32);
+    let least_weight = rows().map(weight).sum::<f32>()
+        * (ROOM_FOR_NAME * em / disk.h.max(1.0)).min(0.7 / groups.len() as f32);
     let weight_of = |group: &Group| group.rows.iter().map(weight).sum::<f32>();
     let total: f32 = groups.iter().map(|group| weight_of(group).max(least_weight)).sum();
     let unit = (disk.h / total).min(HIGHEST_ROW * em);
@@ -187,7 +211,10 @@ pub fn shelves<'a>(store: &'a Store, disk: Area, scale: KeyScale, em: f32) -> Sh
             let area;
             (area, rest) = rest.split_top(unit * weight(row) * stretch);
             let (_, bar) = area.split_top(gap_above_table(unit, em));
-            tables.extend(row.iter().map(|table| (table.id, scale.span(table.first_key, table.last_key, bar))));
+            tables.extend(
+                row.iter()
+                    .map(|table| (table.id, scale.span(table.first_key, table.last_key, bar))),
+            );
             bars = Some(bars.map_or(bar, |first| first.union(bar)));
         }
         placed.push((group, bars.unwrap_or(rest)));

@@ -1,4 +1,5 @@
-//! Entries as marks on the key axis. A large tree shows a sample, in which each mark stands for the same number of entries.
+//! Entries as marks on the key axis. A large tree shows a sample, in which each mark stands for the
+//! same number of entries.
 
 use super::layout::KeyScale;
 use crate::store::Store;
@@ -38,7 +39,8 @@ pub enum Status {
 }
 
 impl Status {
-    pub const ALL: [Status; 5] = [Status::Live, Status::Shadowed, Status::Tombstone, Status::Expired, Status::Wrong];
+    pub const ALL: [Status; 5] =
+        [Status::Live, Status::Shadowed, Status::Tombstone, Status::Expired, Status::Wrong];
 
     pub fn name(self) -> &'static str {
         match self {
@@ -73,12 +75,27 @@ pub struct Marks<'a> {
 }
 
 impl<'a> Marks<'a> {
-    pub fn new(store: &'a Store, scale: KeyScale, fullest_row: u64, has_numbers: bool) -> Marks<'a> {
+    pub fn new(
+        store: &'a Store,
+        scale: KeyScale,
+        fullest_row: u64,
+        has_numbers: bool,
+    ) -> Marks<'a> {
         let is_detailed = store.stored() <= MOST_SINGLE_MARKS;
         let in_a_row = ((scale.width / SAMPLE_PITCH) as u64).max(1);
-        let stride =
-            if is_detailed { 1 } else { fullest_row.div_ceil(in_a_row).max(store.stored().div_ceil(MOST_MARKS)) };
-        Marks { store, scale, stride: stride as usize, is_detailed, has_numbers, drawn: Default::default() }
+        let stride = if is_detailed {
+            1
+        } else {
+            fullest_row.div_ceil(in_a_row).max(store.stored().div_ceil(MOST_MARKS))
+        };
+        Marks {
+            store,
+            scale,
+            stride: stride as usize,
+            is_detailed,
+            has_numbers,
+            drawn: Default::default(),
+        }
     }
 
     pub fn is_detailed(&self) -> bool {
@@ -97,14 +114,20 @@ impl<'a> Marks<'a> {
     pub fn width(&self, em: f32) -> f32 {
         match (self.is_wide(em), self.is_detailed) {
             (true, _) => (WIDE_MARK * em).min(self.scale.pitch() - HAIRLINE),
-            (false, true) => (WIDTH_SHARE * self.scale.pitch()).min(WIDEST_PLAIN_MARK * em).max(NARROWEST_MARK_PX),
+            (false, true) => (WIDTH_SHARE * self.scale.pitch())
+                .min(WIDEST_PLAIN_MARK * em)
+                .max(NARROWEST_MARK_PX),
             (false, false) => NARROWEST_MARK_PX,
         }
     }
 
     pub fn status(&self, entry: &Entry) -> Status {
         let lsm = &self.store.lsm;
-        let is_outdated = self.store.promises.latest(entry.key).is_some_and(|latest| latest.version > entry.version);
+        let is_outdated = self
+            .store
+            .promises
+            .latest(entry.key)
+            .is_some_and(|latest| latest.version > entry.version);
         match (entry.is_tombstone, is_outdated) {
             (true, _) => Status::Tombstone,
             (false, _) if !lsm.is_value(entry) => Status::Expired,
@@ -114,33 +137,55 @@ impl<'a> Marks<'a> {
         }
     }
 
-    /// Whether a get returns something else. An entry that a compaction has just dropped is hidden too.
+    /// Whether a get returns something else. An entry that a compaction has just dropped is hidden
+    /// too.
     fn is_hidden(&self, entry: &Entry) -> bool {
         let lsm = &self.store.lsm;
-        let in_tables = lsm.tables().iter().flat_map(|table| table.within(entry.key..entry.key + 1));
+        let in_tables =
+            lsm.tables().iter().flat_map(|table| table.within(entry.key..entry.key + 1));
         // During a power failure, the log still has the writes of the memtable.
         let in_log = lsm.log().iter().filter(|other| other.key == entry.key);
-        in_tables.chain(in_log).chain(lsm.memtable().get(&entry.key)).map(|other| other.version).max()
+        in_tables
+            .chain(in_log)
+            .chain(lsm.memtable().get(&entry.key))
+            .map(|other| other.version)
+            .max()
             != Some(entry.version)
     }
 
     /// Draws entries, or a sample of them, in a bar. Live ones have the colour `live`.
-    pub fn draw(&mut self, sketch: &mut Sketch, entries: &mut dyn Iterator<Item = &Entry>, bar: Area, live: Token) {
-        let least = if self.is_detailed { (READABLE_MARK * sketch.em).min(bar.h - 2.0 * THIN) } else { 0.0 };
+    pub fn draw(
+        &mut self,
+        sketch: &mut Sketch,
+        entries: &mut dyn Iterator<Item = &Entry>,
+        bar: Area,
+        live: Token,
+    ) {
+        let least = if self.is_detailed {
+            (READABLE_MARK * sketch.em).min(bar.h - 2.0 * THIN)
+        } else {
+            0.0
+        };
         let height = (MARK_SHARE * bar.h).max(least).max(1.0);
         let mut strokes = Status::ALL.map(|_| Path::default());
-        // Each table begins its sample at another place, so that small tables get their share of marks.
+        // Each table begins its sample at another place, so that small tables get their share of
+        // marks.
         let mut entries = entries.peekable();
         let skipped = entries.peek().map_or(0, |first| first.version as usize % self.stride);
         for entry in entries.skip(skipped).step_by(self.stride) {
             let status = self.status(entry);
             self.drawn[status as usize] = true;
-            let area = Area::around(Point::new(self.scale.x(entry.key), bar.middle().y), self.width(sketch.em), height);
+            let area = Area::around(
+                Point::new(self.scale.x(entry.key), bar.middle().y),
+                self.width(sketch.em),
+                height,
+            );
             if self.is_detailed {
                 self.draw_one(sketch, entry, area, live);
             } else {
                 let path = &mut strokes[status as usize];
-                *path = std::mem::take(path).jump_to(area.top_middle()).line_to(area.bottom_middle());
+                *path =
+                    std::mem::take(path).jump_to(area.top_middle()).line_to(area.bottom_middle());
             }
         }
         for (path, status) in strokes.iter().zip(Status::ALL) {
@@ -151,13 +196,20 @@ impl<'a> Marks<'a> {
     fn draw_one(&self, sketch: &mut Sketch, entry: &Entry, area: Area, live: Token) {
         let status = self.status(entry);
         self.sign(sketch, status, area, live);
-        if self.has_numbers && self.is_wide(sketch.em) && area.h >= sketch.em && status != Status::Tombstone {
+        if self.has_numbers
+            && self.is_wide(sketch.em)
+            && area.h >= sketch.em
+            && status != Status::Tombstone
+        {
             let ink = if matches!(status, Status::Live | Status::Wrong) {
                 status.ink(live).token.text_on()
             } else {
                 Token::Soft
             };
-            sketch.label(Text::new(&entry.key.to_string()).small().ink(ink).optional(), Place::inside(area));
+            sketch.label(
+                Text::new(&entry.key.to_string()).small().ink(ink).optional(),
+                Place::inside(area),
+            );
         }
     }
 
@@ -165,11 +217,15 @@ impl<'a> Marks<'a> {
         let is_hollow = area.w >= NARROWEST_HOLLOW;
         let style = match status {
             Status::Tombstone if self.is_detailed => {
-                return sketch
-                    .cross(area.middle(), (MARK_SHARE * area.w).min(area.h / 2.0 - HAIRLINE).max(NARROWEST_MARK_PX));
+                return sketch.cross(
+                    area.middle(),
+                    (MARK_SHARE * area.w).min(area.h / 2.0 - HAIRLINE).max(NARROWEST_MARK_PX),
+                );
             }
             Status::Shadowed if is_hollow => Style::filled(Token::Card).outlined(live, HAIRLINE),
-            Status::Expired if is_hollow => Style::filled(Token::Card).outlined(Token::Pink, THIN).dashed(),
+            Status::Expired if is_hollow => {
+                Style::filled(Token::Card).outlined(Token::Pink, THIN).dashed()
+            }
             _ => Style::filled(status.ink(live)),
         };
         sketch.rect(area, CELL_CORNER * sketch.em, style);

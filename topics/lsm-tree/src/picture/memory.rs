@@ -37,7 +37,10 @@ impl Picture<'_> {
         );
         self.name_row(band, "memtable", "in memory");
         if is_down {
-            self.sketch.label(Text::name("lost with the power").ink(Token::Red), Place::inside(self.bands.memtable));
+            self.sketch.label(
+                Text::name("lost with the power").ink(Token::Red),
+                Place::inside(self.bands.memtable),
+            );
         }
         let is_wired = !self.bands.log.is_empty();
         if is_wired {
@@ -54,17 +57,23 @@ impl Picture<'_> {
             Detail::Replay(_) => true,
             _ => false,
         };
-        let mut present = lsm.memtable().values().filter(|entry| has_arrived || !is_on_its_way(entry));
+        let mut present =
+            lsm.memtable().values().filter(|entry| has_arrived || !is_on_its_way(entry));
         if !is_large {
             return self.marks.draw(&mut self.sketch, &mut present, band, Token::Ink);
         }
         for entry in present {
-            self.draw_cell(self.memtable_slot(entry).inset(self.sketch.space.small), entry, Look::Solid(Token::Blue));
+            self.draw_cell(
+                self.memtable_slot(entry).inset(self.sketch.space.small),
+                entry,
+                Look::Solid(Token::Blue),
+            );
         }
     }
 
     fn cell(&self, band: Area, index: usize) -> Area {
-        band.grid(self.store.lsm.config().memtable_entries as usize, 1, self.sketch.space.small).cell(index)
+        band.grid(self.store.lsm.config().memtable_entries as usize, 1, self.sketch.space.small)
+            .cell(index)
     }
 
     pub(super) fn memtable_slot(&self, entry: &Entry) -> Area {
@@ -78,9 +87,14 @@ impl Picture<'_> {
     fn name_row(&mut self, band: Area, name: &str, remark: &str) {
         if self.bands.focus == Focus::Memory {
             let em = self.sketch.em;
-            let start =
-                if band.y < self.bands.memtable.y { band.top_left().up(em) } else { band.bottom_left().down(em) };
-            return self.sketch.label(Text::name(name).then(Text::soft(remark)), Place::starting_at(start));
+            let start = if band.y < self.bands.memtable.y {
+                band.top_left().up(em)
+            } else {
+                band.bottom_left().down(em)
+            };
+            return self
+                .sketch
+                .label(Text::name(name).then(Text::soft(remark)), Place::starting_at(start));
         }
         self.name_band(band, band.h + self.sketch.space.small, Text::name(name), remark);
     }
@@ -108,7 +122,8 @@ impl Picture<'_> {
             self.sketch.rect(band, corner, empty);
             self.sketch.rect(filled(lsm.log().len()), corner, Look::Ghost(Token::Soft).style());
             self.sketch.rect(filled(lsm.synced()), corner, Look::Plain.style());
-            let words = format!("{} of {} writes", short(lsm.log().len() as u64), short(cells as u64));
+            let words =
+                format!("{} of {} writes", short(lsm.log().len() as u64), short(cells as u64));
             return self.sketch.label(Text::soft(&words).on_patch(), Place::inside(band));
         }
         let lost: &[Entry] = match self.detail {
@@ -117,7 +132,10 @@ impl Picture<'_> {
         };
         for index in 0..cells {
             let Some(cell) = self.log_cell(index) else { continue };
-            match (lsm.log().get(index), index.checked_sub(lsm.log().len()).and_then(|past| lost.get(past))) {
+            match (
+                lsm.log().get(index),
+                index.checked_sub(lsm.log().len()).and_then(|past| lost.get(past)),
+            ) {
                 (Some(entry), _) => {
                     let look = match (index < lsm.synced(), entry.is_tombstone) {
                         (false, _) => Look::Ghost(Token::Soft),
@@ -141,7 +159,8 @@ impl Picture<'_> {
         self.sketch.label(text.scaled(scale).ink(look.text()).optional(), Place::inside(cell));
     }
 
-    /// Joins a write with its place in the memtable. A dot travels along the wire of a write that is arriving.
+    /// Joins a write with its place in the memtable. A dot travels along the wire of a write that
+    /// is arriving.
     fn draw_wire(&mut self, from: Point, entry: &Entry) {
         if self.store.lsm.memtable().get(&entry.key) != Some(entry) {
             return;
@@ -153,7 +172,10 @@ impl Picture<'_> {
             _ => false,
         };
         let colour = if entry.is_tombstone { Token::Red } else { Token::Blue };
-        self.sketch.path(&wire, if is_arriving { Style::line(colour, MEDIUM) } else { Style::line(WIRE, HAIRLINE) });
+        self.sketch.path(
+            &wire,
+            if is_arriving { Style::line(colour, MEDIUM) } else { Style::line(WIRE, HAIRLINE) },
+        );
         if is_arriving && self.moment.motion() < ARRIVED {
             self.sketch.circle(
                 wire.point_at(self.moment.motion() / ARRIVED),
@@ -173,8 +195,17 @@ impl Picture<'_> {
         );
         self.name_row(band, "replica B", if replica.is_repaired { "is back" } else { "is down" });
         let column = self.at(replica.kept.key, band);
-        self.marks.sign(&mut self.sketch, Status::Live, column.flattened_to(MARK_SHARE * band.h), Token::Green);
-        let place = if column.x < band.middle().x { Place::right_of(column) } else { Place::left_of(column) };
+        self.marks.sign(
+            &mut self.sketch,
+            Status::Live,
+            column.flattened_to(MARK_SHARE * band.h),
+            Token::Green,
+        );
+        let place = if column.x < band.middle().x {
+            Place::right_of(column)
+        } else {
+            Place::left_of(column)
+        };
         self.sketch.label(Text::new(&format!("still has key {}", replica.kept.key)).small(), place);
         if replica.is_repaired {
             self.draw_wire(column.bottom_middle(), &replica.kept);

@@ -1,4 +1,5 @@
-//! The picture: the log and the memtable above the tables, all on one key axis, with the costs below.
+//! The picture: the log and the memtable above the tables, all on one key axis, with the costs
+//! below.
 
 mod bands;
 mod costs;
@@ -58,21 +59,34 @@ impl Picture<'_> {
 
     /// Writes a name to the left of a band, with a remark below it if they are at most `room` high.
     fn name_band(&mut self, band: Area, room: f32, name: Text, remark: &str) {
-        let cell = self.bands.names.in_row(Area::around(band.middle(), 0.0, room.max(self.sketch.em)));
+        let cell =
+            self.bands.names.in_row(Area::around(band.middle(), 0.0, room.max(self.sketch.em)));
         let text = name.shrinking().over(Text::soft(remark).optional());
         self.sketch.label(text, Place::left_in(cell.split_right(self.sketch.space.tiny).0));
     }
 
     /// The place of a key in a row.
     fn at(&self, key: u64, row: Area) -> Area {
-        Area::around(Point::new(self.scale.x(key), row.middle().y), self.marks.width(self.sketch.em), row.h)
+        Area::around(
+            Point::new(self.scale.x(key), row.middle().y),
+            self.marks.width(self.sketch.em),
+            row.h,
+        )
     }
 
     fn draw_lit_key(&mut self, view: &View) {
-        let Some(key) = view.lit().filter(|lit| lit.kind == "key").map(|lit| u64::from(lit.id)) else { return };
-        let top = if self.bands.replica.is_empty() { self.bands.memtable } else { self.bands.replica };
+        let Some(key) = view.lit().filter(|lit| lit.kind == "key").map(|lit| u64::from(lit.id))
+        else {
+            return;
+        };
+        let top =
+            if self.bands.replica.is_empty() { self.bands.memtable } else { self.bands.replica };
         let column = self.at(key.min(self.scale.keys - 1), top.union(self.bands.disk));
-        self.sketch.hit_area(column.grown(self.sketch.space.tiny), key_subject(key), &format!("Key {key}"));
+        self.sketch.hit_area(
+            column.grown(self.sketch.space.tiny),
+            key_subject(key),
+            &format!("Key {key}"),
+        );
     }
 
     fn draw_axis(&mut self) {
@@ -86,9 +100,12 @@ impl Picture<'_> {
         let (ticks, numbers) = axis.split_bottom(LINE_HEIGHT * em);
         let (numbers, ticks) = if is_on_top { axis.split_top(numbers.h) } else { (numbers, ticks) };
         let place = |key: u64| Place::at(Point::new(scale.x(key), numbers.middle().y));
-        let mut strides =
-            std::iter::successors(Some(1), |decade| Some(decade * 10)).take(7).flat_map(|it| [it, 2 * it, 5 * it]);
-        let stride = strides.find(|it| *it as f32 * scale.pitch() >= LEAST_NUMBER_PITCH * em).unwrap_or(scale.keys);
+        let mut strides = std::iter::successors(Some(1), |decade| Some(decade * 10))
+            .take(7)
+            .flat_map(|it| [it, 2 * it, 5 * it]);
+        let stride = strides
+            .find(|it| *it as f32 * scale.pitch() >= LEAST_NUMBER_PITCH * em)
+            .unwrap_or(scale.keys);
         let is_touchable = scale.keys <= MOST_TOUCHABLE_KEYS;
 
         self.sketch.label(Text::soft("key"), Place::left_in(self.bands.names.in_row(numbers)));
@@ -106,7 +123,11 @@ impl Picture<'_> {
             }
             if is_touchable {
                 let area = Area::around(on_ruler(key), scale.pitch(), 0.0).in_row(self.bands.axis);
-                self.sketch.handle(area.inset(HANDLE_REACH), &format!("Get key {key}"), &Action::Get(key as u32));
+                self.sketch.handle(
+                    area.inset(HANDLE_REACH),
+                    &format!("Get key {key}"),
+                    &Action::Get(key as u32),
+                );
             }
         }
         self.sketch.path(&ruler, Style::line(WIRE, HAIRLINE));
@@ -119,20 +140,32 @@ impl Picture<'_> {
             return;
         }
         let lsm = &self.store.lsm;
-        let today = Text::name(&if lsm.today() > 0 { format!("day {}", lsm.today()) } else { String::new() }).small();
-        let (row, corner) = self.bands.legend.split_right(self.sketch.width_of(&today) + self.sketch.space.small);
+        let today = Text::name(&if lsm.today() > 0 {
+            format!("day {}", lsm.today())
+        } else {
+            String::new()
+        })
+        .small();
+        let (row, corner) =
+            self.bands.legend.split_right(self.sketch.width_of(&today) + self.sketch.space.small);
         self.sketch.label(today, Place::right_in(corner));
 
         let marks = &self.marks;
         let mut keys = Vec::new();
         for status in Status::ALL.into_iter().filter(|status| marks.has_drawn(*status)) {
             keys.push(Key::drawn(Text::soft(status.name()), SIGN_WIDTH, move |sketch, sign| {
-                marks.sign(sketch, status, sign.narrowed_to(marks.width(sketch.em)).padded(0.0, -THIN), Token::Soft)
+                marks.sign(
+                    sketch,
+                    status,
+                    sign.narrowed_to(marks.width(sketch.em)).padded(0.0, -THIN),
+                    Token::Soft,
+                )
             }));
         }
         if marks.stride > 1 {
             let entries = short(marks.stride as u64);
-            let text = Text::soft(&format!("(one mark for {entries} entries)")).or(&format!("(1 mark = {entries})"));
+            let text = Text::soft(&format!("(one mark for {entries} entries)"))
+                .or(&format!("(1 mark = {entries})"));
             keys.push(Key::words(text.optional()));
         }
         self.sketch.legend(row, keys);

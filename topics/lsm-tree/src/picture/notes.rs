@@ -64,32 +64,49 @@ impl Picture<'_> {
                 let scan = store.last_scan?;
                 let result = if scan.found.is_some() { "the first value" } else { "the end" };
                 (
-                    format!("The read passes {} before {result}.", store.dead_entries(scan.tombstones.into())),
+                    format!(
+                        "The read passes {} before {result}.",
+                        store.dead_entries(scan.tombstones.into())
+                    ),
                     self.scan_end(scan),
                 )
             }
             Detail::Merged => return self.note_on_merged(),
-            Detail::Crash(_) => ("Only what is on the disk survives.".into(), memtable.bottom_middle()),
+            Detail::Crash(_) => {
+                ("Only what is on the disk survives.".into(), memtable.bottom_middle())
+            }
             Detail::Replay(lost) if lost.is_empty() => {
                 ("The log rebuilds the memtable.".into(), memtable.bottom_middle())
             }
             Detail::Replay(lost) => {
-                let cell = self.log_cell(store.lsm.log().len()).filter(|_| store.lsm.config().sync_every.is_some());
+                let cell = self
+                    .log_cell(store.lsm.log().len())
+                    .filter(|_| store.lsm.config().sync_every.is_some());
                 (
                     format!("Not on the disk, and lost: {}.", entries(lost.len() as u64)),
                     cell.unwrap_or(memtable).bottom_middle(),
                 )
             }
-            Detail::Repair(entry) => ("The repair brings the old value.".into(), self.in_memtable(entry)),
+            Detail::Repair(entry) => {
+                ("The repair brings the old value.".into(), self.in_memtable(entry))
+            }
             Detail::Write(_) | Detail::Merging | Detail::Other => return self.note_on_compaction(),
         };
         Some((words, target))
     }
 
     fn note_on_get(&self, get: &Get) -> Option<Note> {
-        let misses = get.lookup.probes.iter().filter(|probe| matches!(probe.answer, Answer::Missing { .. })).count();
+        let misses = get
+            .lookup
+            .probes
+            .iter()
+            .filter(|probe| matches!(probe.answer, Answer::Missing { .. }))
+            .count();
         let words = match get.lookup.newest.filter(|_| get.is_answered) {
-            _ if !get.is_answered && self.moment.operation().is_some() && self.bands.focus == Focus::Everything => {
+            _ if !get.is_answered
+                && self.moment.operation().is_some()
+                && self.bands.focus == Focus::Everything =>
+            {
                 "The newest data is searched first."
             }
             _ if !get.is_answered => return None,
@@ -105,7 +122,9 @@ impl Picture<'_> {
             Some(_) if self.bands.focus == Focus::Bottom && self.store.settings.bloom_bits > 0 => {
                 "Only a “maybe” costs a read."
             }
-            Some(_) if get.lookup.blocks_read() < get.lookup.probes.len() => "Each “no” saves a read.",
+            Some(_) if get.lookup.blocks_read() < get.lookup.probes.len() => {
+                "Each “no” saves a read."
+            }
             Some(_) => "The newest entry wins.",
             None => "No SSTable has this key.",
         };
@@ -126,9 +145,15 @@ impl Picture<'_> {
         let made = self.store.lsm.tables().iter().filter(|table| merged.has_made(table.id));
         let area = self.around(&mut made.map(|table| table.id)).unwrap_or(self.bands.disk);
         let words = match (merged.reason, merged.purged) {
-            (Reason::Expired, _) => format!("{} deleted, and never read.", count(merged.inputs, "expired SSTable")),
-            (_, 0) => format!("{} in, {} out.", entries(merged.entries_in), short(merged.entries_out)),
-            (_, purged) => format!("The compaction has dropped {}.", self.store.dead_entries(purged)),
+            (Reason::Expired, _) => {
+                format!("{} deleted, and never read.", count(merged.inputs, "expired SSTable"))
+            }
+            (_, 0) => {
+                format!("{} in, {} out.", entries(merged.entries_in), short(merged.entries_out))
+            }
+            (_, purged) => {
+                format!("The compaction has dropped {}.", self.store.dead_entries(purged))
+            }
         };
         Some((words, self.edge(area)))
     }
@@ -145,14 +170,22 @@ impl Picture<'_> {
         }
         if self.store.expired_tables > 0 && *self.detail == Detail::Other {
             let oldest = self.places.area(&self.store.lsm.tables().last()?.id)?;
-            let words =
-                format!("{} deleted, and never read.", count(self.store.expired_tables as usize, "expired SSTable"));
-            return Some((words, Point::new((oldest.x - self.sketch.em).max(self.bands.disk.x), oldest.middle().y)));
+            let words = format!(
+                "{} deleted, and never read.",
+                count(self.store.expired_tables as usize, "expired SSTable")
+            );
+            return Some((
+                words,
+                Point::new((oldest.x - self.sketch.em).max(self.bands.disk.x), oldest.middle().y),
+            ));
         }
         let waiting = self.store.level_zero_tables();
         if self.store.settings.strategy == Strategy::Leveled && waiting >= LEAST_BACKLOG {
             let newest = self.places.area(&self.store.lsm.tables().first()?.id)?;
-            return Some((format!("{} wait in level 0.", count(waiting, "SSTable")), newest.top_middle()));
+            return Some((
+                format!("{} wait in level 0.", count(waiting, "SSTable")),
+                newest.top_middle(),
+            ));
         }
         let running = self.store.lsm.compaction()?;
         let words = match running.reason {

@@ -18,7 +18,8 @@ impl Picture<'_> {
         let settings = &self.store.settings;
         let stage = self.sketch.stage();
         let below = stage.split_top(self.bands.note.y.min(self.bands.disk.y) - stage.y).1;
-        let [note, body] = below.rows(self.sketch.space.small, [self.sketch.note_row(2), Track::rest()]);
+        let [note, body] =
+            below.rows(self.sketch.space.small, [self.sketch.note_row(2), Track::rest()]);
         let area = self.bands.disk.in_row(body);
         let words = match settings.strategy {
             _ if settings.speed == 0 => self.plan_pile(area),
@@ -31,12 +32,14 @@ impl Picture<'_> {
     }
 
     fn plan_row(&mut self, area: Area, index: usize, rows: usize, name: &str) -> Area {
-        let row = area.row(index, rows).padded(0.0, THIN).flattened_to(HIGHEST_ROW * self.sketch.em);
+        let row =
+            area.row(index, rows).padded(0.0, THIN).flattened_to(HIGHEST_ROW * self.sketch.em);
         self.name_band(row, row.h, Text::name(name), "");
         row
     }
 
-    /// A table with a tenth of the keys, which differ from one `index` to the next. Returns the followed key's place.
+    /// A table with a tenth of the keys, which differ from one `index` to the next. Returns the
+    /// followed key's place.
     fn plan_table(&mut self, row: Area, index: usize, has_followed_key: bool) -> Area {
         const FIRST_KEYS: [usize; 6] = [1, 7, 2, 9, 0, 6];
         const STRIDE: usize = 10;
@@ -58,7 +61,11 @@ impl Picture<'_> {
             let row = self.plan_row(area, index, NAMES.len(), name);
             let key = self.plan_table(row, index, index == HOLDER);
             if index == HOLDER {
-                self.sketch.arrow(key.in_row(area).top_middle(), key.top_middle(), Style::line(Token::Blue, MEDIUM));
+                self.sketch.arrow(
+                    key.in_row(area).top_middle(),
+                    key.top_middle(),
+                    Style::line(Token::Blue, MEDIUM),
+                );
             }
         }
         "SSTables pile up. A get goes down until it meets its key."
@@ -67,7 +74,12 @@ impl Picture<'_> {
     fn plan_windows(&mut self, area: Area) -> &'static str {
         const HAS_KEY: [bool; 4] = [true, false, true, false];
         for (index, has_key) in HAS_KEY.into_iter().enumerate() {
-            let row = self.plan_row(area, index, HAS_KEY.len(), &format!("window {}", HAS_KEY.len() - index));
+            let row = self.plan_row(
+                area,
+                index,
+                HAS_KEY.len(),
+                &format!("window {}", HAS_KEY.len() - index),
+            );
             self.plan_table(row, index, has_key);
         }
         "an SSTable for each window. The blue marks are writes of one key."
@@ -91,7 +103,12 @@ impl Picture<'_> {
     fn plan_levels(&mut self, area: Area) -> &'static str {
         let fanout = self.store.settings.fanout as usize;
         // Each row has its number of tables, and how many of them are being merged.
-        let rows = [("level 0", 1, 0), ("level 0", 1, 0), ("level 1", fanout, 1), ("level 2", fanout * fanout, fanout)];
+        let rows = [
+            ("level 0", 1, 0),
+            ("level 0", 1, 0),
+            ("level 1", fanout, 1),
+            ("level 2", fanout * fanout, fanout),
+        ];
         let mut sinking: Option<Area> = None;
         for (index, (name, tables, merged)) in rows.into_iter().enumerate() {
             let row = self.plan_row(area, index, rows.len(), name);

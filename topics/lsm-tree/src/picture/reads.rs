@@ -33,12 +33,16 @@ impl<'a> Picture<'a> {
     pub(super) fn probes(&self) -> &'a [Probe] {
         let Some(get) = self.get() else { return &[] };
         let is_falling = !get.is_answered && self.moment.motion() < ARRIVED;
-        get.lookup.probes.get(..(get.tables_asked as usize).saturating_sub(is_falling.into())).unwrap_or_default()
+        get.lookup
+            .probes
+            .get(..(get.tables_asked as usize).saturating_sub(is_falling.into()))
+            .unwrap_or_default()
     }
 
     /// Lights the block that the get has read in a table.
     pub(super) fn draw_block_read(&mut self, table: &Table, area: Area) {
-        let answer = self.probes().iter().find(|probe| probe.table == table.id).map(|probe| probe.answer);
+        let answer =
+            self.probes().iter().find(|probe| probe.table == table.id).map(|probe| probe.answer);
         let Some(Answer::Found { block, .. } | Answer::Missing { block }) = answer else { return };
         let entries = table.block(block as usize);
         if let Some((first, last)) = entries.first().zip(entries.last()) {
@@ -54,7 +58,8 @@ impl<'a> Picture<'a> {
 
     /// The area of a get's tag, on the axis or beside the note, whichever is higher.
     pub(super) fn tag_area(&self, key: u64) -> Area {
-        let band = if self.bands.axis.y < self.bands.note.y { self.bands.axis } else { self.bands.note };
+        let band =
+            if self.bands.axis.y < self.bands.note.y { self.bands.axis } else { self.bands.note };
         let middle = self.at(key, band.top_part(PILL_HEIGHT * self.sketch.em)).middle();
         self.sketch.area_of(&get_tag(key, Token::Blue), middle)
     }
@@ -76,8 +81,12 @@ impl<'a> Picture<'a> {
     /// Where the get has found its newest entry.
     pub(super) fn find_place(&self, get: &Get) -> Option<Area> {
         let newest = get.lookup.newest?;
-        let has_it = |probe: &Probe| matches!(probe.answer, Answer::Found { entry, .. } if entry == newest);
-        Some(self.stop(get, get.lookup.probes.iter().position(has_it).map_or(0, |index| index as u32 + 1)))
+        let has_it =
+            |probe: &Probe| matches!(probe.answer, Answer::Found { entry, .. } if entry == newest);
+        Some(self.stop(
+            get,
+            get.lookup.probes.iter().position(has_it).map_or(0, |index| index as u32 + 1),
+        ))
     }
 
     fn draw_get(&mut self, get: &Get) {
@@ -89,14 +98,24 @@ impl<'a> Picture<'a> {
         let passed = (0..get.tables_asked).map(|nth| self.stop(get, nth).y).fold(start.y, f32::max);
         let tip = lerp(passed, self.stop(get, get.tables_asked).y.max(passed), motion);
         if tip > start.bottom() {
-            let top = Point { y: start.bottom().min(self.tag_area(key).bottom()), ..start.middle() };
+            let top =
+                Point { y: start.bottom().min(self.tag_area(key).bottom()), ..start.middle() };
             // The dot of an answer would cover an arrowhead.
             let draw = if motion < ARRIVED { Sketch::arrow } else { Sketch::line };
-            draw(&mut self.sketch, top, Point { y: tip, ..start.middle() }, Style::line(colour, MEDIUM));
+            draw(
+                &mut self.sketch,
+                top,
+                Point { y: tip, ..start.middle() },
+                Style::line(colour, MEDIUM),
+            );
         }
         self.sketch.label(get_tag(key, colour), Place::at(self.tag_area(key).middle()));
         if get.lookup.in_memtable.is_none() {
-            self.sketch.circle(start.middle(), DOT_RADIUS * em, Style::filled(Token::Card).outlined(colour, MEDIUM));
+            self.sketch.circle(
+                start.middle(),
+                DOT_RADIUS * em,
+                Style::filled(Token::Card).outlined(colour, MEDIUM),
+            );
         }
         if let Some(place) = self.find_place(get).filter(|_| get.is_answered) {
             let ring = self.at(key, place).padded(-HAIRLINE, -THICK);
@@ -112,8 +131,9 @@ impl<'a> Picture<'a> {
     fn strip_above(&self, table: Area, key: u64) -> Area {
         let others = self.store.lsm.tables().iter().filter_map(|other| self.places.area(&other.id));
         let above = others.filter(|other| other.y < table.y - 1.0).map(Area::bottom);
-        let h =
-            (table.y - above.fold(self.tag_area(key).bottom(), f32::max)).min(LINE_HEIGHT * self.sketch.em).max(0.0);
+        let h = (table.y - above.fold(self.tag_area(key).bottom(), f32::max))
+            .min(LINE_HEIGHT * self.sketch.em)
+            .max(0.0);
         Area { y: table.y - h, h, ..self.bands.disk }
     }
 
@@ -124,7 +144,8 @@ impl<'a> Picture<'a> {
         let em = self.sketch.em;
         let strip = self.strip_above(area, key);
         let is_crowded = strip.h < LOWEST_ANSWER * em;
-        let stop = if is_crowded { self.at(key, area).top_middle() } else { self.at(key, strip).middle() };
+        let stop =
+            if is_crowded { self.at(key, area).top_middle() } else { self.at(key, strip).middle() };
         let fill = if probe.answer == Answer::Filtered { Token::Card } else { Token::Blue };
         let radius = (DOT_RADIUS * em).min(area.h / 2.0).max(MEDIUM);
         self.sketch.circle(stop, radius, Style::filled(fill).outlined(Token::Blue, MEDIUM));
@@ -141,18 +162,21 @@ impl<'a> Picture<'a> {
         let step = if is_rightwards { BIT_PITCH * em } else { -(BIT_PITCH * em) };
         let mut next = stop.right(2.0 * step);
         for is_set in table.filter_bits(key).take(if is_crowded { 0 } else { MOST_BITS }) {
-            let style = if is_set { Style::filled(Token::Blue) } else { Style::line(WIRE, HAIRLINE) };
+            let style =
+                if is_set { Style::filled(Token::Blue) } else { Style::line(WIRE, HAIRLINE) };
             self.sketch.rect(Area::around(next, BIT_WIDTH * em, BIT_HEIGHT * em), HAIRLINE, style);
             next = next.right(step);
         }
         let (left, right) = strip.split_left(next.x - strip.x);
         let text = Text::name(words).or(shorter).small().ink(Token::Blue).optional_if(is_crowded);
-        self.sketch.label(text, if is_rightwards { Place::left_in(right) } else { Place::right_in(left) });
+        self.sketch
+            .label(text, if is_rightwards { Place::left_in(right) } else { Place::right_in(left) });
     }
 
     /// Where a range scan ends.
     pub(super) fn scan_end(&self, scan: Scan) -> Point {
-        self.at(scan.found.map_or(self.scale.keys - 1, |entry| entry.key), self.bands.disk).top_middle()
+        self.at(scan.found.map_or(self.scale.keys - 1, |entry| entry.key), self.bands.disk)
+            .top_middle()
     }
 
     fn draw_scan(&mut self, scan: Scan) {

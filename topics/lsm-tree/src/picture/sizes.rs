@@ -1,4 +1,5 @@
-//! A large tree without its key axis: each table is as wide as it is large, and dark as far as it is live.
+//! A large tree without its key axis: each table is as wide as it is large, and dark as far as it
+//! is live.
 
 use super::Picture;
 use super::layout::{BUCKET, Group};
@@ -16,23 +17,29 @@ const LEAST_WIDTH_PX: f32 = 2.5;
 
 impl Picture<'_> {
     pub(super) fn draw_sizes(&mut self, groups: &[(Group, Area)]) {
-        let size = |group: &Group| group.rows.iter().flatten().map(|table| table.size()).sum::<u64>();
-        let shown = || groups.iter().map(|(group, _)| group).filter(|it| !it.is_output && size(it) > 0);
+        let size =
+            |group: &Group| group.rows.iter().flatten().map(|table| table.size()).sum::<u64>();
+        let shown =
+            || groups.iter().map(|(group, _)| group).filter(|it| !it.is_output && size(it) > 0);
         let unit = self.bands.disk.w / shown().map(size).max().unwrap_or(1) as f32;
         let mut largest_waste = Area::default();
         for (index, group) in shown().enumerate() {
             let row = self.bands.disk.row(index, shown().count());
             let tables = count(group.rows.iter().flatten().count(), "SSTable");
             let name = if group.name == BUCKET { &tables } else { &group.name };
-            let text = Text::name(name).or(name.trim_start_matches("days ")).optional_if(row.h < self.sketch.em);
+            let text = Text::name(name)
+                .or(name.trim_start_matches("days "))
+                .optional_if(row.h < self.sketch.em);
             self.name_band(row, row.h, text, "");
             largest_waste = Area::default();
             let mut rest = row.flattened_to(0.8 * row.h);
             for table in group.rows.iter().flatten() {
                 let area;
                 (area, rest) = rest.split_left((unit * table.size() as f32).max(LEAST_WIDTH_PX));
-                let waste =
-                    self.draw_filled(table, area.left_part(area.w - (area.w / 5.0).min(self.sketch.space.small)));
+                let waste = self.draw_filled(
+                    table,
+                    area.left_part(area.w - (area.w / 5.0).min(self.sketch.space.small)),
+                );
                 if waste.w * waste.h > largest_waste.w * largest_waste.h {
                     largest_waste = waste;
                 }
@@ -43,8 +50,10 @@ impl Picture<'_> {
                 true => continue,
                 false => tables,
             };
-            self.sketch
-                .label(Text::soft(&remark).optional(), Place::left_in(rest.split_left(self.sketch.space.medium).1));
+            self.sketch.label(
+                Text::soft(&remark).optional(),
+                Place::left_in(rest.split_left(self.sketch.space.medium).1),
+            );
         }
         let words = if self.store.settings.ttl_days > 0 {
             "Pink entries have expired, but take room."
@@ -54,7 +63,11 @@ impl Picture<'_> {
             "Old values (pale) wait for a merge."
         };
         if !largest_waste.is_empty() {
-            self.sketch.note(self.bands.note, Text::note(words), largest_waste.bottom_middle().up(THIN));
+            self.sketch.note(
+                self.bands.note,
+                Text::note(words),
+                largest_waste.bottom_middle().up(THIN),
+            );
         }
     }
 

@@ -23,7 +23,9 @@ const LOW_TABLE_PX: f32 = 6.0;
 impl Picture<'_> {
     pub(super) fn draw_group_names(&mut self, groups: &[(Group, Area)]) {
         for (index, (group, area)) in groups.iter().enumerate() {
-            let neighbours = [index.checked_sub(1), Some(index + 1)].into_iter().filter_map(|other| groups.get(other?));
+            let neighbours = [index.checked_sub(1), Some(index + 1)]
+                .into_iter()
+                .filter_map(|other| groups.get(other?));
             let distances = neighbours.map(|(_, other)| (other.middle().y - area.middle().y).abs());
             let room = distances.fold(area.h + self.sketch.em, f32::min) - self.sketch.space.tiny;
             let shorter = group.name.strip_prefix("days ").unwrap_or_default();
@@ -32,9 +34,17 @@ impl Picture<'_> {
             self.name_band(*area, room, name, &group.remark);
             let bracket = area.moved(-self.sketch.space.tiny, 0.0);
             if group.rows.len() > 1 {
-                self.sketch.line(bracket.top_left(), bracket.bottom_left(), Style::line(WIRE, HAIRLINE));
+                self.sketch.line(
+                    bracket.top_left(),
+                    bracket.bottom_left(),
+                    Style::line(WIRE, HAIRLINE),
+                );
             } else if group.rows.iter().all(Vec::is_empty) {
-                self.sketch.rect(*area, TABLE_CORNER * self.sketch.em, Style::line(Token::Line, HAIRLINE).dashed());
+                self.sketch.rect(
+                    *area,
+                    TABLE_CORNER * self.sketch.em,
+                    Style::line(Token::Line, HAIRLINE).dashed(),
+                );
             }
         }
     }
@@ -52,7 +62,10 @@ impl Picture<'_> {
 
     pub(super) fn draw_compaction_ground(&mut self, groups: &[(Group, Area)]) {
         let Some(area) = self.compaction_area() else { return };
-        let output = groups.iter().find(|(group, _)| group.is_output).map_or(area, |(_, row)| area.in_row(*row));
+        let output = groups
+            .iter()
+            .find(|(group, _)| group.is_output)
+            .map_or(area, |(_, row)| area.in_row(*row));
         let area = area.union(output).grown(self.sketch.space.small);
         self.sketch.hit_area(area, COMPACTION, "The compaction");
         self.sketch.rect(area, CARD_CORNER * self.sketch.em, Style::filled(haze(Token::Orange)));
@@ -63,21 +76,27 @@ impl Picture<'_> {
         let corner = TABLE_CORNER * self.sketch.em;
         for table in self.moment.before.lsm.tables() {
             let is_gone = lsm.tables().iter().all(|other| other.id != table.id);
-            if let Some(going) = self.places.get(&table.id).filter(|place| is_gone && place.presence < 1.0) {
-                let outline = Style::line(fade(Token::Orange.into(), going.presence), THIN).dashed();
+            if let Some(going) =
+                self.places.get(&table.id).filter(|place| is_gone && place.presence < 1.0)
+            {
+                let outline =
+                    Style::line(fade(Token::Orange.into(), going.presence), THIN).dashed();
                 self.sketch.rect(going.area, corner, outline);
             }
         }
         for table in lsm.tables() {
             let Some(area) = self.places.area(&table.id) else { continue };
-            let is_merged =
-                *self.detail == Detail::Merged && self.store.last_merge.is_some_and(|it| it.has_made(table.id));
-            let style = if lsm.compaction().is_some_and(|running| running.has_input(table.id)) || is_merged {
+            let is_merged = *self.detail == Detail::Merged
+                && self.store.last_merge.is_some_and(|it| it.has_made(table.id));
+            let style = if lsm.compaction().is_some_and(|running| running.has_input(table.id))
+                || is_merged
+            {
                 Style::filled(Token::Card).outlined(Token::Orange, THIN)
             } else if *self.detail == Detail::Flush(table.id) {
                 Style::filled(haze(Token::Blue)).outlined(Token::Blue, MEDIUM)
             } else {
-                Style::filled(Token::Wash).outlined(WIRE, if area.h < LOW_TABLE_PX { HAIRLINE / 2.0 } else { HAIRLINE })
+                Style::filled(Token::Wash)
+                    .outlined(WIRE, if area.h < LOW_TABLE_PX { HAIRLINE / 2.0 } else { HAIRLINE })
             };
             self.sketch.hit_area(area, table_subject(table.id), &format!("SSTable {}", table.id));
             self.sketch.rect(area, corner.min(area.w / 5.0), style);
@@ -95,19 +114,28 @@ impl Picture<'_> {
         }
     }
 
-    /// The way that the entries of a new table have come, and the old entry that a single one shadows.
+    /// The way that the entries of a new table have come, and the old entry that a single one
+    /// shadows.
     fn draw_flush(&mut self) -> Option<()> {
-        let table = self.store.lsm.tables().first().filter(|it| *self.detail == Detail::Flush(it.id))?;
+        let table =
+            self.store.lsm.tables().first().filter(|it| *self.detail == Detail::Flush(it.id))?;
         let area = self.places.area(&table.id).filter(|_| self.bands.focus == Focus::Bottom)?;
         let trail = Look::Ghost(Token::Blue).style();
         for entry in table.entries().iter().filter(|_| !self.bands.memtable.is_empty()) {
             let from = self.at(entry.key, self.bands.memtable).padded(0.0, self.sketch.space.small);
             self.sketch.rect(from, MEDIUM, trail);
-            self.sketch.arrow(from.bottom_middle(), from.in_row(area).top_middle(), Style::line(Token::Blue, THIN));
+            self.sketch.arrow(
+                from.bottom_middle(),
+                from.in_row(area).top_middle(),
+                Style::line(Token::Blue, THIN),
+            );
         }
         let old = self.shadowed_by(table.id)?;
         self.sketch.line(area.bottom_middle(), old.top_middle(), trail);
-        self.sketch.label(Text::name("new value").ink(Token::Blue), Place::right_of(area).or(Place::left_of(area)));
+        self.sketch.label(
+            Text::name("new value").ink(Token::Blue),
+            Place::right_of(area).or(Place::left_of(area)),
+        );
         Some(())
     }
 
@@ -115,17 +143,26 @@ impl Picture<'_> {
     pub(super) fn shadowed_by(&self, id: u32) -> Option<Area> {
         let tables = self.store.lsm.tables();
         let [only] = tables.iter().find(|table| table.id == id)?.entries() else { return None };
-        let old = tables.iter().rfind(|table| table.id != id && !table.within(only.key..only.key + 1).is_empty())?;
+        let old = tables
+            .iter()
+            .rfind(|table| table.id != id && !table.within(only.key..only.key + 1).is_empty())?;
         Some(self.at(only.key, self.places.area(&old.id)?).scaled(MARK_SHARE))
     }
 
     /// The first key that the compaction has not reached yet.
     fn frontier(&self, running: &Compaction) -> u64 {
         let first_input = |compaction: &Compaction| compaction.inputs.first().map(|table| table.id);
-        let earlier =
-            self.moment.before.lsm.compaction().filter(|earlier| first_input(earlier) == first_input(running));
-        let written =
-            lerp(earlier.map_or(0, Compaction::written) as f32, running.written() as f32, self.moment.motion());
+        let earlier = self
+            .moment
+            .before
+            .lsm
+            .compaction()
+            .filter(|earlier| first_input(earlier) == first_input(running));
+        let written = lerp(
+            earlier.map_or(0, Compaction::written) as f32,
+            running.written() as f32,
+            self.moment.motion(),
+        );
         let mut entries = running.outputs.iter().flat_map(|table| table.entries());
         entries.nth(written.round() as usize).map_or(self.scale.keys, |entry| entry.key)
     }
@@ -141,15 +178,27 @@ impl Picture<'_> {
                 TABLE_CORNER * self.sketch.em,
                 if is_complete { look.outlined(Token::Orange, MEDIUM) } else { look },
             );
-            self.marks.draw(&mut self.sketch, &mut table.within(0..frontier).iter(), area, Token::Orange);
+            self.marks.draw(
+                &mut self.sketch,
+                &mut table.within(0..frontier).iter(),
+                area,
+                Token::Orange,
+            );
             if !is_complete {
                 let from = self.at(frontier, area).middle();
-                let length = (WRITING_ARROW * self.sketch.em).min(area.right() - self.sketch.space.small - from.x);
-                self.sketch.arrow(from, from.right(length.max(0.0)), Style::line(Token::Orange, MEDIUM));
+                let length = (WRITING_ARROW * self.sketch.em)
+                    .min(area.right() - self.sketch.space.small - from.x);
+                self.sketch.arrow(
+                    from,
+                    from.right(length.max(0.0)),
+                    Style::line(Token::Orange, MEDIUM),
+                );
             }
         }
         let output_row = running.outputs.first().and_then(|table| self.places.area(&table.id));
-        if let Some(row) = output_row.filter(|_| self.marks.is_detailed() && running.to_read <= MOST_ARROWS) {
+        if let Some(row) =
+            output_row.filter(|_| self.marks.is_detailed() && running.to_read <= MOST_ARROWS)
+        {
             running.inputs.iter().for_each(|input| self.draw_arrows(running, input, frontier, row));
         }
     }
@@ -157,11 +206,20 @@ impl Picture<'_> {
     /// An arrow from each entry that the compaction keeps.
     fn draw_arrows(&mut self, running: &Compaction, input: &Table, frontier: u64, row: Area) {
         let Some(area) = self.places.area(&input.id) else { return };
-        let [from, to] = if area.y < row.y { [area.bottom(), row.y] } else { [area.y, row.bottom()] };
+        let [from, to] =
+            if area.y < row.y { [area.bottom(), row.y] } else { [area.y, row.bottom()] };
         for entry in input.within(0..frontier) {
-            if running.outputs.iter().any(|table| table.within(entry.key..entry.key + 1).contains(entry)) {
+            if running
+                .outputs
+                .iter()
+                .any(|table| table.within(entry.key..entry.key + 1).contains(entry))
+            {
                 let x = self.scale.x(entry.key);
-                self.sketch.arrow(Point::new(x, from), Point::new(x, to), Style::line(faded(Token::Orange), HAIRLINE));
+                self.sketch.arrow(
+                    Point::new(x, from),
+                    Point::new(x, to),
+                    Style::line(faded(Token::Orange), HAIRLINE),
+                );
             }
         }
     }

@@ -17,11 +17,18 @@ use storage::lsm::{Compaction, Entry, Lookup, Lsm, Scan};
 use storage::workload::{OwnOperations, Workload};
 use work::BATCH;
 
-pub const LATEST: Claim = Claim::new("latest", "Every read returns the latest write", "A read missed the latest write");
-pub const ROOM: Claim =
-    Claim::new("room", "The disk has room for every write and compaction", "The disk ran out of room");
-pub const FEW_TABLES: Claim =
-    Claim::new("few-tables", "A get checks at most 20 SSTables", "A get checked more than 20 SSTables");
+pub const LATEST: Claim =
+    Claim::new("latest", "Every read returns the latest write", "A read missed the latest write");
+pub const ROOM: Claim = Claim::new(
+    "room",
+    "The disk has room for every write and compaction",
+    "The disk ran out of room",
+);
+pub const FEW_TABLES: Claim = Claim::new(
+    "few-tables",
+    "A get checks at most 20 SSTables",
+    "A get checked more than 20 SSTables",
+);
 const MOST_TABLES_ASKED: usize = 20;
 
 #[derive(Clone)]
@@ -55,7 +62,8 @@ pub struct Store {
 
 impl std::hash::Hash for Store {
     fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
-        (&self.lsm, &self.workload, &self.last_get, self.last_scan, self.replica, self.room_needed).hash(state);
+        (&self.lsm, &self.workload, &self.last_get, self.last_scan, self.replica, self.room_needed)
+            .hash(state);
         (self.refused_writes, self.lost_writes, self.wrong_reads, &self.history).hash(state);
     }
 }
@@ -166,7 +174,8 @@ impl Simulation for Store {
             settings: Rc::new(settings.clone()),
             lsm: Lsm::new(config),
             promises: Promises::default(),
-            is_told_singly: workload.left().saturating_sub(settings.preload) <= work::MOST_TOLD_SINGLY,
+            is_told_singly: workload.left().saturating_sub(settings.preload)
+                <= work::MOST_TOLD_SINGLY,
             workload,
             workload_days: 0,
             last_get: None,
@@ -195,7 +204,10 @@ impl Simulation for Store {
             return ("Each SSTable is a sorted file.".into(), layout.into());
         }
         let writes = count(self.lsm.config().memtable_entries as usize, "write");
-        ("Writes collect in the memtable.".into(), format!("After {writes}, it becomes an SSTable on the disk."))
+        (
+            "Writes collect in the memtable.".into(),
+            format!("After {writes}, it becomes an SSTable on the disk."),
+        )
     }
 
     fn work(&mut self, story: &mut Story<Store>) {
@@ -215,19 +227,26 @@ impl Simulation for Store {
     /// About how long the rest of the workload takes, and the compaction that is running or due.
     fn work_left(&self) -> Micros {
         let is_due = self.room_needed.is_none() && self.lsm.next_compaction().is_some();
-        let to_read = self.lsm.compaction().map_or(u64::from(is_due), |running| running.to_read - running.read + 1);
+        let to_read = self
+            .lsm
+            .compaction()
+            .map_or(u64::from(is_due), |running| running.to_read - running.read + 1);
         let to_read = if self.settings.speed == 0 { 0 } else { to_read };
         if self.is_told_singly {
             // Flushes and compactions take about as long as the operations.
             return (2 * u64::from(self.workload.left()) + 6 * to_read.min(1)) * Pace::Brisk.step();
         }
         let read_in_a_batch = u64::from(self.batch_size()) * u64::from(self.settings.speed.max(1));
-        u64::from(self.workload.left().div_ceil(self.batch_size())).max(to_read.div_ceil(read_in_a_batch)) * BATCH
+        u64::from(self.workload.left().div_ceil(self.batch_size()))
+            .max(to_read.div_ceil(read_in_a_batch))
+            * BATCH
     }
 
     fn bytes(&self, earlier: &Store) -> usize {
         let writes = self.lsm.counters().writes.abs_diff(earlier.lsm.counters().writes);
-        size_of::<Store>() + self.lsm.unshared_bytes(&earlier.lsm) + self.promises.unshared_bytes(writes)
+        size_of::<Store>()
+            + self.lsm.unshared_bytes(&earlier.lsm)
+            + self.promises.unshared_bytes(writes)
     }
 }
 
@@ -243,13 +262,15 @@ impl Store {
 
     /// How many entries fit on the disk.
     pub fn capacity(&self) -> Option<u64> {
-        (self.settings.disk_percent > 0).then(|| self.key_range() * u64::from(self.settings.disk_percent) / 100)
+        (self.settings.disk_percent > 0)
+            .then(|| self.key_range() * u64::from(self.settings.disk_percent) / 100)
     }
 
     /// The room that is left when the running compaction has written everything.
     pub fn free_entries(&self) -> u64 {
         let Some(capacity) = self.capacity() else { return u64::MAX };
-        let unwritten = self.lsm.compaction().map_or(0, |running| running.output_size() - running.written());
+        let unwritten =
+            self.lsm.compaction().map_or(0, |running| running.output_size() - running.written());
         capacity.saturating_sub(self.lsm.disk_entries() + unwritten)
     }
 

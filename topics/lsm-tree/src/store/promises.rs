@@ -60,7 +60,8 @@ impl Promises {
 
     /// How many keys have a value today.
     pub fn live(&self, lsm: &Lsm) -> u64 {
-        let is_fresh = |day: &&Day| lsm.config().ttl_days.is_none_or(|ttl| lsm.today() - day.number < ttl);
+        let is_fresh =
+            |day: &&Day| lsm.config().ttl_days.is_none_or(|ttl| lsm.today() - day.number < ttl);
         self.days.iter().filter(is_fresh).map(|day| u64::from(day.values)).sum()
     }
 
@@ -69,6 +70,7 @@ impl Promises {
         const KEYS_COPIED_BY_A_WRITE: u64 = 128;
         let keys = self.by_key.len() as u64;
         let copied = keys.min(writes.saturating_mul(KEYS_COPIED_BY_A_WRITE));
-        copied as usize * size_of::<u32>() + (keys / KEYS_COPIED_BY_A_WRITE) as usize * size_of::<u64>()
+        copied as usize * size_of::<u32>()
+            + (keys / KEYS_COPIED_BY_A_WRITE) as usize * size_of::<u64>()
     }
 }

@@ -17,7 +17,9 @@ impl Store {
         let lookup = self.lsm.get(key);
         let asked = lookup.probes.len();
         if asked > MOST_TABLES_ASKED {
-            self.violate(FEW_TABLES, || format!("A get of key {key} has to check {asked} SSTables."));
+            self.violate(FEW_TABLES, || {
+                format!("A get of key {key} has to check {asked} SSTables.")
+            });
         }
         let is_wrong = self.check_read(key, lookup.value);
         (lookup, is_wrong)
@@ -53,7 +55,8 @@ impl Store {
         for tables_asked in 0..=lookup.probes.len() {
             let mut step = Step::new(Touch::Visited, Detail::Get).lasting(duration);
             if pace == Pace::Slow {
-                step = match tables_asked.checked_sub(1).and_then(|index| lookup.probes.get(index)) {
+                step = match tables_asked.checked_sub(1).and_then(|index| lookup.probes.get(index))
+                {
                     Some(probe) => self.caption_probe(step, probe),
                     None => self.caption_memtable(step, &lookup),
                 };
@@ -61,11 +64,21 @@ impl Store {
                 step = self.caption_memtable(step, &lookup).in_tone(Tone::Minor);
             }
             let tables_asked = tables_asked as u32;
-            self.last_get = Some(Get { lookup: lookup.clone(), tables_asked, is_answered: false, is_wrong: false });
+            self.last_get = Some(Get {
+                lookup: lookup.clone(),
+                tables_asked,
+                is_answered: false,
+                is_wrong: false,
+            });
             self.tell(story, step);
         }
         self.violations = violations;
-        self.last_get = Some(Get { lookup: lookup.clone(), tables_asked: asked as u32, is_answered: true, is_wrong });
+        self.last_get = Some(Get {
+            lookup: lookup.clone(),
+            tables_asked: asked as u32,
+            is_answered: true,
+            is_wrong,
+        });
         let cost = format!(
             "It has checked {}, and read {}.",
             count(asked as usize, "SSTable"),
@@ -75,9 +88,14 @@ impl Store {
         let (head, tone) = match (is_wrong, pace) {
             (true, _) => (self.mistake(key, lookup.value), Tone::Bad),
             (false, Pace::Slow) => (format!("The get of key {key} returns {result}."), Tone::Plain),
-            (false, Pace::Brisk) => (format!("The get of key {key} returns {result}."), Tone::Minor),
+            (false, Pace::Brisk) => {
+                (format!("The get of key {key} returns {result}."), Tone::Minor)
+            }
         };
-        let step = Step::new(Touch::Compared, Detail::Get).saying(head, cost).in_tone(tone).about(key_subject(key));
+        let step = Step::new(Touch::Compared, Detail::Get)
+            .saying(head, cost)
+            .in_tone(tone)
+            .about(key_subject(key));
         self.tell(story, step.lasting(2 * pace.step()));
     }
 
@@ -103,12 +121,18 @@ impl Store {
     fn caption_probe(&self, step: Step<Detail>, probe: &Probe) -> Step<Detail> {
         let text = match probe.answer {
             Answer::Filtered => "Its Bloom filter says no, so the disk is not read.".into(),
-            Answer::Missing { .. } if self.settings.bloom_bits == 0 => "A block is read, and lacks the key.".into(),
+            Answer::Missing { .. } if self.settings.bloom_bits == 0 => {
+                "A block is read, and lacks the key.".into()
+            }
             Answer::Missing { .. } => {
                 "Its Bloom filter says maybe, but the block lacks the key: a false positive.".into()
             }
             Answer::Found { block, entry } => {
-                format!("Its index points to block {}, which has {} for the key.", block + 1, self.kind_of(&entry))
+                format!(
+                    "Its index points to block {}, which has {} for the key.",
+                    block + 1,
+                    self.kind_of(&entry)
+                )
             }
         };
         step.saying("The get checks the next SSTable.", text).about(table_subject(probe.table))
@@ -119,7 +143,10 @@ impl Store {
         let promised = self.promises.values_from(from, &self.lsm).next();
         // The first key at which the two differ shows the mistake.
         if let Some(key) = scan.found.into_iter().chain(promised).map(|entry| entry.key).min() {
-            self.check_read(key, scan.found.filter(|entry| entry.key == key).map(|entry| entry.version));
+            self.check_read(
+                key,
+                scan.found.filter(|entry| entry.key == key).map(|entry| entry.version),
+            );
         }
         self.last_scan = Some(scan);
         let result = scan.found.map_or("no value".into(), |entry| format!("key {}", entry.key));
@@ -128,6 +155,11 @@ impl Store {
             0 => "No tombstone is in its way.".into(),
             passed => format!("It has to pass {} first.", self.dead_entries(passed.into())),
         };
-        self.tell(story, Step::new(Touch::Visited, Detail::Scan).saying(head, text).lasting(3 * Pace::Slow.step()));
+        self.tell(
+            story,
+            Step::new(Touch::Visited, Detail::Scan)
+                .saying(head, text)
+                .lasting(3 * Pace::Slow.step()),
+        );
     }
 }

@@ -12,7 +12,11 @@ use storage::lsm::strategy::{Plan, Reason};
 pub(super) type Audience<'a, 'b> = &'a mut Option<(&'b mut Story<Store>, Pace)>;
 
 impl Store {
-    fn tell_if_heard(&mut self, audience: Audience, step: impl FnOnce(&Store, Pace) -> Step<Detail>) {
+    fn tell_if_heard(
+        &mut self,
+        audience: Audience,
+        step: impl FnOnce(&Store, Pace) -> Step<Detail>,
+    ) {
         self.recent_peak = self.recent_peak.max(self.lsm.disk_entries());
         if let Some((story, pace)) = audience {
             let step = step(self, *pace);
@@ -25,7 +29,10 @@ impl Store {
         let Some(table) = self.lsm.flush() else { return };
         self.tell_if_heard(audience, |_, pace| {
             let head = "The memtable is flushed to a new SSTable.";
-            let text = format!("The new file has {} in key order, and will never change.", entries(table.size()));
+            let text = format!(
+                "The new file has {} in key order, and will never change.",
+                entries(table.size())
+            );
             let step = Step::new(Touch::Written, Detail::Flush(table.id)).saying(head, text);
             step.about(table_subject(table.id)).lasting(2 * pace.step())
         });
@@ -59,10 +66,12 @@ impl Store {
         }
     }
 
-    /// Returns whether the disk has room. Like Cassandra, it expects the output to be as large as the input.
+    /// Returns whether the disk has room. Like Cassandra, it expects the output to be as large as
+    /// the input.
     pub fn begin_compaction(&mut self, plan: &Plan, audience: Audience) -> bool {
         let inputs = plan.inputs.iter().filter_map(|index| self.lsm.tables().get(*index));
-        let needed = if plan.reason == Reason::Expired { 0 } else { inputs.map(|table| table.size()).sum() };
+        let needed =
+            if plan.reason == Reason::Expired { 0 } else { inputs.map(|table| table.size()).sum() };
         let free = self.room_for_writes();
         if needed <= free {
             self.room_needed = None;
@@ -70,10 +79,16 @@ impl Store {
             return true;
         }
         if self.room_needed.replace(needed).is_none() {
-            let why = format!("A compaction needs room for {}, but only {} fit.", entries(needed), entries(free));
+            let why = format!(
+                "A compaction needs room for {}, but only {} fit.",
+                entries(needed),
+                entries(free)
+            );
             self.violate(ROOM, || why.clone());
             self.tell_if_heard(audience, |_, _| {
-                Step::new(Touch::Compared, Detail::Other).saying("The disk is too full.", why).in_tone(Tone::Bad)
+                Step::new(Touch::Compared, Detail::Other)
+                    .saying("The disk is too full.", why)
+                    .in_tone(Tone::Bad)
             });
         }
         false
@@ -82,17 +97,23 @@ impl Store {
     /// Runs the compaction that has begun to its end.
     pub fn complete_compaction(&mut self, audience: Audience) {
         if self.lsm.continue_compaction(u64::MAX) > 0 {
-            self.tell_if_heard(audience, |_, pace| Step::new(Touch::Moved, Detail::Merging).lasting(3 * pace.step()));
+            self.tell_if_heard(audience, |_, pace| {
+                Step::new(Touch::Moved, Detail::Merging).lasting(3 * pace.step())
+            });
         }
         self.finish_compaction(audience);
     }
 
     pub fn tell_merging(&mut self, is_new: bool, audience: Audience) {
         self.tell_if_heard(audience, |store, pace| {
-            let step = Step::new(Touch::Moved, Detail::Merging).lasting(pace.step()).about(COMPACTION);
+            let step =
+                Step::new(Touch::Moved, Detail::Merging).lasting(pace.step()).about(COMPACTION);
             match store.lsm.compaction().filter(|_| is_new) {
                 Some(compaction) => {
-                    let head = format!("A compaction takes {}.", count(compaction.inputs.len(), "SSTable"));
+                    let head = format!(
+                        "A compaction takes {}.",
+                        count(compaction.inputs.len(), "SSTable")
+                    );
                     step.saying(head, why(compaction.reason))
                 }
                 None => step,
@@ -109,8 +130,11 @@ impl Store {
             self.expired_tables += merged.inputs as u32;
         }
         self.tell_if_heard(audience, |_, pace| {
-            let head =
-                format!("The compaction has replaced {} with {}.", count(merged.inputs, "SSTable"), merged.outputs);
+            let head = format!(
+                "The compaction has replaced {} with {}.",
+                count(merged.inputs, "SSTable"),
+                merged.outputs
+            );
             let text = format!(
                 "It has kept {} of {}.",
                 sim::decimal::grouped(merged.entries_out as i64),
@@ -124,12 +148,18 @@ impl Store {
 fn why(reason: Reason) -> String {
     match reason {
         Reason::SimilarSize => "Enough SSTables have a similar size.".into(),
-        Reason::Level(0) => "Level 0 is merged with the SSTables that it overlaps in level 1.".into(),
-        Reason::Level(level) => format!("Level {level} is over its target, and passes one SSTable down."),
+        Reason::Level(0) => {
+            "Level 0 is merged with the SSTables that it overlaps in level 1.".into()
+        }
+        Reason::Level(level) => {
+            format!("Level {level} is over its target, and passes one SSTable down.")
+        }
         Reason::SmallLevelZero => "Together they are too small for level 1.".into(),
         Reason::ClosedWindow => "Their time window has closed.".into(),
         Reason::Expired => "Everything in there has expired, so nothing has to be read.".into(),
-        Reason::Tombstones => "More than a fifth of it is deleted or expired, and can be dropped.".into(),
+        Reason::Tombstones => {
+            "More than a fifth of it is deleted or expired, and can be dropped.".into()
+        }
         Reason::Major => "A major compaction merges everything on the disk.".into(),
     }
 }

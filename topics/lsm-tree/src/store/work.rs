@@ -69,7 +69,10 @@ impl Store {
             _ if self.room_for_writes() == 0 => {
                 self.refuse_write();
                 let step = Step::new(Touch::Compared, Detail::Other).lasting(Pace::Brisk.step());
-                self.tell(story, step.saying("A write is refused.", "The disk is full.").in_tone(Tone::Bad));
+                self.tell(
+                    story,
+                    step.saying("A write is refused.", "The disk is full.").in_tone(Tone::Bad),
+                );
             }
             Operation::Put(key) => self.tell_write(key, false, story, Pace::Brisk),
             Operation::Delete(key) => self.tell_write(key, true, story, Pace::Brisk),
@@ -85,7 +88,9 @@ impl Store {
         };
         let places = if self.lsm.log().is_empty() { "" } else { "to the end of the log, and " };
         let text = format!("{what} goes {places}into the memtable. No SSTable is touched.");
-        let step = Step::new(Touch::Written, Detail::Write(entry)).saying(head, text).about(key_subject(key));
+        let step = Step::new(Touch::Written, Detail::Write(entry))
+            .saying(head, text)
+            .about(key_subject(key));
         let tone = if pace == Pace::Slow { Tone::Plain } else { Tone::Minor };
         self.tell(story, step.in_tone(tone).lasting(pace.step()));
     }
@@ -99,8 +104,12 @@ impl Store {
             let done = count(self.workload.done() as usize, "operation");
             // A caption stays while the picture moves on, so it counts only what has come to rest.
             step = match (self.workload.left() > 0, self.lsm.compaction().is_some()) {
-                (true, _) => step.saying(format!("The workload has passed {done}."), self.progress()),
-                (false, true) => step.saying(format!("All {done} are done."), "Compaction is still at work."),
+                (true, _) => {
+                    step.saying(format!("The workload has passed {done}."), self.progress())
+                }
+                (false, true) => {
+                    step.saying(format!("All {done} are done."), "Compaction is still at work.")
+                }
                 (false, false) => step.saying(format!("All {done} are done."), self.summary()),
             };
         }
@@ -113,7 +122,9 @@ impl Store {
         if *self.lsm.counters() != before {
             let mut step = Step::new(Touch::Moved, Detail::Other).lasting(BATCH);
             if self.room_needed.is_some() {
-                step = step.saying("The disk is too full for the next compaction.", self.summary()).in_tone(Tone::Bad);
+                step = step
+                    .saying("The disk is too full for the next compaction.", self.summary())
+                    .in_tone(Tone::Bad);
             } else if self.lsm.compaction().is_none() {
                 step = step.saying("The last compaction has ended.", self.summary());
             }
@@ -129,7 +140,11 @@ impl Store {
     }
 
     pub fn summary(&self) -> String {
-        let (tables, stored) = (count(self.lsm.tables().len(), "SSTable"), entries(self.lsm.disk_entries()));
-        format!("The disk has {tables} with {stored}, for {}.", count(self.live() as usize, "live key"))
+        let (tables, stored) =
+            (count(self.lsm.tables().len(), "SSTable"), entries(self.lsm.disk_entries()));
+        format!(
+            "The disk has {tables} with {stored}, for {}.",
+            count(self.live() as usize, "live key")
+        )
     }
 }

@@ -14,9 +14,11 @@ pub fn is_open(bound: &str) -> bool {
 }
 
 pub fn bucket(bound: &str, count: Option<f64>) -> Result<Bucket, String> {
-    let number = |text: &str| sim::decimal::parse(text).filter(|value| value.abs() <= LARGEST_NUMBER);
+    let number =
+        |text: &str| sim::decimal::parse(text).filter(|value| value.abs() <= LARGEST_NUMBER);
     let without_negative_zero = |value: f64| value + 0.0;
-    let bound = if is_open(bound) { Some(f64::INFINITY) } else { number(bound).map(without_negative_zero) };
+    let bound =
+        if is_open(bound) { Some(f64::INFINITY) } else { number(bound).map(without_negative_zero) };
     let bound = bound.ok_or("“le” must be +Inf or a number such as 0.25, up to 1e19")?;
     let count = count.filter(|count| (0.0..=LARGEST_NUMBER).contains(count));
     Ok((bound, count.ok_or("a bucket needs a count such as 1200, from 0 to 1e19")?))
@@ -24,7 +26,9 @@ pub fn bucket(bound: &str, count: Option<f64>) -> Result<Bucket, String> {
 
 pub fn insert(buckets: &mut Vec<Bucket>, bucket: Bucket) -> Result<(), String> {
     match buckets.binary_search_by(|other| other.0.total_cmp(&bucket.0)) {
-        Ok(_) => return Err("a bucket appears twice with the same labels; paste one scrape only".into()),
+        Ok(_) => {
+            return Err("a bucket appears twice with the same labels; paste one scrape only".into());
+        }
         Err(_) if buckets.len() >= MOST_BUCKETS => {
             return Err(format!("a histogram may have at most {MOST_BUCKETS} buckets"));
         }
@@ -41,25 +45,32 @@ pub fn histogram(buckets: &[Bucket]) -> Result<Histogram, String> {
     if let Some(fall) = counts.windows(2).position(|pair| exceeds(pair[0], pair[1])) {
         let bound = figure(bounds[fall]);
         return Err(format!(
-            "the count falls after the bucket up to {bound}, but each bucket must include the lower ones; check the program that exports it"
+            "the count falls after the bucket up to {bound}, but each bucket must include the \
+             lower ones; check the program that exports it"
         ));
     }
     Ok(Histogram::from_counts(bounds, counts))
 }
 
-/// Adds up histograms, as `sum by (le)` does. Some exporters leave out the lowest buckets while those are empty.
+/// Adds up histograms, as `sum by (le)` does. Some exporters leave out the lowest buckets while
+/// those are empty.
 pub fn sum<'a>(parts: impl Iterator<Item = &'a Histogram> + Clone) -> Result<Histogram, String> {
     let bounds = parts.clone().map(|part| &part.upper_bounds).max_by_key(|bounds| bounds.len());
-    let bounds =
-        bounds.filter(|bounds| !bounds.is_empty()).ok_or("it needs a bucket below +Inf; paste all its lines")?;
+    let bounds = bounds
+        .filter(|bounds| !bounds.is_empty())
+        .ok_or("it needs a bucket below +Inf; paste all its lines")?;
     let mut counts = vec![0.0; bounds.len() + 1];
     for part in parts {
         if !bounds.ends_with(&part.upper_bounds) {
-            return Err(
-                "its sets of labels have different buckets, so they cannot be added; paste one whole set".into()
-            );
+            return Err("its sets of labels have different buckets, so they cannot be added; \
+                        paste one whole set"
+                .into());
         }
-        counts.iter_mut().rev().zip(part.cumulative.iter().rev()).for_each(|(total, count)| *total += count);
+        counts
+            .iter_mut()
+            .rev()
+            .zip(part.cumulative.iter().rev())
+            .for_each(|(total, count)| *total += count);
     }
     let sum = Histogram::from_counts(bounds.clone(), counts);
     match sum.total() {

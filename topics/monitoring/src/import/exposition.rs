@@ -21,9 +21,14 @@ impl Sample<'_> {
             let (name, rest) = line.split_once(char::is_whitespace)?;
             return Some(Sample { name, bound: None, other_labels: Vec::new(), rest: Some(rest) });
         };
-        let name = head.trim_end().rsplit(|sign: char| !sign.is_alphanumeric() && !"_:.".contains(sign)).next()?;
-        let inner_name = quoted(labels).and_then(|(name, after)| Some((name, after.strip_prefix(',')?)));
-        let (mut name, mut text) = inner_name.unwrap_or((if name.is_empty() { NAMELESS } else { name }, labels));
+        let name = head
+            .trim_end()
+            .rsplit(|sign: char| !sign.is_alphanumeric() && !"_:.".contains(sign))
+            .next()?;
+        let inner_name =
+            quoted(labels).and_then(|(name, after)| Some((name, after.strip_prefix(',')?)));
+        let (mut name, mut text) =
+            inner_name.unwrap_or((if name.is_empty() { NAMELESS } else { name }, labels));
         let (mut bound, mut other_labels) = (None, Vec::new());
         while let Some((key, value, rest)) = label(text) {
             match key {
@@ -34,12 +39,20 @@ impl Sample<'_> {
             text = rest;
         }
         other_labels.sort_unstable();
-        Some(Sample { name, bound, other_labels, rest: text.trim_start_matches(['.', '…']).strip_prefix('}') })
+        Some(Sample {
+            name,
+            bound,
+            other_labels,
+            rest: text.trim_start_matches(['.', '…']).strip_prefix('}'),
+        })
     }
 
     /// The words after the labels, without the signs that tables and promtool put between them.
     pub fn words(&self) -> impl Iterator<Item = &str> {
-        self.rest.unwrap_or_default().split([' ', '\t', '\u{a0}', '|', '=', '>', ':', '`']).filter(|it| !it.is_empty())
+        self.rest
+            .unwrap_or_default()
+            .split([' ', '\t', '\u{a0}', '|', '=', '>', ':', '`'])
+            .filter(|it| !it.is_empty())
     }
 }
 
@@ -47,7 +60,9 @@ impl Sample<'_> {
 pub fn unjoined(line: &str) -> impl Iterator<Item = &str> {
     let mut previous = ' ';
     let is_joined = line.matches("_bucket{").count() > 2;
-    line.split(move |sign| std::mem::replace(&mut previous, sign).is_ascii_digit() && sign == ' ' && is_joined)
+    line.split(move |sign| {
+        std::mem::replace(&mut previous, sign).is_ascii_digit() && sign == ' ' && is_joined
+    })
 }
 
 /// Takes one `"value"` off the text.

@@ -37,7 +37,8 @@ impl Set {
     }
 
     fn add(&mut self, bucket: Bucket, at: Span) -> Result<(), String> {
-        let begins_next_scrape = matches!(self.places[..], [(first, _), _, ..] if first == bucket.0);
+        let begins_next_scrape =
+            matches!(self.places[..], [(first, _), _, ..] if first == bucket.0);
         // A line that is quoted above its scrape comes again, unchanged, after lower buckets.
         if begins_next_scrape
             && self.place(f64::INFINITY).is_none()
@@ -97,20 +98,26 @@ pub fn is_mention(sample: &Sample) -> bool {
 impl Metric {
     pub fn read(text: &Text, name: &str) -> Result<Metric, String> {
         let (stem, mut sets) = (name.trim_end_matches(SUFFIX), BTreeMap::<String, Set>::new());
-        for line in text.lines().flat_map(|line| unjoined(line.text).map(move |part| line.with_text(part))) {
+        for line in
+            text.lines().flat_map(|line| unjoined(line.text).map(move |part| line.with_text(part)))
+        {
             if let ["#", keyword, subject, _] = Vec::from_iter(line.text.trim().splitn(4, ' '))[..]
                 && subject == stem
             {
                 line.mark(line.text, keyword);
             }
-            let Some(sample) = Sample::read(line.text).filter(|sample| !is_mention(sample)) else { continue };
+            let Some(sample) = Sample::read(line.text).filter(|sample| !is_mention(sample)) else {
+                continue;
+            };
             let is_damaged = sample.rest.is_none() && line.text.contains("=\"");
             let series = match sample.name.strip_prefix(stem) {
                 Some(suffix @ ("_sum" | "_count" | "_created")) => suffix,
                 _ if sample.name == name && (sample.bound.is_some() || is_damaged) => SUFFIX,
                 _ => continue,
             };
-            let labels = Vec::from_iter(sample.other_labels.iter().map(|(key, value)| format!("{key}=\"{value}\"")));
+            let labels = Vec::from_iter(
+                sample.other_labels.iter().map(|(key, value)| format!("{key}=\"{value}\"")),
+            );
             read_sample(line, &sample, series, sets.entry(labels.join(", ")).or_default())
                 .map_err(|why| format!("in line {}, {why}", line.number))?;
         }
@@ -123,7 +130,8 @@ impl Metric {
             }
         }
         let sets = sets.into_iter().map(|(labels, set)| Set { labels, ..set });
-        let (sets, incomplete): (Vec<_>, _) = sets.partition(|set| set.place(f64::INFINITY).is_some());
+        let (sets, incomplete): (Vec<_>, _) =
+            sets.partition(|set| set.place(f64::INFINITY).is_some());
         let parts: Option<Vec<_>> = sets.iter().map(Set::histogram).collect();
         let combined = parts.and_then(|parts| buckets::sum(parts.iter()).ok());
         let quantile = text.lines().find_map(asked_quantile).unwrap_or(P99);
@@ -147,19 +155,28 @@ impl Metric {
 
     /// Where the counts of a bucket of `combined` stand.
     pub fn places(&self, bucket: usize) -> impl Iterator<Item = Span> {
-        let bound = self.combined.as_ref().and_then(|it| it.upper_bounds.get(bucket).copied()).unwrap_or(f64::INFINITY);
+        let bound = self
+            .combined
+            .as_ref()
+            .and_then(|it| it.upper_bounds.get(bucket).copied())
+            .unwrap_or(f64::INFINITY);
         self.sets.iter().filter_map(move |set| set.place(bound))
     }
 }
 
 fn read_sample(line: Line, sample: &Sample, series: &str, set: &mut Set) -> Result<(), String> {
-    let rest = sample.rest.ok_or("labels must look like {le=\"0.5\"}; paste whole lines, without wrapping")?;
+    let rest = sample
+        .rest
+        .ok_or("labels must look like {le=\"0.5\"}; paste whole lines, without wrapping")?;
     line.mark(sample.name, series);
     line.mark(line.text.trim().strip_suffix(rest).unwrap_or_default(), "labels");
     line.mark(sample.bound.unwrap_or_default(), "le");
     let mut words = sample.words();
     // A table that is copied from a web page has the value in the next line.
-    let value = words.next().or_else(|| Some(line.paste.line(line.number + 1)?.text.trim())).unwrap_or_default();
+    let value = words
+        .next()
+        .or_else(|| Some(line.paste.line(line.number + 1)?.text.trim()))
+        .unwrap_or_default();
     let at = line.paste.mark(value, series);
     match words.next() {
         Some("K" | "k" | "M" | "Mil" | "B" | "Bil" | "G" | "m") => {

@@ -9,7 +9,9 @@ mod rules;
 use crate::model::histogram::Histogram;
 use crate::settings::{BOUND_SETTINGS, Setting};
 use explainer::SettingSpec;
-use explainer::own_data::{Fit, Import, Imported, InputMode, Interpretation, OwnData, Pick, Reading, Text, judge};
+use explainer::own_data::{
+    Fit, Import, Imported, InputMode, Interpretation, OwnData, Pick, Reading, Text, judge,
+};
 use explainer::words::{count, shortened};
 use exposition::Sample;
 use metric::{Metric, SUFFIX};
@@ -29,8 +31,15 @@ impl OwnData for Data {
         key: "histogram",
         kind: "histogram",
         title: "Your Prometheus histogram",
-        hint: "Paste what your service prints at /metrics, only its lines with “_bucket”, or the result of a query with the label “le”. You see the p99 that Prometheus would report, and how far it may be off. Up to 8 MB and 300 buckets are read.",
-        example: "# TYPE checkout_seconds histogram\ncheckout_seconds_bucket{le=\"0.1\"} 540\ncheckout_seconds_bucket{le=\"0.25\"} 1530\ncheckout_seconds_bucket{le=\"0.5\"} 1950\ncheckout_seconds_bucket{le=\"2.5\"} 1998\ncheckout_seconds_bucket{le=\"+Inf\"} 2000\n",
+        hint: "Paste what your service prints at /metrics, only its lines with “_bucket”, or the \
+               result of a query with the label “le”. You see the p99 that Prometheus would \
+               report, and how far it may be off. Up to 8 MB and 300 buckets are read.",
+        example: "# TYPE checkout_seconds histogram\n\
+                  checkout_seconds_bucket{le=\"0.1\"} 540\n\
+                  checkout_seconds_bucket{le=\"0.25\"} 1530\n\
+                  checkout_seconds_bucket{le=\"0.5\"} 1950\n\
+                  checkout_seconds_bucket{le=\"2.5\"} 1998\n\
+                  checkout_seconds_bucket{le=\"+Inf\"} 2000\n",
         fit,
         fields: include_str!("fields.tsv"),
         input_mode: InputMode::Whole,
@@ -47,11 +56,16 @@ impl OwnData for Data {
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
         let Some(histogram) = &self.0 else { return (Vec::new(), None) };
         // The fewest decimals that give the same number again.
-        let exact =
-            |value: &f64| (0..=9).map(|it| decimal::trimmed(*value, it)).find(|it| decimal::parse(it) == Some(*value));
+        let exact = |value: &f64| {
+            (0..=9)
+                .map(|it| decimal::trimmed(*value, it))
+                .find(|it| decimal::parse(it) == Some(*value))
+        };
         let bounds = histogram.upper_bounds.iter().map(exact).chain([Some("inf".into())]);
-        let pairs: Option<Vec<_>> =
-            bounds.zip(&histogram.cumulative).map(|(bound, count)| Some([bound?, exact(count)?].join(":"))).collect();
+        let pairs: Option<Vec<_>> = bounds
+            .zip(&histogram.cumulative)
+            .map(|(bound, count)| Some([bound?, exact(count)?].join(":")))
+            .collect();
         match pairs.map(|pairs| pairs.join(",")).filter(|text| text.len() <= LONGEST_IN_LINK) {
             Some(text) => (vec![("histogram", text)], None),
             None => (Vec::new(), Some("your histogram".into())),
@@ -62,7 +76,9 @@ impl OwnData for Data {
         (key == "histogram").then(|| {
             let mut buckets = Vec::new();
             for pair in value.split(',') {
-                let (bound, count) = pair.split_once(':').ok_or("write limits and counts, such as 0.5:90,inf:100")?;
+                let (bound, count) = pair
+                    .split_once(':')
+                    .ok_or("write limits and counts, such as 0.5:90,inf:100")?;
                 buckets::insert(&mut buckets, buckets::bucket(bound, decimal::parse(count))?)?;
             }
             self.0 = Some(buckets::sum([buckets::histogram(&buckets)?].iter())?);
@@ -71,7 +87,9 @@ impl OwnData for Data {
     }
 
     fn replaces(&self, setting: &SettingSpec) -> bool {
-        self.0.is_some() && (setting.is_among(&BOUND_SETTINGS) || setting.is_among(&[Setting::Slow, Setting::SlowMs]))
+        self.0.is_some()
+            && (setting.is_among(&BOUND_SETTINGS)
+                || setting.is_among(&[Setting::Slow, Setting::SlowMs]))
     }
 }
 
@@ -80,43 +98,63 @@ fn samples(text: &str) -> impl Iterator<Item = Sample<'_>> {
 }
 
 fn fit(text: &str) -> Fit {
-    let is_bucket = |it: Sample| it.bound.is_some() && it.rest.is_some() && !metric::is_mention(&it);
+    let is_bucket =
+        |it: Sample| it.bound.is_some() && it.rest.is_some() && !metric::is_mention(&it);
     Fit::Certain.only_if(samples(text).any(is_bucket) || pairs::read(text).is_some())
 }
 
 fn read(text: &Text) -> Result<Reading, String> {
     let full_name = choose_histogram(text)?;
     let name = shortened(full_name.trim_end_matches(SUFFIX), LONGEST_NAME);
-    let metric = Metric::read(text, full_name).map_err(|why| format!("“{name}” cannot be read: {why}."))?;
+    let metric =
+        Metric::read(text, full_name).map_err(|why| format!("“{name}” cannot be read: {why}."))?;
     let buckets: usize = metric.all_sets().map(|set| set.buckets.len()).sum();
-    let summary = format!("{} in {} of labels", count(buckets, "bucket"), count(metric.all_sets().count(), "set"));
-    let imported = Imported::new(format!("The histogram of “{name}”"), summary, judge(&metric, rules::RULES))
-        .checked_for(rules::checked(&metric))
-        .with_totals(&["Labels", "Count", "Reported p99"], rules::totals(&metric));
+    let summary = format!(
+        "{} in {} of labels",
+        count(buckets, "bucket"),
+        count(metric.all_sets().count(), "set")
+    );
+    let imported =
+        Imported::new(format!("The histogram of “{name}”"), summary, judge(&metric, rules::RULES))
+            .checked_for(rules::checked(&metric))
+            .with_totals(&["Labels", "Count", "Reported p99"], rules::totals(&metric));
     Ok(Reading::Done(match metric.combined {
-        Some(histogram) => imported.playing(histogram, vec![(Setting::Show.key(), "buckets".into())]),
+        Some(histogram) => {
+            imported.playing(histogram, vec![(Setting::Show.key(), "buckets".into())])
+        }
         None => imported,
     }))
 }
 
-/// The name that the user has chosen, or else that of the first histogram that has counted something.
+/// The name that the user has chosen, or else that of the first histogram that has counted
+/// something.
 fn choose_histogram(text: &Text) -> Result<&str, &'static str> {
     let (mut names, mut first_used) = (Vec::new(), None);
-    for sample in samples(text.as_str()).filter(|sample| sample.bound.is_some() && !metric::is_mention(sample)) {
+    for sample in samples(text.as_str())
+        .filter(|sample| sample.bound.is_some() && !metric::is_mention(sample))
+    {
         let index = names.iter().rposition(|known| *known == sample.name).unwrap_or(names.len());
         if index == MOST_HISTOGRAMS {
             return Err("These are more than 500 histograms; paste only the lines of one.");
         }
         names.extend((index == names.len()).then_some(sample.name));
-        first_used = first_used.or((sample.words().next().and_then(decimal::parse) > Some(0.0)).then_some(index));
+        first_used = first_used
+            .or((sample.words().next().and_then(decimal::parse) > Some(0.0)).then_some(index));
     }
     let choice = text.choices.iter().find(|choice| choice.role == "histogram");
-    let chosen = choice.and_then(|it| names.iter().position(|name| *name == it.option)).or(first_used).unwrap_or(0);
+    let chosen = choice
+        .and_then(|it| names.iter().position(|name| *name == it.option))
+        .or(first_used)
+        .unwrap_or(0);
     if names.len() > 1 {
         let question = choice.is_none().then(|| "Which histogram do you want to see?".into());
         let options = names.iter().map(|name| name.to_string()).collect();
         let picks = vec![Pick { role: "histogram", options, chosen, question }];
-        text.interpretation.replace(Interpretation { format: "Prometheus metrics", picks, columns: Vec::new() });
+        text.interpretation.replace(Interpretation {
+            format: "Prometheus metrics",
+            picks,
+            columns: Vec::new(),
+        });
     }
     let nameless = || pairs::read(text.as_str()).map(|_| exposition::NAMELESS);
     names.get(chosen).copied().or_else(nameless).ok_or_else(|| why_no_histogram(text.as_str()))
@@ -124,13 +162,16 @@ fn choose_histogram(text: &Text) -> Result<&str, &'static str> {
 
 fn why_no_histogram(text: &str) -> &'static str {
     if text.trim_start().starts_with(['{', '[']) && text.contains("\"le\"") {
-        "This JSON is not one whole histogram at one moment; paste the result of an instant query with sum by (le)."
+        "This JSON is not one whole histogram at one moment; paste the result of an instant query \
+         with sum by (le)."
     } else if text.contains("quantile=") {
-        "This is a summary, whose percentiles cannot be added up or given to histogram_quantile, and are NaN without recent values; paste lines with “_bucket”."
+        "This is a summary, whose percentiles cannot be added up or given to histogram_quantile, \
+         and are NaN without recent values; paste lines with “_bucket”."
     } else if text.contains("histogram_quantile(") {
         "This is a query without its buckets; paste the result of sum by (le) (…) as a table."
     } else if text.contains("_bucket{") {
-        "These buckets have no label “le”. Only classic histograms of Prometheus are read, in lines that are not wrapped."
+        "These buckets have no label “le”. Only classic histograms of Prometheus are read, in \
+         lines that are not wrapped."
     } else {
         "No histogram was found; paste lines such as request_seconds_bucket{le=\"0.5\"} 120."
     }

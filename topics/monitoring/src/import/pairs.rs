@@ -1,4 +1,5 @@
-//! Buckets without the braces of Prometheus: a printed map, a table of two columns, or the JSON of a query.
+//! Buckets without the braces of Prometheus: a printed map, a table of two columns, or the JSON of
+//! a query.
 
 use super::buckets::is_open;
 use sim::decimal;
@@ -25,7 +26,9 @@ fn in_line(line: &str) -> Vec<[&str; 2]> {
     let values = Vec::from_iter(words(entries).filter(|word| !CAPTIONS.contains(word)));
     let is_map = entries.len() < line.len() || entries.contains('"');
     match values.as_chunks() {
-        (pairs, []) if (is_map || pairs.len() == 1) && values.iter().all(|it| is_number(it)) => pairs.into(),
+        (pairs, []) if (is_map || pairs.len() == 1) && values.iter().all(|it| is_number(it)) => {
+            pairs.into()
+        }
         _ => Vec::new(),
     }
 }
@@ -36,5 +39,6 @@ pub fn read(text: &str) -> Option<Vec<[&str; 2]>> {
     if pairs.is_empty() && (text.contains("Inf") || text.contains("inf")) {
         pairs.extend(text.lines().flat_map(in_line));
     }
-    (pairs.len() > 1 && pairs.iter().filter(|[bound, _]| is_open(bound)).count() == 1).then_some(pairs)
+    (pairs.len() > 1 && pairs.iter().filter(|[bound, _]| is_open(bound)).count() == 1)
+        .then_some(pairs)
 }

@@ -1,4 +1,5 @@
-//! People paste a histogram because its percentile is NaN, flat or implausible, or because its counts puzzle them.
+//! People paste a histogram because its percentile is NaN, flat or implausible, or because its
+//! counts puzzle them.
 
 use super::buckets;
 use super::metric::{Metric, Set};
@@ -30,12 +31,20 @@ const LONGEST_LABELS: usize = 160;
 /// How OpenTelemetry's default bounds begin. They are meant for milliseconds.
 const OPENTELEMETRY_BOUNDS: [f64; 5] = [5.0, 10.0, 25.0, 50.0, 75.0];
 
-const CHECK_EXPORTER: &str = "`curl -s HOST:PORT/metrics` shows one whole scrape. If it has this fault too, the exporter is the cause; otherwise the query, relabelling or the paste is.";
-const CHECK_UNIT: &str = "The code that records the values shows whether they have the unit of the buckets.";
+const CHECK_EXPORTER: &str = "`curl -s HOST:PORT/metrics` shows one whole scrape. If it has this \
+                              fault too, the exporter is the cause; otherwise the query, \
+                              relabelling or the paste is.";
+const CHECK_UNIT: &str =
+    "The code that records the values shows whether they have the unit of the buckets.";
 
 fn changing_buckets(finding: Finding, choice: &str) -> Finding {
-    let risk = "Percentiles are wrong while old and new buckets mix, and an alert on a removed “le” falls silent. Each bucket adds a series for every set of labels.";
-    finding.check(CHECK_UNIT).decision(choice, risk, "https://prometheus.io/docs/practices/histograms/")
+    let risk = "Percentiles are wrong while old and new buckets mix, and an alert on a removed \
+                “le” falls silent. Each bucket adds a series for every set of labels.";
+    finding.check(CHECK_UNIT).decision(
+        choice,
+        risk,
+        "https://prometheus.io/docs/practices/histograms/",
+    )
 }
 
 pub fn checked(metric: &Metric) -> impl Iterator<Item = &'static str> {
@@ -50,36 +59,64 @@ pub fn checked(metric: &Metric) -> impl Iterator<Item = &'static str> {
 
 /// The labels, the count and the reported p99 of each set, the largest count first.
 pub fn totals(metric: &Metric) -> Vec<Vec<String>> {
-    let mut sets = Vec::from_iter(metric.sets.iter().filter_map(|set| Some((&set.labels, set.histogram()?))));
+    let mut sets =
+        Vec::from_iter(metric.sets.iter().filter_map(|set| Some((&set.labels, set.histogram()?))));
     sets.retain(|(_, histogram)| !histogram.upper_bounds.is_empty());
     sets.sort_by(|a, b| b.1.total().total_cmp(&a.1.total()));
     sets.iter()
-        .map(|(labels, it)| vec![shortened(labels, LONGEST_LABELS), figure(it.total()), reported(it, P99)])
+        .map(|(labels, it)| {
+            vec![shortened(labels, LONGEST_LABELS), figure(it.total()), reported(it, P99)]
+        })
         .collect()
 }
 
 fn query_drops_le(metric: &Metric) -> Option<Finding> {
-    let finding = Finding::fault("The query drops the label “le”, so histogram_quantile finds no buckets.");
+    let finding =
+        Finding::fault("The query drops the label “le”, so histogram_quantile finds no buckets.");
     Some(finding.remedy("Keep the label: `sum by (le) (rate(…))`.").on([metric.query_without_le?]))
 }
 
 fn is_not_cumulative(metric: &Metric) -> Option<Finding> {
-    let mut pairs = metric.all_sets().flat_map(|set| set.buckets.windows(2).map(move |pair| (set, pair[0], pair[1])));
-    let (set, (bound, count), (next_bound, next)) = pairs.find(|(_, low, high)| exceeds(low.1, high.1))?;
+    let mut pairs = metric
+        .all_sets()
+        .flat_map(|set| set.buckets.windows(2).map(move |pair| (set, pair[0], pair[1])));
+    let (set, (bound, count), (next_bound, next)) =
+        pairs.find(|(_, low, high)| exceeds(low.1, high.1))?;
     let is_nan = set.buckets.last() == Some(&(f64::INFINITY, 0.0));
-    let result = if is_nan { "+Inf is 0, so percentiles are NaN or wrong" } else { "their percentiles are wrong" };
+    let result = if is_nan {
+        "+Inf is 0, so percentiles are NaN or wrong"
+    } else {
+        "their percentiles are wrong"
+    };
     let finding = Finding::fault(format!("The buckets are not cumulative: {result}."))
-        .because(format!("After le={}, the count falls from {} to {}.", figure(bound), figure(count), figure(next)))
+        .because(format!(
+            "After le={}, the count falls from {} to {}.",
+            figure(bound),
+            figure(count),
+            figure(next)
+        ))
         .check(CHECK_EXPORTER);
-    Some(finding.quoting(set.place(bound)?).quoting(set.place(next_bound)?).on(set.place(f64::INFINITY)))
+    Some(
+        finding
+            .quoting(set.place(bound)?)
+            .quoting(set.place(next_bound)?)
+            .on(set.place(f64::INFINITY)),
+    )
 }
 
 fn lacks_open_bucket(metric: &Metric) -> Option<Finding> {
     let set = metric.incomplete.first()?;
     let (bound, count) = *set.buckets.last()?;
-    let finding = Finding::risk("The bucket le=\"+Inf\" is missing, and without it histogram_quantile gives NaN.")
-        .because(format!("Buckets are cumulative, so {} values were at most {}, but the total is unknown. Such sets of labels were left out.", figure(count), figure(bound)))
-        .check(CHECK_EXPORTER);
+    let finding = Finding::risk(
+        "The bucket le=\"+Inf\" is missing, and without it histogram_quantile gives NaN.",
+    )
+    .because(format!(
+        "Buckets are cumulative, so {} values were at most {}, but the total is unknown. Such \
+         sets of labels were left out.",
+        figure(count),
+        figure(bound)
+    ))
+    .check(CHECK_EXPORTER);
     Some(finding.quoting(set.place(bound)?))
 }
 
@@ -91,8 +128,10 @@ fn cannot_be_added(metric: &Metric) -> Option<Finding> {
 }
 
 fn count_differs(metric: &Metric) -> Option<Finding> {
-    let mut totals = metric.sets.iter().filter_map(|set| Some((set.count?, set.histogram()?.total())));
-    let (count, total) = totals.find(|(count, total)| exceeds(count.value, *total) || exceeds(*total, count.value))?;
+    let mut totals =
+        metric.sets.iter().filter_map(|set| Some((set.count?, set.histogram()?.total())));
+    let (count, total) = totals
+        .find(|(count, total)| exceeds(count.value, *total) || exceeds(*total, count.value))?;
     let reason = format!("They are {} and {}.", figure(count.value), figure(total));
     let finding = Finding::risk("_count and the bucket +Inf should be equal.").because(reason);
     Some(finding.check(CHECK_EXPORTER).quoting(count.at))
@@ -106,16 +145,20 @@ fn mean_is_impossible(metric: &Metric) -> Option<Finding> {
         .upper_bounds
         .get(histogram.bucket_at(1.0))
         .is_some_and(|bound| *bound >= 0.0 && exceeds(mean, *bound));
-    let finding = Finding::fault("_sum does not fit the buckets.")
-        .because(format!("It gives a mean of {}, which lies beyond every bucket with values.", figure(mean)));
+    let finding = Finding::fault("_sum does not fit the buckets.").because(format!(
+        "It gives a mean of {}, which lies beyond every bucket with values.",
+        figure(mean)
+    ));
     (is_below || is_above).then(|| finding.check(CHECK_UNIT).on_field("_sum"))
 }
 
 fn bounds_too_high(metric: &Metric) -> Option<Finding> {
     let histogram = metric.combined.as_ref()?;
     let bucket = histogram.bucket_at(P99);
-    let bound =
-        histogram.upper_bounds.get(bucket).filter(|bound| **bound > 0.0 && histogram.lower_bound(bucket) <= 0.0)?;
+    let bound = histogram
+        .upper_bounds
+        .get(bucket)
+        .filter(|bound| **bound > 0.0 && histogram.lower_bound(bucket) <= 0.0)?;
     let is_default = histogram.upper_bounds[bucket..].starts_with(&OPENTELEMETRY_BOUNDS);
     let finding = if is_default && metric.name.contains("_seconds") {
         Finding::fault("Seconds are recorded into OpenTelemetry’s buckets for milliseconds.")
@@ -125,7 +168,9 @@ fn bounds_too_high(metric: &Metric) -> Option<Finding> {
         Finding::risk("The buckets are too large for these values.")
     };
     let (bound, p99) = (figure(*bound), reported(histogram, P99));
-    let reason = format!("At least 99% of the values are at most {bound}, so the p99 of {p99} is an artefact.");
+    let reason = format!(
+        "At least 99% of the values are at most {bound}, so the p99 of {p99} is an artefact."
+    );
     let finding = finding.because(reason + &about_mean(metric)).on(metric.places(bucket));
     Some(changing_buckets(finding, "Whether to add lower buckets."))
 }
@@ -133,13 +178,23 @@ fn bounds_too_high(metric: &Metric) -> Option<Finding> {
 fn bounds_too_low(metric: &Metric) -> Option<Finding> {
     let histogram = metric.combined.as_ref()?;
     let (open, mean) = (histogram.upper_bounds.len(), metric.mean().unwrap_or(0.0));
-    let stuck = [0.5, 0.9, 0.95, P99, metric.quantile].into_iter().find(|it| histogram.bucket_at(*it) == open)?;
+    let stuck = [0.5, 0.9, 0.95, P99, metric.quantile]
+        .into_iter()
+        .find(|it| histogram.bucket_at(*it) == open)?;
     let [above, total, highest] =
         [histogram.count_in(open), histogram.total(), histogram.lower_bound(open)].map(figure);
-    let is_far_off = metric.name.contains("_seconds") && stuck == 0.5 && mean > histogram.lower_bound(open);
-    let cause = if is_far_off { " Milliseconds or a smaller unit may be recorded as seconds." } else { "" };
-    let head = format!("The {} and all above it are stuck at {highest}, the highest bound.", percentile(stuck));
-    let reason = format!("{above} of the {total} values are larger, by an unknown amount.{}", about_mean(metric));
+    let is_far_off =
+        metric.name.contains("_seconds") && stuck == 0.5 && mean > histogram.lower_bound(open);
+    let cause =
+        if is_far_off { " Milliseconds or a smaller unit may be recorded as seconds." } else { "" };
+    let head = format!(
+        "The {} and all above it are stuck at {highest}, the highest bound.",
+        percentile(stuck)
+    );
+    let reason = format!(
+        "{above} of the {total} values are larger, by an unknown amount.{}",
+        about_mean(metric)
+    );
     let finding = Finding::fault(head).because(reason + cause).summing(metric.places(open));
     Some(changing_buckets(finding, "Whether to add higher buckets."))
 }
@@ -149,14 +204,22 @@ fn bucket_too_wide(metric: &Metric) -> Option<Finding> {
     let histogram = metric.combined.as_ref().filter(|it| it.lower_bound(0) == 0.0)?;
     let bucket = histogram.bucket_at(metric.quantile);
     let (lower, upper) = (histogram.lower_bound(bucket), *histogram.upper_bounds.get(bucket)?);
-    let least_sum: f64 =
-        (0..=histogram.upper_bounds.len()).map(|it| histogram.lower_bound(it) * histogram.count_in(it)).sum();
-    let highest_mean = lower + (metric.mean()? * histogram.total() - least_sum) / histogram.count_in(bucket);
-    let is_inflated = lower > 0.0 && (lower..histogram.quantile(metric.quantile)? / 2.0).contains(&highest_mean);
+    let least_sum: f64 = (0..=histogram.upper_bounds.len())
+        .map(|it| histogram.lower_bound(it) * histogram.count_in(it))
+        .sum();
+    let highest_mean =
+        lower + (metric.mean()? * histogram.total() - least_sum) / histogram.count_in(bucket);
+    let is_inflated =
+        lower > 0.0 && (lower..histogram.quantile(metric.quantile)? / 2.0).contains(&highest_mean);
     let [lower, upper, mean] = [lower, upper, highest_mean].map(figure);
     let (name, value) = (percentile(metric.quantile), reported(histogram, metric.quantile));
-    let finding = Finding::risk(format!("The {name} of {value} is only interpolated, and probably too high."))
-        .because(format!("Its bucket reaches from {lower} to {upper}, but by _sum its values average at most {mean}."));
+    let finding = Finding::risk(format!(
+        "The {name} of {value} is only interpolated, and probably too high."
+    ))
+    .because(format!(
+        "Its bucket reaches from {lower} to {upper}, but by _sum its values average at most \
+         {mean}."
+    ));
     is_inflated.then(|| {
         changing_buckets(finding, "Whether to add bounds in between, unless you left lines out.")
             .on(metric.places(bucket))
@@ -165,11 +228,17 @@ fn bucket_too_wide(metric: &Metric) -> Option<Finding> {
 
 fn hides_slow_set(metric: &Metric) -> Option<Finding> {
     let buckets_above_p99 = |it: &Histogram| it.upper_bounds.len() - it.bucket_at(P99);
-    let used = metric.sets.iter().filter_map(|set| Some((set, set.histogram().filter(|it| it.total() > 0.0)?)));
+    let used = metric
+        .sets
+        .iter()
+        .filter_map(|set| Some((set, set.histogram().filter(|it| it.total() > 0.0)?)));
     let (set, highest) = used.min_by_key(|(_, histogram)| buckets_above_p99(histogram))?;
     let (labels, total) = (shortened(&set.labels, LONGEST_LABELS), figure(highest.total()));
     let finding = Finding::risk("The sum of all labels hides a higher p99.")
-        .because(format!("That of {{{labels}}}, with a count of {total}, is {}.", true_range(&highest, P99)))
+        .because(format!(
+            "That of {{{labels}}}, with a count of {total}, is {}.",
+            true_range(&highest, P99)
+        ))
         .quoting(set.place(f64::INFINITY)?);
     (buckets_above_p99(&highest) < buckets_above_p99(metric.combined.as_ref()?)).then_some(finding)
 }
@@ -180,20 +249,26 @@ fn between_scrapes(metric: &Metric) -> Option<Finding> {
     let growths: Option<Vec<_>> = repeated.into_iter().map(growth).collect();
     let finding = match growths.map(|parts| buckets::sum(parts.iter())) {
         None => Finding::risk("Counts fall or buckets change between the last two scrapes.")
-            .because("The program has restarted, another process has answered, or these are rates."),
-        Some(Err(_)) => Finding::note("The last two scrapes show no new values, so a percentile of their rate is NaN."),
-        Some(Ok(new)) => {
-            Finding::note(format!("Between the last two scrapes, the count grew by {}.", figure(new.total())))
-                .because(format!("The p99 of the new values is {}.", true_range(&new, P99)))
-        }
+            .because(
+                "The program has restarted, another process has answered, or these are rates.",
+            ),
+        Some(Err(_)) => Finding::note(
+            "The last two scrapes show no new values, so a percentile of their rate is NaN.",
+        ),
+        Some(Ok(new)) => Finding::note(format!(
+            "Between the last two scrapes, the count grew by {}.",
+            figure(new.total())
+        ))
+        .because(format!("The p99 of the new values is {}.", true_range(&new, P99))),
     };
     Some(finding.on(at))
 }
 
 fn growth(set: &Set) -> Option<Histogram> {
     let pairs = set.buckets.iter().zip(&set.earlier);
-    let growths =
-        pairs.map(|((bound, now), (old_bound, old))| (bound == old_bound && now >= old).then(|| (*bound, now - old)));
+    let growths = pairs.map(|((bound, now), (old_bound, old))| {
+        (bound == old_bound && now >= old).then(|| (*bound, now - old))
+    });
     buckets::histogram(&growths.collect::<Option<Vec<_>>>()?).ok()
 }
 
@@ -203,8 +278,8 @@ fn is_spread(metric: &Metric) -> bool {
 
 fn fullest_bucket(metric: &Metric) -> Option<Finding> {
     let histogram = metric.combined.as_ref()?;
-    let bucket =
-        (0..=histogram.upper_bounds.len()).max_by(|a, b| histogram.count_in(*a).total_cmp(&histogram.count_in(*b)))?;
+    let bucket = (0..=histogram.upper_bounds.len())
+        .max_by(|a, b| histogram.count_in(*a).total_cmp(&histogram.count_in(*b)))?;
     let [inside, total, lower, upper] = [
         histogram.count_in(bucket),
         histogram.total(),
@@ -219,36 +294,54 @@ fn fullest_bucket(metric: &Metric) -> Option<Finding> {
     } else {
         format!("all {total} values lie")
     };
-    let range = if bucket == 0 { format!("at or below {upper}") } else { format!("between {lower} and {upper}") };
+    let range = if bucket == 0 {
+        format!("at or below {upper}")
+    } else {
+        format!("between {lower} and {upper}")
+    };
     let finding = Finding::note(format!("The buckets are cumulative: {share} {range}."))
         .because("A value counts in every bucket whose “le” is at least as large.");
     Some(finding.on(metric.places(bucket)))
 }
 
 fn estimate(metric: &Metric) -> Option<Finding> {
-    let histogram = metric.combined.as_ref().filter(|it| it.bucket_at(0.5) < it.upper_bounds.len())?;
+    let histogram =
+        metric.combined.as_ref().filter(|it| it.bucket_at(0.5) < it.upper_bounds.len())?;
     let [median, value] = [0.5, metric.quantile].map(|quantile| reported(histogram, quantile));
     let (name, range) = (percentile(metric.quantile), true_range(histogram, metric.quantile));
-    let head = format!("Prometheus would report a {name} of {value}, but the true one may be {range}.");
-    let reason = format!("It assumes that values are spread evenly within a bucket. It reports a median of {median}.");
+    let head =
+        format!("Prometheus would report a {name} of {value}, but the true one may be {range}.");
+    let reason = format!(
+        "It assumes that values are spread evenly within a bucket. It reports a median of \
+         {median}."
+    );
     let cells = metric.places(histogram.bucket_at(metric.quantile));
     Some(Finding::note(head).because(reason + &about_mean(metric)).on(cells))
 }
 
 fn assumptions(metric: &Metric) -> Option<Finding> {
     let histogram = metric.combined.as_ref()?;
-    let lacks_lowest = metric.sets.iter().any(|set| set.buckets.len() <= histogram.upper_bounds.len());
+    let lacks_lowest =
+        metric.sets.iter().any(|set| set.buckets.len() <= histogram.upper_bounds.len());
     let all = [
         (metric.sets.len() > 1, "All sets of labels were added up."),
         (
             metric.sets.iter().any(|set| !set.earlier.is_empty()),
-            "Repeated labels were taken as a later scrape, and only the last is judged. That is wrong for different hosts or masked labels.",
+            "Repeated labels were taken as a later scrape, and only the last is judged. That is \
+             wrong for different hosts or masked labels.",
         ),
         (lacks_lowest, "Some sets lack the lowest buckets, which were taken as empty."),
-        (metric.is_scrape() && histogram.total() < 100.0, "Of fewer than 100 values, the true p99 is the largest."),
-        (metric.is_scrape(), "A scrape counts everything since the program started, so it can hide a recent fault."),
+        (
+            metric.is_scrape() && histogram.total() < 100.0,
+            "Of fewer than 100 values, the true p99 is the largest.",
+        ),
+        (
+            metric.is_scrape(),
+            "A scrape counts everything since the program started, so it can hide a recent fault.",
+        ),
     ];
-    let sentences = Vec::from_iter(all.into_iter().filter_map(|(holds, sentence)| holds.then_some(sentence)));
+    let sentences =
+        Vec::from_iter(all.into_iter().filter_map(|(holds, sentence)| holds.then_some(sentence)));
     Some(Finding::limit("Values are in the metric’s own unit.").because(sentences.join(" ")))
 }
 
@@ -263,6 +356,8 @@ fn reported(histogram: &Histogram, quantile: f64) -> String {
 /// A further sentence, if the paste has `_sum`.
 fn about_mean(metric: &Metric) -> String {
     let is_time = |mean: f64| metric.name.contains("_seconds") && (0.0..1.0).contains(&mean);
-    let mean = metric.mean().map(|mean| if is_time(mean) { measured_time(mean * 1e6) } else { figure(mean) });
+    let mean = metric
+        .mean()
+        .map(|mean| if is_time(mean) { measured_time(mean * 1e6) } else { figure(mean) });
     mean.map(|mean| format!(" By _sum, the mean is {mean}.")).unwrap_or_default()
 }

@@ -35,12 +35,20 @@ impl Rule {
         Rule { any_of: vec![fast, slow], wait_minutes: 0 }
     }
 
-    pub fn states(&self, failed: &Series, all: &Series, minutes: std::ops::Range<u32>) -> Vec<State> {
+    pub fn states(
+        &self,
+        failed: &Series,
+        all: &Series,
+        minutes: std::ops::Range<u32>,
+    ) -> Vec<State> {
         let mut active_since = None;
         let state_at = |minute: u32| {
-            let share =
-                |window: u32| Some(failed.rate(minute * 60, window * 60)? / all.rate(minute * 60, window * 60)?);
-            let holds = |it: &Condition| it.window_minutes.iter().all(|window| share(*window) > Some(it.limit));
+            let share = |window: u32| {
+                Some(failed.rate(minute * 60, window * 60)? / all.rate(minute * 60, window * 60)?)
+            };
+            let holds = |it: &Condition| {
+                it.window_minutes.iter().all(|window| share(*window) > Some(it.limit))
+            };
             active_since = self.any_of.iter().any(holds).then(|| active_since.unwrap_or(minute));
             match active_since {
                 None => State::Inactive,

@@ -2,7 +2,8 @@
 
 use std::ops::Range;
 
-/// A gap to the window’s edge of this many sample intervals means that the series began or ended there.
+/// A gap to the window’s edge of this many sample intervals means that the series began or ended
+/// there.
 const LONGEST_GAP: f64 = 1.1;
 
 #[derive(Clone, Copy)]
@@ -21,7 +22,10 @@ pub struct Series {
 impl Series {
     /// `second` must be later than that of the last sample.
     pub fn push(&mut self, second: u32, value: u64) {
-        let risen = self.samples.last().map_or(0, |last| last.risen + value.checked_sub(last.value).unwrap_or(value));
+        let risen = self
+            .samples
+            .last()
+            .map_or(0, |last| last.risen + value.checked_sub(last.value).unwrap_or(value));
         self.samples.push(Sample { second, value, risen });
     }
 
@@ -36,16 +40,19 @@ impl Series {
     }
 
     pub fn rate(&self, end: u32, seconds: u32) -> Option<f64> {
-        self.rise_and_stretch(end, seconds).map(|(rise, stretch)| rise * (stretch / f64::from(seconds)))
+        self.rise_and_stretch(end, seconds)
+            .map(|(rise, stretch)| rise * (stretch / f64::from(seconds)))
     }
 
-    /// The rise between the window’s samples, and the factor that extrapolates it towards the window’s edges.
+    /// The rise between the window’s samples, and the factor that extrapolates it towards the
+    /// window’s edges.
     pub fn rise_and_stretch(&self, end: u32, seconds: u32) -> Option<(f64, f64)> {
         let samples @ [first, .., last] = self.window(end, seconds) else { return None };
         let rise = (last.risen - first.risen) as f64;
         let covered = f64::from(last.second - first.second);
         let interval = covered / (samples.len() - 1) as f64;
-        let since_zero = if rise > 0.0 { covered * (first.value as f64 / rise) } else { f64::INFINITY };
+        let since_zero =
+            if rise > 0.0 { covered * (first.value as f64 / rise) } else { f64::INFINITY };
         let bridged = |gap: f64| if gap < interval * LONGEST_GAP { gap } else { interval / 2.0 };
         // The counter cannot have been below zero.
         let before = bridged(f64::from(first.second + seconds - end)).min(since_zero);
@@ -66,14 +73,20 @@ impl Counter {
     }
 
     pub fn value_at(&self, second: u32) -> u32 {
-        let started = self.restart_seconds.iter().copied().filter(|restart| *restart <= second).max();
+        let started =
+            self.restart_seconds.iter().copied().filter(|restart| *restart <= second).max();
         self.served_until(second) - self.served_until(started.unwrap_or(0))
     }
 
     /// The part of the count that a restart erases before any scrape has read it.
     pub fn unseen_before(&self, restart: u32, interval: u32) -> Range<u32> {
         let scraped = restart.saturating_sub(1) / interval * interval;
-        let since = self.restart_seconds.iter().copied().filter(|other| *other < restart).fold(scraped, u32::max);
+        let since = self
+            .restart_seconds
+            .iter()
+            .copied()
+            .filter(|other| *other < restart)
+            .fold(scraped, u32::max);
         let seen = self.value_at(since);
         seen..seen + self.served_until(restart) - self.served_until(since)
     }

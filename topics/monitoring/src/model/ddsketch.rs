@@ -1,4 +1,5 @@
-//! DDSketch (Masson, Rim and Lee 2019) for positive values, with the ranks of Datadog’s library for Python.
+//! DDSketch (Masson, Rim and Lee 2019) for positive values, with the ranks of Datadog’s library for
+//! Python.
 
 use super::histogram::Histogram;
 
@@ -13,7 +14,8 @@ impl DdSketch {
     pub fn of(error_percent: u32, values: &[u32]) -> DdSketch {
         let growth = f64::from(100 + error_percent) / f64::from(100 - error_percent);
         let highest = f64::from(values.iter().copied().max().unwrap_or(1));
-        let bounds = std::iter::successors(Some(1.0), |bound| (*bound < highest).then_some(bound * growth));
+        let bounds =
+            std::iter::successors(Some(1.0), |bound| (*bound < highest).then_some(bound * growth));
         DdSketch { growth, buckets: Histogram::of(bounds.collect(), values) }
     }
 

@@ -18,8 +18,12 @@ pub struct Histogram {
 
 impl Histogram {
     pub fn of(upper_bounds: Vec<f64>, values: &[u32]) -> Histogram {
-        let up_to = |bound: &f64| values.iter().filter(|value| f64::from(**value) <= *bound).count() as f64;
-        Histogram { cumulative: upper_bounds.iter().chain(&[f64::INFINITY]).map(up_to).collect(), upper_bounds }
+        let up_to =
+            |bound: &f64| values.iter().filter(|value| f64::from(**value) <= *bound).count() as f64;
+        Histogram {
+            cumulative: upper_bounds.iter().chain(&[f64::INFINITY]).map(up_to).collect(),
+            upper_bounds,
+        }
     }
 
     /// As in Prometheus, a count that does not exceed the one before is replaced by that one.
@@ -51,7 +55,8 @@ impl Histogram {
     }
 
     pub fn bucket_at(&self, quantile: f64) -> usize {
-        self.cumulative[..self.upper_bounds.len()].partition_point(|count| *count < quantile * self.total())
+        self.cumulative[..self.upper_bounds.len()]
+            .partition_point(|count| *count < quantile * self.total())
     }
 
     /// `quantile` is from 0 to 1. `None` stands for the answer NaN.
@@ -61,7 +66,9 @@ impl Histogram {
         }
         let bucket = self.bucket_at(quantile);
         let lower = self.lower_bound(bucket);
-        let Some(upper) = self.upper_bounds.get(bucket).filter(|upper| **upper > lower) else { return Some(lower) };
+        let Some(upper) = self.upper_bounds.get(bucket).filter(|upper| **upper > lower) else {
+            return Some(lower);
+        };
         let share = (quantile * self.total() - self.count_below(bucket)) / self.count_in(bucket);
         share.is_finite().then_some(lower + (upper - lower) * share)
     }

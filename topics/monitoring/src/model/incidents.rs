@@ -1,4 +1,5 @@
-//! Incidents under steady traffic, what they cost of the error budget, and how well a rule reports them.
+//! Incidents under steady traffic, what they cost of the error budget, and how well a rule reports
+//! them.
 
 use super::alerts::{Rule, State};
 use super::counter::Series;
@@ -7,7 +8,8 @@ pub const MINUTES: u32 = 16 * 60;
 const REQUESTS_PER_MINUTE: u64 = 1000;
 /// At 1,000 requests a minute, one may fail in each minute of 30 days.
 pub const BUDGET: u32 = 30 * 24 * 60;
-/// An incident is worth an alert if it lasts this long, so that a person can help. No rule uses this number.
+/// An incident is worth an alert if it lasts this long, so that a person can help. No rule uses
+/// this number.
 const SERIOUS_MINUTES: u32 = 15;
 /// The healthy minutes before the first, which fill the longest window.
 const HISTORY: u32 = 360;
@@ -41,7 +43,12 @@ pub fn day_with_blip(per_thousand: u32) -> [Incident; 5] {
 }
 
 impl Incident {
-    pub const fn steady(name: &'static str, begins: u32, minutes: u32, per_thousand: u32) -> Incident {
+    pub const fn steady(
+        name: &'static str,
+        begins: u32,
+        minutes: u32,
+        per_thousand: u32,
+    ) -> Incident {
         Incident { name, begins, minutes, per_thousand, is_flapping: false }
     }
 
@@ -55,7 +62,9 @@ impl Incident {
     }
 
     pub fn failures_in(&self, minute: u32) -> u32 {
-        let is_on = |age: u32| age < self.minutes && (!self.is_flapping || age % FLAP_PERIOD < FLAP_MINUTES);
+        let is_on = |age: u32| {
+            age < self.minutes && (!self.is_flapping || age % FLAP_PERIOD < FLAP_MINUTES)
+        };
         if minute.checked_sub(self.begins).is_some_and(is_on) { self.per_thousand } else { 0 }
     }
 
@@ -92,8 +101,8 @@ impl Watch {
         }
         let states = rule.states(&failed, &all, HISTORY..HISTORY + MINUTES + 1);
         let judge = |incident: &Incident| {
-            let fired =
-                (incident.begins..=incident.deadline()).find(|minute| states[*minute as usize] == State::Firing);
+            let fired = (incident.begins..=incident.deadline())
+                .find(|minute| states[*minute as usize] == State::Firing);
             let outcome = match (fired, incident.is_serious()) {
                 (Some(minute), true) => Outcome::Caught { delay: minute - incident.begins },
                 (Some(_), false) => Outcome::FalseAlarm,

@@ -45,7 +45,8 @@ pub struct Span {
 pub fn generate(random: &mut Stream, slow: u32, slow_ms: u32) -> Vec<Request> {
     let healthy = |_| {
         // The sum makes a hump, and the product skews it to the right.
-        let ms = 20 + random.below(80) + random.below(80) + random.below(300) * random.below(100) / 100;
+        let ms =
+            20 + random.below(80) + random.below(80) + random.below(300) * random.below(100) / 100;
         Request { trace_id: 1000 + random.below(9000), ms, healthy_ms: ms }
     };
     let mut requests = Vec::from_iter((0..COUNT).map(healthy));
@@ -61,7 +62,8 @@ pub fn generate(random: &mut Stream, slow: u32, slow_ms: u32) -> Vec<Request> {
 
 /// The lowest of the times that at least 99% do not exceed.
 pub fn p99(times: &[u32]) -> u32 {
-    let covers = |time: &u32| times.iter().filter(|other| *other <= time).count() * 100 >= times.len() * 99;
+    let covers =
+        |time: &u32| times.iter().filter(|other| *other <= time).count() * 100 >= times.len() * 99;
     times.iter().copied().filter(covers).min().unwrap_or(0)
 }
 
@@ -74,14 +76,16 @@ impl Request {
         self.ms > SLOW_MS
     }
 
-    /// Head sampling knows only the id. Tail sampling also `knows_duration`, and keeps every slow trace.
+    /// Head sampling knows only the id. Tail sampling also `knows_duration`, and keeps every slow
+    /// trace.
     pub fn is_kept(&self, percent: u32, knows_duration: bool) -> bool {
         self.trace_id % 100 < percent || knows_duration && self.is_slow()
     }
 
     /// A span for each of `SERVICES`. The culprit takes all the time beyond the usual.
     pub fn trace(&self, culprit: usize) -> [Span; 5] {
-        let mut spans = SERVICES.map(|it| Span { own_ms: self.healthy_ms * it.work / 100, ..Span::default() });
+        let mut spans =
+            SERVICES.map(|it| Span { own_ms: self.healthy_ms * it.work / 100, ..Span::default() });
         spans[culprit].own_ms += self.ms - spans.iter().map(|span| span.own_ms).sum::<u32>();
         call(&mut spans, 0, 0);
         spans

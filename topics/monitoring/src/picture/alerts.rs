@@ -33,7 +33,8 @@ impl Picture<'_> {
         let (em, count) = (self.sketch.em, watches.len());
         let lanes = Track::fixed((body.h / 5.5).min(LANE_HEIGHT * em) * count as f32);
         let (names, right) = body.split_left(NAME_WIDTH * em);
-        let [_, plot, lanes] = right.rows(self.sketch.space.tiny, [self.sketch.lines(1), Track::rest(), lanes]);
+        let [_, plot, lanes] =
+            right.rows(self.sketch.space.tiny, [self.sketch.lines(1), Track::rest(), lanes]);
         self.thing(plot, "incidents");
         self.thing(lanes.row(count - 1, count), "rule");
         let highest = HIGHEST.max(self.settings.blip) as f32;
@@ -43,7 +44,11 @@ impl Picture<'_> {
         self.baseline(plot);
         let value = self.settings.threshold;
         let area = plot.bottom_part(plot.h * value as f32 / highest).top_part(0.0);
-        self.sketch.line_behind_labels(area.top_left(), area.top_right(), Style::line(Token::Ink, THIN).dashed());
+        self.sketch.line_behind_labels(
+            area.top_left(),
+            area.top_right(),
+            Style::line(Token::Ink, THIN).dashed(),
+        );
         self.knob(area.top_left());
         let text = Text::soft("threshold");
         self.sketch.label(text, Place::ending_at(area.top_left().left(KNOB_GAP * em)));
@@ -54,25 +59,35 @@ impl Picture<'_> {
             range: 1..=100,
             per_pixel: Some((0.0, -highest / plot.h)),
         });
-        for (nth, (watch, name)) in watches.iter().zip(["At once", "Wait", "Burn rate"]).enumerate() {
+        for (nth, (watch, name)) in watches.iter().zip(["At once", "Wait", "Burn rate"]).enumerate()
+        {
             let (words, track) = lanes.row(nth, count).split_bottom(BELL * em);
             self.sketch.label(
                 Text::name(if count == 1 { "Alerts" } else { name }).small(),
                 Place::left_in(names.in_row(track)),
             );
             let has_words = nth == 0 || self.sketch.size != Size::Phone;
-            self.draw_lane(track, has_words.then_some(words.bottom_part(self.line_height())), watch);
+            self.draw_lane(
+                track,
+                has_words.then_some(words.bottom_part(self.line_height())),
+                watch,
+            );
         }
         if !self.is_done {
             let top = plot.point(self.progress, 0.0);
-            self.sketch.line_behind_labels(top, lanes.point(self.progress, 1.0), Style::line(Token::Soft, HAIRLINE));
+            self.sketch.line_behind_labels(
+                top,
+                lanes.point(self.progress, 1.0),
+                Style::line(Token::Soft, HAIRLINE),
+            );
         }
     }
 
     fn draw_incident(&mut self, plot: Area, highest: f32, incident: &Incident) {
         let colour = if incident.is_serious() { Token::Red } else { Token::Blue };
         let bars = plot.bottom_part((plot.h * incident.per_thousand as f32 / highest).max(MEDIUM));
-        let is_failing = Vec::from_iter((0..incident.ends()).map(|minute| incident.failures_in(minute) > 0));
+        let is_failing =
+            Vec::from_iter((0..incident.ends()).map(|minute| incident.failures_in(minute) > 0));
         for (bar, _) in stretches(bars, &is_failing).filter(|(_, is_failing)| *is_failing) {
             self.sketch.rect(
                 if incident.is_serious() { bar } else { bar.padded(-HAIRLINE, 0.0) },
@@ -90,18 +105,33 @@ impl Picture<'_> {
     /// Also points the note at the rule’s first mistake, or else at its slowest alert.
     fn draw_lane(&mut self, track: Area, words: Option<Area>, watch: &Watch) {
         let (now, mut worst) = (self.so_far(MINUTES), 0);
-        self.sketch.line(track.left_middle(), track.right_middle(), Style::line(Token::Line, MEDIUM));
-        for (incident, &(minute, outcome)) in DAY.iter().zip(&watch.outcomes).filter(|(_, it)| it.0 <= now) {
+        self.sketch.line(
+            track.left_middle(),
+            track.right_middle(),
+            Style::line(Token::Line, MEDIUM),
+        );
+        for (incident, &(minute, outcome)) in
+            DAY.iter().zip(&watch.outcomes).filter(|(_, it)| it.0 <= now)
+        {
             let since_start = during(track, incident.begins, minute);
             let (text, remark, colour, badness) = match outcome {
-                Outcome::Caught { delay } => {
-                    (format!("{delay} min"), format!("fires only after {delay} minutes"), Token::Green, delay)
+                Outcome::Caught { delay } => (
+                    format!("{delay} min"),
+                    format!("fires only after {delay} minutes"),
+                    Token::Green,
+                    delay,
+                ),
+                Outcome::FalseAlarm => {
+                    ("false".into(), "pages you for nothing".into(), Token::Red, MINUTES)
                 }
-                Outcome::FalseAlarm => ("false".into(), "pages you for nothing".into(), Token::Red, MINUTES),
                 Outcome::Missed => ("missed".into(), "goes unnoticed".into(), Token::Red, MINUTES),
                 Outcome::Ignored => continue,
             };
-            let at = if outcome == Outcome::Missed { since_start.middle() } else { since_start.right_middle() };
+            let at = if outcome == Outcome::Missed {
+                since_start.middle()
+            } else {
+                since_start.right_middle()
+            };
             if outcome == Outcome::Missed {
                 self.sketch.cross(at, track.h / 3.0);
             } else {

@@ -21,7 +21,8 @@ const SMALLEST_PITCH: f32 = 0.5;
 const DOT_RADIUS_OF_PITCH: f32 = 0.42;
 const BAR_OF_BUCKET: f32 = 0.8;
 const GUESS_RADIUS: Em = Em(0.42);
-/// A bucket with more requests than this keeps its pile, because their guessed places would overlap.
+/// A bucket with more requests than this keeps its pile, because their guessed places would
+/// overlap.
 const MOST_SPREAD: f64 = 12.0;
 
 /// Buckets on an axis of time.
@@ -37,8 +38,13 @@ impl Tray<'_> {
     }
 
     fn bucket(&self, bucket: usize) -> Area {
-        let upper = self.histogram.upper_bounds.get(bucket).map_or(1.0, |bound| *bound as f32 / self.end);
-        slice(self.area, (self.histogram.lower_bound(bucket) as f32 / self.end).min(1.0), upper.min(1.0))
+        let upper =
+            self.histogram.upper_bounds.get(bucket).map_or(1.0, |bound| *bound as f32 / self.end);
+        slice(
+            self.area,
+            (self.histogram.lower_bound(bucket) as f32 / self.end).min(1.0),
+            upper.min(1.0),
+        )
     }
 
     fn bucket_of(&self, time: u32) -> usize {
@@ -51,9 +57,12 @@ impl Tray<'_> {
 
     /// The largest distance between dots at which no pile is higher than `height`.
     fn pitch(&self, largest: f32, height: f32) -> f32 {
-        let rows = |bucket, pitch| (self.histogram.count_in(bucket) as usize).div_ceil(self.columns(bucket, pitch));
-        let fits =
-            |pitch: &f32| (0..self.histogram.cumulative.len()).all(|it| rows(it, *pitch) as f32 * pitch <= height);
+        let rows = |bucket, pitch| {
+            (self.histogram.count_in(bucket) as usize).div_ceil(self.columns(bucket, pitch))
+        };
+        let fits = |pitch: &f32| {
+            (0..self.histogram.cumulative.len()).all(|it| rows(it, *pitch) as f32 * pitch <= height)
+        };
         std::iter::successors(Some(largest), |pitch| Some(pitch * PITCH_STEP))
             .take(PITCH_TRIES)
             .find(fits)
@@ -64,7 +73,10 @@ impl Tray<'_> {
         let columns = self.columns(bucket, pitch);
         let used = columns.min(self.histogram.count_in(bucket) as usize).max(1);
         let right = (nth % columns) as f32 - (used - 1) as f32 / 2.0;
-        self.bucket(bucket).bottom_middle().right(right * pitch).up(((nth / columns) as f32 + 0.5) * pitch + MEDIUM)
+        self.bucket(bucket)
+            .bottom_middle()
+            .right(right * pitch)
+            .up(((nth / columns) as f32 + 0.5) * pitch + MEDIUM)
     }
 }
 
@@ -77,7 +89,9 @@ impl Picture<'_> {
         let lit = (self.is_done && self.has(Extra::P99)).then(|| timed.histogram.bucket_at(P99));
         let is_fixed = self.settings.show == Show::Buckets;
         let spread = lit.filter(|it| {
-            is_fixed && *it < tray.histogram.upper_bounds.len() && tray.histogram.count_in(*it) <= MOST_SPREAD
+            is_fixed
+                && *it < tray.histogram.upper_bounds.len()
+                && tray.histogram.count_in(*it) <= MOST_SPREAD
         });
         self.thing(area, "buckets");
         self.draw_walls(&tray, axis, lit);
@@ -85,22 +99,31 @@ impl Picture<'_> {
         self.slow_handle(exact, tray.end);
         self.draw_falling(&tray, exact, &timed.times, spread);
         if lit.is_none() {
-            self.target = Some(tray.bucket(timed.histogram.bucket_at(P99)).bottom_middle().down(THIN));
-            return self.sketch.label(Text::soft("exact times, soon forgotten"), Place::left_in(marks));
+            self.target =
+                Some(tray.bucket(timed.histogram.bucket_at(P99)).bottom_middle().down(THIN));
+            return self
+                .sketch
+                .label(Text::soft("exact times, soon forgotten"), Place::left_in(marks));
         }
-        let room = spread.map_or(area.w, |it| tray.bucket(it).w / tray.histogram.count_in(it) as f32);
+        let room =
+            spread.map_or(area.w, |it| tray.bucket(it).w / tray.histogram.count_in(it) as f32);
         let radius = (GUESS_RADIUS * self.sketch.em).min(room / 2.0).max(THICK);
         let floor = area.bottom() - radius - THICK;
         let mut guess = |time: u32, x: f32, line: Style, dot: Style| {
             let to = Point::new(x, floor);
-            self.sketch.path(&Path::at(Point::new(tray.x(time), exact.bottom())).sweep_upright_to(to), line);
+            self.sketch.path(
+                &Path::at(Point::new(tray.x(time), exact.bottom())).sweep_upright_to(to),
+                line,
+            );
             self.sketch.circle(to, radius, dot);
         };
         if let Some(bucket) = spread {
-            let inside =
-                Vec::from_iter(timed.times.iter().copied().filter(|time| tray.bucket_of(*time) == bucket).zip(0..));
+            let inside = Vec::from_iter(
+                timed.times.iter().copied().filter(|time| tray.bucket_of(*time) == bucket).zip(0..),
+            );
             for request in &inside {
-                let share = inside.iter().filter(|other| *other <= request).count() as f32 / inside.len() as f32;
+                let share = inside.iter().filter(|other| *other <= request).count() as f32
+                    / inside.len() as f32;
                 let hollow = Style::filled(Token::Card).outlined(Token::Red, THIN);
                 guess(
                     request.0,
@@ -149,13 +172,20 @@ impl Picture<'_> {
     fn draw_bucket(&mut self, area: Area, is_lit: bool, is_open: bool, width: f32) {
         let corners = [area.top_left(), area.bottom_left(), area.bottom_right(), area.top_right()];
         if is_lit || !is_open {
-            self.sketch.rect(area, 0.0, Style::filled(tint(if is_lit { Token::Red } else { Token::Sky })));
+            self.sketch.rect(
+                area,
+                0.0,
+                Style::filled(tint(if is_lit { Token::Red } else { Token::Sky })),
+            );
         }
-        self.sketch
-            .path(&Path::rounded(&corners[..if is_open { 3 } else { 4 }], THICK), Style::line(Token::Ink, width));
+        self.sketch.path(
+            &Path::rounded(&corners[..if is_open { 3 } else { 4 }], THICK),
+            Style::line(Token::Ink, width),
+        );
     }
 
-    /// Each request’s exact time, its dot, and the count of each bucket. The bucket `spread` gets no dots.
+    /// Each request’s exact time, its dot, and the count of each bucket. The bucket `spread` gets
+    /// no dots.
     fn draw_falling(&mut self, tray: &Tray, exact: Area, times: &[u32], spread: Option<usize>) {
         let pitch = tray.pitch(self.sketch.em, tray.area.h - self.line_height() - self.sketch.em);
         let released = self.arrived() * (COUNT + FALLING) as f32;
@@ -165,15 +195,21 @@ impl Picture<'_> {
             self.sketch.line(from, from.up(self.sketch.em), Style::line(colour_of(time), HAIRLINE));
             let fallen = ((released - nth as f32) / FALLING as f32).min(1.0);
             let seat = tray.seat(bucket, seated[bucket], pitch);
-            let at = if fallen < 1.0 { from.down((seat.y - from.y) * fallen * fallen) } else { seat };
+            let at =
+                if fallen < 1.0 { from.down((seat.y - from.y) * fallen * fallen) } else { seat };
             seated[bucket] += usize::from(fallen >= 1.0);
             if spread != Some(bucket) {
-                self.sketch.circle(at, (pitch * DOT_RADIUS_OF_PITCH).max(THIN), Style::filled(colour_of(time)));
+                self.sketch.circle(
+                    at,
+                    (pitch * DOT_RADIUS_OF_PITCH).max(THIN),
+                    Style::filled(colour_of(time)),
+                );
             }
         }
         for (bucket, count) in seated.into_iter().enumerate().filter(|(_, count)| *count > 0) {
             let top = tray.seat(bucket, count - 1, pitch).y - pitch - self.line_height();
-            let room = Area { y: top, h: self.line_height(), ..tray.bucket(bucket) }.padded(THICK, 0.0);
+            let room =
+                Area { y: top, h: self.line_height(), ..tray.bucket(bucket) }.padded(THICK, 0.0);
             let text = Text::name(&number(count)).optional();
             if self.settings.show == Show::Buckets && spread != Some(bucket) {
                 let text = if self.arrived() < 1.0 { text.on_patch() } else { text };
@@ -184,8 +220,10 @@ impl Picture<'_> {
 
     /// The buckets are equally wide, because real ones span several orders of magnitude.
     pub(super) fn draw_own_histogram(&mut self, body: Area, histogram: &Histogram) {
-        let (body, line) = (self.heading(body, "Your buckets", "drawn equally wide"), self.sketch.lines(1));
-        let [report, counts, tray, axis] = body.rows(self.sketch.space.small, [line, line, Track::rest(), line]);
+        let (body, line) =
+            (self.heading(body, "Your buckets", "drawn equally wide"), self.sketch.lines(1));
+        let [report, counts, tray, axis] =
+            body.rows(self.sketch.space.small, [line, line, Track::rest(), line]);
         let (buckets, lit) = (histogram.cumulative.len(), histogram.bucket_at(P99));
         let fullest = (0..buckets).map(|bucket| histogram.count_in(bucket)).fold(0.0, f64::max);
         self.thing(tray, "buckets");
@@ -193,8 +231,9 @@ impl Picture<'_> {
         for bucket in (0..buckets).map(|nth| (nth + lit.saturating_sub(1)) % buckets) {
             let (area, count) = (tray.column(bucket, buckets), histogram.count_in(bucket));
             self.draw_bucket(area, bucket == lit, bucket + 1 == buckets, HAIRLINE);
-            let filled =
-                area.narrowed_to(area.w * BAR_OF_BUCKET).bottom_part(area.h * (count / fullest) as f32 * self.progress);
+            let filled = area
+                .narrowed_to(area.w * BAR_OF_BUCKET)
+                .bottom_part(area.h * (count / fullest) as f32 * self.progress);
             self.sketch.rect(filled, 0.0, Style::filled(Token::Blue));
             self.sketch.label(
                 Text::soft(&figure(count)).or(&abbreviated(count)).optional(),
@@ -213,7 +252,11 @@ impl Picture<'_> {
                 .map_or(0.0, |upper| (p99 - lower) / (upper - lower));
             let top = tray.column(lit, buckets).point(share as f32, 0.0);
             self.sketch.line(top, top.down(tray.h), Style::line(Token::Red, THICK));
-            self.label_in_row(Text::name(&format!("reported p99: {}", figure(p99))).ink(Token::Red), report, top.x);
+            self.label_in_row(
+                Text::name(&format!("reported p99: {}", figure(p99))).ink(Token::Red),
+                report,
+                top.x,
+            );
         }
     }
 }

@@ -14,10 +14,16 @@ const COINS: usize = 16;
 impl Picture<'_> {
     pub(super) fn draw_budget(&mut self, body: Area, fault: &Incident, watch: &Watch) {
         let body = self.heading(body, "Error budget", "meant to last 30 days");
-        let tracks = [self.sketch.lines(3).only_if(self.has(Extra::Alert)), Track::rest(), self.sketch.lines(1)];
+        let tracks = [
+            self.sketch.lines(3).only_if(self.has(Extra::Alert)),
+            Track::rest(),
+            self.sketch.lines(1),
+        ];
         let [top, plot, axis] = body.rows(self.sketch.space.medium, tracks);
-        let left_after = |minutes: u32| (1.0 - (minutes * fault.per_thousand) as f32 / BUDGET as f32).max(0.0);
-        let (stacks, now) = (plot.grid(STACKS, 1, self.sketch.space.large), self.so_far(STACKS as u32 - 1));
+        let left_after =
+            |minutes: u32| (1.0 - (minutes * fault.per_thousand) as f32 / BUDGET as f32).max(0.0);
+        let (stacks, now) =
+            (plot.grid(STACKS, 1, self.sketch.space.large), self.so_far(STACKS as u32 - 1));
         self.thing(plot, "budget");
         for (nth, stack) in (0..=now).zip(stacks.cells()) {
             self.draw_coins(stack, left_after(nth * MINUTES_PER_STACK));
@@ -27,16 +33,28 @@ impl Picture<'_> {
         }
         self.target = Some(stacks.cell(STACKS - 1).bottom_middle());
         let spent = whole_percent(1.0 - left_after(now * MINUTES_PER_STACK));
-        self.remark = Some(format!("At a burn rate of {}, one day uses up {spent} of it.", fault.per_thousand));
+        self.remark = Some(format!(
+            "At a burn rate of {}, one day uses up {spent} of it.",
+            fault.per_thousand
+        ));
         if !self.has(Extra::Alert) {
             return;
         }
-        if let Some(delay) = watch.longest_delay().filter(|delay| *delay <= now * MINUTES_PER_STACK) {
+        if let Some(delay) = watch.longest_delay().filter(|delay| *delay <= now * MINUTES_PER_STACK)
+        {
             let stack = stacks.cell((delay / MINUTES_PER_STACK) as usize);
-            self.bell(stack.in_row(top).middle(), (2.0 * self.line_height()).min(stack.w), Token::Red);
+            self.bell(
+                stack.in_row(top).middle(),
+                (2.0 * self.line_height()).min(stack.w),
+                Token::Red,
+            );
             let left = Text::soft(&format!("with {} still left", whole_percent(left_after(delay))));
-            let text = Text::name(&format!("fires after {delay} minutes")).ink(Token::Red).over(left);
-            self.sketch.label(text, Place::left_in(top.split_left(stack.right() - top.x + self.sketch.space.medium).1));
+            let text =
+                Text::name(&format!("fires after {delay} minutes")).ink(Token::Red).over(left);
+            self.sketch.label(
+                text,
+                Place::left_in(top.split_left(stack.right() - top.x + self.sketch.space.medium).1),
+            );
         } else if self.is_done {
             self.sketch.label(Text::name("no alert").ink(Token::Red), Place::inside(top));
         }

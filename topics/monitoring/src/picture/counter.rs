@@ -27,8 +27,10 @@ impl Picture<'_> {
         }
         let body = self.heading(body, "Counter", "requests so far; each dot is a sample");
         let line = self.sketch.lines(1);
-        let [top, plot, rises, axis] =
-            body.rows(self.sketch.space.small, [line, Track::rest(), line.only_if(self.has(Extra::Window)), line]);
+        let [top, plot, rises, axis] = body.rows(
+            self.sketch.space.small,
+            [line, Track::rest(), line.only_if(self.has(Extra::Window)), line],
+        );
         let plot = plot.padded(self.sketch.em, 0.0);
         let full = counter.served_until(COUNTER_SECONDS) as f32 / HIGHEST;
         let at = |second: u32, value: u64| plot.point(share(second), 1.0 - value as f32 / full);
@@ -37,40 +39,61 @@ impl Picture<'_> {
         self.thing(plot, "counter");
         if self.has(Extra::Window) {
             self.draw_window(plot, top, series);
-            self.sketch.label(Text::soft("rises").ink(Token::Green).optional(), Place::left_in(rises));
+            self.sketch
+                .label(Text::soft("rises").ink(Token::Green).optional(), Place::left_in(rises));
             for pair in series.window(end, window).windows(2).filter(|pair| pair[1].second <= now) {
                 let (from, to, rise) = (pair[0], pair[1], pair[1].risen - pair[0].risen);
                 let corner = at(to.second, to.value - rise);
-                self.sketch.line(at(from.second, to.value - rise), corner, Style::line(Token::Green, THIN).dashed());
+                self.sketch.line(
+                    at(from.second, to.value - rise),
+                    corner,
+                    Style::line(Token::Green, THIN).dashed(),
+                );
                 self.sketch.line(corner, at(to.second, to.value), Style::line(Token::Green, THICK));
-                self.label_in_row(Text::name(&format!("+{rise}")).ink(Token::Green).optional(), rises, corner.x);
+                self.label_in_row(
+                    Text::name(&format!("+{rise}")).ink(Token::Green).optional(),
+                    rises,
+                    corner.x,
+                );
             }
         }
         self.baseline(plot);
         for second in (0..=COUNTER_SECONDS).step_by(30) {
             self.label_in_row(Text::soft(&format!("{second} s")), axis, at(second, 0).x);
         }
-        let stair = |second: u32| [second.saturating_sub(1), second].map(|it| at(second, counter.value_at(it).into()));
-        self.sketch.path(&Path::through((0..=now).flat_map(stair)), Style::line(faded(Token::Blue), MEDIUM));
+        let stair = |second: u32| {
+            [second.saturating_sub(1), second].map(|it| at(second, counter.value_at(it).into()))
+        };
+        self.sketch.path(
+            &Path::through((0..=now).flat_map(stair)),
+            Style::line(faded(Token::Blue), MEDIUM),
+        );
         for second in &counter.restart_seconds {
             let top = plot.point(share(*second), 0.0).down(self.line_height());
-            self.sketch.line_behind_labels(top, at(*second, 0), Style::line(Token::Red, HAIRLINE).dashed());
+            self.sketch.line_behind_labels(
+                top,
+                at(*second, 0),
+                Style::line(Token::Red, HAIRLINE).dashed(),
+            );
             self.sketch.label(Text::soft("restart").ink(Token::Red).optional(), Place::above(top));
         }
         for sample in series.samples.iter().filter(|sample| sample.second <= now) {
-            let dot = Area::of_disc(at(sample.second, sample.value), SAMPLE_RADIUS * self.sketch.em);
+            let dot =
+                Area::of_disc(at(sample.second, sample.value), SAMPLE_RADIUS * self.sketch.em);
             self.sketch.circle(dot.middle(), dot.w / 2.0, Style::filled(Token::Blue));
             self.sketch.label(
                 Text::name(&number(sample.value)).ink(Token::Blue).optional(),
                 Place::above(dot).or(Place::around(dot)),
             );
         }
-        for &restart in counter.restart_seconds.iter().filter(|second| (1..=now).contains(*second)) {
+        for &restart in counter.restart_seconds.iter().filter(|second| (1..=now).contains(*second))
+        {
             let unseen = counter.unseen_before(restart, self.settings.scrape_seconds);
             if !unseen.is_empty() {
                 let [from, to] = [unseen.start, unseen.end].map(|value| at(restart, value.into()));
                 self.sketch.line(from, to, Style::line(Token::Red, THICK));
-                let text = Text::name(&format!("{} unseen", unseen.len())).ink(Token::Red).optional();
+                let text =
+                    Text::name(&format!("{} unseen", unseen.len())).ink(Token::Red).optional();
                 self.sketch.label(text, Place::right_of(Area::between(to, from)));
             }
         }
@@ -78,7 +101,8 @@ impl Picture<'_> {
 
     /// The host with its count, and Prometheus with the latest sample of it.
     fn draw_scrape(&mut self, area: Area, counter: &Counter) {
-        let (now, interval) = (self.so_far(self.settings.query_second), self.settings.scrape_seconds);
+        let (now, interval) =
+            (self.so_far(self.settings.query_second), self.settings.scrape_seconds);
         let (icons, names) = area.split_bottom(2.0 * self.line_height());
         let [host, way, store] = [0, 1, 2].map(|nth| icons.column(nth, 3));
         let [host, store] = [host, store].map(|cell| cell.fitted(1.0));
@@ -90,7 +114,10 @@ impl Picture<'_> {
             store.left_middle().right(-gap),
             Style::line(Token::Blue, MEDIUM),
         );
-        self.sketch.label(Text::soft(&format!("a scrape every {interval} s")).optional(), Place::above(way.middle()));
+        self.sketch.label(
+            Text::soft(&format!("a scrape every {interval} s")).optional(),
+            Place::above(way.middle()),
+        );
         for (icon, name, holds, second) in
             [(host, "Host", "counter", now), (store, "Prometheus", "sample", now - now % interval)]
         {
@@ -103,10 +130,14 @@ impl Picture<'_> {
         let (end, value) = (self.settings.query_second, self.settings.window_seconds);
         let band = slice(plot, share(end.saturating_sub(value)), share(end));
         self.sketch.rect(band, 0.0, Style::filled(tint(Token::Green)));
-        let words = match series.increase(end, value).filter(|_| self.is_done && self.has(Extra::Increase)) {
-            Some(increase) => format!("window: {value} s, increase: {}", decimal::trimmed(increase, 2)),
-            None => format!("window: {value} s"),
-        };
+        let words =
+            match series.increase(end, value).filter(|_| self.is_done && self.has(Extra::Increase))
+            {
+                Some(increase) => {
+                    format!("window: {value} s, increase: {}", decimal::trimmed(increase, 2))
+                }
+                None => format!("window: {value} s"),
+            };
         self.label_in_row(Text::name(&words).ink(Token::Green), top, band.middle().x);
         self.knob(band.top_left());
         let per_pixel = Some((-(COUNTER_SECONDS as f32) / plot.w, 0.0));

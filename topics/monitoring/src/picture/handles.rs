@@ -23,34 +23,54 @@ pub struct Handle {
 
 impl Picture<'_> {
     pub(super) fn knob(&mut self, at: Point) {
-        self.sketch.circle(at, KNOB_RADIUS * self.sketch.em, Style::filled(Token::Card).outlined(Token::Ink, MEDIUM));
+        self.sketch.circle(
+            at,
+            KNOB_RADIUS * self.sketch.em,
+            Style::filled(Token::Card).outlined(Token::Ink, MEDIUM),
+        );
     }
 
     fn handle_at(&self, (x, y): (f32, f32)) -> Option<&Handle> {
         let point = Point::new(x, y);
         let reach = |handle: &Handle| if handle.per_pixel.is_some() { self.sketch.em } else { 0.0 };
-        let near = self.handles.iter().filter(|handle| handle.area.grown(reach(handle)).contains(point));
+        let near =
+            self.handles.iter().filter(|handle| handle.area.grown(reach(handle)).contains(point));
         near.min_by_key(|handle| handle.area.middle().distance_to(point) as u32)
     }
 
     pub(super) fn draw_drag(&mut self) {
         let Some(drag) = self.view.drag else { return };
-        let Some(&Handle { area, per_pixel: Some((_, vertical)), .. }) = self.handle_at(drag.from) else { return };
+        let Some(&Handle { area, per_pixel: Some((_, vertical)), .. }) = self.handle_at(drag.from)
+        else {
+            return;
+        };
         let moved = if vertical == 0.0 {
             area.moved(drag.to.0 - drag.from.0, 0.0)
         } else {
             area.moved(0.0, drag.to.1 - drag.from.1)
         };
         self.sketch.begin_overlay();
-        self.sketch.rect(moved.grown(1.0).moved_into(self.sketch.stage()), 0.0, Style::line(Token::Blue, THICK));
+        self.sketch.rect(
+            moved.grown(1.0).moved_into(self.sketch.stage()),
+            0.0,
+            Style::line(Token::Blue, THICK),
+        );
     }
 }
 
 pub struct Handles;
 
 impl Strokes<World> for Handles {
-    fn gesture(&self, world: &World, at: Micros, view: &View, point: (f32, f32)) -> Option<Gesture> {
-        Picture::of(world, at, view).handle_at(point).map(|it| it.per_pixel.map_or(Gesture::Click, |_| Gesture::Drag))
+    fn gesture(
+        &self,
+        world: &World,
+        at: Micros,
+        view: &View,
+        point: (f32, f32),
+    ) -> Option<Gesture> {
+        Picture::of(world, at, view)
+            .handle_at(point)
+            .map(|it| it.per_pixel.map_or(Gesture::Click, |_| Gesture::Drag))
     }
 
     fn stroke(
@@ -63,8 +83,11 @@ impl Strokes<World> for Handles {
     ) -> Result<Drawn<Action>, &'static str> {
         let picture = Picture::of(world, at, view);
         let handle = picture.handle_at(from).ok_or("")?;
-        let change = handle.per_pixel.map_or(0.0, |(right, down)| right * (to.0 - from.0) + down * (to.1 - from.1));
-        let value = ((handle.value as f32 + change).round() as u32).clamp(*handle.range.start(), *handle.range.end());
+        let change = handle
+            .per_pixel
+            .map_or(0.0, |(right, down)| right * (to.0 - from.0) + down * (to.1 - from.1));
+        let value = ((handle.value as f32 + change).round() as u32)
+            .clamp(*handle.range.start(), *handle.range.end());
         Ok(Drawn::Set(vec![handle.setting.to(value)]))
     }
 

@@ -9,24 +9,31 @@ const NAME_WIDTH: Em = Em(3.8);
 /// More series than this in a cell are drawn as dots.
 const MOST_LINES: usize = 14;
 /// The sign for a series: a counter that rises.
-const STAIRS: [(f32, f32); 6] = [(0.1, 0.8), (0.35, 0.8), (0.35, 0.55), (0.65, 0.55), (0.65, 0.2), (0.9, 0.2)];
+const STAIRS: [(f32, f32); 6] =
+    [(0.1, 0.8), (0.35, 0.8), (0.35, 0.55), (0.65, 0.55), (0.65, 0.2), (0.9, 0.2)];
 
 impl Picture<'_> {
     pub(super) fn draw_labels(&mut self, body: Area) {
-        let (pages, hosts, each) = (self.settings.pages, self.settings.hosts, self.settings.series_per_cell());
-        let detail = if each > MOST_LINES { "each dot is a series" } else { "each rising line is a series" };
+        let (pages, hosts, each) =
+            (self.settings.pages, self.settings.hosts, self.settings.series_per_cell());
+        let detail =
+            if each > MOST_LINES { "each dot is a series" } else { "each rising line is a series" };
         let (head, rest) = self.heading(body, "One metric", detail).split_top(self.line_height());
         let (names, table) = rest.split_left(NAME_WIDTH * self.sketch.em);
         let table = table.top_part(table.w / 2.0 * hosts as f32);
         let grid = table.grid(pages, hosts, self.sketch.space.medium);
         self.thing(table, "series");
         for (page, name) in PAGES.iter().enumerate().take(pages) {
-            self.sketch
-                .label(Text::soft(&format!("page={name}")).or(name), Place::inside(grid.at(page, 0).in_row(head)));
+            self.sketch.label(
+                Text::soft(&format!("page={name}")).or(name),
+                Place::inside(grid.at(page, 0).in_row(head)),
+            );
         }
         for host in 0..hosts {
-            self.sketch
-                .label(Text::soft(&format!("host={}", host + 1)), Place::left_in(names.in_row(grid.at(0, host))));
+            self.sketch.label(
+                Text::soft(&format!("host={}", host + 1)),
+                Place::left_in(names.in_row(grid.at(0, host))),
+            );
         }
         let born = self.so_far(self.settings.series() as u32) as usize;
         for (nth, cell) in grid.cells().enumerate() {
@@ -39,7 +46,10 @@ impl Picture<'_> {
                 self.sketch.dots(places.map(Area::middle), radius, colour);
             } else {
                 places.for_each(|place| {
-                    self.sketch.path(&Path::in_area(place.fitted(1.0), &STAIRS), Style::line(colour, MEDIUM))
+                    self.sketch.path(
+                        &Path::in_area(place.fitted(1.0), &STAIRS),
+                        Style::line(colour, MEDIUM),
+                    )
                 });
             }
         }

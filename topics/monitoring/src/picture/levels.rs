@@ -8,8 +8,11 @@ use sketch::sizes::{THICK, THIN};
 use sketch::{Area, Em, Look, Path, Place, Size, Style, Text, Track, tint};
 
 /// The name, the metric and its unit.
-const LEVELS: [(&str, &str, &str); 3] =
-    [("Host 1", "processor use", "%"), ("All hosts", "failed requests", "%"), ("Customers", "orders a minute", "")];
+const LEVELS: [(&str, &str, &str); 3] = [
+    ("Host 1", "processor use", "%"),
+    ("All hosts", "failed requests", "%"),
+    ("Customers", "orders a minute", ""),
+];
 const FULL_HEIGHTS: Minute = [100, 45, 90];
 const SIDE_WIDTH: Em = Em(3.4);
 const PHONE_ASPECT: f32 = 0.6;
@@ -29,7 +32,8 @@ impl Picture<'_> {
         let tracks = shown.map(|is_shown| Track::rest().only_if(is_shown));
         let (axis, rows) = body.split_top(self.line_height());
         let side = || Track::fixed((SIDE_WIDTH * self.sketch.em).max(body.w / 9.0));
-        let [icons, bars, value] = body.columns(self.sketch.space.large, [side(), Track::rest(), side()]);
+        let [icons, bars, value] =
+            body.columns(self.sketch.space.large, [side(), Track::rest(), side()]);
         self.sketch.rect(troubled(bars.in_row(rows)), THICK, Style::filled(Token::Wash));
         let rows = rows.rows(self.sketch.space.medium, tracks);
         self.thing(rows[usize::from(!shown[0])], "host");
@@ -38,7 +42,8 @@ impl Picture<'_> {
             self.draw_measured(icons.in_row(row), level, seen.len() > TROUBLE_BEGINS);
             self.draw_metric(bars.in_row(row), value.in_row(row), level, seen);
         }
-        let trouble = ["a backup runs", "host 3 fails", "no Buy button"][self.settings.trouble as usize];
+        let trouble =
+            ["a backup runs", "host 3 fails", "no Buy button"][self.settings.trouble as usize];
         self.label_in_row(Text::name(trouble), axis, troubled(bars).middle().x);
     }
 
@@ -49,15 +54,21 @@ impl Picture<'_> {
             return self.sketch.person(area.middle(), area.shorter_side(), colour);
         }
         let count = if level == 0 { 1 } else { HOSTS as usize };
-        for (nth, rack) in
-            area.flattened_to(area.w / RACK_ASPECT).grid(1, count, self.sketch.space.small).cells().enumerate()
+        for (nth, rack) in area
+            .flattened_to(area.w / RACK_ASPECT)
+            .grid(1, count, self.sketch.space.small)
+            .cells()
+            .enumerate()
         {
             let look = match (nth, trouble) {
                 (0, Some(Trouble::Backup)) => Look::Tinted(Token::Orange),
                 (2, Some(Trouble::Host)) => Look::Down,
                 _ => Look::Plain,
             };
-            self.sketch.server(if self.has(Extra::Tier) { rack.flattened_to(area.h / 4.0) } else { rack }, look);
+            self.sketch.server(
+                if self.has(Extra::Tier) { rack.flattened_to(area.h / 4.0) } else { rack },
+                look,
+            );
         }
     }
 
@@ -73,16 +84,26 @@ impl Picture<'_> {
         {
             let curve = Path::through((from..=to).map(point));
             self.sketch.path(&curve, Style::line(colour, THICK));
-            self.sketch.path(&curve.line_to(floor(to)).line_to(floor(from)).close(), Style::filled(tint(colour)));
+            self.sketch.path(
+                &curve.line_to(floor(to)).line_to(floor(from)).close(),
+                Style::filled(tint(colour)),
+            );
         }
         let limit = plot.point(0.0, depth(THRESHOLDS));
         self.sketch.line(limit, limit.right(plot.w), Style::line(Token::Ink, THIN).dashed());
         let side_of_limit = if level == 2 { "under" } else { "over" };
-        let text = Text::soft(&format!("alert {side_of_limit} {}{}", THRESHOLDS[level], LEVELS[level].2)).optional();
-        let gap = if level == 0 { plot.split_top(limit.y - plot.y).1 } else { plot.top_part(limit.y - plot.y) };
+        let text =
+            Text::soft(&format!("alert {side_of_limit} {}{}", THRESHOLDS[level], LEVELS[level].2))
+                .optional();
+        let gap = if level == 0 {
+            plot.split_top(limit.y - plot.y).1
+        } else {
+            plot.top_part(limit.y - plot.y)
+        };
         let room = gap.inset(THICK);
         if plot.h > 2.5 * self.line_height() {
-            self.sketch.label(text, Place::aligned_in(room, 0.0, if level == 0 { 0.0 } else { 1.0 }));
+            self.sketch
+                .label(text, Place::aligned_in(room, 0.0, if level == 0 { 0.0 } else { 1.0 }));
         }
         self.target = Some(floor(now.midpoint(turn)));
         self.draw_pager(side.fitted(PHONE_ASPECT), is_ringing);
@@ -96,8 +117,12 @@ impl Picture<'_> {
         } else {
             self.sketch.tick(screen.middle(), screen.w / 5.0);
         }
-        let text = if is_ringing { Text::name("firing").ink(Token::Red) } else { Text::soft("quiet") };
-        self.sketch.label(text.optional(), Place::at(area.top_middle().up(self.line_height() / 2.0 + THIN)));
+        let text =
+            if is_ringing { Text::name("firing").ink(Token::Red) } else { Text::soft("quiet") };
+        self.sketch.label(
+            text.optional(),
+            Place::at(area.top_middle().up(self.line_height() / 2.0 + THIN)),
+        );
     }
 }
 

@@ -97,7 +97,11 @@ impl<'a> Picture<'a> {
         };
         let words = if shows_result { world.summary() } else { world.introduction().into() };
         match picture.target.filter(|_| world.is_done) {
-            Some(target) => picture.sketch.note(note, Text::note(picture.remark.as_ref().unwrap_or(&words)), target),
+            Some(target) => picture.sketch.note(
+                note,
+                Text::note(picture.remark.as_ref().unwrap_or(&words)),
+                target,
+            ),
             None => picture.sketch.label(Text::note(&words), Place::inside(note)),
         }
         picture
@@ -119,7 +123,8 @@ impl<'a> Picture<'a> {
     /// Returns the room below the heading.
     fn heading(&mut self, area: Area, name: &str, detail: &str) -> Area {
         let (row, rest) = area.split_top(self.line_height());
-        self.sketch.label(Text::name(name).then(Text::soft(detail).optional()), Place::left_in(row));
+        self.sketch
+            .label(Text::name(name).then(Text::soft(detail).optional()), Place::left_in(row));
         rest
     }
 
@@ -128,19 +133,28 @@ impl<'a> Picture<'a> {
     }
 
     fn baseline(&mut self, area: Area) {
-        self.sketch.line(area.bottom_left(), area.bottom_right(), Style::line(Token::Soft, HAIRLINE));
+        self.sketch.line(
+            area.bottom_left(),
+            area.bottom_right(),
+            Style::line(Token::Soft, HAIRLINE),
+        );
     }
 
     /// Writes a text in a row, as near to `x` as the row allows.
     fn label_in_row(&mut self, text: Text, row: Area, x: f32) {
         let half = self.sketch.width_of(&text) / 2.0;
-        self.sketch.label(text, Place::at(Point::new(x.min(row.right() - half).max(row.x + half), row.middle().y)));
+        self.sketch.label(
+            text,
+            Place::at(Point::new(x.min(row.right() - half).max(row.x + half), row.middle().y)),
+        );
     }
 
     fn bell(&mut self, middle: Point, size: f32, colour: Token) {
         let at = |x, y| Area::around(middle, size, size).point(x, y);
         let left = Path::at(at(0.05, 0.76)).bend_to(at(0.2, 0.6), at(0.2, 0.38));
-        let body = left.curve_to(at(0.2, -0.08), at(0.8, -0.08), at(0.8, 0.38)).bend_to(at(0.8, 0.6), at(0.95, 0.76));
+        let body = left
+            .curve_to(at(0.2, -0.08), at(0.8, -0.08), at(0.8, 0.38))
+            .bend_to(at(0.8, 0.6), at(0.95, 0.76));
         self.sketch.path(&body.close(), Style::filled(colour));
         self.sketch.circle(at(0.5, 0.9), size / 10.0, Style::filled(colour));
     }

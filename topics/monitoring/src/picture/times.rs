@@ -19,7 +19,8 @@ const PILE_MS: f32 = 110.0;
 /// How many dots stand side by side in a pile.
 const ABREAST: u32 = 3;
 const PERSON_OF_PLOT: f32 = 0.034;
-/// All requests have arrived after this share of the run, so that they can be seen before the result.
+/// All requests have arrived after this share of the run, so that they can be seen before the
+/// result.
 const ARRIVING: f32 = 0.8;
 
 /// The time at the right edge, in ms.
@@ -44,7 +45,8 @@ impl Picture<'_> {
     }
 
     pub(super) fn draw_times(&mut self, body: Area, timed: &Timed) {
-        let (body, line, end) = (self.requests_heading(body), self.sketch.lines(1), axis_end(timed));
+        let (body, line, end) =
+            (self.requests_heading(body), self.sketch.lines(1), axis_end(timed));
         let [marks, plot, axis] = body.rows(self.sketch.space.small, [line, Track::rest(), line]);
         self.thing(plot, "requests");
         self.draw_time_axis(axis, end);
@@ -64,7 +66,11 @@ impl Picture<'_> {
                     .padded(THICK, 0.0);
                 let factor = (f64::from(timed.true_p99) / mean(&timed.times)).round() as u32;
                 if factor > 1 {
-                    self.sketch.arrow(gap.bottom_left(), gap.bottom_right(), Style::line(Token::Red, MEDIUM));
+                    self.sketch.arrow(
+                        gap.bottom_left(),
+                        gap.bottom_right(),
+                        Style::line(Token::Red, MEDIUM),
+                    );
                     self.sketch.label(
                         Text::name(&format!("{factor} times as long")).ink(Token::Red).optional(),
                         Place::aligned_in(gap.inset(THICK), 0.5, 1.0),
@@ -73,8 +79,11 @@ impl Picture<'_> {
             }
             let first_slow = timed.times.iter().filter(|time| **time > SLOW_MS).min();
             self.target = first_slow.map(|time| plot.point(*time as f32 / end, 1.0).down(THICK));
-            let fast = Text::name(&format!("{} fast", COUNT - self.settings.slow as usize)).ink(Token::Blue).optional();
-            let beside = slice(plot, SLOW_MS as f32 / end, *first_slow.unwrap_or(&SLOW_MS) as f32 / end);
+            let fast = Text::name(&format!("{} fast", COUNT - self.settings.slow as usize))
+                .ink(Token::Blue)
+                .optional();
+            let beside =
+                slice(plot, SLOW_MS as f32 / end, *first_slow.unwrap_or(&SLOW_MS) as f32 / end);
             self.sketch.label(fast, Place::aligned_in(beside, 0.0, 0.85));
         }
         self.draw_piles(plot, &timed.times, end);
@@ -87,14 +96,26 @@ impl Picture<'_> {
         self.draw_time_axis(axis, end);
         for (host, row) in rows.grid(1, 3, self.sketch.space.small).cells().enumerate() {
             let p99 = timed.host_p99.get(host);
-            let times = if p99.is_some() { times_of_host(&timed.times, host) } else { timed.times.clone() };
-            let plot = self.heading(row, ["Host 1", "Host 2", "Both"][host], &format!("{} requests", times.len()));
+            let times =
+                if p99.is_some() { times_of_host(&timed.times, host) } else { timed.times.clone() };
+            let plot = self.heading(
+                row,
+                ["Host 1", "Host 2", "Both"][host],
+                &format!("{} requests", times.len()),
+            );
             let (marks, piles) = plot.split_top(self.line_height());
             match p99 {
                 _ if !self.is_done => {}
                 Some(p99) => self.mark(marks, piles, "p99", *p99 as f32, end, Token::Ink),
                 None => {
-                    self.mark(row.top_part(marks.h), plot, "true p99", timed.true_p99 as f32, end, Token::Red);
+                    self.mark(
+                        row.top_part(marks.h),
+                        plot,
+                        "true p99",
+                        timed.true_p99 as f32,
+                        end,
+                        Token::Red,
+                    );
                     self.mark(marks, piles, "average", timed.reported_p99 as f32, end, Token::Ink);
                 }
             }
@@ -104,23 +125,48 @@ impl Picture<'_> {
     }
 
     /// A line through the plot at a time, with its name in the row above.
-    pub(super) fn mark(&mut self, row: Area, plot: Area, name: &str, time: f32, end: f32, colour: Token) {
+    pub(super) fn mark(
+        &mut self,
+        row: Area,
+        plot: Area,
+        name: &str,
+        time: f32,
+        end: f32,
+        colour: Token,
+    ) {
         let top = plot.point(time / end, 0.0);
         self.sketch.line_behind_labels(top, top.down(plot.h), Style::line(colour, MEDIUM));
-        self.label_in_row(Text::name(&format!("{name}: {}", ms(time))).ink(colour).optional(), row, top.x);
+        self.label_in_row(
+            Text::name(&format!("{name}: {}", ms(time))).ink(colour).optional(),
+            row,
+            top.x,
+        );
     }
 
     pub(super) fn slow_handle(&mut self, plot: Area, end: f32) {
         let value = self.settings.slow_ms;
-        let area = slice(plot, value as f32 * (1.0 - SLOW_SPREAD) / end, value as f32 * (1.0 + SLOW_SPREAD) / end);
-        let handle =
-            Handle { area, setting: Setting::SlowMs, value, range: 550..=3000, per_pixel: Some((end / plot.w, 0.0)) };
+        let area = slice(
+            plot,
+            value as f32 * (1.0 - SLOW_SPREAD) / end,
+            value as f32 * (1.0 + SLOW_SPREAD) / end,
+        );
+        let handle = Handle {
+            area,
+            setting: Setting::SlowMs,
+            value,
+            range: 550..=3000,
+            per_pixel: Some((end / plot.w, 0.0)),
+        };
         self.handles.extend((self.settings.slow > 0).then_some(handle));
     }
 
     pub(super) fn draw_time_axis(&mut self, row: Area, end: f32) {
         for time in (0..end as u32).step_by(TICK_MS) {
-            self.label_in_row(Text::soft(&number(time)).optional(), row, row.point(time as f32 / end, 0.0).x);
+            self.label_in_row(
+                Text::soft(&number(time)).optional(),
+                row,
+                row.point(time as f32 / end, 0.0).x,
+            );
         }
     }
 
@@ -134,15 +180,22 @@ impl Picture<'_> {
         let stacked = Vec::from_iter(times.iter().map(stack));
         let width = plot.w * PILE_MS / end;
         let pitch = (width - THICK) / ABREAST as f32;
-        let step = ((plot.h - THICK) / heights.into_iter().fold(1, u32::max).div_ceil(ABREAST) as f32).min(pitch);
+        let step = ((plot.h - THICK)
+            / heights.into_iter().fold(1, u32::max).div_ceil(ABREAST) as f32)
+            .min(pitch);
         self.baseline(plot);
         for &(time, pile, nth) in &stacked[..(self.arrived() * times.len() as f32) as usize] {
             let below = (nth / ABREAST) as f32 * step;
             if time > SLOW_MS {
                 let size = (PERSON_OF_PLOT * plot.w).min(self.line_height());
-                self.sketch.person(plot.point(time as f32 / end, 1.0).up(size / 2.0 + below), size, Token::Red);
+                self.sketch.person(
+                    plot.point(time as f32 / end, 1.0).up(size / 2.0 + below),
+                    size,
+                    Token::Red,
+                );
             } else {
-                let across = pile as f32 * width + THICK / 2.0 + ((nth % ABREAST) as f32 + 0.5) * pitch;
+                let across =
+                    pile as f32 * width + THICK / 2.0 + ((nth % ABREAST) as f32 + 0.5) * pitch;
                 let middle = plot.bottom_left().right(across).up(step / 2.0 + below);
                 self.sketch.circle(middle, (step * 0.45).max(MEDIUM), Style::filled(Token::Blue));
             }

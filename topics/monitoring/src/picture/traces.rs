@@ -22,31 +22,48 @@ const FEWEST_PLACES: usize = 28;
 const SIGN_OF_CARD: f32 = 0.65;
 const REQUESTS_PER_MINUTE: usize = 10;
 /// What each service logs when it is the slow one.
-const CAUSES: [&str; 5] = ["no free thread", "memory cleanup", "row locked", "no connection", "fraud check"];
+const CAUSES: [&str; 5] =
+    ["no free thread", "memory cleanup", "row locked", "no connection", "fraud check"];
 /// The sign for a trace: where each of three spans begins and ends.
 const SPANS_OF_SIGN: [(f32, f32); 3] = [(0.0, 1.0), (0.1, 0.55), (0.55, 1.0)];
 
 impl Picture<'_> {
     pub(super) fn draw_trace(&mut self, body: Area, timed: &Timed) {
-        let (request, culprit, em) = (timed.requests[timed.traced()], self.settings.culprit as usize, self.sketch.em);
+        let (request, culprit, em) =
+            (timed.requests[timed.traced()], self.settings.culprit as usize, self.sketch.em);
         self.thing(body, "trace");
-        let body = self.heading(body, &format!("Trace {}", request.trace_id), "one request, from left to right");
+        let body = self.heading(
+            body,
+            &format!("Trace {}", request.trace_id),
+            "one request, from left to right",
+        );
         let tracks = [Track::fixed(NAME_WIDTH * em), Track::rest(), Track::fixed(TIME_WIDTH * em)];
         let [names, plot, times] = body.columns(self.sketch.space.small, tracks);
-        let now = if self.settings.show == Show::Trace { self.so_far(request.ms) } else { request.ms };
+        let now =
+            if self.settings.show == Show::Trace { self.so_far(request.ms) } else { request.ms };
         let share = |time: u32| time.min(now) as f32 / request.ms as f32;
-        let lane =
-            |service: usize| plot.row(service, SERVICES.len()).flattened_to((plot.h / 8.0).min(HIGHEST_SPAN * em));
+        let lane = |service: usize| {
+            plot.row(service, SERVICES.len()).flattened_to((plot.h / 8.0).min(HIGHEST_SPAN * em))
+        };
         for (nth, (service, span)) in SERVICES.iter().zip(request.trace(culprit)).enumerate() {
             let row = body.row(nth, SERVICES.len());
             if nth == culprit && request.is_slow() {
                 self.sketch.rect(row.padded(0.0, THIN), THICK, Style::filled(Token::Wash));
             }
-            let depth = std::iter::successors(service.caller, |caller| SERVICES[*caller].caller).count();
-            let indented = names.in_row(row).left_middle().right((depth + 1) as f32 * self.sketch.space.medium);
+            let depth =
+                std::iter::successors(service.caller, |caller| SERVICES[*caller].caller).count();
+            let indented = names
+                .in_row(row)
+                .left_middle()
+                .right((depth + 1) as f32 * self.sketch.space.medium);
             self.sketch.label(Text::new(service.name), Place::starting_at(indented));
-            let handle =
-                Handle { area: row, setting: Setting::Culprit, value: nth as u32, range: 0..=4, per_pixel: None };
+            let handle = Handle {
+                area: row,
+                setting: Setting::Culprit,
+                value: nth as u32,
+                range: 0..=4,
+                per_pixel: None,
+            };
             self.handles.extend(request.is_slow().then_some(handle));
             if span.start_ms >= now {
                 continue;
@@ -59,8 +76,11 @@ impl Picture<'_> {
             self.sketch.rect(until(span.start_ms + span.own_ms), THIN, Style::filled(colour));
             if self.settings.show == Show::Trace {
                 let own = until(span.start_ms + span.own_ms);
-                self.sketch.label(Text::soft("waits").optional(), Place::inside(bar.split_left(own.w).1));
-                self.target = self.target.or((nth == culprit && request.is_slow()).then(|| own.bottom_middle()));
+                self.sketch
+                    .label(Text::soft("waits").optional(), Place::inside(bar.split_left(own.w).1));
+                self.target = self
+                    .target
+                    .or((nth == culprit && request.is_slow()).then(|| own.bottom_middle()));
             }
             if let Some(caller) = service.caller {
                 // The arrow keeps clear of the ends of earlier spans.
@@ -70,16 +90,22 @@ impl Picture<'_> {
             }
             if span.end_ms <= now {
                 let text = Text::name(&ms(span.end_ms - span.start_ms)).ink(colour);
-                self.sketch
-                    .label(text, Place::ending_at(times.in_row(row).right_middle().left(self.sketch.space.medium)));
+                self.sketch.label(
+                    text,
+                    Place::ending_at(
+                        times.in_row(row).right_middle().left(self.sketch.space.medium),
+                    ),
+                );
             }
         }
     }
 
     pub(super) fn draw_signals(&mut self, body: Area, timed: &Timed) {
         let trace = Track::share(TRACE_TO_METRIC_HEIGHT).at_least(LOWEST_TRACE * self.sketch.em);
-        let [metric, trace, log] =
-            body.rows(self.sketch.space.medium, [Track::rest(), trace, Track::fixed(self.line_height() * LOG_LINES)]);
+        let [metric, trace, log] = body.rows(
+            self.sketch.space.medium,
+            [Track::rest(), trace, Track::fixed(self.line_height() * LOG_LINES)],
+        );
         self.thing(metric, "metric");
         self.thing(log, "log");
         let plot = self.heading(metric, "Metric", "the slowest request of each minute");
@@ -87,7 +113,11 @@ impl Picture<'_> {
         let (minutes, highest) = (COUNT / REQUESTS_PER_MINUTE, slowest(&timed.times) as f32);
         let columns = plot.grid(minutes, 1, self.sketch.space.small).cells();
         for (column, time) in columns.zip(timed.times.chunks(REQUESTS_PER_MINUTE).map(slowest)) {
-            self.sketch.rect(column.bottom_part(plot.h * time as f32 / highest), THIN, Style::filled(colour_of(time)));
+            self.sketch.rect(
+                column.bottom_part(plot.h * time as f32 / highest),
+                THIN,
+                Style::filled(colour_of(time)),
+            );
         }
         self.baseline(plot);
         let signals_shown = 1 + self.so_far(3);
@@ -98,20 +128,24 @@ impl Picture<'_> {
             let dot = traced.point(0.5, 1.0 - time as f32 / highest).down(THICK);
             self.sketch.circle(dot, THICK, Style::filled(Token::Ink));
             if timed.requests[timed.traced()].is_slow() {
-                let text = Text::soft(&format!("trace {}", timed.requests[timed.traced()].trace_id)).optional();
-                self.sketch.label(text, Place::left_of(Area::around(dot.down(THICK), traced.w, 0.0)));
+                let text =
+                    Text::soft(&format!("trace {}", timed.requests[timed.traced()].trace_id))
+                        .optional();
+                self.sketch
+                    .label(text, Place::left_of(Area::around(dot.down(THICK), traced.w, 0.0)));
             }
         } else {
             self.thing(trace, "trace");
         }
         if signals_shown >= 3 {
-            let (request, culprit) = (timed.requests[timed.traced()], self.settings.culprit as usize);
+            let (request, culprit) =
+                (timed.requests[timed.traced()], self.settings.culprit as usize);
             let line = self.heading(log, "Log", &format!("of the {}", SERVICES[culprit].name));
             let cause = if request.is_slow() { CAUSES[culprit] } else { "ok" };
             let words = format!("{cause}, took {}", ms(request.trace(culprit)[culprit].own_ms));
             self.sketch.rect(line, THICK, Style::filled(Token::Wash));
-            let text =
-                Text::name(&format!("trace={}:", request.trace_id)).then(Text::new(&words).ink(colour_of(request.ms)));
+            let text = Text::name(&format!("trace={}:", request.trace_id))
+                .then(Text::new(&words).ink(colour_of(request.ms)));
             self.sketch.label(text, Place::left_in(line.padded(self.sketch.space.medium, 0.0)));
         }
     }
@@ -125,7 +159,8 @@ impl Picture<'_> {
 
     /// The kept or the dropped traces, piled up with the slow ones at the bottom.
     fn draw_bin(&mut self, area: Area, timed: &Timed, is_kept: bool) {
-        let decided = timed.requests.iter().zip(&timed.is_kept).take(self.so_far(COUNT as u32) as usize);
+        let decided =
+            timed.requests.iter().zip(&timed.is_kept).take(self.so_far(COUNT as u32) as usize);
         let inside = decided.filter(|it| *it.1 == is_kept);
         let (all, slow) = (inside.clone().count(), inside.filter(|it| it.0.is_slow()).count());
         let (name, colour) = if is_kept { ("kept", Token::Blue) } else { ("dropped", Token::Line) };
@@ -136,8 +171,14 @@ impl Picture<'_> {
         let grid = bin.inset(self.sketch.em / 2.0).packed(places, CARD_ASPECT, THICK);
         for (nth, cell) in grid.cells().take(all).enumerate() {
             let card = cell.moved(0.0, 2.0 * (bin.middle().y - cell.middle().y));
-            self.sketch.rect(card, THICK, Style::filled(if nth < slow { Token::Red } else { colour }));
-            for (row, &(from, to)) in SPANS_OF_SIGN.iter().enumerate().filter(|_| is_kept || nth < slow) {
+            self.sketch.rect(
+                card,
+                THICK,
+                Style::filled(if nth < slow { Token::Red } else { colour }),
+            );
+            for (row, &(from, to)) in
+                SPANS_OF_SIGN.iter().enumerate().filter(|_| is_kept || nth < slow)
+            {
                 let span = slice(card.scaled(SIGN_OF_CARD).row(row, SPANS_OF_SIGN.len()), from, to);
                 self.sketch.rect(span.flattened_to(span.h / 2.0), THIN, Style::filled(Token::Card));
             }

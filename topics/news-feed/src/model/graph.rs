@@ -45,7 +45,8 @@ impl Graph {
 
     /// Every follow, as the user and the account.
     pub fn edges(&self) -> impl Iterator<Item = (User, User)> {
-        (0..self.users()).flat_map(|user| self.follows(user).iter().map(move |account| (user, *account)))
+        (0..self.users())
+            .flat_map(|user| self.follows(user).iter().map(move |account| (user, *account)))
     }
 
     /// The followers of an account, in the order in which they came.
@@ -53,9 +54,12 @@ impl Graph {
         self.followers.get(account as usize).map_or(&[], Vec::as_slice)
     }
 
-    /// Returns `false` if the user follows the account already, is that account, or if either does not exist.
+    /// Returns `false` if the user follows the account already, is that account, or if either does
+    /// not exist.
     pub fn follow(&mut self, user: User, account: User) -> bool {
-        let is_new = user != account && user.max(account) < self.users() && !self.follows(user).contains(&account);
+        let is_new = user != account
+            && user.max(account) < self.users()
+            && !self.follows(user).contains(&account);
         if is_new {
             self.follows.entry(user as usize).push(account);
             self.followers.entry(account as usize).push(user);

@@ -1,5 +1,6 @@
-//! A feed service: who follows whom, each account's own posts, and the timelines that hold copies. It knows no clock
-//! and no queue: `publish` returns the users who need a copy, and the caller delivers those in any order.
+//! A feed service: who follows whom, each account's own posts, and the timelines that hold copies.
+//! It knows no clock and no queue: `publish` returns the users who need a copy, and the caller
+//! delivers those in any order.
 //!
 //! ```text
 //! let mut service = Service::new(graph, &[], rules);

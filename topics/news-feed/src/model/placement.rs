@@ -29,7 +29,8 @@ impl Placement {
         graph.edges().filter(|(user, other)| self.shard(*user) != self.shard(*other)).count()
     }
 
-    /// The requests of one hop. Hops cannot share one, because each needs the answers of the one before.
+    /// The requests of one hop. Hops cannot share one, because each needs the answers of the one
+    /// before.
     pub fn requests(&self, level: &Level, batching: Batching) -> Vec<Request> {
         let mut requests: Vec<Request> = Vec::new();
         for &user in &level.read {

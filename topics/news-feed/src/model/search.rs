@@ -1,5 +1,5 @@
-//! Breadth-first searches, and what they ask of a database. A hop reads all its lists before it looks at any of them,
-//! as a client does that sends its requests at the same time.
+//! Breadth-first searches, and what they ask of a database. A hop reads all its lists before it
+//! looks at any of them, as a client does that sends its requests at the same time.
 
 use super::{Graph, User};
 
@@ -23,7 +23,8 @@ pub struct Found {
     pub user: User,
     /// The owner of the first list that names this user.
     pub via: User,
-    /// How many lists of the level name this user. In the second level, that is the number of mutual friends.
+    /// How many lists of the level name this user. In the second level, that is the number of
+    /// mutual friends.
     pub mentions: u32,
 }
 
@@ -40,7 +41,8 @@ pub struct Level {
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Search {
     pub levels: Vec<Level>,
-    /// A shortest path with both its ends. It is empty if there is none, or if the search has no target.
+    /// A shortest path with both its ends. It is empty if there is none, or if the search has no
+    /// target.
     pub path: Vec<User>,
 }
 
@@ -67,7 +69,9 @@ impl Wave {
         let mut mentions = vec![0; self.via.len()];
         let mut found = Vec::new();
         for &via in &read {
-            for &user in if self.side == Side::Start { graph.follows(via) } else { graph.followers(via) } {
+            for &user in
+                if self.side == Side::Start { graph.follows(via) } else { graph.followers(via) }
+            {
                 mentions[user as usize] += 1;
                 if let Some(unknown @ None) = self.via.get_mut(user as usize) {
                     *unknown = Some(via);
@@ -89,7 +93,8 @@ impl Search {
     /// Finds everybody within this many hops.
     pub fn around(graph: &Graph, start: User, hops: usize) -> Search {
         let mut wave = Wave::new(graph, start, Side::Start);
-        let levels = (0..hops).map(|_| wave.hop(graph)).take_while(|level| !level.read.is_empty()).collect();
+        let levels =
+            (0..hops).map(|_| wave.hop(graph)).take_while(|level| !level.read.is_empty()).collect();
         Search { levels, path: Vec::new() }
     }
 
@@ -100,10 +105,11 @@ impl Search {
         let mut search = Search::default();
         let mut meeting = (start == target).then_some(start);
         while meeting.is_none() && !forward.frontier.is_empty() && !backward.frontier.is_empty() {
-            let (wave, other) = match ends == Ends::Both && backward.frontier.len() < forward.frontier.len() {
-                true => (&mut backward, &forward),
-                false => (&mut forward, &backward),
-            };
+            let (wave, other) =
+                match ends == Ends::Both && backward.frontier.len() < forward.frontier.len() {
+                    true => (&mut backward, &forward),
+                    false => (&mut forward, &backward),
+                };
             search.levels.push(wave.hop(graph));
             meeting = wave.frontier.iter().copied().find(|user| other.before(*user).is_some());
         }

@@ -26,7 +26,8 @@ explainer::choice! {
 pub struct Rules {
     pub fan_out: FanOut,
     pub cleanup: Cleanup,
-    /// Whether `publish` writes to the author's own timeline. Otherwise that is one more copy to deliver.
+    /// Whether `publish` writes to the author's own timeline. Otherwise that is one more copy to
+    /// deliver.
     pub is_own_copy_at_once: bool,
     /// How many posts a timeline keeps.
     pub length: usize,
@@ -70,7 +71,8 @@ pub struct Service {
 }
 
 impl Service {
-    /// A service with these earlier posts, oldest first. A user gets a timeline with the first `open`.
+    /// A service with these earlier posts, oldest first. A user gets a timeline with the first
+    /// `open`.
     pub fn new(graph: Graph, history: &[Post], rules: Rules) -> Service {
         let is_copied = |account| match rules.fan_out {
             FanOut::OnRead => false,
@@ -122,17 +124,21 @@ impl Service {
         self.posts(post.author).iter().rev().any(|other| *other == post)
     }
 
-    /// Stores a post that is newer than its author's others. Returns the users for whom `copy` must be called.
+    /// Stores a post that is newer than its author's others. Returns the users for whom `copy` must
+    /// be called.
     pub fn publish(&mut self, post: Post) -> Vec<User> {
         self.store(post);
         let mut recipients = self.recipients(post.author);
-        if self.rules.is_own_copy_at_once && recipients.pop_if(|last| *last == post.author).is_some() {
+        if self.rules.is_own_copy_at_once
+            && recipients.pop_if(|last| *last == post.author).is_some()
+        {
             self.copy(post.author, post);
         }
         recipients
     }
 
-    /// Deletes a post. Returns the users for whom `remove` must be called, each after that user's `copy`.
+    /// Deletes a post. Returns the users for whom `remove` must be called, each after that user's
+    /// `copy`.
     pub fn delete(&mut self, post: Post) -> Vec<User> {
         if let Some(posts) = self.posts.get_mut(post.author as usize) {
             posts.retain(|other| *other != post);
@@ -154,7 +160,8 @@ impl Service {
         }
     }
 
-    /// Follows an account, and merges its earlier posts into the timeline. Returns whether anything has changed.
+    /// Follows an account, and merges its earlier posts into the timeline. Returns whether anything
+    /// has changed.
     pub fn follow(&mut self, user: User, account: User) -> bool {
         let is_new = self.graph.follow(user, account);
         if is_new
@@ -179,10 +186,13 @@ impl Service {
         was_following
     }
 
-    /// A user opens the app. If the cache lacks the user's timeline, it is rebuilt, and may evict another one. Returns
-    /// how many lists were read for that.
+    /// A user opens the app. If the cache lacks the user's timeline, it is rebuilt, and may evict
+    /// another one. Returns how many lists were read for that.
     pub fn open(&mut self, user: User) -> usize {
-        if self.rules.fan_out == FanOut::OnRead || user >= self.graph.users() || self.cache.hit(user) {
+        if self.rules.fan_out == FanOut::OnRead
+            || user >= self.graph.users()
+            || self.cache.hit(user)
+        {
             return 0;
         }
         let (mut timeline, mut lists) = (Timeline::default(), 0);
@@ -199,8 +209,8 @@ impl Service {
         lists
     }
 
-    /// A page of a feed: the timeline, merged with the accounts that are not copied. Beyond the timeline's end, and
-    /// without one, all sources are read.
+    /// A page of a feed: the timeline, merged with the accounts that are not copied. Beyond the
+    /// timeline's end, and without one, all sources are read.
     pub fn page(&self, user: User, start: Start, size: usize) -> Page {
         let (skipped, before) = start.bounds();
         let wanted = skipped.saturating_add(size);
@@ -208,15 +218,20 @@ impl Service {
         let timeline = self.timeline(user);
         let floor = timeline.map_or(u64::MAX, Timeline::floor);
         if let Some(timeline) = timeline {
-            let is_shown = |post: &&Post| self.rules.cleanup != Cleanup::Filter || self.belongs(user, **post);
-            merged.merge(timeline.posts().iter().filter(|post| post.id < before).filter(is_shown), wanted);
+            let is_shown =
+                |post: &&Post| self.rules.cleanup != Cleanup::Filter || self.belongs(user, **post);
+            merged.merge(
+                timeline.posts().iter().filter(|post| post.id < before).filter(is_shown),
+                wanted,
+            );
             lists += 1;
         }
         for source in self.sources(user).filter(|source| !self.is_copied(*source)) {
             merged.merge(self.older(source, before), wanted);
             lists += 1;
         }
-        let is_within_timeline = merged.posts().iter().filter(|post| post.id > floor).count() == wanted;
+        let is_within_timeline =
+            merged.posts().iter().filter(|post| post.id > floor).count() == wanted;
         if floor > 0 && !is_within_timeline {
             for source in self.sources(user).filter(|source| self.is_copied(*source)) {
                 merged.merge(self.older(source, before.min(floor.saturating_add(1))), wanted);

@@ -1,4 +1,5 @@
-//! A list of limited length that is sorted by id, like a sorted set in Redis that is trimmed after each insert.
+//! A list of limited length that is sorted by id, like a sorted set in Redis that is trimmed after
+//! each insert.
 
 use super::Post;
 
@@ -14,12 +15,14 @@ impl Timeline {
         &self.posts
     }
 
-    /// The largest id that was trimmed off, or 0. The timeline knows nothing about posts up to this id.
+    /// The largest id that was trimmed off, or 0. The timeline knows nothing about posts up to this
+    /// id.
     pub fn floor(&self) -> u64 {
         self.floor
     }
 
-    /// Adds a post in its place, and keeps the newest `length`. Returns `false` if the post is too old for that.
+    /// Adds a post in its place, and keeps the newest `length`. Returns `false` if the post is too
+    /// old for that.
     pub fn add(&mut self, post: Post, length: usize) -> bool {
         let place = self.posts.partition_point(|other| other.id > post.id);
         if post.id > self.floor && self.posts.get(place) != Some(&post) {

@@ -29,7 +29,8 @@ impl Picture<'_> {
         let world = self.world;
         let space = self.sketch.space;
         self.sketch.line(area.top_left(), area.top_right(), Style::line(Token::Line, HAIRLINE));
-        let [writes, reads] = area.split_top(space.small).1.columns(space.medium, [Track::rest(); 2]);
+        let [writes, reads] =
+            area.split_top(space.small).1.columns(space.medium, [Track::rest(); 2]);
         for (column, title) in [(writes, "Copies per post"), (reads, "Lists per feed")] {
             let title = Text::name(title).small().then(Text::soft("(log scale)"));
             self.sketch.label(title, Place::left_in(column.row(0, ROWS)));
@@ -45,17 +46,24 @@ impl Picture<'_> {
         }
         let most = world.service.sources(READER).count();
         let value = world.pages.last().map(|loaded| loaded.page.lists);
-        self.draw_bar(reads.row(1, ROWS), "reader", Bar { value, otherwise: most, most, colour: Token::Ink });
+        self.draw_bar(
+            reads.row(1, ROWS),
+            "reader",
+            Bar { value, otherwise: most, most, colour: Token::Ink },
+        );
     }
 
     fn draw_bar(&mut self, row: Area, name: &str, bar: Bar) {
         let space = self.sketch.space;
         let (head, rest) = row.split_left(NAME_WIDTH * self.em + space.small);
         self.sketch.label(Text::soft(name), Place::left_in(head));
-        let Some(value) = bar.value else { return self.sketch.label(Text::soft("–"), Place::left_in(rest)) };
+        let Some(value) = bar.value else {
+            return self.sketch.label(Text::soft("–"), Place::left_in(rest));
+        };
         let full = rest.split_right(NUMBERS_WIDTH * self.em).0.flattened_to(self.em - space.tiny);
         let log = |value: usize| libm::log1p(value as f64) as f32;
-        let bar_of = |value: usize| full.left_part(full.w * log(value) / log(bar.most.max(value).max(1)));
+        let bar_of =
+            |value: usize| full.left_part(full.w * log(value) / log(bar.most.max(value).max(1)));
         let corner = CELL_CORNER * self.em;
         self.sketch.rect(bar_of(value), corner, Style::filled(bar.colour));
         let mut words = Text::name(&number(value)).small();

@@ -1,4 +1,5 @@
-//! The main picture, from the top: the author and the celebrity, the queue, the workers, and the timelines.
+//! The main picture, from the top: the author and the celebrity, the queue, the workers, and the
+//! timelines.
 
 use super::note::Target;
 use super::posts::{Shade, stack_in};
@@ -46,8 +47,8 @@ impl Picture<'_> {
         let timelines = self.draw_timelines(cache);
         let has_celebrity = has_queue || is_merged || world.last_post(CELEBRITY).is_some();
         let own_posts = Track::fixed(timelines.reader.stack.w).only_if(is_merged);
-        let [left, right, own_posts] =
-            accounts.columns(space.small, [Track::rest(), Track::rest().only_if(has_celebrity), own_posts]);
+        let [left, right, own_posts] = accounts
+            .columns(space.small, [Track::rest(), Track::rest().only_if(has_celebrity), own_posts]);
         let own_posts = own_posts.split_top(2.0 * (LINE_HEIGHT * em)).1;
         // An author who goes first stands at the head of the queue.
         let places = match world.settings.has_priority && has_queue && !is_merged {
@@ -79,13 +80,20 @@ impl Picture<'_> {
         let others = self.draw_other_lists(lists, &others);
         self.draw_list_wires(&others, &timelines, phone.in_row(lists).point(0.0, 0.1));
         if self.focus != Focus::Jobs {
-            let joins_two = is_merged && !has_queue && world.pages.last().is_some_and(|it| it.page.lists == 2);
-            let junction = if joins_two { self.draw_junction(own_posts, timelines.reader.stack) } else { None };
+            let joins_two =
+                is_merged && !has_queue && world.pages.last().is_some_and(|it| it.page.lists == 2);
+            let junction = if joins_two {
+                self.draw_junction(own_posts, timelines.reader.stack)
+            } else {
+                None
+            };
             self.draw_phone(phone, &|post, source| match (source, &own) {
                 _ if junction.is_some() => junction,
                 (Source::Timeline, _) => Some(timelines.reader.origin(post)),
                 (Source::Author, Some(own)) if post.author == CELEBRITY => Some(own.origin(post)),
-                (Source::Author, _) => others.iter().find(|(account, _)| *account == post.author).map(|(_, top)| *top),
+                (Source::Author, _) => {
+                    others.iter().find(|(account, _)| *account == post.author).map(|(_, top)| *top)
+                }
             });
         }
         let (words, target) = self.feed_note();
@@ -96,9 +104,10 @@ impl Picture<'_> {
                 .filter(|_| self.focus == Focus::Jobs)
                 .map(|stack| stack.point(0.3, 0.05)),
             Target::Celebrity => Some(own_posts.top_middle()),
-            Target::Timeline(user) => {
-                timelines.stack(user).filter(|_| !has_celebrity && user == READER).map(|stack| stack.point(0.8, 0.0))
-            }
+            Target::Timeline(user) => timelines
+                .stack(user)
+                .filter(|_| !has_celebrity && user == READER)
+                .map(|stack| stack.point(0.8, 0.0)),
             Target::Phone => (self.focus != Focus::Jobs).then(|| phone.top_middle()),
         };
         self.note(note, &words, target);
@@ -116,14 +125,18 @@ impl Picture<'_> {
         .fitted(1.0)
         .inset(self.sketch.space.tiny);
         let followers = Text::soft(&count(self.world.followers(account), "follower"));
-        self.sketch
-            .label(Text::name(&label(account)).ink(colour(account)).over(followers), Place::at(caption.middle()));
+        self.sketch.label(
+            Text::name(&label(account)).ink(colour(account)).over(followers),
+            Place::at(caption.middle()),
+        );
         self.draw_account(halo, account);
         halo
     }
 
     fn draw_way_to_queue(&mut self, account: User, from: Point, to: Point) {
-        let Some(batch) = self.world.last_post(account).filter(|batch| batch.jobs > 0) else { return };
+        let Some(batch) = self.world.last_post(account).filter(|batch| batch.jobs > 0) else {
+            return;
+        };
         let way = Path::at(from).sweep_upright_to(to);
         self.sketch.path(&way, Style::line(colour(account), MEDIUM));
         self.draw_travelling(&way, batch.post, between(self.at, batch.at, batch.at + TRAVEL));
@@ -135,12 +148,12 @@ impl Picture<'_> {
         let Some(post) = world.service.posts(account).last().copied() else { return };
         for user in [READER].into_iter().chain(LETTERED) {
             let Some(stack) = timelines.stack(user) else { continue };
-            let job = world
-                .workers
-                .iter()
-                .flatten()
-                .find(|job| job.user == user && world.batch(job.batch).is_some_and(|it| it.post == post));
-            if job.is_some() || world.service.timeline(user).is_some_and(|it| it.posts().contains(&post)) {
+            let job = world.workers.iter().flatten().find(|job| {
+                job.user == user && world.batch(job.batch).is_some_and(|it| it.post == post)
+            });
+            if job.is_some()
+                || world.service.timeline(user).is_some_and(|it| it.posts().contains(&post))
+            {
                 let way = Path::at(from).sweep_upright_to(stack.top_middle());
                 self.sketch.path(
                     &way,
@@ -161,7 +174,11 @@ impl Picture<'_> {
 
     fn draw_travelling(&mut self, way: &Path, post: Post, share: f32) {
         if share < 1.0 {
-            let card = Area::around(way.point_at(ease(share)), POST_WIDTH * self.em, POST_HEIGHT * self.em);
+            let card = Area::around(
+                way.point_at(ease(share)),
+                POST_WIDTH * self.em,
+                POST_HEIGHT * self.em,
+            );
             self.draw_post(self.sketch.inside(card), post, Shade::Full);
         }
     }
@@ -174,23 +191,34 @@ impl Picture<'_> {
         };
         let progress = ease(self.shown_since(self.world.last_action));
         for (_, top) in lists {
-            let wire = Path::at(*top).curve_to(Point { y: phone.y, ..*top }, Point { y: phone.y, ..*top }, foot);
+            let wire = Path::at(*top).curve_to(
+                Point { y: phone.y, ..*top },
+                Point { y: phone.y, ..*top },
+                foot,
+            );
             self.sketch.path(&wire, Style::line(WIRE, HAIRLINE));
-            self.sketch.circle(wire.point_at(progress), DOT_RADIUS * self.em, Style::filled(Token::Ink));
+            self.sketch.circle(
+                wire.point_at(progress),
+                DOT_RADIUS * self.em,
+                Style::filled(Token::Ink),
+            );
         }
     }
 
-    /// The other accounts whose own posts a feed has read: those that are not copied, or all if the timeline was not enough.
+    /// The other accounts whose own posts a feed has read: those that are not copied, or all if the
+    /// timeline was not enough.
     fn other_accounts(&self) -> Vec<User> {
         let service = &self.world.service;
-        let is_beyond_timeline = |loaded: &Loaded| loaded.page.lists > service.sources(READER).count();
+        let is_beyond_timeline =
+            |loaded: &Loaded| loaded.page.lists > service.sources(READER).count();
         let (user, has_read_all) = match self.world.latest {
             Latest::Visit { user, was_rebuilt: true, .. } => (user, true),
             _ if self.world.pages.is_empty() => return Vec::new(),
             _ => (READER, self.world.pages.last().is_some_and(is_beyond_timeline)),
         };
         let is_drawn = |account: User| account == CELEBRITY && !service.is_copied(CELEBRITY);
-        let is_read = |account: &User| !is_drawn(*account) && (has_read_all || !service.is_copied(*account));
+        let is_read =
+            |account: &User| !is_drawn(*account) && (has_read_all || !service.is_copied(*account));
         service.sources(user).filter(is_read).collect()
     }
 
@@ -199,7 +227,8 @@ impl Picture<'_> {
         if accounts.is_empty() {
             return Vec::new();
         }
-        let [_, row, foot] = area.rows(0.0, [Track::share(0.5), Track::rest(), self.sketch.lines(1)]);
+        let [_, row, foot] =
+            area.rows(0.0, [Track::share(0.5), Track::rest(), self.sketch.lines(1)]);
         self.sketch.label(
             Text::name(&["lists of ", &count(accounts.len(), "more account")].concat()).small(),
             Place::right_in(foot),

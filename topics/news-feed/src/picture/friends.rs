@@ -1,4 +1,5 @@
-//! Friends of friends: the reader in the middle, a ring for each hop, and outside all users who are not reached yet.
+//! Friends of friends: the reader in the middle, a ring for each hop, and outside all users who are
+//! not reached yet.
 
 use super::Picture;
 use super::posts::GOLDEN_TURN;
@@ -22,7 +23,8 @@ const RINGS: [&[Ring]; MOST_HOPS] = [
     &[Ring(0.14, 0.14), Ring(0.25, 0.32), Ring(0.38, 0.6), Ring(0.64, 0.84)],
 ];
 const UNREACHED: Ring = Ring(0.88, 0.99);
-/// A prime above the number of users. Its multiples spread the popular accounts around the outer ring.
+/// A prime above the number of users. Its multiples spread the popular accounts around the outer
+/// ring.
 const SHUFFLE: usize = 7_919;
 /// A ring with more users than this has no lines to the ring before.
 const MOST_LINES: usize = 1_200;
@@ -62,22 +64,37 @@ impl Picture<'_> {
         let unit = if is_phone { "" } else { " new" };
         let [note, body] = self.sketch.stage().rows(self.sketch.space.tiny, [note, Track::rest()]);
         let table = Track::rest().at_least(NARROWEST_TABLE * em).at_most(WIDEST_TABLE * em);
-        let [disc, table] = body.columns(self.sketch.space.medium, [Track::share(DISC_WEIGHT), table]);
+        let [disc, table] =
+            body.columns(self.sketch.space.medium, [Track::share(DISC_WEIGHT), table]);
         let entries = table.flattened_to(HIGHEST_TABLE * em).grid(1, MOST_HOPS + 1, 0.0);
 
         let unreached = self.draw_rings(disc.fitted(1.0));
         for (index, hop) in world.hops.iter().enumerate() {
             let head = format!("hop {}: {}{unit}", index + 1, number(hop.reached.len()));
-            self.draw_entry(entries.cell(index), hue(index), &head, &(count(hop.rows, "row") + " read"));
+            self.draw_entry(
+                entries.cell(index),
+                hue(index),
+                &head,
+                &(count(hop.rows, "row") + " read"),
+            );
         }
-        self.draw_entry(entries.cell(world.hops.len()), Token::Soft, &count(unreached, "user"), "not reached");
+        self.draw_entry(
+            entries.cell(world.hops.len()),
+            Token::Soft,
+            &count(unreached, "user"),
+            "not reached",
+        );
 
         let users = world.settings.users as usize;
         let reached = users - 1 - unreached;
         let share = percent_number(reached as f64 / users as f64);
         let words = match world.hops.len() {
             0 => "The reader, amid a dot for each other user.".into(),
-            hops => format!("Within {}: {}, {share}% of all.", count(hops, "hop"), count(reached, "user")),
+            hops => format!(
+                "Within {}: {}, {share}% of all.",
+                count(hops, "hop"),
+                count(reached, "user")
+            ),
         };
         self.note(note, &words, None);
     }
@@ -88,36 +105,49 @@ impl Picture<'_> {
         let centre = disc.middle();
         let radius = disc.w / 2.0;
         let users = world.settings.users as usize;
-        let mut outside =
-            Vec::from_iter((0..users).map(|user| Some(UNREACHED.place(disc, user * SHUFFLE % users, users))));
+        let mut outside = Vec::from_iter(
+            (0..users).map(|user| Some(UNREACHED.place(disc, user * SHUFFLE % users, users))),
+        );
         outside.get_mut(READER as usize).and_then(Option::take);
         let mut rings: Vec<Vec<Point>> = Vec::new();
         let moved = ease(self.shown_since(world.last_action));
-        let ring_after = |hops: usize, index: usize| RINGS.get(hops.checked_sub(1)?)?.get(index).copied();
+        let ring_after =
+            |hops: usize, index: usize| RINGS.get(hops.checked_sub(1)?)?.get(index).copied();
         for (index, hop) in world.hops.iter().enumerate() {
             let Some(ring) = ring_after(world.hops.len(), index) else { continue };
-            // The earlier rings shrink to make room, and the users of the new one come from outside.
+            // The earlier rings shrink to make room, and the users of the new one come from
+            // outside.
             let (ring, progress) = match ring_after(world.hops.len() - 1, index) {
-                Some(earlier) => (Ring(lerp(earlier.0, ring.0, moved), lerp(earlier.1, ring.1, moved)), 1.0),
+                Some(earlier) => {
+                    (Ring(lerp(earlier.0, ring.0, moved), lerp(earlier.1, ring.1, moved)), 1.0)
+                }
                 None => (ring, moved),
             };
             let before = rings.last().map_or(std::slice::from_ref(&centre), Vec::as_slice);
             let mut lines = Path::default();
             let mut places = Vec::new();
             for (place, reached) in hop.reached.iter().enumerate() {
-                let home = outside.get_mut(reached.user as usize).and_then(Option::take).unwrap_or(centre);
+                let home =
+                    outside.get_mut(reached.user as usize).and_then(Option::take).unwrap_or(centre);
                 let at = home.along(ring.place(disc, place, hop.reached.len()), progress);
-                if let Some(from) = before.get(reached.via as usize).filter(|_| hop.reached.len() <= MOST_LINES) {
+                if let Some(from) =
+                    before.get(reached.via as usize).filter(|_| hop.reached.len() <= MOST_LINES)
+                {
                     lines = lines.jump_to(*from).line_to(at);
                 }
                 places.push(at);
             }
-            let alpha = if index == 0 { FIRST_LINES_ALPHA } else { SECOND_LINES_ALPHA / index as f32 } * progress;
-            self.sketch.path(&lines, Style::line(Ink::with_alpha(hue(index), alpha as u8), LINE_WIDTH_PX));
+            let alpha =
+                if index == 0 { FIRST_LINES_ALPHA } else { SECOND_LINES_ALPHA / index as f32 }
+                    * progress;
+            self.sketch
+                .path(&lines, Style::line(Ink::with_alpha(hue(index), alpha as u8), LINE_WIDTH_PX));
             rings.push(places);
         }
 
-        let size = (USER_RADIUS * radius / (users as f32).sqrt()).min(DOT_RADIUS * self.em).max(SMALLEST_DOT_PX);
+        let size = (USER_RADIUS * radius / (users as f32).sqrt())
+            .min(DOT_RADIUS * self.em)
+            .max(SMALLEST_DOT_PX);
         self.sketch.dots(outside.iter().flatten().copied(), size, faded(Token::Soft));
         for (index, places) in rings.into_iter().enumerate() {
             let size = match index {

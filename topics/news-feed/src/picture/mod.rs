@@ -1,5 +1,6 @@
-//! The pictures. Three of them have the reader's phone at the right, and at the left where its posts come from:
-//! timelines, the accounts' own posts, or the whole feed for paging. Three more show graphs.
+//! The pictures. Three of them have the reader's phone at the right, and at the left where its
+//! posts come from: timelines, the accounts' own posts, or the whole feed for paging. Three more
+//! show graphs.
 
 mod costs;
 mod fan_out;
@@ -72,8 +73,14 @@ impl Picture<'_> {
     fn rooms(&self, area: Area, narrowest_phone: Em) -> Rooms {
         let space = self.sketch.space;
         let margins = 2.0 * space.medium + space.small;
-        let phone = Track::rest().at_least(narrowest_phone * self.em + margins).at_most(WIDEST_PHONE * self.em);
-        let for_wires = if self.sketch.size == Size::Desk { 2.0 * space.huge } else { space.huge + space.large };
+        let phone = Track::rest()
+            .at_least(narrowest_phone * self.em + margins)
+            .at_most(WIDEST_PHONE * self.em);
+        let for_wires = if self.sketch.size == Size::Desk {
+            2.0 * space.huge
+        } else {
+            space.huge + space.large
+        };
         let [left, right] = area.columns(for_wires, [Track::share(STAGE_TO_PHONE), phone]);
         let lines = if self.sketch.size == Size::Phone { 2 } else { 1 };
         let [note, below] = area.rows(space.large, [self.sketch.note_row(lines), Track::rest()]);
@@ -83,7 +90,8 @@ impl Picture<'_> {
     fn draw_feed(&mut self, shows_costs: bool) {
         let mechanism = Track::rest().at_least(LOWEST_MECHANISM * self.em);
         let costs = Track::fixed(costs::HEIGHT * self.em).optional().only_if(shows_costs);
-        let [mechanism, costs] = self.sketch.stage().rows(self.sketch.space.medium, [mechanism, costs]);
+        let [mechanism, costs] =
+            self.sketch.stage().rows(self.sketch.space.medium, [mechanism, costs]);
         let rooms = self.rooms(mechanism, NARROWEST_PHONE);
         if self.world.settings.has_timelines() {
             self.draw_fan_out(rooms);
@@ -95,9 +103,12 @@ impl Picture<'_> {
         }
     }
 
-    /// Writes the note in a band, with a line if it has a target. A recent action may take its place.
+    /// Writes the note in a band, with a line if it has a target. A recent action may take its
+    /// place.
     fn note(&mut self, band: Area, words: &str, target: Option<Point>) {
-        if let Some(text) = self.action_note().filter(|_| self.world.settings.is_busy() || words.is_empty()) {
+        if let Some(text) =
+            self.action_note().filter(|_| self.world.settings.is_busy() || words.is_empty())
+        {
             return self.sketch.label(text, Place::aligned_in(band, 0.0, 0.0));
         }
         match target.filter(|_| !words.is_empty()) {
@@ -143,7 +154,9 @@ impl Drawing for World {
                     network::draw(&mut picture.sketch, &self.settings, people, at);
                 }
             }
-            Show::Pages => picture.draw_paging(picture.rooms(picture.sketch.stage(), NARROWEST_PAGING_PHONE)),
+            Show::Pages => {
+                picture.draw_paging(picture.rooms(picture.sketch.stage(), NARROWEST_PAGING_PHONE))
+            }
             Show::Feed => picture.draw_feed(shows_costs),
         }
         picture.sketch.finish()

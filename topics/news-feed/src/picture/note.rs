@@ -42,7 +42,10 @@ impl Picture<'_> {
             return ("The feed shows a stale copy.".into(), Target::Phone);
         }
         if loaded.is_some() && world.lacks_own_post {
-            return ("The reader’s own post is missing: its copy is still in the queue.".into(), Target::Queue);
+            return (
+                "The reader’s own post is missing: its copy is still in the queue.".into(),
+                Target::Queue,
+            );
         }
         let is_new_own_post = |post: Post| post.author == READER && world.is_of_this_run(post);
         if loaded.is_some() && world.shown().next().is_some_and(is_new_own_post) {
@@ -64,9 +67,10 @@ impl Picture<'_> {
                 };
                 (words, Target::Timeline(user))
             }
-            (Latest::Unfollow(account), ..) => {
-                (format!("The reader no longer follows {}.", name(account)), Target::Timeline(READER))
-            }
+            (Latest::Unfollow(account), ..) => (
+                format!("The reader no longer follows {}.", name(account)),
+                Target::Timeline(READER),
+            ),
             (Latest::Batch, _, Some(batch)) => self.batch_note(batch),
             _ => (String::new(), Target::Phone),
         }
@@ -79,15 +83,26 @@ impl Picture<'_> {
             _ if timeline.iter().any(|post| !service.belongs(READER, *post)) => {
                 "The read skips the stale copies, which are red.".into()
             }
-            1 => return ("Posts are copied ahead, so the feed reads just this list.".into(), Target::Timeline(READER)),
+            1 => {
+                return (
+                    "Posts are copied ahead, so the feed reads just this list.".into(),
+                    Target::Timeline(READER),
+                );
+            }
             2 if self.world.settings.has_timelines()
                 && !service.is_copied(CELEBRITY)
                 && service.sources(READER).any(|it| it == CELEBRITY) =>
             {
-                return ("A celebrity’s posts are not copied, but merged in.".into(), Target::Celebrity);
+                return (
+                    "A celebrity’s posts are not copied, but merged in.".into(),
+                    Target::Celebrity,
+                );
             }
             _ if self.world.settings.has_timelines() => {
-                format!("The timeline and {} are merged.", count(lists.saturating_sub(1), "more list"))
+                format!(
+                    "The timeline and {} are merged.",
+                    count(lists.saturating_sub(1), "more list")
+                )
             }
             _ => format!("{} are read and merged, for just one feed.", count(lists, "list")),
         };
@@ -101,8 +116,9 @@ impl Picture<'_> {
         let last = ready.back()?.tag;
         let author = self.world.batch(last)?.post.author;
         let ahead = ready.iter().take_while(|job| job.tag != last).count();
-        (first.post.author == CELEBRITY && author != CELEBRITY)
-            .then(|| format!("{}’s post waits behind {}.", capitalised(&name(author)), count(ahead, "job")))
+        (first.post.author == CELEBRITY && author != CELEBRITY).then(|| {
+            format!("{}’s post waits behind {}.", capitalised(&name(author)), count(ahead, "job"))
+        })
     }
 
     fn batch_note(&self, batch: &Batch) -> (String, Target) {
@@ -110,10 +126,16 @@ impl Picture<'_> {
         let words = match (batch.task, batch.took) {
             (Task::Copy, _) if !self.world.service.is_copied(author) => {
                 let target = if author == CELEBRITY { Target::Celebrity } else { Target::Phone };
-                return ("One write, no copies. Each reader merges it into the feed instead.".into(), target);
+                return (
+                    "One write, no copies. Each reader merges it into the feed instead.".into(),
+                    target,
+                );
             }
             (Task::Remove, _) if batch.jobs == 0 && self.world.service.is_copied(author) => {
-                return ("The post is deleted, but no job removes its copies.".into(), Target::Timeline(READER));
+                return (
+                    "The post is deleted, but no job removes its copies.".into(),
+                    Target::Timeline(READER),
+                );
             }
             (_, None) if batch.jobs == 0 => String::new(),
             (Task::Copy, None) => "Fan-out: one job for each timeline.".into(),
@@ -122,8 +144,14 @@ impl Picture<'_> {
                 format!("The deleted post has left all timelines after {}.", duration(took))
             }
             (Task::Copy, Some(took)) => {
-                let verb = if self.world.queue.ready.is_empty() { "took" } else { "went first, and took" };
-                format!("{}’s {} {verb} {}.", capitalised(&name(author)), count(batch.jobs, "job"), duration(took))
+                let verb =
+                    if self.world.queue.ready.is_empty() { "took" } else { "went first, and took" };
+                format!(
+                    "{}’s {} {verb} {}.",
+                    capitalised(&name(author)),
+                    count(batch.jobs, "job"),
+                    duration(took)
+                )
             }
         };
         (words, if batch.took.is_some() { Target::Copies } else { Target::Queue })

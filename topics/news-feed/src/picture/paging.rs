@@ -23,8 +23,17 @@ impl Picture<'_> {
         let world = self.world;
         let space = self.sketch.space;
         // The start of the page that was loaded last, or on the first page that of the second.
-        let start = world.pages.iter().skip(1).next_back().map(|loaded| loaded.start).or(world.next_start());
-        let feed = world.service.page(READER, Start::Offset(0), (world.pages.len() + 1) * PAGE + ROWS).posts;
+        let start = world
+            .pages
+            .iter()
+            .skip(1)
+            .next_back()
+            .map(|loaded| loaded.start)
+            .or(world.next_start());
+        let feed = world
+            .service
+            .page(READER, Start::Offset(0), (world.pages.len() + 1) * PAGE + ROWS)
+            .posts;
         let begins = match start {
             Some(Start::Offset(skipped)) => skipped,
             Some(Start::Before(id)) => feed.partition_point(|(post, _)| post.id >= id),
@@ -32,13 +41,23 @@ impl Picture<'_> {
         };
         let first = (begins + PAGE + 1).saturating_sub(ROWS);
         let [title, body] = stage.rows(space.tiny, [self.sketch.lines(1), Track::rest()]);
-        let [margin, list, _] = body
-            .columns(0.0, [Track::rest().at_least(LEAST_MARGIN * em), Track::rest(), Track::fixed(REMARKS_WIDTH * em)]);
+        let [margin, list, _] = body.columns(
+            0.0,
+            [
+                Track::rest().at_least(LEAST_MARGIN * em),
+                Track::rest(),
+                Track::fixed(REMARKS_WIDTH * em),
+            ],
+        );
         let row = |place: usize| list.row(place.saturating_sub(first).min(ROWS - 1), ROWS);
 
         let words = Text::soft("the whole feed now, newest first").or("the whole feed now");
-        self.sketch.label(words, Place::starting_at(list.in_row(title).left_middle()).within(phone.x - list.x));
-        let window = margin.union(list.grown(space.small)).in_row(row(begins).union(row(begins + PAGE - 1)));
+        self.sketch.label(
+            words,
+            Place::starting_at(list.in_row(title).left_middle()).within(phone.x - list.x),
+        );
+        let window =
+            margin.union(list.grown(space.small)).in_row(row(begins).union(row(begins + PAGE - 1)));
         let query = start.map(|start| self.draw_window(window, start));
         let mut cells = Vec::new();
         for (place, (post, _)) in feed.iter().enumerate().skip(first).take(ROWS) {
@@ -55,25 +74,37 @@ impl Picture<'_> {
             let place = feed.partition_point(|(other, _)| other.id > post.id);
             if (first..first + ROWS).contains(&place) && place != begins {
                 let end = row(place).top_left().left(ICON * em);
-                self.sketch.line(end, row(place).top_right(), Style::line(Token::Red, THIN).dashed());
-                let words = Text::new(&[&time_of(post), " deleted"].concat()).small().ink(Token::Red);
+                self.sketch.line(
+                    end,
+                    row(place).top_right(),
+                    Style::line(Token::Red, THIN).dashed(),
+                );
+                let words =
+                    Text::new(&[&time_of(post), " deleted"].concat()).small().ink(Token::Red);
                 self.sketch.label(words, Place::left_of(end));
             }
         }
-        self.draw_phone(phone, &|post, _| cells.iter().find(|(other, _)| *other == post).map(|(_, point)| *point));
+        self.draw_phone(phone, &|post, _| {
+            cells.iter().find(|(other, _)| *other == post).map(|(_, point)| *point)
+        });
 
         let words = match (world.repeated.len(), world.skipped.len(), start) {
             (_, _, None) => "The app loads the feed page by page.".into(),
-            (0, 0, Some(Start::Offset(_))) if deleted.is_some() => "After a deletion, older posts move up.".into(),
+            (0, 0, Some(Start::Offset(_))) if deleted.is_some() => {
+                "After a deletion, older posts move up.".into()
+            }
             (0, 0, Some(Start::Offset(_))) => "An offset counts from the top of the feed.".into(),
             (0, 0, Some(Start::Before(_))) => "A cursor holds on to the last post shown.".into(),
-            (0, skipped, _) => format!("The feed has moved up: {} skipped.", count(skipped, "post")),
+            (0, skipped, _) => {
+                format!("The feed has moved up: {} skipped.", count(skipped, "post"))
+            }
             (again, ..) => format!("The feed has moved down: {} repeated.", count(again, "post")),
         };
         self.note(note, &words, query);
     }
 
-    /// The rows of the page, under the query that finds them. Returns the point for a note about the query.
+    /// The rows of the page, under the query that finds them. Returns the point for a note about
+    /// the query.
     fn draw_window(&mut self, window: Area, start: Start) -> Point {
         let space = self.sketch.space;
         let look = Look::Solid(Token::Ink);

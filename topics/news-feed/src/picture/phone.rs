@@ -41,26 +41,38 @@ impl Picture<'_> {
         let first = world.pages.len().saturating_sub(slots.rows);
         for slot in 0..slots.rows {
             let is_latest = first + slot + 1 == world.pages.len();
-            self.draw_page(slots.cell(slot), world.pages.get(first + slot), is_latest.then_some(origin));
+            self.draw_page(
+                slots.cell(slot),
+                world.pages.get(first + slot),
+                is_latest.then_some(origin),
+            );
         }
         if has_two {
             let across = area.in_row(screen);
-            self.sketch.line(across.left_middle(), across.right_middle(), Style::line(Token::Soft, HAIRLINE));
+            self.sketch.line(
+                across.left_middle(),
+                across.right_middle(),
+                Style::line(Token::Soft, HAIRLINE),
+            );
         }
     }
 
     fn draw_page(&mut self, room: Area, loaded: Option<&Loaded>, origin: Option<Origin>) {
         let departure = if self.world.settings.has_timelines() { 0.0 } else { MERGED };
-        let progress = loaded.map_or(0.0, |loaded| (self.shown_since(loaded.at) - departure) / (ARRIVAL - departure));
+        let progress = loaded.map_or(0.0, |loaded| {
+            (self.shown_since(loaded.at) - departure) / (ARRIVAL - departure)
+        });
         for place in 0..PAGE {
             let row = room.row(place, PAGE);
             let card = row.flattened_to(CARD_SHARE * row.h);
             let shown = loaded.and_then(|loaded| Some((loaded, *loaded.page.posts.get(place)?)));
             match loaded.and_then(|loaded| loaded.replaced.get(place)) {
                 Some(post) if progress < 1.0 => self.draw_card(card, *post, None),
-                _ if progress < 1.0 || shown.is_none() => {
-                    self.sketch.rect(card, self.card_corner(card), Style::line(Token::Line, THIN).dashed())
-                }
+                _ if progress < 1.0 || shown.is_none() => self.sketch.rect(
+                    card,
+                    self.card_corner(card),
+                    Style::line(Token::Line, THIN).dashed(),
+                ),
                 _ => {}
             }
             let Some((loaded, (post, source))) = shown else { continue };
@@ -70,7 +82,9 @@ impl Picture<'_> {
             let fault = match loaded.stale.contains(&post) {
                 true if self.world.service.exists(post) => Some("unfollowed"),
                 true => Some("deleted"),
-                false => (origin.is_some() && self.world.repeated.contains(&post)).then_some("again"),
+                false => {
+                    (origin.is_some() && self.world.repeated.contains(&post)).then_some("again")
+                }
             };
             if progress >= 1.0 {
                 self.draw_card(card, post, fault);

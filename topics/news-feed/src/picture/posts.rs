@@ -40,7 +40,8 @@ pub struct Drawn {
 }
 
 impl Drawn {
-    /// Where the wire of a post begins. That of a post which is not among the cells begins at the bottom.
+    /// Where the wire of a post begins. That of a post which is not among the cells begins at the
+    /// bottom.
     pub fn origin(&self, post: Post) -> Point {
         let cell = self.cells.iter().find(|(other, _)| *other == post);
         cell.map_or(self.stack.bottom_right().up(THIN), |(_, cell)| cell.right_middle())
@@ -65,8 +66,20 @@ impl Halo {
 
     fn of(dots: usize) -> Halo {
         match dots > Halo::MOST_IN_A_CIRCLE {
-            true => Halo { core: 0.4, dot: 0.55 / (dots as f32).sqrt(), inner: 0.48, outer: 1.0, turn: GOLDEN_TURN },
-            false => Halo { core: 0.64, dot: 0.085, inner: 0.9, outer: 0.9, turn: 1.0 / dots.max(1) as f32 },
+            true => Halo {
+                core: 0.4,
+                dot: 0.55 / (dots as f32).sqrt(),
+                inner: 0.48,
+                outer: 1.0,
+                turn: GOLDEN_TURN,
+            },
+            false => Halo {
+                core: 0.64,
+                dot: 0.085,
+                inner: 0.9,
+                outer: 0.9,
+                turn: 1.0 / dots.max(1) as f32,
+            },
         }
     }
 }
@@ -101,8 +114,12 @@ impl Picture<'_> {
             Shade::Full => (Style::filled(hue), hue.text_on(), hue.text_on()),
             Shade::Pale => (Style::filled(tint(hue)), hue, Token::Ink),
             Shade::Grey => (Style::filled(tint(Token::Soft)), Token::Card, Token::Soft),
-            Shade::Dashed => return self.sketch.rect(area, corner, Style::line(hue, THIN).dashed()),
-            Shade::Stale => (Style::filled(tint(Token::Red)).outlined(Token::Red, THIN), Token::Red, Token::Ink),
+            Shade::Dashed => {
+                return self.sketch.rect(area, corner, Style::line(hue, THIN).dashed());
+            }
+            Shade::Stale => {
+                (Style::filled(tint(Token::Red)).outlined(Token::Red, THIN), Token::Red, Token::Ink)
+            }
         };
         self.sketch.rect(area, corner, Style::filled(Token::Card));
         self.sketch.rect(area, corner, style);
@@ -110,8 +127,10 @@ impl Picture<'_> {
         let time = if shade == Shade::Full { time.bold() } else { time };
         let radius = (area.shorter_side() / 4.0).min(SIGN_RADIUS * em);
         let width = SIGN_WIDTH * em + self.sketch.width_of(&time);
-        let is_quiet = shade == Shade::Grey || (shade == Shade::Pale && self.world.settings.show != Show::Pages);
-        if is_quiet || area.w < width + self.sketch.space.medium || area.h < LOWEST_TIMED_POST * em {
+        let is_quiet = shade == Shade::Grey
+            || (shade == Shade::Pale && self.world.settings.show != Show::Pages);
+        if is_quiet || area.w < width + self.sketch.space.medium || area.h < LOWEST_TIMED_POST * em
+        {
             return self.draw_sign(area.middle(), radius, post.author, sign);
         }
         let (left, right) = area.narrowed_to(width).split_left(SIGN_WIDTH * em);
@@ -129,14 +148,19 @@ impl Picture<'_> {
 
     /// The ground of the database or the cache. Returns its inside.
     pub(super) fn draw_store(&mut self, area: Area) -> Area {
-        self.sketch.rect(area, CARD_CORNER * self.em, Style::filled(Token::Card).outlined(Token::Line, THIN));
+        self.sketch.rect(
+            area,
+            CARD_CORNER * self.em,
+            Style::filled(Token::Card).outlined(Token::Line, THIN),
+        );
         area.inset(self.sketch.space.small).padded(self.sketch.space.tiny, 0.0)
     }
 
     /// The open box of a list.
     pub(super) fn draw_cup(&mut self, area: Area) {
         const RIM: f32 = 0.2;
-        let corners = [area.point(0.0, RIM), area.bottom_left(), area.bottom_right(), area.point(1.0, RIM)];
+        let corners =
+            [area.point(0.0, RIM), area.bottom_left(), area.bottom_right(), area.point(1.0, RIM)];
         self.sketch.path(&Path::rounded(&corners, CELL_CORNER * self.em), Style::line(WIRE, THIN));
     }
 
@@ -156,7 +180,8 @@ impl Picture<'_> {
         Drawn { stack, cells }
     }
 
-    /// An account amid a dot for each follower. The dots darken as its latest post is copied. A click posts.
+    /// An account amid a dot for each follower. The dots darken as its latest post is copied. A
+    /// click posts.
     pub(super) fn draw_account(&mut self, square: Area, account: User) {
         const WAITING_ALPHA: u8 = 120;
         const SERVED_GROWTH: f32 = 1.25;
@@ -168,12 +193,18 @@ impl Picture<'_> {
         let dots = self.world.followers(account).min(Halo::MOST_DOTS);
         let halo = Halo::of(dots);
         let place = |dot: usize| {
-            let out = lerp(halo.inner * halo.inner, halo.outer * halo.outer, dot as f32 / dots as f32).sqrt();
+            let out =
+                lerp(halo.inner * halo.inner, halo.outer * halo.outer, dot as f32 / dots as f32)
+                    .sqrt();
             centre.on_circle(radius * out, (dot as f32 * halo.turn).fract())
         };
         let copies = self.world.last_post(account).map_or(0, |batch| batch.done);
         let served = (dots * copies / self.world.followers(account).max(1)).min(dots);
-        self.sketch.dots((served..dots).map(place), halo.dot * radius, Ink::with_alpha(hue, WAITING_ALPHA));
+        self.sketch.dots(
+            (served..dots).map(place),
+            halo.dot * radius,
+            Ink::with_alpha(hue, WAITING_ALPHA),
+        );
         self.sketch.dots((0..served).map(place), SERVED_GROWTH * halo.dot * radius, Ink::from(hue));
         let core = halo.core * radius;
         self.sketch.circle(centre, core, Look::Solid(hue).style());
@@ -182,7 +213,11 @@ impl Picture<'_> {
             _ => self.draw_sign(centre, core / 2.0, account, hue.text_on()),
         }
         if let Some(role) = people::role(account) {
-            self.sketch.handle(Area::around(centre, core, core), &format!("{name} posts"), &Action::Post(role));
+            self.sketch.handle(
+                Area::around(centre, core, core),
+                &format!("{name} posts"),
+                &Action::Post(role),
+            );
         }
     }
 }

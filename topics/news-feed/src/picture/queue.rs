@@ -25,12 +25,20 @@ impl Picture<'_> {
     pub(super) fn draw_queue(&mut self, queue: Area) {
         let padding = self.sketch.space.small;
         self.sketch.hit_area(queue, QUEUE, "The queue");
-        let walls = [queue.top_left(), queue.top_right(), queue.bottom_right(), queue.bottom_left()];
-        self.sketch.path(&Path::rounded(&walls, padding), Style::filled(Token::Wash).outlined(Token::Soft, THIN));
+        let walls =
+            [queue.top_left(), queue.top_right(), queue.bottom_right(), queue.bottom_left()];
+        self.sketch.path(
+            &Path::rounded(&walls, padding),
+            Style::filled(Token::Wash).outlined(Token::Soft, THIN),
+        );
         let room = queue.inset(padding);
         match self.world.queue.ready.len() {
-            0 => self.sketch.label(Text::soft("queue of jobs: empty").or("queue"), Place::inside(room)),
-            jobs if jobs as f32 * (NARROWEST_JOB * self.em + self.sketch.space.medium) <= room.w => {
+            0 => self
+                .sketch
+                .label(Text::soft("queue of jobs: empty").or("queue"), Place::inside(room)),
+            jobs if jobs as f32 * (NARROWEST_JOB * self.em + self.sketch.space.medium)
+                <= room.w =>
+            {
                 self.draw_jobs(room)
             }
             _ => self.draw_pressed_jobs(room),
@@ -41,7 +49,8 @@ impl Picture<'_> {
     fn draw_jobs(&mut self, room: Area) {
         let world = self.world;
         let ready = &world.queue.ready;
-        let slots = ready.len().max((room.w / (NARROWEST_JOB * self.em + self.sketch.space.huge)) as usize);
+        let slots =
+            ready.len().max((room.w / (NARROWEST_JOB * self.em + self.sketch.space.huge)) as usize);
         for (place, job) in ready.iter().enumerate() {
             let Some(batch) = world.batch(job.tag) else { continue };
             let slot = room.column(slots - 1 - place, slots).padded(HAIRLINE, 0.0);
@@ -51,7 +60,8 @@ impl Picture<'_> {
 
     /// Jobs that do not fit one by one are pressed together, post by post.
     fn draw_pressed_jobs(&mut self, room: Area) {
-        /// What a post's width gets besides the root of its jobs, so that a small post can be seen behind a large one.
+        /// What a post's width gets besides the root of its jobs, so that a small post can be seen
+        /// behind a large one.
         const LEAST_WEIGHT: f32 = 4.0;
         let world = self.world;
         let mut runs: Vec<(u32, usize)> = Vec::new();
@@ -94,7 +104,8 @@ impl Picture<'_> {
             let feed = Path::at(disc.in_row(queue).bottom_middle()).line_to(disc.top_middle());
             self.sketch.path(&feed, Style::line(WIRE, HAIRLINE));
             self.sketch.circle(disc.middle(), radius, Style::filled(Token::Card));
-            let Some((job, batch)) = job.and_then(|job| Some((job, world.batch(job.batch)?))) else {
+            let Some((job, batch)) = job.and_then(|job| Some((job, world.batch(job.batch)?)))
+            else {
                 self.sketch.circle(disc.middle(), radius - HAIRLINE, Style::line(WIRE, THIN));
                 continue;
             };
@@ -102,16 +113,24 @@ impl Picture<'_> {
             self.sketch.timer_ring(disc.middle(), radius, done, job_colour(batch));
             self.draw_sign(disc.middle(), radius / 3.0, batch.post.author, job_colour(batch));
             let goal = timelines.stack(job.user).map_or(timelines.elsewhere, Area::top_middle);
-            self.draw_copy(disc.bottom_middle(), goal, done, largest.min(0.6 * row.w / workers as f32), batch);
+            self.draw_copy(
+                disc.bottom_middle(),
+                goal,
+                done,
+                largest.min(0.6 * row.w / workers as f32),
+                batch,
+            );
         }
     }
 
-    /// A copy that has come a share of the way from its worker. It stays between both ends, clear of their words.
+    /// A copy that has come a share of the way from its worker. It stays between both ends, clear
+    /// of their words.
     fn draw_copy(&mut self, from: Point, to: Point, share: f32, worker_size: f32, batch: &Batch) {
         let wire = Path::at(from).sweep_upright_to(to);
         self.sketch.path(&wire, Style::line(faded(job_colour(batch)), THIN));
         let h = COPY_HEIGHT * worker_size;
-        let copy = Area::around(wire.point_at(share).down(h * (0.5 - share)), COPY_WIDTH * worker_size, h);
+        let copy =
+            Area::around(wire.point_at(share).down(h * (0.5 - share)), COPY_WIDTH * worker_size, h);
         self.draw_post(copy, batch.post, job_shade(batch));
     }
 }

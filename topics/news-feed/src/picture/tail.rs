@@ -1,4 +1,5 @@
-//! All accounts by their number of followers, and under them, on the same axis, what each threshold would cost.
+//! All accounts by their number of followers, and under them, on the same axis, what each threshold
+//! would cost.
 
 use super::Picture;
 use crate::people::{CELEBRITY, colour, label, subject};
@@ -56,7 +57,13 @@ impl Scale {
 pub struct DraggedThreshold;
 
 impl Strokes<World> for DraggedThreshold {
-    fn gesture(&self, world: &World, _at: Micros, _view: &View, _point: (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        world: &World,
+        _at: Micros,
+        _view: &View,
+        _point: (f32, f32),
+    ) -> Option<Gesture> {
         (world.settings.show == Show::Tail).then_some(Gesture::Drag)
     }
 
@@ -68,7 +75,8 @@ impl Strokes<World> for DraggedThreshold {
         _from: (f32, f32),
         to: (f32, f32),
     ) -> Result<Drawn<Action>, &'static str> {
-        let threshold = Scale::new(&world.settings, view.width, view.text).followers_at(Point::from(to).x);
+        let threshold =
+            Scale::new(&world.settings, view.width, view.text).followers_at(Point::from(to).x);
         let changes = vec![Setting::Design.to(Design::Mixed), Setting::Threshold.to(threshold)];
         if world.settings.show == Show::Tail { Ok(Drawn::Set(changes)) } else { Err("") }
     }
@@ -93,7 +101,8 @@ impl Picture<'_> {
             Track::rest().only_if(shows_costs),
         ];
         let [head, piles, axis, fan_out, lists] =
-            Area { x: scale.left, w: scale.width, ..self.sketch.stage() }.rows(self.sketch.space.small, tracks);
+            Area { x: scale.left, w: scale.width, ..self.sketch.stage() }
+                .rows(self.sketch.space.small, tracks);
 
         if has_piles {
             self.draw_piles(piles, scale, threshold);
@@ -127,14 +136,23 @@ impl Picture<'_> {
                 self.sketch.line_behind_labels(lanes.top_left(), lanes.bottom_left(), style);
             }
             let words = ["threshold ", &number(threshold as usize)].concat();
-            self.sketch.label(Text::tag(&words, Look::Solid(Token::Ink)).important(), Place::at(top));
+            self.sketch
+                .label(Text::tag(&words, Look::Solid(Token::Ink)).important(), Place::at(top));
         }
     }
 
     /// A note on the largest account that is still copied.
     fn point_at_tail(&mut self, piles: Area, scale: Scale, threshold: u32) {
-        let Some(largest) = self.world.tail.0.iter().rfind(|followers| **followers <= threshold.into()) else { return };
-        let band = piles.row(2, 5).left_part(scale.x(threshold.into()) - piles.x - self.em).split_left(piles.w / 2.0).1;
+        let Some(largest) =
+            self.world.tail.0.iter().rfind(|followers| **followers <= threshold.into())
+        else {
+            return;
+        };
+        let band = piles
+            .row(2, 5)
+            .left_part(scale.x(threshold.into()) - piles.x - self.em)
+            .split_left(piles.w / 2.0)
+            .1;
         let words = Text::note("Few accounts are this large.").or("Tail").optional();
         let above_dot = piles.bottom() - 3.0 * (DOT_RADIUS * self.em);
         self.sketch.note(band, words, Point::new(scale.x(*largest).min(band.right()), above_dot));
@@ -143,10 +161,17 @@ impl Picture<'_> {
     fn draw_axis(&mut self, origin: Point, numbers: Area, scale: Scale) {
         let style = Style::line(WIRE, THIN);
         self.sketch.line(origin, origin.right(scale.width), style);
-        for tick in [1, 10, 100, 1_000].into_iter().filter(|tick| *tick <= self.world.settings.users as usize) {
+        for tick in [1, 10, 100, 1_000]
+            .into_iter()
+            .filter(|tick| *tick <= self.world.settings.users as usize)
+        {
             let at = Point { x: scale.x(tick as u64), ..origin };
             self.sketch.line(at, Point { y: numbers.y, ..at }, style);
-            let words = if tick == 1 { Text::soft("0–1 followers") } else { Text::soft(&number(tick)).optional() };
+            let words = if tick == 1 {
+                Text::soft("0–1 followers")
+            } else {
+                Text::soft(&number(tick)).optional()
+            };
             self.sketch.label(words, Place::at(Point { y: numbers.middle().y, ..at }));
         }
     }
@@ -155,10 +180,16 @@ impl Picture<'_> {
     fn draw_promise(&mut self, lane: Area, scale: Scale) {
         let world = self.world;
         let is_kept = |followers: &u64| {
-            world.tail.cost(*followers as u32, world.settings.workers).longest_fan_out <= FRESH_WITHIN
+            world.tail.cost(*followers as u32, world.settings.workers).longest_fan_out
+                <= FRESH_WITHIN
         };
-        let Some(&too_many) = world.tail.0.get(world.tail.0.partition_point(is_kept)) else { return };
-        let kept = lane.left_part(scale.x(too_many.saturating_sub(1)) - lane.x).split_top(PILL_HEIGHT * self.em).1;
+        let Some(&too_many) = world.tail.0.get(world.tail.0.partition_point(is_kept)) else {
+            return;
+        };
+        let kept = lane
+            .left_part(scale.x(too_many.saturating_sub(1)) - lane.x)
+            .split_top(PILL_HEIGHT * self.em)
+            .1;
         self.sketch.rect(kept, 0.0, Style::filled(tint(Token::Green)));
         let words = Text::soft("within the promised 5 s").or("within 5 s");
         self.sketch.label(words, Place::inside(kept));
@@ -171,22 +202,43 @@ impl Picture<'_> {
         // Columns are counted from the threshold, so that each lies on one side of it.
         let edge = scale.x(threshold.into());
         let width = area.w / COLUMNS;
-        let left_of = |followers: u64| edge + width * (((scale.x(followers) - edge) / width).ceil() - 1.0);
+        let left_of =
+            |followers: u64| edge + width * (((scale.x(followers) - edge) / width).ceil() - 1.0);
         let piles = || world.tail.0.chunk_by(|a, b| a == b || left_of(*a) == left_of(*b));
         let highest = piles().map(<[u64]>::len).max().unwrap_or(1);
         // Alone in its column, the celebrity has only its star.
         for pile in piles().filter(|pile| **pile != [world.followers(CELEBRITY) as u64]) {
             let Some(&followers) = pile.last() else { continue };
-            let room = self.sketch.inside(Area { x: left_of(followers), w: width, ..area }).inset(HAIRLINE);
+            let room = self
+                .sketch
+                .inside(Area { x: left_of(followers), w: width, ..area })
+                .inset(HAIRLINE);
             let is_merged = threshold == 0 || followers > threshold.into();
-            self.sketch.pile(room, pile.len(), highest, DOT_RADIUS * em, if is_merged { MERGED } else { COPIED });
+            self.sketch.pile(
+                room,
+                pile.len(),
+                highest,
+                DOT_RADIUS * em,
+                if is_merged { MERGED } else { COPIED },
+            );
         }
 
-        let merged = if threshold == 0 { world.tail.0.len() } else { world.tail.cost(threshold, 1).merged_accounts };
-        let key = |accounts: usize, fate: &str, hue: Token| {
-            Text::name(&(count(accounts, "account") + fate)).or(&(number(accounts) + fate)).small().ink(hue)
+        let merged = if threshold == 0 {
+            world.tail.0.len()
+        } else {
+            world.tail.cost(threshold, 1).merged_accounts
         };
-        let key = key(world.tail.0.len() - merged, " copied", COPIED).over(key(merged, " merged on read", MERGED));
+        let key = |accounts: usize, fate: &str, hue: Token| {
+            Text::name(&(count(accounts, "account") + fate))
+                .or(&(number(accounts) + fate))
+                .small()
+                .ink(hue)
+        };
+        let key = key(world.tail.0.len() - merged, " copied", COPIED).over(key(
+            merged,
+            " merged on read",
+            MERGED,
+        ));
         let before_line = area.left_part(edge - area.x - self.sketch.space.medium);
         let place = Place::aligned_in(area, 1.0, 0.0).or(Place::aligned_in(before_line, 1.0, 0.0));
         self.sketch.label(key, place.within(area.w / 2.0));
@@ -195,7 +247,8 @@ impl Picture<'_> {
         let star = Area::of_disc(Point::new(x, area.bottom() - em), BADGE_RADIUS * em);
         self.sketch.hit_area(star, subject(CELEBRITY), &label(CELEBRITY));
         self.draw_sign(star.middle(), star.w / 2.0 - THIN, CELEBRITY, colour(CELEBRITY));
-        self.sketch.label(Text::soft("celebrity").on_patch(), Place::above(star.moved(star.w / 4.0, 0.0)));
+        self.sketch
+            .label(Text::soft("celebrity").on_patch(), Place::above(star.moved(star.w / 4.0, 0.0)));
     }
 
     /// A cost for each threshold, with its value at the present one.
@@ -211,8 +264,10 @@ impl Picture<'_> {
         let (head, plot) = area.split_top(PILL_HEIGHT * self.em);
         let cost = |threshold: u32| measure(&world.tail.cost(threshold, world.settings.workers));
         let top = cost(0).0.max(cost(u32::MAX).0).max(1.0);
-        let point = |x: f32, value: f64| Point::new(x, plot.bottom() - plot.h * (value / top) as f32);
-        let xs = (0..=CURVE_POINTS).map(|point| plot.x + plot.w * f32::from(point) / f32::from(CURVE_POINTS));
+        let point =
+            |x: f32, value: f64| Point::new(x, plot.bottom() - plot.h * (value / top) as f32);
+        let xs = (0..=CURVE_POINTS)
+            .map(|point| plot.x + plot.w * f32::from(point) / f32::from(CURVE_POINTS));
         let curve = Path::through(xs.map(|x| point(x, cost(scale.followers_at(x)).0)));
         let ground = curve.clone().line_to(plot.bottom_right()).line_to(plot.bottom_left()).close();
         self.sketch.path(&ground, Style::filled(tint(hue)));
@@ -220,9 +275,14 @@ impl Picture<'_> {
 
         let (value, words) = cost(threshold);
         let spot = Area::of_disc(point(scale.x(threshold.into()), value), MARK_ARM * self.em);
-        self.sketch.circle(spot.middle(), spot.w / 2.0, Style::filled(hue).outlined(Token::Card, THIN));
+        self.sketch.circle(
+            spot.middle(),
+            spot.w / 2.0,
+            Style::filled(hue).outlined(Token::Card, THIN),
+        );
         let title = Text::name(&[title, ": ", &words].concat()).small().ink(hue);
         let is_left_free = spot.x > head.x + self.sketch.width_of(&title);
-        self.sketch.label(title, if is_left_free { Place::left_in(head) } else { Place::right_in(head) });
+        self.sketch
+            .label(title, if is_left_free { Place::left_in(head) } else { Place::right_in(head) });
     }
 }

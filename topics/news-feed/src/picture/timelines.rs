@@ -50,14 +50,16 @@ impl Picture<'_> {
         let (stacks, names) = self.draw_store(cache).split_bottom(em + space.tiny);
         let others = Track::fixed(ELLIPSIS_WIDTH * em + space.medium);
         let reader = Track::rest().at_least(NARROWEST_READER * em).at_most(WIDEST_READER * em);
-        let [lettered, others, stack] = stacks.columns(0.0, [Track::share(LETTERED_WEIGHT), others, reader]);
+        let [lettered, others, stack] =
+            stacks.columns(0.0, [Track::share(LETTERED_WEIGHT), others, reader]);
         let reader = Drawn { stack, cells: Vec::new() };
         // Letters matter only where single followers differ.
-        let has_letters =
-            matches!(world.latest, Latest::Visit { .. }) || world.service.timelines() < world.settings.users as usize;
+        let has_letters = matches!(world.latest, Latest::Visit { .. })
+            || world.service.timelines() < world.settings.users as usize;
         let fitting = ((lettered.w / (NARROWEST_TIMELINE * em)) as usize).min(LETTERED.len());
         let shown = if has_letters { LETTERED.len() } else { fitting };
-        let mut timelines = Timelines { cache, lettered, shown, elsewhere: others.top_middle(), reader };
+        let mut timelines =
+            Timelines { cache, lettered, shown, elsewhere: others.top_middle(), reader };
         for user in [READER].into_iter().chain(LETTERED) {
             let Some(stack) = timelines.stack(user) else { continue };
             let name = stack.in_row(names).middle().down(space.tiny);
@@ -75,8 +77,10 @@ impl Picture<'_> {
             }
         }
         if !has_letters {
-            self.sketch
-                .label(Text::soft("followers’ timelines"), Place::at(lettered.in_row(names).middle().down(space.tiny)));
+            self.sketch.label(
+                Text::soft("followers’ timelines"),
+                Place::at(lettered.in_row(names).middle().down(space.tiny)),
+            );
         }
         for dot in 0..3 {
             let cell = others.narrowed_to(ELLIPSIS_WIDTH * em).column(dot, 3);
@@ -90,14 +94,19 @@ impl Picture<'_> {
         let is_being_rebuilt = self.shown_since(world.last_action) < 1.0
             && matches!(world.latest, Latest::Visit { user: visitor, was_rebuilt: true, .. } if visitor == user);
         let Some(timeline) = world.service.timeline(user).filter(|_| !is_being_rebuilt) else {
-            self.sketch.rect(stack.inset(HAIRLINE), CELL_CORNER * self.em, Style::line(WIRE, THIN).dashed());
+            self.sketch.rect(
+                stack.inset(HAIRLINE),
+                CELL_CORNER * self.em,
+                Style::line(WIRE, THIN).dashed(),
+            );
             return Vec::new();
         };
         self.draw_cup(stack);
         let rows = self.rows_in(stack).clamp(2, PAGE);
         // A copy that is still to come keeps its place free.
         let coming = world.next_copy_for(user).filter(|post| !timeline.posts().contains(post));
-        let gap = coming.map_or(rows, |post| timeline.posts().partition_point(|other| other.id > post.id));
+        let gap = coming
+            .map_or(rows, |post| timeline.posts().partition_point(|other| other.id > post.id));
         if let Some(post) = coming.filter(|_| gap < rows) {
             self.draw_post(cell(stack, gap, rows), post, Shade::Dashed);
         }

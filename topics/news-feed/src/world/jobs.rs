@@ -45,11 +45,22 @@ impl World {
         self.batches.get(index as usize)
     }
 
-    /// The post that a worker is copying for this user, or else the one that waits furthest back in the queue.
+    /// The post that a worker is copying for this user, or else the one that waits furthest back in
+    /// the queue.
     pub fn next_copy_for(&self, user: User) -> Option<Post> {
-        let waiting = self.queue.ready.iter().rev().filter(|job| User::from(job.user) == user).map(|job| job.tag);
-        let begun = self.workers.iter().flatten().filter(|job| job.user == user).map(|job| job.batch);
-        let batch = begun.chain(waiting).filter_map(|index| self.batch(index)).find(|batch| batch.task == Task::Copy);
+        let waiting = self
+            .queue
+            .ready
+            .iter()
+            .rev()
+            .filter(|job| User::from(job.user) == user)
+            .map(|job| job.tag);
+        let begun =
+            self.workers.iter().flatten().filter(|job| job.user == user).map(|job| job.batch);
+        let batch = begun
+            .chain(waiting)
+            .filter_map(|index| self.batch(index))
+            .find(|batch| batch.task == Task::Copy);
         batch.map(|batch| batch.post)
     }
 
@@ -57,10 +68,25 @@ impl World {
         clock_ms(post) >= START_MS
     }
 
-    pub fn begin_batch(&mut self, at: Micros, post: Post, task: Task, users: Vec<User>, tone: Tone) {
+    pub fn begin_batch(
+        &mut self,
+        at: Micros,
+        post: Post,
+        task: Task,
+        users: Vec<User>,
+        tone: Tone,
+    ) {
         // The end of a fan-out is worth a caption only where the picture shows it.
         let tone = if self.settings.show == Show::Feed { tone } else { Tone::Minor };
-        let index = self.batches.push(Batch { post, task, at, jobs: users.len(), done: 0, took: None, tone });
+        let index = self.batches.push(Batch {
+            post,
+            task,
+            at,
+            jobs: users.len(),
+            done: 0,
+            took: None,
+            tone,
+        });
         self.open_jobs += users.len();
         if !users.is_empty() {
             self.timers.schedule(at + TRAVEL, Timer::Arrive(index as u32, users.into()));
@@ -83,7 +109,8 @@ impl World {
         let followers = self.batch(batch).map_or(0, |batch| self.followers(batch.post.author));
         let is_urgent = self.settings.has_priority && followers <= SMALL_ACCOUNT;
         for user in users {
-            let request = Request { user: *user as u16, tag: batch, is_urgent, ..Request::default() };
+            let request =
+                Request { user: *user as u16, tag: batch, is_urgent, ..Request::default() };
             self.queue.push(QueueType::Classic, request);
         }
         for worker in (0..self.workers.len()).rev() {
@@ -122,7 +149,11 @@ impl World {
         }
         if batch.took.is_some() {
             let verb = if batch.task == Task::Copy { "is copied" } else { "is removed" };
-            let text = format!("The last of {} was done after {}.", count(batch.jobs, "job"), duration(age));
+            let text = format!(
+                "The last of {} was done after {}.",
+                count(batch.jobs, "job"),
+                duration(age)
+            );
             self.report(at, batch.tone, &format!("{} {verb}", post()), text, Some(QUEUE));
         }
         self.check_feeds(at);

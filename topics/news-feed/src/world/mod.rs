@@ -25,11 +25,18 @@ pub const EQUAL: Claim = Claim::new(
     "Whenever the queue is empty, every feed equals the plain query",
     "A feed differed from the plain query, with an empty queue",
 );
-pub const FRESH: Claim = Claim::new("fresh", "No copy takes longer than 5 s", "A copy took longer than 5 s");
-pub const OWN: Claim =
-    Claim::new("own", "The reader sees their own post at once", "The reader did not see their own post at once");
-pub const ONCE: Claim =
-    Claim::new("once", "Pagination repeats no post, and skips none", "Pagination repeated or skipped a post");
+pub const FRESH: Claim =
+    Claim::new("fresh", "No copy takes longer than 5 s", "A copy took longer than 5 s");
+pub const OWN: Claim = Claim::new(
+    "own",
+    "The reader sees their own post at once",
+    "The reader did not see their own post at once",
+);
+pub const ONCE: Claim = Claim::new(
+    "once",
+    "Pagination repeats no post, and skips none",
+    "Pagination repeated or skipped a post",
+);
 
 /// The posts on a page of the feed.
 pub const PAGE: usize = 4;
@@ -111,7 +118,8 @@ pub struct World {
     pub most_lists: usize,
     pub events: Vec<Event>,
     pub violations: Violations,
-    /// The accounts whose followers' feeds have changed since they were compared with the plain query.
+    /// The accounts whose followers' feeds have changed since they were compared with the plain
+    /// query.
     unchecked: Vec<User>,
     pub ids: Snowflake,
     timers: sim::queue::Queue<Timer>,
@@ -194,13 +202,19 @@ impl World {
         if self.network.is_some() {
             return ("A network of friends", "Press a person to start a search.".into());
         }
-        let (users, follows) = (count(self.settings.users as usize, "user"), count(self.settings.follows, "account"));
+        let (users, follows) =
+            (count(self.settings.users as usize, "user"), count(self.settings.follows, "account"));
         if self.settings.show != Show::Tail {
-            return ("The model is scaled down", format!("{users} stand for ten million, and each follows {follows}."));
+            return (
+                "The model is scaled down",
+                format!("{users} stand for ten million, and each follows {follows}."),
+            );
         }
         let text = match self.settings.design {
             Design::Mixed => "The curves show what a threshold at each place would cost.",
-            _ if self.settings.has_timelines() => "Every post is copied, as with a threshold at the far right.",
+            _ if self.settings.has_timelines() => {
+                "Every post is copied, as with a threshold at the far right."
+            }
             _ => "No post is copied, as with a threshold at the far left.",
         };
         ("All accounts, by their followers", text.into())
@@ -208,10 +222,14 @@ impl World {
 
     /// The moment from which nothing more happens in the service.
     pub fn idle_from(&self) -> Micros {
-        let rounds = (self.open_jobs - self.workers.iter().flatten().count()).div_ceil(self.workers.len());
+        let rounds =
+            (self.open_jobs - self.workers.iter().flatten().count()).div_ceil(self.workers.len());
         let drained = self.timers.last_at().unwrap_or(0) + rounds as Micros * JOB_TIME;
         let last_event = self.events.last().map_or(0, |event| event.at);
-        let searched = self.network.as_ref().map_or(0, |network| network.time_after(network.search.levels.len()));
+        let searched = self
+            .network
+            .as_ref()
+            .map_or(0, |network| network.time_after(network.search.levels.len()));
         let done = drained.max(searched).max(last_event);
         done.max(self.last_action + SHOWN_FOR).max(if self.settings.is_busy() { END } else { 0 })
     }
@@ -230,7 +248,10 @@ impl World {
 
     /// The latest post of an account in this run.
     pub fn last_post(&self, account: User) -> Option<&Batch> {
-        self.batches.iter().rev().find(|batch| batch.post.author == account && batch.task == Task::Copy)
+        self.batches
+            .iter()
+            .rev()
+            .find(|batch| batch.post.author == account && batch.task == Task::Copy)
     }
 
     /// The number of followers up to which posts are copied.
@@ -247,9 +268,12 @@ impl World {
             self.load(at, Start::Offset(0), Tone::Minor);
         }
         let authors = [Role::Author, Role::Friend, Role::Colleague, Role::Celebrity];
-        // A celebrity whose posts are copied would block the queue for minutes. That is left to the reader.
+        // A celebrity whose posts are copied would block the queue for minutes. That is left to the
+        // reader.
         let choices = authors.len() as u64 - u64::from(self.service.is_copied(CELEBRITY));
-        let author = authors.get((at / TRAFFIC_EVERY % choices) as usize).map_or(READER, |role| *role as User);
+        let author = authors
+            .get((at / TRAFFIC_EVERY % choices) as usize)
+            .map_or(READER, |role| *role as User);
         // A full queue refuses the post, and the traffic goes on.
         self.post(at, author, Tone::Minor).ok();
         if at + TRAFFIC_EVERY < END {
@@ -263,11 +287,17 @@ impl World {
             return;
         }
         for account in std::mem::take(&mut self.unchecked) {
-            let users = [READER, account].into_iter().chain(self.service.graph().followers(account).iter().copied());
-            if let Some((user, post)) = users.filter_map(|user| Some((user, self.wrong_post(user)?))).next() {
+            let users = [READER, account]
+                .into_iter()
+                .chain(self.service.graph().followers(account).iter().copied());
+            if let Some((user, post)) =
+                users.filter_map(|user| Some((user, self.wrong_post(user)?))).next()
+            {
                 let (user, author) = (people::name(user), people::name(post.author));
                 let time = people::time_of(post);
-                let why = format!("The feed of {user} and the plain query differ in {author}’s post of {time}.");
+                let why = format!(
+                    "The feed of {user} and the plain query differ in {author}’s post of {time}."
+                );
                 self.violations.add(EQUAL, at, why);
             }
         }
@@ -277,12 +307,20 @@ impl World {
     pub fn wrong_post(&self, user: User) -> Option<Post> {
         let page = self.service.page(user, Start::Offset(0), PAGE).posts;
         let plain = self.service.plain(user, Start::Offset(0), PAGE);
-        let pairs = (0..PAGE).map(|place| (page.get(place).map(|shown| shown.0), plain.get(place).copied()));
+        let pairs = (0..PAGE)
+            .map(|place| (page.get(place).map(|shown| shown.0), plain.get(place).copied()));
         let (shown, right) = pairs.into_iter().find(|(shown, right)| shown != right)?;
         shown.into_iter().chain(right).max_by_key(|post| post.id)
     }
 
-    pub fn report(&mut self, at: Micros, tone: Tone, head: &str, text: String, subject: Option<Subject>) {
+    pub fn report(
+        &mut self,
+        at: Micros,
+        tone: Tone,
+        head: &str,
+        text: String,
+        subject: Option<Subject>,
+    ) {
         self.events.push(Event { at, head: capitalised(head), text, tone, subject });
     }
 }

@@ -2,7 +2,9 @@
 
 use super::World;
 use crate::communities::{self, COMMUNITIES, PEOPLE, community, subject};
-use crate::model::{Batching, Ends, Found, Graph, Level, Placement, Request, Search, User, lists_read};
+use crate::model::{
+    Batching, Ends, Found, Graph, Level, Placement, Request, Search, User, lists_read,
+};
 use crate::settings::{Query, Settings, Store};
 use explainer::Tone;
 use explainer::words::{count, no_such};
@@ -85,7 +87,9 @@ impl Network {
     }
 
     pub fn shards_asked(&self) -> usize {
-        let is_asked = |shard: &u32| lists_read(self.levels()).any(|(_, user)| self.placement.shard(user) == *shard);
+        let is_asked = |shard: &u32| {
+            lists_read(self.levels()).any(|(_, user)| self.placement.shard(user) == *shard)
+        };
         (0..SHARDS).filter(is_asked).count()
     }
 
@@ -94,10 +98,13 @@ impl Network {
         self.placement.crossing(&self.graph) as f64 / self.graph.edges().count().max(1) as f64
     }
 
-    /// The people who were looked up in an index. A graph database reaches all but A and B by pointers.
+    /// The people who were looked up in an index. A graph database reaches all but A and B by
+    /// pointers.
     pub fn index_lookups(&self, store: Store) -> Vec<User> {
         match store {
-            Store::Graph if self.hops_made > 0 => [self.start].into_iter().chain(self.target).collect(),
+            Store::Graph if self.hops_made > 0 => {
+                [self.start].into_iter().chain(self.target).collect()
+            }
             _ => lists_read(self.levels()).map(|(_, user)| user).collect(),
         }
     }
@@ -105,7 +112,10 @@ impl Network {
 
 impl World {
     pub fn pick(&mut self, at: Micros, number: u32) -> Result<(), String> {
-        let network = self.network.as_mut().ok_or("this picture has nobody to pick; choose “Graph queries”")?;
+        let network = self
+            .network
+            .as_mut()
+            .ok_or("this picture has nobody to pick; choose “Graph queries”")?;
         let person = number.checked_sub(1).filter(|person| *person < PEOPLE);
         let person = person.ok_or_else(|| no_such("user", number, PEOPLE as usize))?;
         let text = match self.settings.query.hops() {
@@ -131,10 +141,17 @@ impl World {
         while let Some(network) = &mut self.network {
             let at = network.time_after(network.hops_made + 1);
             let Some(level) = network.level_under_way().filter(|_| at <= to) else { return };
-            let (lists, found) = (count(level.read.len(), "friend list"), count(level.found.len(), "new user"));
+            let (lists, found) =
+                (count(level.read.len(), "friend list"), count(level.found.len(), "new user"));
             network.hops_made += 1;
             let head = format!("Hop {}", network.hops_made);
-            self.report(at, Tone::Plain, &head, format!("It reads {lists} and finds {found}."), None);
+            self.report(
+                at,
+                Tone::Plain,
+                &head,
+                format!("It reads {lists} and finds {found}."),
+                None,
+            );
         }
     }
 }

@@ -1,4 +1,5 @@
-//! Workers by queue length, as the manual of Kubernetes' Horizontal Pod Autoscaler describes its default behaviour.
+//! Workers by queue length, as the manual of Kubernetes' Horizontal Pod Autoscaler describes its
+//! default behaviour.
 
 use sim::{Micros, SECOND};
 use std::collections::VecDeque;
@@ -30,10 +31,15 @@ impl Autoscaler {
     /// How many workers there are to be from now on.
     pub fn decide(&mut self, now: Micros, workers: u32, waiting: u32) -> u32 {
         let (wanted, waiting) = (self.target.saturating_mul(workers.into()), u64::from(waiting));
-        let is_close = waiting.abs_diff(wanted).saturating_mul(100) <= wanted.saturating_mul(TOLERANCE_PERCENT);
+        let is_close = waiting.abs_diff(wanted).saturating_mul(100)
+            <= wanted.saturating_mul(TOLERANCE_PERCENT);
         let recommended = if is_close { workers } else { waiting.div_ceil(self.target) as u32 };
 
-        while self.recommendations.pop_front_if(|(at, _)| now.saturating_sub(*at) >= STABILISATION).is_some() {}
+        while self
+            .recommendations
+            .pop_front_if(|(at, _)| now.saturating_sub(*at) >= STABILISATION)
+            .is_some()
+        {}
         self.recommendations.push_back((now, recommended));
         let next = if recommended > workers {
             recommended.min(workers.saturating_add(workers.max(STEP)))

@@ -27,7 +27,13 @@ pub struct Cap {
 impl Cap {
     pub fn new(per_minute: u32, has_digest: bool) -> Cap {
         let (limit, window) = (per_minute.max(1).into(), WINDOW * NANOS_PER_MICRO);
-        let rule = Rule { algorithm: Algorithm::SlidingLog, limit, window, burst: 0, counts_refused: false };
+        let rule = Rule {
+            algorithm: Algorithm::SlidingLog,
+            limit,
+            window,
+            burst: 0,
+            counts_refused: false,
+        };
         Cap { rule, limiter: Limiter::default(), has_digest, held: 0, dropped: 0 }
     }
 
@@ -39,7 +45,9 @@ impl Cap {
         }
         match self.limiter.decide(self.rule, now * NANOS_PER_MICRO, 1) {
             Decision::Pass(_) => Release::Send(std::mem::take(&mut self.held)),
-            Decision::Refuse(wait) if self.has_digest => Release::Hold(wait.div_ceil(NANOS_PER_MICRO)),
+            Decision::Refuse(wait) if self.has_digest => {
+                Release::Hold(wait.div_ceil(NANOS_PER_MICRO))
+            }
             Decision::Refuse(_) | Decision::Never => {
                 self.dropped = self.dropped.saturating_add(std::mem::take(&mut self.held));
                 Release::Nothing

@@ -1,4 +1,5 @@
-//! The parts of a notification service that decide something. They read no clock: the caller passes the time.
+//! The parts of a notification service that decide something. They read no clock: the caller passes
+//! the time.
 
 mod autoscaler;
 mod cap;

@@ -20,8 +20,8 @@ explainer::choice! {
 impl Channel {
     pub const EACH: [Channel; 3] = [Channel::Push, Channel::Sms, Channel::Mail];
 
-    /// The provider's limit in messages a second: FCM's default quota, a short code at Twilio, and an assumed account
-    /// at a mail provider.
+    /// The provider's limit in messages a second: FCM's default quota, a short code at Twilio, and
+    /// an assumed account at a mail provider.
     pub fn limit(self) -> u32 {
         match self {
             Channel::Push => 10_000,
@@ -42,9 +42,10 @@ impl Channel {
     fn rule(self) -> Rule {
         let limit = u64::from(self.limit());
         match self {
-            Channel::Push => {
-                Rule { window: 60 * SECOND * NANOS_PER_MICRO, ..rule(Algorithm::WindowFromFirst, 60 * limit, 0) }
-            }
+            Channel::Push => Rule {
+                window: 60 * SECOND * NANOS_PER_MICRO,
+                ..rule(Algorithm::WindowFromFirst, 60 * limit, 0)
+            },
             Channel::Sms => rule(Algorithm::LeakyQueue, limit, SMS_QUEUE_SECONDS * limit),
             Channel::Mail => rule(Algorithm::TokenBucket, limit, MAIL_BURST_SECONDS * limit),
         }
@@ -52,7 +53,13 @@ impl Channel {
 }
 
 fn rule(algorithm: Algorithm, per_second: u64, burst: u64) -> Rule {
-    Rule { algorithm, limit: per_second, window: SECOND * NANOS_PER_MICRO, burst, counts_refused: false }
+    Rule {
+        algorithm,
+        limit: per_second,
+        window: SECOND * NANOS_PER_MICRO,
+        burst,
+        counts_refused: false,
+    }
 }
 
 /// What a provider does with the messages of one call.
@@ -95,7 +102,8 @@ impl Provider {
     }
 }
 
-/// A token bucket in front of the workers, which lets bulk messages use only a share of the provider's limit.
+/// A token bucket in front of the workers, which lets bulk messages use only a share of the
+/// provider's limit.
 #[derive(Clone, Debug, Hash)]
 pub struct Pacer {
     rule: Rule,

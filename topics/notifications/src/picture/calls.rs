@@ -22,7 +22,11 @@ const WIRE_END: f32 = 0.4;
 
 /// The workers, and those that the autoscaler has removed but that still finish a call.
 fn shown(lane: &Lane) -> usize {
-    lane.calls.iter().rposition(Option::is_some).map_or(0, |last| last + 1).max(lane.workers as usize)
+    lane.calls
+        .iter()
+        .rposition(Option::is_some)
+        .map_or(0, |last| last + 1)
+        .max(lane.workers as usize)
 }
 
 pub fn draw_wires(sketch: &mut Sketch, lane: &Lane, places: &Places) {
@@ -32,7 +36,10 @@ pub fn draw_wires(sketch: &mut Sketch, lane: &Lane, places: &Places) {
     for index in 0..count {
         let Seat { centre, radius, from, to, .. } = places.worker(index, count, sketch.em);
         let bend = Point { y: centre.y, ..places.fork };
-        sketch.wire(&Path::rounded(&[places.fork, bend, centre.left(radius)], CARD_CORNER * sketch.em));
+        sketch.wire(&Path::rounded(
+            &[places.fork, bend, centre.left(radius)],
+            CARD_CORNER * sketch.em,
+        ));
         sketch.wire(&Path::at(centre).sweep_to(from).line_to(to));
     }
 }
@@ -57,7 +64,12 @@ pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places:
         let is_overdue = at > call.began + world.settings.call.micros();
         let left = 1.0 - between(at, call.began, call.began + TIMEOUT);
         if radius > RADIUS_WITH_TIMER * sketch.em || is_overdue {
-            sketch.timer_ring(centre, TIMER * radius, left, if is_overdue { Token::Red } else { hue });
+            sketch.timer_ring(
+                centre,
+                TIMER * radius,
+                left,
+                if is_overdue { Token::Red } else { hue },
+            );
         }
     }
     // What is for user A is drawn first, so that it keeps its label.
@@ -94,7 +106,9 @@ fn draw_call(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, call: 
         Some(Answer::RequestLost) => return sketch.failure_badge(middle, badge),
         Some(Answer::ReplyLost) if is_dot => return sketch.failure_badge(middle, badge),
         Some(Answer::ReplyLost) => {
-            let mark = move |sketch: &mut Sketch, ghost: Area| sketch.failure_badge(ghost.top_left(), badge);
+            let mark = move |sketch: &mut Sketch, ghost: Area| {
+                sketch.failure_badge(ghost.top_left(), badge)
+            };
             return sketch.message_then(middle, "ok", Look::Ghost(Token::Green), mark);
         }
     };

@@ -15,13 +15,29 @@ const MOST_POINTS: usize = 300;
 
 fn history(world: &World, lane: &Lane, at: Micros, of: fn(Sample) -> u32) -> Vec<(Micros, f64)> {
     let step = world.samples.len().div_ceil(MOST_POINTS).max(1);
-    let past = world.samples.iter().step_by(step).map(|(then, samples)| (*then, samples[lane.channel as usize]));
-    past.chain([(at, Sample::of(lane))]).map(|(then, sample)| (then, f64::from(of(sample)))).collect()
+    let past = world
+        .samples
+        .iter()
+        .step_by(step)
+        .map(|(then, samples)| (*then, samples[lane.channel as usize]));
+    past.chain([(at, Sample::of(lane))])
+        .map(|(then, sample)| (then, f64::from(of(sample))))
+        .collect()
 }
 
-fn draw_chart(sketch: &mut Sketch, area: Area, at: Micros, title: &str, series: &[Series], bands: &[Band]) {
+fn draw_chart(
+    sketch: &mut Sketch,
+    area: Area,
+    at: Micros,
+    title: &str,
+    series: &[Series],
+    bands: &[Band],
+) {
     let to = at.max(1).next_multiple_of(SPAN_STEP);
-    sketch.time_chart(area, &TimeChart { title, from: 0, to, series, least_top: 10.0, limit: None, bands });
+    sketch.time_chart(
+        area,
+        &TimeChart { title, from: 0, to, series, least_top: 10.0, limit: None, bands },
+    );
 }
 
 /// With an autoscaler, the workers stand beside the backlog, or take its place in a narrow picture.
@@ -38,18 +54,29 @@ pub fn draw_over_time(sketch: &mut Sketch, world: &World, at: Micros, layout: &L
 }
 
 fn draw_backlog(sketch: &mut Sketch, world: &World, at: Micros, area: Area) {
-    let lines =
-        Vec::from_iter(world.lanes().map(|lane| (lane.channel, history(world, lane, at, |sample| sample.backlog))));
+    let lines = Vec::from_iter(
+        world.lanes().map(|lane| (lane.channel, history(world, lane, at, |sample| sample.backlog))),
+    );
     let series = Vec::from_iter(lines.iter().zip([Token::Blue, Token::Green, Token::Gold]).map(
-        |((channel, values), colour)| Series { label: channel.noun(), colour, is_filled: lines.len() == 1, values },
+        |((channel, values), colour)| Series {
+            label: channel.noun(),
+            colour,
+            is_filled: lines.len() == 1,
+            values,
+        },
     ));
-    let bands =
-        Vec::from_iter(world.outages.iter().map(|&(from, until)| Band { from, until: at.min(until), label: "down" }));
+    let bands = Vec::from_iter(world.outages.iter().map(|&(from, until)| Band {
+        from,
+        until: at.min(until),
+        label: "down",
+    }));
     draw_chart(sketch, area, at, "batches that wait", &series, &bands);
 }
 
 fn draw_workers(sketch: &mut Sketch, world: &World, at: Micros, area: Area) {
-    let Some(lane) = world.lanes().find(|lane| world.settings.audience(lane.channel) > 0) else { return };
+    let Some(lane) = world.lanes().find(|lane| world.settings.audience(lane.channel) > 0) else {
+        return;
+    };
     let all = history(world, lane, at, |sample| sample.workers);
     let busy = history(world, lane, at, |sample| sample.busy);
     let series = [
@@ -70,13 +97,18 @@ pub fn draw_funnel(sketch: &mut Sketch, world: &World, area: Area) {
         ("delivered", funnel.delivered, 180),
         ("opened", funnel.opened, 255),
     ];
-    let tracks = [Track::fixed(NAMES_WIDTH * sketch.em), Track::rest(), Track::fixed(FIGURES_WIDTH * sketch.em)];
+    let tracks = [
+        Track::fixed(NAMES_WIDTH * sketch.em),
+        Track::rest(),
+        Track::fixed(FIGURES_WIDTH * sketch.em),
+    ];
     let [names, bars, figures] = area.columns(sketch.space.small, tracks);
     for (index, (name, messages, alpha)) in stages.into_iter().enumerate() {
         let row = area.row(index, stages.len());
         sketch.label(Text::name(name).small(), Place::left_in(names.in_row(row)));
         sketch.label(amount("", messages, ""), Place::right_in(figures.in_row(row)));
-        let bar = bars.in_row(row).narrowed_to(bars.w * messages as f32 / funnel.queued.max(1) as f32);
+        let bar =
+            bars.in_row(row).narrowed_to(bars.w * messages as f32 / funnel.queued.max(1) as f32);
         let style = Style::filled(Ink::with_alpha(Token::Blue, alpha));
         sketch.rect(bar.padded(0.0, sketch.space.tiny), CELL_CORNER * sketch.em, style);
     }

@@ -79,27 +79,36 @@ impl Layout {
         let focus = match (wants(Extra::Line), wants(Extra::Tries)) {
             (true, _) => Focus::Line,
             (_, true) => Focus::Tries,
-            _ if wants(Extra::Backoff) && world.settings.wait == Wait::Exponential && !world.outages.is_empty() => {
+            _ if wants(Extra::Backoff)
+                && world.settings.wait == Wait::Exponential
+                && !world.outages.is_empty() =>
+            {
                 Focus::Backoff
             }
             _ => Focus::All,
         };
         let has_campaign = world.settings.has_campaign();
-        let strip =
-            |part| Track::share(0.36).at_least(LOWEST_STRIP * em).optional().only_if(has_campaign && wants(part));
-        let tracks = [Track::rest().at_least(FULL_LANE * em), strip(Extra::Backlog), strip(Extra::Funnel)];
+        let strip = |part| {
+            Track::share(0.36)
+                .at_least(LOWEST_STRIP * em)
+                .optional()
+                .only_if(has_campaign && wants(part))
+        };
+        let tracks =
+            [Track::rest().at_least(FULL_LANE * em), strip(Extra::Backlog), strip(Extra::Funnel)];
         let [main, backlog, funnel] = sketch.stage().rows(space.medium, tracks);
         let is_tight = sketch.size == Size::Phone && !(backlog.is_empty() && funnel.is_empty());
         let has_phone = !wants(Extra::NoPhone) && !is_tight;
         let width = (PHONE_ASPECT * main.h).min(main.w / 3.0).max(NARROWEST_PHONE * em);
-        let [left, phone] = main.columns(space.huge, [Track::rest(), Track::fixed(width).only_if(has_phone)]);
+        let [left, phone] =
+            main.columns(space.huge, [Track::rest(), Track::fixed(width).only_if(has_phone)]);
         let lines = if has_phone { 2 } else { 1 };
         let [note, lanes] = left.rows(space.large, [sketch.note_row(lines), Track::rest()]);
         let rows = lanes.grid(1, world.lanes().count(), space.small);
         let mut layout = Layout { focus, note, lanes: Vec::new(), phone, backlog, funnel };
         for (lane, row) in world.lanes().zip(rows.cells()) {
-            let has_retry_trays =
-                matches!(focus, Focus::All | Focus::Backoff) && (wants(Extra::Trays) || has_trouble(world, lane));
+            let has_retry_trays = matches!(focus, Focus::All | Focus::Backoff)
+                && (wants(Extra::Trays) || has_trouble(world, lane));
             layout.lanes.push(Places::of(sketch, world, lane, row, &layout, has_retry_trays));
         }
         layout
@@ -107,12 +116,21 @@ impl Layout {
 }
 
 impl Places {
-    fn of(sketch: &Sketch, world: &World, lane: &Lane, area: Area, layout: &Layout, has_retry_trays: bool) -> Places {
+    fn of(
+        sketch: &Sketch,
+        world: &World,
+        lane: &Lane,
+        area: Area,
+        layout: &Layout,
+        has_retry_trays: bool,
+    ) -> Places {
         let Sketch { em, space, .. } = *sketch;
         let settings = &world.settings;
         let is_full = area.h >= FULL_LANE * em;
-        let has_trays = is_full && (has_retry_trays || has_dead_tokens(world, lane) || checks_opt_outs(world, lane));
-        let [body, trays] = area.rows(space.large, [Track::rest(), Track::share(0.36).only_if(has_trays)]);
+        let has_trays = is_full
+            && (has_retry_trays || has_dead_tokens(world, lane) || checks_opt_outs(world, lane));
+        let [body, trays] =
+            area.rows(space.large, [Track::rest(), Track::share(0.36).only_if(has_trays)]);
         let holds_queue = is_full && lane.channel == Channel::Sms;
         let side = Track::share(if holds_queue {
             1.3
@@ -122,27 +140,53 @@ impl Places {
             0.27
         });
         let calls = Track::share(0.8).only_if(layout.focus == Focus::All);
-        let [queues, calls, side] = body.columns(0.0, [Track::rest(), calls, side.at_least(NARROWEST_PROVIDER * em)]);
+        let [queues, calls, side] =
+            body.columns(0.0, [Track::rest(), calls, side.at_least(NARROWEST_PROVIDER * em)]);
         let has_crowd = !layout.phone.is_empty() && !holds_queue && settings.has_campaign();
         let crowd = Track::share(0.85).at_least(LOWEST_CROWD * em).optional().only_if(has_crowd);
-        let [provider, crowd] =
-            side.rows(space.huge, [Track::rest().at_least((PROVIDER_OVER_CROWD * em).min(side.h)), crowd]);
+        let [provider, crowd] = side.rows(
+            space.huge,
+            [Track::rest().at_least((PROVIDER_OVER_CROWD * em).min(side.h)), crowd],
+        );
 
-        let has_priority = settings.has_priority && settings.codes == lane.channel && !layout.phone.is_empty();
+        let has_priority =
+            settings.has_priority && settings.codes == lane.channel && !layout.phone.is_empty();
         let has_cap = is_full && lane.channel == Channel::Push && world.cap.is_some();
         let tracks = [
-            Track::share(0.16).at_least(em).at_most(HIGHEST_PRIORITY_LANE * em).only_if(has_priority),
+            Track::share(0.16)
+                .at_least(em)
+                .at_most(HIGHEST_PRIORITY_LANE * em)
+                .only_if(has_priority),
             sketch.lines(1).only_if(is_full && lane.pacer.is_some()),
             Track::rest(),
-            Track::share(if settings.push > 0 { 0.7 } else { 1.6 }).at_least(LOWEST_CAP * em).only_if(has_cap),
+            Track::share(if settings.push > 0 { 0.7 } else { 1.6 })
+                .at_least(LOWEST_CAP * em)
+                .only_if(has_cap),
             sketch.lines(1),
         ];
-        let [priority, pacer, queue, cap, foot] = queues.split_top(space.large).1.rows(space.tiny, tracks);
+        let [priority, pacer, queue, cap, foot] =
+            queues.split_top(space.large).1.rows(space.tiny, tracks);
         let foot = Area { w: side.x - foot.x - space.small, ..foot };
-        let calls = Area { x: queues.right(), h: provider.h.min(foot.y - side.y), ..calls.in_row(provider) };
+        let calls = Area {
+            x: queues.right(),
+            h: provider.h.min(foot.y - side.y),
+            ..calls.in_row(provider)
+        };
         let workers = calls.split_left(calls.w / 10.0).1.left_part(calls.w / 3.0);
         let fork = calls.left_middle();
-        Places { cap, priority, pacer, queue, foot, fork, workers, provider, crowd, trays, has_retry_trays }
+        Places {
+            cap,
+            priority,
+            pacer,
+            queue,
+            foot,
+            fork,
+            workers,
+            provider,
+            crowd,
+            trays,
+            has_retry_trays,
+        }
     }
 
     /// The seat of one of several workers, which are as large as the room allows.
@@ -154,8 +198,10 @@ impl Places {
         const MOST_COLUMNS: usize = 6;
         let grid = |columns: usize| self.workers.grid(columns, count.div_ceil(columns), 0.0);
         let size = |columns: usize| grid(columns).cell(0).shorter_side();
-        let is_better = |columns, best| size(columns) > size(best) && size(best) < LARGE_ENOUGH * em;
-        let columns = (2..=MOST_COLUMNS).fold(1, |best, columns| if is_better(columns, best) { columns } else { best });
+        let is_better =
+            |columns, best| size(columns) > size(best) && size(best) < LARGE_ENOUGH * em;
+        let columns = (2..=MOST_COLUMNS)
+            .fold(1, |best, columns| if is_better(columns, best) { columns } else { best });
         let cell = grid(columns).cell(index);
         let track = cell.row(index % columns, columns);
         let from = self.workers.in_row(track).right_middle();

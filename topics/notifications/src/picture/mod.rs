@@ -1,4 +1,5 @@
-//! The picture: for each channel a winding queue, its workers and its provider, and the phone of user A.
+//! The picture: for each channel a winding queue, its workers and its provider, and the phone of
+//! user A.
 
 mod calls;
 mod charts;
@@ -81,14 +82,21 @@ impl Drawing for World {
 pub fn short(messages: u64) -> String {
     match messages {
         0..10_000 => decimal::grouped(messages as i64),
-        10_000..1_000_000 => decimal::trimmed(messages as f64 / 1e3, u32::from(messages < 100_000)) + "\u{a0}k",
-        _ => decimal::trimmed(messages as f64 / 1e6, 1 + u32::from(messages < 10_000_000)) + "\u{a0}M",
+        10_000..1_000_000 => {
+            decimal::trimmed(messages as f64 / 1e3, u32::from(messages < 100_000)) + "\u{a0}k"
+        }
+        _ => {
+            decimal::trimmed(messages as f64 / 1e6, 1 + u32::from(messages < 10_000_000))
+                + "\u{a0}M"
+        }
     }
 }
 
 /// A number of messages between two words: in full, or else in few characters.
 fn amount(before: &str, messages: u64, after: &str) -> Text {
-    Text::new(&[before, &number(messages), after].concat()).or(&[before, &short(messages), after].concat()).small()
+    Text::new(&[before, &number(messages), after].concat())
+        .or(&[before, &short(messages), after].concat())
+        .small()
 }
 
 /// The words of a message, whose pill would cover too much of a phone's picture with the long ones.
@@ -125,12 +133,18 @@ fn draw_job(sketch: &mut Sketch, at: Point, job: Job) {
 fn draw_code(sketch: &mut Sketch, at: Point, height: f32, look: Look) {
     let card = sketch.inside(Area::around(at, 1.4 * height, height));
     sketch.card(card, height / 5.0, look);
-    sketch.key(card.middle(), height, if matches!(look, Look::Solid(_)) { Token::Card } else { look.colour() });
+    sketch.key(
+        card.middle(),
+        height,
+        if matches!(look, Look::Solid(_)) { Token::Card } else { look.colour() },
+    );
 }
 
-/// Adds the sign of offers to a path: a price tag with a hole, which points at `ahead` and nearly reaches it.
+/// Adds the sign of offers to a path: a price tag with a hole, which points at `ahead` and nearly
+/// reaches it.
 fn with_tag(mut path: Path, middle: Point, ahead: Point) -> Path {
-    const OUTLINE: &[(f32, f32)] = &[(0.86, 0.0), (0.36, 0.54), (-0.78, 0.54), (-0.78, -0.54), (0.36, -0.54)];
+    const OUTLINE: &[(f32, f32)] =
+        &[(0.86, 0.0), (0.36, 0.54), (-0.78, 0.54), (-0.78, -0.54), (0.36, -0.54)];
     const HOLE: &[(f32, f32)] = &[(0.5, 0.0), (0.34, -0.16), (0.18, 0.0), (0.34, 0.16)];
     let (x, y) = (ahead.x - middle.x, ahead.y - middle.y);
     for corners in [OUTLINE, HOLE] {

@@ -32,9 +32,12 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, layout: &Layout, fro
     let awaited = world.code.filter(|code| code.arrived.is_none());
     let note = about_action(world, lane, at);
     let note = note.or_else(|| about_code(world, lane, awaited?, at));
-    let note =
-        note.or_else(|| about_card(world, at)).or_else(|| world.lanes().find_map(|lane| about_lane(world, lane, at)));
-    let Some((words, about)) = note.or_else(|| about_armed_loss(world)).or_else(|| about_campaign(world)) else {
+    let note = note
+        .or_else(|| about_card(world, at))
+        .or_else(|| world.lanes().find_map(|lane| about_lane(world, lane, at)));
+    let Some((words, about)) =
+        note.or_else(|| about_armed_loss(world)).or_else(|| about_campaign(world))
+    else {
         return;
     };
     // A line is drawn only where it crosses nothing.
@@ -45,7 +48,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, layout: &Layout, fro
         }
         (About::Queue, [places]) if places.priority.is_empty() => front,
         (About::Phone, [places]) if !layout.phone.is_empty() => {
-            // This line passes between the provider and the phone, and turns to the banner above their arrow.
+            // This line passes between the provider and the phone, and turns to the banner above
+            // their arrow.
             let turn = outlet(sketch, places, layout.phone).moved(sketch.space.medium, -sketch.em);
             let start = layout.note.bottom_left().down(THICK);
             let corner = Point { x: turn.x, ..start };
@@ -75,7 +79,8 @@ fn about_action(world: &World, lane: &Lane, at: Micros) -> Option<(String, About
         Action::Outage(_) => return about_lane(world, lane, at),
         Action::Code => {
             let code = world.code.filter(|code| code.arrived.is_none())?;
-            return about_code(world, lane, code, at).or(Some(("The code is on its way.".into(), About::Lane)));
+            return about_code(world, lane, code, at)
+                .or(Some(("The code is on its way.".into(), About::Lane)));
         }
         Action::Likes(_) if has_new_card || world.cap.is_some() => return None,
         Action::Likes(_) => "The likes join the end of the push queue.",
@@ -94,20 +99,29 @@ fn about_armed_loss(world: &World) -> Option<(String, About)> {
 }
 
 fn about_code(world: &World, lane: &Lane, code: Code, at: Micros) -> Option<(String, About)> {
-    let ahead = |jobs: &mut dyn Iterator<Item = u32>| lane.messages_in(jobs.take_while(|id| *id != code.job));
-    let answer = lane.calls.iter().flatten().find(|call| call.job == code.job).and_then(|call| call.answer);
+    let ahead = |jobs: &mut dyn Iterator<Item = u32>| {
+        lane.messages_in(jobs.take_while(|id| *id != code.job))
+    };
+    let answer =
+        lane.calls.iter().flatten().find(|call| call.job == code.job).and_then(|call| call.answer);
     let retry = world.agenda.iter().find(|(_, due)| **due == Due::Retry(lane.channel, code.job));
     Some(if lane.waiting().any(|id| id == code.job) {
         let codes = lane.waiting().filter(|id| lane.job(*id).content == Content::Code).count();
         match ahead(&mut lane.waiting()) {
-            _ if codes > 1 => (format!("{codes} codes now wait. The new one is the last."), About::Queue),
+            _ if codes > 1 => {
+                (format!("{codes} codes now wait. The new one is the last."), About::Queue)
+            }
             0 => ("The code is next, when a worker is free.".into(), About::Lane),
             1 => ("One message stands before the code.".into(), About::Queue),
             messages => (number(messages) + " messages stand before the code.", About::Queue),
         }
-    } else if lane.at_provider.front().is_some_and(|id| *id != code.job) && lane.at_provider.contains(&code.job) {
+    } else if lane.at_provider.front().is_some_and(|id| *id != code.job)
+        && lane.at_provider.contains(&code.job)
+    {
         ("The code waits in the provider’s own queue.".into(), About::Provider)
-    } else if matches!(answer, Some(Answer::Throttled(_))) || (retry.is_some() && at < lane.throttled_until) {
+    } else if matches!(answer, Some(Answer::Throttled(_)))
+        || (retry.is_some() && at < lane.throttled_until)
+    {
         ("No quota is left, not even for the code.".into(), About::Provider)
     } else if let Some((due, _)) = retry {
         (["The code is retried in ", &time_until(due, at), "."].concat(), About::Lane)
@@ -125,8 +139,12 @@ fn about_card(world: &World, at: Micros) -> Option<(String, About)> {
         (Some(Flaw::Duplicate), _) => "The retry has sent it a second time.".into(),
         (Some(Flaw::Hidden), _) => "The app knows the id, and hides this copy.".into(),
         (Some(Flaw::Unwanted), _) => "This offer was queued before the opt-out.".into(),
-        (_, Content::Code) if world.is_unconfirmed(card) => "The code is here, but the worker does not know.".into(),
-        (_, Content::Code) if world.code.is_some_and(|code| code.job == card.job && code.was_refused) => {
+        (_, Content::Code) if world.is_unconfirmed(card) => {
+            "The code is here, but the worker does not know.".into()
+        }
+        (_, Content::Code)
+            if world.code.is_some_and(|code| code.job == card.job && code.was_refused) =>
+        {
             ["Refused at first, the code took ", &whole_seconds(card.took), "."].concat()
         }
         (Some(Flaw::Late), _) if world.code.is_some_and(|code| code.behind_in_queue > 0) => {
@@ -137,7 +155,11 @@ fn about_card(world: &World, at: Micros) -> Option<(String, About)> {
         }
         (_, Content::Code) => ["The code took ", &whole_seconds(card.took), "."].concat(),
         (_, Content::Likes(_)) => {
-            format!("{} so far, {}.", count(world.likes as usize, "like"), count(world.shown(), "notification"))
+            format!(
+                "{} so far, {}.",
+                count(world.likes as usize, "like"),
+                count(world.shown(), "notification")
+            )
         }
         (_, Content::Offer) => return None,
     };
@@ -149,7 +171,10 @@ fn about_lane(world: &World, lane: &Lane, at: Micros) -> Option<(String, About)>
     if lane.is_down(at) {
         Some((format!("The {noun} provider is down: every call fails."), About::Provider))
     } else if lane.channel == Channel::Push && at < lane.throttled_until {
-        Some((["Too fast! New quota comes in ", &time_until(lane.throttled_until, at), "."].concat(), About::Provider))
+        Some((
+            ["Too fast! New quota comes in ", &time_until(lane.throttled_until, at), "."].concat(),
+            About::Provider,
+        ))
     } else if lane.at_provider.len() > lane.waiting().len().max(lane.workers as usize) {
         Some(("The backlog has moved to the provider.".into(), About::Provider))
     } else if lane.tally.withdrawn > 0 && world.has_opted_out {
@@ -157,7 +182,10 @@ fn about_lane(world: &World, lane: &Lane, at: Micros) -> Option<(String, About)>
     } else if lane.tally.lost > 0 {
         Some((["Given up and never sent: ", &number(lane.tally.lost), "."].concat(), About::Lane))
     } else if lane.tally.duplicates > 0 && !world.hides_duplicates(lane.channel) {
-        Some((["Duplicates from retries: ", &number(lane.tally.duplicates), "."].concat(), About::Lane))
+        Some((
+            ["Duplicates from retries: ", &number(lane.tally.duplicates), "."].concat(),
+            About::Lane,
+        ))
     } else if lane.workers > world.settings.workers {
         let busy = lane.calls.iter().flatten().count();
         let words = match about_campaign(world) {
@@ -173,5 +201,8 @@ fn about_lane(world: &World, lane: &Lane, at: Micros) -> Option<(String, About)>
 fn about_campaign(world: &World) -> Option<(String, About)> {
     let campaign = world.campaign?;
     let minutes = (campaign.ended? - campaign.began) as f64 / (60 * SECOND) as f64;
-    Some((["The campaign took ", &sim::decimal::fixed(minutes, 1), "\u{a0}min."].concat(), About::Lane))
+    Some((
+        ["The campaign took ", &sim::decimal::fixed(minutes, 1), "\u{a0}min."].concat(),
+        About::Lane,
+    ))
 }

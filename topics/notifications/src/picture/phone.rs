@@ -8,7 +8,9 @@ use crate::world::{CODE_DEADLINE, Card, Content, Due, Flaw, LAST_MILE, Lane, Thi
 use draw::motion::between;
 use draw::scene::{Ink, Token};
 use sim::{Micros, SECOND, decimal};
-use sketch::sizes::{CARD_CORNER, CELL_CORNER, HAIRLINE, LINE_HEIGHT, MARK_ARM, MEDIUM, PILL_HEIGHT, THICK};
+use sketch::sizes::{
+    CARD_CORNER, CELL_CORNER, HAIRLINE, LINE_HEIGHT, MARK_ARM, MEDIUM, PILL_HEIGHT, THICK,
+};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIRE};
 
 const LOWEST_BANNER: Em = Em(2.3);
@@ -28,14 +30,25 @@ pub fn outlet(sketch: &Sketch, places: &Places, phone: Area) -> Point {
 }
 
 /// Draws the ways from a provider to the phones, and what is on them.
-pub fn draw_last_mile(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places: &Places, phone: Area) {
+pub fn draw_last_mile(
+    sketch: &mut Sketch,
+    world: &World,
+    lane: &Lane,
+    at: Micros,
+    places: &Places,
+    phone: Area,
+) {
     if phone.is_empty() {
         return;
     }
     let from = outlet(sketch, places, phone);
     let to = Point { x: phone.x, ..from };
     let latest = world.cards.last().filter(|card| card.channel == lane.channel);
-    sketch.arrow(from, to, latest.map_or(Style::line(WIRE, MEDIUM), |card| Style::line(colour(card.content), THICK)));
+    sketch.arrow(
+        from,
+        to,
+        latest.map_or(Style::line(WIRE, MEDIUM), |card| Style::line(colour(card.content), THICK)),
+    );
     for (arrives, due) in world.agenda.iter().take_while(|(due_at, _)| *due_at <= at + LAST_MILE) {
         if let Due::Arrive(channel, id) = *due
             && channel == lane.channel
@@ -104,12 +117,20 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, phone: Area) {
     sketch.hit_area(phone, Thing::Phone.subject(), &Thing::Phone.name());
     sketch.rect(phone, corner, Style::filled(Token::Night).outlined(Token::Soft, HAIRLINE));
     sketch.rect(screen, 0.8 * corner, Style::filled(WALLPAPER));
-    sketch.path(&Path::in_area(screen.split_bottom(corner).0, &HILLS).close(), Style::filled(WALLPAPER));
-    let tracks = [Track::share(0.04), Track::share(0.18), Track::rest(), Track::fixed(PILL_HEIGHT * em)];
-    let [notch, clock, list, button] = screen.padded(space.small, space.medium).rows(space.small, tracks);
+    sketch.path(
+        &Path::in_area(screen.split_bottom(corner).0, &HILLS).close(),
+        Style::filled(WALLPAPER),
+    );
+    let tracks =
+        [Track::share(0.04), Track::share(0.18), Track::rest(), Track::fixed(PILL_HEIGHT * em)];
+    let [notch, clock, list, button] =
+        screen.padded(space.small, space.medium).rows(space.small, tracks);
     sketch.rect(notch.column(1, 3), em, Style::filled(Token::Night));
     let time = Text::new(if world.has_opted_out { "opted out" } else { "9:41" }).ink(Token::Sky);
-    sketch.label(time.scaled(CLOCK_SHARE * clock.h / em).shrinking().optional(), Place::inside(clock));
+    sketch.label(
+        time.scaled(CLOCK_SHARE * clock.h / em).shrinking().optional(),
+        Place::inside(clock),
+    );
     let button = button.padded(corner, 0.0);
     sketch.handle(button, "Ask for a login code", &Action::Code);
     sketch.pill(button, Look::Plain, Text::new("Log in"));
@@ -128,18 +149,29 @@ fn draw_banner(sketch: &mut Sketch, area: Area, banner: Banner) {
     sketch.card(area, CARD_CORNER * sketch.em, banner.look);
     let inner = area.inset(sketch.space.small);
     let is_wide = area.w > SIGN_BESIDE * sketch.em;
-    let (sign, words) =
-        if is_wide { inner.split_left(inner.w / 3.0) } else { inner.split_bottom(WORDS_HEIGHT * sketch.em) };
+    let (sign, words) = if is_wide {
+        inner.split_left(inner.w / 3.0)
+    } else {
+        inner.split_bottom(WORDS_HEIGHT * sketch.em)
+    };
     let sign = sign.fitted(1.4).scaled(0.8);
-    let look = if matches!(banner.look, Look::Ghost(_)) { banner.look } else { Look::Solid(colour(banner.content)) };
+    let look = if matches!(banner.look, Look::Ghost(_)) {
+        banner.look
+    } else {
+        Look::Solid(colour(banner.content))
+    };
     match banner.content {
         _ if sign.w < sketch.em => {}
         Content::Code => draw_code(sketch, sign.middle(), sign.h, look),
-        Content::Offer => sketch.path(&with_tag(Path::default(), sign.middle(), sign.right_middle()), look.style()),
+        Content::Offer => sketch
+            .path(&with_tag(Path::default(), sign.middle(), sign.right_middle()), look.style()),
         Content::Likes(_) => sketch.heart(sign.middle(), sign.h / 2.0),
     }
     let title = banner.title.scaled(LARGEST_TITLE).ink(banner.look.text());
-    sketch.label(title.over(Text::new(&banner.detail).small().optional()).shrinking(), Place::inside(words));
+    sketch.label(
+        title.over(Text::new(&banner.detail).small().optional()).shrinking(),
+        Place::inside(words),
+    );
 }
 
 fn draw_crowd(sketch: &mut Sketch, world: &World, area: Area) {
@@ -148,12 +180,15 @@ fn draw_crowd(sketch: &mut Sketch, world: &World, area: Area) {
     const PHONE_ASPECT: f32 = 0.6;
     let (room, caption) = area.split_bottom(LINE_HEIGHT * sketch.em);
     let (users, reached) = world.reach();
-    let phones =
-        |messages: u64| (messages * (COLUMNS * ROWS) as u64 + users / 2).checked_div(users).unwrap_or(0) as usize;
+    let phones = |messages: u64| {
+        (messages * (COLUMNS * ROWS) as u64 + users / 2).checked_div(users).unwrap_or(0) as usize
+    };
     let twice = shown_duplicates(world);
     let lit = phones(reached);
     let doubled = phones(twice);
-    for (index, cell) in room.padded(0.0, THICK).grid(COLUMNS, ROWS, sketch.space.small).cells().enumerate() {
+    for (index, cell) in
+        room.padded(0.0, THICK).grid(COLUMNS, ROWS, sketch.space.small).cells().enumerate()
+    {
         let hue = if index + doubled < lit { Token::Blue } else { Token::Red };
         let phone = cell.fitted(PHONE_ASPECT);
         sketch.rect(phone, CELL_CORNER * sketch.em, Style::line(WIRE, HAIRLINE));

@@ -42,7 +42,8 @@ pub const ESTIMATE: Estimate = Estimate {
 /// The explainer of queues, with a burst that stands for the campaign.
 pub fn queue_door(settings: &Settings) -> String {
     let priority = if settings.has_priority { "&urgent=20" } else { "" };
-    ["#/queues?rev=5&rate=2&arrivals=steady&service=constant", priority, "&do=2s:burst(20)&t=2"].concat()
+    ["#/queues?rev=5&rate=2&arrivals=steady&service=constant", priority, "&do=2s:burst(20)&t=2"]
+        .concat()
 }
 
 pub fn retries_door(settings: &Settings) -> String {
@@ -70,9 +71,13 @@ pub fn plan(world: &World, at: Micros) -> Plan {
     let opt_outs = if world.has_opted_out { "A opted out" } else { "opt-outs" };
     let contacts = map.add(Block::new(Sign::Database, "Contacts", opt_outs));
     map.join(senders, contacts, 0.0);
-    let providers = Vec::from_iter(world.lanes().map(|lane| add_lane(&mut map, world, lane, at, contacts)));
+    let providers =
+        Vec::from_iter(world.lanes().map(|lane| add_lane(&mut map, world, lane, at, contacts)));
     let sent = short(world.total(|tally| tally.sent)) + " sent";
-    let phones = map.add(Block { subject: Some(Thing::Phone.subject()), ..Block::new(Sign::Phone, "Phones", &sent) });
+    let phones = map.add(Block {
+        subject: Some(Thing::Phone.subject()),
+        ..Block::new(Sign::Phone, "Phones", &sent)
+    });
     providers.into_iter().for_each(|(provider, rate)| map.join(provider, phones, rate));
     Plan { brief: &BRIEF, estimate: &ESTIMATE, map }
 }
@@ -82,7 +87,8 @@ fn add_lane(map: &mut Map, world: &World, lane: &Lane, at: Micros, source: usize
     let channel = lane.channel;
     let settings = &world.settings;
     let calls = || lane.calls.iter().flatten();
-    let rate = lane.messages_in(calls().map(|call| call.job)) as f64 * SECOND as f64 / settings.call.micros() as f64;
+    let rate = lane.messages_in(calls().map(|call| call.job)) as f64 * SECOND as f64
+        / settings.call.micros() as f64;
     let queue = map.add(Block {
         look: Look::Tinted(Token::Blue),
         door: Some(queue_door(settings)),

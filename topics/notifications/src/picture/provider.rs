@@ -20,9 +20,16 @@ pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places:
     let is_down = lane.is_down(at);
     sketch.hit_area(area, thing.subject(), &thing.name());
     let plain = Style::filled(Token::Card).outlined(Token::Soft, MEDIUM);
-    sketch.rect(area, CARD_CORNER * sketch.em, if is_down { Look::Tinted(Token::Red).style() } else { plain });
+    sketch.rect(
+        area,
+        CARD_CORNER * sketch.em,
+        if is_down { Look::Tinted(Token::Red).style() } else { plain },
+    );
     let has_store = is_down || world.settings.has_campaign();
-    let mast = Track::share(0.5).at_least(LOWEST_MAST * sketch.em).at_most(HIGHEST_MAST * sketch.em).optional();
+    let mast = Track::share(0.5)
+        .at_least(LOWEST_MAST * sketch.em)
+        .at_most(HIGHEST_MAST * sketch.em)
+        .optional();
     let store = Track::rest().at_least(sketch.em).only_if(has_store);
     let tracks = [mast, sketch.lines(1), store, sketch.lines(1).only_if(has_store)];
     let [mast, name, store, state] = area.padded(THIN, sketch.space.medium).rows(0.0, tracks);
@@ -32,10 +39,20 @@ pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places:
     let title = if world.lanes().count() > 1 { lane.channel.noun() } else { "Provider" };
     sketch.label(Text::name(title).small(), Place::inside(name));
     if lane.channel == world.settings.codes {
-        sketch.handle(if has_store { store } else { name }, "Stop the provider", &Action::Outage(60));
+        sketch.handle(
+            if has_store { store } else { name },
+            "Stop the provider",
+            &Action::Outage(60),
+        );
     }
     if has_store {
-        let words = draw_store(sketch, world, lane, at, store.padded(sketch.space.medium, sketch.space.tiny));
+        let words = draw_store(
+            sketch,
+            world,
+            lane,
+            at,
+            store.padded(sketch.space.medium, sketch.space.tiny),
+        );
         sketch.label(words.small(), Place::inside(state));
     }
 }
@@ -48,7 +65,10 @@ fn draw_mast(sketch: &mut Sketch, area: Area) {
     sketch.path(&Path::in_area(area, &FRAME), style);
     sketch.circle(top, 0.07 * area.w, Style::filled(Token::Soft));
     for (radius, turn) in [(0.2, 0.13), (0.34, 0.13), (0.2, 0.63), (0.34, 0.63)] {
-        sketch.path(&Path::default().arc(Area::of_disc(top, radius * area.w), turn, turn + 0.24), style);
+        sketch.path(
+            &Path::default().arc(Area::of_disc(top, radius * area.w), turn, turn + 0.24),
+            style,
+        );
     }
 }
 
@@ -60,7 +80,8 @@ fn draw_store(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, area:
     }
     if lane.channel == Channel::Sms {
         let trail = world.late_code(lane.channel).map_or(0, |code| code.behind_at_provider);
-        Line { jobs: lane.at_provider.iter().copied().collect(), trail }.draw(sketch, world, lane, area);
+        Line { jobs: lane.at_provider.iter().copied().collect(), trail }
+            .draw(sketch, world, lane, area);
         return amount("", lane.messages_in(lane.at_provider.iter().copied()), " waiting")
             .or("queue")
             .bold()
@@ -73,12 +94,14 @@ fn draw_store(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, area:
     }
 }
 
-/// A token for each batch that the provider would accept, and an empty place for each that is used up.
+/// A token for each batch that the provider would accept, and an empty place for each that is used
+/// up.
 fn draw_quota(sketch: &mut Sketch, lane: &Lane, at: Micros, area: Area) {
     const LARGEST_TOKEN: Em = Em(1.2);
     let capacity = (lane.provider.capacity() / lane.channel.limit()) as usize;
     let left = lane.provider.room(at).div_ceil(lane.channel.limit()) as usize;
-    for (count, ink) in [(capacity, Token::Line.into()), (left, Ink::with_alpha(Token::Green, 170))] {
+    for (count, ink) in [(capacity, Token::Line.into()), (left, Ink::with_alpha(Token::Green, 170))]
+    {
         sketch.pile(area, count, capacity, LARGEST_TOKEN * sketch.em, ink);
     }
 }

@@ -29,16 +29,26 @@ pub struct Line {
 impl Line {
     /// The pipe runs on to the right edge of its area.
     pub fn draw(&self, sketch: &mut Sketch, world: &World, lane: &Lane, area: Area) -> Snake {
-        let batches = (world.settings.audience(lane.channel).div_ceil(lane.batch_size) as usize).max(self.jobs.len());
+        let batches = (world.settings.audience(lane.channel).div_ceil(lane.batch_size) as usize)
+            .max(self.jobs.len());
         let room = ROOM_OF_TAG * sketch.em;
         let in_tag = batches.div_ceil(((area.w * area.h / room / room) as usize).max(1)).max(1);
         let places = batches / in_tag;
-        let snake = Snake::holding((places + 3).max(LEAST_PLACES), area.split_right(sketch.space.medium).0, sketch.em);
-        let outlet = Point { x: area.right().min(sketch.stage().right() - snake.width() / 2.0), ..snake.head() };
+        let snake = Snake::holding(
+            (places + 3).max(LEAST_PLACES),
+            area.split_right(sketch.space.medium).0,
+            sketch.em,
+        );
+        let outlet = Point {
+            x: area.right().min(sketch.stage().right() - snake.width() / 2.0),
+            ..snake.head()
+        };
         sketch.pipe(&snake.route(outlet), snake.width());
         let has_trail = self.jobs.is_empty() && self.trail > 0;
         let offers = self.jobs.iter().filter(|id| lane.job(**id).content == Content::Offer).count();
-        let tags = if has_trail { self.trail as usize } else { offers }.div_ceil(in_tag).min(snake.capacity());
+        let tags = if has_trail { self.trail as usize } else { offers }
+            .div_ceil(in_tag)
+            .min(snake.capacity());
         // The pacer stands on the first place.
         let first = usize::from(lane.pacer.is_some());
         let path = (first..first + tags)
@@ -84,15 +94,24 @@ pub fn draw(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micros, places:
         draw_pacer(
             sketch,
             world,
-            Area::of_disc(exit.left(snake.width() / 2.0 + sketch.space.medium), snake.width() / 2.0),
+            Area::of_disc(
+                exit.left(snake.width() / 2.0 + sketch.space.medium),
+                snake.width() / 2.0,
+            ),
             places.pacer,
         );
     }
-    let words = match lane.messages_in(lane.waiting().filter(|id| lane.job(*id).content != Content::Code)) {
+    let words = match lane
+        .messages_in(lane.waiting().filter(|id| lane.job(*id).content != Content::Code))
+    {
         0 if lane.waiting().len() > 0 => Text::soft("a code waits"),
         0 if trail > 0 => Text::soft("the code stood last").or("empty"),
         0 => Text::soft("our queue is empty").or("empty"),
-        messages => amount("", messages, "").then(Text::new("waiting").or("wait")).small().bold().ink(Token::Blue),
+        messages => amount("", messages, "")
+            .then(Text::new("waiting").or("wait"))
+            .small()
+            .bold()
+            .ink(Token::Blue),
     };
     sketch.label(words, Place::inside(places.queue.in_row(places.foot)));
     Point { x: places.queue.column(0, 3).right(), ..exit.up(snake.width() / 2.0) }
@@ -113,8 +132,14 @@ fn draw_priority_lane(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micro
     if let Some(code) = code_in_lane(world, at, area) {
         let is_waiting = lane.waiting().any(|id| lane.job(id).is_urgent);
         let streaks = Area::around(code.left(area.h), area.h / 2.0, area.h / 3.0).moved_into(area);
-        for (start, down) in [(0.4, 0.0), (0.0, 0.5), (0.4, 1.0)].into_iter().filter(|_| !is_waiting) {
-            sketch.line(streaks.point(start, down), streaks.point(1.0, down), Style::line(Token::Orange, THIN));
+        for (start, down) in
+            [(0.4, 0.0), (0.0, 0.5), (0.4, 1.0)].into_iter().filter(|_| !is_waiting)
+        {
+            sketch.line(
+                streaks.point(start, down),
+                streaks.point(1.0, down),
+                Style::line(Token::Orange, THIN),
+            );
         }
         draw_code(sketch, code, CODE_SHARE * area.h, Look::Solid(Token::Orange));
         name.w = (streaks.x - name.x).max(0.0);
@@ -125,8 +150,13 @@ fn draw_priority_lane(sketch: &mut Sketch, world: &World, lane: &Lane, at: Micro
 /// A dial at the queue's exit, which shows the offers' share of the quota.
 fn draw_pacer(sketch: &mut Sketch, world: &World, dial: Area, row: Area) {
     let share = world.settings.pace.0;
-    sketch.circle(dial.middle(), dial.w / 2.0 + THIN, Style::filled(Token::Card).outlined(Token::Green, THIN));
+    sketch.circle(
+        dial.middle(),
+        dial.w / 2.0 + THIN,
+        Style::filled(Token::Card).outlined(Token::Green, THIN),
+    );
     sketch.sector(dial.middle(), 0.0..0.4 * dial.w, 0.0..share as f32 / 100.0, Token::Green.into());
-    let name = Text::soft(&format!("throttle {share}%")).or("throttle").ink(Token::Green).optional();
+    let name =
+        Text::soft(&format!("throttle {share}%")).or("throttle").ink(Token::Green).optional();
     sketch.label(name, Place::right_in(row.padded(sketch.space.medium, 0.0)));
 }

@@ -32,7 +32,8 @@ impl Snake {
             let row_pitch = (area.h / most_rows as f32).min(MOST_STRETCH * row_pitch);
             Snake { area, rows: most_rows, row_pitch, pitch }
         };
-        let mut pitch = (WIDEST * em).min(area.w / 5.0).min(area.h - WALLS_PX).max(SMALLEST_PITCH_PX);
+        let mut pitch =
+            (WIDEST * em).min(area.w / 5.0).min(area.h - WALLS_PX).max(SMALLEST_PITCH_PX);
         while pitch > SMALLEST_PITCH_PX && with_pitch(pitch).capacity() < capacity {
             pitch *= 0.97;
         }
@@ -91,7 +92,8 @@ impl Snake {
 
     /// The place of the nth tag from the head, and its tip.
     pub fn place(&self, index: usize) -> [Point; 2] {
-        let [middle, ahead] = [0.0, 1.0].map(|pixels| self.point((index as f32 + 0.5) * self.pitch - pixels));
+        let [middle, ahead] =
+            [0.0, 1.0].map(|pixels| self.point((index as f32 + 0.5) * self.pitch - pixels));
         [middle, middle.on_circle(0.45 * self.pitch, middle.turn_to(ahead))]
     }
 
@@ -103,10 +105,16 @@ impl Snake {
     pub fn route(&self, outlet: Point) -> Path {
         let radius = self.row_pitch / 2.0;
         (0..self.rows).fold(Path::at(outlet), |path, row| {
-            let end = self.point(self.lead() + row as f32 * (self.straight() + self.bend()) + self.straight());
+            let end = self.point(
+                self.lead() + row as f32 * (self.straight() + self.bend()) + self.straight(),
+            );
             let path = path.line_to(end);
             let turn = if row.is_multiple_of(2) { -0.5 } else { 0.5 };
-            if row + 1 < self.rows { path.arc(Area::of_disc(end.down(radius), radius), 0.0, turn) } else { path }
+            if row + 1 < self.rows {
+                path.arc(Area::of_disc(end.down(radius), radius), 0.0, turn)
+            } else {
+                path
+            }
         })
     }
 }

@@ -1,5 +1,5 @@
-//! What is put aside: batches that wait for a retry or are given up, offers dropped after an opt-out, and likes
-//! that the cap holds back.
+//! What is put aside: batches that wait for a retry or are given up, offers dropped after an
+//! opt-out, and likes that the cap holds back.
 
 use super::layout::Places;
 use super::plan::cap_door;
@@ -27,7 +27,8 @@ pub fn has_trouble(world: &World, lane: &Lane) -> bool {
 fn outruns_limit(world: &World, lane: &Lane) -> bool {
     let settings = &world.settings;
     let workers = if settings.scale > 0 { MOST_WORKERS } else { settings.workers };
-    let is_unchecked = lane.pacer.is_none() && lane.channel != Channel::Sms && settings.audience(lane.channel) > 0;
+    let is_unchecked =
+        lane.pacer.is_none() && lane.channel != Channel::Sms && settings.audience(lane.channel) > 0;
     is_unchecked && Micros::from(workers) * SECOND > settings.call.micros()
 }
 
@@ -37,7 +38,8 @@ pub fn has_dead_tokens(world: &World, lane: &Lane) -> bool {
 
 /// Whether the workers of this lane look for A's opt-out before they send an offer.
 pub fn checks_opt_outs(world: &World, lane: &Lane) -> bool {
-    let is_checked = world.settings.consent == Consent::Sent && world.settings.audience(lane.channel) > 0;
+    let is_checked =
+        world.settings.consent == Consent::Sent && world.settings.audience(lane.channel) > 0;
     is_checked && (world.has_opted_out || lane.tally.withdrawn > 0)
 }
 
@@ -96,7 +98,8 @@ fn draw_jobs(sketch: &mut Sketch, lane: &Lane, area: Area, jobs: &[JobId], name:
     let batches = jobs.iter().filter(is_batch).count().min(MOST_IN_TRAY);
     let cells = inside_of(tray).packed(batches.max(BATCHES_IN_TRAY), 1.2, 0.0);
     let tags = cells.cells().take(batches).map(|cell| cell.fitted(1.0));
-    let path = tags.fold(Path::default(), |path, cell| with_tag(path, cell.middle(), cell.right_middle()));
+    let path =
+        tags.fold(Path::default(), |path, cell| with_tag(path, cell.middle(), cell.right_middle()));
     sketch.path(&path, Style::filled(ink));
     if let Some(id) = jobs.iter().rfind(|id| !is_batch(id)) {
         draw_job(sketch, tray.middle(), lane.job(*id));
@@ -106,7 +109,11 @@ fn draw_jobs(sketch: &mut Sketch, lane: &Lane, area: Area, jobs: &[JobId], name:
 /// The tray into which a worker drops the offer for A, and the offer's way there.
 fn draw_dropped_offer(sketch: &mut Sketch, lane: &Lane, area: Area, places: &Places) {
     let dropped = count(lane.tally.withdrawn as usize, "offer") + " dropped";
-    let tray = draw_tray(sketch, area, Text::soft(&format!("{dropped} after an opt-out")).or(&dropped).or("dropped"));
+    let tray = draw_tray(
+        sketch,
+        area,
+        Text::soft(&format!("{dropped} after an opt-out")).or(&dropped).or("dropped"),
+    );
     if lane.tally.withdrawn == 0 {
         return;
     }
@@ -128,7 +135,13 @@ fn draw_dead_tokens(sketch: &mut Sketch, world: &World, lane: &Lane, area: Area)
     let tray = draw_tray(sketch, area, caption);
     let batches = |messages: u64| (messages / u64::from(lane.batch_size)) as usize;
     let all_dead = u64::from(world.settings.push) * world.settings.dead.0 / 100;
-    sketch.pile(inside_of(tray), batches(lane.tally.dead), batches(all_dead), MARK_ARM * sketch.em, Token::Soft);
+    sketch.pile(
+        inside_of(tray),
+        batches(lane.tally.dead),
+        batches(all_dead),
+        MARK_ARM * sketch.em,
+        Token::Soft,
+    );
 }
 
 /// The cap, and under it the likes that found no seat in it.
@@ -157,7 +170,11 @@ fn draw_gate(sketch: &mut Sketch, world: &World, free: usize, gate: Area) {
     const LARGEST_SEAT: Em = Em(1.3);
     const SEAT_SHARE: f32 = 0.4;
     let seats = world.settings.cap as usize;
-    sketch.rect(gate, CARD_CORNER * sketch.em, Style::filled(Token::Card).outlined(Token::Pink, MEDIUM));
+    sketch.rect(
+        gate,
+        CARD_CORNER * sketch.em,
+        Style::filled(Token::Card).outlined(Token::Pink, MEDIUM),
+    );
     let inner = gate.inset(sketch.space.small);
     let words = format!("cap: {seats} a minute");
     let door = sketch.door_area(inner.middle(), &words);
@@ -166,15 +183,24 @@ fn draw_gate(sketch: &mut Sketch, world: &World, free: usize, gate: Area) {
         draw_door_around(sketch, head.middle(), &words, &cap_door(&world.settings));
         row
     } else {
-        let name = Text::name(&words).or(&["cap: ", &seats.to_string(), "/min"].concat()).or("cap").small();
-        let row = Track::rest().at_least((LARGEST_SEAT * sketch.em * seats as f32).max(inner.w / 3.0));
+        let name = Text::name(&words)
+            .or(&["cap: ", &seats.to_string(), "/min"].concat())
+            .or("cap")
+            .small();
+        let row =
+            Track::rest().at_least((LARGEST_SEAT * sketch.em * seats as f32).max(inner.w / 3.0));
         let [head, row] = inner.columns(0.0, [sketch.column_for(std::slice::from_ref(&name)), row]);
         sketch.label(name, Place::left_in(head.in_row(gate)));
         row
     };
     for seat in 0..seats {
         let cell = row.column(seat, seats);
-        let look = if seat + free < seats { Look::Solid(Token::Pink) } else { Look::Ghost(Token::Pink) };
-        sketch.circle(cell.middle(), (SEAT_SHARE * cell.shorter_side()).min(LARGEST_SEAT * sketch.em), look.style());
+        let look =
+            if seat + free < seats { Look::Solid(Token::Pink) } else { Look::Ghost(Token::Pink) };
+        sketch.circle(
+            cell.middle(),
+            (SEAT_SHARE * cell.shorter_side()).min(LARGEST_SEAT * sketch.em),
+            look.style(),
+        );
     }
 }

@@ -55,7 +55,8 @@ pub struct Call {
     pub answer: Option<Answer>,
 }
 
-/// Counts of messages. Each queued message ends in exactly one of `sent`, `dead`, `lost` and `withdrawn`.
+/// Counts of messages. Each queued message ends in exactly one of `sent`, `dead`, `lost` and
+/// `withdrawn`.
 #[derive(Clone, Copy, Debug, Default, Hash)]
 pub struct Tally {
     pub queued: u64,
@@ -185,12 +186,14 @@ impl Lane {
     /// Moves some messages of a job into a new one. The message for user A stays.
     pub(super) fn split_off(&mut self, id: JobId, messages: u32) -> JobId {
         let job = self.job_mut(id);
-        let dead = (u64::from(job.dead) * u64::from(messages)).div_ceil(job.messages.max(1).into()) as u32;
+        let dead =
+            (u64::from(job.dead) * u64::from(messages)).div_ceil(job.messages.max(1).into()) as u32;
         job.messages -= messages;
         job.dead -= dead;
         let part = Job { messages, dead, is_for_a: false, ..*job };
         let part = self.jobs.push(part) as JobId;
-        // A copy that waits at the provider goes on under the old id, so the new part is counted now.
+        // A copy that waits at the provider goes on under the old id, so the new part is counted
+        // now.
         if self.job(id).is_accepted && !self.job(id).has_left {
             self.count_as_sent(part);
         }

@@ -21,7 +21,8 @@ use sim::{CowVec, Micros, Queue, SECOND};
 pub const LATEST: Micros = 3_600 * SECOND;
 const SAMPLE_INTERVAL: Micros = 5 * SECOND;
 
-/// How long a run with a campaign plays on after an action: long enough for a login code to become overdue.
+/// How long a run with a campaign plays on after an action: long enough for a login code to become
+/// overdue.
 const PLAYED_AFTER_ACTION: Micros = 40 * SECOND;
 
 /// A thing in the picture.
@@ -93,7 +94,11 @@ pub struct Sample {
 
 impl Sample {
     pub fn of(lane: &Lane) -> Sample {
-        Sample { backlog: lane.backlog(), workers: lane.workers, busy: lane.calls.iter().flatten().count() as u32 }
+        Sample {
+            backlog: lane.backlog(),
+            workers: lane.workers,
+            busy: lane.calls.iter().flatten().count() as u32,
+        }
     }
 }
 
@@ -153,7 +158,13 @@ impl Simulation for World {
                 Due::Arrive(channel, job) => self.arrive(at, channel, job),
                 Due::Recover(channel) => {
                     let provider = Thing::Provider(channel);
-                    self.report(at, Tone::Plain, provider.name() + " is back", "It accepts calls again.", provider);
+                    self.report(
+                        at,
+                        Tone::Plain,
+                        provider.name() + " is back",
+                        "It accepts calls again.",
+                        provider,
+                    );
                 }
                 Due::CodeDeadline(job) => self.miss_deadline(at, job),
                 Due::Like => self.announce_likes(at, 1),
@@ -203,7 +214,13 @@ impl World {
             jitter: stream(seed, "jitter"),
         };
         let text = "Workers take messages from a queue and hand them to a provider.";
-        world.report(0, Tone::Plain, "The service has started".into(), text, Thing::Queue(settings.codes));
+        world.report(
+            0,
+            Tone::Plain,
+            "The service has started".into(),
+            text,
+            Thing::Queue(settings.codes),
+        );
         world
     }
 
@@ -225,7 +242,9 @@ impl World {
     }
 
     pub fn things(&self) -> impl Iterator<Item = Thing> {
-        let parts = |lane: &Lane| [Thing::Queue, Thing::Workers, Thing::Provider].map(|part| part(lane.channel));
+        let parts = |lane: &Lane| {
+            [Thing::Queue, Thing::Workers, Thing::Provider].map(|part| part(lane.channel))
+        };
         self.lanes().flat_map(parts).chain([Thing::Phone])
     }
 
@@ -287,7 +306,8 @@ impl World {
             }
         }
         self.record_sample(at);
-        if self.lanes.iter().any(|lane| lane.workers > self.settings.workers || lane.backlog() > 0) {
+        if self.lanes.iter().any(|lane| lane.workers > self.settings.workers || lane.backlog() > 0)
+        {
             self.wake_autoscaler(at);
         }
     }
@@ -297,14 +317,26 @@ impl World {
             self.campaign = self.campaign.map(|campaign| Campaign { ended: Some(at), ..campaign });
             self.record_sample(at);
             let text = "No offer is waiting any more.";
-            self.report(at, Tone::Plain, "The campaign has ended".into(), text, Thing::Queue(self.settings.codes));
+            self.report(
+                at,
+                Tone::Plain,
+                "The campaign has ended".into(),
+                text,
+                Thing::Queue(self.settings.codes),
+            );
         }
     }
 
     pub fn report(&mut self, at: Micros, tone: Tone, head: String, text: &str, thing: Thing) {
         // A caption that only repeats the one before it says nothing new.
         if self.events.last().is_none_or(|last| last.head != head || last.text != text) {
-            self.events.push(Event { at, head, text: text.into(), tone, subject: Some(thing.subject()) });
+            self.events.push(Event {
+                at,
+                head,
+                text: text.into(),
+                tone,
+                subject: Some(thing.subject()),
+            });
         }
     }
 }

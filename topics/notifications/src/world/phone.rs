@@ -7,9 +7,13 @@ use explainer::report::Claim;
 use explainer::words::count;
 use sim::{Micros, SECOND};
 
-pub const PROMPT: Claim =
-    Claim::new("prompt", "No login code takes longer than 30 s", "A login code took longer than 30 s");
-pub const ONCE: Claim = Claim::new("once", "Nobody sees a message twice", "Somebody saw a message twice");
+pub const PROMPT: Claim = Claim::new(
+    "prompt",
+    "No login code takes longer than 30 s",
+    "A login code took longer than 30 s",
+);
+pub const ONCE: Claim =
+    Claim::new("once", "Nobody sees a message twice", "Somebody saw a message twice");
 pub const WANTED: Claim =
     Claim::new("wanted", "No offer is sent after an opt-out", "An offer was sent after an opt-out");
 
@@ -20,7 +24,8 @@ pub struct Code {
     pub job: JobId,
     pub asked: Micros,
     pub arrived: Option<Micros>,
-    /// How many jobs were before it when it joined our queue, and when it joined that of the provider.
+    /// How many jobs were before it when it joined our queue, and when it joined that of the
+    /// provider.
     pub behind_in_queue: u32,
     pub behind_at_provider: u32,
     /// Whether the provider has refused it because of its limit.
@@ -64,7 +69,8 @@ impl World {
 
     /// The latest login code, if it has arrived too late on this channel.
     pub fn late_code(&self, channel: Channel) -> Option<Code> {
-        let is_late = |code: &Code| code.arrived.is_some_and(|arrived| arrived > code.asked + CODE_DEADLINE);
+        let is_late =
+            |code: &Code| code.arrived.is_some_and(|arrived| arrived > code.asked + CODE_DEADLINE);
         self.code.filter(is_late).filter(|_| channel == self.settings.codes)
     }
 
@@ -73,7 +79,8 @@ impl World {
         self.cards.iter().filter(|card| card.flaw != Some(Flaw::Hidden)).count()
     }
 
-    /// Whether the answer to the call that brought a notification is lost, so that a retry is to be expected.
+    /// Whether the answer to the call that brought a notification is lost, so that a retry is to be
+    /// expected.
     pub fn is_unconfirmed(&self, card: &Card) -> bool {
         let mut calls = self.lane(card.channel).calls.iter().flatten();
         calls.any(|call| call.job == card.job && call.answer == Some(Answer::ReplyLost))
@@ -82,10 +89,17 @@ impl World {
 
     pub(super) fn notice_duplicate(&mut self, at: Micros, channel: Channel) {
         if !self.hides_duplicates(channel) && self.violations.holds(ONCE) {
-            let why = "A worker has retried a call that the provider had accepted, because the response was lost.";
+            let why = "A worker has retried a call that the provider had accepted, because the \
+                       response was lost.";
             self.violations.add(ONCE, at, why.into());
             let text = "To the provider, a retry is a new message.";
-            self.report(at, Tone::Bad, "The provider sends a duplicate".into(), text, Thing::Provider(channel));
+            self.report(
+                at,
+                Tone::Bad,
+                "The provider sends a duplicate".into(),
+                text,
+                Thing::Provider(channel),
+            );
         }
     }
 
@@ -111,23 +125,39 @@ impl World {
             }
         }
         if job.is_unwanted {
-            self.violations.add(WANTED, at, "A had opted out before a worker took the offer from the queue.".into());
+            self.violations.add(
+                WANTED,
+                at,
+                "A had opted out before a worker took the offer from the queue.".into(),
+            );
         }
         let (tone, head, text) = match (flaw, job.content) {
-            (Some(Flaw::Hidden), _) => (Tone::Plain, "The app drops a duplicate", "It has seen this id before."),
-            (Some(Flaw::Duplicate), _) => {
-                (Tone::Bad, "A gets the same message again", "The worker had not heard that it was sent.")
+            (Some(Flaw::Hidden), _) => {
+                (Tone::Plain, "The app drops a duplicate", "It has seen this id before.")
             }
+            (Some(Flaw::Duplicate), _) => (
+                Tone::Bad,
+                "A gets the same message again",
+                "The worker had not heard that it was sent.",
+            ),
             (Some(Flaw::Unwanted), _) => {
                 (Tone::Bad, "A gets an offer after opting out", "It was already in the queue.")
             }
-            (Some(Flaw::Late), _) => (Tone::Bad, "The login code arrives", "It is too late to be of use."),
-            (None, Content::Code) => (Tone::Plain, "The login code arrives", "A can log in."),
-            (None, Content::Offer) => (Tone::Plain, "A gets the offer", "A is in the middle of the campaign’s list."),
-            (None, Content::Likes(1)) => (Tone::Plain, "A hears of a like", "The phone buzzes for it."),
-            (None, Content::Likes(_)) => {
-                (Tone::Plain, "A gets a digest", "It tells of all likes that the cap has held back.")
+            (Some(Flaw::Late), _) => {
+                (Tone::Bad, "The login code arrives", "It is too late to be of use.")
             }
+            (None, Content::Code) => (Tone::Plain, "The login code arrives", "A can log in."),
+            (None, Content::Offer) => {
+                (Tone::Plain, "A gets the offer", "A is in the middle of the campaign’s list.")
+            }
+            (None, Content::Likes(1)) => {
+                (Tone::Plain, "A hears of a like", "The phone buzzes for it.")
+            }
+            (None, Content::Likes(_)) => (
+                Tone::Plain,
+                "A gets a digest",
+                "It tells of all likes that the cap has held back.",
+            ),
         };
         self.report(at, tone, head.into(), text, Thing::Phone);
     }
@@ -150,8 +180,13 @@ impl World {
         self.likes += likes;
         match self.cap.as_mut().map_or(Release::Send(likes), |cap| cap.offer(at, likes)) {
             Release::Send(likes) => {
-                let job =
-                    Job { content: Content::Likes(likes), born: at, messages: 1, is_for_a: true, ..Job::default() };
+                let job = Job {
+                    content: Content::Likes(likes),
+                    born: at,
+                    messages: 1,
+                    is_for_a: true,
+                    ..Job::default()
+                };
                 self.lane_mut(Channel::Push).enqueue(job);
                 self.dispatch(at, Channel::Push);
             }
@@ -166,7 +201,13 @@ impl World {
                 );
             }
             Release::Nothing if likes > 0 => {
-                self.report(at, Tone::Warn, "The cap is reached".into(), "Further likes are dropped.", Thing::Phone);
+                self.report(
+                    at,
+                    Tone::Warn,
+                    "The cap is reached".into(),
+                    "Further likes are dropped.",
+                    Thing::Phone,
+                );
             }
             Release::Nothing => {}
         }

@@ -7,8 +7,11 @@ use explainer::Tone;
 use explainer::report::Claim;
 use sim::{Micros, SECOND};
 
-pub const KEPT: Claim =
-    Claim::new("kept", "No message is given up before it is sent", "A message was given up before it was sent");
+pub const KEPT: Claim = Claim::new(
+    "kept",
+    "No message is given up before it is sent",
+    "A message was given up before it was sent",
+);
 
 /// How long a worker waits for an answer that does not come.
 pub const TIMEOUT: Micros = 10 * SECOND;
@@ -37,12 +40,16 @@ impl World {
             let lane = self.lane_mut(channel);
             if lane.job(id).messages > 0 {
                 lane.calls[worker] = Some(Call { job: id, began: at, answer: None });
-                self.agenda.schedule(at + self.settings.call.micros() / 2, Due::Reach(channel, worker as u32));
+                self.agenda.schedule(
+                    at + self.settings.call.micros() / 2,
+                    Due::Reach(channel, worker as u32),
+                );
             }
         }
     }
 
-    /// Returns the job that is to be sent: after an opt-out, that may be the batch without the offer for user A.
+    /// Returns the job that is to be sent: after an opt-out, that may be the batch without the
+    /// offer for user A.
     fn check_consent(&mut self, at: Micros, channel: Channel, id: JobId) -> JobId {
         let job = self.lane(channel).job(id);
         if !(job.is_for_a && job.content == Content::Offer && self.has_opted_out) {
@@ -60,7 +67,13 @@ impl World {
             lane.close(job, 1);
         }
         let text = "It has looked up A’s preferences just before sending.";
-        self.report(at, Tone::Plain, "A worker drops the offer for A".into(), text, Thing::Workers(channel));
+        self.report(
+            at,
+            Tone::Plain,
+            "A worker drops the offer for A".into(),
+            text,
+            Thing::Workers(channel),
+        );
         rest
     }
 
@@ -68,13 +81,21 @@ impl World {
         let Some(call) = self.lane(channel).calls[worker as usize] else { return };
         // One draw in 200 for each percent loses the request, and another one the answer.
         let (draw, timeouts) = (u64::from(self.network.below(200)), self.settings.timeouts.0);
-        let mut answer = if draw < timeouts { Answer::RequestLost } else { self.admit(at, channel, call.job) };
-        let is_chosen =
-            answer == Answer::Accepted && self.lane(channel).job(call.job).is_for_a && self.loses_next_answer;
+        let mut answer =
+            if draw < timeouts { Answer::RequestLost } else { self.admit(at, channel, call.job) };
+        let is_chosen = answer == Answer::Accepted
+            && self.lane(channel).job(call.job).is_for_a
+            && self.loses_next_answer;
         if is_chosen {
             self.loses_next_answer = false;
             let text = "The provider has accepted the message, but the worker cannot know that.";
-            self.report(at, Tone::Warn, "The response is lost".into(), text, Thing::Workers(channel));
+            self.report(
+                at,
+                Tone::Warn,
+                "The response is lost".into(),
+                text,
+                Thing::Workers(channel),
+            );
         }
         if is_chosen || (timeouts..2 * timeouts).contains(&draw) {
             answer = Answer::ReplyLost;
@@ -90,7 +111,8 @@ impl World {
         if lane.is_down(at) {
             return Answer::Unavailable;
         }
-        // The last of a minute's quota goes to a part of the batch, so that no scrap of it is left for a login code.
+        // The last of a minute's quota goes to a part of the batch, so that no scrap of it is left
+        // for a login code.
         let (messages, room) = (lane.job(id).messages, lane.provider.room(at));
         let is_split = channel == Channel::Push && (1..messages).contains(&room);
         let refused = is_split.then(|| lane.split_off(id, messages - room));
@@ -103,16 +125,27 @@ impl World {
         lane.at_provider.push_back(id);
         let refusal = refused.map(|part| (part, lane.provider.admit(at, 1)));
         self.agenda.schedule(at + delay, Due::Leave(channel, id));
-        if let Some(code) = self.code.as_mut().filter(|code| code.job == id && channel == self.settings.codes) {
+        if let Some(code) =
+            self.code.as_mut().filter(|code| code.job == id && channel == self.settings.codes)
+        {
             code.behind_at_provider = ahead;
         }
         if let Some((part, Admission::Throttled(wait))) = refusal {
             self.await_quota(at, channel, part, at + wait);
         }
         let lane = self.lane(channel);
-        if lane.job(id).content == Content::Offer && lane.waiting().len() == 0 && ahead > 2 * lane.workers {
+        if lane.job(id).content == Content::Offer
+            && lane.waiting().len() == 0
+            && ahead > 2 * lane.workers
+        {
             let head = ["Our ", channel.noun(), " queue is empty"].concat();
-            self.report(at, Tone::Warn, head, "The offers now wait at the provider.", Thing::Provider(channel));
+            self.report(
+                at,
+                Tone::Warn,
+                head,
+                "The offers now wait at the provider.",
+                Thing::Provider(channel),
+            );
         }
         Answer::Accepted
     }
@@ -135,7 +168,9 @@ impl World {
         match call.answer {
             Some(Answer::Accepted) | None => {}
             Some(Answer::Throttled(until)) => self.await_quota(at, channel, call.job, until),
-            Some(Answer::Unavailable | Answer::RequestLost | Answer::ReplyLost) => self.fail(at, channel, call.job),
+            Some(Answer::Unavailable | Answer::RequestLost | Answer::ReplyLost) => {
+                self.fail(at, channel, call.job)
+            }
         }
         self.dispatch(at, channel);
     }
@@ -154,7 +189,13 @@ impl World {
                 code.was_refused = true;
             }
             let text = "The campaign has used up the quota. Priority counts only in our own queue.";
-            self.report(at, Tone::Bad, "The provider refuses the login code".into(), text, provider);
+            self.report(
+                at,
+                Tone::Bad,
+                "The provider refuses the login code".into(),
+                text,
+                provider,
+            );
         } else if is_first {
             let text = "It answers 429 whenever the quota of a minute is used up.";
             self.report(at, Tone::Warn, provider.name() + " refuses calls", text, provider);
@@ -164,7 +205,8 @@ impl World {
     fn fail(&mut self, at: Micros, channel: Channel, id: JobId) {
         let job = self.lane(channel).job(id);
         if job.failures < self.settings.retries {
-            let wait = self.settings.backoff().wait(BACKOFF, job.failures as u8, 0, &mut self.jitter);
+            let wait =
+                self.settings.backoff().wait(BACKOFF, job.failures as u8, 0, &mut self.jitter);
             let lane = self.lane_mut(channel);
             lane.job_mut(id).failures += 1;
             lane.retrying += 1;
@@ -179,7 +221,8 @@ impl World {
         lane.tally.lost += u64::from(job.messages);
         lane.close(job, job.messages);
         if self.violations.holds(KEPT) {
-            let why = "A worker has used up its retries, and the provider has never accepted the messages.";
+            let why = "A worker has used up its retries, and the provider has never accepted the \
+                       messages.";
             self.violations.add(KEPT, at, why.into());
             self.report(
                 at,

@@ -1,5 +1,5 @@
-//! Reed–Solomon over GF(256). The bytes at one position of all shards are values of one polynomial, so any `data` of
-//! them determine the others. The field and the points are those of zfec.
+//! Reed–Solomon over GF(256). The bytes at one position of all shards are values of one polynomial,
+//! so any `data` of them determine the others. The field and the points are those of zfec.
 
 /// x⁸ + x⁴ + x³ + x² + 1.
 const FIELD_POLYNOMIAL: u16 = 0x11d;
@@ -42,9 +42,11 @@ pub fn compute_shard(wanted: u32, known: &[(u32, &[u8])]) -> Vec<u8> {
     }
     let mut result = vec![0; known.first().map_or(0, |(_, bytes)| bytes.len())];
     for (shard, bytes) in known {
-        let others = known.iter().filter(|(other, _)| other != shard).map(|(other, _)| point(*other));
-        let log_factor =
-            |other: u8| logarithm(point(wanted) ^ other) + NONZERO_BYTES - logarithm(point(*shard) ^ other);
+        let others =
+            known.iter().filter(|(other, _)| other != shard).map(|(other, _)| point(*other));
+        let log_factor = |other: u8| {
+            logarithm(point(wanted) ^ other) + NONZERO_BYTES - logarithm(point(*shard) ^ other)
+        };
         let log_weight: usize = others.map(log_factor).sum();
         for (sum, byte) in result.iter_mut().zip(*bytes).filter(|(_, byte)| **byte != 0) {
             *sum ^= power(log_weight + logarithm(*byte));
@@ -53,7 +55,8 @@ pub fn compute_shard(wanted: u32, known: &[(u32, &[u8])]) -> Vec<u8> {
     result
 }
 
-/// How many shards hold data and parity: at most 256 in all. With one data shard, every shard is a copy.
+/// How many shards hold data and parity: at most 256 in all. With one data shard, every shard is a
+/// copy.
 #[derive(Clone, Copy, Debug, Hash)]
 pub struct Code {
     pub data: u32,
@@ -74,7 +77,8 @@ impl Code {
         (0..self.total()).map(|shard| compute_shard(shard, &known)).collect()
     }
 
-    /// The padded file, if there are enough shards. A damaged shard gives a wrong file, and no error.
+    /// The padded file, if there are enough shards. A damaged shard gives a wrong file, and no
+    /// error.
     pub fn decode(self, known: &[(u32, &[u8])]) -> Option<Vec<u8>> {
         let known = known.get(..self.data as usize)?;
         Some((0..self.data).flat_map(|shard| compute_shard(shard, known)).collect())

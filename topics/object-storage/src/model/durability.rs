@@ -20,7 +20,9 @@ impl Race {
 
     /// The hour at which too few shards are left.
     pub fn lost_at(self) -> Option<u32> {
-        let missing = |hour: u32| self.failures().filter(|at| (*at..at + self.rebuild_hours).contains(&hour)).count();
+        let missing = |hour: u32| {
+            self.failures().filter(|at| (*at..at + self.rebuild_hours).contains(&hour)).count()
+        };
         self.failures().find(|hour| missing(*hour) as u32 > self.code.parity)
     }
 
@@ -32,21 +34,29 @@ impl Race {
     }
 
     pub fn shards_at(self, hour: u32) -> u32 {
-        (0..self.code.total()).filter(|shard| self.gap(*shard).is_none_or(|gap| !gap.contains(&hour))).count() as u32
+        (0..self.code.total())
+            .filter(|shard| self.gap(*shard).is_none_or(|gap| !gap.contains(&hour)))
+            .count() as u32
     }
 
     pub fn fewest_until(self, hour: u32) -> u32 {
-        self.failures().filter(|at| *at <= hour).map(|at| self.shards_at(at)).min().unwrap_or(self.code.total())
+        self.failures()
+            .filter(|at| *at <= hour)
+            .map(|at| self.shards_at(at))
+            .min()
+            .unwrap_or(self.code.total())
     }
 
-    /// The chance that, in a year, `dead` shards are missing at once: one fails, and enough others follow before it is
-    /// rebuilt. Each fails by itself, `yearly_rate` times a year.
+    /// The chance that, in a year, `dead` shards are missing at once: one fails, and enough others
+    /// follow before it is rebuilt. Each fails by itself, `yearly_rate` times a year.
     pub fn yearly_chance(self, dead: u32, yearly_rate: f64) -> f64 {
         let follows = at_least_once(yearly_rate * f64::from(self.rebuild_hours) / HOURS_A_YEAR);
         let others = self.code.total() - 1;
         let exactly = |count: u32| {
-            let ways: f64 = (0..count).map(|taken| f64::from(others - taken) / f64::from(taken + 1)).product();
-            ways * libm::pow(follows, count.into()) * libm::pow(1.0 - follows, (others - count).into())
+            let ways: f64 =
+                (0..count).map(|taken| f64::from(others - taken) / f64::from(taken + 1)).product();
+            ways * libm::pow(follows, count.into())
+                * libm::pow(1.0 - follows, (others - count).into())
         };
         let enough_follow: f64 = (dead.saturating_sub(1)..=others).map(exactly).sum();
         at_least_once(f64::from(self.code.total()) * yearly_rate * enough_follow)

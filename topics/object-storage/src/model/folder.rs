@@ -31,7 +31,10 @@ impl Folder {
     }
 
     pub fn flat(files: u32) -> Folder {
-        Folder { names: Names::Flat((0..files).map(|file| key(OLD, file)).collect()), ..Folder::tree(files) }
+        Folder {
+            names: Names::Flat((0..files).map(|file| key(OLD, file)).collect()),
+            ..Folder::tree(files)
+        }
     }
 
     pub fn files_in(&self, name: &str) -> u32 {
@@ -47,7 +50,10 @@ impl Folder {
         match &mut self.names {
             Names::Tree { folder } => *folder = NEW,
             Names::Flat(keys) => {
-                let Some(file) = (0..self.files).find(|file| keys.contains(&key(OLD, *file))) else { return };
+                let Some(file) = (0..self.files).find(|file| keys.contains(&key(OLD, *file)))
+                else {
+                    return;
+                };
                 if keys.insert(key(NEW, file)) {
                     self.copied += 1;
                 } else {

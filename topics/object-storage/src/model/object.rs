@@ -30,7 +30,11 @@ pub struct Object {
 
 impl Object {
     pub fn new(code: Code, file: &[u8], verifies_checksums: bool) -> Object {
-        let place = |(rack, bytes): (u32, Vec<u8>)| Shard { rack, checksum: crc32(&bytes), bytes: Some(bytes.into()) };
+        let place = |(rack, bytes): (u32, Vec<u8>)| Shard {
+            rack,
+            checksum: crc32(&bytes),
+            bytes: Some(bytes.into()),
+        };
         let shards = Vec::from_iter((0..).zip(code.encode(file)).map(place));
         Object { code, is_rack_dead: vec![false; shards.len() + 1], shards, verifies_checksums }
     }
@@ -74,13 +78,14 @@ impl Object {
         self.code.decode(&self.sources())
     }
 
-    /// Computes a shard anew, and returns its rack. A dead rack is replaced if its zone has no empty one running.
+    /// Computes a shard anew, and returns its rack. A dead rack is replaced if its zone has no
+    /// empty one running.
     pub fn rebuild(&mut self, shard: usize, zones: u32) -> Option<u32> {
         let bytes = compute_shard(shard as u32, self.sources().get(..self.code.data as usize)?);
         let old_rack = self.shards[shard].rack;
         let is_running = |rack: u32| !self.is_rack_dead[rack as usize];
-        let mut same_zone =
-            (0..self.racks()).filter(|rack| self.zone_of(*rack, zones) == self.zone_of(old_rack, zones));
+        let mut same_zone = (0..self.racks())
+            .filter(|rack| self.zone_of(*rack, zones) == self.zone_of(old_rack, zones));
         let spare = same_zone.find(|rack| is_running(*rack) && self.shard_in(*rack).is_none());
         let rack = spare.filter(|_| !is_running(old_rack)).unwrap_or(old_rack);
         self.is_rack_dead[rack as usize] = false;

@@ -23,7 +23,9 @@ pub fn bytes() -> Vec<u8> {
 fn pixel(column: u32, row: u32) -> u8 {
     if PEAKS.iter().any(|(x, y)| row >= y + column.abs_diff(*x)) {
         MOUNTAIN
-    } else if column.abs_diff(SUN_CENTRE.0).pow(2) + row.abs_diff(SUN_CENTRE.1).pow(2) <= SUN_RADIUS_SQUARED {
+    } else if column.abs_diff(SUN_CENTRE.0).pow(2) + row.abs_diff(SUN_CENTRE.1).pow(2)
+        <= SUN_RADIUS_SQUARED
+    {
         SUN
     } else {
         SKY
@@ -33,8 +35,9 @@ fn pixel(column: u32, row: u32) -> u8 {
 /// The same columns with noise in a patch in their middle.
 pub fn damaged(bytes: &[u8]) -> Vec<u8> {
     let columns = bytes.len() as u32 / ROWS;
-    let is_hit =
-        |index: u32| (index / ROWS).abs_diff(columns / 2).max((index % ROWS).abs_diff(ROWS / 2)) <= DAMAGE_REACH;
+    let is_hit = |index: u32| {
+        (index / ROWS).abs_diff(columns / 2).max((index % ROWS).abs_diff(ROWS / 2)) <= DAMAGE_REACH
+    };
     let noise = |index: u32| hashes::crc32(&index.to_le_bytes()) as u8;
     (0..).zip(bytes).map(|(index, byte)| if is_hit(index) { noise(index) } else { *byte }).collect()
 }

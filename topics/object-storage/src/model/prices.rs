@@ -11,9 +11,24 @@ pub struct Class {
 }
 
 pub const CLASSES: [Class; 4] = [
-    Class { name: "Standard", remark: "hot", dollars_per_gb_month: 0.023, dollars_per_gb_read: 0.0 },
-    Class { name: "Infrequent Access", remark: "cool", dollars_per_gb_month: 0.0125, dollars_per_gb_read: 0.01 },
-    Class { name: "Glacier Instant", remark: "cold", dollars_per_gb_month: 0.004, dollars_per_gb_read: 0.03 },
+    Class {
+        name: "Standard",
+        remark: "hot",
+        dollars_per_gb_month: 0.023,
+        dollars_per_gb_read: 0.0,
+    },
+    Class {
+        name: "Infrequent Access",
+        remark: "cool",
+        dollars_per_gb_month: 0.0125,
+        dollars_per_gb_read: 0.01,
+    },
+    Class {
+        name: "Glacier Instant",
+        remark: "cold",
+        dollars_per_gb_month: 0.004,
+        dollars_per_gb_read: 0.03,
+    },
     Class {
         name: "Deep Archive",
         remark: "cold, hours to read",
@@ -25,7 +40,8 @@ pub const CLASSES: [Class; 4] = [
 impl Class {
     /// In dollars.
     pub fn monthly_bill(&self, read_gb: u32) -> f64 {
-        self.dollars_per_gb_month * f64::from(STORED_GB) + self.dollars_per_gb_read * f64::from(read_gb)
+        self.dollars_per_gb_month * f64::from(STORED_GB)
+            + self.dollars_per_gb_read * f64::from(read_gb)
     }
 }
 

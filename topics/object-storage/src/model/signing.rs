@@ -19,15 +19,21 @@ pub struct Grant<'a> {
 impl Grant<'_> {
     pub fn signature(self, secret: &str) -> String {
         let Grant { method, host, key, region, signer, signed_at, valid_seconds } = self;
-        let scope = [signed_at.get(.."YYYYMMDD".len()).unwrap_or_default(), region, "s3", "aws4_request"];
+        let scope =
+            [signed_at.get(.."YYYYMMDD".len()).unwrap_or_default(), region, "s3", "aws4_request"];
         let signer = escaped(signer).replace('/', "%2F");
         let query = format!(
-            "X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Credential={signer}%2F{}&X-Amz-Date={signed_at}\
-             &X-Amz-Expires={valid_seconds}&X-Amz-SignedHeaders=host",
+            "X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Credential={signer}%2F{}&\
+             X-Amz-Date={signed_at}&X-Amz-Expires={valid_seconds}&X-Amz-SignedHeaders=host",
             scope.join("%2F")
         );
-        let request = format!("{method}\n/{}\n{query}\nhost:{host}\n\nhost\nUNSIGNED-PAYLOAD", escaped(key));
-        let message = format!("AWS4-HMAC-SHA256\n{signed_at}\n{}\n{}", scope.join("/"), hex(&Sha256::digest(request)));
+        let request =
+            format!("{method}\n/{}\n{query}\nhost:{host}\n\nhost\nUNSIGNED-PAYLOAD", escaped(key));
+        let message = format!(
+            "AWS4-HMAC-SHA256\n{signed_at}\n{}\n{}",
+            scope.join("/"),
+            hex(&Sha256::digest(request))
+        );
         let sign = |key: Vec<u8>, text: &str| hmac_sha256(&key, text.as_bytes()).to_vec();
         hex(&sign(scope.into_iter().fold(format!("AWS4{secret}").into_bytes(), sign), &message))
     }
@@ -35,7 +41,9 @@ impl Grant<'_> {
 
 fn escaped(key: &str) -> String {
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~/".contains(&byte);
-    key.bytes().map(|byte| if is_plain(byte) { char::from(byte).into() } else { format!("%{byte:02X}") }).collect()
+    key.bytes()
+        .map(|byte| if is_plain(byte) { char::from(byte).into() } else { format!("%{byte:02X}") })
+        .collect()
 }
 
 fn hex(bytes: &[u8]) -> String {

@@ -12,7 +12,8 @@ use steps::Moment;
 /// Returns the area of the result.
 pub fn draw(sketch: &mut Sketch, room: Area, racks: &[Area], moment: &Moment<Store>) -> Area {
     let store = moment.after;
-    let area = room.padded(sketch.width_of(&Text::name("Download")) + sketch.em, 0.0).fitted(PHOTO_ASPECT);
+    let area =
+        room.padded(sketch.width_of(&Text::name("Download")) + sketch.em, 0.0).fitted(PHOTO_ASPECT);
     let motion = moment.motion();
     mark_main_thing(sketch, area, store);
     match &store.flow {
@@ -33,13 +34,25 @@ pub fn draw(sketch: &mut Sketch, room: Area, racks: &[Area], moment: &Moment<Sto
         Flow::Rebuild { sources, rack } => {
             let read = format!("from {} × {} MB", sources.len(), store.settings.shard_mb());
             sketch.card(area, CARD_CORNER * sketch.em, Look::Tinted(Token::Green));
-            let [inputs, name] = area.padded(0.0, sketch.space.medium).rows(THICK, [Track::rest(), sketch.lines(1)]);
-            sketch.label(Text::name("Rebuild").then(Text::soft(&read).optional()), Place::inside(name));
+            let [inputs, name] =
+                area.padded(0.0, sketch.space.medium).rows(THICK, [Track::rest(), sketch.lines(1)]);
+            sketch.label(
+                Text::name("Rebuild").then(Text::soft(&read).optional()),
+                Place::inside(name),
+            );
             for (position, shard) in sources.iter().enumerate().filter(|_| 2.0 * motion >= 1.0) {
-                let cell = inputs.column(position, sources.len()).fitted(pixels::shard_aspect(store));
+                let cell =
+                    inputs.column(position, sources.len()).fitted(pixels::shard_aspect(store));
                 pixels::draw_shard(sketch, cell, store, *shard as usize);
             }
-            draw_reads(sketch, area, racks, store, &Vec::from_iter(sources.iter().copied().map(Some)), 2.0 * motion);
+            draw_reads(
+                sketch,
+                area,
+                racks,
+                store,
+                &Vec::from_iter(sources.iter().copied().map(Some)),
+                2.0 * motion,
+            );
             let route = route_back(area, racks[*rack as usize].bottom_middle(), sketch.space.large);
             sketch.arrow_along(&route, Style::line(Token::Green, THICK));
             if let Some(shard) = store.object.shard_in(*rack) {
@@ -50,7 +63,9 @@ pub fn draw(sketch: &mut Sketch, room: Area, racks: &[Area], moment: &Moment<Sto
             sketch.card(area, CARD_CORNER * sketch.em, Look::Plain);
             sketch.magnifier(area.middle(), area.h / 2.0);
             sketch.label(Text::name("Scrub"), Place::left_of(area));
-            let stored = (0..).zip(&store.object.shards).map(|(index, shard)| shard.bytes.as_ref().map(|_| index));
+            let stored = (0..)
+                .zip(&store.object.shards)
+                .map(|(index, shard)| shard.bytes.as_ref().map(|_| index));
             draw_reads(sketch, area, racks, store, &Vec::from_iter(stored), motion);
         }
     }
@@ -61,7 +76,9 @@ pub fn draw(sketch: &mut Sketch, room: Area, racks: &[Area], moment: &Moment<Sto
 fn in_order_of_photo(store: &Store, sources: &[u32]) -> Vec<Option<u32>> {
     let data = store.object.code.data;
     let mut parity = sources.iter().copied().filter(|shard| *shard >= data);
-    (0..data).map(|strip| if sources.contains(&strip) { Some(strip) } else { parity.next() }).collect()
+    (0..data)
+        .map(|strip| if sources.contains(&strip) { Some(strip) } else { parity.next() })
+        .collect()
 }
 
 fn route_back(from: Area, to: Point, corner: f32) -> Path {
@@ -69,10 +86,20 @@ fn route_back(from: Area, to: Point, corner: f32) -> Path {
     if from.contains(turn) {
         return Path::through([Point::new(to.x, from.y), to]);
     }
-    Path::rounded(&[if to.x < from.x { from.left_middle() } else { from.right_middle() }, turn, to], corner)
+    Path::rounded(
+        &[if to.x < from.x { from.left_middle() } else { from.right_middle() }, turn, to],
+        corner,
+    )
 }
 
-fn draw_reads(sketch: &mut Sketch, into: Area, racks: &[Area], store: &Store, shards: &[Option<u32>], share: f32) {
+fn draw_reads(
+    sketch: &mut Sketch,
+    into: Area,
+    racks: &[Area],
+    store: &Store,
+    shards: &[Option<u32>],
+    share: f32,
+) {
     for (position, shard) in shards.iter().enumerate() {
         let Some(shard) = shard.map(|shard| shard as usize) else { continue };
         let from = racks[store.object.shards[shard].rack as usize].bottom_middle();
@@ -86,23 +113,33 @@ fn draw_reads(sketch: &mut Sketch, into: Area, racks: &[Area], store: &Store, sh
 fn draw_traveller(sketch: &mut Sketch, route: &Path, store: &Store, shard: usize, share: f32) {
     if 0.0 < share && share < 1.0 {
         let height = ICON * sketch.em;
-        let area = Area::around(route.point_at(share), height * pixels::shard_aspect(store), height);
+        let area =
+            Area::around(route.point_at(share), height * pixels::shard_aspect(store), height);
         pixels::draw_shard(sketch, area, store, shard);
     }
 }
 
-fn draw_download(sketch: &mut Sketch, area: Area, store: &Store, sources: &[u32], file: Option<&[u8]>) {
+fn draw_download(
+    sketch: &mut Sketch,
+    area: Area,
+    store: &Store,
+    sources: &[u32],
+    file: Option<&[u8]>,
+) {
     let strips = store.object.code.data as usize;
     let is_read = |strip: usize| sources.contains(&(strip as u32));
     let Some(file) = file else {
         for strip in 0..strips {
             let cell = area.column(strip, strips);
             match store.object.shards[strip].bytes.as_deref().filter(|_| is_read(strip)) {
-                Some(bytes) => pixels::draw_compared(sketch, cell, bytes, &store.written[strip], DATA),
+                Some(bytes) => {
+                    pixels::draw_compared(sketch, cell, bytes, &store.written[strip], DATA)
+                }
                 None => pixels::draw_gone(sketch, cell),
             }
         }
-        return sketch.label(Text::name("fails").ink(Token::Red), Place::right_of(area.grown(THICK)));
+        return sketch
+            .label(Text::name("fails").ink(Token::Red), Place::right_of(area.grown(THICK)));
     };
     pixels::draw_compared(sketch, area, file, &store.photo, DATA);
     let mut verdict = if *file == *store.photo {
@@ -116,7 +153,9 @@ fn draw_download(sketch: &mut Sketch, area: Area, store: &Store, sources: &[u32]
     }
     if !computed.is_empty() {
         let words = format!("{} computed", store.settings.counted(computed.len() as u32));
-        verdict = verdict.over(Text::soft(&words).or(&format!("{} computed", computed.len())).ink(PARITY).optional());
+        verdict = verdict.over(
+            Text::soft(&words).or(&format!("{} computed", computed.len())).ink(PARITY).optional(),
+        );
     }
     sketch.label(
         verdict,

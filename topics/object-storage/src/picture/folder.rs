@@ -14,7 +14,8 @@ use steps::Moment;
 const CUT_COLUMNS: u32 = 30;
 const CUT_SHIFT: u32 = 6;
 const CUT_ASPECT: f32 = pixels::PHOTO_ASPECT / 2.0;
-const FOLDER_OUTLINE: [(f32, f32); 6] = [(0.0, 0.0), (0.38, 0.0), (0.48, 0.15), (1.0, 0.15), (1.0, 1.0), (0.0, 1.0)];
+const FOLDER_OUTLINE: [(f32, f32); 6] =
+    [(0.0, 0.0), (0.38, 0.0), (0.48, 0.15), (1.0, 0.15), (1.0, 1.0), (0.0, 1.0)];
 
 pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) {
     let store = moment.after;
@@ -39,15 +40,21 @@ fn draw_file(sketch: &mut Sketch, area: Area, store: &Store, file: u32) {
 
 fn draw_keys(sketch: &mut Sketch, room: Area, moment: &Moment<Store>, keys: &BTreeSet<String>) {
     let store = moment.after;
-    for (file, row) in (0..).zip(room.grid(1, store.folder.files as usize, sketch.space.medium).cells()) {
-        let [old, new] = [1, 3].map(|column| row.column(column, 5).padded(sketch.space.large, 0.0).fitted(CUT_ASPECT));
+    for (file, row) in
+        (0..).zip(room.grid(1, store.folder.files as usize, sketch.space.medium).cells())
+    {
+        let [old, new] = [1, 3]
+            .map(|column| row.column(column, 5).padded(sketch.space.large, 0.0).fitted(CUT_ASPECT));
         let (old_key, new_key) = (key(OLD, file), key(NEW, file));
         if keys.contains(&old_key) {
             draw_file(sketch, old, store, file);
             sketch.label(Text::name(&old_key), Place::left_of(old));
         } else {
             pixels::draw_gone(sketch, old);
-            sketch.label(Text::soft(&old_key).over(Text::soft("deleted").optional()), Place::left_of(old));
+            sketch.label(
+                Text::soft(&old_key).over(Text::soft("deleted").optional()),
+                Place::left_of(old),
+            );
         }
         pixels::draw_empty(sketch, new);
         if keys.contains(&new_key) {
@@ -71,7 +78,9 @@ fn draw_tree(sketch: &mut Sketch, room: Area, store: &Store, name: &str) {
     sketch.path(&Path::in_area(folder, &FOLDER_OUTLINE).close(), Look::Tinted(colour).style());
     sketch.label(text, Place::inside(folder));
     sketch.handle(folder, "Rename the folder", &Action::Rename);
-    for (file, row) in (0..).zip(room.grid(1, store.folder.files as usize, sketch.space.medium).cells()) {
+    for (file, row) in
+        (0..).zip(room.grid(1, store.folder.files as usize, sketch.space.medium).cells())
+    {
         let area = row.column(3, 5).fitted(CUT_ASPECT);
         sketch.wire(&Path::at(folder.right_middle()).sweep_to(area.left_middle()));
         draw_file(sketch, area, store, file);

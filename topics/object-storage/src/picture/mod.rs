@@ -37,7 +37,8 @@ impl Drawing for Store {
     fn scene(moment: &Moment<Store>, view: &View, _view_cache: &mut ()) -> Scene {
         let mut sketch = Sketch::new(view);
         let store = moment.after;
-        let lines = if sketch.size == Size::Phone && store.settings.stage != Stage::Sum { 2 } else { 1 };
+        let lines =
+            if sketch.size == Size::Phone && store.settings.stage != Stage::Sum { 2 } else { 1 };
         let [room, note] = sketch.stage().rows(sketch.em, [Track::rest(), sketch.note_row(lines)]);
         let mut target = None;
         match store.settings.stage {
@@ -50,12 +51,11 @@ impl Drawing for Store {
             Stage::Folder => folder::draw(&mut sketch, room, moment),
             Stage::Prices => prices::draw(&mut sketch, room, store),
         }
-        let is_lookup =
-            view.parts != Parts::ALL && [Extra::Reading, Extra::Metadata].into_iter().all(|part| view.parts.has(part));
+        let is_lookup = view.parts != Parts::ALL
+            && [Extra::Reading, Extra::Metadata].into_iter().all(|part| view.parts.has(part));
         match target {
-            Some(_) if is_lookup && !store.object.is_rack_dead.contains(&true) => {
-                sketch.label(Text::note("The metadata says which racks to ask."), Place::inside(note))
-            }
+            Some(_) if is_lookup && !store.object.is_rack_dead.contains(&true) => sketch
+                .label(Text::note("The metadata says which racks to ask."), Place::inside(note)),
             Some(target) => sketch.note(note, Text::note(&store.note), target),
             None => sketch.label(Text::note(&store.note), Place::inside(note)),
         }

@@ -12,15 +12,19 @@ const DIGIT_SCALE: f32 = 2.2;
 
 pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
     let code = store.object.code;
-    let [head, ladder, result] = room.rows(sketch.space.small, [sketch.lines(1), Track::rest(), sketch.lines(3)]);
+    let [head, ladder, result] =
+        room.rows(sketch.space.small, [sketch.lines(1), Track::rest(), sketch.lines(3)]);
     let longest_name = sketch.width_of(&Text::name("4 dead disks")) + sketch.space.small;
     let tracks = [Track::share(1.0).at_least(longest_name), Track::share(1.3), Track::share(1.3)];
-    let [names, shards, odds] = room.padded(sketch.space.medium, 0.0).columns(sketch.space.medium, tracks);
+    let [names, shards, odds] =
+        room.padded(sketch.space.medium, 0.0).columns(sketch.space.medium, tracks);
     sketch.label(Text::soft("At the same time").or("At once"), Place::left_in(names.in_row(head)));
     sketch.label(Text::soft("Chance in a year"), Place::right_in(odds.union(shards).in_row(head)));
-    let by_disks =
-        (1..=code.parity + 1).map(|dead| (count(dead, "dead disk"), dead, store.settings.yearly_chance(dead)));
-    let risks = Vec::from_iter(by_disks.chain(store.counts_fire.then(|| ("A fire".into(), code.total(), FIRE_CHANCE))));
+    let by_disks = (1..=code.parity + 1)
+        .map(|dead| (count(dead, "dead disk"), dead, store.settings.yearly_chance(dead)));
+    let risks = Vec::from_iter(
+        by_disks.chain(store.counts_fire.then(|| ("A fire".into(), code.total(), FIRE_CHANCE))),
+    );
     let rows = ladder.grid(1, risks.len(), sketch.space.small);
     for (index, ((name, dead, chance), row)) in (0..).zip(risks.iter().zip(rows.cells())) {
         let (ground, outcome) = if *dead > code.parity {
@@ -29,9 +33,14 @@ pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
             (Token::Wash.into(), Text::soft("photo whole"))
         };
         sketch.rect(row, CARD_CORNER * sketch.em, Style::filled(ground));
-        sketch.label(Text::name(name).shrinking().over(outcome.optional()), Place::left_in(names.in_row(row)));
+        sketch.label(
+            Text::name(name).shrinking().over(outcome.optional()),
+            Place::left_in(names.in_row(row)),
+        );
         let strip = shards.in_row(row).padded(0.0, sketch.space.small);
-        for (shard, cell) in strip.grid(store.written.len(), 1, sketch.space.small).cells().enumerate() {
+        for (shard, cell) in
+            strip.grid(store.written.len(), 1, sketch.space.small).cells().enumerate()
+        {
             let cell = cell.fitted(pixels::shard_aspect(store));
             if shard < *dead as usize {
                 pixels::draw_gone(sketch, cell);
@@ -59,5 +68,8 @@ pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
         Place::inside(digits),
     );
     let name = Text::name(&format!("Durability: {}", count(nines(loss), "nine")));
-    sketch.label(name.then(Text::soft("the chance to survive a year").optional()), Place::inside(caption));
+    sketch.label(
+        name.then(Text::soft("the chance to survive a year").optional()),
+        Place::inside(caption),
+    );
 }

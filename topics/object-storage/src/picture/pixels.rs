@@ -31,12 +31,22 @@ pub fn columns(store: &Store, first: u32, count: u32) -> &[u8] {
 }
 
 /// Bytes that differ from `original` are red.
-pub fn draw_compared(sketch: &mut Sketch, area: Area, bytes: &[u8], original: &[u8], colour: Token) {
+pub fn draw_compared(
+    sketch: &mut Sketch,
+    area: Area,
+    bytes: &[u8],
+    original: &[u8],
+    colour: Token,
+) {
     // Indices into `inks`.
     const LIGHT: u8 = 0;
     const DARK: u8 = 1;
     const FIRST_RED: u8 = 2;
-    let inks = [INTACT_ALPHAS.map(|alpha| (colour, alpha)), DAMAGED_ALPHAS.map(|alpha| (Token::Red, alpha))].concat();
+    let inks = [
+        INTACT_ALPHAS.map(|alpha| (colour, alpha)),
+        DAMAGED_ALPHAS.map(|alpha| (Token::Red, alpha)),
+    ]
+    .concat();
     let ink_of = |(byte, original): (&u8, &u8)| match *byte {
         _ if byte != original => Some(FIRST_RED + byte % 2),
         SKY => None,
@@ -54,8 +64,13 @@ pub fn draw_compared(sketch: &mut Sketch, area: Area, bytes: &[u8], original: &[
             let cell = strip.row(row, rows).union(strip.row(row + run.len() - 1, rows));
             row += run.len();
             if let Some(path) = run[0].map(|ink| &mut paths[usize::from(ink)]) {
-                let begun = path.take().unwrap_or_default().jump_to(cell.top_left()).line_to(cell.top_right());
-                *path = Some(begun.line_to(cell.bottom_right()).line_to(cell.bottom_left()).close());
+                let begun = path
+                    .take()
+                    .unwrap_or_default()
+                    .jump_to(cell.top_left())
+                    .line_to(cell.top_right());
+                *path =
+                    Some(begun.line_to(cell.bottom_right()).line_to(cell.bottom_left()).close());
             }
         }
     }

@@ -12,7 +12,8 @@ const FULL_SCALE_DOLLARS: f64 = 78.0;
 const BAR_HEIGHT: Em = Em(2.8);
 
 pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
-    let [legend, bars, source] = room.rows(sketch.space.small, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
+    let [legend, bars, source] =
+        room.rows(sketch.space.small, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
     let (keeping, reading) = (Style::filled(Token::Blue), Style::filled(Token::Pink));
     let keys = vec![
         Key::square(Text::new(&format!("keeping {} GB", number(STORED_GB))), keeping),
@@ -21,15 +22,16 @@ pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
     sketch.legend(legend, keys);
     for (index, class) in CLASSES.iter().enumerate() {
         let row = bars.row(index, CLASSES.len()).padded(0.0, sketch.space.tiny);
-        let [name, bar] = row.rows(0.0, [sketch.lines(1), Track::rest().at_most(BAR_HEIGHT * sketch.em)]);
+        let [name, bar] =
+            row.rows(0.0, [sketch.lines(1), Track::rest().at_most(BAR_HEIGHT * sketch.em)]);
         let dollars = class.monthly_bill(store.billed_gb);
         let mut price = Text::name(&format!("${}", sim::decimal::fixed(dollars, 2)));
         if index == cheapest(store.billed_gb) {
             mark_main_thing(sketch, row, store);
             price = price.then(Text::name("cheapest").ink(Token::Green));
         }
-        let [kept, all] =
-            [class.monthly_bill(0), dollars].map(|it| bar.left_part(bar.w * (it / FULL_SCALE_DOLLARS) as f32));
+        let [kept, all] = [class.monthly_bill(0), dollars]
+            .map(|it| bar.left_part(bar.w * (it / FULL_SCALE_DOLLARS) as f32));
         sketch.rect(kept, 0.0, keeping);
         sketch.rect(all.split_left(kept.w).1, 0.0, reading);
         sketch.label(Text::name(class.name).then(Text::soft(class.remark)), Place::left_in(name));

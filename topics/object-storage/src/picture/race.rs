@@ -15,9 +15,12 @@ const BAR_HEIGHT: Em = Em(1.5);
 pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<Point> {
     let store = moment.after;
     let (race, now) = (store.settings.race(), store.race_hour);
-    let [side, time, _margin] =
-        room.columns(sketch.space.small, [Track::fixed(SIDE * sketch.em), Track::rest(), Track::fixed(sketch.em)]);
-    let [axis, lanes, counts] = time.rows(sketch.space.small, [sketch.lines(1), Track::rest(), sketch.lines(3)]);
+    let [side, time, _margin] = room.columns(
+        sketch.space.small,
+        [Track::fixed(SIDE * sketch.em), Track::rest(), Track::fixed(sketch.em)],
+    );
+    let [axis, lanes, counts] =
+        time.rows(sketch.space.small, [sketch.lines(1), Track::rest(), sketch.lines(3)]);
     let span = |row: Area, from: u32, to: u32| {
         let share = |hour: u32| hour.min(RACE_HOURS) as f32 / RACE_HOURS as f32;
         Area::between(row.point(share(from), 0.0), row.point(share(to), 1.0))
@@ -32,10 +35,18 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<P
     }
     for shard in 0..store.written.len() {
         let lane = lanes.row(shard, store.written.len()).padded(0.0, sketch.space.tiny);
-        pixels::draw_shard(sketch, side.in_row(lane).fitted(pixels::shard_aspect(store)), store, shard);
-        let (bar, colour) = (lane.flattened_to(BAR_HEIGHT * sketch.em), pixels::colour(store, shard));
+        pixels::draw_shard(
+            sketch,
+            side.in_row(lane).fitted(pixels::shard_aspect(store)),
+            store,
+            shard,
+        );
+        let (bar, colour) =
+            (lane.flattened_to(BAR_HEIGHT * sketch.em), pixels::colour(store, shard));
         let gap = race.gap(shard as u32).unwrap_or(u32::MAX..u32::MAX);
-        for (from, to) in [(0, gap.start.min(now)), (gap.end, now)].into_iter().filter(|(from, to)| from < to) {
+        for (from, to) in
+            [(0, gap.start.min(now)), (gap.end, now)].into_iter().filter(|(from, to)| from < to)
+        {
             sketch.rect(span(bar, from, to), pixels::CORNER_PX, Style::filled(colour));
         }
         sketch.rect(span(bar, now, RACE_HOURS), 0.0, Style::filled(Token::Wash));
@@ -49,7 +60,11 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<P
             } else {
                 (Token::Green, if gap.end <= now { "done" } else { "running" })
             };
-            sketch.rect(area, pixels::CORNER_PX, Style::filled(Token::Card).outlined(ink, MEDIUM).dashed());
+            sketch.rect(
+                area,
+                pixels::CORNER_PX,
+                Style::filled(Token::Card).outlined(ink, MEDIUM).dashed(),
+            );
             sketch.label(
                 Text::soft(&format!("rebuild {words}")).or(words).optional(),
                 Place::inside(area.split_left(badge).1.padded(MEDIUM, 0.0)),
@@ -60,14 +75,21 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<P
         }
     }
     mark_main_thing(sketch, counts, store);
-    sketch.label(Text::soft(store.settings.noun(2)).over(Text::soft("left")), Place::inside(side.in_row(counts)));
+    sketch.label(
+        Text::soft(store.settings.noun(2)).over(Text::soft("left")),
+        Place::inside(side.in_row(counts)),
+    );
     let hourly = Vec::from_iter((0..now).map(|hour| race.shards_at(hour)));
     let mut from = 0;
     for run in hourly.chunk_by(|one, next| one == next) {
         let height = counts.h * run[0] as f32 / race.code.total() as f32;
         let area = span(counts.bottom_part(height), from, from + run.len() as u32);
         from += run.len() as u32;
-        let look = if run[0] < race.code.data { Look::Tinted(Token::Red) } else { Look::Tinted(Token::Green) };
+        let look = if run[0] < race.code.data {
+            Look::Tinted(Token::Red)
+        } else {
+            Look::Tinted(Token::Green)
+        };
         sketch.card(area, pixels::CORNER_PX, look);
         sketch.label(Text::name(&run[0].to_string()).optional(), Place::inside(area));
     }

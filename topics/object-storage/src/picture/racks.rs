@@ -47,8 +47,9 @@ impl Focus {
 pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>, view: &View) -> Option<Point> {
     let store = moment.after;
     let has = |part| view.parts.has(part);
-    let has_zones =
-        has(Extra::Zones) || store.settings.zones > 1 || matches!(moment.operation(), Some(Action::Flood(_)));
+    let has_zones = has(Extra::Zones)
+        || store.settings.zones > 1
+        || matches!(moment.operation(), Some(Action::Flood(_)));
     let has_checksums = has(Extra::Checksums);
     let focus = Focus::of(view.parts);
     let has_result = focus != Focus::Writing || store.object.is_rack_dead.contains(&true);
@@ -71,19 +72,27 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>, view: &View
         ],
     );
     let legend = [Text::soft("saved"), Text::soft("now")];
-    let heading = [Text::name(if sketch.size == Size::Phone { "check" } else { "checksum" }).small()];
-    let is_spare_idle =
-        !has(Extra::Spare) && store.object.shards.iter().all(|shard| shard.rack < store.object.code.total());
-    let count =
-        if focus != Focus::Everything && is_spare_idle { store.object.code.total() } else { store.object.racks() }
-            as usize;
+    let heading =
+        [Text::name(if sketch.size == Size::Phone { "check" } else { "checksum" }).small()];
+    let is_spare_idle = !has(Extra::Spare)
+        && store.object.shards.iter().all(|shard| shard.rack < store.object.code.total());
+    let count = if focus != Focus::Everything && is_spare_idle {
+        store.object.code.total()
+    } else {
+        store.object.racks()
+    } as usize;
     let racks = Track::rest().at_most(WIDEST_RACK * sketch.em * count as f32);
-    let [side, row] = row.columns(sketch.space.small, [sketch.column_for(&heading).only_if(has_checksums), racks]);
+    let [side, row] = row
+        .columns(sketch.space.small, [sketch.column_for(&heading).only_if(has_checksums), racks]);
     let racks = Vec::from_iter(row.grid(count, 1, sketch.space.large).cells());
     if has_checksums {
         let above = Area::between(side.top_left(), checksum_lines(sketch, side)[0].top_right());
         let [heading] = heading;
-        let heading = if sketch.size == Size::Phone { heading.over(Text::name("sum").small()) } else { heading };
+        let heading = if sketch.size == Size::Phone {
+            heading.over(Text::name("sum").small())
+        } else {
+            heading
+        };
         sketch.label(heading, Place::aligned_in(above, 1.0, 1.0));
         for (text, line) in legend.into_iter().zip(checksum_lines(sketch, side)) {
             sketch.label(text, Place::right_in(line));
@@ -92,13 +101,16 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>, view: &View
     if has_zones {
         draw_zones(sketch, zones, &racks, moment);
     }
-    let slots =
-        Vec::from_iter((0..).zip(&racks).map(|(rack, area)| draw_rack(sketch, *area, store, rack, has_checksums)));
+    let slots = Vec::from_iter(
+        (0..).zip(&racks).map(|(rack, area)| draw_rack(sketch, *area, store, rack, has_checksums)),
+    );
     let mut origins = Vec::new();
     if has_top {
         let database = Track::rest().at_most(WIDEST_RACK * sketch.em).only_if(has(Extra::Metadata));
-        let [original, metadata] =
-            top.columns(sketch.space.large, [Track::share(1.7).only_if(focus != Focus::Reading), database]);
+        let [original, metadata] = top.columns(
+            sketch.space.large,
+            [Track::share(1.7).only_if(focus != Focus::Reading), database],
+        );
         origins = if focus == Focus::Reading {
             vec![metadata; store.written.len()]
         } else {
@@ -118,7 +130,8 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>, view: &View
         return None;
     }
     let result = flows::draw(sketch, result, &racks, moment);
-    matches!(store.flow, Flow::Download { .. } | Flow::Rebuild { .. }).then(|| result.bottom_middle())
+    matches!(store.flow, Flow::Download { .. } | Flow::Rebuild { .. })
+        .then(|| result.bottom_middle())
 }
 
 /// Returns the area from which each shard leaves.
@@ -128,13 +141,18 @@ fn draw_original(sketch: &mut Sketch, room: Area, store: &Store) -> Vec<Area> {
     if store.settings.scheme == Scheme::Copies {
         let photo = row.fitted(PHOTO_ASPECT);
         pixels::draw(sketch, photo, &store.photo);
-        sketch.label(Text::name("You uploaded").then(Text::soft(&format!("{MEGABYTES} MB"))), Place::inside(names));
+        sketch.label(
+            Text::name("You uploaded").then(Text::soft(&format!("{MEGABYTES} MB"))),
+            Place::inside(names),
+        );
         return vec![photo; code.total() as usize];
     }
     let gap = sketch.space.large;
     let strip = row.padded(gap, 0.0).fitted(pixels::shard_aspect(store) * code.total() as f32);
     let cells = (0..).zip(strip.grid(code.total() as usize, 1, sketch.space.tiny).cells());
-    let cells = Vec::from_iter(cells.map(|(shard, cell)| cell.moved(if shard < code.data { -gap } else { gap }, 0.0)));
+    let cells = Vec::from_iter(
+        cells.map(|(shard, cell)| cell.moved(if shard < code.data { -gap } else { gap }, 0.0)),
+    );
     for (shard, cell) in cells.iter().enumerate() {
         pixels::draw_shard(sketch, *cell, store, shard);
     }
@@ -152,25 +170,31 @@ fn draw_original(sketch: &mut Sketch, room: Area, store: &Store) -> Vec<Area> {
 
 fn draw_metadata(sketch: &mut Sketch, area: Area, store: &Store) {
     let rim = area.top_part(METADATA_RIM * sketch.em);
-    let body = Path::default().arc(rim, -0.25, 0.25).arc(area.bottom_part(rim.h), 0.25, 0.75).close();
+    let body =
+        Path::default().arc(rim, -0.25, 0.25).arc(area.bottom_part(rim.h), 0.25, 0.75).close();
     sketch.path(&body, Look::Tinted(DATA).style());
     sketch.path(&Path::default().arc(rim, 0.25, 0.75), Style::line(DATA, THIN));
     let inner = area.split_top(rim.h).1.padded(sketch.space.small, sketch.space.tiny);
-    let [title, icons, numbers] = inner.rows(0.0, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
+    let [title, icons, numbers] =
+        inner.rows(0.0, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
     sketch.label(Text::name("Metadata").small(), Place::inside(title));
     if store.is_deleted {
-        return sketch.label(Text::name("deleted").ink(Token::Red), Place::inside(icons.union(numbers)));
+        return sketch
+            .label(Text::name("deleted").ink(Token::Red), Place::inside(icons.union(numbers)));
     }
     if matches!(store.flow, Flow::Cut | Flow::Spread) {
         return;
     }
     if store.settings.scheme == Scheme::Copies {
-        let entry = Text::name("alps.jpg").ink(DATA).over(Text::new(&store.holding_racks()).small());
+        let entry =
+            Text::name("alps.jpg").ink(DATA).over(Text::new(&store.holding_racks()).small());
         return sketch.label(entry.shrinking(), Place::at(icons.union(numbers).middle()));
     }
     for (index, shard) in store.object.shards.iter().enumerate() {
         let column = icons.column(index, store.written.len());
-        let icon = column.bottom_part(column.h.min(TALLEST_METADATA_ICON * sketch.em)).inset(sketch.space.tiny);
+        let icon = column
+            .bottom_part(column.h.min(TALLEST_METADATA_ICON * sketch.em))
+            .inset(sketch.space.tiny);
         pixels::draw_shard(sketch, icon.fitted(pixels::shard_aspect(store)), store, index);
         let ink = match shard.bytes {
             None => Token::Red,
@@ -191,17 +215,21 @@ fn draw_metadata(sketch: &mut Sketch, area: Area, store: &Store) {
 fn draw_zones(sketch: &mut Sketch, names: Area, racks: &[Area], moment: &Moment<Store>) {
     let store = moment.after;
     for zone in 0..store.settings.zones {
-        let members = (0..).zip(racks).filter(|(rack, _)| store.object.zone_of(*rack, store.settings.zones) == zone);
+        let members = (0..)
+            .zip(racks)
+            .filter(|(rack, _)| store.object.zone_of(*rack, store.settings.zones) == zone);
         let Some(area) = members.map(|(_, area)| *area).reduce(Area::union) else { continue };
         let name = area.in_row(names);
-        let is_flooded = matches!(moment.operation(), Some(Action::Flood(number)) if *number == zone + 1);
+        let is_flooded =
+            matches!(moment.operation(), Some(Action::Flood(number)) if *number == zone + 1);
         let ground = if is_flooded {
             Style::filled(tint(Token::Sky)).outlined(Token::Sky, THICK)
         } else {
             Style::filled(tint(Token::Soft))
         };
         let text = Text::name(&format!("zone {}", zone + 1));
-        let text = if is_flooded { text.then(Text::new("flooded").small().optional()) } else { text };
+        let text =
+            if is_flooded { text.then(Text::new("flooded").small().optional()) } else { text };
         sketch.rect(area.union(name).grown(sketch.space.small), CARD_CORNER * sketch.em, ground);
         sketch.label(text, Place::inside(name.moved(0.0, -THICK)));
     }
@@ -219,7 +247,13 @@ pub fn draw_cabinet(sketch: &mut Sketch, area: Area, is_dead: bool) {
 }
 
 /// Returns the place for its shard.
-fn draw_rack(sketch: &mut Sketch, area: Area, store: &Store, rack: u32, has_checksums: bool) -> Area {
+fn draw_rack(
+    sketch: &mut Sketch,
+    area: Area,
+    store: &Store,
+    rack: u32,
+    has_checksums: bool,
+) -> Area {
     let (number, is_dead) = (rack + 1, store.object.is_rack_dead[rack as usize]);
     sketch.hit_area(area, subjects::rack(rack), &format!("Rack {number}"));
     if !is_dead {
@@ -255,7 +289,9 @@ fn draw_rack(sketch: &mut Sketch, area: Area, store: &Store, rack: u32, has_chec
         None => pixels::draw_empty(sketch, slot),
         Some(shard) if has_checksums => {
             let now = hashes::crc32(shard.bytes.as_deref().unwrap_or_default());
-            for (checksum, line) in [shard.checksum, now].into_iter().zip(checksum_lines(sketch, area)) {
+            for (checksum, line) in
+                [shard.checksum, now].into_iter().zip(checksum_lines(sketch, area))
+            {
                 let text = Text::soft(&format!("{:03}", checksum % 1_000));
                 sketch.label(
                     if checksum == shard.checksum { text } else { text.bold().ink(Token::Red) },
@@ -281,8 +317,15 @@ fn draw_shards(sketch: &mut Sketch, origins: &[Area], slots: &[Area], moment: &M
         if let (Flow::Spread, Some(origin)) = (&store.flow, origins.get(index)) {
             area = origin.blended(area, moment.motion());
         }
-        pixels::draw_compared(sketch, area, bytes, &store.written[index], pixels::colour(store, index));
-        let is_repaired = matches!(&store.flow, Flow::Scrub { repaired } if repaired.contains(&(index as u32)));
+        pixels::draw_compared(
+            sketch,
+            area,
+            bytes,
+            &store.written[index],
+            pixels::colour(store, index),
+        );
+        let is_repaired =
+            matches!(&store.flow, Flow::Scrub { repaired } if repaired.contains(&(index as u32)));
         if is_new || is_repaired {
             sketch.rect(area, THICK, Style::line(Token::Green, THICK));
         }

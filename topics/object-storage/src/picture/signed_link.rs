@@ -1,4 +1,5 @@
-//! A link goes from the reader's server through a visitor to the store, which computes its signature again.
+//! A link goes from the reader's server through a visitor to the store, which computes its
+//! signature again.
 
 use super::{mark_main_thing, pixels};
 use crate::settings::Action;
@@ -26,10 +27,20 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) {
     sketch.label(Text::name("The URL says"), Place::left_in(title));
     let cells = ticket.grid(3, 1, sketch.space.small);
     let signed = Look::Tinted(Token::Blue);
-    let (name, look) = if link.is_changed() { ("key, changed", Look::Tinted(Token::Pink)) } else { ("key", signed) };
+    let (name, look) = if link.is_changed() {
+        ("key, changed", Look::Tinted(Token::Pink))
+    } else {
+        ("key", signed)
+    };
     draw_field(sketch, cells.cell(0), name, link.key, look);
     sketch.handle(cells.cell(0), "Change the key", &Action::Tamper);
-    draw_field(sketch, cells.cell(1), "valid for", &format!("{} minutes", store.settings.valid_minutes), signed);
+    draw_field(
+        sketch,
+        cells.cell(1),
+        "valid for",
+        &format!("{} minutes", store.settings.valid_minutes),
+        signed,
+    );
     draw_field(sketch, cells.cell(2), "signature", &beginning(&link.signature), signed);
 
     sketch.label(Text::name("The store checks"), Place::left_in(subtitle));
@@ -41,10 +52,22 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) {
     let [asked, age, signature] = [0, 1, 2].map(|index| cells.cell(index).in_row(checks));
     draw_field(sketch, asked, "asked for", link.key, Look::Plain);
     let is_fresh = link.answer() != Some(Answer::Expired);
-    draw_field(sketch, age, "URL’s age", &format!("{} minutes", link.age_minutes), verdict(is_fresh));
+    draw_field(
+        sketch,
+        age,
+        "URL’s age",
+        &format!("{} minutes", link.age_minutes),
+        verdict(is_fresh),
+    );
     sketch.handle(age, "Open it 10 minutes later", &Action::Wait);
     let matches = expected == Some(&link.signature);
-    draw_field(sketch, signature, "it computes", &expected.map_or("?".into(), beginning), verdict(matches));
+    draw_field(
+        sketch,
+        signature,
+        "it computes",
+        &expected.map_or("?".into(), beginning),
+        verdict(matches),
+    );
 }
 
 fn draw_field(sketch: &mut Sketch, area: Area, name: &str, value: &str, look: Look) {
@@ -55,9 +78,10 @@ fn draw_field(sketch: &mut Sketch, area: Area, name: &str, value: &str, look: Lo
 fn draw_actors(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) {
     let store = moment.after;
     let size = (ACTOR * sketch.em).min(room.w / 7.0);
-    let [names, row, secrets] =
-        room.rows(sketch.space.tiny, [sketch.lines(1), Track::rest().at_most(size), sketch.lines(1)]);
-    let [server, visitor, disks] = [0.12, 0.45, 0.88].map(|share| Area::around(row.point(share, 0.5), row.h, row.h));
+    let [names, row, secrets] = room
+        .rows(sketch.space.tiny, [sketch.lines(1), Track::rest().at_most(size), sketch.lines(1)]);
+    let [server, visitor, disks] =
+        [0.12, 0.45, 0.88].map(|share| Area::around(row.point(share, 0.5), row.h, row.h));
     sketch.server(server, Look::Plain);
     sketch.person(visitor.middle(), visitor.h, Token::Pink);
     sketch.database(disks, Look::Plain, "");
@@ -65,7 +89,8 @@ fn draw_actors(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) {
         sketch.label(Text::name(name), Place::at(actor.in_row(names).middle()));
     }
     for holder in [server, disks] {
-        let (at, length) = (holder.in_row(secrets).middle().left(sketch.space.medium), ICON * sketch.em);
+        let (at, length) =
+            (holder.in_row(secrets).middle().left(sketch.space.medium), ICON * sketch.em);
         sketch.key(at.left(length / 2.0 + sketch.space.small), length, Token::Gold);
         sketch.label(Text::soft("secret"), Place::starting_at(at));
     }
@@ -79,7 +104,11 @@ fn draw_actors(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) {
     if answer == Answer::Photo {
         sketch.arrow_along(&back, Style::line(Token::Green, THICK));
         let height = row.h / 2.0;
-        let area = Area::around(back.point_at(moment.motion() / 2.0), height * pixels::PHOTO_ASPECT, height);
+        let area = Area::around(
+            back.point_at(moment.motion() / 2.0),
+            height * pixels::PHOTO_ASPECT,
+            height,
+        );
         pixels::draw(sketch, area, &store.photo);
     } else {
         sketch.arrow_along(&back, Style::line(Token::Red, THICK));

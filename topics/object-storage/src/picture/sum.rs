@@ -18,10 +18,13 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<P
     let total: u32 = NUMBERS.iter().sum();
     let gap = SIGN_WIDTH * sketch.em;
     let racks = room.grid(NUMBERS.len() + 1, 1, gap);
-    let [names, stacks, numbers] = room.rows(0.0, [sketch.lines(2), Track::rest(), sketch.lines(2)]);
+    let [names, stacks, numbers] =
+        room.rows(0.0, [sketch.lines(2), Track::rest(), sketch.lines(2)]);
     let space = sketch.space;
     let block = |rack: Area, level: u32| {
-        rack.in_row(stacks).row((total - 1 - level) as usize, total as usize).padded(space.large, space.tiny)
+        rack.in_row(stacks)
+            .row((total - 1 - level) as usize, total as usize)
+            .padded(space.large, space.tiny)
     };
     let parity = racks.cell(NUMBERS.len());
     mark_main_thing(sketch, parity, moment.after);
@@ -32,9 +35,14 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<P
         let top = block(rack, levels.max(1) - 1).y - names.h;
         let cabinet = rack.bottom_part(rack.bottom() - top);
         draw_cabinet(sketch, cabinet, is_lost);
-        let (name, colour) = if is_parity { ("parity".into(), PARITY) } else { (format!("rack {}", index + 1), DATA) };
+        let (name, colour) = if is_parity {
+            ("parity".into(), PARITY)
+        } else {
+            (format!("rack {}", index + 1), DATA)
+        };
         sketch.label(Text::name(&name), Place::inside(cabinet.top_part(names.h)));
-        let (shown, ink) = if is_lost { (sum.recovered, Token::Green) } else { (Some(value), colour) };
+        let (shown, ink) =
+            if is_lost { (sum.recovered, Token::Green) } else { (Some(value), colour) };
         let number = shown.map_or(Text::name("?"), |value| Text::name(&value.to_string()).ink(ink));
         sketch.label(number.scaled(NUMBER_SCALE), Place::inside(rack.in_row(numbers)));
         for level in (0..value).filter(|_| !is_lost) {
@@ -42,14 +50,20 @@ pub fn draw(sketch: &mut Sketch, room: Area, moment: &Moment<Store>) -> Option<P
         }
         if !is_parity {
             let sign = if index as usize + 1 == NUMBERS.len() { "=" } else { "+" };
-            sketch.label(Text::name(sign), Place::at(rack.in_row(numbers).right_middle().right(gap / 2.0)));
+            sketch.label(
+                Text::name(sign),
+                Place::at(rack.in_row(numbers).right_middle().right(gap / 2.0)),
+            );
             sketch.handle(rack, "Destroy this rack", &Action::Lose(index + 1));
         }
     }
     let (lost, recovered) = sum.lost.zip(sum.recovered)?;
     let from = parity.in_row(block(parity, total - 1)).left_middle();
     let to = block(racks.cell(lost as usize), recovered.max(1) - 1).top_middle().up(names.h);
-    sketch.arrow_along(&Path::rounded(&[from, Point::new(to.x, from.y), to], gap), Style::line(Token::Green, THICK));
+    sketch.arrow_along(
+        &Path::rounded(&[from, Point::new(to.x, from.y), to], gap),
+        Style::line(Token::Green, THICK),
+    );
     sketch.label(
         Text::name("the rest of the sum").ink(Token::Green),
         Place::ending_at(from.moved(-sketch.em, -sketch.em)),

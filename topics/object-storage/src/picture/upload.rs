@@ -10,11 +10,13 @@ const COMPUTER: &str = "Your computer";
 
 pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
     let upload = store.upload;
-    let [computer, network, storage] = room.rows(0.0, [Track::share(2.2), Track::rest(), Track::share(2.2)]);
+    let [computer, network, storage] =
+        room.rows(0.0, [Track::share(2.2), Track::rest(), Track::share(2.2)]);
     mark_main_thing(sketch, storage, store);
     let sent = Text::name(COMPUTER).over(Text::soft(&format!("{} MB sent", upload.sent_mb())));
     let wasted = Text::soft(&format!("{} MB in vain", upload.wasted_mb)).ink(Token::Red);
-    let source = draw_machine(sketch, computer, if upload.wasted_mb > 0 { sent.over(wasted) } else { sent });
+    let source =
+        draw_machine(sketch, computer, if upload.wasted_mb > 0 { sent.over(wasted) } else { sent });
     let held = Text::name("The store").over(Text::soft(&format!("holds {} MB", upload.held_mb)));
     let listed = Text::soft(if upload.is_complete() { "one object" } else { "no object yet" });
     let target = draw_machine(sketch, storage, held.over(listed));
@@ -24,7 +26,11 @@ pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
         let arrived = upload.held_mb.saturating_sub(first).min(upload.part_mb);
         pixels::draw(sketch, cell, pixels::columns(store, first, upload.part_mb));
         let wire = cell.in_row(network);
-        let style = if arrived > 0 { Style::line(pixels::DATA, THICK) } else { Style::line(WIRE, THICK).dashed() };
+        let style = if arrived > 0 {
+            Style::line(pixels::DATA, THICK)
+        } else {
+            Style::line(WIRE, THICK).dashed()
+        };
         sketch.arrow(wire.top_middle(), wire.bottom_middle(), style);
         if store.is_disconnected && first == upload.held_mb {
             sketch.failure_badge(wire.middle(), BADGE_RADIUS * sketch.em);
@@ -39,7 +45,11 @@ pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
     if upload.is_complete() {
         pixels::draw(sketch, target, &store.photo);
     }
-    let parts = format!("{} of {} MB", explainer::words::count(store.settings.upload_parts, "part"), upload.part_mb);
+    let parts = format!(
+        "{} of {} MB",
+        explainer::words::count(store.settings.upload_parts, "part"),
+        upload.part_mb
+    );
     sketch.label(Text::soft(&parts), Place::left_in(network.padded(sketch.space.large, 0.0)));
 }
 
@@ -47,7 +57,8 @@ pub fn draw(sketch: &mut Sketch, room: Area, store: &Store) {
 fn draw_machine(sketch: &mut Sketch, area: Area, text: Text) -> Area {
     sketch.card(area, CARD_CORNER * sketch.em, Look::Plain);
     let names = Track::rest().at_least(sketch.width_of(&Text::name(COMPUTER)) + sketch.space.small);
-    let [name, photo] = area.inset(sketch.space.large).columns(sketch.space.small, [names, Track::share(2.0)]);
+    let [name, photo] =
+        area.inset(sketch.space.large).columns(sketch.space.small, [names, Track::share(2.0)]);
     sketch.label(text, Place::left_in(name));
     photo.fitted(pixels::PHOTO_ASPECT)
 }

@@ -33,7 +33,12 @@ pub struct SignedLink {
 
 impl SignedLink {
     pub fn new(valid_minutes: u32) -> SignedLink {
-        SignedLink { key: SIGNED_KEY, signature: sign(SIGNED_KEY, valid_minutes), age_minutes: 0, checked: None }
+        SignedLink {
+            key: SIGNED_KEY,
+            signature: sign(SIGNED_KEY, valid_minutes),
+            age_minutes: 0,
+            checked: None,
+        }
     }
 
     pub fn is_changed(&self) -> bool {
@@ -82,29 +87,47 @@ impl Store {
         self.send_until(BREAKS_AT_MB, story);
         self.upload.disconnect();
         self.is_disconnected = true;
-        let note =
-            format!("The connection breaks after {BREAKS_AT_MB} MB. The store keeps {} MB.", self.upload.held_mb);
+        let note = format!(
+            "The connection breaks after {BREAKS_AT_MB} MB. The store keeps {} MB.",
+            self.upload.held_mb
+        );
         self.say(story, Tone::Bad, "The upload stops", note);
     }
 
     pub fn resume(&mut self, story: &mut Story<Store>) {
         self.send_until(MEGABYTES, story);
-        let note = format!("You have sent {} MB for a photo of {MEGABYTES} MB.", self.upload.sent_mb());
+        let note =
+            format!("You have sent {} MB for a photo of {MEGABYTES} MB.", self.upload.sent_mb());
         self.say(story, Tone::Plain, "The upload is complete", note);
     }
 
     pub fn abort(&mut self, story: &mut Story<Store>) {
         if self.upload.is_complete() || self.upload.held_mb == 0 {
-            return self.say(story, Tone::Plain, "Nothing to abort", "The store holds no unfinished upload.".into());
+            return self.say(
+                story,
+                Tone::Plain,
+                "Nothing to abort",
+                "The store holds no unfinished upload.".into(),
+            );
         }
         self.is_disconnected = false;
         self.upload.abort();
-        self.say(story, Tone::Plain, "The upload is aborted", "The parts are deleted, and cost nothing more.".into());
+        self.say(
+            story,
+            Tone::Plain,
+            "The upload is aborted",
+            "The parts are deleted, and cost nothing more.".into(),
+        );
     }
 
     pub fn open(&mut self, link: SignedLink, story: &mut Story<Store>) {
         self.link = SignedLink { checked: None, ..link };
-        self.say(story, Tone::Plain, "The URL is opened", format!("The visitor asks the store for {}.", self.link.key));
+        self.say(
+            story,
+            Tone::Plain,
+            "The URL is opened",
+            format!("The visitor asks the store for {}.", self.link.key),
+        );
         let expected = sign(self.link.key, self.settings.valid_minutes);
         let (answer, tone, note) = if self.link.age_minutes > self.settings.valid_minutes {
             (Answer::Expired, Tone::Bad, "The URL has expired, so the store refuses.")
@@ -122,20 +145,29 @@ impl Store {
         self.tick(story);
         while self.folder.files_in(OLD) > 0 {
             if self.folder.requests == most_requests {
-                let (old, new) = (count(self.folder.files_in(OLD), "photo"), self.folder.files_in(NEW));
-                let note = format!("The program crashes, and leaves {old} in {OLD} and {new} in {NEW}.");
+                let (old, new) =
+                    (count(self.folder.files_in(OLD), "photo"), self.folder.files_in(NEW));
+                let note =
+                    format!("The program crashes, and leaves {old} in {OLD} and {new} in {NEW}.");
                 story.violate(TOGETHER, note.clone());
                 return self.say(story, Tone::Bad, "Half renamed", note);
             }
             self.folder.request();
-            let note =
-                format!("{}, {} MB copied.", count(self.folder.requests, "request"), self.folder.copied * MEGABYTES);
+            let note = format!(
+                "{}, {} MB copied.",
+                count(self.folder.requests, "request"),
+                self.folder.copied * MEGABYTES
+            );
             self.say(story, Tone::Plain, "Renaming", note);
         }
     }
 
     pub(super) fn bill_note(&self) -> String {
-        format!("With {} GB read, {} is cheapest.", number(self.billed_gb), CLASSES[cheapest(self.billed_gb)].name)
+        format!(
+            "With {} GB read, {} is cheapest.",
+            number(self.billed_gb),
+            CLASSES[cheapest(self.billed_gb)].name
+        )
     }
 
     pub fn bill(&mut self, story: &mut Story<Store>) {

@@ -26,8 +26,13 @@ pub fn one_in(chance: f64) -> String {
 
 /// A number with two significant digits: “210 million”.
 pub fn rounded(number: f64) -> String {
-    const UNITS: [(f64, &str); 5] =
-        [(1e18, " quintillion"), (1e15, " quadrillion"), (1e12, " trillion"), (1e9, " billion"), (1e6, " million")];
+    const UNITS: [(f64, &str); 5] = [
+        (1e18, " quintillion"),
+        (1e15, " quadrillion"),
+        (1e12, " trillion"),
+        (1e9, " billion"),
+        (1e6, " million"),
+    ];
     let precision = libm::pow(10.0, libm::floor(libm::log10(number)) - 1.0);
     let cases = libm::round(number / precision) * precision;
     let (size, unit) = UNITS.into_iter().find(|(size, _)| cases >= *size).unwrap_or((1.0, ""));
@@ -47,7 +52,12 @@ impl Store {
             working += &format!(" − {known}");
         }
         self.sum.recovered = Some(rest);
-        self.say(story, Tone::Plain, "The parity helps", format!("The lost number is {working} = {rest}."));
+        self.say(
+            story,
+            Tone::Plain,
+            "The parity helps",
+            format!("The lost number is {working} = {rest}."),
+        );
         Ok(())
     }
 
@@ -62,7 +72,10 @@ impl Store {
             self.race_hour = hour;
             if let Some(lost) = race.lost_at().filter(|lost| *lost <= hour) {
                 let left = self.settings.counted(race.shards_at(lost));
-                self.note = format!("At hour {lost}: {left} left, {} needed. The photo is lost.", race.code.data);
+                self.note = format!(
+                    "At hour {lost}: {left} left, {} needed. The photo is lost.",
+                    race.code.data
+                );
                 story.violate(KEPT, self.note.clone());
             }
             self.tick(story);
@@ -71,7 +84,12 @@ impl Store {
             return self.say(story, Tone::Bad, "The failures win", self.note.clone());
         }
         let fewest = self.settings.counted(race.fewest_until(RACE_HOURS));
-        self.say(story, Tone::Plain, "The rebuilds win", format!("Never fewer than {fewest}: the photo survives."));
+        self.say(
+            story,
+            Tone::Plain,
+            "The rebuilds win",
+            format!("Never fewer than {fewest}: the photo survives."),
+        );
     }
 
     pub fn yearly_loss(&self) -> f64 {
@@ -85,7 +103,11 @@ impl Store {
 
     pub fn toggle_fire(&mut self, story: &mut Story<Store>) {
         self.counts_fire = !self.counts_fire;
-        let note = if self.counts_fire { "One fire destroys all the disks at once.".into() } else { self.odds_note() };
+        let note = if self.counts_fire {
+            "One fire destroys all the disks at once.".into()
+        } else {
+            self.odds_note()
+        };
         self.say(story, Tone::Plain, "The odds change", note);
     }
 }

@@ -33,13 +33,19 @@ impl Store {
         self.is_deleted && !self.settings.keeps_versions
     }
 
-    /// The space that is set aside for the photo, including that of shards which await their rebuild.
+    /// The space that is set aside for the photo, including that of shards which await their
+    /// rebuild.
     pub fn space_mb(&self) -> u32 {
-        if self.is_deleted_for_good() { 0 } else { self.object.code.total() * self.settings.shard_mb() }
+        if self.is_deleted_for_good() {
+            0
+        } else {
+            self.object.code.total() * self.settings.shard_mb()
+        }
     }
 
     pub(super) fn space_note(&self) -> String {
-        let (shards, each) = (self.settings.counted(self.object.code.total()), self.settings.shard_mb());
+        let (shards, each) =
+            (self.settings.counted(self.object.code.total()), self.settings.shard_mb());
         format!("Disk space: {shards} × {each} MB = {} MB.", self.space_mb())
     }
 
@@ -56,11 +62,18 @@ impl Store {
 
     fn rack(&self, number: u32) -> Result<u32, String> {
         let racks = self.object.racks();
-        number.checked_sub(1).filter(|rack| *rack < racks).ok_or_else(|| no_such("rack", number, racks as usize))
+        number
+            .checked_sub(1)
+            .filter(|rack| *rack < racks)
+            .ok_or_else(|| no_such("rack", number, racks as usize))
     }
 
     fn shards_left(&self) -> String {
-        format!("{} intact, {} needed", self.settings.counted(self.object.intact()), self.object.code.data)
+        format!(
+            "{} intact, {} needed",
+            self.settings.counted(self.object.intact()),
+            self.object.code.data
+        )
     }
 
     fn report_damage(&mut self, story: &mut Story<Store>, head: &str, note: String) {
@@ -72,17 +85,27 @@ impl Store {
     }
 
     pub fn put(&mut self, story: &mut Story<Store>) {
-        *self = Store { flow: Flow::Cut, note: "A new photo arrives.".into(), ..Store::new(&self.settings, 0, &()) };
+        *self = Store {
+            flow: Flow::Cut,
+            note: "A new photo arrives.".into(),
+            ..Store::new(&self.settings, 0, &())
+        };
         self.say(story, Tone::Plain, "An upload", self.note.clone());
         self.flow = Flow::Spread;
-        self.say(story, Tone::Plain, "Storing", format!("Each {} goes to a rack of its own.", self.settings.noun(1)));
+        self.say(
+            story,
+            Tone::Plain,
+            "Storing",
+            format!("Each {} goes to a rack of its own.", self.settings.noun(1)),
+        );
         self.flow = self.download();
         self.say(story, Tone::Plain, "The photo is stored", self.space_note());
     }
 
     /// “racks 1, 2 and 3”.
     pub fn holding_racks(&self) -> String {
-        let racks = (0..self.object.racks()).filter(|rack| !self.is_deleted && self.object.shard_in(*rack).is_some());
+        let racks = (0..self.object.racks())
+            .filter(|rack| !self.is_deleted && self.object.shard_in(*rack).is_some());
         match Vec::from_iter(racks.map(|rack| (rack + 1).to_string())).as_slice() {
             [] => "no rack".into(),
             [only] => format!("rack {only}"),
@@ -92,7 +115,12 @@ impl Store {
 
     pub fn locate(&mut self, story: &mut Story<Store>) {
         self.flow = Flow::Idle;
-        self.say(story, Tone::Plain, "A lookup", format!("Metadata: alps.jpg is in {}.", self.holding_racks()));
+        self.say(
+            story,
+            Tone::Plain,
+            "A lookup",
+            format!("Metadata: alps.jpg is in {}.", self.holding_racks()),
+        );
     }
 
     pub fn get(&mut self, story: &mut Story<Store>) {
@@ -103,10 +131,17 @@ impl Store {
                 (Tone::Bad, "The photo is deleted, and no old version was kept.".into())
             }
             None => (Tone::Bad, format!("{left}: the photo is lost.")),
-            Some(_) if self.is_deleted => (Tone::Plain, "The photo is hidden, but its old version is kept.".into()),
-            Some(file) if *file == *self.photo => (Tone::Plain, format!("{left}: the photo is whole.")),
+            Some(_) if self.is_deleted => {
+                (Tone::Plain, "The photo is hidden, but its old version is kept.".into())
+            }
+            Some(file) if *file == *self.photo => {
+                (Tone::Plain, format!("{left}: the photo is whole."))
+            }
             Some(_) => {
-                story.violate(CORRECT, "Damaged bytes were used without a look at their checksum.".into());
+                story.violate(
+                    CORRECT,
+                    "Damaged bytes were used without a look at their checksum.".into(),
+                );
                 (Tone::Bad, "The download is damaged, and the store reports no error.".into())
             }
         };
@@ -129,8 +164,9 @@ impl Store {
         if !(1..=zones).contains(&number) {
             return Err(no_such("zone", number, zones as usize));
         }
-        let racks =
-            Vec::from_iter((0..self.object.racks()).filter(|rack| self.object.zone_of(*rack, zones) + 1 == number));
+        let racks = Vec::from_iter(
+            (0..self.object.racks()).filter(|rack| self.object.zone_of(*rack, zones) + 1 == number),
+        );
         if racks.is_empty() {
             return Err(format!("zone {number} has no racks; choose another one"));
         }
@@ -144,10 +180,13 @@ impl Store {
 
     pub fn rot(&mut self, number: u32, story: &mut Story<Store>) -> Result<(), String> {
         let shard = self.object.shard_in(self.rack(number)?);
-        let shard = shard.ok_or_else(|| format!("rack {number} holds nothing; choose another one"))?;
+        let shard =
+            shard.ok_or_else(|| format!("rack {number} holds nothing; choose another one"))?;
         let bytes = &mut self.object.shards[shard].bytes;
         *bytes = bytes.as_deref().map(|bytes| photo::damaged(bytes).into());
-        let damaged = self.object.shards.iter().filter(|it| it.bytes.is_some() && !it.is_intact()).count() as u32;
+        let damaged =
+            self.object.shards.iter().filter(|it| it.bytes.is_some() && !it.is_intact()).count()
+                as u32;
         self.report_damage(
             story,
             "Bit rot",
@@ -157,10 +196,13 @@ impl Store {
     }
 
     pub fn rebuild(&mut self, story: &mut Story<Store>) {
-        let missing = Vec::from_iter((0..self.written.len()).filter(|it| self.object.shards[*it].bytes.is_none()));
+        let missing = Vec::from_iter(
+            (0..self.written.len()).filter(|it| self.object.shards[*it].bytes.is_none()),
+        );
         if missing.is_empty() {
             self.flow = Flow::Idle;
-            let note = format!("No {} is missing. To look for damage, scrub.", self.settings.noun(1));
+            let note =
+                format!("No {} is missing. To look for damage, scrub.", self.settings.noun(1));
             self.say(story, Tone::Plain, "Nothing to rebuild", note);
         }
         self.rebuild_each(&missing, story);
@@ -169,7 +211,9 @@ impl Store {
     fn rebuild_each(&mut self, shards: &[usize], story: &mut Story<Store>) {
         for shard in shards {
             let sources = self.sources();
-            let Some(rack) = self.object.rebuild(*shard, self.settings.zones) else { return self.get(story) };
+            let Some(rack) = self.object.rebuild(*shard, self.settings.zones) else {
+                return self.get(story);
+            };
             let each = self.settings.shard_mb();
             let read = sources.len() as u32 * each;
             self.rebuild_read_mb += read;
@@ -187,7 +231,10 @@ impl Store {
         };
         let damaged = Vec::from_iter((0..self.written.len()).filter(is_damaged));
         let note = if self.settings.verifies_checksums {
-            format!("The scrub finds {} with a wrong checksum.", self.settings.counted(damaged.len() as u32))
+            format!(
+                "The scrub finds {} with a wrong checksum.",
+                self.settings.counted(damaged.len() as u32)
+            )
         } else {
             "Without checksums, this scrub cannot tell what is damaged.".into()
         };
@@ -195,8 +242,10 @@ impl Store {
         self.say(story, Tone::Plain, "A scrub", note);
         self.rebuild_each(&damaged, story);
         if matches!(self.flow, Flow::Rebuild { .. }) {
-            self.flow = Flow::Scrub { repaired: damaged.iter().map(|shard| *shard as u32).collect() };
-            let note = format!("The scrub has repaired {}.", self.settings.counted(damaged.len() as u32));
+            self.flow =
+                Flow::Scrub { repaired: damaged.iter().map(|shard| *shard as u32).collect() };
+            let note =
+                format!("The scrub has repaired {}.", self.settings.counted(damaged.len() as u32));
             self.say(story, Tone::Plain, "The scrub ends", note);
         }
     }
@@ -206,7 +255,11 @@ impl Store {
         if !self.settings.keeps_versions {
             self.object.shards.iter_mut().for_each(|shard| shard.bytes = None);
         }
-        self.report_damage(story, "A delete", "The store deletes the photo, as it was told to.".into());
+        self.report_damage(
+            story,
+            "A delete",
+            "The store deletes the photo, as it was told to.".into(),
+        );
         self.get(story);
     }
 

@@ -1,4 +1,5 @@
-//! Storage servers queue for the metadata service. Requests that time out come round again as retries.
+//! Storage servers queue for the metadata service. Requests that time out come round again as
+//! retries.
 
 use super::replay::{BEND, Edges, Replay, rate, share};
 use designer::model::Key;
@@ -19,7 +20,8 @@ const COLUMNS: usize = 24;
 const MOST_CALLS: u64 = 450;
 
 pub fn draw(sketch: &mut Sketch, replay: &Replay) {
-    let [storage, queue, metadata, round] = [STORAGE, QUEUE, METADATA, LOOP].map(|edges| replay.place(edges));
+    let [storage, queue, metadata, round] =
+        [STORAGE, QUEUE, METADATA, LOOP].map(|edges| replay.place(edges));
     let (sent, beside) = (replay.figures("storage"), round.in_row(queue));
     let new = [round.top_left(), beside.point(0.0, 0.25), queue.point(0.0, 0.25)];
     let again = [
@@ -29,9 +31,22 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
         beside.point(0.0, 0.7),
         queue.point(0.0, 0.7),
     ];
-    replay.stream(sketch, &Path::rounded(&new, BEND * sketch.em), share(sent.calls, MOST_CALLS), Token::Blue);
-    replay.stream(sketch, &Path::rounded(&again, BEND * sketch.em), share(sent.retries, MOST_CALLS), Token::Orange);
-    sketch.label(rate(sent.calls, "new", Token::Blue), Place::right_of(round.point(0.0, 0.08).right(sketch.em)));
+    replay.stream(
+        sketch,
+        &Path::rounded(&new, BEND * sketch.em),
+        share(sent.calls, MOST_CALLS),
+        Token::Blue,
+    );
+    replay.stream(
+        sketch,
+        &Path::rounded(&again, BEND * sketch.em),
+        share(sent.retries, MOST_CALLS),
+        Token::Orange,
+    );
+    sketch.label(
+        rate(sent.calls, "new", Token::Blue),
+        Place::right_of(round.point(0.0, 0.08).right(sketch.em)),
+    );
     sketch.label(
         rate(sent.retries, "retries", Token::Orange),
         Place::below(round.bottom_middle().down(sketch.em + sketch.space.small)),
@@ -44,7 +59,10 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     }
     sketch.label(Text::name("Storage servers"), Place::above(storage));
     replay.racks(sketch, metadata, "metadata");
-    sketch.label(Text::name("Metadata"), Place::ending_at(replay.area.in_row(metadata).top_right().up(sketch.em)));
+    sketch.label(
+        Text::name("Metadata"),
+        Place::ending_at(replay.area.in_row(metadata).top_right().up(sketch.em)),
+    );
     waiting(sketch, replay, queue, share(sent.retries, sent.retries + sent.calls));
 }
 
@@ -60,8 +78,13 @@ fn waiting(sketch: &mut Sketch, replay: &Replay, queue: Area, retried: f32) {
     let late = inside.split_right(inside.w * share(timeout, longest)).0;
     let taken = (share(wait, longest) * (ROWS * COLUMNS) as f32).ceil() as usize;
     for index in 0..ROWS * COLUMNS {
-        let place = inside.column(COLUMNS - 1 - index / ROWS, COLUMNS).row(index % ROWS, ROWS).scaled(0.8);
-        let colour = if (index as f32 * GOLDEN_RATIO).fract() < retried { Token::Orange } else { Token::Blue };
+        let place =
+            inside.column(COLUMNS - 1 - index / ROWS, COLUMNS).row(index % ROWS, ROWS).scaled(0.8);
+        let colour = if (index as f32 * GOLDEN_RATIO).fract() < retried {
+            Token::Orange
+        } else {
+            Token::Blue
+        };
         sketch.circle(
             place.middle(),
             place.shorter_side() / 2.0,

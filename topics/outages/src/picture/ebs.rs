@@ -1,4 +1,5 @@
-//! The users of two zones pass through one pool of threads. A busy thread has the colour of the zone that it waits for.
+//! The users of two zones pass through one pool of threads. A busy thread has the colour of the
+//! zone that it waits for.
 
 use super::replay::{Edges, Replay};
 use crate::model::TRIGGER;
@@ -18,8 +19,20 @@ struct Zone {
 }
 
 const ZONES: [Zone; 2] = [
-    Zone { name: "zone-a", users: "users-a", colour: Token::Orange, crowd: [2, 7, 34, 16], disks: [0, 70, 36, 89] },
-    Zone { name: "zone-b", users: "users-b", colour: Token::Blue, crowd: [66, 7, 98, 16], disks: [64, 70, 100, 89] },
+    Zone {
+        name: "zone-a",
+        users: "users-a",
+        colour: Token::Orange,
+        crowd: [2, 7, 34, 16],
+        disks: [0, 70, 36, 89],
+    },
+    Zone {
+        name: "zone-b",
+        users: "users-b",
+        colour: Token::Blue,
+        crowd: [66, 7, 98, 16],
+        disks: [64, 70, 100, 89],
+    },
 ];
 const POOL: Edges = [0, 24, 100, 61];
 const NOTE: Edges = [0, 93, 100, 100];
@@ -49,20 +62,32 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
 
     let limit = replay.world.option("control", Key::Pool) as usize;
     let (words, target) = if (1..all).contains(&limit) {
-        (format!("The bulkhead stops a zone at {}.", count(limit, "thread")), wall(sketch, cells, limit, all))
+        (
+            format!("The bulkhead stops a zone at {}.", count(limit, "thread")),
+            wall(sketch, cells, limit, all),
+        )
     } else if held[0] >= all {
         ("Every thread waits for zone-a.".into(), pool.point(0.42, 1.08))
     } else {
-        (format!("{} of {all} threads are free.", all.saturating_sub(held[0] + held[1])), cells.point(0.54, 0.99))
+        (
+            format!("{} of {all} threads are free.", all.saturating_sub(held[0] + held[1])),
+            cells.point(0.54, 0.99),
+        )
     };
-    replay.note(sketch, replay.place(NOTE), &words, replay.place(PASSAGE).contains(target).then_some(target));
+    replay.note(
+        sketch,
+        replay.place(NOTE),
+        &words,
+        replay.place(PASSAGE).contains(target).then_some(target),
+    );
 }
 
-/// The threads that wait for each zone. The engine counts only their sum, so the zones' work divides it.
+/// The threads that wait for each zone. The engine counts only their sum, so the zones' work
+/// divides it.
 fn held_threads(replay: &Replay) -> [usize; 2] {
     let (used, limit) = (replay.world.threads().used, replay.world.option("control", Key::Pool));
-    let [work_a, work_b] =
-        ZONES.map(|zone| replay.figures(zone.name).load * replay.world.option(zone.name, Key::Slots));
+    let [work_a, work_b] = ZONES
+        .map(|zone| replay.figures(zone.name).load * replay.world.option(zone.name, Key::Slots));
     let for_a = match replay.is("zone-a", Health::Slow) && replay.at >= TRIGGER + SECOND {
         true if limit > 0 => used.min(limit),
         true => used.saturating_sub(work_b / WHOLE),
@@ -74,14 +99,21 @@ fn held_threads(replay: &Replay) -> [usize; 2] {
 /// A band from the threads that wait for a zone to that zone.
 fn calls(sketch: &mut Sketch, threads: Area, zone: Area, colour: Token) {
     let mouth = zone.narrowed_to(threads.w / 4.0);
-    let band = Path::at(threads.bottom_left()).sweep_upright_to(mouth.top_left()).line_to(mouth.top_right());
-    sketch.path(&band.sweep_upright_to(threads.bottom_right()).close(), Style::filled(faded(colour)));
+    let band = Path::at(threads.bottom_left())
+        .sweep_upright_to(mouth.top_left())
+        .line_to(mouth.top_right());
+    sketch
+        .path(&band.sweep_upright_to(threads.bottom_right()).close(), Style::filled(faded(colour)));
 }
 
 fn users_and_disks(sketch: &mut Sketch, replay: &Replay, zone: &Zone, pool: Area) {
     let (crowd, ground) = (replay.place(zone.crowd), replay.place(zone.disks));
     let way = Area::between(crowd.bottom_left(), pool.top_right()).padded(0.0, sketch.space.small);
-    sketch.arrow(crowd.in_row(way).top_middle(), crowd.in_row(way).bottom_middle(), Style::line(zone.colour, THICK));
+    sketch.arrow(
+        crowd.in_row(way).top_middle(),
+        crowd.in_row(way).bottom_middle(),
+        Style::line(zone.colour, THICK),
+    );
     replay.crowd(sketch, crowd, zone.users, zone.colour);
     let title = crowd.in_row(replay.area.top_part(crowd.y - replay.area.y));
     sketch.label(Text::name(zone.users).ink(zone.colour), Place::at(title.point(0.5, 0.4)));
@@ -96,7 +128,11 @@ fn users_and_disks(sketch: &mut Sketch, replay: &Replay, zone: &Zone, pool: Area
     let inside = ground.split_top(sketch.space.small).1.inset(sketch.space.tiny);
     let [disks, caption] = inside.rows(sketch.space.tiny, [Track::rest(), sketch.lines(1)]);
     for disk in 0..DISKS {
-        sketch.database(disks.column(disk, DISKS).padded(sketch.space.small, 0.0).fitted(1.1), look, "");
+        sketch.database(
+            disks.column(disk, DISKS).padded(sketch.space.small, 0.0).fitted(1.1),
+            look,
+            "",
+        );
     }
     sketch.label(Text::name(zone.name).then(Text::new(state)), Place::inside(caption));
 }
@@ -114,7 +150,11 @@ fn threads(sketch: &mut Sketch, cells: Area, all: usize, [for_a, for_b]: [usize;
             sketch.rect(seat, CELL_CORNER * sketch.em, Style::filled(colour));
             sketch.person(seat.middle(), seat.scaled(0.68).shorter_side(), Token::Card);
         } else {
-            sketch.rect(seat, CELL_CORNER * sketch.em, Style::filled(Token::Card).outlined(Token::Line, HAIRLINE));
+            sketch.rect(
+                seat,
+                CELL_CORNER * sketch.em,
+                Style::filled(Token::Card).outlined(Token::Line, HAIRLINE),
+            );
         }
     }
 }

@@ -42,10 +42,16 @@ impl Writes {
         let failover = seconds.iter().position(|it| it.figures.lost > 0);
         let by_east = failover.map_or(totals.writes, |second| in_first(second + 1));
         let only_east = match world.primary_region() {
-            Region::East if world.is_cut() => by_east.saturating_sub(in_first((TRIGGER / SECOND) as usize)),
+            Region::East if world.is_cut() => {
+                by_east.saturating_sub(in_first((TRIGGER / SECOND) as usize))
+            }
             _ => totals.lost,
         };
-        Writes { on_both: by_east.saturating_sub(only_east), only_east, only_west: totals.writes - by_east }
+        Writes {
+            on_both: by_east.saturating_sub(only_east),
+            only_east,
+            only_west: totals.writes - by_east,
+        }
     }
 }
 
@@ -54,13 +60,21 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     if sketch.size != Size::Phone {
         map(sketch, replay.place(MAP));
     }
-    let [west, east] = [WEST, EAST].map(|edges| replay.place(edges).narrowed_to(WIDEST_DATABASE * sketch.em));
+    let [west, east] =
+        [WEST, EAST].map(|edges| replay.place(edges).narrowed_to(WIDEST_DATABASE * sketch.em));
     let (writes, has_moved) = (Writes::of(world), world.primary_region() == Region::West);
-    let cable = network(sketch, replay, east.point(0.0, CABLE_HEIGHT_SHARE), west.point(1.0, CABLE_HEIGHT_SHARE));
+    let cable = network(
+        sketch,
+        replay,
+        east.point(0.0, CABLE_HEIGHT_SHARE),
+        west.point(1.0, CABLE_HEIGHT_SHARE),
+    );
     let detour = app(sketch, replay, if has_moved { west } else { east });
     replay.part(sketch, if has_moved { west } else { east }, "database");
     let machines = world.machines("database");
-    for (machine, (region, drum)) in machines.iter().zip([(Region::East, east), (Region::West, west)]) {
+    for (machine, (region, drum)) in
+        machines.iter().zip([(Region::East, east), (Region::West, west)])
+    {
         database(sketch, drum, machine, region, world.primary_region());
     }
     let stranded = contents(sketch, [east, west], &writes);
@@ -73,13 +87,23 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     let (words, target) = if detour.is_some() {
         ("Every write now crosses the continent.".into(), detour.map(|it| it.down(sketch.em / 2.0)))
     } else if writes.only_east > 0 {
-        (format!("{} never left the east.", count(writes.only_east, "confirmed write")), Some(stranded.bottom_left()))
+        (
+            format!("{} never left the east.", count(writes.only_east, "confirmed write")),
+            Some(stranded.bottom_left()),
+        )
     } else if machines.get(usize::from(has_moved)).is_some_and(|it| it.health == Health::Crashed) {
-        ("The primary is down, so writes fail.".into(), Some(if has_moved { west } else { east }.point(0.1, 0.96)))
+        (
+            "The primary is down, so writes fail.".into(),
+            Some(if has_moved { west } else { east }.point(0.1, 0.96)),
+        )
     } else {
         (
-            if world.is_cut() { "No write crosses the partition." } else { "Each write is replicated to the west." }
-                .into(),
+            if world.is_cut() {
+                "No write crosses the partition."
+            } else {
+                "Each write is replicated to the west."
+            }
+            .into(),
             Some(cable),
         )
     };
@@ -87,7 +111,9 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
 }
 
 fn map(sketch: &mut Sketch, area: Area) {
-    let border = Vec::from_iter(UNITED_STATES.iter().map(|(x, y)| (f32::from(*x) / 255.0, f32::from(*y) / 255.0)));
+    let border = Vec::from_iter(
+        UNITED_STATES.iter().map(|(x, y)| (f32::from(*x) / 255.0, f32::from(*y) / 255.0)),
+    );
     sketch.path(&Path::in_area(area, &border).close(), Style::filled(Token::Wash));
 }
 
@@ -100,7 +126,10 @@ fn network(sketch: &mut Sketch, replay: &Replay, east: Point, west: Point) -> Po
         sketch.zigzag(cut.top_left(), cut.bottom_left());
         for (start, droop) in [(east, -sketch.em), (west, sketch.em)] {
             let end = Point::new(cut.x, start.y).towards(start, sketch.em);
-            sketch.path(&Path::at(start).bend_to(end.towards(start, sketch.em), end.down(droop)), style);
+            sketch.path(
+                &Path::at(start).bend_to(end.towards(start, sketch.em), end.down(droop)),
+                style,
+            );
         }
         sketch.label(Text::name("partition").small().ink(Token::Red), Place::below(cut));
     } else if replay.world.primary_region() == Region::East {
@@ -108,7 +137,10 @@ fn network(sketch: &mut Sketch, replay: &Replay, east: Point, west: Point) -> Po
         replay.stream(sketch, &Path::at(east).line_to(west), copies, Token::Blue);
     } else {
         sketch.line(east, west, style);
-        sketch.label(Text::soft("reconnected"), Place::below(east.along(west, 0.5).down(sketch.space.small)));
+        sketch.label(
+            Text::soft("reconnected"),
+            Place::below(east.along(west, 0.5).down(sketch.space.small)),
+        );
     }
     east.along(west, 0.15)
 }
@@ -116,14 +148,18 @@ fn network(sketch: &mut Sketch, replay: &Replay, east: Point, west: Point) -> Po
 /// The app and its writes. Returns a point on their way if they cross the continent.
 fn app(sketch: &mut Sketch, replay: &Replay, primary: Area) -> Option<Point> {
     let (rack, users) = (replay.place(APP).fitted(1.1), replay.figures("users"));
-    let (strength, is_far) = (share(users.answered, MOST_CALLS), replay.world.primary_region() == Region::West);
+    let (strength, is_far) =
+        (share(users.answered, MOST_CALLS), replay.world.primary_region() == Region::West);
     let corner = primary.in_row(rack).middle();
     let detour = (is_far && !replay.world.is_cut()).then(|| corner.along(rack.middle(), 0.5));
     if let Some(middle) = detour {
-        let route = Path::rounded(&[rack.left_middle(), corner, primary.bottom_middle()], BEND * sketch.em);
+        let route =
+            Path::rounded(&[rack.left_middle(), corner, primary.bottom_middle()], BEND * sketch.em);
         replay.stream(sketch, &route, strength, Token::Green);
-        let delay = Text::name(&format!("+{}", milliseconds(Region::East.round_trip(Region::West))));
-        let failing = Text::name(&format!("{}% fail", replay.failing("users", 100))).ink(Token::Red);
+        let delay =
+            Text::name(&format!("+{}", milliseconds(Region::East.round_trip(Region::West))));
+        let failing =
+            Text::name(&format!("{}% fail", replay.failing("users", 100))).ink(Token::Red);
         let words = if users.refused > 0 { delay.over(failing) } else { delay };
         sketch.label(words, Place::above(middle.up(sketch.em)));
     } else {
@@ -133,16 +169,29 @@ fn app(sketch: &mut Sketch, replay: &Replay, primary: Area) -> Option<Point> {
     replay.part(sketch, rack.moved(rack.w, 0.0), "users");
     sketch.person(rack.middle().right(rack.w), rack.h / 1.5, Token::Soft);
     replay.racks(sketch, rack, "app");
-    sketch.label(Text::name("App"), Place::left_of(rack.point(0.0, if detour.is_some() { -0.1 } else { 0.5 })));
+    sketch.label(
+        Text::name("App"),
+        Place::left_of(rack.point(0.0, if detour.is_some() { -0.1 } else { 0.5 })),
+    );
     detour
 }
 
-fn database(sketch: &mut Sketch, drum: Area, machine: &MachineState, region: Region, primary: Region) {
+fn database(
+    sketch: &mut Sketch,
+    drum: Area,
+    machine: &MachineState,
+    region: Region,
+    primary: Region,
+) {
     let lid = drum.top_part(drum.h / 5.0);
-    let body = Path::default().arc(lid, -0.25, 0.25).arc(drum.bottom_part(lid.h / 2.0), 0.25, 0.75).close();
+    let body = Path::default()
+        .arc(lid, -0.25, 0.25)
+        .arc(drum.bottom_part(lid.h / 2.0), 0.25, 0.75)
+        .close();
     sketch.path(&body, Style::filled(Token::Card).outlined(Token::Soft, MEDIUM));
     sketch.path(&Path::default().arc(lid, 0.0, 1.0), Look::Plain.style());
-    let (crown, mut name) = (within(drum, CROWN), Text::name(if region == Region::East { "East" } else { "West" }));
+    let (crown, mut name) =
+        (within(drum, CROWN), Text::name(if region == Region::East { "East" } else { "West" }));
     if region == primary {
         sketch.crown(crown.middle(), crown.w, Token::Blue);
         name = name.then(Text::soft("primary"));
@@ -158,13 +207,17 @@ fn database(sketch: &mut Sketch, drum: Area, machine: &MachineState, region: Reg
     sketch.label(name, Place::at(within(drum, NAME).middle()).within(drum.w - sketch.space.small));
 }
 
-/// The writes in both databases, as dots. A ring is a write that only the other has. Returns where the stranded ones are.
+/// The writes in both databases, as dots. A ring is a write that only the other has. Returns where
+/// the stranded ones are.
 fn contents(sketch: &mut Sketch, drums: [Area; 2], writes: &Writes) -> Area {
     let all = writes.on_both + writes.only_east + writes.only_west;
     let per_dot = all.div_ceil((ROWS * COLUMNS) as u64).max(FEWEST_WRITES_PER_DOT);
-    let [shared, by_east, dots] = [writes.on_both, all - writes.only_west, all].map(|it| (it / per_dot) as usize);
+    let [shared, by_east, dots] =
+        [writes.on_both, all - writes.only_west, all].map(|it| (it / per_dot) as usize);
     let place = |drum, dot: usize| {
-        within(drum, CONTENT).row((ROWS - 1).saturating_sub(dot / COLUMNS), ROWS).column(dot % COLUMNS, COLUMNS)
+        within(drum, CONTENT)
+            .row((ROWS - 1).saturating_sub(dot / COLUMNS), ROWS)
+            .column(dot % COLUMNS, COLUMNS)
     };
     let rows = place(drums[0], shared).union(place(drums[0], by_east.saturating_sub(1)));
     let bracket = drums[0].in_row(rows).left_part(sketch.em / 2.0).moved(-sketch.em, 0.0);
@@ -174,7 +227,10 @@ fn contents(sketch: &mut Sketch, drums: [Area; 2], writes: &Writes) -> Area {
             Style::line(Token::Red, THICK),
         );
         if sketch.size != Size::Phone {
-            sketch.label(Text::soft("missing").ink(Token::Red), Place::right_of(drums[1].in_row(rows)));
+            sketch.label(
+                Text::soft("missing").ink(Token::Red),
+                Place::right_of(drums[1].in_row(rows)),
+            );
         }
     }
     for dot in 0..dots {
@@ -185,7 +241,8 @@ fn contents(sketch: &mut Sketch, drums: [Area; 2], writes: &Writes) -> Area {
         };
         for (drum, is_held) in drums.into_iter().zip(holders) {
             let ink = if dot < shared { faded(colour) } else { colour.into() };
-            let style = if is_held { Style::filled(ink) } else { Style::line(faded(colour), HAIRLINE) };
+            let style =
+                if is_held { Style::filled(ink) } else { Style::line(faded(colour), HAIRLINE) };
             let cell = place(drum, dot);
             sketch.circle(cell.middle(), cell.shorter_side() / 2.5, style);
         }

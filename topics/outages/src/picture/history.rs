@@ -1,4 +1,5 @@
-//! A column of answered and failed requests for each second, over the times of the trigger and the cure.
+//! A column of answered and failed requests for each second, over the times of the trigger and the
+//! cure.
 
 use crate::model::TRIGGER;
 use crate::settings::Incident;
@@ -16,11 +17,15 @@ const COLUMN_SHARE: f32 = 0.85;
 
 pub fn draw(sketch: &mut Sketch, area: Area, world: &World) {
     let (legend, chart) = area.split_left(LEGEND_WIDTH * sketch.em);
-    let [plot, spans, names] = chart.rows(sketch.space.tiny, [Track::rest(), Track::fixed(THICK), sketch.lines(1)]);
+    let [plot, spans, names] =
+        chart.rows(sketch.space.tiny, [Track::rest(), Track::fixed(THICK), sketch.lines(1)]);
     let (script, now) = (world.incident.script(), world.run.engine().now());
     let (answered, failed) = (Style::filled(faded(Token::Green)), Style::filled(faded(Token::Red)));
-    let title = Text::name(if world.incident == Incident::Ebs { "users-b" } else { "Requests" }).small();
-    let keys = title.over(Text::soft("failed").ink(Token::Red)).over(Text::soft("answered").ink(Token::Green));
+    let title =
+        Text::name(if world.incident == Incident::Ebs { "users-b" } else { "Requests" }).small();
+    let keys = title
+        .over(Text::soft("failed").ink(Token::Red))
+        .over(Text::soft("answered").ink(Token::Green));
     sketch.label(keys, Place::aligned_in(legend, 0.0, 0.0));
 
     let scale = TimeScale { plot, from: 0, to: script.length.max(now) };
@@ -41,15 +46,21 @@ pub fn draw(sketch: &mut Sketch, area: Area, world: &World) {
     sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(Token::Soft, HAIRLINE));
 
     let faults = &world.run.design().faults;
-    let trigger = faults.first().filter(|it| it.at == TRIGGER).map(|it| (it, script.trigger, Token::Ink));
+    let trigger =
+        faults.first().filter(|it| it.at == TRIGGER).map(|it| (it, script.trigger, Token::Ink));
     let cure = faults.last().filter(|it| it.at > TRIGGER).map(|it| (it, script.cure, Token::Blue));
-    for (fault, name, colour) in trigger.into_iter().chain(cure).filter(|(fault, ..)| fault.at < now) {
-        let lasts = if let Trouble::Empty(_) = fault.trouble { Some(SECOND / 2) } else { fault.lasts };
-        let span = scale.during(fault.at, lasts.map_or(now, |lasts| now.min(fault.at + lasts)), spans);
+    for (fault, name, colour) in
+        trigger.into_iter().chain(cure).filter(|(fault, ..)| fault.at < now)
+    {
+        let lasts =
+            if let Trouble::Empty(_) = fault.trouble { Some(SECOND / 2) } else { fault.lasts };
+        let span =
+            scale.during(fault.at, lasts.map_or(now, |lasts| now.min(fault.at + lasts)), spans);
         sketch.rect(span, 0.0, Style::filled(colour));
         let below = span.in_row(names);
         let place = Place::at(below.middle()).or(Place::starting_at(below.middle()));
         sketch.label(Text::soft(name).ink(colour), place);
     }
-    sketch.label(Text::soft(&format!("{} s", scale.to / SECOND)).optional(), Place::right_in(names));
+    sketch
+        .label(Text::soft(&format!("{} s", scale.to / SECOND)).optional(), Place::right_in(names));
 }

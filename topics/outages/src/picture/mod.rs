@@ -34,7 +34,8 @@ impl Drawing for World {
     fn scene(&self, at: Micros, view: &View, _view_cache: &mut ()) -> Scene {
         let mut sketch = Sketch::new(view);
         let has = |part| view.parts.has(part);
-        let strip = Track::fixed(HISTORY_HEIGHT * sketch.em).only_if(has(Extra::History) && sketch.size != Size::Phone);
+        let strip = Track::fixed(HISTORY_HEIGHT * sketch.em)
+            .only_if(has(Extra::History) && sketch.size != Size::Phone);
         let [area, strip] = sketch.stage().rows(sketch.space.medium, [Track::rest(), strip]);
         let draw = match self.incident {
             Incident::Twilio => twilio::draw,
@@ -45,7 +46,10 @@ impl Drawing for World {
             Incident::Netflix => netflix::draw,
         };
         let subject = if has(Extra::Task) { Note::Task } else { Note::Result };
-        draw(&mut sketch, &Replay { world: self, at, area, note: has(Extra::CloseUp).then_some(subject) });
+        draw(
+            &mut sketch,
+            &Replay { world: self, at, area, note: has(Extra::CloseUp).then_some(subject) },
+        );
         if !strip.is_empty() {
             history::draw(&mut sketch, strip, self);
         }

@@ -1,4 +1,5 @@
-//! Televisions send their requests to the regions, each with a load balancer in front of its servers.
+//! Televisions send their requests to the regions, each with a load balancer in front of its
+//! servers.
 
 use super::replay::{Edges, Replay, machine_look, rate, share, within};
 use designer::model::{Health, Key, WHOLE};
@@ -23,15 +24,20 @@ const MOST_CALLS: u64 = 280;
 
 pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     let has_west = !replay.world.machines("west-app").is_empty();
-    let (east, west) = (replay.place(if has_west { EAST } else { ONLY_REGION }), replay.place(WEST));
+    let (east, west) =
+        (replay.place(if has_west { EAST } else { ONLY_REGION }), replay.place(WEST));
     region(sketch, replay, east, "east-lb", "east-app");
     if has_west {
         region(sketch, replay, west, "west-lb", "west-app");
     }
     televisions(sketch, replay);
     let (words, subject) = match replay.is("east-lb", Health::Crashed) {
-        _ if replay.figures("west-app").load > WHOLE => ("The west gets more than it can do.", west),
-        true if has_west && replay.figures("east-lb").calls == 0 => ("The west now takes all viewers.", west),
+        _ if replay.figures("west-app").load > WHOLE => {
+            ("The west gets more than it can do.", west)
+        }
+        true if has_west && replay.figures("east-lb").calls == 0 => {
+            ("The west now takes all viewers.", west)
+        }
         true => ("No request reaches these servers.", east),
         false => ("The servers share the requests.", east),
     };
@@ -44,7 +50,10 @@ fn televisions(sketch: &mut Sketch, replay: &Replay) {
     replay.part(sketch, row, "viewers");
     for (index, place) in row.grid(TELEVISIONS, 1, sketch.space.large).cells().enumerate() {
         let screen = place.fitted(SCREEN_ASPECT);
-        sketch.path(&Path::in_area(screen, &[(0.3, 1.15), (0.5, 1.0), (0.7, 1.15)]), Style::line(Token::Soft, THICK));
+        sketch.path(
+            &Path::in_area(screen, &[(0.3, 1.15), (0.5, 1.0), (0.7, 1.15)]),
+            Style::line(Token::Soft, THICK),
+        );
         if index + failing < TELEVISIONS {
             sketch.card(screen, CELL_CORNER * sketch.em, Look::Solid(Token::Blue));
             sketch.path(&Path::in_area(screen, &PLAY_SIGN).close(), Style::filled(Token::Card));
@@ -56,18 +65,22 @@ fn televisions(sketch: &mut Sketch, replay: &Replay) {
 }
 
 fn region(sketch: &mut Sketch, replay: &Replay, ground: Area, balancer: &str, app: &str) {
-    let route = Path::at(ground.in_row(replay.place(AUDIENCE)).bottom_middle()).line_to(ground.top_middle());
+    let route = Path::at(ground.in_row(replay.place(AUDIENCE)).bottom_middle())
+        .line_to(ground.top_middle());
     replay.stream(sketch, &route, share(replay.figures(balancer).calls, MOST_CALLS), Token::Blue);
     sketch.rect(ground, CARD_CORNER * sketch.em, Style::filled(Token::Wash));
     let door = Area::around(ground.top_middle(), ground.w * 0.75, PILL_HEIGHT * sketch.em);
-    let (racks, machines, figures) = (within(ground, RACKS), replay.world.machines(app), replay.figures(app));
+    let (racks, machines, figures) =
+        (within(ground, RACKS), replay.world.machines(app), replay.figures(app));
     let look = match figures.load {
         0 => Look::Plain,
         1..=WHOLE => Look::Tinted(Token::Blue),
         _ => Look::Solid(Token::Red),
     };
     replay.part(sketch, racks, app);
-    for (machine, rack) in machines.iter().zip(racks.grid(machines.len(), 1, sketch.space.medium).cells()) {
+    for (machine, rack) in
+        machines.iter().zip(racks.grid(machines.len(), 1, sketch.space.medium).cells())
+    {
         sketch.wire(&Path::at(door.bottom_middle()).sweep_upright_to(rack.top_middle()));
         sketch.server(rack.narrowed_to(rack.h), machine_look(machine, look));
     }
@@ -81,6 +94,12 @@ fn region(sketch: &mut Sketch, replay: &Replay, ground: Area, balancer: &str, ap
         sketch.failure_badge(door.right_middle(), BADGE_RADIUS * sketch.em);
     }
     let running = machines.iter().filter(|it| it.health != Health::Crashed).count() as u64;
-    let capacity = Text::soft(&format!("capacity {}", running * SECOND / replay.world.option(app, Key::Work).max(1)));
-    sketch.label(rate(figures.calls, "requests", look.colour()).over(capacity), Place::inside(within(ground, CAPTION)));
+    let capacity = Text::soft(&format!(
+        "capacity {}",
+        running * SECOND / replay.world.option(app, Key::Work).max(1)
+    ));
+    sketch.label(
+        rate(figures.calls, "requests", look.colour()).over(capacity),
+        Place::inside(within(ground, CAPTION)),
+    );
 }

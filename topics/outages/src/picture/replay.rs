@@ -65,8 +65,11 @@ impl Replay<'_> {
     pub fn racks(&self, sketch: &mut Sketch, area: Area, name: &str) {
         self.part(sketch, area, name);
         let machines = self.world.machines(name);
-        let (columns, rows) = if area.w > area.h { (machines.len(), 1) } else { (1, machines.len()) };
-        for (machine, rack) in machines.iter().zip(area.grid(columns, rows, sketch.space.tiny).cells()) {
+        let (columns, rows) =
+            if area.w > area.h { (machines.len(), 1) } else { (1, machines.len()) };
+        for (machine, rack) in
+            machines.iter().zip(area.grid(columns, rows, sketch.space.tiny).cells())
+        {
             sketch.server(rack, machine_look(machine, Look::Plain));
         }
     }
@@ -84,7 +87,11 @@ impl Replay<'_> {
         let served = PEOPLE.saturating_sub(self.failing(name, PEOPLE));
         for index in 0..PEOPLE {
             let place = area.column(index, PEOPLE).fitted(1.0);
-            sketch.person(place.middle(), place.h, if index < served { colour.into() } else { faded(colour) });
+            sketch.person(
+                place.middle(),
+                place.h,
+                if index < served { colour.into() } else { faded(colour) },
+            );
             if index >= served {
                 sketch.failure_badge(place.point(0.72, 0.75), place.h / 4.0);
             }
@@ -106,7 +113,11 @@ impl Replay<'_> {
             let done = ((dot as f32 + 0.5) / count as f32 + phase).fract() * 0.99;
             let at = route.point_at(done);
             let across = at.turn_to(route.point_at(done + 0.01)) + 0.25;
-            sketch.circle(at.on_circle(lane * growth / 2.5, across), DOT_RADIUS * sketch.em, Style::filled(colour));
+            sketch.circle(
+                at.on_circle(lane * growth / 2.5, across),
+                DOT_RADIUS * sketch.em,
+                Style::filled(colour),
+            );
         }
     }
 

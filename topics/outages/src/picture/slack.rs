@@ -1,4 +1,5 @@
-//! A loop: misses leave the cache and heap up over the database, whose answers refill the cache if they beat the timeout.
+//! A loop: misses leave the cache and heap up over the database, whose answers refill the cache if
+//! they beat the timeout.
 
 use super::replay::{BEND, Edges, Note, Replay, machine_look, rate, share, within};
 use designer::model::{Health, Key, Trouble, WHOLE};
@@ -30,7 +31,12 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     let [cache, round, funnel] = [CACHE, LOOP, FUNNEL].map(|edges| replay.place(edges));
     let misses = replay.figures("database").calls;
     let route = [cache.in_row(round).top_right(), round.top_right(), funnel.top_middle()];
-    replay.stream(sketch, &Path::rounded(&route, BEND * sketch.em), share(misses, MOST_CALLS), Token::Orange);
+    replay.stream(
+        sketch,
+        &Path::rounded(&route, BEND * sketch.em),
+        share(misses, MOST_CALLS),
+        Token::Orange,
+    );
     let words = Text::name(&format!("{misses} {}", if misses == 1 { "miss" } else { "misses" }))
         .small()
         .ink(Token::Orange)
@@ -57,8 +63,10 @@ fn readers(sketch: &mut Sketch, replay: &Replay, cache: Area) {
 /// The way from the database through the timeout to the cache.
 fn answers(sketch: &mut Sketch, replay: &Replay, round: Area, misses: u64) {
     let world = replay.world;
-    let running = world.machines("database").iter().filter(|it| it.health != Health::Crashed).count() as u64;
-    let capacity = running * world.option("database", Key::Slots) * SECOND / world.option("database", Key::Work).max(1);
+    let running =
+        world.machines("database").iter().filter(|it| it.health != Health::Crashed).count() as u64;
+    let capacity = running * world.option("database", Key::Slots) * SECOND
+        / world.option("database", Key::Work).max(1);
     let is_late = world.wait() > world.option("web", Key::Timeout);
     let answers = if is_late { capacity } else { misses.min(capacity) };
     let refills = if is_late { 0 } else { answers };
@@ -66,7 +74,12 @@ fn answers(sketch: &mut Sketch, replay: &Replay, round: Area, misses: u64) {
     let before = [replay.place(DATABASE).in_row(round).bottom_left(), round.bottom_left(), gate];
     let after = [gate, round.top_left(), replay.place(CACHE).in_row(round).top_left()];
     for (route, count) in [(before, answers), (after, refills)] {
-        replay.stream(sketch, &Path::rounded(&route, BEND * sketch.em), share(count, MOST_CALLS), Token::Green);
+        replay.stream(
+            sketch,
+            &Path::rounded(&route, BEND * sketch.em),
+            share(count, MOST_CALLS),
+            Token::Green,
+        );
     }
     let below = round.point(0.45, 1.0).down(ICON * sketch.em);
     sketch.label(rate(answers, "responses", Token::Green), Place::at(below));
@@ -106,7 +119,8 @@ fn note(sketch: &mut Sketch, replay: &Replay, gate: Point, is_late: bool, refill
 
 /// A barrier on a stopwatch. While it is closed, answers bounce off it.
 fn timeout(sketch: &mut Sketch, gate: Point, is_closed: bool) {
-    let (radius, colour) = (GATE_RADIUS * sketch.em, if is_closed { Token::Red } else { Token::Green });
+    let (radius, colour) =
+        (GATE_RADIUS * sketch.em, if is_closed { Token::Red } else { Token::Green });
     sketch.circle(gate, radius, Style::filled(Token::Card));
     sketch.circle(gate, radius, Style::filled(tint(colour)));
     let watch = Area::of_disc(gate.right(radius), ICON * sketch.em / 2.0);
@@ -114,34 +128,59 @@ fn timeout(sketch: &mut Sketch, gate: Point, is_closed: bool) {
     let tip = hinge.on_circle(1.9 * radius, if is_closed { 0.75 } else { 0.93 });
     sketch.line(hinge, tip, Style::line(Token::Ink, 3.0 * THICK));
     for stripe in [0.35, 0.6, 0.85] {
-        sketch.line(hinge.along(tip, stripe), hinge.along(tip, stripe + 0.07), Style::line(Token::Card, 2.0 * MEDIUM));
+        sketch.line(
+            hinge.along(tip, stripe),
+            hinge.along(tip, stripe + 0.07),
+            Style::line(Token::Card, 2.0 * MEDIUM),
+        );
     }
     sketch.circle(hinge, watch.w / 2.0, Style::filled(Token::Card).outlined(colour, THICK));
-    sketch.path(&Path::in_area(watch, &[(0.5, 0.22), (0.5, 0.5), (0.7, 0.62)]), Style::line(colour, MEDIUM));
+    sketch.path(
+        &Path::in_area(watch, &[(0.5, 0.22), (0.5, 0.5), (0.7, 0.62)]),
+        Style::line(colour, MEDIUM),
+    );
     sketch.label(Text::name("timeout").ink(colour), Place::right_of(watch));
-    let answers: &[(f32, f32)] = if is_closed { &[(-0.1, 0.55), (-0.75, 1.15), (-0.85, 1.95)] } else { &[(0.0, 0.0)] };
+    let answers: &[(f32, f32)] =
+        if is_closed { &[(-0.1, 0.55), (-0.75, 1.15), (-0.85, 1.95)] } else { &[(0.0, 0.0)] };
     for (right, down) in answers {
-        bubble(sketch, Area::of_disc(gate.moved(right * radius, down * radius), radius / 3.5), Style::filled(colour));
+        bubble(
+            sketch,
+            Area::of_disc(gate.moved(right * radius, down * radius), radius / 3.5),
+            Style::filled(colour),
+        );
     }
 }
 
 /// A conversation.
 fn bubble(sketch: &mut Sketch, area: Area, style: Style) {
     const OVAL: Edges = [0, 5, 100, 80];
-    sketch.path(&Path::default().arc(within(area, OVAL), -0.36, 0.54).line_to(area.point(0.08, 0.98)).close(), style);
+    sketch.path(
+        &Path::default()
+            .arc(within(area, OVAL), -0.36, 0.54)
+            .line_to(area.point(0.08, 0.98))
+            .close(),
+        style,
+    );
 }
 
-/// The engine tells only how full the whole cache is, so the emptied machines share what is missing.
+/// The engine tells only how full the whole cache is, so the emptied machines share what is
+/// missing.
 fn caches(sketch: &mut Sketch, replay: &Replay, area: Area) {
     const GROUPS: u32 = 15;
     let (run, machines) = (&replay.world.run, replay.world.machines("cache"));
-    let groups = run.design().find("cache").map(|part| run.engine().key_groups(part, GROUPS)).unwrap_or_default();
+    let groups = run
+        .design()
+        .find("cache")
+        .map(|part| run.engine().key_groups(part, GROUPS))
+        .unwrap_or_default();
     let held = share(groups.iter().map(|it| it.held).sum(), u64::from(GROUPS) * WHOLE);
     let faults = run.faults();
     let is_emptied = |index: &usize| {
         faults.iter().any(|fault| match &fault.trouble {
             Trouble::Empty(it) | Trouble::Crash(it) => {
-                fault.at <= replay.at && it.name == "cache" && it.machine.is_none_or(|machine| machine == *index)
+                fault.at <= replay.at
+                    && it.name == "cache"
+                    && it.machine.is_none_or(|machine| machine == *index)
             }
             _ => false,
         })
@@ -167,9 +206,14 @@ fn cache_machine(sketch: &mut Sketch, area: Area, held: f32) {
     let outline = if held < 0.5 { Token::Red } else { Token::Soft };
     sketch.rect(area, CELL_CORNER * sketch.em, Style::filled(Token::Card).outlined(outline, THIN));
     let missing = ((1.0 - held) * (SHELVES * SHELVES) as f32).round() as usize;
-    for (index, place) in area.inset(sketch.space.small).grid(SHELVES, SHELVES, sketch.space.tiny).cells().enumerate() {
-        let style =
-            if index < missing { Style::line(faded(Token::Soft), HAIRLINE) } else { Style::filled(Token::Green) };
+    for (index, place) in
+        area.inset(sketch.space.small).grid(SHELVES, SHELVES, sketch.space.tiny).cells().enumerate()
+    {
+        let style = if index < missing {
+            Style::line(faded(Token::Soft), HAIRLINE)
+        } else {
+            Style::filled(Token::Green)
+        };
         bubble(sketch, place.fitted(1.0).scaled(0.9), style);
     }
 }
@@ -179,7 +223,11 @@ fn databases(sketch: &mut Sketch, replay: &Replay) {
     let area = replay.place(DATABASE);
     replay.part(sketch, area, "database");
     for (index, machine) in replay.world.machines("database").iter().enumerate().rev() {
-        sketch.database(area.moved(-sketch.em * index as f32, 0.0), machine_look(machine, Look::Plain), "");
+        sketch.database(
+            area.moved(-sketch.em * index as f32, 0.0),
+            machine_look(machine, Look::Plain),
+            "",
+        );
     }
     sketch.label(Text::name("Database"), Place::at(area.point(0.5, 0.66)));
 }
@@ -188,7 +236,8 @@ fn databases(sketch: &mut Sketch, replay: &Replay) {
 fn heap(sketch: &mut Sketch, replay: &Replay, room: Area) {
     let (machines, funnel) = (replay.world.machines("database"), room.narrowed_to(room.h * 1.2));
     let waiting = machines.iter().map(|it| it.waiting).sum();
-    let filled = share(waiting, replay.world.option("database", Key::Queue) * machines.len() as u64);
+    let filled =
+        share(waiting, replay.world.option("database", Key::Queue) * machines.len() as u64);
     let mut left = (filled * (FUNNEL_ROWS * (FUNNEL_ROWS + 1) / 2) as f32).ceil() as usize;
     let step = funnel.w / (FUNNEL_ROWS + 2) as f32;
     let bowl = Path::in_area(funnel, &[(0.0, 0.0), (0.43, 0.92), (0.57, 0.92), (1.0, 0.0)]).close();
@@ -196,14 +245,24 @@ fn heap(sketch: &mut Sketch, replay: &Replay, room: Area) {
     for row in 1..=FUNNEL_ROWS {
         let layer = funnel.row(FUNNEL_ROWS - row, FUNNEL_ROWS + 1).narrowed_to(step * row as f32);
         for dot in 0..row.min(left) {
-            sketch.circle(layer.column(dot, row).middle(), step / 2.3, Style::filled(Token::Orange));
+            sketch.circle(
+                layer.column(dot, row).middle(),
+                step / 2.3,
+                Style::filled(Token::Orange),
+            );
         }
         left = left.saturating_sub(row);
     }
     for (rim, neck) in [(0.0, 0.43), (1.0, 0.57)] {
-        sketch.path(&Path::in_area(funnel, &[(rim, 0.0), (neck, 0.92), (neck, 1.05)]), Style::line(Token::Ink, THICK));
+        sketch.path(
+            &Path::in_area(funnel, &[(rim, 0.0), (neck, 0.92), (neck, 1.05)]),
+            Style::line(Token::Ink, THICK),
+        );
     }
     if waiting > 1 {
-        sketch.label(Text::name(&format!("{waiting} wait")).small(), Place::left_of(funnel.point(0.03, 0.25)));
+        sketch.label(
+            Text::name(&format!("{waiting} wait")).small(),
+            Place::left_of(funnel.point(0.03, 0.25)),
+        );
     }
 }

@@ -5,7 +5,9 @@ use crate::world::TopUp;
 use designer::model::{Health, Key};
 use draw::scene::Token;
 use sketch::sizes::{CARD_CORNER, CELL_CORNER, MARK_ARM, MEDIUM};
-use sketch::{Area, Em, FAULT_SHADE, Look, Path, Place, Point, Size, Sketch, Style, Text, Track, faded};
+use sketch::{
+    Area, Em, FAULT_SHADE, Look, Path, Place, Point, Size, Sketch, Style, Text, Track, faded,
+};
 
 const CARD: Edges = [0, 8, 22, 30];
 const BILLING: Edges = [45, 8, 57, 30];
@@ -25,9 +27,24 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     let [billing, balances] = [BILLING, BALANCES].map(|edges| replay.place(edges).fitted(1.0));
     let design = replay.world.run.design();
     let charges_last = design.wires.last().map(|wire| wire.to) == design.find("bank");
-    let [charge, credit] = if charges_last { ["2. charge", "1. credit"] } else { ["1. charge", "2. credit"] };
-    call(sketch, replay, [billing.left_middle(), card.right_middle()], "bank", charge, Token::Orange);
-    call(sketch, replay, [billing.right_middle(), balances.left_middle()], "balances", credit, Token::Green);
+    let [charge, credit] =
+        if charges_last { ["2. charge", "1. credit"] } else { ["1. charge", "2. credit"] };
+    call(
+        sketch,
+        replay,
+        [billing.left_middle(), card.right_middle()],
+        "bank",
+        charge,
+        Token::Orange,
+    );
+    call(
+        sketch,
+        replay,
+        [billing.right_middle(), balances.left_middle()],
+        "balances",
+        credit,
+        Token::Green,
+    );
     bank_card(sketch, replay, card);
     replay.racks(sketch, billing, "billing");
     replay.part(sketch, balances, "balances");
@@ -41,17 +58,31 @@ pub fn draw(sketch: &mut Sketch, replay: &Replay) {
     }
     customers(sketch, replay);
     if replay.note == Some(Note::Task) {
-        let words = if charges_last { "Billing charges the card last." } else { "Billing charges the card first." };
+        let words = if charges_last {
+            "Billing charges the card last."
+        } else {
+            "Billing charges the card first."
+        };
         replay.note(sketch, replay.place(NOTE), words, Some(billing.bottom_middle()));
     }
 }
 
 /// An arrow for each attempt of a top-up that reaches a part.
-fn call(sketch: &mut Sketch, replay: &Replay, [from, to]: [Point; 2], part: &str, words: &str, colour: Token) {
-    let (start, end) = (from.towards(to, sketch.space.medium), to.towards(from, sketch.space.large));
-    let is_failing = replay.world.top_ups().last().is_some_and(|it| !it.is_credited || it.is_unpaid());
+fn call(
+    sketch: &mut Sketch,
+    replay: &Replay,
+    [from, to]: [Point; 2],
+    part: &str,
+    words: &str,
+    colour: Token,
+) {
+    let (start, end) =
+        (from.towards(to, sketch.space.medium), to.towards(from, sketch.space.large));
+    let is_failing =
+        replay.world.top_ups().last().is_some_and(|it| !it.is_credited || it.is_unpaid());
     let is_called = replay.figures(part).calls > 0;
-    let retries = if is_failing && is_called { replay.world.option("top-ups", Key::Retries) } else { 0 };
+    let retries =
+        if is_failing && is_called { replay.world.option("top-ups", Key::Retries) } else { 0 };
     let step = ARROW_STEP * sketch.em;
     let highest = step * retries as f32 / 2.0;
     for attempt in 0..=retries {
@@ -65,7 +96,10 @@ fn call(sketch: &mut Sketch, replay: &Replay, [from, to]: [Point; 2], part: &str
             sketch.arrow(start, end, Style::line(colour, MEDIUM));
         }
     }
-    sketch.label(Text::name(words).small().ink(colour), Place::above(from.along(to, 0.5).up(highest + step / 2.0)));
+    sketch.label(
+        Text::name(words).small().ink(colour),
+        Place::above(from.along(to, 0.5).up(highest + step / 2.0)),
+    );
 }
 
 fn bank_card(sketch: &mut Sketch, replay: &Replay, card: Area) {
@@ -81,9 +115,11 @@ fn bank_card(sketch: &mut Sketch, replay: &Replay, card: Area) {
 /// A sample of the top-ups from the whole run, with the latest on the right.
 fn customers(sketch: &mut Sketch, replay: &Replay) {
     let area = replay.place(CUSTOMERS);
-    let [coins, people, marks] = area.rows(sketch.space.small, [Track::share(3.5), Track::rest(), sketch.lines(1)]);
+    let [coins, people, marks] =
+        area.rows(sketch.space.small, [Track::share(3.5), Track::rest(), sketch.lines(1)]);
     let names = ["charges", "customer", "credited"].map(Text::soft);
-    let [heads, columns] = area.columns(sketch.space.medium, [sketch.column_for(&names), Track::rest()]);
+    let [heads, columns] =
+        area.columns(sketch.space.medium, [sketch.column_for(&names), Track::rest()]);
     for (name, row) in names.into_iter().zip([coins.bottom_part(people.h), people, marks]) {
         sketch.label(name, Place::left_in(heads.in_row(row)));
     }
@@ -96,7 +132,11 @@ fn customers(sketch: &mut Sketch, replay: &Replay) {
         let Some(top_up) = top_ups.get((index + 1) * top_ups.len() / shown - 1) else { continue };
         let column = columns.column(index, places).padded(sketch.space.medium, 0.0);
         if !top_up.is_credited || top_up.is_unpaid() {
-            sketch.rect(column.grown(sketch.space.small), CARD_CORNER * sketch.em, Style::filled(FAULT_SHADE));
+            sketch.rect(
+                column.grown(sketch.space.small),
+                CARD_CORNER * sketch.em,
+                Style::filled(FAULT_SHADE),
+            );
         }
         let top = coin_stack(sketch, column.in_row(coins), top_up, levels);
         sketch.person(column.in_row(people).middle(), people.h.min(column.w), Token::Soft);
@@ -132,8 +172,15 @@ fn coin_stack(sketch: &mut Sketch, area: Area, top_up: &TopUp, levels: usize) ->
 fn dollar_sign(sketch: &mut Sketch, coin: Area, colour: Token) {
     const UPPER_BOW: Edges = [37, 29, 63, 50];
     const LOWER_BOW: Edges = [37, 50, 63, 71];
-    let bows = Path::default().arc(within(coin, UPPER_BOW), 0.2, -0.5).arc(within(coin, LOWER_BOW), 0.0, 0.7);
-    sketch.path(&bows.jump_to(coin.point(0.5, 0.2)).line_to(coin.point(0.5, 0.8)), Style::line(colour, coin.w / 18.0));
+    let bows = Path::default().arc(within(coin, UPPER_BOW), 0.2, -0.5).arc(
+        within(coin, LOWER_BOW),
+        0.0,
+        0.7,
+    );
+    sketch.path(
+        &bows.jump_to(coin.point(0.5, 0.2)).line_to(coin.point(0.5, 0.8)),
+        Style::line(colour, coin.w / 18.0),
+    );
 }
 
 fn verdict(top_up: &TopUp) -> String {

@@ -64,7 +64,8 @@ pub enum Rule {
     Promise,
     /// A proposer takes over a value that the promises report.
     Adopt,
-    /// Of several reported values, that of the highest ballot counts. Without it, the first one does.
+    /// Of several reported values, that of the highest ballot counts. Without it, the first one
+    /// does.
     Highest,
     /// Accepting a ballot is also a promise to it.
     Raise,
@@ -80,7 +81,8 @@ pub struct Config {
     /// Multi-Paxos: a ballot covers all slots.
     pub is_log: bool,
     pub without: Option<Rule>,
-    /// Flexible Paxos: a value needs one vote fewer than a majority, and a ballot enough promises to make up for that.
+    /// Flexible Paxos: a value needs one vote fewer than a majority, and a ballot enough promises
+    /// to make up for that.
     pub is_flexible: bool,
 }
 
@@ -91,12 +93,17 @@ impl Config {
 
     /// How many votes choose a value.
     pub fn quorum(&self) -> usize {
-        usize::from(self.acceptors / 2) + usize::from(self.obeys(Rule::Majority) && !self.is_flexible)
+        usize::from(self.acceptors / 2)
+            + usize::from(self.obeys(Rule::Majority) && !self.is_flexible)
     }
 
     /// How many promises let a proposer ask for votes.
     pub fn promise_quorum(&self) -> usize {
-        if self.is_flexible { usize::from(self.acceptors) + 1 - self.quorum() } else { self.quorum() }
+        if self.is_flexible {
+            usize::from(self.acceptors) + 1 - self.quorum()
+        } else {
+            self.quorum()
+        }
     }
 
     pub fn owner(&self, ballot: Ballot) -> u8 {

@@ -1,7 +1,8 @@
 //! The obvious ways to agree, which all fail: buyers ask servers to vote on who gets one ticket.
 //!
-//! They borrow the messages of Paxos, so that the same network carries them. `ballot` is only the buyer's number,
-//! `Prepare` asks for a server's vote so far, and `Promise` reports it without promising anything.
+//! They borrow the messages of Paxos, so that the same network carries them. `ballot` is only the
+//! buyer's number, `Prepare` asks for a server's vote so far, and `Promise` reports it without
+//! promising anything.
 
 use super::{Ballot, Body, Config, Group, Message, Slots, Value, Vote};
 
@@ -11,7 +12,8 @@ pub enum Voting {
     Final,
     /// A server votes as the latest request says.
     Changing,
-    /// Votes can change, but a buyer first checks with a majority, and backs the first name that it hears of.
+    /// Votes can change, but a buyer first checks with a majority, and backs the first name that it
+    /// hears of.
     Checked,
 }
 
@@ -45,7 +47,13 @@ pub struct Sale {
 impl Sale {
     pub fn new(config: Config, voting: Voting) -> Sale {
         let buyers = vec![Buyer::default(); config.proposers.into()];
-        Sale { config, voting, buyers, votes: vec![None; config.acceptors.into()], winners: Vec::new() }
+        Sale {
+            config,
+            voting,
+            buyers,
+            votes: vec![None; config.acceptors.into()],
+            winners: Vec::new(),
+        }
     }
 
     pub fn buyer(&self, index: u8) -> Buyer {
@@ -65,14 +73,17 @@ impl Sale {
         (buyer.no.size() + self.config.quorum() > self.votes.len()).then_some(false)
     }
 
-    /// A buyer asks for the ticket, or repeats its latest request. Returns the messages that it sends.
+    /// A buyer asks for the ticket, or repeats its latest request. Returns the messages that it
+    /// sends.
     pub fn ask(&mut self, index: u8) -> Vec<Message> {
         let Some(buyer) = self.buyers.get_mut(usize::from(index)) else { return Vec::new() };
         buyer.has_asked = true;
         if self.voting != Voting::Checked {
             buyer.backs = Some(index);
         }
-        let body = buyer.backs.map_or(Body::Prepare, |backed| Body::Accept(in_first_slot(Some(wish_of(backed)))));
+        let body = buyer
+            .backs
+            .map_or(Body::Prepare, |backed| Body::Accept(in_first_slot(Some(wish_of(backed)))));
         self.config.to_all(Ballot::from(index) + 1, body)
     }
 
@@ -80,8 +91,12 @@ impl Sale {
     pub fn answer(&mut self, request: &Message) -> Option<Message> {
         let vote = self.votes.get_mut(usize::from(request.acceptor))?;
         let body = match named_buyer(&request.body) {
-            None => Body::Promise(in_first_slot(vote.map(|buyer| Vote { ballot: 0, value: wish_of(buyer) }))),
-            Some(wanted) if self.voting == Voting::Final && vote.is_some_and(|it| it != wanted) => Body::Refused(0),
+            None => Body::Promise(in_first_slot(
+                vote.map(|buyer| Vote { ballot: 0, value: wish_of(buyer) }),
+            )),
+            Some(wanted) if self.voting == Voting::Final && vote.is_some_and(|it| it != wanted) => {
+                Body::Refused(0)
+            }
             Some(wanted) => {
                 let voters = &mut self.buyers.get_mut(usize::from(wanted))?.voters;
                 *vote = Some(wanted);
@@ -102,7 +117,9 @@ impl Sale {
         match answer.body {
             Body::Promise(_) if buyer.backs.is_none() => {
                 buyer.checked.add(answer.acceptor);
-                buyer.report = buyer.report.or(named_buyer(&answer.body).map(|named| (answer.acceptor, named)));
+                buyer.report = buyer
+                    .report
+                    .or(named_buyer(&answer.body).map(|named| (answer.acceptor, named)));
                 if buyer.checked.size() >= self.config.quorum() {
                     buyer.backs = Some(buyer.report.map_or(index, |(_, named)| named));
                     return self.ask(index);

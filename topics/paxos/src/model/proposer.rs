@@ -35,12 +35,20 @@ impl Proposer {
     /// The lowest ballot of proposer `index` above all that it knows of.
     pub fn next_ballot(&self, config: &Config, index: u8) -> Ballot {
         let known = self.ballot.max(self.rival);
-        (known.saturating_add(1)..Ballot::MAX).find(|ballot| config.owner(*ballot) == index).unwrap_or(Ballot::MAX)
+        (known.saturating_add(1)..Ballot::MAX)
+            .find(|ballot| config.owner(*ballot) == index)
+            .unwrap_or(Ballot::MAX)
     }
 
     pub fn begin(&mut self, ballot: Ballot) {
         let wishes = std::mem::take(&mut self.wishes);
-        *self = Proposer { ballot, phase: Phase::Preparing, learned: self.learned, wishes, ..Proposer::default() };
+        *self = Proposer {
+            ballot,
+            phase: Phase::Preparing,
+            learned: self.learned,
+            wishes,
+            ..Proposer::default()
+        };
     }
 
     /// Whether its ballot has not yet ended with everything chosen.
@@ -61,8 +69,9 @@ impl Proposer {
             Body::Promise(votes) if self.phase == Phase::Preparing => {
                 self.promises.add(answer.acceptor);
                 for (slot, vote) in filled(votes) {
-                    if self.reports[slot].is_none_or(|known| vote.ballot > known.ballot && config.obeys(Rule::Highest))
-                    {
+                    if self.reports[slot].is_none_or(|known| {
+                        vote.ballot > known.ballot && config.obeys(Rule::Highest)
+                    }) {
                         self.reports[slot] = Some(vote);
                     }
                 }
@@ -79,7 +88,8 @@ impl Proposer {
                     }
                 }
             }
-            // A prepare that its own accept has overtaken is refused too, which is no reason to give up.
+            // A prepare that its own accept has overtaken is refused too, which is no reason to
+            // give up.
             Body::Refused(promised) if *promised > self.ballot => {
                 self.rival = self.rival.max(*promised);
                 self.phase = Phase::Idle;
@@ -89,20 +99,23 @@ impl Proposer {
         None
     }
 
-    /// Proposes the reported values again, no-ops in the gaps between them, and then its own values.
+    /// Proposes the reported values again, no-ops in the gaps between them, and then its own
+    /// values.
     fn lead(&mut self, config: &Config) -> Option<Body> {
         self.phase = Phase::Leading;
         if config.obeys(Rule::Adopt) {
             let used = filled(&self.reports).last().map_or(0, |(slot, _)| slot + 1);
             for slot in 0..used {
-                self.proposals[slot] = Some(self.reports[slot].map_or(Value::NoOp, |vote| vote.value));
+                self.proposals[slot] =
+                    Some(self.reports[slot].map_or(Value::NoOp, |vote| vote.value));
             }
         }
         self.place_wishes(config);
         self.proposals[0].map(|_| Body::Accept(self.proposals))
     }
 
-    /// Puts the wishes that have no slot yet into free slots, and returns those slots. Only a leader may do this.
+    /// Puts the wishes that have no slot yet into free slots, and returns those slots. Only a
+    /// leader may do this.
     pub fn place_wishes(&mut self, config: &Config) -> Slots<Value> {
         let slots = if config.is_log { SLOTS } else { 1 };
         let mut placed = Slots::default();

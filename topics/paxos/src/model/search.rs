@@ -1,8 +1,8 @@
 //! A breadth-first search for the shortest run that chooses two values.
 //!
-//! Three things keep it small without hiding such a run. An answer arrives right after its request, because a late
-//! answer says the same. A request that is refused, or a prepare that is no longer needed, counts as lost. And states
-//! that differ only in the names of the acceptors are one state.
+//! Three things keep it small without hiding such a run. An answer arrives right after its request,
+//! because a late answer says the same. A request that is refused, or a prepare that is no longer
+//! needed, counts as lost. And states that differ only in the names of the acceptors are one state.
 
 use super::{Ballot, Body, Config, Message, Phase, Rule, System, Value};
 use std::collections::{BTreeSet, VecDeque};
@@ -55,7 +55,9 @@ pub fn shortest_conflict(config: Config) -> Finding {
             trail.push((place, step));
             let place = Some(trail.len() - 1);
             if next.system.conflict().is_some() {
-                let mut run = Vec::from_iter(std::iter::successors(place, |at| trail[*at].0).map(|at| trail[at].1));
+                let mut run = Vec::from_iter(
+                    std::iter::successors(place, |at| trail[*at].0).map(|at| trail[at].1),
+                );
                 run.reverse();
                 return Finding { run: Some(run), states: seen.len() as u32, levels };
             }
@@ -69,14 +71,20 @@ impl State {
     fn steps(&self) -> Vec<Step> {
         let System { config, acceptors, proposers, .. } = &self.system;
         let keys = self.acceptor_keys();
-        let has_no_twin = |acceptor: u8| !keys[..acceptor.into()].contains(&keys[usize::from(acceptor)]);
+        let has_no_twin =
+            |acceptor: u8| !keys[..acceptor.into()].contains(&keys[usize::from(acceptor)]);
         let is_granted = |request: &Message| {
             let mut acceptor = acceptors[usize::from(request.acceptor)];
             !matches!(acceptor.answer(config, request.ballot, &request.body), Body::Refused(_))
         };
-        let useful = self.requests.iter().filter(|request| has_no_twin(request.acceptor) && is_granted(request));
+        let useful = self
+            .requests
+            .iter()
+            .filter(|request| has_no_twin(request.acceptor) && is_granted(request));
         let mut steps = Vec::from_iter(useful.map(|request| Step::Exchange(*request)));
-        let able = (0..).zip(proposers).filter(|(index, proposer)| proposer.next_ballot(config, *index) <= BALLOTS);
+        let able = (0..)
+            .zip(proposers)
+            .filter(|(index, proposer)| proposer.next_ballot(config, *index) <= BALLOTS);
         steps.extend(able.map(|(index, _)| Step::Begin(index)));
         // An acceptor that retires is no different from one whose messages are lost.
         if !config.obeys(Rule::Disk) && !self.has_lost_disk {
@@ -100,22 +108,34 @@ impl State {
                 next.has_lost_disk = true;
             }
         }
-        let is_preparing =
-            |ballot| next.system.proposers.iter().any(|it| (it.ballot, it.phase) == (ballot, Phase::Preparing));
-        next.requests.retain(|request| request.body != Body::Prepare || is_preparing(request.ballot));
+        let is_preparing = |ballot| {
+            next.system
+                .proposers
+                .iter()
+                .any(|it| (it.ballot, it.phase) == (ballot, Phase::Preparing))
+        };
+        next.requests
+            .retain(|request| request.body != Body::Prepare || is_preparing(request.ballot));
         next
     }
 
-    /// For each acceptor, as digits of two bits: its promise, the ballot of its vote, and its part in each ballot.
+    /// For each acceptor, as digits of two bits: its promise, the ballot of its vote, and its part
+    /// in each ballot.
     fn acceptor_keys(&self) -> [u16; 5] {
         let mut keys = [0; 5];
         for (key, acceptor) in keys.iter_mut().zip(&self.system.acceptors) {
-            *key = (acceptor.promised << 2 | acceptor.votes[0].map_or(0, |vote| vote.ballot)) << (2 * BALLOTS);
+            *key = (acceptor.promised << 2 | acceptor.votes[0].map_or(0, |vote| vote.ballot))
+                << (2 * BALLOTS);
         }
-        let mut mark =
-            |acceptor: u8, ballot: Ballot, digit: u16| keys[usize::from(acceptor)] |= digit << (2 * (ballot - 1));
+        let mut mark = |acceptor: u8, ballot: Ballot, digit: u16| {
+            keys[usize::from(acceptor)] |= digit << (2 * (ballot - 1))
+        };
         for request in &self.requests {
-            mark(request.acceptor, request.ballot, if request.body == Body::Prepare { 1 } else { 2 });
+            mark(
+                request.acceptor,
+                request.ballot,
+                if request.body == Body::Prepare { 1 } else { 2 },
+            );
         }
         for poll in &self.system.polls {
             poll.voters.members().for_each(|voter| mark(voter, poll.vote.ballot, 3));
@@ -123,12 +143,14 @@ impl State {
         keys
     }
 
-    /// All that decides which values can still be chosen. A ballot has only one value, so a vote is known by its ballot.
+    /// All that decides which values can still be chosen. A ballot has only one value, so a vote is
+    /// known by its ballot.
     fn key(&self) -> u128 {
         let mut key = u128::from(self.has_lost_disk);
         for proposer in &self.system.proposers {
             let report = proposer.reports[0].filter(|_| proposer.phase == Phase::Preparing);
-            key = key << 4 | u128::from(proposer.ballot << 2 | report.map_or(0, |vote| vote.ballot));
+            key =
+                key << 4 | u128::from(proposer.ballot << 2 | report.map_or(0, |vote| vote.ballot));
         }
         for ballot in 1..=BALLOTS {
             let value = self.system.poll(0, ballot).map(|poll| poll.vote.value).or_else(|| {
@@ -137,7 +159,12 @@ impl State {
                     _ => None,
                 })
             });
-            key = key << 2 | if let Some(Value::Wish { proposer, .. }) = value { u128::from(proposer) + 1 } else { 0 };
+            key = key << 2
+                | if let Some(Value::Wish { proposer, .. }) = value {
+                    u128::from(proposer) + 1
+                } else {
+                    0
+                };
         }
         let mut acceptors = self.acceptor_keys();
         acceptors.sort_unstable();

@@ -1,6 +1,8 @@
 //! All proposers and acceptors, and a record of every vote. The caller is the network.
 
-use super::{Acceptor, Ballot, Body, Config, Group, Message, Phase, Proposer, Rule, Value, Vote, filled};
+use super::{
+    Acceptor, Ballot, Body, Config, Group, Message, Phase, Proposer, Rule, Value, Vote, filled,
+};
 
 /// The acceptors that have ever voted in one ballot for one slot. No participant has this view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -24,7 +26,8 @@ pub struct System {
 impl System {
     pub fn new(config: Config) -> System {
         let proposer = |proposer| {
-            let wishes = Vec::from_iter((!config.is_log).then_some(Value::Wish { proposer, number: 0 }));
+            let wishes =
+                Vec::from_iter((!config.is_log).then_some(Value::Wish { proposer, number: 0 }));
             Proposer { wishes, ..Proposer::default() }
         };
         System {
@@ -53,7 +56,11 @@ impl System {
             Phase::Preparing => Vec::new(),
             Phase::Leading => {
                 let (ballot, placed) = (proposer.ballot, proposer.place_wishes(&self.config));
-                if filled(&placed).count() == 0 { Vec::new() } else { self.config.to_all(ballot, Body::Accept(placed)) }
+                if filled(&placed).count() == 0 {
+                    Vec::new()
+                } else {
+                    self.config.to_all(ballot, Body::Accept(placed))
+                }
             }
         }
     }
@@ -63,10 +70,13 @@ impl System {
         if !message.is_request() {
             let proposer = self.proposers.get_mut(usize::from(self.config.owner(message.ballot)));
             let request = proposer.and_then(|proposer| proposer.receive(&self.config, message));
-            return request.map_or(Vec::new(), |request| self.config.to_all(message.ballot, request));
+            return request
+                .map_or(Vec::new(), |request| self.config.to_all(message.ballot, request));
         }
         let acceptor = self.acceptors.get_mut(usize::from(message.acceptor));
-        let Some(acceptor) = acceptor.filter(|_| !self.retired.has(message.acceptor)) else { return Vec::new() };
+        let Some(acceptor) = acceptor.filter(|_| !self.retired.has(message.acceptor)) else {
+            return Vec::new();
+        };
         let body = acceptor.answer(&self.config, message.ballot, &message.body);
         if let Body::Accepted(values) = &body {
             for (slot, value) in filled(values) {
@@ -84,7 +94,8 @@ impl System {
         }
     }
 
-    /// The polls of a slot in which a quorum has voted. A value is chosen from that moment, whoever knows of it.
+    /// The polls of a slot in which a quorum has voted. A value is chosen from that moment, whoever
+    /// knows of it.
     pub fn chosen(&self, slot: usize) -> impl Iterator<Item = &Poll> {
         self.polls.iter().filter(move |poll| usize::from(poll.slot) == slot && self.is_won(poll))
     }
@@ -96,7 +107,9 @@ impl System {
     /// Two polls that have chosen different values for one slot.
     pub fn conflict(&self) -> Option<(Poll, Poll)> {
         self.polls.iter().filter(|poll| self.is_won(poll)).find_map(|first| {
-            let second = self.chosen(first.slot.into()).find(|other| other.vote.value != first.vote.value)?;
+            let second = self
+                .chosen(first.slot.into())
+                .find(|other| other.vote.value != first.vote.value)?;
             Some((*first, *second))
         })
     }
@@ -106,10 +119,14 @@ impl System {
     }
 
     fn record(&mut self, slot: u8, vote: Vote, voter: u8) {
-        let place = self.polls.iter().position(|poll| (poll.slot, poll.vote) == (slot, vote)).unwrap_or_else(|| {
-            self.polls.push(Poll { slot, vote, voters: Group::default() });
-            self.polls.len() - 1
-        });
+        let place = self
+            .polls
+            .iter()
+            .position(|poll| (poll.slot, poll.vote) == (slot, vote))
+            .unwrap_or_else(|| {
+                self.polls.push(Poll { slot, vote, voters: Group::default() });
+                self.polls.len() - 1
+            });
         self.polls[place].voters.add(voter);
     }
 }

@@ -1,4 +1,5 @@
-//! Each acceptor's disk with its vote and its promise, and an outline round each proposer's majority.
+//! Each acceptor's disk with its vote and its promise, and an outline round each proposer's
+//! majority.
 
 use super::layout::{Flow, Layout, RIM};
 use super::proposers::Bid;
@@ -26,7 +27,11 @@ pub fn draw(sketch: &mut Sketch, world: &World, layout: &Layout) {
     }
     for index in 0..config.acceptors {
         let disk = layout.disk(index);
-        sketch.hit_area(disk, names::acceptor_subject(index), &subjects::acceptor_title(world, index));
+        sketch.hit_area(
+            disk,
+            names::acceptor_subject(index),
+            &subjects::acceptor_title(world, index),
+        );
         if has_table {
             let look = if world.is_silent(index) { Look::Down } else { Look::Plain };
             sketch.database(
@@ -35,7 +40,11 @@ pub fn draw(sketch: &mut Sketch, world: &World, layout: &Layout) {
                 &names::acceptor(index),
             );
         } else {
-            if (0..config.proposers).filter(|it| majority(world, &Bid::of(world, *it)).has(index)).count() > 1 {
+            if (0..config.proposers)
+                .filter(|it| majority(world, &Bid::of(world, *it)).has(index))
+                .count()
+                > 1
+            {
                 sketch.rect(
                     disk.grown(RIM * sketch.em - sketch.space.tiny),
                     sketch.em,
@@ -52,7 +61,9 @@ pub fn draw(sketch: &mut Sketch, world: &World, layout: &Layout) {
 fn majority(world: &World, bid: &Bid) -> Group {
     match bid.promised.size() >= world.config().promise_quorum() {
         _ if bid.is_won => bid.voters,
-        true if world.rounds.last().is_none_or(|latest| latest.ballot == bid.ballot) => bid.promised,
+        true if world.rounds.last().is_none_or(|latest| latest.ballot == bid.ballot) => {
+            bid.promised
+        }
         _ => Group::default(),
     }
 }
@@ -67,7 +78,11 @@ fn draw_majority(sketch: &mut Sketch, world: &World, layout: &Layout, proposer: 
     for start in group.members().filter(|member| *member == 0 || !group.has(member - 1)) {
         let end = (start..last).find(|member| !group.has(member + 1)).unwrap_or(last);
         let set = layout.disk(start).union(layout.disk(end)).grown(rim);
-        let set = if layout.flow == Flow::Down { set.moved(0.0, lean) } else { set.union(set.moved(2.0 * lean, 0.0)) };
+        let set = if layout.flow == Flow::Down {
+            set.moved(0.0, lean)
+        } else {
+            set.union(set.moved(2.0 * lean, 0.0))
+        };
         sketch.rect(set, 2.0 * rim, Style::filled(tint(colour)).outlined(colour, MEDIUM));
     }
     let is_beside_words = group.has(if proposer == 1 { world.config().acceptors - 1 } else { 0 });
@@ -77,7 +92,9 @@ fn draw_majority(sketch: &mut Sketch, world: &World, layout: &Layout, proposer: 
             None if world.is_plain() => "was asked".into(),
             None => "has promised".into(),
         };
-        let words = Text::name(&format!("this {} {deed}", names::quorum(&world.config()))).ink(colour).optional();
+        let words = Text::name(&format!("this {} {deed}", names::quorum(&world.config())))
+            .ink(colour)
+            .optional();
         sketch.label(
             words,
             if proposer == 1 {
@@ -98,8 +115,14 @@ fn draw_disk(sketch: &mut Sketch, world: &World, disk: Area, index: u8) -> Area 
         style = Style::filled(Token::Wash).outlined(Token::Red, THIN).dashed();
         name = name.ink(Token::Red);
     }
-    sketch.path(&Path::default().arc(lid, -0.25, 0.25).arc(disk.bottom_part(lid.h), 0.25, 0.75).close(), style);
-    sketch.path(&Path::default().arc(lid, 0.0, 1.0), Style { stroke: style.stroke, ..Style::filled(Token::Wash) });
+    sketch.path(
+        &Path::default().arc(lid, -0.25, 0.25).arc(disk.bottom_part(lid.h), 0.25, 0.75).close(),
+        style,
+    );
+    sketch.path(
+        &Path::default().arc(lid, 0.0, 1.0),
+        Style { stroke: style.stroke, ..Style::filled(Token::Wash) },
+    );
     sketch.label(name.small(), Place::at(lid.middle()).within(lid.w - LID_MARGINS * sketch.em));
     body.split_bottom(sketch.space.small).0.inset(sketch.space.small)
 }
@@ -107,12 +130,18 @@ fn draw_disk(sketch: &mut Sketch, world: &World, disk: Area, index: u8) -> Area 
 fn draw_contents(sketch: &mut Sketch, world: &World, inside: Area, index: u8) {
     let Some(acceptor) = world.system.acceptors.get(usize::from(index)) else { return };
     let (vote, signs) = match &world.sale {
-        Some(sale) => (sale.vote_of(index).map(|buyer| Vote { ballot: 0, value: wish_of(buyer) }), 1),
+        Some(sale) => {
+            (sale.vote_of(index).map(|buyer| Vote { ballot: 0, value: wish_of(buyer) }), 1)
+        }
         None => (acceptor.votes[0], 2),
     };
     if world.is_silent(index) && vote.is_none() {
         return sketch.label(
-            Text::name(&subjects::acceptor_state(world, index)).or("down").ink(Token::Red).shrinking().optional(),
+            Text::name(&subjects::acceptor_state(world, index))
+                .or("down")
+                .ink(Token::Red)
+                .shrinking()
+                .optional(),
             Place::inside(inside),
         );
     }
@@ -123,7 +152,8 @@ fn draw_contents(sketch: &mut Sketch, world: &World, inside: Area, index: u8) {
         let cell = cells.cell(number);
         let side = (LARGEST_SIGN * sketch.em).min(cell.w - 2.0 * sketch.space.small);
         let sign = Track::rest().at_least((SMALLEST_SIGN * sketch.em).min(cell.h)).at_most(side);
-        let [sign, caption] = cell.rows(0.0, [sign, Track::fixed(LINE_HEIGHT * sketch.em).optional()]);
+        let [sign, caption] =
+            cell.rows(0.0, [sign, Track::fixed(LINE_HEIGHT * sketch.em).optional()]);
         if rank == (if is_wide { 0 } else { signs - 1 - number }) && !caption.is_empty() {
             sketch.label(
                 Text::soft(words).optional(),
@@ -141,7 +171,9 @@ fn draw_contents(sketch: &mut Sketch, world: &World, inside: Area, index: u8) {
         let colour = names::proposer_colour(world.config().owner(acceptor.promised));
         match acceptor.promised {
             0 => sketch.card(seal, seal.w / 2.0, Look::Ghost(Token::Soft)),
-            ballot => draw_sign(sketch, seal, seal.w / 2.0, Look::Solid(colour), &ballot.to_string()),
+            ballot => {
+                draw_sign(sketch, seal, seal.w / 2.0, Look::Solid(colour), &ballot.to_string())
+            }
         }
     }
     match vote {
@@ -156,5 +188,8 @@ pub fn draw_tile(sketch: &mut Sketch, tile: Area, look: fn(Token) -> Look, value
 
 pub fn draw_sign(sketch: &mut Sketch, area: Area, corner: f32, look: Look, words: &str) {
     sketch.card(area, corner, look);
-    sketch.label(Text::name(words).scaled(area.w / 2.0 / sketch.em).ink(look.text()), Place::at(area.middle()));
+    sketch.label(
+        Text::name(words).scaled(area.w / 2.0 / sketch.em).ink(look.text()),
+        Place::at(area.middle()),
+    );
 }

@@ -25,7 +25,10 @@ impl Breach {
         }
         world.rounds.iter().find_map(|round| {
             let acceptor = round.late.members().next()?;
-            let higher = world.rounds.iter().find(|it| it.ballot > round.ballot && it.promised.has(acceptor))?;
+            let higher = world
+                .rounds
+                .iter()
+                .find(|it| it.ballot > round.ballot && it.promised.has(acceptor))?;
             Some(Breach { acceptor, promised: higher.ballot, voted: round.ballot })
         })
     }
@@ -39,17 +42,26 @@ pub fn draw(sketch: &mut Sketch, world: &World, layout: &Layout) -> Option<Note>
         let name = format!("ballot {}", round.ballot);
         let colour = names::proposer_colour(world.config().owner(round.ballot));
         title = column.in_row(layout.titles).inset(sketch.space.tiny);
-        sketch.hit_area(column.inset(sketch.space.small), names::ballot_subject(round.ballot), &name);
+        sketch.hit_area(
+            column.inset(sketch.space.small),
+            names::ballot_subject(round.ballot),
+            &name,
+        );
         sketch.pill(title, Look::Tinted(colour), Text::new(&name).or(&round.ballot.to_string()));
         for acceptor in 0..world.config().acceptors {
             draw_cell(sketch, world, layout.cell(column, acceptor), round, acceptor);
         }
         if world.system.chosen(0).any(|poll| poll.vote.ballot == round.ballot) {
             let colour = if world.system.conflict().is_some() { Token::Red } else { Token::Ink };
-            sketch.pill(title.in_row(layout.verdicts), Look::Solid(colour), Text::new("chosen").or("✓"));
+            sketch.pill(
+                title.in_row(layout.verdicts),
+                Look::Solid(colour),
+                Text::new("chosen").or("✓"),
+            );
         }
     }
-    let column_of = |ballot| Some(columns.cell(rounds.iter().position(|round| round.ballot == ballot)?));
+    let column_of =
+        |ballot| Some(columns.cell(rounds.iter().position(|round| round.ballot == ballot)?));
     if let Some(breach) = Breach::first(world)
         && let Some(promised) = column_of(breach.promised)
         && let Some(voted) = column_of(breach.voted)
@@ -81,13 +93,17 @@ fn draw_cell(sketch: &mut Sketch, world: &World, cell: Area, round: &Round, acce
     let (dot, tile) = dot_and_tile(sketch, cell);
     if round.promised.has(acceptor) {
         let colour = names::proposer_colour(world.config().owner(round.ballot));
-        let look = if round.forgotten.has(acceptor) { Look::Ghost(colour) } else { Look::Tinted(colour) };
+        let look =
+            if round.forgotten.has(acceptor) { Look::Ghost(colour) } else { Look::Tinted(colour) };
         match round.reports.get(usize::from(acceptor)) {
-            Some(Some(vote)) => draw_sign(sketch, dot, dot.w / 2.0, look, &names::value(vote.value)),
+            Some(Some(vote)) => {
+                draw_sign(sketch, dot, dot.w / 2.0, look, &names::value(vote.value))
+            }
             _ => sketch.card(dot, dot.w / 2.0, look),
         }
     }
-    if let Some(poll) = world.system.poll(0, round.ballot).filter(|poll| poll.voters.has(acceptor)) {
+    if let Some(poll) = world.system.poll(0, round.ballot).filter(|poll| poll.voters.has(acceptor))
+    {
         draw_tile(
             sketch,
             tile,

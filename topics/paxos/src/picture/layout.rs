@@ -1,4 +1,5 @@
-//! Where everything stands. The acceptors are between the proposers, unless a table needs that side.
+//! Where everything stands. The acceptors are between the proposers, unless a table needs that
+//! side.
 
 use crate::model::Config;
 use sketch::sizes::PILL_HEIGHT;
@@ -70,13 +71,21 @@ impl Layout {
             _ => (paper.point(1.0, share), disk.left_middle()),
         };
         let (from, to) = if is_request { (near, far) } else { (far, near) };
-        if self.flow == Flow::Down { Path::at(from).sweep_upright_to(to) } else { Path::at(from).sweep_to(to) }
+        if self.flow == Flow::Down {
+            Path::at(from).sweep_upright_to(to)
+        } else {
+            Path::at(from).sweep_to(to)
+        }
     }
 
     /// The part of a proposer's lane in front of an acceptor.
     pub fn dock(&self, proposer: u8, acceptor: u8) -> Area {
         let (lane, disk) = (self.seat(proposer).lane, self.disk(acceptor));
-        if self.flow == Flow::Down { disk.in_row(lane) } else { lane.row(acceptor.into(), self.disks.rows) }
+        if self.flow == Flow::Down {
+            disk.in_row(lane)
+        } else {
+            lane.row(acceptor.into(), self.disks.rows)
+        }
     }
 
     /// A point of a disk that the note's line reaches without crossing a proposer.
@@ -97,14 +106,20 @@ fn across(sketch: &Sketch, config: Config) -> Layout {
     let [left, before, middle, after, right] =
         stage.columns(0.0, [Track::rest(), lane, Track::share(1.75), lane, Track::rest()]);
     let seat = |column: Area, lane| {
-        let [person, paper, aside] = column.rows(sketch.space.small, [Track::rest(), Track::share(2.6), Track::rest()]);
+        let [person, paper, aside] =
+            column.rows(sketch.space.small, [Track::rest(), Track::share(2.6), Track::rest()]);
         Seat { person, paper, aside, lane }
     };
     let note = after.union(right).row(0, 5).padded(sketch.space.small, 0.0);
     let first = if config.proposers > 2 { left.row(0, 2) } else { left.padded(0.0, note.h) };
-    let seats =
-        [seat(first, before), seat(right.padded(0.0, note.h), after.padded(0.0, note.h)), seat(left.row(1, 2), before)];
-    let disks = middle.padded(1.5 * rim, rim).flattened_to(LARGEST_DISK * sketch.em * f32::from(config.acceptors));
+    let seats = [
+        seat(first, before),
+        seat(right.padded(0.0, note.h), after.padded(0.0, note.h)),
+        seat(left.row(1, 2), before),
+    ];
+    let disks = middle
+        .padded(1.5 * rim, rim)
+        .flattened_to(LARGEST_DISK * sketch.em * f32::from(config.acceptors));
     let disks = disks.grid(1, config.acceptors.into(), 2.0 * rim);
     Layout {
         flow: Flow::Across,
@@ -120,7 +135,8 @@ fn across(sketch: &Sketch, config: Config) -> Layout {
 fn down(sketch: &Sketch, config: Config) -> Layout {
     let (rim, pill) = (RIM * sketch.em, PILL_HEIGHT * sketch.em);
     let lane = Track::share(1.4).at_least(pill + sketch.space.small + rim);
-    let upper_lane = lane.at_least(f32::from(config.proposers - 1) * (pill + sketch.space.small) + rim);
+    let upper_lane =
+        lane.at_least(f32::from(config.proposers - 1) * (pill + sketch.space.small) + rim);
     let [body, note] = sketch.stage().rows(sketch.em, [Track::rest(), sketch.note_row(2)]);
     let [top, before, middle, after, bottom] =
         body.rows(0.0, [Track::rest(), upper_lane, Track::share(3.2), lane, Track::rest()]);
@@ -144,16 +160,27 @@ fn down(sketch: &Sketch, config: Config) -> Layout {
     };
     let seats = [first, second, upper(0.53, 0.72, 1.0, Area::default())];
     let disks = middle.inset(rim).grid(config.acceptors.into(), 1, 2.0 * rim);
-    Layout { flow: Flow::Down, note, table: middle, titles: Area::default(), verdicts: Area::default(), disks, seats }
+    Layout {
+        flow: Flow::Down,
+        note,
+        table: middle,
+        titles: Area::default(),
+        verdicts: Area::default(),
+        disks,
+        seats,
+    }
 }
 
 fn beside_table(sketch: &Sketch, config: Config) -> Layout {
     let pills = Track::fixed(PILL_HEIGHT * sketch.em);
-    let [note, rest] = sketch.stage().rows(sketch.space.medium, [sketch.note_row(2), Track::rest()]);
+    let [note, rest] =
+        sketch.stage().rows(sketch.space.medium, [sketch.note_row(2), Track::rest()]);
     let [titles, body, verdicts] = rest.rows(sketch.space.small, [pills, Track::rest(), pills]);
     let lane = Track::share(2.0).at_least(NARROWEST_LANE * sketch.em);
-    let [left, lane, disks, table] =
-        body.columns(sketch.space.tiny, [Track::share(1.6), lane, Track::share(0.8), Track::share(4.4)]);
+    let [left, lane, disks, table] = body.columns(
+        sketch.space.tiny,
+        [Track::share(1.6), lane, Track::share(0.8), Track::share(4.4)],
+    );
     let seats = [0, 1, 2].map(|index| {
         let cell = left.row(index, config.proposers.into()).padded(0.0, sketch.space.medium);
         let [person, paper] = cell.rows(sketch.space.small, [Track::rest(), Track::share(2.0)]);

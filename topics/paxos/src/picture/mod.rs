@@ -1,5 +1,6 @@
-//! The picture: proposers with their ballot papers, and the acceptors inside the majorities that they form. The slots
-//! of a log, the history of ballots and the states of a search stand in a table beside the acceptors.
+//! The picture: proposers with their ballot papers, and the acceptors inside the majorities that
+//! they form. The slots of a log, the history of ballots and the states of a search stand in a
+//! table beside the acceptors.
 
 mod acceptors;
 mod ballots;
@@ -42,7 +43,8 @@ impl Drawing for World {
         let mut sketch = Sketch::new(view);
         let has = |part| view.parts.has(part);
         let (config, finding) = (self.config(), self.fresh_safe_finding());
-        let has_table = !self.is_plain() && (config.is_log || finding.is_some() || has(Extra::Ballots));
+        let has_table =
+            !self.is_plain() && (config.is_log || finding.is_some() || has(Extra::Ballots));
         let layout = Layout::new(&sketch, config, has_table);
         let waiting = match has(Extra::Handles) && self.script.is_empty() {
             true => Waiting::Handles,
@@ -74,14 +76,21 @@ fn draw_note(sketch: &mut Sketch, world: &World, layout: &Layout, waiting: Waiti
     let text = Text::note(&words);
     match acceptor.and_then(|it| layout.note_target(it)) {
         Some(target) if layout.flow == Flow::Down => sketch.note(layout.note, text, target),
-        Some(target) => sketch.label_then(text, Place::aligned_in(layout.note, 1.0, 0.0), move |sketch, words| {
-            if let Some(words) = words {
-                let words = words.grown(sketch.space.medium);
-                let start =
-                    if target.y < words.bottom() + sketch.em { words.left_middle() } else { words.point(0.3, 1.0) };
-                sketch.note_line(start, target);
-            }
-        }),
+        Some(target) => sketch.label_then(
+            text,
+            Place::aligned_in(layout.note, 1.0, 0.0),
+            move |sketch, words| {
+                if let Some(words) = words {
+                    let words = words.grown(sketch.space.medium);
+                    let start = if target.y < words.bottom() + sketch.em {
+                        words.left_middle()
+                    } else {
+                        words.point(0.3, 1.0)
+                    };
+                    sketch.note_line(start, target);
+                }
+            },
+        ),
         None => sketch.label(text, Place::inside(layout.note)),
     }
 }

@@ -23,12 +23,18 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, layout: &Layout, wai
     let config = world.config();
     let shown = || world.flights.iter().filter(|it| waiting != Waiting::Hidden || !it.is_waiting());
     // Where two proposers share a lane, their wires would run under each other's waiting messages.
-    let is_shared = |proposer| layout.flow != Flow::BesideTable && config.proposers > 2 && proposer != 1;
+    let is_shared =
+        |proposer| layout.flow != Flow::BesideTable && config.proposers > 2 && proposer != 1;
     for proposer in 0..config.proposers {
         let bid = Bid::of(world, proposer);
         for acceptor in 0..config.acceptors {
-            match shown().find(|it| (config.owner(it.message.ballot), it.message.acceptor) == (proposer, acceptor)) {
-                Some(flight) if flight.is_waiting() && (layout.flow == Flow::Down || is_shared(proposer)) => {
+            match shown().find(|it| {
+                (config.owner(it.message.ballot), it.message.acceptor) == (proposer, acceptor)
+            }) {
+                Some(flight)
+                    if flight.is_waiting()
+                        && (layout.flow == Flow::Down || is_shared(proposer)) =>
+                {
                     let dock = layout.dock(proposer, acceptor).middle();
                     let disk = layout.disk(acceptor).edge_towards(dock, 0.0);
                     let dock = if layout.flow == Flow::Down { dock } else { disk.left(sketch.em) };
@@ -39,12 +45,17 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, layout: &Layout, wai
                 Some(flight) if flight.lost.is_some_and(|lost| lost <= at) => {
                     let wire = layout.wire(proposer, acceptor, flight.message.is_request());
                     let first_half = (0..=10u8).map(|step| wire.point_at(f32::from(step) / 20.0));
-                    sketch
-                        .path(&Path::through(first_half), Style::line(names::proposer_colour(proposer), THIN).dashed());
+                    sketch.path(
+                        &Path::through(first_half),
+                        Style::line(names::proposer_colour(proposer), THIN).dashed(),
+                    );
                 }
                 Some(flight) => {
                     let wire = layout.wire(proposer, acceptor, flight.message.is_request());
-                    sketch.arrow_along(&wire, Style::line(faded(names::proposer_colour(proposer)), THIN));
+                    sketch.arrow_along(
+                        &wire,
+                        Style::line(faded(names::proposer_colour(proposer)), THIN),
+                    );
                 }
                 None if is_shared(proposer) && shown().any(|it| it.is_waiting()) => {}
                 None => draw_trail(sketch, layout, &bid, proposer, acceptor),
@@ -82,14 +93,24 @@ fn draw_trail(sketch: &mut Sketch, layout: &Layout, bid: &Bid, proposer: u8, acc
 
 /// Where a held message waits: in front of its acceptor, in a stack with the others on that side.
 fn waiting_place(sketch: &Sketch, world: &World, layout: &Layout, flight: &Flight) -> Point {
-    let dock = |it: &Flight| layout.dock(world.config().owner(it.message.ballot), it.message.acceptor);
+    let dock =
+        |it: &Flight| layout.dock(world.config().owner(it.message.ballot), it.message.acceptor);
     let room = dock(flight);
     let stack = || world.flights.iter().filter(|it| it.dock.is_some() && dock(it) == room);
     let (count, rank) = (stack().count(), stack().filter(|it| it.dock < flight.dock).count());
-    room.flattened_to(count as f32 * (PILL_HEIGHT * sketch.em + sketch.space.small)).row(rank, count).middle()
+    room.flattened_to(count as f32 * (PILL_HEIGHT * sketch.em + sketch.space.small))
+        .row(rank, count)
+        .middle()
 }
 
-fn draw_flight(sketch: &mut Sketch, world: &World, at: Micros, layout: &Layout, flight: &Flight, waiting: Waiting) {
+fn draw_flight(
+    sketch: &mut Sketch,
+    world: &World,
+    at: Micros,
+    layout: &Layout,
+    flight: &Flight,
+    waiting: Waiting,
+) {
     let message = &flight.message;
     let owner = world.config().owner(message.ballot);
     let colour = names::proposer_colour(owner);
@@ -112,10 +133,15 @@ fn draw_flight(sketch: &mut Sketch, world: &World, at: Micros, layout: &Layout, 
             .along(wire.point_at(1.0), progress);
     }
     // A pill stays in its lane, and on a phone also in front of its acceptor.
-    let room = if layout.flow == Flow::Down { layout.dock(owner, message.acceptor) } else { layout.seat(owner).lane };
+    let room = if layout.flow == Flow::Down {
+        layout.dock(owner, message.acceptor)
+    } else {
+        layout.seat(owner).lane
+    };
     let room = if flight.is_waiting() { room } else { room.inset(sketch.em) };
     let shift = if has_handles { sketch.em / 2.0 } else { 0.0 };
-    let place = sketch.area_of(&Text::tag(words, look), place).moved_into(room).middle().left(shift);
+    let place =
+        sketch.area_of(&Text::tag(words, look), place).moved_into(room).middle().left(shift);
     let place = if look == Look::Ghost(colour) { wire.point_at(0.5) } else { place };
     let (id, name) = (flight.id, names::addressed(message, world.is_plain()));
     // On a phone, the first of the passing messages speaks for all.
@@ -131,7 +157,11 @@ fn draw_flight(sketch: &mut Sketch, world: &World, at: Micros, layout: &Layout, 
             if pill.w > sketch.em {
                 draw_drop_button(sketch, pill, &name, id);
             }
-            sketch.handle(pill.inset(sketch.space.small), &format!("Deliver {name}"), &Action::Deliver(id));
+            sketch.handle(
+                pill.inset(sketch.space.small),
+                &format!("Deliver {name}"),
+                &Action::Deliver(id),
+            );
         }
     });
 }

@@ -40,11 +40,22 @@ impl Bid {
         let proposer = world.proposer(index);
         let Some(round) = world.round(proposer.ballot) else { return Bid::default() };
         let voters = world.system.poll(0, round.ballot).map(|poll| poll.voters).unwrap_or_default();
-        let source = round.counted.members().find(|it| round.reports.get(usize::from(*it)) == proposer.reports.first());
+        let source = round
+            .counted
+            .members()
+            .find(|it| round.reports.get(usize::from(*it)) == proposer.reports.first());
         let report = source.zip(proposer.reports[0].map(|vote| vote.value));
         let (promised, refused) = (round.promised, round.refused_accept);
         let is_won = voters.size() >= world.config().quorum();
-        Bid { ballot: round.ballot, value: round.proposal, promised, voters, refused, report, is_won }
+        Bid {
+            ballot: round.ballot,
+            value: round.proposal,
+            promised,
+            voters,
+            refused,
+            report,
+            is_won,
+        }
     }
 }
 
@@ -57,7 +68,11 @@ pub fn draw(sketch: &mut Sketch, world: &World, at: Micros, layout: &Layout) {
             continue;
         }
         if bid.ballot > 0 && layout.flow != Flow::BesideTable {
-            sketch.hit_area(seat.paper, names::ballot_subject(bid.ballot), &format!("ballot {}", bid.ballot));
+            sketch.hit_area(
+                seat.paper,
+                names::ballot_subject(bid.ballot),
+                &format!("ballot {}", bid.ballot),
+            );
         }
         draw_paper(sketch, world, seat.paper, &bid, index);
         if !seat.aside.is_empty() {
@@ -91,10 +106,16 @@ fn draw_ticket(sketch: &mut Sketch, area: Area, bid: &Bid, index: u8) {
     let look = if bid.is_won { Look::Solid(colour) } else { Look::Ghost(colour) };
     let area = area.flattened_to(area.w.min(area.h).midpoint(area.w / 2.0));
     let (stub, face) = area.split_left(area.w / 5.0);
-    let [upper, lower] = [stub.top_right(), stub.bottom_right()].map(|it| Area::of_disc(it, area.h / 10.0));
+    let [upper, lower] =
+        [stub.top_right(), stub.bottom_right()].map(|it| Area::of_disc(it, area.h / 10.0));
     let top = Path::at(area.top_left()).arc(upper, 0.75, 0.25).line_to(area.top_right());
-    let outline = top.line_to(area.bottom_right()).arc(lower, 0.25, -0.25).line_to(area.bottom_left());
-    sketch.hit_area(area, names::votes_subject(index), &format!("votes for {}", names::buyer(index)));
+    let outline =
+        top.line_to(area.bottom_right()).arc(lower, 0.25, -0.25).line_to(area.bottom_left());
+    sketch.hit_area(
+        area,
+        names::votes_subject(index),
+        &format!("votes for {}", names::buyer(index)),
+    );
     sketch.path(&outline.close(), look.style());
     sketch.line(upper.bottom_middle(), lower.top_middle(), Style::line(look.text(), THIN).dashed());
     let votes = Text::soft(&count(bid.voters.size(), "vote"));
@@ -105,17 +126,33 @@ fn draw_ticket(sketch: &mut Sketch, area: Area, bid: &Bid, index: u8) {
 fn draw_paper(sketch: &mut Sketch, world: &World, area: Area, bid: &Bid, index: u8) {
     let colour = names::proposer_colour(index);
     let fold = area.top_part(area.shorter_side() / 7.0).right_part(area.shorter_side() / 7.0);
-    let corners = [area.top_left(), fold.top_left(), fold.bottom_right(), area.bottom_right(), area.bottom_left()];
+    let corners = [
+        area.top_left(),
+        fold.top_left(),
+        fold.bottom_right(),
+        area.bottom_right(),
+        area.bottom_left(),
+    ];
     let style = Style::filled(Token::Card).outlined(colour, MEDIUM);
-    sketch.path(&Path::through(corners).close(), if bid.ballot == 0 { style.dashed() } else { style });
+    sketch.path(
+        &Path::through(corners).close(),
+        if bid.ballot == 0 { style.dashed() } else { style },
+    );
     sketch.path(&Path::in_area(fold, &[(0.0, 0.0), (0.0, 1.0), (1.0, 1.0)]), Style::filled(colour));
     let is_log = world.config().is_log;
     let title = match bid.ballot {
         0 => Text::soft(if is_log { "waits" } else { "wants" }),
-        ballot => Text::name(&format!("ballot {ballot}")).or(&format!("no. {ballot}")).ink(colour).shrinking(),
+        ballot => Text::name(&format!("ballot {ballot}"))
+            .or(&format!("no. {ballot}"))
+            .ink(colour)
+            .shrinking(),
     };
-    let (words, sign) = if area.w > 2.0 * area.h { area.split_right(area.h) } else { area.split_top(area.h / 2.5) };
-    sketch.label(title, Place::at(words.middle().down(sketch.space.tiny)).within(words.w - sketch.space.small));
+    let (words, sign) =
+        if area.w > 2.0 * area.h { area.split_right(area.h) } else { area.split_top(area.h / 2.5) };
+    sketch.label(
+        title,
+        Place::at(words.middle().down(sketch.space.tiny)).within(words.w - sketch.space.small),
+    );
     let tile = sign.fitted(1.0).scaled(0.7);
     match bid.value {
         _ if is_log && world.leader() == Some(index) => sketch.crown(tile.middle(), tile.w, colour),
@@ -128,11 +165,15 @@ fn draw_paper(sketch: &mut Sketch, world: &World, area: Area, bid: &Bid, index: 
     }
 }
 
-/// A proposer's earlier ballots, crossed if they have chosen nothing, or else the value that it has dropped.
+/// A proposer's earlier ballots, crossed if they have chosen nothing, or else the value that it has
+/// dropped.
 fn draw_given_up(sketch: &mut Sketch, world: &World, area: Area, bid: &Bid, index: u8) {
     let mut slips = 0;
     let ballots = world.rounds.iter().rev().map(|round| round.ballot);
-    for ballot in ballots.filter(|it| *it < bid.ballot && world.config().owner(*it) == index).take(MOST_OLD_BALLOTS) {
+    for ballot in ballots
+        .filter(|it| *it < bid.ballot && world.config().owner(*it) == index)
+        .take(MOST_OLD_BALLOTS)
+    {
         let slip = area.column(slips, MOST_OLD_BALLOTS).inset(sketch.space.small).fitted(0.75);
         sketch.hit_area(slip, names::ballot_subject(ballot), &format!("ballot {ballot}"));
         draw_sign(

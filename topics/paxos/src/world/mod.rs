@@ -1,4 +1,5 @@
-//! The model in simulated time: the network, the proposers' timers, and the history that the picture shows.
+//! The model in simulated time: the network, the proposers' timers, and the history that the
+//! picture shows.
 
 mod network;
 mod sale;
@@ -8,7 +9,9 @@ pub use network::{DOCKING, Flight};
 
 use crate::model::plain::Sale;
 use crate::model::search::{Finding, Step};
-use crate::model::{Ballot, Body, Config, Group, Message, Phase, Proposer, SLOTS, System, Value, Vote};
+use crate::model::{
+    Ballot, Body, Config, Group, Message, Phase, Proposer, SLOTS, System, Value, Vote,
+};
 use crate::names;
 use crate::settings::{Action, Network, Retry, Settings};
 use explainer::report::{Claim, Violations};
@@ -18,9 +21,13 @@ use sim::random::{Stream, stream};
 use sim::{MS, Micros, SECOND};
 use std::collections::VecDeque;
 
-pub const ONE_VALUE: Claim = Claim::new("one-value", "Safety: a chosen value never changes", "A chosen value changed");
-pub const PROGRESS: Claim =
-    Claim::new("progress", "Liveness: no five ballots in a row fail", "Five ballots in a row failed");
+pub const ONE_VALUE: Claim =
+    Claim::new("one-value", "Safety: a chosen value never changes", "A chosen value changed");
+pub const PROGRESS: Claim = Claim::new(
+    "progress",
+    "Liveness: no five ballots in a row fail",
+    "Five ballots in a row failed",
+);
 const MOST_FAILED_BALLOTS: u32 = 5;
 
 /// How long a proposer waits for its requests to succeed.
@@ -112,14 +119,19 @@ impl Simulation for World {
         let quorum = world.config().quorum();
         let text = match world.is_plain() {
             true => format!("A buyer needs {} to get the ticket.", count(quorum, "vote")),
-            false => format!("A value needs the votes of {quorum} of the {} acceptors.", settings.acceptors),
+            false => format!(
+                "A value needs the votes of {quorum} of the {} acceptors.",
+                settings.acceptors
+            ),
         };
         world.report(0, Tone::Plain, "Nothing is chosen yet".into(), text, None);
         world
     }
 
     fn advance(&mut self, to: Micros) {
-        while let Some((at, due)) = self.agenda().min_by_key(|(at, _)| *at).filter(|(at, _)| *at <= to) {
+        while let Some((at, due)) =
+            self.agenda().min_by_key(|(at, _)| *at).filter(|(at, _)| *at <= to)
+        {
             match due {
                 Due::Flight(place) => {
                     let flight = self.flights.remove(place);
@@ -201,8 +213,10 @@ impl World {
 
     /// The running proposer with the highest ballot among those that have a quorum of promises.
     pub fn leader(&self) -> Option<u8> {
-        let leads =
-            |index: &u8| self.proposer(*index).phase == Phase::Leading && !self.hosts[usize::from(*index)].is_down;
+        let leads = |index: &u8| {
+            self.proposer(*index).phase == Phase::Leading
+                && !self.hosts[usize::from(*index)].is_down
+        };
         (0..self.config().proposers).filter(leads).max_by_key(|index| self.proposer(*index).ballot)
     }
 
@@ -216,8 +230,14 @@ impl World {
     }
 
     fn agenda(&self) -> impl Iterator<Item = (Micros, Due)> {
-        let flights = self.flights.iter().enumerate().filter_map(|(place, it)| Some((it.ends()?, Due::Flight(place))));
-        let timers = (0..).zip(&self.hosts).filter_map(|(index, host)| Some((host.timer?.fires, Due::Timer(index))));
+        let flights = self
+            .flights
+            .iter()
+            .enumerate()
+            .filter_map(|(place, it)| Some((it.ends()?, Due::Flight(place))));
+        let timers = (0..)
+            .zip(&self.hosts)
+            .filter_map(|(index, host)| Some((host.timer?.fires, Due::Timer(index))));
         flights.chain(timers).chain(self.script.front().map(|(at, _)| (*at, Due::Script)))
     }
 
@@ -237,7 +257,11 @@ impl World {
         let is_decided = !self.config().is_log && self.chosen(0).is_some();
         self.ballots_since_success += u32::from(!is_decided);
         if self.ballots_since_success > MOST_FAILED_BALLOTS {
-            self.violations.add(PROGRESS, at, format!("Ballot {ballot} begins after five that have chosen nothing."));
+            self.violations.add(
+                PROGRESS,
+                at,
+                format!("Ballot {ballot} begins after five that have chosen nothing."),
+            );
         }
         let head = format!("{} begins ballot {ballot}", names::proposer(proposer));
         let text = "It asks every acceptor for a promise to refuse all lower ballots.";
@@ -258,11 +282,16 @@ impl World {
     fn set_timer(&mut self, at: Micros, proposer: u8, wait: Micros) {
         let retries = self.settings.retry != Retry::Never && !self.holds_messages();
         let wait = wait + self.backoff();
-        self.hosts[usize::from(proposer)].timer = retries.then_some(Timer { set: at, fires: at + wait });
+        self.hosts[usize::from(proposer)].timer =
+            retries.then_some(Timer { set: at, fires: at + wait });
     }
 
     fn backoff(&mut self) -> Micros {
-        if self.settings.retry == Retry::Random { Micros::from(self.random.below(LONGEST_BACKOFF_MS)) * MS } else { 0 }
+        if self.settings.retry == Retry::Random {
+            Micros::from(self.random.below(LONGEST_BACKOFF_MS)) * MS
+        } else {
+            0
+        }
     }
 
     fn retry(&mut self, at: Micros, proposer: u8) {
@@ -270,9 +299,17 @@ impl World {
         if self.rounds.len() < MOST_RETRIED_BALLOTS {
             return self.begin(at, proposer);
         }
-        let text =
-            format!("This simulation stops retries after {MOST_RETRIED_BALLOTS} ballots. A real proposer goes on.");
-        self.report(at, Tone::Plain, format!("{} stops trying", names::proposer(proposer)), text, None);
+        let text = format!(
+            "This simulation stops retries after {MOST_RETRIED_BALLOTS} ballots. A real proposer \
+             goes on."
+        );
+        self.report(
+            at,
+            Tone::Plain,
+            format!("{} stops trying", names::proposer(proposer)),
+            text,
+            None,
+        );
     }
 
     fn arrive(&mut self, at: Micros, flight: &Flight) {
@@ -285,7 +322,11 @@ impl World {
             }
         } else if message.is_request() {
             let won_before = self.won_polls();
-            let answer = if self.is_silent(message.acceptor) { None } else { self.system.deliver(message).pop() };
+            let answer = if self.is_silent(message.acceptor) {
+                None
+            } else {
+                self.system.deliver(message).pop()
+            };
             let Some(answer) = answer else { return };
             let has_chosen = self.won_polls() > won_before;
             if has_chosen {

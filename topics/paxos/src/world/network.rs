@@ -1,4 +1,5 @@
-//! Messages on their way. They travel by themselves, or wait beside their acceptor until they are delivered.
+//! Messages on their way. They travel by themselves, or wait beside their acceptor until they are
+//! delivered.
 
 use super::World;
 use crate::model::search::Step;
@@ -61,17 +62,21 @@ impl World {
             is_answered_at_once: false,
         };
         if is_held {
-            let is_taken =
-                |dock| self.flights.iter().any(|it| (it.message.acceptor, it.dock) == (message.acceptor, Some(dock)));
+            let is_taken = |dock| {
+                self.flights
+                    .iter()
+                    .any(|it| (it.message.acceptor, it.dock) == (message.acceptor, Some(dock)))
+            };
             flight.dock = (0..).find(|dock| !is_taken(*dock));
-            let is_unused =
-                !self.script.is_empty() && self.script.iter().all(|(_, step)| *step != Step::Exchange(message));
+            let is_unused = !self.script.is_empty()
+                && self.script.iter().all(|(_, step)| *step != Step::Exchange(message));
             flight.lost = is_unused.then_some(at + DOCKING);
         } else {
             let delay = if matches!(message.body, Body::Accept(_)) { ACCEPT_DELAY } else { DELAY };
             let delay = delay + STAGGER * Micros::from(message.acceptor);
             flight.leg = Some((at, at + delay));
-            let is_lost = !self.holds_messages() && u64::from(self.random.below(100)) < self.settings.loss.0;
+            let is_lost =
+                !self.holds_messages() && u64::from(self.random.below(100)) < self.settings.loss.0;
             flight.lost = is_lost.then_some(at + delay / 2);
         }
         self.flights.push(flight);

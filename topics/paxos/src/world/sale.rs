@@ -1,4 +1,5 @@
-//! A plain vote in simulated time, with captions in everyday words. Only requests are ever held, and buyers have no timers.
+//! A plain vote in simulated time, with captions in everyday words. Only requests are ever held,
+//! and buyers have no timers.
 
 use super::{ONE_VALUE, World};
 use crate::model::plain::named_buyer;
@@ -35,7 +36,8 @@ impl World {
         let Some(answer) = sale.answer(request) else { return };
         let winner = sale.winners.get(sold_before).copied();
 
-        let text = format!("It has voted for {}.", sale.vote_of(server).map_or("nobody", names::buyer));
+        let text =
+            format!("It has voted for {}.", sale.vote_of(server).map_or("nobody", names::buyer));
         let verb = match answer.body {
             Body::Accepted(_) => "votes",
             Body::Refused(_) => "refuses",
@@ -56,7 +58,13 @@ impl World {
             self.violations.add(ONE_VALUE, at, why.clone());
             self.report(at, Tone::Bad, "The ticket is sold again".into(), why, None);
         } else {
-            self.report(at, Tone::Plain, "The ticket is sold".into(), format!("{name} has enough votes."), None);
+            self.report(
+                at,
+                Tone::Plain,
+                "The ticket is sold".into(),
+                format!("{name} has enough votes."),
+                None,
+            );
         }
     }
 

@@ -9,7 +9,14 @@ use explainer::{Event, Tone};
 use sim::Micros;
 
 impl World {
-    pub fn report(&mut self, at: Micros, tone: Tone, head: String, text: String, subject: Option<Subject>) {
+    pub fn report(
+        &mut self,
+        at: Micros,
+        tone: Tone,
+        head: String,
+        text: String,
+        subject: Option<Subject>,
+    ) {
         self.events.push(Event { at, head, text, tone, subject });
     }
 
@@ -20,15 +27,25 @@ impl World {
     }
 
     fn has_seen_higher_ballot(&self, acceptor: u8, ballot: Ballot) -> bool {
-        self.rounds.iter().filter(|round| round.ballot > ballot).any(|round| self.has_taken_part(acceptor, round))
+        self.rounds
+            .iter()
+            .filter(|round| round.ballot > ballot)
+            .any(|round| self.has_taken_part(acceptor, round))
     }
 
     pub fn has_taken_part(&self, acceptor: u8, round: &Round) -> bool {
-        round.promised.has(acceptor) || self.system.poll(0, round.ballot).is_some_and(|poll| poll.voters.has(acceptor))
+        round.promised.has(acceptor)
+            || self.system.poll(0, round.ballot).is_some_and(|poll| poll.voters.has(acceptor))
     }
 
     /// `has_chosen`: this vote has completed a quorum.
-    pub(super) fn tell_answer(&mut self, at: Micros, request: &Message, answer: &Message, has_chosen: bool) {
+    pub(super) fn tell_answer(
+        &mut self,
+        at: Micros,
+        request: &Message,
+        answer: &Message,
+        has_chosen: bool,
+    ) {
         let Message { ballot, acceptor, .. } = *answer;
         let (name, subject) = (names::acceptor(acceptor), Some(names::acceptor_subject(acceptor)));
         let (tone, head, text) = match &answer.body {
@@ -43,7 +60,11 @@ impl World {
                         format!("It reports its votes in {}.", count(filled(votes).count(), "slot"))
                     }
                     Some((_, vote)) => {
-                        format!("It reports its vote for {} in ballot {}.", names::value(vote.value), vote.ballot)
+                        format!(
+                            "It reports its vote for {} in ballot {}.",
+                            names::value(vote.value),
+                            vote.ballot
+                        )
                     }
                 };
                 (Tone::Plain, format!("{name} promises ballot {ballot}"), text)
@@ -52,8 +73,10 @@ impl World {
                 if self.has_seen_higher_ballot(acceptor, ballot) {
                     self.note_in_round(ballot, |round| round.late.add(acceptor));
                 }
-                let poll = filled(values).last().and_then(|(slot, _)| self.system.poll(slot, ballot));
-                let (voters, values) = (poll.map(|poll| poll.voters).unwrap_or_default(), names::values(values));
+                let poll =
+                    filled(values).last().and_then(|(slot, _)| self.system.poll(slot, ballot));
+                let (voters, values) =
+                    (poll.map(|poll| poll.voters).unwrap_or_default(), names::values(values));
                 if has_chosen {
                     let text = format!(
                         "The votes of {} in ballot {ballot} are a {}.",
@@ -75,14 +98,18 @@ impl World {
                     Body::Prepare => round.refused_prepare.add(acceptor),
                     _ => round.refused_accept.add(acceptor),
                 });
-                (Tone::Plain, format!("{name} refuses ballot {ballot}"), format!("It has promised ballot {promised}."))
+                (
+                    Tone::Plain,
+                    format!("{name} refuses ballot {ballot}"),
+                    format!("It has promised ballot {promised}."),
+                )
             }
             Body::Prepare | Body::Accept(_) => return,
         };
         self.report(at, tone, head, text, subject);
         if let Some((first, second)) = self.system.conflict().filter(|_| has_chosen) {
-            let [first, second] =
-                [first, second].map(|it| format!("{} in ballot {}", names::value(it.vote.value), it.vote.ballot));
+            let [first, second] = [first, second]
+                .map(|it| format!("{} in ballot {}", names::value(it.vote.value), it.vote.ballot));
             let why = format!("The acceptors have chosen {first}, and {second}.");
             self.violations.add(ONE_VALUE, at, why.clone());
             self.report(at, Tone::Bad, "Two values are chosen".into(), why, None);
@@ -90,18 +117,29 @@ impl World {
     }
 
     /// `before` is the proposer as it was before the answer.
-    pub(super) fn tell_reaction(&mut self, at: Micros, owner: u8, answer: &Message, before: &Proposer) {
-        let (now, name, ballot) = (self.proposer(owner).clone(), names::proposer(owner), answer.ballot);
+    pub(super) fn tell_reaction(
+        &mut self,
+        at: Micros,
+        owner: u8,
+        answer: &Message,
+        before: &Proposer,
+    ) {
+        let (now, name, ballot) =
+            (self.proposer(owner).clone(), names::proposer(owner), answer.ballot);
         if now.promises != before.promises {
             self.note_in_round(ballot, |round| round.counted = now.promises);
         }
         let (head, text) = if now.phase == Phase::Leading && before.phase == Phase::Preparing {
             let adopted = now.reports[0].filter(|_| self.config().obeys(Rule::Adopt));
-            self.note_in_round(ballot, |round| (round.proposal, round.adopted) = (now.proposals[0], adopted));
+            self.note_in_round(ballot, |round| {
+                (round.proposal, round.adopted) = (now.proposals[0], adopted)
+            });
             let reason = match (adopted, now.reports[0]) {
                 _ if self.config().is_log => "They cover every slot.".into(),
                 (Some(vote), _) => format!("It adopts the value of ballot {}.", vote.ballot),
-                (None, Some(vote)) => format!("It ignores the reported vote for {}.", names::value(vote.value)),
+                (None, Some(vote)) => {
+                    format!("It ignores the reported vote for {}.", names::value(vote.value))
+                }
                 (None, None) => "No vote is reported, so it may use its own value.".into(),
             };
             let head = match self.config().is_log {
@@ -110,13 +148,17 @@ impl World {
             };
             (head, format!("It has promises from {}. {reason}", names::group(now.promises)))
         } else if now.phase == Phase::Idle && before.phase != Phase::Idle {
-            let text = format!("{} has promised ballot {}.", names::acceptor(answer.acceptor), now.rival);
+            let text =
+                format!("{} has promised ballot {}.", names::acceptor(answer.acceptor), now.rival);
             (format!("{name} gives up ballot {ballot}"), text)
         } else if let Body::Accepted(values) = &answer.body
             && now.learned != before.learned
             && self.violations.holds(ONE_VALUE)
         {
-            let text = format!("A {} has confirmed its votes in ballot {ballot}.", names::quorum(&self.config()));
+            let text = format!(
+                "A {} has confirmed its votes in ballot {ballot}.",
+                names::quorum(&self.config())
+            );
             (format!("{name} learns what is chosen: {}", names::values(values)), text)
         } else {
             return;

@@ -4,12 +4,13 @@ use super::point::{self, Order, Point};
 use explainer::Fit;
 use parsers::records::{Field, Guess, Picker, Place, Sample, names};
 
-const UNNAMED: &str = "Both orders of latitude and longitude are common, and the two are not both named here: choose the two fields, or add a first line such as “lat,lon”.";
+const UNNAMED: &str = "Both orders of latitude and longitude are common, and the two are not both \
+                       named here: choose the two fields, or add a first line such as “lat,lon”.";
 const SAME_FIELD: &str = "Latitude and longitude are the same field: choose two different ones.";
 const LATITUDE: &str = "lat latitude latitud latitudine breite breitengrad";
 const LONGITUDE: &str = "lon lng long longitude longitud longitudine länge längengrad";
-const POINT: &str =
-    "coordinates coords coord location loc position pos point geo geopoint center latlng latlon latlong lnglat lonlat";
+const POINT: &str = "coordinates coords coord location loc position pos point geo geopoint center \
+                     latlng latlon latlong lnglat lonlat";
 /// The corners of a box around a place are not the place.
 const BOX: &str = "bounds viewport bbox min max delta";
 
@@ -26,9 +27,12 @@ fn is_pair(text: &str) -> bool {
 }
 
 fn named<'s>(sample: &'s Sample, words: &str) -> Vec<&'s Field> {
-    let has_angles = |field: &Field| !field.is_mostly(is_pair) && field.filled().any(|it| point::degrees(it).is_some());
-    let mut fields =
-        Vec::from_iter(sample.fields.iter().filter(|it| names::has_word(&it.name, words) && has_angles(it)));
+    let has_angles = |field: &Field| {
+        !field.is_mostly(is_pair) && field.filled().any(|it| point::degrees(it).is_some())
+    };
+    let mut fields = Vec::from_iter(
+        sample.fields.iter().filter(|it| names::has_word(&it.name, words) && has_angles(it)),
+    );
     if fields.iter().any(|field| !names::has_word(&field.name, BOX)) {
         fields.retain(|field| !names::has_word(&field.name, BOX));
     }
@@ -37,29 +41,40 @@ fn named<'s>(sample: &'s Sample, words: &str) -> Vec<&'s Field> {
 
 fn has_axes(sample: &Sample, [latitude, longitude]: [&str; 2]) -> bool {
     let longitudes = named(sample, longitude);
-    named(sample, latitude).iter().any(|one| longitudes.iter().any(|other| one.place != other.place))
+    named(sample, latitude)
+        .iter()
+        .any(|one| longitudes.iter().any(|other| one.place != other.place))
 }
 
 /// Of a JSON array, a sample has only the first number.
 fn is_array(field: &Field) -> bool {
     let is_named = names::has_word(field.name.rsplit('.').next().unwrap_or_default(), POINT);
-    let is_angle =
-        |text: &str| point::degrees(text).is_some() && (text.contains('.') || field.name.ends_with("coordinates"));
+    let is_angle = |text: &str| {
+        point::degrees(text).is_some()
+            && (text.contains('.') || field.name.ends_with("coordinates"))
+    };
     matches!(field.place, Place::Member(_)) && is_named && field.is_mostly(is_angle)
 }
 
 fn point_fields<'s>(sample: &'s Sample) -> Vec<&'s Field> {
-    let is_whole =
-        |field: &&Field| !field.name.is_empty() || matches!(field.place, Place::Column(_) | Place::Member(_));
-    let has_points = |field: &&Field| is_array(field) || field.is_mostly(|it| is_pair(it) || point::is_geometry(it));
+    let is_whole = |field: &&Field| {
+        !field.name.is_empty() || matches!(field.place, Place::Column(_) | Place::Member(_))
+    };
+    let has_points = |field: &&Field| {
+        is_array(field) || field.is_mostly(|it| is_pair(it) || point::is_geometry(it))
+    };
     let mut fields = Vec::from_iter(sample.fields.iter().filter(is_whole).filter(has_points));
-    fields.sort_by_key(|field| !is_array(field) && !field.is_mostly(|text| point::read(text).is_ok()));
+    fields.sort_by_key(|field| {
+        !is_array(field) && !field.is_mostly(|text| point::read(text).is_ok())
+    });
     fields
 }
 
 fn are_points(lines: &[&str]) -> bool {
-    let is_point =
-        |line: &str| is_pair(line) && line.starts_with('(') || point::read(line).is_ok_and(|it| it.order.is_some());
+    let is_point = |line: &str| {
+        is_pair(line) && line.starts_with('(')
+            || point::read(line).is_ok_and(|it| it.order.is_some())
+    };
     let is_whole = |line: &&&str| !line.starts_with('{') && is_point(line);
     2 * lines.iter().filter(is_whole).count() > lines.len()
 }
@@ -74,10 +89,17 @@ pub fn fit(sample: &Sample, lines: &[&str]) -> Fit {
         names::has_word(&field.name, POINT) && !names::has_word(&field.name, "position pos")
             || field.is_mostly(point::is_geometry)
     };
-    if has_axes(sample, [LATITUDE, LONGITUDE]) || point_fields(sample).iter().any(is_evident) || are_points(lines) {
+    if has_axes(sample, [LATITUDE, LONGITUDE])
+        || point_fields(sample).iter().any(is_evident)
+        || are_points(lines)
+    {
         return Fit::Likely;
     }
-    Fit::Possible.only_if(has_places(sample) || has_axes(sample, ["y", "x"]) || lines.iter().all(|line| is_pair(line)))
+    Fit::Possible.only_if(
+        has_places(sample)
+            || has_axes(sample, ["y", "x"])
+            || lines.iter().all(|line| is_pair(line)),
+    )
 }
 
 /// The order in a name such as `lat_lon` or `lnglat`.
@@ -88,15 +110,26 @@ fn order_in_name(name: &str) -> Option<Order> {
 }
 
 /// Asks for the order unless it is stated, or only one order gives latitudes.
-fn settle_order(points: &[Point], stated: Option<Order>, usual: Order, picker: &mut Picker) -> Order {
+fn settle_order(
+    points: &[Point],
+    stated: Option<Order>,
+    usual: Order,
+    picker: &mut Picker,
+) -> Order {
     const ORDERS: [Order; 2] = [Order::LatitudeFirst, Order::LongitudeFirst];
-    let is_longitude =
-        |at: usize| 2 * points.iter().filter(|point| point.numbers[at].abs() > 90.0).count() > points.len();
-    let possible = (is_longitude(0) != is_longitude(1)).then(|| ORDERS[usize::from(is_longitude(0))]);
+    let is_longitude = |at: usize| {
+        2 * points.iter().filter(|point| point.numbers[at].abs() > 90.0).count() > points.len()
+    };
+    let possible =
+        (is_longitude(0) != is_longitude(1)).then(|| ORDERS[usize::from(is_longitude(0))]);
     let stated = points.iter().find_map(|point| point.order).or(stated);
     let order = possible.or(stated).unwrap_or(usual);
     let is_doubtful = stated.or(possible) != Some(order);
-    let guess = Guess::asking_if(is_doubtful, usize::from(order == Order::LongitudeFirst), "Which number comes first?");
+    let guess = Guess::asking_if(
+        is_doubtful,
+        usize::from(order == Order::LongitudeFirst),
+        "Which number comes first?",
+    );
     ORDERS[picker.option("order", vec!["latitude first".into(), "longitude first".into()], guess)]
 }
 
@@ -118,12 +151,18 @@ fn settle_axes(sample: &Sample, picker: &mut Picker) -> Result<Source, &'static 
     let is_plane = !has_axes(sample, [LATITUDE, LONGITUDE]) && has_axes(sample, ["y", "x"]);
     let mut pick = |role: &'static str, words: &str| {
         let named = named(sample, words);
-        let has_several = |record: usize| named.iter().filter(|field| !field.values[record].is_empty()).count() > 1;
+        let has_several = |record: usize| {
+            named.iter().filter(|field| !field.values[record].is_empty()).count() > 1
+        };
         let question = match is_plane {
             true => format!("Is {words} the {role}, in degrees?"),
             false => format!("Several fields may be the {role}. Is it this one?"),
         };
-        let guess = Guess::asking_if(is_plane || (0..sample.len()).any(has_several), named.first().copied(), &question);
+        let guess = Guess::asking_if(
+            is_plane || (0..sample.len()).any(has_several),
+            named.first().copied(),
+            &question,
+        );
         picker.field(role, sample, guess).map(|field| field.place.clone())
     };
     let latitude = pick("latitude", if is_plane { "y" } else { LATITUDE });
@@ -133,12 +172,17 @@ fn settle_axes(sample: &Sample, picker: &mut Picker) -> Result<Source, &'static 
         return Err(SAME_FIELD);
     }
     // Overpass gives a node its own position, and a way that of its centre.
-    let overpass = [["lat", "lon"], ["center.lat", "center.lon"]].map(|it| it.map(|name| Place::Member(name.into())));
+    let overpass = [["lat", "lon"], ["center.lat", "center.lon"]]
+        .map(|it| it.map(|name| Place::Member(name.into())));
     let others = if overpass.contains(&chosen) { overpass.to_vec() } else { Vec::new() };
     Ok(Source::Axes([vec![chosen], others].concat()))
 }
 
-pub fn settle(sample: &Sample, lines: &[&str], picker: &mut Picker) -> Result<Source, &'static str> {
+pub fn settle(
+    sample: &Sample,
+    lines: &[&str],
+    picker: &mut Picker,
+) -> Result<Source, &'static str> {
     if has_axes(sample, [LATITUDE, LONGITUDE]) {
         return settle_axes(sample, picker);
     }
@@ -148,7 +192,11 @@ pub fn settle(sample: &Sample, lines: &[&str], picker: &mut Picker) -> Result<So
         return Ok(Source::Lines(settle_order(&points, None, Order::LatitudeFirst, picker)));
     }
     let guess = |first: &&'_ Field| {
-        let guess = Guess::asking_if(fields.len() > 1, Some(*first), "Several fields have points. Is it this one?");
+        let guess = Guess::asking_if(
+            fields.len() > 1,
+            Some(*first),
+            "Several fields have points. Is it this one?",
+        );
         picker.field("point", sample, guess)
     };
     match fields.first().and_then(guess) {

@@ -17,7 +17,8 @@ pub struct GeoJson {
 pub fn is(sample: &Sample, lines: &[&str]) -> bool {
     let has = |word: &str| lines.iter().any(|line| line.contains(word));
     let is_geometry = sample.named("coordinates").is_some() && has("Point\"");
-    let is_whole = has("\"Feature") || has("\"GeometryCollection\"") || has("\"MultiPoint\"") || is_geometry;
+    let is_whole =
+        has("\"Feature") || has("\"GeometryCollection\"") || has("\"MultiPoint\"") || is_geometry;
     (is_whole || !fields::has_places(sample))
         && lines.first().is_some_and(|line| line.trim_start().starts_with(['{', '[']))
         && (has("\"coordinates\"") || has("\"FeatureCollection\""))
@@ -33,12 +34,18 @@ impl GeoJson {
         for document in serde_json::Deserializer::from_str(text.trim_end()).into_iter::<Value>() {
             let broken = |error: serde_json::Error| match error.is_eof() {
                 true => "The JSON ends too early: paste the whole file.".to_string(),
-                false => format!("The JSON is broken in line {}, near column {}.", error.line(), error.column()),
+                false => format!(
+                    "The JSON is broken in line {}, near column {}.",
+                    error.line(),
+                    error.column()
+                ),
             };
             self.read(&document.map_err(broken)?)?;
         }
         if self.places.is_empty() {
-            return Err("The GeoJSON has no Point or MultiPoint. Lines and polygons are not read: export their centres as points.".into());
+            return Err("The GeoJSON has no Point or MultiPoint. Lines and polygons are not \
+                        read: export their centres as points."
+                .into());
         }
         Ok(())
     }
@@ -46,18 +53,28 @@ impl GeoJson {
     fn read(&mut self, value: &Value) -> Result<(), String> {
         let system = value["crs"]["properties"]["name"].as_str();
         if system.is_some_and(|name| !name.ends_with("CRS84") && !name.ends_with(":4326")) {
-            return Err("The file names another coordinate system: export it as WGS 84 (EPSG:4326).".into());
+            return Err("The file names another coordinate system: export it as WGS 84 \
+                        (EPSG:4326)."
+                .into());
         }
         match value["type"].as_str() {
-            Some("FeatureCollection") => list(&value["features"]).iter().try_for_each(|it| self.read(it)),
-            Some("GeometryCollection") => list(&value["geometries"]).iter().try_for_each(|it| self.read(it)),
+            Some("FeatureCollection") => {
+                list(&value["features"]).iter().try_for_each(|it| self.read(it))
+            }
+            Some("GeometryCollection") => {
+                list(&value["geometries"]).iter().try_for_each(|it| self.read(it))
+            }
             Some("Feature") => self.read(&value["geometry"]),
             Some("Point") => self.point(&value["coordinates"]),
-            Some("MultiPoint") => list(&value["coordinates"]).iter().try_for_each(|it| self.point(it)),
+            Some("MultiPoint") => {
+                list(&value["coordinates"]).iter().try_for_each(|it| self.point(it))
+            }
             _ if value.is_array() => list(value).iter().try_for_each(|it| self.read(it)),
             None if value.is_object() => {
                 let members = value.as_object().into_iter().flat_map(|object| object.values());
-                members.filter(|it| it.is_object() || it[0].is_object()).try_for_each(|it| self.read(it))
+                members
+                    .filter(|it| it.is_object() || it[0].is_object())
+                    .try_for_each(|it| self.read(it))
             }
             _ => {
                 self.other_shapes += 1;
@@ -70,14 +87,19 @@ impl GeoJson {
         let number = self.places.len() + 1;
         let Some((longitude, latitude)) = pair[0].as_f64().zip(pair[1].as_f64()) else {
             return Err(format!(
-                "Point {number} needs “coordinates” with two numbers without quotes, such as [13.4, 52.5]."
+                "Point {number} needs “coordinates” with two numbers without quotes, such as \
+                 [13.4, 52.5]."
             ));
         };
         if longitude.abs().max(latitude.abs()) > 360.0 {
-            return Err(format!("Point {number} is not in degrees: export the file as WGS 84 (EPSG:4326)."));
+            return Err(format!(
+                "Point {number} is not in degrees: export the file as WGS 84 (EPSG:4326)."
+            ));
         }
         let place = coordinates(latitude, longitude);
-        self.places.push(place.map_err(|why| format!("GeoJSON puts the longitude first. Point {number} needs {why}"))?);
+        self.places.push(place.map_err(|why| {
+            format!("GeoJSON puts the longitude first. Point {number} needs {why}")
+        })?);
         Ok(())
     }
 }
@@ -98,7 +120,10 @@ impl Rows for GeoJson {
     fn finish(mut self: Box<Self>, text: &Text) -> Result<Imported, String> {
         self.read_all(text.as_str())?;
         mark_points(text);
-        let left_out = format!("Only points are read, which leaves out {}.", count(self.other_shapes, "feature"));
+        let left_out = format!(
+            "Only points are read, which leaves out {}.",
+            count(self.other_shapes, "feature")
+        );
         imported(self.places, (self.other_shapes > 0).then(|| Finding::note(left_out)))
     }
 }

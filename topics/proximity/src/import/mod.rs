@@ -9,7 +9,9 @@ mod table;
 use crate::model::Position;
 use crate::settings::Setting;
 use explainer::SettingSpec;
-use explainer::own_data::{Finding, Fit, Import, Imported, InputMode, OwnData, Reading, Text, judge};
+use explainer::own_data::{
+    Finding, Fit, Import, Imported, InputMode, OwnData, Reading, Text, judge,
+};
 use explainer::words::count;
 use parsers::records;
 use std::any::Any;
@@ -46,14 +48,26 @@ fn coordinates(latitude: f64, longitude: f64) -> Result<Coordinates, String> {
     Ok((libm::round(latitude * MILLION) as i32, libm::round(longitude * MILLION) as i32))
 }
 
-/// Names the first place with its hemispheres, so that the reader notices if the file has them swapped.
-fn imported(places: Vec<Coordinates>, omissions: impl IntoIterator<Item = Finding>) -> Result<Imported, String> {
+/// Names the first place with its hemispheres, so that the reader notices if the file has them
+/// swapped.
+fn imported(
+    places: Vec<Coordinates>,
+    omissions: impl IntoIterator<Item = Finding>,
+) -> Result<Imported, String> {
     if places.len() > MOST_PLACES {
-        return Err(format!("At most {} can be shown: paste a part of the file.", count(MOST_PLACES, "place")));
+        return Err(format!(
+            "At most {} can be shown: paste a part of the file.",
+            count(MOST_PLACES, "place")
+        ));
     }
-    let (latitude, longitude) = *places.first().ok_or("No places were found: no record has a usable point.")?;
+    let (latitude, longitude) =
+        *places.first().ok_or("No places were found: no record has a usable point.")?;
     let degrees = |value: i32, sides: [char; 2]| {
-        format!("{}° {}", sim::decimal::trimmed(f64::from(value.abs()) / MILLION, 6), sides[usize::from(value < 0)])
+        format!(
+            "{}° {}",
+            sim::decimal::trimmed(f64::from(value.abs()) / MILLION, 6),
+            sides[usize::from(value < 0)]
+        )
     };
     let (north, east) = (degrees(latitude, ['N', 'S']), degrees(longitude, ['E', 'W']));
     let summary = format!("{}, the first at {north}, {east}", count(places.len(), "place"));
@@ -82,8 +96,14 @@ impl OwnData for OwnPlaces {
         key: "places",
         kind: "places",
         title: "Places",
-        hint: "A table or JSON with latitude and longitude, or with points in one field (WKT, PostGIS, a pair of numbers). GeoJSON and Overpass replies work too. Up to 20,000 places.",
-        example: "name,latitude,longitude\nA,52.5163,13.3777\nB,52.5186,13.3762\nC,52.5096,13.3760\nD,52.5208,13.4094\n",
+        hint: "A table or JSON with latitude and longitude, or with points in one field (WKT, \
+               PostGIS, a pair of numbers). GeoJSON and Overpass replies work too. Up to 20,000 \
+               places.",
+        example: "name,latitude,longitude\n\
+                  A,52.5163,13.3777\n\
+                  B,52.5186,13.3762\n\
+                  C,52.5096,13.3760\n\
+                  D,52.5208,13.4094\n",
         fit: |text| records::fit(text, |_, lines| fit(lines)),
         fields: include_str!("fields.tsv"),
         input_mode: InputMode::Rows,
@@ -101,7 +121,8 @@ impl OwnData for OwnPlaces {
         match self.0.len() {
             0 => (Vec::new(), None),
             1..=MOST_IN_LINK => {
-                let pairs: Vec<String> = self.0.iter().map(|(north, east)| format!("{north}_{east}")).collect();
+                let pairs: Vec<String> =
+                    self.0.iter().map(|(north, east)| format!("{north}_{east}")).collect();
                 (vec![(LINK_KEY, pairs.join("."))], None)
             }
             places => (Vec::new(), Some(format!("your {}", count(places, "place")))),
@@ -115,10 +136,16 @@ impl OwnData for OwnPlaces {
             coordinates(degrees(latitude)?, degrees(longitude)?).ok()
         };
         (key == LINK_KEY).then(|| {
-            let places: Option<Vec<Coordinates>> = value.split('.').take(MOST_IN_LINK + 1).map(pair).collect();
-            let expected =
-                || format!("write up to {MOST_IN_LINK} pairs of latitude_longitude, in millionths of a degree");
-            self.0 = places.filter(|places| places.len() <= MOST_IN_LINK).ok_or_else(expected)?.into();
+            let places: Option<Vec<Coordinates>> =
+                value.split('.').take(MOST_IN_LINK + 1).map(pair).collect();
+            let expected = || {
+                format!(
+                    "write up to {MOST_IN_LINK} pairs of latitude_longitude, in millionths of a \
+                     degree"
+                )
+            };
+            self.0 =
+                places.filter(|places| places.len() <= MOST_IN_LINK).ok_or_else(expected)?.into();
             Ok(())
         })
     }

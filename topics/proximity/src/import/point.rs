@@ -2,7 +2,8 @@
 
 const NO_POINT: &str = "a point, such as POINT (13.4 52.5); lines and polygons are not read";
 const OTHER_SYSTEM: &str = "a point in WGS 84; convert it with ST_Transform(…, 4326)";
-/// WGS 84, and the systems that differ from it by a few metres at most: NAD83 and ETRS89. 0 names no system.
+/// WGS 84, and the systems that differ from it by a few metres at most: NAD83 and ETRS89. 0 names
+/// no system.
 const SYSTEMS_IN_DEGREES: [u64; 4] = [4326, 4269, 4258, 0];
 
 #[derive(Clone, Copy, PartialEq)]
@@ -18,14 +19,16 @@ pub struct Point {
     pub order: Option<Order>,
 }
 
-/// Reads `-33.8568`, `33.8568° S` or `33°51'24"S`. Degrees have no thousands, so a comma is a decimal comma.
+/// Reads `-33.8568`, `33.8568° S` or `33°51'24"S`. Degrees have no thousands, so a comma is a
+/// decimal comma.
 pub fn degrees(text: &str) -> Option<f64> {
     const HEMISPHERES: [char; 4] = ['N', 'S', 'E', 'W'];
     let text = text.trim().replace(',', ".").replace('−', "-");
     let signed = text.trim_matches(HEMISPHERES).trim();
     let is_negative = signed.starts_with('-') || text.contains(['S', 'W']);
     let unsigned = signed.strip_prefix(['+', '-']).unwrap_or(signed);
-    let mut parts = unsigned.split(['°', '\'', '′', '"', '″']).map(str::trim).filter(|part| !part.is_empty());
+    let mut parts =
+        unsigned.split(['°', '\'', '′', '"', '″']).map(str::trim).filter(|part| !part.is_empty());
     let mut angle = sim::decimal::parse(parts.next()?)?;
     for (per_degree, part) in [60.0, 3_600.0].into_iter().zip(&mut parts) {
         angle += sim::decimal::parse(part).filter(|part| (0.0..60.0).contains(part))? / per_degree;
@@ -33,10 +36,13 @@ pub fn degrees(text: &str) -> Option<f64> {
     parts.next().is_none().then_some(if is_negative { -angle } else { angle })
 }
 
-/// Reads WKT, the hexadecimal WKB that PostGIS prints, GeoJSON, or two angles. The error says what was expected.
+/// Reads WKT, the hexadecimal WKB that PostGIS prints, GeoJSON, or two angles. The error says what
+/// was expected.
 pub fn read(text: &str) -> Result<Point, &'static str> {
     let text = text.trim().trim_matches('"').to_ascii_uppercase();
-    let Some((system, numbers)) = well_known_text(&text).or_else(|| binary(&text)).or_else(|| geojson(&text)) else {
+    let Some((system, numbers)) =
+        well_known_text(&text).or_else(|| binary(&text)).or_else(|| geojson(&text))
+    else {
         return pair(&text).ok_or(NO_POINT);
     };
     let point = Point { numbers, order: Some(Order::LongitudeFirst) };
@@ -47,7 +53,10 @@ pub fn read(text: &str) -> Result<Point, &'static str> {
 pub fn is_geometry(text: &str) -> bool {
     match read(text) {
         Ok(point) => point.order.is_some(),
-        Err(why) => why == OTHER_SYSTEM || ["POLYGON", "LINESTRING", "MULTIPOINT"].iter().any(|it| text.contains(it)),
+        Err(why) => {
+            why == OTHER_SYSTEM
+                || ["POLYGON", "LINESTRING", "MULTIPOINT"].iter().any(|it| text.contains(it))
+        }
     }
 }
 
@@ -55,14 +64,19 @@ pub fn is_geometry(text: &str) -> bool {
 type Located = (u64, [f64; 2]);
 
 fn first_two(text: &str) -> Option<[f64; 2]> {
-    let mut numbers = text.split([' ', ',']).filter(|part| !part.is_empty()).map(sim::decimal::parse);
+    let mut numbers =
+        text.split([' ', ',']).filter(|part| !part.is_empty()).map(sim::decimal::parse);
     Some([numbers.next()??, numbers.next()??])
 }
 
 fn well_known_text(text: &str) -> Option<Located> {
-    let (system, shape) = text.strip_prefix("SRID=").and_then(|rest| rest.split_once(';')).unwrap_or(("0", text));
-    let inner =
-        shape.strip_prefix("POINT")?.trim_start_matches([' ', 'Z', 'M']).strip_prefix('(')?.strip_suffix(')')?;
+    let (system, shape) =
+        text.strip_prefix("SRID=").and_then(|rest| rest.split_once(';')).unwrap_or(("0", text));
+    let inner = shape
+        .strip_prefix("POINT")?
+        .trim_start_matches([' ', 'Z', 'M'])
+        .strip_prefix('(')?
+        .strip_suffix(')')?;
     let has_decimal_commas = inner.matches(',').count() > 1;
     Some((system.parse().ok()?, first_two(inner).filter(|_| !has_decimal_commas)?))
 }

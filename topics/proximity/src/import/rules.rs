@@ -22,18 +22,23 @@ fn in_antarctica(places: &[Coordinates]) -> Option<Finding> {
 
 fn extent(places: &[Coordinates]) -> Option<Finding> {
     let degrees = f64::from(places.iter().max()?.0 - places.iter().min()?.0) / MILLION;
-    let head = format!("The places span {} km from north to south.", quantity(degrees * KM_PER_DEGREE));
+    let head =
+        format!("The places span {} km from north to south.", quantity(degrees * KM_PER_DEGREE));
     (degrees > 0.0).then(|| Finding::note(head).on_field("latitude"))
 }
 
 fn at_zero(places: &[Coordinates]) -> Option<Finding> {
     let zeros = places.iter().filter(|place| **place == (0, 0)).count();
-    let head = format!("The position of {} is 0°, 0°, which often stands for “unknown”.", count(zeros, "place"));
+    let head = format!(
+        "The position of {} is 0°, 0°, which often stands for “unknown”.",
+        count(zeros, "place")
+    );
     (zeros > 0).then(|| Finding::note(head))
 }
 
 fn repeated_positions(places: &[Coordinates]) -> Option<Finding> {
     let repeated = places.len() - BTreeSet::from_iter(places).len();
     let head = format!("A position is repeated {}.", count(repeated, "time"));
-    (repeated > 0).then(|| Finding::note(head).because("No cell is small enough to separate such places."))
+    (repeated > 0)
+        .then(|| Finding::note(head).because("No cell is small enough to separate such places."))
 }

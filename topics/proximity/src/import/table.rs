@@ -20,7 +20,8 @@ struct Table {
     abort: Option<Span>,
 }
 
-/// The first records. A line of names above points is a header, although no column has plain numbers.
+/// The first records. A line of names above points is a header, although no column has plain
+/// numbers.
 pub fn sample<'a>(lines: &'a [&'a str]) -> Sample<'a> {
     let sample = Sample::of(lines);
     let may_have_header = !sample.layout.format.is_json() && !fields::has_places(&sample);
@@ -50,11 +51,20 @@ pub fn open(sample: &Sample, lines: &[&str], text: &Text) -> Result<Reading, Str
             let mut roles = picker.roles();
             if let Source::Axes(pairs) = &source {
                 roles.extend(
-                    pairs.iter().skip(1).flat_map(|pair| ["latitude", "longitude"].into_iter().zip(pair.clone())),
+                    pairs
+                        .iter()
+                        .skip(1)
+                        .flat_map(|pair| ["latitude", "longitude"].into_iter().zip(pair.clone())),
                 );
             }
             let records = Records::new(&sample.layout, roles);
-            Ok(Reading::Rows(Box::new(Table { records, source, places: Vec::new(), seen: 0, abort: None })))
+            Ok(Reading::Rows(Box::new(Table {
+                records,
+                source,
+                places: Vec::new(),
+                seen: 0,
+                abort: None,
+            })))
         }
     }
 }
@@ -65,7 +75,9 @@ fn degrees(text: &str) -> Result<f64, &'static str> {
 
 fn in_order([first, second]: [f64; 2], order: Order) -> Result<Coordinates, String> {
     match order {
-        _ if first.abs().min(second.abs()) > 360.0 => Err("degrees; export the places as WGS 84 (EPSG:4326)".into()),
+        _ if first.abs().min(second.abs()) > 360.0 => {
+            Err("degrees; export the places as WGS 84 (EPSG:4326)".into())
+        }
         Order::LatitudeFirst => coordinates(first, second),
         Order::LongitudeFirst => coordinates(second, first),
     }
@@ -99,11 +111,17 @@ impl Rows for Table {
             // Most elements of OpenStreetMap's XML and of GPX only describe a place.
             Source::Axes(_) if text.starts_with('<') && !text.contains(" lat") => Ok(()),
             Source::Axes(pairs) => records.line(line, &mut |row| add(from_axes(row, pairs))),
-            Source::Point(place, order) => records.line(line, &mut |row| add(from_point(row, place, *order))),
-            Source::Lines(_) if is_title || text.is_empty() || records::is_decoration(text) => Ok(()),
+            Source::Point(place, order) => {
+                records.line(line, &mut |row| add(from_point(row, place, *order)))
+            }
+            Source::Lines(_) if is_title || text.is_empty() || records::is_decoration(text) => {
+                Ok(())
+            }
             Source::Lines(order) => {
                 line.mark(text, "point");
-                add(point::read(text).map_err(String::from).and_then(|it| in_order(it.numbers, *order)))
+                add(point::read(text)
+                    .map_err(String::from)
+                    .and_then(|it| in_order(it.numbers, *order)))
             }
         }
     }
@@ -114,7 +132,10 @@ impl Rows for Table {
 
     fn finish(self: Box<Self>, _: &Text) -> Result<Imported, String> {
         let unusable = self.seen - self.places.len();
-        let left_out = Finding::note(format!("Left out: {} without a usable point.", count(unusable, "record")));
+        let left_out = Finding::note(format!(
+            "Left out: {} without a usable point.",
+            count(unusable, "record")
+        ));
         let omissions = [
             self.abort.map(|at| Finding::fault(ABORTED).remedy(ASK_AGAIN).on([at])),
             (unusable > 0).then_some(left_out),

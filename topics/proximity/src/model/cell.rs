@@ -5,7 +5,8 @@ use super::earth::{BITS, Position, Rect, WORLD};
 const ALPHABET: &[u8; 32] = b"0123456789bcdefghjkmnpqrstuvwxyz";
 pub const BITS_PER_CHARACTER: u32 = 5;
 
-/// What is left of the world after halving it `bits` times: first by longitude, then by latitude, and so on.
+/// What is left of the world after halving it `bits` times: first by longitude, then by latitude,
+/// and so on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Cell {
     bits: u32,
@@ -22,7 +23,11 @@ pub fn size(bits: u32) -> (i64, i64) {
 impl Cell {
     pub fn of(position: Position, bits: u32) -> Cell {
         let (width, height) = size(bits);
-        Cell { bits: bits.min(2 * BITS), column: position.x.rem_euclid(WORLD) / width, row: position.y / height }
+        Cell {
+            bits: bits.min(2 * BITS),
+            column: position.x.rem_euclid(WORLD) / width,
+            row: position.y / height,
+        }
     }
 
     pub fn area(self) -> Rect {
@@ -78,7 +83,8 @@ impl Cell {
     /// The geohash, if the cell's bits make whole characters.
     pub fn geohash(self) -> Option<String> {
         let key = self.z_key();
-        let character = |place: u32| char::from(ALPHABET[(key >> (place * BITS_PER_CHARACTER) & 31) as usize]);
+        let character =
+            |place: u32| char::from(ALPHABET[(key >> (place * BITS_PER_CHARACTER) & 31) as usize]);
         let places = (0..self.bits / BITS_PER_CHARACTER).rev();
         self.bits.is_multiple_of(BITS_PER_CHARACTER).then(|| places.map(character).collect())
     }

@@ -10,7 +10,8 @@ pub const WORLD: i64 = 1 << BITS;
 /// The radius of the sphere that Redis uses, in metres.
 pub const EARTH_RADIUS: f64 = 6_372_797.560_856;
 
-/// Units east of the date line and north of the South Pole. On a map across the date line, `x` goes on past `WORLD`.
+/// Units east of the date line and north of the South Pole. On a map across the date line, `x` goes
+/// on past `WORLD`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Position {
     pub x: i64,
@@ -39,9 +40,13 @@ impl Position {
     /// The end of a straight walk. `heading` is in turns, clockwise from north.
     pub fn walked(self, metres: f64, heading: f64) -> Position {
         let (angle, heading, from) = (metres / EARTH_RADIUS, heading * TAU, self.latitude());
-        let to = asin((sin(from) * cos(angle) + cos(from) * sin(angle) * cos(heading)).clamp(-1.0, 1.0));
+        let to =
+            asin((sin(from) * cos(angle) + cos(from) * sin(angle) * cos(heading)).clamp(-1.0, 1.0));
         let east = atan2(sin(heading) * sin(angle) * cos(from), cos(angle) - sin(from) * sin(to));
-        Position { x: self.x + (east / TAU * WORLD as f64) as i64, y: ((to / PI + 0.5) * WORLD as f64) as i64 }
+        Position {
+            x: self.x + (east / TAU * WORLD as f64) as i64,
+            y: ((to / PI + 0.5) * WORLD as f64) as i64,
+        }
     }
 }
 
@@ -57,7 +62,12 @@ pub struct Rect {
 impl Rect {
     /// The smallest box around the positions.
     pub fn around(positions: impl Iterator<Item = Position>) -> Rect {
-        let boxes = positions.map(|Position { x, y }| Rect { west: x, south: y, east: x + 1, north: y + 1 });
+        let boxes = positions.map(|Position { x, y }| Rect {
+            west: x,
+            south: y,
+            east: x + 1,
+            north: y + 1,
+        });
         let joined = boxes.reduce(|all, one| Rect {
             west: all.west.min(one.west),
             south: all.south.min(one.south),
@@ -73,14 +83,20 @@ impl Rect {
 
     /// Whether the boxes share a position, on either side of the date line.
     pub fn overlaps(self, other: Rect) -> bool {
-        let overlaps_shifted = |shift: i64| self.west + shift < other.east && other.west < self.east + shift;
-        self.south < other.north && other.south < self.north && (-2..=2).any(|turns| overlaps_shifted(turns * WORLD))
+        let overlaps_shifted =
+            |shift: i64| self.west + shift < other.east && other.west < self.east + shift;
+        self.south < other.north
+            && other.south < self.north
+            && (-2..=2).any(|turns| overlaps_shifted(turns * WORLD))
     }
 
     /// The position at these shares of the width and the height, from the south-west corner.
     pub fn at(self, east: f64, north: f64) -> Position {
         let part = |from: i64, to: i64, share: f64| from + ((to - from) as f64 * share) as i64;
-        self.nearest_to(Position { x: part(self.west, self.east, east), y: part(self.south, self.north, north) })
+        self.nearest_to(Position {
+            x: part(self.west, self.east, east),
+            y: part(self.south, self.north, north),
+        })
     }
 
     /// The inverse of `at`.
@@ -90,7 +106,10 @@ impl Rect {
     }
 
     pub fn nearest_to(self, Position { x, y }: Position) -> Position {
-        Position { x: x.min(self.east - 1).max(self.west), y: y.min(self.north - 1).max(self.south) }
+        Position {
+            x: x.min(self.east - 1).max(self.west),
+            y: y.min(self.north - 1).max(self.south),
+        }
     }
 
     pub fn middle(self) -> Position {
@@ -115,7 +134,8 @@ impl Circle {
         let has_pole = latitude.abs() + angle >= FRAC_PI_2;
         let east = if has_pole { PI } else { asin((sin(angle) / cos(latitude)).min(1.0)) };
         // Two more units make up for rounding.
-        let (across, up) = ((east / TAU * WORLD as f64) as i64 + 2, (angle / PI * WORLD as f64) as i64 + 2);
+        let (across, up) =
+            ((east / TAU * WORLD as f64) as i64 + 2, (angle / PI * WORLD as f64) as i64 + 2);
         let Position { x, y } = self.centre;
         Rect { west: x - across, south: y - up, east: x + across, north: y + up }
     }

@@ -24,18 +24,22 @@ impl Grid {
         let taken = Rect::around(positions.iter().map(|position| east_of(west, *position)));
         let fitting = |bits: u32| {
             let (width, height) = cell::size(bits);
-            let columns = (COLUMNS.0 / libm::cos(taken.middle().latitude()) + 0.5).clamp(COLUMNS.0, COLUMNS.1) as i64;
+            let columns = (COLUMNS.0 / libm::cos(taken.middle().latitude()) + 0.5)
+                .clamp(COLUMNS.0, COLUMNS.1) as i64;
             let needed = (
                 (taken.east - 1) / width - taken.west / width + 1,
                 (taken.north - 1) / height - taken.south / height + 1,
             );
             let columns = columns.min(WORLD / width);
             let west = ((taken.west / width - (columns - needed.0) / 2) * width).rem_euclid(WORLD);
-            let south = ((taken.south / height - (ROWS - needed.1) / 2) * height).clamp(0, WORLD - ROWS * height);
-            let area = Rect { west, south, east: west + columns * width, north: south + ROWS * height };
+            let south = ((taken.south / height - (ROWS - needed.1) / 2) * height)
+                .clamp(0, WORLD - ROWS * height);
+            let area =
+                Rect { west, south, east: west + columns * width, north: south + ROWS * height };
             (needed.0 <= columns && needed.1 <= ROWS).then_some(Grid { area, bits })
         };
-        let world = Grid { area: Rect { west: 0, south: 0, east: WORLD, north: WORLD }, bits: COARSEST };
+        let world =
+            Grid { area: Rect { west: 0, south: 0, east: WORLD, north: WORLD }, bits: COARSEST };
         (COARSEST + 2..=FINEST).rev().step_by(2).find_map(fitting).unwrap_or(world)
     }
 
@@ -57,8 +61,14 @@ impl Grid {
     pub fn cells(self) -> impl Iterator<Item = Rect> {
         let (width, height) = cell::size(self.bits);
         let columns = move || (self.area.west..self.area.east).step_by(width as usize);
-        let row =
-            move |south| columns().map(move |west| Rect { west, south, east: west + width, north: south + height });
+        let row = move |south| {
+            columns().map(move |west| Rect {
+                west,
+                south,
+                east: west + width,
+                north: south + height,
+            })
+        };
         (self.area.south..self.area.north).step_by(height as usize).flat_map(row)
     }
 
@@ -74,10 +84,12 @@ fn east_of(west: i64, position: Position) -> Position {
 
 /// The longitude at which the widest stretch without positions ends.
 fn west_end(positions: &[Position]) -> i64 {
-    let sorted =
-        super::index::sorted(0..positions.len() as u32, |id| positions[id as usize].x.rem_euclid(WORLD) as u64);
+    let sorted = super::index::sorted(0..positions.len() as u32, |id| {
+        positions[id as usize].x.rem_euclid(WORLD) as u64
+    });
     let before = sorted.last().into_iter().chain(&sorted);
-    let gaps =
-        before.zip(&sorted).map(|((west, _), (east, _))| ((*east as i64 - *west as i64).rem_euclid(WORLD), *east));
+    let gaps = before
+        .zip(&sorted)
+        .map(|((west, _), (east, _))| ((*east as i64 - *west as i64).rem_euclid(WORLD), *east));
     gaps.max().map_or(0, |(_, east)| east as i64)
 }

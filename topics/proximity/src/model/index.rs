@@ -81,7 +81,9 @@ impl Index {
         match method {
             Method::Scan => index.order = ids.collect(),
             Method::Quadtree => index.grow(ids.collect(), grid.area, 0, capacity),
-            Method::RTree => index.grow(ids.collect(), Rect::around(index.places.iter().copied()), 0, capacity),
+            Method::RTree => {
+                index.grow(ids.collect(), Rect::around(index.places.iter().copied()), 0, capacity)
+            }
             Method::Latitude | Method::Grid | Method::Geohash | Method::Hilbert => index.sort(),
         }
         index
@@ -93,16 +95,25 @@ impl Index {
         if self.method.has_cells() {
             let areas: Vec<Rect> = self.grid.cells().collect();
             let slot = |key: u64| keyed.partition_point(|(other, _)| *other < key) as u32;
-            let cells = sorted(0..areas.len() as u32, |cell| self.key(areas[cell as usize].middle()));
-            let node =
-                |(key, cell)| Node { area: areas[cell as usize], slots: slot(key)..slot(key + 1), key, below: 0 };
+            let cells =
+                sorted(0..areas.len() as u32, |cell| self.key(areas[cell as usize].middle()));
+            let node = |(key, cell)| Node {
+                area: areas[cell as usize],
+                slots: slot(key)..slot(key + 1),
+                key,
+                below: 0,
+            };
             self.nodes = cells.into_iter().map(node).collect();
         }
     }
 
     /// What a sorted index sorts by.
     fn key(&self, position: Position) -> u64 {
-        if self.method.has_cells() { self.cell_key(self.grid.cell(position)) } else { position.y as u64 }
+        if self.method.has_cells() {
+            self.cell_key(self.grid.cell(position))
+        } else {
+            position.y as u64
+        }
     }
 
     fn cell_key(&self, cell: Cell) -> u64 {
@@ -114,7 +125,10 @@ impl Index {
     }
 
     fn number_of(&self, cell: Cell) -> Option<u32> {
-        self.nodes.binary_search_by_key(&self.cell_key(cell), |node| node.key).ok().map(|number| number as u32)
+        self.nodes
+            .binary_search_by_key(&self.cell_key(cell), |node| node.key)
+            .ok()
+            .map(|number| number as u32)
     }
 
     /// The rank of a position's cell among the cells of the map.
@@ -141,9 +155,13 @@ impl Index {
         let slot = |y: i64| self.order.partition_point(|id| self.position(*id).y < y) as u32;
         match self.method {
             Method::Scan => vec![Read { nodes: Vec::new(), slots: 0..self.order.len() as u32 }],
-            Method::Latitude => vec![Read { nodes: Vec::new(), slots: slot(bounds.south)..slot(bounds.north) }],
+            Method::Latitude => {
+                vec![Read { nodes: Vec::new(), slots: slot(bounds.south)..slot(bounds.north) }]
+            }
             Method::Quadtree | Method::RTree => self.descend(bounds),
-            Method::Grid | Method::Geohash | Method::Hilbert => self.range_scans(&self.covering(circle, cover)),
+            Method::Grid | Method::Geohash | Method::Hilbert => {
+                self.range_scans(&self.covering(circle, cover))
+            }
         }
     }
 
@@ -174,7 +192,10 @@ impl Index {
     fn range_scans(&self, cells: &[u32]) -> Vec<Read> {
         let node = |number: &u32| &self.nodes[*number as usize];
         let scan = |run: &[u32]| {
-            Some(Read { nodes: run.to_vec(), slots: node(run.first()?).slots.start..node(run.last()?).slots.end })
+            Some(Read {
+                nodes: run.to_vec(),
+                slots: node(run.first()?).slots.start..node(run.last()?).slots.end,
+            })
         };
         cells.chunk_by(|cell, next| node(cell).key + 1 == node(next).key).filter_map(scan).collect()
     }
@@ -203,9 +224,13 @@ impl Index {
         let now = |id: u32| moved.get(id as usize).copied().unwrap_or_default();
         match self.method {
             Method::Scan => Vec::new(),
-            Method::Latitude => self.order.iter().copied().filter(|id| now(*id).y != self.position(*id).y).collect(),
+            Method::Latitude => {
+                self.order.iter().copied().filter(|id| now(*id).y != self.position(*id).y).collect()
+            }
             _ => {
-                let entries = self.leaves().flat_map(|leaf| self.ids(&leaf.slots).iter().map(|id| (*id, leaf.area)));
+                let entries = self
+                    .leaves()
+                    .flat_map(|leaf| self.ids(&leaf.slots).iter().map(|id| (*id, leaf.area)));
                 entries.filter(|(id, area)| !area.contains(now(*id))).map(|(id, _)| id).collect()
             }
         }

@@ -1,4 +1,5 @@
-//! Builds quadtrees and R-trees. Both split a node in four: a quadtree by its area, an R-tree by its places.
+//! Builds quadtrees and R-trees. Both split a node in four: a quadtree by its area, an R-tree by
+//! its places.
 
 use super::earth::{Position, Rect};
 use super::index::{Index, Method, Node, sorted};
@@ -15,7 +16,11 @@ impl Index {
         if is_leaf {
             return self.order.extend(ids);
         }
-        let children = if self.method == Method::Quadtree { self.quarters(&ids, area) } else { self.packs(&ids) };
+        let children = if self.method == Method::Quadtree {
+            self.quarters(&ids, area)
+        } else {
+            self.packs(&ids)
+        };
         for (ids, area) in children {
             self.grow(ids, area, depth + 1, capacity);
         }
@@ -25,8 +30,12 @@ impl Index {
     fn quarters(&self, ids: &[u32], area: Rect) -> Vec<(Vec<u32>, Rect)> {
         let Position { x, y } = area.middle();
         let halves = [Rect { east: x, ..area }, Rect { west: x, ..area }];
-        let quarters = halves.into_iter().flat_map(|half| [Rect { north: y, ..half }, Rect { south: y, ..half }]);
-        let inside = |quarter: Rect| ids.iter().copied().filter(|id| quarter.contains(self.position(*id))).collect();
+        let quarters = halves
+            .into_iter()
+            .flat_map(|half| [Rect { north: y, ..half }, Rect { south: y, ..half }]);
+        let inside = |quarter: Rect| {
+            ids.iter().copied().filter(|id| quarter.contains(self.position(*id))).collect()
+        };
         quarters.map(|quarter| (inside(quarter), quarter)).collect()
     }
 

@@ -16,7 +16,8 @@ pub struct Dragging;
 fn action(town: &Town, layout: &Layout, from: Point, to: Point) -> Action {
     let (east, north) = layout.shares(to);
     let centre = town.circle().centre;
-    let holds_grip = from.distance_to(layout.grip(town)) < REACH.min(from.distance_to(layout.point(centre)));
+    let holds_grip =
+        from.distance_to(layout.grip(town)) < REACH.min(from.distance_to(layout.point(centre)));
     if holds_grip && town.settings.show == Show::Search {
         let metres = centre.metres_to(town.index.grid.area.at(east, north)) as u32;
         return Action::Radius(metres.min(town.largest_radius()).max(1));
@@ -34,7 +35,13 @@ pub fn preview(town: &Town, layout: &Layout, from: Point, to: Point) -> Option<T
 }
 
 impl Strokes<steps::World<Town>> for Dragging {
-    fn gesture(&self, world: &World<Town>, _at: Micros, view: &View, point: (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        world: &World<Town>,
+        _at: Micros,
+        view: &View,
+        point: (f32, f32),
+    ) -> Option<Gesture> {
         let map = Layout::new(&Sketch::new(view), view, world.shown()).map;
         map.contains(point.into()).then_some(Gesture::Drag)
     }
@@ -54,7 +61,9 @@ impl Strokes<steps::World<Town>> for Dragging {
 
     fn hint(&self, settings: &Settings) -> &'static str {
         match settings.show {
-            Show::Search => "Drag on the map to move, or drag the square handle to change the radius.",
+            Show::Search => {
+                "Drag on the map to move, or drag the square handle to change the radius."
+            }
             Show::Zone => "Drag on the map to move.",
         }
     }

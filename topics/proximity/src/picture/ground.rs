@@ -44,14 +44,17 @@ fn draw_streets(sketch: &mut Sketch, layout: &Layout) {
 
 fn draw_sea(sketch: &mut Sketch, layout: &Layout) {
     const CORNERS: u8 = 24;
-    let shore = (0..=CORNERS).map(|nth| Point::new(1.0, 0.0).on_circle(1.0, -f32::from(nth) / f32::from(4 * CORNERS)));
-    let shore = shore.map(|it| layout.at((1.0 - SEA.0 * f64::from(1.0 - it.x), SEA.1 * f64::from(-it.y))));
+    let shore = (0..=CORNERS)
+        .map(|nth| Point::new(1.0, 0.0).on_circle(1.0, -f32::from(nth) / f32::from(4 * CORNERS)));
+    let shore =
+        shore.map(|it| layout.at((1.0 - SEA.0 * f64::from(1.0 - it.x), SEA.1 * f64::from(-it.y))));
     let sea = Path::through(shore).line_to(layout.map.bottom_right()).close();
     sketch.path(&sea, Style::filled(Token::Card));
     sketch.path(&sea, Style::filled(WATER));
 }
 
-/// The ends of the part of a leaning line that lies in the unit square. The line begins at (`start`, 0).
+/// The ends of the part of a leaning line that lies in the unit square. The line begins at
+/// (`start`, 0).
 fn street(start: f64, lean: f64) -> Option<[(f64, f64); 2]> {
     let at_zero = -start / lean;
     let at_one = (1.0 - start) / lean;

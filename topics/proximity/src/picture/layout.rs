@@ -14,7 +14,8 @@ const LOWEST_STRIP: Em = Em(3.5);
 /// The most that the map is wider than high.
 const WIDEST_MAP: f64 = 3.0;
 
-/// The room around the search in a close-up, as a multiple of its cells, or of its circle in a tree.
+/// The room around the search in a close-up, as a multiple of its cells, or of its circle in a
+/// tree.
 const AROUND_CELLS: f32 = 1.08;
 const AROUND_CIRCLE: f32 = 2.4;
 const AROUND_QUADTREE: f32 = 2.7;
@@ -49,7 +50,8 @@ impl Layout {
         } else {
             Track::share(CLOSE_UP_TO_STRIP)
         };
-        let strip = Track::rest().at_least(if is_close { LOWEST_SLIM_STRIP } else { LOWEST_STRIP } * sketch.em);
+        let strip = Track::rest()
+            .at_least(if is_close { LOWEST_SLIM_STRIP } else { LOWEST_STRIP } * sketch.em);
         let rows = [
             sketch.note_row(1),
             Track::fixed(sketch.space.small),
@@ -77,14 +79,19 @@ impl Layout {
             _ if town.index.method == Method::Quadtree => circle.scaled(AROUND_QUADTREE),
             _ if !town.index.method.has_cells() => circle.scaled(AROUND_CIRCLE),
             Cover::Nine => cell(circle.middle()).scaled(3.0).union(circle).scaled(AROUND_CELLS),
-            Cover::Own => cell(circle.middle()).union(circle.scaled(AROUND_CIRCLE / 2.0)).scaled(AROUND_CIRCLE / 2.0),
-            Cover::Circle => cell(circle.top_left()).union(cell(circle.bottom_right())).scaled(AROUND_CELLS),
+            Cover::Own => cell(circle.middle())
+                .union(circle.scaled(AROUND_CIRCLE / 2.0))
+                .scaled(AROUND_CIRCLE / 2.0),
+            Cover::Circle => {
+                cell(circle.top_left()).union(cell(circle.bottom_right())).scaled(AROUND_CELLS)
+            }
         }
     }
 
     /// Enlarges a part until it fills `map`, without showing what lies beyond the whole.
     fn zoomed(self, part: Area, map: Area) -> Layout {
-        let zoom = (map.h / part.h.max(HAIRLINE)).max(map.h / self.whole.h).max(map.w / self.whole.w);
+        let zoom =
+            (map.h / part.h.max(HAIRLINE)).max(map.h / self.whole.h).max(map.w / self.whole.w);
         let window = Area::around(part.middle(), map.w / zoom, map.h / zoom).moved_into(self.whole);
         let x = map.x - zoom * (window.x - self.whole.x);
         let y = map.y - zoom * (window.y - self.whole.y);
@@ -101,7 +108,9 @@ impl Layout {
 
     /// The point at these shares east and north, or the nearest one on the map.
     pub fn at(&self, (east, north): (f64, f64)) -> Point {
-        Area::of_disc(self.whole.point(east as f32, 1.0 - north as f32), 0.0).moved_into(self.map).middle()
+        Area::of_disc(self.whole.point(east as f32, 1.0 - north as f32), 0.0)
+            .moved_into(self.map)
+            .middle()
     }
 
     pub fn point(&self, position: Position) -> Point {

@@ -25,7 +25,10 @@ impl Picture<'_> {
             keys.push(Key::drawn(Text::soft("you"), MARK_WIDTH, |sketch, sign| {
                 draw_ring(sketch, sign.middle(), DOT_RADIUS * sketch.em);
             }));
-            keys.extend([key("read", Mark::Read(Token::Blue)), key("found", Mark::Found(Token::Blue))]);
+            keys.extend([
+                key("read", Mark::Read(Token::Blue)),
+                key("found", Mark::Found(Token::Blue)),
+            ]);
             keys.extend(self.marks.contains(&Mark::Missed).then(|| key("missed", Mark::Missed)));
         }
         self.sketch.legend(self.layout.legend, keys);

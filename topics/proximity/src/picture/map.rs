@@ -26,7 +26,8 @@ const LARGEST_PLACE: Em = Em(0.42);
 /// Cells have names on the map only if they are this few and this large.
 const MOST_NAMED_CELLS: usize = 64;
 const SMALLEST_NAMED_CELL: Em = Em(2.4);
-/// In a larger cell that was read, the name stands on the read's colour, as it does under the piles.
+/// In a larger cell that was read, the name stands on the read's colour, as it does under the
+/// piles.
 const SMALLEST_CELL_WITH_BADGE: Em = Em(4.0);
 const BADGE_MARGIN: Em = Em(0.8);
 
@@ -49,7 +50,9 @@ fn with_outline(path: Path, area: Area) -> Path {
 /// The last character of a cell's geohash, or its rank in another order.
 pub fn cell_name(town: &Town, rank: usize, cell: &Node) -> Option<String> {
     match town.index.method {
-        Method::Geohash => town.index.grid.cell(cell.area.middle()).geohash()?.pop().map(String::from),
+        Method::Geohash => {
+            town.index.grid.cell(cell.area.middle()).geohash()?.pop().map(String::from)
+        }
         Method::Grid | Method::Hilbert => Some(rank.to_string()),
         _ => None,
     }
@@ -59,8 +62,11 @@ impl Picture<'_> {
     pub(super) fn draw_cells(&mut self) {
         let Picture { town, layout, .. } = *self;
         let index = &town.index;
-        let outlined =
-            index.nodes.iter().filter(|node| layout.area(node.area).w > NARROWEST_OUTLINE_PX).take(MOST_OUTLINES);
+        let outlined = index
+            .nodes
+            .iter()
+            .filter(|node| layout.area(node.area).w > NARROWEST_OUTLINE_PX)
+            .take(MOST_OUTLINES);
         let outlines = |of_leaves: bool| {
             let nodes = outlined.clone().filter(|node| (node.below == 0) == of_leaves);
             nodes.fold(Path::default(), |path, node| with_outline(path, layout.area(node.area)))
@@ -69,7 +75,11 @@ impl Picture<'_> {
             self.sketch.path(&outlines(false), Style::line(BRANCH_LINE, HAIRLINE));
             self.sketch.path(&outlines(true), Style::filled(LEAF_SHADE));
         }
-        let line = if index.method.is_tree() && index.method != Method::RTree { faded(Token::Soft) } else { GRID_LINE };
+        let line = if index.method.is_tree() && index.method != Method::RTree {
+            faded(Token::Soft)
+        } else {
+            GRID_LINE
+        };
         self.sketch.path(&outlines(true), Style::line(line, HAIRLINE));
 
         for (number, read) in town.opened().iter().enumerate().take(MOST_OUTLINES) {
@@ -101,15 +111,25 @@ impl Picture<'_> {
             Method::Latitude => Some(Rect { south, north, ..index.grid.area }),
             _ => None,
         };
-        let leaves = read.nodes.iter().filter_map(|node| index.nodes.get(*node as usize)).filter(|it| it.below == 0);
-        leaves.map(|it| it.area).chain(band).map(|it| self.layout.area(it)).filter(|it| !it.is_empty()).collect()
+        let leaves = read
+            .nodes
+            .iter()
+            .filter_map(|node| index.nodes.get(*node as usize))
+            .filter(|it| it.below == 0);
+        leaves
+            .map(|it| it.area)
+            .chain(band)
+            .map(|it| self.layout.area(it))
+            .filter(|it| !it.is_empty())
+            .collect()
     }
 
     pub(super) fn is_short_scan(&self) -> bool {
         self.town.index.method == Method::Scan && self.marks.len() <= FEW_PLACES
     }
 
-    /// The line through the cells in the order of their keys. It is dashed where it leaves the map in between.
+    /// The line through the cells in the order of their keys. It is dashed where it leaves the map
+    /// in between.
     pub(super) fn draw_curve(&mut self) {
         let mut joined = Path::default();
         let mut interrupted = Path::default();
@@ -133,20 +153,35 @@ impl Picture<'_> {
         let has_spokes = self.is_short_scan();
         let centre = layout.point(town.circle().centre);
         let sketch = &mut self.sketch;
-        let at = |id: u32| layout.point(before.index.position(id)).along(layout.point(town.index.position(id)), motion);
-        let visible = (0..).zip(&self.marks).filter(|(id, _)| layout.shows(town.index.position(*id)));
+        let at = |id: u32| {
+            layout
+                .point(before.index.position(id))
+                .along(layout.point(town.index.position(id)), motion)
+        };
+        let visible =
+            (0..).zip(&self.marks).filter(|(id, _)| layout.shows(town.index.position(*id)));
         let places: Vec<_> = visible.map(|(id, mark)| (at(id), *mark)).collect();
         let spacing = (layout.map.w * layout.map.h / places.len().max(1) as f32).sqrt();
         for (place, _) in places.iter().filter(|(_, mark)| has_spokes && *mark != Mark::Unread) {
             sketch.line(centre, *place, Style::line(faded(Token::Blue), THIN).dashed());
         }
-        draw_marks(sketch, &places, (PLACE_RADIUS * spacing).min(LARGEST_PLACE * sketch.em).max(HAIRLINE));
+        draw_marks(
+            sketch,
+            &places,
+            (PLACE_RADIUS * spacing).min(LARGEST_PLACE * sketch.em).max(HAIRLINE),
+        );
 
-        if let Some(nearest) =
-            town.answer().and_then(|search| search.nearest).filter(|_| layout.is_whole() && !has_spokes)
+        if let Some(nearest) = town
+            .answer()
+            .and_then(|search| search.nearest)
+            .filter(|_| layout.is_whole() && !has_spokes)
         {
             sketch.line(centre, at(nearest), Style::line(Token::Ink, THIN));
-            draw_star(sketch, at(nearest), (STAR_RADIUS * layout.map.h).max(SMALLEST_STAR * sketch.em));
+            draw_star(
+                sketch,
+                at(nearest),
+                (STAR_RADIUS * layout.map.h).max(SMALLEST_STAR * sketch.em),
+            );
         }
         self.draw_you(centre);
         if has_circle {
@@ -161,18 +196,29 @@ impl Picture<'_> {
     fn draw_circle(&mut self) {
         let Picture { town, layout, .. } = *self;
         let circle = town.circle();
-        let corner = |number| circle.centre.walked(circle.metres.into(), f64::from(number) / f64::from(CIRCLE_CORNERS));
-        let outline = Path::through((0..CIRCLE_CORNERS).map(|number| layout.point(corner(number)))).close();
-        let veil = if town.index.method == Method::RTree { tint(Token::Card) } else { faded(Token::Card) };
+        let corner = |number| {
+            circle
+                .centre
+                .walked(circle.metres.into(), f64::from(number) / f64::from(CIRCLE_CORNERS))
+        };
+        let outline =
+            Path::through((0..CIRCLE_CORNERS).map(|number| layout.point(corner(number)))).close();
+        let veil =
+            if town.index.method == Method::RTree { tint(Token::Card) } else { faded(Token::Card) };
         self.sketch.path(&outline, Style::filled(veil).outlined(Token::Ink, MEDIUM));
-        let has_box =
-            town.index.method.is_tree() || town.index.method.has_cells() && town.settings.cover == Cover::Circle;
+        let has_box = town.index.method.is_tree()
+            || town.index.method.has_cells() && town.settings.cover == Cover::Circle;
         if has_box && layout.is_whole() {
-            self.sketch.rect(layout.area(circle.bounds()), 0.0, Style::line(Token::Ink, HAIRLINE).dashed());
+            self.sketch.rect(
+                layout.area(circle.bounds()),
+                0.0,
+                Style::line(Token::Ink, HAIRLINE).dashed(),
+            );
         }
     }
 
-    /// The handle of the radius, with its length outside the circle. In a close-up, that would cover places.
+    /// The handle of the radius, with its length outside the circle. In a close-up, that would
+    /// cover places.
     fn draw_grip(&mut self) {
         let circle = self.town.circle();
         let size = GRIP * self.sketch.em;
@@ -199,7 +245,9 @@ impl Picture<'_> {
     pub(super) fn node_colours(&self) -> Vec<Option<Token>> {
         let mut colours = vec![None; self.town.index.nodes.len()];
         for (number, read) in self.town.opened().iter().enumerate() {
-            read.nodes.iter().for_each(|node| colours[*node as usize] = Some(read_colour(self.town, number)));
+            read.nodes
+                .iter()
+                .for_each(|node| colours[*node as usize] = Some(read_colour(self.town, number)));
         }
         colours
     }
@@ -216,11 +264,17 @@ impl Picture<'_> {
                 && (self.names_all_cells || colour.is_some())
                 && let Some(name) = cell_name(self.town, rank, cell)
             {
-                let room = area.padded(self.sketch.space.small + THIN, self.sketch.space.tiny + THIN);
-                let corner = |right: bool, low: bool| Place::aligned_in(room, right.into(), low.into());
+                let room =
+                    area.padded(self.sketch.space.small + THIN, self.sketch.space.tiny + THIN);
+                let corner =
+                    |right: bool, low: bool| Place::aligned_in(room, right.into(), low.into());
                 let text = match colour {
-                    Some(colour) if !self.layout.is_whole() && !self.names_all_cells => Text::name(&name).ink(colour),
-                    Some(colour) if area.shorter_side() > SMALLEST_CELL_WITH_BADGE * self.sketch.em => {
+                    Some(colour) if !self.layout.is_whole() && !self.names_all_cells => {
+                        Text::name(&name).ink(colour)
+                    }
+                    Some(colour)
+                        if area.shorter_side() > SMALLEST_CELL_WITH_BADGE * self.sketch.em =>
+                    {
                         Text::tag(&name, Look::Solid(colour))
                     }
                     Some(colour) => Text::name(&name).small().ink(colour).on_patch(),
@@ -232,9 +286,12 @@ impl Picture<'_> {
                 let low = area.middle().y > you.y;
                 let farthest = corner(right, low).or(corner(right, !low)).or(corner(!right, low));
                 let place = match colour {
-                    Some(_) if !self.layout.is_whole() => {
-                        Place::at(emptiest(area.inset(BADGE_MARGIN * self.sketch.em), places, search)).or(farthest)
-                    }
+                    Some(_) if !self.layout.is_whole() => Place::at(emptiest(
+                        area.inset(BADGE_MARGIN * self.sketch.em),
+                        places,
+                        search,
+                    ))
+                    .or(farthest),
                     _ if is_near => farthest,
                     _ => corner(false, false),
                 };

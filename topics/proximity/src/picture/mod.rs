@@ -58,12 +58,14 @@ impl Drawing for Town {
     fn scene(moment: &Moment<Town>, view: &View, _view_cache: &mut ()) -> Scene {
         let sketch = Sketch::new(view);
         let layout = Layout::new(&sketch, view, moment.after);
-        let dragged =
-            view.drag.and_then(|drag| dragging::preview(moment.after, &layout, drag.from.into(), drag.to.into()));
+        let dragged = view.drag.and_then(|drag| {
+            dragging::preview(moment.after, &layout, drag.from.into(), drag.to.into())
+        });
         let town = dragged.as_ref().unwrap_or(moment.after);
         let names_all_cells = view.parts.has(Extra::Names) && sketch.size != Size::Phone;
         let mut picture = Picture { sketch, town, layout, marks: marks(town), names_all_cells };
-        let has_only_order = view.parts.has(Extra::Order) && view.parts != Parts::ALL && order::suits(town);
+        let has_only_order =
+            view.parts.has(Extra::Order) && view.parts != Parts::ALL && order::suits(town);
         picture.draw_ground();
         if town.settings.show == Show::Zone {
             picture.draw_zone(moment.motion());
@@ -77,7 +79,8 @@ impl Drawing for Town {
             if town.index.method.has_cells() && view.parts.has(Extra::Curve) {
                 picture.draw_curve();
             }
-            picture.draw_search(moment.before, if dragged.is_some() { 1.0 } else { moment.motion() });
+            picture
+                .draw_search(moment.before, if dragged.is_some() { 1.0 } else { moment.motion() });
             picture.draw_strip();
             picture.draw_legend();
         }
@@ -106,7 +109,9 @@ fn note_with(town: &Town, reach: &str) -> String {
     if town.settings.show == Show::Zone {
         return match (town.stage, town.crossings().len()) {
             (Stage::Answered, 0) => "No crossing: you are outside.".into(),
-            (Stage::Answered, count) if count % 2 == 1 => "An odd number of crossings: you are inside.".into(),
+            (Stage::Answered, count) if count % 2 == 1 => {
+                "An odd number of crossings: you are inside.".into()
+            }
             (Stage::Answered, _) => "An even number of crossings: you are outside.".into(),
             _ => "Are you in the zone?".into(),
         };
@@ -122,7 +127,9 @@ fn note_with(town: &Town, reach: &str) -> String {
             ),
         };
     }
-    let Some(search) = town.answer() else { return format!("Which places are within {}?", length(town.radius.into())) };
+    let Some(search) = town.answer() else {
+        return format!("Which places are within {}?", length(town.radius.into()));
+    };
     let read = count(search.reads.iter().map(|read| read.slots.len()).sum::<usize>(), "place");
     let found = number(search.found.len()) + reach;
     if let Some(id) = search.truly_nearest.filter(|id| search.nearest != Some(*id)) {
@@ -130,7 +137,10 @@ fn note_with(town: &Town, reach: &str) -> String {
     } else if !search.missed.is_empty() {
         format!("The cells leave out {} in the circle.", count(search.missed.len(), "place"))
     } else if town.settings.sharding != Sharding::None {
-        format!("The search asks {} of {SHARDS} shards.", (0..SHARDS).filter(|shard| town.asks(*shard)).count())
+        format!(
+            "The search asks {} of {SHARDS} shards.",
+            (0..SHARDS).filter(|shard| town.asks(*shard)).count()
+        )
     } else if index.method == Method::Scan || index.method == Method::Latitude {
         format!("{read} read to find {found}.")
     } else if index.method.is_tree() {
@@ -149,7 +159,8 @@ fn note_with(town: &Town, reach: &str) -> String {
 }
 
 impl Picture<'_> {
-    /// The note points at the nearest place if the search has missed it, or else at the upper edge of what was read.
+    /// The note points at the nearest place if the search has missed it, or else at the upper edge
+    /// of what was read.
     fn draw_note(&mut self) {
         let Picture { town, layout, .. } = *self;
         let reach = format!(" within {}", length(town.radius.into()));
@@ -169,14 +180,20 @@ impl Picture<'_> {
 
     /// On a phone, colours alone join nine cells to their piles.
     fn names_cells(&self) -> bool {
-        self.sketch.size != Size::Phone || self.layout.is_whole() || self.town.settings.cover != Cover::Nine
+        self.sketch.size != Size::Phone
+            || self.layout.is_whole()
+            || self.town.settings.cover != Cover::Nine
     }
 
     fn draw_you(&mut self, at: Point) {
         let sketch = &mut self.sketch;
         let radius = YOUR_RADIUS * sketch.em;
         let at = sketch.disc_inside(at, radius);
-        sketch.hit_area(sketch.inside(Area::of_disc(at, ICON * sketch.em / 2.0)), subjects::YOU, "You");
+        sketch.hit_area(
+            sketch.inside(Area::of_disc(at, ICON * sketch.em / 2.0)),
+            subjects::YOU,
+            "You",
+        );
         draw_ring(sketch, at, radius);
         sketch.keep_clear(Area::of_disc(at, radius));
         if self.town.settings.show == Show::Zone || self.town.is_driving() {

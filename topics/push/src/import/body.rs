@@ -33,15 +33,18 @@ pub struct Body<'a> {
 
 fn is_heartbeat(text: &str) -> bool {
     let first_member = text.split(',').next().unwrap_or_default();
-    let letters = String::from_iter(first_member.chars().filter(char::is_ascii_alphabetic)).to_ascii_lowercase();
+    let letters = String::from_iter(first_member.chars().filter(char::is_ascii_alphabetic))
+        .to_ascii_lowercase();
     HEARTBEATS.contains(&letters.trim_start_matches("type").trim_start_matches("event"))
 }
 
 pub fn is_error(data: &str) -> bool {
     let json = data.replace([' ', '\n'], "");
-    let begins_so =
-        [r#"{"error":{"#, r#"{"error":""#, r#"{"type":"error""#].iter().any(|start| json.starts_with(start));
-    let has_member = [r#""error":{"code""#, r#""error":{"message""#].iter().any(|member| json.contains(member));
+    let begins_so = [r#"{"error":{"#, r#"{"error":""#, r#"{"type":"error""#]
+        .iter()
+        .any(|start| json.starts_with(start));
+    let has_member =
+        [r#""error":{"code""#, r#""error":{"message""#].iter().any(|member| json.contains(member));
     begins_so && !json.starts_with(r#"{"error":"""#) || has_member
 }
 
@@ -70,7 +73,9 @@ impl<'a> Body<'a> {
         match (self.source.line(line.text), field) {
             (event_source::Line::Ignored, _) => self.ignore(line),
             (_, "data") => self.open.data.push(located(field)),
-            (_, "event") => self.open.repeats_field |= self.open.name.replace(located(field)).is_some(),
+            (_, "event") => {
+                self.open.repeats_field |= self.open.name.replace(located(field)).is_some()
+            }
             (_, "retry") => _ = line.mark(line.text, field),
             _ => {
                 line.mark(line.text, "Comment");
@@ -128,7 +133,9 @@ impl<'a> Body<'a> {
 
     /// The time that the stream asks for, and the nearest that the lanes allow.
     pub fn retry_ms(&self) -> Option<(u64, u64)> {
-        self.source.retry_ms.map(|wanted| (wanted, wanted.clamp(RETRY_MS.0 as u64, RETRY_MS.1 as u64)))
+        self.source
+            .retry_ms
+            .map(|wanted| (wanted, wanted.clamp(RETRY_MS.0 as u64, RETRY_MS.1 as u64)))
     }
 
     pub fn settings(&self) -> Vec<(&'static str, String)> {

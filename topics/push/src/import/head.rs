@@ -6,8 +6,14 @@ use parsers::http::{self, EVENT_STREAM};
 use std::collections::BTreeMap;
 
 /// Without a status line, one of these begins the response's headers.
-const FIRST_HEADERS: [&str; 6] =
-    ["content-type", "cache-control", "connection", "date", "server", "access-control-allow-origin"];
+const FIRST_HEADERS: [&str; 6] = [
+    "content-type",
+    "cache-control",
+    "connection",
+    "date",
+    "server",
+    "access-control-allow-origin",
+];
 
 #[derive(Clone, Copy, Default, PartialEq)]
 enum Place {
@@ -34,23 +40,30 @@ pub struct Head {
 /// People often write a request line without its protocol.
 fn request_method(line: &str) -> Option<&'static str> {
     let (first, target) = line.split_once(' ')?;
-    http::METHODS.into_iter().find(|method| *method == first && (target.starts_with('/') || target.starts_with("http")))
+    http::METHODS
+        .into_iter()
+        .find(|method| *method == first && (target.starts_with('/') || target.starts_with("http")))
 }
 
 impl Head {
     /// Reads a line if it belongs to the head of a request or a response.
     pub fn takes(&mut self, whole: Line) -> bool {
         let line = whole.text.trim();
-        let (name, value) = line.strip_prefix(':').unwrap_or(line).split_once(':').unwrap_or_default();
+        let (name, value) =
+            line.strip_prefix(':').unwrap_or(line).split_once(':').unwrap_or_default();
         let name = name.to_ascii_lowercase();
-        let labelled = http::status_in(value).filter(|_| ["status", "status code"].contains(&&*name));
+        let labelled =
+            http::status_in(value).filter(|_| ["status", "status code"].contains(&&*name));
         if let Some(status) = http::status_line(line) {
             whole.mark(line, "Status");
-            self.earlier_error = self.status.filter(|earlier| *earlier >= 400 && *earlier != status);
-            (self.status, self.place, self.response) = (Some(status), Place::Response, Headers::new());
+            self.earlier_error =
+                self.status.filter(|earlier| *earlier >= 400 && *earlier != status);
+            (self.status, self.place, self.response) =
+                (Some(status), Place::Response, Headers::new());
         } else if let Some(method) = request_method(line) {
             whole.mark(line, "Request line");
-            (self.method, self.place, self.request) = (Some(method), Place::Request, Headers::new());
+            (self.method, self.place, self.request) =
+                (Some(method), Place::Request, Headers::new());
         } else if is_stream_line(line) {
             self.place = Place::Outside;
             return false;
@@ -83,7 +96,10 @@ impl Head {
             Place::Request => &mut self.request,
             Place::Response => &mut self.response,
         };
-        headers.entry(name).and_modify(|known| known.extend([", ", value])).or_insert_with(|| value.into());
+        headers
+            .entry(name)
+            .and_modify(|known| known.extend([", ", value]))
+            .or_insert_with(|| value.into());
         true
     }
 
@@ -93,7 +109,9 @@ impl Head {
     }
 
     pub fn is_compressed(&self) -> bool {
-        self.response.get("content-encoding").is_some_and(|coding| !["identity", "none"].contains(&coding.as_str()))
+        self.response
+            .get("content-encoding")
+            .is_some_and(|coding| !["identity", "none"].contains(&coding.as_str()))
     }
 
     pub fn is_present(&self) -> bool {

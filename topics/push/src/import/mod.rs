@@ -1,11 +1,14 @@
-//! Reads an event stream as a browser would, and sets the lanes up with its ids, its retry time and its events' size.
+//! Reads an event stream as a browser would, and sets the lanes up with its ids, its retry time and
+//! its events' size.
 
 mod body;
 mod head;
 mod rules;
 
 use body::Body;
-use explainer::own_data::{Finding, Fit, Import, Imported, InputMode, Line, OwnData, Reading, Span, Text, judge};
+use explainer::own_data::{
+    Finding, Fit, Import, Imported, InputMode, Line, OwnData, Reading, Span, Text, judge,
+};
 use explainer::words::{count, shortened};
 use head::Head;
 use parsers::http::{self, Printed};
@@ -29,8 +32,14 @@ impl OwnData for EventStream {
         key: "stream",
         kind: "event-stream",
         title: "Event stream",
-        hint: "Server-sent events as “curl -N” prints them, up to 8 MB. With -i or -v, the status and the headers are checked too.",
-        example: "retry: 5000\n\nid: 41\ndata: {\"price\":102.5}\n\n: ping\n\nid: 42\ndata: {\"price\":102.75}\n\n",
+        hint: "Server-sent events as “curl -N” prints them, up to 8 MB. With -i or -v, the status \
+               and the headers are checked too.",
+        example: "retry: 5000\n\n\
+                  id: 41\n\
+                  data: {\"price\":102.5}\n\n\
+                  : ping\n\n\
+                  id: 42\n\
+                  data: {\"price\":102.75}\n\n",
         fit,
         fields: include_str!("fields.tsv"),
         input_mode: InputMode::Whole,
@@ -52,12 +61,21 @@ fn fit(text: &str) -> Fit {
     if !http::concerns_event_stream(text) {
         return Fit::No;
     }
-    let lines = || text.lines().filter_map(|line| Printed::of(line).text()).filter(|line| !line.trim().is_empty());
-    // YAML has `data:` too, but without a value or among other keys. Keys such as `data:17` have no blank lines.
-    let has_data = |start| lines().any(|line| line.strip_prefix(start).is_some_and(|it| !it.trim().is_empty()));
+    let lines = || {
+        text.lines()
+            .filter_map(|line| Printed::of(line).text())
+            .filter(|line| !line.trim().is_empty())
+    };
+    // YAML has `data:` too, but without a value or among other keys. Keys such as `data:17` have no
+    // blank lines.
+    let has_data = |start| {
+        lines().any(|line| line.strip_prefix(start).is_some_and(|it| !it.trim().is_empty()))
+    };
     let has_gaps = text.trim().lines().any(str::is_empty);
     let has_events = has_data("data: ") || has_data("data:{") || has_data("data:") && has_gaps;
-    if lines().any(|line| http::status_line(line).is_some()) || has_events && lines().all(is_stream_line) {
+    if lines().any(|line| http::status_line(line).is_some())
+        || has_events && lines().all(is_stream_line)
+    {
         Fit::Certain
     } else {
         Fit::Likely.only_if(has_events || text.contains(http::EVENT_STREAM))
@@ -72,7 +90,9 @@ fn read(text: &Text) -> Result<Reading, String> {
     let stream = Stream::of(text);
     let Stream { head, body, .. } = &stream;
     if stream.is_raw && body.has_data() {
-        return Err("The body seems to have the sizes of its chunks, which a browser removes. Paste what “curl -iN” prints; if they remain, the server chunks twice.".into());
+        return Err("The body seems to have the sizes of its chunks, which a browser removes. \
+                    Paste what “curl -iN” prints; if they remain, the server chunks twice."
+            .into());
     }
     if !stream.has_begun()
         && head.method.is_none()
@@ -84,11 +104,18 @@ fn read(text: &Text) -> Result<Reading, String> {
     let mut imported = Imported::new("Your event stream", "No event", judge(&stream, rules::RULES));
     if body.has_data() {
         let size = count(body.mean_bytes(), "byte");
-        imported.summary = format!("{} with {size} of data on average", count(body.events.len(), "event"));
+        imported.summary =
+            format!("{} with {size} of data on average", count(body.events.len(), "event"));
         imported = imported
             .playing(EventStream, body.settings())
-            .checked_for(head.status.and(head.media_type()).map(|_| "a wrong status or Content-Type"))
-            .checked_for(["events that run together", "lines that a browser ignores", "errors in the stream"])
+            .checked_for(
+                head.status.and(head.media_type()).map(|_| "a wrong status or Content-Type"),
+            )
+            .checked_for([
+                "events that run together",
+                "lines that a browser ignores",
+                "errors in the stream",
+            ])
             .checked_for(body.has_ids().then_some("repeated or falling ids"));
     } else if head.status.is_some() && !http::concerns_event_stream(text.as_str()) {
         // It is an ordinary response, which the page offers to another topic.
@@ -113,14 +140,17 @@ struct Stream<'a> {
 }
 
 fn is_prose(line: &str) -> bool {
-    line.starts_with("# ") || line.starts_with(char::is_uppercase) && line.trim().contains(' ') && !line.contains(": ")
+    line.starts_with("# ")
+        || line.starts_with(char::is_uppercase) && line.trim().contains(' ') && !line.contains(": ")
 }
 
 impl<'a> Stream<'a> {
     fn of(text: &'a Text) -> Stream<'a> {
         let (mut stream, mut margin) = (Stream::default(), Margin::default());
         for line in text.lines() {
-            stream.read(line.with_text(margin.strip(line.text, |rest| http::is_of_head(rest) || is_stream_line(rest))));
+            stream.read(line.with_text(
+                margin.strip(line.text, |rest| http::is_of_head(rest) || is_stream_line(rest)),
+            ));
             if stream.second_response.is_some() {
                 break;
             }
@@ -139,12 +169,16 @@ impl<'a> Stream<'a> {
         let printed = if self.is_in_command { Printed::Remark } else { Printed::of(line.text) };
         self.is_in_command = printed == Printed::Remark && line.text.trim_end().ends_with('\\');
         match printed {
-            Printed::Failure(error) if self.has_begun() && OWN_ENDS.iter().any(|start| error.starts_with(start)) => {
+            Printed::Failure(error)
+                if self.has_begun() && OWN_ENDS.iter().any(|start| error.starts_with(start)) =>
+            {
                 self.has_ended = false
             }
             Printed::Failure(error) => self.fail(line, error),
             // The lines that somebody has left out include the end of the event.
-            Printed::Plain(text) if http::is_ellipsis(text) && !text.contains(char::is_alphanumeric) => {
+            Printed::Plain(text)
+                if http::is_ellipsis(text) && !text.contains(char::is_alphanumeric) =>
+            {
                 self.body.end_block()
             }
             Printed::Plain(text) if text.trim() == "^C" => {}
@@ -154,14 +188,19 @@ impl<'a> Stream<'a> {
             }
             Printed::Plain(text) => self.read_message(line.with_text(text)),
             // Text that has lost its `data:` can look like curl's log, as a list in Markdown does.
-            _ if !self.is_verbose && self.body.is_in_event() && line.text.starts_with(['*', '>', '<']) => {
+            _ if !self.is_verbose
+                && self.body.is_in_event()
+                && line.text.starts_with(['*', '>', '<']) =>
+            {
                 self.read_message(line)
             }
             Printed::Sent(text) | Printed::Received(text) => {
                 self.is_verbose = true;
                 self.read_message(line.with_text(text));
             }
-            Printed::Remark if BREAKS.iter().any(|part| line.text.contains(part)) => self.fail(line, line.text),
+            Printed::Remark if BREAKS.iter().any(|part| line.text.contains(part)) => {
+                self.fail(line, line.text)
+            }
             Printed::Remark if line.text.ends_with(COMPLETE) => {
                 line.mark(line.text, "End of the response");
                 self.has_ended = true;
@@ -176,7 +215,8 @@ impl<'a> Stream<'a> {
     }
 
     fn read_message(&mut self, line: Line<'a>) {
-        let begins_head = http::status_line(line.text).is_some() || http::request_line(line.text).is_some();
+        let begins_head =
+            http::status_line(line.text).is_some() || http::request_line(line.text).is_some();
         if begins_head {
             self.has_ended = false;
             if !self.body.has_data() {
@@ -191,7 +231,8 @@ impl<'a> Stream<'a> {
             return;
         }
         let is_chunked = self.head.response.contains_key("transfer-encoding");
-        self.is_raw |= is_chunked && !self.body.has_data() && u16::from_str_radix(line.text, 16).is_ok();
+        self.is_raw |=
+            is_chunked && !self.body.has_data() && u16::from_str_radix(line.text, 16).is_ok();
         // A carriage return alone also ends a line.
         line.text.split('\r').for_each(|part| self.body.read(line.with_text(part)));
     }

@@ -8,9 +8,11 @@ use explainer::words::{count, listed};
 use std::collections::BTreeSet;
 
 const MOST_NAMES: usize = 3;
-const BYPASS_PROXY: &str = "`curl -iN URL`, sent straight to the application, shows whether a proxy is the cause.";
+const BYPASS_PROXY: &str =
+    "`curl -iN URL`, sent straight to the application, shows whether a proxy is the cause.";
 const SERVER_LOG: &str = "The server’s log for this request may name the cause.";
-const RAW_LINES: &str = "`curl -sN URL | cat -e` shows the lines as they are sent, with $ at the end of each.";
+const RAW_LINES: &str =
+    "`curl -sN URL | cat -e` shows the lines as they are sent, with $ at the end of each.";
 
 #[rustfmt::skip]
 pub const RULES: &[fn(&Stream) -> Option<Finding>] = &[
@@ -21,20 +23,26 @@ pub const RULES: &[fn(&Stream) -> Option<Finding>] = &[
 
 fn wrong_status(Stream { head, .. }: &Stream) -> Option<Finding> {
     let status = head.status?;
-    let failure = Finding::fault(format!("With status {status}, a browser gets no event and does not reconnect."));
+    let failure = Finding::fault(format!(
+        "With status {status}, a browser gets no event and does not reconnect."
+    ));
     let failure = failure.check(BYPASS_PROXY);
     let finding = match status {
         200 => return None,
         101 => Finding::note("Status 101 accepts another protocol, such as WebSocket.")
             .because("Only server-sent events are judged here."),
-        301..=303 | 307 | 308 => Finding::risk(format!("Status {status} is a redirect, and not the stream."))
-            .check("`curl -iNL URL` follows it."),
-        204 => failure.because("A server sends this status to make a browser stop."),
-        401 | 403 => {
-            failure.because("EventSource cannot set Authorization. Cross-origin cookies need withCredentials.")
+        301..=303 | 307 | 308 => {
+            Finding::risk(format!("Status {status} is a redirect, and not the stream."))
+                .check("`curl -iNL URL` follows it.")
         }
-        400 | 404..=406 => failure.because("The URL may be wrong, or not accept GET with Accept: text/event-stream."),
-        504 | 524 => failure.because("A proxy gave up waiting: the server is slow, or holds its headers back."),
+        204 => failure.because("A server sends this status to make a browser stop."),
+        401 | 403 => failure.because(
+            "EventSource cannot set Authorization. Cross-origin cookies need withCredentials.",
+        ),
+        400 | 404..=406 => failure
+            .because("The URL may be wrong, or not accept GET with Accept: text/event-stream."),
+        504 | 524 => failure
+            .because("A proxy gave up waiting: the server is slow, or holds its headers back."),
         _ => failure,
     };
     Some(finding.on_field("Status"))
@@ -44,12 +52,18 @@ fn wrong_type(Stream { head, .. }: &Stream) -> Option<Finding> {
     let refusal = Finding::fault("EventSource refuses this response, and does not reconnect.");
     let finding = match head.media_type() {
         _ if !head.is_stream() || head.response.is_empty() => return None,
-        None if head.status.is_some() => refusal.because("Content-Type is missing.").on_field("Status"),
-        Some(kind) if head.has_other_type() => refusal.because(format!("Content-Type is {}.", quoted(kind))),
+        None if head.status.is_some() => {
+            refusal.because("Content-Type is missing.").on_field("Status")
+        }
+        Some(kind) if head.has_other_type() => {
+            refusal.because(format!("Content-Type is {}.", quoted(kind)))
+        }
         _ => return None,
     };
     Some(
-        finding.remedy("If this route sends events, give it Content-Type: text/event-stream.").on_field("Content-Type"),
+        finding
+            .remedy("If this route sends events, give it Content-Type: text/event-stream.")
+            .on_field("Content-Type"),
     )
 }
 
@@ -58,12 +72,14 @@ fn wrong_origin(Stream { head, .. }: &Stream) -> Option<Finding> {
     let finding = if allowed == "*" && head.value("access-control-allow-credentials") == "true" {
         Finding::risk("A page from another origin that uses withCredentials gets no event.")
     } else {
-        let origin = head.request.get("origin").filter(|_| head.is_present() && head.is_stream())?;
+        let origin =
+            head.request.get("origin").filter(|_| head.is_present() && head.is_stream())?;
         let is_own = origin.rsplit('/').next() == head.request.get("host").map(String::as_str);
         if is_own || allowed == "*" || allowed == *origin {
             return None;
         }
-        Finding::fault(format!("A page from {} gets no event (CORS).", quoted(origin))).on_field("Origin")
+        Finding::fault(format!("A page from {} gets no event (CORS).", quoted(origin)))
+            .on_field("Origin")
     };
     let finding = finding.on_field("Access-Control-Allow-Origin").lesson("push/ways.4");
     Some(finding.check("The browser’s console names the origin that was refused.").decision(
@@ -80,61 +96,95 @@ fn broke_off(stream: &Stream) -> Option<Finding> {
     } else {
         Finding::fault("The request failed.").check("`curl -vN URL` shows at which step.")
     };
-    Some(finding.because(format!("Your curl says {}.", stream.curls_error.as_ref()?)).on_field("Error of curl"))
+    Some(
+        finding
+            .because(format!("Your curl says {}.", stream.curls_error.as_ref()?))
+            .on_field("Error of curl"),
+    )
 }
 
 fn second_response(stream: &Stream) -> Option<Finding> {
-    let finding =
-        Finding::risk("A second response follows the events, and was not read.").on([stream.second_response?]);
+    let finding = Finding::risk("A second response follows the events, and was not read.")
+        .on([stream.second_response?]);
     Some(finding.because("The paste has two requests, or the server has sent its headers twice."))
 }
 
 fn written_line_ends(Stream { body, .. }: &Stream) -> Option<Finding> {
-    let is_glued =
-        |it: &str| it.contains("\\ndata:") && !is_whole_message(it) || it.contains("}data:") || it.ends_with("}\\n\\n");
+    let is_glued = |it: &str| {
+        it.contains("\\ndata:") && !is_whole_message(it)
+            || it.contains("}data:")
+            || it.ends_with("}\\n\\n")
+    };
     let last = body.data().last().filter(|line| body.is_unfinished && line.value.ends_with("\\n"));
-    let line = body.data().chain(&body.names_without_data).find(|line| is_glued(line.value)).or(last)?;
+    let line =
+        body.data().chain(&body.names_without_data).find(|line| is_glued(line.value)).or(last)?;
     let finding = Finding::fault("A browser cannot tell the events apart.").on([line.at]);
     Some(finding.because("Line ends are missing or written out as \\n.").check(RAW_LINES))
 }
 
 fn joined_events(Stream { body, .. }: &Stream) -> Option<Finding> {
     let is_joined = |Block { payload, repeats_field, .. }: &&Block| {
-        let is_document = is_whole_message(payload) && !payload.lines().next().is_some_and(is_whole_message);
+        let is_document =
+            is_whole_message(payload) && !payload.lines().next().is_some_and(is_whole_message);
         let is_one_block = body.events.len() == 1 && body.is_unfinished && !is_document;
-        is_one_block || *repeats_field || payload.lines().all(is_whole_message) || payload.contains("\n}\n{")
+        is_one_block
+            || *repeats_field
+            || payload.lines().all(is_whole_message)
+            || payload.contains("\n}\n{")
     };
-    let joined =
-        Vec::from_iter(body.events.iter().filter(|it| it.data.len() > 1).filter(is_joined).flat_map(Block::cells));
+    let joined = Vec::from_iter(
+        body.events.iter().filter(|it| it.data.len() > 1).filter(is_joined).flat_map(Block::cells),
+    );
     if joined.is_empty() {
-        let only = body.events.first().filter(|only| only.data.len() > 1 && body.events.len() == 1)?;
-        return Some(Finding::note("A browser joins all data lines to one event.").on(only.cells()));
+        let only =
+            body.events.first().filter(|only| only.data.len() > 1 && body.events.len() == 1)?;
+        return Some(
+            Finding::note("A browser joins all data lines to one event.").on(only.cells()),
+        );
     }
-    let finding = Finding::fault(format!("{} have no empty line between them.", count(joined.len(), "data line")))
-        .because("A browser joins them to one event, and gets it only at the next empty line.");
+    let finding = Finding::fault(format!(
+        "{} have no empty line between them.",
+        count(joined.len(), "data line")
+    ))
+    .because("A browser joins them to one event, and gets it only at the next empty line.");
     Some(
-        finding.check(RAW_LINES).remedy("If they are missing there too, end each event with an empty line.").on(joined),
+        finding
+            .check(RAW_LINES)
+            .remedy("If they are missing there too, end each event with an empty line.")
+            .on(joined),
     )
 }
 
 fn reported_error(Stream { body, .. }: &Stream) -> Option<Finding> {
     let is_failure = |name: &str| name.ends_with("error") || name.ends_with("failed");
-    let event =
-        body.messages().find(|it| it.name.is_some_and(|name| is_failure(name.value)) || is_error(&it.payload))?;
+    let event = body
+        .messages()
+        .find(|it| it.name.is_some_and(|name| is_failure(name.value)) || is_error(&it.payload))?;
     let finding = Finding::fault("The server reports an error in the stream.").on(event.cells());
     Some(finding.because(format!("It says {}.", quoted(&event.payload))).check(SERVER_LOG))
 }
 
 fn unusable_data(Stream { body, .. }: &Stream) -> Option<Finding> {
-    let beginning = |starts: &[&str]| body.data().find(|it| starts.iter().any(|start| it.value.starts_with(start)));
+    let beginning = |starts: &[&str]| {
+        body.data().find(|it| starts.iter().any(|start| it.value.starts_with(start)))
+    };
     if let Some(line) = beginning(&["data: ", "data:{", "event: "]) {
-        let finding = Finding::fault("The events are wrapped twice.").remedy("Give your library only the payload.");
-        return Some(finding.because("The data itself begins with “data:” or “event:”.").on([line.at]));
+        let finding = Finding::fault("The events are wrapped twice.")
+            .remedy("Give your library only the payload.");
+        return Some(
+            finding.because("The data itself begins with “data:” or “event:”.").on([line.at]),
+        );
     }
     if let Some(line) = beginning(&["{'", "[{'", "b'"]) {
-        return Some(Finding::fault("JSON.parse fails on data with single quotes.").remedy("Send JSON.").on([line.at]));
+        return Some(
+            Finding::fault("JSON.parse fails on data with single quotes.")
+                .remedy("Send JSON.")
+                .on([line.at]),
+        );
     }
-    let is_empty = body.data().all(|line| ["", "[DONE]", "[object Object]", "undefined"].contains(&line.value));
+    let is_empty = body
+        .data()
+        .all(|line| ["", "[DONE]", "[object Object]", "undefined"].contains(&line.value));
     let finding = Finding::fault("The events have no content.").check(SERVER_LOG);
     (is_empty && body.has_data()).then(|| finding.on_field("data"))
 }
@@ -142,50 +192,81 @@ fn unusable_data(Stream { body, .. }: &Stream) -> Option<Finding> {
 fn ignored_lines(Stream { head, body, .. }: &Stream) -> Option<Finding> {
     let remedy = match body.ignored.first().filter(|_| head.is_stream() && body.has_data())?.value {
         line if line.starts_with("retry:") => "Write the milliseconds of retry as digits only.",
-        line if line.trim().is_empty() => "Remove the spaces from the empty line, so that it ends the event.",
-        line if line.starts_with([' ', '\t']) => "Begin each line with data:, id:, event: or retry:, not with a space.",
-        _ => "Begin each line with data:, id:, event: or retry:, also after a line break in the content.",
+        line if line.trim().is_empty() => {
+            "Remove the spaces from the empty line, so that it ends the event."
+        }
+        line if line.starts_with([' ', '\t']) => {
+            "Begin each line with data:, id:, event: or retry:, not with a space."
+        }
+        _ => {
+            "Begin each line with data:, id:, event: or retry:, also after a line break in the \
+             content."
+        }
     };
-    let head = format!("A browser ignores {}, whose content is lost.", count(body.ignored.len(), "line"));
-    Some(Finding::fault(head).check(RAW_LINES).remedy(remedy).on(body.ignored.iter().map(|line| line.at)))
+    let head =
+        format!("A browser ignores {}, whose content is lost.", count(body.ignored.len(), "line"));
+    Some(
+        Finding::fault(head)
+            .check(RAW_LINES)
+            .remedy(remedy)
+            .on(body.ignored.iter().map(|line| line.at)),
+    )
 }
 
 fn name_without_data(Stream { body, .. }: &Stream) -> Option<Finding> {
     let name = body.names_without_data.first()?;
-    let finding = Finding::fault("An event without data never reaches the page.").check(RAW_LINES).on([name.at]);
-    Some(finding.because(format!("The event {} has no data line before its empty line.", quoted(name.value))))
+    let finding = Finding::fault("An event without data never reaches the page.")
+        .check(RAW_LINES)
+        .on([name.at]);
+    Some(finding.because(format!(
+        "The event {} has no data line before its empty line.",
+        quoted(name.value)
+    )))
 }
 
 fn held_back(Stream { head, body, .. }: &Stream) -> Option<Finding> {
-    let is_whole = head.response.contains_key("content-length") && (head.may_be_get() || body.events.len() != 1);
+    let is_whole = head.response.contains_key("content-length")
+        && (head.may_be_get() || body.events.len() != 1);
     let (field, reason) = match head.media_type() {
         _ if !head.is_stream() => return None,
         Some(_) if head.has_other_type() => return None,
         _ if head.is_compressed() => {
             ("Content-Encoding", "shows a compressor, which collects them unless it is flushed")
         }
-        _ if is_whole => {
-            ("Content-Length", "shows that the body was complete before it was sent, so the stream also ends")
+        _ if is_whole => (
+            "Content-Length",
+            "shows that the body was complete before it was sent, so the stream also ends",
+        ),
+        _ if head.value("x-accel-buffering") == "yes" => {
+            ("X-Accel-Buffering", "lets nginx hold them back")
         }
-        _ if head.value("x-accel-buffering") == "yes" => ("X-Accel-Buffering", "lets nginx hold them back"),
         _ => return None,
     };
-    let finding = Finding::risk("The events may arrive late, and all at once.").because(format!("{field} {reason}."));
-    Some(finding.check(BYPASS_PROXY).remedy("Turn compression and buffering off for this route only.").on_field(field))
+    let finding = Finding::risk("The events may arrive late, and all at once.")
+        .because(format!("{field} {reason}."));
+    Some(
+        finding
+            .check(BYPASS_PROXY)
+            .remedy("Turn compression and buffering off for this route only.")
+            .on_field(field),
+    )
 }
 
 fn no_events(stream: &Stream) -> Option<Finding> {
     let is_asked = stream.head.is_present() || stream.head.method.is_some();
     let is_silent = stream.body.messages().next().is_none() && (is_asked || stream.body.has_data());
-    (is_silent && stream.head.is_stream() && !stream.head.has_other_type()).then(|| cause_of_silence(stream))
+    (is_silent && stream.head.is_stream() && !stream.head.has_other_type())
+        .then(|| cause_of_silence(stream))
 }
 
 pub fn cause_of_silence(Stream { head, body, has_ended, curls_error, .. }: &Stream) -> Finding {
-    let is_logged =
-        |line: &str| ["'data:", "\"data:", "\\ndata:", "] data:", ": data:"].iter().any(|it| line.contains(it));
+    let is_logged = |line: &str| {
+        ["'data:", "\"data:", "\\ndata:", "] data:", ": data:"].iter().any(|it| line.contains(it))
+    };
     let needs_data = "An event needs a line that begins with “data:”.";
     let finding = if head.method.is_some() && !head.is_present() {
-        Finding::risk("No response follows the request.").because("The server or a proxy may hold the headers back.")
+        Finding::risk("No response follows the request.")
+            .because("The server or a proxy may hold the headers back.")
     } else if *has_ended && curls_error.is_none() {
         Finding::fault("The response ended without an event.").because(needs_data)
     } else if body.ignored.iter().any(|line| is_logged(line.value)) {
@@ -196,20 +277,25 @@ pub fn cause_of_silence(Stream { head, body, has_ended, curls_error, .. }: &Stre
             .because("They keep the stream open, but bring no message.")
             .on_field("data")
     } else if body.ignored.is_empty() && head.is_present() && body.names_without_data.is_empty() {
-        Finding::risk("No event follows the headers.")
-            .because("If the server has sent some, it has not flushed them, or a proxy or curl buffers them.")
+        Finding::risk("No event follows the headers.").because(
+            "If the server has sent some, it has not flushed them, or a proxy or curl buffers \
+             them.",
+        )
     } else {
         Finding::fault("No event was found.").because(needs_data)
     };
     let finding = finding.check(if body.ignored.is_empty() { BYPASS_PROXY } else { RAW_LINES });
-    ["Ignored line", "Request line", "Status", "Content-Type"].into_iter().fold(finding, Finding::on_field)
+    ["Ignored line", "Request line", "Status", "Content-Type"]
+        .into_iter()
+        .fold(finding, Finding::on_field)
 }
 
 fn cached(Stream { head, .. }: &Stream) -> Option<Finding> {
     let policy = head.value("cache-control");
     let has_lifetime = policy.split("age=").skip(1).any(|seconds| !seconds.starts_with('0'));
     let is_reusable = has_lifetime && !policy.contains("no-cache") && !policy.contains("no-store");
-    let hit = ["x-cache", "cf-cache-status"].into_iter().find(|name| head.value(name).contains("hit"));
+    let hit =
+        ["x-cache", "cf-cache-status"].into_iter().find(|name| head.value(name).contains("hit"));
     let field = hit.or(is_reusable.then_some("Cache-Control")).filter(|_| head.is_stream())?;
     Some(
         Finding::risk("A cache may replay old events.")
@@ -231,20 +317,31 @@ fn resuming(Stream { head, body, .. }: &Stream) -> Option<Finding> {
     } else if !body.has_ids() {
         Finding::note("Events during a break would be lost.")
             .because("No event has an id, so a reconnecting browser cannot say what it has missed.")
+    } else if let Some(id) = last.and_then(|last| {
+        ids.iter().find(|id| id.value == last || is_smaller_number(id.value, last))
+    }) {
+        Finding::fault(
+            "The server did not resume after Last-Event-ID, so a browser gets events twice.",
+        )
+        .check("The application’s log of request headers shows whether Last-Event-ID reaches it.")
+        .on([id.at])
     } else if let Some(id) =
-        last.and_then(|last| ids.iter().find(|id| id.value == last || is_smaller_number(id.value, last)))
+        body.events.iter().filter_map(|event| event.id).find(|id| id.value.is_empty())
     {
-        Finding::fault("The server did not resume after Last-Event-ID, so a browser gets events twice.")
-            .check("The application’s log of request headers shows whether Last-Event-ID reaches it.")
-            .on([id.at])
-    } else if let Some(id) = body.events.iter().filter_map(|event| event.id).find(|id| id.value.is_empty()) {
         Finding::risk("After an empty id, a browser reconnects without Last-Event-ID.").on([id.at])
     } else if let Some(id) = ids.iter().find(|id| !seen.insert(id.value)) {
-        Finding::risk("An id is used more than once, so it cannot tell a server where to resume.").on([id.at])
-    } else if let Some([_, id]) = ids.windows(2).find(|pair| is_smaller_number(pair[1].value, pair[0].value)) {
-        Finding::risk("The ids do not rise, so a resuming server may repeat or skip events.").on([id.at])
+        Finding::risk("An id is used more than once, so it cannot tell a server where to resume.")
+            .on([id.at])
+    } else if let Some([_, id]) =
+        ids.windows(2).find(|pair| is_smaller_number(pair[1].value, pair[0].value))
+    {
+        Finding::risk("The ids do not rise, so a resuming server may repeat or skip events.")
+            .on([id.at])
     } else if without > 0 {
-        Finding::note(format!("A resuming server may repeat or skip {} without an id.", count(without, "event")))
+        Finding::note(format!(
+            "A resuming server may repeat or skip {} without an id.",
+            count(without, "event")
+        ))
     } else if ids.is_empty() || body.events.iter().any(|event| event.repeats_field) {
         return None;
     } else {
@@ -253,8 +350,13 @@ fn resuming(Stream { head, body, .. }: &Stream) -> Option<Finding> {
 }
 
 fn named_events(Stream { head, body, .. }: &Stream) -> Option<Finding> {
-    let names = body.messages().filter_map(|event| event.name).filter(|name| !["", "message"].contains(&name.value));
-    let names = Vec::from_iter(BTreeSet::from_iter(names.map(|it| it.value)).into_iter().take(MOST_NAMES).map(quoted));
+    let names = body
+        .messages()
+        .filter_map(|event| event.name)
+        .filter(|name| !["", "message"].contains(&name.value));
+    let names = Vec::from_iter(
+        BTreeSet::from_iter(names.map(|it| it.value)).into_iter().take(MOST_NAMES).map(quoted),
+    );
     let finding = Finding::note("Named events do not reach onmessage.").on_field("event");
     let advice = format!("Use addEventListener for names such as {}.", listed(&names));
     (!names.is_empty() && head.may_be_get()).then(|| finding.remedy(advice))
@@ -263,25 +365,37 @@ fn named_events(Stream { head, body, .. }: &Stream) -> Option<Finding> {
 fn unfinished(Stream { body, .. }: &Stream) -> Option<Finding> {
     let last = body.events.last().filter(|_| body.is_unfinished)?;
     let finding = Finding::note("No empty line follows the last event.").on(last.cells());
-    Some(finding.because("A browser delivers it only after one. Copying may have removed that line."))
+    Some(
+        finding
+            .because("A browser delivers it only after one. Copying may have removed that line."),
+    )
 }
 
 fn ends_and_repeats(Stream { head, body, has_ended, curls_error, .. }: &Stream) -> Option<Finding> {
     if let Some(method) = head.method.filter(|method| *method != "GET") {
-        let finding = Finding::note(format!("EventSource cannot send {method}.")).on_field("Request line");
-        return Some(
-            finding.because("Your own code has to read this stream. A retry may repeat the request’s effect."),
-        );
+        let finding =
+            Finding::note(format!("EventSource cannot send {method}.")).on_field("Request line");
+        return Some(finding.because(
+            "Your own code has to read this stream. A retry may repeat the request’s effect.",
+        ));
     }
-    let finding = Finding::risk("The response has ended, so EventSource asks again.").on_field("End of the response");
-    (*has_ended && body.has_data() && curls_error.is_none())
-        .then(|| finding.remedy("If the stream is meant to end, call close() after the last event."))
+    let finding = Finding::risk("The response has ended, so EventSource asks again.")
+        .on_field("End of the response");
+    (*has_ended && body.has_data() && curls_error.is_none()).then(|| {
+        finding.remedy("If the stream is meant to end, call close() after the last event.")
+    })
 }
 
 fn retry(stream: &Stream) -> Option<Finding> {
     let (wanted, used) = stream.body.retry_ms()?;
-    let finding = Finding::note(format!("The stream asks a browser to reconnect after {wanted} ms.")).on_field("retry");
-    Some(if used == wanted { finding } else { finding.because(format!("The lanes use {used} ms.")) })
+    let finding =
+        Finding::note(format!("The stream asks a browser to reconnect after {wanted} ms."))
+            .on_field("retry");
+    Some(if used == wanted {
+        finding
+    } else {
+        finding.because(format!("The lanes use {used} ms."))
+    })
 }
 
 fn earlier_error(Stream { head, .. }: &Stream) -> Option<Finding> {
@@ -294,8 +408,12 @@ fn earlier_error(Stream { head, .. }: &Stream) -> Option<Finding> {
 
 fn unjudged(Stream { head, body, .. }: &Stream) -> Option<Finding> {
     let words = match (head.status, head.media_type()) {
-        (Some(_), None) if head.response.is_empty() => "Content-Type is not judged: “curl -iN” shows it.",
-        (Some(_), _) => "Buffering on the way is not judged, because a paste does not show when events arrived.",
+        (Some(_), None) if head.response.is_empty() => {
+            "Content-Type is not judged: “curl -iN” shows it."
+        }
+        (Some(_), _) => {
+            "Buffering on the way is not judged, because a paste does not show when events arrived."
+        }
         (None, Some(_)) => "The status is not judged: “curl -iN” shows it.",
         (None, None) => "The status and Content-Type are not judged: “curl -iN” shows them.",
     };
@@ -303,6 +421,9 @@ fn unjudged(Stream { head, body, .. }: &Stream) -> Option<Finding> {
 }
 
 fn size_in_lanes(stream: &Stream) -> Option<Finding> {
-    let words = format!("The lanes use the largest size that they allow, {}.", count(LARGEST_PAYLOAD, "byte"));
+    let words = format!(
+        "The lanes use the largest size that they allow, {}.",
+        count(LARGEST_PAYLOAD, "byte")
+    );
     (stream.body.mean_bytes() > LARGEST_PAYLOAD).then(|| Finding::limit(words))
 }

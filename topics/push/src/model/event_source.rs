@@ -50,7 +50,8 @@ impl EventSource {
         Line::Field
     }
 
-    /// Whether an event still lacks its empty line. If the stream ends here, the browser discards that event.
+    /// Whether an event still lacks its empty line. If the stream ends here, the browser discards
+    /// that event.
     pub fn has_unfinished_event(&self) -> bool {
         !self.data.is_empty()
     }

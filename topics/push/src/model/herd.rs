@@ -45,7 +45,8 @@ impl Herd {
         };
         let (mut clients, mut due) = (Vec::new(), BinaryHeap::new());
         for index in 0..rules.clients {
-            let dropped = (u64::from(rules.drain) * u64::from(index) / u64::from(rules.clients)) as Ms;
+            let dropped =
+                (u64::from(rules.drain) * u64::from(index) / u64::from(rules.clients)) as Ms;
             clients.push(Client { dropped, refusals: Vec::new(), accepted: 0 });
             due.push(Reverse((dropped + wait(0), index)));
         }
@@ -75,7 +76,10 @@ impl Herd {
     }
 
     pub fn away(&self, now: Ms) -> usize {
-        self.clients.iter().filter(|client| (client.dropped..client.accepted).contains(&now)).count()
+        self.clients
+            .iter()
+            .filter(|client| (client.dropped..client.accepted).contains(&now))
+            .count()
     }
 
     pub fn first_refusal(&self) -> Option<Ms> {
@@ -87,7 +91,11 @@ impl Herd {
         let second = |at: Ms| (at / 1_000) as usize;
         let mut tries = vec![Tries::default(); second(now.min(self.all_back())) + 1];
         for client in &self.clients {
-            client.refusals.iter().filter(|at| **at <= now).for_each(|at| tries[second(*at)].refused += 1);
+            client
+                .refusals
+                .iter()
+                .filter(|at| **at <= now)
+                .for_each(|at| tries[second(*at)].refused += 1);
             if client.accepted <= now {
                 tries[second(client.accepted)].accepted += 1;
             }

@@ -19,9 +19,11 @@ pub struct Rules {
     pub poll_interval: Ms,
     /// How long the server holds a long poll before it answers with nothing.
     pub hold: Ms,
-    /// How long a client waits after a failure. A webhook's sender doubles this wait after each try.
+    /// How long a client waits after a failure. A webhook's sender doubles this wait after each
+    /// try.
     pub retry: Ms,
-    /// Whether a client that comes back names the last event that it has. Short polling always does.
+    /// Whether a client that comes back names the last event that it has. Short polling always
+    /// does.
     pub resumes: bool,
     /// A proxy next to the server closes a connection on which the server is silent for this long.
     pub idle_timeout: Option<Ms>,
@@ -108,7 +110,8 @@ pub struct Outcome {
     pub fate: Fate,
 }
 
-/// Everything that happens on one way. What happens up to a moment depends only on the script up to that moment.
+/// Everything that happens on one way. What happens up to a moment depends only on the script up to
+/// that moment.
 pub struct Lane {
     pub way: Way,
     pub flights: Vec<Flight>,
@@ -140,17 +143,25 @@ impl Lane {
     }
 
     pub fn bytes(&self, now: Ms) -> u64 {
-        self.flights.iter().filter(|flight| flight.sent <= now).map(|flight| u64::from(flight.bytes)).sum()
+        self.flights
+            .iter()
+            .filter(|flight| flight.sent <= now)
+            .map(|flight| u64::from(flight.bytes))
+            .sum()
     }
 
     pub fn idle_timeouts(&self, now: Ms) -> impl Iterator<Item = Ms> {
-        let timed_out = self.connections.iter().filter(|connection| connection.ending == Ending::IdleTimeout);
+        let timed_out =
+            self.connections.iter().filter(|connection| connection.ending == Ending::IdleTimeout);
         timed_out.map(|connection| connection.open.end).filter(move |at| *at <= now)
     }
 
     pub fn mean_delay(&self, script: &Script, now: Ms) -> Option<Ms> {
-        let delays = self.outcomes_until(now, Fate::Delivered).filter_map(|it| Some(it.at - script.time_of(it.event)?));
-        let (sum, count) = delays.fold((0, 0), |(sum, count), delay| (sum + u64::from(delay), count + 1));
+        let delays = self
+            .outcomes_until(now, Fate::Delivered)
+            .filter_map(|it| Some(it.at - script.time_of(it.event)?));
+        let (sum, count) =
+            delays.fold((0, 0), |(sum, count), delay| (sum + u64::from(delay), count + 1));
         sum.checked_div(count).map(|mean| mean as Ms)
     }
 }
@@ -183,7 +194,11 @@ impl Run<'_> {
                 if !resumes {
                     self.pass_over_old_events(arrived);
                 }
-                if matches!(way, Way::Sse | Way::WebSocket) { self.stream(arrived) } else { self.answer(arrived) }
+                if matches!(way, Way::Sse | Way::WebSocket) {
+                    self.stream(arrived)
+                } else {
+                    self.answer(arrived)
+                }
             }
         };
         self.lane.connections.push(Connection { open: at..until, ending });
@@ -211,13 +226,21 @@ impl Run<'_> {
 
     fn pass_over_old_events(&mut self, at: Ms) {
         let old = self.script.events.partition_point(|event| *event < at) as u32;
-        self.lane.outcomes.extend((self.seen..old).map(|event| Outcome { event, at, fate: Fate::Missed }));
+        self.lane.outcomes.extend((self.seen..old).map(|event| Outcome {
+            event,
+            at,
+            fate: Fate::Missed,
+        }));
         self.seen = self.seen.max(old);
     }
 
     /// How the connection ends, if it does not survive the server's silence between two moments.
     fn ending_in_silence(&self, from: Ms, until: Ms) -> Option<(Ms, Ending)> {
-        let timeout = self.rules.idle_timeout.map(|timeout| from + timeout).filter(|timeout| *timeout <= until);
+        let timeout = self
+            .rules
+            .idle_timeout
+            .map(|timeout| from + timeout)
+            .filter(|timeout| *timeout <= until);
         match timeout.map(|timeout| timeout + self.rules.latency) {
             Some(noticed) if noticed <= self.breaks => Some((noticed, Ending::IdleTimeout)),
             Some(_) => Some((self.breaks, Ending::Broken)),
@@ -233,28 +256,39 @@ impl Run<'_> {
         }
         let events = self.seen..self.script.happened(at).max(self.seen);
         let bytes = wire::poll_answer(events.len() as u32, self.rules.payload_bytes);
-        self.send_events(events, at, bytes).map_or((self.breaks, Ending::Broken), |at| (at, Ending::Answered))
+        self.send_events(events, at, bytes)
+            .map_or((self.breaks, Ending::Broken), |at| (at, Ending::Answered))
     }
 
     fn stream(&mut self, arrived: Ms) -> (Ms, Ending) {
         let (is_sse, rules) = (self.lane.way == Way::Sse, self.rules);
-        self.send(Cargo::Accept, arrived, if is_sse { wire::sse_accept(rules.retry) } else { wire::ws_accept() });
+        self.send(
+            Cargo::Accept,
+            arrived,
+            if is_sse { wire::sse_accept(rules.retry) } else { wire::ws_accept() },
+        );
         let (mut last_write, mut event) = (arrived, self.seen);
         while last_write <= self.script.end {
             let event_at = self.script.time_of(event).unwrap_or(Ms::MAX).max(last_write);
-            let at = event_at.min(rules.heartbeat.map_or(Ms::MAX, |silence| last_write + silence.max(1)));
+            let at = event_at
+                .min(rules.heartbeat.map_or(Ms::MAX, |silence| last_write + silence.max(1)));
             if let Some(ending) = self.ending_in_silence(last_write, at) {
                 return ending;
             }
             if at > self.script.end {
                 break;
             } else if at == event_at {
-                let sse_bytes = wire::sse_event(rules.resumes.then_some(event + 1), rules.payload_bytes);
+                let sse_bytes =
+                    wire::sse_event(rules.resumes.then_some(event + 1), rules.payload_bytes);
                 let bytes = if is_sse { sse_bytes } else { wire::ws_frame(rules.payload_bytes) };
                 self.send_events(event..event + 1, at, bytes);
                 event += 1;
             } else {
-                self.send(Cargo::Heartbeat, at, if is_sse { wire::sse_heartbeat() } else { wire::ws_heartbeat() });
+                self.send(
+                    Cargo::Heartbeat,
+                    at,
+                    if is_sse { wire::sse_heartbeat() } else { wire::ws_heartbeat() },
+                );
             }
             last_write = at;
         }
@@ -267,16 +301,26 @@ impl Run<'_> {
         let (mut wait, mut fate) = (self.rules.retry.max(1), Fate::Delivered);
         while at <= self.script.end {
             self.breaks = self.script.next_break(at);
-            let arrived =
-                self.send(Cargo::Events(event..event + 1), at, wire::webhook_request(self.rules.payload_bytes));
+            let arrived = self.send(
+                Cargo::Events(event..event + 1),
+                at,
+                wire::webhook_request(self.rules.payload_bytes),
+            );
             if let Some(at) = arrived {
                 self.lane.outcomes.push(Outcome { event, at, fate });
                 fate = Fate::DeliveredAgain;
             }
-            if let Some(done) = arrived.and_then(|at| self.send(Cargo::Acknowledgement, at, wire::webhook_answer())) {
-                return self.lane.connections.push(Connection { open: at..done, ending: Ending::Answered });
+            if let Some(done) =
+                arrived.and_then(|at| self.send(Cargo::Acknowledgement, at, wire::webhook_answer()))
+            {
+                return self
+                    .lane
+                    .connections
+                    .push(Connection { open: at..done, ending: Ending::Answered });
             }
-            self.lane.connections.push(Connection { open: at..self.breaks, ending: Ending::Broken });
+            self.lane
+                .connections
+                .push(Connection { open: at..self.breaks, ending: Ending::Broken });
             at = self.breaks.saturating_add(wait);
             wait = wait.saturating_mul(2);
         }

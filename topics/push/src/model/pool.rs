@@ -21,7 +21,8 @@ pub struct Pool {
 
 impl Pool {
     pub fn new(transport: Transport) -> Pool {
-        let slots = if transport == Transport::Http1 { vec![None; HTTP1_CONNECTIONS] } else { Vec::new() };
+        let slots =
+            if transport == Transport::Http1 { vec![None; HTTP1_CONNECTIONS] } else { Vec::new() };
         Pool { transport, slots, waiting: Vec::new() }
     }
 

@@ -26,7 +26,8 @@ impl Journey {
     pub fn new(sent: Ms, broker: Option<Broker>, outages: &[Range<Ms>]) -> Journey {
         let unforwarded = Journey { sent, forwarded: None };
         let published = unforwarded.published();
-        let outage = outages.iter().find(|outage| outage.start < published && published < outage.end);
+        let outage =
+            outages.iter().find(|outage| outage.start < published && published < outage.end);
         match (broker, outage) {
             (None, _) | (Some(Broker::PubSub), Some(_)) => unforwarded,
             (Some(Broker::Stream), Some(outage)) => Journey { sent, forwarded: Some(outage.end) },
@@ -34,7 +35,8 @@ impl Journey {
         }
     }
 
-    /// When the message reaches the other clients of the first server, and the broker if there is one.
+    /// When the message reaches the other clients of the first server, and the broker if there is
+    /// one.
     pub fn published(self) -> Ms {
         self.sent + 2 * HOP
     }

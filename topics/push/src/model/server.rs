@@ -1,4 +1,5 @@
-//! A server with one core that handles messages: on a thread for each connection, or in one event loop.
+//! A server with one core that handles messages: on a thread for each connection, or in one event
+//! loop.
 
 use super::Ms;
 use std::collections::VecDeque;
@@ -68,9 +69,14 @@ pub fn threads(messages: &[Message]) -> Schedule {
     let mut handled = vec![Handled::default(); messages.len()];
     let (mut thread_free, mut core_free) = (vec![0; inboxes.len()], 0);
     loop {
-        let heads = inboxes.iter().zip(&thread_free).filter_map(|(inbox, free)| Some((*inbox.front()?, *free)));
+        let heads = inboxes
+            .iter()
+            .zip(&thread_free)
+            .filter_map(|(inbox, free)| Some((*inbox.front()?, *free)));
         let runnable = heads.map(|(index, free)| (messages[index].at.max(free), index));
-        let Some((ready, index)) = runnable.min() else { return Schedule { handled, wakeups: Vec::new() } };
+        let Some((ready, index)) = runnable.min() else {
+            return Schedule { handled, wakeups: Vec::new() };
+        };
         let (message, began) = (messages[index], ready.max(core_free));
         core_free = began + message.work;
         handled[index] = Handled { began, answered: core_free + message.call };
@@ -79,10 +85,12 @@ pub fn threads(messages: &[Message]) -> Schedule {
     }
 }
 
-/// Each turn handles one message of every ready connection, and then the awaited calls that had ended before the turn.
-/// Unless a handler `awaits` its slow call, the loop stands still during it. `messages` are in order of time.
+/// Each turn handles one message of every ready connection, and then the awaited calls that had
+/// ended before the turn. Unless a handler `awaits` its slow call, the loop stands still during it.
+/// `messages` are in order of time.
 pub fn event_loop(messages: &[Message], readiness: Readiness, awaits: bool) -> Schedule {
-    let mut schedule = Schedule { handled: vec![Handled::default(); messages.len()], wakeups: Vec::new() };
+    let mut schedule =
+        Schedule { handled: vec![Handled::default(); messages.len()], wakeups: Vec::new() };
     let mut inboxes = inboxes(messages);
     let mut upcoming = messages.iter().enumerate().peekable();
     let (mut now, mut ready, mut calls) = (0, Vec::new(), Vec::<(Ms, usize)>::new());
@@ -94,20 +102,27 @@ pub fn event_loop(messages: &[Message], readiness: Readiness, awaits: bool) -> S
                 ready.push(connection);
             }
         }
-        // Level-triggered epoll drops a connection from its list only now, so one that is ready again keeps its place.
+        // Level-triggered epoll drops a connection from its list only now, so one that is ready
+        // again keeps its place.
         ready.retain(|connection| !inboxes[*connection].is_empty());
         let batch: Vec<usize> = match readiness {
             Readiness::Scan => inboxes.iter_mut().filter_map(VecDeque::pop_front).collect(),
-            Readiness::ReadyList => ready.iter().filter_map(|connection| inboxes[*connection].pop_front()).collect(),
+            Readiness::ReadyList => {
+                ready.iter().filter_map(|connection| inboxes[*connection].pop_front()).collect()
+            }
         };
         let ended = Vec::from_iter(calls.extract_if(.., |(ends, _)| *ends <= now));
         if batch.is_empty() && ended.is_empty() {
             let next_message = upcoming.peek().map(|(_, message)| message.at);
-            let Some(next) = calls.iter().map(|(ends, _)| *ends).chain(next_message).min() else { return schedule };
+            let Some(next) = calls.iter().map(|(ends, _)| *ends).chain(next_message).min() else {
+                return schedule;
+            };
             now = next;
             continue;
         }
-        schedule.wakeups.push(Wakeup { at: now, batch: batch.iter().map(|index| *index as u32).collect() });
+        schedule
+            .wakeups
+            .push(Wakeup { at: now, batch: batch.iter().map(|index| *index as u32).collect() });
         for index in batch {
             let (message, began) = (messages[index], now);
             now += message.work;

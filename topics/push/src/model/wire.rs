@@ -1,6 +1,8 @@
-//! The sizes of messages in HTTP/1.1, in bytes, as Chromium and Node.js write them. TCP and TLS are not counted.
+//! The sizes of messages in HTTP/1.1, in bytes, as Chromium and Node.js write them. TCP and TLS are
+//! not counted.
 //!
-//! `common` is the size of the headers that describe the browser and the page, such as `User-Agent` and `Cookie`.
+//! `common` is the size of the headers that describe the browser and the page, such as `User-Agent`
+//! and `Cookie`.
 
 const DATE: &str = "Date: Thu, 01 Jan 1970 00:00:00 GMT\r\n";
 const KEEP_ALIVE: &str = "Connection: keep-alive\r\n";
@@ -43,13 +45,21 @@ pub fn poll_answer(events: u32, payload: u32) -> u32 {
 
 pub fn sse_request(common: u32, last_event_id: Option<u32>) -> u32 {
     let resume = last_event_id.map_or(0, |id| size("Last-Event-ID: \r\n") + digits(id));
-    head(&["GET /events HTTP/1.1\r\n", KEEP_ALIVE, "Accept: text/event-stream\r\n", NO_CACHE, PRAGMA]) + resume + common
+    head(&[
+        "GET /events HTTP/1.1\r\n",
+        KEEP_ALIVE,
+        "Accept: text/event-stream\r\n",
+        NO_CACHE,
+        PRAGMA,
+    ]) + resume
+        + common
 }
 
 /// The head of the response, and the line that sets the reconnection time.
 pub fn sse_accept(retry_ms: u32) -> u32 {
     let stream = "Content-Type: text/event-stream\r\nTransfer-Encoding: chunked\r\n";
-    head(&[OK, stream, NO_CACHE, DATE, KEEP_ALIVE, KEEP_ALIVE_TIMEOUT]) + chunk(size("retry: \n\n") + digits(retry_ms))
+    head(&[OK, stream, NO_CACHE, DATE, KEEP_ALIVE, KEEP_ALIVE_TIMEOUT])
+        + chunk(size("retry: \n\n") + digits(retry_ms))
 }
 
 pub fn sse_event(id: Option<u32>, payload: u32) -> u32 {
@@ -65,12 +75,16 @@ pub fn ws_request(common: u32, after: u32) -> u32 {
     const KEY_IN_BASE64: u32 = 24;
     let offer = "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: \r\n";
     let extensions = "Sec-WebSocket-Extensions: permessage-deflate; client_max_window_bits\r\n";
-    head(&[GET_AFTER, UPGRADE, PRAGMA, NO_CACHE, offer, extensions]) + KEY_IN_BASE64 + digits(after) + common
+    head(&[GET_AFTER, UPGRADE, PRAGMA, NO_CACHE, offer, extensions])
+        + KEY_IN_BASE64
+        + digits(after)
+        + common
 }
 
 pub fn ws_accept() -> u32 {
     const SHA1_IN_BASE64: u32 = 28;
-    head(&["HTTP/1.1 101 Switching Protocols\r\n", UPGRADE, "Sec-WebSocket-Accept: \r\n"]) + SHA1_IN_BASE64
+    head(&["HTTP/1.1 101 Switching Protocols\r\n", UPGRADE, "Sec-WebSocket-Accept: \r\n"])
+        + SHA1_IN_BASE64
 }
 
 /// A frame from the server (RFC 6455, section 5.2).
@@ -93,7 +107,9 @@ pub fn ws_heartbeat() -> u32 {
 }
 
 pub fn webhook_request(payload: u32) -> u32 {
-    head(&["POST /hook HTTP/1.1\r\n", "Host: example.com\r\n", JSON, KEEP_ALIVE, LENGTH]) + digits(payload) + payload
+    head(&["POST /hook HTTP/1.1\r\n", "Host: example.com\r\n", JSON, KEEP_ALIVE, LENGTH])
+        + digits(payload)
+        + payload
 }
 
 pub fn webhook_answer() -> u32 {

@@ -1,4 +1,5 @@
-//! Each client is a dot, which moves from the old server through a wait to the new one, or bounces off it.
+//! Each client is a dot, which moves from the old server through a wait to the new one, or bounces
+//! off it.
 
 use super::{Extra, SHORT_NOTE, note_and_stage, panel, progress, write_note};
 use crate::model::Ms;
@@ -36,8 +37,8 @@ struct Seats {
 pub fn draw(sketch: &mut Sketch, view: &View, deploy: &Deploy, now: Ms) {
     let has_chart = view.parts.has(Extra::Tries);
     let [note, stage] = note_and_stage(sketch, SHORT_NOTE);
-    let [yard, chart] =
-        stage.rows(sketch.space.small, [Track::share(ROOMS_TO_CHART), Track::rest().only_if(has_chart)]);
+    let [yard, chart] = stage
+        .rows(sketch.space.small, [Track::share(ROOMS_TO_CHART), Track::rest().only_if(has_chart)]);
     let rack = Track::rest();
     let room = Track::share(ROOM_TO_RACK);
     let approach = Track::fixed(sketch.space.large);
@@ -51,12 +52,33 @@ pub fn draw(sketch: &mut Sketch, view: &View, deploy: &Deploy, now: Ms) {
     let back = since.map_or(0, |since| deploy.herd.back(since));
     let old = clients - away - back;
     sketch.hit_area(new_rack, SERVER, "The new server");
-    sketch.server(old_rack.fitted(RACK_ASPECT), if old > 0 { Look::Tinted(Token::Blue) } else { Look::Down });
+    sketch.server(
+        old_rack.fitted(RACK_ASPECT),
+        if old > 0 { Look::Tinted(Token::Blue) } else { Look::Down },
+    );
     sketch.server(new_rack, Look::Tinted(Token::Green));
     let seats = Seats {
-        old: draw_room(sketch, old_room, Text::name("On the old server").or("Old server"), old, clients),
-        waiting: draw_room(sketch, waiting_room, Text::name("Disconnected").or("Away"), away, clients),
-        new: draw_room(sketch, new_room, Text::name("On the new server").or("New server"), back, clients),
+        old: draw_room(
+            sketch,
+            old_room,
+            Text::name("On the old server").or("Old server"),
+            old,
+            clients,
+        ),
+        waiting: draw_room(
+            sketch,
+            waiting_room,
+            Text::name("Disconnected").or("Away"),
+            away,
+            clients,
+        ),
+        new: draw_room(
+            sketch,
+            new_room,
+            Text::name("On the new server").or("New server"),
+            back,
+            clients,
+        ),
         door: new_rack.left_middle(),
     };
     draw_clients(sketch, deploy, since, &seats);
@@ -65,10 +87,14 @@ pub fn draw(sketch: &mut Sketch, view: &View, deploy: &Deploy, now: Ms) {
     }
 
     let refusals = deploy.herd.clients.iter().filter(|it| {
-        since.is_some_and(|since| since < it.accepted && it.refusals.first().is_some_and(|at| *at <= since))
+        since.is_some_and(|since| {
+            since < it.accepted && it.refusals.first().is_some_and(|at| *at <= since)
+        })
     });
     let words = match refusals.count() {
-        _ if back == clients => format!("All clients are back after {}.", seconds(deploy.herd.all_back())),
+        _ if back == clients => {
+            format!("All clients are back after {}.", seconds(deploy.herd.all_back()))
+        }
         _ if old == clients => "All clients are on the old server.".into(),
         0 => "Clients wait, and then try the new server.".into(),
         refused => format!("Waiting after a refusal: {}.", count(refused, "client")),
@@ -94,13 +120,15 @@ fn draw_clients(sketch: &mut Sketch, deploy: &Deploy, since: Option<Ms>, seats: 
             on_old.push(old_seat);
             continue;
         };
-        let moved = |from: Point, to, began: Ms| from.along(to, progress(since, began, began + MOVE));
+        let moved =
+            |from: Point, to, began: Ms| from.along(to, progress(since, began, began + MOVE));
         if since >= client.accepted {
             on_new.push(moved(seats.door, seats.new.cell(index).middle(), client.accepted));
             continue;
         }
         let seat = seats.waiting.cell(index).middle();
-        let next_try = client.refusals.iter().copied().find(|at| *at > since).unwrap_or(client.accepted);
+        let next_try =
+            client.refusals.iter().copied().find(|at| *at > since).unwrap_or(client.accepted);
         let last_refusal = client.refusals.iter().copied().rfind(|at| *at <= since);
         let crowd = if last_refusal.is_some() { &mut refused } else { &mut waiting };
         crowd.push(match last_refusal {
@@ -112,9 +140,12 @@ fn draw_clients(sketch: &mut Sketch, deploy: &Deploy, since: Option<Ms>, seats: 
         });
     }
     let radius = (DOT_SHARE * seats.old.cell(0).shorter_side()).max(SMALLEST_DOT_PX);
-    for (crowd, colour) in
-        [(on_old, Token::Blue), (waiting, Token::Soft), (refused, Token::Red), (on_new, Token::Green)]
-    {
+    for (crowd, colour) in [
+        (on_old, Token::Blue),
+        (waiting, Token::Soft),
+        (refused, Token::Red),
+        (on_new, Token::Green),
+    ] {
         sketch.dots(crowd, radius, colour);
     }
 }
@@ -125,12 +156,19 @@ fn draw_tries(sketch: &mut Sketch, deploy: &Deploy, since: Option<Ms>, area: Are
     let limit = Text::soft("limit").over(Text::soft(&number(capacity as usize)));
     let line = sketch.lines(1);
     let [legend, _, bars, _] = area.rows(0.0, [line, line, Track::rest(), line]);
-    let tracks = [Track::fixed(sketch.space.small), Track::rest(), Track::fixed(sketch.width_of(&limit))];
+    let tracks =
+        [Track::fixed(sketch.space.small), Track::rest(), Track::fixed(sketch.width_of(&limit))];
     let [_, plot, _] = bars.columns(sketch.space.medium, tracks);
     let accepted = Style::filled(Token::Green);
     let refused = Style::filled(Token::Red);
-    let title = Key::words(Text::name("Attempts in each second since the deploy").or("Attempts a second").small());
-    let keys = vec![title, Key::square(Text::soft("accepted"), accepted), Key::square(Text::soft("refused"), refused)];
+    let title = Key::words(
+        Text::name("Attempts in each second since the deploy").or("Attempts a second").small(),
+    );
+    let keys = vec![
+        title,
+        Key::square(Text::soft("accepted"), accepted),
+        Key::square(Text::soft("refused"), refused),
+    ];
     sketch.legend(legend, keys);
 
     let tries = since.map(|since| deploy.herd.per_second(since)).unwrap_or_default();
@@ -145,15 +183,23 @@ fn draw_tries(sketch: &mut Sketch, deploy: &Deploy, since: Option<Ms>, area: Are
         let bar = column.left_part(BAR_SHARE * column.w).bottom_part(height(all));
         sketch.rect(bar.bottom_part(height(it.accepted)), 0.0, accepted);
         sketch.rect(bar.top_part(height(it.refused)), 0.0, refused);
-        // The limit has its own number, and only a second with refusals may take its neighbours' room.
+        // The limit has its own number, and only a second with refusals may take its neighbours'
+        // room.
         if all != capacity {
             let room = if it.refused > 0 { plot.w } else { column.w - sketch.space.medium };
-            sketch.label(Text::soft(&number(all as usize)).optional(), Place::above(bar).within(room));
+            sketch.label(
+                Text::soft(&number(all as usize)).optional(),
+                Place::above(bar).within(room),
+            );
         }
     }
     let allowed = plot.bottom_part(height(capacity));
     sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(WIRE, HAIRLINE));
-    sketch.line(allowed.top_left(), allowed.top_right(), Style::line(Token::Ink, HAIRLINE).dashed());
+    sketch.line(
+        allowed.top_left(),
+        allowed.top_right(),
+        Style::line(Token::Ink, HAIRLINE).dashed(),
+    );
     let beside_line = Point::new(plot.right(), allowed.y.min(plot.bottom() - sketch.em));
     sketch.label(limit, Place::right_of(beside_line));
     sketch.time_axis(TimeScale { plot, from: 0, to: micros(columns as Ms * 1_000) });

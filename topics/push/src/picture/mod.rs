@@ -40,7 +40,8 @@ impl Drawing for World {
     }
 }
 
-/// The band for the note, and the rest of the picture. The band has two lines if the longest note needs them.
+/// The band for the note, and the rest of the picture. The band has two lines if the longest note
+/// needs them.
 fn note_and_stage(sketch: &Sketch, longest_note: Em) -> [Area; 2] {
     let page = sketch.frame().padded(sketch.space.medium, sketch.space.small);
     let lines = if page.w < longest_note * sketch.em { 2 } else { 1 };

@@ -24,11 +24,15 @@ pub fn draw(sketch: &mut Sketch, room: &Room, now: Ms) {
     let [top, servers, sockets, phones] = ROW_WEIGHTS.map(Track::share);
     let [top, servers, sockets, phones] =
         stage.rows(0.0, [top.only_if(room.broker.is_some()), servers, sockets, phones]);
-    let [ann, bob, cem] = [0, 1, 2].map(|it| phones.column(it, 3).narrowed_to((PHONE_WIDTH * em).min(phones.w / 4.0)));
-    let [first, second] = [ann.union(bob), cem].map(|it| it.in_row(servers).narrowed_to(servers.h.min(stage.w / 6.0)));
-    let broker = first.union(second).in_row(top).narrowed_to(BROKER_WIDTH * em).top_part(BROKER_HEIGHT * em);
+    let [ann, bob, cem] = [0, 1, 2]
+        .map(|it| phones.column(it, 3).narrowed_to((PHONE_WIDTH * em).min(phones.w / 4.0)));
+    let [first, second] = [ann.union(bob), cem]
+        .map(|it| it.in_row(servers).narrowed_to(servers.h.min(stage.w / 6.0)));
+    let broker =
+        first.union(second).in_row(top).narrowed_to(BROKER_WIDTH * em).top_part(BROKER_HEIGHT * em);
     let rising = |from: Point, to: Point| Path::rounded(&[from, Point { y: to.y, ..from }, to], em);
-    let falling = |from: Point, to: Point| Path::rounded(&[from, Point { y: from.y, ..to }, to], em);
+    let falling =
+        |from: Point, to: Point| Path::rounded(&[from, Point { y: from.y, ..to }, to], em);
     let routes = [
         rising(ann.top_middle(), first.left_middle()),
         falling(first.right_middle(), bob.top_middle()),
@@ -44,28 +48,53 @@ pub fn draw(sketch: &mut Sketch, room: &Room, now: Ms) {
         Place::left_of(cem.in_row(sockets).narrowed_to(PIPE * em + MEDIUM)),
     );
     if let Some(kind) = room.broker {
-        draw_broker(sketch, broker, kind, journeys.iter().filter(|it| it.published() <= now).count());
+        draw_broker(
+            sketch,
+            broker,
+            kind,
+            journeys.iter().filter(|it| it.published() <= now).count(),
+        );
         for (words, server) in [("publish", first), ("deliver", second)] {
-            sketch.label(Text::soft(words), Place::above(server.in_row(broker).flattened_to(PIPE * em)));
+            sketch.label(
+                Text::soft(words),
+                Place::above(server.in_row(broker).flattened_to(PIPE * em)),
+            );
         }
     }
     draw_server(sketch, first, 1, Place::below(first));
     draw_server(sketch, second, 2, Place::left_of(second));
     draw_chat(sketch, ann, "Ann", &journeys, &|_| Some(Look::Tinted(Token::Blue)));
-    draw_chat(sketch, bob, "Bob", &journeys, &|journey| (journey.published() <= now).then_some(MESSAGE));
+    draw_chat(sketch, bob, "Bob", &journeys, &|journey| {
+        (journey.published() <= now).then_some(MESSAGE)
+    });
     draw_chat(sketch, cem, "Cem", &journeys, &|journey| {
-        journey.is_relayed(now).then_some(MESSAGE).or(journey.is_missed(now).then_some(Look::Ghost(Token::Red)))
+        journey
+            .is_relayed(now)
+            .then_some(MESSAGE)
+            .or(journey.is_missed(now).then_some(Look::Ghost(Token::Red)))
     });
     if let Some(words) = note_words(room, &journeys, now) {
-        sketch.note(note, Text::note(words), if room.broker.is_some() { broker } else { second }.top_middle());
+        sketch.note(
+            note,
+            Text::note(words),
+            if room.broker.is_some() { broker } else { second }.top_middle(),
+        );
     }
 }
 
 /// The pipes and the messages in them. The latest message leaves a trail.
-fn draw_traffic(sketch: &mut Sketch, room: &Room, routes: &[Path; 5], journeys: &[Journey], now: Ms) {
+fn draw_traffic(
+    sketch: &mut Sketch,
+    room: &Room,
+    routes: &[Path; 5],
+    journeys: &[Journey],
+    now: Ms,
+) {
     let subscription = if room.is_cut(now) { Token::Red } else { Token::Orange };
     let colours = [Token::Green, Token::Green, Token::Green, Token::Orange, subscription];
-    for (route, colour) in routes.iter().zip(colours).filter(|it| it.1 == Token::Green || room.broker.is_some()) {
+    for (route, colour) in
+        routes.iter().zip(colours).filter(|it| it.1 == Token::Green || room.broker.is_some())
+    {
         signs::pipes(sketch, &[(route, PIPE * sketch.em)], colour);
     }
     for (number, journey) in (1..).zip(journeys) {
@@ -80,7 +109,11 @@ fn draw_traffic(sketch: &mut Sketch, room: &Room, routes: &[Path; 5], journeys: 
         for (route, left) in routes.iter().zip(departures) {
             let Some(left) = left.filter(|left| *left <= now) else { continue };
             if now < left + HOP {
-                sketch.message(route.point_at(progress(now, left, left + HOP)), &number.to_string(), MESSAGE);
+                sketch.message(
+                    route.point_at(progress(now, left, left + HOP)),
+                    &number.to_string(),
+                    MESSAGE,
+                );
             } else if number == journeys.len() {
                 sketch.arrow_along(route, Style::line(Token::Blue, MEDIUM));
             }
@@ -94,18 +127,27 @@ fn draw_traffic(sketch: &mut Sketch, room: &Room, routes: &[Path; 5], journeys: 
 /// Pub/sub is a radio mast, and a stream shows the messages that it keeps.
 fn draw_broker(sketch: &mut Sketch, area: Area, kind: Broker, published: usize) {
     let (title, body) = area.inset(sketch.space.small).split_top(LINE_HEIGHT * sketch.em);
-    sketch.rect(area, CARD_CORNER * sketch.em, Style::filled(Token::Card).outlined(Token::Orange, MEDIUM));
+    sketch.rect(
+        area,
+        CARD_CORNER * sketch.em,
+        Style::filled(Token::Card).outlined(Token::Orange, MEDIUM),
+    );
     sketch.label(Text::name("Broker"), Place::inside(title));
     if kind == Broker::Stream {
         let latest = published.saturating_sub(SHOWN_MESSAGES) + 1..=published;
         for (cell, number) in body.grid(SHOWN_MESSAGES, 1, sketch.space.tiny).cells().zip(latest) {
-            sketch.labelled_bar(cell, Look::Tinted(Token::Blue), Text::name(&number.to_string()).small().optional());
+            sketch.labelled_bar(
+                cell,
+                Look::Tinted(Token::Blue),
+                Text::name(&number.to_string()).small().optional(),
+            );
         }
         return;
     }
     sketch.circle(body.middle(), body.h / 8.0, Style::filled(Token::Orange));
     for (share, turn) in [(0.35, 0.15), (0.6, 0.15), (0.35, 0.65), (0.6, 0.65)] {
-        let wave = Path::default().arc(Area::of_disc(body.middle(), share * body.h), turn, turn + 0.2);
+        let wave =
+            Path::default().arc(Area::of_disc(body.middle(), share * body.h), turn, turn + 0.2);
         sketch.path(&wave, Style::line(Token::Orange, MEDIUM));
     }
 }
@@ -131,7 +173,10 @@ fn draw_chat(
     let (face, title) = rows.cell(0).split_left(screen.w / 2.5);
     sketch.person(face.middle(), LINE_HEIGHT * sketch.em, Token::Soft);
     sketch.label(Text::name(name), Place::left_in(title));
-    let latest = journeys.iter().zip(CHAT.iter().cycle()).skip(journeys.len().saturating_sub(SHOWN_MESSAGES));
+    let latest = journeys
+        .iter()
+        .zip(CHAT.iter().cycle())
+        .skip(journeys.len().saturating_sub(SHOWN_MESSAGES));
     for (row, (journey, words)) in rows.cells().skip(1).zip(latest) {
         if let Some(look) = look_of(*journey) {
             let words = if matches!(look, Look::Ghost(_)) { "missing" } else { words };
@@ -148,8 +193,15 @@ fn note_words(room: &Room, journeys: &[Journey], now: Ms) -> Option<&'static str
     if room.is_cut(now) {
         Some("Server 2 is cut off from the broker.")
     } else if journeys.iter().any(|journey| journey.is_missed(now)) {
-        Some(if room.broker.is_some() { room.reason_for_miss() } else { "Ann’s message never gets here." })
+        Some(if room.broker.is_some() {
+            room.reason_for_miss()
+        } else {
+            "Ann’s message never gets here."
+        })
     } else {
-        journeys.iter().any(|journey| journey.is_relayed(now)).then_some("The broker tells the other server.")
+        journeys
+            .iter()
+            .any(|journey| journey.is_relayed(now))
+            .then_some("The broker tells the other server.")
     }
 }

@@ -21,7 +21,11 @@ pub fn football(sketch: &mut Sketch, centre: Point, radius: f32, colour: Token) 
     let at = |share: f32, turn: f32| centre.on_circle(share * radius, turn);
     let mut patches = Path::through(CORNERS.map(|turn| at(0.42, turn))).close();
     for turn in CORNERS {
-        patches = patches.jump_to(at(0.62, turn)).line_to(at(1.0, turn - 0.06)).line_to(at(1.0, turn + 0.06)).close();
+        patches = patches
+            .jump_to(at(0.62, turn))
+            .line_to(at(1.0, turn - 0.06))
+            .line_to(at(1.0, turn + 0.06))
+            .close();
     }
     sketch.circle(centre, radius, Style::filled(Token::Card).outlined(colour, MEDIUM));
     sketch.path(&patches, Style::filled(colour));
@@ -39,7 +43,11 @@ pub fn scissors(sketch: &mut Sketch, pivot: Point, length: f32, heading: f32) {
 /// Returns the room for the page.
 pub fn browser(sketch: &mut Sketch, area: Area) -> Area {
     let (bar, page) = area.split_top(area.h / 4.0);
-    sketch.rect(area, CARD_CORNER * sketch.em, Style::filled(Token::Card).outlined(Token::Soft, THIN));
+    sketch.rect(
+        area,
+        CARD_CORNER * sketch.em,
+        Style::filled(Token::Card).outlined(Token::Soft, THIN),
+    );
     sketch.line(bar.bottom_left(), bar.bottom_right(), Style::line(WIRE, HAIRLINE));
     sketch.dots([0.13, 0.22, 0.31].map(|share| bar.point(share, 0.5)), MEDIUM, WIRE);
     page

@@ -25,9 +25,11 @@ pub fn draw(sketch: &mut Sketch, browser: &Browser, now: Ms) {
     let [note, stage] = note_and_stage(sketch, SHORT_NOTE);
     let [window, bends, pipes, host] = stage.columns(0.0, COLUMN_WEIGHTS.map(Track::share));
     let (titles, body) = stage.padded(0.0, sketch.space.small).split_top(PILL_HEIGHT * sketch.em);
-    let used_slots = browser.pool.slots.iter().rposition(Option::is_some).map_or(0, |last| last + 1);
+    let used_slots =
+        browser.pool.slots.iter().rposition(Option::is_some).map_or(0, |last| last + 1);
     let rows = browser.tabs.len().max(used_slots).max(LEAST_ROWS);
-    let cards = window.in_row(body).padded(sketch.space.medium, 0.0).grid(1, rows, sketch.space.small);
+    let cards =
+        window.in_row(body).padded(sketch.space.medium, 0.0).grid(1, rows, sketch.space.small);
 
     panel(sketch, window);
     sketch.label(Text::name("One browser"), Place::inside(window.in_row(titles)));
@@ -64,7 +66,12 @@ fn draw_pipes(sketch: &mut Sketch, browser: &Browser, area: Area, rows: usize) -
         return bundle.padded(0.0, sketch.space.small).grid(1, rows, 0.0);
     }
     let slots = area.grid(1, rows, sketch.space.small);
-    for slot in browser.tabs.iter().filter_map(|tab| browser.pool.slot_of(*tab)).map(|index| slots.cell(index)) {
+    for slot in browser
+        .tabs
+        .iter()
+        .filter_map(|tab| browser.pool.slot_of(*tab))
+        .map(|index| slots.cell(index))
+    {
         let pipe = slot.flattened_to((PIPE_SHARE * slot.h).min(THICKEST_PIPE * sketch.em));
         sketch.rect(pipe, corner, Look::Plain.style());
     }
@@ -78,7 +85,14 @@ fn draw_pipes(sketch: &mut Sketch, browser: &Browser, area: Area, rows: usize) -
 }
 
 /// Each tab's stream comes through a connection or from the first tab, or it waits.
-fn draw_streams(sketch: &mut Sketch, browser: &Browser, cards: Grid, bends: Area, slots: Grid, now: Ms) {
+fn draw_streams(
+    sketch: &mut Sketch,
+    browser: &Browser,
+    cards: Grid,
+    bends: Area,
+    slots: Grid,
+    now: Ms,
+) {
     let phase = (now % CYCLE) as f32 / CYCLE as f32;
     for (card, &tab) in cards.cells().zip(&browser.tabs) {
         let port = card.right_middle();
@@ -112,7 +126,11 @@ fn draw_streams(sketch: &mut Sketch, browser: &Browser, cards: Grid, bends: Area
 fn draw_tab(sketch: &mut Sketch, area: Area, tab: u32, is_waiting: bool) {
     let name = format!("Tab {tab}");
     let look = if is_waiting { Look::Ghost(Token::Red) } else { Look::Tinted(colour_of(tab)) };
-    let state = if is_waiting { Text::soft("loading…").ink(Token::Red) } else { Text::new("live").small() };
+    let state = if is_waiting {
+        Text::soft("loading…").ink(Token::Red)
+    } else {
+        Text::new("live").small()
+    };
     let line = area.padded(sketch.space.medium, 0.0);
     sketch.hit_area(area, subject(tab), &name);
     sketch.card(area, CELL_CORNER * sketch.em, look);

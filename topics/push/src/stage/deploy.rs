@@ -14,7 +14,8 @@ use std::rc::Rc;
 /// The time of the deploy with which every run begins.
 pub const FIRST: Ms = 1_000;
 pub const SERVER: Subject = Subject { kind: "server", id: 1 };
-const ACCEPTED: Claim = Claim::new("accepted", "The new server refuses no client", "The new server refused a client");
+const ACCEPTED: Claim =
+    Claim::new("accepted", "The new server refuses no client", "The new server refused a client");
 
 pub struct Deploy {
     settings: Settings,
@@ -28,9 +29,11 @@ pub struct Deploy {
 
 impl Deploy {
     pub fn new(settings: &Settings, seed: u64, began: Ms) -> Deploy {
-        let fixed_wait = (settings.backoff == Backoff::Fixed).then(|| millis(settings.retry.micros()));
+        let fixed_wait =
+            (settings.backoff == Backoff::Fixed).then(|| millis(settings.retry.micros()));
         let drain = millis(settings.drain.micros());
-        let rules = Rules { clients: settings.clients, capacity: settings.capacity, fixed_wait, drain };
+        let rules =
+            Rules { clients: settings.clients, capacity: settings.capacity, fixed_wait, drain };
         let herd = Herd::run(rules, &mut sim::random::stream(seed ^ u64::from(began), "waits"));
         let first_refusal = herd.first_refusal().map(|at| began + at);
         Deploy { settings: settings.clone(), seed, rules, began, herd, first_refusal }
@@ -62,19 +65,30 @@ impl Stage for Deploy {
             return Err("a deploy is under way; wait until all clients are back".into());
         }
         let mut next = Deploy::new(&self.settings, self.seed, at);
-        next.first_refusal = self.first_refusal.filter(|refusal| *refusal <= at).or(next.first_refusal);
+        next.first_refusal =
+            self.first_refusal.filter(|refusal| *refusal <= at).or(next.first_refusal);
         let told = next.opening();
         Ok((Rc::new(next), told))
     }
 
     fn captions(&self) -> Vec<Event> {
-        let mut captions =
-            vec![caption(0, Tone::Plain, "All clients are connected", "Each dot is one client."), self.opening()];
-        let why = format!("It accepts at most {} handshakes in a second.", number(self.rules.capacity as usize));
+        let mut captions = vec![
+            caption(0, Tone::Plain, "All clients are connected", "Each dot is one client."),
+            self.opening(),
+        ];
+        let why = format!(
+            "It accepts at most {} handshakes in a second.",
+            number(self.rules.capacity as usize)
+        );
         let refusal = self.herd.first_refusal();
-        captions.extend(refusal.map(|at| caption(self.began + at, Tone::Bad, "The new server refuses clients", why)));
+        captions.extend(
+            refusal.map(|at| {
+                caption(self.began + at, Tone::Bad, "The new server refuses clients", why)
+            }),
+        );
         let took = self.herd.all_back();
-        let last_refusal = self.herd.clients.iter().filter_map(|client| client.refusals.last()).max();
+        let last_refusal =
+            self.herd.clients.iter().filter_map(|client| client.refusals.last()).max();
         if let Some(calm) = last_refusal.map(|at| at + 1_000).filter(|calm| *calm < took) {
             let text = "The server has room, but the refused clients wait for their next attempt.";
             captions.push(caption(self.began + calm, Tone::Plain, "The spike is over", text));
@@ -93,7 +107,8 @@ impl Stage for Deploy {
     }
 
     fn things(&self, now: Ms) -> Vec<Thing> {
-        let (back, away) = self.since(now).map_or((0, 0), |since| (self.herd.back(since), self.herd.away(since)));
+        let (back, away) =
+            self.since(now).map_or((0, 0), |since| (self.herd.back(since), self.herd.away(since)));
         let state = format!(
             "has {} of {} clients, and {} are disconnected",
             number(back),
@@ -106,7 +121,10 @@ impl Stage for Deploy {
     fn checks(&self, now: Ms) -> Vec<Check> {
         let mut violations = Violations::default();
         if let Some(at) = self.first_refusal.filter(|at| *at <= now) {
-            let why = format!("More than {} clients come within one second.", number(self.rules.capacity as usize));
+            let why = format!(
+                "More than {} clients come within one second.",
+                number(self.rules.capacity as usize)
+            );
             violations.add(ACCEPTED, micros(at), why);
         }
         violations.checks(&[ACCEPTED])
@@ -118,7 +136,11 @@ impl Stage for Deploy {
         let peak = tries.iter().map(|second| second.accepted + second.refused).max().unwrap_or(0);
         let took = Some(self.herd.all_back()).filter(|took| since >= Some(*took));
         vec![
-            Readout::count("away", since.map_or(0, |since| self.herd.away(since)), "clients are disconnected"),
+            Readout::count(
+                "away",
+                since.map_or(0, |since| self.herd.away(since)),
+                "clients are disconnected",
+            ),
             Readout::count("peak", peak as usize, "attempts in the busiest second"),
             Readout::count(
                 "refused",
@@ -130,7 +152,11 @@ impl Stage for Deploy {
     }
 
     fn action_buttons(&self, now: Ms) -> Vec<ActionButton<Action>> {
-        if self.is_under_way(now) { Vec::new() } else { vec![ActionButton::new("Deploy", Action::Deploy, 'd')] }
+        if self.is_under_way(now) {
+            Vec::new()
+        } else {
+            vec![ActionButton::new("Deploy", Action::Deploy, 'd')]
+        }
     }
 
     fn draw(&self, sketch: &mut Sketch, view: &View, now: Ms) {

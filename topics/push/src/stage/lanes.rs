@@ -1,6 +1,9 @@
 //! The same events on one lane for each way.
 
-use super::{Acted, END, Stage, Thing, caption, duration, in_other_scene, micros, millis, random_times, seconds};
+use super::{
+    Acted, END, Stage, Thing, caption, duration, in_other_scene, micros, millis, random_times,
+    seconds,
+};
 use crate::model::Ms;
 use crate::model::lane::{Cargo, Fate, Lane, Outcome, Rules, Script, Way};
 use crate::settings::{Action, Settings};
@@ -13,7 +16,8 @@ use std::rc::Rc;
 
 const COMPLETE: Claim = Claim::new("complete", "No event is missed", "An event was missed");
 const ONCE: Claim = Claim::new("once", "No event arrives twice", "An event arrived twice");
-const OPEN: Claim = Claim::new("open", "The proxy closes no connection", "The proxy closed a connection");
+const OPEN: Claim =
+    Claim::new("open", "The proxy closes no connection", "The proxy closed a connection");
 
 pub struct Lanes {
     pub settings: Settings,
@@ -49,7 +53,8 @@ fn readout_names(way: Way) -> ([&'static str; 3], &'static str) {
 
 impl Lanes {
     pub fn new(settings: &Settings, seed: u64) -> Lanes {
-        let events = random_times(&mut sim::random::stream(seed, "events"), millis(settings.gap.micros()));
+        let events =
+            random_times(&mut sim::random::stream(seed, "events"), millis(settings.gap.micros()));
         Lanes::of(settings, Script { events, outages: Vec::new(), end: END })
     }
 
@@ -66,7 +71,8 @@ impl Lanes {
             payload_bytes: settings.payload,
             header_bytes: settings.headers,
         };
-        let lanes = settings.ways.list().iter().map(|way| Lane::run(*way, rules, &script)).collect();
+        let lanes =
+            settings.ways.list().iter().map(|way| Lane::run(*way, rules, &script)).collect();
         Lanes { settings: settings.clone(), rules, script, lanes }
     }
 
@@ -77,19 +83,26 @@ impl Lanes {
     pub fn tell(&self, way: Way, outcome: &Outcome) -> String {
         let (event, way) = (outcome.event + 1, readout_names(way).1);
         match outcome.fate {
-            Fate::Delivered => format!("Event {event} arrived by {way} after {}.", seconds(self.delay(outcome))),
+            Fate::Delivered => {
+                format!("Event {event} arrived by {way} after {}.", seconds(self.delay(outcome)))
+            }
             Fate::DeliveredAgain => format!("Event {event} arrived twice: a response was lost."),
             Fate::Missed => format!("Event {event} will never arrive by {way}."),
         }
     }
 
     pub fn tell_timeout(&self) -> String {
-        format!("The proxy hung up after {} of silence.", duration(self.rules.idle_timeout.unwrap_or(0)))
+        format!(
+            "The proxy hung up after {} of silence.",
+            duration(self.rules.idle_timeout.unwrap_or(0))
+        )
     }
 
     /// With several lanes, a caption for each prompt delivery would bury all other captions.
     fn is_told_together(&self, outcome: &Outcome) -> bool {
-        self.lanes.len() > 1 && outcome.fate == Fate::Delivered && self.delay(outcome) == self.rules.latency
+        self.lanes.len() > 1
+            && outcome.fate == Fate::Delivered
+            && self.delay(outcome) == self.rules.latency
     }
 
     /// One caption for each event, with the ways that deliver it without a wait.
@@ -106,7 +119,12 @@ impl Lanes {
             }
             let ways = listed(ways);
             let text = format!("It took {} by {ways}.", seconds(self.rules.latency));
-            captions.push(caption(at + self.rules.latency, Tone::Plain, format!("Event {number} arrives"), text));
+            captions.push(caption(
+                at + self.rules.latency,
+                Tone::Plain,
+                format!("Event {number} arrives"),
+                text,
+            ));
         }
     }
 
@@ -122,12 +140,23 @@ impl Lanes {
             captions.push(about(caption(outcome.at, tone, head, self.tell(lane.way, outcome))));
         }
         if let Some(flight) = lane.flights.iter().find(|flight| flight.cargo == Cargo::Heartbeat) {
-            let text = format!("It sends one after every {} of silence.", duration(self.rules.heartbeat.unwrap_or(0)));
-            captions.push(about(caption(flight.sent, Tone::Plain, "The server sends heartbeats", text)));
+            let text = format!(
+                "It sends one after every {} of silence.",
+                duration(self.rules.heartbeat.unwrap_or(0))
+            );
+            captions.push(about(caption(
+                flight.sent,
+                Tone::Plain,
+                "The server sends heartbeats",
+                text,
+            )));
         }
         let is_empty = |cargo: &Cargo| matches!(cargo, Cargo::Events(events) if events.is_empty());
-        if let Some(flight) = lane.flights.iter().find(|it| lane.way == Way::LongPoll && is_empty(&it.cargo)) {
-            let text = format!("The server holds a long poll for at most {}.", duration(self.rules.hold));
+        if let Some(flight) =
+            lane.flights.iter().find(|it| lane.way == Way::LongPoll && is_empty(&it.cargo))
+        {
+            let text =
+                format!("The server holds a long poll for at most {}.", duration(self.rules.hold));
             captions.push(about(caption(flight.sent, Tone::Plain, "An empty response", text)));
         }
         for at in lane.idle_timeouts(END) {
@@ -146,7 +175,12 @@ impl Lanes {
 }
 
 fn event_caption(at: Ms, number: u32) -> Event {
-    caption(at, Tone::Plain, format!("Event {number} happens"), "Only the server knows of it at first.")
+    caption(
+        at,
+        Tone::Plain,
+        format!("Event {number} happens"),
+        "Only the server knows of it at first.",
+    )
 }
 
 impl Stage for Lanes {
@@ -177,10 +211,20 @@ impl Stage for Lanes {
     }
 
     fn captions(&self) -> Vec<Event> {
-        let text = "Time runs from left to right. Each lane has the server above and the client below.";
+        let text =
+            "Time runs from left to right. Each lane has the server above and the client below.";
         let mut captions = vec![caption(0, Tone::Plain, "A client wants to hear of events", text)];
-        captions.extend(self.script.events.iter().zip(1..).map(|(at, number)| event_caption(*at, number)));
-        let back = |at| caption(at, Tone::Plain, "The client is online again", "The next attempt will get through.");
+        captions.extend(
+            self.script.events.iter().zip(1..).map(|(at, number)| event_caption(*at, number)),
+        );
+        let back = |at| {
+            caption(
+                at,
+                Tone::Plain,
+                "The client is online again",
+                "The next attempt will get through.",
+            )
+        };
         captions.extend(self.script.outages.iter().map(|outage| back(outage.end)));
         self.prompt_captions(&mut captions);
         self.lanes.iter().for_each(|lane| self.lane_captions(lane, &mut captions));
@@ -203,7 +247,10 @@ impl Stage for Lanes {
     fn checks(&self, now: Ms) -> Vec<Check> {
         let mut violations = Violations::default();
         for (claim, fate) in [(COMPLETE, Fate::Missed), (ONCE, Fate::DeliveredAgain)] {
-            let found = self.lanes.iter().flat_map(|lane| lane.outcomes_until(now, fate).map(|it| (lane.way, it)));
+            let found = self
+                .lanes
+                .iter()
+                .flat_map(|lane| lane.outcomes_until(now, fate).map(|it| (lane.way, it)));
             if let Some((way, outcome)) = found.min_by_key(|(_, outcome)| outcome.at) {
                 violations.add(claim, micros(outcome.at), self.tell(way, outcome));
             }
@@ -212,19 +259,25 @@ impl Stage for Lanes {
             violations.add(OPEN, micros(at), self.tell_timeout());
         }
         let has_webhook = self.lanes.iter().any(|lane| lane.way == Way::Webhook);
-        let applicable = [Some(COMPLETE), has_webhook.then_some(ONCE), self.rules.idle_timeout.map(|_| OPEN)];
+        let applicable =
+            [Some(COMPLETE), has_webhook.then_some(ONCE), self.rules.idle_timeout.map(|_| OPEN)];
         violations.checks(&Vec::from_iter(applicable.into_iter().flatten()))
     }
 
     fn readouts(&self, now: Ms) -> Vec<Readout> {
         let mut all = Vec::new();
-        // The picture has these figures for every lane, so the list beside it keeps to the delays if there are many.
+        // The picture has these figures for every lane, so the list beside it keeps to the delays
+        // if there are many.
         let label = |words: String| if self.lanes.len() > 3 { String::new() } else { words };
         for lane in &self.lanes {
             let ([delay, requests, bytes], way) = readout_names(lane.way);
             let mean = lane.mean_delay(&self.script, now).map(micros);
             all.push(Readout::seconds(delay, mean, &format!("mean latency by {way}")));
-            all.push(Readout::count(requests, lane.requests(now), &label(format!("requests by {way}"))));
+            all.push(Readout::count(
+                requests,
+                lane.requests(now),
+                &label(format!("requests by {way}")),
+            ));
             all.push(super::size_readout(bytes, lane.bytes(now), &label(format!("sent by {way}"))));
         }
         all.push(Readout::count("missed", self.total(now, Fate::Missed), "events were missed"));

@@ -1,5 +1,5 @@
-//! The five scenes. A stage holds a whole run of its model, and answers questions about any moment of it. An action
-//! makes a new stage with the same past.
+//! The five scenes. A stage holds a whole run of its model, and answers questions about any moment
+//! of it. An action makes a new stage with the same past.
 
 pub mod deploy;
 pub mod lanes;
@@ -90,8 +90,12 @@ fn in_other_scene(action: Action) -> Acted {
     Err(format!("this action belongs to another scene; set show={show}"))
 }
 
-/// Random moments with this mean gap, which is at least a quarter of the mean so that they can be told apart.
+/// Random moments with this mean gap, which is at least a quarter of the mean so that they can be
+/// told apart.
 fn random_times(random: &mut sim::random::Stream, mean_gap: Ms) -> Vec<Ms> {
     let next = |at: &Ms| Some(at + mean_gap / 4 + random.below(mean_gap * 3 / 2));
-    std::iter::successors(Some(0), next).skip(1).take_while(|at| mean_gap > 0 && *at < END).collect()
+    std::iter::successors(Some(0), next)
+        .skip(1)
+        .take_while(|at| mean_gap > 0 && *at < END)
+        .collect()
 }

@@ -33,7 +33,12 @@ pub fn subject(server: u32) -> Subject {
 }
 
 fn sending(at: Ms, number: usize) -> Event {
-    caption(at, Tone::Plain, format!("Ann sends message {number}"), "It is for everybody in the room.")
+    caption(
+        at,
+        Tone::Plain,
+        format!("Ann sends message {number}"),
+        "It is for everybody in the room.",
+    )
 }
 
 impl Room {
@@ -73,7 +78,9 @@ impl Stage for Room {
                 room.sent.insert(index, at);
                 sending(at, index + 1)
             }
-            Action::Cut(_) if self.broker.is_none() => return Err("there is no broker; set relay=pubsub".into()),
+            Action::Cut(_) if self.broker.is_none() => {
+                return Err("there is no broker; set relay=pubsub".into());
+            }
             Action::Cut(_) if self.is_cut(at) => {
                 return Err("server 2 is cut off already; wait until it is back".into());
             }
@@ -97,10 +104,20 @@ impl Stage for Room {
             ),
             sending(FIRST_MESSAGE, self.sent.partition_point(|at| *at < FIRST_MESSAGE) + 1),
         ];
-        captions.extend((1..).zip(self.journeys(Ms::MAX)).map(|(number, journey)| match journey.relayed() {
-            Some(at) => caption(at, Tone::Plain, format!("Cem gets message {number}"), "It came through the broker."),
-            None => {
-                caption(journey.published(), Tone::Bad, format!("Cem misses message {number}"), self.reason_for_miss())
+        captions.extend((1..).zip(self.journeys(Ms::MAX)).map(|(number, journey)| {
+            match journey.relayed() {
+                Some(at) => caption(
+                    at,
+                    Tone::Plain,
+                    format!("Cem gets message {number}"),
+                    "It came through the broker.",
+                ),
+                None => caption(
+                    journey.published(),
+                    Tone::Bad,
+                    format!("Cem misses message {number}"),
+                    self.reason_for_miss(),
+                ),
             }
         }));
         let back = |outage: &Range<Ms>| {
@@ -111,27 +128,42 @@ impl Stage for Room {
     }
 
     fn settled(&self) -> Ms {
-        let ends = self.journeys(Ms::MAX).into_iter().map(|journey| journey.relayed().unwrap_or(journey.published()));
+        let ends = self
+            .journeys(Ms::MAX)
+            .into_iter()
+            .map(|journey| journey.relayed().unwrap_or(journey.published()));
         ends.chain(self.outages.iter().map(|outage| outage.end)).max().unwrap_or(0) + HOP
     }
 
     fn things(&self, now: Ms) -> Vec<Thing> {
-        let second = if self.is_cut(now) { "is cut off from the broker" } else { "holds Cem’s WebSocket" };
-        let thing = |id, state: &str| Thing { subject: subject(id), name: format!("Server {id}"), state: state.into() };
+        let second =
+            if self.is_cut(now) { "is cut off from the broker" } else { "holds Cem’s WebSocket" };
+        let thing = |id, state: &str| Thing {
+            subject: subject(id),
+            name: format!("Server {id}"),
+            state: state.into(),
+        };
         vec![thing(1, "holds the WebSockets of Ann and Bob"), thing(2, second)]
     }
 
     fn checks(&self, now: Ms) -> Vec<Check> {
         let mut violations = Violations::default();
-        if let Some(journey) = self.journeys(now).into_iter().find(|journey| journey.is_missed(now)) {
-            violations.add(RELAYED, micros(journey.published()), self.reason_for_miss().to_string());
+        if let Some(journey) = self.journeys(now).into_iter().find(|journey| journey.is_missed(now))
+        {
+            violations.add(
+                RELAYED,
+                micros(journey.published()),
+                self.reason_for_miss().to_string(),
+            );
         }
         violations.checks(&[RELAYED])
     }
 
     fn readouts(&self, now: Ms) -> Vec<Readout> {
         let journeys = self.journeys(now);
-        let count = |test: fn(Journey, Ms) -> bool| journeys.iter().filter(|journey| test(**journey, now)).count();
+        let count = |test: fn(Journey, Ms) -> bool| {
+            journeys.iter().filter(|journey| test(**journey, now)).count()
+        };
         vec![
             Readout::count("reached", count(Journey::is_relayed), "messages have reached Cem"),
             Readout::count("stranded", count(Journey::is_missed), "messages will never reach Cem"),

@@ -1,6 +1,8 @@
 //! The same messages in a server with threads and in one with an event loop.
 
-use super::{Acted, Stage, Thing, caption, duration, in_other_scene, micros, random_times, size_readout};
+use super::{
+    Acted, Stage, Thing, caption, duration, in_other_scene, micros, random_times, size_readout,
+};
 use crate::model::Ms;
 use crate::model::server::{self, Handled, Message, Readiness, Schedule};
 use crate::settings::{Action, Design, Settings, Syscall};
@@ -53,12 +55,14 @@ impl Server {
     pub fn new(settings: &Settings, seed: u64) -> Server {
         let mut random = sim::random::stream(seed, "messages");
         let times = random_times(&mut random, MEAN_GAP);
-        let message = |at| Message { at, connection: random.below(BUSY.into()) as u8, work: WORK, call: 0 };
+        let message =
+            |at| Message { at, connection: random.below(BUSY.into()) as u8, work: WORK, call: 0 };
         Server::of(settings, times.into_iter().map(message).collect())
     }
 
     fn of(settings: &Settings, messages: Vec<Message>) -> Server {
-        let readiness = if settings.syscall == Syscall::Epoll { Readiness::ReadyList } else { Readiness::Scan };
+        let readiness =
+            if settings.syscall == Syscall::Epoll { Readiness::ReadyList } else { Readiness::Scan };
         let mut designs = Vec::new();
         if settings.design != Design::Loop {
             designs.push((Kind::Threads, server::threads(&messages)));
@@ -73,12 +77,22 @@ impl Server {
     pub fn memory(&self, kind: Kind) -> (u64, u64) {
         let connections = u64::from(self.settings.connections);
         let threads = if kind == Kind::Threads { connections } else { 1 };
-        (threads * u64::from(self.settings.stack) * 1_000, connections * u64::from(self.settings.socket) * 1_000)
+        (
+            threads * u64::from(self.settings.stack) * 1_000,
+            connections * u64::from(self.settings.socket) * 1_000,
+        )
     }
 
     /// The messages that have come so far.
-    pub fn arrived<'a>(&'a self, schedule: &'a Schedule, now: Ms) -> impl Iterator<Item = (&'a Message, &'a Handled)> {
-        self.messages.iter().zip(&schedule.handled).take_while(move |(message, _)| message.at <= now)
+    pub fn arrived<'a>(
+        &'a self,
+        schedule: &'a Schedule,
+        now: Ms,
+    ) -> impl Iterator<Item = (&'a Message, &'a Handled)> {
+        self.messages
+            .iter()
+            .zip(&schedule.handled)
+            .take_while(move |(message, _)| message.at <= now)
     }
 
     pub fn waiting(&self, schedule: &Schedule, now: Ms) -> usize {
@@ -86,20 +100,31 @@ impl Server {
     }
 
     pub fn longest_wait(&self, schedule: &Schedule, now: Ms) -> Ms {
-        self.arrived(schedule, now).map(|(message, handled)| handled.began.min(now) - message.at).max().unwrap_or(0)
+        self.arrived(schedule, now)
+            .map(|(message, handled)| handled.began.min(now) - message.at)
+            .max()
+            .unwrap_or(0)
     }
 
-    /// The first moment at which a message waits for the blocking call of another connection, with both connections.
+    /// The first moment at which a message waits for the blocking call of another connection, with
+    /// both connections.
     fn first_stall(&self, now: Ms) -> Option<(Ms, u8, u8)> {
-        let (_, schedule) = self.designs.iter().find(|(kind, _)| *kind == Kind::Loop && !self.settings.awaits)?;
+        let (_, schedule) =
+            self.designs.iter().find(|(kind, _)| *kind == Kind::Loop && !self.settings.awaits)?;
         let stall = |(slow, blocked): (&Message, &Handled)| {
             let is_held_up = |(other, handled): &(&Message, &Handled)| {
-                other.connection != slow.connection && other.at < blocked.answered && handled.began > blocked.began
+                other.connection != slow.connection
+                    && other.at < blocked.answered
+                    && handled.began > blocked.began
             };
             let (other, _) = self.arrived(schedule, now).find(is_held_up)?;
             Some((other.at.max(blocked.began + slow.work), other.connection, slow.connection))
         };
-        self.arrived(schedule, now).filter(|(it, _)| it.call > 0).filter_map(stall).min().filter(|(at, ..)| *at <= now)
+        self.arrived(schedule, now)
+            .filter(|(it, _)| it.call > 0)
+            .filter_map(stall)
+            .min()
+            .filter(|(at, ..)| *at <= now)
     }
 }
 
@@ -114,24 +139,38 @@ impl Stage for Server {
             }
             Action::Slow(number) => return Err(no_such("busy connection", number, BUSY.into())),
             Action::Burst => {
-                let told =
-                    caption(at, Tone::Plain, "All busy connections send at once", "One core handles them in turn.");
+                let told = caption(
+                    at,
+                    Tone::Plain,
+                    "All busy connections send at once",
+                    "One core handles them in turn.",
+                );
                 ((0..BUSY).rev().map(|connection| message(connection, 0)).collect(), told)
             }
             _ => return in_other_scene(action),
         };
-        let (past, future) = self.messages.split_at(self.messages.partition_point(|message| message.at <= at));
+        let (past, future) =
+            self.messages.split_at(self.messages.partition_point(|message| message.at <= at));
         Ok((Rc::new(Server::of(&self.settings, [past, &added, future].concat())), told))
     }
 
     fn captions(&self) -> Vec<Event> {
         let head = format!("{} are open", count(self.settings.connections as usize, "connection"));
-        let mut captions =
-            vec![caption(0, Tone::Plain, head, "A to H send a message now and then. The rest are idle.")];
+        let mut captions = vec![caption(
+            0,
+            Tone::Plain,
+            head,
+            "A to H send a message now and then. The rest are idle.",
+        )];
         for (kind, schedule) in &self.designs {
-            for (message, handled) in self.messages.iter().zip(&schedule.handled).filter(|(it, _)| it.call > 0) {
-                let text =
-                    if *kind == Kind::Threads { "Its thread goes on." } else { "The event loop sends the response." };
+            for (message, handled) in
+                self.messages.iter().zip(&schedule.handled).filter(|(it, _)| it.call > 0)
+            {
+                let text = if *kind == Kind::Threads {
+                    "Its thread goes on."
+                } else {
+                    "The event loop sends the response."
+                };
                 let head = format!("{}’s slow call returns", letter(message.connection));
                 captions.push(caption(handled.answered, Tone::Plain, head, text));
             }
@@ -178,8 +217,16 @@ impl Stage for Server {
             all.push(Readout::seconds(wait, Some(longest), &format!("longest wait with {design}")));
             if *kind == Kind::Loop {
                 let checks = schedule.checks(self.readiness, self.settings.connections, now);
-                all.push(Readout::count("checked", checks as usize, "checks of a connection so far"));
-                all.push(Readout::count("waiting", self.waiting(schedule, now), "messages wait for the event loop"));
+                all.push(Readout::count(
+                    "checked",
+                    checks as usize,
+                    "checks of a connection so far",
+                ));
+                all.push(Readout::count(
+                    "waiting",
+                    self.waiting(schedule, now),
+                    "messages wait for the event loop",
+                ));
             }
         }
         all

@@ -10,7 +10,8 @@ use explainer::{ActionButton, Check, Event, Readout, Tone, View};
 use sketch::Sketch;
 use std::rc::Rc;
 
-const LOADS: Claim = Claim::new("loads", "No tab waits for a connection", "A tab waited for a connection");
+const LOADS: Claim =
+    Claim::new("loads", "No tab waits for a connection", "A tab waited for a connection");
 const TAB_GAP: Ms = 1_000;
 
 #[derive(Clone, Copy)]
@@ -55,7 +56,9 @@ impl Browser {
         let text = match (served, change) {
             (None, _) => "No other tab is affected.".into(),
             (Some(_), Change::Open) => format!("It {}.", self.state(tab)),
-            (Some(heir), _) if self.link == TabLink::Shared => format!("Tab {heir} now holds the stream for all."),
+            (Some(heir), _) if self.link == TabLink::Shared => {
+                format!("Tab {heir} now holds the stream for all.")
+            }
             (Some(heir), _) => format!("Tab {heir} gets the free connection."),
         };
         let tone = if self.pool.waiting.contains(&tab) { Tone::Bad } else { Tone::Plain };
@@ -89,7 +92,10 @@ impl Tabs {
             TabLink::Ws => Transport::WebSocket,
         });
         let first = Browser { tabs: Vec::new(), pool, link: settings.transport, opened: 0 };
-        Tabs { first, changes: (0..settings.tabs).map(|index| (index * TAB_GAP, Change::Open)).collect() }
+        Tabs {
+            first,
+            changes: (0..settings.tabs).map(|index| (index * TAB_GAP, Change::Open)).collect(),
+        }
     }
 
     fn replay(&self, now: Ms) -> (Browser, Vec<Event>) {
@@ -109,9 +115,13 @@ impl Stage for Tabs {
         let mut browser = self.browser(at);
         let change = match action {
             Action::Open if browser.tabs.len() < MOST_TABS => Change::Open,
-            Action::Open => return Err(format!("at most {MOST_TABS} tabs can be open; close one first")),
+            Action::Open => {
+                return Err(format!("at most {MOST_TABS} tabs can be open; close one first"));
+            }
             Action::Close(tab) if browser.tabs.contains(&tab) => Change::Close(tab),
-            Action::Close(tab) => return Err(format!("tab {tab} is not open; choose one in the picture")),
+            Action::Close(tab) => {
+                return Err(format!("tab {tab} is not open; choose one in the picture"));
+            }
             _ => return in_other_scene(action),
         };
         let mut changes = self.changes.clone();
@@ -129,8 +139,11 @@ impl Stage for Tabs {
 
     fn things(&self, now: Ms) -> Vec<Thing> {
         let browser = self.browser(now);
-        let thing =
-            |&tab| Thing { subject: subject(tab), name: format!("Tab {tab}"), state: browser.state(tab).into() };
+        let thing = |&tab| Thing {
+            subject: subject(tab),
+            name: format!("Tab {tab}"),
+            state: browser.state(tab).into(),
+        };
         browser.tabs.iter().map(thing).collect()
     }
 
@@ -139,7 +152,10 @@ impl Stage for Tabs {
         for &(at, change) in self.changes.iter().take_while(|(at, _)| *at <= now) {
             browser.change(at, change);
             if let Some(tab) = browser.pool.waiting.first() {
-                let why = format!("Tab {tab} hangs: other tabs hold all {HTTP1_CONNECTIONS} connections to the host.");
+                let why = format!(
+                    "Tab {tab} hangs: other tabs hold all {HTTP1_CONNECTIONS} connections to the \
+                     host."
+                );
                 violations.add(LOADS, micros(at), why);
             }
         }
@@ -163,7 +179,8 @@ impl Stage for Tabs {
             offers.push(ActionButton::new("Open a tab", Action::Open, 'o'));
         }
         offers.extend(tabs.first().map(|tab| close("Close the oldest tab", tab, 'c')));
-        offers.extend(tabs.iter().map(|tab| close("Close this tab", tab, 'x').about(subject(*tab))));
+        offers
+            .extend(tabs.iter().map(|tab| close("Close this tab", tab, 'x').about(subject(*tab))));
         offers
     }
 

@@ -1,4 +1,5 @@
-//! What becomes of a message whose delivery fails: it goes back into the queue, becomes a dead letter, or is lost.
+//! What becomes of a message whose delivery fails: it goes back into the queue, becomes a dead
+//! letter, or is lost.
 
 use super::{Broker, PROCESSED};
 use crate::records::Mishap;
@@ -11,11 +12,18 @@ impl Broker {
         let index = self.queue_of(request.tag as usize);
         let retries = request.retries.saturating_add(1);
         if self.settings.delivery_limit().is_some_and(|limit| usize::from(retries) >= limit) {
-            return self.discard(system, index, Request { retries, ..request }, Mishap::OutOfDeliveries);
+            return self.discard(
+                system,
+                index,
+                Request { retries, ..request },
+                Mishap::OutOfDeliveries,
+            );
         }
         let why = match mishap {
             Mishap::TimedOut => "Its visibility timeout is over, and nobody has deleted it.",
-            Mishap::Disconnected => "Its consumer’s connection has closed without an acknowledgement.",
+            Mishap::Disconnected => {
+                "Its consumer’s connection has closed without an acknowledgement."
+            }
             _ => "Its consumer has rejected it.",
         };
         self.log_message_event(system, Tone::Warn, &request, "goes back into the queue", why);
@@ -23,8 +31,15 @@ impl Broker {
         self.queues[index].put_back(self.settings.queue_type(), Request { retries, ..request });
     }
 
-    /// Disposes of a message that a queue gives up. It is lost, unless there is a dead-letter queue.
-    pub(super) fn discard(&mut self, system: &mut System, index: usize, request: Request, cause: Mishap) {
+    /// Disposes of a message that a queue gives up. It is lost, unless there is a dead-letter
+    /// queue.
+    pub(super) fn discard(
+        &mut self,
+        system: &mut System,
+        index: usize,
+        request: Request,
+        cause: Mishap,
+    ) {
         if !self.settings.has_dead_letter_queue() {
             return self.lose(system, index, request, cause);
         }
@@ -39,12 +54,13 @@ impl Broker {
     }
 
     pub(super) fn refuse_late_delete(&mut self, system: &mut System, request: Request) {
-        let why = "A FIFO queue refuses a delete after the visibility timeout. \
-                   A slow consumer has to extend the timeout with ChangeMessageVisibility.";
+        let why = "A FIFO queue refuses a delete after the visibility timeout. A slow consumer \
+                   has to extend the timeout with ChangeMessageVisibility.";
         self.log_message_event(system, Tone::Warn, &request, "is not deleted", why);
     }
 
-    /// Moves each subscriber's latest dead letter back into its queue, with a fresh count of deliveries.
+    /// Moves each subscriber's latest dead letter back into its queue, with a fresh count of
+    /// deliveries.
     pub fn redrive(&mut self, system: &mut System) {
         for index in 0..self.queues.len() {
             let dead_letters = &mut self.queues[index].dead_letters;
@@ -56,20 +72,33 @@ impl Broker {
                 &head,
                 "It is sent again, which helps only if the cause of its failure is gone.",
             );
-            self.records.incident.take_if(|incident| matches!(incident.mishap, Mishap::DeadLetter | Mishap::PushedOut));
-            self.queues[index].put_back(self.settings.queue_type(), Request { retries: 0, ..request });
+            self.records.incident.take_if(|incident| {
+                matches!(incident.mishap, Mishap::DeadLetter | Mishap::PushedOut)
+            });
+            self.queues[index]
+                .put_back(self.settings.queue_type(), Request { retries: 0, ..request });
         }
     }
 
-    pub(super) fn lose(&mut self, system: &mut System, index: usize, request: Request, mishap: Mishap) {
+    pub(super) fn lose(
+        &mut self,
+        system: &mut System,
+        index: usize,
+        request: Request,
+        mishap: Mishap,
+    ) {
         let message = self.message(index, &request);
         if !message.is_processed && !message.is_lost {
             message.is_lost = true;
             self.counts.lost += 1;
             let why = match mishap {
                 Mishap::Dropped => "The full queue has dropped it, and nobody is told.",
-                Mishap::OutOfDeliveries => "It has been delivered too often, and there is no dead-letter queue.",
-                Mishap::LostInRestart => "Only persistent messages in a durable queue survive a restart.",
+                Mishap::OutOfDeliveries => {
+                    "It has been delivered too often, and there is no dead-letter queue."
+                }
+                Mishap::LostInRestart => {
+                    "Only persistent messages in a durable queue survive a restart."
+                }
                 _ if self.settings.ack == Ack::AfterWork => {
                     "Its consumer has failed, and the restart had erased the queue’s copy."
                 }
@@ -93,7 +122,8 @@ impl Broker {
         }
     }
 
-    /// Restarts RabbitMQ. Workers finish the messages they already have, but can no longer acknowledge them.
+    /// Restarts RabbitMQ. Workers finish the messages they already have, but can no longer
+    /// acknowledge them.
     pub fn restart(&mut self, system: &mut System) {
         if self.settings.survives_restart() {
             for worker in 0..self.unacked.len() {

@@ -7,24 +7,29 @@ use explainer::Tone;
 use flow::message_queue::{Queue, QueueType};
 use flow::{Place, Request, System};
 
-/// A quorum queue that refuses messages takes them again once it is down to this share of its limit.
+/// A quorum queue that refuses messages takes them again once it is down to this share of its
+/// limit.
 const RESUME_PERCENT: usize = 80;
 
 impl Broker {
     pub fn is_full(&self, queue: &Queue) -> bool {
-        queue.is_refusing || self.settings.has_limit() && queue.ready.len() >= self.settings.queue_limit
+        queue.is_refusing
+            || self.settings.has_limit() && queue.ready.len() >= self.settings.queue_limit
     }
 
     pub(super) fn refuses(&self, queue: &Queue) -> bool {
         match self.settings.queue_type() {
             QueueType::Quorum => queue.is_refusing,
-            QueueType::Classic => self.settings.overflow == Overflow::RejectPublish && self.is_full(queue),
+            QueueType::Classic => {
+                self.settings.overflow == Overflow::RejectPublish && self.is_full(queue)
+            }
             QueueType::Sqs => false,
         }
     }
 
     pub(super) fn refuse(&mut self, system: &mut System, index: usize, request: Request) {
-        let why = "The queue is full. The producer is told so only because it uses publisher confirms.";
+        let why =
+            "The queue is full. The producer is told so only because it uses publisher confirms.";
         self.log_message_event(system, Tone::Warn, &request, "is refused", why);
         self.queues[index].refused.add(system.now, request);
         self.report(system, Mishap::Refused, index, request);

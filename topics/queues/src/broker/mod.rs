@@ -20,10 +20,14 @@ pub const PROCESSED: Claim = Claim::new(
     "Every accepted message is processed, waiting, or in the dead-letter queue",
     "An accepted message was lost",
 );
-pub const ONCE: Claim =
-    Claim::new("once", "Where that is promised, no message takes effect twice", "A message took effect twice");
+pub const ONCE: Claim = Claim::new(
+    "once",
+    "Where that is promised, no message takes effect twice",
+    "A message took effect twice",
+);
 /// Unlike `ONCE`, this also fails where the broker promises only at-least-once delivery.
-pub const CHARGED: Claim = Claim::new("charged", "No customer is charged twice", "A customer was charged twice");
+pub const CHARGED: Claim =
+    Claim::new("charged", "No customer is charged twice", "A customer was charged twice");
 pub const ORDER: Claim = Claim::new(
     "order",
     "Where that is promised, each user’s messages take effect in order",
@@ -35,7 +39,8 @@ pub const DEAD_LETTERS: Place = Place::Gate(3);
 /// How many messages a FIFO queue scans to find one whose user has no other message in flight.
 const LOOKAHEAD: usize = 200;
 const AUTOSCALING_INTERVAL: Micros = 2 * SECOND;
-/// A worker's own queue has no limit. This is not `usize::MAX`, which would give another digest in the browser.
+/// A worker's own queue has no limit. This is not `usize::MAX`, which would give another digest in
+/// the browser.
 const WORKER_QUEUE_LIMIT: usize = u32::MAX as usize;
 
 flow::timers! {
@@ -80,8 +85,13 @@ impl Simulation for Broker {
 
     fn new(settings: Settings, _setup: &(), system: &mut System) -> Broker {
         let broker = Broker::with_workers(settings, system);
-        let head = format!("A producer sends messages to {}.", count(system.stations.len(), "consumer"));
-        system.log_event(Tone::Plain, &head, "It does not wait for them: the queue keeps the messages in between.");
+        let head =
+            format!("A producer sends messages to {}.", count(system.stations.len(), "consumer"));
+        system.log_event(
+            Tone::Plain,
+            &head,
+            "It does not wait for them: the queue keeps the messages in between.",
+        );
         broker
     }
 
@@ -126,12 +136,16 @@ impl Broker {
     pub fn add_workers(&mut self, system: &mut System) {
         system.stations.extend(self.queues.iter().map(|_| Station::new(1, WORKER_QUEUE_LIMIT)));
         self.unacked.resize(system.stations.len(), VecDeque::new());
-        self.records.workers.resize(system.stations.len(), WorkerLog { added_at: system.now, ..WorkerLog::default() });
+        self.records.workers.resize(
+            system.stations.len(),
+            WorkerLog { added_at: system.now, ..WorkerLog::default() },
+        );
         self.records.drain.take_if(|drain| drain.ended.is_none());
     }
 
     pub fn autoscale(&mut self, system: &mut System) {
-        let is_due = self.settings.scaling_backlog > 0 && system.now.is_multiple_of(AUTOSCALING_INTERVAL);
+        let is_due =
+            self.settings.scaling_backlog > 0 && system.now.is_multiple_of(AUTOSCALING_INTERVAL);
         let waiting = self.queues[0].ready.len();
         let most = self.settings.scaling_backlog * self.workers_per_queue();
         if is_due && waiting > most && self.workers_per_queue() < MOST_WORKERS {
@@ -163,23 +177,35 @@ impl Broker {
         self.blocked.len() + ready + system.queued()
     }
 
-    /// The messages that a worker has been given, and of which the queue still keeps a copy. Each comes with the moment
-    /// of its delivery.
+    /// The messages that a worker has been given, and of which the queue still keeps a copy. Each
+    /// comes with the moment of its delivery.
     pub fn kept_for(&self, worker: usize) -> impl Iterator<Item = (Micros, &Request)> {
         let messages = &self.queues[self.queue_of(worker)].messages;
         self.unacked[worker].iter().filter_map(|request| {
-            let message = messages.get(request.id as usize).filter(|message| !message.is_deleted)?;
+            let message =
+                messages.get(request.id as usize).filter(|message| !message.is_deleted)?;
             Some((message.delivered_at, request))
         })
     }
 
     /// How many messages `kept_for` has. Only SQS deletes a message that is still with a worker.
     pub fn count_kept_for(&self, worker: usize) -> usize {
-        if self.settings.is_sqs() { self.kept_for(worker).count() } else { self.unacked[worker].len() }
+        if self.settings.is_sqs() {
+            self.kept_for(worker).count()
+        } else {
+            self.unacked[worker].len()
+        }
     }
 
     /// Emits a caption about a message, at most twice a second.
-    fn log_message_event(&mut self, system: &mut System, tone: Tone, request: &Request, does: &str, text: &str) {
+    fn log_message_event(
+        &mut self,
+        system: &mut System,
+        tone: Tone,
+        request: &Request,
+        does: &str,
+        text: &str,
+    ) {
         if system.now >= self.counts.next_caption {
             self.counts.next_caption = system.now + SECOND / 2;
             system.log_event(tone, &format!("Message {} {does}.", request.id), text);
@@ -197,14 +223,17 @@ impl Broker {
         self.line_up_workers(system);
         loop {
             for index in 0..self.queues.len() {
-                // A classic queue drops what is too much before it delivers, and a quorum queue afterwards.
+                // A classic queue drops what is too much before it delivers, and a quorum queue
+                // afterwards.
                 if self.settings.queue_type() == QueueType::Classic {
                     self.enforce_limit(system, index);
                 }
                 while self.deliver(system, index) {}
                 self.enforce_limit(system, index);
             }
-            if self.settings.overflow == Overflow::Block && self.queues.iter().any(|queue| self.is_full(queue)) {
+            if self.settings.overflow == Overflow::Block
+                && self.queues.iter().any(|queue| self.is_full(queue))
+            {
                 return;
             }
             let Some(request) = self.blocked.pop_front() else { return };
@@ -213,15 +242,16 @@ impl Broker {
     }
 
     fn publish(&mut self, system: &mut System, mut request: Request) {
-        request.is_urgent =
-            u64::from(system.random.below(100)) < self.settings.urgent_share.0 && !self.settings.is_sqs();
+        request.is_urgent = u64::from(system.random.below(100)) < self.settings.urgent_share.0
+            && !self.settings.is_sqs();
         let is_poison = u64::from(system.random.below(100)) < self.settings.poison_share.0;
         for index in 0..self.queues.len() {
             if self.refuses(&self.queues[index]) {
                 self.refuse(system, index, request);
                 continue;
             }
-            *self.message(index, &request) = Message { work: request.work, is_poison, ..Message::default() };
+            *self.message(index, &request) =
+                Message { work: request.work, is_poison, ..Message::default() };
             self.queues[index].push(self.settings.queue_type(), request);
         }
     }
@@ -233,10 +263,12 @@ impl Broker {
     /// Whether a queue holds a full batch, or its first message has waited long enough for one.
     fn is_batch_due(&self, queue: &Queue, now: Micros) -> bool {
         let Some(first) = queue.ready.front() else { return false };
-        queue.ready.len() >= self.settings.batch_size || now >= first.born + self.settings.linger.micros()
+        queue.ready.len() >= self.settings.batch_size
+            || now >= first.born + self.settings.linger.micros()
     }
 
-    /// Removes the next message to deliver. A FIFO queue skips the users who have a message in flight.
+    /// Removes the next message to deliver. A FIFO queue skips the users who have a message in
+    /// flight.
     fn take_next(&mut self, index: usize) -> Option<Request> {
         if !self.settings.is_fifo() {
             return self.queues[index].pop(self.settings.queue_type());
@@ -247,7 +279,8 @@ impl Broker {
         self.queues[index].ready.remove(place)
     }
 
-    /// Gives a batch to the next worker that can take one. Returns whether the queue has become shorter.
+    /// Gives a batch to the next worker that can take one. Returns whether the queue has become
+    /// shorter.
     fn deliver(&mut self, system: &mut System, index: usize) -> bool {
         if !self.is_batch_due(&self.queues[index], system.now) {
             return false;
@@ -262,7 +295,8 @@ impl Broker {
                 continue;
             }
             let previous_worker = (request.kind == RequestKind::Retry).then_some(request.tag as u8);
-            *self.message(index, &request) = Message { delivered_at: system.now, previous_worker, ..message };
+            *self.message(index, &request) =
+                Message { delivered_at: system.now, previous_worker, ..message };
             if request.born < system.now {
                 self.queues[index].advanced_at = system.now;
             }
@@ -279,7 +313,11 @@ impl Broker {
                 self.unacked[worker].push_back(request);
             }
             if self.settings.is_sqs() {
-                system.set_timer(self.settings.visibility_timeout.micros(), Timer::VisibilityTimeout, request);
+                system.set_timer(
+                    self.settings.visibility_timeout.micros(),
+                    Timer::VisibilityTimeout,
+                    request,
+                );
             }
             system.submit(request, Place::Gate(index), worker);
         }
@@ -292,7 +330,9 @@ impl Broker {
     /// Removes a delivery from `unacked`. Returns whether it was still awaiting acknowledgement.
     fn settle(&mut self, request: &Request) -> bool {
         let unacked = &mut self.unacked[request.tag as usize];
-        let place = unacked.iter().position(|other| (other.id, other.retries) == (request.id, request.retries));
+        let place = unacked
+            .iter()
+            .position(|other| (other.id, other.retries) == (request.id, request.retries));
         place.and_then(|place| unacked.remove(place)).is_some()
     }
 
@@ -306,7 +346,9 @@ impl Broker {
         } else {
             Ending::Failed
         };
-        if let Some(attempt) = self.records.workers[worker].attempt_at(&request).filter(|it| it.ending.is_none()) {
+        if let Some(attempt) =
+            self.records.workers[worker].attempt_at(&request).filter(|it| it.ending.is_none())
+        {
             (attempt.ends, attempt.ending) = (system.now, Some(ending));
         }
         if ending.is_success() {
@@ -338,7 +380,12 @@ impl Broker {
         }
         self.counts.effects += 1;
         if is_repeated || request.kind == RequestKind::Retry {
-            self.report(system, if is_repeated { Mishap::ChargedTwice } else { Mishap::Recovered }, index, request);
+            self.report(
+                system,
+                if is_repeated { Mishap::ChargedTwice } else { Mishap::Recovered },
+                index,
+                request,
+            );
         }
         let latest = self.queues[index].latest.entry(request.user.into());
         if is_repeated {
@@ -352,7 +399,8 @@ impl Broker {
             );
             system.violate(CHARGED, || {
                 format!(
-                    "No ack for message {} reached the queue in time, so it was delivered again. Both deliveries charged the customer.",
+                    "No ack for message {} reached the queue in time, so it was delivered again. \
+                     Both deliveries charged the customer.",
                     request.id
                 )
             });
@@ -363,8 +411,12 @@ impl Broker {
             *latest = request.id;
         } else {
             self.counts.out_of_order += 1;
-            if self.settings.promises_order() && (self.settings.is_fifo() || self.workers_per_queue() == 1) {
-                system.violate(ORDER, || format!("Message {} takes effect after a later one of its user.", request.id));
+            if self.settings.promises_order()
+                && (self.settings.is_fifo() || self.workers_per_queue() == 1)
+            {
+                system.violate(ORDER, || {
+                    format!("Message {} takes effect after a later one of its user.", request.id)
+                });
             }
         }
         if index == 0 {
@@ -388,7 +440,8 @@ impl Broker {
                 if !was_unacked && self.settings.broker == BrokerKind::SqsFifo {
                     return self.refuse_late_delete(system, request);
                 }
-                // A standard queue of SQS also accepts a delete that comes after the visibility timeout.
+                // A standard queue of SQS also accepts a delete that comes after the visibility
+                // timeout.
                 if was_unacked || self.settings.is_sqs() {
                     self.message(index, &request).is_deleted = true;
                 }

@@ -9,11 +9,19 @@ impl Broker {
         for worker in 0..self.unacked.len() {
             self.record_worker(system, worker);
         }
-        let at_workers: usize = self.workers_of(0).map(|worker| system.stations[worker].queue.len()).sum();
-        self.records.note_backlog(self.blocked.len() + self.queues[0].ready.len() + at_workers, system.now);
+        let at_workers: usize =
+            self.workers_of(0).map(|worker| system.stations[worker].queue.len()).sum();
+        self.records
+            .note_backlog(self.blocked.len() + self.queues[0].ready.len() + at_workers, system.now);
     }
 
-    pub(super) fn report(&mut self, system: &System, mishap: Mishap, queue: usize, request: Request) {
+    pub(super) fn report(
+        &mut self,
+        system: &System,
+        mishap: Mishap,
+        queue: usize,
+        request: Request,
+    ) {
         self.records.report(Incident { at: system.now, mishap, queue, request });
     }
 
@@ -23,7 +31,11 @@ impl Broker {
         let log = &mut self.records.workers[worker];
         log.note_health(station, system.now);
         let Some(&Some(Job { request, began, ends })) = station.jobs().first() else { return };
-        if log.attempts.back().is_some_and(|last| last.began == began && last.request.id == request.id) {
+        if log
+            .attempts
+            .back()
+            .is_some_and(|last| last.began == began && last.request.id == request.id)
+        {
             return;
         }
         let queue = self.queue_of(worker);

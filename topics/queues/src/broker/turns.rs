@@ -25,7 +25,8 @@ impl Broker {
         }
         for worker in 0..self.unacked.len() {
             let index = self.queue_of(worker);
-            if self.can_take(system, worker) && !self.queues[index].turns.contains(&(worker as u8)) {
+            if self.can_take(system, worker) && !self.queues[index].turns.contains(&(worker as u8))
+            {
                 self.queues[index].turns.push_back(worker as u8);
             }
         }
@@ -36,7 +37,8 @@ impl Broker {
         if self.settings.is_sqs() {
             let count = self.unacked.len();
             let mut in_turn = (0..count).map(|nth| (self.queues[index].next_worker + nth) % count);
-            return in_turn.find(|worker| self.queue_of(*worker) == index && self.can_take(system, *worker));
+            return in_turn
+                .find(|worker| self.queue_of(*worker) == index && self.can_take(system, *worker));
         }
         loop {
             let worker = usize::from(*self.queues[index].turns.front()?);
@@ -47,8 +49,9 @@ impl Broker {
         }
     }
 
-    /// Ends the turn of a worker that has been given a batch. If the worker can take no more, it leaves a quorum
-    /// queue's line at once. A classic queue notices that only in the worker's next turn.
+    /// Ends the turn of a worker that has been given a batch. If the worker can take no more, it
+    /// leaves a quorum queue's line at once. A classic queue notices that only in the worker's next
+    /// turn.
     pub(super) fn end_turn(&mut self, system: &System, worker: usize) {
         let index = self.queue_of(worker);
         match self.settings.queue_type() {

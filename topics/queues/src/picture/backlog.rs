@@ -39,12 +39,20 @@ fn is_past_peak(moment: Moment, drain: &Drain) -> bool {
 }
 
 pub fn is_draining(moment: Moment) -> bool {
-    moment.broker.records.drain.is_some_and(|drain| drain.ended.is_none() && is_past_peak(moment, &drain))
+    moment
+        .broker
+        .records
+        .drain
+        .is_some_and(|drain| drain.ended.is_none() && is_past_peak(moment, &drain))
 }
 
 /// A backlog that drains or has drained, with the seconds that theory gives it.
 pub fn draining(moment: Moment) -> Option<(Drain, f64)> {
-    let drain = moment.broker.records.drain.filter(|drain| moment.has_theory && is_past_peak(moment, drain))?;
+    let drain = moment
+        .broker
+        .records
+        .drain
+        .filter(|drain| moment.has_theory && is_past_peak(moment, drain))?;
     Some((drain, moment.broker.drain_by_theory(moment.system)?))
 }
 
@@ -55,7 +63,8 @@ fn line_by_theory(moment: Moment, since: Micros) -> Vec<(Micros, f64)> {
     let takes = (takes * SECOND as f64) as Micros;
     let from = drain.began.max(since);
     let to = moment.now.min(drain.began.saturating_add(takes));
-    let left = |at: Micros| drain.peak as f64 * (1.0 - (at - drain.began) as f64 / takes.max(1) as f64);
+    let left =
+        |at: Micros| drain.peak as f64 * (1.0 - (at - drain.began) as f64 / takes.max(1) as f64);
     let moments = (0..=STEPS).filter(|_| from < to).map(|step| from + (to - from) * step / STEPS);
     moments.map(|at| (at, left(at))).collect()
 }
@@ -64,8 +73,11 @@ fn line_by_theory(moment: Moment, since: Micros) -> Vec<(Micros, f64)> {
 fn scaling_threshold(moment: Moment, since: Micros) -> Vec<(Micros, f64)> {
     let Moment { broker, settings, now, .. } = moment;
     let added = || broker.workers_of(0).map(|worker| broker.records.workers[worker].added_at);
-    let threshold = |at: Micros| (settings.scaling_backlog * added().filter(|added| *added <= at).count()) as f64;
-    let moments = added().map(|at| at.max(since)).chain([now]).filter(|_| settings.scaling_backlog > 0);
+    let threshold = |at: Micros| {
+        (settings.scaling_backlog * added().filter(|added| *added <= at).count()) as f64
+    };
+    let moments =
+        added().map(|at| at.max(since)).chain([now]).filter(|_| settings.scaling_backlog > 0);
     moments.map(|at| (at, threshold(at))).collect()
 }
 
@@ -78,26 +90,39 @@ pub fn draw_chart(sketch: &mut Sketch, moment: Moment, area: Area) {
     measured.push((now, backlog as f64));
     let shows_theory = moment.shows(Extra::Drain) && broker.queues.len() == 1;
     let theory = if shows_theory { line_by_theory(moment, from) } else { Vec::new() };
-    let label = if theory.is_empty() { grouped(backlog as i64) + " now" } else { "measured".into() };
+    let label =
+        if theory.is_empty() { grouped(backlog as i64) + " now" } else { "measured".into() };
     let threshold = scaling_threshold(moment, from);
     let series = [
-        Series { label: "adds a consumer", colour: Token::Green, is_filled: false, values: &threshold },
+        Series {
+            label: "adds a consumer",
+            colour: Token::Green,
+            is_filled: false,
+            values: &threshold,
+        },
         Series { label: &label, colour: Token::Blue, is_filled: true, values: &measured },
         Series { label: "by theory", colour: Token::Soft, is_filled: false, values: &theory },
     ];
-    let is_elsewhere_too = !broker.blocked.is_empty() || system.queued() > 0 || broker.queues.len() > 1;
+    let is_elsewhere_too =
+        !broker.blocked.is_empty() || system.queued() > 0 || broker.queues.len() > 1;
     let title = if is_elsewhere_too { "messages waiting anywhere" } else { "messages waiting" };
     let limit = settings.has_limit().then_some((settings.queue_limit as f64, "the queue’s limit"));
     let bands = system.fault_bands("fault");
-    let scale =
-        sketch.time_chart(area, &TimeChart { title, from, to, series: &series, least_top: 10.0, limit, bands: &bands });
+    let scale = sketch.time_chart(
+        area,
+        &TimeChart { title, from, to, series: &series, least_top: 10.0, limit, bands: &bands },
+    );
 
-    let added = broker.workers_of(0).map(|worker| (worker, broker.records.workers[worker].added_at));
+    let added =
+        broker.workers_of(0).map(|worker| (worker, broker.records.workers[worker].added_at));
     for (worker, at) in added.filter(|(_, at)| *at > from) {
         sketch.moment_line(scale, at, Style::line(Token::Green, THIN));
-        let text = Text::soft(&format!("+ consumer {}", flow::Place::letter(worker))).ink(Token::Green).optional();
+        let text = Text::soft(&format!("+ consumer {}", flow::Place::letter(worker)))
+            .ink(Token::Green)
+            .optional();
         let rows = scale.plot.padded(0.0, LINE_HEIGHT * sketch.em / 2.0);
-        let [top, bottom] = [rows.y, rows.bottom()].map(|y| Place::right_of(Point::new(scale.x(at), y)));
+        let [top, bottom] =
+            [rows.y, rows.bottom()].map(|y| Place::right_of(Point::new(scale.x(at), y)));
         sketch.label(text, bottom.or(top));
     }
 }
@@ -110,14 +135,19 @@ pub fn draw_rates(sketch: &mut Sketch, moment: Moment, area: Area) {
     let Rates { arriving, capacity } = rates;
     let matched = arriving.min(capacity);
     let spare = rates.spare();
-    let rest = |rest: f64, what: &str| if rest > 0.0 { format!("({} {what})", quantity(rest)) } else { String::new() };
+    let rest = |rest: f64, what: &str| {
+        if rest > 0.0 { format!("({} {what})", quantity(rest)) } else { String::new() }
+    };
     let scale = arriving.max(capacity).max(LEAST_SCALE);
     let rows = [
         Bar {
             label: "arrive",
             value: quantity(arriving),
             remark: Text::soft(&rest(-spare, "too many")).ink(Token::Red),
-            stretches: vec![(matched, Look::Tinted(Token::Blue)), (-spare, Look::Solid(Token::Red))],
+            stretches: vec![
+                (matched, Look::Tinted(Token::Blue)),
+                (-spare, Look::Solid(Token::Red)),
+            ],
             scale,
         },
         Bar {
@@ -129,13 +159,16 @@ pub fn draw_rates(sketch: &mut Sketch, moment: Moment, area: Area) {
         },
     ];
     let top = Track::rest().at_least(LOWEST_BARS * sketch.em).at_most(HIGHEST_BARS * sketch.em);
-    let [top, bottom] =
-        area.rows(sketch.space.small, [top, sketch.lines(3).optional().only_if(moment.shows(Extra::Drain))]);
+    let [top, bottom] = area.rows(
+        sketch.space.small,
+        [top, sketch.lines(3).optional().only_if(moment.shows(Extra::Drain))],
+    );
     bars::draw(sketch, top, "Messages a second", &rows);
     if let Some((drain, takes)) = draining(moment).filter(|_| !bottom.is_empty()) {
         let theory = format!("{} ÷ {}", grouped(drain.peak as i64), quantity(spare));
         let takes = fixed(takes, 0);
-        let theory = Text::name(&format!("{theory} spare = {takes} s")).or(&format!("{theory} = {takes} s"));
+        let theory =
+            Text::name(&format!("{theory} spare = {takes} s")).or(&format!("{theory} = {takes} s"));
         let measured = match moment.broker.measured_drain() {
             Some(seconds) => fixed(seconds, 0) + " s",
             None => format!("{} s so far", (moment.now - drain.began) / SECOND),
@@ -147,7 +180,8 @@ pub fn draw_rates(sketch: &mut Sketch, moment: Moment, area: Area) {
 /// `values` are the time by theory, and the measured one.
 fn draw_time_to_drain(sketch: &mut Sketch, area: Area, values: [Text; 2]) {
     let kinds = ["by theory", "measured"].map(Text::soft);
-    let [left, right] = area.columns(sketch.space.medium, [sketch.column_for(&kinds), Track::rest()]);
+    let [left, right] =
+        area.columns(sketch.space.medium, [sketch.column_for(&kinds), Track::rest()]);
     sketch.label(Text::name("Time to drain"), Place::left_in(area.row(0, 3)));
     for (row, (kind, value)) in (1..).zip(kinds.into_iter().zip(values)) {
         sketch.label(kind, Place::left_in(left.row(row, 3)));

@@ -34,7 +34,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, title: &str, bars: &[Bar]) -> Vec<A
             let (words, track) = row.split_left((row.w / 2.0).max(WORDS_WIDTH * em));
             (words, track.padded(0.0, space.small))
         };
-        let text = Text::soft(bar.label).then(Text::name(&bar.value)).then(bar.remark.clone().optional());
+        let text =
+            Text::soft(bar.label).then(Text::name(&bar.value)).then(bar.remark.clone().optional());
         sketch.label(text, Place::left_in(words));
         draw_blocks(sketch, track, bar);
         track

@@ -1,4 +1,5 @@
-//! The layout of a close-up: one straight pipe, the workers below it, and under each the money that it has charged.
+//! The layout of a close-up: one straight pipe, the workers below it, and under each the money that
+//! it has charged.
 
 use super::layout::{Arrangement, Layout, PRODUCER_WIDTH, Panel, Planner, QueueLayout};
 use crate::settings::Overflow;
@@ -18,13 +19,22 @@ impl Planner<'_> {
         let Planner { shows_acks, moment, .. } = *self;
         let stage = self.sketch.stage().inset(space.small);
         let has_few = shows_acks || self.has_tray();
-        let stage = if has_few && size != Size::Phone { stage.narrowed_to(WIDEST_STAGE * stage.h) } else { stage };
-        let panel = self.wanted.first().copied().filter(|panel| *panel == Panel::Ledger || size != Size::Phone);
-        // The note stands on the side of its subject: the waiting messages, or what becomes of them.
+        let stage = if has_few && size != Size::Phone {
+            stage.narrowed_to(WIDEST_STAGE * stage.h)
+        } else {
+            stage
+        };
+        let panel = self
+            .wanted
+            .first()
+            .copied()
+            .filter(|panel| *panel == Panel::Ledger || size != Size::Phone);
+        // The note stands on the side of its subject: the waiting messages, or what becomes of
+        // them.
         let is_note_above = !has_few;
         let note = self.note_row(stage.w);
-        let [above, body, below] =
-            stage.rows(em, [note.only_if(is_note_above), Track::rest(), note.only_if(!is_note_above)]);
+        let [above, body, below] = stage
+            .rows(em, [note.only_if(is_note_above), Track::rest(), note.only_if(!is_note_above)]);
         let name = self.sketch.lines(1);
         let [over, pipe, under, workers, strip] = body.rows(
             space.small,
@@ -36,7 +46,8 @@ impl Planner<'_> {
                 Track::rest().only_if(panel.is_some()),
             ],
         );
-        let turns_away = moment.settings.has_limit() && moment.settings.overflow != Overflow::DropHead;
+        let turns_away =
+            moment.settings.has_limit() && moment.settings.overflow != Overflow::DropHead;
         let [run, doorstep, producer] = pipe.split_left(HEAD_ROOM * em).1.columns(
             em + space.small,
             [
@@ -46,9 +57,12 @@ impl Planner<'_> {
             ],
         );
         let workers = workers.split_top(if shows_acks { 0.0 } else { space.medium }).1;
-        let [workers, tray] = workers.columns(0.0, [Track::share(1.4), Track::rest().only_if(self.has_tray())]);
+        let [workers, tray] =
+            workers.columns(0.0, [Track::share(1.4), Track::rest().only_if(self.has_tray())]);
         let seats = match shows_acks {
-            true => self.seats_in_columns(0, run.in_row(workers), run.middle().y, run.h - space.medium),
+            true => {
+                self.seats_in_columns(0, run.in_row(workers), run.middle().y, run.h - space.medium)
+            }
             false => self.seats_in_columns(0, workers, workers.y, run.h),
         };
         let mut route = vec![run.right_middle(), run.right_middle()];
@@ -67,6 +81,12 @@ impl Planner<'_> {
             tray: self.has_tray().then(|| tray.bottom_part(tray.w / TRAY_ASPECT)),
         };
         let panels = Vec::from_iter(panel.map(|panel| (panel, strip)));
-        Layout { queues: vec![queue], producer, doorstep, note: if is_note_above { above } else { below }, panels }
+        Layout {
+            queues: vec![queue],
+            producer,
+            doorstep,
+            note: if is_note_above { above } else { below },
+            panels,
+        }
     }
 }

@@ -1,5 +1,6 @@
-//! What lies between the queue and a worker: the ghost that the queue keeps of a delivered message, its timeout, the
-//! messages that wait at the worker, and the ack. The network takes no time, so each move is shown after it happened.
+//! What lies between the queue and a worker: the ghost that the queue keeps of a delivered message,
+//! its timeout, the messages that wait at the worker, and the ack. The network takes no time, so
+//! each move is shown after it happened.
 
 use super::layout::{Arrangement, QueueLayout, Seat};
 use super::letters::{self, Front, Shelf};
@@ -43,12 +44,18 @@ enum AckState {
 }
 
 fn latest_ack<'a>(moment: Moment, log: &'a WorkerLog) -> Option<(&'a Attempt, AckState)> {
-    let attempt = log.attempts.iter().rev().find(|attempt| attempt.ending.is_some_and(|it| it.is_success()))?;
+    let attempt = log
+        .attempts
+        .iter()
+        .rev()
+        .find(|attempt| attempt.ending.is_some_and(|it| it.is_success()))?;
     let is_latest = log.attempts.back().is_some_and(|last| last.began == attempt.began);
     let is_down = log.outage.is_some_and(|outage| outage.until.is_none());
     let is_overdue = moment.now > attempt.ends + moment.settings.ack_delay.micros();
     let state = match attempt.acked_at {
-        Some(at) if is_latest && !is_down || moment.is_easy_to_follow() && moment.now < at + FLIGHT => {
+        Some(at)
+            if is_latest && !is_down || moment.is_easy_to_follow() && moment.now < at + FLIGHT =>
+        {
             AckState::SentAt(at)
         }
         None if is_down || is_overdue && is_latest => AckState::NeverSent,
@@ -60,13 +67,18 @@ fn latest_ack<'a>(moment: Moment, log: &'a WorkerLog) -> Option<(&'a Attempt, Ac
 
 /// Whether a worker has finished a message, but crashed before it could send the ack.
 pub fn has_never_acked(moment: Moment, worker: usize) -> bool {
-    matches!(latest_ack(moment, &moment.broker.records.workers[worker]), Some((_, AckState::NeverSent)))
+    matches!(
+        latest_ack(moment, &moment.broker.records.workers[worker]),
+        Some((_, AckState::NeverSent))
+    )
 }
 
 /// The two ends of a worker's link: at the pipe, and at the gear.
 pub fn link_ends(queue: &QueueLayout, seat: &Seat) -> [Point; 2] {
     match queue.arrangement {
-        Arrangement::Rows => [seat.link.left_middle().right(MEDIUM), seat.gear.left_middle().left(THICK)],
+        Arrangement::Rows => {
+            [seat.link.left_middle().right(MEDIUM), seat.gear.left_middle().left(THICK)]
+        }
         Arrangement::Columns => [Point { y: seat.link.y, ..seat.outlet }, seat.gear.top_middle()],
     }
 }
@@ -78,9 +90,11 @@ pub fn draw(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
         let [from, to] = link_ends(queue, seat);
         let ack = latest_ack(moment, log).filter(|_| queue.shows_acks);
         match kept {
-            Some((_, request)) => {
-                sketch.line(from, to, Style::line(letters::colour(moment.settings, request), MEDIUM).dashed())
-            }
+            Some((_, request)) => sketch.line(
+                from,
+                to,
+                Style::line(letters::colour(moment.settings, request), MEDIUM).dashed(),
+            ),
             None if matches!(ack, Some((_, AckState::NeverSent))) => {
                 sketch.line(to, from, Style::line(WIRE, THIN).dashed())
             }
@@ -92,14 +106,20 @@ pub fn draw(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
             continue;
         }
         let fate = match kept {
-            Some((delivered_at, request)) => Some(draw_ghost(sketch, moment, seat, delivered_at, request)),
+            Some((delivered_at, request)) => {
+                Some(draw_ghost(sketch, moment, seat, delivered_at, request))
+            }
             None => log.attempts.back().map(|attempt| draw_vacancy(sketch, moment, seat, attempt)),
         };
         if has_inbox {
             continue;
         }
-        let pill = ack.map(|(attempt, state)| draw_ack(sketch, moment, queue, seat, attempt.request.id, state));
-        let shown = kept.map(|(_, request)| request).or(log.attempts.back().map(|attempt| &attempt.request));
+        let pill = ack.map(|(attempt, state)| {
+            draw_ack(sketch, moment, queue, seat, attempt.request.id, state)
+        });
+        let shown = kept
+            .map(|(_, request)| request)
+            .or(log.attempts.back().map(|attempt| &attempt.request));
         let remark = match ack {
             Some((attempt, state)) => ack_remark(attempt, state),
             None => shown.and_then(delivery_remark),
@@ -114,8 +134,15 @@ pub fn draw(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
     }
 }
 
-/// Draws the queue's copy of a delivered message, in the ring of its visibility timeout if it has one.
-fn draw_ghost(sketch: &mut Sketch, moment: Moment, seat: &Seat, delivered_at: Micros, request: &Request) -> Text {
+/// Draws the queue's copy of a delivered message, in the ring of its visibility timeout if it has
+/// one.
+fn draw_ghost(
+    sketch: &mut Sketch,
+    moment: Moment,
+    seat: &Seat,
+    delivered_at: Micros,
+    request: &Request,
+) -> Text {
     let colour = letters::colour(moment.settings, request);
     let kept = moment.broker.count_kept_for(seat.worker);
     let radius = seat.ghost_radius;
@@ -124,7 +151,12 @@ fn draw_ghost(sketch: &mut Sketch, moment: Moment, seat: &Seat, delivered_at: Mi
         let timeout = moment.settings.visibility_timeout.micros();
         let left = seconds((delivered_at + timeout).saturating_sub(moment.now));
         sketch.circle(seat.outlet, radius, Style::filled(Token::Card));
-        sketch.timer_ring(seat.outlet, radius, 1.0 - moment.progress(delivered_at, timeout), colour);
+        sketch.timer_ring(
+            seat.outlet,
+            radius,
+            1.0 - moment.progress(delivered_at, timeout),
+            colour,
+        );
         Text::soft(&format!("visible again in {left}"))
             .or(&format!("back in {left}"))
             .or(&format!("{left} left"))
@@ -136,7 +168,11 @@ fn draw_ghost(sketch: &mut Sketch, moment: Moment, seat: &Seat, delivered_at: Mi
     for behind in (1..kept.min(3)).rev() {
         let shift = height / 7.0 * behind as f32;
         let area = Area::around(seat.outlet.moved(shift, -shift), letters::ASPECT * height, height);
-        sketch.rect(area, CELL_CORNER * sketch.em, Style::filled(Token::Card).outlined(faded(colour), THIN));
+        sketch.rect(
+            area,
+            CELL_CORNER * sketch.em,
+            Style::filled(Token::Card).outlined(faded(colour), THIN),
+        );
     }
     letters::draw(sketch, seat.outlet, height, Look::Ghost(colour), request.id);
     words
@@ -146,7 +182,11 @@ fn draw_ghost(sketch: &mut Sketch, moment: Moment, seat: &Seat, delivered_at: Mi
 fn draw_vacancy(sketch: &mut Sketch, moment: Moment, seat: &Seat, attempt: &Attempt) -> Text {
     let radius = seat.ghost_radius;
     if attempt.timed_out_at.is_some() {
-        sketch.circle(seat.outlet, radius - MEDIUM / 2.0, Style::filled(Token::Card).outlined(Token::Red, MEDIUM));
+        sketch.circle(
+            seat.outlet,
+            radius - MEDIUM / 2.0,
+            Style::filled(Token::Card).outlined(Token::Red, MEDIUM),
+        );
         let zero = Text::name("0 s").ink(Token::Red).shrinking().optional();
         sketch.label(zero, Place::inside(Area::of_disc(seat.outlet, radius)));
         return Text::soft("the timeout ran out").or("timed out").ink(Token::Red);
@@ -172,9 +212,9 @@ fn ack_remark(attempt: &Attempt, state: AckState) -> Option<Text> {
     match state {
         AckState::NeverSent => Some(Text::soft("never sent").ink(Token::Red)),
         AckState::NotSentYet => Some(Text::soft("not sent yet").or("not sent")),
-        AckState::SentAt(_) => {
-            attempt.timed_out_at.map(|_| Text::soft("the ack came too late").or("too late").ink(Token::Red))
-        }
+        AckState::SentAt(_) => attempt
+            .timed_out_at
+            .map(|_| Text::soft("the ack came too late").or("too late").ink(Token::Red)),
     }
 }
 
@@ -190,7 +230,8 @@ fn delivery_remark(request: &Request) -> Option<Text> {
     }
 }
 
-/// `fate` is about the ghost, and `remark` about the ack or the delivery. `ack` is the area of the ack, if there is one.
+/// `fate` is about the ghost, and `remark` about the ack or the delivery. `ack` is the area of the
+/// ack, if there is one.
 fn draw_link_words(
     sketch: &mut Sketch,
     queue: &QueueLayout,
@@ -223,13 +264,23 @@ fn draw_link_words(
     } else {
         // The words about an ack stand at the same end as the ack.
         let is_at_gear = ack.is_some_and(|ack| ack.middle().x > line.middle().x);
-        write(remark, Place::aligned_in(line.moved(0.0, distance), if is_at_gear { 1.0 } else { 0.0 }, 0.5));
+        write(
+            remark,
+            Place::aligned_in(line.moved(0.0, distance), if is_at_gear { 1.0 } else { 0.0 }, 0.5),
+        );
     }
     write(fate, Place::left_in(above));
 }
 
 /// Returns the ack's area.
-fn draw_ack(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout, seat: &Seat, id: u32, state: AckState) -> Area {
+fn draw_ack(
+    sketch: &mut Sketch,
+    moment: Moment,
+    queue: &QueueLayout,
+    seat: &Seat,
+    id: u32,
+    state: AckState,
+) -> Area {
     let Sketch { em, space, .. } = *sketch;
     let (look, come) = match state {
         AckState::NotSentYet => (Look::Ghost(Token::Green), 0.0),
@@ -243,8 +294,11 @@ fn draw_ack(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout, seat: &Sea
     let width = if is_pill { sketch.width_of(&tag) } else { em };
     let [at_pipe, at_gear] = link_ends(queue, seat);
     let margin = width / 2.0 + space.large;
-    let place =
-        if is_row { at_gear.left(margin).along(at_pipe.right(margin), come) } else { at_gear.along(at_pipe, 0.5) };
+    let place = if is_row {
+        at_gear.left(margin).along(at_pipe.right(margin), come)
+    } else {
+        at_gear.along(at_pipe, 0.5)
+    };
     if is_pill {
         sketch.label(tag, Place::at(place));
     } else {
@@ -255,13 +309,16 @@ fn draw_ack(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout, seat: &Sea
     let ahead = area.left_middle().left(arm + space.small);
     match state {
         AckState::NeverSent if is_row => sketch.cross(ahead, arm),
-        AckState::SentAt(_) if is_pill && is_row => sketch.chevron(ahead, arm, LEFTWARDS, Token::Green),
+        AckState::SentAt(_) if is_pill && is_row => {
+            sketch.chevron(ahead, arm, LEFTWARDS, Token::Green)
+        }
         _ => {}
     }
     area
 }
 
-/// Draws the messages that were pushed to a worker ahead of their turn. Returns whether there are any.
+/// Draws the messages that were pushed to a worker ahead of their turn. Returns whether there are
+/// any.
 fn draw_inbox(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout, seat: &Seat) -> bool {
     const LEAST_CAPACITY: usize = 6;
     const USUAL_CAPACITY: usize = 20;
@@ -276,37 +333,70 @@ fn draw_inbox(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout, seat: &S
     let room = seat.link.padded(space.small, space.tiny);
     let margin = LINE_HEIGHT * em;
     let has_words = is_row && room.h >= LOWEST_UNDER_WORDS * em + 2.0 * margin;
-    let shelf = room.padded(0.0, if has_words { margin } else { 0.0 }).flattened_to(HIGHEST_SHELF * em);
-    let longest = moment.system.stations.iter().map(|station| station.queue.len()).max().unwrap_or(0);
-    let usual = if moment.settings.batch_size > 1 { moment.settings.batch_size } else { moment.settings.prefetch };
-    let capacity = longest.max(if usual > 1 { usual.clamp(LEAST_CAPACITY, USUAL_CAPACITY) } else { USUAL_CAPACITY });
+    let shelf =
+        room.padded(0.0, if has_words { margin } else { 0.0 }).flattened_to(HIGHEST_SHELF * em);
+    let longest =
+        moment.system.stations.iter().map(|station| station.queue.len()).max().unwrap_or(0);
+    let usual = if moment.settings.batch_size > 1 {
+        moment.settings.batch_size
+    } else {
+        moment.settings.prefetch
+    };
+    let capacity = longest.max(if usual > 1 {
+        usual.clamp(LEAST_CAPACITY, USUAL_CAPACITY)
+    } else {
+        USUAL_CAPACITY
+    });
     let front = if is_row { Front::Right } else { Front::Left };
     Shelf::holding(capacity, shelf, front).fill(sketch, moment, inbox.len(), &mut inbox.iter());
     if has_words {
         let waiting = grouped(inbox.len() as i64) + " waiting";
         let above = shelf.top_part(margin).moved(0.0, -margin);
-        sketch.label(Text::soft(&format!("{waiting} at the consumer")).or(&waiting), Place::right_in(above));
+        sketch.label(
+            Text::soft(&format!("{waiting} at the consumer")).or(&waiting),
+            Place::right_in(above),
+        );
     }
     true
 }
 
-/// The trail of a redelivery: an arrow inside the pipe, from the outlet of the message's previous worker.
+/// The trail of a redelivery: an arrow inside the pipe, from the outlet of the message's previous
+/// worker.
 fn draw_way_back(sketch: &mut Sketch, queue: &QueueLayout, seat: &Seat, attempt: &Attempt) {
-    let Some(previous) = attempt.previous_worker.and_then(|worker| queue.seat(worker)) else { return };
+    let Some(previous) = attempt.previous_worker.and_then(|worker| queue.seat(worker)) else {
+        return;
+    };
     let gap = seat.ghost_radius + sketch.space.tiny;
     let way = previous.outlet.distance_to(seat.outlet);
-    let is_neighbour = way < 1.5 * if queue.arrangement == Arrangement::Rows { seat.link.h } else { seat.link.w };
+    let is_neighbour =
+        way < 1.5 * if queue.arrangement == Arrangement::Rows { seat.link.h } else { seat.link.w };
     if is_neighbour && way > 2.0 * gap + sketch.em {
         let from = previous.outlet.towards(seat.outlet, gap);
-        sketch.arrow(from, seat.outlet.towards(previous.outlet, gap), Style::line(letters::AGAIN, THICK));
+        sketch.arrow(
+            from,
+            seat.outlet.towards(previous.outlet, gap),
+            Style::line(letters::AGAIN, THICK),
+        );
         if way > 5.0 * gap && attempt.ending.is_some() {
             let halfway = previous.outlet.along(seat.outlet, 0.5);
-            letters::draw(sketch, halfway, LARGEST_GHOST * gap, Look::Solid(letters::AGAIN), attempt.request.id);
+            letters::draw(
+                sketch,
+                halfway,
+                LARGEST_GHOST * gap,
+                Look::Solid(letters::AGAIN),
+                attempt.request.id,
+            );
         }
     }
 }
 
-fn draw_flight(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout, seat: &Seat, attempt: &Attempt) {
+fn draw_flight(
+    sketch: &mut Sketch,
+    moment: Moment,
+    queue: &QueueLayout,
+    seat: &Seat,
+    attempt: &Attempt,
+) {
     let Some(come) = flight(moment, queue, attempt) else { return };
     let previous = attempt.previous_worker.and_then(|worker| queue.seat(worker));
     let mut corners = match previous {
@@ -320,5 +410,11 @@ fn draw_flight(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout, seat: &
     corners.extend([seat.outlet, seat.gear.middle()]);
     let place = pipe::middle_line(queue, &corners).point_at(come);
     let height = workers::envelope_height(seat, sketch.em).min(queue.run.h / 1.6);
-    letters::draw(sketch, place, height, letters::look(moment.settings, &attempt.request), attempt.request.id);
+    letters::draw(
+        sketch,
+        place,
+        height,
+        letters::look(moment.settings, &attempt.request),
+        attempt.request.id,
+    );
 }

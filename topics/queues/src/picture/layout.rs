@@ -1,5 +1,5 @@
-//! Where everything stands. With room enough, the pipe bends down and each worker has a row beside it. Otherwise the
-//! pipe turns back under itself, and the workers stand in columns below it.
+//! Where everything stands. With room enough, the pipe bends down and each worker has a row beside
+//! it. Otherwise the pipe turns back under itself, and the workers stand in columns below it.
 
 use super::{Extra, Moment};
 use crate::settings::{Ack, Overflow};
@@ -31,7 +31,8 @@ pub enum Panel {
 }
 
 impl Panel {
-    const ALL: [Panel; 6] = [Panel::Knee, Panel::Wait, Panel::Ledger, Panel::Backlog, Panel::Rates, Panel::Timeline];
+    const ALL: [Panel; 6] =
+        [Panel::Knee, Panel::Wait, Panel::Ledger, Panel::Backlog, Panel::Rates, Panel::Timeline];
 
     pub fn part(self) -> Extra {
         match self {
@@ -101,7 +102,8 @@ impl QueueLayout {
 pub struct Layout {
     pub queues: Vec<QueueLayout>,
     pub producer: Area,
-    /// The space between the producer and the pipe, for messages that a full queue does not let in. It may be empty.
+    /// The space between the producer and the pipe, for messages that a full queue does not let in.
+    /// It may be empty.
     pub doorstep: Area,
     pub note: Area,
     pub panels: Vec<(Panel, Area)>,
@@ -128,14 +130,17 @@ impl Layout {
 }
 
 impl Planner<'_> {
-    /// The number of workers of a queue. A new one counts bit by bit, so that the others glide aside.
+    /// The number of workers of a queue. A new one counts bit by bit, so that the others glide
+    /// aside.
     fn seat_count(&self) -> f32 {
         let added_at = self.moment.broker.records.workers.last().map_or(0, |log| log.added_at);
-        let settled = if added_at == 0 { 1.0 } else { ease(self.moment.progress(added_at, MAKING_ROOM)) };
+        let settled =
+            if added_at == 0 { 1.0 } else { ease(self.moment.progress(added_at, MAKING_ROOM)) };
         (self.moment.broker.workers_per_queue() as f32 - 1.0 + settled).max(1.0)
     }
 
-    /// The middle of a worker's seat, as a share of the space for all. A new worker comes in at the far end.
+    /// The middle of a worker's seat, as a share of the space for all. A new worker comes in at the
+    /// far end.
     fn seat_share(&self, nth: usize) -> f32 {
         (nth as f32 + 0.5).min(self.seat_count() - 0.5) / self.seat_count()
     }
@@ -151,7 +156,9 @@ impl Planner<'_> {
         let turns_away = settings.has_limit() && settings.overflow != Overflow::DropHead;
         let doorstep = Track::fixed(doorstep_width * em).only_if(turns_away);
         let gap = if turns_away { space.large } else { space.huge };
-        row.split_left(BEND * row.h).1.columns(gap, [Track::rest(), doorstep, Track::fixed(PRODUCER_WIDTH * em)])
+        row.split_left(BEND * row.h)
+            .1
+            .columns(gap, [Track::rest(), doorstep, Track::fixed(PRODUCER_WIDTH * em)])
     }
 
     /// A wide note needs only one line.
@@ -163,7 +170,8 @@ impl Planner<'_> {
     /// Whether a worker can hold more messages than the one that it processes.
     fn has_inboxes(&self) -> bool {
         let settings = self.moment.settings;
-        settings.batch_size > 1 || !settings.is_sqs() && (settings.prefetch != 1 || settings.ack == Ack::OnDelivery)
+        settings.batch_size > 1
+            || !settings.is_sqs() && (settings.prefetch != 1 || settings.ack == Ack::OnDelivery)
     }
 
     /// `None` if the rows would be too low.
@@ -179,18 +187,23 @@ impl Planner<'_> {
         let Sketch { em, space, .. } = *self.sketch;
         let stage = self.sketch.stage();
         let bore = (BORE_SHARE * stage.h).min(WIDEST_BORE * em).max(NARROWEST_BORE * em);
-        let [heading, top, rest] = stage.rows(space.tiny, [self.sketch.lines(1), Track::fixed(bore), Track::rest()]);
+        let [heading, top, rest] =
+            stage.rows(space.tiny, [self.sketch.lines(1), Track::fixed(bore), Track::rest()]);
         let [run, doorstep, producer] = self.pipe_row(top, DOORSTEP_WIDTH);
 
         let at_side = self.wanted.iter().copied().find(|panel| !panel.is_over_time());
-        let mut below = Vec::from_iter(self.wanted.iter().copied().filter(|panel| Some(*panel) != at_side).take(2));
+        let mut below = Vec::from_iter(
+            self.wanted.iter().copied().filter(|panel| Some(*panel) != at_side).take(2),
+        );
         let lowest_body = LOWEST_ROW * em * self.moment.broker.workers_per_queue() as f32;
         let note_column = stage.split_left(bore + space.large).1;
         let divided = |strip: Track| {
             let tracks = [self.note_row(note_column.w), Track::rest().at_least(lowest_body), strip];
             rest.split_top(space.medium).1.rows(space.medium, tracks)
         };
-        let charts = Track::content(LOWEST_PANEL * em, STRIP_SHARE * stage.h).optional().only_if(!below.is_empty());
+        let charts = Track::content(LOWEST_PANEL * em, STRIP_SHARE * stage.h)
+            .optional()
+            .only_if(!below.is_empty());
         let [mut note, mut body, mut strip] = divided(charts);
         if strip.is_empty() {
             below.clear();
@@ -222,7 +235,13 @@ impl Planner<'_> {
         };
         let mut panels = Vec::from_iter(at_side.map(|panel| (panel, side)));
         panels.extend(self.side_by_side(strip, &below));
-        Some(Layout { queues: vec![queue], producer, doorstep, note: note_column.in_row(note), panels })
+        Some(Layout {
+            queues: vec![queue],
+            producer,
+            doorstep,
+            note: note_column.in_row(note),
+            panels,
+        })
     }
 
     fn seats_in_rows(&self, area: Area, bore: f32) -> Vec<Seat> {
@@ -252,7 +271,11 @@ impl Planner<'_> {
     }
 
     fn side_by_side(&self, strip: Area, panels: &[Panel]) -> Vec<(Panel, Area)> {
-        panels.iter().copied().zip(strip.grid(panels.len(), 1, self.sketch.space.large).cells()).collect()
+        panels
+            .iter()
+            .copied()
+            .zip(strip.grid(panels.len(), 1, self.sketch.space.large).cells())
+            .collect()
     }
 
     fn columns(&self) -> Layout {
@@ -266,16 +289,27 @@ impl Planner<'_> {
         let count = self.moment.broker.queues.len();
         let note = self.note_row(stage.w);
         let [highest, _] = stage.rows(space.medium, [Track::rest(), note]);
-        let lowest = if self.shows_acks { LOWEST_BAND_WITH_ACKS } else { LOWEST_BAND } * em * count as f32;
-        let lowest_panel = if self.wanted.first() == Some(&Panel::Ledger) { LOWEST_LEDGER } else { LOWEST_PANEL };
-        let strip = Track::share(1.0).at_least(lowest_panel * em).optional().only_if(!self.wanted.is_empty());
+        let lowest =
+            if self.shows_acks { LOWEST_BAND_WITH_ACKS } else { LOWEST_BAND } * em * count as f32;
+        let lowest_panel =
+            if self.wanted.first() == Some(&Panel::Ledger) { LOWEST_LEDGER } else { LOWEST_PANEL };
+        let strip = Track::share(1.0)
+            .at_least(lowest_panel * em)
+            .optional()
+            .only_if(!self.wanted.is_empty());
         let machine = Track::share(1.2).at_least(lowest.min(highest.h));
         let [machine, note, strip] = stage.rows(space.medium, [machine, note, strip]);
 
-        let pipe_row = |index| self.pipe_row(self.band_rows(machine.row(index, count))[1], DOORSTEP_WIDTH);
-        let queue = |index| self.queue_in_columns(index, machine.row(index, count), pipe_row(index)[0]);
+        let pipe_row =
+            |index| self.pipe_row(self.band_rows(machine.row(index, count))[1], DOORSTEP_WIDTH);
+        let queue =
+            |index| self.queue_in_columns(index, machine.row(index, count), pipe_row(index)[0]);
         let [_, doorstep, producer] = pipe_row(0);
-        let room = if strip.is_empty() { 0 } else { ((strip.w / (NARROWEST_PANEL * em)) as usize).clamp(1, 2) };
+        let room = if strip.is_empty() {
+            0
+        } else {
+            ((strip.w / (NARROWEST_PANEL * em)) as usize).clamp(1, 2)
+        };
         let panels = self.side_by_side(strip, &self.wanted[..self.wanted.len().min(room)]);
         Layout { queues: (0..count).map(queue).collect(), producer, doorstep, note, panels }
     }
@@ -284,7 +318,10 @@ impl Planner<'_> {
     fn band_rows(&self, band: Area) -> [Area; 3] {
         const WIDEST_BORE: Em = Em(4.6);
         let pipe = Track::share(1.0).at_most(WIDEST_BORE * self.sketch.em);
-        band.rows(0.0, [self.sketch.lines(1), pipe, Track::share(if self.shows_acks { 3.0 } else { 1.8 })])
+        band.rows(
+            0.0,
+            [self.sketch.lines(1), pipe, Track::share(if self.shows_acks { 3.0 } else { 1.8 })],
+        )
     }
 
     fn queue_in_columns(&self, index: usize, band: Area, run: Area) -> QueueLayout {
@@ -295,12 +332,23 @@ impl Planner<'_> {
         let [heading, _, rest] = self.band_rows(band);
         let bypass = Track::fixed(BYPASS_WIDTH * em).only_if(self.moment.broker.queues.len() > 1);
         let tray = Track::fixed(TRAY_WIDTH * em).only_if(self.has_tray());
-        let [rest, tray, _] = rest.split_top(space.medium).1.columns(0.0, [Track::rest(), tray, bypass]);
-        let (lower_run, below) = rest.split_right(space.large).0.split_top(if self.shows_acks { run.h } else { 0.0 });
-        let seats = self.seats_in_columns(index, below.split_left(BEND * run.h).1, lower_run.middle().y, run.h);
+        let [rest, tray, _] =
+            rest.split_top(space.medium).1.columns(0.0, [Track::rest(), tray, bypass]);
+        let (lower_run, below) =
+            rest.split_right(space.large).0.split_top(if self.shows_acks { run.h } else { 0.0 });
+        let seats = self.seats_in_columns(
+            index,
+            below.split_left(BEND * run.h).1,
+            lower_run.middle().y,
+            run.h,
+        );
 
         let turn = lower_run.left_middle().right(run.h / 2.0);
-        let end = if self.shows_acks { lower_run.right_middle() } else { seats.last().map_or(turn, |it| it.outlet) };
+        let end = if self.shows_acks {
+            lower_run.right_middle()
+        } else {
+            seats.last().map_or(turn, |it| it.outlet)
+        };
         QueueLayout {
             index,
             arrangement: Arrangement::Columns,
@@ -309,11 +357,19 @@ impl Planner<'_> {
             run,
             route: vec![run.right_middle(), Point { x: turn.x, ..run.middle() }, turn, end],
             seats,
-            tray: self.has_tray().then_some(tray.split_top(tray.h / 5.0).1.top_part(HIGHEST_TRAY * em)),
+            tray: self
+                .has_tray()
+                .then_some(tray.split_top(tray.h / 5.0).1.top_part(HIGHEST_TRAY * em)),
         }
     }
 
-    pub fn seats_in_columns(&self, index: usize, area: Area, outlets_y: f32, bore: f32) -> Vec<Seat> {
+    pub fn seats_in_columns(
+        &self,
+        index: usize,
+        area: Area,
+        outlets_y: f32,
+        bore: f32,
+    ) -> Vec<Seat> {
         const LONGEST_LINK: Em = Em(5.0);
         /// A seat of this width has its label beside the gear.
         const WIDE_SEAT: Em = Em(10.5);
@@ -327,14 +383,16 @@ impl Planner<'_> {
             let gear;
             let label;
             if pitch >= WIDE_SEAT * em {
-                let size = place.h.min((pitch / 3.0).max(pitch - LABEL_WIDTH * em)).min(LARGEST_GEAR * em);
+                let size =
+                    place.h.min((pitch / 3.0).max(pitch - LABEL_WIDTH * em)).min(LARGEST_GEAR * em);
                 let both = place.top_part(size).narrowed_to(size + LABEL_WIDTH * em);
                 gear = both.left_part(size);
                 label = both.split_left(size + space.medium).1;
             } else {
                 let line = LINE_HEIGHT * em;
                 let words = (place.h / 3.0).min(2.0 * line).max(em + space.tiny);
-                let size = (place.h - words).min(pitch - space.medium).min(LARGEST_GEAR * em).max(0.0);
+                let size =
+                    (place.h - words).min(pitch - space.medium).min(LARGEST_GEAR * em).max(0.0);
                 gear = place.top_part(size).narrowed_to(size);
                 label = place.split_top(size).1.top_part(2.0 * line);
             }

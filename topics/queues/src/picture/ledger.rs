@@ -13,10 +13,14 @@ use sketch::{Area, Charge, Em, Look, Path, Place, Point, Sketch, Style, Text};
 /// How long the arrow from a worker to its new line stays in a busy run.
 const ARROW_STAYS: Micros = 700 * MS;
 
-/// The lines that have room, the oldest first. The two lines of the message in the note stay, even if they are old.
+/// The lines that have room, the oldest first. The two lines of the message in the note stay, even
+/// if they are old.
 fn shown(moment: Moment, room: usize) -> Vec<Entry> {
     let records = &moment.broker.records;
-    let noted = records.incident.filter(|incident| incident.is_fresh(moment.now)).map(|incident| incident.request.id);
+    let noted = records
+        .incident
+        .filter(|incident| incident.is_fresh(moment.now))
+        .map(|incident| incident.request.id);
     let is_pinned = |entry: &&Entry| Some(entry.request.id) == noted;
     let mut free = room.saturating_sub(records.ledger.iter().filter(is_pinned).count());
     let has_room = |entry: &&Entry| {
@@ -24,7 +28,8 @@ fn shown(moment: Moment, room: usize) -> Vec<Entry> {
         free -= usize::from(was_free && !is_pinned(entry));
         was_free || is_pinned(entry)
     };
-    let mut entries = Vec::from_iter(records.ledger.iter().rev().filter(has_room).take(room).copied());
+    let mut entries =
+        Vec::from_iter(records.ledger.iter().rev().filter(has_room).take(room).copied());
     entries.reverse();
     entries
 }
@@ -44,13 +49,16 @@ pub fn draw(sketch: &mut Sketch, moment: Moment, layout: &Layout, area: Area) ->
     let incident = moment.broker.records.incident;
     let mut noted = None;
     for (nth, (line, entry)) in lines.into_iter().zip(&entries).enumerate() {
-        let is_repeated_later = entries[nth + 1..].iter().any(|later| later.request.id == entry.request.id);
+        let is_repeated_later =
+            entries[nth + 1..].iter().any(|later| later.request.id == entry.request.id);
         draw_line(sketch, moment, line, entry, is_repeated_later);
-        let is_noted = incident.is_some_and(|it| it.request.id == entry.request.id && it.is_fresh(moment.now));
+        let is_noted =
+            incident.is_some_and(|it| it.request.id == entry.request.id && it.is_fresh(moment.now));
         if is_noted {
             noted = Some(line.right_middle());
         }
-        let is_new = nth + 1 == entries.len() && (moment.now < entry.at + ARROW_STAYS || entries.len() == 1);
+        let is_new =
+            nth + 1 == entries.len() && (moment.now < entry.at + ARROW_STAYS || entries.len() == 1);
         if is_noted || is_new {
             draw_arrow(sketch, layout, line, entry, is_repeated_later);
         }
@@ -58,8 +66,14 @@ pub fn draw(sketch: &mut Sketch, moment: Moment, layout: &Layout, area: Area) ->
     noted
 }
 
-/// Under each worker, a banknote for each of its latest charges. Returns the lower edge of the one that the note is about.
-pub fn draw_banknotes(sketch: &mut Sketch, moment: Moment, layout: &Layout, area: Area) -> Option<Point> {
+/// Under each worker, a banknote for each of its latest charges. Returns the lower edge of the one
+/// that the note is about.
+pub fn draw_banknotes(
+    sketch: &mut Sketch,
+    moment: Moment,
+    layout: &Layout,
+    area: Area,
+) -> Option<Point> {
     const MOST_NOTES: usize = 2;
     const ASPECT: f32 = 1.9;
     const ARROW: Em = Em(1.3);
@@ -72,16 +86,29 @@ pub fn draw_banknotes(sketch: &mut Sketch, moment: Moment, layout: &Layout, area
         let width = (ASPECT * row.h * count.max(1) as f32).min(seat.link.w - sketch.space.large);
         let room = Area::around(seat.gear.in_row(row).middle(), width, row.h)
             .moved_into(
-                seat.link.padded(if count > 1 { -sketch.space.medium } else { -(ARROW * sketch.em) }, 0.0).in_row(row),
+                seat.link
+                    .padded(
+                        if count > 1 { -sketch.space.medium } else { -(ARROW * sketch.em) },
+                        0.0,
+                    )
+                    .in_row(row),
             )
             .moved_into(sketch.stage());
         let place = |nth| room.column(nth, count.max(1)).padded(THICK, 0.0).fitted(ASPECT);
-        let is_down = moment.system.stations.get(seat.worker).is_some_and(|it| it.health == flow::Health::Down);
+        let is_down = moment
+            .system
+            .stations
+            .get(seat.worker)
+            .is_some_and(|it| it.health == flow::Health::Down);
         if count == 0 && !is_down {
             continue;
         }
         let from = if seat.has_label_beside() { seat.gear } else { seat.label }.bottom_middle();
-        sketch.arrow(from.down(THICK), Point { y: place(0).y - THICK, ..from }, Style::line(Token::Soft, THIN));
+        sketch.arrow(
+            from.down(THICK),
+            Point { y: place(0).y - THICK, ..from },
+            Style::line(Token::Soft, THIN),
+        );
         if count == 0 {
             draw_banknote(sketch, place(0), Look::Ghost(Token::Red), "no charge");
         }
@@ -91,8 +118,12 @@ pub fn draw_banknotes(sketch: &mut Sketch, moment: Moment, layout: &Layout, area
         for (nth, entry) in records.ledger.iter().rev().filter(is_own).take(count).enumerate() {
             let price = letters::price(&entry.request);
             match entry.ending {
-                Ending::Skipped => draw_banknote(sketch, place(nth), Look::Ghost(Token::Green), "no charge"),
-                Ending::ChargedAgain => draw_banknote(sketch, place(nth), Look::Solid(Token::Red), &price),
+                Ending::Skipped => {
+                    draw_banknote(sketch, place(nth), Look::Ghost(Token::Green), "no charge")
+                }
+                Ending::ChargedAgain => {
+                    draw_banknote(sketch, place(nth), Look::Solid(Token::Red), &price)
+                }
                 _ => draw_banknote(sketch, place(nth), Look::Tinted(Token::Green), &price),
             }
         }
@@ -101,17 +132,28 @@ pub fn draw_banknotes(sketch: &mut Sketch, moment: Moment, layout: &Layout, area
 }
 
 fn draw_banknote(sketch: &mut Sketch, area: Area, look: Look, amount: &str) {
-    let ink = if let Look::Tinted(colour) | Look::Ghost(colour) = look { colour } else { look.text() };
+    let ink =
+        if let Look::Tinted(colour) | Look::Ghost(colour) = look { colour } else { look.text() };
     sketch.card(area, THICK, look);
     if matches!(look, Look::Ghost(_)) {
-        return sketch.label(Text::new(amount).or("$0").small().ink(ink).optional(), Place::inside(area));
+        return sketch
+            .label(Text::new(amount).or("$0").small().ink(ink).optional(), Place::inside(area));
     }
     sketch.rect(area.inset(area.h / 10.0), area.h / 5.0, Style::line(ink, THIN));
     sketch.dots(vec![area.point(0.14, 0.5), area.point(0.86, 0.5)], area.h / 20.0, ink);
-    sketch.label(Text::name(amount).ink(ink).scaled(area.h / 2.5 / sketch.em).optional(), Place::inside(area));
+    sketch.label(
+        Text::name(amount).ink(ink).scaled(area.h / 2.5 / sketch.em).optional(),
+        Place::inside(area),
+    );
 }
 
-fn draw_line(sketch: &mut Sketch, moment: Moment, line: Area, entry: &Entry, is_repeated_later: bool) {
+fn draw_line(
+    sketch: &mut Sketch,
+    moment: Moment,
+    line: Area,
+    entry: &Entry,
+    is_repeated_later: bool,
+) {
     let skips = moment.settings.skips_duplicates;
     let look = match entry.ending {
         Ending::ChargedAgain => Charge::TWICE,
@@ -122,16 +164,22 @@ fn draw_line(sketch: &mut Sketch, moment: Moment, line: Area, entry: &Entry, is_
     let customer = letters::customer(&entry.request);
     let text = match entry.ending {
         Ending::Skipped => Text::new("id found: skipped").or("skipped"),
-        Ending::ChargedAgain => Text::new(&format!("charge {customer} again")).or(&(customer + " again")),
+        Ending::ChargedAgain => {
+            Text::new(&format!("charge {customer} again")).or(&(customer + " again"))
+        }
         _ if skips => Text::new(&format!("{customer}, id stored")).or(&customer),
         _ => Text::new(&format!("charge {customer}")).or(&customer),
     };
-    let amount = if entry.ending == Ending::Skipped { "$0".into() } else { letters::price(&entry.request) };
-    let longest_id = sketch.width_of(&Text::name(&moment.system.stats.total.sent.to_string()).small());
-    let charge = Charge { text, amount: &amount, look, indent: longest_id.max(sketch.em) + sketch.em / 2.0 };
+    let amount =
+        if entry.ending == Ending::Skipped { "$0".into() } else { letters::price(&entry.request) };
+    let longest_id =
+        sketch.width_of(&Text::name(&moment.system.stats.total.sent.to_string()).small());
+    let charge =
+        Charge { text, amount: &amount, look, indent: longest_id.max(sketch.em) + sketch.em / 2.0 };
     let ink = if look == Look::Plain { Token::Blue } else { charge.ink() };
     let indent = sketch.charge(line, charge);
-    sketch.label(Text::name(&entry.request.id.to_string()).small().ink(ink), Place::left_in(indent));
+    sketch
+        .label(Text::name(&entry.request.id.to_string()).small().ink(ink), Place::left_in(indent));
 }
 
 /// Leads from a worker to the line that it has written, if the ledger stands beside the workers.
@@ -157,6 +205,13 @@ fn draw_arrow(sketch: &mut Sketch, layout: &Layout, line: Area, entry: &Entry, i
     let first_bend = Point { y: level, ..last_bend };
     // The arrow runs between the two lines of the worker's label, if they leave a gap.
     let has_gap = seat.label.h >= HIGH_LABEL * em;
-    let start = if has_gap { seat.gear.right_middle().right(space.small) } else { first_bend.left(space.medium) };
-    sketch.arrow_along(&Path::rounded(&[start, first_bend, last_bend, tip], CARD_CORNER * em / 2.0), style);
+    let start = if has_gap {
+        seat.gear.right_middle().right(space.small)
+    } else {
+        first_bend.left(space.medium)
+    };
+    sketch.arrow_along(
+        &Path::rounded(&[start, first_bend, last_bend, tip], CARD_CORNER * em / 2.0),
+        style,
+    );
 }

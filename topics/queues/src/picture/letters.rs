@@ -22,7 +22,8 @@ const SMALLEST_DOT: f32 = 4.4;
 const MOST_ROWS: usize = 12;
 
 pub fn customer(request: &Request) -> String {
-    const NAMES: [&str; 12] = ["Ann", "Bob", "Cy", "Dan", "Eve", "Fay", "Gus", "Hal", "Ida", "Jo", "Kim", "Lea"];
+    const NAMES: [&str; 12] =
+        ["Ann", "Bob", "Cy", "Dan", "Eve", "Fay", "Gus", "Hal", "Ida", "Jo", "Kim", "Lea"];
     let user = usize::from(request.user);
     NAMES.get(user).map_or_else(|| format!("User {}", user + 1), |name| (*name).into())
 }
@@ -51,7 +52,11 @@ pub fn colour(settings: &Settings, request: &Request) -> Token {
 
 pub fn look(settings: &Settings, request: &Request) -> Look {
     let colour = colour(settings, request);
-    if is_redelivered(request) || request.is_urgent { Look::Solid(colour) } else { Look::Tinted(colour) }
+    if is_redelivered(request) || request.is_urgent {
+        Look::Solid(colour)
+    } else {
+        Look::Tinted(colour)
+    }
 }
 
 /// A long number keeps its last digits, which are enough to tell neighbours apart.
@@ -72,7 +77,12 @@ pub fn draw(sketch: &mut Sketch, at: Point, height: f32, look: Look, id: u32) ->
     let area = sketch.inside(Area::around(at, ASPECT * height, height));
     let ink = if let Look::Ghost(colour) = look { colour } else { look.text() };
     let scale = (height / 2.4 / sketch.em).min(LARGEST_NUMBER_SCALE);
-    let number = Text::name(&id.to_string()).or(&short_number(id)).ink(ink).scaled(scale).shrinking().optional();
+    let number = Text::name(&id.to_string())
+        .or(&short_number(id))
+        .ink(ink)
+        .scaled(scale)
+        .shrinking()
+        .optional();
     let is_high = height >= LOWEST_WITH_BOTH * sketch.em;
     let has_number = holds_number(sketch, height, id);
     if has_number && !is_high {
@@ -126,7 +136,10 @@ impl Shelf {
 
     /// The same shelf, with its columns spread so that `capacity` messages reach its far end.
     pub fn spread_for(self, capacity: usize) -> Shelf {
-        Shelf { step: self.area.w / capacity.max(1).next_multiple_of(self.rows.max(1)) as f32, ..self }
+        Shelf {
+            step: self.area.w / capacity.max(1).next_multiple_of(self.rows.max(1)) as f32,
+            ..self
+        }
     }
 
     pub fn envelope_height(&self) -> f32 {
@@ -155,8 +168,14 @@ impl Shelf {
         Point { x, ..self.area.row(nth % rows, rows).middle() }
     }
 
-    /// Draws `count` messages in a few shapes, without numbers. `colours` is read only as far as single ones are drawn.
-    pub fn fill_small(&self, sketch: &mut Sketch, count: usize, colours: &mut dyn Iterator<Item = Token>) {
+    /// Draws `count` messages in a few shapes, without numbers. `colours` is read only as far as
+    /// single ones are drawn.
+    pub fn fill_small(
+        &self,
+        sketch: &mut Sketch,
+        count: usize,
+        colours: &mut dyn Iterator<Item = Token>,
+    ) {
         if self.rows == 0 {
             const BAR_ALPHA: u8 = 190;
             let [front, end] = [0.0, count as f32].map(|count| self.x_after(count));
@@ -181,7 +200,9 @@ impl Shelf {
             for place in places {
                 let area = Area::around(place, ASPECT * height, height);
                 envelopes = envelopes.jump_to(area.top_left());
-                for (x, y) in [(0.0, 1.0), (1.0, 1.0), (1.0, 0.0), (0.0, 0.0), (0.5, 0.45), (1.0, 0.0)] {
+                for (x, y) in
+                    [(0.0, 1.0), (1.0, 1.0), (1.0, 0.0), (0.0, 0.0), (0.5, 0.45), (1.0, 0.0)]
+                {
                     envelopes = envelopes.line_to(area.point(x, y));
                 }
             }
@@ -190,13 +211,29 @@ impl Shelf {
     }
 
     /// Draws `count` messages, with their numbers if the cells are large enough.
-    pub fn fill(&self, sketch: &mut Sketch, moment: Moment, count: usize, all: &mut dyn Iterator<Item = &Request>) {
+    pub fn fill(
+        &self,
+        sketch: &mut Sketch,
+        moment: Moment,
+        count: usize,
+        all: &mut dyn Iterator<Item = &Request>,
+    ) {
         let settings = moment.settings;
         if !self.has_numbers(sketch, moment) {
-            return self.fill_small(sketch, count, &mut all.map(|request| colour(settings, request)));
+            return self.fill_small(
+                sketch,
+                count,
+                &mut all.map(|request| colour(settings, request)),
+            );
         }
         for (nth, request) in all.take(count).enumerate() {
-            draw(sketch, self.place(nth), self.envelope_height(), look(settings, request), request.id);
+            draw(
+                sketch,
+                self.place(nth),
+                self.envelope_height(),
+                look(settings, request),
+                request.id,
+            );
         }
     }
 }

@@ -1,5 +1,6 @@
-//! The picture: messages wait in a pipe, the queue keeps a ghost of each one that it hands to a worker, and the workers
-//! charge customers in a ledger. Panels show the past, and what theory expects.
+//! The picture: messages wait in a pipe, the queue keeps a ghost of each one that it hands to a
+//! worker, and the workers charge customers in a ledger. Panels show the past, and what theory
+//! expects.
 
 mod backlog;
 mod bars;
@@ -83,8 +84,14 @@ impl Drawing for Broker {
     fn scene(world: &World<Broker>, view: &View) -> Scene {
         let flow::Lane { topic: broker, system, .. } = world.first();
         let has_theory = !world.has_imported_arrivals();
-        let moment =
-            Moment { broker, settings: &broker.settings, system, now: system.now, has_theory, parts: view.parts };
+        let moment = Moment {
+            broker,
+            settings: &broker.settings,
+            system,
+            now: system.now,
+            has_theory,
+            parts: view.parts,
+        };
         let mut sketch = Sketch::new(view);
         let layout = Layout::new(&sketch, moment);
 
@@ -114,12 +121,16 @@ impl Drawing for Broker {
             }
         }
         // The note's line reaches only the first panel without crossing another.
-        let ledger_line = ledger_line.filter(|_| matches!(layout.panels.first(), Some((Panel::Ledger, _))));
+        let ledger_line =
+            ledger_line.filter(|_| matches!(layout.panels.first(), Some((Panel::Ledger, _))));
         let about_panel = panel_notes.into_iter().next();
         let recent = world.recent_action();
-        if let Some((text, target)) = recent.and_then(|it| notes::about_action(&sketch, moment, &layout, &it)) {
+        if let Some((text, target)) =
+            recent.and_then(|it| notes::about_action(&sketch, moment, &layout, &it))
+        {
             sketch.note(layout.note, text, target);
-        } else if let Some(note) = notes::choose(&sketch, moment, &layout, ledger_line, about_panel) {
+        } else if let Some(note) = notes::choose(&sketch, moment, &layout, ledger_line, about_panel)
+        {
             sketch.note(layout.note, Text::note(&note.words), note.target);
         }
         sketch.finish()

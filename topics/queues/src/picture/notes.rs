@@ -1,4 +1,5 @@
-//! Chooses the one note of the picture: a mishap if there has just been one, or else what the state of the queue shows.
+//! Chooses the one note of the picture: a mishap if there has just been one, or else what the state
+//! of the queue shows.
 
 use super::backlog::{self, Rates};
 use super::layout::{Arrangement, Layout, Panel, QueueLayout, Seat};
@@ -40,9 +41,9 @@ impl Targets<'_> {
     fn ghost(&self, seat: &Seat) -> Point {
         match self.queue.arrangement {
             Arrangement::Rows => seat.link.left_middle().right(self.sketch.space.small),
-            Arrangement::Columns => {
-                seat.outlet.left((seat.gear.w / 2.0 + self.sketch.space.small).max(seat.ghost_radius))
-            }
+            Arrangement::Columns => seat
+                .outlet
+                .left((seat.gear.w / 2.0 + self.sketch.space.small).max(seat.ghost_radius)),
         }
     }
 
@@ -94,7 +95,8 @@ pub fn choose(
     let targets = |index: usize| Targets { sketch, moment, queue: &layout.queues[index] };
     let incident = moment.broker.records.incident.filter(|incident| incident.is_fresh(moment.now));
     let first = targets(0);
-    let about = |incident: Incident| about_incident(&targets(incident.queue), incident, ledger_line);
+    let about =
+        |incident: Incident| about_incident(&targets(incident.queue), incident, ledger_line);
     incident
         .filter(|incident| incident.mishap.is_grave())
         .and_then(about)
@@ -119,43 +121,62 @@ pub fn about_action(
     if broker.records.incident.is_some_and(|incident| incident.at == recent.event.at) {
         return None;
     }
-    let worker = if *recent.action == Action::Add { broker.workers_of(0).last() } else { recent.station() };
+    let worker =
+        if *recent.action == Action::Add { broker.workers_of(0).last() } else { recent.station() };
     let queue = layout.queues.get(worker.map_or(0, |worker| broker.queue_of(worker)))?;
     let targets = Targets { sketch, moment, queue };
     let seat = worker.and_then(|worker| queue.seat(worker));
     Some((recent.note(), seat.map_or_else(|| targets.tail(), |seat| targets.worker(seat))))
 }
 
-fn about_incident(targets: &Targets, incident: Incident, ledger_line: Option<Point>) -> Option<Note> {
+fn about_incident(
+    targets: &Targets,
+    incident: Incident,
+    ledger_line: Option<Point>,
+) -> Option<Note> {
     let Incident { mishap, request, .. } = incident;
     let settings = targets.moment.settings;
     let id = request.id;
     let customer = letters::customer(&request);
     let letter = Place::letter(request.tag as usize);
-    let has_it_now = |seat: &&Seat| targets.moment.broker.unacked[seat.worker].front().is_some_and(|it| it.id == id);
+    let has_it_now = |seat: &&Seat| {
+        targets.moment.broker.unacked[seat.worker].front().is_some_and(|it| it.id == id)
+    };
     let seat = targets.queue.seat(request.tag as usize);
     let holder = targets.queue.seats.iter().find(has_it_now).or(seat);
     let worker = seat.map(|seat| targets.worker(seat));
     let ghost = holder.map(|seat| targets.ghost(seat));
     let charge = ledger_line.filter(|_| incident.queue == 0).or(worker);
     let (words, target) = match mishap {
-        Mishap::Refused => ("The queue is full, so it refuses new messages.".into(), Some(targets.mouth())),
-        Mishap::Dropped => {
-            ("The full queue drops its oldest message, and nobody is told.".into(), Some(targets.head()))
+        Mishap::Refused => {
+            ("The queue is full, so it refuses new messages.".into(), Some(targets.mouth()))
         }
-        Mishap::PushedOut => {
-            ("The full queue drops its oldest message, which becomes a dead letter.".into(), targets.tray())
-        }
+        Mishap::Dropped => (
+            "The full queue drops its oldest message, and nobody is told.".into(),
+            Some(targets.head()),
+        ),
+        Mishap::PushedOut => (
+            "The full queue drops its oldest message, which becomes a dead letter.".into(),
+            targets.tray(),
+        ),
         Mishap::OutOfDeliveries => {
             let times = count(settings.delivery_limit()?, "time");
-            (format!("Message {id} was delivered {times} without an ack, so it is dropped."), Some(targets.head()))
+            (
+                format!("Message {id} was delivered {times} without an ack, so it is dropped."),
+                Some(targets.head()),
+            )
         }
-        Mishap::LostInRestart => {
-            ("The waiting messages were not on disk, so the restart lost them.".into(), Some(targets.head()))
-        }
+        Mishap::LostInRestart => (
+            "The waiting messages were not on disk, so the restart lost them.".into(),
+            Some(targets.head()),
+        ),
         Mishap::LostAtWorker => {
             let outage = targets.moment.broker.records.workers.get(request.tag as usize)?.outage;
-            let fate = if outage.is_some_and(|outage| outage.from == incident.at) { "crashed" } else { "failed" };
+            let fate = if outage.is_some_and(|outage| outage.from == incident.at) {
+                "crashed"
+            } else {
+                "failed"
+            };
             let loss = if targets.moment.system.stats.total.sent == 1 {
                 format!("{customer} is never charged")
             } else {
@@ -163,26 +184,49 @@ fn about_incident(targets: &Targets, incident: Incident, ledger_line: Option<Poi
             };
             (format!("{loss}: consumer {letter} {fate} with the only copy."), charge)
         }
-        Mishap::Rejected => (format!("Consumer {letter} failed at message {id}, so the queue redelivers it."), worker),
-        Mishap::Disconnected => {
-            (format!("Consumer {letter} never acked message {id}, so the queue redelivers it."), ghost)
+        Mishap::Rejected => (
+            format!("Consumer {letter} failed at message {id}, so the queue redelivers it."),
+            worker,
+        ),
+        Mishap::Disconnected => (
+            format!("Consumer {letter} never acked message {id}, so the queue redelivers it."),
+            ghost,
+        ),
+        Mishap::TimedOut => {
+            (format!("The timeout of message {id} ran out, so the queue redelivers it."), ghost)
         }
-        Mishap::TimedOut => (format!("The timeout of message {id} ran out, so the queue redelivers it."), ghost),
         Mishap::Recovered => (
-            format!("The queue kept message {id}, so consumer {letter} could do it. {customer} has paid once."),
+            format!(
+                "The queue kept message {id}, so consumer {letter} could do it. {customer} has \
+                 paid once."
+            ),
             charge,
         ),
-        Mishap::Skipped => {
-            (format!("Consumer {letter} finds id {id} stored, and skips it. {customer} has paid once."), charge)
-        }
+        Mishap::Skipped => (
+            format!(
+                "Consumer {letter} finds id {id} stored, and skips it. {customer} has paid once."
+            ),
+            charge,
+        ),
         Mishap::ChargedTwice => {
             let when = if settings.is_sqs() { " in time" } else { "" };
             let how_often = if request.retries > 1 { "once more" } else { "twice" };
-            (format!("No ack came{when}, so message {id} went out again. {customer} has paid {how_often}."), charge)
+            (
+                format!(
+                    "No ack came{when}, so message {id} went out again. {customer} has paid \
+                     {how_often}."
+                ),
+                charge,
+            )
         }
         Mishap::DeadLetter => {
             let times = count(settings.max_deliveries, "time");
-            (format!("Message {id} was delivered {times} without an ack, so it is a dead letter."), targets.tray())
+            (
+                format!(
+                    "Message {id} was delivered {times} without an ack, so it is a dead letter."
+                ),
+                targets.tray(),
+            )
         }
     };
     Some(Note { words, target: target? })
@@ -190,7 +234,8 @@ fn about_incident(targets: &Targets, incident: Incident, ledger_line: Option<Poi
 
 fn about_back_pressure(targets: &Targets) -> Option<Note> {
     let words = "Back-pressure: the queue is full, so the producer has to wait.";
-    (!targets.moment.broker.blocked.is_empty()).then(|| Note { words: words.into(), target: targets.mouth() })
+    (!targets.moment.broker.blocked.is_empty())
+        .then(|| Note { words: words.into(), target: targets.mouth() })
 }
 
 /// One worker is idle while messages wait at another.
@@ -199,22 +244,32 @@ fn about_hoarding(targets: &Targets) -> Option<Note> {
     let station = |seat: &Seat| &targets.moment.system.stations[seat.worker];
     let seats = &targets.queue.seats;
     let hoarder = seats.iter().find(|seat| station(seat).queue.len() >= HOARD)?;
-    let idle = seats.iter().find(|seat| station(seat).load() == 0 && station(seat).health == Health::Up)?;
+    let idle = seats
+        .iter()
+        .find(|seat| station(seat).load() == 0 && station(seat).health == Health::Up)?;
     let waiting = grouped(station(hoarder).queue.len() as i64);
     let busy = Place::letter(hoarder.worker);
-    let words =
-        format!("Consumer {} is idle, while {waiting} messages wait at consumer {busy}.", Place::letter(idle.worker));
+    let words = format!(
+        "Consumer {} is idle, while {waiting} messages wait at consumer {busy}.",
+        Place::letter(idle.worker)
+    );
     Some(Note { words, target: targets.worker(idle) })
 }
 
 /// SQS keeps a crashed worker's message hidden.
 fn about_crash(targets: &Targets, charge: Option<Point>) -> Option<Note> {
     let Moment { broker, system, .. } = targets.moment;
-    let mut down = targets.queue.seats.iter().filter(|seat| system.stations[seat.worker].health == Health::Down);
-    let (seat, (_, request)) = down.find_map(|seat| Some((seat, broker.kept_for(seat.worker).next()?)))?;
+    let mut down = targets
+        .queue
+        .seats
+        .iter()
+        .filter(|seat| system.stations[seat.worker].health == Health::Down);
+    let (seat, (_, request)) =
+        down.find_map(|seat| Some((seat, broker.kept_for(seat.worker).next()?)))?;
     let message = broker.queues[broker.queue_of(seat.worker)].messages.get(request.id as usize)?;
     let state = if message.is_processed { "Charged, but no ack" } else { "No charge yet" };
-    let words = format!("{state}: the queue hides message\u{a0}{} until the timeout ends.", request.id);
+    let words =
+        format!("{state}: the queue hides message\u{a0}{} until the timeout ends.", request.id);
     let target = charge.filter(|_| targets.moment.is_close_up()).unwrap_or(targets.ghost(seat));
     targets.queue.shows_acks.then_some(Note { words, target })
 }
@@ -226,29 +281,48 @@ fn about_backlog(targets: &Targets, is_asked_for: bool) -> Option<Note> {
         return None;
     }
     let rates = Rates::of(moment);
-    let [arriving, capacity, spare] = [rates.arriving, rates.capacity, rates.spare().abs()].map(quantity);
+    let [arriving, capacity, spare] =
+        [rates.arriving, rates.capacity, rates.spare().abs()].map(quantity);
     let words = match (backlog::draining(moment), moment.broker.measured_drain()) {
-        (Some((drain, takes)), Some(took)) if drain.ended.is_some_and(|at| moment.now < at + DRAINED_NOTE_STAYS) => {
+        (Some((drain, takes)), Some(took))
+            if drain.ended.is_some_and(|at| moment.now < at + DRAINED_NOTE_STAYS) =>
+        {
             let peak = grouped(drain.peak as i64);
             let [takes, took] = [takes, took].map(|seconds| fixed(seconds, 0));
             match moment.shows(Extra::Drain) {
                 true => format!(
-                    "The backlog took {took} s to drain. By theory: {peak}\u{a0}÷\u{a0}{spare}\u{a0}=\u{a0}{takes}\u{a0}s."
+                    "The backlog took {took} s to drain. By theory: \
+                     {peak}\u{a0}÷\u{a0}{spare}\u{a0}=\u{a0}{takes}\u{a0}s."
                 ),
-                false => format!("The consumers have caught up: a backlog of {peak} is gone after {took} s."),
+                false => format!(
+                    "The consumers have caught up: a backlog of {peak} is gone after {took} s."
+                ),
             }
         }
         _ if waiting == 0 => return None,
-        _ if moment.settings.is_fifo() && moment.settings.users < moment.broker.workers_per_queue() => {
+        _ if moment.settings.is_fifo()
+            && moment.settings.users < moment.broker.workers_per_queue() =>
+        {
             "Each customer has only one message out at a time, so consumers stay idle.".into()
         }
         _ if rates.spare() < 0.0 => {
-            format!("The backlog grows by {spare} a second: {arriving}\u{a0}arrive, and {capacity} can leave.")
+            format!(
+                "The backlog grows by {spare} a second: {arriving}\u{a0}arrive, and {capacity} \
+                 can leave."
+            )
         }
-        _ if rates.spare() == 0.0 => "The consumers have no spare capacity, so nothing shortens the backlog.".into(),
-        _ if !backlog::is_draining(moment) => "The queue holds the messages that the consumers cannot take yet.".into(),
-        _ if rates.arriving == 0.0 => format!("Nothing more arrives, so the backlog shrinks by {spare} a second."),
-        _ => format!("The backlog shrinks by {spare} a second: {arriving} arrive, and {capacity} can leave."),
+        _ if rates.spare() == 0.0 => {
+            "The consumers have no spare capacity, so nothing shortens the backlog.".into()
+        }
+        _ if !backlog::is_draining(moment) => {
+            "The queue holds the messages that the consumers cannot take yet.".into()
+        }
+        _ if rates.arriving == 0.0 => {
+            format!("Nothing more arrives, so the backlog shrinks by {spare} a second.")
+        }
+        _ => format!(
+            "The backlog shrinks by {spare} a second: {arriving} arrive, and {capacity} can leave."
+        ),
     };
     Some(Note { words, target: targets.tail() })
 }

@@ -18,11 +18,13 @@ use sketch::{Area, Em, Key, Look, Path, Place, Point, Sketch, Style, Text, Track
 const SLIDING_IN: Micros = 260 * MS;
 const MOVING_UP: Micros = 140 * MS;
 const FALLING_OUT: Micros = 500 * MS;
-/// The messages keep the size that the longest line of this many ticks needed, so that they do not flicker.
+/// The messages keep the size that the longest line of this many ticks needed, so that they do not
+/// flicker.
 const SIZE_HELD_TICKS: usize = 100;
 
-/// How many messages fill the pipe once they are too many for their numbers. The scales are far apart, so that a
-/// longer line is longer in the picture, and a change of scale cannot be overlooked.
+/// How many messages fill the pipe once they are too many for their numbers. The scales are far
+/// apart, so that a longer line is longer in the picture, and a change of scale cannot be
+/// overlooked.
 const SCALES: [usize; 7] = [30, 100, 500, 2_500, 10_000, 50_000, 250_000];
 
 // How a close-up shows the waiting messages.
@@ -47,13 +49,16 @@ pub fn state(broker: &Broker, index: usize, counts_unacked: bool) -> String {
     let waiting = broker.queues[index].ready.len() as i64;
     let kept: usize = broker.workers_of(index).map(|worker| broker.count_kept_for(worker)).sum();
     match waiting {
-        _ if counts_unacked && kept > 0 => format!("{} waiting, {} unacked", grouped(waiting), grouped(kept as i64)),
+        _ if counts_unacked && kept > 0 => {
+            format!("{} waiting, {} unacked", grouped(waiting), grouped(kept as i64))
+        }
         0 => "empty".into(),
         _ => grouped(waiting) + " waiting",
     }
 }
 
-/// How long the oldest message has been in the queue. Urgent and normal messages are each in the order of their age.
+/// How long the oldest message has been in the queue. Urgent and normal messages are each in the
+/// order of their age.
 fn oldest_age(moment: Moment, index: usize) -> Option<Micros> {
     let ready = &moment.broker.queues[index].ready;
     let first_normal = ready.get(ready.partition_point(|request| request.is_urgent));
@@ -66,7 +71,11 @@ pub fn middle_line(queue: &QueueLayout, corners: &[Point]) -> Path {
 }
 
 pub fn draw(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
-    sketch.hit_area(queue.run, flow::Place::Gate(queue.index).subject(), &name(moment.broker, queue.index));
+    sketch.hit_area(
+        queue.run,
+        flow::Place::Gate(queue.index).subject(),
+        &name(moment.broker, queue.index),
+    );
     draw_walls(sketch, moment, queue);
     draw_heading(sketch, moment, queue);
     draw_line(sketch, moment, queue);
@@ -81,27 +90,36 @@ fn draw_walls(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
     let depth = (bore / 4.0).min(sketch.em);
     let upright = |at: Point| Area::around(at, depth, bore + THIN);
     let end = queue.route.last().copied().unwrap_or_default();
-    let far_opening = if moment.is_close_up() || queue.arrangement == Arrangement::Columns && !queue.shows_acks {
-        // Without ghosts to hold, the pipe ends at its head, and a wire leads on to the workers.
-        let head = queue.run.left_middle().left(depth / 2.0);
-        sketch.wire(&Path::rounded(&queue.route, CARD_CORNER * sketch.em));
-        sketch.rect(
-            upright(head).union(upright(queue.mouth())).padded(depth / 2.0, 0.0),
-            0.0,
-            Style::filled(Token::Wash).outlined(WIRE, THIN),
-        );
-        upright(head)
-    } else {
-        draw_bent_pipe(sketch, queue, bore);
-        if queue.arrangement == Arrangement::Rows { Area::around(end, bore + THIN, depth) } else { upright(end) }
-    };
+    let far_opening =
+        if moment.is_close_up() || queue.arrangement == Arrangement::Columns && !queue.shows_acks {
+            // Without ghosts to hold, the pipe ends at its head, and a wire leads on to the
+            // workers.
+            let head = queue.run.left_middle().left(depth / 2.0);
+            sketch.wire(&Path::rounded(&queue.route, CARD_CORNER * sketch.em));
+            sketch.rect(
+                upright(head).union(upright(queue.mouth())).padded(depth / 2.0, 0.0),
+                0.0,
+                Style::filled(Token::Wash).outlined(WIRE, THIN),
+            );
+            upright(head)
+        } else {
+            draw_bent_pipe(sketch, queue, bore);
+            if queue.arrangement == Arrangement::Rows {
+                Area::around(end, bore + THIN, depth)
+            } else {
+                upright(end)
+            }
+        };
     for opening in [upright(queue.mouth()), far_opening] {
-        sketch.path(&Path::default().arc(opening, 0.0, 1.0).close(), Style::filled(Token::Card).outlined(WIRE, THIN));
+        sketch.path(
+            &Path::default().arc(opening, 0.0, 1.0).close(),
+            Style::filled(Token::Card).outlined(WIRE, THIN),
+        );
     }
 }
 
-/// A wide stroke counts as reaching half its width beyond its end, which may be outside the picture. So the last piece
-/// of the pipe is a rectangle.
+/// A wide stroke counts as reaching half its width beyond its end, which may be outside the
+/// picture. So the last piece of the pipe is a rectangle.
 fn draw_bent_pipe(sketch: &mut Sketch, queue: &QueueLayout, bore: f32) {
     let [ref earlier @ .., bend, end] = queue.route[..] else { return };
     let length = bore / 2.0;
@@ -154,7 +172,8 @@ fn draw_heading(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
     sketch.legend(queue.heading, facts.into_iter().map(Key::words).collect());
 }
 
-/// Where the waiting messages stand. In a long line, only the first few are large enough for their numbers.
+/// Where the waiting messages stand. In a long line, only the first few are large enough for their
+/// numbers.
 struct Line {
     front: Shelf,
     front_count: usize,
@@ -175,12 +194,20 @@ impl Line {
         let is_high = inside.h >= LOWEST_WITH_CAPTIONS * em;
         let (above_words, _) = inside.split_bottom(CAPTION_HEIGHT * em);
         let captioned = Shelf::holding(capacity, above_words, Front::Left);
-        let whole =
-            |front, has_captions| Line { front, front_count: capacity, rest: None, has_captions, has_ruler: false };
+        let whole = |front, has_captions| Line {
+            front,
+            front_count: capacity,
+            rest: None,
+            has_captions,
+            has_ruler: false,
+        };
         if moment.is_close_up() && capacity > MOST_NUMBERED {
-            let places = if moment.settings.has_limit() { capacity } else { letters::round_up(capacity) };
+            let places =
+                if moment.settings.has_limit() { capacity } else { letters::round_up(capacity) };
             let shelf = match places <= MOST_IN_TWO_ROWS {
-                true => inside.flattened_to(2.0 * (inside.w - HAIRLINE) / CELL_ASPECT / places.div_ceil(2) as f32),
+                true => inside.flattened_to(
+                    2.0 * (inside.w - HAIRLINE) / CELL_ASPECT / places.div_ceil(2) as f32,
+                ),
                 false => inside,
             };
             let rest = Shelf::holding(places, shelf, Front::Left);
@@ -190,21 +217,30 @@ impl Line {
         if is_high && captioned.rows == 1 && customers_matter {
             let with_prices = (captioned.area.w / (PRICED_WIDTH * em)) as usize;
             let needs_spreading = capacity <= with_prices && captioned.step < PRICED_WIDTH * em;
-            return whole(if needs_spreading { captioned.spread_for(with_prices) } else { captioned }, true);
+            return whole(
+                if needs_spreading { captioned.spread_for(with_prices) } else { captioned },
+                true,
+            );
         }
-        // With smaller envelopes, a single row holds more. A queue with a limit is exactly as long as its limit.
-        let exact_share = ((inside.w - HAIRLINE) / (CELL_ASPECT * inside.h * capacity as f32)).min(1.0);
+        // With smaller envelopes, a single row holds more. A queue with a limit is exactly as long
+        // as its limit.
+        let exact_share =
+            ((inside.w - HAIRLINE) / (CELL_ASPECT * inside.h * capacity as f32)).min(1.0);
         let shares = if moment.settings.has_limit() { [exact_share; 4] } else { ROW_SHARES };
-        let row = |share| Shelf::holding(capacity, inside.flattened_to(inside.h * share), Front::Left);
+        let row =
+            |share| Shelf::holding(capacity, inside.flattened_to(inside.h * share), Front::Left);
         let single_rows = shares.into_iter().map(row).filter(|shelf| shelf.rows == 1);
-        if let Some(shelf) = single_rows.chain([row(1.0)]).find(|shelf| shelf.has_numbers(sketch, moment)) {
+        if let Some(shelf) =
+            single_rows.chain([row(1.0)]).find(|shelf| shelf.has_numbers(sketch, moment))
+        {
             return whole(shelf, false);
         }
         let front_count = if queue.arrangement == Arrangement::Rows { 2 } else { 1 };
         let area = if is_high { above_words } else { inside };
         let height = if is_high { ROW_SHARES[1] * area.h } else { area.h };
         let (front, rest) = area.split_left(front_count as f32 * CELL_ASPECT * height + HAIRLINE);
-        let scale = SCALES.into_iter().find(|scale| *scale >= capacity && !moment.settings.has_limit());
+        let scale =
+            SCALES.into_iter().find(|scale| *scale >= capacity && !moment.settings.has_limit());
         let behind = scale.unwrap_or(capacity).saturating_sub(front_count);
         Line {
             front: Shelf::holding(front_count, front.flattened_to(height), Front::Left),
@@ -221,7 +257,8 @@ impl Line {
         if settings.has_limit() {
             return settings.queue_limit.max(waiting);
         }
-        let levels = system.stats.ticks.from(system.stats.ticks.len().saturating_sub(SIZE_HELD_TICKS));
+        let levels =
+            system.stats.ticks.from(system.stats.ticks.len().saturating_sub(SIZE_HELD_TICKS));
         let longest = levels.map(|tick| tick.level as usize / 100).max().unwrap_or(0);
         let in_each_queue = longest.saturating_sub(system.queued()) / broker.queues.len();
         if moment.is_close_up() && in_each_queue <= MOST_NUMBERED {
@@ -245,7 +282,8 @@ pub fn top_of_tail(sketch: &Sketch, moment: Moment, queue: &QueueLayout) -> Poin
     let Some(last) = moment.broker.queues[queue.index].ready.len().checked_sub(1) else {
         return queue.run.top_middle();
     };
-    Point { y: line.front.place(0).y, ..line.front.place(last) }.up(line.front.envelope_height() / 2.0)
+    Point { y: line.front.place(0).y, ..line.front.place(last) }
+        .up(line.front.envelope_height() / 2.0)
 }
 
 /// The lower edge of the pipe, under the last message that waits.
@@ -265,10 +303,16 @@ fn draw_line(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
     }
     if settings.has_limit() {
         const FULL_BAR_WIDTH: f32 = 4.0;
-        let bar = Area { x: line.end_of(settings.queue_limit) + FULL_BAR_WIDTH / 2.0, ..queue.run.inset(THIN) };
+        let bar = Area {
+            x: line.end_of(settings.queue_limit) + FULL_BAR_WIDTH / 2.0,
+            ..queue.run.inset(THIN)
+        };
         let is_full = broker.is_full(&broker.queues[queue.index]);
-        let style =
-            if is_full { Style::line(Token::Red, FULL_BAR_WIDTH) } else { Style::line(Token::Soft, THIN).dashed() };
+        let style = if is_full {
+            Style::line(Token::Red, FULL_BAR_WIDTH)
+        } else {
+            Style::line(Token::Soft, THIN).dashed()
+        };
         sketch.line(bar.top_left(), bar.bottom_left(), style);
     }
     let height = line.front.envelope_height();
@@ -283,14 +327,18 @@ fn draw_line(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout) {
         letters::draw(sketch, at, height, letters::look(settings, request), request.id);
         if line.has_captions {
             let customer = letters::customer(request);
-            let caption = Text::soft(&format!("{customer} {}", letters::price(request))).or(&customer).optional();
-            let under = Point { y: line.front.area.bottom(), ..at }.down(CAPTION_HEIGHT * sketch.em / 2.0);
+            let caption = Text::soft(&format!("{customer} {}", letters::price(request)))
+                .or(&customer)
+                .optional();
+            let under =
+                Point { y: line.front.area.bottom(), ..at }.down(CAPTION_HEIGHT * sketch.em / 2.0);
             sketch.label(caption, Place::at(under).within(line.front.step - sketch.space.small));
         }
     }
     if let Some(rest) = line.rest {
         let behind = ready.len().saturating_sub(line.front_count);
-        let mut colours = ready.iter().skip(line.front_count).map(|request| letters::colour(settings, request));
+        let mut colours =
+            ready.iter().skip(line.front_count).map(|request| letters::colour(settings, request));
         rest.fill_small(sketch, behind, &mut colours);
         if line.has_ruler && behind > 0 {
             draw_ruler(sketch, &line, &rest);
@@ -303,12 +351,23 @@ fn sliding_x(moment: Moment, queue: &QueueLayout, shelf: &Shelf, x: f32, request
     if letters::is_redelivered(request) {
         return x;
     }
-    let far_end =
-        if moment.settings.has_limit() { shelf.end_of(moment.settings.queue_limit) } else { shelf.area.right() };
+    let far_end = if moment.settings.has_limit() {
+        shelf.end_of(moment.settings.queue_limit)
+    } else {
+        shelf.area.right()
+    };
     let entrance = (far_end - shelf.step / 2.0).max(x);
     let advanced_at = moment.broker.queues[queue.index].advanced_at;
-    let behind = if advanced_at > request.born { 1.0 - ease(moment.progress(advanced_at, MOVING_UP)) } else { 0.0 };
-    lerp(entrance, (x + behind * shelf.step).min(entrance), ease(moment.progress(request.born, SLIDING_IN)))
+    let behind = if advanced_at > request.born {
+        1.0 - ease(moment.progress(advanced_at, MOVING_UP))
+    } else {
+        0.0
+    };
+    lerp(
+        entrance,
+        (x + behind * shelf.step).min(entrance),
+        ease(moment.progress(request.born, SLIDING_IN)),
+    )
 }
 
 /// Marks round numbers of messages along the pipe.
@@ -321,7 +380,10 @@ fn draw_ruler(sketch: &mut Sketch, line: &Line, rest: &Shelf) {
         let top = Point::new(rest.x_after((number - line.front_count) as f32), rest.area.bottom());
         let bottom = top.down(LINE_HEIGHT * sketch.em);
         sketch.line(top, bottom, Style::line(WIRE, HAIRLINE));
-        sketch.label(Text::soft(&grouped(number as i64)).optional(), Place::left_of(top.along(bottom, 0.5)));
+        sketch.label(
+            Text::soft(&grouped(number as i64)).optional(),
+            Place::left_of(top.along(bottom, 0.5)),
+        );
     }
 }
 
@@ -362,7 +424,11 @@ fn draw_dead_letters(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout, a
         let envelope = letters::draw(sketch, top, height, Look::Solid(Token::Red), latest.id);
         if moment.is_close_up() {
             let fall = Point { y: queue.run.bottom(), x: envelope.middle().x };
-            sketch.arrow(fall, Point { y: envelope.y - THIN, ..fall }, Style::line(Token::Red, THIN).dashed());
+            sketch.arrow(
+                fall,
+                Point { y: envelope.y - THIN, ..fall },
+                Style::line(Token::Red, THIN).dashed(),
+            );
         }
         sketch.handle(envelope, "Resend this dead letter", &Action::Redrive);
         let cells = crosses.split_left(sketch.space.medium).1.grid(MOST_CROSSES, 1, 0.0).cells();
@@ -370,10 +436,12 @@ fn draw_dead_letters(sketch: &mut Sketch, moment: Moment, queue: &QueueLayout, a
             sketch.cross(cell.in_row(envelope).middle(), cell.w / 4.0);
         }
     }
-    let counted = if dead.is_empty() { "Dead letters".into() } else { count(dead.len(), "dead letter") };
+    let counted =
+        if dead.is_empty() { "Dead letters".into() } else { count(dead.len(), "dead letter") };
     let text = Text::name(&counted).or(&(grouped(dead.len() as i64) + " dead")).small();
     if moment.is_close_up() {
-        let beside = name.split_left(top.x + sketch.space.medium - name.x).1.moved(0.0, sketch.em / 2.0);
+        let beside =
+            name.split_left(top.x + sketch.space.medium - name.x).1.moved(0.0, sketch.em / 2.0);
         return sketch.label(text, Place::starting_at(beside.left_middle()));
     }
     sketch.label(text, Place::right_in(name));

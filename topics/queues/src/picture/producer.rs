@@ -18,7 +18,8 @@ pub fn draw(sketch: &mut Sketch, moment: Moment, layout: &Layout) {
     let Sketch { em, space, .. } = *sketch;
     let area = layout.producer;
     let colour = if moment.broker.blocked.is_empty() { Token::Soft } else { Token::Orange };
-    let [person, name] = area.rows(space.tiny, [Track::rest().at_most(LARGEST_PERSON * em), Track::fixed(em)]);
+    let [person, name] =
+        area.rows(space.tiny, [Track::rest().at_most(LARGEST_PERSON * em), Track::fixed(em)]);
     let person = person.fitted(1.0);
     sketch.hit_area(area, flow::Place::Clients.subject(), "Producer");
     sketch.person(person.middle(), person.h, colour);
@@ -30,7 +31,10 @@ pub fn draw(sketch: &mut Sketch, moment: Moment, layout: &Layout) {
         let tip = queue.mouth().right(if moment.is_close_up() { em - THIN } else { space.medium });
         if queue.index > 0 {
             let start = area.bottom_middle().down(space.small);
-            sketch.arrow_along(&Path::rounded(&[start, Point { x: start.x, ..tip }, tip], em), Style::line(WIRE, THIN));
+            sketch.arrow_along(
+                &Path::rounded(&[start, Point { x: start.x, ..tip }, tip], em),
+                Style::line(WIRE, THIN),
+            );
         } else if !has_heap {
             sketch.arrow(area.left_middle().right(em / 2.0), tip, Style::line(WIRE, THIN));
         }
@@ -65,7 +69,14 @@ fn draw_doorstep(sketch: &mut Sketch, moment: Moment, area: Area) {
     if let Some((at, request)) = moment.broker.queues[0].refused.latest
         && moment.now < at + BOUNCING
     {
-        let place = heap.left_middle().along(shelf.place(count - 1), ease(moment.progress(at, BOUNCING)));
-        letters::draw(sketch, place, heap.h.min(ICON * sketch.em), Look::Solid(Token::Red), request.id);
+        let place =
+            heap.left_middle().along(shelf.place(count - 1), ease(moment.progress(at, BOUNCING)));
+        letters::draw(
+            sketch,
+            place,
+            heap.h.min(ICON * sketch.em),
+            Look::Solid(Token::Red),
+            request.id,
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! The last seconds of each worker: when each message was sent, when it was worked on, and how that ended.
+//! The last seconds of each worker: when each message was sent, when it was worked on, and how that
+//! ended.
 
 use super::Moment;
 use super::letters;
@@ -7,7 +8,10 @@ use crate::settings::Ack;
 use draw::scene::Token;
 use sim::{Micros, SECOND};
 use sketch::sizes::{CELL_CORNER, DOT_RADIUS, HAIRLINE, THIN};
-use sketch::{Area, Em, FAULT_SHADE, Look, Path, Place, Point, Sketch, Style, Text, TimeScale, Track, WIRE, faded};
+use sketch::{
+    Area, Em, FAULT_SHADE, Look, Path, Place, Point, Sketch, Style, Text, TimeScale, Track, WIRE,
+    faded,
+};
 
 /// About this many service times are shown, unless they are very long.
 const JOBS_SHOWN: Micros = 16;
@@ -21,14 +25,24 @@ pub fn draw(sketch: &mut Sketch, moment: Moment, area: Area) {
     // Above each worker's lane is an empty one, for the lines that lead to its jobs.
     let mut lanes = vec![(Text::soft("sent"), Track::fixed(sketch.em))];
     for worker in broker.workers_of(0) {
-        let name = Text::soft(&moment.system.station_name(worker)).or(&flow::Place::letter(worker).to_string());
+        let name = Text::soft(&moment.system.station_name(worker))
+            .or(&flow::Place::letter(worker).to_string());
         let jobs = Track::share(1.6).at_least(sketch.em).at_most(HIGHEST_BAR * sketch.em);
         lanes.extend([(Text::new(""), Track::share(1.0)), (name, jobs)]);
     }
-    let lanes = sketch.lanes(area.split_right(sketch.em).0, now.saturating_sub(length), now.max(length), lanes);
+    let lanes = sketch.lanes(
+        area.split_right(sketch.em).0,
+        now.saturating_sub(length),
+        now.max(length),
+        lanes,
+    );
     let scale = lanes.scale;
     let arrivals = lanes.row(0);
-    sketch.line(arrivals.left_middle(), arrivals.right_middle(), Style::line(Token::Line, HAIRLINE));
+    sketch.line(
+        arrivals.left_middle(),
+        arrivals.right_middle(),
+        Style::line(Token::Line, HAIRLINE),
+    );
 
     let mut sent = Vec::new();
     let mut waits = Path::default();
@@ -45,24 +59,44 @@ pub fn draw(sketch: &mut Sketch, moment: Moment, area: Area) {
             }
             draw_timeout(sketch, moment, scale, row, attempt);
         }
-        if let Some(outage) = log.outage.filter(|outage| outage.until.is_none_or(|until| until > scale.from)) {
+        if let Some(outage) =
+            log.outage.filter(|outage| outage.until.is_none_or(|until| until > scale.from))
+        {
             let down = scale.during(outage.from, outage.until.unwrap_or(now), row);
             sketch.rect(down, 0.0, Style::filled(FAULT_SHADE));
             sketch.cross(down.left_middle(), row.h / 4.0);
-            sketch.label(Text::soft("down").ink(Token::Red).optional(), Place::inside(down.padded(row.h / 2.0, 0.0)));
+            sketch.label(
+                Text::soft("down").ink(Token::Red).optional(),
+                Place::inside(down.padded(row.h / 2.0, 0.0)),
+            );
         }
     }
-    let waiting = broker.queues[0].ready.iter().rev().take(MOST_WAITING_SHOWN).filter(|it| it.born >= scale.from);
+    let waiting = broker.queues[0]
+        .ready
+        .iter()
+        .rev()
+        .take(MOST_WAITING_SHOWN)
+        .filter(|it| it.born >= scale.from);
     sent.extend(waiting.map(|request| scale.point(request.born, arrivals)));
     sketch.path(&waits, Style::line(faded(Token::Blue), HAIRLINE));
     sketch.dots(sent, DOT_RADIUS * sketch.em, Token::Blue);
     sketch.moment_line(scale, now, Style::line(WIRE, HAIRLINE));
 }
 
-fn draw_attempt(sketch: &mut Sketch, moment: Moment, scale: TimeScale, row: Area, attempt: &Attempt) {
+fn draw_attempt(
+    sketch: &mut Sketch,
+    moment: Moment,
+    scale: TimeScale,
+    row: Area,
+    attempt: &Attempt,
+) {
     let bar = scale.during(attempt.began, attempt.ends.min(moment.now), row);
     let radius = (DOT_RADIUS * sketch.em).min(row.h / 4.0);
-    sketch.card(bar, CELL_CORNER * sketch.em, Look::Tinted(letters::colour(moment.settings, &attempt.request)));
+    sketch.card(
+        bar,
+        CELL_CORNER * sketch.em,
+        Look::Tinted(letters::colour(moment.settings, &attempt.request)),
+    );
     let mut words = bar.padded(THIN, 0.0);
     if attempt.ending == Some(Ending::Failed) {
         let end;
@@ -80,23 +114,41 @@ fn draw_attempt(sketch: &mut Sketch, moment: Moment, scale: TimeScale, row: Area
     };
     if moment.is_easy_to_follow() {
         let number = attempt.request.id.to_string();
-        sketch.label(Text::new(&[&number, outcome].concat()).or(&number).small().optional(), Place::inside(words));
+        sketch.label(
+            Text::new(&[&number, outcome].concat()).or(&number).small().optional(),
+            Place::inside(words),
+        );
     }
-    if let Some(at) = attempt.acked_at.filter(|_| is_slow && moment.settings.ack == Ack::AfterWork) {
+    if let Some(at) = attempt.acked_at.filter(|_| is_slow && moment.settings.ack == Ack::AfterWork)
+    {
         let dot = Area::of_disc(scale.point(at, row), radius);
         let is_refused = moment.settings.is_fifo() && attempt.timed_out_at.is_some();
         let ink = if is_refused { Token::Red } else { Token::Green };
         sketch.circle(dot.middle(), radius, Style::filled(ink));
-        sketch.label(Text::soft("ack").ink(ink).optional(), Place::right_of(dot).within(row.right() - dot.right()));
+        sketch.label(
+            Text::soft("ack").ink(ink).optional(),
+            Place::right_of(dot).within(row.right() - dot.right()),
+        );
     }
 }
 
-/// A bracket over a job whose visibility timeout ran out, and a line from its end down to the redelivery.
-fn draw_timeout(sketch: &mut Sketch, moment: Moment, scale: TimeScale, row: Area, attempt: &Attempt) {
+/// A bracket over a job whose visibility timeout ran out, and a line from its end down to the
+/// redelivery.
+fn draw_timeout(
+    sketch: &mut Sketch,
+    moment: Moment,
+    scale: TimeScale,
+    row: Area,
+    attempt: &Attempt,
+) {
     let Some(ended) = attempt.timed_out_at.filter(|ended| *ended > scale.from) else { return };
-    let span =
-        scale.during(attempt.delivered_at, ended, row.top_part(sketch.space.small).moved(0.0, -sketch.space.small));
-    let bracket = Path::through([span.bottom_left(), span.top_left(), span.top_right(), span.bottom_right()]);
+    let span = scale.during(
+        attempt.delivered_at,
+        ended,
+        row.top_part(sketch.space.small).moved(0.0, -sketch.space.small),
+    );
+    let bracket =
+        Path::through([span.bottom_left(), span.top_left(), span.top_right(), span.bottom_right()]);
     let under_job = Point::new(span.right(), row.bottom());
     let foot = Point { y: scale.plot.bottom(), ..under_job };
     sketch.path(&bracket.jump_to(under_job).line_to(foot), Style::line(Token::Red, THIN));

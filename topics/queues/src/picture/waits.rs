@@ -10,7 +10,8 @@ use sim::decimal::fixed;
 use sketch::sizes::{DOT_RADIUS, MARK_ARM, MEDIUM, THIN};
 use sketch::{Area, Em, Key, Look, Path, Place, Point, Sketch, Style, Text, Track};
 
-/// A mean of fewer messages says little. Theory appears with the measurement, so that the reader can guess it first.
+/// A mean of fewer messages says little. Theory appears with the measurement, so that the reader
+/// can guess it first.
 const LEAST_SAMPLE: u64 = 20;
 const THEORY: Token = Token::Soft;
 const MEASURED: Token = Token::Blue;
@@ -54,7 +55,10 @@ pub fn draw_bars(sketch: &mut Sketch, moment: Moment, area: Area) -> Option<Note
         label: "load",
         value: whole_percent(load) + " busy",
         remark: Text::soft(&(whole_percent(1.0 - load) + " spare")).ink(Token::Green),
-        stretches: vec![(BLOCKS * load, Look::Plain), (BLOCKS * (1.0 - load), Look::Solid(Token::Green))],
+        stretches: vec![
+            (BLOCKS * load, Look::Plain),
+            (BLOCKS * (1.0 - load), Look::Solid(Token::Green)),
+        ],
         scale: BLOCKS,
     }));
     if moment.has_theory && moment.broker.wait_by_theory().is_some() {
@@ -66,7 +70,9 @@ pub fn draw_bars(sketch: &mut Sketch, moment: Moment, area: Area) -> Option<Note
 
     let busy = whole_percent(load?);
     let words = match (theory, measured?) {
-        (_, 0.0) => format!("At {busy} busy, each message still finds a free consumer. None waits."),
+        (_, 0.0) => {
+            format!("At {busy} busy, each message still finds a free consumer. None waits.")
+        }
         (Some(theory), measured) => {
             format!(
                 "The mean wait is {} service times by theory, and {} in this run.",
@@ -88,14 +94,19 @@ pub fn draw_knee(sketch: &mut Sketch, moment: Moment, area: Area) -> Option<Note
     let workers = moment.broker.workers_per_queue();
     let load = load.filter(|load| *load < 1.0);
     let plot = draw_knee_axes(sketch, area);
-    let place = |load: f64, wait: f64| plot.point(load.min(1.0) as f32, 1.0 - (wait / KNEE_TOP).min(1.0) as f32);
+    let place = |load: f64, wait: f64| {
+        plot.point(load.min(1.0) as f32, 1.0 - (wait / KNEE_TOP).min(1.0) as f32)
+    };
 
     let mut keys = Vec::new();
     let mut draw_curve = |workers: usize, ink: Token| {
         let style = Style::line(ink, MEDIUM).dashed();
         sketch.path(&curve(workers, &place), style);
         let consumers = count(workers, "consumer");
-        keys.push(Key::line(Text::soft(&format!("{consumers}, by theory")).or(&consumers).ink(ink), style));
+        keys.push(Key::line(
+            Text::soft(&format!("{consumers}, by theory")).or(&consumers).ink(ink),
+            style,
+        ));
     };
     draw_curve(1, if workers == 1 { Token::Ink } else { THEORY });
     if workers > 1 && measured.is_some() {
@@ -109,7 +120,8 @@ pub fn draw_knee(sketch: &mut Sketch, moment: Moment, area: Area) -> Option<Note
     }
     // In a high plot, the keys leave the top to the label of the highest point.
     let above_keys = if plot.h >= HIGH_PLOT * em { 2.0 * (KEY_HEIGHT * em) } else { 0.0 };
-    let first_row = plot.split_left(space.medium).1.split_top(above_keys).1.top_part(KEY_HEIGHT * em);
+    let first_row =
+        plot.split_left(space.medium).1.split_top(above_keys).1.top_part(KEY_HEIGHT * em);
     for (nth, key) in keys.into_iter().enumerate() {
         sketch.legend(first_row.moved(0.0, first_row.h * nth as f32), vec![key]);
     }
@@ -119,9 +131,14 @@ pub fn draw_knee(sketch: &mut Sketch, moment: Moment, area: Area) -> Option<Note
     for &marked in marked {
         let Some(wait) = knee(1, marked).filter(|wait| *wait <= KNEE_TOP) else { continue };
         let dot = Area::of_disc(place(marked, wait), DOT_RADIUS * em);
-        sketch.circle(dot.middle(), dot.w / 2.0, Style::filled(Token::Card).outlined(Token::Ink, THIN));
+        sketch.circle(
+            dot.middle(),
+            dot.w / 2.0,
+            Style::filled(Token::Card).outlined(Token::Ink, THIN),
+        );
         let text = Text::new(&format!("{} → {}", whole_percent(marked), quantity(wait))).small();
-        let beside = Place::left_of(dot.moved(0.0, -em / 2.0)).or(Place::left_of(dot)).or(Place::above(dot));
+        let beside =
+            Place::left_of(dot.moved(0.0, -em / 2.0)).or(Place::left_of(dot)).or(Place::above(dot));
         sketch.label(text.optional_if(marked < load), beside);
     }
     sketch.circle(place(load, measured?), MARK_ARM * em, Style::filled(MEASURED));
@@ -133,22 +150,33 @@ pub fn draw_knee(sketch: &mut Sketch, moment: Moment, area: Area) -> Option<Note
     }
     let alone = quantity(knee(1, load)?);
     let together = fixed(theory, 1);
-    let words = format!("By theory, {workers} consumers cut the wait from {alone} to {together} service times.");
+    let words = format!(
+        "By theory, {workers} consumers cut the wait from {alone} to {together} service times."
+    );
     Some(Note { words, target: place(load, theory) })
 }
 
 /// Returns the area between the axes.
 fn draw_knee_axes(sketch: &mut Sketch, area: Area) -> Area {
     const WAITS_WIDTH: Em = Em(1.8);
-    let [head, body, _] = area.rows(sketch.space.tiny, [sketch.lines(1), Track::rest(), Track::fixed(sketch.em)]);
-    let plot = body.split_left(WAITS_WIDTH * sketch.em).1.split_right(sketch.em).0.padded(0.0, sketch.space.tiny);
+    let [head, body, _] =
+        area.rows(sketch.space.tiny, [sketch.lines(1), Track::rest(), Track::fixed(sketch.em)]);
+    let plot = body
+        .split_left(WAITS_WIDTH * sketch.em)
+        .1
+        .split_right(sketch.em)
+        .0
+        .padded(0.0, sketch.space.tiny);
     sketch.label(Text::name("Mean wait, in service times").shrinking(), Place::left_in(head));
     sketch.wire(&Path::through([plot.top_left(), plot.bottom_left(), plot.bottom_right()]));
     for (share, busy) in [(0.0, "0"), (0.5, "50% busy"), (1.0, "100%")] {
         let wait = quantity(KNEE_TOP * f64::from(share));
         let level = plot.padded(0.0, sketch.space.small).point(0.0, 1.0 - share);
         sketch.label(Text::soft(&wait).optional(), Place::left_of(level));
-        sketch.label(Text::soft(busy).optional_if(share == 0.0), Place::below(plot.point(share, 1.0)));
+        sketch.label(
+            Text::soft(busy).optional_if(share == 0.0),
+            Place::below(plot.point(share, 1.0)),
+        );
     }
     plot
 }
@@ -156,6 +184,7 @@ fn draw_knee_axes(sketch: &mut Sketch, area: Area) -> Area {
 fn curve(workers: usize, place: &dyn Fn(f64, f64) -> Point) -> Path {
     // The steps get shorter towards full load, where the line is steep.
     let loads = std::iter::successors(Some(0.0), |load| Some(load + (1.0 - load) * 0.08)).take(80);
-    let points = loads.map_while(|load| Some((load, knee(workers, load).filter(|wait| *wait <= KNEE_TOP)?)));
+    let points =
+        loads.map_while(|load| Some((load, knee(workers, load).filter(|wait| *wait <= KNEE_TOP)?)));
     Path::through(points.map(|(load, wait)| place(load, wait)))
 }

@@ -1,5 +1,5 @@
-//! The requests and faults from which the search draws its runs. All concern the first key, whose replicas are the
-//! first N nodes.
+//! The requests and faults from which the search draws its runs. All concern the first key, whose
+//! replicas are the first N nodes.
 
 use crate::naming::Naming;
 use crate::protocol::HOP;
@@ -48,7 +48,10 @@ impl<'a> Episodes<'a> {
 
     pub fn faults(&self) -> Vec<FaultKind> {
         let crashes = self.on_each_replica(&|id| {
-            self.around(self.fault(id, &Action::Crash, "crashes"), self.recovery(id, &Action::Restart, "restarts"))
+            self.around(
+                self.fault(id, &Action::Crash, "crashes"),
+                self.recovery(id, &Action::Restart, "restarts"),
+            )
         });
         let slow_nodes = self.on_each_replica(&|id| {
             let fault = self.fault(id, &|it| Action::Slow(it, SLOWDOWN), "slows down");
@@ -58,11 +61,13 @@ impl<'a> Episodes<'a> {
             let fault = self.fault(id, &|it| Action::Skew(it, CLOCK_ERROR_MS), "runs ahead");
             self.around(fault, self.recovery(id, &|it| Action::Skew(it, 0), "is on time"))
         });
-        let delayed_writes =
-            self.on_each_replica(&|id| self.after_write(&[self.fault(id, &Action::Hold, "must wait").after(HOP..HOP)]));
+        let delayed_writes = self.on_each_replica(&|id| {
+            self.after_write(&[self.fault(id, &Action::Hold, "must wait").after(HOP..HOP)])
+        });
         let lost_disks = self.on_each_replica(&|id| {
             let wipe = |id| self.fault(id, &Action::Wipe, "loses disk").after(HOP..self.request);
-            [self.after_write(&[wipe(id)]), self.after_write(&Vec::from_iter((0..=id).map(wipe)))].concat()
+            [self.after_write(&[wipe(id)]), self.after_write(&Vec::from_iter((0..=id).map(wipe)))]
+                .concat()
         });
         let kind = |name, is_default, episodes| FaultKind { name, is_default, episodes };
         vec![
@@ -75,7 +80,8 @@ impl<'a> Episodes<'a> {
         ]
     }
 
-    /// Requests before, during and after a fault. Some wait until the fault is detected, or a write has timed out.
+    /// Requests before, during and after a fault. Some wait until the fault is detected, or a write
+    /// has timed out.
     fn around(&self, fault: Move, recovery: Move) -> Vec<Episode> {
         let fault = fault.after(self.pause());
         let recovery = recovery.after(self.pause());
@@ -92,25 +98,47 @@ impl<'a> Episodes<'a> {
                     vec![self.read(who), recovery.clone(), self.read(who)],
                     vec![self.read(who), self.reconnect(), self.read(0)],
                     vec![late_recovery, just_after(0, self.read(who))],
-                    vec![recovery.clone(), self.read(0), relapse.clone(), self.reconnect(), self.read(0)],
+                    vec![
+                        recovery.clone(),
+                        self.read(0),
+                        relapse.clone(),
+                        self.reconnect(),
+                        self.read(0),
+                    ],
                 ];
                 all.extend(endings.map(|ending| [&begin[..], &ending].concat()));
             }
-            all.push(vec![self.write(0), self.read(who), fault.clone(), just_after(detection, self.read(who))]);
+            all.push(vec![
+                self.write(0),
+                self.read(who),
+                fault.clone(),
+                just_after(detection, self.read(who)),
+            ]);
             if self.settings.deletes {
                 let delete = self.request_of(0, Action::Delete, "deletes");
-                let days = Move::ordinary(Action::Wait(self.settings.grace_days + 1), "Days pass").after(self.pause());
-                all.push(vec![self.write(0), fault.clone(), delete, days, recovery.clone(), self.read(who)]);
+                let days = Move::ordinary(Action::Wait(self.settings.grace_days + 1), "Days pass")
+                    .after(self.pause());
+                all.push(vec![
+                    self.write(0),
+                    fault.clone(),
+                    delete,
+                    days,
+                    recovery.clone(),
+                    self.read(who),
+                ]);
             }
         }
         all
     }
 
     fn after_write(&self, faults: &[Move]) -> Vec<Episode> {
-        self.clients().map(|who| [&[self.write(0)], faults, &[self.read(who), self.read(who)]].concat()).collect()
+        self.clients()
+            .map(|who| [&[self.write(0)], faults, &[self.read(who), self.read(who)]].concat())
+            .collect()
     }
 
-    /// Sides for a partition: Ann's node, a write quorum around it, a read quorum without it, and each data centre.
+    /// Sides for a partition: Ann's node, a write quorum around it, a read quorum without it, and
+    /// each data centre.
     fn sides(&self) -> Vec<Vec<NodeId>> {
         let nodes = self.settings.node_count() as NodeId;
         let centres = self.settings.data_centres;
@@ -129,14 +157,23 @@ impl<'a> Episodes<'a> {
     }
 
     fn cuts(&self) -> Vec<Episode> {
-        let cuts = Vec::from_iter(self.sides().iter().map(|side| self.cut(side).after(self.pause())));
+        let cuts =
+            Vec::from_iter(self.sides().iter().map(|side| self.cut(side).after(self.pause())));
         let mut all = Vec::new();
         for cut in &cuts {
             all.extend(self.around(cut.clone(), Move::ordinary(Action::Heal, "Network heals")));
             // The partition shifts, and shifts back.
             for other in cuts.iter().filter(|other| *other != cut) {
-                let shifts =
-                    |who| vec![cut.clone(), self.write(0), other.clone(), self.read(who), cut.clone(), self.read(who)];
+                let shifts = |who| {
+                    vec![
+                        cut.clone(),
+                        self.write(0),
+                        other.clone(),
+                        self.read(who),
+                        cut.clone(),
+                        self.read(who),
+                    ]
+                };
                 all.extend(self.clients().map(shifts));
             }
         }
@@ -174,16 +211,21 @@ impl<'a> Episodes<'a> {
     /// Ann turns to the next coordinator in her data centre.
     fn reconnect(&self) -> Move {
         let action = Action::Via(1, 1 + self.settings.data_centres as u32);
-        Move::ordinary(action, format!("{} moves", self.naming.client(0))).about(client(0)).after(self.pause())
+        Move::ordinary(action, format!("{} moves", self.naming.client(0)))
+            .about(client(0))
+            .after(self.pause())
     }
 
     fn request_of(&self, who: ClientId, action: fn(u32, String) -> Action, verb: &str) -> Move {
         let label = format!("{} {verb}", self.naming.client(who));
-        Move::ordinary(action(u32::from(who) + 1, key_name(0)), label).about(client(who)).after(self.pause())
+        Move::ordinary(action(u32::from(who) + 1, key_name(0)), label)
+            .about(client(who))
+            .after(self.pause())
     }
 
     fn fault(&self, id: NodeId, action: &dyn Fn(u32) -> Action, verb: &str) -> Move {
-        Move::fault(action(u32::from(id) + 1), format!("{} {verb}", self.naming.node(id))).about(node(id))
+        Move::fault(action(u32::from(id) + 1), format!("{} {verb}", self.naming.node(id)))
+            .about(node(id))
     }
 
     fn recovery(&self, id: NodeId, action: &dyn Fn(u32) -> Action, verb: &str) -> Move {

@@ -1,4 +1,5 @@
-//! The guarantees that “Try to break it” tests, their remedies, and the sentences of a counterexample.
+//! The guarantees that “Try to break it” tests, their remedies, and the sentences of a
+//! counterexample.
 
 mod cassandra;
 mod episodes;
@@ -21,7 +22,9 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
     let settings: Settings = settings_of(run);
     let [w, r] = quorum_sizes(&settings);
     if usize::from(r.max(w)) > settings.replication_factor() {
-        return Err("A consistency level needs more replicas than there are. Lower it, or add replicas.".into());
+        return Err("A consistency level needs more replicas than there are. Lower it, or add \
+                    replicas."
+            .into());
     }
     let episodes = Episodes::new(&settings, &run.overlay().names);
     Ok(Plan {
@@ -38,31 +41,55 @@ pub fn plan(run: &dyn Player) -> Result<Plan, String> {
 }
 
 fn guarantees(settings: &Settings) -> Vec<Guarantee> {
-    let is_cassandra = settings.driver != Driver::None || settings.has_named_level() && !is_sloppy(settings);
+    let is_cassandra =
+        settings.driver != Driver::None || settings.has_named_level() && !is_sloppy(settings);
     let (remedies, monotonic_remedies) = if is_cassandra {
         (cassandra::remedies(settings), cassandra::monotonic_remedies(settings))
     } else {
         (remedies(settings), monotonic_remedies(settings))
     };
-    let premises = |with_reads| if is_cassandra { cassandra::premises(settings, with_reads) } else { Vec::new() };
+    let premises = |with_reads| {
+        if is_cassandra { cassandra::premises(settings, with_reads) } else { Vec::new() }
+    };
     let of_reads = |check: Invariant, title, remedies, also: Option<Setting>| Guarantee {
         check: check.key(),
         title,
         parts: vec![Extra::Coordinators.key()],
         remedies,
-        premises: premises(true).into_iter().chain(also.map(|setting| Premise::new(setting, ""))).collect(),
+        premises: premises(true)
+            .into_iter()
+            .chain(also.map(|setting| Premise::new(setting, "")))
+            .collect(),
         ..Guarantee::default()
     };
-    let of_sessions = |guarantee| Guarantee { not_judged: cassandra::doubt_about_sessions(settings), ..guarantee };
+    let of_sessions = |guarantee| Guarantee {
+        not_judged: cassandra::doubt_about_sessions(settings),
+        ..guarantee
+    };
     vec![
         of_reads(Invariant::Strong, "A read sees the latest write", remedies.clone(), None),
-        of_sessions(of_reads(Invariant::ReadYourWrites, "You see your own writes", remedies.clone(), None)),
+        of_sessions(of_reads(
+            Invariant::ReadYourWrites,
+            "You see your own writes",
+            remedies.clone(),
+            None,
+        )),
         if settings.deletes {
             // No setting helps against an outage that outlasts the grace period.
-            of_reads(Invariant::StaysDeleted, "Deleted data stays deleted", Vec::new(), Some(Setting::GraceDays))
+            of_reads(
+                Invariant::StaysDeleted,
+                "Deleted data stays deleted",
+                Vec::new(),
+                Some(Setting::GraceDays),
+            )
         } else {
             let repair = Some(Setting::ReadRepair);
-            of_sessions(of_reads(Invariant::MonotonicReads, "Reads never go back in time", monotonic_remedies, repair))
+            of_sessions(of_reads(
+                Invariant::MonotonicReads,
+                "Reads never go back in time",
+                monotonic_remedies,
+                repair,
+            ))
         },
         Guarantee {
             check: Invariant::Durable.key(),
@@ -119,7 +146,10 @@ fn remedies(settings: &Settings) -> Vec<Remedy> {
             all.push(remedy(&format!("W = {w}"), Setting::WriteQuorum.to(w)));
         }
     }
-    all.push(remedy("vector clocks", Setting::ConflictResolution.to(ConflictResolution::VectorClocks)));
+    all.push(remedy(
+        "vector clocks",
+        Setting::ConflictResolution.to(ConflictResolution::VectorClocks),
+    ));
     all
 }
 
@@ -166,12 +196,17 @@ fn first_sentence(event: &Event) -> &str {
     event.text.split_inclusive(". ").next().unwrap_or_default().trim_end()
 }
 
-/// The events that end the operation with which a log begins. The answer reaches the client one hop after the decision.
+/// The events that end the operation with which a log begins. The answer reaches the client one hop
+/// after the decision.
 fn decision_and_answer(events: &[Event]) -> Option<(&Event, &Event)> {
     /// The request, and its arrival or refusal.
     const OPENING_EVENTS: usize = 2;
     let op = events.first()?.subject;
-    let later =
-        Vec::from_iter(events.iter().filter(|it| it.subject == op && it.tone != Tone::Bad).skip(OPENING_EVENTS));
-    later.iter().rev().find_map(|answer| Some((*later.iter().rfind(|it| it.at + HOP == answer.at)?, *answer)))
+    let later = Vec::from_iter(
+        events.iter().filter(|it| it.subject == op && it.tone != Tone::Bad).skip(OPENING_EVENTS),
+    );
+    later
+        .iter()
+        .rev()
+        .find_map(|answer| Some((*later.iter().rfind(|it| it.at + HOP == answer.at)?, *answer)))
 }

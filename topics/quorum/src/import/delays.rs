@@ -1,4 +1,5 @@
-//! Parses lists of delays: one delay per line, several in a line, or the output of `ping`, `curl` or `time`.
+//! Parses lists of delays: one delay per line, several in a line, or the output of `ping`, `curl`
+//! or `time`.
 
 use super::measured::Measured;
 use super::tabular::evident_delay;
@@ -26,8 +27,8 @@ const TOOLS: [(&str, &str); 13] = [
     ("_bucket{", "Prometheus"),
 ];
 
-/// Prefixes of lines to skip because they give only one phase of a request (curl) or CPU time (`time`), not the total
-/// duration.
+/// Prefixes of lines to skip because they give only one phase of a request (curl) or CPU time
+/// (`time`), not the total duration.
 const PARTS: [&str; 8] = [
     "time_namelookup",
     "time_connect",
@@ -39,8 +40,10 @@ const PARTS: [&str; 8] = [
     "sys\t",
 ];
 
-pub const SUMMARY: &str = "These are percentiles or averages; paste a list of single delays, one a line.";
-const NO_REPLY: &str = "No ping got a reply (100% loss), so there are no delays. The host is down or has no route, or a firewall drops pings.";
+pub const SUMMARY: &str =
+    "These are percentiles or averages; paste a list of single delays, one a line.";
+const NO_REPLY: &str = "No ping got a reply (100% loss), so there are no delays. The host is down \
+                        or has no route, or a firewall drops pings.";
 const MARKED_DELAYS: usize = 200;
 
 pub struct Delays {
@@ -56,7 +59,9 @@ pub struct Delays {
 impl Delays {
     pub fn open(lines: &[&str], mut measured: Measured) -> Result<Reading, String> {
         let data = || lines.iter().filter(|line| !is_comment(line));
-        if let Some((_, tool)) = data().find_map(|line| TOOLS.iter().find(|(words, _)| line.contains(words))) {
+        if let Some((_, tool)) =
+            data().find_map(|line| TOOLS.iter().find(|(words, _)| line.contains(words)))
+        {
             return Err(format!("This is a summary as {tool} prints it. {SUMMARY}"));
         }
         measured.has_line_numbers = has_line_numbers(lines);
@@ -77,7 +82,9 @@ impl Delays {
         let guess = evident_delay(sample, lines);
         let is_named = guess.question.is_none()
             && guess.value.is_some_and(|it| {
-                !it.is_positional() && it.share(|_| true) > 0.5 && (!it.is_numeric() || names::DELAY.fits(&it.name))
+                !it.is_positional()
+                    && it.share(|_| true) > 0.5
+                    && (!it.is_numeric() || names::DELAY.fits(&it.name))
             });
         if are_pings(lines) {
             if has_times { Fit::Likely } else { Fit::Certain }
@@ -88,17 +95,18 @@ impl Delays {
         } else {
             let may_be_delay = guess.value.is_some_and(|it| {
                 let has_unit = !it.is_numeric() || names::unit(&it.name).is_some();
-                let is_among_words =
-                    sample.layout.format == Format::Log && lines.iter().any(|line| line.contains(char::is_alphabetic));
+                let is_among_words = sample.layout.format == Format::Log
+                    && lines.iter().any(|line| line.contains(char::is_alphabetic));
                 let is_plain = it.is_positional() && !is_among_words || sample.fields.len() == 1;
                 sample.len() > 1 && (is_plain || has_unit || names::DELAY.fits(&it.name))
             });
-            Fit::Possible.only_if(may_be_delay || !sample.layout.format.is_json() && Delays::is_list(lines))
+            Fit::Possible
+                .only_if(may_be_delay || !sample.layout.format.is_json() && Delays::is_list(lines))
         }
     }
 
-    /// Whether some lines are for this parser, and not a table or a log: most are one delay each, or a tool that
-    /// measures delays has printed them.
+    /// Whether some lines are for this parser, and not a table or a log: most are one delay each,
+    /// or a tool that measures delays has printed them.
     pub fn is_list(lines: &[&str]) -> bool {
         let data = || {
             lines
@@ -112,8 +120,11 @@ impl Delays {
                 || PARTS.iter().chain(&["time_total:"]).any(|part| line.starts_with(part))
                 || ping::is_reply(&line.to_lowercase()) && !duration::within(line).is_empty()
         };
-        let is_delay = |line: &&str| duration::read(line.trim_end_matches(','), MILLISECOND).is_some();
-        data().any(is_of_tool) || data().filter(|line| is_delay(line) || is_summary(line)).count() * 2 >= data().count()
+        let is_delay =
+            |line: &&str| duration::read(line.trim_end_matches(','), MILLISECOND).is_some();
+        data().any(is_of_tool)
+            || data().filter(|line| is_delay(line) || is_summary(line)).count() * 2
+                >= data().count()
     }
 
     fn why_no_delays(&self) -> Option<String> {
@@ -123,10 +134,15 @@ impl Delays {
         if mean.is_some() || lost > 0.0 && lost < 100.0 {
             let figures = Vec::from_iter(mean.into_iter().chain(loss)).join(" and ");
             return Some(format!(
-                "This is only the summary of ping, with {figures}. Paste the single replies, which ping prints unless it has -q."
+                "This is only the summary of ping, with {figures}. Paste the single replies, \
+                 which ping prints unless it has -q."
             ));
         }
-        self.measured.loss.map(|_| NO_REPLY).or(self.has_summaries.then_some(SUMMARY)).map(String::from)
+        self.measured
+            .loss
+            .map(|_| NO_REPLY)
+            .or(self.has_summaries.then_some(SUMMARY))
+            .map(String::from)
     }
 
     fn add(&mut self, line: Line, cell: &str, delay_us: f64) -> Result<(), String> {
@@ -143,7 +159,10 @@ impl Delays {
             let at = line.mark(value, name);
             if name.ends_with("seq")
                 && let Ok(number) = value.parse::<u64>()
-                && self.last_sequence_number.replace(number).is_some_and(|last| number.saturating_sub(last) > 1)
+                && self
+                    .last_sequence_number
+                    .replace(number)
+                    .is_some_and(|last| number.saturating_sub(last) > 1)
             {
                 self.measured.gap = Some(at);
             }
@@ -161,7 +180,8 @@ impl Delays {
         let is_ping = self.measured.is_ping || ping::is_remark(&small);
         if is_ping {
             self.ping_mean_us = ping::mean_us(&small).or(self.ping_mean_us);
-            self.measured.lost_percent = self.measured.lost_percent.max(ping::lost_percent(&small).unwrap_or(0.0));
+            self.measured.lost_percent =
+                self.measured.lost_percent.max(ping::lost_percent(&small).unwrap_or(0.0));
         }
         if is_ping && ping::is_loss(&small) {
             self.measured.loss = Some(line.mark(text, "Lost ping"));
@@ -182,7 +202,10 @@ impl Delays {
         } else if is_first && !text.contains(|c: char| c.is_ascii_digit()) {
             line.skip("a title");
         } else {
-            return Err(format!("“{}” is not a delay: write milliseconds, such as 12.5", shorten(text)));
+            return Err(format!(
+                "“{}” is not a delay: write milliseconds, such as 12.5",
+                shorten(text)
+            ));
         }
         Ok(())
     }
@@ -190,18 +213,29 @@ impl Delays {
 
 /// The delays of a line that has nothing else.
 fn numbers(text: &str, unit_us: f64) -> Option<Vec<(&str, f64)>> {
-    let cells = text.trim_matches(['[', ']']).split([',', ';', '\t', ' ', '|']).filter(|cell| !cell.is_empty());
-    let all: Vec<_> = cells.map(|cell| Some((cell, duration::read(cell, unit_us)?.0))).collect::<Option<_>>()?;
+    let cells = text
+        .trim_matches(['[', ']'])
+        .split([',', ';', '\t', ' ', '|'])
+        .filter(|cell| !cell.is_empty());
+    let all: Vec<_> =
+        cells.map(|cell| Some((cell, duration::read(cell, unit_us)?.0))).collect::<Option<_>>()?;
     (!all.is_empty()).then_some(all)
 }
 
 /// Whether lines such as `1,84` count up from 0 or 1. Otherwise they have a decimal comma.
 fn has_line_numbers(lines: &[&str]) -> bool {
-    let data = lines.iter().map(|line| line.trim()).filter(|line| line.starts_with(|c: char| c.is_ascii_digit()));
+    let data = lines
+        .iter()
+        .map(|line| line.trim())
+        .filter(|line| line.starts_with(|c: char| c.is_ascii_digit()));
     let numbers =
-        Vec::from_iter(data.map(|line| line.split_once(',').filter(|it| it.1.parse::<u32>().is_ok())?.0.parse().ok()));
+        Vec::from_iter(data.map(|line| {
+            line.split_once(',').filter(|it| it.1.parse::<u32>().is_ok())?.0.parse().ok()
+        }));
     numbers.len() > 2
-        && [0usize, 1].into_iter().any(|first| numbers.iter().zip(first..).all(|(it, nth)| *it == Some(nth)))
+        && [0usize, 1]
+            .into_iter()
+            .any(|first| numbers.iter().zip(first..).all(|(it, nth)| *it == Some(nth)))
 }
 
 /// Whether a line names the delays below it, or their unit.
@@ -212,7 +246,9 @@ fn is_header(line: &str) -> bool {
 /// Whether a line has a percentile or an average.
 pub fn is_summary(line: &str) -> bool {
     let is_share = |word: &str| {
-        word.trim_end_matches([':', ',']).strip_suffix('%').is_some_and(|it| duration::number(it).is_some())
+        word.trim_end_matches([':', ','])
+            .strip_suffix('%')
+            .is_some_and(|it| duration::number(it).is_some())
     };
     line.split_whitespace().any(is_share)
         || names::has_word(line, "percentile quantile median average avg mean p50 p90 p95 p99")
@@ -220,8 +256,10 @@ pub fn is_summary(line: &str) -> bool {
 
 /// Whether a name or a line is about a time that somebody has set, rather than measured.
 pub fn is_configured(text: &str) -> bool {
-    names::has_word(text, "timeout timed deadline interval backoff retrying ttl every within sleeping")
-        && !names::has_word(text, "took elapsed latency duration")
+    names::has_word(
+        text,
+        "timeout timed deadline interval backoff retrying ttl every within sleeping",
+    ) && !names::has_word(text, "took elapsed latency duration")
 }
 
 pub fn are_pings(lines: &[&str]) -> bool {
@@ -237,7 +275,8 @@ impl Rows for Delays {
             // A comment such as “# µs” above the numbers names their unit.
             if self.measured.all.is_empty()
                 && !comment.contains(|c: char| c.is_ascii_digit())
-                && let Some(unit) = comment.split(['#', ' ', ',', '(', ')', ':']).find_map(duration::unit)
+                && let Some(unit) =
+                    comment.split(['#', ' ', ',', '(', ')', ':']).find_map(duration::unit)
             {
                 self.unit_us = unit;
                 line.mark(comment, "Heading");
@@ -249,15 +288,22 @@ impl Rows for Delays {
             line.skip("only a part of the time");
             return Ok(());
         }
-        if let Some((total, _)) = text.strip_prefix("time_total:").and_then(|total| duration::read(total, 1e6)) {
+        if let Some((total, _)) =
+            text.strip_prefix("time_total:").and_then(|total| duration::read(total, 1e6))
+        {
             return self.add(line, text, total);
         }
-        let cell = text.split_once(',').filter(|_| self.measured.has_line_numbers).map_or(text, |(_, cell)| cell);
-        let Some((delay, has_unit)) = duration::read(cell.trim_end_matches(','), self.unit_us) else {
+        let cell = text
+            .split_once(',')
+            .filter(|_| self.measured.has_line_numbers)
+            .map_or(text, |(_, cell)| cell);
+        let Some((delay, has_unit)) = duration::read(cell.trim_end_matches(','), self.unit_us)
+        else {
             return self.words(line, text, is_first);
         };
         let decimals = cell.split_once('.').map_or(0, |(_, decimals)| decimals.len());
-        self.measured.like_seconds += usize::from(!has_unit && decimals == 6 && self.unit_us == MILLISECOND);
+        self.measured.like_seconds +=
+            usize::from(!has_unit && decimals == 6 && self.unit_us == MILLISECOND);
         self.add(line, cell, delay)
     }
 

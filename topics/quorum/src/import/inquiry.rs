@@ -1,4 +1,5 @@
-//! Checks an imported history for linearizability, and presents the result as text and as a timeline.
+//! Checks an imported history for linearizability, and presents the result as text and as a
+//! timeline.
 
 use crate::picture::timeline;
 use draw::scene::Scene;
@@ -10,7 +11,8 @@ use histories::jepsen::{self, Read};
 use histories::linear::{Checker, STEPS, Verdict, Violation};
 use std::rc::Rc;
 
-/// How many steps the linearizability checker does in one call. This many take about a millisecond in a browser.
+/// How many steps the linearizability checker does in one call. This many take about a millisecond
+/// in a browser.
 const SLICE: u64 = 4_000;
 /// The maximum number of register values listed in the result text.
 const LISTED: usize = 4;
@@ -58,12 +60,17 @@ impl Rows for HistoryReader {
 }
 
 fn mark_records(text: &Text, read: &Read) {
-    let mut numbers = Vec::from_iter(read.lines.iter().take(MARKED_RECORDS).flat_map(|(_, lines)| lines.clone()));
+    let mut numbers =
+        Vec::from_iter(read.lines.iter().take(MARKED_RECORDS).flat_map(|(_, lines)| lines.clone()));
     numbers.dedup();
     for line in numbers.into_iter().filter_map(|number| text.line(number)) {
         line.mark(line.text, "Record");
         // INFO is the level of a log's line, not an outcome.
-        for word in line.text.split(|c: char| !c.is_alphanumeric()).filter(|word| !matches!(*word, "" | "INFO")) {
+        for word in line
+            .text
+            .split(|c: char| !c.is_alphanumeric())
+            .filter(|word| !matches!(*word, "" | "INFO"))
+        {
             line.mark(word, word);
         }
     }
@@ -106,11 +113,16 @@ pub struct HistoryCheck {
 }
 
 impl HistoryCheck {
-    /// The values that registers held, in words: “the register held 4”, “register x held 4 and register y held nil”.
+    /// The values that registers held, in words: “the register held 4”, “register x held 4 and
+    /// register y held nil”.
     fn held(&self, held: &[(u32, u32)]) -> String {
         let one = |(key, value): &(u32, u32)| {
             let many = self.history.keys.len() > 1;
-            let name = if many { format!("register {}", self.history.key(*key)) } else { "the register".into() };
+            let name = if many {
+                format!("register {}", self.history.key(*key))
+            } else {
+                "the register".into()
+            };
             format!("{name} held {}", self.history.value(*value))
         };
         let mut all: Vec<String> = held.iter().take(LISTED).map(one).collect();
@@ -127,8 +139,9 @@ impl HistoryCheck {
         self.history.before == Before::Midway
     }
 
-    /// Whether a write that is missing from the history may explain a violation of linearizability. That is possible if
-    /// a record was not understood, or if records are missing and no known operation wrote the value.
+    /// Whether a write that is missing from the history may explain a violation of linearizability.
+    /// That is possible if a record was not understood, or if records are missing and no known
+    /// operation wrote the value.
     fn may_lack_write(&self, violation: &Violation) -> bool {
         let ops = || self.history.ops.iter().filter(|op| op.key == violation.key);
         let needs = ops().find(|op| op.id == violation.stuck).and_then(Op::needs);
@@ -138,36 +151,57 @@ impl HistoryCheck {
     }
 
     fn linearizable(&self, condition: &str) -> Finding {
-        let operations = if self.history.keys.len() > 1 { "The operations on each key" } else { "The operations" };
+        let operations = if self.history.keys.len() > 1 {
+            "The operations on each key"
+        } else {
+            "The operations"
+        };
         let read = if self.read.lost > 0 { " as far as it could be read" } else { "" };
         let proviso = if condition.is_empty() { "" } else { ", on one condition" };
-        Finding::note(format!("Linearizable{read}{proviso}."))
-            .because(format!(
-                "{operations} can be put into an order in which every read finds the value written last{condition}. That holds for this run; another may still find a violation."
-            ))
+        Finding::note(format!("Linearizable{read}{proviso}.")).because(format!(
+            "{operations} can be put into an order in which every read finds the value written \
+             last{condition}. That holds for this run; another may still find a violation."
+        ))
     }
 
     fn no_verdict(&self, violation: &Violation) -> Finding {
         let why = match (self.read.lost, self.read.missing) {
-            (0, 0) => "the history begins midway, and an earlier write may still have been under way".into(),
+            (0, 0) => "the history begins midway, and an earlier write may still have been under \
+                       way"
+            .into(),
             (0, missing) => {
-                format!("the indexes show a gap of {}, so a write may be missing", count(missing, "record"))
+                format!(
+                    "the indexes show a gap of {}, so a write may be missing",
+                    count(missing, "record")
+                )
             }
-            (lost, _) => format!("{} could not be read, so a write may be missing", count(lost, "record")),
+            (lost, _) => {
+                format!("{} could not be read, so a write may be missing", count(lost, "record"))
+            }
         };
-        Finding::risk(format!("No verdict: {why}."))
-            .because(format!("Without such a write, the history is not linearizable: {}", violation.words))
+        Finding::risk(format!("No verdict: {why}.")).because(format!(
+            "Without such a write, the history is not linearizable: {}",
+            violation.words
+        ))
     }
 
     fn broken(&self, violation: &Violation) -> Finding {
         let key = link::shorten(&self.history.key(violation.key));
         let on = if self.history.keys.len() > 1 { format!(" on {key}") } else { String::new() };
         let unless = match violation.unless {
-            Some(value) => format!(", unless {} before the first event", self.held(&[(violation.key, value)])),
+            Some(value) => {
+                format!(", unless {} before the first event", self.held(&[(violation.key, value)]))
+            }
             None if self.is_midway() => ", unless an earlier write was still under way".into(),
             None => String::new(),
         };
-        Finding::fault(format!("Not linearizable{on}{unless}.")).because(format!("The {}", violation.words)).check("Look up whether the test’s consistency level promises linearizability. Clocks that differ between clients, or timeouts recorded as failures, can also cause this verdict.")
+        Finding::fault(format!("Not linearizable{on}{unless}."))
+            .because(format!("The {}", violation.words))
+            .check(
+                "Look up whether the test’s consistency level promises linearizability. Clocks \
+                 that differ between clients, or timeouts recorded as failures, can also cause \
+                 this verdict.",
+            )
     }
 }
 
@@ -189,8 +223,14 @@ impl ImportAnalysis for HistoryCheck {
             match verdict {
                 Verdict::Linearizable => self.linearizable(""),
                 Verdict::If(held) => {
-                    let index = self.read.first_index.map_or(String::new(), |index| format!(" (index {index})"));
-                    self.linearizable(&format!(", if {} before the first event{index}", self.held(held)))
+                    let index = self
+                        .read
+                        .first_index
+                        .map_or(String::new(), |index| format!(" (index {index})"));
+                    self.linearizable(&format!(
+                        ", if {} before the first event{index}",
+                        self.held(held)
+                    ))
                 }
                 Verdict::Broken(violation) => {
                     let finding = if self.may_lack_write(violation) {
@@ -198,20 +238,20 @@ impl ImportAnalysis for HistoryCheck {
                     } else {
                         self.broken(violation)
                     };
-                    let records = self
-                        .read
-                        .lines
-                        .iter()
-                        .filter(|(op, _)| *op == violation.stuck || violation.against.contains(op));
+                    let records =
+                        self.read.lines.iter().filter(|(op, _)| {
+                            *op == violation.stuck || violation.against.contains(op)
+                        });
                     finding
                         .lesson("quorum/linearizable.3")
                         .on(records.flat_map(|(_, lines)| lines.clone()).map(Span::whole_line))
                 }
-                Verdict::Undecided(steps) => {
-                    Finding::note(format!("Not decided: {} on one key were not enough.", count(*steps, "step")))
-                        .because("No violation was found on other keys.")
-                        .remedy("Try a shorter part of the history, or one with fewer unknown outcomes.")
-                }
+                Verdict::Undecided(steps) => Finding::note(format!(
+                    "Not decided: {} on one key were not enough.",
+                    count(*steps, "step")
+                ))
+                .because("No violation was found on other keys.")
+                .remedy("Try a shorter part of the history, or one with fewer unknown outcomes."),
             }
         }))
     }

@@ -9,8 +9,9 @@ use parsers::duration;
 use sim::decimal;
 use sim::latency::fit;
 
-/// The largest acceptable error of a fitted distribution (N-RMSE, in percent). 200 samples from a Pareto–exponential
-/// mixture stay below this limit; uniform and log-normal samples give 17% or more.
+/// The largest acceptable error of a fitted distribution (N-RMSE, in percent). 200 samples from a
+/// Pareto–exponential mixture stay below this limit; uniform and log-normal samples give 17% or
+/// more.
 const WORST_FIT: f64 = 10.0;
 /// Operations a second from each client. Without any, no message would take the pasted delays.
 const LOAD: u64 = 100;
@@ -31,7 +32,8 @@ pub struct Measured {
     /// A ping whose number does not follow the one before it.
     pub gap: Option<Span>,
     pub has_line_numbers: bool,
-    /// How many numbers look like seconds as curl writes them, with six decimals and without a unit.
+    /// How many numbers look like seconds as curl writes them, with six decimals and without a
+    /// unit.
     pub like_seconds: usize,
 }
 
@@ -39,14 +41,18 @@ impl Measured {
     /// `at` is called only for the few delays that a finding may rest on.
     pub fn add(&mut self, delay_us: f64, text: &str, at: impl Fn() -> Span) -> Result<(), String> {
         let Some(delay) = duration::micros(delay_us) else {
-            return Err(format!("a delay must be from 0 to 3,600,000 ms (an hour), not “{}”", shorten(text)));
+            return Err(format!(
+                "a delay must be from 0 to 3,600,000 ms (an hour), not “{}”",
+                shorten(text)
+            ));
         };
         if self.all.len() >= MOST_DELAYS {
             self.has_more = true;
             return Err(format!("{} delays were read; the rest was left out", number(MOST_DELAYS)));
         }
         if delay > self.slowest.value {
-            (self.slowest, self.is_first_slowest) = (Located { value: delay, at: at() }, self.all.is_empty());
+            (self.slowest, self.is_first_slowest) =
+                (Located { value: delay, at: at() }, self.all.is_empty());
         }
         self.all.push(delay);
         Ok(())
@@ -54,14 +60,17 @@ impl Measured {
 
     pub fn imported(mut self) -> Result<Imported, String> {
         self.all = ascending(&self.all);
-        let spread =
-            spread(&self.all).ok_or("No delays were found. Paste one a line, such as 12.5 (milliseconds) or 264us.")?;
+        let spread = spread(&self.all).ok_or(
+            "No delays were found. Paste one a line, such as 12.5 (milliseconds) or 264us.",
+        )?;
         let summary = format!("{}; {spread}", count(self.all.len(), "delay"));
         let mut imported = Imported::new("Your delays", summary, judge(&self, rules::RULES));
         let (mixture, remark) = self.wants_fit.then(|| fitted(&self.all)).unzip();
         imported.findings.extend(remark.map(Finding::limit));
-        let data = mixture.flatten().map_or_else(|| OwnDelays::Delays(self.all.into()), OwnDelays::Fit);
-        let settings = vec![(Setting::Delays.key(), "own".into()), (Setting::Load.key(), LOAD.to_string())];
+        let data =
+            mixture.flatten().map_or_else(|| OwnDelays::Delays(self.all.into()), OwnDelays::Fit);
+        let settings =
+            vec![(Setting::Delays.key(), "own".into()), (Setting::Load.key(), LOAD.to_string())];
         Ok(imported.playing(data, settings))
     }
 }
@@ -70,15 +79,25 @@ impl Measured {
 fn fitted(sorted: &[u32]) -> (Option<Mixture>, String) {
     let rounded = |number| decimal::parse(&decimal::fixed(number, DECIMALS)).unwrap_or(0.0);
     let found = fit::fit(sorted).and_then(|fit| {
-        Some((Mixture::of(&[fit.weight, fit.xm, fit.alpha, fit.mean].map(rounded))?, fit.n_rmse * 100.0))
+        Some((
+            Mixture::of(&[fit.weight, fit.xm, fit.alpha, fit.mean].map(rounded))?,
+            fit.n_rmse * 100.0,
+        ))
     });
     let off = |error| format!("off by {}% (N-RMSE)", decimal::fixed(error, 1));
     let why = match found {
         Some((mixture, error)) if error <= WORST_FIT => {
-            return (Some(mixture), format!("The delays are fitted by {}, {}.", mixture.words(), off(error)));
+            return (
+                Some(mixture),
+                format!("The delays are fitted by {}, {}.", mixture.words(), off(error)),
+            );
         }
-        Some((_, error)) => format!("The closest fit is {}, so your delays are used as they are.", off(error)),
-        None if sorted.len() < 10 => "These are too few for a fit, so the run uses exactly these values.".into(),
+        Some((_, error)) => {
+            format!("The closest fit is {}, so your delays are used as they are.", off(error))
+        }
+        None if sorted.len() < 10 => {
+            "These are too few for a fit, so the run uses exactly these values.".into()
+        }
         None => "Your delays are all equal, so the run uses this value instead of a fit.".into(),
     };
     (None, why)

@@ -1,4 +1,5 @@
-//! Imports user data: message delays (as samples or a fitted distribution), and histories to check for linearizability.
+//! Imports user data: message delays (as samples or a fitted distribution), and histories to check
+//! for linearizability.
 
 mod cassandra;
 mod delays;
@@ -21,7 +22,8 @@ use std::rc::Rc;
 pub const MOST_DELAYS: usize = 1_000_000;
 /// The maximum size, in bytes, of a list of imported delays that is embedded in a shareable URL.
 const IN_LINK: usize = 1_500;
-/// Fitted parameters are rounded to this many decimal places before use, so that a shared URL reproduces the run.
+/// Fitted parameters are rounded to this many decimal places before use, so that a shared URL
+/// reproduces the run.
 const DECIMALS: u32 = 4;
 
 pub const IMPORTS: &[Import] = &[
@@ -29,7 +31,10 @@ pub const IMPORTS: &[Import] = &[
         key: "delays",
         kind: "delays",
         title: "Delays",
-        hint: "How long messages between your servers took: up to 1,000,000 delays, one a line, such as 12.5 (milliseconds), 264us or 1.2 s. A table, JSON or a log with a field of delays is fine, and so is the output of ping. Each message then takes as long as one of your delays, drawn at random.",
+        hint: "How long messages between your servers took: up to 1,000,000 delays, one a line, \
+               such as 12.5 (milliseconds), 264us or 1.2 s. A table, JSON or a log with a field \
+               of delays is fine, and so is the output of ping. Each message then takes as long \
+               as one of your delays, drawn at random.",
         example: "# ms, one way\n0.84\n1.2\n0.91\n3.75\n1.08\n0.97\n14.2\n1.31",
         fit: |text| parsers::records::fit(text, Delays::fit),
         fields: include_str!("delays.tsv"),
@@ -41,7 +46,9 @@ pub const IMPORTS: &[Import] = &[
         key: "fit",
         kind: "fit",
         title: "Fitted delays",
-        hint: "A list of delays, replaced by the closest mixture of a Pareto and an exponential distribution. The mixture has only four numbers, so every link can carry it, and it also has delays longer than any that you measured.",
+        hint: "A list of delays, replaced by the closest mixture of a Pareto and an exponential \
+               distribution. The mixture has only four numbers, so every link can carry it, and \
+               it also has delays longer than any that you measured.",
         example: "# ms, one way\n1.42\n2.43\n1.06\n1.21\n1.13\n1.49\n1.57\n5.17\n1.16\n1.32\n1.69\n3.88\n1.05\n1.24\n1.09\n11.57\n0.73\n7.19\n1.36\n3.01\n0.23\n1.84\n1.01\n1.03\n1.27\n1.18\n2.07\n1.02\n1.11\n1.08",
         fit: |text| parsers::records::fit(text, Delays::fit),
         fields: include_str!("delays.tsv"),
@@ -53,12 +60,19 @@ pub const IMPORTS: &[Import] = &[
         key: "history",
         kind: "history",
         title: "A history to check",
-        hint: "The recorded reads and writes of a test: a history of Jepsen or Knossos (EDN or history.txt), lines of JSON, or a table. Each record is an event (process, type, f, value) or a whole operation (client, op, key, value, start, end). The history is checked for linearizability and drawn. The simulated run does not change.",
-        example: "{\"client\": 1, \"op\": \"write\", \"value\": 1, \"start\": 0, \"end\": 30}\n{\"client\": 1, \"op\": \"write\", \"value\": 2, \"start\": 40, \"end\": 120}\n{\"client\": 2, \"op\": \"read\", \"value\": 2, \"start\": 50, \"end\": 70}\n{\"client\": 3, \"op\": \"read\", \"value\": 1, \"start\": 80, \"end\": 100}",
+        hint: "The recorded reads and writes of a test: a history of Jepsen or Knossos (EDN or \
+               history.txt), lines of JSON, or a table. Each record is an event (process, type, \
+               f, value) or a whole operation (client, op, key, value, start, end). The history \
+               is checked for linearizability and drawn. The simulated run does not change.",
+        example: "{\"client\": 1, \"op\": \"write\", \"value\": 1, \"start\": 0, \"end\": 30}\n\
+                  {\"client\": 1, \"op\": \"write\", \"value\": 2, \"start\": 40, \"end\": 120}\n\
+                  {\"client\": 2, \"op\": \"read\", \"value\": 2, \"start\": 50, \"end\": 70}\n\
+                  {\"client\": 3, \"op\": \"read\", \"value\": 1, \"start\": 80, \"end\": 100}",
         fit: |text| Fit::Certain.only_if(inquiry::is_history(text)),
         fields: include_str!("history.tsv"),
         input_mode: InputMode::Rows,
-        // The parser must reach its own limit first, because a history that is cut off may lack a write.
+        // The parser must reach its own limit first, because a history that is cut off may lack a
+        // write.
         most_bytes: histories::jepsen::MOST_BYTES as usize + (4 << 20),
         read: inquiry::read,
     },
@@ -68,14 +82,16 @@ pub const IMPORTS: &[Import] = &[
 /// Data imported by the user. It stays in the browser unless the user shares a URL that embeds it.
 #[derive(Clone, Debug, Default)]
 pub struct Data {
-    /// The reader's measured message delays in µs, in ascending order. They replace a built-in distribution of delays
-    /// (`delay=own`).
+    /// The reader's measured message delays in µs, in ascending order. They replace a built-in
+    /// distribution of delays (`delay=own`).
     pub samples: Option<Rc<[u32]>>,
-    /// A distribution fitted to the reader's measured delays. If there is one, it is used instead of the measurements.
+    /// A distribution fitted to the reader's measured delays. If there is one, it is used instead
+    /// of the measurements.
     pub fit: Option<Mixture>,
 }
 
-/// A Pareto–exponential mixture fitted to delays in ms. `weight` (0 to 1) is the probability of the Pareto component.
+/// A Pareto–exponential mixture fitted to delays in ms. `weight` (0 to 1) is the probability of the
+/// Pareto component.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Mixture {
     pub weight: f64,
@@ -105,7 +121,8 @@ impl Mixture {
     }
 
     fn read(text: &str) -> Option<Mixture> {
-        let numbers: Option<Vec<f64>> = text.split(',').map(|part| decimal::parse(part.trim())).collect();
+        let numbers: Option<Vec<f64>> =
+            text.split(',').map(|part| decimal::parse(part.trim())).collect();
         Mixture::of(&numbers?)
     }
 
@@ -136,7 +153,8 @@ impl OwnData for Data {
         }
     }
 
-    /// The URL parameters that encode the imported delays, and a warning if the delays do not fit in a URL.
+    /// The URL parameters that encode the imported delays, and a warning if the delays do not fit
+    /// in a URL.
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
         if let Some(fit) = self.fit {
             return (vec![("own-fit", fit.text())], None);
@@ -153,7 +171,10 @@ impl OwnData for Data {
             if text.len() > IN_LINK {
                 return (
                     Vec::new(),
-                    Some(format!("your {} (a link can carry a fit of them instead)", count(samples.len(), "delay"))),
+                    Some(format!(
+                        "your {} (a link can carry a fit of them instead)",
+                        count(samples.len(), "delay")
+                    )),
                 );
             }
         }
@@ -162,11 +183,14 @@ impl OwnData for Data {
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
         match key {
-            "own" => Some(read_samples(value).map(|samples| (self.samples, self.fit) = (Some(samples), None))),
+            "own" => Some(
+                read_samples(value).map(|samples| (self.samples, self.fit) = (Some(samples), None)),
+            ),
             "own-fit" => {
                 let fit = Mixture::read(value).ok_or_else(|| {
                     format!(
-                        "the link is damaged at “{}”, so its delays cannot be restored: paste them again",
+                        "the link is damaged at “{}”, so its delays cannot be restored: paste \
+                         them again",
                         shorten(value)
                     )
                 });
@@ -217,7 +241,8 @@ fn percentile(sorted: &[u32], share: f64) -> Option<u32> {
     sorted.get(quantile::rank(sorted.len(), share)?).copied()
 }
 
-/// The median and the 99th percentile of delays in words, such as “median 1.2 ms, 99th percentile 8.3 ms”.
+/// The median and the 99th percentile of delays in words, such as “median 1.2 ms, 99th percentile
+/// 8.3 ms”.
 fn spread(sorted: &[u32]) -> Option<String> {
     let at = |share| percentile(sorted, share).map(grouped_ms);
     Some(format!("median {} ms, 99th percentile {} ms", at(0.5)?, at(0.99)?))
@@ -227,9 +252,11 @@ fn spread(sorted: &[u32]) -> Option<String> {
 pub fn words(data: &Data) -> Option<String> {
     match (&data.fit, &data.samples) {
         (Some(fit), _) => Some(format!("Delays are drawn from your fit: {}.", fit.words())),
-        (None, Some(samples)) => {
-            Some(format!("Delays are drawn from your {}: {}.", count(samples.len(), "sample"), spread(samples)?))
-        }
+        (None, Some(samples)) => Some(format!(
+            "Delays are drawn from your {}: {}.",
+            count(samples.len(), "sample"),
+            spread(samples)?
+        )),
         (None, None) => None,
     }
 }
@@ -243,12 +270,16 @@ fn read_samples(text: &str) -> Result<Rc<[u32]>, String> {
                 all.extend(std::iter::repeat_n(delay, times));
             }
             (Some(_), Ok(_)) => {
-                return Err(format!("the list of delays is too long: use at most {}", grouped(MOST_DELAYS as i64)));
+                return Err(format!(
+                    "the list of delays is too long: use at most {}",
+                    grouped(MOST_DELAYS as i64)
+                ));
             }
             _ => {
                 let part = shorten(part);
                 return Err(format!(
-                    "“{part}” is not a delay: write milliseconds with commas between them, such as 1.2,3.5"
+                    "“{part}” is not a delay: write milliseconds with commas between them, such \
+                     as 1.2,3.5"
                 ));
             }
         }
@@ -259,7 +290,8 @@ fn read_samples(text: &str) -> Result<Rc<[u32]>, String> {
     }
 }
 
-/// The distribution of message delays from the reader's own data. `None`: the reader has added no delays.
+/// The distribution of message delays from the reader's own data. `None`: the reader has added no
+/// delays.
 pub fn delay(data: &Data) -> Option<Delay> {
     match (&data.fit, &data.samples) {
         (Some(fit), _) => Some(fit.delay()),

@@ -1,4 +1,5 @@
-//! Builds the outage that an error describes: its consistency level, and the replicas that were needed and there.
+//! Builds the outage that an error describes: its consistency level, and the replicas that were
+//! needed and there.
 
 use super::cassandra::stated_factors;
 use crate::model::level::Level;
@@ -24,20 +25,27 @@ impl Shortfall {
     fn in_message(message: &str) -> Option<Shortfall> {
         /// As in “2 responses were required”.
         const MOST_WORDS_BETWEEN: usize = 3;
-        let words =
-            Vec::from_iter(message.split(|it: char| !it.is_alphanumeric() && it != '_').filter(|it| !it.is_empty()));
+        let words = Vec::from_iter(
+            message
+                .split(|it: char| !it.is_alphanumeric() && it != '_')
+                .filter(|it| !it.is_empty()),
+        );
         let after = |signs: &[&str]| {
-            words.windows(2).filter(|pair| signs.contains(&pair[0])).find_map(|pair| pair[1].parse().ok())
+            words
+                .windows(2)
+                .filter(|pair| signs.contains(&pair[0]))
+                .find_map(|pair| pair[1].parse().ok())
         };
         let before = |signs: &[&str]| {
             let end = words.iter().position(|word| signs.contains(word))?;
             words[..end].iter().rev().take(MOST_WORDS_BETWEEN).find_map(|word| word.parse().ok())
         };
         Some(Shortfall {
-            level: words
-                .iter()
-                .find_map(|word| Level::NAMED.into_iter().find(|it| it.name() == *word && it.reads()))?,
-            required: after(&["required_replicas", "required_responses", "Requires"]).or_else(|| before(&["required"])),
+            level: words.iter().find_map(|word| {
+                Level::NAMED.into_iter().find(|it| it.name() == *word && it.reads())
+            })?,
+            required: after(&["required_replicas", "required_responses", "Requires"])
+                .or_else(|| before(&["required"])),
             present: after(&["only", "alive_replicas", "received_responses", "alive"])
                 .or_else(|| before(&["responded", "acknowledged"])),
         })
@@ -66,13 +74,18 @@ fn likely_factors(shortfall: &Shortfall, default: Vec<u8>) -> Option<Vec<u8>> {
 fn total_outage(configuration: &Configuration<Settings>) -> Option<Script> {
     stated_factors(configuration)?;
     let settings = &configuration.settings;
-    let nodes = settings.replicas.max(settings.replicas_per_dc * settings.data_centres).max(FEWEST_NODES);
+    let nodes =
+        settings.replicas.max(settings.replicas_per_dc * settings.data_centres).max(FEWEST_NODES);
     let crashes: String = (1..=nodes).map(|node| format!("0:crash({node});")).collect();
     let query = format!("nodes=!{nodes}&wl=local-one&rl=local-one&do={crashes}10ms:read(1,x)");
     Some(Script { query, findings: Vec::new() })
 }
 
-pub fn script(found: &Occurrence, text: &Text, configuration: &Configuration<Settings>) -> Option<Script> {
+pub fn script(
+    found: &Occurrence,
+    text: &Text,
+    configuration: &Configuration<Settings>,
+) -> Option<Script> {
     let (operation, detection_ms) = match found.error.event {
         UNAVAILABLE => ("write", 20),
         WRITE_TIMEOUT => ("write", 0),
@@ -85,15 +98,21 @@ pub fn script(found: &Occurrence, text: &Text, configuration: &Configuration<Set
     let stated = stated_factors(configuration);
     let shortfall = match shortfalls.min_by_key(|it| it.required.is_none()) {
         Some(shortfall) => shortfall,
-        None if stated.is_some() => Shortfall { level: Level::Quorum, required: None, present: None },
+        None if stated.is_some() => {
+            Shortfall { level: Level::Quorum, required: None, present: None }
+        }
         None => return None,
     };
-    if shortfall.present.is_some() && shortfall.required.is_some() && shortfall.present >= shortfall.required {
+    if shortfall.present.is_some()
+        && shortfall.required.is_some()
+        && shortfall.present >= shortfall.required
+    {
         // Enough replicas have answered, so this is no outage.
         return None;
     }
     let level = shortfall.counting_level();
-    let in_each = if settings.replicas_per_dc > 0 { settings.replicas_per_dc } else { settings.replicas };
+    let in_each =
+        if settings.replicas_per_dc > 0 { settings.replicas_per_dc } else { settings.replicas };
     let simulated = vec![in_each as u8; settings.data_centres];
     let factors = if stated.is_some() { simulated } else { likely_factors(&shortfall, simulated)? };
     let centres = factors.len();
@@ -104,7 +123,9 @@ pub fn script(found: &Occurrence, text: &Text, configuration: &Configuration<Set
 
     // The first nodes hold the key, in one data centre after the other. The next node coordinates.
     let counted = (0..replicas).filter(|node| level.counts(node % centres, 0));
-    let crashes = String::from_iter(counted.skip(present.into()).map(|node| format!("0:crash({});", node + 1)));
+    let crashes = String::from_iter(
+        counted.skip(present.into()).map(|node| format!("0:crash({});", node + 1)),
+    );
     let placement = match (centres, settings.data_centres) {
         (1, 1) => format!("n=!{replicas}"),
         (1, _) => format!("n=!{replicas}&rf=!0&dcs=!1"),
@@ -112,7 +133,8 @@ pub fn script(found: &Occurrence, text: &Text, configuration: &Configuration<Set
     };
     let word = shortfall.level.name().to_ascii_lowercase().replace('_', "-");
     let query = format!(
-        "{placement}&nodes=!{}&wl=!{word}&rl=!{word}&suspect=!{detection_ms}&do=0:via(1,{});{crashes}50ms:{operation}(1,x)",
+        "{placement}&nodes=!{}&wl=!{word}&rl=!{word}&suspect=!{detection_ms}&do=0:via(1,{});\
+         {crashes}50ms:{operation}(1,x)",
         replicas + centres,
         replicas + 1
     );
@@ -124,7 +146,10 @@ pub fn script(found: &Occurrence, text: &Text, configuration: &Configuration<Set
             count(required, "replica")
         ));
         if stated.is_some_and(|stated| !shortfall.fits(&stated)) {
-            finding = finding.because("That does not fit the pasted keyspace. The request used another one, or a node was joining or leaving.");
+            finding = finding.because(
+                "That does not fit the pasted keyspace. The request used another one, or a node \
+                 was joining or leaving.",
+            );
         }
         findings.push(finding.on(found.lines.iter().copied()));
     }

@@ -1,4 +1,5 @@
-//! The lines that `ping` prints on Linux, macOS and Windows. Every function takes a line in lower case.
+//! The lines that `ping` prints on Linux, macOS and Windows. Every function takes a line in lower
+//! case.
 
 use parsers::duration::{self, MILLISECOND};
 
@@ -45,11 +46,18 @@ pub fn is_reply(line: &str) -> bool {
 }
 
 pub fn lost_percent(line: &str) -> Option<f64> {
-    duration::number(line.split_once('%').filter(|(_, rest)| rest.contains("loss"))?.0.rsplit([' ', '(']).next()?)
+    duration::number(
+        line.split_once('%')
+            .filter(|(_, rest)| rest.contains("loss"))?
+            .0
+            .rsplit([' ', '('])
+            .next()?,
+    )
 }
 
 pub fn is_loss(line: &str) -> bool {
-    lost_percent(line) > Some(0.0) || ["timeout", "timed out", "unreachable"].iter().any(|word| line.contains(word))
+    lost_percent(line) > Some(0.0)
+        || ["timeout", "timed out", "unreachable"].iter().any(|word| line.contains(word))
 }
 
 pub fn mean_us(line: &str) -> Option<u32> {

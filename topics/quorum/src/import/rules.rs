@@ -9,7 +9,8 @@ use explainer::words::number;
 const SPIKE_RATIO: u32 = 4;
 const ENOUGH_FOR_P99: usize = 100;
 
-pub const RULES: &[Rule<Measured>] = &[losses, like_seconds, cut_off, spikes, waiting, line_numbers, round_trips];
+pub const RULES: &[Rule<Measured>] =
+    &[losses, like_seconds, cut_off, spikes, waiting, line_numbers, round_trips];
 
 fn losses(delays: &Measured) -> Option<Finding> {
     let head = if delays.lost_percent >= 100.0 {
@@ -22,7 +23,13 @@ fn losses(delays: &Measured) -> Option<Finding> {
     Some(
         Finding::risk(head)
             .on([delays.loss.or(delays.gap)?])
-            .because("Over TCP, a lost packet becomes a long delay, because it has to be sent again.").check("`mtr -r HOST` shows where the loss begins. Loss at one hop that later hops lack is only a limit on its replies."),
+            .because(
+                "Over TCP, a lost packet becomes a long delay, because it has to be sent again.",
+            )
+            .check(
+                "`mtr -r HOST` shows where the loss begins. Loss at one hop that later hops lack \
+                 is only a limit on its replies.",
+            ),
     )
 }
 
@@ -44,31 +51,44 @@ fn spikes(delays: &Measured) -> Option<Finding> {
     let slowest = format!("The slowest took {} ms.", grouped_ms(delays.slowest.value));
     let finding = match spikes {
         0 => return None,
-        1 if delays.is_first_slowest => Finding::note("Only the first delay stands out.")
-            .because(slowest + " It may include setting up: an address lookup, a connection or a cold cache."),
-        _ => Finding::risk(format!("{} of the delays took at least {SPIKE_RATIO} times the median.", number(spikes)))
-            .because(slowest),
+        1 if delays.is_first_slowest => Finding::note("Only the first delay stands out.").because(
+            slowest
+                + " It may include setting up: an address lookup, a connection or a cold cache.",
+        ),
+        _ => Finding::risk(format!(
+            "{} of the delays took at least {SPIKE_RATIO} times the median.",
+            number(spikes)
+        ))
+        .because(slowest),
     };
     Some(finding.on([delays.slowest.at]))
 }
 
-/// Two of three independent delays are below the quantile p with probability 3p² − 2p³, and all three with p³.
+/// Two of three independent delays are below the quantile p with probability 3p² − 2p³, and all
+/// three with p³.
 fn waiting(delays: &Measured) -> Option<Finding> {
     let at = |share| percentile(&delays.all, share).map(grouped_ms);
     if delays.all.len() < ENOUGH_FOR_P99 {
         return Some(
-            Finding::note(format!("The delays range from {} to {} ms.", grouped_ms(*delays.all.first()?), at(1.0)?))
-                .because("With fewer than 100, the 99th percentile is just the slowest one.")
-                .on([delays.slowest.at]),
+            Finding::note(format!(
+                "The delays range from {} to {} ms.",
+                grouped_ms(*delays.all.first()?),
+                at(1.0)?
+            ))
+            .because("With fewer than 100, the 99th percentile is just the slowest one.")
+            .on([delays.slowest.at]),
         );
     }
     Some(
-        Finding::note(format!("Of three such delays, two are over within {} ms in 99% of cases.", at(0.9411)?))
-            .on_field("Delay")
-            .because(format!(
-                "Waiting for all three takes up to {} ms as often, if they are independent.",
-                at(0.99666)?
-            )),
+        Finding::note(format!(
+            "Of three such delays, two are over within {} ms in 99% of cases.",
+            at(0.9411)?
+        ))
+        .on_field("Delay")
+        .because(format!(
+            "Waiting for all three takes up to {} ms as often, if they are independent.",
+            at(0.99666)?
+        )),
     )
 }
 
@@ -77,5 +97,7 @@ fn line_numbers(delays: &Measured) -> Option<Finding> {
 }
 
 fn round_trips(delays: &Measured) -> Option<Finding> {
-    delays.is_ping.then(|| Finding::limit("These are round trips, so one message takes only about half as long."))
+    delays.is_ping.then(|| {
+        Finding::limit("These are round trips, so one message takes only about half as long.")
+    })
 }

@@ -9,30 +9,41 @@ use parsers::records::{
     self, Field, Filter, Format, Guess, Notation, Part, Picker, Place, Records, Sample, find, names,
 };
 
-const NO_FIELD: &str =
-    "Nothing says which field is the delay: choose one, or add a header such as “latency_ms” above its column.";
+const NO_FIELD: &str = "Nothing says which field is the delay: choose one, or add a header such \
+                        as “latency_ms” above its column.";
 const NO_ROWS: &str = "No delays were found: this text has no rows.";
-const HISTOGRAM: &str = "Each row counts several delays, as in a histogram; paste a list of single delays, one a line.";
+const HISTOGRAM: &str =
+    "Each row counts several delays, as in a histogram; paste a list of single delays, one a line.";
 
-/// The field with the delays. It takes neither a bare number in a sentence, nor a timeout, but asks instead.
+/// The field with the delays. It takes neither a bare number in a sentence, nor a timeout, but asks
+/// instead.
 pub fn evident_delay<'s>(sample: &'s Sample, lines: &[&str]) -> Guess<Option<&'s Field>> {
     let guess = find::delay(sample);
     let Some(field) = guess.value else { return guess };
     let is_evident = match field.place {
         Place::Part(Part::Word(_)) => {
             let columns = sample.positional();
-            let words = columns.iter().filter(|column| column.is_mostly(|it| it.starts_with(char::is_alphabetic)));
-            sample.part(Part::Path).is_some() || sample.len() > 1 && !columns.is_empty() && words.count() <= 1
+            let words = columns
+                .iter()
+                .filter(|column| column.is_mostly(|it| it.starts_with(char::is_alphabetic)));
+            sample.part(Part::Path).is_some()
+                || sample.len() > 1 && !columns.is_empty() && words.count() <= 1
         }
         Place::Part(Part::Duration(_)) => {
-            let timed = lines.iter().take(sample.len()).filter(|line| !duration::within(line).is_empty());
-            let (configured, measured): (Vec<&&str>, Vec<_>) = timed.partition(|line| is_configured(line));
+            let timed =
+                lines.iter().take(sample.len()).filter(|line| !duration::within(line).is_empty());
+            let (configured, measured): (Vec<&&str>, Vec<_>) =
+                timed.partition(|line| is_configured(line));
             configured.is_empty() || measured.len() > configured.len()
         }
         // “1.2M” is millions, not minutes.
         _ => !is_configured(&field.name) && !field.is_mostly(|value| value.ends_with('M')),
     };
-    if is_evident { guess } else { Guess::asking_if(true, None, "Is one of these fields a measured delay?") }
+    if is_evident {
+        guess
+    } else {
+        Guess::asking_if(true, None, "Is one of these fields a measured delay?")
+    }
 }
 
 /// Reads delays in any format.
@@ -42,12 +53,15 @@ pub fn read(text: &Text, wants_fit: bool) -> Result<Reading, String> {
     let all = Sample::of(lines);
     let format = &all.layout.format;
     let has_names = format.is_json() || format.is_printed() || format.header().len() > 1;
-    let is_ragged =
-        *format == Format::Log && all.positional().is_empty() && all.fields.iter().all(|it| it.is_numeric());
+    let is_ragged = *format == Format::Log
+        && all.positional().is_empty()
+        && all.fields.iter().all(|it| it.is_numeric());
     let is_framed = lines.iter().any(|line| line.starts_with('|'));
-    let has_one_field =
-        format.header().len() == 1 && !is_framed || *format == Format::Log && all.positional().len() == 1;
-    if are_pings(lines) && !format.is_json() || !has_names && (Delays::is_list(lines) || is_ragged || has_one_field) {
+    let has_one_field = format.header().len() == 1 && !is_framed
+        || *format == Format::Log && all.positional().len() == 1;
+    if are_pings(lines) && !format.is_json()
+        || !has_names && (Delays::is_list(lines) || is_ragged || has_one_field)
+    {
         return Delays::open(lines, delays);
     }
     let mut picker = Picker::new(&all, text);
@@ -58,9 +72,14 @@ pub fn read(text: &Text, wants_fit: bool) -> Result<Reading, String> {
     };
     let (sample, filter) = picker.filter(&all, filter);
     let guess = evident_delay(&sample, lines);
-    let is_named = guess.value.is_some_and(|field| names::DELAY.fits_well(&field.name) && !is_summary(&field.name));
+    let is_named = guess
+        .value
+        .is_some_and(|field| names::DELAY.fits_well(&field.name) && !is_summary(&field.name));
     let has_summaries = !is_named && sample.fields.iter().any(|field| is_summary(&field.name));
-    if (has_summaries || guess.value.is_none() && guess.question.is_none()) && text.choices.is_empty() && !has_names {
+    if (has_summaries || guess.value.is_none() && guess.question.is_none())
+        && text.choices.is_empty()
+        && !has_names
+    {
         // The parser of lists says what is wrong with each line.
         return Delays::open(lines, delays);
     }
@@ -103,14 +122,18 @@ impl Rows for Column {
         self.records.line(line, &mut |row| {
             let text = row.find(&self.place).unwrap_or_default();
             // Rows without a delay, totals, and a row of units below the header are skipped.
-            let is_empty = text.trim_matches(['-', '–']).is_empty() || duration::unit(text).is_some();
+            let is_empty =
+                text.trim_matches(['-', '–']).is_empty() || duration::unit(text).is_some();
             if is_empty || !self.filter.keeps(row) || row.is_total(None) {
                 row.skip("no single delay");
                 return Ok(());
             }
             let expected = || format!("a delay was expected, not “{}”", shorten(text));
-            self.delays
-                .add(self.notation.duration(text, self.unit_us).ok_or_else(expected)?, text, || row.span(&self.place))
+            self.delays.add(
+                self.notation.duration(text, self.unit_us).ok_or_else(expected)?,
+                text,
+                || row.span(&self.place),
+            )
         })
     }
 

@@ -1,9 +1,11 @@
-//! What a replica stores for a key: values and tombstones, ordered by a timestamp or by a dotted version vector.
+//! What a replica stores for a key: values and tombstones, ordered by a timestamp or by a dotted
+//! version vector.
 
 use super::version::{MAX_NODES, Relation, Stamp, Vector, Version};
 use histories::session;
 
-/// The name of one write: its coordinator, and how many writes of the key that node had coordinated with this one.
+/// The name of one write: its coordinator, and how many writes of the key that node had coordinated
+/// with this one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Dot {
     pub node: u8,
@@ -19,11 +21,13 @@ pub struct Entry {
     pub value: u32,
     /// If the entry has a dot, this is the vector of what its writer had read.
     pub stamp: Stamp,
-    /// A dotted version vector keeps a write's own name apart from its past (Preguiça et al., 2010). So two writes
-    /// through one coordinator can be concurrent, which a plain vector with a counter for each coordinator cannot say.
+    /// A dotted version vector keeps a write's own name apart from its past (Preguiça et al.,
+    /// 2010). So two writes through one coordinator can be concurrent, which a plain vector with a
+    /// counter for each coordinator cannot say.
     ///
-    /// A counter in a vector stands for all earlier writes through its node. A coordinator must therefore send each
-    /// write together with those of its earlier writes that nothing has replaced.
+    /// A counter in a vector stands for all earlier writes through its node. A coordinator must
+    /// therefore send each write together with those of its earlier writes that nothing has
+    /// replaced.
     pub dot: Option<Dot>,
     /// A tombstone says that the key was deleted. It replaces older entries as a value would.
     pub is_tombstone: bool,
@@ -58,7 +62,8 @@ impl Entry {
         if let Stamp::Vector(seen) = self.stamp { seen } else { Vector::default() }
     }
 
-    /// Whether the entries have the same digest. Tombstones have no value that could tell them apart.
+    /// Whether the entries have the same digest. Tombstones have no value that could tell them
+    /// apart.
     pub(crate) fn looks_like(&self, other: &Entry) -> bool {
         self == other || self.is_tombstone && other.is_tombstone && self.has_timestamp_of(other)
     }
@@ -70,8 +75,10 @@ impl Entry {
     fn knows(&self, other: &Entry) -> bool {
         let Some((own, dot)) = self.dot.zip(other.dot) else { return false };
         let was_read = self.seen().get(dot.node) >= dot.counter;
-        let is_own_earlier_write = (own.client, own.node) == (dot.client, dot.node) && dot.counter < own.counter;
-        // A node that has lost its disk gives out a dot twice. Comparing the vectors keeps the order free of cycles.
+        let is_own_earlier_write =
+            (own.client, own.node) == (dot.client, dot.node) && dot.counter < own.counter;
+        // A node that has lost its disk gives out a dot twice. Comparing the vectors keeps the
+        // order free of cycles.
         (was_read || is_own_earlier_write)
             && matches!(self.seen().relation(&other.seen()), Relation::Equal | Relation::After)
     }
@@ -83,7 +90,8 @@ impl session::Version for Entry {
     }
 }
 
-/// The vector of all writes that these entries are or include. A client that has read them sends it with its next write.
+/// The vector of all writes that these entries are or include. A client that has read them sends it
+/// with its next write.
 pub fn context(entries: &[Entry]) -> Vector {
     entries.iter().fold(Vector::default(), |context, entry| {
         let mut own = [0; MAX_NODES];

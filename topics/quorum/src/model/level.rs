@@ -1,17 +1,20 @@
 //! Consistency levels: which acknowledgements an operation waits for.
 //!
-//! Names and rules are those of Apache Cassandra 5.0 for a keyspace replicated by `NetworkTopologyStrategy`, without
-//! the serial levels of lightweight transactions. `Count` is a plain R or W, as in Dynamo.
+//! Names and rules are those of Apache Cassandra 5.0 for a keyspace replicated by
+//! `NetworkTopologyStrategy`, without the serial levels of lightweight transactions. `Count` is a
+//! plain R or W, as in Dynamo.
 
 /// How many replicas must answer, and where.
 ///
-/// Replicas are counted per data centre: `replicas[d]` of them in data centre `d`. `local` is the data centre of the
-/// operation's coordinator.
+/// Replicas are counted per data centre: `replicas[d]` of them in data centre `d`. `local` is the
+/// data centre of the operation's coordinator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Level {
-    /// This many replicas, in any data centre. The number is at least one, and at most the number of all replicas.
+    /// This many replicas, in any data centre. The number is at least one, and at most the number
+    /// of all replicas.
     Count(u8),
-    /// For writes only: one replica anywhere, or, if none answers, a hint that the coordinator keeps.
+    /// For writes only: one replica anywhere, or, if none answers, a hint that the coordinator
+    /// keeps.
     Any,
     One,
     Two,
@@ -20,10 +23,11 @@ pub enum Level {
     Quorum,
     /// One replica in the coordinator's data centre.
     LocalOne,
-    /// More than half of the replicas in the coordinator's data centre. Replicas in other data centres do not count.
+    /// More than half of the replicas in the coordinator's data centre. Replicas in other data
+    /// centres do not count.
     LocalQuorum,
-    /// More than half of the replicas in every data centre that has any. In Cassandra, reads can use this level since
-    /// version 3.0 (CASSANDRA-9602); before, only writes could.
+    /// More than half of the replicas in every data centre that has any. In Cassandra, reads can
+    /// use this level since version 3.0 (CASSANDRA-9602); before, only writes could.
     EachQuorum,
     All,
 }
@@ -74,7 +78,10 @@ impl Level {
     /// Finds a level by its name in links, such as `local-quorum`.
     pub fn by_word(word: &str) -> Option<Level> {
         let same = |level: &Level| {
-            let name = level.name().bytes().map(|byte| if byte == b'_' { b'-' } else { byte.to_ascii_lowercase() });
+            let name = level
+                .name()
+                .bytes()
+                .map(|byte| if byte == b'_' { b'-' } else { byte.to_ascii_lowercase() });
             name.eq(word.bytes())
         };
         Level::NAMED.into_iter().find(same)
@@ -85,8 +92,8 @@ impl Level {
         self != Level::Any
     }
 
-    /// The least number of acknowledgements (`blockFor` in Cassandra). It can exceed the number of replicas: THREE of
-    /// two replicas is never reached.
+    /// The least number of acknowledgements (`blockFor` in Cassandra). It can exceed the number of
+    /// replicas: THREE of two replicas is never reached.
     pub fn needed(self, replicas: &[u8], local: usize) -> u8 {
         let all = sum(replicas);
         match self {
@@ -109,8 +116,8 @@ impl Level {
         !matches!(self, Level::LocalOne | Level::LocalQuorum) || from == local
     }
 
-    /// Whether the level is met, given `acks[d]` acknowledgements from each data centre `d`. Hinted writes are not
-    /// counted; the caller handles them for ANY.
+    /// Whether the level is met, given `acks[d]` acknowledgements from each data centre `d`. Hinted
+    /// writes are not counted; the caller handles them for ANY.
     pub fn satisfied(self, acks: &[u8], replicas: &[u8], local: usize) -> bool {
         self.lacking(acks, replicas, local) == 0
     }
@@ -120,40 +127,46 @@ impl Level {
         match self {
             Level::EachQuorum => {
                 let with_replicas = replicas.iter().enumerate().filter(|(_, count)| **count > 0);
-                let lacking = with_replicas.map(|(place, count)| quorum(*count).saturating_sub(at(acks, place)));
+                let lacking = with_replicas
+                    .map(|(place, count)| quorum(*count).saturating_sub(at(acks, place)));
                 lacking.fold(0, u8::saturating_add)
             }
-            Level::LocalOne | Level::LocalQuorum => self.needed(replicas, local).saturating_sub(at(acks, local)),
+            Level::LocalOne | Level::LocalQuorum => {
+                self.needed(replicas, local).saturating_sub(at(acks, local))
+            }
             _ => self.needed(replicas, local).saturating_sub(sum(acks)),
         }
     }
 
-    /// Whether the level can be reached with these live replicas; if not, the coordinator refuses at once. ANY always
-    /// can, because a hint is enough.
+    /// Whether the level can be reached with these live replicas; if not, the coordinator refuses
+    /// at once. ANY always can, because a hint is enough.
     pub fn reachable(self, alive: &[u8], replicas: &[u8], local: usize) -> bool {
         self == Level::Any || self.satisfied(alive, replicas, local)
     }
 }
 
-/// Whether every set of replicas that satisfies the write level shares a replica with every set that satisfies the read
-/// level. Each level comes with its coordinator's data centre. For plain counts this is R + W > N. With more than four
-/// data centres the answer is always no.
+/// Whether every set of replicas that satisfies the write level shares a replica with every set
+/// that satisfies the read level. Each level comes with its coordinator's data centre. For plain
+/// counts this is R + W > N. With more than four data centres the answer is always no.
 pub fn overlap(write: (Level, usize), read: (Level, usize), replicas: &[u8]) -> bool {
     if write.0 == Level::Any || replicas.len() > 4 {
         return false;
     }
-    // Tries every way to split each data centre's replicas into those that take the write and those that are read. If
-    // both levels can be satisfied in this way, a read may miss the write.
+    // Tries every way to split each data centre's replicas into those that take the write and those
+    // that are read. If both levels can be satisfied in this way, a read may miss the write.
     let mut acks = [0u8; 4];
     let mut rest = [0u8; 4];
     loop {
         for ((rest, count), acks) in rest.iter_mut().zip(replicas).zip(acks) {
             *rest = count - acks;
         }
-        if write.0.satisfied(&acks, replicas, write.1) && read.0.satisfied(&rest, replicas, read.1) {
+        if write.0.satisfied(&acks, replicas, write.1) && read.0.satisfied(&rest, replicas, read.1)
+        {
             return false;
         }
-        let Some(place) = replicas.iter().zip(acks).position(|(count, acks)| acks < *count) else { return true };
+        let Some(place) = replicas.iter().zip(acks).position(|(count, acks)| acks < *count) else {
+            return true;
+        };
         acks[..place].fill(0);
         acks[place] += 1;
     }
@@ -163,7 +176,8 @@ pub fn overlap(write: (Level, usize), read: (Level, usize), replicas: &[u8]) -> 
 mod tests {
     use super::*;
 
-    /// From Cassandra's documentation: a quorum is (sum of replication factors / 2) + 1, rounded down.
+    /// From Cassandra's documentation: a quorum is (sum of replication factors / 2) + 1, rounded
+    /// down.
     #[test]
     fn documented_values() {
         for (replicas, local, level, needed) in [
@@ -172,8 +186,9 @@ mod tests {
             (&[6], 0, Level::Quorum, 4),
             (&[1], 0, Level::Quorum, 1),
             (&[2], 0, Level::Quorum, 2),
-            // With two data centres of three replicas each, QUORUM needs any 4 of the 6 replicas, LOCAL_QUORUM needs 2
-            // of the 3 in the coordinator's data centre, and EACH_QUORUM needs 2 in each.
+            // With two data centres of three replicas each, QUORUM needs any 4 of the 6 replicas,
+            // LOCAL_QUORUM needs 2 of the 3 in the coordinator's data centre, and EACH_QUORUM needs
+            // 2 in each.
             (&[3, 3], 0, Level::Quorum, 4),
             (&[3, 3], 1, Level::LocalQuorum, 2),
             (&[3, 3], 0, Level::EachQuorum, 4),
@@ -236,7 +251,10 @@ mod tests {
                     let found = overlap((Level::Count(w), 0), (Level::Count(r), 0), &[n]);
                     assert_eq!(found, r + w > n, "{n} {r} {w}");
                     let two = [n / 2, n - n / 2];
-                    assert_eq!(overlap((Level::Count(w), 0), (Level::Count(r), 1), &two), r + w > n);
+                    assert_eq!(
+                        overlap((Level::Count(w), 0), (Level::Count(r), 1), &two),
+                        r + w > n
+                    );
                 }
             }
         }

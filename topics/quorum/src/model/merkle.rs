@@ -1,12 +1,13 @@
 //! Merkle trees over a store's keys: two replicas find their differences by comparing few hashes.
 //!
-//! As in Dynamo (SOSP 2007, section 4.7), trees are compared from the root down, and only below hashes that differ. As
-//! in Cassandra's repair, a leaf is one of 2^depth equal ranges of tokens. (Cassandra sends whole trees to the node
-//! that compares them.)
+//! As in Dynamo (SOSP 2007, section 4.7), trees are compared from the root down, and only below
+//! hashes that differ. As in Cassandra's repair, a leaf is one of 2^depth equal ranges of tokens.
+//! (Cassandra sends whole trees to the node that compares them.)
 
 use xxhash_rust::xxh64::xxh64;
 
-/// The size of a hash on the wire, in bytes, as in Cassandra since 4.0. The simulated trees store only 64-bit hashes.
+/// The size of a hash on the wire, in bytes, as in Cassandra since 4.0. The simulated trees store
+/// only 64-bit hashes.
 pub const HASH_BYTES: u64 = 32;
 
 /// A tree may be at most this deep. It then has 65,536 ranges.
@@ -15,8 +16,8 @@ pub const MAX_DEPTH: u8 = 16;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Merkle {
     depth: u8,
-    /// The hashes of the tree's nodes. The root is at index 1, the children of `i` at `2i` and `2i + 1`, the leaves at
-    /// the end.
+    /// The hashes of the tree's nodes. The root is at index 1, the children of `i` at `2i` and
+    /// `2i + 1`, the leaves at the end.
     nodes: Vec<u64>,
 }
 
@@ -25,10 +26,11 @@ pub struct Merkle {
 pub struct Diff {
     /// The leaves that differ, in ascending order.
     pub leaves: Vec<u32>,
-    /// The nodes whose hashes were sent, in the order in which they were sent, and whether they differed. The root is
-    /// node 1, and the children of node `i` are `2i` and `2i + 1`.
+    /// The nodes whose hashes were sent, in the order in which they were sent, and whether they
+    /// differed. The root is node 1, and the children of node `i` are `2i` and `2i + 1`.
     pub compared: Vec<(u32, bool)>,
-    /// How many levels of the tree were sent one after the other, which is the number of round trips.
+    /// How many levels of the tree were sent one after the other, which is the number of round
+    /// trips.
     pub rounds: u32,
 }
 
@@ -71,7 +73,8 @@ impl Merkle {
 
     /// The leaf whose range contains this position, which is a key's token from 0 to 2^64.
     pub fn leaf(&self, position: u64) -> u32 {
-        // There are two shifts, because a tree of depth 0 would need a shift by 64, which overflows.
+        // There are two shifts, because a tree of depth 0 would need a shift by 64, which
+        // overflows.
         (position >> 1 >> (63 - self.depth)) as u32
     }
 
@@ -83,10 +86,11 @@ impl Merkle {
         (first as u64, (first + (width - 1)) as u64)
     }
 
-    /// Replaces a key's entry at this position. `before` and `after` are results of [`entry`], 0 for no entry.
+    /// Replaces a key's entry at this position. `before` and `after` are results of [`entry`], 0
+    /// for no entry.
     ///
-    /// A leaf's hash is the exclusive or of its entries, so their order does not matter. Then the hashes above it are
-    /// computed again.
+    /// A leaf's hash is the exclusive or of its entries, so their order does not matter. Then the
+    /// hashes above it are computed again.
     pub fn update(&mut self, position: u64, before: u64, after: u64) {
         let mut node = (1 << self.depth) + self.leaf(position) as usize;
         if let Some(leaf) = self.nodes.get_mut(node) {
@@ -101,8 +105,8 @@ impl Merkle {
 
 /// Compares two trees from the root down; `None` if their depths differ.
 ///
-/// Counts the hashes that one side sends: its root, then both children of every node that the other side found to
-/// differ.
+/// Counts the hashes that one side sends: its root, then both children of every node that the other
+/// side found to differ.
 pub fn diff(a: &Merkle, b: &Merkle) -> Option<Diff> {
     if a.depth != b.depth {
         return None;
@@ -148,9 +152,9 @@ impl Diff {
         ranges
     }
 
-    /// How many bytes one side sends with the tree, and how many without it. With the tree, it sends hashes, and then
-    /// all entries in ranges that differ. Without the tree, it sends all entries. `stored` has each entry's leaf and
-    /// size.
+    /// How many bytes one side sends with the tree, and how many without it. With the tree, it
+    /// sends hashes, and then all entries in ranges that differ. Without the tree, it sends all
+    /// entries. `stored` has each entry's leaf and size.
     pub fn bytes(&self, stored: impl Iterator<Item = (u32, u64)>) -> (u64, u64) {
         let mut sent = (self.hash_bytes(), 0);
         for (leaf, bytes) in stored {
@@ -236,11 +240,18 @@ mod tests {
         assert_eq!(Merkle::new(0).range(0), (0, u64::MAX));
         assert_eq!(diff(&Merkle::new(3), &Merkle::new(4)), None);
         let same = diff(&deep, &deep.clone()).expect("the same depth");
-        assert_eq!((same.compared.as_slice(), same.hash_bytes()), ([(1, false)].as_slice(), HASH_BYTES));
-        // If one key differs in a tree of 16 ranges, the root is compared, and then two hashes on each level.
+        assert_eq!(
+            (same.compared.as_slice(), same.hash_bytes()),
+            ([(1, false)].as_slice(), HASH_BYTES)
+        );
+        // If one key differs in a tree of 16 ranges, the root is compared, and then two hashes on
+        // each level.
         let mut other = Merkle::new(4);
         other.update(u64::MAX, 0, entry(b"x", 1));
         let found = diff(&Merkle::new(4), &other).expect("the same depth");
-        assert_eq!((found.leaves.as_slice(), found.compared.len(), found.rounds), ([15].as_slice(), 9, 5));
+        assert_eq!(
+            (found.leaves.as_slice(), found.compared.len(), found.rounds),
+            ([15].as_slice(), 9, 5)
+        );
     }
 }

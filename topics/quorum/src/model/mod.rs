@@ -1,4 +1,5 @@
-//! Replicated registers: consistency levels, versions, staleness, session guarantees, and checks of linearizability.
+//! Replicated registers: consistency levels, versions, staleness, session guarantees, and checks of
+//! linearizability.
 
 pub mod entry;
 pub mod level;

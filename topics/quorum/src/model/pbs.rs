@@ -1,12 +1,14 @@
-//! How stale a read may be when R + W ≤ N: probabilistically bounded staleness (Bailis, Venkataraman, Franklin,
-//! Hellerstein, Stoica: "Probabilistically Bounded Staleness for Practical Partial Quorums", PVLDB 5(8), 2012).
+//! How stale a read may be when R + W ≤ N: probabilistically bounded staleness (Bailis,
+//! Venkataraman, Franklin, Hellerstein, Stoica: "Probabilistically Bounded Staleness for Practical
+//! Partial Quorums", PVLDB 5(8), 2012).
 //!
-//! The WARS model is named after four random delays: of a write (W), of its acknowledgement (A), of a read request (R)
-//! and of its answer (S). Everywhere else in this comment, W and R are the quorum sizes. A write is sent to all N
-//! replicas and succeeds when
-//! W of them have acknowledged it. A read that begins a time t later is sent to all N replicas, too, and the first R
-//! answers count. The read is consistent if one of these answers comes from a replica that had the write before the
-//! read arrived. If R + W ≤ N, that depends on the delays, so it is estimated from random trials.
+//! The WARS model is named after four random delays: of a write (W), of its acknowledgement (A), of
+//! a read request (R) and of its answer (S). Everywhere else in this comment, W and R are the
+//! quorum sizes. A write is sent to all N replicas and succeeds when W of them have acknowledged
+//! it. A read that begins a time t later is sent to all N replicas, too, and the first R answers
+//! count. The read is consistent if one of these answers comes from a replica that had the write
+//! before the read arrived. If R + W ≤ N, that depends on the delays, so it is estimated from
+//! random trials.
 
 use sim::histogram;
 use sim::latency::Delay;
@@ -42,18 +44,21 @@ pub enum Fitted {
     LnkdSsd,
     /// Delays of LinkedIn's database Voldemort on spinning disks.
     LnkdDisk,
-    /// Delays of Yammer's database Riak. For writes, α is 3.5, as in the program with which the authors computed their
-    /// published results. With the 3.35 of the printed table, the results differ from the published ones by 2 to 4%.
+    /// Delays of Yammer's database Riak. For writes, α is 3.5, as in the program with which the
+    /// authors computed their published results. With the 3.35 of the printed table, the results
+    /// differ from the published ones by 2 to 4%.
     Ymmr,
-    /// Delays of Yammer's database Riak, with α = 3.35 for writes, as printed in the paper by Bailis et al.
+    /// Delays of Yammer's database Riak, with α = 3.35 for writes, as printed in the paper by
+    /// Bailis et al.
     YmmrPrinted,
-    /// Delays as on LinkedIn's spinning disks (LNKD-DISK), with another 75 ms each way between data centres. One
-    /// replica is local to the writer, and one to the reader.
+    /// Delays as on LinkedIn's spinning disks (LNKD-DISK), with another 75 ms each way between data
+    /// centres. One replica is local to the writer, and one to the reader.
     Wan,
 }
 
 impl Fitted {
-    pub const ALL: [Fitted; 5] = [Fitted::LnkdSsd, Fitted::LnkdDisk, Fitted::Ymmr, Fitted::YmmrPrinted, Fitted::Wan];
+    pub const ALL: [Fitted; 5] =
+        [Fitted::LnkdSsd, Fitted::LnkdDisk, Fitted::Ymmr, Fitted::YmmrPrinted, Fitted::Wan];
 
     /// The name that the paper by Bailis et al. gives to the system with these delays.
     pub fn name(self) -> &'static str {
@@ -74,7 +79,9 @@ impl Fitted {
         };
         match self {
             Fitted::LnkdSsd => Legs::new(ssd(), ssd()),
-            Fitted::LnkdDisk | Fitted::Wan => Legs::new(Delay::pareto_and_exponential(0.38, 1.05, 1.51, 0.183), ssd()),
+            Fitted::LnkdDisk | Fitted::Wan => {
+                Legs::new(Delay::pareto_and_exponential(0.38, 1.05, 1.51, 0.183), ssd())
+            }
             Fitted::Ymmr => yammer(3.5),
             Fitted::YmmrPrinted => yammer(3.35),
         }
@@ -95,13 +102,14 @@ pub struct Config {
     /// The number of replicas, from 1 to [`MAX_N`].
     pub n: u8,
     pub legs: Legs,
-    /// The additional delay in ms of each message to or from a replica that is not local. Each trial draws the writer's
-    /// and the reader's local replica at random. If the delay is 0, all replicas are local.
+    /// The additional delay in ms of each message to or from a replica that is not local. Each
+    /// trial draws the writer's and the reader's local replica at random. If the delay is 0, all
+    /// replicas are local.
     pub far: f64,
 }
 
-/// A Monte Carlo simulation of write, acknowledgement, read and response delays (the WARS model). Each trial is reused
-/// for all quorum sizes R and W.
+/// A Monte Carlo simulation of write, acknowledgement, read and response delays (the WARS model).
+/// Each trial is reused for all quorum sizes R and W.
 #[derive(Clone, Debug)]
 pub struct Trials {
     config: Config,
@@ -110,12 +118,14 @@ pub struct Trials {
     chance: Stream,
     wanted: u32,
     done: u32,
-    /// Histograms of the times in ms until W replicas have acknowledged a write. The list's index is W − 1.
+    /// Histograms of the times in ms until W replicas have acknowledged a write. The list's index
+    /// is W − 1.
     writes: Vec<histogram::Fine>,
-    /// Histograms of the times in ms until R replicas have answered a read. The list's index is R − 1.
+    /// Histograms of the times in ms until R replicas have answered a read. The list's index is R −
+    /// 1.
     reads: Vec<histogram::Fine>,
-    /// For each pair with R + W ≤ N: a histogram of how long after a write's acknowledgement a read must begin to be
-    /// consistent.
+    /// For each pair with R + W ≤ N: a histogram of how long after a write's acknowledgement a read
+    /// must begin to be consistent.
     thresholds: Vec<histogram::Fine>,
 }
 
@@ -152,8 +162,8 @@ impl Trials {
         if self.wanted == 0 { 1.0 } else { f64::from(self.done) / f64::from(self.wanted) }
     }
 
-    /// Runs up to `trials` more trials and returns whether all are done. The results depend on the seed, but not on how
-    /// many trials each call runs.
+    /// Runs up to `trials` more trials and returns whether all are done. The results depend on the
+    /// seed, but not on how many trials each call runs.
     pub fn step(&mut self, trials: u32) -> bool {
         let now = trials.min(self.wanted - self.done);
         for _ in 0..now {
@@ -168,8 +178,8 @@ impl Trials {
         let [leg_w, leg_a, leg_r, leg_s] = &self.legs;
         let chance = &mut self.chance;
         let mut acks = [0.0; MAX_N];
-        // For each replica: (time of its read response, write arrival minus read arrival), with both requests sent at
-        // time 0.
+        // For each replica: (time of its read response, write arrival minus read arrival), with
+        // both requests sent at time 0.
         let mut answers = [(0.0, 0.0); MAX_N];
         let n = usize::from(*n).min(MAX_N);
         let (acks, answers) = (&mut acks[..n], &mut answers[..n]);
@@ -204,8 +214,8 @@ impl Trials {
                 counts.add(*answer);
             }
             behind = behind.min(*late);
-            // The thresholds are stored in the order that `pair` expects: all W for R = 1, then all W for R = 2, and so
-            // on.
+            // The thresholds are stored in the order that `pair` expects: all W for R = 1, then all
+            // W for R = 2, and so on.
             for (ack, counts) in acks[..n - 1 - r].iter().zip(&mut pairs) {
                 counts.add(behind - ack);
             }
@@ -215,22 +225,28 @@ impl Trials {
         }
     }
 
-    /// How long after a write's acknowledgement a read must begin to be consistent, for one pair of R and W. `None` if
-    /// R + W > N, or if R or W is not from 1 to N.
+    /// How long after a write's acknowledgement a read must begin to be consistent, for one pair of
+    /// R and W. `None` if R + W > N, or if R or W is not from 1 to N.
     fn pair(&self, r: u8, w: u8) -> Option<&histogram::Fine> {
-        let (n, r, w) = (usize::from(self.config.n), usize::from(r).checked_sub(1)?, usize::from(w).checked_sub(1)?);
-        // The list of thresholds begins with n − 1 pairs for R = 1 and n − 2 pairs for R = 2. The index skips the pairs
-        // of all smaller R.
+        let (n, r, w) = (
+            usize::from(self.config.n),
+            usize::from(r).checked_sub(1)?,
+            usize::from(w).checked_sub(1)?,
+        );
+        // The list of thresholds begins with n − 1 pairs for R = 1 and n − 2 pairs for R = 2. The
+        // index skips the pairs of all smaller R.
         (r + w + 2 <= n).then(|| self.thresholds.get(r * (2 * n - 1 - r) / 2 + w))?
     }
 
-    /// The share of trials in which a read `t` ms after the write's acknowledgement is consistent: 1 if R + W > N.
+    /// The share of trials in which a read `t` ms after the write's acknowledgement is consistent:
+    /// 1 if R + W > N.
     pub fn consistent(&self, r: u8, w: u8, t: f64) -> f64 {
         self.pair(r, w).map_or(1.0, |counts| counts.up_to(t.max(0.0)))
     }
 
-    /// t-visibility: how many ms after a write's acknowledgement a read is consistent with probability `p`. It is
-    /// computed as a quantile over the trials, because searching for the first t that reaches `p` would be biased.
+    /// t-visibility: how many ms after a write's acknowledgement a read is consistent with
+    /// probability `p`. It is computed as a quantile over the trials, because searching for the
+    /// first t that reaches `p` would be biased.
     pub fn visible_after(&self, r: u8, w: u8, p: f64) -> f64 {
         self.pair(r, w).map_or(0.0, |counts| counts.quantile(p))
     }
@@ -246,8 +262,9 @@ impl Trials {
     }
 }
 
-/// The probability that R random replicas of N include none of the W replicas that acknowledged a write: C(N − W, R) /
-/// C(N, R). Delays are ignored, as if the write never reached the other replicas.
+/// The probability that R random replicas of N include none of the W replicas that acknowledged a
+/// write: C(N − W, R) / C(N, R). Delays are ignored, as if the write never reached the other
+/// replicas.
 pub fn missed(n: u32, r: u32, w: u32) -> f64 {
     if r.saturating_add(w) > n {
         return 0.0;
@@ -255,15 +272,15 @@ pub fn missed(n: u32, r: u32, w: u32) -> f64 {
     (0..r).map(|i| f64::from(n - w - i) / f64::from(n - i)).product()
 }
 
-/// PBS k-staleness: the probability that a read sees none of the `k` latest versions, which is [`missed`] to the power
-/// k. It is an upper bound if writes spread to the other replicas.
+/// PBS k-staleness: the probability that a read sees none of the `k` latest versions, which is
+/// [`missed`] to the power k. It is an upper bound if writes spread to the other replicas.
 pub fn stale(n: u32, r: u32, w: u32, k: u32) -> f64 {
     stale_by(n, r, w, f64::from(k))
 }
 
-/// PBS monotonic reads: the probability that a client reads an older version of a key than it read last time. `writes`
-/// is the key's total write rate, and `reads` this client's read rate. Equals k-staleness with k = 1 + `writes` /
-/// `reads`.
+/// PBS monotonic reads: the probability that a client reads an older version of a key than it read
+/// last time. `writes` is the key's total write rate, and `reads` this client's read rate. Equals
+/// k-staleness with k = 1 + `writes` / `reads`.
 pub fn not_monotonic(n: u32, r: u32, w: u32, writes: f64, reads: f64) -> f64 {
     stale_by(n, r, w, 1.0 + writes / reads)
 }
@@ -288,10 +305,12 @@ mod tests {
         let close = |a: f64, b: f64| assert!((a / b - 1.0).abs() < 1e-3, "{a} {b}");
         close(trials.write_latency(1, 0.5), 11.0);
         close(trials.read_latency(3, 0.5), 5.0);
-        // The write reaches all replicas at the same time, so each has it by the time it is acknowledged.
+        // The write reaches all replicas at the same time, so each has it by the time it is
+        // acknowledged.
         assert_eq!(trials.consistent(1, 1, 0.0), 1.0);
-        // In a third of the trials, writer and reader share their local replica, so the read is fresh. Otherwise the
-        // read must wait 47 ms: 60 (write arrives) − 11 (write acknowledged) − 2 (read request's delay).
+        // In a third of the trials, writer and reader share their local replica, so the read is
+        // fresh. Otherwise the read must wait 47 ms: 60 (write arrives) − 11 (write acknowledged) −
+        // 2 (read request's delay).
         let mut trials = Trials::new(Config { n: 3, legs, far: 50.0 }, 30_000, 1);
         trials.step(30_000);
         assert!((trials.consistent(1, 1, 0.0) - 1.0 / 3.0).abs() < 0.01);
@@ -303,8 +322,8 @@ mod tests {
         assert_eq!(trials.visible_after(3, 1, 0.999), 0.0);
     }
 
-    /// Checks `Trials::consistent` against a direct count of consistent reads, for each delay t and quorum sizes R and
-    /// W.
+    /// Checks `Trials::consistent` against a direct count of consistent reads, for each delay t and
+    /// quorum sizes R and W.
     #[test]
     fn thresholds_are_the_definition() {
         let config = Fitted::Wan.config(4);
@@ -315,7 +334,8 @@ mod tests {
         let mut fresh = vec![[0u32; 6]; 16];
         for _ in 0..2_000 {
             let local = [chance.below(4), chance.below(4)];
-            // Given the same random stream, `sample_ms` draws the same delays as the faster sampler in `Trials`.
+            // Given the same random stream, `sample_ms` draws the same delays as the faster sampler
+            // in `Trials`.
             let mut draws = Vec::new();
             for i in 0..4 {
                 let more = |which: usize| if i == local[which] { 0.0 } else { config.far };
@@ -338,8 +358,8 @@ mod tests {
             let (r, w) = (pair as u8 / 4 + 1, pair as u8 % 4 + 1);
             for (t, fresh) in times.iter().zip(fresh) {
                 let (found, expected) = (trials.consistent(r, w, *t), f64::from(*fresh) / 2_000.0);
-                // Results may differ by the width of a histogram's bin. At t = 0 they must be equal, because values up
-                // to 0 have a bin of their own.
+                // Results may differ by the width of a histogram's bin. At t = 0 they must be
+                // equal, because values up to 0 have a bin of their own.
                 let slack = if *t == 0.0 { 1e-9 } else { 0.003 };
                 assert!((found - expected).abs() <= slack, "R={r} W={w} t={t}: {found} {expected}");
             }
@@ -351,7 +371,11 @@ mod tests {
         let run = |slice| {
             let mut trials = Trials::new(Fitted::Ymmr.config(5), 3_000, 9);
             while !trials.step(slice) {}
-            [trials.visible_after(2, 1, 0.99), trials.read_latency(2, 0.5), trials.write_latency(5, 0.999)]
+            [
+                trials.visible_after(2, 1, 0.99),
+                trials.read_latency(2, 0.5),
+                trials.write_latency(5, 0.999),
+            ]
         };
         assert_eq!(run(3_000), run(7));
     }
@@ -365,21 +389,25 @@ mod tests {
             for (r, w) in [(0, 0), (0, 1), (1, 0), (1, 1), (11, 1), (255, 255), (5, 5)] {
                 assert!((0.0..=1.0).contains(&trials.consistent(r, w, 1.0)));
                 assert!(trials.visible_after(r, w, 0.999) >= 0.0);
-                assert!(trials.read_latency(r, 0.999) >= 0.0 && trials.write_latency(w, 0.999) >= 0.0);
+                assert!(
+                    trials.read_latency(r, 0.999) >= 0.0 && trials.write_latency(w, 0.999) >= 0.0
+                );
             }
         }
         assert!(Trials::new(Fitted::Wan.config(3), 0, 1).step(1));
     }
 
-    /// Checks `missed` by enumerating all read sets of R replicas and counting the ones disjoint from a write set of W.
+    /// Checks `missed` by enumerating all read sets of R replicas and counting the ones disjoint
+    /// from a write set of W.
     #[test]
     fn missed_is_what_counting_says() {
         for n in 1..=7u32 {
             for w in 1..=n {
                 for r in 1..=n {
                     let sets = (0u32..1 << n).filter(|set| set.count_ones() == r);
-                    let (missed_, all) =
-                        sets.fold((0, 0), |(m, all), set| (m + u32::from(set & ((1 << w) - 1) == 0), all + 1));
+                    let (missed_, all) = sets.fold((0, 0), |(m, all), set| {
+                        (m + u32::from(set & ((1 << w) - 1) == 0), all + 1)
+                    });
                     let expected = f64::from(missed_) / f64::from(all);
                     assert!((missed(n, r, w) - expected).abs() < 1e-12, "{n} {r} {w}");
                 }

@@ -1,5 +1,5 @@
-//! Versions and their order: last-write-wins timestamps, Lamport clocks and vector clocks, and which versions a replica
-//! keeps.
+//! Versions and their order: last-write-wins timestamps, Lamport clocks and vector clocks, and
+//! which versions a replica keeps.
 
 pub use histories::causality::{Lamport, MAX_NODES, Relation, Vector};
 use histories::session;
@@ -22,9 +22,10 @@ pub struct Version {
 }
 
 impl Version {
-    /// How this version relates to `other`. If their time stamps are equal, the version with the larger value is the
-    /// later one, as in Cassandra (`Cells.reconcile` compares bytes). Logical clocks are only equal if a node has lost
-    /// its disk. Time stamps of different kinds are concurrent.
+    /// How this version relates to `other`. If their time stamps are equal, the version with the
+    /// larger value is the later one, as in Cassandra (`Cells.reconcile` compares bytes). Logical
+    /// clocks are only equal if a node has lost its disk. Time stamps of different kinds are
+    /// concurrent.
     pub fn relation(&self, other: &Version) -> Relation {
         let stamps = match (&self.stamp, &other.stamp) {
             (Stamp::Time(a), Stamp::Time(b)) => a.cmp(b).into(),
@@ -52,9 +53,9 @@ pub fn covers<V: session::Version>(versions: &[V], version: &V) -> bool {
     versions.iter().any(|held| held.covers(version))
 }
 
-/// Adds a version to a list. The versions that it supersedes are removed, and concurrent ones stay as siblings. If the
-/// list already covers the new version, nothing changes. Returns whether anything changed. The list is kept sorted, so
-/// that equal sets are equal lists.
+/// Adds a version to a list. The versions that it supersedes are removed, and concurrent ones stay
+/// as siblings. If the list already covers the new version, nothing changes. Returns whether
+/// anything changed. The list is kept sorted, so that equal sets are equal lists.
 pub fn merge<V: session::Version + Ord>(versions: &mut Vec<V>, incoming: V) -> bool {
     if covers(versions, &incoming) {
         return false;
@@ -70,8 +71,8 @@ pub fn merge_all<V: session::Version + Ord + Copy>(versions: &mut Vec<V>, incomi
     incoming.iter().fold(false, |changed, version| merge(versions, *version) | changed)
 }
 
-/// Joins the vector clocks of some versions. A client that has read these versions sends the joined clock with its next
-/// write.
+/// Joins the vector clocks of some versions. A client that has read these versions sends the joined
+/// clock with its next write.
 pub fn context(versions: &[Version]) -> Vector {
     versions.iter().fold(Vector::default(), |seen, version| match &version.stamp {
         Stamp::Vector(clock) => seen.join(clock),
@@ -84,7 +85,8 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    /// Random versions with few values and small clocks, so that ties, order and concurrency are all common.
+    /// Random versions with few values and small clocks, so that ties, order and concurrency are
+    /// all common.
     fn version() -> impl Strategy<Value = Version> {
         let stamp = prop_oneof![
             (0u64..4).prop_map(Stamp::Time),
@@ -123,7 +125,8 @@ mod tests {
             prop_assert_eq!(both(&a, &a), a);
         }
 
-        /// Merging keeps exactly those versions that no other version supersedes, in whatever order the versions come.
+        /// Merging keeps exactly those versions that no other version supersedes, in whatever order
+        /// the versions come.
         #[test]
         fn merge_keeps_what_nothing_supersedes(versions in prop::collection::vec(version(), 0..8)) {
             let kept = set(&versions);
@@ -150,15 +153,16 @@ mod tests {
             }
         }
 
-        /// Vector clock order matches happens-before exactly. The test tracks each event's causal past as a set.
+        /// Vector clock order matches happens-before exactly. The test tracks each event's causal
+        /// past as a set.
         #[test]
         fn vector_clocks_are_causality(steps in prop::collection::vec((0u8..4, 0usize..20), 1..30)) {
             let mut events: Vec<(Vector, Vec<usize>)> = Vec::new();
             let mut nodes: Vec<(Vector, Vec<usize>)> = vec![Default::default(); 4];
             for (node, from) in steps {
                 let here = &mut nodes[usize::from(node)];
-                // `from` is a random number. If there is an event with this number, the node receives a message from
-                // that event.
+                // `from` is a random number. If there is an event with this number, the node
+                // receives a message from that event.
                 if let Some((clock, past)) = events.get(from) {
                     here.0 = here.0.join(clock);
                     here.1.extend(past);
@@ -198,7 +202,8 @@ mod tests {
         }
     }
 
-    /// The example in figure 3 of the Dynamo paper: the versions D1 to D5, written by the nodes Sx, Sy and Sz.
+    /// The example in figure 3 of the Dynamo paper: the versions D1 to D5, written by the nodes Sx,
+    /// Sy and Sz.
     #[test]
     fn dynamo_s_example() {
         let (x, y, z) = (0, 1, 2);

@@ -1,5 +1,5 @@
-//! Texts for the event log. User-started operations are logged in detail; random operations only if they fail or return
-//! stale data.
+//! Texts for the event log. User-started operations are logged in detail; random operations only if
+//! they fail or return stale data.
 
 use crate::model::level::Level;
 use crate::model::merkle::Diff;
@@ -49,24 +49,49 @@ impl Protocol {
     /// Describes an operation, such as “write $9 for the mug”.
     pub(crate) fn op_text(&self, op: &Op) -> String {
         match op.kind {
-            OpKind::Write if self.is_delete(op.value) => format!("delete {}", self.naming.value_of(op.key)),
-            OpKind::Write => format!("write {} for {}", self.written_text(op.value), self.naming.the_key(op.key)),
+            OpKind::Write if self.is_delete(op.value) => {
+                format!("delete {}", self.naming.value_of(op.key))
+            }
+            OpKind::Write => {
+                format!("write {} for {}", self.written_text(op.value), self.naming.the_key(op.key))
+            }
             OpKind::Read => format!("read {}", self.naming.value_of(op.key)),
         }
     }
 
-    pub(crate) fn log_event(&mut self, at: Micros, head: String, text: String, tone: Tone, subject: Option<Subject>) {
-        Rc::make_mut(&mut self.observer.events).push(Event { at, head: sentence(head), text, tone, subject });
+    pub(crate) fn log_event(
+        &mut self,
+        at: Micros,
+        head: String,
+        text: String,
+        tone: Tone,
+        subject: Option<Subject>,
+    ) {
+        Rc::make_mut(&mut self.observer.events).push(Event {
+            at,
+            head: sentence(head),
+            text,
+            tone,
+            subject,
+        });
     }
 
     /// Logs an event that no user action caused, up to a limit of `MOST_REMARKS` such events.
-    pub(crate) fn log_remark(&mut self, at: Micros, head: String, text: String, tone: Tone, subject: Option<Subject>) {
+    pub(crate) fn log_remark(
+        &mut self,
+        at: Micros,
+        head: String,
+        text: String,
+        tone: Tone,
+        subject: Option<Subject>,
+    ) {
         self.observer.remarks = self.observer.remarks.saturating_add(1);
         match self.observer.remarks.cmp(&MOST_REMARKS) {
             std::cmp::Ordering::Less => self.log_event(at, head, text, tone, subject),
             std::cmp::Ordering::Equal => {
                 let text = format!(
-                    "The list has the first {MOST_REMARKS} events of the random operations; the figures count them all."
+                    "The list has the first {MOST_REMARKS} events of the random operations; the \
+                     figures count them all."
                 );
                 self.log_event(at, "The random load goes on.".into(), text, Tone::Plain, None);
             }
@@ -82,7 +107,11 @@ impl Protocol {
         let Some(op) = self.own_op(id) else { return };
         let head = match op.kind {
             OpKind::Write if self.is_delete(op.value) => {
-                format!("{} deletes {}.", self.naming.client(op.client), self.naming.value_of(op.key))
+                format!(
+                    "{} deletes {}.",
+                    self.naming.client(op.client),
+                    self.naming.value_of(op.key)
+                )
             }
             OpKind::Write => {
                 format!(
@@ -92,13 +121,19 @@ impl Protocol {
                     self.naming.the_key(op.key)
                 )
             }
-            OpKind::Read => format!("{} reads {}.", self.naming.client(op.client), self.naming.value_of(op.key)),
+            OpKind::Read => {
+                format!("{} reads {}.", self.naming.client(op.client), self.naming.value_of(op.key))
+            }
         };
         let text = format!(
             "The request goes to {}, its coordinator. {} is on {}.",
             self.naming.node(op.coordinator),
             sentence(self.naming.value_of(op.key)),
-            self.replicas(op.key).iter().map(|node| self.naming.node(*node)).collect::<Vec<_>>().join(", ")
+            self.replicas(op.key)
+                .iter()
+                .map(|node| self.naming.node(*node))
+                .collect::<Vec<_>>()
+                .join(", ")
         );
         let subject = op_subject(id);
         self.log_event(at, head, text, Tone::Plain, Some(subject));
@@ -108,12 +143,17 @@ impl Protocol {
         let Some(op) = self.own_op(id) else { return };
         let text = match next {
             Some(next) if self.dc(next) != self.dc(down) => format!(
-                "{} tries {} in centre {}. By default, Cassandra’s Java driver stays in its own centre, and fails.",
+                "{} tries {} in centre {}. By default, Cassandra’s Java driver stays in its own \
+                 centre, and fails.",
                 self.naming.client(op.client),
                 self.naming.node(next),
                 self.dc(next) + 1
             ),
-            Some(next) => format!("{} tries {} instead.", self.naming.client(op.client), self.naming.node(next)),
+            Some(next) => format!(
+                "{} tries {} instead.",
+                self.naming.client(op.client),
+                self.naming.node(next)
+            ),
             None => format!("{} can reach no other node.", self.naming.client(op.client)),
         };
         self.log_event(
@@ -138,8 +178,11 @@ impl Protocol {
             OpKind::Read if asked < n => format!("{by} asks only {}.", self.naming.nodes(op.asked)),
             OpKind::Read => format!("{by} asks the replicas."),
         };
-        let gone =
-            if missing == 0 { String::new() } else { format!(" {by} considers {} dead.", self.naming.nodes(missing)) };
+        let gone = if missing == 0 {
+            String::new()
+        } else {
+            format!(" {by} considers {} dead.", self.naming.nodes(missing))
+        };
         let stand_ins = op.asked & !set_of(self.replicas(op.key));
         let gone = match stand_ins {
             0 => gone,
@@ -159,19 +202,34 @@ impl Protocol {
 
     pub(crate) fn log_reply(&mut self, at: Micros, id: OpId, from: NodeId) {
         let Some(op) = self.own_op(id) else { return };
-        let Some(reply) = op.replies.iter().rfind(|reply| reply.from == from && reply.at == at) else { return };
+        let Some(reply) = op.replies.iter().rfind(|reply| reply.from == from && reply.at == at)
+        else {
+            return;
+        };
         let (by, level) = (self.naming.node(op.coordinator), self.level(op.kind));
         let head = match (op.kind, reply.digest) {
-            (OpKind::Write, _) => format!("{} acknowledges {}.", self.naming.node(from), self.written_text(op.value)),
+            (OpKind::Write, _) => {
+                format!("{} acknowledges {}.", self.naming.node(from), self.written_text(op.value))
+            }
             (OpKind::Read, true) => format!("{} answers with a digest.", self.naming.node(from)),
             (OpKind::Read, false) => {
-                format!("{} answers: {}.", self.naming.node(from), self.naming.versions(&reply.versions))
+                format!(
+                    "{} answers: {}.",
+                    self.naming.node(from),
+                    self.naming.versions(&reply.versions)
+                )
             }
         };
         let text = match (reply.counted, op.decided.is_some()) {
             (true, _) => format!("{by} has {}.", self.answers_text(op)),
-            (false, true) => format!("Too late to count: {by} has already answered {}.", self.naming.client(op.client)),
-            (false, false) if matches!(op.phase, Phase::Gathering | Phase::Comparing) && level == Level::EachQuorum => {
+            (false, true) => format!(
+                "Too late to count: {by} has already answered {}.",
+                self.naming.client(op.client)
+            ),
+            (false, false)
+                if matches!(op.phase, Phase::Gathering | Phase::Comparing)
+                    && level == Level::EachQuorum =>
+            {
                 format!("{by} has its quorum in that data centre already.")
             }
             (false, false) if matches!(op.phase, Phase::Gathering | Phase::Comparing) => {
@@ -184,7 +242,11 @@ impl Protocol {
 
     pub(crate) fn log_speculation(&mut self, at: Micros, id: OpId, verb: &str, nodes: NodeSet) {
         let Some(op) = self.own_op(id) else { return };
-        let head = format!("{} {verb} {} as well.", self.naming.node(op.coordinator), self.naming.nodes(nodes));
+        let head = format!(
+            "{} {verb} {} as well.",
+            self.naming.node(op.coordinator),
+            self.naming.nodes(nodes)
+        );
         let text = format!(
             "Speculative retry: after {} ms there are still too few answers.",
             self.setup.settings.speculative_retry_after.0
@@ -194,7 +256,11 @@ impl Protocol {
 
     pub(crate) fn log_discarded(&mut self, at: Micros, id: OpId, write: &Message) {
         let Some(replica) = self.own_op(id).and(write.replica()) else { return };
-        let head = format!("{} discards {}.", self.naming.node(replica), self.naming.versions(&write.versions));
+        let head = format!(
+            "{} discards {}.",
+            self.naming.node(replica),
+            self.naming.versions(&write.versions)
+        );
         let text = "Cassandra drops a write that arrives after its timeout.".into();
         self.log_event(at, head, text, Tone::Warn, Some(op_subject(id)));
     }
@@ -202,7 +268,8 @@ impl Protocol {
     pub(crate) fn log_mismatch(&mut self, at: Micros, id: OpId) {
         let Some(op) = self.own_op(id) else { return };
         let head = "The digests differ.".into();
-        let text = format!("{} now asks for the versions themselves.", self.naming.node(op.coordinator));
+        let text =
+            format!("{} now asks for the versions themselves.", self.naming.node(op.coordinator));
         self.log_event(at, head, text, Tone::Warn, Some(op_subject(id)));
     }
 
@@ -210,14 +277,18 @@ impl Protocol {
         let Some(op) = self.own_op(id) else { return };
         let (by, versions) = (self.naming.node(op.coordinator), self.naming.versions(&op.versions));
         let head = format!("{} must store {versions} first.", self.naming.nodes(op.repairing));
-        let text = format!("Blocking read repair: only then {by} answers {}.", self.naming.client(op.client));
+        let text = format!(
+            "Blocking read repair: only then {by} answers {}.",
+            self.naming.client(op.client)
+        );
         self.log_event(at, head, text, Tone::Plain, Some(op_subject(id)));
     }
 
     pub(crate) fn log_background_repair(&mut self, at: Micros, id: OpId, stale: &[NodeId]) {
         let Some(op) = self.own_op(id) else { return };
         let set = set_of(stale);
-        let head = format!("{} repairs {}.", self.naming.node(op.coordinator), self.naming.nodes(set));
+        let head =
+            format!("{} repairs {}.", self.naming.node(op.coordinator), self.naming.nodes(set));
         let text = format!(
             "Read repair in the background: {} has already answered {}.",
             self.naming.node(op.coordinator),
@@ -231,9 +302,10 @@ impl Protocol {
         let by = self.naming.node(op.coordinator);
         let (head, tone) = match (op.outcome, op.kind) {
             (Some(Outcome::Ok), OpKind::Write) => return,
-            (Some(Outcome::Ok), OpKind::Read) => {
-                (format!("{by} returns {}.", self.naming.versions(found(&op.versions))), Tone::Plain)
-            }
+            (Some(Outcome::Ok), OpKind::Read) => (
+                format!("{by} returns {}.", self.naming.versions(found(&op.versions))),
+                Tone::Plain,
+            ),
             (Some(Outcome::Timeout), _) => (format!("{by} gives up."), Tone::Warn),
             _ => (format!("{by} refuses."), Tone::Bad),
         };
@@ -245,20 +317,35 @@ impl Protocol {
                 let counted = op.replies.iter().filter(|reply| reply.counted);
                 let has: Vec<String> = counted
                     .map(|reply| {
-                        format!("{} had {}", self.naming.node(reply.from), self.naming.versions(&reply.versions))
+                        format!(
+                            "{} had {}",
+                            self.naming.node(reply.from),
+                            self.naming.versions(&reply.versions)
+                        )
                     })
                     .collect();
                 format!("{}.", has.join(", "))
             }
-            Some(Outcome::Timeout) if op.repairing != 0 => "The read repair was not confirmed in time.".into(),
+            Some(Outcome::Timeout) if op.repairing != 0 => {
+                "The read repair was not confirmed in time.".into()
+            }
             Some(Outcome::Timeout) => {
-                format!("{by} has {} after {} ms.", self.answers_text(op), self.setup.settings.timeout.0)
+                format!(
+                    "{by} has {} after {} ms.",
+                    self.answers_text(op),
+                    self.setup.settings.timeout.0
+                )
             }
             _ => {
                 let needed = self.needed_text(op.kind, op.key, self.dc(op.coordinator));
                 match op.missing {
-                    0 => format!("{by} would wait for {needed}, and there are not that many replicas."),
-                    dead => format!("{by} would wait for {needed}, but considers {} dead.", self.naming.nodes(dead)),
+                    0 => format!(
+                        "{by} would wait for {needed}, and there are not that many replicas."
+                    ),
+                    dead => format!(
+                        "{by} would wait for {needed}, but considers {} dead.",
+                        self.naming.nodes(dead)
+                    ),
                 }
             }
         };
@@ -271,9 +358,18 @@ impl Protocol {
         let took = milliseconds_number(at.saturating_sub(op.invoked));
         let who = self.naming.client(op.client);
         let result = match (op.outcome, op.kind) {
-            (Some(Outcome::Ok), OpKind::Write) => format!("{} is acknowledged to {who}.", self.written_text(op.value)),
-            (Some(Outcome::Ok), OpKind::Read) => format!("{who} gets {}.", self.naming.versions(found(&op.versions))),
-            _ => format!("{who}’s {} of {} {}.", kind_text(op.kind), self.naming.value_of(op.key), outcome_text(&op)),
+            (Some(Outcome::Ok), OpKind::Write) => {
+                format!("{} is acknowledged to {who}.", self.written_text(op.value))
+            }
+            (Some(Outcome::Ok), OpKind::Read) => {
+                format!("{who} gets {}.", self.naming.versions(found(&op.versions)))
+            }
+            _ => format!(
+                "{who}’s {} of {} {}.",
+                kind_text(op.kind),
+                self.naming.value_of(op.key),
+                outcome_text(&op)
+            ),
         };
         if op.freshness.0.stale {
             let text = format!(
@@ -290,11 +386,14 @@ impl Protocol {
             Some(Outcome::Timeout) => Tone::Warn,
             _ => Tone::Bad,
         };
-        let has_hint = self.node(op.coordinator).is_some_and(|node| node.hints.iter().any(|hint| hint.key == op.key));
+        let has_hint = self
+            .node(op.coordinator)
+            .is_some_and(|node| node.hints.iter().any(|hint| hint.key == op.key));
         let text = match op.outcome {
-            Some(Outcome::Ok) if op.counted == 0 && !has_hint => {
-                "No replica has acknowledged it, and there is no hint. ANY reports success all the same.".into()
-            }
+            Some(Outcome::Ok) if op.counted == 0 && !has_hint => "No replica has acknowledged it, \
+                                                                  and there is no hint. ANY \
+                                                                  reports success all the same."
+                .into(),
             Some(Outcome::Ok) if op.kind == OpKind::Write && op.counted == 0 => {
                 format!(
                     "Only a hint is stored, and no replica has {} yet. The write took {took} ms.",
@@ -302,9 +401,14 @@ impl Protocol {
                 )
             }
             Some(Outcome::Ok) if op.kind == OpKind::Write => {
-                format!("{} acknowledged it. The write took {took} ms.", self.naming.nodes(op.counted))
+                format!(
+                    "{} acknowledged it. The write took {took} ms.",
+                    self.naming.nodes(op.counted)
+                )
             }
-            Some(Outcome::Ok) => format!("{} answered. The read took {took} ms.", self.naming.nodes(op.counted)),
+            Some(Outcome::Ok) => {
+                format!("{} answered. The read took {took} ms.", self.naming.nodes(op.counted))
+            }
             Some(Outcome::Timeout) if op.received.is_none() || op.decided.is_none() => {
                 format!("{} has not answered for {took} ms.", self.naming.node(op.coordinator))
             }
@@ -325,44 +429,95 @@ impl Protocol {
         }
     }
 
-    pub(crate) fn log_hint(&mut self, at: Micros, holder: NodeId, owner: NodeId, key: KeyId, stand_in: bool) {
-        let (a, b, name) = (self.naming.node(holder), self.naming.node(owner), self.naming.value_of(key));
+    pub(crate) fn log_hint(
+        &mut self,
+        at: Micros,
+        holder: NodeId,
+        owner: NodeId,
+        key: KeyId,
+        stand_in: bool,
+    ) {
+        let (a, b, name) =
+            (self.naming.node(holder), self.naming.node(owner), self.naming.value_of(key));
         let text = if stand_in {
-            format!("{a} stands in for {b}, so its answer counts. When {b} is back, {a} will send it {name}.")
+            format!(
+                "{a} stands in for {b}, so its answer counts. When {b} is back, {a} will send it \
+                 {name}."
+            )
         } else if self.setup.write_level == Level::Any {
-            format!("When {b} is back, {a} will send it {name}. At the level ANY, a hint is enough.")
+            format!(
+                "When {b} is back, {a} will send it {name}. At the level ANY, a hint is enough."
+            )
         } else {
-            format!("When {b} is back, {a} will send it {name}. A hint does not count as an acknowledgement.")
+            format!(
+                "When {b} is back, {a} will send it {name}. A hint does not count as an \
+                 acknowledgement."
+            )
         };
-        self.log_remark(at, format!("{a} keeps a hint for {b}."), text, Tone::Plain, Some(node(holder)));
+        self.log_remark(
+            at,
+            format!("{a} keeps a hint for {b}."),
+            text,
+            Tone::Plain,
+            Some(node(holder)),
+        );
     }
 
     pub(crate) fn log_withheld_hints(&mut self, at: Micros, holder: NodeId, owners: NodeSet) {
         for owner in members(owners) {
             let owner = self.naming.node(owner);
             let head = format!("{} keeps no hint for {owner}.", self.naming.node(holder));
-            let text = format!("{owner} has been out of reach for too long: hints cover only the first three hours.");
+            let text = format!(
+                "{owner} has been out of reach for too long: hints cover only the first three \
+                 hours."
+            );
             self.log_remark(at, head, text, Tone::Warn, Some(node(holder)));
         }
     }
 
-    pub(crate) fn log_replay(&mut self, at: Micros, holder: NodeId, owner: NodeId, key: KeyId, fresh: bool) {
-        let head = format!("{} hands its hint over to {}.", self.naming.node(holder), self.naming.node(owner));
+    pub(crate) fn log_replay(
+        &mut self,
+        at: Micros,
+        holder: NodeId,
+        owner: NodeId,
+        key: KeyId,
+        fresh: bool,
+    ) {
+        let head = format!(
+            "{} hands its hint over to {}.",
+            self.naming.node(holder),
+            self.naming.node(owner)
+        );
         let (b, name) = (self.naming.node(owner), self.naming.the_key(key));
         let text = match fresh {
-            true => format!("{b} now holds {} for {name}.", self.naming.versions(&self.readable_versions(owner, key))),
-            false => format!("{b} already had this {} for {name}, or a newer one.", self.naming.value_noun()),
+            true => format!(
+                "{b} now holds {} for {name}.",
+                self.naming.versions(&self.readable_versions(owner, key))
+            ),
+            false => format!(
+                "{b} already had this {} for {name}, or a newer one.",
+                self.naming.value_noun()
+            ),
         };
         self.log_remark(at, head, text, Tone::Plain, Some(node(owner)));
     }
 
     pub(crate) fn log_purge(&mut self, at: Micros, key: KeyId) {
         let value = self.naming.value_noun();
-        let head = format!("Day {}: {}’s tombstone is purged.", self.calendar.today, self.naming.the_key(key));
+        let head = format!(
+            "Day {}: {}’s tombstone is purged.",
+            self.calendar.today,
+            self.naming.the_key(key)
+        );
         let (text, tone) = match self.replicas_behind(key, self.observer.watch.purged(key)) {
-            0 => (format!("Its grace period is over. No replica has an older {value}."), Tone::Plain),
+            0 => {
+                (format!("Its grace period is over. No replica has an older {value}."), Tone::Plain)
+            }
             left => (
-                format!("Its grace period is over, but an older {value} is still on {}.", self.naming.nodes(left)),
+                format!(
+                    "Its grace period is over, but an older {value} is still on {}.",
+                    self.naming.nodes(left)
+                ),
                 Tone::Bad,
             ),
         };
@@ -372,13 +527,21 @@ impl Protocol {
     pub(crate) fn log_summary(&mut self, at: Micros) {
         let s = &self.observer.stats;
         let head = format!("{} operations done so far.", grouped(s.finished() as i64));
-        let [stale, reads, succeeded] = [s.stale, s.ok_reads, s.succeeded()].map(|count| grouped(count as i64));
-        let text = format!("Of these, {succeeded} have succeeded. Stale: {stale} of {reads} successful reads.");
+        let [stale, reads, succeeded] =
+            [s.stale, s.ok_reads, s.succeeded()].map(|count| grouped(count as i64));
+        let text = format!(
+            "Of these, {succeeded} have succeeded. Stale: {stale} of {reads} successful reads."
+        );
         self.log_event(at, head, text, Tone::Plain, None);
     }
 
     pub(crate) fn log_suspicion(&mut self, at: Micros, who: NodeSet, dead: NodeSet) {
-        let head = format!("{} consider{} {} dead.", self.naming.nodes(who), verb_ending(who), self.naming.nodes(dead));
+        let head = format!(
+            "{} consider{} {} dead.",
+            self.naming.nodes(who),
+            verb_ending(who),
+            self.naming.nodes(dead)
+        );
         let text = format!(
             "Nothing has been heard from {} for {} ms.",
             self.naming.nodes(dead),
@@ -390,14 +553,27 @@ impl Protocol {
 
     pub(crate) fn log_heard(&mut self, at: Micros, b: NodeId) {
         let head = format!("{} is heard from again.", self.naming.node(b));
-        let text = format!("All nodes consider {} alive again and send it requests.", self.naming.node(b));
+        let text =
+            format!("All nodes consider {} alive again and send it requests.", self.naming.node(b));
         self.log_remark(at, head, text, Tone::Plain, Some(node(b)));
     }
 
-    pub(crate) fn log_compared(&mut self, at: Micros, a: NodeId, b: NodeId, differ: &[KeyId], found: &Diff) {
+    pub(crate) fn log_compared(
+        &mut self,
+        at: Micros,
+        a: NodeId,
+        b: NodeId,
+        differ: &[KeyId],
+        found: &Diff,
+    ) {
         self.observer.stats.hashes = Some(found.compared.len() as u64);
-        (self.observer.stats.compared, self.observer.stats.compared_at) = (Rc::new(found.compared.clone()), at);
-        let head = format!("{} and {} compare their Merkle trees.", self.naming.node(a), self.naming.node(b));
+        (self.observer.stats.compared, self.observer.stats.compared_at) =
+            (Rc::new(found.compared.clone()), at);
+        let head = format!(
+            "{} and {} compare their Merkle trees.",
+            self.naming.node(a),
+            self.naming.node(b)
+        );
         // Do not log automatic anti-entropy rounds that find no difference.
         if differ.is_empty() && !self.setup.settings.anti_entropy_interval.is_zero() {
             return;
@@ -406,7 +582,8 @@ impl Protocol {
         let text = match differ.is_empty() {
             true => "The roots are equal, so nothing more is sent.".to_string(),
             false => format!(
-                "{} hashes were enough to find what differs: {} of 16 ranges. Only these {}s are sent: {}.",
+                "{} hashes were enough to find what differs: {} of 16 ranges. Only these {}s are \
+                 sent: {}.",
                 grouped(found.compared.len() as i64),
                 found.leaves.len(),
                 self.naming.value_noun(),
@@ -420,7 +597,8 @@ impl Protocol {
     pub(super) fn log_clash(&mut self, at: Micros, id: OpId) {
         let Some(read) = self.op(id) else { return };
         let head = "This history is not linearizable.".into();
-        // Operations have no numbers here, because a caption has no list in which readers could look them up.
+        // Operations have no numbers here, because a caption has no list in which readers could
+        // look them up.
         let mut clauses = self.clash_clauses(read, &|id| self.call_words(id));
         while clauses.len() > 1 && clauses.concat().chars().count() > LONGEST {
             clauses.pop();
@@ -430,14 +608,22 @@ impl Protocol {
     }
 
     pub(super) fn log_lost(&mut self, at: Micros, value: Value, key: KeyId, winner: Option<Value>) {
-        let head = format!("{} for {} is lost.", self.written_text(value), self.naming.the_key(key));
+        let head =
+            format!("{} for {} is lost.", self.written_text(value), self.naming.the_key(key));
         let text = match winner.map(|winner| self.written_text(winner)) {
-            Some(winner) if self.setup.settings.conflict_resolution == ConflictResolution::VectorClocks => format!(
-                "It was acknowledged, but {winner} counts as newer: their coordinator lost its write counter with its \
-                 disk, and used a number twice."
-            ),
+            Some(winner)
+                if self.setup.settings.conflict_resolution == ConflictResolution::VectorClocks =>
+            {
+                format!(
+                    "It was acknowledged, but {winner} counts as newer: their coordinator lost \
+                     its write counter with its disk, and used a number twice."
+                )
+            }
             Some(winner) => {
-                format!("It was acknowledged, but {winner}, which was written earlier, has the later timestamp.")
+                format!(
+                    "It was acknowledged, but {winner}, which was written earlier, has the later \
+                     timestamp."
+                )
             }
             None => "It was acknowledged, but no disk has it any more.".into(),
         };

@@ -1,5 +1,6 @@
-//! What only the picture, the log, the readouts and the checks need. The protocol writes to it and cannot read it: the
-//! fields are private to this module, and only `World` has methods that return them.
+//! What only the picture, the log, the readouts and the checks need. The protocol writes to it and
+//! cannot read it: the fields are private to this module, and only `World` has methods that return
+//! them.
 
 pub mod event_texts;
 mod stats;
@@ -34,8 +35,8 @@ pub struct Observer {
     failed_repairs: Rc<Vec<u32>>,
     /// When the latest wait of days was over, with all its messages. No event marks that moment.
     days_over_at: Micros,
-    /// Random operations that can be dropped, the oldest first. They are finished, and none of their messages is
-    /// pending.
+    /// Random operations that can be dropped, the oldest first. They are finished, and none of
+    /// their messages is pending.
     droppable: VecDeque<OpId>,
 }
 
@@ -45,19 +46,22 @@ impl Hash for Observer {
     }
 }
 
-/// What the observer has noted in one of the protocol's own records. The protocol carries it, but cannot open it.
+/// What the observer has noted in one of the protocol's own records. The protocol carries it, but
+/// cannot open it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Sealed<T>(T);
 
 /// How an operation compares with the writes that were acknowledged before it began.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Freshness {
-    /// The most recently started write to this key that was acknowledged before this operation began; 0 if none.
+    /// The most recently started write to this key that was acknowledged before this operation
+    /// began; 0 if none.
     pub newest: Value,
     /// The newest acknowledged versions of the key at the time when the operation began.
     pub newest_acked: Versions,
-    /// Whether this successful read missed a newer write (`missed`) that was acknowledged before the read began. A
-    /// write is newer if it has a later timestamp, or began after the returned version was acknowledged.
+    /// Whether this successful read missed a newer write (`missed`) that was acknowledged before
+    /// the read began. A write is newer if it has a later timestamp, or began after the returned
+    /// version was acknowledged.
     pub stale: bool,
     pub missed: Value,
 }
@@ -97,16 +101,19 @@ impl Observer {
 impl Protocol {
     /// Drops old random operations for which nothing is scheduled any more.
     pub(crate) fn drop_if_over(&mut self, id: OpId) {
-        if !self.live_op(id).is_some_and(|op| op.pending == 0 && op.completed.is_some() && !op.own) {
+        if !self.live_op(id).is_some_and(|op| op.pending == 0 && op.completed.is_some() && !op.own)
+        {
             return;
         }
         self.observer.droppable.push_back(id);
         while self.observer.droppable.len() > KEPT_OPS
             && let Some(oldest) = self.observer.droppable.pop_front()
         {
-            // The operations that prove the first violation of linearizability are kept, because the message about the
-            // violation links to them.
-            if let Some(place) = self.op_index(oldest).filter(|_| !self.observer.watch.clash.contains(&oldest)) {
+            // The operations that prove the first violation of linearizability are kept, because
+            // the message about the violation links to them.
+            if let Some(place) =
+                self.op_index(oldest).filter(|_| !self.observer.watch.clash.contains(&oldest))
+            {
                 self.ops.remove(place);
             }
         }

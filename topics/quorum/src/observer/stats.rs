@@ -18,8 +18,8 @@ pub struct Stats {
     pub stale: u64,
     /// How many hashes the latest comparison of Merkle trees looked at.
     pub hashes: Option<u64>,
-    /// The hashes that the latest comparison of Merkle trees looked at, each with its position in the tree and whether
-    /// it differed. `compared_at` is the time of that comparison.
+    /// The hashes that the latest comparison of Merkle trees looked at, each with its position in
+    /// the tree and whether it differed. `compared_at` is the time of that comparison.
     pub compared: Rc<Vec<(u32, bool)>>,
     pub compared_at: Micros,
     /// How many successful reads returned siblings (concurrent versions).

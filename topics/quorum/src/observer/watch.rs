@@ -40,7 +40,8 @@ pub struct ConsistencyChecker {
     /// An incremental linearizability checker for each key.
     zones: Vec<zones::Watch>,
     pub sessions: Sessions<Entry>,
-    /// The operations that together prove the first violation of linearizability. The read among them comes last.
+    /// The operations that together prove the first violation of linearizability. The read among
+    /// them comes last.
     pub clash: Vec<OpId>,
     /// How many acknowledged writes are no longer stored on any disk.
     pub lost: u64,
@@ -94,27 +95,44 @@ impl Protocol {
         self.record(value).and_then(|written| written.acked).is_some_and(|acked| acked < invoked)
     }
 
-    /// The version that a stale read missed. It was acknowledged before the read began, and is newer than what the read
-    /// returned.
+    /// The version that a stale read missed. It was acknowledged before the read began, and is
+    /// newer than what the read returned.
     fn missed(&self, op: &Op) -> Option<Value> {
-        if let Some(version) =
-            op.freshness.0.newest_acked.iter().find(|version| !version::covers(&op.versions, version))
+        if let Some(version) = op
+            .freshness
+            .0
+            .newest_acked
+            .iter()
+            .find(|version| !version::covers(&op.versions, version))
         {
             return Some(version.value);
         }
         let newest = self.record(op.freshness.0.newest)?;
-        let fresh =
-            |version: &Entry| version.value == op.freshness.0.newest || !self.before(version.value, newest.invoked);
+        let fresh = |version: &Entry| {
+            version.value == op.freshness.0.newest || !self.before(version.value, newest.invoked)
+        };
         (!op.versions.iter().any(fresh)).then_some(op.freshness.0.newest)
     }
 
     /// Notes what an operation that begins now must not miss.
-    pub(crate) fn watch_invoked(&mut self, at: Micros, key: KeyId, kind: OpKind, id: OpId) -> Sealed<Freshness> {
+    pub(crate) fn watch_invoked(
+        &mut self,
+        at: Micros,
+        key: KeyId,
+        kind: OpKind,
+        id: OpId,
+    ) -> Sealed<Freshness> {
         let watch = &mut self.observer.watch;
-        if let Some(zones) = watch.zones.get_mut(usize::from(key)).filter(|_| kind == OpKind::Write) {
+        if let Some(zones) = watch.zones.get_mut(usize::from(key)).filter(|_| kind == OpKind::Write)
+        {
             zones.begin(id, at);
         }
-        Sealed(Freshness { newest: watch.newest(key), newest_acked: watch.newest_acked(key), stale: false, missed: 0 })
+        Sealed(Freshness {
+            newest: watch.newest(key),
+            newest_acked: watch.newest_acked(key),
+            stale: false,
+            missed: 0,
+        })
     }
 
     pub(crate) fn watch_purged(&mut self, key: KeyId, tombstones: &[Entry]) {
@@ -131,8 +149,8 @@ impl Protocol {
         let before = self.observer.watch.is_broken(Invariant::Linearizable);
         self.watch_completed(at, id);
         let clash = !before && self.observer.watch.is_broken(Invariant::Linearizable);
-        // The event that is logged last becomes the caption. For a stale read, the caption should name the version that
-        // the read missed.
+        // The event that is logged last becomes the caption. For a stale read, the caption should
+        // name the version that the read missed.
         let stale = self.op(id).is_some_and(|op| op.freshness.0.stale);
         if clash && stale {
             self.log_clash(at, id);
@@ -144,7 +162,9 @@ impl Protocol {
     }
 
     fn watch_completed(&mut self, at: Micros, id: OpId) {
-        let Some(mut op) = self.op(id).cloned() else { return impossible!("an operation is kept when it ends") };
+        let Some(mut op) = self.op(id).cloned() else {
+            return impossible!("an operation is kept when it ends");
+        };
         if op.outcome != Some(Outcome::Ok) {
             return;
         }
@@ -161,7 +181,8 @@ impl Protocol {
         }
     }
 
-    /// A read that lacks the prices which a delete has replaced has seen that delete, with or without its tombstone.
+    /// A read that lacks the prices which a delete has replaced has seen that delete, with or
+    /// without its tombstone.
     fn with_implied_tombstones(&self, read: &Op) -> Versions {
         let mut seen = read.versions.clone();
         let deletes = self
@@ -178,46 +199,70 @@ impl Protocol {
         seen
     }
 
-    /// Whether this is a price that an acknowledged delete had replaced, and whose tombstone has been purged.
+    /// Whether this is a price that an acknowledged delete had replaced, and whose tombstone has
+    /// been purged.
     fn is_resurrected(&self, key: KeyId, entry: &Entry) -> bool {
         let had_replaced_it = |tombstone: &Entry| {
-            let was_acknowledged = self.record(tombstone.value).is_some_and(|delete| delete.acked.is_some());
+            let was_acknowledged =
+                self.record(tombstone.value).is_some_and(|delete| delete.acked.is_some());
             was_acknowledged && entry.value < tombstone.value && tombstone.covers(entry)
         };
         !entry.is_tombstone && self.observer.watch.purged(key).iter().any(had_replaced_it)
     }
 
     fn holders_of_deleted_price(&self, key: KeyId) -> NodeSet {
-        let has_one = |node: &&NodeId| self.stored_versions(**node, key).iter().any(|it| self.is_resurrected(key, it));
+        let has_one = |node: &&NodeId| {
+            self.stored_versions(**node, key).iter().any(|it| self.is_resurrected(key, it))
+        };
         self.replicas(key).iter().filter(has_one).fold(0, |set, node| set | 1 << node)
     }
 
     fn watch_deleted(&mut self, at: Micros, read: &Op) {
-        let Some(entry) = read.versions.iter().find(|entry| self.is_resurrected(read.key, entry)) else { return };
-        let (read, name, price) =
-            (self.call_name(read.id), self.naming.the_key(read.key), self.naming.value(entry.value));
+        let Some(entry) = read.versions.iter().find(|entry| self.is_resurrected(read.key, entry))
+        else {
+            return;
+        };
+        let (read, name, price) = (
+            self.call_name(read.id),
+            self.naming.the_key(read.key),
+            self.naming.value(entry.value),
+        );
         self.observer.watch.break_check(Invariant::StaysDeleted, at, || {
-            format!("{read} returned {price} for {name}: a replica missed its delete, and the tombstone is purged")
+            format!(
+                "{read} returned {price} for {name}: a replica missed its delete, and the \
+                 tombstone is purged"
+            )
         });
     }
 
-    /// A deleted price is back, read or not, once a running replica has it and none has a tombstone to beat it.
+    /// A deleted price is back, read or not, once a running replica has it and none has a tombstone
+    /// to beat it.
     pub(crate) fn watch_resurrection(&mut self, at: Micros, key: KeyId) {
         if self.observer.watch.purged(key).is_empty() {
             return;
         }
         let newest = self.newest_on_running_replicas(key);
-        let Some(entry) = newest.iter().find(|entry| self.is_resurrected(key, entry)) else { return };
+        let Some(entry) = newest.iter().find(|entry| self.is_resurrected(key, entry)) else {
+            return;
+        };
         let (day, holders) = (self.calendar.today, self.holders_of_deleted_price(key));
         self.observer.watch.break_check(Invariant::StaysDeleted, at, || {
-            let (price, name, holders) =
-                (self.naming.value(entry.value), self.naming.the_key(key), self.naming.nodes(holders));
-            format!("On day {day}, the deleted {price} for {name} is on {holders}, and its tombstone is purged")
+            let (price, name, holders) = (
+                self.naming.value(entry.value),
+                self.naming.the_key(key),
+                self.naming.nodes(holders),
+            );
+            format!(
+                "On day {day}, the deleted {price} for {name} is on {holders}, and its tombstone \
+                 is purged"
+            )
         });
     }
 
     fn watch_repair_schedule(&mut self, at: Micros, write: &Op) {
-        let Some(day) = self.record(write.value).filter(|it| it.is_delete).map(|it| it.day) else { return };
+        let Some(day) = self.record(write.value).filter(|it| it.is_delete).map(|it| it.day) else {
+            return;
+        };
         let purged_on = day + self.setup.settings.grace_days;
         if self.setup.settings.repairs_between(day, purged_on) {
             return;
@@ -225,8 +270,8 @@ impl Protocol {
         let delete = self.call_name(write.id);
         self.observer.watch.break_check(Invariant::RepairInTime, at, || {
             format!(
-                "The tombstone of {delete} is purged on day {purged_on}, before any repair. From that day, a replica \
-                 that has missed the delete can bring the {} back",
+                "The tombstone of {delete} is purged on day {purged_on}, before any repair. From \
+                 that day, a replica that has missed the delete can bring the {} back",
                 self.naming.value_noun()
             )
         });
@@ -235,13 +280,19 @@ impl Protocol {
     fn watch_written(&mut self, at: Micros, op: &Op) {
         self.watch_repair_schedule(at, op);
         let place = usize::from(op.key);
-        if let Some(written) = (op.value as usize).checked_sub(1).and_then(|i| self.written.get_mut(i)) {
+        if let Some(written) =
+            (op.value as usize).checked_sub(1).and_then(|i| self.written.get_mut(i))
+        {
             written.held = op.counted;
         }
         let since = |written: Option<&Written>| written.map_or(0, |written| written.invoked);
         let latest = since(self.record(self.observer.watch.newest(op.key)));
-        if let Some(newest) =
-            self.observer.watch.newest.get_mut(place).filter(|newest| **newest == 0 || latest <= op.invoked)
+        if let Some(newest) = self
+            .observer
+            .watch
+            .newest
+            .get_mut(place)
+            .filter(|newest| **newest == 0 || latest <= op.invoked)
         {
             *newest = op.value;
         }
@@ -255,11 +306,18 @@ impl Protocol {
             version::merge(Rc::make_mut(newest_acked), version);
         }
         let new = AckedWrite { version, invoked: op.invoked, acked: at };
-        let Some(kept) = self.observer.watch.kept.get_mut(place) else { return impossible!("each key is watched") };
-        // Of two overlapping writes to a key, the store keeps one and drops the other without telling its client.
-        // Vector clocks prevent that: they keep both writes as siblings, or show that one write had seen the other.
-        let blind = |old: &AckedWrite| old.acked >= new.invoked && !matches!(version.stamp, Stamp::Vector(_));
-        if kept.iter().any(|old| old.version.relation(&version) == Relation::After && old.acked >= new.invoked) {
+        let Some(kept) = self.observer.watch.kept.get_mut(place) else {
+            return impossible!("each key is watched");
+        };
+        // Of two overlapping writes to a key, the store keeps one and drops the other without
+        // telling its client. Vector clocks prevent that: they keep both writes as siblings, or
+        // show that one write had seen the other.
+        let blind = |old: &AckedWrite| {
+            old.acked >= new.invoked && !matches!(version.stamp, Stamp::Vector(_))
+        };
+        if kept.iter().any(|old| {
+            old.version.relation(&version) == Relation::After && old.acked >= new.invoked
+        }) {
             self.observer.watch.dropped += u64::from(!matches!(version.stamp, Stamp::Vector(_)));
         } else {
             self.observer.watch.dropped +=
@@ -277,12 +335,15 @@ impl Protocol {
         };
         let gone = kept.iter().position(|kept| {
             let answers = |held: &Entry| {
-                *held == kept.version || held.covers(&kept.version) && !self.before(held.value, kept.invoked)
+                *held == kept.version
+                    || held.covers(&kept.version) && !self.before(held.value, kept.invoked)
             };
             !self.on_disk(key).chain(self.observer.watch.purged(key)).any(answers)
         });
         let Some(gone) = gone else { return };
-        let Some(kept) = self.observer.watch.kept.get_mut(usize::from(key)).map(|kept| kept.remove(gone)) else {
+        let Some(kept) =
+            self.observer.watch.kept.get_mut(usize::from(key)).map(|kept| kept.remove(gone))
+        else {
             return;
         };
         let value = kept.version.value;
@@ -292,15 +353,16 @@ impl Protocol {
         let winner_text = winner.map(|winner| self.written_text(winner.value));
         let fresh = self.observer.watch.break_check(Invariant::Durable, at, || match winner_text {
             Some(winner) => format!(
-                "{lost} for {name} was acknowledged, but {winner}, which had ended before {lost} began, has the later timestamp and replaces it"
+                "{lost} for {name} was acknowledged, but {winner}, which had ended before {lost} \
+                 began, has the later timestamp and replaces it"
             ),
             None => format!("{lost} for {name} was acknowledged, but no disk has it any more"),
         });
         if fresh {
             self.log_lost(at, value, key, winner.map(|winner| winner.value));
         }
-        // The function calls itself again, because a change of one disk can lose several acknowledged writes, and each
-        // call finds only one.
+        // The function calls itself again, because a change of one disk can lose several
+        // acknowledged writes, and each call finds only one.
         self.watch_stored(at, key);
     }
 
@@ -321,14 +383,21 @@ impl Protocol {
             }
         }
         self.watch_zones(at, op);
-        let missed = self.record(op.freshness.0.newest).is_some_and(|newest| newest.held & op.counted == 0);
+        let missed =
+            self.record(op.freshness.0.newest).is_some_and(|newest| newest.held & op.counted == 0);
         if missed {
             let held = self.record(op.freshness.0.newest).map_or(0, |newest| newest.held);
-            let (name, newest, read) =
-                (self.naming.the_key(op.key), self.written_text(op.freshness.0.newest), self.call_name(op.id));
+            let (name, newest, read) = (
+                self.naming.the_key(op.key),
+                self.written_text(op.freshness.0.newest),
+                self.call_name(op.id),
+            );
             let (by, took) = (self.naming.nodes(op.counted), self.naming.nodes(held));
             self.observer.watch.break_check(Invariant::Overlap, at, || {
-                format!("{read} was answered by {by}, but {newest} for {name} had been acknowledged by {took}")
+                format!(
+                    "{read} was answered by {by}, but {newest} for {name} had been acknowledged \
+                     by {took}"
+                )
             });
         }
     }
@@ -345,29 +414,41 @@ impl Protocol {
             let written = self.record(version.value)?;
             Some(ObservedVersion { write: written.op, begun: written.invoked, version: *version })
         };
-        let sightings: Vec<ObservedVersion<Entry>> = op.versions.iter().filter_map(sighting).collect();
+        let sightings: Vec<ObservedVersion<Entry>> =
+            op.versions.iter().filter_map(sighting).collect();
         self.observer.watch.sessions.read(call, &sightings);
         for guarantee in Guarantee::ALL {
             if self.observer.watch.is_broken(guarantee.into()) {
                 continue;
             }
             let by_stamps = self.observer.watch.sessions.breach(guarantee).cloned();
-            let Some(breach) = by_stamps.or_else(|| self.hidden_write(guarantee, op, call)) else { continue };
+            let Some(breach) = by_stamps.or_else(|| self.hidden_write(guarantee, op, call)) else {
+                continue;
+            };
             let bound = self.setup.settings.staleness_bound.micros();
             let words = breach.words(&|id| self.name_in_breach(&breach, id), bound);
-            self.observer.watch.break_check(guarantee.into(), at, || words.trim_end_matches('.').to_string());
+            self.observer
+                .watch
+                .break_check(guarantee.into(), at, || words.trim_end_matches('.').to_string());
         }
     }
 
-    /// A write that a read had to see, and that began after the returned version was acknowledged. `Sessions` trusts
-    /// the store's order, so it overlooks such a write if a clock gave it the earlier stamp.
+    /// A write that a read had to see, and that began after the returned version was acknowledged.
+    /// `Sessions` trusts the store's order, so it overlooks such a write if a clock gave it the
+    /// earlier stamp.
     fn hidden_write(&self, guarantee: Guarantee, read: &Op, call: &Call) -> Option<Breach> {
         let deadline = match guarantee {
             Guarantee::ReadYourWrites | Guarantee::Strong => read.invoked,
-            Guarantee::BoundedStaleness => read.invoked.saturating_sub(self.setup.settings.staleness_bound.micros()),
+            Guarantee::BoundedStaleness => {
+                read.invoked.saturating_sub(self.setup.settings.staleness_bound.micros())
+            }
             Guarantee::MonotonicReads | Guarantee::ConsistentPrefix => return None,
         };
-        let returned = read.versions.first().filter(|it| it.dot.is_none() && self.missed(read).is_some())?.value;
+        let returned = read
+            .versions
+            .first()
+            .filter(|it| it.dot.is_none() && self.missed(read).is_some())?
+            .value;
         let hidden = self.written.from(returned as usize).find(|write| {
             write.key == read.key
                 && (guarantee != Guarantee::ReadYourWrites || write.client == read.client)
@@ -376,17 +457,32 @@ impl Protocol {
         })?;
         let late = read.invoked - hidden.acked?;
         let Call { id, client, key, completed, .. } = *call;
-        Some(Breach { guarantee, at: completed, read: id, client, key, missed: hidden.op, late, shown: None })
+        Some(Breach {
+            guarantee,
+            at: completed,
+            read: id,
+            client,
+            key,
+            missed: hidden.op,
+            late,
+            shown: None,
+        })
     }
 
-    /// Without random load, operations need no numbers: “Ben’s earlier read”, with a link on its last word.
+    /// Without random load, operations need no numbers: “Ben’s earlier read”, with a link on its
+    /// last word.
     fn name_in_breach(&self, breach: &Breach, id: OpId) -> String {
         let words = self.call_words(id);
-        let Some((start, last)) = words.rsplit_once(' ').filter(|_| self.setup.settings.load == 0) else {
+        let Some((start, last)) = words.rsplit_once(' ').filter(|_| self.setup.settings.load == 0)
+        else {
             return self.call_name(id);
         };
         let is_earlier_read = id != breach.read && breach.shown.is_some_and(|(read, _)| read == id);
-        format!("{start} {}[{last}]({})", if is_earlier_read { "earlier " } else { "" }, op_subject(id).word())
+        format!(
+            "{start} {}[{last}]({})",
+            if is_earlier_read { "earlier " } else { "" },
+            op_subject(id).word()
+        )
     }
 
     /// An operation in words, with a link to it: “Ben’s read (operation 7)”.
@@ -402,7 +498,11 @@ impl Protocol {
                 format!("{}’s delete", self.naming.client(written.client))
             }
             Some(written) => {
-                format!("{}’s write of {}", self.naming.client(written.client), self.naming.value(index as Value + 1))
+                format!(
+                    "{}’s write of {}",
+                    self.naming.client(written.client),
+                    self.naming.value(index as Value + 1)
+                )
             }
             None => match self.op(id) {
                 Some(op) => format!("{}’s read", self.naming.client(op.client)),
@@ -419,8 +519,10 @@ impl Protocol {
         let returned = self.op(op.id).map(|read| read.versions.clone()).unwrap_or_default();
         if found(&returned).len() <= 1 {
             let of = |value: Value| self.record(value).map(|written| written.op);
-            let read =
-                found(&returned).first().or(op.versions.last()).map(|version| of(version.value).unwrap_or(OpId::MAX));
+            let read = found(&returned)
+                .first()
+                .or(op.versions.last())
+                .map(|version| of(version.value).unwrap_or(OpId::MAX));
             let Some(zones) = self.observer.watch.zones.get_mut(usize::from(op.key)) else {
                 return impossible!("each key is watched");
             };
@@ -432,17 +534,30 @@ impl Protocol {
         self.observer.watch.break_check(Invariant::Linearizable, at, || why);
     }
 
-    /// Why a read has broken linearizability. The sentence may end after any clause. `name` names an operation.
+    /// Why a read has broken linearizability. The sentence may end after any clause. `name` names
+    /// an operation.
     pub(super) fn clash_clauses(&self, read: &Op, name: &dyn Fn(OpId) -> String) -> Vec<String> {
         let value = |id: OpId| {
             let index = self.written.partition_point(|written| written.op < id);
             self.written_text(index as Value + 1)
         };
-        let mut clauses = match self.observer.watch.zones.get(usize::from(read.key)).and_then(zones::Watch::clash) {
+        let mut clauses = match self
+            .observer
+            .watch
+            .zones
+            .get(usize::from(read.key))
+            .and_then(zones::Watch::clash)
+        {
             Some(clash) => clash.clauses(name, &value),
             None => {
-                let siblings = self.op(read.id).map(|read| self.naming.versions(&read.versions)).unwrap_or_default();
-                vec![format!("{} returned {siblings}, but a single copy has one value", name(read.id))]
+                let siblings = self
+                    .op(read.id)
+                    .map(|read| self.naming.versions(&read.versions))
+                    .unwrap_or_default();
+                vec![format!(
+                    "{} returned {siblings}, but a single copy has one value",
+                    name(read.id)
+                )]
             }
         };
         if let Some(first) = clauses.first_mut() {
@@ -454,12 +569,14 @@ impl Protocol {
 
 impl World {
     pub(crate) fn consistency_checks(&self) -> Vec<Check> {
-        let applicable = Invariant::ALL.iter().filter(|check| self.setup.settings.deletes || !check.needs_deletes());
+        let applicable = Invariant::ALL
+            .iter()
+            .filter(|check| self.setup.settings.deletes || !check.needs_deletes());
         applicable.map(|check| self.watch().broken.check(*check)).collect()
     }
 
-    /// The replicas that have missed the key's latest delete, and the day on which its tombstone will be purged. `None`
-    /// if no replica has missed it, or if a repair is due before that day.
+    /// The replicas that have missed the key's latest delete, and the day on which its tombstone
+    /// will be purged. `None` if no replica has missed it, or if a repair is due before that day.
     pub fn coming_resurrection(&self, key: KeyId) -> Option<(NodeSet, u32)> {
         let (settings, today) = (&self.setup.settings, self.calendar.today);
         let tombstone = *self.watch().newest_acked(key).iter().find(|entry| entry.is_tombstone)?;
@@ -467,7 +584,8 @@ impl World {
         let purged_on = deleted_on + settings.grace_days;
         let behind = self.replicas_behind(key, &[tombstone]);
         // On the day of the delete, it may still be on its way.
-        let is_coming = deleted_on < today && today < purged_on && !settings.repairs_between(today, purged_on);
+        let is_coming =
+            deleted_on < today && today < purged_on && !settings.repairs_between(today, purged_on);
         (is_coming && behind != 0).then_some((behind, purged_on))
     }
 

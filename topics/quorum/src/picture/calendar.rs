@@ -1,4 +1,5 @@
-//! The race after a delete, along a line of days: the tombstone's grace period against the scheduled repairs.
+//! The race after a delete, along a line of days: the tombstone's grace period against the
+//! scheduled repairs.
 
 use super::looks::REPAIR;
 use super::shown::Shown;
@@ -28,9 +29,12 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, area: Area) {
     let first_repair = settings.next_repair_day(deleted_on);
     let last_day = calendar.today.max(purged_on).max(first_repair.unwrap_or(0)) + 1;
     let first_day = deleted_on.max(last_day.saturating_sub(MOST_DAYS));
-    let x = |day: u32| plot.point(day.saturating_sub(first_day) as f32 / (last_day - first_day) as f32, 0.0).x;
+    let x = |day: u32| {
+        plot.point(day.saturating_sub(first_day) as f32 / (last_day - first_day) as f32, 0.0).x
+    };
     let line = Track::fixed(2.0 * (DOT_RADIUS * sketch.em));
-    let [upper, days, lower] = plot.rows(0.0, [Track::rest().at_least(sketch.em), line, sketch.lines(1).optional()]);
+    let [upper, days, lower] =
+        plot.rows(0.0, [Track::rest().at_least(sketch.em), line, sketch.lines(1).optional()]);
 
     let grace = count(settings.grace_days, "day");
     let text = Text::name(&format!("grace period: {grace}")).or(&grace).small().optional();
@@ -45,14 +49,21 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, area: Area) {
             sketch.cross(on_line(day), MARK_ARM * sketch.em);
         } else {
             let fill = if day <= calendar.today { REPAIR } else { Token::Card };
-            sketch.circle(on_line(day), DOT_RADIUS * sketch.em, Style::filled(fill).outlined(REPAIR, MEDIUM));
+            sketch.circle(
+                on_line(day),
+                DOT_RADIUS * sketch.em,
+                Style::filled(fill).outlined(REPAIR, MEDIUM),
+            );
         }
     }
     if lower.is_empty() {
         return;
     }
     let (text, share) = match first_repair {
-        Some(day) => (Text::name(&format!("repair on day {day}")).or("repair").ink(REPAIR), (x(day) - plot.x) / plot.w),
+        Some(day) => (
+            Text::name(&format!("repair on day {day}")).or("repair").ink(REPAIR),
+            (x(day) - plot.x) / plot.w,
+        ),
         None => (Text::name("no repair").ink(Token::Red), 0.0),
     };
     sketch.label(text.small().optional(), Place::aligned_in(lower, share, 0.5));

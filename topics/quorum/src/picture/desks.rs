@@ -26,9 +26,14 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, desk: &Desk) {
         return;
     }
     let outline = if is_idle { faded(desk.colour) } else { desk.colour.into() };
-    sketch.rect(desk.card, CARD_CORNER * sketch.em, Style::filled(Token::Card).outlined(outline, MEDIUM));
+    sketch.rect(
+        desk.card,
+        CARD_CORNER * sketch.em,
+        Style::filled(Token::Card).outlined(outline, MEDIUM),
+    );
     let inner = desk.card.inset(sketch.space.small);
-    let title_height = (LINE_HEIGHT * sketch.em).max(if shown.form == Form::Crowd { 0.0 } else { 0.36 * inner.h });
+    let title_height =
+        (LINE_HEIGHT * sketch.em).max(if shown.form == Form::Crowd { 0.0 } else { 0.36 * inner.h });
     let (title, tally) = match desk.kind {
         OpKind::Write => inner.split_top(title_height),
         OpKind::Read => (inner.bottom_part(title_height), inner.split_bottom(title_height).0),
@@ -41,16 +46,23 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, desk: &Desk) {
     draw_client(sketch, shown, desk);
     match desk.op {
         Some(op) => draw_exchange(sketch, shown, desk, op),
-        None => sketch.line(desk.line.left_middle(), desk.line.right_middle(), Style::line(Token::Line, THIN)),
+        None => sketch.line(
+            desk.line.left_middle(),
+            desk.line.right_middle(),
+            Style::line(Token::Line, THIN),
+        ),
     }
 }
 
 fn draw_title(sketch: &mut Sketch, shown: &Shown, desk: &Desk, area: Area) {
-    let usual = shown.world.clients.get(usize::from(desk.client)).map_or(0, |client| client.coordinator);
+    let usual =
+        shown.world.clients.get(usize::from(desk.client)).map_or(0, |client| client.coordinator);
     let naming = &shown.world.naming;
     let node = naming.node_within(desk.op.map_or(usual, |op| op.coordinator), TAG_LETTERS);
     let name = match shown.has_part(Extra::Coordinators) {
-        true if naming.own_nodes.exist() && sketch.size == Size::Phone => Text::name(&format!("via {node}")).or(&node),
+        true if naming.own_nodes.exist() && sketch.size == Size::Phone => {
+            Text::name(&format!("via {node}")).or(&node)
+        }
         true => Text::name(&format!("Coordinator {node}")).or(&node),
         false if desk.is_brief => Text::name(&capitalised(kind_text(desk.kind))).ink(desk.colour),
         false => Text::name("Coordinator").or(&node),
@@ -59,13 +71,18 @@ fn draw_title(sketch: &mut Sketch, shown: &Shown, desk: &Desk, area: Area) {
     if let Some(version) = stamped.and_then(|op| op.versions.first()) {
         let stamp = replicas::stamp_text(naming, version);
         let whole = [stamp.clone(), replicas::seen_text(naming, version)].concat();
-        let text = Text::new(&format!("{node} stamps it {whole}")).or(&format!("stamp {whole}")).or(&whole).or(&stamp);
+        let text = Text::new(&format!("{node} stamps it {whole}"))
+            .or(&format!("stamp {whole}"))
+            .or(&whole)
+            .or(&stamp);
         return sketch.label(text.bold(), Place::inside(area));
     }
     let needed = shown.world.needed_text(desk.kind, shown.key, desk.dc);
     let state = match desk.op.map(|op| op.phase) {
         Some(Phase::Orphaned) => Text::soft("crashed"),
-        _ if area.w < 1.5 * (WIDEST_SLOT * sketch.em) => Text::soft(&format!("needs {}", desk.needed)),
+        _ if area.w < 1.5 * (WIDEST_SLOT * sketch.em) => {
+            Text::soft(&format!("needs {}", desk.needed))
+        }
         // Where the answers must come from matters more than the word “Coordinator”.
         _ if needed != desk.needed.to_string() => {
             let state = Text::soft(&format!("waits for {needed}")).or(&format!("needs {needed}"));
@@ -77,17 +94,21 @@ fn draw_title(sketch: &mut Sketch, shown: &Shown, desk: &Desk, area: Area) {
     sketch.label(name.then(state), Place::inside(area));
 }
 
-/// A slot for each answer that the coordinator needs. A read's answers stand in the order of their replicas.
+/// A slot for each answer that the coordinator needs. A read's answers stand in the order of their
+/// replicas.
 fn draw_tally(sketch: &mut Sketch, shown: &Shown, desk: &Desk, area: Area) {
     let reply_of = |node| desk.op?.replies.iter().find(|reply| reply.counted && reply.from == node);
     let replies = Vec::from_iter(shown.nodes().into_iter().rev().filter_map(reply_of));
     let count = desk.needed.max(replies.len()).max(1);
-    let slots = area.narrowed_to(WIDEST_SLOT * sketch.em * count as f32).grid(count, 1, sketch.space.small);
+    let slots =
+        area.narrowed_to(WIDEST_SLOT * sketch.em * count as f32).grid(count, 1, sketch.space.small);
     let corner = sketch.space.small;
     // A refused request was sent to nobody, so only the replicas that it lacks get a cross.
     let alive = desk.op.filter(|op| op.outcome == Some(Outcome::Unavailable)).map_or(0, |op| {
         let nodes = set_of(shown.world.replicas(op.key)) & !op.missing;
-        count.saturating_sub(shown.world.lacking(op.kind, op.key, op.coordinator, nodes).max(1).into())
+        count.saturating_sub(
+            shown.world.lacking(op.kind, op.key, op.coordinator, nodes).max(1).into(),
+        )
     });
     for nth in 0..count {
         let slot = slots.cell(if desk.kind == OpKind::Read { count - 1 - nth } else { nth });
@@ -101,11 +122,19 @@ fn draw_tally(sketch: &mut Sketch, shown: &Shown, desk: &Desk, area: Area) {
             continue;
         };
         let is_in_both = desk.kind == OpKind::Read && has(shown.in_both(), reply.from);
-        sketch.card(slot, corner, Look::Tinted(if is_in_both { Token::Green } else { desk.colour }));
+        sketch.card(
+            slot,
+            corner,
+            Look::Tinted(if is_in_both { Token::Green } else { desk.colour }),
+        );
         if desk.kind == OpKind::Write {
             looks::tick(sketch, slot, desk.colour);
         } else {
-            let words = if reply.digest { "#".into() } else { looks::tag_text(&shown.world.naming, &reply.versions) };
+            let words = if reply.digest {
+                "#".into()
+            } else {
+                looks::tag_text(&shown.world.naming, &reply.versions)
+            };
             looks::price_tag(
                 sketch,
                 &shown.world.naming,
@@ -144,12 +173,16 @@ fn draw_client(sketch: &mut Sketch, shown: &Shown, desk: &Desk) {
 
 /// The clients that a failed check names, but who have no desk. They stand at the top right.
 pub fn draw_witnesses(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
-    let Some(writer) = layout.desks.first().filter(|_| shown.form == Form::Single && shown.rival.is_none()) else {
+    let Some(writer) =
+        layout.desks.first().filter(|_| shown.form == Form::Single && shown.rival.is_none())
+    else {
         return;
     };
     let mut room = layout.middle.in_row(writer.person).right_part(writer.person.w);
     for client in 0..shown.world.clients.len() as ClientId {
-        if layout.desks.iter().all(|it| it.client != client) && highlight::involves(shown.world, shown.view, client) {
+        if layout.desks.iter().all(|it| it.client != client)
+            && highlight::involves(shown.world, shown.view, client)
+        {
             draw_person(sketch, shown, client, room, Area::default());
             room.x -= room.w + sketch.space.medium;
         }
@@ -157,16 +190,31 @@ pub fn draw_witnesses(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
 }
 
 /// Returns the area of the figure without its name.
-fn draw_person(sketch: &mut Sketch, shown: &Shown, client: ClientId, room: Area, name_row: Area) -> Area {
+fn draw_person(
+    sketch: &mut Sketch,
+    shown: &Shown,
+    client: ClientId,
+    room: Area,
+    name_row: Area,
+) -> Area {
     let whole = room.flattened_to(PERSON * sketch.em + LINE_HEIGHT * sketch.em);
-    let (figure, caption) =
-        if name_row.is_empty() { whole.split_bottom(LINE_HEIGHT * sketch.em) } else { (whole, name_row) };
+    let (figure, caption) = if name_row.is_empty() {
+        whole.split_bottom(LINE_HEIGHT * sketch.em)
+    } else {
+        (whole, name_row)
+    };
     let side = if name_row.is_empty() { 0.5 } else { f32::from(room.x > name_row.middle().x) };
     sketch.hit_area(whole, subjects::client(client), &shown.world.naming.client(client));
     if highlight::involves(shown.world, shown.view, client) {
         sketch.rect(whole.grown(THICK), sketch.space.small, Style::line(Token::Ink, THICK));
     }
-    looks::client(sketch, &shown.world.naming, figure.middle(), 0.92 * figure.shorter_side(), client);
+    looks::client(
+        sketch,
+        &shown.world.naming,
+        figure.middle(),
+        0.92 * figure.shorter_side(),
+        client,
+    );
     let own_name = shown.world.naming.own_clients.label(sketch, client.into(), caption.w);
     sketch.label(
         own_name.unwrap_or(Text::name(&shown.world.naming.client(client)).shrinking()),
@@ -177,7 +225,8 @@ fn draw_person(sketch: &mut Sketch, shown: &Shown, client: ClientId, room: Area,
 
 /// The client's request, and under it the coordinator's answer.
 fn draw_exchange(sketch: &mut Sketch, shown: &Shown, desk: &Desk, op: &Op) {
-    let both = desk.line.padded(sketch.space.tiny, 0.0).flattened_to(2.6 * (PILL_HEIGHT * sketch.em));
+    let both =
+        desk.line.padded(sketch.space.tiny, 0.0).flattened_to(2.6 * (PILL_HEIGHT * sketch.em));
     let (request, answer) = (both.row(0, 2), both.row(1, 2));
     // Returns the room on the arrow's shaft.
     let arrow = |sketch: &mut Sketch, row: Area, is_request: bool, colour: Token| {
@@ -212,8 +261,11 @@ fn draw_exchange(sketch: &mut Sketch, shown: &Shown, desk: &Desk, op: &Op) {
         (None, _) => {}
         (Some(Outcome::Ok), OpKind::Read) => {
             let room = arrow(sketch, answer, false, desk.colour);
-            let look =
-                if shown.world.is_stale(op) { Look::Tinted(Token::Red) } else { shown.look_of(found(&op.versions)) };
+            let look = if shown.world.is_stale(op) {
+                Look::Tinted(Token::Red)
+            } else {
+                shown.look_of(found(&op.versions))
+            };
             looks::price_tag(sketch, &shown.world.naming, room, 1.1, &words, look);
         }
         (Some(Outcome::Ok), OpKind::Write) => {
@@ -224,7 +276,8 @@ fn draw_exchange(sketch: &mut Sketch, shown: &Shown, desk: &Desk, op: &Op) {
     }
 }
 
-/// All clients, and a dot for each finished operation. Those that went wrong lie in a pile of their own.
+/// All clients, and a dot for each finished operation. Those that went wrong lie in a pile of their
+/// own.
 fn draw_crowd(sketch: &mut Sketch, shown: &Shown, desk: &Desk, title: Area, tray: Area) {
     let (world, stats) = (shown.world, shown.world.stats());
     let people = desk.person.packed(world.clients.len(), 1.0, sketch.space.tiny);
@@ -232,7 +285,11 @@ fn draw_crowd(sketch: &mut Sketch, shown: &Shown, desk: &Desk, title: Area, tray
         sketch.hit_area(cell, subjects::client(client), &world.naming.client(client));
         looks::client(sketch, &world.naming, cell.middle(), 0.85 * cell.shorter_side(), client);
     }
-    sketch.arrow(desk.line.left_middle(), desk.line.right_middle(), Style::line(desk.colour, MEDIUM));
+    sketch.arrow(
+        desk.line.left_middle(),
+        desk.line.right_middle(),
+        Style::line(desk.colour, MEDIUM),
+    );
     let (all, succeeded, stale) = match desk.kind {
         OpKind::Write => (stats.writes, stats.ok_writes, 0),
         OpKind::Read => (stats.reads, stats.ok_reads, stats.stale),
@@ -244,7 +301,8 @@ fn draw_crowd(sketch: &mut Sketch, shown: &Shown, desk: &Desk, title: Area, tray
     };
     let wrong = all - succeeded + stale;
     let (left, right) = tray.split_left(0.68 * tray.w);
-    // The clients may be in several data centres, so no one number says what a local level waits for.
+    // The clients may be in several data centres, so no one number says what a local level waits
+    // for.
     let waits = match world.is_local(desk.kind) {
         true => Text::soft(&format!("at {}", world.level_text(desk.kind))),
         false => {
@@ -263,15 +321,22 @@ fn draw_crowd(sketch: &mut Sketch, shown: &Shown, desk: &Desk, title: Area, tray
     }
     let settings = &world.setup.settings;
     let half_of_run = settings.total_load() * settings.capped_load_duration().0 / 2_000;
-    let dots_per_pixel = ((half_of_run + half_of_run / 5).max(all) as f32 / left.w).max(wrong as f32 / right.w);
+    let dots_per_pixel =
+        ((half_of_run + half_of_run / 5).max(all) as f32 / left.w).max(wrong as f32 / right.w);
     for (area, dots, colour) in [(left, all - wrong, desk.colour), (right, wrong, Token::Red)] {
         let capacity = (dots_per_pixel * area.w) as usize;
-        sketch.pile(area.inset(sketch.space.tiny), dots as usize, capacity, LARGEST_DOT * sketch.em, colour);
+        sketch.pile(
+            area.inset(sketch.space.tiny),
+            dots as usize,
+            capacity,
+            LARGEST_DOT * sketch.em,
+            colour,
+        );
     }
 }
 
-/// The latest successful operations along an axis of the time that they took. Reads and writes have the same axis,
-/// which reaches the p99 of both. Longer waits stand at its end.
+/// The latest successful operations along an axis of the time that they took. Reads and writes have
+/// the same axis, which reaches the p99 of both. Longer waits stand at its end.
 fn draw_waits(sketch: &mut Sketch, shown: &Shown, desk: &Desk, tray: Area) {
     const MOST_DOTS: usize = 300;
     const ROWS: usize = 7;
@@ -280,19 +345,25 @@ fn draw_waits(sketch: &mut Sketch, shown: &Shown, desk: &Desk, tray: Area) {
     let [writes, reads] = [&stats.write_latency, &stats.read_latency];
     let [write_p99, read_p99] =
         [writes, reads].map(|it| quantile::of_sorted(&quantile::sorted_latest(it, WINDOW), 0.99));
-    let (waits, p99) = if desk.kind == OpKind::Write { (writes, write_p99) } else { (reads, read_p99) };
+    let (waits, p99) =
+        if desk.kind == OpKind::Write { (writes, write_p99) } else { (reads, read_p99) };
     let end = write_p99.max(read_p99).unwrap_or(0).max(1).next_multiple_of(AXIS_STEP);
     let (plot, _) = tray.padded(ICON * sketch.em, 0.0).split_bottom(LINE_HEIGHT * sketch.em);
     let scale = TimeScale { plot, from: 0, to: end };
     let first = waits.len().saturating_sub(MOST_DOTS);
-    let dots =
-        waits.from(first).zip(first..).map(|(wait, nth)| scale.point((*wait).into(), plot.row(nth % ROWS, ROWS)));
+    let dots = waits
+        .from(first)
+        .zip(first..)
+        .map(|(wait, nth)| scale.point((*wait).into(), plot.row(nth % ROWS, ROWS)));
     sketch.dots(dots, THICK, faded(desk.colour));
     sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(Token::Line, THIN));
     sketch.time_axis(scale);
     if let Some(p99) = p99 {
         sketch.moment_line(scale, p99, Style::line(Token::Ink, THIN));
         let line = scale.during(p99, p99, plot).grown(THICK);
-        sketch.label(Text::name("p99").small().optional(), Place::right_of(line).or(Place::left_of(line)));
+        sketch.label(
+            Text::name("p99").small().optional(),
+            Place::right_of(line).or(Place::left_of(line)),
+        );
     }
 }

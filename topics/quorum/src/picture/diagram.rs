@@ -1,4 +1,5 @@
-//! One operation over time: a lane for the client's wait, and one for the messages to and from each replica.
+//! One operation over time: a lane for the client's wait, and one for the messages to and from each
+//! replica.
 
 use super::highlight::{self, shown_op};
 use super::looks::{self, REPAIR};
@@ -29,7 +30,8 @@ impl explainer::Diagram<World> for Waterfall {
         match shown_op(world, view) {
             Some(op) => draw(&mut sketch, world, at, op),
             None => {
-                let text = Text::soft("Write or read a key. The messages will appear here.").wrapping();
+                let text =
+                    Text::soft("Write or read a key. The messages will appear here.").wrapping();
                 sketch.label(text, Place::inside(sketch.stage()));
             }
         }
@@ -50,11 +52,14 @@ impl explainer::Diagram<World> for Waterfall {
 }
 
 fn draw(sketch: &mut Sketch, world: &World, at: Micros, op: &Op) {
-    let (em, colour, name) = (sketch.em, looks::colour(op.kind, op.client), world.naming.client(op.client));
+    let (em, colour, name) =
+        (sketch.em, looks::colour(op.kind, op.client), world.naming.client(op.client));
     let nodes = world.replicas(op.key).iter().fold(op.asked, |set, node| set | 1 << node);
     let lanes = 1 + nodes.count_ones() as usize;
-    let (line, body) = (|| sketch.lines(1), Track::rest().at_most(HIGHEST_LANE * em * lanes as f32));
-    let [title, body, _axis, legend] = sketch.stage().rows(sketch.space.small, [line(), body, line(), line()]);
+    let (line, body) =
+        (|| sketch.lines(1), Track::rest().at_most(HIGHEST_LANE * em * lanes as f32));
+    let [title, body, _axis, legend] =
+        sketch.stage().rows(sketch.space.small, [line(), body, line(), line()]);
     let own_names = &world.naming.own_nodes;
     let name_width = own_names.width(sketch, NAME_SHARE * body.w);
     let tracks = [
@@ -64,20 +69,32 @@ fn draw(sketch: &mut Sketch, world: &World, at: Micros, op: &Op) {
         Track::fixed(ANSWER_COLUMN * em),
     ];
     let [names, icons, plot, _] = body.columns(sketch.space.medium, tracks);
-    let last = op.messages.iter().map(|it| it.lost.unwrap_or(it.arrives)).fold(op.completed.unwrap_or(at), Micros::max);
-    let length = last.min(at).saturating_sub(op.invoked).max(if last < at { MS } else { SHORTEST_AXIS });
+    let last = op
+        .messages
+        .iter()
+        .map(|it| it.lost.unwrap_or(it.arrives))
+        .fold(op.completed.unwrap_or(at), Micros::max);
+    let length =
+        last.min(at).saturating_sub(op.invoked).max(if last < at { MS } else { SHORTEST_AXIS });
     let scale = TimeScale { plot, from: op.invoked, to: op.invoked + length };
 
     let words = format!("{name}’s {}", kind_text(op.kind));
     sketch.hit_area(title, subjects::op(op.id), &words);
     let about = format!("operation {}", op.id + 1);
-    let about = Text::soft(&format!("via coordinator {}, {about}", world.naming.node(op.coordinator))).or(&about);
-    sketch.label(Text::name(&words).or(kind_text(op.kind)).then(about.optional()), Place::left_in(title));
+    let about =
+        Text::soft(&format!("via coordinator {}, {about}", world.naming.node(op.coordinator)))
+            .or(&about);
+    sketch.label(
+        Text::name(&words).or(kind_text(op.kind)).then(about.optional()),
+        Place::left_in(title),
+    );
     sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(Token::Soft, THIN));
     sketch.time_axis(TimeScale { plot, from: 0, to: length });
     let icon = |lane: usize| icons.row(lane, lanes).inset(sketch.space.tiny).fitted(0.9);
     let icons = Vec::from_iter((0..lanes).map(icon));
-    for (lane, (icon, node)) in icons.into_iter().zip([None].into_iter().chain(members(nodes).map(Some))).enumerate() {
+    for (lane, (icon, node)) in
+        icons.into_iter().zip([None].into_iter().chain(members(nodes).map(Some))).enumerate()
+    {
         let row = plot.row(lane, lanes).padded(0.0, 1.0).flattened_to(PILL_HEIGHT * em);
         let Some(node) = node else {
             sketch.hit_area(icon, subjects::client(op.client), &name);
@@ -99,7 +116,10 @@ fn draw(sketch: &mut Sketch, world: &World, at: Micros, op: &Op) {
     let key = |words, look: Look| Key::square(Text::soft(words).optional(), look.style());
     let mut keys = vec![key("request", Look::Tinted(colour)), key("response", Look::Solid(colour))];
     keys.extend(
-        op.messages.iter().find(|it| it.kind == MessageKind::Repair).map(|_| key("repair", Look::Tinted(REPAIR))),
+        op.messages
+            .iter()
+            .find(|it| it.kind == MessageKind::Repair)
+            .map(|_| key("repair", Look::Tinted(REPAIR))),
     );
     keys.push(key("not needed", Look::Plain));
     sketch.legend(legend, keys);
@@ -111,38 +131,62 @@ fn draw_wait(sketch: &mut Sketch, world: &World, at: Micros, op: &Op, scale: Tim
     sketch.rect(bar.flattened_to(bar.h / 3.0), bar.h, Style::filled(Token::Ink));
     if let Some(decided) = op.decided {
         let top = scale.point(decided, row);
-        sketch.line(top, top.down(scale.plot.bottom() - top.y), Style::line(Token::Ink, THIN).dashed());
+        sketch.line(
+            top,
+            top.down(scale.plot.bottom() - top.y),
+            Style::line(Token::Ink, THIN).dashed(),
+        );
     }
     let Some(took) = op.latency() else { return };
     let is_good = op.outcome == Some(Outcome::Ok) && !world.is_stale(op);
-    let result = [if world.is_stale(op) { "stale " } else { "" }, &looks::answer_text(&world.naming, op)].concat();
+    let result =
+        [if world.is_stale(op) { "stale " } else { "" }, &looks::answer_text(&world.naming, op)]
+            .concat();
     let text = Text::name(&result).ink(if is_good { Token::Ink } else { Token::Red }).small();
-    sketch.label(text.over(Text::name(&milliseconds(took)).small().optional()), Place::right_of(bar));
+    sketch
+        .label(text.over(Text::name(&milliseconds(took)).small().optional()), Place::right_of(bar));
 }
 
-fn draw_messages(sketch: &mut Sketch, world: &World, at: Micros, op: &Op, node: NodeId, lane: TimeScale) {
+fn draw_messages(
+    sketch: &mut Sketch,
+    world: &World,
+    at: Micros,
+    op: &Op,
+    node: NodeId,
+    lane: TimeScale,
+) {
     let messages = || op.messages.iter().enumerate().filter(|(_, it)| it.replica() == Some(node));
     if op.asked != 0 && !has(op.asked, node) {
         return sketch.label(Text::soft("not asked").on_patch(), Place::left_in(lane.plot));
     }
     sketch.line(lane.plot.left_middle(), lane.plot.right_middle(), Style::line(Token::Line, THIN));
     for (index, message) in messages() {
-        let bar = lane.during(message.sent, message.lost.unwrap_or(message.arrives).min(at), lane.plot);
+        let bar =
+            lane.during(message.sent, message.lost.unwrap_or(message.arrives).min(at), lane.plot);
         let colour = looks::colour(op.kind, op.client);
         let (look, words) = match message.kind {
-            MessageKind::Repair => (Look::Tinted(REPAIR), looks::tag_text(&world.naming, &message.versions)),
+            MessageKind::Repair => {
+                (Look::Tinted(REPAIR), looks::tag_text(&world.naming, &message.versions))
+            }
             MessageKind::RepairAck => (Look::Solid(REPAIR), "ok".into()),
             MessageKind::Ack => (Look::Solid(colour), "ok".into()),
             MessageKind::Digest => (Look::Solid(colour), "digest".into()),
-            MessageKind::Response => (Look::Solid(colour), looks::tag_text(&world.naming, &message.versions)),
+            MessageKind::Response => {
+                (Look::Solid(colour), looks::tag_text(&world.naming, &message.versions))
+            }
             MessageKind::Read | MessageKind::DigestRead => (Look::Tinted(colour), "?".into()),
             _ => (Look::Tinted(colour), looks::tag_text(&world.naming, &message.versions)),
         };
-        let is_spare = op.outcome == Some(Outcome::Ok) && !has(op.counted, node) && look.colour() != REPAIR;
+        let is_spare =
+            op.outcome == Some(Outcome::Ok) && !has(op.counted, node) && look.colour() != REPAIR;
         if let Some(subject) = highlight::message(op.id, index) {
             sketch.hit_area(bar, subject, &highlight::message_name(world, message));
         }
-        sketch.labelled_bar(bar, if is_spare { Look::Plain } else { look }, Text::name(&words).optional());
+        sketch.labelled_bar(
+            bar,
+            if is_spare { Look::Plain } else { look },
+            Text::name(&words).optional(),
+        );
         if message.is_lost(at) {
             sketch.cross(bar.right_middle().right(sketch.em / 2.0), MARK_ARM * sketch.em);
         }

@@ -22,7 +22,13 @@ fn layout<'a>(world: &'a World, at: Micros, view: &'a View) -> (Layout<'a>, Rule
 }
 
 impl Strokes<World> for Gestures {
-    fn gesture(&self, world: &World, at: Micros, view: &View, point: (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        world: &World,
+        at: Micros,
+        view: &View,
+        point: (f32, f32),
+    ) -> Option<Gesture> {
         if Picture::of(view) != Picture::Cluster {
             return None;
         }
@@ -40,16 +46,19 @@ impl Strokes<World> for Gestures {
     ) -> Result<Drawn<Action>, &'static str> {
         let (layout, rule) = layout(world, at, view);
         if let Some(kind) = rule.bar_at(world, from.into()) {
-            let setting = if kind == OpKind::Write { Setting::WriteQuorum } else { Setting::ReadQuorum };
+            let setting =
+                if kind == OpKind::Write { Setting::WriteQuorum } else { Setting::ReadQuorum };
             return Ok(Drawn::Set(vec![setting.to(rule.quorum_at(kind, to.0))]));
         }
-        let middles = (0..world.nodes.len() as NodeId).map(|node| Some(layout.disk(node)?.middle().into()));
+        let middles =
+            (0..world.nodes.len() as NodeId).map(|node| Some(layout.disk(node)?.middle().into()));
         let side = cluster::side::cut_along(&Vec::from_iter(middles), from, to)
             .ok_or("all nodes are on one side of it, so it cuts nothing")?;
         Ok(Drawn::Act(Action::Cut(side)))
     }
 
     fn hint(&self, _settings: &Settings) -> &'static str {
-        "Drag the bars of W and R. Draw a line across the picture to partition the network. Press a moving write to hold it up."
+        "Drag the bars of W and R. Draw a line across the picture to partition the network. Press \
+         a moving write to hold it up."
     }
 }

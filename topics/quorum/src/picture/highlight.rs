@@ -9,12 +9,14 @@ use explainer::prose::{Piece, bracketed};
 use explainer::words::milliseconds_number;
 use explainer::{Verdict, View};
 
-/// Only this many messages of an operation can be highlighted, because an id has six bits for the message.
+/// Only this many messages of an operation can be highlighted, because an id has six bits for the
+/// message.
 const MOST: usize = 63;
 
 /// The `Subject` (highlight target) for message number `index` of operation `op`.
 pub fn message(op: OpId, index: usize) -> Option<Subject> {
-    (index < MOST).then(|| SubjectKind::Message.subject(op.wrapping_mul(64).wrapping_add(index as u32 + 1)))
+    (index < MOST)
+        .then(|| SubjectKind::Message.subject(op.wrapping_mul(64).wrapping_add(index as u32 + 1)))
 }
 
 /// Resolves a message `Subject` to its operation and its index in `Op::messages`.
@@ -25,7 +27,8 @@ pub fn message_of(world: &World, subject: Subject) -> Option<(&Op, usize)> {
     (index < op.messages.len()).then_some((op, index))
 }
 
-/// The display name of a message. Also works before the message is sent, because a URL may already refer to it.
+/// The display name of a message. Also works before the message is sent, because a URL may already
+/// refer to it.
 pub fn name(world: &World, subject: Subject) -> Option<String> {
     let id = subject.id.checked_sub(1).filter(|_| SubjectKind::Message.includes(subject))?;
     Some(match message_of(world, subject) {
@@ -53,7 +56,8 @@ fn takes_part(op: &Op, id: NodeId) -> bool {
     op.coordinator == id || has(op.asked, id) || op.tried.contains(&id)
 }
 
-/// The operations in the counterexample of a failed consistency check, in the order in which its text links to them.
+/// The operations in the counterexample of a failed consistency check, in the order in which its
+/// text links to them.
 fn ops_of_counterexample(world: &World, check: u32) -> Vec<OpId> {
     let Some(Verdict::Broken(_, why)) =
         world.consistency_checks().into_iter().nth(check as usize).map(|check| check.verdict)
@@ -78,15 +82,19 @@ pub fn names_op(subject: Subject) -> bool {
     matches!(SubjectKind::of(subject), Some(SubjectKind::Op | SubjectKind::Check))
 }
 
-/// The operation that a highlighted subject belongs to. For a node, a client or a key, this is its latest operation.
+/// The operation that a highlighted subject belongs to. For a node, a client or a key, this is its
+/// latest operation.
 pub fn op_of(world: &World, subject: Subject) -> Option<&Op> {
     let id = index(subject)?;
-    let latest = |fits: &dyn Fn(&Op) -> bool| world.ops.iter().rev().map(|op| &**op).find(|op| fits(op));
+    let latest =
+        |fits: &dyn Fn(&Op) -> bool| world.ops.iter().rev().map(|op| &**op).find(|op| fits(op));
     match SubjectKind::of(subject)? {
         SubjectKind::Op => world.op(id).map(|op| &**op),
         SubjectKind::Message => message_of(world, subject).map(|found| found.0),
         // The first operation of a counterexample is the one that the others contradict.
-        SubjectKind::Check => ops_of_counterexample(world, id).first().and_then(|id| world.op(*id)).map(|op| &**op),
+        SubjectKind::Check => {
+            ops_of_counterexample(world, id).first().and_then(|id| world.op(*id)).map(|op| &**op)
+        }
         SubjectKind::Node => latest(&|op| takes_part(op, id as NodeId)),
         SubjectKind::Client => latest(&|op| u32::from(op.client) == id),
         SubjectKind::Key => latest(&|op| u32::from(op.key) == id),
@@ -94,25 +102,32 @@ pub fn op_of(world: &World, subject: Subject) -> Option<&Op> {
     }
 }
 
-/// The operation to show in detail. In order of preference: highlighted, followed, or most recently started by the
-/// user.
+/// The operation to show in detail. In order of preference: highlighted, followed, or most recently
+/// started by the user.
 pub fn shown_op<'a>(world: &'a World, view: &View) -> Option<&'a Op> {
-    let asked = [view.focus, view.follow].into_iter().flatten().find_map(|subject| op_of(world, subject));
+    let asked =
+        [view.focus, view.follow].into_iter().flatten().find_map(|subject| op_of(world, subject));
     let own = || world.ops.iter().rev().find(|op| op.own).map(|op| &**op);
     asked.or_else(own).or_else(|| world.ops.back().map(|op| &**op))
 }
 
-/// The key whose versions the nodes display. It comes from the highlighted or followed subject, or else from the user's
-/// latest operation. Random operations are ignored, because they would switch keys many times a second.
+/// The key whose versions the nodes display. It comes from the highlighted or followed subject, or
+/// else from the user's latest operation. Random operations are ignored, because they would switch
+/// keys many times a second.
 pub fn key_shown(world: &World, view: &View) -> KeyId {
     let of = |subject: Subject| match SubjectKind::of(subject)? {
         SubjectKind::Key => index(subject).map(|id| id as KeyId),
-        SubjectKind::Op | SubjectKind::Message | SubjectKind::Check => op_of(world, subject).map(|op| op.key),
+        SubjectKind::Op | SubjectKind::Message | SubjectKind::Check => {
+            op_of(world, subject).map(|op| op.key)
+        }
         _ => None,
     };
     let asked = [view.focus, view.follow].into_iter().flatten().find_map(of);
     let known = |key: &KeyId| usize::from(*key) < world.setup.replicas.len();
-    asked.filter(known).or_else(|| world.ops.iter().rev().find(|op| op.own).map(|op| op.key)).unwrap_or(0)
+    asked
+        .filter(known)
+        .or_else(|| world.ops.iter().rev().find(|op| op.own).map(|op| op.key))
+        .unwrap_or(0)
 }
 
 /// Whether the reader points at an operation of this client, or at a failed check that names one.
@@ -120,7 +135,9 @@ pub fn involves(world: &World, view: &View, client: ClientId) -> bool {
     let Some(lit) = view.lit() else { return false };
     let ops = match (SubjectKind::of(lit), index(lit)) {
         (Some(SubjectKind::Check), Some(check)) => ops_of_counterexample(world, check),
-        (Some(SubjectKind::Op | SubjectKind::Message), _) => Vec::from_iter(op_of(world, lit).map(|op| op.id)),
+        (Some(SubjectKind::Op | SubjectKind::Message), _) => {
+            Vec::from_iter(op_of(world, lit).map(|op| op.id))
+        }
         _ => Vec::new(),
     };
     ops.into_iter().any(|id| world.op(id).is_some_and(|op| op.client == client))

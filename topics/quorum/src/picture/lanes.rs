@@ -1,4 +1,5 @@
-//! The recent past of one key along a time axis: as its clients saw it, or as its replicas stored it.
+//! The recent past of one key along a time axis: as its clients saw it, or as its replicas stored
+//! it.
 
 use super::looks;
 use super::shown::Shown;
@@ -24,7 +25,9 @@ fn operations<'a>(shown: &'a Shown, kind: OpKind) -> impl Iterator<Item = &'a Op
 
 /// The operations that have succeeded, each with its end.
 fn successes<'a>(shown: &'a Shown, kind: OpKind) -> impl Iterator<Item = (&'a Op, Micros)> {
-    operations(shown, kind).filter(|op| op.outcome == Some(Outcome::Ok)).filter_map(|op| Some((op, op.completed?)))
+    operations(shown, kind)
+        .filter(|op| op.outcome == Some(Outcome::Ok))
+        .filter_map(|op| Some((op, op.completed?)))
 }
 
 fn name_letters(sketch: &Sketch) -> usize {
@@ -32,16 +35,31 @@ fn name_letters(sketch: &Sketch) -> usize {
 }
 
 /// Draws the note, the names, the axis and the legend.
-fn draw_frame(sketch: &mut Sketch, shown: &Shown, note: [&str; 2], names: Vec<Text>, keys: Vec<Key>) -> Lanes {
+fn draw_frame(
+    sketch: &mut Sketch,
+    shown: &Shown,
+    note: [&str; 2],
+    names: Vec<Text>,
+    keys: Vec<Key>,
+) -> Lanes {
     let body = Track::rest().at_most(HIGHEST_LANE * sketch.em * names.len() as f32);
-    let [head, body, legend] = sketch.stage().rows(sketch.space.medium, [sketch.note_row(2), body, sketch.lines(1)]);
-    sketch.label(Text::note(note[0]).bold().over(Text::note(note[1]).optional()), Place::left_in(head));
+    let [head, body, legend] =
+        sketch.stage().rows(sketch.space.medium, [sketch.note_row(2), body, sketch.lines(1)]);
+    sketch.label(
+        Text::note(note[0]).bold().over(Text::note(note[1]).optional()),
+        Place::left_in(head),
+    );
     sketch.legend(legend, keys);
     // The axis moves only while messages do, as `still_until` promises.
     let messages = shown.world.ops.iter().flat_map(|op| &op.messages);
     let last_arrival = messages.map(|it| it.lost.unwrap_or(it.arrives)).max().unwrap_or(0);
     let end = (shown.at.min(last_arrival) + AFTERMATH).max(WINDOW);
-    sketch.lanes(body, end - WINDOW, end, names.into_iter().map(|name| (name, Track::rest())).collect())
+    sketch.lanes(
+        body,
+        end - WINDOW,
+        end,
+        names.into_iter().map(|name| (name, Track::rest())).collect(),
+    )
 }
 
 /// Draws the line of a lane, and returns the room for its bars.
@@ -58,7 +76,8 @@ fn draw_bar(sketch: &mut Sketch, bar: Area, look: Look, text: Text) {
     }
 }
 
-/// A bar for each operation, over the price of a single server that would have given the same answers.
+/// A bar for each operation, over the price of a single server that would have given the same
+/// answers.
 pub fn draw_clients(sketch: &mut Sketch, shown: &Shown) {
     let world = shown.world;
     let clients = world.clients.len();
@@ -66,16 +85,26 @@ pub fn draw_clients(sketch: &mut Sketch, shown: &Shown) {
     let (note, changes) = if world.watch().is_broken(Invariant::Linearizable) {
         (["Not linearizable:", "no single server gives these answers."], Vec::new())
     } else {
-        (["Linearizable so far:", "one server could give these answers."], linearization_points(shown))
+        (
+            ["Linearizable so far:", "one server could give these answers."],
+            linearization_points(shown),
+        )
     };
-    let names = (0..clients as ClientId).map(|client| Text::name(&world.naming.client_within(client, letters)));
+    let names = (0..clients as ClientId)
+        .map(|client| Text::name(&world.naming.client_within(client, letters)));
     let moment = Style::line(Token::Ink, THIN).dashed();
-    let keys = vec![Key::line(Text::soft(&format!("the {} changes", world.naming.value_noun())), moment)];
-    let lanes = draw_frame(sketch, shown, note, names.chain([Text::soft("one server")]).collect(), keys);
+    let keys =
+        vec![Key::line(Text::soft(&format!("the {} changes", world.naming.value_noun())), moment)];
+    let lanes =
+        draw_frame(sketch, shown, note, names.chain([Text::soft("one server")]).collect(), keys);
     let server = draw_track(sketch, &lanes, clients);
     for client in 0..clients as ClientId {
         let row = draw_track(sketch, &lanes, client.into());
-        sketch.hit_area(lanes.names.in_row(row), subjects::client(client), &world.naming.client(client));
+        sketch.hit_area(
+            lanes.names.in_row(row),
+            subjects::client(client),
+            &world.naming.client(client),
+        );
         for op in world.ops.iter().filter(|op| op.key == shown.key && op.client == client) {
             let (verb, result) = match (op.kind, op.completed) {
                 (OpKind::Write, _) => ("writes ", world.written_text(op.value)),
@@ -93,12 +122,17 @@ pub fn draw_clients(sketch: &mut Sketch, shown: &Shown) {
         let look = if next.is_some() { Look::Plain } else { Look::Solid(Token::Orange) };
         draw_bar(sketch, bar, look, Text::name(&world.written_text(*value)));
         if lanes.scale.shows(*since) {
-            sketch.line_behind_labels(bar.in_row(lanes.scale.plot).top_left(), bar.top_left(), moment);
+            sketch.line_behind_labels(
+                bar.in_row(lanes.scale.plot).top_left(),
+                bar.top_left(),
+                moment,
+            );
         }
     }
 }
 
-/// For each acknowledged write, a moment after all reads of older prices began, and before any other read ended.
+/// For each acknowledged write, a moment after all reads of older prices began, and before any
+/// other read ended.
 fn linearization_points(shown: &Shown) -> Vec<(Micros, Value)> {
     let mut points: Vec<(Micros, Value)> = Vec::new();
     for (write, mut latest) in successes(shown, OpKind::Write) {
@@ -111,7 +145,8 @@ fn linearization_points(shown: &Shown) -> Vec<(Micros, Value)> {
             }
         }
         if earliest <= latest {
-            // Any moment between the two will do. A late one keeps clear of the words on the write's bar.
+            // Any moment between the two will do. A late one keeps clear of the words on the
+            // write's bar.
             points.push((latest - (latest - earliest) / 8, write.value));
         }
     }
@@ -129,24 +164,39 @@ pub fn draw_replicas(sketch: &mut Sketch, shown: &Shown) {
     } else {
         "Now they differ.".into()
     };
-    let names =
-        replicas.iter().map(|node| Text::name(&world.naming.node_within(*node, letters))).chain([Text::soft("reads")]);
+    let names = replicas
+        .iter()
+        .map(|node| Text::name(&world.naming.node_within(*node, letters)))
+        .chain([Text::soft("reads")]);
     let keys = vec![
         Key::square(
-            Text::soft(&["lacks an acknowledged ", world.naming.value_noun()].concat()).or("behind"),
+            Text::soft(&["lacks an acknowledged ", world.naming.value_noun()].concat())
+                .or("behind"),
             Style::filled(Token::Red),
         ),
         Key::cross(Text::soft("stale read")),
     ];
-    let lanes = draw_frame(sketch, shown, ["Replicas fall behind, and catch up.", &state], names.collect(), keys);
+    let lanes = draw_frame(
+        sketch,
+        shown,
+        ["Replicas fall behind, and catch up.", &state],
+        names.collect(),
+        keys,
+    );
     for (index, node) in replicas.iter().enumerate() {
         let row = draw_track(sketch, &lanes, index);
-        sketch.hit_area(lanes.names.in_row(row), subjects::node(*node), &format!("node {}", world.naming.node(*node)));
+        sketch.hit_area(
+            lanes.names.in_row(row),
+            subjects::node(*node),
+            &format!("node {}", world.naming.node(*node)),
+        );
         draw_prices(sketch, shown, *node, TimeScale { plot: row, ..lanes.scale }, &newest);
     }
     let row = draw_track(sketch, &lanes, replicas.len());
     let radius = DOT_RADIUS * sketch.em;
-    for (read, _) in successes(shown, OpKind::Read).filter(|(read, _)| lanes.scale.shows(read.invoked)) {
+    for (read, _) in
+        successes(shown, OpKind::Read).filter(|(read, _)| lanes.scale.shows(read.invoked))
+    {
         let centre = lanes.scale.point(read.invoked, row);
         if world.is_stale(read) {
             sketch.cross(centre, radius);
@@ -156,7 +206,13 @@ pub fn draw_replicas(sketch: &mut Sketch, shown: &Shown) {
     }
 }
 
-fn draw_prices(sketch: &mut Sketch, shown: &Shown, node: NodeId, lane: TimeScale, newest: &[Entry]) {
+fn draw_prices(
+    sketch: &mut Sketch,
+    shown: &Shown,
+    node: NodeId,
+    lane: TimeScale,
+    newest: &[Entry],
+) {
     let history = stored_history(shown, node);
     for (index, (since, held)) in history.iter().enumerate() {
         let until = history.get(index + 1).map_or(lane.to, |next| next.0);
@@ -169,7 +225,12 @@ fn draw_prices(sketch: &mut Sketch, shown: &Shown, node: NodeId, lane: TimeScale
         let look = if held == newest { Look::Tinted(Token::Orange) } else { Look::Plain };
         let text = || Text::name(&looks::tag_text(&shown.world.naming, held));
         draw_bar(sketch, lane.during(*since, behind_from, lane.plot), look, text());
-        draw_bar(sketch, lane.during(behind_from, until, lane.plot), Look::Solid(Token::Red), text());
+        draw_bar(
+            sketch,
+            lane.during(behind_from, until, lane.plot),
+            Look::Solid(Token::Red),
+            text(),
+        );
     }
 }
 
@@ -177,9 +238,11 @@ fn draw_prices(sketch: &mut Sketch, shown: &Shown, node: NodeId, lane: TimeScale
 fn stored_history(shown: &Shown, node: NodeId) -> Vec<(Micros, Vec<Entry>)> {
     use MessageKind::{Repair, Replay, Stream, Write};
     let world = shown.world;
-    let messages = world.ops.iter().flat_map(|op| &op.messages).chain(world.background.iter().map(|it| &**it));
+    let messages =
+        world.ops.iter().flat_map(|op| &op.messages).chain(world.background.iter().map(|it| &**it));
     let arrived = Vec::from_iter(messages.filter(|it| {
-        let brings_price = it.key == shown.key && matches!(it.kind, Write | Repair | Replay | Stream);
+        let brings_price =
+            it.key == shown.key && matches!(it.kind, Write | Repair | Replay | Stream);
         brings_price && it.replica() == Some(node) && it.lost.is_none() && it.arrives <= shown.at
     }));
     let by_arrival = order::sorted_indices(&Vec::from_iter(arrived.iter().map(|it| it.arrives)));

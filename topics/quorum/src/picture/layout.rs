@@ -40,8 +40,10 @@ struct DeskWidths {
     card: Em,
 }
 
-const ROOMY: DeskWidths = DeskWidths { person: Em(3.6), line: Em(5.6), slot: Em(4.0), card: Em(15.0) };
-const TIGHT: DeskWidths = DeskWidths { person: Em(2.5), line: Em(4.4), slot: Em(3.0), card: Em(14.5) };
+const ROOMY: DeskWidths =
+    DeskWidths { person: Em(3.6), line: Em(5.6), slot: Em(4.0), card: Em(15.0) };
+const TIGHT: DeskWidths =
+    DeskWidths { person: Em(2.5), line: Em(4.4), slot: Em(3.0), card: Em(14.5) };
 const BRIEF: DeskWidths = DeskWidths { line: Em(5.0), card: Em(11.0), ..TIGHT };
 /// Narrower pictures have tight desks, and the names of the sets on their rims.
 pub const ROOMY_FROM: Em = Em(50.0);
@@ -58,7 +60,8 @@ pub struct Desk<'a> {
     /// Whether the card says “Write” or “Read”, and so names the set of its colour.
     pub is_brief: bool,
     pub person: Area,
-    /// A row outside a narrow desk for its client's name. If it is empty, the name stands under the client.
+    /// A row outside a narrow desk for its client's name. If it is empty, the name stands under the
+    /// client.
     pub name_row: Area,
     pub line: Area,
     pub card: Area,
@@ -91,7 +94,8 @@ pub struct Layout<'a> {
 impl<'a> Layout<'a> {
     pub fn new(sketch: &Sketch, shown: &Shown<'a>) -> Layout<'a> {
         let (em, gap) = (sketch.em, sketch.space.small);
-        let stage = sketch.stage().flattened_to(HIGHEST_PICTURE * em).narrowed_to(WIDEST_PICTURE * em);
+        let stage =
+            sketch.stage().flattened_to(HIGHEST_PICTURE * em).narrowed_to(WIDEST_PICTURE * em);
         if shown.form == Form::Tree {
             let nodes = Track::share(0.75).at_least(1.6 * (LOWEST_DISK * em));
             let [middle, tree, note] = stage.rows(gap, [nodes, Track::rest(), sketch.note_row(2)]);
@@ -100,11 +104,13 @@ impl<'a> Layout<'a> {
         }
         let is_phone = sketch.size == Size::Phone;
         let has_footer = is_phone || needs_footer_for_names(sketch, shown);
-        let [stage, footer] = stage.rows(sketch.space.large, [Track::rest(), sketch.note_row(2).only_if(has_footer)]);
+        let [stage, footer] =
+            stage.rows(sketch.space.large, [Track::rest(), sketch.note_row(2).only_if(has_footer)]);
         let share = if shown.form == Form::Crowd { 0.22 } else { 0.18 };
         let desk_height = (share * stage.h).max(LOWEST_DESK * em).min(HIGHEST_DESK * em);
         let has_calendar = shown.day_of_delete().is_some();
-        let rule_height = if shown.has_part(Extra::Rule) || has_calendar { RULE_HEIGHT * em } else { 0.0 };
+        let rule_height =
+            if shown.has_part(Extra::Rule) || has_calendar { RULE_HEIGHT * em } else { 0.0 };
         let rule_with_gap = rule_height + rule_height.min(sketch.space.large);
         let is_note_alone = shown.hides_reader() && shown.write.is_some() && rule_height == 0.0;
         let bottom_height = match (has_footer, is_note_alone) {
@@ -142,11 +148,13 @@ impl<'a> Layout<'a> {
             }
         } else {
             add(
-                top.left_part(if is_phone || shown.form == Form::Crowd && shown.has_part(Extra::Waits) {
-                    top.w
-                } else {
-                    0.6 * top.w
-                }),
+                top.left_part(
+                    if is_phone || shown.form == Form::Crowd && shown.has_part(Extra::Waits) {
+                        top.w
+                    } else {
+                        0.6 * top.w
+                    },
+                ),
                 OpKind::Write,
                 shown.write,
                 false,
@@ -159,13 +167,24 @@ impl<'a> Layout<'a> {
         } else {
             1.0
         };
-        add(bottom.right_part(share * bottom.w).bottom_part(desk_height), OpKind::Read, shown.read, true);
+        add(
+            bottom.right_part(share * bottom.w).bottom_part(desk_height),
+            OpKind::Read,
+            shown.read,
+            true,
+        );
 
-        let beside =
-            bottom.left_part(desks.last().map_or(0.0, |it| it.card.x - bottom.x - sketch.space.large).max(0.0));
+        let beside = bottom.left_part(
+            desks.last().map_or(0.0, |it| it.card.x - bottom.x - sketch.space.large).max(0.0),
+        );
         let (note, rule) = (beside.split_bottom(rule_with_gap).0, beside.bottom_part(rule_height));
-        let stands = stands(sketch, shown, middle.flattened_to(if shown.is_sparse() { 0.46 } else { 0.62 } * middle.h));
-        let (rule, calendar) = if has_calendar { (Area::default(), rule) } else { (rule, Area::default()) };
+        let stands = stands(
+            sketch,
+            shown,
+            middle.flattened_to(if shown.is_sparse() { 0.46 } else { 0.62 } * middle.h),
+        );
+        let (rule, calendar) =
+            if has_calendar { (Area::default(), rule) } else { (rule, Area::default()) };
         Layout {
             desks,
             stands,
@@ -200,12 +219,17 @@ fn needs_footer_for_names(sketch: &Sketch, shown: &Shown) -> bool {
 
 fn stands(sketch: &Sketch, shown: &Shown, band: Area) -> Vec<Stand> {
     let (nodes, em) = (shown.nodes(), sketch.em);
-    let band = band.padded(sketch.space.small, 0.0).narrowed_to(WIDEST_COLUMN * em * nodes.len() as f32);
+    let band =
+        band.padded(sketch.space.small, 0.0).narrowed_to(WIDEST_COLUMN * em * nodes.len() as f32);
     let share = if nodes.len() == 1 || shown.form == Form::Tree { 0.9 } else { 0.56 };
-    let height =
-        (share * band.h).min(band.w / nodes.len() as f32).max(LOWEST_DISK * em).min(HIGHEST_DISK * em).min(band.h);
+    let height = (share * band.h)
+        .min(band.w / nodes.len() as f32)
+        .max(LOWEST_DISK * em)
+        .min(HIGHEST_DISK * em)
+        .min(band.h);
     let height = if shown.is_sparse() { height.min(SPARSE_DISK * em) } else { height };
-    let width = if shown.has_part(Extra::Stamps) { STAMPED_DISK * em } else { DISK_ASPECT * height };
+    let width =
+        if shown.has_part(Extra::Stamps) { STAMPED_DISK * em } else { DISK_ASPECT * height };
     let in_cell = if shown.world.naming.own_nodes.exist() && sketch.size == Size::Phone {
         NAMED_DISK_IN_CELL
     } else {
@@ -214,7 +238,11 @@ fn stands(sketch: &Sketch, shown: &Shown, band: Area) -> Vec<Stand> {
     let width = width.max(width_for_names(sketch, shown, in_cell * band.w / nodes.len() as f32));
     let stand = |(index, node): (usize, &NodeId)| {
         let cell = band.column(index, nodes.len());
-        Stand { node: *node, cell, disk: Area::around(cell.middle(), width.min(in_cell * cell.w), height) }
+        Stand {
+            node: *node,
+            cell,
+            disk: Area::around(cell.middle(), width.min(in_cell * cell.w), height),
+        }
     };
     nodes.iter().enumerate().map(stand).collect()
 }
@@ -245,8 +273,9 @@ impl<'a> Desk<'a> {
         let dc = shown.dc_at_desk(kind, op);
         let needed = usize::from(shown.world.needed(kind, shown.key, dc));
         let is_roomy = sketch.frame().w >= ROOMY_FROM * em;
-        let is_about_coordinator =
-            shown.has_part(Extra::Coordinators) || shown.has_part(Extra::Stamps) || shown.rival.is_some();
+        let is_about_coordinator = shown.has_part(Extra::Coordinators)
+            || shown.has_part(Extra::Stamps)
+            || shown.rival.is_some();
         let is_brief = !is_roomy
             && !is_about_coordinator
             && shown.nodes().len() > 1
@@ -263,7 +292,8 @@ impl<'a> Desk<'a> {
             _ => (widths.line * em, (widths.slot * em * needed as f32).max(widths.card * em)),
         };
         let naming = &shown.world.naming;
-        let card_width = card_width + if naming.own_nodes.exist() && is_roomy { COORDINATOR_NAME * em } else { 0.0 };
+        let card_width = card_width
+            + if naming.own_nodes.exist() && is_roomy { COORDINATOR_NAME * em } else { 0.0 };
         let spare = (room.w - line_width - NARROWEST_CARD * em).min(WIDEST_NAME * em);
         let name_width = if shown.form == Form::Crowd || !name_row.is_empty() {
             0.0
@@ -272,8 +302,11 @@ impl<'a> Desk<'a> {
         };
         let (person, rest) = room.split_left(name_width.max(widths.person * em));
         let (line, rest) = rest.split_left(line_width);
-        let placed = |it: Area| if is_mirrored { Area { x: room.x + room.right() - it.right(), ..it } } else { it };
-        let [person, line, card] = [person, line, rest.left_part(card_width.min(rest.w))].map(placed);
+        let placed = |it: Area| {
+            if is_mirrored { Area { x: room.x + room.right() - it.right(), ..it } } else { it }
+        };
+        let [person, line, card] =
+            [person, line, rest.left_part(card_width.min(rest.w))].map(placed);
         Desk {
             kind,
             op,

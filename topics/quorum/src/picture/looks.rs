@@ -14,7 +14,8 @@ pub fn person_colour(client: ClientId) -> Token {
     hue(usize::from(client) ^ 1)
 }
 
-/// The colour of an operation. Ann's writes differ from the others', so that two prices in conflict can be told apart.
+/// The colour of an operation. Ann's writes differ from the others', so that two prices in conflict
+/// can be told apart.
 pub fn colour(kind: OpKind, client: ClientId) -> Token {
     match (kind, client) {
         (OpKind::Read, _) => Token::Blue,
@@ -25,7 +26,8 @@ pub fn colour(kind: OpKind, client: ClientId) -> Token {
 
 /// The words on a price tag.
 pub fn tag_text(naming: &Naming, versions: &[Entry]) -> String {
-    let name = |entry: &Entry| if entry.is_tombstone { "RIP".into() } else { naming.value(entry.value) };
+    let name =
+        |entry: &Entry| if entry.is_tombstone { "RIP".into() } else { naming.value(entry.value) };
     match versions {
         [] => "–".into(),
         [one] => name(one),
@@ -39,7 +41,10 @@ pub fn tombstone(sketch: &mut Sketch, room: Area, words: &str, look: Look) {
     const ASPECT: f32 = 0.9;
     let stone = room.fitted(ASPECT);
     let arch = Path::default().arc(stone.top_part(stone.w), -0.25, 0.25);
-    sketch.path(&arch.line_to(stone.bottom_right()).line_to(stone.bottom_left()).close(), look.style());
+    sketch.path(
+        &arch.line_to(stone.bottom_right()).line_to(stone.bottom_left()).close(),
+        look.style(),
+    );
     let face = stone.bottom_part(0.8 * stone.h);
     sketch.label(Text::name(words).ink(look.text()).shrinking().optional(), Place::inside(face));
 }
@@ -54,8 +59,16 @@ pub fn answer_text(naming: &Naming, op: &Op) -> String {
     }
 }
 
-/// A price tag in the middle of its room, up to `largest` times the usual size. A plain or narrow one has no tip.
-pub fn price_tag(sketch: &mut Sketch, naming: &Naming, room: Area, largest: f32, words: &str, look: Look) {
+/// A price tag in the middle of its room, up to `largest` times the usual size. A plain or narrow
+/// one has no tip.
+pub fn price_tag(
+    sketch: &mut Sketch,
+    naming: &Naming,
+    room: Area,
+    largest: f32,
+    words: &str,
+    look: Look,
+) {
     const TIP_SHARE: f32 = 0.36;
     let usual = sketch.price_tag_at(room.middle(), words);
     let scale = (room.h / (PILL_HEIGHT * sketch.em)).min(room.w / usual.w).min(largest).max(1.0);
@@ -81,17 +94,32 @@ pub fn tick(sketch: &mut Sketch, room: Area, colour: Token) {
 /// A person, or among plain things a machine.
 pub fn client(sketch: &mut Sketch, naming: &Naming, middle: Point, size: f32, client: ClientId) {
     if naming.is_plain {
-        sketch.server(Area::around(middle, size, size).scaled(0.9), Look::Tinted(person_colour(client)));
+        sketch.server(
+            Area::around(middle, size, size).scaled(0.9),
+            Look::Tinted(person_colour(client)),
+        );
     } else {
         sketch.person(middle, size, person_colour(client));
     }
 }
 
 /// A product, or among plain things a record.
-pub fn key(sketch: &mut Sketch, naming: &Naming, middle: Point, size: f32, key: KeyId, colour: Token) {
+pub fn key(
+    sketch: &mut Sketch,
+    naming: &Naming,
+    middle: Point,
+    size: f32,
+    key: KeyId,
+    colour: Token,
+) {
     const SMALL: f32 = 0.7;
     if naming.is_plain {
         return sketch.record(middle, size, colour);
     }
-    sketch.product(middle, if naming::is_small(key) { SMALL * size } else { size }, Product::nth(key.into()), colour);
+    sketch.product(
+        middle,
+        if naming::is_small(key) { SMALL * size } else { size },
+        Product::nth(key.into()),
+        colour,
+    );
 }

@@ -1,4 +1,5 @@
-//! The Merkle trees of two nodes, laid over each other: the hashes that were compared, and which of them differ.
+//! The Merkle trees of two nodes, laid over each other: the hashes that were compared, and which of
+//! them differ.
 
 use super::looks;
 use super::shown::Shown;
@@ -16,7 +17,8 @@ const LEAVES: u32 = 1 << (LEVELS - 1);
 const LEVEL_TIME: Micros = 2 * MS;
 
 pub fn is_unfolding(world: &World, at: Micros) -> bool {
-    world.stats().hashes.is_some() && at < world.stats().compared_at + Micros::from(LEVELS) * LEVEL_TIME
+    world.stats().hashes.is_some()
+        && at < world.stats().compared_at + Micros::from(LEVELS) * LEVEL_TIME
 }
 
 fn look(differs: Option<bool>) -> Look {
@@ -30,7 +32,9 @@ fn look(differs: Option<bool>) -> Look {
 pub fn draw(sketch: &mut Sketch, shown: &Shown, area: Area) {
     let stats = shown.world.stats();
     let row = |level: u32| area.row(level as usize, LEVELS as usize + 1);
-    let cell = |hash: u32| row(hash.ilog2()).column(hash as usize - (1 << hash.ilog2()), 1 << hash.ilog2());
+    let cell = |hash: u32| {
+        row(hash.ilog2()).column(hash as usize - (1 << hash.ilog2()), 1 << hash.ilog2())
+    };
     let differs = |hash: u32| {
         let is_reached = shown.at >= stats.compared_at + Micros::from(hash.ilog2()) * LEVEL_TIME;
         stats.compared.iter().find(|it| it.0 == hash && is_reached).map(|it| it.1)
@@ -39,14 +43,22 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, area: Area) {
     for hash in (1..2 * LEAVES).rev() {
         let (disc, found) = (Area::of_disc(cell(hash).middle(), radius), differs(hash));
         if hash > 1 {
-            let style = found.map_or(Style::line(Token::Line, THIN), |_| Style::line(look(found).colour(), THICK));
+            let style = found.map_or(Style::line(Token::Line, THIN), |_| {
+                Style::line(look(found).colour(), THICK)
+            });
             sketch.line(disc.middle(), cell(hash / 2).middle(), style);
         }
         sketch.card(disc, radius, look(found));
         // The strokes of “=” and “≠”.
         let strokes = [(0.28, 0.4, 0.72, 0.4), (0.28, 0.6, 0.72, 0.6), (0.6, 0.24, 0.4, 0.76)];
-        for (x, y, to_x, to_y) in strokes.into_iter().take(found.map_or(0, |differs| 2 + usize::from(differs))) {
-            sketch.line(disc.point(x, y), disc.point(to_x, to_y), Style::line(look(found).text(), MEDIUM));
+        for (x, y, to_x, to_y) in
+            strokes.into_iter().take(found.map_or(0, |differs| 2 + usize::from(differs)))
+        {
+            sketch.line(
+                disc.point(x, y),
+                disc.point(to_x, to_y),
+                Style::line(look(found).text(), MEDIUM),
+            );
         }
     }
     for key in 0..shown.world.setup.replicas.len() as KeyId {
@@ -66,7 +78,9 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, area: Area) {
     sketch.label(Text::name("Merkle tree"), Place::starting_at(left.left_middle()));
     if sketch.size != Size::Phone {
         let keys = [("differs", Some(true)), ("equal", Some(false)), ("not compared", None)];
-        let keys = Vec::from(keys.map(|(name, found)| Key::dot(Text::soft(name).optional(), look(found).style())));
+        let keys = Vec::from(
+            keys.map(|(name, found)| Key::dot(Text::soft(name).optional(), look(found).style())),
+        );
         let room = right.right_part(sketch.width_of_legend(&keys).min(right.w - 3.0 * radius));
         sketch.legend(room.top_part(LINE_HEIGHT * sketch.em).moved(0.0, -sketch.space.small), keys);
     }

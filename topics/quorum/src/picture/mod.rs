@@ -1,4 +1,5 @@
-//! The main picture: a write comes from above, a read from below, and the replicas stand between them in their sets.
+//! The main picture: a write comes from above, a read from below, and the replicas stand between
+//! them in their sets.
 
 mod calendar;
 mod desks;

@@ -40,7 +40,9 @@ fn text_of(shown: &Shown) -> (Text, NodeSet) {
 pub fn draw(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
     let (mut text, about) = text_of(shown);
     for name_letters in SHORTER_NAMES {
-        if sketch.width_of(&text) > layout.note.w && sketch.height_of(&text, layout.note.w) > layout.note.h {
+        if sketch.width_of(&text) > layout.note.w
+            && sketch.height_of(&text, layout.note.w) > layout.note.h
+        {
             text = text_of(&Shown { name_letters, ..*shown }).0;
         }
     }
@@ -52,14 +54,18 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
         return sketch.label(text, Place::aligned_in(layout.note, 0.0, 0.0));
     };
     let (is_phone, foot) = (sketch.size == Size::Phone, disk.point(0.0, FOOT_OF_WALL));
-    let mut answering = members(reader.op.map_or(0, |read| read.counted)).filter_map(|node| layout.disk(node));
-    let is_behind_wires = foot.x > reader.card.middle().x || answering.any(|other| other.x < disk.x);
+    let mut answering =
+        members(reader.op.map_or(0, |read| read.counted)).filter_map(|node| layout.disk(node));
+    let is_behind_wires =
+        foot.x > reader.card.middle().x || answering.any(|other| other.x < disk.x);
     if layout.is_note_alone {
         sketch.note(band, text, disk.point(1.0, FOOT_OF_WALL));
     } else if is_phone && reader.op.is_some_and(|read| shown.world.is_stale(read)) {
         sketch.note(band, text, reader.line.bottom_middle());
     } else if is_behind_wires
-        || layout.has_footer && foot.x <= reader.card.x && !(layout.rule.is_empty() && layout.calendar.is_empty())
+        || layout.has_footer
+            && foot.x <= reader.card.x
+            && !(layout.rule.is_empty() && layout.calendar.is_empty())
     {
         sketch.label(text, Place::aligned_in(layout.note, 0.0, 0.0));
     } else if layout.has_footer && foot.x > reader.card.x {
@@ -70,7 +76,8 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
         sketch.label(text, Place::aligned_in(layout.note, 0.0, 0.0));
     } else {
         // The names of the sets make way for the line.
-        let (top, bottom) = (disk.bottom_left().down(sketch.space.huge), band.y - sketch.space.medium);
+        let (top, bottom) =
+            (disk.bottom_left().down(sketch.space.huge), band.y - sketch.space.medium);
         if !is_phone && top.y < bottom && shown.world.setup.settings.data_centres == 1 {
             sketch.keep_clear(Area::between(top, Point::new(top.x + HAIRLINE, bottom)));
         }
@@ -78,31 +85,43 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
     }
 }
 
-/// The latest action and its effect, unless it is an operation, or its consequences have a note of their own.
+/// The latest action and its effect, unless it is an operation, or its consequences have a note of
+/// their own.
 fn of_action(shown: &Shown) -> Option<Note> {
     let world = shown.world;
     let (action, event) = world.latest_action()?;
     let op = shown.last_op();
     let is_old = world.ops.back().is_some_and(|op| op.invoked > event.at + ACTION_NOTE_TIME);
-    let has_failed_since =
-        op.is_some_and(|op| op.own && op.completed > Some(event.at) && op.outcome != Some(Outcome::Ok));
+    let has_failed_since = op.is_some_and(|op| {
+        op.own && op.completed > Some(event.at) && op.outcome != Some(Outcome::Ok)
+    });
     let is_about_op = shown.view.lit().is_some_and(highlight::names_op);
     if is_old || has_failed_since || is_about_op {
         return None;
     }
     let effect = match action {
-        Action::Write(..) | Action::Read(..) | Action::Delete(..) | Action::Sync(..) => return None,
-        Action::Crash(_) | Action::CrashCentre(_) | Action::Cut(_) | Action::CutLink(..) => quorums_left(shown),
+        Action::Write(..) | Action::Read(..) | Action::Delete(..) | Action::Sync(..) => {
+            return None;
+        }
+        Action::Crash(_) | Action::CrashCentre(_) | Action::Cut(_) | Action::CutLink(..) => {
+            quorums_left(shown)
+        }
         Action::Restart(_) | Action::RestartCentre(_) | Action::Heal | Action::Wipe(_) => {
-            let is_handing_over =
-                shown.background().any(|it| it.kind == MessageKind::Replay && it.lost.is_none() && it.sent >= event.at);
+            let is_handing_over = shown.background().any(|it| {
+                it.kind == MessageKind::Replay && it.lost.is_none() && it.sent >= event.at
+            });
             let has_lost_data = matches!(action, Action::Wipe(_)) && of_loss(shown).is_some();
             if is_handing_over || has_lost_data {
                 return None;
             }
             match world.replicas_with_deleted_price(shown.key) {
-                0 => replicas_behind(shown).map_or_else(|| quorums_left(shown), |(text, _)| text + "."),
-                nodes => format!("The deleted {} is on {}.", world.naming.value_noun(), shown.node_names(nodes)),
+                0 => replicas_behind(shown)
+                    .map_or_else(|| quorums_left(shown), |(text, _)| text + "."),
+                nodes => format!(
+                    "The deleted {} is on {}.",
+                    world.naming.value_noun(),
+                    shown.node_names(nodes)
+                ),
             }
         }
         Action::Hold(_) => {
@@ -111,14 +130,18 @@ fn of_action(shown: &Shown) -> Option<Note> {
         }
         Action::Wait(_)
             if op
-                .and_then(|op| of_purged_tombstone(shown, op).or_else(|| of_coming_resurrection(shown, op)))
+                .and_then(|op| {
+                    of_purged_tombstone(shown, op).or_else(|| of_coming_resurrection(shown, op))
+                })
                 .is_some() =>
         {
             return None;
         }
         Action::Wait(_) => format!("It is day {}.", world.calendar.today),
         Action::Via(..) if of_move(shown).is_some() => return None,
-        Action::Via(..) | Action::Slow(..) | Action::Skew(..) => "This applies to new requests.".into(),
+        Action::Via(..) | Action::Slow(..) | Action::Skew(..) => {
+            "This applies to new requests.".into()
+        }
     };
     Some(Note(event.head.clone(), op.and_then(|op| countdown(shown, op)).unwrap_or(effect), 0))
 }
@@ -153,10 +176,13 @@ fn quorums_left(shown: &Shown) -> String {
 /// The time left for an operation that the messages which are moving cannot complete.
 fn countdown(shown: &Shown, op: &Op) -> Option<String> {
     let world = shown.world;
-    let mut moving = op.messages.iter().filter(|it| it.flying(shown.at) && !world.is_held(it, shown.at));
+    let mut moving =
+        op.messages.iter().filter(|it| it.flying(shown.at) && !world.is_held(it, shown.at));
     let is_doomed = |it: &Message| {
         it.lost.is_some()
-            || it.replica().is_some_and(|node| !world.is_up(op.coordinator) || !it.is_reply() && !world.is_up(node))
+            || it.replica().is_some_and(|node| {
+                !world.is_up(op.coordinator) || !it.is_reply() && !world.is_up(node)
+            })
     };
     if op.completed.is_some() || !moving.all(is_doomed) {
         return None;
@@ -168,10 +194,15 @@ fn countdown(shown: &Shown, op: &Op) -> Option<String> {
 fn of_wait(shown: &Shown, op: &Op) -> Note {
     let world = shown.world;
     let Some(countdown) = countdown(shown, op) else {
-        let rest = if op.needed > 0 { format!("It has {}.", world.answers_text(op)) } else { String::new() };
+        let rest = if op.needed > 0 {
+            format!("It has {}.", world.answers_text(op))
+        } else {
+            String::new()
+        };
         return Note(format!("{} is waiting.", shown.op_name(op)), rest, 0);
     };
-    let has_coordinator = matches!(op.phase, Phase::Gathering | Phase::Comparing | Phase::Repairing);
+    let has_coordinator =
+        matches!(op.phase, Phase::Gathering | Phase::Comparing | Phase::Repairing);
     let silent = if has_coordinator { op.waiting | op.repairing } else { 1 << op.coordinator };
     let who = match silent.count_ones() {
         ..=MOST_NAMED_NODES => shown.node_names(silent),
@@ -184,13 +215,19 @@ fn of_crowd(shown: &Shown) -> Note {
     let stats = shown.world.stats();
     let failed = stats.finished() - stats.succeeded();
     let (head, rest) = match (stats.ok_reads, stats.stale) {
-        _ if shown.has_part(Extra::Waits) => ("The further right a dot is,".into(), "the higher its latency."),
-        (_, 0) if failed > 0 => {
-            (format!("{} of {} failed", number(failed), count(stats.finished(), "operation")), "for lack of responses.")
+        _ if shown.has_part(Extra::Waits) => {
+            ("The further right a dot is,".into(), "the higher its latency.")
         }
+        (_, 0) if failed > 0 => (
+            format!("{} of {} failed", number(failed), count(stats.finished(), "operation")),
+            "for lack of responses.",
+        ),
         (0, _) => ("Each request".into(), "will leave a dot."),
         (_, 0) => ("So far, no read has missed".into(), "an acknowledged write."),
-        (reads, stale) => (format!("{} of {} missed", number(stale), count(reads, "read")), "an acknowledged write."),
+        (reads, stale) => (
+            format!("{} of {} missed", number(stale), count(reads, "read")),
+            "an acknowledged write.",
+        ),
     };
     Note(head, rest.into(), 0)
 }
@@ -199,10 +236,14 @@ fn of_tree(shown: &Shown) -> Note {
     let value = shown.world.naming.value_noun();
     match shown.world.stats().hashes.filter(|_| !merkle::is_unfolding(shown.world, shown.at)) {
         None => Note("Each circle is a hash".into(), format!("of all the {value}s below it."), 0),
-        Some(1) => Note("The top hashes are equal,".into(), format!("so all shared {value}s are."), 0),
-        Some(hashes) => {
-            Note(format!("{hashes} comparisons find what differs."), "Below an equal hash, all is equal.".into(), 0)
+        Some(1) => {
+            Note("The top hashes are equal,".into(), format!("so all shared {value}s are."), 0)
         }
+        Some(hashes) => Note(
+            format!("{hashes} comparisons find what differs."),
+            "Below an equal hash, all is equal.".into(),
+            0,
+        ),
     }
 }
 
@@ -210,7 +251,11 @@ fn of_operations(shown: &Shown) -> Note {
     let Some(op) = shown.last_op() else {
         let replicas = count(shown.world.replicas(shown.key).len(), "replica");
         return Note(
-            format!("{} has no {} yet.", shown.world.naming.the_key(shown.key), shown.world.naming.value_noun()),
+            format!(
+                "{} has no {} yet.",
+                shown.world.naming.the_key(shown.key),
+                shown.world.naming.value_noun()
+            ),
             format!("{replicas} will store it."),
             0,
         );
@@ -218,7 +263,8 @@ fn of_operations(shown: &Shown) -> Note {
     // A read that began before the write stays in the picture, but the note is about the write.
     let shown = &Shown { read: shown.read.filter(|read| read.id == op.id), ..*shown };
     let Some(end) = op.completed else {
-        let repair = of_repair(shown, op).filter(|_| op.phase == Phase::Repairing && countdown(shown, op).is_none());
+        let repair = of_repair(shown, op)
+            .filter(|_| op.phase == Phase::Repairing && countdown(shown, op).is_none());
         return of_failure(shown, op).or(repair).unwrap_or_else(|| of_wait(shown, op));
     };
     let special = of_purged_tombstone(shown, op)
@@ -246,7 +292,9 @@ fn of_operations(shown: &Shown) -> Note {
 /// What is left of a delete after its grace period.
 fn of_purged_tombstone(shown: &Shown, op: &Op) -> Option<Note> {
     let (world, key) = (shown.world, shown.key);
-    shown.write.filter(|write| world.watch().purged(key).iter().any(|it| it.value == write.value))?;
+    shown
+        .write
+        .filter(|write| world.watch().purged(key).iter().any(|it| it.value == write.value))?;
     let value = world.naming.value_noun();
     let with_old_price = world.replicas_with_deleted_price(key);
     let is_everywhere = with_old_price.count_ones() as usize == world.replicas(key).len();
@@ -254,31 +302,57 @@ fn of_purged_tombstone(shown: &Shown, op: &Op) -> Option<Note> {
     let rest = match shown.read {
         Some(_) if op.outcome != Some(Outcome::Ok) => return None,
         Some(read) if shown.world.is_stale(read) => {
-            format!("so {} gets the deleted {}.", shown.client_name(read.client), world.naming.versions(&read.versions))
+            format!(
+                "so {} gets the deleted {}.",
+                shown.client_name(read.client),
+                world.naming.versions(&read.versions)
+            )
         }
         _ if is_everywhere => format!("so the deleted {value} is back."),
-        _ if with_old_price != 0 => format!("but the old {value} is on {}.", shown.node_names(with_old_price)),
-        Some(read) => {
-            format!("and {} gets {}.", shown.client_name(read.client), world.naming.versions(found(&read.versions)))
+        _ if with_old_price != 0 => {
+            format!("but the old {value} is on {}.", shown.node_names(with_old_price))
         }
-        None if world.on_disk(key).all(|it| it.is_tombstone) => format!("and no replica has the {value}."),
+        Some(read) => {
+            format!(
+                "and {} gets {}.",
+                shown.client_name(read.client),
+                world.naming.versions(found(&read.versions))
+            )
+        }
+        None if world.on_disk(key).all(|it| it.is_tombstone) => {
+            format!("and no replica has the {value}.")
+        }
         None => format!("but a {value} is still stored."),
     };
     Some(Note(head.into(), rest, 0))
 }
 
 fn of_coming_resurrection(shown: &Shown, op: &Op) -> Option<Note> {
-    let (behind, day) = shown.world.coming_resurrection(shown.key).filter(|_| op.completed.is_some())?;
+    let (behind, day) =
+        shown.world.coming_resurrection(shown.key).filter(|_| op.completed.is_some())?;
     let head = format!("No repair reaches {} in time,", shown.node_names(behind));
-    Some(Note(head, format!("so the {} can return on day {day}.", shown.world.naming.value_noun()), 0))
+    Some(Note(
+        head,
+        format!("so the {} can return on day {day}.", shown.world.naming.value_noun()),
+        0,
+    ))
 }
 
 /// The reader has moved to a data centre, and nothing has begun since.
 fn of_move(shown: &Shown) -> Option<Note> {
     let (world, reader) = (shown.world, shown.idle_client(OpKind::Read));
-    let has_just_moved = shown.read.is_none() && world.has_moved_since(reader, world.ops.back()?.id);
-    let head = format!("{} is in centre {} now,", shown.client_name(reader), world.dc_of_client(reader) + 1);
-    let rest = if shown.overlap().is_sure() { "where the quorums must overlap." } else { "where a read can be stale." };
+    let has_just_moved =
+        shown.read.is_none() && world.has_moved_since(reader, world.ops.back()?.id);
+    let head = format!(
+        "{} is in centre {} now,",
+        shown.client_name(reader),
+        world.dc_of_client(reader) + 1
+    );
+    let rest = if shown.overlap().is_sure() {
+        "where the quorums must overlap."
+    } else {
+        "where a read can be stale."
+    };
     (has_just_moved && world.setup.settings.data_centres > 1).then(|| Note(head, rest.into(), 0))
 }
 
@@ -286,8 +360,10 @@ fn of_move(shown: &Shown) -> Option<Note> {
 fn of_failover(shown: &Shown, op: &Op) -> Option<Note> {
     let (world, dc) = (shown.world, shown.world.dc(op.coordinator));
     let is_away = world.dc(world.clients.get(usize::from(op.client))?.home) != dc;
-    let is_failover =
-        is_away && !world.has_moved_since(op.client, op.id) && op.completed.is_some() && !shown.world.is_stale(op);
+    let is_failover = is_away
+        && !world.has_moved_since(op.client, op.id)
+        && op.completed.is_some()
+        && !shown.world.is_stale(op);
     let head = format!("{} has turned to centre {}.", shown.client_name(op.client), dc + 1);
     is_failover.then(|| Note(head, "By default, Cassandra’s driver would fail.".into(), 0))
 }
@@ -296,17 +372,25 @@ fn of_failover(shown: &Shown, op: &Op) -> Option<Note> {
 fn of_loss(shown: &Shown) -> Option<Note> {
     let on_disk = || shown.world.on_disk(shown.key).chain(shown.world.watch().purged(shown.key));
     let write = shown.write.filter(|write| write.value >= shown.world.watch().newest(shown.key))?;
-    let concurrent = shown.rival.filter(|rival| rival.completed.is_none_or(|end| end > write.invoked));
+    let concurrent =
+        shown.rival.filter(|rival| rival.completed.is_none_or(|end| end > write.invoked));
     let is_gone = |op: &&Op| {
-        op.outcome == Some(Outcome::Ok) && on_disk().all(|it| it.value != op.value && it.value <= write.value)
+        op.outcome == Some(Outcome::Ok)
+            && on_disk().all(|it| it.value != op.value && it.value <= write.value)
     };
     let lost = [Some(write), concurrent].into_iter().flatten().find(is_gone)?;
     let rest = match on_disk().find(|held| lost.versions.iter().all(|it| held.covers(it))) {
-        Some(winner) => format!("but {} has a later timestamp.", shown.world.written_text(winner.value)),
+        Some(winner) => {
+            format!("but {} has a later timestamp.", shown.world.written_text(winner.value))
+        }
         None => "but no disk has it now.".into(),
     };
     Some(Note(
-        format!("{}’s {} was acknowledged,", shown.client_name(lost.client), shown.world.written_text(lost.value)),
+        format!(
+            "{}’s {} was acknowledged,",
+            shown.client_name(lost.client),
+            shown.world.written_text(lost.value)
+        ),
         rest,
         lost.counted,
     ))
@@ -315,13 +399,20 @@ fn of_loss(shown: &Shown) -> Option<Note> {
 fn of_failure(shown: &Shown, op: &Op) -> Option<Note> {
     let (head, result) = match op.outcome? {
         Outcome::Ok => return None,
-        Outcome::Timeout if op.decided.is_none() => ("The coordinator is silent,".into(), "times out"),
-        Outcome::Timeout if op.repairing != 0 => ("The repair is not confirmed,".into(), "times out"),
-        Outcome::Timeout => (cause_of_timeout(shown, op), "times out"),
-        Outcome::Unavailable if op.missing == 0 => ("There are too few replicas,".into(), "is refused"),
-        Outcome::Unavailable if shown.world.is_local(op.kind) => {
-            (format!("Too few seem alive in centre {},", shown.world.dc(op.coordinator) + 1), "is refused")
+        Outcome::Timeout if op.decided.is_none() => {
+            ("The coordinator is silent,".into(), "times out")
         }
+        Outcome::Timeout if op.repairing != 0 => {
+            ("The repair is not confirmed,".into(), "times out")
+        }
+        Outcome::Timeout => (cause_of_timeout(shown, op), "times out"),
+        Outcome::Unavailable if op.missing == 0 => {
+            ("There are too few replicas,".into(), "is refused")
+        }
+        Outcome::Unavailable if shown.world.is_local(op.kind) => (
+            format!("Too few seem alive in centre {},", shown.world.dc(op.coordinator) + 1),
+            "is refused",
+        ),
         Outcome::Unavailable => ("Too few replicas seem alive,".into(), "is refused"),
         Outcome::Failed => ("No node can be reached,".into(), "fails"),
     };
@@ -332,7 +423,8 @@ fn cause_of_timeout(shown: &Shown, op: &Op) -> String {
     let world = shown.world;
     let lost = op.messages.iter().filter(|it| it.lost.is_some()).filter_map(Message::replica);
     let silent = set_of(&Vec::from_iter(lost));
-    let would_do = |nodes: NodeSet| world.lacking(op.kind, op.key, op.coordinator, nodes & !silent) == 0;
+    let would_do =
+        |nodes: NodeSet| world.lacking(op.kind, op.key, op.coordinator, nodes & !silent) == 0;
     let reachable = set_of(world.replicas(op.key)) & !world.unreachable_from(op.coordinator);
     let has_source_of_value = op.asked & !op.digests & !silent != 0;
     if would_do(op.asked) && has_source_of_value && op.counted & silent == 0 {
@@ -349,12 +441,23 @@ fn cause_of_timeout(shown: &Shown, op: &Op) -> String {
 /// A write that replaces the siblings which its client has read.
 fn of_merge(shown: &Shown) -> Option<Note> {
     let write = shown.write.filter(|write| write.outcome == Some(Outcome::Ok))?;
-    let read = shown.latest(&|op| op.kind == OpKind::Read && op.client == write.client && op.id < write.id)?;
-    if read.versions.len() < 2 || !read.versions.iter().all(|it| version::covers(&write.versions, it)) {
+    let read = shown
+        .latest(&|op| op.kind == OpKind::Read && op.client == write.client && op.id < write.id)?;
+    if read.versions.len() < 2
+        || !read.versions.iter().all(|it| version::covers(&write.versions, it))
+    {
         return None;
     }
-    let head = format!("{} had read {},", shown.client_name(write.client), shown.world.naming.versions(&read.versions));
-    Some(Note(head, format!("so {} replaces them.", shown.world.naming.versions(&write.versions)), write.counted))
+    let head = format!(
+        "{} had read {},",
+        shown.client_name(write.client),
+        shown.world.naming.versions(&read.versions)
+    );
+    Some(Note(
+        head,
+        format!("so {} replaces them.", shown.world.naming.versions(&write.versions)),
+        write.counted,
+    ))
 }
 
 /// A read that misses a write because a replica of both sets has lost its disk.
@@ -365,29 +468,41 @@ fn of_lost_disk(shown: &Shown) -> Option<Note> {
         return None;
     }
     let between = Some(write.invoked)..read.completed;
-    let node =
-        members(shown.in_both()).find(|id| shown.world.node(*id).is_some_and(|it| between.contains(&it.wiped)))?;
-    let rest = format!("so {} misses {}.", shown.client_name(read.client), shown.world.written_text(write.value));
+    let node = members(shown.in_both())
+        .find(|id| shown.world.node(*id).is_some_and(|it| between.contains(&it.wiped)))?;
+    let rest = format!(
+        "so {} misses {}.",
+        shown.client_name(read.client),
+        shown.world.written_text(write.value)
+    );
     Some(Note(format!("The disk of {} was lost,", shown.node_name(node)), rest, 1 << node))
 }
 
 fn of_timed_out_write(shown: &Shown) -> Option<Note> {
     let (write, read) = shown.write.zip(shown.read)?;
     let is_over = write.outcome == Some(Outcome::Timeout) && read.completed.is_some();
-    let link = if read.versions == write.versions { "yet" } else { read.versions.is_empty().then_some("and")? };
+    let link = if read.versions == write.versions {
+        "yet"
+    } else {
+        read.versions.is_empty().then_some("and")?
+    };
     let rest = format!(
         "{link} {} gets {}.",
         shown.client_name(read.client),
         shown.world.naming.versions(found(&read.versions))
     );
-    is_over.then(|| Note(format!("{}’s write timed out,", shown.client_name(write.client)), rest, read.counted))
+    is_over.then(|| {
+        Note(format!("{}’s write timed out,", shown.client_name(write.client)), rest, read.counted)
+    })
 }
 
 /// Replicas without which an operation has succeeded, with sets that are sure to overlap.
 fn of_replicas_down(shown: &Shown, op: &Op) -> Option<Note> {
     let down = set_of(shown.world.replicas(shown.key)) & shown.world.nodes_down();
-    let has_done_without =
-        down != 0 && down & op.counted == 0 && op.outcome == Some(Outcome::Ok) && !shown.world.is_stale(op);
+    let has_done_without = down != 0
+        && down & op.counted == 0
+        && op.outcome == Some(Outcome::Ok)
+        && !shown.world.is_stale(op);
     let rest = format!("but {} will do.", count(op.counted_replies(), "response"));
     (has_done_without && shown.overlap().is_sure())
         .then(|| Note(format!("{} crashed,", shown.node_names(down)), rest, down))
@@ -396,13 +511,28 @@ fn of_replicas_down(shown: &Shown, op: &Op) -> Option<Note> {
 /// Replicas that run, but lack an acknowledged price that is not on its way to them either.
 fn replicas_behind(shown: &Shown) -> Option<(String, NodeSet)> {
     let world = shown.world;
-    let is_purged = |write: &Op| world.watch().purged(shown.key).iter().any(|it| it.value == write.value);
+    let is_purged =
+        |write: &Op| world.watch().purged(shown.key).iter().any(|it| it.value == write.value);
     let write = shown.write.filter(|it| it.outcome == Some(Outcome::Ok) && !is_purged(it))?;
-    let is_coming = |node| write.messages.iter().any(|it| it.replica() == Some(node) && it.flying(shown.at));
-    let lacks = |node| write.versions.iter().any(|it| !version::covers(&world.readable_versions(node, shown.key), it));
-    let behind = world.replicas(shown.key).iter().filter(|it| world.is_up(**it) && lacks(**it) && !is_coming(**it));
+    let is_coming =
+        |node| write.messages.iter().any(|it| it.replica() == Some(node) && it.flying(shown.at));
+    let lacks = |node| {
+        write
+            .versions
+            .iter()
+            .any(|it| !version::covers(&world.readable_versions(node, shown.key), it))
+    };
+    let behind = world
+        .replicas(shown.key)
+        .iter()
+        .filter(|it| world.is_up(**it) && lacks(**it) && !is_coming(**it));
     let behind: NodeSet = behind.fold(0, |set, node| set | 1 << node);
-    let text = format!("{} lack{} {}", shown.node_names(behind), verb_ending(behind), world.written_text(write.value));
+    let text = format!(
+        "{} lack{} {}",
+        shown.node_names(behind),
+        verb_ending(behind),
+        world.written_text(write.value)
+    );
     (behind != 0).then_some((text, behind))
 }
 
@@ -410,7 +540,11 @@ fn of_replicas_behind(shown: &Shown, op: &Op) -> Option<Note> {
     let (text, behind) = replicas_behind(shown).filter(|_| !shown.world.is_stale(op))?;
     let rest = match op.kind {
         OpKind::Read => {
-            format!("but {} gets {}.", shown.client_name(op.client), shown.world.naming.versions(found(&op.versions)))
+            format!(
+                "but {} gets {}.",
+                shown.client_name(op.client),
+                shown.world.naming.versions(found(&op.versions))
+            )
         }
         OpKind::Write => format!("but {} succeeded.", shown.op_name(op)),
     };
@@ -422,7 +556,9 @@ fn of_repair(shown: &Shown, op: &Op) -> Option<Note> {
     let bringer = |message: &Message| match message.kind {
         MessageKind::Repair => Some("Read repair"),
         MessageKind::Replay => Some("A hint"),
-        MessageKind::Stream if message.versions.iter().any(|it| it.is_tombstone) => Some("The repair"),
+        MessageKind::Stream if message.versions.iter().any(|it| it.is_tombstone) => {
+            Some("The repair")
+        }
         _ => None,
     };
     if let Some((message, by)) = messages.find_map(|it| Some((it, bringer(it)?))) {
@@ -433,36 +569,57 @@ fn of_repair(shown: &Shown, op: &Op) -> Option<Note> {
             1 << node,
         ));
     }
-    let (hint, holder) = shown.world.nodes.iter().zip(0..).find_map(|(node, id)| Some((node.hints.first()?, id)))?;
+    let (hint, holder) =
+        shown.world.nodes.iter().zip(0..).find_map(|(node, id)| Some((node.hints.first()?, id)))?;
     let rest = format!("until it can reach {}.", shown.node_name(hint.owner));
-    shown.read.is_none().then(|| Note(format!("{} keeps a hint", shown.node_name(holder)), rest, 1 << holder))
+    shown
+        .read
+        .is_none()
+        .then(|| Note(format!("{} keeps a hint", shown.node_name(holder)), rest, 1 << holder))
 }
 
 /// A read that lacks what an earlier one has returned.
 fn of_earlier_read(shown: &Shown, read: &Op, fits: &dyn Fn(&Op) -> bool) -> Option<Note> {
     let earlier = shown.latest(&|op| {
-        let is_earlier_read = op.kind == read.kind && op.completed.is_some_and(|end| end < read.invoked);
-        is_earlier_read && fits(op) && op.versions.iter().any(|it| !version::covers(&read.versions, it))
+        let is_earlier_read =
+            op.kind == read.kind && op.completed.is_some_and(|end| end < read.invoked);
+        is_earlier_read
+            && fits(op)
+            && op.versions.iter().any(|it| !version::covers(&read.versions, it))
     })?;
     let naming = &shown.world.naming;
-    let head =
-        format!("{} has already read {},", shown.client_name(earlier.client), naming.versions(&earlier.versions));
-    let rest = format!("but now {} gets {}.", shown.client_name(read.client), naming.versions(found(&read.versions)));
+    let head = format!(
+        "{} has already read {},",
+        shown.client_name(earlier.client),
+        naming.versions(&earlier.versions)
+    );
+    let rest = format!(
+        "but now {} gets {}.",
+        shown.client_name(read.client),
+        naming.versions(found(&read.versions))
+    );
     Some(Note(head, rest, 0))
 }
 
 fn of_read(shown: &Shown, read: &Op) -> Note {
     let &Freshness { newest, stale, missed, .. } = shown.world.freshness(read);
-    let (reader, got, both) =
-        (shown.client_name(read.client), shown.world.naming.versions(&read.versions), shown.in_both());
+    let (reader, got, both) = (
+        shown.client_name(read.client),
+        shown.world.naming.versions(&read.versions),
+        shown.in_both(),
+    );
     let write = shown.write.filter(|write| write.value == newest && shown.has_sets());
     let has_its_price = write.is_some_and(|write| write.versions == read.versions);
-    let has_caught_up = members(read.counted)
-        .all(|node| shown.world.readable_versions(node, read.key).iter().any(|it| it.value == missed));
-    let gets = |link: &str| format!("{link} {reader} gets {}.", shown.world.naming.versions(found(&read.versions)));
+    let has_caught_up = members(read.counted).all(|node| {
+        shown.world.readable_versions(node, read.key).iter().any(|it| it.value == missed)
+    });
+    let gets = |link: &str| {
+        format!("{link} {reader} gets {}.", shown.world.naming.versions(found(&read.versions)))
+    };
     let overlap = shown.overlap();
     let apart = "No replica is in both quorums,";
-    let (writer_dc, reader_dc) = (shown.dc_at_desk(OpKind::Write, write), shown.world.dc(read.coordinator));
+    let (writer_dc, reader_dc) =
+        (shown.dc_at_desk(OpKind::Write, write), shown.world.dc(read.coordinator));
     let is_sure_at_home = shown.world.overlap(read.key, writer_dc, writer_dc).is_sure();
     let promised_elsewhere = write.filter(|_| is_sure_at_home && !overlap.is_sure() && both == 0);
     let overtaken = shown.write.filter(|write| {
@@ -481,14 +638,26 @@ fn of_read(shown: &Shown, read: &Op) -> Note {
         Note(format!("{price} is promised only in centre {},", writer_dc + 1), rest, read.counted)
     } else if stale && has_caught_up {
         Note(
-            format!("{} answered before {} came,", shown.node_names(read.counted), shown.world.written_text(missed)),
+            format!(
+                "{} answered before {} came,",
+                shown.node_names(read.counted),
+                shown.world.written_text(missed)
+            ),
             gets("so"),
             read.counted,
         )
     } else if stale && write.is_some() && both == 0 {
-        Note(apart.into(), format!("so {reader} misses {}.", shown.world.written_text(missed)), read.counted)
+        Note(
+            apart.into(),
+            format!("so {reader} misses {}.", shown.world.written_text(missed)),
+            read.counted,
+        )
     } else if stale {
-        Note(format!("{} was acknowledged,", shown.world.written_text(missed)), gets("but"), read.counted)
+        Note(
+            format!("{} was acknowledged,", shown.world.written_text(missed)),
+            gets("but"),
+            read.counted,
+        )
     } else if let Some(note) = of_earlier_read(shown, read, &|_| true) {
         note
     } else if let Some(write) = overtaken {
@@ -503,7 +672,8 @@ fn of_read(shown: &Shown, read: &Op) -> Note {
             more if exceeds_least => format!("This time, {more} are in both quorums,"),
             more => format!("{more} {nodes} are in both quorums,"),
         };
-        let name = shown.read_number(read).map_or("the read".into(), |number| ["read ", &number].concat());
+        let name =
+            shown.read_number(read).map_or("the read".into(), |number| ["read ", &number].concat());
         let rest = match overlap.pool {
             Pool::WithStandIns => "but a sloppy quorum is not sure.".into(),
             _ if exceeds_least => format!("at worst {}, so {name} meets {got}.", overlap.shared()),
@@ -514,7 +684,11 @@ fn of_read(shown: &Shown, read: &Op) -> Note {
     } else if has_its_price {
         Note(apart.into(), format!("but {got} arrived in time."), read.counted)
     } else if read.counted_replies() == 1 {
-        Note(format!("{} answers the read,", shown.node_names(read.counted)), gets("and"), read.counted)
+        Note(
+            format!("{} answers the read,", shown.node_names(read.counted)),
+            gets("and"),
+            read.counted,
+        )
     } else if read.versions.is_empty() {
         Note(format!("No response has a {},", shown.world.naming.value_noun()), gets("so"), 0)
     } else {

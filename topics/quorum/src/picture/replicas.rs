@@ -24,7 +24,11 @@ const LARGEST_TAG: f32 = 1.9;
 
 pub fn draw_data_centres(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
     for (area, name) in data_centres(sketch, shown, layout) {
-        sketch.rect(area, CARD_CORNER * sketch.em, Style::filled(Token::Wash).outlined(Token::Line, THIN));
+        sketch.rect(
+            area,
+            CARD_CORNER * sketch.em,
+            Style::filled(Token::Wash).outlined(Token::Line, THIN),
+        );
         sketch.label(name, Place::at(area.bottom_middle()).within(area.w));
     }
 }
@@ -32,7 +36,11 @@ pub fn draw_data_centres(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
 /// The room that the names of the data centres take at most.
 pub fn name_plates(sketch: &Sketch, shown: &Shown, layout: &Layout) -> Vec<Area> {
     let plate = |(area, name): (Area, Text)| {
-        Area::around(area.bottom_middle(), sketch.width_of(&name).min(area.w), sketch.height_of(&name, area.w))
+        Area::around(
+            area.bottom_middle(),
+            sketch.width_of(&name).min(area.w),
+            sketch.height_of(&name, area.w),
+        )
     };
     data_centres(sketch, shown, layout).into_iter().map(plate).collect()
 }
@@ -41,9 +49,11 @@ pub fn name_plates(sketch: &Sketch, shown: &Shown, layout: &Layout) -> Vec<Area>
 fn data_centres(sketch: &Sketch, shown: &Shown, layout: &Layout) -> Vec<(Area, Text)> {
     let centres = shown.world.setup.settings.data_centres;
     let centre = |dc: usize| {
-        let cells = layout.stands.iter().filter(|it| shown.world.dc(it.node) == dc).map(|it| it.cell);
+        let cells =
+            layout.stands.iter().filter(|it| shown.world.dc(it.node) == dc).map(|it| it.cell);
         let area = cells.reduce(Area::union)?.padded(THICK, -sketch.space.large);
-        let name = Text::tag(&format!("Data centre {}", dc + 1), Look::Plain).or(&format!("Centre {}", dc + 1));
+        let name = Text::tag(&format!("Data centre {}", dc + 1), Look::Plain)
+            .or(&format!("Centre {}", dc + 1));
         Some((area, name.or(&(dc + 1).to_string())))
     };
     (0..centres).filter(|_| centres > 1).filter_map(centre).collect()
@@ -56,7 +66,10 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
             let cut = left.cell.right_part(0.0).padded(0.0, -sketch.space.medium);
             sketch.handle(cut, "Heal the network", &Action::Heal);
             sketch.zigzag(cut.top_middle(), cut.bottom_middle());
-            sketch.label(Text::tag("cut", Look::Tinted(Token::Red)).optional(), Place::at(cut.top_middle()));
+            sketch.label(
+                Text::tag("cut", Look::Tinted(Token::Red)).optional(),
+                Place::at(cut.top_middle()),
+            );
         }
     }
     layout.desks.iter().for_each(|desk| draw_cut_before(sketch, shown, layout, desk));
@@ -65,21 +78,31 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, layout: &Layout) {
         let front = draw_disk(sketch, shown, stand, node);
         draw_contents(sketch, shown, stand, node, front);
         if let Some(fault) = fault(shown, stand.node, node) {
-            sketch
-                .label(fault, Place::at(stand.disk.bottom_middle().down(FAULT_DROP * sketch.em)).within(stand.cell.w));
+            sketch.label(
+                fault,
+                Place::at(stand.disk.bottom_middle().down(FAULT_DROP * sketch.em))
+                    .within(stand.cell.w),
+            );
         }
     }
 }
 
-/// If a client stands beside nodes of the other side, the cut turns a corner, and passes between it and them.
+/// If a client stands beside nodes of the other side, the cut turns a corner, and passes between it
+/// and them.
 fn draw_cut_before(sketch: &mut Sketch, shown: &Shown, layout: &Layout, desk: &Desk) {
     let is_hidden = desk.kind == OpKind::Read && shown.hides_reader() || shown.form != Form::Single;
     let has_moved = desk.op.is_some_and(|op| shown.world.has_moved_since(op.client, op.id));
-    let Some(side) = shown.world.partition.side.filter(|_| !is_hidden && !has_moved) else { return };
+    let Some(side) = shown.world.partition.side.filter(|_| !is_hidden && !has_moved) else {
+        return;
+    };
     let Some(client) = shown.world.clients.get(usize::from(desk.client)) else { return };
-    let mut out_of_reach = layout.stands.split(|stand| has(side, stand.node) == has(side, client.home));
-    let beside = if desk.person.x < desk.card.x { out_of_reach.next() } else { out_of_reach.next_back() };
-    if let Some(area) = beside.and_then(|row| row.iter().map(|stand| stand.cell).reduce(Area::union)) {
+    let mut out_of_reach =
+        layout.stands.split(|stand| has(side, stand.node) == has(side, client.home));
+    let beside =
+        if desk.person.x < desk.card.x { out_of_reach.next() } else { out_of_reach.next_back() };
+    if let Some(area) =
+        beside.and_then(|row| row.iter().map(|stand| stand.cell).reduce(Area::union))
+    {
         let area = area.padded(0.0, -sketch.space.medium);
         let edge = f32::from(desk.kind == OpKind::Read);
         sketch.zigzag(area.point(0.0, edge), area.point(1.0, edge));
@@ -94,7 +117,9 @@ fn draw_disk(sketch: &mut Sketch, shown: &Shown, stand: &Stand, node: &Node) -> 
     let outline = match () {
         () if !node.up => Style::line(faded(Token::Red), THIN).dashed(),
         () if has(shown.in_both(), stand.node) => Style::line(Token::Ink, THICK),
-        () if shown.world.replicas(shown.key).contains(&stand.node) => Style::line(Token::Soft, THIN),
+        () if shown.world.replicas(shown.key).contains(&stand.node) => {
+            Style::line(Token::Soft, THIN)
+        }
         () => Style::line(faded(Token::Soft), THIN),
     };
     let (lid, front) = disk.split_top((LINE_HEIGHT * sketch.em).max(0.22 * disk.h));
@@ -102,7 +127,8 @@ fn draw_disk(sketch: &mut Sketch, shown: &Shown, stand: &Stand, node: &Node) -> 
     for (path, fill) in [(body, Token::Card), (Path::default().arc(lid, 0.0, 1.0), Token::Wash)] {
         sketch.path(&path.close(), Style { fill: Some(fill.into()), ..outline });
     }
-    let own_name = shown.world.naming.own_nodes.label(sketch, stand.node.into(), lid.w - sketch.space.small);
+    let own_name =
+        shown.world.naming.own_nodes.label(sketch, stand.node.into(), lid.w - sketch.space.small);
     sketch.label(own_name.unwrap_or(Text::name(&name).small()), Place::inside(lid));
     front.split_bottom(lid.h / 4.0).0.inset(sketch.space.tiny)
 }
@@ -119,13 +145,23 @@ fn draw_contents(sketch: &mut Sketch, shown: &Shown, stand: &Stand, node: &Node,
             draw_price(sketch, shown, node, upper, held);
         }
         let room = stand.cell.in_row(if is_replica { lower } else { front });
-        draw_hints(sketch, shown, &node.hints, room.padded(THICK, 0.0).narrowed_to(HINT_WIDTH * sketch.em));
+        draw_hints(
+            sketch,
+            shown,
+            &node.hints,
+            room.padded(THICK, 0.0).narrowed_to(HINT_WIDTH * sketch.em),
+        );
     } else if let Some((first, others @ [_, ..])) = held.split_at_checked(1) {
         draw_price(sketch, shown, node, upper.padded(0.0, 1.0), first);
         draw_price(sketch, shown, node, lower.padded(0.0, 1.0), others);
     } else if held.iter().any(|entry| entry.is_tombstone) && !shown.has_part(Extra::Stamps) {
         let look = if node.up { shown.look_of(held) } else { Look::Down };
-        looks::tombstone(sketch, front.inset(sketch.space.tiny), &looks::tag_text(&shown.world.naming, held), look);
+        looks::tombstone(
+            sketch,
+            front.inset(sketch.space.tiny),
+            &looks::tag_text(&shown.world.naming, held),
+            look,
+        );
     } else if is_replica && shown.is_sparse() {
         draw_price(sketch, shown, node, front.flattened_to(TAG_ROW * sketch.em), held);
     } else if let ([version], true) = (held, is_compared && shown.has_part(Extra::ComparedStamps)) {
@@ -135,7 +171,9 @@ fn draw_contents(sketch: &mut Sketch, shown: &Shown, stand: &Stand, node: &Node,
     } else if is_replica {
         draw_key(sketch, shown, upper, shown.key);
         draw_price(sketch, shown, node, lower, held);
-    } else if let Some(other) = shown.world.setup.replicas.iter().rposition(|replicas| replicas.contains(&stand.node)) {
+    } else if let Some(other) =
+        shown.world.setup.replicas.iter().rposition(|replicas| replicas.contains(&stand.node))
+    {
         draw_key(sketch, shown, upper, other as KeyId);
     } else {
         sketch.label(Text::soft("no replica").wrapping().optional(), Place::inside(front));
@@ -145,7 +183,10 @@ fn draw_contents(sketch: &mut Sketch, shown: &Shown, stand: &Stand, node: &Node,
 /// A plain key's name if it fits, or else the key's sign.
 fn draw_key(sketch: &mut Sketch, shown: &Shown, room: Area, key: KeyId) {
     let name = Text::new(&shown.world.naming.key(key)).small();
-    if shown.world.naming.is_plain && sketch.width_of(&name) <= room.w && room.h >= sketch.height_of(&name, room.w) {
+    if shown.world.naming.is_plain
+        && sketch.width_of(&name) <= room.w
+        && room.h >= sketch.height_of(&name, room.w)
+    {
         return sketch.label(name.optional(), Place::inside(room));
     }
     let icon = room.fitted(1.0).scaled(0.8);
@@ -157,7 +198,10 @@ fn draw_key(sketch: &mut Sketch, shown: &Shown, room: Area, key: KeyId) {
 fn draw_price(sketch: &mut Sketch, shown: &Shown, node: &Node, mut room: Area, versions: &[Entry]) {
     if let ([version], true) = (versions, shown.has_part(Extra::Stamps)) {
         let (tag, stamp) = room.split_left(0.45 * room.w);
-        sketch.label(Text::new(&stamp_text(&shown.world.naming, version)).small().optional(), Place::inside(stamp));
+        sketch.label(
+            Text::new(&stamp_text(&shown.world.naming, version)).small().optional(),
+            Place::inside(stamp),
+        );
         room = tag;
     }
     let look = if node.up { shown.look_of(versions) } else { Look::Down };
@@ -176,11 +220,14 @@ pub fn stamp_text(naming: &Naming, entry: &Entry) -> String {
     match entry.stamp {
         Stamp::Time(time) => format!("{} ms", time / MS),
         Stamp::Lamport(clock) => format!("no. {}", clock.counter),
-        Stamp::Vector(_) => entry.dot.map(|dot| naming.counter((dot.node, dot.counter))).unwrap_or_default(),
+        Stamp::Vector(_) => {
+            entry.dot.map(|dot| naming.counter((dot.node, dot.counter))).unwrap_or_default()
+        }
     }
 }
 
-/// The rest of a dotted version vector, such as “, saw A1 B1”. Empty if the writer had seen nothing.
+/// The rest of a dotted version vector, such as “, saw A1 B1”. Empty if the writer had seen
+/// nothing.
 pub fn seen_text(naming: &Naming, entry: &Entry) -> String {
     let counters = Vec::from_iter(entry.seen().entries().map(|it| naming.counter(it)));
     if counters.is_empty() { String::new() } else { format!(", saw {}", counters.join(" ")) }
@@ -209,8 +256,14 @@ fn draw_hints(sketch: &mut Sketch, shown: &Shown, hints: &[Hint], room: Area) {
 /// The most serious thing that is wrong with a node.
 fn fault(shown: &Shown, id: NodeId, node: &Node) -> Option<Text> {
     let world = shown.world;
-    let tag = |words: &str, shorter: &str| Some(Text::tag(words, Look::Tinted(Token::Red)).or(shorter));
-    let cut_from = world.partition.links.iter().filter(|link| link.1 == id).fold(0, |set, link| set | 1 << link.0);
+    let tag =
+        |words: &str, shorter: &str| Some(Text::tag(words, Look::Tinted(Token::Red)).or(shorter));
+    let cut_from = world
+        .partition
+        .links
+        .iter()
+        .filter(|link| link.1 == id)
+        .fold(0, |set, link| set | 1 << link.0);
     let suspects = |op: &crate::Op| world.node(op.coordinator).is_some_and(|by| has(by.dead, id));
     match () {
         () if !node.up => tag("down", "×"),
@@ -223,10 +276,16 @@ fn fault(shown: &Shown, id: NodeId, node: &Node) -> Option<Text> {
         {
             tag("disk lost", "lost")
         }
-        () if cut_from != 0 => tag(&["cut from ", &world.naming.nodes_within(cut_from, TAG_LETTERS)].concat(), "cut"),
+        () if cut_from != 0 => {
+            tag(&["cut from ", &world.naming.nodes_within(cut_from, TAG_LETTERS)].concat(), "cut")
+        }
         () if node.slow > 1 => tag(&format!("{}× as slow", node.slow), "slow"),
-        () if node.skew > 0 => tag(&format!("clock +{} ms", node.skew / MS), &format!("+{} ms", node.skew / MS)),
-        () if shown.read.is_none() && shown.write.is_some_and(suspects) => tag("considered dead", "dead?"),
+        () if node.skew > 0 => {
+            tag(&format!("clock +{} ms", node.skew / MS), &format!("+{} ms", node.skew / MS))
+        }
+        () if shown.read.is_none() && shown.write.is_some_and(suspects) => {
+            tag("considered dead", "dead?")
+        }
         () => None,
     }
 }

@@ -1,4 +1,5 @@
-//! W + R > N: two bars that reach over the replicas from opposite ends, and their sum. The reader drags the bars.
+//! W + R > N: two bars that reach over the replicas from opposite ends, and their sum. The reader
+//! drags the bars.
 
 use super::shown::Shown;
 use crate::model::level::Level;
@@ -39,13 +40,15 @@ impl Rule {
             let (bars, sum) = area.split_bottom(em);
             (bars.padded(BAR * em, 0.0).moved(0.0, -sketch.space.medium), sum)
         } else {
-            let (bars, rest) = area.split_left((WIDEST_REPLICA * em * f32::from(overlap.n)).min(area.w / 2.0));
+            let (bars, rest) =
+                area.split_left((WIDEST_REPLICA * em * f32::from(overlap.n)).min(area.w / 2.0));
             (bars, rest.left_part(rest.w.min(SUM_WIDTH * em)).moved(sketch.space.medium, 0.0))
         };
         Rule { bars, sum, overlap, largest_quorum }
     }
 
-    /// The bar that a press takes hold of. A quorum that a consistency level sets cannot be dragged.
+    /// The bar that a press takes hold of. A quorum that a consistency level sets cannot be
+    /// dragged.
     pub fn bar_at(&self, world: &World, point: Point) -> Option<OpKind> {
         let kind = if point.y < self.bars.middle().y { OpKind::Write } else { OpKind::Read };
         let is_near = !self.bars.is_empty() && self.bars.grown(self.bars.h / 3.0).contains(point);
@@ -55,7 +58,9 @@ impl Rule {
     /// The quorum whose bar ends nearest to `x`.
     pub fn quorum_at(&self, kind: OpKind, x: f32) -> usize {
         let length = if kind == OpKind::Write { x - self.bars.x } else { self.bars.right() - x };
-        ((length / self.bars.w * f32::from(self.overlap.n) + 0.5) as usize).min(self.largest_quorum).max(1)
+        ((length / self.bars.w * f32::from(self.overlap.n) + 0.5) as usize)
+            .min(self.largest_quorum)
+            .max(1)
     }
 }
 
@@ -71,14 +76,17 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, area: Area) {
     let rule = Rule::new(sketch, shown, area);
     let overlap = rule.overlap;
     if let Some(kind) = overlap.refused {
-        let text = Text::name(&format!("Too few replicas for a {}", kind_text(kind))).or("Too few replicas");
+        let text = Text::name(&format!("Too few replicas for a {}", kind_text(kind)))
+            .or("Too few replicas");
         return sketch.label(text.ink(Token::Red).wrapping(), Place::left_in(area));
     }
     let quorum = |kind: OpKind, now: u8| {
-        let drag = shown.view.drag.filter(|drag| rule.bar_at(world, drag.from.into()) == Some(kind));
+        let drag =
+            shown.view.drag.filter(|drag| rule.bar_at(world, drag.from.into()) == Some(kind));
         drag.map_or(now.into(), |drag| rule.quorum_at(kind, drag.to.0))
     };
-    let (w, r, n) = (quorum(OpKind::Write, overlap.w), quorum(OpKind::Read, overlap.r), overlap.n.into());
+    let (w, r, n) =
+        (quorum(OpKind::Write, overlap.w), quorum(OpKind::Read, overlap.r), overlap.n.into());
     draw_sum(sketch, rule.sum, (w, r, n), overlap.pool);
     if rule.bars.is_empty() {
         return;
@@ -86,15 +94,25 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, area: Area) {
     let thickness = BAR * sketch.em;
     let sets = worst_sets(shown, overlap.pool, (w, r, n));
     for nth in 0..n {
-        let look = if sets.iter().all(|set| set.contains(&nth)) { Look::Solid(Token::Green) } else { Look::Plain };
+        let look = if sets.iter().all(|set| set.contains(&nth)) {
+            Look::Solid(Token::Green)
+        } else {
+            Look::Plain
+        };
         let cell = rule.bars.column(nth, n).padded(MEDIUM, thickness + sketch.space.small);
         sketch.database(cell.fitted(0.9), look, "");
     }
     let (write, read) = (rule.bars.top_part(thickness), rule.bars.bottom_part(thickness));
-    for (set, (kind, row, end)) in [(OpKind::Write, write, 1.0), (OpKind::Read, read, 0.0)].into_iter().enumerate() {
+    for (set, (kind, row, end)) in
+        [(OpKind::Write, write, 1.0), (OpKind::Read, read, 0.0)].into_iter().enumerate()
+    {
         let (name, colour) = SETS[set];
         for neighbours in sets[set].chunk_by(|left, right| left + 1 == *right) {
-            let bar = neighbours.iter().map(|nth| row.column(*nth, n)).reduce(Area::union).unwrap_or_default();
+            let bar = neighbours
+                .iter()
+                .map(|nth| row.column(*nth, n))
+                .reduce(Area::union)
+                .unwrap_or_default();
             sketch.hit_area(
                 bar.in_row(rule.bars.row(set, 2).padded(0.0, thickness / 2.0)).union(bar),
                 SubjectKind::Set.subject(set as u32 + 1),
@@ -103,16 +121,24 @@ pub fn draw(sketch: &mut Sketch, shown: &Shown, area: Area) {
             sketch.rect(bar, thickness, Style::filled(colour));
             if is_by_number(world, kind) {
                 let knob = bar.padded(thickness / 2.0, 0.0).point(end, 0.5);
-                sketch.circle(knob, 0.9 * thickness, Style::filled(Token::Card).outlined(colour, MEDIUM));
+                sketch.circle(
+                    knob,
+                    0.9 * thickness,
+                    Style::filled(Token::Card).outlined(colour, MEDIUM),
+                );
             }
         }
     }
     // On a phone, the name of a data centre may need this room.
-    sketch.label(Text::soft("worst case").optional(), Place::at(rule.bars.top_middle().up(CAPTION_RISE * sketch.em)));
+    sketch.label(
+        Text::soft("worst case").optional(),
+        Place::at(rule.bars.top_middle().up(CAPTION_RISE * sketch.em)),
+    );
 }
 
-/// The places in the row of `n` replicas that a write and a read take when they overlap least. The replicas stand in the
-/// order of their data centres, and a local level stays in its own. But bars that can be dragged keep to the ends.
+/// The places in the row of `n` replicas that a write and a read take when they overlap least. The
+/// replicas stand in the order of their data centres, and a local level stays in its own. But bars
+/// that can be dragged keep to the ends.
 fn worst_sets(shown: &Shown, pool: Pool, (w, r, n): (usize, usize, usize)) -> [Vec<usize>; 2] {
     let world = shown.world;
     let can_drag = is_by_number(world, OpKind::Write) || is_by_number(world, OpKind::Read);
@@ -126,7 +152,8 @@ fn worst_sets(shown: &Shown, pool: Pool, (w, r, n): (usize, usize, usize)) -> [V
         if kind == OpKind::Read {
             places.reverse();
         }
-        let (shared, free): (Vec<usize>, Vec<usize>) = places.into_iter().partition(|place| taken.contains(place));
+        let (shared, free): (Vec<usize>, Vec<usize>) =
+            places.into_iter().partition(|place| taken.contains(place));
         let chosen = Vec::from_iter(free.into_iter().chain(shared).take(size));
         Vec::from_iter((0..n).filter(|place| chosen.contains(place)))
     };
@@ -166,7 +193,11 @@ fn draw_sum(sketch: &mut Sketch, area: Area, (w, r, n): (usize, usize, usize), p
             continue;
         }
         let (above, below) = column.split_bottom(line);
-        let text = if name.is_empty() { Text::new(term).scaled(1.2) } else { Text::name(term).scaled(2.0) };
+        let text = if name.is_empty() {
+            Text::new(term).scaled(1.2)
+        } else {
+            Text::name(term).scaled(2.0)
+        };
         sketch.label(text.ink(*colour).shrinking(), Place::inside(above));
         sketch.label(Text::new(name).ink(*colour), Place::inside(below.padded(-column.w, 0.0)));
     }

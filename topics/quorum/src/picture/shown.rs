@@ -58,15 +58,18 @@ impl<'a> Shown<'a> {
             read: None,
             name_letters: usize::MAX,
         };
-        let leads_to_op =
-            |it: &Subject| matches!(SubjectKind::of(*it), Some(SubjectKind::Message | SubjectKind::Client));
+        let leads_to_op = |it: &Subject| {
+            matches!(SubjectKind::of(*it), Some(SubjectKind::Message | SubjectKind::Client))
+        };
         let focus = view.focus.filter(|it| highlight::names_op(*it));
         let follow = view.follow.filter(|it| highlight::names_op(*it) || leads_to_op(it));
-        // A click on a client or a message singles out a random operation. The user's own stay in their order.
-        let pointed = focus
-            .or(follow)
-            .and_then(|subject| highlight::op_of(world, subject).filter(|op| !op.own || highlight::names_op(subject)));
-        let own = shown.latest(&|op| op.own).filter(|op| op.pending > 0 || op.id + 1 == world.next_op);
+        // A click on a client or a message singles out a random operation. The user's own stay in
+        // their order.
+        let pointed = focus.or(follow).and_then(|subject| {
+            highlight::op_of(world, subject).filter(|op| !op.own || highlight::names_op(subject))
+        });
+        let own =
+            shown.latest(&|op| op.own).filter(|op| op.pending > 0 || op.id + 1 == world.next_op);
         let is_busy = world.setup.settings.total_load() > MOST_SINGLE_LOAD;
         if shown.has_part(Extra::Tree) || pointed.is_none() && shown.has_just_compared() {
             shown.form = Form::Tree;
@@ -75,22 +78,36 @@ impl<'a> Shown<'a> {
         } else if let Some(op) = pointed.or(own).or_else(|| shown.latest(&|_| true)) {
             shown.centre_on(op, is_busy);
             // Hints travel where a read's wires are, so a finished read makes way for them.
-            let hint = shown.background().find(|it| it.kind == MessageKind::Replay && it.lost.is_none());
-            let is_over =
-                |read: &Op| read.completed.zip(hint).is_some_and(|(end, hint)| end < hint.sent && hint.arrives <= at);
-            // So does the read of a client that has moved since: its desk shows where the next read will go.
-            let has_moved = |read: &Op| read.completed.is_some() && world.has_moved_since(read.client, read.id);
-            // And so does a read from before a partition, whose responses would seem to cross the cut.
-            let crosses_cut = |read: &Op| members(read.counted).any(|it| world.partition.parts(read.coordinator, it));
+            let hint =
+                shown.background().find(|it| it.kind == MessageKind::Replay && it.lost.is_none());
+            let is_over = |read: &Op| {
+                read.completed
+                    .zip(hint)
+                    .is_some_and(|(end, hint)| end < hint.sent && hint.arrives <= at)
+            };
+            // So does the read of a client that has moved since: its desk shows where the next read
+            // will go.
+            let has_moved =
+                |read: &Op| read.completed.is_some() && world.has_moved_since(read.client, read.id);
+            // And so does a read from before a partition, whose responses would seem to cross the
+            // cut.
+            let crosses_cut = |read: &Op| {
+                members(read.counted).any(|it| world.partition.parts(read.coordinator, it))
+            };
             let predates_cut = |read: &Op| {
                 read.outcome == Some(Outcome::Ok)
-                    && read.completed.is_some_and(|end| end <= world.partition.since || crosses_cut(read))
+                    && read
+                        .completed
+                        .is_some_and(|end| end <= world.partition.since || crosses_cut(read))
             };
-            // And so does a read from before a crash, whose quorum would seem to have a dead replica.
-            let predates_crash =
-                |read: &Op| read.outcome == Some(Outcome::Ok) && read.counted & world.nodes_down() != 0;
-            let is_outdated =
-                |read: &Op| is_over(read) || has_moved(read) || predates_cut(read) || predates_crash(read);
+            // And so does a read from before a crash, whose quorum would seem to have a dead
+            // replica.
+            let predates_crash = |read: &Op| {
+                read.outcome == Some(Outcome::Ok) && read.counted & world.nodes_down() != 0
+            };
+            let is_outdated = |read: &Op| {
+                is_over(read) || has_moved(read) || predates_cut(read) || predates_crash(read)
+            };
             shown.read.take_if(|read| pointed.is_none() && is_outdated(read));
         }
         shown
@@ -101,12 +118,16 @@ impl<'a> Shown<'a> {
         let before = |kind, id| self.latest(&|it| it.kind == kind && it.id < id);
         let (write, read) = match op.kind {
             OpKind::Write => {
-                let overlaps = |read: &&Op| !is_busy && read.completed.is_none_or(|end| end > op.invoked);
+                let overlaps =
+                    |read: &&Op| !is_busy && read.completed.is_none_or(|end| end > op.invoked);
                 (Some(op), before(OpKind::Read, op.id).filter(overlaps))
             }
-            OpKind::Read if is_busy => {
-                (self.latest(&|it| it.kind == OpKind::Write && it.value == self.world.freshness(op).newest), Some(op))
-            }
+            OpKind::Read if is_busy => (
+                self.latest(&|it| {
+                    it.kind == OpKind::Write && it.value == self.world.freshness(op).newest
+                }),
+                Some(op),
+            ),
             OpKind::Read => (before(OpKind::Write, op.id), Some(op)),
         };
         let rival = write.and_then(|write| {
@@ -121,10 +142,16 @@ impl<'a> Shown<'a> {
         self.world.ops.iter().rev().map(|op| &**op).find(|op| op.key == self.key && fits(op))
     }
 
-    /// The messages of hints and anti-entropy that are on their way, or were sent since the latest operation began.
+    /// The messages of hints and anti-entropy that are on their way, or were sent since the latest
+    /// operation began.
     pub fn background(&self) -> impl Iterator<Item = &'a Message> {
         let (since, at) = (self.world.ops.back().map_or(0, |op| op.invoked), self.at);
-        self.world.background.iter().rev().map(|it| &**it).filter(move |it| it.sent >= since || it.flying(at))
+        self.world
+            .background
+            .iter()
+            .rev()
+            .map(|it| &**it)
+            .filter(move |it| it.sent >= since || it.flying(at))
     }
 
     fn has_just_compared(&self) -> bool {
@@ -144,9 +171,11 @@ impl<'a> Shown<'a> {
         format!("{}’s {kind}{number}", self.client_name(op.client))
     }
 
-    /// “#2”, from the user's second read by a client on. Writes need no number, because their prices differ.
+    /// “#2”, from the user's second read by a client on. Writes need no number, because their
+    /// prices differ.
     pub fn read_number(&self, op: &Op) -> Option<String> {
-        let is_counted = |it: &Op| it.own && it.kind == OpKind::Read && it.client == op.client && it.id <= op.id;
+        let is_counted =
+            |it: &Op| it.own && it.kind == OpKind::Read && it.client == op.client && it.id <= op.id;
         let number = self.world.ops.iter().filter(|it| is_counted(it)).count();
         (is_counted(op) && number > 1).then(|| format!("#{number}"))
     }
@@ -186,7 +215,10 @@ impl<'a> Shown<'a> {
 
     /// The data centre of the coordinator at a desk.
     pub fn dc_at_desk(&self, kind: OpKind, op: Option<&Op>) -> usize {
-        op.map_or_else(|| self.world.dc_of_client(self.idle_client(kind)), |op| self.world.dc(op.coordinator))
+        op.map_or_else(
+            || self.world.dc_of_client(self.idle_client(kind)),
+            |op| self.world.dc(op.coordinator),
+        )
     }
 
     /// What the levels promise for the write and the read that are shown.
@@ -199,66 +231,92 @@ impl<'a> Shown<'a> {
         self.world.overlap(self.key, writer_dc, reader_dc)
     }
 
-    /// The day on which the shown write began, if it is a delete that the coordinator has not refused.
+    /// The day on which the shown write began, if it is a delete that the coordinator has not
+    /// refused.
     pub fn day_of_delete(&self) -> Option<u32> {
-        self.world.record(self.write?.value).filter(|it| it.is_delete && !it.refused).map(|it| it.day)
+        self.world
+            .record(self.write?.value)
+            .filter(|it| it.is_delete && !it.refused)
+            .map(|it| it.day)
     }
 
     /// The replicas that are in the write's set and in the read's.
     pub fn in_both(&self) -> NodeSet {
-        let both = self.write.zip(self.read).map_or(0, |(write, read)| write.counted & read.counted);
+        let both =
+            self.write.zip(self.read).map_or(0, |(write, read)| write.counted & read.counted);
         if self.has_sets() { both } else { 0 }
     }
 
-    /// A single replica needs no sets, and they would distract from two writes' stamps, or their merge.
+    /// A single replica needs no sets, and they would distract from two writes' stamps, or their
+    /// merge.
     pub fn has_sets(&self) -> bool {
-        let is_about_stamps = self.rival.is_some() && self.has_part(Extra::Stamps) || self.has_part(Extra::NoteMerge);
+        let is_about_stamps =
+            self.rival.is_some() && self.has_part(Extra::Stamps) || self.has_part(Extra::NoteMerge);
         self.world.replicas(self.key).len() > 1 && !is_about_stamps
     }
 
     /// A price has its write's colour until a later write makes it an old price.
     pub fn look_of(&self, versions: &[Entry]) -> Look {
-        let Some(value) = versions.iter().map(|it| it.value).max() else { return Look::Ghost(Token::Soft) };
+        let Some(value) = versions.iter().map(|it| it.value).max() else {
+            return Look::Ghost(Token::Soft);
+        };
         match [self.write, self.rival].into_iter().flatten().find(|op| op.value == value) {
             Some(op) => Look::Solid(looks::colour(op.kind, op.client)),
-            None if value >= self.write.map_or(self.world.watch().newest(self.key), |op| op.value) => {
+            None if value
+                >= self.write.map_or(self.world.watch().newest(self.key), |op| op.value) =>
+            {
                 Look::Solid(Token::Orange)
             }
             None => Look::Plain,
         }
     }
 
-    /// The nodes that take part in the run, from left to right. Those of a data centre stand together, and within it
-    /// those on one side of a cut.
+    /// The nodes that take part in the run, from left to right. Those of a data centre stand
+    /// together, and within it those on one side of a cut.
     pub fn nodes(&self) -> Vec<NodeId> {
         let world = self.world;
-        let mut set: NodeSet = world.setup.replicas.iter().flatten().fold(0, |set, id| set | 1 << id);
+        let mut set: NodeSet =
+            world.setup.replicas.iter().flatten().fold(0, |set, id| set | 1 << id);
         let is_large = world.nodes.len() > MOST_NODES_IN_FULL;
         if is_large {
-            set = self.write.iter().chain(&self.read).fold(set_of(world.replicas(self.key)), |set, op| set | op.asked);
+            set = self
+                .write
+                .iter()
+                .chain(&self.read)
+                .fold(set_of(world.replicas(self.key)), |set, op| set | op.asked);
         }
         if self.form == Form::Tree {
             let ends = self.background().flat_map(|it| [it.from, it.to]);
             let places = world.replicas(self.key).iter().map(|id| Place::Node(*id)).chain(ends);
-            set = places.fold(0, |set, place| if let Place::Node(id) = place { set | 1 << id } else { set });
+            set = places.fold(
+                0,
+                |set, place| if let Place::Node(id) = place { set | 1 << id } else { set },
+            );
         }
         set |= world.partition.links.iter().fold(0, |set, (a, b)| set | 1 << a | 1 << b);
         for (node, id) in world.nodes.iter().zip(0..) {
             // The replicas of a lost data centre stand for all its nodes.
-            let is_implied = is_large && !world.nodes.iter().any(|other| other.up && other.dc == node.dc);
-            let has_fault = !node.up && !is_implied || node.slow > 1 || node.skew > 0 || node.wiped.is_some();
+            let is_implied =
+                is_large && !world.nodes.iter().any(|other| other.up && other.dc == node.dc);
+            let has_fault =
+                !node.up && !is_implied || node.slow > 1 || node.skew > 0 || node.wiped.is_some();
             let is_lit = [self.view.focus, self.view.follow].contains(&Some(subjects::node(id)));
             set |= NodeSet::from(has_fault || is_lit || !node.hints.is_empty()) << id;
         }
-        let hides_a_side = world.partition.side.is_some_and(|side| set & side == 0 || set & !side == 0);
+        let hides_a_side =
+            world.partition.side.is_some_and(|side| set & side == 0 || set & !side == 0);
         let side = world.partition.side.unwrap_or(0);
-        if self.has_part(Extra::Others) || !is_large && (hides_a_side || world.setup.settings.sloppy_quorum) {
+        if self.has_part(Extra::Others)
+            || !is_large && (hides_a_side || world.setup.settings.sloppy_quorum)
+        {
             set = (1 << world.nodes.len()) - 1;
         } else if hides_a_side {
             let hidden = if set & side == 0 { side } else { !side };
             set |= members(hidden).next().map_or(0, |id| 1 << id);
         }
         let group = |id: NodeId| 2 * world.dc(id) + usize::from(has(side, id) != has(side, 0));
-        (0..2 * MOST_DATA_CENTRES).flat_map(|nth| members(set).filter(move |id| group(*id) == nth)).collect()
+        (0..2 * MOST_DATA_CENTRES)
+            .flat_map(|nth| members(set).filter(move |id| group(*id) == nth))
+            .collect()
     }
 }

@@ -56,11 +56,14 @@ pub struct Traveller<'a> {
     colour: Token,
 }
 
-/// The wire from a coordinator to the nth node. Wires leave the card in the order of the nodes, so that none cross.
+/// The wire from a coordinator to the nth node. Wires leave the card in the order of the nodes, so
+/// that none cross.
 fn wire(shown: &Shown, layout: &Layout, desk: &Desk, nth: usize, disk: Area) -> Wire {
     let (card, count) = (desk.card, layout.stands.len());
     let is_far = |disk: Area| {
-        desk.kind == OpKind::Write && shown.rival.is_none() && disk.middle().x > card.right() + 1.5 * card.h
+        desk.kind == OpKind::Write
+            && shown.rival.is_none()
+            && disk.middle().x > card.right() + 1.5 * card.h
     };
     let ports = layout.stands.iter().filter(|stand| !is_far(stand.disk)).count();
     let port = card.padded(0.04 * card.w, 0.0).column(nth, ports.max(1));
@@ -68,7 +71,10 @@ fn wire(shown: &Shown, layout: &Layout, desk: &Desk, nth: usize, disk: Area) -> 
         return Wire::upright(port.top_middle(), disk.bottom_middle().down(THICK));
     }
     if shown.rival.is_some() {
-        return Wire::upright(port.bottom_middle(), disk.point(if desk.person.x < card.x { 0.3 } else { 0.7 }, 0.0));
+        return Wire::upright(
+            port.bottom_middle(),
+            disk.point(if desk.person.x < card.x { 0.3 } else { 0.7 }, 0.0),
+        );
     }
     let to = disk.top_middle().up(THICK);
     if !is_far(disk) {
@@ -90,7 +96,9 @@ pub fn draw<'a>(sketch: &mut Sketch, shown: &Shown<'a>, layout: &Layout<'a>) -> 
             match desk.op.filter(|op| has(op.asked, stand.node)) {
                 Some(op) => draw_exchange(sketch, shown, op, stand.node, wire, &mut travellers),
                 None if shown.form == Form::Crowd => sketch.path(&wire.path(), quiet(desk.colour)),
-                None if shown.write.is_none() && shown.world.replicas(shown.key).contains(&stand.node) => {
+                None if shown.write.is_none()
+                    && shown.world.replicas(shown.key).contains(&stand.node) =>
+                {
                     sketch.path(&wire.path(), Style::line(Token::Line, THIN));
                 }
                 None => {}
@@ -108,8 +116,8 @@ fn quiet(colour: Token) -> Style {
     Style::line(Ink::with_alpha(colour, 80), THIN)
 }
 
-/// What has passed between a coordinator and one replica. The arrow shows the way of the price, and is thick if the
-/// replica's answer counted.
+/// What has passed between a coordinator and one replica. The arrow shows the way of the price, and
+/// is thick if the replica's answer counted.
 fn draw_exchange<'a>(
     sketch: &mut Sketch,
     shown: &Shown,
@@ -119,17 +127,26 @@ fn draw_exchange<'a>(
     travellers: &mut Vec<Traveller<'a>>,
 ) {
     let colour = looks::colour(op.kind, op.client);
-    for (index, message) in op.messages.iter().enumerate().filter(|(_, it)| it.replica() == Some(node)) {
+    for (index, message) in
+        op.messages.iter().enumerate().filter(|(_, it)| it.replica() == Some(node))
+    {
         let is_repair = matches!(message.kind, MessageKind::Repair | MessageKind::RepairAck);
-        let (wire, colour) =
-            if is_repair { (Wire(wire.0.map(|it| it.right(sketch.em))), REPAIR) } else { (wire, colour) };
+        let (wire, colour) = if is_repair {
+            (Wire(wire.0.map(|it| it.right(sketch.em))), REPAIR)
+        } else {
+            (wire, colour)
+        };
         let way = wire.taken_by(message);
         let is_ack = matches!(message.kind, MessageKind::Ack | MessageKind::RepairAck);
         let is_counted = has(op.counted, node);
         let style = match message.kind {
             MessageKind::Repair => Some(Style::line(colour, THICK)),
-            _ if message.is_write() => Some(Style::line(colour, if is_counted { THICK } else { THIN })),
-            MessageKind::Response | MessageKind::Digest if is_counted => Some(Style::line(colour, THICK)),
+            _ if message.is_write() => {
+                Some(Style::line(colour, if is_counted { THICK } else { THIN }))
+            }
+            MessageKind::Response | MessageKind::Digest if is_counted => {
+                Some(Style::line(colour, THICK))
+            }
             _ if message.is_lost(shown.at) => Some(Style::line(faded(colour), THIN)),
             _ => None,
         };
@@ -140,15 +157,25 @@ fn draw_exchange<'a>(
         }
         if message.flying(shown.at) {
             let at = way.at(shown.world.progress(message, shown.at));
-            travellers.push(Traveller { message, subject: highlight::message(op.id, index), at, colour });
+            travellers.push(Traveller {
+                message,
+                subject: highlight::message(op.id, index),
+                at,
+                colour,
+            });
         } else if message.kind == MessageKind::Repair && message.lost.is_none() {
-            let beside = Place::starting_at(Point { y: way.at(0.3).y, ..way.at(0.6) }.right(sketch.em));
-            sketch.label(Text::tag("repair", Look::Tinted(REPAIR)).optional(), beside.or(Place::at(way.at(0.4))));
+            let beside =
+                Place::starting_at(Point { y: way.at(0.3).y, ..way.at(0.6) }.right(sketch.em));
+            sketch.label(
+                Text::tag("repair", Look::Tinted(REPAIR)).optional(),
+                beside.or(Place::at(way.at(0.4))),
+            );
         }
     }
 }
 
-/// An arrow that is solid as far as its message has come, and ends in a cross if the message is lost.
+/// An arrow that is solid as far as its message has come, and ends in a cross if the message is
+/// lost.
 fn draw_trail(sketch: &mut Sketch, shown: &Shown, message: &Message, way: Wire, style: Style) {
     const CLEAR_OF_ENDS: f32 = 0.2;
     /// A wire from below ends behind the tag that says what is wrong with its node.
@@ -156,7 +183,8 @@ fn draw_trail(sketch: &mut Sketch, shown: &Shown, message: &Message, way: Wire, 
     let share = shown.world.progress(message, shown.at);
     if message.is_lost(shown.at) {
         let rises = way.at(1.0).y < way.at(0.0).y;
-        let share = share.min(1.0 - if rises { CLEAR_OF_TAG } else { CLEAR_OF_ENDS }).max(CLEAR_OF_ENDS);
+        let share =
+            share.min(1.0 - if rises { CLEAR_OF_TAG } else { CLEAR_OF_ENDS }).max(CLEAR_OF_ENDS);
         sketch.path(&way.until(share).path(), style);
         sketch.path(&way.path(), quiet(Token::Soft).dashed());
         sketch.cross(way.at(share), MARK_ARM * sketch.em);
@@ -168,8 +196,15 @@ fn draw_trail(sketch: &mut Sketch, shown: &Shown, message: &Message, way: Wire, 
     }
 }
 
-fn draw_other_operations(sketch: &mut Sketch, shown: &Shown, desk: &Desk, wires: &[(types::NodeId, Wire)]) {
-    let is_other = |op: &Op| op.pending > 0 && op.kind == desk.kind && desk.op.is_none_or(|own| own.id != op.id);
+fn draw_other_operations(
+    sketch: &mut Sketch,
+    shown: &Shown,
+    desk: &Desk,
+    wires: &[(types::NodeId, Wire)],
+) {
+    let is_other = |op: &Op| {
+        op.pending > 0 && op.kind == desk.kind && desk.op.is_none_or(|own| own.id != op.id)
+    };
     let messages = shown.world.ops.iter().filter(|op| is_other(op)).flat_map(|op| &op.messages);
     let dots = messages.filter(|message| message.flying(shown.at)).filter_map(|message| {
         let (_, wire) = wires.iter().find(|(node, _)| message.replica() == Some(*node))?;
@@ -178,14 +213,23 @@ fn draw_other_operations(sketch: &mut Sketch, shown: &Shown, desk: &Desk, wires:
     sketch.dots(dots, DOT_RADIUS * sketch.em, faded(desk.colour));
 }
 
-/// Hints and anti-entropy, in arcs from disk to disk. The latest price that each node got in this way leaves a trail.
-fn draw_background<'a>(sketch: &mut Sketch, shown: &Shown<'a>, layout: &Layout, travellers: &mut Vec<Traveller<'a>>) {
+/// Hints and anti-entropy, in arcs from disk to disk. The latest price that each node got in this
+/// way leaves a trail.
+fn draw_background<'a>(
+    sketch: &mut Sketch,
+    shown: &Shown<'a>,
+    layout: &Layout,
+    travellers: &mut Vec<Traveller<'a>>,
+) {
     let mut reached = 0;
     for message in shown.background().filter(|message| !message.is_reply()) {
-        let (types::Place::Node(from), types::Place::Node(to)) = (message.from, message.to) else { continue };
+        let (types::Place::Node(from), types::Place::Node(to)) = (message.from, message.to) else {
+            continue;
+        };
         let Some((sender, receiver)) = layout.disk(from).zip(layout.disk(to)) else { continue };
         let is_above = shown.form == Form::Tree;
-        let (edge, bow) = if is_above { (0.0, layout.middle.y) } else { (1.0, layout.middle.bottom()) };
+        let (edge, bow) =
+            if is_above { (0.0, layout.middle.y) } else { (1.0, layout.middle.bottom()) };
         let [start, end] = [sender, receiver].map(|disk| disk.point(0.5, edge));
         let way = Wire([start, Point::new(start.x, bow), Point::new(end.x, bow), end]);
         if message.flying(shown.at) {
@@ -203,7 +247,12 @@ fn draw_background<'a>(sketch: &mut Sketch, shown: &Shown<'a>, layout: &Layout, 
 }
 
 /// Each message carries its content. One that would cover another is only a dot.
-pub fn draw_travellers(sketch: &mut Sketch, shown: &Shown, layout: &Layout, travellers: &[Traveller]) {
+pub fn draw_travellers(
+    sketch: &mut Sketch,
+    shown: &Shown,
+    layout: &Layout,
+    travellers: &[Traveller],
+) {
     let radius = DOT_RADIUS * sketch.em;
     travellers.iter().for_each(|it| sketch.circle(it.at, radius, Style::filled(it.colour)));
     let mut taken: Vec<Area> = Vec::new();
@@ -235,7 +284,14 @@ pub fn draw_travellers(sketch: &mut Sketch, shown: &Shown, layout: &Layout, trav
         }
         taken.push(area);
         if is_price && shown.world.naming.is_plain {
-            looks::price_tag(sketch, &shown.world.naming, area, 1.0, &words, shown.look_of(&message.versions));
+            looks::price_tag(
+                sketch,
+                &shown.world.naming,
+                area,
+                1.0,
+                &words,
+                shown.look_of(&message.versions),
+            );
         } else if is_price {
             sketch.price_tag(area, &words, shown.look_of(&message.versions));
         } else {
@@ -246,15 +302,24 @@ pub fn draw_travellers(sketch: &mut Sketch, shown: &Shown, layout: &Layout, trav
         }
         if shown.world.is_held(message, shown.at) {
             let radius = BADGE_RADIUS * sketch.em;
-            sketch.pause_badge(sketch.disc_inside(area.right_middle().right(radius), radius), radius);
-        } else if message.is_write() && !is_explained && shown.write.is_some_and(|op| op.completed.is_some()) {
+            sketch
+                .pause_badge(sketch.disc_inside(area.right_middle().right(radius), radius), radius);
+        } else if message.is_write()
+            && !is_explained
+            && shown.write.is_some_and(|op| op.completed.is_some())
+        {
             is_explained = true;
-            let text = Text::new(if sketch.size == Size::Phone { "on its way" } else { "still on its way" })
-                .small()
-                .ink(colour)
-                .optional();
+            let text = Text::new(if sketch.size == Size::Phone {
+                "on its way"
+            } else {
+                "still on its way"
+            })
+            .small()
+            .ink(colour)
+            .optional();
             let over = |point: Point| Place::starting_at(point.up(sketch.em));
-            let place = over(area.top_middle()).or(over(area.top_right())).or(Place::right_of(area));
+            let place =
+                over(area.top_middle()).or(over(area.top_right())).or(Place::right_of(area));
             sketch.label(text, place);
         }
     }
@@ -271,7 +336,11 @@ fn clear_of_plates(plates: &[Area], area: Area) -> Area {
 
 /// Moves a message off the card or the disk that it is leaving or reaching.
 fn clear_of_ends(layout: &Layout, area: Area) -> Area {
-    let mut ends = layout.desks.iter().map(|desk| desk.card).chain(layout.stands.iter().map(|stand| stand.disk));
+    let mut ends = layout
+        .desks
+        .iter()
+        .map(|desk| desk.card)
+        .chain(layout.stands.iter().map(|stand| stand.disk));
     match ends.find(|end| end.overlaps(area)) {
         None => area,
         Some(end) if area.middle().y < end.y + 1.0 => Area { y: end.y - area.h, ..area },

@@ -1,4 +1,5 @@
-//! Charts of a run: the latencies of operations so far, and how many versions a read may be behind the latest one.
+//! Charts of a run: the latencies of operations so far, and how many versions a read may be behind
+//! the latest one.
 
 use crate::World;
 use crate::model::pbs;
@@ -18,24 +19,36 @@ const MOST_VERSIONS_BACK: u32 = 5;
 /// The number of points of a latency curve.
 const POINTS: usize = 60;
 
-/// The chart of k-staleness: how likely a read returns one of the k latest versions. The formula ignores delays, and
-/// only considers which replicas a read asks.
+/// The chart of k-staleness: how likely a read returns one of the k latest versions. The formula
+/// ignores delays, and only considers which replicas a read asks.
 pub fn k_staleness(n: u32, r: u32, w: u32) -> Option<Chart> {
     (r + w <= n).then(|| {
         let bar = |k: u32| {
             let within = 1.0 - pbs::stale(n, r, w, k);
             let what = if k == 1 { "the latest version" } else { "versions" };
             let name = if k == 1 { what.into() } else { format!("one of the {k} latest {what}") };
-            Bar { label: k.to_string(), value: within * 100.0, ink: Token::Blue, subject: None, name }
+            Bar {
+                label: k.to_string(),
+                value: within * 100.0,
+                ink: Token::Blue,
+                subject: None,
+                name,
+            }
         };
         Chart {
             key: "behind",
             title: "In theory: reads that see one of the k latest versions".into(),
             note: format!(
-                "1 − (C(N − W, R) / C(N, R))ᵏ = 1 − {}ᵏ, if each write stayed on the W replicas that acknowledged it",
+                "1 − (C(N − W, R) / C(N, R))ᵏ = 1 − {}ᵏ, if each write stayed on the W replicas \
+                 that acknowledged it",
                 fixed(pbs::missed(n, r, w), 3)
             ),
-            plot: Plot::Bars { bars: (1..=MOST_VERSIONS_BACK).map(bar).collect(), mean: None, limit: None, unit: "%" },
+            plot: Plot::Bars {
+                bars: (1..=MOST_VERSIONS_BACK).map(bar).collect(),
+                mean: None,
+                limit: None,
+                unit: "%",
+            },
         }
     })
 }

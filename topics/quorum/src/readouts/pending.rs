@@ -35,14 +35,21 @@ fn stranded_write(world: &World, key: KeyId) -> Option<String> {
         hinted.chain(node.store.get(usize::from(key))).any(|held| version::covers(held, entry))
     };
     let is_stranded = |entry: &&Entry| {
-        !version::covers(world.watch().purged(key), *entry) && !world.nodes.iter().any(|it| it.up && holds(it, entry))
+        !version::covers(world.watch().purged(key), *entry)
+            && !world.nodes.iter().any(|it| it.up && holds(it, entry))
     };
     let value = world.watch().newest_acked(key).iter().find(is_stranded)?.value;
-    Some(format!("Only nodes that are down have {} for {}.", world.written_text(value), world.naming.the_key(key)))
+    Some(format!(
+        "Only nodes that are down have {} for {}.",
+        world.written_text(value),
+        world.naming.the_key(key)
+    ))
 }
 
 fn missed_delete(world: &World, key: KeyId) -> Option<String> {
-    let tombstones = Vec::from_iter(world.watch().newest_acked(key).iter().copied().filter(|it| it.is_tombstone));
+    let tombstones = Vec::from_iter(
+        world.watch().newest_acked(key).iter().copied().filter(|it| it.is_tombstone),
+    );
     match world.replicas_behind(key, &tombstones) {
         0 => None,
         behind => Some(format!(

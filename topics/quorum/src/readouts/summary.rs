@@ -25,7 +25,11 @@ pub const RANKING: &[Ranked] = &[
 pub fn readouts(world: &World) -> [Readout; 10] {
     let stats = world.stats();
     let part_of = |key, part: u64, whole: u64| {
-        Readout::word(key, Some((part as f64, format!("{} of {}", number(part), number(whole)))), "")
+        Readout::word(
+            key,
+            Some((part as f64, format!("{} of {}", number(part), number(whole)))),
+            "",
+        )
     };
     let replicas = world.replicas(0);
     let spare = match spare_replicas(world, &[OpKind::Write, OpKind::Read]) {
@@ -33,13 +37,23 @@ pub fn readouts(world: &World) -> [Readout; 10] {
         None => (-1.0, lack_of_quorum(world)),
     };
     let spare_for = |key, kind| {
-        Readout::word(key, spare_replicas(world, &[kind]).map(|spare| (spare as f64, spare.to_string())), "")
+        Readout::word(
+            key,
+            spare_replicas(world, &[kind]).map(|spare| (spare as f64, spare.to_string())),
+            "",
+        )
     };
-    let goes_back =
-        if world.watch().is_broken(Invariant::MonotonicReads) { (1.0, "yes".into()) } else { (0.0, "no".into()) };
+    let goes_back = if world.watch().is_broken(Invariant::MonotonicReads) {
+        (1.0, "yes".into())
+    } else {
+        (0.0, "no".into())
+    };
     let keys_down = share_of_keys_without_quorum(world);
-    let label =
-        if keys_down > 0.0 { "of all keys, also those not in the picture, lack a write or read quorum" } else { "" };
+    let label = if keys_down > 0.0 {
+        "of all keys, also those not in the picture, lack a write or read quorum"
+    } else {
+        ""
+    };
     [
         part_of("stale-total", stats.stale, stats.reads),
         part_of("failed-total", stats.finished() - stats.succeeded(), stats.finished()),
@@ -56,17 +70,21 @@ pub fn readouts(world: &World) -> [Readout; 10] {
 
 /// Names a client that lacks a quorum if another has both.
 fn lack_of_quorum(world: &World) -> String {
-    let has_both =
-        |client: &ClientId| [OpKind::Write, OpKind::Read].iter().all(|it| world.reaches_quorum(*client, *it, 0));
-    let (served, unserved): (Vec<_>, Vec<_>) = (0..world.clients.len() as ClientId).partition(has_both);
+    let has_both = |client: &ClientId| {
+        [OpKind::Write, OpKind::Read].iter().all(|it| world.reaches_quorum(*client, *it, 0))
+    };
+    let (served, unserved): (Vec<_>, Vec<_>) =
+        (0..world.clients.len() as ClientId).partition(has_both);
     match unserved.first() {
-        Some(client) if !served.is_empty() => format!("too few for {}", world.naming.client(*client)),
+        Some(client) if !served.is_empty() => {
+            format!("too few for {}", world.naming.client(*client))
+        }
         _ => "too few".into(),
     }
 }
 
-/// How many more replicas of the first key can crash, whichever they are, while every client keeps these quorums.
-/// `None` if a client lacks one already.
+/// How many more replicas of the first key can crash, whichever they are, while every client keeps
+/// these quorums. `None` if a client lacks one already.
 fn spare_replicas(world: &World, quorums: &[OpKind]) -> Option<usize> {
     let mut fewest_fatal = world.nodes.len();
     for client in 0..world.clients.len() as ClientId {
@@ -87,16 +105,23 @@ fn spare_replicas(world: &World, quorums: &[OpKind]) -> Option<usize> {
     fewest_fatal.checked_sub(1)
 }
 
-/// The share of the ring's ranges, one for each node, for which no coordinator reaches both quorums.
+/// The share of the ring's ranges, one for each node, for which no coordinator reaches both
+/// quorums.
 fn share_of_keys_without_quorum(world: &World) -> f64 {
     let settings = &world.setup.settings;
     let (ranges, _) = place_replicas(&Settings { keys: world.nodes.len(), ..settings.clone() });
     let can_serve = |by: NodeId, replicas: &[NodeId]| {
         let reached = world.count_per_dc(world.quorum_pool(replicas) & !world.unreachable_from(by));
         [world.setup.write_level, world.setup.read_level].into_iter().all(|level| {
-            level.reachable(&reached, &settings.factors(level, world.count_per_dc(set_of(replicas))), world.dc(by))
+            level.reachable(
+                &reached,
+                &settings.factors(level, world.count_per_dc(set_of(replicas))),
+                world.dc(by),
+            )
         })
     };
-    let is_down = |replicas: &&Vec<NodeId>| !(0..world.nodes.len() as NodeId).any(|by| can_serve(by, replicas));
+    let is_down = |replicas: &&Vec<NodeId>| {
+        !(0..world.nodes.len() as NodeId).any(|by| can_serve(by, replicas))
+    };
     ranges.iter().filter(is_down).count() as f64 / ranges.len() as f64
 }

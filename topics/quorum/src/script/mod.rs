@@ -1,5 +1,6 @@
-//! Turns a link into a script for a real Cassandra cluster (see `recorder/`): the faults, the queries, and the delay of
-//! each message. The model's outcomes are kept for the comparison, and never reach the recorder.
+//! Turns a link into a script for a real Cassandra cluster (see `recorder/`): the faults, the
+//! queries, and the delay of each message. The model's outcomes are kept for the comparison, and
+//! never reach the recorder.
 
 mod limits;
 mod trace;
@@ -100,7 +101,8 @@ struct Transit {
     delay: Micros,
     /// Whether the setting `loss` takes the message.
     is_dropped: bool,
-    /// Whether this is a write that arrives, so that its receiver can pass it on in its data centre.
+    /// Whether this is a write that arrives, so that its receiver can pass it on in its data
+    /// centre.
     can_relay: bool,
 }
 
@@ -110,7 +112,8 @@ impl Script {
         let link = read_link(text)?;
         let player = open(&link)?;
         let mut settings = Settings::new();
-        (0..Settings::SCHEMA.len()).for_each(|index| settings.set(index, player.setting_value(index)));
+        (0..Settings::SCHEMA.len())
+            .for_each(|index| settings.set(index, player.setting_value(index)));
         limits::check_size(&settings)?;
         let mut world = World::new(&settings, player.seed(), &Data::default());
         let traced = trace::run(&mut world, &link)?;
@@ -153,26 +156,38 @@ fn read_link(text: &str) -> Result<Link, String> {
         return Err("this is no link of the topic quorum; give one that has #/quorum?".into());
     }
     if link.versus.is_some() {
-        return Err("vs: the link compares two runs; leave out its vs parts, and give one run at a time".into());
+        return Err("vs: the link compares two runs; leave out its vs parts, and give one run at \
+                    a time"
+            .into());
     }
     match &link.lesson {
         Some((slug, number)) if !revision::names_run(&link) => {
             let lesson = open(&link)?.lessons().iter().find(|lesson| lesson.slug == slug);
             let step = lesson.and_then(|lesson| lesson.steps.get(number.checked_sub(1)?));
-            step.map(|step| step.link()).ok_or(format!("lesson={slug}.{number}: no such step; see REFERENCE.md"))
+            step.map(|step| step.link())
+                .ok_or(format!("lesson={slug}.{number}: no such step; see REFERENCE.md"))
         }
         _ => Ok(link),
     }
 }
 
-/// The consistency level that waits for as many replicas as the operation does, if Cassandra has one.
+/// The consistency level that waits for as many replicas as the operation does, if Cassandra has
+/// one.
 fn level_name(world: &World, op: &Op) -> Option<&'static str> {
     let level = world.level(op.kind);
     if !matches!(level, Level::Count(_)) {
         return Some(level.name());
     }
     let all: u8 = world.factors(Level::All, op.key).iter().sum();
-    let named =
-        [(level::quorum(all), Level::Quorum), (all, Level::All), (1, Level::One), (2, Level::Two), (3, Level::Three)];
-    named.into_iter().find(|(count, _)| *count == world.needed(op.kind, op.key, 0)).map(|(_, level)| level.name())
+    let named = [
+        (level::quorum(all), Level::Quorum),
+        (all, Level::All),
+        (1, Level::One),
+        (2, Level::Two),
+        (3, Level::Three),
+    ];
+    named
+        .into_iter()
+        .find(|(count, _)| *count == world.needed(op.kind, op.key, 0))
+        .map(|(_, level)| level.name())
 }

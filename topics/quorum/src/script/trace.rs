@@ -37,10 +37,13 @@ pub fn run(world: &mut World, link: &Link) -> Result<Script, String> {
     }
     while trace.step(world, world.settled())? {}
     let transits = trace.sent.iter().filter_map(|sent| match sent {
-        Sent::ForOperation(id, index) => transit(world, cause_of(*id), world.op(*id)?.messages.get(*index)?),
+        Sent::ForOperation(id, index) => {
+            transit(world, cause_of(*id), world.op(*id)?.messages.get(*index)?)
+        }
         Sent::ForHints(cause, message) => transit(world, cause.clone(), message),
     });
-    let with_requests = |(id, operation)| Some(Operation { requests: requests(world.op(id)?), ..operation });
+    let with_requests =
+        |(id, operation)| Some(Operation { requests: requests(world.op(id)?), ..operation });
     Ok(Script {
         events: trace.events,
         transits: transits.collect(),
@@ -56,7 +59,9 @@ impl Trace {
         let Some((at, due)) = world.queue.pop(until) else { return Ok(false) };
         self.steps += 1;
         if self.steps > MOST_EVENTS {
-            return Err(format!("do: the run has more than {MOST_EVENTS} events; write fewer or earlier actions"));
+            return Err(format!(
+                "do: the run has more than {MOST_EVENTS} events; write fewer or earlier actions"
+            ));
         }
         let before = world.clone();
         world.process(at, due.clone());
@@ -74,17 +79,22 @@ impl Trace {
     }
 
     fn note_arrival(&mut self, at: Micros, world: &World, id: u32) {
-        let Some(message) = world.background_message(id).filter(|it| it.lost.is_none()) else { return };
+        let Some(message) = world.background_message(id).filter(|it| it.lost.is_none()) else {
+            return;
+        };
         let Some((peer, node)) = ends(message) else { return };
-        let has_more_hints = world.node(node).is_some_and(|it| it.hints.iter().any(|hint| hint.owner == peer));
+        let has_more_hints =
+            world.node(node).is_some_and(|it| it.hints.iter().any(|hint| hint.owner == peer));
         match message.kind {
             MessageKind::Merkle => {
                 let repair = |key| (at, Event::Repair { key, nodes: vec![peer, node] });
                 self.events.extend(world.shared_keys(peer, node).into_iter().map(repair));
             }
-            // The model merges a key's hints. Cassandra may have written one for an older value during the delivery.
+            // The model merges a key's hints. Cassandra may have written one for an older value
+            // during the delivery.
             MessageKind::ReplayAck if !has_more_hints => {
-                self.events.push((at, Event::SendHints { cause: format!("hints {id}"), node, peer }));
+                self.events
+                    .push((at, Event::SendHints { cause: format!("hints {id}"), node, peer }));
             }
             _ => {}
         }
@@ -130,15 +140,22 @@ impl Trace {
             return;
         }
         self.events.push((at, Event::BeginDay));
-        if world.setup.settings.next_repair_day(before.calendar.today) == Some(world.calendar.today) {
-            self.events.extend(world.keys().map(|key| (at, Event::Repair { key, nodes: world.replicas(key).into() })));
+        if world.setup.settings.next_repair_day(before.calendar.today) == Some(world.calendar.today)
+        {
+            self.events.extend(
+                world
+                    .keys()
+                    .map(|key| (at, Event::Repair { key, nodes: world.replicas(key).into() })),
+            );
         }
     }
 
     fn note_operation(&mut self, at: Micros, before: &World, op: &Op) {
         let earlier = before.op(op.id);
         let known_messages = earlier.map_or(0, |op| op.messages.len());
-        self.sent.extend((known_messages..op.messages.len()).map(|index| Sent::ForOperation(op.id, index)));
+        self.sent.extend(
+            (known_messages..op.messages.len()).map(|index| Sent::ForOperation(op.id, index)),
+        );
         if op.received != earlier.and_then(|op| op.received) {
             self.note_query(at, before, op);
         }
@@ -154,11 +171,18 @@ impl Trace {
         let timestamp = before.local_time(node, at);
         let (statement, verb) = match op.kind {
             OpKind::Read => (Statement::Read, "read".into()),
-            OpKind::Write if before.is_delete(op.value) => (Statement::Delete { timestamp }, "delete".into()),
-            OpKind::Write => (Statement::Write { value: op.value, timestamp }, format!("write v{}", op.value)),
+            OpKind::Write if before.is_delete(op.value) => {
+                (Statement::Delete { timestamp }, "delete".into())
+            }
+            OpKind::Write => {
+                (Statement::Write { value: op.value, timestamp }, format!("write v{}", op.value))
+            }
         };
         let level = level_name(before, op);
-        self.events.push((at, Event::Query { cause: cause_of(op.id), node, key: op.key, level, statement }));
+        self.events.push((
+            at,
+            Event::Query { cause: cause_of(op.id), node, key: op.key, level, statement },
+        ));
         let operation = Operation {
             title: format!("{}. {verb} via {}", op.id + 1, letter(node)),
             state_before: state(before),
@@ -197,7 +221,8 @@ fn transit(world: &World, cause: String, message: &Message) -> Option<Transit> {
     };
     let (sender, receiver) = ends(message)?;
     let delay = message.arrives - message.sent;
-    let is_dropped = world.setup.settings.loss.0 > 0 && message.lost == Some(message.sent + delay / 2);
+    let is_dropped =
+        world.setup.settings.loss.0 > 0 && message.lost == Some(message.sent + delay / 2);
     let can_relay = message.is_write() && message.lost.is_none();
     Some(Transit { cause, kind, sender, receiver, delay, is_dropped, can_relay })
 }
@@ -214,11 +239,16 @@ fn outcome(op: &Op) -> String {
 
 /// The receivers of a read's requests, such as “data AAB, digest B, repair A”.
 fn requests(op: &Op) -> String {
-    let kinds = [("data", MessageKind::Read), ("digest", MessageKind::DigestRead), ("repair", MessageKind::Repair)];
+    let kinds = [
+        ("data", MessageKind::Read),
+        ("digest", MessageKind::DigestRead),
+        ("repair", MessageKind::Repair),
+    ];
     let mut parts = Vec::new();
     for (name, kind) in kinds {
-        let mut receivers =
-            Vec::from_iter(op.messages.iter().filter(|it| it.kind == kind).filter_map(Message::replica));
+        let mut receivers = Vec::from_iter(
+            op.messages.iter().filter(|it| it.kind == kind).filter_map(Message::replica),
+        );
         receivers.sort_unstable();
         if !receivers.is_empty() {
             parts.push(format!("{name} {}", String::from_iter(receivers.into_iter().map(letter))));
@@ -232,14 +262,22 @@ fn state(world: &World) -> String {
     let stored = |node, key| match world.stored_versions(node, key).first() {
         Some(entry) if !entry.is_tombstone => format!("{}:v{}", letter(node), entry.value),
         // Cassandra is asked what a crashed node would answer if it came back now.
-        Some(entry) if world.is_up(node) || !world.has_expired(entry) => format!("{}:tombstone", letter(node)),
+        Some(entry) if world.is_up(node) || !world.has_expired(entry) => {
+            format!("{}:tombstone", letter(node))
+        }
         _ => format!("{}:-", letter(node)),
     };
-    let of_key = |key| Vec::from_iter(members(set_of(world.replicas(key))).map(|node| stored(node, key))).join(" ");
+    let of_key = |key| {
+        Vec::from_iter(members(set_of(world.replicas(key))).map(|node| stored(node, key))).join(" ")
+    };
     let mut parts = Vec::from_iter(world.keys().map(of_key));
     for (node, holder) in world.nodes.iter().zip(0..).filter(|(node, _)| !node.hints.is_empty()) {
         let owners = set_of(&Vec::from_iter(node.hints.iter().map(|hint| hint.owner)));
-        parts.push(format!("{} hints {}", letter(holder), String::from_iter(members(owners).map(letter))));
+        parts.push(format!(
+            "{} hints {}",
+            letter(holder),
+            String::from_iter(members(owners).map(letter))
+        ));
     }
     parts.join(", ")
 }

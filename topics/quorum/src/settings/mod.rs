@@ -42,8 +42,8 @@ pub enum Action {
     Slow(u32, u32),
     /// Sets a node's clock ahead by this many ms, from 0 to 10,000.
     Skew(u32, u32),
-    /// Cuts the network in two. The text names the nodes on one side, such as `12` or `AB`; all others are on the other
-    /// side.
+    /// Cuts the network in two. The text names the nodes on one side, such as `12` or `AB`; all
+    /// others are on the other side.
     Cut(String),
     CutLink(u32, u32),
     Heal,
@@ -59,8 +59,8 @@ pub enum Action {
     RestartCentre(u32),
     /// A client deletes a key, which writes a tombstone. Needs the setting `deletes`.
     Delete(u32, String),
-    /// This many days pass, from 1 to 60: tombstones and hints expire, and scheduled repairs run. Needs the setting
-    /// `deletes`.
+    /// This many days pass, from 1 to 60: tombstones and hints expire, and scheduled repairs run.
+    /// Needs the setting `deletes`.
     Wait(u32),
 }
 
@@ -173,18 +173,19 @@ impl Level {
 explainer::settings! {
     /// Settings of the quorum explainer.
     pub struct Settings {
-        /// How long a replica keeps a tombstone (in days of 86,400 seconds). A replica that misses a delete must be
-        /// repaired within this time, or the deleted value returns.
+        /// How long a replica keeps a tombstone (in days of 86,400 seconds). A replica that misses
+        /// a delete must be repaired within this time, or the deleted value returns.
         #[setting("grace", "Grace period of tombstones", Kind::linear(1, 30).with_unit("days"))]
         grace_days: u32 = 10,
         /// How often the operator repairs all replicas, as with “nodetool repair”. 0: never.
         #[setting("schedule", "Scheduled repair every", Kind::linear(0, 30).with_unit("days"))]
         repair_interval_days: u32 = 0,
-        /// How many nodes the cluster has. It has more if the replicas in each data centre need them. For a larger
-        /// cluster, take the most: a quorum counts only the replicas of its key.
+        /// How many nodes the cluster has. It has more if the replicas in each data centre need
+        /// them. For a larger cluster, take the most: a quorum counts only the replicas of its key.
         #[setting("nodes", "Nodes", Kind::linear(3, MOST_NODES as i64))]
         nodes: usize = 5,
-        /// How many nodes store each key (the replication factor), in all data centres together; at most the number of nodes.
+        /// How many nodes store each key (the replication factor), in all data centres together; at
+        /// most the number of nodes.
         #[setting("n", "Replicas N", Kind::linear(1, 7))]
         replicas: usize = 3,
         /// How many replicas must acknowledge a write before it succeeds; at most N.
@@ -193,78 +194,89 @@ explainer::settings! {
         /// How many replicas must answer a read before it succeeds; at most N.
         #[setting("r", "Read quorum R", Kind::linear(1, LARGEST_QUORUM as i64))]
         read_quorum: usize = 2,
-        /// How many replicas must acknowledge a write, given as a Cassandra consistency level such as QUORUM. Overrides
-        /// the write quorum W. With a named level, nodes also gossip and discard late writes, as Cassandra’s do.
+        /// How many replicas must acknowledge a write, given as a Cassandra consistency level such
+        /// as QUORUM. Overrides the write quorum W. With a named level, nodes also gossip and
+        /// discard late writes, as Cassandra’s do.
         #[setting("wl", "Write consistency level")]
         write_level: WriteLevel = WriteLevel::Count,
-        /// How many replicas must answer a read, given as a Cassandra consistency level such as QUORUM. Overrides the
-        /// read quorum R.
+        /// How many replicas must answer a read, given as a Cassandra consistency level such as
+        /// QUORUM. Overrides the read quorum R.
         #[setting("rl", "Read consistency level")]
         read_level: ReadLevel = ReadLevel::Count,
-        /// How many data centres there are. Nodes and the replicas of each key are spread evenly over them.
+        /// How many data centres there are. Nodes and the replicas of each key are spread evenly
+        /// over them.
         #[setting("dcs", "Data centres", Kind::linear(1, MOST_DATA_CENTRES as i64))]
         data_centres: usize = 1,
-        /// How many nodes of each data centre store each key, as with Cassandra’s NetworkTopologyStrategy. 0: the N
-        /// replicas are spread over the data centres.
+        /// How many nodes of each data centre store each key, as with Cassandra’s
+        /// NetworkTopologyStrategy. 0: the N replicas are spread over the data centres.
         #[setting("rf", "Replicas in each data centre", Kind::linear(0, 5))]
         replicas_per_dc: usize = 0,
         /// How much longer a message between two data centres takes, one way, in ms.
         #[setting("far", "Delay between data centres", Kind::linear(0, 200))]
         data_centre_delay: Millis = 40,
-        /// How long a message between nodes takes, including processing. The LinkedIn, Yammer and wide-area options are
-        /// from Bailis et al., 2012. In the worst case, a write reaches only W replicas quickly, and the other replicas
-        /// are the first to answer a read.
+        /// How long a message between nodes takes, including processing. The LinkedIn, Yammer and
+        /// wide-area options are from Bailis et al., 2012. In the worst case, a write reaches only
+        /// W replicas quickly, and the other replicas are the first to answer a read.
         #[setting("delay", "Message delays")]
         delays: MessageDelays = MessageDelays::Plain,
         /// What percentage of the messages between nodes never arrive.
         #[setting("loss", "Message loss", Kind::linear(0, 50))]
         loss: Percent = 0,
-        /// How long the coordinator (the node that a client contacts) waits for replicas before the operation fails, in
-        /// ms. Reads and writes have the same timeout here.
+        /// How long the coordinator (the node that a client contacts) waits for replicas before the
+        /// operation fails, in ms. Reads and writes have the same timeout here.
         #[setting("timeout", "Timeout of an operation", Kind::log(5, 10_000))]
         timeout: Millis = 100,
-        /// Which of two versions of a key is kept: the one with the later timestamp, or the higher Lamport clock.
-        /// Vector clocks (dotted version vectors) keep both if neither write knew of the other.
+        /// Which of two versions of a key is kept: the one with the later timestamp, or the higher
+        /// Lamport clock. Vector clocks (dotted version vectors) keep both if neither write knew of
+        /// the other.
         #[setting("resolve", "Conflict resolution")]
         conflict_resolution: ConflictResolution = ConflictResolution::LastWriteWins,
-        /// How far the clock of node B is ahead of the other nodes’ clocks, in ms. Coordinators set the timestamps
-        /// here; Cassandra’s Java driver uses the client’s clock.
+        /// How far the clock of node B is ahead of the other nodes’ clocks, in ms. Coordinators set
+        /// the timestamps here; Cassandra’s Java driver uses the client’s clock.
         #[setting("skew", "Clock skew of node B", Kind::linear(0, 2_000))]
         clock_skew: Millis = 0,
-        /// Whether a read also sends the newest version to replicas that have an older one. In the background: after
-        /// the read has returned. Blocking: before it returns, which is Cassandra’s default.
+        /// Whether a read also sends the newest version to replicas that have an older one. In the
+        /// background: after the read has returned. Blocking: before it returns, which is
+        /// Cassandra’s default.
         #[setting("repair", "Read repair")]
         read_repair: ReadRepair = ReadRepair::Off,
-        /// Whether a read asks all N replicas and takes the first R answers, or asks only R replicas.
+        /// Whether a read asks all N replicas and takes the first R answers, or asks only R
+        /// replicas.
         #[setting("ask", "Replicas asked by a read")]
         replicas_asked: ReplicasAsked = ReplicasAsked::All,
-        /// One replica answers a read with the value, all others only with a short digest (hash) of it.
+        /// One replica answers a read with the value, all others only with a short digest (hash) of
+        /// it.
         #[setting("digest", "Digest reads")]
         digest_reads: bool = false,
-        /// How long a read waits for answers before it asks one more replica, in ms. 0: it never asks more.
+        /// How long a read waits for answers before it asks one more replica, in ms. 0: it never
+        /// asks more.
         #[setting("spec", "Speculative retry after", Kind::linear(0, 200))]
         speculative_retry_after: Millis = 0,
-        /// Healthy nodes stand in for replicas that are considered dead, and count towards the quorum.
+        /// Healthy nodes stand in for replicas that are considered dead, and count towards the
+        /// quorum.
         #[setting("sloppy", "Sloppy quorum")]
         sloppy_quorum: bool = false,
-        /// If a replica is down, another node keeps the writes meant for it, and delivers them when the replica is
-        /// back.
+        /// If a replica is down, another node keeps the writes meant for it, and delivers them when
+        /// the replica is back.
         #[setting("hints", "Hinted handoff")]
         hinted_handoff: bool = false,
-        /// How often two nodes compare their data (using Merkle trees) and repair differences, in ms. 0: only when you
-        /// start a comparison.
+        /// How often two nodes compare their data (using Merkle trees) and repair differences, in
+        /// ms. 0: only when you start a comparison.
         #[setting("entropy", "Anti-entropy every", Kind::linear(0, 5_000))]
         anti_entropy_interval: Millis = 0,
-        /// Whether clients can delete a key, and you can let days pass. A delete is stored as a tombstone.
+        /// Whether clients can delete a key, and you can let days pass. A delete is stored as a
+        /// tombstone.
         #[setting("deletes", "Deletes and tombstones")]
         deletes: bool = false,
         /// How long a node may be silent before other nodes consider it dead, in ms. 0: never.
         #[setting("suspect", "Considered dead after (0 = never)", Kind::linear(0, 20_000))]
         dead_after: Millis = 0,
-        /// How many clients there are. The first connects to the first node, the second to the second, and so on.
+        /// How many clients there are. The first connects to the first node, the second to the
+        /// second, and so on.
         #[setting("clients", "Clients", Kind::linear(1, 8))]
         clients: usize = 2,
-        /// How many random operations a second each client sends. 0: only the operations that you start.
+        /// How many random operations a second each client sends. 0: only the operations that you
+        /// start.
         #[setting("load", "Random load", Kind::linear(0, 500).with_unit("/s each"))]
         load: u64 = 0,
         /// What percentage of the random operations are reads.
@@ -273,15 +285,16 @@ explainer::settings! {
         /// How many keys the clients read and write.
         #[setting("keys", "Number of keys", Kind::linear(1, 16))]
         keys: usize = 1,
-        /// How long the clients send random operations, in ms. They stop after 40,000 operations in any case.
+        /// How long the clients send random operations, in ms. They stop after 40,000 operations in
+        /// any case.
         #[setting("span", "Duration of the load", Kind::log(200, 600_000))]
         load_duration: Millis = 1_000,
-        /// The limit for the bounded staleness check, in ms: a read must see every write that was acknowledged more
-        /// than this long ago.
+        /// The limit for the bounded staleness check, in ms: a read must see every write that was
+        /// acknowledged more than this long ago.
         #[setting("bound", "Staleness bound", Kind::linear(0, 5_000))]
         staleness_bound: Millis = 100,
-        /// The Cassandra driver that your program uses. It decides the real default of the consistency levels, and how
-        /// “Try to break it” spells a remedy.
+        /// The Cassandra driver that your program uses. It decides the real default of the
+        /// consistency levels, and how “Try to break it” spells a remedy.
         #[setting("driver", "Cassandra driver")]
         driver: Driver = Driver::None,
     }
@@ -293,26 +306,29 @@ impl Settings {
         self.load * self.clients as u64
     }
 
-    /// An operation stays in memory until its timeout, so a heavy load with a long timeout has to end sooner.
+    /// An operation stays in memory until its timeout, so a heavy load with a long timeout has to
+    /// end sooner.
     pub fn most_random_ops(&self) -> u64 {
         const MOST_PENDING_OPS: u64 = 8_000;
         /// An operation has messages for each replica.
         const MOST_PENDING_REQUESTS: u64 = 9 * MOST_PENDING_OPS;
-        let most_pending = MOST_PENDING_OPS.min(MOST_PENDING_REQUESTS / self.replication_factor().max(1) as u64);
+        let most_pending =
+            MOST_PENDING_OPS.min(MOST_PENDING_REQUESTS / self.replication_factor().max(1) as u64);
         let pending = self.total_load() * self.timeout.0 / 1_000;
         if pending > most_pending { most_pending } else { MOST_RANDOM_OPS }
     }
 
-    /// The duration of the random load, capped at the time needed to generate `most_random_ops` operations.
+    /// The duration of the random load, capped at the time needed to generate `most_random_ops`
+    /// operations.
     pub fn capped_load_duration(&self) -> Millis {
         let per_second = self.total_load().max(1);
         self.load_duration.min(Millis(self.most_random_ops() * 1_000 / per_second))
     }
 
     pub fn legs(&self, data: &Data) -> Legs {
-        // The simplest distribution has delays from 1 to 20 ms. They vary enough for a read to overtake a write: while
-        // the write is still on its way to one replica, another replica can acknowledge it, and a read can begin and
-        // end.
+        // The simplest distribution has delays from 1 to 20 ms. They vary enough for a read to
+        // overtake a write: while the write is still on its way to one replica, another replica can
+        // acknowledge it, and a read can begin and end.
         let plain = || Delay::Uniform { from: MS, to: LONGEST_PLAIN_DELAY };
         match self.delays {
             MessageDelays::Plain | MessageDelays::WorstCase => Legs::new(plain(), plain()),
@@ -328,7 +344,11 @@ impl Settings {
     }
 
     pub fn extra_delay(&self) -> Micros {
-        if self.delays == MessageDelays::WideArea { (Fitted::Wan.far() * MS as f64) as Micros } else { 0 }
+        if self.delays == MessageDelays::WideArea {
+            (Fitted::Wan.far() * MS as f64) as Micros
+        } else {
+            0
+        }
     }
 
     /// The acknowledgements that a write waits for.
@@ -371,10 +391,12 @@ impl Settings {
         (needed(self.level_of_reads()), needed(self.level_of_writes()))
     }
 
-    /// The replication factors that a level counts from. Cassandra's levels include the replicas that have no node.
+    /// The replication factors that a level counts from. Cassandra's levels include the replicas
+    /// that have no node.
     pub(crate) fn factors(&self, level: Level, mut placed: PerDataCentre) -> PerDataCentre {
         if self.replicas_per_dc == 0 && !matches!(level, Level::Count(_)) {
-            (self.nodes..self.replicas).for_each(|unplaced| placed[unplaced % self.data_centres] += 1);
+            (self.nodes..self.replicas)
+                .for_each(|unplaced| placed[unplaced % self.data_centres] += 1);
         }
         placed
     }
@@ -397,9 +419,11 @@ impl Settings {
         (after + 1).checked_next_multiple_of(self.repair_interval_days)
     }
 
-    /// Whether a repair is scheduled after this day and before that one, or anti-entropy runs all the time.
+    /// Whether a repair is scheduled after this day and before that one, or anti-entropy runs all
+    /// the time.
     pub(crate) fn repairs_between(&self, after: u32, before: u32) -> bool {
-        !self.anti_entropy_interval.is_zero() || self.next_repair_day(after).is_some_and(|day| day < before)
+        !self.anti_entropy_interval.is_zero()
+            || self.next_repair_day(after).is_some_and(|day| day < before)
     }
 
     /// The worst day for a delete is that of a repair, such as day 0.
@@ -407,7 +431,8 @@ impl Settings {
         self.repairs_between(0, self.grace_days)
     }
 
-    /// Clients connect to the first so many nodes. With vector clocks, each of them needs a counter.
+    /// Clients connect to the first so many nodes. With vector clocks, each of them needs a
+    /// counter.
     pub(crate) fn coordinator_count(&self) -> usize {
         if self.conflict_resolution == ConflictResolution::VectorClocks {
             self.node_count().min(version::MAX_NODES)

@@ -1,5 +1,6 @@
-//! Nodes of the crate `raft`, driven in memory without a clock. Where the crate saves messages or adds a shortcut to
-//! the paper's figure 2, the driver undoes that; each such place says “As in the paper”.
+//! Nodes of the crate `raft`, driven in memory without a clock. Where the crate saves messages or
+//! adds a shortcut to the paper's figure 2, the driver undoes that; each such place says “As in the
+//! paper”.
 
 use raft::eraftpb::{Entry, Message, MessageType};
 use raft::storage::MemStorage;
@@ -43,14 +44,17 @@ pub struct Cluster {
     in_transit: VecDeque<Message>,
     /// The leaders that have sent something since the event began.
     senders: BTreeSet<Id>,
-    /// Picks the link that delivers next. `None`: all messages arrive in the order in which they were sent.
+    /// Picks the link that delivers next. `None`: all messages arrive in the order in which they
+    /// were sent.
     order: Option<fastrand::Rng>,
 }
 
 fn start(id: Id, options: Options, disk: MemStorage) -> Raft<MemStorage> {
     let Options { pre_vote, check_quorum, .. } = options;
-    let config = Config { pre_vote, check_quorum, max_size_per_msg: raft::NO_LIMIT, ..Config::new(id) };
-    Raft::new(&config, disk, &slog::Logger::root(slog::Discard, slog::o!())).expect("a valid configuration")
+    let config =
+        Config { pre_vote, check_quorum, max_size_per_msg: raft::NO_LIMIT, ..Config::new(id) };
+    Raft::new(&config, disk, &slog::Logger::root(slog::Discard, slog::o!()))
+        .expect("a valid configuration")
 }
 
 /// A message that a node's own timer or client gives it.
@@ -84,7 +88,8 @@ impl Cluster {
         self.nodes.get_mut(&id).expect("a node")
     }
 
-    /// Applies an event, and delivers messages until nothing changes. Returns whether the node could take the event.
+    /// Applies an event, and delivers messages until nothing changes. Returns whether the node
+    /// could take the event.
     pub fn act(&mut self, event: &Event) -> bool {
         let all = 1..=self.options.nodes;
         self.senders.clear();
@@ -100,7 +105,8 @@ impl Cluster {
             Event::Heartbeat(id) => self.heartbeat(id),
             Event::Cut(ref side) => {
                 let others = all.filter(|id| !side.contains(id));
-                self.blocked.extend(others.flat_map(|a| side.iter().flat_map(move |&b| [(a, b), (b, a)])));
+                self.blocked
+                    .extend(others.flat_map(|a| side.iter().flat_map(move |&b| [(a, b), (b, a)])));
             }
             Event::Mute(id) => self.blocked.extend(all.map(|to| (id, to))),
             Event::Deaf(id) => self.blocked.extend(all.map(|from| (from, id))),
@@ -144,9 +150,11 @@ impl Cluster {
         }
     }
 
-    /// As in the paper, a leader's next message to a follower has all the entries that it has not confirmed.
+    /// As in the paper, a leader's next message to a follower has all the entries that it has not
+    /// confirmed.
     fn forget_unconfirmed(&mut self, leader: Id) {
-        for (_, progress) in self.node(leader).mut_prs().iter_mut().filter(|(id, _)| **id != leader) {
+        for (_, progress) in self.node(leader).mut_prs().iter_mut().filter(|(id, _)| **id != leader)
+        {
             if progress.state == ProgressState::Replicate {
                 progress.become_probe();
             }
@@ -187,7 +195,8 @@ impl Cluster {
     fn next_message(&mut self) -> Option<Message> {
         let Some(order) = &mut self.order else { return self.in_transit.pop_front() };
         let picked = order.choice(&self.in_transit)?;
-        let first_on_link = self.in_transit.iter().position(|it| (it.from, it.to) == (picked.from, picked.to))?;
+        let first_on_link =
+            self.in_transit.iter().position(|it| (it.from, it.to) == (picked.from, picked.to))?;
         self.in_transit.remove(first_on_link)
     }
 
@@ -204,15 +213,31 @@ impl Cluster {
         let receiver = &self.nodes[&message.to];
         let (term, commit) = (receiver.term, receiver.raft_log.committed);
         match message.msg_type {
-            // As in the paper, a request of an older term is refused, which tells its sender the newer term.
+            // As in the paper, a request of an older term is refused, which tells its sender the
+            // newer term.
             MsgAppend | MsgRequestVote if message.term < term => {
-                let kind = if message.msg_type == MsgAppend { MsgAppendResponse } else { MsgRequestVoteResponse };
-                let refusal = Message { from: message.to, to: message.from, term, reject: true, ..local(kind) };
+                let kind = if message.msg_type == MsgAppend {
+                    MsgAppendResponse
+                } else {
+                    MsgRequestVoteResponse
+                };
+                let refusal = Message {
+                    from: message.to,
+                    to: message.from,
+                    term,
+                    reject: true,
+                    ..local(kind)
+                };
                 return self.in_transit.push_back(refusal);
             }
             // As in the paper, a candidate that is refused waits for its timer.
-            MsgRequestVoteResponse | MsgRequestPreVoteResponse if message.reject && message.term <= term => return,
-            // As in the paper, a follower also takes new entries that come behind some that it has committed.
+            MsgRequestVoteResponse | MsgRequestPreVoteResponse
+                if message.reject && message.term <= term =>
+            {
+                return;
+            }
+            // As in the paper, a follower also takes new entries that come behind some that it has
+            // committed.
             MsgAppend => {
                 while message.index < commit && !message.entries.is_empty() {
                     let known = message.entries.remove(0);
@@ -225,7 +250,8 @@ impl Cluster {
         self.step(message.to, message);
     }
 
-    /// Delivers all messages. Leaders that have sent any go on with heartbeats until nothing changes.
+    /// Delivers all messages. Leaders that have sent any go on with heartbeats until nothing
+    /// changes.
     fn settle(&mut self) {
         self.deliver();
         loop {
@@ -262,12 +288,18 @@ pub struct State {
 
 impl State {
     fn of(node: &Raft<MemStorage>, is_down: bool) -> State {
-        let has_live_leader = node.leader_id != raft::INVALID_ID && node.election_elapsed < node.election_timeout();
+        let has_live_leader =
+            node.leader_id != raft::INVALID_ID && node.election_elapsed < node.election_timeout();
         State {
             role: (!is_down).then_some(node.state),
             term: node.term,
             vote: node.vote,
-            log: node.raft_log.all_entries().iter().map(|entry| (entry.term, entry.data.first().copied())).collect(),
+            log: node
+                .raft_log
+                .all_entries()
+                .iter()
+                .map(|entry| (entry.term, entry.data.first().copied()))
+                .collect(),
             leader: node.leader_id,
             commit: node.raft_log.committed,
             lease: (node.check_quorum && !is_down).then_some(has_live_leader),
@@ -276,7 +308,8 @@ impl State {
 
     pub fn to_json(&self) -> Value {
         let role = self.role.map_or("down".into(), |role| format!("{role:?}").to_lowercase());
-        let mut shown = json!({ "role": role, "term": self.term, "vote": self.vote, "log": self.log });
+        let mut shown =
+            json!({ "role": role, "term": self.term, "vote": self.vote, "log": self.log });
         if self.role.is_some() {
             shown["leader"] = json!(self.leader);
             shown["commit"] = json!(self.commit);

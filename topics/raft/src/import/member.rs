@@ -31,12 +31,21 @@ impl Member {
         Some(Member {
             name: row.get("ENDPOINT")?.brief(),
             id: integer(own_id).or(hexadecimal(own_id)).or(hexadecimal(&row.cell("ID").text)),
-            is_leader: if is_json { row.is("leader", own_id) } else { row.read("IS LEADER", flag)?.value },
+            is_leader: if is_json {
+                row.is("leader", own_id)
+            } else {
+                row.read("IS LEADER", flag)?.value
+            },
             is_learner: row.is("IS LEARNER", "true"),
-            knows_no_leader: follows_nobody || row.all("ERRORS").any(|error| error.text.contains("no leader")),
+            knows_no_leader: follows_nobody
+                || row.all("ERRORS").any(|error| error.text.contains("no leader")),
             term: row.read("RAFT TERM", integer)?,
             committed,
-            applied: if row.has("RAFT APPLIED INDEX") { row.read("RAFT APPLIED INDEX", integer)? } else { committed },
+            applied: if row.has("RAFT APPLIED INDEX") {
+                row.read("RAFT APPLIED INDEX", integer)?
+            } else {
+                committed
+            },
             row: row.clone(),
         })
     }
@@ -53,11 +62,15 @@ impl Member {
         self.committed.value.saturating_sub(index) >= (self.committed.value / 2).clamp(1, LARGE_LAG)
     }
 
-    /// An id alone proves nothing: all servers that were started alone with the defaults have the same.
+    /// An id alone proves nothing: all servers that were started alone with the defaults have the
+    /// same.
     pub fn is_same_member(&self, other: &Member) -> bool {
         self.id.is_some()
-            && (self.id, self.is_leader, self.term.value) == (other.id, other.is_leader, other.term.value)
-            && ["cluster_id", "VERSION"].into_iter().all(|it| self.row.cell(it).text == other.row.cell(it).text)
+            && (self.id, self.is_leader, self.term.value)
+                == (other.id, other.is_leader, other.term.value)
+            && ["cluster_id", "VERSION"]
+                .into_iter()
+                .all(|it| self.row.cell(it).text == other.row.cell(it).text)
             && !self.is_far_ahead_of(other.committed.value)
             && !other.is_far_ahead_of(self.committed.value)
     }
@@ -99,7 +112,8 @@ pub fn implied_header(values: &[&str]) -> Option<Vec<&'static str>> {
     }
 }
 
-/// etcd 3.4 has added the learner, the applied index and the errors, and 3.6 more sizes and the downgrade.
+/// etcd 3.4 has added the learner, the applied index and the errors, and 3.6 more sizes and the
+/// downgrade.
 pub fn status_header(values: &[&str]) -> Option<Vec<&'static str>> {
     let (storage, raft) = values.split_at(values.iter().position(|value| flag(value).is_some())?);
     storage.iter().find_map(|value| size(value)).filter(|_| values[0].contains(':'))?;
@@ -107,15 +121,28 @@ pub fn status_header(values: &[&str]) -> Option<Vec<&'static str>> {
     match storage.len() {
         4 => header.push("DB SIZE"),
         5 => header.extend(["DB SIZE", "IN USE"]),
-        _ => header.extend(["STORAGE VERSION", "DB SIZE", "IN USE", "PERCENTAGE NOT IN USE", "QUOTA"]),
+        _ => header.extend([
+            "STORAGE VERSION",
+            "DB SIZE",
+            "IN USE",
+            "PERCENTAGE NOT IN USE",
+            "QUOTA",
+        ]),
     }
     header.resize(storage.len(), "");
     match raft.len() {
         3 => header.extend(["IS LEADER", "RAFT TERM", "RAFT INDEX"]),
-        5.. => header.extend(["IS LEADER", "IS LEARNER", "RAFT TERM", "RAFT INDEX", "RAFT APPLIED INDEX"]),
+        5.. => header.extend([
+            "IS LEADER",
+            "IS LEARNER",
+            "RAFT TERM",
+            "RAFT INDEX",
+            "RAFT APPLIED INDEX",
+        ]),
         _ => return None,
     }
-    let downgrade = flag(raft.last()?).map_or(&[][..], |_| &["DOWNGRADE TARGET VERSION", "DOWNGRADE ENABLED"]);
+    let downgrade =
+        flag(raft.last()?).map_or(&[][..], |_| &["DOWNGRADE TARGET VERSION", "DOWNGRADE ENABLED"]);
     header.resize(values.len() - downgrade.len(), "ERRORS");
     Some([&header, downgrade].concat())
 }

@@ -37,14 +37,17 @@ impl Server {
         }
         let term = self.term + u32::from(pre);
         let last = self.last();
-        out.extend(self.others().map(|to| (to, Message::RequestVote { term, last, pre, handed_over })));
+        out.extend(
+            self.others().map(|to| (to, Message::RequestVote { term, last, pre, handed_over })),
+        );
     }
 
-    /// Starts a leadership transfer to `to`. Does nothing and returns `false` unless this server leads and `to` has its
-    /// whole log.
+    /// Starts a leadership transfer to `to`. Does nothing and returns `false` unless this server
+    /// leads and `to` has its whole log.
     pub fn transfer_leadership(&mut self, to: ServerId, out: &mut Outbox) -> bool {
         let has_all = |progress: &Progress| progress.matched as usize == self.log.len();
-        let can = self.role == Role::Leader && self.progress.get(usize::from(to)).is_some_and(has_all);
+        let can =
+            self.role == Role::Leader && self.progress.get(usize::from(to)).is_some_and(has_all);
         if can {
             self.is_handing_over = true;
             out.push((to, Message::TakeOver { term: self.term }));
@@ -61,7 +64,8 @@ impl Server {
         out: &mut Outbox,
     ) {
         let is_undecided = self.vote == 0 && self.leader == 0;
-        // Each server votes once in a term, and only for a log that is at least as complete as its own.
+        // Each server votes once in a term, and only for a log that is at least as complete as its
+        // own.
         let is_free = self.vote == from || is_undecided || (pre && term > self.term);
         let granted = term >= self.term && is_free && last >= self.last();
         if granted && !pre {
@@ -72,7 +76,14 @@ impl Server {
         out.push((from, Message::Vote { term, granted, pre, has_newer_log }));
     }
 
-    pub(super) fn count_vote(&mut self, from: ServerId, term: u32, granted: bool, pre: bool, out: &mut Outbox) {
+    pub(super) fn count_vote(
+        &mut self,
+        from: ServerId,
+        term: u32,
+        granted: bool,
+        pre: bool,
+        out: &mut Outbox,
+    ) {
         let awaited = match self.role {
             Role::PreCandidate => pre && (!granted || term == self.term + 1),
             Role::Candidate => !pre && term == self.term,
@@ -97,8 +108,8 @@ impl Server {
         self.active = 1 << self.id;
         let next = self.log.len() as u32 + 1;
         self.progress = vec![Progress { next, ..Progress::default() }; Servers::BITS as usize];
-        // A new leader appends a no-op, because entries of earlier terms commit only along with an entry of the current
-        // term. With `counts_old_terms`, the no-op is unnecessary.
+        // A new leader appends a no-op, because entries of earlier terms commit only along with an
+        // entry of the current term. With `counts_old_terms`, the no-op is unnecessary.
         match self.options.counts_old_terms {
             true => self.send_heartbeats(out),
             false => self.write(Command::Empty, out),

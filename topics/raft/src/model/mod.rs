@@ -1,5 +1,6 @@
-//! Raft: servers that agree on one log of entries, although some of them crash (Ongaro and Ousterhout, “In Search of an
-//! Understandable Consensus Algorithm”, 2014). Servers read no clock: the caller triggers their timeouts.
+//! Raft: servers that agree on one log of entries, although some of them crash (Ongaro and
+//! Ousterhout, “In Search of an Understandable Consensus Algorithm”, 2014). Servers read no clock:
+//! the caller triggers their timeouts.
 
 mod election;
 mod members;
@@ -55,11 +56,11 @@ impl Entry {
 pub struct Options {
     /// A server asks whether it could win before it raises its term (Ongaro’s thesis, 9.6).
     pub pre_vote: bool,
-    /// A leader that reaches no majority steps down, and a server that has heard from a leader within the last election
-    /// timeout ignores candidates.
+    /// A leader that reaches no majority steps down, and a server that has heard from a leader
+    /// within the last election timeout ignores candidates.
     pub check_quorum: bool,
-    /// Lets a leader commit entries of earlier terms by counting replicas. Raft forbids this, because committed entries
-    /// could be lost.
+    /// Lets a leader commit entries of earlier terms by counting replicas. Raft forbids this,
+    /// because committed entries could be lost.
     pub counts_old_terms: bool,
     /// The number of committed entries between snapshots. 0 disables snapshots.
     pub snapshot_every: u32,
@@ -70,20 +71,21 @@ pub type LastLogPosition = (u32, u32);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// A candidate asks for a vote, or for a pre-vote if `pre` is set. `handed_over` marks a leadership transfer, which
-    /// voters handle even while they have a live leader.
+    /// A candidate asks for a vote, or for a pre-vote if `pre` is set. `handed_over` marks a
+    /// leadership transfer, which voters handle even while they have a live leader.
     RequestVote { term: u32, last: LastLogPosition, pre: bool, handed_over: bool },
-    /// The reply to `RequestVote`. `has_newer_log` is set if the voter refuses and its log is more up to date than the
-    /// candidate's.
+    /// The reply to `RequestVote`. `has_newer_log` is set if the voter refuses and its log is more
+    /// up to date than the candidate's.
     Vote { term: u32, granted: bool, pre: bool, has_newer_log: bool },
-    /// Raft's AppendEntries; a heartbeat if `entries` is empty. `previous` identifies the preceding entry, and `commit`
-    /// is the leader's commit index. The reply echoes `round`.
+    /// Raft's AppendEntries; a heartbeat if `entries` is empty. `previous` identifies the preceding
+    /// entry, and `commit` is the leader's commit index. The reply echoes `round`.
     Append { term: u32, previous: LastLogPosition, entries: Vec<Entry>, commit: u32, round: u64 },
-    /// The reply to `Append` or `Snapshot`. If accepted, `matched` is the follower's match index; otherwise it hints
-    /// where the leader should retry. `stored` is the number of entries in the request.
+    /// The reply to `Append` or `Snapshot`. If accepted, `matched` is the follower's match index;
+    /// otherwise it hints where the leader should retry. `stored` is the number of entries in the
+    /// request.
     Appended { term: u32, accepted: bool, matched: u32, stored: u32, round: u64 },
-    /// Raft's InstallSnapshot, sent when the leader has compacted entries that a follower lacks. The snapshot is
-    /// modelled as the list of applied entries.
+    /// Raft's InstallSnapshot, sent when the leader has compacted entries that a follower lacks.
+    /// The snapshot is modelled as the list of applied entries.
     Snapshot { term: u32, applied: Vec<Entry>, round: u64 },
     /// The leader asks a server to start an election at once.
     TakeOver { term: u32 },
@@ -112,7 +114,8 @@ pub struct Progress {
     pub next: u32,
     /// Raft's `matchIndex`: how many of the follower's entries are known to match the leader's log.
     pub matched: u32,
-    /// The latest heartbeat round that the follower has acknowledged. Used to confirm leadership for reads.
+    /// The latest heartbeat round that the follower has acknowledged. Used to confirm leadership
+    /// for reads.
     pub round: u64,
 }
 
@@ -122,11 +125,13 @@ pub struct Server {
     /// The servers with which the cluster began.
     pub founders: Servers,
     pub options: Options,
-    /// The current term. Like `vote` and `log`, it is persisted before the server replies, and survives a crash.
+    /// The current term. Like `vote` and `log`, it is persisted before the server replies, and
+    /// survives a crash.
     pub term: u32,
     pub vote: ServerId,
     pub log: Vec<Entry>,
-    /// How many entries at the start of `log` are only in the snapshot. They are never sent as entries.
+    /// How many entries at the start of `log` are only in the snapshot. They are never sent as
+    /// entries.
     pub compacted: u32,
     pub role: Role,
     pub leader: ServerId,
@@ -146,12 +151,13 @@ pub struct Server {
     pub active: Servers,
     /// Whether the server has heard from its leader within the last election timeout.
     pub heard: bool,
-    /// Whether a read lease granted before this server restarted may still be valid. If so, the server ignores
-    /// candidates for one election timeout.
+    /// Whether a read lease granted before this server restarted may still be valid. If so, the
+    /// server ignores candidates for one election timeout.
     pub may_have_promised: bool,
     /// For a leader: the client reads that are waiting for an answer.
     pub reads: Vec<PendingRead>,
-    /// For a leader: the number of the latest heartbeat round, which confirms its leadership for reads.
+    /// For a leader: the number of the latest heartbeat round, which confirms its leadership for
+    /// reads.
     pub round: u64,
 }
 
@@ -185,7 +191,14 @@ impl Server {
     pub fn restarted(&self) -> Server {
         let new = Server::new(self.id, self.founders, self.options);
         let compacted = self.compacted;
-        Server { term: self.term, vote: self.vote, log: self.log.clone(), compacted, commit: compacted, ..new }
+        Server {
+            term: self.term,
+            vote: self.vote,
+            log: self.log.clone(),
+            compacted,
+            commit: compacted,
+            ..new
+        }
     }
 
     /// The cluster's members except this server, in order of id.
@@ -213,7 +226,10 @@ impl Server {
 
     /// The term of the entry at the 1-based `index`, or 0 if there is no such entry.
     pub fn term_at(&self, index: u32) -> u32 {
-        index.checked_sub(1).and_then(|place| self.log.get(place as usize)).map_or(0, |entry| entry.term)
+        index
+            .checked_sub(1)
+            .and_then(|place| self.log.get(place as usize))
+            .map_or(0, |entry| entry.term)
     }
 
     /// Whether the server ignores candidates, because it knows a leader that is alive.
@@ -229,7 +245,8 @@ impl Server {
             if asks && self.has_lease() {
                 return;
             }
-            // Pre-vote requests and granted pre-votes carry a future term, which the receiver must not adopt.
+            // Pre-vote requests and granted pre-votes carry a future term, which the receiver must
+            // not adopt.
             let ahead = match message {
                 Message::RequestVote { pre, .. } => pre,
                 Message::Vote { pre, granted, .. } => pre && granted,
@@ -240,24 +257,34 @@ impl Server {
             }
         }
         match message {
-            Message::RequestVote { last, pre, .. } => self.answer_candidate(from, term, last, pre, out),
+            Message::RequestVote { last, pre, .. } => {
+                self.answer_candidate(from, term, last, pre, out)
+            }
             Message::Vote { granted, pre, .. } => self.count_vote(from, term, granted, pre, out),
             Message::Append { previous, entries, commit, round, .. } => {
                 let (accepted, matched) = self.append(from, term, previous, &entries, commit);
                 let stored = entries.len() as u32;
-                out.push((from, Message::Appended { term: self.term, accepted, matched, stored, round }));
+                out.push((
+                    from,
+                    Message::Appended { term: self.term, accepted, matched, stored, round },
+                ));
             }
             Message::Snapshot { applied, round, .. } => {
                 let stored = applied.len() as u32;
                 let (accepted, matched) = self.append(from, term, (0, 0), &applied, stored);
                 self.compacted = self.compacted.max(matched);
-                out.push((from, Message::Appended { term: self.term, accepted, matched, stored, round }));
+                out.push((
+                    from,
+                    Message::Appended { term: self.term, accepted, matched, stored, round },
+                ));
             }
             Message::Appended { accepted, matched, round, .. } => {
                 self.note_round(from, term, round);
                 self.note_progress(from, term, accepted, matched, out);
             }
-            Message::TakeOver { .. } if term == self.term && self.role != Role::Leader => self.campaign(true, out),
+            Message::TakeOver { .. } if term == self.term && self.role != Role::Leader => {
+                self.campaign(true, out)
+            }
             Message::TakeOver { .. } => {}
         }
     }

@@ -18,12 +18,14 @@ pub struct PendingRead {
     pub number: u32,
     /// The commit index that the leader must reach before it answers the read.
     index: u32,
-    /// The heartbeat round that a majority must acknowledge before the read is answered; 0 if none is needed.
+    /// The heartbeat round that a majority must acknowledge before the read is answered; 0 if none
+    /// is needed.
     round: u64,
 }
 
 impl Server {
-    /// A client reads from this server. Returns `false` if the server does not believe that it leads.
+    /// A client reads from this server. Returns `false` if the server does not believe that it
+    /// leads.
     pub fn read(&mut self, number: u32, rule: ReadRule, out: &mut Outbox) -> bool {
         if self.role != Role::Leader {
             return false;
@@ -32,7 +34,8 @@ impl Server {
         match rule {
             ReadRule::AtOnce => {}
             ReadRule::Majority => {
-                // A new leader's commit index may be out of date until it has committed an entry of its own term.
+                // A new leader's commit index may be out of date until it has committed an entry of
+                // its own term.
                 let knows = self.term_at(self.commit) == self.term;
                 read.index = if knows { self.commit } else { self.log.len() as u32 };
                 self.round += 1;
@@ -49,7 +52,9 @@ impl Server {
     }
 
     pub(super) fn note_round(&mut self, from: ServerId, term: u32, round: u64) {
-        if let Some(progress) = self.progress.get_mut(usize::from(from)).filter(|_| term == self.term) {
+        if let Some(progress) =
+            self.progress.get_mut(usize::from(from)).filter(|_| term == self.term)
+        {
             progress.round = progress.round.max(round);
         }
     }
@@ -59,10 +64,12 @@ impl Server {
         self.is_majority(self.servers_where(|progress| progress.round >= round))
     }
 
-    /// Whether this leader holds a lease to answer reads locally (Ongaro’s thesis, 6.4.1). `round` is the oldest
-    /// heartbeat round recent enough that its receivers still ignore candidates.
+    /// Whether this leader holds a lease to answer reads locally (Ongaro’s thesis, 6.4.1). `round`
+    /// is the oldest heartbeat round recent enough that its receivers still ignore candidates.
     pub fn has_read_lease(&self, round: u64) -> bool {
-        !self.is_handing_over && self.term_at(self.commit) == self.term && self.is_confirmed(round.max(1))
+        !self.is_handing_over
+            && self.term_at(self.commit) == self.term
+            && self.is_confirmed(round.max(1))
     }
 
     /// Removes the pending reads that are ready to be answered, and returns their ids.

@@ -1,9 +1,12 @@
 //! Log replication, and the rule that says when an entry is committed.
 
-use super::{Command, Entry, LastLogPosition, Message, Outbox, Progress, Role, Server, ServerId, Servers};
+use super::{
+    Command, Entry, LastLogPosition, Message, Outbox, Progress, Role, Server, ServerId, Servers,
+};
 
 impl Server {
-    /// Appends a client's command to the log. Returns the entry's index, or `None` if this server is not the leader.
+    /// Appends a client's command to the log. Returns the entry's index, or `None` if this server
+    /// is not the leader.
     pub fn propose(&mut self, command: Command, out: &mut Outbox) -> Option<u32> {
         if self.role != Role::Leader {
             return None;
@@ -18,18 +21,21 @@ impl Server {
         self.send_unconfirmed(out);
     }
 
-    /// Handles the heartbeat timer: sends a heartbeat to every follower, and resends unacknowledged entries.
+    /// Handles the heartbeat timer: sends a heartbeat to every follower, and resends unacknowledged
+    /// entries.
     pub fn send_heartbeats(&mut self, out: &mut Outbox) {
         self.send_unconfirmed(out);
     }
 
     /// Sends each follower all entries that it has not confirmed, even if they were sent before.
     fn send_unconfirmed(&mut self, out: &mut Outbox) {
-        // Until a follower has confirmed something, the leader assumes that it has the entries of earlier terms.
+        // Until a follower has confirmed something, the leader assumes that it has the entries of
+        // earlier terms.
         let inherited = self.log.partition_point(|entry| entry.term < self.term) as u32;
         for progress in &mut self.progress {
             let known = if progress.matched == 0 { inherited } else { progress.matched };
-            // Never rewinds `next` into the compacted log, which would resend a large snapshot with each heartbeat.
+            // Never rewinds `next` into the compacted log, which would resend a large snapshot with
+            // each heartbeat.
             if known >= self.compacted {
                 progress.next = known + 1;
             }
@@ -53,7 +59,8 @@ impl Server {
         if before < self.compacted {
             progress.next = self.compacted + 1;
             let applied = self.log.get(..self.compacted as usize).unwrap_or_default().to_vec();
-            return out.push((to, Message::Snapshot { term: self.term, applied, round: self.round }));
+            return out
+                .push((to, Message::Snapshot { term: self.term, applied, round: self.round }));
         }
         progress.next = end;
         let entries = self.log.get(before as usize..).unwrap_or_default().to_vec();
@@ -62,8 +69,8 @@ impl Server {
         out.push((to, Message::Append { term, previous, entries, commit, round }));
     }
 
-    /// Appends the leader's entries to this follower's log. Returns `(true, match index)`, or `(false, index)` with a
-    /// hint where the leader should retry.
+    /// Appends the leader's entries to this follower's log. Returns `(true, match index)`, or
+    /// `(false, index)` with a hint where the leader should retry.
     pub(super) fn append(
         &mut self,
         from: ServerId,
@@ -77,8 +84,8 @@ impl Server {
         }
         self.follow(term, from);
         if self.term_at(previous) != previous_term {
-            // Finds the last index at which the two logs could still match. The leader retries with the entries after
-            // it.
+            // Finds the last index at which the two logs could still match. The leader retries with
+            // the entries after it.
             let mut guess = (self.log.len() as u32).min(previous.saturating_sub(1));
             while guess > self.commit && self.term_at(guess) > previous_term {
                 guess -= 1;
@@ -87,7 +94,8 @@ impl Server {
         }
         for (index, entry) in (previous + 1..).zip(entries) {
             if self.term_at(index) != entry.term {
-                // A conflicting entry cannot have been committed, so it is dropped along with all later entries.
+                // A conflicting entry cannot have been committed, so it is dropped along with all
+                // later entries.
                 self.log.truncate(index as usize - 1);
                 self.log.push(*entry);
             }
@@ -98,7 +106,14 @@ impl Server {
         (true, matched)
     }
 
-    pub(super) fn note_progress(&mut self, from: ServerId, term: u32, accepted: bool, matched: u32, out: &mut Outbox) {
+    pub(super) fn note_progress(
+        &mut self,
+        from: ServerId,
+        term: u32,
+        accepted: bool,
+        matched: u32,
+        out: &mut Outbox,
+    ) {
         if self.role != Role::Leader || term != self.term {
             return;
         }
@@ -136,8 +151,9 @@ impl Server {
         passed.fold(1 << self.id, |set, (id, _)| set | 1 << id)
     }
 
-    /// Commits up to the last entry that a majority has stored, and returns whether the commit index advanced. The
-    /// entry must be from the current term, because another leader could still overwrite an older one.
+    /// Commits up to the last entry that a majority has stored, and returns whether the commit
+    /// index advanced. The entry must be from the current term, because another leader could still
+    /// overwrite an older one.
     fn commit_by_majority(&mut self) -> bool {
         let having = |index| self.servers_where(|progress| progress.matched >= index);
         let mut indexes = self.commit + 1..=self.log.len() as u32;
@@ -150,9 +166,11 @@ impl Server {
         commits
     }
 
-    /// Called once per election timeout. The leader steps down unless a majority has replied since the last call.
+    /// Called once per election timeout. The leader steps down unless a majority has replied since
+    /// the last call.
     pub fn check_quorum(&mut self) {
-        if self.options.check_quorum && self.role == Role::Leader && !self.is_majority(self.active) {
+        if self.options.check_quorum && self.role == Role::Leader && !self.is_majority(self.active)
+        {
             self.follow(self.term, 0);
         }
         if self.role == Role::Leader {

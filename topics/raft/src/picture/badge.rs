@@ -17,7 +17,8 @@ use sketch::{Area, Em, Place, Point, Sketch, Tally, Text, Track};
 const MOST_WITH_ROLES: usize = 6;
 const LINE: Em = Em(1.2);
 const LOWEST_LINE: Em = Em(1.1);
-/// The tally of a server in the ring is larger than a line, so that its seats have room for the voters' letters.
+/// The tally of a server in the ring is larger than a line, so that its seats have room for the
+/// voters' letters.
 const TALLY_LINE: Em = Em(1.55);
 const TALLY_WIDTH: Em = Em(7.6);
 
@@ -74,7 +75,8 @@ pub fn draw(sketch: &mut Sketch, frame: &Frame, id: NodeId, server: &Server) -> 
     let top = layout.centre(id).up(layout.radius + crown + sketch.space.tiny);
     let bottom = layout.centre(id).down(layout.radius + sketch.space.tiny);
     // In the ring, it stands on the side of its server that faces outwards.
-    let column = Area::around(top, TALLY_WIDTH * em, 0.0).in_row(layout.network.grown(sketch.space.small));
+    let column =
+        Area::around(top, TALLY_WIDTH * em, 0.0).in_row(layout.network.grown(sketch.space.small));
     let (room, y_share) = match layout.arrangement {
         Arrangement::Rows => (layout.row(id).right_part(BADGE_WIDTH * em), 0.5),
         Arrangement::Ring if layout.is_upper(id) => (column.top_part(top.y - column.y), 1.0),
@@ -86,8 +88,16 @@ pub fn draw(sketch: &mut Sketch, frame: &Frame, id: NodeId, server: &Server) -> 
     let mut tracks = Vec::new();
     let mut height = 0.0;
     for (nth, line) in lines.iter().enumerate() {
-        let before = lines.iter().enumerate().filter(|(other, it)| (it.rank, *other) < (line.rank, nth)).count();
-        let h = if matches!(line.content, Content::Votes { .. }) && !is_in_row { TALLY_LINE } else { LINE } * em;
+        let before = lines
+            .iter()
+            .enumerate()
+            .filter(|(other, it)| (it.rank, *other) < (line.rank, nth))
+            .count();
+        let h = if matches!(line.content, Content::Votes { .. }) && !is_in_row {
+            TALLY_LINE
+        } else {
+            LINE
+        } * em;
         tracks.push(Track::fixed(h).only_if(before < most));
         height += if before < most { h } else { 0.0 };
     }
@@ -130,17 +140,23 @@ fn lines(sketch: &Sketch, frame: &Frame, id: NodeId, server: &Server) -> Vec<Lin
         return lines;
     }
     // A small ring over its clients has room for a region or a lease only in place of the term.
-    let is_full = is_in_ring && frame.shown.clients && (world.settings.regions > 1 || has_leases(frame));
+    let is_full =
+        is_in_ring && frame.shown.clients && (world.settings.regions > 1 || has_leases(frame));
     if !has_term_inside(sketch, frame) && !is_full && !only_votes {
         // The server's colour shows the term too, so it gives way to a fault and a state.
         let rank = if fault.is_some() { Rank::Remark } else { Rank::Term };
-        lines.push(Line { rank, content: Content::Term(Text::new(&format!("term {}", server.term)).small()) });
+        lines.push(Line {
+            rank,
+            content: Content::Term(Text::new(&format!("term {}", server.term)).small()),
+        });
     }
     if let Some(fault) = fault {
         lines.push(Line::words(Rank::Fault, fault_text(fault)));
     }
     match server.role {
-        Role::Follower if !has(frame.members, server.id) => lines.push(Line::soft(Rank::State, "removed")),
+        Role::Follower if !has(frame.members, server.id) => {
+            lines.push(Line::soft(Rank::State, "removed"))
+        }
         _ if !world.is_up(id) => {}
         Role::Leader => {
             lines.push(Line::role("leader"));
@@ -148,24 +164,34 @@ fn lines(sketch: &Sketch, frame: &Frame, id: NodeId, server: &Server) -> Vec<Lin
                 lines.push(Line::votes(confirmers, 0));
                 lines.push(Line::words(Rank::Role, Text::soft("confirmations").or("confirmed")));
             } else if has_leases(frame) {
-                let lease = lease_left(world, server).map(|left| format!("lease {}", milliseconds(left)));
+                let lease =
+                    lease_left(world, server).map(|left| format!("lease {}", milliseconds(left)));
                 lines.push(Line::soft(Rank::State, lease.as_deref().unwrap_or("no lease")));
             } else if frame.shown.votes {
                 lines.push(Line::votes(server.votes, 0));
             }
         }
         Role::Candidate | Role::PreCandidate => {
-            lines.push(Line::role(if server.role == Role::Candidate { "candidate" } else { "pre-vote" }));
+            lines.push(Line::role(if server.role == Role::Candidate {
+                "candidate"
+            } else {
+                "pre-vote"
+            }));
             lines.push(Line::votes(server.votes, server.refusals));
         }
         Role::Follower => {
-            let is_crowded = world.count() > MOST_WITH_ROLES || is_in_ring && !has_term_inside(sketch, frame);
+            let is_crowded =
+                world.count() > MOST_WITH_ROLES || is_in_ring && !has_term_inside(sketch, frame);
             if frame.shown.votes && !is_crowded {
                 lines.push(Line::soft(Rank::Role, "follower"));
             }
             if server.leader == 0 && server.vote != 0 && server.vote != server.id {
-                lines.push(Line::soft(Rank::Remark, &format!("voted for {}", letter(node_of(server.vote)))));
-            } else if has_leases(frame) && world.timers(id).any(|(timer, ..)| timer == Timer::Lease) {
+                lines.push(Line::soft(
+                    Rank::Remark,
+                    &format!("voted for {}", letter(node_of(server.vote))),
+                ));
+            } else if has_leases(frame) && world.timers(id).any(|(timer, ..)| timer == Timer::Lease)
+            {
                 lines.push(Line::soft(Rank::Remark, "won’t vote"));
             }
         }
@@ -182,7 +208,9 @@ pub fn fault_text(fault: Condition) -> Text {
     let label = fault.label();
     let text = match fault {
         // In bold, the words for a clock would be wider than a badge.
-        Condition::ClockSpeed { .. } | Condition::ClockAhead(_) => Text::new(&label).or("bad clock"),
+        Condition::ClockSpeed { .. } | Condition::ClockAhead(_) => {
+            Text::new(&label).or("bad clock")
+        }
         Condition::Slow { .. } => Text::name(&label).or("slow"),
         _ => Text::name(&label),
     };
@@ -196,7 +224,14 @@ fn read_confirmers(frame: &Frame, leader: &Server) -> Option<Servers> {
     Some(confirmers(leader, round))
 }
 
-fn draw_tally(sketch: &mut Sketch, line: Area, is_in_row: bool, server: &Server, yes: Servers, no: Servers) {
+fn draw_tally(
+    sketch: &mut Sketch,
+    line: Area,
+    is_in_row: bool,
+    server: &Server,
+    yes: Servers,
+    no: Servers,
+) {
     if line.is_empty() {
         return;
     }

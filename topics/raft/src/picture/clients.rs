@@ -69,17 +69,24 @@ fn latest_write(world: &World, client: usize) -> Option<Request> {
         Some(at) => Some((at.saturating_sub(takes), at)),
         None => write.acknowledged.filter(|at| at + takes > world.now).map(|at| (at, at + takes)),
     };
-    let retries = !world.settings.retry_after.is_zero() && write.answered.is_none() && write.tries < TRIES;
+    let retries =
+        !world.settings.retry_after.is_zero() && write.answered.is_none() && write.tries < TRIES;
     let mut overwritten = world.record.trail.replaced.iter().filter(|old| old.was_committed);
     let (outcome, result) = match write.answered {
         None => (Outcome::Waiting, silence(world, write.sent)),
-        Some(_) if overwritten.any(|old| old.entry.value() == Some(value as u32)) => (Outcome::Wrong, "ack, but lost"),
+        Some(_) if overwritten.any(|old| old.entry.value() == Some(value as u32)) => {
+            (Outcome::Wrong, "ack, but lost")
+        }
         Some(_) => (Outcome::Right, "ack"),
     };
     Some(Request {
         sent: write.sent,
         server: write.leader,
-        asked: if write.times_sent > 1 { format!("v{value} again") } else { format!("write v{value}") },
+        asked: if write.times_sent > 1 {
+            format!("v{value} again")
+        } else {
+            format!("write v{value}")
+        },
         answer: answer.map(|(leaves, arrives)| (ok, leaves, arrives)),
         stays: OK_STAYS,
         outcome,
@@ -117,7 +124,8 @@ pub fn requests(world: &World, client: usize) -> Vec<Request> {
     }
 }
 
-/// The way from a client to a server. It sets out straight up or down, so that it passes no other server.
+/// The way from a client to a server. It sets out straight up or down, so that it passes no other
+/// server.
 fn route(layout: &Layout, client: usize, server: NodeId) -> Curve {
     /// In the ring, it turns towards its server after this share of the height.
     const BEND: f32 = 0.75;
@@ -153,10 +161,14 @@ pub fn draw_requests(sketch: &mut Sketch, frame: &Frame) {
                 );
             }
             Some((words, leaves, arrives)) if now <= arrives + request.stays => {
-                let colour = if request.outcome == Outcome::Wrong { Token::Red } else { Token::Green };
+                let colour =
+                    if request.outcome == Outcome::Wrong { Token::Red } else { Token::Green };
                 sketch.curved_arrow(&route.reversed(), 1.0, trace(colour, 0.8));
                 let share = lerp(NEAR_SERVER, near_client, between(now, leaves, arrives));
-                sketch.label(Text::tag(&words, Look::Tinted(colour)).important(), near(&route, share));
+                sketch.label(
+                    Text::tag(&words, Look::Tinted(colour)).important(),
+                    near(&route, share),
+                );
             }
             Some(_) => {}
         }
@@ -172,8 +184,9 @@ fn near(route: &Curve, share: f32) -> Place {
 
 pub fn draw(sketch: &mut Sketch, frame: &Frame) {
     // The second client appears with its first request.
-    let is_there =
-        |client: &usize| frame.shown.clients && (*client == 0 || frame.world.record.clients[*client].is_some());
+    let is_there = |client: &usize| {
+        frame.shown.clients && (*client == 0 || frame.world.record.clients[*client].is_some())
+    };
     for client in (0..CLIENTS.len()).filter(is_there) {
         draw_client(sketch, frame, client);
     }
@@ -189,10 +202,15 @@ fn draw_client(sketch: &mut Sketch, frame: &Frame, client: usize) {
     sketch.hit_area(area, cluster::node(CLIENTS[client]), &name);
     let retry_at = requests.iter().find_map(|request| request.retry_at);
     if let Some(at) = retry_at {
-        let left = at.saturating_sub(world.now) as f32 / world.settings.retry_after.micros().max(1) as f32;
+        let left =
+            at.saturating_sub(world.now) as f32 / world.settings.retry_after.micros().max(1) as f32;
         sketch.timer_ring(area.middle(), area.h / 2.0 + sketch.space.tiny, left, Token::Ink);
     }
-    sketch.person(area.middle(), if retry_at.is_some() { IN_TIMER * area.h } else { area.h }, Token::Soft);
+    sketch.person(
+        area.middle(),
+        if retry_at.is_some() { IN_TIMER * area.h } else { area.h },
+        Token::Soft,
+    );
     sketch.keep_clear(area);
 
     let name = Text::name(&name).small();
@@ -224,7 +242,10 @@ fn draw_client(sketch: &mut Sketch, frame: &Frame, client: usize) {
 
 /// `direction` is 1 to write to the right of `start`, and −1 to write to its left.
 fn write_from(sketch: &mut Sketch, start: Point, direction: f32, text: Text) {
-    sketch.label(text, if direction < 0.0 { Place::ending_at(start) } else { Place::starting_at(start) });
+    sketch.label(
+        text,
+        if direction < 0.0 { Place::ending_at(start) } else { Place::starting_at(start) },
+    );
 }
 
 /// Writes what a client was told, with a tick or a cross.
@@ -232,7 +253,10 @@ fn draw_summary(sketch: &mut Sketch, start: Point, direction: f32, request: &Req
     let colour = request.outcome.colour();
     let text = Text::new(&request.summary).small().ink(colour);
     let arm = MARK_ARM * sketch.em;
-    let mark = sketch.disc_inside(start.right(direction * (sketch.width_of(&text) + sketch.space.small + arm)), arm);
+    let mark = sketch.disc_inside(
+        start.right(direction * (sketch.width_of(&text) + sketch.space.small + arm)),
+        arm,
+    );
     write_from(sketch, start, direction, text);
     match request.outcome {
         Outcome::Waiting => {}

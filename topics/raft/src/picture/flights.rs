@@ -32,7 +32,8 @@ pub fn trace(colour: Token, strength: f32) -> Style {
 pub fn draw(sketch: &mut Sketch, frame: &Frame) {
     let world = frame.world;
     let count = world.count();
-    // For each direction of each link, one message gets a line and words. Others on their way are dots.
+    // For each direction of each link, one message gets a line and words. Others on their way are
+    // dots.
     let mut foremost: Vec<Option<Flight>> = vec![None; count * count];
     let mut dots = Vec::new();
     let is_on_its_way = |flight: &Flight| flight.lost.is_none() && flight.arrives > world.now;
@@ -41,22 +42,33 @@ pub fn draw(sketch: &mut Sketch, frame: &Frame) {
     let is_shown = |flight: &Flight| match frame.shown.messages {
         Messages::All => true,
         Messages::WithoutHeartbeats => !flight.label.is_routine(),
-        Messages::AboutVotes if flight.label.look == MessageKind::Request && flight.arrives <= world.now => false,
+        Messages::AboutVotes
+            if flight.label.look == MessageKind::Request && flight.arrives <= world.now =>
+        {
+            false
+        }
         Messages::AboutVotes => ABOUT_VOTES.contains(&flight.label.text(count).as_str()),
     };
     for flight in world.recent_flights(LOST_STAYS).into_iter().filter(is_shown) {
         let from = usize::from(flight.from);
         let to = usize::from(flight.to);
-        if from >= count || to >= count || (flight.lost.is_none() && flight.arrives + ARRIVED_STAYS < world.now) {
+        if from >= count
+            || to >= count
+            || (flight.lost.is_none() && flight.arrives + ARRIVED_STAYS < world.now)
+        {
             continue;
         }
         let shown = &mut foremost[from * count + to];
         let other = match *shown {
             Some(earlier) if rank(&earlier) > rank(&flight) => Some(flight),
-            Some(earlier) if rank(&earlier) == rank(&flight) && is_on_its_way(&flight) => Some(flight),
+            Some(earlier) if rank(&earlier) == rank(&flight) && is_on_its_way(&flight) => {
+                Some(flight)
+            }
             _ => shown.replace(flight),
         };
-        if let Some(other) = other.filter(|other| is_on_its_way(other) && !world.network.is_cut(other.from, other.to)) {
+        if let Some(other) = other
+            .filter(|other| is_on_its_way(other) && !world.network.is_cut(other.from, other.to))
+        {
             dots.push(route(&frame.layout, other.from, other.to).at(other.progress(world.now)));
         }
     }
@@ -81,7 +93,8 @@ fn draw_flight(sketch: &mut Sketch, frame: &Frame, flight: &Flight, cut: &[Segme
     let colour = flight.label.hue;
     let is_routine = flight.label.is_routine();
     // A vote counts only once it has arrived.
-    let is_vote = matches!(frame.shown.messages, Messages::AboutVotes) && flight.label.look != MessageKind::Request;
+    let is_vote = matches!(frame.shown.messages, Messages::AboutVotes)
+        && flight.label.look != MessageKind::Request;
     let look = match flight.label.look {
         _ if is_vote && flight.arrives > now => Look::Ghost(colour),
         _ if is_vote => Look::Solid(colour),
@@ -95,36 +108,53 @@ fn draw_flight(sketch: &mut Sketch, frame: &Frame, flight: &Flight, cut: &[Segme
     let last_place = (1.0 - TIP_ROOM * sketch.em / route.length()).clamp(0.4, LAST_PLACE);
     let subject = flight.subject();
 
-    // The network drops a message half-way through its time. In the picture, that is when it reaches the cut.
+    // The network drops a message half-way through its time. In the picture, that is when it
+    // reaches the cut.
     let is_doomed = world.network.is_cut(flight.from, flight.to);
-    let barrier = first_crossing(&route, cut).filter(|_| is_doomed).map(|share| (share - STOPS_SHORT).max(0.0));
+    let barrier = first_crossing(&route, cut)
+        .filter(|_| is_doomed)
+        .map(|share| (share - STOPS_SHORT).max(0.0));
     let progress = flight.progress(now);
     let reached = barrier.map_or(progress, |barrier| barrier * (2.0 * progress).min(1.0));
     if let Some(lost) = flight.lost {
         let end = barrier.unwrap_or(reached.min(1.0 - STOPS_SHORT));
-        sketch.path(&route.path(end), trace(colour, lerp(0.6, 0.25, between(now, lost, lost + LOST_STAYS))));
+        sketch.path(
+            &route.path(end),
+            trace(colour, lerp(0.6, 0.25, between(now, lost, lost + LOST_STAYS))),
+        );
         sketch.cross(route.at(end), MARK_ARM * sketch.em);
         // Only the name of a region, which has one place, may hide the cross.
         if world.settings.regions == 1 {
             sketch.keep_clear(Area::of_disc(route.at(end), QUIET_DOT_RADIUS * sketch.em));
         }
         if !is_routine && route.from.distance_to(route.at(end)) > SHORTEST_WITH_WORDS * sketch.em {
-            label(sketch, Text::tag(&words, Look::Ghost(colour)), at_or_before(&route, end / 2.0), subject);
+            label(
+                sketch,
+                Text::tag(&words, Look::Ghost(colour)),
+                at_or_before(&route, end / 2.0),
+                subject,
+            );
         }
     } else if flight.arrives <= now {
         let age = between(now, flight.arrives, flight.arrives + ARRIVED_STAYS);
-        sketch.curved_arrow(&route, 1.0, trace(colour, lerp(if is_vote { 1.0 } else { 0.5 }, 0.0, age)));
+        sketch.curved_arrow(
+            &route,
+            1.0,
+            trace(colour, lerp(if is_vote { 1.0 } else { 0.5 }, 0.0, age)),
+        );
         if !is_routine && now <= flight.arrives + ARRIVED_STAYS / 3 {
             label(sketch, Text::tag(&words, look), at_or_before(&route, last_place), subject);
         }
     } else {
-        let share = if barrier.is_some() { reached } else { lerp(1.0 - LAST_PLACE, last_place, reached) };
+        let share =
+            if barrier.is_some() { reached } else { lerp(1.0 - LAST_PLACE, last_place, reached) };
         match barrier {
             Some(barrier) => sketch.path(&route.path(barrier), trace(colour, 0.7)),
             None if is_vote => sketch.path(&route.path(share), trace(colour, 0.6).dashed()),
             None => sketch.curved_arrow(&route, 1.0, trace(colour, 0.8)),
         }
-        // The words hide the dot, if they have room. Where messages crowd, the dot passes behind the words of others.
+        // The words hide the dot, if they have room. Where messages crowd, the dot passes behind
+        // the words of others.
         let dot = sketch.inside(Area::of_disc(route.at(share), MARK_ARM * sketch.em));
         sketch.hit_area(dot, subject, "message");
         sketch.card(dot, dot.h, look);

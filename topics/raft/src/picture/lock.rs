@@ -37,7 +37,8 @@ struct Places {
 
 impl Places {
     fn new(sketch: &Sketch, area: Area) -> Places {
-        /// The height of the lock and the storage is at most these shares of the area's height and width.
+        /// The height of the lock and the storage is at most these shares of the area's height and
+        /// width.
         const SIGN_OF_HEIGHT: f32 = 0.42;
         const SIGN_OF_WIDTH: f32 = 0.13;
         const LOCK_ASPECT: f32 = 0.85;
@@ -46,12 +47,15 @@ impl Places {
             area.columns(0.0, [18.0, 23.0, 10.0, 27.0, 22.0].map(Track::share));
         let caption_lines = if area.h >= LOWEST_WITH_TWO_LINES * sketch.em { 2 } else { 1 };
         let caption = sketch.lines(caption_lines);
-        let client = Track::share(2.0).at_most(clients.w.min(2.0 * (LARGEST_CLIENT_RADIUS * sketch.em)));
+        let client =
+            Track::share(2.0).at_most(clients.w.min(2.0 * (LARGEST_CLIENT_RADIUS * sketch.em)));
         let between = Track::share(0.7).at_most(clients.w);
-        let [_, first, _, second, _] = clients.rows(0.0, [caption, client, between, client, caption]);
+        let [_, first, _, second, _] =
+            clients.rows(0.0, [caption, client, between, client, caption]);
         let size = (area.h * SIGN_OF_HEIGHT).min(area.w * SIGN_OF_WIDTH);
-        let sign =
-            |column: Area, aspect: f32| Area::around(column.middle().up(sketch.space.medium), aspect * size, size);
+        let sign = |column: Area, aspect: f32| {
+            Area::around(column.middle().up(sketch.space.medium), aspect * size, size)
+        };
         Places {
             lock: sign(lock, LOCK_ASPECT),
             clients: [first.middle(), second.middle()],
@@ -67,7 +71,8 @@ impl Places {
     }
 }
 
-/// Draws the lock with its clients. Returns the point at which the note's line ends, if the note is about them.
+/// Draws the lock with its clients. Returns the point at which the note's line ends, if the note is
+/// about them.
 pub fn draw(sketch: &mut Sketch, frame: &Frame, target: Target) -> Option<Point> {
     let world = frame.world;
     let places = Places::new(sketch, frame.layout.lock?);
@@ -103,7 +108,9 @@ fn draw_lock(sketch: &mut Sketch, area: Area, holder: Option<&Request>) {
     let radius = 0.29 * area.w;
     let bow = Area::of_disc(area.top_middle().down(radius + 2.0), radius);
     let right_end = if holder.is_some() { body.y } else { bow.middle().y - 1.0 };
-    let shackle = Path::at(Point::new(bow.x, body.y)).arc(bow, -0.25, 0.25).line_to(Point::new(bow.right(), right_end));
+    let shackle = Path::at(Point::new(bow.x, body.y))
+        .arc(bow, -0.25, 0.25)
+        .line_to(Point::new(bow.right(), right_end));
     sketch.path(&shackle, Style::line(Token::Soft, 0.1 * area.w));
     sketch.rect(body, 0.14 * area.w, look.style());
     let keyhole = body.point(0.5, 0.42);
@@ -123,18 +130,23 @@ fn draw_lock(sketch: &mut Sketch, area: Area, holder: Option<&Request>) {
 /// A name and a state, which stay centred under their thing.
 fn write_caption(sketch: &mut Sketch, thing: Area, name: &str, state: Text) {
     let to_edge = thing.middle().x.min(sketch.frame().w - thing.middle().x);
-    sketch.label(Text::name(name).small().over(state), Place::below(thing).within(2.0 * to_edge + sketch.em));
+    sketch.label(
+        Text::name(name).small().over(state),
+        Place::below(thing).within(2.0 * to_edge + sketch.em),
+    );
 }
 
 fn draw_storage(sketch: &mut Sketch, frame: &Frame, area: Area) {
     let world = frame.world;
     let lock = &world.record.lock;
-    let look = lock.stored.map_or(Look::Plain, |stored| Look::Tinted(CLIENT_COLOURS[stored.client]));
+    let look =
+        lock.stored.map_or(Look::Plain, |stored| Look::Tinted(CLIENT_COLOURS[stored.client]));
     sketch.database(area, look, "");
     if let Some(stored) = lock.stored {
         sketch.person(area.point(0.5, 0.62), area.h * 0.42, CLIENT_COLOURS[stored.client]);
     }
-    let data = lock.stored.map_or("empty".into(), |stored| format!("client {}’s data", stored.client + 1));
+    let data =
+        lock.stored.map_or("empty".into(), |stored| format!("client {}’s data", stored.client + 1));
     write_caption(sketch, area, "Storage", Text::soft(&data));
     if !world.settings.fencing {
         return;
@@ -172,7 +184,11 @@ fn draw_client(sketch: &mut Sketch, world: &World, places: &Places, client: usiz
         let silent = if is_counted { world.now.saturating_sub(session.renewed) } else { 0 };
         sketch.timer_ring(centre, radius, 1.0 - silent as f32 / SESSION_TIMEOUT as f32, colour);
     }
-    sketch.person(centre, radius * if session.is_open { PERSON_IN_RING } else { PERSON_ALONE }, colour);
+    sketch.person(
+        centre,
+        radius * if session.is_open { PERSON_IN_RING } else { PERSON_ALONE },
+        colour,
+    );
     let is_paused = session.stalled_until > world.now;
     if is_paused {
         sketch.pause_badge(area.point(0.9, 0.22), BADGE_RADIUS * sketch.em);
@@ -181,9 +197,15 @@ fn draw_client(sketch: &mut Sketch, world: &World, places: &Places, client: usiz
     let belief = match session.token {
         Some(_) => "“I hold the lock”".into(),
         None if session.is_open => "waits".into(),
-        None => clients::requests(world, client).into_iter().next().map(|it| it.summary).unwrap_or_default(),
+        None => clients::requests(world, client)
+            .into_iter()
+            .next()
+            .map(|it| it.summary)
+            .unwrap_or_default(),
     };
-    let title = Text::name(&[name.as_str(), if is_paused { ", paused" } else { "" }].concat()).or(&name).small();
+    let title = Text::name(&[name.as_str(), if is_paused { ", paused" } else { "" }].concat())
+        .or(&name)
+        .small();
     let belief = Text::new(&belief).small();
     let caption = if places.caption_lines > 1 { title.over(belief) } else { title.then(belief) };
     // The first client has its words above it, and the second below.
@@ -194,9 +216,15 @@ fn draw_client(sketch: &mut Sketch, world: &World, places: &Places, client: usiz
     left_end
 }
 
-/// The line between the lock and a client: solid for the holder, dashed for one that waits, and broken for one that
-/// only believes that it holds the lock.
-fn draw_claim(sketch: &mut Sketch, frame: &Frame, places: &Places, client: usize, queue: &[Request]) {
+/// The line between the lock and a client: solid for the holder, dashed for one that waits, and
+/// broken for one that only believes that it holds the lock.
+fn draw_claim(
+    sketch: &mut Sketch,
+    frame: &Frame,
+    places: &Places,
+    client: usize,
+    queue: &[Request],
+) {
     let colour = CLIENT_COLOURS[client];
     let from = places.lock.point(1.0, if client == 0 { 0.58 } else { 0.84 }).right(CLEARANCE_PX);
     let to = places.edge_of(client, from);
@@ -244,5 +272,8 @@ fn draw_write(sketch: &mut Sketch, frame: &Frame, places: &Places, client: usize
     let token = receipt(frame, "token", write.token);
     let short = if frame.shown.form == Form::Redlock { "write" } else { &token };
     let tag = Text::tag(&["write, ", &token].concat(), Look::Solid(colour)).or(short);
-    sketch.label(tag, Place::at(from.along(door, WORDS_AT)).within(WORDS_WIDTH * from.distance_to(door)));
+    sketch.label(
+        tag,
+        Place::at(from.along(door, WORDS_AT)).within(WORDS_WIDTH * from.distance_to(door)),
+    );
 }

@@ -20,7 +20,8 @@ use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIR
 use std::ops::Range;
 
 const MOST_COLUMNS: u32 = 10;
-/// The least width of a column. It is more in a table that is wide, and again more for high rows or long contents.
+/// The least width of a column. It is more in a table that is wide, and again more for high rows or
+/// long contents.
 const NARROW_COLUMN: Em = Em(2.8);
 const COLUMN: Em = Em(3.7);
 const WIDE_COLUMN: Em = Em(4.2);
@@ -73,12 +74,18 @@ impl Grid {
             Target::Entry { index, .. } | Target::Tail { index, .. } => index.min(end - columns),
             _ => end - columns,
         };
-        let gap = (row.h * GAP_OF_ROW).min(if is_wide { sketch.space.medium } else { sketch.space.small });
+        let gap = (row.h * GAP_OF_ROW).min(if is_wide {
+            sketch.space.medium
+        } else {
+            sketch.space.small
+        });
         Grid { table, servers: world.count(), indexes: first..first + columns, lit, target, gap }
     }
 
     fn column(&self, index: u32) -> Area {
-        self.table.rows.column(index.saturating_sub(self.indexes.start) as usize, self.indexes.len())
+        self.table
+            .rows
+            .column(index.saturating_sub(self.indexes.start) as usize, self.indexes.len())
     }
 
     fn is_lit(&self, id: NodeId, index: u32, entry: Entry) -> bool {
@@ -99,10 +106,14 @@ pub fn entry_at(server: &Server, index: u32) -> Option<Entry> {
 
 /// How many members have stored an entry, whether they are running or not.
 pub fn copies(world: &World, members: Servers, index: u32, entry: Entry) -> u32 {
-    world.nodes().filter(|(_, server)| has(members, server.id) && entry_at(server, index) == Some(entry)).count() as u32
+    world
+        .nodes()
+        .filter(|(_, server)| has(members, server.id) && entry_at(server, index) == Some(entry))
+        .count() as u32
 }
 
-/// Draws the logs. Returns the point at which the note's line meets the number of the entry that it is about.
+/// Draws the logs. Returns the point at which the note's line meets the number of the entry that it
+/// is about.
 pub fn draw(sketch: &mut Sketch, frame: &Frame, target: Target) -> Option<Point> {
     let world = frame.world;
     let table = frame.layout.logs?;
@@ -123,7 +134,8 @@ pub fn draw(sketch: &mut Sketch, frame: &Frame, target: Target) -> Option<Point>
     }
     let (Target::Entry { index, .. } | Target::Tail { index, .. }) = target else { return None };
     // With the lock, the note stands below the logs, and its line would cross them.
-    (!frame.shown.lock).then(|| grid.column(index).in_row(table.head).top_middle().up(sketch.space.tiny))
+    (!frame.shown.lock)
+        .then(|| grid.column(index).in_row(table.head).top_middle().up(sketch.space.tiny))
 }
 
 /// The request of the client that holds the lock.
@@ -141,8 +153,13 @@ fn draw_name(sketch: &mut Sketch, frame: &Frame, area: Area, server: &Server) {
     let id = node_of(server.id);
     let sign = area.point(0.32, 0.5);
     let letter = area.point(0.74, 0.5);
-    sketch.hit_area(Area::around(letter, sketch.em, sketch.em), cluster::node(id), &world.title(id));
-    let ink = if world.is_up(id) && has(frame.members, server.id) { Token::Ink } else { Token::Soft };
+    sketch.hit_area(
+        Area::around(letter, sketch.em, sketch.em),
+        cluster::node(id),
+        &world.title(id),
+    );
+    let ink =
+        if world.is_up(id) && has(frame.members, server.id) { Token::Ink } else { Token::Soft };
     sketch.label(Text::name(&world.name(id)).ink(ink), Place::at(letter));
     if !world.is_up(id) {
         sketch.cross(sign, MARK_ARM * sketch.em);
@@ -160,7 +177,9 @@ fn draw_row(sketch: &mut Sketch, frame: &Frame, grid: &Grid, server: &Server) {
     for index in grid.indexes.clone().filter(|index| *index > server.compacted) {
         let cell = grid.cell(id, index);
         if let Some(entry) = entry_at(server, index) {
-            replaced = draw_entry(sketch, frame.world, grid, server, index, entry).map(|it| (cell, it)).or(replaced);
+            replaced = draw_entry(sketch, frame.world, grid, server, index, entry)
+                .map(|it| (cell, it))
+                .or(replaced);
             continue;
         }
         sketch.log_cell(cell, None);
@@ -178,14 +197,19 @@ fn draw_row(sketch: &mut Sketch, frame: &Frame, grid: &Grid, server: &Server) {
 fn content(world: &World, index: u32, entry: Entry) -> String {
     let proof = Proof::Entry { index, term: entry.term };
     let is_read = || world.record.reads.iter().rev().take(16).any(|read| read.proof == proof);
-    if entry.command == Command::Empty && is_read() { "read".into() } else { command_text(entry.command) }
+    if entry.command == Command::Empty && is_read() {
+        "read".into()
+    } else {
+        command_text(entry.command)
+    }
 }
 
 /// The lines of a cell for its term and its content. A low cell has only the second.
 fn lines_of(sketch: &Sketch, cell: Area) -> [Area; 2] {
     let line = Track::content(LOWEST_LINE * sketch.em, HIGHEST_LINE * sketch.em);
     // The lines of a high cell keep together.
-    cell.flattened_to((0.8 * cell.h).max(2.0 * (LOWEST_LINE * sketch.em) + 1.0)).rows(0.0, [line.optional(), line])
+    cell.flattened_to((0.8 * cell.h).max(2.0 * (LOWEST_LINE * sketch.em) + 1.0))
+        .rows(0.0, [line.optional(), line])
 }
 
 /// Returns the value that the entry has just replaced, if any.
@@ -201,7 +225,12 @@ fn draw_entry(
     let cell = grid.cell(id, index);
     let colour = term_colour(entry.term);
     let is_committed = index <= server.commit;
-    let mut replaced = world.record.trail.replaced.iter().filter(|old| old.server == id && old.at + DWELL >= world.now);
+    let mut replaced = world
+        .record
+        .trail
+        .replaced
+        .iter()
+        .filter(|old| old.server == id && old.at + DWELL >= world.now);
     let replaced = replaced.find(|old| old.index <= index);
     let term = Text::new(&format!("t{}", entry.term)).optional();
     let (look, head) = match repeated_effect(world, index, entry) {
@@ -228,9 +257,10 @@ fn content_text(content: &str, command: Command, line_height: f32) -> Text {
     match command {
         Command::Empty if content == EMPTY => Text::soft(content).or("–"),
         Command::Empty => strong,
-        Command::Value(value) => {
-            strong.or(&value.to_string()).scaled((VALUE_OF_LINE * line_height).min(LARGEST_VALUE)).shrinking()
-        }
+        Command::Value(value) => strong
+            .or(&value.to_string())
+            .scaled((VALUE_OF_LINE * line_height).min(LARGEST_VALUE))
+            .shrinking(),
         Command::Members(servers) => strong.or(&format!("n={}", servers.count_ones())),
         Command::Lock(client) => strong.or(&format!("L{}", client + 1)),
         Command::EndSession(client) => strong.or(&format!("E{}", client + 1)),
@@ -240,7 +270,10 @@ fn content_text(content: &str, command: Command, line_height: f32) -> Text {
 fn draw_plus(sketch: &mut Sketch, cell: Area) {
     let sign = Area::of_disc(cell.middle(), (MARK_ARM * sketch.em).min(cell.h / 3.0));
     let bar = Path::at(sign.left_middle()).line_to(sign.right_middle());
-    sketch.path(&bar.jump_to(sign.top_middle()).line_to(sign.bottom_middle()), Style::line(WIRE, MEDIUM));
+    sketch.path(
+        &bar.jump_to(sign.top_middle()).line_to(sign.bottom_middle()),
+        Style::line(WIRE, MEDIUM),
+    );
 }
 
 /// One block in place of the entries that a server has dropped. It says which value they led to.
@@ -253,10 +286,14 @@ fn draw_snapshot(sketch: &mut Sketch, world: &World, grid: &Grid, id: NodeId, se
     sketch.log_cell(block, Some(sketch::Entry { head: "", content: "", look }));
     let value = server.log.iter().take(server.compacted as usize).rev().find_map(Entry::value);
     let long = format!("snapshot: {}", crate::clients::value_name(value));
-    sketch.label(Text::name(&long).or("snapshot").or("snap").small().ink(look.text()), Place::inside(block));
+    sketch.label(
+        Text::name(&long).or("snapshot").or("snap").small().ink(look.text()),
+        Place::inside(block),
+    );
 }
 
-/// A tag that says which value a cell had before. It takes the place of the term if it must. A low cell gets a cross.
+/// A tag that says which value a cell had before. It takes the place of the term if it must. A low
+/// cell gets a cross.
 fn draw_replaced(sketch: &mut Sketch, cell: Area, value: u32) {
     let [upper, lower] = lines_of(sketch, cell);
     if upper.is_empty() {
@@ -277,7 +314,11 @@ fn draw_flag(sketch: &mut Sketch, area: Area, colour: Token, text: Text) {
 
 /// Continues a partition between the rows.
 fn draw_cut(sketch: &mut Sketch, frame: &Frame, grid: &Grid) {
-    for id in frame.ids().skip(1).filter(|id| is_cut_off(frame.world, id - 1) != is_cut_off(frame.world, *id)) {
+    for id in frame
+        .ids()
+        .skip(1)
+        .filter(|id| is_cut_off(frame.world, id - 1) != is_cut_off(frame.world, *id))
+    {
         let row = grid.table.names.union(grid.table.rows).row(id.into(), grid.servers);
         sketch.line(row.top_left(), row.top_right(), Style::line(Token::Red, THIN).dashed());
     }
@@ -318,8 +359,13 @@ fn draw_commit_line(sketch: &mut Sketch, frame: &Frame, grid: &Grid) {
     }
     let text = Text::name("commit index").small().ink(Token::Card);
     let w = sketch.width_of(&text) + sketch.space.large;
-    let left = if x - w >= names.x || x + w > rows.right() { x + THICK / 2.0 - w } else { x - THICK / 2.0 };
-    let flag = Area { x: left, w, ..foot.bottom_part((foot.h / 2.0 - 1.0).min(PILL_HEIGHT * sketch.em)) };
+    let left = if x - w >= names.x || x + w > rows.right() {
+        x + THICK / 2.0 - w
+    } else {
+        x - THICK / 2.0
+    };
+    let flag =
+        Area { x: left, w, ..foot.bottom_part((foot.h / 2.0 - 1.0).min(PILL_HEIGHT * sketch.em)) };
     draw_flag(sketch, sketch.inside(flag), Token::Ink, text);
 }
 
@@ -337,11 +383,17 @@ fn draw_indexes(sketch: &mut Sketch, frame: &Frame, grid: &Grid, longest: u32) {
     }
 }
 
-/// The entry at an index whose copies are counted: that of the note, of the leader, or of the newest log.
+/// The entry at an index whose copies are counted: that of the note, of the leader, or of the
+/// newest log.
 fn counted_entry(world: &World, grid: &Grid, index: u32) -> Option<Entry> {
     let lit = grid.lit.filter(|(lit, _)| *lit == index).map(|(_, entry)| entry);
     let committed = || world.record.committed.get(index as usize - 1).copied();
-    let newest = || world.nodes().filter_map(|(_, server)| entry_at(server, index)).max_by_key(|entry| entry.term);
+    let newest = || {
+        world
+            .nodes()
+            .filter_map(|(_, server)| entry_at(server, index))
+            .max_by_key(|entry| entry.term)
+    };
     lit.or_else(|| entry_at(leader(world)?.1, index)).or_else(committed).or_else(newest)
 }
 
@@ -350,12 +402,18 @@ fn draw_copies(sketch: &mut Sketch, frame: &Frame, grid: &Grid) {
     let line = grid.table.foot.row(0, 2).padded(0.0, 1.0).flattened_to(PILL_HEIGHT * sketch.em);
     for index in grid.indexes.clone() {
         let Some(entry) = counted_entry(world, grid, index) else { continue };
-        let count = format!("{}/{}", copies(world, frame.members, index, entry), frame.members.count_ones());
+        let count = format!(
+            "{}/{}",
+            copies(world, frame.members, index, entry),
+            frame.members.count_ones()
+        );
         let cell = grid.column(index).in_row(line);
         let mut text = Text::soft(&count);
         if grid.lit == Some((index, entry)) {
             let is_committed = index as usize <= world.record.committed.len()
-                && world.nodes().any(|(_, it)| it.commit >= index && entry_at(it, index) == Some(entry));
+                && world
+                    .nodes()
+                    .any(|(_, it)| it.commit >= index && entry_at(it, index) == Some(entry));
             text = text.bold().ink(if is_committed { Token::Card } else { Token::Ink });
             let look = if is_committed { Look::Solid(Token::Ink) } else { Look::Ghost(Token::Ink) };
             sketch.card(cell.narrowed_to(sketch.width_of(&text) + sketch.em), cell.h, look);
@@ -367,7 +425,10 @@ fn draw_copies(sketch: &mut Sketch, frame: &Frame, grid: &Grid) {
 
 /// What became of a committed value that an earlier entry has, too. `None` for any other entry.
 pub fn repeated_effect(world: &World, index: u32, entry: Entry) -> Option<Duplicates> {
-    let write = world.record.writes.get(entry.value()? as usize - 1).filter(|write| write.times_sent > 1);
-    let (this, earlier) = world.record.committed.get(..write.and(Some(index))? as usize)?.split_last()?;
-    (*this == entry && earlier.iter().any(|other| other.command == entry.command)).then_some(world.settings.duplicates)
+    let write =
+        world.record.writes.get(entry.value()? as usize - 1).filter(|write| write.times_sent > 1);
+    let (this, earlier) =
+        world.record.committed.get(..write.and(Some(index))? as usize)?.split_last()?;
+    (*this == entry && earlier.iter().any(|other| other.command == entry.command))
+        .then_some(world.settings.duplicates)
 }

@@ -1,4 +1,5 @@
-//! Draws a Raft cluster: the servers and their messages, the logs, the clients, a time line, and the lock service.
+//! Draws a Raft cluster: the servers and their messages, the logs, the clients, a time line, and
+//! the lock service.
 
 mod badge;
 mod clients;
@@ -56,9 +57,16 @@ struct Shown {
 
 impl Shown {
     fn of(world: &World, view: &View) -> Shown {
-        let [logs, votes, clients, timeline, lock, values, redlock] =
-            [Extra::Table, Extra::Votes, Extra::Clients, Extra::Timeline, Extra::Lock, Extra::Values, Extra::Redlock]
-                .map(|part| view.parts.has(part));
+        let [logs, votes, clients, timeline, lock, values, redlock] = [
+            Extra::Table,
+            Extra::Votes,
+            Extra::Clients,
+            Extra::Timeline,
+            Extra::Lock,
+            Extra::Values,
+            Extra::Redlock,
+        ]
+        .map(|part| view.parts.has(part));
         // The picture of the lock has the clients in it, and needs the room of the time line.
         let lock = lock || redlock || world.record.lock.is_alarm_set;
         let form = match logs {
@@ -67,12 +75,21 @@ impl Shown {
             false if timeline && !lock && view.parts.has(Extra::Timers) => Form::Timers,
             _ => Form::Raft,
         };
-        let messages = match [Extra::OnlyVotes, Extra::NoHeartbeats].map(|part| view.parts.has(part)) {
-            [true, _] => Messages::AboutVotes,
-            [_, true] => Messages::WithoutHeartbeats,
-            _ => Messages::All,
-        };
-        Shown { form, messages, logs, votes, clients: clients && !lock, timeline: timeline && !lock, lock }
+        let messages =
+            match [Extra::OnlyVotes, Extra::NoHeartbeats].map(|part| view.parts.has(part)) {
+                [true, _] => Messages::AboutVotes,
+                [_, true] => Messages::WithoutHeartbeats,
+                _ => Messages::All,
+            };
+        Shown {
+            form,
+            messages,
+            logs,
+            votes,
+            clients: clients && !lock,
+            timeline: timeline && !lock,
+            lock,
+        }
     }
 
     fn has_tables(self) -> bool {
@@ -111,7 +128,11 @@ fn draw_cluster(sketch: &mut Sketch, frame: &Frame) {
     let entry = logs::draw(sketch, frame, note.target);
     timeline::draw(sketch, frame);
     let part_of_lock = lock::draw(sketch, frame, note.target);
-    sketch.note(frame.layout.note, Text::note(&note.words), part_of_lock.or(entry).unwrap_or(server));
+    sketch.note(
+        frame.layout.note,
+        Text::note(&note.words),
+        part_of_lock.or(entry).unwrap_or(server),
+    );
 }
 
 explainer::parts! {

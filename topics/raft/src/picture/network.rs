@@ -25,7 +25,8 @@ pub type Segment = [Point; 2];
 
 /// The way of a message between two servers.
 pub fn route(layout: &Layout, from: NodeId, to: NodeId) -> Curve {
-    /// The share of their room that the arches between neighbours take, and those between the first and last server.
+    /// The share of their room that the arches between neighbours take, and those between the first
+    /// and last server.
     const SHALLOWEST_ARCH: f32 = 0.42;
     const DEEPEST_ARCH: f32 = 0.85;
     /// An arch begins and ends this share of the radius off the server's middle.
@@ -33,15 +34,22 @@ pub fn route(layout: &Layout, from: NodeId, to: NodeId) -> Curve {
     match layout.arrangement {
         Arrangement::Ring => {
             let [start, end] = link(layout, from, to);
-            let [from, to] = [start, end].map(|at| at.on_circle(LANE_OFFSET_PX, start.turn_to(end) + QUARTER_TURN));
+            let [from, to] = [start, end]
+                .map(|at| at.on_circle(LANE_OFFSET_PX, start.turn_to(end) + QUARTER_TURN));
             Curve { from, control: from.along(to, 0.5), to }
         }
         Arrangement::Rows => {
-            let [start, end] = [from, to].map(|id| layout.centre(id).left(layout.radius + CLEARANCE_PX));
+            let [start, end] =
+                [from, to].map(|id| layout.centre(id).left(layout.radius + CLEARANCE_PX));
             let reach = f32::from(from.abs_diff(to)) / (layout.centres.len().max(3) - 1) as f32;
-            let depth = (start.x - layout.network.x).max(0.0) * lerp(SHALLOWEST_ARCH, DEEPEST_ARCH, reach);
+            let depth =
+                (start.x - layout.network.x).max(0.0) * lerp(SHALLOWEST_ARCH, DEEPEST_ARCH, reach);
             let inwards = (layout.radius * OFF_MIDDLE).copysign(end.y - start.y);
-            Curve { from: start.down(inwards), control: start.along(end, 0.5).left(2.0 * depth), to: end.up(inwards) }
+            Curve {
+                from: start.down(inwards),
+                control: start.along(end, 0.5).left(2.0 * depth),
+                to: end.up(inwards),
+            }
         }
     }
 }
@@ -66,10 +74,12 @@ pub fn cut(frame: &Frame) -> Vec<Segment> {
     let count = world.count() as NodeId;
     let is_apart = |id: NodeId| is_cut_off(world, id % count);
     if layout.arrangement == Arrangement::Rows {
-        let borders = (1..count).filter(|id| is_apart(id - 1) != is_apart(*id)).map(|id| layout.row(id));
+        let borders =
+            (1..count).filter(|id| is_apart(id - 1) != is_apart(*id)).map(|id| layout.row(id));
         return borders.map(|row| [row.top_left(), row.top_right()]).collect();
     }
-    // Each stretch of the ring that is cut off gets a line that enters before it and leaves after it.
+    // Each stretch of the ring that is cut off gets a line that enters before it and leaves after
+    // it.
     let outside = |id: NodeId| way_out(frame, id % count, (id + 1) % count);
     let mut segments = Vec::new();
     for before in (0..count).filter(|id| !is_apart(*id) && is_apart(id + 1)) {
@@ -93,12 +103,19 @@ fn way_out(frame: &Frame, first: NodeId, next: NodeId) -> Point {
     let room = layout.network.split_top(HEADROOM_PX).1.inset(CLEARANCE_PX);
     if next == 0 {
         // The opening of the ring, where the cut passes between the clients.
-        return Point { y: if frame.shown.clients { layout.clients[0].middle().y } else { room.bottom() }, ..gap };
+        return Point {
+            y: if frame.shown.clients { layout.clients[0].middle().y } else { room.bottom() },
+            ..gap
+        };
     }
     // Between two upper servers it goes straight up, to keep clear of their words.
     let between = Area::between(layout.centre(first), layout.centre(next));
     let goes_up = layout.is_upper(first) && layout.is_upper(next) && between.w > between.h;
-    let end = if goes_up { gap.up(room.h) } else { gap.on_circle(REACH * layout.radius, layout.turn_after(first)) };
+    let end = if goes_up {
+        gap.up(room.h)
+    } else {
+        gap.on_circle(REACH * layout.radius, layout.turn_after(first))
+    };
     Area::from(end).moved_into(room).middle()
 }
 
@@ -114,7 +131,9 @@ pub fn draw(sketch: &mut Sketch, frame: &Frame) {
     for (from, to) in frame.ids().flat_map(|to| (0..to).map(move |from| (from, to))) {
         if world.network.cut_links.contains(&(from, to)) {
             draw_cut_link(sketch, route(layout, from, to));
-        } else if layout.arrangement == Arrangement::Ring && is_cut_off(world, from) == is_cut_off(world, to) {
+        } else if layout.arrangement == Arrangement::Ring
+            && is_cut_off(world, from) == is_cut_off(world, to)
+        {
             let [start, end] = link(layout, from, to);
             let is_far = Rules::extra_delay(&world.settings, from, to) > 0;
             let links = if is_far { &mut far_links } else { &mut near_links };
@@ -143,18 +162,29 @@ fn draw_cut(sketch: &mut Sketch, frame: &Frame) {
     for [from, to] in &segments {
         sketch.zigzag(*from, *to);
     }
-    let highest = segments.iter().flatten().reduce(|best, end| if end.y < best.y { end } else { best });
+    let highest =
+        segments.iter().flatten().reduce(|best, end| if end.y < best.y { end } else { best });
     let Some(end) = highest else { return };
     let step = PILL_HEIGHT * sketch.em;
-    let asides =
-        [end.right(step), end.left(step), end.down(step), end.up(step), end.down(2.0 * step), end.down(3.0 * step)];
+    let asides = [
+        end.right(step),
+        end.left(step),
+        end.down(step),
+        end.up(step),
+        end.down(2.0 * step),
+        end.down(3.0 * step),
+    ];
     let place = asides.iter().fold(Place::at(*end), |place, aside| place.or(Place::at(*aside)));
     let place = segments.iter().fold(place, |place, [start, _]| place.or(Place::at(*start)));
-    sketch.label_then(Text::tag("partition", Look::Solid(Token::Red)).or("cut"), place, |sketch, tag| {
-        if let Some(tag) = tag {
-            sketch.handle(tag, "Heal the network", &Action::Heal);
-        }
-    });
+    sketch.label_then(
+        Text::tag("partition", Look::Solid(Token::Red)).or("cut"),
+        place,
+        |sketch, tag| {
+            if let Some(tag) = tag {
+                sketch.handle(tag, "Heal the network", &Action::Heal);
+            }
+        },
+    );
 }
 
 /// Gives the servers of each region a common ground.
@@ -162,32 +192,44 @@ fn draw_regions(sketch: &mut Sketch, frame: &Frame) {
     let Frame { world, layout, .. } = frame;
     let ground = Style::filled(Token::Wash);
     let ids = Vec::from_iter(frame.ids());
-    for region in ids.chunk_by(|a, b| region_of(&world.settings, *a) == region_of(&world.settings, *b)) {
+    for region in
+        ids.chunk_by(|a, b| region_of(&world.settings, *a) == region_of(&world.settings, *b))
+    {
         let (Some(first), Some(last)) = (region.first(), region.last()) else { continue };
         match layout.arrangement {
             Arrangement::Ring => {
                 let radius = layout.radius + REGION_MARGIN * sketch.em;
                 for pair in region.windows(2) {
-                    sketch.line(layout.centre(pair[0]), layout.centre(pair[1]), Style::line(Token::Line, 2.0 * radius));
+                    sketch.line(
+                        layout.centre(pair[0]),
+                        layout.centre(pair[1]),
+                        Style::line(Token::Line, 2.0 * radius),
+                    );
                 }
                 for id in region {
                     sketch.circle(layout.centre(*id), radius, Style::filled(Token::Line));
-                    sketch.circle(layout.centre(*id), layout.radius + THIN, Style::filled(Token::Card));
+                    sketch.circle(
+                        layout.centre(*id),
+                        layout.radius + THIN,
+                        Style::filled(Token::Card),
+                    );
                 }
             }
             Arrangement::Rows => {
                 let area = layout.row(*first).union(layout.row(*last)).inset(1.5);
                 sketch.rect(area, CARD_CORNER * sketch.em, ground.outlined(Token::Line, THIN));
-                // Messages pass behind the name. At the top, it would hide the tip of the first client's arrow.
-                let name = Text::soft(&format!("region {}", region_of(&world.settings, *first))).boxed(ground);
+                // Messages pass behind the name. At the top, it would hide the tip of the first
+                // client's arrow.
+                let name = Text::soft(&format!("region {}", region_of(&world.settings, *first)))
+                    .boxed(ground);
                 sketch.label(name, Place::aligned_in(area, 0.0, 1.0));
             }
         }
     }
 }
 
-/// Writes the extra delay outside the ring, at each border between two regions. Rows have no room for it, and a cut
-/// would cross it.
+/// Writes the extra delay outside the ring, at each border between two regions. Rows have no room
+/// for it, and a cut would cross it.
 fn label_region_delays(sketch: &mut Sketch, frame: &Frame) {
     const OUT_SIDEWAYS: Em = Em(3.0);
     const OUT_UPRIGHT: Em = Em(1.2);
@@ -198,10 +240,12 @@ fn label_region_delays(sketch: &mut Sketch, frame: &Frame) {
     let count = world.count() as NodeId;
     for id in 0..if count > 2 { count } else { count - 1 } {
         let delay = Rules::extra_delay(&world.settings, id, (id + 1) % count);
-        let outwards = |by: Em| gap_after(layout, id).on_circle(by * sketch.em, layout.turn_after(id));
+        let outwards =
+            |by: Em| gap_after(layout, id).on_circle(by * sketch.em, layout.turn_after(id));
         let at = Point::new(outwards(OUT_SIDEWAYS).x, outwards(OUT_UPRIGHT).y);
         if delay > 0 {
-            sketch.label(Text::soft(&format!("+{}", milliseconds(delay))).optional(), Place::at(at));
+            sketch
+                .label(Text::soft(&format!("+{}", milliseconds(delay))).optional(), Place::at(at));
         }
     }
 }

@@ -37,7 +37,8 @@ pub fn draw(sketch: &mut Sketch, frame: &Frame, noted: NodeId) -> Point {
     target
 }
 
-/// A note's line ends on top of a server, or beside it if it would cross another server or its words on the way.
+/// A note's line ends on top of a server, or beside it if it would cross another server or its
+/// words on the way.
 fn end_of_note(sketch: &Sketch, frame: &Frame, id: NodeId, top: Point) -> Point {
     let layout = &frame.layout;
     let centre = layout.centre(id);
@@ -46,8 +47,14 @@ fn end_of_note(sketch: &Sketch, frame: &Frame, id: NodeId, top: Point) -> Point 
     let badge_reach = BADGE_WIDTH * sketch.em / 2.0 + sketch.space.large;
     match layout.arrangement {
         Arrangement::Rows => centre.left(aside),
-        Arrangement::Ring if layout.note.y < centre.y && !layout.has_server_above(centre, badge_reach) => top,
-        Arrangement::Ring if layout.has_server_above(centre.right(inwards), layout.radius) => centre.left(inwards),
+        Arrangement::Ring
+            if layout.note.y < centre.y && !layout.has_server_above(centre, badge_reach) =>
+        {
+            top
+        }
+        Arrangement::Ring if layout.has_server_above(centre.right(inwards), layout.radius) => {
+            centre.left(inwards)
+        }
         Arrangement::Ring => centre.right(inwards),
     }
 }
@@ -71,9 +78,11 @@ fn draw_server(sketch: &mut Sketch, frame: &Frame, id: NodeId, server: &Server) 
     };
     let timer = match election_deadline(world, id) {
         // All rings have one scale, the longest timeout, so the shortest ring runs out first.
-        Some(deadline) => {
-            Some((deadline.saturating_sub(world.now), 2 * world.settings.election_timeout.micros(), colour))
-        }
+        Some(deadline) => Some((
+            deadline.saturating_sub(world.now),
+            2 * world.settings.election_timeout.micros(),
+            colour,
+        )),
         None if has_leases(frame) && leads(frame, server) => {
             Some((lease_left(world, server).unwrap_or(0), lease_length(world), Token::Green))
         }
@@ -100,7 +109,9 @@ fn draw_server(sketch: &mut Sketch, frame: &Frame, id: NodeId, server: &Server) 
     } else if world.paused_until(id).is_some() {
         sketch.pause_badge(sign, sign_radius);
     }
-    if leads(frame, server) && (layout.arrangement == Arrangement::Ring || frame.shown.form == Form::Timers) {
+    if leads(frame, server)
+        && (layout.arrangement == Arrangement::Ring || frame.shown.form == Form::Timers)
+    {
         const CROWN_WIDTH: f32 = 0.72;
         let height = CROWN_HEIGHT * radius;
         let crown = Area::around(area.top_middle().up(height / 2.0), CROWN_WIDTH * radius, height);
@@ -114,11 +125,13 @@ fn write_name(sketch: &mut Sketch, frame: &Frame, server: &Server, disc: f32, lo
     const LETTER_OF_RADIUS: f32 = 0.65;
     const LARGEST_LETTER: f32 = 1.55;
     let id = node_of(server.id);
-    let mut text = Text::name(&frame.world.name(id)).scaled((LETTER_OF_RADIUS * disc / sketch.em).min(LARGEST_LETTER));
+    let mut text = Text::name(&frame.world.name(id))
+        .scaled((LETTER_OF_RADIUS * disc / sketch.em).min(LARGEST_LETTER));
     if has_term_inside(sketch, frame)
         && (frame.shown.has_tables() || !matches!(frame.shown.messages, Messages::AboutVotes))
     {
-        text = text.over(Text::soft(&format!("term {}", server.term)).or(&format!("t{}", server.term)));
+        text = text
+            .over(Text::soft(&format!("term {}", server.term)).or(&format!("t{}", server.term)));
     }
     let room = Area::of_disc(frame.layout.centre(id), (DISC_ALONE * disc).max(sketch.em));
     sketch.label(text.ink(look.text()).important(), Place::inside(room));
@@ -126,7 +139,8 @@ fn write_name(sketch: &mut Sketch, frame: &Frame, server: &Server, disc: f32, lo
 
 /// Whether the servers are large enough to have their term written on them.
 pub fn has_term_inside(sketch: &Sketch, frame: &Frame) -> bool {
-    frame.layout.arrangement == Arrangement::Ring && frame.layout.radius >= LEAST_RADIUS_WITH_TERM * sketch.em
+    frame.layout.arrangement == Arrangement::Ring
+        && frame.layout.radius >= LEAST_RADIUS_WITH_TERM * sketch.em
 }
 
 /// The crown is a handle that writes a value.
@@ -137,7 +151,11 @@ pub fn draw_crown(sketch: &mut Sketch, area: Area, leader: &Server) {
 }
 
 pub fn write_handle(sketch: &mut Sketch, area: Area, leader: &Server) {
-    sketch.handle(area, &format!("Write to {}", letter(node_of(leader.id))), &Action::WriteTo(leader.id.into()));
+    sketch.handle(
+        area,
+        &format!("Write to {}", letter(node_of(leader.id))),
+        &Action::WriteTo(leader.id.into()),
+    );
 }
 
 pub fn has_leases(frame: &Frame) -> bool {

@@ -1,5 +1,5 @@
-//! A lane for each server, in which time runs from left to right. A follower's timer falls and is restarted, like the
-//! teeth of a saw. Where it reaches the bottom, the server asks for votes.
+//! A lane for each server, in which time runs from left to right. A follower's timer falls and is
+//! restarted, like the teeth of a saw. Where it reaches the bottom, the server asks for votes.
 
 use super::{Frame, note, servers};
 use crate::model::Role;
@@ -10,7 +10,9 @@ use draw::scene::Token;
 use explainer::words::milliseconds;
 use sim::Micros;
 use sketch::sizes::{HAIRLINE, MARK_ARM, THIN};
-use sketch::{Area, Em, FAULT_SHADE, Look, Path, Place, Point, Sketch, Style, Text, TimeScale, tint};
+use sketch::{
+    Area, Em, FAULT_SHADE, Look, Path, Place, Point, Sketch, Style, Text, TimeScale, tint,
+};
 
 /// A narrower time line shows half as much time, so that its bars still have room for words.
 const WIDE_TIME_LINE: Em = Em(16.0);
@@ -34,10 +36,15 @@ pub fn draw_alone(sketch: &mut Sketch, frame: &Frame) {
     match draw(sketch, frame) {
         Some(gap) => sketch.note(
             band,
-            Text::note("Without heartbeats, the timers fall. The first at zero starts an election."),
+            Text::note(
+                "Without heartbeats, the timers fall. The first at zero starts an election.",
+            ),
             gap,
         ),
-        None => sketch.label(Text::note(&note::choose(frame.world, frame.members).words), Place::inside(band)),
+        None => sketch.label(
+            Text::note(&note::choose(frame.world, frame.members).words),
+            Place::inside(band),
+        ),
     }
 }
 
@@ -46,9 +53,14 @@ pub fn draw(sketch: &mut Sketch, frame: &Frame) -> Option<Point> {
     let table = frame.layout.timeline?;
     let world = frame.world;
     let longest_timeout = 2 * world.settings.election_timeout.micros();
-    let length = remembered_time(world) / if table.rows.w < WIDE_TIME_LINE * sketch.em { 2 } else { 1 };
+    let length =
+        remembered_time(world) / if table.rows.w < WIDE_TIME_LINE * sketch.em { 2 } else { 1 };
     let plot = table.rows.split_right(sketch.space.tiny).0;
-    let scale = TimeScale { plot, from: world.now.saturating_sub(length), to: world.now.max(longest_timeout) };
+    let scale = TimeScale {
+        plot,
+        from: world.now.saturating_sub(length),
+        to: world.now.max(longest_timeout),
+    };
     let gap = draw_gap(sketch, frame, scale, table.head);
     for (id, phases) in frame.ids().zip(&world.record.trail.phases) {
         let row = plot.row(id.into(), world.count());
@@ -57,7 +69,12 @@ pub fn draw(sketch: &mut Sketch, frame: &Frame) -> Option<Point> {
             sketch.label(Text::name(&world.name(id)).small(), Place::left_of(bar_of(sketch, plot)));
         }
         sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(Token::Line, HAIRLINE));
-        draw_lane(sketch, &Lane { scale: TimeScale { plot, ..scale }, longest_timeout }, phases, world.now);
+        draw_lane(
+            sketch,
+            &Lane { scale: TimeScale { plot, ..scale }, longest_timeout },
+            phases,
+            world.now,
+        );
     }
     // The length of a gap shares the title's line, and matters more.
     let title = Text::soft("time left on the election timers").or("election timers").or("timers");
@@ -66,8 +83,8 @@ pub fn draw(sketch: &mut Sketch, frame: &Frame) -> Option<Point> {
     gap
 }
 
-/// Shades the latest time without a leader, unless that is the start of the run, or too short to be noticed. Returns
-/// the top of its label.
+/// Shades the latest time without a leader, unless that is the start of the run, or too short to be
+/// noticed. Returns the top of its label.
 fn draw_gap(sketch: &mut Sketch, frame: &Frame, all: TimeScale, head: Area) -> Option<Point> {
     let record = &frame.world.record;
     let ended = record.trail.gap_ended;
@@ -95,7 +112,9 @@ fn draw_lane(sketch: &mut Sketch, lane: &Lane, phases: &[Phase], now: Micros) {
     let ends = phases.iter().skip(1).map(|next| next.since).chain([now]);
     let spans = Vec::from_iter(phases.iter().zip(ends).filter(|(_, end)| *end > lane.scale.from));
     for stretch in spans.chunk_by(|a, b| (a.0.role, a.0.term) == (b.0.role, b.0.term)) {
-        let (Some((first, _)), Some((last, end))) = (stretch.first(), stretch.last()) else { continue };
+        let (Some((first, _)), Some((last, end))) = (stretch.first(), stretch.last()) else {
+            continue;
+        };
         let bar = lane.scale.during(first.since, *end, bar_of(sketch, lane.scale.plot));
         let term = last.term;
         let colour = term_colour(term);
@@ -110,13 +129,17 @@ fn draw_lane(sketch: &mut Sketch, lane: &Lane, phases: &[Phase], now: Micros) {
                 draw_timer(sketch, lane, stretch, colour);
                 continue;
             }
-            Some(Role::Leader) => (Look::Solid(colour), Text::new(&["leads ", &long].concat()).or(&long)),
-            Some(Role::PreCandidate) => {
-                (Look::Ghost(colour), Text::new(&["pre-vote, still in ", &long].concat()).or("pre-vote"))
+            Some(Role::Leader) => {
+                (Look::Solid(colour), Text::new(&["leads ", &long].concat()).or(&long))
             }
+            Some(Role::PreCandidate) => (
+                Look::Ghost(colour),
+                Text::new(&["pre-vote, still in ", &long].concat()).or("pre-vote"),
+            ),
             Some(Role::Candidate) => {
                 let votes = format!(": {}/{}", last.votes, last.members);
-                let text = Text::new(&[&long, &votes, " votes"].concat()).or(&[&*short, &votes].concat());
+                let text =
+                    Text::new(&[&long, &votes, " votes"].concat()).or(&[&*short, &votes].concat());
                 (Look::Ghost(colour), text)
             }
         };
@@ -145,7 +168,9 @@ fn draw_timer(sketch: &mut Sketch, lane: &Lane, stretch: &[(&Phase, Micros)], co
             Point::new(lane.scale.x(at), lane.scale.plot.bottom() - lane.scale.plot.h * left)
         }));
     }
-    let (Some(first), Some(last)) = (corners.first().copied(), corners.last().copied()) else { return };
+    let (Some(first), Some(last)) = (corners.first().copied(), corners.last().copied()) else {
+        return;
+    };
     let line = Path::through(corners);
     let y = lane.scale.plot.bottom();
     let under = line.clone().line_to(Point { y, ..last }).line_to(Point { y, ..first });

@@ -13,8 +13,10 @@ pub const CONFIGURATION: Import = Import {
     key: "limit-req",
     kind: "limit-req",
     title: "nginx limit_req",
-    hint: "A limit_req or limit_conn of nginx with the line that defines its zone, alone or in their whole file. It sets the algorithm, the rate and the burst.",
-    example: "limit_req_zone $binary_remote_addr zone=api:10m rate=5r/s;\nlimit_req zone=api burst=12 delay=8;\n",
+    hint: "A limit_req or limit_conn of nginx with the line that defines its zone, alone or in \
+           their whole file. It sets the algorithm, the rate and the burst.",
+    example: "limit_req_zone $binary_remote_addr zone=api:10m rate=5r/s;\n\
+              limit_req zone=api burst=12 delay=8;\n",
     fit: |text| Fit::Certain.only_if(Product::of(text).is_some()),
     fields: proxy::FIELDS,
     input_mode: InputMode::Whole,
@@ -52,14 +54,22 @@ fn read(text: &Text) -> Result<Reading, String> {
             run.traffic(most, 1);
         }
     }
-    run.set(Setting::Scope, if rules::is_for_site(limit) { Scope::Site } else { Scope::User }.word());
+    run.set(
+        Setting::Scope,
+        if rules::is_for_site(limit) { Scope::Site } else { Scope::User }.word(),
+    );
     run.set(Setting::Gateways, 1);
     let remarks = [
         (!rules::is_for_site(limit)).then(|| "In the run, each user has a key of their own".into()),
-        (limit.status != 429).then(|| format!("nginx refuses with status {}, where the run shows 429", limit.status)),
+        (limit.status != 429).then(|| {
+            format!("nginx refuses with status {}, where the run shows 429", limit.status)
+        }),
         (!others.is_empty()).then(|| {
             let zones = listed(others.iter().map(|other| other.zone.as_str()));
-            format!("The run has one limit, and leaves out {} ({zones})", count(others.len(), "other"))
+            format!(
+                "The run has one limit, and leaves out {} ({zones})",
+                count(others.len(), "other")
+            )
         }),
     ];
     run.sentences.extend(remarks.into_iter().flatten());
@@ -70,7 +80,9 @@ fn read(text: &Text) -> Result<Reading, String> {
     findings.push(Finding::limit(run.sentences.join(". ") + "."));
     let summary = count(configuration.limits.len(), "limit");
     Ok(Reading::Done(
-        Imported::new("Your nginx limits", summary, findings).checked_for(rules::CHECKED).playing((), run.set),
+        Imported::new("Your nginx limits", summary, findings)
+            .checked_for(rules::CHECKED)
+            .playing((), run.set),
     ))
 }
 
@@ -81,7 +93,10 @@ impl Translation {
 
     fn set_at_most(&mut self, setting: Setting, name: &str, value: u32) -> u32 {
         if value > MOST {
-            self.sentences.push(format!("The run’s {name} is only {}, the most that it allows", grouped(MOST.into())));
+            self.sentences.push(format!(
+                "The run’s {name} is only {}, the most that it allows",
+                grouped(MOST.into())
+            ));
         }
         self.set(setting, value.min(MOST));
         value.min(MOST)
@@ -96,20 +111,28 @@ impl Translation {
         };
         self.set(Setting::Limiter, limiter.word());
         self.set_at_most(Setting::BucketSize, "bucket", size);
-        self.set(Setting::Undelayed, if limiter == LimiterKind::LeakyQueue { undelayed.min(MOST) } else { 0 });
+        self.set(
+            Setting::Undelayed,
+            if limiter == LimiterKind::LeakyQueue { undelayed.min(MOST) } else { 0 },
+        );
     }
 
-    /// Uses the shortest window that has a whole number of requests, or else the nearest number in a second.
+    /// Uses the shortest window that has a whole number of requests, or else the nearest number in
+    /// a second.
     fn rate(&mut self, requests: u32, per_seconds: u32) {
         let in_window = |seconds: u32| u64::from(requests) * u64::from(seconds);
         let is_exact = |seconds: &u32| in_window(*seconds).is_multiple_of(per_seconds.into());
-        let exact =
-            (1..=per_seconds).find(is_exact).map(|seconds| (in_window(seconds) / u64::from(per_seconds), seconds));
+        let exact = (1..=per_seconds)
+            .find(is_exact)
+            .map(|seconds| (in_window(seconds) / u64::from(per_seconds), seconds));
         let (limit, window) = match exact {
-            Some((limit, seconds)) if seconds == 1 || limit <= u64::from(MOST) => (limit as u32, seconds),
+            Some((limit, seconds)) if seconds == 1 || limit <= u64::from(MOST) => {
+                (limit as u32, seconds)
+            }
             _ => {
                 let rounded = requests.saturating_add(per_seconds / 2) / per_seconds;
-                self.sentences.push(format!("The rate is rounded to {} a second", grouped(rounded.into())));
+                self.sentences
+                    .push(format!("The rate is rounded to {} a second", grouped(rounded.into())));
                 (rounded, 1)
             }
         };
@@ -123,6 +146,7 @@ impl Translation {
         let rate = (2 * limit).div_ceil(window);
         self.set(Setting::Rate, rate);
         let requests = count(rate as usize, "request");
-        self.sentences.push(format!("The run sends {requests} a second, unless you load request times"));
+        self.sentences
+            .push(format!("The run sends {requests} a second, unless you load request times"));
     }
 }

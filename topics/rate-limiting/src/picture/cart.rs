@@ -71,8 +71,11 @@ impl Cart {
         sketch.path(&body, self.look.style());
         if has_label && (self.count > 1 || !self.name.is_empty()) {
             let count = grouped(self.count.into());
-            let label =
-                if self.count > 1 { Text::name(&["×", &count].concat()).or(&count) } else { Text::name(self.name) };
+            let label = if self.count > 1 {
+                Text::name(&["×", &count].concat()).or(&count)
+            } else {
+                Text::name(self.name)
+            };
             let label = label.ink(self.look.text());
             sketch.label(label.shrinking().optional(), Place::inside(floor.padded(THIN, 0.0)));
         }
@@ -86,7 +89,9 @@ impl Cart {
         const LOWEST_ROW: f32 = 0.7;
         const ROW_PITCH: f32 = 1.7;
         let colour = self.look.colour();
-        let base = (1..WIDEST_BASE).find(|base| base * (base + 1) / 2 >= self.count).unwrap_or(WIDEST_BASE);
+        let base = (1..WIDEST_BASE)
+            .find(|base| base * (base + 1) / 2 >= self.count)
+            .unwrap_or(WIDEST_BASE);
         let radius = HEAP_SHARE * width / if self.count > 2 { base + 1 } else { 2 } as f32 / 2.0;
         let places = (0..base).flat_map(|row| (0..base - row).map(move |place| (row, place)));
         for (row, place) in places.take(self.count as usize) {
@@ -96,7 +101,9 @@ impl Cart {
                 Cargo::Tokens => marks::coin(sketch, at, radius, 255),
                 Cargo::NoTokens => marks::empty_place(sketch, at, HEAP_SHARE * radius, colour),
                 Cargo::Drops => marks::drop(sketch, at, radius, user_colour(0)),
-                Cargo::Requests => sketch.circle(at.down(radius / 3.0), HEAP_SHARE * radius, Style::filled(colour)),
+                Cargo::Requests => {
+                    sketch.circle(at.down(radius / 3.0), HEAP_SHARE * radius, Style::filled(colour))
+                }
             }
         }
     }

@@ -30,11 +30,24 @@ impl<'a> CounterView<'a> {
         let unused = Limiter::default();
         let stored = lane.topic.counter(index).map_or(&unused, |counter| &counter.limiter);
         let (limiter, surplus) = match settings.rule() {
-            Some(rule) => (stored.at(rule, now * NANOS_PER_MICRO), stored.surplus(rule, now * NANOS_PER_MICRO)),
+            Some(rule) => (
+                stored.at(rule, now * NANOS_PER_MICRO),
+                stored.surplus(rule, now * NANOS_PER_MICRO),
+            ),
             None => (Limiter::default(), 0.0),
         };
         let left = lane.topic.remaining(index, now) as usize;
-        CounterView { lane, settings, index, user, now, limiter, capacity: settings.capacity(), left, surplus }
+        CounterView {
+            lane,
+            settings,
+            index,
+            user,
+            now,
+            limiter,
+            capacity: settings.capacity(),
+            left,
+            surplus,
+        }
     }
 
     /// The counter of user 1 at the first gateway.
@@ -60,9 +73,14 @@ impl<'a> CounterView<'a> {
         self.limiter.deadline() / NANOS_PER_MICRO
     }
 
-    /// The number that the counter holds while `left` more requests may pass. A token bucket counts down.
+    /// The number that the counter holds while `left` more requests may pass. A token bucket counts
+    /// down.
     pub fn reading_at(&self, left: usize) -> usize {
-        if self.settings.limiter == LimiterKind::TokenBucket { left } else { self.capacity.saturating_sub(left) }
+        if self.settings.limiter == LimiterKind::TokenBucket {
+            left
+        } else {
+            self.capacity.saturating_sub(left)
+        }
     }
 
     /// The number that the counter holds, and the words after it.
@@ -78,7 +96,8 @@ impl<'a> CounterView<'a> {
 
     /// Whether this is a sliding log that has had room since its latest refusal.
     pub fn has_log_reopened(&self) -> bool {
-        let has_passed_latest = self.verdicts(self.window()).next().is_some_and(|verdict| verdict.refusal.is_none());
+        let has_passed_latest =
+            self.verdicts(self.window()).next().is_some_and(|verdict| verdict.refusal.is_none());
         self.settings.limiter == LimiterKind::SlidingLog && (self.left > 0 || has_passed_latest)
     }
 

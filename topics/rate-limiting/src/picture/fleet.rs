@@ -1,5 +1,5 @@
-//! The layout for several gateways. From the top down: their counters, the gateways with their latest verdicts, and
-//! the user and the server.
+//! The layout for several gateways. From the top down: their counters, the gateways with their
+//! latest verdicts, and the user and the server.
 
 use super::counter::CounterView;
 use super::marks::{self, TOKEN_COLOUR, bold_number, user_colour};
@@ -53,7 +53,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: &Lane, parts: Parts, users: u
             Track::share(1.5).at_least(LOWEST_GROUND * em).at_most(HIGHEST_GROUND * em),
         ],
     );
-    let [row, name] = gateways.inset(sketch.space.small).rows(0.0, [Track::rest(), sketch.lines(1)]);
+    let [row, name] =
+        gateways.inset(sketch.space.small).rows(0.0, [Track::rest(), sketch.lines(1)]);
     let fleet = Fleet::new(lane, row);
 
     glow::draw(sketch, wires, REQUESTS);
@@ -61,7 +62,10 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: &Lane, parts: Parts, users: u
     sketch.rect(gateways, CARD_CORNER * em, Style::filled(Token::Wash));
     let verb = |words, ink| Text::new(words).small().ink(ink);
     let title = Text::name(&count(fleet.verdicts.len(), "gateway")).small();
-    sketch.label(title.then(verb("allow", Token::Green)).then(verb("or refuse", Token::Red)), Place::inside(name));
+    sketch.label(
+        title.then(verb("allow", Token::Green)).then(verb("or refuse", Token::Red)),
+        Place::inside(name),
+    );
     let counter = match lane.topic.settings.shares_counters() {
         true => fleet.draw_store(sketch, counters),
         false => fleet.draw_own_counters(sketch, counters),
@@ -77,19 +81,29 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: &Lane, parts: Parts, users: u
     sketch.note(band, Text::note(&note.words), target);
 }
 
-/// How many of its latest verdicts a gateway shows. A long row of counters leaves attention for only one.
+/// How many of its latest verdicts a gateway shows. A long row of counters leaves attention for
+/// only one.
 fn tickets(lane: &Lane) -> usize {
     let settings = &lane.topic.settings;
-    if settings.shares_counters() || settings.gateways <= MOST_GATEWAYS_WITH_NUMBERS { MOST_TICKETS } else { 1 }
+    if settings.shares_counters() || settings.gateways <= MOST_GATEWAYS_WITH_NUMBERS {
+        MOST_TICKETS
+    } else {
+        1
+    }
 }
 
 impl<'a> Fleet<'a> {
     fn new(lane: &'a Lane, row: Area) -> Fleet<'a> {
         let settings = &lane.topic.settings;
         let mut verdicts = vec![Vec::new(); settings.gateways];
-        let recent = lane.topic.trail.verdicts_since(lane.system.now.saturating_sub(settings.window.micros()));
+        let recent = lane
+            .topic
+            .trail
+            .verdicts_since(lane.system.now.saturating_sub(settings.window.micros()));
         for verdict in recent.filter(|verdict| settings.client_of(verdict.user) == 0) {
-            if let Some(list) = verdicts.get_mut(verdict.gateway).filter(|list| list.len() < tickets(lane)) {
+            if let Some(list) =
+                verdicts.get_mut(verdict.gateway).filter(|list| list.len() < tickets(lane))
+            {
                 list.push(*verdict);
             }
         }
@@ -110,20 +124,32 @@ impl<'a> Fleet<'a> {
         let Some(verdict) = self.latest(gateway) else { return };
         let strength = 1.0 - between(self.counter.now, verdict.at, verdict.at + GLOW);
         if strength > 0.0 {
-            sketch.path(route, Style::line(Ink::with_alpha(user_colour(0), (255.0 * strength) as u8), MEDIUM));
+            sketch.path(
+                route,
+                Style::line(Ink::with_alpha(user_colour(0), (255.0 * strength) as u8), MEDIUM),
+            );
         }
     }
 
     /// A rack above a ticket for each verdict.
     fn draw_gateway(&self, sketch: &mut Sketch, gateway: usize) {
-        let card = self.column(gateway).padded(sketch.space.small, 0.0).narrowed_to(WIDEST_GATEWAY * sketch.em);
-        let [rack, tickets] = card.rows(sketch.space.small, [Track::rest().at_most(card.w), Track::share(1.2)]);
-        sketch.hit_area(card, flow::Place::Gate(gateway).subject(), &format!("Gateway {}", gateway + 1));
+        let card = self
+            .column(gateway)
+            .padded(sketch.space.small, 0.0)
+            .narrowed_to(WIDEST_GATEWAY * sketch.em);
+        let [rack, tickets] =
+            card.rows(sketch.space.small, [Track::rest().at_most(card.w), Track::share(1.2)]);
+        sketch.hit_area(
+            card,
+            flow::Place::Gate(gateway).subject(),
+            &format!("Gateway {}", gateway + 1),
+        );
         sketch.server(rack.fitted(1.0), Look::Tinted(Token::Soft));
         self.draw_tickets(sketch, tickets, gateway);
     }
 
-    /// A cross for each refusal. Among few gateways, the ticket of a passed request shows the count that it left.
+    /// A cross for each refusal. Among few gateways, the ticket of a passed request shows the count
+    /// that it left.
     fn draw_tickets(&self, sketch: &mut Sketch, area: Area, gateway: usize) {
         let (places, radius) = marks::grid(area, tickets(self.lane), sketch.em);
         // The grid begins at the bottom, and the tickets at the top.
@@ -138,9 +164,14 @@ impl<'a> Fleet<'a> {
             glow::draw(sketch, ticket.grown(THICK), PASSED);
             sketch.rect(ticket, ticket.w / 2.0, Style::filled(Token::Green));
             // The tickets of a bucket would all show much the same number.
-            if !self.counter.settings.is_bucket() && self.verdicts.len() <= MOST_GATEWAYS_WITH_NUMBERS {
+            if !self.counter.settings.is_bucket()
+                && self.verdicts.len() <= MOST_GATEWAYS_WITH_NUMBERS
+            {
                 let count = Text::new(&grouped(self.counter.reading_at(verdict.left) as i64));
-                sketch.label(count.small().ink(Token::Green.text_on()).optional(), Place::inside(ticket));
+                sketch.label(
+                    count.small().ink(Token::Green.text_on()).optional(),
+                    Place::inside(ticket),
+                );
             }
         }
     }
@@ -151,8 +182,13 @@ impl<'a> Fleet<'a> {
         const HIGHEST: Em = Em(16.0);
         const WIDEST: Em = Em(22.0);
         let em = sketch.em;
-        let height = (LOWEST * em + FOR_EACH_REQUEST * em * self.counter.capacity as f32).min(HIGHEST * em);
-        let column = self.column(gateway).in_row(area).padded(sketch.space.tiny, 0.0).narrowed_to(WIDEST * em);
+        let height =
+            (LOWEST * em + FOR_EACH_REQUEST * em * self.counter.capacity as f32).min(HIGHEST * em);
+        let column = self
+            .column(gateway)
+            .in_row(area)
+            .padded(sketch.space.tiny, 0.0)
+            .narrowed_to(WIDEST * em);
         column.split_bottom(sketch.space.large).0.bottom_part(height)
     }
 
@@ -164,16 +200,25 @@ impl<'a> Fleet<'a> {
             let counter = CounterView::new(self.lane, 0, gateway);
             let frame = self.own_counter_frame(sketch, area, gateway);
             let inner = frame.inset(sketch.space.small);
-            self.draw_wire(sketch, &Path::through([frame.bottom_middle(), self.column(gateway).top_middle()]), gateway);
+            self.draw_wire(
+                sketch,
+                &Path::through([frame.bottom_middle(), self.column(gateway).top_middle()]),
+                gateway,
+            );
             let outline = if counter.left == 0 { Token::Red.into() } else { WIRE };
-            sketch.rect(frame, sketch.space.medium.min(CARD_CORNER * sketch.em), Style::line(outline, THIN));
+            sketch.rect(
+                frame,
+                sketch.space.medium.min(CARD_CORNER * sketch.em),
+                Style::line(outline, THIN),
+            );
             if inner.w >= NARROWEST_MECHANISM * sketch.em {
                 mechanism::draw(sketch, inner, &counter);
                 continue;
             }
             let reading = counter.reading_at(counter.left);
             let has_reading = inner.w >= NARROWEST_READING * sketch.em;
-            let [heading, slots] = inner.rows(0.0, [sketch.lines(1).only_if(has_reading), Track::rest()]);
+            let [heading, slots] =
+                inner.rows(0.0, [sketch.lines(1).only_if(has_reading), Track::rest()]);
             let is_tokens = counter.settings.limiter == LimiterKind::TokenBucket;
             let colour = if is_tokens { TOKEN_COLOUR } else { user_colour(0) };
             if is_tokens {
@@ -181,8 +226,10 @@ impl<'a> Fleet<'a> {
             }
             marks::slots(sketch, slots, counter.capacity, reading, colour.into());
             if has_reading && self.lane.system.stats.total.sent > 0 {
-                let [reading, capacity] = [reading, counter.capacity].map(|number| grouped(number as i64));
-                let text = Text::name(&format!("{reading} of {capacity}")).or(&format!("{reading}/{capacity}"));
+                let [reading, capacity] =
+                    [reading, counter.capacity].map(|number| grouped(number as i64));
+                let text = Text::name(&format!("{reading} of {capacity}"))
+                    .or(&format!("{reading}/{capacity}"));
                 let text = text.or(&reading).small().ink(mechanism::count_colour(&counter));
                 sketch.label(text, Place::inside(heading));
             }
@@ -201,15 +248,22 @@ impl<'a> Fleet<'a> {
         let is_racy = settings.has_race() && settings.rule().is_some();
         let top = area.top_part(HEIGHT_SHARE * area.h);
         let store = Track::fixed((ASPECT * top.h).max(NARROWEST * em).min(top.w / 3.0));
-        let [title, store, beside] = top.columns(sketch.space.large, [Track::rest(), store, Track::rest()]);
+        let [title, store, beside] =
+            top.columns(sketch.space.large, [Track::rest(), store, Track::rest()]);
 
         self.draw_calls(sketch, store, is_racy);
         sketch.hit_area(store, STORE.subject(), "Shared counter");
         sketch.database(store, Look::Plain, "");
-        let reading = mechanism::reading(&self.counter, (store.h / em / LARGEST_READING).min(LARGEST_READING));
+        let reading = mechanism::reading(
+            &self.counter,
+            (store.h / em / LARGEST_READING).min(LARGEST_READING),
+        );
         sketch.label(reading, Place::inside(store.bottom_part(0.68 * store.h).padded(THIN, 0.0)));
-        let manner =
-            if is_racy { Text::soft("read, then written") } else { Text::soft("changed atomically").or("atomic") };
+        let manner = if is_racy {
+            Text::soft("read, then written")
+        } else {
+            Text::soft("changed atomically").or("atomic")
+        };
         sketch.label(Text::name("Shared counter").shrinking().over(manner), Place::right_in(title));
         if is_racy {
             self.draw_read_and_write(sketch, beside);
@@ -226,7 +280,11 @@ impl<'a> Fleet<'a> {
             self.draw_wire(sketch, &route, gateway);
             let way = self.latest(gateway).and_then(|verdict| self.write_progress(verdict));
             if let Some(way) = way.filter(|way| is_racy && *way < 1.0) {
-                sketch.circle(route.point_at(way), DOT_RADIUS * sketch.em, Style::filled(user_colour(0)));
+                sketch.circle(
+                    route.point_at(way),
+                    DOT_RADIUS * sketch.em,
+                    Style::filled(user_colour(0)),
+                );
             }
         }
     }
@@ -235,20 +293,31 @@ impl<'a> Fleet<'a> {
     fn write_progress(&self, verdict: &Verdict) -> Option<f32> {
         let settings = self.counter.settings;
         let writes = verdict.refusal.is_none() || settings.counts_refused && !settings.is_bucket();
-        writes.then(|| between(self.counter.now, verdict.at, verdict.at + settings.write_delay.micros()))
+        writes.then(|| {
+            between(self.counter.now, verdict.at, verdict.at + settings.write_delay.micros())
+        })
     }
 
     /// The latest read, and its write.
     fn draw_read_and_write(&self, sketch: &mut Sketch, area: Area) {
-        let Some(verdict) = self.verdicts.iter().flatten().max_by_key(|verdict| verdict.at) else { return };
+        let Some(verdict) = self.verdicts.iter().flatten().max_by_key(|verdict| verdict.at) else {
+            return;
+        };
         let [read, written] = [verdict.left + usize::from(verdict.refusal.is_none()), verdict.left]
             .map(|left| grouped(self.counter.reading_at(left) as i64));
         let colour = user_colour(0);
-        let [upper, lower] = area.rows(sketch.space.small, [Track::fixed(PILL_HEIGHT * sketch.em); 2]);
-        sketch.label(Text::tag(&format!("read {read}"), Look::Tinted(colour)), Place::starting_at(upper.left_middle()));
+        let [upper, lower] =
+            area.rows(sketch.space.small, [Track::fixed(PILL_HEIGHT * sketch.em); 2]);
+        sketch.label(
+            Text::tag(&format!("read {read}"), Look::Tinted(colour)),
+            Place::starting_at(upper.left_middle()),
+        );
         if let Some(way) = self.write_progress(verdict) {
             let look = if way < 1.0 { Look::Ghost(colour) } else { Look::Solid(colour) };
-            sketch.label(Text::tag(&format!("write {written}"), look), Place::starting_at(lower.left_middle()));
+            sketch.label(
+                Text::tag(&format!("write {written}"), look),
+                Place::starting_at(lower.left_middle()),
+            );
         }
     }
 
@@ -258,8 +327,10 @@ impl<'a> Fleet<'a> {
         let size = ground.h.min(LARGEST_USER * sketch.em);
         let server_name = Text::name("Server").small();
         let server = Track::fixed(size.max(sketch.width_of(&server_name)));
-        let [name, user, gauge, server] =
-            ground.columns(sketch.space.medium, [Track::rest(), Track::fixed(size), Track::share(2.6), server]);
+        let [name, user, gauge, server] = ground.columns(
+            sketch.space.medium,
+            [Track::rest(), Track::fixed(size), Track::share(2.6), server],
+        );
         let user = user.top_part(size);
         let [rack, caption] = server.rows(0.0, [Track::rest(), sketch.lines(1)]);
         let rack = rack.fitted(1.0);
@@ -272,21 +343,32 @@ impl<'a> Fleet<'a> {
         }
         marks::user(sketch, user.middle(), size, 0);
         sketch.label(Text::name(user_name).small().wrapping(), Place::right_in(name.in_row(user)));
-        self.draw_gauge(sketch, gauge.top_part(size + sketch.space.small).padded(sketch.space.medium, 0.0));
-        sketch.arrow(rack.in_row(wires).top_middle(), rack.top_middle(), Style::line(Token::Green, MEDIUM));
+        self.draw_gauge(
+            sketch,
+            gauge.top_part(size + sketch.space.small).padded(sketch.space.medium, 0.0),
+        );
+        sketch.arrow(
+            rack.in_row(wires).top_middle(),
+            rack.top_middle(),
+            Style::line(Token::Green, MEDIUM),
+        );
         sketch.hit_area(rack, SERVICE.subject(), "Server");
         sketch.server(rack, Look::Plain);
         sketch.label(server_name, Place::inside(caption));
     }
 
-    /// How many of the user's requests have reached the server in the last window, against the limit.
+    /// How many of the user's requests have reached the server in the last window, against the
+    /// limit.
     fn draw_gauge(&self, sketch: &mut Sketch, area: Area) {
         /// The length of the bar for a shared counter, in limits.
         const SHARED_REACH: usize = 4;
         let settings = self.counter.settings;
         let (passed, _) = self.lane.topic.passed_in_window(0, self.counter.now);
-        let allowed = if settings.rule().is_some() { settings.allowed_per_window() } else { passed.max(1) };
-        let most = passed.max(allowed * if settings.shares_counters() { SHARED_REACH } else { settings.gateways });
+        let allowed =
+            if settings.rule().is_some() { settings.allowed_per_window() } else { passed.max(1) };
+        let most = passed.max(
+            allowed * if settings.shares_counters() { SHARED_REACH } else { settings.gateways },
+        );
         let colour = if passed > allowed { Token::Red } else { Token::Green };
         let line = Track::share(2.0).at_least(sketch.em);
         let [above, bar, below] = area.rows(THICK, [line, Track::share(1.2), line]);
@@ -305,7 +387,8 @@ impl<'a> Fleet<'a> {
                 words += &format!(" + bucket {}", grouped(settings.bucket_size as i64));
             }
             let text = Text::soft(&words);
-            let room = sketch.area_of(&text, Point { x: mark.x, ..below.middle() }).moved_into(below);
+            let room =
+                sketch.area_of(&text, Point { x: mark.x, ..below.middle() }).moved_into(below);
             sketch.label(text, Place::at(room.middle()));
         }
     }

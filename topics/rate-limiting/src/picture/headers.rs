@@ -18,7 +18,8 @@ pub fn row(sketch: &Sketch) -> Track {
 
 pub fn draw(sketch: &mut Sketch, area: Area, lane: &Lane) {
     let corner = CARD_CORNER * sketch.em;
-    let Some(refusal) = lane.topic.trail.verdicts_since(0).find_map(|verdict| verdict.refusal) else {
+    let Some(refusal) = lane.topic.trail.verdicts_since(0).find_map(|verdict| verdict.refusal)
+    else {
         sketch.rect(area, corner, Style::line(Token::Line, THIN).dashed());
         return sketch.label(Text::soft("The next refusal appears here."), Place::inside(area));
     };
@@ -28,7 +29,10 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: &Lane) {
     let window = settings.window.0;
     let quota = format!("RateLimit-Policy: \"api\";q={limit};");
     let lines: [(Text, String); LINES] = [
-        (Text::name("HTTP/1.1 429 Too Many Requests").ink(Token::Red), "the request was not served".into()),
+        (
+            Text::name("HTTP/1.1 429 Too Many Requests").ink(Token::Red),
+            "the request was not served".into(),
+        ),
         (Text::new(&format!("Retry-After: {wait}")), format!("retry in {wait} s")),
         (Text::new(&format!("RateLimit: \"api\";r=0;t={wait}")), format!("0 remain, for {wait} s")),
         match settings.rule() {

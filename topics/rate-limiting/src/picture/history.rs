@@ -1,4 +1,5 @@
-//! What became of the requests over time: passed ones are dots above a line, refused ones crosses below it.
+//! What became of the requests over time: passed ones are dots above a line, refused ones crosses
+//! below it.
 
 use super::marks::{self, TOKEN_COLOUR, bold_number, user_colour};
 use super::{Extra, Lane, glow};
@@ -27,7 +28,11 @@ const CLOSEST: f32 = 0.8;
 /// The stretch of time that all tracks of a picture show.
 pub fn scale(lane: &Lane, plot: Area) -> TimeScale {
     let length = lane.topic.settings.history_length();
-    TimeScale { plot, from: lane.system.now.saturating_sub(length), to: lane.system.now.max(length) }
+    TimeScale {
+        plot,
+        from: lane.system.now.saturating_sub(length),
+        to: lane.system.now.max(length),
+    }
 }
 
 fn mark_pitch(sketch: &Sketch) -> f32 {
@@ -38,7 +43,8 @@ fn mark_pitch(sketch: &Sketch) -> f32 {
 /// Joins the batches that would be drawn on top of each other.
 fn columns(sketch: &Sketch, scale: TimeScale, marks: &Marks) -> Vec<Batch> {
     let ticks = ((scale.to - scale.from) / TICK) as f32;
-    let length = TICK * (CLOSEST * mark_pitch(sketch) * ticks / scale.plot.w.max(1.0)).ceil().max(1.0) as Micros;
+    let length = TICK
+        * (CLOSEST * mark_pitch(sketch) * ticks / scale.plot.w.max(1.0)).ceil().max(1.0) as Micros;
     let mut columns: Vec<Batch> = Vec::new();
     for batch in marks.since(scale.from) {
         match columns.last_mut().filter(|column| column.at / length == batch.at / length) {
@@ -49,7 +55,8 @@ fn columns(sketch: &Sketch, scale: TimeScale, marks: &Marks) -> Vec<Batch> {
     columns
 }
 
-/// The largest number of requests in one column of any of these tracks, so that they can share a scale.
+/// The largest number of requests in one column of any of these tracks, so that they can share a
+/// scale.
 pub fn tallest(sketch: &Sketch, scale: TimeScale, tracks: &[&trail::Track]) -> u32 {
     let marks = tracks.iter().flat_map(|track| [&track.passed, &track.refused]);
     marks.flat_map(|marks| columns(sketch, scale, marks)).map(|it| it.count).max().unwrap_or(1)
@@ -58,21 +65,28 @@ pub fn tallest(sketch: &Sketch, scale: TimeScale, tracks: &[&trail::Track]) -> u
 /// Writes “now” and round moments under a plot.
 pub fn draw_axis(sketch: &mut Sketch, lane: &Lane, plot: Area) {
     let scale = scale(lane, plot);
-    sketch.label(Text::new("now").small(), Place::below(Point::new(scale.x(lane.system.now), plot.bottom())));
+    sketch.label(
+        Text::new("now").small(),
+        Place::below(Point::new(scale.x(lane.system.now), plot.bottom())),
+    );
     sketch.time_axis(scale);
 }
 
-/// Draws the optional parts at the bottom of an area, as far as they leave it `needed`. Returns the rest.
+/// Draws the optional parts at the bottom of an area, as far as they leave it `needed`. Returns the
+/// rest.
 pub fn draw_below(sketch: &mut Sketch, area: Area, needed: Em, lane: &Lane, parts: Parts) -> Area {
     let em = sketch.em;
     let has_track = parts.has(Extra::History);
     let has_level = parts.has(Extra::Level);
     let axis = LINE_HEIGHT * em;
     let least = axis + if has_track { LOWEST_TRACK } else { LEVEL_HEIGHT } * em;
-    let most =
-        axis + if has_track { HIGHEST_TRACK * em } else { 0.0 } + if has_level { LEVEL_HEIGHT * em } else { 0.0 };
-    let history = Track::share(0.25).at_least(least).at_most(most).optional().only_if(has_track || has_level);
-    let [rest, history] = area.rows(sketch.space.small, [Track::rest().at_least(needed * em), history]);
+    let most = axis
+        + if has_track { HIGHEST_TRACK * em } else { 0.0 }
+        + if has_level { LEVEL_HEIGHT * em } else { 0.0 };
+    let history =
+        Track::share(0.25).at_least(least).at_most(most).optional().only_if(has_track || has_level);
+    let [rest, history] =
+        area.rows(sketch.space.small, [Track::rest().at_least(needed * em), history]);
     if history.is_empty() {
         return rest;
     }
@@ -85,11 +99,22 @@ pub fn draw_below(sketch: &mut Sketch, area: Area, needed: Em, lane: &Lane, part
     let [labels, plot, _] = history.columns(0.0, [labels, Track::rest(), Track::fixed(em)]);
 
     if !level.is_empty() {
-        draw_level(sketch, labels.in_row(level), plot.in_row(level.padded(0.0, sketch.space.small)), lane);
+        draw_level(
+            sketch,
+            labels.in_row(level),
+            plot.in_row(level.padded(0.0, sketch.space.small)),
+            lane,
+        );
     }
     if has_track {
         let everyone = &lane.topic.trail.everyone;
-        draw_track(sketch, plot.in_row(track), lane, everyone, tallest(sketch, scale(lane, plot), &[everyone]));
+        draw_track(
+            sketch,
+            plot.in_row(track),
+            lane,
+            everyone,
+            tallest(sketch, scale(lane, plot), &[everyone]),
+        );
         let passed = total(&everyone.passed, Token::Green).then(Text::soft("passed"));
         let refused = total(&everyone.refused, Token::Red).then(Text::soft("refused"));
         sketch.label(passed.over(refused), Place::starting_at(labels.in_row(track).left_middle()));
@@ -104,7 +129,13 @@ pub fn total(marks: &Marks, colour: Token) -> Text {
 }
 
 /// `tallest` is the number of requests that fills half the plot's height.
-pub fn draw_track(sketch: &mut Sketch, plot: Area, lane: &Lane, track: &trail::Track, tallest: u32) {
+pub fn draw_track(
+    sketch: &mut Sketch,
+    plot: Area,
+    lane: &Lane,
+    track: &trail::Track,
+    tallest: u32,
+) {
     let scale = scale(lane, plot);
     for (area, group) in [(plot, REQUESTS), (plot.row(0, 2), PASSED), (plot.row(1, 2), REFUSED)] {
         glow::draw(sketch, area, group);
@@ -141,7 +172,13 @@ impl Fate {
 }
 
 /// Stacks the requests of each column. Where the marks would not fit, a column is a bar.
-fn draw_columns(sketch: &mut Sketch, scale: TimeScale, columns: &[Batch], fate: Fate, tallest: u32) {
+fn draw_columns(
+    sketch: &mut Sketch,
+    scale: TimeScale,
+    columns: &[Batch],
+    fate: Fate,
+    tallest: u32,
+) {
     const RADIUS_SHARE: f32 = 0.44;
     let half = scale.plot.h / 2.0 - HAIRLINE;
     let pitch = mark_pitch(sketch).min(half).max(0.0);
@@ -162,7 +199,8 @@ fn draw_columns(sketch: &mut Sketch, scale: TimeScale, columns: &[Batch], fate: 
     if fate == Fate::Passed {
         return sketch.dots(singles, radius, fate.colour());
     }
-    let crosses = singles.into_iter().fold(Path::default(), |path, at| path.with_cross(at, CLOSEST * radius));
+    let crosses =
+        singles.into_iter().fold(Path::default(), |path, at| path.with_cross(at, CLOSEST * radius));
     sketch.path(&crosses, Style::line(fate.colour(), THIN));
 }
 
@@ -173,15 +211,21 @@ fn number_columns(sketch: &mut Sketch, scale: TimeScale, columns: &[Batch], fate
     let pitch = mark_pitch(sketch);
     let on_line = |at| scale.point(at, scale.plot);
     let height = (scale.plot.h / 2.0).min(LINE_HEIGHT * sketch.em + pitch / 2.0);
-    for (index, column) in columns.iter().enumerate().filter(|(_, column)| column.count >= SMALLEST_BURST) {
+    for (index, column) in
+        columns.iter().enumerate().filter(|(_, column)| column.count >= SMALLEST_BURST)
+    {
         let before = index.checked_sub(1).and_then(|before| columns.get(before)).map(|it| it.at);
         let after = columns.get(index + 1).map(|it| it.at);
-        if [before, after].into_iter().flatten().all(|other| other.abs_diff(column.at) > FAR_APART) {
-            let room =
-                |until| Area::between(on_line(column.at), fate.off_line(on_line(until), height)).padded(pitch, 0.0);
-            let place =
-                Place::right_in(room(before.unwrap_or(scale.from))).or(Place::left_in(room(after.unwrap_or(scale.to))));
-            sketch.label(bold_number(column.count as usize, fate.colour()).small().optional(), place);
+        if [before, after].into_iter().flatten().all(|other| other.abs_diff(column.at) > FAR_APART)
+        {
+            let room = |until| {
+                Area::between(on_line(column.at), fate.off_line(on_line(until), height))
+                    .padded(pitch, 0.0)
+            };
+            let place = Place::right_in(room(before.unwrap_or(scale.from)))
+                .or(Place::left_in(room(after.unwrap_or(scale.to))));
+            sketch
+                .label(bold_number(column.count as usize, fate.colour()).small().optional(), place);
         }
     }
 }
@@ -196,21 +240,34 @@ fn draw_window_edges(sketch: &mut Sketch, scale: TimeScale, lane: &Lane) {
         }
     }
     if let Some(at) = lane.topic.trail.counters_lost_at.filter(|at| scale.shows(*at)) {
-        let band = Area::around(scale.point(at, scale.plot), LARGEST_PITCH * sketch.em, scale.plot.h);
+        let band =
+            Area::around(scale.point(at, scale.plot), LARGEST_PITCH * sketch.em, scale.plot.h);
         sketch.rect(band, 0.0, Style::filled(Ink::with_alpha(Token::Red, 60)));
     }
 }
 
-/// If the only refusals are those of one burst, and its client obeys them: the time that they told it to wait.
+/// If the only refusals are those of one burst, and its client obeys them: the time that they told
+/// it to wait.
 fn draw_retry_wait(sketch: &mut Sketch, scale: TimeScale, lane: &Lane, track: &trail::Track) {
-    if lane.topic.settings.reaction != Reaction::Wait || track.refused.since(scale.from).count() != 1 {
+    if lane.topic.settings.reaction != Reaction::Wait
+        || track.refused.since(scale.from).count() != 1
+    {
         return;
     }
-    let refused = lane.topic.trail.verdicts_since(scale.from).find_map(|verdict| Some((verdict.at, verdict.refusal?)));
+    let refused = lane
+        .topic
+        .trail
+        .verdicts_since(scale.from)
+        .find_map(|verdict| Some((verdict.at, verdict.refusal?)));
     if let Some((at, refusal)) = refused {
-        let wait = scale.during(at, at + Micros::from(refusal.retry_after) * SECOND, scale.plot.row(1, 2));
+        let wait =
+            scale.during(at, at + Micros::from(refusal.retry_after) * SECOND, scale.plot.row(1, 2));
         let text = Text::soft(&format!("Retry-After: {} s", refusal.retry_after));
-        marks::dimension(sketch, wait.split_left(mark_pitch(sketch)).1, text.or(&format!("{} s", refusal.retry_after)));
+        marks::dimension(
+            sketch,
+            wait.split_left(mark_pitch(sketch)).1,
+            text.or(&format!("{} s", refusal.retry_after)),
+        );
     }
 }
 
@@ -220,25 +277,38 @@ fn draw_level(sketch: &mut Sketch, labels: Area, plot: Area, lane: &Lane) {
     let settings = &lane.topic.settings;
     let now = lane.system.now;
     let (name, latest) = lane.topic.level(&lane.system);
-    let y = |level: f64| plot.bottom() - plot.h * (level.floor() as f32 / settings.capacity() as f32).clamp(0.0, 1.0);
+    let y = |level: f64| {
+        plot.bottom() - plot.h * (level.floor() as f32 / settings.capacity() as f32).clamp(0.0, 1.0)
+    };
     let mut levels = lane.system.levels(scale.from);
     levels.push((now, latest));
     let mut height = y(levels.first().map_or(latest, |(_, level)| *level));
     let mut line = Path::at(Point::new(plot.x, height));
     for (at, level) in levels {
         if y(level) != height {
-            line = line.line_to(Point::new(scale.x(at), height)).line_to(Point::new(scale.x(at), y(level)));
+            line = line
+                .line_to(Point::new(scale.x(at), height))
+                .line_to(Point::new(scale.x(at), y(level)));
             height = y(level);
         }
     }
     let line = line.line_to(Point::new(scale.x(now), height));
-    let under = line.clone().line_to(Point::new(scale.x(now), plot.bottom())).line_to(plot.bottom_left());
-    let colour = if settings.limiter == LimiterKind::TokenBucket { TOKEN_COLOUR } else { user_colour(0) };
+    let under =
+        line.clone().line_to(Point::new(scale.x(now), plot.bottom())).line_to(plot.bottom_left());
+    let colour =
+        if settings.limiter == LimiterKind::TokenBucket { TOKEN_COLOUR } else { user_colour(0) };
     sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(Token::Line, HAIRLINE));
     sketch.path(&under.close(), Style::filled(tint(colour)));
     sketch.path(&line, Style::line(colour, MEDIUM));
-    sketch.moment_line(TimeScale { plot: plot.in_row(labels), ..scale }, now, Style::line(Token::Ink, HAIRLINE));
+    sketch.moment_line(
+        TimeScale { plot: plot.in_row(labels), ..scale },
+        now,
+        Style::line(Token::Ink, HAIRLINE),
+    );
     sketch.label(Text::soft(name), Place::starting_at(labels.left_middle()));
-    sketch.label(Text::soft(&grouped(settings.capacity() as i64)).optional(), Place::left_of(plot.top_left()));
+    sketch.label(
+        Text::soft(&grouped(settings.capacity() as i64)).optional(),
+        Place::left_of(plot.top_left()),
+    );
     sketch.label(Text::soft("0").optional(), Place::left_of(plot.bottom_left()));
 }

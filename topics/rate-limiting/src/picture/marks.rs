@@ -14,7 +14,8 @@ pub const MOST_PLACES: usize = 60;
 /// From the middle of a place to that of the next, in radii.
 const PITCH: f32 = 2.4;
 
-/// Orange, green and red are left out, because they stand for tokens, passed requests and refused requests.
+/// Orange, green and red are left out, because they stand for tokens, passed requests and refused
+/// requests.
 pub fn user_colour(user: usize) -> Token {
     const COLOURS: [Token; TRACKED_USERS] = [Token::Blue, Token::Pink, Token::Sky, Token::Gold];
     COLOURS.get(user).copied().unwrap_or(Token::Soft)
@@ -38,7 +39,11 @@ pub fn coin(sketch: &mut Sketch, at: Point, radius: f32, alpha: u8) {
     const SMALLEST_WITH_RING_PX: f32 = 5.0;
     sketch.circle(at, radius, Style::filled(Ink::with_alpha(TOKEN_COLOUR, alpha)));
     if radius >= SMALLEST_WITH_RING_PX {
-        sketch.circle(at, 0.66 * radius, Style::line(Ink::with_alpha(Token::Card, 210), 0.08 * radius));
+        sketch.circle(
+            at,
+            0.66 * radius,
+            Style::line(Ink::with_alpha(Token::Card, 210), 0.08 * radius),
+        );
     }
 }
 
@@ -51,20 +56,37 @@ pub fn drop(sketch: &mut Sketch, at: Point, radius: f32, colour: Token) {
 pub fn empty_place(sketch: &mut Sketch, at: Point, radius: f32, ink: impl Into<Ink>) {
     const SMALLEST_DASHED_PX: f32 = 6.0;
     let outline = Style::line(ink, HAIRLINE);
-    sketch.circle(at, radius, if radius >= SMALLEST_DASHED_PX { outline.dashed() } else { outline });
+    sketch.circle(
+        at,
+        radius,
+        if radius >= SMALLEST_DASHED_PX { outline.dashed() } else { outline },
+    );
 }
 
 /// The centres and the radius of `count` places that fill an area row by row, from the bottom.
-pub fn grid(area: Area, count: usize, largest_radius: f32) -> (impl Iterator<Item = Point> + Clone, f32) {
+pub fn grid(
+    area: Area,
+    count: usize,
+    largest_radius: f32,
+) -> (impl Iterator<Item = Point> + Clone, f32) {
     /// Rows of equal length are easier to count, so they are worth slightly smaller places.
     const MERIT_OF_EQUAL_ROWS: f32 = 1.3;
-    let pitch_with = |columns: usize| (area.w / columns as f32).min(area.h / count.div_ceil(columns).max(1) as f32);
-    let merit = |columns| pitch_with(columns) * if count.is_multiple_of(columns) { MERIT_OF_EQUAL_ROWS } else { 1.0 };
-    let columns = (1..=count).fold(1, |best, columns| if merit(columns) > merit(best) { columns } else { best });
+    let pitch_with = |columns: usize| {
+        (area.w / columns as f32).min(area.h / count.div_ceil(columns).max(1) as f32)
+    };
+    let merit = |columns| {
+        pitch_with(columns) * if count.is_multiple_of(columns) { MERIT_OF_EQUAL_ROWS } else { 1.0 }
+    };
+    let columns = (1..=count)
+        .fold(1, |best, columns| if merit(columns) > merit(best) { columns } else { best });
     let rows = count.div_ceil(columns);
     let pitch = pitch_with(columns).min(PITCH * largest_radius);
-    let block = Area::around(area.middle(), pitch * columns as f32, pitch * rows as f32).grid(columns, rows, 0.0);
-    ((0..count).map(move |place| block.at(place % columns, rows - 1 - place / columns).middle()), pitch / PITCH)
+    let block = Area::around(area.middle(), pitch * columns as f32, pitch * rows as f32)
+        .grid(columns, rows, 0.0);
+    (
+        (0..count).map(move |place| block.at(place % columns, rows - 1 - place / columns).middle()),
+        pitch / PITCH,
+    )
 }
 
 /// A place for each request that a counter allows, of which `filled` are taken.
@@ -92,11 +114,17 @@ pub fn bold_number(number: usize, colour: Token) -> Text {
 /// A line through a row with a tick at each end, and a label in a gap in its middle.
 pub fn dimension(sketch: &mut Sketch, row: Area, text: Text) {
     let arm = MARK_ARM * sketch.em;
-    sketch.label_then(text.on_patch(), Place::inside(row.padded(arm, 0.0)), move |sketch, label| {
-        let Some(gap) = label.map(|label| label.grown(arm)) else { return };
-        for [end, inner] in [[row.left_middle(), gap.left_middle()], [row.right_middle(), gap.right_middle()]] {
-            let half = Path::through([end.up(arm), end.down(arm)]).jump_to(end).line_to(inner);
-            sketch.path(&half, Style::line(WIRE, THIN));
-        }
-    });
+    sketch.label_then(
+        text.on_patch(),
+        Place::inside(row.padded(arm, 0.0)),
+        move |sketch, label| {
+            let Some(gap) = label.map(|label| label.grown(arm)) else { return };
+            for [end, inner] in
+                [[row.left_middle(), gap.left_middle()], [row.right_middle(), gap.right_middle()]]
+            {
+                let half = Path::through([end.up(arm), end.down(arm)]).jump_to(end).line_to(inner);
+                sketch.path(&half, Style::line(WIRE, THIN));
+            }
+        },
+    );
 }

@@ -1,4 +1,5 @@
-//! The picture. The settings choose one of its layouts, and each layout draws counters with `mechanism`.
+//! The picture. The settings choose one of its layouts, and each layout draws counters with
+//! `mechanism`.
 
 mod cart;
 mod counter;

@@ -36,15 +36,22 @@ fn about_burst(lane: &Lane) -> Option<Note> {
         return None;
     }
     let trail = &lane.topic.trail;
-    let since = lane.system.now.saturating_sub(ACTION_TOLD_FOR).max(trail.counters_lost_at.unwrap_or(0));
-    let sent_since = |since| trail.verdicts_since(since).filter(|verdict| verdict.is_sudden && verdict.retries == 0);
+    let since =
+        lane.system.now.saturating_sub(ACTION_TOLD_FOR).max(trail.counters_lost_at.unwrap_or(0));
+    let sent_since = |since| {
+        trail.verdicts_since(since).filter(|verdict| verdict.is_sudden && verdict.retries == 0)
+    };
     let latest = sent_since(since).next()?.at;
     let burst = || sent_since(since).filter(|verdict| verdict.at == latest);
-    let words = match (burst().count(), burst().filter(|verdict| verdict.refusal.is_some()).count()) {
+    let words = match (burst().count(), burst().filter(|verdict| verdict.refusal.is_some()).count())
+    {
         (1, 0) => "The extra request was within the allowance, so it got in.".into(),
         (1, _) => "The extra request was refused: the allowance was used up.".into(),
         (sent, refused) => {
-            format!("A burst of {sent} requests came: {}\u{a0}got in, {refused}\u{a0}refused.", sent - refused)
+            format!(
+                "A burst of {sent} requests came: {}\u{a0}got in, {refused}\u{a0}refused.",
+                sent - refused
+            )
         }
     };
     Some(at_counter(words))
@@ -70,10 +77,18 @@ pub fn about_counter(counter: &CounterView) -> Note {
 
 fn about_window_edge(counter: &CounterView) -> Option<Note> {
     let settings = counter.settings;
-    let (passed, stretch) = counter.lane.topic.passed_in_window(settings.client_of(counter.user as u16), counter.now);
-    let has_edge = matches!(settings.limiter, LimiterKind::FixedWindow | LimiterKind::WindowFromFirst);
-    let was_wiped = counter.lane.topic.trail.counters_lost_at.is_some_and(|at| at + counter.window() > counter.now);
-    let is_remarkable = has_edge && !was_wiped && 2 * passed >= 3 * settings.limit && passed > 1 && stretch > 0;
+    let (passed, stretch) =
+        counter.lane.topic.passed_in_window(settings.client_of(counter.user as u16), counter.now);
+    let has_edge =
+        matches!(settings.limiter, LimiterKind::FixedWindow | LimiterKind::WindowFromFirst);
+    let was_wiped = counter
+        .lane
+        .topic
+        .trail
+        .counters_lost_at
+        .is_some_and(|at| at + counter.window() > counter.now);
+    let is_remarkable =
+        has_edge && !was_wiped && 2 * passed >= 3 * settings.limit && passed > 1 && stretch > 0;
     let words = format!(
         "The count restarted at the boundary, so {} requests passed within {}.",
         number(passed),
@@ -83,7 +98,10 @@ fn about_window_edge(counter: &CounterView) -> Option<Note> {
 }
 
 fn about_retries(counter: &CounterView) -> Option<Note> {
-    let latest = counter.verdicts(REFUSAL_SHOWN).next().filter(|_| counter.settings.reaction == Reaction::Wait)?;
+    let latest = counter
+        .verdicts(REFUSAL_SHOWN)
+        .next()
+        .filter(|_| counter.settings.reaction == Reaction::Wait)?;
     let words = "The refused requests waited as they were told. Now there is room, and they pass.";
     (latest.retries > 0 && latest.refusal.is_none()).then(|| at_counter(words))
 }
@@ -102,8 +120,12 @@ fn about_refusals(counter: &CounterView) -> Option<Note> {
             let words = "The bucket ran empty. Without a token, a request is refused.".into();
             return Some(Note { words, target: Target::Barrier });
         }
-        LimiterKind::LeakyQueue => "Requests pour in faster than they leak out. What does not fit spills over.".into(),
-        LimiterKind::Gcra => "Each block is a spent token. A request is refused if its block does not fit.".into(),
+        LimiterKind::LeakyQueue => {
+            "Requests pour in faster than they leak out. What does not fit spills over.".into()
+        }
+        LimiterKind::Gcra => {
+            "Each block is a spent token. A request is refused if its block does not fit.".into()
+        }
         LimiterKind::Concurrency => "A request that finds every slot taken is refused.".into(),
         // The window of that refusal is over.
         LimiterKind::FixedWindow | LimiterKind::WindowFromFirst if counter.left > 0 => return None,
@@ -116,7 +138,9 @@ fn about_refusals(counter: &CounterView) -> Option<Note> {
         LimiterKind::SlidingLog if settings.counts_refused => {
             "Refused requests are logged, too. They keep the log full, so nothing passes.".into()
         }
-        LimiterKind::SlidingLog => "A full log refuses requests until its oldest timestamp slides out.".into(),
+        LimiterKind::SlidingLog => {
+            "A full log refuses requests until its oldest timestamp slides out.".into()
+        }
         LimiterKind::SlidingCounter => return None,
     };
     Some(at_counter(words))
@@ -126,17 +150,27 @@ fn how_it_works(counter: &CounterView) -> String {
     let interval = duration(counter.interval());
     let window = counter.settings.window.0;
     match counter.settings.limiter {
-        LimiterKind::TokenBucket if counter.used() == 0 && counter.verdicts(SECOND).next().is_none() => {
+        LimiterKind::TokenBucket
+            if counter.used() == 0 && counter.verdicts(SECOND).next().is_none() =>
+        {
             "The bucket is full, so new tokens spill over.".into()
         }
-        LimiterKind::TokenBucket => "Each request takes one token and passes. The bucket refills.".into(),
+        LimiterKind::TokenBucket => {
+            "Each request takes one token and passes. The bucket refills.".into()
+        }
         LimiterKind::LeakyQueue if counter.settings.undelayed > 0 => {
             let level = number(counter.settings.undelayed);
             format!("Requests have to wait only above a level of {level}.")
         }
-        LimiterKind::LeakyQueue => format!("Requests wait in the leaky bucket. One leaks out every {interval}."),
-        LimiterKind::Gcra => format!("Each block is a spent token. One comes back every {interval}."),
-        LimiterKind::FixedWindow => format!("Every {window} s a new window begins, and counts from 0."),
+        LimiterKind::LeakyQueue => {
+            format!("Requests wait in the leaky bucket. One leaks out every {interval}.")
+        }
+        LimiterKind::Gcra => {
+            format!("Each block is a spent token. One comes back every {interval}.")
+        }
+        LimiterKind::FixedWindow => {
+            format!("Every {window} s a new window begins, and counts from 0.")
+        }
         LimiterKind::WindowFromFirst => {
             format!("The first request starts a timer. After {window} s, the count is dropped.")
         }
@@ -166,8 +200,10 @@ pub fn counter_name(limiter: LimiterKind) -> &'static str {
 
 /// For several users. `group` names those who share a counter, such as “IP address”.
 pub fn about_users(lane: &Lane, group: Option<&str>) -> Note {
-    let at_refusal =
-        |verdict: &Verdict, words| Note { words, target: Target::Refusal(verdict.user.into(), verdict.at) };
+    let at_refusal = |verdict: &Verdict, words| Note {
+        words,
+        target: Target::Refusal(verdict.user.into(), verdict.at),
+    };
     if let Some(note) = about_action(lane) {
         return note;
     }
@@ -176,17 +212,25 @@ pub fn about_users(lane: &Lane, group: Option<&str>) -> Note {
             let name = user_name(verdict.user.into());
             at_refusal(
                 verdict,
-                format!("{name} keeps to the limit, but is refused: others used up the {group}’s allowance."),
+                format!(
+                    "{name} keeps to the limit, but is refused: others used up the {group}’s \
+                     allowance."
+                ),
             )
         }
-        (Some(group), ..) => at_counter(format!("The limiter cannot tell the users of one {group} apart.")),
+        (Some(group), ..) => {
+            at_counter(format!("The limiter cannot tell the users of one {group} apart."))
+        }
         (None, _, Some(verdict)) if verdict.user == 0 => {
             let name = user_name(verdict.user.into());
-            at_counter(format!("{name} sends too much, and is refused. That costs the others nothing."))
+            at_counter(format!(
+                "{name} sends too much, and is refused. That costs the others nothing."
+            ))
         }
-        (None, ..) => {
-            at_counter(format!("Each user has a {} of their own.", counter_name(lane.topic.settings.limiter)))
-        }
+        (None, ..) => at_counter(format!(
+            "Each user has a {} of their own.",
+            counter_name(lane.topic.settings.limiter)
+        )),
     }
 }
 
@@ -200,10 +244,12 @@ pub fn about_gateways(counter: &CounterView) -> Note {
     let is_exceeded = settings.rule().is_some() && passed > settings.allowed_per_window();
     let [passed, capacity] = [passed, counter.capacity].map(number);
     match settings.counters {
-        Counters::Local if is_exceeded => {
-            at_counter(format!("No gateway knows of the others. Together they have let {passed} pass."))
+        Counters::Local if is_exceeded => at_counter(format!(
+            "No gateway knows of the others. Together they have let {passed} pass."
+        )),
+        Counters::Local => {
+            at_counter("Each gateway counts for itself, and allows the whole limit.")
         }
-        Counters::Local => at_counter("Each gateway counts for itself, and allows the whole limit."),
         Counters::Split => match latest_refusal(lane, true) {
             Some(&Verdict { gateway, .. }) => {
                 let words = format!(
@@ -212,7 +258,9 @@ pub fn about_gateways(counter: &CounterView) -> Note {
                 );
                 Note { words, target: Target::Gateway(gateway) }
             }
-            None => at_counter(format!("Each gateway counts for itself, and allows its share of {capacity}.")),
+            None => at_counter(format!(
+                "Each gateway counts for itself, and allows its share of {capacity}."
+            )),
         },
         Counters::Racy if settings.rule().is_some() => about_race(counter),
         Counters::Atomic | Counters::Racy if counter.left == 0 => {
@@ -227,18 +275,30 @@ pub fn about_gateways(counter: &CounterView) -> Note {
 fn about_race(counter: &CounterView) -> Note {
     let passed = || counter.verdicts(counter.window()).filter(|verdict| verdict.refusal.is_none());
     let delay = counter.settings.write_delay.micros();
-    let general =
-        || at_counter(format!("A gateway reads the count, decides, and writes it back {} later.", duration(delay)));
+    let general = || {
+        at_counter(format!(
+            "A gateway reads the count, decides, and writes it back {} later.",
+            duration(delay)
+        ))
+    };
     let Some(latest) = passed().next() else { return general() };
-    let rivals = passed().filter(|other| other.left == latest.left && other.at + delay > latest.at).count();
-    let [read, written] = [latest.left + 1, latest.left].map(|left| number(counter.reading_at(left)));
-    let requests = if rivals == 2 { "Two requests".into() } else { format!("All {} requests", number(rivals)) };
+    let rivals =
+        passed().filter(|other| other.left == latest.left && other.at + delay > latest.at).count();
+    let [read, written] =
+        [latest.left + 1, latest.left].map(|left| number(counter.reading_at(left)));
+    let requests = if rivals == 2 {
+        "Two requests".into()
+    } else {
+        format!("All {} requests", number(rivals))
+    };
     match rivals {
         0 | 1 => general(),
         _ if counter.now < latest.at + delay => {
             at_counter(format!("{requests} have read {read}, and no write has arrived yet."))
         }
-        _ => at_counter(format!("{requests} read {read} and wrote back {written}, so they count as one.")),
+        _ => at_counter(format!(
+            "{requests} read {read} and wrote back {written}, so they count as one."
+        )),
     }
 }
 
@@ -255,7 +315,9 @@ pub fn about_lanes(lanes: &[Lane]) -> (Text, usize) {
         return (text.or("All have the same limit and the same requests."), 0);
     }
     let [low, high] = [fewest, most].map(|index| number(passed(&index)));
-    let text = Text::note(&format!("The same requests and the same limit, yet between {low} and {high} have passed."));
+    let text = Text::note(&format!(
+        "The same requests and the same limit, yet between {low} and {high} have passed."
+    ));
     (text.or(&format!("Same requests and limit, yet {low} to {high} passed.")), most)
 }
 

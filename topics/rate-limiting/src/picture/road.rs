@@ -1,4 +1,5 @@
-//! The road from a user to the server. Requests are carts, and the limiter works the barrier in the middle.
+//! The road from a user to the server. Requests are carts, and the limiter works the barrier in the
+//! middle.
 
 use super::World;
 use super::cart::{Cargo, Cart};
@@ -73,8 +74,12 @@ impl Road {
         let [user, server] = [user, server].map(|end| end.bottom_part(end.w).fitted(1.0));
         // Where requests follow each other closely, the carts are smaller and come faster.
         let is_manual = counter.settings.pattern == Pattern::Manual;
-        let rate = if is_manual { 2.0 } else { counter.settings.rate.min(MOST_CARTS_PER_SECOND) as f32 };
-        let unit = (way.w / 2.0 / rate).max(SMALLEST_CART * way.h).min(LARGEST_CART * way.h).min(way.w / SHORTEST_WAY);
+        let rate =
+            if is_manual { 2.0 } else { counter.settings.rate.min(MOST_CARTS_PER_SECOND) as f32 };
+        let unit = (way.w / 2.0 / rate)
+            .max(SMALLEST_CART * way.h)
+            .min(LARGEST_CART * way.h)
+            .min(way.w / SHORTEST_WAY);
         let time_for = |length: f32, rate: f32| {
             let seconds_without_touching = length / (SPACING * unit * rate);
             ((seconds_without_touching * SECOND as f32) as Micros).clamp(TRAVEL / 3, TRAVEL)
@@ -82,7 +87,15 @@ impl Road {
         let half = (way.w - unit) / 2.0;
         let approach = time_for(half, rate);
         let departure = time_for(half - unit, rate.min(USUAL_PASSES_PER_SECOND));
-        Road { way, user, server, verge: verge.split_top(sketch.space.small).1, unit, approach, departure }
+        Road {
+            way,
+            user,
+            server,
+            verge: verge.split_top(sketch.space.small).1,
+            unit,
+            approach,
+            departure,
+        }
     }
 
     /// A point so many carts to the right of the gate, and so many above the surface.
@@ -118,7 +131,11 @@ impl Road {
         sketch.line(start, self.way.bottom_right(), Style::line(WIRE, MEDIUM));
         self.draw_ends(sketch, counter);
         let mut carts = Vec::new();
-        let refused = track.refused.since(counter.now.saturating_sub(BOUNCE)).next_back().filter(|_| has_barrier);
+        let refused = track
+            .refused
+            .since(counter.now.saturating_sub(BOUNCE))
+            .next_back()
+            .filter(|_| has_barrier);
         if has_barrier {
             let is_clearing = track.passed.count_since(counter.now.saturating_sub(DASH)) > 0;
             let is_bouncing = refused.is_some_and(|batch| batch.at + BOUNCE / 2 > counter.now);
@@ -127,16 +144,18 @@ impl Road {
             self.draw_sudden_arrival(sketch, counter);
         } else {
             let pace = format!("one every {}", duration(counter.interval()));
-            let text =
-                Text::soft(&format!("leaks {pace}")).or(&pace).or(&format!("1 in {}", duration(counter.interval())));
+            let text = Text::soft(&format!("leaks {pace}"))
+                .or(&pace)
+                .or(&format!("1 in {}", duration(counter.interval())));
             sketch.label(text, Place::right_in(self.before_gate()));
         }
         carts.extend(self.leaving(sketch, counter, &track.passed));
         carts.extend(refused.map(|batch| self.bouncing(counter, batch)));
         for (index, cart) in carts.iter().enumerate() {
             const CLEAR_OF_LABEL: f32 = 0.85;
-            let is_covered =
-                carts[index + 1..].iter().any(|later| (later.x - cart.x).abs() < CLEAR_OF_LABEL * self.unit);
+            let is_covered = carts[index + 1..]
+                .iter()
+                .any(|later| (later.x - cart.x).abs() < CLEAR_OF_LABEL * self.unit);
             cart.draw(sketch, self.way.bottom(), self.unit, !is_covered);
         }
         self.draw_verge(sketch, counter);
@@ -154,9 +173,12 @@ impl Road {
         marks::user(sketch, self.user.middle(), self.user.w, counter.user);
         sketch.hit_area(self.server, SERVICE.subject(), "Server");
         sketch.server(self.server, Look::Plain);
-        for (name, end) in [(marks::user_name(counter.user).as_str(), self.user), ("Server", self.server)] {
+        for (name, end) in
+            [(marks::user_name(counter.user).as_str(), self.user), ("Server", self.server)]
+        {
             let text = Text::name(name).small();
-            let room = sketch.area_of(&text, end.in_row(self.verge).middle()).moved_into(self.verge);
+            let room =
+                sketch.area_of(&text, end.in_row(self.verge).middle()).moved_into(self.verge);
             sketch.label(text, Place::at(room.middle()));
         }
     }
@@ -166,11 +188,15 @@ impl Road {
         const STRIPE: &[(f32, f32)] = &[(0.0, 0.4), (1.0, -0.4), (1.0, 0.6), (0.0, 1.4)];
         let top = self.barrier_top();
         let width = self.unit / 6.0;
-        let post = Area { x: top.x - width / 2.0, y: top.y, w: width, h: self.way.bottom() - top.y };
+        let post =
+            Area { x: top.x - width / 2.0, y: top.y, w: width, h: self.way.bottom() - top.y };
         if is_closed {
             sketch.rect(post, MEDIUM, Style::filled(Token::Card).outlined(Token::Ink, THIN));
             for row in [1, 3, 5] {
-                sketch.path(&Path::in_area(post.row(row, 7), STRIPE).close(), Style::filled(Token::Ink));
+                sketch.path(
+                    &Path::in_area(post.row(row, 7), STRIPE).close(),
+                    Style::filled(Token::Ink),
+                );
             }
         } else {
             sketch.rect(post, MEDIUM, Style::line(faded(Token::Soft), HAIRLINE).dashed());
@@ -180,7 +206,8 @@ impl Road {
         sketch.circle(top, 0.7 * width, Style::filled(lamp).outlined(Token::Ink, THIN));
     }
 
-    /// The carts that are about to reach the barrier, the nearest last. Too many are drawn as a stream instead.
+    /// The carts that are about to reach the barrier, the nearest last. Too many are drawn as a
+    /// stream instead.
     fn approaching(&self, sketch: &mut Sketch, world: &World, counter: &CounterView) -> Vec<Cart> {
         let colour = user_colour(counter.user);
         if counter.settings.rate > MOST_CARTS_PER_SECOND {
@@ -197,9 +224,12 @@ impl Road {
         upcoming(world, counter, self.approach).into_iter().rev().map(cart).collect()
     }
 
-    /// Nobody knows of a burst sent by hand before it arrives, so an arrow shows afterwards where it came from.
+    /// Nobody knows of a burst sent by hand before it arrives, so an arrow shows afterwards where
+    /// it came from.
     fn draw_sudden_arrival(&self, sketch: &mut Sketch, counter: &CounterView) {
-        let Some(latest) = counter.verdicts(SECOND).find(|verdict| verdict.is_sudden) else { return };
+        let Some(latest) = counter.verdicts(SECOND).find(|verdict| verdict.is_sudden) else {
+            return;
+        };
         let together = counter.verdicts(SECOND).filter(|verdict| verdict.at == latest.at).count();
         let colour = user_colour(counter.user);
         let tip = self.beside_gate(-1.2, 0.3);
@@ -210,14 +240,15 @@ impl Road {
             (1, retries) => format!("retry {retries}"),
             (many, _) => format!("{} at once", grouped(many as i64)),
         };
-        sketch.label(Text::name(&words).small().ink(colour), Place::above(Area::between(tail, tip)));
+        sketch
+            .label(Text::name(&words).small().ink(colour), Place::above(Area::between(tail, tip)));
     }
 
     /// The carts that have passed. Too many are drawn as a stream instead.
     fn leaving(&self, sketch: &mut Sketch, counter: &CounterView, passed: &Marks) -> Vec<Cart> {
         let settings = counter.settings;
-        let is_allowed_many =
-            settings.limiter == LimiterKind::Concurrency || counter.interval() < SECOND / MOST_CARTS_PER_SECOND;
+        let is_allowed_many = settings.limiter == LimiterKind::Concurrency
+            || counter.interval() < SECOND / MOST_CARTS_PER_SECOND;
         if settings.rate > MOST_CARTS_PER_SECOND && is_allowed_many {
             let after_gate = Area::between(self.beside_gate(1.0, 1.0), self.way.bottom_right());
             draw_stream(
@@ -251,10 +282,15 @@ impl Road {
         Cart { x: middle.x, count, look: Look::Solid(Token::Red), cargo, name: "429" }
     }
 
-    /// The words of the latest refusal, and the refused requests that wait until `Retry-After` has passed.
+    /// The words of the latest refusal, and the refused requests that wait until `Retry-After` has
+    /// passed.
     fn draw_verge(&self, sketch: &mut Sketch, counter: &CounterView) {
         let system = &counter.lane.system;
-        let waiting = if counter.settings.reaction == Reaction::Wait { system.planned_retries().count() } else { 0 };
+        let waiting = if counter.settings.reaction == Reaction::Wait {
+            system.planned_retries().count()
+        } else {
+            0
+        };
         let verge = self.way.in_row(self.verge).padded(sketch.em, 0.0);
         let tracks = [Track::rest(), Track::rest().only_if(waiting > 0)];
         let [words, retries] = verge.columns(0.0, tracks);
@@ -262,8 +298,9 @@ impl Road {
             && !counter.has_log_reopened()
         {
             let retry = format!("retry in {} s", refusal.retry_after);
-            let text =
-                Text::name(&format!("429 Too Many Requests: {retry}")).or(&format!("refused: {retry}")).or("429");
+            let text = Text::name(&format!("429 Too Many Requests: {retry}"))
+                .or(&format!("refused: {retry}"))
+                .or("429");
             sketch.label(text.small().ink(Token::Red), Place::inside(words));
         }
         if waiting > 0 {
@@ -277,16 +314,23 @@ fn draw_waiting_retries(sketch: &mut Sketch, area: Area, counter: &CounterView, 
     const MOST_RINGS: usize = 8;
     let waiting = format!("{} waiting", grouped(waiting as i64));
     let text = Text::soft(&format!("{waiting} to retry")).or(&waiting);
-    let tracks = [Track::rest().at_least(area.w / 3.0), sketch.column_for(std::slice::from_ref(&text))];
+    let tracks =
+        [Track::rest().at_least(area.w / 3.0), sketch.column_for(std::slice::from_ref(&text))];
     let [rings, words] = area.columns(sketch.space.small, tracks);
     sketch.label(text, Place::right_in(words));
     let radius = BADGE_RADIUS * sketch.em;
     let pitch = 2.0 * radius + sketch.space.tiny;
-    let shown = counter.lane.system.planned_retries().take(MOST_RINGS.min((rings.w / pitch) as usize));
+    let shown =
+        counter.lane.system.planned_retries().take(MOST_RINGS.min((rings.w / pitch) as usize));
     for (nth, (at, request)) in shown.enumerate() {
         let longest = (Micros::from(request.tag) + 1) * SECOND;
         let left = at.saturating_sub(counter.now) as f32 / longest as f32;
-        sketch.timer_ring(rings.right_middle().left(radius + pitch * nth as f32), radius, left, user_colour(0));
+        sketch.timer_ring(
+            rings.right_middle().left(radius + pitch * nth as f32),
+            radius,
+            left,
+            user_colour(0),
+        );
     }
 }
 
@@ -296,7 +340,9 @@ fn draw_stream(sketch: &mut Sketch, area: Area, per_second: u32, now: Micros, co
     const MOST_ROWS: u32 = 8;
     const STEP: Micros = TRAVEL / COLUMNS as Micros;
     const DOT_SHARE: f32 = 0.45;
-    let Some(rows) = per_second.checked_ilog(3).map(|power| power.saturating_sub(1).clamp(1, MOST_ROWS)) else {
+    let Some(rows) =
+        per_second.checked_ilog(3).map(|power| power.saturating_sub(1).clamp(1, MOST_ROWS))
+    else {
         return;
     };
     let pitch = area.h / (MOST_ROWS + 1) as f32;
@@ -315,7 +361,9 @@ fn draw_stream(sketch: &mut Sketch, area: Area, per_second: u32, now: Micros, co
 fn upcoming(world: &World, counter: &CounterView, span: Micros) -> Vec<Batch> {
     const MOST_REQUESTS: usize = 150;
     let mut batches: Vec<Batch> = Vec::new();
-    for request in world.upcoming(span, MOST_REQUESTS).iter().filter(|it| usize::from(it.user) == counter.user) {
+    for request in
+        world.upcoming(span, MOST_REQUESTS).iter().filter(|it| usize::from(it.user) == counter.user)
+    {
         match batches.last_mut().filter(|batch| batch.at / TICK == request.born / TICK) {
             Some(batch) => batch.count += 1,
             None => batches.push(Batch { at: request.born, count: 1 }),

@@ -1,4 +1,5 @@
-//! The layout with a row for each algorithm: a small mechanism, and beside it its requests over time.
+//! The layout with a row for each algorithm: a small mechanism, and beside it its requests over
+//! time.
 
 use super::counter::CounterView;
 use super::{Lane, history, mechanism, notes};
@@ -45,12 +46,17 @@ pub fn draw_titled_track(
     let plot = Track::rest().at_least((LOWEST_PLOT * em).min(area.h / 2.0));
     let [mut first, second, plot] = area.rows(0.0, [line, second, plot]);
     if !track.is_empty() {
-        let words = |words| Text::soft(if area.w >= NARROWEST_WITH_WORDS * em { words } else { "" });
+        let words =
+            |words| Text::soft(if area.w >= NARROWEST_WITH_WORDS * em { words } else { "" });
         let keys = vec![
-            Key::dot(history::total(&track.passed, Token::Green).then(words("passed")), Style::filled(Token::Green)),
+            Key::dot(
+                history::total(&track.passed, Token::Green).then(words("passed")),
+                Style::filled(Token::Green),
+            ),
             Key::cross(history::total(&track.refused, Token::Red).then(words("refused"))),
         ];
-        let totals = if second.is_empty() { first } else { second }.right_part(sketch.width_of_legend(&keys));
+        let totals = if second.is_empty() { first } else { second }
+            .right_part(sketch.width_of_legend(&keys));
         sketch.legend(totals, keys);
         if second.is_empty() {
             first = first.split_right(totals.w).0;
@@ -68,25 +74,36 @@ pub fn draw_lanes(sketch: &mut Sketch, area: Area, lanes: &[Lane], users: usize)
     let is_pair = lanes.len() == 2;
     let [above, body, below] = area.rows(
         space.medium,
-        [sketch.note_row(1).only_if(!is_pair), Track::rest(), notes::row(sketch, area).only_if(is_pair)],
+        [
+            sketch.note_row(1).only_if(!is_pair),
+            Track::rest(),
+            notes::row(sketch, area).only_if(is_pair),
+        ],
     );
     let (body, foot) = body.split_bottom(LINE_HEIGHT * sketch.em);
     let mechanisms = Track::share(if is_pair { 1.3 } else { 0.6 });
-    let [mechanisms, tracks] = body.split_right(space.medium).0.columns(space.large, [mechanisms, Track::rest()]);
+    let [mechanisms, tracks] =
+        body.split_right(space.medium).0.columns(space.large, [mechanisms, Track::rest()]);
     let all = Vec::from_iter(lanes.iter().map(|lane| &lane.topic.trail.everyone));
     let tallest = history::tallest(sketch, history::scale(first, tracks), &all);
     let (note, subject) = notes::about_lanes(lanes);
 
     sketch.hit_area(mechanisms.row(0, lanes.len()), flow::Place::Gate(0).subject(), "Limiter");
     let mut target = area.middle();
-    for (index, (lane, row)) in lanes.iter().zip(body.grid(1, lanes.len(), space.medium).cells()).enumerate() {
+    for (index, (lane, row)) in
+        lanes.iter().zip(body.grid(1, lanes.len(), space.medium).cells()).enumerate()
+    {
         let limiter = lane.topic.settings.limiter;
         let title = Text::name(limiter.label()).or(short_name(limiter)).small();
         let track = tracks.in_row(row).flattened_to(HIGHEST_TRACK * sketch.em);
         draw_titled_track(sketch, track, lane, &lane.topic.trail.everyone, title, tallest);
         let joints = mechanism::draw(sketch, mechanisms.in_row(row), &CounterView::first(lane));
         if index == subject {
-            target = if is_pair { joints.outlet } else { track.top_left().moved(-space.medium, sketch.em / 2.0) };
+            target = if is_pair {
+                joints.outlet
+            } else {
+                track.top_left().moved(-space.medium, sketch.em / 2.0)
+            };
         }
     }
     history::draw_axis(sketch, first, tracks);

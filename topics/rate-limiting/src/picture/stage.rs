@@ -25,8 +25,12 @@ pub fn can_show_neighbour(sketch: &Sketch, lane: &Lane, users: usize) -> bool {
     const LEAST_WIDTH: Em = Em(52.0);
     const LEAST_HEIGHT: Em = Em(26.0);
     let settings = &lane.topic.settings;
-    let has_room = sketch.frame().w >= LEAST_WIDTH * sketch.em && sketch.frame().h >= LEAST_HEIGHT * sketch.em;
-    has_room && users == 2 && settings.scope == Scope::User && settings.limiter == LimiterKind::TokenBucket
+    let has_room =
+        sketch.frame().w >= LEAST_WIDTH * sketch.em && sketch.frame().h >= LEAST_HEIGHT * sketch.em;
+    has_room
+        && users == 2
+        && settings.scope == Scope::User
+        && settings.limiter == LimiterKind::TokenBucket
 }
 
 pub fn has_room_for_two(sketch: &Sketch, area: Area) -> bool {
@@ -53,18 +57,28 @@ pub fn draw(sketch: &mut Sketch, area: Area, world: &World, parts: Parts, users:
     let note = notes::about_counter(&counter);
     let text = Text::note(&note.words);
     if is_note_beside {
-        let target = if note.target == Target::Barrier { road.bounce_point() } else { joints.focus };
+        let target =
+            if note.target == Target::Barrier { road.bounce_point() } else { joints.focus };
         sketch.note(room_beside_pail(sketch, above_road, &counter, &road, &text), text, target);
     } else {
         sketch.note(band, text, joints.target_from_above(limiter));
     }
 }
 
-fn room_beside_pail(sketch: &Sketch, area: Area, counter: &CounterView, road: &Road, note: &Text) -> Area {
+fn room_beside_pail(
+    sketch: &Sketch,
+    area: Area,
+    counter: &CounterView,
+    road: &Road,
+    note: &Text,
+) -> Area {
     let pail = Pail::new(area, counter.capacity, sketch.em);
     let has_riser = counter.settings.limiter == LimiterKind::LeakyQueue;
     let left = if has_riser { road.above_user().x + pail.pipe_width } else { area.x };
-    let room = Area::between(Point { x: left, ..area.top_left() }, Point { x: pail.body.x, ..area.bottom_left() });
+    let room = Area::between(
+        Point { x: left, ..area.top_left() },
+        Point { x: pail.body.x, ..area.bottom_left() },
+    );
     let room = room.split_bottom(sketch.space.medium).0;
     room.bottom_part(sketch.height_of(note, room.w).min(room.h / 2.0))
 }
@@ -86,11 +100,22 @@ pub fn draw_two(sketch: &mut Sketch, area: Area, world: &World) {
     let mut target = area.middle();
     for (lane, column) in world.lanes.iter().zip(columns.cells()) {
         let limiter = lane.topic.settings.limiter;
-        sketch.label(Text::name(limiter.label()).scaled(TITLE_SCALE), Place::left_in(column.in_row(titles)));
-        let joints = draw_limiter(sketch, column.in_row(limiters), world, &CounterView::first(lane)).joints;
+        sketch.label(
+            Text::name(limiter.label()).scaled(TITLE_SCALE),
+            Place::left_in(column.in_row(titles)),
+        );
+        let joints =
+            draw_limiter(sketch, column.in_row(limiters), world, &CounterView::first(lane)).joints;
         target = joints.target_from_above(limiter);
         let track = &lane.topic.trail.everyone;
-        let plot = rows::draw_titled_track(sketch, column.in_row(tracks), lane, track, Text::new(""), tallest);
+        let plot = rows::draw_titled_track(
+            sketch,
+            column.in_row(tracks),
+            lane,
+            track,
+            Text::new(""),
+            tallest,
+        );
         history::draw_axis(sketch, lane, plot);
     }
     sketch.note(band, notes::about_lanes(&world.lanes).0, target);
@@ -107,12 +132,13 @@ fn draw_limiter(sketch: &mut Sketch, area: Area, world: &World, counter: &Counte
     let limiter = counter.settings.limiter;
     let [above_road, road] = area.rows(0.0, [Track::rest(), Road::row(sketch, area.w)]);
     let road = Road::new(sketch, road, counter);
-    let hanging = above_road.split_bottom(sketch.space.large).0.bottom_part(HIGHEST_MECHANISM * sketch.em);
+    let hanging =
+        above_road.split_bottom(sketch.space.large).0.bottom_part(HIGHEST_MECHANISM * sketch.em);
     let area = if mechanism::is_pail(limiter) { above_road } else { hanging };
 
     sketch.hit_area(area, flow::Place::Gate(0).subject(), "Limiter");
-    let inflow =
-        (limiter == LimiterKind::LeakyQueue).then(|| mechanism::inlet(sketch, area, counter, road.above_user()));
+    let inflow = (limiter == LimiterKind::LeakyQueue)
+        .then(|| mechanism::inlet(sketch, area, counter, road.above_user()));
     let joints = mechanism::draw(sketch, area, counter);
     if !mechanism::is_pail(limiter) {
         let from = joints.outlet;
@@ -133,13 +159,16 @@ fn draw_neighbour(sketch: &mut Sketch, area: Area, lane: &Lane) {
     let size = NEIGHBOUR_SIZE * sketch.em;
     let counter = CounterView::new(lane, 1, 0);
     let tracks = [Track::rest().at_most(size), sketch.lines(1), sketch.lines(1)];
-    let corner = area.right_part(size).top_part((0.75 * area.h).min(size + 3.0 * (LINE_HEIGHT * sketch.em)));
+    let corner =
+        area.right_part(size).top_part((0.75 * area.h).min(size + 3.0 * (LINE_HEIGHT * sketch.em)));
     let [bucket, name, reading] = corner.rows(sketch.space.small, tracks);
     let text = Text::name(&marks::user_name(1));
-    let [person, name] = name.columns(sketch.space.small, [sketch.lines(1), Track::fixed(sketch.width_of(&text))]);
+    let [person, name] =
+        name.columns(sketch.space.small, [sketch.lines(1), Track::fixed(sketch.width_of(&text))]);
     mechanism::draw_bare(sketch, bucket, &counter);
     sketch.person(person.middle(), person.h, user_colour(1));
     sketch.label(text, Place::left_in(name));
-    let left = bold_number(counter.left, Token::Ink).then(Text::soft("left in another bucket").or("left"));
+    let left =
+        bold_number(counter.left, Token::Ink).then(Text::soft("left in another bucket").or("left"));
     sketch.label(left, Place::at(reading.middle()));
 }

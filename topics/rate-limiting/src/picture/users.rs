@@ -1,4 +1,5 @@
-//! The layout with a row for each user: the user, a counter that may be shared, and the requests over time.
+//! The layout with a row for each user: the user, a counter that may be shared, and the requests
+//! over time.
 
 use super::counter::CounterView;
 use super::marks::{self, user_colour};
@@ -14,7 +15,8 @@ use sketch::{Area, Em, Grid, Path, Place, Point, Sketch, Style, Text, Track, WIR
 /// A counter keeps this height, even if its heading has to go.
 const LOWEST_COUNTER: Em = Em(3.5);
 
-/// How many users get a row, where all after `TRACKED_USERS` share one. Imported requests bring their own users.
+/// How many users get a row, where all after `TRACKED_USERS` share one. Imported requests bring
+/// their own users.
 pub fn count(world: &World) -> usize {
     const LOOKED_AHEAD: usize = 100;
     let topic = &world.first().topic;
@@ -22,8 +24,11 @@ pub fn count(world: &World) -> usize {
         return topic.settings.users.min(TRACKED_USERS + 1);
     }
     let last_seen = topic.trail.by_user.iter().rposition(|track| !track.is_empty());
-    let last_to_come =
-        world.upcoming(sim::time::MAX, LOOKED_AHEAD).iter().map(|request| usize::from(request.user)).max();
+    let last_to_come = world
+        .upcoming(sim::time::MAX, LOOKED_AHEAD)
+        .iter()
+        .map(|request| usize::from(request.user))
+        .max();
     last_seen.max(last_to_come).map_or(1, |last| last.min(TRACKED_USERS) + 1)
 }
 
@@ -96,9 +101,13 @@ impl Users<'_> {
         let client = |user: usize| self.lane.topic.settings.client_of(user as u16);
         let mut first_top = self.counters.top_middle();
         for first in (0..count).filter(|user| *user == 0 || client(*user) != client(user - 1)) {
-            let last = (first..count).take_while(|user| client(*user) == client(first)).last().unwrap_or(first);
+            let last = (first..count)
+                .take_while(|user| client(*user) == client(first))
+                .last()
+                .unwrap_or(first);
             let rows = self.rows.cell(first).union(self.rows.cell(last));
-            let card = self.counters.in_row(rows).flattened_to(MOST_HEIGHT_PER_WIDTH * self.counters.w);
+            let card =
+                self.counters.in_row(rows).flattened_to(MOST_HEIGHT_PER_WIDTH * self.counters.w);
             (first..=last).for_each(|user| self.draw_wires(sketch, user, card));
             let top = self.draw_counter(sketch, card, first);
             if first == 0 {
@@ -113,7 +122,8 @@ impl Users<'_> {
         let settings = &self.lane.topic.settings;
         sketch.rect(card, CARD_CORNER * sketch.em, Style::line(Token::Line, THIN));
         if first_user == TRACKED_USERS {
-            sketch.label(Text::soft("counters of their own").or("own counters"), Place::inside(card));
+            sketch
+                .label(Text::soft("counters of their own").or("own counters"), Place::inside(card));
             return card.top_middle();
         }
         let group = group_name(settings.scope);
@@ -122,7 +132,8 @@ impl Users<'_> {
         let [heading, counter] = card.inset(sketch.space.small).rows(0.0, [heading, counter]);
         let top = mechanism::draw(sketch, counter, &CounterView::new(self.lane, first_user, 0)).top;
         let Some(group) = group.filter(|_| !heading.is_empty()) else { return top };
-        let text = Text::name(&format!("One {group}, one {}", notes::counter_name(settings.limiter)));
+        let text =
+            Text::name(&format!("One {group}, one {}", notes::counter_name(settings.limiter)));
         sketch.label(text.or(&format!("One {group}")).small(), Place::inside(heading));
         card.top_middle()
     }
@@ -131,8 +142,11 @@ impl Users<'_> {
     fn draw_wires(&self, sketch: &mut Sketch, user: usize, card: Area) {
         let row = self.rows.cell(user);
         let gap = sketch.space.small;
-        let to_counter = Path::at(self.people.in_row(row).right_middle().right(gap)).sweep_to(card.left_middle());
-        let wires = to_counter.jump_to(card.right_middle()).sweep_to(self.tracks.in_row(row).left_middle().left(gap));
+        let to_counter = Path::at(self.people.in_row(row).right_middle().right(gap))
+            .sweep_to(card.left_middle());
+        let wires = to_counter
+            .jump_to(card.right_middle())
+            .sweep_to(self.tracks.in_row(row).left_middle().left(gap));
         sketch.path(&wires, Style::line(user_colour(user), MEDIUM));
     }
 }

@@ -18,7 +18,8 @@ impl OwnData for Reports {
             key: "redis-info",
             kind: "redis-info",
             title: "Redis INFO",
-            hint: "The output of “redis-cli info”, whole or some sections, up to 2 MB. Several reports are compared.",
+            hint: "The output of “redis-cli info”, whole or some sections, up to 2 MB. Several \
+                   reports are compared.",
             example: "# Memory\nused_memory:980000000\nmaxmemory:1000000000\nmaxmemory_policy:noeviction\n# Persistence\nrdb_changes_since_last_save:5210\nrdb_last_bgsave_status:ok\naof_enabled:0",
             fit: info::fit,
             fields: info::FIELDS,
@@ -30,7 +31,8 @@ impl OwnData for Reports {
             key: "redis-slowlog",
             kind: "redis-slowlog",
             title: "Redis SLOWLOG GET",
-            hint: "The output of “redis-cli slowlog get 128”, also raw, as CSV or JSON, or from redis-py or ElastiCache, up to 2 MB.",
+            hint: "The output of “redis-cli slowlog get 128”, also raw, as CSV or JSON, or from \
+                   redis-py or ElastiCache, up to 2 MB.",
             example: "1) 1) (integer) 7\n   2) (integer) 1780000000\n   3) (integer) 240000\n   4) 1) \"KEYS\"\n      2) \"user:*\"",
             fit: slowlog::fit,
             fields: include_str!("slowlog/fields.tsv"),

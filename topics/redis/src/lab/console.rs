@@ -73,18 +73,24 @@ fn add_player(index: u32) -> String {
 }
 
 fn add_key(index: u32) -> String {
-    ('a'..='z').nth(index as usize).map_or(format!("SET {index} 1"), |letter| format!("SET {letter} 1"))
+    ('a'..='z')
+        .nth(index as usize)
+        .map_or(format!("SET {index} 1"), |letter| format!("SET {letter} 1"))
 }
 
 fn first_commands(settings: &Settings, seed: u64) -> Vec<String> {
     let lines = |text: &str| text.split(';').map(String::from).collect();
     match settings.show {
-        Show::Keys => lines("SET visits 41;RPUSH jobs mail bill ship;HSET user name owl age 7;SADD online owl fox"),
+        Show::Keys => lines(
+            "SET visits 41;RPUSH jobs mail bill ship;HSET user name owl age 7;SADD online owl fox",
+        ),
         Show::Sets => lines("SADD online owl fox cat bat elk;SADD friends fox elk yak pig jay"),
         Show::Table => (0..8).map(add_key).collect(),
         Show::Expiry => {
             let due = (settings.due.fraction() * f64::from(SESSIONS)).round() as u32;
-            let set = |(number, lot)| format!("SET s{number} owl EX {}", if lot < due { 1 } else { 3_600 });
+            let set = |(number, lot)| {
+                format!("SET s{number} owl EX {}", if lot < due { 1 } else { 3_600 })
+            };
             (1..).zip(shuffled(SESSIONS, &mut stream(seed, "lifetimes"))).map(set).collect()
         }
         _ => (0..settings.players).map(add_player).collect(),
@@ -93,13 +99,16 @@ fn first_commands(settings: &Settings, seed: u64) -> Vec<String> {
 
 impl Console {
     pub fn new(settings: &Settings, seed: u64) -> Console {
-        let most_packed = if settings.show == Show::Memory { settings.most_packed } else { DEFAULT_MOST_PACKED };
+        let most_packed =
+            if settings.show == Show::Memory { settings.most_packed } else { DEFAULT_MOST_PACKED };
         let mut server = Server::new(
             if settings.show == Show::Board && settings.has_levels { 0 } else { most_packed },
             seed ^ HEIGHTS_SALT,
         );
         server.now_ms = START_MS - 2_000;
-        let added = first_commands(settings, seed).iter().filter(|line| server.run(line).is_ok()).count() as u32;
+        let added =
+            first_commands(settings, seed).iter().filter(|line| server.run(line).is_ok()).count()
+                as u32;
         server.keys.rehash_all();
         (server.now_ms, server.most_packed, server.moved) = (START_MS, most_packed, Vec::new());
         Console {
@@ -119,7 +128,8 @@ impl Console {
 
     pub fn bytes(&self) -> usize {
         const BYTES_PER_ITEM: usize = 200;
-        BYTES_PER_ITEM * self.server.keys.iter().map(|(_, entry)| entry.value.count()).sum::<usize>()
+        BYTES_PER_ITEM
+            * self.server.keys.iter().map(|(_, entry)| entry.value.count()).sum::<usize>()
     }
 
     pub fn sorted_set(&self) -> Option<&SortedSet> {
@@ -127,7 +137,11 @@ impl Console {
     }
 
     pub fn members(&self, key: &str) -> &[Bytes] {
-        if let Some(Value::Set(set)) = self.server.peek(key.as_bytes()) { &set.members } else { &[] }
+        if let Some(Value::Set(set)) = self.server.peek(key.as_bytes()) {
+            &set.members
+        } else {
+            &[]
+        }
     }
 
     pub fn jumps(&self) -> impl Iterator<Item = &Probe> {
@@ -162,10 +176,16 @@ impl Console {
     }
 
     /// Tells an action of the reader, and returns the lab after it.
-    pub fn perform(mut self, lab: &Lab, action: &Action, story: &mut Story<Lab>) -> Result<Lab, String> {
+    pub fn perform(
+        mut self,
+        lab: &Lab,
+        action: &Action,
+        story: &mut Story<Lab>,
+    ) -> Result<Lab, String> {
         let show = lab.settings.show;
         if let Action::Wait(seconds) = action {
-            self.waited_ms += 1_000 * i64::from(within(*seconds, 1..=86_400, "the wait in seconds")?);
+            self.waited_ms +=
+                1_000 * i64::from(within(*seconds, 1..=86_400, "the wait in seconds")?);
         }
         (self.line, self.reply, self.probes, self.samples) = Default::default();
         let server = Rc::make_mut(&mut self.server);
@@ -176,7 +196,8 @@ impl Console {
         match action {
             Action::Run(line) => self.run(line, lab, story)?,
             Action::Add => {
-                let add = if matches!(show, Show::Board | Show::Memory) { add_player } else { add_key };
+                let add =
+                    if matches!(show, Show::Board | Show::Memory) { add_player } else { add_key };
                 self.added += 1;
                 self.run(&add(self.added - 1), lab, story)?;
             }
@@ -203,7 +224,10 @@ impl Console {
     fn run(&mut self, line: &str, lab: &Lab, story: &mut Story<Lab>) -> Result<(), String> {
         self.typed_bytes += line.len();
         if self.typed_bytes > MOST_TYPED {
-            return Err(format!("the commands of a run may have {} bytes in all; start over", number(MOST_TYPED)));
+            return Err(format!(
+                "the commands of a run may have {} bytes in all; start over",
+                number(MOST_TYPED)
+            ));
         }
         let words = split(line).unwrap_or_default();
         within(words.len() as u32, 0..=MOST_WORDS, "the number of words in a command")?;
@@ -215,19 +239,27 @@ impl Console {
         let server = Rc::make_mut(&mut self.server);
         let reply = server.run(line)?;
         if reply.data_bytes() > LONGEST_REPLY {
-            return Err(format!("this model shows replies of up to {} bytes; ask for less", number(LONGEST_REPLY)));
+            return Err(format!(
+                "this model shows replies of up to {} bytes; ask for less",
+                number(LONGEST_REPLY)
+            ));
         }
         if lab.settings.show == Show::Table && !lab.settings.is_gradual {
             server.moved = server.keys.rehash_all();
         }
         self.line = shortened(&line.trim().replace(char::is_control, " "), 60);
         let member = match &name[..] {
-            _ if matches!(reply, Reply::Error(_)) || self.picture(lab.settings.show) != Show::Board => None,
+            _ if matches!(reply, Reply::Error(_))
+                || self.picture(lab.settings.show) != Show::Board =>
+            {
+                None
+            }
             b"zrank" | b"zrevrank" => words.get(2),
             b"zadd" | b"zincrby" => words.last(),
             _ => None,
         };
-        let probes = self.sorted_set().zip(member).map_or(Vec::new(), |(set, member)| set.search(member));
+        let probes =
+            self.sorted_set().zip(member).map_or(Vec::new(), |(set, member)| set.search(member));
         let groups = probes.chunks(probes.len() / MOST_SEARCH_STEPS + 1);
         let duration = SEARCH_TIME / groups.len().max(FULL_SEARCH_STEPS) as u64;
         for group in groups {
@@ -236,7 +268,8 @@ impl Console {
         }
         // Brackets before a parenthesis would be a link in a caption.
         let caption = |text: &str| shortened(text, 4_000).replace("](", "] (");
-        let step = Step::new(Touch::Written, ()).saying(caption(&self.line), caption(&reply.text()));
+        let step =
+            Step::new(Touch::Written, ()).saying(caption(&self.line), caption(&reply.text()));
         self.reply = Some(reply);
         story.tell(&self.in_lab(lab), step);
         Ok(())

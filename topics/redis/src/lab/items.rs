@@ -30,12 +30,16 @@ impl Item {
 impl Lab {
     pub fn items(&self) -> Vec<Item> {
         let numbered = |verb: &str, noun: &str, action: fn(u32) -> Action, count: u32| {
-            (1..=count).map(|it| Item::new(verb, noun, it.to_string().as_bytes(), action(it))).collect()
+            (1..=count)
+                .map(|it| Item::new(verb, noun, it.to_string().as_bytes(), action(it)))
+                .collect()
         };
         match &self.stage {
             Stage::Console(console) => console_items(console, self.settings.show),
             Stage::Snapshot(..) => numbered("Change", "page", Action::Write, PAGES),
-            Stage::Lock(locking) => numbered("Restart", "server", Action::Restart, locking.lock.servers.len() as u32),
+            Stage::Lock(locking) => {
+                numbered("Restart", "server", Action::Restart, locking.lock.servers.len() as u32)
+            }
             _ => Vec::new(),
         }
     }
@@ -65,7 +69,10 @@ fn console_items(console: &Console, chosen: Show) -> Vec<Item> {
             let online = console.members("online");
             let offline = console.members("friends").iter().filter(|it| !online.contains(it));
             let leaving = online.iter().map(|it| player("Disconnect", "SREM online", it));
-            leaving.chain(offline.map(|it| player("Connect", "SADD online", it))).take(MOST_ITEMS).collect()
+            leaving
+                .chain(offline.map(|it| player("Connect", "SADD online", it)))
+                .take(MOST_ITEMS)
+                .collect()
         }
         (Show::Expiry, _) => console.sessions.iter().map(read).collect(),
         _ => console.server.keys.iter().take(MOST_ITEMS).map(|(key, _)| read(key)).collect(),

@@ -20,7 +20,10 @@ pub struct Locking {
 }
 
 pub fn index(what: &str, number: u32, count: usize) -> Result<usize, String> {
-    (number as usize).checked_sub(1).filter(|it| *it < count).ok_or_else(|| no_such(what, number, count))
+    (number as usize)
+        .checked_sub(1)
+        .filter(|it| *it < count)
+        .ok_or_else(|| no_such(what, number, count))
 }
 
 impl Locking {
@@ -54,7 +57,11 @@ impl Locking {
                 self.releaser = Some(client);
                 match self.lock.release(client, checks_owner) {
                     0 => format!("{} is done. It deletes no lock but its own.", CLIENTS[client]),
-                    _ => format!("{} is done, and deletes the lock of {}.", CLIENTS[client], CLIENTS[1 - client]),
+                    _ => format!(
+                        "{} is done, and deletes the lock of {}.",
+                        CLIENTS[client],
+                        CLIENTS[1 - client]
+                    ),
                 }
             }
             Action::Restart(number) => {
@@ -67,7 +74,10 @@ impl Locking {
                 self.worked_seconds = self.worked_seconds.map(|it| it.saturating_add(seconds));
                 let keys_before = self.keys();
                 self.lock.servers.iter_mut().for_each(|server| server.now_ms += ms);
-                format!("{seconds} s pass.{}", if self.keys() < keys_before { " The key expires." } else { "" })
+                format!(
+                    "{seconds} s pass.{}",
+                    if self.keys() < keys_before { " The key expires." } else { "" }
+                )
             }
             _ => return Err(crate::actions::OTHER_PICTURE.into()),
         };
@@ -93,7 +103,10 @@ impl Locking {
         let note = match (votes.iter().filter(|it| **it).count(), votes.len()) {
             (0, 1) => format!("The key exists, so {name} is refused. {result}"),
             (_, 1) => format!("There was no key, so {name} has set it. {result}"),
-            (yes, all) => format!("{name} got {yes} of {all} servers, and needs {}. {result}", self.lock.majority()),
+            (yes, all) => format!(
+                "{name} got {yes} of {all} servers, and needs {}. {result}",
+                self.lock.majority()
+            ),
         };
         self.votes = Some((client, votes));
         note

@@ -81,7 +81,10 @@ impl Simulation for Lab {
         self.tick += 1;
         match &mut self.stage {
             Stage::Thread(trace) if trace[self.tick as usize].longest_wait > PATIENCE => {
-                story.violate(PROMPT, "A request has waited for the thread for more than 10 ms.".into());
+                story.violate(
+                    PROMPT,
+                    "A request has waited for the thread for more than 10 ms.".into(),
+                );
             }
             Stage::Crash(writes) => writes.write(self.settings.saving),
             Stage::Snapshot(fork, chance) => {
@@ -93,7 +96,11 @@ impl Simulation for Lab {
             }
             _ => {}
         }
-        let step = if self.tick == ticks { self.step("The result") } else { Step::new(Touch::Written, ()) };
+        let step = if self.tick == ticks {
+            self.step("The result")
+        } else {
+            Step::new(Touch::Written, ())
+        };
         story.tell(self, step.lasting(duration));
     }
 
@@ -104,7 +111,11 @@ impl Simulation for Lab {
 
     fn bytes(&self, earlier: &Lab) -> usize {
         match (&self.stage, &earlier.stage) {
-            (Stage::Console(now), Stage::Console(then)) if !Rc::ptr_eq(&now.server, &then.server) => now.bytes(),
+            (Stage::Console(now), Stage::Console(then))
+                if !Rc::ptr_eq(&now.server, &then.server) =>
+            {
+                now.bytes()
+            }
             _ => size_of::<Lab>(),
         }
     }
@@ -115,7 +126,9 @@ impl Lab {
     fn schedule(&self) -> (u32, Micros) {
         match self.stage {
             Stage::Thread(_) | Stage::Pipeline => (FRAMES, 50 * MS),
-            Stage::Crash(Writes { crash: None, .. }) => (WRITES, SECOND / Micros::from(WRITES_A_SECOND)),
+            Stage::Crash(Writes { crash: None, .. }) => {
+                (WRITES, SECOND / Micros::from(WRITES_A_SECOND))
+            }
             Stage::Snapshot(..) => (PAGES, 400 * MS),
             _ => (0, 0),
         }

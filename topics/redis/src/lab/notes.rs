@@ -56,13 +56,20 @@ impl Lab {
                     PAGES as usize + copies
                 ),
             },
-            Stage::Eviction { refused: 1.., .. } => "The write is refused: OOM, out of memory.".into(),
+            Stage::Eviction { refused: 1.., .. } => {
+                "The write is refused: OOM, out of memory.".into()
+            }
             Stage::Eviction { memory, .. } => match memory.idler_than_victim() {
                 Some(0) => "The evicted key was the idlest of all.".into(),
                 Some(idler) => {
-                    format!("Redis evicts the idlest key it has seen, and misses {}.", count(idler, "idler key"))
+                    format!(
+                        "Redis evicts the idlest key it has seen, and misses {}.",
+                        count(idler, "idler key")
+                    )
                 }
-                None if memory.sample.is_empty() => format!("The memory is full, with {} keys.", memory.idle.len()),
+                None if memory.sample.is_empty() => {
+                    format!("The memory is full, with {} keys.", memory.idle.len())
+                }
                 None => format!("Redis looks at {}.", count(memory.sample.len(), "random key")),
             },
             Stage::Lock(locking) => locking.note.clone(),
@@ -92,17 +99,32 @@ fn console_note(console: &Console, chosen: Show) -> String {
                     "zrevrank" => " The reply counts from the right, and from 0.",
                     _ => "",
                 };
-                format!("Place {} from the left, in {}.{remark}", number(place), count(console.jumps().count(), "hop"))
+                format!(
+                    "Place {} from the left, in {}.{remark}",
+                    number(place),
+                    count(console.jumps().count(), "hop")
+                )
             }
-            (_, Some(probe)) if probe.is_taken => format!("This link spans {}.", count(probe.to - probe.from, "place")),
+            (_, Some(probe)) if probe.is_taken => {
+                format!("This link spans {}.", count(probe.to - probe.from, "place"))
+            }
             (_, Some(_)) => "This link leads too far: go down.".into(),
-            _ => format!("{}, in the order of their scores.", count(set.map_or(0, |it| it.list.count()), "player")),
+            _ => format!(
+                "{}, in the order of their scores.",
+                count(set.map_or(0, |it| it.list.count()), "player")
+            ),
         },
-        Show::Memory if is_unpacked => "Skip list: each member has its own node and table entry.".into(),
+        Show::Memory if is_unpacked => {
+            "Skip list: each member has its own node and table entry.".into()
+        }
         Show::Memory => "Listpack: names and scores lie end to end.".into(),
         Show::Sets => "Two sets. Those in the overlap belong to both.".into(),
         Show::Table if server.moved.is_empty() && server.keys.old.is_empty() => {
-            format!("{} in {} buckets.", count(server.keys.count, "key"), number(server.keys.buckets.len()))
+            format!(
+                "{} in {} buckets.",
+                count(server.keys.count, "key"),
+                number(server.keys.buckets.len())
+            )
         }
         Show::Table => format!(
             "This command moved {}. The old table has {} left.",
@@ -110,7 +132,11 @@ fn console_note(console: &Console, chosen: Show) -> String {
             server.keys.old.iter().flatten().count()
         ),
         Show::Expiry => match console.samples.last() {
-            None => format!("{} in memory, {} of them expired.", count(server.keys.count, "key"), console.expired()),
+            None => format!(
+                "{} in memory, {} of them expired.",
+                count(server.keys.count, "key"),
+                console.expired()
+            ),
             Some(sample) => format!(
                 "Sample {}: {} of {} had expired, so Redis {}.",
                 console.samples.len(),

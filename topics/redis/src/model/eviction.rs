@@ -1,4 +1,5 @@
-//! Approximate LRU: a full memory drops the idlest key of a sample, or a better candidate from earlier samples.
+//! Approximate LRU: a full memory drops the idlest key of a sample, or a better candidate from
+//! earlier samples.
 
 use sim::random::{Stream, stream};
 
@@ -40,7 +41,9 @@ impl FullMemory {
         self.sample.truncate(size);
         for slot in &self.sample {
             if !self.pool.contains(slot) {
-                let place = self.pool.partition_point(|it| self.idle[*it as usize] > self.idle[*slot as usize]);
+                let place = self
+                    .pool
+                    .partition_point(|it| self.idle[*it as usize] > self.idle[*slot as usize]);
                 self.pool.insert(place, *slot);
             }
         }
@@ -53,6 +56,7 @@ impl FullMemory {
 
     /// How many keys exact LRU would have dropped before the victim.
     pub fn idler_than_victim(&self) -> Option<usize> {
-        self.victim.map(|slot| self.idle.iter().filter(|idle| **idle > self.idle[slot as usize]).count())
+        self.victim
+            .map(|slot| self.idle.iter().filter(|idle| **idle > self.idle[slot as usize]).count())
     }
 }

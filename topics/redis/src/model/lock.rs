@@ -39,7 +39,9 @@ impl Lock {
 
     /// Returns which servers have agreed. A client without a majority takes its keys back.
     pub fn acquire(&mut self, client: usize) -> Vec<bool> {
-        let votes = Vec::from_iter(self.servers.iter_mut().map(|server| server.run(&command(client)) == Ok(OK)));
+        let votes = Vec::from_iter(
+            self.servers.iter_mut().map(|server| server.run(&command(client)) == Ok(OK)),
+        );
         self.is_working[client] = true;
         if votes.iter().filter(|it| **it).count() < self.majority() {
             self.release(client, true);

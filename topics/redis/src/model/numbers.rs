@@ -1,4 +1,5 @@
-//! Reads and writes numbers as Redis does, to the last digit, without the large tables of the standard library.
+//! Reads and writes numbers as Redis does, to the last digit, without the large tables of the
+//! standard library.
 
 /// An integer in its only spelling: no plus, no leading zero.
 pub fn integer(bytes: &[u8]) -> Option<i64> {
@@ -6,14 +7,20 @@ pub fn integer(bytes: &[u8]) -> Option<i64> {
     (value.to_string().as_bytes() == bytes).then_some(value)
 }
 
-/// `mantissa` × 10^`power` as 124 bits and a power of two. The last bit is set if anything was cut off.
+/// `mantissa` × 10^`power` as 124 bits and a power of two. The last bit is set if anything was cut
+/// off.
 fn times_power_of_ten(mantissa: u128, power: i32) -> (u128, i32) {
     let normal = |bits: u128, exponent: i32| match bits.leading_zeros() as i32 - 4 {
         spare @ 0.. => (bits << spare, exponent - spare),
-        spare => (bits >> -spare | u128::from((bits.trailing_zeros() as i32) < -spare), exponent - spare),
+        spare => {
+            (bits >> -spare | u128::from((bits.trailing_zeros() as i32) < -spare), exponent - spare)
+        }
     };
     (0..power.abs()).fold(normal(mantissa, 0), |(bits, exponent), _| {
-        normal(if power > 0 { bits * 10 } else { (bits / 10) | u128::from(bits % 10 != 0) }, exponent)
+        normal(
+            if power > 0 { bits * 10 } else { (bits / 10) | u128::from(bits % 10 != 0) },
+            exponent,
+        )
     })
 }
 
@@ -25,7 +32,8 @@ pub fn float(bytes: &[u8]) -> Option<(f64, bool)> {
     if text == "inf" || text == "infinity" {
         return Some((sign * f64::INFINITY, true));
     }
-    let (text, radix, mark) = text.strip_prefix("0x").map_or((text, 10, 'e'), |rest| (rest, 16, 'p'));
+    let (text, radix, mark) =
+        text.strip_prefix("0x").map_or((text, 10, 'e'), |rest| (rest, 16, 'p'));
     let (digits, exponent) = text.split_once(mark).unwrap_or((text, "0"));
     let exponent = exponent.parse::<i64>().ok()?.clamp(-99_999, 99_999) as i32;
     let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
@@ -49,7 +57,8 @@ pub fn float(bytes: &[u8]) -> Option<(f64, bool)> {
     Some((sign * value, value.is_finite() && (value != 0.0 || mantissa == 0)))
 }
 
-/// The digits of a positive number and their power of ten, by Grisu2 (Loitsch 2010). They are not always the fewest.
+/// The digits of a positive number and their power of ten, by Grisu2 (Loitsch 2010). They are not
+/// always the fewest.
 fn grisu2(value: f64) -> (u64, i32) {
     const HIDDEN_BIT: u64 = 1 << 52;
     let biased = (value.to_bits() >> 52) as i32;
@@ -58,7 +67,8 @@ fn grisu2(value: f64) -> (u64, i32) {
     let spare = (middle + 2).leading_zeros();
     let exponent = biased.max(1) - 1077 - spare as i32;
     // Every eighth power of ten is a candidate. The right one leaves 32 to 60 bits after the point.
-    let mut power = ((f64::from(-exponent - 87) * std::f64::consts::LOG10_2) as i32 + 348) / 8 * 8 - 348;
+    let mut power =
+        ((f64::from(-exponent - 87) * std::f64::consts::LOG10_2) as i32 + 348) / 8 * 8 - 348;
     let (factor, point) = loop {
         let (bits, twos) = times_power_of_ten(1, power);
         match -(exponent + twos + 124) {
@@ -129,7 +139,8 @@ pub fn seventeen_digits(score: f64) -> String {
     format!("{sign}{}{exponent}", digits.trim_end_matches('0').trim_end_matches('.'))
 }
 
-/// The integer nearest to `value` × 10^`power`, which must be from 1 to 2^100. A tie goes to the even one.
+/// The integer nearest to `value` × 10^`power`, which must be from 1 to 2^100. A tie goes to the
+/// even one.
 fn scaled_and_rounded(value: f64, power: i32) -> u128 {
     const MANTISSA_BITS: i32 = f64::MANTISSA_DIGITS as i32;
     let (fraction, exponent) = libm::frexp(value);

@@ -1,4 +1,5 @@
-//! How far writes have come on their way to the disk, and the pages that a snapshot shares with the server.
+//! How far writes have come on their way to the disk, and the pages that a snapshot shares with the
+//! server.
 
 pub const WRITES_A_SECOND: u32 = 4;
 pub const SNAPSHOT_SECONDS: u32 = 4;

@@ -50,9 +50,13 @@ impl Reply {
             Reply::Status(status) => (*status).into(),
             Reply::Integer(value) => format!("(integer) {value}"),
             Reply::Bulk(bytes) => format!("\"{}\"", printable(bytes)),
-            Reply::Error(why) => format!("(error) {}", why.trim_end().replace(char::is_control, " ")),
+            Reply::Error(why) => {
+                format!("(error) {}", why.trim_end().replace(char::is_control, " "))
+            }
             Reply::List(items) if items.is_empty() => "(empty array)".into(),
-            Reply::List(items) => format!("[{}]", Vec::from_iter(items.iter().map(Reply::text)).join(", ")),
+            Reply::List(items) => {
+                format!("[{}]", Vec::from_iter(items.iter().map(Reply::text)).join(", "))
+            }
         }
     }
 }
@@ -85,9 +89,13 @@ fn read_quoted<'a>(quote: u8, mut rest: &'a [u8], word: &mut Bytes) -> Option<&'
             (b'"', [b'\\', b'x', high, low, ..]) if hex(high).and(hex(low)).is_some() => {
                 (hex(high)? * 16 + hex(low)?, 4)
             }
-            (b'"', [b'\\', sign, ..]) => {
-                (b"nrtba".iter().position(|it| it == sign).map_or(*sign, |index| b"\n\r\t\x08\x07"[index]), 2)
-            }
+            (b'"', [b'\\', sign, ..]) => (
+                b"nrtba"
+                    .iter()
+                    .position(|it| it == sign)
+                    .map_or(*sign, |index| b"\n\r\t\x08\x07"[index]),
+                2,
+            ),
             (_, [b'\\', b'\'', ..]) => (b'\'', 2),
             (_, [end, after @ ..]) if *end == quote => {
                 return after.first().is_none_or(u8::is_ascii_whitespace).then_some(after);

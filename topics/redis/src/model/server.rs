@@ -44,7 +44,14 @@ impl Sample {
 impl Server {
     pub fn new(most_packed: usize, seed: u64) -> Server {
         let chance = stream(seed, "heights");
-        Server { keys: Table::default(), now_ms: 0, most_packed, moved: Vec::new(), chance, expiry_cursor: 0 }
+        Server {
+            keys: Table::default(),
+            now_ms: 0,
+            most_packed,
+            moved: Vec::new(),
+            chance,
+            expiry_cursor: 0,
+        }
     }
 
     pub fn is_expired(&self, key: &[u8]) -> bool {
@@ -74,10 +81,15 @@ impl Server {
 
     /// The keys with a deadline, in the order in which samples will reach them.
     pub fn expiring_keys(&self) -> Vec<Bytes> {
-        let keys = Vec::from_iter(self.keys.iter().filter(|(_, entry)| entry.deadline_ms.is_some()));
-        let distances =
-            Vec::from_iter(keys.iter().map(|(key, _)| u64::from(hash(key).wrapping_sub(self.expiry_cursor))));
-        sim::order::sorted_indices(&distances).into_iter().map(|index| keys[index as usize].0.clone()).collect()
+        let keys =
+            Vec::from_iter(self.keys.iter().filter(|(_, entry)| entry.deadline_ms.is_some()));
+        let distances = Vec::from_iter(
+            keys.iter().map(|(key, _)| u64::from(hash(key).wrapping_sub(self.expiry_cursor))),
+        );
+        sim::order::sorted_indices(&distances)
+            .into_iter()
+            .map(|index| keys[index as usize].0.clone())
+            .collect()
     }
 
     pub fn expire_sample(&mut self) -> Sample {

@@ -59,7 +59,8 @@ impl SkipList {
     }
 
     pub fn iter(&self) -> impl Iterator<Item = &Node> {
-        std::iter::successors(Some(self.head()), |node| self.nodes.get(node.links.first()?.next?)).skip(1)
+        std::iter::successors(Some(self.head()), |node| self.nodes.get(node.links.first()?.next?))
+            .skip(1)
     }
 
     /// For each level, the last node before a member, and its place.
@@ -83,7 +84,9 @@ impl SkipList {
         for level in (0..node.links.len()).rev() {
             while from == 0 || node.member != member {
                 let Link { next, span } = node.links[level];
-                let next = next.map(|next| &self.nodes[next]).filter(|next| next.order() <= (score, member));
+                let next = next
+                    .map(|next| &self.nodes[next])
+                    .filter(|next| next.order() <= (score, member));
                 probes.push(Probe { level, from, to: from + span, is_taken: next.is_some() });
                 let Some(next) = next else { break };
                 (node, from) = (next, from + span);
@@ -114,7 +117,10 @@ impl SkipList {
     /// Removes a member that the list has with this score.
     pub fn remove(&mut self, score: f64, member: &[u8]) {
         let before = self.predecessors(score, member);
-        let Some(index) = before.first().and_then(|(node, _)| self.nodes[*node].links[0].next) else { return };
+        let Some(index) = before.first().and_then(|(node, _)| self.nodes[*node].links[0].next)
+        else {
+            return;
+        };
         let removed = std::mem::take(&mut self.nodes[index]);
         self.unused.push(index as u32);
         for (level, (node, _)) in before.into_iter().enumerate() {

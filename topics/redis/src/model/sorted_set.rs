@@ -17,7 +17,8 @@ const HEADER_BYTES: usize = 16 + 32 + 56;
 
 #[derive(Clone, Default, Hash)]
 pub struct SortedSet {
-    /// While the set is packed, this has one level, so that a search walks as it does in a listpack.
+    /// While the set is packed, this has one level, so that a search walks as it does in a
+    /// listpack.
     pub list: SkipList,
     score_bits: BTreeMap<Bytes, u64>,
     pub is_unpacked: bool,
@@ -33,7 +34,10 @@ impl SortedSet {
     }
 
     pub fn remove(&mut self, member: &[u8]) -> bool {
-        self.score_bits.remove(member).map(|bits| self.list.remove(f64::from_bits(bits), member)).is_some()
+        self.score_bits
+            .remove(member)
+            .map(|bits| self.list.remove(f64::from_bits(bits), member))
+            .is_some()
     }
 
     pub fn put(&mut self, member: &[u8], score: f64, most_packed: usize, chance: &mut Stream) {
@@ -42,7 +46,8 @@ impl SortedSet {
             self.unpack(chance);
         }
         // A listpack stores −0 as the integer 0.
-        let (score, height) = if self.is_unpacked { (score, random_height(chance)) } else { (score + 0.0, 1) };
+        let (score, height) =
+            if self.is_unpacked { (score, random_height(chance)) } else { (score + 0.0, 1) };
         self.list.insert(score, member, height);
         self.score_bits.insert(member.to_vec(), score.to_bits());
     }
@@ -65,7 +70,10 @@ impl SortedSet {
         let string = |bytes: &[u8]| allocated(bytes.len() + if bytes.len() < 32 { 2 } else { 4 });
         let tower = |height: usize| allocated((3 + 2 * height) * POINTER_BYTES);
         let value = if self.is_unpacked {
-            let members = self.list.iter().map(|it| string(&it.member) + TABLE_ENTRY_BYTES + tower(it.links.len()));
+            let members = self
+                .list
+                .iter()
+                .map(|it| string(&it.member) + TABLE_ENTRY_BYTES + tower(it.links.len()));
             let buckets = self.list.count().next_power_of_two().max(4);
             HEADER_BYTES + tower(MOST_LEVELS) + buckets * POINTER_BYTES + members.sum::<usize>()
         } else {

@@ -54,7 +54,10 @@ impl<V: Clone> Table<V> {
             return;
         }
         if self.old.is_empty() && self.count >= self.buckets.len() {
-            self.old = std::mem::replace(&mut self.buckets, vec![Vec::new(); (self.count + 1).next_power_of_two()]);
+            self.old = std::mem::replace(
+                &mut self.buckets,
+                vec![Vec::new(); (self.count + 1).next_power_of_two()],
+            );
         }
         self.link(key.to_vec(), value);
         self.count += 1;
@@ -66,7 +69,9 @@ impl<V: Clone> Table<V> {
     }
 
     pub fn remove(&mut self, key: &[u8]) -> Option<V> {
-        let take = |chain: &mut Bucket<V>| Some(chain.remove(chain.iter().position(|(name, _)| name == key)?));
+        let take = |chain: &mut Bucket<V>| {
+            Some(chain.remove(chain.iter().position(|(name, _)| name == key)?))
+        };
         let (_, value) = self.chains_mut(key).find_map(take)?;
         self.count -= 1;
         Some(value)
@@ -76,16 +81,24 @@ impl<V: Clone> Table<V> {
         self.old.iter().chain(&self.buckets).flatten()
     }
 
-    /// Reads whole buckets until it has `count` entries, and returns them with the next cursor, which is 0 at the end.
+    /// Reads whole buckets until it has `count` entries, and returns them with the next cursor,
+    /// which is 0 at the end.
     ///
-    /// The cursor counts with its bits reversed. Both halves of a bucket that splits then lie on the same side of it,
-    /// so a table that grows between two calls hides no key.
+    /// The cursor counts with its bits reversed. Both halves of a bucket that splits then lie on
+    /// the same side of it, so a table that grows between two calls hides no key.
     pub fn scan(&self, mut cursor: u64, count: u64) -> (u64, Bucket<V>) {
         let smaller_size = if self.old.is_empty() { self.buckets.len() } else { self.old.len() };
         let (mask, mut found) = (smaller_size as u64 - 1, Vec::new());
         for _ in 0..=count.saturating_mul(SCAN_VISITS_PER_KEY) {
             for table in [&self.old, &self.buckets] {
-                found.extend(table.iter().skip((cursor & mask) as usize).step_by(smaller_size).flatten().cloned());
+                found.extend(
+                    table
+                        .iter()
+                        .skip((cursor & mask) as usize)
+                        .step_by(smaller_size)
+                        .flatten()
+                        .cloned(),
+                );
             }
             cursor = (cursor | !mask).reverse_bits().wrapping_add(1).reverse_bits();
             if cursor == 0 || found.len() as u64 >= count {
@@ -99,7 +112,9 @@ impl<V: Clone> Table<V> {
     pub fn rehash_step(&mut self) -> Vec<Bytes> {
         let mut moved = Vec::new();
         for _ in 0..MOST_EMPTY_VISITS {
-            let Some(chain) = self.old.get_mut(self.cursor).filter(|_| moved.is_empty()) else { break };
+            let Some(chain) = self.old.get_mut(self.cursor).filter(|_| moved.is_empty()) else {
+                break;
+            };
             for (key, value) in std::mem::take(chain) {
                 moved.push(key.clone());
                 self.link(key, value);

@@ -5,7 +5,8 @@ pub const ARRIVAL_GAP: u32 = 10;
 pub const ROUND_TRIP: u32 = 1_000;
 pub const PIPELINE_COMMANDS: u32 = 12;
 
-/// A long piece of work, in equal calls. Each call is sent when the reply to the one before has come.
+/// A long piece of work, in equal calls. Each call is sent when the reply to the one before has
+/// come.
 #[derive(Clone, Copy)]
 pub struct Job {
     pub arrives: u32,
@@ -28,13 +29,15 @@ pub struct Progress {
 
 /// The progress at each of some rising moments.
 pub fn serve(request_time: u32, mut job: Job, moments: impl Iterator<Item = u32>) -> Vec<Progress> {
-    let (mut state, mut begun, mut free_at, mut calls_begun, mut was_job) = (Progress::default(), 0, 0, 0, false);
+    let (mut state, mut begun, mut free_at, mut calls_begun, mut was_job) =
+        (Progress::default(), 0, 0, 0, false);
     let observe = |at: u32| {
         loop {
             let arrives = begun * ARRIVAL_GAP;
             let is_job = calls_begun < job.calls && job.arrives <= arrives;
             let begins: u32 = if is_job { job.arrives } else { arrives }.max(free_at);
-            state.most_waiting = state.most_waiting.max(begins.min(at).div_ceil(ARRIVAL_GAP).saturating_sub(begun));
+            state.most_waiting =
+                state.most_waiting.max(begins.min(at).div_ceil(ARRIVAL_GAP).saturating_sub(begun));
             state.longest_wait = state.longest_wait.max(begins.min(at).saturating_sub(arrives));
             if begins >= at {
                 break;

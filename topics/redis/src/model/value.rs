@@ -37,13 +37,14 @@ impl Value {
 
     pub fn encoding(&self) -> &'static str {
         match self {
-            Value::Text { bytes, is_edited } if *is_edited || bytes.len() > LONGEST_EMBEDDED => "raw",
+            Value::Text { bytes, is_edited } if *is_edited || bytes.len() > LONGEST_EMBEDDED => {
+                "raw"
+            }
             Value::Text { bytes, .. } if integer(bytes).is_some() => "int",
             Value::Text { .. } => "embstr",
             Value::Set(Set { encoding: SetEncoding::Integers, .. }) => "intset",
-            Value::Set(Set { encoding: SetEncoding::Table, .. }) | Value::Hash(Fields { is_unpacked: true, .. }) => {
-                "hashtable"
-            }
+            Value::Set(Set { encoding: SetEncoding::Table, .. })
+            | Value::Hash(Fields { is_unpacked: true, .. }) => "hashtable",
             Value::Sorted(set) if set.is_unpacked => "skiplist",
             _ => "listpack",
         }
@@ -76,7 +77,8 @@ impl Fields {
             Some([_, known]) => *known = value.to_vec(),
             None => self.pairs.push([field.to_vec(), value.to_vec()]),
         }
-        self.is_unpacked |= field.len().max(value.len()) > LONGEST_PACKED || self.pairs.len() > MOST_PACKED_FIELDS;
+        self.is_unpacked |=
+            field.len().max(value.len()) > LONGEST_PACKED || self.pairs.len() > MOST_PACKED_FIELDS;
     }
 }
 
@@ -96,7 +98,8 @@ pub struct Set {
 
 impl Set {
     pub fn add(&mut self, members: &[Bytes]) {
-        if self.members.is_empty() && members.first().is_some_and(|first| integer(first).is_none()) {
+        if self.members.is_empty() && members.first().is_some_and(|first| integer(first).is_none())
+        {
             self.encoding = SetEncoding::Packed;
         }
         // Redis makes room before it knows how many of them are duplicates.
@@ -109,7 +112,9 @@ impl Set {
             match (self.encoding, integer(member)) {
                 _ if member.len() > LONGEST_PACKED => self.encoding = SetEncoding::Table,
                 (SetEncoding::Integers, None) => self.encoding = SetEncoding::Packed,
-                (SetEncoding::Integers, value) => place = self.members.partition_point(|it| integer(it) < value),
+                (SetEncoding::Integers, value) => {
+                    place = self.members.partition_point(|it| integer(it) < value)
+                }
                 _ => {}
             }
             self.members.insert(place, member.clone());
@@ -118,7 +123,13 @@ impl Set {
     }
 
     fn make_room(&mut self, count: usize) {
-        if count > if self.encoding == SetEncoding::Integers { MOST_IN_INTSET } else { MOST_PACKED_MEMBERS } {
+        if count
+            > if self.encoding == SetEncoding::Integers {
+                MOST_IN_INTSET
+            } else {
+                MOST_PACKED_MEMBERS
+            }
+        {
             self.encoding = SetEncoding::Table;
         }
     }

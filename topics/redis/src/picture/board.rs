@@ -65,7 +65,9 @@ pub fn draw(sketch: &mut Sketch, body: Area, board: &Board, motion: f32) -> Lit 
     let column_width = (body.w - HEAD_WIDTH * em) / count as f32;
     let is_detailed = column_width >= NARROWEST_COLUMN * em;
     let bands = (0..levels)
-        .take_while(|level| column_width * ((1_u64 << (2 * level.min(&16))) as f32) < LEAST_GAP * em)
+        .take_while(|level| {
+            column_width * ((1_u64 << (2 * level.min(&16))) as f32) < LEAST_GAP * em
+        })
         .count();
     let tracks = [
         Track::rest().at_most(HIGHEST_LEVEL * em * levels as f32),
@@ -90,7 +92,11 @@ pub fn draw(sketch: &mut Sketch, body: Area, board: &Board, motion: f32) -> Lit 
             draw_tower(sketch, &towers, place, node, board);
         } else if node.links.len() > bands {
             let top = towers.block(place, node.links.len() - 1).top_middle();
-            sketch.line(top, towers.block(place, bands).bottom_middle(), Style::line(faded(Token::Soft), THIN));
+            sketch.line(
+                top,
+                towers.block(place, bands).bottom_middle(),
+                Style::line(faded(Token::Soft), THIN),
+            );
         }
     }
     // The top level is left free for the search's longest jump.
@@ -98,23 +104,31 @@ pub fn draw(sketch: &mut Sketch, body: Area, board: &Board, motion: f32) -> Lit 
         let reaching = set.list.iter().filter(|node| node.links.len() > level).count();
         let words = explainer::words::count(reaching, if level == 0 { "player" } else { "node" });
         let row = members.in_row(towers.block(0, level));
-        sketch.label(Text::tag(&words, Look::Plain).optional(), Place::left_in(row.padded(em, 0.0)));
+        sketch
+            .label(Text::tag(&words, Look::Plain).optional(), Place::left_in(row.padded(em, 0.0)));
     }
 
     draw_search(sketch, &towers, console, motion);
-    let found = (1..).zip(set.list.iter()).find(|(place, _)| !is_detailed && console.place() == Some(*place));
+    let found = (1..)
+        .zip(set.list.iter())
+        .find(|(place, _)| !is_detailed && console.place() == Some(*place));
     if let Some((place, node)) = found {
         let name = Text::tag(&shortened(&printable(&node.member), 6), Look::Solid(Token::Blue));
         sketch.label(name.optional(), Place::at(towers.block(place, 0).middle()));
     }
     for jump in console.jumps() {
         let bar = towers.column(jump.from + 1).union(towers.column(jump.to)).in_row(bars);
-        sketch.rect(bar.padded(THIN.min(bar.w / 4.0), 0.0), bar.h.min(bar.w) / 2.0, Style::filled(Token::Blue));
+        sketch.rect(
+            bar.padded(THIN.min(bar.w / 4.0), 0.0),
+            bar.h.min(bar.w) / 2.0,
+            Style::filled(Token::Blue),
+        );
     }
     draw_sum(sketch, footer, console);
     if console.line.is_empty() {
         let leader = set.list.iter().last()?;
-        let note = format!("The last node leads: {} is the score to beat.", score_text(leader.score()));
+        let note =
+            format!("The last node leads: {} is the score to beat.", score_text(leader.score()));
         return Some((note, towers.block(count, leader.links.len() - 1).top_middle()));
     }
     if let Some(place) = console.place().filter(|_| console.line.starts_with("ZADD")) {
@@ -124,10 +138,16 @@ pub fn draw(sketch: &mut Sketch, body: Area, board: &Board, motion: f32) -> Lit 
             towers.block(place, height - 1).top_middle(),
         ));
     }
-    let jump = console.jumps().max_by_key(|jump| jump.to - jump.from).filter(|jump| jump.to > jump.from + 1)?;
+    let jump = console
+        .jumps()
+        .max_by_key(|jump| jump.to - jump.from)
+        .filter(|jump| jump.to > jump.from + 1)?;
     let (from, to) = towers.link(jump.from, jump.to, jump.level);
     Some((
-        format!("This link spans {} places. The search adds up the spans.", number(jump.to - jump.from)),
+        format!(
+            "This link spans {} places. The search adds up the spans.",
+            number(jump.to - jump.from)
+        ),
         from.along(to, 0.8),
     ))
 }
@@ -138,7 +158,11 @@ fn draw_tower(sketch: &mut Sketch, towers: &Towers, place: usize, node: &Node, b
         let is_probed = on_level.clone().any(|probe| probe.from == place);
         let is_visited = is_probed || on_level.any(|probe| probe.is_taken && probe.to == place);
         let is_lit = is_visited || board.lights_first_player && node.member == FIRST_PLAYER;
-        tile(sketch, towers.block(place, level), if is_lit { Look::Tinted(Token::Blue) } else { Look::Plain });
+        tile(
+            sketch,
+            towers.block(place, level),
+            if is_lit { Look::Tinted(Token::Blue) } else { Look::Plain },
+        );
         let (from, to) = towers.link(place, place + link.span, level);
         sketch.dots([from], THICK, faded(Token::Ink));
         if link.next.is_some() && !is_probed {
@@ -147,26 +171,43 @@ fn draw_tower(sketch: &mut Sketch, towers: &Towers, place: usize, node: &Node, b
     }
 }
 
-fn draw_member(sketch: &mut Sketch, [tower, score, name]: [Area; 3], place: usize, node: &Node, board: &Board) {
+fn draw_member(
+    sketch: &mut Sketch,
+    [tower, score, name]: [Area; 3],
+    place: usize,
+    node: &Node,
+    board: &Board,
+) {
     let console = board.console;
     touch(sketch, tower.union(name), board.items, &node.member);
-    let is_found = console.place() == Some(place) || board.lights_first_player && node.member == FIRST_PLAYER;
+    let is_found =
+        console.place() == Some(place) || board.lights_first_player && node.member == FIRST_PLAYER;
     let look = match console.jumps().any(|jump| jump.to == place) {
         _ if is_found => Look::Solid(Token::Blue),
         true => Look::Tinted(Token::Blue),
         false => Look::Plain,
     };
     let member = shortened(&printable(&node.member), 6);
-    let is_passed_over =
-        if console.probes.is_empty() { place % 2 == 1 } else { console.probes.iter().all(|probe| probe.to != place) };
+    let is_passed_over = if console.probes.is_empty() {
+        place % 2 == 1
+    } else {
+        console.probes.iter().all(|probe| probe.to != place)
+    };
     if sketch.size == Size::Phone && is_passed_over && !is_found {
         return sketch.dots([score.middle()], THICK, faded(Token::Soft));
     }
     sketch.circle(score.middle(), score.h / 2.0 - HAIRLINE, look.style());
-    sketch
-        .label(Text::new(&score_text(node.score())).or("…").small().ink(look.text()).optional(), Place::inside(score));
-    let text = Text::soft(&member).or(&shortened(&member, 2)).ink(if is_found { Token::Blue } else { Token::Soft });
-    if board.has_names && sketch.size != Size::Phone || is_found || console.line.ends_with(&member) {
+    sketch.label(
+        Text::new(&score_text(node.score())).or("…").small().ink(look.text()).optional(),
+        Place::inside(score),
+    );
+    let text = Text::soft(&member).or(&shortened(&member, 2)).ink(if is_found {
+        Token::Blue
+    } else {
+        Token::Soft
+    });
+    if board.has_names && sketch.size != Size::Phone || is_found || console.line.ends_with(&member)
+    {
         sketch.label(text.optional(), Place::at(name.middle()));
     }
 }
@@ -174,11 +215,13 @@ fn draw_member(sketch: &mut Sketch, [tower, score, name]: [Area; 3], place: usiz
 fn draw_search(sketch: &mut Sketch, towers: &Towers, console: &Console, motion: f32) {
     let taken = Style::line(Token::Blue, THICK);
     for (index, probe) in console.probes.iter().enumerate() {
-        let share = if console.reply.is_none() && index + 1 == console.probes.len() { motion } else { 1.0 };
+        let share =
+            if console.reply.is_none() && index + 1 == console.probes.len() { motion } else { 1.0 };
         let (from, to) = towers.link(probe.from, probe.to, probe.level);
         if probe.is_taken {
             sketch.arrow(from, from.along(to, share), taken);
-            let span = Text::name(&format!("+{}", probe.to - probe.from)).ink(Token::Blue).optional();
+            let span =
+                Text::name(&format!("+{}", probe.to - probe.from)).ink(Token::Blue).optional();
             let gap = Area::between(towers.block(probe.from, probe.level).right_middle(), to);
             if gap.w > sketch.width_of(&span) + sketch.space.medium {
                 sketch.label(span.on_patch(), Place::above(gap).or(Place::below(gap)));
@@ -191,7 +234,8 @@ fn draw_search(sketch: &mut Sketch, towers: &Towers, console: &Console, motion: 
             };
             sketch.line(from, to, Style::line(Token::Orange, THIN).dashed());
             if console.probes.iter().position(|it| !it.is_taken && it.from > 0) == Some(index) {
-                let words = Text::soft("too far: go down").or("too far").ink(Token::Orange).optional();
+                let words =
+                    Text::soft("too far: go down").or("too far").ink(Token::Orange).optional();
                 sketch.label(words, Place::above(from.along(to, 0.5)).within(to.x - from.x));
             }
             let below = towers.block(probe.from, probe.level.saturating_sub(1)).middle();
@@ -209,7 +253,12 @@ fn draw_sum(sketch: &mut Sketch, row: Area, console: &Console) {
         let summary = format!("{} to {place}", count(spans.len(), "hop"));
         sketch.label(
             Text::name(if spans.len() > 6 { &summary } else { &sum }).ink(Token::Blue).then(
-                Text::soft(if console.line.starts_with("ZRANK") { "(reply counts from 0)" } else { "" }).optional(),
+                Text::soft(if console.line.starts_with("ZRANK") {
+                    "(reply counts from 0)"
+                } else {
+                    ""
+                })
+                .optional(),
             ),
             Place::inside(row),
         );

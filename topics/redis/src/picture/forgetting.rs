@@ -20,14 +20,22 @@ const REMEMBERED: Look = Look::Tinted(Token::Blue);
 const NEW_KEY_WIDTH: Em = Em(5.4);
 
 pub fn draw_expiry(sketch: &mut Sketch, body: Area, console: &Console, items: &[Item]) {
-    let [field, legend, history] =
-        body.rows(sketch.space.medium, [Track::rest().at_most(body.w / 2.0), sketch.lines(1), sketch.lines(1)]);
+    let [field, legend, history] = body.rows(
+        sketch.space.medium,
+        [Track::rest().at_most(body.w / 2.0), sketch.lines(1), sketch.lines(1)],
+    );
     if !console.samples.is_empty() {
-        let counts = Vec::from_iter(console.samples.iter().map(|sample| sample.expired.to_string())).join(", ");
+        let counts =
+            Vec::from_iter(console.samples.iter().map(|sample| sample.expired.to_string()))
+                .join(", ");
         let text = sketch.clipped(Text::new(&format!("deleted per sample: {counts}")), history.w);
         sketch.label(text, Place::left_in(history));
     }
-    let cells = chip(sketch, field).grid(EXPIRY_SAMPLE, console.sessions.len().div_ceil(EXPIRY_SAMPLE), 0.0);
+    let cells = chip(sketch, field).grid(
+        EXPIRY_SAMPLE,
+        console.sessions.len().div_ceil(EXPIRY_SAMPLE),
+        0.0,
+    );
     let outline = Style::line(Token::Blue, THICK);
     for (area, key) in cells.cells().zip(console.sessions.iter()) {
         let look = match console.server.keys.get(key) {
@@ -39,7 +47,10 @@ pub fn draw_expiry(sketch: &mut Sketch, body: Area, console: &Console, items: &[
         touch(sketch, slot, items, key);
         tile(sketch, slot, look);
         if *key == console.key && console.samples.is_empty() {
-            sketch.label(Text::new(&printable(key)).small().ink(look.text()).optional(), Place::inside(slot));
+            sketch.label(
+                Text::new(&printable(key)).small().ink(look.text()).optional(),
+                Place::inside(slot),
+            );
         }
         if console.samples.last().map_or(*key == console.key, |sample| sample.keys.contains(key)) {
             sketch.rect(slot, CELL_CORNER * sketch.em, outline);
@@ -47,18 +58,32 @@ pub fn draw_expiry(sketch: &mut Sketch, body: Area, console: &Console, items: &[
     }
     let expired = format!("{} expired", console.expired());
     let lit = if console.samples.is_empty() { "read" } else { "sample" };
-    let keys = [("live key", LIVE.style()), (&expired, EXPIRED.style()), ("deleted", DELETED.style()), (lit, outline)];
+    let keys = [
+        ("live key", LIVE.style()),
+        (&expired, EXPIRED.style()),
+        ("deleted", DELETED.style()),
+        (lit, outline),
+    ];
     sketch.legend(legend, keys.map(|(name, style)| Key::square(Text::soft(name), style)).into());
 }
 
 /// Returns the top of the evicted key.
-pub fn draw_eviction(sketch: &mut Sketch, body: Area, memory: &FullMemory, is_refused: bool) -> Option<Point> {
-    let [field, axis, legend] = body.rows(sketch.space.small, [Track::rest(), sketch.lines(1), sketch.lines(1)]);
-    let [bars, door] = field.columns(sketch.space.medium, [Track::rest(), Track::fixed(NEW_KEY_WIDTH * sketch.em)]);
+pub fn draw_eviction(
+    sketch: &mut Sketch,
+    body: Area,
+    memory: &FullMemory,
+    is_refused: bool,
+) -> Option<Point> {
+    let [field, axis, legend] =
+        body.rows(sketch.space.small, [Track::rest(), sketch.lines(1), sketch.lines(1)]);
+    let [bars, door] = field
+        .columns(sketch.space.medium, [Track::rest(), Track::fixed(NEW_KEY_WIDTH * sketch.em)]);
     sketch.hit_area(bars, MEMORY, "The memory");
     let bars = chip(sketch, bars);
     let (longest, mut target) = (memory.idle.iter().copied().max().unwrap_or(1), None);
-    for ((slot, idle), column) in (0..).zip(&memory.idle).zip(bars.grid(memory.idle.len(), 1, THICK).cells()) {
+    for ((slot, idle), column) in
+        (0..).zip(&memory.idle).zip(bars.grid(memory.idle.len(), 1, THICK).cells())
+    {
         let bar = column.bottom_part(column.h * *idle as f32 / longest as f32);
         let unsampled = if memory.pool.contains(&slot) { REMEMBERED } else { Look::Plain };
         tile(sketch, bar, if memory.sample.contains(&slot) { SAMPLED } else { unsampled });
@@ -68,7 +93,11 @@ pub fn draw_eviction(sketch: &mut Sketch, body: Area, memory: &FullMemory, is_re
     }
     if let Some(top) = target {
         let level = bars.bottom_part(bars.y + bars.h - top.y);
-        sketch.line(level.point(0.0, 0.0), level.point(1.0, 0.0), Style::line(Token::Soft, THIN).dashed());
+        sketch.line(
+            level.point(0.0, 0.0),
+            level.point(1.0, 0.0),
+            Style::line(Token::Soft, THIN).dashed(),
+        );
         sketch.failure_badge(top.down(sketch.em), BADGE_RADIUS * sketch.em);
     }
     let new_key = door.flattened_to(door.w / 2.0);
@@ -85,7 +114,8 @@ pub fn draw_eviction(sketch: &mut Sketch, body: Area, memory: &FullMemory, is_re
         Place::left_in(axis),
     );
     if !memory.sample.is_empty() {
-        let sample = Key::square(Text::soft(&format!("sample of {}", memory.sample.len())), SAMPLED.style());
+        let sample =
+            Key::square(Text::soft(&format!("sample of {}", memory.sample.len())), SAMPLED.style());
         let mut keys = vec![sample, Key::cross(Text::soft("evicted"))];
         if memory.pool.iter().any(|slot| !memory.sample.contains(slot)) {
             keys.push(Key::square(Text::soft("remembered"), REMEMBERED.style()));

@@ -13,7 +13,13 @@ use sketch::{Area, Look, Path, Place, Point, Size, Sketch, Style, Text, Track, h
 const PADLOCK_ASPECT: f32 = 0.7;
 
 /// Returns the top of a padlock.
-pub fn draw(sketch: &mut Sketch, body: Area, locking: &Locking, items: &[Item], motion: f32) -> Point {
+pub fn draw(
+    sketch: &mut Sketch,
+    body: Area,
+    locking: &Locking,
+    items: &[Item],
+    motion: f32,
+) -> Point {
     let (servers, is_wide) = (&locking.lock.servers, sketch.size != Size::Phone);
     let footer = if is_wide { sketch.lines(4) } else { Track::fixed(PILL_HEIGHT * sketch.em) };
     let [field, footer] = body.rows(sketch.space.large, [Track::rest(), footer]);
@@ -51,7 +57,14 @@ pub fn draw(sketch: &mut Sketch, body: Area, locking: &Locking, items: &[Item], 
 }
 
 /// The client's request for the lock as an arrow, or its release as a dashed one.
-fn draw_command(sketch: &mut Sketch, hand: Point, keyhole: Point, locking: &Locking, index: usize, motion: f32) {
+fn draw_command(
+    sketch: &mut Sketch,
+    hand: Point,
+    keyhole: Point,
+    locking: &Locking,
+    index: usize,
+    motion: f32,
+) {
     let (middle, length) = (hand.along(keyhole, 0.5), hand.distance_to(keyhole));
     let words = if locking.releaser == Some(index) {
         sketch.arrow(hand, hand.along(keyhole, motion), Style::line(hue(index), THICK).dashed());
@@ -84,14 +97,23 @@ fn draw_client(sketch: &mut Sketch, seat: Area, locking: &Locking, index: usize)
     sketch.handle(seat, &label, &action);
 }
 
-/// A padlock whose face is a timer, with the holder's name. `robbed` is a client that works on after another's release.
+/// A padlock whose face is a timer, with the holder's name. `robbed` is a client that works on
+/// after another's release.
 fn draw_padlock(sketch: &mut Sketch, area: Area, server: &Server, robbed: Option<usize>) {
     let (case, holder) = (area.bottom_part(0.6 * area.h), owner(server));
-    let bow = Area::around(area.point(0.5, if holder.is_some() { 0.3 } else { 0.25 }), 0.6 * area.w, 0.4 * area.h);
+    let bow = Area::around(
+        area.point(0.5, if holder.is_some() { 0.3 } else { 0.25 }),
+        0.6 * area.w,
+        0.4 * area.h,
+    );
     let legs = bow.in_row(case);
     let start = if holder.is_some() { legs.top_left() } else { bow.left_middle() };
     if holder.is_none() && robbed.is_some() {
-        sketch.circle(start.along(legs.top_left(), 0.5), area.w / 5.0, Style::filled(tint(Token::Red)));
+        sketch.circle(
+            start.along(legs.top_left(), 0.5),
+            area.w / 5.0,
+            Style::filled(tint(Token::Red)),
+        );
     }
     let shackle = Path::at(start).arc(bow, -0.25, 0.25).line_to(legs.top_right());
     sketch.path(&shackle, Style::line(Token::Ink, area.w / 8.0 + THICK));
@@ -108,29 +130,49 @@ fn draw_padlock(sketch: &mut Sketch, area: Area, server: &Server, robbed: Option
         if holder.is_some() { Look::Tinted(hue(client)) } else { Look::Ghost(hue(client)) },
     );
     sketch.circle(case.middle(), 0.44 * case.h, Style::filled(Token::Card));
-    sketch.timer_ring(case.middle(), 0.44 * case.h, left.unwrap_or(0) as f32 / LEASE_MS as f32, hue(client));
-    let name = Text::name(CLIENTS[client]).ink(hue(client)).scaled((case.h / sketch.em / 4.0).max(1.0));
-    let state =
-        left.map_or(Text::name("lock gone").ink(Token::Red), |ms| Text::soft(&format!("{} s left", ms / 1_000)));
-    sketch.label(name.over(state.optional()), Place::inside(case.padded(case.w / 4.0, case.h / 5.0)));
+    sketch.timer_ring(
+        case.middle(),
+        0.44 * case.h,
+        left.unwrap_or(0) as f32 / LEASE_MS as f32,
+        hue(client),
+    );
+    let name =
+        Text::name(CLIENTS[client]).ink(hue(client)).scaled((case.h / sketch.em / 4.0).max(1.0));
+    let state = left.map_or(Text::name("lock gone").ink(Token::Red), |ms| {
+        Text::soft(&format!("{} s left", ms / 1_000))
+    });
+    sketch
+        .label(name.over(state.optional()), Place::inside(case.padded(case.w / 4.0, case.h / 5.0)));
 }
 
 /// Along the time, each lock's lifetime runs out as a wedge, under a bar for its client's work.
 fn draw_leases(sketch: &mut Sketch, area: Area, locking: &Locking) {
-    let shown = (0..CLIENTS.len()).filter(|it| locking.lock.is_working[*it] || locking.releaser == Some(*it));
+    let shown = (0..CLIENTS.len())
+        .filter(|it| locking.lock.is_working[*it] || locking.releaser == Some(*it));
     let now = shown.clone().map(|it| locking.worked_seconds[it]).max().unwrap_or(0) as f32;
     let lease = LEASE_MS as f32 / 1_000.0;
-    let [work, plot, names] = area.rows(sketch.space.small, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
+    let [work, plot, names] =
+        area.rows(sketch.space.small, [sketch.lines(1), Track::rest(), sketch.lines(1)]);
     let at = |second: f32, depth| plot.point(second / (now + lease), depth);
     for index in shown {
         let begun = now - locking.worked_seconds[index] as f32;
         let is_held = locking.lock.servers.iter().any(|it| owner(it) == Some(index));
         let look = if is_held { Look::Tinted(hue(index)) } else { Look::Ghost(hue(index)) };
-        sketch.path(&Path::through([at(begun, 0.0), at(begun + lease, 1.0), at(begun, 1.0)]).close(), look.style());
+        sketch.path(
+            &Path::through([at(begun, 0.0), at(begun + lease, 1.0), at(begun, 1.0)]).close(),
+            look.style(),
+        );
         if begun == 0.0 && now > 0.0 {
-            let words = Text::soft(&format!("{} at work for {} s", CLIENTS[index], locking.worked_seconds[index]));
+            let words = Text::soft(&format!(
+                "{} at work for {} s",
+                CLIENTS[index], locking.worked_seconds[index]
+            ));
             let bar = Area::between(at(begun, 0.0), at(now, 0.0)).in_row(work);
-            sketch.labelled_bar(bar, Look::Solid(hue(index)), words.ink(Look::Solid(hue(index)).text()).optional());
+            sketch.labelled_bar(
+                bar,
+                Look::Solid(hue(index)),
+                words.ink(Look::Solid(hue(index)).text()).optional(),
+            );
         }
         let fate = if is_held {
             "lasts 10 s"
@@ -140,6 +182,9 @@ fn draw_leases(sketch: &mut Sketch, area: Area, locking: &Locking) {
             "is gone"
         };
         let text = Text::soft(&format!("{}’s lock {fate}", CLIENTS[index])).ink(hue(index));
-        sketch.label(text.optional(), Place::starting_at(at(begun, 1.0).down(names.middle().y - plot.bottom())));
+        sketch.label(
+            text.optional(),
+            Place::starting_at(at(begun, 1.0).down(names.middle().y - plot.bottom())),
+        );
     }
 }

@@ -27,13 +27,15 @@ const OVERHEAD: Look = Look::Tinted(Token::Orange);
 
 pub fn draw_packing(sketch: &mut Sketch, body: Area, console: &Console, set: &SortedSet) {
     let sample = Track::share(3.0).at_most(HIGHEST_SAMPLE * sketch.em);
-    let [sample, legend, bars] = body.rows(sketch.space.medium, [sample, sketch.lines(1), Track::share(2.4)]);
+    let [sample, legend, bars] =
+        body.rows(sketch.space.medium, [sample, sketch.lines(1), Track::share(2.4)]);
     let gap = if set.is_unpacked { sketch.space.huge } else { 0.0 };
     let columns = sample.grid(MEMBERS_IN_A_ROW, if set.is_unpacked { 1 } else { 2 }, gap);
     let pointer = Style::line(Token::Orange, THIN);
     for (index, (column, node)) in columns.cells().zip(set.list.iter()).enumerate() {
         let overhead = Track::rest().only_if(set.is_unpacked);
-        let [tower, data, entry] = column.rows(sketch.space.large, [overhead, Track::rest(), overhead]);
+        let [tower, data, entry] =
+            column.rows(sketch.space.large, [overhead, Track::rest(), overhead]);
         cell(sketch, data.column(0, 2), DATA, &printable(&node.member));
         cell(sketch, data.column(1, 2), DATA, &score_text(node.score()));
         if set.is_unpacked {
@@ -52,22 +54,35 @@ pub fn draw_packing(sketch: &mut Sketch, body: Area, console: &Console, set: &So
     let now = (set.list.count(), set.memory(&console.key));
     let before = console.size_before.filter(|size| *size != now);
     let full = BAR_BYTES.max(now.1).max(before.map_or(0, |(_, bytes)| bytes));
-    let sizes = before.map(|size| ("before", size, Token::Soft)).into_iter().chain([("now", now, Token::Blue)]);
+    let sizes = before.map(|size| ("before", size, Token::Soft)).into_iter().chain([(
+        "now",
+        now,
+        Token::Blue,
+    )]);
     for (index, (when, (members, bytes), colour)) in sizes.enumerate() {
-        let [title, bar] =
-            bars.row(index, 2).rows(sketch.space.tiny, [sketch.lines(1), Track::rest().at_most(ICON * sketch.em)]);
+        let [title, bar] = bars
+            .row(index, 2)
+            .rows(sketch.space.tiny, [sketch.lines(1), Track::rest().at_most(ICON * sketch.em)]);
         let words = format!("{when}: {} in {} bytes", count(members, "member"), number(bytes));
         sketch.label(Text::name(&words).ink(colour), Place::left_in(title));
         tile(sketch, bar.left_part(bar.w * bytes as f32 / full as f32), Look::Solid(colour));
     }
 }
 
-pub fn draw_tables(sketch: &mut Sketch, body: Area, console: &Console, items: &[Item], moment: &Moment<Lab>) {
+pub fn draw_tables(
+    sketch: &mut Sketch,
+    body: Area,
+    console: &Console,
+    items: &[Item],
+    moment: &Moment<Lab>,
+) {
     let keys = &console.server.keys;
     let old_size = match &moment.before.stage {
         _ if !keys.old.is_empty() => keys.old.len(),
         _ if console.server.moved.is_empty() => 0,
-        Stage::Console(before) if !before.server.keys.old.is_empty() => before.server.keys.old.len(),
+        Stage::Console(before) if !before.server.keys.old.is_empty() => {
+            before.server.keys.old.len()
+        }
         _ => keys.buckets.len() / 2,
     };
     let has_two = old_size > 0;
@@ -82,8 +97,10 @@ pub fn draw_tables(sketch: &mut Sketch, body: Area, console: &Console, items: &[
     ];
     let [old_title, old, _, new, numbers, new_title] = body.rows(sketch.space.small, tracks);
     let title = |name: &str, size: usize| Text::name(name).then(Text::soft(&count(size, "bucket")));
-    sketch
-        .label(title(if has_two { "new table" } else { "hash table" }, keys.buckets.len()), Place::left_in(new_title));
+    sketch.label(
+        title(if has_two { "new table" } else { "hash table" }, keys.buckets.len()),
+        Place::left_in(new_title),
+    );
     if has_two {
         sketch.label(title("old table", old_size), Place::left_in(old_title));
         let emptied = if keys.old.is_empty() { old_size } else { keys.cursor };
@@ -100,7 +117,14 @@ pub fn draw_tables(sketch: &mut Sketch, body: Area, console: &Console, items: &[
         }
     }
     for (index, chain) in keys.buckets.iter().enumerate().take(MOST_BUCKETS) {
-        draw_bucket(sketch, bucket(new, index, keys.buckets.len()), Look::Plain, chain, console, items);
+        draw_bucket(
+            sketch,
+            bucket(new, index, keys.buckets.len()),
+            Look::Plain,
+            chain,
+            console,
+            items,
+        );
         if is_numbered {
             sketch.label(
                 Text::soft(&number(index)).optional(),
@@ -112,11 +136,15 @@ pub fn draw_tables(sketch: &mut Sketch, body: Area, console: &Console, items: &[
     if let Some(cursor) = cursor.filter(|it| (1..MOST_BUCKETS).contains(it)) {
         let next = bucket(new, cursor, keys.buckets.len());
         sketch.rect(next, CELL_CORNER * sketch.em, Style::line(Token::Blue, THICK));
-        sketch.label(Text::name(&format!("cursor {cursor}")).ink(Token::Blue).optional(), Place::above(next));
+        sketch.label(
+            Text::name(&format!("cursor {cursor}")).ink(Token::Blue).optional(),
+            Place::above(next),
+        );
     }
     for key in console.server.moved.iter().filter(|_| keys.buckets.len() <= MOST_BUCKETS) {
         let home = |table: Area, size: usize| bucket(table, hash(key) as usize % size, size);
-        let (from, to) = (home(old, old_size).bottom_middle(), home(new, keys.buckets.len()).top_middle());
+        let (from, to) =
+            (home(old, old_size).bottom_middle(), home(new, keys.buckets.len()).top_middle());
         sketch.arrow(from, from.along(to, moment.motion()), Style::line(Token::Orange, THIN));
     }
 }
@@ -125,12 +153,20 @@ fn bucket(table: Area, index: usize, size: usize) -> Area {
     table.column(index, size.min(MOST_BUCKETS)).padded(HAIRLINE, 0.0)
 }
 
-fn draw_bucket(sketch: &mut Sketch, area: Area, look: Look, chain: &Bucket<Entry>, console: &Console, items: &[Item]) {
+fn draw_bucket(
+    sketch: &mut Sketch,
+    area: Area,
+    look: Look,
+    chain: &Bucket<Entry>,
+    console: &Console,
+    items: &[Item],
+) {
     tile(sketch, area, look);
     let height = (LARGEST_KEY * sketch.em).min(area.h / chain.len().max(1) as f32);
     for (depth, (key, _)) in chain.iter().enumerate() {
         let slot = area.bottom_part(height).moved(0.0, -height * depth as f32);
-        let is_listed = console.scanned().is_some_and(|(_, keys)| keys.contains(&Reply::Bulk(key.clone())));
+        let is_listed =
+            console.scanned().is_some_and(|(_, keys)| keys.contains(&Reply::Bulk(key.clone())));
         let look = match console.server.moved.contains(key) {
             true => Look::Solid(Token::Orange),
             false if is_listed || *key == console.key => Look::Solid(Token::Blue),

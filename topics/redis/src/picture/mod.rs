@@ -1,4 +1,5 @@
-//! Every picture has a note above its mechanism. Those that take commands also have the last command and its reply.
+//! Every picture has a note above its mechanism. Those that take commands also have the last
+//! command and its reply.
 
 mod board;
 mod forgetting;
@@ -42,11 +43,13 @@ impl Drawing for Lab {
         let (mut canvas, lab) = (Sketch::new(view), moment.after);
         let (sketch, items) = (&mut canvas, &lab.items());
 
-        let prompt = Track::fixed(PILL_HEIGHT * sketch.em).only_if(matches!(lab.stage, Stage::Console(_)));
+        let prompt =
+            Track::fixed(PILL_HEIGHT * sketch.em).only_if(matches!(lab.stage, Stage::Console(_)));
         // A long reply needs the note's row even where an author has replaced the note.
         let is_for_replies = !sketch.has_note_room() && matches!(lab.stage, Stage::Console(_));
         let band = if is_for_replies { sketch.lines(2) } else { sketch.note_row(2) };
-        let [prompt, band, body] = sketch.stage().rows(sketch.space.medium, [prompt, band, Track::rest()]);
+        let [prompt, band, body] =
+            sketch.stage().rows(sketch.space.medium, [prompt, band, Track::rest()]);
         let (_, body) = body.split_top(sketch.space.medium);
         let mut long_reply = None;
         let plain = |target| (lab.note(), target);
@@ -62,11 +65,15 @@ impl Drawing for Lab {
             Stage::Eviction { memory, refused } => {
                 forgetting::draw_eviction(sketch, body, memory, *refused > 0).map(plain)
             }
-            Stage::Lock(locking) => Some(plain(lock::draw(sketch, body, locking, items, moment.motion()))),
+            Stage::Lock(locking) => {
+                Some(plain(lock::draw(sketch, body, locking, items, moment.motion())))
+            }
         };
         match (long_reply, lit) {
             (None, Some((words, target))) => sketch.note(band, Text::note(&words), target),
-            (reply, _) => sketch.label(reply.unwrap_or(Text::note(&lab.note())), Place::left_in(band)),
+            (reply, _) => {
+                sketch.label(reply.unwrap_or(Text::note(&lab.note())), Place::left_in(band))
+            }
         }
         canvas.finish()
     }
@@ -103,7 +110,11 @@ fn chip(sketch: &mut Sketch, area: Area) -> Area {
         sketch.rect(row.flattened_to(pin), MEDIUM, Style::filled(faded(Token::Ink)));
     }
     let case = area.padded(pin, 0.0);
-    sketch.rect(case, CARD_CORNER * sketch.em, Style::filled(Token::Card).outlined(Token::Ink, MEDIUM));
+    sketch.rect(
+        case,
+        CARD_CORNER * sketch.em,
+        Style::filled(Token::Card).outlined(Token::Ink, MEDIUM),
+    );
     case.inset(sketch.space.small + pin)
 }
 
@@ -122,9 +133,18 @@ fn draw_prompt(sketch: &mut Sketch, row: Area, console: &Console) -> Option<Text
     let lines = if sketch.size == Size::Phone { 2.4 } else { 2.0 };
     let words = shortened(&reply.text(), (lines * row.w / (LETTER_WIDTH * sketch.em)) as usize);
     let ink = if matches!(reply, Reply::Error(_)) { Token::Red } else { Token::Ink };
-    let (text, room) = (Text::soft("reply").then(Text::name(&words).ink(ink)), rest.padded(sketch.space.medium, 0.0));
+    let (text, room) = (
+        Text::soft("reply").then(Text::name(&words).ink(ink)),
+        rest.padded(sketch.space.medium, 0.0),
+    );
     if sketch.width_of(&text) > room.w {
-        return Some(Text::new(&words).or(&shortened(&words, 60)).or(&shortened(&words, 24)).ink(ink).wrapping());
+        return Some(
+            Text::new(&words)
+                .or(&shortened(&words, 60))
+                .or(&shortened(&words, 24))
+                .ink(ink)
+                .wrapping(),
+        );
     }
     sketch.label(text, Place::left_in(room));
     None
@@ -137,7 +157,8 @@ fn tile(sketch: &mut Sketch, area: Area, look: Look) {
 /// A tile with as much of some words as fits.
 fn cell(sketch: &mut Sketch, area: Area, look: Look, words: &str) {
     tile(sketch, area, look);
-    let text = sketch.clipped(Text::new(&shortened(words, 50)).ink(look.text()), area.w - sketch.space.tiny);
+    let text = sketch
+        .clipped(Text::new(&shortened(words, 50)).ink(look.text()), area.w - sketch.space.tiny);
     sketch.label(text.optional(), Place::inside(area));
 }
 

@@ -10,7 +10,8 @@ use explainer::words::count;
 use sketch::sizes::{MEDIUM, THICK};
 use sketch::{Area, Look, Path, Place, Sketch, Style, Text, Track};
 
-const BOLT: [(f32, f32); 6] = [(0.7, 0.0), (0.0, 0.58), (0.42, 0.58), (0.3, 1.0), (1.0, 0.4), (0.58, 0.4)];
+const BOLT: [(f32, f32); 6] =
+    [(0.7, 0.0), (0.0, 0.58), (0.42, 0.58), (0.3, 1.0), (1.0, 0.4), (0.58, 0.4)];
 const PAGE: [(f32, f32); 5] = [(0.0, 0.0), (0.68, 0.0), (1.0, 0.25), (1.0, 1.0), (0.0, 1.0)];
 
 pub fn draw_writes(sketch: &mut Sketch, body: Area, writes: &Writes, saving: Saving) -> Lit {
@@ -19,7 +20,10 @@ pub fn draw_writes(sketch: &mut Sketch, body: Area, writes: &Writes, saving: Sav
     sketch.hit_area(memory, MEMORY, "The memory");
     let room = chip(sketch, memory);
     sketch.database(disk, Look::Plain, "");
-    let platter = Area::between(disk.point(0.08, 0.0).down((0.35 * disk.w).min(0.42 * disk.h)), disk.point(0.92, 0.91));
+    let platter = Area::between(
+        disk.point(0.08, 0.0).down((0.35 * disk.w).min(0.42 * disk.h)),
+        disk.point(0.92, 0.91),
+    );
     for write in 0..writes.confirmed {
         draw_write(sketch, slot(room, write), writes, write);
         if write < writes.on_disk {
@@ -35,21 +39,32 @@ pub fn draw_writes(sketch: &mut Sketch, body: Area, writes: &Writes, saving: Sav
     }
     draw_way(sketch, way, writes, saving);
     let note = match (writes.crash?, writes.lost()) {
-        (_, 0) => format!("The restart brings back {}. None is lost.", count(writes.confirmed, "write")),
-        (_, lost) => format!("Lost: {} that had not reached the disk.", count(lost, "acknowledged write")),
+        (_, 0) => {
+            format!("The restart brings back {}. None is lost.", count(writes.confirmed, "write"))
+        }
+        (_, lost) => {
+            format!("Lost: {} that had not reached the disk.", count(lost, "acknowledged write"))
+        }
     };
     Some((note, slot(room, writes.confirmed.checked_sub(1)?).top_middle()))
 }
 
 /// Writes pile up from the bottom, with a row for each second.
 fn slot(room: Area, write: u32) -> Area {
-    let (write, columns, rows) = (write as usize, WRITES_A_SECOND as usize, WRITES.div_ceil(WRITES_A_SECOND) as usize);
-    room.row(rows.saturating_sub(1 + write / columns), rows).column(write % columns, columns).inset(MEDIUM)
+    let (write, columns, rows) =
+        (write as usize, WRITES_A_SECOND as usize, WRITES.div_ceil(WRITES_A_SECOND) as usize);
+    room.row(rows.saturating_sub(1 + write / columns), rows)
+        .column(write % columns, columns)
+        .inset(MEDIUM)
 }
 
 fn draw_write(sketch: &mut Sketch, area: Area, writes: &Writes, write: u32) {
     if write < writes.in_memory {
-        return tile(sketch, area, Look::Tinted(if write < writes.on_disk { Token::Green } else { Token::Blue }));
+        return tile(
+            sketch,
+            area,
+            Look::Tinted(if write < writes.on_disk { Token::Green } else { Token::Blue }),
+        );
     }
     tile(sketch, area, Look::Tinted(Token::Red));
     sketch.cross(area.middle(), area.shorter_side() / 5.0);
@@ -71,17 +86,26 @@ fn draw_way(sketch: &mut Sketch, way: Area, writes: &Writes, saving: Saving) {
     let (style, mut from) = (Style::line(Token::Green, THICK), way.point(0.0, 0.78));
     if saving.appends() {
         let buffer = Area::between(way.point(0.18, 0.52), way.point(0.96, 0.66));
-        sketch.arrow(way.in_row(buffer).left_middle(), buffer.left_middle(), Style::line(Token::Blue, THICK));
+        sketch.arrow(
+            way.in_row(buffer).left_middle(),
+            buffer.left_middle(),
+            Style::line(Token::Blue, THICK),
+        );
         sketch.tray(buffer);
         sketch.label(Text::name("buffer"), Place::above(buffer));
-        for (write, cell) in (writes.on_disk..writes.confirmed).zip(buffer.scaled(0.76).grid(3, 1, THICK).cells()) {
+        for (write, cell) in
+            (writes.on_disk..writes.confirmed).zip(buffer.scaled(0.76).grid(3, 1, THICK).cells())
+        {
             draw_write(sketch, cell, writes, write);
         }
         from.x = buffer.middle().x;
         sketch.line(buffer.bottom_middle(), from, style);
     }
     sketch.arrow(from, way.point(1.0, 0.78), style);
-    sketch.label(Text::name(name).ink(Token::Green).over(Text::soft(when)), Place::below(way.point(0.5, 0.8)));
+    sketch.label(
+        Text::name(name).ink(Token::Green).over(Text::soft(when)),
+        Place::below(way.point(0.5, 0.8)),
+    );
 }
 
 pub fn draw_fork(sketch: &mut Sketch, body: Area, fork: &Fork, items: &[Item]) -> Lit {
@@ -89,8 +113,9 @@ pub fn draw_fork(sketch: &mut Sketch, body: Area, fork: &Fork, items: &[Item]) -
     let [parent, memory, child] = field.columns(sketch.em, [1.0, 3.0, 1.0].map(Track::share));
     sketch.hit_area(memory, MEMORY, "The memory");
     let mut lit = None;
-    for ((number, writes), cell) in
-        (1..).zip(fork.writes).zip(chip(sketch, memory).grid(3, PAGES as usize / 3, sketch.space.medium).cells())
+    for ((number, writes), cell) in (1..)
+        .zip(fork.writes)
+        .zip(chip(sketch, memory).grid(3, PAGES as usize / 3, sketch.space.medium).cells())
     {
         touch(sketch, cell, items, number.to_string().as_bytes());
         let [copy, old] = [0, 1].map(|side| cell.column(side, 2).inset(MEDIUM).fitted(0.75));
@@ -111,10 +136,21 @@ pub fn draw_fork(sketch: &mut Sketch, body: Area, fork: &Fork, items: &[Item]) -
     }
     let disk = child.row(2, 3);
     sketch.database(disk, Look::Plain, "disk");
-    sketch.arrow(redis.right_middle(), memory.in_row(redis).left_middle(), Style::line(Token::Blue, THICK));
-    sketch.arrow(memory.in_row(saver).right_middle(), saver.left_middle(), Style::line(Token::Green, THICK));
+    sketch.arrow(
+        redis.right_middle(),
+        memory.in_row(redis).left_middle(),
+        Style::line(Token::Blue, THICK),
+    );
+    sketch.arrow(
+        memory.in_row(saver).right_middle(),
+        saver.left_middle(),
+        Style::line(Token::Green, THICK),
+    );
     sketch.arrow(saver.bottom_middle(), disk.top_middle(), Style::line(Token::Green, THICK));
     let copies = Text::name(&format!("+ {} copied", fork.copies())).ink(Token::Blue);
-    sketch.label(Text::name(&format!("{PAGES} pages of memory")).ink(Token::Green).then(copies), Place::inside(total));
+    sketch.label(
+        Text::name(&format!("{PAGES} pages of memory")).ink(Token::Green).then(copies),
+        Place::inside(total),
+    );
     Some(("Redis changes a copy of the page. The child saves the old one.".into(), lit?))
 }

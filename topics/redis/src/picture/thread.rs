@@ -21,13 +21,24 @@ const TRAVEL_TICKS: u32 = 9;
 pub fn draw_queue(sketch: &mut Sketch, body: Area, lab: &Lab, trace: &[Progress]) -> Lit {
     let (now, end) = (trace.get(lab.tick as usize)?, trace.last()?);
     let [machine, back] = body.rows(sketch.space.small, [Track::rest(), sketch.lines(2)]);
-    let [clients, queue, thread, memory] = machine.columns(sketch.space.small, [0.9, 3.9, 3.1, 2.1].map(Track::share));
+    let [clients, queue, thread, memory] =
+        machine.columns(sketch.space.small, [0.9, 3.9, 3.1, 2.1].map(Track::share));
     let gear = thread.fitted(1.0).scaled(0.96);
     // KEYS and SCAN share a scale, so that their queues can be compared.
-    let work = if lab.settings.job == SlowJob::Absent { end.at } else { lab.settings.job_time.micros() as u32 };
-    let dots = (now.waiting * WEDGE * (WEDGE + 1) / 2).div_ceil(end.most_waiting.max(work / ARRIVAL_GAP).max(1));
+    let work = if lab.settings.job == SlowJob::Absent {
+        end.at
+    } else {
+        lab.settings.job_time.micros() as u32
+    };
+    let dots = (now.waiting * WEDGE * (WEDGE + 1) / 2)
+        .div_ceil(end.most_waiting.max(work / ARRIVAL_GAP).max(1));
     draw_requests(sketch, clients, queue, dots, lab.tick);
-    draw_keyspace(sketch, memory.padded(0.0, memory.h / 8.0), now.job_time * DRAWN_KEYS / work.max(1), now.answered);
+    draw_keyspace(
+        sketch,
+        memory.padded(0.0, memory.h / 8.0),
+        now.job_time * DRAWN_KEYS / work.max(1),
+        now.answered,
+    );
 
     let (job, colour) = match lab.settings.job {
         SlowJob::Scan if (1..work).contains(&now.job_time) => ("SCAN", Token::Orange),
@@ -38,20 +49,34 @@ pub fn draw_queue(sketch: &mut Sketch, body: Area, lab: &Lab, trace: &[Progress]
     let is_stalled = now.is_in_job && lab.settings.job != SlowJob::Scan;
     let [lane, words] = [0, 1].map(|row| back.row(row, 2));
     let way = Path::rounded(
-        &[gear.bottom_middle().down(sketch.em / 2.0), gear.in_row(lane).middle(), lane.left_middle().right(clients.w)],
+        &[
+            gear.bottom_middle().down(sketch.em / 2.0),
+            gear.in_row(lane).middle(),
+            lane.left_middle().right(clients.w),
+        ],
         sketch.em,
     );
-    sketch.path(&way, Style::line(tint(if is_stalled { Token::Soft } else { Token::Green }), sketch.em));
+    sketch.path(
+        &way,
+        Style::line(tint(if is_stalled { Token::Soft } else { Token::Green }), sketch.em),
+    );
     let replies = if is_stalled {
         Text::name("no replies").ink(Token::Red)
     } else {
-        sketch.dots((0..9).map(|it| way.point_at(travelled(lab.tick, it, 9))), DOT_RADIUS * sketch.em, Token::Green);
+        sketch.dots(
+            (0..9).map(|it| way.point_at(travelled(lab.tick, it, 9))),
+            DOT_RADIUS * sketch.em,
+            Token::Green,
+        );
         Text::name(&format!("{} replies", number(now.answered))).ink(Token::Green)
     };
     sketch.label(replies, Place::inside(queue.union(thread).in_row(words)));
     sketch.hit_area(gear, THREAD, "The thread");
     sketch.gear(gear.middle(), gear.w / 2.0, lab.tick as f32 / FRAMES as f32, Look::Tinted(colour));
-    sketch.label(Text::name(job).scaled(1.3).ink(colour).over(Text::soft("one thread")), Place::at(gear.middle()));
+    sketch.label(
+        Text::name(job).scaled(1.3).ink(colour).over(Text::soft("one thread")),
+        Place::at(gear.middle()),
+    );
     let waiting = Text::name(&format!("{} wait", number(now.waiting))).ink(Token::Blue);
     sketch.label(
         if now.waiting > 0 { waiting } else { Text::name("requests").ink(Token::Blue) },
@@ -59,8 +84,13 @@ pub fn draw_queue(sketch: &mut Sketch, body: Area, lab: &Lab, trace: &[Progress]
     );
     let note = match now.job_time {
         0 => lab.note(),
-        _ if is_stalled => format!("One command has held the thread for {}.", milliseconds(now.job_time.into())),
-        _ => format!("Others get their turn. The longest wait is {}.", milliseconds(now.longest_wait.into())),
+        _ if is_stalled => {
+            format!("One command has held the thread for {}.", milliseconds(now.job_time.into()))
+        }
+        _ => format!(
+            "Others get their turn. The longest wait is {}.",
+            milliseconds(now.longest_wait.into())
+        ),
     };
     Some((note, gear.point(0.5, 0.15)))
 }
@@ -76,9 +106,9 @@ fn draw_requests(sketch: &mut Sketch, clients: Area, queue: Area, waiting: u32, 
     let (tip, radius) = (queue.right_middle().left(across / 2.0), (0.5 * across).min(0.43 * down));
     let mut dots = Vec::new();
     for column in 0..WEDGE {
-        dots.extend(
-            (0..=column).map(|row| tip.moved(-across * column as f32, down * (row as f32 - column as f32 / 2.0))),
-        );
+        dots.extend((0..=column).map(|row| {
+            tip.moved(-across * column as f32, down * (row as f32 - column as f32 / 2.0))
+        }));
     }
     dots.truncate(waiting as usize);
     let tail = dots.last().map_or(tip.x, |last| last.x - across);
@@ -91,7 +121,9 @@ fn draw_requests(sketch: &mut Sketch, clients: Area, queue: Area, waiting: u32, 
             Style::line(faded(Token::Blue), THIN),
         );
         dots.extend(
-            (0..3).map(|it| from.along(tip, 0.9 * travelled(tick + 4 * index, it, 3))).filter(|it| it.x < tail),
+            (0..3)
+                .map(|it| from.along(tip, 0.9 * travelled(tick + 4 * index, it, 3)))
+                .filter(|it| it.x < tail),
         );
     }
     sketch.dots(dots, radius, Token::Blue);
@@ -99,17 +131,25 @@ fn draw_requests(sketch: &mut Sketch, clients: Area, queue: Area, waiting: u32, 
 
 /// The slow command has visited the first keys, and a quick request needs only one.
 fn draw_keyspace(sketch: &mut Sketch, area: Area, visited: u32, request: u32) {
-    for (key, cell) in (0..).zip(chip(sketch, area).grid(3, DRAWN_KEYS as usize / 3, sketch.space.small).cells()) {
-        let look = if key == (request * 7 + 5) % DRAWN_KEYS { Look::Solid(Token::Blue) } else { Look::Plain };
+    for (key, cell) in
+        (0..).zip(chip(sketch, area).grid(3, DRAWN_KEYS as usize / 3, sketch.space.small).cells())
+    {
+        let look = if key == (request * 7 + 5) % DRAWN_KEYS {
+            Look::Solid(Token::Blue)
+        } else {
+            Look::Plain
+        };
         tile(sketch, cell, if key < visited { Look::Solid(Token::Orange) } else { look });
     }
     sketch.label(Text::name("memory").over(Text::soft("all keys")), Place::below(area));
 }
 
 pub fn draw_pipeline(sketch: &mut Sketch, body: Area, lab: &Lab) -> Lit {
-    let [field, bar] = body.rows(0.0, [Track::rest(), Track::fixed(PILL_HEIGHT * sketch.em + sketch.space.medium)]);
+    let [field, bar] = body
+        .rows(0.0, [Track::rest(), Track::fixed(PILL_HEIGHT * sketch.em + sketch.space.medium)]);
     let (actors, lanes) = field.split_left(ACTOR_WIDTH * sketch.em);
-    let (redis, client) = (actors.top_part(actors.w).scaled(0.9), actors.bottom_part(actors.w).scaled(0.7));
+    let (redis, client) =
+        (actors.top_part(actors.w).scaled(0.9), actors.bottom_part(actors.w).scaled(0.7));
     let lanes = lanes.padded(sketch.space.medium, actors.w / 2.0);
     sketch.person(client.middle(), client.h, Token::Soft);
     sketch.label(Text::name("client"), Place::below(client));
@@ -119,31 +159,50 @@ pub fn draw_pipeline(sketch: &mut Sketch, body: Area, lab: &Lab) -> Lit {
     let (now, dot) = (lab.pipeline_time(), DOT_RADIUS * sketch.em);
     let at = |time: u32, depth: f32| lanes.point(time as f32 / lab.pipeline_window() as f32, depth);
     for depth in [0.0, 1.0] {
-        sketch.line(lanes.point(0.0, depth), lanes.point(1.0, depth), Style::line(Token::Soft, THIN));
+        sketch.line(
+            lanes.point(0.0, depth),
+            lanes.point(1.0, depth),
+            Style::line(Token::Soft, THIN),
+        );
     }
     let (one_way, trips) = (ROUND_TRIP / 2, lab.trips());
     for trip in &trips {
-        for (leaves, depth, ink) in [(trip.leaves, 1.0, Token::Blue), (trip.returns - one_way, 0.0, Token::Green)] {
+        for (leaves, depth, ink) in
+            [(trip.leaves, 1.0, Token::Blue), (trip.returns - one_way, 0.0, Token::Green)]
+        {
             let Some(travelled) = now.checked_sub(leaves) else { continue };
             let from = at(leaves, depth);
-            let to = from.along(at(leaves + one_way, 1.0 - depth), travelled.min(one_way) as f32 / one_way as f32);
+            let to = from.along(
+                at(leaves + one_way, 1.0 - depth),
+                travelled.min(one_way) as f32 / one_way as f32,
+            );
             sketch.arrow(from, to, Style::line(ink, MEDIUM));
             sketch.dots(
-                (1..=trip.commands).map(|index| from.along(to, index as f32 / (trip.commands + 1) as f32)),
+                (1..=trip.commands)
+                    .map(|index| from.along(to, index as f32 / (trip.commands + 1) as f32)),
                 dot,
                 ink,
             );
         }
         if now >= trip.leaves + one_way {
-            let work = Area::between(at(trip.leaves + one_way, 0.0).up(sketch.em), at(trip.returns - one_way, 0.0));
+            let work = Area::between(
+                at(trip.leaves + one_way, 0.0).up(sketch.em),
+                at(trip.returns - one_way, 0.0),
+            );
             tile(sketch, work.padded(-THIN, 0.0), Look::Solid(Token::Orange));
         }
     }
-    let ways = Text::name("commands go up,").ink(Token::Blue).then(Text::name("replies down").ink(Token::Green));
+    let ways = Text::name("commands go up,")
+        .ink(Token::Blue)
+        .then(Text::name("replies down").ink(Token::Green));
     sketch.label(ways, Place::below(lanes));
     let done = count(trips.iter().filter(|trip| trip.returns <= now).count(), "round trip");
     let total = Text::name(&format!("{done}: {}", milliseconds(now.into())));
-    sketch.meter(lanes.in_row(bar).top_part(dot), now as f32 / lab.pipeline_window() as f32, Token::Ink);
+    sketch.meter(
+        lanes.in_row(bar).top_part(dot),
+        now as f32 / lab.pipeline_window() as f32,
+        Token::Ink,
+    );
     sketch.label(total, Place::aligned_in(lanes.in_row(bar), 0.0, 1.0));
     if lab.tick == FRAMES && now < lab.pipeline_window() {
         let saved = Area::between(at(now, 0.0), lanes.bottom_right());
@@ -156,6 +215,9 @@ pub fn draw_pipeline(sketch: &mut Sketch, body: Area, lab: &Lab) -> Lit {
         );
     }
     (now >= one_way).then(|| {
-        ("Redis works only for an instant. The rest is travel on the network.".into(), at(one_way, 0.0).up(sketch.em))
+        (
+            "Redis works only for an instant. The rest is travel on the network.".into(),
+            at(one_way, 0.0).up(sketch.em),
+        )
     })
 }

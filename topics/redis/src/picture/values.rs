@@ -27,15 +27,21 @@ pub fn draw_keys(sketch: &mut Sketch, body: Area, console: &Console, touchable: 
     }
     let columns = shown.len().div_ceil(2).max(1);
     let mut lit = None;
-    for (index, (area, (key, value))) in chip(sketch, body).grid(columns, 2, sketch.em).cells().zip(shown).enumerate() {
+    for (index, (area, (key, value))) in
+        chip(sketch, body).grid(columns, 2, sketch.em).cells().zip(shown).enumerate()
+    {
         touch(sketch, area, touchable, key);
-        let [head, room] = area.rows(sketch.space.medium, [Track::fixed(PILL_HEIGHT * sketch.em), Track::rest()]);
+        let [head, room] =
+            area.rows(sketch.space.medium, [Track::fixed(PILL_HEIGHT * sketch.em), Track::rest()]);
         let (tag, colour) = (
             head.left_part((0.55 * head.w).min(4.0 * head.h)),
             if *key == console.key { Token::Blue } else { Token::Soft },
         );
         sketch.price_tag(tag, &shortened(&printable(key), 8), Look::Solid(colour));
-        let lifetime = console.server.ms_left(key).map_or(String::new(), |ms| format!(", {} s", (ms + 500) / 1_000));
+        let lifetime = console
+            .server
+            .ms_left(key)
+            .map_or(String::new(), |ms| format!(", {} s", (ms + 500) / 1_000));
         let kind = Text::soft(&format!("{}{lifetime}", value.type_name())).or(value.type_name());
         sketch.label(kind, Place::right_of(tag).within(head.w - tag.w));
         draw_value(sketch, room, value);
@@ -62,16 +68,28 @@ fn draw_value(sketch: &mut Sketch, room: Area, value: &Value) {
             Value::Text { .. } => {
                 sketch.card(room, sketch.space.medium, Look::Tinted(Token::Blue));
                 sketch.label(
-                    Text::name(&shortened(item, 12)).ink(Token::Blue).scaled(3.0).shrinking().optional(),
+                    Text::name(&shortened(item, 12))
+                        .ink(Token::Blue)
+                        .scaled(3.0)
+                        .shrinking()
+                        .optional(),
                     Place::inside(room),
                 );
             }
-            Value::Hash(_) => cell(sketch, room.row(index, items.len()), Look::Tinted(Token::Orange), item),
+            Value::Hash(_) => {
+                cell(sketch, room.row(index, items.len()), Look::Tinted(Token::Orange), item)
+            }
             Value::Set(_) => {
                 let ball = room.scaled(0.8).column(index, items.len());
-                sketch.circle(ball.middle(), 0.44 * ball.shorter_side(), Look::Solid(Token::Green).style());
-                sketch
-                    .label(Text::name(&shortened(item, 6)).ink(Token::Green.text_on()).optional(), Place::inside(ball));
+                sketch.circle(
+                    ball.middle(),
+                    0.44 * ball.shorter_side(),
+                    Look::Solid(Token::Green).style(),
+                );
+                sketch.label(
+                    Text::name(&shortened(item, 6)).ink(Token::Green.text_on()).optional(),
+                    Place::inside(ball),
+                );
             }
             _ => {
                 cell(sketch, column.flattened_to(0.6 * room.h), Look::Tinted(Token::Pink), item);
@@ -99,25 +117,40 @@ fn contents(value: &Value) -> Vec<String> {
 }
 
 pub fn draw_sets(sketch: &mut Sketch, body: Area, console: &Console, items: &[Item]) {
-    let [titles, field] = body.rows(sketch.space.small, [sketch.lines(1), Track::rest().at_most(body.w / 2.0)]);
+    let [titles, field] =
+        body.rows(sketch.space.small, [sketch.lines(1), Track::rest().at_most(body.w / 2.0)]);
     let [left, both, right] = [0, 1, 2].map(|index| field.column(index, 3));
-    for (name, side, colour) in [("online", left, Token::Green), ("friends", right, Token::Orange)] {
-        sketch.rect(side.union(both), field.h / 4.0, Style::filled(tint(colour)).outlined(colour, MEDIUM));
+    for (name, side, colour) in [("online", left, Token::Green), ("friends", right, Token::Orange)]
+    {
+        sketch.rect(
+            side.union(both),
+            field.h / 4.0,
+            Style::filled(tint(colour)).outlined(colour, MEDIUM),
+        );
         let title = format!("{name}: {}", console.members(name).len());
         sketch.label(Text::name(&title).ink(colour), Place::inside(side.in_row(titles)));
     }
     let (online, friends) = (console.members("online"), console.members("friends"));
-    for (area, set, other, is_shared) in
-        [(left, online, friends, false), (both, online, friends, true), (right, friends, online, false)]
-    {
-        let people = Vec::from_iter(set.iter().filter(|it| other.contains(it) == is_shared).take(MOST_PEOPLE));
-        let seats = area.inset(sketch.space.large).grid(people.len().clamp(1, 2), people.len().div_ceil(2).max(1), 0.0);
+    for (area, set, other, is_shared) in [
+        (left, online, friends, false),
+        (both, online, friends, true),
+        (right, friends, online, false),
+    ] {
+        let people = Vec::from_iter(
+            set.iter().filter(|it| other.contains(it) == is_shared).take(MOST_PEOPLE),
+        );
+        let seats = area.inset(sketch.space.large).grid(
+            people.len().clamp(1, 2),
+            people.len().div_ceil(2).max(1),
+            0.0,
+        );
         for (seat, member) in seats.cells().zip(people) {
             touch(sketch, seat, items, member);
-            let is_replied =
-                matches!(&console.reply, Some(Reply::List(items)) if items.contains(&Reply::Bulk(member.clone())));
-            let (ink, line) = (if is_replied { Token::Blue } else { Token::Soft }, LINE_HEIGHT * sketch.em);
-            let [figure, label] = seat.rows(0.0, [Track::rest().at_most(PERSON * sketch.em), Track::fixed(line)]);
+            let is_replied = matches!(&console.reply, Some(Reply::List(items)) if items.contains(&Reply::Bulk(member.clone())));
+            let (ink, line) =
+                (if is_replied { Token::Blue } else { Token::Soft }, LINE_HEIGHT * sketch.em);
+            let [figure, label] =
+                seat.rows(0.0, [Track::rest().at_most(PERSON * sketch.em), Track::fixed(line)]);
             let name = shortened(&printable(member), 6);
             sketch.person(figure.middle(), figure.h - sketch.space.small, ink);
             sketch.label(Text::name(&name).ink(ink).optional(), Place::inside(label));

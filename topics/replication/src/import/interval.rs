@@ -1,4 +1,5 @@
-//! PostgreSQL's intervals, in each `IntervalStyle`: `1 day 00:00:02.5`, `@ 1 min 2.5 secs`, `PT1M2.5S`, `1 0:00:02.5`.
+//! PostgreSQL's intervals, in each `IntervalStyle`: `1 day 00:00:02.5`, `@ 1 min 2.5 secs`,
+//! `PT1M2.5S`, `1 0:00:02.5`.
 
 use quantity::{Notation, Number, Separators, Unit};
 use sim::{Micros, SECOND};
@@ -21,13 +22,16 @@ pub fn read(text: &str) -> Option<Micros> {
 }
 
 fn number(text: &str) -> Option<f64> {
-    Some(Number::parse(text, Separators::Ungrouped).ok()?.value).filter(|value| value.is_sign_positive())
+    Some(Number::parse(text, Separators::Ungrouped).ok()?.value)
+        .filter(|value| value.is_sign_positive())
 }
 
 /// The seconds in a text that may end with hours, minutes and seconds between colons.
 fn with_clock(text: &str) -> Option<f64> {
     let (days, clock) = text.rsplit_once(' ').unwrap_or(("0", text));
-    let [hours, minutes, seconds] = clock.split(':').collect::<Vec<_>>()[..] else { return with_units(text) };
+    let [hours, minutes, seconds] = clock.split(':').collect::<Vec<_>>()[..] else {
+        return with_units(text);
+    };
     let days = number(days).map(|days| days * DAY_SECONDS).or_else(|| with_units(days))?;
     Some(days + number(hours)? * 3_600.0 + number(minutes)? * 60.0 + number(seconds)?)
 }
@@ -35,7 +39,10 @@ fn with_clock(text: &str) -> Option<f64> {
 /// The seconds in a text of numbers that each have a unit.
 fn with_units(text: &str) -> Option<f64> {
     let interval = NOTATION.parse(text).ok()?;
-    interval.unit?.convert(interval.number.value, Unit::SECOND).filter(|seconds| seconds.is_sign_positive())
+    interval
+        .unit?
+        .convert(interval.number.value, Unit::SECOND)
+        .filter(|seconds| seconds.is_sign_positive())
 }
 
 #[cfg(test)]

@@ -1,4 +1,5 @@
-//! Reads PostgreSQL's view `pg_stat_replication` or `patronictl list`, and sets up a run with the same replicas.
+//! Reads PostgreSQL's view `pg_stat_replication` or `patronictl list`, and sets up a run with the
+//! same replicas.
 
 mod interval;
 mod patroni;
@@ -35,7 +36,8 @@ pub const IMPORTS: &[Import] = &[Import {
 }];
 
 fn read(text: &Text) -> Result<Reading, String> {
-    let (lists, results) = named_rows::tables(text, view::implied_header).into_iter().partition(|it| it.has("Member"));
+    let (lists, results) =
+        named_rows::tables(text, view::implied_header).into_iter().partition(|it| it.has("Member"));
     let cluster = patroni::Cluster::read(text, lists)?;
     let is_patroni = cluster.is_some();
     let (findings, standbys) = match (cluster, View::read(text, results)) {
@@ -54,13 +56,22 @@ fn read(text: &Text) -> Result<Reading, String> {
     let checks = [
         ("a missing leader", is_patroni),
         ("replicas that do not stream", has(|it| it.row.has("state"))),
-        ("replicas that lag", has(|it| it.replay_lag.or(it.flush_lag).is_some() || it.sent.and(it.replayed).is_some())),
+        (
+            "replicas that lag",
+            has(|it| {
+                it.replay_lag.or(it.flush_lag).is_some() || it.sent.and(it.replayed).is_some()
+            }),
+        ),
     ];
-    let mut backlogs = Vec::from_iter(standbys.iter().filter_map(|it| Some((it.backlog_bytes?, &it.name))));
+    let mut backlogs =
+        Vec::from_iter(standbys.iter().filter_map(|it| Some((it.backlog_bytes?, &it.name))));
     backlogs.sort_by_key(|(bytes, _)| std::cmp::Reverse(*bytes));
     let rows = backlogs.into_iter().map(|(bytes, name)| vec![name.clone(), rules::size(bytes)]);
-    let imported = Imported::new("Your PostgreSQL cluster", count(standbys.len(), "replica"), findings)
-        .checked_for(checks.into_iter().filter(|(_, has_facts)| *has_facts).map(|(fault, _)| fault))
-        .with_totals(&["Replica", "Backlog"], rows.collect());
+    let imported =
+        Imported::new("Your PostgreSQL cluster", count(standbys.len(), "replica"), findings)
+            .checked_for(
+                checks.into_iter().filter(|(_, has_facts)| *has_facts).map(|(fault, _)| fault),
+            )
+            .with_totals(&["Replica", "Backlog"], rows.collect());
     Ok(Reading::Done(imported.playing((), settings)))
 }

@@ -8,16 +8,29 @@ use parsers::named_rows::{Row, Table, some_of};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-pub const RULES: &[Rule<Cluster>] =
-    &[leader, not_following, lag, lacks_rows, no_failover, pending, level, commits, last_list, no_view];
+pub const RULES: &[Rule<Cluster>] = &[
+    leader,
+    not_following,
+    lag,
+    lacks_rows,
+    no_failover,
+    pending,
+    level,
+    commits,
+    last_list,
+    no_view,
+];
 
 const MAINTENANCE: &str = "Maintenance mode: on";
 const SWITCHOVER: &str = "Switchover scheduled";
 
 pub fn is_list(text: &str) -> bool {
     let names = ["Member", "Host", "Role"];
-    let is_header =
-        |line: &str| names.iter().all(|name| line.split(['|', '\t']).any(|it| it.trim().eq_ignore_ascii_case(name)));
+    let is_header = |line: &str| {
+        names
+            .iter()
+            .all(|name| line.split(['|', '\t']).any(|it| it.trim().eq_ignore_ascii_case(name)))
+    };
     names.iter().all(|name| text.contains(&format!("\"{name}\"")))
         || text.contains("+ Cluster: ")
         || text.lines().any(is_header)
@@ -38,23 +51,44 @@ pub struct Cluster {
 
 impl Cluster {
     pub fn read(text: &Text, mut lists: Vec<Table>) -> Result<Option<Cluster>, &'static str> {
-        let Some(Table { rows, gaps, .. }) = lists.pop().filter(|list| !list.rows.is_empty() && list.has("Role"))
+        let Some(Table { rows, gaps, .. }) =
+            lists.pop().filter(|list| !list.rows.is_empty() && list.has("Role"))
         else {
-            let why = "No member of this Patroni cluster was found. Paste the whole list with its header. If it is empty, check that Patroni runs.";
+            let why = "No member of this Patroni cluster was found. Paste the whole list with its \
+                       header. If it is empty, check that Patroni runs.";
             return if is_list(text.as_str()) { Err(why) } else { Ok(None) };
         };
-        if BTreeSet::from_iter(rows.iter().map(|row| (&row.cell("Cluster").text, &row.cell("Group").text))).len() > 1 {
+        if BTreeSet::from_iter(
+            rows.iter().map(|row| (&row.cell("Cluster").text, &row.cell("Group").text)),
+        )
+        .len()
+            > 1
+        {
             return Err("This list has several clusters or Citus groups; paste the list of one.");
         }
         let below = text.lines().skip(rows.first().map_or(0, Row::line) as usize);
-        let [maintenance, switchover] = [MAINTENANCE, SWITCHOVER]
-            .map(|words| below.clone().find(|line| line.text.contains(words)).map(|line| line.mark(line.text, words)));
+        let [maintenance, switchover] = [MAINTENANCE, SWITCHOVER].map(|words| {
+            below
+                .clone()
+                .find(|line| line.text.contains(words))
+                .map(|line| line.mark(line.text, words))
+        });
         let leads = |row: &Row| {
-            ["leader", "standby leader", "primary", "master", "promoted"].iter().any(|it| row.is("Role", it))
+            ["leader", "standby leader", "primary", "master", "promoted"]
+                .iter()
+                .any(|it| row.is("Role", it))
         };
         let (leaders, replicas) = rows.into_iter().partition(leads);
         let earlier_leaders = lists.pop().map(|list| list.rows.into_iter().filter(leads).collect());
-        Ok(Some(Cluster { leaders, replicas, gaps, earlier_leaders, maintenance, switchover, why_no_view: None }))
+        Ok(Some(Cluster {
+            leaders,
+            replicas,
+            gaps,
+            earlier_leaders,
+            maintenance,
+            switchover,
+            why_no_view: None,
+        }))
     }
 
     fn is_standby_cluster(&self) -> bool {
@@ -78,11 +112,14 @@ impl Cluster {
     fn strays(&self) -> impl Iterator<Item = (&Row, String)> {
         let timeline = self.leaders.first().and_then(|leader| leader.get("TL"));
         // Older versions of Patroni say “running” of a replica that streams, too.
-        let is_new = self.replicas.iter().any(|it| it.is("state", "streaming") || it.has("replay_lsn"));
+        let is_new =
+            self.replicas.iter().any(|it| it.is("state", "streaming") || it.has("replay_lsn"));
         self.replicas.iter().filter_map(move |replica| {
             let streams = replica.is("state", if is_new { "streaming" } else { "running" });
-            let state = (!streams).then(|| format!("is not streaming (state “{}”)", replica.cell("state").brief()));
-            let timelines = replica.get("TL").zip(timeline).filter(|(own, leaders)| own.text != leaders.text);
+            let state = (!streams)
+                .then(|| format!("is not streaming (state “{}”)", replica.cell("state").brief()));
+            let timelines =
+                replica.get("TL").zip(timeline).filter(|(own, leaders)| own.text != leaders.text);
             let timelines = timelines.map(|(own, leaders)| {
                 format!("is on timeline {} while the leader is on {}", own.brief(), leaders.brief())
             });
@@ -111,41 +148,77 @@ fn is_barred(member: &Row) -> bool {
 fn leader(cluster: &Cluster) -> Option<Finding> {
     let finding = match &cluster.leaders[..] {
         [] => Finding::fault("No member leads, but an old primary may still accept writes.")
-            .because("A forced failover can lose commits, or leave two primaries.").check("Patroni’s log on each member says why it is not promoted: often lag, a tag, or no access to etcd or Consul."),
-        [leader] if leader.is("Role", "standby leader") => {
-            Finding::note(format!("{} leads a standby cluster, which accepts no writes.", name(leader)))
-                .because(format!("Its state is “{}”, and its own lag is not shown.", leader.cell("state").brief()))
-        }
+            .because("A forced failover can lose commits, or leave two primaries.")
+            .check(
+                "Patroni’s log on each member says why it is not promoted: often lag, a tag, or \
+                 no access to etcd or Consul.",
+            ),
+        [leader] if leader.is("Role", "standby leader") => Finding::note(format!(
+            "{} leads a standby cluster, which accepts no writes.",
+            name(leader)
+        ))
+        .because(format!(
+            "Its state is “{}”, and its own lag is not shown.",
+            leader.cell("state").brief()
+        )),
         [leader] if leader.is("state", "running") && !leader.is("Role", "promoted") => return None,
-        [leader] => Finding::fault(format!("The leader {} is not running as a primary, so writes fail.", name(leader))).check("Its PostgreSQL log shows whether it is still recovering, or why it has stopped."),
-        _ => Finding::fault("Several members lead: if they belong to one cluster, their data diverges.").check("`SELECT pg_is_in_recovery()` is false on each one that accepts writes.").lesson("replication/split-brain.1"),
+        [leader] => Finding::fault(format!(
+            "The leader {} is not running as a primary, so writes fail.",
+            name(leader)
+        ))
+        .check("Its PostgreSQL log shows whether it is still recovering, or why it has stopped."),
+        _ => Finding::fault(
+            "Several members lead: if they belong to one cluster, their data diverges.",
+        )
+        .check("`SELECT pg_is_in_recovery()` is false on each one that accepts writes.")
+        .lesson("replication/split-brain.1"),
     };
     Some(finding.on_field("Role").on_field("state"))
 }
 
 fn not_following(cluster: &Cluster) -> Option<Finding> {
-    let finding = Finding::fault("A replica does not follow the leader, so do not count on it for a failover.")
-        .because(some_of(cluster.strays().map(|(replica, facts)| format!("{} {facts}", name(replica))))? + ".")
-        .check("Its PostgreSQL log tells a start or a failed connection from WAL that is gone, or a timeline that has forked.")
-.decision("Whether to reinitialise the replica, if it cannot catch up.", "That deletes its data directory, with any commits that only it has. It needs a healthy leader or backup to copy.", "https://patroni.readthedocs.io/en/latest/patronictl.html#patronictl-reinit");
-    Some(finding.on(cluster.strays().flat_map(|(replica, _)| [replica.cell("state").at, replica.cell("TL").at])))
+    let finding = Finding::fault(
+        "A replica does not follow the leader, so do not count on it for a failover.",
+    )
+    .because(
+        some_of(cluster.strays().map(|(replica, facts)| format!("{} {facts}", name(replica))))?
+            + ".",
+    )
+    .check(
+        "Its PostgreSQL log tells a start or a failed connection from WAL that is gone, or a \
+         timeline that has forked.",
+    )
+    .decision(
+        "Whether to reinitialise the replica, if it cannot catch up.",
+        "That deletes its data directory, with any commits that only it has. It needs a healthy \
+         leader or backup to copy.",
+        "https://patroni.readthedocs.io/en/latest/patronictl.html#patronictl-reinit",
+    );
+    Some(finding.on(
+        cluster.strays().flat_map(|(replica, _)| [replica.cell("state").at, replica.cell("TL").at]),
+    ))
 }
 
 fn lag(cluster: &Cluster) -> Option<Finding> {
-    let mut behind = Vec::from_iter(cluster.replicas.iter().filter(|replica| lag_bytes(replica) != Some(0)));
+    let mut behind =
+        Vec::from_iter(cluster.replicas.iter().filter(|replica| lag_bytes(replica) != Some(0)));
     behind.sort_by_key(|replica| Reverse(lag_bytes(replica)));
     let lags = some_of(behind.iter().map(|replica| match lag_bytes(replica) {
         Some(bytes) => format!("{} is {} behind", name(replica), size(bytes)),
         None => format!("{} has an unknown lag", name(replica)),
     }))?;
-    let cells = behind.iter().flat_map(|it| ["Lag", "replay_lag", "Member"].map(|column| it.cell(column).at));
-    let check = "A second `patronictl list` shows whether the lag shrinks. If not, the replica’s log says why.";
+    let cells = behind
+        .iter()
+        .flat_map(|it| ["Lag", "replay_lag", "Member"].map(|column| it.cell(column).at));
+    let check = "A second `patronictl list` shows whether the lag shrinks. If not, the replica’s \
+                 log says why.";
     Some(Finding::risk(lags + ".").because("Reads there may be stale.").check(check).on(cells))
 }
 
 fn lacks_rows(cluster: &Cluster) -> Option<Finding> {
-    (!cluster.gaps.is_empty())
-        .then(|| Finding::risk("A row is damaged, so a member may be missing.").on(cluster.gaps.clone()))
+    (!cluster.gaps.is_empty()).then(|| {
+        Finding::risk("A row is damaged, so a member may be missing.").on(cluster.gaps.clone())
+    })
 }
 
 fn no_failover(cluster: &Cluster) -> Option<Finding> {
@@ -161,47 +234,73 @@ fn no_failover(cluster: &Cluster) -> Option<Finding> {
 }
 
 fn pending(cluster: &Cluster) -> Option<Finding> {
-    let members = cluster.leaders.iter().chain(&cluster.replicas).filter(|it| it.get("Pending restart").is_some());
-    let restart = some_of(members.map(name)).map(|names| format!("a restart of {names} for changed settings"));
-    let all = some_of(restart.into_iter().chain(cluster.switchover.map(|_| "a scheduled switchover".into())))?;
-    Some(Finding::note(format!("The cluster waits for {all}.")).on(cluster.switchover).on_field("Pending restart"))
+    let members = cluster
+        .leaders
+        .iter()
+        .chain(&cluster.replicas)
+        .filter(|it| it.get("Pending restart").is_some());
+    let restart = some_of(members.map(name))
+        .map(|names| format!("a restart of {names} for changed settings"));
+    let all = some_of(
+        restart.into_iter().chain(cluster.switchover.map(|_| "a scheduled switchover".into())),
+    )?;
+    Some(
+        Finding::note(format!("The cluster waits for {all}."))
+            .on(cluster.switchover)
+            .on_field("Pending restart"),
+    )
 }
 
 fn level(cluster: &Cluster) -> Option<Finding> {
     let (leader, replica) = (name(cluster.leaders.first()?), cluster.replicas.first()?);
-    let is_level = cluster.replicas.iter().all(|it| lag_bytes(it) == Some(0)) && cluster.strays().next().is_none();
-    let doubt = "“running” does not show that a replica is connected: newer versions of Patroni then say “streaming”.";
-    let finding = Finding::note(format!("Every replica of {leader} shows a lag of 0 MB.")).on_field("Lag");
+    let is_level = cluster.replicas.iter().all(|it| lag_bytes(it) == Some(0))
+        && cluster.strays().next().is_none();
+    let doubt = "“running” does not show that a replica is connected: newer versions of Patroni \
+                 then say “streaming”.";
+    let finding =
+        Finding::note(format!("Every replica of {leader} shows a lag of 0 MB.")).on_field("Lag");
     (is_level && cluster.gaps.is_empty())
         .then(|| finding.because(if replica.is("state", "running") { doubt } else { "" }))
 }
 
-/// Patroni chooses the synchronous replicas itself, so only the view's verdict applies, and not its advice.
+/// Patroni chooses the synchronous replicas itself, so only the view's verdict applies, and not its
+/// advice.
 fn commits(cluster: &Cluster) -> Option<Finding> {
     if cluster.is_standby_cluster() {
-        let head = "The replicas are asynchronous whatever their role says, because they follow a standby.";
+        let head = "The replicas are asynchronous whatever their role says, because they follow a \
+                    standby.";
         return cluster.replicas.first().map(|_| Finding::note(head).on_field("Role"));
     }
     let verdict = rules::commits(&cluster.standbys()).filter(|_| cluster.why_no_view.is_some())?;
     let unnamed = some_of(cluster.replicas.iter().filter(|it| it.is("Role", "")).map(name));
-    let reason = unnamed.map(|names| format!("An empty role means an asynchronous replica: {names}."));
+    let reason =
+        unnamed.map(|names| format!("An empty role means an asynchronous replica: {names}."));
     Some(Finding::note(verdict.head).because(reason.unwrap_or_default()).on_field("Role"))
 }
 
 fn last_list(cluster: &Cluster) -> Option<Finding> {
-    let finding = match cluster.earlier_leaders.as_ref()?.first().map(name).zip(cluster.leaders.first().map(name)) {
-        Some((before, now)) if before != now => {
-            Finding::risk(format!("One list has {before} as the leader, and the last has {now}."))
-                .because("Either the leader has changed in between, or these are separate clusters.")
-        }
-        _ => Finding::note("The paste has several lists, and the last one is judged."),
-    };
+    let finding =
+        match cluster
+            .earlier_leaders
+            .as_ref()?
+            .first()
+            .map(name)
+            .zip(cluster.leaders.first().map(name))
+        {
+            Some((before, now)) if before != now => Finding::risk(format!(
+                "One list has {before} as the leader, and the last has {now}."
+            ))
+            .because("Either the leader has changed in between, or these are separate clusters."),
+            _ => Finding::note("The paste has several lists, and the last one is judged."),
+        };
     Some(finding.on_field("Role"))
 }
 
 fn no_view(cluster: &Cluster) -> Option<Finding> {
     Some(match cluster.why_no_view.as_deref()? {
         NOT_THE_VIEW => Finding::limit("The list has no times, so the run does not show your lag."),
-        why => Finding::risk("pg_stat_replication does not confirm this list.").because(why).on_field("Member"),
+        why => Finding::risk("pg_stat_replication does not confirm this list.")
+            .because(why)
+            .on_field("Member"),
     })
 }

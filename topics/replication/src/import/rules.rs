@@ -1,4 +1,5 @@
-//! People paste `pg_stat_replication` because a replica lags, commits hang, or no replica becomes synchronous.
+//! People paste `pg_stat_replication` because a replica lags, commits hang, or no replica becomes
+//! synchronous.
 
 use super::interval;
 use super::setup::{BEHIND, MOST_APPLY_DELAY, MOST_FOLLOWERS, having, straggler};
@@ -31,11 +32,15 @@ pub const MEGABYTE: u64 = 1 << 20;
 const BURST_BYTES: u64 = 16 * MEGABYTE;
 /// The default of `wal_sender_timeout`.
 const LONG_SILENCE_MS: u64 = 60_000;
-const CHECK_REPLAY: &str = "On the replica, `SELECT wait_event FROM pg_stat_activity WHERE backend_type = 'startup'` (from PostgreSQL 13) shows what replay waits for: a query, a pause, a configured delay or the disk.";
-const CHECK_SENDER: &str = "On the primary, `ss -tn` shows the connection’s Send-Q. A long one points to the network or the replica, and an empty one to the sender.";
-const CHECK_DISK: &str =
-    "On the replica, `iostat -x 1 5` shows whether the disk is busy. If not, the network is the likely cause.";
-const CHECK_PROGRESS: &str = "Two runs of `SELECT * FROM pg_stat_replication` on the primary show whether its positions move on. If not, the replica’s log says why.";
+const CHECK_REPLAY: &str = "On the replica, `SELECT wait_event FROM pg_stat_activity WHERE \
+                            backend_type = 'startup'` (from PostgreSQL 13) shows what replay \
+                            waits for: a query, a pause, a configured delay or the disk.";
+const CHECK_SENDER: &str = "On the primary, `ss -tn` shows the connection’s Send-Q. A long one \
+                            points to the network or the replica, and an empty one to the sender.";
+const CHECK_DISK: &str = "On the replica, `iostat -x 1 5` shows whether the disk is busy. If not, \
+                          the network is the likely cause.";
+const CHECK_PROGRESS: &str = "Two runs of `SELECT * FROM pg_stat_replication` on the primary show \
+                              whether its positions move on. If not, the replica’s log says why.";
 
 /// A size in PostgreSQL's units, which are powers of 1,024.
 pub fn size(bytes: u64) -> String {
@@ -54,23 +59,31 @@ fn names<'a>(standbys: impl IntoIterator<Item = &'a Standby>) -> Option<String> 
     some_of(standbys.into_iter().map(|standby| standby.name.clone()))
 }
 
-/// The standby with the largest measure from `least` on, that measure, and a further sentence on the others.
+/// The standby with the largest measure from `least` on, that measure, and a further sentence on
+/// the others.
 fn worst(
     view: &View,
     least: u64,
     measure: fn(&Standby) -> Option<u64>,
     words: fn(u64) -> String,
 ) -> Option<(&Standby, u64, String)> {
-    let mut all =
-        Vec::from_iter(view.standbys.iter().filter_map(|it| Some((it, measure(it).filter(|it| *it >= least)?))));
+    let mut all = Vec::from_iter(
+        view.standbys.iter().filter_map(|it| Some((it, measure(it).filter(|it| *it >= least)?))),
+    );
     all.sort_by_key(|(_, value)| Reverse(*value));
     let ((standby, value), others) = all.split_first()?;
-    let others = some_of(others.iter().map(|(other, value)| format!("{} ({})", other.name, words(*value))));
-    Some((standby, *value, others.map(|others| format!(" Also behind: {others}.")).unwrap_or_default()))
+    let others =
+        some_of(others.iter().map(|(other, value)| format!("{} ({})", other.name, words(*value))));
+    Some((
+        standby,
+        *value,
+        others.map(|others| format!(" Also behind: {others}.")).unwrap_or_default(),
+    ))
 }
 
 fn not_streaming(view: &View) -> Option<Finding> {
-    let all = view.standbys.iter().filter(|it| it.row.has("state") && !it.row.is("state", "streaming"));
+    let all =
+        view.standbys.iter().filter(|it| it.row.has("state") && !it.row.is("state", "streaming"));
     let states = some_of(all.clone().map(|it| match it.row.is("state", "catchup") {
         true => format!("{} is still catching up after connecting", it.name),
         false => format!("{} is in the state “{}”", it.name, it.row.cell("state").brief()),
@@ -81,43 +94,50 @@ fn not_streaming(view: &View) -> Option<Finding> {
 
 fn replays_nothing(view: &View) -> Option<Finding> {
     let all = view.standbys.iter().filter(|standby| standby.reports_no_replay);
-    let finding = Finding::risk(format!("No replayed position comes from {}.", names(all.clone())?))
-        .because("Such a receiver is starting or only stores the log, and cannot take over.");
+    let finding =
+        Finding::risk(format!("No replayed position comes from {}.", names(all.clone())?))
+            .because("Such a receiver is starting or only stores the log, and cannot take over.");
     Some(finding.on(all.flat_map(|standby| standby.row.cells.first()).map(|cell| cell.at)))
 }
 
 fn backlog(view: &View) -> Option<Finding> {
     let (standby, bytes, others) = worst(view, MEGABYTE, |it| it.backlog_bytes, size)?;
-    let is_most =
-        |from: Option<u64>, to: Option<u64>| from.zip(to).is_some_and(|(from, to)| to.saturating_sub(from) > bytes / 2);
-    let (cause, check) = if bytes < BURST_BYTES && standby.replay_lag.is_some_and(|lag| lag < BEHIND) {
-        ("Its replay lag is small, so this may be a burst of writes.", CHECK_PROGRESS)
-    } else if bytes < BURST_BYTES && standby.reports_no_replay {
-        ("That is normal for pg_receivewal, which flushes only whole files.", CHECK_PROGRESS)
-    } else if standby.unsent_bytes > Some(bytes / 2) {
-        ("That log has not been sent yet, so a failover to it loses commits.", CHECK_SENDER)
-    } else if is_most(standby.flushed, standby.sent) {
-        ("That log is not yet on its disk, so a failover to it loses commits.", CHECK_DISK)
-    } else if is_most(standby.replayed, standby.flushed) {
-        ("It has that log but has not replayed it, so its reads are stale.", CHECK_REPLAY)
-    } else {
-        ("Its reads are stale.", CHECK_PROGRESS)
+    let is_most = |from: Option<u64>, to: Option<u64>| {
+        from.zip(to).is_some_and(|(from, to)| to.saturating_sub(from) > bytes / 2)
     };
+    let (cause, check) =
+        if bytes < BURST_BYTES && standby.replay_lag.is_some_and(|lag| lag < BEHIND) {
+            ("Its replay lag is small, so this may be a burst of writes.", CHECK_PROGRESS)
+        } else if bytes < BURST_BYTES && standby.reports_no_replay {
+            ("That is normal for pg_receivewal, which flushes only whole files.", CHECK_PROGRESS)
+        } else if standby.unsent_bytes > Some(bytes / 2) {
+            ("That log has not been sent yet, so a failover to it loses commits.", CHECK_SENDER)
+        } else if is_most(standby.flushed, standby.sent) {
+            ("That log is not yet on its disk, so a failover to it loses commits.", CHECK_DISK)
+        } else if is_most(standby.replayed, standby.flushed) {
+            ("It has that log but has not replayed it, so its reads are stale.", CHECK_REPLAY)
+        } else {
+            ("Its reads are stale.", CHECK_PROGRESS)
+        };
     let rank = if bytes < BURST_BYTES { Rank::Risk } else { Rank::Fault };
     let finding = Finding::new(rank, format!("{} is {} of log behind.", standby.name, size(bytes)));
-    let cells = ["sent_lsn", "write_lsn", "flush_lsn", "replay_lsn"].map(|column| standby.row.cell(column).at);
+    let cells = ["sent_lsn", "write_lsn", "flush_lsn", "replay_lsn"]
+        .map(|column| standby.row.cell(column).at);
     Some(finding.because(format!("{cause}{others}")).check(check).on(cells))
 }
 
 /// Names the stage that takes more than half of the lag, as far as the columns show it.
 fn lag(view: &View) -> Option<Finding> {
-    let (standby, lag, others) = worst(view, BEHIND, |it| it.replay_lag.max(it.flush_lag).max(it.write_lag), time)?;
+    let (standby, lag, others) =
+        worst(view, BEHIND, |it| it.replay_lag.max(it.flush_lag).max(it.write_lag), time)?;
     let (cause, check) = match (standby.write_lag, standby.flush_lag) {
         (Some(write), _) if write > lag / 2 => ("The log reaches it late.", CHECK_SENDER),
         (Some(write), Some(flush)) if flush.saturating_sub(write) > lag / 2 => {
             ("It flushes the log slowly.", CHECK_DISK)
         }
-        (_, Some(flush)) if flush < lag / 2 => ("It has the log, but applies it late.", CHECK_REPLAY),
+        (_, Some(flush)) if flush < lag / 2 => {
+            ("It has the log, but applies it late.", CHECK_REPLAY)
+        }
         (_, Some(_)) => ("It stores the log late.", CHECK_DISK),
         _ => ("Its reads are stale.", "The columns write_lag and flush_lag would show why."),
     };
@@ -129,29 +149,37 @@ fn lag(view: &View) -> Option<Finding> {
 fn silent(view: &View) -> Option<Finding> {
     let replies = view.standbys.iter().filter_map(|standby| Some((standby.reply_ms?, standby)));
     let (oldest_ms, standby) = replies.clone().min_by_key(|(ms, _)| *ms)?;
-    let silence_ms = replies.map(|(ms, _)| ms - oldest_ms).max().filter(|ms| *ms > LONG_SILENCE_MS)?;
+    let silence_ms =
+        replies.map(|(ms, _)| ms - oldest_ms).max().filter(|ms| *ms > LONG_SILENCE_MS)?;
     let finding = Finding::risk(format!("{} is silent, or its clock is wrong.", standby.name))
-        .because(format!("Its last reply is {} older than another’s.", measured_time(silence_ms as f64 * 1e3)));
+        .because(format!(
+            "Its last reply is {} older than another’s.",
+            measured_time(silence_ms as f64 * 1e3)
+        ));
     Some(finding.on([standby.row.cell("reply_time").at]))
 }
 
 fn between_results(view: &View) -> Option<Finding> {
     let mut earlier = BTreeMap::<_, Vec<_>>::new();
-    view.earlier.iter().for_each(|standby| earlier.entry(standby.identity()).or_default().push(standby));
+    view.earlier
+        .iter()
+        .for_each(|standby| earlier.entry(standby.identity()).or_default().push(standby));
     let changes = some_of(view.standbys.iter().filter_map(|now| {
         let [before] = earlier.get(&now.identity())?[..] else { return None };
         let name = &now.name;
         let (from, to) = before.backlog_bytes.zip(now.backlog_bytes)?;
-        if now.replayed.is_some() && before.replayed == now.replayed && before.sent > before.replayed {
+        if now.replayed.is_some()
+            && before.replayed == now.replayed
+            && before.sent > before.replayed
+        {
             return Some(format!("{name} has replayed nothing"));
         }
         (to.saturating_sub(from) >= MEGABYTE)
             .then(|| format!("the backlog of {name} grew from {} to {}", size(from), size(to)))
     }));
     let finding = match changes {
-        Some(changes) => {
-            Finding::risk("Replay does not keep up.").because(format!("Between the last two results, {changes}."))
-        }
+        Some(changes) => Finding::risk("Replay does not keep up.")
+            .because(format!("Between the last two results, {changes}.")),
         None if view.earlier.len() > view.standbys.len() => {
             Finding::risk("The last result has fewer replicas than the one before.")
         }
@@ -161,71 +189,115 @@ fn between_results(view: &View) -> Option<Finding> {
 }
 
 fn computed_lag(view: &View) -> Option<Finding> {
-    let magnitude = |cell: &Cell| amount(&cell.text).map(|it| it as u64).or_else(|| interval::read(&cell.text));
-    let cells = view.standbys.iter().flat_map(|standby| standby.computed.iter().map(move |cell| (standby, cell)));
-    let (standby, cell) =
-        cells.filter(|(_, cell)| magnitude(cell) > Some(0)).max_by_key(|(_, cell)| magnitude(cell))?;
-    let finding =
-        Finding::note(format!("Your column “{}” reaches {} for {}.", cell.column, cell.brief(), standby.name));
-    Some(finding.because("It may be a lag, but only your query says what it measures.").on([cell.at]))
+    let magnitude =
+        |cell: &Cell| amount(&cell.text).map(|it| it as u64).or_else(|| interval::read(&cell.text));
+    let cells = view
+        .standbys
+        .iter()
+        .flat_map(|standby| standby.computed.iter().map(move |cell| (standby, cell)));
+    let (standby, cell) = cells
+        .filter(|(_, cell)| magnitude(cell) > Some(0))
+        .max_by_key(|(_, cell)| magnitude(cell))?;
+    let finding = Finding::note(format!(
+        "Your column “{}” reaches {} for {}.",
+        cell.column,
+        cell.brief(),
+        standby.name
+    ));
+    Some(
+        finding
+            .because("It may be a lag, but only your query says what it measures.")
+            .on([cell.at]),
+    )
 }
 
 fn keeps_up(view: &View) -> Option<Finding> {
-    let is_behind =
-        |it: &Standby| it.replay_lag.max(it.flush_lag) >= Some(BEHIND) || it.backlog_bytes >= Some(MEGABYTE);
-    if view.standbys.iter().any(|it| is_behind(it) || it.reports_no_replay || it.row.is("state", "catchup")) {
+    let is_behind = |it: &Standby| {
+        it.replay_lag.max(it.flush_lag) >= Some(BEHIND) || it.backlog_bytes >= Some(MEGABYTE)
+    };
+    if view
+        .standbys
+        .iter()
+        .any(|it| is_behind(it) || it.reports_no_replay || it.row.is("state", "catchup"))
+    {
         return None;
     }
     let furthest = view.standbys.iter().max_by_key(|standby| standby.backlog_bytes)?;
-    let has_positions = view.standbys.iter().all(|standby| standby.sent.and(standby.replayed).is_some());
-    let finding = match (view.standbys.iter().filter_map(|it| it.replay_lag).max(), furthest.backlog_bytes) {
-        (Some(lag), _) => Finding::note(format!("The longest replay lag shown is {}.", time(lag))),
-        (_, Some(bytes @ 1..)) => {
-            Finding::note(format!("{} is furthest behind, by {} of log.", furthest.name, size(bytes)))
-        }
-        _ if has_positions => Finding::note("All of the log that was sent has been replayed.")
-            .because("The lags are empty while nothing is written."),
-        _ => Finding::note("The paste has no time for replay_lag, so the lag is not judged."),
-    };
+    let has_positions =
+        view.standbys.iter().all(|standby| standby.sent.and(standby.replayed).is_some());
+    let finding =
+        match (view.standbys.iter().filter_map(|it| it.replay_lag).max(), furthest.backlog_bytes) {
+            (Some(lag), _) => {
+                Finding::note(format!("The longest replay lag shown is {}.", time(lag)))
+            }
+            (_, Some(bytes @ 1..)) => Finding::note(format!(
+                "{} is furthest behind, by {} of log.",
+                furthest.name,
+                size(bytes)
+            )),
+            _ if has_positions => Finding::note("All of the log that was sent has been replayed.")
+                .because("The lags are empty while nothing is written."),
+            _ => Finding::note("The paste has no time for replay_lag, so the lag is not judged."),
+        };
     Some(finding.on_field("replay_lag").on_field("replay_lsn"))
 }
 
-/// What commits wait for at the default level of `synchronous_commit`, which the view does not show.
+/// What commits wait for at the default level of `synchronous_commit`, which the view does not
+/// show.
 pub fn commits(standbys: &[Standby]) -> Option<Finding> {
-    let waits = |whom| Finding::note(format!("With synchronous_commit = on, a commit waits for {whom}."));
-    let finding = match [Role::Sync, Role::Quorum, Role::Potential].map(|role| names(having(standbys, role))) {
-        [Some(sync), _, None] => waits(sync).because("No other replica is listed for that role. If more are required, commits hang."),
-        [Some(sync), _, Some(spares)] => waits(sync).because(format!("{spares} can take over that role.")),
-        [_, Some(quorum), _] => {
-            waits(format!("a quorum of {quorum}")).because("Commits hang if it needs more than these. The run waits for one.")
+    let waits =
+        |whom| Finding::note(format!("With synchronous_commit = on, a commit waits for {whom}."));
+    let finding = match [Role::Sync, Role::Quorum, Role::Potential]
+        .map(|role| names(having(standbys, role)))
+    {
+        [Some(sync), _, None] => waits(sync).because(
+            "No other replica is listed for that role. If more are required, commits hang.",
+        ),
+        [Some(sync), _, Some(spares)] => {
+            waits(sync).because(format!("{spares} can take over that role."))
         }
+        [_, Some(quorum), _] => waits(format!("a quorum of {quorum}"))
+            .because("Commits hang if it needs more than these. The run waits for one."),
         [_, _, Some(_)] => Finding::fault("Commits hang until a synchronous replica streams.")
-            .because("With synchronous_commit = on, they wait for one, but none is listed.").check(CHECK_PROGRESS),
+            .because("With synchronous_commit = on, they wait for one, but none is listed.")
+            .check(CHECK_PROGRESS),
         _ if standbys.first()?.role.is_none() => {
             Finding::limit("The column sync_state is missing, so the run waits for no replica.")
         }
-        _ => Finding::note("No replica is synchronous, so a failover can lose acknowledged commits.")
-            .check("`SHOW synchronous_standby_names` shows whether one should be. If it names only absent replicas, commits hang."),
+        _ => {
+            Finding::note("No replica is synchronous, so a failover can lose acknowledged commits.")
+                .check(
+                    "`SHOW synchronous_standby_names` shows whether one should be. If it names \
+                     only absent replicas, commits hang.",
+                )
+        }
     };
     Some(finding.on_field("sync_state"))
 }
 
 fn backups(view: &View) -> Option<Finding> {
-    view.has_backups.then(|| Finding::note("Base backups are no replicas, and were left out.").on_field("state"))
+    view.has_backups.then(|| {
+        Finding::note("Base backups are no replicas, and were left out.").on_field("state")
+    })
 }
 
 fn primary_unknown(view: &View) -> Option<Finding> {
     let may_lag = |it: &Standby| it.replay_lag.is_none_or(|lag| lag >= BEHIND);
-    let is_unknown = view.standbys.iter().all(|it| may_lag(it) && it.primary.is_none() && it.sent.is_some());
-    is_unknown.then(|| Finding::limit("The primary may be further ahead: add pg_current_wal_lsn() to the query."))
+    let is_unknown =
+        view.standbys.iter().all(|it| may_lag(it) && it.primary.is_none() && it.sent.is_some());
+    is_unknown.then(|| {
+        Finding::limit("The primary may be further ahead: add pg_current_wal_lsn() to the query.")
+    })
 }
 
 fn about_run(view: &View) -> Option<Finding> {
     let shown = view.standbys.len().min(MOST_FOLLOWERS);
     let delay = straggler(&view.standbys).map(|(standby, lag)| {
-        let (letter, lag) = (cluster::letter(shown as cluster::NodeId), time(lag.min(MOST_APPLY_DELAY)));
+        let (letter, lag) =
+            (cluster::letter(shown as cluster::NodeId), time(lag.min(MOST_APPLY_DELAY)));
         format!("Follower {letter} stands for {}, and applies each write {lag} late.", standby.name)
     });
     let finding = Finding::limit(format!("The run shows {}.", count(shown, "replica")));
-    (delay.is_some() || shown < view.standbys.len()).then(|| finding.because(delay.unwrap_or_default()))
+    (delay.is_some() || shown < view.standbys.len())
+        .then(|| finding.because(delay.unwrap_or_default()))
 }

@@ -10,7 +10,8 @@ pub const MOST_FOLLOWERS: usize = MOST_SERVERS - 1;
 pub const BEHIND: Micros = 100 * MS;
 pub const MOST_APPLY_DELAY: Micros = MOST_APPLY_DELAY_MS as Micros * MS;
 const WRITES_PER_SECOND: u64 = 20;
-/// With a longer time for each write, the run's followers would fall ever further behind, which the view does not say.
+/// With a longer time for each write, the run's followers would fall ever further behind, which the
+/// view does not say.
 const MOST_REPLAY_TIME: Micros = SECOND / WRITES_PER_SECOND - 10 * MS;
 
 pub fn having(standbys: &[Standby], role: Role) -> Vec<&Standby> {
@@ -34,17 +35,27 @@ pub fn settings(standbys: &[Standby]) -> Vec<(&'static str, String)> {
         (Setting::Confirmations.key(), confirmations.min(MOST_FOLLOWERS).to_string()),
         (Setting::Servers.key(), (standbys.len().min(MOST_FOLLOWERS) + 1).to_string()),
         (Setting::WritesPerSecond.key(), WRITES_PER_SECOND.to_string()),
-        (Setting::ApplyDelay.key(), in_ms(straggler(standbys).map_or(0, |(_, lag)| lag.min(MOST_APPLY_DELAY)))),
+        (
+            Setting::ApplyDelay.key(),
+            in_ms(straggler(standbys).map_or(0, |(_, lag)| lag.min(MOST_APPLY_DELAY))),
+        ),
     ];
-    // The run has one speed for all followers: that of the standby which decides how long a commit takes.
-    let slowest_sync = sync.into_iter().filter(|it| it.flush_lag.is_some()).max_by_key(|it| it.flush_lag);
-    let fastest = || standbys.iter().min_by_key(|it| it.flush_lag.or(it.write_lag).unwrap_or(Micros::MAX));
+    // The run has one speed for all followers: that of the standby which decides how long a commit
+    // takes.
+    let slowest_sync =
+        sync.into_iter().filter(|it| it.flush_lag.is_some()).max_by_key(|it| it.flush_lag);
+    let fastest =
+        || standbys.iter().min_by_key(|it| it.flush_lag.or(it.write_lag).unwrap_or(Micros::MAX));
     if let Some(Standby { write_lag, flush_lag, replay_lag, .. }) = slowest_sync.or_else(fastest) {
-        let between = |from: &Option<Micros>, to: &Option<Micros>| Some((*to)?.saturating_sub((*from)?));
+        let between =
+            |from: &Option<Micros>, to: &Option<Micros>| Some((*to)?.saturating_sub((*from)?));
         all.extend(write_lag.map(|round_trip| (Setting::MeanDelay.key(), in_ms(round_trip / 2))));
-        all.extend(between(write_lag, flush_lag).map(|time| (Setting::FlushTime.key(), in_ms(time))));
         all.extend(
-            between(flush_lag, replay_lag).map(|time| (Setting::ReplayTime.key(), in_ms(time.min(MOST_REPLAY_TIME)))),
+            between(write_lag, flush_lag).map(|time| (Setting::FlushTime.key(), in_ms(time))),
+        );
+        all.extend(
+            between(flush_lag, replay_lag)
+                .map(|time| (Setting::ReplayTime.key(), in_ms(time.min(MOST_REPLAY_TIME)))),
         );
     }
     all

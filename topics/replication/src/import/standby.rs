@@ -1,4 +1,5 @@
-//! What a row of `pg_stat_replication` says about one standby (PostgreSQL 15 manual, section 28.2.4).
+//! What a row of `pg_stat_replication` says about one standby (PostgreSQL 15 manual, section
+//! 28.2.4).
 
 use super::interval;
 use explainer::own_data::Text;
@@ -17,7 +18,12 @@ pub enum Role {
 }
 
 pub fn role(text: &str) -> Option<Role> {
-    let all = [("async", Role::Async), ("potential", Role::Potential), ("sync", Role::Sync), ("quorum", Role::Quorum)];
+    let all = [
+        ("async", Role::Async),
+        ("potential", Role::Potential),
+        ("sync", Role::Sync),
+        ("quorum", Role::Quorum),
+    ];
     all.into_iter().find(|(word, _)| text.eq_ignore_ascii_case(word)).map(|(_, role)| role)
 }
 
@@ -27,7 +33,8 @@ pub struct Standby {
     /// Whether a name or an address tells it from the others.
     pub is_named: bool,
     pub role: Option<Role>,
-    /// Each lag runs from the primary's flush until the primary hears of that stage, so it includes those before it.
+    /// Each lag runs from the primary's flush until the primary hears of that stage, so it includes
+    /// those before it.
     pub write_lag: Option<Micros>,
     pub flush_lag: Option<Micros>,
     pub replay_lag: Option<Micros>,
@@ -48,8 +55,15 @@ pub struct Standby {
 }
 
 /// Reads a column, if the row has a value in it. `form` is for the message.
-fn parsed<T>(row: &Row, column: &'static str, form: &str, read: fn(&str) -> Option<T>) -> Result<Option<T>, String> {
-    let why = |cell: &Cell| format!("Line {}: {column} is “{}”, but {form} was expected.", cell.at.line, cell.brief());
+fn parsed<T>(
+    row: &Row,
+    column: &'static str,
+    form: &str,
+    read: fn(&str) -> Option<T>,
+) -> Result<Option<T>, String> {
+    let why = |cell: &Cell| {
+        format!("Line {}: {column} is “{}”, but {form} was expected.", cell.at.line, cell.brief())
+    };
     row.get(column).map(|cell| read(&cell.text).ok_or_else(|| why(cell))).transpose()
 }
 
@@ -76,9 +90,9 @@ impl Standby {
     pub fn read(text: &Text, row: &Row) -> Result<Standby, String> {
         let is_null = |column| row.has(column) && row.get(column).is_none();
         if is_null("state") || is_null("sync_state") {
-            return Err(
-                "PostgreSQL has hidden the state of the replicas. Run the query as a member of pg_monitor.".into()
-            );
+            return Err("PostgreSQL has hidden the state of the replicas. Run the query as a \
+                        member of pg_monitor."
+                .into());
         }
         let lag = |column| match row.read(column, amount) {
             Some(_) => Ok(None),
@@ -102,17 +116,21 @@ impl Standby {
         Ok(standby)
     }
 
-    /// The cells that must agree for rows of two results to be the same standby. Their order can change.
+    /// The cells that must agree for rows of two results to be the same standby. Their order can
+    /// change.
     pub fn identity(&self) -> [&str; 4] {
         let [name, host, address, pid] =
-            ["application_name", "client_hostname", "client_addr", "pid"].map(|column| &*self.row.cell(column).text);
+            ["application_name", "client_hostname", "client_addr", "pid"]
+                .map(|column| &*self.row.cell(column).text);
         [name, host, address, if self.is_named { "" } else { pid }]
     }
 
     /// Queries add and rename columns freely, so these are known by their values.
     fn read_own_column(&mut self, text: &Text, cell: &Cell) {
         let column = cell.column.trim_matches(['#', '*', '`', ' ']).to_lowercase();
-        if ["current", "primary", "master"].iter().any(|word| column.contains(word)) && position(&cell.text).is_some() {
+        if ["current", "primary", "master"].iter().any(|word| column.contains(word))
+            && position(&cell.text).is_some()
+        {
             self.primary = position(&cell.text);
             text.mark_at(cell.at, "pg_current_wal_lsn");
         } else if self.role.is_none() && !column.contains("name") && role(&cell.text).is_some() {

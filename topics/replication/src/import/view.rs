@@ -11,31 +11,43 @@ use std::collections::BTreeSet;
 const COLUMNS: usize = 20;
 /// An expanded record has all its names within this many lines, even below a query.
 const EXAMINED_LINES: usize = 60;
-pub const NOT_THE_VIEW: &str = "No column such as replay_lag or sync_state was found. Paste what “SELECT * FROM pg_stat_replication” prints on the primary, with its header.";
-const NO_REPLICA: &str = "No replica is connected to this server. Was the query run on the primary? If so, the replica’s log says why it does not stream: check its primary_conninfo, and pg_hba.conf.";
+pub const NOT_THE_VIEW: &str = "No column such as replay_lag or sync_state was found. Paste what \
+                                “SELECT * FROM pg_stat_replication” prints on the primary, with \
+                                its header.";
+const NO_REPLICA: &str = "No replica is connected to this server. Was the query run on the \
+                          primary? If so, the replica’s log says why it does not stream: check \
+                          its primary_conninfo, and pg_hba.conf.";
 
 /// The columns that other views, such as `pg_stat_activity`, do not have.
 fn own_columns() -> impl Iterator<Item = Meaning> {
-    Meaning::all_in(FIELDS).skip_while(|it| it.name() != "sent_lsn").take_while(|it| it.name() != "reply_time")
+    Meaning::all_in(FIELDS)
+        .skip_while(|it| it.name() != "sent_lsn")
+        .take_while(|it| it.name() != "reply_time")
 }
 
 /// A text is the view if it names two of its columns, of which at least one is its own.
 pub fn fit(text: &str) -> Fit {
     let head = Vec::from_iter(text.lines().take(EXAMINED_LINES)).join("\n").to_lowercase();
-    let words = BTreeSet::from_iter(head.split(|sign: char| !sign.is_alphanumeric() && sign != '_'));
+    let words =
+        BTreeSet::from_iter(head.split(|sign: char| !sign.is_alphanumeric() && sign != '_'));
     let found = |names: &[&str]| names.iter().filter(|name| words.contains(*name)).count();
-    let own = own_columns().filter(|column| column.names().any(|name| words.contains(name))).count();
-    let is_row = |line| Separator::SIGNS.iter().any(|sign| implied_header(&sign.split(line)).is_some());
-    let is_view = own > 0 && own + found(&["application_name", "client_addr"]) > 1 || head.lines().any(is_row);
+    let own =
+        own_columns().filter(|column| column.names().any(|name| words.contains(name))).count();
+    let is_row =
+        |line| Separator::SIGNS.iter().any(|sign| implied_header(&sign.split(line)).is_some());
+    let is_view = own > 0 && own + found(&["application_name", "client_addr"]) > 1
+        || head.lines().any(is_row);
     let has_heading = own_columns().any(|column| head.contains(&column.name().replace('_', " ")));
-    let is_likely = own > 0 || has_heading || found(&["pg_stat_replication", "walreceiver", "catchup"]) > 0;
+    let is_likely =
+        own > 0 || has_heading || found(&["pg_stat_replication", "walreceiver", "catchup"]) > 0;
     Fit::Certain.only_if(is_view).max(Fit::Likely.only_if(is_likely))
 }
 
 /// `psql -t` prints no header.
 pub fn implied_header(values: &[&str]) -> Option<Vec<&'static str>> {
     let [.., sync_state, _]: [&str; COLUMNS] = values.try_into().ok()?;
-    standby::role(sync_state).map(|_| Meaning::all_in(FIELDS).take(COLUMNS).map(|it| it.name()).collect())
+    standby::role(sync_state)
+        .map(|_| Meaning::all_in(FIELDS).take(COLUMNS).map(|it| it.name()).collect())
 }
 
 fn is_view(table: &Table) -> bool {
@@ -57,32 +69,41 @@ impl View {
         let is_empty = results.iter().any(|table| table.header.is_empty() && table.rows.is_empty());
         results.retain(is_view);
         let last = results.pop().ok_or(if is_empty { NO_REPLICA } else { NOT_THE_VIEW })?;
-        let earlier = results.last().and_then(|table| standbys(text, table).ok()).unwrap_or_default();
+        let earlier =
+            results.last().and_then(|table| standbys(text, table).ok()).unwrap_or_default();
         let standbys = standbys(text, &last)?;
         Ok(View { has_backups: standbys.len() < last.rows.len(), standbys, earlier })
     }
 }
 
-/// A row that cannot be read refuses the result, because the others alone would describe another cluster.
+/// A row that cannot be read refuses the result, because the others alone would describe another
+/// cluster.
 fn standbys(text: &Text, table: &Table) -> Result<Vec<Standby>, String> {
     if let Some(gap) = table.gaps.first() {
         return Err(format!(
-            "Line {} shows that rows are missing or wrapped. Print the view with \\x or “psql --csv”, and paste all of it.",
+            "Line {} shows that rows are missing or wrapped. Print the view with \\x or “psql \
+             --csv”, and paste all of it.",
             gap.line
         ));
     }
-    let pids = Vec::from_iter(table.rows.iter().filter_map(|row| row.cell("pid").text.parse::<u32>().ok()));
+    let pids = Vec::from_iter(
+        table.rows.iter().filter_map(|row| row.cell("pid").text.parse::<u32>().ok()),
+    );
     if BTreeSet::from_iter(&pids).len() < pids.len() {
         return Err("A pid appears twice, so this is more than one result; paste only one.".into());
     }
     let rows = table.rows.iter().filter(|row| !row.is("state", "backup"));
     let mut all: Vec<_> = rows.map(|row| Standby::read(text, row)).collect::<Result<_, _>>()?;
-    let newest = all.iter().filter_map(|it| it.primary.max(it.sent).max(it.flushed).max(it.replayed)).max();
-    let replies = named_rows::times_ms(text, &Vec::from_iter(all.iter().map(|it| it.row.cell("reply_time"))));
+    let newest =
+        all.iter().filter_map(|it| it.primary.max(it.sent).max(it.flushed).max(it.replayed)).max();
+    let replies =
+        named_rows::times_ms(text, &Vec::from_iter(all.iter().map(|it| it.row.cell("reply_time"))));
     // Unless somebody has named them, all standbys are called “walreceiver”.
-    let naming = ["application_name", "client_hostname", "client_addr"].into_iter().find(|column| {
-        BTreeSet::from_iter(all.iter().filter_map(|it| Some(it.row.get(column)?.brief()))).len() == all.len()
-    });
+    let naming =
+        ["application_name", "client_hostname", "client_addr"].into_iter().find(|column| {
+            BTreeSet::from_iter(all.iter().filter_map(|it| Some(it.row.get(column)?.brief()))).len()
+                == all.len()
+        });
     for ((standby, reply_ms), number) in all.iter_mut().zip(replies).zip(1..) {
         // A logical subscriber applies changes before it flushes them.
         let oldest = [standby.sent, standby.flushed, standby.replayed].into_iter().flatten().min();
@@ -90,7 +111,8 @@ fn standbys(text: &Text, table: &Table) -> Result<Vec<Standby>, String> {
         standby.unsent_bytes = newest.zip(standby.sent).map(|(newest, sent)| newest - sent);
         standby.reply_ms = reply_ms;
         standby.is_named = naming.is_some();
-        standby.name = naming.map_or_else(|| format!("replica {number}"), |column| standby.row.cell(column).brief());
+        standby.name = naming
+            .map_or_else(|| format!("replica {number}"), |column| standby.row.cell(column).brief());
     }
     if all.is_empty() { Err(NO_REPLICA.into()) } else { Ok(all) }
 }

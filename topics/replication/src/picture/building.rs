@@ -16,5 +16,8 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
         false => (Token::Red, trouble("one building: no power").or("no power")),
     };
     sketch.rect(walls, CARD_CORNER * sketch.em, Style::filled(Ink::with_alpha(colour, 22)));
-    sketch.label(name.optional(), Place::right_in(second.row.strip).or(Place::right_in(second.row.log)));
+    sketch.label(
+        name.optional(),
+        Place::right_in(second.row.strip).or(Place::right_in(second.row.log)),
+    );
 }

@@ -50,10 +50,15 @@ pub fn draw_wires(sketch: &mut Sketch, stage: &Stage) {
     let world = stage.world;
     let wire = quiet_wire();
     for client in present(world) {
-        for server in stage.servers().filter(|server| !world.network.is_cut(CLIENTS[client], server.id)) {
+        for server in
+            stage.servers().filter(|server| !world.network.is_cut(CLIENTS[client], server.id))
+        {
             sketch.path(&rounded(sketch, &read_route(stage, client, server)), wire);
             if server.has_lane() && stage.shows(Extra::Gate) {
-                sketch.path(&rounded(sketch, &lane_route(stage, client, server, server.row.log.x)), wire);
+                sketch.path(
+                    &rounded(sketch, &lane_route(stage, client, server, server.row.log.x)),
+                    wire,
+                );
             }
             if server.is_leading() && client == 0 && stage.layout.write_loop.is_some() {
                 let route = write_route(stage, client, server);
@@ -76,7 +81,12 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, strips: &mut Strips) {
 }
 
 /// A client, with its name and what it last did or heard on its right.
-pub fn draw_client(sketch: &mut Sketch, world: &World, client: usize, Seat { figure, words }: Seat) {
+pub fn draw_client(
+    sketch: &mut Sketch,
+    world: &World,
+    client: usize,
+    Seat { figure, words }: Seat,
+) {
     let name = world.name(CLIENTS[client]);
     sketch.hit_area(figure, cluster::node(CLIENTS[client]), &name);
     sketch.person(figure.middle(), figure.h, Token::Soft);
@@ -107,20 +117,31 @@ pub fn draw_ok_trails(sketch: &mut Sketch, stage: &Stage, strips: &Strips) {
     let mut has_trail = [false; 2];
     for (index, write) in (0..writes.len()).rev().zip(writes.iter().rev()).take(2) {
         let is_latest = !std::mem::replace(&mut has_trail[write.client], true);
-        let Some(leader) = stage.server(write.leader).filter(|it| it.is_leading() || it.has_led() && write.is_lost)
+        let Some(leader) = stage
+            .server(write.leader)
+            .filter(|it| it.is_leading() || it.has_led() && write.is_lost)
         else {
             continue;
         };
         let value = index as u32 + 1;
-        let Some(index) = leader.index_of(value).filter(|_| is_latest && write.acknowledged.is_some()) else {
+        let Some(index) =
+            leader.index_of(value).filter(|_| is_latest && write.acknowledged.is_some())
+        else {
             continue;
         };
         let x = stage.window.middle(index);
         let mut route = lane_route(stage, write.client, leader, x);
         route.push(Point::new(x, leader.row.log.y));
-        sketch.path(&rounded(sketch, &route), Style::line(Ink::with_alpha(Token::Green, 190), MEDIUM));
+        sketch.path(
+            &rounded(sketch, &route),
+            Style::line(Ink::with_alpha(Token::Green, 190), MEDIUM),
+        );
         let halfway = strips.free_from(leader).midpoint(x).min(x - CLEAR_OF_GATE * sketch.em);
-        sketch.message(leader.row.on_lane(halfway), &format!("ack v{value}"), Look::Solid(Token::Green));
+        sketch.message(
+            leader.row.on_lane(halfway),
+            &format!("ack v{value}"),
+            Look::Solid(Token::Green),
+        );
     }
 }
 
@@ -128,7 +149,8 @@ pub fn draw_ok_trails(sketch: &mut Sketch, stage: &Stage, strips: &Strips) {
 fn draw_read_trails(sketch: &mut Sketch, stage: &Stage, strips: &mut Strips) {
     let record = &stage.world.record;
     let Some(last) = &record.last_read else { return };
-    let mut own_reads = record.reads.iter().rev().take(8).filter(|read| read.is_done && read.client == last.client);
+    let mut own_reads =
+        record.reads.iter().rev().take(8).filter(|read| read.is_done && read.client == last.client);
     match own_reads.nth(1).filter(|_| last.missed_read().is_some()) {
         Some(earlier) => {
             draw_read_trail(sketch, stage, strips, last, "then");
@@ -138,20 +160,39 @@ fn draw_read_trails(sketch: &mut Sketch, stage: &Stage, strips: &mut Strips) {
     }
 }
 
-fn draw_read_trail(sketch: &mut Sketch, stage: &Stage, strips: &mut Strips, read: &Read, when: &str) {
-    let (Some(asked), Some(server)) = (stage.server(read.asked), stage.server(read.answered_by)) else { return };
+fn draw_read_trail(
+    sketch: &mut Sketch,
+    stage: &Stage,
+    strips: &mut Strips,
+    read: &Read,
+    when: &str,
+) {
+    let (Some(asked), Some(server)) = (stage.server(read.asked), stage.server(read.answered_by))
+    else {
+        return;
+    };
     let is_bad = match stage.shows(Extra::Mistake) {
         true => read.values.iter().any(|value| stage.is_mistake(*value)),
         false => read.is_stale(),
     };
     let colour = if is_bad { Token::Red } else { Token::Green };
     if asked.id != server.id {
-        sketch.path(&rounded(sketch, &read_route(stage, read.client, asked)), Style::line(Token::Ink, THIN).dashed());
+        sketch.path(
+            &rounded(sketch, &read_route(stage, read.client, asked)),
+            Style::line(Token::Ink, THIN).dashed(),
+        );
         strips.label(sketch, asked, Text::tag("forwarded", Look::Plain));
     }
-    sketch.path(&rounded(sketch, &read_route(stage, read.client, server)), Style::line(colour, THICK));
+    sketch.path(
+        &rounded(sketch, &read_route(stage, read.client, server)),
+        Style::line(colour, THICK),
+    );
     if let Some(cell) = read.applied.checked_sub(1).and_then(|index| stage.cell(server.id, index)) {
         sketch.rect(cell.grown(THICK), CARD_CORNER * sketch.em, Style::line(colour, THICK));
     }
-    strips.label(sketch, server, Text::tag(&format!("{when}: {}", names(&read.values)), Look::Solid(colour)));
+    strips.label(
+        sketch,
+        server,
+        Text::tag(&format!("{when}: {}", names(&read.values)), Look::Solid(colour)),
+    );
 }

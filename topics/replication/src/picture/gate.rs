@@ -1,4 +1,5 @@
-//! The lane above a leader's log, in which each write's ok waits, and the gate that lets the oks out.
+//! The lane above a leader's log, in which each write's ok waits, and the gate that lets the oks
+//! out.
 
 use super::markers::{self, Marker};
 use super::network::quiet_wire;
@@ -13,7 +14,8 @@ use sim::Micros;
 use sketch::sizes::{BADGE_RADIUS, CARD_CORNER, MEDIUM, PILL_HEIGHT, THICK, THIN};
 use sketch::{Area, Em, Look, Path, Point, Sketch, Style, Text, WIRE};
 
-/// The follower whose confirmation moves a leader's gate: if two must confirm, the one that is second furthest.
+/// The follower whose confirmation moves a leader's gate: if two must confirm, the one that is
+/// second furthest.
 pub fn decider<'a>(stage: &'a Stage, leader: Server) -> Option<Server<'a>> {
     let commit = stage.world.settings.commit();
     let replica = &leader.node.replica;
@@ -24,8 +26,11 @@ pub fn decider<'a>(stage: &'a Stage, leader: Server) -> Option<Server<'a>> {
 }
 
 pub fn ranked_follower<'a>(stage: &'a Stage, leader: Server, commit: Commit) -> Option<Server<'a>> {
-    let followers =
-        || stage.servers().filter(|it| it.id != leader.id && it.node.replica.epoch == leader.node.replica.epoch);
+    let followers = || {
+        stage
+            .servers()
+            .filter(|it| it.id != leader.id && it.node.replica.epoch == leader.node.replica.epoch)
+    };
     let rank = |it: &Server| (it.node.replica.confirmable(commit), it.is_up, !it.id);
     let ahead_of = |it: &Server| followers().filter(|other| rank(other) > rank(it)).count();
     followers().find(|it| ahead_of(it) + 1 == stage.world.settings.confirmations)
@@ -39,7 +44,10 @@ pub fn gate_x(stage: &Stage, leader: Server) -> f32 {
 pub fn tie(sketch: &Sketch, stage: &Stage, leader: Server, follower: Server, x: f32) -> Path {
     let gate = leader.row.on_lane(gate_x(stage, leader));
     let (from_y, to_y) = match follower.id > leader.id {
-        true => (follower.row.lane_y() - markers::tag_height(sketch, follower) / 2.0, leader.row.log.bottom()),
+        true => (
+            follower.row.lane_y() - markers::tag_height(sketch, follower) / 2.0,
+            leader.row.log.bottom(),
+        ),
         false => (follower.row.log.bottom(), leader.row.strip.y),
     };
     Path::at(Point::new(x, from_y)).sweep_upright_to(Point::new(gate.x, to_y)).line_to(gate)
@@ -51,14 +59,20 @@ pub fn draw_lanes(sketch: &mut Sketch, stage: &Stage) {
         let Server { row, node, .. } = leader;
         let replica = &node.replica;
         sketch.line(row.on_lane(row.database.x), row.on_lane(row.log.right()), quiet_wire());
-        let Some(follower) = decider(stage, leader).filter(|_| replica.acknowledged < replica.log.len()) else {
+        let Some(follower) =
+            decider(stage, leader).filter(|_| replica.acknowledged < replica.log.len())
+        else {
             continue;
         };
         let left = stage.window.x(replica.acknowledged as f32);
         let right = stage.window.x(replica.acknowledged as f32 + 1.0);
         let rows = row.strip.union(row.log.union(follower.row.log).grown(THICK));
         let column = Area { x: left, w: right - left, ..rows };
-        sketch.rect(column, CARD_CORNER * sketch.em, Style::filled(Ink::with_alpha(Token::Orange, 30)));
+        sketch.rect(
+            column,
+            CARD_CORNER * sketch.em,
+            Style::filled(Ink::with_alpha(Token::Orange, 30)),
+        );
     }
 }
 
@@ -72,7 +86,11 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
 
 fn draw_tie(sketch: &mut Sketch, stage: &Stage, leader: Server) {
     let world = stage.world;
-    let (Some(follower), Some(marker)) = (decider(stage, leader), Marker::of(world.settings.commit())) else { return };
+    let (Some(follower), Some(marker)) =
+        (decider(stage, leader), Marker::of(world.settings.commit()))
+    else {
+        return;
+    };
     if !follower.is_up {
         return;
     }
@@ -80,7 +98,10 @@ fn draw_tie(sketch: &mut Sketch, stage: &Stage, leader: Server) {
     let is_heard = !world.network.is_cut(follower.id, leader.id);
     let is_behind_note = gate_x(stage, leader) <= stage.layout.note.right();
     let ink = Ink::with_alpha(Token::Ink, if is_behind_note { 70 } else { 255 });
-    sketch.path(&tie, if is_heard { Style::line(ink, MEDIUM) } else { Style::line(ink, THIN).dashed() });
+    sketch.path(
+        &tie,
+        if is_heard { Style::line(ink, MEDIUM) } else { Style::line(ink, THIN).dashed() },
+    );
 }
 
 /// The top of a gate's post.
@@ -92,7 +113,9 @@ pub fn knob(stage: &Stage, leader: Server) -> Point {
 pub fn fallback_timer(world: &World, leader: Server) -> Option<(Micros, Micros)> {
     let acknowledged = leader.node.replica.acknowledged;
     let mut timers = world.timers(leader.id);
-    let oldest = timers.find(|(timer, ..)| matches!(timer, Timer::Fallback(_, entries) if *entries > acknowledged));
+    let oldest = timers.find(
+        |(timer, ..)| matches!(timer, Timer::Fallback(_, entries) if *entries > acknowledged),
+    );
     oldest.map(|(_, from, until)| (from, until))
 }
 
@@ -120,7 +143,12 @@ fn draw_gate(sketch: &mut Sketch, stage: &Stage, leader: Server) {
     sketch.path(&post, Style::line(ink, POST_WIDTH * radius));
     if let Some((from, until)) = fallback_timer(stage.world, leader) {
         sketch.circle(knob, TIMER_RADIUS * radius, Style::filled(Token::Card));
-        sketch.timer_ring(knob, TIMER_RADIUS * radius, 1.0 - between(stage.world.now, from, until), Token::Orange);
+        sketch.timer_ring(
+            knob,
+            TIMER_RADIUS * radius,
+            1.0 - between(stage.world.now, from, until),
+            Token::Orange,
+        );
     }
     sketch.circle(knob, radius, Style::filled(Token::Card).outlined(ink, KNOB_OUTLINE * radius));
 }
@@ -144,7 +172,9 @@ fn draw_waiting_oks(sketch: &mut Sketch, stage: &Stage, leader: Server) {
         return;
     }
     for index in waiting {
-        let (Some(cell), Some(entry)) = (stage.window.cell(leader.row, index), replica.log.get(index)) else {
+        let (Some(cell), Some(entry)) =
+            (stage.window.cell(leader.row, index), replica.log.get(index))
+        else {
             continue;
         };
         let text = match leader.is_leading() {

@@ -1,4 +1,5 @@
-//! The slim figures below the rows: the lag over time, where a write's time went, an outage, and a freeze.
+//! The slim figures below the rows: the lag over time, where a write's time went, an outage, and a
+//! freeze.
 
 use super::Stage;
 use super::layout::{Arrangement, Gauges};
@@ -12,7 +13,9 @@ use draw::scene::Token;
 use explainer::words::milliseconds;
 use sim::{MS, Micros};
 use sketch::sizes::{CELL_CORNER, MEDIUM};
-use sketch::{Area, Band, Em, Look, Place, Series, Sketch, Style, Text, TimeChart, TimeScale, Track};
+use sketch::{
+    Area, Band, Em, Look, Place, Series, Sketch, Style, Text, TimeChart, TimeScale, Track,
+};
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage) {
     let Gauges { outage, trip, lag, freeze } = stage.layout.gauges;
@@ -53,12 +56,18 @@ fn draw_lag_chart(sketch: &mut Sketch, world: &World, area: Area) {
             None => bands.push(Band { from: *from, until: *to, label }),
         }
     }
-    let label = slowest_follower(world).map(|(_, lag)| format!("{lag} behind")).unwrap_or("no follower".into());
-    let series = [Series { label: &label, colour: Token::Orange, is_filled: true, values: &values }];
+    let label = slowest_follower(world)
+        .map(|(_, lag)| format!("{lag} behind"))
+        .unwrap_or("no follower".into());
+    let series =
+        [Series { label: &label, colour: Token::Orange, is_filled: true, values: &values }];
     let title = "slowest follower’s lag, in writes";
     // A lag of one or two writes looks small.
     let least_top = 10.0;
-    sketch.time_chart(area, &TimeChart { title, from, to, series: &series, least_top, limit: None, bands: &bands });
+    sketch.time_chart(
+        area,
+        &TimeChart { title, from, to, series: &series, least_top, limit: None, bands: &bands },
+    );
 }
 
 /// A stretch of time in a bar. It begins where the leg before it ends.
@@ -69,7 +78,14 @@ struct Leg {
 }
 
 /// A bar of legs under a title. `scale` is the time that fills the whole width.
-fn draw_bar(sketch: &mut Sketch, area: Area, title: &str, began: Micros, legs: &[Leg], scale: Micros) {
+fn draw_bar(
+    sketch: &mut Sketch,
+    area: Area,
+    title: &str,
+    began: Micros,
+    legs: &[Leg],
+    scale: Micros,
+) {
     const HIGHEST_BAR: Em = Em(1.9);
     let bar = Track::rest().at_most(HIGHEST_BAR * sketch.em);
     let [heading, bar] = area.split_bottom(sketch.space.small).0.rows(0.0, [sketch.lines(1), bar]);
@@ -92,7 +108,8 @@ fn draw_trip(sketch: &mut Sketch, stage: &Stage, area: Area) {
     let world = stage.world;
     let writes = &stage.world.record.writes;
     let newest_first = (1..writes.len() as u32 + 1).rev().zip(writes.iter().rev()).take(SEARCHED);
-    let mut shown = newest_first.filter(|(_, write)| stage.is_quiet() || write.acknowledged.is_some());
+    let mut shown =
+        newest_first.filter(|(_, write)| stage.is_quiet() || write.acknowledged.is_some());
     let Some((value, write)) = shown.next() else {
         return draw_bar(sketch, area, "No write has been sent yet", 0, &[], 1);
     };
@@ -110,26 +127,33 @@ fn legs(stage: &Stage, value: u32, write: &Write) -> Vec<Leg> {
     let world = stage.world;
     let leader = write.leader;
     let end = write.acknowledged.unwrap_or(world.now);
-    let position = stage.server(leader).and_then(|it| it.index_of(value)).map_or(u32::MAX, |index| index as u32 + 1);
+    let position = stage
+        .server(leader)
+        .and_then(|it| it.index_of(value))
+        .map_or(u32::MAX, |index| index as u32 + 1);
     let first_time = |has_happened: &dyn Fn(&Sample) -> bool| {
         let mut samples = world.record.history.since(write.sent).take_while(|(at, _)| *at <= end);
         samples.find(|(_, sample)| has_happened(sample)).map(|(at, _)| *at)
     };
     let at_followers = |marker: Marker| {
         let others = || (0..world.settings.servers()).filter(|id| *id != leader);
-        let have = |sample: &Sample| others().filter(|id| marker.position()(sample.of(*id)) >= position).count();
+        let have = |sample: &Sample| {
+            others().filter(|id| marker.position()(sample.of(*id)) >= position).count()
+        };
         first_time(&|sample| have(sample) >= world.settings.confirmations)
     };
     let message = Look::Plain;
     let disk = Look::Tinted(Token::Blue);
-    let mut stages = vec![("request", message, first_time(&|sample| sample.of(leader).received >= position))];
+    let mut stages =
+        vec![("request", message, first_time(&|sample| sample.of(leader).received >= position))];
     if write.commit != Commit::Off {
         stages.push(("disk", disk, first_time(&|sample| sample.of(leader).on_disk >= position)));
     }
     let released = first_time(&|sample| sample.of(leader).acknowledged >= position);
     if let Some(marker) = Marker::of(write.commit) {
         let wait = Look::Tinted(Token::Orange);
-        let received = at_followers(Marker::Received).filter(|at| released.is_none_or(|released| *at <= released));
+        let received = at_followers(Marker::Received)
+            .filter(|at| released.is_none_or(|released| *at <= released));
         if stage.layout.arrangement == Arrangement::Wide && received.is_some() {
             stages.push(("copy", wait, received));
             if marker != Marker::Received {
@@ -145,7 +169,11 @@ fn legs(stage: &Stage, value: u32, write: &Write) -> Vec<Leg> {
     }
     let held_until = released.unwrap_or(end);
     let until = |at: Option<Micros>| at.unwrap_or(held_until).min(held_until);
-    let mut legs = Vec::from_iter(stages.into_iter().map(|(name, look, at)| Leg { name, until: until(at), look }));
+    let mut legs = Vec::from_iter(stages.into_iter().map(|(name, look, at)| Leg {
+        name,
+        until: until(at),
+        look,
+    }));
     legs.push(Leg { name: "ack", until: end, look: Look::Tinted(Token::Green) });
     legs
 }
@@ -184,5 +212,12 @@ fn draw_freeze(sketch: &mut Sketch, world: &World, area: Area) {
         draw_bar(sketch, area.row(0, 2), "No leader has frozen yet", 0, &[], scale);
     }
     let wait = Leg { name: "timeout", until: timeout, look: Look::Tinted(Token::Orange) };
-    draw_bar(sketch, area.row(1, 2), &format!("The manager waits {}", milliseconds(timeout)), 0, &[wait], scale);
+    draw_bar(
+        sketch,
+        area.row(1, 2),
+        &format!("The manager waits {}", milliseconds(timeout)),
+        0,
+        &[wait],
+        scale,
+    );
 }

@@ -1,5 +1,5 @@
-//! Where everything stands in the picture with one leader. It does not depend on who leads, so nothing jumps in a
-//! failover.
+//! Where everything stands in the picture with one leader. It does not depend on who leads, so
+//! nothing jumps in a failover.
 
 use super::Extra;
 use crate::World;
@@ -24,7 +24,8 @@ pub struct Layout {
     pub rail_x: f32,
     /// The column in which the servers' messages travel.
     pub trunk: Area,
-    /// The upper right corner of the wire that takes client 1's writes around the logs, if there is room for it.
+    /// The upper right corner of the wire that takes client 1's writes around the logs, if there is
+    /// room for it.
     pub write_loop: Option<Point>,
     pub clients: [Seat; 2],
     pub watchers: Vec<Seat>,
@@ -149,38 +150,50 @@ impl Layout {
         let servers = usize::from(world.settings.servers());
         let height_with = |row: Em| HEADER * em + note_gap * em + row * em * servers as f32;
         let is_wide = arrangement == Arrangement::Wide;
-        // The lag shows in the rows as well, so its chart must not squeeze them as much as the other gauges may.
-        let spares_rows = !is_wide && seats_height(sketch, world, parts, sizes) > em && !has_bars(parts);
+        // The lag shows in the rows as well, so its chart must not squeeze them as much as the
+        // other gauges may.
+        let spares_rows =
+            !is_wide && seats_height(sketch, world, parts, sizes) > em && !has_bars(parts);
         let least = height_with(if spares_rows { COMFORTABLE_ROW } else { LOWEST_ROW });
-        let Foot { body, seats, watchers, gauges } = Foot::new(sketch, world, parts, sizes, trunk, least);
+        let Foot { body, seats, watchers, gauges } =
+            Foot::new(sketch, world, parts, sizes, trunk, least);
 
         let [write_loop, leads, body] = body.rows(
             0.0,
             [
-                fixed(WRITE_LOOP).optional().only_if(is_wide && world.settings.writes_per_second > 0),
+                fixed(WRITE_LOOP)
+                    .optional()
+                    .only_if(is_wide && world.settings.writes_per_second > 0),
                 fixed(LEADS).optional().only_if(is_wide && parts.has(Extra::Modes)),
                 Track::rest().at_least(height_with(COMFORTABLE_ROW)),
             ],
         );
-        let rows = |count: usize| Track::share(count as f32).at_most(HIGHEST_ROW * em * count as f32);
+        let rows =
+            |count: usize| Track::share(count as f32).at_most(HIGHEST_ROW * em * count as f32);
         let gap = Track::share(0.95).at_least(note_gap * em).at_most(HIGHEST_NOTE_GAP * em);
         let above = if parts != Parts::ALL && parts.has(Extra::LowNote) { servers - 1 } else { 1 };
-        let [header, upper, gap, lower] = body.rows(0.0, [fixed(HEADER), rows(above), gap, rows(servers - above)]);
+        let [header, upper, gap, lower] =
+            body.rows(0.0, [fixed(HEADER), rows(above), gap, rows(servers - above)]);
         let header = header.moved(0.0, -leads.h);
-        let row = |id: usize| if id < above { upper.row(id, above) } else { lower.row(id - above, servers - above) };
+        let row = |id: usize| {
+            if id < above { upper.row(id, above) } else { lower.row(id - above, servers - above) }
+        };
 
         let between_rows = databases.union(logs).in_row(gap);
         let (note, beside_note) = between_rows.split_left(WIDEST_NOTE * em);
         let [_, note, _] = note.rows(0.0, [Track::share(2.0), sketch.note_row(2), Track::rest()]);
         let client = |row: Area| {
-            let figure = Area::around(rail.in_row(row).middle(), sizes.person * em, sizes.person * em);
+            let figure =
+                Area::around(rail.in_row(row).middle(), sizes.person * em, sizes.person * em);
             Seat::with_words_until(sketch, sketch.inside(figure), CLIENT_WIDTH * em)
         };
         let loop_corner = Point::new(after_trunk.middle().x, header.y - write_loop.h / 2.0);
         Layout {
             arrangement,
             header: header.split_left(logs.x.max(CLIENT_WIDTH * em)).1.split_right(space.medium).0,
-            rows: (0..servers).map(|server| Row::new(sketch, row(server), databases, captions, logs)).collect(),
+            rows: (0..servers)
+                .map(|server| Row::new(sketch, row(server), databases, captions, logs))
+                .collect(),
             note,
             beside_note,
             logs,
@@ -189,7 +202,12 @@ impl Layout {
             trunk,
             write_loop: (!write_loop.is_empty()).then_some(loop_corner),
             clients: [client(header), client(seats.bottom_part(sizes.person * em + space.large))],
-            watchers: watcher_seats(sketch, watcher_count(world, parts), watchers.split_top(sizes.bus * em).1, sizes),
+            watchers: watcher_seats(
+                sketch,
+                watcher_count(world, parts),
+                watchers.split_top(sizes.bus * em).1,
+                sizes,
+            ),
             bus: seats.top_part(sizes.bus * em),
             gauges,
         }
@@ -224,7 +242,8 @@ fn seats_height(sketch: &Sketch, world: &World, parts: Parts, sizes: &Sizes) -> 
     }
 }
 
-/// What stands below the rows: client 2 on the left, the watchers on the right, and the gauges between or below them.
+/// What stands below the rows: client 2 on the left, the watchers on the right, and the gauges
+/// between or below them.
 struct Foot {
     /// The rest of the picture.
     body: Area,
@@ -235,7 +254,14 @@ struct Foot {
 
 impl Foot {
     /// The gauges leave the body `least` pixels.
-    fn new(sketch: &Sketch, world: &World, parts: Parts, sizes: &Sizes, trunk: Area, least: f32) -> Foot {
+    fn new(
+        sketch: &Sketch,
+        world: &World,
+        parts: Parts,
+        sizes: &Sizes,
+        trunk: Area,
+        least: f32,
+    ) -> Foot {
         const BAR_HEIGHTS: [Em; 2] = [Em(3.5), Em(4.8)];
         const FREEZE_HEIGHTS: [Em; 2] = [Em(5.6), Em(7.0)];
         const LAG_HEIGHTS: [Em; 2] = [Em(5.8), Em(7.6)];
@@ -244,13 +270,20 @@ impl Foot {
         let em = sketch.em;
         let frame = sketch.frame();
         let whole = frame.padded(sketch.space.medium, 0.0);
-        let beside_client = whole.split_left(if has_second_client(world) { CLIENT_WIDTH * em } else { 0.0 }).1;
-        let watchers_width = (sizes.watcher * em + sizes.watcher_words * em) * watcher_count(world, parts) as f32;
-        let watchers = beside_client.left_part(trunk.middle().x - beside_client.x).right_part(watchers_width);
-        let between =
-            if watchers.is_empty() { beside_client } else { beside_client.left_part(watchers.x - beside_client.x) };
+        let beside_client =
+            whole.split_left(if has_second_client(world) { CLIENT_WIDTH * em } else { 0.0 }).1;
+        let watchers_width =
+            (sizes.watcher * em + sizes.watcher_words * em) * watcher_count(world, parts) as f32;
+        let watchers =
+            beside_client.left_part(trunk.middle().x - beside_client.x).right_part(watchers_width);
+        let between = if watchers.is_empty() {
+            beside_client
+        } else {
+            beside_client.left_part(watchers.x - beside_client.x)
+        };
         let seats = seats_height(sketch, world, parts, sizes);
-        let (column, above_gauges) = if between.w >= NARROWEST_GAUGE * em { (between, 0.0) } else { (whole, seats) };
+        let (column, above_gauges) =
+            if between.w >= NARROWEST_GAUGE * em { (between, 0.0) } else { (whole, seats) };
 
         let gauge = |part: Extra, [lowest, highest]: [Em; 2]| {
             let track = Track::share(highest.0).at_least(lowest * em).at_most(highest * em);
@@ -268,7 +301,12 @@ impl Foot {
         let (body, foot) = frame.split_bottom(seats.max(frame.h - body.h + above_gauges));
         let seats = foot.top_part(seats);
         let body = body.split_bottom((body.h - least).min(em / 2.0).max(0.0)).0;
-        Foot { body, seats, watchers: watchers.in_row(seats), gauges: Gauges { outage, trip, lag, freeze } }
+        Foot {
+            body,
+            seats,
+            watchers: watchers.in_row(seats),
+            gauges: Gauges { outage, trip, lag, freeze },
+        }
     }
 }
 
@@ -281,11 +319,20 @@ impl Row {
         let em = sketch.em;
         let strip = Track::share(30.0).at_most(HIGHEST_STRIP * em);
         let log = Track::share(31.0).at_most(HIGHEST_LOG * em);
-        let [_, strip, log, _] = logs.in_row(area).rows(0.0, [Track::rest(), strip, log, Track::share(3.0)]);
-        let height = (log.h + sketch.space.small).max(LOWEST_DATABASE * em).min(MOST_HEIGHT_PER_WIDTH * databases.w);
+        let [_, strip, log, _] =
+            logs.in_row(area).rows(0.0, [Track::rest(), strip, log, Track::share(3.0)]);
+        let height = (log.h + sketch.space.small)
+            .max(LOWEST_DATABASE * em)
+            .min(MOST_HEIGHT_PER_WIDTH * databases.w);
         let level = Area::around(log.middle(), log.w, area.h);
         let database = databases.in_row(level).flattened_to(height);
-        Row { area, strip, log, database, caption: captions.in_row(level).split_left(sketch.space.medium).1 }
+        Row {
+            area,
+            strip,
+            log,
+            database,
+            caption: captions.in_row(level).split_left(sketch.space.medium).1,
+        }
     }
 
     /// The height at which oks and markers stand.
@@ -317,7 +364,13 @@ fn watcher_seats(sketch: &Sketch, count: usize, room: Area, sizes: &Sizes) -> Ve
     let size = sizes.watcher * sketch.em;
     let seat = |index: usize| {
         let (words, figure) = room.top_part(size).column(index, count).split_right(size);
-        Seat { figure, words: words.split_right(sketch.space.small).0.flattened_to(2.0 * (LINE_HEIGHT * sketch.em)) }
+        Seat {
+            figure,
+            words: words
+                .split_right(sketch.space.small)
+                .0
+                .flattened_to(2.0 * (LINE_HEIGHT * sketch.em)),
+        }
     };
     (0..count).map(seat).collect()
 }

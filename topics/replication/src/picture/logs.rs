@@ -29,7 +29,8 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
     }
 }
 
-/// The index of the first entry that only this leader has. Without that part, or for a follower, the log's length.
+/// The index of the first entry that only this leader has. Without that part, or for a follower,
+/// the log's length.
 fn at_risk_from(stage: &Stage, server: Server) -> usize {
     let log = &server.node.replica.log;
     if !stage.shows(Extra::Risk) || !server.node.replica.is_leader {
@@ -40,7 +41,11 @@ fn at_risk_from(stage: &Stage, server: Server) -> usize {
 }
 
 pub fn is_lost(world: &World, entry: &Entry) -> bool {
-    world.record.writes.get((entry.value as usize).wrapping_sub(1)).is_some_and(|write| write.is_lost)
+    world
+        .record
+        .writes
+        .get((entry.value as usize).wrapping_sub(1))
+        .is_some_and(|write| write.is_lost)
 }
 
 /// The look of an entry in this colour, by how far the server has got with it.
@@ -70,13 +75,17 @@ fn look(world: &World, server: Server, index: usize, at_risk_from: usize) -> Loo
 }
 
 fn draw_cells(sketch: &mut Sketch, stage: &Stage, server: Server, at_risk_from: usize) {
-    for (index, entry) in server.node.replica.log.iter().enumerate().skip(stage.window.first_index()) {
+    for (index, entry) in
+        server.node.replica.log.iter().enumerate().skip(stage.window.first_index())
+    {
         let Some(cell) = stage.window.cell(server.row, index) else { continue };
         let is_lost = is_lost(stage.world, entry);
         let look = look(stage.world, server, index, at_risk_from);
         let (words, look) = match is_lost {
             true => ("lost", Look::Solid(Token::Red)),
-            false if stage.is_mistake(entry.value) => ("bad", entry_look(&server.node.replica, index, Token::Red)),
+            false if stage.is_mistake(entry.value) => {
+                ("bad", entry_look(&server.node.replica, index, Token::Red))
+            }
             false => ("", look),
         };
         draw_cell(sketch, cell, entry.value, remark(words), look);
@@ -103,11 +112,17 @@ pub fn draw_cell(sketch: &mut Sketch, cell: Area, value: u32, below: Text, look:
 fn draw_bars(sketch: &mut Sketch, stage: &Stage, server: Server, at_risk_from: usize) {
     let replica = &server.node.replica;
     let mut from = 0;
-    while let Some(to) =
-        [replica.applied, replica.flushed, at_risk_from, replica.log.len()].into_iter().filter(|to| *to > from).min()
+    while let Some(to) = [replica.applied, replica.flushed, at_risk_from, replica.log.len()]
+        .into_iter()
+        .filter(|to| *to > from)
+        .min()
     {
         if let Some(bar) = stage.window.run(server.row, from, to) {
-            sketch.rect(bar, CELL_CORNER * sketch.em, look(stage.world, server, to - 1, at_risk_from).style());
+            sketch.rect(
+                bar,
+                CELL_CORNER * sketch.em,
+                look(stage.world, server, to - 1, at_risk_from).style(),
+            );
         }
         from = to;
     }
@@ -126,13 +141,24 @@ fn draw_work(sketch: &mut Sketch, stage: &Stage, server: Server) {
         _ => None,
     });
     for (index, from, until) in work {
-        let (Some(cell), Some(entry)) = (stage.window.cell(server.row, index), replica.log.get(index)) else {
+        let (Some(cell), Some(entry)) =
+            (stage.window.cell(server.row, index), replica.log.get(index))
+        else {
             continue;
         };
         // In a low cell, the meter lies on the lower edge.
-        let under_value = cell.bottom_part(cell.h / 2.0 - HALF_OF_VALUE * sketch.em).bottom_part(sketch.em);
-        let meter = Area::around(under_value.middle(), METER_WIDTH * cell.w, (METER_HEIGHT * cell.h).max(HAIRLINE));
-        sketch.meter(meter, between(stage.world.now, from, until), colour(stage.world, entry.epoch));
+        let under_value =
+            cell.bottom_part(cell.h / 2.0 - HALF_OF_VALUE * sketch.em).bottom_part(sketch.em);
+        let meter = Area::around(
+            under_value.middle(),
+            METER_WIDTH * cell.w,
+            (METER_HEIGHT * cell.h).max(HAIRLINE),
+        );
+        sketch.meter(
+            meter,
+            between(stage.world.now, from, until),
+            colour(stage.world, entry.epoch),
+        );
     }
 }
 
@@ -163,6 +189,7 @@ pub fn label_risk(sketch: &mut Sketch, stage: &Stage) {
     let Some(run) = stage.window.run(server.row, from, replica.log.len()) else { return };
     let text = trouble("at risk in a failover").or("at risk").wrapping().optional();
     let room = stage.layout.beside_note;
-    let below_run = Area { x: run.x + sketch.space.medium, ..room.left_part(WIDEST * sketch.em) }.moved_into(room);
+    let below_run = Area { x: run.x + sketch.space.medium, ..room.left_part(WIDEST * sketch.em) }
+        .moved_into(room);
     sketch.label(text, Place::aligned_in(below_run, 0.0, 0.0));
 }

@@ -50,10 +50,14 @@ impl Marker {
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage, strips: &Strips) {
     let deciders = Vec::from_iter(
-        stage.servers().filter(Server::has_lane).filter_map(|leader| Some(gate::decider(stage, leader)?.id)),
+        stage
+            .servers()
+            .filter(Server::has_lane)
+            .filter_map(|leader| Some(gate::decider(stage, leader)?.id)),
     );
     for server in stage.servers().filter(|server| !server.has_led()) {
-        let decisive = Marker::of(stage.world.settings.commit()).filter(|_| deciders.contains(&server.id));
+        let decisive =
+            Marker::of(stage.world.settings.commit()).filter(|_| deciders.contains(&server.id));
         draw_markers(sketch, stage, server, decisive, strips.free_from(server));
         if stage.shows(Extra::Lag) && server.is_up {
             draw_lag(sketch, stage, server);
@@ -66,18 +70,35 @@ pub fn tag_height(sketch: &Sketch, server: Server) -> f32 {
     (SHARE_OF_STRIP * server.row.strip.h).max(sketch.em).min(PILL_HEIGHT * sketch.em)
 }
 
-/// Draws the markers, right of the x `left`. The decisive one is black, and is drawn even if the others are not.
-fn draw_markers(sketch: &mut Sketch, stage: &Stage, server: Server, decisive: Option<Marker>, left: f32) {
-    let is_shown = |marker: &Marker| server.is_up && (stage.shows(Extra::Markers) || Some(*marker) == decisive);
+/// Draws the markers, right of the x `left`. The decisive one is black, and is drawn even if the
+/// others are not.
+fn draw_markers(
+    sketch: &mut Sketch,
+    stage: &Stage,
+    server: Server,
+    decisive: Option<Marker>,
+    left: f32,
+) {
+    let is_shown = |marker: &Marker| {
+        server.is_up && (stage.shows(Extra::Markers) || Some(*marker) == decisive)
+    };
     let markers = Vec::from_iter(Marker::ALL.into_iter().filter(is_shown));
-    let tips = Vec::from_iter(markers.iter().map(|marker| stage.gliding_x(server.id, marker.position())));
+    let tips =
+        Vec::from_iter(markers.iter().map(|marker| stage.gliding_x(server.id, marker.position())));
     let width = sketch.width_of(&Text::name(Marker::Received.name()).small()) + sketch.space.medium;
-    let anchor = markers.iter().position(|marker| Some(*marker) == decisive).unwrap_or(markers.len() / 2);
+    let anchor =
+        markers.iter().position(|marker| Some(*marker) == decisive).unwrap_or(markers.len() / 2);
     let room = left.max(server.row.log.x) + width / 2.0..stage.layout.trunk.x - width / 2.0;
     let middles = spread(&tips, anchor, width + sketch.space.tiny, room);
     for ((marker, tip), middle) in markers.into_iter().zip(tips).zip(middles) {
         let tag = Area::around(server.row.on_lane(middle), width, tag_height(sketch, server));
-        draw_marker(sketch, tag, Point::new(tip, server.row.log.y), marker, Some(marker) == decisive);
+        draw_marker(
+            sketch,
+            tag,
+            Point::new(tip, server.row.log.y),
+            marker,
+            Some(marker) == decisive,
+        );
     }
 }
 
@@ -86,22 +107,34 @@ fn draw_marker(sketch: &mut Sketch, tag: Area, tip: Point, marker: Marker, is_de
     const CORNER: Em = Em(0.4);
     let corner = CORNER * sketch.em;
     let (ink, style, text): (Ink, _, _) = match is_decisive {
-        true => (Token::Ink.into(), Style::filled(Token::Ink), Text::name(marker.name()).small().ink(Token::Card)),
-        false => (WIRE, Style::filled(Token::Card).outlined(WIRE, HAIRLINE), Text::soft(marker.name())),
+        true => (
+            Token::Ink.into(),
+            Style::filled(Token::Ink),
+            Text::name(marker.name()).small().ink(Token::Card),
+        ),
+        false => {
+            (WIRE, Style::filled(Token::Card).outlined(WIRE, HAIRLINE), Text::soft(marker.name()))
+        }
     };
     let base = Area::from(tip).moved_into(tag.padded(2.0 * corner, HAIRLINE)).middle();
-    sketch.path(&Path::through([base.left(corner), tip, base.right(corner)]).close(), Style::filled(ink));
+    sketch.path(
+        &Path::through([base.left(corner), tip, base.right(corner)]).close(),
+        Style::filled(ink),
+    );
     sketch.rect(tag, corner, style);
     sketch.label(text, Place::inside(tag));
     sketch.keep_clear(tag.inset(THICK));
 }
 
-/// Moves places apart until they are `step` from each other, away from the one at `anchor` and within `room`.
+/// Moves places apart until they are `step` from each other, away from the one at `anchor` and
+/// within `room`.
 fn spread(wanted: &[f32], anchor: usize, step: f32, room: Range<f32>) -> Vec<f32> {
     let mut places = wanted.to_vec();
     let count = places.len();
     for (index, place) in places.iter_mut().enumerate() {
-        *place = place.max(room.start + step * index as f32).min(room.end - step * (count - 1 - index) as f32);
+        *place = place
+            .max(room.start + step * index as f32)
+            .min(room.end - step * (count - 1 - index) as f32);
     }
     for index in (0..anchor).rev() {
         places[index] = places[index].min(places[index + 1] - step);
@@ -118,9 +151,12 @@ fn draw_lag(sketch: &mut Sketch, stage: &Stage, server: Server) {
     let Some((leader, _)) = newest_leader(stage.world).filter(|_| lag > 1) else { return };
     let applied = |id| stage.gliding_x(id, Marker::Applied.position());
     let log = server.row.log;
-    let y = log.bottom() + (server.row.area.bottom() - log.bottom()).max(THICK).min(sketch.space.medium);
-    let bar = Area::between(Point::new(applied(server.id), y - THICK), Point::new(applied(leader), y));
-    let bracket = Path::through([bar.top_left(), bar.bottom_left(), bar.bottom_right(), bar.top_right()]);
+    let y = log.bottom()
+        + (server.row.area.bottom() - log.bottom()).max(THICK).min(sketch.space.medium);
+    let bar =
+        Area::between(Point::new(applied(server.id), y - THICK), Point::new(applied(leader), y));
+    let bracket =
+        Path::through([bar.top_left(), bar.bottom_left(), bar.bottom_right(), bar.top_right()]);
     sketch.path(&bracket, Style::line(Token::Orange, THICK));
     // The words stand on the bar, and must not reach into the log.
     let room = Area::around(bar.bottom_middle(), bar.w - sketch.em, 2.0 * (y - log.bottom()));

@@ -1,5 +1,6 @@
-//! The picture. With one leader, each server is a row with its log. Clients reach the servers on the left, and the
-//! servers reach each other on the right. Two leaders have a picture of their own, in `regions`.
+//! The picture. With one leader, each server is a row with its log. Clients reach the servers on
+//! the left, and the servers reach each other on the right. Two leaders have a picture of their
+//! own, in `regions`.
 
 mod building;
 mod clients;
@@ -82,7 +83,11 @@ impl Stage<'_> {
 
     /// Where one of a server's positions is, as it glides from entry to entry.
     fn gliding_x(&self, id: NodeId, position: fn(Positions) -> u32) -> f32 {
-        self.window.x(self.world.record.history.mean(self.world.now, GLIDE, &|sample| position(sample.of(id))))
+        self.window.x(self
+            .world
+            .record
+            .history
+            .mean(self.world.now, GLIDE, &|sample| position(sample.of(id))))
     }
 
     /// The cell of an entry, if it is in the window.
@@ -96,13 +101,15 @@ impl Server<'_> {
         self.is_up && self.node.replica.is_leader
     }
 
-    /// Whether the server has taken writes as a leader, or is the first one. Only then does it need a lane and a gate.
+    /// Whether the server has taken writes as a leader, or is the first one. Only then does it need
+    /// a lane and a gate.
     fn has_lane(&self) -> bool {
         let replica = &self.node.replica;
         self.has_led() && replica.log.last().is_none_or(|entry| entry.epoch == replica.epoch)
     }
 
-    /// Whether the server's log ends with its own time as a leader, even if it has crashed or stepped down since.
+    /// Whether the server's log ends with its own time as a leader, even if it has crashed or
+    /// stepped down since.
     fn has_led(&self) -> bool {
         let epoch = self.node.replica.epoch;
         epoch.number > 0 && epoch.leader == self.id
@@ -154,7 +161,10 @@ impl Drawing for Rules {
         }
         let layout = Layout::new(&sketch, world, view.parts);
         let servers = layout.rows.iter().map(|row| row.database.middle());
-        servers.chain(layout.watchers.iter().map(|seat| seat.figure.middle())).map(|at| Some(at.into())).collect()
+        servers
+            .chain(layout.watchers.iter().map(|seat| seat.figure.middle()))
+            .map(|at| Some(at.into()))
+            .collect()
     }
 }
 

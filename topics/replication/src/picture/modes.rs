@@ -24,7 +24,9 @@ fn waits_for(stage: &Stage) -> String {
         None if settings.commit() == Commit::Off => "nothing".into(),
         None => "the leader’s disk".into(),
         Some(Marker::Received) => followers + " to receive",
-        Some(Marker::OnDisk) => followers + if settings.confirmations == 1 { "’s disk" } else { "’ disks" },
+        Some(Marker::OnDisk) => {
+            followers + if settings.confirmations == 1 { "’s disk" } else { "’ disks" }
+        }
         Some(Marker::Applied) => followers + " to apply",
     }
 }
@@ -36,19 +38,22 @@ const LEVELS_WIDTH: Em = Em(26.0);
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage) {
     let header = stage.layout.header;
-    let has_choice = offers_levels(stage.world) && stage.world.settings.commit_mode != CommitMode::Off;
+    let has_choice =
+        offers_levels(stage.world) && stage.world.settings.commit_mode != CommitMode::Off;
     if stage.shows(Extra::Modes) && has_choice && header.w >= NARROWEST_WITH_LEVELS * sketch.em {
         return draw_levels(sketch, stage);
     }
     let Some(leader) = stage.servers().find(Server::has_led) else { return };
     let text = Text::soft(LEAD_IN).over(Text::name(&waits_for(stage)).small());
-    let above_gate = sketch.area_of(&text, Point::new(gate_x(stage, leader), header.y)).moved_into(header);
+    let above_gate =
+        sketch.area_of(&text, Point::new(gate_x(stage, leader), header.y)).moved_into(header);
     sketch.label(text, Place::at(above_gate.middle()));
 }
 
 /// The levels as a row of handles. Each has a line to the place where its gate is, or would be.
 fn draw_levels(sketch: &mut Sketch, stage: &Stage) {
-    let header = stage.layout.header.split_right(sketch.space.medium).0.split_bottom(sketch.space.small).0;
+    let header =
+        stage.layout.header.split_right(sketch.space.medium).0.split_bottom(sketch.space.small).0;
     let (lead_in, stops) = header.split_right(LEVELS_WIDTH * sketch.em);
     sketch.label(Text::soft(LEAD_IN), Place::right_in(lead_in.padded(sketch.space.small, 0.0)));
     let own_words = waits_for(stage);
@@ -59,7 +64,10 @@ fn draw_levels(sketch: &mut Sketch, stage: &Stage) {
         let second_space = words.match_indices(' ').nth(1).map_or(words.len(), |(at, _)| at);
         let (upper, lower) = words.split_at(second_space);
         let text = Text::soft(upper).over(Text::soft(lower.trim_start()));
-        sketch.label(if is_chosen { text.bold().ink(Token::Ink) } else { text }, Place::at(stop.middle()));
+        sketch.label(
+            if is_chosen { text.bold().ink(Token::Ink) } else { text },
+            Place::at(stop.middle()),
+        );
         let Some(leader) = stage.servers().find(Server::is_leading) else { continue };
         if !is_chosen {
             let offer = level.offer();
@@ -75,7 +83,11 @@ fn draw_levels(sketch: &mut Sketch, stage: &Stage) {
             let knob = Point { x, ..knob };
             draw_lead(sketch, stop.bottom_middle(), knob, Token::Line);
             sketch.line(knob, Point::new(x, leader.row.log.y), Style::line(WIRE, THIN).dashed());
-            sketch.circle(knob, DOT_RADIUS * sketch.em, Style::filled(Token::Card).outlined(WIRE, THIN));
+            sketch.circle(
+                knob,
+                DOT_RADIUS * sketch.em,
+                Style::filled(Token::Card).outlined(WIRE, THIN),
+            );
         }
     }
 }
@@ -99,5 +111,9 @@ fn would_be_x(stage: &Stage, leader: Server, mode: CommitMode) -> Option<f32> {
     let world = stage.world;
     let history = &stage.world.record.history;
     let then = world.now.saturating_sub(world.settings.mean_delay.micros());
-    Some(stage.window.x(history.mean(then, super::GLIDE, &|sample| position(sample.of(follower.id)))))
+    Some(
+        stage
+            .window
+            .x(history.mean(then, super::GLIDE, &|sample| position(sample.of(follower.id)))),
+    )
 }

@@ -1,4 +1,5 @@
-//! The network between the servers: a trunk on the right with a branch to each log, and the places where it is cut.
+//! The network between the servers: a trunk on the right with a branch to each log, and the places
+//! where it is cut.
 
 use super::servers::trouble;
 use super::{Extra, LEFTWARDS, RIGHTWARDS, Server, Stage};
@@ -28,9 +29,14 @@ fn bus_start(stage: &Stage) -> Point {
 pub fn branch(stage: &Stage, id: NodeId) -> Vec<Point> {
     let layout = &stage.layout;
     if let Some(Server { row, .. }) = stage.server(id) {
-        return vec![row.on_log(layout.trunk_x()), row.on_log(stage.gliding_x(id, |positions| positions.received))];
+        return vec![
+            row.on_log(layout.trunk_x()),
+            row.on_log(stage.gliding_x(id, |positions| positions.received)),
+        ];
     }
-    let Some(seat) = layout.watchers.get(usize::from(id) - layout.rows.len()) else { return Vec::new() };
+    let Some(seat) = layout.watchers.get(usize::from(id) - layout.rows.len()) else {
+        return Vec::new();
+    };
     let start = bus_start(stage);
     let end = seat.figure.top_middle();
     vec![start, Point::new(end.x, start.y), end]
@@ -39,7 +45,8 @@ pub fn branch(stage: &Stage, id: NodeId) -> Vec<Point> {
 /// The points that a message passes between two nodes.
 pub fn route(stage: &Stage, from: NodeId, to: NodeId) -> Vec<Point> {
     let are_watchers = stage.server(from).is_none() && stage.server(to).is_none();
-    let [start, end] = [from, to].map(|id| branch(stage, id).into_iter().skip(usize::from(are_watchers)));
+    let [start, end] =
+        [from, to].map(|id| branch(stage, id).into_iter().skip(usize::from(are_watchers)));
     start.rev().chain(end).collect()
 }
 
@@ -62,13 +69,15 @@ pub fn draw_stream(sketch: &mut Sketch, stage: &Stage) {
         Point::new((end.x + width / 2.0).min(layout.trunk_x()), end.y)
     };
     let fork = |id| Point { x: layout.trunk_x(), ..end(id) };
-    let mut stream = Path::rounded(&[end(0), fork(0), fork(last_server), end(last_server)], sketch.em);
+    let mut stream =
+        Path::rounded(&[end(0), fork(0), fork(last_server), end(last_server)], sketch.em);
     for id in 1..last_server {
         stream = stream.jump_to(fork(id)).line_to(end(id));
     }
     sketch.path(&stream, Style::line(ink, width));
     if stage.shows(Extra::Legend) {
-        let words = if stage.servers().all(|it| it.is_up) { "copying" } else { "replication has stopped" };
+        let words =
+            if stage.servers().all(|it| it.is_up) { "copying" } else { "replication has stopped" };
         let corner = Point::new(layout.trunk.right(), last_row.log.bottom() + sketch.em);
         sketch.label(Text::soft(words).optional(), Place::ending_at(corner));
     }
@@ -93,9 +102,9 @@ fn draw_chevrons(sketch: &mut Sketch, stage: &Stage) {
 
 /// The height of the border above a row, or above the watchers.
 fn border_y(stage: &Stage, id: NodeId) -> f32 {
-    stage
-        .server(id)
-        .map_or(stage.layout.bus.y, |server| server.row.strip.point(0.0, if server.has_led() { 0.0 } else { 0.25 }).y)
+    stage.server(id).map_or(stage.layout.bus.y, |server| {
+        server.row.strip.point(0.0, if server.has_led() { 0.0 } else { 0.25 }).y
+    })
 }
 
 /// The place on a node's own branch at which a broken link is shown.
@@ -107,10 +116,15 @@ fn branch_break(stage: &Stage, id: NodeId) -> Point {
     }
 }
 
-/// The end of a cut link at which its break is shown: not at a leader, whose branch serves all its links.
+/// The end of a cut link at which its break is shown: not at a leader, whose branch serves all its
+/// links.
 fn broken_end(stage: &Stage, one: NodeId, other: NodeId) -> NodeId {
     let has_led = |id| stage.server(id).is_some_and(|server| server.has_led());
-    if has_led(one.max(other)) && !has_led(one.min(other)) { one.min(other) } else { one.max(other) }
+    if has_led(one.max(other)) && !has_led(one.min(other)) {
+        one.min(other)
+    } else {
+        one.max(other)
+    }
 }
 
 /// Where messages between two nodes end while the network between them is cut.
@@ -121,15 +135,17 @@ pub fn break_between(stage: &Stage, from: NodeId, to: NodeId) -> Option<Point> {
     }
     if let Some(side) = network.side.as_ref().filter(|side| side.has(from) != side.has(to)) {
         let last_row = from.max(to).min(stage.world.settings.servers());
-        let mut borders = (from.min(to) + 1..=last_row).filter(|id| side.has(id - 1) != side.has(*id));
+        let mut borders =
+            (from.min(to) + 1..=last_row).filter(|id| side.has(id - 1) != side.has(*id));
         let border = if from < to { borders.next() } else { borders.next_back() };
-        return Some(
-            border.map_or(branch_break(stage, from.max(to)), |id| {
-                Point::new(stage.layout.trunk_x(), border_y(stage, id))
-            }),
-        );
+        return Some(border.map_or(branch_break(stage, from.max(to)), |id| {
+            Point::new(stage.layout.trunk_x(), border_y(stage, id))
+        }));
     }
-    network.cut_links.contains(&(from, to)).then(|| branch_break(stage, broken_end(stage, from, to)))
+    network
+        .cut_links
+        .contains(&(from, to))
+        .then(|| branch_break(stage, broken_end(stage, from, to)))
 }
 
 pub fn draw_cuts(sketch: &mut Sketch, stage: &Stage) {
@@ -145,7 +161,10 @@ pub fn draw_cuts(sketch: &mut Sketch, stage: &Stage) {
     let Some(side) = &world.network.side else { return };
     for (id, seat) in (world.settings.servers()..).zip(&stage.layout.watchers).skip(1) {
         if side.has(id - 1) != side.has(id) {
-            sketch.zigzag(Point::new(seat.words.x, stage.layout.bus.y), Point::new(seat.words.x, seat.figure.bottom()));
+            sketch.zigzag(
+                Point::new(seat.words.x, stage.layout.bus.y),
+                Point::new(seat.words.x, seat.figure.bottom()),
+            );
         }
     }
 }

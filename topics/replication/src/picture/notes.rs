@@ -37,9 +37,12 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
         let band = stage.layout.note;
         // If it fits there, the note keeps to the left of the line that ties a gate to a follower.
         let tied = stage.servers().find(|it| it.has_lane() && gate::decider(stage, *it).is_some());
-        let left = tied.map(|leader| band.left_part(gate::gate_x(stage, leader) - band.x - sketch.space.medium));
-        let band =
-            left.filter(|it| stage.is_quiet() && sketch.width_of(&text) < TWO_RAGGED_LINES * it.w).unwrap_or(band);
+        let left = tied.map(|leader| {
+            band.left_part(gate::gate_x(stage, leader) - band.x - sketch.space.medium)
+        });
+        let band = left
+            .filter(|it| stage.is_quiet() && sketch.width_of(&text) < TWO_RAGGED_LINES * it.w)
+            .unwrap_or(band);
         sketch.note(band, text, target);
     }
 }
@@ -50,24 +53,39 @@ pub fn fresh_turn(world: &World) -> Option<Turn> {
     (world.settings.writes_per_second == 0 || world.now < at + NEWS_FOR).then_some(turn)
 }
 
-/// A point on a server's database, or above a watcher's words. A line to it passes between the entries.
+/// A point on a server's database, or above a watcher's words. A line to it passes between the
+/// entries.
 fn node(stage: &Stage, id: NodeId) -> Option<Point> {
     let Some(server) = stage.server(id) else {
-        let above = stage.layout.watchers.get(usize::from(id) - stage.layout.rows.len())?.words.point(0.7, 0.0);
+        let above = stage
+            .layout
+            .watchers
+            .get(usize::from(id) - stage.layout.rows.len())?
+            .words
+            .point(0.7, 0.0);
         return Some(Point::new(stage.window.nearest_border(above.x), above.y));
     };
     let database = server.row.database;
-    Some(if database.y < stage.layout.note.y { database.point(0.85, 0.95) } else { database.point(0.95, 0.1) })
+    Some(if database.y < stage.layout.note.y {
+        database.point(0.85, 0.95)
+    } else {
+        database.point(0.95, 0.1)
+    })
 }
 
-/// A point on the side of an entry's cell that faces the note. If the cell is out of view, a point at the server.
+/// A point on the side of an entry's cell that faces the note. If the cell is out of view, a point
+/// at the server.
 fn cell(stage: &Stage, id: NodeId, index: usize) -> Option<Point> {
     let Some(cell) = stage.cell(id, index) else { return node(stage, id) };
     let note = stage.layout.note;
     // The line has to pass between the entries of any row that is in its way.
     let is_blocked = stage.layout.rows.iter().any(|row| (note.y..cell.y).contains(&row.log.y));
     let edge = cell.point(0.14, if cell.y < note.y { 1.0 } else { 0.0 });
-    Some(if is_blocked { Point { x: stage.window.x(index as f32), ..cell.point(0.0, 0.2) } } else { edge })
+    Some(if is_blocked {
+        Point { x: stage.window.x(index as f32), ..cell.point(0.0, 0.2) }
+    } else {
+        edge
+    })
 }
 
 fn last_cell(stage: &Stage, server: Server) -> Option<Point> {
@@ -97,7 +115,10 @@ fn without_leader(stage: &Stage) -> Option<Note> {
             ),
             false => {
                 let heir = stage.servers().find(|it| it.is_up).map_or(old, |it| it.id);
-                return Some(("No server takes writes until you promote a follower.".into(), node(stage, heir)?));
+                return Some((
+                    "No server takes writes until you promote a follower.".into(),
+                    node(stage, heir)?,
+                ));
             }
         };
         return Some((words, node(stage, old)?));
@@ -105,9 +126,14 @@ fn without_leader(stage: &Stage) -> Option<Note> {
     let (votes, majority) = watchers::votes(world, voter);
     let name = subjects::title(world, voter);
     let words = match votes >= majority {
-        true => format!("{name} considers {} dead, and asks how far each follower is.", world.name(old)),
+        true => {
+            format!("{name} considers {} dead, and asks how far each follower is.", world.name(old))
+        }
         false => {
-            format!("{name} has {votes} of {} votes. A failover needs {majority}, so no server leads.", voters.len())
+            format!(
+                "{name} has {votes} of {} votes. A failover needs {majority}, so no server leads.",
+                voters.len()
+            )
         }
     };
     Some((words, node(stage, voter)?))
@@ -116,20 +142,27 @@ fn without_leader(stage: &Stage) -> Option<Note> {
 fn after_freeze(stage: &Stage) -> Option<Note> {
     let world = stage.world;
     let is_news = |until| (until..until + NEWS_FOR).contains(&world.now);
-    let freeze = world.record.last_freeze.filter(|it| stage.shows(Extra::Freeze) && is_news(it.until))?;
+    let freeze =
+        world.record.last_freeze.filter(|it| stage.shows(Extra::Freeze) && is_news(it.until))?;
     let is_newest = newest_leader(world)?.0 == freeze.leader;
     let fate = if is_newest { "and still leads" } else { "but it has been replaced" };
-    Some((format!("{} was only frozen, {fate}.", world.title(freeze.leader)), node(stage, freeze.leader)?))
+    Some((
+        format!("{} was only frozen, {fate}.", world.title(freeze.leader)),
+        node(stage, freeze.leader)?,
+    ))
 }
 
-/// Keeps the user's action from being lost among the automatic writes, until it leads to a turn of events.
+/// Keeps the user's action from being lost among the automatic writes, until it leads to a turn of
+/// events.
 fn amid_traffic(stage: &Stage) -> Option<Note> {
     let world = stage.world;
     if stage.is_quiet() {
         return None;
     }
     own_write(stage).or_else(|| {
-        let event = world.fresh_action().filter(|event| world.record.turn.is_none_or(|(at, _)| at < event.at))?;
+        let event = world
+            .fresh_action()
+            .filter(|event| world.record.turn.is_none_or(|(at, _)| at < event.at))?;
         let id = world.node_in(event).or(newest_leader(world).map(|(id, _)| id))?;
         Some((event.head.clone(), node(stage, id)?))
     })
@@ -144,22 +177,31 @@ fn own_write(stage: &Stage) -> Option<Note> {
             format!("Your write v{value} has its ack after {} ms.", (at - write.sent) / MS)
         }
         None if world.now < write.sent + NEWS_FOR => {
-            format!("Your write v{value} goes to {}, and waits for its ack.", world.name(write.leader))
+            format!(
+                "Your write v{value} goes to {}, and waits for its ack.",
+                world.name(write.leader)
+            )
         }
         _ => return None,
     };
     let index = stage.server(write.leader)?.index_of(value);
-    Some((words, index.map_or(node(stage, write.leader), |index| cell(stage, write.leader, index))?))
+    Some((
+        words,
+        index.map_or(node(stage, write.leader), |index| cell(stage, write.leader, index))?,
+    ))
 }
 
 fn out_of_reach(stage: &Stage) -> Option<Note> {
     let world = stage.world;
     let leader = stage.servers().find(Server::is_leading)?.id;
-    let (client, _) = CLIENTS
-        .into_iter()
-        .zip(&world.record.clients)
-        .find(|(id, client)| matches!(client.does, Some(Activity::NoLeader)) && world.network.is_cut(*id, leader))?;
-    let words = format!("{} is cut off from leader {}, so its requests fail.", world.name(client), world.name(leader));
+    let (client, _) = CLIENTS.into_iter().zip(&world.record.clients).find(|(id, client)| {
+        matches!(client.does, Some(Activity::NoLeader)) && world.network.is_cut(*id, leader)
+    })?;
+    let words = format!(
+        "{} is cut off from leader {}, so its requests fail.",
+        world.name(client),
+        world.name(leader)
+    );
     Some((words, node(stage, leader)?))
 }
 
@@ -170,14 +212,21 @@ fn after_turn(stage: &Stage) -> Option<Note> {
         Turn::SteppedDown(id) => stepped_down(stage, stage.server(id)?),
         Turn::Dropped(id) => {
             let gap = (*world.record.gaps.get(usize::from(id))?)?;
-            let words = format!("{} drops v{}, because the new leader does not have it.", world.title(id), gap.value);
+            let words = format!(
+                "{} drops v{}, because the new leader does not have it.",
+                world.title(id),
+                gap.value
+            );
             Some((words, cell(stage, id, gap.index)?))
         }
         Turn::Lost { first, count } => lost(stage, first, count),
         Turn::Read => read(stage, world.record.last_read.as_ref()?),
         Turn::CaughtUp(id) => {
             let took = seconds(world.record.history.catch_up?.duration(world.now));
-            let words = format!("Follower {} has caught up, {took} after the overload ended.", world.name(id));
+            let words = format!(
+                "Follower {} has caught up, {took} after the overload ended.",
+                world.name(id)
+            );
             Some((words, last_cell(stage, stage.server(id)?)?))
         }
     }
@@ -187,12 +236,19 @@ fn promoted(stage: &Stage, leader: Server) -> Option<Note> {
     let world = stage.world;
     let name = world.title(leader.id);
     let is_unpromised = |(value, write): &(u32, &Write)| {
-        write.leader != leader.id && write.acknowledged.is_none() && leader.index_of(*value).is_none()
+        write.leader != leader.id
+            && write.acknowledged.is_none()
+            && leader.index_of(*value).is_none()
     };
     if let Some((value, write)) = clients::last_write(world).filter(is_unpromised) {
-        let words = format!("{name} leads without v{value}. No ack was sent for it, so no promise is broken.");
+        let words = format!(
+            "{name} leads without v{value}. No ack was sent for it, so no promise is broken."
+        );
         let old_index = stage.server(write.leader)?.index_of(value);
-        return Some((words, old_index.map_or(node(stage, leader.id), |index| cell(stage, write.leader, index))?));
+        return Some((
+            words,
+            old_index.map_or(node(stage, leader.id), |index| cell(stage, write.leader, index))?,
+        ));
     }
     let words = format!("{name} is the new leader.");
     Some((words, node(stage, leader.id)?))
@@ -216,12 +272,17 @@ fn stepped_down(stage: &Stage, server: Server) -> Option<Note> {
 
 fn lost(stage: &Stage, first: u32, writes: usize) -> Option<Note> {
     let world = stage.world;
-    let leader = stage.servers().filter(Server::is_leading).max_by_key(|it| it.node.replica.epoch)?;
+    let leader =
+        stage.servers().filter(Server::is_leading).max_by_key(|it| it.node.replica.epoch)?;
     let name = world.name(leader.id);
     let which = if world.record.promotions == 0 { "restarted" } else { "new" };
     let words = match writes {
-        1 => format!("The client got the ack for v{first}, but the {which} leader {name} does not have it."),
-        _ => format!("The client got acks for {writes} writes that the {which} leader {name} does not have."),
+        1 => format!(
+            "The client got the ack for v{first}, but the {which} leader {name} does not have it."
+        ),
+        _ => format!(
+            "The client got acks for {writes} writes that the {which} leader {name} does not have."
+        ),
     };
 
     let kept = stage.servers().find_map(|server| cell(stage, server.id, server.index_of(first)?));
@@ -241,16 +302,25 @@ fn read(stage: &Stage, read: &Read) -> Option<Note> {
     } else if let Some(own) = read.missed_write() {
         format!("Client {client} wrote v{own} but reads {got}: {server} has not applied v{own}.")
     } else if let Some(earlier) = read.missed_read() {
-        format!("Client {client} read v{earlier}, and now {got} from {server}. It has gone back in time.")
+        format!(
+            "Client {client} read v{earlier}, and now {got} from {server}. It has gone back in \
+             time."
+        )
     } else if read.asked != read.answered_by {
         format!(
             "Follower {} lacks a write that the client knows, so it forwards the read to {server}.",
             world.name(read.asked)
         )
     } else if read.is_stale() {
-        format!("Client {client} reads {got} from {server}, which is {} ms out of date.", read.age / MS)
+        format!(
+            "Client {client} reads {got} from {server}, which is {} ms out of date.",
+            read.age / MS
+        )
     } else {
-        format!("Client {client} reads {got} from {server}. At that moment, no newer write had its ack.")
+        format!(
+            "Client {client} reads {got} from {server}. At that moment, no newer write had its \
+             ack."
+        )
     };
     Some((words, cell(stage, read.answered_by, read.applied.saturating_sub(1))?))
 }
@@ -273,35 +343,53 @@ fn lone_suspicion(stage: &Stage) -> Option<Note> {
     let (votes, majority) = watchers::votes(world, voter);
     let name = world.name(leader.id);
     if votes >= majority {
-        let words = format!("{} cannot hear {name}, and considers it dead.", subjects::title(world, voter));
+        let words =
+            format!("{} cannot hear {name}, and considers it dead.", subjects::title(world, voter));
         return Some((words, node(stage, voter)?));
     }
     let voter = world.name(voter);
     let voters = world.settings.failover_voters().len();
-    let words =
-        format!("Server {name} still leads: {voter} has only {votes} of {voters} votes. A failover needs {majority}.");
+    let words = format!(
+        "Server {name} still leads: {voter} has only {votes} of {voters} votes. A failover needs \
+         {majority}."
+    );
     Some((words, node(stage, leader.id)?))
 }
 
 fn backlog(stage: &Stage) -> Option<Note> {
     let world = stage.world;
-    let catching_up = world.record.history.catch_up.filter(|it| it.ended.is_none()).map(|it| it.follower);
+    let catching_up =
+        world.record.history.catch_up.filter(|it| it.ended.is_none()).map(|it| it.follower);
     let follower = stage.server(catching_up.or(slowest_follower(world).map(|(id, _)| id))?)?;
     if catching_up.is_none() && !has_backlog(follower.node) {
         return None;
     }
     let name = world.name(follower.id);
     let arrive = world.settings.writes_per_second;
-    let applies = decimal::trimmed(SECOND as f64 / follower.node.replay_time(&world.settings).max(1) as f64, 1);
+    let applies = decimal::trimmed(
+        SECOND as f64 / follower.node.replay_time(&world.settings).max(1) as f64,
+        1,
+    );
     let behind = lag(world, &follower.node.replica);
     let words = if follower.node.replay == Replay::PausedWithoutStream {
-        format!("Follower {name} does not connect again while its replay is paused. It is {behind} behind.")
+        format!(
+            "Follower {name} does not connect again while its replay is paused. It is {behind} \
+             behind."
+        )
     } else if follower.node.replay == Replay::Paused {
-        format!("Follower {name} applies nothing, because its replay is paused. It is {behind} behind.")
+        format!(
+            "Follower {name} applies nothing, because its replay is paused. It is {behind} behind."
+        )
     } else if is_overloaded(world, follower.node) {
-        format!("Follower {name} applies {applies} writes a second, but {arrive} arrive. It is {behind} behind.")
+        format!(
+            "Follower {name} applies {applies} writes a second, but {arrive} arrive. It is \
+             {behind} behind."
+        )
     } else if catching_up.is_some() {
-        format!("Follower {name} applies {applies} writes a second, and now {arrive} arrive. It is {behind} behind.")
+        format!(
+            "Follower {name} applies {applies} writes a second, and now {arrive} arrive. It is \
+             {behind} behind."
+        )
     } else {
         format!(
             "Follower {name} has {} on disk that it must still apply.",
@@ -318,7 +406,9 @@ fn at_the_gate(stage: &Stage) -> Option<Note> {
     let name = world.name(leader.id);
     if replica.has_fallen_back {
         let timeout = world.settings.semi_sync_timeout.0;
-        let words = format!("No follower confirmed within {timeout} ms, so {name} stops waiting for followers.");
+        let words = format!(
+            "No follower confirmed within {timeout} ms, so {name} stops waiting for followers."
+        );
         return Some((words, last_cell(stage, leader)?));
     }
     let marker = Marker::of(world.settings.commit());
@@ -342,10 +432,15 @@ fn at_the_gate(stage: &Stage) -> Option<Note> {
     let other = world.name(follower.id);
     let words = if !follower.is_up {
         format!("{other} is down and cannot confirm v{value}.")
-    } else if world.network.is_cut(leader.id, follower.id) || world.network.is_cut(follower.id, leader.id) {
+    } else if world.network.is_cut(leader.id, follower.id)
+        || world.network.is_cut(follower.id, leader.id)
+    {
         format!("Follower {other} is cut off and cannot confirm v{value}. So the ack has to wait.")
     } else if follower.node.replay == Replay::PausedWithoutStream {
-        format!("Follower {other} does not connect again while its replay is paused. So the ack has to wait.")
+        format!(
+            "Follower {other} does not connect again while its replay is paused. So the ack has \
+             to wait."
+        )
     } else {
         let has = match marker {
             Marker::Received => "has received the write",
@@ -355,7 +450,10 @@ fn at_the_gate(stage: &Stage) -> Option<Note> {
         format!("The ack for v{value} waits until {other} confirms that it {has}.")
     };
     let blames_follower = !follower.is_up && stage.shows(Extra::LowNote);
-    Some((words, if blames_follower { node(stage, follower.id) } else { cell(stage, leader.id, index) }?))
+    Some((
+        words,
+        if blames_follower { node(stage, follower.id) } else { cell(stage, leader.id, index) }?,
+    ))
 }
 
 /// A stream of writes whose oks wait for no follower.
@@ -364,7 +462,9 @@ fn without_waiting(stage: &Stage, leader: Server) -> Option<Note> {
     let name = stage.world.name(leader.id);
     let words = match stage.world.settings.commit() {
         Commit::Off => "The ack leaves at once, while the write is only in memory.".into(),
-        _ => format!("The ack leaves once a write is on {name}’s disk, whether or not a follower has it."),
+        _ => format!(
+            "The ack leaves once a write is on {name}’s disk, whether or not a follower has it."
+        ),
     };
     Some((words, cell(stage, leader.id, replica.acknowledged.checked_sub(1)?)?))
 }
@@ -388,9 +488,14 @@ fn after_write(stage: &Stage) -> Option<Note> {
                 node(stage, leader.id)?,
             ));
         }
-        return Some((format!("Client {} sends v{value} to {to}.", write.client + 1), node(stage, write.leader)?));
+        return Some((
+            format!("Client {} sends v{value} to {to}.", write.client + 1),
+            node(stage, write.leader)?,
+        ));
     };
-    let has_on_disk = |server: &Server| server.index_of(value).is_some_and(|index| index < server.node.replica.flushed);
+    let has_on_disk = |server: &Server| {
+        server.index_of(value).is_some_and(|index| index < server.node.replica.flushed)
+    };
     let disks = Vec::from_iter(stage.servers().filter(has_on_disk).map(|server| server.id));
     let place = match disks[..] {
         [] => "on no disk yet".into(),

@@ -1,5 +1,5 @@
-//! The picture with two leaders: two regions with an ocean between them. In each, a client writes to the leader, whose
-//! log feeds the value that reads return.
+//! The picture with two leaders: two regions with an ocean between them. In each, a client writes
+//! to the leader, whose log feeds the value that reads return.
 
 use super::layout::Seat;
 use super::traffic::{self, is, is_flying};
@@ -48,7 +48,8 @@ impl Map {
         let whole = sketch.frame().inset(sketch.space.small);
         let [world, note] = whole.rows(sketch.space.large, [Track::rest(), sketch.note_row(2)]);
         let land = Track::share(2.0).at_least(NARROWEST_LAND * sketch.em);
-        let [west, ocean, east] = world.columns(0.0, [land, Track::rest().at_least(NARROWEST_OCEAN * sketch.em), land]);
+        let [west, ocean, east] =
+            world.columns(0.0, [land, Track::rest().at_least(NARROWEST_OCEAN * sketch.em), land]);
         let note = note.padded(sketch.space.small, 0.0);
         Map { regions: [Region::new(sketch, 0, west), Region::new(sketch, 1, east)], ocean, note }
     }
@@ -69,7 +70,8 @@ impl Region {
         let em = sketch.em;
         let inner = land.inset(sketch.space.medium);
         let line = sketch.lines(1);
-        let between = |[least, most]: [Em; 2]| Track::share(most.0).at_least(least * em).at_most(most * em);
+        let between =
+            |[least, most]: [Em; 2]| Track::share(most.0).at_least(least * em).at_most(most * em);
         let arrows = between(ARROWS);
         let [_, client, wires, database, fault, _, log_title, log, _, value] = inner.rows(
             0.0,
@@ -89,13 +91,21 @@ impl Region {
         let width = DATABASE_ASPECT * database.h;
         let east = Track::rest().at_least(CLIENT_WORDS * em);
         let [west, column, east] = inner.columns(0.0, [Track::rest(), Track::fixed(width), east]);
-        let inland = if id == 0 { west.right_part(CLOCK_WIDTH * em) } else { east.left_part(CLOCK_WIDTH * em) };
+        let inland = if id == 0 {
+            west.right_part(CLOCK_WIDTH * em)
+        } else {
+            east.left_part(CLOCK_WIDTH * em)
+        };
         let entries = ((log.w / (NARROWEST_ENTRY * em)) as usize).clamp(2, 4);
         Region {
             id,
             land,
             inner,
-            client: Seat::with_words_until(sketch, column.in_row(client).fitted(1.0), inner.right()),
+            client: Seat::with_words_until(
+                sketch,
+                column.in_row(client).fitted(1.0),
+                inner.right(),
+            ),
             database: column.in_row(database),
             clock: inland.in_row(wires.bottom_part(sketch.space.medium).union(database)),
             fault: column.in_row(fault),
@@ -107,7 +117,8 @@ impl Region {
 
     /// The latest entries of the log, with their indexes and cells.
     fn cells<'a>(&self, replica: &'a Replica) -> impl Iterator<Item = (usize, &'a Entry, Area)> {
-        let latest = replica.log.iter().enumerate().skip(replica.log.len().saturating_sub(self.log.columns));
+        let latest =
+            replica.log.iter().enumerate().skip(replica.log.len().saturating_sub(self.log.columns));
         latest.zip(self.log.cells()).map(|((index, entry), cell)| (index, entry, cell))
     }
 }
@@ -136,13 +147,19 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
 
 /// The ends of the wire between two nodes or clients. Each direction has its own.
 fn wire(map: &Map, from: NodeId, to: NodeId) -> Option<(Point, Point)> {
-    let region = |id: NodeId| map.regions.get(usize::from(id.checked_sub(CLIENTS[0]).unwrap_or(id)));
+    let region =
+        |id: NodeId| map.regions.get(usize::from(id.checked_sub(CLIENTS[0]).unwrap_or(id)));
     let start = region(from)?;
     let end = region(to)?;
     // The clients' wires pass on both sides of the crown.
     let top = |region: &Region, side: f32| region.database.point(side, 0.0);
-    let feet = |region: &Region, side: f32| Point { y: region.client.figure.bottom() + THICK, ..top(region, side) };
-    let across = |region: &Region, side: f32, down: f32| region.database.padded(-THICK, 0.0).point(side, down);
+    let feet = |region: &Region, side: f32| Point {
+        y: region.client.figure.bottom() + THICK,
+        ..top(region, side)
+    };
+    let across = |region: &Region, side: f32, down: f32| {
+        region.database.padded(-THICK, 0.0).point(side, down)
+    };
     Some(match (CLIENTS.contains(&from), CLIENTS.contains(&to)) {
         (true, _) => (feet(start, 0.14), top(end, 0.14)),
         (_, true) => (top(start, 0.86), feet(end, 0.86)),
@@ -157,7 +174,9 @@ fn draw_wires(sketch: &mut Sketch, world: &World, map: &Map) {
         for (start, end) in [wire(map, client, id), wire(map, id, client)].into_iter().flatten() {
             sketch.arrow(start, end, Style::line(WIRE, THIN));
         }
-        let (Some((start, end)), Some(node)) = (wire(map, id, other), world.node(id)) else { continue };
+        let (Some((start, end)), Some(node)) = (wire(map, id, other), world.node(id)) else {
+            continue;
+        };
         let epoch = Epoch { leader: id, ..node.replica.epoch };
         sketch.arrow(start, end, Style::line(faded(colour(world, epoch)), MEDIUM));
         if world.network.is_cut(id, other) {
@@ -171,12 +190,18 @@ fn draw_wires(sketch: &mut Sketch, world: &World, map: &Map) {
 
 fn draw_leader(sketch: &mut Sketch, world: &World, region: &Region) {
     let id = region.id;
-    sketch.label(Text::soft(&format!("Region {}", id + 1)), Place::aligned_in(region.inner, 0.0, 0.0));
+    sketch.label(
+        Text::soft(&format!("Region {}", id + 1)),
+        Place::aligned_in(region.inner, 0.0, 0.0),
+    );
     clients::draw_client(sketch, world, usize::from(id), region.client);
     sketch.hit_area(region.database, cluster::node(id), &world.title(id));
     servers::draw_database(sketch, world, id, region.database);
     draw_clock(sketch, world, id, region.clock);
-    sketch.label(servers::trouble(&world.fault_label(id).unwrap_or_default()), Place::at(region.fault.middle()));
+    sketch.label(
+        servers::trouble(&world.fault_label(id).unwrap_or_default()),
+        Place::at(region.fault.middle()),
+    );
 }
 
 /// A clock whose hand goes round once a second, above the time that it shows.
@@ -186,16 +211,24 @@ fn draw_clock(sketch: &mut Sketch, world: &World, id: NodeId, area: Area) {
     /// How far the hand and the hours are from the centre, in radii.
     const REACH: f32 = 0.75;
     const HOUR_RADIUS_PX: f32 = 0.8;
-    let [face, reading] = area.rows(0.0, [Track::rest().at_most(LARGEST * sketch.em), sketch.lines(1)]);
+    let [face, reading] =
+        area.rows(0.0, [Track::rest().at_most(LARGEST * sketch.em), sketch.lines(1)]);
     let centre = face.middle();
     let radius = face.shorter_side() / 2.0;
     let time = world.time_of_day(id);
     let ink = if time == world.now { Token::Soft } else { Token::Red };
     let on_face = |turn: f32| centre.on_circle(REACH * radius, turn);
     sketch.circle(centre, radius, Style::filled(Token::Card).outlined(ink, THIN));
-    sketch.dots((0..HOURS).map(|hour| on_face(f32::from(hour) / f32::from(HOURS))), HOUR_RADIUS_PX, WIRE);
+    sketch.dots(
+        (0..HOURS).map(|hour| on_face(f32::from(hour) / f32::from(HOURS))),
+        HOUR_RADIUS_PX,
+        WIRE,
+    );
     sketch.line(centre, on_face((time % SECOND) as f32 / SECOND as f32), Style::line(ink, MEDIUM));
-    sketch.label(Text::soft(&format!("{} ms", time / MS)).ink(ink).optional(), Place::at(reading.middle()));
+    sketch.label(
+        Text::soft(&format!("{} ms", time / MS)).ink(ink).optional(),
+        Place::at(reading.middle()),
+    );
 }
 
 fn shown(world: &World, id: NodeId) -> &[u32] {
@@ -206,7 +239,8 @@ fn shown(world: &World, id: NodeId) -> &[u32] {
 fn is_shown(world: &World, region: &Region, index: usize, entry: &Entry) -> bool {
     let is_applied = world.node(region.id).is_some_and(|node| index < node.replica.applied);
     is_applied
-        && (world.settings.resolution() == Some(Resolution::Merge) || shown(world, region.id).contains(&entry.value))
+        && (world.settings.resolution() == Some(Resolution::Merge)
+            || shown(world, region.id).contains(&entry.value))
 }
 
 fn draw_log(sketch: &mut Sketch, world: &World, region: &Region, replica: &Replica) {
@@ -229,7 +263,13 @@ fn draw_log(sketch: &mut Sketch, world: &World, region: &Region, replica: &Repli
             look => look,
         };
         let stamp = format!("{} ms", entry.timestamp / MS);
-        logs::draw_cell(sketch, cell, entry.value, Text::soft(if has_stamps { &stamp } else { "" }), look);
+        logs::draw_cell(
+            sketch,
+            cell,
+            entry.value,
+            Text::soft(if has_stamps { &stamp } else { "" }),
+            look,
+        );
         if is_lost {
             sketch.failure_badge(cell.inset(THIN).bottom_right(), BADGE_RADIUS * sketch.em);
         }
@@ -243,7 +283,11 @@ fn draw_log(sketch: &mut Sketch, world: &World, region: &Region, replica: &Repli
 fn draw_value(sketch: &mut Sketch, world: &World, region: &Region) {
     const VALUE_SCALE: f32 = 1.3;
     let Some(shown) = world.record.shown.get(usize::from(region.id)) else { return };
-    sketch.rect(region.value, CARD_CORNER * sketch.em, Style::filled(Token::Wash).outlined(WIRE, THIN));
+    sketch.rect(
+        region.value,
+        CARD_CORNER * sketch.em,
+        Style::filled(Token::Wash).outlined(WIRE, THIN),
+    );
     let value = match (&shown.values[..], world.settings.resolution()) {
         (_, _) if shown.count > 2 => format!("{} items", shown.count),
         ([one, other], Some(Resolution::Merge)) => format!("v{one} + v{other}"),
@@ -260,7 +304,8 @@ fn draw_value(sketch: &mut Sketch, world: &World, region: &Region) {
 fn draw_messages(sketch: &mut Sketch, world: &World, map: &Map) {
     const MOST_PILLS: usize = 16;
     let flights = world.recent_flights(0);
-    let flying = flights.iter().filter(|flight| is_flying(flight, world.now) && !flight.label.is_routine());
+    let flying =
+        flights.iter().filter(|flight| is_flying(flight, world.now) && !flight.label.is_routine());
     let place = |flight: &Flight| {
         let (start, end) = wire(map, flight.from, flight.to)?;
         Some(start.along(end, between(world.now, flight.sent, flight.arrives)))
@@ -273,7 +318,10 @@ fn draw_messages(sketch: &mut Sketch, world: &World, map: &Map) {
             continue;
         }
         let (words, look) = match world.node(flight.from).filter(|_| is(flight, COPY)) {
-            Some(node) => (format!("v{}", flight.label.number()), Look::Solid(colour(world, node.replica.epoch))),
+            Some(node) => (
+                format!("v{}", flight.label.number()),
+                Look::Solid(colour(world, node.replica.epoch)),
+            ),
             None => (flight.label.text(world.count()), traffic::look(flight)),
         };
         traffic::draw_pill(sketch, world, flight, at, &words, look);
@@ -285,10 +333,17 @@ fn note(world: &World, map: &Map) -> (String, Point) {
     let conflict = map.regions.iter().rev().find_map(|region| conflict_note(world, region));
     let conflict = conflict.filter(|_| world.network.is_whole());
     let read = || {
-        let read = world.record.last_read.as_ref().filter(|_| matches!(notes::fresh_turn(world), Some(Turn::Read)))?;
+        let read = world
+            .record
+            .last_read
+            .as_ref()
+            .filter(|_| matches!(notes::fresh_turn(world), Some(Turn::Read)))?;
         let words = match read.values[..] {
             [one, other] if world.settings.resolution() == Some(Resolution::Ask) => {
-                format!("One read returns both v{one} and v{other}. Client {} has to choose.", read.client + 1)
+                format!(
+                    "One read returns both v{one} and v{other}. Client {} has to choose.",
+                    read.client + 1
+                )
             }
             _ => return None,
         };
@@ -311,25 +366,36 @@ fn conflict_note(world: &World, region: &Region) -> Option<(String, Point)> {
     let stamp = |entry: &Entry| -> Micros { entry.timestamp / MS };
     match (world.settings.resolution()?, &shown.values[..]) {
         (Resolution::LastWriterWins, [winner]) => {
-            let (_, winner, _) = region.cells(replica).find(|(_, entry, _)| entry.value == *winner)?;
-            let is_loser = |(_, entry, _): &(usize, &Entry, Area)| entry != &winner && logs::is_lost(world, entry);
+            let (_, winner, _) =
+                region.cells(replica).find(|(_, entry, _)| entry.value == *winner)?;
+            let is_loser = |(_, entry, _): &(usize, &Entry, Area)| {
+                entry != &winner && logs::is_lost(world, entry)
+            };
             let (_, loser, cell) = region.cells(replica).filter(is_loser).last()?;
             let won = winner.value;
             let lost = loser.value;
             let words = match lost > won {
                 true => {
-                    format!("The later write v{lost} is lost: v{won} has the higher timestamp, {} ms.", stamp(winner))
+                    format!(
+                        "The later write v{lost} is lost: v{won} has the higher timestamp, {} ms.",
+                        stamp(winner)
+                    )
                 }
-                false => format!("The higher timestamp wins, so v{won} stays. Write v{lost} is lost, despite its ack."),
+                false => format!(
+                    "The higher timestamp wins, so v{won} stays. Write v{lost} is lost, despite \
+                     its ack."
+                ),
             };
             Some((words, cell.bottom_middle()))
         }
-        (Resolution::Merge, [_, _, ..]) => {
-            Some((format!("The merged set holds {} items, in whichever order they came.", shown.count), below_value))
-        }
-        (Resolution::Ask, [one, other]) => {
-            Some((format!("Neither of v{one} and v{other} knew of the other, so the leaders keep both."), below_value))
-        }
+        (Resolution::Merge, [_, _, ..]) => Some((
+            format!("The merged set holds {} items, in whichever order they came.", shown.count),
+            below_value,
+        )),
+        (Resolution::Ask, [one, other]) => Some((
+            format!("Neither of v{one} and v{other} knew of the other, so the leaders keep both."),
+            below_value,
+        )),
         _ => None,
     }
 }

@@ -85,7 +85,8 @@ pub fn trouble(words: &str) -> Text {
 fn epoch(world: &World, server: Server) -> Option<Text> {
     let epoch = server.node.replica.epoch;
     let is_news = world.record.promotions > 0 && epoch.number > 0;
-    is_news.then(|| Text::name(&format!("epoch {}", epoch.number)).small().ink(colour(world, epoch)))
+    is_news
+        .then(|| Text::name(&format!("epoch {}", epoch.number)).small().ink(colour(world, epoch)))
 }
 
 /// The one thing that matters most about a server.
@@ -107,7 +108,9 @@ fn caption(world: &World, server: Server) -> Text {
     let fault = world.fault_label(server.id).unwrap_or_default();
     let state = match slow_replay(world, server) {
         Some((full, short)) => trouble(&full).or(short),
-        None => epoch(world, server).filter(|_| server.is_up && server.has_led()).unwrap_or(Text::new("")),
+        None => epoch(world, server)
+            .filter(|_| server.is_up && server.has_led())
+            .unwrap_or(Text::new("")),
     };
     role.over(trouble(&fault)).over(state.optional_if(!fault.is_empty())).wrapping()
 }

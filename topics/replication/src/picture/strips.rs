@@ -1,4 +1,5 @@
-//! The strip above each server and its log, which fills from the left: a fault, votes, a read, and then the markers.
+//! The strip above each server and its log, which fills from the left: a fault, votes, a read, and
+//! then the markers.
 
 use super::layout::Arrangement;
 use super::{Server, Stage};
@@ -15,8 +16,13 @@ impl Strips {
         let gap = sketch.space.small;
         let start = |server: Server| {
             // A leader's crown stands above its database.
-            let is_above_database = stage.layout.arrangement == Arrangement::Compact && !server.is_leading();
-            if is_above_database { server.row.database.x } else { server.row.database.right() + gap }
+            let is_above_database =
+                stage.layout.arrangement == Arrangement::Compact && !server.is_leading();
+            if is_above_database {
+                server.row.database.x
+            } else {
+                server.row.database.right() + gap
+            }
         };
         Strips { free_from: stage.servers().map(start).collect(), gap }
     }

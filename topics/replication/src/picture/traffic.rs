@@ -5,7 +5,9 @@ use super::{Server, Stage, clients, gate, logs, network, notes};
 use crate::World;
 use crate::model::Replica;
 use crate::record::{NEWS_FOR, Turn};
-use crate::subjects::{CONFIRM, COPY, FENCED, HEARTBEAT, OK, POSITION, PROMOTE, READ, WRITE, colour};
+use crate::subjects::{
+    CONFIRM, COPY, FENCED, HEARTBEAT, OK, POSITION, PROMOTE, READ, WRITE, colour,
+};
 use cluster::{CLIENTS, Flight, Label, NodeId};
 use draw::motion::{MessageKind, between};
 use draw::scene::Token;
@@ -33,21 +35,27 @@ fn client_of(id: NodeId) -> Option<usize> {
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage) {
     let now = stage.world.now;
-    let mut flights = stage.world.recent_flights(if stage.is_quiet() { 2 * NEWS_FOR } else { LOSS_SHOWN_FOR });
+    let mut flights =
+        stage.world.recent_flights(if stage.is_quiet() { 2 * NEWS_FOR } else { LOSS_SHOWN_FOR });
     let is_drawn = |id| client_of(id).is_some() || !network::branch(stage, id).is_empty();
-    flights
-        .retain(|flight| is_drawn(flight.from) && is_drawn(flight.to) || is(flight, FENCED) && !is_flying(flight, now));
+    flights.retain(|flight| {
+        is_drawn(flight.from) && is_drawn(flight.to)
+            || is(flight, FENCED) && !is_flying(flight, now)
+    });
     draw_decisive(sketch, stage, &flights);
     draw_candidates(sketch, stage);
     // The fences show what becomes of a deposed leader's last copies.
     if let Some(Turn::SteppedDown(deposed)) = notes::fresh_turn(stage.world) {
-        flights.retain(|flight| flight.from != deposed || !(is(flight, COPY) || is(flight, HEARTBEAT)));
+        flights.retain(|flight| {
+            flight.from != deposed || !(is(flight, COPY) || is(flight, HEARTBEAT))
+        });
     }
     let flying = Vec::from_iter(flights.iter().filter(|flight| is_flying(flight, now)));
     let is_crowded = flying.iter().filter(|flight| !flight.label.is_routine()).count() > MOST_PILLS;
     let mut dots: [Vec<Point>; Token::COUNT] = Default::default();
-    let is_watched =
-        |flight: &Flight| is(flight, HEARTBEAT) && stage.world.settings.failover_voters().contains(&flight.to);
+    let is_watched = |flight: &Flight| {
+        is(flight, HEARTBEAT) && stage.world.settings.failover_voters().contains(&flight.to)
+    };
     for flight in flying.iter().filter(|flight| is_watched(flight)).take(MOST_HEARTS) {
         if let Some(at) = place(sketch, stage, flight).filter(|at| at.y > stage.layout.bus.y) {
             sketch.heart(at, BADGE_RADIUS * sketch.em);
@@ -59,7 +67,8 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
         if is_crowded {
             dots[flight.label.hue as usize].push(at);
         } else {
-            // A confirmation passes between the entries of a log as a dot, and a stream passes the crown as dots.
+            // A confirmation passes between the entries of a log as a dot, and a stream passes the
+            // crown as dots.
             let is_dot = is(flight, CONFIRM) && is_over_log(sketch, stage, at)
                 || !stage.is_quiet() && at.x < stage.layout.logs.x;
             draw_pill(sketch, stage.world, flight, at, if is_dot { "" } else { &words }, look);
@@ -68,7 +77,8 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
     for (token, dots) in Token::ALL.into_iter().zip(dots) {
         sketch.dots(dots, DOT_RADIUS * sketch.em, token);
     }
-    let just_lost = flights.iter().filter(|flight| flight.lost.is_some_and(|lost| lost + LOSS_SHOWN_FOR > now));
+    let just_lost =
+        flights.iter().filter(|flight| flight.lost.is_some_and(|lost| lost + LOSS_SHOWN_FOR > now));
     for flight in just_lost.filter(|flight| !flight.label.is_routine()).take(MOST_PILLS) {
         if let Some(at) = place(sketch, stage, flight) {
             sketch.cross(at, MARK_ARM * sketch.em);
@@ -77,7 +87,14 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
 }
 
 /// A message that the reader can point at.
-pub fn draw_pill(sketch: &mut Sketch, world: &World, flight: &Flight, at: Point, words: &str, look: Look) {
+pub fn draw_pill(
+    sketch: &mut Sketch,
+    world: &World,
+    flight: &Flight,
+    at: Point,
+    words: &str,
+    look: Look,
+) {
     let subject = flight.subject();
     let name = flight.name(world.count());
     sketch.message_then(at, words, look, move |sketch, area| sketch.hit_area(area, subject, &name));
@@ -93,8 +110,12 @@ fn content(stage: &Stage, flight: &Flight, flying: &[&Flight]) -> Option<(String
     let number = flight.label.number();
     let sender = world.node(flight.from).map(|node| &node.replica);
     let last_of = |entries: u32| sender?.log.get((entries as usize).checked_sub(1)?);
-    let copy =
-        |value: u32| Some((copied_values(stage, flight, flying, value)?, Look::Tinted(colour(world, sender?.epoch))));
+    let copy = |value: u32| {
+        Some((
+            copied_values(stage, flight, flying, value)?,
+            Look::Tinted(colour(world, sender?.epoch)),
+        ))
+    };
     if is(flight, COPY) {
         return copy(number);
     }
@@ -102,15 +123,19 @@ fn content(stage: &Stage, flight: &Flight, flying: &[&Flight]) -> Option<(String
         // A heartbeat brings whatever the follower has missed.
         let is_missed = stage.server(flight.to)?.node.replica.log.len() < number as usize;
         let has_copy = flying.iter().any(|other| is(other, COPY) && other.to == flight.to);
-        let is_needed =
-            is_missed && !has_copy && !world.network.is_cut(flight.from, flight.to) && world.is_up(flight.to);
+        let is_needed = is_missed
+            && !has_copy
+            && !world.network.is_cut(flight.from, flight.to)
+            && world.is_up(flight.to);
         return copy(last_of(number).filter(|_| is_needed)?.value);
     }
     if is(flight, CONFIRM) {
         // In a stream of writes, the confirmations that do not move the gate would only be clutter.
-        let is_decisive = gate::decider(stage, stage.server(flight.to)?).is_some_and(|it| it.id == flight.from);
+        let is_decisive =
+            gate::decider(stage, stage.server(flight.to)?).is_some_and(|it| it.id == flight.from);
         let look = if is_decisive { Look::Solid(Token::Ink) } else { Look::Plain };
-        return (is_decisive || stage.is_quiet()).then_some((format!("has v{}", last_of(number)?.value), look));
+        return (is_decisive || stage.is_quiet())
+            .then_some((format!("has v{}", last_of(number)?.value), look));
     }
     if is(flight, POSITION) {
         return Some((position_words(sender?, number as usize), Look::Tinted(Token::Orange)));
@@ -129,10 +154,13 @@ fn draw_candidates(sketch: &mut Sketch, stage: &Stage) {
         return;
     }
     let asking = stage.world.running().filter(|(_, node)| node.watch.is_suspicious);
-    let Some((_, chooser)) = asking.max_by_key(|(_, node)| node.watch.candidates.len()) else { return };
+    let Some((_, chooser)) = asking.max_by_key(|(_, node)| node.watch.candidates.len()) else {
+        return;
+    };
     for (position, id) in &chooser.watch.candidates {
         let Some(Server { row, node, .. }) = stage.server(*id) else { continue };
-        let text = Text::tag(&position_words(&node.replica, position.len), Look::Tinted(Token::Orange));
+        let text =
+            Text::tag(&position_words(&node.replica, position.len), Look::Tinted(Token::Orange));
         sketch.label(text.optional(), at_end_of(stage, row));
     }
 }
@@ -140,18 +168,27 @@ fn draw_candidates(sketch: &mut Sketch, stage: &Stage) {
 /// The place of a message that stays at a row. A compact log may leave no room behind its entries.
 fn at_end_of(stage: &Stage, row: &Row) -> Place {
     let x = stage.layout.trunk.right();
-    Place::ending_at(row.on_log(x + stage.layout.trunk.w / 2.0)).or(Place::ending_at(row.on_lane(x)))
+    Place::ending_at(row.on_log(x + stage.layout.trunk.w / 2.0))
+        .or(Place::ending_at(row.on_lane(x)))
 }
 
-/// The entries that are new in a copy whose last entry has this value: “v7”, or “v5–7” if one flush wrote several.
+/// The entries that are new in a copy whose last entry has this value: “v7”, or “v5–7” if one flush
+/// wrote several.
 fn copied_values(stage: &Stage, flight: &Flight, flying: &[&Flight], last: u32) -> Option<String> {
     let sender = stage.server(flight.from)?;
     let receiver = stage.server(flight.to)?;
-    let is_earlier = |other: &Flight| is(other, COPY) && other.to == flight.to && other.number < flight.number;
-    let earlier = flying.iter().rev().find(|other| is_earlier(other)).and_then(|it| sender.index_of(it.label.number()));
+    let is_earlier =
+        |other: &Flight| is(other, COPY) && other.to == flight.to && other.number < flight.number;
+    let earlier = flying
+        .iter()
+        .rev()
+        .find(|other| is_earlier(other))
+        .and_then(|it| sender.index_of(it.label.number()));
     let first_new = earlier.map_or(0, |index| index + 1).max(receiver.node.replica.log.len());
     Some(match sender.node.replica.log.get(first_new).filter(|first| first.value < last) {
-        Some(first) if stage.layout.arrangement == Arrangement::Wide => format!("v{}–{last}", first.value),
+        Some(first) if stage.layout.arrangement == Arrangement::Wide => {
+            format!("v{}–{last}", first.value)
+        }
         _ => format!("v{last}"),
     })
 }
@@ -172,7 +209,9 @@ fn place(sketch: &Sketch, stage: &Stage, flight: &Flight) -> Option<Point> {
     let share = between(at, flight.sent, flight.arrives);
     let route = route(sketch, stage, flight)?;
     let is_between_nodes = client_of(flight.from).or(client_of(flight.to)).is_none();
-    match network::break_between(stage, flight.from, flight.to).filter(|_| is_between_nodes && !is(flight, CONFIRM)) {
+    match network::break_between(stage, flight.from, flight.to)
+        .filter(|_| is_between_nodes && !is(flight, CONFIRM))
+    {
         // The network loses a message at a cut after half of its time.
         Some(stop) => Some(route.point_at(share_at(&route, stop) * (2.0 * share).min(1.0))),
         None => Some(route.point_at(share)),
@@ -183,8 +222,9 @@ fn place(sketch: &Sketch, stage: &Stage, flight: &Flight) -> Option<Point> {
 fn share_at(route: &Path, point: Point) -> f32 {
     const TRIES: u8 = 40;
     let shares = (0..=TRIES).map(|index| f32::from(index) / f32::from(TRIES));
-    let nearest =
-        shares.map(|share| (route.point_at(share).distance_to(point), share)).min_by(|a, b| a.0.total_cmp(&b.0));
+    let nearest = shares
+        .map(|share| (route.point_at(share).distance_to(point), share))
+        .min_by(|a, b| a.0.total_cmp(&b.0));
     nearest.map_or(0.5, |(_, share)| share)
 }
 
@@ -197,44 +237,62 @@ fn route(sketch: &Sketch, stage: &Stage, flight: &Flight) -> Option<Path> {
         (Some(client), _) if is(flight, WRITE) => clients::write_route(stage, client, to?),
         (Some(client), _) => clients::read_route(stage, client, to?),
         (_, Some(client)) if is(flight, OK) => {
-            let x = from?.index_of(number).map_or(stage.layout.logs.x, |index| stage.window.middle(index));
+            let x = from?
+                .index_of(number)
+                .map_or(stage.layout.logs.x, |index| stage.window.middle(index));
             backwards(clients::lane_route(stage, client, from?, x))
         }
         (_, Some(client)) => backwards(clients::read_route(stage, client, from?)),
-        _ if is(flight, CONFIRM) => return Some(gate::tie(sketch, stage, to?, from?, stage.window.x(number as f32))),
+        _ if is(flight, CONFIRM) => {
+            return Some(gate::tie(sketch, stage, to?, from?, stage.window.x(number as f32)));
+        }
         _ if is(flight, READ) => {
             let from = from?.row;
             let to = to?.row;
             let rail = stage.layout.rail_x;
-            vec![from.database.left_middle(), from.on_log(rail), to.on_log(rail), to.database.left_middle()]
+            vec![
+                from.database.left_middle(),
+                from.on_log(rail),
+                to.on_log(rail),
+                to.database.left_middle(),
+            ]
         }
         _ => between_nodes(stage, flight),
     };
     (points.len() >= 2).then(|| network::rounded(sketch, &points))
 }
 
-/// The way over the trunk. It keeps clear of the logs at both ends, and a copy ends in its own cell.
+/// The way over the trunk. It keeps clear of the logs at both ends, and a copy ends in its own
+/// cell.
 fn between_nodes(stage: &Stage, flight: &Flight) -> Vec<Point> {
     let mut points = network::route(stage, flight.from, flight.to);
-    let clear = |x: f32| (x + stage.layout.trunk.w.max(stage.window.pitch / 2.0)).min(stage.layout.trunk_x());
+    let clear = |x: f32| {
+        (x + stage.layout.trunk.w.max(stage.window.pitch / 2.0)).min(stage.layout.trunk_x())
+    };
     let sender = stage.server(flight.from);
     if let Some(start) = points.first_mut().filter(|_| sender.is_some()) {
         start.x = clear(start.x);
     }
     if let Some(end) = points.last_mut().filter(|_| stage.server(flight.to).is_some()) {
-        let index = sender.filter(|_| is(flight, COPY)).and_then(|sender| sender.index_of(flight.label.number()));
+        let index = sender
+            .filter(|_| is(flight, COPY))
+            .and_then(|sender| sender.index_of(flight.label.number()));
         end.x = index.map_or(clear(end.x), |index| stage.window.middle(index));
     }
     points
 }
 
-/// The messages that explain a quiet picture stay in it: a copy that ended at a cut, a promotion, a refusal.
+/// The messages that explain a quiet picture stay in it: a copy that ended at a cut, a promotion, a
+/// refusal.
 fn draw_decisive(sketch: &mut Sketch, stage: &Stage, flights: &[Flight]) {
     let world = stage.world;
     let em = sketch.em;
-    let latest = |wanted: &dyn Fn(&Flight) -> bool| flights.iter().rev().find(|flight| wanted(flight));
+    let latest =
+        |wanted: &dyn Fn(&Flight) -> bool| flights.iter().rev().find(|flight| wanted(flight));
     let lost_copy = latest(&|flight| is(flight, COPY) && flight.lost.is_some());
-    if let Some((flight, stop)) = lost_copy.and_then(|it| Some((it, network::break_between(stage, it.from, it.to)?))) {
+    if let Some((flight, stop)) =
+        lost_copy.and_then(|it| Some((it, network::break_between(stage, it.from, it.to)?)))
+    {
         let trunk = Point::new(stage.layout.trunk_x(), stop.y);
         let is_above = flight.from < flight.to || stop.x < trunk.x;
         let at = if is_above { trunk.up(PILL_HEIGHT * em) } else { trunk.down(PILL_HEIGHT * em) };
@@ -248,10 +306,15 @@ fn draw_decisive(sketch: &mut Sketch, stage: &Stage, flights: &[Flight]) {
     };
     // The message has caused the turn if both came at the same moment.
     let turned_at = world.record.turn.map(|(at, _)| at);
-    let has_arrived = |flight: &Flight| is(flight, kind) && flight.lost.is_none() && Some(flight.arrives) == turned_at;
+    let has_arrived = |flight: &Flight| {
+        is(flight, kind) && flight.lost.is_none() && Some(flight.arrives) == turned_at
+    };
     let Some(flight) = latest(&has_arrived) else { return };
     let Some(server) = stage.server(flight.to) else { return };
-    sketch.label(Text::tag(&flight.label.text(world.count()), look(flight)), at_end_of(stage, server.row));
+    sketch.label(
+        Text::tag(&flight.label.text(world.count()), look(flight)),
+        at_end_of(stage, server.row),
+    );
     if kind == FENCED {
         draw_fences(sketch, stage, flight);
     }
@@ -259,20 +322,30 @@ fn draw_decisive(sketch: &mut Sketch, stage: &Stage, flights: &[Flight]) {
 
 /// A bar at the end of each log that is closed to the leader who got this refusal.
 fn draw_fences(sketch: &mut Sketch, stage: &Stage, refusal: &Flight) {
-    let knows_better = |it: &Server| it.id != refusal.to && it.node.replica.epoch.number >= refusal.label.number();
+    let knows_better =
+        |it: &Server| it.id != refusal.to && it.node.replica.epoch.number >= refusal.label.number();
     for server in stage.servers().filter(knows_better) {
         let x = stage.gliding_x(server.id, |positions| positions.received) + 2.0 * THICK;
         let top = Point::new(x, server.row.log.y);
         sketch.line(top, top.down(server.row.log.h), Style::line(Token::Red, 3.0 * THICK));
         let next = server.node.replica.log.len();
         let refused = stage.server(refusal.to).and_then(|it| it.node.replica.log.get(next));
-        let has_gap = stage.world.record.gaps.get(usize::from(server.id)).is_some_and(Option::is_some);
+        let has_gap =
+            stage.world.record.gaps.get(usize::from(server.id)).is_some_and(Option::is_some);
         if let (Some(entry), Some(cell), false) = (refused, stage.cell(server.id, next), has_gap) {
             let remark = Text::soft("refused").optional();
-            logs::draw_cell(sketch, cell.moved(4.0 * THICK, 0.0), entry.value, remark, Look::Ghost(Token::Red));
+            logs::draw_cell(
+                sketch,
+                cell.moved(4.0 * THICK, 0.0),
+                entry.value,
+                remark,
+                Look::Ghost(Token::Red),
+            );
             continue;
         }
-        let words = Text::name(&format!("closed to {}", stage.world.name(refusal.to))).ink(Token::Red).optional();
+        let words = Text::name(&format!("closed to {}", stage.world.name(refusal.to)))
+            .ink(Token::Red)
+            .optional();
         sketch.label(words, Place::above(top.up(THICK)));
     }
 }

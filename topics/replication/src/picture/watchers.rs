@@ -23,8 +23,16 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, strips: &mut Strips) {
         draw_watcher(sketch, world, id, *seat);
     }
     let voters = world.settings.failover_voters();
-    for server in stage.servers().filter(|it| it.is_up && !it.is_leading() && voters.contains(&it.id)) {
-        draw_timeout(sketch, world, server.id, server.row.database.top_right(), RING_RADIUS * sketch.em);
+    for server in
+        stage.servers().filter(|it| it.is_up && !it.is_leading() && voters.contains(&it.id))
+    {
+        draw_timeout(
+            sketch,
+            world,
+            server.id,
+            server.row.database.top_right(),
+            RING_RADIUS * sketch.em,
+        );
         if has_tally(world, server.id) {
             strips.skip_to_log(server);
             let start = strips.take(server, tally_area(sketch, world, Point::default()).w);
@@ -40,11 +48,14 @@ fn is_suspicious(world: &World, id: NodeId) -> bool {
 /// When a node last heard the leader, and when it will consider the leader dead.
 fn timeout(world: &World, id: NodeId) -> Option<(Micros, Micros)> {
     let mut timers = world.timers(id);
-    timers.find(|(timer, ..)| *timer == Timer::Failover(failover::Timer::Silence)).map(|(_, from, until)| (from, until))
+    timers
+        .find(|(timer, ..)| *timer == Timer::Failover(failover::Timer::Silence))
+        .map(|(_, from, until)| (from, until))
 }
 
 fn draw_timeout(sketch: &mut Sketch, world: &World, id: NodeId, centre: Point, radius: f32) {
-    let left = timeout(world, id).map_or(0.0, |(from, until)| 1.0 - between(world.now, from, until));
+    let left =
+        timeout(world, id).map_or(0.0, |(from, until)| 1.0 - between(world.now, from, until));
     sketch.circle(centre, radius, Style::filled(Token::Card));
     sketch.timer_ring(centre, radius, left, Token::Orange);
 }
@@ -66,7 +77,12 @@ fn draw_watcher(sketch: &mut Sketch, world: &World, id: NodeId, Seat { figure, w
     }
     let upper = words.row(0, 2);
     if has_tally(world, id) {
-        draw_tally(sketch, world, id, tally_area(sketch, world, upper.right_middle()).moved_into(upper));
+        draw_tally(
+            sketch,
+            world,
+            id,
+            tally_area(sketch, world, upper.right_middle()).moved_into(upper),
+        );
     } else {
         sketch.label(Text::new("manager").small(), Place::right_in(upper));
     }
@@ -98,7 +114,10 @@ fn has_tally(world: &World, id: NodeId) -> bool {
 
 /// How many votes a node has for a failover, and how many make a majority.
 pub fn votes(world: &World, id: NodeId) -> (usize, usize) {
-    (world.node(id).map_or(0, |node| node.watch.votes), world.settings.failover_voters().len() / 2 + 1)
+    (
+        world.node(id).map_or(0, |node| node.watch.votes),
+        world.settings.failover_voters().len() / 2 + 1,
+    )
 }
 
 fn tally_area(sketch: &Sketch, world: &World, start: Point) -> Area {

@@ -1,5 +1,5 @@
-//! The part of the logs that is in view. It scrolls with the longest log, and zooms out to keep the slowest follower in
-//! view, so that a long lag looks long.
+//! The part of the logs that is in view. It scrolls with the longest log, and zooms out to keep the
+//! slowest follower in view, so that a long lag looks long.
 
 use super::layout::{Layout, Row};
 use crate::World;
@@ -8,7 +8,8 @@ use sim::{MS, SECOND};
 use sketch::{Area, Em};
 
 pub struct Window {
-    /// The position in the logs at the left edge. Entry `i` lies between the positions `i` and `i + 1`.
+    /// The position in the logs at the left edge. Entry `i` lies between the positions `i` and
+    /// `i + 1`.
     first: f32,
     /// The width of an entry with its gap, in pixels.
     pub pitch: f32,
@@ -28,7 +29,8 @@ impl Window {
     pub fn new(world: &World, layout: &Layout, em: f32) -> Window {
         let Area { x: left, w: width, .. } = layout.logs;
         let fitting = (width / (WIDEST_ENTRY * em) - MARGIN).round();
-        let [quiet, few] = [FEWEST_QUIET_ENTRIES, FEWEST_ENTRIES].map(|least| fitting.max(least) + MARGIN);
+        let [quiet, few] =
+            [FEWEST_QUIET_ENTRIES, FEWEST_ENTRIES].map(|least| fitting.max(least) + MARGIN);
         let (fewest, usual) = match world.settings.writes_per_second {
             0 if world.settings.servers() == 2 => (FEWEST_ENTRIES + MARGIN, few),
             0 => (quiet.min(FEWEST_ENTRIES + MARGIN), quiet),
@@ -36,11 +38,19 @@ impl Window {
         };
 
         // The mean over one interval between writes moves at an even pace.
-        let interval = SECOND.checked_div(world.settings.writes_per_second).unwrap_or(0).clamp(10 * MS, 40 * MS);
-        let mean = |span, value: &dyn Fn(&Sample) -> u32| world.record.history.mean(world.now, span, value);
-        let longest = |sample: &Sample| sample.servers.iter().map(|it| it.received).max().unwrap_or(0);
+        let interval = SECOND
+            .checked_div(world.settings.writes_per_second)
+            .unwrap_or(0)
+            .clamp(10 * MS, 40 * MS);
+        let mean = |span, value: &dyn Fn(&Sample) -> u32| {
+            world.record.history.mean(world.now, span, value)
+        };
+        let longest =
+            |sample: &Sample| sample.servers.iter().map(|it| it.received).max().unwrap_or(0);
         let last = (mean(interval, &longest) + MARGIN).max(fewest);
-        let needed = mean(50 * MS, &|sample| longest(sample).saturating_sub(sample.least_applied)) + 1.0 + MARGIN;
+        let needed = mean(50 * MS, &|sample| longest(sample).saturating_sub(sample.least_applied))
+            + 1.0
+            + MARGIN;
         let first = (last - usual.max(needed)).max(0.0);
         Window { first, pitch: width / (last - first), left, right: left + width }
     }

@@ -1,4 +1,5 @@
-//! The circuit breaker: a switch in the wire, the window of outcomes that lifts it, and its three states.
+//! The circuit breaker: a switch in the wire, the window of outcomes that lifts it, and its three
+//! states.
 
 use super::{Extra, Lane};
 use crate::actions::TRIP;
@@ -9,7 +10,9 @@ use draw::motion::{between, ease, lerp};
 use draw::scene::{Ink, Token};
 use explainer::words::{count, duration, number};
 use sim::{MS, Micros};
-use sketch::sizes::{BADGE_RADIUS, CARD_CORNER, DOT_RADIUS, LINE_HEIGHT, MARK_ARM, MEDIUM, PILL_HEIGHT, THIN};
+use sketch::sizes::{
+    BADGE_RADIUS, CARD_CORNER, DOT_RADIUS, LINE_HEIGHT, MARK_ARM, MEDIUM, PILL_HEIGHT, THIN,
+};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIRE};
 
 /// How long the lever takes to follow a change of state.
@@ -40,7 +43,8 @@ fn lift(state: State) -> f32 {
     }
 }
 
-/// Draws as much of the breaker as the area has room for, on a wire at the height `y`. Returns where a note may point.
+/// Draws as much of the breaker as the area has room for, on a wire at the height `y`. Returns
+/// where a note may point.
 pub fn draw(sketch: &mut Sketch, area: Area, y: f32, lane: Lane) -> Option<Point> {
     const LOWEST_LEVER: Em = Em(1.6);
     let breaker = lane.calls.breaker.as_ref()?;
@@ -82,13 +86,20 @@ fn draw_small(sketch: &mut Sketch, area: Area, lane: Lane, breaker: &Breaker) {
 }
 
 /// The window hangs on the lever at `pull`, over the three states. Returns where a note may point.
-fn draw_large(sketch: &mut Sketch, area: Area, pull: Point, lane: Lane, breaker: &Breaker) -> Point {
+fn draw_large(
+    sketch: &mut Sketch,
+    area: Area,
+    pull: Point,
+    lane: Lane,
+    breaker: &Breaker,
+) -> Point {
     const HIGHEST_WINDOW: Em = Em(3.4);
     const LOWEST_TRIANGLE: Em = Em(9.5);
     let Sketch { em, space, .. } = *sketch;
     let state = breaker.state(lane.now() / MS);
     let window = Track::share(1.0).at_most(HIGHEST_WINDOW * em);
-    let tracks = [Track::fixed(PILL_HEIGHT * em + space.medium), window, sketch.lines(1), Track::share(2.6)];
+    let tracks =
+        [Track::fixed(PILL_HEIGHT * em + space.medium), window, sketch.lines(1), Track::share(2.6)];
     let [refusals, window, sum, states] = area.rows(space.tiny, tracks);
     let ink = if state == State::Open { Token::Red.into() } else { WIRE };
     sketch.line(pull, Point { y: window.y, ..pull }, Style::line(ink, THIN).dashed());
@@ -124,7 +135,9 @@ fn draw_switch(sketch: &mut Sketch, area: Area, lane: Lane, state: State) -> Poi
     let contact = swing.bottom_right();
     let tip = hinge.on_circle(swing.w, RIGHTWARDS - turns);
     let knob = (swing.w / 15.0).min(BADGE_RADIUS * sketch.em).max(DOT_RADIUS * sketch.em);
-    sketch.wire(&Path::through([area.bottom_left(), hinge]).jump_to(contact).line_to(area.bottom_right()));
+    sketch.wire(
+        &Path::through([area.bottom_left(), hinge]).jump_to(contact).line_to(area.bottom_right()),
+    );
     let ink = if state == State::HalfOpen { Token::Orange.into() } else { WIRE };
     sketch.line(hinge, contact, Style::line(ink, THIN).dashed());
     sketch.line(hinge, tip, Style::line(Token::Ink, 0.85 * knob));
@@ -143,7 +156,10 @@ fn turned_away(lane: Lane) -> Option<(String, Token)> {
     let label = blocked.latest.back().and_then(|request| lane.label(request)).filter(|_| is_recent);
     Some(match lane.calls.held.len() {
         0 if blocked.count == 0 => return None,
-        0 => (label.unwrap_or(number(blocked.count)) + " refused", if is_recent { Token::Red } else { Token::Soft }),
+        0 => (
+            label.unwrap_or(number(blocked.count)) + " refused",
+            if is_recent { Token::Red } else { Token::Soft },
+        ),
         held => (format!("holds {}", number(held)), Token::Orange),
     })
 }
@@ -158,24 +174,37 @@ fn draw_window(sketch: &mut Sketch, frame: Area, sum: Area, lane: Lane, breaker:
     if frame.is_empty() {
         return;
     }
-    sketch.rect(frame, CARD_CORNER * sketch.em, Style::filled(Token::Card).outlined(Token::Line, THIN));
+    sketch.rect(
+        frame,
+        CARD_CORNER * sketch.em,
+        Style::filled(Token::Card).outlined(Token::Line, THIN),
+    );
     let inside = frame.inset(sketch.space.small.min(frame.h / 5.0));
     let text = match breaker.trip() {
         Trip::InARow(_) => {
             draw_latest(sketch, inside, lane);
-            let shown = lane.calls.records.breaker_failures.iter().rev().take_while(|has_failed| **has_failed).count();
+            let shown = lane
+                .calls
+                .records
+                .breaker_failures
+                .iter()
+                .rev()
+                .take_while(|has_failed| **has_failed)
+                .count();
             let is_open = breaker.state(lane.now() / MS) == State::Open;
             let failures = if is_open { shown } else { breaker.failures_in_a_row() as usize };
             if failures == 0 {
                 return;
             }
-            Text::soft(&(count(failures, "failure") + " in a row")).or(&(number(failures) + " in a row"))
+            Text::soft(&(count(failures, "failure") + " in a row"))
+                .or(&(number(failures) + " in a row"))
         }
         Trip::Rate { percent, buckets, bucket_ms, .. } => {
             let (calls, failures) = breaker.window();
             draw_share(sketch, inside, calls.max(failures) as usize, failures as usize, percent);
             let share = format!("{} of {} failed", number(failures), number(calls.max(failures)));
-            Text::soft(&format!("{share} in {}", duration(buckets as u64 * bucket_ms * MS))).or(&share)
+            Text::soft(&format!("{share} in {}", duration(buckets as u64 * bucket_ms * MS)))
+                .or(&share)
         }
     };
     if has_seen_failure(lane) {
@@ -192,19 +221,29 @@ fn draw_latest(sketch: &mut Sketch, area: Area, lane: Lane) {
     }
 }
 
-/// A mark for each call in the window, the failures first; or a bar, if the calls are too many for that.
+/// A mark for each call in the window, the failures first; or a bar, if the calls are too many for
+/// that.
 fn draw_share(sketch: &mut Sketch, area: Area, calls: usize, failures: usize, percent: u32) {
     const NARROWEST_MARK: Em = Em(0.6);
     let rows = ((area.h / sketch.em) as usize).clamp(1, 2);
     let grid = area.grid(calls.div_ceil(rows).max(LATEST_KEPT), rows, 0.0);
     if grid.cell(0).w < NARROWEST_MARK * sketch.em {
-        sketch.meter(area.flattened_to(sketch.em), failures as f32 / calls.max(1) as f32, Token::Red);
+        sketch.meter(
+            area.flattened_to(sketch.em),
+            failures as f32 / calls.max(1) as f32,
+            Token::Red,
+        );
         let threshold = percent as f32 / 100.0;
-        return sketch.line(area.point(threshold, 0.0), area.point(threshold, 1.0), Style::line(Token::Ink, THIN));
+        return sketch.line(
+            area.point(threshold, 0.0),
+            area.point(threshold, 1.0),
+            Style::line(Token::Ink, THIN),
+        );
     }
     let place = |index: usize| grid.cell(index).middle();
     let arm = (grid.cell(0).w / 4.0).min(MARK_ARM * sketch.em);
-    let crosses = (0..failures).fold(Path::default(), |path, index| path.with_cross(place(index), arm));
+    let crosses =
+        (0..failures).fold(Path::default(), |path, index| path.with_cross(place(index), arm));
     sketch.path(&crosses, Style::line(Token::Red, MEDIUM));
     sketch.dots((failures..calls).map(place), arm, WIRE);
 }
@@ -221,14 +260,16 @@ fn draw_states(sketch: &mut Sketch, area: Area, lane: Lane, breaker: &Breaker) {
     let Sketch { em, space, .. } = *sketch;
     let current = breaker.state(lane.now() / MS);
     let disc = Track::share(1.0).at_most(LARGEST_DISC * em);
-    let tracks = [sketch.lines(1), disc, Track::share(1.0).at_most(LONGEST_WAY * em), disc, sketch.lines(1)];
+    let tracks =
+        [sketch.lines(1), disc, Track::share(1.0).at_most(LONGEST_WAY * em), disc, sketch.lines(1)];
     let [_, upper, ways, lower, _] = area.rows(space.small, tracks);
     let radius = upper.h / 2.0;
     let closed = upper.point(0.16, 0.5);
     let open = upper.point(0.84, 0.5);
     let half_open = lower.middle();
     let ring = radius + space.small;
-    for (state, at) in [(State::Closed, closed), (State::Open, open), (State::HalfOpen, half_open)] {
+    for (state, at) in [(State::Closed, closed), (State::Open, open), (State::HalfOpen, half_open)]
+    {
         draw_state(sketch, at, radius, state, state == current);
         let disc = Area::of_disc(at, ring);
         let place = if state == State::HalfOpen { Place::below(disc) } else { Place::above(disc) };
@@ -236,13 +277,22 @@ fn draw_states(sketch: &mut Sketch, area: Area, lane: Lane, breaker: &Breaker) {
     }
     let (opened, reopens) = breaker.open_time();
     if current == State::Open {
-        sketch.timer_ring(open, ring, 1.0 - between(lane.now(), opened * MS, reopens * MS), Token::Red);
+        sketch.timer_ring(
+            open,
+            ring,
+            1.0 - between(lane.now(), opened * MS, reopens * MS),
+            Token::Red,
+        );
     }
     let apart = space.small;
-    for (from, to, shift) in
-        [(closed, open, 0.0), (open, half_open, apart), (half_open, open, -apart), (half_open, closed, 0.0)]
-    {
-        let [start, end] = [from.towards(to, ring), to.towards(from, ring)].map(|point| point.right(shift));
+    for (from, to, shift) in [
+        (closed, open, 0.0),
+        (open, half_open, apart),
+        (half_open, open, -apart),
+        (half_open, closed, 0.0),
+    ] {
+        let [start, end] =
+            [from.towards(to, ring), to.towards(from, ring)].map(|point| point.right(shift));
         sketch.arrow(start, end, Style::line(WIRE, THIN));
     }
 
@@ -251,13 +301,19 @@ fn draw_states(sketch: &mut Sketch, area: Area, lane: Lane, breaker: &Breaker) {
             Trip::InARow(most) => format!("{most} in a row"),
             Trip::Rate { percent, .. } => format!("over {percent}%"),
         };
-        sketch.label(Text::soft(&rule), Place::above(upper.middle()).within(open.x - closed.x - 2.0 * radius));
+        sketch.label(
+            Text::soft(&rule),
+            Place::above(upper.middle()).within(open.x - closed.x - 2.0 * radius),
+        );
     }
     // The ways back are named once they matter.
     if lane.calls.counts.trips > 0 {
         let wait = format!("after {}", duration((reopens - opened) * MS));
         sketch.label(Text::soft(&wait), Place::ending_at(lower.top_right().down(space.small)));
-        sketch.label(Text::soft("trial").over(Text::soft("works")), Place::starting_at(lower.top_left()));
+        sketch.label(
+            Text::soft("trial").over(Text::soft("works")),
+            Place::starting_at(lower.top_left()),
+        );
         sketch.label(Text::soft("fails").optional(), Place::at(ways.top_middle()));
     }
 }
@@ -267,19 +323,25 @@ fn draw_states_in_row(sketch: &mut Sketch, area: Area, current: State) {
     const STATES: [State; 3] = [State::Closed, State::Open, State::HalfOpen];
     const LARGEST_DISC: Em = Em(2.4);
     let Sketch { em, space, .. } = *sketch;
-    let tracks = [sketch.lines(1), Track::rest().at_most(LARGEST_DISC * em), Track::fixed(space.large)];
+    let tracks =
+        [sketch.lines(1), Track::rest().at_most(LARGEST_DISC * em), Track::fixed(space.large)];
     let [names, row, way_back] = area.rows(0.0, tracks);
-    let columns = row.columns(0.0, STATES.map(|state| Track::rest().at_least(sketch.width_of(&name_of(state, true)))));
+    let columns = row.columns(
+        0.0,
+        STATES.map(|state| Track::rest().at_least(sketch.width_of(&name_of(state, true)))),
+    );
     for (state, column) in STATES.into_iter().zip(columns) {
         draw_state(sketch, column.middle(), row.h / 2.0, state, state == current);
         sketch.label(name_of(state, state == current), Place::inside(column.in_row(names)));
     }
-    let [closed, open, half_open] = columns.map(|column| Area::of_disc(column.middle(), row.h / 2.0 + space.tiny));
+    let [closed, open, half_open] =
+        columns.map(|column| Area::of_disc(column.middle(), row.h / 2.0 + space.tiny));
     let style = Style::line(WIRE, THIN);
     sketch.arrow(closed.right_middle(), open.left_middle(), style);
     sketch.arrow(open.right_middle(), half_open.left_middle(), style);
     let [start, end] = [half_open, closed].map(Area::bottom_middle);
-    let [first_bend, second_bend] = [start, end].map(|point| Point { y: way_back.bottom(), ..point });
+    let [first_bend, second_bend] =
+        [start, end].map(|point| Point { y: way_back.bottom(), ..point });
     sketch.arrow_along(&Path::rounded(&[start, first_bend, second_bend, end], space.small), style);
 }
 
@@ -293,6 +355,10 @@ fn draw_state(sketch: &mut Sketch, at: Point, radius: f32, state: State, is_curr
     };
     sketch.circle(at, radius, disc);
     let [hinge, contact] = [0.25, 0.75].map(|across| Area::of_disc(at, radius).point(across, 0.58));
-    sketch.line(hinge, hinge.on_circle(radius, RIGHTWARDS - EXAGGERATION * lift(state)), Style::line(ink, MEDIUM));
+    sketch.line(
+        hinge,
+        hinge.on_circle(radius, RIGHTWARDS - EXAGGERATION * lift(state)),
+        Style::line(ink, MEDIUM),
+    );
     sketch.dots([hinge, contact], radius / 7.0, ink);
 }

@@ -31,7 +31,11 @@ pub fn draw(sketch: &mut Sketch, column: Area, y: f32, lane: Lane) -> Option<Poi
     draw_jar(sketch, jar, lane.calls.retries_saved());
 
     // One of several lanes has the name in its heading.
-    let name = if lane.is_alone() { Text::name("Retry budget").or("Budget") } else { Text::name("Budget").optional() };
+    let name = if lane.is_alone() {
+        Text::name("Retry budget").or("Budget")
+    } else {
+        Text::name("Budget").optional()
+    };
     sketch.label(name, Place::inside(title));
     if lane.calls.records.denied > 0 {
         let words = number(lane.calls.records.denied) + " denied";

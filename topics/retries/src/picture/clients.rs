@@ -68,13 +68,17 @@ pub fn draw(sketch: &mut Sketch, area: Area, outlet: Point, lane: Lane) {
     };
     // Under the heading of a lane, a crowd is named by its count alone.
     let line = sketch.lines(1).optional().only_if(lane.is_alone() || lane.has_names());
-    let tracks = [line, line.only_if(!timeout.is_zero()), Track::rest().at_least(lowest * sketch.em)];
+    let tracks =
+        [line, line.only_if(!timeout.is_zero()), Track::rest().at_least(lowest * sketch.em)];
     let [title, rule, body] = area.rows(sketch.space.tiny, tracks);
 
     sketch.hit_area(area, flow::Place::Clients.subject(), "Clients");
     let [name, verb] = if is_one { ["Client", "times out"] } else { ["Clients", "time out"] };
     if !title.is_empty() {
-        sketch.label(if lane.is_alone() { Text::name(name) } else { Text::soft(name) }, Place::left_in(title));
+        sketch.label(
+            if lane.is_alone() { Text::name(name) } else { Text::soft(name) },
+            Place::left_in(title),
+        );
     }
     if !rule.is_empty() {
         let timeout = duration(timeout.micros());
@@ -97,19 +101,30 @@ fn draw_named(sketch: &mut Sketch, area: Area, outlet: Point, lane: Lane) {
     let count = if lane.is_manual() { clients.len().clamp(1, NAMES.len()) } else { NAMES.len() };
     let foot = sketch.lines(1).optional().only_if(count == NAMES.len());
     let [area, foot] = area.rows(0.0, [Track::rest().at_least(LOW_ROW * em * count as f32), foot]);
-    let is_busy = |client: &&Client| client.stories.back().is_some_and(|story| story.end().is_none());
-    let others = waiting(lane.system).saturating_sub(clients.iter().take(count).filter(is_busy).count());
+    let is_busy =
+        |client: &&Client| client.stories.back().is_some_and(|story| story.end().is_none());
+    let others =
+        waiting(lane.system).saturating_sub(clients.iter().take(count).filter(is_busy).count());
     if others > 0 {
-        sketch.label(Text::soft(&format!("and {} more", number(others))).optional(), Place::left_in(foot));
+        sketch.label(
+            Text::soft(&format!("and {} more", number(others))).optional(),
+            Place::left_in(foot),
+        );
     }
 
-    let ring = (area.h / count as f32 - space.tiny).min(LARGEST_RING * em).min(area.w / 2.0).max(0.0);
+    let ring =
+        (area.h / count as f32 - space.tiny).min(LARGEST_RING * em).min(area.w / 2.0).max(0.0);
     let bus = outlet.left(space.medium);
     for index in 0..count {
-        let row = if count == 1 { Area::around(outlet, 0.0, ring).moved_into(area) } else { area.row(index, count) };
+        let row = if count == 1 {
+            Area::around(outlet, 0.0, ring).moved_into(area)
+        } else {
+            area.row(index, count)
+        };
         let (seat, rest) = area.in_row(row).split_left(ring);
         let start = seat.right_middle();
-        let wire = Path::rounded(&[start, Point { x: bus.x, ..start }, bus, outlet], CARD_CORNER * em);
+        let wire =
+            Path::rounded(&[start, Point { x: bus.x, ..start }, bus, outlet], CARD_CORNER * em);
         // Where the wires join, a colour that lets others shine through would be darker.
         sketch.path(&wire, Style::line(Token::Card, MEDIUM));
         sketch.wire(&wire);
@@ -117,7 +132,13 @@ fn draw_named(sketch: &mut Sketch, area: Area, outlet: Point, lane: Lane) {
         let activity = client.map_or(Activity::Idle, |client| activity(client, lane));
         draw_client(sketch, seat.middle(), ring / 2.0, index, activity);
         if let Some(story) = client.and_then(|client| client.stories.back()) {
-            draw_tries(sketch, rest.split_right(space.medium).0.padded(space.small, 0.0), story, activity, lane);
+            draw_tries(
+                sketch,
+                rest.split_right(space.medium).0.padded(space.small, 0.0),
+                story,
+                activity,
+                lane,
+            );
         }
     }
 }
@@ -142,22 +163,26 @@ fn draw_client(sketch: &mut Sketch, centre: Point, radius: f32, index: usize, ac
     sketch.label(name.small().ink(look.text()).optional(), Place::inside(disc));
 }
 
-/// Above a client's wire stands what it does, and under the wire a mark for each try that has ended.
+/// Above a client's wire stands what it does, and under the wire a mark for each try that has
+/// ended.
 fn draw_tries(sketch: &mut Sketch, area: Area, story: &Story, activity: Activity, lane: Lane) {
     let last = story.tries.last();
     let text = match activity {
         Activity::Idle => return,
-        Activity::Waiting(_) if last.is_some_and(|last| last.has_copy) => Text::soft("sent a copy").or("hedged"),
-        Activity::Waiting(_) => {
-            Text::soft(&format!("attempt {}", story.tries.len())).or(&format!("#{}", story.tries.len()))
+        Activity::Waiting(_) if last.is_some_and(|last| last.has_copy) => {
+            Text::soft("sent a copy").or("hedged")
         }
+        Activity::Waiting(_) => Text::soft(&format!("attempt {}", story.tries.len()))
+            .or(&format!("#{}", story.tries.len())),
         Activity::BackingOff(at) => {
             let left = seconds(at.saturating_sub(lane.now()));
             Text::soft(&format!("retry in {left}")).or(&format!("in {left}"))
         }
         Activity::Succeeded | Activity::GaveUp if lane.shows(Extra::Timeline) => Text::soft(""),
         Activity::Succeeded => Text::soft("done"),
-        Activity::GaveUp if last.is_some_and(|last| last.admitted.is_none()) => Text::soft("refused"),
+        Activity::GaveUp if last.is_some_and(|last| last.admitted.is_none()) => {
+            Text::soft("refused")
+        }
         Activity::GaveUp => Text::soft("gave up"),
     };
     let line = LINE_HEIGHT * sketch.em;
@@ -168,7 +193,11 @@ fn draw_tries(sketch: &mut Sketch, area: Area, story: &Story, activity: Activity
     for (index, (_, outcome)) in story.tries.iter().filter_map(|it| it.ended).enumerate() {
         let cell = marks.column(index, most);
         let arm = cell.shorter_side() / 3.0;
-        if outcome == Outcome::Good { sketch.tick(cell.middle(), arm) } else { sketch.cross(cell.middle(), arm) }
+        if outcome == Outcome::Good {
+            sketch.tick(cell.middle(), arm)
+        } else {
+            sketch.cross(cell.middle(), arm)
+        }
     }
 }
 
@@ -178,27 +207,41 @@ fn draw_crowd(sketch: &mut Sketch, area: Area, outlet: Point, lane: Lane) {
     let room = area.split_bottom(LINE_HEIGHT * em).0.split_right(space.large / 2.0).0;
     let packed = room.packed(MOST_CLIENTS, 1.0, 0.0);
     let cell = packed.cell(0).shorter_side();
-    let block = Area::around(Point { y: outlet.y, ..room.top_left() }, 0.0, cell * packed.rows as f32).moved_into(room);
+    let block =
+        Area::around(Point { y: outlet.y, ..room.top_left() }, 0.0, cell * packed.rows as f32)
+            .moved_into(room);
     let block = Area { w: cell * packed.columns as f32, ..block };
 
     let side = Area { x: block.right(), w: space.small, ..block };
-    let bracket = Path::rounded(&[side.top_left(), side.top_right(), side.bottom_right(), side.bottom_left()], side.w);
+    let bracket = Path::rounded(
+        &[side.top_left(), side.top_right(), side.bottom_right(), side.bottom_left()],
+        side.w,
+    );
     let joint = Area::from(outlet).moved_into(side).middle();
     sketch.wire(&bracket.jump_to(joint).line_to(outlet));
     let waiting = waiting(lane.system);
-    let words = if waiting == 1 { "1 client waits".into() } else { format!("{} clients wait", number(waiting)) };
+    let words = if waiting == 1 {
+        "1 client waits".into()
+    } else {
+        format!("{} clients wait", number(waiting))
+    };
     let under = area.split_top(block.bottom() - area.y).1.top_part(LINE_HEIGHT * em);
     sketch.label(Text::soft(&words).or(&(number(waiting) + " waiting")), Place::left_in(under));
 
     let clients = lane.calls.records.clients.all();
     let height = PERSON_SHARE * cell;
-    for (index, seat) in block.grid(packed.columns, packed.rows, 0.0).cells().take(MOST_CLIENTS).enumerate() {
+    for (index, seat) in
+        block.grid(packed.columns, packed.rows, 0.0).cells().take(MOST_CLIENTS).enumerate()
+    {
         let at = seat.middle();
         let client = clients.get(index);
-        let tries = client.and_then(|client| client.stories.back()).map_or(0, |story| story.tries.len());
+        let tries =
+            client.and_then(|client| client.stories.back()).map_or(0, |story| story.tries.len());
         match client.map_or(Activity::Idle, |client| activity(client, lane)) {
             Activity::Idle => sketch.person(at, height, Token::Line),
-            Activity::Waiting(_) => sketch.person(at, height, if tries > 1 { RETRY } else { FIRST_TRY }),
+            Activity::Waiting(_) => {
+                sketch.person(at, height, if tries > 1 { RETRY } else { FIRST_TRY })
+            }
             Activity::BackingOff(_) => sketch.person(at, height, BACKING_OFF),
             Activity::Succeeded => sketch.tick(at, cell / 4.0),
             Activity::GaveUp => sketch.cross(at, cell / 4.0),

@@ -29,19 +29,31 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: Lane) -> Option<Point> {
     sketch.time_axis(axis);
     let heaps = count_tries(axis, lane);
     let largest = heaps.iter().map(|heap| heap.iter().sum()).fold(1, usize::max);
-    let pitch =
-        |abreast: usize| (FILL * plot.w / (HEAPS * abreast) as f32).min(plot.h / largest.div_ceil(abreast) as f32);
-    let abreast = (1..=MOST_ABREAST).fold(1, |best, next| if pitch(next) > pitch(best) { next } else { best });
+    let pitch = |abreast: usize| {
+        (FILL * plot.w / (HEAPS * abreast) as f32).min(plot.h / largest.div_ceil(abreast) as f32)
+    };
+    let abreast = (1..=MOST_ABREAST)
+        .fold(1, |best, next| if pitch(next) > pitch(best) { next } else { best });
     let mut tops = Vec::new();
-    for (index, heap) in heaps.into_iter().enumerate().filter(|(_, heap)| *heap != Heap::default()) {
-        tops.push(draw_heap(sketch, plot.column(index, HEAPS).bottom_left().up(THIN), heap, abreast, pitch(abreast)));
+    for (index, heap) in heaps.into_iter().enumerate().filter(|(_, heap)| *heap != Heap::default())
+    {
+        tops.push(draw_heap(
+            sketch,
+            plot.column(index, HEAPS).bottom_left().up(THIN),
+            heap,
+            abreast,
+            pitch(abreast),
+        ));
     }
     if lane.is_manual() {
         draw_waits(sketch, axis, lane, &tops);
     }
-    let total = |count, words, ink| Text::name(&(number(count) + words)).scaled(TOTALS_SCALE).ink(ink);
-    let [good, _, failed] = [0, 1, 2].map(|kind| heaps.iter().map(|heap| heap[kind]).sum::<usize>());
-    let totals = total(failed, " attempts failed", Token::Red).over(total(good, " succeeded", Token::Green));
+    let total =
+        |count, words, ink| Text::name(&(number(count) + words)).scaled(TOTALS_SCALE).ink(ink);
+    let [good, _, failed] =
+        [0, 1, 2].map(|kind| heaps.iter().map(|heap| heap[kind]).sum::<usize>());
+    let totals =
+        total(failed, " attempts failed", Token::Red).over(total(good, " succeeded", Token::Green));
     sketch.label(totals.shrinking(), Place::aligned_in(plot, 1.0, 0.0));
     tops.get(1).or(tops.first()).copied()
 }
@@ -59,7 +71,8 @@ fn time_scale(plot: Area, lane: Lane) -> TimeScale {
     TimeScale { plot, from, to: sent().fold(from + length / 2, u64::max) + length / HEAPS as u64 }
 }
 
-/// Arrows for some long waits, each ending above the heap of its retry. Clients that wait together share one.
+/// Arrows for some long waits, each ending above the heap of its retry. Clients that wait together
+/// share one.
 fn draw_waits(sketch: &mut Sketch, axis: TimeScale, lane: Lane, tops: &[Point]) {
     const ROWS: usize = 9;
     const FREE_ROWS: std::ops::Range<usize> = 3..8;
@@ -99,7 +112,9 @@ fn count_tries(axis: TimeScale, lane: Lane) -> [Heap; HEAPS] {
     let mut heaps = [Heap::default(); HEAPS];
     for attempt in stories(lane).flat_map(|story| &story.tries) {
         let index = heap_at(axis, attempt.sent);
-        let Some([good, running, failed]) = index.and_then(|index| heaps.get_mut(index)) else { continue };
+        let Some([good, running, failed]) = index.and_then(|index| heaps.get_mut(index)) else {
+            continue;
+        };
         match attempt.ended {
             Some((_, Outcome::Good)) => *good += 1,
             Some(_) => *failed += 1,
@@ -111,8 +126,10 @@ fn count_tries(axis: TimeScale, lane: Lane) -> [Heap; HEAPS] {
 
 /// Returns the heap's top.
 fn draw_heap(sketch: &mut Sketch, foot: Point, heap: Heap, abreast: usize, pitch: f32) -> Point {
-    let place =
-        |dot: usize| foot.right(pitch * ((dot % abreast) as f32 + 0.5)).up(pitch * ((dot / abreast) as f32 + 0.5));
+    let place = |dot: usize| {
+        foot.right(pitch * ((dot % abreast) as f32 + 0.5))
+            .up(pitch * ((dot / abreast) as f32 + 0.5))
+    };
     let mut below = 0;
     for (count, colour) in heap.into_iter().zip(COLOURS) {
         sketch.dots(Vec::from_iter((below..below + count).map(place)), FILL * pitch / 2.0, colour);

@@ -17,10 +17,12 @@ pub fn draw(sketch: &mut Sketch, first: Lane, spots: &mut Spots) -> Area {
     let is_high = sketch.stage().h / count as f32 >= LOWEST_WITH_CHART * sketch.em + more_servers;
     let has_chart = first.shows(Extra::Load) && is_high && !first.shows(Extra::Tree);
     let axis = sketch.lines(1).only_if(has_chart || first.shows(Extra::Timeline));
-    let [note, lanes, axis] = sketch.stage().rows(sketch.space.small, [sketch.note_row(1), Track::rest(), axis]);
+    let [note, lanes, axis] =
+        sketch.stage().rows(sketch.space.small, [sketch.note_row(1), Track::rest(), axis]);
     let rows = lanes.grid(1, count, sketch.space.medium);
     for (index, (lane, row)) in first.each().zip(rows.cells()).enumerate() {
-        let own = draw_lane(sketch, row, lane, has_chart, Some(axis).filter(|_| index + 1 == count));
+        let own =
+            draw_lane(sketch, row, lane, has_chart, Some(axis).filter(|_| index + 1 == count));
         if index == 0 {
             *spots = own;
         } else {
@@ -32,7 +34,13 @@ pub fn draw(sketch: &mut Sketch, first: Lane, spots: &mut Spots) -> Area {
 }
 
 /// The last lane writes the time axis for all, in the row `axis`.
-fn draw_lane(sketch: &mut Sketch, area: Area, lane: Lane, has_chart: bool, axis: Option<Area>) -> Spots {
+fn draw_lane(
+    sketch: &mut Sketch,
+    area: Area,
+    lane: Lane,
+    has_chart: bool,
+    axis: Option<Area>,
+) -> Spots {
     let chart = Track::share(1.0).only_if(has_chart && !lane.shows(Extra::Timeline));
     let tracks = [sketch.lines(1), Track::share(1.9), chart, load::scores_row(sketch, lane)];
     let [heading, body, chart, scores] = area.rows(sketch.space.tiny, tracks);
@@ -44,12 +52,15 @@ fn draw_lane(sketch: &mut Sketch, area: Area, lane: Lane, has_chart: bool, axis:
         spots.tree = tree::draw(sketch, body, lane);
     } else if lane.shows(Extra::Timeline) {
         sketch.label(timeline::summary(lane).small(), Place::left_in(beside_name));
-        let breaker = Track::share(1.0).at_most(WIDEST_BREAKER * sketch.em).only_if(!lane.compares_breakers());
+        let breaker = Track::share(1.0)
+            .at_most(WIDEST_BREAKER * sketch.em)
+            .only_if(!lane.compares_breakers());
         let [breaker, tries] = body.columns(sketch.space.medium, [breaker, Track::share(4.0)]);
         if breaker.is_empty() {
             sketch.hit_area(heading, BREAKER.subject(), "Breaker");
         } else {
-            spots.breaker = breaker::draw(sketch, breaker, stage::wire_height(sketch, breaker), lane);
+            spots.breaker =
+                breaker::draw(sketch, breaker, stage::wire_height(sketch, breaker), lane);
         }
         spots.timeline = timeline::draw(sketch, tries, lane, axis);
     } else {

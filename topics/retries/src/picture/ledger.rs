@@ -1,4 +1,5 @@
-//! The items of requests as payments: the ledger of all charges, and what each try did to each payment of a batch.
+//! The items of requests as payments: the ledger of all charges, and what each try did to each
+//! payment of a batch.
 
 use super::{Extra, Lane};
 use crate::records::{Followed, ItemResult, LATEST_KEPT};
@@ -21,7 +22,10 @@ fn amount(request: &Request, item: usize) -> String {
 
 /// A short idempotency key that looks as random as real ones are.
 fn key(request: &Request, item: usize) -> String {
-    format!("{:03x}", request.id.wrapping_mul(10).wrapping_add(item as u32).wrapping_mul(0x9e37_79b9) >> 20)
+    format!(
+        "{:03x}",
+        request.id.wrapping_mul(10).wrapping_add(item as u32).wrapping_mul(0x9e37_79b9) >> 20
+    )
 }
 
 /// Returns the place of the latest charge, for a note.
@@ -29,24 +33,31 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: Lane) -> Option<Point> {
     const FEWEST_LINES: usize = 3;
     let settings = &lane.calls.settings;
     let charges = &lane.calls.records.charges;
-    let most_lines = settings.batch_size.max(if lane.is_manual() { FEWEST_LINES } else { LATEST_KEPT });
+    let most_lines =
+        settings.batch_size.max(if lane.is_manual() { FEWEST_LINES } else { LATEST_KEPT });
     let paper = area.top_part(HIGHEST_ROW * sketch.em * (most_lines + 2) as f32);
     let lines = sketch.ledger(paper, "Ledger", "", settings.batch_size.max(FEWEST_LINES));
     let shown = charges.iter().skip(charges.len().saturating_sub(lines.len()));
     let mut spot = None;
     for (line, charge) in lines.into_iter().zip(shown) {
         let request = &charge.request;
-        let payer = lane.client_name(request).map_or_else(|| format!("no. {}", number(request.id)), String::from);
+        let payer = lane
+            .client_name(request)
+            .map_or_else(|| format!("no. {}", number(request.id)), String::from);
         let payer = if charge.is_duplicate { payer + " again" } else { payer };
         let look = if charge.is_duplicate { Charge::TWICE } else { Look::Plain };
         let text = Text::new(&format!("charge {payer}")).or(&payer);
         let indent = if settings.idempotency_keys { KEY_WIDTH * sketch.em } else { 0.0 };
-        let indent = sketch.charge(line, Charge { text, amount: &amount(request, charge.item), look, indent });
+        let indent = sketch
+            .charge(line, Charge { text, amount: &amount(request, charge.item), look, indent });
         if settings.idempotency_keys {
             let ink = if charge.is_duplicate { look.text() } else { Token::Blue };
             let (sign, letters) = indent.split_left(sketch.em + sketch.space.small);
             sketch.key(sign.left_part(sketch.em).middle(), sketch.em, ink);
-            sketch.label(Text::name(&key(request, charge.item)).small().ink(ink), Place::left_in(letters));
+            sketch.label(
+                Text::name(&key(request, charge.item)).small().ink(ink),
+                Place::left_in(letters),
+            );
         }
         let beside = paper.in_row(line).left_middle().left(sketch.space.small);
         spot = Some(if lane.shows(Extra::OnePanel) { line.bottom_middle() } else { beside });
@@ -54,21 +65,27 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: Lane) -> Option<Point> {
     spot
 }
 
-/// A table with a row for each payment of one request, and a column for each try. Returns the place of the latest
-/// payment that a key has stopped, for a note.
+/// A table with a row for each payment of one request, and a column for each try. Returns the place
+/// of the latest payment that a key has stopped, for a note.
 pub fn draw_batch(sketch: &mut Sketch, area: Area, lane: Lane) -> Option<Point> {
     const MOST_EMPTY_COLUMNS: usize = 5;
     let em = sketch.em;
     let settings = &lane.calls.settings;
     let followed = lane.calls.records.followed.as_ref()?;
     let rows = settings.batch_size + 1;
-    let [table, legend, _] =
-        area.rows(0.0, [Track::content(0.0, HIGHEST_ROW * em * rows as f32), sketch.lines(1), Track::rest()]);
+    let [table, legend, _] = area.rows(
+        0.0,
+        [Track::content(0.0, HIGHEST_ROW * em * rows as f32), sketch.lines(1), Track::rest()],
+    );
     let names = Track::share(1.0).at_least(2.0 * (AMOUNT_WIDTH * em));
     let [names, cells] = table.columns(0.0, [names, Track::share(2.5)]);
     draw_payments(sketch, names, followed, lane);
 
-    let grid = cells.grid(followed.passes.len().max((settings.retries + 1).min(MOST_EMPTY_COLUMNS)), rows, 0.0);
+    let grid = cells.grid(
+        followed.passes.len().max((settings.retries + 1).min(MOST_EMPTY_COLUMNS)),
+        rows,
+        0.0,
+    );
     let mut spot = None;
     for (column, pass) in followed.passes.iter().enumerate() {
         let number = (u32::from(pass.retries) + 1).to_string();
@@ -76,13 +93,20 @@ pub fn draw_batch(sketch: &mut Sketch, area: Area, lane: Lane) -> Option<Point> 
         sketch.label(Text::soft(&format!("attempt {number}")).or(&number), Place::inside(heading));
         for (item, result) in pass.items.iter().enumerate() {
             let cell = grid.at(column, item + 1);
-            draw_result(sketch, cell.middle(), cell.scaled(0.75).shorter_side().min(ICON * em), *result);
+            draw_result(
+                sketch,
+                cell.middle(),
+                cell.scaled(0.75).shorter_side().min(ICON * em),
+                *result,
+            );
         }
         let first_known = pass.items.iter().position(|result| *result == ItemResult::KeyKnown);
         spot = first_known.map(|item| grid.at(column, item + 1).right_middle()).or(spot);
     }
     let key = |word: &str, result: ItemResult| {
-        Key::drawn(Text::soft(word), Em(1.0), move |sketch, sign| draw_result(sketch, sign.middle(), sign.w, result))
+        Key::drawn(Text::soft(word), Em(1.0), move |sketch, sign| {
+            draw_result(sketch, sign.middle(), sign.w, result)
+        })
     };
     let mut keys = vec![key("paid", ItemResult::Applied), key("failed", ItemResult::Failed)];
     keys.extend(settings.idempotency_keys.then(|| key("skipped", ItemResult::KeyKnown)));
@@ -93,13 +117,19 @@ pub fn draw_batch(sketch: &mut Sketch, area: Area, lane: Lane) -> Option<Point> 
 fn draw_payments(sketch: &mut Sketch, area: Area, followed: &Followed, lane: Lane) {
     let settings = &lane.calls.settings;
     let rows = settings.batch_size + 1;
-    sketch.label(Text::name(&count(settings.batch_size, "payment")).or("Batch"), Place::left_in(area.row(0, rows)));
+    sketch.label(
+        Text::name(&count(settings.batch_size, "payment")).or("Batch"),
+        Place::left_in(area.row(0, rows)),
+    );
     for item in 0..settings.batch_size {
         let (dollars, rest) = area.row(item + 1, rows).split_left(AMOUNT_WIDTH * sketch.em);
         sketch.label(Text::name(&amount(&followed.request, item)).small(), Place::left_in(dollars));
         if settings.idempotency_keys {
             let key = key(&followed.request, item);
-            sketch.label(Text::new(&format!("key {key}")).or(&key).small().ink(Token::Blue), Place::left_in(rest));
+            sketch.label(
+                Text::new(&format!("key {key}")).or(&key).small().ink(Token::Blue),
+                Place::left_in(rest),
+            );
         }
     }
 }

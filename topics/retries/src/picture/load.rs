@@ -10,7 +10,9 @@ use explainer::words::{number, quantity};
 use flow::{Health, TICK};
 use sim::{Micros, SECOND, decimal};
 use sketch::sizes::LINE_HEIGHT;
-use sketch::{Area, Band, Em, Place, Series, Size, Sketch, Style, Text, TimeChart, TimeScale, Track};
+use sketch::{
+    Area, Band, Em, Place, Series, Size, Sketch, Style, Text, TimeChart, TimeScale, Track,
+};
 
 /// A chart begins with this span. It then grows as far as the records reach, and then scrolls.
 const FIRST_SPAN: Micros = 15 * SECOND;
@@ -20,15 +22,18 @@ const SCORE_LABEL_WIDTH: Em = Em(12.6);
 
 /// A value for each whole second, and the last once more at the end of its second.
 fn values(lane: Lane, value: &dyn Fn(&Second) -> f64) -> Vec<(Micros, f64)> {
-    let mut values = Vec::from_iter(lane.calls.records.seconds.iter().map(|second| (second.began, value(second))));
+    let mut values = Vec::from_iter(
+        lane.calls.records.seconds.iter().map(|second| (second.began, value(second))),
+    );
     values.extend(values.last().map(|&(at, value)| (at + SECOND, value)));
     values
 }
 
-/// The labels of the last whole second's tries and successes. The successes have no number, because it would read as
-/// a share of these tries, although some belong to earlier ones.
+/// The labels of the last whole second's tries and successes. The successes have no number, because
+/// it would read as a share of these tries, although some belong to earlier ones.
 fn labels(lane: Lane) -> [String; 2] {
-    let (tries, good) = lane.calls.records.seconds.back().map_or((0, 0), |second| (second.tries, second.good));
+    let (tries, good) =
+        lane.calls.records.seconds.back().map_or((0, 0), |second| (second.tries, second.good));
     let noun = if tries == 1 { "attempt" } else { "attempts" };
     let successes = if good == 0 { "no success" } else { "successes" };
     [format!("{} {noun}", number(tries as usize)), successes.into()]
@@ -40,18 +45,21 @@ pub fn faults(lane: Lane) -> Vec<Band<'static>> {
         let end = lane.system.stalled_until;
         end > band.from && band.until <= end + TICK
     };
-    let name = |band: Band<'static>| if is_stall(&band) { Band { label: "stall", ..band } } else { band };
+    let name =
+        |band: Band<'static>| if is_stall(&band) { Band { label: "stall", ..band } } else { band };
     lane.system.fault_bands("fault").into_iter().map(name).collect()
 }
 
 /// The chart of the only lane.
 pub fn draw(sketch: &mut Sketch, area: Area, lane: Lane) {
     // On a phone, the labels of three lines reach up beside the title.
-    let title = if sketch.size == Size::Phone { "attempts a second" } else { "load, in attempts a second" };
+    let title =
+        if sketch.size == Size::Phone { "attempts a second" } else { "load, in attempts a second" };
     draw_chart(sketch, area, lane, title, &faults(lane), Sketch::time_chart);
 }
 
-/// The chart of one of several lanes. The last one names the faults, and writes the time axis into the row `axis`.
+/// The chart of one of several lanes. The last one names the faults, and writes the time axis into
+/// the row `axis`.
 pub fn draw_in_lane(sketch: &mut Sketch, area: Area, lane: Lane, axis: Option<Area>) {
     let title = if sketch.size == Size::Phone { "attempts/s" } else { "attempts a second" };
     let bands = if axis.is_some() { faults(lane) } else { lane.system.fault_bands("") };
@@ -63,15 +71,24 @@ pub fn draw_in_lane(sketch: &mut Sketch, area: Area, lane: Lane, axis: Option<Ar
 
 type Form = fn(&mut Sketch, Area, &TimeChart) -> TimeScale;
 
-fn draw_chart(sketch: &mut Sketch, area: Area, lane: Lane, title: &str, bands: &[Band], form: Form) -> TimeScale {
+fn draw_chart(
+    sketch: &mut Sketch,
+    area: Area,
+    lane: Lane,
+    title: &str,
+    bands: &[Band],
+    form: Form,
+) -> TimeScale {
     /// Keeps the highest line below the label of the scale's top.
     const HEADROOM: f64 = 1.2;
     let settings = &lane.calls.settings;
     let [tries_label, good_label] = labels(lane);
     let tries = values(lane, &|second| second.tries.into());
     let good = values(lane, &|second| second.good.into());
-    let mut capacity = values(lane, &|second| f64::from(second.running) * settings.server_capacity());
-    let running = lane.system.stations.iter().filter(|station| station.health != Health::Down).count();
+    let mut capacity =
+        values(lane, &|second| f64::from(second.running) * settings.server_capacity());
+    let running =
+        lane.system.stations.iter().filter(|station| station.health != Health::Down).count();
     capacity.push((lane.now(), running as f64 * settings.server_capacity()));
 
     let mut series = vec![
@@ -79,12 +96,24 @@ fn draw_chart(sketch: &mut Sketch, area: Area, lane: Lane, title: &str, bands: &
         Series { label: &tries_label, colour: Token::Ink, is_filled: false, values: &tries },
     ];
     // A low lane has no room for a third label.
-    let has_lost_servers = lane.is_alone() && capacity.iter().any(|(_, value)| *value < settings.capacity());
-    let shown_capacity =
-        if has_lost_servers { running as f64 * settings.server_capacity() } else { settings.capacity() };
+    let has_lost_servers =
+        lane.is_alone() && capacity.iter().any(|(_, value)| *value < settings.capacity());
+    let shown_capacity = if has_lost_servers {
+        running as f64 * settings.server_capacity()
+    } else {
+        settings.capacity()
+    };
     let capacity_label = format!("capacity {}", quantity(shown_capacity));
     if has_lost_servers {
-        series.insert(0, Series { label: &capacity_label, colour: Token::Blue, is_filled: false, values: &capacity });
+        series.insert(
+            0,
+            Series {
+                label: &capacity_label,
+                colour: Token::Blue,
+                is_filled: false,
+                values: &capacity,
+            },
+        );
     }
     // All lanes share one scale, on which the label of the capacity stays under the title.
     let least_top = if lane.is_alone() { 0.0 } else { 2.0 * settings.capacity() };
@@ -94,7 +123,9 @@ fn draw_chart(sketch: &mut Sketch, area: Area, lane: Lane, title: &str, bands: &
         from: lane.now().saturating_sub(SECONDS_KEPT * SECOND),
         to: lane.now().max(FIRST_SPAN),
         series: &series,
-        least_top: all_seconds.map(|second| HEADROOM * f64::from(second.tries)).fold(least_top, f64::max),
+        least_top: all_seconds
+            .map(|second| HEADROOM * f64::from(second.tries))
+            .fold(least_top, f64::max),
         limit: (!has_lost_servers).then_some((settings.capacity(), &capacity_label)),
         bands,
     };
@@ -119,14 +150,17 @@ fn draw_open_times(sketch: &mut Sketch, scale: TimeScale, lane: Lane) {
 /// A row for the bars of failed requests and of latency, as far as they are shown.
 pub fn scores_row(sketch: &Sketch, lane: Lane) -> Track {
     const SHARE: f32 = 0.4;
-    let count = f32::from(u8::from(lane.shows(Extra::Errors)) + u8::from(lane.shows(Extra::Latency)));
+    let count =
+        f32::from(u8::from(lane.shows(Extra::Errors)) + u8::from(lane.shows(Extra::Latency)));
     let track = Track::share(SHARE * count).at_least(LINE_HEIGHT * sketch.em * count);
     track.at_most(HIGHEST_SCORE * sketch.em * count).only_if(count > 0.0)
 }
 
 pub fn draw_scores(sketch: &mut Sketch, area: Area, lane: Lane) {
-    let [errors, latency] =
-        area.rows(0.0, [Extra::Errors, Extra::Latency].map(|part| Track::rest().only_if(lane.shows(part))));
+    let [errors, latency] = area.rows(
+        0.0,
+        [Extra::Errors, Extra::Latency].map(|part| Track::rest().only_if(lane.shows(part))),
+    );
     if !errors.is_empty() {
         let percent = lane.system.error_percent();
         let words = format!("{}% failed so far", decimal::fixed(percent, 0));
@@ -136,7 +170,13 @@ pub fn draw_scores(sketch: &mut Sketch, area: Area, lane: Lane) {
         let mean = |lane: Lane| lane.system.stats.latency.mean();
         let longest = lane.each().filter_map(mean).fold(SECOND, Micros::max);
         let words = format!("mean latency {} ms", Readout::ms("", mean(lane), "").text);
-        draw_score(sketch, latency, &words, between(mean(lane).unwrap_or(0), 0, longest), Token::Blue);
+        draw_score(
+            sketch,
+            latency,
+            &words,
+            between(mean(lane).unwrap_or(0), 0, longest),
+            Token::Blue,
+        );
     }
 }
 

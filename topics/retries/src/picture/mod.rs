@@ -1,5 +1,5 @@
-//! The picture. Its stage shows the way of a try: clients, defences, queue and server. Under the stage stand the
-//! optional parts: the load over time, a time line of all tries, and a ledger.
+//! The picture. Its stage shows the way of a try: clients, defences, queue and server. Under the
+//! stage stand the optional parts: the load over time, a time line of all tries, and a ledger.
 
 pub mod breaker;
 mod budget;
@@ -123,12 +123,17 @@ impl Drawing for Calls {
     fn scene(world: &World<Calls>, view: &View) -> Scene {
         let mut sketch = Sketch::new(view);
         let first = world.first();
-        let all = if view.parts.has(Extra::OnePanel) { std::slice::from_ref(first) } else { &world.lanes };
+        let all = if view.parts.has(Extra::OnePanel) {
+            std::slice::from_ref(first)
+        } else {
+            &world.lanes
+        };
         let lane = Lane { calls: &first.topic, system: &first.system, all, parts: view.parts };
         let mut spots = Spots::default();
         let draw = if lane.is_alone() { draw_alone } else { lanes::draw };
         let note = draw(&mut sketch, lane, &mut spots);
-        let about_action = world.recent_action().and_then(|recent| notes::action(lane, &spots, &recent));
+        let about_action =
+            world.recent_action().and_then(|recent| notes::action(lane, &spots, &recent));
         if let Some((text, target)) = about_action.or_else(|| notes::choose(lane, &spots)) {
             sketch.note(note, text, target);
         }
@@ -139,22 +144,32 @@ impl Drawing for Calls {
 /// Draws the only lane, and returns the area that is left for the note.
 fn draw_alone(sketch: &mut Sketch, lane: Lane, spots: &mut Spots) -> Area {
     let Sketch { em, space, .. } = *sketch;
-    let has_details = (lane.shows(Extra::Timeline) || lane.shows(Extra::Ledger)) && !lane.shows(Extra::Tree);
+    let has_details =
+        (lane.shows(Extra::Timeline) || lane.shows(Extra::Ledger)) && !lane.shows(Extra::Tree);
     if has_details && lane.shows(Extra::OnePanel) {
         let (row, is_below) = (sketch.note_row(2), lane.shows(Extra::Ledger));
-        let [above, details, below] =
-            sketch.stage().rows(space.large, [row.only_if(!is_below), Track::rest(), row.only_if(is_below)]);
+        let [above, details, below] = sketch
+            .stage()
+            .rows(space.large, [row.only_if(!is_below), Track::rest(), row.only_if(is_below)]);
         draw_details(sketch, details, lane, spots);
         return if is_below { below } else { above };
     }
-    let has_chart = lane.shows(Extra::Load) && !(lane.shows(Extra::OnePanel) && sketch.size == Size::Phone);
-    let lowest_chart = if lane.system.stations.len() > 1 { LOWEST_CHART_WITH_CAPACITY } else { LOWEST_CHART };
-    let chart = Track::share(1.0).at_least(lowest_chart * em).at_most(HIGHEST_CHART * em).only_if(has_chart);
-    let [body, scores] = sketch.stage().rows(space.small, [Track::share(4.0), load::scores_row(sketch, lane)]);
+    let has_chart =
+        lane.shows(Extra::Load) && !(lane.shows(Extra::OnePanel) && sketch.size == Size::Phone);
+    let lowest_chart =
+        if lane.system.stations.len() > 1 { LOWEST_CHART_WITH_CAPACITY } else { LOWEST_CHART };
+    let chart = Track::share(1.0)
+        .at_least(lowest_chart * em)
+        .at_most(HIGHEST_CHART * em)
+        .only_if(has_chart);
+    let [body, scores] =
+        sketch.stage().rows(space.small, [Track::share(4.0), load::scores_row(sketch, lane)]);
     load::draw_scores(sketch, scores, lane);
     let lowest = match has_details {
         true => LOWEST_WITH_DETAILS * em,
-        false if lane.shows(Extra::Tree) => tree::LOWEST_BAND * em * (lane.calls.settings.layers + 2) as f32,
+        false if lane.shows(Extra::Tree) => {
+            tree::LOWEST_BAND * em * (lane.calls.settings.layers + 2) as f32
+        }
         false => LOWEST_STAGE * em + LOWEST_CHART * em,
     };
     let gap = if lane.shows(Extra::OnePanel) { space.large } else { space.small };
@@ -183,7 +198,8 @@ fn draw_alone(sketch: &mut Sketch, lane: Lane, spots: &mut Spots) -> Area {
 
 /// The time line or the payments of one request, and beside them the ledger.
 fn draw_details(sketch: &mut Sketch, area: Area, lane: Lane, spots: &mut Spots) {
-    let paper = Track::share(2.0).at_most(WIDEST_LEDGER * sketch.em).only_if(lane.shows(Extra::Ledger));
+    let paper =
+        Track::share(2.0).at_most(WIDEST_LEDGER * sketch.em).only_if(lane.shows(Extra::Ledger));
     let [tries, paper] = if lane.shows(Extra::Ledger) && lane.shows(Extra::OnePanel) {
         let [tries, paper] = area.rows(sketch.space.large, [Track::share(1.3), Track::rest()]);
         [tries, paper.narrowed_to(WIDEST_LEDGER * sketch.em)]

@@ -44,7 +44,9 @@ pub fn choose(lane: Lane, spots: &Spots) -> Option<Note> {
 pub fn action(lane: Lane, spots: &Spots, recent: &RecentAction<Action>) -> Option<Note> {
     match recent.action {
         Action::Trip => None,
-        Action::Fail(1) | Action::Slow(1, 2..) if lane.now() < lane.system.stalled_until => stall(lane, spots),
+        Action::Fail(1) | Action::Slow(1, 2..) if lane.now() < lane.system.stalled_until => {
+            stall(lane, spots)
+        }
         Action::Stall(_) => stall(lane, spots),
         _ => Some((recent.note(), spots.servers.get(recent.station().unwrap_or(0))?.gear)),
     }
@@ -54,7 +56,9 @@ fn broken_server(lane: Lane, spots: &Spots) -> Option<Note> {
     let [server] = &lane.system.stations[..] else { return None };
     let words = match server.health {
         Health::Down => "The server is down, so every attempt fails.",
-        Health::Failing if lane.now() >= lane.system.stalled_until => "The server answers every attempt with an error.",
+        Health::Failing if lane.now() >= lane.system.stalled_until => {
+            "The server answers every attempt with an error."
+        }
         Health::Failing | Health::Up => return None,
     };
     Some((Text::note(words), spots.servers.first()?.gear))
@@ -62,8 +66,12 @@ fn broken_server(lane: Lane, spots: &Spots) -> Option<Note> {
 
 fn slow_server(lane: Lane, spots: &Spots) -> Option<Note> {
     let mut servers = lane.system.stations.iter().zip(&spots.servers);
-    let (server, spots) = servers.find(|(server, _)| server.health == Health::Up && server.slow > 1)?;
-    Some((Text::note(&format!("Each attempt takes {} times as long here.", server.slow)), spots.gear))
+    let (server, spots) =
+        servers.find(|(server, _)| server.health == Health::Up && server.slow > 1)?;
+    Some((
+        Text::note(&format!("Each attempt takes {} times as long here.", server.slow)),
+        spots.gear,
+    ))
 }
 
 fn calls_multiply(lane: Lane, spots: &Spots) -> Option<Note> {
@@ -71,9 +79,15 @@ fn calls_multiply(lane: Lane, spots: &Spots) -> Option<Note> {
     let settings = &lane.calls.settings;
     let factors = vec![(settings.retries + 1).to_string(); settings.layers];
     let is_complete = calls == (settings.retries + 1).pow(settings.layers as u32);
-    let product = if is_complete && settings.layers > 1 { factors.join(" × ") + " = " } else { String::new() };
-    let text =
-        note(&format!("One request has become {product}{calls} calls."), &format!("One request is now {calls} calls."));
+    let product = if is_complete && settings.layers > 1 {
+        factors.join(" × ") + " = "
+    } else {
+        String::new()
+    };
+    let text = note(
+        &format!("One request has become {product}{calls} calls."),
+        &format!("One request is now {calls} calls."),
+    );
     (calls > 1).then_some((text, spots.tree?))
 }
 
@@ -83,23 +97,36 @@ fn payments(lane: Lane, spots: &Spots) -> Option<Note> {
     let charge = records.charges.back()?;
     let payer = lane.client_name(&charge.request).unwrap_or("The client");
     if charge.is_duplicate {
-        return Some((Text::note(&format!("The retry repeats the payment. {payer} has paid again.")), ledger));
+        return Some((
+            Text::note(&format!("The retry repeats the payment. {payer} has paid again.")),
+            ledger,
+        ));
     }
-    let results = records.followed.iter().flat_map(|followed| &followed.passes).flat_map(|pass| &pass.items);
+    let results =
+        records.followed.iter().flat_map(|followed| &followed.passes).flat_map(|pass| &pass.items);
     match results.filter(|result| **result == ItemResult::KeyKnown).count() {
         0 if charge.request.is_abandoned(lane.now()) && lane.system.stats.total.good == 0 => {
-            Some((Text::note(&format!("{payer} no longer waits for this attempt, but it makes the payment.")), ledger))
+            Some((
+                Text::note(&format!(
+                    "{payer} no longer waits for this attempt, but it makes the payment."
+                )),
+                ledger,
+            ))
         }
         0 => None,
         known => {
-            let words = format!("Thanks to the keys, the server has skipped {}.", count(known, "repeated payment"));
+            let words = format!(
+                "Thanks to the keys, the server has skipped {}.",
+                count(known, "repeated payment")
+            );
             Some((Text::note(&words), spots.batch.unwrap_or(ledger)))
         }
     }
 }
 
 fn trial_calls(lane: Lane, spots: &Spots) -> Option<Note> {
-    let has_had_trial = lane.calls.records.breaker_states.iter().any(|(_, state)| *state == State::HalfOpen);
+    let has_had_trial =
+        lane.calls.records.breaker_states.iter().any(|(_, state)| *state == State::HalfOpen);
     let text = note(
         "One call is the trial. The libraries differ in what the others do.",
         "One call is the trial; the others fare differently.",
@@ -114,8 +141,11 @@ fn backoff(lane: Lane, spots: &Spots) -> Option<Note> {
     let text = match lane.calls.settings.backoff {
         _ if lane.has_names() || total.sent == total.arrived => return None,
         BackoffKind::None if given_up > 1 && given_up * tries == total.refused as usize => {
-            let sum =
-                format!("{} clients × {tries} attempts = {} refusals", number(given_up), number(given_up * tries));
+            let sum = format!(
+                "{} clients × {tries} attempts = {} refusals",
+                number(given_up),
+                number(given_up * tries)
+            );
             note(&format!("The retries follow at once: {sum}."), &(sum + "."))
         }
         BackoffKind::None => note(
@@ -148,7 +178,8 @@ fn breaker(lane: Lane, spots: &Spots) -> Option<Note> {
     let calls = lane.calls;
     let stations = &lane.system.stations;
     let healthy = stations.iter().filter(|station| station.health == Health::Up).count();
-    let is_shared = calls.settings.routing == Routing::Shard && (1..stations.len()).contains(&healthy);
+    let is_shared =
+        calls.settings.routing == Routing::Shard && (1..stations.len()).contains(&healthy);
     let text = match calls.breaker.as_ref()?.state(lane.now() / MS) {
         State::Open if is_shared => {
             Text::note(&format!("The breaker also cuts off {}.", count(healthy, "healthy shard")))
@@ -161,13 +192,18 @@ fn breaker(lane: Lane, spots: &Spots) -> Option<Note> {
             "The open breaker refuses every attempt, so none reaches a server.",
             "The open breaker refuses every attempt.",
         ),
-        State::HalfOpen => {
-            note("Half-open: one trial call decides whether the breaker closes.", "Half-open: one trial call decides.")
-        }
-        State::Closed if lane.now() < calls.records.breaker_states.back()?.0 + CLOSING_IS_NEWS_FOR => note(
-            "The trial call has succeeded, so the breaker is closed again.",
-            "After the trial, the breaker is closed again.",
+        State::HalfOpen => note(
+            "Half-open: one trial call decides whether the breaker closes.",
+            "Half-open: one trial call decides.",
         ),
+        State::Closed
+            if lane.now() < calls.records.breaker_states.back()?.0 + CLOSING_IS_NEWS_FOR =>
+        {
+            note(
+                "The trial call has succeeded, so the breaker is closed again.",
+                "After the trial, the breaker is closed again.",
+            )
+        }
         State::Closed => return None,
     };
     Some((text, spots.breaker?))
@@ -184,24 +220,37 @@ fn stall(lane: Lane, spots: &Spots) -> Option<Note> {
         slow => format!("then {slow}× slower"),
     };
     let fact = format!("for {left} more, {effect}.");
-    Some((note(&format!("The server is stalled {fact}"), &format!("Stalled {fact}")), spots.servers.first()?.gear))
+    Some((
+        note(&format!("The server is stalled {fact}"), &format!("Stalled {fact}")),
+        spots.servers.first()?.gear,
+    ))
 }
 
 fn hedge(lane: Lane, spots: &Spots) -> Option<Note> {
-    let after = Some(lane.calls.settings.hedge_after.micros()).filter(|after| *after > 0 && lane.has_names())?;
+    let after = Some(lane.calls.settings.hedge_after.micros())
+        .filter(|after| *after > 0 && lane.has_names())?;
     let servers = || lane.system.stations.iter().zip(&spots.servers);
-    let jobs =
-        || servers().flat_map(|(station, spots)| station.jobs().iter().flatten().map(|job| (job.request, spots.gear)));
+    let jobs = || {
+        servers().flat_map(|(station, spots)| {
+            station.jobs().iter().flatten().map(|job| (job.request, spots.gear))
+        })
+    };
     let client = |request: &Request| lane.client_name(request).unwrap_or("the client");
-    if let Some((copy, gear)) = jobs().find(|(request, _)| is_copy(request) && lane.system.is_awaited(request)) {
+    if let Some((copy, gear)) =
+        jobs().find(|(request, _)| is_copy(request) && lane.system.is_awaited(request))
+    {
         let after = duration(after);
         let deed = [client(&copy), " has sent this copy."].concat();
         return Some((
-            note(&format!("No response came in {after}, so {deed}"), &format!("After {after}, {deed}")),
+            note(
+                &format!("No response came in {after}, so {deed}"),
+                &format!("After {after}, {deed}"),
+            ),
             gear,
         ));
     }
-    let has_lost = |request: &Request| !lane.system.is_awaited(request) && !request.is_abandoned(lane.now());
+    let has_lost =
+        |request: &Request| !lane.system.is_awaited(request) && !request.is_abandoned(lane.now());
     let (slow, gear) = jobs().find(|(request, _)| has_lost(request))?;
     Some((
         note(
@@ -218,7 +267,10 @@ fn budget(lane: Lane, spots: &Spots) -> Option<Note> {
         1 => "one retry was denied.".into(),
         denied => format!("{} retries were denied.", number(denied)),
     };
-    Some((note(&format!("While the budget was empty, {denial}"), &format!("Empty budget: {denial}")), spots.budget?))
+    Some((
+        note(&format!("While the budget was empty, {denial}"), &format!("Empty budget: {denial}")),
+        spots.budget?,
+    ))
 }
 
 fn shedding(lane: Lane, spots: &Spots) -> Option<Note> {
@@ -227,13 +279,18 @@ fn shedding(lane: Lane, spots: &Spots) -> Option<Note> {
     if lane.is_manual() {
         let room = number(settings.slots + settings.queue_limit);
         let words = format!("The server has room for {room} attempts, and refuses the others.");
-        return Some((note(&words, &format!("The server refuses all but {room} attempts.")), server.gear));
+        return Some((
+            note(&words, &format!("The server refuses all but {room} attempts.")),
+            server.gear,
+        ));
     }
     let fact = format!("The queue never grows past {}", number(settings.queue_limit));
     let text = note(&format!("{fact}, so attempts get here in time."), &(fact + "."));
     if settings.queue_limit as f64 > settings.server_capacity() {
         let is_late = lane.system.stations.first()?.queue.front()?.is_abandoned(lane.now());
-        return is_late.then(|| (Text::note("The limit is too high: attempts get here too late."), server.gear));
+        return is_late.then(|| {
+            (Text::note("The limit is too high: attempts get here too late."), server.gear)
+        });
     }
     Some((text, if lane.is_alone() { spots.servers.last()?.gear } else { server.limit? }))
 }
@@ -249,11 +306,19 @@ fn deadlines(lane: Lane, spots: &Spots) -> Option<Note> {
 fn wasted_work(lane: Lane, spots: &Spots) -> Option<Note> {
     let mut servers = lane.system.stations.iter().zip(&spots.servers);
     let (request, spots) = servers.find_map(|(station, spots)| {
-        let oldest = station.jobs().iter().flatten().map(|job| job.request).min_by_key(|request| request.deadline)?;
-        // In a crowd, one late job is normal. The note would flicker if it did not wait for lasting trouble.
-        let is_failing = lane.calls.records.seconds.back().is_some_and(|last| 2 * last.good < last.tries);
-        let is_lasting =
-            lane.has_names() || is_failing || station.queue.front().is_some_and(|next| next.is_abandoned(lane.now()));
+        let oldest = station
+            .jobs()
+            .iter()
+            .flatten()
+            .map(|job| job.request)
+            .min_by_key(|request| request.deadline)?;
+        // In a crowd, one late job is normal. The note would flicker if it did not wait for lasting
+        // trouble.
+        let is_failing =
+            lane.calls.records.seconds.back().is_some_and(|last| 2 * last.good < last.tries);
+        let is_lasting = lane.has_names()
+            || is_failing
+            || station.queue.front().is_some_and(|next| next.is_abandoned(lane.now()));
         (oldest.is_abandoned(lane.now()) && is_lasting).then_some((oldest, spots))
     })?;
     let late = lane.now() - request.deadline;
@@ -262,7 +327,9 @@ fn wasted_work(lane: Lane, spots: &Spots) -> Option<Note> {
         return Some((note(words, "There was no fault, but attempts time out."), spots.gear));
     }
     let (whose, fate) = match lane.client_name(&request) {
-        Some(name) => (format!("{name}’s attempt"), format!("timed out {} ago", seconds(late.max(100 * MS)))),
+        Some(name) => {
+            (format!("{name}’s attempt"), format!("timed out {} ago", seconds(late.max(100 * MS))))
+        }
         None if late < 2 * SECOND => ("this attempt".into(), "has timed out".into()),
         None => ("this attempt".into(), format!("timed out over {} s ago", late / SECOND)),
     };
@@ -281,9 +348,18 @@ fn timeouts(lane: Lane, spots: &Spots) -> Option<Note> {
 }
 
 fn calm(lane: Lane, spots: &Spots) -> Option<Note> {
-    let is_calm = lane.calls.records.seconds.back().is_some_and(|last| 10 * last.good >= 8 * last.tries.max(1));
+    let is_calm = lane
+        .calls
+        .records
+        .seconds
+        .back()
+        .is_some_and(|last| 10 * last.good >= 8 * last.tries.max(1));
     let has_backlog = lane.system.queued() as f64 > lane.calls.settings.capacity();
-    let has_recovered = lane.calls.recovery.took.is_some() && is_calm && !has_backlog && !lane.shows(Extra::Timeline);
-    let text = note("The server has caught up, and answers in time again.", "The server has caught up.");
+    let has_recovered = lane.calls.recovery.took.is_some()
+        && is_calm
+        && !has_backlog
+        && !lane.shows(Extra::Timeline);
+    let text =
+        note("The server has caught up, and answers in time again.", "The server has caught up.");
     has_recovered.then_some((text, spots.servers.first()?.gear))
 }

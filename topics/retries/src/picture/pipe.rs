@@ -24,7 +24,11 @@ impl Pipe {
     }
 
     pub fn width(&self) -> f32 {
-        if self.is_winding { ((self.area.h - 2.0 * GAP) / 3.0).max(1.0) } else { self.area.h.max(1.0) }
+        if self.is_winding {
+            ((self.area.h - 2.0 * GAP) / 3.0).max(1.0)
+        } else {
+            self.area.h.max(1.0)
+        }
     }
 
     pub fn mouth(&self) -> Point {
@@ -37,7 +41,10 @@ impl Pipe {
         let mut y = self.mouth().y;
         let mut points = vec![self.mouth().down(aside)];
         let mut turn = |centre: Point, radius: f32, by: f32| {
-            points.extend((0..=PIECES).map(|piece| centre.on_circle(radius, by * piece as f32 / PIECES as f32)));
+            points.extend(
+                (0..=PIECES)
+                    .map(|piece| centre.on_circle(radius, by * piece as f32 / PIECES as f32)),
+            );
         };
         if self.is_winding {
             let bends = self.area.padded(radius + self.width() / 2.0, 0.0);
@@ -94,6 +101,13 @@ impl Course {
             passed += from.distance_to(*to);
             passed < pixels
         });
-        Path::through(self.points.first().copied().into_iter().chain(within.map(|(_, to)| to)).chain([self.at(pixels)]))
+        Path::through(
+            self.points
+                .first()
+                .copied()
+                .into_iter()
+                .chain(within.map(|(_, to)| to))
+                .chain([self.at(pixels)]),
+        )
     }
 }

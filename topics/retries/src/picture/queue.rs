@@ -25,22 +25,28 @@ const LONGEST: Ink = Ink::with_alpha(Token::Soft, 34);
 
 /// Whether the only queue has shrunk so much that its longest extent is worth a mark.
 fn shows_longest(lane: Lane) -> bool {
-    lane.system.stations.len() == 1 && lane.calls.records.longest_queue > 4 * lane.system.queued() + 1
+    lane.system.stations.len() == 1
+        && lane.calls.records.longest_queue > 4 * lane.system.queued() + 1
 }
 
-/// How many tries a pipe must have room for. All lanes and servers agree, so that their queues can be compared.
+/// How many tries a pipe must have room for. All lanes and servers agree, so that their queues can
+/// be compared.
 fn room_needed(lane: Lane) -> usize {
     const TICKS_REMEMBERED: usize = 100;
-    /// A crowd's pipe has room for this many seconds of a retry storm, so that a storm is seen to fill it.
+    /// A crowd's pipe has room for this many seconds of a retry storm, so that a storm is seen to
+    /// fill it.
     const STORM_SECONDS: usize = 7;
     let needed = |lane: Lane| {
         let settings = &lane.calls.settings;
         let system = lane.system;
         let first_tick = ((lane.now() / TICK) as usize).saturating_sub(TICKS_REMEMBERED);
         let levels = system.stats.ticks.from(first_tick.min(system.stats.ticks.len()));
-        let recent = levels.map(|tick| tick.level as usize / 100).max().unwrap_or(0) / settings.servers;
-        let longest = system.stations.iter().map(|station| station.queue.len()).fold(recent, usize::max);
-        let storm = settings.rate as usize * (settings.retries + 1) * STORM_SECONDS / settings.servers;
+        let recent =
+            levels.map(|tick| tick.level as usize / 100).max().unwrap_or(0) / settings.servers;
+        let longest =
+            system.stations.iter().map(|station| station.queue.len()).fold(recent, usize::max);
+        let storm =
+            settings.rate as usize * (settings.retries + 1) * STORM_SECONDS / settings.servers;
         let expected = match settings.fatal_queue_length {
             0 if lane.has_names() || lane.is_manual() || settings.timeout.is_zero() => 0,
             0 if !settings.retry_budget.is_zero() => 0,
@@ -68,9 +74,12 @@ impl Packing {
         const SHORTEST_STEP: f32 = 0.9;
         const RADIUS: f32 = 0.43;
         let inner = INNER * width;
-        let fit = |abreast: usize| abreast * (length * abreast as f32 / (SHORTEST_STEP * inner)) as usize;
+        let fit =
+            |abreast: usize| abreast * (length * abreast as f32 / (SHORTEST_STEP * inner)) as usize;
         let most_abreast = ((inner / SMALLEST_CELL) as usize).max(1);
-        let abreast = (1..most_abreast).find(|abreast| fit(*abreast) >= tries.min(MOST_DOTS)).unwrap_or(most_abreast);
+        let abreast = (1..most_abreast)
+            .find(|abreast| fit(*abreast) >= tries.min(MOST_DOTS))
+            .unwrap_or(most_abreast);
         let tries_per_dot = tries.div_ceil(fit(abreast).clamp(1, MOST_DOTS));
         let ranks = tries.div_ceil(tries_per_dot * abreast).max(1);
         let step = (length / ranks as f32).min(LONGEST_STEP * inner);
@@ -92,7 +101,12 @@ pub fn draw(sketch: &mut Sketch, pipe: Pipe, lane: Lane, server: usize) -> (Poin
     for wall in &walls {
         sketch.wire(wall);
     }
-    sketch.chevron(pipe.mouth().right(sketch.em / 2.0), (width / 5.0).min(MARK_ARM * sketch.em), RIGHTWARDS, WIRE);
+    sketch.chevron(
+        pipe.mouth().right(sketch.em / 2.0),
+        (width / 5.0).min(MARK_ARM * sketch.em),
+        RIGHTWARDS,
+        WIRE,
+    );
 
     let packing = Packing::new(room_needed(lane), width, (middle.length() - width / 5.0).max(1.0));
     if shows_longest(lane) {
@@ -105,15 +119,18 @@ pub fn draw(sketch: &mut Sketch, pipe: Pipe, lane: Lane, server: usize) -> (Poin
     }
     tries::draw(sketch, lane, &places(pipe, &packing, lane, server), packing.radius);
     let settings = &lane.calls.settings;
-    let limit = [settings.sheds_load().then_some(settings.queue_limit), Some(settings.fatal_queue_length)];
+    let limit =
+        [settings.sheds_load().then_some(settings.queue_limit), Some(settings.fatal_queue_length)];
     let limit = limit.into_iter().flatten().filter(|limit| *limit > 0).min();
     // After a bend, the inner file of dots reaches further than the middle one.
     let slack = if pipe.is_winding && packing.abreast > 1 { width / 2.0 } else { MEDIUM };
-    let reach = limit.map(|limit| packing.reach(limit) + slack).filter(|reach| *reach < middle.length());
+    let reach =
+        limit.map(|limit| packing.reach(limit) + slack).filter(|reach| *reach < middle.length());
     if lane.calls.records.out_of_memory.get(server).is_some_and(Option::is_some) {
         draw_lost(sketch, pipe, &packing, settings.fatal_queue_length);
     }
-    let limit = reach.map(|reach| draw_limit(sketch, [reach, reach + 1.0].map(|it| middle.at(it)), pipe, lane));
+    let limit = reach
+        .map(|reach| draw_limit(sketch, [reach, reach + 1.0].map(|it| middle.at(it)), pipe, lane));
     (middle.at(packing.step / 2.0), limit)
 }
 
@@ -128,8 +145,10 @@ fn courses(pipe: Pipe, packing: &Packing) -> Vec<Course> {
 fn draw_lost(sketch: &mut Sketch, pipe: Pipe, packing: &Packing, tries: usize) {
     let courses = courses(pipe, packing);
     let dots = (0..tries / packing.tries_per_dot).zip(courses.iter().cycle());
-    let places = dots.map(|(dot, course)| course.at(((dot / packing.abreast) as f32 + 0.5) * packing.step));
-    let crosses = places.fold(Path::default(), |path, at| path.with_cross(at, packing.radius / 2.0));
+    let places =
+        dots.map(|(dot, course)| course.at(((dot / packing.abreast) as f32 + 0.5) * packing.step));
+    let crosses =
+        places.fold(Path::default(), |path, at| path.with_cross(at, packing.radius / 2.0));
     sketch.path(&crosses, Style::line(Token::Red, MEDIUM));
 }
 
@@ -139,10 +158,18 @@ fn places(pipe: Pipe, packing: &Packing, lane: Lane, server: usize) -> Vec<(Poin
     let courses = courses(pipe, packing);
     let progress = |since: Micros| ease(between(lane.now(), since, since + GLIDE));
     let is_gliding = lane.has_names() && packing.abreast == 1;
-    let began = station.jobs().iter().flatten().map(|job| job.began).filter(|began| *began <= lane.now()).max();
-    let lag =
-        began.filter(|began| is_gliding && *began > lane.system.stalled_until).map_or(0.0, |it| 1.0 - progress(it));
-    let dots = station.queue.iter().step_by(packing.tries_per_dot).enumerate().zip(courses.iter().cycle());
+    let began = station
+        .jobs()
+        .iter()
+        .flatten()
+        .map(|job| job.began)
+        .filter(|began| *began <= lane.now())
+        .max();
+    let lag = began
+        .filter(|began| is_gliding && *began > lane.system.stalled_until)
+        .map_or(0.0, |it| 1.0 - progress(it));
+    let dots =
+        station.queue.iter().step_by(packing.tries_per_dot).enumerate().zip(courses.iter().cycle());
     let place = |((dot, request), course): ((usize, &Request), &Course)| {
         let mut pixels = ((dot / packing.abreast) as f32 + 0.5 + lag) * packing.step;
         if let Some(arrived) = is_gliding.then(|| arrival(lane, request, server)).flatten() {
@@ -157,17 +184,25 @@ fn places(pipe: Pipe, packing: &Packing, lane: Lane, server: usize) -> Vec<(Poin
 fn arrival(lane: Lane, request: &Request, server: usize) -> Option<Micros> {
     let mut recent = lane.system.hops.iter().rev().take_while(|hop| hop.at + GLIDE > lane.now());
     recent
-        .find(|hop| hop.request.attempt == request.attempt && hop.to == flow::Place::Station(server))
+        .find(|hop| {
+            hop.request.attempt == request.attempt && hop.to == flow::Place::Station(server)
+        })
         .map(|hop| hop.at)
 }
 
 /// A try that did not have to wait leaves a fading line in the pipe.
 fn draw_trace(sketch: &mut Sketch, route: &Path, lane: Lane, server: usize) {
-    let mut jobs = lane.system.stations.get(server).into_iter().flat_map(|station| station.jobs()).flatten();
-    if let Some((arrived, job)) = jobs.find_map(|job| Some((arrival(lane, &job.request, server)?, job))) {
+    let mut jobs =
+        lane.system.stations.get(server).into_iter().flat_map(|station| station.jobs()).flatten();
+    if let Some((arrived, job)) =
+        jobs.find_map(|job| Some((arrival(lane, &job.request, server)?, job)))
+    {
         const FIRST_ALPHA: f32 = 200.0;
         let alpha = FIRST_ALPHA * (1.0 - between(lane.now(), arrived, arrived + GLIDE));
-        sketch.path(route, Style::line(Ink::with_alpha(lane.colour(&job.request), alpha as u8), THICK));
+        sketch.path(
+            route,
+            Style::line(Ink::with_alpha(lane.colour(&job.request), alpha as u8), THICK),
+        );
     }
 }
 
@@ -178,42 +213,57 @@ pub fn is_copy(request: &Request) -> bool {
 
 /// Where clients hedge, an empty pipe says which try its server works on.
 fn name_hedged_try(sketch: &mut Sketch, pipe: Pipe, lane: Lane, server: usize) {
-    let Some(station) = lane.system.stations.get(server).filter(|it| it.queue.is_empty()) else { return };
+    let Some(station) = lane.system.stations.get(server).filter(|it| it.queue.is_empty()) else {
+        return;
+    };
     let [Some(job)] = station.jobs() else { return };
     let Some(client) = lane.client_name(&job.request) else { return };
     if pipe.is_winding || lane.each().all(|lane| lane.calls.settings.hedge_after.is_zero()) {
         return;
     }
     let colour = lane.colour(&job.request);
-    let (kind, look) =
-        if is_copy(&job.request) { ("copy", Look::Solid(colour)) } else { ("request", Look::Tinted(colour)) };
+    let (kind, look) = if is_copy(&job.request) {
+        ("copy", Look::Solid(colour))
+    } else {
+        ("request", Look::Tinted(colour))
+    };
     sketch.arrow(pipe.mouth(), pipe.area.right_middle(), Style::line(colour, THICK));
     let tag = Text::tag(&format!("{client}’s {kind}"), look).or(kind).optional();
     sketch.label(tag, Place::at(pipe.area.middle()).within(pipe.area.w));
 }
 
-/// A bar across the pipe at `at`, where `before` is a pixel nearer to the mouth. Returns one of the bar's ends.
+/// A bar across the pipe at `at`, where `before` is a pixel nearer to the mouth. Returns one of the
+/// bar's ends.
 fn draw_limit(sketch: &mut Sketch, [at, before]: [Point; 2], pipe: Pipe, lane: Lane) -> Point {
     const BAR_WIDTH: f32 = 4.0;
     let settings = &lane.calls.settings;
     let shed = &lane.calls.records.shed;
-    let [start, end] = [-0.25, 0.25].map(|turn| at.on_circle(pipe.width() / 2.0, at.turn_to(before) + turn));
+    let [start, end] =
+        [-0.25, 0.25].map(|turn| at.on_circle(pipe.width() / 2.0, at.turn_to(before) + turn));
     let row = pipe.area.in_row(Area::around(at, 0.0, pipe.width()));
     if (1..=settings.queue_limit).contains(&settings.fatal_queue_length) {
         sketch.line(start, end, Style::line(Token::Red, MEDIUM).dashed());
         let full = format!("full at {}", settings.fatal_queue_length);
-        let above = Point::new((at.x - pipe.width()).max(row.x), row.y - LINE_HEIGHT * sketch.em / 2.0);
+        let above =
+            Point::new((at.x - pipe.width()).max(row.x), row.y - LINE_HEIGHT * sketch.em / 2.0);
         let text = Text::soft(&format!("memory is {full}")).or(&full).optional();
         sketch.label(text, Place::starting_at(above).within(row.right() - above.x));
         return start;
     }
-    sketch.line(start, end, Style::line(if shed.is_recent(lane.now()) { Token::Red } else { Token::Ink }, BAR_WIDTH));
+    sketch.line(
+        start,
+        end,
+        Style::line(if shed.is_recent(lane.now()) { Token::Red } else { Token::Ink }, BAR_WIDTH),
+    );
     let limit = format!("limit {}", number(settings.queue_limit));
     let refused = number(shed.count) + " refused";
-    let tries = number(shed.count) + if shed.count == 1 { " attempt refused" } else { " attempts refused" };
+    let tries =
+        number(shed.count) + if shed.count == 1 { " attempt refused" } else { " attempts refused" };
     let text = match shed.count {
         count if count == 0 || settings.servers > 1 => Text::name(&limit),
-        _ => Text::name(&format!("{tries} at queue {limit}")).or(&tries).or(&refused).ink(Token::Red),
+        _ => {
+            Text::name(&format!("{tries} at queue {limit}")).or(&tries).or(&refused).ink(Token::Red)
+        }
     };
     // The words stand in the pipe, on the side from which tries come.
     let (left, right) = row.split_left(at.x - row.x);
@@ -238,15 +288,21 @@ pub fn draw_key(sketch: &mut Sketch, area: Area, lane: Lane) {
             RequestKind::First | RequestKind::Internal => {}
         }
     }
-    let counted = |count: usize, words: &str, ink: Token| Text::name(&(number(count) + words)).small().ink(ink);
+    let counted = |count: usize, words: &str, ink: Token| {
+        Text::name(&(number(count) + words)).small().ink(ink)
+    };
     let text = match lane.system.queued() {
-        _ if shows_longest(lane) => Text::soft(&format!("at most {} waited", number(lane.calls.records.longest_queue))),
+        _ if shows_longest(lane) => {
+            Text::soft(&format!("at most {} waited", number(lane.calls.records.longest_queue)))
+        }
         0 => return,
         queued if abandoned == 0 => counted(queued, " queued", Token::Soft),
         _ if retries < 2 || lane.has_names() || area.w < WIDTH_OF_TWO_COUNTS * sketch.em => {
             counted(abandoned, " abandoned", Token::Soft)
         }
-        _ => counted(abandoned, " abandoned,", Token::Soft).then(counted(retries, " retries", RETRY)),
+        _ => {
+            counted(abandoned, " abandoned,", Token::Soft).then(counted(retries, " retries", RETRY))
+        }
     };
     sketch.label(text, Place::left_in(area));
 }

@@ -42,7 +42,8 @@ pub fn draw(sketch: &mut Sketch, gear: Area, lane: Lane, index: usize) {
     sketch.handle(gear.scaled(0.5), &stall.label, &stall.act);
 }
 
-/// A gear turns while it works. It has ten teeth, so a tenth of a turn is all that has to be told apart.
+/// A gear turns while it works. It has ten teeth, so a tenth of a turn is all that has to be told
+/// apart.
 fn turns(lane: Lane, station: &Station) -> f32 {
     let is_working = station.load() > 0 && lane.now() >= lane.system.stalled_until;
     let period = SECOND * u64::from(station.slow) / 2;
@@ -60,7 +61,8 @@ fn draw_jobs(sketch: &mut Sketch, centre: Point, radius: f32, lane: Lane, statio
     let rows = station.slots().div_ceil(columns);
     let cell = 2.0 * radius / (1.0 + std::f32::consts::SQRT_2 * (columns - 1) as f32);
     let offset = |index: usize, count: usize| cell * (index as f32 - (count - 1) as f32 / 2.0);
-    let place = |slot: usize| centre.moved(offset(slot % columns, columns), offset(slot / columns, rows));
+    let place =
+        |slot: usize| centre.moved(offset(slot % columns, columns), offset(slot / columns, rows));
     sketch.dots((0..station.slots()).map(place), SLOT * cell, Token::Card);
     let has_rings = cell >= SMALLEST_WITH_RING * sketch.em;
     let mut jobs = Vec::new();
@@ -68,7 +70,8 @@ fn draw_jobs(sketch: &mut Sketch, centre: Point, radius: f32, lane: Lane, statio
         let Some(job) = job else { continue };
         if has_rings {
             let done = between(lane.now().max(lane.system.stalled_until), job.began, job.ends);
-            let colour = if lane.system.is_awaited(&job.request) { Token::Green } else { Token::Red };
+            let colour =
+                if lane.system.is_awaited(&job.request) { Token::Green } else { Token::Red };
             sketch.timer_ring(place(slot), SLOT * cell, done, colour);
         }
         jobs.push((place(slot), job.request));
@@ -82,12 +85,14 @@ pub fn label(lane: Lane, index: usize) -> Text {
     let name = Text::name(&system.station_name(index)).shrinking();
     let Some((fault, hue)) = system.fault(index) else {
         let capacity = quantity(lane.calls.settings.server_capacity());
-        let can_do = Text::soft(&format!("can do {capacity} a second")).or(&format!("can do {capacity}/s"));
+        let can_do =
+            Text::soft(&format!("can do {capacity} a second")).or(&format!("can do {capacity}/s"));
         return name.over(can_do.or(&format!("{capacity}/s")));
     };
     let is_up = system.stations.get(index).is_some_and(|station| station.health == Health::Up);
     let state = if is_up && lane.now() < system.stalled_until {
-        Text::name(&format!("stalled, {} left", seconds(system.stalled_until - lane.now()))).or("stalled")
+        Text::name(&format!("stalled, {} left", seconds(system.stalled_until - lane.now())))
+            .or("stalled")
     } else if lane.calls.records.out_of_memory.get(index).is_some_and(Option::is_some) {
         Text::name("out of memory").or(&fault)
     } else {
@@ -100,9 +105,9 @@ pub fn label(lane: Lane, index: usize) -> Text {
 pub fn label_in_one_line(lane: Lane, index: usize) -> Text {
     let letter = flow::Place::letter(index);
     let text = match lane.system.fault(index) {
-        Some((fault, hue)) => {
-            Text::name(&format!("{letter} {fault}")).or(&format!("{letter} {}", fault_word(lane, index))).ink(hue)
-        }
+        Some((fault, hue)) => Text::name(&format!("{letter} {fault}"))
+            .or(&format!("{letter} {}", fault_word(lane, index)))
+            .ink(hue),
         None => Text::name(&lane.system.station_name(index)).or(&letter.to_string()),
     };
     text.small()
@@ -118,7 +123,8 @@ fn fault_word(lane: Lane, index: usize) -> &'static str {
     }
 }
 
-/// The tray of answers that came too late, or of tries that were skipped for their deadline. Its label is under it.
+/// The tray of answers that came too late, or of tries that were skipped for their deadline. Its
+/// label is under it.
 pub fn draw_tray(sketch: &mut Sketch, area: Area, lane: Lane) {
     const LEAST_CAPACITY: usize = 200;
     const LARGEST_TRY: Em = Em(1.1);
@@ -128,7 +134,9 @@ pub fn draw_tray(sketch: &mut Sketch, area: Area, lane: Lane) {
     };
     let count = number(discarded_in(lane));
     let [long, short] = match discarded_in(lane) {
-        _ if lane.system.honours_deadlines => [format!("{count} skipped as too late"), format!("{count} skipped")],
+        _ if lane.system.honours_deadlines => {
+            [format!("{count} skipped as too late"), format!("{count} skipped")]
+        }
         1 => ["1 response that nobody reads".into(), "1 wasted".into()],
         _ => [format!("{count} responses that nobody reads"), format!("{count} wasted")],
     };
@@ -139,13 +147,28 @@ pub fn draw_tray(sketch: &mut Sketch, area: Area, lane: Lane) {
     let inside = tray.padded(tray.h / 5.0, 0.0).inset(sketch.space.tiny);
     if !lane.has_names() {
         let most = lane.each().map(discarded_in).fold(LEAST_CAPACITY, usize::max);
-        return sketch.pile(inside, discarded_in(lane), most, DOT_RADIUS * sketch.em, faded(Token::Soft));
+        return sketch.pile(
+            inside,
+            discarded_in(lane),
+            most,
+            DOT_RADIUS * sketch.em,
+            faded(Token::Soft),
+        );
     }
     let records = &lane.calls.records;
-    let latest = if lane.system.honours_deadlines { &records.skipped.latest } else { &records.wasted.latest };
+    let latest = if lane.system.honours_deadlines {
+        &records.skipped.latest
+    } else {
+        &records.wasted.latest
+    };
     let radius = (inside.h / 2.0).min(LARGEST_TRY * sketch.em).max(1.0);
     let room = (inside.w / (2.0 * radius + sketch.space.tiny)) as usize;
     let shown = latest.iter().skip(latest.len().saturating_sub(room)).enumerate();
     let place = |index: usize| inside.column(index, room).bottom_middle().up(radius);
-    tries::draw(sketch, lane, &Vec::from_iter(shown.map(|(index, request)| (place(index), *request))), radius);
+    tries::draw(
+        sketch,
+        lane,
+        &Vec::from_iter(shown.map(|(index, request)| (place(index), *request))),
+        radius,
+    );
 }

@@ -1,4 +1,5 @@
-//! Lays out the way of a try from left to right: clients, retry budget, breaker, services, queues and servers.
+//! Lays out the way of a try from left to right: clients, retry budget, breaker, services, queues
+//! and servers.
 
 use super::pipe::{GAP, Pipe};
 use super::server::WITH_HALO;
@@ -37,7 +38,8 @@ impl Column {
     }
 }
 
-/// The columns for clients, budget, breaker, services, wires and servers. They are the same in all lanes.
+/// The columns for clients, budget, breaker, services, wires and servers. They are the same in all
+/// lanes.
 fn columns(sketch: &Sketch, area: Area, lane: Lane) -> [Area; 6] {
     const NARROWEST_SERVERS: Em = Em(11.0);
     let em = sketch.em;
@@ -46,9 +48,14 @@ fn columns(sketch: &Sketch, area: Area, lane: Lane) -> [Area; 6] {
     let tracks = [
         if lane.has_names() { NAMED_CLIENTS } else { CROWD }.track(1, em),
         BUDGET.track(has_budget.into(), em),
-        if area.h >= TALL * em { LARGE_BREAKER } else { SMALL_BREAKER }.track(has_breaker.into(), em),
+        if area.h >= TALL * em { LARGE_BREAKER } else { SMALL_BREAKER }
+            .track(has_breaker.into(), em),
         SERVICE.track(lane.calls.settings.layers - 1, em),
-        Track::fixed(if lane.system.stations.len() > 1 { sketch.space.huge } else { sketch.space.large }),
+        Track::fixed(if lane.system.stations.len() > 1 {
+            sketch.space.huge
+        } else {
+            sketch.space.large
+        }),
         Track::share(3.0).at_least(NARROWEST_SERVERS * em),
     ];
     area.columns(0.0, tracks)
@@ -69,13 +76,20 @@ pub fn wire_height(sketch: &Sketch, area: Area) -> f32 {
     area.y + (SHARE_ABOVE * area.h).min(room * sketch.em)
 }
 
-/// The key to the queues goes into the `heading` over the stage, if there is one. Returns the area for the note, if the
-/// stage `holds_note`.
-pub fn draw(sketch: &mut Sketch, area: Area, heading: Option<Area>, lane: Lane, spots: &mut Spots) -> Area {
+/// The key to the queues goes into the `heading` over the stage, if there is one. Returns the area
+/// for the note, if the stage `holds_note`.
+pub fn draw(
+    sketch: &mut Sketch,
+    area: Area,
+    heading: Option<Area>,
+    lane: Lane,
+    spots: &mut Spots,
+) -> Area {
     const FLATTEST_STACK: f32 = 0.75;
     let [clients, budget, breaker, services, wires, servers] = columns(sketch, area, lane);
     let is_tall = servers.h >= TALL * sketch.em;
-    let is_stacked = lane.system.stations.len() == 1 && (is_tall || servers.h >= FLATTEST_STACK * servers.w);
+    let is_stacked =
+        lane.system.stations.len() == 1 && (is_tall || servers.h >= FLATTEST_STACK * servers.w);
 
     let title = sketch.lines(1).only_if(is_tall && heading.is_none());
     let key = sketch.lines(1).only_if(heading.is_none());
@@ -92,18 +106,26 @@ pub fn draw(sketch: &mut Sketch, area: Area, heading: Option<Area>, lane: Lane, 
         draw_rows(sketch, queues, lane, spots);
     }
 
-    // The wire runs straight into a single queue, unless that would take room from what stands on it.
+    // The wire runs straight into a single queue, unless that would take room from what stands on
+    // it.
     let usual = wire_height(sketch, area);
     let is_bare = budget.is_empty() && breaker.is_empty() && services.is_empty();
     let y = match spots.servers.as_slice() {
-        [only] if (only.mouth.y - usual).abs() < sketch.em || is_bare && !lane.has_names() => only.mouth.y,
+        [only] if (only.mouth.y - usual).abs() < sketch.em || is_bare && !lane.has_names() => {
+            only.mouth.y
+        }
         [only] if is_bare && only.mouth.y > usual => only.mouth.y,
         _ => usual,
     };
     let outlet = Point::new(clients.right(), y);
     let fork = Point::new(wires.x, y);
     let trunk = Path::through([outlet, fork]);
-    sketch.wire(&spots.servers.iter().fold(trunk, |wires, server| wires.jump_to(fork).sweep_to(server.mouth)));
+    sketch.wire(
+        &spots
+            .servers
+            .iter()
+            .fold(trunk, |wires, server| wires.jump_to(fork).sweep_to(server.mouth)),
+    );
     clients::draw(sketch, clients, outlet, lane);
     spots.budget = budget::draw(sketch, budget, y, lane);
     spots.breaker = breaker::draw(sketch, breaker, y, lane);
@@ -121,7 +143,10 @@ fn draw_service(sketch: &mut Sketch, column: Area, y: f32, lane: Lane, layer: us
     sketch.hit_area(rack, flow::Place::Gate(layer).subject(), &name);
     sketch.rect(rack, 0.0, Style::filled(Token::Card));
     sketch.server(rack, Look::Plain);
-    sketch.label(Text::name(&name).small().or(&format!("S{layer}")), Place::above(rack).within(column.w));
+    sketch.label(
+        Text::name(&name).small().or(&format!("S{layer}")),
+        Place::above(rack).within(column.w),
+    );
     let calls = count(lane.calls.counts.calls[layer - 1] as usize, "call");
     sketch.label(Text::soft(&calls).optional(), Place::below(rack).within(column.w));
 }
@@ -131,7 +156,12 @@ fn draw_server(sketch: &mut Sketch, pipe: Pipe, gear: Area, lane: Lane, spots: &
     let index = spots.servers.len();
     let (head, limit) = queue::draw(sketch, pipe, lane, index);
     server::draw(sketch, gear, lane, index);
-    spots.servers.push(ServerSpots { mouth: pipe.mouth(), gear: gear.point(0.19, 0.65), head, limit });
+    spots.servers.push(ServerSpots {
+        mouth: pipe.mouth(),
+        gear: gear.point(0.19, 0.65),
+        head,
+        limit,
+    });
 }
 
 /// A winding queue above its server. Returns the free area beside the server.
@@ -145,12 +175,14 @@ fn draw_stacked(sketch: &mut Sketch, area: Area, lane: Lane, spots: &mut Spots) 
     let Sketch { em, space, .. } = *sketch;
     let winding = Track::share(1.2).at_most(Pipe::height(true, WIDEST_PIPE_SHARE * area.w));
     let [winding, lower] = area.rows(space.medium, [winding, Track::rest()]);
-    let gear = Track::rest().at_least((SMALLEST_GEAR_OVER_LABEL * em).min(WIDEST_GEAR_SHARE * area.w));
+    let gear =
+        Track::rest().at_least((SMALLEST_GEAR_OVER_LABEL * em).min(WIDEST_GEAR_SHARE * area.w));
     let [gear, below_gear] = lower.rows(0.0, [gear, sketch.lines(2).optional()]);
     let size = gear.h.min(WIDEST_GEAR_SHARE * area.w).min(LARGEST_GEAR * em);
     let (beside, column) = lower.split_right(size);
     let gear = column.top_part(size).scaled(1.0 / WITH_HALO);
-    let pipe = Pipe { area: winding, is_winding: true, exit: gear.point(0.5, 0.1), hidden: gear.h / 10.0 };
+    let pipe =
+        Pipe { area: winding, is_winding: true, exit: gear.point(0.5, 0.1), hidden: gear.h / 10.0 };
     draw_server(sketch, pipe, gear, lane, spots);
 
     let beside = beside.split_right(space.small).0;
@@ -158,8 +190,10 @@ fn draw_stacked(sketch: &mut Sketch, area: Area, lane: Lane, spots: &mut Spots) 
     let has_tray = lane.shows(Extra::Discarded) && !(below_gear.is_empty() && lane.has_names());
     let tray = Track::content(NARROWEST_TRAY * em, WIDEST_TRAY * em).optional().only_if(has_tray);
     let label = if below_gear.is_empty() { WIDEST_LABEL * em } else { space.large };
-    let [_, tray, label] = beside.columns(space.small, [Track::rest(), tray, Track::fixed(label.min(beside.w))]);
-    let foot = if tray.is_empty() { sketch.lines(2) } else { Track::rest().at_most(HIGHEST_TRAY * em) };
+    let [_, tray, label] =
+        beside.columns(space.small, [Track::rest(), tray, Track::fixed(label.min(beside.w))]);
+    let foot =
+        if tray.is_empty() { sketch.lines(2) } else { Track::rest().at_most(HIGHEST_TRAY * em) };
     let [note, foot] = beside.split_top(space.medium).1.rows(space.small, [Track::rest(), foot]);
     if below_gear.is_empty() {
         sketch.label(server::label(lane, 0), Place::right_in(label.in_row(foot)));
@@ -187,7 +221,9 @@ fn draw_rows(sketch: &mut Sketch, area: Area, lane: Lane, spots: &mut Spots) {
     let servers = lane.system.stations.len();
     let is_winding = servers == 1 && area.h >= LOWEST_WINDING * em && !lane.is_manual();
     let wide = Track::rest().at_least(SHORT_QUEUE * em + WIDEST_LABEL * em);
-    let tray = Track::fixed(TRAY_WIDTH * em).optional().only_if(lane.shows(Extra::Discarded) && !is_winding);
+    let tray = Track::fixed(TRAY_WIDTH * em)
+        .optional()
+        .only_if(lane.shows(Extra::Discarded) && !is_winding);
     let [area, tray] = area.columns(0.0, [wide, tray]);
     let label_width = (area.w - SHORT_QUEUE * em).min(WIDEST_LABEL * em).max(NARROWEST_LABEL * em);
     let (queues, labels) = area.split_right(label_width);
@@ -204,7 +240,11 @@ fn draw_rows(sketch: &mut Sketch, area: Area, lane: Lane, spots: &mut Spots) {
             [_, label, tray] = label.rows(0.0, [Track::rest(), name, under]);
         }
         let has_two_lines = label.h.ceil() >= 2.0 * (LINE_HEIGHT * em);
-        let text = if has_two_lines { server::label(lane, index) } else { server::label_in_one_line(lane, index) };
+        let text = if has_two_lines {
+            server::label(lane, index)
+        } else {
+            server::label_in_one_line(lane, index)
+        };
         sketch.label(text, Place::left_in(label));
     }
     if !tray.is_empty() {
@@ -221,11 +261,13 @@ fn lay_out_row(row: Area, is_winding: bool, em: f32) -> (Pipe, Area) {
     let highest = if is_winding { GEAR_SHARE_OF_WINDING * row.h } else { row.h };
     let size = highest.min(WIDEST_GEAR_SHARE * row.w).min(LARGEST_GEAR * em);
     let (length, column) = row.split_right(size);
-    let gear = if is_winding { column.bottom_part(size) } else { column.flattened_to(size) }.scaled(1.0 / WITH_HALO);
+    let gear = if is_winding { column.bottom_part(size) } else { column.flattened_to(size) }
+        .scaled(1.0 / WITH_HALO);
     let y = gear.middle().y;
     // Two and a half rows of a winding pipe lie above the gear's centre.
     let widest = if is_winding { (y - row.y - 2.0 * GAP) / 2.5 } else { WIDEST_STRAIGHT_PIPE * em };
     let width = widest.min(size / 2.0);
-    let area = length.top_part(y + width / 2.0 - row.y).bottom_part(Pipe::height(is_winding, width));
+    let area =
+        length.top_part(y + width / 2.0 - row.y).bottom_part(Pipe::height(is_winding, width));
     (Pipe { area, is_winding, exit: gear.point(0.2, 0.5), hidden: gear.w / 5.0 }, gear)
 }

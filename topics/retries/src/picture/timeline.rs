@@ -1,4 +1,5 @@
-//! The tries over time, with a row for each client: when each was sent, how it ended, and when the next is planned.
+//! The tries over time, with a row for each client: when each was sent, how it ended, and when the
+//! next is planned.
 
 use super::tries::{self, RETRY, client_hue};
 use super::{Extra, Lane, breaker, clients, load};
@@ -8,12 +9,16 @@ use draw::scene::{Ink, Token};
 use flow::{HasTraffic, Outcome};
 use sim::{Micros, SECOND};
 use sketch::sizes::{CELL_CORNER, HAIRLINE, LINE_HEIGHT, MARK_ARM, MEDIUM, THICK, THIN};
-use sketch::{Area, Em, FAULT_SHADE, Look, Path, Place, Point, Sketch, Style, Text, TimeScale, Track, WIRE, faded};
+use sketch::{
+    Area, Em, FAULT_SHADE, Look, Path, Place, Point, Sketch, Style, Text, TimeScale, Track, WIRE,
+    faded,
+};
 
 const RUNNING: Ink = Ink::with_alpha(Token::Soft, 90);
 const LONGEST_SPAN: Micros = 10 * SECOND;
 
-/// The scale stands still until the present nears its end, and then scrolls. The rest is room for planned retries.
+/// The scale stands still until the present nears its end, and then scrolls. The rest is room for
+/// planned retries.
 pub fn time_scale(plot: Area, lane: Lane) -> TimeScale {
     let settings = &lane.calls.settings;
     let mut length = settings.traffic().run_length.micros().min(LONGEST_SPAN);
@@ -23,7 +28,9 @@ pub fn time_scale(plot: Area, lane: Lane) -> TimeScale {
     }
     let has_waits = |lane: Lane| {
         let settings = &lane.calls.settings;
-        settings.backoff != BackoffKind::None || !settings.timeout.is_zero() || lane.calls.breaker.is_some()
+        settings.backoff != BackoffKind::None
+            || !settings.timeout.is_zero()
+            || lane.calls.breaker.is_some()
     };
     if !lane.each().any(has_waits) {
         length = length.min((5 * settings.service_time.micros()).max(SECOND / 2));
@@ -32,9 +39,14 @@ pub fn time_scale(plot: Area, lane: Lane) -> TimeScale {
         length = length * 3 / 5;
     }
     // Without traffic, the axis begins at the first request and stays with the last.
-    let stories = || lane.each().flat_map(|lane| lane.calls.records.clients.all()).flat_map(|client| &client.stories);
+    let stories = || {
+        lane.each()
+            .flat_map(|lane| lane.calls.records.clients.all())
+            .flat_map(|client| &client.stories)
+    };
     let first = stories().map(|story| story.born).min().unwrap_or(lane.now());
-    let last = stories().map(|story| story.end().map_or(lane.now(), |(at, _)| at)).max().unwrap_or(first);
+    let last =
+        stories().map(|story| story.end().map_or(lane.now(), |(at, _)| at)).max().unwrap_or(first);
     let end = (first.saturating_sub(length / 10) + length).max(last + length / 20);
     TimeScale { plot, from: end - length, to: end }
 }
@@ -77,11 +89,16 @@ impl Marks {
             let sent = axis.x(attempt.sent);
             let admitted = axis.x(attempt.admitted.unwrap_or(ended));
             // Tries that end in the same moment stand side by side.
-            let end = axis.x(ended).max(end_before.map_or(0.0, |before| before + cross_width)).min(axis.plot.right());
+            let end = axis
+                .x(ended)
+                .max(end_before.map_or(0.0, |before| before + cross_width))
+                .min(axis.plot.right());
             add_line(&mut self.waits, end_before.unwrap_or(sent), sent, y);
             add_line(&mut self.held, sent, admitted, y);
             match attempt.ended {
-                Some((_, Outcome::Good)) => add_line(&mut self.succeeded, admitted, end.max(admitted + MEDIUM), y),
+                Some((_, Outcome::Good)) => {
+                    add_line(&mut self.succeeded, admitted, end.max(admitted + MEDIUM), y)
+                }
                 Some(_) => {
                     add_line(&mut self.running, admitted, axis.x(ended), y);
                     add(&mut self.failed, |path| path.with_cross(Point::new(end, y), arm));
@@ -95,13 +112,21 @@ impl Marks {
             add_line(&mut self.waits, end, axis.x(now), y);
             add_line(&mut self.planned, axis.x(now).max(end), axis.x(at), y);
             if at <= axis.to {
-                add(&mut self.planned_tries, |path| tries::with_circle(path, Point::new(axis.x(at), y), arm));
+                add(&mut self.planned_tries, |path| {
+                    tries::with_circle(path, Point::new(axis.x(at), y), arm)
+                });
             }
         }
-        let latest = story.retry_at.map(|at| axis.x(at)).or(last_failure).map(|x| Point::new(x, y - 2.5 * arm));
+        let latest = story
+            .retry_at
+            .map(|at| axis.x(at))
+            .or(last_failure)
+            .map(|x| Point::new(x, y - 2.5 * arm));
         if story.tries.len() > 1 || story.retry_at.is_some() {
-            self.latest =
-                [self.latest, latest].into_iter().flatten().reduce(|a, b| if b.x > a.x + 1.0 { b } else { a });
+            self.latest = [self.latest, latest]
+                .into_iter()
+                .flatten()
+                .reduce(|a, b| if b.x > a.x + 1.0 { b } else { a });
         }
     }
 
@@ -113,22 +138,34 @@ impl Marks {
         sketch.path(&self.running, Style::line(RUNNING, bar));
         sketch.path(&self.succeeded, Style::line(Token::Green, bar));
         sketch.path(&self.failed, Style::line(Token::Red, stroke.clamp(HAIRLINE, THICK)));
-        sketch.path(&self.planned_tries, Style::filled(Token::Card).outlined(RETRY, stroke.clamp(HAIRLINE, MEDIUM)));
+        sketch.path(
+            &self.planned_tries,
+            Style::filled(Token::Card).outlined(RETRY, stroke.clamp(HAIRLINE, MEDIUM)),
+        );
     }
 }
 
-/// The breaker's states and the clients' rows, with the moments in the row `moments` if there is one.
+/// The breaker's states and the clients' rows, with the moments in the row `moments` if there is
+/// one.
 /// Returns where a note may point.
 pub fn draw(sketch: &mut Sketch, area: Area, lane: Lane, moments: Option<Area>) -> Option<Point> {
     /// In one of several lanes, the names give way where the time would be narrower than this.
     const NARROW_PLOT: Em = Em(22.0);
     let Sketch { em, space, .. } = *sketch;
     let widest = ["attempt 8", "Max"].map(Text::name);
-    let plot = Track::rest().at_least(if lane.is_alone() { area.w * 0.8 } else { NARROW_PLOT * em });
-    let names = if lane.is_alone() { sketch.column_for(&widest) } else { sketch.column_for(&widest).optional() };
+    let plot =
+        Track::rest().at_least(if lane.is_alone() { area.w * 0.8 } else { NARROW_PLOT * em });
+    let names = if lane.is_alone() {
+        sketch.column_for(&widest)
+    } else {
+        sketch.column_for(&widest).optional()
+    };
     let names = if lane.compares_breakers() { Track::fixed(space.small) } else { names };
     let [names, plot] = area.split_right(space.medium).0.columns(space.small, [names, plot]);
-    let states = Track::share(1.0).at_least(em).at_most(LINE_HEIGHT * em).only_if(lane.calls.breaker.is_some());
+    let states = Track::share(1.0)
+        .at_least(em)
+        .at_most(LINE_HEIGHT * em)
+        .only_if(lane.calls.breaker.is_some());
     let [states, rows] = plot.rows(space.tiny, [states, Track::share(4.5)]);
     let axis = time_scale(plot, lane);
 
@@ -139,24 +176,37 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: Lane, moments: Option<Area>) 
         let shade = axis.during(band.from, band.until, rows);
         sketch.rect(shade, 0.0, Style::filled(FAULT_SHADE));
         if lane.is_alone() {
-            let place = Place::inside(shade.top_part(LINE_HEIGHT * em)).or(Place::aligned_in(shade, 0.5, 1.0));
+            let place = Place::inside(shade.top_part(LINE_HEIGHT * em))
+                .or(Place::aligned_in(shade, 0.5, 1.0));
             sketch.label(Text::new(band.label).small().optional(), place);
         }
     }
     sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(WIRE, HAIRLINE));
     if clients::waiting(lane.system) > 0 {
-        sketch.moment_line(TimeScale { plot: rows, ..axis }, lane.now(), Style::line(WIRE, HAIRLINE));
+        sketch.moment_line(
+            TimeScale { plot: rows, ..axis },
+            lane.now(),
+            Style::line(WIRE, HAIRLINE),
+        );
     }
     if let Some(moments) = moments {
         sketch.time_axis(TimeScale { plot: plot.in_row(moments.top_part(0.0)), ..axis });
     }
     match lane.calls.records.clients.all() {
-        [only] if lane.is_manual() => draw_tries_apart(sketch, axis, rows, names, only.stories.back()?, lane),
+        [only] if lane.is_manual() => {
+            draw_tries_apart(sketch, axis, rows, names, only.stories.back()?, lane)
+        }
         _ => draw_clients(sketch, axis, rows, names, lane),
     }
 }
 
-fn draw_clients(sketch: &mut Sketch, axis: TimeScale, rows: Area, names: Area, lane: Lane) -> Option<Point> {
+fn draw_clients(
+    sketch: &mut Sketch,
+    axis: TimeScale,
+    rows: Area,
+    names: Area,
+    lane: Lane,
+) -> Option<Point> {
     const BAR_SHARE_OF_ROW: f32 = 0.7;
     let count = lane
         .each()
@@ -174,7 +224,9 @@ fn draw_clients(sketch: &mut Sketch, axis: TimeScale, rows: Area, names: Area, l
             marks.add_story(story, axis, row.middle().y, arm, lane.now());
         }
         if lane.has_names() {
-            let name = Text::name(NAMES.get(index).copied().unwrap_or_default()).small().ink(client_hue(index));
+            let name = Text::name(NAMES.get(index).copied().unwrap_or_default())
+                .small()
+                .ink(client_hue(index));
             let figure = Track::fixed(names.w).optional().only_if(lane.shows(Extra::OnePanel));
             let [figure, caption] = names.in_row(row).rows(0.0, [figure, sketch.lines(1)]);
             if !figure.is_empty() {
@@ -183,9 +235,17 @@ fn draw_clients(sketch: &mut Sketch, axis: TimeScale, rows: Area, names: Area, l
             sketch.label(name.optional(), Place::inside(caption));
             if lane.is_manual() && lane.is_alone() {
                 let timeout = lane.calls.settings.timeout.micros();
-                result = result.or(draw_result(sketch, axis, row.flattened_to(bar), client.stories.back(), timeout));
+                result = result.or(draw_result(
+                    sketch,
+                    axis,
+                    row.flattened_to(bar),
+                    client.stories.back(),
+                    timeout,
+                ));
             }
-            latest.extend(client.stories.back().and_then(|story| story.tries.last()).map(|last| (row, last)));
+            latest.extend(
+                client.stories.back().and_then(|story| story.tries.last()).map(|last| (row, last)),
+            );
         }
     }
     marks.draw(sketch, bar, arm);
@@ -195,18 +255,21 @@ fn draw_clients(sketch: &mut Sketch, axis: TimeScale, rows: Area, names: Area, l
     let has_trial = latest.iter().any(|(_, last)| last.is_trial);
     for (index, (row, last)) in latest.iter().enumerate() {
         let Some((word, colour)) = treatment(last) else { continue };
-        // Low rows have room only for the trial's word, and for one that stands for the calls beside the trial.
+        // Low rows have room only for the trial's word, and for one that stands for the calls
+        // beside the trial.
         let is_needed = last.is_trial || has_trial && index == latest.len() / 2;
         let start = axis.point(last.sent, *row).left(arm);
         let text = Text::new(word).small().ink(colour).optional_if(!is_needed);
         sketch.label(text, Place::left_of(start).within(start.x - rows.x));
     }
-    let end_of =
-        |(row, last): &(Area, &Try)| axis.point(last.ended.map_or(lane.now(), |(at, _)| at), *row).up(bar / 2.0);
+    let end_of = |(row, last): &(Area, &Try)| {
+        axis.point(last.ended.map_or(lane.now(), |(at, _)| at), *row).up(bar / 2.0)
+    };
     marks.latest.or(latest.first().map(end_of)).or(result)
 }
 
-/// Says how a request ended, and shows the time that an answer had to spare. Returns the end of its bar.
+/// Says how a request ended, and shows the time that an answer had to spare. Returns the end of its
+/// bar.
 fn draw_result(
     sketch: &mut Sketch,
     axis: TimeScale,
@@ -242,7 +305,8 @@ fn was_held(attempt: &Try) -> bool {
     attempt.admitted.map_or(attempt.ended.is_none(), |admitted| admitted > attempt.sent)
 }
 
-/// The only request, with a row for each try. A try that the server still works on after its timeout goes on dashed.
+/// The only request, with a row for each try. A try that the server still works on after its
+/// timeout goes on dashed.
 fn draw_tries_apart(
     sketch: &mut Sketch,
     axis: TimeScale,
@@ -259,9 +323,13 @@ fn draw_tries_apart(
     let mut spot = None;
     for (index, attempt) in story.tries.iter().enumerate().filter(|(_, it)| it.sent >= axis.from) {
         let row = rows.row(index, story.tries.len().max(2));
-        sketch.label(Text::name(&format!("attempt {}", index + 1)).small(), Place::left_in(names.in_row(row)));
+        sketch.label(
+            Text::name(&format!("attempt {}", index + 1)).small(),
+            Place::left_in(names.in_row(row)),
+        );
         let ended = attempt.ended.map_or(lane.now(), |(at, _)| at);
-        let bar = axis.during(attempt.sent, ended, row.flattened_to((row.h / 2.0).min(HIGHEST_BAR * em)));
+        let bar =
+            axis.during(attempt.sent, ended, row.flattened_to((row.h / 2.0).min(HIGHEST_BAR * em)));
         sketch.rect(bar, CELL_CORNER * em, Style::filled(hue));
         let arm = (bar.h / 3.0).min(MARK_ARM * em);
         let mark = bar.right_middle().right(2.0 * arm);
@@ -291,13 +359,18 @@ fn draw_tries_apart(
 fn draw_breaker_states(sketch: &mut Sketch, axis: TimeScale, strip: Area, lane: Lane) {
     for (from, until, state) in lane.calls.records.breaker_spans(lane.now()) {
         let (word, hue) = breaker::describe(state);
-        sketch.labelled_bar(axis.during(from, until, strip), Look::Tinted(hue), Text::new(word).optional());
+        sketch.labelled_bar(
+            axis.during(from, until, strip),
+            Look::Tinted(hue),
+            Text::new(word).optional(),
+        );
     }
 }
 
 /// What the breaker did with the latest calls that came together.
 pub fn summary(lane: Lane) -> Text {
-    let latest = || lane.calls.records.clients.all().iter().filter_map(|client| client.stories.back());
+    let latest =
+        || lane.calls.records.clients.all().iter().filter_map(|client| client.stories.back());
     let born = latest().map(|story| story.born).max();
     let together = latest().filter(|story| Some(story.born) == born);
     let calls = Vec::from_iter(together.filter_map(|story| story.tries.first()));

@@ -1,4 +1,5 @@
-//! All calls that one request causes, as a tree: each call to a layer branches into that layer's own tries.
+//! All calls that one request causes, as a tree: each call to a layer branches into that layer's
+//! own tries.
 
 use super::{Lane, tries};
 use crate::settings::MOST_LAYERS;
@@ -42,19 +43,30 @@ impl Tree {
         (SHARE_OF_CELL * self.cell(level)).min(self.largest_radius)
     }
 
-    /// The square of a call to the server. Those of one caller stand in a bunch if a row would make them tiny.
+    /// The square of a call to the server. Those of one caller stand in a bunch if a row would make
+    /// them tiny.
     fn leaf(&self, path: &CallPath) -> Area {
         const SMALLEST_IN_ROW_PX: f32 = 5.0;
         let (caller, radius) = (self.levels.saturating_sub(1), self.radius(self.levels));
         if radius >= SMALLEST_IN_ROW_PX {
             return Area::of_disc(self.place(path, self.levels), radius);
         }
-        let bunch = Area::of_disc(Point { y: self.y(self.levels), ..self.place(path, caller) }, self.radius(caller));
-        bunch.packed(self.tries, 1.0, 0.0).cell(path.get(caller).map_or(0, |nth| usize::from(*nth))).fitted(1.0)
+        let bunch = Area::of_disc(
+            Point { y: self.y(self.levels), ..self.place(path, caller) },
+            self.radius(caller),
+        );
+        bunch
+            .packed(self.tries, 1.0, 0.0)
+            .cell(path.get(caller).map_or(0, |nth| usize::from(*nth)))
+            .fitted(1.0)
     }
 
     fn place(&self, path: &CallPath, level: usize) -> Point {
-        let offsets = path.iter().take(level).zip(1..).map(|(retries, level)| f32::from(*retries) * self.cell(level));
+        let offsets = path
+            .iter()
+            .take(level)
+            .zip(1..)
+            .map(|(retries, level)| f32::from(*retries) * self.cell(level));
         Point::new(self.area.x + offsets.sum::<f32>() + self.cell(level) / 2.0, self.y(level))
     }
 }
@@ -64,7 +76,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, lane: Lane) -> Option<Point> {
     const WIDEST_ICON_SHARE: f32 = 0.085;
     let Sketch { em, space, .. } = *sketch;
     let levels = lane.calls.settings.layers;
-    let icon = (area.h / 2.0 / (levels + 1) as f32).min(WIDEST_ICON_SHARE * area.w).min(HIGHEST_BAND * em);
+    let icon =
+        (area.h / 2.0 / (levels + 1) as f32).min(WIDEST_ICON_SHARE * area.w).min(HIGHEST_BAND * em);
     let band_height = icon.max(LOWEST_BAND * em).min(area.h / (levels + 1) as f32);
     let tracks = [Track::fixed(icon), Track::fixed(NAME_WIDTH * em), Track::rest()];
     let [icons, names, plot] = area.padded(space.small, 0.0).columns(space.small, tracks);
@@ -89,7 +102,8 @@ fn places(tree: &Tree, lane: Lane, level: usize) -> Vec<Point> {
     if level == 0 {
         return vec![tree.place(&CallPath::default(), 0)];
     }
-    let mut places = Vec::from_iter(followed.calls.iter().map(|call| tree.place(&call.path, level)));
+    let mut places =
+        Vec::from_iter(followed.calls.iter().map(|call| tree.place(&call.path, level)));
     if level < tree.levels {
         places.dedup();
     }
@@ -101,14 +115,18 @@ fn draw_calls(sketch: &mut Sketch, tree: &Tree, lane: Lane) -> Option<Point> {
     let followed = lane.calls.records.followed.as_ref()?;
     let hue = lane.colour(&followed.request);
     for level in 1..=tree.levels {
-        let mut ends =
-            Vec::from_iter(followed.calls.iter().map(|it| [level - 1, level].map(|at| tree.place(&it.path, at))));
+        let mut ends = Vec::from_iter(
+            followed.calls.iter().map(|it| [level - 1, level].map(|at| tree.place(&it.path, at))),
+        );
         ends.dedup();
         let short = if level == tree.levels { tree.radius(level - 1) } else { 0.0 };
-        let branches = ends
-            .into_iter()
-            .fold(Path::default(), |path, [from, to]| path.jump_to(from).sweep_upright_to(to.up(short)));
-        sketch.path(&branches, Style::line(WIRE, (tree.radius(level) / 5.0).clamp(FINEST_BRANCH, MEDIUM)));
+        let branches = ends.into_iter().fold(Path::default(), |path, [from, to]| {
+            path.jump_to(from).sweep_upright_to(to.up(short))
+        });
+        sketch.path(
+            &branches,
+            Style::line(WIRE, (tree.radius(level) / 5.0).clamp(FINEST_BRANCH, MEDIUM)),
+        );
     }
     for level in 0..tree.levels {
         sketch.dots(places(tree, lane, level), tree.radius(level), hue);
@@ -129,13 +147,23 @@ fn draw_calls(sketch: &mut Sketch, tree: &Tree, lane: Lane) -> Option<Point> {
     let beside = tree.cell(1) / 2.0 - tree.radius(1) - sketch.space.small;
     for (at, number) in places(tree, lane, 1).into_iter().zip(1..) {
         let place = Place::right_of(Area::of_disc(at, tree.radius(1))).within(beside);
-        sketch.label(Text::soft(&format!("attempt {number}")).or(&format!("#{number}")).optional(), place);
+        sketch.label(
+            Text::soft(&format!("attempt {number}")).or(&format!("#{number}")).optional(),
+            place,
+        );
     }
     Some(latest.bottom_middle().down(THICK))
 }
 
 /// A layer's icon, with its name and the number of calls that it has received.
-fn draw_layer(sketch: &mut Sketch, icon: Area, label: Area, lane: Lane, level: usize, received: usize) {
+fn draw_layer(
+    sketch: &mut Sketch,
+    icon: Area,
+    label: Area,
+    lane: Lane,
+    level: usize,
+    received: usize,
+) {
     let system = lane.system;
     let is_server = level == lane.calls.settings.layers;
     let (place, name) = match level {
@@ -156,6 +184,7 @@ fn draw_layer(sketch: &mut Sketch, icon: Area, label: Area, lane: Lane, level: u
         _ => sketch.server(icon, Look::Plain),
     }
     let words = count(received, if level == 0 { "request" } else { "call" });
-    let amount = if is_broken { Text::name(&words).small().ink(Token::Red) } else { Text::soft(&words) };
+    let amount =
+        if is_broken { Text::name(&words).small().ink(Token::Red) } else { Text::soft(&words) };
     sketch.label(Text::name(&name).small().over(amount), Place::left_in(label));
 }

@@ -1,4 +1,5 @@
-//! How a try looks: a disc in its client's colour, which turns dashed or grey when nobody waits for it any more.
+//! How a try looks: a disc in its client's colour, which turns dashed or grey when nobody waits for
+//! it any more.
 
 use super::Lane;
 use crate::records::NAMES;
@@ -6,8 +7,10 @@ use draw::scene::{Ink, Token};
 use flow::{Request, RequestKind};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Text};
 
-/// The colours of the clients with names. Green and red are left out, because they mean success and failure.
-const HUES: [Token; NAMES.len()] = [Token::Blue, Token::Orange, Token::Sky, Token::Pink, Token::Gold];
+/// The colours of the clients with names. Green and red are left out, because they mean success and
+/// failure.
+const HUES: [Token; NAMES.len()] =
+    [Token::Blue, Token::Orange, Token::Sky, Token::Pink, Token::Gold];
 /// In a crowd, the colour tells a first try from a retry.
 pub const FIRST_TRY: Token = Token::Blue;
 pub const RETRY: Token = Token::Orange;
@@ -23,7 +26,10 @@ pub fn initial(index: usize) -> &'static str {
 
 impl Lane<'_> {
     fn named_client(&self, request: &Request) -> Option<usize> {
-        self.calls.client_of(request).map(usize::from).filter(|index| self.has_names() && *index < NAMES.len())
+        self.calls
+            .client_of(request)
+            .map(usize::from)
+            .filter(|index| self.has_names() && *index < NAMES.len())
     }
 
     pub fn client_name(&self, request: &Request) -> Option<&'static str> {
@@ -34,7 +40,11 @@ impl Lane<'_> {
     pub fn label(&self, request: &Request) -> Option<String> {
         let client = self.named_client(request)?;
         let is_only = self.is_manual() && self.calls.records.clients.all().len() == 1;
-        Some(format!("{}{}", if is_only { "" } else { initial(client) }, u32::from(request.retries) + 1))
+        Some(format!(
+            "{}{}",
+            if is_only { "" } else { initial(client) },
+            u32::from(request.retries) + 1
+        ))
     }
 
     pub fn colour(&self, request: &Request) -> Token {
@@ -51,7 +61,8 @@ pub fn with_circle(path: Path, centre: Point, radius: f32) -> Path {
     path.jump_to(centre.up(radius)).arc(Area::of_disc(centre, radius), 0.0, 1.0)
 }
 
-/// Draws tries of one size. Large ones have their labels; small ones of the same look become one shape.
+/// Draws tries of one size. Large ones have their labels; small ones of the same look become one
+/// shape.
 pub fn draw(sketch: &mut Sketch, lane: Lane, tries: &[(Point, Request)], radius: f32) {
     const SMALLEST_WITH_LABEL: Em = Em(0.65);
     const LARGEST_LABEL_SCALE: f32 = 1.4;
@@ -60,9 +71,13 @@ pub fn draw(sketch: &mut Sketch, lane: Lane, tries: &[(Point, Request)], radius:
         let colour = lane.colour(request);
         let is_awaited = lane.system.is_awaited(request);
         let look = if is_awaited { Look::Solid(colour) } else { Look::Ghost(colour) };
-        if let Some(label) = lane.label(request).filter(|_| radius >= SMALLEST_WITH_LABEL * sketch.em) {
+        if let Some(label) =
+            lane.label(request).filter(|_| radius >= SMALLEST_WITH_LABEL * sketch.em)
+        {
             sketch.circle(*at, radius, look.style());
-            let text = Text::name(&label).ink(look.text()).scaled((0.8 * radius / sketch.em).min(LARGEST_LABEL_SCALE));
+            let text = Text::name(&label)
+                .ink(look.text())
+                .scaled((0.8 * radius / sketch.em).min(LARGEST_LABEL_SCALE));
             sketch.label(text.optional(), Place::inside(Area::of_disc(*at, radius)));
         } else if let Some((_, places)) = groups.iter_mut().find(|(other, _)| *other == look) {
             places.push(*at);
@@ -71,6 +86,10 @@ pub fn draw(sketch: &mut Sketch, lane: Lane, tries: &[(Point, Request)], radius:
         }
     }
     for (look, places) in groups {
-        sketch.dots(places, radius, if let Look::Ghost(_) = look { ABANDONED } else { look.colour().into() });
+        sketch.dots(
+            places,
+            radius,
+            if let Look::Ghost(_) = look { ABANDONED } else { look.colour().into() },
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! The clients that the picture shows. A client has one request at a time; a new request goes to one that is idle.
+//! The clients that the picture shows. A client has one request at a time; a new request goes to
+//! one that is idle.
 
 use super::keep;
 use flow::{Outcome, Request};
@@ -83,13 +84,19 @@ impl Clients {
     /// The clients with names take turns, and the others are needed only while those are busy.
     fn choose(&self, now: Micros) -> Option<usize> {
         let idle = || self.0.iter().enumerate().filter(|(_, client)| client.is_idle(now));
-        let named = idle().take_while(|(index, _)| *index < NAMES.len()).min_by_key(|(_, client)| client.idle_from);
+        let named = idle()
+            .take_while(|(index, _)| *index < NAMES.len())
+            .min_by_key(|(_, client)| client.idle_from);
         let known = named.or_else(|| idle().next()).filter(|_| self.0.len() >= NAMES.len());
         known.map(|(index, _)| index).or((self.0.len() < MOST_CLIENTS).then_some(self.0.len()))
     }
 
     fn story_mut(&mut self, client: Option<u8>, request: &Request) -> Option<&mut Story> {
-        self.0.get_mut(usize::from(client?))?.stories.back_mut().filter(|story| story.id == request.id)
+        self.0
+            .get_mut(usize::from(client?))?
+            .stories
+            .back_mut()
+            .filter(|story| story.id == request.id)
     }
 
     pub fn try_mut(&mut self, client: Option<u8>, request: &Request) -> Option<&mut Try> {
@@ -104,13 +111,21 @@ impl Clients {
     }
 
     /// Ends a try. Without a retry, its request ends too.
-    pub fn end(&mut self, client: Option<u8>, request: &Request, ended: (Micros, Outcome), retry_at: Option<Micros>) {
+    pub fn end(
+        &mut self,
+        client: Option<u8>,
+        request: &Request,
+        ended: (Micros, Outcome),
+        retry_at: Option<Micros>,
+    ) {
         let Some(story) = self.story_mut(client, request) else { return };
         story.retry_at = retry_at;
         if let Some(last) = story.tries.last_mut() {
             last.ended = Some(ended);
         }
-        if let (Some(client), None) = (client.and_then(|index| self.0.get_mut(usize::from(index))), retry_at) {
+        if let (Some(client), None) =
+            (client.and_then(|index| self.0.get_mut(usize::from(index))), retry_at)
+        {
             client.idle_from = ended.0 + REST;
         }
     }

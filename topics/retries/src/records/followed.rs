@@ -69,7 +69,9 @@ impl Followed {
 
     pub fn answer(&mut self, request: &Request, has_failed: bool) {
         let path = path(request);
-        if let Some(call) = self.calls.iter_mut().rfind(|call| call.path == path && call.has_failed.is_none()) {
+        if let Some(call) =
+            self.calls.iter_mut().rfind(|call| call.path == path && call.has_failed.is_none())
+        {
             call.has_failed = Some(has_failed);
         }
     }

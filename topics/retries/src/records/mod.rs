@@ -1,4 +1,5 @@
-//! What the picture needs to know about the recent past. Nothing here changes a run, and every list has a limit.
+//! What the picture needs to know about the recent past. Nothing here changes a run, and every list
+//! has a limit.
 
 mod clients;
 mod followed;
@@ -99,20 +100,27 @@ impl Records {
 
     /// Called whenever a try reaches or leaves a server.
     pub fn watch_servers(&mut self, system: &System) {
-        self.longest_queue =
-            system.stations.iter().map(|station| station.queue.len()).fold(self.longest_queue, usize::max);
+        self.longest_queue = system
+            .stations
+            .iter()
+            .map(|station| station.queue.len())
+            .fold(self.longest_queue, usize::max);
     }
 
     pub fn tick(&mut self, system: &System) {
         if !system.is_whole_second() {
             return;
         }
-        let totals = (system.stations.iter().map(|station| station.received as u32).sum(), system.stats.total.good);
+        let totals = (
+            system.stations.iter().map(|station| station.received as u32).sum(),
+            system.stats.total.good,
+        );
         let second = Second {
             began: system.now.saturating_sub(SECOND),
             tries: totals.0 - self.totals.0,
             good: totals.1 - self.totals.1,
-            running: system.stations.iter().filter(|station| station.health != Health::Down).count() as u32,
+            running: system.stations.iter().filter(|station| station.health != Health::Down).count()
+                as u32,
         };
         keep(&mut self.seconds, second, SECONDS_KEPT as usize);
         self.totals = totals;
@@ -129,7 +137,11 @@ impl Records {
     /// The times in which the breaker was not closed, as (from, until, state).
     pub fn breaker_spans(&self, now: Micros) -> impl Iterator<Item = (Micros, Micros, State)> {
         let ends = self.breaker_states.iter().skip(1).map(|(at, _)| *at).chain([now]);
-        let spans = self.breaker_states.iter().zip(ends).map(|(&(from, state), until)| (from, until, state));
+        let spans = self
+            .breaker_states
+            .iter()
+            .zip(ends)
+            .map(|(&(from, state), until)| (from, until, state));
         spans.filter(|(_, _, state)| *state != State::Closed)
     }
 

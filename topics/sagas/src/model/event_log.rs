@@ -3,13 +3,15 @@
 use super::{Breach, Downtime};
 use explainer::report::Claim;
 
-pub const FRESH: Claim = Claim::new("fresh", "A query shows every earlier write", "A query missed an earlier write");
+pub const FRESH: Claim =
+    Claim::new("fresh", "A query shows every earlier write", "A query missed an earlier write");
 pub const FAITHFUL: Claim = Claim::new(
     "faithful",
     "The read model equals the events it has applied",
     "The read model differs from the events it has applied",
 );
-pub const COVERED: Claim = Claim::new("covered", "The account is never overdrawn", "The account was overdrawn");
+pub const COVERED: Claim =
+    Claim::new("covered", "The account is never overdrawn", "The account was overdrawn");
 
 /// The commands that arrive by themselves, in dollars.
 const COMMANDS: [i32; 10] = [50, 30, -20, 40, -60, 20, 50, -30, 10, -40];
@@ -131,7 +133,10 @@ impl EventLog {
     }
 
     pub fn is_quiet(&self) -> bool {
-        self.commands.is_empty() && self.pending() == 0 && self.lag() == 0 && !self.downtime.is_down()
+        self.commands.is_empty()
+            && self.pending() == 0
+            && self.lag() == 0
+            && !self.downtime.is_down()
     }
 
     /// The commands that are checked, but not yet appended.
@@ -169,7 +174,12 @@ impl EventLog {
         };
         let is_covered = amount >= 0 || balance + amount >= 0;
         self.rejected += u32::from(!is_covered);
-        Writer { amount, balance, version, progress: if is_covered { Progress::Checked } else { Progress::Rejected } }
+        Writer {
+            amount,
+            balance,
+            version,
+            progress: if is_covered { Progress::Checked } else { Progress::Rejected },
+        }
     }
 
     fn append_pending(&mut self) -> Option<Happening> {
@@ -229,12 +239,15 @@ impl EventLog {
         let mut happenings = Vec::from_iter(self.downtime.beat().then_some(Happening::Restarted));
         happenings.extend(self.project());
         happenings.extend(self.answer());
-        happenings.extend(self.append_pending().or_else(|| self.commands.pop().map(|amount| self.decide(amount))));
+        happenings.extend(
+            self.append_pending().or_else(|| self.commands.pop().map(|amount| self.decide(amount))),
+        );
         happenings
     }
 
     fn project(&mut self) -> Option<Happening> {
-        let amount = *self.events.get(self.position as usize).filter(|_| !self.downtime.is_down())?;
+        let amount =
+            *self.events.get(self.position as usize).filter(|_| !self.downtime.is_down())?;
         self.worked += 1;
         if self.worked < self.rules.beats_per_event {
             return None;
@@ -249,11 +262,17 @@ impl EventLog {
         if let Some(Query { version, answer: Some((_, position)) }) = self.query
             && position < version
         {
-            breaches.push((FRESH, format!("A query after event {version} got the balance after event {position}.")));
+            breaches.push((
+                FRESH,
+                format!("A query after event {version} got the balance after event {position}."),
+            ));
         }
         let (shown, applied) = (self.shown, self.balance_at(self.position));
         if shown != applied {
-            breaches.push((FAITHFUL, format!("The read model says ${shown}, but its events add up to ${applied}.")));
+            breaches.push((
+                FAITHFUL,
+                format!("The read model says ${shown}, but its events add up to ${applied}."),
+            ));
         }
         if self.balance() < 0 {
             breaches.push((COVERED, format!("The account is overdrawn by ${}.", -self.balance())));

@@ -1,5 +1,5 @@
-//! The three mechanisms. Each advances in beats: in one beat, every message makes one hop and every part does one piece
-//! of work. Faults fall between beats.
+//! The three mechanisms. Each advances in beats: in one beat, every message makes one hop and every
+//! part does one piece of work. Faults fall between beats.
 
 pub mod books;
 pub mod event_log;

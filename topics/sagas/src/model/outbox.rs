@@ -1,12 +1,15 @@
-//! A service that stores an order and has to publish its event: by a dual write, or through an outbox.
+//! A service that stores an order and has to publish its event: by a dual write, or through an
+//! outbox.
 
 use super::tables::{Reader, State, Tables};
 use super::{Arrivals, Breach, Downtime};
 use explainer::report::Claim;
 
 pub const KEPT: Claim = Claim::new("kept", "No event is lost", "An event was lost");
-pub const REAL: Claim = Claim::new("real", "Every event has a committed order", "An event has no committed order");
-pub const ONCE: Claim = Claim::new("once", "No order is shipped twice", "An order was shipped twice");
+pub const REAL: Claim =
+    Claim::new("real", "Every event has a committed order", "An event has no committed order");
+pub const ONCE: Claim =
+    Claim::new("once", "No order is shipped twice", "An order was shipped twice");
 
 /// The beats for which a slow transaction stays open.
 const SLOW_BEATS: u8 = 8;
@@ -144,7 +147,8 @@ impl Outbox {
 
     pub fn is_quiet(&self) -> bool {
         let is_running = !self.service_downtime.is_down() && !self.relay_downtime.is_down();
-        let has_row = self.publish.reader().is_some_and(|reader| self.tables.next(reader).is_some());
+        let has_row =
+            self.publish.reader().is_some_and(|reader| self.tables.next(reader).is_some());
         let is_delivered = self.travelling.is_empty() && self.handled.len() == self.broker.len();
         is_running && is_delivered && !has_row && self.jobs.is_empty() && self.arrivals.left == 0
     }
@@ -203,7 +207,8 @@ impl Outbox {
         match job {
             Job::Commit { id, beats: ..=1 } => {
                 self.tables.commit(id);
-                self.jobs.extend((self.publish == Publish::CommitFirst).then_some(Job::Publish(id)));
+                self.jobs
+                    .extend((self.publish == Publish::CommitFirst).then_some(Job::Publish(id)));
                 Some(Happening::Committed(id))
             }
             Job::Commit { id, beats } => {
@@ -219,7 +224,12 @@ impl Outbox {
 
     /// The committed orders whose event is not in the broker, once nothing is under way.
     pub fn lost(&self) -> Vec<u32> {
-        self.tables.commits.iter().copied().filter(|id| self.is_quiet() && !self.broker.contains(id)).collect()
+        self.tables
+            .commits
+            .iter()
+            .copied()
+            .filter(|id| self.is_quiet() && !self.broker.contains(id))
+            .collect()
     }
 
     /// The events in the broker whose order was rolled back.
@@ -229,14 +239,19 @@ impl Outbox {
     }
 
     pub fn breaches(&self) -> Vec<Breach> {
-        let lost =
-            self.lost().into_iter().map(|id| (KEPT, format!("The event of committed order {id} is never published.")));
-        let phantoms = self.phantoms().into_iter().map(|id| (REAL, format!("Event {id} is out, but has no order.")));
+        let lost = self
+            .lost()
+            .into_iter()
+            .map(|id| (KEPT, format!("The event of committed order {id} is never published.")));
+        let phantoms = self
+            .phantoms()
+            .into_iter()
+            .map(|id| (REAL, format!("Event {id} is out, but has no order.")));
         let again = self.handled.iter().filter(|(_, handling)| *handling == Handling::ShippedAgain);
         lost.chain(phantoms)
-            .chain(
-                again.map(|(id, _)| (ONCE, format!("Event {id} was published again, so its order was shipped twice."))),
-            )
+            .chain(again.map(|(id, _)| {
+                (ONCE, format!("Event {id} was published again, so its order was shipped twice."))
+            }))
             .collect()
     }
 }

@@ -4,8 +4,10 @@ use super::books::{Book, Line, Outcome, PRICE, Repeat, Service};
 use super::{Arrivals, Breach, Downtime};
 use explainer::report::Claim;
 
-pub const ENDS: Claim = Claim::new("ends", "Every saga ends complete or undone", "A saga was left half done");
-pub const BOOKS: Claim = Claim::new("books", "Money and stock add up", "Money and stock do not add up");
+pub const ENDS: Claim =
+    Claim::new("ends", "Every saga ends complete or undone", "A saga was left half done");
+pub const BOOKS: Claim =
+    Claim::new("books", "Money and stock add up", "Money and stock do not add up");
 pub const ISOLATED: Claim = Claim::new(
     "isolated",
     "No order is refused because of one that is undone",
@@ -234,7 +236,8 @@ impl Saga {
     }
 
     pub fn is_quiet(&self) -> bool {
-        let is_running = !self.order_service.is_down() && !self.services.iter().any(|it| it.is_down());
+        let is_running =
+            !self.order_service.is_down() && !self.services.iter().any(|it| it.is_down());
         let has_open_order = self.orders.iter().any(|order| order.status.is_open());
         is_running && !has_open_order && self.messages.is_empty() && self.arrivals.left == 0
     }
@@ -258,9 +261,11 @@ impl Saga {
         Ok(())
     }
 
-    /// Lets a fault strike the nth of the messages that travel, counted from 0. `None` if there are fewer.
+    /// Lets a fault strike the nth of the messages that travel, counted from 0. `None` if there are
+    /// fewer.
     pub fn strike(&mut self, nth: usize, fault: Fault) -> Option<Message> {
-        let (index, &message) = self.messages.iter().enumerate().filter(|(_, message)| message.held == 0).nth(nth)?;
+        let (index, &message) =
+            self.messages.iter().enumerate().filter(|(_, message)| message.held == 0).nth(nth)?;
         match fault {
             Fault::Loss => {
                 self.messages.remove(index);
@@ -274,7 +279,9 @@ impl Saga {
 
     pub fn beat(&mut self) -> Vec<Happening> {
         let mut happenings = Vec::new();
-        self.news = self.news.and_then(|news| Some(News { beats_left: news.beats_left.checked_sub(1)?, ..news }));
+        self.news = self
+            .news
+            .and_then(|news| Some(News { beats_left: news.beats_left.checked_sub(1)?, ..news }));
 
         for step in 0..STEPS {
             if self.services[self.service(step) as usize].beat() {
@@ -287,7 +294,9 @@ impl Saga {
         }
         for message in std::mem::take(&mut self.messages) {
             match message.to {
-                _ if message.held > 0 => self.messages.push(Message { held: message.held - 1, ..message }),
+                _ if message.held > 0 => {
+                    self.messages.push(Message { held: message.held - 1, ..message })
+                }
                 to if self.is_down(to) => {
                     self.miss(message);
                     happenings.push(Happening::Missed(message));
@@ -364,7 +373,9 @@ impl Saga {
         let outcome = match (service, self.order(order).map(|order| order.flaw)) {
             (Service::Shipping, _) if !is_forward => Outcome::Irreversible,
             _ if !is_forward => Outcome::Undone,
-            (Service::Payment, Some(Flaw::Card)) | (Service::Shipping, Some(Flaw::Address)) => Outcome::Refused,
+            (Service::Payment, Some(Flaw::Card)) | (Service::Shipping, Some(Flaw::Address)) => {
+                Outcome::Refused
+            }
             (Service::Stock, _) if self.on_shelf() <= 0 => Outcome::Refused,
             _ => Outcome::Done,
         };
@@ -376,7 +387,8 @@ impl Saga {
             Outcome::Refused | Outcome::Undone if step > 0 => Node::Step(step - 1),
             _ => Node::Orders,
         };
-        // An event was committed with the first request, so only an orchestrator needs the answer again.
+        // An event was committed with the first request, so only an orchestrator needs the answer
+        // again.
         if self.is_orchestrated() || line.repeat != Repeat::Recognised {
             self.send(order, Node::Step(step), listener, Content::Report(line.outcome));
         }
@@ -385,8 +397,11 @@ impl Saga {
 
     /// The order service ignores a report for which it does not wait.
     fn hear(&mut self, message: Message) -> Option<Happening> {
-        let (Node::Step(step), Content::Report(outcome)) = (message.from, message.content) else { return None };
-        let awaited = if outcome.answers_undo() { Status::Undoing(step) } else { Status::Doing(step) };
+        let (Node::Step(step), Content::Report(outcome)) = (message.from, message.content) else {
+            return None;
+        };
+        let awaited =
+            if outcome.answers_undo() { Status::Undoing(step) } else { Status::Doing(step) };
         let status = self.order(message.order)?.status;
         let next = match outcome {
             Outcome::Done if step + 1 < STEPS => Status::Doing(step + 1),
@@ -400,14 +415,18 @@ impl Saga {
     /// Records the status, and then sends the command that belongs to it.
     fn enter(&mut self, number: u32, status: Status) -> Happening {
         if let Some(order) = self.orders.iter_mut().find(|order| order.number == number) {
-            if let (Status::Doing(step), Status::Undoing(_) | Status::Undone) = (order.status, status) {
+            if let (Status::Doing(step), Status::Undoing(_) | Status::Undone) =
+                (order.status, status)
+            {
                 order.failed_step = Some(step);
             }
             (order.status, order.timer) = (status, TIMEOUT);
         }
         match status {
             Status::Doing(step) => self.send(number, Node::Orders, Node::Step(step), Content::Do),
-            Status::Undoing(step) => self.send(number, Node::Orders, Node::Step(step), Content::Undo),
+            Status::Undoing(step) => {
+                self.send(number, Node::Orders, Node::Step(step), Content::Undo)
+            }
             _ => {}
         }
         Happening::Moved(number, status)
@@ -446,22 +465,33 @@ impl Saga {
     /// Open orders may have uneven books, so those are judged once nothing is under way.
     pub fn breaches(&self) -> Vec<Breach> {
         let mut breaches = Vec::new();
-        if let Some(line) = self.books.iter().flat_map(|book| &book.lines).find(|line| line.repeat == Repeat::Twice) {
-            breaches.push((BOOKS, format!("A request for order {} came twice, and took effect twice.", line.order)));
+        if let Some(line) =
+            self.books.iter().flat_map(|book| &book.lines).find(|line| line.repeat == Repeat::Twice)
+        {
+            breaches.push((
+                BOOKS,
+                format!("A request for order {} came twice, and took effect twice.", line.order),
+            ));
         }
         if let Some((refused, holder)) = self.book(Service::Stock).needless_refusal() {
-            let why = format!("Order {refused} was refused for an item that order {holder} gave back.");
+            let why =
+                format!("Order {refused} was refused for an item that order {holder} gave back.");
             breaches.push((ISOLATED, why));
         }
         for &Order { number, status, .. } in self.orders.iter().filter(|_| self.is_quiet()) {
             if !matches!(status, Status::Complete | Status::Undone) {
-                breaches.push((ENDS, format!("Order {number} is unfinished, and nothing works on it.")));
+                breaches.push((
+                    ENDS,
+                    format!("Order {number} is unfinished, and nothing works on it."),
+                ));
             }
             let [paid, taken, shipped] = self.books.each_ref().map(|book| book.total_of(number));
             if !self.adds_up(number, status) {
                 let paid = paid * PRICE;
                 let parcels = explainer::words::count(shipped.max(0) as usize, "parcel");
-                let why = format!("Order {number} has paid ${paid} for {parcels}, with {taken} taken from stock.");
+                let why = format!(
+                    "Order {number} has paid ${paid} for {parcels}, with {taken} taken from stock."
+                );
                 breaches.push((BOOKS, why));
             }
         }

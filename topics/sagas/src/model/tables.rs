@@ -72,7 +72,9 @@ impl Tables {
 
     pub fn confirm(&mut self, reader: Reader, id: u32) {
         match reader {
-            Reader::Unsent => self.rows.iter_mut().filter(|row| row.id == id).for_each(|row| row.is_sent = true),
+            Reader::Unsent => {
+                self.rows.iter_mut().filter(|row| row.id == id).for_each(|row| row.is_sent = true)
+            }
             Reader::AboveLastId => self.last_id = id,
             Reader::Log => self.confirmed += 1,
         }

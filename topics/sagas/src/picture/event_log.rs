@@ -1,4 +1,5 @@
-//! Event sourcing: the log under the balance after each event, the projector on its way along it, and the read model.
+//! Event sourcing: the log under the balance after each event, the projector on its way along it,
+//! and the read model.
 
 use super::wire;
 use crate::model::event_log::{Basis, EventLog, Progress, Query};
@@ -42,7 +43,8 @@ impl Cells {
 
 /// `position` is that of the projector, which glides from one event to the next.
 pub fn draw(sketch: &mut Sketch, log: &EventLog, position: f32) {
-    let [parts, band] = sketch.stage().rows(sketch.space.medium, [Track::rest(), sketch.note_row(1)]);
+    let [parts, band] =
+        sketch.stage().rows(sketch.space.medium, [Track::rest(), sketch.note_row(1)]);
     let row = |weight: f32, least: Em| Track::share(weight).at_least(least * sketch.em);
     let [writers, head, bars, events, projector, bottom] = parts.rows(
         0.0,
@@ -56,7 +58,8 @@ pub fn draw(sketch: &mut Sketch, log: &EventLog, position: f32) {
         ],
     );
     let [cells, commands] = events.columns(0.0, [Track::share(5.0), row(1.0, NARROWEST_SIDE)]);
-    let [name, model, query] = bottom.columns(0.0, [Track::share(3.0), row(2.0, NARROWEST_SIDE), Track::share(4.0)]);
+    let [name, model, query] =
+        bottom.columns(0.0, [Track::share(3.0), row(2.0, NARROWEST_SIDE), Track::share(4.0)]);
     let cells = Cells { row: cells, count: log.events.len().max(FEWEST_CELLS) };
 
     let remark = Text::soft("bars: the sum of the events so far").or("and its sum");
@@ -103,14 +106,17 @@ fn draw_events(sketch: &mut Sketch, cells: Cells, log: &EventLog) {
             continue;
         };
         let colour = if amount < 0 { Token::Pink } else { Token::Blue };
-        let look = if index < log.position as usize { Look::Tinted(colour) } else { Look::Solid(colour) };
+        let look =
+            if index < log.position as usize { Look::Tinted(colour) } else { Look::Solid(colour) };
         sketch.log_cell(cell, Some(Entry { head: "", content: "", look }));
         let sign = if amount < 0 { "−" } else { "+" };
         let amount = change(amount);
-        let amount = Text::name(&amount).or(&amount.replace('$', "")).or(sign).ink(look.text()).shrinking();
+        let amount =
+            Text::name(&amount).or(&amount.replace('$', "")).or(sign).ink(look.text()).shrinking();
         let number = (index + 1).to_string();
         let number = Text::soft(&["event ", &number].concat()).or(&number).ink(look.text());
-        let lines = cell.padded(sketch.space.small, 0.0).flattened_to(2.0 * (LINE_HEIGHT * sketch.em));
+        let lines =
+            cell.padded(sketch.space.small, 0.0).flattened_to(2.0 * (LINE_HEIGHT * sketch.em));
         sketch.label(amount.optional(), Place::inside(lines.row(0, 2)));
         sketch.label(number.optional(), Place::inside(lines.row(1, 2)));
     }
@@ -122,7 +128,8 @@ fn draw_balances(sketch: &mut Sketch, area: Area, cells: Cells, log: &EventLog, 
     let highest = balances.iter().copied().fold(log.shown.max(LEAST_TOP_BALANCE), i32::max);
     let lowest = balances.iter().copied().fold(log.shown.min(0), i32::min);
     let [_, plot] = area.padded(0.0, sketch.space.tiny).rows(0.0, [sketch.lines(1), Track::rest()]);
-    let y_of = |amount: i32| plot.y + plot.h * (highest - amount) as f32 / (highest - lowest) as f32;
+    let y_of =
+        |amount: i32| plot.y + plot.h * (highest - amount) as f32 / (highest - lowest) as f32;
     let level = y_of(log.shown);
     let line = LINE_HEIGHT * sketch.em;
     for (index, balance) in balances.iter().copied().enumerate() {
@@ -134,9 +141,15 @@ fn draw_balances(sketch: &mut Sketch, area: Area, cells: Cells, log: &EventLog, 
         sketch.line(end.top_left(), end.top_right(), Style::line(ink, MEDIUM));
         let words = dollars(balance);
         let is_last = index + 1 == balances.len();
-        let text = if is_last { Text::name(&words).ink(ink).shrinking() } else { Text::soft(&words).optional() };
-        let is_under_line = index >= log.position as usize && (bar.y - line..bar.y).contains(&level);
-        sketch.label(text, Place::above(if is_under_line { Area { y: level, ..end } } else { bar }));
+        let text = if is_last {
+            Text::name(&words).ink(ink).shrinking()
+        } else {
+            Text::soft(&words).optional()
+        };
+        let is_under_line =
+            index >= log.position as usize && (bar.y - line..bar.y).contains(&level);
+        sketch
+            .label(text, Place::above(if is_under_line { Area { y: level, ..end } } else { bar }));
     }
     if log.position > 0 {
         let colour = read_model_colour(log);
@@ -144,14 +157,28 @@ fn draw_balances(sketch: &mut Sketch, area: Area, cells: Cells, log: &EventLog, 
         let end = Point::new(plot.right(), level);
         sketch.line(start, end, Style::line(colour, THICK).dashed());
         sketch.circle(start, DOT_RADIUS * sketch.em, Style::filled(colour));
-        let name = Text::name(&format!("read model: {}", dollars(log.shown))).or("read model").small().ink(colour);
+        let name = Text::name(&format!("read model: {}", dollars(log.shown)))
+            .or("read model")
+            .small()
+            .ink(colour);
         let place = Place::ending_at(end.up(line / 2.0)).or(Place::ending_at(end.down(line / 2.0)));
-        sketch.label(name, place.within(end.x - cells.x_after(balances.len() as f32) + sketch.space.medium));
+        sketch.label(
+            name,
+            place.within(end.x - cells.x_after(balances.len() as f32) + sketch.space.medium),
+        );
     }
 }
 
-/// The gear under its position in the log, the events that it has yet to apply, and its wire to the read model.
-fn draw_projector(sketch: &mut Sketch, area: Area, cells: Cells, model: Area, log: &EventLog, position: f32) {
+/// The gear under its position in the log, the events that it has yet to apply, and its wire to the
+/// read model.
+fn draw_projector(
+    sketch: &mut Sketch,
+    area: Area,
+    cells: Cells,
+    model: Area,
+    log: &EventLog,
+    position: f32,
+) {
     let gear = Track::share(3.0).at_most(LARGEST_GEAR * sketch.em);
     let [lag, gear, _] = area.rows(0.0, [sketch.lines(1), gear, Track::rest()]);
     let read_head = Point::new(cells.x_after(position), gear.middle().y);
@@ -173,11 +200,17 @@ fn draw_projector(sketch: &mut Sketch, area: Area, cells: Cells, model: Area, lo
     sketch.label(name, fits_right.or(Place::left_of(gear).within(gear.x)));
 
     if log.lag() > 0 {
-        let lag = Area { x: read_head.x, w: cells.x_after(log.version() as f32) - read_head.x, ..lag };
-        let words = Text::new(&format!("lag: {}", count(log.lag(), "event"))).or(&format!("lag: {}", log.lag()));
+        let lag =
+            Area { x: read_head.x, w: cells.x_after(log.version() as f32) - read_head.x, ..lag };
+        let words = Text::new(&format!("lag: {}", count(log.lag(), "event")))
+            .or(&format!("lag: {}", log.lag()));
         // While the projector glides back for a rebuild, the bar is shorter than the lag.
         let words = words.or("lag").optional_if(position > log.position as f32);
-        sketch.labelled_bar(lag.padded(sketch.space.small, 0.0), Look::Tinted(Token::Orange), words);
+        sketch.labelled_bar(
+            lag.padded(sketch.space.small, 0.0),
+            Look::Tinted(Token::Orange),
+            words,
+        );
     }
 }
 
@@ -185,7 +218,8 @@ fn read_model_colour(log: &EventLog) -> Token {
     if log.shown == log.balance_at(log.position) { Token::Green } else { Token::Red }
 }
 
-/// Draws a person at the right end of a row, with its name at a place beside it. Returns the person.
+/// Draws a person at the right end of a row, with its name at a place beside it. Returns the
+/// person.
 fn draw_person(sketch: &mut Sketch, row: Area, name: Text, place: fn(Area) -> Place) -> Area {
     let size = (PERSON_SHARE * row.h).min(LARGEST_PERSON * sketch.em);
     let column = row.right_part(sketch.width_of(&name).max(size));
@@ -199,10 +233,14 @@ fn draw_person(sketch: &mut Sketch, row: Area, name: Text, place: fn(Area) -> Pl
 fn draw_commands(sketch: &mut Sketch, area: Area, below: Area, log: &EventLog) {
     let person = draw_person(sketch, area, Text::name("Commands").small(), Place::below);
     sketch.arrow(person.left_middle(), area.left_middle(), wire());
-    let [_, rejected, basis] =
-        area.in_row(below).rows(0.0, [sketch.lines(1), sketch.lines(1).only_if(log.rejected > 0), Track::rest()]);
+    let [_, rejected, basis] = area
+        .in_row(below)
+        .rows(0.0, [sketch.lines(1), sketch.lines(1).only_if(log.rejected > 0), Track::rest()]);
     // The card of a concurrent server already tells of its own rejection.
-    let on_cards = log.writers.iter().filter(|it| matches!(it.progress, Progress::Conflict | Progress::Rejected));
+    let on_cards = log
+        .writers
+        .iter()
+        .filter(|it| matches!(it.progress, Progress::Conflict | Progress::Rejected));
     if log.rejected as usize > on_cards.count() {
         sketch.label(
             Text::name(&format!("{} rejected", log.rejected)).small().ink(Token::Red),
@@ -222,9 +260,11 @@ fn draw_read_model(sketch: &mut Sketch, name: Area, model: Area, log: &EventLog)
     sketch.hit_area(model, READ_MODEL, "The read model");
     sketch.database(model, Look::Tinted(read_model_colour(log)), "");
     let face = model.bottom_part(FACE * model.h);
-    let balance = Text::name(&dollars(log.shown)).scaled((face.h / 2.0 / sketch.em).min(LARGEST_BALANCE));
+    let balance =
+        Text::name(&dollars(log.shown)).scaled((face.h / 2.0 / sketch.em).min(LARGEST_BALANCE));
     sketch.label(balance, Place::inside(face));
-    let reach = if log.position == 0 { "empty".into() } else { format!("up to event {}", log.position) };
+    let reach =
+        if log.position == 0 { "empty".into() } else { format!("up to event {}", log.position) };
     let name = name.padded(sketch.space.medium, 0.0);
     sketch.label(Text::name("Read model").over(Text::soft(&reach)), Place::right_in(name));
 }
@@ -243,7 +283,8 @@ fn draw_query(sketch: &mut Sketch, area: Area, log: &EventLog) {
     sketch.arrow(way.left_middle(), way.right_middle(), wire());
     sketch.label(tag, Place::at(way.middle().left(sketch.space.small)));
     if log.rules.queries_wait && answer.is_some() {
-        let waited = Text::soft(&format!("waited for event {version}")).or(&format!("waited for {version}"));
+        let waited =
+            Text::soft(&format!("waited for event {version}")).or(&format!("waited for {version}"));
         sketch.label(waited, Place::below(way.flattened_to(PILL_HEIGHT * sketch.em)).within(way.w));
     }
 }
@@ -252,8 +293,12 @@ fn note_words(log: &EventLog) -> Option<String> {
     let applied = log.balance_at(log.position);
     match log.lag() {
         _ if log.events.is_empty() => None,
-        _ if log.balance() < 0 && log.shown >= 0 => Some("The read model does not know of the overdraft.".into()),
-        _ if log.shown != applied => Some(format!("The same events add up to {} in the log.", dollars(applied))),
+        _ if log.balance() < 0 && log.shown >= 0 => {
+            Some("The read model does not know of the overdraft.".into())
+        }
+        _ if log.shown != applied => {
+            Some(format!("The same events add up to {} in the log.", dollars(applied)))
+        }
         0 => Some("The read model has caught up with the log.".into()),
         _ => Some(format!("The read model has {} of {} events.", log.position, log.version())),
     }

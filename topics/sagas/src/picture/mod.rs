@@ -36,11 +36,17 @@ impl Drawing for Shop {
         let is_beat = moment.step().is_some_and(|step| step.detail == Cause::Beat);
         let travelled = if is_beat { moment.motion() } else { 1.0 };
         match (moment.before, moment.after) {
-            (_, Shop::Saga(saga)) if view.parts.has(Extra::OnlyStock) => saga::draw_stock(&mut sketch, saga),
+            (_, Shop::Saga(saga)) if view.parts.has(Extra::OnlyStock) => {
+                saga::draw_stock(&mut sketch, saga)
+            }
             (_, Shop::Saga(saga)) => saga::draw(&mut sketch, saga, travelled),
             (_, Shop::Outbox(outbox)) => outbox::draw(&mut sketch, outbox, travelled),
             (Shop::EventLog(before), Shop::EventLog(log)) => {
-                let position = draw::motion::lerp(before.position as f32, log.position as f32, moment.motion());
+                let position = draw::motion::lerp(
+                    before.position as f32,
+                    log.position as f32,
+                    moment.motion(),
+                );
                 event_log::draw(&mut sketch, log, position);
             }
             _ => {}
@@ -79,8 +85,15 @@ fn crash_mark(downtime: Downtime) -> Text {
 
 /// A parcel on its way to the customer, in the middle of an area.
 fn draw_van(sketch: &mut Sketch, room: Area, look: Look, number: &str) {
-    const OUTLINE: [(f32, f32); 7] =
-        [(0.0, 0.8), (0.0, 0.05), (0.64, 0.05), (0.64, 0.27), (0.85, 0.27), (1.0, 0.53), (1.0, 0.8)];
+    const OUTLINE: [(f32, f32); 7] = [
+        (0.0, 0.8),
+        (0.0, 0.05),
+        (0.64, 0.05),
+        (0.64, 0.27),
+        (0.85, 0.27),
+        (1.0, 0.53),
+        (1.0, 0.8),
+    ];
     let van = room.fitted(VAN_ASPECT);
     sketch.path(&Path::in_area(van, &OUTLINE).close(), look.style());
     for axle in [van.point(0.22, 0.83), van.point(0.78, 0.83)] {
@@ -99,5 +112,8 @@ fn draw_van(sketch: &mut Sketch, room: Area, look: Look, number: &str) {
 fn order_disc(sketch: &mut Sketch, area: Area, order: u32) {
     let radius = (area.h / 2.0).min(ORDER_DISC_RADIUS * sketch.em);
     sketch.circle(area.middle(), radius, Style::filled(colour(order)));
-    sketch.label(Text::name(&order.to_string()).small().ink(colour(order).text_on()), Place::at(area.middle()));
+    sketch.label(
+        Text::name(&order.to_string()).small().ink(colour(order).text_on()),
+        Place::at(area.middle()),
+    );
 }

@@ -92,7 +92,8 @@ impl Network {
 }
 
 pub fn draw(sketch: &mut Sketch, area: Area, saga: &Saga, travelled: f32) {
-    let network = Network { area, is_orchestrated: saga.is_orchestrated(), corner: CARD_CORNER * sketch.em };
+    let network =
+        Network { area, is_orchestrated: saga.is_orchestrated(), corner: CARD_CORNER * sketch.em };
     let trail = trail(saga);
     draw_idle_wires(sketch, network);
     for Trace { message, is_lost } in &trail {
@@ -105,7 +106,10 @@ pub fn draw(sketch: &mut Sketch, area: Area, saga: &Saga, travelled: f32) {
         sketch.arrow_along(&network.route(Wire::of(*message)), style);
     }
     for message in saga.messages.iter().filter(|message| message.held == 0) {
-        sketch.arrow_along(&network.route(Wire::of(*message)), Style::line(colour(message.order), THICK));
+        sketch.arrow_along(
+            &network.route(Wire::of(*message)),
+            Style::line(colour(message.order), THICK),
+        );
     }
     for message in &saga.messages {
         draw_message(sketch, network, saga, *message, travelled);
@@ -113,7 +117,10 @@ pub fn draw(sketch: &mut Sketch, area: Area, saga: &Saga, travelled: f32) {
     label_trail(sketch, network, saga, &trail);
     if !saga.is_orchestrated() {
         let above_arches = area.column(1, STEPS.into()).top_part(FORWARD.top * area.h);
-        sketch.label(Text::soft("Events, through a broker").or("Broker"), Place::inside(above_arches));
+        sketch.label(
+            Text::soft("Events, through a broker").or("Broker"),
+            Place::inside(above_arches),
+        );
     }
 }
 
@@ -122,8 +129,14 @@ fn trail(saga: &Saga) -> Vec<Trace> {
     let order = saga.orders.iter().find(|order| order.status.is_open()).or(saga.orders.last());
     let number = order.map(|order| order.number);
     // The saga log already shows the answers that have arrived.
-    let is_shown = |trace: &Trace| trace.is_lost || trace.message.to != Node::Orders || !saga.is_orchestrated();
-    saga.trail.iter().filter(|trace| Some(trace.message.order) == number && is_shown(trace)).copied().collect()
+    let is_shown = |trace: &Trace| {
+        trace.is_lost || trace.message.to != Node::Orders || !saga.is_orchestrated()
+    };
+    saga.trail
+        .iter()
+        .filter(|trace| Some(trace.message.order) == number && is_shown(trace))
+        .copied()
+        .collect()
 }
 
 fn draw_idle_wires(sketch: &mut Sketch, network: Network) {
@@ -134,11 +147,20 @@ fn draw_idle_wires(sketch: &mut Sketch, network: Network) {
         false => &[(orders, first), (first, second), (second, third), (third, orders)],
     };
     for &(from, to) in wires {
-        sketch.arrow_along(&network.route(Wire { from, to, is_compensation: false }), Style::line(WIRE, THIN));
+        sketch.arrow_along(
+            &network.route(Wire { from, to, is_compensation: false }),
+            Style::line(WIRE, THIN),
+        );
     }
 }
 
-fn draw_message(sketch: &mut Sketch, network: Network, saga: &Saga, message: Message, travelled: f32) {
+fn draw_message(
+    sketch: &mut Sketch,
+    network: Network,
+    saga: &Saga,
+    message: Message,
+    travelled: f32,
+) {
     let route = network.route(Wire::of(message));
     let colour = colour(message.order);
     let look = match message.content {
@@ -147,9 +169,13 @@ fn draw_message(sketch: &mut Sketch, network: Network, saga: &Saga, message: Mes
         Content::Undo | Content::Report(_) => Look::Tinted(colour),
     };
     let share = if message.held > 0 { DEPARTURE } else { lerp(DEPARTURE, ARRIVAL, travelled) };
-    let [here, behind, ahead] = [share, DEPARTURE, 1.0 - DEPARTURE].map(|share| Place::at(route.point_at(share)));
-    let words =
-        if saga.orders.len() > 1 { words::message(saga, message) } else { words::content(saga, message).into() };
+    let [here, behind, ahead] =
+        [share, DEPARTURE, 1.0 - DEPARTURE].map(|share| Place::at(route.point_at(share)));
+    let words = if saga.orders.len() > 1 {
+        words::message(saga, message)
+    } else {
+        words::content(saga, message).into()
+    };
     let tag = Text::tag(&words, look).or(&message.order.to_string());
     let beside = Place::around(Area::of_disc(route.point_at(share), sketch.space.large));
     sketch.label(tag, here.or(behind).or(ahead).or(beside));
@@ -182,7 +208,8 @@ fn label_trail(sketch: &mut Sketch, network: Network, saga: &Saga, trail: &[Trac
         if lost > 0 {
             sketch.label(
                 Text::tag(if sent > lost { "retried" } else { "lost" }, Look::Solid(Token::Red)),
-                Place::along(&route).or(Place::around(Area::of_disc(route.point_at(HALFWAY), sketch.space.large))),
+                Place::along(&route)
+                    .or(Place::around(Area::of_disc(route.point_at(HALFWAY), sketch.space.large))),
             );
         }
     }

@@ -1,7 +1,9 @@
-//! The way of an event: from the order service and its database on top, through the broker, to shipping's vans.
+//! The way of an event: from the order service and its database on top, through the broker, to
+//! shipping's vans.
 
 use super::{
-    ENVELOPE_ASPECT, VAN_ASPECT, colour, crash_mark, draw_van, latest, machine_look, order_disc, tables, wire,
+    ENVELOPE_ASPECT, VAN_ASPECT, colour, crash_mark, draw_van, latest, machine_look, order_disc,
+    tables, wire,
 };
 use crate::model::Downtime;
 use crate::model::outbox::{Handling, Outbox, Publish, Relay};
@@ -29,7 +31,8 @@ const LOWEST_VAN: Em = Em(1.5);
 
 pub fn draw(sketch: &mut Sketch, outbox: &Outbox, travelled: f32) {
     let top = Track::share(3.0).at_least(LOWEST_DATABASE * sketch.em);
-    let [top, band, bottom] = sketch.stage().rows(sketch.em / 2.0, [top, sketch.note_row(2), Track::share(1.8)]);
+    let [top, band, bottom] =
+        sketch.stage().rows(sketch.em / 2.0, [top, sketch.note_row(2), Track::share(1.8)]);
     let bottom = bottom.split_top(sketch.space.medium).1;
     let side = Track::rest().at_least(NARROWEST_SIDE * sketch.em);
     let [left, middle, right] = top.columns(0.0, [side, Track::share(3.0), side]);
@@ -51,9 +54,14 @@ pub fn draw(sketch: &mut Sketch, outbox: &Outbox, travelled: f32) {
         sketch.failure_badge(way[0].along(way[1], DEPARTURE), sketch.em);
     }
     let height = TRAVELLING_HEIGHT * sketch.em;
-    let envelope_at = |share| Area::around(way[0].along(way[1], share), ENVELOPE_ASPECT * height, height);
+    let envelope_at =
+        |share| Area::around(way[0].along(way[1], share), ENVELOPE_ASPECT * height, height);
     for id in &outbox.travelling {
-        sketch.envelope(envelope_at(lerp(DEPARTURE, ARRIVAL, travelled)), Look::Solid(colour(*id)), &id.to_string());
+        sketch.envelope(
+            envelope_at(lerp(DEPARTURE, ARRIVAL, travelled)),
+            Look::Solid(colour(*id)),
+            &id.to_string(),
+        );
     }
     if has_relay {
         draw_service(sketch, service, outbox);
@@ -68,18 +76,29 @@ pub fn draw(sketch: &mut Sketch, outbox: &Outbox, travelled: f32) {
     }
 }
 
-/// The gear of a side column. It leans to the left edge at `side` 0 and to the right one at 1, to leave its arrow room.
+/// The gear of a side column. It leans to the left edge at `side` 0 and to the right one at 1, to
+/// leave its arrow room.
 fn gear_in(column: Area, side: f32) -> Area {
     const OFF_CENTRE: f32 = 0.03;
     let size = (GEAR_SHARE * column.w).min(column.h / 2.0);
     Area::around(column.point(lerp(0.5 - OFF_CENTRE, 0.5 + OFF_CENTRE, side), 0.5), size, size)
 }
 
-fn draw_gear(sketch: &mut Sketch, gear: Area, subject: Subject, [name, short]: [&str; 2], downtime: Downtime) {
+fn draw_gear(
+    sketch: &mut Sketch,
+    gear: Area,
+    subject: Subject,
+    [name, short]: [&str; 2],
+    downtime: Downtime,
+) {
     sketch.hit_area(gear, subject, name);
     sketch.gear(gear.middle(), gear.w / 2.0, 0.0, machine_look(downtime.is_down()));
-    let width = (gear.w / GEAR_SHARE - sketch.em).max(NARROWEST_SIDE * sketch.em + sketch.space.medium);
-    sketch.label(crash_mark(downtime).over(Text::name(name).or(short)), Place::above(gear).within(width));
+    let width =
+        (gear.w / GEAR_SHARE - sketch.em).max(NARROWEST_SIDE * sketch.em + sketch.space.medium);
+    sketch.label(
+        crash_mark(downtime).over(Text::name(name).or(short)),
+        Place::above(gear).within(width),
+    );
 }
 
 fn draw_service(sketch: &mut Sketch, gear: Area, outbox: &Outbox) {
@@ -87,11 +106,23 @@ fn draw_service(sketch: &mut Sketch, gear: Area, outbox: &Outbox) {
 }
 
 /// The service's own commit, and the numbers of its two writes.
-fn draw_dual_write(sketch: &mut Sketch, service: Area, database: Area, departure: Area, order: Publish) {
-    let [commit, publish] =
-        if order == Publish::CommitFirst { ["1. commit", "2. publish"] } else { ["2. commit", "1. publish"] };
+fn draw_dual_write(
+    sketch: &mut Sketch,
+    service: Area,
+    database: Area,
+    departure: Area,
+    order: Publish,
+) {
+    let [commit, publish] = if order == Publish::CommitFirst {
+        ["1. commit", "2. publish"]
+    } else {
+        ["2. commit", "1. publish"]
+    };
     sketch.arrow(service.left_middle(), database.right_middle(), wire());
-    sketch.label(Text::soft(commit), Place::above(Area::between(service.left_middle(), database.right_middle())));
+    sketch.label(
+        Text::soft(commit),
+        Place::above(Area::between(service.left_middle(), database.right_middle())),
+    );
     sketch.label(Text::soft(publish), Place::left_of(departure));
 }
 
@@ -101,14 +132,23 @@ fn draw_relay(sketch: &mut Sketch, gear: Area, database: Area, outbox: &Outbox) 
     const LOG: f32 = 0.82;
     const HUB: f32 = 0.8;
     let reads_log = outbox.publish == Publish::Cdc;
-    draw_gear(sketch, gear, RELAY, [if reads_log { "CDC relay" } else { "Relay" }, "Relay"], outbox.relay_downtime);
+    draw_gear(
+        sketch,
+        gear,
+        RELAY,
+        [if reads_log { "CDC relay" } else { "Relay" }, "Relay"],
+        outbox.relay_downtime,
+    );
     let source = if reads_log { database.point(1.0, LOG) } else { database.right_middle() };
     sketch.arrow(source, gear.middle().towards(source, gear.w / 2.0), wire());
     if let Relay::Publishing(id) | Relay::Acknowledged(id) = outbox.relay {
         order_disc(sketch, gear, id);
     } else if outbox.publish == Publish::LastId && !outbox.relay_downtime.is_down() {
         let bound = format!("> {}", outbox.tables.last_id);
-        sketch.label(Text::name(&["id ", &bound].concat()).or(&bound).shrinking(), Place::inside(gear.scaled(HUB)));
+        sketch.label(
+            Text::name(&["id ", &bound].concat()).or(&bound).shrinking(),
+            Place::inside(gear.scaled(HUB)),
+        );
     }
 }
 
@@ -119,27 +159,44 @@ fn draw_broker(sketch: &mut Sketch, area: Area, outbox: &Outbox) -> (Area, Optio
     /// A duplicate must be seen beside its original.
     const FEWEST_PLACES: usize = 2;
     let pipe = Track::rest().at_most(HIGHEST_PIPE * sketch.em);
-    let [pipe, caption] = area.padded(0.0, sketch.space.small).rows(sketch.space.tiny, [pipe, sketch.lines(1)]);
+    let [pipe, caption] =
+        area.padded(0.0, sketch.space.small).rows(sketch.space.tiny, [pipe, sketch.lines(1)]);
     let end = PIPE_END * pipe.h;
-    let tube = Path::default().arc(pipe.left_part(end), 0.5, 1.0).arc(pipe.right_part(end), 0.0, 0.5).close();
+    let tube = Path::default()
+        .arc(pipe.left_part(end), 0.5, 1.0)
+        .arc(pipe.right_part(end), 0.0, 0.5)
+        .close();
     sketch.hit_area(pipe, BROKER, "The broker");
     sketch.path(&tube, Style::filled(Token::Wash).outlined(WIRE, THIN));
-    sketch.path(&Path::default().arc(pipe.left_part(end), 0.0, 1.0), Style::filled(Token::Card).outlined(WIRE, THIN));
+    sketch.path(
+        &Path::default().arc(pipe.left_part(end), 0.0, 1.0),
+        Style::filled(Token::Card).outlined(WIRE, THIN),
+    );
     sketch.label(Text::name("Broker"), Place::inside(caption));
 
-    let stored = outbox.broker.iter().enumerate().map(|(index, id)| match index < outbox.handled.len() {
-        true => (*id, Look::Tinted(colour(*id))),
-        false => (*id, Look::Solid(colour(*id))),
-    });
-    let events = Vec::from_iter(stored.chain(outbox.lost().first().map(|id| (*id, Look::Ghost(Token::Red)))));
-    let queue = pipe.padded(end + sketch.space.small, 0.0).flattened_to((FILLED * pipe.h).max(ICON * sketch.em));
-    let room = ((queue.w / (ENVELOPE_ASPECT * queue.h + sketch.space.medium)) as usize).max(FEWEST_PLACES);
+    let stored =
+        outbox.broker.iter().enumerate().map(|(index, id)| match index < outbox.handled.len() {
+            true => (*id, Look::Tinted(colour(*id))),
+            false => (*id, Look::Solid(colour(*id))),
+        });
+    let events = Vec::from_iter(
+        stored.chain(outbox.lost().first().map(|id| (*id, Look::Ghost(Token::Red)))),
+    );
+    let queue = pipe
+        .padded(end + sketch.space.small, 0.0)
+        .flattened_to((FILLED * pipe.h).max(ICON * sketch.em));
+    let room =
+        ((queue.w / (ENVELOPE_ASPECT * queue.h + sketch.space.medium)) as usize).max(FEWEST_PLACES);
     let mut newest = None;
     for (place, (id, look)) in latest(&events, room).iter().enumerate() {
-        let envelope = queue.column(place, room).padded(sketch.space.small, 0.0).fitted(ENVELOPE_ASPECT);
+        let envelope =
+            queue.column(place, room).padded(sketch.space.small, 0.0).fitted(ENVELOPE_ASPECT);
         sketch.envelope(envelope, *look, &id.to_string());
         if matches!(look, Look::Ghost(_)) {
-            sketch.label(Text::name("lost").small().ink(Token::Red).optional(), Place::right_of(envelope));
+            sketch.label(
+                Text::name("lost").small().ink(Token::Red).optional(),
+                Place::right_of(envelope),
+            );
         }
         newest = Some(envelope.top_middle());
     }
@@ -171,7 +228,9 @@ fn draw_shipping(sketch: &mut Sketch, area: Area, outbox: &Outbox) {
         let [icon, caption] = place.rows(0.0, [icon, sketch.lines(1).optional()]);
         let icon = icon.padded(sketch.space.small, sketch.space.tiny);
         match handling {
-            Handling::Skipped => sketch.envelope(icon.fitted(ENVELOPE_ASPECT), look, &id.to_string()),
+            Handling::Skipped => {
+                sketch.envelope(icon.fitted(ENVELOPE_ASPECT), look, &id.to_string())
+            }
             _ if outbox.expected_orders() == 1 => draw_van(sketch, icon, look, ""),
             _ => draw_van(sketch, icon, look, &id.to_string()),
         }
@@ -181,7 +240,10 @@ fn draw_shipping(sketch: &mut Sketch, area: Area, outbox: &Outbox) {
 
 fn note(outbox: &Outbox, database: Point, newest: Option<Point>) -> Option<(String, Point)> {
     if let Some(id) = outbox.lost().first() {
-        return Some((format!("Order {id} is committed, but its event will never be published."), newest?));
+        return Some((
+            format!("Order {id} is committed, but its event will never be published."),
+            newest?,
+        ));
     }
     if let Some(id) = outbox.phantoms().first() {
         return Some((format!("Order {id} was rolled back, but its event is out."), database));
@@ -193,7 +255,9 @@ fn note(outbox: &Outbox, database: Point, newest: Option<Point>) -> Option<(Stri
     }
     let open = outbox.tables.rows.iter().find(|row| row.state == State::Open);
     let words = match (open, outbox.publish.reader()) {
-        (Some(row), Some(_)) => format!("One open transaction holds order {0} and event {0}.", row.id),
+        (Some(row), Some(_)) => {
+            format!("One open transaction holds order {0} and event {0}.", row.id)
+        }
         (Some(row), None) => format!("The open transaction holds only order {}.", row.id),
         (None, Some(_)) if outbox.broker.is_empty() => {
             let row = outbox.tables.rows.last()?;
@@ -201,9 +265,17 @@ fn note(outbox: &Outbox, database: Point, newest: Option<Point>) -> Option<(Stri
             format!("Order {0} and event {0} were {fate} together.", row.id)
         }
         (None, Some(_)) if outbox.service_downtime.is_down() => {
-            return Some(("The service is down, but the relay has sent its event.".into(), newest?));
+            return Some((
+                "The service is down, but the relay has sent its event.".into(),
+                newest?,
+            ));
         }
-        (None, _) => return Some((format!("Event {} has reached the broker.", outbox.broker.last()?), newest?)),
+        (None, _) => {
+            return Some((
+                format!("Event {} has reached the broker.", outbox.broker.last()?),
+                newest?,
+            ));
+        }
     };
     Some((words, database))
 }

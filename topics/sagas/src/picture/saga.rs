@@ -1,4 +1,5 @@
-//! The saga: the order service on top, the three services with their books below, and the messages between them.
+//! The saga: the order service on top, the three services with their books below, and the messages
+//! between them.
 
 use super::{colour, latest, network, saga_log, services};
 use crate::model::books::{Outcome, PRICE, Repeat, Service};
@@ -14,7 +15,8 @@ const LOWEST_WIRES: Em = Em(4.0);
 
 pub fn draw(sketch: &mut Sketch, saga: &Saga, travelled: f32) {
     let [parts, band] = sketch.stage().rows(sketch.em, [Track::rest(), sketch.note_row(1)]);
-    let orders = Track::share(if saga.orders.len() > 1 { 1.6 } else { 1.0 }).at_least(LOWEST_ORDER_SERVICE * sketch.em);
+    let orders = Track::share(if saga.orders.len() > 1 { 1.6 } else { 1.0 })
+        .at_least(LOWEST_ORDER_SERVICE * sketch.em);
     let [orders, wires, services] = parts.rows(
         0.0,
         [
@@ -32,7 +34,9 @@ pub fn draw(sketch: &mut Sketch, saga: &Saga, travelled: f32) {
         }
         None => note(saga),
     };
-    for (step, column) in (0..STEPS).zip(services.grid(STEPS.into(), 1, sketch.space.medium).cells()) {
+    for (step, column) in
+        (0..STEPS).zip(services.grid(STEPS.into(), 1, sketch.space.medium).cells())
+    {
         let latest_line = services::draw(sketch, column, saga, step);
         if let Some(((service, words), target)) = note.as_ref().zip(latest_line)
             && *service == saga.service(step)
@@ -57,8 +61,10 @@ pub fn draw_stock(sketch: &mut Sketch, saga: &Saga) {
     for (place, line) in latest(&saga.book(Service::Stock).lines, PLACES).iter().enumerate() {
         let (cell, colour) = (books.column(place, PLACES), colour(line.order));
         let deed = if line.outcome == Outcome::Undone { "fails" } else { "asks" };
-        sketch
-            .label(Text::name(&format!("order {} {deed}", line.order)).ink(colour), Place::inside(cell.in_row(names)));
+        sketch.label(
+            Text::name(&format!("order {} {deed}", line.order)).ink(colour),
+            Place::inside(cell.in_row(names)),
+        );
         let customer = cell.in_row(people);
         sketch.person(customer.middle(), customer.h, colour);
         sketch.arrow(
@@ -84,20 +90,29 @@ fn action_note(saga: &Saga) -> Option<Text> {
     Some(Text::note(&(words::armed(saga.next_fault?) + ".")))
 }
 
-/// The service that deserves the note: for money that it should not have, a repeated request, an order that it found
-/// sold out, or else the latest commit.
+/// The service that deserves the note: for money that it should not have, a repeated request, an
+/// order that it found sold out, or else the latest commit.
 fn note(saga: &Saga) -> Option<(Service, String)> {
     let payment = saga.book(Service::Payment);
-    let mut failed = saga.orders.iter().filter(|order| !order.status.is_open() && order.status != Status::Complete);
+    let mut failed = saga
+        .orders
+        .iter()
+        .filter(|order| !order.status.is_open() && order.status != Status::Complete);
     if let Some(order) = failed.find(|order| payment.total_of(order.number) > 0) {
         let kept = payment.total_of(order.number) * PRICE;
         let status = words::status(order.status);
-        return Some((Service::Payment, format!("Payment keeps ${kept}, but order {} is {status}.", order.number)));
+        return Some((
+            Service::Payment,
+            format!("Payment keeps ${kept}, but order {} is {status}.", order.number),
+        ));
     }
     if let [.., refusal, release] = saga.book(Service::Stock).lines[..]
         && (refusal.outcome, release.outcome) == (Outcome::Refused, Outcome::Undone)
     {
-        return Some((Service::Stock, format!("The item is back, too late for order {}.", refusal.order)));
+        return Some((
+            Service::Stock,
+            format!("The item is back, too late for order {}.", refusal.order),
+        ));
     }
     if let ([order], [_, refund]) = (&saga.orders[..], &payment.lines[..])
         && order.status == Status::Undone
@@ -105,8 +120,9 @@ fn note(saga: &Saga) -> Option<(Service, String)> {
     {
         return Some((Service::Payment, "A step failed, so the money goes back.".into()));
     }
-    let ends_in_repeat =
-        |service: &Service| saga.book(*service).lines.last().is_some_and(|line| line.repeat != Repeat::First);
+    let ends_in_repeat = |service: &Service| {
+        saga.book(*service).lines.last().is_some_and(|line| line.repeat != Repeat::First)
+    };
     let service = (0..STEPS).map(|step| saga.service(step)).find(ends_in_repeat).or(saga.latest)?;
     Some((service, captions::of_line(service, *saga.book(service).lines.last()?) + "."))
 }

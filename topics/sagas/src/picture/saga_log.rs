@@ -24,9 +24,16 @@ pub fn draw(sketch: &mut Sketch, area: Area, saga: &Saga) {
     if is_down {
         sketch.failure_badge(area.top_right(), CRASH_BADGE_RADIUS * sketch.em);
     }
-    let [head, body] = area.padded(0.0, sketch.space.small).rows(0.0, [sketch.lines(1), Track::rest()]);
-    let shown = shown_orders(saga, ((body.h / (LOWEST_ROW * sketch.em)) as usize).clamp(1, MOST_ORDERS));
-    write_head(sketch, head.padded(CARD_CORNER * sketch.em + sketch.space.small, 0.0), saga, shown.len());
+    let [head, body] =
+        area.padded(0.0, sketch.space.small).rows(0.0, [sketch.lines(1), Track::rest()]);
+    let shown =
+        shown_orders(saga, ((body.h / (LOWEST_ROW * sketch.em)) as usize).clamp(1, MOST_ORDERS));
+    write_head(
+        sketch,
+        head.padded(CARD_CORNER * sketch.em + sketch.space.small, 0.0),
+        saga,
+        shown.len(),
+    );
     for (index, order) in shown.iter().enumerate() {
         let row = body.row(index, shown.len()).padded(0.0, sketch.space.tiny);
         draw_order(sketch, row.flattened_to(HIGHEST_ROW * sketch.em), saga, *order);
@@ -46,12 +53,17 @@ fn write_head(sketch: &mut Sketch, head: Area, saga: &Saga, shown: usize) {
         sketch.label(status.optional(), Place::right_in(head));
     }
     let remark = match (saga.is_orchestrated(), saga.rules.has_log) {
-        (true, true) => Text::soft(if saga.downtime(Node::Orders).has_crashed { "saga log on disk" } else { "" }),
+        (true, true) => Text::soft(if saga.downtime(Node::Orders).has_crashed {
+            "saga log on disk"
+        } else {
+            ""
+        }),
         (true, false) => Text::soft("log only in memory"),
         (false, _) => Text::soft("hears only the last event"),
     };
     let name = Text::name(if saga.is_orchestrated() { "Orchestrator" } else { "Order service" });
-    let title = name.then(crash_mark(saga.downtime(Node::Orders))).then(remark.optional_if(hides_orders));
+    let title =
+        name.then(crash_mark(saga.downtime(Node::Orders))).then(remark.optional_if(hides_orders));
     sketch.label(title, Place::left_in(head));
 }
 
@@ -69,7 +81,8 @@ fn shown_orders(saga: &Saga, room: usize) -> Vec<Order> {
 
 fn draw_order(sketch: &mut Sketch, row: Area, saga: &Saga, order: Order) {
     let width = (STEP_SHARE * row.w).min(WIDEST_STEP * sketch.em);
-    let [first, second, third] = [0, 1, 2].map(|step| row.column(step, STEPS.into()).narrowed_to(width));
+    let [first, second, third] =
+        [0, 1, 2].map(|step| row.column(step, STEPS.into()).narrowed_to(width));
     let number = row.left_part(first.x - row.x);
     if saga.orders.len() > 1 {
         order_disc(sketch, number.inset(sketch.space.tiny).fitted(1.0), order.number);
@@ -95,7 +108,8 @@ fn draw_order(sketch: &mut Sketch, row: Area, saga: &Saga, order: Order) {
     draw_way(sketch, Area::between(second.top_right(), third.bottom_left()), saga, order, 2);
 }
 
-/// The room before a step: the arrows to it and back, and the timer of a step beside it that waits for its answer.
+/// The room before a step: the arrows to it and back, and the timer of a step beside it that waits
+/// for its answer.
 fn draw_way(sketch: &mut Sketch, area: Area, saga: &Saga, order: Order, step: u8) {
     let colour = colour(order.number);
     let mut way = area.padded(sketch.space.tiny, 0.0);
@@ -112,7 +126,8 @@ fn draw_way(sketch: &mut Sketch, area: Area, saga: &Saga, order: Order, step: u8
     if step_as_known(saga, order, step).0 == Look::Down {
         return;
     }
-    let has_returned = order.failed_step.is_some() && step_as_known(saga, order, step - 1).0 != Look::Solid(colour);
+    let has_returned = order.failed_step.is_some()
+        && step_as_known(saga, order, step - 1).0 != Look::Solid(colour);
     let way = way.padded(sketch.space.tiny, 0.0);
     let there = if has_returned { way.row(0, 2) } else { way };
     sketch.arrow(there.left_middle(), there.right_middle(), Style::line(colour, THICK));
@@ -135,7 +150,8 @@ fn step_as_known(saga: &Saga, order: Order, step: u8) -> (Look, &'static str) {
     match (order.status, order.failed_step) {
         (_, Some(failed)) if step == failed => {
             let is_refusal = |line: &Line| {
-                (line.order, line.outcome, line.repeat) == (order.number, Outcome::Refused, Repeat::First)
+                (line.order, line.outcome, line.repeat)
+                    == (order.number, Outcome::Refused, Repeat::First)
             };
             let is_refused = saga.book(saga.service(step)).lines.iter().any(is_refusal);
             (Look::Tinted(Token::Red), if is_refused { "refused" } else { "gave up" })

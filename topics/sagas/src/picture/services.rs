@@ -1,6 +1,9 @@
-//! A service of the saga as its own database, with a coin, a crate or a van for each entry in its books.
+//! A service of the saga as its own database, with a coin, a crate or a van for each entry in its
+//! books.
 
-use super::{CRASH_BADGE_RADIUS, VAN_ASPECT, colour, crash_mark, draw_van, latest, machine_look, tables};
+use super::{
+    CRASH_BADGE_RADIUS, VAN_ASPECT, colour, crash_mark, draw_van, latest, machine_look, tables,
+};
 use crate::model::books::{Line, Outcome, PRICE, Repeat, Service};
 use crate::model::saga::{Node, Saga};
 use crate::settings::Action;
@@ -25,9 +28,16 @@ pub fn draw_database(sketch: &mut Sketch, column: Area, saga: &Saga, step: u8) -
     let name = words::of(service).name;
     let downtime = saga.downtime(Node::Step(step));
     sketch.hit_area(column, subject(service), name);
-    let mark = if downtime.is_down() { crash_mark(downtime) } else { remark(saga, service, sketch.size) };
+    let mark =
+        if downtime.is_down() { crash_mark(downtime) } else { remark(saga, service, sketch.size) };
     let title = Text::name(name).small().then(mark.optional());
-    let books = tables::draw_cylinder(sketch, column, machine_look(downtime.is_down()), title, LID_HEIGHT * sketch.em);
+    let books = tables::draw_cylinder(
+        sketch,
+        column,
+        machine_look(downtime.is_down()),
+        title,
+        LID_HEIGHT * sketch.em,
+    );
     if downtime.is_down() {
         let radius = CRASH_BADGE_RADIUS * sketch.em;
         sketch.failure_badge(column.inset(radius).bottom_right(), radius);
@@ -44,20 +54,30 @@ pub fn draw(sketch: &mut Sketch, column: Area, saga: &Saga, step: u8) -> Option<
     let shown = latest(&saga.book(service).lines, MOST_ENTRIES);
     let is_phone = sketch.size == Size::Phone;
     if shown.is_empty() {
-        draw_sign(sketch, books, service, Look::Ghost(Token::Soft), Some(Text::soft("nothing yet")));
+        draw_sign(
+            sketch,
+            books,
+            service,
+            Look::Ghost(Token::Soft),
+            Some(Text::soft("nothing yet")),
+        );
     }
     let aspect = if is_phone && shown.len() <= 3 { 2.0 } else { 1.0 };
     let mut newest = None;
-    for (cell, line) in books.packed(shown.len().max(1), aspect, sketch.space.medium).cells().zip(shown) {
+    for (cell, line) in
+        books.packed(shown.len().max(1), aspect, sketch.space.medium).cells().zip(shown)
+    {
         // On a phone, only the orchestrator names what went as planned.
-        let is_planned = line.repeat == Repeat::First && matches!(line.outcome, Outcome::Done | Outcome::Undone);
+        let is_planned =
+            line.repeat == Repeat::First && matches!(line.outcome, Outcome::Done | Outcome::Undone);
         let is_named = !(is_phone && is_planned && saga.is_orchestrated());
         newest = Some(draw_entry(sketch, cell, service, *line, is_named));
     }
     Some(newest?.point(0.5, if service == Service::Shipping { 0.8 } else { 1.0 }))
 }
 
-/// What a service has now. Once payment has refused an order, it matters where the step without a compensation stands.
+/// What a service has now. Once payment has refused an order, it matters where the step without a
+/// compensation stands.
 fn remark(saga: &Saga, service: Service, size: Size) -> Text {
     let has_refused = saga
         .book(Service::Payment)
@@ -67,16 +87,27 @@ fn remark(saga: &Saga, service: Service, size: Size) -> Text {
     match service {
         Service::Payment => Text::soft(&words::dollars(saga.book(service).total() * PRICE)),
         Service::Stock => Text::soft(&words::holdings(saga, service)),
-        Service::Shipping => Text::soft(if has_refused && size != Size::Phone { "pivot" } else { "" }).ink(Token::Red),
+        Service::Shipping => {
+            Text::soft(if has_refused && size != Size::Phone { "pivot" } else { "" })
+                .ink(Token::Red)
+        }
     }
 }
 
-pub fn draw_entry(sketch: &mut Sketch, cell: Area, service: Service, line: Line, is_named: bool) -> Area {
+pub fn draw_entry(
+    sketch: &mut Sketch,
+    cell: Area,
+    service: Service,
+    line: Line,
+    is_named: bool,
+) -> Area {
     let word = words::outcome(service, line.outcome);
     let own = colour(line.order);
     let refused = Look::Ghost(Token::Red);
     let (look, text) = match (line.repeat, line.outcome) {
-        (Repeat::Twice, _) => (Look::Solid(Token::Red), Text::new(&format!("{word} again")).or("again")),
+        (Repeat::Twice, _) => {
+            (Look::Solid(Token::Red), Text::new(&format!("{word} again")).or("again"))
+        }
         (Repeat::Recognised, _) => (Look::Ghost(own), Text::new("key is known").or("known")),
         (Repeat::Empty, _) => (Look::Ghost(own), Text::new("nothing to undo").or("no effect")),
         (Repeat::Overtaken, _) => (refused, Text::new("already undone").or(word)),
@@ -86,13 +117,24 @@ pub fn draw_entry(sketch: &mut Sketch, cell: Area, service: Service, line: Line,
         (_, Outcome::Irreversible) => (refused, Text::new("irreversible").or(word)),
     };
     let sign = draw_sign(sketch, cell, service, look, is_named.then(|| text.small()));
-    let face = Area::of_disc(sign.point(if service == Service::Shipping { 0.35 } else { 0.5 }, 0.5), sign.h / 4.0);
+    let face = Area::of_disc(
+        sign.point(if service == Service::Shipping { 0.35 } else { 0.5 }, 0.5),
+        sign.h / 4.0,
+    );
     if line.repeat == Repeat::Recognised {
         sketch.key(face.middle(), face.w, own);
     } else if look == refused {
-        sketch.cross(face.point(0.5, if service == Service::Shipping { 0.25 } else { 0.5 }), face.w / 3.0);
+        sketch.cross(
+            face.point(0.5, if service == Service::Shipping { 0.25 } else { 0.5 }),
+            face.w / 3.0,
+        );
     } else if look == Look::Tinted(own) {
-        let turn = [face.point(0.3, 1.0), face.bottom_right(), face.point(1.0, 0.2), face.point(-0.1, 0.2)];
+        let turn = [
+            face.point(0.3, 1.0),
+            face.bottom_right(),
+            face.point(1.0, 0.2),
+            face.point(-0.1, 0.2),
+        ];
         sketch.arrow_along(
             &Path::rounded(&turn, face.w / 2.5),
             Style::line(Token::Ink, if face.w > sketch.em { THICK } else { MEDIUM }),
@@ -102,12 +144,22 @@ pub fn draw_entry(sketch: &mut Sketch, cell: Area, service: Service, line: Line,
 }
 
 /// What a service deals in, under a word. Returns the sign's area.
-fn draw_sign(sketch: &mut Sketch, cell: Area, service: Service, look: Look, word: Option<Text>) -> Area {
+fn draw_sign(
+    sketch: &mut Sketch,
+    cell: Area,
+    service: Service,
+    look: Look,
+    word: Option<Text>,
+) -> Area {
     let aspect = if service == Service::Shipping { VAN_ASPECT } else { 1.0 };
-    let largest = (LARGEST_SIGN * sketch.em).min(SIGN_SHARE * cell.w / aspect.sqrt()).min(0.8 * cell.h);
-    let caption = sketch.lines(1).optional().only_if(word.is_some() && cell.w >= WORD_WIDTH * sketch.em);
-    let [caption, sign] =
-        cell.rows(sketch.space.tiny, [caption, Track::rest().at_least(SMALLEST_SIGN * sketch.em).at_most(largest)]);
+    let largest =
+        (LARGEST_SIGN * sketch.em).min(SIGN_SHARE * cell.w / aspect.sqrt()).min(0.8 * cell.h);
+    let caption =
+        sketch.lines(1).optional().only_if(word.is_some() && cell.w >= WORD_WIDTH * sketch.em);
+    let [caption, sign] = cell.rows(
+        sketch.space.tiny,
+        [caption, Track::rest().at_least(SMALLEST_SIGN * sketch.em).at_most(largest)],
+    );
     let sign = sign.fitted(aspect);
     if let Some(word) = word.filter(|_| !caption.is_empty()) {
         sketch.label(word, Place::inside(caption));
@@ -133,7 +185,8 @@ fn draw_coin(sketch: &mut Sketch, coin: Area, look: Look) {
 
 fn draw_crate(sketch: &mut Sketch, item: Area, look: Look) {
     let tape = 0.1 * item.w;
-    let ink = if let Look::Tinted(colour) | Look::Ghost(colour) = look { colour } else { look.text() };
+    let ink =
+        if let Look::Tinted(colour) | Look::Ghost(colour) = look { colour } else { look.text() };
     sketch.rect(item, tape, look.style());
     sketch.line(item.point(0.0, 0.2), item.point(1.0, 0.2), Style::line(ink, HAIRLINE));
     let end = if matches!(look, Look::Solid(_)) { 0.42 } else { 0.2 };

@@ -1,4 +1,5 @@
-//! The order service's database: its tables, the transaction around each pair of rows, and the write-ahead log.
+//! The order service's database: its tables, the transaction around each pair of rows, and the
+//! write-ahead log.
 
 use super::{ENVELOPE_ASPECT, colour, latest};
 use crate::model::outbox::Outbox;
@@ -39,7 +40,12 @@ pub fn draw(sketch: &mut Sketch, area: Area, outbox: &Outbox) {
     let room = ((body.h / (LOWEST_ROW * sketch.em + sketch.space.medium)) as usize).max(1);
     let places = body.grid(1, outbox.expected_orders().min(room), sketch.space.tiny);
     for (index, row) in latest(&outbox.tables.rows, room).iter().enumerate() {
-        let cells = draw_transaction(sketch, places.cell(index), row.state, places.rows == 1 && reader.is_some());
+        let cells = draw_transaction(
+            sketch,
+            places.cell(index),
+            row.state,
+            places.rows == 1 && reader.is_some(),
+        );
         draw_row(sketch, cells, outbox, *row);
     }
     if !log.is_empty() {
@@ -47,15 +53,25 @@ pub fn draw(sketch: &mut Sketch, area: Area, outbox: &Outbox) {
     }
 }
 
-/// A cylinder with its name on its lid, which is flatter than that of `Sketch::database`. Returns the room in it.
-pub fn draw_cylinder(sketch: &mut Sketch, area: Area, look: Look, name: Text, lid_height: f32) -> Area {
+/// A cylinder with its name on its lid, which is flatter than that of `Sketch::database`. Returns
+/// the room in it.
+pub fn draw_cylinder(
+    sketch: &mut Sketch,
+    area: Area,
+    look: Look,
+    name: Text,
+    lid_height: f32,
+) -> Area {
     let lid = area.top_part(lid_height);
     let base = area.bottom_part(lid.h);
     sketch.path(&Path::default().arc(lid, -0.25, 0.25).arc(base, 0.25, 0.75).close(), look.style());
     sketch.path(&Path::default().arc(lid, 0.25, 0.75), Style::line(Token::Soft, THIN));
     sketch.label(name, Place::inside(lid));
-    Area::between(lid.bottom_left().down(sketch.space.small), base.right_middle().up(sketch.space.small))
-        .padded(sketch.space.medium, 0.0)
+    Area::between(
+        lid.bottom_left().down(sketch.space.small),
+        base.right_middle().up(sketch.space.small),
+    )
+    .padded(sketch.space.medium, 0.0)
 }
 
 /// The outline around the rows of one order. Returns the room for them.
@@ -66,7 +82,9 @@ fn draw_transaction(sketch: &mut Sketch, area: Area, state: State, is_named: boo
     };
     sketch.rect(area, CARD_CORNER * sketch.em, outline);
     let rows = Track::rest().at_least(LOWEST_ROW * sketch.em);
-    let [rows, foot] = area.inset(sketch.space.tiny).rows(0.0, [rows, sketch.lines(1).optional().only_if(is_named)]);
+    let [rows, foot] = area
+        .inset(sketch.space.tiny)
+        .rows(0.0, [rows, sketch.lines(1).optional().only_if(is_named)]);
     if !foot.is_empty() {
         sketch.label(Text::soft("one transaction").on_patch(), Place::inside(foot));
     }
@@ -89,7 +107,9 @@ fn draw_row(sketch: &mut Sketch, area: Area, outbox: &Outbox, Row { id, state, i
     let (look, remark) = match state {
         State::Committed if is_sent => (Look::Tinted(colour), "sent"),
         State::Committed if reader == Reader::Unsent => (look, "unsent"),
-        State::Committed if is_passed && !outbox.broker.contains(&id) => (Look::Solid(Token::Red), "skipped"),
+        State::Committed if is_passed && !outbox.broker.contains(&id) => {
+            (Look::Solid(Token::Red), "skipped")
+        }
         State::Committed if id == outbox.tables.last_id => (Look::Tinted(colour), "last id"),
         State::Committed if is_passed => (Look::Tinted(colour), "sent"),
         _ => (look, remark),
@@ -98,8 +118,8 @@ fn draw_row(sketch: &mut Sketch, area: Area, outbox: &Outbox, Row { id, state, i
     sketch.envelope(envelope, look, &id.to_string());
 }
 
-/// Writes a row's state under its sign, or beside it if that leaves the sign much larger. Returns the room of the sign,
-/// which is `aspect` times as wide as high.
+/// Writes a row's state under its sign, or beside it if that leaves the sign much larger. Returns
+/// the room of the sign, which is `aspect` times as wide as high.
 fn place_sign(sketch: &mut Sketch, cell: Area, aspect: f32, state: &str) -> Area {
     const LEAST_STACKED: f32 = 0.8;
     let text = Text::new(state).or(if state == "not committed" { "open" } else { "" }).shrinking();
@@ -107,12 +127,17 @@ fn place_sign(sketch: &mut Sketch, cell: Area, aspect: f32, state: &str) -> Area
     let highest = cell.h.min(HIGHEST_SIGN * sketch.em);
     let sign = Track::rest().at_most(highest);
     let [over, under] = cell.rows(0.0, [sign, Track::fixed(sketch.em + sketch.space.small)]);
-    let sign =
-        Track::rest().at_least(ENVELOPE_ASPECT * highest.min(ICON * sketch.em)).at_most(ENVELOPE_ASPECT * highest);
-    let [left, right] = cell.columns(sketch.space.small, [sign, Track::content(0.0, STATE_WIDTH * sketch.em)]);
-    let is_stacked = over.fitted(ENVELOPE_ASPECT).h >= LEAST_STACKED * left.fitted(ENVELOPE_ASPECT).h;
+    let sign = Track::rest()
+        .at_least(ENVELOPE_ASPECT * highest.min(ICON * sketch.em))
+        .at_most(ENVELOPE_ASPECT * highest);
+    let [left, right] =
+        cell.columns(sketch.space.small, [sign, Track::content(0.0, STATE_WIDTH * sketch.em)]);
+    let is_stacked =
+        over.fitted(ENVELOPE_ASPECT).h >= LEAST_STACKED * left.fitted(ENVELOPE_ASPECT).h;
     sketch.label(text, if is_stacked { Place::inside(under) } else { Place::left_in(right) });
-    if is_stacked { over.padded(sketch.space.medium, 0.0) } else { left }.fitted(ENVELOPE_ASPECT).fitted(aspect)
+    if is_stacked { over.padded(sketch.space.medium, 0.0) } else { left }
+        .fitted(ENVELOPE_ASPECT)
+        .fitted(aspect)
 }
 
 /// An order, as a slip with a folded corner. A large one has lines of writing.
@@ -124,7 +149,11 @@ fn draw_order(sketch: &mut Sketch, slip: Area, look: Look, id: u32) {
     if slip.h > LOWEST_WITH_WRITING * sketch.em {
         face = slip.top_part(0.75 * slip.h);
         for line in [0.7, 0.84] {
-            sketch.line(slip.point(0.18, line), slip.point(0.82, line), Style::line(look.text(), THIN));
+            sketch.line(
+                slip.point(0.18, line),
+                slip.point(0.82, line),
+                Style::line(look.text(), THIN),
+            );
         }
     }
     let number = Text::name(&id.to_string()).ink(look.text()).scaled(0.4 * face.h / sketch.em);
@@ -133,8 +162,10 @@ fn draw_order(sketch: &mut Sketch, slip: Area, look: Look, id: u32) {
 
 /// The commits in their order, and the relay's position. Those that it has confirmed are pale.
 fn draw_log(sketch: &mut Sketch, area: Area, outbox: &Outbox) {
-    let title = Text::name(if sketch.size == Size::Phone { "Log" } else { "Write-ahead log" }).small();
-    let [name, log] = area.columns(sketch.space.small, [Track::fixed(sketch.width_of(&title)), Track::rest()]);
+    let title =
+        Text::name(if sketch.size == Size::Phone { "Log" } else { "Write-ahead log" }).small();
+    let [name, log] =
+        area.columns(sketch.space.small, [Track::fixed(sketch.width_of(&title)), Track::rest()]);
     sketch.label(title, Place::left_in(name));
 
     let confirmed = outbox.tables.confirmed as usize;
@@ -142,7 +173,8 @@ fn draw_log(sketch: &mut Sketch, area: Area, outbox: &Outbox) {
     let shown = latest(&outbox.tables.commits, room);
     let passed = confirmed.saturating_sub(outbox.tables.commits.len() - shown.len());
     for (place, id) in shown.iter().enumerate() {
-        let look = if place < passed { Look::Tinted(colour(*id)) } else { Look::Solid(colour(*id)) };
+        let look =
+            if place < passed { Look::Tinted(colour(*id)) } else { Look::Solid(colour(*id)) };
         let cell = log.column(place, room).padded(sketch.space.tiny, 0.0);
         sketch.log_cell(cell, Some(Entry { head: &id.to_string(), content: "", look }));
     }

@@ -33,7 +33,11 @@ impl Picture<'_> {
         let w = if self.layout.is_zoomed() { ZOOMED_WIDTH } else { WIDTH } * column.w;
         let h = w.min(HIGHEST * column.h).max(self.query_widths().reads + self.sketch.space.small);
         if self.is_about_cache() {
-            return Area::around(Point { x: column.right() - w / 2.0, y: self.layout.axis }, w, w.min(column.h));
+            return Area::around(
+                Point { x: column.right() - w / 2.0, y: self.layout.axis },
+                w,
+                w.min(column.h),
+            );
         }
         let y = plan.reads_inlet.y.max(self.layout.axis + h / 2.0).min(column.bottom() - h / 2.0);
         Area::around(Point { y, ..column.point(MIDDLE_X, 0.0) }, w, h)
@@ -56,14 +60,19 @@ impl Picture<'_> {
         };
         let padding = PADDING * area.shorter_side();
         self.sketch.rect(area, padding, Style::filled(Token::Card).outlined(outline, MEDIUM));
-        let entry = if outline == READS { Style::filled(READS) } else { Style::line(WIRE, HAIRLINE) };
+        let entry =
+            if outline == READS { Style::filled(READS) } else { Style::line(WIRE, HAIRLINE) };
         for cell in area.inset(padding).grid(ENTRIES_IN_A_ROW, ENTRIES_IN_A_ROW, 0.0).cells() {
             self.sketch.rect(cell.scaled(ENTRY_SHARE), HAIRLINE, entry);
         }
         self.failure_handle(area, Failure::Cache, "Empty the cache");
         self.set_spot(
             Component::Cache,
-            if self.layout.is_zoomed() { area.top_middle() } else { column.in_row(area).right_middle() },
+            if self.layout.is_zoomed() {
+                area.top_middle()
+            } else {
+                column.in_row(area).right_middle()
+            },
         );
 
         let room = if self.is_about_cache() {

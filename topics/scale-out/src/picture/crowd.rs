@@ -12,7 +12,8 @@ use explainer::words::{abbreviated, whole_percent};
 use sketch::sizes::{BADGE_RADIUS, MEDIUM, THIN};
 use sketch::{Area, Path, Point, Style, Text, hue};
 
-/// The angle between two seeds of a sunflower, in turns. It spreads any number of figures evenly over a disc.
+/// The angle between two seeds of a sunflower, in turns. It spreads any number of figures evenly
+/// over a disc.
 const GOLDEN_ANGLE: f32 = 0.381_966;
 /// The radius of the smallest crowd, as a share of the largest one's.
 const SMALLEST_CROWD: f32 = 0.3;
@@ -43,7 +44,8 @@ impl Crowd {
         let users = users.max(1.0);
         let largest = room.shorter_side() / 2.0;
         let magnitude = libm::log10f(users) / libm::log10f(MOST_USERS as f32);
-        let figures = (libm::powf(users, FIGURES_EXPONENT) / 2.0).min(largest * largest / LEAST_ROOM_PER_FIGURE);
+        let figures = (libm::powf(users, FIGURES_EXPONENT) / 2.0)
+            .min(largest * largest / LEAST_ROOM_PER_FIGURE);
         let radius = largest * lerp(SMALLEST_CROWD, 1.0, magnitude);
         Crowd { centre: room.middle(), radius, figures: figures.max(1.0) as usize }
     }
@@ -56,7 +58,8 @@ impl Crowd {
     /// The place of a figure, and its direction from the centre in turns.
     fn place(&self, figure: usize) -> (Point, f32) {
         let turn = (figure as f32 * GOLDEN_ANGLE).fract();
-        let distance = (self.radius - self.figure_size() / 2.0) * ((figure as f32 + 0.5) / self.figures as f32).sqrt();
+        let distance = (self.radius - self.figure_size() / 2.0)
+            * ((figure as f32 + 0.5) / self.figures as f32).sqrt();
         (if self.figures == 1 { self.centre } else { self.centre.on_circle(distance, turn) }, turn)
     }
 
@@ -78,7 +81,8 @@ impl Picture<'_> {
         let disc = Area::of_disc(crowd.centre, crowd.radius);
         let badge = BADGE_RADIUS * self.em;
         self.thing(Component::Users, self.with_caption(disc));
-        let logged_out = if self.layout.shows(Extra::Sessions) { self.world.logged_out() as f32 } else { 0.0 };
+        let logged_out =
+            if self.layout.shows(Extra::Sessions) { self.world.logged_out() as f32 } else { 0.0 };
         self.crowd(&crowd, self.session_groups(), logged_out);
 
         if self.world.system.hot_percent > 0 {
@@ -96,15 +100,25 @@ impl Picture<'_> {
             layout.site.x
         };
         let users = abbreviated(self.value("users"));
-        let name = Text::name(&users_in_words(self.world.system.users)).or(&format!("{users} users")).or(&users);
+        let name = Text::name(&users_in_words(self.world.system.users))
+            .or(&format!("{users} users"))
+            .or(&users);
         let detail = if logged_out > 0.0 && self.world.unreachable() == 0.0 {
             let share = whole_percent(logged_out);
-            alarming_if(true, Text::soft(&format!("{share} logged out")).or(&format!("{share} out")))
+            alarming_if(
+                true,
+                Text::soft(&format!("{share} logged out")).or(&format!("{share} out")),
+            )
         } else {
             let rate = self.value("requests");
-            let long = if WHOLE_RATES.contains(&rate) { grouped(rate.round() as i64) } else { self.number("requests") };
+            let long = if WHOLE_RATES.contains(&rate) {
+                grouped(rate.round() as i64)
+            } else {
+                self.number("requests")
+            };
             let short = abbreviated(rate);
-            let words = Text::soft(&format!("{long} requests/s")).or(&format!("{short} requests/s"));
+            let words =
+                Text::soft(&format!("{long} requests/s")).or(&format!("{short} requests/s"));
             words.or(&format!("{long}/s")).or(&format!("{short}/s"))
         };
         self.caption_under(top, right - layout.users.x - self.sketch.space.small, name, detail);
@@ -134,7 +148,8 @@ impl Picture<'_> {
     /// A star on a disc.
     pub(super) fn celebrity(&mut self, centre: Point, radius: f32) {
         self.sketch.circle(centre, radius, Style::filled(CELEBRITY).outlined(Token::Card, THIN));
-        let corner = |index: usize| centre.on_circle(radius * [0.68, 0.29][index % 2], index as f32 / 10.0);
+        let corner =
+            |index: usize| centre.on_circle(radius * [0.68, 0.29][index % 2], index as f32 / 10.0);
         self.sketch.path(&Path::through((0..10).map(corner)).close(), Style::filled(Token::Card));
     }
 }

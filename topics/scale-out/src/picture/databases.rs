@@ -1,4 +1,5 @@
-//! The databases. Primaries stand in a row, each filled by its load, and their replicas hang below them.
+//! The databases. Primaries stand in a row, each filled by its load, and their replicas hang below
+//! them.
 
 use super::labels::{down, is_over};
 use super::machines::{Field, Machine};
@@ -10,9 +11,14 @@ use explainer::words::{count, whole_percent};
 use sketch::sizes::{BADGE_RADIUS, MEDIUM, THIN};
 use sketch::{Area, Em, Look, Path, Place, Point, Style, Text, faded};
 
-/// Examples of features, with their colours. Orange and red are left out: they mean writes and overload.
-const FEATURES: [(&str, Token); 4] =
-    [("accounts", Token::Blue), ("posts", Token::Green), ("chats", Token::Pink), ("photos", Token::Gold)];
+/// Examples of features, with their colours. Orange and red are left out: they mean writes and
+/// overload.
+const FEATURES: [(&str, Token); 4] = [
+    ("accounts", Token::Blue),
+    ("posts", Token::Green),
+    ("chats", Token::Pink),
+    ("photos", Token::Gold),
+];
 const NARROWEST_COLUMN_PX: f32 = 3.0;
 /// A cylinder's size, as a share of its cell's.
 const CYLINDER_SHARE: f32 = 0.84;
@@ -68,7 +74,8 @@ impl Plan {
 impl Picture<'_> {
     pub(super) fn database_plan(&self) -> Plan {
         let room = self.layout.databases;
-        let columns = self.moving_count("primaries").min((room.w / NARROWEST_COLUMN_PX) as usize).max(1);
+        let columns =
+            self.moving_count("primaries").min((room.w / NARROWEST_COLUMN_PX) as usize).max(1);
         let is_tiered = self.has(Component::Replicas) || self.layout.shows(Extra::Data);
         let h = (self.primary_height(is_tiered, columns) * self.growth()).min(room.h / 2.0);
         let aspect = if columns == 1 { SINGLE_ASPECT } else { FLATTEST_PRIMARY };
@@ -87,23 +94,33 @@ impl Picture<'_> {
             let side = w.min(below.h).min(room.w / followers.clamp(1.0, MOST_SQUARE_REPLICAS));
             below.top_part(side).narrowed_to(side * followers)
         } else {
-            below.top_part(REPLICA_SHARE * h.min(2.0 * w / columns as f32) * followers).narrowed_to(w)
+            below
+                .top_part(REPLICA_SHARE * h.min(2.0 * w / columns as f32) * followers)
+                .narrowed_to(w)
         };
         let widths = self.query_widths();
         let primary_reads_inlet = (followers > 0.0).then(|| primaries.point(0.0, READS_Y));
         let [writes_inlet, reads_inlet] = match primary_reads_inlet {
             Some(_) => {
                 let side_by_side = if columns == 1 { followers } else { columns as f32 };
-                [primaries.point(0.0, WRITES_Y), replicas.point((1.0 - CYLINDER_SHARE) / 2.0 / side_by_side, 0.5)]
+                [
+                    primaries.point(0.0, WRITES_Y),
+                    replicas.point((1.0 - CYLINDER_SHARE) / 2.0 / side_by_side, 0.5),
+                ]
             }
-            None => [widths.writes_at(primaries.left_middle()), widths.reads_at(primaries.left_middle())],
+            None => [
+                widths.writes_at(primaries.left_middle()),
+                widths.reads_at(primaries.left_middle()),
+            ],
         };
         Plan { primaries, columns, replicas, writes_inlet, reads_inlet, primary_reads_inlet }
     }
 
-    /// The height of a primary of the smallest size. In a tier, it leaves room for the load that may pile up on it.
+    /// The height of a primary of the smallest size. In a tier, it leaves room for the load that
+    /// may pile up on it.
     fn primary_height(&self, is_tiered: bool, columns: usize) -> f32 {
-        /// The tallest load, as a multiple of the height; the least height; and its greatest share of the room.
+        /// The tallest load, as a multiple of the height; the least height; and its greatest share
+        /// of the room.
         const FEW: (f32, Em, f32) = (3.45, Em(2.6), 0.32);
         const MANY: (f32, Em, f32) = (4.3, Em(1.8), 0.2);
         const ALONE_TO_WIDTH: f32 = 0.55;
@@ -118,14 +135,16 @@ impl Picture<'_> {
             return (ALONE_TO_WIDTH * room.w).min(ALONE_TO_HEIGHT * room.h);
         }
         let (tallest_load, least, share) = if columns <= FEATURES.len() { FEW } else { MANY };
-        ((self.layout.axis - self.highest_overflow()) / tallest_load).max((least * self.em).min(share * room.h))
+        ((self.layout.axis - self.highest_overflow()) / tallest_load)
+            .max((least * self.em).min(share * room.h))
     }
 
     fn highest_overflow(&self) -> f32 {
         self.layout.site.y + self.em
     }
 
-    /// The line of the sheet with the load of all databases but the busiest. Beside a hot shard, it is their writes.
+    /// The line of the sheet with the load of all databases but the busiest. Beside a hot shard, it
+    /// is their writes.
     pub(super) fn other_load_line(&self) -> &'static str {
         if self.is_hot_row_too_much() { "other_write_load" } else { "other_load" }
     }
@@ -151,7 +170,10 @@ impl Picture<'_> {
         }
         let feature = column * self.feature_count() / plan.columns;
         let is_by_feature = plan.columns > 1 && !self.has(Component::Shards);
-        Machine { colour: if is_by_feature { FEATURES[feature % FEATURES.len()].1 } else { REQUESTS }, ..machine }
+        Machine {
+            colour: if is_by_feature { FEATURES[feature % FEATURES.len()].1 } else { REQUESTS },
+            ..machine
+        }
     }
 
     pub(super) fn databases(&mut self, plan: &Plan) {
@@ -169,14 +191,19 @@ impl Picture<'_> {
         }
         if has_replicas {
             self.thing(Component::Replicas, plan.replicas);
-            if plan.columns == 1 { self.replicas_in_a_row(plan) } else { self.replicas_in_columns(plan) }
+            if plan.columns == 1 {
+                self.replicas_in_a_row(plan)
+            } else {
+                self.replicas_in_columns(plan)
+            }
         }
         self.primaries(plan);
         if has_replicas && plan.columns > 1 && !self.layout.is_overview {
             self.split_names(plan);
         }
         // The badges of a crash reach below the cylinders.
-        let gap = if self.world.is_down(Component::Database) { self.sketch.space.small } else { 0.0 };
+        let gap =
+            if self.world.is_down(Component::Database) { self.sketch.space.small } else { 0.0 };
         self.caption_under(
             caption.top_middle().down(gap),
             caption.w - self.sketch.space.small,
@@ -230,19 +257,25 @@ impl Picture<'_> {
     fn replaced_primary(&mut self, successor: Area) {
         const SIZE: f32 = 0.7;
         let corner = successor.bottom_right().right(self.sketch.space.small);
-        let side = (SIZE * successor.w).min(self.layout.databases.right() - corner.x).max(NARROWEST_COLUMN_PX);
-        self.cylinder(Area::between(corner, corner.moved(side, -side)), Machine { colour: REQUESTS, load: None });
+        let side = (SIZE * successor.w)
+            .min(self.layout.databases.right() - corner.x)
+            .max(NARROWEST_COLUMN_PX);
+        self.cylinder(
+            Area::between(corner, corner.moved(side, -side)),
+            Machine { colour: REQUESTS, load: None },
+        );
     }
 
-    /// Marks the busiest primary, on which `excess` stands: with its load, and the celebrity's star if it has the hot
-    /// row. Returns the point for a note.
+    /// Marks the busiest primary, on which `excess` stands: with its load, and the celebrity's star
+    /// if it has the hot row. Returns the point for a note.
     fn busiest_load(&mut self, excess: Area) -> Point {
         let load = Text::name(&whole_percent(self.value("database_load")));
         if self.world.system.hot_percent > 0 {
             let star = Area::of_disc(excess.top_middle(), STAR_RADIUS * self.em);
             self.celebrity(star.middle(), star.w / 2.0);
             if self.is_hot_row_too_much() {
-                self.sketch.label(load.ink(Token::Red), Place::left_of(star.union(excess).in_row(star)));
+                self.sketch
+                    .label(load.ink(Token::Red), Place::left_of(star.union(excess).in_row(star)));
             }
             return star.top_middle();
         }
@@ -258,12 +291,15 @@ impl Picture<'_> {
     fn split_names(&mut self, plan: &Plan) {
         let gap = Area::between(plan.primaries.bottom_left(), plan.replicas.top_right());
         if self.has(Component::Shards) {
-            return self.sketch.label(Text::soft("sharded by user id").on_patch().optional(), Place::inside(gap));
+            return self
+                .sketch
+                .label(Text::soft("sharded by user id").on_patch().optional(), Place::inside(gap));
         }
         for (column, (name, colour)) in FEATURES.into_iter().enumerate().take(plan.columns) {
             // The names lean outwards, because they may be wider than their columns.
             let overhang = self.sketch.space.medium;
-            let room = gap.padded(-overhang, 0.0).column(column, plan.columns).padded(-overhang, 0.0);
+            let room =
+                gap.padded(-overhang, 0.0).column(column, plan.columns).padded(-overhang, 0.0);
             self.sketch.label(
                 Text::new(name).small().ink(colour).on_patch().optional_if(plan.columns > 2),
                 Place::inside(room),
@@ -271,7 +307,8 @@ impl Picture<'_> {
         }
     }
 
-    /// The replicas of the only primary. After a crash, the first one has moved up into the primary's place.
+    /// The replicas of the only primary. After a crash, the first one has moved up into the
+    /// primary's place.
     fn replicas_in_a_row(&mut self, plan: &Plan) {
         let machine = self.database_machine(plan, 0);
         let followers = self.moving_count("followers");
@@ -280,7 +317,11 @@ impl Picture<'_> {
             let area = plan.replica(index, followers);
             if index + 1 == followers && self.has_failed(Failure::Database) {
                 self.sketch.database(area, Look::Ghost(Token::Soft), "");
-                self.sketch.arrow(area.middle(), from.right(self.sketch.space.small), Style::line(Token::Ink, MEDIUM));
+                self.sketch.arrow(
+                    area.middle(),
+                    from.right(self.sketch.space.small),
+                    Style::line(Token::Ink, MEDIUM),
+                );
                 continue;
             }
             let route = Path::at(from).sweep_upright_to(area.top_middle());
@@ -301,7 +342,9 @@ impl Picture<'_> {
         let field = Field { grid, count: grid.rows * grid.columns };
         let mut copies = Path::default();
         for column in 0..plan.columns {
-            copies = copies.jump_to(plan.primary(column).bottom_middle()).line_to(grid.cell(column).top_middle());
+            copies = copies
+                .jump_to(plan.primary(column).bottom_middle())
+                .line_to(grid.cell(column).top_middle());
         }
         let colour = if self.world.is_down(Component::Database) { Token::Line } else { WRITES };
         self.sketch.path(&copies, Style::line(faded(colour), THIN));
@@ -315,7 +358,11 @@ impl Picture<'_> {
         }
         if self.has_failed(Failure::Database) {
             let promoted = grid.cell(plan.busiest()).middle();
-            self.sketch.circle(promoted, BADGE_RADIUS * self.em, Style::filled(Token::Card).outlined(WRITES, THIN));
+            self.sketch.circle(
+                promoted,
+                BADGE_RADIUS * self.em,
+                Style::filled(Token::Card).outlined(WRITES, THIN),
+            );
             self.sketch.crown(promoted, STAR_RADIUS * self.em, WRITES);
         }
         self.set_spot(Component::Replicas, plan.replicas.top_right());
@@ -323,19 +370,28 @@ impl Picture<'_> {
 
     fn database_name(&self) -> Text {
         let replicas = self.value("replicas") as usize;
-        let replicas = count(replicas.saturating_sub(usize::from(self.has_failed(Failure::Database))), "replica");
+        let replicas = count(
+            replicas.saturating_sub(usize::from(self.has_failed(Failure::Database))),
+            "replica",
+        );
         let has_replicas = self.has(Component::Replicas);
         let primaries = self.whole("primaries");
         let several = |what: &str| {
             let short = format!("{primaries} {what}");
-            if has_replicas { Text::name(&format!("{short}, {replicas}")).or(&short) } else { Text::name(&short) }
+            if has_replicas {
+                Text::name(&format!("{short}, {replicas}")).or(&short)
+            } else {
+                Text::name(&short)
+            }
         };
         if self.has(Component::Shards) {
             several("shards").or("Shards")
         } else if self.has(Component::Functions) {
-            several(if has_replicas { "primaries" } else { "databases" }).or(&format!("{primaries} DBs"))
+            several(if has_replicas { "primaries" } else { "databases" })
+                .or(&format!("{primaries} DBs"))
         } else if has_replicas {
-            let name = Text::name(&format!("Primary and {replicas}")).or(&format!("Primary, {replicas}"));
+            let name =
+                Text::name(&format!("Primary and {replicas}")).or(&format!("Primary, {replicas}"));
             name.or("Database").or("DB")
         } else {
             Text::name("Database").or("DB")
@@ -349,7 +405,9 @@ impl Picture<'_> {
             Text::soft("running, but idle").or("idle")
         } else if self.is_hot_row_too_much() {
             let others = format!("others: {}", whole_percent(self.value("other_write_load")));
-            Text::soft(&format!("the {others} load from writes")).or(&format!("the {others}")).or(&others)
+            Text::soft(&format!("the {others} load from writes"))
+                .or(&format!("the {others}"))
+                .or(&others)
         } else {
             self.load_detail("database_load")
         }

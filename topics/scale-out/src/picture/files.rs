@@ -1,5 +1,5 @@
-//! Static files. They reach the users through the data centre's internet link, which is a neck in their stream, or from
-//! a CDN.
+//! Static files. They reach the users through the data centre's internet link, which is a neck in
+//! their stream, or from a CDN.
 
 use super::labels::is_over;
 use super::machines::EXCESS;
@@ -43,17 +43,29 @@ impl Picture<'_> {
         let side = (layout.balancer.w / 2.0).min(SIGN_TO_ROW * row.h).max(SIGN_TO_BORE * bore);
         // Close up, there is room for a jam before the files.
         let run_up = if layout.is_overview { space.large } else { layout.balancer.w };
-        let origin = Area::around(Point::new(layout.site.x + run_up + side / 2.0, users.middle().y), side, side);
-        let width_of =
-            |load: f32| (bore * load).min(STREAM_TO_ROW * row.h).min(STREAM_TO_USERS * users.w).max(THINNEST);
+        let origin = Area::around(
+            Point::new(layout.site.x + run_up + side / 2.0, users.middle().y),
+            side,
+            side,
+        );
+        let width_of = |load: f32| {
+            (bore * load).min(STREAM_TO_ROW * row.h).min(STREAM_TO_USERS * users.w).max(THINNEST)
+        };
         let wanted = width_of(self.moving("link_load"));
         let flows = !self.world.is_down(Component::Web);
         let crowd = self.near_crowd().disc().top_middle();
 
         if self.has(Component::Cdn) {
-            let cdn = users.padded(space.small, 0.0).flattened_to((SIGN_TO_ROW * row.h).min(BORE_TO_USERS * users.w));
+            let cdn = users
+                .padded(space.small, 0.0)
+                .flattened_to((SIGN_TO_ROW * row.h).min(BORE_TO_USERS * users.w));
             let delivered = width_of(self.moving("cdn_need").min(WIDEST_DELIVERY));
-            self.stream_if(flows, &Path::through([origin.left_middle(), cdn.right_middle()]), wanted.min(bore), FILES);
+            self.stream_if(
+                flows,
+                &Path::through([origin.left_middle(), cdn.right_middle()]),
+                wanted.min(bore),
+                FILES,
+            );
             self.stream(&Path::through([cdn.bottom_middle(), crowd]), delivered, FILES);
             self.cdn(cdn);
         } else {
@@ -64,7 +76,10 @@ impl Picture<'_> {
         if flows && wanted > bore {
             self.jam(
                 link,
-                Area::between(link.right_middle().up(wanted / 2.0), origin.left_middle().down(wanted / 2.0)),
+                Area::between(
+                    link.right_middle().up(wanted / 2.0),
+                    origin.left_middle().down(wanted / 2.0),
+                ),
             );
         }
         self.internet_link(link);
@@ -80,7 +95,8 @@ impl Picture<'_> {
         }
     }
 
-    /// The files that do not fit through the link: the stream is as wide as they need, and narrows into the link.
+    /// The files that do not fit through the link: the stream is as wide as they need, and narrows
+    /// into the link.
     fn jam(&mut self, link: Area, jam: Area) {
         let top = [jam.top_right(), jam.point(SHOULDER, 0.0), link.top_right()];
         let bottom = [link.bottom_right(), jam.point(SHOULDER, 1.0), jam.bottom_right()];
@@ -100,7 +116,9 @@ impl Picture<'_> {
             let words = Text::soft("link").then(Text::soft(&load).optional());
             return self.sketch.label(
                 words,
-                Place::below(column).or(Place::above(column)).within(column.w + self.sketch.space.large),
+                Place::below(column)
+                    .or(Place::above(column))
+                    .within(column.w + self.sketch.space.large),
             );
         }
         let room = column.w + self.sketch.space.small;
@@ -112,7 +130,10 @@ impl Picture<'_> {
             self.load_detail("link_load"),
         );
         let bandwidth = self.world.estimate.fill_template("{uplink}");
-        self.sketch.label(Text::soft(&format!("limit: {bandwidth}")).or(&bandwidth), Place::above(middle).within(room));
+        self.sketch.label(
+            Text::soft(&format!("limit: {bandwidth}")).or(&bandwidth),
+            Place::above(middle).within(room),
+        );
     }
 
     /// A photo of a mountain, as the sign of static files.
@@ -128,7 +149,11 @@ impl Picture<'_> {
     fn cdn(&mut self, area: Area) {
         let space = self.sketch.space;
         self.thing(Component::Cdn, area);
-        self.sketch.rect(area, CARD_CORNER * self.em, Style::filled(Token::Card).outlined(FILES, THIN));
+        self.sketch.rect(
+            area,
+            CARD_CORNER * self.em,
+            Style::filled(Token::Card).outlined(FILES, THIN),
+        );
         let words = Text::name("CDN").small();
         let tracks = [Track::fixed(self.sketch.width_of(&words)), Track::rest()];
         let [name, servers] = area.inset(space.small + space.tiny).columns(space.small, tracks);

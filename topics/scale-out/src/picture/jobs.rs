@@ -32,8 +32,8 @@ const KEY_DASH: Em = Em(0.9);
 const DONE_JOBS: Ink = Ink::with_alpha(JOBS, 170);
 const WAITING_JOBS: Ink = Ink::with_alpha(JOBS, 70);
 
-/// The jobs at a time of the day, as a share of those at the peak: a bell on a floor, whose average over the day is
-/// 1 divided by the peak factor.
+/// The jobs at a time of the day, as a share of those at the peak: a bell on a floor, whose average
+/// over the day is 1 divided by the peak factor.
 fn demand(time: f32, peak: f32) -> f32 {
     const ROOT_OF_PI: f32 = 1.77;
     let floor = (0.3 / peak).max(2.0 / peak - 1.0);
@@ -50,7 +50,11 @@ impl Picture<'_> {
         let space = self.sketch.space;
         let is_close_up = !self.layout.is_overview;
         let has_queue = self.has(Component::Queue);
-        let row = self.layout.web.union(self.layout.databases).in_row(self.layout.jobs.inset(space.small));
+        let row = self
+            .layout
+            .web
+            .union(self.layout.databases)
+            .in_row(self.layout.jobs.inset(space.small));
         if !is_close_up && !has_queue {
             return self.empty_place(Component::Queue, self.layout.web.in_row(row));
         }
@@ -58,15 +62,24 @@ impl Picture<'_> {
         let working = if has_queue { self.value("workers") as usize } else { at_peak };
         let name = match has_queue {
             true => Text::name(&count(working, "worker")).or(&self.whole("workers")),
-            false => Text::name(&format!("{working} of the web servers")).or(&count(working, "server")),
+            false => {
+                Text::name(&format!("{working} of the web servers")).or(&count(working, "server"))
+            }
         };
 
         // Close up, the names stand under the things. In an overview, they stand in the same line.
         let [things, _] = row.rows(0.0, [Track::rest(), self.sketch.lines(2).only_if(is_close_up)]);
         let beside = Track::fixed(self.sketch.width_of(&name)).only_if(!is_close_up);
-        let queue = Track::share(QUEUE_SHARE).at_least(if is_close_up { 0.0 } else { self.named_queue_width() });
-        let [queue, room, beside] = things.columns(space.medium, [queue, Track::share(1.0 - QUEUE_SHARE), beside]);
-        let h = (QUEUE_HEIGHT * self.layout.unit).min(queue.h - space.medium).max(LINE_HEIGHT * self.em);
+        let queue = Track::share(QUEUE_SHARE).at_least(if is_close_up {
+            0.0
+        } else {
+            self.named_queue_width()
+        });
+        let [queue, room, beside] =
+            things.columns(space.medium, [queue, Track::share(1.0 - QUEUE_SHARE), beside]);
+        let h = (QUEUE_HEIGHT * self.layout.unit)
+            .min(queue.h - space.medium)
+            .max(LINE_HEIGHT * self.em);
         let queue = Area::around(queue.middle(), queue.w - space.medium, h);
         let shown = if is_close_up { at_peak.max(working) } else { working };
         let field = Field::new(room, shown, 1.0, LARGEST_GEAR * self.em);
@@ -85,14 +98,21 @@ impl Picture<'_> {
         }
         self.workers(field, working);
         if !is_close_up {
-            return self.sketch.label(name.shrinking(), Place::starting_at(beside.left_middle()).within(beside.w));
+            return self.sketch.label(
+                name.shrinking(),
+                Place::starting_at(beside.left_middle()).within(beside.w),
+            );
         }
         let detail = match has_queue {
             true => Text::soft("do slow jobs all day").or("all day"),
             false => Text::soft("do slow jobs at the peak").or("do slow jobs"),
         };
         self.caption_under(field.grid.area.bottom_middle(), room.w, name, detail);
-        let day = self.layout.users.union(self.layout.internet).in_row(self.layout.jobs.union(self.layout.footer));
+        let day = self
+            .layout
+            .users
+            .union(self.layout.internet)
+            .in_row(self.layout.jobs.union(self.layout.footer));
         self.day_of_jobs(day.left_part(day.w - space.small), working);
     }
 
@@ -116,21 +136,28 @@ impl Picture<'_> {
         let mut waiting = area;
         if self.layout.is_overview {
             let name;
-            (name, waiting) = area.split_left(self.sketch.width_of(&queue_name()) + self.sketch.space.medium);
+            (name, waiting) =
+                area.split_left(self.sketch.width_of(&queue_name()) + self.sketch.space.medium);
             self.sketch.label(queue_name(), Place::inside(name));
             self.set_spot(Component::Queue, area.top_right());
         } else {
             self.sketch.label(queue_name().scaled(1.0), Place::below(area));
             self.set_spot(Component::Queue, area.bottom_right());
         }
-        let look = if self.world.is_down(Component::Queue) { Look::Down } else { Look::Tinted(JOBS) };
+        let look =
+            if self.world.is_down(Component::Queue) { Look::Down } else { Look::Tinted(JOBS) };
         let jobs = ((waiting.w / area.h.max(1.0)) as usize).min(MOST_ENVELOPES);
         for cell in (0..jobs).map(|index| waiting.column(index, jobs)) {
-            self.sketch.envelope(cell.narrowed_to(ENVELOPE_SHARE * area.h).fitted(ENVELOPE_ASPECT), look, "");
+            self.sketch.envelope(
+                cell.narrowed_to(ENVELOPE_SHARE * area.h).fitted(ENVELOPE_ASPECT),
+                look,
+                "",
+            );
         }
     }
 
-    /// The first `working` cells are turning gears. The others are machines that the queue has saved.
+    /// The first `working` cells are turning gears. The others are machines that the queue has
+    /// saved.
     fn workers(&mut self, field: Field, working: usize) {
         const MOST_GEARS: usize = 24;
         const SMALLEST_GEAR_PX: f32 = 10.5;
@@ -150,22 +177,30 @@ impl Picture<'_> {
                 self.sketch.gear(cell.middle(), GEAR_RADIUS * cell.w, turns, Look::Solid(JOBS));
                 self.sketch.circle(cell.middle(), HUB_RADIUS * cell.w, Style::filled(Token::Card));
             } else {
-                self.sketch.gear(cell.middle(), SAVED_GEAR_RADIUS * cell.w, 0.0, Look::Ghost(Token::Soft));
+                self.sketch.gear(
+                    cell.middle(),
+                    SAVED_GEAR_RADIUS * cell.w,
+                    0.0,
+                    Look::Ghost(Token::Soft),
+                );
             }
         }
     }
 
-    /// A day’s jobs as a hill, and the machines as a line. Jobs above the line wait, and fill the quiet hours.
+    /// A day’s jobs as a hill, and the machines as a line. Jobs above the line wait, and fill the
+    /// quiet hours.
     fn day_of_jobs(&mut self, area: Area, machines: usize) {
         const STEPS: u32 = 40;
         let line_of_text = self.sketch.lines(1);
-        let [key, plot, axis] = area.rows(self.sketch.space.tiny, [line_of_text, Track::rest(), line_of_text]);
+        let [key, plot, axis] =
+            area.rows(self.sketch.space.tiny, [line_of_text, Track::rest(), line_of_text]);
         if plot.h < self.em || machines == 0 {
             return;
         }
         let peak = self.value("peak");
         let has_queue = self.has(Component::Queue);
-        let was_queued = self.world.before.as_ref().is_none_or(|before| before.system.has(Component::Queue));
+        let was_queued =
+            self.world.before.as_ref().is_none_or(|before| before.system.has(Component::Queue));
         let queued = if was_queued { 1.0 } else { self.progress };
         let capacity = if has_queue { lerp(1.0, 1.0 / peak, queued) } else { 1.0 };
         let point = |time: f32, height: f32| plot.point(time, 1.0 - height);
@@ -185,14 +220,21 @@ impl Picture<'_> {
         self.sketch.line(served.top_left(), served.top_right(), limit);
         self.sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(WIRE, HAIRLINE));
         let words = Text::new(&count(machines, "machine")).or(&machines.to_string()).small();
-        let dash = move |sketch: &mut Sketch, sign: Area| sketch.line(sign.left_middle(), sign.right_middle(), limit);
+        let dash = move |sketch: &mut Sketch, sign: Area| {
+            sketch.line(sign.left_middle(), sign.right_middle(), limit)
+        };
         self.sketch.legend(key, vec![Key::drawn(words, KEY_DASH, dash)]);
-        self.sketch.label(Text::soft("slow jobs over one day").or("jobs of a day"), Place::inside(axis));
+        self.sketch
+            .label(Text::soft("slow jobs over one day").or("jobs of a day"), Place::inside(axis));
     }
 
     /// An arrow from the top of the hill into the quiet hours.
     fn wait_arrow(&mut self, plot: Area, served: Area) {
-        self.sketch.arrow(plot.point(0.5, 0.45), served.point(0.85, 0.45), Style::line(Token::Ink, THIN));
+        self.sketch.arrow(
+            plot.point(0.5, 0.45),
+            served.point(0.85, 0.45),
+            Style::line(Token::Ink, THIN),
+        );
         self.sketch.label(Text::soft("wait"), Place::starting_at(plot.point(0.64, 0.2)));
     }
 }

@@ -45,17 +45,23 @@ impl Picture<'_> {
         let has_two_lines = area.h >= pitch + self.em;
         let first = area.left_middle().up(if has_two_lines { pitch / 2.0 } else { 0.0 });
         self.sketch.label(name.shrinking(), Place::starting_at(first).within(area.w));
-        self.sketch.label(detail.optional(), Place::starting_at(area.left_middle().down(pitch / 2.0)).within(area.w));
+        self.sketch.label(
+            detail.optional(),
+            Place::starting_at(area.left_middle().down(pitch / 2.0)).within(area.w),
+        );
     }
 
-    /// The detail that tells a load. Its longest wording also tells what the load was before the latest action.
+    /// The detail that tells a load. Its longest wording also tells what the load was before the
+    /// latest action.
     pub(super) fn load_detail(&self, line: &str) -> Text {
         const NOTABLE_CHANGE: f32 = 0.15;
         let now = whole_percent(self.value(line));
         let plain = format!("{now} load");
-        let text = match (self.value(line) - self.value_before(line)).abs() > NOTABLE_CHANGE && !self.layout.is_zoomed()
+        let text = match (self.value(line) - self.value_before(line)).abs() > NOTABLE_CHANGE
+            && !self.layout.is_zoomed()
         {
-            true => Text::soft(&format!("{plain}, was {}", whole_percent(self.value_before(line)))).or(&plain),
+            true => Text::soft(&format!("{plain}, was {}", whole_percent(self.value_before(line))))
+                .or(&plain),
             false => Text::soft(&plain),
         };
         alarming_if(is_over(self.value(line)), text.or(&now))
@@ -71,19 +77,25 @@ impl Picture<'_> {
         grouped(self.world.estimate.value(line) as i64)
     }
 
-    /// Marks the place of a component that is not built yet, if the reader looks at the whole system.
+    /// Marks the place of a component that is not built yet, if the reader looks at the whole
+    /// system.
     pub(super) fn empty_place(&mut self, component: Component, room: Area) {
         if !self.layout.is_overview {
             return;
         }
         let [name, short_name] = component.names();
         let text = match Stage::of(component).and_then(|stage| self.world.users_for(stage)) {
-            Some(users) => Text::soft(&format!("{short_name} from {}", abbreviated(users as f32))).or(name),
+            Some(users) => {
+                Text::soft(&format!("{short_name} from {}", abbreviated(users as f32))).or(name)
+            }
             None => Text::soft(name),
         };
-        let area = room.narrowed_to(WIDEST_EMPTY_PLACE * self.em).flattened_to(HIGHEST_EMPTY_PLACE * self.em);
+        let area = room
+            .narrowed_to(WIDEST_EMPTY_PLACE * self.em)
+            .flattened_to(HIGHEST_EMPTY_PLACE * self.em);
         self.sketch.rect(area, CARD_CORNER * self.em, Style::line(WIRE, HAIRLINE).dashed());
-        self.sketch.label(text.or(short_name), Place::inside(area.padded(self.sketch.space.small, 0.0)));
+        self.sketch
+            .label(text.or(short_name), Place::inside(area.padded(self.sketch.space.small, 0.0)));
     }
 }
 

@@ -1,4 +1,5 @@
-//! Divides the room. The layout of the whole site depends only on the view, so it stands still while the system grows.
+//! Divides the room. The layout of the whole site depends only on the view, so it stands still
+//! while the system grows.
 
 use super::Extra;
 use crate::subjects::subject;
@@ -44,7 +45,9 @@ impl Zoom {
         let shows = |part| parts.has(part);
         let has = |component| world.system.has(component);
         match (shows(Extra::Data), shows(Extra::Sessions)) {
-            _ if !shows(Extra::Zoom) || [Extra::Files, Extra::Jobs, Extra::Ocean].into_iter().any(shows) => {
+            _ if !shows(Extra::Zoom)
+                || [Extra::Files, Extra::Jobs, Extra::Ocean].into_iter().any(shows) =>
+            {
                 Zoom::WholeSite
             }
             (true, false) if has(Component::Shards) => Zoom::Shards,
@@ -81,7 +84,8 @@ pub struct Layout {
     pub ocean: Area,
     pub continent: Area,
     pub limits: Area,
-    /// The size of streams and signs in pixels: about that of the text on a desk, and less where room is short.
+    /// The size of streams and signs in pixels: about that of the text on a desk, and less where
+    /// room is short.
     pub unit: f32,
 }
 
@@ -95,14 +99,16 @@ fn wanted_parts(view: &View) -> Parts {
         (Component::SecondSite, Extra::Ocean),
     ];
     let is_wanted = |part: Extra| {
-        let is_lit = homes.iter().any(|(component, home)| *home == part && view.lit() == Some(subject(*component)));
+        let is_lit = homes
+            .iter()
+            .any(|(component, home)| *home == part && view.lit() == Some(subject(*component)));
         is_lit || view.parts.has(part) || part == Extra::Ocean && view.parts.has(Extra::Trips)
     };
     Extra::ALL.iter().fold(Parts::NONE, |parts, part| parts.with(*part, is_wanted(*part)))
 }
 
-/// The weights of the columns: users, internet, balancer, web, queries and databases. The part that is shown close up
-/// gets more, and on a phone the columns with captions do.
+/// The weights of the columns: users, internet, balancer, web, queries and databases. The part that
+/// is shown close up gets more, and on a phone the columns with captions do.
 fn column_weights(size: Size, close_up: Option<Extra>) -> [f32; 6] {
     match (size, close_up) {
         (Size::Phone, Some(Extra::Data)) => [5.0, 1.6, 1.8, 5.2, 5.4, 9.0],
@@ -122,18 +128,25 @@ impl Layout {
         let shows = |part| parts.has(part);
         let zoom = Zoom::of(parts, world);
         let is_whole = zoom == Zoom::WholeSite;
-        let is_overview =
-            [Extra::Sessions, Extra::Files, Extra::Jobs, Extra::Ocean].into_iter().filter(|part| shows(*part)).count()
-                > 2;
+        let is_overview = [Extra::Sessions, Extra::Files, Extra::Jobs, Extra::Ocean]
+            .into_iter()
+            .filter(|part| shows(*part))
+            .count()
+            > 2;
         let room = sketch.frame().flattened_to(TALLEST * sketch.frame().w).inset(if is_whole {
             sketch.space.small
         } else {
             sketch.space.large
         });
 
-        // A note about the lower rows stands below them, so that its line does not cross the main row.
+        // A note about the lower rows stands below them, so that its line does not cross the main
+        // row.
         let is_note_below = (shows(Extra::Trips) || shows(Extra::Jobs)) && !is_overview;
-        let note = sketch.note_row(if sketch.size == Size::Post && room.w > ONE_LINE_NOTE * em { 1 } else { 2 });
+        let note = sketch.note_row(if sketch.size == Size::Post && room.w > ONE_LINE_NOTE * em {
+            1
+        } else {
+            2
+        });
         let gap = if !is_whole {
             em
         } else if is_note_below {
@@ -141,11 +154,13 @@ impl Layout {
         } else {
             sketch.space.small
         };
-        let [above, room, below] =
-            room.rows(gap, [note.only_if(!is_note_below), Track::rest(), note.only_if(is_note_below)]);
+        let [above, room, below] = room
+            .rows(gap, [note.only_if(!is_note_below), Track::rest(), note.only_if(is_note_below)]);
         let system = Track::rest().at_least(if is_overview { LOWEST_OVERVIEW * em } else { 0.0 });
-        let [system, limits] =
-            room.rows(0.0, [system, Track::fixed(RULER_HEIGHT * em).optional().only_if(shows(Extra::Limits))]);
+        let [system, limits] = room.rows(
+            0.0,
+            [system, Track::fixed(RULER_HEIGHT * em).optional().only_if(shows(Extra::Limits))],
+        );
 
         let weight = |part, close_up: f32, overview: f32| match is_overview {
             _ if !shows(part) || !is_whole => 0.0,
@@ -173,7 +188,9 @@ impl Layout {
         let columns = match zoom {
             Zoom::WholeSite => column_weights(sketch.size, close_up),
             Zoom::Machine => [9.0, 2.5, 0.0, 16.5, 0.0, 0.0],
-            Zoom::Servers if world.system.has(Component::Sessions) => [9.0, 0.0, 5.6, 7.6, 1.2, 4.6],
+            Zoom::Servers if world.system.has(Component::Sessions) => {
+                [9.0, 0.0, 5.6, 7.6, 1.2, 4.6]
+            }
             Zoom::Servers => [11.5, 0.0, 6.5, 10.0, 0.0, 0.0],
             Zoom::Data => [0.0, 0.0, 0.0, 6.5, 8.5, 13.0],
             Zoom::Shards => [0.0, 0.0, 0.0, 5.0, 5.0, 18.0],

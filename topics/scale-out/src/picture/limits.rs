@@ -1,4 +1,5 @@
-//! A ruler of users, with a mark wherever the system needs another part. Each mark is a handle that goes there.
+//! A ruler of users, with a mark wherever the system needs another part. Each mark is a handle that
+//! goes there.
 
 use super::{Picture, REQUESTS};
 use crate::MOST_USERS;
@@ -17,7 +18,8 @@ impl Picture<'_> {
             return;
         }
         let title = Text::soft("users");
-        let tracks = [Track::fixed(self.sketch.width_of(&title)), Track::rest(), Track::fixed(self.em)];
+        let tracks =
+            [Track::fixed(self.sketch.width_of(&title)), Track::rest(), Track::fixed(self.em)];
         let [name, ruler, _] = self.layout.limits.columns(self.sketch.space.large, tracks);
         self.sketch.label(title, Place::left_in(name));
         let decades = libm::log10f(MOST_USERS as f32 / FEWEST_USERS);
@@ -36,12 +38,24 @@ impl Picture<'_> {
             };
             self.sketch.circle(disc.middle(), disc.w / 2.0, style);
             let label = format!("{}: {}", users_in_words(users), stage.name);
-            self.sketch.handle(Area::around(disc.middle(), self.em, ICON * self.em), &label, &Action::Users(users));
-            self.sketch.label(text.optional(), if index % 2 == 0 { Place::above(disc) } else { Place::below(disc) });
+            self.sketch.handle(
+                Area::around(disc.middle(), self.em, ICON * self.em),
+                &label,
+                &Action::Users(users),
+            );
+            self.sketch.label(
+                text.optional(),
+                if index % 2 == 0 { Place::above(disc) } else { Place::below(disc) },
+            );
         }
         for users in [FEWEST_USERS, MOST_USERS as f32] {
-            self.sketch.label(Text::soft(&abbreviated(users)).optional(), Place::below(mark(users)));
+            self.sketch
+                .label(Text::soft(&abbreviated(users)).optional(), Place::below(mark(users)));
         }
-        self.sketch.circle(mark(users_now).middle(), BADGE_RADIUS * self.em, Style::line(Token::Ink, MEDIUM));
+        self.sketch.circle(
+            mark(users_now).middle(),
+            BADGE_RADIUS * self.em,
+            Style::line(Token::Ink, MEDIUM),
+        );
     }
 }

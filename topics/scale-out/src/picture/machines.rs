@@ -1,4 +1,5 @@
-//! Machines. One machine is a vessel that its load fills, and that overflows at its limit. Many machines are a field.
+//! Machines. One machine is a vessel that its load fills, and that overflows at its limit. Many
+//! machines are a field.
 
 use super::labels::is_over;
 use super::{Picture, REQUESTS};
@@ -48,8 +49,8 @@ pub struct Field {
 }
 
 impl Field {
-    /// Cells have the proportion `aspect` of width to height, and are at most `widest` wide. Where `count` cells would
-    /// be too small to tell apart, the field has fewer.
+    /// Cells have the proportion `aspect` of width to height, and are at most `widest` wide. Where
+    /// `count` cells would be too small to tell apart, the field has fewer.
     pub fn new(room: Area, count: usize, aspect: f32, widest: f32) -> Field {
         const NARROWEST_PX: f32 = 2.4;
         const SHRINK_STEP: f32 = 0.97;
@@ -63,7 +64,8 @@ impl Field {
         let count = count.min(most_columns * rows_at(width).max(1)).max(1);
         let rows = count.div_ceil(most_columns);
         let columns = count.div_ceil(rows);
-        let area = Area::around(room.middle(), columns as f32 * width, rows as f32 * width / aspect);
+        let area =
+            Area::around(room.middle(), columns as f32 * width, rows as f32 * width / aspect);
         Field { grid: area.grid(columns, rows, 0.0), count }
     }
 
@@ -121,7 +123,9 @@ impl Picture<'_> {
 
     pub(super) fn cylinder(&mut self, area: Area, machine: Machine) {
         const NARROWEST_CYLINDER_PX: f32 = 8.0;
-        if area.shorter_side() < NARROWEST_CYLINDER_PX || machine.load.is_none() && !self.holds_badge(area) {
+        if area.shorter_side() < NARROWEST_CYLINDER_PX
+            || machine.load.is_none() && !self.holds_badge(area)
+        {
             self.sketch.rect(
                 area,
                 THIN,
@@ -136,10 +140,13 @@ impl Picture<'_> {
         self.sketch.database(area, machine.look(), "");
     }
 
-    /// Draws the load that does not fit into a machine as a column on top of it, to the same scale. A column that would
-    /// rise above `highest` is torn off. Returns the column, which has no height if the machine copes.
+    /// Draws the load that does not fit into a machine as a column on top of it, to the same scale.
+    /// A column that would rise above `highest` is torn off. Returns the column, which has no
+    /// height if the machine copes.
     pub(super) fn overflow(&mut self, area: Area, machine: Machine, highest: f32) -> Area {
-        let Some(load) = machine.load.filter(|load| is_over(*load)) else { return area.top_part(0.0) };
+        let Some(load) = machine.load.filter(|load| is_over(*load)) else {
+            return area.top_part(0.0);
+        };
         let wanted = area.h * (load - 1.0);
         let h = wanted.min(area.y - highest).max(0.0);
         let column = Area { y: area.y - h, h, ..area };
@@ -161,25 +168,34 @@ impl Picture<'_> {
         let pitch = PITCH * self.em;
         self.sketch.rect(pile, CELL_CORNER * self.em, Style::filled(tint(Token::Red)));
         let [columns, rows] = [pile.w, pile.h].map(|side| (side / pitch) as usize);
-        let cells = pile.inset(THIN).grid(columns.max(1), rows.max(1), 0.0).cells().take(columns * rows);
+        let cells =
+            pile.inset(THIN).grid(columns.max(1), rows.max(1), 0.0).cells().take(columns * rows);
         self.sketch.dots(Vec::from_iter(cells.map(Area::middle)), pitch / 3.0, Token::Red);
     }
 
-    /// The dashed line at which machines are full, along the top of an area. Its word stands beside or above its end.
+    /// The dashed line at which machines are full, along the top of an area. Its word stands beside
+    /// or above its end.
     pub(super) fn limit_line(&mut self, area: Area, right_edge: f32, word: Text) {
         let overhang = MARK_ARM * self.em;
         let end = Point::new((area.right() + overhang).min(right_edge), area.y);
-        self.sketch.line(area.top_left().left(overhang), end, Style::line(Token::Ink, THIN).dashed());
+        self.sketch.line(
+            area.top_left().left(overhang),
+            end,
+            Style::line(Token::Ink, THIN).dashed(),
+        );
         let beside = Place::right_of(end).within(right_edge - end.x - overhang);
         self.sketch.label(word, beside.or(Place::ending_at(end.up(LINE_HEIGHT * self.em / 2.0))));
     }
 
-    /// Many machines as small tiles. Each row is one dashed line, so thousands of machines cost some dozen shapes.
+    /// Many machines as small tiles. Each row is one dashed line, so thousands of machines cost
+    /// some dozen shapes.
     pub(super) fn tiles(&mut self, Field { grid, count }: Field, machine: Machine) {
         const TILE_SHARE: f32 = 0.72;
         let cell = grid.cell(0);
         let gap = cell.w * (1.0 - TILE_SHARE);
-        let ink = machine.load.map_or(Token::Line.into(), |_| Ink::with_alpha(machine.shown_colour(), TILE_ALPHA));
+        let ink = machine
+            .load
+            .map_or(Token::Line.into(), |_| Ink::with_alpha(machine.shown_colour(), TILE_ALPHA));
         let stroke = Stroke::dashed(ink, cell.h * TILE_SHARE, cell.w * TILE_SHARE, gap);
         for row in 0..grid.rows {
             let tiles = count.saturating_sub(row * grid.columns).min(grid.columns);

@@ -1,5 +1,6 @@
-//! The picture. Requests flow from a crowd on the left through a data centre to its databases on the right. Every
-//! quantity is a shape: users are a crowd, traffic is the width of a stream, and load is a level against a limit.
+//! The picture. Requests flow from a crowd on the left through a data centre to its databases on
+//! the right. Every quantity is a shape: users are a crowd, traffic is the width of a stream, and
+//! load is a level against a limit.
 
 mod cache;
 mod crowd;
@@ -115,10 +116,15 @@ impl Picture<'_> {
     }
 
     fn value_before(&self, line: &str) -> f32 {
-        self.world.before.as_ref().map_or(&self.world.estimate, |before| &before.estimate).value(line) as f32
+        self.world
+            .before
+            .as_ref()
+            .map_or(&self.world.estimate, |before| &before.estimate)
+            .value(line) as f32
     }
 
-    /// A value of the sheet on its way from before the latest action. Shapes use it; words tell the new value at once.
+    /// A value of the sheet on its way from before the latest action. Shapes use it; words tell the
+    /// new value at once.
     fn moving(&self, line: &str) -> f32 {
         lerp(self.value_before(line), self.value(line), self.progress)
     }
@@ -174,8 +180,16 @@ impl Drawing for World {
         let age = at.saturating_sub(self.events.last().map_or(0, |event| event.at));
         let progress = if self.before.is_some() { ease(between(age, 0, CHANGE)) } else { 1.0 };
         let layout = Layout::of(&sketch, view, self);
-        let mut picture =
-            Picture { em: sketch.em, sketch, world: self, layout, at, age, progress, spots: Default::default() };
+        let mut picture = Picture {
+            em: sketch.em,
+            sketch,
+            world: self,
+            layout,
+            at,
+            age,
+            progress,
+            spots: Default::default(),
+        };
         picture.draw();
         picture.sketch.finish()
     }

@@ -14,8 +14,13 @@ type Note = (Component, String);
 
 impl Picture<'_> {
     pub(super) fn note(&mut self) {
-        let notes =
-            [self.failure_note(), self.bottleneck_note(), self.change_note(), self.calm_note(), self.data_note()];
+        let notes = [
+            self.failure_note(),
+            self.bottleneck_note(),
+            self.change_note(),
+            self.calm_note(),
+            self.data_note(),
+        ];
         let with_spot = |(component, words): Note| Some((self.spots[component as usize]?, words));
         let Some((spot, words)) = notes.into_iter().flatten().find_map(with_spot) else { return };
         let text = match self.latest_action() {
@@ -34,7 +39,10 @@ impl Picture<'_> {
         } else if now.machine_size != before.machine_size {
             Some(format!("Machines are now {}× their first size.", now.machine_size))
         } else if now.hot_percent != before.hot_percent {
-            Some(if now.hot_percent > 0 { "A celebrity posts." } else { "The hot key is spread." }.into())
+            Some(
+                if now.hot_percent > 0 { "A celebrity posts." } else { "The hot key is spread." }
+                    .into(),
+            )
         } else if now.failure.is_none() && before.failure.is_some() {
             Some("Repaired.".into())
         } else if now.failure.is_some() || self.bottleneck_note().is_some() {
@@ -44,7 +52,8 @@ impl Picture<'_> {
         }
     }
 
-    /// Where a note about the distant users points: at their round trips if the note stands below them.
+    /// Where a note about the distant users points: at their round trips if the note stands below
+    /// them.
     fn distance_subject(&self) -> Component {
         if self.layout.shows(Extra::Trips) && !self.layout.is_overview { SecondSite } else { Dns }
     }
@@ -60,7 +69,9 @@ impl Picture<'_> {
             _ if is_one_machine && self.world.unreachable() > 0.0 => {
                 (Web, "However large it is, one machine is a single point of failure.".into())
             }
-            Failure::Web if !self.has(Balancer) => (Web, "The only web server is down. Every request fails.".into()),
+            Failure::Web if !self.has(Balancer) => {
+                (Web, "The only web server is down. Every request fails.".into())
+            }
             Failure::Web if self.has(Sessions) => {
                 (Sessions, "A server is down, but all sessions are safe in the store.".into())
             }
@@ -74,13 +85,19 @@ impl Picture<'_> {
             Failure::Database if !self.has(Replicas) => {
                 (Database, "This database has no replica that could take over.".into())
             }
-            Failure::Database if self.is_hot_row_too_much() => {
-                (Database, format!("A replica is the new primary, and the hot key loads it to {load}."))
+            Failure::Database if self.is_hot_row_too_much() => (
+                Database,
+                format!("A replica is the new primary, and the hot key loads it to {load}."),
+            ),
+            Failure::Database => (
+                Database,
+                format!(
+                    "A replica is the new primary. With one machine fewer, the load is {load}."
+                ),
+            ),
+            Failure::Cache => {
+                (Database, "Every read gets past the empty cache, and lands here.".into())
             }
-            Failure::Database => {
-                (Database, format!("A replica is the new primary. With one machine fewer, the load is {load}."))
-            }
-            Failure::Cache => (Database, "Every read gets past the empty cache, and lands here.".into()),
         })
     }
 
@@ -88,8 +105,13 @@ impl Picture<'_> {
         let over = |line| is_over(self.value(line)).then(|| whole_percent(self.value(line)));
         if let Some(load) = over("web_load") {
             return Some(match self.world.system.machine_size {
-                LARGEST_MACHINE => (Web, "Requests pile up, even on the largest machine on sale.".into()),
-                _ => (Web, format!("The machine needs {load} of its capacity. The excess has to wait.")),
+                LARGEST_MACHINE => {
+                    (Web, "Requests pile up, even on the largest machine on sale.".into())
+                }
+                _ => (
+                    Web,
+                    format!("The machine needs {load} of its capacity. The excess has to wait."),
+                ),
             });
         }
         if let Some(load) = over("database_load") {
@@ -110,7 +132,9 @@ impl Picture<'_> {
             };
             return Some((Database, words));
         }
-        over("link_load").map(|load| (Cdn, format!("The files need {load} of the link. They jam in front of it.")))
+        over("link_load").map(|load| {
+            (Cdn, format!("The files need {load} of the link. They jam in front of it."))
+        })
     }
 
     fn change_note(&self) -> Option<Note> {
@@ -122,9 +146,15 @@ impl Picture<'_> {
             Database => (Database, "The database has a machine of its own.".into()),
             Balancer => (
                 Balancer,
-                format!("The load balancer spreads the requests over {} servers.", self.whole("web_servers")),
+                format!(
+                    "The load balancer spreads the requests over {} servers.",
+                    self.whole("web_servers")
+                ),
             ),
-            Replicas => (Replicas, "The primary copies each write to its replicas. They share the reads.".into()),
+            Replicas => (
+                Replicas,
+                "The primary copies each write to its replicas. They share the reads.".into(),
+            ),
             Cache => (
                 Cache,
                 format!(
@@ -133,12 +163,15 @@ impl Picture<'_> {
                     self.number("database_reads")
                 ),
             ),
-            Cdn => (Cdn, "The files now come from servers near the users, and spare the link.".into()),
+            Cdn => {
+                (Cdn, "The files now come from servers near the users, and spare the link.".into())
+            }
             Sessions => (Sessions, "All web servers read the sessions from one store.".into()),
             Queue => (Queue, "Jobs from the peak wait here until a quiet hour.".into()),
-            SecondSite => {
-                (self.distance_subject(), "Distant users now go to a data centre on their side of the ocean.".into())
-            }
+            SecondSite => (
+                self.distance_subject(),
+                "Distant users now go to a data centre on their side of the ocean.".into(),
+            ),
             _ => return self.data_note(),
         };
         Some((subject, words))
@@ -150,7 +183,10 @@ impl Picture<'_> {
         if !self.has(Database) {
             Some((
                 Web,
-                format!("One machine does everything, at {} of its capacity.", whole_percent(self.value("web_load"))),
+                format!(
+                    "One machine does everything, at {} of its capacity.",
+                    whole_percent(self.value("web_load"))
+                ),
             ))
         } else if shows(Extra::Trips) && !self.has(SecondSite) {
             let words = match self.age < ALL_TRIPS_WATCHED {
@@ -159,13 +195,19 @@ impl Picture<'_> {
             };
             Some((SecondSite, words.into()))
         } else if shows(Extra::Ocean) && self.has(SecondSite) {
-            Some((self.distance_subject(), "DNS sends each user to the nearest data centre.".into()))
+            Some((
+                self.distance_subject(),
+                "DNS sends each user to the nearest data centre.".into(),
+            ))
         } else if shows(Extra::Sessions) && !self.has(Sessions) {
             Some((Web, "Each server keeps the sessions of its own users.".into()))
         } else if shows(Extra::Files) && !self.has(Cdn) {
             Some((Cdn, "Every picture and script goes through this one link.".into()))
         } else if shows(Extra::Jobs) && !self.has(Queue) {
-            Some((Workers, "Each job starts at once, so the peak sets the number of machines.".into()))
+            Some((
+                Workers,
+                "Each job starts at once, so the peak sets the number of machines.".into(),
+            ))
         } else {
             None
         }
@@ -174,12 +216,16 @@ impl Picture<'_> {
     fn data_note(&self) -> Option<Note> {
         let primaries = self.whole("primaries");
         let words = match self.world.system.hot_percent {
-            0 if self.has(Shards) => format!("Each shard has its own users, so {primaries} machines share the writes."),
+            0 if self.has(Shards) => {
+                format!("Each shard has its own users, so {primaries} machines share the writes.")
+            }
             0 if self.has(Functions) => "Each feature has a database of its own.".into(),
             0 if self.has(Replicas) => "The primary and its replicas hold the same data.".into(),
             0 if self.has(Cache) => "Every write and cache miss goes to this one database.".into(),
             0 => "Every read and write goes to this one database.".into(),
-            share => format!("The celebrity’s row gets {share}% of all writes. Its machine still copes."),
+            share => {
+                format!("The celebrity’s row gets {share}% of all writes. Its machine still copes.")
+            }
         };
         Some((Database, words))
     }

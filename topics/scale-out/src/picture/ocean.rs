@@ -14,7 +14,8 @@ use sketch::{Area, Em, Path, Place, Point, Style, Text, Track};
 
 /// What a browser exchanges before it has its first page.
 const TRIPS: [&str; 3] = ["TCP", "TLS", "page"];
-/// The round trip across the ocean in seconds, as in `machines.txt`, and how long the reader watches it.
+/// The round trip across the ocean in seconds, as in `machines.txt`, and how long the reader
+/// watches it.
 const OCEAN_TRIP: f32 = 0.15;
 const OCEAN_TRIP_WATCHED: Micros = 900 * MS;
 pub const ALL_TRIPS_WATCHED: Micros = TRIPS.len() as Micros * OCEAN_TRIP_WATCHED;
@@ -52,8 +53,10 @@ impl Picture<'_> {
         if self.layout.shows(Extra::Ocean) {
             let area = self.layout.ocean;
             self.sketch.ocean(area);
-            self.sketch
-                .label(Text::soft("Ocean"), Place::starting_at(area.left_middle().right(self.sketch.space.medium)));
+            self.sketch.label(
+                Text::soft("Ocean"),
+                Place::starting_at(area.left_middle().right(self.sketch.space.medium)),
+            );
         }
     }
 
@@ -61,7 +64,13 @@ impl Picture<'_> {
     fn continent_row(&self) -> Area {
         let continent = self.layout.continent;
         let for_trips = (SHORE_SHARE * continent.h).min(SHORE * self.em);
-        continent.split_top(if self.layout.shows(Extra::Trips) { for_trips } else { self.sketch.space.tiny }).1
+        continent
+            .split_top(if self.layout.shows(Extra::Trips) {
+                for_trips
+            } else {
+                self.sketch.space.tiny
+            })
+            .1
     }
 
     fn second_site_area(&self) -> Area {
@@ -74,7 +83,8 @@ impl Picture<'_> {
         Crowd::new(column.right_part(side), self.moving("far_users"))
     }
 
-    /// The streams of distant users, of everybody while the first data centre is down, and of writes between the two.
+    /// The streams of distant users, of everybody while the first data centre is down, and of
+    /// writes between the two.
     pub(super) fn ocean_streams(&mut self, all_requests: f32) {
         let site = self.second_site_area();
         let far_share = self.value("far_users") / self.value("users");
@@ -83,16 +93,29 @@ impl Picture<'_> {
         let start = self.far_crowd().disc().right_middle();
         let fork = self.layout.axis_in(self.layout.internet);
         if !self.has(Component::SecondSite) {
-            let route = Path::rounded(&[start, Point { x: fork.x, ..start }, fork.down(all_requests / 2.0)], self.em);
+            let route = Path::rounded(
+                &[start, Point { x: fork.x, ..start }, fork.down(all_requests / 2.0)],
+                self.em,
+            );
             let colour = if self.world.unreachable() >= 1.0 { Token::Red } else { REQUESTS };
             return self.stream_if(self.value("far_users") >= 0.5, &route, width, colour);
         }
-        self.stream_if(far_share > 0.0, &Path::through([start, site.left_middle()]), width, REQUESTS);
+        self.stream_if(
+            far_share > 0.0,
+            &Path::through([start, site.left_middle()]),
+            width,
+            REQUESTS,
+        );
         let is_diverted = self.has_failed(Failure::Site);
         if is_diverted {
             let near = bounded(all_requests - width);
             let inlet = site.left_middle().up(width.midpoint(near));
-            let corners = [self.near_crowd().disc().right_middle(), fork, Point { x: fork.x, ..inlet }, inlet];
+            let corners = [
+                self.near_crowd().disc().right_middle(),
+                fork,
+                Point { x: fork.x, ..inlet },
+                inlet,
+            ];
             self.stream(&Path::rounded(&corners, LINE_HEIGHT * self.em), near, REQUESTS);
         }
         self.writes_across(site, !is_diverted);
@@ -103,8 +126,18 @@ impl Picture<'_> {
         let lane = (self.query_widths().writes / 2.0).min(BADGE_RADIUS * self.em);
         let here = self.layout.site.bottom_right().left(self.sketch.space.large);
         let lanes = Area::between(here, Point::new(here.x - lane - THICK, site.y));
-        self.stream_if(flows, &Path::through([lanes.top_right(), lanes.bottom_right()]), lane, WRITES);
-        self.stream_if(flows, &Path::through([lanes.bottom_left(), lanes.top_left()]), lane, WRITES);
+        self.stream_if(
+            flows,
+            &Path::through([lanes.top_right(), lanes.bottom_right()]),
+            lane,
+            WRITES,
+        );
+        self.stream_if(
+            flows,
+            &Path::through([lanes.bottom_left(), lanes.top_left()]),
+            lane,
+            WRITES,
+        );
         if flows {
             let place = Place::left_of(lanes.grown(lane / 2.0).in_row(self.layout.ocean));
             self.sketch.label(Text::name("writes").small().ink(WRITES), place);
@@ -120,7 +153,9 @@ impl Picture<'_> {
         if far_users >= 0.5 {
             self.crowd(&crowd, 1, 0.0);
         }
-        let row = self.continent_row().union(self.layout.continent.bottom_part(self.em + LINE_HEIGHT * self.em));
+        let row = self
+            .continent_row()
+            .union(self.layout.continent.bottom_part(self.em + LINE_HEIGHT * self.em));
         let all = abbreviated(self.value("users"));
         let detail = Text::soft(&format!("of the {all}")).or(&format!("of {all}"));
         self.caption_in(
@@ -143,13 +178,21 @@ impl Picture<'_> {
         let space = self.sketch.space;
         self.site_ground(area, false);
         self.thing(Component::SecondSite, area);
-        let tracks = [Track::share(3.0).at_most(WIDEST_SITE_NAME * self.em), Track::share(2.0), Track::rest()];
-        let [caption, web, databases] = area.padded(space.medium, space.small).columns(space.small, tracks);
+        let tracks = [
+            Track::share(3.0).at_most(WIDEST_SITE_NAME * self.em),
+            Track::share(2.0),
+            Track::rest(),
+        ];
+        let [caption, web, databases] =
+            area.padded(space.medium, space.small).columns(space.small, tracks);
         let name = Text::name("Second data centre").or("2nd data centre").or("2nd site");
         self.caption_in(caption, name, Text::soft("a full copy of the first").or("a full copy"));
 
         let machine = Machine { colour: REQUESTS, load: Some(self.value("other_load").min(1.0)) };
-        self.tiles(Field::new(web, self.moving_count("web_servers"), 1.0, LARGEST_SERVER * self.em), machine);
+        self.tiles(
+            Field::new(web, self.moving_count("web_servers"), 1.0, LARGEST_SERVER * self.em),
+            machine,
+        );
         let count = self.moving_count("primaries") + self.moving_count("replicas");
         let field = Field::new(databases, count, 1.0, LARGEST_DATABASE * self.em);
         if field.count > MOST_CYLINDERS {
@@ -158,8 +201,8 @@ impl Picture<'_> {
         field.cells().for_each(|cell| self.cylinder(cell.scaled(CYLINDER_SHARE), machine));
     }
 
-    /// The round trips of a distant browser, as a zigzag in which time runs to the right. The trips from before the
-    /// latest action stay as a trail.
+    /// The round trips of a distant browser, as a zigzag in which time runs to the right. The trips
+    /// from before the latest action stay as a trail.
     fn round_trips(&mut self) {
         let wait = self.value("far_wait");
         let wait_before = self.value_before("far_wait");
@@ -172,9 +215,17 @@ impl Picture<'_> {
             self.zigzag(start, wait_before, wait_before, Token::Soft);
         }
         let is_playing = has_changed || self.world.before.is_none();
-        let elapsed = if is_playing { OCEAN_TRIP * self.age as f32 / OCEAN_TRIP_WATCHED as f32 } else { wait };
+        let elapsed = if is_playing {
+            OCEAN_TRIP * self.age as f32 / OCEAN_TRIP_WATCHED as f32
+        } else {
+            wait
+        };
         self.zigzag(start, wait, elapsed.min(wait), REQUESTS);
-        let spot = if self.has(Component::SecondSite) { self.second_site_area().point(NOTE_X, 1.0) } else { start };
+        let spot = if self.has(Component::SecondSite) {
+            self.second_site_area().point(NOTE_X, 1.0)
+        } else {
+            start
+        };
         self.set_spot(Component::SecondSite, spot);
     }
 
@@ -183,34 +234,52 @@ impl Picture<'_> {
         let site = self.layout.site;
         let trip = wait / TRIPS.len() as f32;
         let crosses_ocean = trip > OCEAN_TRIP / 2.0;
-        let ocean_trips_width = (site.right() - start.x - TOTAL_WIDTH * self.em - self.sketch.space.huge).max(self.em);
+        let ocean_trips_width =
+            (site.right() - start.x - TOTAL_WIDTH * self.em - self.sketch.space.huge).max(self.em);
         let trip_width = ocean_trips_width / TRIPS.len() as f32 * trip / OCEAN_TRIP;
         let server = if crosses_ocean { site.bottom() } else { self.second_site_area().y };
-        let corner = |leg: usize| Point::new(start.x + trip_width * leg as f32 / 2.0, [start.y, server][leg % 2]);
+        let corner = |leg: usize| {
+            Point::new(start.x + trip_width * leg as f32 / 2.0, [start.y, server][leg % 2])
+        };
         let legs_done = 2.0 * elapsed / trip;
-        let style =
-            if colour == Token::Soft { Style::line(colour, THIN).dashed() } else { Style::line(colour, MEDIUM) };
+        let style = if colour == Token::Soft {
+            Style::line(colour, THIN).dashed()
+        } else {
+            Style::line(colour, MEDIUM)
+        };
         let mut end = start;
         for leg in (0..2 * TRIPS.len()).take_while(|leg| legs_done > *leg as f32 + NO_TIME) {
             let from = corner(leg);
             end = from.along(corner(leg + 1), (legs_done - leg as f32).min(1.0));
-            if crosses_ocean { self.sketch.arrow(from, end, style) } else { self.sketch.line(from, end, style) }
+            if crosses_ocean {
+                self.sketch.arrow(from, end, style)
+            } else {
+                self.sketch.line(from, end, style)
+            }
         }
         // The words of a trip stand in the lower, wider half of its triangle.
         for (index, name) in TRIPS.into_iter().enumerate() {
             if crosses_ocean && legs_done > (2 * index + 1) as f32 {
-                let triangle = Area::between(corner(2 * index), Point { y: server, ..corner(2 * index + 2) });
+                let triangle =
+                    Area::between(corner(2 * index), Point { y: server, ..corner(2 * index + 2) });
                 let room = triangle
                     .bottom_part(triangle.h / 2.0)
                     .narrowed_to(WORDS_IN_TRIP * triangle.w)
                     .padded(0.0, self.sketch.space.tiny);
-                let words = Text::name(name).small().ink(colour).over(Text::soft(&trip_time(trip)).optional());
-                self.sketch.label(words.optional_if(self.layout.is_overview), Place::aligned_in(room, 0.5, 1.0));
+                let words = Text::name(name)
+                    .small()
+                    .ink(colour)
+                    .over(Text::soft(&trip_time(trip)).optional());
+                self.sketch.label(
+                    words.optional_if(self.layout.is_overview),
+                    Place::aligned_in(room, 0.5, 1.0),
+                );
             }
         }
         if elapsed > 0.0 {
             let beside = Point::new(end.x, start.y.midpoint(self.second_site_area().y));
-            let total = Text::name(&trip_time(elapsed)).ink(colour).optional_if(self.layout.is_overview);
+            let total =
+                Text::name(&trip_time(elapsed)).ink(colour).optional_if(self.layout.is_overview);
             self.sketch.label(total, Place::right_of(beside));
         }
     }

@@ -1,4 +1,5 @@
-//! Login sessions, as keys in the colours of their users: in the memory of each web server, or in a shared store.
+//! Login sessions, as keys in the colours of their users: in the memory of each web server, or in a
+//! shared store.
 
 use super::web::MOST_IN_A_COLUMN;
 use super::{Extra, Picture};
@@ -18,7 +19,8 @@ const STORE_SHARE: f32 = 0.7;
 const STORE_ASPECT: f32 = 3.0;
 
 impl Picture<'_> {
-    /// How many groups of users have a colour of their own: one group for each of a few web servers.
+    /// How many groups of users have a colour of their own: one group for each of a few web
+    /// servers.
     pub(super) fn session_groups(&self) -> usize {
         let servers = self.moving_count("web_servers");
         if self.layout.shows(Extra::Sessions) && servers <= MOST_IN_A_COLUMN { servers } else { 1 }
@@ -52,7 +54,10 @@ impl Picture<'_> {
         if is_beside {
             let crashed = usize::from(self.has_failed(Failure::Web));
             for server in self.web_field().cells().skip(crashed) {
-                self.sketch.wire(&Path::at(server.right_middle().left(space.small)).sweep_to(store.left_middle()));
+                self.sketch.wire(
+                    &Path::at(server.right_middle().left(space.small))
+                        .sweep_to(store.left_middle()),
+                );
             }
         } else {
             self.sketch.line(store.bottom_middle(), web.top_middle(), Style::line(WIRE, MEDIUM));
@@ -66,10 +71,17 @@ impl Picture<'_> {
         let groups = self.session_groups();
         let count = if groups > 1 { groups } else { KEYS };
         let inside = store.padded(space.small, 0.0);
-        let keys =
-            if is_beside { inside.inset(space.small).grid(1, count, 0.0) } else { inside.grid(count, 1, space.small) };
+        let keys = if is_beside {
+            inside.inset(space.small).grid(1, count, 0.0)
+        } else {
+            inside.grid(count, 1, space.small)
+        };
         for (index, cell) in keys.cells().enumerate() {
-            let colour = if self.world.is_down(Component::Sessions) { Token::Line } else { hue(index % groups.max(1)) };
+            let colour = if self.world.is_down(Component::Sessions) {
+                Token::Line
+            } else {
+                hue(index % groups.max(1))
+            };
             self.sketch.key(cell.middle(), cell.shorter_side(), colour);
         }
         self.set_spot(Component::Sessions, store.top_middle());
@@ -78,6 +90,9 @@ impl Picture<'_> {
             return self.sketch.label(Text::name("Session store").small().wrapping(), place);
         }
         let room = self.layout.databases.x + self.em - store.right();
-        self.sketch.label(Text::name("Session store").or("Sessions").shrinking(), Place::right_of(store).within(room));
+        self.sketch.label(
+            Text::name("Session store").or("Sessions").shrinking(),
+            Place::right_of(store).within(room),
+        );
     }
 }

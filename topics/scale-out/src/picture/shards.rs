@@ -1,4 +1,5 @@
-//! The shards close up: the stream of writes branches out to rows of databases, each with its own users.
+//! The shards close up: the stream of writes branches out to rows of databases, each with its own
+//! users.
 
 use super::machines::Machine;
 use super::{CELEBRITY, Picture, WRITES};
@@ -22,15 +23,20 @@ impl Picture<'_> {
         let count = self.moving_count("primaries").clamp(1, MOST_SHARDS);
         let rows = (count / 2).isqrt().max(1);
         let excess = CYLINDER_SHARE * (self.moving("database_load") - 1.0).clamp(0.0, MOST_EXCESS);
-        let grid =
-            room.bottom_part(room.h * rows as f32 / (rows as f32 + excess)).grid(count.div_ceil(rows), rows, 0.0);
+        let grid = room.bottom_part(room.h * rows as f32 / (rows as f32 + excess)).grid(
+            count.div_ceil(rows),
+            rows,
+            0.0,
+        );
         let width = self.query_widths().writes / rows as f32;
         self.thing(Component::Shards, grid.area);
         self.thing(Component::Database, grid.area);
         for (index, cell) in grid.cells().take(count).enumerate() {
             let tap = cell.point(0.5, LANE_Y);
             if index + 1 == count || (index + 1) % grid.columns == 0 {
-                let lane = Path::at(web.right_middle()).sweep_to(room.in_row(cell).point(0.0, LANE_Y)).line_to(tap);
+                let lane = Path::at(web.right_middle())
+                    .sweep_to(room.in_row(cell).point(0.0, LANE_Y))
+                    .line_to(tap);
                 self.stream(&lane, width.min(cell.h * (1.0 - LANE_Y)), WRITES);
             }
             let area = cell.top_part(CYLINDER_SHARE * cell.h).narrowed_to(CYLINDER_SHARE * cell.w);
@@ -42,8 +48,10 @@ impl Picture<'_> {
             }
         }
         let first_lane = grid.cell(0).point(0.0, LANE_Y);
-        let fork = Point { y: first_lane.y.min(self.layout.axis), ..first_lane }.up(width / 2.0 + self.em);
-        self.sketch.label(Text::name("writes").small().ink(WRITES).optional(), Place::ending_at(fork));
+        let fork =
+            Point { y: first_lane.y.min(self.layout.axis), ..first_lane }.up(width / 2.0 + self.em);
+        self.sketch
+            .label(Text::name("writes").small().ink(WRITES).optional(), Place::ending_at(fork));
         let name = Text::name(&(self.whole("primaries") + " shards"));
         self.caption_under(room.bottom_middle(), room.w, name, self.database_detail());
     }
@@ -65,11 +73,16 @@ impl Picture<'_> {
         self.shard(area, machine, index);
         let excess = self.overflow(area, machine, self.layout.databases.y);
         if self.is_hot_row_too_much() {
-            let star =
-                Area::of_disc(web.in_row(excess).right_middle().along(excess.left_middle(), 0.5), ICON * self.em);
+            let star = Area::of_disc(
+                web.in_row(excess).right_middle().along(excess.left_middle(), 0.5),
+                ICON * self.em,
+            );
             let likes = Path::through([web.in_row(excess).right_middle(), excess.left_middle()]);
 
-            self.sketch.label(Text::name("likes for one post").small().ink(CELEBRITY).optional(), Place::above(star));
+            self.sketch.label(
+                Text::name("likes for one post").small().ink(CELEBRITY).optional(),
+                Place::above(star),
+            );
             self.stream(&likes, (self.query_widths().writes / 2.0).min(excess.h / 2.0), CELEBRITY);
             self.celebrity(star.middle(), star.w.min(excess.h) / 2.0);
             self.sketch.label(
@@ -82,6 +95,7 @@ impl Picture<'_> {
     }
 
     pub(super) fn has_spread_hot_row(&self) -> bool {
-        self.world.system.hot_percent == 0 && self.world.before.as_ref().is_some_and(|it| it.system.hot_percent > 0)
+        self.world.system.hot_percent == 0
+            && self.world.before.as_ref().is_some_and(|it| it.system.hot_percent > 0)
     }
 }

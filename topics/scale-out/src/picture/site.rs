@@ -22,8 +22,11 @@ const BALANCER_TO_STREAM: f32 = 0.65;
 impl Picture<'_> {
     pub(super) fn site_ground(&mut self, area: Area, is_down: bool) {
         let ground = Style::filled(faded(Token::Wash));
-        let style =
-            if is_down { ground.outlined(Token::Red, MEDIUM).dashed() } else { ground.outlined(Token::Line, THIN) };
+        let style = if is_down {
+            ground.outlined(Token::Red, MEDIUM).dashed()
+        } else {
+            ground.outlined(Token::Line, THIN)
+        };
         self.sketch.rect(area, CARD_CORNER * self.em, style);
     }
 
@@ -39,25 +42,38 @@ impl Picture<'_> {
             return;
         }
         let is_down = self.has_failed(Failure::Site);
-        let name = alarming_if(is_down, Text::soft(if is_down { "Data centre: down" } else { "Data centre" }));
+        let name = alarming_if(
+            is_down,
+            Text::soft(if is_down { "Data centre: down" } else { "Data centre" }),
+        );
         let sign_width = ICON * self.em;
         let (_, rest) = footer.split_left(self.sketch.width_of(&name) + sign_width + space.medium);
         self.sketch.label(name, Place::left_in(footer));
 
         let has_alarm = self.world.system.failure.is_some() || self.world.overload().is_some();
-        let words = if has_alarm { Text::soft("Monitoring: alarm").or("Alarm") } else { Text::soft("Monitoring") };
+        let words = if has_alarm {
+            Text::soft("Monitoring: alarm").or("Alarm")
+        } else {
+            Text::soft("Monitoring")
+        };
         let colour = if has_alarm { Token::Red } else { Token::Green };
         let description = self.description(Component::Monitoring);
         self.sketch.label_then(words, Place::right_in(rest), move |sketch, words| {
             let Some(words) = words else { return };
             let sign = Area { x: words.x - space.small - sign_width, w: sign_width, ..words };
-            sketch.hit_area(sign.union(words), subjects::subject(Component::Monitoring), &description);
-            let pulse = [(0.0, 0.55), (0.25, 0.55), (0.4, 0.0), (0.6, 1.0), (0.72, 0.55), (1.0, 0.55)];
+            sketch.hit_area(
+                sign.union(words),
+                subjects::subject(Component::Monitoring),
+                &description,
+            );
+            let pulse =
+                [(0.0, 0.55), (0.25, 0.55), (0.4, 0.0), (0.6, 1.0), (0.72, 0.55), (1.0, 0.55)];
             sketch.path(&Path::in_area(sign, &pulse), Style::line(colour, MEDIUM));
         });
     }
 
-    /// DNS is a signpost beside the stream of requests. It points to the data centre that the users go to.
+    /// DNS is a signpost beside the stream of requests. It points to the data centre that the users
+    /// go to.
     pub(super) fn dns(&mut self) {
         let column = self.layout.internet;
         let w = BOARD_WIDTH * self.em;
@@ -65,8 +81,11 @@ impl Picture<'_> {
         let x = column.middle().x.min(column.right() - w / 2.0 - self.sketch.space.small);
         let foot = Point::new(x, self.layout.axis - self.requests_width() / 2.0);
         let crowd = self.near_crowd().disc();
-        let clear_of_crowd =
-            if crowd.right() > x - w / 2.0 { foot.y - crowd.y - self.sketch.space.medium } else { 0.0 };
+        let clear_of_crowd = if crowd.right() > x - w / 2.0 {
+            foot.y - crowd.y - self.sketch.space.medium
+        } else {
+            0.0
+        };
         let post = clear_of_crowd.max(POST_UNITS * self.layout.unit);
         let board = self.sketch.inside(Area::around(foot.up(post + h / 2.0), w, h));
 
@@ -74,7 +93,8 @@ impl Picture<'_> {
         let points_down = [(0.0, 0.0), (0.92, 0.0), (0.92, 1.0), (POST_X, 1.5), (0.0, 1.0)];
         let points_right = [(0.0, 0.0), (0.84, 0.0), (1.0, 0.5), (0.84, 1.0), (0.0, 1.0)];
         let is_diverted = self.has_failed(Failure::Site) && self.has(Component::SecondSite);
-        let outline = Path::in_area(board, if is_diverted { &points_down } else { &points_right }).close();
+        let outline =
+            Path::in_area(board, if is_diverted { &points_down } else { &points_right }).close();
         let joint = board.point(POST_X, 1.0);
         self.sketch.line(joint, Point { x: joint.x, ..foot }, Style::line(WIRE, MEDIUM));
         self.sketch.path(&outline, Style::filled(Token::Card).outlined(Token::Soft, THIN));
@@ -90,7 +110,8 @@ impl Picture<'_> {
         let column = self.layout.balancer;
         let stream = self.requests_width();
         let widest = column.w / 2.0 - self.sketch.space.tiny;
-        let radius = (BALANCER_TO_STREAM * stream).max(BALANCER_UNITS * self.layout.unit).min(widest);
+        let radius =
+            (BALANCER_TO_STREAM * stream).max(BALANCER_UNITS * self.layout.unit).min(widest);
         let disc = Area::of_disc(self.layout.axis_in(column), radius);
         self.thing(Component::Balancer, disc);
         let colour = if self.world.is_down(Component::Balancer) { Token::Line } else { REQUESTS };

@@ -42,12 +42,15 @@ impl QueryWidths {
 }
 
 impl Picture<'_> {
-    /// The width of a stream whose rate is a line of the sheet. It doubles with about thirty times the traffic.
+    /// The width of a stream whose rate is a line of the sheet. It doubles with about thirty times
+    /// the traffic.
     fn stream_width(&self, line: &str) -> f32 {
         const UNITS_OF_ONE: f32 = 0.3;
         const EXPONENT: f32 = 0.2;
         const MOST_UNITS: f32 = 4.5;
-        (self.layout.unit * (UNITS_OF_ONE * libm::powf(self.moving(line), EXPONENT)).min(MOST_UNITS)).max(THINNEST)
+        (self.layout.unit
+            * (UNITS_OF_ONE * libm::powf(self.moving(line), EXPONENT)).min(MOST_UNITS))
+        .max(THINNEST)
     }
 
     pub(super) fn requests_width(&self) -> f32 {
@@ -69,18 +72,24 @@ impl Picture<'_> {
         const GOLDEN_RATIO: f32 = 0.618_034;
         /// The share of the route over which its direction is measured.
         const AHEAD: f32 = 0.01;
-        let ink = if width < THIN_STREAM_PX { faded(colour) } else { Ink::with_alpha(colour, WATER_ALPHA) };
+        let ink = if width < THIN_STREAM_PX {
+            faded(colour)
+        } else {
+            Ink::with_alpha(colour, WATER_ALPHA)
+        };
         self.sketch.path(route, Style::line(ink, width));
         let [start, halfway, end] = [0.0, 0.5, 1.0].map(|share| route.point_at(share));
         let length = start.distance_to(halfway) + halfway.distance_to(end);
         let radius = (DOT_UNITS * self.layout.unit).max(THINNEST);
-        let count = (length * (width + BANKS_PX) / SQUARE_PIXELS_PER_DOT).clamp(1.0, MOST_DOTS) as u32;
+        let count =
+            (length * (width + BANKS_PX) / SQUARE_PIXELS_PER_DOT).clamp(1.0, MOST_DOTS) as u32;
         let period = (length / (DRIFT * self.em) * SECOND as f32).max(1.0) as u64;
         let phase = (self.at % period) as f32 / period as f32;
         let dots = (0..count).map(|dot| {
             let share = (phase + dot as f32 / count as f32).fract() * (1.0 - AHEAD);
             let at = route.point_at(share);
-            let aside = ((dot as f32 * GOLDEN_RATIO + 0.5).fract() - 0.5) * (width - 3.0 * radius).max(0.0);
+            let aside =
+                ((dot as f32 * GOLDEN_RATIO + 0.5).fract() - 0.5) * (width - 3.0 * radius).max(0.0);
             at.on_circle(aside, at.turn_to(route.point_at(share + AHEAD)) + 0.25)
         });
         self.sketch.dots(dots, radius, colour);
@@ -111,7 +120,12 @@ impl Picture<'_> {
             let radius = BADGE_RADIUS * self.em.max(width);
             self.sketch.failure_badge(end.left(radius), radius);
         } else {
-            self.stream_if(!(is_site_down && self.has(Component::SecondSite)), &route, width, REQUESTS);
+            self.stream_if(
+                !(is_site_down && self.has(Component::SecondSite)),
+                &route,
+                width,
+                REQUESTS,
+            );
         }
         if self.layout.shows(Extra::Ocean) {
             self.ocean_streams(width);
@@ -140,13 +154,15 @@ impl Picture<'_> {
                 WRITES,
             );
         }
-        let missed = (reads * self.moving("database_reads") / self.moving("reads")).max(THINNEST).min(reads);
+        let missed =
+            (reads * self.moving("database_reads") / self.moving("reads")).max(THINNEST).min(reads);
         let from = cache.map_or(reads_start, Area::right_middle);
         let mut for_replicas = missed;
         if let Some(inlet) = plan.primary_reads_inlet {
             let share = (missed / (1.0 + self.moving("followers"))).max(THINNEST);
             // It has risen to the primary before it comes to the replicas.
-            let route = sweep(from, Point { x: plan.reads_inlet.x.min(inlet.x), ..inlet }).line_to(inlet);
+            let route =
+                sweep(from, Point { x: plan.reads_inlet.x.min(inlet.x), ..inlet }).line_to(inlet);
             self.stream_if(arrives, &route, share, READS);
             for_replicas = (missed - share).max(THINNEST);
         }
@@ -155,15 +171,20 @@ impl Picture<'_> {
         let standing = followers.saturating_sub(self.has_failed(Failure::Database).into());
         for passed in (1..standing).filter(|_| arrives && plan.columns == 1) {
             let width = (for_replicas * (1.0 - passed as f32 / standing as f32)).max(THINNEST);
-            let gap =
-                [plan.replica(passed - 1, followers).right_middle(), plan.replica(passed, followers).left_middle()];
+            let gap = [
+                plan.replica(passed - 1, followers).right_middle(),
+                plan.replica(passed, followers).left_middle(),
+            ];
             self.stream(&Path::through(gap), width, READS);
         }
     }
 
     /// The numbers of writes and reads that reach the databases, above and below their streams.
     pub(super) fn query_rates(&mut self, plan: &Plan) {
-        if !self.has(Component::Database) || self.world.is_down(Component::Web) || self.world.unreachable() >= 1.0 {
+        if !self.has(Component::Database)
+            || self.world.is_down(Component::Web)
+            || self.world.unreachable() >= 1.0
+        {
             return;
         }
         let column = self.layout.queries.in_row(self.layout.site);
@@ -171,13 +192,19 @@ impl Picture<'_> {
         let middle = self.layout.axis_in(column);
         let gap = self.sketch.space.small;
         if self.is_about_cache() {
-            let before_cache = column.left_middle().along(self.cache_area(plan).left_middle(), 0.48);
-            return self.rate("reads", READS, Place::above(Point { y: middle.y - widths.reads / 2.0, ..before_cache }));
+            let before_cache =
+                column.left_middle().along(self.cache_area(plan).left_middle(), 0.48);
+            return self.rate(
+                "reads",
+                READS,
+                Place::above(Point { y: middle.y - widths.reads / 2.0, ..before_cache }),
+            );
         }
         let top = plan.writes_inlet.y.min(widths.writes_at(middle).y) - widths.writes / 2.0 - gap;
         self.rate("writes", WRITES, Place::aligned_in(column.top_part(top - column.y), 0.5, 1.0));
         if !self.has(Component::Cache) {
-            let bottom = plan.reads_inlet.y.max(widths.reads_at(middle).y) + widths.reads / 2.0 + gap;
+            let bottom =
+                plan.reads_inlet.y.max(widths.reads_at(middle).y) + widths.reads / 2.0 + gap;
             self.rate(
                 "reads",
                 READS,
@@ -193,7 +220,9 @@ impl Picture<'_> {
     /// The rate in a line of the sheet. A close-up only names the stream.
     fn rate(&mut self, line: &str, colour: Token, place: Place) {
         let short = abbreviated(self.value(line));
-        let text = Text::name(&format!("{} {line}/s", self.number(line))).or(&format!("{short} {line}/s")).or(line);
+        let text = Text::name(&format!("{} {line}/s", self.number(line)))
+            .or(&format!("{short} {line}/s"))
+            .or(line);
         let text = if self.layout.is_zoomed() { Text::name(line) } else { text };
         self.sketch.label(text.small().ink(colour), place);
     }

@@ -34,7 +34,8 @@ const OVERHANG: Em = Em(2.4);
 const OVERHANG_BESIDE_CACHE: Em = Em(0.5);
 
 const MACHINE_ASPECT: f32 = 1.4;
-/// The largest machine takes this share of the row's height. In a low row it takes more, to be `LEGIBLE_MACHINE` high.
+/// The largest machine takes this share of the row's height. In a low row it takes more, to be
+/// `LEGIBLE_MACHINE` high.
 const MACHINE_SHARE: f32 = 0.7;
 const MACHINE_SHARE_IN_LOW_ROW: f32 = 0.82;
 const LEGIBLE_MACHINE: Em = Em(9.0);
@@ -48,9 +49,18 @@ impl Picture<'_> {
     /// The outline of the largest machine that could run the whole site.
     fn largest_machine(&self) -> Area {
         let layout = &self.layout;
-        let room = if self.has(Component::Cache) { layout.web } else { layout.web.union(layout.databases) };
-        let h = (MACHINE_SHARE * room.h).max((LEGIBLE_MACHINE * self.em).min(MACHINE_SHARE_IN_LOW_ROW * room.h));
-        Area::around(layout.axis_in(room), (MACHINE_ASPECT * h).min(room.w - self.sketch.space.large), h)
+        let room = if self.has(Component::Cache) {
+            layout.web
+        } else {
+            layout.web.union(layout.databases)
+        };
+        let h = (MACHINE_SHARE * room.h)
+            .max((LEGIBLE_MACHINE * self.em).min(MACHINE_SHARE_IN_LOW_ROW * room.h));
+        Area::around(
+            layout.axis_in(room),
+            (MACHINE_ASPECT * h).min(room.w - self.sketch.space.large),
+            h,
+        )
     }
 
     pub(super) fn web_field(&self) -> Field {
@@ -68,7 +78,11 @@ impl Picture<'_> {
             return Field::new(room, count, RACK_ASPECT, widest);
         }
         let share = extent(count as f32);
-        let room = Area::around(room.middle(), room.w * share.sqrt(), room.h.min(TALLEST_FIELD * room.w) * share);
+        let room = Area::around(
+            room.middle(),
+            room.w * share.sqrt(),
+            room.h.min(TALLEST_FIELD * room.w) * share,
+        );
         Field::new(room, count, RACK_ASPECT, widest)
     }
 
@@ -82,7 +96,11 @@ impl Picture<'_> {
         if !self.has(Component::Database) {
             return self.machine_of_size(self.moving_size());
         }
-        self.web_field().grid.area.grown(if self.has(Component::Balancer) { self.corner() } else { 0.0 })
+        self.web_field().grid.area.grown(if self.has(Component::Balancer) {
+            self.corner()
+        } else {
+            0.0
+        })
     }
 
     /// The corner radius of a machine or a pool, and the padding of a pool.
@@ -107,9 +125,11 @@ impl Picture<'_> {
             Text::name("Web server").or("Web")
         };
         self.failure_handle(area, Failure::Web, "Crash a web server");
-        let overhang =
-            if self.has(Component::Cache) && !self.layout.is_zoomed() { OVERHANG_BESIDE_CACHE } else { OVERHANG }
-                * self.em;
+        let overhang = if self.has(Component::Cache) && !self.layout.is_zoomed() {
+            OVERHANG_BESIDE_CACHE
+        } else {
+            OVERHANG
+        } * self.em;
         let [name, detail] = match self.layout.zoom {
             Zoom::Data | Zoom::Shards if self.has(Component::Balancer) => {
                 [Text::name(&self.whole("web_servers")), Text::soft("web servers")]
@@ -123,7 +143,8 @@ impl Picture<'_> {
     fn pool_name(&self) -> Text {
         let mut number = self.whole("web_servers");
         if self.has_failed(Failure::Web) {
-            number = format!("{} of {number}", explainer::grouped(self.value("web_servers") as i64 - 1));
+            number =
+                format!("{} of {number}", explainer::grouped(self.value("web_servers") as i64 - 1));
         }
         Text::name(&format!("{number} web servers"))
             .or(&format!("{number} servers"))
@@ -133,9 +154,17 @@ impl Picture<'_> {
 
     fn top_of_web_machine(&mut self, area: Area, machine: Machine, right_edge: f32) {
         let excess = self.overflow(area, machine, self.layout.web.y + self.sketch.space.medium);
-        let is_at_ceiling = self.world.system.machine_size == LARGEST_MACHINE && !self.has(Component::Database);
-        if machine.load.is_some() && !is_at_ceiling && (excess.is_empty() || !self.layout.is_zoomed()) {
-            self.limit_line(area, right_edge, Text::soft("limit").optional_if(self.layout.is_overview));
+        let is_at_ceiling =
+            self.world.system.machine_size == LARGEST_MACHINE && !self.has(Component::Database);
+        if machine.load.is_some()
+            && !is_at_ceiling
+            && (excess.is_empty() || !self.layout.is_zoomed())
+        {
+            self.limit_line(
+                area,
+                right_edge,
+                Text::soft("limit").optional_if(self.layout.is_overview),
+            );
         }
         self.set_spot(Component::Web, excess.top_middle());
     }
@@ -155,7 +184,12 @@ impl Picture<'_> {
 
         let room = self.layout.web.union(self.layout.databases).narrowed_to(2.0 * largest.w).w;
         match self.world.system.machine_size {
-            1 => self.caption_under(area.bottom_middle(), room, Text::name("One machine").or("Machine"), detail),
+            1 => self.caption_under(
+                area.bottom_middle(),
+                room,
+                Text::name("One machine").or("Machine"),
+                detail,
+            ),
             size => {
                 self.first_machine(first, programs);
                 self.ceiling(largest, area);
@@ -177,7 +211,9 @@ impl Picture<'_> {
         self.sketch.server(server, look);
         self.thing(Component::Database, database);
         self.sketch.database(database, look, "");
-        for (index, name) in [Text::new("web server").or("web"), Text::new("database").or("DB")].into_iter().enumerate()
+        for (index, name) in [Text::new("web server").or("web"), Text::new("database").or("DB")]
+            .into_iter()
+            .enumerate()
         {
             let name = name.small().optional_if(self.layout.is_overview);
             self.sketch.label(name, Place::inside(names.column(index, 2)));
@@ -211,7 +247,11 @@ impl Picture<'_> {
     fn server_pool(&mut self, area: Area, machine: Machine) {
         let field = self.web_field();
         if self.layout.zoom != Zoom::Servers {
-            self.sketch.rect(area, self.corner(), Style::filled(Token::Card).outlined(WIRE, HAIRLINE));
+            self.sketch.rect(
+                area,
+                self.corner(),
+                Style::filled(Token::Card).outlined(WIRE, HAIRLINE),
+            );
         }
         self.set_spot(Component::Web, field.grid.cell(0).point(0.5, RACK_MARGIN));
         let has_crash = self.has_failed(Failure::Web);
@@ -219,7 +259,10 @@ impl Picture<'_> {
             self.fan_out(area, field, has_crash);
         }
         let first = field.grid.cell(0);
-        if field.count > MOST_RACKS || first.w < self.em || self.layout.is_zoomed() && self.has(Component::Cache) {
+        if field.count > MOST_RACKS
+            || first.w < self.em
+            || self.layout.is_zoomed() && self.has(Component::Cache)
+        {
             self.tiles(field, machine);
             if has_crash {
                 self.sketch.failure_badge(first.middle(), BADGE_RADIUS * self.em);
@@ -245,7 +288,8 @@ impl Picture<'_> {
         let width = self.requests_width();
         if field.grid.columns == 1 {
             for (index, cell) in field.cells().enumerate() {
-                let route = Path::through([from, neck]).sweep_to(cell.inset(RACK_MARGIN * cell.h).left_middle());
+                let route = Path::through([from, neck])
+                    .sweep_to(cell.inset(RACK_MARGIN * cell.h).left_middle());
                 self.stream_if(
                     !(has_crash && index == 0),
                     &route,
@@ -257,8 +301,12 @@ impl Picture<'_> {
         }
         let spout = Area::between(from.up(width / 2.0), neck.down(width / 2.0));
         let mouth = pool.padded(0.0, self.corner());
-        let funnel = Path::through([spout.top_left(), spout.top_right()]).sweep_to(mouth.top_left());
-        let funnel = funnel.line_to(mouth.bottom_left()).sweep_to(spout.bottom_right()).line_to(spout.bottom_left());
+        let funnel =
+            Path::through([spout.top_left(), spout.top_right()]).sweep_to(mouth.top_left());
+        let funnel = funnel
+            .line_to(mouth.bottom_left())
+            .sweep_to(spout.bottom_right())
+            .line_to(spout.bottom_left());
         self.sketch.path(&funnel.close(), Style::filled(Ink::with_alpha(REQUESTS, WATER_ALPHA)));
     }
 }

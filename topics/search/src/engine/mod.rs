@@ -23,8 +23,11 @@ pub const COMPLETE: Claim = Claim::new(
     "A search finds every matching document of the database",
     "A search missed a matching document of the database",
 );
-pub const NO_GHOSTS: Claim =
-    Claim::new("no-ghosts", "A search finds no deleted document", "A search found a deleted document");
+pub const NO_GHOSTS: Claim = Claim::new(
+    "no-ghosts",
+    "A search finds no deleted document",
+    "A search found a deleted document",
+);
 pub const SAME_ORDER: Claim = Claim::new(
     "same-order",
     "Shards rank the results as one index would",
@@ -102,11 +105,14 @@ impl Simulation for Engine {
     type Data = OwnDocuments;
 
     fn new(settings: &Settings, seed: u64, own: &OwnDocuments) -> Engine {
-        let texts = own.0.clone().unwrap_or_else(|| documents::generate(settings.documents, seed).into());
+        let texts =
+            own.0.clone().unwrap_or_else(|| documents::generate(settings.documents, seed).into());
         let numbered: Vec<(u32, &str)> = (1..).zip(texts.iter().map(|text| &**text)).collect();
         let per_shard = numbered.len().div_ceil(settings.shards.max(1) as usize).max(1);
         let shards = (0..).zip(numbered.chunks(per_shard));
-        let segments = shards.map(|(shard, part)| Segment::of(shard, part, settings.tokenizer()).into()).collect();
+        let segments = shards
+            .map(|(shard, part)| Segment::of(shard, part, settings.tokenizer()).into())
+            .collect();
         Engine {
             settings: settings.clone(),
             texts,
@@ -125,7 +131,10 @@ impl Simulation for Engine {
         if self.is_shop() {
             return ("A shop".into(), shop::introduction(self.settings.show).into());
         }
-        ("An inverted index".into(), "Each term has a sorted posting list of the documents that hold it.".into())
+        (
+            "An inverted index".into(),
+            "Each term has a sorted posting list of the documents that hold it.".into(),
+        )
     }
 
     fn work(&mut self, story: &mut Story<Engine>) {
@@ -142,15 +151,25 @@ impl Simulation for Engine {
     fn bytes(&self, earlier: &Engine) -> usize {
         const PER_POSTING: usize = 120;
         const PER_READ: usize = 80;
-        let new = self.segments.iter().filter(|it| !earlier.segments.iter().any(|old| Rc::ptr_eq(it, old)));
+        let new = self
+            .segments
+            .iter()
+            .filter(|it| !earlier.segments.iter().any(|old| Rc::ptr_eq(it, old)));
         let reads = match (&self.focus, &earlier.focus) {
-            (Focus::Search { search, .. }, Focus::Search { search: old, .. }) if Rc::ptr_eq(search, old) => 0,
+            (Focus::Search { search, .. }, Focus::Search { search: old, .. })
+                if Rc::ptr_eq(search, old) =>
+            {
+                0
+            }
             (Focus::Search { search, .. }, _) => search.lists.iter().map(Vec::len).sum(),
             _ => 0,
         };
         let texts = if Rc::ptr_eq(&self.texts, &earlier.texts) { 0 } else { self.texts.len() };
         let handles = texts + self.segments.len() + self.unseen.len() + self.deleted.len();
-        new.map(|segment| entries(segment) * PER_POSTING).sum::<usize>() + reads * PER_READ + handles * 16 + 256
+        new.map(|segment| entries(segment) * PER_POSTING).sum::<usize>()
+            + reads * PER_READ
+            + handles * 16
+            + 256
     }
 }
 
@@ -178,7 +197,8 @@ impl Engine {
     /// A segment of the documents that these changes add. New documents go to the last shard.
     fn segment_of(&self, changes: impl Iterator<Item = Change>) -> Segment {
         let added = changes.filter(|change| matches!(change, Change::Add(_))).map(Change::document);
-        let documents: Vec<(u32, &str)> = added.filter_map(|it| Some((it, self.text(it)?))).collect();
+        let documents: Vec<(u32, &str)> =
+            added.filter_map(|it| Some((it, self.text(it)?))).collect();
         Segment::of(self.settings.shards.saturating_sub(1), &documents, self.settings.tokenizer())
     }
 
@@ -186,7 +206,10 @@ impl Engine {
     pub fn common_terms(&self, most: usize) -> Vec<&str> {
         let mut common: Vec<(usize, &str)> = Vec::new();
         for (term, list) in self.segments.first().into_iter().flat_map(|segment| &segment.lists) {
-            common.insert(common.partition_point(|(length, _)| *length >= list.len()), (list.len(), term));
+            common.insert(
+                common.partition_point(|(length, _)| *length >= list.len()),
+                (list.len(), term),
+            );
             common.truncate(most);
         }
         common.into_iter().map(|(_, term)| term).collect()

@@ -20,14 +20,20 @@ pub struct Scan {
 
 impl Scan {
     pub fn progress(&self) -> String {
-        format!("{} read, {} found.", count(self.words_read, "word"), count(self.documents_found, "document"))
+        format!(
+            "{} read, {} found.",
+            count(self.words_read, "word"),
+            count(self.documents_found, "document")
+        )
     }
 }
 
 impl Engine {
     /// The documents of the database, with their numbers.
     pub fn stored(&self) -> impl Iterator<Item = (u32, &str)> {
-        (1..).zip(self.texts.iter().map(|text| &**text)).filter(|(document, _)| !self.deleted.contains(document))
+        (1..)
+            .zip(self.texts.iter().map(|text| &**text))
+            .filter(|(document, _)| !self.deleted.contains(document))
     }
 
     pub fn scan(&mut self, text: &str, story: &mut Story<Engine>) -> Result<(), String> {
@@ -35,23 +41,33 @@ impl Engine {
         let [wanted] = &tokenizer.tokens(text)[..] else {
             return Err("a scan looks for exactly one word; write one, such as cat".into());
         };
-        let mut scan = Scan { word: wanted.word.clone(), term: wanted.term.clone(), ..Scan::default() };
+        let mut scan =
+            Scan { word: wanted.word.clone(), term: wanted.term.clone(), ..Scan::default() };
         let step = |touch| Step::new(touch, ()).lasting(STEP_TIME);
         self.focus = Focus::Scan(scan.clone());
         let head = format!("Scanning for: {}", shortened(&scan.word, 40));
-        story.tell(self, step(Touch::Moved).saying(head, "The documents are read one after the other."));
+        story.tell(
+            self,
+            step(Touch::Moved).saying(head, "The documents are read one after the other."),
+        );
 
-        let documents = Vec::from_iter(self.stored().map(|(document, text)| (document, tokenizer.tokens(text))));
+        let documents = Vec::from_iter(
+            self.stored().map(|(document, text)| (document, tokenizer.tokens(text))),
+        );
         for batch in documents.chunks(documents.len().div_ceil(MOST_STEPS).max(1)) {
             for (document, tokens) in batch {
                 scan.reached = *document;
                 scan.words_read += tokens.len();
-                scan.documents_found += usize::from(tokens.iter().any(|token| token.term == scan.term));
+                scan.documents_found +=
+                    usize::from(tokens.iter().any(|token| token.term == scan.term));
             }
             self.focus = Focus::Scan(scan.clone());
             story.tell(self, step(Touch::Visited).times(batch.len() as u32));
         }
-        story.tell(self, step(Touch::Compared).saying("The scan has reached the end", scan.progress()));
+        story.tell(
+            self,
+            step(Touch::Compared).saying("The scan has reached the end", scan.progress()),
+        );
         Ok(())
     }
 }

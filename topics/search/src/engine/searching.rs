@@ -52,15 +52,30 @@ impl Engine {
         };
         let outcome = search(&query, &segments, &options);
         let best_overall = options.counts_per_shard.then(|| {
-            let overall = search(&query, &segments, &Options { counts_per_shard: false, ..options });
+            let overall =
+                search(&query, &segments, &Options { counts_per_shard: false, ..options });
             best(&overall.hits, top).into_iter().cloned().collect()
         });
         let unseen = self.segment_of(self.unseen.iter().map(|(change, _)| *change));
-        let missed = search(&query, &[&unseen], &Options { deleted: &self.deleted, ..Options::default() });
+        let missed =
+            search(&query, &[&unseen], &Options { deleted: &self.deleted, ..Options::default() });
         let missed = missed.hits.iter().map(|hit| hit.document).collect();
-        let ghosts = outcome.hits.iter().map(|hit| hit.document).filter(|it| self.deleted.contains(it)).collect();
+        let ghosts = outcome
+            .hits
+            .iter()
+            .map(|hit| hit.document)
+            .filter(|it| self.deleted.contains(it))
+            .collect();
         let lists = query.words.iter().map(|word| self.documents_with(word)).collect();
-        Ok(Search { text: text.replace(char::is_control, " "), query, lists, outcome, missed, ghosts, best_overall })
+        Ok(Search {
+            text: text.replace(char::is_control, " "),
+            query,
+            lists,
+            outcome,
+            missed,
+            ghosts,
+            best_overall,
+        })
     }
 
     pub fn documents_with(&self, word: &Word) -> Vec<u32> {
@@ -76,7 +91,8 @@ impl Engine {
         let focus = |reads, is_done| Focus::Search { search: search.clone(), reads, is_done };
         self.focus = focus(0, false);
         let head = format!("Searching: {}", shortened(&search.text, 40));
-        let lookup = "Each word is looked up among the sorted terms. Its list is then read from left to right.";
+        let lookup = "Each word is looked up among the sorted terms. Its list is then read from \
+                      left to right.";
         story.tell(self, Step::new(Touch::Moved, ()).saying(head, lookup));
 
         let reads = &search.outcome.reads;
@@ -86,7 +102,10 @@ impl Engine {
         for batch in batches {
             read += batch.len();
             self.focus = focus(read, false);
-            story.tell(self, Step::new(Touch::Visited, ()).times(batch.len() as u32).lasting(duration));
+            story.tell(
+                self,
+                Step::new(Touch::Visited, ()).times(batch.len() as u32).lasting(duration),
+            );
         }
         self.focus = focus(read, true);
         self.postings_read += read;
@@ -103,25 +122,38 @@ impl Engine {
             faults.push((COMPLETE, format!("Document {document} matches, but is in no segment.")));
         }
         if let Some(document) = search.ghosts.first() {
-            faults.push((NO_GHOSTS, format!("Document {document} is found, but the database has deleted it.")));
+            faults.push((
+                NO_GHOSTS,
+                format!("Document {document} is found, but the database has deleted it."),
+            ));
         }
         let mut pairs = best.iter().zip(search.best_overall.iter().flatten());
-        if let Some((here, overall)) = pairs.find(|(here, overall)| here.document != overall.document) {
+        if let Some((here, overall)) =
+            pairs.find(|(here, overall)| here.document != overall.document)
+        {
             let (here, overall) = (here.document, overall.document);
-            faults.push((SAME_ORDER, format!("Document {here} stands where one index would put document {overall}.")));
+            faults.push((
+                SAME_ORDER,
+                format!("Document {here} stands where one index would put document {overall}."),
+            ));
         }
         let (head, text, tone) = match faults.first() {
             Some((SAME_ORDER, why)) => ("The order is wrong".into(), why.clone(), Tone::Bad),
             Some((COMPLETE, why)) => ("A result is missing".into(), why.clone(), Tone::Bad),
             Some((_, why)) => ("A result is out of date".into(), why.clone(), Tone::Bad),
-            None => {
-                (format!("The search has scored {}", count(hits.len(), "document")), ranking(hits, &best), Tone::Plain)
-            }
+            None => (
+                format!("The search has scored {}", count(hits.len(), "document")),
+                ranking(hits, &best),
+                Tone::Plain,
+            ),
         };
         for (claim, why) in faults {
             story.violate(claim, why);
         }
-        let step = Step::new(Touch::Compared, ()).times(hits.len() as u32).lasting(CONCLUSION).in_tone(tone);
+        let step = Step::new(Touch::Compared, ())
+            .times(hits.len() as u32)
+            .lasting(CONCLUSION)
+            .in_tone(tone);
         story.tell(self, step.saying(head, text));
     }
 }
@@ -133,5 +165,9 @@ fn ranking(hits: &[Hit], best: &[&Hit]) -> String {
         1 => format!("Document {} leads.", first.document),
         tied => format!("First place is a tie of {tied}."),
     };
-    if best.len() < hits.len() { format!("It returns the best {}. {leader}", best.len()) } else { leader }
+    if best.len() < hits.len() {
+        format!("It returns the best {}. {leader}", best.len())
+    } else {
+        leader
+    }
 }

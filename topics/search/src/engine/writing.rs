@@ -16,7 +16,9 @@ const SENDING: Micros = 1_800 * MS;
 impl Engine {
     pub fn add(&mut self, text: &str, story: &mut Story<Engine>) -> Result<(), String> {
         if text.chars().count() > MOST_CHARACTERS {
-            return Err(format!("a typed document may have at most {MOST_CHARACTERS} characters; paste longer ones"));
+            return Err(format!(
+                "a typed document may have at most {MOST_CHARACTERS} characters; paste longer ones"
+            ));
         }
         let words = self.settings.tokenizer().tokens(text).len();
         if words == 0 {
@@ -29,7 +31,10 @@ impl Engine {
         let split = format!("It is split into {}.", count(words, "word"));
         story.tell(self, step().saying(format!("The database stores document {document}"), split));
         self.focus = Focus::Document(document, Stage::Terms);
-        story.tell(self, step().saying("Words become terms", "Every query will be changed in the same way."));
+        story.tell(
+            self,
+            step().saying("Words become terms", "Every query will be changed in the same way."),
+        );
         self.focus = Focus::Document(document, Stage::Sent);
         self.send(Change::Add(document), story);
         Ok(())
@@ -48,23 +53,37 @@ impl Engine {
 
     fn send(&mut self, change: Change, story: &mut Story<Engine>) {
         let (place, fate, why, tone) = match (self.is_cut, self.settings.delivery) {
-            (false, _) => {
-                (Place::Buffer, "is in the buffer", "The change is in memory, and not yet in a segment.", Tone::Plain)
-            }
-            (true, Delivery::Outbox) => {
-                (Place::Outbox, "waits in the outbox", "It is sent when the link is back.", Tone::Warn)
-            }
-            (true, Delivery::Dual) => {
-                (Place::Lost, "never reaches the index", "Only the database has the change.", Tone::Bad)
-            }
+            (false, _) => (
+                Place::Buffer,
+                "is in the buffer",
+                "The change is in memory, and not yet in a segment.",
+                Tone::Plain,
+            ),
+            (true, Delivery::Outbox) => (
+                Place::Outbox,
+                "waits in the outbox",
+                "It is sent when the link is back.",
+                Tone::Warn,
+            ),
+            (true, Delivery::Dual) => (
+                Place::Lost,
+                "never reaches the index",
+                "Only the database has the change.",
+                Tone::Bad,
+            ),
         };
         self.unseen.push((change, place));
         let head = match change {
             Change::Add(document) => format!("Document {document} {fate}"),
             Change::Delete(document) => format!("The deletion of document {document} {fate}"),
         };
-        let written = if place == Place::Buffer { entries(&self.segment_of([change].into_iter())) } else { 0 };
-        let step = Step::new(Touch::Written, ()).times(written as u32).lasting(SENDING).in_tone(tone);
+        let written = if place == Place::Buffer {
+            entries(&self.segment_of([change].into_iter()))
+        } else {
+            0
+        };
+        let step =
+            Step::new(Touch::Written, ()).times(written as u32).lasting(SENDING).in_tone(tone);
         story.tell(self, step.saying(head, why).about(document_subject(change.document())));
     }
 
@@ -81,23 +100,32 @@ impl Engine {
         let segment = self.segment_of(changes.iter().copied());
         let written = entries(&segment);
         self.segments.extend((written > 0).then(|| segment.into()));
-        self.tombstones.extend(changes.iter().filter(|it| matches!(it, Change::Delete(_))).map(|it| it.document()));
+        self.tombstones.extend(
+            changes.iter().filter(|it| matches!(it, Change::Delete(_))).map(|it| it.document()),
+        );
         self.unseen.retain(|(_, place)| *place != Place::Buffer);
         if !matches!(self.focus, Focus::Document(..)) {
             self.focus = Focus::Index;
         }
         let text = match changes.len() {
             0 => "The buffer is empty, so nothing changes.".into(),
-            changes => format!("Searches now see what was in the buffer: {}.", count(changes, "change")),
+            changes => {
+                format!("Searches now see what was in the buffer: {}.", count(changes, "change"))
+            }
         };
-        story.tell(self, Step::new(Touch::Written, ()).times(written as u32).saying("The index refreshes", text));
+        story.tell(
+            self,
+            Step::new(Touch::Written, ()).times(written as u32).saying("The index refreshes", text),
+        );
     }
 
     pub fn merge(&mut self, story: &mut Story<Engine>) {
         let (mut merged, mut written) = (Vec::new(), 0);
         for shard in self.segments.chunk_by(|one, other| one.shard == other.shard) {
             match shard {
-                [only] if !self.tombstones.iter().any(|it| only.lengths.contains_key(it)) => merged.push(only.clone()),
+                [only] if !self.tombstones.iter().any(|it| only.lengths.contains_key(it)) => {
+                    merged.push(only.clone())
+                }
                 [first, ..] => {
                     let mut whole = Segment { shard: first.shard, ..Segment::default() };
                     shard.iter().for_each(|segment| whole.absorb(segment, &self.tombstones));
@@ -120,9 +148,10 @@ impl Engine {
         let (head, text) = match (self.is_cut, is_cut) {
             (true, true) => return Err("the link is already cut; heal it first".into()),
             (false, false) => return Err("the link is not cut; cut it first".into()),
-            (false, true) => {
-                ("The link to the index is cut", "The database still takes writes, and searches still run.")
-            }
+            (false, true) => (
+                "The link to the index is cut",
+                "The database still takes writes, and searches still run.",
+            ),
             (true, false) => ("The link to the index is back", "Changes reach the buffer again."),
         };
         (self.is_cut, self.focus) = (is_cut, Focus::Index);

@@ -5,12 +5,13 @@ use parsers::cells::Separator;
 use parsers::records::{Field, Format, Guess, Place, Sample, names};
 use std::collections::BTreeSet;
 
-const TEXT_NAMES: &str = "text body content contents description message title abstract summary overview answer question \
-    review comment passage sentence headline subject plot snippet documents";
+const TEXT_NAMES: &str = "text body content contents description message title abstract summary \
+                          overview answer question review comment passage sentence headline \
+                          subject plot snippet documents";
 const OTHER_NAMES: &str = "name id url label category author date";
 /// Words in the names of fields that describe a document, or repeat it with the matches marked.
-const METADATA: &str =
-    "id url uri link href slug path image email agent index highlight highlights formatted explanation";
+const METADATA: &str = "id url uri link href slug path image email agent index highlight \
+                        highlights formatted explanation";
 /// How many lines may stand above a header.
 const MOST_TITLES: usize = 5;
 const MOST_WORDS_OF_A_NAME: usize = 3;
@@ -29,7 +30,8 @@ fn cells(line: &str) -> Vec<&str> {
     Separator::SIGNS.iter().map(|sign| sign.split(line)).max_by_key(Vec::len).unwrap_or_default()
 }
 
-/// Whether a line may name columns. A sentence has spaces after its commas, and longer parts between them.
+/// Whether a line may name columns. A sentence has spaces after its commas, and longer parts
+/// between them.
 fn may_be_header(line: &str) -> bool {
     let cells = cells(line);
     let is_name = |name: &&str| {
@@ -58,31 +60,38 @@ pub fn records<'a>(lines: &'a [&'a str]) -> Option<Sample<'a>> {
     if format.is_json() || format.is_printed() || has_usual_name(format.header()) || is_table {
         return Some(sample);
     }
-    let is_header = |line: &&str| may_be_header(line) && cells(line).into_iter().all(|name| has_usual_name(&[name]));
+    let is_header = |line: &&str| {
+        may_be_header(line) && cells(line).into_iter().all(|name| has_usual_name(&[name]))
+    };
     let below_titles = lines.iter().take(MOST_TITLES + 1).position(is_header);
     if let Some(table) = below_titles.and_then(|at| Sample::with_header(&lines[at..])) {
         return Some(table);
     }
     let with_header = Sample::with_header(lines).filter(|_| may_be_header(first))?;
-    // Without usual names, a header differs from its rows by having single words above longer texts.
-    let is_above_text =
-        !first.contains(' ') && with_header.fields.iter().any(|it| it.is_mostly(|text| text.contains(' ')));
+    // Without usual names, a header differs from its rows by having single words above longer
+    // texts.
+    let is_above_text = !first.contains(' ')
+        && with_header.fields.iter().any(|it| it.is_mostly(|text| text.contains(' ')));
     (is_above_text || cells(first).into_iter().any(is_known)).then_some(with_header)
 }
 
 /// Whether a comma or a semicolon stands right before a word, as it does not in a sentence.
 fn has_bare_separator(line: &str) -> bool {
-    line.split([',', ';']).skip(1).any(|cell| cell.starts_with(|c: char| c.is_alphabetic() || c == '"'))
+    line.split([',', ';'])
+        .skip(1)
+        .any(|cell| cell.starts_with(|c: char| c.is_alphabetic() || c == '"'))
 }
 
 /// Whether a piece of text between spaces is a word, and no address, code or constant.
 fn is_word(piece: &str) -> bool {
     let piece = piece.trim_matches(|c: char| !c.is_alphanumeric());
-    let is_code = piece.is_ascii() && piece.contains(|c: char| c.is_ascii_digit() || "/@_=.".contains(c));
+    let is_code =
+        piece.is_ascii() && piece.contains(|c: char| c.is_ascii_digit() || "/@_=.".contains(c));
     !is_code && !piece.contains("://") && !["", "true", "false"].contains(&piece)
 }
 
-/// How many letters the words of a field have. A value that repeats, such as a category, counts once.
+/// How many letters the words of a field have. A value that repeats, such as a category, counts
+/// once.
 fn letters(field: &Field) -> usize {
     let words = BTreeSet::from_iter(field.filled()).into_iter().flat_map(str::split_whitespace);
     words.filter(|piece| is_word(piece)).map(|word| word.chars().count()).sum()
@@ -108,7 +117,8 @@ pub fn text<'s>(sample: &'s Sample) -> Guess<Option<&'s Field>> {
     let texts = Vec::from_iter(sample.fields.iter().filter(|field| has_text(field)));
     let weight = |field: &&Field| letters(field) * if is_named(field) { NAME_WEIGHT } else { 1 };
     let best = texts.iter().copied().rev().max_by_key(weight);
-    let is_doubtful = best.is_some_and(|best| !is_named(best) && (texts.len() > 1 || sample.len() == 1));
+    let is_doubtful =
+        best.is_some_and(|best| !is_named(best) && (texts.len() > 1 || sample.len() == 1));
     Guess::asking_if(is_doubtful, best, "Is this the field with the text?")
 }
 
@@ -128,9 +138,14 @@ pub fn fit(lines: &[&str]) -> Fit {
     };
     let Some(field) = text(&sample).value else { return Fit::No };
     // The messages of a log are rarely what its owner asks about.
-    match (is_named(field) && !names::has_word(&field.name, "message"), field.is_mostly(is_sentence)) {
+    match (
+        is_named(field) && !names::has_word(&field.name, "message"),
+        field.is_mostly(is_sentence),
+    ) {
         (true, true) => Fit::Likely,
-        (true, false) if sample.fields.len() <= MOST_FIELDS && field.is_mostly(|text| text.contains(' ')) => {
+        (true, false)
+            if sample.fields.len() <= MOST_FIELDS && field.is_mostly(|text| text.contains(' ')) =>
+        {
             Fit::Likely
         }
         (false, false) => Fit::No,

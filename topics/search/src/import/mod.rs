@@ -6,7 +6,9 @@ mod rules;
 use crate::model::Tokenizer;
 use crate::settings::Setting;
 use explainer::SettingSpec;
-use explainer::own_data::{Import, Imported, InputMode, Line, OwnData, Reading, Rows, Span, Text, judge};
+use explainer::own_data::{
+    Import, Imported, InputMode, Line, OwnData, Reading, Rows, Span, Text, judge,
+};
 use explainer::words::count;
 use parsers::records::{self, Picker, Place, Records};
 use std::any::Any;
@@ -25,8 +27,11 @@ impl OwnData for OwnDocuments {
         key: "texts",
         kind: "documents",
         title: "Your documents",
-        hint: "Paste one document in each line, a table with a header, or JSON, such as a reply of Elasticsearch or Solr. Up to 2,000 documents with 200 kB of text are indexed.",
-        example: "Restart the worker when its queue is full\nThe queue drains after a restart\nRotate the keys of the workers\n",
+        hint: "Paste one document in each line, a table with a header, or JSON, such as a reply \
+               of Elasticsearch or Solr. Up to 2,000 documents with 200 kB of text are indexed.",
+        example: "Restart the worker when its queue is full\n\
+                  The queue drains after a restart\n\
+                  Rotate the keys of the workers\n",
         fit: |text| records::fit(text, |_, lines| fields::fit(lines)),
         fields: include_str!("fields.tsv"),
         input_mode: InputMode::Rows,
@@ -43,7 +48,9 @@ impl OwnData for OwnDocuments {
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
         match self.0.as_ref().map(|texts| texts.join("\n")) {
             None => (Vec::new(), None),
-            Some(lines) if lines.len() > LONGEST_IN_LINK => (Vec::new(), Some("your documents".into())),
+            Some(lines) if lines.len() > LONGEST_IN_LINK => {
+                (Vec::new(), Some("your documents".into()))
+            }
             Some(lines) => (vec![("texts", lines)], None),
         }
     }
@@ -51,7 +58,9 @@ impl OwnData for OwnDocuments {
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
         (key == "texts").then(|| {
             if value.len() > LONGEST_IN_LINK {
-                return Err("documents in a link may have at most 4,000 bytes; paste them instead".into());
+                return Err(
+                    "documents in a link may have at most 4,000 bytes; paste them instead".into()
+                );
             }
             let texts: Vec<Rc<str>> = value.lines().filter_map(document).collect();
             if texts.is_empty() {
@@ -69,7 +78,8 @@ impl OwnData for OwnDocuments {
 
 /// A text as a document, if it has a word.
 fn document(text: &str) -> Option<Rc<str>> {
-    (!Tokenizer::Unicode61.tokens(text).is_empty()).then(|| text.replace(char::is_control, " ").trim().into())
+    (!Tokenizer::Unicode61.tokens(text).is_empty())
+        .then(|| text.replace(char::is_control, " ").trim().into())
 }
 
 #[derive(Default)]
@@ -91,7 +101,9 @@ impl Collection {
         self.markup = self.markup.or((text.contains("</") || text.contains("<br")).then_some(at));
         self.bytes = self.bytes.saturating_add(text.len());
         if !self.is_too_large() {
-            self.texts.push(document(text).ok_or("this document has no letters or digits, and is left out")?);
+            self.texts.push(
+                document(text).ok_or("this document has no letters or digits, and is left out")?,
+            );
         }
         Ok(())
     }
@@ -126,9 +138,12 @@ fn read(text: &Text) -> Result<Reading, String> {
     }
     sample.fields.retain(fields::is_whole);
     let Some(field) = picker.field("text", &sample, fields::text(&sample)) else {
-        return Err("No field with text was found: choose one, or export the documents with their text.".into());
+        return Err("No field with text was found: choose one, or export the documents with \
+                    their text."
+            .into());
     };
-    let others = sample.fields.iter().filter(|other| other.place != field.place && fields::has_text(other));
+    let others =
+        sample.fields.iter().filter(|other| other.place != field.place && fields::has_text(other));
     let unindexed = others.map(|other| other.label.clone()).collect();
     let collection = Collection { unindexed, ..Collection::default() };
     let table = Some((Records::new(&sample.layout, picker.roles()), field.place.clone()));
@@ -139,7 +154,8 @@ impl Rows for Documents {
     fn line(&mut self, line: Line) -> Result<(), String> {
         match &mut self.table {
             Some((records, place)) => records.line(line, &mut |row| {
-                let parts = Vec::from_iter([row.get(Some(place))].into_iter().chain(row.further(place)));
+                let parts =
+                    Vec::from_iter([row.get(Some(place))].into_iter().chain(row.further(place)));
                 if parts == [""] {
                     return Err("the indexed field is empty, so this document is left out".into());
                 }
@@ -159,12 +175,14 @@ impl Rows for Documents {
     fn finish(self: Box<Self>, _: &Text) -> Result<Imported, String> {
         let Documents { table, collection, .. } = *self;
         if collection.is_too_large() {
-            return Err("These are more than 2,000 documents or 200 kB of text: paste a part of them.".into());
+            return Err("These are more than 2,000 documents or 200 kB of text: paste a part of \
+                        them."
+                .into());
         } else if collection.texts.is_empty() {
             return Err("No word was found: paste one document in each line.".into());
         }
-        let summary =
-            count(collection.texts.len(), "document") + if table.is_none() { ", one in each line" } else { "" };
+        let summary = count(collection.texts.len(), "document")
+            + if table.is_none() { ", one in each line" } else { "" };
         let mut findings = judge(&collection, rules::RULES);
         findings.extend(table.and_then(|(records, _)| records.shortfall()));
         let data = OwnDocuments(Some(collection.texts.into()));

@@ -17,17 +17,29 @@ fn markup(collection: &Collection) -> Option<Finding> {
 
 fn terms(collection: &Collection) -> Option<Finding> {
     let numbered = Vec::from_iter((1..).zip(collection.texts.iter().map(|text| &**text)));
-    let [words, stems] = [Tokenizer::Unicode61, Tokenizer::Porter].map(|it| Segment::of(0, &numbered, it).lists.len());
-    let head = format!("The index has {}, or {}.", count(words, "different word"), count(stems, "stem"));
-    Some(Finding::note(head).because("It numbers the documents from 1, in their order.").on_field("text"))
+    let [words, stems] = [Tokenizer::Unicode61, Tokenizer::Porter]
+        .map(|it| Segment::of(0, &numbered, it).lists.len());
+    let head =
+        format!("The index has {}, or {}.", count(words, "different word"), count(stems, "stem"));
+    Some(
+        Finding::note(head)
+            .because("It numbers the documents from 1, in their order.")
+            .on_field("text"),
+    )
 }
 
 /// The usual reason why a search for a code or a name such as C++ finds the wrong documents.
 fn split_word(collection: &Collection) -> Option<Finding> {
     let mut words = collection.texts.iter().flat_map(|text| text.split_whitespace());
-    let word = words.find(|word| word.starts_with(char::is_alphabetic) && word.contains(['+', '#', '@', '-', '_']))?;
-    let head = format!("This index drops the signs in words such as “{}”.", shortened(word, LONGEST_WORD));
-    Some(Finding::note(head).because("Only a keyword field or another tokenizer would keep that spelling."))
+    let word = words.find(|word| {
+        word.starts_with(char::is_alphabetic) && word.contains(['+', '#', '@', '-', '_'])
+    })?;
+    let head =
+        format!("This index drops the signs in words such as “{}”.", shortened(word, LONGEST_WORD));
+    Some(
+        Finding::note(head)
+            .because("Only a keyword field or another tokenizer would keep that spelling."),
+    )
 }
 
 fn unindexed(collection: &Collection) -> Option<Finding> {

@@ -1,4 +1,5 @@
-//! The characters beyond ASCII, as unicode61 treats them. `recorder/characters.py` writes this file.
+//! The characters beyond ASCII, as unicode61 treats them. `recorder/characters.py` writes this
+//! file.
 
 /// The ranges of characters that separate words.
 #[rustfmt::skip]
@@ -63,7 +64,8 @@ pub const ACCENTS: &[(u32, u32)] = &[
     (768,772), (774,780), (783,783), (785,785), (795,795), (803,808), (813,814), (816,817),
 ];
 
-/// Letters that lose their case or accent: the first, the last, the stride, and what is added to each.
+/// Letters that lose their case or accent: the first, the last, the stride, and what is added to
+/// each.
 #[rustfmt::skip]
 pub const FOLDS: &[(u32, u32, u32, i32)] = &[
     (181,181,1,775), (192,192,1,-95), (193,193,1,-96), (194,194,1,-97), (195,195,1,-98), (196,196,1,-99),

@@ -36,7 +36,8 @@ pub struct Walk<'a> {
 
 impl<'a> Walk<'a> {
     pub fn new(query: &'a Query, segment: &'a Segment, skip: usize) -> Walk<'a> {
-        let cursors = query.words.iter().map(|word| Cursor { list: segment.list(word), at: None }).collect();
+        let cursors =
+            query.words.iter().map(|word| Cursor { list: segment.list(word), at: None }).collect();
         Walk { query, cursors, skip, reads: Vec::new() }
     }
 
@@ -52,7 +53,8 @@ impl<'a> Walk<'a> {
                 }
                 let has_pointer = self.skip > 1 && at.is_multiple_of(self.skip);
                 let far = at.saturating_add(self.skip);
-                let skips = has_pointer && cursor.list.get(far).is_some_and(|it| it.document <= target);
+                let skips =
+                    has_pointer && cursor.list.get(far).is_some_and(|it| it.document <= target);
                 (next, skipped_from) = if skips { (far, Some(here)) } else { (at + 1, None) };
             }
             cursor.at = Some(next);
@@ -66,7 +68,10 @@ impl<'a> Walk<'a> {
             match expression {
                 Expression::Phrase(phrase) => return self.next_of_phrase(*phrase, target),
                 Expression::Or(left, right) => {
-                    return [self.next(left, target), self.next(right, target)].into_iter().flatten().min();
+                    return [self.next(left, target), self.next(right, target)]
+                        .into_iter()
+                        .flatten()
+                        .min();
                 }
                 Expression::And(left, right) => {
                     let candidate = self.next(left, target)?;
@@ -102,17 +107,27 @@ impl<'a> Walk<'a> {
     }
 
     /// Whether a document matches. If so, the phrases through which it does are added to `found`.
-    pub fn matches(&mut self, expression: &Expression, document: u32, found: &mut Vec<usize>) -> bool {
+    pub fn matches(
+        &mut self,
+        expression: &Expression,
+        document: u32,
+        found: &mut Vec<usize>,
+    ) -> bool {
         let known = found.len();
         let matches = match expression {
             Expression::Phrase(phrase) => {
                 found.push(*phrase);
                 let mut words = self.query.phrases.get(*phrase).cloned().unwrap_or_default();
-                words.all(|word| self.seek(word, document) == Some(document)) && self.occurrences(*phrase, document) > 0
+                words.all(|word| self.seek(word, document) == Some(document))
+                    && self.occurrences(*phrase, document) > 0
             }
-            Expression::And(left, right) => self.matches(left, document, found) && self.matches(right, document, found),
+            Expression::And(left, right) => {
+                self.matches(left, document, found) && self.matches(right, document, found)
+            }
             // Both sides add to the score, so both are looked at.
-            Expression::Or(left, right) => self.matches(left, document, found) | self.matches(right, document, found),
+            Expression::Or(left, right) => {
+                self.matches(left, document, found) | self.matches(right, document, found)
+            }
             Expression::Not(left, right) => {
                 self.matches(left, document, found) && !self.matches(right, document, found)
             }
@@ -125,13 +140,14 @@ impl<'a> Walk<'a> {
 
     /// How often a phrase stands in the document at which its cursors are.
     pub fn occurrences(&self, phrase: usize, document: u32) -> u32 {
-        let cursors = self.query.phrases.get(phrase).and_then(|words| self.cursors.get(words.clone()));
+        let cursors =
+            self.query.phrases.get(phrase).and_then(|words| self.cursors.get(words.clone()));
         let cursors = cursors.unwrap_or_default();
         let is_whole = |start: &&u32| {
             cursors.iter().zip(**start..).all(|(cursor, position)| {
-                cursor
-                    .posting()
-                    .is_some_and(|it| it.document == document && it.positions.binary_search(&position).is_ok())
+                cursor.posting().is_some_and(|it| {
+                    it.document == document && it.positions.binary_search(&position).is_ok()
+                })
             })
         };
         cursors

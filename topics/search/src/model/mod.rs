@@ -1,4 +1,5 @@
-//! Search: words, terms, posting lists, queries, scores and vectors. It knows no clock and no picture.
+//! Search: words, terms, posting lists, queries, scores and vectors. It knows no clock and no
+//! picture.
 
 mod characters;
 mod cursor;

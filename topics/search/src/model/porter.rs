@@ -1,4 +1,5 @@
-//! Porter's stemmer for English. Like SQLite's, it works on bytes, and takes all that are no vowel for consonants.
+//! Porter's stemmer for English. Like SQLite's, it works on bytes, and takes all that are no vowel
+//! for consonants.
 
 /// Suffixes, each with its replacement. Only the first that fits a word is tried.
 type Rules = &'static [(&'static str, &'static str)];
@@ -12,8 +13,15 @@ const DOUBLE_SUFFIXES: Rules = &[
     ("ation", "ate"), ("ator", "ate"), ("alism", "al"), ("iveness", "ive"), ("fulness", "ful"), ("ousness", "ous"),
     ("aliti", "al"), ("iviti", "ive"), ("biliti", "ble"),
 ];
-const DERIVATIONS: Rules =
-    &[("icate", "ic"), ("ative", ""), ("alize", "al"), ("iciti", "ic"), ("ical", "ic"), ("ful", ""), ("ness", "")];
+const DERIVATIONS: Rules = &[
+    ("icate", "ic"),
+    ("ative", ""),
+    ("alize", "al"),
+    ("iciti", "ic"),
+    ("ical", "ic"),
+    ("ful", ""),
+    ("ness", ""),
+];
 #[rustfmt::skip]
 const ENDINGS: Rules = &[
     ("al", ""), ("ance", ""), ("ence", ""), ("er", ""), ("ic", ""), ("able", ""), ("ible", ""), ("ant", ""),
@@ -33,20 +41,28 @@ pub fn stem(word: String) -> String {
     replace(&mut word, &[("y", "i")], has_vowel);
     replace(&mut word, DOUBLE_SUFFIXES, |stem| measure(stem) > 0);
     replace(&mut word, DERIVATIONS, |stem| measure(stem) > 0);
-    if !replace(&mut word, &[("ion", "")], |stem| matches!(stem.last(), Some(b's' | b't')) && measure(stem) > 1) {
+    if !replace(&mut word, &[("ion", "")], |stem| {
+        matches!(stem.last(), Some(b's' | b't')) && measure(stem) > 1
+    }) {
         replace(&mut word, ENDINGS, |stem| measure(stem) > 1);
     }
-    replace(&mut word, &[("e", "")], |stem| measure(stem) > 1 || measure(stem) == 1 && !ends_short(stem));
+    replace(&mut word, &[("e", "")], |stem| {
+        measure(stem) > 1 || measure(stem) == 1 && !ends_short(stem)
+    });
     replace(&mut word, &[("l", "")], |stem| stem.ends_with(b"l") && measure(stem) > 1);
     String::from_utf8_lossy(&word).into()
 }
 
-/// Removes -ed and -ing, and repairs what is left: “hopping” becomes “hop”, and “hoping” becomes “hope”.
+/// Removes -ed and -ing, and repairs what is left: “hopping” becomes “hop”, and “hoping” becomes
+/// “hope”.
 fn remove_tense(word: &mut Vec<u8>) {
     if word.len() > 3 && word.ends_with(b"eed") {
         replace(word, &[("eed", "ee")], |stem| measure(stem) > 0);
-    } else if replace(word, &[("ed", ""), ("ing", "")], has_vowel) && !replace(word, RESTORED_E, |_| true) {
-        if matches!(word.as_slice(), [.., before, last] if before == last && !b"aeioulsz".contains(last)) {
+    } else if replace(word, &[("ed", ""), ("ing", "")], has_vowel)
+        && !replace(word, RESTORED_E, |_| true)
+    {
+        if matches!(word.as_slice(), [.., before, last] if before == last && !b"aeioulsz".contains(last))
+        {
             word.pop();
         } else if measure(word) == 1 && ends_short(word) {
             word.push(b'e');
@@ -54,10 +70,14 @@ fn remove_tense(word: &mut Vec<u8>) {
     }
 }
 
-/// Applies the first rule whose suffix follows a stem, if that stem is allowed. Returns whether it did.
+/// Applies the first rule whose suffix follows a stem, if that stem is allowed. Returns whether it
+/// did.
 fn replace(word: &mut Vec<u8>, rules: Rules, allows: fn(&[u8]) -> bool) -> bool {
     for (suffix, replacement) in rules {
-        let Some(stem) = word.strip_suffix(suffix.as_bytes()).filter(|stem| !stem.is_empty()) else { continue };
+        let Some(stem) = word.strip_suffix(suffix.as_bytes()).filter(|stem| !stem.is_empty())
+        else {
+            continue;
+        };
         let is_allowed = allows(stem);
         if is_allowed {
             word.truncate(stem.len());
@@ -88,5 +108,6 @@ fn measure(stem: &[u8]) -> usize {
 
 /// Whether a stem ends like “hop”.
 fn ends_short(stem: &[u8]) -> bool {
-    vowels(stem).ends_with(&[false, true, false]) && !matches!(stem.last(), Some(b'w' | b'x' | b'y'))
+    vowels(stem).ends_with(&[false, true, false])
+        && !matches!(stem.last(), Some(b'w' | b'x' | b'y'))
 }

@@ -46,7 +46,8 @@ enum Symbol {
 
 type Join = fn(Box<Expression>, Box<Expression>) -> Expression;
 /// The operators, from the loosest to the tightest.
-const OPERATORS: [(&str, Join); 3] = [("OR", Expression::Or), ("AND", Expression::And), ("NOT", Expression::Not)];
+const OPERATORS: [(&str, Join); 3] =
+    [("OR", Expression::Or), ("AND", Expression::And), ("NOT", Expression::Not)];
 
 impl Query {
     pub fn parse(text: &str, tokenizer: Tokenizer) -> Result<Query, String> {
@@ -58,7 +59,9 @@ impl Query {
         let expression = parser.expression(0)?;
         match parser.symbols.next() {
             Some(symbol) => Err(misplaced(&symbol)),
-            None if parser.words.len() > MOST_WORDS => Err(format!("a query may have at most {MOST_WORDS} words")),
+            None if parser.words.len() > MOST_WORDS => {
+                Err(format!("a query may have at most {MOST_WORDS} words"))
+            }
             None => Ok(Query { words: parser.words, phrases: parser.phrases, expression }),
         }
     }
@@ -69,10 +72,13 @@ impl Query {
 }
 
 fn symbols(text: &str) -> Result<Vec<Symbol>, String> {
-    let is_bare = |letter: &char| !letter.is_ascii() || letter.is_ascii_alphanumeric() || *letter == '_';
+    let is_bare =
+        |letter: &char| !letter.is_ascii() || letter.is_ascii_alphanumeric() || *letter == '_';
     // Phones type curly quotation marks.
-    let mut letters =
-        text.chars().map(|letter| if matches!(letter, '“' | '”' | '„') { '"' } else { letter }).peekable();
+    let mut letters = text
+        .chars()
+        .map(|letter| if matches!(letter, '“' | '”' | '„') { '"' } else { letter })
+        .peekable();
     let mut symbols = Vec::new();
     while let Some(letter) = letters.next() {
         match letter {
@@ -81,7 +87,9 @@ fn symbols(text: &str) -> Result<Vec<Symbol>, String> {
             '"' => {
                 let mut quoted = String::new();
                 loop {
-                    let next = letters.next().ok_or("a quotation mark is not closed; add \" after the phrase")?;
+                    let next = letters
+                        .next()
+                        .ok_or("a quotation mark is not closed; add \" after the phrase")?;
                     if next == '"' && letters.next_if_eq(&'"').is_none() {
                         break;
                     }
@@ -93,12 +101,19 @@ fn symbols(text: &str) -> Result<Vec<Symbol>, String> {
                 let mut word = String::from(letter);
                 word.extend(std::iter::from_fn(|| letters.next_if(is_bare)));
                 if word == "NEAR" && letters.clone().find(|next| *next != ' ') == Some('(') {
-                    return Err("NEAR is not modelled; use a phrase in quotation marks, or AND".into());
+                    return Err(
+                        "NEAR is not modelled; use a phrase in quotation marks, or AND".into()
+                    );
                 }
                 let operator = OPERATORS.iter().find(|(name, _)| *name == word);
-                symbols.push(operator.map_or(Symbol::Text(word), |(name, _)| Symbol::Operator(name)));
+                symbols
+                    .push(operator.map_or(Symbol::Text(word), |(name, _)| Symbol::Operator(name)));
             }
-            _ => return Err(format!("“{letter}” cannot stand in a bare word; put the word in quotation marks")),
+            _ => {
+                return Err(format!(
+                    "“{letter}” cannot stand in a bare word; put the word in quotation marks"
+                ));
+            }
         }
     }
     Ok(symbols)
@@ -157,7 +172,9 @@ impl Parser {
         self.text()?;
         while self.takes(Symbol::Sign('+')) {
             if !matches!(self.symbols.peek(), Some(Symbol::Text(_))) {
-                return Err("+ joins two words to a phrase; put a word such as \"C++\" in quotation marks".into());
+                return Err("+ joins two words to a phrase; put a word such as \"C++\" in \
+                            quotation marks"
+                    .into());
             }
             self.text()?;
         }
@@ -168,14 +185,22 @@ impl Parser {
     fn text(&mut self) -> Result<(), String> {
         let text = match self.symbols.next() {
             Some(Symbol::Text(text)) => text,
-            Some(Symbol::Operator(name)) => return Err(format!("{name} needs a word before it, as in cat {name} dog")),
+            Some(Symbol::Operator(name)) => {
+                return Err(format!("{name} needs a word before it, as in cat {name} dog"));
+            }
             Some(Symbol::Sign(sign)) => return Err(format!("a word is missing before “{sign}”")),
-            None if self.words.is_empty() => return Err("the query has no word; type one, such as cat".into()),
-            None => return Err("the query ends too early; add a word after the last operator".into()),
+            None if self.words.is_empty() => {
+                return Err("the query has no word; type one, such as cat".into());
+            }
+            None => {
+                return Err("the query ends too early; add a word after the last operator".into());
+            }
         };
         let tokens = self.tokenizer.tokens(&text);
         if tokens.is_empty() {
-            return Err(format!("“{text}” has no letters or digits, so no index holds it; remove it"));
+            return Err(format!(
+                "“{text}” has no letters or digits, so no index holds it; remove it"
+            ));
         }
         self.words.extend(tokens.into_iter().map(|it| Word { term: it.term, is_prefix: false }));
         let is_prefix = self.takes(Symbol::Sign('*'));

@@ -23,7 +23,8 @@ pub struct Options<'a> {
     pub length_penalty: f64,
     /// The number of entries that a skip pointer passes, or 0.
     pub skip: usize,
-    /// Passes over documents that cannot be among this many best ones (MaxScore). Only for phrases joined by OR.
+    /// Passes over documents that cannot be among this many best ones (MaxScore). Only for phrases
+    /// joined by OR.
     pub prune_to: Option<usize>,
     /// Whether each shard scores by its own counts.
     pub counts_per_shard: bool,
@@ -62,7 +63,9 @@ impl Counts {
             let mut walk = Walk::new(query, segment, 0);
             for (phrase, holding) in counts.holding.iter_mut().enumerate() {
                 let first = walk.next_of_phrase(phrase, 0);
-                let all = std::iter::successors(first, |last| walk.next_of_phrase(phrase, last.checked_add(1)?));
+                let all = std::iter::successors(first, |last| {
+                    walk.next_of_phrase(phrase, last.checked_add(1)?)
+                });
                 *holding += all.count() as u32;
             }
         }
@@ -82,7 +85,8 @@ impl Counts {
 
     fn score(&self, phrase: usize, occurrences: u32, length: u32, options: &Options) -> f64 {
         let penalty = options.length_penalty;
-        let (times, average) = (f64::from(occurrences), self.words as f64 / f64::from(self.documents));
+        let (times, average) =
+            (f64::from(occurrences), self.words as f64 / f64::from(self.documents));
         let damping = SATURATION * (1.0 - penalty + penalty * f64::from(length) / average);
         self.weight(phrase, options.weighting) * (times * (SATURATION + 1.0) / (times + damping))
     }
@@ -138,10 +142,17 @@ pub fn search(query: &Query, segments: &[&Segment], options: &Options) -> Outcom
     outcome
 }
 
-fn search_segment(query: &Query, segment: &Segment, counts: &Counts, options: &Options, outcome: &mut Outcome) {
+fn search_segment(
+    query: &Query,
+    segment: &Segment,
+    counts: &Counts,
+    options: &Options,
+    outcome: &mut Outcome,
+) {
     let mut walk = Walk::new(query, segment, options.skip);
     let prune_to = options.prune_to.filter(|_| is_union(&query.expression));
-    let mut leaders: Vec<f64> = best(&outcome.hits, prune_to.unwrap_or(0)).iter().map(|hit| hit.score).collect();
+    let mut leaders: Vec<f64> =
+        best(&outcome.hits, prune_to.unwrap_or(0)).iter().map(|hit| hit.score).collect();
     let mut target = Some(0);
     while let Some(from) = target {
         let threshold = prune_to.and_then(|most| leaders.get(most.checked_sub(1)?));
@@ -155,7 +166,9 @@ fn search_segment(query: &Query, segment: &Segment, counts: &Counts, options: &O
         let Some(document) = next else { break };
         target = document.checked_add(1);
         let mut found = Vec::new();
-        if options.deleted.contains(&document) || !walk.matches(&query.expression, document, &mut found) {
+        if options.deleted.contains(&document)
+            || !walk.matches(&query.expression, document, &mut found)
+        {
             continue;
         }
         let length = segment.lengths.get(&document).copied().unwrap_or(0);
@@ -167,7 +180,12 @@ fn search_segment(query: &Query, segment: &Segment, counts: &Counts, options: &O
         let score = parts.iter().sum();
         leaders.insert(leaders.partition_point(|better| *better >= score), score);
         leaders.truncate(prune_to.unwrap_or(0));
-        outcome.hits.push(Hit { document, score, parts, reads: outcome.reads.len() + walk.reads.len() });
+        outcome.hits.push(Hit {
+            document,
+            score,
+            parts,
+            reads: outcome.reads.len() + walk.reads.len(),
+        });
     }
     outcome.reads.append(&mut walk.reads);
 }
@@ -180,7 +198,8 @@ fn is_union(expression: &Expression) -> bool {
     }
 }
 
-/// The phrases of which a document needs one to beat a score, because all the others together cannot reach it.
+/// The phrases of which a document needs one to beat a score, because all the others together
+/// cannot reach it.
 fn essential(counts: &Counts, weighting: Weighting, threshold: f64) -> Vec<usize> {
     let mut phrases: Vec<usize> = (0..counts.holding.len()).collect();
     let mut reach = 0.0;

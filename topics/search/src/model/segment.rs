@@ -39,16 +39,19 @@ impl Segment {
 
     /// Appends a segment with later documents, without those that are deleted.
     pub fn absorb(&mut self, later: &Segment, deleted: &[u32]) {
-        self.lengths.extend(later.lengths.iter().filter(|(document, _)| !deleted.contains(document)));
+        self.lengths
+            .extend(later.lengths.iter().filter(|(document, _)| !deleted.contains(document)));
         for (term, list) in &later.lists {
-            let live: Vec<Posting> = list.iter().filter(|it| !deleted.contains(&it.document)).cloned().collect();
+            let live: Vec<Posting> =
+                list.iter().filter(|it| !deleted.contains(&it.document)).cloned().collect();
             if !live.is_empty() {
                 self.lists.entry(term.clone()).or_default().extend(live);
             }
         }
     }
 
-    /// The list of a word. That of a prefix is the union of the lists of all terms that begin with it.
+    /// The list of a word. That of a prefix is the union of the lists of all terms that begin with
+    /// it.
     pub fn list(&self, word: &Word) -> Cow<'_, [Posting]> {
         if !word.is_prefix {
             return self.lists.get(&word.term).map_or(&[][..], Vec::as_slice).into();

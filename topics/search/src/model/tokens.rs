@@ -21,7 +21,10 @@ pub struct Token {
 impl Tokenizer {
     pub fn tokens(self, text: &str) -> Vec<Token> {
         let words = text.split(is_separator).map(|word| word.trim_start_matches(is_accent));
-        words.filter(|word| !word.is_empty()).map(|word| Token { word: word.into(), term: self.term(word) }).collect()
+        words
+            .filter(|word| !word.is_empty())
+            .map(|word| Token { word: word.into(), term: self.term(word) })
+            .collect()
     }
 
     fn term(self, word: &str) -> String {
@@ -35,7 +38,9 @@ impl Tokenizer {
 
 fn is_within(ranges: &[(u32, u32)], letter: char) -> bool {
     let code = u32::from(letter);
-    ranges.get(ranges.partition_point(|(_, last)| *last < code)).is_some_and(|(first, _)| *first <= code)
+    ranges
+        .get(ranges.partition_point(|(_, last)| *last < code))
+        .is_some_and(|(first, _)| *first <= code)
 }
 
 fn is_separator(letter: char) -> bool {
@@ -52,6 +57,7 @@ fn fold(letter: char) -> char {
     }
     let code = u32::from(letter);
     let run = FOLDS.get(FOLDS.partition_point(|(_, last, ..)| *last < code));
-    let run = run.filter(|(first, _, stride, _)| *first <= code && (code - first).is_multiple_of(*stride));
+    let run = run
+        .filter(|(first, _, stride, _)| *first <= code && (code - first).is_multiple_of(*stride));
     run.and_then(|(.., shift)| char::from_u32(code.wrapping_add_signed(*shift))).unwrap_or(letter)
 }

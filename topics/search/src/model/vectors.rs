@@ -6,11 +6,18 @@ fn squared_distance(one: &[f64], other: &[f64]) -> f64 {
     one.iter().zip(other).map(|(a, b)| (a - b) * (a - b)).sum()
 }
 
-/// The `most` candidates that are nearest to the query, the nearest first. A candidate is a position in `vectors`, and
-/// the lower one wins a tie.
-fn nearest(vectors: &[Vector], candidates: impl Iterator<Item = u32>, query: &[f64], most: usize) -> Vec<u32> {
+/// The `most` candidates that are nearest to the query, the nearest first. A candidate is a
+/// position in `vectors`, and the lower one wins a tie.
+fn nearest(
+    vectors: &[Vector],
+    candidates: impl Iterator<Item = u32>,
+    query: &[f64],
+    most: usize,
+) -> Vec<u32> {
     let mut best = Vec::new();
-    for entry in candidates.filter_map(|id| Some((squared_distance(vectors.get(id as usize)?, query), id))) {
+    for entry in
+        candidates.filter_map(|id| Some((squared_distance(vectors.get(id as usize)?, query), id)))
+    {
         best.insert(best.partition_point(|nearer| *nearer < entry), entry);
         best.truncate(most);
     }
@@ -50,11 +57,15 @@ impl VectorIndex {
         VectorIndex { vectors, centres, lists }
     }
 
-    /// One round of k-means: each centre moves to the mean of its list. The centre of an empty list stays.
+    /// One round of k-means: each centre moves to the mean of its list. The centre of an empty list
+    /// stays.
     pub fn recentred(mut self) -> VectorIndex {
-        for (centre, list) in self.centres.iter_mut().zip(&self.lists).filter(|(_, list)| !list.is_empty()) {
+        for (centre, list) in
+            self.centres.iter_mut().zip(&self.lists).filter(|(_, list)| !list.is_empty())
+        {
             for (dimension, value) in centre.iter_mut().enumerate() {
-                let values = list.iter().filter_map(|id| self.vectors.get(*id as usize)?.get(dimension));
+                let values =
+                    list.iter().filter_map(|id| self.vectors.get(*id as usize)?.get(dimension));
                 *value = values.sum::<f64>() / list.len() as f64;
             }
         }
@@ -71,7 +82,13 @@ impl VectorIndex {
     }
 
     /// Looks only in the cells whose centres are nearest.
-    pub fn probe(&self, query: &[f64], most: usize, probes: Probes, passes: &dyn Fn(&u32) -> bool) -> Neighbours {
+    pub fn probe(
+        &self,
+        query: &[f64],
+        most: usize,
+        probes: Probes,
+        passes: &dyn Fn(&u32) -> bool,
+    ) -> Neighbours {
         let mut found = Neighbours::default();
         for cell in nearest(&self.centres, 0..self.centres.len() as u32, query, usize::MAX) {
             let is_done = match probes {

@@ -1,4 +1,5 @@
-//! Lists as strings of beads, with a column for each document, and the database and segments behind them.
+//! Lists as strings of beads, with a column for each document, and the database and segments behind
+//! them.
 
 use super::Shown;
 use super::page::{draw_closed, paper};
@@ -34,7 +35,8 @@ pub struct Board {
 impl Board {
     /// Only the lists, with columns for these documents.
     pub fn new(sketch: &Sketch, area: Area, documents: Vec<u32>, rows: usize) -> Board {
-        let [names, lists] = area.columns(sketch.space.small, [Track::fixed(tab_width(sketch, area)), Track::rest()]);
+        let [names, lists] = area
+            .columns(sketch.space.small, [Track::fixed(tab_width(sketch, area)), Track::rest()]);
         let none = lists.top_part(0.0);
         Board { names, sheets: none, titles: none, lists, rows, documents, em: sketch.em }
     }
@@ -58,7 +60,10 @@ impl Board {
 
     /// A document's part of all rows.
     pub fn column(&self, document: u32) -> Area {
-        self.lists.column(self.documents.partition_point(|it| *it < document), self.documents.len().max(1))
+        self.lists.column(
+            self.documents.partition_point(|it| *it < document),
+            self.documents.len().max(1),
+        )
     }
 
     pub fn row(&self, row: usize) -> Area {
@@ -68,8 +73,10 @@ impl Board {
     pub fn cell(&self, row: usize, document: u32) -> Area {
         const BEAD_SHARE: f32 = 0.8;
         let room = self.column(document).in_row(self.row(row));
-        let room = if self.has_high_rows() { room.split_bottom(LOWEST_REMARK * self.em).0 } else { room };
-        let cell = room.scaled(BEAD_SHARE).grown(HAIRLINE / 2.0).flattened_to(LARGEST_CELL * self.em);
+        let room =
+            if self.has_high_rows() { room.split_bottom(LOWEST_REMARK * self.em).0 } else { room };
+        let cell =
+            room.scaled(BEAD_SHARE).grown(HAIRLINE / 2.0).flattened_to(LARGEST_CELL * self.em);
         if self.has_numbers() { cell.fitted(1.0) } else { cell }
     }
 
@@ -81,7 +88,9 @@ impl Board {
     /// The line of text under the postings of a row.
     pub fn remark_row(&self, row: usize) -> Area {
         let whole = self.row(row);
-        whole.bottom_part(whole.bottom() - self.cell(row, 1).bottom()).top_part(LINE_HEIGHT * self.em)
+        whole
+            .bottom_part(whole.bottom() - self.cell(row, 1).bottom())
+            .top_part(LINE_HEIGHT * self.em)
     }
 
     /// The columns from one document to another, from the titles down.
@@ -107,12 +116,19 @@ impl Board {
             let Some(first) = documents.next() else { continue };
             let panel = self.span(first, documents.next_back().unwrap_or(first));
             let style = Style::filled(Token::Wash).outlined(QUIET, HAIRLINE);
-            sketch.rect(panel.narrowed_to((panel.w - sketch.space.tiny).max(1.0)), CORNER * self.em, style);
+            sketch.rect(
+                panel.narrowed_to((panel.w - sketch.space.tiny).max(1.0)),
+                CORNER * self.em,
+                style,
+            );
             if !has_titles && engine.settings.shards <= 1 {
                 continue;
             }
-            let title =
-                if engine.settings.shards > 1 { format!("shard {}", segment.shard + 1) } else { "segment".into() };
+            let title = if engine.settings.shards > 1 {
+                format!("shard {}", segment.shard + 1)
+            } else {
+                "segment".into()
+            };
             let is_repeated = titled_shard.replace(segment.shard) == Some(segment.shard);
             self.draw_title(sketch, panel, Text::soft(&title).optional_if(is_repeated));
         }
@@ -142,19 +158,28 @@ impl Board {
     /// A title that is wider than its panel lies on the panel's outline.
     fn draw_title(&self, sketch: &mut Sketch, panel: Area, title: Text) {
         let is_wider = sketch.width_of(&title) > panel.w + sketch.space.small;
-        sketch.label(if is_wider { title.on_patch() } else { title }, Place::at(panel.in_row(self.titles).middle()));
+        sketch.label(
+            if is_wider { title.on_patch() } else { title },
+            Place::at(panel.in_row(self.titles).middle()),
+        );
     }
 
     fn first_outbox_column(&self, engine: &Engine) -> Option<Area> {
-        let waiting = engine.changes_in(Whereabouts::Outbox).find(|change| matches!(change, Change::Add(_)));
+        let waiting =
+            engine.changes_in(Whereabouts::Outbox).find(|change| matches!(change, Change::Add(_)));
         waiting.map(|change| self.column(change.document()))
     }
 
-    /// The cut between the database and the index. It leaves the outbox on the side of the database.
+    /// The cut between the database and the index. It leaves the outbox on the side of the
+    /// database.
     fn draw_cut(&self, sketch: &mut Sketch, engine: &Engine) {
-        let outbox = self.first_outbox_column(engine).map(|column| column.moved(-sketch.space.tiny, 0.0));
+        let outbox =
+            self.first_outbox_column(engine).map(|column| column.moved(-sketch.space.tiny, 0.0));
         let y = self.sheets.bottom().midpoint(self.titles.y);
-        sketch.zigzag(Point::new(self.names.x, y), Point::new(outbox.map_or(self.lists.right(), |it| it.x), y));
+        sketch.zigzag(
+            Point::new(self.names.x, y),
+            Point::new(outbox.map_or(self.lists.right(), |it| it.x), y),
+        );
         if let Some(outbox) = outbox {
             sketch.zigzag(outbox.top_left(), outbox.bottom_left());
         }
@@ -164,14 +189,19 @@ impl Board {
         const NARROWEST_PX: f32 = 2.0;
         if !self.has_numbers() {
             let all = format!("documents 1 to {}", number(self.documents.len()));
-            sketch.rect(self.sheets, CELL_CORNER * self.em, Style::filled(Token::Card).outlined(WIRE, HAIRLINE));
+            sketch.rect(
+                self.sheets,
+                CELL_CORNER * self.em,
+                Style::filled(Token::Card).outlined(WIRE, HAIRLINE),
+            );
             sketch.label(Text::new(&all).on_patch(), Place::inside(self.sheets));
         }
         for &document in &self.documents {
             let is_lit = sketch.is_lit(document_subject(document));
             if self.has_numbers() || is_lit || engine.deleted.contains(&document) {
                 let middle = self.column(document).in_row(self.sheets).middle();
-                let sheet = Area::around(middle, self.cell(0, document).w.max(NARROWEST_PX), self.sheets.h);
+                let sheet =
+                    Area::around(middle, self.cell(0, document).w.max(NARROWEST_PX), self.sheets.h);
                 draw_closed(sketch, sheet, engine, document, paper(Token::Soft));
                 if engine.deleted.contains(&document) {
                     sketch.cross(sheet.middle(), MARK_ARM * self.em);
@@ -181,7 +211,14 @@ impl Board {
     }
 
     /// A term, and the line on which its postings stand. The line ends before the outbox.
-    pub fn draw_term(&self, sketch: &mut Sketch, engine: &Engine, row: usize, term: &str, colour: Token) {
+    pub fn draw_term(
+        &self,
+        sketch: &mut Sketch,
+        engine: &Engine,
+        row: usize,
+        term: &str,
+        colour: Token,
+    ) {
         let tag = self.names.in_row(self.cell(row, 1));
         let line = Style::line(Ink::with_alpha(colour, QUIET.alpha), THIN);
         let end = self.first_outbox_column(engine).map_or(self.lists.right(), |column| column.x);
@@ -190,16 +227,29 @@ impl Board {
     }
 
     /// Postings in one style. Those of deleted documents are red.
-    pub fn draw_postings(&self, sketch: &mut Sketch, engine: &Engine, row: usize, documents: &[u32], look: Look) {
+    pub fn draw_postings(
+        &self,
+        sketch: &mut Sketch,
+        engine: &Engine,
+        row: usize,
+        documents: &[u32],
+        look: Look,
+    ) {
         if !self.has_numbers() {
             let cells = documents.iter().map(|document| self.cell(row, *document));
-            let strokes =
-                cells.fold(Path::default(), |path, it| path.jump_to(it.top_middle()).line_to(it.bottom_middle()));
-            let ink = if let Look::Solid(colour) | Look::Tinted(colour) = look { colour } else { Token::Line };
+            let strokes = cells.fold(Path::default(), |path, it| {
+                path.jump_to(it.top_middle()).line_to(it.bottom_middle())
+            });
+            let ink = if let Look::Solid(colour) | Look::Tinted(colour) = look {
+                colour
+            } else {
+                Token::Line
+            };
             return sketch.path(&strokes, Style::line(ink, self.column(1).w.max(1.0)));
         }
         for document in documents {
-            let look = if engine.tombstones.contains(document) { Look::Ghost(Token::Red) } else { look };
+            let look =
+                if engine.tombstones.contains(document) { Look::Ghost(Token::Red) } else { look };
             draw_bead(sketch, self.cell(row, *document), *document, look);
         }
     }
@@ -212,8 +262,10 @@ fn tab_width(sketch: &Sketch, row: Area) -> f32 {
 fn draw_tab(sketch: &mut Sketch, tab: Area, term: &str, colour: Token) {
     let look = if colour == Token::Soft { Look::Plain } else { Look::Solid(colour) };
     sketch.rect(tab, CORNER * sketch.em, look.style());
-    sketch
-        .label(sketch.clipped(Text::name(term).ink(look.text()), tab.w - sketch.space.small), Place::at(tab.middle()));
+    sketch.label(
+        sketch.clipped(Text::name(term).ink(look.text()), tab.w - sketch.space.small),
+        Place::at(tab.middle()),
+    );
 }
 
 pub fn draw_bead(sketch: &mut Sketch, bead: Area, document: u32, look: Look) {
@@ -225,7 +277,13 @@ pub fn draw_bead(sketch: &mut Sketch, bead: Area, document: u32, look: Look) {
 }
 
 /// A list of which only the length matters. Returns the place for one more posting.
-pub fn draw_chain(sketch: &mut Sketch, row: Area, term: &str, length: usize, colour: Token) -> Area {
+pub fn draw_chain(
+    sketch: &mut Sketch,
+    row: Area,
+    term: &str,
+    length: usize,
+    colour: Token,
+) -> Area {
     const LEAST_PLACES: usize = 8;
     let (tab, rest) = row.split_left(tab_width(sketch, row));
     let pitch = (rest.w - row.h) / length.max(LEAST_PLACES) as f32;
@@ -233,7 +291,11 @@ pub fn draw_chain(sketch: &mut Sketch, row: Area, term: &str, length: usize, col
     let pale = if colour == Token::Soft { Token::Line.into() } else { faded(colour) };
     sketch.line(string.left_middle(), string.right_middle(), Style::line(pale, THIN));
     for ink in [Token::Card.into(), pale] {
-        sketch.dots((0..length).map(|bead| string.column(bead, length).middle()), pitch.min(row.h) / 2.6, ink);
+        sketch.dots(
+            (0..length).map(|bead| string.column(bead, length).middle()),
+            pitch.min(row.h) / 2.6,
+            ink,
+        );
     }
     draw_tab(sketch, tab, term, colour);
     Area { x: string.right(), w: row.h, ..row }

@@ -44,7 +44,13 @@ fn outcome(moment: &Moment<Engine>) -> Option<&'static str> {
     }
 }
 
-fn draw_lists(sketch: &mut Sketch, area: Area, engine: &Engine, terms: &[&str], shown: Shown) -> Board {
+fn draw_lists(
+    sketch: &mut Sketch,
+    area: Area,
+    engine: &Engine,
+    terms: &[&str],
+    shown: Shown,
+) -> Board {
     let board = Board::under_database(sketch, area, engine, terms.len());
     board.draw(sketch, engine, shown);
     for (row, term) in terms.iter().enumerate() {
@@ -55,7 +61,13 @@ fn draw_lists(sketch: &mut Sketch, area: Area, engine: &Engine, terms: &[&str], 
 }
 
 /// A page, from whose words lines lead to the lists of their terms.
-pub fn draw_document(sketch: &mut Sketch, moment: &Moment<Engine>, document: u32, stage: Stage, shown: Shown) {
+pub fn draw_document(
+    sketch: &mut Sketch,
+    moment: &Moment<Engine>,
+    document: u32,
+    stage: Stage,
+    shown: Shown,
+) {
     let engine = moment.after;
     let mut tokens = engine.settings.tokenizer().tokens(engine.text(document).unwrap_or_default());
     let more = tokens.len().saturating_sub(MOST_WORDS);
@@ -70,7 +82,8 @@ pub fn draw_document(sketch: &mut Sketch, moment: &Moment<Engine>, document: u32
         return draw_delivery(sketch, engine, document, stage, &terms, shown);
     }
     let [note, body] = sketch.stage().rows(sketch.space.large, [sketch.note_row(1), Track::rest()]);
-    let [page, _, index] = body.columns(0.0, [Track::share(3.0), Track::share(2.0), Track::share(9.0)]);
+    let [page, _, index] =
+        body.columns(0.0, [Track::share(3.0), Track::share(2.0), Track::share(9.0)]);
     let page = page.padded(0.0, page.h / 8.0);
     let height = (HIGHEST_ROW * sketch.em).min(index.w / 7.0);
     let row_of = |row| index.row(row, terms.len()).flattened_to(height);
@@ -85,7 +98,10 @@ pub fn draw_document(sketch: &mut Sketch, moment: &Moment<Engine>, document: u32
     for (line, token) in tokens.iter().enumerate() {
         let word = page.inset(sketch.space.medium).row(line, tokens.len());
         let row = terms.iter().position(|term| *term == token.term).unwrap_or(0);
-        sketch.label(sketch.clipped(Text::name(&token.word).ink(hue(row)), word.w), Place::inside(word));
+        sketch.label(
+            sketch.clipped(Text::name(&token.word).ink(hue(row)), word.w),
+            Place::inside(word),
+        );
         if stage > Stage::Words {
             sketch.path(
                 &Path::at(page.in_row(word).right_middle()).sweep_to(row_of(row).left_middle()),
@@ -93,25 +109,46 @@ pub fn draw_document(sketch: &mut Sketch, moment: &Moment<Engine>, document: u32
             );
         }
     }
-    let motion = if matches!(moment.before.focus, Focus::Document(_, Stage::Terms)) { moment.motion() } else { 1.0 };
-    let has_arrived =
-        stage == Stage::Sent && matches!(engine.place_of(Change::Add(document)), None | Some(Whereabouts::Buffer));
+    let motion = if matches!(moment.before.focus, Focus::Document(_, Stage::Terms)) {
+        moment.motion()
+    } else {
+        1.0
+    };
+    let has_arrived = stage == Stage::Sent
+        && matches!(engine.place_of(Change::Add(document)), None | Some(Whereabouts::Buffer));
     for (row, term) in terms.iter().enumerate() {
-        let end =
-            draw_chain(sketch, row_of(row), term, list_of(engine, term).partition_point(|it| *it < document), hue(row));
+        let end = draw_chain(
+            sketch,
+            row_of(row),
+            term,
+            list_of(engine, term).partition_point(|it| *it < document),
+            hue(row),
+        );
         if has_arrived {
             let bead = row_of(row).right_part(end.w).blended(end, motion);
             draw_bead(sketch, bead, document, Look::Solid(hue(row)));
             if row == 0 {
-                sketch.note(note, Text::note("Each term’s list gains one posting."), bead.top_middle());
+                sketch.note(
+                    note,
+                    Text::note("Each term’s list gains one posting."),
+                    bead.top_middle(),
+                );
             }
         }
     }
 }
 
 /// How far a new document has come on its way from the database into a segment.
-fn draw_delivery(sketch: &mut Sketch, engine: &Engine, document: u32, stage: Stage, terms: &[&str], shown: Shown) {
-    let [index, note] = sketch.stage().rows(sketch.space.large, [Track::rest(), sketch.note_row(1)]);
+fn draw_delivery(
+    sketch: &mut Sketch,
+    engine: &Engine,
+    document: u32,
+    stage: Stage,
+    terms: &[&str],
+    shown: Shown,
+) {
+    let [index, note] =
+        sketch.stage().rows(sketch.space.large, [Track::rest(), sketch.note_row(1)]);
     let board = draw_lists(sketch, index, engine, terms, shown);
     let Some(place) = engine.place_of(Change::Add(document)) else {
         let state = if stage == Stage::Sent { "can now be found" } else { "is split into terms" };

@@ -1,4 +1,5 @@
-//! Lists too long for one row. They share a track that wraps like text, on which a rarer term has larger beads.
+//! Lists too long for one row. They share a track that wraps like text, on which a rarer term has
+//! larger beads.
 
 use crate::engine::{Engine, Search};
 use crate::model::{Read, best};
@@ -13,8 +14,16 @@ const LINE_PITCH: f32 = 2.2;
 const SMALL_BEAD: f32 = 0.3;
 const LARGE_BEAD: f32 = 0.6;
 
-pub fn draw(sketch: &mut Sketch, area: Area, engine: &Engine, search: &Search, done: &[Read], has_scores: bool) {
-    let [note, track, names] = area.rows(sketch.space.medium, [sketch.note_row(1), Track::rest(), sketch.lines(2)]);
+pub fn draw(
+    sketch: &mut Sketch,
+    area: Area,
+    engine: &Engine,
+    search: &Search,
+    done: &[Read],
+    has_scores: bool,
+) {
+    let [note, track, names] =
+        area.rows(sketch.space.medium, [sketch.note_row(1), Track::rest(), sketch.lines(2)]);
     let documents = engine.last_document().max(1) as usize;
     let lines = (documents as f32 * track.h / track.w / LINE_PITCH).sqrt().ceil().max(1.0) as usize;
     let columns = documents.div_ceil(lines);
@@ -26,15 +35,21 @@ pub fn draw(sketch: &mut Sketch, area: Area, engine: &Engine, search: &Search, d
     let longest = search.lists.iter().map(Vec::len).max().unwrap_or(0);
     for is_longest in [true, false] {
         let lists = search.lists.iter().zip(&search.query.words).enumerate();
-        for (row, (list, word)) in lists.filter(|(_, (list, _))| (list.len() == longest) == is_longest) {
+        for (row, (list, word)) in
+            lists.filter(|(_, (list, _))| (list.len() == longest) == is_longest)
+        {
             let radius = cell.w * if is_longest { SMALL_BEAD } else { LARGE_BEAD };
             let reads = || done.iter().filter(|read| read.word == row);
             sketch.dots(list.iter().map(|document| at(*document)), radius, Token::Line);
             for (from, to) in reads().filter_map(|read| Some((read.skipped_from?, read.document))) {
-                sketch.path(&jump(at(from), at(to), track, cell.h / 2.0), Style::line(hue(row), MEDIUM));
+                sketch.path(
+                    &jump(at(from), at(to), track, cell.h / 2.0),
+                    Style::line(hue(row), MEDIUM),
+                );
             }
             sketch.dots(reads().map(|read| at(read.document)), radius, hue(row));
-            let share = Text::new(&format!("{} of {} read", number(reads().count()), number(list.len())));
+            let share =
+                Text::new(&format!("{} of {} read", number(reads().count()), number(list.len())));
             sketch.label(
                 Text::name(&format!("“{}”", word.term)).ink(hue(row)).over(share),
                 Place::inside(names.column(row, search.lists.len())),
@@ -48,9 +63,10 @@ pub fn draw(sketch: &mut Sketch, area: Area, engine: &Engine, search: &Search, d
     let bead = Area::of_disc(at(lit.document), LARGE_BEAD * cell.w);
     sketch.hit_area(bead, document_subject(lit.document), &format!("Document {}", lit.document));
     let (words, target) = match first_jump {
-        _ if has_scores => {
-            (format!("Document {} is the best of {} scored.", lit.document, hits.len()), bead.top_middle())
-        }
+        _ if has_scores => (
+            format!("Document {} is the best of {} scored.", lit.document, hits.len()),
+            bead.top_middle(),
+        ),
         Some((from, to)) => (
             format!("One skip goes {} ahead.", count(engine.settings.skip, "posting")),
             if to.y > from.y { from } else { from.along(to, 0.5).up(cell.h / 2.0) },

@@ -52,12 +52,18 @@ impl Drawing for Engine {
             stems: has(Extra::Stems),
         };
         match &moment.after.focus {
-            Focus::Shop(lookup) => {
-                shop::draw(&mut sketch, &moment.after.settings, lookup.as_ref(), view.drag, moment.motion())
-            }
+            Focus::Shop(lookup) => shop::draw(
+                &mut sketch,
+                &moment.after.settings,
+                lookup.as_ref(),
+                view.drag,
+                moment.motion(),
+            ),
             Focus::Scan(scan) => scanning::draw(&mut sketch, moment.after, scan),
             Focus::Index => filing::draw_index(&mut sketch, moment, shown),
-            Focus::Document(document, stage) => filing::draw_document(&mut sketch, moment, *document, *stage, shown),
+            Focus::Document(document, stage) => {
+                filing::draw_document(&mut sketch, moment, *document, *stage, shown)
+            }
             Focus::Search { search, reads, is_done } => {
                 walking::draw(&mut sketch, moment, search, *reads, *is_done, shown)
             }

@@ -19,7 +19,11 @@ pub fn draw_paper(sketch: &mut Sketch, page: Area, document: u32, style: Style) 
     let fold = (page.w.min(page.h) / 4.0).min(LARGEST_FOLD * sketch.em);
     let (top, side) = (page.top_right().left(fold), page.top_right().down(fold));
     sketch.hit_area(page, document_subject(document), &format!("Document {document}"));
-    sketch.path(&Path::through([page.bottom_left(), page.top_left(), top, side, page.bottom_right()]).close(), style);
+    sketch.path(
+        &Path::through([page.bottom_left(), page.top_left(), top, side, page.bottom_right()])
+            .close(),
+        style,
+    );
     sketch.path(&Path::through([top, top.down(fold), side]), style);
 }
 
@@ -37,8 +41,9 @@ pub fn draw_closed(sketch: &mut Sketch, page: Area, engine: &Engine, document: u
     let mut strokes = Path::default();
     for (line, letters) in text.chunks(LETTERS_IN_LINE).take(LINES).enumerate() {
         let row = body.row(line, LINES);
-        strokes =
-            strokes.jump_to(row.left_middle()).line_to(row.point(letters.len() as f32 / LETTERS_IN_LINE as f32, 0.5));
+        strokes = strokes
+            .jump_to(row.left_middle())
+            .line_to(row.point(letters.len() as f32 / LETTERS_IN_LINE as f32, 0.5));
     }
     sketch.path(&strokes, Style::line(faded(Token::Soft), page.h.min(page.w) / 20.0));
 }
@@ -47,19 +52,25 @@ pub fn draw_closed(sketch: &mut Sketch, page: Area, engine: &Engine, document: u
 pub fn write(sketch: &mut Sketch, page: Area, head: Text, text: &str, marker: Marker) {
     const WORDS_BEFORE_MARK: usize = 5;
     const MOST_WORDS: usize = 400;
-    let (top, body) =
-        page.padded(sketch.space.small.max(page.w / 24.0), sketch.space.small).split_top(LINE_HEIGHT * sketch.em);
-    sketch.label(head, Place::left_in(top.split_right(LARGEST_FOLD * sketch.em).0.moved(sketch.space.tiny, 0.0)));
+    let (top, body) = page
+        .padded(sketch.space.small.max(page.w / 24.0), sketch.space.small)
+        .split_top(LINE_HEIGHT * sketch.em);
+    sketch.label(
+        head,
+        Place::left_in(top.split_right(LARGEST_FOLD * sketch.em).0.moved(sketch.space.tiny, 0.0)),
+    );
     let words = Vec::from_iter(text.split_whitespace().take(MOST_WORDS));
     let first_mark = words.iter().position(|word| marker(word).is_some());
     let scale = (page.w / (LARGE_PRINT_FROM * sketch.em)).min(LARGEST_PRINT);
-    let from_mark = words.get(first_mark.unwrap_or(0).saturating_sub(WORDS_BEFORE_MARK)..).unwrap_or_default();
+    let from_mark =
+        words.get(first_mark.unwrap_or(0).saturating_sub(WORDS_BEFORE_MARK)..).unwrap_or_default();
     let mut placed = Vec::new();
     for (words, scale, spells_all) in
         [(&*words, scale, true), (&words, 0.0, true), (&words, 0.0, false), (from_mark, 0.0, false)]
     {
         placed = flow(sketch, body, words, scale.max(1.0), &|word| {
-            (spells_all || first_mark.is_none() || marker(word).is_some()).then(|| Text::new(word).scaled(scale))
+            (spells_all || first_mark.is_none() || marker(word).is_some())
+                .then(|| Text::new(word).scaled(scale))
         });
         if placed.len() == words.len() {
             break;
@@ -67,11 +78,19 @@ pub fn write(sketch: &mut Sketch, page: Area, head: Text, text: &str, marker: Ma
     }
     for (word, text, area) in placed {
         let Some(text) = text else {
-            sketch.rect(area.flattened_to(area.h / 5.0).grown(HAIRLINE / 2.0), 0.0, Style::filled(Token::Line));
+            sketch.rect(
+                area.flattened_to(area.h / 5.0).grown(HAIRLINE / 2.0),
+                0.0,
+                Style::filled(Token::Line),
+            );
             continue;
         };
         if let Some(colour) = marker(word) {
-            sketch.rect(area.inset(HAIRLINE / 2.0), CELL_CORNER * sketch.em, Style::filled(tint(colour)));
+            sketch.rect(
+                area.inset(HAIRLINE / 2.0),
+                CELL_CORNER * sketch.em,
+                Style::filled(tint(colour)),
+            );
         }
         sketch.label(text, Place::at(area.middle()));
     }
@@ -90,7 +109,9 @@ fn flow<'a>(
     let mut placed = Vec::new();
     for word in words {
         let text = spelling(word).map(|text| sketch.clipped(text, body.w - gap));
-        let width = text.as_ref().map_or(STROKE_FOR_LETTER * sketch.em * word.len() as f32, |it| sketch.width_of(it));
+        let width = text
+            .as_ref()
+            .map_or(STROKE_FOR_LETTER * sketch.em * word.len() as f32, |it| sketch.width_of(it));
         area = Area { x: area.right(), w: (width + gap).min(body.w), ..area };
         if area.right() > body.right() {
             area = Area { x: body.x, y: area.bottom(), ..area };

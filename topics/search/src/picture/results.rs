@@ -18,13 +18,21 @@ pub fn page_at(sketch: &Sketch, row: Area, index: usize, count: usize) -> Area {
 }
 
 /// A page on which the words of the query are marked in their colours.
-pub fn draw_page(sketch: &mut Sketch, page: Area, engine: &Engine, search: &Search, document: u32, has_score: bool) {
+pub fn draw_page(
+    sketch: &mut Sketch,
+    page: Area,
+    engine: &Engine,
+    search: &Search,
+    document: u32,
+    has_score: bool,
+) {
     let hit = search.outcome.hits.iter().find(|hit| hit.document == document);
-    let (style, text) = match (engine.text(document).filter(|_| !search.ghosts.contains(&document)), hit) {
-        (None, _) => (paper(Token::Red).dashed(), "deleted"),
-        (Some(text), None) => (paper(Token::Soft).dashed(), text),
-        (Some(text), Some(_)) => (paper(Token::Soft), text),
-    };
+    let (style, text) =
+        match (engine.text(document).filter(|_| !search.ghosts.contains(&document)), hit) {
+            (None, _) => (paper(Token::Red).dashed(), "deleted"),
+            (Some(text), None) => (paper(Token::Soft).dashed(), text),
+            (Some(text), Some(_)) => (paper(Token::Soft), text),
+        };
     let mut head = Text::name(&document.to_string());
     if let Some(hit) = hit.filter(|_| has_score) {
         head = head.then(Text::soft(&decimal::fixed(hit.score, 2)).optional());
@@ -35,7 +43,11 @@ pub fn draw_page(sketch: &mut Sketch, page: Area, engine: &Engine, search: &Sear
     draw_paper(sketch, page, document, style);
     write(sketch, page, head, text, &|word| {
         let tokens = engine.settings.tokenizer().tokens(word);
-        let asked = search.query.words.iter().position(|asked| tokens.iter().any(|it| asked.fits(&it.term)))?;
+        let asked = search
+            .query
+            .words
+            .iter()
+            .position(|asked| tokens.iter().any(|it| asked.fits(&it.term)))?;
         Some(hue(search.query.phrase_of(asked)))
     });
 }
@@ -51,18 +63,33 @@ pub fn draw_ranking(sketch: &mut Sketch, engine: &Engine, search: &Search, hits:
     for (index, hit) in best.iter().enumerate() {
         let page = page_at(sketch, pages, index, places);
         draw_page(sketch, page, engine, search, hit.document, false);
-        draw_tower(sketch, page.in_row(towers).padded(page.w / 6.0, 0.0), search, hit, repeats(engine, search, hit));
+        draw_tower(
+            sketch,
+            page.in_row(towers).padded(page.w / 6.0, 0.0),
+            search,
+            hit,
+            repeats(engine, search, hit),
+        );
     }
-    let Some(first) = best.first() else { return sketch.label(Text::note("No match so far."), Place::inside(body)) };
-    let length = |hit: &Hit| engine.settings.tokenizer().tokens(engine.text(hit.document).unwrap_or_default()).len();
+    let Some(first) = best.first() else {
+        return sketch.label(Text::note("No match so far."), Place::inside(body));
+    };
+    let length = |hit: &Hit| {
+        engine.settings.tokenizer().tokens(engine.text(hit.document).unwrap_or_default()).len()
+    };
     let has_several_terms = |hit: &Hit| hit.parts.iter().filter(|part| **part > 0.0).count() > 1;
     let mixed = best.iter().enumerate().find(|(_, hit)| has_several_terms(hit));
     let words = match mixed {
         Some((0, _)) => "Its terms add up to the best score.".into(),
         Some((_, hit)) => format!("It has more terms, but is {} words long.", length(hit)),
-        None if repeats(engine, search, first) > 1 => "Each repeat here adds less to the score.".into(),
+        None if repeats(engine, search, first) > 1 => {
+            "Each repeat here adds less to the score.".into()
+        }
         None if first.parts.len() > 1 => "The weight of its word puts it first.".into(),
-        None => format!("It leads, with a length of {}.", explainer::words::count(length(first), "word")),
+        None => format!(
+            "It leads, with a length of {}.",
+            explainer::words::count(length(first), "word")
+        ),
     };
     let page = page_at(sketch, pages, mixed.map_or(0, |(index, _)| index), places);
     sketch.note(note, Text::note(&words), page.bottom_middle());
@@ -75,7 +102,8 @@ fn repeats(engine: &Engine, search: &Search, hit: &Hit) -> usize {
     tokens.iter().filter(|token| word.fits(&token.term)).count()
 }
 
-/// The scale is that of the final results, so that towers keep their height. Each repeat is a slice.
+/// The scale is that of the final results, so that towers keep their height. Each repeat is a
+/// slice.
 fn draw_tower(sketch: &mut Sketch, room: Area, search: &Search, hit: &Hit, repeats: usize) {
     /// Scores near 0 stay low.
     const LEAST_FULL_SCORE: f64 = 0.5;
@@ -88,13 +116,21 @@ fn draw_tower(sketch: &mut Sketch, room: Area, search: &Search, hit: &Hit, repea
         sketch.rect(part, CELL_CORNER * sketch.em, Style::filled(hue(phrase)));
         let worth = |times: usize| times as f32 / (times as f32 + SATURATION as f32);
         for depth in (1..repeats).map(|times| 1.0 - worth(times) / worth(repeats)) {
-            sketch.line(part.point(0.0, depth), part.point(1.0, depth), Style::line(Token::Card, THICK));
+            sketch.line(
+                part.point(0.0, depth),
+                part.point(1.0, depth),
+                Style::line(Token::Card, THICK),
+            );
         }
         free = rest;
     }
     let score = decimal::fixed(hit.score, 2);
     sketch.label(
-        if hit.score < full { Text::name(&score) } else { Text::name(&format!("score {score}")).or(&score) },
+        if hit.score < full {
+            Text::name(&score)
+        } else {
+            Text::name(&format!("score {score}")).or(&score)
+        },
         Place::above(free.bottom_middle()),
     );
 }
@@ -105,7 +141,9 @@ fn draw_weights(sketch: &mut Sketch, row: Area, engine: &Engine, search: &Search
     const LEAST_SCALE: f32 = 0.15;
     let Some((_, counts)) = search.outcome.counts.first() else { return };
     let shown = counts.holding.len().min(MOST_WEIGHTS);
-    for (phrase, (words, holding)) in search.query.phrases.iter().zip(&counts.holding).take(shown).enumerate() {
+    for (phrase, (words, holding)) in
+        search.query.phrases.iter().zip(&counts.holding).take(shown).enumerate()
+    {
         let tracks = [Track::fixed(row.h), Track::rest().at_most(WIDEST_PAGE * sketch.em / 2.0)];
         let [sign, name] = row.column(phrase, shown).columns(sketch.space.medium, tracks);
         let weight = counts.weight(phrase, engine.settings.weighting);
@@ -118,6 +156,9 @@ fn draw_weights(sketch: &mut Sketch, row: Area, engine: &Engine, search: &Search
         let term = search.query.words.get(words.start).map_or("", |word| &word.term);
         let rarity = Text::soft(&format!("in {}", explainer::words::count(*holding, "document")))
             .or(&format!("in {}", number(*holding)));
-        sketch.label(sketch.clipped(Text::name(term).ink(hue(phrase)), name.w).over(rarity), Place::left_in(name));
+        sketch.label(
+            sketch.clipped(Text::name(term).ink(hue(phrase)), name.w).over(rarity),
+            Place::left_in(name),
+        );
     }
 }

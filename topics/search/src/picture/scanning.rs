@@ -25,10 +25,18 @@ pub fn draw(sketch: &mut Sketch, engine: &Engine, scan: &Scan) {
         desk.row(row, stored.div_ceil(columns)).column(column, columns).scaled(PAGE_SHARE)
     };
     let read = engine.stored().filter(|(document, _)| *document <= scan.reached).count();
-    let trail = (0..read).fold(Path::at(page_at(0).middle()), |path, index| path.line_to(page_at(index).middle()));
+    let trail = (0..read)
+        .fold(Path::at(page_at(0).middle()), |path, index| path.line_to(page_at(index).middle()));
     sketch.path(&trail, Style::line(TRAIL, THICK));
-    let marker =
-        |word: &str| engine.settings.tokenizer().tokens(word).iter().any(|it| it.term == scan.term).then_some(hue(0));
+    let marker = |word: &str| {
+        engine
+            .settings
+            .tokenizer()
+            .tokens(word)
+            .iter()
+            .any(|it| it.term == scan.term)
+            .then_some(hue(0))
+    };
     for (index, (document, text)) in engine.stored().enumerate() {
         let page = page_at(index);
         sketch.rect(page, 0.0, Style::filled(Token::Card));
@@ -46,6 +54,7 @@ pub fn draw(sketch: &mut Sketch, engine: &Engine, scan: &Scan) {
     if read < stored {
         return sketch.label(Text::note(&scan.progress()), Place::left_in(note));
     }
-    let words = format!("It reads all {} to find {}.", count(stored, "document"), scan.documents_found);
+    let words =
+        format!("It reads all {} to find {}.", count(stored, "document"), scan.documents_found);
     sketch.note(note, Text::note(&words), page_at(stored - 1).bottom_middle());
 }

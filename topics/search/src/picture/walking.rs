@@ -25,7 +25,14 @@ const WIDEST_WORD: Em = Em(13.0);
 const OTHER_TERMS: usize = 2;
 const MATCH: Token = Token::Green;
 
-pub fn draw(sketch: &mut Sketch, moment: &Moment<Engine>, search: &Search, reads: usize, is_done: bool, shown: Shown) {
+pub fn draw(
+    sketch: &mut Sketch,
+    moment: &Moment<Engine>,
+    search: &Search,
+    reads: usize,
+    is_done: bool,
+    shown: Shown,
+) {
     let engine = moment.after;
     let first = |count: usize| search.outcome.reads.get(..count).unwrap_or_default();
     let done = first(reads_shown(moment, reads));
@@ -33,7 +40,8 @@ pub fn draw(sketch: &mut Sketch, moment: &Moment<Engine>, search: &Search, reads
     if shown.scores && !shown.segments && !shown.pair {
         return draw_ranking(sketch, engine, search, hits);
     }
-    let [field, body] = sketch.stage().rows(sketch.space.medium, [field_row(sketch), Track::rest()]);
+    let [field, body] =
+        sketch.stage().rows(sketch.space.medium, [field_row(sketch), Track::rest()]);
     draw_field(sketch, field, &search.text);
 
     let board = if shown.segments {
@@ -47,11 +55,18 @@ pub fn draw(sketch: &mut Sketch, moment: &Moment<Engine>, search: &Search, reads
         draw_list(sketch, &board, engine, search, row, done);
     }
     if !is_done {
-        draw_cursors(sketch, &board, first(reads_before(moment, reads)), first(reads), moment.motion());
+        draw_cursors(
+            sketch,
+            &board,
+            first(reads_before(moment, reads)),
+            first(reads),
+            moment.motion(),
+        );
     }
 }
 
-/// The pages that hang from their postings, and one that the reader follows but the search has missed.
+/// The pages that hang from their postings, and one that the reader follows but the search has
+/// missed.
 fn draw_matches(
     sketch: &mut Sketch,
     area: Area,
@@ -61,10 +76,11 @@ fn draw_matches(
     is_done: bool,
     shown: Shown,
 ) -> Board {
-    let [body, note] = area.padded(sketch.space.small, 0.0).rows(sketch.em, [Track::rest(), sketch.note_row(1)]);
+    let [body, note] =
+        area.padded(sketch.space.small, 0.0).rows(sketch.em, [Track::rest(), sketch.note_row(1)]);
     let is_narrow = sketch.size == Size::Phone && search.lists.len() == 1 && !shown.stems;
-    let [index, pages] =
-        body.rows(WIRES_HEIGHT * sketch.em, [if is_narrow { 3.0 } else { 5.0 }, 3.0].map(Track::share));
+    let [index, pages] = body
+        .rows(WIRES_HEIGHT * sketch.em, [if is_narrow { 3.0 } else { 5.0 }, 3.0].map(Track::share));
     let single = search.query.words.first().filter(|_| search.lists.len() == 1);
     let single = single.filter(|_| !is_narrow || search.outcome.hits.len() < MOST_PAGES);
     let [above, lists] = index
@@ -77,9 +93,9 @@ fn draw_matches(
         None => {}
     }
     let all = &search.outcome.hits;
-    let missed = engine
-        .documents_to_follow()
-        .find(|it| sketch.is_lit(document_subject(*it)) && all.iter().all(|hit| hit.document != *it));
+    let missed = engine.documents_to_follow().find(|it| {
+        sketch.is_lit(document_subject(*it)) && all.iter().all(|hit| hit.document != *it)
+    });
     let found = all.len().min(MOST_PAGES - usize::from(missed.is_some()));
     let places = found + usize::from(missed.is_some());
     for (index, hit) in hits.iter().enumerate() {
@@ -88,13 +104,23 @@ fn draw_matches(
             .union(board.cell(board.rows.saturating_sub(1), hit.document))
             .grown(AROUND_POSTING_PX);
         let has_positions = search.query.phrases.len() < board.rows;
-        let band = if has_positions { board.column(hit.document).padded(THIN, -AROUND_POSTING_PX) } else { band };
-        sketch.rect(band, if has_positions { sketch.space.medium } else { band.w / 2.0 }, Style::filled(tint(MATCH)));
+        let band = if has_positions {
+            board.column(hit.document).padded(THIN, -AROUND_POSTING_PX)
+        } else {
+            band
+        };
+        sketch.rect(
+            band,
+            if has_positions { sketch.space.medium } else { band.w / 2.0 },
+            Style::filled(tint(MATCH)),
+        );
         if index < found {
             let page = page_at(sketch, pages, index, places);
 
-            sketch
-                .path(&Path::at(band.bottom_middle()).sweep_upright_to(page.top_middle()), Style::line(MATCH, MEDIUM));
+            sketch.path(
+                &Path::at(band.bottom_middle()).sweep_upright_to(page.top_middle()),
+                Style::line(MATCH, MEDIUM),
+            );
             draw_page(sketch, page, engine, search, hit.document, false);
         }
     }
@@ -107,39 +133,61 @@ fn draw_matches(
     if hits.is_empty() {
         sketch.label(Text::note("Nothing matches."), Place::inside(note));
     } else {
-        sketch.note(note, verdict(search, hits, shown), page_at(sketch, pages, 0, places).bottom_middle());
+        sketch.note(
+            note,
+            verdict(search, hits, shown),
+            page_at(sketch, pages, 0, places).bottom_middle(),
+        );
     }
     board
 }
 
 /// The documents that are in any list of the search.
 fn listed(engine: &Engine, search: &Search) -> Vec<u32> {
-    (1..=engine.last_document()).filter(|it| search.lists.iter().any(|list| list.binary_search(it).is_ok())).collect()
+    (1..=engine.last_document())
+        .filter(|it| search.lists.iter().any(|list| list.binary_search(it).is_ok()))
+        .collect()
 }
 
 /// Above each posting, the word that made it, with the ending that was cut off.
-fn draw_stems(sketch: &mut Sketch, area: Area, board: &Board, engine: &Engine, word: &Word, hits: &[Hit]) {
+fn draw_stems(
+    sketch: &mut Sketch,
+    area: Area,
+    board: &Board,
+    engine: &Engine,
+    word: &Word,
+    hits: &[Hit],
+) {
     for hit in hits {
-        let tokens = engine.settings.tokenizer().tokens(engine.text(hit.document).unwrap_or_default());
+        let tokens =
+            engine.settings.tokenizer().tokens(engine.text(hit.document).unwrap_or_default());
         let Some(token) = tokens.iter().find(|token| word.fits(&token.term)) else { continue };
-        let (stem, ending) = token.word.split_at_checked(token.term.len()).unwrap_or((&token.word, ""));
+        let (stem, ending) =
+            token.word.split_at_checked(token.term.len()).unwrap_or((&token.word, ""));
         let room = board
             .column(hit.document)
             .in_row(area)
             .row(0, 2)
             .padded(sketch.em / 2.0, sketch.space.small)
             .narrowed_to(WIDEST_WORD * sketch.em);
-        let [kept, cut] =
-            room.columns(sketch.space.small, [Track::share(2.6), Track::rest().only_if(!ending.is_empty())]);
-        for (part, letters, look) in
-            [(kept, stem, Look::Tinted(hue(0))), (cut.moved(0.0, cut.h / 3.0), ending, Look::Ghost(Token::Red))]
-        {
+        let [kept, cut] = room.columns(
+            sketch.space.small,
+            [Track::share(2.6), Track::rest().only_if(!ending.is_empty())],
+        );
+        for (part, letters, look) in [
+            (kept, stem, Look::Tinted(hue(0))),
+            (cut.moved(0.0, cut.h / 3.0), ending, Look::Ghost(Token::Red)),
+        ] {
             if !letters.is_empty() {
                 sketch.card(part, sketch.space.small, look);
                 sketch.label(Text::name(letters).scaled(1.3).shrinking(), Place::inside(part));
             }
         }
-        sketch.arrow(room.bottom_middle(), board.cell(0, hit.document).top_middle(), Style::line(hue(0), MEDIUM));
+        sketch.arrow(
+            room.bottom_middle(),
+            board.cell(0, hit.document).top_middle(),
+            Style::line(hue(0), MEDIUM),
+        );
     }
 }
 
@@ -160,7 +208,13 @@ fn verdict(search: &Search, hits: &[Hit], shown: Shown) -> Text {
 fn draw_other_terms(sketch: &mut Sketch, others: Area, engine: &Engine, word: &Word) {
     let terms = engine.common_terms(OTHER_TERMS + 1).into_iter().filter(|term| !word.fits(term));
     for (term, row) in terms.zip(others.grid(1, OTHER_TERMS, sketch.space.medium).cells()) {
-        draw_chain(sketch, row.flattened_to(FIELD_HEIGHT * sketch.em), term, list_of(engine, term).len(), Token::Soft);
+        draw_chain(
+            sketch,
+            row.flattened_to(FIELD_HEIGHT * sketch.em),
+            term,
+            list_of(engine, term).len(),
+            Token::Soft,
+        );
     }
 }
 
@@ -174,7 +228,8 @@ fn draw_storage(
     is_done: bool,
     shown: Shown,
 ) -> Board {
-    let [index, note, pages] = area.rows(sketch.space.large, [Track::share(2.0), sketch.note_row(1), Track::rest()]);
+    let [index, note, pages] =
+        area.rows(sketch.space.large, [Track::share(2.0), sketch.note_row(1), Track::rest()]);
     let board = Board::under_database(sketch, index, engine, search.lists.len());
     board.draw(sketch, engine, shown);
     if shown.scores {
@@ -182,13 +237,29 @@ fn draw_storage(
     }
     let places = (engine.settings.top as usize).min(MOST_PAGES);
     for (index, hit) in best(hits, places).iter().enumerate() {
-        draw_page(sketch, page_at(sketch, pages, index, places), engine, search, hit.document, shown.scores);
+        draw_page(
+            sketch,
+            page_at(sketch, pages, index, places),
+            engine,
+            search,
+            hit.document,
+            shown.scores,
+        );
     }
-    let lit = |document| if shown.scores || board.rows > 1 { board.column(document) } else { board.cell(0, document) };
-    let copy =
-        shown.copy.then(|| ("The search asks only this copy.".into(), hits.first().map_or(1, |hit| hit.document)));
+    let lit = |document| {
+        if shown.scores || board.rows > 1 {
+            board.column(document)
+        } else {
+            board.cell(0, document)
+        }
+    };
+    let copy = shown.copy.then(|| {
+        ("The search asks only this copy.".into(), hits.first().map_or(1, |hit| hit.document))
+    });
     match fault(engine, search).filter(|_| is_done).or(copy) {
-        Some((words, document)) => sketch.note(note, Text::note(&words), lit(document).bottom_middle()),
+        Some((words, document)) => {
+            sketch.note(note, Text::note(&words), lit(document).bottom_middle())
+        }
         None if !is_done => sketch.label(
             Text::note(&format!("Searching: {} found so far.", count(hits.len(), "document"))),
             Place::left_in(note),
@@ -204,7 +275,10 @@ fn draw_storage(
 /// What is wrong with the results, and the document that shows it.
 fn fault(engine: &Engine, search: &Search) -> Option<(String, u32)> {
     let missed = search.missed.first().map(|document| (delay(engine, *document), *document));
-    missed.or(search.ghosts.first().map(|document| (format!("The index still has document {document}."), *document)))
+    missed.or(search
+        .ghosts
+        .first()
+        .map(|document| (format!("The index still has document {document}."), *document)))
 }
 
 pub fn field_row(sketch: &Sketch) -> Track {
@@ -218,37 +292,59 @@ pub fn draw_field(sketch: &mut Sketch, area: Area, text: &str) {
     sketch.label(sketch.clipped(Text::name(text), words.w), Place::left_in(words));
 }
 
-/// Each list's cursor, on its way from the last posting that was read before this step to the last one after it.
+/// Each list's cursor, on its way from the last posting that was read before this step to the last
+/// one after it.
 fn draw_cursors(sketch: &mut Sketch, board: &Board, before: &[Read], after: &[Read], motion: f32) {
     for row in 0..board.rows {
-        let last = |reads: &[Read]| reads.iter().rfind(|read| read.word == row).map(|read| read.document);
+        let last =
+            |reads: &[Read]| reads.iter().rfind(|read| read.word == row).map(|read| read.document);
         let Some(to) = last(after) else { continue };
-        let cursor = board.cell(row, last(before).unwrap_or(1)).blended(board.cell(row, to), motion);
+        let cursor =
+            board.cell(row, last(before).unwrap_or(1)).blended(board.cell(row, to), motion);
         let corner = cursor.w / 2.0 + AROUND_POSTING_PX;
         sketch.rect(cursor.grown(AROUND_POSTING_PX), corner, Style::line(Token::Ink, MEDIUM));
     }
 }
 
-fn draw_list(sketch: &mut Sketch, board: &Board, engine: &Engine, search: &Search, row: usize, done: &[Read]) {
+fn draw_list(
+    sketch: &mut Sketch,
+    board: &Board,
+    engine: &Engine,
+    search: &Search,
+    row: usize,
+    done: &[Read],
+) {
     let Some((word, list)) = search.query.words.get(row).zip(search.lists.get(row)) else { return };
     let phrase = search.query.phrase_of(row);
     let colour = hue(phrase);
-    let read = Vec::from_iter(done.iter().filter(|read| read.word == row).map(|read| read.document));
-    let unread = Vec::from_iter(list.iter().copied().filter(|document| read.binary_search(document).is_err()));
+    let read =
+        Vec::from_iter(done.iter().filter(|read| read.word == row).map(|read| read.document));
+    let unread = Vec::from_iter(
+        list.iter().copied().filter(|document| read.binary_search(document).is_err()),
+    );
     let is_waiting = |document: &u32| {
-        let has_word = |text| engine.settings.tokenizer().tokens(text).iter().any(|token| word.fits(&token.term));
+        let has_word = |text| {
+            engine.settings.tokenizer().tokens(text).iter().any(|token| word.fits(&token.term))
+        };
         engine.place_of(Change::Add(*document)) == Some(Whereabouts::Buffer)
             && board.has_column(*document)
             && engine.text(*document).is_some_and(has_word)
     };
     let waiting = Vec::from_iter(search.missed.iter().copied().filter(is_waiting));
 
-    board.draw_term(sketch, engine, row, &[word.term.as_str(), if word.is_prefix { "*" } else { "" }].concat(), colour);
+    board.draw_term(
+        sketch,
+        engine,
+        row,
+        &[word.term.as_str(), if word.is_prefix { "*" } else { "" }].concat(),
+        colour,
+    );
     board.draw_postings(sketch, engine, row, &unread, Look::Plain);
     board.draw_postings(sketch, engine, row, &read, Look::Tinted(colour));
     board.draw_postings(sketch, engine, row, &waiting, Look::Ghost(colour));
     draw_jumps(sketch, board, row, done, colour);
-    if board.has_numbers() && search.query.phrases.get(phrase).is_some_and(|words| words.len() > 1) {
+    if board.has_numbers() && search.query.phrases.get(phrase).is_some_and(|words| words.len() > 1)
+    {
         draw_positions(sketch, board, engine, search, row, word);
     }
 }
@@ -269,35 +365,57 @@ fn draw_jumps(sketch: &mut Sketch, board: &Board, row: usize, done: &[Read], col
 }
 
 /// Writes under a posting where its document has the word, if it is in all lists.
-fn draw_positions(sketch: &mut Sketch, board: &Board, engine: &Engine, search: &Search, row: usize, word: &Word) {
+fn draw_positions(
+    sketch: &mut Sketch,
+    board: &Board,
+    engine: &Engine,
+    search: &Search,
+    row: usize,
+    word: &Word,
+) {
     const MOST_POSITIONS: usize = 4;
     for segment in &engine.segments {
-        for posting in
-            segment.list(word).iter().filter(|it| search.lists.iter().all(|list| list.contains(&it.document)))
+        for posting in segment
+            .list(word)
+            .iter()
+            .filter(|it| search.lists.iter().all(|list| list.contains(&it.document)))
         {
-            let positions = posting.positions.iter().take(MOST_POSITIONS).map(|at| (at + 1).to_string());
+            let positions =
+                posting.positions.iter().take(MOST_POSITIONS).map(|at| (at + 1).to_string());
             let positions = Vec::from_iter(positions).join(",");
             let text = Text::soft(&format!("word {positions}")).or(&positions);
             let place = Place::inside(
-                board.column(posting.document).in_row(board.remark_row(row)).moved(0.0, AROUND_POSTING_PX),
+                board
+                    .column(posting.document)
+                    .in_row(board.remark_row(row))
+                    .moved(0.0, AROUND_POSTING_PX),
             );
             sketch.label(text.optional_if(!board.has_high_rows()), place);
         }
     }
 }
 
-/// Writes under each single word how rare it is: once, or in each shard if they count for themselves.
+/// Writes under each single word how rare it is: once, or in each shard if they count for
+/// themselves.
 fn draw_weights(sketch: &mut Sketch, board: &Board, engine: &Engine, search: &Search) {
     let is_local = search.best_overall.is_some();
-    for (shard, counts) in search.outcome.counts.iter().take(if is_local { usize::MAX } else { 1 }) {
-        let segments = engine.segments.iter().filter(|segment| !is_local || segment.shard == *shard);
+    for (shard, counts) in search.outcome.counts.iter().take(if is_local { usize::MAX } else { 1 })
+    {
+        let segments =
+            engine.segments.iter().filter(|segment| !is_local || segment.shard == *shard);
         let mut documents = segments.flat_map(|segment| segment.lengths.keys().copied());
         let Some(first) = documents.next() else { continue };
-        let span = board.span(first, documents.next_back().unwrap_or(first)).padded(sketch.space.small, 0.0);
+        let span = board
+            .span(first, documents.next_back().unwrap_or(first))
+            .padded(sketch.space.small, 0.0);
         let phrases = search.query.phrases.iter().zip(&counts.holding).enumerate();
         for (phrase, (words, holding)) in phrases.filter(|(_, (words, _))| words.len() == 1) {
-            let weight = format!("weight {}", decimal::fixed(counts.weight(phrase, engine.settings.weighting), 2));
-            let whole = format!("in {} of {}: {weight}", number(*holding), number(counts.documents));
+            let weight = format!(
+                "weight {}",
+                decimal::fixed(counts.weight(phrase, engine.settings.weighting), 2)
+            );
+            let whole =
+                format!("in {} of {}: {weight}", number(*holding), number(counts.documents));
             let text = Text::soft(&whole).or(&weight).optional_if(!board.has_high_rows());
             sketch.label(text, Place::left_in(span.in_row(board.remark_row(words.start))));
         }

@@ -21,7 +21,9 @@ fn query_of(action: &Action, show: Show) -> Result<(Origin, Position), String> {
             let word = text.trim().to_lowercase();
             let position = position_of(&word).ok_or_else(|| {
                 let known = Vec::from_iter(OTHER_WORDS.iter().map(|(word, _)| *word)).join(", ");
-                format!("this made-up shop knows few words; type a product’s name, or one of: {known}")
+                format!(
+                    "this made-up shop knows few words; type a product’s name, or one of: {known}"
+                )
             })?;
             Ok((Origin::Word(word), position))
         }
@@ -36,13 +38,19 @@ fn query_of(action: &Action, show: Show) -> Result<(Origin, Position), String> {
         Action::Near(softness, size) if *softness <= softest && *size <= largest => {
             Ok((Origin::Map, [*softness, *size]))
         }
-        Action::Near(..) => Err(format!("the point is off the map; stay within near({softest},{largest})")),
+        Action::Near(..) => {
+            Err(format!("the point is off the map; stay within near({softest},{largest})"))
+        }
         _ => Err("this picture has no documents; choose “Documents, by words”".into()),
     }
 }
 
 impl Engine {
-    pub fn search_shop(&mut self, action: &Action, story: &mut Story<Engine>) -> Result<(), String> {
+    pub fn search_shop(
+        &mut self,
+        action: &Action,
+        story: &mut Story<Engine>,
+    ) -> Result<(), String> {
         let (origin, position) = query_of(action, self.settings.show)?;
         let lookup = Lookup::new(&self.settings, origin, position);
         let stages = match (&lookup.origin, self.settings.show) {
@@ -57,7 +65,8 @@ impl Engine {
         };
         for progress in stages.into_iter().chain([Progress::Done]) {
             let shown = Lookup { progress, ..lookup.clone() };
-            let step = Step::new(Touch::Compared, ()).saying(format!("Search: {}", shown.title()), shown.outcome());
+            let step = Step::new(Touch::Compared, ())
+                .saying(format!("Search: {}", shown.title()), shown.outcome());
             self.focus = Focus::Shop(Some(shown));
             let duration = match progress {
                 Progress::Products(1..) => PROBING_TIME / lookup.found.cells.len() as Micros,

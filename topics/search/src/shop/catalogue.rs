@@ -1,4 +1,5 @@
-//! The shop's products. Their points are placed by hand, where a real shop would ask a trained model.
+//! The shop's products. Their points are placed by hand, where a real shop would ask a trained
+//! model.
 
 use crate::model::{Vector, VectorIndex};
 use std::sync::LazyLock;
@@ -96,8 +97,10 @@ pub const OTHER_WORDS: &[(&str, Position)] = &[
     ("glove", [148, 21]),
 ];
 
-const ON_SALE: &[&str] =
-    &["armchair", "basket", "bench", "desk", "fridge", "futon", "kettle", "mug", "pillow", "rug", "soap", "sock"];
+const ON_SALE: &[&str] = &[
+    "armchair", "basket", "bench", "desk", "fridge", "futon", "kettle", "mug", "pillow", "rug",
+    "soap", "sock",
+];
 
 pub static INDEX: LazyLock<VectorIndex> = LazyLock::new(|| {
     let vectors = Vec::from_iter(PRODUCTS.iter().map(|(_, position)| vector(*position)));
@@ -122,7 +125,11 @@ pub fn product_named(word: &str) -> Option<u32> {
 }
 
 pub fn position_of(word: &str) -> Option<Position> {
-    PRODUCTS.iter().chain(OTHER_WORDS).find(|(known, _)| *known == word).map(|(_, position)| *position)
+    PRODUCTS
+        .iter()
+        .chain(OTHER_WORDS)
+        .find(|(known, _)| *known == word)
+        .map(|(_, position)| *position)
 }
 
 pub fn is_on_sale(product: u32) -> bool {

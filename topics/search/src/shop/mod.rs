@@ -7,7 +7,9 @@ pub use acting::action_buttons;
 
 use crate::model::{Neighbours, Probes};
 use crate::settings::{Settings, Show};
-use catalogue::{CELLS, INDEX, PRODUCTS, Position, is_on_sale, name, product_named, products, vector};
+use catalogue::{
+    CELLS, INDEX, PRODUCTS, Position, is_on_sale, name, product_named, products, vector,
+};
 use explainer::words::count;
 
 /// What a query's point comes from.
@@ -44,7 +46,8 @@ impl Lookup {
     /// A finished search.
     pub fn new(settings: &Settings, origin: Origin, position: Position) -> Lookup {
         let passes = |product: &u32| {
-            !matches!(origin, Origin::Product(own) if own == *product) && (!settings.filters() || is_on_sale(*product))
+            !matches!(origin, Origin::Product(own) if own == *product)
+                && (!settings.filters() || is_on_sale(*product))
         };
         let (query, most) = (vector(position), settings.top as usize);
         let exact = INDEX.exact(&query, most, &passes);
@@ -101,32 +104,45 @@ impl Lookup {
     }
 
     pub fn missed(&self) -> impl Iterator<Item = u32> {
-        self.exact.iter().copied().filter(|it| self.progress == Progress::Done && !self.results().contains(it))
+        self.exact
+            .iter()
+            .copied()
+            .filter(|it| self.progress == Progress::Done && !self.results().contains(it))
     }
 
     /// The decisive fact of the moment.
     pub fn note(&self) -> String {
         let (results, wanted) = (self.results().len(), self.exact.len());
         match (self.progress, self.show) {
-            (Progress::Done, Show::Names) if results == 0 => format!("No product is called {}.", self.title()),
+            (Progress::Done, Show::Names) if results == 0 => {
+                format!("No product is called {}.", self.title())
+            }
             (Progress::Done, Show::Names) => format!("One product is called {}.", self.title()),
             (_, Show::Names) => format!("Looking up {}.", self.title()),
             (Progress::Placed, _) => "The query is a point, too.".into(),
             (Progress::Centres, _) => "The centroids are compared first.".into(),
             (Progress::Products(open), Show::Cells) => format!("Probe {open} opens a cell."),
             (Progress::Products(_), _) => "Every distance is measured.".into(),
-            (Progress::Done, _) if results < wanted => format!("{} instead of {wanted}.", count(results, "result")),
+            (Progress::Done, _) if results < wanted => {
+                format!("{} instead of {wanted}.", count(results, "result"))
+            }
             (Progress::Done, Show::Cells) => {
                 let probes = count(self.found.cells.len(), "probe");
                 format!("{probes} found {} of the {wanted} nearest.", self.recalled())
             }
-            (Progress::Done, _) => format!("The {} is nearest.", self.exact.first().map_or("", |it| name(*it))),
+            (Progress::Done, _) => {
+                format!("The {} is nearest.", self.exact.first().map_or("", |it| name(*it)))
+            }
         }
     }
 
     fn outcome(&self) -> String {
         let names = Vec::from_iter(self.results().iter().map(|product| name(*product)));
-        if names.is_empty() { self.note() } else { format!("{} Results: {}.", self.note(), names.join(", ")) }
+        if names.is_empty() {
+            self.note()
+        } else {
+            format!("{} Results: {}.", self.note(), names.join(", "))
+        }
     }
 }
 
@@ -140,6 +156,8 @@ pub fn introduction(show: Show) -> &'static str {
 }
 
 pub fn describe(show: Show, lookup: Option<&Lookup>) -> String {
-    let doing = lookup.map_or(introduction(show).into(), |it| format!("Search: {}. {}", it.title(), it.outcome()));
+    let doing = lookup.map_or(introduction(show).into(), |it| {
+        format!("Search: {}. {}", it.title(), it.outcome())
+    });
     format!("A shop has {}. {doing}", count(PRODUCTS.len(), "product"))
 }

@@ -26,8 +26,10 @@ fn is_url(target: &str) -> bool {
 
 pub fn rewritten(directives: &[Directive], path: &str) -> Rewritten {
     let mut changed: Option<String> = None;
-    for (index, directive) in
-        directives.iter().filter(|it| matches!(it.word(0), "rewrite" | "return" | "break")).enumerate()
+    for (index, directive) in directives
+        .iter()
+        .filter(|it| matches!(it.word(0), "rewrite" | "return" | "break"))
+        .enumerate()
     {
         let [name, first, second, flag] = [0, 1, 2, 3].map(|index| directive.word(index));
         match name {
@@ -37,11 +39,17 @@ pub fn rewritten(directives: &[Directive], path: &str) -> Rewritten {
             "return" => return Rewritten::Status(first.into()),
             _ => {}
         }
-        let Some(regex) = compile(first, false).filter(|_| index < MOST_REWRITES) else { return Rewritten::Unknown };
-        let Some(new) = expand(&regex, changed.as_deref().unwrap_or(path), second) else { continue };
+        let Some(regex) = compile(first, false).filter(|_| index < MOST_REWRITES) else {
+            return Rewritten::Unknown;
+        };
+        let Some(new) = expand(&regex, changed.as_deref().unwrap_or(path), second) else {
+            continue;
+        };
         let new = new.split('?').next().unwrap_or_default().to_string();
         match flag {
-            _ if is_url(second) || flag == "permanent" || flag == "redirect" => return Rewritten::Redirect(new),
+            _ if is_url(second) || flag == "permanent" || flag == "redirect" => {
+                return Rewritten::Redirect(new);
+            }
             _ if new.len() > LONGEST_PATH || new.contains('$') => return Rewritten::Unknown,
             "break" => return Rewritten::Stays(new),
             "last" => return Rewritten::Restarts(new),
@@ -65,19 +73,29 @@ fn filled(route: &Route, path: &str, template: &str) -> String {
 
 /// Whether nginx evaluates the address for each request. A name in capitals is a template's.
 pub fn has_variable(route: &Route) -> bool {
-    let mut names =
-        route.location.proxy_pass.iter().filter(|_| !route.has_template).flat_map(|address| address.split('$').skip(1));
+    let mut names = route
+        .location
+        .proxy_pass
+        .iter()
+        .filter(|_| !route.has_template)
+        .flat_map(|address| address.split('$').skip(1));
     names.any(|name| {
-        name.trim_start_matches('{').starts_with(|first: char| first.is_ascii_lowercase() || first.is_ascii_digit())
+        name.trim_start_matches('{')
+            .starts_with(|first: char| first.is_ascii_lowercase() || first.is_ascii_digit())
     })
 }
 
-/// The host of `proxy_pass`, and the path that it receives. `new` is the result of a rewrite with `break`.
+/// The host of `proxy_pass`, and the path that it receives. `new` is the result of a rewrite with
+/// `break`.
 pub fn passed<'a>(route: &'a Route, path: &str, new: Option<&str>) -> Option<(&'a str, String)> {
     let (host, start) = route.location.target()?;
     let current = new.unwrap_or(path);
     if has_variable(route) {
-        let end = ["$request_uri", "$uri", "$1", "$2"].iter().filter_map(|it| host.find(it)).filter(|at| *at > 0).min();
+        let end = ["$request_uri", "$uri", "$1", "$2"]
+            .iter()
+            .filter_map(|it| host.find(it))
+            .filter(|at| *at > 0)
+            .min();
         let (host, tail) = host.split_at(end.unwrap_or(host.len()));
         let sent = filled(route, current, &[tail, start].concat()).replace("$request_uri", path);
         return Some((host, if sent.is_empty() { current.into() } else { sent }));
@@ -90,12 +108,17 @@ pub fn passed<'a>(route: &'a Route, path: &str, new: Option<&str>) -> Option<(&'
 
 pub fn file(site: &Site, route: &Route, path: &str) -> Option<String> {
     match route.get("alias") {
-        Some(alias) if route.location.modifier.is_regex() => Some(filled(route, path, alias.word(1))),
+        Some(alias) if route.location.modifier.is_regex() => {
+            Some(filled(route, path, alias.word(1)))
+        }
         Some(alias) => Some([alias.word(1), path.strip_prefix(&route.location.pattern)?].concat()),
         None if route.get("root").is_none() && !site.in_force(route.parent, "alias").is_empty() => {
             file(site, site.routes.iter().find(|outer| outer.block == route.parent)?, path)
         }
-        None => Some([site.in_force(route.block, "root").first()?.word(1).trim_end_matches('/'), path].concat()),
+        None => Some(
+            [site.in_force(route.block, "root").first()?.word(1).trim_end_matches('/'), path]
+                .concat(),
+        ),
     }
 }
 
@@ -115,7 +138,9 @@ fn diverted(site: &Site, server: usize, how: Rewritten, restarts: usize) -> Stri
         Rewritten::Stays(new) | Rewritten::Restarts(new) if restarts > 0 => {
             format!("becomes {}, which {}", shown(&new), fate(site, server, &new, restarts - 1))
         }
-        Rewritten::Restarts(_) => "is rewritten again, probably in a loop that break would end".into(),
+        Rewritten::Restarts(_) => {
+            "is rewritten again, probably in a loop that break would end".into()
+        }
         _ => "meets a rewrite that is not run here".into(),
     }
 }
@@ -128,9 +153,13 @@ fn fate(site: &Site, server: usize, path: &str, restarts: usize) -> String {
     }
     let Some(route) = site.taker(server, path) else { return "matches no location".into() };
     if route.matches(path).is_none() {
-        return format!("gets as far as {}, whose regular expression is not run here", route.name());
+        return format!(
+            "gets as far as {}, whose regular expression is not run here",
+            route.name()
+        );
     }
-    let is_unknown = |name: &&str| matches!(*name, "deny" | "internal" | "if") || name.contains("_by_lua");
+    let is_unknown =
+        |name: &&str| matches!(*name, "deny" | "internal" | "if") || name.contains("_by_lua");
     if let Some(name) = route.directives.iter().map(|it| it.word(0)).find(is_unknown) {
         return format!("gets as far as {}, where “{}” decides", route.name(), shown(name));
     }
@@ -152,13 +181,24 @@ fn served(site: &Site, route: &Route, path: &str, new: Option<&str>) -> String {
     };
     match tries.and_then(|it| it.words.last()) {
         Some(last) => {
-            let others = tries.and_then(|it| it.words.get(2..it.words.len() - 1)).unwrap_or_default();
+            let others =
+                tries.and_then(|it| it.words.get(2..it.words.len() - 1)).unwrap_or_default();
             let fixed = others.iter().find(|it| !it.contains('$') && it.starts_with('/'));
-            let first = fixed.map_or(String::new(), |it| format!("the file {}, and without that to ", shown(it)));
-            format!("{end}; if no file has that path, it falls back to {first}{}", shown(last.trim_start_matches('=')))
+            let first = fixed.map_or(String::new(), |it| {
+                format!("the file {}, and without that to ", shown(it))
+            });
+            format!(
+                "{end}; if no file has that path, it falls back to {first}{}",
+                shown(last.trim_start_matches('='))
+            )
         }
-        None if route.pass().is_none() && !path.contains('.') && site.asked.iter().any(|it| it.value == path) => {
-            format!("{end}; a route of a single-page application needs “try_files $uri /index.html”")
+        None if route.pass().is_none()
+            && !path.contains('.')
+            && site.asked.iter().any(|it| it.value == path) =>
+        {
+            format!(
+                "{end}; a route of a single-page application needs “try_files $uri /index.html”"
+            )
         }
         None => end,
     }

@@ -8,7 +8,9 @@ mod site;
 
 use crate::model::routing::Location;
 use crate::settings::Setting;
-use explainer::own_data::{Finding, Fit, Import, Imported, InputMode, OwnData, Reading, Text, judge};
+use explainer::own_data::{
+    Finding, Fit, Import, Imported, InputMode, OwnData, Reading, Text, judge,
+};
 use explainer::words::count;
 use parsers::proxy::{self, Product};
 use servers::{NO_LOCATION, TOO_MANY, UNFILLED};
@@ -29,7 +31,10 @@ impl OwnData for Pasted {
         title: "nginx location blocks",
         hint: "The location blocks of a gateway, alone or in the output of nginx -T. Then type a path to see which block takes it, and which path the service receives. Up to 1 MB, and 100 blocks in a server.",
         example: "location / { proxy_pass http://monolith; }\nlocation /orders { proxy_pass http://orders/; }\nlocation ~* \\.png$ { proxy_pass http://photos; }\n",
-        fit: |text| Fit::Certain.only_if(Product::of(text) == Some(Product::Nginx) && text.contains("location")),
+        fit: |text| {
+            Fit::Certain
+                .only_if(Product::of(text) == Some(Product::Nginx) && text.contains("location"))
+        },
         fields: proxy::FIELDS,
         input_mode: InputMode::Whole,
         most_bytes: MOST_BYTES,
@@ -52,7 +57,8 @@ impl OwnData for Pasted {
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
-        (key == "locations").then(|| servers::read(value).map(|(server, _)| self.0 = Rc::new(server.locations)))
+        (key == "locations")
+            .then(|| servers::read(value).map(|(server, _)| self.0 = Rc::new(server.locations)))
     }
 }
 
@@ -68,15 +74,21 @@ fn read(text: &Text) -> Result<Reading, String> {
         return Err(why);
     }
     let summary = count(site.routes.len() + site.unread, "location block");
-    let mut imported =
-        Imported::new("Your nginx routes", summary, judge(&site, rules::RULES)).checked_for(rules::CHECKED);
+    let mut imported = Imported::new("Your nginx routes", summary, judge(&site, rules::RULES))
+        .checked_for(rules::CHECKED);
     if let Some((server, others)) = played {
         if others > 0 {
             let name = server.name.map(|name| format!("has “{name}”, and ")).unwrap_or_default();
-            let words = format!("The run {name}leaves out the locations of {}.", count(others, "other server"));
+            let words = format!(
+                "The run {name}leaves out the locations of {}.",
+                count(others, "other server")
+            );
             imported.findings.push(Finding::limit(words));
         }
-        imported = imported.playing(Pasted(Rc::new(server.locations)), vec![(Setting::Show.key(), "locations".into())]);
+        imported = imported.playing(
+            Pasted(Rc::new(server.locations)),
+            vec![(Setting::Show.key(), "locations".into())],
+        );
     }
     Ok(Reading::Done(imported))
 }
@@ -87,7 +99,10 @@ fn refusal(site: &Site) -> Option<String> {
             Some(format!("These routes cannot be run: in line {line}, {why}."))
         }
         _ if !site.routes.is_empty() => None,
-        (_, Some(error)) => Some(format!("This text has an error message, but no location block. {}", error.words())),
+        (_, Some(error)) => Some(format!(
+            "This text has an error message, but no location block. {}",
+            error.words()
+        )),
         _ => Some(format!("These routes cannot be run: {NO_LOCATION}.")),
     }
 }

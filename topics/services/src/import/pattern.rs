@@ -10,10 +10,15 @@ pub fn compile(expression: &str, ignores_case: bool) -> Option<Regex> {
     if needs_pcre(expression) {
         return None;
     }
-    RegexBuilder::new(expression).case_insensitive(ignores_case).size_limit(MOST_REGEX_BYTES).build().ok()
+    RegexBuilder::new(expression)
+        .case_insensitive(ignores_case)
+        .size_limit(MOST_REGEX_BYTES)
+        .build()
+        .ok()
 }
 
-/// Fills in what an expression has captured of a path: `$1` or `$name`. `None` if it does not match.
+/// Fills in what an expression has captured of a path: `$1` or `$name`. `None` if it does not
+/// match.
 pub fn expand(regex: &Regex, path: &str, template: &str) -> Option<String> {
     let captures = regex.captures(path)?;
     let mut parts = template.split('$');
@@ -43,7 +48,9 @@ pub fn example(regex: &Regex) -> Option<String> {
     while let Some(letter) = letters.next() {
         match letter {
             '\\' => path.extend(letters.next().map(|it| if it.is_alphabetic() { '7' } else { it })),
-            '(' if letters.peek() == Some(&'?') => _ = letters.find(|it| matches!(it, ':' | '>' | ')')),
+            '(' if letters.peek() == Some(&'?') => {
+                _ = letters.find(|it| matches!(it, ':' | '>' | ')'))
+            }
             '[' => {
                 let class = String::from_iter(letters.by_ref().take_while(|it| *it != ']'));
                 path.push(class.chars().next().filter(char::is_ascii_alphanumeric).unwrap_or('7'));

@@ -10,7 +10,8 @@ const LONGEST_PATTERN: usize = 1_000;
 const PLACEHOLDER: &str = "${";
 pub const UNCLOSED: &str = "this location block is never closed; paste it up to its }";
 pub const TOO_MANY: &str = "a server may have at most 100 locations here; paste fewer";
-pub const NO_LOCATION: &str = "the text has no location block of nginx; compare it with the example";
+pub const NO_LOCATION: &str =
+    "the text has no location block of nginx; compare it with the example";
 const LUA_PHASES: [&str; 3] = ["rewrite_by_lua", "access_by_lua", "content_by_lua"];
 pub const UNFILLED: &str = "a template has yet to be filled in; paste the output of nginx -T";
 
@@ -31,7 +32,8 @@ enum Block {
 /// nginx drops a backslash before a quote or another backslash, even in a regular expression.
 pub fn unescaped(word: &str) -> String {
     let word = TEMPLATE_TAGS.into_iter().fold(word.into(), with_placeholders);
-    Vec::from_iter(word.split(r"\\").map(|part| part.replace("\\\"", "\"").replace("\\'", "'"))).join("\\")
+    Vec::from_iter(word.split(r"\\").map(|part| part.replace("\\\"", "\"").replace("\\'", "'")))
+        .join("\\")
 }
 
 /// Turns `{{ name }}` into `${name}`.
@@ -40,7 +42,8 @@ fn with_placeholders(word: String, (opens, closes): (&str, &str)) -> String {
     while let Some((before, tag)) = rest.split_once(opens)
         && let Some((content, after)) = tag.split_once(closes)
     {
-        let name = content.replace(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_', "");
+        let name =
+            content.replace(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_', "");
         done.extend([before, PLACEHOLDER, &name, "}"]);
         rest = after;
     }
@@ -64,9 +67,15 @@ impl Server {
         if pattern.contains(PLACEHOLDER) {
             return Err(UNFILLED.into());
         }
-        let is_same_kind = |other: Modifier| other == modifier || other.is_prefix() && modifier.is_prefix();
-        if !modifier.is_regex() && self.locations.iter().any(|it| it.pattern == pattern && is_same_kind(it.modifier)) {
-            return Err(format!("nginx refuses a second location “{}”; keep one of them", shorten(pattern)));
+        let is_same_kind =
+            |other: Modifier| other == modifier || other.is_prefix() && modifier.is_prefix();
+        if !modifier.is_regex()
+            && self.locations.iter().any(|it| it.pattern == pattern && is_same_kind(it.modifier))
+        {
+            return Err(format!(
+                "nginx refuses a second location “{}”; keep one of them",
+                shorten(pattern)
+            ));
         }
         if self.locations.len() == MOST_LOCATIONS {
             return Err(TOO_MANY.into());
@@ -80,7 +89,9 @@ impl Server {
         let known = DETOURS.into_iter().chain(OTHER_PASSES).find(|known| *known == name);
         location.directives.extend(known.filter(|known| !location.directives.contains(known)));
         if location.modifier.is_regex() && name.starts_with(|first: char| first.is_ascii_digit()) {
-            return Err("nginx takes this { for the start of a block; put the regular expression in quotes".into());
+            return Err("nginx takes this { for the start of a block; put the regular expression \
+                        in quotes"
+                .into());
         } else if name == "proxy_pass" {
             let [address] = arguments else {
                 return Err("proxy_pass takes one address; is a semicolon missing?".into());
@@ -90,9 +101,15 @@ impl Server {
             }
             match location.target() {
                 _ if address.contains(['$', '{']) => {}
-                None => return Err("the address of proxy_pass must begin with http:// or https://".into()),
+                None => {
+                    return Err(
+                        "the address of proxy_pass must begin with http:// or https://".into()
+                    );
+                }
                 Some((_, path)) if location.modifier.is_regex() && !path.is_empty() => {
-                    return Err("nginx refuses a path in proxy_pass under a regular expression; only a rewrite or a variable can set it there".into());
+                    return Err("nginx refuses a path in proxy_pass under a regular expression; \
+                                only a rewrite or a variable can set it there"
+                        .into());
                 }
                 Some(_) => {}
             }
@@ -102,20 +119,31 @@ impl Server {
 }
 
 /// Reads a directive or a block's heading, and returns the kind of block that it would open.
-fn statement(servers: &mut Vec<Server>, within: Block, words: &[String], opens: bool) -> Result<Block, String> {
+fn statement(
+    servers: &mut Vec<Server>,
+    within: Block,
+    words: &[String],
+    opens: bool,
+) -> Result<Block, String> {
     let words = Vec::from_iter(words.iter().map(|word| unescaped(word)));
-    let (Block::Server(_) | Block::Location(_), [name, arguments @ ..]) = (within, words.as_slice()) else {
+    let (Block::Server(_) | Block::Location(_), [name, arguments @ ..]) =
+        (within, words.as_slice())
+    else {
         return Ok(Block::Other);
     };
     if name.starts_with(PLACEHOLDER) {
         return Err(UNFILLED.into());
     }
     let name = if LUA_PHASES.iter().any(|phase| name.starts_with(phase)) { LUA } else { name };
-    let always_first = if opens { ["location", "server", "http"] } else { ["proxy_pass", "rewrite", "try_files"] };
-    if let Some(word) =
-        arguments.iter().find(|word| !["location", "upstream"].contains(&name) && always_first.contains(&word.as_str()))
-    {
-        return Err(format!("“{}” stands before {word}; remove it, or end it with a semicolon", shorten(name)));
+    let always_first =
+        if opens { ["location", "server", "http"] } else { ["proxy_pass", "rewrite", "try_files"] };
+    if let Some(word) = arguments.iter().find(|word| {
+        !["location", "upstream"].contains(&name) && always_first.contains(&word.as_str())
+    }) {
+        return Err(format!(
+            "“{}” stands before {word}; remove it, or end it with a semicolon",
+            shorten(name)
+        ));
     }
     match (within, name) {
         (Block::Server(_), "http") => return Ok(within),
@@ -123,18 +151,26 @@ fn statement(servers: &mut Vec<Server>, within: Block, words: &[String], opens: 
             servers.push(Server::default());
             return Ok(Block::Server(servers.len() - 1));
         }
-        (Block::Server(_), "location") if !opens => return Err("a location needs a space and { after it".into()),
+        (Block::Server(_), "location") if !opens => {
+            return Err("a location needs a space and { after it".into());
+        }
         (Block::Server(1..), "proxy_pass") if arguments.iter().any(|it| it.contains("://")) => {
             return Err("proxy_pass stands outside a location block; put it into one".into());
         }
-        (Block::Server(_), "location") if arguments.first().is_some_and(|name| name.starts_with('@')) => {}
+        (Block::Server(_), "location")
+            if arguments.first().is_some_and(|name| name.starts_with('@')) => {}
         (Block::Server(index), "location") => {
             return servers[index].add_location(arguments).map(|()| Block::Location(index));
         }
-        (Block::Server(_), _) if opens && arguments.first().is_some_and(|it| it.starts_with(['/', '~', '=', '^'])) => {
+        (Block::Server(_), _)
+            if opens
+                && arguments.first().is_some_and(|it| it.starts_with(['/', '~', '=', '^'])) =>
+        {
             return Err(format!("nginx has no block “{}”; write location", shorten(name)));
         }
-        (Block::Server(index), "server_name") => servers[index].name = arguments.first().map(|name| shorten(name)),
+        (Block::Server(index), "server_name") => {
+            servers[index].name = arguments.first().map(|name| shorten(name))
+        }
         (Block::Location(index), _) => servers[index].add_to_location(name, arguments)?,
         _ => {}
     }
@@ -142,23 +178,26 @@ fn statement(servers: &mut Vec<Server>, within: Block, words: &[String], opens: 
 }
 
 /// Server 0 has the blocks that stand outside any server. A mistake comes with its line.
-pub fn all_servers(blocks: &[NginxBlock], open_quote: Option<u64>) -> Result<Vec<Server>, (u64, String)> {
+pub fn all_servers(
+    blocks: &[NginxBlock],
+    open_quote: Option<u64>,
+) -> Result<Vec<Server>, (u64, String)> {
     if let Some(line) = open_quote {
         return Err((line, "this quote is never closed".into()));
     }
     let (mut servers, mut kinds) = (vec![Server::default()], Vec::new());
     for block in blocks {
         let kind = match kinds.get(block.parent) {
-            Some(within) => {
-                statement(&mut servers, *within, &block.opening.words, true).map_err(|why| (block.opening.line, why))?
-            }
+            Some(within) => statement(&mut servers, *within, &block.opening.words, true)
+                .map_err(|why| (block.opening.line, why))?,
             None => Block::Server(0),
         };
         if matches!(kind, Block::Location(_)) && !block.is_closed {
             return Err((block.opening.line, UNCLOSED.into()));
         }
         for directive in &block.directives {
-            statement(&mut servers, kind, &directive.words, false).map_err(|why| (directive.line, why))?;
+            statement(&mut servers, kind, &directive.words, false)
+                .map_err(|why| (directive.line, why))?;
         }
         kinds.push(kind);
     }
@@ -167,14 +206,17 @@ pub fn all_servers(blocks: &[NginxBlock], open_quote: Option<u64>) -> Result<Vec
 
 pub fn read(text: &str) -> Result<(Server, usize), String> {
     let (blocks, open_quote) = nginx_blocks(text);
-    main_server(all_servers(&blocks, open_quote).map_err(|(line, why)| format!("in line {line}, {why}"))?)
+    main_server(
+        all_servers(&blocks, open_quote).map_err(|(line, why)| format!("in line {line}, {why}"))?,
+    )
 }
 
 /// Returns the server that proxies most locations, and how many others have locations.
 pub fn main_server(mut servers: Vec<Server>) -> Result<(Server, usize), String> {
     servers.retain(|server| !server.locations.is_empty());
     let others = servers.len().saturating_sub(1);
-    let proxied = |server: &Server| server.locations.iter().filter(|it| it.proxy_pass.is_some()).count();
+    let proxied =
+        |server: &Server| server.locations.iter().filter(|it| it.proxy_pass.is_some()).count();
     let chosen = servers.into_iter().rev().max_by_key(proxied);
     Ok((chosen.ok_or(NO_LOCATION)?, others))
 }
@@ -183,8 +225,17 @@ pub fn main_server(mut servers: Vec<Server>) -> Result<(Server, usize), String> 
 pub fn write(locations: &[Location]) -> String {
     let quoted = |word: &str| format!("'{}'", word.replace('\\', "\\\\").replace('\'', "\\'"));
     let block = |it: &Location| {
-        let pass = it.proxy_pass.as_ref().map(|address| format!("proxy_pass {};", quoted(address))).unwrap_or_default();
-        format!("location {} {}{{{pass}{}}}", it.modifier.sign(), quoted(&it.pattern), it.directives.join(";"))
+        let pass = it
+            .proxy_pass
+            .as_ref()
+            .map(|address| format!("proxy_pass {};", quoted(address)))
+            .unwrap_or_default();
+        format!(
+            "location {} {}{{{pass}{}}}",
+            it.modifier.sign(),
+            quoted(&it.pattern),
+            it.directives.join(";")
+        )
     };
     locations.iter().map(block).collect()
 }

@@ -48,12 +48,15 @@ pub struct Route {
 /// A path or an address for a finding, without the password or the query that it may have.
 pub fn shown(address: &str) -> String {
     let address = address.split('?').next().unwrap_or_default();
-    let host = address.rsplit_once('@').filter(|(user, _)| user.contains(':')).map(|(_, host)| host);
+    let host =
+        address.rsplit_once('@').filter(|(user, _)| user.contains(':')).map(|(_, host)| host);
     shortened(host.unwrap_or(address), 80)
 }
 
 fn is_file(path: &str) -> bool {
-    path.rsplit_once('.').is_some_and(|(name, ending)| !name.ends_with('/') && ending.chars().all(char::is_alphabetic))
+    path.rsplit_once('.').is_some_and(|(name, ending)| {
+        !name.ends_with('/') && ending.chars().all(char::is_alphabetic)
+    })
 }
 
 impl Route {
@@ -61,16 +64,31 @@ impl Route {
         let NginxBlock { opening, parent, directives, .. } = &blocks[block];
         let (modifier, pattern) = split_heading(opening.after(&["location"])?).ok()?;
         let pass = directives.iter().find(|it| it.word(0) == "proxy_pass");
-        let has_template = pass.is_some_and(|it| proxy::TEMPLATE_TAGS.iter().any(|tag| text.at(it.at).contains(tag.0)));
+        let has_template = pass.is_some_and(|it| {
+            proxy::TEMPLATE_TAGS.iter().any(|tag| text.at(it.at).contains(tag.0))
+        });
         let location = Location::new(modifier, pattern, pass.map(|it| it.word(1)));
-        let regex =
-            modifier.is_regex().then(|| pattern::compile(pattern, modifier == Modifier::CaselessRegex)).flatten();
+        let regex = modifier
+            .is_regex()
+            .then(|| pattern::compile(pattern, modifier == Modifier::CaselessRegex))
+            .flatten();
         let sample = regex.as_ref().map_or_else(|| sample_path(&location), pattern::example);
-        let sample = if modifier.is_prefix() && is_file(pattern) { Some(pattern.into()) } else { sample };
+        let sample =
+            if modifier.is_prefix() && is_file(pattern) { Some(pattern.into()) } else { sample };
         let sample = sample.filter(|path| check_path(path).is_ok() && !path.contains(['*', '(']));
-        let inner = blocks[block + 1..].iter().take(MOST_DIRECTIVES).filter(|it| it.parent == block);
+        let inner =
+            blocks[block + 1..].iter().take(MOST_DIRECTIVES).filter(|it| it.parent == block);
         let directives = directives.iter().chain(inner.map(|it| &it.opening)).cloned().collect();
-        Some(Route { location, at: opening.at, block, parent: *parent, directives, has_template, regex, sample })
+        Some(Route {
+            location,
+            at: opening.at,
+            block,
+            parent: *parent,
+            directives,
+            has_template,
+            regex,
+            sample,
+        })
     }
 
     pub fn name(&self) -> String {
@@ -91,14 +109,16 @@ impl Route {
 
     /// Whether it refuses every request.
     pub fn is_closed(&self) -> bool {
-        let denies_all = self.any_of(&["allow", "deny"]).is_some_and(|it| it.words == ["deny", "all"]);
+        let denies_all =
+            self.any_of(&["allow", "deny"]).is_some_and(|it| it.words == ["deny", "all"]);
         denies_all || self.get("return").is_some_and(|it| it.word(1).starts_with('4'))
     }
 
     /// The prefix without its last slash.
     pub fn folder(&self) -> Option<&str> {
         let Location { modifier, pattern, .. } = &self.location;
-        (modifier.is_prefix() && self.sample.is_some() && !is_file(pattern)).then(|| pattern.trim_end_matches('/'))
+        (modifier.is_prefix() && self.sample.is_some() && !is_file(pattern))
+            .then(|| pattern.trim_end_matches('/'))
     }
 
     pub fn subfolder(&self) -> Option<&str> {
@@ -126,11 +146,23 @@ impl Site {
             is_shortened |= block.directives.len() > MOST_DIRECTIVES;
             block.directives.truncate(MOST_DIRECTIVES);
         }
-        let mut locations = (0..blocks.len()).filter(|index| blocks[*index].opening.word(0) == "location");
-        let routes =
-            locations.by_ref().take(MOST_ROUTES).filter_map(|index| Route::new(text, &blocks, index)).collect();
+        let mut locations =
+            (0..blocks.len()).filter(|index| blocks[*index].opening.word(0) == "location");
+        let routes = locations
+            .by_ref()
+            .take(MOST_ROUTES)
+            .filter_map(|index| Route::new(text, &blocks, index))
+            .collect();
         let (unread, asked) = (locations.count(), asked_paths(text, &code_lines));
-        Site { blocks, routes, unread, is_shortened, mistake, logged_error: proxy::logged_error(text), asked }
+        Site {
+            blocks,
+            routes,
+            unread,
+            is_shortened,
+            mistake,
+            logged_error: proxy::logged_error(text),
+            asked,
+        }
     }
 
     /// The directives with this name in the nearest block that has any.
@@ -152,15 +184,19 @@ impl Site {
         self.blocks[block].opening.word(0) == kind
     }
 
-    /// The location within a block that takes a path, or an expression on the way that cannot be run.
+    /// The location within a block that takes a path, or an expression on the way that cannot be
+    /// run.
     pub fn taker(&self, block: usize, path: &str) -> Option<&Route> {
-        let literal =
-            self.within(block).filter(|it| !it.location.modifier.is_regex() && it.matches(path) == Some(true));
-        let longest = literal.max_by_key(|it| (it.location.modifier == Modifier::Exact, it.location.pattern.len()));
+        let literal = self
+            .within(block)
+            .filter(|it| !it.location.modifier.is_regex() && it.matches(path) == Some(true));
+        let longest = literal
+            .max_by_key(|it| (it.location.modifier == Modifier::Exact, it.location.pattern.len()));
         let inner = longest.and_then(|route| self.taker(route.block, path));
         let is_final = longest.is_some_and(|it| it.location.modifier != Modifier::Prefix)
             || inner.is_some_and(|it| !it.location.modifier.is_prefix());
-        let mut expressions = self.within(block).filter(|it| !is_final && it.location.modifier.is_regex());
+        let mut expressions =
+            self.within(block).filter(|it| !is_final && it.location.modifier.is_regex());
         match expressions.find(|it| it.matches(path) != Some(false)) {
             Some(route) => self.taker(route.block, path).or(Some(route)),
             None => inner.or(longest),
@@ -169,12 +205,15 @@ impl Site {
 }
 
 fn asked_paths(text: &Text, code_lines: &BTreeSet<u32>) -> Vec<Located<String>> {
-    let prose =
-        text.lines().filter(|line| !code_lines.contains(&line.number) && !line.text.trim_start().starts_with('#'));
+    let prose = text.lines().filter(|line| {
+        !code_lines.contains(&line.number) && !line.text.trim_start().starts_with('#')
+    });
     let paths = prose.filter_map(|line| {
         let request = ["GET ", "POST "].iter().find_map(|method| line.text.split_once(method));
-        let (_, rest) = request.filter(|it| it.1.starts_with('/')).or_else(|| line.text.split_once("://"))?;
-        let address = rest.split([' ', '"', '\'', '`', '?', ',', ')']).next()?.trim_end_matches(['.', ':']);
+        let (_, rest) =
+            request.filter(|it| it.1.starts_with('/')).or_else(|| line.text.split_once("://"))?;
+        let address =
+            rest.split([' ', '"', '\'', '`', '?', ',', ')']).next()?.trim_end_matches(['.', ':']);
         let path = &address[address.find('/')?..];
         check_path(path).is_ok().then(|| Located { value: path.into(), at: line.span(path) })
     });

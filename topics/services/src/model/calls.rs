@@ -25,7 +25,12 @@ impl Trace {
     }
 
     fn go(&mut self, to: u8, time: u64) {
-        self.legs.push(Leg { from: self.party(), to, begins: self.length(), ends: self.length() + time });
+        self.legs.push(Leg {
+            from: self.party(),
+            to,
+            begins: self.length(),
+            ends: self.length() + time,
+        });
     }
 
     pub fn work(&mut self, time: u64) {

@@ -30,7 +30,9 @@ impl Registry {
 
     /// Returns `false` if the lease is gone, so that the instance has to register again.
     pub fn renew(&mut self, instance: usize, now: u64) -> bool {
-        let Some(lease) = self.leases.iter_mut().find(|lease| lease.instance == instance) else { return false };
+        let Some(lease) = self.leases.iter_mut().find(|lease| lease.instance == instance) else {
+            return false;
+        };
         lease.ends = now + lease.length;
         true
     }

@@ -4,14 +4,18 @@ use regex_lite::RegexBuilder;
 
 const MOST_REGEX_BYTES: usize = 64 << 10;
 /// nginx uses PCRE, which reads these signs otherwise than `regex_lite` does.
-const READ_DIFFERENTLY: [&str; 15] =
-    ["++", "*+", "?+", "}+", r"\<", r"\>", r"\b{", "[--", "[^--", "[]-", "[^]-", "[:^", "(?R", "(?x", r"\Q"];
+const READ_DIFFERENTLY: [&str; 15] = [
+    "++", "*+", "?+", "}+", r"\<", r"\>", r"\b{", "[--", "[^--", "[]-", "[^]-", "[:^", "(?R",
+    "(?x", r"\Q",
+];
 /// With one of these in a block, `proxy_pass` alone does not say what happens.
-pub const DETOURS: [&str; 8] = ["location", "internal", "return", "rewrite", "if", "try_files", "deny", LUA];
+pub const DETOURS: [&str; 8] =
+    ["location", "internal", "return", "rewrite", "if", "try_files", "deny", LUA];
 /// Stands for the directives that run a script.
 pub const LUA: &str = "Lua";
 /// These hand a request to another program, as `proxy_pass` does.
-pub const OTHER_PASSES: [&str; 5] = ["fastcgi_pass", "uwsgi_pass", "scgi_pass", "grpc_pass", "memcached_pass"];
+pub const OTHER_PASSES: [&str; 5] =
+    ["fastcgi_pass", "uwsgi_pass", "scgi_pass", "grpc_pass", "memcached_pass"];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Modifier {
@@ -25,7 +29,8 @@ pub enum Modifier {
 
 impl Modifier {
     /// No sign is the start of a later one.
-    pub const ALL: [Modifier; 5] = [Self::Exact, Self::FinalPrefix, Self::CaselessRegex, Self::Regex, Self::Prefix];
+    pub const ALL: [Modifier; 5] =
+        [Self::Exact, Self::FinalPrefix, Self::CaselessRegex, Self::Regex, Self::Prefix];
 
     pub fn sign(self) -> &'static str {
         match self {
@@ -63,13 +68,19 @@ pub enum Outcome {
     Redirected,
     /// The block takes the request, and has no `proxy_pass`.
     Kept,
-    /// The request gets as far as this block. What follows depends on this part of it, which the model lacks.
+    /// The request gets as far as this block. What follows depends on this part of it, which the
+    /// model lacks.
     Unknown(&'static str),
 }
 
 impl Location {
     pub fn new(modifier: Modifier, pattern: &str, proxy_pass: Option<&str>) -> Location {
-        Location { modifier, pattern: pattern.into(), proxy_pass: proxy_pass.map(String::from), directives: Vec::new() }
+        Location {
+            modifier,
+            pattern: pattern.into(),
+            proxy_pass: proxy_pass.map(String::from),
+            directives: Vec::new(),
+        }
     }
 
     pub fn heading(&self) -> String {
@@ -92,8 +103,11 @@ impl Location {
             Modifier::Prefix | Modifier::FinalPrefix => path.starts_with(&self.pattern),
             _ if needs_pcre(&self.pattern) => return None,
             Modifier::Regex | Modifier::CaselessRegex => match self.pattern.split_once("(?!") {
-                // A lookahead cannot be run, but it is never reached if what stands before it does not match.
-                Some((start, rest)) if !rest.contains('|') => self.search(start, path).filter(|is_found| !is_found)?,
+                // A lookahead cannot be run, but it is never reached if what stands before it does
+                // not match.
+                Some((start, rest)) if !rest.contains('|') => {
+                    self.search(start, path).filter(|is_found| !is_found)?
+                }
                 _ => self.search(&self.pattern, path)?,
             },
         })
@@ -101,24 +115,33 @@ impl Location {
 
     fn search(&self, expression: &str, path: &str) -> Option<bool> {
         let mut builder = RegexBuilder::new(expression);
-        builder.case_insensitive(self.modifier == Modifier::CaselessRegex).size_limit(MOST_REGEX_BYTES);
+        builder
+            .case_insensitive(self.modifier == Modifier::CaselessRegex)
+            .size_limit(MOST_REGEX_BYTES);
         Some(builder.build().ok()?.is_match(path))
     }
 
     pub fn redirects(&self, path: &str) -> bool {
-        let passes = self.proxy_pass.is_some() || self.directives.iter().any(|name| OTHER_PASSES.contains(name));
+        let passes = self.proxy_pass.is_some()
+            || self.directives.iter().any(|name| OTHER_PASSES.contains(name));
         passes && !self.modifier.is_regex() && self.pattern.strip_suffix('/') == Some(path)
     }
 
     fn outcome(&self, request: &str) -> Outcome {
         if let Some(detour) = DETOURS.iter().find(|name| self.directives.contains(name)) {
-            return Outcome::Unknown(if *detour == "location" { "nested location" } else { detour });
+            return Outcome::Unknown(if *detour == "location" {
+                "nested location"
+            } else {
+                detour
+            });
         }
         let Some(address) = &self.proxy_pass else { return Outcome::Kept };
         match self.target().filter(|_| !address.contains(['$', '{'])) {
             None => Outcome::Unknown("variable address"),
             Some((_, "")) => Outcome::Passed(request.into()),
-            Some((_, start)) => Outcome::Passed([start, request.get(self.pattern.len()..).unwrap_or("")].concat()),
+            Some((_, start)) => {
+                Outcome::Passed([start, request.get(self.pattern.len()..).unwrap_or("")].concat())
+            }
         }
     }
 }
@@ -126,10 +149,13 @@ impl Location {
 /// `regex_lite` ignores case only in a part of a range such as `[A-f]`.
 fn has_range_across_cases(expression: &str) -> bool {
     let classes = expression.split('[').skip(1).filter_map(|rest| rest.split(']').next());
-    classes.flat_map(|class| class.as_bytes().windows(3)).any(|range| matches!(range, [..=b'Z', b'-', b'a'..=b'y']))
+    classes
+        .flat_map(|class| class.as_bytes().windows(3))
+        .any(|range| matches!(range, [..=b'Z', b'-', b'a'..=b'y']))
 }
 
-/// PCRE also repeats only the last byte of a letter outside ASCII, and its versions disagree about `{1, 2}`.
+/// PCRE also repeats only the last byte of a letter outside ASCII, and its versions disagree about
+/// `{1, 2}`.
 pub fn needs_pcre(expression: &str) -> bool {
     let has_spaced_count = expression.contains('{') && expression.contains(char::is_whitespace);
     !expression.is_ascii()
@@ -147,7 +173,8 @@ pub fn route(locations: &[Location], request: &str) -> Option<(usize, Outcome)> 
     let path = without_query(request);
     let all = || locations.iter().enumerate();
     let take = |(index, location): (usize, &Location)| (index, location.outcome(request));
-    let exactly = |path: &str| all().find(|(_, it)| it.modifier == Modifier::Exact && it.pattern == path);
+    let exactly =
+        |path: &str| all().find(|(_, it)| it.modifier == Modifier::Exact && it.pattern == path);
     if let Some(exact) = exactly(path) {
         return Some(take(exact));
     }
@@ -160,7 +187,9 @@ pub fn route(locations: &[Location], request: &str) -> Option<(usize, Outcome)> 
         let index = exactly(&location.pattern).map_or(index, |(exact, _)| exact);
         return Some((index, Outcome::Redirected));
     }
-    if longest.is_none_or(|(_, it)| it.modifier == Modifier::Prefix && !it.directives.contains(&"location")) {
+    if longest.is_none_or(|(_, it)| {
+        it.modifier == Modifier::Prefix && !it.directives.contains(&"location")
+    }) {
         for (index, location) in all().filter(|(_, it)| it.modifier.is_regex()) {
             match location.matches(path) {
                 Some(true) => return Some(take((index, location))),

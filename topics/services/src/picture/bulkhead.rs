@@ -13,7 +13,12 @@ const RACK: Em = Em(4.0);
 const SERVICE_WIDTH: Em = Em(5.5);
 
 pub fn draw(sketch: &mut Sketch, frame: Frame, bulkhead: &Bulkhead) -> Note {
-    let tracks = [Track::share(1.1), Track::share(1.3), Track::share(0.8), Track::fixed(SERVICE_WIDTH * sketch.em)];
+    let tracks = [
+        Track::share(1.1),
+        Track::share(1.3),
+        Track::share(0.8),
+        Track::fixed(SERVICE_WIDTH * sketch.em),
+    ];
     let [roads, gateway, _, services] = frame.area.columns(0.0, tracks);
     let (limit, pool) = (frame.world.settings.limit, panel_rooms(sketch, gateway).1);
     let wall_height = if limit < THREADS { LINE_HEIGHT * sketch.em } else { 0.0 };
@@ -24,7 +29,10 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, bulkhead: &Bulkhead) -> Note {
     };
     let racks = [PHOTOS, ORDERS].map(|service| {
         let (row, colour) = (pool.row(service, SERVICES.len()), SERVICE_COLOURS[service]);
-        let road = roads.in_row(row).flattened_to(traffic::LANE_WIDTH * sketch.em).padded(sketch.space.large, 0.0);
+        let road = roads
+            .in_row(row)
+            .flattened_to(traffic::LANE_WIDTH * sketch.em)
+            .padded(sketch.space.large, 0.0);
         let route = Path::through([road.left_middle(), road.right_middle()]);
         traffic::lane(sketch, &route, Some(colour));
         traffic::requests(sketch, frame, service, &route, colour);
@@ -35,11 +43,17 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, bulkhead: &Bulkhead) -> Note {
             Place::below(road),
         );
 
-        let [rack, name] = services.in_row(row).rows(0.0, [Track::rest().at_most(RACK * sketch.em), sketch.lines(2)]);
+        let [rack, name] = services
+            .in_row(row)
+            .rows(0.0, [Track::rest().at_most(RACK * sketch.em), sketch.lines(2)]);
         let rack = rack.narrowed_to(RACK * sketch.em);
         sketch.hit_area(rack, nth(SERVICE, service), SERVICES[service]);
         sketch.server(rack, Look::Tinted(colour));
-        let state = if bulkhead.hangs(service) { alarming("hangs") } else { Text::soft(&duration(CALL_TIME)) };
+        let state = if bulkhead.hangs(service) {
+            alarming("hangs")
+        } else {
+            Text::soft(&duration(CALL_TIME))
+        };
         sketch.label(Text::name(SERVICES[service]).over(state), Place::inside(name));
         rack
     });
@@ -49,7 +63,10 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, bulkhead: &Bulkhead) -> Note {
     handle(sketch, racks[PHOTOS], &toggle_photos(bulkhead.photos_hangs));
     panel(sketch, gateway, Text::name("Gateway’s threads").or("Threads"));
     for (thread, call) in bulkhead.threads.iter().enumerate() {
-        let (bar, corner) = (slot(thread).padded(sketch.space.small, slot(thread).h / 7.0), CELL_CORNER * sketch.em);
+        let (bar, corner) = (
+            slot(thread).padded(sketch.space.small, slot(thread).h / 7.0),
+            CELL_CORNER * sketch.em,
+        );
         sketch.rect(bar, corner, Style::filled(Token::Card).outlined(Token::Line, HAIRLINE));
         let Some(call) = call else { continue };
         let (colour, wait) = (SERVICE_COLOURS[call.service], bulkhead.wait(call.service));
@@ -60,7 +77,8 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, bulkhead: &Bulkhead) -> Note {
             Style::filled(colour),
         );
         let end = services.in_row(racks[call.service]).left_middle();
-        let wire = traffic::sweep(bar.right_middle(), end).line_to(racks[call.service].left_middle());
+        let wire =
+            traffic::sweep(bar.right_middle(), end).line_to(racks[call.service].left_middle());
         sketch.path(&wire, Style::line(colour, MEDIUM));
     }
     if limit < THREADS {

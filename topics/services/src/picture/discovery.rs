@@ -4,7 +4,9 @@ use super::{Frame, Note, alarming, handle, panel, panel_rooms, share_left, traff
 use crate::actions::{lose, toggle};
 use crate::settings::List;
 use crate::subjects::{INSTANCE, LIST, instance_name, nth};
-use crate::world::discovery::{DEPLOY_TIME, Discovery, EDIT_TIME, HEARTBEAT, INSTANCES, Instance, retry_lane};
+use crate::world::discovery::{
+    DEPLOY_TIME, Discovery, EDIT_TIME, HEARTBEAT, INSTANCES, Instance, retry_lane,
+};
 use draw::scene::Token;
 use explainer::words::{count, duration, seconds};
 use sim::Micros;
@@ -31,10 +33,14 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, discovery: &Discovery) -> Note {
         ],
     );
     let has_registry = settings.list == List::Registry;
-    let title =
-        if has_registry { Text::name("Registry").then(Text::soft("of leases").optional()) } else { Text::name("File") };
+    let title = if has_registry {
+        Text::name("Registry").then(Text::soft("of leases").optional())
+    } else {
+        Text::name("File")
+    };
     let entries = panel(sketch, source, title);
-    let gateway = gateway.in_row(entries).flattened_to((GATEWAY_HEIGHT * sketch.em).min(entries.h * 0.8));
+    let gateway =
+        gateway.in_row(entries).flattened_to((GATEWAY_HEIGHT * sketch.em).min(entries.h * 0.8));
     let rows = entries.grid(1, INSTANCES, sketch.space.small);
     let list = panel_rooms(sketch, gateway).1;
     let mut routes = Vec::new();
@@ -43,17 +49,30 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, discovery: &Discovery) -> Note {
         let rack = racks.in_row(row).flattened_to((RACK * sketch.em).min(0.8 * row.h));
         let from = gateway.in_row(list.row(index, INSTANCES)).right_middle();
         let route = traffic::sweep(from, rack.left_middle().left(THIN));
-        traffic::lane(sketch, &route, instance.is_listed.then_some(if is_dead { Token::Red } else { Token::Blue }));
+        traffic::lane(
+            sketch,
+            &route,
+            instance.is_listed.then_some(if is_dead { Token::Red } else { Token::Blue }),
+        );
         traffic::requests(sketch, frame, index, &route, Token::Blue);
         sketch.hit_area(rack, nth(INSTANCE, index), &instance_name(index));
         sketch.server(rack, if is_dead { Look::Down } else { Look::Tinted(Token::Blue) });
         if is_dead {
-            sketch.label(alarming("dead"), Place::left_in(wires.in_row(rack).padded(sketch.space.medium, 0.0)));
+            sketch.label(
+                alarming("dead"),
+                Place::left_in(wires.in_row(rack).padded(sketch.space.medium, 0.0)),
+            );
         }
         routes.push(route);
         handle(sketch, rack, &toggle(INSTANCE, index, is_dead));
         if has_registry {
-            draw_heartbeat(sketch, wires.in_row(rack).padded(sketch.space.small, 0.0), instance, index, frame.at);
+            draw_heartbeat(
+                sketch,
+                wires.in_row(rack).padded(sketch.space.small, 0.0),
+                instance,
+                index,
+                frame.at,
+            );
             draw_lease(sketch, Frame { area: row, ..frame }, discovery, index);
         } else {
             draw_line_of_file(sketch, Frame { area: row, ..frame }, discovery, index);
@@ -77,11 +96,16 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, discovery: &Discovery) -> Note {
     note(frame, discovery, gateway.point(0.2, 0.0), source.top_middle())
 }
 
-/// A retried request is a ring. It goes to the dead instance, comes back, and goes to a running one.
+/// A retried request is a ring. It goes to the dead instance, comes back, and goes to a running
+/// one.
 fn draw_retries(sketch: &mut Sketch, frame: Frame, routes: &[Path]) {
     const LEGS: f32 = 3.0;
-    for (dead, running) in (0..INSTANCES).flat_map(|dead| (0..INSTANCES).map(move |running| (dead, running))) {
-        for (number, (_, share)) in traffic::travelling(frame, retry_lane(dead, running)).enumerate() {
+    for (dead, running) in
+        (0..INSTANCES).flat_map(|dead| (0..INSTANCES).map(move |running| (dead, running)))
+    {
+        for (number, (_, share)) in
+            traffic::travelling(frame, retry_lane(dead, running)).enumerate()
+        {
             let at = match share * LEGS {
                 legs if legs < 2.0 => routes[dead].point_at(1.0 - (legs - 1.0).abs()),
                 legs => routes[running].point_at(legs - 2.0),
@@ -98,7 +122,10 @@ fn draw_retries(sketch: &mut Sketch, frame: Frame, routes: &[Path]) {
                     under(0.7).moved(-sketch.em, sketch.em),
                 );
                 sketch.arrow_along(&back, Style::line(Token::Blue, MEDIUM));
-                sketch.label(Text::soft("retry").ink(Token::Blue).optional(), Place::at(words).or(Place::below(words)));
+                sketch.label(
+                    Text::soft("retry").ink(Token::Blue).optional(),
+                    Place::at(words).or(Place::below(words)),
+                );
             }
         }
     }
@@ -119,15 +146,20 @@ fn draw_updates(
     let poll = world.settings.poll.micros();
     let words = match (world.settings.list, discovery.deploys.next_at()) {
         (List::Registry, _) => "reports each change".into(),
-        (List::Polled, _) => format!("poll every {}, next in {}", duration(poll), seconds(poll - at % poll)),
-        (List::Deployed, Some(ends)) => format!("deploy: {} left", seconds(ends.saturating_sub(at))),
+        (List::Polled, _) => {
+            format!("poll every {}, next in {}", duration(poll), seconds(poll - at % poll))
+        }
+        (List::Deployed, Some(ends)) => {
+            format!("deploy: {} left", seconds(ends.saturating_sub(at)))
+        }
         (List::Deployed, None) => format!("a deploy takes {}", duration(DEPLOY_TIME)),
     };
     sketch.label(Text::soft(&words).on_patch(), Place::at(start.along(corner, 0.5)));
 }
 
 fn draw_heartbeat(sketch: &mut Sketch, area: Area, instance: &Instance, index: usize, at: Micros) {
-    let (from, to, size) = (area.left_middle(), area.right_middle(), (PULSE * sketch.em).min(area.w / 3.0));
+    let (from, to, size) =
+        (area.left_middle(), area.right_middle(), (PULSE * sketch.em).min(area.w / 3.0));
     if instance.crashed_at.is_some() {
         return;
     }
@@ -136,8 +168,9 @@ fn draw_heartbeat(sketch: &mut Sketch, area: Area, instance: &Instance, index: u
         sketch.cross(area.middle(), MARK_ARM * sketch.em);
         Some(alarming("lost"))
     } else {
-        let middle =
-            to.left(size * 1.2).along(from.right(size * 0.6), share_left(instance.next_heartbeat, at, HEARTBEAT));
+        let middle = to
+            .left(size * 1.2)
+            .along(from.right(size * 0.6), share_left(instance.next_heartbeat, at, HEARTBEAT));
         let pulse = PULSE_SHAPE.map(|(x, y)| Area::around(middle, size, size).point(x, y));
         sketch.arrow_along(
             &Path::through([from].into_iter().chain(pulse).chain([to])),
@@ -158,25 +191,51 @@ fn draw_lease(sketch: &mut Sketch, frame: Frame, discovery: &Discovery, index: u
         } else {
             (Token::Soft, Text::name("expired").or("ran out"))
         };
-        return draw_countdown(sketch, frame.area, 0.0, colour, text.small().ink(colour).wrapping());
+        return draw_countdown(
+            sketch,
+            frame.area,
+            0.0,
+            colour,
+            text.small().ink(colour).wrapping(),
+        );
     };
     let instance = &discovery.instances[index];
-    let colour = if instance.crashed_at.is_some() || instance.lost_last_heartbeat { Token::Red } else { Token::Green };
+    let colour = if instance.crashed_at.is_some() || instance.lost_last_heartbeat {
+        Token::Red
+    } else {
+        Token::Green
+    };
     let lease = frame.world.settings.lease.micros();
-    let words = Text::name(&seconds(ends.saturating_sub(frame.at))).ink(colour).over(Text::soft("lease"));
+    let words =
+        Text::name(&seconds(ends.saturating_sub(frame.at))).ink(colour).over(Text::soft("lease"));
     draw_countdown(sketch, frame.area, share_left(ends, frame.at, lease), colour, words);
     handle(sketch, frame.area, &lose(index));
 }
 
-fn draw_line_of_file(sketch: &mut Sketch, Frame { at, area, .. }: Frame, discovery: &Discovery, index: usize) {
-    if let Some(due) = discovery.edits.iter().filter(|(_, edit)| edit.instance == index).map(|(due, _)| due).min() {
+fn draw_line_of_file(
+    sketch: &mut Sketch,
+    Frame { at, area, .. }: Frame,
+    discovery: &Discovery,
+    index: usize,
+) {
+    if let Some(due) =
+        discovery.edits.iter().filter(|(_, edit)| edit.instance == index).map(|(due, _)| due).min()
+    {
         let words = Text::soft("edit in").over(Text::name(&seconds(due.saturating_sub(at))));
         draw_countdown(sketch, area, share_left(due, at, EDIT_TIME), Token::Red, words);
     } else if discovery.instances[index].is_in_file {
-        sketch.rect(area, CARD_CORNER * sketch.em, Style::filled(Token::Card).outlined(Token::Line, THIN));
+        sketch.rect(
+            area,
+            CARD_CORNER * sketch.em,
+            Style::filled(Token::Card).outlined(Token::Line, THIN),
+        );
         sketch.label(Text::new(&instance_name(index)), Place::inside(area));
     } else {
-        draw_gap(sketch, area, Text::soft("edited out").over(Text::soft(&format!("after {}", duration(EDIT_TIME)))));
+        draw_gap(
+            sketch,
+            area,
+            Text::soft("edited out").over(Text::soft(&format!("after {}", duration(EDIT_TIME)))),
+        );
     }
 }
 
@@ -187,10 +246,15 @@ fn draw_gap(sketch: &mut Sketch, area: Area, words: Text) {
 
 fn draw_countdown(sketch: &mut Sketch, area: Area, left: f32, colour: Token, words: Text) {
     let outline = if colour == Token::Red { colour } else { Token::Line };
-    sketch.rect(area, CARD_CORNER * sketch.em, Style::filled(Token::Card).outlined(outline, MEDIUM));
+    sketch.rect(
+        area,
+        CARD_CORNER * sketch.em,
+        Style::filled(Token::Card).outlined(outline, MEDIUM),
+    );
     let (ring, text) = area.split_left(area.w * 0.48);
-    let radius =
-        (ring.shorter_side() / 2.0 - sketch.space.medium).max(sketch.space.medium).min(LARGEST_RING * sketch.em);
+    let radius = (ring.shorter_side() / 2.0 - sketch.space.medium)
+        .max(sketch.space.medium)
+        .min(LARGEST_RING * sketch.em);
     sketch.circle(ring.middle(), radius, Style::filled(Token::Line));
     sketch.sector(ring.middle(), 0.0..radius, 0.0..left, colour.into());
     sketch.circle(ring.middle(), radius * 0.66, Style::filled(Token::Card));
@@ -205,7 +269,10 @@ fn note(frame: Frame, discovery: &Discovery, list: Point, source: Point) -> Note
                 "A dead instance is still on this list. In all, {} failed.",
                 count(frame.world.log.failed, "request")
             ),
-            saved => format!("This list is out of date, but retries have saved {}.", count(saved, "request")),
+            saved => format!(
+                "This list is out of date, but retries have saved {}.",
+                count(saved, "request")
+            ),
         };
         (words, Some(list))
     } else if let Some(index) = find(|it| it.wrongly_dropped > 0) {

@@ -36,9 +36,16 @@ struct Layout {
 impl Layout {
     fn new(sketch: &Sketch, area: Area) -> Layout {
         let wide = |least: Em| Track::rest().at_least(least * sketch.em);
-        let tracks = [wide(LEAST_USERS_WIDTH), wide(LEAST_GATEWAY_WIDTH), Track::share(2.1), wide(LEAST_BOX_WIDTH)];
+        let tracks = [
+            wide(LEAST_USERS_WIDTH),
+            wide(LEAST_GATEWAY_WIDTH),
+            Track::share(2.1),
+            wide(LEAST_BOX_WIDTH),
+        ];
         let [users, gateway, between, monolith] = area.columns(0.0, tracks);
-        let cards = panel_rooms(sketch, gateway).1.rows(sketch.space.medium, [1.0, 1.0, 0.7].map(Track::share));
+        let cards = panel_rooms(sketch, gateway)
+            .1
+            .rows(sketch.space.medium, [1.0, 1.0, 0.7].map(Track::share));
         Layout { users, gateway, between, monolith, cards }
     }
 
@@ -48,8 +55,10 @@ impl Layout {
 
     /// The route whose slider is held, and the percentage under the pointer.
     fn dragged(&self, Drag { from, to }: Drag) -> Option<(usize, u64)> {
-        let route = (0..REST).find(|route| self.cards[*route].row(1, 2).contains(Point::new(from.0, from.1)))?;
-        let percent = 100.0 * ((to.0 - self.slider(route).x) / self.slider(route).w).clamp(0.0, 1.0);
+        let route = (0..REST)
+            .find(|route| self.cards[*route].row(1, 2).contains(Point::new(from.0, from.1)))?;
+        let percent =
+            100.0 * ((to.0 - self.slider(route).x) / self.slider(route).w).clamp(0.0, 1.0);
         Some((route, ((percent / SLIDER_STEP_PERCENT).round() * SLIDER_STEP_PERCENT) as u64))
     }
 }
@@ -57,7 +66,13 @@ impl Layout {
 pub struct RouteSliders;
 
 impl Strokes<World> for RouteSliders {
-    fn gesture(&self, world: &World, at: Micros, view: &View, point: (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        world: &World,
+        at: Micros,
+        view: &View,
+        point: (f32, f32),
+    ) -> Option<Gesture> {
         self.stroke(world, at, view, point, point).ok().map(|_| Gesture::Drag)
     }
 
@@ -80,18 +95,31 @@ impl Strokes<World> for RouteSliders {
     }
 
     fn hint(&self, settings: &Settings) -> &'static str {
-        if settings.show == Show::Gateway { "Drag a route’s slider to move its requests." } else { "" }
+        if settings.show == Show::Gateway {
+            "Drag a route’s slider to move its requests."
+        } else {
+            ""
+        }
     }
 }
 
-pub(super) fn draw(sketch: &mut Sketch, frame: Frame, gateway: &Gateway, drag: Option<Drag>) -> Note {
+pub(super) fn draw(
+    sketch: &mut Sketch,
+    frame: Frame,
+    gateway: &Gateway,
+    drag: Option<Drag>,
+) -> Note {
     let (layout, tls) = (Layout::new(sketch, frame.area), frame.world.settings.tls);
     let mut shares = shares(&frame.world.settings);
     if let Some((route, percent)) = drag.and_then(|drag| layout.dragged(drag)) {
         shares[route] = percent;
     }
     for (number, at) in traffic::inflow(sketch, layout.users, frame.at) {
-        draw_request(sketch, at, (tls == Tls::Off).then_some(ROUTE_COLOURS[number as usize % ROUTES.len()]));
+        draw_request(
+            sketch,
+            at,
+            (tls == Tls::Off).then_some(ROUTE_COLOURS[number as usize % ROUTES.len()]),
+        );
     }
     if tls != Tls::Off {
         let lock = layout.users.row(3, 4).scaled(0.8).fitted(1.0).moved(0.0, -layout.users.h / 8.0);
@@ -107,9 +135,17 @@ pub(super) fn draw(sketch: &mut Sketch, frame: Frame, gateway: &Gateway, drag: O
         draw_route(sketch, &layout, route, share);
         let (part, colour) = (parts.in_row(layout.cards[route]), ROUTE_COLOURS[route]);
         let corner = CELL_CORNER * sketch.em;
-        sketch.card(part, corner, if share == 0 { Look::Tinted(colour) } else { Look::Ghost(colour) });
+        sketch.card(
+            part,
+            corner,
+            if share == 0 { Look::Tinted(colour) } else { Look::Ghost(colour) },
+        );
         if (1..100).contains(&share) {
-            sketch.rect(part.bottom_part(part.h * (100 - share) as f32 / 100.0), corner, Style::filled(tint(colour)));
+            sketch.rect(
+                part.bottom_part(part.h * (100 - share) as f32 / 100.0),
+                corner,
+                Style::filled(tint(colour)),
+            );
         }
         if share < 100 {
             draw_sign(sketch, part, route)
@@ -123,15 +159,20 @@ pub(super) fn draw(sketch: &mut Sketch, frame: Frame, gateway: &Gateway, drag: O
         Tls::End => "TLS ends here: with the key, the gateway reads the path.".into(),
         Tls::Again => "The gateway decrypts, reads the path, and encrypts again.".into(),
         Tls::Off => {
-            let (old, all) = (gateway.total(false), count(frame.world.log.requests.len(), "request"));
-            return (format!("The monolith has answered {old} of {all}."), Some(layout.monolith.top_middle()));
+            let (old, all) =
+                (gateway.total(false), count(frame.world.log.requests.len(), "request"));
+            return (
+                format!("The monolith has answered {old} of {all}."),
+                Some(layout.monolith.top_middle()),
+            );
         }
     };
     (words, Some(layout.gateway.top_right().left(KEY_WIDTH * sketch.em)))
 }
 
 fn draw_gateway(sketch: &mut Sketch, area: Area, has_key: bool) {
-    let (name, key) = panel_rooms(sketch, area).0.split_right(if has_key { KEY_WIDTH * sketch.em } else { 0.0 });
+    let (name, key) =
+        panel_rooms(sketch, area).0.split_right(if has_key { KEY_WIDTH * sketch.em } else { 0.0 });
     sketch.card(area, CARD_CORNER * sketch.em, Look::Plain);
     sketch.label(Text::name("Gateway"), Place::inside(name));
     if has_key {
@@ -161,17 +202,25 @@ fn draw_request(sketch: &mut Sketch, at: Point, colour: Option<Token>) {
 fn draw_lanes(sketch: &mut Sketch, frame: Frame, layout: &Layout, route: usize, share: u64) {
     let (row, colour) = (layout.between.in_row(layout.cards[route]), ROUTE_COLOURS[route]);
     let (tls, widest) = (frame.world.settings.tls, traffic::LANE_WIDTH * sketch.em);
-    let (upper, lower) = row.split_bottom((row.h / 3.0).min(row.h - LEAST_SERVICE_LINES * (LINE_HEIGHT * sketch.em)));
+    let (upper, lower) = row
+        .split_bottom((row.h / 3.0).min(row.h - LEAST_SERVICE_LINES * (LINE_HEIGHT * sketch.em)));
     let service = upper.right_part(row.w * 0.62).left_part(row.w * 0.52);
     let straight = if route == REST { row } else { lower };
     let to_monolith = Path::through([straight.left_middle(), straight.right_middle()]);
     let to_service = traffic::sweep(row.left_middle(), service.left_middle());
     for (is_new, path, percent) in [(false, to_monolith, 100 - share), (true, to_service, share)] {
         if percent > 0 {
-            sketch.path(&path, Style::line(tint(colour), (widest * percent as f32 / 100.0).max(MEDIUM)));
+            sketch.path(
+                &path,
+                Style::line(tint(colour), (widest * percent as f32 / 100.0).max(MEDIUM)),
+            );
         }
         for (_, way) in traffic::travelling(frame, lane(route, is_new)) {
-            draw_request(sketch, path.point_at(way), matches!(tls, Tls::Off | Tls::End).then_some(colour));
+            draw_request(
+                sketch,
+                path.point_at(way),
+                matches!(tls, Tls::Off | Tls::End).then_some(colour),
+            );
         }
     }
     if share > 0 {
@@ -194,9 +243,11 @@ fn draw_route(sketch: &mut Sketch, layout: &Layout, route: usize, share: u64) {
         return sketch.label(Text::name("all the rest").ink(colour), Place::inside(card));
     }
     let name = Text::name(ROUTES[route]).small().ink(colour);
-    let name = if (1..100).contains(&share) { name.then(Text::soft(&format!("{share}%"))) } else { name };
+    let name =
+        if (1..100).contains(&share) { name.then(Text::soft(&format!("{share}%"))) } else { name };
     sketch.label(name, Place::aligned_in(card.row(0, 2), 0.5, 0.8));
-    let (track, share) = (layout.slider(route).flattened_to(SLIDER_HEIGHT * sketch.em), share as f32 / 100.0);
+    let (track, share) =
+        (layout.slider(route).flattened_to(SLIDER_HEIGHT * sketch.em), share as f32 / 100.0);
     sketch.meter(track, share, colour);
     sketch.circle(track.point(share, 0.5), BADGE_RADIUS * sketch.em, outline);
 }

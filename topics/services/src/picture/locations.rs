@@ -26,9 +26,11 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, locations: &Locations) -> Note {
     let first = locations.chosen().unwrap_or(0).saturating_sub(shown / 2).min(all - shown);
     let body = body.top_part(body.h.min(HIGHEST_ROW * sketch.em * shown as f32));
     for (index, row) in (first..).zip(body.grid(1, shown, sketch.space.medium).cells()) {
-        let (block, card) = (&locations.blocks[index], blocks.in_row(row).flattened_to(1.4 * (ICON * sketch.em)));
+        let (block, card) =
+            (&locations.blocks[index], blocks.in_row(row).flattened_to(1.4 * (ICON * sketch.em)));
         let chosen = locations.lookup.as_ref().filter(|_| locations.chosen() == Some(index));
-        let is_passed = chosen.is_some_and(|lookup| matches!(lookup.routed, Some((_, Outcome::Passed(_)))));
+        let is_passed =
+            chosen.is_some_and(|lookup| matches!(lookup.routed, Some((_, Outcome::Passed(_)))));
         let look = match &locations.lookup {
             _ if chosen.is_some() => CHOSEN,
             Some(lookup) if lookup.matches[index] => MATCHING,
@@ -40,8 +42,14 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, locations: &Locations) -> Note {
             if matches!(lookup.routed, Some((_, Outcome::Redirected))) {
                 let (from, to) = (card.point(0.0, 0.1), entry.middle().up(0.6 * entry.w));
                 let bend = entry.in_row(card).top_middle();
-                sketch.arrow_along(&Path::at(from).curve_to(bend, bend, to), Style::line(Token::Orange, THICK));
-                sketch.label(Text::name("ask again").ink(Token::Orange).optional(), Place::above(bend));
+                sketch.arrow_along(
+                    &Path::at(from).curve_to(bend, bend, to),
+                    Style::line(Token::Orange, THICK),
+                );
+                sketch.label(
+                    Text::name("ask again").ink(Token::Orange).optional(),
+                    Place::above(bend),
+                );
             }
             let way = 1.0 - share_left(lookup.at + traffic::FLIGHT, frame.at, traffic::FLIGHT);
             traffic::dot(sketch, route.point_at(0.9 * way), Token::Blue);
@@ -50,14 +58,26 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, locations: &Locations) -> Note {
         sketch.path(&Path::in_area(card, &SIGNPOST).close(), look.style());
         write_clipped(sketch, card.padded(sketch.space.medium, 0.0), look.text(), &block.heading());
         if let Some(address) = &block.proxy_pass {
-            sketch.server(racks.in_row(row).fitted(1.0), if is_passed { CHOSEN } else { Look::Plain });
-            write_clipped(sketch, targets.in_row(row), if is_passed { Token::Blue } else { Token::Soft }, address);
+            sketch.server(
+                racks.in_row(row).fitted(1.0),
+                if is_passed { CHOSEN } else { Look::Plain },
+            );
+            write_clipped(
+                sketch,
+                targets.in_row(row),
+                if is_passed { Token::Blue } else { Token::Soft },
+                address,
+            );
         }
         if let Some(path) = sample_path(block) {
             handle(sketch, card, &get(index, &path));
         }
     }
-    let heading = if shown < all { format!("{}–{} of {all}", first + 1, first + shown) } else { "location".into() };
+    let heading = if shown < all {
+        format!("{}–{} of {all}", first + 1, first + shown)
+    } else {
+        "location".into()
+    };
     sketch.label(Text::soft(&heading), Place::inside(blocks.in_row(head)));
     let sentence = locations.lookup.as_ref().map(|lookup| lookup.sentence(&locations.blocks));
     (sentence.unwrap_or("For each request, nginx chooses a single block.".into()), None)

@@ -71,10 +71,13 @@ impl Drawing for World {
 
 /// The rooms of the note, the mechanism and the history.
 fn bands(sketch: &Sketch, world: &World, view: &View) -> [Area; 3] {
-    let has_room = sketch.size != Size::Phone && sketch.stage().h >= LEAST_HEIGHT_WITH_HISTORY * sketch.em;
-    let has_history = has_room && world.settings.can_lose_requests() && view.parts.has(Extra::History);
+    let has_room =
+        sketch.size != Size::Phone && sketch.stage().h >= LEAST_HEIGHT_WITH_HISTORY * sketch.em;
+    let has_history =
+        has_room && world.settings.can_lose_requests() && view.parts.has(Extra::History);
     let history = Track::fixed(HISTORY_HEIGHT * sketch.em).only_if(has_history);
-    let [note, area, history] = sketch.stage().rows(sketch.em, [sketch.note_row(2), Track::rest(), history]);
+    let [note, area, history] =
+        sketch.stage().rows(sketch.em, [sketch.note_row(2), Track::rest(), history]);
     if matches!(world.mechanism, Mechanism::Race(_)) {
         // From above, the note's line would cross the mechanism.
         let both = note.union(area);

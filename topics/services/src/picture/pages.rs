@@ -28,10 +28,15 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, pages: &Pages) -> Note {
     ];
     let [calls, caption, _, field, counts] = frame.area.rows(sketch.space.medium, tracks);
     let earlier = &pages.loaded[..pages.loaded.len() / PAGES_PER_EXAMPLE * PAGES_PER_EXAMPLE];
-    let example = earlier.iter().rfind(|page| page.first_unlucky().is_some()).copied().unwrap_or_default();
+    let example =
+        earlier.iter().rfind(|page| page.first_unlucky().is_some()).copied().unwrap_or_default();
     let culprit = draw_calls(sketch, calls, settings, example);
     let is_slow = settings.trouble == Trouble::Delay;
-    let habit = format!("each {} {}% of its calls", if is_slow { "is slow in" } else { "fails" }, settings.unlucky.0);
+    let habit = format!(
+        "each {} {}% of its calls",
+        if is_slow { "is slow in" } else { "fails" },
+        settings.unlucky.0
+    );
     let shape = if settings.shape == Shape::Chain { "A chain" } else { "A fan-out" };
     let services = count(settings.services, "service");
     let services = Text::name(&format!("{shape} of {services}:")).or(&format!("{services}:"));
@@ -47,7 +52,8 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, pages: &Pages) -> Note {
     let words = match culprit {
         None => "A page needs a response from every service.".into(),
         Some(_) if is_slow => {
-            let [slow, usual] = [example, Page::default()].map(|page| milliseconds(page.time(settings)));
+            let [slow, usual] =
+                [example, Page::default()].map(|page| milliseconds(page.time(settings)));
             format!("This call is slow, so its page takes {slow}, not {usual}.")
         }
         Some(_) => "This call fails, so its whole page fails.".into(),
@@ -58,17 +64,24 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, pages: &Pages) -> Note {
 /// Returns the top of the first service whose call is unlucky.
 fn draw_calls(sketch: &mut Sketch, area: Area, settings: &Settings, page: Page) -> Option<Point> {
     let (person, is_chain) = (PERSON * sketch.em, settings.shape == Shape::Chain);
-    let (user, row) = if is_chain { area.split_left(person) } else { (area.bottom_part(person), area) };
+    let (user, row) =
+        if is_chain { area.split_left(person) } else { (area.bottom_part(person), area) };
     sketch.person(user.middle(), person, Token::Soft);
-    let width = (row.w / settings.services as f32 * if is_chain { 0.6 } else { 0.7 }).min(LARGEST_SERVER * sketch.em);
-    let height = if is_chain { row.h.min(1.5 * width) } else { (LARGEST_SERVER * sketch.em).min(row.h / 5.0) };
+    let width = (row.w / settings.services as f32 * if is_chain { 0.6 } else { 0.7 })
+        .min(LARGEST_SERVER * sketch.em);
+    let height = if is_chain {
+        row.h.min(1.5 * width)
+    } else {
+        (LARGEST_SERVER * sketch.em).min(row.h / 5.0)
+    };
     let rack = |service: usize| match row.column(service, settings.services) {
         cell if is_chain => cell.right_part(width).flattened_to(height),
         cell => cell.top_part(height).narrowed_to(width),
     };
     let fails = settings.trouble == Trouble::Failure;
     for service in 0..settings.services {
-        let is_unreached = is_chain && fails && page.first_unlucky().is_some_and(|first| first < service);
+        let is_unreached =
+            is_chain && fails && page.first_unlucky().is_some_and(|first| first < service);
         let (look, style) = match page.is_unlucky_at(service) {
             _ if is_unreached => (Look::Plain, Style::line(Token::Line, MEDIUM)),
             true => (Look::Solid(Token::Red), Style::line(Token::Red, THICK)),
@@ -76,9 +89,16 @@ fn draw_calls(sketch: &mut Sketch, area: Area, settings: &Settings, page: Page) 
             false => (Look::Tinted(Token::Blue), Style::line(faded(Token::Blue), THIN)),
         };
         if is_chain {
-            sketch.arrow(row.column(service, settings.services).left_middle(), rack(service).left_middle(), style);
+            sketch.arrow(
+                row.column(service, settings.services).left_middle(),
+                rack(service).left_middle(),
+                style,
+            );
         } else {
-            sketch.path(&Path::at(user.top_middle()).sweep_upright_to(rack(service).bottom_middle()), style);
+            sketch.path(
+                &Path::at(user.top_middle()).sweep_upright_to(rack(service).bottom_middle()),
+                style,
+            );
         }
         if width < person {
             sketch.card(rack(service), THIN, look)
@@ -105,6 +125,9 @@ fn draw_field(sketch: &mut Sketch, area: Area, pages: &Pages) {
             page if page <= pages.loaded.len() => faded(Token::Blue),
             _ => Token::Line.into(),
         };
-        sketch.path(&Path::in_area(cell.scaled(0.8).fitted(0.75), &SHEET).close(), Style::filled(ink));
+        sketch.path(
+            &Path::in_area(cell.scaled(0.8).fitted(0.75), &SHEET).close(),
+            Style::filled(ink),
+        );
     }
 }

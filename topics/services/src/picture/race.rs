@@ -1,4 +1,5 @@
-//! Two ways to build a page, above each other. Time runs to the right, and calls zigzag between the parties.
+//! Two ways to build a page, above each other. Time runs to the right, and calls zigzag between the
+//! parties.
 
 use super::{Frame, Note};
 use crate::subjects::{WAY, nth};
@@ -17,11 +18,23 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, race: &Race) -> Note {
     let [first, second] = frame.area.rows(sketch.em, [height(0), height(1)]);
     draw_way(sketch, first, race, 0, frame.at);
     let lookup = draw_way(sketch, second, race, 1, frame.at);
-    (format!("A lookup takes 1 ms. A round trip takes {}.", milliseconds(race.ways[1].round_trip)), lookup)
+    (
+        format!(
+            "A lookup takes 1 ms. A round trip takes {}.",
+            milliseconds(race.ways[1].round_trip)
+        ),
+        lookup,
+    )
 }
 
 /// Returns the foot of the first lookup.
-fn draw_way(sketch: &mut Sketch, area: Area, race: &Race, index: usize, at: Micros) -> Option<Point> {
+fn draw_way(
+    sketch: &mut Sketch,
+    area: Area,
+    race: &Race,
+    index: usize,
+    at: Micros,
+) -> Option<Point> {
     let (way, elapsed) = (&race.ways[index], race.elapsed(index, at));
     sketch.hit_area(area, nth(WAY, index), way.name);
     let [title, body] = area.rows(sketch.em / 2.0, [sketch.lines(1), Track::rest()]);
@@ -35,23 +48,35 @@ fn draw_way(sketch: &mut Sketch, area: Area, race: &Race, index: usize, at: Micr
         0 => plot.y,
         _ => plot.bottom() - last_gap * (race.parties.len() - 1 - usize::from(party)) as f32,
     };
-    let point = |party: u8, time: Micros| Point::new(plot.x + plot.w * time as f32 / race.longest() as f32, y(party));
+    let point = |party: u8, time: Micros| {
+        Point::new(plot.x + plot.w * time as f32 / race.longest() as f32, y(party))
+    };
     let between = Area::between(point(0, 0), point(1, elapsed));
-    sketch.rect(between, 0.0, Style::filled(if way.round_trip > 0 { tint(Token::Sky) } else { Token::Wash.into() }));
+    sketch.rect(
+        between,
+        0.0,
+        Style::filled(if way.round_trip > 0 { tint(Token::Sky) } else { Token::Wash.into() }),
+    );
     for (party, name) in (0..).zip(race.parties) {
         sketch.line(point(party, 0), point(party, elapsed), Style::line(Token::Soft, HAIRLINE));
         sketch.label(Text::new(name), Place::starting_at(Point::new(names.x, y(party))));
     }
     if way.round_trip > 0 {
-        sketch.label(Text::soft("network").ink(Token::Sky).optional(), Place::left_in(names.in_row(between)));
+        sketch.label(
+            Text::soft("network").ink(Token::Sky).optional(),
+            Place::left_in(names.in_row(between)),
+        );
     } else {
         let beside = plot.split_left(between.w + sketch.em).1;
         sketch.label(Text::soft("inside one program").optional(), Place::left_in(beside));
     }
     let (mut head, mut lookup) = (point(0, 0), None);
     for leg in way.trace.legs.iter().filter(|leg| elapsed > 0 && leg.begins <= elapsed) {
-        let share =
-            if leg.ends <= elapsed { 1.0 } else { (elapsed - leg.begins) as f32 / (leg.ends - leg.begins) as f32 };
+        let share = if leg.ends <= elapsed {
+            1.0
+        } else {
+            (elapsed - leg.begins) as f32 / (leg.ends - leg.begins) as f32
+        };
         let from = point(leg.from, leg.begins);
         head = from.along(point(leg.to, leg.ends), share);
         if leg.from == leg.to {

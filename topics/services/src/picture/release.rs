@@ -4,7 +4,9 @@ use super::{Frame, Note, alarming, handle, share_left, traffic};
 use crate::actions::begin_release;
 use crate::settings::Strategy;
 use crate::subjects::{INSTANCE, instance_name, nth};
-use crate::world::release::{ALARM_DELAY, LIST_DELAY, NEW, OLD, Phase, REQUEST_TIME, Release, START_TIME, Stage};
+use crate::world::release::{
+    ALARM_DELAY, LIST_DELAY, NEW, OLD, Phase, REQUEST_TIME, Release, START_TIME, Stage,
+};
 use draw::scene::Token;
 use explainer::words::{duration, seconds};
 use sketch::sizes::{CARD_CORNER, THIN};
@@ -33,45 +35,69 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, release: &Release) -> Note {
         ],
     );
     if is_wide {
-        traffic::inflow(sketch, users, frame.at).into_iter().for_each(|(_, at)| traffic::dot(sketch, at, Token::Soft));
+        traffic::inflow(sketch, users, frame.at)
+            .into_iter()
+            .for_each(|(_, at)| traffic::dot(sketch, at, Token::Soft));
     }
     let gateway = gateway.flattened_to(GATEWAY_HEIGHT * sketch.em);
-    for (version, area) in [OLD, NEW].into_iter().zip(versions.grid(1, 2, sketch.space.medium).cells()) {
+    for (version, area) in
+        [OLD, NEW].into_iter().zip(versions.grid(1, 2, sketch.space.medium).cells())
+    {
         let (rows, title) = area.inset(sketch.space.small).split_right(TITLE_WIDTH * sketch.em);
         for (place, index) in version.clone().enumerate() {
             let row = rows.row(place, version.len());
             let from = gateway.padded(0.0, sketch.space.medium).row(index, NEW.end).right_middle();
             let route = traffic::sweep(from, area.in_row(row).left_middle());
             let is_used = release.gets_requests(index, frame.world.last_tick, settings.strategy);
-            let fails = release.instances[index].phase == Phase::Stopped || version == NEW && settings.has_bug;
-            traffic::lane(sketch, &route, is_used.then_some(if fails { Token::Red } else { colour(index) }));
+            let fails = release.instances[index].phase == Phase::Stopped
+                || version == NEW && settings.has_bug;
+            traffic::lane(
+                sketch,
+                &route,
+                is_used.then_some(if fails { Token::Red } else { colour(index) }),
+            );
             traffic::requests(sketch, frame, index, &route, colour(index));
             draw_instance(sketch, Frame { area: row, ..frame }, release, index);
         }
         sketch.rect(area, CARD_CORNER * sketch.em, Style::line(colour(version.start), THIN));
-        let name = Text::name(if version == OLD { "Version 1" } else { "Version 2" }).ink(colour(version.start));
+        let name = Text::name(if version == OLD { "Version 1" } else { "Version 2" })
+            .ink(colour(version.start));
         let has_bug = version == NEW && settings.has_bug;
-        sketch.label(if has_bug { name.over(alarming("has a bug")) } else { name }, Place::inside(title));
+        sketch.label(
+            if has_bug { name.over(alarming("has a bug")) } else { name },
+            Place::inside(title),
+        );
         if version == NEW && release.stage == Stage::Before {
             handle(sketch, area, &begin_release());
         }
     }
     sketch.card(gateway, CARD_CORNER * sketch.em, Look::Plain);
     let is_empty = frame.world.log.requests.last().is_some_and(|request| request.lane.is_none());
-    let listed =
-        (OLD.start..NEW.end).filter(|index| release.gets_requests(*index, frame.world.last_tick, settings.strategy));
-    let list = if is_empty { alarming("empty list") } else { Text::soft(&format!("{} on its list", listed.count())) };
+    let listed = (OLD.start..NEW.end)
+        .filter(|index| release.gets_requests(*index, frame.world.last_tick, settings.strategy));
+    let list = if is_empty {
+        alarming("empty list")
+    } else {
+        Text::soft(&format!("{} on its list", listed.count()))
+    };
     sketch.label(Text::name("Gateway").over(list), Place::inside(gateway));
     if frame.world.log.failed > 0 {
-        sketch.label(alarming(&format!("{} failed", frame.world.log.failed)), Place::below(gateway));
+        sketch
+            .label(alarming(&format!("{} failed", frame.world.log.failed)), Place::below(gateway));
     }
     (note(frame, release, is_empty), None)
 }
 
-fn draw_instance(sketch: &mut Sketch, Frame { world, at, area }: Frame, release: &Release, index: usize) {
+fn draw_instance(
+    sketch: &mut Sketch,
+    Frame { world, at, area }: Frame,
+    release: &Release,
+    index: usize,
+) {
     let (instance, colour) = (release.instances[index], colour(index));
     let rack = Track::fixed((RACK * sketch.em).min(area.h * 1.2));
-    let [rack, words] = area.padded(sketch.space.small, 0.0).columns(sketch.space.medium, [rack, Track::rest()]);
+    let [rack, words] =
+        area.padded(sketch.space.small, 0.0).columns(sketch.space.medium, [rack, Track::rest()]);
     let rack = rack.padded(0.0, sketch.space.tiny).flattened_to(rack.w);
     let (look, length) = match instance.phase {
         Phase::Off | Phase::Stopped => (Look::Ghost(Token::Line), None),
@@ -91,8 +117,15 @@ fn draw_instance(sketch: &mut Sketch, Frame { world, at, area }: Frame, release:
         None => Text::soft(name),
     };
     if let Some(length) = length {
-        let centre = words.left_middle().right(sketch.width_of(&text) + sketch.space.medium + RING * sketch.em);
-        sketch.timer_ring(centre, RING * sketch.em, share_left(instance.since + length, at, length), colour);
+        let centre = words
+            .left_middle()
+            .right(sketch.width_of(&text) + sketch.space.medium + RING * sketch.em);
+        sketch.timer_ring(
+            centre,
+            RING * sketch.em,
+            share_left(instance.since + length, at, length),
+            colour,
+        );
     }
     sketch.label(text, Place::left_in(words));
 }
@@ -101,13 +134,21 @@ fn note(Frame { world, at, .. }: Frame, release: &Release, is_list_empty: bool) 
     let strategy = world.settings.strategy;
     let percent = if strategy == Strategy::Canary { world.settings.canary.0 } else { 100 };
     let is_missed = |index: usize| {
-        release.instances[index].phase == Phase::Stopped && release.gets_requests(index, world.last_tick, strategy)
+        release.instances[index].phase == Phase::Stopped
+            && release.gets_requests(index, world.last_tick, strategy)
     };
     match (release.stage, release.alarm_at) {
-        (Stage::Before, _) => format!("Version 1 is serving. A request takes {}.", duration(REQUEST_TIME)),
-        _ if is_list_empty => format!("No instance is serving, and a start takes {}.", duration(START_TIME)),
+        (Stage::Before, _) => {
+            format!("Version 1 is serving. A request takes {}.", duration(REQUEST_TIME))
+        }
+        _ if is_list_empty => {
+            format!("No instance is serving, and a start takes {}.", duration(START_TIME))
+        }
         (Stage::Back, _) if matches!(strategy, Strategy::BlueGreen | Strategy::Canary) => {
-            format!("Version 2 got {percent}% of the requests for {}. Then the alert fired.", duration(ALARM_DELAY))
+            format!(
+                "Version 2 got {percent}% of the requests for {}. Then the alert fired.",
+                duration(ALARM_DELAY)
+            )
         }
         (Stage::Back, _) => "The alert has fired, so version 1 is started again.".into(),
         (Stage::Trial { .. }, Some(alarm)) => {
@@ -116,13 +157,23 @@ fn note(Frame { world, at, .. }: Frame, release: &Release, is_list_empty: bool) 
                 seconds(alarm.saturating_sub(at))
             )
         }
-        (_, Some(alarm)) => format!("Version 2 fails. The alert fires in {}.", seconds(alarm.saturating_sub(at))),
-        (Stage::Trial { .. }, _) => format!("Version 2 gets {percent}% of the requests. Version 1 keeps running."),
+        (_, Some(alarm)) => {
+            format!("Version 2 fails. The alert fires in {}.", seconds(alarm.saturating_sub(at)))
+        }
+        (Stage::Trial { .. }, _) => {
+            format!("Version 2 gets {percent}% of the requests. Version 1 keeps running.")
+        }
         _ if OLD.into_iter().any(is_missed) => {
-            format!("An instance has stopped, but the gateway learns that {} late.", duration(LIST_DELAY))
+            format!(
+                "An instance has stopped, but the gateway learns that {} late.",
+                duration(LIST_DELAY)
+            )
         }
         _ if release.instances.iter().any(|it| it.phase == Phase::Draining) => {
-            format!("An instance drains for {}: it finishes its requests.", duration(world.settings.drain.micros()))
+            format!(
+                "An instance drains for {}: it finishes its requests.",
+                duration(world.settings.drain.micros())
+            )
         }
         _ if release.running(OLD) == 0 => "Version 2 has replaced version 1.".into(),
         _ => "Version 2 starts while version 1 is serving.".into(),

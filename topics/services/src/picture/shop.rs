@@ -9,7 +9,8 @@ use draw::scene::Token;
 use sketch::sizes::{BADGE_RADIUS, CARD_CORNER, THICK};
 use sketch::{Area, Look, Path, Place, Product, Sketch, Style, Text, Track};
 
-const MOUNTAINS: [(f32, f32); 5] = [(0.12, 0.85), (0.38, 0.35), (0.56, 0.66), (0.68, 0.52), (0.88, 0.85)];
+const MOUNTAINS: [(f32, f32); 5] =
+    [(0.12, 0.85), (0.38, 0.35), (0.56, 0.66), (0.68, 0.52), (0.88, 0.85)];
 
 pub fn draw(sketch: &mut Sketch, frame: Frame, shop: &Shop) -> Note {
     let (settings, build) = (&frame.world.settings, frame.world.settings.build);
@@ -25,17 +26,25 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, shop: &Shop) -> Note {
     let users = users.narrowed_to(1.2 * users.h * PARTS.len() as f32);
     sketch.label(Text::soft("users"), Place::left_of(users));
     for (part, colour) in PART_COLOURS.into_iter().enumerate() {
-        let (user, door) = (users.column(part, PARTS.len()), grid.at(part, copies(part, settings) - 1).bottom_middle());
+        let (user, door) = (
+            users.column(part, PARTS.len()),
+            grid.at(part, copies(part, settings) - 1).bottom_middle(),
+        );
         let clearance = traffic::LANE_WIDTH * sketch.em / 2.0;
         let route = Path::at(user.top_middle().up(clearance)).sweep_upright_to(door);
         sketch.person(user.middle(), user.h, colour);
-        traffic::lane(sketch, &route, Some(if shop.answers(part, build) { colour } else { Token::Red }));
+        traffic::lane(
+            sketch,
+            &route,
+            Some(if shop.answers(part, build) { colour } else { Token::Red }),
+        );
         traffic::requests(sketch, frame, part, &route, colour);
         for copy in 0..copies(part, settings) {
             let cell = grid.at(part, copy);
-            let [area, foot] = cell
-                .inset(rim)
-                .rows(sketch.space.small, [Track::rest(), sketch.lines(1).only_if(settings.copies == 1)]);
+            let [area, foot] = cell.inset(rim).rows(
+                sketch.space.small,
+                [Track::rest(), sketch.lines(1).only_if(settings.copies == 1)],
+            );
             let (program, name) = if build == Build::Monolith {
                 (programs.in_row(cell), "monolith: one program")
             } else {
@@ -49,7 +58,8 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, shop: &Shop) -> Note {
                 )
             };
             if build != Build::Monolith || part == 0 {
-                let look = if shop.answers(part, build) { Look::Plain } else { Look::Tinted(Token::Red) };
+                let look =
+                    if shop.answers(part, build) { Look::Plain } else { Look::Tinted(Token::Red) };
                 sketch.card(program, CARD_CORNER * sketch.em, look);
                 if !foot.is_empty() {
                     sketch.label(Text::new(name), Place::inside(program.in_row(foot)));
@@ -59,7 +69,10 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, shop: &Shop) -> Note {
         }
         if build == Build::Coupled && part != ACCOUNTS {
             let nearness = part as f32 / ACCOUNTS as f32;
-            let (from, to) = (grid.cell(part).top_middle(), grid.cell(ACCOUNTS).point(0.6 - 0.6 * nearness, 0.0));
+            let (from, to) = (
+                grid.cell(part).top_middle(),
+                grid.cell(ACCOUNTS).point(0.6 - 0.6 * nearness, 0.0),
+            );
             let rise = calls.h * (1.0 - 0.8 * nearness);
             sketch.arrow_along(
                 &Path::rounded(&[from, from.up(rise), to.up(rise), to], sketch.space.medium),
@@ -69,13 +82,25 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, shop: &Shop) -> Note {
     }
     let culprit = shop.has_bug.iter().position(|has_bug| *has_bug);
     let words = match (culprit, build) {
-        (Some(part), Build::Monolith) => format!("A bug in {} takes the whole program down.", PARTS[part]),
-        (Some(ACCOUNTS), Build::Coupled) => "Every service calls Accounts, so all fail with it.".into(),
+        (Some(part), Build::Monolith) => {
+            format!("A bug in {} takes the whole program down.", PARTS[part])
+        }
+        (Some(ACCOUNTS), Build::Coupled) => {
+            "Every service calls Accounts, so all fail with it.".into()
+        }
         (Some(part), _) => {
-            format!("{} has crashed, and {} of 4 services can answer.", PARTS[part], shop.working(build))
+            format!(
+                "{} has crashed, and {} of 4 services can answer.",
+                PARTS[part],
+                shop.working(build)
+            )
         }
         _ if settings.copies > 1 => {
-            format!("For {} instances of Search, the shop needs {} GB.", settings.copies, memory_gb(settings))
+            format!(
+                "For {} instances of Search, the shop needs {} GB.",
+                settings.copies,
+                memory_gb(settings)
+            )
         }
         (_, Build::Monolith) => "All parts of the shop run in one program.".into(),
         (_, Build::Services) => "Each part is a program of its own.".into(),
@@ -84,14 +109,26 @@ pub fn draw(sketch: &mut Sketch, frame: Frame, shop: &Shop) -> Note {
     (words, culprit.map(|part| grid.cell(part).inset(rim).point(0.85, 0.0)))
 }
 
-fn draw_part(sketch: &mut Sketch, Frame { world, area, .. }: Frame, shop: &Shop, part: usize, copy: usize) {
+fn draw_part(
+    sketch: &mut Sketch,
+    Frame { world, area, .. }: Frame,
+    shop: &Shop,
+    part: usize,
+    copy: usize,
+) {
     let (look, colour) = match shop.is_running(part, world.settings.build) {
         true => (Look::Tinted(PART_COLOURS[part]), PART_COLOURS[part]),
         false => (Look::Down, Token::Soft),
     };
     sketch.hit_area(area, nth(PART, part), PARTS[part]);
     sketch.card(area, CARD_CORNER * sketch.em, look);
-    let sign = draw_named_sign(sketch, area, part, colour, (copy == 0).then(|| Text::name(PARTS[part]).small()));
+    let sign = draw_named_sign(
+        sketch,
+        area,
+        part,
+        colour,
+        (copy == 0).then(|| Text::name(PARTS[part]).small()),
+    );
     if shop.has_bug[part] && sign.w >= sketch.em {
         let radius = (BADGE_RADIUS * sketch.em).max(sign.w / 6.0);
         sketch.failure_badge(area.inset(radius + THICK).top_left(), radius);
@@ -100,7 +137,13 @@ fn draw_part(sketch: &mut Sketch, Frame { world, area, .. }: Frame, shop: &Shop,
 }
 
 /// The sign of a part of the shop, over its name. Returns the sign's square.
-pub fn draw_named_sign(sketch: &mut Sketch, area: Area, part: usize, colour: Token, name: Option<Text>) -> Area {
+pub fn draw_named_sign(
+    sketch: &mut Sketch,
+    area: Area,
+    part: usize,
+    colour: Token,
+    name: Option<Text>,
+) -> Area {
     let tracks = [Track::rest().at_most(0.7 * area.w), sketch.lines(1).only_if(name.is_some())];
     let [sign, caption] = area.inset(sketch.space.tiny).rows(0.0, tracks);
     let (sign, style) = (sign.fitted(1.0).scaled(0.75), Style::line(colour, THICK));

@@ -27,7 +27,8 @@ pub fn users(sketch: &mut Sketch, middle: Point) {
     sketch.label(Text::soft("users"), Place::below(Area::around(middle, size, size)));
 }
 
-/// Users at the left of an area, and their road to its right edge. Returns the coming requests' numbers and places.
+/// Users at the left of an area, and their road to its right edge. Returns the coming requests'
+/// numbers and places.
 pub fn inflow(sketch: &mut Sketch, area: Area, at: Micros) -> Vec<(u64, Point)> {
     let (people, road) = match sketch.size {
         Size::Phone => (area.moved(0.0, -2.0 * (PERSON * sketch.em)), area),
@@ -52,16 +53,24 @@ pub fn dot(sketch: &mut Sketch, at: Point, colour: Token) {
 /// A lane in use has a colour. One that is not is a dashed line.
 pub fn lane(sketch: &mut Sketch, route: &Path, colour: Option<Token>) {
     let unused = Style::line(Token::Line, THIN).dashed();
-    sketch.path(route, colour.map_or(unused, |colour| Style::line(tint(colour), LANE_WIDTH * sketch.em)));
+    sketch.path(
+        route,
+        colour.map_or(unused, |colour| Style::line(tint(colour), LANE_WIDTH * sketch.em)),
+    );
 }
 
 /// The requests on a lane, and the share of it that each has covered.
 pub fn travelling(frame: Frame<'_>, lane: usize) -> impl Iterator<Item = (&Request, f32)> {
     /// Keeps a request clear of the boxes at both ends.
     const MARGIN: f32 = 0.05;
-    let recent = frame.world.log.after(frame.at.saturating_sub(FLIGHT)).filter(move |(_, it)| it.is_in(lane));
-    recent
-        .map(move |(_, it)| (it, MARGIN + (1.0 - 2.0 * MARGIN) * frame.at.saturating_sub(it.at) as f32 / FLIGHT as f32))
+    let recent = frame
+        .world
+        .log
+        .after(frame.at.saturating_sub(FLIGHT))
+        .filter(move |(_, it)| it.is_in(lane));
+    recent.map(move |(_, it)| {
+        (it, MARGIN + (1.0 - 2.0 * MARGIN) * frame.at.saturating_sub(it.at) as f32 / FLIGHT as f32)
+    })
 }
 
 pub fn requests(sketch: &mut Sketch, frame: Frame, lane: usize, route: &Path, colour: Token) {
@@ -82,12 +91,17 @@ pub fn history(sketch: &mut Sketch, Frame { world, at, area }: Frame) {
     let until = from + HISTORY_SECONDS * SECOND;
     let lanes = sketch.lanes(area, from, until, vec![(Text::soft("requests"), Track::rest())]);
     for start in (from..until).step_by(SECOND as usize) {
-        let sent = || world.log.after(start).take_while(|(_, request)| request.at <= start + SECOND);
+        let sent =
+            || world.log.after(start).take_while(|(_, request)| request.at <= start + SECOND);
         let failed = sent().filter(|(_, request)| request.has_failed).count();
         let bar = lanes.scale.during(start, start + SECOND, lanes.row(0)).padded(HAIRLINE, 0.0);
         for (count, ink) in [(sent().count(), faded(Token::Soft)), (failed, Token::Red.into())] {
             if count > 0 {
-                sketch.rect(bar.bottom_part(bar.h * count as f32 / (SECOND / TICK) as f32), 0.0, Style::filled(ink));
+                sketch.rect(
+                    bar.bottom_part(bar.h * count as f32 / (SECOND / TICK) as f32),
+                    0.0,
+                    Style::filled(ink),
+                );
             }
         }
     }

@@ -44,7 +44,9 @@ impl Bulkhead {
 
     pub fn tick(&mut self, now: Micros, settings: &Settings, log: &mut Log) {
         for thread in 0..THREADS {
-            if let Some(call) = self.threads[thread].filter(|call| call.since + self.wait(call.service) <= now) {
+            if let Some(call) =
+                self.threads[thread].filter(|call| call.since + self.wait(call.service) <= now)
+            {
                 self.threads[thread] = None;
                 if self.hangs(call.service) {
                     log.fail(call.request, now, "A call to Photos times out.");
@@ -54,7 +56,11 @@ impl Bulkhead {
         let service = log.requests.len() % SERVICES.len();
         let request = log.send(now, Some(service));
         let is_free = |thread: &usize| self.threads[*thread].is_none();
-        let free = if service == PHOTOS { (0..settings.limit).find(is_free) } else { (0..THREADS).rfind(is_free) };
+        let free = if service == PHOTOS {
+            (0..settings.limit).find(is_free)
+        } else {
+            (0..THREADS).rfind(is_free)
+        };
         if let Some(thread) = free {
             self.threads[thread] = Some(Call { service, since: now, request });
             return;
@@ -62,7 +68,11 @@ impl Bulkhead {
         self.refused[service] += 1;
         log.fail(request, now, "A request finds no thread that it may use.");
         if service == ORDERS {
-            log.violations.add(CONTAINED, now, "Orders is healthy, but the threads are waiting for Photos.".into());
+            log.violations.add(
+                CONTAINED,
+                now,
+                "Orders is healthy, but the threads are waiting for Photos.".into(),
+            );
         } else if !self.photos_hangs {
             self.needlessly_refused += 1;
         }

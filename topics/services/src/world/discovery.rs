@@ -1,4 +1,5 @@
-//! How a gateway learns which instances are running: from a deployed file, a polled file, or a registry.
+//! How a gateway learns which instances are running: from a deployed file, a polled file, or a
+//! registry.
 
 use super::log::Log;
 use crate::model::registry::{Change, Registry};
@@ -47,10 +48,16 @@ pub fn retry_lane(dead: usize, running: usize) -> usize {
 
 impl Discovery {
     pub fn new(settings: &Settings) -> Discovery {
-        let running =
-            |next_heartbeat| Instance { next_heartbeat, is_in_file: true, is_listed: true, ..Instance::default() };
-        let mut discovery = Discovery { instances: FIRST_HEARTBEATS.map(running), ..Discovery::default() };
-        (0..INSTANCES).for_each(|instance| discovery.registry.register(instance, settings.lease.micros(), 0));
+        let running = |next_heartbeat| Instance {
+            next_heartbeat,
+            is_in_file: true,
+            is_listed: true,
+            ..Instance::default()
+        };
+        let mut discovery =
+            Discovery { instances: FIRST_HEARTBEATS.map(running), ..Discovery::default() };
+        (0..INSTANCES)
+            .for_each(|instance| discovery.registry.register(instance, settings.lease.micros(), 0));
         discovery
     }
 
@@ -65,7 +72,8 @@ impl Discovery {
     }
 
     pub fn tick(&mut self, now: Micros, settings: &Settings, log: &mut Log) {
-        for crash in self.instances.iter().filter(|it| it.is_listed).filter_map(|it| it.crashed_at) {
+        for crash in self.instances.iter().filter(|it| it.is_listed).filter_map(|it| it.crashed_at)
+        {
             self.longest_stale = self.longest_stale.max(now.saturating_sub(crash));
         }
         let changes = match settings.list {
@@ -103,7 +111,10 @@ impl Discovery {
             }
         }
         if settings.list == List::Polled && now.is_multiple_of(settings.poll.micros()) {
-            let line = |instance: usize| Change { instance, is_listed: self.instances[instance].is_in_file };
+            let line = |instance: usize| Change {
+                instance,
+                is_listed: self.instances[instance].is_in_file,
+            };
             return (0..INSTANCES).map(line).collect();
         }
         std::iter::from_fn(|| self.deploys.pop(now)).map(|(_, change)| change).collect()
@@ -115,19 +126,35 @@ impl Discovery {
             return;
         }
         if change.is_listed {
-            return log.tell(now, Tone::Plain, &format!("Instance {number} is on the list"), "It gets requests again.");
+            return log.tell(
+                now,
+                Tone::Plain,
+                &format!("Instance {number} is on the list"),
+                "It gets requests again.",
+            );
         }
-        log.tell(now, Tone::Warn, &format!("Instance {number} is off the list"), "It gets no more requests.");
+        log.tell(
+            now,
+            Tone::Warn,
+            &format!("Instance {number} is off the list"),
+            "It gets no more requests.",
+        );
         instance.lingered = instance.crashed_at.map(|crash| now - crash);
         if instance.crashed_at.is_none() {
             instance.wrongly_dropped += u32::from(list == List::Registry);
-            log.violations.add(LISTED, now, format!("Instance {number} is taken off the list while it runs."));
+            log.violations.add(
+                LISTED,
+                now,
+                format!("Instance {number} is taken off the list while it runs."),
+            );
         }
     }
 
     /// The listed instances, beginning with the one whose turn it is.
     fn in_turn(&self) -> impl Iterator<Item = usize> {
-        (0..INSTANCES).map(|step| (self.turn + step) % INSTANCES).filter(|index| self.instances[*index].is_listed)
+        (0..INSTANCES)
+            .map(|step| (self.turn + step) % INSTANCES)
+            .filter(|index| self.instances[*index].is_listed)
     }
 
     fn is_dead(&self, index: usize) -> bool {
@@ -148,7 +175,11 @@ impl Discovery {
         if chosen.is_none() {
             log.fail(request, now, "The gateway’s list is empty.");
         } else if dead.is_some() {
-            log.fail(request, now, "A request goes to a crashed instance that is still on the list.");
+            log.fail(
+                request,
+                now,
+                "A request goes to a crashed instance that is still on the list.",
+            );
         }
     }
 }

@@ -41,13 +41,20 @@ impl Gateway {
     }
 
     pub fn tick(&mut self, now: Micros, settings: &Settings, log: &mut Log) {
-        let readable_path = (settings.tls != Tls::Pass).then_some(PATHS[log.requests.len() % PATHS.len()]);
-        let chosen = readable_path.and_then(|path| route(&self.locations, path)).map_or(REST, |(index, _)| index);
+        let readable_path =
+            (settings.tls != Tls::Pass).then_some(PATHS[log.requests.len() % PATHS.len()]);
+        let chosen = readable_path
+            .and_then(|path| route(&self.locations, path))
+            .map_or(REST, |(index, _)| index);
         let lane = lane(chosen, self.splits[chosen].next_is_new());
         self.counts[lane] += 1;
         log.send(now, Some(lane));
         if settings.tls == Tls::End {
-            log.violations.add(ENCRYPTED, now, "Behind the gateway, a request travels as plain text.".into());
+            log.violations.add(
+                ENCRYPTED,
+                now,
+                "Behind the gateway, a request travels as plain text.".into(),
+            );
         }
     }
 }

@@ -36,7 +36,8 @@ impl Locations {
             (Modifier::FinalPrefix, "/accounts/", "http://accounts"),
             (Modifier::Regex, r"\.png$", "http://photos"),
         ];
-        let blocks = shop.map(|(modifier, pattern, address)| Location::new(modifier, pattern, Some(address)));
+        let blocks = shop
+            .map(|(modifier, pattern, address)| Location::new(modifier, pattern, Some(address)));
         Locations { blocks: Rc::new(blocks.into()), lookup: None }
     }
 
@@ -47,7 +48,10 @@ impl Locations {
 
 impl Lookup {
     pub fn new(blocks: &[Location], request: &str, at: Micros) -> Lookup {
-        let matches = blocks.iter().map(|block| block.matches(without_query(request)) == Some(true)).collect();
+        let matches = blocks
+            .iter()
+            .map(|block| block.matches(without_query(request)) == Some(true))
+            .collect();
         Lookup { at, request: request.into(), matches, routed: route(blocks, request) }
     }
 
@@ -55,13 +59,22 @@ impl Lookup {
     pub fn sentence(&self, blocks: &[Location]) -> String {
         let quote = |text: &str| shortened(text, LONGEST_QUOTE);
         let request = quote(&self.request);
-        let Some((index, outcome)) = &self.routed else { return format!("{request} matches no location") };
-        let (heading, (host, _)) = (quote(&blocks[*index].heading()), blocks[*index].target().unwrap_or_default());
+        let Some((index, outcome)) = &self.routed else {
+            return format!("{request} matches no location");
+        };
+        let (heading, (host, _)) =
+            (quote(&blocks[*index].heading()), blocks[*index].target().unwrap_or_default());
         match outcome {
-            Outcome::Passed(path) => format!("{request} reaches “{}” as {}", quote(host), quote(path)),
-            Outcome::Redirected => format!("{request} is redirected (301) to {}", quote(&blocks[*index].pattern)),
+            Outcome::Passed(path) => {
+                format!("{request} reaches “{}” as {}", quote(host), quote(path))
+            }
+            Outcome::Redirected => {
+                format!("{request} is redirected (301) to {}", quote(&blocks[*index].pattern))
+            }
             Outcome::Kept => format!("{request} goes to “{heading}”, which has no proxy_pass"),
-            Outcome::Unknown(what) => format!("{request} gets as far as “{heading}”, whose {what} is not run here"),
+            Outcome::Unknown(what) => {
+                format!("{request} gets as far as “{heading}”, whose {what} is not run here")
+            }
         }
     }
 }
@@ -70,11 +83,20 @@ impl Lookup {
 pub fn check_path(request: &str) -> Result<(), String> {
     let path = without_query(request);
     if !path.starts_with('/') || request.len() > LONGEST_PATH {
-        return Err(format!("write a path such as /orders/7, with at most {LONGEST_PATH} characters"));
+        return Err(format!(
+            "write a path such as /orders/7, with at most {LONGEST_PATH} characters"
+        ));
     }
-    let is_plain = request.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'#') && !request.ends_with('?');
-    if !is_plain || path.contains('%') || path.contains("//") || path.split('/').any(|it| it == "." || it == "..") {
-        return Err("paths are not normalised here; use ASCII without spaces, %, #, //, /./, /../ or a final ?".into());
+    let is_plain = request.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'#')
+        && !request.ends_with('?');
+    if !is_plain
+        || path.contains('%')
+        || path.contains("//")
+        || path.split('/').any(|it| it == "." || it == "..")
+    {
+        return Err("paths are not normalised here; use ASCII without spaces, %, #, //, /./, \
+                    /../ or a final ?"
+            .into());
     }
     Ok(())
 }
@@ -83,7 +105,9 @@ pub fn check_path(request: &str) -> Result<(), String> {
 pub fn sample_path(block: &Location) -> Option<String> {
     let path = match block.modifier {
         Modifier::Exact => block.pattern.clone(),
-        Modifier::Prefix | Modifier::FinalPrefix => format!("{}/7", block.pattern.trim_end_matches('/')),
+        Modifier::Prefix | Modifier::FinalPrefix => {
+            format!("{}/7", block.pattern.trim_end_matches('/'))
+        }
         Modifier::Regex | Modifier::CaselessRegex => return None,
     };
     check_path(&path).is_ok().then_some(path)
@@ -91,6 +115,7 @@ pub fn sample_path(block: &Location) -> Option<String> {
 
 /// Those of blocks with a `proxy_pass` come first.
 pub fn sample_paths(blocks: &[Location]) -> impl Iterator<Item = String> {
-    let with = |has_pass: bool| blocks.iter().filter(move |block| block.proxy_pass.is_some() == has_pass);
+    let with =
+        |has_pass: bool| blocks.iter().filter(move |block| block.proxy_pass.is_some() == has_pass);
     with(true).chain(with(false)).filter_map(sample_path)
 }

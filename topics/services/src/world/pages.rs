@@ -29,7 +29,8 @@ impl Page {
 
     /// The page's time if unlucky calls are slow.
     pub fn time(self, settings: &Settings) -> Micros {
-        let calls = (0..settings.services).map(|it| if self.is_unlucky_at(it) { SLOW_CALL } else { USUAL_CALL });
+        let calls = (0..settings.services)
+            .map(|it| if self.is_unlucky_at(it) { SLOW_CALL } else { USUAL_CALL });
         match settings.shape {
             Shape::Chain => calls.sum(),
             Shape::FanOut => calls.max().unwrap_or(0),
@@ -57,11 +58,22 @@ impl Pages {
             return;
         }
         for _ in 0..PAGES / (PLAYED_IN / TICK) as usize {
-            // Every possible service draws its luck, so that adding one leaves the others as they were.
-            let unlucky = (0..u32::BITS).filter(|_| u64::from(self.luck.below(100)) < settings.unlucky.0);
-            let page = Page(unlucky.fold(0, |bits, service| bits | 1 << service) & ((1 << settings.services) - 1));
-            if let Some(service) = page.first_unlucky().filter(|_| settings.trouble == Trouble::Failure) {
-                log.violations.add(ANSWERED, now, format!("A page fails with its call to service {}.", service + 1));
+            // Every possible service draws its luck, so that adding one leaves the others as they
+            // were.
+            let unlucky =
+                (0..u32::BITS).filter(|_| u64::from(self.luck.below(100)) < settings.unlucky.0);
+            let page = Page(
+                unlucky.fold(0, |bits, service| bits | 1 << service)
+                    & ((1 << settings.services) - 1),
+            );
+            if let Some(service) =
+                page.first_unlucky().filter(|_| settings.trouble == Trouble::Failure)
+            {
+                log.violations.add(
+                    ANSWERED,
+                    now,
+                    format!("A page fails with its call to service {}.", service + 1),
+                );
             }
             self.loaded.push(page);
         }

@@ -37,11 +37,13 @@ impl Way {
 
 impl Race {
     pub fn of_calls(settings: &Settings) -> Race {
-        let mut ways = [Way::new("Function calls", 0), Way::new("Network calls", settings.network.micros())];
+        let mut ways =
+            [Way::new("Function calls", 0), Way::new("Network calls", settings.network.micros())];
         for (way, batch) in ways.iter_mut().zip([1, settings.batch]) {
             for done in (0..settings.lookups).step_by(batch as usize) {
                 let lookups = batch.min(settings.lookups - done);
-                way.trace.call(way.round_trip, |trace| (0..lookups).for_each(|_| trace.work(LOOKUP)));
+                way.trace
+                    .call(way.round_trip, |trace| (0..lookups).for_each(|_| trace.work(LOOKUP)));
             }
         }
         Race { parties: &["Orders", "Photos"], ways }
@@ -49,8 +51,10 @@ impl Race {
 
     pub fn of_joins(settings: &Settings) -> Race {
         let far = settings.distance.micros();
-        let look_up = |trace: &mut Trace| trace.call(settings.network.micros(), |trace| trace.work(LOOKUP));
-        let [mut apart, mut joined] = ["The phone asks each service", "The gateway joins"].map(|it| Way::new(it, far));
+        let look_up =
+            |trace: &mut Trace| trace.call(settings.network.micros(), |trace| trace.work(LOOKUP));
+        let [mut apart, mut joined] =
+            ["The phone asks each service", "The gateway joins"].map(|it| Way::new(it, far));
         (0..settings.lookups).for_each(|_| apart.trace.call(far, look_up));
         joined.trace.call(far, |trace| (0..settings.lookups).for_each(|_| look_up(trace)));
         Race { parties: &["Phone", "Gateway", "Services"], ways: [apart, joined] }
@@ -67,7 +71,10 @@ impl Race {
 
     pub fn tick(&self, now: Micros, log: &mut Log) {
         if now == PLAYED_IN {
-            let times = self.ways.each_ref().map(|way| format!("{}: {}.", way.name, milliseconds(way.trace.length())));
+            let times = self
+                .ways
+                .each_ref()
+                .map(|way| format!("{}: {}.", way.name, milliseconds(way.trace.length())));
             log.tell(now, Tone::Plain, "Both pages are ready", &times.join(" "));
         }
     }

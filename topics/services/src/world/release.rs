@@ -61,8 +61,16 @@ impl Release {
     pub fn new(settings: &Settings) -> Release {
         let mut instances = [Instance::default(); NEW.end];
         instances[OLD].fill(Instance { phase: Phase::Ready, ..Instance::default() });
-        let split = Split::new(if settings.strategy == Strategy::Canary { settings.canary.0 } else { 100 });
-        Release { instances, stage: Stage::Before, alarm_at: None, most_running: OLD.len(), split, turns: [0; 2] }
+        let split =
+            Split::new(if settings.strategy == Strategy::Canary { settings.canary.0 } else { 100 });
+        Release {
+            instances,
+            stage: Stage::Before,
+            alarm_at: None,
+            most_running: OLD.len(),
+            split,
+            turns: [0; 2],
+        }
     }
 
     pub fn begin(&mut self, now: Micros, strategy: Strategy) {
@@ -116,11 +124,22 @@ impl Release {
         for (index, Instance { phase, since, .. }) in self.instances.into_iter().enumerate() {
             if phase == Phase::Starting && since + START_TIME <= now {
                 self.enter(index, Phase::Ready, now);
-                log.tell(now, Tone::Plain, &format!("Instance {} is ready", index + 1), "It can take requests.");
+                log.tell(
+                    now,
+                    Tone::Plain,
+                    &format!("Instance {} is ready", index + 1),
+                    "It can take requests.",
+                );
             } else if phase == Phase::Draining && since + settings.drain.micros() <= now {
                 self.enter(index, Phase::Stopped, now);
-                log.tell(now, Tone::Plain, &format!("Instance {} stops", index + 1), "It answers no more requests.");
-                let unfinished = log.after(now.saturating_sub(REQUEST_TIME)).filter(|(_, it)| it.is_in(index));
+                log.tell(
+                    now,
+                    Tone::Plain,
+                    &format!("Instance {} stops", index + 1),
+                    "It answers no more requests.",
+                );
+                let unfinished =
+                    log.after(now.saturating_sub(REQUEST_TIME)).filter(|(_, it)| it.is_in(index));
                 for request in Vec::from_iter(unfinished.map(|(number, _)| number)) {
                     log.fail(request, now, "An instance stops in the middle of a request.");
                 }
@@ -140,8 +159,11 @@ impl Release {
             }
         }
         for index in to {
-            let has_room =
-                if is_at_once { self.running(from.clone()) == 0 } else { self.running(0..NEW.end) <= OLD.len() };
+            let has_room = if is_at_once {
+                self.running(from.clone()) == 0
+            } else {
+                self.running(0..NEW.end) <= OLD.len()
+            };
             if has_room && matches!(self.instances[index].phase, Phase::Off | Phase::Stopped) {
                 self.enter(index, Phase::Starting, now);
             }
@@ -154,7 +176,9 @@ impl Release {
             (Strategy::BlueGreen | Strategy::Canary, Stage::Back) => OLD.contains(&index),
             _ => true,
         };
-        is_switched_on && (self.instances[index].phase == Phase::Ready || now < self.instances[index].listed_until)
+        is_switched_on
+            && (self.instances[index].phase == Phase::Ready
+                || now < self.instances[index].listed_until)
     }
 
     fn send(&mut self, now: Micros, settings: &Settings, log: &mut Log) {
@@ -163,14 +187,18 @@ impl Release {
             Stage::Trial { .. } => OLD,
             _ => 0..NEW.end,
         };
-        let listed = Vec::from_iter(among.clone().filter(|index| self.gets_requests(*index, now, settings.strategy)));
+        let listed = Vec::from_iter(
+            among.clone().filter(|index| self.gets_requests(*index, now, settings.strategy)),
+        );
         let turn = &mut self.turns[usize::from(among == NEW)];
         *turn += 1;
         let chosen = (*turn as usize).checked_rem(listed.len()).map(|place| listed[place]);
         let request = log.send(now, chosen);
         match chosen {
             None => log.fail(request, now, "No instance is ready."),
-            Some(index) if !matches!(self.instances[index].phase, Phase::Ready | Phase::Draining) => {
+            Some(index)
+                if !matches!(self.instances[index].phase, Phase::Ready | Phase::Draining) =>
+            {
                 log.fail(request, now, "A request goes to an instance that has already stopped.");
             }
             Some(index) if settings.has_bug && NEW.contains(&index) => {

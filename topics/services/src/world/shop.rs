@@ -20,7 +20,8 @@ impl Shop {
     }
 
     pub fn answers(&self, part: usize, build: Build) -> bool {
-        self.is_running(part, build) && (build != Build::Coupled || self.is_running(ACCOUNTS, build))
+        self.is_running(part, build)
+            && (build != Build::Coupled || self.is_running(ACCOUNTS, build))
     }
 
     pub fn working(&self, build: Build) -> usize {

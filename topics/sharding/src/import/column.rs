@@ -18,7 +18,10 @@ pub struct Column {
 }
 
 pub fn brief(text: &str) -> String {
-    let shown = text.chars().take(LONGEST_LABEL).map(|letter| if letter.is_control() { ' ' } else { letter });
+    let shown = text
+        .chars()
+        .take(LONGEST_LABEL)
+        .map(|letter| if letter.is_control() { ' ' } else { letter });
     shown.chain(text.chars().nth(LONGEST_LABEL).map(|_| '…')).collect()
 }
 
@@ -27,10 +30,13 @@ pub fn label(value: &str) -> String {
 }
 
 impl Column {
-    /// The values as `bigint` if all are whole numbers, and otherwise as `text`. A leading zero makes a text.
+    /// The values as `bigint` if all are whole numbers, and otherwise as `text`. A leading zero
+    /// makes a text.
     pub fn keys(&self) -> Vec<Key> {
-        let integer = |value: &str| value.parse::<i64>().ok().filter(|number| number.to_string() == value);
-        let are_integers = self.values.iter().all(|value| value.is_empty() || integer(value).is_some());
+        let integer =
+            |value: &str| value.parse::<i64>().ok().filter(|number| number.to_string() == value);
+        let are_integers =
+            self.values.iter().all(|value| value.is_empty() || integer(value).is_some());
         let key = |value: &String| match are_integers.then(|| integer(value)).flatten() {
             _ if value.is_empty() => Key::Null,
             Some(number) => Key::Integer(number),
@@ -58,7 +64,9 @@ impl Column {
         let keys = self.keys();
         let magnitudes = self.magnitudes(&keys);
         let step = |row: usize| {
-            magnitudes.as_ref().map_or_else(|| keys[row].cmp(&keys[row - 1]), |it| it[row].cmp(&it[row - 1]))
+            magnitudes
+                .as_ref()
+                .map_or_else(|| keys[row].cmp(&keys[row - 1]), |it| it[row].cmp(&it[row - 1]))
         };
         let rises = (1..keys.len()).filter(|row| step(*row).is_gt()).count();
         let falls = (1..keys.len()).filter(|row| step(*row).is_lt()).count();
@@ -99,7 +107,8 @@ impl Column {
         }
     }
 
-    /// The name, and a line for each row. A tab and the moment follow the value, if there are moments.
+    /// The name, and a line for each row. A tab and the moment follow the value, if there are
+    /// moments.
     pub fn to_lines(&self) -> String {
         let mut text = self.name.clone();
         for (row, value) in self.values.iter().enumerate() {
@@ -111,18 +120,25 @@ impl Column {
 
     pub fn from_lines(text: &str) -> Result<Column, String> {
         let mut lines = text.split('\n');
-        let mut column = Column { name: brief(lines.next().unwrap_or_default()), ..Column::default() };
+        let mut column =
+            Column { name: brief(lines.next().unwrap_or_default()), ..Column::default() };
         for line in lines {
-            let (value, moment) = line.split_once('\t').map_or((line, None), |(value, moment)| (value, Some(moment)));
+            let (value, moment) =
+                line.split_once('\t').map_or((line, None), |(value, moment)| (value, Some(moment)));
             column.values.push(value.into());
             if moment.is_some() || text.contains('\t') {
-                column
-                    .moments
-                    .push(moment.and_then(|it| it.parse().ok()).ok_or("each row needs a whole number after its tab")?);
+                column.moments.push(
+                    moment
+                        .and_then(|it| it.parse().ok())
+                        .ok_or("each row needs a whole number after its tab")?,
+                );
             }
         }
         match column.values.len() < FEWEST_ROWS {
-            true => Err(format!("write the column’s name and at least {FEWEST_ROWS} rows, each on a line of its own")),
+            true => Err(format!(
+                "write the column’s name and at least {FEWEST_ROWS} rows, each on a line of its \
+                 own"
+            )),
             false => Ok(column),
         }
     }

@@ -1,4 +1,5 @@
-//! The reader's own table. Each column is judged as a shard key, and the run plays the one that is chosen.
+//! The reader's own table. Each column is judged as a shard key, and the run plays the one that is
+//! chosen.
 
 mod column;
 mod reading;
@@ -40,7 +41,10 @@ impl OwnData for Data {
         key: "rows",
         kind: "table",
         title: "Your table",
-        hint: "Paste rows in the order in which they were written: CSV, JSON, SQL inserts, or the output of psql, MySQL or mongosh. The number of rows for each value of a key is fine too. Each column is judged as a shard key, and the run plays the one that you choose. Up to 50,000 rows, 20 columns and 16 MB are read.",
+        hint: "Paste rows in the order in which they were written: CSV, JSON, SQL inserts, or the \
+               output of psql, MySQL or mongosh. The number of rows for each value of a key is \
+               fine too. Each column is judged as a shard key, and the run plays the one that you \
+               choose. Up to 50,000 rows, 20 columns and 16 MB are read.",
         example: "id,tenant,plan,created\n1,k7,free,2026-03-01\n2,b2,free,2026-03-02\n3,x9,pro,2026-03-03\n4,d4,free,2026-03-04\n5,k7,free,2026-03-05\n6,m1,free,2026-03-06\n7,a5,pro,2026-03-07\n8,t3,free,2026-03-08\n9,b2,free,2026-03-09\n10,q8,free,2026-03-10\n11,f6,free,2026-03-11\n12,x9,pro,2026-03-12\n13,h2,free,2026-03-13\n14,d4,free,2026-03-14\n15,r5,pro,2026-03-15\n16,m1,free,2026-03-16\n",
         fit: |text| records::fit(text, reading::fit),
         fields: include_str!("fields.tsv"),
@@ -58,7 +62,9 @@ impl OwnData for Data {
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
         match self.table {
             None => (Vec::new(), None),
-            Some(_) if self.lines.len() > LONGEST_IN_LINK => (Vec::new(), Some("your table".into())),
+            Some(_) if self.lines.len() > LONGEST_IN_LINK => {
+                (Vec::new(), Some("your table".into()))
+            }
             Some(_) => (vec![("rows", self.lines.to_string())], None),
         }
     }
@@ -66,7 +72,9 @@ impl OwnData for Data {
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
         (key == "rows").then(|| {
             if value.len() > LONGEST_IN_LINK {
-                return Err("a table in a link may have at most 4,000 bytes; paste it instead".into());
+                return Err(
+                    "a table in a link may have at most 4,000 bytes; paste it instead".into()
+                );
             }
             *self = Data::of(&Column::from_lines(value)?);
             Ok(())
@@ -75,6 +83,12 @@ impl OwnData for Data {
 
     fn replaces(&self, setting: &SettingSpec) -> bool {
         self.table.is_some()
-            && setting.is_among(&[Setting::Key, Setting::Celebrity, Setting::Salt, Setting::Index, Setting::Products])
+            && setting.is_among(&[
+                Setting::Key,
+                Setting::Celebrity,
+                Setting::Salt,
+                Setting::Index,
+                Setting::Products,
+            ])
     }
 }

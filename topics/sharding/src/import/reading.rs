@@ -9,8 +9,8 @@ use parsers::records::{self, Field, Guess, Picker, Place, Records, Sample, Timel
 
 pub const MOST_ROWS: usize = 50_000;
 const MOST_COLUMNS: usize = 20;
-const NO_TABLE: &str =
-    "No table was found: paste CSV with a header, JSON, SQL inserts, or the output of psql, MySQL or mongosh.";
+const NO_TABLE: &str = "No table was found: paste CSV with a header, JSON, SQL inserts, or the \
+                        output of psql, MySQL or mongosh.";
 pub const NO_KEY: &str = "No column is chosen: choose the one that the run uses as its shard key.";
 
 struct Columns {
@@ -25,7 +25,8 @@ struct Columns {
     unshown_picker: Picker,
     /// Whether the rows have numbers, so that a row without any is a heading.
     has_numbers: bool,
-    /// The last column that nearly all rows fill. Some programs leave out empty cells at the end of a row.
+    /// The last column that nearly all rows fill. Some programs leave out empty cells at the end of
+    /// a row.
     last_needed: Option<Place>,
     rows: usize,
     has_more_rows: bool,
@@ -37,7 +38,10 @@ fn is_number(value: &str) -> bool {
 }
 
 pub fn empty_column(field: &Field) -> Column {
-    Column { name: brief(if field.name.is_empty() { &field.label } else { &field.name }), ..Column::default() }
+    Column {
+        name: brief(if field.name.is_empty() { &field.label } else { &field.name }),
+        ..Column::default()
+    }
 }
 
 /// Adds a time or a bare date, and returns whether the value is one.
@@ -46,7 +50,10 @@ fn push_moment(timeline: &mut Timeline, value: &str) -> bool {
 }
 
 pub fn unread_rows() -> Finding {
-    Finding::note(format!("Only the first {} are judged, and the rest was not read.", count(MOST_ROWS, "row")))
+    Finding::note(format!(
+        "Only the first {} are judged, and the rest was not read.",
+        count(MOST_ROWS, "row")
+    ))
 }
 
 fn is_column(field: &Field) -> bool {
@@ -56,8 +63,10 @@ fn is_column(field: &Field) -> bool {
 pub fn fit(sample: &Sample, lines: &[&str]) -> Fit {
     let columns = || sample.fields.iter().filter(|field| is_column(field));
     // The examined lines hold few rows if each field has a line of its own.
-    let has_rows = sample.len() > 1 && sample.len().max(lines.len()) >= FEWEST_ROWS || find::totals(sample).is_some();
-    let has_owner = columns().any(|field| names::has_word(&field.name, "tenant customer account org shard"));
+    let has_rows = sample.len() > 1 && sample.len().max(lines.len()) >= FEWEST_ROWS
+        || find::totals(sample).is_some();
+    let has_owner =
+        columns().any(|field| names::has_word(&field.name, "tenant customer account org shard"));
     (if has_owner { Fit::Likely } else { Fit::Possible }).only_if(has_rows && columns().count() > 1)
 }
 
@@ -66,7 +75,9 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     let mut sample = Sample::of(lines);
     // A table of nothing but text has no figures that would show its header.
     if sample.layout.format == records::Format::Log
-        && lines.first().is_some_and(|line| !line.contains(|c: char| c == ' ' || c.is_ascii_digit()))
+        && lines
+            .first()
+            .is_some_and(|line| !line.contains(|c: char| c == ' ' || c.is_ascii_digit()))
     {
         sample = Sample::with_header(lines).unwrap_or(sample);
     }
@@ -76,11 +87,15 @@ pub fn read(text: &Text) -> Result<Reading, String> {
         return Err(NO_TABLE.into());
     }
     // Rows with an id of their own are no groups.
-    if let Some(guess) =
-        find::totals(&sample).filter(|_| !sample.fields.iter().any(|it| it.name.eq_ignore_ascii_case("id")))
+    if let Some(guess) = find::totals(&sample)
+        .filter(|_| !sample.fields.iter().any(|it| it.name.eq_ignore_ascii_case("id")))
     {
         let is_doubtful = sample.fields.len() > 2 || !names::has_word(&guess.name, "count rows");
-        let guess = Guess::asking_if(is_doubtful, Some(guess), "Does this column count the rows of each key?");
+        let guess = Guess::asking_if(
+            is_doubtful,
+            Some(guess),
+            "Does this column count the rows of each key?",
+        );
         if let Some(count) = picker.field("count", &sample, guess) {
             return totals::open(&sample, count, picker);
         }
@@ -88,7 +103,8 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     let columns_left_out = sample.fields.len().saturating_sub(MOST_COLUMNS);
     sample.fields.truncate(MOST_COLUMNS);
     let quality = |field: &&Field| {
-        let candidate = Candidate::of(&Column { values: field.values.clone(), ..empty_column(field) });
+        let candidate =
+            Candidate::of(&Column { values: field.values.clone(), ..empty_column(field) });
         // Amounts and measurements spread well, but nobody looks rows up by them.
         let is_measure = field.is_mostly(|value| value.contains(['.', ',']) && is_number(value));
         (is_measure, candidate.verdict)
@@ -99,11 +115,19 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     unshown.choices.clone_from(&text.choices);
     let mut unshown_picker = Picker::new(&sample, &unshown);
     let texts = sample.fields.iter().filter(|field| !field.is_numeric());
-    let timelines = texts.map(|it| (it.place.clone(), Timeline::new(&sample, it, &mut unshown_picker))).collect();
-    let role = |it: &Field| (if it.place == chosen.place { "shard key" } else { "column" }, it.place.clone());
+    let timelines = texts
+        .map(|it| (it.place.clone(), Timeline::new(&sample, it, &mut unshown_picker)))
+        .collect();
+    let role = |it: &Field| {
+        (if it.place == chosen.place { "shard key" } else { "column" }, it.place.clone())
+    };
     Ok(Reading::Rows(Box::new(Columns {
         records: Records::new(&sample.layout, sample.fields.iter().map(role).collect()),
-        columns: sample.fields.iter().map(|field| (field.place.clone(), empty_column(field))).collect(),
+        columns: sample
+            .fields
+            .iter()
+            .map(|field| (field.place.clone(), empty_column(field)))
+            .collect(),
         chosen: chosen.place.clone(),
         timelines,
         unshown_picker,
@@ -122,7 +146,16 @@ pub fn read(text: &Text) -> Result<Reading, String> {
 
 impl Rows for Columns {
     fn line(&mut self, line: Line) -> Result<(), String> {
-        let Columns { records, columns, timelines, has_numbers, last_needed, rows, has_more_rows, .. } = self;
+        let Columns {
+            records,
+            columns,
+            timelines,
+            has_numbers,
+            last_needed,
+            rows,
+            has_more_rows,
+            ..
+        } = self;
         records.line(line, &mut |row| {
             row.unless_total()?;
             if *has_numbers && row.is_heading() {
@@ -151,18 +184,28 @@ impl Rows for Columns {
     fn finish(mut self: Box<Self>, _: &Text) -> Result<Imported, String> {
         for (index, (place, timeline)) in self.timelines.iter_mut().enumerate() {
             if let Some((_, column)) = self.columns.iter_mut().find(|it| it.0 == *place) {
-                column.moments = timeline.finish(if index == 0 { &mut self.picker } else { &mut self.unshown_picker });
+                column.moments = timeline.finish(if index == 0 {
+                    &mut self.picker
+                } else {
+                    &mut self.unshown_picker
+                });
             }
         }
         let rows = count(self.rows, "row");
         if self.rows < FEWEST_ROWS {
-            return Err(format!("This table has {rows}, too few to judge a key: paste at least {FEWEST_ROWS}."));
+            return Err(format!(
+                "This table has {rows}, too few to judge a key: paste at least {FEWEST_ROWS}."
+            ));
         }
-        let chosen = self.columns.iter().position(|(place, _)| *place == self.chosen).ok_or(NO_KEY)?;
-        let mut candidates = Vec::from_iter(self.columns.iter().map(|(_, column)| Candidate::of(column)));
+        let chosen =
+            self.columns.iter().position(|(place, _)| *place == self.chosen).ok_or(NO_KEY)?;
+        let mut candidates =
+            Vec::from_iter(self.columns.iter().map(|(_, column)| Candidate::of(column)));
         candidates[..=chosen].rotate_right(1);
         let mut findings = judge(&candidates[..], RULES);
-        findings.extend(self.has_more_rows.then(unread_rows).into_iter().chain(self.records.shortfall()));
+        findings.extend(
+            self.has_more_rows.then(unread_rows).into_iter().chain(self.records.shortfall()),
+        );
         if self.columns_left_out > 0 {
             let left_out = count(self.columns_left_out, "column");
             findings.push(Finding::note(format!(
@@ -170,6 +213,7 @@ impl Rows for Columns {
             )));
         }
         let summary = format!("{rows} of {}", count(candidates.len(), "column"));
-        Ok(Imported::new("Your table", summary, findings).playing(Data::of(&self.columns[chosen].1), Vec::new()))
+        Ok(Imported::new("Your table", summary, findings)
+            .playing(Data::of(&self.columns[chosen].1), Vec::new()))
     }
 }

@@ -41,22 +41,36 @@ impl Candidate {
         Candidate::counted(&column.name, &counts, column.is_ordered())
     }
 
-    pub fn counted(name: &str, rows_by_value: &BTreeMap<String, u64>, is_ordered: bool) -> Candidate {
-        let keys = Column { values: rows_by_value.keys().cloned().collect(), ..Column::default() }.keys();
+    pub fn counted(
+        name: &str,
+        rows_by_value: &BTreeMap<String, u64>,
+        is_ordered: bool,
+    ) -> Candidate {
+        let keys =
+            Column { values: rows_by_value.keys().cloned().collect(), ..Column::default() }.keys();
         let mut sizes = [0; SHARDS as usize];
         for (key, rows) in keys.iter().zip(rows_by_value.values()) {
             sizes[Scheme::Hash { modulus: SHARDS }.route(key).unwrap_or(0) as usize] += rows;
         }
         let total = sizes.iter().sum::<u64>().max(1);
         let fullest = sizes.into_iter().max().unwrap_or(0) as f64 / total as f64;
-        let hot =
-            rows_by_value.iter().max_by_key(|(_, rows)| **rows).filter(|(_, rows)| **rows > total / u64::from(SHARDS));
+        let hot = rows_by_value
+            .iter()
+            .max_by_key(|(_, rows)| **rows)
+            .filter(|(_, rows)| **rows > total / u64::from(SHARDS));
         let hot = hot.map(|(value, rows)| {
-            format!(": {} of the rows have “{}”", whole_percent(*rows as f64 / total as f64), label(value))
+            format!(
+                ": {} of the rows have “{}”",
+                whole_percent(*rows as f64 / total as f64),
+                label(value)
+            )
         });
         let values = count(keys.len(), "value");
         let (verdict, words) = if keys.len() < 2 * SHARDS as usize {
-            (Verdict::FewValues, format!("is a poor key, with only {values}{}", hot.unwrap_or_default()))
+            (
+                Verdict::FewValues,
+                format!("is a poor key, with only {values}{}", hot.unwrap_or_default()),
+            )
         } else if let Some(hot) = hot {
             (Verdict::HotValue, format!("is a poor key{hot}"))
         } else if is_ordered {
@@ -77,22 +91,35 @@ fn chosen_key(candidates: &[Candidate]) -> Option<Finding> {
     let (rank, effect) = match key.verdict {
         Verdict::FewValues | Verdict::HotValue => (
             Rank::Risk,
-            "No hash can split one value. A key of two columns can, but queries by the first alone then ask every shard.",
+            "No hash can split one value. A key of two columns can, but queries by the first \
+             alone then ask every shard.",
         ),
         Verdict::Ordered => (Rank::Risk, "With ranges, all new rows would go to one shard."),
-        Verdict::Grouping | Verdict::Unique => (Rank::Note, "A good key is also one that most of your queries name."),
+        Verdict::Grouping | Verdict::Unique => {
+            (Rank::Note, "A good key is also one that most of your queries name.")
+        }
     };
-    let reason = format!("The fullest of {SHARDS} hashed shards gets {}. {effect}", whole_percent(key.fullest));
+    let reason = format!(
+        "The fullest of {SHARDS} hashed shards gets {}. {effect}",
+        whole_percent(key.fullest)
+    );
     Some(Finding::new(rank, format!("{}.", key.sentence)).because(reason).on_field("shard key"))
 }
 
 fn other_columns(candidates: &[Candidate]) -> Option<Finding> {
-    let others =
-        Vec::from_iter(candidates.iter().skip(1).map(|it| format!("{} ({}).", it.sentence, whole_percent(it.fullest))));
-    let finding = Finding::note("Here is each other column as a key, with its fullest shard in brackets.");
+    let others = Vec::from_iter(
+        candidates
+            .iter()
+            .skip(1)
+            .map(|it| format!("{} ({}).", it.sentence, whole_percent(it.fullest))),
+    );
+    let finding =
+        Finding::note("Here is each other column as a key, with its fullest shard in brackets.");
     (!others.is_empty()).then(|| finding.because(others.join(" ")).on_field("column"))
 }
 
 fn hashing(_: &[Candidate]) -> Option<Finding> {
-    Some(Finding::limit("Whole numbers are hashed as PostgreSQL’s bigint, and all other values as text."))
+    Some(Finding::limit(
+        "Whole numbers are hashed as PostgreSQL’s bigint, and all other values as text.",
+    ))
 }

@@ -22,7 +22,11 @@ struct Totals {
 }
 
 pub fn open(sample: &Sample, count: &Field, mut picker: Picker) -> Result<Reading, String> {
-    let guess = sample.fields.iter().filter(|it| it.place != count.place).min_by_key(|it| it.name.is_empty());
+    let guess = sample
+        .fields
+        .iter()
+        .filter(|it| it.place != count.place)
+        .min_by_key(|it| it.name.is_empty());
     let key = picker.field("shard key", sample, Guess::sure(guess)).ok_or(NO_KEY)?;
     Ok(Reading::Rows(Box::new(Totals {
         records: Records::new(&sample.layout, picker.roles()),
@@ -58,11 +62,15 @@ impl Rows for Totals {
     fn line(&mut self, line: Line) -> Result<(), String> {
         self.records.line(line, &mut |row| {
             row.unless_total()?;
-            let rows = Notation::whole(row.get(Some(&self.count))).filter(|rows| *rows <= LARGEST_COUNT);
+            let rows =
+                Notation::whole(row.get(Some(&self.count))).filter(|rows| *rows <= LARGEST_COUNT);
             let rows = rows.ok_or("the count must be a whole number from 0 to 100 trillion")?;
             self.seen += 1;
             if self.seen <= MOST_ROWS {
-                *self.rows_by_value.entry(row.get(Some(&self.key)).replace(char::is_control, " ")).or_default() += rows;
+                *self
+                    .rows_by_value
+                    .entry(row.get(Some(&self.key)).replace(char::is_control, " "))
+                    .or_default() += rows;
             }
             Ok(())
         })
@@ -74,14 +82,24 @@ impl Rows for Totals {
 
     fn finish(self: Box<Self>, _: &Text) -> Result<Imported, String> {
         if self.rows() < FEWEST_ROWS as u64 {
-            return Err(format!("These counts add up to fewer than {FEWEST_ROWS} rows, too few to judge a key."));
+            return Err(format!(
+                "These counts add up to fewer than {FEWEST_ROWS} rows, too few to judge a key."
+            ));
         }
-        let mut findings = judge(&[Candidate::counted(&self.column.name, &self.rows_by_value, false)][..], RULES);
-        findings.extend(self.has_stopped().then(unread_rows).into_iter().chain(self.records.shortfall()));
+        let mut findings =
+            judge(&[Candidate::counted(&self.column.name, &self.rows_by_value, false)][..], RULES);
+        findings.extend(
+            self.has_stopped().then(unread_rows).into_iter().chain(self.records.shortfall()),
+        );
         findings.push(Finding::limit(
-            "Counts do not show the order of the writes, so it is not judged, and the run mixes the rows.",
+            "Counts do not show the order of the writes, so it is not judged, and the run mixes \
+             the rows.",
         ));
-        let summary = format!("{} for {}", count(self.rows(), "row"), count(self.rows_by_value.len(), "value"));
+        let summary = format!(
+            "{} for {}",
+            count(self.rows(), "row"),
+            count(self.rows_by_value.len(), "value")
+        );
         let data = Data::of(&Column { values: self.mixed_rows(), ..self.column });
         Ok(Imported::new("Your counts", summary, findings).playing(data, Vec::new()))
     }

@@ -35,7 +35,9 @@ impl Scheme {
     pub fn shards(&self) -> ShardId {
         match self {
             Scheme::Range { borders } => borders.len() as ShardId + 1,
-            Scheme::List { lists, has_default } => lists.len() as ShardId + ShardId::from(*has_default),
+            Scheme::List { lists, has_default } => {
+                lists.len() as ShardId + ShardId::from(*has_default)
+            }
             Scheme::Hash { modulus } => *modulus,
         }
     }
@@ -44,12 +46,16 @@ impl Scheme {
     pub fn route(&self, key: &Key) -> Option<ShardId> {
         match self {
             Scheme::Range { .. } if *key == Key::Null => None,
-            Scheme::Range { borders } => Some(borders.partition_point(|border| border <= key) as ShardId),
+            Scheme::Range { borders } => {
+                Some(borders.partition_point(|border| border <= key) as ShardId)
+            }
             Scheme::List { lists, has_default } => {
                 let listed = lists.iter().position(|list| list.contains(key));
                 listed.or(has_default.then_some(lists.len())).map(|shard| shard as ShardId)
             }
-            Scheme::Hash { modulus } => partition_hash(key).checked_rem(u64::from(*modulus)).map(|it| it as ShardId),
+            Scheme::Hash { modulus } => {
+                partition_hash(key).checked_rem(u64::from(*modulus)).map(|it| it as ShardId)
+            }
         }
     }
 
@@ -66,17 +72,22 @@ impl Scheme {
             Condition::OneOf(_) | Condition::Unknown => true,
         };
         match (self, condition) {
-            (_, Condition::OneOf(keys)) => keys.iter().any(|key| *key != Key::Null && self.route(key) == Some(shard)),
+            (_, Condition::OneOf(keys)) => {
+                keys.iter().any(|key| *key != Key::Null && self.route(key) == Some(shard))
+            }
             (_, Condition::Unknown) | (Scheme::Hash { .. }, _) => true,
             // The default shard has no list, and is asked for every range.
-            (Scheme::List { lists, .. }, _) => lists.get(shard as usize).is_none_or(|list| list.iter().any(accepts)),
+            (Scheme::List { lists, .. }, _) => {
+                lists.get(shard as usize).is_none_or(|list| list.iter().any(accepts))
+            }
             (Scheme::Range { .. }, Condition::Between(low, high)) => {
                 (self.route(low)..=self.route(high)).contains(&Some(shard))
             }
             (Scheme::Range { .. }, Condition::AtLeast(low)) => self.route(low) <= Some(shard),
-            (Scheme::Range { borders }, Condition::Below(_)) => {
-                shard.checked_sub(1).and_then(|before| borders.get(before as usize)).is_none_or(accepts)
-            }
+            (Scheme::Range { borders }, Condition::Below(_)) => shard
+                .checked_sub(1)
+                .and_then(|before| borders.get(before as usize))
+                .is_none_or(accepts),
         }
     }
 }

@@ -105,7 +105,8 @@ impl Move {
 
 impl Store {
     pub fn new(machines: impl IntoIterator<Item = MachineId>) -> Store {
-        let shards = machines.into_iter().map(|machine| Shard { machine, rows: Vec::new() }).collect();
+        let shards =
+            machines.into_iter().map(|machine| Shard { machine, rows: Vec::new() }).collect();
         Store { shards, last_move: None }
     }
 
@@ -178,8 +179,8 @@ impl Store {
         let Some(shard) = self.shards.get_mut(moving.shard as usize) else { return };
         match moving.phase {
             Phase::Copy => {
-                let is_visible =
-                    moving.procedure == Procedure::NoSnapshot || moving.copy.len() < moving.snapshot as usize;
+                let is_visible = moving.procedure == Procedure::NoSnapshot
+                    || moving.copy.len() < moving.snapshot as usize;
                 match shard.rows.get(moving.copy.len()).filter(|_| is_visible) {
                     Some(row) => moving.copy.push(*row),
                     None if moving.catches_up() => moving.phase = Phase::CatchUp,

@@ -21,25 +21,33 @@ const INSIDE_HASH: Em = Em(2.1);
 const WIDEST_PHASES: Em = Em(23.0);
 /// How many rows are drawn on the arrow of a move.
 const IN_FLIGHT: u32 = 6;
-/// The arrow of a move begins and ends this far from the corners that face each other, as a share of a cell.
+/// The arrow of a move begins and ends this far from the corners that face each other, as a share
+/// of a cell.
 const ARROW_INSET: f32 = 0.2;
 
 impl Picture<'_> {
-    /// The part of the router's map that a request names. It is all of the map if the request has no shard key.
+    /// The part of the router's map that a request names. It is all of the map if the request has
+    /// no shard key.
     fn named_keys(&self, query: &Query) -> Area {
         let Some(ranks) = &query.plan.ranks else { return self.layout.map };
-        let [first, last] = [ranks.start, ranks.end.saturating_sub(1)].map(|it| self.world.table().column_of_rank(it));
+        let [first, last] = [ranks.start, ranks.end.saturating_sub(1)]
+            .map(|it| self.world.table().column_of_rank(it));
         self.layout.columns(self.layout.map, first, last)
     }
 
     /// The column that gets most new rows, if one does, and its name.
     fn busy_column(&self) -> Option<(u32, &'static str)> {
         let table = self.world.table();
-        let newest =
-            self.world.recent_rows().next_back().filter(|_| table.is_shop() && self.world.store.last_move.is_none())?;
+        let newest = self
+            .world
+            .recent_rows()
+            .next_back()
+            .filter(|_| table.is_shop() && self.world.store.last_move.is_none())?;
         match &*table.key_name {
             "time" => Some((table.column_of(newest), "New orders")),
-            "user" if self.world.settings.celebrity.fraction() > 0.0 => Some((CELEBRITY - 1, "User 17 keeps ordering")),
+            "user" if self.world.settings.celebrity.fraction() > 0.0 => {
+                Some((CELEBRITY - 1, "User 17 keeps ordering"))
+            }
             _ => None,
         }
     }
@@ -54,10 +62,18 @@ impl Picture<'_> {
         let Some(keys) = self.lit_keys() else { return };
         let over_keys = keys.in_row(self.layout.request);
         if self.query.is_none_or(|query| query.plan.ranks.is_some()) {
-            self.sketch.rect(Area::between(over_keys.bottom_left(), keys.bottom_right()), 0.0, Style::filled(BEAM));
+            self.sketch.rect(
+                Area::between(over_keys.bottom_left(), keys.bottom_right()),
+                0.0,
+                Style::filled(BEAM),
+            );
             self.sketch.rect(keys, 0.0, Style::line(Token::Ink, MEDIUM));
         } else {
-            self.sketch.line(over_keys.bottom_middle(), keys.top_middle(), Style::line(Token::Ink, MEDIUM));
+            self.sketch.line(
+                over_keys.bottom_middle(),
+                keys.top_middle(),
+                Style::line(Token::Ink, MEDIUM),
+            );
         }
         let request = self.query.map(|query| words::request(self.world, query.request));
         let words = request.as_deref().or(self.busy_column().map(|it| it.1)).unwrap_or_default();
@@ -74,20 +90,32 @@ impl Picture<'_> {
             let path = self.layout.wire(from, self.visited_cell(visit).top_middle());
             self.sketch.path(&path, Style::line(ink_of(visit), MEDIUM));
             if at < visit.ends {
-                let there_and_back = 1.0 - (2.0 * between(at, visit.begins, visit.ends) - 1.0).abs();
-                self.sketch.circle(path.point_at(there_and_back), MARK_ARM * em, Style::filled(Token::Ink));
+                let there_and_back =
+                    1.0 - (2.0 * between(at, visit.begins, visit.ends) - 1.0).abs();
+                self.sketch.circle(
+                    path.point_at(there_and_back),
+                    MARK_ARM * em,
+                    Style::filled(Token::Ink),
+                );
             }
         }
         self.sketch.circle(from, DOT_RADIUS * em, Style::filled(Token::Ink));
         for (index, visit) in begun().enumerate() {
-            // A shard that is visited twice shows the later visit below, and the earlier one above it.
+            // A shard that is visited twice shows the later visit below, and the earlier one above
+            // it.
             let later = begun().skip(index + 1).filter(|it| it.shard == visit.shard).count();
-            let spot = self.tag_spot(self.visited_cell(visit)).up(later.min(1) as f32 * (PILL_HEIGHT * em));
+            let spot = self
+                .tag_spot(self.visited_cell(visit))
+                .up(later.min(1) as f32 * (PILL_HEIGHT * em));
             if at < visit.ends {
                 self.draw_timer(visit, spot);
-            } else if let (Some(line), Work::FindsRows(rows)) = (self.answer_line(self.visited_cell(visit)), visit.work)
+            } else if let (Some(line), Work::FindsRows(rows)) =
+                (self.answer_line(self.visited_cell(visit)), visit.work)
             {
-                self.sketch.label(Text::soft(&format!("finds {rows}")).ink(ink_of(visit)), Place::at(line.middle()));
+                self.sketch.label(
+                    Text::soft(&format!("finds {rows}")).ink(ink_of(visit)),
+                    Place::at(line.middle()),
+                );
             } else {
                 let text = self.answer(query, visit).optional_if(later > 1);
                 self.sketch.label(text, Place::at(spot).within(self.layout.slot));
@@ -113,13 +141,22 @@ impl Picture<'_> {
             Work::FindsProducts(rows) => (count(rows, "product"), Some(rows), "■"),
             Work::WritesRows(rows) => (format!("{rows} written"), Some(rows), "●"),
             Work::WritesProduct => ("1 renamed".into(), Some(1), "■"),
-            Work::ReadsView(rows) | Work::WritesView(rows) => (format!("{rows} in view"), Some(rows), "◆"),
+            Work::ReadsView(rows) | Work::WritesView(rows) => {
+                (format!("{rows} in view"), Some(rows), "◆")
+            }
             Work::ReadsIndex | Work::WritesIndex => ("index".into(), None, "▲"),
         };
-        let look = if rows == Some(0) && !visit.is_slow { Look::Plain } else { Look::Tinted(ink_of(visit)) };
+        let look = if rows == Some(0) && !visit.is_slow {
+            Look::Plain
+        } else {
+            Look::Tinted(ink_of(visit))
+        };
         let number = rows.map_or(String::new(), |rows| rows.to_string());
         let then = if query.begins < visit.begins { "then " } else { "" };
-        Text::tag(&format!("{then}{words}"), look).or(&words).or(&format!("{number}{sign}")).or(&number)
+        Text::tag(&format!("{then}{words}"), look)
+            .or(&words)
+            .or(&format!("{number}{sign}"))
+            .or(&number)
     }
 
     /// Above each shard, the salted keys that it has.
@@ -129,7 +166,8 @@ impl Picture<'_> {
             return;
         }
         for shard in 0..world.router.shards() {
-            let suffixes = Vec::from_iter(world.router.salts_of(shard).map(|suffix| format!("#{suffix}")));
+            let suffixes =
+                Vec::from_iter(world.router.salts_of(shard).map(|suffix| format!("#{suffix}")));
             if !suffixes.is_empty() {
                 let keys = format!("{CELEBRITY}{}", suffixes.join(&format!(", {CELEBRITY}")));
                 let text = Text::tag(&keys, Look::Plain).or(&count(suffixes.len(), "key"));
@@ -142,13 +180,15 @@ impl Picture<'_> {
     pub(super) fn draw_writes(&mut self) {
         let Picture { sketch, layout, world, .. } = self;
         let radius = DOT_RADIUS * sketch.em + HAIRLINE;
-        for &(sent, row, machine) in world
-            .writes
-            .iter()
-            .filter(|it| self.at < it.0 + WRITE_TRAVELS && self.query.is_none_or(|query| query.ends + SECOND < it.0))
-        {
+        for &(sent, row, machine) in world.writes.iter().filter(|it| {
+            self.at < it.0 + WRITE_TRAVELS
+                && self.query.is_none_or(|query| query.ends + SECOND < it.0)
+        }) {
             let outlet = layout.outlet(world.table().column_of(row)).down(radius);
-            let wire = layout.wire(outlet, layout.cell(world.router.home(row), machine).top_middle().up(2.0 * radius));
+            let wire = layout.wire(
+                outlet,
+                layout.cell(world.router.home(row), machine).top_middle().up(2.0 * radius),
+            );
             let place = wire.point_at(between(self.at, sent, sent + WRITE_TRAVELS));
             let style = Style::filled(colour(machine)).outlined(Token::Card, HAIRLINE);
             if layout.hash.is_none_or(|hash| hash.distance_to(place) > INSIDE_HASH * sketch.em) {
@@ -159,8 +199,12 @@ impl Picture<'_> {
 
     /// The phases of a move, with the current one lit.
     pub(super) fn draw_phases(&mut self) {
-        let Some(moving) = self.world.store.last_move.as_ref().filter(|_| self.query.is_none()) else { return };
-        let phases = [(Phase::Copy, "copy"), (Phase::CatchUp, "catch up"), (Phase::Switch, "cutover")];
+        let Some(moving) = self.world.store.last_move.as_ref().filter(|_| self.query.is_none())
+        else {
+            return;
+        };
+        let phases =
+            [(Phase::Copy, "copy"), (Phase::CatchUp, "catch up"), (Phase::Switch, "cutover")];
         let strip = self.layout.request.narrowed_to(WIDEST_PHASES * self.sketch.em);
         for ((phase, name), pill) in
             phases.into_iter().zip(strip.grid(phases.len(), 1, self.sketch.space.small).cells())
@@ -168,7 +212,9 @@ impl Picture<'_> {
             let look = match phase {
                 Phase::CatchUp if !moving.catches_up() => Look::Ghost(Token::Soft),
                 _ if phase == moving.phase => Look::Solid(Token::Blue),
-                _ if moving.has_switched() || (phase as u8) < moving.phase as u8 => Look::Tinted(Token::Blue),
+                _ if moving.has_switched() || (phase as u8) < moving.phase as u8 => {
+                    Look::Tinted(Token::Blue)
+                }
                 _ => Look::Plain,
             };
             let name = if look == Look::Ghost(Token::Soft) { "no catch-up" } else { name };
@@ -177,20 +223,34 @@ impl Picture<'_> {
     }
 
     pub(super) fn draw_move(&mut self) {
-        let Some(moving) = self.world.store.last_move.as_ref().filter(|_| self.query.is_none()) else { return };
-        let [source, target] = [moving.from, moving.to].map(|machine| self.layout.cell(moving.shard, machine));
+        let Some(moving) = self.world.store.last_move.as_ref().filter(|_| self.query.is_none())
+        else {
+            return;
+        };
+        let [source, target] =
+            [moving.from, moving.to].map(|machine| self.layout.cell(moving.shard, machine));
         let side = if source.x < target.x { 1.0 - ARROW_INSET } else { ARROW_INSET };
         let from = source.point(side, 0.0);
         let to = target.point(1.0 - side, 0.0);
-        let rise = (source.y - self.layout.map.bottom()).min(from.distance_to(to) / 2.0 + self.sketch.em);
-        let curve = Curve { from, control: from.along(to, 0.5).up(rise + self.sketch.space.medium), to };
+        let rise =
+            (source.y - self.layout.map.bottom()).min(from.distance_to(to) / 2.0 + self.sketch.em);
+        let curve =
+            Curve { from, control: from.along(to, 0.5).up(rise + self.sketch.space.medium), to };
         let style = Style::line(Token::Ink, MEDIUM);
-        self.sketch.curved_arrow(&curve, 1.0, if moving.has_switched() { style.dashed() } else { style });
+        self.sketch.curved_arrow(
+            &curve,
+            1.0,
+            if moving.has_switched() { style.dashed() } else { style },
+        );
         if matches!(moving.phase, Phase::Copy | Phase::CatchUp) {
             let offset = between(self.at % SECOND, 0, SECOND);
             let mark = if moving.phase == Phase::Copy { Mark::Plain } else { Mark::Ringed };
             let dot = |nth: u32| (curve.at((offset + nth as f32 / IN_FLIGHT as f32).fract()), mark);
-            self.draw_rows(&Vec::from_iter((0..IN_FLIGHT).map(dot)), MARK_ARM * self.sketch.em, colour(moving.from));
+            self.draw_rows(
+                &Vec::from_iter((0..IN_FLIGHT).map(dot)),
+                MARK_ARM * self.sketch.em,
+                colour(moving.from),
+            );
         }
         self.draw_waiting_writes(moving, source.top_middle().towards(from, -self.sketch.em));
     }
@@ -199,7 +259,9 @@ impl Picture<'_> {
         let words = match moving.phase {
             Phase::OldMap => "stale map".into(),
             Phase::Done if moving.was_redirected => "1 redirect".into(),
-            Phase::Done if moving.waited > 0 && self.world.audit.is_sound() => format!("{} waited", moving.waited),
+            Phase::Done if moving.waited > 0 && self.world.audit.is_sound() => {
+                format!("{} waited", moving.waited)
+            }
             _ if moving.waiting.is_empty() => return,
             _ => format!("{} waiting", moving.waiting.len()),
         };

@@ -1,5 +1,5 @@
-//! The reader drags a border along the keys, a shard to a machine, a key of a directory to a shard, or across keys to
-//! query them.
+//! The reader drags a border along the keys, a shard to a machine, a key of a directory to a shard,
+//! or across keys to query them.
 
 use super::Picture;
 use super::layout::Layout;
@@ -34,7 +34,10 @@ fn effect(world: &World, layout: &Layout, from: Point, to: Point) -> Option<Effe
         (0..).zip(areas).min_by_key(|it| off_centre(&it.1) as u32).map(|it| it.0)
     };
     if let Some(cell) = layout.cells.iter().find(|cell| cell.area.grown(THICK).contains(from)) {
-        return Some(Effect::Move { shard: cell.shard, machine: nearest(&mut layout.machines.iter().copied())? });
+        return Some(Effect::Move {
+            shard: cell.shard,
+            machine: nearest(&mut layout.machines.iter().copied())?,
+        });
     }
     if !layout.rows.union(layout.map).padded(-THICK, -REACH / 2.0).contains(from) {
         return None;
@@ -43,14 +46,19 @@ fn effect(world: &World, layout: &Layout, from: Point, to: Point) -> Option<Effe
     match &world.router.cut {
         Cut::Borders(borders) => {
             let gap = |column: &u32| (layout.column(layout.map, *column).x - from.x).abs();
-            let held = (0..).zip(borders).filter(|it| gap(it.1) <= REACH).min_by_key(|it| gap(it.1) as u32);
+            let held = (0..)
+                .zip(borders)
+                .filter(|it| gap(it.1) <= REACH)
+                .min_by_key(|it| gap(it.1) as u32);
             if let Some((border, _)) = held {
                 let column = layout.column_at(to.x + layout.column(layout.map, 0).w / 2.0);
                 return Some(Effect::Border { border, column });
             }
         }
         Cut::Directory(_) if to.y > layout.machine(0).y - REACH => {
-            let cell = layout.cells.get(nearest(&mut layout.cells.iter().map(|cell| cell.area))? as usize)?;
+            let cell = layout
+                .cells
+                .get(nearest(&mut layout.cells.iter().map(|cell| cell.area))? as usize)?;
             return Some(Effect::Assign { column: first, shard: cell.shard });
         }
         _ => {}
@@ -59,7 +67,13 @@ fn effect(world: &World, layout: &Layout, from: Point, to: Point) -> Option<Effe
 }
 
 impl Strokes<World> for Dragging {
-    fn gesture(&self, world: &World, _at: Micros, view: &View, point: (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        world: &World,
+        _at: Micros,
+        view: &View,
+        point: (f32, f32),
+    ) -> Option<Gesture> {
         let point = Point::from(point);
         let sketch = Sketch::new(view);
         let layout = Layout::new(&sketch, world);
@@ -78,7 +92,9 @@ impl Strokes<World> for Dragging {
     ) -> Result<Drawn<Action>, &'static str> {
         let layout = Layout::new(&Sketch::new(view), world);
         let action = match effect(world, &layout, from.into(), to.into()).ok_or("")? {
-            Effect::Move { shard, machine } if world.store.machine_of(shard) == machine => return Err(""),
+            Effect::Move { shard, machine } if world.store.machine_of(shard) == machine => {
+                return Err("");
+            }
             Effect::Move { shard, machine } => Action::Move(shard + 1, machine + 1),
             Effect::Border { border, column } => Action::Border(border + 1, column + 1),
             Effect::Assign { column, shard } => Action::Assign(column + 1, shard + 1),
@@ -89,9 +105,13 @@ impl Strokes<World> for Dragging {
 
     fn hint(&self, settings: &Settings) -> &'static str {
         match settings.method {
-            Method::Range => "Drag a boundary, a shard to another machine, or across keys to query them.",
+            Method::Range => {
+                "Drag a boundary, a shard to another machine, or across keys to query them."
+            }
             Method::Directory => "Drag a key to a shard, or a shard to another machine.",
-            Method::Hash | Method::Function => "Drag a shard to another machine, or across keys to query them.",
+            Method::Hash | Method::Function => {
+                "Drag a shard to another machine, or across keys to query them."
+            }
         }
     }
 }
@@ -104,14 +124,24 @@ impl Picture<'_> {
         let label = |column| world.table().column_label(column).to_string();
         let keys = |first, last| layout.columns(layout.rows.union(layout.map), first, last);
         let (target, words) = match effect {
-            Effect::Border { column, .. } => (keys(column, column).left_part(MEDIUM), label(column)),
+            Effect::Border { column, .. } => {
+                (keys(column, column).left_part(MEDIUM), label(column))
+            }
             Effect::Move { shard, machine } => (layout.machine(machine), shard_name(world, shard)),
-            Effect::Assign { column, shard } => (layout.cell(shard, world.store.machine_of(shard)), label(column)),
+            Effect::Assign { column, shard } => {
+                (layout.cell(shard, world.store.machine_of(shard)), label(column))
+            }
             Effect::Query { first, last } if first == last => (keys(first, last), label(first)),
-            Effect::Query { first, last } => (keys(first, last), format!("{} to {}", label(first), label(last))),
+            Effect::Query { first, last } => {
+                (keys(first, last), format!("{} to {}", label(first), label(last)))
+            }
         };
         sketch.begin_overlay();
-        sketch.rect(target, CELL_CORNER * sketch.em, Style::filled(tint(Token::Blue)).outlined(Token::Blue, THICK));
+        sketch.rect(
+            target,
+            CELL_CORNER * sketch.em,
+            Style::filled(tint(Token::Blue)).outlined(Token::Blue, THICK),
+        );
         sketch.label(Text::tag(&words, Look::Solid(Token::Blue)), Place::above(to.up(sketch.em)));
     }
 }

@@ -8,12 +8,14 @@ use draw::scene::{Ink, Token};
 use sketch::sizes::{HAIRLINE, THICK, THIN};
 use sketch::{Area, Em, Look, Path, Place, Size, Style, Text, faded, tint};
 
-/// Dots are sized for a multiple of this many rows in a column, so that they seldom change their size.
+/// Dots are sized for a multiple of this many rows in a column, so that they seldom change their
+/// size.
 const CAPACITY_STEP: u32 = 4;
 const WIDEST_PITCH: Em = Em(1.2);
 /// The share of its column that a pile may fill.
 const PILE_WIDTH: f32 = 0.92;
-/// A pile is one dot wide, which keeps the keys apart, if its dots then have this share of their largest size.
+/// A pile is one dot wide, which keeps the keys apart, if its dots then have this share of their
+/// largest size.
 const SINGLE_FILE_SHARE: f32 = 0.75;
 /// Up to this many columns, each has a label.
 const FEW_COLUMNS: u32 = 10;
@@ -38,10 +40,16 @@ impl Picture<'_> {
         let columns = self.world.table().columns();
         let mut first = 0;
         let is_listed = columns <= FEW_COLUMNS && matches!(router.cut, Cut::Directory(_));
-        let ends_stretch =
-            |it: &u32| is_listed || it + 1 == columns || router.column_shard(*it) != router.column_shard(it + 1);
+        let ends_stretch = |it: &u32| {
+            is_listed
+                || it + 1 == columns
+                || router.column_shard(*it) != router.column_shard(it + 1)
+        };
         for last in (0..columns).filter(ends_stretch) {
-            self.draw_stretch(self.layout.columns(self.layout.map, first, last), router.column_shard(last));
+            self.draw_stretch(
+                self.layout.columns(self.layout.map, first, last),
+                router.column_shard(last),
+            );
             first = last + 1;
         }
         self.draw_borders();
@@ -55,9 +63,10 @@ impl Picture<'_> {
         if let Some(shard) = shard.filter(|_| self.layout.hash.is_none()) {
             let cell = self.layout.cell(shard, self.world.store.routed_machine(shard));
             if matches!(self.world.router.cut, Cut::Directory(_)) {
-                return self
-                    .sketch
-                    .path(&self.layout.wire(keys.bottom_middle(), cell.top_middle()), Style::line(colour, THICK));
+                return self.sketch.path(
+                    &self.layout.wire(keys.bottom_middle(), cell.top_middle()),
+                    Style::line(colour, THICK),
+                );
             }
             self.draw_funnel(
                 keys,
@@ -68,7 +77,8 @@ impl Picture<'_> {
     }
 
     fn draw_funnel(&mut self, from: Area, to: Area, ink: Ink) {
-        let down = Path::at(from.bottom_left()).sweep_upright_to(to.top_left()).line_to(to.top_right());
+        let down =
+            Path::at(from.bottom_left()).sweep_upright_to(to.top_left()).line_to(to.top_right());
         self.sketch.path(&down.sweep_upright_to(from.bottom_right()).close(), Style::filled(ink));
     }
 
@@ -76,8 +86,13 @@ impl Picture<'_> {
     fn draw_users(&mut self) {
         for column in 0..self.world.table().columns() {
             let place = self.layout.column(self.layout.rows, column).row(column as usize % 2, 2);
-            let colour = self.world.router.column_shard(column).map_or(Token::Ink, |shard| self.shard_colour(shard));
-            let is_named = self.lit_keys().is_none_or(|keys| keys.in_row(place).contains(place.middle()));
+            let colour = self
+                .world
+                .router
+                .column_shard(column)
+                .map_or(Token::Ink, |shard| self.shard_colour(shard));
+            let is_named =
+                self.lit_keys().is_none_or(|keys| keys.in_row(place).contains(place.middle()));
             self.sketch.person(
                 place.middle(),
                 PILE_WIDTH * place.h,
@@ -89,21 +104,33 @@ impl Picture<'_> {
     fn draw_key_rows(&mut self) {
         let world = self.world;
         let table = world.table();
-        let tallest = table.histogram(0..world.written).into_iter().max().unwrap_or(0).next_multiple_of(CAPACITY_STEP);
+        let tallest = table
+            .histogram(0..world.written)
+            .into_iter()
+            .max()
+            .unwrap_or(0)
+            .next_multiple_of(CAPACITY_STEP);
         let first = self.layout.column(self.layout.rows, 0);
-        let pitch =
-            Stack::pitch_for(first.narrowed_to(PILE_WIDTH * first.w), tallest as usize, WIDEST_PITCH * self.sketch.em);
+        let pitch = Stack::pitch_for(
+            first.narrowed_to(PILE_WIDTH * first.w),
+            tallest as usize,
+            WIDEST_PITCH * self.sketch.em,
+        );
         let single_file = first.h / tallest.max(1) as f32;
-        let pitch = if single_file > SINGLE_FILE_SHARE * pitch { single_file.min(pitch) } else { pitch };
+        let pitch =
+            if single_file > SINGLE_FILE_SHARE * pitch { single_file.min(pitch) } else { pitch };
         // Piles are as narrow as the tallest one allows, so that they fill the height.
         let width = pitch * (tallest as usize).div_ceil(dots_along(first.h, pitch)) as f32;
-        let stack = |column| Stack::new(self.layout.column(self.layout.rows, column).narrowed_to(width), pitch);
+        let stack = |column| {
+            Stack::new(self.layout.column(self.layout.rows, column).narrowed_to(width), pitch)
+        };
         let mut heights = vec![0; table.columns() as usize];
         let mut by_machine = vec![Vec::new(); world.machines() as usize];
         for row in 0..world.written {
             let column = table.column_of(row);
             let machine = world.store.routed_machine(world.router.home(row));
-            if let (Some(height), Some(dots)) = (heights.get_mut(column as usize), by_machine.get_mut(machine as usize))
+            if let (Some(height), Some(dots)) =
+                (heights.get_mut(column as usize), by_machine.get_mut(machine as usize))
             {
                 dots.push((stack(column).place(*height), self.mark(row)));
                 *height += 1;
@@ -121,10 +148,18 @@ impl Picture<'_> {
         let Picture { sketch, layout, .. } = self;
         for border in borders {
             let middle = layout.column(layout.map, *border).left_middle();
-            let grip = sketch.inside(Area::around(middle, GRIP_WIDTH * sketch.em, layout.map.h + 2.0 * THIN));
+            let grip = sketch.inside(Area::around(
+                middle,
+                GRIP_WIDTH * sketch.em,
+                layout.map.h + 2.0 * THIN,
+            ));
             sketch.rect(grip, grip.w, Style::filled(Token::Card).outlined(Token::Ink, THIN));
             let groove = grip.row(1, 3);
-            sketch.line(groove.top_middle(), groove.bottom_middle(), Style::line(Token::Ink, HAIRLINE));
+            sketch.line(
+                groove.top_middle(),
+                groove.bottom_middle(),
+                Style::line(Token::Ink, HAIRLINE),
+            );
             sketch.keep_clear(grip.inset(HAIRLINE));
         }
     }
@@ -137,7 +172,10 @@ impl Picture<'_> {
         if table.columns() <= FEW_COLUMNS {
             for column in 0..table.columns() {
                 let label = table.column_label(column);
-                let long = COUNTRIES.iter().find(|it| table.is_shop() && it.0 == label).map_or(label, |it| it.1);
+                let long = COUNTRIES
+                    .iter()
+                    .find(|it| table.is_shop() && it.0 == label)
+                    .map_or(label, |it| it.1);
                 sketch.label(Text::new(long).or(label).small(), Place::inside(keys(column)));
             }
             return;
@@ -146,26 +184,40 @@ impl Picture<'_> {
             Cut::Borders(borders) => borders.clone(),
             _ => Vec::new(),
         };
-        let first = Text::new(&format!("{} {}", table.key_name, table.column_label(0))).or(table.column_label(0));
-        let ticks = std::iter::once((0, first.small())).chain(starts.into_iter().map(|column| (column, name(column))));
+        let first = Text::new(&format!("{} {}", table.key_name, table.column_label(0)))
+            .or(table.column_label(0));
+        let ticks = std::iter::once((0, first.small()))
+            .chain(starts.into_iter().map(|column| (column, name(column))));
         // A phone has no room for the names of all borders.
-        let ticks = ticks.step_by(if sketch.size == Size::Phone && table.key_name == "time" { 3 } else { 1 });
+        let ticks = ticks.step_by(if sketch.size == Size::Phone && table.key_name == "time" {
+            3
+        } else {
+            1
+        });
         let past_grip = GRIP_WIDTH * sketch.em / 2.0;
         for (column, text) in ticks {
-            sketch.label(text.optional(), Place::starting_at(keys(column).left_middle().right(past_grip + THICK)));
+            sketch.label(
+                text.optional(),
+                Place::starting_at(keys(column).left_middle().right(past_grip + THICK)),
+            );
         }
         let last = Text::new(table.label(table.values.len().saturating_sub(1) as u32)).small();
-        sketch.label(last.optional(), Place::ending_at(layout.map.right_middle().left(sketch.space.small)));
+        sketch.label(
+            last.optional(),
+            Place::ending_at(layout.map.right_middle().left(sketch.space.small)),
+        );
     }
 
-    /// All keys pour into the hash function. A pipe, as wide as its share of the writes, leads on to each shard.
+    /// All keys pour into the hash function. A pipe, as wide as its share of the writes, leads on
+    /// to each shard.
     pub(super) fn draw_wires(&mut self) {
         let Some(hash) = self.layout.hash else { return };
         let world = self.world;
         let widest = WIDEST_PIPE * self.sketch.em;
         self.draw_funnel(self.layout.map, Area::around(hash, widest, 0.0), tint(Token::Soft));
         let recent = world.recent_rows();
-        for shard in (0..world.router.shards()).filter(|_| self.query.is_none() || self.shows_load) {
+        for shard in (0..world.router.shards()).filter(|_| self.query.is_none() || self.shows_load)
+        {
             let cell = self.layout.cell(shard, world.store.routed_machine(shard));
             let writes = recent.clone().filter(|row| world.router.home(*row) == shard).count();
             let width = THIN + widest * writes as f32 / recent.len().max(1) as f32;

@@ -1,4 +1,5 @@
-//! Where everything stands: the key space above, the machines with their shards below, and wires between them.
+//! Where everything stands: the key space above, the machines with their shards below, and wires
+//! between them.
 
 use crate::model::{MachineId, ShardId};
 use crate::router::Cut;
@@ -6,7 +7,8 @@ use crate::world::World;
 use sketch::sizes::{LINE_HEIGHT, MEDIUM, PILL_HEIGHT};
 use sketch::{Area, Em, Path, Point, Size, Sketch, Track};
 
-/// The heights of the rows over their keys and of the machines, as multiples of the wires between them.
+/// The heights of the rows over their keys and of the machines, as multiples of the wires between
+/// them.
 const ROWS_TO_WIRES: f32 = 0.8;
 const MACHINES_TO_WIRES: f32 = 1.75;
 const LOWEST_ROWS: Em = Em(2.2);
@@ -54,7 +56,11 @@ impl Layout {
             Track::content(LINE_HEIGHT * em, PILL_HEIGHT * em).optional(),
             Track::fixed(PILL_HEIGHT * em),
             if is_phone {
-                Track::fixed(if world.table().key_name != "time" { LOWEST_ROWS * em } else { sketch.space.large })
+                Track::fixed(if world.table().key_name != "time" {
+                    LOWEST_ROWS * em
+                } else {
+                    sketch.space.large
+                })
             } else {
                 Track::share(ROWS_TO_WIRES).at_least(LOWEST_ROWS * em)
             },
@@ -65,10 +71,15 @@ impl Layout {
             sketch.note_row(1),
         ];
         let page = sketch.frame().padded(sketch.space.medium, sketch.space.small);
-        let [title, request, rows, map, wires, floor, _, note] = page.rows(sketch.space.tiny, tracks);
+        let [title, request, rows, map, wires, floor, _, note] =
+            page.rows(sketch.space.tiny, tracks);
         // The piles of countries also get the request's room while that is empty.
         let is_quiet = world.query.is_none() && world.store.last_move.is_none();
-        let rows = if is_quiet && world.table().key_name == "country" { rows.union(request) } else { rows };
+        let rows = if is_quiet && world.table().key_name == "country" {
+            rows.union(request)
+        } else {
+            rows
+        };
         let foot = LINE_HEIGHT * em + sketch.space.medium + MEDIUM;
         let columns = world.table().columns();
         let mut layout = Layout {
@@ -95,15 +106,25 @@ impl Layout {
             world.store.machine_of(shard) == machine
                 || last_move.is_some_and(|it| machine == it.from || machine == it.to)
         };
-        let shards_on = |machine| Vec::from_iter((0..world.router.shards()).filter(|shard| has_cell(machine, *shard)));
+        let shards_on = |machine| {
+            Vec::from_iter((0..world.router.shards()).filter(|shard| has_cell(machine, *shard)))
+        };
         let tenants = Vec::from_iter((0..world.machines()).map(shards_on));
         let slots = |shards: &Vec<ShardId>| shards.len().max(1) as f32;
         self.slot = floor.w / tenants.iter().map(slots).sum::<f32>() - 2.0 * MEDIUM;
-        let cases = floor.columns_of(sketch.space.medium, tenants.iter().map(|it| Track::share(slots(it))).collect());
+        let cases = floor.columns_of(
+            sketch.space.medium,
+            tenants.iter().map(|it| Track::share(slots(it))).collect(),
+        );
         for (machine, (shards, case)) in (0..).zip(tenants.iter().zip(&cases)) {
-            let inside = case.inset(sketch.space.small).split_bottom(self.foot - sketch.space.small).0;
+            let inside =
+                case.inset(sketch.space.small).split_bottom(self.foot - sketch.space.small).0;
             let areas = inside.grid(shards.len(), 1, sketch.space.small).cells();
-            self.cells.extend(shards.iter().zip(areas).map(|(&shard, area)| Cell { shard, machine, area }));
+            self.cells.extend(shards.iter().zip(areas).map(|(&shard, area)| Cell {
+                shard,
+                machine,
+                area,
+            }));
         }
         self.machines = cases;
     }

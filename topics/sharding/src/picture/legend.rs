@@ -20,7 +20,9 @@ fn row_key(mark: Mark, words: &str, is_pale: bool) -> Key<'static> {
 }
 
 fn diamond_key(text: Text) -> Key<'static> {
-    Key::drawn(text, SIGN_WIDTH, |sketch, sign| sketch.path(&diamond(Path::default(), sign), Style::filled(UNTOUCHED)))
+    Key::drawn(text, SIGN_WIDTH, |sketch, sign| {
+        sketch.path(&diamond(Path::default(), sign), Style::filled(UNTOUCHED))
+    })
 }
 
 impl Picture<'_> {
@@ -34,15 +36,21 @@ impl Picture<'_> {
             None => "moved",
         };
         let mut keys = Vec::new();
-        for (mark, words) in [(Mark::Lost, "lost"), (Mark::Doubled, "duplicate"), (Mark::Ringed, ringed)] {
+        for (mark, words) in
+            [(Mark::Lost, "lost"), (Mark::Doubled, "duplicate"), (Mark::Ringed, ringed)]
+        {
             // Outside a move, the note explains the rings.
-            if self.marks.contains(&mark) && (world.store.last_move.is_some() || self.sketch.size != Size::Phone) {
+            if self.marks.contains(&mark)
+                && (world.store.last_move.is_some() || self.sketch.size != Size::Phone)
+            {
                 keys.push(row_key(mark, words, false));
             }
         }
         if let Some(query) = self.query.filter(|_| self.sketch.size != Size::Phone) {
             let words = match query.request {
-                Request::Write(_) if self.shows_products && !query.plan.products.is_empty() => "written or read",
+                Request::Write(_) if self.shows_products && !query.plan.products.is_empty() => {
+                    "written or read"
+                }
                 Request::Write(_) | Request::Rename(_) => "written",
                 _ => "found",
             };
@@ -58,7 +66,11 @@ impl Picture<'_> {
             keys.push(diamond_key(Text::soft("view: order with product").or("view")));
         }
         if self.shows_index {
-            let words = if world.settings.index == Index::Global { "index: global" } else { "index: local" };
+            let words = if world.settings.index == Index::Global {
+                "index: global"
+            } else {
+                "index: local"
+            };
             keys.push(Key::drawn(Text::soft(words).or("index"), SIGN_WIDTH, |sketch, sign| {
                 sketch.path(&index_sign(sign), Style::filled(UNTOUCHED));
             }));
@@ -71,10 +83,15 @@ impl Picture<'_> {
         let title = match (self.world.router.shards(), self.world.machines()) {
             (1, _) => Text::name("One table for everybody").or("Not split"),
             (_, 1) => Text::name(&format!("Split by {method}")).or("Split"),
-            _ => Text::name(&format!("Router: split by {method}")).or(&format!("Router: {method}")).or("Router"),
+            _ => Text::name(&format!("Router: split by {method}"))
+                .or(&format!("Router: {method}"))
+                .or("Router"),
         };
         let others = self.keys();
-        let mut keys = vec![Key::words(title), row_key(Mark::Plain, self.world.table().noun(), self.query.is_some())];
+        let mut keys = vec![
+            Key::words(title),
+            row_key(Mark::Plain, self.world.table().noun(), self.query.is_some()),
+        ];
         // The plain row is the most obvious sign, so it gives way before the title does.
         let width = self.sketch.width_of_legend(&keys) + self.sketch.width_of_legend(&others);
         if self.sketch.size == Size::Phone || (others.len() > 1 && width > self.layout.title.w) {

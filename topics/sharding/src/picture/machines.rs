@@ -14,7 +14,8 @@ use sketch::sizes::{CARD_CORNER, HAIRLINE, MEDIUM, PILL_HEIGHT, THICK, THIN};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track};
 use std::collections::BTreeSet;
 
-/// Dots are sized for a multiple of this many rows in a shard, so that they seldom change their size.
+/// Dots are sized for a multiple of this many rows in a shard, so that they seldom change their
+/// size.
 const CAPACITY_STEP: usize = 20;
 const WIDEST_PITCH: Em = Em(1.3);
 const SHARD_CORNER: Em = Em(0.35);
@@ -43,10 +44,14 @@ fn with_polygon(path: Path, [first, rest @ ..]: [Point; 4]) -> Path {
 
 /// Adds the sign for a row of a further table: the view, or the users.
 pub fn diamond(path: Path, area: Area) -> Path {
-    with_polygon(path, [area.top_middle(), area.right_middle(), area.bottom_middle(), area.left_middle()])
+    with_polygon(
+        path,
+        [area.top_middle(), area.right_middle(), area.bottom_middle(), area.left_middle()],
+    )
 }
 
-/// The width that a text may have, so that it takes the same wording as the widest of its kind does in `room`.
+/// The width that a text may have, so that it takes the same wording as the widest of its kind does
+/// in `room`.
 fn room_like(sketch: &Sketch, room: f32, text: &Text, widest: &Text) -> f32 {
     room - (sketch.width_of(widest) - sketch.width_of(text)).max(0.0)
 }
@@ -75,14 +80,20 @@ impl Picture<'_> {
         let case = layout.machine(machine);
         let is_hot = self.shows_load && world.hot_machine().is_some_and(|it| it.0 == machine);
         let body = Style::filled(Token::Wash);
-        let style = if is_hot { body.outlined(Token::Red, THICK) } else { body.outlined(UNTOUCHED, HAIRLINE) };
+        let style = if is_hot {
+            body.outlined(Token::Red, THICK)
+        } else {
+            body.outlined(UNTOUCHED, HAIRLINE)
+        };
         sketch.hit_area(case, machine_subject(machine), &machine_name(machine));
         sketch.rect(case, CARD_CORNER * sketch.em, style);
 
         let foot = case.bottom_part(layout.foot).padded(sketch.space.small + THIN, 0.0);
-        let (line, _) = foot.split_bottom(if self.shows_load { sketch.space.small + THICK } else { 0.0 });
+        let (line, _) =
+            foot.split_bottom(if self.shows_load { sketch.space.small + THICK } else { 0.0 });
         // All machines are named alike, so the narrowest one decides.
-        let narrowest = layout.machines.iter().fold(case.w, |least, it| least.min(it.w)) - (case.w - foot.w);
+        let narrowest =
+            layout.machines.iter().fold(case.w, |least, it| least.min(it.w)) - (case.w - foot.w);
         let mut name_room = narrowest;
         if let Some(load) = world.load(machine).filter(|_| self.shows_load) {
             let share = whole_percent(load);
@@ -90,7 +101,10 @@ impl Picture<'_> {
             let widest = Text::new("100% of writes").small();
             let room = room_like(sketch, narrowest - sketch.em, &text, &widest);
             name_room -= sketch.width_of(&widest) + sketch.space.small;
-            sketch.label(text.ink(if is_hot { Token::Red } else { Token::Ink }), Place::right_in(line).within(room));
+            sketch.label(
+                text.ink(if is_hot { Token::Red } else { Token::Ink }),
+                Place::right_in(line).within(room),
+            );
 
             let bar = foot.bottom_part(LOAD_BAR_HEIGHT * sketch.em).moved(0.0, -THICK);
             let fill = Style::filled(if is_hot { Token::Red } else { colour(machine) });
@@ -99,14 +113,19 @@ impl Picture<'_> {
         let name = machine_name(machine);
         let letter = machine_letter(machine);
         if world.is_machine_slow(machine) {
-            let text = Text::name(&format!("{name}: slow")).or(&format!("{letter}: slow")).or(&letter);
+            let text =
+                Text::name(&format!("{name}: slow")).or(&format!("{letter}: slow")).or(&letter);
             sketch.label(text.small().ink(Token::Red), Place::left_in(line));
         } else {
-            sketch.label(Text::name(&name).or(&letter).small(), Place::left_in(line).within(name_room.max(sketch.em)));
+            sketch.label(
+                Text::name(&name).or(&letter).small(),
+                Place::left_in(line).within(name_room.max(sketch.em)),
+            );
         }
     }
 
-    /// The line under a cell's name that says what it has found, if the query is simple and the cell large.
+    /// The line under a cell's name that says what it has found, if the query is simple and the
+    /// cell large.
     pub(super) fn answer_line(&self, cell: Area) -> Option<Area> {
         let em = self.sketch.em;
         let only_finds = self.query?.visits.iter().all(|it| matches!(it.work, Work::FindsRows(_)));
@@ -129,12 +148,16 @@ impl Picture<'_> {
         let under_tag = self.tag_spot(cell).y + PILL_HEIGHT * sketch.em / 2.0 - cell.y;
         let answer = self.answer_line(cell);
         let has_tag = answer.is_none() && (self.query.is_some() || self.world.router.salt > 1);
-        let inside = cell.split_top(if has_tag { under_tag } else { THICK }).1.split_bottom(THICK).0;
+        let inside =
+            cell.split_top(if has_tag { under_tag } else { THICK }).1.split_bottom(THICK).0;
         let extras = Track::rest().only_if(self.shows_index || self.shows_products);
         let answer = sketch.lines(1).only_if(answer.is_some());
-        let [name, _, rows, extras] = inside.rows(0.0, [sketch.lines(1), answer, Track::share(ROWS_TO_EXTRAS), extras]);
-        let [rows, extras] = [rows, extras.split_top(THIN).1].map(|it| it.padded(sketch.space.tiny + HAIRLINE, 0.0));
-        let [rows, view] = rows.columns(sketch.space.small, [Track::rest(), Track::rest().only_if(self.shows_view)]);
+        let [name, _, rows, extras] =
+            inside.rows(0.0, [sketch.lines(1), answer, Track::share(ROWS_TO_EXTRAS), extras]);
+        let [rows, extras] =
+            [rows, extras.split_top(THIN).1].map(|it| it.padded(sketch.space.tiny + HAIRLINE, 0.0));
+        let [rows, view] = rows
+            .columns(sketch.space.small, [Track::rest(), Track::rest().only_if(self.shows_view)]);
         CellParts { name, rows, view, extras }
     }
 
@@ -142,20 +165,32 @@ impl Picture<'_> {
     fn pitch(&self) -> f32 {
         let store = &self.world.store;
         let in_move = store.last_move.iter().map(|it| it.copy.len().max(it.left_behind.len()));
-        let fullest = store.shards.iter().map(|shard| shard.rows.len()).chain(in_move).max().unwrap_or(0);
-        let fewest = if matches!(self.world.router.cut, Cut::Function) { USERS as usize } else { 1 };
+        let fullest =
+            store.shards.iter().map(|shard| shard.rows.len()).chain(in_move).max().unwrap_or(0);
+        let fewest =
+            if matches!(self.world.router.cut, Cut::Function) { USERS as usize } else { 1 };
         let capacity = fullest.max(fewest).next_multiple_of(CAPACITY_STEP);
-        let pitch =
-            |cell: &Cell| Stack::pitch_for(self.cell_parts(cell.area).rows, capacity, WIDEST_PITCH * self.sketch.em);
-        let narrowest = self.layout.cells.iter().reduce(|least, it| if it.area.w < least.area.w { it } else { least });
+        let pitch = |cell: &Cell| {
+            Stack::pitch_for(
+                self.cell_parts(cell.area).rows,
+                capacity,
+                WIDEST_PITCH * self.sketch.em,
+            )
+        };
+        let narrowest = self
+            .layout
+            .cells
+            .iter()
+            .reduce(|least, it| if it.area.w < least.area.w { it } else { least });
         narrowest.map_or(1.0, pitch)
     }
 
     fn draw_cell(&mut self, Cell { shard, machine, area }: Cell, pitch: f32) {
         let world = self.world;
         let is_owner = world.store.machine_of(shard) == machine;
-        let is_asked =
-            self.query.is_some_and(|it| it.visits.iter().any(|it| it.shard == shard && it.begins <= self.at));
+        let is_asked = self
+            .query
+            .is_some_and(|it| it.visits.iter().any(|it| it.shard == shard && it.begins <= self.at));
         let rows: &[RowId] = match &world.store.last_move {
             Some(moving) if !is_owner && moving.has_switched() => &moving.left_behind,
             Some(moving) if !is_owner => &moving.copy,
@@ -174,8 +209,11 @@ impl Picture<'_> {
         let stack = Stack::new(parts.rows, pitch);
         // One double dot stands for both copies of a row.
         let mut doubled = BTreeSet::new();
-        let rows = rows.iter().filter(|row| self.mark(**row) != Mark::Doubled || doubled.insert(**row));
-        let dots = Vec::from_iter(rows.enumerate().map(|(index, row)| (stack.place(index), self.mark(*row))));
+        let rows =
+            rows.iter().filter(|row| self.mark(**row) != Mark::Doubled || doubled.insert(**row));
+        let dots = Vec::from_iter(
+            rows.enumerate().map(|(index, row)| (stack.place(index), self.mark(*row))),
+        );
         self.draw_rows(&dots, stack.radius(), colour(machine));
         if !is_owner {
             return;
@@ -186,7 +224,9 @@ impl Picture<'_> {
         match world.router.cut {
             Cut::Function if shard == 1 => self.draw_products(shard, parts.rows, PRODUCTS),
             Cut::Function if shard == 2 => {
-                let users = (0..USERS as usize).map(|index| stack.seat(index)).fold(Path::default(), diamond);
+                let users = (0..USERS as usize)
+                    .map(|index| stack.seat(index))
+                    .fold(Path::default(), diamond);
                 self.sketch.path(&users, Style::filled(UNTOUCHED));
             }
             _ => self.draw_extras(shard, parts.extras),
@@ -199,11 +239,16 @@ impl Picture<'_> {
         let number = (shard + 1).to_string();
         if is_owner {
             let text = Text::name(&name).or(&number).small();
-            let last = Text::name(&cell_name(world, world.router.shards().saturating_sub(1))).small();
+            let last =
+                Text::name(&cell_name(world, world.router.shards().saturating_sub(1))).small();
             let room = room_like(&self.sketch, line.w - 2.0 * THICK, &text, &last);
             self.sketch.label(text, Place::inside(line).within(room.max(self.sketch.em)));
         } else {
-            let role = if world.store.last_move.as_ref().is_some_and(|it| it.has_switched()) { "old" } else { "copy" };
+            let role = if world.store.last_move.as_ref().is_some_and(|it| it.has_switched()) {
+                "old"
+            } else {
+                "copy"
+            };
             let text = Text::soft(&format!("{name}: {role}")).or(role).or(&number);
             self.sketch.label(text.bold(), Place::inside(line));
         }
@@ -212,7 +257,9 @@ impl Picture<'_> {
     /// A row of the view for each order, in the same place further right.
     fn draw_view(&mut self, shard: u32, stack: Stack) {
         let mut visits = self.query.iter().flat_map(|it| &it.visits);
-        let visit = visits.find(|it| it.shard == shard && matches!(it.work, Work::ReadsView(_) | Work::WritesView(_)));
+        let visit = visits.find(|it| {
+            it.shard == shard && matches!(it.work, Work::ReadsView(_) | Work::WritesView(_))
+        });
         let has_answered = visit.is_some_and(|it| it.ends <= self.at);
         let mut plain = Path::default();
         let mut touched = Path::default();
@@ -234,17 +281,23 @@ impl Picture<'_> {
 
     fn draw_extras(&mut self, shard: u32, area: Area) {
         let products = Track::share(PRODUCTS_TO_INDEX).only_if(self.shows_products);
-        let [products, index] = area.columns(0.0, [products, Track::rest().at_most(area.h).only_if(self.shows_index)]);
+        let [products, index] =
+            area.columns(0.0, [products, Track::rest().at_most(area.h).only_if(self.shows_index)]);
         if self.shows_products {
-            let own = |shard| (1..=PRODUCTS).filter(|product| self.world.has_product(shard, *product)).count() as u32;
-            self.draw_products(shard, products, (0..self.world.router.shards()).map(own).max().unwrap_or(1));
+            let own = |shard| {
+                (1..=PRODUCTS).filter(|product| self.world.has_product(shard, *product)).count()
+                    as u32
+            };
+            self.draw_products(
+                shard,
+                products,
+                (0..self.world.router.shards()).map(own).max().unwrap_or(1),
+            );
         }
         if self.shows_index {
-            let uses_global = self
-                .query
-                .iter()
-                .flat_map(|it| &it.visits)
-                .any(|visit| visit.shard == shard && visit.begins <= self.at && visit.work.uses_index());
+            let uses_global = self.query.iter().flat_map(|it| &it.visits).any(|visit| {
+                visit.shard == shard && visit.begins <= self.at && visit.work.uses_index()
+            });
             let uses_local = self.query.is_some_and(|it| {
                 it.plan.rounds.len() == 1
                     && matches!(it.request, Request::Product(_) | Request::Write(_))
@@ -263,14 +316,23 @@ impl Picture<'_> {
                 || self.query.is_some_and(|it| it.plan.rounds.len() == 1)
         };
         let mut visits = self.query.iter().flat_map(|it| &it.visits);
-        let has_answered = visits.any(|it| it.shard == shard && it.ends <= self.at && needs_lookup(it.work));
+        let has_answered =
+            visits.any(|it| it.shard == shard && it.ends <= self.at && needs_lookup(it.work));
         let mut plain = Path::default();
         let mut touched = Path::default();
-        for (index, product) in (1..=PRODUCTS).filter(|product| self.world.has_product(shard, *product)).enumerate() {
-            let is_touched = has_answered && self.query.is_some_and(|it| it.plan.products.contains(&product));
+        for (index, product) in
+            (1..=PRODUCTS).filter(|product| self.world.has_product(shard, *product)).enumerate()
+        {
+            let is_touched =
+                has_answered && self.query.is_some_and(|it| it.plan.products.contains(&product));
             let square = stack.seat(index).scaled(SIGN_SIZE);
             let path = if is_touched { &mut touched } else { &mut plain };
-            let corners = [square.top_left(), square.top_right(), square.bottom_right(), square.bottom_left()];
+            let corners = [
+                square.top_left(),
+                square.top_right(),
+                square.bottom_right(),
+                square.bottom_left(),
+            ];
             *path = with_polygon(std::mem::take(path), corners);
         }
         self.sketch.path(&plain, Style::filled(UNTOUCHED));

@@ -1,5 +1,5 @@
-//! The picture. Each row is a dot in its shard, and on a wide screen also above its key on the router's map. Its
-//! colour is that of the machine.
+//! The picture. Each row is a dot in its shard, and on a wide screen also above its key on the
+//! router's map. Its colour is that of the machine.
 
 mod activity;
 mod dragging;
@@ -48,8 +48,10 @@ impl Drawing for World {
             at,
             query,
             shows_load: has_part(Extra::Load),
-            shows_index: has_extras && (has_part(Extra::Index) || query.and_then(Query::index_visit).is_some()),
-            shows_products: has_extras && (has_part(Extra::Products) || query.is_some_and(uses_products)),
+            shows_index: has_extras
+                && (has_part(Extra::Index) || query.and_then(Query::index_visit).is_some()),
+            shows_products: has_extras
+                && (has_part(Extra::Products) || query.is_some_and(uses_products)),
             shows_view: self.settings.products == Products::View,
             marks: marks(self, at),
         };

@@ -41,13 +41,21 @@ pub fn marks(world: &World, at: Micros) -> Vec<Mark> {
     match (&world.query, world.store.moving()) {
         (Some(query), _) => {
             let has_answered = |row: &&RowId| {
-                let mut visits = query.visits.iter().filter(|it| it.shard == world.router.home(**row));
-                visits.any(|it| it.ends <= at && matches!(it.work, Work::FindsRows(_) | Work::WritesRows(_)))
+                let mut visits =
+                    query.visits.iter().filter(|it| it.shard == world.router.home(**row));
+                visits.any(|it| {
+                    it.ends <= at && matches!(it.work, Work::FindsRows(_) | Work::WritesRows(_))
+                })
             };
             query.plan.rows.iter().filter(has_answered).for_each(|row| mark(row, Mark::Found));
         }
         (None, Some(moving)) => moving.log.iter().for_each(|row| mark(row, Mark::Ringed)),
-        (None, None) => world.moved.iter().filter(|_| is_sound).flatten().for_each(|row| mark(row, Mark::Ringed)),
+        (None, None) => world
+            .moved
+            .iter()
+            .filter(|_| is_sound)
+            .flatten()
+            .for_each(|row| mark(row, Mark::Ringed)),
     }
     world.audit.lost.iter().for_each(|row| mark(row, Mark::Lost));
     world.audit.doubled.iter().for_each(|row| mark(row, Mark::Doubled));
@@ -55,16 +63,28 @@ pub fn marks(world: &World, at: Micros) -> Vec<Mark> {
 }
 
 /// Draws rows of one colour. Beside a request, the rows that it does not touch are pale.
-pub fn draw(sketch: &mut Sketch, rows: &[(Point, Mark)], radius: f32, colour: Token, is_pale: bool) {
-    let with = |wanted: Mark| rows.iter().filter(move |(_, mark)| *mark == wanted).map(|(at, _)| *at);
+pub fn draw(
+    sketch: &mut Sketch,
+    rows: &[(Point, Mark)],
+    radius: f32,
+    colour: Token,
+    is_pale: bool,
+) {
+    let with =
+        |wanted: Mark| rows.iter().filter(move |(_, mark)| *mark == wanted).map(|(at, _)| *at);
     sketch.dots(with(Mark::Plain), radius, if is_pale { faded(colour) } else { colour.into() });
     sketch.dots(with(Mark::Found), FOUND_RADIUS * radius, Token::Ink);
     sketch.dots(with(Mark::Ringed), radius, colour);
     sketch.dots(with(Mark::Ringed), HOLE_RADIUS * radius, Token::Card);
     for (shift, ink) in [(-TWIN_SHIFT * radius, Token::Red), (TWIN_SHIFT * radius, Token::Ink)] {
-        sketch.dots(with(Mark::Doubled).map(|at| at.right(shift).up(shift)), TWIN_RADIUS * radius, ink);
+        sketch.dots(
+            with(Mark::Doubled).map(|at| at.right(shift).up(shift)),
+            TWIN_RADIUS * radius,
+            ink,
+        );
     }
-    let crosses = with(Mark::Lost).fold(Path::default(), |path, at| path.with_cross(at, CROSS_ARM * radius));
+    let crosses =
+        with(Mark::Lost).fold(Path::default(), |path, at| path.with_cross(at, CROSS_ARM * radius));
     sketch.path(&crosses, Style::line(Token::Red, (CROSS_WIDTH * radius).max(THIN)));
 }
 
@@ -84,17 +104,24 @@ pub fn dots_along(length: f32, pitch: f32) -> usize {
 impl Stack {
     /// The widest pitch, up to `largest`, at which an area holds this many dots.
     pub fn pitch_for(area: Area, capacity: usize, largest: f32) -> f32 {
-        let pitch = |across: usize| (area.w / across as f32).min(area.h / capacity.div_ceil(across) as f32);
+        let pitch =
+            |across: usize| (area.w / across as f32).min(area.h / capacity.div_ceil(across) as f32);
         (1..=capacity.max(1)).map(pitch).fold(ROUNDING, f32::max).min(largest)
     }
 
     pub fn new(area: Area, pitch: f32) -> Stack {
         let across = dots_along(area.w, pitch);
-        Stack { pitch, across, first: area.bottom_middle().left(pitch * (across - 1) as f32 / 2.0).up(pitch / 2.0) }
+        Stack {
+            pitch,
+            across,
+            first: area.bottom_middle().left(pitch * (across - 1) as f32 / 2.0).up(pitch / 2.0),
+        }
     }
 
     pub fn place(&self, index: usize) -> Point {
-        self.first.right(self.pitch * (index % self.across) as f32).up(self.pitch * (index / self.across) as f32)
+        self.first
+            .right(self.pitch * (index % self.across) as f32)
+            .up(self.pitch * (index / self.across) as f32)
     }
 
     pub fn radius(&self) -> f32 {

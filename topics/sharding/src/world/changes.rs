@@ -29,7 +29,10 @@ impl World {
     pub fn plan_move(&mut self, at: Micros, shard: ShardId, to: MachineId) -> Result<(), String> {
         if self.planned_machines().get(shard as usize) == Some(&to) {
             let (number, letter) = (shard + 1, machine_letter(to));
-            return Err(format!("shard {number} is already on machine {letter} or on its way; choose another machine"));
+            return Err(format!(
+                "shard {number} is already on machine {letter} or on its way; choose another \
+                 machine"
+            ));
         }
         if self.planned_moves.len() >= MOST_SHARDS as usize {
             return Err(STILL_MOVING.into());
@@ -37,7 +40,12 @@ impl World {
         self.planned_moves.push_back((shard, to));
         if self.store.moving().is_some() {
             let text = "One shard moves at a time.";
-            self.report(at, Tone::Plain, format!("Shard {} waits for its move", shard + 1), text.into());
+            self.report(
+                at,
+                Tone::Plain,
+                format!("Shard {} waits for its move", shard + 1),
+                text.into(),
+            );
         } else {
             (self.moved, self.moves_in_a_row) = (Some(Vec::new()), 0);
             self.begin_next_move(at);
@@ -66,7 +74,8 @@ impl World {
     pub(super) fn step_move(&mut self, at: Micros) {
         let before = self.store.moving().map(|it| it.phase);
         self.store.step_move();
-        let Some((shard, to, phase)) = self.store.moving().map(|it| (it.shard, it.to, it.phase)) else {
+        let Some((shard, to, phase)) = self.store.moving().map(|it| (it.shard, it.to, it.phase))
+        else {
             return self.end_move(at);
         };
         let pause = match phase {
@@ -78,9 +87,14 @@ impl World {
         self.next_move_step = Some(at + pause);
         let (head, text) = match phase {
             _ if before == Some(phase) => return,
-            Phase::CatchUp => (format!("{} catches up", machine_name(to)), "It replays the writes from the log."),
+            Phase::CatchUp => {
+                (format!("{} catches up", machine_name(to)), "It replays the writes from the log.")
+            }
             Phase::Switch => ("The cutover".into(), "For a moment, the shard’s writes wait."),
-            _ => (format!("{} owns shard {}", machine_name(to), shard + 1), "The old machine gives the shard up."),
+            _ => (
+                format!("{} owns shard {}", machine_name(to), shard + 1),
+                "The old machine gives the shard up.",
+            ),
         };
         self.report(at, Tone::Plain, head, text.into());
         if phase == Phase::OldMap {
@@ -100,7 +114,12 @@ impl World {
             // The result of all these moves is shown, and no longer the last one alone.
             self.store.last_move = None;
             let text = "No row has changed its shard.";
-            self.report(at, Tone::Plain, format!("{} moves are done", self.moves_in_a_row), text.into());
+            self.report(
+                at,
+                Tone::Plain,
+                format!("{} moves are done", self.moves_in_a_row),
+                text.into(),
+            );
         }
         self.begin_next_move(at);
     }
@@ -116,7 +135,8 @@ impl World {
                 *border = column;
             }
         }
-        let head = format!("Shard {} now begins at {}", number + 1, self.table().column_label(column));
+        let head =
+            format!("Shard {} now begins at {}", number + 1, self.table().column_label(column));
         self.cut_anew(at, head, Cut::Borders(borders), self.planned_machines())
     }
 
@@ -127,14 +147,20 @@ impl World {
         if let Some(entry) = directory.get_mut(column as usize) {
             *entry = shard;
         }
-        let head = format!("The directory sends {} to shard {}", self.table().column_label(column), shard + 1);
+        let head = format!(
+            "The directory sends {} to shard {}",
+            self.table().column_label(column),
+            shard + 1
+        );
         self.cut_anew(at, head, Cut::Directory(directory), self.planned_machines())
     }
 
     pub fn grow(&mut self, at: Micros) -> Result<(), String> {
         let (new, shards) = (self.machines(), self.router.shards());
         if new == MOST_MACHINES {
-            return Err(format!("the picture has room for {MOST_MACHINES} machines; start with fewer"));
+            return Err(format!(
+                "the picture has room for {MOST_MACHINES} machines; start with fewer"
+            ));
         }
         let head = format!("{} joins", machine_name(new));
         if shards > new || matches!(self.router.cut, Cut::Function) {
@@ -155,41 +181,61 @@ impl World {
     fn hand_over_shards(&mut self, at: Micros, new: MachineId, shards: u32) {
         for _ in 0..shards {
             let planned = self.planned_machines();
-            let neighbours = |machine: MachineId| planned.iter().filter(|other| **other == machine).count();
-            let given = (0..).zip(&planned).filter(|it| *it.1 != new).max_by_key(|it| neighbours(*it.1));
+            let neighbours =
+                |machine: MachineId| planned.iter().filter(|other| **other == machine).count();
+            let given =
+                (0..).zip(&planned).filter(|it| *it.1 != new).max_by_key(|it| neighbours(*it.1));
             if given.is_none_or(|(shard, _)| self.plan_move(at, shard, new).is_err()) {
                 return;
             }
         }
     }
 
-    /// The cut with one more shard, and the position of that shard. Ranges and directories halve their fullest shard.
+    /// The cut with one more shard, and the position of that shard. Ranges and directories halve
+    /// their fullest shard.
     fn with_another_shard(&self) -> (Cut, ShardId) {
         let shards = self.router.shards();
         let fullest = (0..shards).max_by_key(|shard| self.store.rows(*shard).len()).unwrap_or(0);
         let mut cut = self.router.cut.clone();
         match &mut cut {
             Cut::Borders(borders) => {
-                let start = fullest.checked_sub(1).and_then(|it| borders.get(it as usize)).copied().unwrap_or(0);
+                let start = fullest
+                    .checked_sub(1)
+                    .and_then(|it| borders.get(it as usize))
+                    .copied()
+                    .unwrap_or(0);
                 let end = borders.get(fullest as usize).copied().unwrap_or(self.table().columns());
                 let counts = self.table().histogram(0..self.written);
                 let own = counts.get(start as usize..end as usize).unwrap_or_default();
-                borders.insert(fullest as usize, start + even_borders(own, 2).first().unwrap_or(&0));
+                borders
+                    .insert(fullest as usize, start + even_borders(own, 2).first().unwrap_or(&0));
                 return (cut, fullest + 1);
             }
             Cut::Directory(directory) => {
-                directory.iter_mut().filter(|it| **it == fullest).skip(1).step_by(2).for_each(|it| *it = shards);
+                directory
+                    .iter_mut()
+                    .filter(|it| **it == fullest)
+                    .skip(1)
+                    .step_by(2)
+                    .for_each(|it| *it = shards);
             }
             Cut::Hash | Cut::Function => {}
         }
         (cut, shards)
     }
 
-    fn cut_anew(&mut self, at: Micros, head: String, cut: Cut, machines: Vec<MachineId>) -> Result<(), String> {
+    fn cut_anew(
+        &mut self,
+        at: Micros,
+        head: String,
+        cut: Cut,
+        machines: Vec<MachineId>,
+    ) -> Result<(), String> {
         if self.store.moving().is_some() {
             return Err(STILL_MOVING.into());
         }
-        let router = Router::new(self.router.table.clone(), cut, machines.len() as u32, self.router.salt);
+        let router =
+            Router::new(self.router.table.clone(), cut, machines.len() as u32, self.router.salt);
         let (mut store, mut moved) = (Store::new(machines), Vec::new());
         for shard in &self.store.shards {
             for &row in &shard.rows {
@@ -200,9 +246,13 @@ impl World {
             }
         }
         let share = whole_percent(moved.len() as f64 / f64::from(self.written.max(1)));
-        let text = format!("That moves {} to another machine: {share} of the table.", count(moved.len(), "row"));
+        let text = format!(
+            "That moves {} to another machine: {share} of the table.",
+            count(moved.len(), "row")
+        );
         self.totals.rows_moved += moved.len() as u32;
-        (self.router, self.store, self.moved, self.query) = (Rc::new(router), store, Some(moved), None);
+        (self.router, self.store, self.moved, self.query) =
+            (Rc::new(router), store, Some(moved), None);
         self.writes.clear();
         self.announce(at, head, text);
         Ok(())

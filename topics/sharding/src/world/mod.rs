@@ -1,4 +1,5 @@
-//! The router and the shards in simulated time: writes arrive, queries wait for their shards, and shards move.
+//! The router and the shards in simulated time: writes arrive, queries wait for their shards, and
+//! shards move.
 
 mod changes;
 pub mod plan;
@@ -24,7 +25,8 @@ use std::ops::Range;
 use std::rc::Rc;
 
 pub const KEPT: Claim = Claim::new("kept", "No row is lost in a move", "A row was lost in a move");
-pub const ONCE: Claim = Claim::new("once", "No row is duplicated in a move", "A row was duplicated in a move");
+pub const ONCE: Claim =
+    Claim::new("once", "No row is duplicated in a move", "A row was duplicated in a move");
 pub const EVEN: Claim = Claim::new(
     "even",
     "No machine takes more than twice its share of the writes",
@@ -74,7 +76,8 @@ pub struct World {
     pub events: Vec<Event>,
     pub violations: Violations,
     pub totals: Totals,
-    /// The index of the event about the latest change of a machine or of the map, until a query or a move begins.
+    /// The index of the event about the latest change of a machine or of the map, until a query or
+    /// a move begins.
     pub announced: Option<u32>,
     planned_moves: VecDeque<(ShardId, MachineId)>,
     /// How many moves have followed each other without a pause.
@@ -104,7 +107,10 @@ pub fn machine_subject(machine: MachineId) -> Subject {
 
 /// The index of a thing whose number is counted from 1.
 pub fn index_of(what: &str, number: u32, of: u32) -> Result<u32, String> {
-    number.checked_sub(1).filter(|index| *index < of).ok_or_else(|| no_such(what, number, of as usize))
+    number
+        .checked_sub(1)
+        .filter(|index| *index < of)
+        .ok_or_else(|| no_such(what, number, of as usize))
 }
 
 impl Simulation for World {
@@ -119,10 +125,12 @@ impl Simulation for World {
         if settings.method == Method::Function || !table.is_shop() {
             (settings.index, settings.products) = (Index::Local, Products::Sharded);
         }
-        let salt = if table.is_shop() && settings.matters(Setting::Salt) { settings.salt } else { 1 };
+        let salt =
+            if table.is_shop() && settings.matters(Setting::Salt) { settings.salt } else { 1 };
         let router = Router::fitted(table, settings.method, settings.shards, salt);
         let (shards, loaded) = (router.shards(), router.table.loaded());
-        let mut store = Store::new((0..shards).map(|shard| shard * settings.machines.min(shards) / shards));
+        let mut store =
+            Store::new((0..shards).map(|shard| shard * settings.machines.min(shards) / shards));
         for row in 0..loaded {
             store.write(row, router.home(row), settings.old_owner);
         }
@@ -207,11 +215,15 @@ impl World {
         self.written.saturating_sub(RECENT_WRITES).max(self.table().loaded())..self.written
     }
 
-    /// The share of the recent writes that belong to a machine's shards, once there are enough writes to tell.
+    /// The share of the recent writes that belong to a machine's shards, once there are enough
+    /// writes to tell.
     pub fn load(&self, machine: MachineId) -> Option<f64> {
         const FEWEST_WRITES: usize = 4;
         let recent = self.recent_rows();
-        let own = recent.clone().filter(|row| self.store.machine_of(self.router.home(*row)) == machine).count();
+        let own = recent
+            .clone()
+            .filter(|row| self.store.machine_of(self.router.home(*row)) == machine)
+            .count();
         (recent.len() >= FEWEST_WRITES).then(|| own as f64 / recent.len() as f64)
     }
 
@@ -222,7 +234,9 @@ impl World {
 
     /// The busiest machine, if it takes more than twice the mean of the machines that have shards.
     pub fn hot_machine(&self) -> Option<(MachineId, f64)> {
-        let in_use = (0..self.machines()).filter(|machine| self.shards_on(*machine).next().is_some()).count();
+        let in_use = (0..self.machines())
+            .filter(|machine| self.shards_on(*machine).next().is_some())
+            .count();
         let is_measured = self.recent_rows().len() as u32 >= FEWEST_FOR_A_HOT_SPOT;
         self.busiest().filter(|(_, load)| is_measured && load * in_use as f64 > 2.0)
     }
@@ -240,13 +254,19 @@ impl World {
     fn next_due(&self) -> Option<(Micros, Due)> {
         let answer = self.query.as_ref().filter(|query| !query.is_answered).map(|query| query.ends);
         let turn = self.turn_time().filter(|_| self.settings.queries != Queries::None);
-        [(self.next_write, Due::Write), (self.next_move_step, Due::MoveStep), (answer, Due::Answer), (turn, Due::Turn)]
-            .into_iter()
-            .filter_map(|(at, due)| Some((at?, due)))
-            .min_by_key(|(at, _)| *at)
+        [
+            (self.next_write, Due::Write),
+            (self.next_move_step, Due::MoveStep),
+            (answer, Due::Answer),
+            (turn, Due::Turn),
+        ]
+        .into_iter()
+        .filter_map(|(at, due)| Some((at?, due)))
+        .min_by_key(|(at, _)| *at)
     }
 
-    /// When the moves, the query and the writes that are under way will have ended. The workload may go on.
+    /// When the moves, the query and the writes that are under way will have ended. The workload
+    /// may go on.
     pub fn work_ends(&self) -> Micros {
         let mut end = self.events.last().map_or(0, |event| event.at);
         if self.next_move_step.is_some() {
@@ -275,7 +295,9 @@ impl World {
             Written::Redirected => self.end_move(at),
             Written::LeftBehind => self.audit_rows(at),
         }
-        if let Some((machine, load)) = self.violations.holds(EVEN).then(|| self.hot_machine()).flatten() {
+        if let Some((machine, load)) =
+            self.violations.holds(EVEN).then(|| self.hot_machine()).flatten()
+        {
             let (name, writes) = (machine_name(machine), self.recent_rows().len());
             let why = format!("{name} took {} of the last {writes} writes.", whole_percent(load));
             self.violations.add(EVEN, at, why);
@@ -294,11 +316,20 @@ impl World {
                 "lost",
                 "The old machine acknowledged writes that the new one does not have.",
             ),
-            (ONCE, self.audit.doubled.len(), "duplicated", "Some writes were both in the copy and in the log."),
+            (
+                ONCE,
+                self.audit.doubled.len(),
+                "duplicated",
+                "Some writes were both in the copy and in the log.",
+            ),
         ];
         for (claim, rows, fault, cause) in found {
             if rows > 0 && self.violations.holds(claim) {
-                self.violations.add(claim, at, format!("{cause} At that moment: {} {fault}.", count(rows, "row")));
+                self.violations.add(
+                    claim,
+                    at,
+                    format!("{cause} At that moment: {} {fault}.", count(rows, "row")),
+                );
                 self.report(at, Tone::Bad, format!("Rows are {fault}"), cause.into());
             }
         }

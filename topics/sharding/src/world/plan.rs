@@ -65,7 +65,9 @@ impl Plan {
 impl World {
     pub(super) fn plan(&self, request: Request) -> Plan {
         let table = self.table();
-        let is_key = |key| table.is_shop() && self.settings.key == key && self.settings.method != Method::Function;
+        let is_key = |key| {
+            table.is_shop() && self.settings.key == key && self.settings.method != Method::Function
+        };
         match request {
             Request::User(user) => {
                 let ranks = is_key(ShardKey::User).then(|| user - 1..user);
@@ -73,7 +75,9 @@ impl World {
             }
             Request::Latest => {
                 let latest = self.written.saturating_sub(LATEST_ROWS)..self.written;
-                self.find(is_key(ShardKey::Time).then(|| latest.clone()), &|row| latest.contains(&row))
+                self.find(is_key(ShardKey::Time).then(|| latest.clone()), &|row| {
+                    latest.contains(&row)
+                })
             }
             Request::Columns(first, last) => {
                 let ranks = table.ranks_in(first).start..table.ranks_in(last).end;
@@ -97,10 +101,14 @@ impl World {
     }
 
     fn find_product(&self, product: u32) -> Plan {
-        let mut plan = self.find(None, &|row| self.table().order(row).is_some_and(|order| order.product == product));
+        let mut plan = self.find(None, &|row| {
+            self.table().order(row).is_some_and(|order| order.product == product)
+        });
         if self.settings.index == Index::Global {
             // The index names the shards that have such rows.
-            plan.rounds.iter_mut().for_each(|round| round.retain(|(_, work)| *work != Work::FindsRows(0)));
+            plan.rounds
+                .iter_mut()
+                .for_each(|round| round.retain(|(_, work)| *work != Work::FindsRows(0)));
             plan.rounds.insert(0, vec![(self.router.product_shard(product), Work::ReadsIndex)]);
         }
         plan
@@ -112,13 +120,19 @@ impl World {
             return plan;
         }
         for order in plan.rows.iter().filter_map(|row| self.table().order(*row)) {
-            if self.settings.products != Products::InOrders && !plan.products.contains(&order.product) {
+            if self.settings.products != Products::InOrders
+                && !plan.products.contains(&order.product)
+            {
                 plan.products.push(order.product);
             }
         }
         if self.settings.products == Products::Sharded {
             let lookup = |shard| {
-                let found = plan.products.iter().filter(|it| self.router.product_shard(**it) == shard).count() as u32;
+                let found = plan
+                    .products
+                    .iter()
+                    .filter(|it| self.router.product_shard(**it) == shard)
+                    .count() as u32;
                 (found > 0).then_some((shard, Work::FindsProducts(found)))
             };
             let round = (0..self.router.shards()).filter_map(lookup).collect();
@@ -130,7 +144,8 @@ impl World {
     fn insert(&self, row: RowId) -> Plan {
         let rank = self.table().rank(row);
         let rounds = vec![vec![(self.router.home(row), Work::WritesRows(1))]];
-        let mut plan = Plan { rounds, ranks: Some(rank..rank + 1), rows: vec![row], products: Vec::new() };
+        let mut plan =
+            Plan { rounds, ranks: Some(rank..rank + 1), rows: vec![row], products: Vec::new() };
         let Some(order) = self.table().order(row) else { return plan };
         let product_shard = self.router.product_shard(order.product);
         if self.settings.products == Products::InOrders {
@@ -165,6 +180,7 @@ impl World {
     }
 
     pub fn has_product(&self, shard: ShardId, product: u32) -> bool {
-        self.settings.products == Products::Everywhere || self.router.product_shard(product) == shard
+        self.settings.products == Products::Everywhere
+            || self.router.product_shard(product) == shard
     }
 }

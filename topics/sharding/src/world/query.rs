@@ -10,7 +10,8 @@ use explainer::Tone;
 use sim::random::{Stream, stream};
 use sim::{MS, Micros, SECOND};
 
-/// A shard's usual answer takes from this long to a third longer. Times are stretched, so that they can be watched.
+/// A shard's usual answer takes from this long to a third longer. Times are stretched, so that they
+/// can be watched.
 const QUICKEST_ANSWER_MS: u32 = 300;
 const SLOW_FACTOR: Micros = 5;
 const TURN: Micros = 3 * SECOND;
@@ -77,7 +78,9 @@ impl World {
         for round in &plan.rounds {
             let begins = ends;
             for &(shard, work) in round {
-                let usual = Micros::from(QUICKEST_ANSWER_MS + self.answer_times.below(QUICKEST_ANSWER_MS / 3)) * MS;
+                let usual = Micros::from(
+                    QUICKEST_ANSWER_MS + self.answer_times.below(QUICKEST_ANSWER_MS / 3),
+                ) * MS;
                 let is_slow = is_hiccup(&mut self.answer_times, self.settings.hiccups.fraction())
                     || self.is_machine_slow(self.store.machine_of(shard));
                 let answered = begins + if is_slow { SLOW_FACTOR * usual } else { usual };
@@ -100,7 +103,11 @@ impl World {
         let query = query.clone();
         let (head, text) = (words::request(self, query.request), words::outcome(self, &query));
         if matches!(query.request, Request::User(_)) && query.shards() > 1 {
-            self.violations.add(TARGETED, at, format!("{head}: {} shards were asked.", query.shards()));
+            self.violations.add(
+                TARGETED,
+                at,
+                format!("{head}: {} shards were asked.", query.shards()),
+            );
         }
         self.report(at, query.tone, head, text);
     }
@@ -112,18 +119,21 @@ impl World {
     /// Asks the workload's next query, unless the picture is busy with something else.
     pub(super) fn take_turn(&mut self, at: Micros) {
         self.turns += 1;
-        let is_in_view = |query: &Query| at < query.ends + if query.tone == Tone::Minor { 0 } else { READING_TIME };
-        let is_fresh = self.moved.is_some() && self.events.last().is_some_and(|event| at < event.at + READING_TIME);
-        if self.store.moving().is_some() || is_fresh || self.query.as_ref().is_some_and(is_in_view) {
+        let is_in_view = |query: &Query| {
+            at < query.ends + if query.tone == Tone::Minor { 0 } else { READING_TIME }
+        };
+        let is_fresh = self.moved.is_some()
+            && self.events.last().is_some_and(|event| at < event.at + READING_TIME);
+        if self.store.moving().is_some() || is_fresh || self.query.as_ref().is_some_and(is_in_view)
+        {
             return;
         }
         let mut chance = stream(self.seed.wrapping_add(self.turns.into()), "queries");
         let (user, product) = (chance.below(USERS) + 1, chance.below(PRODUCTS) + 1);
         let column = chance.below(self.table().columns());
         let kind = match self.settings.queries {
-            Queries::Mixed => {
-                [Queries::Join, Queries::User, Queries::Latest, Queries::Product][self.turns as usize % 4]
-            }
+            Queries::Mixed => [Queries::Join, Queries::User, Queries::Latest, Queries::Product]
+                [self.turns as usize % 4],
             kind => kind,
         };
         let request = match kind {

@@ -13,8 +13,8 @@ const FOLLOWED_ITEMS: usize = 200;
 /// HyperLogLog is within this many standard errors in about 95% of all streams.
 const STANDARD_ERRORS: f64 = 2.0;
 
-/// The error after some items. It is a share for Bloom filters and HyperLogLog, a count for count-min and lossy counting,
-/// and a time in ms for percentiles.
+/// The error after some items. It is a share for Bloom filters and HyperLogLog, a count for
+/// count-min and lossy counting, and a time in ms for percentiles.
 #[derive(Clone, Copy, Debug)]
 pub struct Sample {
     pub items: u32,
@@ -59,15 +59,19 @@ impl Experiment {
     pub fn reading(&self) -> Option<Reading> {
         let reading = self.reading_for(&self.watched)?;
         let [a, b] = &self.servers[..] else { return Some(reading) };
-        let (Summary::HyperLogLog(a), Summary::HyperLogLog(b)) = (&**a, &**b) else { return Some(reading) };
+        let (Summary::HyperLogLog(a), Summary::HyperLogLog(b)) = (&**a, &**b) else {
+            return Some(reading);
+        };
         let sum = (a.count() + b.count()) as i64;
         let true_sum = (self.truth.distinct_on(0) + self.truth.distinct_on(1)) as i64;
         Some(match self.union {
             Union::Apart => Reading { estimate: sum, promised: None, ..reading },
             Union::Merged => reading,
-            Union::Intersected => {
-                Reading { estimate: sum - reading.estimate, truth: true_sum - reading.truth, promised: None }
-            }
+            Union::Intersected => Reading {
+                estimate: sum - reading.estimate,
+                truth: true_sum - reading.truth,
+                promised: None,
+            },
         })
     }
 
@@ -75,15 +79,20 @@ impl Experiment {
         let count = i64::from(self.truth.count(item));
         let (estimate, truth, promised) = match &*self.summary {
             Summary::Bloom(_) | Summary::Counting(_) => return None,
-            Summary::CountMin(table, _) => {
-                (table.estimate(item.as_bytes()).into(), count, Some((count, count + table.error_bound() as i64)))
-            }
-            Summary::Lossy(table) => {
-                (table.estimate(item).into(), count, Some(((count - i64::from(table.ended())).max(0), count)))
-            }
+            Summary::CountMin(table, _) => (
+                table.estimate(item.as_bytes()).into(),
+                count,
+                Some((count, count + table.error_bound() as i64)),
+            ),
+            Summary::Lossy(table) => (
+                table.estimate(item).into(),
+                count,
+                Some(((count - i64::from(table.ended())).max(0), count)),
+            ),
             Summary::HyperLogLog(registers) => {
                 let truth = self.truth.distinct() as i64;
-                let margin = libm::ceil(STANDARD_ERRORS * registers.standard_error() * truth as f64) as i64;
+                let margin =
+                    libm::ceil(STANDARD_ERRORS * registers.standard_error() * truth as f64) as i64;
                 (registers.count() as i64, truth, Some((truth - margin, truth + margin)))
             }
             Summary::List => (self.truth.distinct() as i64, self.truth.distinct() as i64, None),
@@ -102,10 +111,15 @@ impl Experiment {
 
     pub(super) fn sample(&self) -> Sample {
         let followed = self.truth.items().take(FOLLOWED_ITEMS);
-        let errors = followed.filter_map(|(item, _)| self.reading_for(&item)).map(|it| it.error().abs() as f64);
+        let errors = followed
+            .filter_map(|(item, _)| self.reading_for(&item))
+            .map(|it| it.error().abs() as f64);
         let overall = self.reading_for("");
         let of_filter = |filter: &Bloom| {
-            (self.probes.accepted_by(filter), Some(filter.shape().expected_rate(self.truth.distinct() as u64)))
+            (
+                self.probes.accepted_by(filter),
+                Some(filter.shape().expected_rate(self.truth.distinct() as u64)),
+            )
         };
         let (error, promised) = match &*self.summary {
             Summary::Bloom(filter) => of_filter(filter),
@@ -115,9 +129,10 @@ impl Experiment {
                 (errors.sum::<f64>() / count as f64, Some(table.error_bound()))
             }
             Summary::Lossy(table) => (errors.fold(0.0, f64::max), Some(table.ended().into())),
-            Summary::HyperLogLog(registers) => {
-                (overall.map_or(0.0, Reading::relative_error), Some(STANDARD_ERRORS * registers.standard_error()))
-            }
+            Summary::HyperLogLog(registers) => (
+                overall.map_or(0.0, Reading::relative_error),
+                Some(STANDARD_ERRORS * registers.standard_error()),
+            ),
             Summary::Frugal(_) | Summary::DdSketch(_) | Summary::List => {
                 (overall.map_or(0.0, |it| it.error().abs() as f64), None)
             }
@@ -139,24 +154,30 @@ impl Experiment {
         }
     }
 
-    /// The bytes of the exact answer, without any overhead: each distinct item, perhaps with a count, or each time.
+    /// The bytes of the exact answer, without any overhead: each distinct item, perhaps with a
+    /// count, or each time.
     pub fn exact_bytes(&self) -> u64 {
         match &*self.summary {
             Summary::Frugal(_) | Summary::DdSketch(_) => 4 * u64::from(self.truth.total()),
-            Summary::CountMin(..) | Summary::Lossy(_) => self.truth.name_bytes() + 4 * self.truth.distinct() as u64,
+            Summary::CountMin(..) | Summary::Lossy(_) => {
+                self.truth.name_bytes() + 4 * self.truth.distinct() as u64
+            }
             _ => self.truth.name_bytes(),
         }
     }
 
-    /// A filter that is sized for a rate breaks its promise when it has too many items, and clearly errs more often.
+    /// A filter that is sized for a rate breaks its promise when it has too many items, and clearly
+    /// errs more often.
     pub(super) fn check_planned_rate(&self, story: &mut Story<Self>) {
         let (distinct, capacity) = (self.truth.distinct(), self.settings.capacity);
-        if let (Some((measured, _)), Some(wanted)) = (self.false_positive_rates(), self.settings.wanted_error())
+        if let (Some((measured, _)), Some(wanted)) =
+            (self.false_positive_rates(), self.settings.wanted_error())
             && distinct > capacity as usize
             && measured > 1.5 * wanted
         {
             let why = format!(
-                "The filter was sized for {} with {} distinct items. With {}, it has {} false positives.",
+                "The filter was sized for {} with {} distinct items. With {}, it has {} false \
+                 positives.",
                 percent(wanted),
                 number(capacity),
                 number(distinct),
@@ -167,7 +188,8 @@ impl Experiment {
     }
 }
 
-/// The bits of items that are never added. They are hashed once, because a filter is measured after each change.
+/// The bits of items that are never added. They are hashed once, because a filter is measured after
+/// each change.
 #[derive(Default)]
 pub struct Probes(Vec<u32>);
 
@@ -188,8 +210,10 @@ impl Probes {
 
     /// The share of the probes that get a “maybe”.
     fn accepted_by(&self, filter: &Bloom) -> f64 {
-        let is_accepted = |positions: &&[u32]| positions.iter().all(|position| filter.is_set(*position));
-        self.0.chunks(filter.shape().hashes() as usize).filter(is_accepted).count() as f64 / f64::from(PROBES)
+        let is_accepted =
+            |positions: &&[u32]| positions.iter().all(|position| filter.is_set(*position));
+        self.0.chunks(filter.shape().hashes() as usize).filter(is_accepted).count() as f64
+            / f64::from(PROBES)
     }
 }
 

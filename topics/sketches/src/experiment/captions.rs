@@ -14,7 +14,11 @@ pub fn size_in_words(summary: &Summary) -> String {
         Summary::Bloom(_) => count(cells, "bit"),
         Summary::Counting(_) => count(cells, "counter"),
         Summary::CountMin(table, _) => {
-            format!("{} of {}", count(table.depth() as usize, "row"), count(table.width() as usize, "counter"))
+            format!(
+                "{} of {}",
+                count(table.depth() as usize, "row"),
+                count(table.width() as usize, "counter")
+            )
         }
         Summary::HyperLogLog(_) => count(cells, "register"),
         Summary::Lossy(table) => format!("windows of {}", items(table.window())),
@@ -30,7 +34,12 @@ impl Focus {
         const MOST_COMPARED: usize = 16;
         let mut names = Vec::new();
         for (index, (_, other)) in self.others.iter().enumerate() {
-            if self.others.iter().take(index.min(MOST_COMPARED)).all(|(_, earlier)| earlier != other) {
+            if self
+                .others
+                .iter()
+                .take(index.min(MOST_COMPARED))
+                .all(|(_, earlier)| earlier != other)
+            {
                 names.push(brief(other));
             }
         }
@@ -41,7 +50,11 @@ impl Focus {
 impl Experiment {
     /// “median” or “p99”.
     pub fn percentile_name(&self) -> String {
-        if self.settings.percentile == 50 { "median".into() } else { format!("p{}", self.settings.percentile) }
+        if self.settings.percentile == 50 {
+            "median".into()
+        } else {
+            format!("p{}", self.settings.percentile)
+        }
     }
 
     pub fn state_in_words(&self) -> String {
@@ -51,24 +64,40 @@ impl Experiment {
         if self.union == Union::Intersected {
             return self.union_in_words().1;
         }
-        if let (Some(filter), Some((rate, _))) = (self.summary.filter(), self.false_positive_rates()) {
+        if let (Some(filter), Some((rate, _))) =
+            (self.summary.filter(), self.false_positive_rates())
+        {
             let (ones, size) = (number(filter.ones()), size_in_words(&self.summary));
-            return format!("Of {size}, {ones} are set. Of items that never came, {} get a “maybe”.", percent(rate));
+            return format!(
+                "Of {size}, {ones} are set. Of items that never came, {} get a “maybe”.",
+                percent(rate)
+            );
         }
         if let Summary::Lossy(table) = &*self.summary {
-            let (kept, distinct) = (number(table.entries().len()), count(self.truth.distinct(), "distinct item"));
+            let (kept, distinct) =
+                (number(table.entries().len()), count(self.truth.distinct(), "distinct item"));
             return format!("The table holds {kept} of {distinct}.");
         }
         let (estimate, truth) = self.estimate_and_truth();
         match self.settings.method {
             Method::HyperLogLog => {
-                format!("It estimates {estimate} distinct items in {}; there are {truth}.", bytes(self.summary.bytes()))
+                format!(
+                    "It estimates {estimate} distinct items in {}; there are {truth}.",
+                    bytes(self.summary.bytes())
+                )
             }
             Method::List => {
-                format!("It holds {} in {}.", count(self.truth.distinct(), "item"), bytes(self.used_bytes()))
+                format!(
+                    "It holds {} in {}.",
+                    count(self.truth.distinct(), "item"),
+                    bytes(self.used_bytes())
+                )
             }
             Method::Frugal | Method::DdSketch => {
-                format!("The estimate is {estimate} ms; the true {} is {truth} ms.", self.percentile_name())
+                format!(
+                    "The estimate is {estimate} ms; the true {} is {truth} ms.",
+                    self.percentile_name()
+                )
             }
             _ => format!(
                 "The latest item, {}, is estimated at {estimate}; its true count is {truth}.",
@@ -78,7 +107,9 @@ impl Experiment {
     }
 
     fn estimate_and_truth(&self) -> (String, String) {
-        self.reading().map(|reading| (number(reading.estimate), number(reading.truth))).unwrap_or_default()
+        self.reading()
+            .map(|reading| (number(reading.estimate), number(reading.truth)))
+            .unwrap_or_default()
     }
 
     /// “Bit” or “counter”.
@@ -98,25 +129,33 @@ impl Experiment {
         };
         let text = match &*self.summary {
             Summary::Bloom(_) | Summary::Counting(_) => {
-                let places = Vec::from_iter(self.summary.places(&focus.item).into_iter().map(number));
+                let places =
+                    Vec::from_iter(self.summary.places(&focus.item).into_iter().map(number));
                 format!("Each hash function chooses a {}: {}.", self.cell_noun(), listed(&places))
             }
             Summary::CountMin(..) => "In each row, a hash function chooses one counter.".into(),
             Summary::HyperLogLog(registers) => {
                 let split = registers.split(focus.item.as_bytes());
-                format!("Its hash chooses register {}, and has rank {}.", number(split.register), split.rank)
+                format!(
+                    "Its hash chooses register {}, and has rank {}.",
+                    number(split.register),
+                    split.rank
+                )
             }
             Summary::Lossy(_) => "It is looked up in the table.".into(),
             Summary::List => "It is looked up in the list.".into(),
             Summary::DdSketch(_) => "The time decides which bucket counts it.".into(),
-            Summary::Frugal(frugal) => format!("It is compared with the estimate, {} ms.", number(frugal.estimate())),
+            Summary::Frugal(frugal) => {
+                format!("It is compared with the estimate, {} ms.", number(frugal.estimate()))
+            }
         };
         (head, text)
     }
 
     pub(super) fn adding_in_words(&self, before: &Experiment, focus: &Focus) -> Caption {
         let name = brief(&focus.item);
-        let [old, new] = [before, self].map(|it| &**it.servers.get(focus.server).unwrap_or(&it.summary));
+        let [old, new] =
+            [before, self].map(|it| &**it.servers.get(focus.server).unwrap_or(&it.summary));
         let mut changed = Vec::new();
         for place in new.places(&focus.item) {
             if old.cell(place) != new.cell(place) && !changed.contains(&place) {
@@ -125,14 +164,21 @@ impl Experiment {
         }
         let text = match (old, new) {
             (_, Summary::DdSketch(_)) => {
-                return ("Its bucket counts one more.".into(), "The response time itself is forgotten.".into());
+                return (
+                    "Its bucket counts one more.".into(),
+                    "The response time itself is forgotten.".into(),
+                );
             }
             (_, Summary::List) => self.state_in_words(),
             (Summary::Frugal(old), Summary::Frugal(new)) => {
                 let head = match new.estimate() - old.estimate() {
                     0 => "The estimate stays.".into(),
                     by => {
-                        format!("The estimate moves {} by {} ms.", if by > 0 { "up" } else { "down" }, number(by.abs()))
+                        format!(
+                            "The estimate moves {} by {} ms.",
+                            if by > 0 { "up" } else { "down" },
+                            number(by.abs())
+                        )
                     }
                 };
                 return (head, "The response time itself is forgotten.".into());
@@ -141,7 +187,10 @@ impl Experiment {
                 Some(_) => format!("Its count rises to {}.", number(new.estimate(&focus.item))),
                 None if new.ended() == 0 => "It gets a new entry.".into(),
                 None => {
-                    format!("It gets a new entry, which may have missed {}.", count(new.ended() as usize, "arrival"))
+                    format!(
+                        "It gets a new entry, which may have missed {}.",
+                        count(new.ended() as usize, "arrival")
+                    )
                 }
             },
             (_, Summary::HyperLogLog(registers)) => {
@@ -149,9 +198,14 @@ impl Experiment {
                 let verb = if changed.is_empty() { "stays at" } else { "rises to" };
                 format!("Register {} {verb} {}.", number(register), registers.register(register))
             }
-            (_, Summary::Bloom(_)) if changed.is_empty() => "All its bits were set already, so nothing changes.".into(),
+            (_, Summary::Bloom(_)) if changed.is_empty() => {
+                "All its bits were set already, so nothing changes.".into()
+            }
             (_, Summary::Bloom(_)) => {
-                format!("It has set {}. The item itself is not stored.", count(changed.len(), "bit"))
+                format!(
+                    "It has set {}. The item itself is not stored.",
+                    count(changed.len(), "bit")
+                )
             }
             _ => format!("It has raised {}.", count(changed.len(), "counter")),
         };
@@ -162,23 +216,40 @@ impl Experiment {
         let (name, is_there) = (brief(&focus.item), self.truth.count(&focus.item) > 0);
         let (noun, others) = (self.cell_noun(), focus.others_in_words());
         if self.settings.is_filter() {
-            let clear = self.summary.places(&focus.item).into_iter().find(|place| self.summary.cell(*place) == 0);
+            let clear = self
+                .summary
+                .places(&focus.item)
+                .into_iter()
+                .find(|place| self.summary.cell(*place) == 0);
             let text = match (clear, is_there) {
-                (Some(place), false) => format!("Its {noun} {} is 0. Adding it would have set that.", number(place)),
-                (Some(place), true) => format!("A false negative: a removal has cleared its {noun} {}.", number(place)),
+                (Some(place), false) => {
+                    format!("Its {noun} {} is 0. Adding it would have set that.", number(place))
+                }
+                (Some(place), true) => {
+                    format!("A false negative: a removal has cleared its {noun} {}.", number(place))
+                }
                 (None, true) => format!("All its {noun}s are set, and it was indeed added."),
                 (None, false) if others.is_empty() => {
                     "A false positive: removed items have left its counters set.".into()
                 }
                 (None, false) => format!("A false positive: its {noun}s were set by {others}."),
             };
-            return (format!("Is {name} there? {}.", if clear.is_some() { "No" } else { "Maybe" }), text);
+            return (
+                format!("Is {name} there? {}.", if clear.is_some() { "No" } else { "Maybe" }),
+                text,
+            );
         }
         if self.settings.method == Method::List {
-            return (format!("Is {name} there? {}.", if is_there { "Yes" } else { "No" }), self.state_in_words());
+            return (
+                format!("Is {name} there? {}.", if is_there { "Yes" } else { "No" }),
+                self.state_in_words(),
+            );
         }
         if self.settings.method == Method::HyperLogLog {
-            return (format!("HyperLogLog keeps no list to find {name} in."), self.state_in_words());
+            return (
+                format!("HyperLogLog keeps no list to find {name} in."),
+                self.state_in_words(),
+            );
         }
         let (estimate, truth) = self.estimate_and_truth();
         let reason = match self.settings.method {
@@ -187,7 +258,10 @@ impl Experiment {
             _ if others.is_empty() => String::new(),
             _ => format!(" Even its smallest counter is shared, most of all with {others}."),
         };
-        (format!("The estimate for {name} is {estimate}."), format!("Its true count is {truth}.{reason}"))
+        (
+            format!("The estimate for {name} is {estimate}."),
+            format!("Its true count is {truth}.{reason}"),
+        )
     }
 
     pub(super) fn removal_in_words(&self, focus: &Focus, is_accepted: bool) -> Caption {
@@ -196,8 +270,12 @@ impl Experiment {
             return (format!("The filter says “no” to {name}."), "So nothing is removed.".into());
         }
         let text = match (focus.others.is_empty(), self.settings.method) {
-            (false, _) => format!("Now the filter says “no” to {}, wrongly.", focus.others_in_words()),
-            (true, Method::Counting) => "Its counters go down, unless they are stuck at 15. No item is lost.".into(),
+            (false, _) => {
+                format!("Now the filter says “no” to {}, wrongly.", focus.others_in_words())
+            }
+            (true, Method::Counting) => {
+                "Its counters go down, unless they are stuck at 15. No item is lost.".into()
+            }
             (true, _) => "Its bits are cleared. By luck, no other item needs them.".into(),
         };
         (format!("Removed {name}."), text)
@@ -206,8 +284,10 @@ impl Experiment {
     pub fn union_in_words(&self) -> Caption {
         if self.union == Union::Intersected {
             let (estimate, truth) = self.estimate_and_truth();
-            let text =
-                format!("A plus B, less the merged count, gives {estimate} items on both servers; there are {truth}.");
+            let text = format!(
+                "A plus B, less the merged count, gives {estimate} items on both servers; there \
+                 are {truth}."
+            );
             return ("How many items have both seen?".into(), text);
         }
         let rule = match self.settings.method {

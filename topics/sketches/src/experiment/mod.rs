@@ -71,13 +71,21 @@ pub struct Focus {
     /// The response time in ms.
     pub time: u16,
     pub server: usize,
-    /// The other items that the answer is owed to, or that a removal has harmed, each with the cell that they share.
+    /// The other items that the answer is owed to, or that a removal has harmed, each with the cell
+    /// that they share.
     pub others: Vec<(u32, Rc<str>)>,
 }
 
 impl Focus {
     pub fn new(verb: Verb, item: &str) -> Focus {
-        Focus { verb, phase: Phase::Done, item: item.into(), time: 0, server: 0, others: Vec::new() }
+        Focus {
+            verb,
+            phase: Phase::Done,
+            item: item.into(),
+            time: 0,
+            server: 0,
+            others: Vec::new(),
+        }
     }
 
     fn step(&self, phase: Phase, touch: Touch) -> Step<Option<Focus>> {
@@ -139,9 +147,15 @@ impl Simulation for Experiment {
     }
 
     fn introduction(&self) -> (String, String) {
-        let head = format!("{} with {}.", self.settings.method.label(), captions::size_in_words(&self.summary));
+        let head = format!(
+            "{} with {}.",
+            self.settings.method.label(),
+            captions::size_in_words(&self.summary)
+        );
         let text = match (self.length(), self.truth.fed) {
-            (0, _) => "Your data has no response times. Choose a field with them, or add times by hand.".into(),
+            (0, _) => "Your data has no response times. Choose a field with them, or add times by \
+                       hand."
+                .into(),
             (_, 0) => "It is empty, and the stream is about to begin.".into(),
             (_, fed) if !self.servers.is_empty() => {
                 format!("Two servers have one each, and took {} in turn.", items(fed))
@@ -168,7 +182,10 @@ impl Simulation for Experiment {
             false => (format!("The stream is at item {}.", number(self.truth.fed)), Tone::Minor),
         };
         let step = self.arrival(self.truth.fed - 1).step(Phase::Batch, Touch::Written).times(batch);
-        story.tell(self, step.lasting(batch_duration(batch)).saying(head, self.state_in_words()).in_tone(tone));
+        story.tell(
+            self,
+            step.lasting(batch_duration(batch)).saying(head, self.state_in_words()).in_tone(tone),
+        );
     }
 
     fn work_left(&self) -> Micros {
@@ -190,10 +207,15 @@ impl Experiment {
     }
 
     pub fn time_at(&self, position: u32) -> u16 {
-        self.truth.stream.time(position).unwrap_or(0).saturating_mul(if self.is_slow { SLOWDOWN } else { 1 })
+        self.truth.stream.time(position).unwrap_or(0).saturating_mul(if self.is_slow {
+            SLOWDOWN
+        } else {
+            1
+        })
     }
 
-    /// Whether `summary` may be shown: there is one server, or the sketches of two have been merged.
+    /// Whether `summary` may be shown: there is one server, or the sketches of two have been
+    /// merged.
     pub fn is_whole(&self) -> bool {
         self.servers.is_empty() || self.union != Union::Apart
     }
@@ -204,13 +226,21 @@ impl Experiment {
 
     fn arrival(&self, position: u32) -> Focus {
         let item = self.truth.stream.item(position).unwrap_or_default();
-        Focus { time: self.time_at(position), server: server_of(position), ..Focus::new(Verb::Add, &item) }
+        Focus {
+            time: self.time_at(position),
+            server: server_of(position),
+            ..Focus::new(Verb::Add, &item)
+        }
     }
 
     fn feed(&mut self, count: u32) {
         let (stream, from) = (self.truth.stream.clone(), self.truth.fed);
         for position in from..from + count {
-            self.insert(&stream.item(position).unwrap_or_default(), self.time_at(position), server_of(position));
+            self.insert(
+                &stream.item(position).unwrap_or_default(),
+                self.time_at(position),
+                server_of(position),
+            );
         }
         self.truth.fed += count;
         self.watched = stream.item(self.truth.fed - 1).unwrap_or_default().into();

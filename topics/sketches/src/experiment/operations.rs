@@ -43,7 +43,10 @@ impl Experiment {
             && let Some(dropped) = table.end_full_window()
         {
             let head = format!("Window {} ends.", number(table.ended()));
-            let text = format!("Entries that do not rise above the line are dropped: {} of them.", number(dropped));
+            let text = format!(
+                "Entries that do not rise above the line are dropped: {} of them.",
+                number(dropped)
+            );
             self.measure();
             story.tell(self, focus.step(Phase::Pruning, Touch::Moved).saying(head, text));
         }
@@ -61,7 +64,10 @@ impl Experiment {
             Some(true) if !is_there => {
                 focus.others = self.setters(item);
                 tone = Tone::Warn;
-                story.violate(NEVER_INVENTS, format!("The filter said “maybe” to {name}, which it does not hold."));
+                story.violate(
+                    NEVER_INVENTS,
+                    format!("The filter said “maybe” to {name}, which it does not hold."),
+                );
             }
             Some(false) if is_there => tone = Tone::Bad,
             _ => {}
@@ -72,11 +78,21 @@ impl Experiment {
         if let Some(reading) = self.reading().filter(|reading| reading.is_out_of_bounds()) {
             tone = Tone::Bad;
             let (estimate, truth) = (number(reading.estimate), number(reading.truth));
-            let why = format!("The estimate was {estimate}, and the truth {truth}. The bound is likely, not certain.");
+            let why = format!(
+                "The estimate was {estimate}, and the truth {truth}. The bound is likely, not \
+                 certain."
+            );
             story.violate(WITHIN_BOUND, why);
         }
         let (head, text) = self.answer_in_words(&focus);
-        story.tell(self, focus.step(Phase::Done, Touch::Compared).lasting(ANSWER).saying(head, text).in_tone(tone));
+        story.tell(
+            self,
+            focus
+                .step(Phase::Done, Touch::Compared)
+                .lasting(ANSWER)
+                .saying(head, text)
+                .in_tone(tone),
+        );
     }
 
     /// For each bit of an item, the first of the added items that has set it.
@@ -96,15 +112,18 @@ impl Experiment {
         setters
     }
 
-    /// The most frequent other item in the smallest counter of an item. Frequent items come early, so the first ones do.
+    /// The most frequent other item in the smallest counter of an item. Frequent items come early,
+    /// so the first ones do.
     fn heaviest_sharer(&self, item: &str) -> Option<(u32, Rc<str>)> {
-        let place = self.summary.places(item).into_iter().min_by_key(|place| self.summary.cell(*place))?;
+        let place =
+            self.summary.places(item).into_iter().min_by_key(|place| self.summary.cell(*place))?;
         let others = self.truth.items().take(MOST_TRIES).filter(|(other, _)| other != item);
         let sharers = others.filter(|(other, _)| self.summary.places(other).contains(&place));
         sharers.max_by_key(|(_, count)| *count).map(|(other, _)| (place, other.into()))
     }
 
-    /// Generated names that the sketch has not been given. In a long stream, the first names all have.
+    /// Generated names that the sketch has not been given. In a long stream, the first names all
+    /// have.
     pub fn absent_items(&self) -> impl Iterator<Item = String> {
         let first = if self.truth.distinct() < 1_000 { 0 } else { self.settings.distinct };
         (first..).map(generated_name).filter(|item| self.truth.count(item) == 0).map(String::from)
@@ -112,13 +131,19 @@ impl Experiment {
 
     pub fn ask_worst(&mut self, story: &mut Story<Self>) -> Result<(), String> {
         let worst = match (self.summary.filter(), self.settings.method) {
-            (Some(filter), _) => self.absent_items().take(MOST_TRIES).find(|item| filter.may_contain(item.as_bytes())),
+            (Some(filter), _) => self
+                .absent_items()
+                .take(MOST_TRIES)
+                .find(|item| filter.may_contain(item.as_bytes())),
             (None, Method::HyperLogLog) => {
-                return Err("HyperLogLog has one answer for the whole stream, and none for an item".into());
+                return Err("HyperLogLog has one answer for the whole stream, and none for an \
+                            item"
+                    .into());
             }
             (None, Method::List) => None,
             (None, _) => {
-                let error = |item: &str| self.reading_for(item).map_or(0, |reading| reading.error().abs());
+                let error =
+                    |item: &str| self.reading_for(item).map_or(0, |reading| reading.error().abs());
                 let items = self.truth.items().take(MOST_TRIES).map(|(item, _)| item);
                 items.min_by_key(|item| -error(item)).map(String::from)
             }
@@ -127,7 +152,10 @@ impl Experiment {
             Some(item) => self.ask(&item, story),
             None => {
                 let step = Step::new(Touch::Compared, None).lasting(ANSWER);
-                story.tell(self, step.saying("No wrong answer was found.", "Add more items, and try again."));
+                story.tell(
+                    self,
+                    step.saying("No wrong answer was found.", "Add more items, and try again."),
+                );
             }
         }
         Ok(())
@@ -135,15 +163,20 @@ impl Experiment {
 
     pub fn remove(&mut self, item: &str, story: &mut Story<Self>) -> Result<(), String> {
         if !self.settings.is_filter() || !self.servers.is_empty() {
-            return Err("items can be removed only from a Bloom filter on one server; change the settings".into());
+            return Err("items can be removed only from a Bloom filter on one server; change the \
+                        settings"
+                .into());
         }
         let mut focus = Focus::new(Verb::Remove, item);
         self.find(&focus, story);
         let (before, places) = (self.clone(), self.summary.places(item));
-        let is_accepted = self.summary.filter().is_some_and(|filter| filter.may_contain(item.as_bytes()));
+        let is_accepted =
+            self.summary.filter().is_some_and(|filter| filter.may_contain(item.as_bytes()));
         match Rc::make_mut(&mut self.summary) {
             Summary::Counting(filter) => _ = filter.remove(item.as_bytes()),
-            Summary::Bloom(filter) if is_accepted => places.iter().for_each(|place| filter.set(*place, false)),
+            Summary::Bloom(filter) if is_accepted => {
+                places.iter().for_each(|place| filter.set(*place, false))
+            }
             _ => {}
         }
         // A plain filter is a set. The counting kind holds an item as often as it was added.
@@ -152,31 +185,46 @@ impl Experiment {
         self.truth.change_by_hand(item, -(removed as i32));
         self.measure();
 
-        let cleared =
-            Vec::from_iter(places.into_iter().filter(|it| before.summary.cell(*it) > 0 && self.summary.cell(*it) == 0));
+        let cleared = Vec::from_iter(
+            places
+                .into_iter()
+                .filter(|it| before.summary.cell(*it) > 0 && self.summary.cell(*it) == 0),
+        );
         for (other, _) in self.truth.items().take_while(|_| !cleared.is_empty()) {
-            if let Some(place) = self.summary.places(&other).into_iter().find(|place| cleared.contains(place)) {
+            if let Some(place) =
+                self.summary.places(&other).into_iter().find(|place| cleared.contains(place))
+            {
                 focus.others.push((place, other.into()));
             }
         }
         if let Some((_, victim)) = focus.others.first() {
-            let why = format!("Removing {} has cleared a bit that {} needs.", brief(item), brief(victim));
+            let why =
+                format!("Removing {} has cleared a bit that {} needs.", brief(item), brief(victim));
             story.violate(NEVER_FORGETS, why);
         }
         let (head, text) = self.removal_in_words(&focus, is_accepted);
         let tone = if focus.others.is_empty() { Tone::Plain } else { Tone::Bad };
-        story.tell(self, focus.step(Phase::Done, Touch::Written).lasting(ANSWER).saying(head, text).in_tone(tone));
+        story.tell(
+            self,
+            focus
+                .step(Phase::Done, Touch::Written)
+                .lasting(ANSWER)
+                .saying(head, text)
+                .in_tone(tone),
+        );
         Ok(())
     }
 
     pub fn unite(&mut self, union: Union, story: &mut Story<Self>) -> Result<(), String> {
         if union == Union::Intersected && self.settings.method != Method::HyperLogLog {
-            return Err("only HyperLogLog estimates an intersection here; choose it as the sketch".into());
+            return Err(
+                "only HyperLogLog estimates an intersection here; choose it as the sketch".into()
+            );
         }
         if self.servers.is_empty() {
-            return Err(
-                "this needs two servers, with a Bloom filter, count-min or HyperLogLog; change the settings".into()
-            );
+            return Err("this needs two servers, with a Bloom filter, count-min or HyperLogLog; \
+                        change the settings"
+                .into());
         }
         self.union = union;
         let (head, text) = self.union_in_words();

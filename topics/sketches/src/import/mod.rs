@@ -20,8 +20,12 @@ const LONGEST_IN_LINK: usize = 4_000;
 pub fn checked_item(text: &str) -> Result<&str, String> {
     match text.trim() {
         "" => Err("the item is empty; write any text, such as kiwi".into()),
-        item if item.len() > LONGEST_ITEM => Err(format!("an item may have at most {} bytes", number(LONGEST_ITEM))),
-        item if item.contains(char::is_control) => Err("an item must not have tabs or other control characters".into()),
+        item if item.len() > LONGEST_ITEM => {
+            Err(format!("an item may have at most {} bytes", number(LONGEST_ITEM)))
+        }
+        item if item.contains(char::is_control) => {
+            Err("an item must not have tabs or other control characters".into())
+        }
         item => Ok(item),
     }
 }
@@ -35,7 +39,11 @@ impl OwnData for Data {
         key: "list",
         kind: "items",
         title: "Your items",
-        hint: "Paste one item per line, or an access log, a table (CSV) or JSON, and choose the field to count: addresses, users, paths. A total for each item works too. If there is a field with response times, DDSketch and frugal streaming use it, in whole milliseconds up to 65,535. Up to 1,000,000 items or 64 MB are read. Your items replace the stream of every sketch.",
+        hint: "Paste one item per line, or an access log, a table (CSV) or JSON, and choose the \
+               field to count: addresses, users, paths. A total for each item works too. If there \
+               is a field with response times, DDSketch and frugal streaming use it, in whole \
+               milliseconds up to 65,535. Up to 1,000,000 items or 64 MB are read. Your items \
+               replace the stream of every sketch.",
         example: "user,path,duration_ms\nA,/home,41\nB,/home,38\nA,/search,212\nC,/home,45\nA,/cart,97\nD,/search,180\nB,/cart,88\nA,/home,40\nE,/home,52\nA,/pay,640\nC,/search,195\nF,/home,43\n",
         fit: |text| records::fit(text, reading::fit),
         fields: include_str!("fields.tsv"),
@@ -55,10 +63,16 @@ impl OwnData for Data {
         let Some(stream) = &self.0 else { return (Vec::new(), None) };
         let mut text = String::new();
         for position in 0..stream.length() {
-            text.extend([if position == 0 { "" } else { "\n" }, &stream.item(position).unwrap_or_default()]);
+            text.extend([
+                if position == 0 { "" } else { "\n" },
+                &stream.item(position).unwrap_or_default(),
+            ]);
             text.extend(stream.time(position).map(|time| format!("\t{time}")));
             if text.len() > LONGEST_IN_LINK {
-                return (Vec::new(), Some(format!("your {}", count(stream.length() as usize, "item"))));
+                return (
+                    Vec::new(),
+                    Some(format!("your {}", count(stream.length() as usize, "item"))),
+                );
             }
         }
         (vec![("list", text)], None)
@@ -75,13 +89,20 @@ impl OwnData for Data {
 
 fn from_link(text: &str) -> Result<Stream, String> {
     if text.len() > LONGEST_IN_LINK {
-        return Err(format!("a list in a link may have at most {} bytes; paste it instead", number(LONGEST_IN_LINK)));
+        return Err(format!(
+            "a list in a link may have at most {} bytes; paste it instead",
+            number(LONGEST_IN_LINK)
+        ));
     }
     let (mut list, has_times) = (List::default(), text.contains('\t'));
     for line in text.split('\n') {
         let (item, time) = line.split_once('\t').unwrap_or((line, ""));
         let time = has_times.then(|| time.parse::<u16>()).transpose();
-        list.push(item, time.map_err(|_| "each item needs a time from 0 to 65535 after its tab")?.map(f64::from))?;
+        list.push(
+            item,
+            time.map_err(|_| "each item needs a time from 0 to 65535 after its tab")?
+                .map(f64::from),
+        )?;
     }
     Ok(list.into_stream())
 }

@@ -6,7 +6,9 @@ use crate::settings::MOST_ITEMS;
 use explainer::own_data::{Fit, Imported, Line, Reading, Rows, Span, Text, judge};
 use explainer::words::{count, number};
 use parsers::cells::bare_key;
-use parsers::records::{self, Field, Filter, Guess, Notation, Part, Picker, Place, Records, Row, Sample, find, names};
+use parsers::records::{
+    self, Field, Filter, Guess, Notation, Part, Picker, Place, Records, Row, Sample, find, names,
+};
 use std::collections::BTreeSet;
 
 const MOST_CELLS: usize = 200;
@@ -56,7 +58,10 @@ struct ItemReader {
 pub fn fit(sample: &Sample, lines: &[&str]) -> Fit {
     let has_items = match is_list(sample, lines) {
         true => lines.iter().all(|line| line.split_ascii_whitespace().count() == 1),
-        false => sample.fields.len() == 1 || find::key(sample).key.or(find::client(sample, &[]).value).is_some(),
+        false => {
+            sample.fields.len() == 1
+                || find::key(sample).key.or(find::client(sample, &[]).value).is_some()
+        }
     };
     Fit::Possible.only_if(has_items && sample.len() > 1)
 }
@@ -65,7 +70,8 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     let lines = &records::first_lines(text)?;
     let all = Sample::of(lines);
     let mut picker = Picker::new(&all, text);
-    let counts = find::totals(&all).filter(|_| !are_totals(lines) && all.named("opcount").is_none());
+    let counts =
+        find::totals(&all).filter(|_| !are_totals(lines) && all.named("opcount").is_none());
     let counts = counts.and_then(|field| picker.field("count", &all, Guess::sure(Some(field))));
     let shape = match counts {
         Some(counts) => Shape::Fields(Box::new(fields_of_totals(&all, counts, picker)?)),
@@ -77,10 +83,12 @@ pub fn read(text: &Text) -> Result<Reading, String> {
 }
 
 fn fields_of_totals(sample: &Sample, count: &Field, mut picker: Picker) -> Result<Fields, String> {
-    let is_whole = |it: &&Field| it.is_positional() || matches!(it.place, Place::Column(_) | Place::Member(_));
+    let is_whole =
+        |it: &&Field| it.is_positional() || matches!(it.place, Place::Column(_) | Place::Member(_));
     let others = || sample.fields.iter().filter(is_whole).filter(|it| it.place != count.place);
     let guess = others().min_by_key(|it| it.is_numeric());
-    let guess = Guess::asking_if(others().count() > 1, guess, "Is this the field that was counted?");
+    let guess =
+        Guess::asking_if(others().count() > 1, guess, "Is this the field that was counted?");
     let item = picker.field("item", sample, guess).ok_or(NO_FIELD)?.place.clone();
     let records = Records::new(&sample.layout, picker.roles());
     Ok(Fields { records, filter: Filter::All, item, times: None, count: Some(count.place.clone()) })
@@ -92,23 +100,37 @@ fn fields_of_items(all: &Sample, mut picker: Picker) -> Result<Fields, String> {
     let client = find::client(&sample, &Vec::from_iter(delay.value)).value;
     let found = find::key(&sample);
     let likely = client.or(found.key);
-    let is_constant = |field: &Field| field.distinct() == 1 && found.key.is_some_and(|key| key.distinct() > 1);
+    let is_constant =
+        |field: &Field| field.distinct() == 1 && found.key.is_some_and(|key| key.distinct() > 1);
     let is_doubtful = likely.is_none() || client.map_or(found.is_doubtful, is_constant);
     let guess = likely.or(sample.field(&Place::Text)).or(sample.fields.first());
-    let guess = Guess::asking_if(is_doubtful && sample.fields.len() > 1, guess, "Is this the field to count?");
+    let guess = Guess::asking_if(
+        is_doubtful && sample.fields.len() > 1,
+        guess,
+        "Is this the field to count?",
+    );
     let item = picker.field("item", &sample, guess).ok_or(NO_FIELD)?.place.clone();
     // Only one sketch needs times, so a doubtful field is left alone.
     let is_other_number = |field: &Field| {
         let is_named = names::DELAY.fits(&field.name) || names::unit(&field.name).is_some();
-        field.is_counter() && !is_named || names::has_word(&field.name, "id price amount qty quantity age year score")
+        field.is_counter() && !is_named
+            || names::has_word(&field.name, "id price amount qty quantity age year score")
     };
-    let sure_delay = delay.value.filter(|field| delay.question.is_none() && !is_other_number(field));
-    let times = picker.field("response time", &sample, Guess::sure(sure_delay)).map(|field| Times {
-        place: field.place.clone(),
-        notation: Notation::settle(&sample, field, &mut picker),
-        unit: find::delay_unit(&sample, field, &mut picker),
-    });
-    Ok(Fields { records: Records::new(&sample.layout, picker.roles()), filter, item, times, count: None })
+    let sure_delay =
+        delay.value.filter(|field| delay.question.is_none() && !is_other_number(field));
+    let times =
+        picker.field("response time", &sample, Guess::sure(sure_delay)).map(|field| Times {
+            place: field.place.clone(),
+            notation: Notation::settle(&sample, field, &mut picker),
+            unit: find::delay_unit(&sample, field, &mut picker),
+        });
+    Ok(Fields {
+        records: Records::new(&sample.layout, picker.roles()),
+        filter,
+        item,
+        times,
+        count: None,
+    })
 }
 
 /// Whether each line is one item: the input has no columns, and no header that names its only one.
@@ -120,7 +142,10 @@ fn is_list(sample: &Sample, lines: &[&str]) -> bool {
         (_, [name]) => !names::is_known(name),
         (records::Format::Table(_), header) => header.is_empty() && sample.positional().len() < 2,
         _ if format.is_json() => false,
-        _ => lines.iter().all(is_one_word) || sample.part(Part::Path).is_none() && !has_named_fields(sample),
+        _ => {
+            lines.iter().all(is_one_word)
+                || sample.part(Part::Path).is_none() && !has_named_fields(sample)
+        }
     }
 }
 
@@ -128,16 +153,18 @@ fn has_header(lines: &[&str]) -> bool {
     let [first, rest @ ..] = lines else { return false };
     let name = first.trim();
     let is_name = name.chars().all(|c| c.is_alphabetic() || "_\"'".contains(c))
-        && (names::CLIENT.rank(name).is_some_and(|rank| rank < names::BY_LAST_WORD) || names::has_word(name, "id"));
+        && (names::CLIENT.rank(name).is_some_and(|rank| rank < names::BY_LAST_WORD)
+            || names::has_word(name, "id"));
     is_name && !rest.is_empty() && !rest.contains(first)
 }
 
 fn has_named_fields(sample: &Sample) -> bool {
-    sample.fields.iter().any(|field| !field.name.is_empty()) || sample.part(Part::Address(0)).is_some()
+    sample.fields.iter().any(|field| !field.name.is_empty())
+        || sample.part(Part::Address(0)).is_some()
 }
 
-/// Whether the lines are like those of `uniq -c`: a count, which is too short for a timestamp, and a text that no other
-/// line has.
+/// Whether the lines are like those of `uniq -c`: a count, which is too short for a timestamp, and
+/// a text that no other line has.
 fn are_totals(lines: &[&str]) -> bool {
     const MOST_LINES: usize = 200;
     let is_padded = lines.iter().any(|line| line.starts_with(' '));
@@ -148,7 +175,11 @@ fn are_totals(lines: &[&str]) -> bool {
             && (!item.contains(' ') || is_padded)
             && items.insert(item.to_string())
     };
-    lines.len() > 1 && lines.iter().take(MOST_LINES).all(|line| line.trim().split_once(' ').is_some_and(&mut is_total))
+    lines.len() > 1
+        && lines
+            .iter()
+            .take(MOST_LINES)
+            .all(|line| line.trim().split_once(' ').is_some_and(&mut is_total))
 }
 
 impl Times {
@@ -159,7 +190,13 @@ impl Times {
 }
 
 impl Collected {
-    fn add(&mut self, item: &str, total: Option<&str>, time: Option<f64>, at: impl Fn() -> Span) -> Result<(), String> {
+    fn add(
+        &mut self,
+        item: &str,
+        total: Option<&str>,
+        time: Option<f64>,
+        at: impl Fn() -> Span,
+    ) -> Result<(), String> {
         self.cells.extend((self.cells.len() < MOST_CELLS).then(|| (item.trim().into(), at())));
         let Some(total) = total else { return self.list.push(item, time) };
         let total = Notation::whole(total).ok_or("the count must be a whole number, 0 or more")?;
@@ -173,7 +210,8 @@ impl Collected {
         /// 2³² divided by the golden ratio: its multiples spread neighbours evenly.
         const STRIDE: u32 = 0x9e37_79b9;
         let repeated = self.totals.iter().flat_map(|(item, count)| (0..*count).map(move |_| item));
-        let mut arrivals = Vec::from_iter((0..MOST_ITEMS).map(|at| at.wrapping_mul(STRIDE)).zip(repeated));
+        let mut arrivals =
+            Vec::from_iter((0..MOST_ITEMS).map(|at| at.wrapping_mul(STRIDE)).zip(repeated));
         arrivals.sort_unstable_by_key(|arrival| arrival.0);
         self.list.ids.extend(arrivals.iter().map(|(_, item)| self.list.names.id(item)));
     }
@@ -186,9 +224,14 @@ impl Fields {
                 return Ok(());
             }
             row.unless_total()?;
-            let item = row.find(&self.item).filter(|item| !records::is_missing(item)).ok_or("the item is missing")?;
+            let item = row
+                .find(&self.item)
+                .filter(|item| !records::is_missing(item))
+                .ok_or("the item is missing")?;
             let time = self.times.as_ref().and_then(|times| times.milliseconds(row));
-            collected.add(item, self.count.as_ref().map(|it| row.get(Some(it))), time, || row.span(&self.item))
+            collected.add(item, self.count.as_ref().map(|it| row.get(Some(it))), time, || {
+                row.span(&self.item)
+            })
         })
     }
 }
@@ -206,9 +249,12 @@ impl Rows for ItemReader {
             }
             // redis-cli numbers and quotes the elements of a reply.
             Shape::List { .. } if text.contains(") \"") => (bare_key(text), None, None),
-            Shape::List { .. } => (text, None, sim::decimal::parse(text).filter(|number| *number >= 0.0)),
+            Shape::List { .. } => {
+                (text, None, sim::decimal::parse(text).filter(|number| *number >= 0.0))
+            }
             Shape::Counted => {
-                let (total, item) = text.split_once(' ').ok_or("write a count, a space and the item")?;
+                let (total, item) =
+                    text.split_once(' ').ok_or("write a count, a space and the item")?;
                 line.mark(total, "count");
                 (item, Some(total), None)
             }
@@ -224,12 +270,17 @@ impl Rows for ItemReader {
     fn finish(mut self: Box<Self>, _: &Text) -> Result<Imported, String> {
         if self.collected.sum > u64::from(MOST_ITEMS) {
             let most = number(MOST_ITEMS);
-            return Err(format!("These seem to be totals of more than {most} items: paste those of a shorter period."));
+            return Err(format!(
+                "These seem to be totals of more than {most} items: paste those of a shorter \
+                 period."
+            ));
         }
         self.collected.spread_totals();
         let Collected { mut list, cells, sum, .. } = self.collected;
         if list.ids.is_empty() {
-            return Err("No items were found: paste one per line, a log, a table, or totals such as “kiwi,12”.".into());
+            return Err("No items were found: paste one per line, a log, a table, or totals such \
+                        as “kiwi,12”."
+                .into());
         }
         let List { has_more, untimed, capped, .. } = list;
         let is_list = matches!(self.shape, Shape::List { .. });
@@ -237,12 +288,20 @@ impl Rows for ItemReader {
         if is_list && untimed > 0 {
             list.times.clear();
         }
-        let items = Items { stream: list.into_stream(), cells, has_more, untimed, capped, are_totals: sum > 0 };
+        let items = Items {
+            stream: list.into_stream(),
+            cells,
+            has_more,
+            untimed,
+            capped,
+            are_totals: sum > 0,
+        };
         let mut findings = judge(&items, RULES);
         if let Shape::Fields(fields) = &self.shape {
             findings.extend(fields.records.shortfall());
         }
-        let summary = count(items.stream.length(), "item") + if is_list { ", each a whole line" } else { "" };
+        let summary =
+            count(items.stream.length(), "item") + if is_list { ", each a whole line" } else { "" };
         Ok(Imported::new("Your items", summary, findings).playing(items.stream, Vec::new()))
     }
 }

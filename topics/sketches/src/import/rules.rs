@@ -17,13 +17,19 @@ pub struct Items {
     pub are_totals: bool,
 }
 
-pub const RULES: &[Rule<Items>] = &[different, most_frequent, left_out, made_up_order, missing_times, capped_times];
+pub const RULES: &[Rule<Items>] =
+    &[different, most_frequent, left_out, made_up_order, missing_times, capped_times];
 
 fn different(Items { stream, .. }: &Items) -> Option<Finding> {
     let (length, mut registers) = (stream.length(), HyperLogLog::new(HyperLogLog::REDIS_PRECISION));
     stream.different(length).for_each(|item| _ = registers.add(item.as_bytes()));
-    let head = format!("You have {} among {}.", count(stream.different(length).len(), "distinct item"), number(length));
-    let reason = format!("PFCOUNT of Redis, which estimates, would say {}.", number(registers.count()));
+    let head = format!(
+        "You have {} among {}.",
+        count(stream.different(length).len(), "distinct item"),
+        number(length)
+    );
+    let reason =
+        format!("PFCOUNT of Redis, which estimates, would say {}.", number(registers.count()));
     Some(Finding::note(head).because(reason).on_field("item"))
 }
 
@@ -31,12 +37,15 @@ fn most_frequent(Items { stream, cells, .. }: &Items) -> Option<Finding> {
     let item = stream.most_frequent(1, stream.length()).next()?;
     let most = stream.arrivals(&item, stream.length()).len();
     let share = percent(most as f64 / f64::from(stream.length()));
-    let finding = Finding::note(format!("The most frequent item is “{}”, with {share}.", brief(&item)));
-    (most > 1).then(|| finding.on(cells.iter().filter(|(other, _)| *other == item).map(|(_, at)| *at)))
+    let finding =
+        Finding::note(format!("The most frequent item is “{}”, with {share}.", brief(&item)));
+    (most > 1)
+        .then(|| finding.on(cells.iter().filter(|(other, _)| *other == item).map(|(_, at)| *at)))
 }
 
 fn left_out(items: &Items) -> Option<Finding> {
-    let words = format!("Only the first {} items are used, and the rest was not read.", number(MOST_ITEMS));
+    let words =
+        format!("Only the first {} items are used, and the rest was not read.", number(MOST_ITEMS));
     items.has_more.then(|| Finding::note(words))
 }
 
@@ -46,11 +55,16 @@ fn made_up_order(items: &Items) -> Option<Finding> {
 }
 
 fn missing_times(items: &Items) -> Option<Finding> {
-    let finding = Finding::note(format!("The response time is missing for {}.", count(items.untimed, "item")));
-    (items.untimed > 0 && items.stream.has_times()).then(|| finding.because("The run uses a neighbouring row’s."))
+    let finding = Finding::note(format!(
+        "The response time is missing for {}.",
+        count(items.untimed, "item")
+    ));
+    (items.untimed > 0 && items.stream.has_times())
+        .then(|| finding.because("The run uses a neighbouring row’s."))
 }
 
 fn capped_times(items: &Items) -> Option<Finding> {
-    let words = format!("Longer times count as 65,535 ms, which changes {}.", count(items.capped, "item"));
+    let words =
+        format!("Longer times count as 65,535 ms, which changes {}.", count(items.capped, "item"));
     (items.capped > 0 && items.stream.has_times()).then(|| Finding::limit(words))
 }

@@ -1,4 +1,5 @@
-//! The count-min sketch (Cormode and Muthukrishnan 2005), and the list of the most frequent items beside it.
+//! The count-min sketch (Cormode and Muthukrishnan 2005), and the list of the most frequent items
+//! beside it.
 
 use hashes::bloom::Family;
 use std::f64::consts::E;
@@ -26,11 +27,18 @@ pub struct CountMin {
 impl CountMin {
     pub fn new(width: u32, depth: u32, family: Family, update: Update) -> Self {
         let (width, depth) = (width.clamp(1, 1 << 20), depth.clamp(1, 64));
-        CountMin { width, depth, family, update, counters: vec![0; (width * depth) as usize], total: 0 }
+        CountMin {
+            width,
+            depth,
+            family,
+            update,
+            counters: vec![0; (width * depth) as usize],
+            total: 0,
+        }
     }
 
-    /// The width and depth with which an estimate is too high by at most `error` times the stream's length, with this
-    /// probability.
+    /// The width and depth with which an estimate is too high by at most `error` times the stream's
+    /// length, with this probability.
     pub fn size_for(error: f64, confidence: f64) -> (u32, u32) {
         (libm::ceil(E / error) as u32, libm::ceil(libm::log(1.0 / (1.0 - confidence))) as u32)
     }
@@ -85,13 +93,23 @@ impl CountMin {
 
     /// The sums of the counters, or `None` if the sizes or the hash functions differ.
     pub fn merged(&self, other: &Self) -> Option<Self> {
-        let is_alike = (self.width, self.depth, self.family) == (other.width, other.depth, other.family);
-        let sums = self.counters.iter().zip(&other.counters).map(|(ours, theirs)| ours.saturating_add(*theirs));
-        is_alike.then(|| CountMin { counters: sums.collect(), total: self.total + other.total, ..*self })
+        let is_alike =
+            (self.width, self.depth, self.family) == (other.width, other.depth, other.family);
+        let sums = self
+            .counters
+            .iter()
+            .zip(&other.counters)
+            .map(|(ours, theirs)| ours.saturating_add(*theirs));
+        is_alike.then(|| CountMin {
+            counters: sums.collect(),
+            total: self.total + other.total,
+            ..*self
+        })
     }
 }
 
-/// The items with the highest estimates. A count-min sketch holds no items, so they are noted as they pass.
+/// The items with the highest estimates. A count-min sketch holds no items, so they are noted as
+/// they pass.
 #[derive(Clone, Debug, Hash)]
 pub struct TopList {
     room: u32,
@@ -110,7 +128,9 @@ impl TopList {
             known.1 = estimate;
         } else if self.items.len() < self.room as usize {
             self.items.push((item.into(), estimate));
-        } else if let Some(lowest) = self.items.iter_mut().min_by_key(|known| known.1).filter(|it| it.1 < estimate) {
+        } else if let Some(lowest) =
+            self.items.iter_mut().min_by_key(|known| known.1).filter(|it| it.1 < estimate)
+        {
             *lowest = (item.into(), estimate);
         }
     }

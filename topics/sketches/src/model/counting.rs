@@ -10,7 +10,8 @@ pub struct CountingBloom {
 }
 
 impl CountingBloom {
-    /// The most that four bits hold. A counter that gets there stays there, because it has lost count.
+    /// The most that four bits hold. A counter that gets there stays there, because it has lost
+    /// count.
     pub const FULL: u8 = 15;
 
     pub fn new(shape: Shape) -> Self {
@@ -29,7 +30,8 @@ impl CountingBloom {
         self.change(key, 1);
     }
 
-    /// Removes a key once. Does nothing, and returns `false`, if the filter says that the key is not there.
+    /// Removes a key once. Does nothing, and returns `false`, if the filter says that the key is
+    /// not there.
     pub fn remove(&mut self, key: &[u8]) -> bool {
         let may_be_there = self.filter.may_contain(key);
         if may_be_there {
@@ -40,13 +42,19 @@ impl CountingBloom {
 
     /// The sums of the counters, or `None` if the shapes differ.
     pub fn merged(&self, other: &Self) -> Option<Self> {
-        let sums = self.counters.iter().zip(&other.counters).map(|(ours, theirs)| (ours + theirs).min(Self::FULL));
+        let sums = self
+            .counters
+            .iter()
+            .zip(&other.counters)
+            .map(|(ours, theirs)| (ours + theirs).min(Self::FULL));
         Some(CountingBloom { filter: self.filter.union(&other.filter)?, counters: sums.collect() })
     }
 
     fn change(&mut self, key: &[u8], by: i8) {
         for position in self.filter.shape().positions(key) {
-            if let Some(counter) = self.counters.get_mut(position as usize).filter(|counter| **counter < Self::FULL) {
+            if let Some(counter) =
+                self.counters.get_mut(position as usize).filter(|counter| **counter < Self::FULL)
+            {
                 *counter = counter.saturating_add_signed(by);
                 self.filter.set(position, *counter > 0);
             }

@@ -32,7 +32,8 @@ impl DdSketch {
 
     /// A bucket counts the values above the first limit, up to and including the second.
     pub fn limits(&self, bucket: usize) -> [f64; 2] {
-        let upper = bucket.checked_sub(1).map_or(0.0, |power| libm::pow(self.growth(), power as f64));
+        let upper =
+            bucket.checked_sub(1).map_or(0.0, |power| libm::pow(self.growth(), power as f64));
         [upper / self.growth(), upper]
     }
 

@@ -25,7 +25,14 @@ pub struct Frugal {
 
 impl Frugal {
     pub fn new(percentile: u32, stride: Stride, coin: Stream) -> Self {
-        Frugal { percentile: percentile.clamp(1, 99), stride, estimate: 0, step: 1, direction: 1, coin }
+        Frugal {
+            percentile: percentile.clamp(1, 99),
+            stride,
+            estimate: 0,
+            step: 1,
+            direction: 1,
+            coin,
+        }
     }
 
     pub fn estimate(&self) -> i64 {
@@ -62,7 +69,8 @@ impl Frugal {
         self.direction = direction;
     }
 
-    /// Tosses the coin that makes moves up and down balance at the percentile. The median needs none.
+    /// Tosses the coin that makes moves up and down balance at the percentile. The median needs
+    /// none.
     fn follows(&mut self, direction: i64) -> bool {
         let chance = if direction > 0 { self.percentile } else { 100 - self.percentile };
         self.percentile == 50 || self.coin.below(100) < chance

@@ -1,5 +1,5 @@
-//! HyperLogLog (Flajolet, Fusy, Gandouet and Meunier 2007), with the estimator of Ertl (2017). With a precision of 14,
-//! it has the registers and the counts of Redis.
+//! HyperLogLog (Flajolet, Fusy, Gandouet and Meunier 2007), with the estimator of Ertl (2017). With
+//! a precision of 14, it has the registers and the counts of Redis.
 
 use hashes::functions::murmur2_64a;
 use std::f64::consts::LN_2;
@@ -35,7 +35,8 @@ impl HyperLogLog {
         HyperLogLog { precision, registers: vec![0; 1 << precision] }
     }
 
-    /// The least precision whose standard error is at most `error`. It may be outside of `PRECISIONS`.
+    /// The least precision whose standard error is at most `error`. It may be outside of
+    /// `PRECISIONS`.
     pub fn precision_for(error: f64) -> u32 {
         libm::ceil(2.0 * libm::log(ERROR_FACTOR / error) / LN_2) as u32
     }
@@ -85,13 +86,16 @@ impl HyperLogLog {
         let [empty, between @ .., full] = &histogram[..] else { return 0 };
         let start = size * tau(1.0 - f64::from(*full) / size);
         let sum = between.iter().rev().fold(start, |sum, count| (sum + f64::from(*count)) / 2.0);
-        libm::round(0.5 / LN_2 * size * size / (sum + size * sigma(f64::from(*empty) / size))) as u64
+        libm::round(0.5 / LN_2 * size * size / (sum + size * sigma(f64::from(*empty) / size)))
+            as u64
     }
 
     /// PFMERGE: the higher of each pair of registers. `None` if the precisions differ.
     pub fn merged(&self, other: &Self) -> Option<Self> {
-        let higher = self.registers.iter().zip(&other.registers).map(|(ours, theirs)| *ours.max(theirs));
-        (self.precision == other.precision).then(|| HyperLogLog { registers: higher.collect(), ..*self })
+        let higher =
+            self.registers.iter().zip(&other.registers).map(|(ours, theirs)| *ours.max(theirs));
+        (self.precision == other.precision)
+            .then(|| HyperLogLog { registers: higher.collect(), ..*self })
     }
 }
 
@@ -111,7 +115,8 @@ fn sigma(share: f64) -> f64 {
     }
 }
 
-/// Ertl's correction for the share of registers that are not full: (1 - x - Σ (1 - x^(2^-k))² · 2^-k) / 3.
+/// Ertl's correction for the share of registers that are not full: (1 - x - Σ (1 - x^(2^-k))² ·
+/// 2^-k) / 3.
 fn tau(share: f64) -> f64 {
     if share == 0.0 {
         return 0.0;

@@ -1,4 +1,5 @@
-//! Lossy counting (Manku and Motwani 2002): a table of counts that forgets rare items at the end of each window.
+//! Lossy counting (Manku and Motwani 2002): a table of counts that forgets rare items at the end of
+//! each window.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -47,8 +48,8 @@ impl Lossy {
         }
     }
 
-    /// The second half of `add`. If the window is full, drops the items that have come at most once per window, and
-    /// returns their number.
+    /// The second half of `add`. If the window is full, drops the items that have come at most once
+    /// per window, and returns their number.
     pub fn end_full_window(&mut self) -> Option<usize> {
         if self.filled < self.window {
             return None;

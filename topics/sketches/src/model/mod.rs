@@ -44,17 +44,24 @@ impl Summary {
         }
     }
 
-    /// The sketch of both streams. `None` if the two differ in kind or size, or are of a kind that is not merged.
+    /// The sketch of both streams. `None` if the two differ in kind or size, or are of a kind that
+    /// is not merged.
     pub fn merged(&self, other: &Summary) -> Option<Summary> {
         match (self, other) {
-            (Summary::Bloom(ours), Summary::Bloom(theirs)) => ours.union(theirs).map(Summary::Bloom),
-            (Summary::Counting(ours), Summary::Counting(theirs)) => ours.merged(theirs).map(Summary::Counting),
+            (Summary::Bloom(ours), Summary::Bloom(theirs)) => {
+                ours.union(theirs).map(Summary::Bloom)
+            }
+            (Summary::Counting(ours), Summary::Counting(theirs)) => {
+                ours.merged(theirs).map(Summary::Counting)
+            }
             (Summary::CountMin(ours, our_top), Summary::CountMin(theirs, their_top)) => {
                 let table = ours.merged(theirs)?;
                 let top = our_top.merged(their_top, &table);
                 Some(Summary::CountMin(table, top))
             }
-            (Summary::HyperLogLog(ours), Summary::HyperLogLog(theirs)) => ours.merged(theirs).map(Summary::HyperLogLog),
+            (Summary::HyperLogLog(ours), Summary::HyperLogLog(theirs)) => {
+                ours.merged(theirs).map(Summary::HyperLogLog)
+            }
             _ => None,
         }
     }
@@ -68,7 +75,8 @@ impl Summary {
         }
     }
 
-    /// How many bits, counters or registers the sketch has. The rows of count-min follow each other.
+    /// How many bits, counters or registers the sketch has. The rows of count-min follow each
+    /// other.
     pub fn cell_count(&self) -> u32 {
         match self {
             Summary::CountMin(table, _) => table.width() * table.depth(),
@@ -94,13 +102,17 @@ impl Summary {
         match self {
             Summary::CountMin(table, _) => table.places(item).collect(),
             Summary::HyperLogLog(registers) => vec![registers.split(item).register],
-            _ => self.filter().map(|filter| filter.shape().positions(item).collect()).unwrap_or_default(),
+            _ => self
+                .filter()
+                .map(|filter| filter.shape().positions(item).collect())
+                .unwrap_or_default(),
         }
     }
 
     /// The size of the sketch when it is packed, with four bytes for a count or a bucket's number.
     pub fn bytes(&self) -> u64 {
-        let packed = |bits_per_cell: u64| (u64::from(self.cell_count()) * bits_per_cell).div_ceil(8);
+        let packed =
+            |bits_per_cell: u64| (u64::from(self.cell_count()) * bits_per_cell).div_ceil(8);
         match self {
             Summary::Bloom(_) => packed(1),
             Summary::Counting(_) => packed(4),

@@ -1,4 +1,5 @@
-//! A Bloom filter: an item's hash functions lead to its bits from above, and the items that have set them from below.
+//! A Bloom filter: an item's hash functions lead to its bits from above, and the items that have
+//! set them from below.
 
 use super::parts::{CHIP_HEIGHT, QUIET, Thinned, chip, fall, item_chip, thread};
 use super::{Note, OWN, Stage};
@@ -37,14 +38,24 @@ struct Cells {
 impl Cells {
     fn new(room: Area, count: u32, em: f32) -> Cells {
         const BYTES_IN_ROW: std::ops::Range<usize> = 2..40;
-        let thinned = Thinned::new(count, room.w * room.h / (SMALLEST_PITCH_PX * SMALLEST_PITCH_PX));
+        let thinned =
+            Thinned::new(count, room.w * room.h / (SMALLEST_PITCH_PX * SMALLEST_PITCH_PX));
         if room.w / count as f32 >= NARROWEST_IN_ROW * em {
-            return Cells { grid: room.flattened_to(SINGLE_ROW_HEIGHT * em).grid(count as usize, 1, 0.0), thinned };
+            return Cells {
+                grid: room.flattened_to(SINGLE_ROW_HEIGHT * em).grid(count as usize, 1, 0.0),
+                thinned,
+            };
         }
         let drawn = thinned.drawn as usize;
         let height = |columns: usize| drawn.div_ceil(columns) as f32 * room.w / columns as f32;
-        let columns = BYTES_IN_ROW.map(|bytes| 8 * bytes).find(|columns| height(*columns) <= room.h).unwrap_or(drawn);
-        Cells { grid: room.flattened_to(height(columns)).grid(columns, drawn.div_ceil(columns), 0.0), thinned }
+        let columns = BYTES_IN_ROW
+            .map(|bytes| 8 * bytes)
+            .find(|columns| height(*columns) <= room.h)
+            .unwrap_or(drawn);
+        Cells {
+            grid: room.flattened_to(height(columns)).grid(columns, drawn.div_ceil(columns), 0.0),
+            thinned,
+        }
     }
 
     fn at(&self, place: u32) -> Area {
@@ -69,8 +80,9 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) -> Note {
     let chips = Track::fixed(CHIP_HEIGHT * sketch.em);
     let lines = |weight: f32| Track::share(weight).at_most(LONGEST_LINES * sketch.em);
     let lines_below = lines(1.0).only_if(has_all_lines);
-    let [_, hashes, _, cells, _, items] =
-        stage.area.rows(0.0, [lines(1.0), chips, lines(1.0), Track::share(6.0), lines_below, chips]);
+    let [_, hashes, _, cells, _, items] = stage
+        .area
+        .rows(0.0, [lines(1.0), chips, lines(1.0), Track::share(6.0), lines_below, chips]);
     let cells = Cells::new(cells, summary.cell_count(), sketch.em);
     let shown = shown_items(sketch, stage, items);
     let places = stage.places();
@@ -80,16 +92,28 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) -> Note {
     if stage.hides_size {
         stage.side_label(sketch, cells.grid.area, "bits", "how many?");
     } else {
-        stage.side_label(sketch, cells.grid.area, &size_in_words(summary), &cells.thinned.remark().unwrap_or(set));
+        stage.side_label(
+            sketch,
+            cells.grid.area,
+            &size_in_words(summary),
+            &cells.thinned.remark().unwrap_or(set),
+        );
     }
     draw_cells(sketch, stage, &cells, lit);
-    draw_items(sketch, stage, &cells, &shown, has_all_lines && stage.now.truth.distinct() <= MOST_ITEMS_WITH_LINES);
+    draw_items(
+        sketch,
+        stage,
+        &cells,
+        &shown,
+        has_all_lines && stage.now.truth.distinct() <= MOST_ITEMS_WITH_LINES,
+    );
     draw_hashes(sketch, stage, hashes, &cells, &places);
     draw_lit_cells(sketch, stage, &cells, lit, &shown);
     note(stage, &cells, &places, &shown)
 }
 
-/// The bits over a hundred items that were never added, of which theory expects the red ones to get a “maybe”.
+/// The bits over a hundred items that were never added, of which theory expects the red ones to get
+/// a “maybe”.
 pub fn draw_strangers(sketch: &mut Sketch, stage: &Stage) -> Note {
     const CROWD: (usize, usize) = (20, 5);
     let summary = &*stage.now.summary;
@@ -97,16 +121,26 @@ pub fn draw_strangers(sketch: &mut Sketch, stage: &Stage) -> Note {
     let tracks = [sketch.lines(1), Track::rest(), sketch.lines(2), Track::share(2.0)];
     let [title, bits, caption, crowd] =
         stage.area.union(stage.margin.in_row(stage.area)).rows(sketch.space.small, tracks);
-    sketch.label(Text::name(&format!("A filter of {}", size_in_words(summary))), Place::left_in(title));
+    sketch.label(
+        Text::name(&format!("A filter of {}", size_in_words(summary))),
+        Place::left_in(title),
+    );
     draw_cells(sketch, stage, &Cells::new(bits, summary.cell_count(), sketch.em), &[]);
-    sketch.label(Text::name("We look up 100 names that never came"), Place::aligned_in(caption, 0.0, 1.0));
+    sketch.label(
+        Text::name("We look up 100 names that never came"),
+        Place::aligned_in(caption, 0.0, 1.0),
+    );
     let grid = crowd.grid(CROWD.0, CROWD.1, sketch.space.tiny);
     let all = CROWD.0 * CROWD.1;
     let expected = rate * all as f64;
     let wrong = expected.round() as usize;
     for (index, cell) in grid.cells().enumerate() {
         let is_wrong = all - index <= wrong;
-        sketch.person(cell.middle(), cell.shorter_side(), if is_wrong { Token::Red.into() } else { QUIET });
+        sketch.person(
+            cell.middle(),
+            cell.shorter_side(),
+            if is_wrong { Token::Red.into() } else { QUIET },
+        );
     }
     let words = match wrong {
         _ if expected < 1.0 => "Under 1 in 100 is a false positive.".into(),
@@ -128,41 +162,68 @@ fn shown_items(sketch: &Sketch, stage: &Stage, row: Area) -> Vec<Shown> {
     let new = |item: &str, colour| Shown { item: item.into(), colour, area: row };
     let is_removing = stage.done().is_some_and(|focus| focus.verb == Verb::Remove);
     let mut shown: Vec<Shown> = Vec::new();
-    let order = sim::order::sorted_indices(&Vec::from_iter(others(stage).iter().map(|(place, _)| u64::from(*place))));
+    let order = sim::order::sorted_indices(&Vec::from_iter(
+        others(stage).iter().map(|(place, _)| u64::from(*place)),
+    ));
     for (_, item) in order.iter().filter_map(|index| others(stage).get(*index as usize)) {
         if shown.len() < room && shown.iter().all(|known| *known.item != **item) {
-            shown.push(new(item, Some(if is_removing { Token::Red } else { hue(1 + shown.len() % 5) })));
+            shown.push(new(
+                item,
+                Some(if is_removing { Token::Red } else { hue(1 + shown.len() % 5) }),
+            ));
         }
     }
     let own = stage.done().filter(|focus| shown.len() < room && truth.count(&focus.item) > 0);
     if shown.is_empty() && truth.distinct() <= MOST_ITEMS_WITH_LINES {
-        shown.extend(truth.items().map(|(item, _)| new(&item, own.filter(|it| *it.item == *item).map(|_| OWN))));
+        shown.extend(
+            truth
+                .items()
+                .map(|(item, _)| new(&item, own.filter(|it| *it.item == *item).map(|_| OWN))),
+        );
     } else {
         shown.extend(own.map(|focus| new(&focus.item, Some(OWN))));
     }
     let columns = row.grid(shown.len(), 1, sketch.space.small).cells();
-    shown.iter_mut().zip(columns).for_each(|(it, column)| it.area = column.narrowed_to(WIDEST_CHIP * sketch.em));
+    shown
+        .iter_mut()
+        .zip(columns)
+        .for_each(|(it, column)| it.area = column.narrowed_to(WIDEST_CHIP * sketch.em));
     shown
 }
 
 /// The items, with thick lines to the cells that they share with the followed one.
-fn draw_items(sketch: &mut Sketch, stage: &Stage, cells: &Cells, shown: &[Shown], has_all_lines: bool) {
-    let way = |from: Area, place: u32, share| fall(from.top_middle(), cells.at(place).bottom_middle(), share);
-    for Shown { item, colour, area } in shown
-        .iter()
-        .filter(|it| has_all_lines || it.colour == Some(OWN) && stage.now.summary.cell_count() <= MOST_WITH_ALL_LINES)
-    {
+fn draw_items(
+    sketch: &mut Sketch,
+    stage: &Stage,
+    cells: &Cells,
+    shown: &[Shown],
+    has_all_lines: bool,
+) {
+    let way = |from: Area, place: u32, share| {
+        fall(from.top_middle(), cells.at(place).bottom_middle(), share)
+    };
+    for Shown { item, colour, area } in shown.iter().filter(|it| {
+        has_all_lines
+            || it.colour == Some(OWN) && stage.now.summary.cell_count() <= MOST_WITH_ALL_LINES
+    }) {
         let style = Style::line(Ink { token: colour.unwrap_or(Token::Soft), ..QUIET }, THIN);
-        stage.now.summary.places(item).into_iter().for_each(|place| sketch.path(&way(*area, place, 1.0), style));
+        stage
+            .now
+            .summary
+            .places(item)
+            .into_iter()
+            .for_each(|place| sketch.path(&way(*area, place, 1.0), style));
     }
     for Shown { item, colour, area } in shown {
         for (place, _) in others(stage).iter().filter(|(_, other)| **other == **item) {
-            sketch.path(&way(*area, *place, stage.motion), Style::line(colour.unwrap_or(OWN), THICK));
+            sketch
+                .path(&way(*area, *place, stage.motion), Style::line(colour.unwrap_or(OWN), THICK));
         }
         item_chip(sketch, *area, *colour, item);
     }
     if let Some(first) = shown.first() {
-        let name = if shown.len() == stage.now.truth.distinct() { "added items" } else { "some items" };
+        let name =
+            if shown.len() == stage.now.truth.distinct() { "added items" } else { "some items" };
         stage.side_label(sketch, first.area, name, "not stored");
     }
 }
@@ -176,7 +237,8 @@ fn draw_cells(sketch: &mut Sketch, stage: &Stage, cells: &Cells, lit: &[u32]) {
         return;
     }
     for (is_set, ink) in [(false, Token::Line), (true, Token::Soft)] {
-        let places = cells.thinned.places().filter(|place| (stage.now.summary.cell(*place) > 0) == is_set);
+        let places =
+            cells.thinned.places().filter(|place| (stage.now.summary.cell(*place) > 0) == is_set);
         sketch.dots(places.map(|place| cells.at(place).middle()), DOT_SHARE * cells.at(0).w, ink);
     }
 }
@@ -185,11 +247,19 @@ fn draw_cells(sketch: &mut Sketch, stage: &Stage, cells: &Cells, lit: &[u32]) {
 fn draw_lit_cells(sketch: &mut Sketch, stage: &Stage, cells: &Cells, lit: &[u32], shown: &[Shown]) {
     let least = SMALLEST_LIT_CELL * sketch.em;
     // Two functions may choose the same cell, which is drawn once.
-    for (_, place) in lit.iter().enumerate().filter(|(index, place)| !lit[..*index].contains(place)) {
+    for (_, place) in lit.iter().enumerate().filter(|(index, place)| !lit[..*index].contains(place))
+    {
         let owner = others(stage).iter().find(|(shared, _)| shared == place);
-        let colour = owner.and_then(|(_, owner)| shown.iter().find(|it| *it.item == **owner)?.colour);
+        let colour =
+            owner.and_then(|(_, owner)| shown.iter().find(|it| *it.item == **owner)?.colour);
         let cell = cells.at(*place);
-        draw_cell(sketch, stage, cell.union(Area::around(cell.middle(), least, least)), *place, colour.or(Some(OWN)));
+        draw_cell(
+            sketch,
+            stage,
+            cell.union(Area::around(cell.middle(), least, least)),
+            *place,
+            colour.or(Some(OWN)),
+        );
     }
 }
 
@@ -205,27 +275,45 @@ fn draw_cell(sketch: &mut Sketch, stage: &Stage, cell: Area, place: u32, colour:
     sketch.rect(cell, CELL_CORNER * sketch.em, style);
     if colour.is_some() || value > 0 && stage.now.settings.method == Method::Counting {
         let ink = if value == 0 { Token::Ink } else { colour.map_or(Token::Card, Token::text_on) };
-        sketch.label(Text::name(&number(value)).small().ink(ink).optional(), Place::inside(cell.inset(HAIRLINE)));
+        sketch.label(
+            Text::name(&number(value)).small().ink(ink).optional(),
+            Place::inside(cell.inset(HAIRLINE)),
+        );
     }
 }
 
-/// A box for each hash function, in the order of their bits from left to right, so that the lines do not cross.
+/// A box for each hash function, in the order of their bits from left to right, so that the lines
+/// do not cross.
 fn draw_hashes(sketch: &mut Sketch, stage: &Stage, row: Area, cells: &Cells, places: &[u32]) {
     let count = stage.now.summary.filter().map_or(0, |filter| filter.shape().hashes() as usize);
-    stage.side_label(sketch, row, &if count == 1 { "1 hash".into() } else { number(count) + " hashes" }, "of the item");
-    let boxes = row.narrowed_to(WIDEST_HASH * sketch.em * count as f32).grid(count, 1, sketch.space.small);
-    let order = sim::order::sorted_indices(&Vec::from_iter(places.iter().map(|place| cells.at(*place).x as u64)));
+    stage.side_label(
+        sketch,
+        row,
+        &if count == 1 { "1 hash".into() } else { number(count) + " hashes" },
+        "of the item",
+    );
+    let boxes =
+        row.narrowed_to(WIDEST_HASH * sketch.em * count as f32).grid(count, 1, sketch.space.small);
+    let order = sim::order::sorted_indices(&Vec::from_iter(
+        places.iter().map(|place| cells.at(*place).x as u64),
+    ));
     // The first half of the way leads to the boxes, and the second half to the cells.
     let reach = 2.0 * stage.reach();
     let name = |place: u32| format!("{} {}", stage.now.cell_noun(), number(place));
     // All boxes have the same wording: the longest that fits the last cell.
     let last = stage.now.summary.cell_count();
     let room = boxes.cell(0).narrowed_to(WIDEST_CHIP * sketch.em).w - THIN;
-    let [has_names, has_numbers] = [name(last), number(last)].map(|it| sketch.width_of(&Text::soft(&it)) <= room);
+    let [has_names, has_numbers] =
+        [name(last), number(last)].map(|it| sketch.width_of(&Text::soft(&it)) <= room);
     for slot in 0..count {
         let area = boxes.cell(slot).narrowed_to(WIDEST_CHIP * sketch.em);
         let Some(place) = order.get(slot).map(|index| places[*index as usize]) else {
-            chip(sketch, area, None, Text::new(&format!("hash {}", slot + 1)).or(&format!("h{}", slot + 1)).optional());
+            chip(
+                sketch,
+                area,
+                None,
+                Text::new(&format!("hash {}", slot + 1)).or(&format!("h{}", slot + 1)).optional(),
+            );
             continue;
         };
         thread(sketch, stage.origin, area.top_middle(), reach);
@@ -240,37 +328,56 @@ fn note(stage: &Stage, cells: &Cells, places: &[u32], shown: &[Shown]) -> Note {
     let now = stage.now;
     let noun = now.cell_noun();
     let Some(focus) = stage.done() else {
-        let filter =
-            now.summary.filter().filter(|it| now.summary.cell_count() > MOST_WITH_ALL_LINES && it.ones() > 0)?;
+        let filter = now
+            .summary
+            .filter()
+            .filter(|it| now.summary.cell_count() > MOST_WITH_ALL_LINES && it.ones() > 0)?;
         let share = percent(f64::from(filter.ones()) / f64::from(filter.shape().bits()));
-        return Some((Text::note(&format!("{share} of the {noun}s are set.")), cells.grid.area.bottom_middle()));
+        return Some((
+            Text::note(&format!("{share} of the {noun}s are set.")),
+            cells.grid.area.bottom_middle(),
+        ));
     };
     let name = shortened(&focus.item, 10);
     let first = cells.at(*places.first()?);
-    let clear = places.iter().find(|place| now.summary.cell(**place) == 0).map(|place| cells.at(*place));
+    let clear =
+        places.iter().find(|place| now.summary.cell(**place) == 0).map(|place| cells.at(*place));
     // A line to a cell would pass the items, and look like one of theirs.
     let own = shown.iter().find(|it| it.colour == Some(OWN)).map(|it| it.area);
     let other = shown.iter().find(|it| it.colour.is_some_and(|colour| colour != OWN));
     let at = |words: &str, target: Area| Some((Text::note(words), target.bottom_middle()));
     match (focus.verb, clear, other) {
-        (Verb::Add, ..) => at(&format!("Of {name}, only its {noun}s are kept."), own.unwrap_or(first)),
+        (Verb::Add, ..) => {
+            at(&format!("Of {name}, only its {noun}s are kept."), own.unwrap_or(first))
+        }
         (Verb::Ask, Some(clear), _) if now.truth.count(&focus.item) > 0 => {
             at(&format!("“No”, although {name} was added."), own.unwrap_or(clear))
         }
-        (Verb::Ask, Some(clear), _) => at(&format!("A single 0 proves that {name} is not there."), clear),
+        (Verb::Ask, Some(clear), _) => {
+            at(&format!("A single 0 proves that {name} is not there."), clear)
+        }
         (Verb::Ask, None, Some(other)) => {
             let text = Text::note(&format!("“Maybe”, but other items set the {noun}s of {name}."));
-            Some((text.or(&format!("“Maybe”, but other items set its {noun}s.")), other.area.bottom_middle()))
+            Some((
+                text.or(&format!("“Maybe”, but other items set its {noun}s.")),
+                other.area.bottom_middle(),
+            ))
         }
-        (Verb::Ask, None, None) => at(&format!("“Maybe”: all {noun}s of {name} are set."), own.unwrap_or(first)),
+        (Verb::Ask, None, None) => {
+            at(&format!("“Maybe”: all {noun}s of {name} are set."), own.unwrap_or(first))
+        }
         (Verb::Remove, _, Some(other)) => {
             let loser = shortened(&other.item, 10);
             let text = Text::note(&format!("Now {loser} has lost a {noun}, and gets a “no”."));
-            Some((text.or(&format!("{loser} lost a {noun}, and gets a “no”.")), other.area.bottom_middle()))
+            Some((
+                text.or(&format!("{loser} lost a {noun}, and gets a “no”.")),
+                other.area.bottom_middle(),
+            ))
         }
         (Verb::Remove, _, None) => {
             let kept = places.iter().find(|place| now.summary.cell(**place) > 0);
-            let has_fallen = |place: &&u32| now.summary.cell(**place) < stage.before.summary.cell(**place);
+            let has_fallen =
+                |place: &&u32| now.summary.cell(**place) < stage.before.summary.cell(**place);
             at("This counter falls, but stays above 0.", cells.at(*kept.filter(has_fallen)?))
         }
     }

@@ -1,5 +1,5 @@
-//! A count-min sketch: an item threads one counter in each row. Beside the rows, each of these counters is split into
-//! the item's own share and that of others. The top-k list stands below.
+//! A count-min sketch: an item threads one counter in each row. Beside the rows, each of these
+//! counters is split into the item's own share and that of others. The top-k list stands below.
 
 use super::parts::{BAR_CORNER, NARROWEST_BOX, QUIET, Thinned, storeys, thread};
 use super::{FOREIGN, Note, OWN, Stage};
@@ -28,9 +28,16 @@ const TOP_BAR_HEIGHT: Em = Em(0.7);
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage, table: &CountMin, top: Option<&TopList>) -> Note {
     let em = sketch.em;
-    let list = Track::rest().at_least(LOWEST_LIST * em).at_most(HIGHEST_LIST * em).optional().only_if(top.is_some());
-    let [body, list] = stage.area.rows(sketch.space.small, [Track::share(3.0).at_least(ROWS_OVER_LIST * em), list]);
-    let [counters, shares] = body.columns(em, [Track::share(3.0), Track::rest().at_least(NARROWEST_SHARES * em)]);
+    let list = Track::rest()
+        .at_least(LOWEST_LIST * em)
+        .at_most(HIGHEST_LIST * em)
+        .optional()
+        .only_if(top.is_some());
+    let [body, list] = stage
+        .area
+        .rows(sketch.space.small, [Track::share(3.0).at_least(ROWS_OVER_LIST * em), list]);
+    let [counters, shares] =
+        body.columns(em, [Track::share(3.0), Track::rest().at_least(NARROWEST_SHARES * em)]);
     let top = top.filter(|_| !list.is_empty());
 
     draw_rows(sketch, stage, counters, table);
@@ -49,7 +56,9 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, table: &CountMin, top: Option<&T
     }
     let words = match least.saturating_sub(own) {
         0 => format!("The smallest counter, {}, is the true count.", number(least)),
-        excess => format!("The smallest counter, {}, is {} too high.", number(least), number(excess)),
+        excess => {
+            format!("The smallest counter, {}, is {} too high.", number(least), number(excess))
+        }
     };
     (focus.phase != Phase::Finding).then_some((Text::note(&words), winner?))
 }
@@ -65,7 +74,9 @@ fn draw_rows(sketch: &mut Sketch, stage: &Stage, area: Area, table: &CountMin) {
     let width = table.width();
     let depth = table.depth() as usize;
     let cells = Thinned::new(width, area.w / NARROWEST_COUNTER_PX);
-    let drawn = || (0..table.depth()).flat_map(|row| cells.places().map(move |column| row * width + column));
+    let drawn = || {
+        (0..table.depth()).flat_map(|row| cells.places().map(move |column| row * width + column))
+    };
     let highest = drawn().map(|place| table.counter(place)).fold(LEAST_FULL, u32::max);
     // In a wide table, the few counters of frequent items would flatten all others.
     let full = highest.min(LEAST_FULL + TALLEST * stage.now.truth.total() / width) as f32;
@@ -79,25 +90,38 @@ fn draw_rows(sketch: &mut Sketch, stage: &Stage, area: Area, table: &CountMin) {
         let reached = stage.reach() * depth as f32 - row as f32;
         let lit = places.get(row).copied().filter(|_| reached >= 1.0);
         let remark = cells.remark().unwrap_or_else(|| count(width, "counter"));
-        stage.side_label(sketch, lane, &format!("row {}", row + 1), if row == 0 { &remark } else { "" });
+        stage.side_label(
+            sketch,
+            lane,
+            &format!("row {}", row + 1),
+            if row == 0 { &remark } else { "" },
+        );
         if cells.column(lane, 0).w < NARROWEST_BOX {
             sketch.rect(lane, CELL_CORNER * sketch.em, Style::filled(Token::Wash));
         }
         for column in cells.places().filter(|column| Some(first + column) != lit) {
-            draw_counter(sketch, cells.column(lane, column), table.counter(first + column), full, None);
+            draw_counter(
+                sketch,
+                cells.column(lane, column),
+                table.counter(first + column),
+                full,
+                None,
+            );
         }
         let Some(place) = places.get(row) else { continue };
         let cell = cells.column(lane, place % width);
         thread(sketch, from, cell.top_middle(), reached);
         from = cell.bottom_middle();
         if lit.is_some() {
-            let cell = Area::around(cell.middle(), cell.w.max(NARROWEST_LIT_COUNTER * sketch.em), cell.h);
+            let cell =
+                Area::around(cell.middle(), cell.w.max(NARROWEST_LIT_COUNTER * sketch.em), cell.h);
             draw_counter(sketch, cell, table.counter(*place), full, Some(own));
         }
     }
 }
 
-/// A counter is filled to its value. `own` is the share of the followed item, if this is one of its counters.
+/// A counter is filled to its value. `own` is the share of the followed item, if this is one of its
+/// counters.
 fn draw_counter(sketch: &mut Sketch, cell: Area, value: u32, full: f32, own: Option<u32>) {
     let corner = CELL_CORNER * sketch.em;
     if cell.w >= NARROWEST_BOX {
@@ -106,7 +130,11 @@ fn draw_counter(sketch: &mut Sketch, cell: Area, value: u32, full: f32, own: Opt
     let mut fill = |from: u32, to: u32, token: Token| {
         if to > from {
             let part = storeys(cell, cell.h / full, from as f32..to as f32);
-            sketch.rect(part, BAR_CORNER, Style::filled(if own.is_some() { token.into() } else { QUIET }));
+            sketch.rect(
+                part,
+                BAR_CORNER,
+                Style::filled(if own.is_some() { token.into() } else { QUIET }),
+            );
         }
     };
     match own {
@@ -119,14 +147,25 @@ fn draw_counter(sketch: &mut Sketch, cell: Area, value: u32, full: f32, own: Opt
     }
 }
 
-/// A bar for each of the item's counters. The smallest has a frame and names. Returns a point on that frame.
-fn draw_shares(sketch: &mut Sketch, area: Area, values: &[u32], item: &str, own: u32) -> Option<Point> {
+/// A bar for each of the item's counters. The smallest has a frame and names. Returns a point on
+/// that frame.
+fn draw_shares(
+    sketch: &mut Sketch,
+    area: Area,
+    values: &[u32],
+    item: &str,
+    own: u32,
+) -> Option<Point> {
     let most = *values.iter().max()?;
     let winner = values.iter().rposition(|value| Some(value) == values.iter().min())?;
     let room = area.w - sketch.width_of(&Text::name(&number(most))) - COUNT_MARGINS * sketch.em;
     for (row, value) in values.iter().enumerate() {
         let lane = lane(sketch, area, row, values.len()).padded(sketch.space.medium, 0.0);
-        let tracks = [sketch.lines(1).optional(), Track::fixed(SHARE_HEIGHT * sketch.em), sketch.lines(1).optional()];
+        let tracks = [
+            sketch.lines(1).optional(),
+            Track::fixed(SHARE_HEIGHT * sketch.em),
+            sketch.lines(1).optional(),
+        ];
         let [over, bars, under] = lane.rows(0.0, tracks);
         let bar = split_bar(sketch, bars, room / most.max(1) as f32, own, *value);
         sketch.label(Text::name(&number(*value)), Place::right_of(bar));
@@ -159,19 +198,28 @@ fn split_bar(sketch: &mut Sketch, row: Area, unit: f32, truth: u32, estimate: u3
 fn draw_top(sketch: &mut Sketch, stage: &Stage, area: Area, ranked: &[(&str, u32)]) {
     let places = stage.now.settings.top as usize;
     let highest = ranked.first().map_or(1, |(_, estimate)| *estimate).max(1) as f32;
-    let tracks = [sketch.lines(1), Track::fixed(TOP_BAR_HEIGHT * sketch.em), sketch.lines(1).optional()];
+    let tracks =
+        [sketch.lines(1), Track::fixed(TOP_BAR_HEIGHT * sketch.em), sketch.lines(1).optional()];
     stage.side_label(sketch, area, &format!("top {places}"), "by estimate");
     for (place, card) in area.grid(places, 1, sketch.space.small).cells().enumerate() {
-        let is_followed = ranked.get(place).zip(stage.focus).is_some_and(|((item, _), focus)| **item == *focus.item);
-        let style =
-            if is_followed { Style::filled(tint(OWN)).outlined(OWN, THIN) } else { Style::line(Token::Line, THIN) };
+        let is_followed = ranked
+            .get(place)
+            .zip(stage.focus)
+            .is_some_and(|((item, _), focus)| **item == *focus.item);
+        let style = if is_followed {
+            Style::filled(tint(OWN)).outlined(OWN, THIN)
+        } else {
+            Style::line(Token::Line, THIN)
+        };
         sketch.rect(card, CARD_CORNER * sketch.em, style);
         let Some((item, estimate)) = ranked.get(place) else { continue };
         let truth = stage.now.truth.count(item);
-        let [name, bar, counts] = card.padded(sketch.space.small, 0.0).rows(sketch.space.tiny, tracks);
+        let [name, bar, counts] =
+            card.padded(sketch.space.small, 0.0).rows(sketch.space.tiny, tracks);
         sketch.label(sketch.clipped(Text::new(item).small(), name.w), Place::inside(name));
         split_bar(sketch, bar, bar.w / highest, truth, *estimate);
-        let text = Text::soft(&format!("{}, true {}", number(*estimate), number(truth))).or(&number(*estimate));
+        let text = Text::soft(&format!("{}, true {}", number(*estimate), number(truth)))
+            .or(&number(*estimate));
         sketch.label(text.optional(), Place::inside(card.in_row(counts)));
     }
 }

@@ -1,4 +1,5 @@
-//! DDSketch: under the pile of all response times stand the buckets that count them, on the same number line.
+//! DDSketch: under the pile of all response times stand the buckets that count them, on the same
+//! number line.
 
 use super::parts::{BAR_CORNER, CHIP_HEIGHT, slim, storeys, thread};
 use super::times::{Axis, draw_times, draw_truth, range};
@@ -22,7 +23,11 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, buckets: &DdSketch) -> Note {
     let column = |bucket| {
         let [left, right] = buckets.limits(bucket).map(|ms| axis.across(ms as f32, bars));
         let whole = left.union(right);
-        if whole.w < NARROWEST_WITH_GAP_PX { whole.padded(-HAIRLINE / 2.0, 0.0) } else { slim(whole) }
+        if whole.w < NARROWEST_WITH_GAP_PX {
+            whole.padded(-HAIRLINE / 2.0, 0.0)
+        } else {
+            slim(whole)
+        }
     };
     stage.side_label(sketch, pile, "all times", "not stored");
     stage.side_label(sketch, bars, "the sketch", &size_in_words(&stage.now.summary));
@@ -40,7 +45,12 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, buckets: &DdSketch) -> Note {
     draw_truth(sketch, stage, &axis, [pile, bars], truth);
 
     if let Some(focus) = stage.focus.filter(|focus| focus.phase != Phase::Batch) {
-        thread(sketch, stage.origin, column(buckets.bucket_of(focus.time)).bottom_middle(), stage.reach());
+        thread(
+            sketch,
+            stage.origin,
+            column(buckets.bucket_of(focus.time)).bottom_middle(),
+            stage.reach(),
+        );
     }
     buckets.buckets().next()?;
     let [lower, upper] = buckets.limits(chosen).map(|ms| number(libm::round(ms) as u32));

@@ -1,4 +1,5 @@
-//! Under the mechanism: the estimate beside the truth and the promise, the error so far, and the memory.
+//! Under the mechanism: the estimate beside the truth and the promise, the error so far, and the
+//! memory.
 
 use super::parts::QUIET;
 use super::{Extra, FOREIGN, GAUGE, OWN, Stage};
@@ -33,7 +34,10 @@ pub fn panels(sketch: &Sketch, has: impl Fn(Extra) -> bool) -> Vec<Panel> {
 }
 
 pub fn track(sketch: &Sketch, panels: &[Panel]) -> Track {
-    Track::rest().at_least(LEAST_HEIGHT * sketch.em).at_most(MOST_HEIGHT * sketch.em).only_if(!panels.is_empty())
+    Track::rest()
+        .at_least(LEAST_HEIGHT * sketch.em)
+        .at_most(MOST_HEIGHT * sketch.em)
+        .only_if(!panels.is_empty())
 }
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage, area: Area, panels: &[Panel]) {
@@ -41,7 +45,8 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, area: Area, panels: &[Panel]) {
         sketch.line(area.top_left(), area.top_right(), Style::line(Token::Line, HAIRLINE));
     }
     let (_, body) = area.split_top(sketch.space.small);
-    for (panel, column) in panels.iter().zip(body.grid(panels.len(), 1, sketch.space.large).cells()) {
+    for (panel, column) in panels.iter().zip(body.grid(panels.len(), 1, sketch.space.large).cells())
+    {
         panel(sketch, stage, column);
     }
 }
@@ -49,7 +54,8 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, area: Area, panels: &[Panel]) {
 /// Writes a panel's title and its figure. Returns the room for its shape, and for a legend below.
 fn heading(sketch: &mut Sketch, area: Area, title: &str, figure: &str, colour: Token) -> [Area; 2] {
     const FIGURE_SCALE: f32 = 1.15;
-    let [head, body, legend] = area.rows(0.0, [sketch.lines(1), Track::rest(), Track::fixed(sketch.em)]);
+    let [head, body, legend] =
+        area.rows(0.0, [sketch.lines(1), Track::rest(), Track::fixed(sketch.em)]);
     let figure = Text::name(figure).scaled(FIGURE_SCALE).ink(colour);
     let (left, right) = head.split_right(sketch.width_of(&figure) + sketch.space.small);
     sketch.label(sketch.clipped(Text::name(title).small(), left.w), Place::left_in(left));
@@ -69,7 +75,8 @@ struct Gauge {
 
 fn gauge(experiment: &Experiment) -> Option<Gauge> {
     if let Some((measured, expected)) = experiment.false_positive_rates() {
-        let wanted = |rate: f64| (0.0..rate, Text::soft(&format!("wanted {}", percent(rate))).or("wanted"));
+        let wanted =
+            |rate: f64| (0.0..rate, Text::soft(&format!("wanted {}", percent(rate))).or("wanted"));
         return Some(Gauge {
             title: "False positives".into(),
             figure: percent(measured),
@@ -82,9 +89,13 @@ fn gauge(experiment: &Experiment) -> Option<Gauge> {
     let reading = experiment.reading()?;
     let (title, unit) = match (experiment.settings.method, experiment.union) {
         (Method::HyperLogLog, Union::Intersected) => ("Items on both servers".into(), ""),
-        (Method::HyperLogLog, _) if !experiment.is_whole() => ("A’s estimate + B’s estimate".into(), ""),
+        (Method::HyperLogLog, _) if !experiment.is_whole() => {
+            ("A’s estimate + B’s estimate".into(), "")
+        }
         (Method::HyperLogLog | Method::List, _) => ("Distinct items".into(), ""),
-        (Method::Frugal | Method::DdSketch, _) => (format!("Estimated {}", experiment.percentile_name()), " ms"),
+        (Method::Frugal | Method::DdSketch, _) => {
+            (format!("Estimated {}", experiment.percentile_name()), " ms")
+        }
         _ => (format!("Count of {}", shortened(&experiment.watched, 12)), ""),
     };
     let promise = |(low, high): (i64, i64)| {
@@ -103,7 +114,8 @@ fn gauge(experiment: &Experiment) -> Option<Gauge> {
 }
 
 impl Gauge {
-    /// The values at the two ends of the scale. A narrow promise is enlarged, so it begins at 0 only if that is near.
+    /// The values at the two ends of the scale. A narrow promise is enlarged, so it begins at 0
+    /// only if that is near.
     fn scale(&self) -> Range<f64> {
         const MARGIN_SHARE: f64 = 0.25;
         const NARROWEST: f64 = 1e-3;
@@ -131,28 +143,40 @@ fn draw_gauge(sketch: &mut Sketch, stage: &Stage, area: Area) {
     let Some(gauge) = gauge(experiment) else { return };
     // A count is about one item, and is known once the item has reached its cells.
     let is_count = matches!(experiment.settings.method, Method::CountMin | Method::Lossy);
-    let is_open = is_count && experiment.servers.is_empty() && (stage.focus.is_none() || stage.reach() < 1.0);
+    let is_open =
+        is_count && experiment.servers.is_empty() && (stage.focus.is_none() || stage.reach() < 1.0);
     let colour = estimate_colour(experiment);
     let title = if is_open && stage.focus.is_none() { "Count of an item" } else { &gauge.title };
     sketch.hit_area(area, GAUGE, "The error");
-    let [body, legend] = heading(sketch, area, title, if is_open { "?" } else { &gauge.figure }, colour);
-    let track = body.padded(ESTIMATE_RADIUS * sketch.em, 0.0).flattened_to(SCALE_HEIGHT * sketch.em);
+    let [body, legend] =
+        heading(sketch, area, title, if is_open { "?" } else { &gauge.figure }, colour);
+    let track =
+        body.padded(ESTIMATE_RADIUS * sketch.em, 0.0).flattened_to(SCALE_HEIGHT * sketch.em);
     sketch.rect(track, CELL_CORNER * sketch.em, Style::filled(Token::Line));
     if is_open {
         return;
     }
 
     let scale = gauge.scale();
-    let up_to = |value: f64| track.left_part(track.w * ((value - scale.start) / (scale.end - scale.start)) as f32);
+    let up_to = |value: f64| {
+        track.left_part(track.w * ((value - scale.start) / (scale.end - scale.start)) as f32)
+    };
     let mut keys = vec![Key::drawn(gauge.mark_name, DOT_RADIUS, draw_mark)];
     if let Some((range, name)) = gauge.promised {
         let band = Style::filled(Ink { token: PROMISE, ..QUIET });
-        sketch.rect(up_to(range.end).split_left(up_to(range.start).w).1, CELL_CORNER * sketch.em, band);
+        sketch.rect(
+            up_to(range.end).split_left(up_to(range.start).w).1,
+            CELL_CORNER * sketch.em,
+            band,
+        );
         keys.push(Key::square(name, band));
     }
     let dot = Style::filled(colour).outlined(Token::Card, THIN);
     sketch.circle(up_to(gauge.estimate).right_middle(), ESTIMATE_RADIUS * sketch.em, dot);
-    draw_mark(sketch, Area::around(up_to(gauge.mark).right_middle(), 0.0, track.h + 2.0 * sketch.space.small));
+    draw_mark(
+        sketch,
+        Area::around(up_to(gauge.mark).right_middle(), 0.0, track.h + 2.0 * sketch.space.small),
+    );
     sketch.legend(legend, keys);
 }
 
@@ -176,8 +200,10 @@ fn draw_history(sketch: &mut Sketch, stage: &Stage, area: Area) {
     let [plot, foot] = heading(sketch, area, title, &words(last.error), OWN);
     let plot = plot.inset(sketch.space.tiny);
     let end = history.iter().map(|sample| sample.items).fold(experiment.length().max(1), u32::max);
-    let top = history.iter().map(|it| it.error.max(it.promised.unwrap_or(0.0))).fold(LEAST_TOP, f64::max);
-    let point = |items: u32, value: f64| plot.point(items as f32 / end as f32, 1.0 - (value / top) as f32);
+    let top =
+        history.iter().map(|it| it.error.max(it.promised.unwrap_or(0.0))).fold(LEAST_TOP, f64::max);
+    let point =
+        |items: u32, value: f64| plot.point(items as f32 / end as f32, 1.0 - (value / top) as f32);
     let errors = history.iter().map(|sample| point(sample.items, sample.error));
     let promises = history.iter().filter_map(|sample| Some(point(sample.items, sample.promised?)));
     let promise = Style::line(PROMISE, THIN).dashed();
@@ -190,7 +216,8 @@ fn draw_history(sketch: &mut Sketch, stage: &Stage, area: Area) {
     let (legend, axis_end) = foot.split_right(sketch.width_of(&axis));
     sketch.label(axis, Place::right_in(axis_end));
     if let Some(promised) = last.promised {
-        let name = if experiment.settings.is_filter() { "theory" } else { promise_name(experiment) };
+        let name =
+            if experiment.settings.is_filter() { "theory" } else { promise_name(experiment) };
         let limit = if experiment.settings.is_filter() { "" } else { "≤ " };
         let text = Text::soft(&format!("{name} {limit}{}", words(promised))).or(name);
         sketch.legend(legend, vec![Key::line(text, promise)]);
@@ -202,9 +229,14 @@ fn draw_memory(sketch: &mut Sketch, stage: &Stage, area: Area) {
     let own = stage.now.used_bytes();
     let exact = stage.now.exact_bytes();
     let [body, legend] = heading(sketch, area, "Memory", &bytes(own), OWN);
-    let rows = body.padded(0.0, sketch.space.tiny).flattened_to(BARS_HEIGHT * sketch.em).grid(1, 2, sketch.space.tiny);
+    let rows = body.padded(0.0, sketch.space.tiny).flattened_to(BARS_HEIGHT * sketch.em).grid(
+        1,
+        2,
+        sketch.space.tiny,
+    );
     for ((size, ink), row) in [(own, OWN.into()), (exact, QUIET)].into_iter().zip(rows.cells()) {
-        let bar = row.left_part((row.w * size as f32 / own.max(exact).max(1) as f32).max(SHORTEST_BAR_PX));
+        let bar = row
+            .left_part((row.w * size as f32 / own.max(exact).max(1) as f32).max(SHORTEST_BAR_PX));
         sketch.rect(bar, CELL_CORNER * sketch.em, Style::filled(ink));
     }
     let text = Text::soft(&format!("exact: at least {}", bytes(exact)));

@@ -1,5 +1,6 @@
-//! Frugal streaming: response times fall on a number line, and each pulls the estimate a little towards itself. The pile
-//! of all times above the line is what the sketch does not keep; the estimate's way hangs below.
+//! Frugal streaming: response times fall on a number line, and each pulls the estimate a little
+//! towards itself. The pile of all times above the line is what the sketch does not keep; the
+//! estimate's way hangs below.
 
 use super::parts::{CHIP_HEIGHT, chip, thread};
 use super::times::{Axis, draw_times, draw_truth, range};
@@ -16,8 +17,9 @@ const ESTIMATE: Token = FOREIGN;
 
 pub fn draw(sketch: &mut Sketch, stage: &Stage, frugal: &Frugal) -> Note {
     let chip_row = Track::fixed(CHIP_HEIGHT * sketch.em);
-    let [pile, numbers, marker, trail, foot] =
-        stage.area.rows(0.0, [Track::share(3.0), chip_row, chip_row, Track::share(2.5), sketch.lines(1)]);
+    let [pile, numbers, marker, trail, foot] = stage
+        .area
+        .rows(0.0, [Track::share(3.0), chip_row, chip_row, Track::share(2.5), sketch.lines(1)]);
     let axis = Axis { row: numbers, end: range(stage, frugal.estimate() as u32) };
     let old = if let Summary::Frugal(old) = &*stage.before.summary { old.estimate() } else { 0 };
     let estimate = axis.across(lerp(old as f32, frugal.estimate() as f32, stage.motion), numbers);
@@ -66,7 +68,8 @@ fn draw_estimate(sketch: &mut Sketch, frugal: &Frugal, pin: Area, row: Area) -> 
         None => String::new(),
     };
     let text = Text::new(&format!("estimate {} ms{step}", number(frugal.estimate()))).small();
-    let area = Area::around(pin.in_row(row).middle(), sketch.width_of(&text) + sketch.em, row.h).moved_into(row);
+    let area = Area::around(pin.in_row(row).middle(), sketch.width_of(&text) + sketch.em, row.h)
+        .moved_into(row);
     chip(sketch, area, Some(ESTIMATE), text);
     sketch.line(pin.top_middle(), pin.bottom_middle(), Style::line(ESTIMATE, THICK));
     let radius = MARK_ARM * sketch.em + THIN;

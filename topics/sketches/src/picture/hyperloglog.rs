@@ -1,5 +1,5 @@
-//! HyperLogLog: the last bits of an item's hash choose a register, and the zeros before them are its rank. Each register
-//! is a pile as high as its highest rank.
+//! HyperLogLog: the last bits of an item's hash choose a register, and the zeros before them are
+//! its rank. Each register is a pile as high as its highest rank.
 
 use super::parts::{BAR_CORNER, CHIP_HEIGHT, QUIET, Thinned, bricks, slim, storeys, thread};
 use super::{FOREIGN, Note, OWN, Stage};
@@ -23,16 +23,19 @@ const LEAST_TOP: u8 = 4;
 pub fn draw(sketch: &mut Sketch, stage: &Stage, registers: &HyperLogLog) -> Note {
     let em = sketch.em;
     let hash = Track::fixed(CHIP_HEIGHT * em + LINE_HEIGHT * em);
-    let [_, hash, _, body] = stage.area.rows(0.0, [Track::share(0.5), hash, Track::share(1.5), Track::share(10.0)]);
+    let [_, hash, _, body] =
+        stage.area.rows(0.0, [Track::share(0.5), hash, Track::share(1.5), Track::share(10.0)]);
     let (plot, scale) = body.padded(THICK, 0.0).split_right(SCALE_WIDTH * em);
     let cells = Thinned::new(registers.registers().len() as u32, plot.w / NARROWEST_REGISTER_PX);
     let split = stage.focus.map(|focus| registers.split(focus.item.as_bytes()));
-    let drawn = cells.places().chain(split.map(|it| it.register)).map(|place| registers.register(place));
+    let drawn =
+        cells.places().chain(split.map(|it| it.register)).map(|place| registers.register(place));
     let highest = drawn.chain(split.map(|it| it.rank)).fold(LEAST_TOP, u8::max);
     let levels = u32::from(highest) + 1;
     let unit = plot.h / levels as f32;
 
-    let name = if cells.stride > 1 { "registers".into() } else { size_in_words(&stage.now.summary) };
+    let name =
+        if cells.stride > 1 { "registers".into() } else { size_in_words(&stage.now.summary) };
     stage.side_label(sketch, plot, &name, &cells.remark().unwrap_or("highest ranks".into()));
     draw_scale(sketch, plot, scale, levels);
     let ink = if split.is_some() { QUIET } else { faded(OWN) };
@@ -55,7 +58,11 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, registers: &HyperLogLog) -> Note
         );
         let frame = plot.grown(THICK);
         sketch.rect(frame, CELL_CORNER * em, Style::line(OWN, THIN));
-        sketch.arrow(frame.top_middle(), plot.in_row(hash).bottom_middle().down(THICK), Style::line(OWN, THIN));
+        sketch.arrow(
+            frame.top_middle(),
+            plot.in_row(hash).bottom_middle().down(THICK),
+            Style::line(OWN, THIN),
+        );
         let (all, memory) = (size_in_words(&stage.now.summary), bytes(stage.now.used_bytes()));
         let words = match cells.stride {
             1 => format!("These {all} take {memory}."),
@@ -68,12 +75,21 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, registers: &HyperLogLog) -> Note
     let column = cells.column(plot, split.register);
     let old = stage.before.summary.cell(split.register);
     let new = u32::from(registers.register(split.register));
-    let height = if stage.done().is_some() { lerp(old as f32, new as f32, stage.motion) } else { new as f32 };
+    let height = if stage.done().is_some() {
+        lerp(old as f32, new as f32, stage.motion)
+    } else {
+        new as f32
+    };
     let offered = storeys(column, unit, 0.0..split.rank.into());
     bricks(sketch, column, unit, 0.0..height, OWN.into());
     thread(sketch, exit, column.top_middle(), 2.0 * stage.reach() - 1.0);
     if stage.reach() >= 1.0 {
-        thread(sketch, column.top_middle(), offered.union(storeys(column, unit, 0.0..new as f32)).top_middle(), 1.0);
+        thread(
+            sketch,
+            column.top_middle(),
+            offered.union(storeys(column, unit, 0.0..new as f32)).top_middle(),
+            1.0,
+        );
         sketch.rect(offered, CELL_CORNER * em, Style::line(RANK, THICK));
     }
     Some((note(focus, split.rank.into(), old, new)?, column.bottom_middle()))
@@ -82,11 +98,19 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, registers: &HyperLogLog) -> Note
 /// The true count over the estimate, as two bars.
 fn draw_estimate(sketch: &mut Sketch, area: Area, truth: u64, estimate: u64) {
     let rows = area.grid(1, 2, sketch.space.small).cells();
-    for (row, (name, items, colour)) in rows.zip([("distinct items", truth, Token::Soft), ("estimate", estimate, OWN)])
+    for (row, (name, items, colour)) in
+        rows.zip([("distinct items", truth, Token::Soft), ("estimate", estimate, OWN)])
     {
         let bar = row.left_part(row.w * items as f32 / truth.max(estimate).max(1) as f32);
-        sketch.rect(bar, CELL_CORNER * sketch.em, Style::filled(tint(colour)).outlined(colour, THIN));
-        sketch.label(Text::name(&format!("{name}: {}", number(items))), Place::left_in(row.padded(sketch.em, 0.0)));
+        sketch.rect(
+            bar,
+            CELL_CORNER * sketch.em,
+            Style::filled(tint(colour)).outlined(colour, THIN),
+        );
+        sketch.label(
+            Text::name(&format!("{name}: {}", number(items))),
+            Place::left_in(row.padded(sketch.em, 0.0)),
+        );
     }
 }
 
@@ -119,31 +143,47 @@ fn draw_scale(sketch: &mut Sketch, plot: Area, scale: Area, levels: u32) {
     for rank in (0..levels).step_by(every).skip(1) {
         let below = plot.bottom_part(unit * rank as f32);
         let text = Text::soft(&format!("rank {rank}"));
-        sketch.label(text.optional(), Place::right_of(below.top_right().right(THICK)).within(scale.w));
+        sketch.label(
+            text.optional(),
+            Place::right_of(below.top_right().right(THICK)).within(scale.w),
+        );
     }
 }
 
-/// The last bits of the hash, with the lowest on the right. Returns the point from which the register is reached.
-fn draw_hash(sketch: &mut Sketch, stage: &Stage, area: Area, split: Split, precision: u32) -> Point {
+/// The last bits of the hash, with the lowest on the right. Returns the point from which the
+/// register is reached.
+fn draw_hash(
+    sketch: &mut Sketch,
+    stage: &Stage,
+    area: Area,
+    split: Split,
+    precision: u32,
+) -> Point {
     const LEAST_RANK_BITS: u32 = 4;
     let used = precision + u32::from(split.rank);
     let count = used.max(precision + LEAST_RANK_BITS).min(u64::BITS);
-    let (row, names) = area.narrowed_to(CHIP_HEIGHT * sketch.em * count as f32).split_top(CHIP_HEIGHT * sketch.em);
+    let (row, names) =
+        area.narrowed_to(CHIP_HEIGHT * sketch.em * count as f32).split_top(CHIP_HEIGHT * sketch.em);
     let cell = |bit: u32| row.column((count - 1).saturating_sub(bit) as usize, count as usize);
     stage.side_label(sketch, area, "hash", &format!("last {count} bits"));
     thread(sketch, stage.origin, row.top_middle(), 2.0 * stage.reach());
     for bit in 0..count {
         let colour = if bit < precision { Some(OWN) } else { (bit < used).then_some(RANK) };
-        let style = colour.map_or(Style::filled(Token::Wash), |it| Style::filled(tint(it)).outlined(it, THIN));
+        let style = colour
+            .map_or(Style::filled(Token::Wash), |it| Style::filled(tint(it)).outlined(it, THIN));
         let digit = if split.hash >> bit & 1 == 1 { "1" } else { "0" };
-        let text = if colour.is_some() { Text::name(digit).small() } else { Text::soft(digit).optional() };
+        let text =
+            if colour.is_some() { Text::name(digit).small() } else { Text::soft(digit).optional() };
         sketch.rect(slim(cell(bit)), CELL_CORNER * sketch.em, style);
         sketch.label(text, Place::inside(cell(bit)));
     }
     let border = cell(precision).in_row(names).right_middle();
     let register = Text::name(&format!("register {}", number(split.register))).small().ink(OWN);
     let exit = Point::new(border.x + sketch.width_of(&register) / 2.0, names.bottom());
-    sketch.label(Text::name(&format!("rank {}", split.rank)).small().ink(RANK), Place::left_of(border));
+    sketch.label(
+        Text::name(&format!("rank {}", split.rank)).small().ink(RANK),
+        Place::left_of(border),
+    );
     sketch.label(register, Place::right_of(border));
     exit
 }

@@ -16,7 +16,11 @@ const MOST_SQUARES: u64 = 100;
 pub fn draw(sketch: &mut Sketch, stage: &Stage) -> Note {
     let truth = &stage.now.truth;
     let size = stage.now.used_bytes();
-    let last = if size <= MOST_LETTERS { draw_letters(sketch, stage) } else { draw_squares(sketch, stage, size) };
+    let last = if size <= MOST_LETTERS {
+        draw_letters(sketch, stage)
+    } else {
+        draw_squares(sketch, stage, size)
+    };
     let words = match stage.done().filter(|focus| focus.verb == Verb::Ask) {
         Some(focus) if truth.count(&focus.item) > 0 => "Yes, it is in the list.".into(),
         Some(_) => "No, it is not in the list.".into(),
@@ -29,7 +33,11 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) -> Note {
 fn draw_letters(sketch: &mut Sketch, stage: &Stage) -> Option<Area> {
     let truth = &stage.now.truth;
     let start_of = |end: usize, length: usize| {
-        if end % LETTERS_IN_ROW + length > LETTERS_IN_ROW { end.next_multiple_of(LETTERS_IN_ROW) } else { end }
+        if end % LETTERS_IN_ROW + length > LETTERS_IN_ROW {
+            end.next_multiple_of(LETTERS_IN_ROW)
+        } else {
+            end
+        }
     };
     let squares = truth.items().fold(0, |end, (item, _)| start_of(end, item.len()) + item.len());
     let grid = stage.area.split_top(sketch.em).1.grid(
@@ -52,7 +60,10 @@ fn draw_letters(sketch: &mut Sketch, stage: &Stage) -> Option<Area> {
         for (byte, cell) in squares.get(start..end)?.iter().enumerate() {
             let letter = String::from_iter(item.get(byte..).and_then(|rest| rest.chars().next()));
             sketch.rect(*cell, CELL_CORNER * sketch.em, look.style());
-            sketch.label(Text::name(&letter).scaled(2.0).shrinking().ink(look.text()).optional(), Place::inside(*cell));
+            sketch.label(
+                Text::name(&letter).scaled(2.0).shrinking().ink(look.text()).optional(),
+                Place::inside(*cell),
+            );
         }
     }
     squares.last().copied()
@@ -60,10 +71,13 @@ fn draw_letters(sketch: &mut Sketch, stage: &Stage) -> Option<Area> {
 
 /// Returns the last full square.
 fn draw_squares(sketch: &mut Sketch, stage: &Stage, size: u64) -> Option<Area> {
-    let unit = 10u64.saturating_pow((size / MOST_SQUARES).max(1).ilog10() + 1).max(LEAST_BYTES_IN_SQUARE);
+    let unit =
+        10u64.saturating_pow((size / MOST_SQUARES).max(1).ilog10() + 1).max(LEAST_BYTES_IN_SQUARE);
     let used = size.div_ceil(unit) as usize;
     let grid = stage.area.packed(MOST_SQUARES as usize, 1.0, sketch.space.small);
     stage.side_label(sketch, stage.area, "memory", &format!("{} a square", bytes(unit)));
-    grid.cells().take(used).for_each(|cell| sketch.rect(cell, CELL_CORNER * sketch.em, Style::filled(OWN)));
+    grid.cells()
+        .take(used)
+        .for_each(|cell| sketch.rect(cell, CELL_CORNER * sketch.em, Style::filled(OWN)));
     Some(grid.cell(used.checked_sub(1)?))
 }

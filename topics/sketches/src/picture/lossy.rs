@@ -1,5 +1,5 @@
-//! Lossy counting: each entry is a pile on a dashed base, which is what it may have missed. A line rises by one with each
-//! window, and takes the piles that do not reach above it.
+//! Lossy counting: each entry is a pile on a dashed base, which is what it may have missed. A line
+//! rises by one with each window, and takes the piles that do not reach above it.
 
 use super::parts::{BAR_CORNER, NARROWEST_BOX, QUIET, bricks, slim, storeys, thread};
 use super::{Note, OWN, Stage};
@@ -51,7 +51,8 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, after: &Lossy) -> Note {
         _ => after,
     };
     let text_line = sketch.lines(1);
-    let tracks = [Track::fixed(WINDOW_HEIGHT * em), Track::rest(), text_line, Track::share(12.0), text_line];
+    let tracks =
+        [Track::fixed(WINDOW_HEIGHT * em), Track::rest(), text_line, Track::share(12.0), text_line];
     let [window, _, counts, plot, names] = stage.area.rows(0.0, tracks);
     // A picture without a margin shows few entries, so that they keep their names.
     let narrowest = if stage.margin.is_empty() { NAMED_SLOT * em } else { NARROWEST_SLOT_PX };
@@ -61,7 +62,8 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, after: &Lossy) -> Note {
     let piles = Piles { plot, slots: entries.len().max(FEWEST_SLOTS), unit, em };
     let water = storeys(plot, unit, 0.0..line as f32);
     let is_dropped = |entry: &Entry| is_pruning && entry.at_most() <= line;
-    let followed = entries.iter().position(|(item, _)| stage.focus.is_some_and(|focus| **item == *focus.item));
+    let followed =
+        entries.iter().position(|(item, _)| stage.focus.is_some_and(|focus| **item == *focus.item));
 
     draw_window(sketch, stage, window, table);
     label_table(sketch, stage, counts.union(plot), after, entries.len() < table.entries().len());
@@ -94,7 +96,12 @@ fn top(entries: &[(&str, Entry)], line: u32) -> u32 {
 /// How many entries there are, and whether only the highest are drawn.
 fn label_table(sketch: &mut Sketch, stage: &Stage, area: Area, table: &Lossy, is_cut: bool) {
     let entries = explainer::words::entries(table.entries().len() as u64);
-    stage.side_label(sketch, area.row(0, 2), &entries, if is_cut { "the highest" } else { "their counts" });
+    stage.side_label(
+        sketch,
+        area.row(0, 2),
+        &entries,
+        if is_cut { "the highest" } else { "their counts" },
+    );
     if stage.margin.is_empty() && is_cut {
         let text = Text::soft(&format!("the highest of {entries}")).on_patch();
         sketch.label(text, Place::aligned_in(area, 1.0, 0.0));
@@ -105,7 +112,11 @@ fn label_table(sketch: &mut Sketch, stage: &Stage, area: Area, table: &Lossy, is
 fn draw_thread(sketch: &mut Sketch, stage: &Stage, piles: &Piles, slot: usize, entry: Entry) {
     let count_height = LINE_HEIGHT * sketch.em;
     let turn = piles.slot(slot).top_middle().up(count_height);
-    let goal = piles.counted(slot, entry).top_middle().up(if entry.count > 0 { count_height } else { 0.0 });
+    let goal = piles.counted(slot, entry).top_middle().up(if entry.count > 0 {
+        count_height
+    } else {
+        0.0
+    });
     thread(sketch, stage.origin, turn, 2.0 * stage.reach());
     thread(sketch, turn, goal, 2.0 * stage.reach() - 1.0);
 }
@@ -153,7 +164,11 @@ fn draw_line(sketch: &mut Sketch, stage: &Stage, water: Area, line: u32) {
     let text = Text::name(&format!("line at {}", number(line))).small().ink(LINE);
     let spot = |end: Point, lines: f32| Place::ending_at(end.up(LINE_HEIGHT * sketch.em * lines));
     let above = |lines| spot(water.top_right(), lines).or(spot(water.point(0.75, 0.0), lines));
-    let place = if stage.margin.is_empty() { above(2.0).or(above(3.0)) } else { Place::left_of(water.top_left()) };
+    let place = if stage.margin.is_empty() {
+        above(2.0).or(above(3.0))
+    } else {
+        Place::left_of(water.top_left())
+    };
     sketch.line(water.top_left(), water.top_right(), Style::line(LINE, MEDIUM));
     sketch.label(text, place);
 }
@@ -179,12 +194,20 @@ fn note(stage: &Stage, table: &Lossy) -> Option<Text> {
 /// The entries from the highest one, as many as have room. The followed item is always among them,
 /// with a count of 0 if it has no entry.
 fn shown_entries<'a>(stage: &Stage<'a>, table: &'a Lossy, room: usize) -> Vec<(&'a str, Entry)> {
-    let absent = stage.focus.filter(|focus| focus.phase != Phase::Batch && table.entry(&focus.item).is_none());
-    let all = Vec::from_iter(table.entries().chain(absent.map(|focus| (&*focus.item, Entry { count: 0, missed: 0 }))));
+    let absent = stage
+        .focus
+        .filter(|focus| focus.phase != Phase::Batch && table.entry(&focus.item).is_none());
+    let all = Vec::from_iter(
+        table.entries().chain(absent.map(|focus| (&*focus.item, Entry { count: 0, missed: 0 }))),
+    );
     let keys = Vec::from_iter(all.iter().map(|(_, entry)| u64::from(u32::MAX - entry.at_most())));
-    let sorted = sim::order::sorted_indices(&keys).into_iter().map(|index| all[index as usize]).enumerate();
+    let sorted =
+        sim::order::sorted_indices(&keys).into_iter().map(|index| all[index as usize]).enumerate();
     let is_followed = |item: &str| stage.focus.is_some_and(|focus| *focus.item == *item);
-    sorted.filter(|(rank, (item, _))| *rank < room || is_followed(item)).map(|(_, entry)| entry).collect()
+    sorted
+        .filter(|(rank, (item, _))| *rank < room || is_followed(item))
+        .map(|(_, entry)| entry)
+        .collect()
 }
 
 /// The number of the window that has the latest item, and how many items it has.
@@ -200,7 +223,12 @@ fn draw_window(sketch: &mut Sketch, stage: &Stage, row: Area, table: &Lossy) {
     let size = table.window();
     let (window, filled) = last_window(table);
     let remark = format!("{} of {}", number(filled), number(size));
-    stage.side_label(sketch, row.moved(0.0, sketch.space.medium), &format!("window {}", number(window)), &remark);
+    stage.side_label(
+        sketch,
+        row.moved(0.0, sketch.space.medium),
+        &format!("window {}", number(window)),
+        &remark,
+    );
     if row.w / (size as f32) < NARROWEST_BOX {
         return sketch.meter(row, filled as f32 / size as f32, LINE);
     }

@@ -1,5 +1,5 @@
-//! Two servers: their sketches stand above each other, and fall into a merged one. Each part of a merged cell has the
-//! colour of the server that it comes from.
+//! Two servers: their sketches stand above each other, and fall into a merged one. Each part of a
+//! merged cell has the colour of the server that it comes from.
 
 use super::parts::{BAR_CORNER, Thinned, storeys, thread};
 use super::{Note, OWN, Stage};
@@ -35,7 +35,10 @@ impl Lane {
     fn draw(self, sketch: &mut Sketch, stage: &Stage, name: &str, colour: Token, answer: &str) {
         let ground = Style::filled(Token::Wash);
         match self.cells.drawn <= MOST_GROUNDS {
-            true => self.cells.places().for_each(|place| sketch.rect(self.column(place), BAR_CORNER, ground)),
+            true => self
+                .cells
+                .places()
+                .for_each(|place| sketch.rect(self.column(place), BAR_CORNER, ground)),
             false => sketch.rect(self.plot, BAR_CORNER, ground),
         }
         stage.side_label(sketch, self.plot, name, &self.cells.remark().unwrap_or_default());
@@ -57,12 +60,25 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) -> Note {
     let [.., merged] = lanes;
 
     for (server, ((name, colour), summary)) in SERVERS.into_iter().zip([a, b]).enumerate() {
-        lanes[server].draw(sketch, stage, name, colour, &says(stage, summary, now.truth.distinct_on(server)));
+        lanes[server].draw(
+            sketch,
+            stage,
+            name,
+            colour,
+            &says(stage, summary, now.truth.distinct_on(server)),
+        );
     }
     if now.is_whole() {
-        merged.draw(sketch, stage, "merged", Token::Ink, &says(stage, &now.summary, now.truth.distinct()));
+        merged.draw(
+            sketch,
+            stage,
+            "merged",
+            Token::Ink,
+            &says(stage, &now.summary, now.truth.distinct()),
+        );
     }
-    let unit = lanes[0].plot.h / cells.places().map(|place| now.summary.cell(place)).fold(1, u32::max) as f32;
+    let unit = lanes[0].plot.h
+        / cells.places().map(|place| now.summary.cell(place)).fold(1, u32::max) as f32;
     for place in cells.places() {
         draw_cell(sketch, stage, lanes, unit, place, [a.cell(place), b.cell(place)]);
     }
@@ -83,20 +99,31 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) -> Note {
         }
         Union::Merged => now.union_in_words().1,
         Union::Intersected => {
-            let [a, b, both] = [a, b, &now.summary].map(|summary| number(distinct(summary).unwrap_or(0)));
+            let [a, b, both] =
+                [a, b, &now.summary].map(|summary| number(distinct(summary).unwrap_or(0)));
             format!("On both: {a} + {b} − {both} = {}", number(now.reading()?.estimate))
         }
     };
     Some((Text::note(&words), merged.plot.bottom_middle()))
 }
 
-/// One cell of both servers, and what of them falls into the merged cell: both parts of a sum, or else the higher one.
-fn draw_cell(sketch: &mut Sketch, stage: &Stage, lanes: [Lane; 3], unit: f32, place: u32, values: [u32; 2]) {
+/// One cell of both servers, and what of them falls into the merged cell: both parts of a sum, or
+/// else the higher one.
+fn draw_cell(
+    sketch: &mut Sketch,
+    stage: &Stage,
+    lanes: [Lane; 3],
+    unit: f32,
+    place: u32,
+    values: [u32; 2],
+) {
     let now = stage.now;
     let [.., merged] = lanes;
     let motion = if stage.before.is_whole() { 1.0 } else { stage.motion };
     let is_sum = matches!(*now.summary, Summary::Counting(_) | Summary::CountMin(..));
-    for (server, (_, colour)) in SERVERS.into_iter().enumerate().filter(|(server, _)| values[*server] > 0) {
+    for (server, (_, colour)) in
+        SERVERS.into_iter().enumerate().filter(|(server, _)| values[*server] > 0)
+    {
         let own = 0.0..values[server] as f32;
         let bar = storeys(lanes[server].column(place), unit, own.clone());
         let is_outdone = now.is_whole() && !is_sum && values[server] < values[1 - server];
@@ -106,10 +133,18 @@ fn draw_cell(sketch: &mut Sketch, stage: &Stage, lanes: [Lane; 3], unit: f32, pl
             Style::filled(if is_outdone { Ink::with_alpha(colour, 70) } else { colour.into() }),
         );
         if now.is_whole() && !is_outdone {
-            let levels = if is_sum && server == 1 { values[0] as f32..now.summary.cell(place) as f32 } else { own };
+            let levels = if is_sum && server == 1 {
+                values[0] as f32..now.summary.cell(place) as f32
+            } else {
+                own
+            };
             let goal = storeys(merged.column(place), unit, levels);
             let colour = if !is_sum && values[0] == values[1] { TIE } else { colour };
-            sketch.rect(Area { y: lerp(bar.y, goal.y, motion), ..goal }, BAR_CORNER, Style::filled(colour));
+            sketch.rect(
+                Area { y: lerp(bar.y, goal.y, motion), ..goal },
+                BAR_CORNER,
+                Style::filled(colour),
+            );
         }
     }
 }
@@ -122,13 +157,24 @@ fn distinct(summary: &Summary) -> Option<u64> {
 fn says(stage: &Stage, summary: &Summary, truth: usize) -> String {
     let watched = &stage.now.watched;
     match summary {
-        Summary::HyperLogLog(registers) => format!("estimate {}, true {}", number(registers.count()), number(truth)),
+        Summary::HyperLogLog(registers) => {
+            format!("estimate {}, true {}", number(registers.count()), number(truth))
+        }
         Summary::CountMin(table, _) => {
-            format!("estimate for {}: {}", shortened(watched, 12), number(table.estimate(watched.as_bytes())))
+            format!(
+                "estimate for {}: {}",
+                shortened(watched, 12),
+                number(table.estimate(watched.as_bytes()))
+            )
         }
         _ => {
             let ones = summary.filter().map_or(0, |filter| filter.ones());
-            format!("{} {}s set by {} distinct items", number(ones), stage.now.cell_noun(), number(truth))
+            format!(
+                "{} {}s set by {} distinct items",
+                number(ones),
+                stage.now.cell_noun(),
+                number(truth)
+            )
         }
     }
 }

@@ -1,4 +1,5 @@
-//! The picture: the stream on top, from which one item falls into the sketch; a note; and how wrong the sketch is.
+//! The picture: the stream on top, from which one item falls into the sketch; a note; and how wrong
+//! the sketch is.
 
 mod bloom;
 mod coins;
@@ -64,7 +65,11 @@ struct Stage<'a> {
 impl Stage<'_> {
     /// How far the item has come on its way to its cells, from 0 to 1.
     fn reach(&self) -> f32 {
-        if self.focus.is_some_and(|focus| focus.phase == Phase::Finding) { self.motion } else { 1.0 }
+        if self.focus.is_some_and(|focus| focus.phase == Phase::Finding) {
+            self.motion
+        } else {
+            1.0
+        }
     }
 
     /// The item, once its cells have been written or read.
@@ -79,7 +84,8 @@ impl Stage<'_> {
     /// A name and a remark in the margin, beside a part of the mechanism.
     fn side_label(&self, sketch: &mut Sketch, beside: Area, name: &str, remark: &str) {
         if !self.margin.is_empty() {
-            let place = Place::starting_at(self.margin.in_row(beside).left_middle()).within(self.margin.w);
+            let place =
+                Place::starting_at(self.margin.in_row(beside).left_middle()).within(self.margin.w);
             sketch.label(Text::name(name).over(Text::soft(remark)).wrapping(), place);
         }
     }
@@ -113,7 +119,8 @@ impl Drawing for Experiment {
         let follows_item = !is_chosen(Extra::Strangers) && !is_chosen(Extra::Estimate);
         let panels = footer::panels(&sketch, has);
         let stream = Track::fixed(STREAM_HEIGHT * sketch.em).only_if(follows_item);
-        let tracks = [stream, Track::share(3.0), sketch.note_row(1), footer::track(&sketch, &panels)];
+        let tracks =
+            [stream, Track::share(3.0), sketch.note_row(1), footer::track(&sketch, &panels)];
         let [stream, body, band, foot] = sketch.stage().rows(sketch.space.medium, tracks);
         let margin = Track::fixed(MARGIN_WIDTH * sketch.em).only_if(sketch.size != Size::Phone);
         let [margin, main] = body.columns(sketch.space.small, [margin, Track::rest()]);
@@ -140,12 +147,16 @@ impl Drawing for Experiment {
         footer::draw(&mut sketch, &stage, foot, &panels);
         let note = match &*now.summary {
             _ if !now.servers.is_empty() => merging::draw(&mut sketch, &stage),
-            Summary::Bloom(_) if is_chosen(Extra::Strangers) => bloom::draw_strangers(&mut sketch, &stage),
+            Summary::Bloom(_) if is_chosen(Extra::Strangers) => {
+                bloom::draw_strangers(&mut sketch, &stage)
+            }
             Summary::Bloom(_) | Summary::Counting(_) => bloom::draw(&mut sketch, &stage),
             Summary::CountMin(table, top) => {
                 count_min::draw(&mut sketch, &stage, table, has(Extra::Top).then_some(top))
             }
-            Summary::HyperLogLog(registers) if is_chosen(Extra::Coins) => coins::draw(&mut sketch, &stage, registers),
+            Summary::HyperLogLog(registers) if is_chosen(Extra::Coins) => {
+                coins::draw(&mut sketch, &stage, registers)
+            }
             Summary::HyperLogLog(registers) => hyperloglog::draw(&mut sketch, &stage, registers),
             Summary::Lossy(table) => lossy::draw(&mut sketch, &stage, table),
             Summary::Frugal(estimator) => frugal::draw(&mut sketch, &stage, estimator),
@@ -176,8 +187,10 @@ fn draw_stream(sketch: &mut Sketch, stage: &Stage, row: Area) {
         Verb::Remove => format!("remove {}", shortened(&focus.item, 12)),
     });
     let text = Text::name(&words);
-    let pill = Track::fixed(sketch.width_of(&text) + sketch.em).at_least(NARROWEST_PILL * sketch.em);
-    let [queue, pill, tally] = row.columns(sketch.space.small, [Track::rest(), pill, Track::rest()]);
+    let pill =
+        Track::fixed(sketch.width_of(&text) + sketch.em).at_least(NARROWEST_PILL * sketch.em);
+    let [queue, pill, tally] =
+        row.columns(sketch.space.small, [Track::rest(), pill, Track::rest()]);
     sketch.hit_area(queue.union(pill), STREAM, "The stream");
     if stage.focus.is_some() {
         sketch.pill(pill, Look::Solid(OWN), text);
@@ -197,17 +210,22 @@ fn draw_stream(sketch: &mut Sketch, stage: &Stage, row: Area) {
 fn draw_queue(sketch: &mut Sketch, stage: &Stage, row: Area) {
     let now = stage.now;
     // An item that is being hashed has left the stream, although the sketch does not have it yet.
-    let has_left = stage.is_streaming && stage.focus.is_some_and(|focus| focus.phase == Phase::Finding);
+    let has_left =
+        stage.is_streaming && stage.focus.is_some_and(|focus| focus.phase == Phase::Finding);
     let slide = if has_left { 1.0 - stage.motion } else { 0.0 };
     let pitch = QUEUE_PITCH * sketch.em;
     let first = row.right_part(pitch - sketch.space.small).flattened_to(CHIP_HEIGHT * sketch.em);
-    let slots = (0..).map(|slot| first.moved(-pitch * (slot as f32 + slide), 0.0)).take_while(|slot| slot.x >= row.x);
+    let slots = (0..)
+        .map(|slot| first.moved(-pitch * (slot as f32 + slide), 0.0))
+        .take_while(|slot| slot.x >= row.x);
     for (position, slot) in (now.truth.fed + u32::from(has_left)..now.length()).zip(slots) {
         match now.settings.method {
             Method::Frugal | Method::DdSketch => {
                 chip(sketch, slot, None, Text::new(&in_ms(now.time_at(position))).optional())
             }
-            _ => item_chip(sketch, slot, None, &now.truth.stream.item(position).unwrap_or_default()),
+            _ => {
+                item_chip(sketch, slot, None, &now.truth.stream.item(position).unwrap_or_default())
+            }
         }
     }
 }

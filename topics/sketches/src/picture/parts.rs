@@ -24,7 +24,12 @@ pub fn chip(sketch: &mut Sketch, area: Area, colour: Option<Token>, text: Text) 
 
 /// A chip with as much of an item's name as fits.
 pub fn item_chip(sketch: &mut Sketch, area: Area, colour: Option<Token>, item: &str) {
-    chip(sketch, area, colour, sketch.clipped(Text::new(item).small(), area.w - sketch.space.small));
+    chip(
+        sketch,
+        area,
+        colour,
+        sketch.clipped(Text::new(item).small(), area.w - sketch.space.small),
+    );
 }
 
 /// The followed item's way to one of its cells, as far as it has come.
@@ -97,7 +102,8 @@ pub fn bricks(sketch: &mut Sketch, column: Area, unit: f32, levels: Range<f32>, 
     }
     let mut level = levels.start;
     while level < levels.end && level * unit < column.h {
-        let (_, brick) = storeys(column, unit, level..levels.end.min(level + 1.0)).split_top(JOINT_PX);
+        let (_, brick) =
+            storeys(column, unit, level..levels.end.min(level + 1.0)).split_top(JOINT_PX);
         sketch.rect(brick, CELL_CORNER * sketch.em, Style::filled(ink));
         level += 1.0;
     }

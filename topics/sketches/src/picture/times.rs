@@ -9,11 +9,14 @@ use sketch::{Area, Place, Point, Sketch, Style, Text, WIRE};
 
 const BINS: usize = 50;
 
-/// The end of the number line in ms: a round number above nearly all times. Each bin is a whole number of ms wide.
+/// The end of the number line in ms: a round number above nearly all times. Each bin is a whole
+/// number of ms wide.
 pub fn range(stage: &Stage, estimate: u32) -> u32 {
     let needed = stage.now.truth.time_at(992).max(estimate);
     let least = if needed < 100 && stage.now.truth.total() > 100 { 50 } else { 250 };
-    let round = [10, 100, 1_000, 10_000].into_iter().flat_map(|decade| [5 * decade, 10 * decade, 25 * decade]);
+    let round = [10, 100, 1_000, 10_000]
+        .into_iter()
+        .flat_map(|decade| [5 * decade, 10 * decade, 25 * decade]);
     round.filter(|end| *end >= least).find(|end| *end >= needed).unwrap_or(needed)
 }
 
@@ -44,14 +47,25 @@ pub fn draw_times(sketch: &mut Sketch, stage: &Stage, pile: Area, axis: &Axis) {
     for (time, count) in stage.now.truth.times().iter().enumerate() {
         bins[(time * BINS / axis.end as usize).min(BINS - 1)] += count;
     }
-    let unit = (pile.h - sketch.space.large).max(1.0) / bins.into_iter().fold(LEAST_TOP, u32::max) as f32;
+    let unit =
+        (pile.h - sketch.space.large).max(1.0) / bins.into_iter().fold(LEAST_TOP, u32::max) as f32;
     for (bin, count) in bins.into_iter().enumerate().filter(|(_, count)| *count > 0) {
-        sketch.rect(storeys(slim(pile.column(bin, BINS)), unit, 0.0..count as f32), BAR_CORNER, Style::filled(QUIET));
+        sketch.rect(
+            storeys(slim(pile.column(bin, BINS)), unit, 0.0..count as f32),
+            BAR_CORNER,
+            Style::filled(QUIET),
+        );
     }
     sketch.line(pile.bottom_left(), pile.bottom_right(), Style::line(WIRE, THIN));
-    sketch.label(Text::soft(&(number(axis.end) + " ms +")).optional(), Place::ending_at(axis.row.right_middle()));
+    sketch.label(
+        Text::soft(&(number(axis.end) + " ms +")).optional(),
+        Place::ending_at(axis.row.right_middle()),
+    );
     for tick in (0..STEPS).map(|step| axis.end * step / STEPS) {
-        sketch.label(Text::soft(&number(tick)).optional(), Place::at(axis.across(tick as f32, axis.row).middle()));
+        sketch.label(
+            Text::soft(&number(tick)).optional(),
+            Place::at(axis.across(tick as f32, axis.row).middle()),
+        );
     }
 }
 
@@ -59,9 +73,16 @@ pub fn draw_times(sketch: &mut Sketch, stage: &Stage, pile: Area, axis: &Axis) {
 pub fn draw_truth(sketch: &mut Sketch, stage: &Stage, axis: &Axis, rows: [Area; 2], foot: Area) {
     let Some(reading) = stage.now.reading().filter(|_| stage.now.truth.total() > 0) else { return };
     for line in rows.map(|row| axis.across(reading.truth as f32, row)) {
-        sketch.line(line.top_middle(), line.bottom_middle(), Style::line(Token::Ink, THIN).dashed());
+        sketch.line(
+            line.top_middle(),
+            line.bottom_middle(),
+            Style::line(Token::Ink, THIN).dashed(),
+        );
     }
-    let text = Text::name(&format!("true {}: {} ms", stage.now.percentile_name(), number(reading.truth))).small();
-    let area = sketch.area_of(&text, axis.across(reading.truth as f32, foot).middle()).moved_into(foot);
+    let text =
+        Text::name(&format!("true {}: {} ms", stage.now.percentile_name(), number(reading.truth)))
+            .small();
+    let area =
+        sketch.area_of(&text, axis.across(reading.truth as f32, foot).middle()).moved_into(foot);
     sketch.label(text, Place::at(area.middle()));
 }

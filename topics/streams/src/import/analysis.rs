@@ -8,7 +8,8 @@ use explainer::words::count;
 use sim::order::sorted_indices;
 
 /// The lengths in the log for which a window of the run can stand.
-const WINDOW_SIZES: [Ms; 6] = [SECOND_MS, 10 * SECOND_MS, MINUTE_MS, 10 * MINUTE_MS, HOUR_MS, DAY_MS];
+const WINDOW_SIZES: [Ms; 6] =
+    [SECOND_MS, 10 * SECOND_MS, MINUTE_MS, 10 * MINUTE_MS, HOUR_MS, DAY_MS];
 /// Two times that are further apart are no delay. Usually, one of them is not set, and says 1970.
 const YEAR_MS: Ms = 365 * DAY_MS;
 const WINDOW_SECONDS: Ms = 10;
@@ -29,7 +30,8 @@ fn in_order_of_arrival(mut events: Vec<(Times, Span)>) -> (Vec<Times>, Vec<Span>
     order.into_iter().map(|index| events[index as usize]).collect()
 }
 
-/// How far each event is behind the newest one before it. With that lag, it is on time in every window.
+/// How far each event is behind the newest one before it. With that lag, it is on time in every
+/// window.
 fn disorder(events: &[Times]) -> Vec<Ms> {
     let mut newest = Ms::MIN;
     let behind = |event: &Times| {
@@ -71,26 +73,30 @@ impl Log {
         if all.len() < 2 {
             return Err("Fewer than two events have both times: paste more of the log.");
         }
-        let (kept, left_out): (Vec<_>, Vec<_>) = all.into_iter().partition(|it| it.0.delay().abs() <= YEAR_MS);
+        let (kept, left_out): (Vec<_>, Vec<_>) =
+            all.into_iter().partition(|it| it.0.delay().abs() <= YEAR_MS);
         if kept.len() <= left_out.len() {
-            return Err(
-                "The two times are more than a year apart: choose other fields, or write both with their dates.",
-            );
+            return Err("The two times are more than a year apart: choose other fields, or write \
+                        both with their dates.");
         }
         let (events, cells) = in_order_of_arrival(kept);
         // Two units of one time can be rounded to neighbouring milliseconds.
         if events.iter().all(|it| it.delay().abs() <= 1) {
-            return Err(
-                "Both fields have the same times, so no delay can be seen: choose a field that the receiver writes.",
-            );
+            return Err("Both fields have the same times, so no delay can be seen: choose a \
+                        field that the receiver writes.");
         }
         let (delays, behind) = (delays(&events), disorder(&events));
         if percentile(&delays, 50) < 0 {
-            return Err(
-                "Most events seem to arrive before they happen: swap the two fields, or check their clocks and time zones.",
-            );
+            return Err("Most events seem to arrive before they happen: swap the two fields, or \
+                        check their clocks and time zones.");
         }
-        Ok(Log { events, cells, delays, behind, left_out: left_out.into_iter().map(|it| it.1).collect() })
+        Ok(Log {
+            events,
+            cells,
+            delays,
+            behind,
+            left_out: left_out.into_iter().map(|it| it.1).collect(),
+        })
     }
 
     /// The index of the event that is furthest out of order.
@@ -104,8 +110,11 @@ impl Log {
         let size = window_size(events, &self.delays);
         let first = events.iter().map(|it| it.happened / size).min().unwrap_or(0);
         let start = (worst.happened / size - 1).max(first) * size;
-        let within =
-            Vec::from_iter(events.iter().filter(|it| (start..start + WINDOWS_PLAYED * size).contains(&it.happened)));
+        let within = Vec::from_iter(
+            events
+                .iter()
+                .filter(|it| (start..start + WINDOWS_PLAYED * size).contains(&it.happened)),
+        );
         let stride = within.len().div_ceil(MOST_VIEWS).max(1);
         let skipped = within.iter().position(|it| **it == worst).unwrap_or(0) % stride;
         let second_ms = size / WINDOW_SECONDS;
@@ -116,10 +125,16 @@ impl Log {
         };
         let views = Vec::from_iter(within.iter().skip(skipped).step_by(stride).map(view));
         let sample = if stride > 1 { "a sample of " } else { "" };
-        let mut sentences =
-            vec![format!("The run plays {sample}{} in windows of {}", count(views.len(), "event"), length(size))];
+        let mut sentences = vec![format!(
+            "The run plays {sample}{} in windows of {}",
+            count(views.len(), "event"),
+            length(size)
+        )];
         if second_ms != SECOND_MS {
-            sentences.push(format!("Each of its seconds, also in the settings, stands for {}", length(second_ms)));
+            sentences.push(format!(
+                "Each of its seconds, also in the settings, stands for {}",
+                length(second_ms)
+            ));
         }
         if views.iter().any(|it| it.arrived == LAST_ARRIVAL_MS) {
             sentences.push("Arrivals after its end are moved to its last second".into());

@@ -1,4 +1,5 @@
-//! Turns what the consoles of Kafka, ksqlDB and OpenTelemetry print into JSON lines that have both times.
+//! Turns what the consoles of Kafka, ksqlDB and OpenTelemetry print into JSON lines that have both
+//! times.
 
 use std::borrow::Cow;
 
@@ -42,7 +43,13 @@ impl Console {
                     *observed = Some(time.into());
                     return None;
                 }
-                Some(format!(r#"{{"ObservedTimestamp":"{}","Timestamp":"{time}"}}"#, observed.take()?).into())
+                Some(
+                    format!(
+                        r#"{{"ObservedTimestamp":"{}","Timestamp":"{time}"}}"#,
+                        observed.take()?
+                    )
+                    .into(),
+                )
             }
             Console::Other => Some(line.into()),
         }
@@ -54,7 +61,8 @@ impl Console {
 }
 
 fn kafka_record(line: &str) -> Option<String> {
-    let (name, rest) = line.split_once(':').filter(|(name, _)| matches!(*name, "CreateTime" | "LogAppendTime"))?;
+    let (name, rest) =
+        line.split_once(':').filter(|(name, _)| matches!(*name, "CreateTime" | "LogAppendTime"))?;
     let (time, rest) = rest.split_once(['\t', ' '])?;
     let (_, members) = rest.rsplit('\t').next()?.split_once('{')?;
     Some(format!(r#"{{"{name}":{time},{members}"#))

@@ -34,7 +34,9 @@ impl OwnData for Data {
         key: "log",
         kind: "events",
         title: "Your events",
-        hint: "Paste a log, a table (CSV) or JSON with two times for each event: when it happened, and when it arrived. You learn which watermark lag these events need. Up to 200,000 events or 64 MB are read, and the run plays four windows of them.",
+        hint: "Paste a log, a table (CSV) or JSON with two times for each event: when it \
+               happened, and when it arrived. You learn which watermark lag these events need. Up \
+               to 200,000 events or 64 MB are read, and the run plays four windows of them.",
         example: "event_time,received_at\n2026-03-14T10:00:02Z,2026-03-14T10:00:03Z\n2026-03-14T10:00:06Z,2026-03-14T10:00:08Z\n2026-03-14T10:00:12Z,2026-03-14T10:00:13Z\n2026-03-14T10:00:17Z,2026-03-14T10:00:18Z\n2026-03-14T10:00:09Z,2026-03-14T10:00:21Z\n2026-03-14T10:00:23Z,2026-03-14T10:00:24Z\n2026-03-14T10:00:19Z,2026-03-14T10:00:25Z\n2026-03-14T10:00:28Z,2026-03-14T10:00:30Z\n2026-03-14T10:00:35Z,2026-03-14T10:00:36Z\n",
         fit: |text| records::fit(text, reading::fit),
         fields: include_str!("fields.tsv"),
@@ -53,13 +55,18 @@ impl OwnData for Data {
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
         let Some(excerpt) = &self.0 else { return (Vec::new(), None) };
         let mut text = excerpt.second_ms.to_string();
-        text.extend(excerpt.views.iter().map(|view| format!("_{}-{}", view.happened, view.arrived)));
+        text.extend(
+            excerpt.views.iter().map(|view| format!("_{}-{}", view.happened, view.arrived)),
+        );
         (vec![("log", text)], None)
     }
 
     fn read_link(&mut self, key: &str, value: &str) -> Option<Result<(), String>> {
         (key == "log").then(|| {
-            self.0 = Some(from_link(value).ok_or("the events in this link are damaged; paste the log again")?);
+            self.0 = Some(
+                from_link(value)
+                    .ok_or("the events in this link are damaged; paste the log again")?,
+            );
             Ok(())
         })
     }
@@ -70,18 +77,24 @@ impl OwnData for Data {
 }
 
 fn from_link(text: &str) -> Option<Excerpt> {
-    let number = |text: &str, most: Ms| text.parse().ok().filter(|number| (0..=most).contains(number));
+    let number =
+        |text: &str, most: Ms| text.parse().ok().filter(|number| (0..=most).contains(number));
     let view = |text: &str| {
         let (happened, arrived) = text.split_once('-')?;
-        Some(Times { happened: number(happened, SPAN_MS - 1)?, arrived: number(arrived, LAST_ARRIVAL_MS)? })
+        Some(Times {
+            happened: number(happened, SPAN_MS - 1)?,
+            arrived: number(arrived, LAST_ARRIVAL_MS)?,
+        })
     };
     let (scale, views) = text.split_once('_')?;
-    let views: Vec<Times> = views.split('_').take(MOST_VIEWS + 1).map(view).collect::<Option<_>>()?;
+    let views: Vec<Times> =
+        views.split('_').take(MOST_VIEWS + 1).map(view).collect::<Option<_>>()?;
     let second_ms = number(scale, DAY_MS).filter(|scale| *scale > 0)?;
     (views.len() <= MOST_VIEWS).then_some(Excerpt { second_ms, views })
 }
 
-/// A length of time in the unit that fits. It is rounded up, so that a lag of that length is enough.
+/// A length of time in the unit that fits. It is rounded up, so that a lag of that length is
+/// enough.
 pub fn length(time: Ms) -> String {
     let units = [(HOUR_MS, " h"), (MINUTE_MS, " min"), (SECOND_MS, " s")];
     let (size, unit) = units.into_iter().find(|(size, _)| time >= *size).unwrap_or((1, " ms"));

@@ -14,10 +14,13 @@ use parsers::records::{self, Field, Guess, Picker, Place, Records, Sample, Timel
 const MOST_EVENTS: usize = 200_000;
 const MOST_TIME_FIELDS: usize = 12;
 /// Words in the names of the two times.
-const ARRIVAL: &str = "arrival arrived received receive receipt ingest ingested ingestion indextime processing processed \
-    proctime collector server enqueued observed inserted loaded append publish";
-const EVENT: &str = "event happened occurred created client device dvce generated original source rowtime";
-const NEEDS_TWO: &str = "Each event needs two times, in two fields: when it happened, and when it arrived.";
+const ARRIVAL: &str = "arrival arrived received receive receipt ingest ingested ingestion \
+                       indextime processing processed proctime collector server enqueued observed \
+                       inserted loaded append publish";
+const EVENT: &str =
+    "event happened occurred created client device dvce generated original source rowtime";
+const NEEDS_TWO: &str =
+    "Each event needs two times, in two fields: when it happened, and when it arrived.";
 
 fn is_arrival(field: &Field) -> bool {
     names::has_word(&field.name, ARRIVAL)
@@ -26,10 +29,13 @@ fn is_arrival(field: &Field) -> bool {
 /// The fields that hold times, the likeliest first.
 fn time_fields<'s>(sample: &'s Sample, lines: &[&str]) -> Vec<&'s Field> {
     let mut rest = Sample::of(lines);
-    rest.fields.retain(|field| field.filled().any(|value| value.contains(|c: char| c.is_ascii_digit())));
+    rest.fields
+        .retain(|field| field.filled().any(|value| value.contains(|c: char| c.is_ascii_digit())));
     let mut found: Vec<&Field> = Vec::new();
     for _ in 0..MOST_TIME_FIELDS {
-        let Some(field) = find::time(&rest).value.and_then(|it| sample.field(&it.place)) else { break };
+        let Some(field) = find::time(&rest).value.and_then(|it| sample.field(&it.place)) else {
+            break;
+        };
         rest.fields.retain(|it| it.place != field.place);
         let is_copy = found.iter().any(|earlier| repeats(field, earlier));
         if !is_copy && found.first().is_none_or(|first| is_relative(first) == is_relative(field)) {
@@ -41,10 +47,13 @@ fn time_fields<'s>(sample: &'s Sample, lines: &[&str]) -> Vec<&'s Field> {
 
 /// Whether a field has numbers that are too small for Unix times.
 fn is_relative(field: &Field) -> bool {
-    field.is_mostly(|value| parsers::duration::read(value, 1.0).is_some_and(|(number, _)| number < 9e8))
+    field.is_mostly(|value| {
+        parsers::duration::read(value, 1.0).is_some_and(|(number, _)| number < 9e8)
+    })
 }
 
-/// Whether a field has the time of an earlier one: without a name, or in another unit, as `ts_us` beside `ts_ms`.
+/// Whether a field has the time of an earlier one: without a name, or in another unit, as `ts_us`
+/// beside `ts_ms`.
 fn repeats(field: &Field, earlier: &Field) -> bool {
     if field.name.is_empty() {
         return field.values == earlier.values;
@@ -65,7 +74,9 @@ pub fn fit(sample: &Sample, lines: &[&str]) -> Fit {
     }
     match &time_fields(sample, lines)[..] {
         [] | [_] => Fit::No,
-        fields if is_relative(fields[0]) => Fit::Possible.only_if(fields.iter().any(|it| is_arrival(it))),
+        fields if is_relative(fields[0]) => {
+            Fit::Possible.only_if(fields.iter().any(|it| is_arrival(it)))
+        }
         fields if fields.iter().any(|it| is_arrival(it)) => Fit::Likely,
         _ => Fit::Possible,
     }
@@ -80,12 +91,20 @@ fn is_later(sample: &Sample, one: &Field, other: &Field) -> bool {
 }
 
 /// The fields that say when an event happened and when it arrived.
-fn pick_times<'s>(sample: &'s Sample, fields: &[&Field], picker: &mut Picker) -> Option<(&'s Field, &'s Field)> {
-    let mut event = fields.iter().copied().min_by_key(|it| (is_arrival(it), !names::has_word(&it.name, EVENT)));
-    let others = fields.iter().copied().filter(|it| event.is_some_and(|event| event.place != it.place));
+fn pick_times<'s>(
+    sample: &'s Sample,
+    fields: &[&Field],
+    picker: &mut Picker,
+) -> Option<(&'s Field, &'s Field)> {
+    let mut event =
+        fields.iter().copied().min_by_key(|it| (is_arrival(it), !names::has_word(&it.name, EVENT)));
+    let others =
+        fields.iter().copied().filter(|it| event.is_some_and(|event| event.place != it.place));
     let mut arrival = others.min_by_key(|it| !is_arrival(it));
     let is_named = arrival.is_some_and(is_arrival) && !event.is_some_and(is_arrival);
-    if !is_named && event.zip(arrival).is_some_and(|(event, arrival)| is_later(sample, event, arrival)) {
+    if !is_named
+        && event.zip(arrival).is_some_and(|(event, arrival)| is_later(sample, event, arrival))
+    {
         std::mem::swap(&mut event, &mut arrival);
     }
     let is_doubtful = fields.len() > 2 || arrival.is_some() && !is_named;
@@ -94,8 +113,11 @@ fn pick_times<'s>(sample: &'s Sample, fields: &[&Field], picker: &mut Picker) ->
         sample,
         Guess::asking_if(fields.len() > 2, event, "Is this when each event happened?"),
     );
-    let arrival =
-        picker.field("arrived", sample, Guess::asking_if(is_doubtful, arrival, "Is this when each event arrived?"));
+    let arrival = picker.field(
+        "arrived",
+        sample,
+        Guess::asking_if(is_doubtful, arrival, "Is this when each event arrived?"),
+    );
     event.zip(arrival).filter(|(event, arrival)| event.place != arrival.place)
 }
 
@@ -105,20 +127,28 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     let lines = &Vec::from_iter(texts.iter().map(|text| &**text));
     let sample = Sample::of(lines);
     let mut picker = Picker::new(&sample, text);
-    let (event, arrival) = pick_times(&sample, &time_fields(&sample, lines), &mut picker).ok_or(NEEDS_TWO)?;
+    let (event, arrival) =
+        pick_times(&sample, &time_fields(&sample, lines), &mut picker).ok_or(NEEDS_TWO)?;
     if is_relative(event) && names::unit(&event.name) != names::unit(&arrival.name) {
-        return Err("The two times seem to have different units: write both in the same one.".into());
+        return Err(
+            "The two times seem to have different units: write both in the same one.".into()
+        );
     }
     if find::has_rounded_times(event) || find::has_rounded_times(arrival) {
-        return Err("A spreadsheet has rounded these times: export them with all their digits.".into());
+        return Err(
+            "A spreadsheet has rounded these times: export them with all their digits.".into()
+        );
     }
     if find::date(&sample, event).is_some_and(|dates| dates.distinct() > 1) {
-        return Err("Dates and times of day stand in separate fields: join each time with its date.".into());
+        return Err("Dates and times of day stand in separate fields: join each time with its \
+                    date."
+            .into());
     }
     let pairs = Pairs::new(Timeline::new(&sample, arrival, &mut picker));
     let places = [event.place.clone(), arrival.place.clone()];
     let records = Records::new(&sample.layout, picker.roles());
-    let reader = EventReader { console, records, places, picker, pairs, cells: Vec::new(), has_more: false };
+    let reader =
+        EventReader { console, records, places, picker, pairs, cells: Vec::new(), has_more: false };
     Ok(Reading::Rows(Box::new(reader)))
 }
 
@@ -146,7 +176,10 @@ impl Pairs {
 
     fn finish(&mut self, picker: &mut Picker) -> Vec<Times> {
         let times = self.timeline.finish(picker);
-        self.ends.iter().map(|end| Times { happened: times[end - 2] as Ms, arrived: times[end - 1] as Ms }).collect()
+        self.ends
+            .iter()
+            .map(|end| Times { happened: times[end - 2] as Ms, arrived: times[end - 1] as Ms })
+            .collect()
     }
 }
 
@@ -181,14 +214,20 @@ impl Rows for EventReader {
     }
 
     fn finish(mut self: Box<Self>, _: &Text) -> Result<Imported, String> {
-        let log = Log::of(self.pairs.finish(&mut self.picker).into_iter().zip(self.cells).collect())?;
+        let log =
+            Log::of(self.pairs.finish(&mut self.picker).into_iter().zip(self.cells).collect())?;
         let mut findings = judge(&log, RULES);
         findings.extend(self.records.shortfall());
         if self.pairs.timeline.lacks_seconds() {
-            findings.push(Finding::note("The times have no seconds, so disorder within a minute cannot be seen."));
+            findings.push(Finding::note(
+                "The times have no seconds, so disorder within a minute cannot be seen.",
+            ));
         }
         if self.has_more {
-            findings.push(Finding::note(format!("Only the first {} events were read.", number(MOST_EVENTS))));
+            findings.push(Finding::note(format!(
+                "Only the first {} events were read.",
+                number(MOST_EVENTS)
+            )));
         }
         let (excerpt, remark) = log.excerpt();
         findings.push(Finding::limit(remark));
@@ -199,8 +238,14 @@ impl Rows for EventReader {
             (Setting::Size, "10"),
             (Setting::Partitions, "1"),
         ];
-        let imported =
-            Imported::new("Your events", format!("{} events with two times", number(log.events.len())), findings);
-        Ok(imported.playing(excerpt, settings.map(|(setting, value)| (setting.key(), value.into())).into()))
+        let imported = Imported::new(
+            "Your events",
+            format!("{} events with two times", number(log.events.len())),
+            findings,
+        );
+        Ok(imported.playing(
+            excerpt,
+            settings.map(|(setting, value)| (setting.key(), value.into())).into(),
+        ))
     }
 }

@@ -11,60 +11,100 @@ pub const RULES: &[Rule<Log>] =
 
 fn clock_ahead(log: &Log) -> Option<Finding> {
     let least = log.delays.iter().min().filter(|delay| **delay < 0)?;
-    let early = Vec::from_iter(log.delays.iter().zip(&log.cells).filter(|it| *it.0 < 0).map(|it| *it.1));
-    let head = format!("For {}, the clock was ahead, by up to {}.", count(early.len(), "event"), length(-least));
-    let finding = Finding::risk(head).because("That lifts the watermark too early, so other events seem late.");
-    Some(finding.check("A paste without these events shows the lag that the others need.").on(early))
+    let early =
+        Vec::from_iter(log.delays.iter().zip(&log.cells).filter(|it| *it.0 < 0).map(|it| *it.1));
+    let head = format!(
+        "For {}, the clock was ahead, by up to {}.",
+        count(early.len(), "event"),
+        length(-least)
+    );
+    let finding = Finding::risk(head)
+        .because("That lifts the watermark too early, so other events seem late.");
+    Some(
+        finding.check("A paste without these events shows the lag that the others need.").on(early),
+    )
 }
 
 fn time_zone(log: &Log) -> Option<Finding> {
     let least = log.delays.iter().min().filter(|delay| **delay >= HOUR_MS / 2)?;
     let finding = Finding::risk(format!("Even the quickest event takes {}.", length(*least)));
-    Some(finding.check("Compare the time zones of both fields.").on_field("happened").on_field("arrived"))
+    Some(
+        finding
+            .check("Compare the time zones of both fields.")
+            .on_field("happened")
+            .on_field("arrived"),
+    )
 }
 
 fn growing_delay(log: &Log) -> Option<Finding> {
     let third = Some(log.delays.len() / 3).filter(|third| *third > 0)?;
     let late = log.delays.len() - third;
-    let (first, last) = (percentile(&log.delays[..third], 50).max(0), percentile(&log.delays[late..], 10));
+    let (first, last) =
+        (percentile(&log.delays[..third], 50).max(0), percentile(&log.delays[late..], 10));
     (last > 2 * first + 5 * SECOND_MS && last - first > 2 * log.behind[log.worst()]).then(|| {
         Finding::risk("The pipeline is falling behind.")
-            .because(format!("The delay grows from about {} to {} or more.", length(first), length(last)))
+            .because(format!(
+                "The delay grows from about {} to {} or more.",
+                length(first),
+                length(last)
+            ))
             .check("A watermark lag does not cure that: look for the stage that cannot keep up.")
             .on(log.cells[late..].iter().copied())
     })
 }
 
 fn needed_lag(log: &Log) -> Option<Finding> {
-    let (all, overtaken) = (number(log.behind.len()), log.behind.iter().filter(|it| **it > 0).count());
+    let (all, overtaken) =
+        (number(log.behind.len()), log.behind.iter().filter(|it| **it > 0).count());
     if overtaken == 0 {
         let head = format!("These {all} events arrived in order, so they need no watermark lag.");
-        let check = "If a window does not close, look for a silent partition: only newer events move the watermark.";
-        return Some(Finding::note(head).because("Other hours may differ.").check(check).on_field("happened"));
+        let check = "If a window does not close, look for a silent partition: only newer events \
+                     move the watermark.";
+        return Some(
+            Finding::note(head)
+                .because("Other hours may differ.")
+                .check(check)
+                .on_field("happened"),
+        );
     }
     let [nearly_all, most] = [99, 100].map(|percent| percentile(&log.behind, percent));
-    let shorter =
-        if nearly_all < most { format!(" A lag of {} keeps at least 99%.", length(nearly_all)) } else { String::new() };
-    let finding = Finding::risk(format!("Of your {all} events, {} arrived out of order.", number(overtaken)))
-        .because(format!("Read as one partition, a watermark lag of {} keeps them all.{shorter}", length(most)))
-        .label(log.cells[log.worst()], format!("{} behind", length(most)));
+    let shorter = if nearly_all < most {
+        format!(" A lag of {} keeps at least 99%.", length(nearly_all))
+    } else {
+        String::new()
+    };
+    let finding =
+        Finding::risk(format!("Of your {all} events, {} arrived out of order.", number(overtaken)))
+            .because(format!(
+                "Read as one partition, a watermark lag of {} keeps them all.{shorter}",
+                length(most)
+            ))
+            .label(log.cells[log.worst()], format!("{} behind", length(most)));
     Some(finding.on(log.behind.iter().zip(&log.cells).filter(|it| *it.0 > 0).map(|it| *it.1)))
 }
 
 fn tied_arrivals(log: &Log) -> Option<Finding> {
-    let lag = Some(lag_for_any_tie_order(&log.events)).filter(|lag| *lag > log.behind[log.worst()])?;
-    let reason = format!("They were taken in the log’s order. In another, they need a lag of up to {}.", length(lag));
+    let lag =
+        Some(lag_for_any_tie_order(&log.events)).filter(|lag| *lag > log.behind[log.worst()])?;
+    let reason = format!(
+        "They were taken in the log’s order. In another, they need a lag of up to {}.",
+        length(lag)
+    );
     Some(Finding::risk("Some events share an arrival time.").because(reason).on_field("arrived"))
 }
 
 fn left_out(log: &Log) -> Option<Finding> {
-    let head =
-        format!("This leaves out {} whose times are more than a year apart.", count(log.left_out.len(), "event"));
+    let head = format!(
+        "This leaves out {} whose times are more than a year apart.",
+        count(log.left_out.len(), "event")
+    );
     let finding = Finding::risk(head).check("Look for a time that is not set, or a wrong clock.");
     (!log.left_out.is_empty()).then(|| finding.on(log.left_out.clone()))
 }
 
 fn usual_delay(log: &Log) -> Option<Finding> {
     let [median, most] = [50, 100].map(|percent| length(percentile(&log.delays, percent)));
-    Some(Finding::note(format!("Half of the events arrive within {median}, and the slowest takes {most}.")))
+    Some(Finding::note(format!(
+        "Half of the events arrive within {median}, and the slowest takes {most}."
+    )))
 }

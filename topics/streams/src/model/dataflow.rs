@@ -1,4 +1,5 @@
-//! A parallel job that counts by key, with checkpoints by barriers (Carbone and others, 2015). It moves in steps.
+//! A parallel job that counts by key, with checkpoints by barriers (Carbone and others, 2015). It
+//! moves in steps.
 
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -34,10 +35,12 @@ explainer::choice! {
 
 pub type Counts = [u32; VIDEOS.len()];
 
-/// Flink's rule: Java's hash of the key, mixed by Murmur3, gives a key group, and each worker has a range of groups.
+/// Flink's rule: Java's hash of the key, mixed by Murmur3, gives a key group, and each worker has a
+/// range of groups.
 pub fn worker_of(key: &str, workers: usize) -> usize {
     const KEY_GROUPS: usize = 128;
-    let java_hash = key.encode_utf16().fold(0u32, |hash, unit| hash.wrapping_mul(31).wrapping_add(unit.into()));
+    let java_hash =
+        key.encode_utf16().fold(0u32, |hash, unit| hash.wrapping_mul(31).wrapping_add(unit.into()));
     let mixed = hashes::murmur3_x86_32(&java_hash.to_le_bytes(), 0) as i32;
     mixed.unsigned_abs() as usize % KEY_GROUPS * workers / KEY_GROUPS
 }
@@ -108,7 +111,13 @@ pub struct Dataflow {
 }
 
 impl Dataflow {
-    pub fn new(logs: [Vec<u8>; PARTITIONS], workers: usize, saves: Saves, interval: u32, sink: Sink) -> Dataflow {
+    pub fn new(
+        logs: [Vec<u8>; PARTITIONS],
+        workers: usize,
+        saves: Saves,
+        interval: u32,
+        sink: Sink,
+    ) -> Dataflow {
         Dataflow {
             saves,
             sink,
@@ -148,7 +157,8 @@ impl Dataflow {
         if self.positions == [LOG_LENGTH; PARTITIONS] {
             return (self.backlog() == 0).then(|| self.finish());
         }
-        (self.saves != Saves::Nothing && self.step >= self.next_checkpoint).then(|| self.begin_checkpoint())
+        (self.saves != Saves::Nothing && self.step >= self.next_checkpoint)
+            .then(|| self.begin_checkpoint())
     }
 
     fn read(&mut self, partition: usize) {
@@ -167,8 +177,12 @@ impl Dataflow {
         let is_ready = |(due, item): &&(u32, Item)| {
             *due <= self.step && (*item == Item::Barrier || worker.busy_until <= self.step)
         };
-        let open = worker.channels.iter_mut().filter(|it| !(it.has_barrier && self.saves == Saves::Aligned));
-        let ready = open.filter_map(|channel| Some((channel.items.front().filter(is_ready)?.0, channel)));
+        let open = worker
+            .channels
+            .iter_mut()
+            .filter(|it| !(it.has_barrier && self.saves == Saves::Aligned));
+        let ready =
+            open.filter_map(|channel| Some((channel.items.front().filter(is_ready)?.0, channel)));
         let Some((_, channel)) = ready.min_by_key(|(due, _)| *due) else { return };
         if let Some((_, Item::View(video))) = channel.items.pop_front() {
             worker.busy_until = self.step + COUNTING_TAKES;
@@ -192,12 +206,18 @@ impl Dataflow {
 
     fn begin_checkpoint(&mut self) -> Progress {
         self.next_checkpoint = self.step + self.interval;
-        let begun = Checkpoint { number: self.saved.number + 1, positions: self.positions, ..Checkpoint::default() };
+        let begun = Checkpoint {
+            number: self.saved.number + 1,
+            positions: self.positions,
+            ..Checkpoint::default()
+        };
         if self.saves == Saves::Positions {
             let prepared = std::mem::take(&mut self.open_transaction);
             return self.complete(Checkpoint { prepared, ..begun });
         }
-        for (channel, transit) in self.workers.iter_mut().flat_map(|it| it.channels.iter_mut().zip(TRANSIT)) {
+        for (channel, transit) in
+            self.workers.iter_mut().flat_map(|it| it.channels.iter_mut().zip(TRANSIT))
+        {
             channel.items.push_back((self.step + transit, Item::Barrier));
         }
         self.saving = Some(begun);
@@ -238,7 +258,8 @@ impl Dataflow {
     }
 
     fn restore(&mut self) -> Progress {
-        self.read_again += self.positions.iter().sum::<u32>() - self.saved.positions.iter().sum::<u32>();
+        self.read_again +=
+            self.positions.iter().sum::<u32>() - self.saved.positions.iter().sum::<u32>();
         self.rewound = std::array::from_fn(|it| self.saved.positions[it]..self.positions[it]);
         self.positions = self.saved.positions;
         self.counts = self.saved.counts.map(Option::unwrap_or_default);
@@ -264,7 +285,9 @@ impl Dataflow {
     /// What a batch job counts in the log.
     pub fn batch(&self) -> Counts {
         let mut counts = Counts::default();
-        (0..PARTITIONS).flat_map(|it| self.appended(it)).for_each(|video| counts[usize::from(*video)] += 1);
+        (0..PARTITIONS)
+            .flat_map(|it| self.appended(it))
+            .for_each(|video| counts[usize::from(*video)] += 1);
         counts
     }
 

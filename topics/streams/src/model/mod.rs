@@ -1,4 +1,5 @@
-//! The algorithms. They read no clock: a time is a number that an event carries, or a count of steps.
+//! The algorithms. They read no clock: a time is a number that an event carries, or a count of
+//! steps.
 
 pub mod dataflow;
 pub mod storage;

@@ -61,13 +61,25 @@ pub fn steps_of(window: usize) -> Range<u32> {
 impl Storage {
     pub fn new(keep: Keep, retention: u32, views: Vec<u32>) -> Storage {
         let (stream, recount) = Default::default();
-        Storage { keep, retention, views, step: 0, has_bug: false, stream, recount, replay: Replay::NotStarted }
+        Storage {
+            keep,
+            retention,
+            views,
+            step: 0,
+            has_bug: false,
+            stream,
+            recount,
+            replay: Replay::NotStarted,
+        }
     }
 
     /// Returns whether a recount has ended.
     pub fn take_step(&mut self) -> bool {
         if self.keep != Keep::Raw {
-            self.count(self.step, if self.replay == Replay::CaughtUp { Origin::Recount } else { Origin::Stream });
+            self.count(
+                self.step,
+                if self.replay == Replay::CaughtUp { Origin::Recount } else { Origin::Stream },
+            );
         }
         self.step += 1;
         if let Replay::At(from) = self.replay {
@@ -76,7 +88,9 @@ impl Storage {
             self.replay = if to == self.head() { Replay::CaughtUp } else { Replay::At(to) };
             return self.replay == Replay::CaughtUp;
         }
-        let ends_batch = self.keep == Keep::Lambda && self.step > BATCH_EVERY && self.step % BATCH_EVERY == BATCH_TAKES;
+        let ends_batch = self.keep == Keep::Lambda
+            && self.step > BATCH_EVERY
+            && self.step % BATCH_EVERY == BATCH_TAKES;
         for window in 0..WINDOWS {
             if ends_batch && steps_of(window).end <= self.step && self.is_in_log(window) {
                 self.recount[window] = Some(self.true_count(window));
@@ -97,11 +111,13 @@ impl Storage {
     fn count(&mut self, step: u32, into: Origin) {
         let table = if into == Origin::Recount { &mut self.recount } else { &mut self.stream };
         if let Some(views) = self.views.get(step as usize) {
-            *table[(step / WINDOW_STEPS) as usize].get_or_insert(0) += if self.has_bug { 2 * views } else { *views };
+            *table[(step / WINDOW_STEPS) as usize].get_or_insert(0) +=
+                if self.has_bug { 2 * views } else { *views };
         }
     }
 
-    /// Starts a new job at the oldest event of the log. The table that the page reads now becomes the old one.
+    /// Starts a new job at the oldest event of the log. The table that the page reads now becomes
+    /// the old one.
     pub fn start_replay(&mut self) {
         self.stream = std::array::from_fn(|window| self.served(window).map(|(_, count)| count));
         self.recount = Table::default();
@@ -123,7 +139,10 @@ impl Storage {
     }
 
     pub fn true_count(&self, window: usize) -> u32 {
-        steps_of(window).filter(|step| *step < self.step).map(|step| self.views[step as usize]).sum()
+        steps_of(window)
+            .filter(|step| *step < self.step)
+            .map(|step| self.views[step as usize])
+            .sum()
     }
 
     pub fn served(&self, window: usize) -> Option<(Origin, u32)> {
@@ -132,7 +151,9 @@ impl Storage {
             return has_rows.then(|| (Origin::Log, self.true_count(window)));
         }
         let recount = self.recount[window].filter(|_| !matches!(self.replay, Replay::At(_)));
-        recount.map(|count| (Origin::Recount, count)).or(self.stream[window].map(|count| (Origin::Stream, count)))
+        recount
+            .map(|count| (Origin::Recount, count))
+            .or(self.stream[window].map(|count| (Origin::Stream, count)))
     }
 
     pub fn all_served(&self) -> impl Iterator<Item = (Origin, u32)> {

@@ -25,7 +25,8 @@ impl Watermarks {
 
     pub fn observe(&mut self, partition: usize, time: Ms) {
         let partition = &mut self.partitions[partition];
-        *partition = Partition { watermark: partition.watermark.max(time - self.lag), is_idle: false };
+        *partition =
+            Partition { watermark: partition.watermark.max(time - self.lag), is_idle: false };
         self.combine();
     }
 

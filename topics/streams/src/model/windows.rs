@@ -39,7 +39,9 @@ impl Assigner {
             Assigner::Sessions { gap } => (time, gap, gap),
         };
         let starts = (0..).map(move |back| latest - back * slide);
-        starts.map(move |start| Window { start, end: start + size }).take_while(move |it| it.contains(time))
+        starts
+            .map(move |start| Window { start, end: start + size })
+            .take_while(move |it| it.contains(time))
     }
 }
 
@@ -77,7 +79,11 @@ impl Counter {
 
     /// Counts an event, and appends any corrected counts to `sent`.
     pub fn add(&mut self, time: Ms, sent: &mut Vec<Pane>) -> Fate {
-        self.assigner.windows(time).map(|window| self.add_to(window, sent)).max().unwrap_or(Fate::Dropped)
+        self.assigner
+            .windows(time)
+            .map(|window| self.add_to(window, sent))
+            .max()
+            .unwrap_or(Fate::Dropped)
     }
 
     fn add_to(&mut self, window: Window, sent: &mut Vec<Pane>) -> Fate {
@@ -87,7 +93,8 @@ impl Counter {
             Assigner::Sliding { .. } => (window.end, window.start),
         };
         let first = self.kept.partition_point(|it| it.window.end < least_end);
-        let joined = self.kept.range(first..).take_while(|it| it.window.start <= most_start).count();
+        let joined =
+            self.kept.range(first..).take_while(|it| it.window.start <= most_start).count();
         let mut pane = Pane { window, count: 1 };
         for other in self.kept.drain(first..first + joined) {
             pane.window.start = pane.window.start.min(other.window.start);

@@ -31,15 +31,25 @@ fn change(run: &Windowing, plot: &Plot, drag: Drag) -> Option<Change> {
     let moment = pressed.arrived.min(run.now).min(END_MS - 1);
     let height = run.stairs.iter().rfind(|(at, _)| *at <= moment).map_or(0, |(_, height)| *height);
     let watermark = run.settings.has_watermark().then(|| (None, plot.at(moment, height)));
-    let views = run.views.iter().enumerate().filter_map(|(index, it)| Some((Some(index), plot.of_view(*it, run.now)?)));
+    let views = run
+        .views
+        .iter()
+        .enumerate()
+        .filter_map(|(index, it)| Some((Some(index), plot.of_view(*it, run.now)?)));
     let near = views.chain(watermark).filter(|(_, at)| at.distance_to(from) <= REACH_PX);
     Some(match near.min_by_key(|(_, at)| at.distance_to(from) as u32)?.0 {
         Some(view) if from.distance_to(to) < CLICK_PX => Change::HoldUp { view },
         Some(view) => Change::Delay {
             view,
-            seconds: rounded(released.arrived - run.views[view].happened, MOST_DELAY_SECONDS.into()),
+            seconds: rounded(
+                released.arrived - run.views[view].happened,
+                MOST_DELAY_SECONDS.into(),
+            ),
         },
-        None => Change::Lag(rounded(ms(run.settings.lag) + pressed.happened - released.happened, MOST_LAG_SECONDS)),
+        None => Change::Lag(rounded(
+            ms(run.settings.lag) + pressed.happened - released.happened,
+            MOST_LAG_SECONDS,
+        )),
     })
 }
 
@@ -57,7 +67,13 @@ pub fn preview(run: &Windowing, plot: &Plot, drag: Drag) -> Option<Windowing> {
 }
 
 impl Strokes<World> for Dragging {
-    fn gesture(&self, world: &World, at: Micros, view: &View, point: (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        world: &World,
+        at: Micros,
+        view: &View,
+        point: (f32, f32),
+    ) -> Option<Gesture> {
         self.stroke(world, at, view, point, point).ok().map(|_| Gesture::Drag)
     }
 
@@ -70,16 +86,24 @@ impl Strokes<World> for Dragging {
         to: (f32, f32),
     ) -> Result<Drawn<Action>, &'static str> {
         let Job::Windows(run) = &world.job else { return Err("") };
-        Ok(match change(run, &Plot::new(&Sketch::new(view), view, run.now), Drag { from, to }).ok_or("")? {
-            Change::Delay { view, seconds } => Drawn::Act(Action::Delay(view as u32 + 1, seconds as u32)),
-            Change::HoldUp { view } => Drawn::Act(hold_up(run, view)),
-            Change::Lag(seconds) => Drawn::Set(vec![Setting::Lag.to(seconds)]),
-        })
+        Ok(
+            match change(run, &Plot::new(&Sketch::new(view), view, run.now), Drag { from, to })
+                .ok_or("")?
+            {
+                Change::Delay { view, seconds } => {
+                    Drawn::Act(Action::Delay(view as u32 + 1, seconds as u32))
+                }
+                Change::HoldUp { view } => Drawn::Act(hold_up(run, view)),
+                Change::Lag(seconds) => Drawn::Set(vec![Setting::Lag.to(seconds)]),
+            },
+        )
     }
 
     fn hint(&self, settings: &Settings) -> &'static str {
         match settings.show {
-            Show::Windows if settings.has_watermark() => "Drag a view sideways, or the watermark up and down.",
+            Show::Windows if settings.has_watermark() => {
+                "Drag a view sideways, or the watermark up and down."
+            }
             Show::Windows => "Drag a view sideways to change its delay.",
             Show::Storage | Show::Workers => "",
         }

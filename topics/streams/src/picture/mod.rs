@@ -54,7 +54,8 @@ fn draw_batch_count(sketch: &mut Sketch, cell: Area, count: u32, agrees: Option<
         Some(false) => ("≠ ", Token::Red),
         None => ("", Token::Soft),
     };
-    sketch.label(Text::name(&format!("{sign}{count}")).ink(ink).optional(), Place::at(cell.middle()));
+    sketch
+        .label(Text::name(&format!("{sign}{count}")).ink(ink).optional(), Place::at(cell.middle()));
 }
 
 /// A view. Its shape, like its colour, says to which window or video it belongs.

@@ -44,17 +44,27 @@ impl Plot {
             sketch.space.tiny,
             [Track::fixed(TICKS_WIDTH * sketch.em), Track::rest(), batch_column(sketch, view)],
         );
-        Plot { limits, heading, field: room.split_right(TAIL * sketch.em).0, room, batch, ticks, footer }
+        Plot {
+            limits,
+            heading,
+            field: room.split_right(TAIL * sketch.em).0,
+            room,
+            batch,
+            ticks,
+            footer,
+        }
     }
 
     pub fn at(&self, arrived: Ms, happened: Ms) -> Point {
         let share = |time: Ms, of: Ms| time.clamp(0, of) as f32 / of as f32;
-        self.field.point(share(arrived, self.limits.arrived), 1.0 - share(happened, self.limits.happened))
+        self.field
+            .point(share(arrived, self.limits.arrived), 1.0 - share(happened, self.limits.happened))
     }
 
     /// A view that is still on its way moves along with the present.
     pub fn of_view(&self, view: Times, now: Ms) -> Option<Point> {
-        (view.happened.min(view.arrived) <= now).then(|| self.at(view.arrived.min(now), view.happened))
+        (view.happened.min(view.arrived) <= now)
+            .then(|| self.at(view.arrived.min(now), view.happened))
     }
 
     pub fn times_at(&self, point: Point) -> Times {
@@ -83,21 +93,35 @@ impl Plot {
 
     pub fn draw_axes(&self, sketch: &mut Sketch, second_ms: Ms) {
         let line = Style::line(Token::Soft, HAIRLINE);
-        sketch.path(&Path::through([self.room.top_left(), self.room.bottom_left(), self.room.bottom_right()]), line);
+        sketch.path(
+            &Path::through([
+                self.room.top_left(),
+                self.room.bottom_left(),
+                self.room.bottom_right(),
+            ]),
+            line,
+        );
         for second in (0..=self.limits.happened / SECOND_MS).step_by(TICK_SECONDS) {
             let (below, beside) = (self.at(second * SECOND_MS, 0), self.at(0, second * SECOND_MS));
             let number = Text::soft(&second.to_string());
             sketch.line(below, below.down(sketch.space.tiny), line);
             if sketch.size != Size::Phone || second > 0 {
-                sketch.label(number.clone(), Place::at(Point { y: self.ticks.middle().y, ..below }));
+                sketch
+                    .label(number.clone(), Place::at(Point { y: self.ticks.middle().y, ..below }));
                 if second > 0 {
                     sketch.label(number, Place::left_of(beside));
                 }
             }
         }
-        let unit =
-            if second_ms == SECOND_MS { "in seconds".into() } else { format!("1 s stands for {}", length(second_ms)) };
-        sketch.label(Text::name("When it arrived,").then(Text::soft(&unit)), Place::inside(self.footer));
+        let unit = if second_ms == SECOND_MS {
+            "in seconds".into()
+        } else {
+            format!("1 s stands for {}", length(second_ms))
+        };
+        sketch.label(
+            Text::name("When it arrived,").then(Text::soft(&unit)),
+            Place::inside(self.footer),
+        );
         sketch.label(Text::name("When the view happened"), Place::left_in(self.heading));
     }
 }

@@ -1,14 +1,19 @@
-//! The log of raw views, the counts that jobs make of it, and the page that adds them up. Each window is a column.
+//! The log of raw views, the counts that jobs make of it, and the page that adds them up. Each
+//! window is a column.
 
 use super::{add_handle, add_thing, draw_mark, draw_note};
 use crate::actions::{deploy_offer, replay_offer};
-use crate::model::storage::{Keep, Origin, Replay, STEPS, Storage, WINDOW_STEPS, WINDOWS, steps_of};
+use crate::model::storage::{
+    Keep, Origin, Replay, STEPS, Storage, WINDOW_STEPS, WINDOWS, steps_of,
+};
 use crate::subjects::{JOB, LOG, PAGE};
 
 use draw::scene::{Ink, Token};
 use explainer::words::count;
 use sketch::sizes::{CARD_CORNER, HAIRLINE, LINE_HEIGHT, MEDIUM};
-use sketch::{Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text, Track, faded, hue, tint};
+use sketch::{
+    Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text, Track, faded, hue, tint,
+};
 
 const NAMES_WIDTH: Em = Em(6.8);
 const PHONE_NAMES_WIDTH: Em = Em(4.2);
@@ -75,20 +80,29 @@ impl Picture<'_> {
     /// A band from the lower edge of one area to the upper edge of another.
     fn draw_funnel(&mut self, from: Area, to: Area, ink: Ink) {
         let left = Path::at(from.bottom_left()).sweep_upright_to(to.top_left());
-        self.sketch
-            .path(&left.line_to(to.top_right()).sweep_upright_to(from.bottom_right()).close(), Style::filled(ink));
+        self.sketch.path(
+            &left.line_to(to.top_right()).sweep_upright_to(from.bottom_right()).close(),
+            Style::filled(ink),
+        );
     }
 
-    /// Views flow into their count. The band to the page is as wide as the number of rows that it reads.
+    /// Views flow into their count. The band to the page is as wide as the number of rows that it
+    /// reads.
     fn draw_reads(&mut self) {
         for window in 0..WINDOWS {
             let Some((origin, views)) = self.storage.served(window) else { continue };
-            let inner = |origin| self.cell(origin, window).padded(CARD_CORNER * self.sketch.em, 0.0);
-            let (log, first, served, colour) = (inner(Origin::Log), inner(Origin::Stream), inner(origin), hue(window));
+            let inner =
+                |origin| self.cell(origin, window).padded(CARD_CORNER * self.sketch.em, 0.0);
+            let (log, first, served, colour) =
+                (inner(Origin::Log), inner(Origin::Stream), inner(origin), hue(window));
             let to = self.page.padded(self.sketch.em, 0.0).column(window, WINDOWS);
             if origin == Origin::Log {
                 let share = views as f32 / self.most_views() as f32;
-                self.draw_funnel(log.narrowed_to(share * log.w), to.narrowed_to(share * to.w), faded(colour));
+                self.draw_funnel(
+                    log.narrowed_to(share * log.w),
+                    to.narrowed_to(share * to.w),
+                    faded(colour),
+                );
                 continue;
             }
             self.draw_funnel(log, first, tint(colour));
@@ -100,7 +114,11 @@ impl Picture<'_> {
 
     /// The views of the fullest window of the whole run.
     fn most_views(&self) -> usize {
-        self.storage.views.chunks(WINDOW_STEPS as usize).map(|it| it.iter().sum::<u32>() as usize).fold(1, usize::max)
+        self.storage
+            .views
+            .chunks(WINDOW_STEPS as usize)
+            .map(|it| it.iter().sum::<u32>() as usize)
+            .fold(1, usize::max)
     }
 
     fn draw_log(&mut self) {
@@ -112,21 +130,32 @@ impl Picture<'_> {
         };
         self.sketch.label(name, Place::left_in(self.names.in_row(self.log)));
         for window in 0..WINDOWS {
-            let (cell, steps, colour) = (self.cell(Origin::Log, window), steps_of(window), hue(window));
+            let (cell, steps, colour) =
+                (self.cell(Origin::Log, window), steps_of(window), hue(window));
             let is_kept = storage.is_in_log(window);
-            let ground =
-                if is_kept { Style::filled(tint(colour)) } else { Style::line(faded(Token::Soft), HAIRLINE).dashed() };
+            let ground = if is_kept {
+                Style::filled(tint(colour))
+            } else {
+                Style::line(faded(Token::Soft), HAIRLINE).dashed()
+            };
             self.sketch.rect(cell, CARD_CORNER * em, ground);
             let (title, stacks) = cell.inset(self.sketch.space.small).split_top(LINE_HEIGHT * em);
             let span = Text::soft(&format!("{} to {} s", steps.start, steps.end))
                 .or(&format!("{}–{}", steps.start, steps.end));
             let is_deleted = !is_kept && storage.keep != Keep::Counts;
-            let deleted = Text::soft(&format!("{}–{} deleted", steps.start, steps.end)).or("deleted");
+            let deleted =
+                Text::soft(&format!("{}–{} deleted", steps.start, steps.end)).or("deleted");
             self.sketch.label(if is_deleted { deleted } else { span }, Place::inside(title));
             let places = stacks.packed(self.most_views(), 1.0, 0.0);
             let style = if is_kept { Style::filled(colour) } else { Style::filled(faded(colour)) };
             for place in places.cells().take(storage.true_count(window) as usize) {
-                draw_mark(self.sketch, place.middle(), MARK_SHARE * place.shorter_side(), window, style);
+                draw_mark(
+                    self.sketch,
+                    place.middle(),
+                    MARK_SHARE * place.shorter_side(),
+                    window,
+                    style,
+                );
             }
         }
     }
@@ -148,7 +177,9 @@ impl Picture<'_> {
             (Keep::Lambda, _) => self.draw_job(Origin::Recount, "Batch", None),
             (Keep::Kappa, Replay::NotStarted) => self.draw_job(Origin::Recount, "New", None),
             (Keep::Kappa, Replay::At(step)) => self.draw_job(Origin::Recount, "New", Some(step)),
-            (Keep::Kappa, Replay::CaughtUp) => self.draw_job(Origin::Recount, "New", Some(storage.head())),
+            (Keep::Kappa, Replay::CaughtUp) => {
+                self.draw_job(Origin::Recount, "New", Some(storage.head()))
+            }
             (Keep::Raw | Keep::Counts, _) => {}
         }
     }
@@ -165,10 +196,18 @@ impl Picture<'_> {
         if self.sketch.size != Size::Phone {
             let look = if position.is_some() { Look::Tinted(ink) } else { Look::Plain };
             let turns = position.unwrap_or(0) as f32 / STEPS as f32;
-            self.sketch.gear(title.left_middle().right(GEAR_RADIUS * em), GEAR_RADIUS * em, turns, look);
+            self.sketch.gear(
+                title.left_middle().right(GEAR_RADIUS * em),
+                GEAR_RADIUS * em,
+                turns,
+                look,
+            );
             title = title.moved(2.0 * (GEAR_RADIUS * em) + self.sketch.space.small, 0.0);
         }
-        self.sketch.label(Text::name(name).ink(ink).over(Text::soft("job").optional()), Place::left_in(title));
+        self.sketch.label(
+            Text::name(name).ink(ink).over(Text::soft("job").optional()),
+            Place::left_in(title),
+        );
         let table = if origin == Origin::Stream { storage.stream } else { storage.recount };
         for (window, views) in table.into_iter().enumerate() {
             let cell = self.cell(origin, window);
@@ -176,8 +215,10 @@ impl Picture<'_> {
             let is_read = storage.served(window).is_some_and(|(from, _)| from == origin);
             let look = if is_read { Look::Solid(hue(window)) } else { Look::Ghost(hue(window)) };
             self.sketch.card(cell, CARD_CORNER * em, look);
-            self.sketch
-                .label(Text::name(&views.to_string()).scaled(1.2).shrinking().ink(look.text()), Place::inside(cell));
+            self.sketch.label(
+                Text::name(&views.to_string()).scaled(1.2).shrinking().ink(look.text()),
+                Place::inside(cell),
+            );
             if views > storage.true_count(window) {
                 self.sketch.failure_badge(cell.top_left(), sketch::sizes::BADGE_RADIUS * em);
             }
@@ -187,7 +228,8 @@ impl Picture<'_> {
     fn draw_page(&mut self) {
         let (page, storage) = (self.page, self.storage);
         add_thing(self.sketch, page, PAGE);
-        self.sketch.label(Text::name("Page"), Place::ending_at(page.left_middle().left(self.sketch.em)));
+        self.sketch
+            .label(Text::name("Page"), Place::ending_at(page.left_middle().left(self.sketch.em)));
         self.sketch.card(page, CARD_CORNER * self.sketch.em, Look::Plain);
         let (video, words) = page.inset(self.sketch.space.small).split_left(1.2 * page.h);
         self.sketch.rect(video, self.sketch.space.small, Style::filled(Token::Ink));
@@ -195,29 +237,45 @@ impl Picture<'_> {
         let total = Text::name(&count(storage.shown_total(), "view")).scaled(1.25);
         let text = match storage.shown_total() == storage.true_total() {
             true => total.then(Text::soft(&format!("from {}", count(storage.rows_read(), "row")))),
-            false => total.ink(Token::Red).then(Text::soft(&format!("really {}", storage.true_total()))),
+            false => {
+                total.ink(Token::Red).then(Text::soft(&format!("really {}", storage.true_total())))
+            }
         };
         self.sketch.label(text, Place::inside(words));
     }
 
     fn note(&self) -> (&'static str, &'static str, Point) {
         let storage = self.storage;
-        let wrong = (0..WINDOWS)
-            .find(|&window| storage.served(window).is_some_and(|(_, views)| views != storage.true_count(window)));
+        let wrong = (0..WINDOWS).find(|&window| {
+            storage.served(window).is_some_and(|(_, views)| views != storage.true_count(window))
+        });
         let above = |window| self.cell(Origin::Log, window).top_middle();
-        let spoiled = (0..WINDOWS).find(|&window| storage.stream[window] > Some(storage.true_count(window)));
+        let spoiled =
+            (0..WINDOWS).find(|&window| storage.stream[window] > Some(storage.true_count(window)));
         let newest = above((storage.head().saturating_sub(1) / WINDOW_STEPS) as usize);
         match (storage.replay, wrong, spoiled) {
-            (Replay::At(step), ..) => {
-                ("The new job has read up to here", "The page still uses the old counts.", self.in_log(step))
-            }
+            (Replay::At(step), ..) => (
+                "The new job has read up to here",
+                "The page still uses the old counts.",
+                self.in_log(step),
+            ),
             _ if storage.has_bug => ("The job has a bug", "It counts every view twice.", newest),
-            (_, Some(window), _) => ("A bug counted these views twice", "The count is still too high.", above(window)),
-            (.., Some(window)) => ("These views were counted anew", "The page uses the repaired count.", above(window)),
+            (_, Some(window), _) => {
+                ("A bug counted these views twice", "The count is still too high.", above(window))
+            }
+            (.., Some(window)) => (
+                "These views were counted anew",
+                "The page uses the repaired count.",
+                above(window),
+            ),
             _ if storage.keep == Keep::Raw => {
                 ("The page reads every single view", "It does so for each visitor.", newest)
             }
-            _ => ("Each view adds 1 to its window’s count", "The page reads only the counts.", newest),
+            _ => (
+                "Each view adds 1 to its window’s count",
+                "The page reads only the counts.",
+                newest,
+            ),
         }
     }
 }

@@ -24,7 +24,8 @@ struct Note {
     target: Point,
 }
 
-/// Call it last, so that the note gives way to all other labels. Its line ends `clearance` from a view's middle.
+/// Call it last, so that the note gives way to all other labels. Its line ends `clearance` from a
+/// view's middle.
 pub fn draw(sketch: &mut Sketch, run: &Windowing, plot: &Plot, clearance: f32) {
     let about_view = || match run.settings.has_watermark() {
         true => delayed_by_user(run, plot).or_else(|| slowest_unusual(run, plot)),
@@ -36,8 +37,12 @@ pub fn draw(sketch: &mut Sketch, run: &Windowing, plot: &Plot, clearance: f32) {
         .or_else(|| Some((first_closing(run, plot)?, 0.0)));
     let wrong_clock = from_the_future(run, plot).map(|note| (note, clearance * WITHOUT_RING));
     for (Note { words, target }, clearance) in wrong_clock.into_iter().chain(note) {
-        let pointer =
-            Pointer { room: plot.room, stairs: stair_pieces(run, plot, STAIRS_MARGIN * sketch.em), target, clearance };
+        let pointer = Pointer {
+            room: plot.room,
+            stairs: stair_pieces(run, plot, STAIRS_MARGIN * sketch.em),
+            target,
+            clearance,
+        };
         pointer.write(sketch, words);
     }
 }
@@ -45,7 +50,9 @@ pub fn draw(sketch: &mut Sketch, run: &Windowing, plot: &Plot, clearance: f32) {
 /// Each level and upright piece of all watermarks, with a margin.
 fn stair_pieces(run: &Windowing, plot: &Plot, margin: f32) -> Vec<Area> {
     let mut pieces = Vec::new();
-    for stairs in run.partition_stairs.iter().chain([&run.stairs]).filter(|_| run.settings.has_watermark()) {
+    for stairs in
+        run.partition_stairs.iter().chain([&run.stairs]).filter(|_| run.settings.has_watermark())
+    {
         let corners = plot.corners(stairs, run.now);
         pieces.extend(corners.windows(2).map(|ends| Area::between(ends[0], ends[1]).grown(margin)));
     }
@@ -79,10 +86,12 @@ impl Pointer {
     fn places(&self, sketch: &Sketch, text: &Text) -> Option<Place> {
         let (em, step) = (sketch.em, SEARCH_STEP * sketch.em);
         let whole = sketch.width_of(text);
-        let w = if whole > LONGEST_SINGLE_LINE * em { TWO_LINES_SHARE * whole } else { whole + 1.0 }
-            .min(if sketch.size == Size::Phone { PHONE_NOTE_WIDTH } else { NOTE_WIDTH } * em);
+        let w =
+            if whole > LONGEST_SINGLE_LINE * em { TWO_LINES_SHARE * whole } else { whole + 1.0 }
+                .min(if sketch.size == Size::Phone { PHONE_NOTE_WIDTH } else { NOTE_WIDTH } * em);
         let h = sketch.height_of(text, w);
-        let offsets = |spare: f32| (0..=(spare / step) as u32).map(move |index| index as f32 * step);
+        let offsets =
+            |spare: f32| (0..=(spare / step) as u32).map(move |index| index as f32 * step);
         let line = |area: &Area| self.nearest_in(*area).distance_to(self.target) - self.clearance;
         let first = Area { w, h, ..self.room };
         let mut areas: Vec<Area> = offsets(self.room.h - h)
@@ -91,14 +100,27 @@ impl Pointer {
             .filter(|area| !self.stairs.iter().any(|piece| piece.overlaps(*area)))
             .collect();
         // Bands end above the stairs, so the plane is emptiest below and to the right.
-        areas.sort_by_key(|area| (line(area) + 2.0 * area.top_left().distance_to(self.target)) as u32);
-        areas.into_iter().map(|area| Place::starting_at(area.left_middle()).within(w)).reduce(Place::or)
+        areas.sort_by_key(|area| {
+            (line(area) + 2.0 * area.top_left().distance_to(self.target)) as u32
+        });
+        areas
+            .into_iter()
+            .map(|area| Place::starting_at(area.left_middle()).within(w))
+            .reduce(Place::or)
     }
 }
 
 fn silent_partition(run: &Windowing, plot: &Plot) -> Option<Note> {
-    let partition = run.watermarks.partitions.get(SECOND_PARTITION).filter(|_| run.is_silent() && !run.is_done())?;
-    let words = if partition.is_idle { "Partition 2 is idle." } else { "The watermark waits for partition 2." };
+    let partition = run
+        .watermarks
+        .partitions
+        .get(SECOND_PARTITION)
+        .filter(|_| run.is_silent() && !run.is_done())?;
+    let words = if partition.is_idle {
+        "Partition 2 is idle."
+    } else {
+        "The watermark waits for partition 2."
+    };
     let target = plot.at(run.now.midpoint(*run.switches.last()?), partition.watermark);
     Some(Note { words, target })
 }
@@ -126,7 +148,8 @@ fn slowest_unusual(run: &Windowing, plot: &Plot) -> Option<Note> {
 
 fn delayed_by_user(run: &Windowing, plot: &Plot) -> Option<Note> {
     let view = run.edited.filter(|view| run.views[*view].delay() > 0)?;
-    let fate = run.fates.iter().find(|(arrived, _)| *arrived as usize == view).map(|(_, fate)| *fate);
+    let fate =
+        run.fates.iter().find(|(arrived, _)| *arrived as usize == view).map(|(_, fate)| *fate);
     about_fate(run, plot, view, fate)
 }
 
@@ -144,8 +167,12 @@ fn about_fate(run: &Windowing, plot: &Plot, view: usize, fate: Option<Fate>) -> 
 }
 
 fn slowest(run: &Windowing, plot: &Plot) -> Option<Note> {
-    let view = run.views.iter().filter(|view| view.arrived <= run.now).max_by_key(|view| view.delay())?;
-    Some(Note { words: "It happened early, but is counted here.", target: plot.of_view(*view, run.now)? })
+    let view =
+        run.views.iter().filter(|view| view.arrived <= run.now).max_by_key(|view| view.delay())?;
+    Some(Note {
+        words: "It happened early, but is counted here.",
+        target: plot.of_view(*view, run.now)?,
+    })
 }
 
 fn first_closing(run: &Windowing, plot: &Plot) -> Option<Note> {

@@ -1,4 +1,5 @@
-//! Views in the plane of their two times. Windows are bands, which end where the watermark's stairs reach their top.
+//! Views in the plane of their two times. Windows are bands, which end where the watermark's stairs
+//! reach their top.
 
 use super::plot::Plot;
 use super::{Extra, add_thing, dragging, draw_batch_count, draw_mark, hollow, window_note};
@@ -49,12 +50,20 @@ pub fn draw(sketch: &mut Sketch, world: &World, run: &Windowing, at: Micros, vie
     let plot = &Plot::new(sketch, view, run.now);
     let dragged = view.drag.and_then(|drag| dragging::preview(run, plot, drag));
     let run = dragged.as_ref().unwrap_or(run);
-    let radius = if sketch.size == Size::Phone { SMALL_MARK_RADIUS } else { MARK_RADIUS } * sketch.em;
+    let radius =
+        if sketch.size == Size::Phone { SMALL_MARK_RADIUS } else { MARK_RADIUS } * sketch.em;
     let radius = if run.views.len() > FEW_VIEWS { radius / 2.0 } else { radius };
     plot.draw_axes(sketch, world.second_ms);
     let hides_counts = view.parts.has(Extra::HideCounts);
-    let mut picture =
-        Picture { sketch, run, plot, now: ((at / MS) as Ms).min(END_MS), panes: run.panes(), radius, hides_counts };
+    let mut picture = Picture {
+        sketch,
+        run,
+        plot,
+        now: ((at / MS) as Ms).min(END_MS),
+        panes: run.panes(),
+        radius,
+        hides_counts,
+    };
     if run.settings.has_watermark() {
         picture.draw_bands();
         picture.draw_counts();
@@ -79,8 +88,12 @@ impl Picture<'_> {
     fn identity(&self, time: Ms) -> usize {
         const COLOURS_AND_SHAPES: Ms = 12;
         match self.run.settings.assigner() {
-            Assigner::Sliding { slide, .. } => time.div_euclid(slide).rem_euclid(COLOURS_AND_SHAPES) as usize,
-            Assigner::Sessions { .. } => self.panes.iter().filter(|it| it.window.end <= time).count(),
+            Assigner::Sliding { slide, .. } => {
+                time.div_euclid(slide).rem_euclid(COLOURS_AND_SHAPES) as usize
+            }
+            Assigner::Sessions { .. } => {
+                self.panes.iter().filter(|it| it.window.end <= time).count()
+            }
         }
     }
 
@@ -94,7 +107,8 @@ impl Picture<'_> {
             let colour = self.colour(window);
             let closed = run.reached(window.end).unwrap_or(self.now);
             let band = self.plot.band(window, 0, closed).padded(0.0, 1.0);
-            let alpha = if run.settings.shape == Shape::Sliding { BAND_ALPHA / 2 } else { BAND_ALPHA };
+            let alpha =
+                if run.settings.shape == Shape::Sliding { BAND_ALPHA / 2 } else { BAND_ALPHA };
             self.sketch.rect(band, 0.0, Style::filled(Ink::with_alpha(colour, alpha)));
             let forgotten = run.reached(window.end + ms(run.settings.lateness)).unwrap_or(self.now);
             if forgotten > closed {
@@ -105,10 +119,12 @@ impl Picture<'_> {
                 Assigner::Sliding { size, slide } if slide < size => {
                     let lane = (window.start / slide).rem_euclid((size + slide - 1) / slide);
                     let bracket = band.left_part(BRACKET_WIDTH * em);
-                    let bracket = bracket.moved((lane as f32 + 0.5) * (bracket.w + self.sketch.space.tiny), 0.0);
+                    let bracket = bracket
+                        .moved((lane as f32 + 0.5) * (bracket.w + self.sketch.space.tiny), 0.0);
                     self.sketch.rect(bracket, em, Style::filled(colour));
                 }
-                _ if self.sketch.size == Size::Phone && self.panes.iter().any(|it| it.window.end > window.end) => {}
+                _ if self.sketch.size == Size::Phone
+                    && self.panes.iter().any(|it| it.window.end > window.end) => {}
                 _ => self.name_band(window, band),
             }
         }
@@ -116,23 +132,37 @@ impl Picture<'_> {
 
     fn name_band(&mut self, window: Window, band: Area) {
         let noun = if self.run.settings.shape == Shape::Session { "session " } else { "window " };
-        let name = Text::name(&[noun, &span(window)].concat()).or(&span(window)).small().ink(self.colour(window));
+        let name = Text::name(&[noun, &span(window)].concat())
+            .or(&span(window))
+            .small()
+            .ink(self.colour(window));
         // No view of this window lies to the left of the diagonal, unless its clock is wrong.
         let diagonal = self.plot.times_at(band.top_left().down(self.sketch.em)).happened;
         let free = band.left_part(band.w.min(self.plot.at(diagonal, 0).x - band.x));
-        self.sketch.label(name.optional(), Place::aligned_in(free.padded(self.sketch.space.small, 1.0), 0.0, 0.05));
+        self.sketch.label(
+            name.optional(),
+            Place::aligned_in(free.padded(self.sketch.space.small, 1.0), 0.0, 0.05),
+        );
     }
 
     fn draw_arrival_windows(&mut self) {
         for Pane { window, count } in self.panes.clone() {
             let whole = Window { start: 0, end: SPAN_MS };
-            let strip = self.plot.band(whole, window.start, window.end.min(self.now)).padded(1.0, 0.0);
+            let strip =
+                self.plot.band(whole, window.start, window.end.min(self.now)).padded(1.0, 0.0);
             let colour = self.colour(window);
             self.sketch.rect(strip, 0.0, Style::filled(Ink::with_alpha(colour, BAND_ALPHA)));
             let is_closed = window.end <= self.run.now || self.run.is_done();
-            let text = self.count_tag(count, if is_closed { Look::Solid(colour) } else { Look::Ghost(colour) });
-            let room = self.plot.band(whole, window.start, window.end).padded(0.0, self.sketch.space.small);
-            let end_without_views = if window.start + window.end < SPAN_MS * 3 / 2 { 0.0 } else { 1.0 };
+            let text = self.count_tag(
+                count,
+                if is_closed { Look::Solid(colour) } else { Look::Ghost(colour) },
+            );
+            let room = self
+                .plot
+                .band(whole, window.start, window.end)
+                .padded(0.0, self.sketch.space.small);
+            let end_without_views =
+                if window.start + window.end < SPAN_MS * 3 / 2 { 0.0 } else { 1.0 };
             self.sketch.label(text, Place::aligned_in(room, 0.5, end_without_views));
         }
     }
@@ -143,11 +173,16 @@ impl Picture<'_> {
             Look::Tinted(_) => number.clone(),
             Look::Solid(_)
                 if self.sketch.size == Size::Phone
-                    && (self.run.count_of(Fate::Dropped) > 1 || !self.run.settings.has_watermark()) =>
+                    && (self.run.count_of(Fate::Dropped) > 1
+                        || !self.run.settings.has_watermark()) =>
             {
                 number.clone()
             }
-            Look::Ghost(_) if self.sketch.size == Size::Phone && self.run.settings.has_watermark() => "open".into(),
+            Look::Ghost(_)
+                if self.sketch.size == Size::Phone && self.run.settings.has_watermark() =>
+            {
+                "open".into()
+            }
             Look::Ghost(_) => format!("{count} so far"),
             _ => format!("count {count}"),
         };
@@ -169,7 +204,11 @@ impl Picture<'_> {
             let colour = self.colour(sent.pane.window);
             let edge = self.plot.band(sent.pane.window, sent.at, sent.at).padded(0.0, 1.0);
             self.sketch.line(edge.top_left(), edge.bottom_left(), Style::line(colour, THICK));
-            let look = if self.panes.contains(&sent.pane) { Look::Solid(colour) } else { Look::Tinted(colour) };
+            let look = if self.panes.contains(&sent.pane) {
+                Look::Solid(colour)
+            } else {
+                Look::Tinted(colour)
+            };
             self.draw_count(sent.pane, sent.at, look);
         }
     }
@@ -189,9 +228,14 @@ impl Picture<'_> {
         };
         let is_open = matches!(look, Look::Ghost(_));
         // The name of the stairs and the note need the rest of the band.
-        let height = if is_open && self.plot.limits.arrived == END_MS || self.run.is_silent() { 0.17 } else { 0.7 };
+        let height = if is_open && self.plot.limits.arrived == END_MS || self.run.is_silent() {
+            0.17
+        } else {
+            0.7
+        };
         let column = |arrow| beside(height, arrow).or(beside(0.85, arrow)).or(beside(0.25, arrow));
-        let place = column(COUNT_ARROW).or(beside(0.1, LONG_COUNT_ARROW)).or(column(LONG_COUNT_ARROW));
+        let place =
+            column(COUNT_ARROW).or(beside(0.1, LONG_COUNT_ARROW)).or(column(LONG_COUNT_ARROW));
         let text = self.count_tag(pane.count, look);
         let text = if self.panes.contains(&pane) { text } else { text.optional() };
         self.sketch.label_then(text, place, move |sketch, pill| {
@@ -244,17 +288,26 @@ impl Picture<'_> {
     fn draw_views(&mut self) {
         for (index, view) in self.run.views.iter().enumerate() {
             let Some(at) = self.plot.of_view(*view, self.now) else { continue };
-            let (identity, fate, subject) = (self.identity(view.happened), self.run.fate(index), nth("view", index));
+            let (identity, fate, subject) =
+                (self.identity(view.happened), self.run.fate(index), nth("view", index));
             let (colour, area) = (hue(identity), Area::of_disc(at, self.radius));
             add_thing(self.sketch, area, subject);
-            self.sketch.keep_clear(if fate > Some(Fate::OnTime) { area.scaled(RING) } else { area });
+            self.sketch.keep_clear(if fate > Some(Fate::OnTime) {
+                area.scaled(RING)
+            } else {
+                area
+            });
             if self.run.views.len() > FEW_VIEWS && fate == Some(Fate::Dropped) {
                 self.sketch.circle(at, self.radius, Style::filled(Token::Red));
                 continue;
             }
             let fill = if self.run.views.len() > FEW_VIEWS { VIEW_IN_CROWD } else { colour.into() };
             if fate.is_none() || self.sketch.is_lit(subject) || !self.run.settings.has_watermark() {
-                self.sketch.line(self.plot.at(view.happened, view.happened), at, Style::line(faded(colour), THIN));
+                self.sketch.line(
+                    self.plot.at(view.happened, view.happened),
+                    at,
+                    Style::line(faded(colour), THIN),
+                );
             }
             if let Some(fate) = fate.filter(|fate| matches!(fate, Fate::Corrects | Fate::Dropped)) {
                 let ring = ring(if fate == Fate::Dropped { Token::Red } else { colour });
@@ -272,8 +325,14 @@ impl Picture<'_> {
             self.name_stairs(&run.stairs, "watermark", Token::Ink);
         }
         if run.settings.partitions > 1 {
-            let names = ["partition 1", "partition 2"].into_iter().take(if run.is_silent() { 1 } else { 2 });
-            for ((stairs, colour), name) in run.partition_stairs.iter().zip(PARTITION_COLOURS).zip(names) {
+            let names = ["partition 1", "partition 2"].into_iter().take(if run.is_silent() {
+                1
+            } else {
+                2
+            });
+            for ((stairs, colour), name) in
+                run.partition_stairs.iter().zip(PARTITION_COLOURS).zip(names)
+            {
                 self.name_stairs(stairs, name, colour);
             }
         }
@@ -282,7 +341,8 @@ impl Picture<'_> {
     /// The name stands beside the highest step that has room, or else above the end.
     fn name_stairs(&mut self, stairs: &Stairs, name: &str, colour: Token) {
         let (corners, gap) = (self.plot.corners(stairs, self.now), NAME_GAP * self.sketch.em);
-        let (text, floor) = (Text::name(name).small().ink(colour).optional(), self.plot.field.bottom() - 2.0 * gap);
+        let (text, floor) =
+            (Text::name(name).small().ink(colour).optional(), self.plot.field.bottom() - 2.0 * gap);
         let feet = corners
             .iter()
             .skip(1)
@@ -291,19 +351,24 @@ impl Picture<'_> {
             .skip(if self.run.is_silent() { corners.len() / 5 } else { 1 })
             .filter(|foot| foot.y < floor && self.run.views.len() <= FEW_VIEWS);
         let places = feet.map(|foot| Place::starting_at(foot.right(gap / 2.0).down(gap / 2.0)));
-        let has_room = |end: &&Point| end.x + gap + self.sketch.width_of(&text) < self.plot.room.right();
-        let beside_end = corners.last().filter(has_room).map(|end| Place::starting_at(end.right(gap)));
+        let has_room =
+            |end: &&Point| end.x + gap + self.sketch.width_of(&text) < self.plot.room.right();
+        let beside_end =
+            corners.last().filter(has_room).map(|end| Place::starting_at(end.right(gap)));
         let below_end = corners.last().filter(|_| !self.run.is_silent() && !self.run.is_done());
         let below_end = below_end.map(|end| Place::starting_at(end.right(THIN).down(gap + THICK)));
         let end = corners.last().map(|end| Place::at(end.up(gap + THICK)));
-        if let Some(place) = beside_end.into_iter().chain(below_end).chain(places).chain(end).reduce(Place::or) {
+        if let Some(place) =
+            beside_end.into_iter().chain(below_end).chain(places).chain(end).reduce(Place::or)
+        {
             self.sketch.label(text, place);
         }
     }
 
     fn draw_batch(&mut self) {
         let column = self.plot.batch;
-        self.sketch.label(Text::name("Batch").small(), Place::inside(column.in_row(self.plot.heading)));
+        self.sketch
+            .label(Text::name("Batch").small(), Place::inside(column.in_row(self.plot.heading)));
 
         for pane in self.run.batch() {
             let is_open = self.run.counter.open().any(|open| open.window.end == pane.window.end);

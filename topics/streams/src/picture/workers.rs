@@ -1,4 +1,5 @@
-//! Two partitions, their channels to the workers, and the database, above the checkpoints. Each video is a row.
+//! Two partitions, their channels to the workers, and the database, above the checkpoints. Each
+//! video is a row.
 
 use super::{add_handle, add_thing, batch_column, draw_batch_count, draw_mark, draw_note, hollow};
 use crate::actions::crash_offer;
@@ -11,7 +12,9 @@ use draw::scene::Token;
 use explainer::View;
 use sim::Micros;
 use sketch::sizes::{BADGE_RADIUS, CARD_CORNER, LINE_HEIGHT, THICK, THIN};
-use sketch::{Area, Em, Key, Look, Path, Place, Point, Size, Sketch, Style, Text, Track, faded, hue};
+use sketch::{
+    Area, Em, Key, Look, Path, Place, Point, Size, Sketch, Style, Text, Track, faded, hue,
+};
 
 const MARK_RADIUS: Em = Em(0.46);
 const PHONE_MARK_RADIUS: Em = Em(0.29);
@@ -37,7 +40,8 @@ struct Picture<'a> {
 pub fn draw(sketch: &mut Sketch, world: &World, flow: &Dataflow, at: Micros, view: &View) {
     let (em, is_phone) = (sketch.em, sketch.size == Size::Phone);
     let checkpoint = if is_phone { sketch::sizes::PILL_HEIGHT } else { CHECKPOINT_HEIGHT };
-    let checkpoints = Track::fixed(2.0 * (checkpoint * em) + sketch.space.small).only_if(flow.saves != Saves::Nothing);
+    let checkpoints = Track::fixed(2.0 * (checkpoint * em) + sketch.space.small)
+        .only_if(flow.saves != Saves::Nothing);
     let [note, body, checkpoints] =
         sketch.stage().rows(sketch.space.large, [sketch.note_row(2), Track::rest(), checkpoints]);
     let (heading, body) = body.split_top(LINE_HEIGHT * em + sketch.space.tiny);
@@ -62,7 +66,15 @@ pub fn draw(sketch: &mut Sketch, world: &World, flow: &Dataflow, at: Micros, vie
         }
     }
     let radius = if is_phone { PHONE_MARK_RADIUS } else { MARK_RADIUS } * em;
-    let mut picture = Picture { sketch, flow, step: at as f32 / DATAFLOW_STEP as f32, radius, logs, workers, database };
+    let mut picture = Picture {
+        sketch,
+        flow,
+        step: at as f32 / DATAFLOW_STEP as f32,
+        radius,
+        logs,
+        workers,
+        database,
+    };
     picture.draw_channels();
     (0..PARTITIONS).for_each(|partition| picture.draw_partition(partition));
     (0..flow.workers.len()).for_each(|worker| picture.draw_worker(worker));
@@ -93,7 +105,8 @@ impl Picture<'_> {
 
     fn channels(&self) -> impl DoubleEndedIterator<Item = (usize, usize)> + use<> {
         let workers = self.flow.workers.len();
-        (0..PARTITIONS).flat_map(move |partition| (0..workers).map(move |worker| (partition, worker)))
+        (0..PARTITIONS)
+            .flat_map(move |partition| (0..workers).map(move |worker| (partition, worker)))
     }
 
     /// A channel's start and end.
@@ -115,8 +128,10 @@ impl Picture<'_> {
     fn draw_items(&mut self, partition: usize, worker: usize) {
         let channel = &self.flow.workers[worker].channels[partition];
         let [from, to] = self.ends(partition, worker);
-        let pitch = (PITCH * self.radius / from.distance_to(to)).min(1.0 / (CHANNEL_ROOM + 2) as f32);
-        let held = (channel.has_barrier && self.flow.saves == Saves::Aligned).then_some((0, Item::Barrier));
+        let pitch =
+            (PITCH * self.radius / from.distance_to(to)).min(1.0 / (CHANNEL_ROOM + 2) as f32);
+        let held = (channel.has_barrier && self.flow.saves == Saves::Aligned)
+            .then_some((0, Item::Barrier));
         let mut ahead = 1.0 + pitch / 3.0;
         for (due, item) in held.iter().chain(&channel.items) {
             let travelled = 1.0 - (*due as f32 - self.step) / TRANSIT[partition] as f32;
@@ -125,8 +140,8 @@ impl Picture<'_> {
             match *item {
                 Item::View(video) => self.draw_video(at, video.into()),
                 Item::Barrier => {
-                    let [one, other] =
-                        [-0.25, 0.25].map(|turn| at.on_circle(2.0 * self.radius, from.turn_to(to) + turn));
+                    let [one, other] = [-0.25, 0.25]
+                        .map(|turn| at.on_circle(2.0 * self.radius, from.turn_to(to) + turn));
                     self.sketch.line(one, other, Style::line(Token::Ink, 2.0 * THICK));
                 }
             }
@@ -144,19 +159,25 @@ impl Picture<'_> {
         add_thing(self.sketch, area, subject);
         self.sketch.card(area, CARD_CORNER * em, Look::Plain);
         let name_line = self.sketch.lines(1).only_if(self.sketch.size != Size::Phone);
-        let [title, views, footer] =
-            area.inset(self.sketch.space.small).rows(0.0, [name_line, Track::rest(), self.sketch.lines(1)]);
+        let [title, views, footer] = area
+            .inset(self.sketch.space.small)
+            .rows(0.0, [name_line, Track::rest(), self.sketch.lines(1)]);
         if !title.is_empty() {
             self.sketch.label(Text::soft(&name(subject)), Place::inside(title));
         }
         self.sketch.label(Text::name(&format!("read {position}")).small(), Place::inside(footer));
         let cells = views.grid(LOG_COLUMNS, LOG_LENGTH as usize / LOG_COLUMNS, 0.0).cells();
         for ((index, video), cell) in (0..).zip(flow.appended(partition)).zip(cells) {
-            let (video, radius) = (usize::from(*video), self.radius.min(cell.shorter_side() / PITCH));
+            let (video, radius) =
+                (usize::from(*video), self.radius.min(cell.shorter_side() / PITCH));
             if flow.rewound[partition].contains(&index) {
                 self.sketch.circle(cell.middle(), cell.shorter_side() / 2.0, hollow(Token::Ink));
             }
-            let style = if index < position { Style::line(faded(hue(video)), THIN) } else { Style::filled(hue(video)) };
+            let style = if index < position {
+                Style::line(faded(hue(video)), THIN)
+            } else {
+                Style::filled(hue(video))
+            };
             draw_mark(self.sketch, cell.middle(), radius, video, style);
         }
     }
@@ -165,7 +186,11 @@ impl Picture<'_> {
         let (area, flow, em) = (self.worker(worker), self.flow, self.sketch.em);
         add_thing(self.sketch, area, nth("worker", worker));
         add_handle(self.sketch, area, crash_offer(flow, worker));
-        self.sketch.card(area, CARD_CORNER * em, if flow.crashed.is_some() { Look::Down } else { Look::Plain });
+        self.sketch.card(
+            area,
+            CARD_CORNER * em,
+            if flow.crashed.is_some() { Look::Down } else { Look::Plain },
+        );
         if flow.crashed.is_some_and(|(crashed, _)| crashed == worker) {
             self.sketch.failure_badge(area.top_right(), BADGE_RADIUS * em);
         }
@@ -174,12 +199,17 @@ impl Picture<'_> {
             let (sign, words) = row.split_left(PITCH * self.radius);
             self.draw_video(sign.left_middle().right(self.radius), video);
             self.sketch.label(Text::new(VIDEOS[video]), Place::left_in(words));
-            let count = if flow.crashed.is_some() { "–".into() } else { flow.counts[video].to_string() };
+            let count =
+                if flow.crashed.is_some() { "–".into() } else { flow.counts[video].to_string() };
             self.sketch.label(Text::name(&count), Place::right_in(words));
             let bar = row.flattened_to(self.radius * 0.7).moved(0.0, em);
             if bar.bottom() < row.bottom() {
                 let most = flow.batch().into_iter().fold(LOG_LENGTH, u32::max);
-                self.sketch.meter(bar, (flow.counts[video] as f32 / most as f32).min(1.0), hue(video));
+                self.sketch.meter(
+                    bar,
+                    (flow.counts[video] as f32 / most as f32).min(1.0),
+                    hue(video),
+                );
             }
         }
     }
@@ -189,19 +219,22 @@ impl Picture<'_> {
         add_thing(self.sketch, area, DATABASE);
         // A flatter lid than that of `Sketch::database` leaves room for the first row.
         let lid = area.top_part(area.h / 18.0);
-        let body = Path::default().arc(lid, -0.25, 0.25).arc(area.bottom_part(lid.h), 0.25, 0.75).close();
+        let body =
+            Path::default().arc(lid, -0.25, 0.25).arc(area.bottom_part(lid.h), 0.25, 0.75).close();
         self.sketch.path(&body, Look::Plain.style());
         self.sketch.path(&Path::default().arc(lid, 0.25, 0.75), Style::line(Token::Soft, THIN));
         for (video, wanted) in flow.batch().into_iter().enumerate() {
             let (row, stored) = (self.video_row(video), flow.database[video]);
             let (from, to) = (row.right_middle(), area.in_row(row).left_middle());
             self.sketch.arrow(from, to, Style::line(hue(video), THIN));
-            let write = Text::soft(if flow.sink == Sink::Overwrite { "set" } else { "+1" }).optional();
+            let write =
+                Text::soft(if flow.sink == Sink::Overwrite { "set" } else { "+1" }).optional();
             if video == 0 {
                 self.sketch.label(write, Place::above(from.along(to, 0.5)).within(to.x - from.x));
             }
             let is_wrong = stored > wanted || flow.is_done && stored != wanted;
-            let mut text = Text::name(&stored.to_string()).ink(if is_wrong { Token::Red } else { Token::Ink });
+            let mut text =
+                Text::name(&stored.to_string()).ink(if is_wrong { Token::Red } else { Token::Ink });
             if flow.uncommitted(video) > 0 {
                 text = text.then(Text::soft(&format!("+{}", flow.uncommitted(video))));
             }
@@ -215,7 +248,8 @@ impl Picture<'_> {
 
     fn draw_checkpoints(&mut self, area: Area) {
         add_thing(self.sketch, area, CHECKPOINT);
-        let saved = (self.flow.saved.number > 0).then_some((self.flow.saved, Look::Tinted(Token::Sky)));
+        let saved =
+            (self.flow.saved.number > 0).then_some((self.flow.saved, Look::Tinted(Token::Sky)));
         let saving = self.flow.saving.map(|it| (it, Look::Ghost(Token::Soft)));
         let rows = area.grid(1, 2, self.sketch.space.small);
         if saved.or(saving).is_none() {
@@ -229,34 +263,54 @@ impl Picture<'_> {
         let again = first.len() + second.len();
         if again > 0 && saved.and(saving).is_none() {
             let back = format!("back to {} + {}", first.start, second.start);
-            let words = Text::soft(&format!("{again} read again: after the crash, the job went {back}"))
-                .or(&format!("{again} read again after the crash"));
+            let words =
+                Text::soft(&format!("{again} read again: after the crash, the job went {back}"))
+                    .or(&format!("{again} read again after the crash"));
             self.sketch.legend(rows.cell(1), vec![Key::dot(words, hollow(Token::Ink))]);
         }
     }
 
-    fn draw_checkpoint(&mut self, row: Area, Checkpoint { number, positions, counts, .. }: Checkpoint, look: Look) {
+    fn draw_checkpoint(
+        &mut self,
+        row: Area,
+        Checkpoint { number, positions, counts, .. }: Checkpoint,
+        look: Look,
+    ) {
         self.sketch.card(row, CARD_CORNER * self.sketch.em, look);
         let tracks = [Track::share(1.1), Track::rest(), Track::share(1.4)];
         let [title, read, videos] = row.padded(self.sketch.space.medium, 0.0).columns(0.0, tracks);
-        let state = Text::soft(if matches!(look, Look::Ghost(_)) { "being saved" } else { "complete" }).optional();
-        self.sketch.label(Text::name(&format!("Checkpoint {number}")).small().then(state), Place::left_in(title));
-        self.sketch.label(Text::new(&format!("read {} + {}", positions[0], positions[1])).small(), Place::inside(read));
+        let state =
+            Text::soft(if matches!(look, Look::Ghost(_)) { "being saved" } else { "complete" })
+                .optional();
+        self.sketch.label(
+            Text::name(&format!("Checkpoint {number}")).small().then(state),
+            Place::left_in(title),
+        );
+        self.sketch.label(
+            Text::new(&format!("read {} + {}", positions[0], positions[1])).small(),
+            Place::inside(read),
+        );
         if self.flow.saves == Saves::Positions {
             return self.sketch.label(Text::soft("no counts"), Place::inside(videos));
         }
         for (video, count) in counts.into_iter().enumerate() {
-            let (sign, words) = videos.column(video, VIDEOS.len()).split_left((PITCH + 1.0) * self.radius);
+            let (sign, words) =
+                videos.column(video, VIDEOS.len()).split_left((PITCH + 1.0) * self.radius);
             self.draw_video(sign.middle(), video);
-            self.sketch
-                .label(Text::name(&count.map_or("?".into(), |it| it.to_string())).small(), Place::left_in(words));
+            self.sketch.label(
+                Text::name(&count.map_or("?".into(), |it| it.to_string())).small(),
+                Place::left_in(words),
+            );
         }
     }
 
     fn draw_note(&mut self, world: &World, band: Area) {
         let flow = self.flow;
-        let channel = |(partition, worker): &(usize, usize)| &flow.workers[*worker].channels[*partition];
-        let queued = |it: &(usize, usize)| channel(it).items.iter().filter(|(due, _)| *due <= flow.step).count();
+        let channel =
+            |(partition, worker): &(usize, usize)| &flow.workers[*worker].channels[*partition];
+        let queued = |it: &(usize, usize)| {
+            channel(it).items.iter().filter(|(due, _)| *due <= flow.step).count()
+        };
         let door = |(partition, worker)| {
             let [from, to] = self.ends(partition, worker);
             Some(to.towards(from, 2.0 * self.radius).up(2.0 * self.radius))
@@ -265,14 +319,24 @@ impl Picture<'_> {
         let jammed = self.channels().find(|it| queued(it) > 2 && flow.saves == Saves::Nothing);
         let Some(event) = world.events.last() else { return };
         let (head, text, target) = match (barred, jammed) {
-            (Some(it), _) if flow.saves == Saves::Aligned => {
-                ("One barrier is here", "The views behind it wait until the other one has come.", door(it))
+            (Some(it), _) if flow.saves == Saves::Aligned => (
+                "One barrier is here",
+                "The views behind it wait until the other one has come.",
+                door(it),
+            ),
+            (Some(it), _) => (
+                "One barrier has passed",
+                "The worker goes on counting the views behind it.",
+                door(it),
+            ),
+            (None, Some(it)) => {
+                ("Views pile up", "This worker gets more than it can count.", door(it))
             }
-            (Some(it), _) => ("One barrier has passed", "The worker goes on counting the views behind it.", door(it)),
-            (None, Some(it)) => ("Views pile up", "This worker gets more than it can count.", door(it)),
-            (None, None) => {
-                (&*event.head, &*event.text, flow.crashed.map(|(worker, _)| self.worker(worker).top_left()))
-            }
+            (None, None) => (
+                &*event.head,
+                &*event.text,
+                flow.crashed.map(|(worker, _)| self.worker(worker).top_left()),
+            ),
         };
         draw_note(self.sketch, band, head, text, target);
     }

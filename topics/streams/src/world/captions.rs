@@ -35,9 +35,10 @@ impl Caption {
 
 pub fn start(job: &Job) -> Caption {
     let (head, text) = match job {
-        Job::Windows(_) => {
-            ("Each mark is a view", "The further right of the dashed line, the longer it took to arrive.")
-        }
+        Job::Windows(_) => (
+            "Each mark is a view",
+            "The further right of the dashed line, the longer it took to arrive.",
+        ),
         Job::Storage(_) => ("People watch a video", "Its page shows how often."),
         Job::Workers(_) => ("Each mark is a view", "It goes to the worker that counts its video."),
     };
@@ -47,7 +48,8 @@ pub fn start(job: &Job) -> Caption {
 pub fn arrival(run: &Windowing, view: u32, fate: Fate) -> Caption {
     let times = run.views[view as usize];
     let name = format!("The view from second {}", in_seconds(times.happened));
-    let overlaps = matches!(run.settings.assigner(), Assigner::Sliding { size, slide } if slide < size);
+    let overlaps =
+        matches!(run.settings.assigner(), Assigner::Sliding { size, slide } if slide < size);
     let (tone, verb, text) = match fate {
         Fate::OnTime => (Tone::Minor, " arrives", "It is counted in an open window."),
         Fate::Merges => (Tone::Plain, " fills a pause", "Two sessions become one."),
@@ -65,7 +67,11 @@ pub fn closing(run: &Windowing, sent: &Sent) -> Caption {
         _ if run.settings.has_watermark() => format!("The watermark has reached {end}"),
         _ => format!("The job’s clock has reached {end}"),
     };
-    let text = format!("Window {} closes with {}.", span(sent.pane.window), count(sent.pane.count, "view"));
+    let text = format!(
+        "Window {} closes with {}.",
+        span(sent.pane.window),
+        count(sent.pane.count, "view")
+    );
     Caption::new(Tone::Plain, &head, &text)
 }
 
@@ -79,7 +85,11 @@ pub fn storage_step(storage: &Storage, has_recounted: bool) -> Option<Caption> {
         }
         _ => return None,
     };
-    let text = format!("The page shows {} views, and there were {}.", storage.shown_total(), storage.true_total());
+    let text = format!(
+        "The page shows {} views, and there were {}.",
+        storage.shown_total(),
+        storage.true_total()
+    );
     Some(Caption::new(tone, head, &text).about(PAGE))
 }
 
@@ -89,22 +99,32 @@ pub fn progress(flow: &Dataflow, progress: Progress) -> Caption {
     let holds = match flow.saves {
         Saves::Positions => format!("It says that {read} views were read, but has no counts."),
         _ => {
-            format!("It has {read} views as read, and {} as counted.", flow.saved.counts.iter().flatten().sum::<u32>())
+            format!(
+                "It has {read} views as read, and {} as counted.",
+                flow.saved.counts.iter().flatten().sum::<u32>()
+            )
         }
     };
     let (head, text) = match progress {
-        Progress::BarriersSent => {
-            (format!("Checkpoint {} begins", number + 1), "A barrier follows the views into every channel.".into())
-        }
+        Progress::BarriersSent => (
+            format!("Checkpoint {} begins", number + 1),
+            "A barrier follows the views into every channel.".into(),
+        ),
         Progress::Saved => (format!("Checkpoint {number} is complete"), holds),
         Progress::Restored if number == 0 => {
-            return Caption::new(Tone::Warn, "There is no checkpoint", "The job reads the whole log again.");
+            return Caption::new(
+                Tone::Warn,
+                "There is no checkpoint",
+                "The job reads the whole log again.",
+            );
         }
         Progress::Restored => (format!("The job is back at checkpoint {number}"), holds),
         Progress::Done => {
-            let [views, counted, stored] = [flow.batch(), flow.counts, flow.database].map(|it| it.iter().sum::<u32>());
+            let [views, counted, stored] =
+                [flow.batch(), flow.counts, flow.database].map(|it| it.iter().sum::<u32>());
             let tone = if flow.database == flow.batch() { Tone::Plain } else { Tone::Bad };
-            let text = format!("The workers have counted {counted}, and the database says {stored}.");
+            let text =
+                format!("The workers have counted {counted}, and the database says {stored}.");
             return Caption::new(tone, &format!("There were {views} views"), &text).about(DATABASE);
         }
     };

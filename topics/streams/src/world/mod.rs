@@ -46,7 +46,9 @@ impl Job {
             Job::Windows(run) => {
                 let (arrived, sent) = (run.fates.len(), run.sent.len());
                 run.take_step();
-                let arrivals = run.fates[arrived..].iter().map(|(view, fate)| captions::arrival(run, *view, *fate));
+                let arrivals = run.fates[arrived..]
+                    .iter()
+                    .map(|(view, fate)| captions::arrival(run, *view, *fate));
                 let closed = run.sent[sent..].iter().filter(|it| !it.is_correction);
                 arrivals.chain(closed.map(|sent| captions::closing(run, sent))).collect()
             }
@@ -54,7 +56,9 @@ impl Job {
                 let has_recounted = storage.take_step();
                 Vec::from_iter(captions::storage_step(storage, has_recounted))
             }
-            Job::Workers(flow) => Vec::from_iter(flow.take_step().map(|progress| captions::progress(flow, progress))),
+            Job::Workers(flow) => {
+                Vec::from_iter(flow.take_step().map(|progress| captions::progress(flow, progress)))
+            }
         }
     }
 }
@@ -80,7 +84,8 @@ impl Simulation for World {
         let own = data.0.as_ref();
         let job = match settings.show {
             Show::Windows => {
-                let views = own.map_or_else(|| workload::timed_views(settings, seed), |it| it.views.clone());
+                let views = own
+                    .map_or_else(|| workload::timed_views(settings, seed), |it| it.views.clone());
                 Job::Windows(Windowing::new(settings, views).into())
             }
             Show::Storage => {
@@ -90,11 +95,20 @@ impl Simulation for World {
             Show::Workers => {
                 let logs = workload::logs(settings, seed);
                 let interval = (settings.interval.micros() / DATAFLOW_STEP) as u32;
-                Job::Workers(Dataflow::new(logs, settings.workers, settings.saves, interval, settings.sink).into())
+                Job::Workers(
+                    Dataflow::new(logs, settings.workers, settings.saves, interval, settings.sink)
+                        .into(),
+                )
             }
         };
         let events = vec![captions::start(&job).at(0)];
-        let mut world = World { job, stepped: 0, ends: 0, second_ms: own.map_or(SECOND_MS, |it| it.second_ms), events };
+        let mut world = World {
+            job,
+            stepped: 0,
+            ends: 0,
+            second_ms: own.map_or(SECOND_MS, |it| it.second_ms),
+            events,
+        };
         world.find_end();
         world
     }
@@ -102,7 +116,8 @@ impl Simulation for World {
     fn advance(&mut self, to: Micros) {
         while !self.job.is_done() && self.stepped + self.job.step_length() <= to {
             self.stepped += self.job.step_length();
-            self.events.extend(self.job.take_step().into_iter().map(|caption| caption.at(self.stepped)));
+            self.events
+                .extend(self.job.take_step().into_iter().map(|caption| caption.at(self.stepped)));
         }
     }
 

@@ -51,7 +51,9 @@ impl Windowing {
     pub fn new(settings: &Settings, views: Vec<Times>) -> Windowing {
         Windowing {
             settings: settings.clone(),
-            order: sim::order::sorted_indices(&Vec::from_iter(views.iter().map(|it| it.arrived as u64))),
+            order: sim::order::sorted_indices(&Vec::from_iter(
+                views.iter().map(|it| it.arrived as u64),
+            )),
             views,
             switches: Vec::new(),
             edited: None,
@@ -71,7 +73,10 @@ impl Windowing {
 
     /// The same views and faults, counted from the start.
     pub fn rerun(&self, settings: &Settings, until: Ms) -> Windowing {
-        let mut run = Windowing { switches: self.switches.clone(), ..Windowing::new(settings, self.views.clone()) };
+        let mut run = Windowing {
+            switches: self.switches.clone(),
+            ..Windowing::new(settings, self.views.clone())
+        };
         while run.now < until {
             run.take_step();
         }
@@ -86,7 +91,9 @@ impl Windowing {
             self.receive(view);
         }
         for partition in 0..self.settings.partitions {
-            if !self.settings.idle.is_zero() && self.now - self.last_heard[partition] >= ms(self.settings.idle) {
+            if !self.settings.idle.is_zero()
+                && self.now - self.last_heard[partition] >= ms(self.settings.idle)
+            {
                 self.watermarks.mark_idle(partition);
             }
         }
@@ -102,13 +109,21 @@ impl Windowing {
         let mut corrections = Vec::new();
         let time = if self.settings.has_watermark() { happened } else { arrived };
         self.fates.push((view, self.counter.add(time, &mut corrections)));
-        self.sent.extend(corrections.into_iter().map(|pane| Sent { at: self.now, pane, is_correction: true }));
+        self.sent.extend(corrections.into_iter().map(|pane| Sent {
+            at: self.now,
+            pane,
+            is_correction: true,
+        }));
         if self.settings.has_watermark() {
             let is_silent = self.switches.iter().filter(|at| **at < self.now).count() % 2 == 1;
             let partition = if is_silent { 0 } else { view as usize % self.settings.partitions };
             self.last_heard[partition] = self.now;
             self.watermarks.observe(partition, happened);
-            climb(&mut self.partition_stairs[partition], self.now, self.watermarks.partitions[partition].watermark);
+            climb(
+                &mut self.partition_stairs[partition],
+                self.now,
+                self.watermarks.partitions[partition].watermark,
+            );
             self.close_up_to(self.watermarks.combined);
         }
     }
@@ -116,7 +131,11 @@ impl Windowing {
     fn close_up_to(&mut self, watermark: Ms) {
         let mut closed = Vec::new();
         self.counter.advance(watermark, &mut closed);
-        self.sent.extend(closed.into_iter().map(|pane| Sent { at: self.now, pane, is_correction: false }));
+        self.sent.extend(closed.into_iter().map(|pane| Sent {
+            at: self.now,
+            pane,
+            is_correction: false,
+        }));
         if self.settings.has_watermark() {
             climb(&mut self.stairs, self.now, watermark);
         }

@@ -16,7 +16,8 @@ pub const IMPORTS: &[Import] = &[Import {
     key: "prepared",
     kind: "prepared",
     title: "pg_prepared_xacts",
-    hint: "What “SELECT * FROM pg_prepared_xacts” prints in PostgreSQL: as a table, expanded (\\x), as CSV or as JSON, up to 1 MB.",
+    hint: "What “SELECT * FROM pg_prepared_xacts” prints in PostgreSQL: as a table, expanded \
+           (\\x), as CSV or as JSON, up to 1 MB.",
     example: concat!(
         " transaction |    gid     |           prepared            | owner | database\n",
         "-------------+------------+-------------------------------+-------+----------\n",
@@ -32,10 +33,13 @@ pub const IMPORTS: &[Import] = &[Import {
 }];
 
 fn fit(text: &str) -> Fit {
-    let cells = text.lines().take(EXAMINED_LINES).flat_map(|line| line.split(['|', '│', ',', ';', '\t']));
+    let cells =
+        text.lines().take(EXAMINED_LINES).flat_map(|line| line.split(['|', '│', ',', ';', '\t']));
     let cells = Vec::from_iter(cells.map(|cell| cell.trim().trim_matches('"')));
     let has = |name: &str| cells.iter().any(|cell| cell.eq_ignore_ascii_case(name));
-    Fit::Certain.only_if(has("gid") && has("prepared")).max(Fit::Likely.only_if(text.contains("pg_prepared_xacts")))
+    Fit::Certain
+        .only_if(has("gid") && has("prepared"))
+        .max(Fit::Likely.only_if(text.contains("pg_prepared_xacts")))
 }
 
 fn read(text: &Text) -> Result<Reading, String> {

@@ -12,27 +12,53 @@ const ORPHAN_MS: u64 = 10 * MINUTE_MS;
 
 fn holds_locks(view: &View) -> Option<Finding> {
     let (oldest, newest) = (view.transactions.first()?, view.transactions.last()?);
-    let orphans = Vec::from_iter(view.transactions.iter().filter(|it| newest.time_ms - it.time_ms >= ORPHAN_MS));
+    let orphans = Vec::from_iter(
+        view.transactions.iter().filter(|it| newest.time_ms - it.time_ms >= ORPHAN_MS),
+    );
     let finding = if orphans.is_empty() {
-        Finding::risk(format!("“{}” has held its locks since {}.", oldest.gid.brief(), oldest.prepared.brief()))
-            .because("If that is minutes ago or more, it is probably an orphan, which not even a restart ends.")
+        Finding::risk(format!(
+            "“{}” has held its locks since {}.",
+            oldest.gid.brief(),
+            oldest.prepared.brief()
+        ))
+        .because(
+            "If that is minutes ago or more, it is probably an orphan, which not even a restart \
+             ends.",
+        )
     } else {
         let age = age(newest.time_ms - oldest.time_ms);
-        Finding::fault(format!("The coordinator has probably abandoned {}.", count(orphans.len(), "transaction")))
-            .because(format!(
-                "The oldest, “{}”, was prepared {age} before the newest. It keeps its locks, and holds back VACUUM.",
-                oldest.gid.brief()
-            ))
+        Finding::fault(format!(
+            "The coordinator has probably abandoned {}.",
+            count(orphans.len(), "transaction")
+        ))
+        .because(format!(
+            "The oldest, “{}”, was prepared {age} before the newest. It keeps its locks, and \
+             holds back VACUUM.",
+            oldest.gid.brief()
+        ))
     };
-    let finding = finding.check("`SELECT gid, database, now() - prepared FROM pg_prepared_xacts` shows each one’s age. Only the coordinator’s log says whether a gid was committed.")
-.decision("Whether to end it by hand in its database, with COMMIT PREPARED or ROLLBACK PREPARED, if the coordinator never will.",
-"Neither can be undone. If the coordinator has decided otherwise, or still does, the transaction takes effect in only some of its databases.",
-"https://www.postgresql.org/docs/current/sql-rollback-prepared.html");
-    Some(finding.lesson("two-phase-commit/orphan.6").on(orphans.into_iter().chain([oldest]).map(|it| it.prepared.at)))
+    let finding = finding
+        .check(
+            "`SELECT gid, database, now() - prepared FROM pg_prepared_xacts` shows each one’s \
+             age. Only the coordinator’s log says whether a gid was committed.",
+        )
+        .decision(
+            "Whether to end it by hand in its database, with COMMIT PREPARED or ROLLBACK \
+             PREPARED, if the coordinator never will.",
+            "Neither can be undone. If the coordinator has decided otherwise, or still does, the \
+             transaction takes effect in only some of its databases.",
+            "https://www.postgresql.org/docs/current/sql-rollback-prepared.html",
+        );
+    Some(
+        finding
+            .lesson("two-phase-commit/orphan.6")
+            .on(orphans.into_iter().chain([oldest]).map(|it| it.prepared.at)),
+    )
 }
 
 fn lacks_rows(view: &View) -> Option<Finding> {
-    let finding = Finding::risk("Rows are missing or unreadable.").because("An older transaction may be among them.");
+    let finding = Finding::risk("Rows are missing or unreadable.")
+        .because("An older transaction may be among them.");
     (!view.gaps.is_empty()).then(|| finding.remedy("Paste the whole output.").on(view.gaps.clone()))
 }
 
@@ -45,7 +71,10 @@ fn is_gone_later(view: &View) -> Option<Finding> {
 
 fn is_empty(view: &View) -> Option<Finding> {
     let finding = Finding::note("No transaction is prepared on this server, so it has no orphan.")
-        .check("If `SELECT pg_is_in_recovery()` is true, this is a standby, where the view is always empty.");
+        .check(
+            "If `SELECT pg_is_in_recovery()` is true, this is a standby, where the view is always \
+             empty.",
+        );
     view.transactions.is_empty().then(|| finding.on_field("row count"))
 }
 

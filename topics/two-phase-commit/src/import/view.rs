@@ -4,14 +4,16 @@ use explainer::own_data::{Span, Text};
 use parsers::named_rows::{self, Cell, Table};
 
 const COLUMNS: [&str; 5] = ["transaction", "gid", "prepared", "owner", "database"];
-const NOT_THE_VIEW: &str =
-    "No rows with a gid and a time were found: paste what “SELECT * FROM pg_prepared_xacts” prints, with its header.";
-const FILTERED: &str = "No row passes this query’s WHERE, but others may exist: run it without the condition.";
+const NOT_THE_VIEW: &str = "No rows with a gid and a time were found: paste what “SELECT * FROM \
+                            pg_prepared_xacts” prints, with its header.";
+const FILTERED: &str =
+    "No row passes this query’s WHERE, but others may exist: run it without the condition.";
 
 pub struct Transaction {
     pub gid: Cell,
     pub prepared: Cell,
-    /// The number and the database, which tell equal or masked gids apart. A missing column is empty.
+    /// The number and the database, which tell equal or masked gids apart. A missing column is
+    /// empty.
     identity: [String; 2],
     pub time_ms: u64,
 }
@@ -29,20 +31,29 @@ impl View {
         let mut results = named_rows::tables(text, implied_header);
         results.retain(|table| table.has("gid"));
         let rows = Vec::from_iter(results.iter().flat_map(|table| &table.rows));
-        let times = named_rows::times_ms(text, &Vec::from_iter(rows.iter().map(|row| row.cell("prepared"))));
+        let times = named_rows::times_ms(
+            text,
+            &Vec::from_iter(rows.iter().map(|row| row.cell("prepared"))),
+        );
         let mut gaps = Vec::from_iter(results.iter().flat_map(|table| table.gaps.clone()));
         let mut transactions = Vec::new();
         for (row, time_ms) in rows.into_iter().zip(times) {
             let [gid, prepared] = ["gid", "prepared"].map(|column| row.cell(column).clone());
             let identity = ["transaction", "database"].map(|column| row.cell(column).text.clone());
             match time_ms {
-                Some(time_ms) => transactions.push(Transaction { gid, prepared, identity, time_ms }),
+                Some(time_ms) => {
+                    transactions.push(Transaction { gid, prepared, identity, time_ms })
+                }
                 None => gaps.push(Span::whole_line(row.line())),
             }
         }
         transactions.sort_by_key(|it| (it.time_ms, it.gid.text.clone(), it.identity.clone()));
         transactions.dedup_by(|one, other| {
-            let agree = one.identity.iter().zip(&other.identity).all(|(a, b)| a == b || a.is_empty() || b.is_empty());
+            let agree = one
+                .identity
+                .iter()
+                .zip(&other.identity)
+                .all(|(a, b)| a == b || a.is_empty() || b.is_empty());
             agree && one.time_ms == other.time_ms && one.gid.text == other.gid.text
         });
         match transactions[..] {
@@ -61,5 +72,7 @@ fn implied_header(values: &[&str]) -> Option<Vec<&'static str>> {
 
 fn has_condition(text: &Text) -> bool {
     let parts = text.commands.iter().map(|(_, command)| command.as_str()).chain([text.as_str()]);
-    parts.flat_map(|part| part.split([' ', '\t', '\n', '('])).any(|word| word.eq_ignore_ascii_case("where"))
+    parts
+        .flat_map(|part| part.split([' ', '\t', '\n', '(']))
+        .any(|word| word.eq_ignore_ascii_case("where"))
 }

@@ -1,5 +1,6 @@
-//! A coordinator of Paxos commit: an acceptor that can also lead. Each vote is an instance of Paxos. An acceptor stores
-//! the votes in one log write once all are yes, so the instances always agree, and one ballot serves them all.
+//! A coordinator of Paxos commit: an acceptor that can also lead. Each vote is an instance of
+//! Paxos. An acceptor stores the votes in one log write once all are yes, so the instances always
+//! agree, and one ballot serves them all.
 
 use super::{Ballot, COORDINATOR, Effect, Entry, Input, Message, Outcome, Point, Turn, Votes};
 use cluster::{NodeId, NodeSet};
@@ -53,15 +54,20 @@ impl Acceptor {
                 turn.send_to_participants(self.done, Message::Decision(outcome));
                 turn.push(Effect::StartTimer);
             }
-            // It tries again only when it is asked, so that two leaders do not outbid each other for ever.
+            // It tries again only when it is asked, so that two leaders do not outbid each other
+            // for ever.
             (Input::Timeout, None) => {
                 let lacked_votes = self.attempt.take().is_some_and(|attempt| attempt.ballot == 0);
                 if lacked_votes {
                     self.take_over(turn);
                 }
             }
-            (Input::Message(from, Message::Ask), Some(outcome)) => turn.send(from, Message::Decision(outcome)),
-            (Input::Message(_, Message::Ask), None) if self.attempt.is_none() => self.take_over(turn),
+            (Input::Message(from, Message::Ask), Some(outcome)) => {
+                turn.send(from, Message::Decision(outcome))
+            }
+            (Input::Message(_, Message::Ask), None) if self.attempt.is_none() => {
+                self.take_over(turn)
+            }
             (Input::Message(from, message), _) => self.receive(turn, from, message),
             _ => {}
         }
@@ -91,7 +97,8 @@ impl Acceptor {
                 attempt.promised |= 1 << from;
                 attempt.latest_accepted = attempt.latest_accepted.max(accepted);
                 if !had_majority && attempt.promised.count_ones() == majority {
-                    let outcome = attempt.latest_accepted.map_or(Outcome::Abort, |(_, outcome)| outcome);
+                    let outcome =
+                        attempt.latest_accepted.map_or(Outcome::Abort, |(_, outcome)| outcome);
                     turn.send_to_coordinators(Message::Accept(ballot, outcome));
                     turn.push(Effect::StartTimer);
                 }
@@ -121,8 +128,8 @@ impl Acceptor {
         }
     }
 
-    /// Begins the next ballot that belongs to this node. Its own promise is on disk before anybody hears of the ballot,
-    /// so that a restart cannot make it use the number twice.
+    /// Begins the next ballot that belongs to this node. Its own promise is on disk before anybody
+    /// hears of the ballot, so that a restart cannot make it use the number twice.
     fn take_over(&mut self, turn: &mut Turn) {
         let coordinators = turn.setup.coordinators();
         let mut ballot = self.promised + 1;

@@ -1,4 +1,5 @@
-//! The coordinator of one-, two- and three-phase commit. It presumes abort: only a commit is forced to its log.
+//! The coordinator of one-, two- and three-phase commit. It presumes abort: only a commit is forced
+//! to its log.
 
 use super::{Effect, Entry, Input, Message, Outcome, Point, State, Turn, Variant, Votes};
 use cluster::NodeSet;
@@ -15,7 +16,8 @@ pub struct Coordinator {
 impl Coordinator {
     pub fn new(log: &[Entry]) -> Coordinator {
         let state = State::of(log);
-        let (votes, has_precommitted) = (Votes { yes: 0, decision: state.outcome() }, state == State::Precommitted);
+        let (votes, has_precommitted) =
+            (Votes { yes: 0, decision: state.outcome() }, state == State::Precommitted);
         Coordinator { votes, has_precommitted, has_restarted: false, precommitted: 0, done: 0 }
     }
 
@@ -83,7 +85,9 @@ impl Coordinator {
         match self.votes.decision {
             Some(outcome) => turn.send_to_participants(self.done, Message::Decision(outcome)),
             // The participants may have ended the transaction either way while this node was down.
-            None if self.has_precommitted && self.has_restarted => turn.send_to_participants(0, Message::Ask),
+            None if self.has_precommitted && self.has_restarted => {
+                turn.send_to_participants(0, Message::Ask)
+            }
             None if self.has_precommitted => return self.decide(turn, Outcome::Commit),
             None => return self.decide(turn, Outcome::Abort),
         }
@@ -99,6 +103,10 @@ impl Coordinator {
 
 fn record_and_announce(turn: &mut Turn, outcome: Outcome) {
     let entry = Entry::Decided(outcome);
-    turn.push(if outcome == Outcome::Commit { Effect::Force(entry) } else { Effect::Append(entry) });
+    turn.push(if outcome == Outcome::Commit {
+        Effect::Force(entry)
+    } else {
+        Effect::Append(entry)
+    });
     turn.announce(outcome);
 }

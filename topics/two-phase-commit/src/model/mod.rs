@@ -1,5 +1,6 @@
-//! The commit protocols for one transaction, as state machines without time. A `Machine` takes an `Input` and returns
-//! `Effect`s, which must be carried out in order: nothing after a forced log write may happen before it is on disk.
+//! The commit protocols for one transaction, as state machines without time. A `Machine` takes an
+//! `Input` and returns `Effect`s, which must be carried out in order: nothing after a forced log
+//! write may happen before it is on disk.
 
 mod acceptor;
 mod coordinator;
@@ -26,7 +27,8 @@ pub const BALANCE: u32 = 100;
 /// The first participant pays this much to each of the others.
 const PAYMENT: u32 = 10;
 
-/// The nodes are the coordinator, then the participants, then the other coordinators of Paxos commit.
+/// The nodes are the coordinator, then the participants, then the other coordinators of Paxos
+/// commit.
 #[derive(Clone, Copy, Debug, Hash)]
 pub struct Setup {
     pub variant: Variant,
@@ -56,10 +58,15 @@ impl Setup {
     }
 
     pub fn new_balance(&self, id: NodeId) -> u32 {
-        if id == FIRST_PARTICIPANT { BALANCE - PAYMENT * u32::from(self.participants - 1) } else { BALANCE + PAYMENT }
+        if id == FIRST_PARTICIPANT {
+            BALANCE - PAYMENT * u32::from(self.participants - 1)
+        } else {
+            BALANCE + PAYMENT
+        }
     }
 
-    /// Whether a participant in this state keeps other transactions from its row. Percolator locks only at commit time.
+    /// Whether a participant in this state keeps other transactions from its row. Percolator locks
+    /// only at commit time.
     pub fn holds_lock(&self, state: State) -> bool {
         state.is_in_doubt() || (state == State::Working && self.variant != Variant::Percolator)
     }
@@ -216,7 +223,8 @@ impl Machine {
         turn.effects
     }
 
-    /// Whether this node leads a ballot of Paxos commit, or has taken over from the coordinator of three-phase commit.
+    /// Whether this node leads a ballot of Paxos commit, or has taken over from the coordinator of
+    /// three-phase commit.
     pub fn leads(&self) -> bool {
         match &self.role {
             Role::Acceptor(acceptor) => acceptor.leads(),

@@ -1,11 +1,14 @@
-//! A database that takes part in the transaction. The protocols differ in what it does when the outcome is overdue.
+//! A database that takes part in the transaction. The protocols differ in what it does when the
+//! outcome is overdue.
 
 use super::{
-    COORDINATOR, Doubt, Effect, Entry, FIRST_PARTICIPANT, Input, Message, Outcome, Point, State, Turn, Variant,
+    COORDINATOR, Doubt, Effect, Entry, FIRST_PARTICIPANT, Input, Message, Outcome, Point, State,
+    Turn, Variant,
 };
 use cluster::NodeId;
 
-/// How far a participant of three-phase commit has got in ending the transaction without the coordinator.
+/// How far a participant of three-phase commit has got in ending the transaction without the
+/// coordinator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Termination {
     Idle,
@@ -45,7 +48,8 @@ impl Participant {
                 self.ask(turn);
             }
             Input::Timeout if self.state.is_in_doubt() => self.on_overdue_outcome(turn),
-            Input::Begin | Input::Restart | Input::Timeout if !turn.setup.holds_lock(self.state) => {}
+            Input::Begin | Input::Restart | Input::Timeout
+                if !turn.setup.holds_lock(self.state) => {}
             Input::Begin => turn.push(Effect::StartTimer),
             Input::Restart | Input::Timeout => self.give_up(turn),
             Input::Resolve(outcome) => self.obey(turn, outcome),
@@ -61,17 +65,26 @@ impl Participant {
                 turn.send(from, Message::Precommitted);
                 turn.push(Effect::StartTimer);
             }
-            Message::Decision(_) if turn.setup.variant == Variant::OnePhase => self.commit_unprepared(turn),
+            Message::Decision(_) if turn.setup.variant == Variant::OnePhase => {
+                self.commit_unprepared(turn)
+            }
             Message::Decision(outcome) => {
                 self.obey(turn, outcome);
-                let is_primary = turn.setup.variant == Variant::Percolator && turn.id == FIRST_PARTICIPANT;
-                if let Some(ended) = self.state.outcome().filter(|_| !turn.setup.participants().contains(&from)) {
-                    turn.send(from, if is_primary { Message::Decision(ended) } else { Message::Done });
+                let is_primary =
+                    turn.setup.variant == Variant::Percolator && turn.id == FIRST_PARTICIPANT;
+                if let Some(ended) =
+                    self.state.outcome().filter(|_| !turn.setup.participants().contains(&from))
+                {
+                    turn.send(
+                        from,
+                        if is_primary { Message::Decision(ended) } else { Message::Done },
+                    );
                 }
             }
             Message::Ask => {
                 self.give_up(turn);
-                let takes_part = turn.setup.variant == Variant::ThreePhase && self.termination != Termination::Excluded;
+                let takes_part = turn.setup.variant == Variant::ThreePhase
+                    && self.termination != Termination::Excluded;
                 match self.state {
                     State::Ended(outcome) => turn.send(from, Message::Decision(outcome)),
                     state if takes_part => turn.send(from, Message::Undecided(state)),
@@ -116,7 +129,10 @@ impl Participant {
             turn.push(Effect::Force(Entry::Decided(Outcome::Commit)));
             turn.push(Effect::Pass(Point::Ended));
         }
-        turn.send(COORDINATOR, if self.state == State::Ended(Outcome::Commit) { Message::Done } else { Message::No });
+        turn.send(
+            COORDINATOR,
+            if self.state == State::Ended(Outcome::Commit) { Message::Done } else { Message::No },
+        );
     }
 
     fn precommit(&mut self, turn: &mut Turn) {
@@ -134,7 +150,8 @@ impl Participant {
 
     fn obey(&mut self, turn: &mut Turn, outcome: Outcome) {
         let Some(ended) = self.state.obey(outcome) else { return };
-        // A restart undoes unprepared work anyway. Percolator's rollback must last, to refuse a late prewrite.
+        // A restart undoes unprepared work anyway. Percolator's rollback must last, to refuse a
+        // late prewrite.
         let must_last = self.state.is_in_doubt() || turn.setup.variant == Variant::Percolator;
         let entry = Entry::Decided(outcome);
         self.state = ended;
@@ -149,7 +166,9 @@ impl Participant {
             (Variant::TwoPhase, Doubt::Commit) => self.obey(turn, Outcome::Commit),
             (Variant::ThreePhase, _) => self.terminate(turn),
             // The primary lock has expired, and a waiting reader removes it.
-            (Variant::Percolator, _) if turn.id == FIRST_PARTICIPANT => self.obey(turn, Outcome::Abort),
+            (Variant::Percolator, _) if turn.id == FIRST_PARTICIPANT => {
+                self.obey(turn, Outcome::Abort)
+            }
             _ => self.ask(turn),
         }
     }
@@ -173,7 +192,8 @@ impl Participant {
         turn.push(Effect::StartTimer);
     }
 
-    /// The termination protocol of three-phase commit, without quorums: a node that is silent counts as crashed.
+    /// The termination protocol of three-phase commit, without quorums: a node that is silent
+    /// counts as crashed.
     fn terminate(&mut self, turn: &mut Turn) {
         match self.termination {
             Termination::Excluded => self.ask(turn),
@@ -181,7 +201,9 @@ impl Participant {
                 self.termination = Termination::Polling { leads: true, saw_precommit: false };
                 self.ask(turn);
             }
-            Termination::Polling { saw_precommit, .. } if saw_precommit || self.state == State::Precommitted => {
+            Termination::Polling { saw_precommit, .. }
+                if saw_precommit || self.state == State::Precommitted =>
+            {
                 self.termination = Termination::Precommitting;
                 self.precommit(turn);
                 turn.send_to_participants(0, Message::Precommit);

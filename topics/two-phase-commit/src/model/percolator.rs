@@ -1,4 +1,5 @@
-//! The client that coordinates a Percolator transaction. It has no log: the row with the primary lock holds the outcome.
+//! The client that coordinates a Percolator transaction. It has no log: the row with the primary
+//! lock holds the outcome.
 
 use super::{Effect, FIRST_PARTICIPANT as PRIMARY, Input, Message, Outcome, Point, Turn, Votes};
 
@@ -30,7 +31,9 @@ impl Client {
                     turn.push(Effect::StartTimer);
                 }
             }
-            Input::Message(_, Message::No) | Input::Timeout => self.end_primary(turn, Outcome::Abort),
+            Input::Message(_, Message::No) | Input::Timeout => {
+                self.end_primary(turn, Outcome::Abort)
+            }
             Input::Message(PRIMARY, Message::Decision(outcome)) => {
                 self.is_running = false;
                 turn.push(Effect::StopTimer);

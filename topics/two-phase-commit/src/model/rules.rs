@@ -1,5 +1,5 @@
-//! The transitions that make a commit atomic. The protocols take them when messages arrive or timers fire, and `search`
-//! takes them in every possible order.
+//! The transitions that make a commit atomic. The protocols take them when messages arrive or
+//! timers fire, and `search` takes them in every possible order.
 
 use super::Entry;
 use cluster::{NodeId, NodeSet};
@@ -72,7 +72,8 @@ impl Votes {
         !was_complete && self.yes == all
     }
 
-    /// Returns whether the decision was allowed: there is only one, and a commit needs a yes from `all`.
+    /// Returns whether the decision was allowed: there is only one, and a commit needs a yes from
+    /// `all`.
     pub fn decide(&mut self, outcome: Outcome, all: NodeSet) -> bool {
         let is_allowed = self.decision.is_none() && (outcome == Outcome::Abort || self.yes == all);
         if is_allowed {

@@ -1,5 +1,6 @@
-//! Visits every state that two-phase commit can reach by the transitions in `rules`. As in Gray and Lamport's
-//! specification TwoPhase, a message that was sent may arrive at any later time, often or never.
+//! Visits every state that two-phase commit can reach by the transitions in `rules`. As in Gray and
+//! Lamport's specification TwoPhase, a message that was sent may arrive at any later time, often or
+//! never.
 
 use super::{Outcome, State, Votes};
 use cluster::{NodeId, NodeSet, has};

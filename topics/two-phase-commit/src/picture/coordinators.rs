@@ -19,26 +19,36 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
     };
     let name = stage.world.name(id);
     let title = match stage.world.fault_label(id) {
-        Some(fault) => {
-            Text::name(&format!("{role} {name}: {fault}")).or(&format!("{name}: {fault}")).or(&name).ink(Token::Red)
+        Some(fault) => Text::name(&format!("{role} {name}: {fault}"))
+            .or(&format!("{name}: {fault}"))
+            .or(&name)
+            .ink(Token::Red),
+        None if successor(stage) == Some(id) => {
+            Text::name(role).small().then(Text::name(&name).small())
         }
-        None if successor(stage) == Some(id) => Text::name(role).small().then(Text::name(&name).small()),
         None => Text::name(&format!("{role} {name}")).small(),
     };
     let is_narrow = head.w < NARROWEST_ENTRY * sketch.em;
     sketch.label(if is_narrow { Text::name(&name) } else { title }, Place::inside(head));
-    let tracks =
-        [Track::fixed(1.3 * body.h).optional(), Track::rest().at_least(body.w.min(NARROWEST_ENTRY * sketch.em))];
+    let tracks = [
+        Track::fixed(1.3 * body.h).optional(),
+        Track::rest().at_least(body.w.min(NARROWEST_ENTRY * sketch.em)),
+    ];
     let [rack, log] = body.columns(sketch.space.medium, tracks);
     if !rack.is_empty() {
-        sketch.server(rack, if stage.world.is_up(id) { Look::Tinted(Token::Blue) } else { Look::Down });
+        sketch.server(
+            rack,
+            if stage.world.is_up(id) { Look::Tinted(Token::Blue) } else { Look::Down },
+        );
     }
     parts::log(sketch, stage, id, node, log);
 }
 
 /// The coordinator that has reached an outcome in place of the first one, which is down.
 pub fn successor(stage: &Stage) -> Option<NodeId> {
-    let mut leaders =
-        stage.world.running().filter(|(id, node)| !stage.is_participant(*id) && node.state().outcome().is_some());
+    let mut leaders = stage
+        .world
+        .running()
+        .filter(|(id, node)| !stage.is_participant(*id) && node.state().outcome().is_some());
     leaders.next().map(|(id, _)| id).filter(|_| !stage.world.is_up(COORDINATOR))
 }

@@ -1,4 +1,5 @@
-//! A participant as a bank: its state, its account as a stack of coins under a padlock, its log and its queue.
+//! A participant as a bank: its state, its account as a stack of coins under a padlock, its log and
+//! its queue.
 
 use super::{Stage, money, parts};
 use crate::captions::state_word;
@@ -21,8 +22,10 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
     let beam = Track::fixed(LINE_HEIGHT * sketch.em + sketch.space.small);
     let roof = Track::rest().at_least(LOWEST_ROOF * sketch.em);
     let is_busy = stage.setup.tolerated > 0 || !stage.layout.timeline.is_empty();
-    let has_log = sketch.size != Size::Phone && !is_busy && bank.h > 2.0 * (LOWEST_HALL * sketch.em);
-    let [roof, lintel, hall, base, log] = bank.rows(0.0, [roof, beam, Track::share(3.4), beam, beam.only_if(has_log)]);
+    let has_log =
+        sketch.size != Size::Phone && !is_busy && bank.h > 2.0 * (LOWEST_HALL * sketch.em);
+    let [roof, lintel, hall, base, log] =
+        bank.rows(0.0, [roof, beam, Track::share(3.4), beam, beam.only_if(has_log)]);
     let is_up = stage.world.is_up(id);
     let stone = Style::filled(Token::Wash).outlined(Token::Soft, THIN);
     let stone = if is_up { stone } else { stone.outlined(Token::Red, THIN).dashed() };
@@ -36,7 +39,8 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
     let title = Text::name(&format!("Bank {name}")).or(&name);
     sketch.label(
         title,
-        Place::aligned_in(roof, 0.5, 0.82).within((roof.w * (1.0 - LOWEST_ROOF * sketch.em / roof.h)).max(sketch.em)),
+        Place::aligned_in(roof, 0.5, 0.82)
+            .within((roof.w * (1.0 - LOWEST_ROOF * sketch.em / roof.h)).max(sketch.em)),
     );
     let (status, colour) = status(stage, id, node.state());
     sketch.card(lintel, CELL_CORNER * sketch.em, Look::Tinted(colour));
@@ -48,9 +52,14 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
     let vault = hall.padded(pillar, sketch.space.small);
     money::draw_stack(sketch, vault, now, is_locked.then_some(new));
     let balance = if is_locked { format!("{BALANCE} → {new}") } else { now.to_string() };
-    sketch.label(Text::name(&balance).or(&balance.replace(' ', "")).shrinking(), Place::inside(base));
+    sketch
+        .label(Text::name(&balance).or(&balance.replace(' ', "")).shrinking(), Place::inside(base));
     if stage.shows_timers {
-        parts::timeout_ring(sketch, roof.top_part(sketch.em).right_part(sketch.em), parts::patience(stage, id));
+        parts::timeout_ring(
+            sketch,
+            roof.top_part(sketch.em).right_part(sketch.em),
+            parts::patience(stage, id),
+        );
     }
     if has_log {
         parts::log(sketch, stage, id, node, log.moved(0.0, sketch.space.tiny));
@@ -66,8 +75,12 @@ fn status(stage: &Stage, id: NodeId, state: State) -> (Text, Token) {
     let has_given_up = stage.world.record.row(id).incident == Some(Incident::GaveUp);
     let word = Text::name(state_word(stage.setup.variant, state));
     let text = match state {
-        State::Ended(Outcome::Abort) if has_given_up => Text::name("its timer ran out").or("timed out"),
-        State::Ended(Outcome::Abort) if stage.has_voted_no(id) => return (Text::name("voted no"), Token::Red),
+        State::Ended(Outcome::Abort) if has_given_up => {
+            Text::name("its timer ran out").or("timed out")
+        }
+        State::Ended(Outcome::Abort) if stage.has_voted_no(id) => {
+            return (Text::name("voted no"), Token::Red);
+        }
         State::Ended(Outcome::Commit) => word.or("commit"),
         State::Precommitted => Text::name("pre-commit").or("in doubt"),
         _ => word,

@@ -61,21 +61,31 @@ impl Layout {
             Size::Phone => (Halves::SideBySide, 1.0, 2),
             _ => (Halves::Stacked, 2.0, 1),
         };
-        let strip = |part, line: Em| Track::fixed(line * sketch.em * strip_lines).optional().only_if(parts.has(part));
+        let strip = |part, line: Em| {
+            Track::fixed(line * sketch.em * strip_lines).optional().only_if(parts.has(part))
+        };
         let shards = Track::fixed(SHARDS * sketch.em).optional().only_if(parts.has(Extra::Shards));
-        let [run, shards] =
-            sketch.stage().rows(sketch.space.medium, [Track::rest().at_least(LOWEST_ABOVE_SHARDS * sketch.em), shards]);
+        let [run, shards] = sketch.stage().rows(
+            sketch.space.medium,
+            [Track::rest().at_least(LOWEST_ABOVE_SHARDS * sketch.em), shards],
+        );
         let has = |part| parts.has(part);
         let timeline = Track::fixed(TIMELINE * sketch.em).optional().only_if(has(Extra::Timeline));
-        let [run, timeline] = run
-            .rows(sketch.space.small, [Track::rest().at_least(run.h.min(LOWEST_ABOVE_TIMELINE * sketch.em)), timeline]);
+        let [run, timeline] = run.rows(
+            sketch.space.small,
+            [Track::rest().at_least(run.h.min(LOWEST_ABOVE_TIMELINE * sketch.em)), timeline],
+        );
         let (note, is_above) = (sketch.note_row(note_lines), has(Extra::Decision));
-        let [above, body, below] =
-            run.rows(ABOVE_NOTE * sketch.em, [note.only_if(is_above), Track::rest(), note.only_if(!is_above)]);
+        let [above, body, below] = run.rows(
+            ABOVE_NOTE * sketch.em,
+            [note.only_if(is_above), Track::rest(), note.only_if(!is_above)],
+        );
         let note = if is_above { above } else { below };
         let nodes = Track::rest().at_least(LOWEST_NODES * sketch.em);
-        let [points, costs, nodes] = body
-            .rows(sketch.space.medium, [strip(Extra::Points, PILL_HEIGHT), strip(Extra::Costs, LINE_HEIGHT), nodes]);
+        let [points, costs, nodes] = body.rows(
+            sketch.space.medium,
+            [strip(Extra::Points, PILL_HEIGHT), strip(Extra::Costs, LINE_HEIGHT), nodes],
+        );
         let padding = (PADDING_SHARE * nodes.h).min(sketch.space.medium);
         let (wires, cards, queues) = match setup.variant {
             Variant::Percolator => table(sketch, nodes, setup, padding),
@@ -94,10 +104,16 @@ impl Layout {
 }
 
 /// The coordinators above the databases. Returns the room for the wires, the cards, and the queues.
-fn tiers(sketch: &Sketch, area: Area, setup: &Setup, gap: f32, has_queues: bool) -> (Area, Vec<Area>, Vec<Area>) {
+fn tiers(
+    sketch: &Sketch,
+    area: Area,
+    setup: &Setup,
+    gap: f32,
+    has_queues: bool,
+) -> (Area, Vec<Area>, Vec<Area>) {
     let top = Track::rest().at_least(LOWEST_COORDINATOR * sketch.em);
-    let [mut top, wires, bottom] =
-        area.rows(0.0, [top, Track::share(0.8).at_least(LOWEST_WIRES * sketch.em), Track::share(3.7)]);
+    let [mut top, wires, bottom] = area
+        .rows(0.0, [top, Track::share(0.8).at_least(LOWEST_WIRES * sketch.em), Track::share(3.7)]);
     // The first coordinator stands in the middle.
     let mut coordinators = setup.coordinators();
     coordinators[..=usize::from(setup.tolerated)].rotate_left(1);
@@ -109,11 +125,22 @@ fn tiers(sketch: &Sketch, area: Area, setup: &Setup, gap: f32, has_queues: bool)
         Some(place) => top.grid(coordinators.len(), 1, gap).cell(place),
         None => bank(id).0,
     };
-    (wires, (0..setup.nodes()).map(card).collect(), setup.participants().map(|id| bank(id).1).collect())
+    (
+        wires,
+        (0..setup.nodes()).map(card).collect(),
+        setup.participants().map(|id| bank(id).1).collect(),
+    )
 }
 
-/// The payer stands left of the gap for the coin. A queue is on the side away from that gap, or else below its bank.
-fn bank_and_queue(sketch: &Sketch, row: Area, setup: &Setup, id: NodeId, has_queues: bool) -> (Area, Area) {
+/// The payer stands left of the gap for the coin. A queue is on the side away from that gap, or
+/// else below its bank.
+fn bank_and_queue(
+    sketch: &Sketch,
+    row: Area,
+    setup: &Setup,
+    id: NodeId,
+    has_queues: bool,
+) -> (Area, Area) {
     let count = usize::from(setup.participants);
     let coin = (row.w / (count * count + 1) as f32).max(NARROWEST_COIN * sketch.em);
     let is_payer = id == FIRST_PARTICIPANT;
@@ -124,7 +151,10 @@ fn bank_and_queue(sketch: &Sketch, row: Area, setup: &Setup, id: NodeId, has_que
     }
     if plot.w < NARROWEST_BANK_WITH_QUEUE * sketch.em {
         let (bank, queue) = plot.split_bottom(QUEUE_BELOW * sketch.em);
-        return (bank, queue.right_part(queue.w - sketch.space.large).moved(0.0, sketch.space.small));
+        return (
+            bank,
+            queue.right_part(queue.w - sketch.space.large).moved(0.0, sketch.space.small),
+        );
     }
     let width = QUEUE_BESIDE * sketch.em;
     let (left, right) = if is_payer { plot.split_left(width) } else { plot.split_right(width) };
@@ -132,13 +162,15 @@ fn bank_and_queue(sketch: &Sketch, row: Area, setup: &Setup, id: NodeId, has_que
     (bank, queue.split_top(queue.h / 4.0).1.padded(sketch.space.small, 0.0))
 }
 
-/// The client left of the rows, which have a line of headings. Returns the room for the wires, and the cards.
+/// The client left of the rows, which have a line of headings. Returns the room for the wires, and
+/// the cards.
 fn table(sketch: &Sketch, area: Area, setup: &Setup, gap: f32) -> (Area, Vec<Area>, Vec<Area>) {
     let [_headings, body] = area.rows(0.0, [sketch.lines(1), Track::rest()]);
     let client = Track::rest().at_least(NARROWEST_CLIENT * sketch.em);
     let wires = Track::share(2.0).at_least(NARROWEST_WIRES * sketch.em);
     let line_of_note = Track::fixed(sketch.space.medium);
-    let [client, wires, rows, _] = body.columns(0.0, [client, wires, Track::share(9.5), line_of_note]);
+    let [client, wires, rows, _] =
+        body.columns(0.0, [client, wires, Track::share(9.5), line_of_note]);
     let mut cards = vec![client.flattened_to(client.w + CLIENT_WORDS * sketch.em)];
     cards.extend(rows.grid(1, setup.participants.into(), gap).cells());
     (wires, cards, Vec::new())

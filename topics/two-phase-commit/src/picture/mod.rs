@@ -1,5 +1,5 @@
-//! The picture. The coordinators stand above the databases, which are banks with padlocked coins and queues.
-//! Percolator has a table of its own, in `table`.
+//! The picture. The coordinators stand above the databases, which are banks with padlocked coins
+//! and queues. Percolator has a table of its own, in `table`.
 
 mod coordinators;
 mod databases;
@@ -66,7 +66,8 @@ impl Drawing for Rules {
         let mut sketch = Sketch::new(view);
         let setup = world.settings.setup();
         let layout = Layout::new(&sketch, &setup, view.parts);
-        let [shows_queues, shows_timestamps] = [Extra::Queues, Extra::Timestamps].map(|part| view.parts.has(part));
+        let [shows_queues, shows_timestamps] =
+            [Extra::Queues, Extra::Timestamps].map(|part| view.parts.has(part));
         let shows_timers = !view.parts.has(Extra::HideTimers);
         let stage = &Stage { world, shows_timers, setup, layout, shows_queues, shows_timestamps };
         strips::draw_points(&mut sketch, stage);

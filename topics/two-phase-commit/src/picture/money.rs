@@ -15,7 +15,11 @@ const CHAIN_LINKS: u8 = 12;
 const LARGEST_COIN: Em = Em(4.0);
 
 pub fn balance(stage: &Stage, id: NodeId) -> u32 {
-    if record::state(stage.world, id) == State::Ended(Outcome::Commit) { stage.setup.new_balance(id) } else { BALANCE }
+    if record::state(stage.world, id) == State::Ended(Outcome::Commit) {
+        stage.setup.new_balance(id)
+    } else {
+        BALANCE
+    }
 }
 
 /// With a `pending` balance, the stack is locked, and the coins that may leave or come are dashed.
@@ -23,7 +27,9 @@ pub fn draw_stack(sketch: &mut Sketch, vault: Area, balance: u32, pending: Optio
     let stack = vault.narrowed_to((0.62 * vault.w).min(vault.h));
     let (thickness, other) = (vault.h / VAULT_COINS, pending.unwrap_or(balance));
     for coin in 0..balance.max(other) / COIN_VALUE {
-        let foot = stack.bottom_part(3.0 * thickness).moved(THICK * (coin % 2) as f32, -thickness * coin as f32);
+        let foot = stack
+            .bottom_part(3.0 * thickness)
+            .moved(THICK * (coin % 2) as f32, -thickness * coin as f32);
         let face = foot.moved(0.0, -thickness);
         let style = match coin * COIN_VALUE {
             below if below >= balance.min(other) => Style::line(Token::Orange, HAIRLINE).dashed(),
@@ -38,10 +44,15 @@ pub fn draw_stack(sketch: &mut Sketch, vault: Area, balance: u32, pending: Optio
     let radius = stack.w / 3.8;
     let lock = Area::of_disc(vault.point(0.5, 0.55).down(0.7 * radius), radius);
     if pending.is_some() {
-        let chain = Path::at(vault.point(0.0, 0.45)).bend_to(vault.point(0.5, 0.65), vault.point(1.0, 0.45));
+        let chain = Path::at(vault.point(0.0, 0.45))
+            .bend_to(vault.point(0.5, 0.65), vault.point(1.0, 0.45));
         let links = f32::from(CHAIN_LINKS);
         for link in 0..CHAIN_LINKS {
-            let link = Area::around(chain.point_at((f32::from(link) + 0.5) / links), vault.w / links, 2.0 * THICK);
+            let link = Area::around(
+                chain.point_at((f32::from(link) + 0.5) / links),
+                vault.w / links,
+                2.0 * THICK,
+            );
             sketch.rect(link, THICK, Style::line(Token::Ink, THIN));
         }
         sketch.padlock(lock, Token::Ink, Shackle::Closed);
@@ -66,7 +77,11 @@ pub fn draw_payment(sketch: &mut Sketch, stage: &Stage) {
         BALANCE => (Look::Ghost(Token::Soft), "stays"),
         _ => (Look::Solid(Token::Green), "paid"),
     };
-    let amount = if total == due { BALANCE - stage.setup.new_balance(FIRST_PARTICIPANT) } else { total.abs_diff(due) };
+    let amount = if total == due {
+        BALANCE - stage.setup.new_balance(FIRST_PARTICIPANT)
+    } else {
+        total.abs_diff(due)
+    };
     let side = (0.68 * gap.w).min(LARGEST_COIN * sketch.em);
     let coin = Area::around(gap.point(0.5, 0.58), side, side);
     let way = gap.grown(sketch.space.tiny).in_row(coin);
@@ -83,6 +98,13 @@ pub fn draw_payment(sketch: &mut Sketch, stage: &Stage) {
     if !is_open {
         sketch.label(Text::name(fate).small().ink(look.colour()).optional(), Place::below(coin));
     }
-    let sum = Text::name(&total.to_string()).scaled(1.25).ink(if total == due { Token::Ink } else { Token::Red });
-    sketch.label(sum.over(Text::soft("in all")).optional(), Place::aligned_in(gap.top_part(coin.y - gap.y), 0.5, 0.5));
+    let sum = Text::name(&total.to_string()).scaled(1.25).ink(if total == due {
+        Token::Ink
+    } else {
+        Token::Red
+    });
+    sketch.label(
+        sum.over(Text::soft("in all")).optional(),
+        Place::aligned_in(gap.top_part(coin.y - gap.y), 0.5, 0.5),
+    );
 }

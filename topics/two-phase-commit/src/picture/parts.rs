@@ -12,13 +12,16 @@ use draw::scene::{Ink, Token};
 use sketch::sizes::{BADGE_RADIUS, CARD_CORNER, ICON, THIN};
 use sketch::{Area, Em, Look, Place, Sketch, Style, Text, WIRE, faded};
 
-/// The sign of a crashed node. Its `crash_badge` stands apart, because a small sign has no room for it beside its name.
+/// The sign of a crashed node. Its `crash_badge` stands apart, because a small sign has no room for
+/// it beside its name.
 pub const CRASHED: Look = Look::Ghost(Token::Soft);
 
 /// Returns the room inside the card.
 pub fn card(sketch: &mut Sketch, stage: &Stage, id: NodeId, colour: Option<Token>) -> Area {
     let style = match colour {
-        _ if !stage.world.is_up(id) => Style::filled(Token::Wash).outlined(Token::Red, THIN).dashed(),
+        _ if !stage.world.is_up(id) => {
+            Style::filled(Token::Wash).outlined(Token::Red, THIN).dashed()
+        }
         Some(colour) => Style::filled(Ink::with_alpha(colour, 12)).outlined(faded(colour), THIN),
         None => Style::line(WIRE, THIN),
     };
@@ -69,7 +72,10 @@ pub fn empty_cell(sketch: &mut Sketch, area: Area) {
 pub fn cell(sketch: &mut Sketch, area: Area, look: Look, text: Text) {
     const SHARE_OF_WORDS: f32 = 0.88;
     sketch.card(area, corner_radius(sketch, area), look);
-    sketch.label(sized(sketch, text.ink(look.text()), area), Place::inside(area).within(SHARE_OF_WORDS * area.w));
+    sketch.label(
+        sized(sketch, text.ink(look.text()), area),
+        Place::inside(area).within(SHARE_OF_WORDS * area.w),
+    );
 }
 
 /// The latest entry of a log: solid on disk, pale in memory, and dashed on the way to the disk.
@@ -78,11 +84,25 @@ pub fn log(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node, area: Ar
     let kept = if is_up { &node.log } else { node.disk() };
     let (entry, look) = match (node.writing.filter(|_| is_up), kept.last()) {
         (Some(entry), _) => {
-            return cell(sketch, area, Look::Ghost(entry_colour(entry)), Text::soft("log: writing").or("writing"));
+            return cell(
+                sketch,
+                area,
+                Look::Ghost(entry_colour(entry)),
+                Text::soft("log: writing").or("writing"),
+            );
         }
-        (_, Some(&entry)) if kept.len() <= node.durable => (entry, Look::Solid(entry_colour(entry))),
+        (_, Some(&entry)) if kept.len() <= node.durable => {
+            (entry, Look::Solid(entry_colour(entry)))
+        }
         (_, Some(&entry)) => (entry, Look::Tinted(entry_colour(entry))),
-        _ => return cell(sketch, area, Look::Ghost(Token::Soft), Text::soft("log: empty").or("empty")),
+        _ => {
+            return cell(
+                sketch,
+                area,
+                Look::Ghost(Token::Soft),
+                Text::soft("log: empty").or("empty"),
+            );
+        }
     };
     let words = entry_words(entry);
     cell(sketch, area, look, Text::name(&format!("log: {words}")).or(&words));
@@ -111,8 +131,9 @@ pub fn queue(sketch: &mut Sketch, stage: &Stage, id: NodeId, area: Area) {
             Place::aligned_in(area, 0.5, 1.0),
         );
     }
-    let text =
-        Text::soft(&format!("{count} {}", if count == 1 { "waits" } else { "wait" })).ink(Token::Blue).optional();
+    let text = Text::soft(&format!("{count} {}", if count == 1 { "waits" } else { "wait" }))
+        .ink(Token::Blue)
+        .optional();
     if area.h > area.w {
         let crowd = draw_crowd(sketch, area, count);
         sketch.label(text, Place::above(crowd));
@@ -124,7 +145,8 @@ pub fn queue(sketch: &mut Sketch, stage: &Stage, id: NodeId, area: Area) {
     }
 }
 
-/// A person for each, from the ground up. A larger crowd has smaller people, and at last dots. Returns its area.
+/// A person for each, from the ground up. A larger crowd has smaller people, and at last dots.
+/// Returns its area.
 fn draw_crowd(sketch: &mut Sketch, area: Area, count: u32) -> Area {
     const MOST_DRAWN: usize = 120;
     const SMALLEST_PERSON: Em = Em(0.5);
@@ -134,7 +156,8 @@ fn draw_crowd(sketch: &mut Sketch, area: Area, count: u32) -> Area {
     let size = area.packed(count, 1.0, 0.0).cell(0).shorter_side().min(ICON * sketch.em);
     let across = (((area.w + 1.0) / size) as usize).max(1);
     let first = area.bottom_part(size).left_part(size).middle();
-    let places = (0..count).map(|place| first.moved(size * (place % across) as f32, -size * (place / across) as f32));
+    let places = (0..count)
+        .map(|place| first.moved(size * (place % across) as f32, -size * (place / across) as f32));
     if size < SMALLEST_PERSON * sketch.em {
         sketch.dots(places, FILLING * size / 2.0, Token::Blue);
     } else {

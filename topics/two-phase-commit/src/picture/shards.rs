@@ -13,11 +13,15 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
     }
     let Sketch { em, space, .. } = *sketch;
     let [title, groups] = stage.layout.shards.rows(space.tiny, [sketch.lines(1), Track::rest()]);
-    sketch.label(Text::name("In Spanner, each is a group of replicas").or("In Spanner").small(), Place::left_in(title));
+    sketch.label(
+        Text::name("In Spanner, each is a group of replicas").or("In Spanner").small(),
+        Place::left_in(title),
+    );
     let groups = groups.grid(stage.setup.participants.into(), 1, stage.layout.padding);
     for (id, group) in stage.setup.participants().zip(groups.cells()) {
         sketch.rect(group, CARD_CORNER * em, Style::line(WIRE, THIN));
-        let [copies, caption] = group.inset(space.small).rows(0.0, [Track::rest(), sketch.lines(1)]);
+        let [copies, caption] =
+            group.inset(space.small).rows(0.0, [Track::rest(), sketch.lines(1)]);
         let name = |copy: usize| format!("{}{}", stage.world.name(id), copy + 1);
         let (leader, does) = if stage.world.is_up(id) { (0, "leads") } else { (1, "carries on") };
         for (copy, cell) in copies.grid(COPIES, 1, space.tiny).cells().enumerate() {
@@ -35,6 +39,9 @@ pub fn draw(sketch: &mut Sketch, stage: &Stage) {
                 sketch.label(text, Place::inside(sign.split_top(sign.h / 4.0).1));
             }
         }
-        sketch.label(Text::new(&format!("{} {does}", name(leader))).small().optional(), Place::inside(caption));
+        sketch.label(
+            Text::new(&format!("{} {does}", name(leader))).small().optional(),
+            Place::inside(caption),
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! The strips above the nodes: the points at which a node can crash, and what the transaction has cost.
+//! The strips above the nodes: the points at which a node can crash, and what the transaction has
+//! cost.
 
 use super::Stage;
 use super::layout::Halves;
@@ -10,7 +11,8 @@ use draw::scene::Token;
 use sketch::sizes::THIN;
 use sketch::{Area, Look, Place, Sketch, Style, Text, Track, WIRE};
 
-/// How many times as wide as their title the points are at least, unless the title is at its shortest.
+/// How many times as wide as their title the points are at least, unless the title is at its
+/// shortest.
 const POINTS_TO_TITLE: f32 = 6.0;
 
 /// The longer wording first.
@@ -38,7 +40,9 @@ fn wordings(point: Point) -> [&'static str; 2] {
 fn halves(sketch: &Sketch, stage: &Stage, strip: Area, ratio: f32) -> [Area; 2] {
     match stage.layout.halves {
         Halves::Stacked => strip.rows(sketch.space.tiny, [Track::rest(); 2]),
-        Halves::SideBySide => strip.columns(sketch.space.large, [Track::share(ratio), Track::rest()]),
+        Halves::SideBySide => {
+            strip.columns(sketch.space.large, [Track::share(ratio), Track::rest()])
+        }
     }
 }
 
@@ -48,7 +52,8 @@ pub fn draw_points(sketch: &mut Sketch, stage: &Stage) {
         return;
     }
     // The half with the chosen point needs room for its words.
-    let ratio = if stage.world.record.crash.is_some_and(Point::is_of_participant) { 1.1 } else { 3.4 };
+    let ratio =
+        if stage.world.record.crash.is_some_and(Point::is_of_participant) { 1.1 } else { 3.4 };
     let lines = halves(sketch, stage, stage.layout.points, ratio);
     for (id, line) in [COORDINATOR, stage.setup.participants].into_iter().zip(lines) {
         let name = stage.world.name(id);
@@ -57,9 +62,11 @@ pub fn draw_points(sketch: &mut Sketch, stage: &Stage) {
             _ => format!("Crash {name}"),
         };
         let title = Text::name(&format!("Crash {name} here")).or(&short).small();
-        let caption =
-            Track::rest().at_least(sketch.width_of(&Text::name(&short).small())).at_most(sketch.width_of(&title));
-        let [caption, line] = line.columns(sketch.space.small, [caption, Track::share(POINTS_TO_TITLE)]);
+        let caption = Track::rest()
+            .at_least(sketch.width_of(&Text::name(&short).small()))
+            .at_most(sketch.width_of(&title));
+        let [caption, line] =
+            line.columns(sketch.space.small, [caption, Track::share(POINTS_TO_TITLE)]);
         sketch.label(title, Place::left_in(caption));
         draw_points_of(sketch, stage, id, line);
     }
@@ -68,16 +75,20 @@ pub fn draw_points(sketch: &mut Sketch, stage: &Stage) {
 /// Each point is a handle, and is coloured once it is passed.
 fn draw_points_of(sketch: &mut Sketch, stage: &Stage, id: NodeId, line: Area) {
     let record = &stage.world.record;
-    let is_own = |point: Point| point != Point::Never && point.is_of_participant() == stage.is_participant(id);
+    let is_own = |point: Point| {
+        point != Point::Never && point.is_of_participant() == stage.is_participant(id)
+    };
     let points = Vec::from_iter(stage.world.settings.points().filter(|(point, ..)| is_own(*point)));
     let track = |point: Point| {
-        let [long, short] = wordings(point).map(|words| sketch.width_of(&Text::tag(words, Look::Plain)));
+        let [long, short] =
+            wordings(point).map(|words| sketch.width_of(&Text::tag(words, Look::Plain)));
         match stage.layout.halves {
             Halves::SideBySide if record.crash != Some(point) => Track::share(line.h),
             _ => Track::share(long).at_least(short),
         }
     };
-    let pills = line.columns_of(sketch.space.tiny, points.iter().map(|(point, ..)| track(*point)).collect());
+    let pills = line
+        .columns_of(sketch.space.tiny, points.iter().map(|(point, ..)| track(*point)).collect());
     sketch.line(line.left_middle(), line.right_middle(), Style::line(WIRE, THIN));
     for ((point, word, label), pill) in points.into_iter().zip(pills) {
         let is_chosen = record.crash == Some(point);
@@ -104,12 +115,15 @@ pub fn draw_costs(sketch: &mut Sketch, stage: &Stage) {
         ("forced log writes", stage.world.record.forced_writes, Token::Orange),
     ];
     let widest = sketch.width_of(&Text::name("forced log writes: 888").small());
-    for ((name, count, colour), line) in costs.into_iter().zip(halves(sketch, stage, stage.layout.costs, 1.0)) {
+    for ((name, count, colour), line) in
+        costs.into_iter().zip(halves(sketch, stage, stage.layout.costs, 1.0))
+    {
         let (words, dots) = line.split_left(widest);
         sketch.label(Text::name(&format!("{name}: {count}")).small(), Place::left_in(words));
         if stage.layout.halves == Halves::Stacked {
             let shown = count.min((dots.w / dots.h) as u32);
-            let places = (0..shown).map(|dot| dots.left_part(dots.h).middle().right(dots.h * dot as f32));
+            let places =
+                (0..shown).map(|dot| dots.left_part(dots.h).middle().right(dots.h * dot as f32));
             sketch.dots(places, DOT_SHARE * dots.h, colour);
         }
     }

@@ -1,5 +1,6 @@
-//! Percolator: the client on the left, and a row for each database with its data, lock and write columns. The newest
-//! version is at the top of a cell, and each version may begin with its timestamp.
+//! Percolator: the client on the left, and a row for each database with its data, lock and write
+//! columns. The newest version is at the top of a cell, and each version may begin with its
+//! timestamp.
 
 use super::{Stage, parts};
 use crate::model::{BALANCE, COORDINATOR, FIRST_PARTICIPANT as PRIMARY, Outcome, State};
@@ -33,7 +34,8 @@ fn cells(sketch: &Sketch, stage: &Stage, id: NodeId) -> Cells {
     let column = Track::share(2.4);
     let [name, data, lock, write] =
         inner.columns(between_columns(sketch, stage), [Track::rest(), column, column, column]);
-    let [data, lock, write] = [data, lock, write].map(|cell| cell.rows(sketch.space.tiny, [Track::rest(); 2]));
+    let [data, lock, write] =
+        [data, lock, write].map(|cell| cell.rows(sketch.space.tiny, [Track::rest(); 2]));
     Cells { name, data, lock, write }
 }
 
@@ -61,12 +63,21 @@ pub fn draw_row(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
             sketch.label(Text::name(heading), Place::above(cell.in_row(stage.layout.card(id))));
         }
     }
-    parts::database(sketch, stage, id, name, if stage.world.is_up(id) { Look::Plain } else { Look::Down });
+    parts::database(
+        sketch,
+        stage,
+        id,
+        name,
+        if stage.world.is_up(id) { Look::Plain } else { Look::Down },
+    );
     for cell in [data, lock, write] {
         parts::empty_cell(sketch, cell);
     }
     let ([old, new], [old_record, new_record]) = match stage.shows_timestamps {
-        true => (["5", "7"], [Text::name("6: data at 5").or("6: at 5"), Text::name("8: data at 7").or("8: at 7")]),
+        true => (
+            ["5", "7"],
+            [Text::name("6: data at 5").or("6: at 5"), Text::name("8: data at 7").or("8: at 7")],
+        ),
         false => (["old", "new"], [Text::new("use old").or("old"), Text::new("use new").or("new")]),
     };
     let balance = |version: &str, amount: String| {
@@ -87,7 +98,12 @@ pub fn draw_row(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
             parts::cell(sketch, write, Look::Solid(outcome_colour(outcome)), new_record);
         }
         State::Ended(outcome) => {
-            parts::cell(sketch, write, Look::Solid(outcome_colour(outcome)), stamped(stage, "rollback"));
+            parts::cell(
+                sketch,
+                write,
+                Look::Solid(outcome_colour(outcome)),
+                stamped(stage, "rollback"),
+            );
         }
     }
     parts::queue(sketch, stage, id, queue);
@@ -95,7 +111,11 @@ pub fn draw_row(sketch: &mut Sketch, stage: &Stage, id: NodeId, node: &Node) {
 
 /// Words of the transaction, after the timestamp of its start.
 fn stamped(stage: &Stage, words: &str) -> Text {
-    if stage.shows_timestamps { Text::name(&format!("7: {words}")).or(words) } else { Text::name(words) }
+    if stage.shows_timestamps {
+        Text::name(&format!("7: {words}")).or(words)
+    } else {
+        Text::name(words)
+    }
 }
 
 fn draw_lock(sketch: &mut Sketch, stage: &Stage, id: NodeId, area: Area) {
@@ -106,7 +126,8 @@ fn draw_lock(sketch: &mut Sketch, stage: &Stage, id: NodeId, area: Area) {
     sketch.card(area, parts::corner_radius(sketch, area), look);
     let sign = Track::fixed(sketch.em).optional();
     let tracks = [sign, Track::rest().at_least(LOCK_WORDS * sketch.em), sign];
-    let [padlock, words, ring] = area.padded(sketch.space.small, 0.0).columns(sketch.space.tiny, tracks);
+    let [padlock, words, ring] =
+        area.padded(sketch.space.small, 0.0).columns(sketch.space.tiny, tracks);
     sketch.label(parts::sized(sketch, text.ink(look.text()), words), Place::inside(words));
     if !padlock.is_empty() {
         sketch.padlock(padlock, look.text(), Shackle::Closed);
@@ -120,9 +141,15 @@ pub fn draw_pointers(sketch: &mut Sketch, stage: &Stage) {
     let lock_of = |sketch: &Sketch, id| cells(sketch, stage, id).lock[0].left_middle();
     let to = lock_of(sketch, PRIMARY);
     let x = to.x - between_columns(sketch, stage) / 2.0;
-    for id in record::participants_that(stage.world, State::is_in_doubt).into_iter().filter(|id| *id != PRIMARY) {
+    for id in record::participants_that(stage.world, State::is_in_doubt)
+        .into_iter()
+        .filter(|id| *id != PRIMARY)
+    {
         let from = lock_of(sketch, id);
-        let route = Path::rounded(&[from, Point { x, ..from }, Point { x, ..to }, to], CELL_CORNER * sketch.em);
+        let route = Path::rounded(
+            &[from, Point { x, ..from }, Point { x, ..to }, to],
+            CELL_CORNER * sketch.em,
+        );
         sketch.path(&route, Style::line(IN_DOUBT, MEDIUM));
         sketch.chevron(to, MARK_ARM * sketch.em, RIGHTWARDS, IN_DOUBT);
     }

@@ -62,7 +62,10 @@ fn route(stage: &Stage, from: NodeId, to: NodeId) -> Path {
 fn position(sketch: &Sketch, stage: &Stage, flight: &Flight, share: f32) -> Point {
     let pill = Text::tag(&flight.label.text(stage.world.count()), Look::Plain);
     let on_wire = route(stage, flight.from, flight.to).point_at(share);
-    sketch.area_of(&pill, on_wire).moved_into(stage.layout.wires.padded(0.0, sketch.space.small)).middle()
+    sketch
+        .area_of(&pill, on_wire)
+        .moved_into(stage.layout.wires.padded(0.0, sketch.space.small))
+        .middle()
 }
 
 pub fn draw_wires(sketch: &mut Sketch, stage: &Stage) {
@@ -97,7 +100,11 @@ pub fn draw_messages(sketch: &mut Sketch, stage: &Stage) {
 
 fn draw_moving(sketch: &mut Sketch, stage: &Stage, flight: &Flight) {
     let hue = flight.label.hue;
-    let look = if flight.label.look == MessageKind::Request { Look::Solid(hue) } else { Look::Tinted(hue) };
+    let look = if flight.label.look == MessageKind::Request {
+        Look::Solid(hue)
+    } else {
+        Look::Tinted(hue)
+    };
     sketch.path(&route(stage, flight.from, flight.to), Style::line(faded(hue), MEDIUM));
     let share = lerp(UNUSED_END, 1.0 - UNUSED_END, flight.progress(stage.world.now));
     let subject = flight.subject();
@@ -124,14 +131,21 @@ fn draw_trail(sketch: &mut Sketch, stage: &Stage, flight: &Flight) {
         return;
     }
     let [first, second, third] = SHARES_FROM_DATABASE.map(|share| {
-        Place::at(position(sketch, stage, flight, if stage.is_participant(flight.from) { share } else { 1.0 - share }))
+        Place::at(position(
+            sketch,
+            stage,
+            flight,
+            if stage.is_participant(flight.from) { share } else { 1.0 - share },
+        ))
     });
     let subject = flight.subject();
     let name = flight.name(stage.world.count());
     let is_lost = flight.lost.is_some();
-    let text =
-        Text::tag(&flight.label.text(stage.world.count()), if is_lost { Look::Ghost(hue) } else { Look::Tinted(hue) })
-            .optional();
+    let text = Text::tag(
+        &flight.label.text(stage.world.count()),
+        if is_lost { Look::Ghost(hue) } else { Look::Tinted(hue) },
+    )
+    .optional();
     let place = if is_direct { Place::at(wire.point_at(0.48)) } else { first.or(second).or(third) };
     sketch.label_then(text, place, move |sketch, pill| {
         let Some(pill) = pill else { return };
@@ -149,8 +163,13 @@ pub fn draw_cuts(sketch: &mut Sketch, stage: &Stage) {
     let is_cut = |a, b| stage.world.network.is_cut(a, b) || stage.world.network.is_cut(b, a);
     let length = CUT_LENGTH * sketch.em;
     for id in stage.setup.participants() {
-        for coordinator in stage.setup.coordinators().into_iter().filter(|other| is_cut(*other, id)) {
-            let cut = Area::around(route(stage, coordinator, id).point_at(CUT_AT), SLANT * length, length);
+        for coordinator in stage.setup.coordinators().into_iter().filter(|other| is_cut(*other, id))
+        {
+            let cut = Area::around(
+                route(stage, coordinator, id).point_at(CUT_AT),
+                SLANT * length,
+                length,
+            );
             sketch.zigzag(cut.top_left(), cut.bottom_right());
         }
         if stage.is_participant(id + 1) && is_cut(id, id + 1) {

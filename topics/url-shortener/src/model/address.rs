@@ -17,17 +17,25 @@ pub fn read_address(typed: &str) -> Result<String, String> {
     let with_scheme = typed.split_once("://").filter(|(scheme, _)| is_word(scheme));
     let (scheme, rest) = with_scheme.unwrap_or(("https", typed));
     let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
-    let without_port = authority.rsplit_once(':').filter(|(_, port)| port.bytes().all(|byte| byte.is_ascii_digit()));
+    let without_port = authority
+        .rsplit_once(':')
+        .filter(|(_, port)| port.bytes().all(|byte| byte.is_ascii_digit()));
     let host = without_port.map_or(authority, |(host, _)| host);
     let is_host = match with_scheme {
         Some(_) => !host.is_empty(),
-        None => host.contains('.') && host.chars().all(|it| it.is_alphanumeric() || "-._".contains(it)),
+        None => {
+            host.contains('.') && host.chars().all(|it| it.is_alphanumeric() || "-._".contains(it))
+        }
     };
     if !is_host || !["http", "https"].iter().any(|web| scheme.eq_ignore_ascii_case(web)) {
-        return Err("this is not the URL of a web page; write one such as https://example.com/page".into());
+        return Err(
+            "this is not the URL of a web page; write one such as https://example.com/page".into(),
+        );
     }
     if host.eq_ignore_ascii_case(DOMAIN) {
-        return Err("this is already a short link, and links to links can form a loop; use the long URL".into());
+        return Err("this is already a short link, and links to links can form a loop; use the \
+                    long URL"
+            .into());
     }
     Ok([scheme, "://", rest].concat())
 }

@@ -12,8 +12,12 @@ pub enum Alphabet {
 impl Alphabet {
     fn characters(self) -> &'static [u8; BASE as usize] {
         match self {
-            Alphabet::LowerFirst => b"0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ",
-            Alphabet::UpperFirst => b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz",
+            Alphabet::LowerFirst => {
+                b"0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+            }
+            Alphabet::UpperFirst => {
+                b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
+            }
         }
     }
 

@@ -44,13 +44,20 @@ pub struct Browser {
 impl Browser {
     /// The address to which the browser goes without asking the server, if it remembers one.
     pub fn recall(&self, key: Key, now: u64) -> Option<Rc<str>> {
-        self.redirects.iter().find(|known| known.key == key && now < known.until).map(|known| known.address.clone())
+        self.redirects
+            .iter()
+            .find(|known| known.key == key && now < known.until)
+            .map(|known| known.address.clone())
     }
 
     pub fn receive(&mut self, key: Key, redirect: Redirect, address: Rc<str>, now: u64) {
         self.redirects.retain(|known| known.key != key);
         if redirect.lifetime() > 0 {
-            self.redirects.push(Remembered { key, address, until: now.saturating_add(redirect.lifetime()) });
+            self.redirects.push(Remembered {
+                key,
+                address,
+                until: now.saturating_add(redirect.lifetime()),
+            });
         }
     }
 }

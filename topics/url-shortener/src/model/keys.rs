@@ -20,7 +20,10 @@ impl Key {
             return Err("a key may have only the letters a to z and A to Z, digits, - and _".into());
         }
         if !(1..=LONGEST_KEY).contains(&text.len()) {
-            return Err(format!("a key must have 1 to {LONGEST_KEY} characters, not {}", text.len()));
+            return Err(format!(
+                "a key must have 1 to {LONGEST_KEY} characters, not {}",
+                text.len()
+            ));
         }
         let mut key = Key::default();
         key.0.iter_mut().zip(text.bytes()).for_each(|(place, byte)| *place = byte);
@@ -47,7 +50,8 @@ pub struct Candidate {
     pub number: u64,
 }
 
-/// The MD5 of an address, as one number. After a collision, the number of the retry is appended to the address.
+/// The MD5 of an address, as one number. After a collision, the number of the retry is appended to
+/// the address.
 pub fn digest(address: &str, retry: u32) -> u128 {
     let suffix = if retry == 0 { String::new() } else { format!("#{retry}") };
     let words = hashes::functions::md5([address, &suffix].concat().as_bytes());
@@ -78,14 +82,21 @@ impl KeyMaker {
     /// A counter's keys grow with their number. All other keys have a fixed length.
     pub fn spell(&self, number: u64) -> Candidate {
         let width = if self.scheme == Scheme::Counter { 1 } else { self.length as usize };
-        Candidate { key: Key::read(&self.alphabet.encode(number.into(), width)).unwrap_or_default(), number }
+        Candidate {
+            key: Key::read(&self.alphabet.encode(number.into(), width)).unwrap_or_default(),
+            number,
+        }
     }
 
     /// The next key to try for an address. `None` if the counter or the stock is used up.
     pub fn next(&mut self, address: &str, retry: u32) -> Option<Candidate> {
         match self.scheme {
             Scheme::Counter => self.counter.generate().map(|number| self.spell(number)),
-            Scheme::Hash => Some(self.spell((digest(address, retry) % u128::from(keys_of_length(self.length))) as u64)),
+            Scheme::Hash => {
+                Some(self.spell(
+                    (digest(address, retry) % u128::from(keys_of_length(self.length))) as u64,
+                ))
+            }
             Scheme::Stock => (!self.stock.is_empty()).then(|| self.stock.remove(0)),
         }
     }
@@ -95,7 +106,8 @@ impl KeyMaker {
         &self.stock
     }
 
-    /// Draws random keys that nobody has, until the stock is full. The table is too small to use up all keys.
+    /// Draws random keys that nobody has, until the stock is full. The table is too small to use up
+    /// all keys.
     pub(super) fn restock(&mut self, table: &Table) {
         while self.scheme == Scheme::Stock && self.stock.len() < STOCK {
             let number = self.random.next_u64() % keys_of_length(self.length);

@@ -117,7 +117,10 @@ impl Shortener {
         let mut attempts = Vec::new();
         for retry in 0..MOST_ATTEMPTS {
             self.maker.restock(&self.table);
-            let Some(candidate @ Candidate { key, number }) = self.maker.next(address, retry) else { break };
+            let Some(candidate @ Candidate { key, number }) = self.maker.next(address, retry)
+            else {
+                break;
+            };
             let was_looked_up = self.needs_lookup(key);
             let is_taken = was_looked_up && !self.look_up(key);
             let verdict = match self.table.get(key) {
@@ -125,7 +128,8 @@ impl Shortener {
                 _ if is_taken => Verdict::Taken,
                 _ => self.write(key, Some(number), address, now)?,
             };
-            self.tally.collisions += usize::from(matches!(verdict, Verdict::Taken | Verdict::Overwrote));
+            self.tally.collisions +=
+                usize::from(matches!(verdict, Verdict::Taken | Verdict::Overwrote));
             attempts.push(Attempt { candidate, was_looked_up, verdict });
             if verdict != Verdict::Taken {
                 self.maker.restock(&self.table);
@@ -151,18 +155,31 @@ impl Shortener {
     }
 
     /// Writes a row. Only a unique index refuses a key that is taken.
-    pub fn write(&mut self, key: Key, number: Option<u64>, address: &str, now: u64) -> Result<Verdict, String> {
+    pub fn write(
+        &mut self,
+        key: Key,
+        number: Option<u64>,
+        address: &str,
+        now: u64,
+    ) -> Result<Verdict, String> {
         if self.table.history().len() >= Table::MOST_LINKS {
             return Err("this simulation stores at most 3,500 links; start again with fewer".into());
         }
         let verdict = match self.table.get(key) {
             Some(_) if self.design.guard == Guard::Unique => return Ok(Verdict::Taken),
-            Some(link) if link.is_live(now) && *link.address == *address => return Ok(Verdict::Known),
+            Some(link) if link.is_live(now) && *link.address == *address => {
+                return Ok(Verdict::Known);
+            }
             Some(link) if link.is_live(now) => Verdict::Overwrote,
             _ => Verdict::Stored,
         };
         self.tally.overwritten += usize::from(verdict == Verdict::Overwrote);
-        self.table.put(key, number, address, self.design.lifetime.map(|lifetime| now.saturating_add(lifetime)));
+        self.table.put(
+            key,
+            number,
+            address,
+            self.design.lifetime.map(|lifetime| now.saturating_add(lifetime)),
+        );
         Rc::make_mut(&mut self.filter).insert(key.text().as_bytes());
         self.invalidate(key);
         Ok(verdict)
@@ -194,7 +211,8 @@ impl Shortener {
     }
 
     pub fn delete(&mut self, key: Key) {
-        self.table.set_state(key, if self.design.reuses_keys { State::Removed } else { State::Retired });
+        self.table
+            .set_state(key, if self.design.reuses_keys { State::Removed } else { State::Retired });
         self.invalidate(key);
     }
 

@@ -66,7 +66,8 @@ impl Table {
     /// Estimates the bytes that this table does not share with another.
     pub fn unshared_bytes(&self, other: &Table) -> usize {
         const BYTES_OF_LINK: usize = 110;
-        let of_link = if Rc::ptr_eq(&self.links, &other.links) { size_of::<u32>() } else { BYTES_OF_LINK };
+        let of_link =
+            if Rc::ptr_eq(&self.links, &other.links) { size_of::<u32>() } else { BYTES_OF_LINK };
         of_link * self.links.len()
     }
 
@@ -76,7 +77,13 @@ impl Table {
         }
     }
 
-    pub(super) fn put(&mut self, key: Key, number: Option<u64>, address: &str, expires: Option<u64>) {
+    pub(super) fn put(
+        &mut self,
+        key: Key,
+        number: Option<u64>,
+        address: &str,
+        expires: Option<u64>,
+    ) {
         if self.get(key).is_some_and(|link| link.state == State::Stored) {
             self.set_state(key, State::Overwritten);
         }

@@ -23,17 +23,26 @@ pub fn draw(sketch: &mut Sketch, context: &Context, crowd: &Crowd) {
     let backend = Backend::new(sketch, context, rest);
     draw_visitors(sketch, people.split_right(sketch.space.small).0, crowd);
 
-    let [read, cached, failed] = [Fate::Read, Fate::Cached, Fate::Failed].map(|fate| tick.rate(&[fate]));
+    let [read, cached, failed] =
+        [Fate::Read, Fate::Cached, Fate::Failed].map(|fate| tick.rate(&[fate]));
     let entrance = backend.server.left_middle();
     let has_cache = site.settings.cache > 0;
     let streams = [
         (Wire { from: Point { x: rest.x, ..entrance }, to: entrance }, read + cached + failed, OWN),
         (backend.to_table, read + if has_cache { failed } else { 0 }, OWN),
-        if has_cache { (backend.to_cache, cached, Token::Green) } else { (backend.to_cache, failed, Token::Red) },
+        if has_cache {
+            (backend.to_cache, cached, Token::Green)
+        } else {
+            (backend.to_cache, failed, Token::Red)
+        },
     ];
     for (wire, rate, colour) in streams.into_iter().filter(|stream| stream.1 > 0) {
         let band = draw_stream(sketch, wire, rate, colour, context.moment.now);
-        let place = if wire.is_upright() { Place::left_of(band) } else { Place::above(band).or(Place::below(band)) };
+        let place = if wire.is_upright() {
+            Place::left_of(band)
+        } else {
+            Place::above(band).or(Place::below(band))
+        };
         sketch.label(Text::name(&format!("{rate}/s")).small().ink(colour), place);
     }
     backend.draw(sketch, context);
@@ -42,9 +51,14 @@ pub fn draw(sketch: &mut Sketch, context: &Context, crowd: &Crowd) {
     }
     let is_cached = site.service.answerer(site.link.key, site.now) == Answerer::Cache;
     let (words, target) = match failed {
-        1.. => ("The database cannot keep up, so clicks fail.", Some(backend.cache).filter(|_| !has_cache)),
+        1.. => (
+            "The database cannot keep up, so clicks fail.",
+            Some(backend.cache).filter(|_| !has_cache),
+        ),
         _ if !crowd.is_viral() => ("Clicks are spread over many links.", None),
-        _ if tick.of(Fate::Remembered) > 0 => ("Browsers that cached the 301 no longer ask.", Some(people)),
+        _ if tick.of(Fate::Remembered) > 0 => {
+            ("Browsers that cached the 301 no longer ask.", Some(people))
+        }
         _ if is_cached => ("The cache absorbs the spike with one entry.", Some(backend.cache)),
         _ => ("The database keeps up with the clicks.", None),
     };
@@ -59,13 +73,15 @@ fn draw_visitors(sketch: &mut Sketch, area: Area, crowd: &Crowd) {
     sketch.label(Text::name("visitors").small(), Place::inside(caption));
     let columns = if room.w > room.h { 6 } else { 4 };
     for (index, cell) in room.grid(columns, PERSONS / columns, THIN).cells().enumerate() {
-        let colour =
-            match crowd.visitors.get(((index as f32 * GOLDEN_ANGLE).fract() * crowd.visitors.len() as f32) as usize) {
-                Some(Some(Fate::Failed)) => Token::Red,
-                Some(Some(Fate::Remembered)) => Token::Pink,
-                Some(Some(_)) => OWN,
-                _ => Token::Line,
-            };
+        let colour = match crowd
+            .visitors
+            .get(((index as f32 * GOLDEN_ANGLE).fract() * crowd.visitors.len() as f32) as usize)
+        {
+            Some(Some(Fate::Failed)) => Token::Red,
+            Some(Some(Fate::Remembered)) => Token::Pink,
+            Some(Some(_)) => OWN,
+            _ => Token::Line,
+        };
         sketch.person(cell.middle(), 0.9 * cell.shorter_side(), colour);
     }
 }
@@ -77,7 +93,10 @@ fn draw_failures(sketch: &mut Sketch, area: Area, crowd: &Crowd) {
     let failed: usize = crowd.ticks.iter().map(|tick| tick.of(Fate::Failed) as usize).sum();
     sketch.rect(area, sketch.space.medium, Style::filled(tint(Token::Red)));
     let (caption, room) = area.inset(sketch.space.small).split_top(2.0 * (LINE_HEIGHT * sketch.em));
-    sketch.label(Text::name(&(number(failed) + " failed")).or(&number(failed)).small(), Place::inside(caption));
+    sketch.label(
+        Text::name(&(number(failed) + " failed")).or(&number(failed)).small(),
+        Place::inside(caption),
+    );
     for index in 0..failed.div_ceil(CLICKS_OF_CROSS).min(COLUMNS * ROWS) {
         let cell = room.row(ROWS - 1 - index / COLUMNS, ROWS).column(index % COLUMNS, COLUMNS);
         sketch.cross(cell.middle(), cell.shorter_side() / 4.0);
@@ -92,7 +111,11 @@ fn draw_stream(sketch: &mut Sketch, wire: Wire, rate: u32, colour: Token, now: M
     let width = sketch.space.small + sketch.stage().h * rate as f32 / FULL_RATE;
     let radius = DOT * sketch.em;
     let line = Area::between(wire.from, wire.to);
-    let band = if wire.is_upright() { line.padded(-width / 2.0, 0.0) } else { line.padded(0.0, -width / 2.0) };
+    let band = if wire.is_upright() {
+        line.padded(-width / 2.0, 0.0)
+    } else {
+        line.padded(0.0, -width / 2.0)
+    };
     sketch.rect(band, 0.0, Style::filled(tint(colour)));
     let travelled = (now % SECOND) as f32 / SECOND as f32;
     let dots = (band.w * band.h / sketch.em / sketch.em) as u32 + 1;

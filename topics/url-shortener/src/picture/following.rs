@@ -16,15 +16,23 @@ const BROWSERS: f32 = 0.38;
 
 pub fn draw(sketch: &mut Sketch, context: &Context, trip: &Following) {
     let (browsers, rest) = context.stage.split_left(BROWSERS * context.stage.w);
-    let is_blank = |user: usize| context.site.tabs.get(user).is_some_and(|tab| matches!(tab.page, Page::Blank));
+    let is_blank = |user: usize| {
+        context.site.tabs.get(user).is_some_and(|tab| matches!(tab.page, Page::Blank))
+    };
     let first = usize::from(context.hides_idle && is_blank(0));
     let windows = browsers.grid(1, USERS.len() - first, sketch.space.medium);
     let window = |user: usize| windows.cell(user.saturating_sub(first));
     let backend = Backend::new(sketch, context, rest);
     let wire_of = |leg: Leg| match leg {
         Leg::Browser(user) => {
-            let to = backend.server.row(user.saturating_sub(first), USERS.len() - first).left_middle();
-            Wire { from: Area::from(to).moved_into(window(user).padded(0.0, window(user).h / 4.0)).middle(), to }
+            let to =
+                backend.server.row(user.saturating_sub(first), USERS.len() - first).left_middle();
+            Wire {
+                from: Area::from(to)
+                    .moved_into(window(user).padded(0.0, window(user).h / 4.0))
+                    .middle(),
+                to,
+            }
         }
         Leg::Cache => backend.to_cache,
         Leg::Database => backend.to_table,
@@ -35,7 +43,8 @@ pub fn draw(sketch: &mut Sketch, context: &Context, trip: &Following) {
     backend.draw(sketch, context);
     let cache = context.shows_cache.then_some(Leg::Cache);
     for leg in (first..USERS.len()).map(Leg::Browser).chain(cache).chain([Leg::Database]) {
-        if trip.user.map(Leg::Browser) == Some(leg) && trip.hops.is_empty() && !trip.note.is_empty() {
+        if trip.user.map(Leg::Browser) == Some(leg) && trip.hops.is_empty() && !trip.note.is_empty()
+        {
             draw_u_turn(sketch, wire_of(leg));
         } else if trip.hops.iter().all(|hop| hop.leg != leg) {
             wire_of(leg).draw(sketch);
@@ -43,7 +52,12 @@ pub fn draw(sketch: &mut Sketch, context: &Context, trip: &Following) {
     }
 
     let colour = hue(trip.user.unwrap_or(0));
-    for (age, hop) in trip.hops.iter().rev().enumerate().filter(|(_, hop)| context.shows_cache || hop.leg != Leg::Cache)
+    for (age, hop) in trip
+        .hops
+        .iter()
+        .rev()
+        .enumerate()
+        .filter(|(_, hop)| context.shows_cache || hop.leg != Leg::Cache)
     {
         let progress = if age == 0 && trip.is_moving { context.moment.motion() } else { 1.0 };
         draw_hop(sketch, hop, wire_of(hop.leg), progress, colour);
@@ -59,8 +73,10 @@ fn draw_u_turn(sketch: &mut Sketch, wire: Wire) {
         x: wire.from.x,
         ..Area::around(wire.from, (wire.to.x - wire.from.x) / 3.0, 2.0 * (LINE_HEIGHT * sketch.em))
     };
-    let way =
-        Path::rounded(&[turn.top_left(), turn.top_right(), turn.bottom_right(), turn.bottom_left()], turn.h / 2.0);
+    let way = Path::rounded(
+        &[turn.top_left(), turn.top_right(), turn.bottom_right(), turn.bottom_left()],
+        turn.h / 2.0,
+    );
     sketch.arrow_along(&way, Style::line(Token::Pink, THICK));
     sketch.label(
         Text::name("no request").small().ink(Token::Pink).optional(),
@@ -73,8 +89,10 @@ fn draw_hop(sketch: &mut Sketch, hop: &Hop, wire: Wire, progress: f32, colour: T
     const ASIDE: Em = Em(0.45);
     const WIDEST: Em = Em(4.4);
     let aside = ASIDE * sketch.em;
-    let (ends, aside) = if hop.is_answer { ([wire.to, wire.from], -aside) } else { ([wire.from, wire.to], aside) };
-    let [from, to] = ends.map(|end| if wire.is_upright() { end.right(aside) } else { end.up(aside) });
+    let (ends, aside) =
+        if hop.is_answer { ([wire.to, wire.from], -aside) } else { ([wire.from, wire.to], aside) };
+    let [from, to] =
+        ends.map(|end| if wire.is_upright() { end.right(aside) } else { end.up(aside) });
     sketch.arrow(from, from.along(to, progress.max(0.2)), Style::line(colour, THICK));
     let way = Area::between(from, to).grown(THICK);
     let place = match (wire.is_upright(), hop.is_answer) {
@@ -103,7 +121,8 @@ fn draw_browser(sketch: &mut Sketch, site: &Site, window: Area, number: usize) {
     let bar_height = (window.h / 5.0).min(HIGHEST_BAR * em).max(LINE_HEIGHT * em);
     let (title, body) = window.split_top(bar_height);
     let memory = Track::fixed(bar_height.min(PILL_HEIGHT * em)).only_if(is_remembered);
-    let tracks = [Track::fixed(bar_height).only_if(body.h > 4.0 * bar_height), Track::rest(), memory];
+    let tracks =
+        [Track::fixed(bar_height).only_if(body.h > 4.0 * bar_height), Track::rest(), memory];
     let [bar, page, memory] = body.inset(margin).rows(margin, tracks);
 
     sketch.hit_area(window, user(number), &["Browser ", name].concat());
@@ -114,7 +133,11 @@ fn draw_browser(sketch: &mut Sketch, site: &Site, window: Area, number: usize) {
     sketch.label(Text::name(&["browser ", name].concat()).small(), Place::left_in(words));
     sketch.handle(page.union(memory), "Follow the link", &Action::Click(number as u32 + 1));
     if is_remembered {
-        sketch.pill(memory, Look::Solid(Token::Pink), Text::new("has cached the 301").or("301 cached"));
+        sketch.pill(
+            memory,
+            Look::Solid(Token::Pink),
+            Text::new("has cached the 301").or("301 cached"),
+        );
     }
 
     let short = [DOMAIN, "/", tab.key.text()].concat();

@@ -23,7 +23,8 @@ pub fn draw(sketch: &mut Sketch, context: &Context, space: &Space) {
             draw_ticket(sketch, cell.scaled(0.8), Look::Down, "");
         }
     }
-    let [stranger, tickets] = foot.columns(sketch.space.medium, [Track::fixed(foot.h), Track::rest()]);
+    let [stranger, tickets] =
+        foot.columns(sketch.space.medium, [Track::fixed(foot.h), Track::rest()]);
     sketch.person(stranger.middle(), stranger.h, Token::Ink);
     let [words, tickets] = tickets.rows(sketch.space.small, [sketch.lines(1), Track::rest()]);
     sketch.label(Text::new("A stranger counts down from A’s key:"), Place::left_in(words));
@@ -32,9 +33,18 @@ pub fn draw(sketch: &mut Sketch, context: &Context, space: &Space) {
     draw_ticket(sketch, tickets.cell(0), Look::Solid(OWN), key);
     for (ticket, (number, is_found)) in tickets.cells().skip(1).zip(&space.guesses) {
         let guess = context.site.service.design.alphabet.encode((*number).into(), key.len());
-        draw_ticket(sketch, ticket, if *is_found { Look::Tinted(Token::Red) } else { Look::Down }, &guess);
+        draw_ticket(
+            sketch,
+            ticket,
+            if *is_found { Look::Tinted(Token::Red) } else { Look::Down },
+            &guess,
+        );
     }
-    let words = format!("{} guessed keys open {} of other people.", space.guesses.len(), count(space.found(), "page"));
+    let words = format!(
+        "{} guessed keys open {} of other people.",
+        space.guesses.len(),
+        count(space.found(), "page")
+    );
     let lit = space.guesses.iter().take(SIDE).position(|guess| guess.1);
     context.note(sketch, &words, lit.map(|index| cells.cell(index).top_middle()));
 }

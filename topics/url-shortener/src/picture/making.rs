@@ -1,4 +1,5 @@
-//! How an address gets its key: from its source onto wheels of 62 characters, and from there into the table.
+//! How an address gets its key: from its source onto wheels of 62 characters, and from there into
+//! the table.
 
 use super::parts::{DOOR_ROW, OWN, draw_ticket, write_address};
 use super::plan::FILTER_DOOR;
@@ -46,11 +47,14 @@ pub fn draw(sketch: &mut Sketch, context: &Context, making: &Making, own: Option
     let settings = &context.site.settings;
     let has_filter = settings.guard == Guard::Filter;
     let strip = Track::rest().at_least(DOOR_ROW * em).at_most(HIGHEST_STRIP * em);
-    let is_short = settings.scheme == Scheme::Counter && making.attempt.candidate.key.text().len() <= SHORT_KEY;
-    let source = if is_short { Track::share(1.8).at_least(DOOR_ROW * em) } else { Track::share(6.0) };
+    let is_short = settings.scheme == Scheme::Counter
+        && making.attempt.candidate.key.text().len() <= SHORT_KEY;
+    let source =
+        if is_short { Track::share(1.8).at_least(DOOR_ROW * em) } else { Track::share(6.0) };
     let key = Track::share(3.8).at_least(LOWEST_WHEEL * em).at_most(HIGHEST_WHEEL * em);
     let foot = if has_filter { strip } else { sketch.lines(1) };
-    let [request, source, key, foot] = context.stage.rows(sketch.space.medium, [strip, source, key, foot]);
+    let [request, source, key, foot] =
+        context.stage.rows(sketch.space.medium, [strip, source, key, foot]);
 
     draw_request(sketch, request, making);
     let wheels = draw_link(sketch, context, key, making);
@@ -81,7 +85,9 @@ fn about_key(scheme: Scheme, making: &Making) -> &'static str {
     let is_judged = making.phase == Phase::Judged;
     let is_retry = !making.earlier.is_empty();
     match (scheme, making.attempt.verdict) {
-        (_, Verdict::Taken | Verdict::Overwrote) if is_judged => "Another link already has this key.",
+        (_, Verdict::Taken | Verdict::Overwrote) if is_judged => {
+            "Another link already has this key."
+        }
         (Scheme::Counter, _) if is_judged => "The URL stays here, under its key.",
         (Scheme::Counter, _) => "The counter’s next number becomes the key.",
         (Scheme::Hash, _) if is_retry && is_judged => "The first key was taken. This one was free.",
@@ -114,7 +120,8 @@ fn draw_link(sketch: &mut Sketch, context: &Context, row: Area, making: &Making)
     let least = Track::rest().at_least(sketch.width_of(&domain).max(DOMAIN_SHARE * row.w));
     let [prefix, area] = row.columns(0.0, [least, Track::content(0.0, widest)]);
     sketch.handle(prefix.right_part(DOMAIN_WIDTH * em), "Follow the link", &Action::Click(2));
-    sketch.label(domain.scaled(LARGEST_DOMAIN).shrinking(), Place::right_in(prefix.padded(1.0, 0.0)));
+    sketch
+        .label(domain.scaled(LARGEST_DOMAIN).shrinking(), Place::right_in(prefix.padded(1.0, 0.0)));
     let wheels = Wheels { area, count };
     draw_wheels(sketch, context, making, &wheels);
     wheels
@@ -146,14 +153,26 @@ fn draw_wheels(sketch: &mut Sketch, context: &Context, making: &Making, wheels: 
         }
         sketch.card(window, if has_neighbours { 0.0 } else { corner }, look);
         if place < known {
-            let to_turn = if place >= was_known { (RUN_UP * (1.0 - context.moment.motion())) as u64 } else { 0 };
+            let to_turn = if place >= was_known {
+                (RUN_UP * (1.0 - context.moment.motion())) as u64
+            } else {
+                0
+            };
             let digit = number % BASE + 2 * BASE - to_turn;
             let scale = (CHARACTER * window.shorter_side() / sketch.em).min(LARGEST_CHARACTER);
-            sketch.label(Text::name(&character(digit)).ink(look.text()).scaled(scale), Place::inside(window));
+            sketch.label(
+                Text::name(&character(digit)).ink(look.text()).scaled(scale),
+                Place::inside(window),
+            );
             let rim = (wheel.h - window.h) / 2.0;
-            for (neighbour, room) in [(digit - 1, wheel.top_part(rim)), (digit + 1, wheel.bottom_part(rim))] {
+            for (neighbour, room) in
+                [(digit - 1, wheel.top_part(rim)), (digit + 1, wheel.bottom_part(rim))]
+            {
                 if has_neighbours {
-                    sketch.label(Text::soft(&character(neighbour)).scaled(scale / 2.0).optional(), Place::inside(room));
+                    sketch.label(
+                        Text::soft(&character(neighbour)).scaled(scale / 2.0).optional(),
+                        Place::inside(room),
+                    );
                 }
             }
         }
@@ -162,12 +181,22 @@ fn draw_wheels(sketch: &mut Sketch, context: &Context, making: &Making, wheels: 
 }
 
 /// The arrow from the key to the table, and what the database says.
-fn draw_verdict(sketch: &mut Sketch, context: &Context, making: &Making, wheels: &Wheels, own: Option<Area>) {
+fn draw_verdict(
+    sketch: &mut Sketch,
+    context: &Context,
+    making: &Making,
+    wheels: &Wheels,
+    own: Option<Area>,
+) {
     let from = wheels.wheel(0).bottom_middle();
     let to = Point { y: context.table.y, ..from };
-    let place = Place::left_of(Area::between(from, to).bottom_part(PILL_HEIGHT * sketch.em).grown(sketch.space.small));
+    let place = Place::left_of(
+        Area::between(from, to).bottom_part(PILL_HEIGHT * sketch.em).grown(sketch.space.small),
+    );
     let (words, colour) = match making.attempt.verdict {
-        _ if making.phase != Phase::Judged => return sketch.arrow(from, to, Style::line(WIRE, THIN).dashed()),
+        _ if making.phase != Phase::Judged => {
+            return sketch.arrow(from, to, Style::line(WIRE, THIN).dashed());
+        }
         Verdict::Stored => ("stored", OWN),
         Verdict::Known => ("known", OWN),
         Verdict::Taken => ("taken", Token::Red),
@@ -176,7 +205,10 @@ fn draw_verdict(sketch: &mut Sketch, context: &Context, making: &Making, wheels:
     let way = match own.filter(|card| colour == OWN && card.x > from.x) {
         Some(card) => {
             let bends = Area::between(from, Point { y: to.y, ..card.middle() });
-            Path::rounded(&[from, bends.left_middle(), bends.right_middle(), bends.bottom_right()], sketch.space.small)
+            Path::rounded(
+                &[from, bends.left_middle(), bends.right_middle(), bends.bottom_right()],
+                sketch.space.small,
+            )
         }
         None => Path::through([from, to]),
     };
@@ -196,7 +228,9 @@ fn draw_filter(sketch: &mut Sketch, row: Area, making: &Making) {
     let stretches = strip.grid(filter.shape().hashes() as usize, 1, sketch.space.small);
     let is_asked = making.phase >= Phase::Filtered;
 
-    for (index, bit) in filter.shape().positions(making.attempt.candidate.key.text().as_bytes()).enumerate() {
+    for (index, bit) in
+        filter.shape().positions(making.attempt.candidate.key.text().as_bytes()).enumerate()
+    {
         let stretch = stretches.cell(index);
         let reach = if stretch.w >= WIDE_STRETCH * sketch.em { BITS_IN_WIDE_STRETCH } else { 1 };
         for place in 0..reach {

@@ -43,11 +43,21 @@ impl<'a> Context<'a> {
         let both = Track::rest().at_least(HEIGHT_OVER_NOTE * sketch.em);
         let tracks = [note.only_if(!is_about_table), both, note.only_if(is_about_table)];
         let [above, both, below] = sketch.stage().rows(sketch.space.large, tracks);
-        let table = Track::rest().at_least(LOWEST_TABLE * sketch.em).only_if(!matches!(site.stage, Stage::Space(_)));
+        let table = Track::rest()
+            .at_least(LOWEST_TABLE * sketch.em)
+            .only_if(!matches!(site.stage, Stage::Space(_)));
         let [stage, table] = both.rows(sketch.space.medium, [Track::share(2.1), table]);
         let band = if is_about_table { below } else { above };
         let shows_cache = site.settings.cache > 0 && !view.parts.has(Extra::NoCache);
-        Context { site, moment, shows_cache, hides_idle: view.parts.has(Extra::NoIdle), stage, table, band }
+        Context {
+            site,
+            moment,
+            shows_cache,
+            hides_idle: view.parts.has(Extra::NoIdle),
+            stage,
+            table,
+            band,
+        }
     }
 
     fn note(&self, sketch: &mut Sketch, words: &str, target: Option<Point>) {
@@ -83,7 +93,9 @@ impl Drawing for Site {
             Stage::Making(making) => making::draw(&mut sketch, &context, making, own),
             Stage::Naming(naming) => naming::draw(&mut sketch, &context, naming),
             Stage::Following(trip) => following::draw(&mut sketch, &context, trip),
-            Stage::Space(space) if !space.guesses.is_empty() => guessing::draw(&mut sketch, &context, space),
+            Stage::Space(space) if !space.guesses.is_empty() => {
+                guessing::draw(&mut sketch, &context, space)
+            }
             Stage::Space(space) => space::draw(&mut sketch, &context, space),
             Stage::Crowd(crowd) => crowd::draw(&mut sketch, &context, crowd),
         }

@@ -29,7 +29,11 @@ struct Chart {
 impl Chart {
     /// The strip of a user's line.
     fn lane(&self, user: usize, em: f32) -> Area {
-        if user == 0 { self.body.left_part(USER_WIDTH * em) } else { self.body.right_part(USER_WIDTH * em) }
+        if user == 0 {
+            self.body.left_part(USER_WIDTH * em)
+        } else {
+            self.body.right_part(USER_WIDTH * em)
+        }
     }
 }
 
@@ -56,14 +60,18 @@ pub fn draw(sketch: &mut Sketch, context: &Context, naming: &Naming) {
     let owner = draw_exchanges(sketch, &chart, naming, motion);
     for asker in naming.users.clone() {
         draw_user(sketch, &chart, asker);
-        let answered = naming.exchanges.iter().rposition(|it| it.user == asker && it.verdict.is_some());
+        let answered =
+            naming.exchanges.iter().rposition(|it| it.user == asker && it.verdict.is_some());
         if answered.is_some_and(|last| last + 1 < naming.exchanges.len() || motion >= 1.0) {
             let (words, colour) = match (naming.is_granted(asker), owner == Some(asker)) {
                 (true, true) => ("has it", hue(asker)),
                 (true, false) => ("has lost it", Token::Red),
                 (false, _) => ("refused", Token::Red),
             };
-            sketch.label(Text::tag(words, Look::Tinted(colour)), Place::inside(chart.lane(asker, em).in_row(outcomes)));
+            sketch.label(
+                Text::tag(words, Look::Tinted(colour)),
+                Place::inside(chart.lane(asker, em).in_row(outcomes)),
+            );
         }
     }
     let Some(latest) = naming.exchanges.last().filter(|_| motion > 0.5) else { return };
@@ -84,20 +92,32 @@ fn draw_user(sketch: &mut Sketch, chart: &Chart, asker: usize) {
     let server = head.fitted(SIGN_ASPECT);
     let icon = ICON * sketch.em;
     let outwards = (server.w + icon) / 2.0 + sketch.space.tiny;
-    let person = server.bottom_part(icon).middle().right(if asker == 0 { -outwards } else { outwards });
+    let person =
+        server.bottom_part(icon).middle().right(if asker == 0 { -outwards } else { outwards });
     sketch.hit_area(head, user(asker), name);
     sketch.server(server, Look::Tinted(hue(asker)));
     sketch.person(person, icon, hue(asker));
     if chart.signs.is_empty() {
-        sketch.label(Text::name(name), if asker == 0 { Place::right_of(server) } else { Place::left_of(server) });
+        sketch.label(
+            Text::name(name),
+            if asker == 0 { Place::right_of(server) } else { Place::left_of(server) },
+        );
     } else {
-        sketch.label(Text::name(&[name, "’s server"].concat()), Place::inside(lane.in_row(chart.names)));
+        sketch.label(
+            Text::name(&[name, "’s server"].concat()),
+            Place::inside(lane.in_row(chart.names)),
+        );
     }
     sketch.line(lane.top_middle(), lane.bottom_middle(), Style::line(WIRE, HAIRLINE));
 }
 
 /// Draws the requests, and who holds the row meanwhile. Returns who holds it now.
-fn draw_exchanges(sketch: &mut Sketch, chart: &Chart, naming: &Naming, motion: f32) -> Option<usize> {
+fn draw_exchanges(
+    sketch: &mut Sketch,
+    chart: &Chart,
+    naming: &Naming,
+    motion: f32,
+) -> Option<usize> {
     /// The share of its way at which a message stays.
     const STOP: f32 = 0.72;
     /// The share of a row's height between one exchange and the next.

@@ -1,4 +1,5 @@
-//! What several stages draw: the server, the cache, tickets, pages, and addresses that may be too long.
+//! What several stages draw: the server, the cache, tickets, pages, and addresses that may be too
+//! long.
 
 use super::Context;
 use super::plan::CACHE_DOOR;
@@ -8,7 +9,9 @@ use crate::subjects::{CACHE, SERVER};
 use draw::pen::truncate;
 use draw::scene::Token;
 use sketch::sizes::{CARD_CORNER, CELL_CORNER, THIN};
-use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIRE, faded, hue, tint};
+use sketch::{
+    Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIRE, faded, hue, tint,
+};
 
 /// The colour of A and of A's link.
 pub const OWN: Token = hue(0);
@@ -37,7 +40,11 @@ pub fn write_address(sketch: &mut Sketch, row: Area, address: &str, ink: Token) 
     let size = sketch.height_of(&text, row.w);
     let site = whole.split('/').next().unwrap_or_default();
     sketch.label(
-        text.or(&truncate(if row.w < WIDTH_WITH_PATH * sketch.em { site } else { &whole }.into(), row.w, size)),
+        text.or(&truncate(
+            if row.w < WIDTH_WITH_PATH * sketch.em { site } else { &whole }.into(),
+            row.w,
+            size,
+        )),
         Place::left_in(row),
     );
 }
@@ -45,15 +52,23 @@ pub fn write_address(sketch: &mut Sketch, row: Area, address: &str, ink: Token) 
 /// A key is a ticket, with a notch at each end.
 pub fn draw_ticket(sketch: &mut Sketch, area: Area, look: Look, key: &str) {
     let notch = |middle| Area::of_disc(middle, area.shorter_side() / 7.0);
-    let outline = Path::through([area.top_left(), area.top_right()]).arc(notch(area.right_middle()), 1.0, 0.5);
+    let outline = Path::through([area.top_left(), area.top_right()]).arc(
+        notch(area.right_middle()),
+        1.0,
+        0.5,
+    );
     let outline = outline.line_to(area.bottom_right()).line_to(area.bottom_left());
     sketch.path(&outline.arc(notch(area.left_middle()), 0.5, 0.0).close(), look.style());
-    sketch.label(sketch.clipped(Text::name(key).small().ink(look.text()), area.w), Place::at(area.middle()));
+    sketch.label(
+        sketch.clipped(Text::name(key).small().ink(look.text()), area.w),
+        Place::at(area.middle()),
+    );
 }
 
 /// The photo by which a web page is known.
 pub fn draw_photo(sketch: &mut Sketch, area: Area, colour: Token) {
-    const HILLS: [(f32, f32); 5] = [(0.06, 0.92), (0.34, 0.34), (0.54, 0.72), (0.7, 0.52), (0.94, 0.92)];
+    const HILLS: [(f32, f32); 5] =
+        [(0.06, 0.92), (0.34, 0.34), (0.54, 0.72), (0.7, 0.52), (0.94, 0.92)];
     sketch.rect(area, CELL_CORNER * sketch.em, Style::filled(tint(colour)));
     sketch.path(&Path::in_area(area, &HILLS).close(), Style::filled(faded(colour)));
     sketch.circle(area.point(0.8, 0.26), 0.1 * area.shorter_side(), Style::filled(faded(colour)));
@@ -92,11 +107,21 @@ impl Backend {
     pub fn new(sketch: &Sketch, context: &Context, area: Area) -> Backend {
         let has_side = context.shows_cache || matches!(context.site.stage, Stage::Crowd(_));
         let cache = Track::share(1.1).at_least(NARROWEST_CACHE * sketch.em).only_if(has_side);
-        let tracks = [Track::share(1.2), Track::share(0.65), Track::share(if has_side { 1.0 } else { 0.15 }), cache];
+        let tracks = [
+            Track::share(1.2),
+            Track::share(0.65),
+            Track::share(if has_side { 1.0 } else { 0.15 }),
+            cache,
+        ];
         let [_, room, _, cache] = area.columns(0.0, tracks);
-        let server = room.flattened_to(0.44 * room.h).fitted(SERVER_ASPECT).moved(0.0, -0.1 * room.h);
-        let to_cache = Wire { from: server.right_middle(), to: Point { x: cache.x, ..server.middle() } };
-        let to_table = Wire { from: server.bottom_middle(), to: Point { y: context.table.y, ..server.middle() } };
+        let server =
+            room.flattened_to(0.44 * room.h).fitted(SERVER_ASPECT).moved(0.0, -0.1 * room.h);
+        let to_cache =
+            Wire { from: server.right_middle(), to: Point { x: cache.x, ..server.middle() } };
+        let to_table = Wire {
+            from: server.bottom_middle(),
+            to: Point { y: context.table.y, ..server.middle() },
+        };
         Backend { server, cache, to_cache, to_table }
     }
 
@@ -117,7 +142,10 @@ fn draw_cache(sketch: &mut Sketch, site: &Site, area: Area) {
     sketch.door(head.left_middle(), "cache", CACHE_DOOR);
     let count = site.settings.cache as usize;
     for index in 0..count {
-        let slot = slots.row(index, count).inset(sketch.space.small).flattened_to(HIGHEST_SLOT * sketch.em);
+        let slot = slots
+            .row(index, count)
+            .inset(sketch.space.small)
+            .flattened_to(HIGHEST_SLOT * sketch.em);
 
         let Some(copy) = site.service.cached().get(index) else {
             draw_ticket(sketch, slot, Look::Ghost(Token::Green), "");

@@ -19,7 +19,12 @@ pub const ESTIMATE: Estimate = Estimate {
             icon: draw_link,
             each: (10_000_000_000.0, "each ticket is 10 billion"),
         },
-        Heap { line: "characters", words: "characters are enough", icon: draw_wheel, each: (1.0, "3.5 trillion keys") },
+        Heap {
+            line: "characters",
+            words: "characters are enough",
+            icon: draw_wheel,
+            each: (1.0, "3.5 trillion keys"),
+        },
     ],
     rule: "Each character multiplies the keys by 62",
 };
@@ -31,7 +36,11 @@ pub const FILTER_DOOR: &str = "#/sketches?lesson=bloom.1";
 const DATABASE_DOOR: &str = "#/b-tree";
 
 const BRIEF: Brief = Brief {
-    does: &["Turn a long URL into a short link", "Follow a link to its URL", "Choose an alias, or delete a link"],
+    does: &[
+        "Turn a long URL into a short link",
+        "Follow a link to its URL",
+        "Choose an alias, or delete a link",
+    ],
     promises: &[
         (icons::shield, "No link leads to the wrong page"),
         (icons::page, "100 million new links a day"),
@@ -54,7 +63,8 @@ fn draw_wheel(sketch: &mut Sketch, area: Area, colour: Token) {
 
 pub fn plan(site: &Site) -> Plan {
     let Site { settings, service, .. } = site;
-    let tick = if let Stage::Crowd(crowd) = &site.stage { crowd.latest() } else { Default::default() };
+    let tick =
+        if let Stage::Crowd(crowd) = &site.stage { crowd.latest() } else { Default::default() };
     let cached = tick.rate(&[Fate::Cached]);
     let asked = tick.rate(&[Fate::Read, Fate::Failed]);
     let block = |sign, name: &str, detail: &str, subject, door: &str| Block {
@@ -62,12 +72,24 @@ pub fn plan(site: &Site) -> Plan {
         door: (!door.is_empty()).then(|| door.into()),
         ..Block::new(sign, name, detail)
     };
-    let rate_or = |rate: u32, what: &str, idle: String| if rate > 0 { format!("{rate} {what}/s") } else { idle };
+    let rate_or = |rate: u32, what: &str, idle: String| {
+        if rate > 0 { format!("{rate} {what}/s") } else { idle }
+    };
 
     let seats = &[["browsers", "server", "cache"], ["counter", "", "database"]];
     let mut map = Map { seats, ..Map::default() };
-    let browsers = map.add(Block::new(Sign::People, "browsers", &rate_or(cached + asked, "clicks", String::new())));
-    let server = map.add(block(Sign::Server, "server", &format!("answers {}", settings.redirect().status), SERVER, ""));
+    let browsers = map.add(Block::new(
+        Sign::People,
+        "browsers",
+        &rate_or(cached + asked, "clicks", String::new()),
+    ));
+    let server = map.add(block(
+        Sign::Server,
+        "server",
+        &format!("answers {}", settings.redirect().status),
+        SERVER,
+        "",
+    ));
     map.join(browsers, server, (cached + asked).into());
     let keys = map.add(match settings.scheme {
         Scheme::Counter => block(Sign::Keys, "counter", "base 62", SOURCE, COUNTER_DOOR),
@@ -76,18 +98,22 @@ pub fn plan(site: &Site) -> Plan {
     });
     map.join(server, keys, 0.0);
     if settings.guard == Guard::Filter {
-        let filter = map.add(block(Sign::Limiter, "Bloom filter", "taken keys", FILTER, FILTER_DOOR));
+        let filter =
+            map.add(block(Sign::Limiter, "Bloom filter", "taken keys", FILTER, FILTER_DOOR));
         map.join(server, filter, 0.0);
     }
     if settings.cache > 0 {
         let detail = rate_or(cached, "hits", count(service.cached().len(), "link"));
-        let cache = map
-            .add(Block { look: Look::Tinted(Token::Green), ..block(Sign::Cache, "cache", &detail, CACHE, CACHE_DOOR) });
+        let cache = map.add(Block {
+            look: Look::Tinted(Token::Green),
+            ..block(Sign::Cache, "cache", &detail, CACHE, CACHE_DOOR)
+        });
         map.join(server, cache, cached.into());
     }
     let detail = rate_or(asked, "reads", count(service.table().count(State::Stored), "link"));
     let load = Some(asked as f32 / settings.database as f32);
-    let database = map.add(Block { load, ..block(Sign::Database, "database", &detail, DATABASE, DATABASE_DOOR) });
+    let database = map
+        .add(Block { load, ..block(Sign::Database, "database", &detail, DATABASE, DATABASE_DOOR) });
     map.join(server, database, asked.into());
     Plan { brief: &BRIEF, estimate: &ESTIMATE, map }
 }

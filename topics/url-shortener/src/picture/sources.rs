@@ -1,4 +1,5 @@
-//! Where a key comes from: a counter, a hash or the stock. Each fills an area that ends on top of the wheels.
+//! Where a key comes from: a counter, a hash or the stock. Each fills an area that ends on top of
+//! the wheels.
 
 use super::Context;
 use super::making::Wheels;
@@ -48,15 +49,23 @@ pub fn draw_divisions(sketch: &mut Sketch, area: Area, making: &Making, wheels: 
         sketch.label(result, Place::inside(spot));
         rest /= BASE;
         if has_stair {
-            let start = Point { y: (spot.bottom() + sketch.space.tiny).min(wheel.y), ..spot.middle() };
+            let start =
+                Point { y: (spot.bottom() + sketch.space.tiny).min(wheel.y), ..spot.middle() };
             sketch.arrow(start, wheel.top_middle(), Style::line(faded(OWN), THIN));
             let words = [&dividend, " ÷ 62 leaves"].concat();
             let division = Text::new(&words).shrinking();
             sketch.label(division, Place::left_of(spot).within(spot.x - area.x));
         } else if place + 1 == known {
-            sketch.label(Text::soft("remainders"), Place::right_in(row.left_part(wheels.area.x - row.x)));
-            let division = [&dividend, " ÷ 62 = ", &grouped(rest as i64), ", leaves ", &remainder].concat();
-            sketch.label(Text::new(&division).small().or(&[&dividend, " ÷ 62"].concat()), Place::right_in(latest));
+            sketch.label(
+                Text::soft("remainders"),
+                Place::right_in(row.left_part(wheels.area.x - row.x)),
+            );
+            let division =
+                [&dividend, " ÷ 62 = ", &grouped(rest as i64), ", leaves ", &remainder].concat();
+            sketch.label(
+                Text::new(&division).small().or(&[&dividend, " ÷ 62"].concat()),
+                Place::right_in(latest),
+            );
         }
     }
 }
@@ -71,12 +80,19 @@ fn draw_counter(sketch: &mut Sketch, row: Area, number: u64) {
     sketch.door(door.right_part(door_width).left_middle(), "counter", COUNTER_DOOR);
     sketch.hit_area(counter, SOURCE, "The counter");
     sketch.rect(counter, CARD_CORNER * sketch.em, Style::filled(Token::Ink));
-    let digits = Text::name(&grouped(number as i64)).ink(Token::Card).scaled(DIGITS * counter.h / sketch.em);
+    let digits =
+        Text::name(&grouped(number as i64)).ink(Token::Card).scaled(DIGITS * counter.h / sketch.em);
     sketch.label(digits.shrinking(), Place::inside(counter.padded(sketch.space.small, 0.0)));
 }
 
 /// The hash of each of the latest tries.
-pub fn draw_hashes(sketch: &mut Sketch, context: &Context, area: Area, making: &Making, wheels: &Wheels) {
+pub fn draw_hashes(
+    sketch: &mut Sketch,
+    context: &Context,
+    area: Area,
+    making: &Making,
+    wheels: &Wheels,
+) {
     const LOWEST_TRY: Em = Em(2.5);
     const HIGHEST_TRY: Em = Em(5.0);
     const MOST_TRIES: usize = 3;
@@ -105,7 +121,8 @@ pub fn draw_hashes(sketch: &mut Sketch, context: &Context, area: Area, making: &
         let hash = alphabet.encode(digest(&making.address, retry as u32), DIGEST_CHARACTERS);
         draw_hash(sketch, cells, &hash, wheels.count, colour);
         for place in 0..if is_latest { making.known_characters() } else { 0 } {
-            let from = cells.column(DIGEST_CHARACTERS - 1 - place, DIGEST_CHARACTERS).bottom_middle();
+            let from =
+                cells.column(DIGEST_CHARACTERS - 1 - place, DIGEST_CHARACTERS).bottom_middle();
             let way = Path::at(from).sweep_upright_to(wheels.wheel(place).top_middle());
             sketch.path(&way, Style::line(faded(colour), THIN));
         }
@@ -118,7 +135,8 @@ fn draw_hash(sketch: &mut Sketch, cells: Area, hash: &str, length: usize, colour
     const LINE_SHARE: f32 = 0.68;
     const LARGEST: f32 = 1.5;
     let pitch = cells.w / DIGEST_CHARACTERS as f32;
-    let scale = (pitch / (WIDEST_CHARACTER * sketch.em)).min(LINE_SHARE * cells.h / sketch.em).min(LARGEST);
+    let scale =
+        (pitch / (WIDEST_CHARACTER * sketch.em)).min(LINE_SHARE * cells.h / sketch.em).min(LARGEST);
     let cut = DIGEST_CHARACTERS.saturating_sub(length);
     let (before, kept) = cells.split_left(pitch * cut as f32);
     let dropped = Text::soft(hash.get(..cut).unwrap_or_default()).scaled(scale);
@@ -139,12 +157,17 @@ pub fn draw_stock(sketch: &mut Sketch, area: Area, making: &Making) {
     const LOWEST_ROW: Em = Em(1.7);
     const HIGHEST_KEY: Em = Em(2.6);
     let tray = Track::share(6.0).at_least(LOWEST_ROW * sketch.em);
-    let [head, tray, chute] =
-        area.rows(sketch.space.small, [Track::fixed(DOOR_ROW * sketch.em).optional(), tray, Track::rest()]);
+    let [head, tray, chute] = area.rows(
+        sketch.space.small,
+        [Track::fixed(DOOR_ROW * sketch.em).optional(), tray, Track::rest()],
+    );
     if !head.is_empty() {
         let door = sketch.door(head.left_middle(), "random", RANDOM_DOOR);
         let words = head.split_left(door.w + sketch.space.medium).1;
-        sketch.label(Text::soft("a key pool, made in advance").or("a key pool"), Place::left_in(words));
+        sketch.label(
+            Text::soft("a key pool, made in advance").or("a key pool"),
+            Place::left_in(words),
+        );
     }
     sketch.hit_area(tray, SOURCE, "The key pool");
     sketch.rect(tray, CARD_CORNER * sketch.em, Look::Plain.style());
@@ -160,7 +183,11 @@ pub fn draw_stock(sketch: &mut Sketch, area: Area, making: &Making) {
         };
         draw_ticket(sketch, pill, look, waiting.key.text());
         if is_chosen {
-            sketch.arrow(pill.bottom_middle(), pill.in_row(chute).bottom_middle(), Style::line(OWN, MEDIUM));
+            sketch.arrow(
+                pill.bottom_middle(),
+                pill.in_row(chute).bottom_middle(),
+                Style::line(OWN, MEDIUM),
+            );
         }
     }
 }

@@ -47,8 +47,15 @@ impl Square {
         for place in (0..KEYS).filter(|place| is_marked[*place as usize]) {
             let first = *start.get_or_insert(place);
             if !(joins && place % BASE + 1 < BASE && is_marked[place as usize + 1]) {
-                let run = self.cell(first).union(self.cell(place)).inset(if has_gaps { 0.5 } else { 0.0 });
-                path = path.jump_to(run.top_left()).line_to(run.top_right()).line_to(run.bottom_right());
+                let run = self.cell(first).union(self.cell(place)).inset(if has_gaps {
+                    0.5
+                } else {
+                    0.0
+                });
+                path = path
+                    .jump_to(run.top_left())
+                    .line_to(run.top_right())
+                    .line_to(run.bottom_right());
                 path = path.line_to(run.bottom_left()).close();
                 start = None;
             }
@@ -70,9 +77,11 @@ pub fn draw(sketch: &mut Sketch, context: &Context, space: &Space) {
     sketch.hit_area(area, SQUARE, "A square of keys");
     sketch.rect(area, 0.0, Style::filled(Token::Wash));
     for digit in TICKS {
-        let tick = Text::soft(&site.service.design.alphabet.character(digit).to_string()).optional();
+        let tick =
+            Text::soft(&site.service.design.alphabet.character(digit).to_string()).optional();
         let diagonal = square.cell(digit * BASE + digit);
-        let beside = sketch.area_of(&tick, left_ticks.in_row(diagonal).middle()).moved_into(left_ticks);
+        let beside =
+            sketch.area_of(&tick, left_ticks.in_row(diagonal).middle()).moved_into(left_ticks);
         if !top_ticks.is_empty() {
             sketch.label(tick.clone(), Place::at(diagonal.in_row(top_ticks).middle()));
         }
@@ -95,18 +104,15 @@ fn title_of(key: &str, squares: u64) -> Text {
     }
     let prefix = key.get(..key.len().saturating_sub(2)).unwrap_or_default();
     let squares = grouped(squares as i64);
-    Text::name(&["The 3,844 keys ", prefix, "··: one of ", &squares, " such squares"].concat()).or(&[
-        "Keys ",
-        prefix,
-        "··: one square of ",
-        &squares,
-    ]
-    .concat())
+    Text::name(&["The 3,844 keys ", prefix, "··: one of ", &squares, " such squares"].concat())
+        .or(&["Keys ", prefix, "··: one square of ", &squares].concat())
 }
 
 fn keys(site: &Site, space: &Space) -> Vec<Key<'static>> {
     let mut keys = Vec::new();
-    let mut add = |words: &str, ink: Ink| keys.push(Key::square(Text::new(words).small(), Style::filled(ink)));
+    let mut add = |words: &str, ink: Ink| {
+        keys.push(Key::square(Text::new(words).small(), Style::filled(ink)))
+    };
     add("taken", TAKEN);
     if space.added > 0 {
         add(&count(space.collisions.len(), "collision"), Token::Red.into());
@@ -126,7 +132,9 @@ fn about(site: &Site, space: &Space, squares: u64) -> &'static str {
         (_, false) if site.settings.guard == Guard::Filter => {
             "A key is looked up only if the filter says “maybe taken”."
         }
-        (_, false) if site.settings.guard == Guard::Nothing => "At each red key, one link has replaced another.",
+        (_, false) if site.settings.guard == Guard::Nothing => {
+            "At each red key, one link has replaced another."
+        }
         (_, false) => "Each red key was chosen by more than one link.",
         (_, true) if squares > 1 => "The other links lie scattered over the other squares.",
         (_, true) => "The links lie scattered over all possible keys.",

@@ -1,4 +1,5 @@
-//! The database as a cloakroom: pages on a rail, each with its ticket. It shows the latest rows, and those that the stage is about.
+//! The database as a cloakroom: pages on a rail, each with its ticket. It shows the latest rows,
+//! and those that the stage is about.
 
 use super::Context;
 use super::parts::{draw_photo, draw_ticket, look_of};
@@ -21,12 +22,17 @@ pub fn draw(sketch: &mut Sketch, context: &Context) -> Option<Area> {
         return None;
     }
     // A request for a name reaches the database in the middle of its step.
-    let is_on_its_way =
-        matches!(&context.site.stage, Stage::Naming(it) if !it.exchanges.is_empty()) && context.moment.motion() <= 0.5;
+    let is_on_its_way = matches!(&context.site.stage, Stage::Naming(it) if !it.exchanges.is_empty())
+        && context.moment.motion() <= 0.5;
     let site = if is_on_its_way { context.moment.before } else { context.site };
     sketch.hit_area(context.table, DATABASE, "The database");
-    sketch.rect(context.table, CARD_CORNER * sketch.em, Style::filled(Token::Wash).outlined(WIRE, THIN));
-    let [head, body] = context.table.inset(sketch.space.small).rows(THICK, [sketch.lines(1), Track::rest()]);
+    sketch.rect(
+        context.table,
+        CARD_CORNER * sketch.em,
+        Style::filled(Token::Wash).outlined(WIRE, THIN),
+    );
+    let [head, body] =
+        context.table.inset(sketch.space.small).rows(THICK, [sketch.lines(1), Track::rest()]);
     draw_head(sketch, site, head.padded(sketch.space.small, 0.0));
     sketch.line(body.top_left(), body.top_right(), Style::line(Token::Soft, THICK));
 
@@ -36,8 +42,10 @@ pub fn draw(sketch: &mut Sketch, context: &Context) -> Option<Area> {
     let places = places.min(links.len().max(LEAST_HANGERS));
     let mut own = None;
     for place in 0..places {
-        let (hanger, coat) =
-            body.column(places - 1 - place, places).padded(sketch.space.small, THIN).split_top(body.h / 6.0);
+        let (hanger, coat) = body
+            .column(places - 1 - place, places)
+            .padded(sketch.space.small, THIN)
+            .split_top(body.h / 6.0);
         sketch.path(&Path::in_area(hanger, &HANGER), Style::line(WIRE, THIN));
         let Some(link) = links.get(place) else { continue };
         if link.id == site.link.id {
@@ -83,8 +91,7 @@ fn shown(site: &Site, places: usize) -> Vec<&Link> {
 /// How a row looks, and what it says about its link.
 fn state_of(site: &Site, link: &Link) -> (Look, String) {
     let clicks = site.service.table().clicks(link) as usize;
-    let is_contested =
-        matches!(&site.stage, Stage::Making(making) if making.contested() == Some(link.key) && link.id != site.link.id);
+    let is_contested = matches!(&site.stage, Stage::Making(making) if making.contested() == Some(link.key) && link.id != site.link.id);
     match link.state {
         State::Overwritten => (Look::Ghost(Token::Red), "overwritten".into()),
         State::Removed if site.service.table().get(link.key).is_some() => {
@@ -96,7 +103,9 @@ fn state_of(site: &Site, link: &Link) -> (Look, String) {
         State::Stored if !link.is_live(site.now) => (Look::Ghost(Token::Orange), "expired".into()),
         State::Stored => match site.last_day(link) {
             Some(day) => (look_of(site, link), format!("ends day {day}")),
-            None if clicks > 0 && link.id == site.link.id => (look_of(site, link), count(clicks, "click")),
+            None if clicks > 0 && link.id == site.link.id => {
+                (look_of(site, link), count(clicks, "click"))
+            }
             None => (look_of(site, link), String::new()),
         },
     }
@@ -108,10 +117,12 @@ fn draw_link(sketch: &mut Sketch, site: &Site, link: &Link, coat: Area) {
     let outline = Style { fill: Some(Token::Card.into()), ..look.style() };
     sketch.rect(coat, CELL_CORNER * sketch.em, outline);
     let ticket = Track::fixed(LINE_HEIGHT * sketch.em + THIN);
-    let [page, ticket] = coat.inset(sketch.space.small + THIN).rows(sketch.space.small, [Track::rest(), ticket]);
+    let [page, ticket] =
+        coat.inset(sketch.space.small + THIN).rows(sketch.space.small, [Track::rest(), ticket]);
     let remark = Text::soft(&remark).ink(Token::Ink);
     let words = Track::fixed(sketch.width_of(&remark));
-    let photo = Track::rest().at_least(2.0 * page.h / 3.0).optional().only_if(link.state == State::Stored);
+    let photo =
+        Track::rest().at_least(2.0 * page.h / 3.0).optional().only_if(link.state == State::Stored);
     let [photo, words] = page.columns(THIN, [photo, words]);
     if !photo.is_empty() {
         draw_photo(sketch, photo, look.colour());

@@ -1,4 +1,5 @@
-//! A's link goes viral, on top of the ordinary clicks on all other links. Every click runs through the model.
+//! A's link goes viral, on top of the ordinary clicks on all other links. Every click runs through
+//! the model.
 
 use super::{AVAILABLE, COUNTED, Site, Stage, say};
 use crate::model::{Answerer, Browser, Key, Link};
@@ -68,11 +69,14 @@ impl Crowd {
 impl Site {
     pub fn go_viral(&mut self, story: &mut Story<Site>) -> Result<(), String> {
         self.has_had_crowd = true;
-        let visitors = (VIRAL_CLICKS * (TICKS - VIRAL_FROM) / self.settings.repeats.max(1)) as usize;
+        let visitors =
+            (VIRAL_CLICKS * (TICKS - VIRAL_FROM) / self.settings.repeats.max(1)) as usize;
         let mut browsers = vec![Browser::default(); visitors];
 
         let is_other = |link: &&Link| link.key != self.link.key && link.is_live(self.now);
-        let others = Vec::from_iter(self.service.table().history().iter().rev().filter(is_other).map(|link| link.key));
+        let others = Vec::from_iter(
+            self.service.table().history().iter().rev().filter(is_other).map(|link| link.key),
+        );
         let ordinary_rate = if others.is_empty() { 0 } else { ORDINARY_CLICKS * TICKS_A_SECOND };
         let mut crowd = Crowd { visitors: vec![None; visitors], ticks: Vec::new(), ordinary_rate };
         let mut visitor = 0;
@@ -86,7 +90,11 @@ impl Site {
                 let fate = if self.random.below(left) < viral {
                     viral -= 1;
                     visitor = (visitor + STRIDE) % visitors;
-                    *crowd.visitors[visitor].insert(self.visit(&mut browsers[visitor], can_read, story))
+                    *crowd.visitors[visitor].insert(self.visit(
+                        &mut browsers[visitor],
+                        can_read,
+                        story,
+                    ))
                 } else {
                     let Some(key) = self.popular(&others) else { continue };
                     self.serve(key, can_read).0
@@ -98,11 +106,18 @@ impl Site {
                 let asked = tick.rate(&[Fate::Read, Fate::Failed]);
                 story.violate(
                     AVAILABLE,
-                    format!("The database is asked {asked} times a second, and can answer {}.", self.settings.database),
+                    format!(
+                        "The database is asked {asked} times a second, and can answer {}.",
+                        self.settings.database
+                    ),
                 );
             }
             let caption = match number {
-                0 => say(Tone::Plain, "An ordinary day", "Clicks are spread over the links of other people."),
+                0 => say(
+                    Tone::Plain,
+                    "An ordinary day",
+                    "Clicks are spread over the links of other people.",
+                ),
                 VIRAL_FROM => say(
                     Tone::Warn,
                     "A’s link goes viral",
@@ -114,7 +129,9 @@ impl Site {
                     let counted = count(self.service.table().clicks(&self.link) as usize, "click");
                     let head = match crowd.failed() {
                         0 => "No click failed".into(),
-                        failed => format!("{} failed, on all links together", count(failed, "click")),
+                        failed => {
+                            format!("{} failed, on all links together", count(failed, "click"))
+                        }
                     };
                     say(tone, head, format!("The server has counted {counted} on A’s link."))
                 }
@@ -133,7 +150,10 @@ impl Site {
         let key = self.link.key;
         self.clicks += 1;
         if browser.recall(key, self.now).is_some() {
-            story.violate(COUNTED, "A visitor’s browser follows a redirect that it has cached.".into());
+            story.violate(
+                COUNTED,
+                "A visitor’s browser follows a redirect that it has cached.".into(),
+            );
             return Fate::Remembered;
         }
         let (fate, address) = self.serve(key, can_read);

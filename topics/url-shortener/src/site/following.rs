@@ -81,24 +81,35 @@ impl Site {
                 "The browser has cached the redirect, and does not ask.",
                 "The browser has cached the 301. The server hears nothing.",
             ),
-            (None, Answerer::Cache) => {
-                ("The cache has answered.", "The browser has asked the server, which counts the click.")
-            }
-            (None, Answerer::Database) => {
-                ("The database has answered.", "The server only names the URL. The browser loads the page.")
-            }
+            (None, Answerer::Cache) => (
+                "The cache has answered.",
+                "The browser has asked the server, which counts the click.",
+            ),
+            (None, Answerer::Database) => (
+                "The database has answered.",
+                "The server only names the URL. The browser loads the page.",
+            ),
         };
         if remembered.is_some() {
-            story.violate(COUNTED, format!("{name}’s browser follows a redirect that it has cached."));
+            story.violate(
+                COUNTED,
+                format!("{name}’s browser follows a redirect that it has cached."),
+            );
         }
         let address = remembered.or_else(|| self.ask_server(user, &mut trip, story));
         let fault = address.as_ref().and_then(|address| self.judge(key, address, story));
         let (page, caption) = match (address, fault) {
-            (None, _) => (Page::NotFound, say(Tone::Plain, format!("{name} gets a 404"), "No live link has this key.")),
-            (Some(address), Some(fault)) => (Page::Wrong(address), say(Tone::Bad, fault.trim_end_matches('.'), how)),
-            (Some(address), None) => {
-                (Page::Shown(address.clone()), say(Tone::Plain, format!("{name} lands on {}", brief(&address)), how))
+            (None, _) => (
+                Page::NotFound,
+                say(Tone::Plain, format!("{name} gets a 404"), "No live link has this key."),
+            ),
+            (Some(address), Some(fault)) => {
+                (Page::Wrong(address), say(Tone::Bad, fault.trim_end_matches('.'), how))
             }
+            (Some(address), None) => (
+                Page::Shown(address.clone()),
+                say(Tone::Plain, format!("{name} lands on {}", brief(&address)), how),
+            ),
         };
         trip.note = match page {
             Page::NotFound => "No live link has this key.",
@@ -110,20 +121,39 @@ impl Site {
     }
 
     /// Says what is wrong if a click on this key lands on this address.
-    pub(super) fn judge(&self, key: Key, address: &str, story: &mut Story<Site>) -> Option<&'static str> {
+    pub(super) fn judge(
+        &self,
+        key: Key,
+        address: &str,
+        story: &mut Story<Site>,
+    ) -> Option<&'static str> {
         if key == self.link.key && *address != *self.link.address {
-            story.violate(SAME_PAGE, format!("A’s link {} leads to {}.", key.text(), brief(address)));
+            story.violate(
+                SAME_PAGE,
+                format!("A’s link {} leads to {}.", key.text(), brief(address)),
+            );
             return Some("A’s link now leads to somebody else’s page.");
         }
-        let is_current =
-            self.service.table().get(key).is_some_and(|row| row.is_live(self.now) && *row.address == *address);
+        let is_current = self
+            .service
+            .table()
+            .get(key)
+            .is_some_and(|row| row.is_live(self.now) && *row.address == *address);
         (!is_current).then(|| {
-            story.violate(GONE, format!("The link {} is gone, but a stored copy still redirects.", key.text()));
+            story.violate(
+                GONE,
+                format!("The link {} is gone, but a stored copy still redirects.", key.text()),
+            );
             "The link is gone, but a copy of it still redirects."
         })
     }
 
-    fn ask_server(&mut self, user: usize, trip: &mut Following, story: &mut Story<Site>) -> Option<Rc<str>> {
+    fn ask_server(
+        &mut self,
+        user: usize,
+        trip: &mut Following,
+        story: &mut Story<Site>,
+    ) -> Option<Rc<str>> {
         let (key, redirect) = (trip.key, self.settings.redirect());
         let answerer = self.service.answerer(key, self.now);
         let mut after = self.service.clone();
@@ -147,14 +177,28 @@ impl Site {
             self.tell_hop(trip, Hop { leg, is_answer, words }, None, story);
         }
         self.service = after;
-        let words = if address.is_some() { format!("{} + URL", redirect.status) } else { "404".into() };
+        let words =
+            if address.is_some() { format!("{} + URL", redirect.status) } else { "404".into() };
         self.tell_hop(trip, Hop { leg: Leg::Browser(user), is_answer: true, words }, None, story);
-        address.inspect(|address| self.tabs[user].browser.receive(key, redirect, address.clone(), self.now))
+        address.inspect(|address| {
+            self.tabs[user].browser.receive(key, redirect, address.clone(), self.now)
+        })
     }
 
-    fn tell_hop(&mut self, trip: &mut Following, hop: Hop, caption: Option<Caption>, story: &mut Story<Site>) {
+    fn tell_hop(
+        &mut self,
+        trip: &mut Following,
+        hop: Hop,
+        caption: Option<Caption>,
+        story: &mut Story<Site>,
+    ) {
         trip.hops.push(hop);
-        self.tell(story, Stage::Following(Following { is_moving: true, ..trip.clone() }), HOP, caption);
+        self.tell(
+            story,
+            Stage::Following(Following { is_moving: true, ..trip.clone() }),
+            HOP,
+            caption,
+        );
     }
 
     pub fn delete(&mut self, story: &mut Story<Site>) -> Result<(), String> {
@@ -189,7 +233,8 @@ impl Site {
         } else {
             "Time passes. Expired links stay stored."
         };
-        let stage = Stage::Following(Following { key: self.link.key, note, ..Following::default() });
+        let stage =
+            Stage::Following(Following { key: self.link.key, note, ..Following::default() });
         self.tell(story, stage, STEP, say(Tone::Plain, format!("It is day {}", self.day), text));
         Ok(())
     }
@@ -197,11 +242,21 @@ impl Site {
     pub fn sweep(&mut self, story: &mut Story<Site>) -> Result<(), String> {
         let mut trip = Following { key: self.link.key, ..Following::default() };
         let caption = say(Tone::Plain, "A cleanup job begins", "It looks for expired links.");
-        self.tell_hop(&mut trip, Hop { leg: Leg::Database, is_answer: false, words: "delete".into() }, caption, story);
+        self.tell_hop(
+            &mut trip,
+            Hop { leg: Leg::Database, is_answer: false, words: "delete".into() },
+            caption,
+            story,
+        );
         let expired = self.service.expired(self.now);
         expired.iter().for_each(|key| self.service.delete(*key));
-        trip.note = if expired.is_empty() { "No stored link has expired." } else { self.fate_of_keys() };
-        let caption = say(Tone::Plain, format!("The cleanup job deletes {}", count(expired.len(), "link")), trip.note);
+        trip.note =
+            if expired.is_empty() { "No stored link has expired." } else { self.fate_of_keys() };
+        let caption = say(
+            Tone::Plain,
+            format!("The cleanup job deletes {}", count(expired.len(), "link")),
+            trip.note,
+        );
         self.tell(story, Stage::Following(trip), HOP, caption);
         Ok(())
     }

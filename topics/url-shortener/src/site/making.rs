@@ -36,7 +36,8 @@ pub struct Making {
 impl Making {
     /// Whether the latest key has turned out to be another link's.
     pub fn is_contested(&self) -> bool {
-        self.phase == Phase::Judged && matches!(self.attempt.verdict, Verdict::Taken | Verdict::Overwrote)
+        self.phase == Phase::Judged
+            && matches!(self.attempt.verdict, Verdict::Taken | Verdict::Overwrote)
     }
 
     /// The latest key that has collided.
@@ -107,18 +108,24 @@ impl Site {
                 format!("The counter gives {}", grouped(number as i64)),
                 "Each division by 62 leaves a remainder, which picks one character.".into(),
             ),
-            (Scheme::Hash, 0) => {
-                ("The URL is hashed".into(), format!("The key is the last {length} characters of its MD5."))
+            (Scheme::Hash, 0) => (
+                "The URL is hashed".into(),
+                format!("The key is the last {length} characters of its MD5."),
+            ),
+            (Scheme::Hash, retry) => {
+                ("A retry".into(), format!("With #{retry} appended, the URL has another hash."))
             }
-            (Scheme::Hash, retry) => ("A retry".into(), format!("With #{retry} appended, the URL has another hash.")),
-            (Scheme::Stock, _) => ("A key is taken from the pool".into(), "It was drawn at random beforehand.".into()),
+            (Scheme::Stock, _) => {
+                ("A key is taken from the pool".into(), "It was drawn at random beforehand.".into())
+            }
         };
         self.tell(story, stage(Phase::Spelling(0)), STEP, say(Tone::Plain, head, text));
         match self.settings.scheme {
-            Scheme::Counter => {
-                (1..=length).for_each(|known| self.tell(story, stage(Phase::Spelling(known)), DIVISION, None))
+            Scheme::Counter => (1..=length)
+                .for_each(|known| self.tell(story, stage(Phase::Spelling(known)), DIVISION, None)),
+            Scheme::Hash | Scheme::Stock => {
+                self.tell(story, stage(Phase::Spelling(length)), STEP, None)
             }
-            Scheme::Hash | Scheme::Stock => self.tell(story, stage(Phase::Spelling(length)), STEP, None),
         }
         if self.settings.guard == Guard::Filter {
             let caption = match making.attempt.was_looked_up {
@@ -151,7 +158,11 @@ impl Site {
                 format!("A gets {} again", self.short_link()),
                 "This key already leads to the URL, so no row is added.",
             ),
-            Verdict::Taken => say(Tone::Warn, format!("A collision: {key} is taken"), "Another link has this key."),
+            Verdict::Taken => say(
+                Tone::Warn,
+                format!("A collision: {key} is taken"),
+                "Another link has this key.",
+            ),
             Verdict::Overwrote => {
                 let why = format!("Somebody else’s link {key} now leads to {address}.");
                 story.violate(SAME_PAGE, why.clone());

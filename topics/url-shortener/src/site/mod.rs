@@ -20,14 +20,22 @@ use sim::Micros;
 use sim::random::{Stream, stream};
 use steps::{Simulation, Step, Story, Touch};
 
-pub const SAME_PAGE: Claim = Claim::new("same-page", "No link leads to the wrong page", "A link led to the wrong page");
+pub const SAME_PAGE: Claim =
+    Claim::new("same-page", "No link leads to the wrong page", "A link led to the wrong page");
 pub const AVAILABLE: Claim =
     Claim::new("available", "No click fails because of load", "A click failed because of load");
-pub const GONE: Claim =
-    Claim::new("gone", "A deleted or expired link leads nowhere", "A deleted or expired link still led to its page");
-pub const COUNTED: Claim = Claim::new("counted", "The server sees every click", "The server missed a click");
-pub const UNGUESSED: Claim =
-    Claim::new("unguessed", "No guess has found somebody else’s link", "A guess found somebody else’s link");
+pub const GONE: Claim = Claim::new(
+    "gone",
+    "A deleted or expired link leads nowhere",
+    "A deleted or expired link still led to its page",
+);
+pub const COUNTED: Claim =
+    Claim::new("counted", "The server sees every click", "The server missed a click");
+pub const UNGUESSED: Claim = Claim::new(
+    "unguessed",
+    "No guess has found somebody else’s link",
+    "A guess found somebody else’s link",
+);
 
 pub const USERS: [&str; 2] = ["A", "B"];
 const EXAMPLES: [&str; 4] = [
@@ -80,8 +88,14 @@ impl Simulation for Site {
 
     fn new(settings: &Settings, seed: u64, _data: &()) -> Site {
         let mut random = stream(seed, "visitors");
-        let no_link =
-            Link { id: 0, key: Key::default(), number: None, address: "".into(), expires: None, state: State::Removed };
+        let no_link = Link {
+            id: 0,
+            key: Key::default(),
+            number: None,
+            address: "".into(),
+            expires: None,
+            state: State::Removed,
+        };
         let mut site = Site {
             settings: settings.clone(),
             service: Shortener::new(settings.design(), seed),
@@ -142,7 +156,8 @@ impl Site {
     }
 
     pub fn example_address(&mut self) -> String {
-        let (round, example) = (self.examples_used / EXAMPLES.len(), EXAMPLES[self.examples_used % EXAMPLES.len()]);
+        let (round, example) =
+            (self.examples_used / EXAMPLES.len(), EXAMPLES[self.examples_used % EXAMPLES.len()]);
         self.examples_used += 1;
         if round == 0 { example.into() } else { format!("{example}&v={}", round + 1) }
     }
@@ -152,11 +167,19 @@ impl Site {
         format!("https://example.org/doc/{}", self.next_page)
     }
 
-    fn tell(&mut self, story: &mut Story<Site>, stage: Stage, duration: Micros, caption: Option<Caption>) {
+    fn tell(
+        &mut self,
+        story: &mut Story<Site>,
+        stage: Stage,
+        duration: Micros,
+        caption: Option<Caption>,
+    ) {
         self.stage = stage;
         let step = Step::new(Touch::Visited, ()).lasting(duration);
         match caption {
-            Some(Caption(tone, head, text)) => story.tell(self, step.saying(head, text).in_tone(tone)),
+            Some(Caption(tone, head, text)) => {
+                story.tell(self, step.saying(head, text).in_tone(tone))
+            }
             None => story.tell(self, step),
         }
     }

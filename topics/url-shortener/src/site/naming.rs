@@ -24,7 +24,8 @@ pub struct Exchange {
 pub struct Naming {
     pub name: Key,
     pub users: Range<usize>,
-    /// Who had the name before: A, B, or `SOMEBODY_ELSE`, which also stands for a link that has ended.
+    /// Who had the name before: A, B, or `SOMEBODY_ELSE`, which also stands for a link that has
+    /// ended.
     pub first_owner: Option<usize>,
     pub exchanges: Vec<Exchange>,
     /// How many exchanges there are if nobody is refused early.
@@ -34,7 +35,9 @@ pub struct Naming {
 impl Naming {
     /// Whether a user was told that the name is theirs.
     pub fn is_granted(&self, user: usize) -> bool {
-        self.exchanges.iter().any(|it| it.user == user && it.verdict.is_some_and(|verdict| verdict != Verdict::Taken))
+        self.exchanges.iter().any(|it| {
+            it.user == user && it.verdict.is_some_and(|verdict| verdict != Verdict::Taken)
+        })
     }
 }
 
@@ -44,7 +47,12 @@ impl Site {
     }
 
     /// Each user has a server of their own. All lookups come before the first write.
-    pub fn claim(&mut self, typed: &str, users: Range<usize>, story: &mut Story<Site>) -> Result<(), String> {
+    pub fn claim(
+        &mut self,
+        typed: &str,
+        users: Range<usize>,
+        story: &mut Story<Site>,
+    ) -> Result<(), String> {
         let name = read_key(typed)?;
         let first_owner = self.service.table().get(name).map(|link| match link {
             _ if !link.is_live(self.now) => SOMEBODY_ELSE,
@@ -54,7 +62,13 @@ impl Site {
         });
         let looks_first = matches!(self.settings.guard, Guard::Lookup | Guard::Filter);
         let most_exchanges = users.len() * if looks_first { 2 } else { 1 };
-        let mut naming = Naming { name, most_exchanges, first_owner, users: users.clone(), exchanges: Vec::new() };
+        let mut naming = Naming {
+            name,
+            most_exchanges,
+            first_owner,
+            users: users.clone(),
+            exchanges: Vec::new(),
+        };
         let caption = say(
             Tone::Plain,
             format!("The alias “{}” is wanted", name.text()),
@@ -71,9 +85,13 @@ impl Site {
                     is_write: false,
                     verdict: (!is_free).then_some(Verdict::Taken),
                 });
-                let text =
-                    if is_free { "It is free at this moment." } else { "It is taken, so the request is refused." };
-                let caption = say(Tone::Plain, format!("{}’s server looks the alias up", USERS[user]), text);
+                let text = if is_free {
+                    "It is free at this moment."
+                } else {
+                    "It is taken, so the request is refused."
+                };
+                let caption =
+                    say(Tone::Plain, format!("{}’s server looks the alias up", USERS[user]), text);
                 self.tell(story, Stage::Naming(naming.clone()), EXCHANGE, caption);
             }
         }
@@ -89,11 +107,14 @@ impl Site {
                 Verdict::Stored | Verdict::Known => {
                     say(Tone::Plain, format!("{user} gets “{name}”"), "The database has the row.")
                 }
-                Verdict::Taken => {
-                    say(Tone::Warn, format!("{user} is refused"), format!("The unique index already holds “{name}”."))
-                }
+                Verdict::Taken => say(
+                    Tone::Warn,
+                    format!("{user} is refused"),
+                    format!("The unique index already holds “{name}”."),
+                ),
                 Verdict::Overwrote => {
-                    let why = format!("“{name}” was given out twice, and now leads to {user}’s page.");
+                    let why =
+                        format!("“{name}” was given out twice, and now leads to {user}’s page.");
                     story.violate(SAME_PAGE, why.clone());
                     say(Tone::Bad, format!("{user} overwrites a link"), why)
                 }

@@ -54,15 +54,24 @@ impl Site {
                     if attempt.verdict == Verdict::Overwrote {
                         story.violate(
                             SAME_PAGE,
-                            format!("A new link overwrites the link {}.", attempt.candidate.key.text()),
+                            format!(
+                                "A new link overwrites the link {}.",
+                                attempt.candidate.key.text()
+                            ),
                         );
                     }
                 }
                 space.added += 1;
             }
             let text = format!("They met {}.", count(space.collisions.len(), "collision"));
-            let caption = say(Tone::Plain, format!("{} made", count(space.added, "new link")), text);
-            self.tell(story, Stage::Space(space.clone()), BATCH, caption.filter(|_| batch == BATCHES));
+            let caption =
+                say(Tone::Plain, format!("{} made", count(space.added, "new link")), text);
+            self.tell(
+                story,
+                Stage::Space(space.clone()),
+                BATCH,
+                caption.filter(|_| batch == BATCHES),
+            );
         }
         Ok(())
     }
@@ -81,19 +90,30 @@ impl Site {
         for batch in 1..=BATCHES {
             for number in numbers.by_ref().take((GUESSES / u64::from(BATCHES)) as usize) {
                 let key = self.service.maker().spell(number).key;
-                let is_found = self.service.table().get(key).is_some_and(|link| link.is_live(self.now));
+                let is_found =
+                    self.service.table().get(key).is_some_and(|link| link.is_live(self.now));
                 if is_found {
                     story.violate(
                         UNGUESSED,
-                        format!("Counting down from {} finds the link {}.", space.centre.key.text(), key.text()),
+                        format!(
+                            "Counting down from {} finds the link {}.",
+                            space.centre.key.text(),
+                            key.text()
+                        ),
                     );
                 }
                 space.guesses.push((number, is_found));
             }
             let tone = if space.found() > 0 { Tone::Bad } else { Tone::Plain };
             let text = format!("The stranger has tried {}.", count(space.guesses.len(), "key"));
-            let caption = say(tone, format!("Guessing finds {}", count(space.found(), "link")), text);
-            self.tell(story, Stage::Space(space.clone()), BATCH, caption.filter(|_| batch == BATCHES));
+            let caption =
+                say(tone, format!("Guessing finds {}", count(space.found(), "link")), text);
+            self.tell(
+                story,
+                Stage::Space(space.clone()),
+                BATCH,
+                caption.filter(|_| batch == BATCHES),
+            );
         }
         Ok(())
     }

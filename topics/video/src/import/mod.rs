@@ -1,10 +1,13 @@
-//! The reader's own HLS playlist. A master playlist gives the ladder; a media playlist gives the length of a segment.
+//! The reader's own HLS playlist. A master playlist gives the ladder; a media playlist gives the
+//! length of a segment.
 
 mod playlist;
 mod rules;
 
 use crate::settings::{LONGEST_SEGMENT_SECONDS, MOST_SEGMENTS_BEHIND, Setting};
-use explainer::own_data::{Finding, Fit, Import, Imported, InputMode, OwnData, Reading, Text, judge};
+use explainer::own_data::{
+    Finding, Fit, Import, Imported, InputMode, OwnData, Reading, Text, judge,
+};
 use explainer::words::count;
 use playlist::Playlist;
 use std::any::Any;
@@ -24,7 +27,8 @@ impl OwnData for OwnLadder {
         key: KEY,
         kind: "playlist",
         title: "An HLS playlist",
-        hint: "The text of an .m3u8 file, up to 8 MB: a master playlist with renditions, or a media playlist with segments. Nothing is fetched, and no address is kept.",
+        hint: "The text of an .m3u8 file, up to 8 MB: a master playlist with renditions, or a \
+               media playlist with segments. Nothing is fetched, and no address is kept.",
         example: "#EXTM3U\n#EXT-X-STREAM-INF:BANDWIDTH=1800000,RESOLUTION=960x540\n540p.m3u8\n\
                   #EXT-X-STREAM-INF:BANDWIDTH=2800000,RESOLUTION=1280x720\n720p.m3u8\n\
                   #EXT-X-STREAM-INF:BANDWIDTH=8000000,RESOLUTION=1920x1080\n1080p.m3u8\n",
@@ -38,7 +42,9 @@ impl OwnData for OwnLadder {
 
     fn adopt(&mut self, made: Box<dyn Any>) {
         // A media playlist has no ladder, and keeps that of the master playlist before it.
-        if let Some(ladder) = made.downcast::<OwnLadder>().ok().filter(|ladder| !ladder.0.is_empty()) {
+        if let Some(ladder) =
+            made.downcast::<OwnLadder>().ok().filter(|ladder| !ladder.0.is_empty())
+        {
             *self = *ladder;
         }
     }
@@ -52,8 +58,13 @@ impl OwnData for OwnLadder {
         (key == KEY).then(|| {
             let bitrates: Option<Vec<u32>> = value.split(',').map(bitrate).collect();
             self.0 = bitrates
-                .filter(|all| all.len() <= MOST_RUNGS && all.is_sorted_by(|lower, higher| lower < higher))
-                .ok_or("write up to 16 rising bitrates, from 10000 to 1000000000 bits a second, with commas")?;
+                .filter(|all| {
+                    all.len() <= MOST_RUNGS && all.is_sorted_by(|lower, higher| lower < higher)
+                })
+                .ok_or(
+                    "write up to 16 rising bitrates, from 10000 to 1000000000 bits a second, with \
+                     commas",
+                )?;
             Ok(())
         })
     }
@@ -61,23 +72,31 @@ impl OwnData for OwnLadder {
 
 fn read(text: &Text) -> Result<Reading, String> {
     let playlist = Playlist::read(text)?;
-    let (mut limits, mut set) = (vec!["The video files themselves were not examined.".to_string()], Vec::new());
+    let (mut limits, mut set) =
+        (vec!["The video files themselves were not examined.".to_string()], Vec::new());
     let mut ladder = Vec::from_iter(playlist.ladder().iter().map(|variant| variant.bitrate));
     if !ladder.is_empty() {
-        limits.push("The run uses BANDWIDTH, which is the peak; most real segments are smaller.".into());
+        limits.push(
+            "The run uses BANDWIDTH, which is the peak; most real segments are smaller.".into(),
+        );
     }
     if ladder.len() > MOST_RUNGS {
         limits.push(format!("It shows {MOST_RUNGS} of the renditions, evenly spread."));
-        ladder = (0..MOST_RUNGS).map(|rung| ladder[rung * (ladder.len() - 1) / (MOST_RUNGS - 1)]).collect();
+        ladder = (0..MOST_RUNGS)
+            .map(|rung| ladder[rung * (ladder.len() - 1) / (MOST_RUNGS - 1)])
+            .collect();
     }
     if let Some(usual) = playlist.usual_duration() {
         let length = (usual.round() as i64).clamp(1, LONGEST_SEGMENT_SECONDS);
-        limits.push(format!("The run uses segments of {length} s, the nearest that it has to the usual length."));
+        limits.push(format!(
+            "The run uses segments of {length} s, the nearest that it has to the usual length."
+        ));
         set.push((Setting::Segment.key(), length.to_string()));
         if let Some(reserve) = playlist.reserve() {
             let behind = ((reserve / length as f64).ceil() as i64).clamp(1, MOST_SEGMENTS_BEHIND);
             limits.push(format!(
-                "It keeps {behind} of at most {MOST_SEGMENTS_BEHIND} segments in reserve, and has no partial ones."
+                "It keeps {behind} of at most {MOST_SEGMENTS_BEHIND} segments in reserve, and has \
+                 no partial ones."
             ));
             set.push((Setting::Behind.key(), behind.to_string()));
         }
@@ -87,8 +106,10 @@ fn read(text: &Text) -> Result<Reading, String> {
     let mut findings = judge(&playlist, rules::RULES);
     findings.push(Finding::limit(limits.join(" ")));
     let parts = [(playlist.variants.len(), "video variant"), (playlist.durations.len(), "segment")];
-    let summary = Vec::from_iter(parts.into_iter().filter(|(many, _)| *many > 0).map(|(many, what)| count(many, what)))
-        .join(" and ");
+    let summary = Vec::from_iter(
+        parts.into_iter().filter(|(many, _)| *many > 0).map(|(many, what)| count(many, what)),
+    )
+    .join(" and ");
     let imported = Imported::new("Your playlist", summary, findings)
         .checked_for(["unreadable numbers", "missing quotation marks"])
         .checked_for(
@@ -99,7 +120,12 @@ fn read(text: &Text) -> Result<Reading, String> {
                 .map(|_| "bitrates that do not fit the picture sizes"),
         )
         .checked_for(playlist.durations.first().map(|_| "segments above the target duration"))
-        .checked_for(playlist.reserve().filter(|_| !playlist.skips_segments).map(|_| "too short a live window"));
+        .checked_for(
+            playlist
+                .reserve()
+                .filter(|_| !playlist.skips_segments)
+                .map(|_| "too short a live window"),
+        );
     Ok(Reading::Done(imported.playing(OwnLadder(ladder), set)))
 }
 
@@ -109,6 +135,11 @@ fn bitrate(text: &str) -> Option<u32> {
 
 fn fit(text: &str) -> Fit {
     let tags = ["#EXT-X-STREAM-INF:", "#EXT-X-TARGETDURATION:", "#EXTINF:"];
-    let begins_a_line = text.lines().any(|line| tags.iter().any(|tag| line.trim_start().starts_with(tag)));
-    if begins_a_line { Fit::Certain } else { Fit::Likely.only_if(tags.iter().any(|tag| text.contains(tag))) }
+    let begins_a_line =
+        text.lines().any(|line| tags.iter().any(|tag| line.trim_start().starts_with(tag)));
+    if begins_a_line {
+        Fit::Certain
+    } else {
+        Fit::Likely.only_if(tags.iter().any(|tag| text.contains(tag)))
+    }
 }

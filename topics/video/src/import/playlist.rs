@@ -51,7 +51,8 @@ pub struct Playlist {
 /// The value of an attribute. A comma between quotation marks separates nothing.
 fn attribute<'a>(list: &'a str, name: &str) -> Option<&'a str> {
     let pairs = Separator::Byte(b',').split(list).into_iter();
-    let (_, value) = pairs.filter_map(|pair| pair.split_once('=')).find(|(key, _)| key.trim() == name)?;
+    let (_, value) =
+        pairs.filter_map(|pair| pair.split_once('=')).find(|(key, _)| key.trim() == name)?;
     // An address may follow on the same line, and Markdown may stress a number.
     let value = value.trim_start_matches([' ', '\\', '*']);
     match value.strip_prefix('"') {
@@ -68,10 +69,13 @@ fn seconds(text: &str) -> Option<f64> {
 impl Playlist {
     /// `tag` is what follows `#EXT`.
     fn read_tag(&mut self, tag: &str, line: Line) -> Result<(), &'static str> {
-        let name_length = tag.find(|sign: char| !sign.is_ascii_alphanumeric() && sign != '-').unwrap_or(tag.len());
+        let name_length = tag
+            .find(|sign: char| !sign.is_ascii_alphanumeric() && sign != '-')
+            .unwrap_or(tag.len());
         let (name, rest) = tag.split_at(name_length);
         let value = rest.trim_start_matches([':', ' ']);
-        let located = || Some(Located { value: seconds(value)?, at: line.span(value.split(',').next()?) });
+        let located =
+            || Some(Located { value: seconds(value)?, at: line.span(value.split(',').next()?) });
         match name {
             "M3U" => {
                 self.has_earlier_media = !self.durations.is_empty();
@@ -82,15 +86,22 @@ impl Playlist {
             "INF" if self.has_earlier_media => self.skip_further_playlist(line),
             _ if self.has_earlier_media => {}
             "INF" if value.starts_with("-1") => {
-                self.refusal = Some("This is a list of channels. Paste the playlist of one channel.");
+                self.refusal =
+                    Some("This is a list of channels. Paste the playlist of one channel.");
             }
-            "INF" => self.durations.push(located().ok_or("a length in seconds was expected after #EXTINF")?),
-            "-X-TARGETDURATION" => self.target = Some(located().ok_or("a target duration in seconds was expected")?),
+            "INF" => self
+                .durations
+                .push(located().ok_or("a length in seconds was expected after #EXTINF")?),
+            "-X-TARGETDURATION" => {
+                self.target = Some(located().ok_or("a target duration in seconds was expected")?)
+            }
             "-X-SKIP" => self.skips_segments = true,
             "-X-ENDLIST" => self.is_finished = true,
             "-X-PLAYLIST-TYPE" => self.is_finished |= value.starts_with("VOD"),
             "-X-I-FRAMES-ONLY" => {
-                self.refusal = Some("This playlist has only single frames, for seeking. Paste the master playlist.");
+                self.refusal = Some(
+                    "This playlist has only single frames, for seeking. Paste the master playlist.",
+                );
             }
             "-X-SERVER-CONTROL" => {
                 self.hold_back = attribute(value, "HOLD-BACK").and_then(seconds);
@@ -107,7 +118,8 @@ impl Playlist {
         for pair in Separator::Byte(b',').split(attributes) {
             let (key, value) = pair.split_once('=').unwrap_or_default();
             line.mark(pair, key);
-            let is_bare = name.starts_with("#EXT-X-") && !value.contains('"') && !value.starts_with("&quot;");
+            let is_bare =
+                name.starts_with("#EXT-X-") && !value.contains('"') && !value.starts_with("&quot;");
             let known = QUOTED_ATTRIBUTES.into_iter().find(|known| is_bare && *known == key.trim());
             self.unquoted.extend(known.map(|value| Located { value, at: line.span(pair) }));
         }
@@ -120,9 +132,11 @@ impl Playlist {
 
     fn read_variant(&mut self, attributes: &str, line: Line) -> Result<(), &'static str> {
         let written = attribute(attributes, "BANDWIDTH").unwrap_or_default();
-        let bitrate = bitrate(written).ok_or("BANDWIDTH was expected in bits a second, from 10000 to 1000000000")?;
+        let bitrate = bitrate(written)
+            .ok_or("BANDWIDTH was expected in bits a second, from 10000 to 1000000000")?;
         let side = |text: &str| text.parse::<u32>().ok().map(u64::from);
-        let size = attribute(attributes, "RESOLUTION").and_then(|size| size.split_once(['x', 'X', '×']));
+        let size =
+            attribute(attributes, "RESOLUTION").and_then(|size| size.split_once(['x', 'X', '×']));
         let pixels = size.and_then(|(width, height)| Some(side(width)? * side(height)?));
         let codecs = attribute(attributes, "CODECS").unwrap_or_default().to_ascii_lowercase();
         let is_sound = |codec: &str| SOUND_CODECS.iter().any(|sound| codec.starts_with(sound));
@@ -130,7 +144,8 @@ impl Playlist {
         if video.is_none() && pixels.is_none() {
             self.sound_only += 1;
         } else if self.variants.len() == MOST_VARIANTS {
-            self.refusal = Some("This playlist has more than 1,000 variants. Paste those of one codec.");
+            self.refusal =
+                Some("This playlist has more than 1,000 variants. Paste those of one codec.");
         } else {
             let codec = video.unwrap_or_default().chars().take(3).collect();
             let sound = attribute(attributes, "AUDIO").unwrap_or_default().into();
@@ -141,20 +156,25 @@ impl Playlist {
 
     fn read_line(&mut self, line: Line) {
         if line.text.contains("<MPD") {
-            self.refusal = Some("This is a DASH manifest. Paste an HLS playlist, which begins with #EXTM3U.");
+            self.refusal =
+                Some("This is a DASH manifest. Paste an HLS playlist, which begins with #EXTM3U.");
         }
         // A log or a JSON string can have a whole playlist in one line.
         let mut tags = line.text.split("#EXT");
         let before_tags = tags.next().unwrap_or_default().trim_start();
         if before_tags.starts_with("# EXTM3U") {
-            self.refusal = Some("The tags have a space after #, which makes them comments. Remove those spaces.");
+            self.refusal = Some(
+                "The tags have a space after #, which makes them comments. Remove those spaces.",
+            );
         }
         if before_tags.starts_with('#') {
             return line.skip("a comment");
         }
         let has_attribute = |name: &&str| attribute(before_tags, name).is_some();
         if !self.variants.is_empty() && VARIANT_ATTRIBUTES.iter().any(has_attribute) {
-            self.refusal = Some("A tag continues on the next line, which HLS forbids. Put each tag on one line.");
+            self.refusal = Some(
+                "A tag continues on the next line, which HLS forbids. Put each tag on one line.",
+            );
         }
         if !before_tags.contains(' ') && before_tags.contains(['.', '/']) {
             line.mark(before_tags, "address");
@@ -181,16 +201,22 @@ impl Playlist {
         } else if playlist.sound_only > 0 {
             Err("This playlist has only sound. Paste one with video.")
         } else {
-            Err("No line has #EXT-X-STREAM-INF or #EXTINF. Paste the text of an .m3u8 file, not its address.")
+            Err("No line has #EXT-X-STREAM-INF or #EXTINF. Paste the text of an .m3u8 file, not \
+                 its address.")
         }
     }
 
-    /// The variants among which a player switches: those with the first video codec. If the same picture comes
-    /// with several groups of sound, the first group stands for all. The lowest bitrate comes first.
+    /// The variants among which a player switches: those with the first video codec. If the same
+    /// picture comes with several groups of sound, the first group stands for all. The lowest
+    /// bitrate comes first.
     pub fn ladder(&self) -> Vec<&Variant> {
-        let codec = self.variants.iter().map(|variant| &variant.codec).find(|codec| !codec.is_empty());
+        let codec =
+            self.variants.iter().map(|variant| &variant.codec).find(|codec| !codec.is_empty());
         let mut kept: Vec<&Variant> = Vec::new();
-        for variant in self.variants.iter().filter(|variant| variant.codec.is_empty() || Some(&variant.codec) == codec)
+        for variant in self
+            .variants
+            .iter()
+            .filter(|variant| variant.codec.is_empty() || Some(&variant.codec) == codec)
         {
             let repeats = |other: &&Variant| {
                 let has_same_size = variant.pixels.is_some() && other.pixels == variant.pixels;
@@ -209,7 +235,9 @@ impl Playlist {
 
     /// How long before the end of a live playlist a player should begin.
     pub fn reserve(&self) -> Option<f64> {
-        self.hold_back.or(self.target.map(|target| TARGETS_BEHIND * target.value)).filter(|_| self.is_live())
+        self.hold_back
+            .or(self.target.map(|target| TARGETS_BEHIND * target.value))
+            .filter(|_| self.is_live())
     }
 
     /// The last segment does not count, because it may be only what was left over.

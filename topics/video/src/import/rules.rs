@@ -19,9 +19,12 @@ fn seconds(value: f64) -> String {
 }
 
 fn unquoted(Playlist { unquoted, .. }: &Playlist) -> Option<Finding> {
-    let finding = Finding::fault(format!("The value of {} lacks its quotation marks.", unquoted.first()?.value))
-        .because("HLS requires them, so a strict player may ignore the value or refuse the playlist.")
-        .remedy("Put the value between straight double quotes, unless only copying has removed them.");
+    let finding = Finding::fault(format!(
+        "The value of {} lacks its quotation marks.",
+        unquoted.first()?.value
+    ))
+    .because("HLS requires them, so a strict player may ignore the value or refuse the playlist.")
+    .remedy("Put the value between straight double quotes, unless only copying has removed them.");
     Some(finding.on(unquoted.iter().map(|it| it.at)).lesson("video/buffer.2"))
 }
 
@@ -30,8 +33,12 @@ fn range(playlist: &Playlist) -> Option<Finding> {
     let ends = [ladder.first()?, ladder.last()?];
     let [lowest, best] = ends.map(|variant| megabits(variant.bitrate));
     let finding = match ladder.len() {
-        1 => Finding::risk(format!("There is one rendition, of {best} Mbit/s, so a player cannot step down.")),
-        rungs => Finding::note(format!("Your ladder has {rungs} renditions, from {lowest} to {best} Mbit/s.")),
+        1 => Finding::risk(format!(
+            "There is one rendition, of {best} Mbit/s, so a player cannot step down."
+        )),
+        rungs => Finding::note(format!(
+            "Your ladder has {rungs} renditions, from {lowest} to {best} Mbit/s."
+        )),
     };
     Some(
         finding
@@ -43,15 +50,23 @@ fn range(playlist: &Playlist) -> Option<Finding> {
 
 fn doubtful_bitrate(playlist: &Playlist) -> Option<Finding> {
     let outdoes = |other: &Variant, it: &Variant| {
-        let is_comparable = other.codec == it.codec && (other.sound == it.sound || other.bitrate == it.bitrate);
+        let is_comparable =
+            other.codec == it.codec && (other.sound == it.sound || other.bitrate == it.bitrate);
         is_comparable && other.bitrate <= it.bitrate && other.pixels > it.pixels
     };
     let all = &playlist.variants;
-    let odd = all.iter().find(|it| it.pixels.is_some() && all.iter().any(|other| outdoes(other, it)))?;
-    let head =
-        format!("A variant claims {} Mbit/s, and one with a larger picture claims no more.", megabits(odd.bitrate));
-    let finding = Finding::risk(head).because("A player chooses by BANDWIDTH, which may be wrong.").quoting(odd.at);
-    Some(finding.check("The size of its largest segment in bits, divided by its seconds, is about the real peak."))
+    let odd =
+        all.iter().find(|it| it.pixels.is_some() && all.iter().any(|other| outdoes(other, it)))?;
+    let head = format!(
+        "A variant claims {} Mbit/s, and one with a larger picture claims no more.",
+        megabits(odd.bitrate)
+    );
+    let finding = Finding::risk(head)
+        .because("A player chooses by BANDWIDTH, which may be wrong.")
+        .quoting(odd.at);
+    Some(finding.check(
+        "The size of its largest segment in bits, divided by its seconds, is about the real peak.",
+    ))
 }
 
 fn total_seconds(playlist: &Playlist) -> f64 {
@@ -59,19 +74,25 @@ fn total_seconds(playlist: &Playlist) -> f64 {
 }
 
 fn segments(playlist: &Playlist) -> Option<Finding> {
-    let longest = playlist.durations.iter().max_by(|one, other| one.value.total_cmp(&other.value))?;
-    let head =
-        format!("The segments last up to {}, and {} in all.", seconds(longest.value), seconds(total_seconds(playlist)));
+    let longest =
+        playlist.durations.iter().max_by(|one, other| one.value.total_cmp(&other.value))?;
+    let head = format!(
+        "The segments last up to {}, and {} in all.",
+        seconds(longest.value),
+        seconds(total_seconds(playlist))
+    );
     Some(Finding::note(head).quoting(longest.at))
 }
 
 fn target_duration(playlist: &Playlist) -> Option<Finding> {
     let Some(target) = playlist.target else {
         return Some(
-            Finding::risk("It lacks #EXT-X-TARGETDURATION, which HLS requires.").on([playlist.durations.first()?.at]),
+            Finding::risk("It lacks #EXT-X-TARGETDURATION, which HLS requires.")
+                .on([playlist.durations.first()?.at]),
         );
     };
-    let too_long = Vec::from_iter(playlist.durations.iter().filter(|it| it.value.round() > target.value));
+    let too_long =
+        Vec::from_iter(playlist.durations.iter().filter(|it| it.value.round() > target.value));
     let head = format!(
         "The target duration of {} is exceeded by {}.",
         seconds(target.value),
@@ -79,31 +100,48 @@ fn target_duration(playlist: &Playlist) -> Option<Finding> {
     );
     let finding = Finding::fault(head)
         .because("HLS forbids that. Segments are cut at keyframes, which may be too far apart.")
-        .check("`ffprobe -select_streams v -show_entries packet=pts_time,flags -of csv SEGMENT.ts` marks keyframes with K.");
+        .check(
+            "`ffprobe -select_streams v -show_entries packet=pts_time,flags -of csv SEGMENT.ts` \
+             marks keyframes with K.",
+        );
     Some(finding.quoting(target.at).on([too_long.first()?.at]))
 }
 
 fn delay(playlist: &Playlist) -> Option<Finding> {
-    let usual =
-        playlist.reserve().map(|it| format!("A live player should begin at least {} before its end.", seconds(it)));
-    let low = playlist.part_hold_back.map(|it| format!("A low-latency player needs only {}.", seconds(it)));
-    let finding = Finding::note("There is no #EXT-X-ENDLIST, so it is live, or your paste is cut off.")
-        .on_field("#EXT-X-TARGETDURATION");
-    playlist.is_live().then(|| finding.because(Vec::from_iter(usual.into_iter().chain(low)).join(" ")))
+    let usual = playlist
+        .reserve()
+        .map(|it| format!("A live player should begin at least {} before its end.", seconds(it)));
+    let low = playlist
+        .part_hold_back
+        .map(|it| format!("A low-latency player needs only {}.", seconds(it)));
+    let finding =
+        Finding::note("There is no #EXT-X-ENDLIST, so it is live, or your paste is cut off.")
+            .on_field("#EXT-X-TARGETDURATION");
+    playlist
+        .is_live()
+        .then(|| finding.because(Vec::from_iter(usual.into_iter().chain(low)).join(" ")))
 }
 
 fn short_window(playlist: &Playlist) -> Option<Finding> {
-    let reserve = playlist.reserve().filter(|it| !playlist.skips_segments && total_seconds(playlist).round() < *it)?;
+    let reserve = playlist
+        .reserve()
+        .filter(|it| !playlist.skips_segments && total_seconds(playlist).round() < *it)?;
     Some(
-        Finding::risk(format!("Less than {} is listed, so a live player risks stalls.", seconds(reserve)))
-            .check("`curl -s URL`, a minute later, shows whether the stream had only just begun.")
-            .on_field("#EXTINF"),
+        Finding::risk(format!(
+            "Less than {} is listed, so a live player risks stalls.",
+            seconds(reserve)
+        ))
+        .check("`curl -s URL`, a minute later, shows whether the stream had only just begun.")
+        .on_field("#EXTINF"),
     )
 }
 
 fn loose_target(playlist: &Playlist) -> Option<Finding> {
     let target = playlist.target.filter(|_| playlist.is_live())?;
-    let is_loose = playlist.durations.iter().all(|duration| LOOSE_TARGET * duration.value.max(1.0) < target.value);
+    let is_loose = playlist
+        .durations
+        .iter()
+        .all(|duration| LOOSE_TARGET * duration.value.max(1.0) < target.value);
     let head = format!(
         "The target duration of {} is far above every listed segment, which adds latency.",
         seconds(target.value)
@@ -114,13 +152,18 @@ fn loose_target(playlist: &Playlist) -> Option<Finding> {
 fn left_out(playlist: &Playlist) -> Option<Finding> {
     let others = playlist.variants.len() - playlist.ladder().len();
     let parts = [
-        (others > 0).then(|| count(others, "variant") + " with another codec, other sound, or a repeated bitrate"),
-        (playlist.sound_only > 0).then(|| count(playlist.sound_only, "variant") + " with sound only"),
+        (others > 0).then(|| {
+            count(others, "variant") + " with another codec, other sound, or a repeated bitrate"
+        }),
+        (playlist.sound_only > 0)
+            .then(|| count(playlist.sound_only, "variant") + " with sound only"),
         playlist.has_bad_tags.then(|| "lines that were not understood".into()),
         playlist.has_more_playlists.then(|| "all but the first playlist of each kind".into()),
         playlist.skips_segments.then(|| "the older segments, which this update skips".into()),
     ];
     let parts = Vec::from_iter(parts.into_iter().flatten());
-    (!parts.is_empty())
-        .then(|| Finding::note("Not everything is counted.").because(format!("Left out: {}.", listed(&parts))))
+    (!parts.is_empty()).then(|| {
+        Finding::note("Not everything is counted.")
+            .because(format!("Left out: {}.", listed(&parts)))
+    })
 }

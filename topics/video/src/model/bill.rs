@@ -1,4 +1,5 @@
-//! A month's bill for a catalogue whose most popular films are kept in the CDN. All prices are assumptions.
+//! A month's bill for a catalogue whose most popular films are kept in the CDN. All prices are
+//! assumptions.
 
 pub const FILMS: u32 = 100;
 const HOURS_WATCHED: f64 = 100_000.0;

@@ -1,11 +1,12 @@
 //! Chooses a quality by the level of the buffer alone: BBA-0 of Huang and others (SIGCOMM 2014).
 
-/// Where the marks of the lowest and the best quality are, in thousandths of the buffer. Section 4 of the
-/// paper has them at 90 and 216 of 240 seconds.
+/// Where the marks of the lowest and the best quality are, in thousandths of the buffer. Section 4
+/// of the paper has them at 90 and 216 of 240 seconds.
 const LOWEST_MARK: u64 = 375;
 const HIGHEST_MARK: u64 = 900;
 
-/// The level that stands for each quality. `fullest` is the highest level at which a segment is requested.
+/// The level that stands for each quality. `fullest` is the highest level at which a segment is
+/// requested.
 pub fn marks(ladder: &[u32], fullest: u64) -> Vec<u64> {
     let (Some(lowest), Some(best)) = (ladder.first(), ladder.last()) else { return Vec::new() };
     let reservoir = fullest * LOWEST_MARK / 1_000;
@@ -14,7 +15,8 @@ pub fn marks(ladder: &[u32], fullest: u64) -> Vec<u64> {
     ladder.iter().map(|bitrate| reservoir + cushion * u64::from(bitrate - lowest) / span).collect()
 }
 
-/// The quality stays until the level passes the mark of another one, or reaches an outer mark: Algorithm 1.
+/// The quality stays until the level passes the mark of another one, or reaches an outer mark:
+/// Algorithm 1.
 pub fn choose(marks: &[u64], level: u64, previous: usize) -> usize {
     if marks.first().is_none_or(|lowest| level <= *lowest) {
         return 0;

@@ -14,7 +14,8 @@ const FIRST_GUESS: f64 = 1e6;
 const USABLE_SHARE: f64 = 0.95;
 const HALF_LIVES_SECONDS: [f64; 2] = [2.0, 5.0];
 
-/// A moving average, in which a sample loses half its weight with each half-life of later downloading.
+/// A moving average, in which a sample loses half its weight with each half-life of later
+/// downloading.
 #[derive(Clone)]
 struct Average {
     half_life_seconds: f64,
@@ -29,8 +30,8 @@ impl Hash for Average {
 }
 
 impl Average {
-    /// The share of its weight that a sample keeps. This rounds as Shaka Player does, because the last digit decides
-    /// when a bitrate is exactly the usable share of a steady bandwidth.
+    /// The share of its weight that a sample keeps. This rounds as Shaka Player does, because the
+    /// last digit decides when a bitrate is exactly the usable share of a steady bandwidth.
     fn kept_after(&self, seconds: f64) -> f64 {
         libm::pow(libm::exp(-LN_2 / self.half_life_seconds), seconds)
     }
@@ -58,8 +59,11 @@ pub struct ByThroughput {
 impl ByThroughput {
     /// `interval_ms` is the least time between two choices.
     pub fn new(ladder: &[u32], interval_ms: u64) -> ByThroughput {
-        let averages =
-            HALF_LIVES_SECONDS.map(|half_life_seconds| Average { half_life_seconds, sampled_seconds: 0.0, sum: 0.0 });
+        let averages = HALF_LIVES_SECONDS.map(|half_life_seconds| Average {
+            half_life_seconds,
+            sampled_seconds: 0.0,
+            sum: 0.0,
+        });
         let rung = best_within(ladder, FIRST_GUESS);
         ByThroughput { averages, sampled_bytes: 0, interval_ms, next_choice_ms: 0, rung }
     }
@@ -67,7 +71,11 @@ impl ByThroughput {
     /// In bits a second. The lower of the two averages falls quickly, and rises slowly.
     pub fn estimate(&self) -> f64 {
         let [fast, slow] = &self.averages;
-        if self.sampled_bytes < BYTES_UNTIL_TRUSTED { FIRST_GUESS } else { fast.value().min(slow.value()) }
+        if self.sampled_bytes < BYTES_UNTIL_TRUSTED {
+            FIRST_GUESS
+        } else {
+            fast.value().min(slow.value())
+        }
     }
 
     /// Takes note of a segment or a part of one, and chooses anew if that is due.

@@ -1,4 +1,5 @@
-//! Turns an upload into all qualities: one job for each piece and quality, the longest first, to the next free worker.
+//! Turns an upload into all qualities: one job for each piece and quality, the longest first, to
+//! the next free worker.
 
 use super::LADDER;
 use sim::{Micros, SECOND};
@@ -24,7 +25,9 @@ pub fn schedule(pieces: usize, is_slow: &[bool]) -> Vec<Job> {
     let mut jobs = Vec::new();
     for (rung, bitrate) in LADDER.iter().enumerate().rev() {
         for piece in 0..pieces {
-            let Some((begins, worker)) = free_at.iter().copied().zip(0..is_slow.len()).min() else { break };
+            let Some((begins, worker)) = free_at.iter().copied().zip(0..is_slow.len()).min() else {
+                break;
+            };
             let work = LEAST_WORK * u64::from(bitrate / LADDER[0]) / pieces as u64;
             let ends = begins + SETUP + if is_slow[worker] { SLOWDOWN * work } else { work };
             free_at[worker] = ends;

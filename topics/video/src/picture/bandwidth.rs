@@ -17,7 +17,8 @@ const TUNNEL_HEIGHT: f32 = 0.88;
 const FUTURE_SHADE: Ink = Ink::with_alpha(Token::Green, 16);
 const TUNNEL_SHADE: Ink = Ink::with_alpha(Token::Soft, 40);
 /// The train's body and its front window, as shares of its area.
-const BODY: [(f32, f32); 6] = [(0.0, 0.0), (0.72, 0.0), (0.84, 0.12), (1.0, 0.6), (0.97, 0.8), (0.0, 0.8)];
+const BODY: [(f32, f32); 6] =
+    [(0.0, 0.0), (0.72, 0.0), (0.84, 0.12), (1.0, 0.6), (0.97, 0.8), (0.0, 0.8)];
 const WINDSCREEN: [(f32, f32); 4] = [(0.68, 0.17), (0.79, 0.17), (0.88, 0.45), (0.68, 0.45)];
 
 /// The highest bandwidth that the plot shows.
@@ -25,7 +26,8 @@ pub fn peak_kbps(world: &World) -> u32 {
     world.line.iter().copied().fold(world.settings.bandwidth_mbps * 1_000, u32::max)
 }
 
-/// The part of the plot from no bandwidth to the peak. The rest is for the train and the names of tunnels.
+/// The part of the plot from no bandwidth to the peak. The rest is for the train and the names of
+/// tunnels.
 pub fn range(sketch: &Sketch, plot: Area) -> Area {
     plot.split_top((TRAIN_LENGTH * sketch.em / 2.0).min(plot.h / 2.0)).1
 }
@@ -34,17 +36,27 @@ pub fn range(sketch: &Sketch, plot: Area) -> Area {
 pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) -> f32 {
     let (plot, peak) = (range(sketch, rooms.plot), peak_kbps(world));
     let scale = TimeScale { plot, from: 0, to: RIDE };
-    let point = |at, kbps: u32| Point::new(scale.x(at), plot.bottom() - plot.h * kbps.min(peak) as f32 / peak as f32);
+    let point = |at, kbps: u32| {
+        Point::new(scale.x(at), plot.bottom() - plot.h * kbps.min(peak) as f32 / peak as f32)
+    };
     let line_until = |end: Micros| {
-        let spells = stretches(&world.line, |one, other| one == other).filter(|(from, ..)| *from <= end);
-        Path::through(spells.flat_map(|(from, to, kbps)| [point(from, kbps), point(to.min(end), kbps)]))
+        let spells =
+            stretches(&world.line, |one, other| one == other).filter(|(from, ..)| *from <= end);
+        Path::through(
+            spells.flat_map(|(from, to, kbps)| [point(from, kbps), point(to.min(end), kbps)]),
+        )
     };
     sketch.hit_area(rooms.plot, BANDWIDTH, "The bandwidth");
     title(sketch, rooms.bandwidth_title, "Bandwidth", "along the ride, in Mbit/s", "in Mbit/s");
-    for (from, to, kbps) in stretches(&world.line, |one, other| (*one <= WEAK_KBPS) == (*other <= WEAK_KBPS)) {
+    for (from, to, kbps) in
+        stretches(&world.line, |one, other| (*one <= WEAK_KBPS) == (*other <= WEAK_KBPS))
+    {
         if kbps <= WEAK_KBPS {
-            let names =
-                if rooms.focus == Focus::All { rooms.names } else { rooms.plot.top_part(plot.y - rooms.plot.y) };
+            let names = if rooms.focus == Focus::All {
+                rooms.names
+            } else {
+                rooms.plot.top_part(plot.y - rooms.plot.y)
+            };
             draw_tunnel(sketch, scale.during(from, to, plot), names, to - from);
         }
     }
@@ -67,10 +79,16 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) -> f32 {
         sketch.rect(band.top_part(STALL_HEIGHT * sketch.em), 0.0, Style::filled(Token::Red));
     }
     let length = (TRAIN_LENGTH * sketch.em).min(plot.w / 6.0);
-    let train = Area::around(point(world.now, world.bandwidth_kbps()).up(length / 5.0 + THIN), length, length / 2.5);
+    let train = Area::around(
+        point(world.now, world.bandwidth_kbps()).up(length / 5.0 + THIN),
+        length,
+        length / 2.5,
+    );
     let train = train.moved(-length / 2.0, 0.0).moved_into(rooms.plot);
     if world.settings.rule == Rule::Throughput {
-        let estimates = (0..).zip(&world.playback.estimates_kbps).map(|(second, kbps)| point(second * SECOND, *kbps));
+        let estimates = (0..)
+            .zip(&world.playback.estimates_kbps)
+            .map(|(second, kbps)| point(second * SECOND, *kbps));
         let style = Style::line(Token::Ink, THIN).dashed();
         sketch.path(&Path::through(estimates), style);
         draw_estimate_key(sketch, rooms.plot.top_part(plot.y - rooms.plot.y), train, style);
@@ -80,7 +98,10 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) -> f32 {
 }
 
 /// The start, the end and the first bandwidth of each run of seconds that belong together.
-fn stretches(line: &[u32], together: fn(&u32, &u32) -> bool) -> impl Iterator<Item = (Micros, Micros, u32)> {
+fn stretches(
+    line: &[u32],
+    together: fn(&u32, &u32) -> bool,
+) -> impl Iterator<Item = (Micros, Micros, u32)> {
     line.chunk_by(together).scan(0, |end, seconds| {
         let from = *end;
         *end += seconds.len() as Micros * SECOND;
@@ -111,7 +132,10 @@ fn draw_tunnel(sketch: &mut Sketch, column: Area, names: Area, length: Micros) {
 fn draw_train(sketch: &mut Sketch, area: Area) {
     sketch.path(&Path::in_area(area, &BODY).close(), Style::filled(Token::Ink));
     sketch.path(&Path::in_area(area, &WINDSCREEN).close(), Style::filled(Token::Card));
-    for window in Area::between(area.point(0.07, 0.17), area.point(0.62, 0.45)).grid(3, 1, area.w / 18.0).cells() {
+    for window in Area::between(area.point(0.07, 0.17), area.point(0.62, 0.45))
+        .grid(3, 1, area.w / 18.0)
+        .cells()
+    {
         sketch.rect(window, 0.0, Style::filled(Token::Card));
     }
     sketch.dots([0.14, 0.3, 0.64, 0.8].map(|x| area.point(x, 0.86)), area.h / 7.0, Token::Ink);

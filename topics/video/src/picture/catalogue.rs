@@ -1,4 +1,5 @@
-//! All films by their views, with the line up to which the CDN keeps them. Below, the bill for each place of that line.
+//! All films by their views, with the line up to which the CDN keeps them. Below, the bill for each
+//! place of that line.
 
 use super::{Extra, title};
 use crate::model::bill::{Bill, FILMS, popularity};
@@ -31,10 +32,18 @@ impl Rooms {
     pub fn new(sketch: &Sketch, view: &View) -> Rooms {
         let has_bill = view.parts.has(Extra::Bill);
         let (line, rest) = (sketch.lines(1), Track::rest());
-        let tracks =
-            [sketch.lines(2), line, Track::share(0.5), rest, line, rest.only_if(has_bill), line.only_if(has_bill)];
+        let tracks = [
+            sketch.lines(2),
+            line,
+            Track::share(0.5),
+            rest,
+            line,
+            rest.only_if(has_bill),
+            line.only_if(has_bill),
+        ];
         let stage = sketch.stage().padded(sketch.space.medium, 0.0);
-        let [sources, shares, _funnels, films, head, bill, legend] = stage.rows(sketch.space.medium, tracks);
+        let [sources, shares, _funnels, films, head, bill, legend] =
+            stage.rows(sketch.space.medium, tracks);
         Rooms { sources, shares, head, films, bill, legend }
     }
 
@@ -59,9 +68,14 @@ pub fn draw(sketch: &mut Sketch, world: &World, view: &View) {
     let served = rooms.shares.w * world.bill().hit_ratio as f32;
     let (near, far) = rooms.shares.split_left(lerp(hits.w, served, between(world.now, 0, MONTH)));
     for (views, films, colour) in [(near, hits, Token::Blue), (far, tail, Token::Orange)] {
-        let funnel = Path::at(views.bottom_left()).sweep_upright_to(films.top_left()).line_to(films.bottom_left());
+        let funnel = Path::at(views.bottom_left())
+            .sweep_upright_to(films.top_left())
+            .line_to(films.bottom_left());
         let funnel = funnel.line_to(films.bottom_right()).line_to(films.top_right());
-        sketch.path(&funnel.sweep_upright_to(views.bottom_right()).close(), Style::filled(tint(colour)));
+        sketch.path(
+            &funnel.sweep_upright_to(views.bottom_right()).close(),
+            Style::filled(tint(colour)),
+        );
     }
     for film in 0..FILMS {
         let slot = films.column(film as usize, FILMS as usize);
@@ -70,7 +84,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, view: &View) {
         sketch.rect(bar.padded(slot.w / 10.0, 0.0), 0.0, Style::filled(colour));
     }
     if world.is_over() && rooms.bill.is_empty() && (1..FILMS / 2).contains(&kept) {
-        let words = format!("These few videos get {} of all views.", whole_percent(world.bill().hit_ratio));
+        let words =
+            format!("These few videos get {} of all views.", whole_percent(world.bill().hit_ratio));
         let room = tail.row(0, 2).padded(tail.w / 5.0, 0.0);
         sketch.label(Text::note(&words).optional(), Place::left_in(room));
         sketch.note_line(
@@ -78,10 +93,13 @@ pub fn draw(sketch: &mut Sketch, world: &World, view: &View) {
             films.in_row(room).column(0, FILMS as usize).right_middle(),
         );
     }
-    let above_bars = tail.top_part(tail.h * (1.0 - popularity(kept, world.settings.skew_percent) as f32));
+    let above_bars =
+        tail.top_part(tail.h * (1.0 - popularity(kept, world.settings.skew_percent) as f32));
     let above_bars = above_bars.inset(sketch.space.medium);
     sketch.label(
-        Text::name("the long tail").over(Text::soft("many videos, each rarely watched").optional()).optional(),
+        Text::name("the long tail")
+            .over(Text::soft("many videos, each rarely watched").optional())
+            .optional(),
         Place::aligned_in(above_bars, 0.5, 1.0),
     );
     sketch.line(hits.right_middle(), hits.bottom_right(), Style::line(Token::Ink, MEDIUM));
@@ -104,45 +122,70 @@ fn draw_sources(sketch: &mut Sketch, world: &World, rooms: &Rooms) {
     };
     let [cdn, origin] = rooms.sources.columns(sketch.space.small, [Track::rest(), Track::rest()]);
     sketch.hit_area(cdn, CDN, "The CDN");
-    let [edges, name] = cdn.columns(sketch.space.medium, [Track::fixed(cdn.h * 1.8), Track::rest()]);
+    let [edges, name] =
+        cdn.columns(sketch.space.medium, [Track::fixed(cdn.h * 1.8), Track::rest()]);
     for edge in edges.grid(EDGE_SERVERS, 1, sketch.space.small).cells() {
         sketch.server(edge, Look::Tinted(Token::Blue));
     }
     sketch.label(words("CDN", &count(kept, "video"), hit_ratio, Token::Blue), Place::left_in(name));
     sketch.hit_area(origin, ORIGIN, "The origin");
-    let [name, store] = origin.columns(sketch.space.medium, [Track::rest(), Track::fixed(origin.h)]);
+    let [name, store] =
+        origin.columns(sketch.space.medium, [Track::rest(), Track::fixed(origin.h)]);
     sketch.database(store, Look::Tinted(Token::Orange), "");
-    sketch.label(words("Origin", "the rest", 1.0 - hit_ratio, Token::Orange), Place::right_in(name));
+    sketch
+        .label(words("Origin", "the rest", 1.0 - hit_ratio, Token::Orange), Place::right_in(name));
 
     let (bar, corner) = (rooms.shares, CELL_CORNER * sketch.em);
     let filled = bar.w * between(world.now, 0, MONTH);
     sketch.rect(bar, corner, Style::filled(Token::Wash));
     sketch.rect(bar.left_part(filled * hit_ratio as f32), corner, Style::filled(Token::Blue));
-    sketch.rect(bar.right_part(filled * (1.0 - hit_ratio) as f32), corner, Style::filled(Token::Orange));
+    sketch.rect(
+        bar.right_part(filled * (1.0 - hit_ratio) as f32),
+        corner,
+        Style::filled(Token::Orange),
+    );
 }
 
 fn draw_bill(sketch: &mut Sketch, world: &World, rooms: &Rooms) {
     let (bills, bill, plot) = (world.bills(), world.bill(), rooms.bill);
     let highest = bills.iter().map(Bill::total).fold(LEAST_SCALE_DOLLARS, u32::max);
     let per_dollar = plot.h * HIGHEST_BILL * between(world.now, 0, MONTH) / highest as f32;
-    let point = |kept: u32, amount: u32| Point::new(rooms.line_x(kept), plot.bottom() - amount as f32 * per_dollar);
+    let point = |kept: u32, amount: u32| {
+        Point::new(rooms.line_x(kept), plot.bottom() - amount as f32 * per_dollar)
+    };
     let amounts = |bill: &Bill| [bill.delivery, bill.storage, bill.origin];
-    let layers: [(&str, Ink); 3] =
-        [("delivery", faded(Token::Soft)), ("storage", Token::Blue.into()), ("origin", Token::Orange.into())];
+    let layers: [(&str, Ink); 3] = [
+        ("delivery", faded(Token::Soft)),
+        ("storage", Token::Blue.into()),
+        ("origin", Token::Orange.into()),
+    ];
     let edge = |layers: usize| {
-        (0..FILMS + 1).zip(&bills).map(move |(kept, bill)| point(kept, amounts(bill).iter().take(layers).sum()))
+        (0..FILMS + 1)
+            .zip(&bills)
+            .map(move |(kept, bill)| point(kept, amounts(bill).iter().take(layers).sum()))
     };
     let written = |amount| if world.is_over() { dollars(amount) } else { "?".into() };
     let mut keys = Vec::new();
     for (layer, ((name, ink), amount)) in layers.into_iter().zip(amounts(&bill)).enumerate() {
-        sketch.path(&Path::through(edge(layer + 1).chain(edge(layer).rev())).close(), Style::filled(ink));
-        keys.push(Key::square(Text::soft(&format!("{name} {}", written(amount))).or(name), Style::filled(ink)));
+        sketch.path(
+            &Path::through(edge(layer + 1).chain(edge(layer).rev())).close(),
+            Style::filled(ink),
+        );
+        keys.push(Key::square(
+            Text::soft(&format!("{name} {}", written(amount))).or(name),
+            Style::filled(ink),
+        ));
     }
     sketch.legend(rooms.legend, keys);
     let top = point(world.settings.kept, bill.total());
-    sketch.line(Point::new(top.x, plot.y), point(world.settings.kept, 0), Style::line(Token::Ink, MEDIUM));
+    sketch.line(
+        Point::new(top.x, plot.y),
+        point(world.settings.kept, 0),
+        Style::line(Token::Ink, MEDIUM),
+    );
     sketch.circle(top, DOT_RADIUS * sketch.em, Style::filled(Token::Ink));
     let beside = Point::new(top.x, plot.y + plot.h * (1.0 - HIGHEST_BILL) / 2.0);
-    let place = if top.x < plot.middle().x { Place::right_of(beside) } else { Place::left_of(beside) };
+    let place =
+        if top.x < plot.middle().x { Place::right_of(beside) } else { Place::left_of(beside) };
     sketch.label(Text::name(&format!("The month’s bill: {}", written(bill.total()))), place);
 }

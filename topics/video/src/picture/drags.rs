@@ -1,4 +1,5 @@
-//! What the reader drags: a piece of the bandwidth line, the tank's rim, and the line in the catalogue.
+//! What the reader drags: a piece of the bandwidth line, the tank's rim, and the line in the
+//! catalogue.
 
 use super::{Focus, Rooms, bandwidth, catalogue, tank};
 use crate::actions::STRETCH_SECONDS;
@@ -25,29 +26,44 @@ fn change(world: &World, view: &View, from: Point, to: Point) -> Option<Change> 
         Show::Upload => None,
         Show::Catalogue => {
             let rooms = catalogue::Rooms::new(&sketch, view);
-            let is_held = from.y >= rooms.films.y && (from.x - rooms.line_x(world.settings.kept)).abs() <= sketch.em;
+            let is_held = from.y >= rooms.films.y
+                && (from.x - rooms.line_x(world.settings.kept)).abs() <= sketch.em;
             let kept = ((to.x - rooms.films.x) / rooms.films.w * FILMS as f32).round() as u32;
             is_held.then_some(Change::Kept(kept.min(FILMS)))
         }
-        Show::Film | Show::Live => change_of_ride(&sketch, world, &Rooms::new(&sketch, world, view), from, to),
+        Show::Film | Show::Live => {
+            change_of_ride(&sketch, world, &Rooms::new(&sketch, world, view), from, to)
+        }
     }
 }
 
-fn change_of_ride(sketch: &Sketch, world: &World, rooms: &Rooms, from: Point, to: Point) -> Option<Change> {
+fn change_of_ride(
+    sketch: &Sketch,
+    world: &World,
+    rooms: &Rooms,
+    from: Point,
+    to: Point,
+) -> Option<Change> {
     let has_rim = rooms.has_tank && !world.settings.is_one_file();
     if has_rim && tank::walls(world, rooms).top_part(0.0).grown(sketch.em).contains(from) {
-        let seconds = ((rooms.tank.bottom() - to.y) / tank::height_of(world, rooms, SECOND)).round() as i64;
-        return Some(Change::Room { seconds: seconds.clamp(LEAST_ROOM_SECONDS, MOST_ROOM_SECONDS) });
+        let seconds =
+            ((rooms.tank.bottom() - to.y) / tank::height_of(world, rooms, SECOND)).round() as i64;
+        return Some(Change::Room {
+            seconds: seconds.clamp(LEAST_ROOM_SECONDS, MOST_ROOM_SECONDS),
+        });
     }
     let (plot, peak) = (bandwidth::range(sketch, rooms.plot), bandwidth::peak_kbps(world));
-    let second = |point: Point| (((point.x - plot.x) / plot.w * RIDE_SECONDS as f32) as u32).min(RIDE_SECONDS - 1);
+    let second = |point: Point| {
+        (((point.x - plot.x) / plot.w * RIDE_SECONDS as f32) as u32).min(RIDE_SECONDS - 1)
+    };
     let steps = (plot.bottom() - to.y) / plot.h * peak as f32 / STEP_KBPS as f32;
     let kbps = (steps.round() as u32).saturating_mul(STEP_KBPS).min(peak);
     let (start, end) = (second(from).min(second(to)), second(from).max(second(to)) + 1);
     let margin = STRETCH_SECONDS.saturating_sub(end - start).div_ceil(2);
     let start = start.saturating_sub(margin).min(RIDE_SECONDS - STRETCH_SECONDS);
     let line = Change::Line { from: start, to: end.max(start + STRETCH_SECONDS), kbps };
-    (rooms.focus != Focus::Segments && rooms.plot.grown(sketch.space.medium).contains(from)).then_some(line)
+    (rooms.focus != Focus::Segments && rooms.plot.grown(sketch.space.medium).contains(from))
+        .then_some(line)
 }
 
 /// The world as it will be if the reader lets go now.
@@ -68,7 +84,13 @@ pub fn preview(world: &World, view: &View) -> Option<World> {
 pub struct Drags;
 
 impl Strokes<World> for Drags {
-    fn gesture(&self, world: &World, _at: Micros, view: &View, point: (f32, f32)) -> Option<Gesture> {
+    fn gesture(
+        &self,
+        world: &World,
+        _at: Micros,
+        view: &View,
+        point: (f32, f32),
+    ) -> Option<Gesture> {
         change(world, view, point.into(), point.into()).map(|_| Gesture::Drag)
     }
 

@@ -21,24 +21,38 @@ const FIRST_WINDOW: Micros = 24 * SECOND;
 /// How much of a broadcast is in sight, unless the delay needs more.
 const LIVE_WINDOW: Micros = 44 * SECOND;
 /// The camera as shares of its area: a body, and a lens at the right.
-const CAMERA: [(f32, f32); 8] =
-    [(0.0, 0.0), (0.68, 0.0), (0.68, 0.4), (1.0, 0.1), (1.0, 0.9), (0.68, 0.6), (0.68, 1.0), (0.0, 1.0)];
+const CAMERA: [(f32, f32); 8] = [
+    (0.0, 0.0),
+    (0.68, 0.0),
+    (0.68, 0.4),
+    (1.0, 0.1),
+    (1.0, 0.9),
+    (0.68, 0.6),
+    (0.68, 1.0),
+    (0.0, 1.0),
+];
 
 /// Returns the x of the next segment to load.
 pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms, has_ladder: bool) -> f32 {
     let (playback, length) = (&world.playback, world.settings.segment_length());
     let is_live = world.settings.is_live();
     let is_close = rooms.focus == Focus::Segments && !world.settings.is_one_file();
-    let [head, live, body] = rooms.film.rows(0.0, [sketch.lines(1), sketch.lines(1).only_if(is_live), Track::rest()]);
+    let [head, live, body] =
+        rooms.film.rows(0.0, [sketch.lines(1), sketch.lines(1).only_if(is_live), Track::rest()]);
     draw_title(sketch, world, head, has_ladder);
 
     let lowest = if has_ladder { 0 } else { playback.best() };
     let names = Vec::from_iter((lowest..=playback.best()).map(|rung| rung_name(world, rung)));
 
-    let [name_column, plot] =
-        body.columns(sketch.space.medium, [sketch.column_for(&names).only_if(has_ladder), Track::rest()]);
+    let [name_column, plot] = body.columns(
+        sketch.space.medium,
+        [sketch.column_for(&names).only_if(has_ladder), Track::rest()],
+    );
     let rows = match is_close {
-        true => (0..names.len()).rev().map(|row| plot.row(row, names.len()).padded(0.0, sketch.space.small)).collect(),
+        true => (0..names.len())
+            .rev()
+            .map(|row| plot.row(row, names.len()).padded(0.0, sketch.space.small))
+            .collect(),
         false => rung_rows(sketch, world, plot, lowest),
     };
     let scale = match is_live {
@@ -49,9 +63,10 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms, has_ladder: bool)
         }
         false if is_close => {
             let window =
-                if rooms.has_tank { world.settings.room() + 2 * length } else { FIRST_WINDOW }.next_multiple_of(length);
-            let to =
-                ((playback.position / length).saturating_sub(1) * length + window).min(RIDE.next_multiple_of(length));
+                if rooms.has_tank { world.settings.room() + 2 * length } else { FIRST_WINDOW }
+                    .next_multiple_of(length);
+            let to = ((playback.position / length).saturating_sub(1) * length + window)
+                .min(RIDE.next_multiple_of(length));
             TimeScale { plot, from: to.saturating_sub(window), to }
         }
         false => TimeScale { plot, from: 0, to: RIDE.next_multiple_of(length) },
@@ -71,11 +86,13 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms, has_ladder: bool)
     if has_ladder && !is_close {
         let middles = (0..).map(|segment| segment * length + length / 2).zip(&playback.loaded);
         let seen = middles.filter(|(at, _)| scale.shows(*at));
-        let trail = Vec::from_iter(seen.map(|(at, rung)| scale.point(at, row_of(usize::from(*rung)))));
+        let trail =
+            Vec::from_iter(seen.map(|(at, rung)| scale.point(at, row_of(usize::from(*rung)))));
         sketch.path(&Path::through(trail.iter().copied()), Style::line(Token::Ink, THIN));
         sketch.dots(
             trail,
-            (TRAIL_DOT * sketch.em).min(plot.w * length as f32 / (scale.to - scale.from) as f32 / 8.0),
+            (TRAIL_DOT * sketch.em)
+                .min(plot.w * length as f32 / (scale.to - scale.from) as f32 / 8.0),
             Token::Ink,
         );
     }
@@ -91,7 +108,12 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms, has_ladder: bool)
     if let Some(rung) = playback.shown() {
         let radius = PLAYHEAD_RADIUS * sketch.em;
         let playhead = Area::of_disc(scale.point(playback.position, row_of(rung)), radius);
-        state_badge(sketch, playhead.moved_into(plot.in_row(sketch.frame())).middle(), radius, playback.state);
+        state_badge(
+            sketch,
+            playhead.moved_into(plot.in_row(sketch.frame())).middle(),
+            radius,
+            playback.state,
+        );
     }
     scale.x((playback.loaded_until() + length / 2).min(scale.to - length / 2))
 }
@@ -105,7 +127,13 @@ fn draw_title(sketch: &mut Sketch, world: &World, row: Area, has_ladder: bool) {
         true => format!("{short}, on a bitrate ladder"),
         false => format!("{short} and {size} megabits"),
     };
-    title(sketch, row, if world.settings.is_live() { "The broadcast" } else { "The video" }, &long, &short);
+    title(
+        sketch,
+        row,
+        if world.settings.is_live() { "The broadcast" } else { "The video" },
+        &long,
+        &short,
+    );
 }
 
 fn rung_name(world: &World, rung: usize) -> Text {
@@ -118,19 +146,30 @@ fn rung_name(world: &World, rung: usize) -> Text {
     }
 }
 
-/// A row for each rung from `lowest` upwards. Its height shows the bitrate, as far as there is room.
+/// A row for each rung from `lowest` upwards. Its height shows the bitrate, as far as there is
+/// room.
 fn rung_rows(sketch: &Sketch, world: &World, plot: Area, lowest: usize) -> Vec<Area> {
     let playback = &world.playback;
     let share = |rung| playback.bitrate(rung) as f32 / playback.bitrate(playback.best()) as f32;
     let rungs = lowest..playback.ladder.len();
     let least = (LOWEST_RUNG * sketch.em).min(plot.h / rungs.len() as f32);
-    let rows = plot.rows_of(0.0, rungs.clone().rev().map(|rung| Track::share(share(rung)).at_least(least)).collect());
+    let rows = plot.rows_of(
+        0.0,
+        rungs.clone().rev().map(|rung| Track::share(share(rung)).at_least(least)).collect(),
+    );
     let tallest = rows.first().map_or(0.0, |row| row.h - sketch.space.small);
     let height = |rung| (tallest * share(rung)).max(least * 0.75);
     rows.iter().rev().zip(rungs).map(|(row, rung)| row.flattened_to(height(rung))).collect()
 }
 
-fn draw_segment(sketch: &mut Sketch, world: &World, scale: TimeScale, row: Area, rung: usize, segment: u64) {
+fn draw_segment(
+    sketch: &mut Sketch,
+    world: &World,
+    scale: TimeScale,
+    row: Area,
+    rung: usize,
+    segment: u64,
+) {
     let (playback, length) = (&world.playback, world.settings.segment_length());
     let (begins, ends) = (segment * length, (segment + 1) * length);
     let recorded_until = if world.settings.is_live() { ends.min(playback.camera()) } else { ends };
@@ -140,9 +179,14 @@ fn draw_segment(sketch: &mut Sketch, world: &World, scale: TimeScale, row: Area,
     let slot = scale.during(begins, recorded_until, row);
     let cell = slot.padded((slot.w / 14.0).min(sketch.space.tiny), 0.0);
     let (colour, corner) = (world.colour(rung), CELL_CORNER * sketch.em);
-    let download = playback.download.filter(|download| download.rung == rung && begins == playback.loaded_until());
+    let download = playback
+        .download
+        .filter(|download| download.rung == rung && begins == playback.loaded_until());
     let style = if playback.loaded.get(segment as usize) == Some(&(rung as u8)) {
-        Style::filled(Ink::with_alpha(colour, if ends <= playback.position { PLAYED_ALPHA } else { u8::MAX }))
+        Style::filled(Ink::with_alpha(
+            colour,
+            if ends <= playback.position { PLAYED_ALPHA } else { u8::MAX },
+        ))
     } else if let Some(download) = download {
         let received = cell.left_part(cell.w * download.received as f32 / download.bits as f32);
         sketch.rect(received, corner, Style::filled(colour));
@@ -159,7 +203,14 @@ fn draw_segment(sketch: &mut Sketch, world: &World, scale: TimeScale, row: Area,
 }
 
 /// The segment's first picture, which is pale until the segment has arrived.
-fn draw_still(sketch: &mut Sketch, world: &World, scale: TimeScale, row: Area, rung: usize, segment: u64) {
+fn draw_still(
+    sketch: &mut Sketch,
+    world: &World,
+    scale: TimeScale,
+    row: Area,
+    rung: usize,
+    segment: u64,
+) {
     let length = world.settings.segment_length();
     let slot = scale.during(segment * length, (segment + 1) * length, row);
     let frame = slot.inset(slot.shorter_side() / 7.0).flattened_to(slot.w);
@@ -176,14 +227,18 @@ fn draw_delay(sketch: &mut Sketch, world: &World, scale: TimeScale, row: Area) {
     let gap = scale.during(playback.position, playback.camera(), row);
     let width = CAMERA_WIDTH * sketch.em;
     let beside = Area::between(Point::new(gap.right(), scale.plot.y), scale.plot.bottom_right());
-    let middle = beside.left_part(sketch.width_of(&Text::soft("camera")) + sketch.space.medium).middle();
+    let middle =
+        beside.left_part(sketch.width_of(&Text::soft("camera")) + sketch.space.medium).middle();
     let camera = Area::around(middle.up(width / 2.0), width, width * 0.6);
     sketch.path(&Path::in_area(camera, &CAMERA).close(), Style::filled(Token::Ink));
     sketch.label(Text::soft("camera"), Place::below(camera));
     let style = Style::line(Token::Ink, MEDIUM);
     sketch.line(gap.right_middle(), beside.bottom_left(), style);
     if playback.started.is_some() {
-        sketch.path(&Path::through([gap.bottom_left(), gap.left_middle(), gap.right_middle()]), style);
+        sketch.path(
+            &Path::through([gap.bottom_left(), gap.left_middle(), gap.right_middle()]),
+            style,
+        );
         let text = Text::name(&format!("latency {}", span(playback.delay()))).small();
         match sketch.width_of(&text) + sketch.em < gap.w {
             true => sketch.label(text.on_patch(), Place::at(gap.middle())),

@@ -1,4 +1,5 @@
-//! The pictures. In that of the ride, the film lies above the bandwidth line, the buffer and the screen.
+//! The pictures. In that of the ride, the film lies above the bandwidth line, the buffer and the
+//! screen.
 
 mod bandwidth;
 mod catalogue;
@@ -68,9 +69,15 @@ impl Rooms {
         let (em, space) = (sketch.em, sketch.space);
         let has = |part| view.parts != Parts::ALL && view.parts.has(part);
         let has_tank = !has(Extra::Simple);
-        let is_roomy = has_tank && sketch.size != Size::Phone && sketch.frame().h >= ROOMY_HEIGHT * em;
+        let is_roomy =
+            has_tank && sketch.size != Size::Phone && sketch.frame().h >= ROOMY_HEIGHT * em;
         if has(Extra::Segments) {
-            return Rooms::close_up(sketch, Focus::Segments, has_tank, if has_ladder(world, view) { 1.4 } else { 0.6 });
+            return Rooms::close_up(
+                sketch,
+                Focus::Segments,
+                has_tank,
+                if has_ladder(world, view) { 1.4 } else { 0.6 },
+            );
         }
         if has(Extra::Ride) && !(is_roomy && has_ladder(world, view)) {
             return Rooms::close_up(sketch, Focus::Bandwidth, has_tank, 1.1);
@@ -80,13 +87,23 @@ impl Rooms {
             true => Track::share(0.8).at_least(LOWEST_LADDER * em + live_row),
             false => Track::share(if world.settings.is_live() { 0.7 } else { 0.5 }),
         };
-        let (note, pipe, line) = (sketch.note_row(1).only_if(!is_roomy), Track::fixed(space.huge), sketch.lines(1));
+        let (note, pipe, line) =
+            (sketch.note_row(1).only_if(!is_roomy), Track::fixed(space.huge), sketch.lines(1));
         let [note, film, pipe, lower, names, room_name, score] = sketch.stage().rows(
             space.tiny,
-            [note, film, pipe, Track::rest(), line, line.only_if(is_roomy), line.only_if(!has(Extra::Ride))],
+            [
+                note,
+                film,
+                pipe,
+                Track::rest(),
+                line,
+                line.only_if(is_roomy),
+                line.only_if(!has(Extra::Ride)),
+            ],
         );
         let tank = Track::rest().at_least(NARROWEST_TANK * em);
-        let [chart, tank, right] = lower.columns(space.large, [Track::share(2.9), tank, Track::share(1.7)]);
+        let [chart, tank, right] =
+            lower.columns(space.large, [Track::share(2.9), tank, Track::share(1.7)]);
         let (bandwidth_title, chart) = chart.split_top(LINE_HEIGHT * em);
         let plot = chart.split_left(sketch.width_of(&Text::soft("30")) + space.medium).1;
         let right = right.split_left(space.large).1;
@@ -113,15 +130,24 @@ impl Rooms {
 
     fn close_up(sketch: &Sketch, focus: Focus, has_tank: bool, upper_share: f32) -> Rooms {
         let (rest, gap) = (Track::rest(), CLOSE_UP_GAP * sketch.em);
-        let [film, pipe, lower, names] = sketch
-            .stage()
-            .rows(sketch.space.tiny, [Track::share(upper_share), Track::fixed(2.0 * gap), rest, sketch.lines(1)]);
-        let [note, tank, right] = lower
-            .columns(gap, [Track::share(1.4), rest.only_if(has_tank), Track::share(if has_tank { 2.2 } else { 3.2 })]);
+        let [film, pipe, lower, names] = sketch.stage().rows(
+            sketch.space.tiny,
+            [Track::share(upper_share), Track::fixed(2.0 * gap), rest, sketch.lines(1)],
+        );
+        let [note, tank, right] = lower.columns(
+            gap,
+            [
+                Track::share(1.4),
+                rest.only_if(has_tank),
+                Track::share(if has_tank { 2.2 } else { 3.2 }),
+            ],
+        );
         let screen = right.bottom_part(right.h.min(right.w / NARROWEST_SCREEN));
         let (bandwidth_title, chart) = film.split_top(LINE_HEIGHT * sketch.em);
-        let (plot, none) =
-            (chart.split_left(sketch.width_of(&Text::soft("30")) + sketch.space.medium).1, names.top_part(0.0));
+        let (plot, none) = (
+            chart.split_left(sketch.width_of(&Text::soft("30")) + sketch.space.medium).1,
+            names.top_part(0.0),
+        );
         Rooms {
             focus,
             is_roomy: true,
@@ -173,7 +199,8 @@ impl Drawing for World {
 
 fn draw_ride(sketch: &mut Sketch, world: &World, view: &View) {
     let rooms = Rooms::new(sketch, world, view);
-    let segment = (rooms.focus != Focus::Bandwidth).then(|| film::draw(sketch, world, &rooms, has_ladder(world, view)));
+    let segment = (rooms.focus != Focus::Bandwidth)
+        .then(|| film::draw(sketch, world, &rooms, has_ladder(world, view)));
     let train = (rooms.focus != Focus::Segments).then(|| bandwidth::draw(sketch, world, &rooms));
     let source = segment.or(train).unwrap_or_default();
     let surface = rooms.has_tank.then(|| tank::draw(sketch, world, &rooms));
@@ -188,7 +215,12 @@ fn draw_pipe(sketch: &mut Sketch, world: &World, rooms: &Rooms, source_x: f32) {
     let target = if rooms.has_tank { tank::walls(world, rooms) } else { rooms.screen };
     let (band, spout) = (rooms.pipe, target.top_middle());
     let level = band.middle().y;
-    let corners = [Point::new(source_x, band.y), Point::new(source_x, level), Point::new(spout.x, level), spout];
+    let corners = [
+        Point::new(source_x, band.y),
+        Point::new(source_x, level),
+        Point::new(spout.x, level),
+        spout,
+    ];
     let route = Path::rounded(&corners, band.h / 2.0);
     let width = (PIPE_WIDTH * sketch.em).min(band.h / 2.0);
     sketch.pipe(&route, width);
@@ -213,11 +245,18 @@ fn draw_score(sketch: &mut Sketch, world: &World, rooms: &Rooms, is_full: bool) 
     figures.extend((rooms.has_tank || playback.stalled() > 0).then_some(stalls));
     if is_full {
         figures.push(figure("Switches:", "switches", &playback.switches().to_string(), Token::Ink));
-        figures.push(figure("Mean bitrate", "mean", &fixed(playback.mean_mbps().unwrap_or(0.0), 1), Token::Ink));
+        figures.push(figure(
+            "Mean bitrate",
+            "mean",
+            &fixed(playback.mean_mbps().unwrap_or(0.0), 1),
+            Token::Ink,
+        ));
     }
     let mut tracks = Vec::from_iter(figures.chunks(1).map(|figure| sketch.column_for(figure)));
     tracks.push(Track::rest());
-    for (figure, column) in figures.into_iter().zip(rooms.score.columns_of(sketch.space.medium, tracks)) {
+    for (figure, column) in
+        figures.into_iter().zip(rooms.score.columns_of(sketch.space.medium, tracks))
+    {
         sketch.label(figure, Place::starting_at(column.left_middle()).within(column.w + 1.0));
     }
 }

@@ -30,7 +30,11 @@ const BRIEF: Brief = Brief {
 };
 
 pub fn plan(world: &World) -> Plan {
-    let seats = &[["Upload", "Queue", "Workers"], ["CDN", "Origin", "Database"], ["Players", "", "Web servers"]];
+    let seats = &[
+        ["Upload", "Queue", "Workers"],
+        ["CDN", "Origin", "Database"],
+        ["Players", "", "Web servers"],
+    ];
     let mut map = Map { seats, ..Map::default() };
     let mut add = |sign, name, detail: &str, door: Option<&str>| {
         map.add(Block { door: door.map(String::from), ..Block::new(sign, name, detail) })

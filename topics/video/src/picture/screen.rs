@@ -28,13 +28,25 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) {
     }
     let frame = if playback.state == State::Stalled { Token::Red } else { Token::Ink };
     sketch.rect(screen, CELL_CORNER * sketch.em, Style::line(frame, THICK));
-    let flow = playback.shown().filter(|_| playback.state == State::Playing).map(|rung| world.colour(rung));
+    let flow = playback
+        .shown()
+        .filter(|_| playback.state == State::Playing)
+        .map(|rung| world.colour(rung));
     if flow.is_none() {
-        state_badge(sketch, screen.middle(), (screen.shorter_side() / 5.0).min(ICON * sketch.em), playback.state);
+        state_badge(
+            sketch,
+            screen.middle(),
+            (screen.shorter_side() / 5.0).min(ICON * sketch.em),
+            playback.state,
+        );
     }
     let outlet = rooms.tank.bottom_right().moved(THICK, -sketch.space.medium);
     if rooms.has_tank {
-        sketch.arrow(outlet, Point::new(screen.x - THICK, outlet.y), Style::line(flow.unwrap_or(Token::Line), THICK));
+        sketch.arrow(
+            outlet,
+            Point::new(screen.x - THICK, outlet.y),
+            Style::line(flow.unwrap_or(Token::Line), THICK),
+        );
     }
     let name = Text::name("Player").then(Text::soft(&world.screen_state()).optional());
     let row = screen.in_row(rooms.names);
@@ -57,7 +69,11 @@ pub fn draw_landscape(sketch: &mut Sketch, screen: Area, grade: usize, position:
     let (across, down) = (f32::from(columns), f32::from(rows));
     sketch.rect(screen, 0.0, Style::filled(tint(Token::Sky)));
     let sun = Area::of_disc(screen.point(0.82, 0.2), screen.h / 10.0);
-    sketch.rect(sun, sun.w / 2.0 * grade as f32 / (BLOCKS.len() - 1) as f32, Style::filled(Token::Orange));
+    sketch.rect(
+        sun,
+        sun.w / 2.0 * grade as f32 / (BLOCKS.len() - 1) as f32,
+        Style::filled(Token::Orange),
+    );
     let mut mountains = Path::at(screen.bottom_left());
     for column in (0..columns).map(f32::from) {
         let way = position as f32 / SLOPE_TIME as f32 + SLOPES_IN_SIGHT * column / across;

@@ -28,7 +28,8 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) -> Point {
     let filled_to = |level: Micros| inner.bottom_part(height_of(world, rooms, level));
     sketch.hit_area(walls, BUFFER, "The buffer");
     for (segment, rung) in (0..).zip(&playback.loaded).skip((playback.position / length) as usize) {
-        let [bottom, top] = [segment, segment + 1].map(|it| filled_to((it * length).saturating_sub(playback.position)));
+        let [bottom, top] = [segment, segment + 1]
+            .map(|it| filled_to((it * length).saturating_sub(playback.position)));
         let slab = Area::between(top.top_left(), bottom.top_right());
         let slab = slab.padded(0.0, (slab.h / 10.0).min(1.0));
         sketch.rect(slab, CELL_CORNER * sketch.em, Style::filled(world.colour(usize::from(*rung))));
@@ -38,24 +39,36 @@ pub fn draw(sketch: &mut Sketch, world: &World, rooms: &Rooms) -> Point {
     if world.settings.rule == Rule::Buffer {
         for (rung, mark) in playback.marks().into_iter().enumerate() {
             let size = sketch.space.large.min(CARD_CORNER * sketch.em);
-            let pointer = Area::around(Point::new(walls.x - THICK - size / 2.0, filled_to(mark).y), size, size);
+            let pointer = Area::around(
+                Point::new(walls.x - THICK - size / 2.0, filled_to(mark).y),
+                size,
+                size,
+            );
             let corners = [pointer.top_left(), pointer.right_middle(), pointer.bottom_left()];
             sketch.path(&Path::through(corners).close(), Style::filled(world.colour(rung)));
             if rung == playback.best() && rooms.is_roomy {
-                sketch.label(Text::soft("thresholds").on_patch().optional(), Place::left_of(pointer));
+                sketch
+                    .label(Text::soft("thresholds").on_patch().optional(), Place::left_of(pointer));
             }
         }
     }
     if !world.settings.is_one_file() {
         for grip in [walls.top_left(), walls.top_right()] {
-            sketch.circle(grip, DOT_RADIUS * sketch.em, Style::filled(Token::Card).outlined(Token::Ink, MEDIUM));
+            sketch.circle(
+                grip,
+                DOT_RADIUS * sketch.em,
+                Style::filled(Token::Card).outlined(Token::Ink, MEDIUM),
+            );
         }
         let room = span(world.settings.room());
         let text = Text::soft(&format!("room for {room}")).or(&format!("room {room}"));
-        let place = Point::new(walls.right() + sketch.space.small, walls.y.min(rooms.screen.y - sketch.em));
+        let place =
+            Point::new(walls.right() + sketch.space.small, walls.y.min(rooms.screen.y - sketch.em));
         match rooms.is_roomy {
             _ if rooms.focus != Focus::All => {}
-            true => sketch.label(text.optional(), Place::at(walls.in_row(rooms.room_name).middle())),
+            true => {
+                sketch.label(text.optional(), Place::at(walls.in_row(rooms.room_name).middle()))
+            }
             false => sketch.label(text, Place::right_of(place.down(sketch.space.small))),
         }
     }

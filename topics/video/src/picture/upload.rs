@@ -34,9 +34,11 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
     };
     let lanes = Track::rest().at_most(HIGHEST_LANE * sketch.em * world.settings.workers as f32);
     let gap = Track::fixed(sketch.space.small);
-    let [head, qualities, _, note, _, lanes, _axis] =
-        sketch.stage().rows(sketch.space.small, [line, qualities, gap, sketch.note_row(1), gap, lanes, line]);
-    let names_width = sketch.width_of(&Text::soft("slow")) + GEAR_WIDTH * sketch.em + sketch.space.small;
+    let [head, qualities, _, note, _, lanes, _axis] = sketch
+        .stage()
+        .rows(sketch.space.small, [line, qualities, gap, sketch.note_row(1), gap, lanes, line]);
+    let names_width =
+        sketch.width_of(&Text::soft("slow")) + GEAR_WIDTH * sketch.em + sketch.space.small;
 
     let pieces = count(world.settings.pieces, "chunk");
     let jobs = format!("in {pieces} × {} renditions = {} jobs", LADDER.len(), world.jobs.len());
@@ -55,15 +57,22 @@ pub fn draw(sketch: &mut Sketch, world: &World) {
     sketch.time_axis(scale);
     sketch.moment_line(scale, world.now, Style::line(Token::Ink, MEDIUM));
     if world.is_over() {
-        let words =
-            format!("With {}, it is ready after {}.", count(world.settings.workers, "worker"), span(world.end()));
+        let words = format!(
+            "With {}, it is ready after {}.",
+            count(world.settings.workers, "worker"),
+            span(world.end())
+        );
         sketch.note(note, Text::note(&words), scale.point(world.end(), plot.top_part(0.0)));
     }
 }
 
 fn draw_pieces(sketch: &mut Sketch, world: &World, strip: Area) {
     for piece in strip
-        .grid(world.settings.pieces, 1, sketch.space.large.min(strip.w / world.settings.pieces as f32 / 8.0))
+        .grid(
+            world.settings.pieces,
+            1,
+            sketch.space.large.min(strip.w / world.settings.pieces as f32 / 8.0),
+        )
         .cells()
     {
         sketch.rect(piece, CELL_CORNER * sketch.em, Style::filled(Token::Soft));
@@ -95,7 +104,11 @@ fn draw_worker(sketch: &mut Sketch, world: &World, index: usize, name: Area, sca
     let lane = scale.plot.in_row(name).padded(0.0, sketch.space.tiny);
     let number = index as u32 + 1;
     sketch.hit_area(name.union(lane), worker(index), &format!("Worker {number}"));
-    sketch.line(lane.left_middle(), scale.point(world.now, lane), Style::line(Token::Line, MEDIUM).dashed());
+    sketch.line(
+        lane.left_middle(),
+        scale.point(world.now, lane),
+        Style::line(Token::Line, MEDIUM).dashed(),
+    );
     let mut running = None;
     for job in world.jobs.iter().filter(|job| job.worker == index && job.begins <= world.now) {
         draw_job(sketch, world, job, lane, scale);
@@ -117,8 +130,11 @@ fn draw_job(sketch: &mut Sketch, world: &World, job: &Job, lane: Area, scale: Ti
     sketch.rect(bar, CELL_CORNER * sketch.em, Style::filled(colour));
     if job.piece == 0 && job.ends <= world.now {
         let time = span(job.ends - job.begins);
-        let text = Text::name(&format!("{} {time}", world.quality_name(job.rung))).or(&time).small();
-        sketch
-            .label(text.ink(colour.text_on()).optional(), Place::at(bar.middle()).within(bar.w - sketch.space.medium));
+        let text =
+            Text::name(&format!("{} {time}", world.quality_name(job.rung))).or(&time).small();
+        sketch.label(
+            text.ink(colour.text_on()).optional(),
+            Place::at(bar.middle()).within(bar.w - sketch.space.medium),
+        );
     }
 }

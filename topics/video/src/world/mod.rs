@@ -117,7 +117,8 @@ impl World {
     pub fn summary(&self) -> String {
         match self.settings.show {
             Show::Film | Show::Live => {
-                let (buffer, stalled) = (span(self.playback.buffer()), span(self.playback.stalled()));
+                let (buffer, stalled) =
+                    (span(self.playback.buffer()), span(self.playback.stalled()));
                 format!("The buffer holds {buffer}. The picture has stalled for {stalled} in all.")
             }
             Show::Upload => {
@@ -142,7 +143,9 @@ impl World {
         }
         match state {
             _ if state == earlier_state => {}
-            State::Stalled => self.report(now, Tone::Bad, "The picture stalls", "The buffer is empty."),
+            State::Stalled => {
+                self.report(now, Tone::Bad, "The picture stalls", "The buffer is empty.")
+            }
             _ => self.report(now, Tone::Plain, "The video plays", "A download has arrived."),
         }
     }

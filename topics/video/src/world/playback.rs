@@ -112,13 +112,15 @@ impl Playback {
         let Some(download) = &mut self.download else { return };
         download.received = download.bits.min(download.received + bits);
         let missing = download.bits - download.received;
-        let (took, bytes) = (self.now - download.measured_at, (download.received - download.measured_bits) / 8);
+        let (took, bytes) =
+            (self.now - download.measured_at, (download.received - download.measured_bits) / 8);
         if missing > 0 && (took < MEASURE_EVERY || bytes < LEAST_SAMPLE_BYTES) {
             return;
         }
         (download.measured_at, download.measured_bits) = (self.now, download.received);
         self.throughput.downloaded(&self.ladder, self.now / MS, took / MS, bytes);
-        // At the speed just measured, the missing bits would take longer than half the buffer lasts.
+        // At the speed just measured, the missing bits would take longer than half the buffer
+        // lasts.
         let is_risky = missing * took > 8 * bytes * (self.buffer() / 2);
         let may_abandon = self.settings.abandons && self.settings.rule == Rule::Throughput;
         if missing == 0 {
@@ -135,7 +137,8 @@ impl Playback {
     fn request(&mut self, rung: usize) {
         self.rung = rung;
         let bits = self.segment_bits(rung);
-        self.download = Some(Download { rung, bits, received: 0, measured_at: self.now, measured_bits: 0 });
+        self.download =
+            Some(Download { rung, bits, received: 0, measured_at: self.now, measured_bits: 0 });
     }
 
     fn choice(&self) -> usize {
@@ -159,7 +162,8 @@ impl Playback {
         self.bitrate(rung) * self.settings.segment_length() / SECOND
     }
 
-    /// The level of the buffer that stands for each quality. A broadcast cannot fill more than its reserve.
+    /// The level of the buffer that stands for each quality. A broadcast cannot fill more than its
+    /// reserve.
     pub fn marks(&self) -> Vec<Micros> {
         let room = self.settings.room();
         let usable = if self.settings.is_live() { room.min(self.reserve()) } else { room };

@@ -26,8 +26,9 @@ pub struct Axes {
 }
 
 impl Axes {
-    /// Lays out the axes in a rectangle and draws their titles. `above` and `beside` are the top and right margins of
-    /// the plot area, in pixels; the y-axis title shares the top margin. `None` if the rectangle is too small.
+    /// Lays out the axes in a rectangle and draws their titles. `above` and `beside` are the top
+    /// and right margins of the plot area, in pixels; the y-axis title shares the top margin.
+    /// `None` if the rectangle is too small.
     pub(super) fn new(
         layer: &mut Layer,
         (left, top, right, bottom): Box4,
@@ -36,10 +37,13 @@ impl Axes {
         mut y: Scale,
     ) -> Option<Axes> {
         let (width, height) = (right - left, bottom - top);
-        // A one-character unit, such as %, is appended to the tick labels instead of being shown as the axis title.
+        // A one-character unit, such as %, is appended to the tick labels instead of being shown as
+        // the axis title.
         let short = y.ticks.is_empty() && y.label.chars().count() == 1;
         let unit = if short { std::mem::take(&mut y.label) } else { String::new() };
-        let row = |label: &str, least: f32| if label.is_empty() || height < least { 0.0 } else { NAME_ROW };
+        let row = |label: &str, least: f32| {
+            if label.is_empty() || height < least { 0.0 } else { NAME_ROW }
+        };
         let (over, under) = (row(&y.label, 90.0), row(&x.label, 110.0));
         let mut frame = (left, top + 7.0 + above.max(over), right - beside, bottom - 22.0 - under);
         let tall = frame.3 - frame.1;
@@ -48,17 +52,32 @@ impl Axes {
         let heights: Vec<f32> = y.ticks.iter().map(|(v, _)| y.share(*v) as f32 * tall).collect();
         keep_apart(&mut y.ticks, 16.0, &heights.iter().map(|y| (*y, *y)).collect::<Vec<_>>());
         let widest = y.ticks.iter().map(|(_, label)| label_width(label)).fold(0.0, f32::max);
-        // A bar chart without y-axis labels needs no left margin. A line chart always needs one, for the stroke width.
+        // A bar chart without y-axis labels needs no left margin. A line chart always needs one,
+        // for the stroke width.
         frame.0 += if widest > 0.0 || beside > 0.0 { widest + 9.0 } else { 0.0 };
         if tall < 8.0 || frame.2 - frame.0 < 8.0 {
             return None;
         }
         choose_ticks(&mut x, (frame.2 - frame.0) / 64.0, "");
         if over > 0.0 {
-            layer.add(text(left, top + 11.0, Anchor::Start, 400, Token::Soft, &fit(&y.label, width, 400)));
+            layer.add(text(
+                left,
+                top + 11.0,
+                Anchor::Start,
+                400,
+                Token::Soft,
+                &fit(&y.label, width, 400),
+            ));
         }
         if under > 0.0 {
-            layer.add(text(right, bottom - 4.0, Anchor::End, 400, Token::Soft, &fit(&x.label, width, 400)));
+            layer.add(text(
+                right,
+                bottom - 4.0,
+                Anchor::End,
+                400,
+                Token::Soft,
+                &fit(&x.label, width, 400),
+            ));
         }
         Some(Axes { frame, x, y, ends: (right, bottom) })
     }
@@ -77,24 +96,28 @@ impl Axes {
         (left, left + width)
     }
 
-    /// Draws the axes, then `lines` in order. `plotters` errors are ignored: only the backend (`LayerBackend`) could cause
-    /// one, and it never fails.
+    /// Draws the axes, then `lines` in order. `plotters` errors are ignored: only the backend
+    /// (`LayerBackend`) could cause one, and it never fails.
     pub(super) fn draw(&mut self, layer: &mut Layer, lines: &[(&[(f64, f64)], Stroke)]) {
         let (left, top, right, bottom) = self.frame;
         let (width, height) = self.ends;
         self.x.ticks.iter_mut().for_each(|(_, label)| *label = fit(label, width * 0.4, 400));
-        let spans: Vec<(f32, f32)> = self.x.ticks.iter().map(|tick| self.label_span(tick)).collect();
+        let spans: Vec<(f32, f32)> =
+            self.x.ticks.iter().map(|tick| self.label_span(tick)).collect();
         keep_apart(&mut self.x.ticks, GAP, &spans);
 
         let window = Window::default();
-        let area = LayerBackend { layer, width, height, window: window.clone() }.into_drawing_area();
+        let area =
+            LayerBackend { layer, width, height, window: window.clone() }.into_drawing_area();
         let mut builder = ChartBuilder::on(&area);
         builder
             .margin_top(to_backend_units(top))
             .margin_right(to_backend_units(width - right))
             .set_label_area_size(LabelAreaPosition::Left, to_backend_units(left))
             .set_label_area_size(LabelAreaPosition::Bottom, to_backend_units(height - bottom));
-        let Ok(mut chart) = builder.build_cartesian_2d(self.x.clone(), self.y.clone()) else { return };
+        let Ok(mut chart) = builder.build_cartesian_2d(self.x.clone(), self.y.clone()) else {
+            return;
+        };
         let font = FontDesc::new(FontFamily::SansSerif, f64::from(SIZE * FINE), FontStyle::Normal);
         let drawn = chart
             .configure_mesh()
@@ -110,7 +133,10 @@ impl Axes {
         window.set(Some(self.frame));
         for (points, stroke) in lines {
             for piece in points.split(|(x, y)| !(x.is_finite() && y.is_finite())) {
-                if chart.draw_series(LineSeries::new(piece.iter().copied(), style(*stroke))).is_err() {
+                if chart
+                    .draw_series(LineSeries::new(piece.iter().copied(), style(*stroke)))
+                    .is_err()
+                {
                     return;
                 }
             }
@@ -118,8 +144,8 @@ impl Axes {
     }
 }
 
-/// Removes ticks until their labels are at least `gap` apart, always keeping the last tick. `spans` holds each label's
-/// start and end along the axis.
+/// Removes ticks until their labels are at least `gap` apart, always keeping the last tick. `spans`
+/// holds each label's start and end along the axis.
 fn keep_apart(ticks: &mut Vec<(f64, String)>, gap: f32, spans: &[(f32, f32)]) {
     let mut free = f32::INFINITY;
     for (i, (from, to)) in spans.iter().enumerate().rev() {
@@ -153,7 +179,8 @@ fn choose_ticks(scale: &mut Scale, wanted: f32, unit: &str) {
 fn round_values(min: f64, max: f64, wanted: usize) -> Vec<f64> {
     let rough = (max - min) / wanted as f64;
     let power = libm::pow(10.0, libm::log10(rough).floor());
-    let step = [1.0, 2.0, 2.5, 5.0, 10.0].map(|m| m * power).into_iter().find(|s| *s >= rough * 0.999);
+    let step =
+        [1.0, 2.0, 2.5, 5.0, 10.0].map(|m| m * power).into_iter().find(|s| *s >= rough * 0.999);
     let step = step.unwrap_or(power * 10.0);
     let (first, last) = ((min / step - 1e-6).ceil(), (max / step + 1e-6).floor());
     let count = (last - first + 1.0).clamp(0.0, 50.0) as usize;

@@ -9,7 +9,8 @@ use crate::plot::Scale;
 use crate::ranked;
 use crate::scene::{Anchor, Face, Ink, Layer, Seg, Shape, Stroke, Subject, Token, text_width};
 
-/// Bar values are clamped to this limit, so that their sums stay finite and the axis can extend above them.
+/// Bar values are clamped to this limit, so that their sums stay finite and the axis can extend
+/// above them.
 const FAR: f64 = 1e99;
 const BOLD: u16 = 600;
 
@@ -45,10 +46,11 @@ pub(super) fn draw(
     let bar_width = (slot * 0.7).min(72.0);
     let labels = values_that_fit(&values, unit, slot, bar_width);
     let above = if limit.is_some() { NAME_ROW } else { 0.0 };
-    let mut scale = Axis { label: String::new(), log: false, min: low, max: high, ticks: Vec::new() };
+    let mut scale =
+        Axis { label: String::new(), log: false, min: low, max: high, ticks: Vec::new() };
     if let Some(labels) = &labels {
-        // Each bar is labelled with its value, so the y-axis needs only the zero line. Labels that do not fit inside
-        // their bars need 17 pixels of headroom.
+        // Each bar is labelled with its value, so the y-axis needs only the zero line. Labels that
+        // do not fit inside their bars need 17 pixels of headroom.
         scale.ticks.push((0.0, String::new()));
         let outside = labels.iter().any(|l| bold_text_width(l) > bar_width - 4.0);
         let tall = f64::from(height - above - 29.0);
@@ -63,9 +65,17 @@ pub(super) fn draw(
     } else {
         scale.label = unit.to_string();
     }
-    let places = Axis { label: String::new(), log: false, min: 0.0, max: bars.len() as f64, ticks: Vec::new() };
+    let places = Axis {
+        label: String::new(),
+        log: false,
+        min: 0.0,
+        max: bars.len() as f64,
+        ticks: Vec::new(),
+    };
     let [x, y] = [places, scale].map(|axis| Scale::new(&axis, &mut std::iter::empty()));
-    let Some(mut axes) = Axes::new(layer, (0.0, 0.0, width, height), (above, 0.0), x, y) else { return };
+    let Some(mut axes) = Axes::new(layer, (0.0, 0.0, width, height), (above, 0.0), x, y) else {
+        return;
+    };
     name_bars(layer, &mut axes, bars, &focused);
     axes.draw(layer, &[]);
     let (left, _, right, _) = axes.frame;
@@ -106,7 +116,11 @@ pub(super) fn draw(
     }
     if let Some((at, label)) = limit {
         // Leave room for the y-axis title, which shares a row with the limit's label.
-        let taken = if labels.is_none() && unit.chars().count() > 1 { label_width(unit) + 14.0 } else { 0.0 };
+        let taken = if labels.is_none() && unit.chars().count() > 1 {
+            label_width(unit) + 14.0
+        } else {
+            0.0
+        };
         limit_line(layer, &axes, at, label, taken);
     }
 }
@@ -116,21 +130,28 @@ fn bold_text_width(text: &str) -> f32 {
 }
 
 /// The bars' value labels, either all in full or all abbreviated. `None` if neither form fits.
-fn values_that_fit(values: &[Option<f64>], unit: &str, slot: f32, bar_width: f32) -> Option<Vec<String>> {
+fn values_that_fit(
+    values: &[Option<f64>],
+    unit: &str,
+    slot: f32,
+    bar_width: f32,
+) -> Option<Vec<String>> {
     if slot < 12.0 || values.len() > 64 {
         return None;
     }
     let unit = if unit.chars().count() == 1 { unit } else { "" };
     [figure as fn(f64) -> String, brief].into_iter().find_map(|say| {
-        let said: Vec<String> =
-            values.iter().map(|v| v.map(|v| with_unit(&say(v), unit)).unwrap_or_default()).collect();
+        let said: Vec<String> = values
+            .iter()
+            .map(|v| v.map(|v| with_unit(&say(v), unit)).unwrap_or_default())
+            .collect();
         let widest = said.iter().map(|s| bold_text_width(s)).fold(0.0, f32::max);
         (widest <= (slot - 4.0).max(bar_width - 4.0)).then_some(said)
     })
 }
 
-/// A bar from the zero line to its tip, rounded at the tip. A bar of 0 keeps a minimum height, so that the reader can
-/// point at it.
+/// A bar from the zero line to its tip, rounded at the tip. A bar of 0 keeps a minimum height, so
+/// that the reader can point at it.
 fn column(x: f32, w: f32, zero: f32, tip: f32, fill: Ink) -> Shape {
     let tip = if (tip - zero).abs() < 1.0 { zero - 1.0 } else { tip };
     let r = 3.0f32.min(w / 3.0).min((tip - zero).abs());
@@ -153,7 +174,8 @@ fn column(x: f32, w: f32, zero: f32, tip: f32, fill: Ink) -> Shape {
     Shape::Path { segs: Rc::from(segs), fill: Some(fill), stroke: None }
 }
 
-/// Draws one column per group of bars: faded up to the group's maximum, and in full colour up to its mean.
+/// Draws one column per group of bars: faded up to the group's maximum, and in full colour up to
+/// its mean.
 fn columns(
     layer: &mut Layer,
     axes: &Axes,
@@ -181,7 +203,10 @@ fn columns(
             n => format!("{n} bars, mean {}, highest {said} ({})", figure(mean), highest.name),
         };
         let ink = chosen.unwrap_or(highest).ink;
-        layer.add_hit(column(x, 1.0, zero, y(top), Ink::with_alpha(ink, strong / 2)), &hit(subject, said));
+        layer.add_hit(
+            column(x, 1.0, zero, y(top), Ink::with_alpha(ink, strong / 2)),
+            &hit(subject, said),
+        );
         layer.add(column(x, 1.0, zero, y(mean), Ink::with_alpha(ink, strong)));
     }
 }
@@ -206,13 +231,14 @@ fn value_label(
         (false, false) => tip - 4.0,
         (false, true) => tip + 14.0,
     };
-    // Move the bar's value label clear of the mean and limit lines: down if the label is inside an upward bar,
-    // otherwise up.
+    // Move the bar's value label clear of the mean and limit lines: down if the label is inside an
+    // upward bar, otherwise up.
     for _ in lines {
         for line in lines {
             if *line > base - 11.0 && *line < base + 3.0 {
                 let moved = if inside && !down { line + 14.0 } else { line - 4.0 };
-                let still_in = !inside || (moved - 11.0 > tip.min(zero) && moved + 3.0 < tip.max(zero));
+                let still_in =
+                    !inside || (moved - 11.0 > tip.min(zero) && moved + 3.0 < tip.max(zero));
                 if still_in && moved > SIZE {
                     base = moved;
                 }
@@ -237,22 +263,28 @@ fn limit_line(layer: &mut Layer, axes: &Axes, at: f64, label: &str, taken: f32) 
     layer.add(text(right, 11.0, Anchor::End, 400, Token::Ink, &label));
 }
 
-/// Labels the bars along the x-axis: always the focused bar, plus as many others as fit without overlapping.
+/// Labels the bars along the x-axis: always the focused bar, plus as many others as fit without
+/// overlapping.
 fn name_bars(layer: &mut Layer, axes: &mut Axes, bars: &[Bar], focused: &impl Fn(&Bar) -> bool) {
     let (left, _, right, bottom) = axes.frame;
     let slot = (right - left) / bars.len() as f32;
     let name = |bar: &Bar, weight| fit(&bar.label, right * 0.4, weight);
-    // Label every n-th bar, using the smallest n of 1, 2, 5, 10, 20, … that leaves room for the 90th-percentile label
-    // width.
+    // Label every n-th bar, using the smallest n of 1, 2, 5, 10, 20, … that leaves room for the
+    // 90th-percentile label width.
     let widths: Vec<f32> = bars.iter().take(2000).map(|bar| label_width(&name(bar, 400))).collect();
     let order = ranked(widths.iter().map(|w| f64::from(*w)));
     let usual = order.get(order.len() * 9 / 10).map_or(0.0, |i| widths[*i]);
     let least = (((usual + GAP) / slot).ceil() as usize).max(1);
-    let step = (0..9).flat_map(|p| [1, 2, 5].map(|m| m * 10usize.pow(p))).find(|s| *s >= least).unwrap_or(least);
+    let step = (0..9)
+        .flat_map(|p| [1, 2, 5].map(|m| m * 10usize.pow(p)))
+        .find(|s| *s >= least)
+        .unwrap_or(least);
     let middle = |i: usize| i as f64 + 0.5;
     let mut ticks: Vec<(f64, String)> =
         bars.iter().enumerate().step_by(step).map(|(i, bar)| (middle(i), name(bar, 400))).collect();
-    if let Some((i, bar)) = bars.iter().enumerate().find(|(_, bar)| focused(bar) && !bar.label.is_empty()) {
+    if let Some((i, bar)) =
+        bars.iter().enumerate().find(|(_, bar)| focused(bar) && !bar.label.is_empty())
+    {
         let x = axes.place(middle(i), 0.0).0;
         let label = centred(x, bottom + 18.4, right, BOLD, Token::Ink, &name(bar, BOLD));
         let (from, _, to, _) = label.bounds();

@@ -1,5 +1,5 @@
-//! Charts with many curves, distinguished by colour and dash pattern. The legend sorts the curves by their value at a
-//! chosen x.
+//! Charts with many curves, distinguished by colour and dash pattern. The legend sorts the curves
+//! by their value at a chosen x.
 
 use super::axes::{Axes, NAME_ROW};
 use super::{Axis, Box4, figure, fit, hit, label_width, text};
@@ -52,13 +52,15 @@ pub(super) fn list(x: &Axis, cut: f64, curves: &[Curve]) -> Vec<(usize, Option<f
 /// Draws the curves and their legend in `rect` (left, top, right, bottom).
 pub fn draw(layer: &mut Layer, rect: Box4, x: &Axis, y: &Axis, cut: f64, curves: &[Curve]) {
     let entries = list(x, cut, curves);
-    let figures: Vec<String> = entries.iter().map(|(_, at)| at.map_or("–".into(), |at| fixed(at, 1))).collect();
+    let figures: Vec<String> =
+        entries.iter().map(|(_, at)| at.map_or("–".into(), |at| fixed(at, 1))).collect();
     let names = curves.iter().map(|curve| label_width(&curve.name)).fold(0.0, f32::max);
     let most = figures.iter().map(|figure| label_width(figure)).fold(0.0, f32::max);
     let entry = SAMPLE + names + most + 12.0;
     let (left, top, right, bottom) = rect;
     let beside = right - left >= WIDE;
-    let columns = if beside { 1 } else { ((right - left + 14.0) / (entry + 14.0)).max(1.0) as usize };
+    let columns =
+        if beside { 1 } else { ((right - left + 14.0) / (entry + 14.0)).max(1.0) as usize };
     let rows = entries.len().div_ceil(columns) as f32;
     let below = if beside { 0.0 } else { rows * ROW + 24.0 };
     let ends = (left, top, if beside { right - entry - 16.0 } else { right }, bottom - below);
@@ -79,7 +81,14 @@ pub fn draw(layer: &mut Layer, rect: Box4, x: &Axis, y: &Axis, cut: f64, curves:
     for curve in drawn(false).chain(drawn(true)) {
         for point in &curve.points {
             let (x0, y0) = axes.place(point.0, point.1);
-            let label = format!("{}: {} {} at {} {}", curve.name, figure(point.1), y.label, figure(point.0), x.label);
+            let label = format!(
+                "{}: {} {} at {} {}",
+                curve.name,
+                figure(point.1),
+                y.label,
+                figure(point.0),
+                x.label
+            );
             // An invisible hover target that shows the curve's name.
             let spot = Shape::Circle { x: x0, y: y0, r: 5.0, fill: None, stroke: None };
             layer.add_hit(spot, &hit(None, label));
@@ -95,7 +104,8 @@ pub fn draw(layer: &mut Layer, rect: Box4, x: &Axis, y: &Axis, cut: f64, curves:
     let head = format!("{} at {here}", y.label);
     layer.add(text(from, start, Anchor::Start, 600, Token::Ink, &fit(&head, right - from, 600)));
     let entry = if beside { entry } else { (right - left + 14.0) / columns as f32 - 14.0 };
-    let step = if beside { ((bottom - start - 8.0) / rows.max(1.0)).clamp(14.0, 18.0) } else { ROW };
+    let step =
+        if beside { ((bottom - start - 8.0) / rows.max(1.0)).clamp(14.0, 18.0) } else { ROW };
     for (n, ((i, _), figure)) in entries.iter().zip(&figures).enumerate() {
         let curve = &curves[*i];
         let (column, row) = (n / rows as usize, n % rows as usize);
@@ -110,7 +120,9 @@ pub fn draw(layer: &mut Layer, rect: Box4, x: &Axis, y: &Axis, cut: f64, curves:
 
 /// Draws a line through the given positions.
 pub fn line(layer: &mut Layer, places: &[(f32, f32)], stroke: Stroke) {
-    let seg = |(i, (x, y)): (usize, &(f32, f32))| if i == 0 { Seg::Move(*x, *y) } else { Seg::Line(*x, *y) };
+    let seg = |(i, (x, y)): (usize, &(f32, f32))| {
+        if i == 0 { Seg::Move(*x, *y) } else { Seg::Line(*x, *y) }
+    };
     if places.len() > 1 {
         let segs: Vec<Seg> = places.iter().enumerate().map(seg).collect();
         layer.add(Shape::Path { segs: segs.into(), fill: None, stroke: Some(stroke) });

@@ -68,7 +68,14 @@ pub(super) fn draw(layer: &mut Layer, (width, height): (f32, f32), heads: &Heads
         for (line, label) in cell.lines.iter().take(room).enumerate() {
             let weight = if line == 0 { 600 } else { 400 };
             let label = fit(label, w - 6.0, weight);
-            layer.add(text(x + w / 2.0, first + line as f32 * LEADING, Anchor::Middle, weight, Token::Ink, &label));
+            layer.add(text(
+                x + w / 2.0,
+                first + line as f32 * LEADING,
+                Anchor::Middle,
+                weight,
+                Token::Ink,
+                &label,
+            ));
         }
     }
 }

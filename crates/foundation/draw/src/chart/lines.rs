@@ -17,25 +17,44 @@ pub(super) fn draw(
     marks: &[Mark],
     focus: Option<Subject>,
 ) {
-    let points = || series.iter().flat_map(|s| s.points.iter().copied()).chain(marks.iter().map(|m| (m.x, m.y)));
-    let (x, y) = (Scale::new(x, &mut points().map(|p| p.0)), Scale::new(y, &mut points().map(|p| p.1)));
+    let points = || {
+        series.iter().flat_map(|s| s.points.iter().copied()).chain(marks.iter().map(|m| (m.x, m.y)))
+    };
+    let (x, y) =
+        (Scale::new(x, &mut points().map(|p| p.0)), Scale::new(y, &mut points().map(|p| p.1)));
     let (top, beside, named) = legend(layer, series, (width, height));
-    let Some(mut axes) = Axes::new(layer, (0.0, top, width, height), (0.0, beside), x, y) else { return };
+    let Some(mut axes) = Axes::new(layer, (0.0, top, width, height), (0.0, beside), x, y) else {
+        return;
+    };
     // Draw the theoretical curves first, so that the measured curves appear on top.
-    let theory = series.iter().filter(|s| s.dashed).map(|s| (&*s.points, Stroke::dashed(Token::Soft, 1.3, 4.0, 3.0)));
-    let measured = series.iter().filter(|s| !s.dashed).map(|s| (&*s.points, Stroke::new(s.ink, 2.2)));
+    let theory = series
+        .iter()
+        .filter(|s| s.dashed)
+        .map(|s| (&*s.points, Stroke::dashed(Token::Soft, 1.3, 4.0, 3.0)));
+    let measured =
+        series.iter().filter(|s| !s.dashed).map(|s| (&*s.points, Stroke::new(s.ink, 2.2)));
     axes.draw(layer, &theory.chain(measured).collect::<Vec<_>>());
     for (one, y) in at_ends(&axes, &named) {
         let x = axes.frame.2 + 7.0;
-        layer.add(Shape::Circle { x, y: y - 4.0, r: 3.0, fill: Some(one.ink.into()), stroke: None });
+        layer.add(Shape::Circle {
+            x,
+            y: y - 4.0,
+            r: 3.0,
+            fill: Some(one.ink.into()),
+            stroke: None,
+        });
         layer.add(text(x + 7.0, y, Anchor::Start, 400, Token::Ink, &one.name));
     }
     draw_marks(layer, &axes, series, marks, focus);
 }
 
-/// Draws a legend above the plot, unless the series names fit at the ends of their lines. Returns the legend's height,
-/// the plot's right margin, and the series to label in that margin.
-fn legend<'a>(layer: &mut Layer, series: &'a [Series], (width, height): (f32, f32)) -> (f32, f32, Vec<&'a Series>) {
+/// Draws a legend above the plot, unless the series names fit at the ends of their lines. Returns
+/// the legend's height, the plot's right margin, and the series to label in that margin.
+fn legend<'a>(
+    layer: &mut Layer,
+    series: &'a [Series],
+    (width, height): (f32, f32),
+) -> (f32, f32, Vec<&'a Series>) {
     let named: Vec<&Series> = series.iter().filter(|s| !s.dashed && !s.name.is_empty()).collect();
     if series.iter().filter(|s| !s.dashed).count() < 2 || named.is_empty() {
         return (0.0, 8.0, Vec::new());
@@ -71,7 +90,8 @@ fn at_ends<'a>(axes: &Axes, named: &[&'a Series]) -> Vec<(&'a Series, f32)> {
         last.map_or(axes.frame.3, |p| axes.place(p.0, p.1).1) + 4.0
     };
     let order = ranked(named.iter().map(|one| f64::from(end(one))));
-    let mut ends: Vec<(&Series, f32)> = order.into_iter().map(|i| (named[i], end(named[i]))).collect();
+    let mut ends: Vec<(&Series, f32)> =
+        order.into_iter().map(|i| (named[i], end(named[i]))).collect();
     let mut least = axes.frame.1 + 4.0;
     for end in &mut ends {
         end.1 = end.1.max(least);
@@ -85,24 +105,33 @@ fn at_ends<'a>(axes: &Axes, named: &[&'a Series]) -> Vec<(&'a Series, f32)> {
     ends
 }
 
-fn draw_marks(layer: &mut Layer, axes: &Axes, series: &[Series], marks: &[Mark], focus: Option<Subject>) {
+fn draw_marks(
+    layer: &mut Layer,
+    axes: &Axes,
+    series: &[Series],
+    marks: &[Mark],
+    focus: Option<Subject>,
+) {
     let (left, _, right, _) = axes.frame;
     let focused = |mark: &Mark| focus.is_some() && mark.subject == focus;
     let any_focused = marks.iter().any(&focused);
     let inside = |mark: &&Mark| axes.x.contains(mark.x) && axes.y.contains(mark.y);
     let shown: Vec<(&Mark, (f32, f32))> =
         marks.iter().filter(inside).map(|mark| (mark, axes.place(mark.x, mark.y))).collect();
-    // The mark in focus is drawn last, so that it lies on top of the other marks. Its label is placed first, so that it
-    // gets the best position.
+    // The mark in focus is drawn last, so that it lies on top of the other marks. Its label is
+    // placed first, so that it gets the best position.
     let order = ranked(shown.iter().map(|(mark, _)| if focused(mark) { 1.0 } else { 0.0 }));
     let shown: Vec<(&Mark, (f32, f32))> = order.into_iter().map(|i| shown[i]).collect();
     let mut taken: Vec<Box4> = Vec::new();
     for (mark, (x, y)) in &shown {
         let r = if focused(mark) { 6.0 } else { 4.5 };
         let (x, y) = (x.max(r + 1.0).min(right + 1.0), y.max(r + 1.0));
-        let ink = Ink::with_alpha(mark.ink, if any_focused && !focused(mark) { FADED } else { 255 });
-        let stroke =
-            Stroke::new(if mark.hollow { ink } else { Token::Card.into() }, if mark.hollow { 2.0 } else { 1.2 });
+        let ink =
+            Ink::with_alpha(mark.ink, if any_focused && !focused(mark) { FADED } else { 255 });
+        let stroke = Stroke::new(
+            if mark.hollow { ink } else { Token::Card.into() },
+            if mark.hollow { 2.0 } else { 1.2 },
+        );
         let fill = if mark.hollow { Token::Card.into() } else { ink };
         let shape = Shape::Circle { x, y, r, fill: Some(fill), stroke: Some(stroke) };
         layer.add_hit(shape, &hit(mark.subject, mark.label.clone()));
@@ -118,7 +147,9 @@ fn draw_marks(layer: &mut Layer, axes: &Axes, series: &[Series], marks: &[Mark],
             _ => (400, Token::Ink),
         };
         let label = fit(&mark.label, (right - left) * 0.9, weight);
-        if let Some((covered, far, shape)) = beside(axes.frame, *at, &label, weight, fill, &curves, &taken) {
+        if let Some((covered, far, shape)) =
+            beside(axes.frame, *at, &label, weight, fill, &curves, &taken)
+        {
             let b = shape.bounds();
             if far {
                 // A label far from its mark is joined to it by a line.
@@ -139,8 +170,9 @@ fn draw_marks(layer: &mut Layer, axes: &Axes, series: &[Series], marks: &[Mark],
     }
 }
 
-/// Places a marker's label so that it covers no other label and as little of the curves as possible. Also returns
-/// whether the label covers a curve, and whether it is far from the marker. `None` if the label fits nowhere.
+/// Places a marker's label so that it covers no other label and as little of the curves as
+/// possible. Also returns whether the label covers a curve, and whether it is far from the marker.
+/// `None` if the label fits nowhere.
 fn beside(
     frame: Box4,
     (x, y): (f32, f32),
@@ -165,16 +197,21 @@ fn beside(
         for (dx, dy, anchor) in offers {
             let shape = moved_into_frame(frame, text(x + dx, y + dy, anchor, weight, fill, label));
             let b = shape.bounds();
-            let inside = b.0 >= frame.0 && b.2 <= frame.2 + 8.0 && b.1 >= frame.1 - 8.0 && b.3 <= frame.3;
+            let inside =
+                b.0 >= frame.0 && b.2 <= frame.2 + 8.0 && b.1 >= frame.1 - 8.0 && b.3 <= frame.3;
             if !inside || taken.iter().any(|t| overlap(*t, b, 2.0)) {
                 continue;
             }
-            let covered = curves.iter().map(|curve| curve.windows(2).filter(|p| crosses(p[0], p[1], b)).count()).sum();
+            let covered = curves
+                .iter()
+                .map(|curve| curve.windows(2).filter(|p| crosses(p[0], p[1], b)).count())
+                .sum();
             if best.as_ref().is_none_or(|(least, _)| covered < *least) {
                 best = Some((covered, shape));
             }
         }
-        // A label near its mark that covers a curve is better than one far away that covers nothing.
+        // A label near its mark that covers a curve is better than one far away that covers
+        // nothing.
         if let Some((covered, shape)) = best {
             return Some((covered > 0, far > 0.0, shape));
         }
@@ -182,8 +219,8 @@ fn beside(
     None
 }
 
-/// Shifts a centred label into `frame`. Left- and right-aligned labels are not shifted, because they can go on the
-/// other side of their marker.
+/// Shifts a centred label into `frame`. Left- and right-aligned labels are not shifted, because
+/// they can go on the other side of their marker.
 fn moved_into_frame(frame: Box4, mut shape: Shape) -> Shape {
     let b = shape.bounds();
     if let Shape::Text { x, anchor: Anchor::Middle, .. } = &mut shape {
@@ -192,10 +229,13 @@ fn moved_into_frame(frame: Box4, mut shape: Shape) -> Shape {
     shape
 }
 
-/// Whether a segment of a curve goes through a box. Only some points of the segment are checked, which is exact enough
-/// to place a label.
+/// Whether a segment of a curve goes through a box. Only some points of the segment are checked,
+/// which is exact enough to place a label.
 fn crosses(a: (f32, f32), b: (f32, f32), rect: Box4) -> bool {
-    let apart = a.0.max(b.0) < rect.0 || a.0.min(b.0) > rect.2 || a.1.max(b.1) < rect.1 || a.1.min(b.1) > rect.3;
+    let apart = a.0.max(b.0) < rect.0
+        || a.0.min(b.0) > rect.2
+        || a.1.max(b.1) < rect.1
+        || a.1.min(b.1) > rect.3;
     !apart
         && (0..=24).any(|i| {
             let t = i as f32 / 24.0;

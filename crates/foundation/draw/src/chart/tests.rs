@@ -26,7 +26,9 @@ fn spread() -> Chart {
         let x = libm::pow(10.0, f64::from(i) / 59.0 * 3.0);
         (x, (1.0 / libm::sqrt(x)) * (1.0 + 0.06 * libm::sin(f64::from(i) * 1.7)))
     });
-    let theory = (0..60).map(|i| libm::pow(10.0, f64::from(i) / 59.0 * 3.0)).map(|x| (x, 1.0 / libm::sqrt(x)));
+    let theory = (0..60)
+        .map(|i| libm::pow(10.0, f64::from(i) / 59.0 * 3.0))
+        .map(|x| (x, 1.0 / libm::sqrt(x)));
     let x = Axis {
         label: "points per server".into(),
         log: true,
@@ -43,12 +45,28 @@ fn spread() -> Chart {
     };
     let series = vec![
         Series { name: "spread".into(), ink: Token::Blue, dashed: false, points: points.collect() },
-        Series { name: "1/√points".into(), ink: Token::Soft, dashed: true, points: theory.collect() },
+        Series {
+            name: "1/√points".into(),
+            ink: Token::Soft,
+            dashed: true,
+            points: theory.collect(),
+        },
     ];
-    let mark =
-        Mark { x: 16.0, y: 0.25, ink: Token::Blue, label: "16 points: 25%".into(), hollow: false, subject: None };
+    let mark = Mark {
+        x: 16.0,
+        y: 0.25,
+        ink: Token::Blue,
+        label: "16 points: 25%".into(),
+        hollow: false,
+        subject: None,
+    };
     let plot = Plot::Lines { x, y, series, marks: vec![mark] };
-    Chart { key: "spread", title: "Spread against points per server".into(), note: String::new(), plot }
+    Chart {
+        key: "spread",
+        title: "Spread against points per server".into(),
+        note: String::new(),
+        plot,
+    }
 }
 
 fn texts(scene: &Scene) -> Vec<&Shape> {
@@ -56,15 +74,19 @@ fn texts(scene: &Scene) -> Vec<&Shape> {
 }
 
 fn said(scene: &Scene) -> Vec<&str> {
-    let all = scene.shapes().filter_map(|s| if let Shape::Text { text, .. } = s { Some(text.as_str()) } else { None });
+    let all = scene
+        .shapes()
+        .filter_map(|s| if let Shape::Text { text, .. } = s { Some(text.as_str()) } else { None });
     all.collect()
 }
 
-/// Checks that all shapes are inside the frame, that no text is too small to read, and that no two texts overlap.
+/// Checks that all shapes are inside the frame, that no text is too small to read, and that no two
+/// texts overlap.
 fn check(scene: &Scene) -> Result<(), TestCaseError> {
     for shape in scene.shapes() {
         let (x0, y0, x1, y1) = shape.bounds();
-        let inside = x0 >= -1.0 && y0 >= -1.0 && x1 <= scene.width + 1.0 && y1 <= scene.height + 1.0;
+        let inside =
+            x0 >= -1.0 && y0 >= -1.0 && x1 <= scene.width + 1.0 && y1 <= scene.height + 1.0;
         prop_assert!(inside, "{:?} leaves {} × {}", shape, scene.width, scene.height);
         if let Shape::Text { size, .. } = shape {
             prop_assert!(*size >= 13.0);
@@ -85,7 +107,8 @@ fn bars_are_as_in_the_still() {
     assert_eq!(said(&scene)[6..], ["161", "171", "148", "223", "129", "168"]);
     let hits: Vec<&str> = scene.hits().map(|(_, hit)| hit.label.as_str()).collect();
     assert!(hits.contains(&"cache-4: 223 keys"));
-    let dotted = |s: &Shape| matches!(s, Shape::Line { stroke, .. } if stroke.dash == Some((2.0, 3.0)));
+    let dotted =
+        |s: &Shape| matches!(s, Shape::Line { stroke, .. } if stroke.dash == Some((2.0, 3.0)));
     assert_eq!(scene.shapes().filter(|s| dotted(s)).count(), 1);
 }
 
@@ -93,7 +116,9 @@ fn bars_are_as_in_the_still() {
 fn focus_fades_the_others_only_if_it_is_here() {
     let alphas = |focus| {
         let scene = draw(&still(), 380.0, 170.0, focus);
-        let fills = scene.shapes().filter_map(|s| if let Shape::Path { fill, .. } = s { *fill } else { None });
+        let fills = scene
+            .shapes()
+            .filter_map(|s| if let Shape::Path { fill, .. } = s { *fill } else { None });
         fills.map(|ink| ink.alpha).collect::<Vec<_>>()
     };
     assert_eq!(alphas(subject(4)), [90, 90, 90, 255, 90, 90]);
@@ -116,16 +141,29 @@ fn a_thousand_bars_get_an_axis_and_no_values() {
 fn the_curve_goes_through_plotters_and_the_mark_lies_on_it() {
     let Plot::Lines { x, y, marks, .. } = spread().plot else { return };
     let at = (marks[0].x, marks[0].y);
-    let series = vec![Series { name: String::new(), ink: Token::Red, dashed: false, points: vec![(1.0, 0.0), at] }];
-    let chart =
-        Chart { key: "k", title: String::new(), note: String::new(), plot: Plot::Lines { x, y, series, marks } };
+    let series = vec![Series {
+        name: String::new(),
+        ink: Token::Red,
+        dashed: false,
+        points: vec![(1.0, 0.0), at],
+    }];
+    let chart = Chart {
+        key: "k",
+        title: String::new(),
+        note: String::new(),
+        plot: Plot::Lines { x, y, series, marks },
+    };
     let scene = draw(&chart, 380.0, 170.0, None);
     let end = scene.shapes().find_map(|s| match s {
         Shape::Path { segs, .. } => segs.last().copied(),
         _ => None,
     });
-    let dot = scene.shapes().find_map(|s| if let Shape::Circle { x, y, .. } = s { Some((*x, *y)) } else { None });
-    let (Some(super::super::scene::Seg::Line(a, b)), Some((x, y))) = (end, dot) else { panic!("{end:?} {dot:?}") };
+    let dot = scene
+        .shapes()
+        .find_map(|s| if let Shape::Circle { x, y, .. } = s { Some((*x, *y)) } else { None });
+    let (Some(super::super::scene::Seg::Line(a, b)), Some((x, y))) = (end, dot) else {
+        panic!("{end:?} {dot:?}")
+    };
     assert!((a - x).abs() < 0.2 && (b - y).abs() < 0.2, "{a} {b} {x} {y}");
     let words = said(&scene);
     for label in ["0%", "100%", "1", "1,000", "16 points: 25%", "points per server"] {
@@ -137,12 +175,13 @@ fn the_curve_goes_through_plotters_and_the_mark_lies_on_it() {
 fn words_say_what_is_seen() {
     assert_eq!(
         describe(&still()),
-        "Keys per server: 6 bars, from 129 keys (cache-5) to 223 keys (cache-4); the mean is 167 keys."
+        "Keys per server: 6 bars, from 129 keys (cache-5) to 223 keys (cache-4); the mean is 167 \
+         keys."
     );
     assert_eq!(
         describe(&spread()),
-        "Spread against points per server: spread falls from 100% to 3.12% while points per server \
-         goes from 1 to 1,000; a dashed line shows 1/√points. Marked: 16 points: 25%."
+        "Spread against points per server: spread falls from 100% to 3.12% while points per \
+         server goes from 1 to 1,000; a dashed line shows 1/√points. Marked: 16 points: 25%."
     );
     assert_eq!(describe(&bars(&[])), "Keys per server: nothing measured yet.");
 }
@@ -161,7 +200,10 @@ fn every_kind_of_chart_is_legible_at_every_width() {
             name: name.into(),
             ink,
             dashed: false,
-            points: (0..30).map(|i| f64::from(i) / 29.0 * 3.0).map(|p| (libm::pow(10.0, p), by / (p + 1.0))).collect(),
+            points: (0..30)
+                .map(|i| f64::from(i) / 29.0 * 3.0)
+                .map(|p| (libm::pow(10.0, p), by / (p + 1.0)))
+                .collect(),
         };
         series.extend([
             curve("Ring", Token::Orange, 0.9),
@@ -252,7 +294,12 @@ fn plot() -> impl Strategy<Value = Plot> {
         hollow,
         subject: subject(u32::from(hollow)),
     });
-    let lines = (axis(), axis(), proptest::collection::vec(series, 0..6), proptest::collection::vec(mark, 0..6))
+    let lines = (
+        axis(),
+        axis(),
+        proptest::collection::vec(series, 0..6),
+        proptest::collection::vec(mark, 0..6),
+    )
         .prop_map(|(x, y, series, marks)| Plot::Lines { x, y, series, marks });
     prop_oneof![bars, lines]
 }
@@ -302,7 +349,11 @@ fn a_grid_keeps_its_figures_in_their_cells() {
         let scene = draw(&chart, width, height(&chart), None);
         for item in &scene.base.items {
             let (x0, y0, x1, y1) = item.shape.bounds();
-            assert!(x0 >= -0.5 && y0 >= -0.5 && x1 <= width + 0.5 && y1 <= scene.height + 0.5, "{:?}", item.shape);
+            assert!(
+                x0 >= -0.5 && y0 >= -0.5 && x1 <= width + 0.5 && y1 <= scene.height + 0.5,
+                "{:?}",
+                item.shape
+            );
         }
         assert!(describe(&chart).contains("cell 0"));
     }

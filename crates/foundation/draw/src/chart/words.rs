@@ -18,10 +18,12 @@ pub fn figure(v: f64) -> String {
     with_thousands_separators(&trimmed(v, decimals))
 }
 
-/// Formats a number as `1.2e15`. Using `{:e}` would add more to the WebAssembly binary than this whole file.
+/// Formats a number as `1.2e15`. Using `{:e}` would add more to the WebAssembly binary than this
+/// whole file.
 fn scientific(v: f64) -> String {
     let power = libm::log10(v.abs()).floor();
-    // The number is scaled in two steps, because the power of ten for the smallest numbers would overflow.
+    // The number is scaled in two steps, because the power of ten for the smallest numbers would
+    // overflow.
     let half = (power / 2.0).trunc();
     let digits = v / libm::pow(10.0, half) / libm::pow(10.0, power - half);
     format!("{}e{}", with_thousands_separators(&fixed(digits, 1)), power as i32)
@@ -67,16 +69,28 @@ pub fn describe(chart: &Chart) -> String {
         Plot::Bars { bars, mean, limit, unit } => of_bars(bars, *mean, limit.as_ref(), unit),
         Plot::Lines { x, y, series, marks } => of_lines(x, y, series, marks),
         Plot::Curves { x, y, cut, curves } => {
-            let one = |(i, height): (usize, Option<f64>)| Some(format!("{} {}", curves[i].name, figure(height?)));
-            let all: Vec<String> = super::curves::list(x, *cut, curves).into_iter().rev().filter_map(one).collect();
+            let one = |(i, height): (usize, Option<f64>)| {
+                Some(format!("{} {}", curves[i].name, figure(height?)))
+            };
+            let all: Vec<String> =
+                super::curves::list(x, *cut, curves).into_iter().rev().filter_map(one).collect();
             match all.is_empty() {
                 true => "nothing measured yet.".to_string(),
-                false => format!("{} at {} {}, the least first: {}.", y.label, figure(*cut), x.label, all.join("; ")),
+                false => format!(
+                    "{} at {} {}, the least first: {}.",
+                    y.label,
+                    figure(*cut),
+                    x.label,
+                    all.join("; ")
+                ),
             }
         }
         Plot::Grid { cells, .. } => {
-            let named: Vec<&str> =
-                cells.iter().map(|cell| cell.name.as_str()).filter(|name| !name.is_empty()).collect();
+            let named: Vec<&str> = cells
+                .iter()
+                .map(|cell| cell.name.as_str())
+                .filter(|name| !name.is_empty())
+                .collect();
             if named.is_empty() { "nothing measured yet.".into() } else { named.join("; ") + "." }
         }
     };
@@ -95,7 +109,13 @@ fn of_bars(bars: &[Bar], mean: Option<f64>, limit: Option<&(f64, String)>, unit:
     let mut out = match bars.len() {
         1 => format!("one bar, {} at {}", most.name, value(most.value)),
         n if least.value == most.value => format!("{n} bars, all at {}", value(most.value)),
-        n => format!("{n} bars, from {} ({}) to {} ({})", value(least.value), least.name, value(most.value), most.name),
+        n => format!(
+            "{n} bars, from {} ({}) to {} ({})",
+            value(least.value),
+            least.name,
+            value(most.value),
+            most.name
+        ),
     };
     if bars.len() > known.len() {
         out += &format!(", {} without a value", bars.len() - known.len());
@@ -121,23 +141,31 @@ fn of_lines(x: &Axis, y: &Axis, series: &[Series], marks: &[Mark]) -> String {
     let finite = |points: &[(f64, f64)]| -> Vec<(f64, f64)> {
         points.iter().copied().filter(|(x, y)| x.is_finite() && y.is_finite()).collect()
     };
-    let drawn: Vec<(&Series, Vec<(f64, f64)>)> =
-        series.iter().map(|s| (s, finite(&s.points))).filter(|(_, points)| !points.is_empty()).collect();
+    let drawn: Vec<(&Series, Vec<(f64, f64)>)> = series
+        .iter()
+        .map(|s| (s, finite(&s.points)))
+        .filter(|(_, points)| !points.is_empty())
+        .collect();
     let mut said: Vec<String> = Vec::new();
-    // Describe only the measured series in detail; theoretical (dashed) series are just listed by name.
+    // Describe only the measured series in detail; theoretical (dashed) series are just listed by
+    // name.
     for (one, points) in drawn.iter().filter(|(one, _)| !one.dashed) {
         said.push(trend(one, points, x, y));
     }
-    let theory: Vec<&str> = drawn.iter().filter(|(s, _)| s.dashed).map(|(s, _)| s.name.as_str()).collect();
+    let theory: Vec<&str> =
+        drawn.iter().filter(|(s, _)| s.dashed).map(|(s, _)| s.name.as_str()).collect();
     let mut out = if said.is_empty() && theory.is_empty() {
         "nothing measured yet".to_string()
     } else {
         said.truncate(6);
-        said.extend((!theory.is_empty()).then(|| format!("a dashed line shows {}", theory.join(" and "))));
+        said.extend(
+            (!theory.is_empty()).then(|| format!("a dashed line shows {}", theory.join(" and "))),
+        );
         said.join("; ")
     };
     out.push('.');
-    let named: Vec<&str> = marks.iter().map(|m| m.label.as_str()).filter(|label| !label.is_empty()).take(8).collect();
+    let named: Vec<&str> =
+        marks.iter().map(|m| m.label.as_str()).filter(|label| !label.is_empty()).take(8).collect();
     if !named.is_empty() {
         out += &format!(" Marked: {}.", named.join("; "));
     }
@@ -162,7 +190,8 @@ fn trend(one: &Series, points: &[(f64, f64)], x: &Axis, y: &Axis) -> String {
     let across = if x.label.is_empty() { "x" } else { &x.label };
     let (from, to) = (format_like_axis(y, first.1), format_like_axis(y, last.1));
     let (start, end) = (format_like_axis(x, first.0), format_like_axis(x, last.0));
-    let mut out = format!("{name} {verb} from {from} to {to} while {across} goes from {start} to {end}");
+    let mut out =
+        format!("{name} {verb} from {from} to {to} while {across} goes from {start} to {end}");
     let place = |v: f64| format!("at {}", format_like_axis(x, v));
     // Mention a peak or dip only if it goes beyond both end points by more than 10% of the range.
     if high.1 - first.1.max(last.1) > range * 0.1 {
@@ -178,9 +207,12 @@ fn trend(one: &Series, points: &[(f64, f64)], x: &Axis, y: &Axis) -> String {
 fn format_like_axis(axis: &Axis, v: f64) -> String {
     let mut found: Option<(f64, &str)> = None;
     for (at, label) in &axis.ticks {
-        let split = label.find(|c: char| !(c.is_ascii_digit() || "−.,".contains(c))).unwrap_or(label.len());
+        let split =
+            label.find(|c: char| !(c.is_ascii_digit() || "−.,".contains(c))).unwrap_or(label.len());
         let (number, unit) = label.split_at(split);
-        let Some(number) = decimal::parse(&number.replace(',', "").replace('−', "-")) else { return figure(v) };
+        let Some(number) = decimal::parse(&number.replace(',', "").replace('−', "-")) else {
+            return figure(v);
+        };
         if *at == 0.0 && number == 0.0 {
             continue;
         }
@@ -192,7 +224,9 @@ fn format_like_axis(axis: &Axis, v: f64) -> String {
         }
     }
     match found {
-        Some((ratio, unit)) if ratio.is_finite() && ratio != 0.0 => format!("{}{unit}", figure(v * ratio)),
+        Some((ratio, unit)) if ratio.is_finite() && ratio != 0.0 => {
+            format!("{}{unit}", figure(v * ratio))
+        }
         _ => figure(v),
     }
 }
@@ -203,11 +237,14 @@ mod tests {
 
     #[test]
     fn figures_read_as_people_write_them() {
-        let said = [0.0, 3.0, 171.0, 16.78, 1.337, 0.2189, 0.0331, 1234.4, 100_000.0, -5.25, 1e-7, 3e20, 999.9, 9.999];
+        let said = [
+            0.0, 3.0, 171.0, 16.78, 1.337, 0.2189, 0.0331, 1234.4, 100_000.0, -5.25, 1e-7, 3e20,
+            999.9, 9.999,
+        ];
         let said: Vec<String> = said.into_iter().map(figure).collect();
         let expected = [
-            "0", "3", "171", "16.8", "1.34", "0.219", "0.0331", "1,234", "100,000", "−5.25", "1.0e-7", "3.0e20",
-            "1,000", "10",
+            "0", "3", "171", "16.8", "1.34", "0.219", "0.0331", "1,234", "100,000", "−5.25",
+            "1.0e-7", "3.0e20", "1,000", "10",
         ];
         assert_eq!(said, expected);
         assert_eq!(figure(f64::NAN), "no value");

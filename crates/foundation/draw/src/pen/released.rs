@@ -14,7 +14,15 @@ pub enum Weight {
 }
 
 #[deprecated(note = "draw with `sketch`")]
-pub fn write(layer: &mut Layer, at: (f32, f32), size: f32, weight: u16, anchor: Anchor, ink: Ink, text: String) {
+pub fn write(
+    layer: &mut Layer,
+    at: (f32, f32),
+    size: f32,
+    weight: u16,
+    anchor: Anchor,
+    ink: Ink,
+    text: String,
+) {
     let (x, y) = at;
     layer.add(Shape::Text { x, y, size, weight, face: Face::Sans, anchor, fill: ink, text });
 }
@@ -30,7 +38,13 @@ pub fn ink_for(token: Token, weight: Weight) -> Ink {
 pub fn cross(layer: &mut Layer, (x, y): (f32, f32), arm: f32, ink: Ink) {
     for side in [-1.0, 1.0] {
         let stroke = Stroke::new(ink, 2.2);
-        layer.add(Shape::Line { x1: x - arm, y1: y - arm * side, x2: x + arm, y2: y + arm * side, stroke });
+        layer.add(Shape::Line {
+            x1: x - arm,
+            y1: y - arm * side,
+            x2: x + arm,
+            y2: y + arm * side,
+            stroke,
+        });
     }
 }
 

@@ -2,8 +2,8 @@
 
 use super::measure_text;
 
-/// A word is split only if it is wider than this many times the text's size. In a narrower place, a caller does better
-/// to try a shorter wording.
+/// A word is split only if it is wider than this many times the text's size. In a narrower place, a
+/// caller does better to try a shorter wording.
 const NARROWEST_SPLIT: f32 = 14.0;
 /// In Chinese and Japanese, no line begins with one of the first, or ends with one of the second.
 const CLOSING: &str = "、。，．：；？！）」』】》ー々ゃゅょっャュョッ”’…,.:;?!)%";
@@ -14,13 +14,15 @@ pub fn is_wide(letter: char) -> bool {
     letter >= '\u{2e80}'
 }
 
-/// Wraps `text` to lines of at most `room` pixels: at spaces, between Chinese or Japanese characters, and within a very
-/// long word. Breaks at a non-breaking space only if the joined words do not fit on one line.
+/// Wraps `text` to lines of at most `room` pixels: at spaces, between Chinese or Japanese
+/// characters, and within a very long word. Breaks at a non-breaking space only if the joined words
+/// do not fit on one line.
 pub fn wrap(text: &str, room: f32, size: f32, weight: u16) -> Vec<String> {
     let fits = |text: &str| measure_text(text, size, weight) <= room;
     let mut lines: Vec<String> = Vec::new();
     let mut add = |gap: &str, piece: &str| {
-        let longer = lines.last().map(|line| [line, gap, piece].concat()).filter(|longer| fits(longer));
+        let longer =
+            lines.last().map(|line| [line, gap, piece].concat()).filter(|longer| fits(longer));
         match (longer, lines.last_mut()) {
             (Some(longer), Some(line)) => *line = longer,
             _ => lines.push(piece.to_string()),
@@ -59,11 +61,15 @@ fn split(text: &str, is_boundary: fn(char, char) -> bool) -> Vec<&str> {
 
 /// Korean has spaces, so its words stay whole.
 fn may_break(before: char, after: char) -> bool {
-    let has_no_spaces = |letter| matches!(letter, '\u{2e80}'..='\u{9fff}' | '\u{ff00}'..='\u{ff60}');
-    (has_no_spaces(before) || has_no_spaces(after)) && !OPENING.contains(before) && !CLOSING.contains(after)
+    let has_no_spaces =
+        |letter| matches!(letter, '\u{2e80}'..='\u{9fff}' | '\u{ff00}'..='\u{ff60}');
+    (has_no_spaces(before) || has_no_spaces(after))
+        && !OPENING.contains(before)
+        && !CLOSING.contains(after)
 }
 
-/// Accents, Thai vowel and tone marks, and the parts of an emoji stay with the character before them.
+/// Accents, Thai vowel and tone marks, and the parts of an emoji stay with the character before
+/// them.
 fn are_separate(before: char, after: char) -> bool {
     const JOINER: char = '\u{200d}';
     let is_mark = matches!(after, '\u{300}'..='\u{36f}' | '\u{e30}'..='\u{e3a}' | '\u{e47}'..='\u{e4e}' | '\u{fe0f}');
@@ -76,7 +82,10 @@ mod tests {
 
     #[test]
     fn chinese_breaks_between_characters_but_not_before_a_comma() {
-        assert_eq!(wrap("这就是哈希，Kafka的代价。", 53.0, 10.0, 400), ["这就是哈", "希，Kafka", "的代价。"]);
+        assert_eq!(
+            wrap("这就是哈希，Kafka的代价。", 53.0, 10.0, 400),
+            ["这就是哈", "希，Kafka", "的代价。"]
+        );
     }
 
     #[test]

@@ -1,5 +1,5 @@
-//! An author's own figure: a run with a caption and a few controls. It travels in the run's link, and is shown as a
-//! lesson's step without words.
+//! An author's own figure: a run with a caption and a few controls. It travels in the run's link,
+//! and is shown as a lesson's step without words.
 
 pub mod choice;
 mod offered;
@@ -14,7 +14,9 @@ use crate::lesson::control::PLAYS_SECONDS;
 use crate::lesson::{Control, Input, StepKind, StepMetadata};
 use crate::words::shortened;
 use crate::{Fact, Parts, Picture, Player, Step, prose};
-use link::figure::{CAPTION_KEY, CHART_KEY, CONTROL_KEY, KEY, LABEL_KEY, PARTS_KEY, PICTURE_KEY, READOUT_KEY};
+use link::figure::{
+    CAPTION_KEY, CHART_KEY, CONTROL_KEY, KEY, LABEL_KEY, PARTS_KEY, PICTURE_KEY, READOUT_KEY,
+};
 use link::{Complaint, Link, shorten};
 use sim::Micros;
 
@@ -58,7 +60,9 @@ pub fn label_error(label: &str) -> Option<String> {
 
 fn length_error(what: &str, text: &str, most: usize) -> Option<String> {
     let letters = text.chars().count();
-    (letters > most).then(|| format!("{what} has at most {most} characters, and this one has {letters}; shorten it"))
+    (letters > most).then(|| {
+        format!("{what} has at most {most} characters, and this one has {letters}; shorten it")
+    })
 }
 
 /// Replaces line breaks and control characters, which an SVG file cannot hold, by single spaces.
@@ -98,7 +102,8 @@ impl Figure {
         figure.controls.retain(|control| control.target.chars().count() <= MOST_TARGET_LETTERS);
         if figure.controls.len() > MOST_CONTROLS {
             figure.controls.truncate(MOST_CONTROLS);
-            let why = format!("a figure has at most {MOST_CONTROLS} controls; the others were left out");
+            let why =
+                format!("a figure has at most {MOST_CONTROLS} controls; the others were left out");
             bad.push(Complaint::new(CONTROL_KEY, why));
         }
         (figure, bad)
@@ -113,7 +118,9 @@ impl Figure {
             (PICTURE_KEY, "stage") => self.picture = Picture::Stage,
             (PICTURE_KEY, "diagram") => self.picture = Picture::Diagram,
             (PICTURE_KEY, _) => return Err("write stage or diagram".into()),
-            (PARTS_KEY, _) => self.parts = Some(value.split_terminator(',').map(|it| it.trim().into()).collect()),
+            (PARTS_KEY, _) => {
+                self.parts = Some(value.split_terminator(',').map(|it| it.trim().into()).collect())
+            }
             (CAPTION_KEY, _) => {
                 self.caption = shortened(value, MOST_CAPTION_LETTERS);
                 too_long = caption_error(value);
@@ -128,11 +135,16 @@ impl Figure {
             (READOUT_KEY, _) => self.readouts.push(value.into()),
             (CHART_KEY, _) => self.chart = Some(value.into()),
             (LABEL_KEY, _) => {
-                let control = self.controls.last_mut().ok_or("write a label after its figure.control")?;
+                let control =
+                    self.controls.last_mut().ok_or("write a label after its figure.control")?;
                 control.label = shortened(value, MOST_LABEL_LETTERS);
                 too_long = label_error(value);
             }
-            _ => return Err("after “figure.”, write caption, control, label, readout, chart, parts or picture".into()),
+            _ => {
+                return Err("after “figure.”, write caption, control, label, readout, chart, \
+                            parts or picture"
+                    .into());
+            }
         }
         too_long.map_or(Ok(()), Err)
     }
@@ -154,7 +166,9 @@ impl Figure {
     /// The link that shows a run as this figure.
     pub fn link(&self, run: &Link) -> Link {
         let mut link = Link { lesson: None, back: None, play: false, ..run.clone() };
-        link.parts.retain(|(key, _)| !is_key(key) && key != crate::lesson::own::KEY && key != link::QUESTION_KEY);
+        link.parts.retain(|(key, _)| {
+            !is_key(key) && key != crate::lesson::own::KEY && key != link::QUESTION_KEY
+        });
         let mut add = |key: &str, value: &str| link.parts.push((key.into(), on_one_line(value)));
         add(KEY, if self.opens == Opens::Start { "start" } else { "moment" });
         if !self.caption.trim().is_empty() {
@@ -184,8 +198,9 @@ impl Figure {
     /// What the figure names that its run does not have.
     pub fn mistakes(&self, run: &dyn Player) -> Vec<Complaint> {
         let mut all = Vec::new();
-        let mut add =
-            |key: &str, value: &str, why: &str| all.push(Complaint::new(shorten(&[key, "=", value].concat()), why));
+        let mut add = |key: &str, value: &str, why: &str| {
+            all.push(Complaint::new(shorten(&[key, "=", value].concat()), why))
+        };
         for control in &self.controls {
             if let Some(why) = control.error(run) {
                 add(CONTROL_KEY, &control.target, &why);
@@ -213,31 +228,39 @@ impl Figure {
     /// The keys of the optional parts that are drawn.
     pub fn parts_in(&self, run: &dyn Player) -> Vec<&'static str> {
         let Some(chosen) = &self.parts else {
-            let first = run.parts().iter().filter(|part| run.first_parts().has_listed(run.parts(), part));
+            let first =
+                run.parts().iter().filter(|part| run.first_parts().has_listed(run.parts(), part));
             return first.map(|part| part.key).collect();
         };
-        Parts::keys(run.parts()).into_iter().filter(|key| chosen.iter().any(|it| it == key)).collect()
+        Parts::keys(run.parts())
+            .into_iter()
+            .filter(|key| chosen.iter().any(|it| it == key))
+            .collect()
     }
 
-    /// The moment at which the figure comes to rest. That is the author's, of which the caption speaks. A figure that
-    /// opens at the start plays all of the author's actions.
+    /// The moment at which the figure comes to rest. That is the author's, of which the caption
+    /// speaks. A figure that opens at the start plays all of the author's actions.
     fn until(&self, run: &dyn Player) -> Micros {
         if self.opens == Opens::Moment && run.now() > 0 {
             return run.now();
         }
         let last_action = run.link().actions.last().map_or(0, |(at, _)| *at);
         let watched = last_action + PLAYS_SECONDS * run.meta().pace;
-        let rests = if run.settled_at() > last_action { run.settled_at().min(watched) } else { watched };
+        let rests =
+            if run.settled_at() > last_action { run.settled_at().min(watched) } else { watched };
         rests.max(run.now()).min(run.end())
     }
 
-    /// The step that shows the figure, without the controls that do not fit. `run` is at the author's moment.
+    /// The step that shows the figure, without the controls that do not fit. `run` is at the
+    /// author's moment.
     pub fn step(&self, run: &dyn Player) -> Step {
         let until = self.until(run);
         let mut link = Link { at: None, ..run.link() };
-        // The reader's actions come after all of the step's, so one that is never played would make the picture jump.
+        // The reader's actions come after all of the step's, so one that is never played would make
+        // the picture jump.
         link.actions.retain(|(at, _)| *at <= until);
-        let state = link::write(&link).split_once('?').map_or(String::new(), |(_, state)| state.into());
+        let state =
+            link::write(&link).split_once('?').map_or(String::new(), |(_, state)| state.into());
         let for_step = |control: &Control| match control.input(run.schema()) {
             // A toggle's labels are no markup.
             Ok(Input::Toggle { .. }) => control.clone(),
@@ -258,7 +281,12 @@ impl Figure {
             parts: self.parts_in(run).leak(),
             picture: self.picture_in(run),
             fact: Fact::None,
-            controls: self.controls.iter().filter(|control| control.error(run).is_none()).map(for_step).collect(),
+            controls: self
+                .controls
+                .iter()
+                .filter(|control| control.error(run).is_none())
+                .map(for_step)
+                .collect(),
             task: None,
             after_action: None,
             metadata: StepMetadata::default(),
@@ -266,9 +294,12 @@ impl Figure {
     }
 }
 
-/// Whether the figure of a link needs its explainer's extras, which have the readouts and the sliders of a sheet.
+/// Whether the figure of a link needs its explainer's extras, which have the readouts and the
+/// sliders of a sheet.
 pub fn needs_extras(link: &Link) -> bool {
     link.parts.iter().any(|(key, target)| {
-        key == READOUT_KEY || key == CHART_KEY || key == CONTROL_KEY && target.starts_with(Control::SHEET)
+        key == READOUT_KEY
+            || key == CHART_KEY
+            || key == CONTROL_KEY && target.starts_with(Control::SHEET)
     })
 }

@@ -43,17 +43,20 @@ impl Offered {
     }
 }
 
-/// All that a reader could change in a run at its current moment. Within each kind, the most useful come first.
+/// All that a reader could change in a run at its current moment. Within each kind, the most useful
+/// come first.
 pub fn offered(run: &dyn Player) -> Vec<Offered> {
     let input = |(name, slider): (String, Slider)| {
         let label = if slider.label == slider.name { capitalised(&name) } else { slider.label };
         Offered::new(ControlKind::SheetInput, [Control::SHEET, &name].concat(), &label)
     };
-    let inputs = SheetNumber::names(run).into_iter().zip(run.sliders().unwrap_or_default()).map(input);
+    let inputs =
+        SheetNumber::names(run).into_iter().zip(run.sliders().unwrap_or_default()).map(input);
     inputs.chain(buttons(run)).chain(settings(run)).collect()
 }
 
-/// The controls with which a new figure begins: the first number of a sheet, or else a button and a setting.
+/// The controls with which a new figure begins: the first number of a sheet, or else a button and a
+/// setting.
 pub fn suggested(run: &dyn Player) -> Vec<Control> {
     let all = offered(run);
     let first = |kind| all.iter().find(|it| it.kind == kind).map(|it| it.control.clone());
@@ -91,7 +94,11 @@ fn buttons(run: &dyn Player) -> Vec<Offered> {
         if all.len() == MOST_BUTTONS {
             break;
         }
-        let button = Offered::new(ControlKind::Button, offer.act.clone(), &button_label(run, offer, &offers));
+        let button = Offered::new(
+            ControlKind::Button,
+            offer.act.clone(),
+            &button_label(run, offer, &offers),
+        );
         // An action may be spelt like a setting.
         let is_button = matches!(button.control.input(run.schema()), Ok(Input::Button { .. }));
         if is_button && all.iter().all(|known| known.control.target != offer.act) {
@@ -110,7 +117,8 @@ fn button_label(run: &dyn Player, offer: &ActionButton, all: &[ActionButton]) ->
     }
 }
 
-/// The settings that have an effect. Those that our lessons let readers change most often come first.
+/// The settings that have an effect. Those that our lessons let readers change most often come
+/// first.
 fn settings(run: &dyn Player) -> Vec<Offered> {
     let steps = run.lessons().iter().flat_map(|lesson| lesson.steps);
     let taught = Vec::from_iter(steps.flat_map(|step| &step.controls));
@@ -130,7 +138,11 @@ fn settings(run: &dyn Player) -> Vec<Offered> {
         if min == max {
             continue;
         }
-        let target = if (min, max) == spec.range() { spec.key.into() } else { format!("{}={min}..{max}", spec.key) };
+        let target = if (min, max) == spec.range() {
+            spec.key.into()
+        } else {
+            format!("{}={min}..{max}", spec.key)
+        };
         let rank = if run.is_setting_folded(index) { 0 } else { 1 + uses.len() };
         let place = ranked.partition_point(|(other, _)| *other >= rank);
         ranked.insert(place, (rank, Offered::new(ControlKind::Setting, target, spec.label)));
@@ -138,7 +150,8 @@ fn settings(run: &dyn Player) -> Vec<Offered> {
     ranked.into_iter().map(|(_, setting)| setting).collect()
 }
 
-/// The ends of a setting's slider: the widest of the lessons' ranges in which `value` can grow, or else one around it.
+/// The ends of a setting's slider: the widest of the lessons' ranges in which `value` can grow, or
+/// else one around it.
 pub(super) fn range(spec: &SettingSpec, value: i64, taught: &[(i64, i64)]) -> (i64, i64) {
     let Kind::Number { min, max, unit, .. } = spec.kind else { return spec.range() };
     let fitting = taught.iter().filter(|(low, high)| (*low..*high).contains(&value));

@@ -1,4 +1,5 @@
-//! The numbers that a figure shows below its picture: the topic's key results, at the picture's moment.
+//! The numbers that a figure shows below its picture: the topic's key results, at the picture's
+//! moment.
 
 use crate::{KeyResult, Player};
 
@@ -43,7 +44,9 @@ impl Reading {
         let found = results.iter().find(|it| it.id() == authors.id() && it.value.is_some());
         let (value, unit) = found.map_or((NO_VALUE, ""), |it| (&it.text, it.unit));
         let before = match authors.value {
-            Some(_) if authors.unit != unit => Some([&authors.text, " ", authors.unit].concat().trim_end().into()),
+            Some(_) if authors.unit != unit => {
+                Some([&authors.text, " ", authors.unit].concat().trim_end().into())
+            }
             Some(_) if authors.text != value => Some(authors.text.clone()),
             _ => None,
         };

@@ -14,14 +14,19 @@ fn control(target: &str, label: &str) -> Control {
 fn a_figure_comes_back_from_its_link() {
     let figure = Figure {
         caption: "18.9% & \"more\" <b>#1</b>; 一致性哈希 {{< x >}}".into(),
-        controls: vec![control("vnodes=1..64", ""), control("lookup(a%20b)", "Find a=b, c"), control("sheet:db", "DB")],
+        controls: vec![
+            control("vnodes=1..64", ""),
+            control("lookup(a%20b)", "Find a=b, c"),
+            control("sheet:db", "DB"),
+        ],
         readouts: vec!["moved".into(), "cost, a month".into()],
         chart: Some("balance.vnodes".into()),
         opens: Opens::Start,
         parts: Some(Vec::new()),
         picture: Picture::Diagram,
     };
-    let run = link::parse("#/x?servers=4&figure.caption=Old&figure.control=add&lesson=a.2&t=3&play=1").0;
+    let run =
+        link::parse("#/x?servers=4&figure.caption=Old&figure.control=add&lesson=a.2&t=3&play=1").0;
     let written = link::write(&figure.link(&run));
     assert!(!written.contains(['"', '<', '{', ' ']), "{written}");
     let link = link::parse(&written).0;
@@ -34,7 +39,8 @@ fn a_figure_comes_back_from_its_link() {
 fn a_long_text_is_cut_with_a_message() {
     let longest = "é".repeat(MOST_CAPTION_LETTERS);
     assert_eq!(read(&format!("figure.caption={longest}")).0.caption, longest);
-    let (figure, bad) = read(&format!("figure.caption={longest}x&figure.control=add&figure.label={longest}"));
+    let (figure, bad) =
+        read(&format!("figure.caption={longest}x&figure.control=add&figure.label={longest}"));
     assert_eq!(figure.caption.chars().count(), MOST_CAPTION_LETTERS);
     assert_eq!(figure.controls[0].label.chars().count(), MOST_LABEL_LETTERS);
     assert!(bad[0].contains("at most 300") && bad[1].contains("at most 60"), "{bad:?}");
@@ -43,14 +49,16 @@ fn a_long_text_is_cut_with_a_message() {
 
 #[test]
 fn a_fourth_control_goes_with_its_label() {
-    let (figure, bad) = read("figure.control=a&figure.control=b&figure.control=c&figure.control=d&figure.label=D");
+    let (figure, bad) =
+        read("figure.control=a&figure.control=b&figure.control=c&figure.control=d&figure.label=D");
     assert_eq!(figure.controls, ["a", "b", "c"].map(|target| control(target, "")));
     assert!(bad[0].contains("at most 3 controls"), "{bad:?}");
 }
 
 #[test]
 fn a_wrong_part_is_named_and_the_others_apply() {
-    let (figure, bad) = read("figure=end&figure.label=A&figure.title=B&figure.picture=3&figure.caption=C");
+    let (figure, bad) =
+        read("figure=end&figure.label=A&figure.title=B&figure.picture=3&figure.caption=C");
     assert_eq!((figure, bad.len()), (Figure { caption: "C".into(), ..Figure::default() }, 4));
 }
 

@@ -11,8 +11,8 @@ use sim::{Micros, decimal};
 /// A new step plays for at most this many seconds of watching, unless it shows an earlier action.
 const PLAYS_SECONDS: u64 = 6;
 
-/// A step that ends at the player's moment. It begins just before the latest action, so that a question can ask what
-/// that action does. `parts` are the optional parts that the picture shows.
+/// A step that ends at the player's moment. It begins just before the latest action, so that a
+/// question can ask what that action does. `parts` are the optional parts that the picture shows.
 pub fn step_of_run(player: &dyn Player, parts: Parts) -> DraftStep {
     let (now, meta) = (player.now(), player.meta());
     let mut link = player.link();
@@ -62,24 +62,32 @@ impl DraftStep {
 
 /// A lesson as the start of an author's own.
 pub fn draft_of(lesson: &Lesson) -> Draft {
-    if let Some(draft) = lesson.own.and_then(|own| parse(own.text, lesson.steps.first()?.topic).ok()) {
+    if let Some(draft) =
+        lesson.own.and_then(|own| parse(own.text, lesson.steps.first()?.topic).ok())
+    {
         return draft;
     }
-    let steps = lesson.reading_order().into_iter().filter_map(|(index, _)| DraftStep::referring_to(lesson, index));
+    let steps = lesson
+        .reading_order()
+        .into_iter()
+        .filter_map(|(index, _)| DraftStep::referring_to(lesson, index));
     let steps = steps.collect();
-    let [opening, recap, in_practice] = [lesson.opening, lesson.recap, lesson.in_practice].map(String::from);
+    let [opening, recap, in_practice] =
+        [lesson.opening, lesson.recap, lesson.in_practice].map(String::from);
     Draft { title: lesson.title.into(), steps, opening, recap, in_practice, ..Draft::default() }
 }
 
-/// Whether a readout is shown as its number. Others are shown as a name, such as “C” for 3, or in a unit of their own.
+/// Whether a readout is shown as its number. Others are shown as a name, such as “C” for 3, or in a
+/// unit of their own.
 pub fn is_plain_number(readout: &Readout) -> bool {
     let is_digits = readout.text.starts_with(|first: char| first.is_ascii_digit());
-    let is_near = |(shown, value): (f64, f64)| (shown - value).abs() <= 0.5_f64.max(0.05 * value.abs());
+    let is_near =
+        |(shown, value): (f64, f64)| (shown - value).abs() <= 0.5_f64.max(0.05 * value.abs());
     is_digits && number_in(&readout.text).zip(readout.value).is_some_and(is_near)
 }
 
-/// Answers for a readout: its value, and others that are far from it. `seed` moves the right one about. If the readout
-/// is no plain number, the author has to word the others.
+/// Answers for a readout: its value, and others that are far from it. `seed` moves the right one
+/// about. If the readout is no plain number, the author has to word the others.
 pub fn choices_around(readout: &Readout, seed: usize) -> Vec<Choice> {
     let value = readout.value.unwrap_or(0.0);
     let is_small_count = value.fract() == 0.0 && (0.0..=4.0).contains(&value);
@@ -91,20 +99,29 @@ pub fn choices_around(readout: &Readout, seed: usize) -> Vec<Choice> {
     };
     let choice = |value: f64| {
         if !is_plain_number(readout) {
-            let label = if Some(value) == readout.value { prose::with_unit(readout) } else { String::new() };
+            let label = if Some(value) == readout.value {
+                prose::with_unit(readout)
+            } else {
+                String::new()
+            };
             return Choice { label, value, ..Choice::default() };
         }
         // All have two digits, so that the right one does not stand out.
         let value = two_digits(value);
         let text = decimal::with_thousands_separators(&number_text(value));
-        Choice { label: prose::with_unit(&Readout { text, ..readout.clone() }), value, ..Choice::default() }
+        Choice {
+            label: prose::with_unit(&Readout { text, ..readout.clone() }),
+            value,
+            ..Choice::default()
+        }
     };
     values.map(choice).into()
 }
 
 fn two_digits(value: f64) -> f64 {
     let size = value.abs();
-    let power = (-12..=18).rfind(|power| decimal::parse(&format!("10e{power}")).is_some_and(|it| it <= size));
+    let power = (-12..=18)
+        .rfind(|power| decimal::parse(&format!("10e{power}")).is_some_and(|it| it <= size));
     let unit = |digits: i64| decimal::parse(&format!("{digits}e{}", power.unwrap_or(0)));
     unit(1).and_then(|one| unit((value / one + 0.5 * value.signum()) as i64)).unwrap_or(value)
 }

@@ -6,14 +6,15 @@ use draw::scene::Scene;
 use link::Link;
 use sim::Micros;
 
-/// After an action, a step plays for at most this many seconds of watching, unless it has the line `After an action`.
+/// After an action, a step plays for at most this many seconds of watching, unless it has the line
+/// `After an action`.
 pub(crate) const PLAYS_SECONDS: u64 = 8;
 
 /// A line such as ``- Control: `rate=1..8` Requests a second``.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Control {
-    /// A setting, perhaps with its range or its choices; an action, perhaps with `Stops` or a gap; a number of a
-    /// sheet; or `HANDLES`.
+    /// A setting, perhaps with its range or its choices; an action, perhaps with `Stops` or a gap;
+    /// a number of a sheet; or `HANDLES`.
     pub target: String,
     /// May be empty. The control takes the colour of the first thing that its label points at.
     pub label: String,
@@ -48,7 +49,8 @@ pub enum Input<'a> {
     SheetNumber {
         name: &'a str,
     },
-    /// A field for the last argument of an action, which is written `search(_)`. `start` is all before the gap.
+    /// A field for the last argument of an action, which is written `search(_)`. `start` is all
+    /// before the gap.
     Text {
         start: &'a str,
     },
@@ -67,9 +69,15 @@ impl Control {
             Err(why) => Some(why),
             Ok(Input::Handles) => None,
             Ok(Input::SheetNumber { name }) => SheetNumber::find(run, name).err(),
-            Ok(Input::Stops(_)) if self.label.is_empty() => Some("write the slider’s label after it".into()),
-            Ok(Input::Stops(stops)) => (0..=stops.last()).find_map(|it| run.action_syntax_error(&stops.action(it))),
-            Ok(Input::Text { .. }) if self.label.is_empty() => Some("write the field’s label after it".into()),
+            Ok(Input::Stops(_)) if self.label.is_empty() => {
+                Some("write the slider’s label after it".into())
+            }
+            Ok(Input::Stops(stops)) => {
+                (0..=stops.last()).find_map(|it| run.action_syntax_error(&stops.action(it)))
+            }
+            Ok(Input::Text { .. }) if self.label.is_empty() => {
+                Some("write the field’s label after it".into())
+            }
             Ok(Input::Text { start }) => run.action_syntax_error(&with_typed(start, "1")),
             Ok(Input::Button { action }) => match run.action_syntax_error(action) {
                 Some(why) => Some(format!("it is no setting, and as an action, {why}")),
@@ -82,7 +90,8 @@ impl Control {
                 | Input::Toggle { index, spec, .. }),
             ) => {
                 let value = spec.write(run.setting_value(index));
-                (!input.can_set(spec.key, &value)).then(|| format!("it must include the run’s own value, {value}"))
+                (!input.can_set(spec.key, &value))
+                    .then(|| format!("it must include the run’s own value, {value}"))
             }
         }
     }
@@ -94,14 +103,17 @@ impl Control {
         if let Some(name) = self.target.strip_prefix(Control::SHEET) {
             return Ok(Input::SheetNumber { name: name.trim() });
         }
-        if let Some(start) = self.target.strip_suffix("_)").filter(|start| start.ends_with(['(', ','])) {
+        if let Some(start) =
+            self.target.strip_suffix("_)").filter(|start| start.ends_with(['(', ',']))
+        {
             return Ok(Input::Text { start });
         }
         if let Some(stops) = Stops::read(&self.target) {
             return stops.map(Input::Stops);
         }
         let (key, values) = setting_in(&self.target).unwrap_or((&self.target, ""));
-        let Some((index, &spec)) = schema.iter().enumerate().find(|(_, spec)| spec.key == key) else {
+        let Some((index, &spec)) = schema.iter().enumerate().find(|(_, spec)| spec.key == key)
+        else {
             return match values {
                 "" => Ok(Input::Button { action: &self.target }),
                 _ => Err(format!("there is no setting called “{}” here", link::shorten(key))),
@@ -112,21 +124,27 @@ impl Control {
             if values.split('|').count() != self.label.split('|').count() {
                 return Err("write a label for each value after it, with | between them".into());
             }
-            let option = |(value, label): (&str, &str)| Ok((read_option(&spec, value)?.0, label.trim().into()));
-            let options: Result<_, String> = values.split('|').zip(self.label.split('|')).map(option).collect();
+            let option = |(value, label): (&str, &str)| {
+                Ok((read_option(&spec, value)?.0, label.trim().into()))
+            };
+            let options: Result<_, String> =
+                values.split('|').zip(self.label.split('|')).map(option).collect();
             return Ok(Input::Toggle { index, spec, options: options? });
         }
         let (least, most) = spec.range();
         match spec.kind {
-            Kind::Choice(_) if values.is_empty() => {
-                Ok(Input::Choice { index, spec, options: (least..=most).map(|it| (it, spec.show(it))).collect() })
-            }
+            Kind::Choice(_) if values.is_empty() => Ok(Input::Choice {
+                index,
+                spec,
+                options: (least..=most).map(|it| (it, spec.show(it))).collect(),
+            }),
             Kind::Number { .. } if values.is_empty() => Ok(Input::Slider { index, spec }),
             Kind::Number { unit, measure, .. } if !values.contains(',') => {
                 let end = |text: &str| spec.read(text.trim()).ok();
                 let ends = values.split_once("..").and_then(|(min, max)| end(min).zip(end(max)));
-                let (min, max) =
-                    ends.filter(|(min, max)| min < max).ok_or(format!("write a range within {least}..{most}"))?;
+                let (min, max) = ends
+                    .filter(|(min, max)| min < max)
+                    .ok_or(format!("write a range within {least}..{most}"))?;
                 let kind = Kind::linear(min, max).with_unit(unit).measuring(measure);
                 Ok(Input::Slider { index, spec: SettingSpec { kind, ..spec } })
             }
@@ -152,7 +170,10 @@ impl Input<'_> {
         match self {
             Input::Slider { spec, .. } => spec.key == key && spec.read(value).is_ok(),
             Input::Choice { spec, options, .. } | Input::Toggle { spec, options, .. } => {
-                spec.key == key && spec.read(value).is_ok_and(|it| options.iter().any(|(offered, _)| *offered == it))
+                spec.key == key
+                    && spec
+                        .read(value)
+                        .is_ok_and(|it| options.iter().any(|(offered, _)| *offered == it))
             }
             Input::Button { .. }
             | Input::Handles
@@ -175,14 +196,19 @@ pub fn with_typed(start: &str, typed: &str) -> String {
 
 /// Splits `burst=9`. `None` for an action, which may have `=` between its brackets.
 pub fn setting_in(text: &str) -> Option<(&str, &str)> {
-    text.split_once('=').filter(|(key, _)| !key.contains('(')).map(|(key, value)| (key.trim(), value.trim()))
+    text.split_once('=')
+        .filter(|(key, _)| !key.contains('('))
+        .map(|(key, value)| (key.trim(), value.trim()))
 }
 
 /// What the handles of a picture do now. Each label names its thing.
 pub fn handles(player: &dyn Player, scene: &Scene) -> Vec<ActionButton> {
     let mut all: Vec<ActionButton> = Vec::new();
     for mut offer in player.action_buttons() {
-        let Some((_, handle)) = scene.hits().find(|(_, hit)| hit.act.as_ref() == Some(&offer.act)) else { continue };
+        let Some((_, handle)) = scene.hits().find(|(_, hit)| hit.act.as_ref() == Some(&offer.act))
+        else {
+            continue;
+        };
         if all.iter().all(|known| known.act != offer.act) {
             // An offer about a thing may say only “Deliver it”, but its handle names the thing.
             if offer.subject.is_some() {
@@ -220,8 +246,10 @@ impl Attempt {
     /// Notes the action that `player` has just done. `plays` is `Step::after_action`.
     pub fn acted(&mut self, player: &dyn Player, action: &str, plays: Option<Micros>) {
         let now = player.now();
-        let rests =
-            plays.map_or(player.settled_at().min(now + PLAYS_SECONDS * player.meta().pace), |plays| now + plays);
+        let rests = plays
+            .map_or(player.settled_at().min(now + PLAYS_SECONDS * player.meta().pace), |plays| {
+                now + plays
+            });
         self.link.actions.push((now, action.into()));
         self.until = self.until.max(rests).min(player.end());
     }

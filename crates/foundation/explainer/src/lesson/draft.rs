@@ -1,7 +1,8 @@
 //! A lesson while it is read, written or edited. It owns its texts, and may be unfinished.
 
 use super::{
-    Control, Depth, Fact, Guess, IN_PRACTICE, Lesson, Own, Picture, Predict, RECAP, Step, StepKind, StepMetadata, Task,
+    Control, Depth, Fact, Guess, IN_PRACTICE, Lesson, Own, Picture, Predict, RECAP, Step, StepKind,
+    StepMetadata, Task,
 };
 use crate::prose::blocks::with_hard_breaks;
 use link::Link;
@@ -33,8 +34,8 @@ pub struct Draft {
 pub struct DraftStep {
     pub line: usize,
     pub kind: StepKind,
-    /// The lesson and the number of the built-in step of `topic` that this one stands for. Until it is resolved, the
-    /// step has only a title, and perhaps notes and a question for its slide.
+    /// The lesson and the number of the built-in step of `topic` that this one stands for. Until it
+    /// is resolved, the step has only a title, and perhaps notes and a question for its slide.
     pub reference: Option<(String, usize)>,
     pub title: String,
     pub topic: String,
@@ -89,14 +90,23 @@ impl Draft {
         all.extend(self.steps.iter().flat_map(DraftStep::unfinished));
         for (earlier, step) in self.steps.iter().enumerate() {
             if step.metadata.follows.is_some_and(|number| number > earlier) {
-                all.push((step.line, "“Follows” must name an earlier step, or 0 for the lesson’s start".into()));
+                all.push((
+                    step.line,
+                    "“Follows” must name an earlier step, or 0 for the lesson’s start".into(),
+                ));
             }
         }
         all
     }
 
     /// The finished lesson. It stays in memory until the program ends.
-    pub(super) fn publish(self, file: &'static str, slug: &'static str, own: Option<Own>, guesses: Guesses) -> Lesson {
+    pub(super) fn publish(
+        self,
+        file: &'static str,
+        slug: &'static str,
+        own: Option<Own>,
+        guesses: Guesses,
+    ) -> Lesson {
         let steps = Vec::from_iter(self.steps.into_iter().map(|step| step.publish(guesses))).leak();
         let title_or = |title: String, usual| if title.is_empty() { usual } else { &*title.leak() };
         Lesson {
@@ -130,24 +140,47 @@ impl DraftStep {
 
     pub fn unfinished(&self) -> Vec<LineError> {
         let mut all = Vec::new();
-        let mut lacks = |is_missing: bool, line: usize, why: &str| all.extend(is_missing.then(|| (line, why.into())));
+        let mut lacks = |is_missing: bool, line: usize, why: &str| {
+            all.extend(is_missing.then(|| (line, why.into())))
+        };
         lacks(self.title.trim().is_empty(), self.line, "the step has no title");
         if let Some(Question { text, choices, readout }) = &self.question {
             lacks(text.trim().is_empty(), self.line, "the question has no words");
             lacks(readout.is_empty(), self.line, "the question names no readout as its answer");
-            lacks(choices.len() == 1, self.line, "one answer is no choice; add another, or remove it");
+            lacks(
+                choices.len() == 1,
+                self.line,
+                "one answer is no choice; add another, or remove it",
+            );
             for (index, choice) in choices.iter().enumerate() {
                 lacks(choice.label.trim().is_empty(), choice.line, "an answer has no words");
-                let is_repeated = choices[..index].iter().any(|earlier| earlier.value == choice.value);
-                lacks(is_repeated, choice.line, "an earlier answer stands for the same number; give each its own");
+                let is_repeated =
+                    choices[..index].iter().any(|earlier| earlier.value == choice.value);
+                lacks(
+                    is_repeated,
+                    choice.line,
+                    "an earlier answer stands for the same number; give each its own",
+                );
             }
         }
         if let Some(Task { text, goal, hint, solution }) = &self.task {
             lacks(text.trim().is_empty(), self.line, "the task has no words");
-            lacks(goal.is_empty(), self.line, "the task has no goal; write one such as `refused = 3`");
+            lacks(
+                goal.is_empty(),
+                self.line,
+                "the task has no goal; write one such as `refused = 3`",
+            );
             lacks(hint.trim().is_empty(), self.line, "the task has no hint");
-            lacks(solution.is_empty(), self.line, "the task has no solution; write one such as `burst=9`");
-            lacks(self.controls.is_empty(), self.line, "a task needs a control with which the reader can solve it");
+            lacks(
+                solution.is_empty(),
+                self.line,
+                "the task has no solution; write one such as `burst=9`",
+            );
+            lacks(
+                self.controls.is_empty(),
+                self.line,
+                "a task needs a control with which the reader can solve it",
+            );
         }
         all
     }
@@ -157,11 +190,15 @@ impl DraftStep {
         let text = |text: String| &*text.leak();
         let keys = |keys: Vec<String>| &*Vec::from_iter(keys.into_iter().map(text)).leak();
         let ask = self.question.map(|question| Predict {
-            guess: guesses(&self.topic)
-                .filter(|guess| question.choices.is_empty() && (guess.applies_to)(&question.readout)),
+            guess: guesses(&self.topic).filter(|guess| {
+                question.choices.is_empty() && (guess.applies_to)(&question.readout)
+            }),
             question: text(question.text),
             remarks: keys(question.choices.iter().map(|it| it.remark.clone()).collect()),
-            options: Vec::from_iter(question.choices.into_iter().map(|it| (text(it.label), it.value))).leak(),
+            options: Vec::from_iter(
+                question.choices.into_iter().map(|it| (text(it.label), it.value)),
+            )
+            .leak(),
             readout: text(question.readout),
         });
         // On a slide without a run, the lines are the author's layout.

@@ -1,4 +1,5 @@
-//! The site's terms, from `glossary/terms.md`. Like the lessons, it is in no program: the page fetches it.
+//! The site's terms, from `glossary/terms.md`. Like the lessons, it is in no program: the page
+//! fetches it.
 
 use super::draft::LineError;
 use std::sync::OnceLock;
@@ -7,7 +8,8 @@ const TITLE: &str = "# Glossary";
 
 #[derive(Debug, Default, PartialEq)]
 pub struct Term {
-    /// Its name in lessons: `token-bucket` in `[buckets](term:token-bucket)`. It is the title up to a colon.
+    /// Its name in lessons: `token-bucket` in `[buckets](term:token-bucket)`. It is the title up to
+    /// a colon.
     pub name: String,
     pub title: String,
     /// One paragraph.
@@ -23,18 +25,28 @@ pub fn read(text: &str) -> Result<Vec<Term>, LineError> {
         return Err((1, format!("the glossary begins with “{TITLE}”")));
     }
     let mut all: Vec<Term> = Vec::new();
-    for (line, number) in text.lines().map(str::trim).zip(1..).filter(|(line, _)| !line.is_empty()) {
+    for (line, number) in text.lines().map(str::trim).zip(1..).filter(|(line, _)| !line.is_empty())
+    {
         if let Some(title) = line.strip_prefix("## ") {
-            let name = title.split(':').next().unwrap_or(title).to_ascii_lowercase().replace(' ', "-");
+            let name =
+                title.split(':').next().unwrap_or(title).to_ascii_lowercase().replace(' ', "-");
             if all.iter().any(|term| term.name == name) {
-                return Err((number, format!("“{name}” is already defined; give one of the two another title")));
+                return Err((
+                    number,
+                    format!("“{name}” is already defined; give one of the two another title"),
+                ));
             }
             all.push(Term { name, title: title.into(), ..Term::default() });
         } else if let Some(term) = all.last_mut() {
             match line.strip_prefix("Taught in:").map(|link| crate::prose::bracketed(link.trim())) {
-                Some(Some((crate::prose::Piece::Link(words, step), ""))) => term.taught = (words.into(), step.into()),
+                Some(Some((crate::prose::Piece::Link(words, step), ""))) => {
+                    term.taught = (words.into(), step.into())
+                }
                 Some(_) => {
-                    return Err((number, "write a link such as [Tokens](#/rate-limiting?lesson=bucket.1)".into()));
+                    return Err((
+                        number,
+                        "write a link such as [Tokens](#/rate-limiting?lesson=bucket.1)".into(),
+                    ));
                 }
                 None => term.definition = [&term.definition, " ", line].concat().trim().into(),
             }

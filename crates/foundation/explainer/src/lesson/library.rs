@@ -1,11 +1,11 @@
-//! The lessons of each explainer. No lesson is compiled into a program, so a changed word needs no compiler: native
-//! programs read the topic's folder, and the page fetches one file for each topic.
+//! The lessons of each explainer. No lesson is compiled into a program, so a changed word needs no
+//! compiler: native programs read the topic's folder, and the page fetches one file for each topic.
 
 use super::{FileError, Guess, Lesson};
 use std::sync::{Mutex, PoisonError};
 
-/// In the file that the page fetches, this character stands before each lesson. The first line after it is the name of
-/// the lesson's file.
+/// In the file that the page fetches, this character stands before each lesson. The first line
+/// after it is the name of the lesson's file.
 const SEPARATOR: char = '\u{c}';
 
 /// The file with a topic's questions for Explore, which travels in the bundle of its lessons.
@@ -22,7 +22,12 @@ struct Topic {
 static KNOWN: Mutex<Vec<Topic>> = Mutex::new(Vec::new());
 
 fn topic(slug: &str) -> Option<Topic> {
-    KNOWN.lock().unwrap_or_else(PoisonError::into_inner).iter().find(|topic| topic.slug == slug).copied()
+    KNOWN
+        .lock()
+        .unwrap_or_else(PoisonError::into_inner)
+        .iter()
+        .find(|topic| topic.slug == slug)
+        .copied()
 }
 
 fn known(slug: &str) -> Option<&'static [Lesson]> {
@@ -33,7 +38,9 @@ fn known(slug: &str) -> Option<&'static [Lesson]> {
 pub fn questions(entry: &crate::Entry) -> Option<&'static str> {
     // A native program reads the bundle on first use.
     (entry.lessons)();
-    files_in(topic(entry.meta.slug)?.bundle).find(|(file, _)| *file == QUESTIONS_FILE).map(|(_, text)| text)
+    files_in(topic(entry.meta.slug)?.bundle)
+        .find(|(file, _)| *file == QUESTIONS_FILE)
+        .map(|(_, text)| text)
 }
 
 /// Reads all lessons of a topic from one text, as `bundle` makes it.
@@ -49,12 +56,18 @@ pub fn read_bundle(
 
 /// The name and the text of each file in a bundle.
 pub fn files_in(bundle: &str) -> impl Iterator<Item = (&str, &str)> {
-    let files = bundle.split(SEPARATOR).skip(1).map(|file| file.split_once('\n').unwrap_or((file, "")));
+    let files =
+        bundle.split(SEPARATOR).skip(1).map(|file| file.split_once('\n').unwrap_or((file, "")));
     files.map(|(name, text)| (name.trim(), text))
 }
 
-/// Makes the lessons in a bundle those of an explainer. Returns the mistakes of the lessons that it leaves out.
-pub fn add(slug: &'static str, bundle: &'static str, guess: Option<&'static Guess>) -> Vec<FileError> {
+/// Makes the lessons in a bundle those of an explainer. Returns the mistakes of the lessons that it
+/// leaves out.
+pub fn add(
+    slug: &'static str,
+    bundle: &'static str,
+    guess: Option<&'static Guess>,
+) -> Vec<FileError> {
     let (mut lessons, mut mistakes) = (Vec::new(), Vec::new());
     for lesson in read_bundle(slug, bundle, guess) {
         match lesson {
@@ -62,7 +75,11 @@ pub fn add(slug: &'static str, bundle: &'static str, guess: Option<&'static Gues
             Err(mistake) => mistakes.push(mistake),
         }
     }
-    KNOWN.lock().unwrap_or_else(PoisonError::into_inner).push(Topic { slug, lessons: lessons.leak(), bundle });
+    KNOWN.lock().unwrap_or_else(PoisonError::into_inner).push(Topic {
+        slug,
+        lessons: lessons.leak(),
+        bundle,
+    });
     mistakes
 }
 
@@ -108,7 +125,9 @@ mod files {
 
     fn bundled(path: &Path, name: &str) -> io::Result<String> {
         let text = fs::read_to_string(path).map_err(|error| match error.kind() {
-            io::ErrorKind::InvalidData => in_file(path, io::Error::other("this is not UTF-8; save it as that")),
+            io::ErrorKind::InvalidData => {
+                in_file(path, io::Error::other("this is not UTF-8; save it as that"))
+            }
             _ => in_file(path, error),
         })?;
         Ok(format!("{SEPARATOR}{name}\n{}", text.replace(SEPARATOR, " ")))
@@ -122,7 +141,9 @@ mod files {
         }
         // Editors keep hidden files beside the one that is open.
         names.retain(|name| name.ends_with(".md") && !name.starts_with('.'));
-        names.sort_by_key(|name| (name.split('-').next().and_then(|number| number.parse::<u32>().ok()), name.clone()));
+        names.sort_by_key(|name| {
+            (name.split('-').next().and_then(|number| number.parse::<u32>().ok()), name.clone())
+        });
         let mut bundle = String::new();
         for name in names {
             bundle += &bundled(&folder.join(&name), &[prefix, &name].concat())?;
@@ -130,17 +151,21 @@ mod files {
         Ok(bundle)
     }
 
-    /// The lessons of an explainer. A lesson with a mistake is left out, with a message on the standard error output.
+    /// The lessons of an explainer. A lesson with a mistake is left out, with a message on the
+    /// standard error output.
     pub fn of<E: Explainer>() -> &'static [Lesson] {
         let slug = E::META.slug;
         if known(slug).is_none() {
             let text = bundle(slug).inspect_err(|error| eprintln!("{error}")).unwrap_or_default();
-            add(slug, text.leak(), E::GUESS).iter().for_each(|mistake| eprintln!("topics/{slug}/lessons/{mistake}"));
+            add(slug, text.leak(), E::GUESS)
+                .iter()
+                .for_each(|mistake| eprintln!("topics/{slug}/lessons/{mistake}"));
         }
         known(slug).unwrap_or_default()
     }
 
-    /// All mistakes in the lessons of a topic, or only in the file `only`. Each names its file from the clone's root.
+    /// All mistakes in the lessons of a topic, or only in the file `only`. Each names its file from
+    /// the clone's root.
     pub fn mistakes(topic: &Registration, only: Option<&str>) -> io::Result<Vec<FileError>> {
         let slug = topic.entry.meta.slug;
         crate::lesson::glossary::file()?;
@@ -154,7 +179,10 @@ mod files {
                 }
             };
             if slugs.contains(&lesson.slug) {
-                let why = format!("another lesson is called “{}”, too; rename one of the files", lesson.slug);
+                let why = format!(
+                    "another lesson is called “{}”, too; rename one of the files",
+                    lesson.slug
+                );
                 all.push(FileError { file: lesson.file.into(), line: 1, why });
             }
             slugs.push(lesson.slug);
@@ -162,7 +190,8 @@ mod files {
                 all.extend(crate::lesson::verify(topic.entry, &lesson));
             }
         }
-        all.iter_mut().for_each(|mistake| mistake.file = format!("topics/{slug}/lessons/{}", mistake.file));
+        all.iter_mut()
+            .for_each(|mistake| mistake.file = format!("topics/{slug}/lessons/{}", mistake.file));
         Ok(all)
     }
 }

@@ -21,7 +21,14 @@ pub struct Line<'a> {
 pub fn lines_of(text: &str) -> Vec<Line<'_>> {
     let line_end = if text.contains('\n') { '\n' } else { '\r' };
     let lines = text.trim_start_matches('\u{feff}').split(line_end).zip(1..);
-    lines.map(|(text, number)| Line { number, text: text.trim(), whole: text.trim_end(), is_code: false }).collect()
+    lines
+        .map(|(text, number)| Line {
+            number,
+            text: text.trim(),
+            whole: text.trim_end(),
+            is_code: false,
+        })
+        .collect()
 }
 
 /// Sets `is_code`. Fails at a fence that is never closed.
@@ -34,7 +41,9 @@ pub fn mark_code(lines: &mut [Line]) -> Result<(), LineError> {
             opened = if opened.is_some() { None } else { Some(line.number) };
         }
     }
-    opened.map_or(Ok(()), |number| Err((number, format!("this code has no end; add a line {FENCE} after it"))))
+    opened.map_or(Ok(()), |number| {
+        Err((number, format!("this code has no end; add a line {FENCE} after it")))
+    })
 }
 
 impl<'a> Line<'a> {
@@ -68,18 +77,26 @@ impl<'a> Line<'a> {
         self.after("Depth") == Some("deeper")
     }
 
-    /// The links of a lesson's line `Retired`. Without a link, such a line is text, which a stored lesson may have.
+    /// The links of a lesson's line `Retired`. Without a link, such a line is text, which a stored
+    /// lesson may have.
     pub fn successors(self) -> Option<&'a str> {
         self.after("Retired").filter(|links| links.starts_with("`#/"))
     }
 
-    /// Whether the line gives a lesson of format 2 its structure, and so cannot be a part of a text.
+    /// Whether the line gives a lesson of format 2 its structure, and so cannot be a part of a
+    /// text.
     pub fn is_structure(self) -> bool {
-        let names = ["Answer", "Goal", "Hint", "Solution", "Format", "Author", "Explainer", "Search terms"];
-        let is_named =
-            names.iter().any(|name| self.after(name).is_some()) || self.goes_deeper() || self.successors().is_some();
-        let is_property = self.item().and_then(|it| it.split_once(':')).is_some_and(|it| properties::is_name(it.0));
-        !self.is_code && (self.text.starts_with(['>', '#']) || self.text == FIGURE || is_named || is_property)
+        let names =
+            ["Answer", "Goal", "Hint", "Solution", "Format", "Author", "Explainer", "Search terms"];
+        let is_named = names.iter().any(|name| self.after(name).is_some())
+            || self.goes_deeper()
+            || self.successors().is_some();
+        let is_property = self
+            .item()
+            .and_then(|it| it.split_once(':'))
+            .is_some_and(|it| properties::is_name(it.0));
+        !self.is_code
+            && (self.text.starts_with(['>', '#']) || self.text == FIGURE || is_named || is_property)
     }
 }
 
@@ -103,10 +120,12 @@ impl<'a> Lines<'a> {
         self.0.first().is_none_or(|line| line.text.is_empty())
     }
 
-    /// Takes the lines that `belong` to `first`, up to the next empty one, and joins them with spaces.
+    /// Takes the lines that `belong` to `first`, up to the next empty one, and joins them with
+    /// spaces.
     pub fn continued(&mut self, first: &str, belong: impl Fn(Line) -> bool) -> String {
         let mut text = String::from(first);
-        while let Some((line, rest)) = self.0.split_first().filter(|(line, _)| !line.text.is_empty() && belong(**line))
+        while let Some((line, rest)) =
+            self.0.split_first().filter(|(line, _)| !line.text.is_empty() && belong(**line))
         {
             text.extend([" ", line.text]);
             self.0 = rest;
@@ -116,18 +135,21 @@ impl<'a> Lines<'a> {
 
     /// Takes a text of format 2: all lines up to the next one that is structure.
     pub fn text(&mut self) -> String {
-        let (text, rest) = self.0.split_at(self.0.iter().take_while(|line| !line.is_structure()).count());
+        let (text, rest) =
+            self.0.split_at(self.0.iter().take_while(|line| !line.is_structure()).count());
         self.0 = rest;
         Vec::from_iter(text.iter().map(|line| line.whole)).join("\n").trim().into()
     }
 }
 
-/// Splits a line where a backslash keeps it from being read as markup: before its first sign of punctuation.
+/// Splits a line where a backslash keeps it from being read as markup: before its first sign of
+/// punctuation.
 pub fn at_first_sign(text: &str) -> (&str, &str) {
     text.split_at(text.find(|letter: char| letter.is_ascii_punctuation()).unwrap_or(text.len()))
 }
 
-/// Whether a text may begin with a list. A step's may not, because its run and its answers are lists, too.
+/// Whether a text may begin with a list. A step's may not, because its run and its answers are
+/// lists, too.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Start {
     Any,
@@ -162,7 +184,8 @@ fn with_backslash(text: &str, at: usize) -> String {
     format!("{before}\\{after}")
 }
 
-/// Removes the backslashes that only keep lines from being read as structure. That gives the text as it was typed.
+/// Removes the backslashes that only keep lines from being read as structure. That gives the text
+/// as it was typed.
 pub fn unescaped(text: &str) -> String {
     let mut lines = lines_of(text);
     // A fence that is never closed is reported when the whole file is read.

@@ -1,4 +1,5 @@
-//! Lessons. They are Markdown files in a topic's folder `lessons/`; `docs/lessons.md` has the format.
+//! Lessons. They are Markdown files in a topic's folder `lessons/`; `docs/lessons.md` has the
+//! format.
 
 pub mod authoring;
 mod built_in;
@@ -23,7 +24,9 @@ mod verify;
 mod write;
 
 pub use control::{Attempt, Control, Input};
-pub use markdown::{FORMAT, IN_PRACTICE, RECAP, is_language_tag, is_wrapped, parse, quotation, read, slug_of};
+pub use markdown::{
+    FORMAT, IN_PRACTICE, RECAP, is_language_tag, is_wrapped, parse, quotation, read, slug_of,
+};
 pub use outline::{ArticleMode, Outline};
 pub use sheet_number::SheetNumber;
 pub use stops::Stops;
@@ -58,7 +61,8 @@ pub struct Lesson {
     /// The lesson's name in links: the file's name without number and ending.
     pub slug: &'static str,
     pub title: &'static str,
-    /// Terms that people search for, separated by commas. The lesson's titles and texts are searched anyway.
+    /// Terms that people search for, separated by commas. The lesson's titles and texts are
+    /// searched anyway.
     pub terms: &'static str,
     /// Set if the lesson is not one of ours.
     pub own: Option<Own>,
@@ -87,8 +91,8 @@ pub enum Depth {
     Deeper,
 }
 
-/// The lesson that a link or an embed opens if it names none. A lesson with the number 0 was put before released ones,
-/// so it is not that lesson.
+/// The lesson that a link or an embed opens if it names none. A lesson with the number 0 was put
+/// before released ones, so it is not that lesson.
 pub fn default_of(lessons: &[Lesson]) -> Option<&Lesson> {
     lessons.iter().find(|lesson| !lesson.is_introduction()).or(lessons.first())
 }
@@ -113,20 +117,23 @@ pub struct Step {
     pub title: &'static str,
     /// The text before the question, the task or the line `---`. It may be empty.
     pub lead: &'static str,
-    /// The explanation. If the step asks a question, the explanation appears after the reader's answer.
-    /// `[words](server-6)` links to an element of the picture; `{moved}` is the value of a readout at the end of the
-    /// step.
+    /// The explanation. If the step asks a question, the explanation appears after the reader's
+    /// answer. `[words](server-6)` links to an element of the picture; `{moved}` is the value of a
+    /// readout at the end of the step.
     pub text: &'static str,
-    /// The slug of the step's explainer. A step without a run has that of a neighbour, because a page always holds a run.
+    /// The slug of the step's explainer. A step without a run has that of a neighbour, because a
+    /// page always holds a run.
     pub topic: &'static str,
     /// The step's settings and actions, in URL fragment syntax.
     pub state: &'static str,
-    /// The simulation time at which the step's playback stops. 0 means that the step is not animated.
+    /// The simulation time at which the step's playback stops. 0 means that the step is not
+    /// animated.
     pub until: Micros,
     pub ask: Option<Predict>,
     /// The keys of checks that fail in this step on purpose.
     pub breaks: &'static [&'static str],
-    /// The keys of the charts that the step shows. The charts take the lower half of the picture area.
+    /// The keys of the charts that the step shows. The charts take the lower half of the picture
+    /// area.
     pub charts: &'static [&'static str],
     /// The keys of optional parts of the picture (`Drawing::PARTS`) to draw.
     pub parts: &'static [&'static str],
@@ -144,7 +151,8 @@ pub enum StepKind {
     /// A run, with words by the lesson's author.
     #[default]
     Run,
-    /// One of our steps, unchanged, in a teacher's lesson. No file can say so: only `DraftStep::resolved` does.
+    /// One of our steps, unchanged, in a teacher's lesson. No file can say so: only
+    /// `DraftStep::resolved` does.
     BuiltIn,
     /// A slide with a large title, and perhaps a few words under it.
     Title,
@@ -163,21 +171,24 @@ impl StepKind {
     }
 }
 
-/// A step's optional properties for the article, Explore and the presenter's window. Each string may be empty.
+/// A step's optional properties for the article, Explore and the presenter's window. Each string
+/// may be empty.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StepMetadata {
     /// The label of the button that plays the step again.
     pub replay: String,
     /// For the speaker. Empty lines separate paragraphs.
     pub notes: String,
-    /// What the projector shows under the picture, in place of the question. It may have several lines.
+    /// What the projector shows under the picture, in place of the question. It may have several
+    /// lines.
     pub slide: String,
-    /// The step is read after the one with this number, so that a new step renumbers no released one.
+    /// The step is read after the one with this number, so that a new step renumbers no released
+    /// one.
     pub follows: Option<usize>,
     /// Has no effect. Stored lessons may have this line, and keep it.
     pub scenario: String,
-    /// The step's last picture stands for its lesson. These are the left, top, right and bottom edges of the part to
-    /// show, in per cent.
+    /// The step's last picture stands for its lesson. These are the left, top, right and bottom
+    /// edges of the part to show, in per cent.
     pub thumbnail: Option<[u8; 4]>,
     pub article_mode: ArticleMode,
     /// Nothing leads to the step, but it keeps its number and its address.
@@ -186,8 +197,8 @@ pub struct StepMetadata {
     pub guess: String,
     pub guess_from: String,
     pub guess_reply: String,
-    /// The lines `Not yet`: a condition, and what the reader is told whose run meets it but misses the task's goal. A
-    /// line without a condition is the last resort.
+    /// The lines `Not yet`: a condition, and what the reader is told whose run meets it but misses
+    /// the task's goal. A line without a condition is the last resort.
     pub not_yet: Vec<(String, String)>,
 }
 
@@ -203,13 +214,14 @@ pub enum Picture {
 /// Selects the readout or check shown beside a lesson step's caption.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Fact<Text = &'static str> {
-    /// Uses the readout that the step's question asks for. Falls back to the failing check, then to the first readout
-    /// in the step's text.
+    /// Uses the readout that the step's question asks for. Falls back to the failing check, then to
+    /// the first readout in the step's text.
     #[default]
     Auto,
     /// The readout with this key, with its usual label.
     Readout(Text),
-    /// The readout with this key, with another label for this step, such as “partitions stop being read”.
+    /// The readout with this key, with another label for this step, such as “partitions stop being
+    /// read”.
     Named(Text, Text),
     Check(Text),
     None,
@@ -229,15 +241,17 @@ impl<Text> Fact<Text> {
 
 /// The question of a step. The right answer is a readout's value at the end of the step.
 pub struct Predict {
-    /// The text of the question. Its last sentence is the question itself, and the sentences before introduce it.
+    /// The text of the question. Its last sentence is the question itself, and the sentences before
+    /// introduce it.
     pub question: &'static str,
-    /// The answers to choose from, each with its label and its value. If there are none, the reader types a number.
+    /// The answers to choose from, each with its label and its value. If there are none, the reader
+    /// types a number.
     pub options: &'static [(&'static str, f64)],
     /// For each option, what the reader is told who chooses it. It may be empty.
     pub remarks: &'static [&'static str],
     pub readout: &'static str,
-    /// How to read and judge a typed answer. `None`: the answer is a plain number, and right if it is off by at most
-    /// 15%.
+    /// How to read and judge a typed answer. `None`: the answer is a plain number, and right if it
+    /// is off by at most 15%.
     pub guess: Option<&'static Guess>,
 }
 
@@ -247,11 +261,13 @@ pub struct Guess {
     pub applies_to: fn(&str) -> bool,
     /// Tells the reader what to type as an answer.
     pub hint: &'static str,
-    /// The units that are offered for a bare number, the smallest first. All values are in the first one.
+    /// The units that are offered for a bare number, the smallest first. All values are in the
+    /// first one.
     pub units: &'static [&'static str],
     /// Returns feedback for `(guess, true value)`. The page appends the true value.
     pub judge: fn(f64, f64) -> String,
-    /// Returns overall feedback on a lesson's `(guess, true value)` pairs, or `None` if there are too few.
+    /// Returns overall feedback on a lesson's `(guess, true value)` pairs, or `None` if there are
+    /// too few.
     pub sum: fn(&[(f64, f64)]) -> Option<String>,
 }
 
@@ -283,17 +299,27 @@ impl Step {
 
     /// The step's run after these settings and actions.
     pub fn with_moves(&self, entry: &crate::Entry, moves: &[String]) -> Option<Attempt> {
-        self.attempt().after_moves(moves, entry, &self.controls, self.after_action, &|_, _| Ok(())).ok()
+        self.attempt()
+            .after_moves(moves, entry, &self.controls, self.after_action, &|_, _| Ok(()))
+            .ok()
     }
 
     /// The question or the task; empty if the step has neither.
     pub fn prompt(&self) -> &str {
-        self.ask.as_ref().map(|ask| ask.question).or(self.task.as_ref().map(|task| &*task.text)).unwrap_or_default()
+        self.ask
+            .as_ref()
+            .map(|ask| ask.question)
+            .or(self.task.as_ref().map(|task| &*task.text))
+            .unwrap_or_default()
     }
 
     /// The texts before and after the step's figure.
     pub fn texts(&self) -> (&'static str, &'static str) {
-        if self.lead.is_empty() && self.prompt().is_empty() { (self.text, "") } else { (self.lead, self.text) }
+        if self.lead.is_empty() && self.prompt().is_empty() {
+            (self.text, "")
+        } else {
+            (self.lead, self.text)
+        }
     }
 }
 
@@ -321,16 +347,22 @@ impl Lesson {
         order
     }
 
-    /// The indexes of the reading order for somebody at the step `current`, which is among them even if it is retired.
+    /// The indexes of the reading order for somebody at the step `current`, which is among them
+    /// even if it is retired.
     pub fn order_around(&self, current: usize) -> Vec<usize> {
         let steps = self.order_of_all().into_iter();
-        steps.filter(|(index, step)| *index == current || !step.metadata.is_retired).map(|(index, _)| index).collect()
+        steps
+            .filter(|(index, step)| *index == current || !step.metadata.is_retired)
+            .map(|(index, _)| index)
+            .collect()
     }
 
     fn order_of_all(&self) -> Vec<(usize, &'static Step)> {
         let mut order: Vec<(usize, &Step)> = Vec::new();
         for (index, step) in self.steps.iter().enumerate() {
-            let after = |number| order.iter().position(|(index, _)| index + 1 == number).map_or(0, |place| place + 1);
+            let after = |number| {
+                order.iter().position(|(index, _)| index + 1 == number).map_or(0, |place| place + 1)
+            };
             order.insert(step.metadata.follows.map_or(order.len(), after), (index, step));
         }
         order
@@ -354,20 +386,25 @@ impl Lesson {
     /// The link that opens a step, counted from 0, and names no run of its own.
     pub fn link(&self, step: usize) -> Link {
         let slug = self.steps.get(step).map_or("", |step| step.topic).into();
-        let parts = Vec::from_iter(self.own.map(|own| (own::KEY.to_string(), own.packed.to_string())));
+        let parts =
+            Vec::from_iter(self.own.map(|own| (own::KEY.to_string(), own.packed.to_string())));
         Link { slug, parts, lesson: Some((self.slug.into(), step + 1)), ..Link::default() }
     }
 
     /// Says whose words these are, if they are not ours.
     pub fn byline(&self) -> Option<String> {
-        let author = Some(self.own?.author).filter(|name| !name.is_empty()).unwrap_or("this lesson’s author");
+        let author = Some(self.own?.author)
+            .filter(|name| !name.is_empty())
+            .unwrap_or("this lesson’s author");
         Some(["Words by ", author, ", not by Moving Parts."].concat())
     }
 
     /// Says whose words a step has, if the lesson is not ours.
     pub fn byline_of(&self, step: &Step) -> Option<String> {
         match step.kind {
-            StepKind::BuiltIn => self.own.map(|_| "A step by Moving Parts, in a teacher’s own lesson.".into()),
+            StepKind::BuiltIn => {
+                self.own.map(|_| "A step by Moving Parts, in a teacher’s own lesson.".into())
+            }
             StepKind::Run | StepKind::Title | StepKind::Text => self.byline(),
         }
     }

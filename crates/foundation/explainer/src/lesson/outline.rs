@@ -17,7 +17,8 @@ pub enum ArticleMode {
 }
 
 impl ArticleMode {
-    pub const ALL: [ArticleMode; 3] = [ArticleMode::Whole, ArticleMode::NoQuestion, ArticleMode::Skipped];
+    pub const ALL: [ArticleMode; 3] =
+        [ArticleMode::Whole, ArticleMode::NoQuestion, ArticleMode::Skipped];
 
     /// As a lesson's file has it.
     pub fn word(self) -> &'static str {
@@ -45,7 +46,8 @@ impl Outline {
             Some((last, others)) if last.is_in_short() => (Some(last), others),
             _ => (None, lessons),
         };
-        let (main, deeper) = chapters.split_at(chapters.iter().take_while(|it| it.depth == Depth::Main).count());
+        let (main, deeper) =
+            chapters.split_at(chapters.iter().take_while(|it| it.depth == Depth::Main).count());
         Outline { in_short, main, deeper }
     }
 

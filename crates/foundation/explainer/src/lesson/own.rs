@@ -1,4 +1,5 @@
-//! A teacher's own lesson: its limits, and how it travels in a link, as in `#/raft?lesson=own.2&lesson-text=…`.
+//! A teacher's own lesson: its limits, and how it travels in a link, as in
+//! `#/raft?lesson=own.2&lesson-text=…`.
 
 use super::draft::{Draft, Guesses, LineError};
 use super::{Lesson, Own, parse};
@@ -24,9 +25,14 @@ pub fn take_text(link: &mut Link) -> Option<String> {
     text
 }
 
-/// The link to a step of the lesson in `text`, counted from 0. It names no explainer, because the step does.
+/// The link to a step of the lesson in `text`, counted from 0. It names no explainer, because the
+/// step does.
 pub fn link(text: &str, step: usize) -> Link {
-    Link { parts: vec![(KEY.into(), text.into())], lesson: Some((SLUG.into(), step + 1)), ..Link::default() }
+    Link {
+        parts: vec![(KEY.into(), text.into())],
+        lesson: Some((SLUG.into(), step + 1)),
+        ..Link::default()
+    }
 }
 
 /// Refuses a text that is too long to be a lesson.
@@ -48,7 +54,10 @@ pub fn faults(draft: &Draft, explainers: &[&str]) -> Vec<LineError> {
     let around = super::faults_without_run(&[&draft.opening, &draft.recap, &draft.in_practice]);
     all.extend(around.into_iter().map(|why| (1, why)));
     if let Some(step) = draft.steps.get(MOST_STEPS) {
-        all.push((step.line, format!("a lesson may have {MOST_STEPS} steps; begin another lesson here")));
+        all.push((
+            step.line,
+            format!("a lesson may have {MOST_STEPS} steps; begin another lesson here"),
+        ));
     }
     for step in &draft.steps {
         if !step.has_run() {
@@ -56,20 +65,31 @@ pub fn faults(draft: &Draft, explainers: &[&str]) -> Vec<LineError> {
             all.extend(of_text.into_iter().map(|why| (step.line, why)));
         } else if !explainers.contains(&&*step.topic) {
             let name = link::shorten(&step.topic);
-            all.push((step.line, format!("there is no explainer “{name}”: there are {}", explainers.join(", "))));
+            all.push((
+                step.line,
+                format!("there is no explainer “{name}”: there are {}", explainers.join(", ")),
+            ));
         }
         if step.controls.len() > MOST_CONTROLS {
-            all.push((step.line, format!("a step may have {MOST_CONTROLS} controls; remove the others")));
+            all.push((
+                step.line,
+                format!("a step may have {MOST_CONTROLS} controls; remove the others"),
+            ));
         }
-        if let Some(choice) = step.question.as_ref().and_then(|question| question.choices.get(MOST_CHOICES)) {
-            all.push((choice.line, format!("a question may have {MOST_CHOICES} answers; remove this one")));
+        if let Some(choice) =
+            step.question.as_ref().and_then(|question| question.choices.get(MOST_CHOICES))
+        {
+            all.push((
+                choice.line,
+                format!("a question may have {MOST_CHOICES} answers; remove this one"),
+            ));
         }
     }
     all
 }
 
-/// Reads a finished lesson, or names its first mistake. A run that names no explainer is one of `topic`. Load the
-/// lessons of the steps' explainers next, and call `resolve`.
+/// Reads a finished lesson, or names its first mistake. A run that names no explainer is one of
+/// `topic`. Load the lessons of the steps' explainers next, and call `resolve`.
 pub fn read(text: &str, topic: &str, explainers: &[&str]) -> Result<Draft, LineError> {
     check_size(text.len()).map_err(|why| (1, why))?;
     let mut draft = parse(text, topic)?;
@@ -77,9 +97,15 @@ pub fn read(text: &str, topic: &str, explainers: &[&str]) -> Result<Draft, LineE
     faults(&draft, explainers).into_iter().next().map_or(Ok(draft), Err)
 }
 
-/// Gives each step without a run the explainer of the next one that has a run, or else of the last one.
+/// Gives each step without a run the explainer of the next one that has a run, or else of the last
+/// one.
 fn lend_topics(draft: &mut Draft, fallback: &str) {
-    let mut topic = draft.steps.iter().rfind(|step| step.has_run()).map_or(fallback, |step| &step.topic).to_string();
+    let mut topic = draft
+        .steps
+        .iter()
+        .rfind(|step| step.has_run())
+        .map_or(fallback, |step| &step.topic)
+        .to_string();
     for step in draft.steps.iter_mut().rev() {
         if step.has_run() {
             topic.clone_from(&step.topic);
@@ -89,7 +115,8 @@ fn lend_topics(draft: &mut Draft, fallback: &str) {
     }
 }
 
-/// Puts in the built-in steps to which a draft refers. `entries` are its explainers, with their lessons.
+/// Puts in the built-in steps to which a draft refers. `entries` are its explainers, with their
+/// lessons.
 pub fn resolve(mut draft: Draft, entries: &[&Entry]) -> Result<Draft, LineError> {
     for step in &mut draft.steps {
         *step = step.resolved(entries).map_err(|why| (step.line, why))?;
@@ -97,7 +124,8 @@ pub fn resolve(mut draft: Draft, entries: &[&Entry]) -> Result<Draft, LineError>
     Ok(draft)
 }
 
-/// The lesson that `read` and `resolve` have made of `text`. It stays in memory until the program ends.
+/// The lesson that `read` and `resolve` have made of `text`. It stays in memory until the program
+/// ends.
 pub fn publish(draft: Draft, text: &str, guesses: Guesses) -> Lesson {
     let packed = link::packed::pack(text).leak();
     let own = Own { author: draft.author.clone().leak(), text: text.to_string().leak(), packed };

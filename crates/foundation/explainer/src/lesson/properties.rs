@@ -26,7 +26,8 @@ const NAMES: [&str; 16] = [
 ];
 /// How many of the names format 1 has.
 const IN_FORMAT_1: usize = 8;
-/// Names that count only in the list under a step's title. Elsewhere, a stored lesson may have “- Article: …” as text.
+/// Names that count only in the list under a step's title. Elsewhere, a stored lesson may have “-
+/// Article: …” as text.
 const ONLY_IN_LIST: [&str; 8] =
     ["Slide", "Layout", "Not yet", "Article", "Guess", "Guess from", "Guess reply", "Retired"];
 
@@ -59,7 +60,9 @@ pub fn set(step: &mut DraftStep, name: &str, value: &str) -> Result<(), String> 
             if !topic.is_empty() {
                 step.topic = topic.into();
             } else if step.topic.is_empty() {
-                return Err("this run names no explainer; paste the whole link, such as `#/raft?servers=5`".into());
+                return Err("this run names no explainer; paste the whole link, such as \
+                            `#/raft?servers=5`"
+                    .into());
             }
             step.state = state.into();
         }
@@ -69,7 +72,9 @@ pub fn set(step: &mut DraftStep, name: &str, value: &str) -> Result<(), String> 
         }
         "figure" if value.eq_ignore_ascii_case("none") => step.fact = Fact::None,
         "figure" => {
-            step.fact = match key_and_rest(value).ok_or("write the readout’s name between ` signs, or “none”")? {
+            step.fact = match key_and_rest(value)
+                .ok_or("write the readout’s name between ` signs, or “none”")?
+            {
                 (key, "") => Fact::Readout(key.into()),
                 (key, label) => Fact::Named(key.into(), label.into()),
             }
@@ -79,9 +84,14 @@ pub fn set(step: &mut DraftStep, name: &str, value: &str) -> Result<(), String> 
         "charts" => step.charts = keys(value),
         "parts" => step.parts = keys(value),
         "picture" if value.eq_ignore_ascii_case("diagram") => step.picture = Picture::Diagram,
-        "picture" => return Err("write “Picture: diagram” for the second picture, or leave the line out".into()),
+        "picture" => {
+            return Err(
+                "write “Picture: diagram” for the second picture, or leave the line out".into()
+            );
+        }
         "control" => {
-            let (target, label) = key_and_rest(value).ok_or("write a setting or an action between ` signs")?;
+            let (target, label) =
+                key_and_rest(value).ok_or("write a setting or an action between ` signs")?;
             step.controls.push(Control { target: target.into(), label: label.into() });
         }
         "after an action" => step.after_action = Some(moment(value)?),
@@ -94,26 +104,37 @@ pub fn set(step: &mut DraftStep, name: &str, value: &str) -> Result<(), String> 
             step.kind = match (step.has_run(), value.to_ascii_lowercase().as_str()) {
                 (false, "title") => StepKind::Title,
                 (false, "text") => StepKind::Text,
-                _ => return Err("write “Layout: title” or “Layout: text” below the line “Run: none”".into()),
+                _ => {
+                    return Err("write “Layout: title” or “Layout: text” below the line “Run: \
+                                none”"
+                        .into());
+                }
             }
         }
-        "follows" => step.metadata.follows = Some(value.parse().map_err(|_| "write the number of a step")?),
+        "follows" => {
+            step.metadata.follows = Some(value.parse().map_err(|_| "write the number of a step")?)
+        }
         "scenario" => step.metadata.scenario = value.into(),
         "thumbnail" => {
-            let how = "write the left, top, right and bottom edges in per cent, such as 0 0 100 100";
+            let how =
+                "write the left, top, right and bottom edges in per cent, such as 0 0 100 100";
             step.metadata.thumbnail = Some(edges(value).ok_or(how)?);
         }
         "not yet" => {
             let (condition, words) = key_and_rest(value).unwrap_or(("", value));
             if words.is_empty() {
-                return Err("write what the reader is told, after the condition if there is one".into());
+                return Err(
+                    "write what the reader is told, after the condition if there is one".into()
+                );
             }
             step.metadata.not_yet.push((condition.into(), words.into()));
         }
         "article" => {
-            let article_mode =
-                ArticleMode::ALL.into_iter().find(|article_mode| article_mode.word().eq_ignore_ascii_case(value));
-            step.metadata.article_mode = article_mode.ok_or("write “Article: skip” or “Article: no question”")?;
+            let article_mode = ArticleMode::ALL
+                .into_iter()
+                .find(|article_mode| article_mode.word().eq_ignore_ascii_case(value));
+            step.metadata.article_mode =
+                article_mode.ok_or("write “Article: skip” or “Article: no question”")?;
         }
         "retired" if value.eq_ignore_ascii_case("yes") => step.metadata.is_retired = true,
         "retired" => return Err("write “Retired: yes”, or remove the line".into()),
@@ -122,7 +143,10 @@ pub fn set(step: &mut DraftStep, name: &str, value: &str) -> Result<(), String> 
         "guess reply" => step.metadata.guess_reply = value.into(),
         _ => {
             let known = [&NAMES[..], &ONLY_IN_LIST].concat().join(", ");
-            return Err(format!("a step has no line “{}”: the lines are {known}", link::shorten(name)));
+            return Err(format!(
+                "a step has no line “{}”: the lines are {known}",
+                link::shorten(name)
+            ));
         }
     }
     Ok(())

@@ -29,20 +29,29 @@ impl SheetNumber {
         match names.iter().position(|known| known == name) {
             Some(nth) => Ok(SheetNumber { name: name.into(), values: run.slider_values(nth) }),
             None if names.is_empty() => Err("this run has no sheet with numbers".into()),
-            None => Err(["the sheet has no such number; it has ", &link::shorten(&names.join(", "))].concat()),
+            None => {
+                Err(["the sheet has no such number; it has ", &link::shorten(&names.join(", "))]
+                    .concat())
+            }
         }
     }
 
     fn index_in(&self, run: &dyn Player) -> Option<usize> {
         let names = SheetNumber::names(run);
         // Once an action has put a count before a line's only number, “db” is called “db: time”.
-        let has_gained_a_role = |name: &String| name.rsplit_once(": ").is_some_and(|(line, _)| line == self.name);
-        names.iter().position(|name| *name == self.name).or_else(|| names.iter().rposition(has_gained_a_role))
+        let has_gained_a_role =
+            |name: &String| name.rsplit_once(": ").is_some_and(|(line, _)| line == self.name);
+        names
+            .iter()
+            .position(|name| *name == self.name)
+            .or_else(|| names.iter().rposition(has_gained_a_role))
     }
 
     /// The number as a run has it now. After an action, that may be none of `values`.
     pub fn value_in(&self, run: &dyn Player) -> String {
-        run.sliders().and_then(|all| Some(all.get(self.index_in(run)?)?.value.clone())).unwrap_or_default()
+        run.sliders()
+            .and_then(|all| Some(all.get(self.index_in(run)?)?.value.clone()))
+            .unwrap_or_default()
     }
 
     pub fn position_in(&self, run: &dyn Player) -> Option<usize> {
@@ -50,8 +59,14 @@ impl SheetNumber {
         self.values.iter().position(|it| *it == value)
     }
 
-    /// Gives the attempt the text of `run`, with another value. That text has the effects of all actions, so they go.
-    pub fn choose(&self, position: usize, run: &dyn Player, attempt: &mut Attempt) -> Result<(), String> {
+    /// Gives the attempt the text of `run`, with another value. That text has the effects of all
+    /// actions, so they go.
+    pub fn choose(
+        &self,
+        position: usize,
+        run: &dyn Player,
+        attempt: &mut Attempt,
+    ) -> Result<(), String> {
         let value = self.values.get(position).ok_or("the slider has no such value")?;
         let index = self.index_in(run).ok_or("the line with this number was removed")?;
         attempt.set(run.text_link_key(), &run.text_with_slider_at(index, value)?);

@@ -5,15 +5,17 @@ use crate::prose::{plain, with_unit};
 use crate::{Player, Readout};
 use std::cmp::Ordering::{Equal, Greater, Less};
 
-/// The step's first line `Not yet` whose condition holds, or else a sentence about a goal that the run misses. If those
-/// readouts have no label or no value, it is the line without a condition.
+/// The step's first line `Not yet` whose condition holds, or else a sentence about a goal that the
+/// run misses. If those readouts have no label or no value, it is the line without a condition.
 pub fn explain(step: &Step, run: &dyn Player) -> Option<String> {
     let holds = |condition: &str| Condition::read(condition).is_ok_and(|it| it.is_met(run));
     if let Some((_, words)) = step.metadata.not_yet.iter().find(|(condition, _)| holds(condition)) {
         return Some(plain(words, &run.readouts()));
     }
     let missed = step.task.iter().flat_map(|task| &task.goal).filter(|text| !holds(text));
-    let described = missed.filter_map(|text| Condition::read(text).ok()).find_map(|it| describe(&it, step, run));
+    let described = missed
+        .filter_map(|text| Condition::read(text).ok())
+        .find_map(|it| describe(&it, step, run));
     let last_resort = step.metadata.not_yet.iter().find(|(condition, _)| condition.is_empty());
     described.or_else(|| Some(plain(&last_resort?.1, &run.readouts())))
 }

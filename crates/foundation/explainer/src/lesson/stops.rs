@@ -19,7 +19,8 @@ impl<'a> Stops<'a> {
         let values = values.split(',').map(str::trim);
         let own = values.clone().position(|value| value.starts_with('*'));
         let values = values.map(|value| value.trim_start_matches('*'));
-        let stops = Vec::from_iter(values.map(|value| value.split_once(':').unwrap_or((value, value))));
+        let stops =
+            Vec::from_iter(values.map(|value| value.split_once(':').unwrap_or((value, value))));
         Some(match own {
             Some(own) if stops.len() > 1 => Ok(Stops { start, stops, own }),
             _ => Err("write two values or more, with * before the one that the run has".into()),
@@ -43,7 +44,13 @@ impl<'a> Stops<'a> {
     }
 
     pub fn position_in(&self, attempt: &Attempt) -> usize {
-        attempt.link.actions.iter().rev().find_map(|(_, action)| self.position_of(action)).unwrap_or(self.own)
+        attempt
+            .link
+            .actions
+            .iter()
+            .rev()
+            .find_map(|(_, action)| self.position_of(action))
+            .unwrap_or(self.own)
     }
 
     /// Changes the argument of the run's last such action, or adds the action after all others.

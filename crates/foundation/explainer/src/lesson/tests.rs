@@ -41,18 +41,30 @@ fn a_lesson_is_read_however_an_editor_saves_it() {
     let from_windows = format!("\u{feff}{}", LESSON.replace('\n', " \r\n").replace("- ", "* "));
     for text in [LESSON, &from_windows] {
         let lesson = read_text(text).unwrap();
-        assert_eq!((lesson.slug, lesson.title, lesson.terms), ("elect", "Electing a leader", "vote, term"));
+        assert_eq!(
+            (lesson.slug, lesson.title, lesson.terms),
+            ("elect", "Electing a leader", "vote, term")
+        );
         let [first, second] = lesson.steps else { panic!("{} steps", lesson.steps.len()) };
         assert_eq!(
             (first.line, first.title, first.state, first.until),
             (6, "Enough votes", "servers=5&t=165ms", 220_000)
         );
-        assert_eq!((first.fact, first.breaks), (Fact::Named("votes", "votes made B the leader"), &["one", "two"][..]));
+        assert_eq!(
+            (first.fact, first.breaks),
+            (Fact::Named("votes", "votes made B the leader"), &["one", "two"][..])
+        );
         assert_eq!(first.text, "B leads with {votes} votes.");
         let ask = first.ask.as_ref().unwrap();
         assert_eq!(ask.question, "There are five servers. How many votes does B need?");
-        assert_eq!((ask.options, ask.readout), (&[("2", 2.0), ("more than half", 3.0)][..], "votes"));
-        assert_eq!((second.state, second.picture, second.text), ("seed=2", Picture::Diagram, "Look: nothing moves."));
+        assert_eq!(
+            (ask.options, ask.readout),
+            (&[("2", 2.0), ("more than half", 3.0)][..], "votes")
+        );
+        assert_eq!(
+            (second.state, second.picture, second.text),
+            ("seed=2", Picture::Diagram, "Look: nothing moves.")
+        );
         assert!(second.ask.is_none());
     }
 }
@@ -81,21 +93,47 @@ fn a_mistake_names_its_file_and_line() {
         ("Look: nothing moves.", "1. yes `1`", 29, "need a question"),
     ] {
         let mistake = read_text(&LESSON.replacen(right, wrong, 1)).err().expect(wrong).to_string();
-        assert!(mistake.starts_with(&format!("01-elect.md:{line}: ")) && mistake.contains(says), "{wrong}: {mistake}");
+        assert!(
+            mistake.starts_with(&format!("01-elect.md:{line}: ")) && mistake.contains(says),
+            "{wrong}: {mistake}"
+        );
     }
-    assert!(read("My lesson.md", LESSON, "raft", None).err().unwrap().why.contains("name the file like"));
+    assert!(
+        read("My lesson.md", LESSON, "raft", None)
+            .err()
+            .unwrap()
+            .why
+            .contains("name the file like")
+    );
 }
 
 #[test]
 fn answers_around_a_figure_are_distinct_and_one_is_clearly_nearest() {
-    for (value, unit) in
-        [(0.0, ""), (1.0, ""), (3.0, ""), (17.0, ""), (287.4, "ms"), (0.034, "s"), (92.0, "%"), (1.5e9, "")]
-    {
+    for (value, unit) in [
+        (0.0, ""),
+        (1.0, ""),
+        (3.0, ""),
+        (17.0, ""),
+        (287.4, "ms"),
+        (0.034, "s"),
+        (92.0, "%"),
+        (1.5e9, ""),
+    ] {
         for seed in 0..3 {
-            let readout =
-                crate::Readout { key: "", value: Some(value), text: value.to_string(), unit, label: String::new() };
-            let values = Vec::from_iter(authoring::choices_around(&readout, seed).iter().map(|choice| choice.value));
-            assert!(values[0] >= 0.0 && values[0] < values[1] && values[1] < values[2], "{value}: {values:?}");
+            let readout = crate::Readout {
+                key: "",
+                value: Some(value),
+                text: value.to_string(),
+                unit,
+                label: String::new(),
+            };
+            let values = Vec::from_iter(
+                authoring::choices_around(&readout, seed).iter().map(|choice| choice.value),
+            );
+            assert!(
+                values[0] >= 0.0 && values[0] < values[1] && values[1] < values[2],
+                "{value}: {values:?}"
+            );
             assert!(unit != "%" || values[2] <= 100.0);
             let right = values[nearest(values.iter().copied(), value).unwrap()];
             assert!((right - value).abs() <= 0.05 * value, "{value}: {values:?}");
@@ -113,7 +151,10 @@ fn format_2_is_read_and_written_whole() {
     let [watch, guess, solve] = &draft.steps[..] else { panic!("{} steps", draft.steps.len()) };
     assert_eq!((watch.controls.len(), watch.after_action), (2, Some(300_000)));
     assert!(watch.lead.starts_with("Each request") && watch.text.contains("\n## not a step\n"));
-    assert_eq!(guess.question.as_ref().unwrap().choices[0].remark, "That is the refill of one second.");
+    assert_eq!(
+        guess.question.as_ref().unwrap().choices[0].remark,
+        "That is the refill of one second."
+    );
     assert_eq!(solve.task.as_ref().unwrap().goal, ["refused = 3", "limit holds"]);
 }
 
@@ -131,7 +172,9 @@ fn a_mistake_in_format_2_is_named() {
         ("- Replay: Send them again", "- Follows: 2", "an earlier step"),
         ("\n---\n", "\n- Parts: `level`\n", "out of place"),
     ] {
-        let mistake = read("01-a.md", &FORMAT_2.replacen(right, wrong, 1), "rate-limiting", None).err().expect(right);
+        let mistake = read("01-a.md", &FORMAT_2.replacen(right, wrong, 1), "rate-limiting", None)
+            .err()
+            .expect(right);
         assert!(mistake.why.contains(says), "{right}: {mistake}");
     }
 }
@@ -149,8 +192,12 @@ fn a_text_of_format_1_keeps_the_signs_that_have_become_markup() {
 #[test]
 fn a_new_step_or_lesson_comes_early_without_renumbering_the_others() {
     let text = FORMAT_2.replace("- Control: `burst=", "- Follows: 1\n- Control: `burst=");
-    let lessons = ["00-new.md", "01-old.md"].map(|file| read(file, &text, "rate-limiting", None).unwrap());
-    assert_eq!(Vec::from_iter(lessons[0].reading_order().iter().map(|(index, _)| *index)), [0, 2, 1]);
+    let lessons =
+        ["00-new.md", "01-old.md"].map(|file| read(file, &text, "rate-limiting", None).unwrap());
+    assert_eq!(
+        Vec::from_iter(lessons[0].reading_order().iter().map(|(index, _)| *index)),
+        [0, 2, 1]
+    );
     assert_eq!(default_of(&lessons).unwrap().slug, "old");
 }
 
@@ -160,7 +207,8 @@ fn ours(text: &str) -> Result<Lesson, FileError> {
 
 #[test]
 fn a_retired_step_is_met_only_by_its_address() {
-    let text = FORMAT_2.replace("- Control: `burst=", "- Retired: yes\n- Scenario: Old\n- Control: `burst=");
+    let text = FORMAT_2
+        .replace("- Control: `burst=", "- Retired: yes\n- Scenario: Old\n- Control: `burst=");
     let lesson = ours(&write(&parse(&text, "").unwrap())).unwrap();
     assert_eq!((lesson.order_around(0), lesson.order_around(2)), (vec![0, 1], vec![0, 1, 2]));
     assert_eq!([0, 1, 2].map(|step| lesson.ends_with(step)), [false, true, true]);
@@ -169,7 +217,8 @@ fn a_retired_step_is_met_only_by_its_address() {
 
 #[test]
 fn a_retired_chapter_has_a_page_but_is_not_offered() {
-    let text = FORMAT_2.replace("- Format: 2", "- Format: 2\n- Depth: deeper\n- Retired: `#/a?lesson=b.2`, `#/c`");
+    let text = FORMAT_2
+        .replace("- Format: 2", "- Format: 2\n- Depth: deeper\n- Retired: `#/a?lesson=b.2`, `#/c`");
     let lessons = vec![ours(&write(&parse(&text, "").unwrap())).unwrap()].leak();
     assert_eq!(lessons[0].successors, ["#/a?lesson=b.2", "#/c"]);
     let outline = Outline::of(lessons);
@@ -183,12 +232,17 @@ fn a_wrong_way_to_retire_is_refused() {
         ("- Run", "- Retired: no", "Retired: yes"),
         ("- Run", "- Retired: yes", "every step"),
     ] {
-        let mistake = ours(&FORMAT_2.replace(line, &format!("{added}\n{line}"))).err().expect(added);
+        let mistake =
+            ours(&FORMAT_2.replace(line, &format!("{added}\n{line}"))).err().expect(added);
         assert!(mistake.why.contains(says), "{mistake}");
     }
-    let text = FORMAT_2.replace("- Format: 2", "- Format: 2\n- Depth: deeper\n- Retired: two servers");
+    let text =
+        FORMAT_2.replace("- Format: 2", "- Format: 2\n- Depth: deeper\n- Retired: two servers");
     assert!(ours(&text).is_err());
-    assert!(parse(&text, "").unwrap().opening.contains("two servers"), "a teacher may have stored this as text");
+    assert!(
+        parse(&text, "").unwrap().opening.contains("two servers"),
+        "a teacher may have stored this as text"
+    );
 }
 
 proptest! {
@@ -255,7 +309,8 @@ fn a_lesson_keeps_its_language_and_the_heading_of_its_recap() {
 
 #[test]
 fn a_stored_text_about_a_language_stays_text() {
-    let text = IN_GERMAN.replace("Language: de", "Language: Go") + "- Language: go\n- Section: recap";
+    let text =
+        IN_GERMAN.replace("Language: de", "Language: Go") + "- Language: go\n- Section: recap";
     let draft = parse(&text, "").unwrap();
     assert_eq!((&*draft.language, &*draft.opening), ("", "- Language: Go"));
     assert!(draft.recap.ends_with("- Language: go\n- Section: recap"));
@@ -296,7 +351,10 @@ fn slides_without_a_run_and_built_in_steps_are_read_and_written() {
     );
     assert_eq!((&*title.text, &*text.text), ("", "- Copies\n- Quorums"));
     assert_eq!(ours.reference, Some(("overlap".into(), 2)));
-    assert_eq!((&*ours.metadata.slide, &*ours.metadata.notes), ("Who answers?", "Ask.\n\nThen wait."));
+    assert_eq!(
+        (&*ours.metadata.slide, &*ours.metadata.notes),
+        ("Who answers?", "Ask.\n\nThen wait.")
+    );
     assert_eq!(ours.kind, StepKind::Run, "only resolving makes a step ours");
 }
 
@@ -310,20 +368,29 @@ fn a_mistake_in_a_slide_is_named() {
         ("- Copies", "- {copies} copies", "needs a run"),
         ("- Format: 2", "- Format: 1", "format 1 has no step without a run"),
     ] {
-        let (_, why) = own::read(&LECTURE.replacen(right, wrong, 1), "", &["quorum"]).expect_err(wrong);
+        let (_, why) =
+            own::read(&LECTURE.replacen(right, wrong, 1), "", &["quorum"]).expect_err(wrong);
         assert!(why.contains(says), "{wrong}: {why}");
     }
 }
 
 #[test]
 fn the_text_of_a_slide_is_read_as_it_was_typed() {
-    let typed =
-        "One line\nAnother\n\n- Run: the tests\n  - Notes: on paper\n- Answer: 42\n# 1\n> Quoted\n\nC:\\temp \\*";
+    let typed = "One line\n\
+                 Another\n\n\
+                 - Run: the tests\n  - Notes: on paper\n\
+                 - Answer: 42\n\
+                 # 1\n\
+                 > Quoted\n\n\
+                 C:\\temp \\*";
     let mut draft = parse(LECTURE, "").unwrap();
     draft.steps[2].text = typed.into();
     draft.steps[1].metadata.slide = "Who answers?\nAnd when?".into();
     let again = parse(&write(&draft), "").unwrap();
-    assert_eq!((&*again.steps[2].text, &*again.steps[2].metadata.notes), (typed, "Collect examples."));
+    assert_eq!(
+        (&*again.steps[2].text, &*again.steps[2].metadata.notes),
+        (typed, "Collect examples.")
+    );
     assert_eq!(again.steps[1].metadata.slide, "Who answers?\nAnd when?");
 
     // Version 1.3.0 wrote its backslash before the bullet.
@@ -339,6 +406,7 @@ fn a_slide_keeps_its_layout_whatever_its_text() {
     draft.steps[0].text = "A name".into();
     draft.steps[2].text.clear();
     assert_eq!(kinds(&parse(&write(&draft), "").unwrap()), [StepKind::Title, StepKind::Text]);
-    let (_, why) = parse(&LECTURE.replace("- Slide: Who answers?", "- Layout: title"), "").unwrap_err();
+    let (_, why) =
+        parse(&LECTURE.replace("- Slide: Who answers?", "- Layout: title"), "").unwrap_err();
     assert!(why.contains("Run: none"), "{why}");
 }

@@ -26,7 +26,8 @@ fn rounded_minutes(seconds: u64) -> u32 {
     ((seconds + 30) / 60).max(1) as u32
 }
 
-/// The time for a lesson's opening and the steps that the article shows. `pace` is that of its explainer.
+/// The time for a lesson's opening and the steps that the article shows. `pace` is that of its
+/// explainer.
 fn chapter_seconds(lesson: &Lesson, pace: Micros) -> u64 {
     let seconds = |(_, step): (usize, &Step)| {
         let playing = step.end().saturating_sub(step.link().at.unwrap_or(0)) / pace;

@@ -30,7 +30,11 @@ pub fn write(draft: &Draft) -> String {
     }
     blocks.push(escaped(&draft.opening, Start::Any));
     for step in &draft.steps {
-        blocks.extend([format!("## {}", one_line(&step.title)), run(step), escaped(&step.lead, Start::NoList)]);
+        blocks.extend([
+            format!("## {}", one_line(&step.title)),
+            run(step),
+            escaped(&step.lead, Start::NoList),
+        ]);
         match (&step.question, &step.task) {
             (Some(asked), _) => blocks.extend(question(asked)),
             (None, Some(given)) => blocks.extend(task(given)),
@@ -43,9 +47,14 @@ pub fn write(draft: &Draft) -> String {
         (RECAP, RECAP_SECTION, one_line(&draft.recap_title), &draft.recap),
         (IN_PRACTICE, IN_PRACTICE_SECTION, one_line(&draft.in_practice_title), &draft.in_practice),
     ] {
-        let has_own_title = ["", RECAP, IN_PRACTICE].iter().all(|known| !known.eq_ignore_ascii_case(&title));
+        let has_own_title =
+            ["", RECAP, IN_PRACTICE].iter().all(|known| !known.eq_ignore_ascii_case(&title));
         if has_own_title {
-            blocks.extend([format!("## {title}"), format!("- Section: {section}"), escaped(text, Start::Any)]);
+            blocks.extend([
+                format!("## {title}"),
+                format!("- Section: {section}"),
+                escaped(text, Start::Any),
+            ]);
         } else if !text.trim().is_empty() {
             blocks.extend([format!("## {usual}"), escaped(text, Start::Any)]);
         }
@@ -55,13 +64,16 @@ pub fn write(draft: &Draft) -> String {
 }
 
 fn one_line(text: &str) -> String {
-    Vec::from_iter(text.split(['\n', '\r']).map(str::trim).filter(|line| !line.is_empty())).join(" ")
+    Vec::from_iter(text.split(['\n', '\r']).map(str::trim).filter(|line| !line.is_empty()))
+        .join(" ")
 }
 
 fn source(step: &DraftStep) -> String {
     let DraftStep { topic, state, .. } = step;
     match &step.reference {
-        Some((lesson, number)) => format!("- {BUILT_IN}: `#/{topic}?lesson={}.{number}`", link::encode(lesson)),
+        Some((lesson, number)) => {
+            format!("- {BUILT_IN}: `#/{topic}?lesson={}.{number}`", link::encode(lesson))
+        }
         None if !step.has_run() => "- Run: none".into(),
         None if state.is_empty() => format!("- Run: `#/{topic}`"),
         None => format!("- Run: `#/{topic}?{state}`"),
@@ -72,7 +84,10 @@ fn source(step: &DraftStep) -> String {
 fn run(step: &DraftStep) -> String {
     let mut lines = vec![source(step)];
     if !step.has_run() && step.kind != StepKind::usual_for(&step.text) {
-        lines.push(format!("- Layout: {}", if step.kind == StepKind::Title { "title" } else { "text" }));
+        lines.push(format!(
+            "- Layout: {}",
+            if step.kind == StepKind::Title { "title" } else { "text" }
+        ));
     }
     if step.until > 0 {
         lines.push(format!("- Until: {}", time::with_unit(step.until)));
@@ -84,7 +99,8 @@ fn run(step: &DraftStep) -> String {
         Fact::Named(key, label) => lines.push(format!("- Figure: `{key}` {}", one_line(label))),
         Fact::Check(key) => lines.push(format!("- Check: `{key}`")),
     }
-    for (name, keys) in [("Breaks", &step.breaks), ("Charts", &step.charts), ("Parts", &step.parts)] {
+    for (name, keys) in [("Breaks", &step.breaks), ("Charts", &step.charts), ("Parts", &step.parts)]
+    {
         if !keys.is_empty() {
             lines.push(format!("- {name}: `{}`", keys.join("`, `")));
         }
@@ -92,7 +108,10 @@ fn run(step: &DraftStep) -> String {
     if step.picture == Picture::Diagram {
         lines.push("- Picture: diagram".into());
     }
-    let controls = step.controls.iter().map(|it| ("Control", format!("`{}` {}", it.target.replace('`', ""), it.label)));
+    let controls = step
+        .controls
+        .iter()
+        .map(|it| ("Control", format!("`{}` {}", it.target.replace('`', ""), it.label)));
     let StepMetadata {
         replay,
         notes,
@@ -108,15 +127,24 @@ fn run(step: &DraftStep) -> String {
         not_yet,
     } = step.metadata.clone();
     let not_yet = not_yet.iter().map(|(condition, words)| {
-        ("Not yet", if condition.is_empty() { words.clone() } else { format!("`{condition}` {words}") })
+        (
+            "Not yet",
+            if condition.is_empty() { words.clone() } else { format!("`{condition}` {words}") },
+        )
     });
-    let playing = [("After an action", step.after_action.map(time::with_unit).unwrap_or_default()), ("Replay", replay)];
+    let playing = [
+        ("After an action", step.after_action.map(time::with_unit).unwrap_or_default()),
+        ("Replay", replay),
+    ];
     let slide = slide.lines().map(|line| ("Slide", line.to_string()));
     let notes = notes.lines().map(|paragraph| ("Notes", paragraph.to_string()));
     let others = [
         ("Follows", follows.map(|number| number.to_string()).unwrap_or_default()),
         ("Scenario", scenario),
-        ("Thumbnail", thumbnail.map(|edges| edges.map(|edge| edge.to_string()).join(" ")).unwrap_or_default()),
+        (
+            "Thumbnail",
+            thumbnail.map(|edges| edges.map(|edge| edge.to_string()).join(" ")).unwrap_or_default(),
+        ),
         ("Article", article_mode.word().into()),
         ("Retired", if is_retired { "yes".into() } else { String::new() }),
         ("Guess", guess),
@@ -132,16 +160,22 @@ fn run(step: &DraftStep) -> String {
 
 fn task(Task { text, goal, hint, solution }: &Task) -> [String; 2] {
     let item = |text: &String| format!("`{}`", one_line(text).replace('`', ""));
-    let [goal, solution] = [goal, solution].map(|list| Vec::from_iter(list.iter().map(item)).join(", "));
-    [format!("> {}", one_line(text)), format!("- Goal: {goal}\n- Hint: {}\n- Solution: {solution}", one_line(hint))]
+    let [goal, solution] =
+        [goal, solution].map(|list| Vec::from_iter(list.iter().map(item)).join(", "));
+    [
+        format!("> {}", one_line(text)),
+        format!("- Goal: {goal}\n- Hint: {}\n- Solution: {solution}", one_line(hint)),
+    ]
 }
 
 fn question(question: &Question) -> [String; 3] {
     let mut choices = String::new();
     for (choice, number) in question.choices.iter().zip(1..) {
-        choices += &format!("{number}. {} `{}`\n", one_line(&choice.label), number_text(choice.value));
+        choices +=
+            &format!("{number}. {} `{}`\n", one_line(&choice.label), number_text(choice.value));
         if !choice.remark.trim().is_empty() {
-            choices += &format!("   - {}\n", one_line(&escaped(&one_line(&choice.remark), Start::Any)));
+            choices +=
+                &format!("   - {}\n", one_line(&escaped(&one_line(&choice.remark), Start::Any)));
         }
     }
     [format!("> {}", one_line(&question.text)), choices, format!("Answer: `{}`", question.readout)]
@@ -150,5 +184,7 @@ fn question(question: &Question) -> [String; 3] {
 /// A number with as few decimals as read back to it.
 pub(super) fn number_text(value: f64) -> String {
     let mut texts = (0..DECIMALS).map(|decimals| decimal::trimmed(value, decimals));
-    texts.find(|text| decimal::parse(text) == Some(value)).unwrap_or_else(|| decimal::trimmed(value, DECIMALS))
+    texts
+        .find(|text| decimal::parse(text) == Some(value))
+        .unwrap_or_else(|| decimal::trimmed(value, DECIMALS))
 }

@@ -1,5 +1,5 @@
-//! What an author changes in a picture: the names, the shop's things, and the note. They are parts of the link, and
-//! change no result. Their keys have a dot, which no setting's key has.
+//! What an author changes in a picture: the names, the shop's things, and the note. They are parts
+//! of the link, and change no result. Their keys have a dot, which no setting's key has.
 
 mod names;
 mod note;
@@ -36,13 +36,23 @@ pub struct Overlay {
 }
 
 impl Overlay {
-    /// Reads a part of a link for which `is_key` holds. `groups` are the topic's `Subjects::NAME_GROUPS`.
-    pub(crate) fn read(&mut self, key: &str, value: &str, groups: &[&'static str]) -> Result<(), String> {
+    /// Reads a part of a link for which `is_key` holds. `groups` are the topic's
+    /// `Subjects::NAME_GROUPS`.
+    pub(crate) fn read(
+        &mut self,
+        key: &str,
+        value: &str,
+        groups: &[&'static str],
+    ) -> Result<(), String> {
         match key.strip_prefix(NAMES_PREFIX) {
             Some(wanted) => match groups.iter().find(|group| **group == wanted) {
                 Some(group) => self.names.set(group, value)?,
                 None if groups.is_empty() => return Err("this explainer takes no names".into()),
-                None => return Err(["this explainer takes names only for: ", &groups.join(", ")].concat()),
+                None => {
+                    return Err(
+                        ["this explainer takes names only for: ", &groups.join(", ")].concat()
+                    );
+                }
             },
             None if key == NOTE_KEY => self.note = NoteChoice::read(value)?,
             None if value == PLAIN || value == SHOP => self.names.is_plain = value == PLAIN,

@@ -30,8 +30,14 @@ impl NameGroup {
     pub fn remark(&self, typed: &str) -> Option<String> {
         let names = parse(typed).ok().filter(|names| names.len() > 1 && items(typed).len() > 1)?;
         let members = self.defaults.len();
-        let unused = names.get(members).map(|name| format!(", but this run has {members}, so “{name}” is not used"));
-        Some(format!("{} names{}. Write \\, for a comma within a name.", names.len(), unused.unwrap_or_default()))
+        let unused = names
+            .get(members)
+            .map(|name| format!(", but this run has {members}, so “{name}” is not used"));
+        Some(format!(
+            "{} names{}. Write \\, for a comma within a name.",
+            names.len(),
+            unused.unwrap_or_default()
+        ))
     }
 }
 
@@ -55,13 +61,14 @@ impl Hash for Names {
 }
 
 impl Names {
-    /// The name of a member, or `None` if the author has not named its group. Members after the end of the author's
-    /// list continue its pattern.
+    /// The name of a member, or `None` if the author has not named its group. Members after the end
+    /// of the author's list continue its pattern.
     pub fn get(&self, group: &str, index: usize) -> Option<String> {
         continued(&self.list(group)?.names, index)
     }
 
-    /// Only the names that the author wrote, for a group whose members follow no pattern, such as a request's steps.
+    /// Only the names that the author wrote, for a group whose members follow no pattern, such as a
+    /// request's steps.
     pub fn listed(&self, group: &str) -> &[String] {
         self.list(group).map_or(&[], |list| &list.names)
     }
@@ -127,15 +134,21 @@ fn parse(typed: &str) -> Result<Vec<String>, String> {
             return Err(fault("cannot be a name: leave out [ ] { } * ` \\ and control characters"));
         }
         let members = expand(item, MOST_NAMES + 1);
-        for name in members.ok_or_else(|| fault("is not a rising range: write one such as web-1..3 or node-a..c"))? {
+        for name in members.ok_or_else(|| {
+            fault("is not a rising range: write one such as web-1..3 or node-a..c")
+        })? {
             if name.chars().count() > MOST_NAME_LETTERS {
-                return Err(fault(&format!("is too long: a name has at most {MOST_NAME_LETTERS} characters")));
+                return Err(fault(&format!(
+                    "is too long: a name has at most {MOST_NAME_LETTERS} characters"
+                )));
             }
             if names.contains(&name) {
                 return Err(["“", &name, "” is there twice: give each its own name"].concat());
             }
             if names.len() == MOST_NAMES {
-                return Err(format!("write at most {MOST_NAMES} names; further ones continue their pattern"));
+                return Err(format!(
+                    "write at most {MOST_NAMES} names; further ones continue their pattern"
+                ));
             }
             names.push(name);
         }

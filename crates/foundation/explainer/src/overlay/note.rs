@@ -1,5 +1,5 @@
-//! An author's note. It has a band of its own at the foot of the picture, because our notes come, go and move, and
-//! their room is made for their own length.
+//! An author's note. It has a band of its own at the foot of the picture, because our notes come,
+//! go and move, and their room is made for their own length.
 
 use crate::View;
 use draw::note::NoteMark;
@@ -10,7 +10,8 @@ use draw::scene::{Anchor, Face, Item, Scene, Shape, Token};
 pub const MOST_NOTE_LETTERS: usize = 160;
 pub const MOST_NOTE_LINES: usize = 3;
 
-/// A picture at least this wide has a larger note. Like the next three, it is a multiple of the text's size.
+/// A picture at least this wide has a larger note. Like the next three, it is a multiple of the
+/// text's size.
 const WIDE_PICTURE: f32 = 38.0;
 const LARGE_NOTE: f32 = 1.15;
 const LINE_HEIGHT: f32 = 1.3;
@@ -54,15 +55,23 @@ pub fn note_of(scene: &Scene) -> Option<String> {
         if std::mem::take(&mut is_marked)
             && let Shape::Text { text, x, .. } = shape
         {
-            // A note may go on from a large number that is centred above it: “253”, “of 1,000 keys moved”.
-            if let Some(&Shape::Text { face: Face::Sans, weight: BOLD, x: middle, text: ref number, .. }) = previous
+            // A note may go on from a large number that is centred above it: “253”, “of 1,000 keys
+            // moved”.
+            if let Some(&Shape::Text {
+                face: Face::Sans,
+                weight: BOLD,
+                x: middle,
+                text: ref number,
+                ..
+            }) = previous
                 && (middle - x).abs() < 0.5
                 && number.starts_with(|it: char| it.is_ascii_digit())
                 && !text.starts_with(|it: char| it.is_ascii_uppercase())
             {
                 note += number;
             }
-            let needs_no_space = note.is_empty() || note.ends_with(is_wide) && text.starts_with(is_wide);
+            let needs_no_space =
+                note.is_empty() || note.ends_with(is_wide) && text.starts_with(is_wide);
             note += if needs_no_space { "" } else { " " };
             note += text;
         }
@@ -73,16 +82,23 @@ pub fn note_of(scene: &Scene) -> Option<String> {
 
 impl NoteChoice {
     pub(super) fn read(typed: &str) -> Result<NoteChoice, String> {
-        let printable = String::from_iter(typed.chars().map(|it| if it.is_control() && it != '\n' { ' ' } else { it }));
-        let lines = Vec::from_iter(printable.split('\n').map(str::trim).filter(|line| !line.is_empty()));
+        let printable = String::from_iter(
+            typed.chars().map(|it| if it.is_control() && it != '\n' { ' ' } else { it }),
+        );
+        let lines =
+            Vec::from_iter(printable.split('\n').map(str::trim).filter(|line| !line.is_empty()));
         let text = lines.join("\n");
         match note_length(&text) {
             0 => Ok(NoteChoice::Hidden),
             length if length > MOST_NOTE_LETTERS => {
                 let wide = if text.contains(is_wide) { " (wide ones count twice)" } else { "" };
-                Err(format!("this note has {length} characters{wide}: shorten it to {MOST_NOTE_LETTERS}"))
+                Err(format!(
+                    "this note has {length} characters{wide}: shorten it to {MOST_NOTE_LETTERS}"
+                ))
             }
-            _ if lines.len() > MOST_NOTE_LINES => Err(format!("a note has at most {MOST_NOTE_LINES} lines")),
+            _ if lines.len() > MOST_NOTE_LINES => {
+                Err(format!("a note has at most {MOST_NOTE_LINES} lines"))
+            }
             _ => Ok(NoteChoice::Own(text)),
         }
     }
@@ -97,7 +113,10 @@ impl NoteChoice {
 
     /// The view for a second picture, which does not repeat the author's note.
     pub(crate) fn second_view(&self, view: &View) -> View {
-        View { note: if *self == NoteChoice::Ours { view.note } else { NotePlace::Nowhere }, ..view.clone() }
+        View {
+            note: if *self == NoteChoice::Ours { view.note } else { NotePlace::Nowhere },
+            ..view.clone()
+        }
     }
 
     /// Adds the author's note to a picture that was drawn for `view_above(view)`.
@@ -111,7 +130,16 @@ impl NoteChoice {
         for (text, weight) in band.lines {
             let fill = Token::Ink.into();
             scene.live.add(NoteMark { at: (x, y) }.shape());
-            scene.live.add(Shape::Text { x, y, size, weight, face: Face::Serif, anchor: Anchor::Middle, fill, text });
+            scene.live.add(Shape::Text {
+                x,
+                y,
+                size,
+                weight,
+                face: Face::Serif,
+                anchor: Anchor::Middle,
+                fill,
+                text,
+            });
             y += LINE_HEIGHT * size;
         }
         scene
@@ -126,7 +154,8 @@ struct Band {
 
 impl Band {
     fn new(text: &str, view: &View) -> Band {
-        let size = if view.width < WIDE_PICTURE * view.text { view.text } else { LARGE_NOTE * view.text };
+        let size =
+            if view.width < WIDE_PICTURE * view.text { view.text } else { LARGE_NOTE * view.text };
         let mut weight = if text.contains('\n') { BOLD } else { REGULAR };
         let mut lines = Vec::new();
         for paragraph in text.split('\n') {
@@ -143,6 +172,8 @@ impl Band {
     }
 
     fn width(&self) -> f32 {
-        self.lines.iter().fold(0.0, |widest, (line, weight)| measure_text(line, self.size, *weight).max(widest))
+        self.lines
+            .iter()
+            .fold(0.0, |widest, (line, weight)| measure_text(line, self.size, *weight).max(widest))
     }
 }

@@ -71,7 +71,8 @@ impl<'a> Pattern<'a> {
     }
 }
 
-/// The first `most` names of a range, or the item itself if it has no `..`. `None` for a malformed range.
+/// The first `most` names of a range, or the item itself if it has no `..`. `None` for a malformed
+/// range.
 pub(super) fn expand(item: &str, most: usize) -> Option<Vec<String>> {
     let Some((first, rest)) = item.split_once("..").or_else(|| item.split_once("…")) else {
         return Some(vec![item.into()]);
@@ -80,7 +81,8 @@ pub(super) fn expand(item: &str, most: usize) -> Option<Vec<String>> {
     let start = Pattern::ending_at(first, first.len())?;
     let rest = rest.strip_prefix('.').unwrap_or(rest).trim_start();
     let rest = rest.strip_prefix(start.before).unwrap_or(rest);
-    let (last, after) = rest.split_at_checked(rest.bytes().take_while(u8::is_ascii_digit).count().max(1))?;
+    let (last, after) =
+        rest.split_at_checked(rest.bytes().take_while(u8::is_ascii_digit).count().max(1))?;
     let pattern = Pattern { after, ..start };
     let counts = start.count_in(first)?..=start.count(last)?;
     let is_of_one_kind = first.ends_with(is_digit) == last.ends_with(is_digit);
@@ -90,8 +92,8 @@ pub(super) fn expand(item: &str, most: usize) -> Option<Vec<String>> {
     Some(counts.take(most).map(|count| pattern.name(count)).collect())
 }
 
-/// The name with this index. After the end of the list, the last name's number or letter counts on: `web-03` is followed
-/// by `web-04`, and `paris` by `paris-2`. `None` for an empty list.
+/// The name with this index. After the end of the list, the last name's number or letter counts on:
+/// `web-03` is followed by `web-04`, and `paris` by `paris-2`. `None` for an empty list.
 pub fn continued(names: &[String], index: usize) -> Option<String> {
     if let Some(name) = names.get(index) {
         return Some(name.clone());
@@ -101,11 +103,15 @@ pub fn continued(names: &[String], index: usize) -> Option<String> {
         let from_the_end = (1..=last.len()).rev().filter_map(|end| Pattern::ending_at(last, end));
         from_the_end.filter(|pattern| pattern.stands_alone() && pattern.count_in(last).is_some())
     };
-    let is_shared = |pattern: &Pattern| others.iter().any(|other| pattern.count_in(other).is_some());
+    let is_shared =
+        |pattern: &Pattern| others.iter().any(|other| pattern.count_in(other).is_some());
     let is_port = |pattern: &Pattern| pattern.before.ends_with(':') && pattern.before.contains('.');
     let with_hyphen = [last, "-"].concat();
     let appended = Pattern { before: &with_hyphen, counter: Counter::Number(1), after: "" };
-    let pattern = candidates().find(is_shared).or_else(|| candidates().find(|it| !is_port(it))).unwrap_or(appended);
+    let pattern = candidates()
+        .find(is_shared)
+        .or_else(|| candidates().find(|it| !is_port(it)))
+        .unwrap_or(appended);
     let highest = names.iter().filter_map(|name| pattern.count_in(name)).max().unwrap_or(1);
     Some(pattern.name(highest + 1 + (index - names.len()) as u64))
 }

@@ -31,20 +31,24 @@ impl ShortNames {
         // A whole word reads better than a cut.
         let first_word = |index: usize| joined(&core(index)[..1], usize::MAX);
         let needs_a_cut = short.levels.last().is_some_and(|level| longest(level) > CUTS[1]);
-        if needs_a_cut && (0..all.len()).all(|index| first_word(index).chars().count() > ABBREVIATION) {
+        if needs_a_cut
+            && (0..all.len()).all(|index| first_word(index).chars().count() > ABBREVIATION)
+        {
             short.add(&first_word);
         }
         for letters in CUTS {
             short.add(&|index| shortened(&joined(core(index), usize::MAX), letters));
         }
         short.add(&|index| joined(core(index), ABBREVIATION));
-        short.add(&|index| joined(core(index), 1).chars().filter(|letter| !is_separator(*letter)).collect());
+        short.add(&|index| {
+            joined(core(index), 1).chars().filter(|letter| !is_separator(*letter)).collect()
+        });
         short.add(&|index| format!("#{}", index + 1));
         short
     }
 
-    /// For unrelated names, such as a sheet's lines: a form that tells a name from those of `all` that begin alike. A name
-    /// stays whole if it fits, or if its start is enough to know it by.
+    /// For unrelated names, such as a sheet's lines: a form that tells a name from those of `all`
+    /// that begin alike. A name stays whole if it fits, or if its start is enough to know it by.
     pub fn among_alike(name: &str, all: &[String], fits: &dyn Fn(&str) -> bool) -> String {
         const START_LETTERS: usize = 8;
         if fits(name) {
@@ -88,13 +92,20 @@ impl ShortNames {
         self.levels.iter().filter_map(move |level| level.get(index)).map(String::as_str)
     }
 
-    /// A member's whole name if it has at most this many letters. Otherwise its form at the first level at which all
-    /// do, or else its shortest.
+    /// A member's whole name if it has at most this many letters. Otherwise its form at the first
+    /// level at which all do, or else its shortest.
     pub fn within(&self, index: usize, letters: usize) -> &str {
-        let level = self.levels.iter().find(|level| longest(level) <= letters).or(self.levels.last());
+        let level =
+            self.levels.iter().find(|level| longest(level) <= letters).or(self.levels.last());
         let Some(level) = level else { return "" };
-        let fits = |name: &&str| super::note_length(name) <= letters && level.iter().all(|form| form != name);
-        self.forms(index).next().filter(fits).or(level.get(index).map(String::as_str)).unwrap_or_default()
+        let fits = |name: &&str| {
+            super::note_length(name) <= letters && level.iter().all(|form| form != name)
+        };
+        self.forms(index)
+            .next()
+            .filter(fits)
+            .or(level.get(index).map(String::as_str))
+            .unwrap_or_default()
     }
 }
 
@@ -125,7 +136,8 @@ fn words(name: &str) -> Vec<&str> {
 /// Goes back from a word to the start of a run of letters and digits, such as `euw1a`.
 fn start_of_compound(words: &[&str], word: usize) -> usize {
     let continues = |nth: usize| {
-        words[nth - 1].ends_with(|it: char| it.is_ascii_alphanumeric()) && !words[nth].starts_with(char::is_uppercase)
+        words[nth - 1].ends_with(|it: char| it.is_ascii_alphanumeric())
+            && !words[nth].starts_with(char::is_uppercase)
     };
     (1..=word).rfind(|nth| !continues(*nth)).unwrap_or(0)
 }
@@ -134,8 +146,10 @@ fn start_of_compound(words: &[&str], word: usize) -> usize {
 fn common_words(all: &[Vec<&str>]) -> (usize, usize) {
     let [first, _, ..] = all else { return (0, 0) };
     let spare = all.iter().map(Vec::len).min().unwrap_or(1) - 1;
-    let prefix = (0..spare).take_while(|nth| all.iter().all(|words| words[*nth] == first[*nth])).count();
-    let ends_alike = |nth: &usize| all.iter().all(|words| words[words.len() - nth] == first[first.len() - nth]);
+    let prefix =
+        (0..spare).take_while(|nth| all.iter().all(|words| words[*nth] == first[*nth])).count();
+    let ends_alike =
+        |nth: &usize| all.iter().all(|words| words[words.len() - nth] == first[first.len() - nth]);
     (prefix, (1..=spare - prefix).take_while(ends_alike).count())
 }
 

@@ -33,15 +33,20 @@ fn a_later_member_continues_the_pattern() {
 
 #[test]
 fn a_comma_is_escaped_or_reported() {
-    assert_eq!(first(2, &read("names.servers", r"Dublin\, IE, Paris").unwrap()), ["Dublin, IE", "Paris"]);
-    let group = NameGroup { key: "cache", label: "", defaults: vec!["Cache".into()], colours: Vec::new() };
+    assert_eq!(
+        first(2, &read("names.servers", r"Dublin\, IE, Paris").unwrap()),
+        ["Dublin, IE", "Paris"]
+    );
+    let group =
+        NameGroup { key: "cache", label: "", defaults: vec!["Cache".into()], colours: Vec::new() };
     assert!(group.remark("Redis, shared").unwrap().contains("“shared” is not used"));
     assert_eq!(group.remark(r"Redis\, shared"), None);
 }
 
 #[test]
 fn a_name_that_fits_is_not_cut_for_a_longer_one() {
-    let short = ShortNames::of(["Virginia", "Virginia-2", "Virginia-3", "Dublin"].map(String::from).into());
+    let short =
+        ShortNames::of(["Virginia", "Virginia-2", "Virginia-3", "Dublin"].map(String::from).into());
     assert_eq!([short.within(0, 9), short.within(1, 9)], ["Virginia", "Vir-2"]);
 }
 
@@ -84,9 +89,13 @@ fn short_forms_drop_what_all_names_share() {
 #[test]
 fn a_note_is_text_in_an_svg() {
     let text = "<b>a</b> & [x](y) *z*";
-    let scene = read(NOTE_KEY, text).unwrap().note.add_to(Scene::default(), &View::sized(600.0, 300.0));
+    let scene =
+        read(NOTE_KEY, text).unwrap().note.add_to(Scene::default(), &View::sized(600.0, 300.0));
     assert_eq!(note_of(&scene).unwrap(), text);
-    assert!(draw::svg::svg(&scene, draw::theme::Theme::Light, "").contains("&lt;b&gt;a&lt;/b&gt; &amp; [x](y) *z*"));
+    assert!(
+        draw::svg::svg(&scene, draw::theme::Theme::Light, "")
+            .contains("&lt;b&gt;a&lt;/b&gt; &amp; [x](y) *z*")
+    );
 }
 
 proptest! {
@@ -115,8 +124,16 @@ proptest! {
 #[test]
 fn a_note_is_known_by_its_mark_in_any_font() {
     let fill = Token::Ink.into();
-    let text =
-        |face, text| Shape::Text { x: 0.0, y: 0.0, size: 14.0, weight: 400, face, anchor: Anchor::Start, fill, text };
+    let text = |face, text| Shape::Text {
+        x: 0.0,
+        y: 0.0,
+        size: 14.0,
+        weight: 400,
+        face,
+        anchor: Anchor::Start,
+        fill,
+        text,
+    };
     let mut scene = Scene::default();
     scene.live.add(NoteMark { at: (0.0, 0.0) }.shape());
     scene.live.add(text(Face::Mono, "A note".into()));

@@ -1,13 +1,16 @@
-//! What a finding suggests. People follow it during an incident, and we see one paste, not their system.
+//! What a finding suggests. People follow it during an incident, and we see one paste, not their
+//! system.
 
 /// Each text is made of whole sentences. A command stands between backticks.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Advice {
-    /// A read-only command, or something to look up, and how its result tells the likely causes apart.
+    /// A read-only command, or something to look up, and how its result tells the likely causes
+    /// apart.
     Check(String),
     /// A change that is harmless and reversible, even if the finding has guessed the wrong cause.
     Remedy(String),
-    /// A step that restarts, deletes, moves, exposes or locks data, or cannot be undone. It is named, never prescribed.
+    /// A step that restarts, deletes, moves, exposes or locks data, or cannot be undone. It is
+    /// named, never prescribed.
     Decision {
         /// “Whether to add partitions.”
         choice: String,
@@ -19,13 +22,16 @@ pub enum Advice {
 }
 
 impl Advice {
-    /// Reads a cell of a table of rules: `Check: …`, `Remedy: …` or `Decision: CHOICE | RISK | URL`.
+    /// Reads a cell of a table of rules: `Check: …`, `Remedy: …` or
+    /// `Decision: CHOICE | RISK | URL`.
     pub fn parse(cell: &'static str) -> Option<Advice> {
         match cell.split_once(": ")? {
             ("Check", text) => Some(Advice::Check(text.into())),
             ("Remedy", text) => Some(Advice::Remedy(text.into())),
             ("Decision", text) => {
-                let [choice, risk, procedure] = Vec::from_iter(text.split(" | "))[..] else { return None };
+                let [choice, risk, procedure] = Vec::from_iter(text.split(" | "))[..] else {
+                    return None;
+                };
                 Some(Advice::Decision { choice: choice.into(), risk: risk.into(), procedure })
             }
             _ => None,
@@ -37,7 +43,9 @@ impl Advice {
         match self {
             Advice::Check(text) => vec![("Check", text)],
             Advice::Remedy(text) => vec![("Remedy", text)],
-            Advice::Decision { choice, risk, .. } => vec![("Your decision", choice), ("Its risk", risk)],
+            Advice::Decision { choice, risk, .. } => {
+                vec![("Your decision", choice), ("Its risk", risk)]
+            }
         }
     }
 
@@ -46,17 +54,22 @@ impl Advice {
     }
 
     pub fn words(&self) -> String {
-        let parts = self.labelled_texts().into_iter().chain(self.procedure().map(|url| ("Procedure", url)));
+        let parts =
+            self.labelled_texts().into_iter().chain(self.procedure().map(|url| ("Procedure", url)));
         Vec::from_iter(parts.map(|(label, text)| [label, ": ", text].concat())).join(" ")
     }
 }
 
-/// A pasted name as the argument of a command that the user may copy. Gives `placeholder`, such as `TOPIC`, if a shell
-/// or SQL could take the name for something else.
+/// A pasted name as the argument of a command that the user may copy. Gives `placeholder`, such as
+/// `TOPIC`, if a shell or SQL could take the name for something else.
 pub fn argument<'a>(name: &'a str, placeholder: &'a str) -> &'a str {
     const MOST_BYTES: usize = 100;
     let is_plain = name.chars().all(|it| it.is_ascii_alphanumeric() || "._-:/".contains(it));
-    if is_plain && !name.starts_with('-') && (1..=MOST_BYTES).contains(&name.len()) { name } else { placeholder }
+    if is_plain && !name.starts_with('-') && (1..=MOST_BYTES).contains(&name.len()) {
+        name
+    } else {
+        placeholder
+    }
 }
 
 #[cfg(test)]
@@ -65,8 +78,12 @@ mod tests {
 
     #[test]
     fn a_cell_must_name_its_kind_and_a_decision_its_risk() {
-        let decision = Advice::parse("Decision: Whether to. | Loss. | https://example.org").unwrap();
-        assert_eq!(decision.words(), "Your decision: Whether to. Its risk: Loss. Procedure: https://example.org");
+        let decision =
+            Advice::parse("Decision: Whether to. | Loss. | https://example.org").unwrap();
+        assert_eq!(
+            decision.words(),
+            "Your decision: Whether to. Its risk: Loss. Procedure: https://example.org"
+        );
         assert_eq!(["Restart it.", "Decision: Whether to."].map(Advice::parse), [None, None]);
     }
 

@@ -4,8 +4,9 @@ use super::Imported;
 use crate::player::SettingsAccess;
 
 impl Imported {
-    /// Adds the real system's default for each setting that the paste does not state, or the model's where there is
-    /// none. The settings with the indices `kept` stay as they are in the run.
+    /// Adds the real system's default for each setting that the paste does not state, or the
+    /// model's where there is none. The settings with the indices `kept` stay as they are in the
+    /// run.
     pub fn with_real_defaults(mut self, run: &dyn SettingsAccess, kept: &[usize]) -> Imported {
         let mut values = Vec::new();
         let mut unstated = Vec::new();

@@ -1,4 +1,5 @@
-//! What the fields of a kind of data mean. Each reader has a table of them, in a `.tsv` file beside it.
+//! What the fields of a kind of data mean. Each reader has a table of them, in a `.tsv` file beside
+//! it.
 
 /// A line of that table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,7 +2,8 @@
 
 use super::{Advice, Span};
 
-/// After the leading ones, findings are shown in this order, and within a rank in the order of their rules.
+/// After the leading ones, findings are shown in this order, and within a rank in the order of
+/// their rules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Rank {
     /// The paste shows that something is wrong.
@@ -20,7 +21,8 @@ pub enum Evidence {
     Cell(Span),
     /// Every cell that is marked as this field.
     Field(&'static str),
-    /// The finding says the sum of these numbers, perhaps rounded or in another unit. A law checks that.
+    /// The finding says the sum of these numbers, perhaps rounded or in another unit. A law checks
+    /// that.
     Sum(Vec<Span>),
     /// A few words that stand under a cell.
     Label(Span, String),
@@ -35,12 +37,14 @@ pub struct Finding {
     /// What the paste shows, and the likely causes. It tells nobody to do anything.
     pub reason: String,
     pub advice: Vec<Advice>,
-    /// The step that teaches it, such as `kafka/order.1`. By default, that of the first field in its evidence.
+    /// The step that teaches it, such as `kafka/order.1`. By default, that of the first field in
+    /// its evidence.
     pub lesson: Option<&'static str>,
     pub evidence: Vec<Evidence>,
     /// The index of the rule that has made it.
     pub rule: usize,
-    /// Whether it comes before the others, whatever their rank, because it changes how they must be read.
+    /// Whether it comes before the others, whatever their rank, because it changes how they must be
+    /// read.
     pub leads: bool,
 }
 
@@ -49,7 +53,11 @@ pub type Rule<Facts> = fn(&Facts) -> Option<Finding>;
 
 /// Runs all rules.
 pub fn judge<Facts: ?Sized>(facts: &Facts, rules: &[Rule<Facts>]) -> Vec<Finding> {
-    rules.iter().enumerate().filter_map(|(index, rule)| Some(Finding { rule: index, ..rule(facts)? })).collect()
+    rules
+        .iter()
+        .enumerate()
+        .filter_map(|(index, rule)| Some(Finding { rule: index, ..rule(facts)? }))
+        .collect()
 }
 
 impl Finding {
@@ -97,11 +105,17 @@ impl Finding {
     }
 
     /// Adds an [`Advice::Decision`].
-    pub fn decision(self, choice: impl Into<String>, risk: impl Into<String>, procedure: &'static str) -> Finding {
+    pub fn decision(
+        self,
+        choice: impl Into<String>,
+        risk: impl Into<String>,
+        procedure: &'static str,
+    ) -> Finding {
         self.advising([Advice::Decision { choice: choice.into(), risk: risk.into(), procedure }])
     }
 
-    /// Adds the advice in the last cells of a table's row, which have tabs between them: see [`Advice::parse`].
+    /// Adds the advice in the last cells of a table's row, which have tabs between them: see
+    /// [`Advice::parse`].
     pub fn advice_in(self, cells: &'static str) -> Finding {
         self.advising(cells.split('\t').filter_map(Advice::parse))
     }

@@ -15,7 +15,8 @@ use crate::SettingSpec;
 use draw::scene::Scene;
 use std::any::Any;
 
-/// The reader's own data in a run. The default value means that there is none. An explainer that takes no data uses `()`.
+/// The reader's own data in a run. The default value means that there is none. An explainer that
+/// takes no data uses `()`.
 pub trait OwnData: Clone + Default + 'static {
     /// The formats that the reader can paste or drop.
     const IMPORTS: &'static [Import] = &[];
@@ -25,7 +26,8 @@ pub trait OwnData: Clone + Default + 'static {
     const PLAYS_AT_ONCE: bool = false;
     /// Stores the data that an import has produced.
     fn adopt(&mut self, _made: Box<dyn Any>) {}
-    /// Encodes the data as URL parameters. Also returns a description of any data too large for a URL.
+    /// Encodes the data as URL parameters. Also returns a description of any data too large for a
+    /// URL.
     fn to_link(&self) -> (Vec<(&'static str, String)>, Option<String>) {
         (Vec::new(), None)
     }
@@ -37,7 +39,8 @@ pub trait OwnData: Clone + Default + 'static {
     fn replaces(&self, _setting: &SettingSpec) -> bool {
         false
     }
-    /// Called when the reader changes a setting, so that data which this choice replaces can be discarded.
+    /// Called when the reader changes a setting, so that data which this choice replaces can be
+    /// discarded.
     fn setting_chosen(&mut self, _setting: &SettingSpec) {}
 }
 
@@ -66,7 +69,8 @@ pub struct Import {
 pub enum InputMode {
     /// All of a tool's report. One past the limit is refused.
     Whole,
-    /// The start of data that may be large. It answers with `Rows`, which get the lines up to the limit.
+    /// The start of data that may be large. It answers with `Rows`, which get the lines up to the
+    /// limit.
     Rows,
     /// Like `Rows`, and the timestamps that Docker and kubectl put before each line stay.
     TimedRows,
@@ -81,7 +85,8 @@ pub struct Typed {
     pub fit: fn(&str) -> Fit,
 }
 
-/// How well a text fits a kind of data. It decides to which explainers a paste is offered, and in which order.
+/// How well a text fits a kind of data. It decides to which explainers a paste is offered, and in
+/// which order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Fit {
     /// Nothing speaks for this kind. The text is still read as this kind if the user asks for that.
@@ -105,7 +110,8 @@ pub enum Reading {
     Rows(Box<dyn Rows>),
 }
 
-/// Collects the facts of large data line by line, from the first, so that the page stays responsive.
+/// Collects the facts of large data line by line, from the first, so that the page stays
+/// responsive.
 pub trait Rows {
     /// An error rejects the line.
     fn line(&mut self, line: Line) -> Result<(), String>;
@@ -123,14 +129,17 @@ pub struct Imported {
     /// What was read, without a verdict or a full stop: “Two runs, with 3 partitions”.
     pub summary: String,
     pub findings: Vec<Finding>,
-    /// The faults that the rules have looked for in a tool's report, such as “partitions without a consumer”.
+    /// The faults that the rules have looked for in a tool's report, such as “partitions without a
+    /// consumer”.
     pub checked: Vec<&'static str>,
     pub totals: Vec<Totals>,
     /// For `OwnData::adopt`. Only the topic knows its type.
     pub data: Option<Box<dyn Any>>,
-    /// The settings with which the simulation shows it, as a link spells them: `(Setting::Rate.key(), value)`.
+    /// The settings with which the simulation shows it, as a link spells them:
+    /// `(Setting::Rate.key(), value)`.
     pub set: Vec<(&'static str, String)>,
-    /// A whole run that shows the paste, in place of `data`. It has no slug, and its `versus` is what a diff changes.
+    /// A whole run that shows the paste, in place of `data`. It has no slug, and its `versus` is
+    /// what a diff changes.
     pub run: Option<Box<link::Link>>,
     pub inquiry: Option<Box<dyn ImportAnalysis>>,
 }
@@ -146,7 +155,11 @@ pub struct Totals {
 }
 
 impl Imported {
-    pub fn new(title: impl Into<String>, summary: impl Into<String>, findings: Vec<Finding>) -> Imported {
+    pub fn new(
+        title: impl Into<String>,
+        summary: impl Into<String>,
+        findings: Vec<Finding>,
+    ) -> Imported {
         Imported { title: title.into(), summary: summary.into(), findings, ..Imported::default() }
     }
 
@@ -156,8 +169,13 @@ impl Imported {
         self
     }
 
-    /// Adds a table, if it has rows to compare. Put the largest first, because a long table is cut off.
-    pub fn with_totals(mut self, headings: &[&'static str], mut rows: Vec<Vec<String>>) -> Imported {
+    /// Adds a table, if it has rows to compare. Put the largest first, because a long table is cut
+    /// off.
+    pub fn with_totals(
+        mut self,
+        headings: &[&'static str],
+        mut rows: Vec<Vec<String>>,
+    ) -> Imported {
         const MOST_ROWS: usize = 40;
         let omitted = rows.len().saturating_sub(MOST_ROWS);
         rows.truncate(MOST_ROWS);
@@ -205,7 +223,8 @@ pub struct Choice {
     pub option: String,
 }
 
-/// An incremental analysis of imported data, such as a linearizability check. It does not change the simulation.
+/// An incremental analysis of imported data, such as a linearizability check. It does not change
+/// the simulation.
 pub trait ImportAnalysis {
     /// Runs the analysis for about a millisecond. Returns `false` when it is complete.
     fn step(&mut self) -> bool;

@@ -1,4 +1,5 @@
-//! The text of a paste. A reader marks in it what it has understood; all else is shown as not judged.
+//! The text of a paste. A reader marks in it what it has understood; all else is shown as not
+//! judged.
 
 use super::{Choice, Interpretation, Meaning};
 use std::cell::{Cell, Ref, RefCell};
@@ -49,7 +50,8 @@ pub struct Rejected {
     pub more: u64,
 }
 
-/// A paste without its wrapping. Lines keep their numbers: a prompt or a fence has left an empty one.
+/// A paste without its wrapping. Lines keep their numbers: a prompt or a fence has left an empty
+/// one.
 #[derive(Default)]
 pub struct Text {
     /// The commands that stood between the lines, each with its line's number.
@@ -70,13 +72,17 @@ pub struct Text {
 
 /// Where `part` begins, if it is a slice of `whole`.
 pub fn offset_in(whole: &str, part: &str) -> Option<usize> {
-    part.as_ptr().addr().checked_sub(whole.as_ptr().addr()).filter(|offset| offset + part.len() <= whole.len())
+    part.as_ptr()
+        .addr()
+        .checked_sub(whole.as_ptr().addr())
+        .filter(|offset| offset + part.len() <= whole.len())
 }
 
 /// Where `part` first stands in `whole`, if possible not within a longer word or number.
 pub fn find_word(whole: &str, part: &str) -> Option<usize> {
     let is_apart = |at: &usize| {
-        !whole[..*at].ends_with(char::is_alphanumeric) && !whole[at + part.len()..].starts_with(char::is_alphanumeric)
+        !whole[..*at].ends_with(char::is_alphanumeric)
+            && !whole[at + part.len()..].starts_with(char::is_alphanumeric)
     };
     whole.match_indices(part).map(|(at, _)| at).find(is_apart).or_else(|| whole.find(part))
 }
@@ -104,7 +110,8 @@ impl Text {
 
     pub fn line(&self, number: u32) -> Option<Line<'_>> {
         let start = *self.line_starts.get(number.checked_sub(1)? as usize)? as usize;
-        let end = self.line_starts.get(number as usize).map_or(self.content.len(), |end| *end as usize);
+        let end =
+            self.line_starts.get(number as usize).map_or(self.content.len(), |end| *end as usize);
         Some(Line::new(self, number, self.content[start..end].trim_end_matches(['\n', '\r'])))
     }
 
@@ -120,7 +127,8 @@ impl Text {
     /// Where a slice of this text begins. A copy is nowhere: only a `Line` looks for one.
     pub fn span(&self, part: &str) -> Span {
         let Some(offset) = offset_in(&self.content, part) else { return Span::default() };
-        let earlier = &self.line_starts[..self.line_starts.partition_point(|start| *start as usize <= offset)];
+        let earlier = &self.line_starts
+            [..self.line_starts.partition_point(|start| *start as usize <= offset)];
         let from = offset as u32 - earlier.last().unwrap_or(&0);
         Span { line: earlier.len() as u32, from, to: from + part.len() as u32 }
     }
@@ -130,8 +138,8 @@ impl Text {
         self.fields.iter().copied().find(|field| field.is_named(name))
     }
 
-    /// Marks a slice, which may have several lines, as a field. One that the table lacks stays not judged. Of two marks,
-    /// the inner one is shown.
+    /// Marks a slice, which may have several lines, as a field. One that the table lacks stays not
+    /// judged. Of two marks, the inner one is shown.
     pub fn mark(&self, part: &str, field: &str) -> Span {
         for line in part.lines() {
             self.mark_at(self.span(line.trim()), field);
@@ -152,7 +160,8 @@ impl Text {
         self.add(at, Mark::Skipped(what));
     }
 
-    /// Notes a line that looks like data, but cannot be used. `why` has no capital and no full stop.
+    /// Notes a line that looks like data, but cannot be used. `why` has no capital and no full
+    /// stop.
     pub fn reject(&self, line: u32, why: impl Into<String>) {
         let mut rejected = self.rejected.borrow_mut();
         if rejected.lines.len() < MOST_REJECTIONS {
@@ -223,7 +232,9 @@ impl<'a> Line<'a> {
     /// Where a slice of the line stands. A copy is looked for, and is nowhere if it is not found.
     pub fn span(self, part: &str) -> Span {
         match offset_in(self.original, part).or_else(|| find_word(self.original, part)) {
-            Some(from) => Span { line: self.number, from: from as u32, to: (from + part.len()) as u32 },
+            Some(from) => {
+                Span { line: self.number, from: from as u32, to: (from + part.len()) as u32 }
+            }
             None => Span::default(),
         }
     }

@@ -18,7 +18,8 @@ pub trait Editor {
     /// The name of the URL parameter that holds the user's own text.
     fn text_link_key(&self) -> &'static str;
     fn annotated_text(&self) -> Page;
-    /// The complete note on a line of the editable text, including the steps of the line's calculation.
+    /// The complete note on a line of the editable text, including the steps of the line's
+    /// calculation.
     fn line_details(&self, line: usize) -> Option<Note>;
     /// Replaces the editable text with `text` and restarts the run.
     fn set_text(&mut self, text: &str);
@@ -30,7 +31,8 @@ pub trait Editor {
     fn sliders(&self) -> Option<Vec<Slider>>;
     fn slider_values(&self, nth: usize) -> Vec<String>;
     fn text_with_slider_at(&self, nth: usize, value: &str) -> Result<String, String>;
-    /// Spends a few milliseconds refining sampled results. Returns `false` if sampling was already complete.
+    /// Spends a few milliseconds refining sampled results. Returns `false` if sampling was already
+    /// complete.
     fn refine(&mut self) -> bool;
     fn table(&self) -> Option<Table>;
     fn probes(&self) -> &'static [Probe];
@@ -42,7 +44,8 @@ pub trait DataAccess {
     fn takes_data(&self) -> bool;
     /// Applies data that the user pasted or dropped. Returns complaints about any unusable parts.
     fn use_imported_data(&mut self, imported: Imported) -> Vec<Complaint>;
-    /// A message saying which of the user's data is too large for a link. `None` if everything fits.
+    /// A message saying which of the user's data is too large for a link. `None` if everything
+    /// fits.
     fn data_missing_from_link(&self) -> Option<String>;
     fn has_own_data(&self) -> bool;
     fn data_plays_at_once(&self) -> bool;

@@ -1,4 +1,5 @@
-//! `Player`: a type-erased session of any explainer, so that the UI code is compiled once rather than per explainer.
+//! `Player`: a type-erased session of any explainer, so that the UI code is compiled once rather
+//! than per explainer.
 //!
 //! | trait | who calls it |
 //! | --- | --- |
@@ -47,20 +48,23 @@ pub trait Player:
     fn related(&self) -> Vec<RelatedLink>;
     /// A link that opens this run at the current moment.
     fn link(&self) -> Link;
-    /// Begins to open another run of the same explainer with the same data and the settings of `link`.
+    /// Begins to open another run of the same explainer with the same data and the settings of
+    /// `link`.
     fn begin_beside(&self, link: &Link) -> Box<dyn Opening>;
     fn open_beside(&self, link: &Link) -> (Box<dyn Player>, Vec<Complaint>) {
         self.begin_beside(link).finish()
     }
-    /// The user's input, including changes that are still being computed. `None` until the extras are loaded.
+    /// The user's input, including changes that are still being computed. `None` until the extras
+    /// are loaded.
     fn version(&self) -> Option<Version>;
-    /// Goes back to a version, at the moment `at`, and leaves the computing to `Timeline::work`. Ignores a version of
-    /// another explainer.
+    /// Goes back to a version, at the moment `at`, and leaves the computing to `Timeline::work`.
+    /// Ignores a version of another explainer.
     fn begin_restore(&mut self, version: &Version, at: Micros);
-    /// A hash of the simulated world at the current moment. The same link leads to the same hash on every machine.
-    /// 0 until the extras are loaded.
+    /// A hash of the simulated world at the current moment. The same link leads to the same hash on
+    /// every machine. 0 until the extras are loaded.
     fn digest(&self) -> u64;
-    /// A copy of the run that has drawn nothing yet, for tests. It leaves out a change that is still being computed.
+    /// A copy of the run that has drawn nothing yet, for tests. It leaves out a change that is
+    /// still being computed.
     #[cfg(not(target_arch = "wasm32"))]
     fn duplicate(&self) -> Box<dyn Player>;
 }

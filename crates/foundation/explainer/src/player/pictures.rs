@@ -28,7 +28,8 @@ pub trait Pictures {
 
 /// The second picture. [`Diagram`](crate::Diagram) explains its texts, which are empty without one.
 pub trait DiagramAccess {
-    /// Whether the explainer has a second picture with the current settings, now or later in the run.
+    /// Whether the explainer has a second picture with the current settings, now or later in the
+    /// run.
     fn has_diagram(&self) -> bool;
     fn diagram(&self, view: &View) -> Option<Scene>;
     /// The second picture where the first is not shown, and so with the author's note.

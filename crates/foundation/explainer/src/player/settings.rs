@@ -31,13 +31,14 @@ pub trait SettingsAccess {
     fn real_defaults(&self) -> RealDefaults {
         self.real_defaults_for(&[])
     }
-    /// The real defaults if the settings had these values, in the order of the schema. The rest are as in the run.
+    /// The real defaults if the settings had these values, in the order of the schema. The rest are
+    /// as in the run.
     fn real_defaults_for(&self, values: &[i64]) -> RealDefaults;
     fn real_names(&self) -> Vec<RealName>;
     /// See `SettingRules::is_one_sample`.
     fn is_one_sample(&self) -> bool;
-    /// The URL parameters that reproduce this run's traffic in another explainer, including parameters at their
-    /// defaults.
+    /// The URL parameters that reproduce this run's traffic in another explainer, including
+    /// parameters at their defaults.
     fn shared_parameters(&self) -> Vec<(String, String)>;
     fn seed(&self) -> u64;
     fn set_seed(&mut self, seed: u64);

@@ -3,7 +3,8 @@
 use crate::{ActionButton, TextAction, TextField};
 use sim::Micros;
 
-/// An entry in the list of branches. A branch is an alternative timeline, created when the user rewinds and then acts.
+/// An entry in the list of branches. A branch is an alternative timeline, created when the user
+/// rewinds and then acts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BranchLine {
     pub label: String,
@@ -33,8 +34,9 @@ pub trait Timeline {
     fn settled_at(&self) -> Micros;
     fn still_until(&self) -> Micros;
     fn seek(&mut self, to: Micros);
-    /// Begins a change, or says why it is impossible. The run shows its old world until `work` has returned `false`.
-    /// Another change may begin before that. Methods such as `seek` do both in one piece.
+    /// Begins a change, or says why it is impossible. The run shows its old world until `work` has
+    /// returned `false`. Another change may begin before that. Methods such as `seek` do both in
+    /// one piece.
     fn begin(&mut self, change: Change) -> Result<(), String>;
     /// Computes a little of the changes that have begun. Returns whether there is more to do.
     fn work(&mut self) -> bool;
@@ -44,14 +46,15 @@ pub trait Timeline {
 
 /// Actions, as links spell them, and the branches that they make.
 pub trait ActionAccess {
-    /// Performs an action at the current time, keeping the old future of the run as a branch. The error explains why
-    /// the action is not possible.
+    /// Performs an action at the current time, keeping the old future of the run as a branch. The
+    /// error explains why the action is not possible.
     fn act(&mut self, action: &str) -> Result<(), String>;
     /// See `Actions::ready_at`.
     fn ready_at(&self, action: &str) -> Micros;
     /// Why a text is no action of this explainer. `None` if it is one, possible or not.
     fn action_syntax_error(&self, action: &str) -> Option<String>;
-    /// How many actions the changed settings contradict or make impossible. They come back with the earlier settings.
+    /// How many actions the changed settings contradict or make impossible. They come back with the
+    /// earlier settings.
     fn skipped_actions(&self) -> usize;
     fn action_buttons(&self) -> Vec<ActionButton>;
     fn text_actions(&self) -> &'static [TextAction];

@@ -5,8 +5,8 @@ use sim::Micros;
 use std::any::Any;
 use std::rc::Rc;
 
-/// The settings, seed, data and actions of a run of any explainer, with all branches and skipped actions. It holds no
-/// simulation state, and is cheap to clone.
+/// The settings, seed, data and actions of a run of any explainer, with all branches and skipped
+/// actions. It holds no simulation state, and is cheap to clone.
 #[derive(Clone)]
 pub struct Version(Rc<dyn Snapshot>);
 
@@ -25,8 +25,8 @@ impl Version {
         (&*self.0 as &dyn Any).downcast_ref()
     }
 
-    /// Whether both have the same settings, seed, data and actions on the current branch. Data that is too large for a
-    /// link is the same only if it comes from the same paste or edit.
+    /// Whether both have the same settings, seed, data and actions on the current branch. Data that
+    /// is too large for a link is the same only if it comes from the same paste or edit.
     pub fn is_same(&self, other: &Version) -> bool {
         self.0.is_same(other)
     }

@@ -54,9 +54,14 @@ pub fn blocks(text: &str) -> Vec<Block<'_>> {
         if line.trim().is_empty() {
             all.extend(open.take());
         } else if let Some(language) = line.trim().strip_prefix(FENCE) {
-            let code = lines.by_ref().map(str::trim_end).take_while(|line| !line.trim().starts_with(FENCE));
+            let code = lines
+                .by_ref()
+                .map(str::trim_end)
+                .take_while(|line| !line.trim().starts_with(FENCE));
             all.extend(open.take());
-            all.push(Block::Code(code.map(|line| code_line(line, language.trim() == RULE)).collect()));
+            all.push(Block::Code(
+                code.map(|line| code_line(line, language.trim() == RULE)).collect(),
+            ));
         } else if !open.as_mut().is_some_and(|block| block.take(line, joint)) {
             all.extend(open.replace(Block::starting_with(line)));
         }
@@ -68,7 +73,9 @@ pub fn blocks(text: &str) -> Vec<Block<'_>> {
 
 fn code_line(line: &str, is_rule: bool) -> CodeLine<'_> {
     match line.rsplit_once(" @ ") {
-        Some((text, condition)) if is_rule => CodeLine { text: text.trim_end(), lit_when: Some(condition.trim()) },
+        Some((text, condition)) if is_rule => {
+            CodeLine { text: text.trim_end(), lit_when: Some(condition.trim()) }
+        }
         _ => CodeLine { text: line, lit_when: None },
     }
 }
@@ -92,7 +99,8 @@ impl<'a> Block<'a> {
         }
     }
 
-    /// Adds a line, unless it begins another block. `joint` goes before a line that continues a text.
+    /// Adds a line, unless it begins another block. `joint` goes before a line that continues a
+    /// text.
     fn take(&mut self, indented: &'a str, joint: char) -> bool {
         let line = indented.trim();
         let is_row = line.starts_with('|');
@@ -101,8 +109,11 @@ impl<'a> Block<'a> {
             text.push_str(line);
         };
         match self {
-            // As in CommonMark, only the number 1 interrupts a paragraph. Any other ends a wrapped sentence.
-            Block::Paragraph(text) if !is_row && item(line).is_none() && !line.starts_with("1. ") => {
+            // As in CommonMark, only the number 1 interrupts a paragraph. Any other ends a wrapped
+            // sentence.
+            Block::Paragraph(text)
+                if !is_row && item(line).is_none() && !line.starts_with("1. ") =>
+            {
                 continue_text(text);
             }
             Block::List(list) if !is_row => {
@@ -112,7 +123,8 @@ impl<'a> Block<'a> {
                 }
             }
             Block::Table(rows) if is_row => {
-                let is_under_head = rows.len() == 1 && line.chars().all(|letter| "|-: ".contains(letter));
+                let is_under_head =
+                    rows.len() == 1 && line.chars().all(|letter| "|-: ".contains(letter));
                 if !is_under_head {
                     rows.push(cells(line));
                 }
@@ -135,7 +147,10 @@ impl<'a> Block<'a> {
 
 /// The words of a text without markup and code, on one line.
 pub fn plain(text: &str, readouts: &[Readout]) -> String {
-    Vec::from_iter(blocks(text).iter().flat_map(Block::spans).map(|span| super::plain(span, readouts))).join(" ")
+    Vec::from_iter(
+        blocks(text).iter().flat_map(Block::spans).map(|span| super::plain(span, readouts)),
+    )
+    .join(" ")
 }
 
 #[cfg(test)]
@@ -145,7 +160,8 @@ mod tests {
     #[test]
     fn each_kind_of_block_is_read() {
         let text = "It is\n5. So:\n- a\n  b\n- c\n\n| x | y |\n|---|:-:|\n| 1 \\| 2 | |\n```rule\nif a:\n  b  @ n > 1\n```\nEnd";
-        let code = [("if a:", None), ("  b", Some("n > 1"))].map(|(text, lit_when)| CodeLine { text, lit_when });
+        let code = [("if a:", None), ("  b", Some("n > 1"))]
+            .map(|(text, lit_when)| CodeLine { text, lit_when });
         let mut list = List::default();
         assert!(list.push("- a b") && list.push("- c"));
         assert_eq!(
@@ -164,7 +180,10 @@ mod tests {
     fn hard_breaks_stay_in_paragraphs_and_items_and_leave_code_alone() {
         let text = with_hard_breaks("a\nb\n\n- c\n  d\n```\ne\n```");
         let blocks = blocks(&text);
-        assert_eq!(Vec::from_iter(blocks.iter().flat_map(Block::spans)), ["a\u{2028}b", "c\u{2028}d"]);
+        assert_eq!(
+            Vec::from_iter(blocks.iter().flat_map(Block::spans)),
+            ["a\u{2028}b", "c\u{2028}d"]
+        );
         assert_eq!(blocks[2], Block::Code(vec![CodeLine { text: "e", lit_when: None }]));
     }
 }

@@ -8,7 +8,8 @@ const COLUMNS_OF_TAB: usize = 4;
 
 #[derive(Debug, Default, PartialEq)]
 pub struct List {
-    /// In reading order. The first has depth 0, and each is at most one level deeper than the one before it.
+    /// In reading order. The first has depth 0, and each is at most one level deeper than the one
+    /// before it.
     pub items: Vec<Item>,
 }
 
@@ -24,13 +25,15 @@ pub struct Item {
 }
 
 impl List {
-    /// Adds the item that begins in `line`, which has its indentation. Returns `false` if none begins there.
+    /// Adds the item that begins in `line`, which has its indentation. Returns `false` if none
+    /// begins there.
     pub(super) fn push(&mut self, line: &str) -> bool {
         let trimmed = line.trim();
         let Some(text) = item(trimmed).or(numbered_item(trimmed)) else { return false };
         let indentation = indentation_of(line);
 
-        // As in Markdown, an item belongs to the latest one that is indented at least two columns less.
+        // As in Markdown, an item belongs to the latest one that is indented at least two columns
+        // less.
         let parent = self.items.iter().rfind(|earlier| earlier.indentation + 2 <= indentation);
         let depth = parent.map_or(0, |parent| parent.depth + 1).min(MOST_DEPTH);
 
@@ -40,7 +43,8 @@ impl List {
         true
     }
 
-    /// As in Markdown, only the first number of a list counts. `None` if an item at this depth begins a numbered list.
+    /// As in Markdown, only the first number of a list counts. `None` if an item at this depth
+    /// begins a numbered list.
     fn next_number(&self, depth: usize) -> Option<usize> {
         let before = self.items.iter().rfind(|earlier| earlier.depth <= depth)?;
         if before.depth == depth { before.number?.checked_add(1) } else { None }
@@ -66,7 +70,15 @@ mod tests {
     fn indentation_nests_items_and_each_level_counts_by_itself() {
         assert_eq!(
             depths_and_numbers("3. a\n   - b\n\t\t1. c\n\t\t1. d\n   - e\n3. f\n - g"),
-            [(0, Some(3)), (1, None), (2, Some(1)), (2, Some(2)), (1, None), (0, Some(4)), (0, None)]
+            [
+                (0, Some(3)),
+                (1, None),
+                (2, Some(1)),
+                (2, Some(2)),
+                (1, None),
+                (0, Some(4)),
+                (0, None)
+            ]
         );
     }
 

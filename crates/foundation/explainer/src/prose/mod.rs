@@ -1,6 +1,6 @@
-//! The markup within a line of a lesson: `[text](server-6)` points into the picture, `[text](term:quorum)` is a term,
-//! `[text](#/raft)` and `[text](https://…)` are links, and `{moved}` is the value of a readout. Emphasis, code and
-//! backslashes are as in Markdown.
+//! The markup within a line of a lesson: `[text](server-6)` points into the picture,
+//! `[text](term:quorum)` is a term, `[text](#/raft)` and `[text](https://…)` are links, and
+//! `{moved}` is the value of a readout. Emphasis, code and backslashes are as in Markdown.
 
 pub mod blocks;
 pub mod list;
@@ -37,7 +37,8 @@ pub enum Piece<'a> {
     Plain(&'a str),
     /// A link: its text, and the id of the picture element that it points to.
     About(&'a str, &'a str),
-    /// A link's text, and its address: the fragment of a run, or an http(s) address. No other address is one.
+    /// A link's text, and its address: the fragment of a run, or an http(s) address. No other
+    /// address is one.
     Link(&'a str, &'a str),
     /// A `{key}` placeholder for the value of a readout.
     Readout(&'a str, ValueFormat),
@@ -72,27 +73,34 @@ pub fn pieces(text: &str) -> Vec<Piece<'_>> {
     out
 }
 
-/// Stars within a word, as in 2*3*4 or x**2, are arithmetic. But Chinese, Japanese and Thai have no spaces between words,
-/// so two stars count beside any letter outside ASCII.
+/// Stars within a word, as in 2*3*4 or x**2, are arithmetic. But Chinese, Japanese and Thai have no
+/// spaces between words, so two stars count beside any letter outside ASCII.
 fn may_begin_stress(before: &str, here: &str) -> bool {
     let is_beyond_ascii = |letter: char| !letter.is_ascii();
-    let is_unspaced = |inside: &str| before.ends_with(is_beyond_ascii) || inside.starts_with(is_beyond_ascii);
+    let is_unspaced =
+        |inside: &str| before.ends_with(is_beyond_ascii) || inside.starts_with(is_beyond_ascii);
     !before.ends_with(char::is_alphanumeric) || here.strip_prefix("**").is_some_and(is_unspaced)
 }
 
 fn escaped(text: &str) -> Option<(Piece<'_>, &str)> {
-    let rest = text.strip_prefix('\\').filter(|rest| rest.starts_with(|sign: char| sign.is_ascii_punctuation()))?;
+    let rest = text
+        .strip_prefix('\\')
+        .filter(|rest| rest.starts_with(|sign: char| sign.is_ascii_punctuation()))?;
     Some((Piece::Plain(&rest[..1]), &rest[1..]))
 }
 
 fn code(text: &str) -> Option<(Piece<'_>, &str)> {
-    let (code, after) = text.strip_prefix('`')?.split_once('`').filter(|(code, _)| !code.is_empty())?;
+    let (code, after) =
+        text.strip_prefix('`')?.split_once('`').filter(|(code, _)| !code.is_empty())?;
     Some((Piece::Code(code), after))
 }
 
 fn stressed(text: &str) -> Option<(Vec<Piece<'_>>, &str)> {
-    let (stars, style) =
-        if text.starts_with("**") { ("**", InlineStyle::Strong) } else { ("*", InlineStyle::Emphasis) };
+    let (stars, style) = if text.starts_with("**") {
+        ("**", InlineStyle::Strong)
+    } else {
+        ("*", InlineStyle::Emphasis)
+    };
     let (inside, after) = text.strip_prefix(stars)?.split_once(stars)?;
     if inside.is_empty() || inside.trim() != inside || inside.ends_with('\\') {
         return None;
@@ -140,8 +148,9 @@ pub fn bracketed(text: &str) -> Option<(Piece<'_>, &str)> {
 
 fn placeholder(text: &str) -> Option<(Piece<'_>, &str)> {
     let inside = text.strip_prefix('{')?;
-    let (name, after) =
-        inside.split_at(inside.find(|letter: char| !letter.is_ascii_alphanumeric() && !"-_".contains(letter))?);
+    let (name, after) = inside.split_at(
+        inside.find(|letter: char| !letter.is_ascii_alphanumeric() && !"-_".contains(letter))?,
+    );
     if name.is_empty() {
         return None;
     }
@@ -181,22 +190,25 @@ pub fn with_unit(readout: &Readout) -> String {
     format!("{}{gap}{}", readout.text, readout.unit)
 }
 
-/// Renders lesson markup as plain text: strips links and fills in `{key}` placeholders. Unknown keys are left
-/// unchanged.
+/// Renders lesson markup as plain text: strips links and fills in `{key}` placeholders. Unknown
+/// keys are left unchanged.
 pub fn plain(text: &str, readouts: &[Readout]) -> String {
     let mut out = String::new();
     for piece in pieces(text) {
         match piece {
-            Piece::Plain(words) | Piece::About(words, _) | Piece::Term(words, _) | Piece::Code(words) => {
-                out.push_str(words)
-            }
+            Piece::Plain(words)
+            | Piece::About(words, _)
+            | Piece::Term(words, _)
+            | Piece::Code(words) => out.push_str(words),
             Piece::Begin(_) | Piece::End(_) => {}
             Piece::Link(words, run) if run.starts_with('#') => out.push_str(words),
             Piece::Link(words, address) => out.extend([words, " (", address, ")"]),
-            Piece::Readout(name, format) => match readouts.iter().find(|readout| readout.key == name) {
-                Some(readout) => out.push_str(&format.write(readout)),
-                None => out.extend(["{", name, "}"]),
-            },
+            Piece::Readout(name, format) => {
+                match readouts.iter().find(|readout| readout.key == name) {
+                    Some(readout) => out.push_str(&format.write(readout)),
+                    None => out.extend(["{", name, "}"]),
+                }
+            }
         }
     }
     out
@@ -208,9 +220,15 @@ mod tests {
 
     #[test]
     fn only_runs_and_web_addresses_are_links() {
-        let found = |text| Vec::from_iter(pieces(text).into_iter().filter(|piece| !matches!(piece, Piece::Plain(_))));
+        let found = |text| {
+            Vec::from_iter(
+                pieces(text).into_iter().filter(|piece| !matches!(piece, Piece::Plain(_))),
+            )
+        };
         assert_eq!(
-            found("a[0] {a, b} [A](node-1) {gap}, [try](#/raft?do=1s:crash(2)) ([x](https://example.org/a_(b)))"),
+            found(
+                "a[0] {a, b} [A](node-1) {gap}, [try](#/raft?do=1s:crash(2)) ([x](https://example.org/a_(b)))"
+            ),
             [
                 Piece::About("A", "node-1"),
                 Piece::Readout("gap", ValueFormat::WithUnit),
@@ -218,28 +236,42 @@ mod tests {
                 Piece::Link("x", "https://example.org/a_(b)"),
             ]
         );
-        for text in ["[x](javascript:alert(1))", "[x](data:text/html,x)", "[x](//example.org)", "[x]( https://a)"] {
+        for text in [
+            "[x](javascript:alert(1))",
+            "[x](data:text/html,x)",
+            "[x](//example.org)",
+            "[x]( https://a)",
+        ] {
             assert!(!found(text).iter().any(|piece| matches!(piece, Piece::Link(..))), "{text}");
         }
     }
 
     #[test]
     fn stars_and_backticks_are_markup_only_in_pairs() {
-        assert_eq!(plain("**a *b* c** `d*e` \\*f\\* 2*3*4, 2 * 3 * 4 `", &[]), "a b c d*e *f* 2*3*4, 2 * 3 * 4 `");
+        assert_eq!(
+            plain("**a *b* c** `d*e` \\*f\\* 2*3*4, 2 * 3 * 4 `", &[]),
+            "a b c d*e *f* 2*3*4, 2 * 3 * 4 `"
+        );
         assert!(pieces("**[a](term:b)**").contains(&Piece::Term("a", "b")));
         assert_eq!(plain(&with_links_only("*a* `b` \\[c*](node-1) \\."), &[]), "*a* `b` \\c* \\.");
     }
 
     #[test]
     fn bold_needs_no_space_in_a_language_without_spaces() {
-        assert_eq!(plain("这就是**一致性哈希**的代价，Kafka**分区**", &[]), "这就是一致性哈希的代价，Kafka分区");
+        assert_eq!(
+            plain("这就是**一致性哈希**的代价，Kafka**分区**", &[]),
+            "这就是一致性哈希的代价，Kafka分区"
+        );
         assert_eq!(plain("长*宽*高", &[]), "长*宽*高");
     }
 
     #[test]
     fn a_readout_can_stand_without_its_unit() {
         let lost = [Readout::number("lost", Some(7.0), 0, "keys", "")];
-        assert_eq!(plain("{lost}, {lost:number} Schlüssel, {lost:x}", &lost), "7 keys, 7 Schlüssel, {lost:x}");
+        assert_eq!(
+            plain("{lost}, {lost:number} Schlüssel, {lost:x}", &lost),
+            "7 keys, 7 Schlüssel, {lost:x}"
+        );
     }
 
     #[test]

@@ -1,10 +1,13 @@
 //! Finds where a text's last sentence begins, in the languages in which teachers write.
 
 /// Abbreviations that often stand before a capital or a number.
-const ABBREVIATIONS: &str = "e.g.|i.e.|vs.|cf.|approx.|Dr.|Prof.|Mr.|Mrs.|bzw.|z. B.|z.B.|d. h.|d.h.|u. a.|u.a.|ca.|\
-    ggf.|evtl.|inkl.|bspw.|sog.|vgl.|max.|mind.|Nr.|Mio.|Mrd.|p. ex.|env.|p. ej.|aprox.|Sr.|Sra.|bijv.|np.|т. е.|напр.";
+const ABBREVIATIONS: &str = "e.g.|i.e.|vs.|cf.|approx.|Dr.|Prof.|Mr.|Mrs.|bzw.|z. B.|z.B.|d. \
+                             h.|d.h.|u. \
+                             a.|u.a.|ca.|ggf.|evtl.|inkl.|bspw.|sog.|vgl.|max.|mind.|Nr.|Mio.|Mrd.\
+                             |p. ex.|env.|p. ej.|aprox.|Sr.|Sra.|bijv.|np.|т. е.|напр.";
 /// After these German words, a number with a full stop is an ordinal: “der 3. Server”.
-const BEFORE_ORDINALS: &str = "der die das dem den des ein eine einen einem jeder jede jedes am im beim vom zum zur";
+const BEFORE_ORDINALS: &str =
+    "der die das dem den des ein eine einen einem jeder jede jedes am im beim vom zum zur";
 
 /// All before the last sentence, and that sentence.
 pub fn split_last(text: &str) -> (&str, &str) {
@@ -16,16 +19,25 @@ pub fn split_last(text: &str) -> (&str, &str) {
 fn is_boundary(before: &str, after: &str) -> bool {
     let has_ended = match before.strip_suffix(['.', '?', '!', ':']) {
         Some(words) => {
-            let begins = after.strip_prefix(' ').is_some_and(|next| next.starts_with(|it: char| !it.is_lowercase()));
-            begins && !words.ends_with('\\') && !is_in_abbreviation(before, after) && !ends_with_ordinal(before)
+            let begins = after
+                .strip_prefix(' ')
+                .is_some_and(|next| next.starts_with(|it: char| !it.is_lowercase()));
+            begins
+                && !words.ends_with('\\')
+                && !is_in_abbreviation(before, after)
+                && !ends_with_ordinal(before)
         }
-        None => before.ends_with(['。', '？', '！']) && !after.starts_with(['？', '！', '”', '」', '』', '）']),
+        None => {
+            before.ends_with(['。', '？', '！'])
+                && !after.starts_with(['？', '！', '”', '」', '』', '）'])
+        }
     };
     has_ended && !has_open_markup(before)
 }
 
 fn has_open_markup(text: &str) -> bool {
-    ["**", "`"].iter().any(|sign| text.matches(sign).count() % 2 == 1) || text.rfind('[') > text.rfind(']')
+    ["**", "`"].iter().any(|sign| text.matches(sign).count() % 2 == 1)
+        || text.rfind('[') > text.rfind(']')
 }
 
 fn is_in_abbreviation(before: &str, after: &str) -> bool {
@@ -33,13 +45,21 @@ fn is_in_abbreviation(before: &str, after: &str) -> bool {
         let is_word = |earlier: &str| earlier.is_empty() || earlier.ends_with([' ', '(']);
         before.strip_suffix(start).is_some_and(is_word) && after.starts_with(end)
     };
-    ABBREVIATIONS.split('|').any(|short| short.match_indices('.').any(|(at, _)| stands_here(short.split_at(at + 1))))
+    ABBREVIATIONS
+        .split('|')
+        .any(|short| short.match_indices('.').any(|(at, _)| stands_here(short.split_at(at + 1))))
 }
 
 fn ends_with_ordinal(text: &str) -> bool {
     let mut words = text.rsplit(' ');
-    let is_number = words.next().and_then(|word| word.strip_suffix('.')).is_some_and(|it| it.parse::<u32>().is_ok());
-    is_number && words.next().is_some_and(|word| BEFORE_ORDINALS.split(' ').any(|it| it.eq_ignore_ascii_case(word)))
+    let is_number = words
+        .next()
+        .and_then(|word| word.strip_suffix('.'))
+        .is_some_and(|it| it.parse::<u32>().is_ok());
+    is_number
+        && words
+            .next()
+            .is_some_and(|word| BEFORE_ORDINALS.split(' ').any(|it| it.eq_ignore_ascii_case(word)))
 }
 
 #[cfg(test)]

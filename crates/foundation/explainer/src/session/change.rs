@@ -18,7 +18,8 @@ pub(super) struct Pending<E: Explainer> {
 enum Stage<E: Explainer> {
     /// The run is computed to its end.
     Replay(Replay<E>),
-    /// A world is brought from the moment `from` to the wanted one. `done` actions have been applied to it.
+    /// A world is brought from the moment `from` to the wanted one. `done` actions have been
+    /// applied to it.
     Seek { world: E, from: Micros, at: Micros, done: usize },
 }
 
@@ -73,7 +74,9 @@ impl<E: Explainer> Session<E> {
         let (now, done) = (self.now, self.actions_by(self.now));
         // Skipped actions count, because they may come back.
         if self.history.actions().get(MAX_ACTIONS - 1).is_some_and(|(at, _)| *at <= now) {
-            return Err(format!("this run has reached the limit of {MAX_ACTIONS} actions; undo some first"));
+            return Err(format!(
+                "this run has reached the limit of {MAX_ACTIONS} actions; undo some first"
+            ));
         }
         self.check_moment(now)?;
         let mut trial = self.world.clone();
@@ -103,10 +106,11 @@ impl<E: Explainer> Session<E> {
             pending.to = to;
             return;
         }
-        // Going on from the current world is cheaper than cloning a checkpoint, unless there was an action in between
-        // or a checkpoint is much nearer.
+        // Going on from the current world is cheaper than cloning a checkpoint, unless there was an
+        // action in between or a checkpoint is much nearer.
         let (to, near) = (to.min(self.end()), self.now.saturating_add(STRIDE * E::META.pace));
-        let is_onward = (self.now..=near).contains(&to) && self.actions_by(self.now) == self.actions_by(to);
+        let is_onward =
+            (self.now..=near).contains(&to) && self.actions_by(self.now) == self.actions_by(to);
         if self.pending.is_some() || !is_onward {
             return self.seek_from_checkpoint(to);
         }
@@ -116,11 +120,17 @@ impl<E: Explainer> Session<E> {
 
     fn seek_from_checkpoint(&mut self, to: Micros) {
         let nearest = self.checkpoints.before(to);
-        let stage = Stage::Seek { world: nearest.world.clone(), from: nearest.at, at: nearest.at, done: nearest.done };
+        let stage = Stage::Seek {
+            world: nearest.world.clone(),
+            from: nearest.at,
+            at: nearest.at,
+            done: nearest.done,
+        };
         self.pending = Some(Pending { to: to.min(self.end()), stage });
     }
 
-    /// Returns whether there is more to do. Actions that have become impossible are removed, and named in `bad`.
+    /// Returns whether there is more to do. Actions that have become impossible are removed, and
+    /// named in `bad`.
     pub(super) fn step(&mut self, bad: &mut Vec<Complaint>) -> bool {
         let Some(Pending { to, stage }) = self.pending.take() else { return false };
         match stage {
@@ -137,7 +147,8 @@ impl<E: Explainer> Session<E> {
                 self.apply_recorded_actions(&mut world, &mut done, at);
                 world.advance(at);
                 if at < to {
-                    self.pending = Some(Pending { to, stage: Stage::Seek { world, from, at, done } });
+                    self.pending =
+                        Some(Pending { to, stage: Stage::Seek { world, from, at, done } });
                 } else {
                     (self.world, self.now) = (world, to);
                     if std::mem::take(&mut self.is_follow_unchecked) {
@@ -152,7 +163,9 @@ impl<E: Explainer> Session<E> {
     pub(super) fn share_done(&self) -> f64 {
         match &self.pending {
             Some(Pending { stage: Stage::Replay(replay), .. }) => replay.progress(self),
-            Some(Pending { to, stage: Stage::Seek { from, at, .. } }) => (at - from) as f64 / (to - from).max(1) as f64,
+            Some(Pending { to, stage: Stage::Seek { from, at, .. } }) => {
+                (at - from) as f64 / (to - from).max(1) as f64
+            }
             None => 1.0,
         }
     }
@@ -169,7 +182,8 @@ impl<E: Explainer> Session<E> {
     }
 }
 
-/// How far one step of a computation goes on a way of this length: a second of watching, or more on a very long way.
+/// How far one step of a computation goes on a way of this length: a second of watching, or more on
+/// a very long way.
 fn step_length<E: Explainer>(way: Micros) -> Micros {
     E::META.pace.max(way / MOST as Micros)
 }

@@ -5,8 +5,8 @@ use sim::Micros;
 
 /// If a run has more checkpoints than this, some are removed.
 pub const MOST: usize = 1_000;
-/// The memory for the checkpoints of one run, as measured by `Simulation::bytes`. A page may have four runs: two that
-/// are compared, and their copies in the worker that paints.
+/// The memory for the checkpoints of one run, as measured by `Simulation::bytes`. A page may have
+/// four runs: two that are compared, and their copies in the worker that paints.
 const MOST_BYTES: usize = 32 << 20;
 
 #[derive(Clone)]
@@ -19,7 +19,8 @@ pub struct Checkpoint<E: Explainer> {
     bytes: usize,
 }
 
-/// Sorted by time, from 0 to the end of the run. If worlds are large, some actions have no checkpoint.
+/// Sorted by time, from 0 to the end of the run. If worlds are large, some actions have no
+/// checkpoint.
 #[derive(Clone)]
 pub struct Checkpoints<E: Explainer>(Vec<Checkpoint<E>>);
 
@@ -48,7 +49,8 @@ impl<E: Explainer> Checkpoints<E> {
 
     /// Removes those that are later than `at`, or have more than `done` actions.
     pub fn cut_after(&mut self, at: Micros, done: usize) {
-        let kept = self.0.partition_point(|checkpoint| checkpoint.at <= at && checkpoint.done <= done);
+        let kept =
+            self.0.partition_point(|checkpoint| checkpoint.at <= at && checkpoint.done <= done);
         self.0.truncate(kept.max(1));
     }
 
@@ -59,15 +61,18 @@ impl<E: Explainer> Checkpoints<E> {
     }
 
     fn is_too_much(&self) -> bool {
-        let bytes = self.0.iter().fold(0_usize, |sum, checkpoint| sum.saturating_add(checkpoint.bytes));
+        let bytes =
+            self.0.iter().fold(0_usize, |sum, checkpoint| sum.saturating_add(checkpoint.bytes));
         self.0.len() > MOST || bytes > MOST_BYTES
     }
 
-    /// Removes the checkpoint that leaves the smallest gap, in actions and then in time. The first and the last stay.
+    /// Removes the checkpoint that leaves the smallest gap, in actions and then in time. The first
+    /// and the last stay.
     fn remove_least_useful(&mut self) -> bool {
         let gap = |index: &usize| {
             let (before, after) = (&self.0[index - 1], &self.0[index + 1]);
-            // One action in a gap costs little. Counting it would keep all checkpoints beside actions, and no others.
+            // One action in a gap costs little. Counting it would keep all checkpoints beside
+            // actions, and no others.
             ((after.done - before.done).saturating_sub(1), after.at - before.at)
         };
         let Some(index) = (1..self.0.len() - 1).min_by_key(gap) else { return false };

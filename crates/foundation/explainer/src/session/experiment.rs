@@ -1,5 +1,5 @@
-//! Replays the same actions under changed settings. The history keeps all actions of every branch, and the run skips
-//! those that do not fit the current settings.
+//! Replays the same actions under changed settings. The history keeps all actions of every branch,
+//! and the run skips those that do not fit the current settings.
 
 use super::Session;
 use crate::extras::early_meta;
@@ -25,18 +25,22 @@ impl<E: Explainer> Session<E> {
         actions
     }
 
-    /// Whether this is an action of the first view that would undo a setting which the user has changed.
+    /// Whether this is an action of the first view that would undo a setting which the user has
+    /// changed.
     fn is_contradicted(&self, at: Micros, action: &E::Action) -> bool {
         let Some(original) = &self.original_settings else { return false };
         let mut all = <E::Settings as SettingsSchema>::Setting::ALL.iter().enumerate();
         let overrides = |setting| E::contradicts(action, setting) || E::replaces(action, setting);
-        all.any(|(index, setting)| overrides(*setting) && self.settings.get(index) != original.get(index))
-            && is_scripted::<E>(at, action)
+        all.any(|(index, setting)| {
+            overrides(*setting) && self.settings.get(index) != original.get(index)
+        }) && is_scripted::<E>(at, action)
     }
 
     /// The user has the last word on the setting with this index.
     pub(super) fn remove_actions_that_replace(&mut self, index: usize) {
-        let Some(setting) = <E::Settings as SettingsSchema>::Setting::ALL.get(index) else { return };
+        let Some(setting) = <E::Settings as SettingsSchema>::Setting::ALL.get(index) else {
+            return;
+        };
         let mut all = self.history.actions().to_vec();
         // The first view's actions are only skipped, and come back with the earlier value.
         all.retain(|(at, action)| !E::replaces(action, *setting) || is_scripted::<E>(*at, action));
@@ -46,7 +50,8 @@ impl<E: Explainer> Session<E> {
     /// Later actions stay behind on the old branch, whether they are skipped or not.
     pub(super) fn record_action(&mut self, at: Micros, action: E::Action) {
         if self.is_contradicted(at, &action) {
-            // The user repeats a skipped action of the script by hand, so it must be neither skipped nor doubled.
+            // The user repeats a skipped action of the script by hand, so it must be neither
+            // skipped nor doubled.
             self.history.replace_actions(self.actions.clone());
             self.original_settings = Some(self.settings.clone());
         }
@@ -64,7 +69,8 @@ impl<E: Explainer> Session<E> {
         Some(latest.0)
     }
 
-    /// Limits the run to its possible actions. The others are forgotten, unless a change of settings may be the cause.
+    /// Limits the run to its possible actions. The others are forgotten, unless a change of
+    /// settings may be the cause.
     pub(super) fn keep_actions(&mut self, possible: Vec<(Micros, E::Action)>) {
         if self.original_settings.is_none() {
             self.history.replace_actions(possible.clone());

@@ -8,8 +8,10 @@ use sim::{Micros, time};
 
 impl<E: Explainer> Session<E> {
     pub(crate) fn list_shared_parameters(&self) -> Vec<(String, String)> {
-        let settings =
-            E::Settings::SCHEMA.iter().enumerate().map(|(i, spec)| (spec.key, spec.write(self.settings.get(i))));
+        let settings = E::Settings::SCHEMA
+            .iter()
+            .enumerate()
+            .map(|(i, spec)| (spec.key, spec.write(self.settings.get(i))));
         let shared = settings
             .chain(self.data.to_link().0)
             .filter(|(key, _)| E::SHARED_INPUT.is_some_and(|input| input.keys.contains(key)));

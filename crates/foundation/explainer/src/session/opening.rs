@@ -6,7 +6,10 @@ use super::{LEFT_OUT, SEED, Session};
 use crate::overlay::{self, Overlay};
 use crate::player::SubjectAccess;
 use crate::settings::SettingKey;
-use crate::{Explainer, Opened, Opening, OwnData, SettingRules, SettingsSchema, link_parsers, pasted, revision};
+use crate::{
+    Explainer, Opened, Opening, OwnData, SettingRules, SettingsSchema, link_parsers, pasted,
+    revision,
+};
 use link::{Complaint, Link, call, shorten};
 use sim::history::History;
 use sim::time;
@@ -29,7 +32,10 @@ impl<E: Explainer> SessionOpening<E> {
         for (at, text) in &link.actions {
             match call::read::<E::Action>(text) {
                 Ok(action) => actions.push((*at, action)),
-                Err(why) => bad.push(Complaint::new(format!("do={}:{}", time::with_unit(*at), shorten(text)), why)),
+                Err(why) => bad.push(Complaint::new(
+                    format!("do={}:{}", time::with_unit(*at), shorten(text)),
+                    why,
+                )),
             }
         }
         let history = History::of(actions);
@@ -42,8 +48,17 @@ impl<E: Explainer> SessionOpening<E> {
             data,
             data_identity: Rc::default(),
             overlay,
-            figure_parts: link.parts.iter().filter(|(key, _)| link::figure::is_key(key)).cloned().collect(),
-            pasted: link.parts.iter().rfind(|(key, _)| key == pasted::KEY).map(|(_, value)| value.clone()),
+            figure_parts: link
+                .parts
+                .iter()
+                .filter(|(key, _)| link::figure::is_key(key))
+                .cloned()
+                .collect(),
+            pasted: link
+                .parts
+                .iter()
+                .rfind(|(key, _)| key == pasted::KEY)
+                .map(|(_, value)| value.clone()),
             actions: history.actions().to_vec(),
             history,
             original_settings: None,
@@ -66,10 +81,13 @@ impl<E: Explainer> SessionOpening<E> {
     pub fn into_session(mut self) -> (Session<E>, Vec<Complaint>) {
         while self.step() {}
         let SessionOpening { mut session, follow, mut bad } = self;
-        session.follow = follow.as_deref().and_then(E::subject).filter(|subject| session.has(*subject));
+        session.follow =
+            follow.as_deref().and_then(E::subject).filter(|subject| session.has(*subject));
         if let (Some(word), None) = (follow, session.follow) {
-            let example = session.followable().first().map(|first| [", such as ", &first.word()].concat());
-            let why = ["write the name of something in the picture", &example.unwrap_or_default()].concat();
+            let example =
+                session.followable().first().map(|first| [", such as ", &first.word()].concat());
+            let why = ["write the name of something in the picture", &example.unwrap_or_default()]
+                .concat();
             bad.push(Complaint::new(format!("follow={word}"), why));
         }
         (session, bad)
@@ -100,7 +118,9 @@ fn read_parts<E: Explainer>(
     let (own, kept) = data.to_link();
     let bereft = own.is_empty() && kept.is_none();
     for (key, value) in &link.parts {
-        if link::figure::is_key(key) || [crate::Parts::LINK_KEY, link::QUESTION_KEY, pasted::KEY].contains(&&**key) {
+        if link::figure::is_key(key)
+            || [crate::Parts::LINK_KEY, link::QUESTION_KEY, pasted::KEY].contains(&&**key)
+        {
             continue;
         }
         if key == LEFT_OUT {
@@ -133,7 +153,10 @@ fn read_parts<E: Explainer>(
             None => match data.read_link(key, value) {
                 Some(Ok(())) => {}
                 Some(Err(why)) => bad.push(Complaint::new(part(), why)),
-                None => bad.push(Complaint::new(part(), format!("there is no setting called “{key}” here"))),
+                None => bad.push(Complaint::new(
+                    part(),
+                    format!("there is no setting called “{key}” here"),
+                )),
             },
         }
     }
@@ -143,7 +166,8 @@ fn read_parts<E: Explainer>(
             // Only the range is kept, because `why` names the value that is really used.
             let spec = E::Settings::SCHEMA.iter().find(|spec| spec.key == setting.key());
             let mut given = link.parts.iter().filter(|(key, _)| key == setting.key());
-            let range = given.find_map(|(_, value)| (link_parsers::installed().range_error)(spec?, value));
+            let range =
+                given.find_map(|(_, value)| (link_parsers::installed().range_error)(spec?, value));
             told.why = [range.as_ref().unwrap_or(&told.why), ". ", &why].concat();
         }
     }

@@ -54,8 +54,8 @@ impl<E: Explainer> Player for Session<E> {
     }
     fn begin_beside(&self, link: &Link) -> Box<dyn Opening> {
         let (mut data, mut link) = (self.data.clone(), link.clone());
-        // Treat each setting that differs in the comparison run as a user's choice, which may discard user-supplied
-        // data in that run.
+        // Treat each setting that differs in the comparison run as a user's choice, which may
+        // discard user-supplied data in that run.
         for (i, spec) in E::Settings::SCHEMA.iter().enumerate() {
             let given = link.parts.iter().rfind(|(key, _)| key == spec.key);
             if given.is_some_and(|(_, value)| *value != spec.write(self.settings.get(i))) {
@@ -125,8 +125,8 @@ impl<E: Explainer> SettingsAccess for Session<E> {
         E::Settings::SCHEMA.get(i).is_some_and(|spec| spec.is_among(E::Settings::FOLDED))
     }
     fn is_setting_overridden(&self, i: usize) -> bool {
-        // To test whether user-supplied data overrides this setting, choose the setting on a copy of the data and see
-        // whether that discards the data.
+        // To test whether user-supplied data overrides this setting, choose the setting on a copy
+        // of the data and see whether that discards the data.
         let mut left = self.data.clone();
         if let Some(spec) = E::Settings::SCHEMA.get(i) {
             left.setting_chosen(spec);
@@ -170,9 +170,13 @@ impl<E: Explainer> SettingsAccess for Session<E> {
     fn parameter_error(&self, key: &str, value: &str) -> Option<String> {
         match E::Settings::SCHEMA.iter().find(|spec| spec.key == key) {
             Some(spec) => spec.read(value).err().map(|(_, why)| why),
-            None if overlay::is_key(key) => {
-                (link_parsers::installed().overlay)(&mut Overlay::default(), key, value, E::NAME_GROUPS).err()
-            }
+            None if overlay::is_key(key) => (link_parsers::installed().overlay)(
+                &mut Overlay::default(),
+                key,
+                value,
+                E::NAME_GROUPS,
+            )
+            .err(),
             None => match self.data.clone().read_link(key, value) {
                 Some(read) => read.err(),
                 None => Some(format!("there is no setting called “{key}” here")),
@@ -198,7 +202,8 @@ impl<E: Explainer> Timeline for Session<E> {
         if let Some(until) = self.world.played_until() {
             return until.max(self.now);
         }
-        // Events may cause other events, so the end of the run is found by computing the complete run.
+        // Events may cause other events, so the end of the run is found by computing the complete
+        // run.
         let told = self.all_events().last().map_or(0, |event| event.at);
         E::settled(self.last()).max(told).max(self.now)
     }
@@ -226,10 +231,12 @@ impl<E: Explainer> ActionAccess for Session<E> {
         Ok(())
     }
     fn ready_at(&self, action: &str) -> Micros {
-        let ready = call::read(action).map_or(self.now, |action| self.world.ready_at(self.now, &action));
+        let ready =
+            call::read(action).map_or(self.now, |action| self.world.ready_at(self.now, &action));
         let ready = ready.min(self.end()).max(self.now);
         let latest = E::latest(&self.settings);
-        // A run may end after the last moment for actions. Going back a little leaves time to see the effect.
+        // A run may end after the last moment for actions. Going back a little leaves time to see
+        // the effect.
         if ready > latest { latest.saturating_sub(WATCHED * E::META.pace) } else { ready }
     }
     fn action_syntax_error(&self, action: &str) -> Option<String> {
@@ -295,7 +302,9 @@ impl<E: Explainer> Pictures for Session<E> {
         E::STROKES.ok_or("")?.stroke(&self.world, self.now, &view, from, to).map(Drawn::spelt)
     }
     fn stroke_hint(&self) -> &'static str {
-        E::STROKES.filter(|strokes| strokes.shows_hint(&self.world)).map_or("", |strokes| strokes.hint(&self.settings))
+        E::STROKES
+            .filter(|strokes| strokes.shows_hint(&self.world))
+            .map_or("", |strokes| strokes.hint(&self.settings))
     }
 }
 
@@ -398,7 +407,10 @@ impl<E: Explainer> Results for Session<E> {
             end: self.end(),
             follow: self.follow,
         };
-        extras::<E>().and_then(|extras| extras.studies).map(|studies| studies.studies(&run)).unwrap_or_default()
+        extras::<E>()
+            .and_then(|extras| extras.studies)
+            .map(|studies| studies.studies(&run))
+            .unwrap_or_default()
     }
 }
 
@@ -410,7 +422,9 @@ impl<E: Explainer> Editor for Session<E> {
         E::CALCULATOR.map_or("", |calculator| calculator.link_key())
     }
     fn annotated_text(&self) -> Page {
-        E::CALCULATOR.map(|calculator| calculator.page(&self.world, &self.view_cache)).unwrap_or_default()
+        E::CALCULATOR
+            .map(|calculator| calculator.page(&self.world, &self.view_cache))
+            .unwrap_or_default()
     }
     fn line_details(&self, line: usize) -> Option<Note> {
         E::CALCULATOR?.line_details(&self.world, &self.view_cache, line)
@@ -444,13 +458,22 @@ impl<E: Explainer> Editor for Session<E> {
         Some(extras::<E>()?.sliders?.sliders(&self.world))
     }
     fn slider_values(&self, nth: usize) -> Vec<String> {
-        extras::<E>().and_then(|extras| extras.sliders).map(|it| it.stops(&self.world, nth)).unwrap_or_default()
+        extras::<E>()
+            .and_then(|extras| extras.sliders)
+            .map(|it| it.stops(&self.world, nth))
+            .unwrap_or_default()
     }
     fn text_with_slider_at(&self, nth: usize, value: &str) -> Result<String, String> {
-        extras::<E>().and_then(|extras| extras.sliders).ok_or("there is no slider")?.text_with(&self.world, nth, value)
+        extras::<E>().and_then(|extras| extras.sliders).ok_or("there is no slider")?.text_with(
+            &self.world,
+            nth,
+            value,
+        )
     }
     fn refine(&mut self) -> bool {
-        if E::CALCULATOR.is_some_and(|calculator| calculator.refine(&self.world, &mut self.view_cache)) {
+        if E::CALCULATOR
+            .is_some_and(|calculator| calculator.refine(&self.world, &mut self.view_cache))
+        {
             return true;
         }
         Self::HAS_WORKBENCH
@@ -480,7 +503,11 @@ impl<E: Explainer> DataAccess for Session<E> {
             self.data.adopt(made);
             self.data_identity = Rc::default();
         }
-        self.pasted = imported.set.iter().find(|(key, _)| *key == pasted::KEY).map(|(_, value)| value.clone());
+        self.pasted = imported
+            .set
+            .iter()
+            .find(|(key, _)| *key == pasted::KEY)
+            .map(|(_, value)| value.clone());
         for (key, value) in imported.set {
             if let Some(i) = E::Settings::SCHEMA.iter().position(|spec| spec.key == key)
                 && let Ok(value) | Err((Some(value), _)) = E::Settings::SCHEMA[i].read(&value)

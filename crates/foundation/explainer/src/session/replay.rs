@@ -9,8 +9,8 @@ use sim::{Micros, time};
 
 /// How long a run goes on after its last event, in seconds of playing at normal speed.
 const TAIL: u64 = 2;
-/// The end of a run may move while it is computed, because events cause others: an overloaded server fails, and then
-/// the next one. It is followed this many times.
+/// The end of a run may move while it is computed, because events cause others: an overloaded
+/// server fails, and then the next one. It is followed this many times.
 const MOST_ENDS: u32 = 10_000;
 
 /// A computation of a session's run that is under way.
@@ -21,7 +21,8 @@ pub(super) struct Replay<E: Explainer> {
     kept: Vec<(Micros, E::Action)>,
     /// The index in the session's actions of the next action to try.
     next: usize,
-    /// The moment to which the world is being advanced, and the time between checkpoints on the way.
+    /// The moment to which the world is being advanced, and the time between checkpoints on the
+    /// way.
     leg: (Micros, Micros),
     next_checkpoint: Micros,
     /// How often the end has been looked for; 0 while there are actions left.
@@ -89,7 +90,8 @@ impl<E: Explainer> Replay<E> {
     }
 
     fn head_for(&mut self, to: Micros) {
-        // A very long run has its checkpoints further apart, since most of them would be removed anyway.
+        // A very long run has its checkpoints further apart, since most of them would be removed
+        // anyway.
         self.leg = (to, (STRIDE * E::META.pace).max((to - self.at) / MOST as Micros));
         self.next_checkpoint = self.at + self.leg.1;
     }
@@ -109,14 +111,15 @@ impl<E: Explainer> Replay<E> {
                 session.checkpoints.push(when, self.kept.len(), self.world.clone());
             }
             Err(why) => {
-                let part = format!("do={}:{}", time::with_unit(when), shorten(&call::write(&action)));
+                let part =
+                    format!("do={}:{}", time::with_unit(when), shorten(&call::write(&action)));
                 self.bad.push(Complaint::new(part, why));
             }
         }
     }
 
-    /// Goes back to the last action that was possible, so that the run is no longer than it would be when opened from
-    /// its link.
+    /// Goes back to the last action that was possible, so that the run is no longer than it would
+    /// be when opened from its link.
     fn drop_impossible_actions(&mut self, session: &mut Session<E>) {
         if self.kept.len() == session.actions.len() {
             return;
@@ -138,9 +141,14 @@ impl<E: Explainer> Replay<E> {
 }
 
 impl<E: Explainer> Session<E> {
-    /// Applies the recorded actions to `world`, from index `done` up to time `to`. Returns the time of the last action
-    /// applied, or 0.
-    pub(super) fn apply_recorded_actions(&self, world: &mut E, done: &mut usize, to: Micros) -> Micros {
+    /// Applies the recorded actions to `world`, from index `done` up to time `to`. Returns the time
+    /// of the last action applied, or 0.
+    pub(super) fn apply_recorded_actions(
+        &self,
+        world: &mut E,
+        done: &mut usize,
+        to: Micros,
+    ) -> Micros {
         let mut last = 0;
         for (at, action) in self.actions.iter().skip(*done).take_while(|(at, _)| *at <= to) {
             world.advance(*at);

@@ -1,4 +1,5 @@
-//! Saves and restores the user's input. Only `Extras` refers to this code, so a plain figure does not download it.
+//! Saves and restores the user's input. Only `Extras` refers to this code, so a plain figure does
+//! not download it.
 
 use super::checkpoints::Checkpoints;
 use super::{Session, SessionOpening};
@@ -39,7 +40,9 @@ impl<E: Explainer> Snapshot for Input<E> {
     }
 
     fn begin(&self, actions: &[(Micros, String)]) -> Box<dyn Opening> {
-        let actions = Vec::from_iter(actions.iter().filter_map(|(at, text)| Some((*at, link::call::read(text).ok()?))));
+        let actions = Vec::from_iter(
+            actions.iter().filter_map(|(at, text)| Some((*at, link::call::read(text).ok()?))),
+        );
         let world = E::named(&self.settings, self.seed, &self.data, &self.overlay.names);
         let mut session = Session {
             settings: self.settings.clone(),

@@ -46,7 +46,11 @@ impl<E: Explainer> WorkbenchAccess for Session<E> {
     }
 
     fn begin_command(&mut self, command: &Command) -> Result<Effect, String> {
-        let workbench = if Self::HAS_WORKBENCH { extras::<E>().and_then(|extras| extras.workbench) } else { None };
+        let workbench = if Self::HAS_WORKBENCH {
+            extras::<E>().and_then(|extras| extras.workbench)
+        } else {
+            None
+        };
         let Some(workbench) = workbench else {
             return Err("this figure cannot be changed here; open it in full".into());
         };
@@ -77,7 +81,12 @@ impl<E: Explainer> WorkbenchAccess for Session<E> {
         Ok(effect)
     }
 
-    fn command_for_drop(&self, view: &crate::View, key: &str, point: (f32, f32)) -> Option<Command> {
+    fn command_for_drop(
+        &self,
+        view: &crate::View,
+        key: &str,
+        point: (f32, f32),
+    ) -> Option<Command> {
         extras::<E>()?.workbench?.dropped(&self.world, view, key, point)
     }
 }

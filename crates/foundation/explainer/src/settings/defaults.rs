@@ -2,29 +2,36 @@
 
 use super::{Assignment, SettingKey, SettingSpec};
 
-/// A setting's own default is fixed by the links that leave the setting out, so it may differ from the real system's.
+/// A setting's own default is fixed by the links that leave the setting out, so it may differ from
+/// the real system's.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct RealDefaults {
-    /// The product and its version, such as “Kafka 4.3”. Empty if the settings are not those of one product.
+    /// The product and its version, such as “Kafka 4.3”. Empty if the settings are not those of one
+    /// product.
     pub system: &'static str,
     /// Each setting whose real default is not its own default.
     pub values: Vec<Assignment>,
-    /// The keys of the settings that have no real default: they state the reader's question, such as a number of
-    /// servers, or choose a view. If this is empty, Explore takes the settings that it has in sight for those.
+    /// The keys of the settings that have no real default: they state the reader's question, such
+    /// as a number of servers, or choose a view. If this is empty, Explore takes the settings that
+    /// it has in sight for those.
     pub without_default: Vec<&'static str>,
 }
 
 impl RealDefaults {
     /// Each setting's own default.
-    pub const OF_THE_MODEL: RealDefaults = RealDefaults { system: "", values: Vec::new(), without_default: Vec::new() };
+    pub const OF_THE_MODEL: RealDefaults =
+        RealDefaults { system: "", values: Vec::new(), without_default: Vec::new() };
 
     pub fn new(system: &'static str, values: Vec<Assignment>) -> RealDefaults {
         RealDefaults { system, values, without_default: Vec::new() }
     }
 
     pub fn without_default_for(self, settings: &[impl SettingKey]) -> RealDefaults {
-        RealDefaults { without_default: settings.iter().map(|setting| setting.key()).collect(), ..self }
+        RealDefaults {
+            without_default: settings.iter().map(|setting| setting.key()).collect(),
+            ..self
+        }
     }
 
     /// The real default of a setting, if it has one.

@@ -1,5 +1,5 @@
-//! Reads the value of a numeric setting from a field or a link. A value is accepted only if it needs no rounding, no
-//! clamping and no guess.
+//! Reads the value of a numeric setting from a field or a link. A value is accepted only if it
+//! needs no rounding, no clamping and no guess.
 
 use super::SettingSpec;
 use super::measure::{Amount, AmountParser};
@@ -34,8 +34,10 @@ enum Outcome {
     Unreadable(String),
 }
 
-/// The units in which configuration files give bare numbers, such as Kafka's `max.poll.interval.ms`.
-const CONFIGURATION_UNITS: [(&str, Unit); 3] = [("ms", Unit::MILLISECOND), ("s", Unit::SECOND), ("bytes", Unit::BYTE)];
+/// The units in which configuration files give bare numbers, such as Kafka's
+/// `max.poll.interval.ms`.
+const CONFIGURATION_UNITS: [(&str, Unit); 3] =
+    [("ms", Unit::MILLISECOND), ("s", Unit::SECOND), ("bytes", Unit::BYTE)];
 const SHOWN_DECIMALS: u32 = 6;
 
 impl SettingSpec {
@@ -55,7 +57,9 @@ impl SettingSpec {
                     suggestions.clear();
                 }
             }
-            Outcome::OutOfRange(number) => self.suggest(&mut suggestions, self.clamp(number) as f64, ""),
+            Outcome::OutOfRange(number) => {
+                self.suggest(&mut suggestions, self.clamp(number) as f64, "")
+            }
             Outcome::Fraction(number) => {
                 for neighbour in [number.floor(), number.ceil()] {
                     self.suggest(&mut suggestions, self.clamp(neighbour as i64) as f64, "");
@@ -85,7 +89,8 @@ impl SettingSpec {
         Err((nearest, message))
     }
 
-    /// Names the range, if the text is a number outside it. Unlike `read`, it does not say which value is used instead.
+    /// Names the range, if the text is a number outside it. Unlike `read`, it does not say which
+    /// value is used instead.
     pub(crate) fn range_error(&self, text: &str) -> Option<String> {
         let Err((Some(_), _)) = self.read(text) else { return None };
         let text = text.trim();
@@ -116,19 +121,29 @@ impl SettingSpec {
         }
         let outcome = match quantity::whole(number) {
             Some(value) if self.clamp(value) != value => Outcome::OutOfRange(value),
-            Some(_) if rival.is_some_and(|rival| self.exactly(rival).is_some()) => Outcome::Ambiguous,
+            Some(_) if rival.is_some_and(|rival| self.exactly(rival).is_some()) => {
+                Outcome::Ambiguous
+            }
             Some(value) if looks_like_thousands(text, value) => Outcome::Ambiguous,
             Some(value) => return (Outcome::Exact(value), readings),
             // A count has no decimals, so `2.500` has only one reading.
             None => match amount.number.alternative.and_then(|thousands| self.exactly(thousands)) {
-                Some(count) if parser.unit == Unit::ONE && !parser.is_hundredths() => Outcome::Exact(count),
+                Some(count) if parser.unit == Unit::ONE && !parser.is_hundredths() => {
+                    Outcome::Exact(count)
+                }
                 _ => Outcome::Fraction(number),
             },
         };
         if amount.unit.is_none() {
             for (name, unit) in CONFIGURATION_UNITS {
-                if let Some(converted) = unit.convert(number, parser.unit).filter(|_| parser.unit != Unit::BIT) {
-                    self.suggest(&mut readings, converted, &format!("{} {name}, which is ", link::shorten(text)));
+                if let Some(converted) =
+                    unit.convert(number, parser.unit).filter(|_| parser.unit != Unit::BIT)
+                {
+                    self.suggest(
+                        &mut readings,
+                        converted,
+                        &format!("{} {name}, which is ", link::shorten(text)),
+                    );
                 }
             }
         }
@@ -142,8 +157,11 @@ impl SettingSpec {
 
     /// Adds the number, if it is valid and new.
     fn suggest(&self, suggestions: &mut Vec<Suggestion>, number: f64, introduction: &str) {
-        if let Some(value) = self.exactly(number).filter(|value| suggestions.iter().all(|it| it.value != *value)) {
-            suggestions.push(Suggestion { value, label: [introduction, &self.show(value)].concat() });
+        if let Some(value) =
+            self.exactly(number).filter(|value| suggestions.iter().all(|it| it.value != *value))
+        {
+            suggestions
+                .push(Suggestion { value, label: [introduction, &self.show(value)].concat() });
         }
     }
 
@@ -159,9 +177,14 @@ impl SettingSpec {
         match outcome {
             Outcome::Exact(value) => format!("read as {}", self.show(*value)),
             Outcome::OutOfRange(_) if is_plain => format!("this must be from {min} to {max}"),
-            Outcome::OutOfRange(value) => format!("this is {}, but must be from {min} to {max}", self.show(*value)),
+            Outcome::OutOfRange(value) => {
+                format!("this is {}, but must be from {min} to {max}", self.show(*value))
+            }
             Outcome::Fraction(number) if !is_plain => {
-                format!("this is {}; {advice}", self.with_unit(&decimal::trimmed(*number, SHOWN_DECIMALS)))
+                format!(
+                    "this is {}; {advice}",
+                    self.with_unit(&decimal::trimmed(*number, SHOWN_DECIMALS))
+                )
             }
             Outcome::Ambiguous => "this can be read in two ways".into(),
             Outcome::Unreadable(cause) if !cause.is_empty() => format!("{cause}; {advice}"),
@@ -177,18 +200,23 @@ fn looks_like_thousands(text: &str, value: i64) -> bool {
     value != 0 && (decimals.starts_with(".000") || (decimals.starts_with(",00") && !is_scaled))
 }
 
-/// A reading that is as plausible as the literal one. `1,000` has none, because the page writes thousands that way.
+/// A reading that is as plausible as the literal one. `1,000` has none, because the page writes
+/// thousands that way.
 fn rival_reading(parser: &AmountParser, amount: &Amount, text: &str) -> Option<f64> {
     let number = amount.number.value;
     let is_bare_decimal = amount.unit.is_none() && text.contains(['.', ',']);
-    if is_bare_decimal && (parser.is_hundredths() || (parser.unit == Unit::PERCENT && number <= 1.0)) {
+    if is_bare_decimal
+        && (parser.is_hundredths() || (parser.unit == Unit::PERCENT && number <= 1.0))
+    {
         return Some(number * 100.0);
     }
     match parser.unit.dimension {
         // Minutes, not millions.
         Dimension::TIME if text.ends_with('M') => Unit::MINUTE.convert(number / 1e6, parser.unit),
         // Bytes, not bits.
-        Dimension::DATA if ["Kb", "Mb", "Gb", "Tb"].iter().any(|unit| text.ends_with(unit)) => Some(number * 8.0),
+        Dimension::DATA if ["Kb", "Mb", "Gb", "Tb"].iter().any(|unit| text.ends_with(unit)) => {
+            Some(number * 8.0)
+        }
         _ => amount.number.alternative.filter(|_| text.contains('.')),
     }
 }
@@ -238,12 +266,20 @@ mod tests {
             ),
             (measuring(Measure::Days, spec("Days between rebuilds", 30, "")), "1w|7 days|168h", 7),
             (spec("Bloom filter", 20, " bits per key"), "8 bits|8 bits/key|1 byte per key", 8),
-            (measuring(Measure::DailyCount, spec("Requests", 100, "")), "24/day|1/h|24 requests a day|24x", 24),
+            (
+                measuring(Measure::DailyCount, spec("Requests", 100, "")),
+                "24/day|1/h|24 requests a day|24x",
+                24,
+            ),
             (measuring(Measure::PerSecond, spec("Anfragen", 100, "")), "2/s|120 rpm", 2),
             (spec("Price", 100, "$/TB"), "$20|$20/TB|20 $/TB", 20),
         ] {
             for text in texts.split('|') {
-                assert_eq!((spec.read(text), spec.typed(text).value), (Ok(value), Some(value)), "{text}");
+                assert_eq!(
+                    (spec.read(text), spec.typed(text).value),
+                    (Ok(value), Some(value)),
+                    "{text}"
+                );
             }
         }
     }
@@ -275,7 +311,11 @@ mod tests {
                 read.value.is_none() && read.message.contains(cause) && spec.read(text).is_err(),
                 "{text}: {read:?}"
             );
-            assert_eq!(Vec::from_iter(read.suggestions.iter().map(|it| &*it.label)).join("|"), labels, "{text}");
+            assert_eq!(
+                Vec::from_iter(read.suggestions.iter().map(|it| &*it.label)).join("|"),
+                labels,
+                "{text}"
+            );
         }
     }
 
@@ -289,7 +329,8 @@ mod tests {
 
     #[test]
     fn a_link_takes_the_nearest_value_and_names_the_other_reading() {
-        let message = "this must be from 1 to 3600, so it is set to 3600; for 45000 ms, which is 45 s, write it=45";
+        let message = "this must be from 1 to 3600, so it is set to 3600; for 45000 ms, which is \
+                       45 s, write it=45";
         assert_eq!(POLL.read("45000"), Err((Some(3_600), message.into())));
     }
 

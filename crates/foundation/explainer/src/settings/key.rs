@@ -35,6 +35,9 @@ impl SettingSpec {
 
     /// The value that these assignments give to this setting.
     pub fn value_in(&self, assignments: &[Assignment]) -> Option<i64> {
-        assignments.iter().find(|assignment| assignment.key == self.key).map(|assignment| assignment.value)
+        assignments
+            .iter()
+            .find(|assignment| assignment.key == self.key)
+            .map(|assignment| assignment.value)
     }
 }

@@ -17,7 +17,8 @@ const SYNONYMS: [&str; 6] = [
 ];
 const EVENTS: &str = "request req r operation op query queries call record rec message msg event";
 
-/// What a number measures. A setting declares this if its unit is part of its label, as in “Writes a second”.
+/// What a number measures. A setting declares this if its unit is part of its label, as in “Writes
+/// a second”.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Measure {
     /// The unit that is shown after the number, or else a count.
@@ -83,7 +84,8 @@ impl AmountParser {
     /// The error names the cause. It is empty if the text does not begin with a number.
     pub fn parse<'a>(&self, text: &'a str) -> Result<Amount<'a>, String> {
         let text = text.trim_start_matches(['~', '≈', '×', 'x', ' ']).trim_end_matches('.');
-        let text = if self.spec.unit().starts_with('$') { text.trim_start_matches('$') } else { text };
+        let text =
+            if self.spec.unit().starts_with('$') { text.trim_start_matches('$') } else { text };
         let table = self.abbreviations(text);
         let notation = Notation::typed(&table);
         let (mut quantity, mut rest) = notation.at_start(text).map_err(|error| match error {
@@ -91,9 +93,12 @@ impl AmountParser {
             other => other.to_string(),
         })?;
         if self.measure == Measure::Ratio
+            && let Some(divisor) = rest
+                .trim_start()
+                .strip_prefix([':', '/'])
+                .or(quantity.noun.filter(|it| *it == "to").and(Some(rest)))
             && let Some(divisor) =
-                rest.trim_start().strip_prefix([':', '/']).or(quantity.noun.filter(|it| *it == "to").and(Some(rest)))
-            && let Some(divisor) = notation.value(divisor, Unit::ONE).filter(|divisor| *divisor > 0.0)
+                notation.value(divisor, Unit::ONE).filter(|divisor| *divisor > 0.0)
         {
             quantity.number = quantity.number.map(|value| value / divisor);
             quantity.noun = quantity.noun.filter(|noun| *noun != "to");
@@ -108,21 +113,36 @@ impl AmountParser {
         }
         let unit = match quantity.unit {
             // People say “100 Mbit” for a bandwidth.
-            Some(size) if size.dimension == Dimension::DATA && self.unit.dimension == Dimension::BANDWIDTH => {
+            Some(size)
+                if size.dimension == Dimension::DATA
+                    && self.unit.dimension == Dimension::BANDWIDTH =>
+            {
                 size.per(Unit::SECOND)
             }
-            Some(rate) if rate.dimension == Dimension::RATE && self.measure == Measure::DailyCount => {
+            Some(rate)
+                if rate.dimension == Dimension::RATE && self.measure == Measure::DailyCount =>
+            {
                 rate.per(Unit::ONE.per(Unit::DAY))
             }
             written => written.unwrap_or(self.unit),
         };
-        if unit.dimension != self.unit.dimension || (unit == Unit::PERCENT && self.unit == Unit::ONE) {
-            return Err(format!("this is {}, but the setting is {}", kind_of(unit), kind_of(self.unit)));
+        if unit.dimension != self.unit.dimension
+            || (unit == Unit::PERCENT && self.unit == Unit::ONE)
+        {
+            return Err(format!(
+                "this is {}, but the setting is {}",
+                kind_of(unit),
+                kind_of(self.unit)
+            ));
         }
         Ok(Amount {
             number: quantity.number.map(|value| unit.convert(value, self.unit).unwrap_or(value)),
             unit: quantity.unit,
-            unknown_word: quantity.noun.into_iter().chain(words(rest)).find(|word| !self.is_named_by(word)),
+            unknown_word: quantity
+                .noun
+                .into_iter()
+                .chain(words(rest))
+                .find(|word| !self.is_named_by(word)),
         })
     }
 
@@ -134,11 +154,19 @@ impl AmountParser {
             Dimension::RATE if text.ends_with("/m") => vec![("m", Unit::MINUTE)],
             Dimension::RATE => Vec::new(),
             Dimension::NONE if self.unit == Unit::ONE => {
-                vec![("x X times", Unit::ONE), ("m", Unit::ONE.times(1e6)), ("B", Unit::ONE.times(1e9))]
+                vec![
+                    ("x X times", Unit::ONE),
+                    ("m", Unit::ONE.times(1e6)),
+                    ("B", Unit::ONE.times(1e9)),
+                ]
             }
             Dimension::NONE => vec![("x X times", Unit::ONE), ("ppm", PER_MILLION)],
             _ => {
-                let base = if symbol.contains("bit") || self.unit == Unit::BIT { Unit::BIT } else { Unit::BYTE };
+                let base = if symbol.contains("bit") || self.unit == Unit::BIT {
+                    Unit::BIT
+                } else {
+                    Unit::BYTE
+                };
                 vec![
                     ("b", base),
                     // Where the unit is GB, `2k` means 2,000 of them.
@@ -161,7 +189,8 @@ impl AmountParser {
         if self.unit.dimension == Dimension::TIME {
             return false;
         }
-        let is_in_name = |word: &str| [label, key, self.spec.unit()].iter().any(|name| has_word(name, word));
+        let is_in_name =
+            |word: &str| [label, key, self.spec.unit()].iter().any(|name| has_word(name, word));
         word == "per"
             || is_in_name(word)
             || (self.unit.dimension == Dimension::RATE && has_word(EVENTS, word))
@@ -191,5 +220,6 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
 
 /// Ignores case and a plural's “s”.
 fn has_word(text: &str, word: &str) -> bool {
-    words(text).any(|known| known.trim_end_matches('s').eq_ignore_ascii_case(word.trim_end_matches('s')))
+    words(text)
+        .any(|known| known.trim_end_matches('s').eq_ignore_ascii_case(word.trim_end_matches('s')))
 }

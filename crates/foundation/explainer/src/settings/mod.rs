@@ -1,5 +1,5 @@
-//! Explainer settings. One schema drives the form, the URL parameters and the reference. A topic sees typed fields; the
-//! form and links see each value as an integer.
+//! Explainer settings. One schema drives the form, the URL parameters and the reference. A topic
+//! sees typed fields; the form and links see each value as an integer.
 
 mod defaults;
 mod input;
@@ -21,7 +21,8 @@ pub use value::{Choice, Millis, Percent, Seconds, Value};
 pub enum Kind {
     /// The value is a number from `min` to `max`. `log`: the setting's slider is logarithmic.
     Number { min: i64, max: i64, log: bool, unit: &'static str, measure: Measure },
-    /// One of several options, stored as an index into the list. Each option is a (URL value, label) pair.
+    /// One of several options, stored as an index into the list. Each option is a (URL value,
+    /// label) pair.
     Choice(&'static [(&'static str, &'static str)]),
 }
 
@@ -34,7 +35,8 @@ impl Kind {
         Kind::Number { min, max, log: true, unit: "", measure: Measure::AsShown }
     }
 
-    /// Gives a number a unit, unless it has one. Durations and percentages get theirs from their type.
+    /// Gives a number a unit, unless it has one. Durations and percentages get theirs from their
+    /// type.
     pub const fn with_unit(self, unit: &'static str) -> Kind {
         match self {
             Kind::Number { min, max, log, unit: own, measure } if own.is_empty() => {
@@ -47,7 +49,9 @@ impl Kind {
     /// Declares what a number measures, if the symbol after it does not say so.
     pub const fn measuring(self, measure: Measure) -> Kind {
         match self {
-            Kind::Number { min, max, log, unit, .. } => Kind::Number { min, max, log, unit, measure },
+            Kind::Number { min, max, log, unit, .. } => {
+                Kind::Number { min, max, log, unit, measure }
+            }
             other => other,
         }
     }
@@ -63,14 +67,16 @@ pub struct SettingSpec {
     pub default: i64,
 }
 
-/// A topic has a setting with this key for what the seed must not change, because released links rely on it.
+/// A topic has a setting with this key for what the seed must not change, because released links
+/// rely on it.
 pub const SAMPLE_KEY: &str = "sample";
 
 /// How an explainer's settings relate to each other, and how the page presents them.
 pub trait SettingRules: SettingsSchema {
     /// The rarely used settings, which a figure collapses under “More settings”.
     const FOLDED: &'static [Self::Setting] = &[];
-    /// How the right-hand run of a comparison differs at first. If empty, both runs start out the same.
+    /// How the right-hand run of a comparison differs at first. If empty, both runs start out the
+    /// same.
     fn versus() -> Vec<Assignment> {
         Vec::new()
     }
@@ -82,15 +88,18 @@ pub trait SettingRules: SettingsSchema {
     fn matters(&self, _setting: Self::Setting) -> bool {
         true
     }
-    /// The highest value that the other settings allow, such as the number of replicas for a quorum. Sliders end there.
+    /// The highest value that the other settings allow, such as the number of replicas for a
+    /// quorum. Sliders end there.
     fn limit(&self, _setting: Self::Setting) -> Option<i64> {
         None
     }
-    /// Whether these settings have a use for the `seed`, or for the text action or optional part with this name.
+    /// Whether these settings have a use for the `seed`, or for the text action or optional part
+    /// with this name.
     fn has_use_for(&self, _name: &str) -> bool {
         true
     }
-    /// Whether these settings give a run that can be played, rather than a result that stands still.
+    /// Whether these settings give a run that can be played, rather than a result that stands
+    /// still.
     fn plays(&self) -> bool {
         true
     }
@@ -98,11 +107,13 @@ pub trait SettingRules: SettingsSchema {
     fn caveats(&self) -> Vec<(Self::Setting, String)> {
         Vec::new()
     }
-    /// The defaults of the real system that these settings model. Explore lists the settings that differ from them.
+    /// The defaults of the real system that these settings model. Explore lists the settings that
+    /// differ from them.
     fn real_defaults(&self) -> RealDefaults {
         RealDefaults::OF_THE_MODEL
     }
-    /// What real systems call the settings. A setting shows its names, and the search finds it by them.
+    /// What real systems call the settings. A setting shows its names, and the search finds it by
+    /// them.
     fn real_names() -> Vec<RealName> {
         Vec::new()
     }
@@ -116,7 +127,8 @@ pub trait SettingRules: SettingsSchema {
 pub trait SettingsSchema: Clone + PartialEq + std::fmt::Debug + 'static {
     type Setting: SettingKey;
     const SCHEMA: &'static [SettingSpec];
-    /// The help text of each setting. Kept apart from `SCHEMA` because a simulation can run without it.
+    /// The help text of each setting. Kept apart from `SCHEMA` because a simulation can run without
+    /// it.
     const HELP: &'static [&'static str];
     fn get(&self, i: usize) -> i64;
     /// Stores a value that is within the setting's range.
@@ -155,9 +167,10 @@ impl SettingSpec {
     pub fn write(&self, value: i64) -> String {
         match self.kind {
             Kind::Number { .. } => value.to_string(),
-            Kind::Choice(options) => {
-                usize::try_from(value).ok().and_then(|i| options.get(i)).map_or(String::new(), |o| o.0.to_string())
-            }
+            Kind::Choice(options) => usize::try_from(value)
+                .ok()
+                .and_then(|i| options.get(i))
+                .map_or(String::new(), |o| o.0.to_string()),
         }
     }
 
@@ -165,26 +178,34 @@ impl SettingSpec {
     pub fn show(&self, value: i64) -> String {
         match self.kind {
             Kind::Number { .. } => self.with_unit(&crate::grouped(value)),
-            Kind::Choice(options) => {
-                usize::try_from(value).ok().and_then(|i| options.get(i)).map_or(String::new(), |o| o.1.to_string())
-            }
+            Kind::Choice(options) => usize::try_from(value)
+                .ok()
+                .and_then(|i| options.get(i))
+                .map_or(String::new(), |o| o.1.to_string()),
         }
     }
 
-    /// Reads a value from a link. If it is out of range, the error holds the nearest value and names the range.
+    /// Reads a value from a link. If it is out of range, the error holds the nearest value and
+    /// names the range.
     pub fn read(&self, text: &str) -> Result<i64, (Option<i64>, String)> {
         match self.kind {
             Kind::Number { .. } => (crate::link_parsers::installed().number)(self, text),
-            Kind::Choice(options) => match options.iter().position(|option| option.0.eq_ignore_ascii_case(text)) {
-                Some(i) => Ok(i as i64),
-                None => {
-                    let words: Vec<&str> = options.iter().map(|option| option.0).collect();
-                    Err((
-                        None,
-                        format!("there is no choice “{}”: the choices are {}", link::shorten(text), words.join(", ")),
-                    ))
+            Kind::Choice(options) => {
+                match options.iter().position(|option| option.0.eq_ignore_ascii_case(text)) {
+                    Some(i) => Ok(i as i64),
+                    None => {
+                        let words: Vec<&str> = options.iter().map(|option| option.0).collect();
+                        Err((
+                            None,
+                            format!(
+                                "there is no choice “{}”: the choices are {}",
+                                link::shorten(text),
+                                words.join(", ")
+                            ),
+                        ))
+                    }
                 }
-            },
+            }
         }
     }
 
@@ -201,10 +222,12 @@ impl SettingSpec {
     }
 }
 
-/// Defines a struct of settings. A field's doc comment is its help text, and `#[setting(…)]` has its key in links, its
-/// label, and for a number its range. Implement `SettingRules` for the struct as well.
+/// Defines a struct of settings. A field's doc comment is its help text, and `#[setting(…)]` has
+/// its key in links, its label, and for a number its range. Implement `SettingRules` for the struct
+/// as well.
 ///
-/// It also defines the enum `Setting`, which names the fields: `Setting::Timeout` and `Setting::Retries` below.
+/// It also defines the enum `Setting`, which names the fields: `Setting::Timeout` and
+/// `Setting::Retries` below.
 ///
 /// ```text
 /// settings! {
@@ -316,7 +339,10 @@ mod tests {
     #[test]
     fn typed_fields_are_set_by_the_words_of_links() {
         let mut sample = Sample::new();
-        assert_eq!(sample, Sample { timeout: Millis(300), routing: Routing::Shard, retries: false });
+        assert_eq!(
+            sample,
+            Sample { timeout: Millis(300), routing: Routing::Shard, retries: false }
+        );
         for (i, word) in ["2000", "any", "on"].into_iter().enumerate() {
             sample.set(i, Sample::SCHEMA[i].read(word).unwrap());
         }
@@ -329,13 +355,23 @@ mod tests {
     #[test]
     fn an_assignment_is_spelt_as_in_a_link() {
         let assignments = [Setting::Routing.to(Routing::Any), Setting::Timeout.to(Millis(20))];
-        let spelt = |spec: &SettingSpec| Some(format!("{}={}", spec.key, spec.write(spec.value_in(&assignments)?)));
-        assert_eq!(Vec::from_iter(Sample::SCHEMA.iter().filter_map(spelt)), ["timeout=20", "to=any"]);
+        let spelt = |spec: &SettingSpec| {
+            Some(format!("{}={}", spec.key, spec.write(spec.value_in(&assignments)?)))
+        };
+        assert_eq!(
+            Vec::from_iter(Sample::SCHEMA.iter().filter_map(spelt)),
+            ["timeout=20", "to=any"]
+        );
     }
 
     #[test]
     fn thousands_may_stand_apart() {
-        let spec = SettingSpec { key: "keys", label: "Keys", kind: Kind::linear(-5_000_000, 5_000_000), default: 1 };
+        let spec = SettingSpec {
+            key: "keys",
+            label: "Keys",
+            kind: Kind::linear(-5_000_000, 5_000_000),
+            default: 1,
+        };
         for (text, value) in [
             ("12000", 12_000),
             ("12,000", 12_000),

@@ -108,8 +108,8 @@ impl Percent {
     }
 }
 
-/// Defines the enum of a setting with named options. Each variant has its word in links, and its label. Add new
-/// variants at the end, because the digests of runs depend on the order.
+/// Defines the enum of a setting with named options. Each variant has its word in links, and its
+/// label. Add new variants at the end, because the digests of runs depend on the order.
 ///
 /// ```text
 /// choice! {

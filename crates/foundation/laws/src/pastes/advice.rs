@@ -1,4 +1,5 @@
-//! The form of advice. Whether it is right and harmless, only somebody who reads the approved answers can tell.
+//! The form of advice. Whether it is right and harmless, only somebody who reads the approved
+//! answers can tell.
 
 use super::is_sentence;
 use crate::files;
@@ -26,17 +27,24 @@ const RISKY_VERBS: [&str; 15] = [
 
 pub fn faults(answer: &Answer) -> Vec<String> {
     let findings = answer.result.iter().flat_map(|imported| &imported.findings);
-    findings.filter_map(|it| Some(format!("“{}” {}", it.head, fault(it, answer.lesson(it))?))).collect()
+    findings
+        .filter_map(|it| Some(format!("“{}” {}", it.head, fault(it, answer.lesson(it))?)))
+        .collect()
 }
 
 fn fault(finding: &Finding, lesson: Option<&str>) -> Option<&'static str> {
-    let texts = Vec::from_iter(finding.advice.iter().flat_map(Advice::labelled_texts).map(|(_, text)| text));
-    let mut sentences = texts.iter().copied().chain([&*finding.reason]).flat_map(|text| text.split(". "));
+    let texts = Vec::from_iter(
+        finding.advice.iter().flat_map(Advice::labelled_texts).map(|(_, text)| text),
+    );
+    let mut sentences =
+        texts.iter().copied().chain([&*finding.reason]).flat_map(|text| text.split(". "));
     let procedures = Vec::from_iter(finding.advice.iter().filter_map(Advice::procedure));
     let begins_with_check = matches!(finding.advice.first(), Some(Advice::Check(_)));
     if !texts.iter().all(|text| is_sentence(text)) {
         Some("has advice without a full stop")
-    } else if sentences.any(|sentence| sentence.split(' ').next().is_some_and(|word| RISKY_VERBS.contains(&word))) {
+    } else if sentences
+        .any(|sentence| sentence.split(' ').next().is_some_and(|word| RISKY_VERBS.contains(&word)))
+    {
         Some("prescribes a risky step; name it as a decision")
     } else if !procedures.iter().all(|url| url.starts_with("https://")) {
         Some("has a decision without the URL of a procedure")
@@ -56,9 +64,9 @@ fn step_exists(address: &str) -> Option<bool> {
     let (topic, step) = address.split_once('/')?;
     let (slug, number) = step.split_once('.')?;
     let lessons = files::list(explainer::topic_folder(topic).join("lessons"));
-    let file = lessons
-        .iter()
-        .find(|path| path.file_stem().and_then(|it| it.to_str()?.split_once('-')).is_some_and(|it| it.1 == slug))?;
+    let file = lessons.iter().find(|path| {
+        path.file_stem().and_then(|it| it.to_str()?.split_once('-')).is_some_and(|it| it.1 == slug)
+    })?;
     let lesson = explainer::lesson::parse(&std::fs::read_to_string(file).ok()?, topic).ok()?;
     Some((1..=lesson.steps.len()).contains(&number.parse().ok()?))
 }
@@ -66,7 +74,9 @@ fn step_exists(address: &str) -> Option<bool> {
 #[test]
 fn a_risky_step_must_be_a_decision_after_a_check() {
     let down = || Finding::fault("It is down.");
-    let deciding = |finding: Finding| finding.decision("Whether to restart it.", "Data loss.", "https://example.org");
+    let deciding = |finding: Finding| {
+        finding.decision("Whether to restart it.", "Data loss.", "https://example.org")
+    };
     let good = deciding(down().check("`ping` shows whether it runs."));
     assert_eq!(fault(&good, Some("kafka/order.1")), None);
     assert!(fault(&good, Some("kafka/order.99")).is_some());

@@ -18,7 +18,8 @@ pub fn run_of(topic: &Registration, text: &str) -> Option<Link> {
 
 /// The settings that are taken from a paste, as in a link.
 pub fn taken(topic: &Registration, text: &str) -> String {
-    let set = paste::read(import(topic), text.as_bytes()).result.map(|it| it.set).unwrap_or_default();
+    let set =
+        paste::read(import(topic), text.as_bytes()).result.map(|it| it.set).unwrap_or_default();
     Vec::from_iter(set.iter().map(|(key, value)| format!("{key}={value}"))).join("&")
 }
 
@@ -35,8 +36,9 @@ pub fn assert_first_findings(topic: &Registration, cases: &[(&str, &str)]) {
     }
 }
 
-/// Asserts that no error's run changes the settings with these keys from those of the configuration alone. A run that
-/// depends on one must still produce its error, or say that it does not. Returns the errors of which it says so.
+/// Asserts that no error's run changes the settings with these keys from those of the configuration
+/// alone. A run that depends on one must still produce its error, or say that it does not. Returns
+/// the errors of which it says so.
 pub fn errors_lost_by_keeping(
     topic: &Registration,
     table: &'static str,
@@ -66,25 +68,46 @@ pub fn errors_lost_by_keeping(
 pub fn produces(topic: &Registration, text: &str, event: &str) -> bool {
     run_of(topic, text).is_some_and(|run| {
         let (player, complaints) = (topic.entry.open)(&run);
-        complaints.is_empty() && player.all_events().iter().any(|it| format!("{} {}", it.head, it.text).contains(event))
+        complaints.is_empty()
+            && player
+                .all_events()
+                .iter()
+                .any(|it| format!("{} {}", it.head, it.text).contains(event))
     })
 }
 
-/// Every phrase leads to its own row, whose run has the row's event: alone, and with a configuration.
-pub fn every_error_is_produced_by_its_run(topic: &Registration, table: &'static str, configuration: &str) {
+/// Every phrase leads to its own row, whose run has the row's event: alone, and with a
+/// configuration.
+pub fn every_error_is_produced_by_its_run(
+    topic: &Registration,
+    table: &'static str,
+    configuration: &str,
+) {
     let mut wrong = Vec::new();
     for error in KnownError::all_in(table) {
         let read = |sample: &str| paste::read(import(topic), sample.as_bytes());
-        let is_hidden = |sample: &String| read(sample).findings().first().is_none_or(|it| it.head != error.head);
-        wrong.extend(error.samples().filter(is_hidden).map(|sample| format!("another row takes “{sample}”")));
+        let is_hidden = |sample: &String| {
+            read(sample).findings().first().is_none_or(|it| it.head != error.head)
+        };
+        wrong.extend(
+            error.samples().filter(is_hidden).map(|sample| format!("another row takes “{sample}”")),
+        );
         let name = error.samples().next().expect("a phrase");
         let answer = read(&name);
         wrong.extend([super::advice::faults(&answer), super::faults_of_findings(&answer)].concat());
         assert_eq!(error.run.is_empty(), error.event.is_empty(), "{name}");
-        assert_eq!(run_of(topic, &name).is_none(), answer.words().contains(NOT_SIMULATED), "{name}");
+        assert_eq!(
+            run_of(topic, &name).is_none(),
+            answer.words().contains(NOT_SIMULATED),
+            "{name}"
+        );
         for text in [name.clone(), format!("{name}\n{configuration}")] {
             if !error.run.is_empty() && !produces(topic, &text, error.event) {
-                wrong.push(format!("no “{}” in {:?}", error.event, run_of(topic, &text).as_ref().map(link::write)));
+                wrong.push(format!(
+                    "no “{}” in {:?}",
+                    error.event,
+                    run_of(topic, &text).as_ref().map(link::write)
+                ));
             }
         }
     }

@@ -12,19 +12,29 @@ pub fn lost_findings(import: &'static Import, answer: &Answer) -> Vec<String> {
     }
     let end = if answer.text.as_str().ends_with('\n') { "\n" } else { "" };
     let text = lines.join("\n") + end;
-    let mut changed = vec![("a line from kubectl", format!("Defaulted container \"app\" out of: app, init\n{text}"))];
+    let mut changed = vec![(
+        "a line from kubectl",
+        format!("Defaulted container \"app\" out of: app, init\n{text}"),
+    )];
     // In a list of keys or documents, a sentence would be data.
     if import.input_mode == InputMode::Whole {
-        changed.push(("a sentence above it", format!("This is what I get on our test system\n\n{text}")));
+        changed.push((
+            "a sentence above it",
+            format!("This is what I get on our test system\n\n{text}"),
+        ));
     }
-    changed.extend(with_column(answer, lines).map(|lines| ("a column “remark”", lines.join("\n") + end)));
+    changed.extend(
+        with_column(answer, lines).map(|lines| ("a column “remark”", lines.join("\n") + end)),
+    );
     let mut faults = Vec::new();
     for (extra, text) in changed {
         match paste::read(import, text.as_bytes()).result {
             Err(why) => faults.push(format!("with {extra}, it is refused: {why}")),
             Ok(now) => {
-                let earlier = imported.findings.iter().filter(|finding| finding.rank != Rank::Limit);
-                let lost = earlier.filter(|finding| now.findings.iter().all(|it| it.rule != finding.rule));
+                let earlier =
+                    imported.findings.iter().filter(|finding| finding.rank != Rank::Limit);
+                let lost =
+                    earlier.filter(|finding| now.findings.iter().all(|it| it.rule != finding.rule));
                 faults.extend(lost.map(|finding| format!("{extra} removes “{}”", finding.head)));
             }
         }
@@ -32,16 +42,21 @@ pub fn lost_findings(import: &'static Import, answer: &Answer) -> Vec<String> {
     faults
 }
 
-/// Adds a column to the first table. `None` unless it has several known headings, and as many cells in each row.
+/// Adds a column to the first table. `None` unless it has several known headings, and as many cells
+/// in each row.
 fn with_column(answer: &Answer, mut lines: Vec<String>) -> Option<Vec<String>> {
     let marks = answer.text.marks();
-    let headings = Vec::from_iter(marks.iter().filter(|(_, mark)| matches!(mark, Mark::Heading(_))).map(|(at, _)| *at));
+    let headings = Vec::from_iter(
+        marks.iter().filter(|(_, mark)| matches!(mark, Mark::Heading(_))).map(|(at, _)| *at),
+    );
     let first = headings.first()?.line;
     if headings.len() < 2 || headings.iter().any(|at| at.line != first) {
         return None;
     }
     let table = lines[first as usize - 1..].split_mut(|line| line.trim().is_empty()).next()?;
-    let separator = Separator::of_header(&table[0], |cell| headings.iter().any(|at| answer.text.at(*at) == cell));
+    let separator = Separator::of_header(&table[0], |cell| {
+        headings.iter().any(|at| answer.text.at(*at) == cell)
+    });
     let columns = separator.split(&table[0]).len();
     let width = table.iter().map(|line| line.chars().count()).max()?;
     let is_followed_by_rows = marks.iter().any(|(at, _)| at.line >= first + table.len() as u32);

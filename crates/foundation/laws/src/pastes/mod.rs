@@ -1,5 +1,6 @@
-//! The laws of pasted data. A topic's `tests/pastes/KIND/` has the pastes, and `tests/pastes/KIND.said` the approved
-//! answers. Read new answers as the person who has asked would.
+//! The laws of pasted data. A topic's `tests/pastes/KIND/` has the pastes, and
+//! `tests/pastes/KIND.said` the approved answers. Read new answers as the person who has asked
+//! would.
 
 mod advice;
 pub mod errors;
@@ -20,14 +21,21 @@ const MOST_MEANING_LETTERS: usize = 300;
 pub fn samples(topic: &Registration, kind: &str) -> Vec<(String, Vec<u8>)> {
     let mut paths = files::list(files::path(topic, "tests/pastes").join(kind));
     paths.retain(|path| path.extension().is_some_and(|ending| ending == "txt"));
-    let named = paths.iter().map(|path| (path.file_stem().expect("a name").to_string_lossy(), path));
+    let named =
+        paths.iter().map(|path| (path.file_stem().expect("a name").to_string_lossy(), path));
     named.map(|(name, path)| (name.into(), fs::read(path).expect("readable"))).collect()
 }
 
 pub fn all_pastes_have_their_approved_answers(topic: &Registration) {
-    for folder in files::list(files::path(topic, "tests/pastes")).iter().filter(|path| path.is_dir()) {
+    for folder in
+        files::list(files::path(topic, "tests/pastes")).iter().filter(|path| path.is_dir())
+    {
         let kind = folder.file_name().expect("a name").to_string_lossy();
-        assert!(kinds(topic).contains(&&*kind), "this topic reads {:?}, but has pastes of “{kind}”", kinds(topic));
+        assert!(
+            kinds(topic).contains(&&*kind),
+            "this topic reads {:?}, but has pastes of “{kind}”",
+            kinds(topic)
+        );
         let mut answers = String::new();
         for (name, bytes) in samples(topic, &kind) {
             let (text, understood) = import_report(topic, &kind, &bytes);
@@ -42,7 +50,9 @@ pub fn all_pastes_keep_the_laws(topic: &Registration) {
     let mut wrong = Vec::new();
     for import in topic.imports.iter().filter(|import| import.input_mode != InputMode::File) {
         wrong.extend(faults_of_fields(import));
-        for (name, bytes) in samples(topic, import.kind).into_iter().chain([("example".into(), import.example.into())])
+        for (name, bytes) in samples(topic, import.kind)
+            .into_iter()
+            .chain([("example".into(), import.example.into())])
         {
             let answer = paste::read(import, &bytes).analysed();
             if answer.result.is_ok() {
@@ -53,7 +63,9 @@ pub fn all_pastes_keep_the_laws(topic: &Registration) {
                     numbers::contradictions(&answer),
                     harmless::lost_findings(import, &answer),
                 ];
-                wrong.extend(faults.concat().iter().map(|why| format!("{}/{name}: {why}", import.kind)));
+                wrong.extend(
+                    faults.concat().iter().map(|why| format!("{}/{name}: {why}", import.kind)),
+                );
             }
         }
     }
@@ -62,11 +74,16 @@ pub fn all_pastes_keep_the_laws(topic: &Registration) {
 
 fn faults_of_fields(import: &Import) -> impl Iterator<Item = String> {
     let is_good = |field: &Meaning| {
-        let is_its_own = |name| Meaning::all_in(import.fields).filter(|it| it.is_named(name)).count() == 1;
-        field.names().all(is_its_own) && is_sentence(field.words) && field.words.chars().count() <= MOST_MEANING_LETTERS
+        let is_its_own =
+            |name| Meaning::all_in(import.fields).filter(|it| it.is_named(name)).count() == 1;
+        field.names().all(is_its_own)
+            && is_sentence(field.words)
+            && field.words.chars().count() <= MOST_MEANING_LETTERS
     };
     let faulty = Meaning::all_in(import.fields).filter(move |field| !is_good(field));
-    faulty.map(|field| format!("the field “{}” needs names of its own, two tabs and short sentences", field.name()))
+    faulty.map(|field| {
+        format!("the field “{}” needs names of its own, two tabs and short sentences", field.name())
+    })
 }
 
 fn is_sentence(words: &str) -> bool {
@@ -84,13 +101,18 @@ fn unaccounted_lines(answer: &Answer) -> Vec<String> {
                 explains |= pieces.iter().any(|piece| piece.meaning().is_some());
                 let shown = String::from_iter(pieces.iter().map(|piece| &*piece.text));
                 let is_whole = shown.ends_with(answer.text.line(counted).expect("kept").text);
-                if number != counted || !is_whole && pieces.iter().all(|piece| piece.sense != Sense::Omitted) {
+                if number != counted
+                    || !is_whole && pieces.iter().all(|piece| piece.sense != Sense::Omitted)
+                {
                     faults.push(format!("line {counted} is not shown as it was pasted"));
                 }
             }
         }
     }
-    faults.extend((counted != answer.lines).then(|| format!("{counted} of {} lines are counted", answer.lines)));
+    faults.extend(
+        (counted != answer.lines)
+            .then(|| format!("{counted} of {} lines are counted", answer.lines)),
+    );
     faults.extend((!explains).then(|| "nothing in it is explained".into()));
     faults
 }
@@ -98,17 +120,27 @@ fn unaccounted_lines(answer: &Answer) -> Vec<String> {
 /// A finding is short, and one that warns lights what it rests on.
 fn faults_of_findings(answer: &Answer) -> Vec<String> {
     let findings = answer.findings();
-    let pieces = Vec::from_iter(Echo::new(answer, &findings).shown().into_iter().flat_map(|shown| match shown {
-        Shown::Line { pieces, .. } => pieces,
-        Shown::Gap(_) => Vec::new(),
-    }));
+    let pieces = Vec::from_iter(Echo::new(answer, &findings).shown().into_iter().flat_map(
+        |shown| match shown {
+            Shown::Line { pieces, .. } => pieces,
+            Shown::Gap(_) => Vec::new(),
+        },
+    ));
     let mut faults = Vec::new();
     for (index, finding) in findings.iter().enumerate() {
-        let mut demand = |is_so: bool, why: &str| faults.extend((!is_so).then(|| format!("“{}” {why}", finding.head)));
+        let mut demand = |is_so: bool, why: &str| {
+            faults.extend((!is_so).then(|| format!("“{}” {why}", finding.head)))
+        };
         let texts = [&finding.head, &finding.reason];
         demand(texts.iter().all(|it| it.is_empty() || is_sentence(it)), "lacks a full stop");
-        demand(finding.rank == Rank::Limit || finding.head.chars().count() <= MOST_HEAD_LETTERS, "is too long");
-        demand(finding.rank > Rank::Risk || pieces.iter().any(|it| it.lit_by.contains(&index)), "lights no cell");
+        demand(
+            finding.rank == Rank::Limit || finding.head.chars().count() <= MOST_HEAD_LETTERS,
+            "is too long",
+        );
+        demand(
+            finding.rank > Rank::Risk || pieces.iter().any(|it| it.lit_by.contains(&index)),
+            "lights no cell",
+        );
     }
     faults
 }

@@ -1,4 +1,5 @@
-//! No finding contradicts a number that it rests on. The cells are read again here, without the topic's parser.
+//! No finding contradicts a number that it rests on. The cells are read again here, without the
+//! topic's parser.
 
 use explainer::own_data::{Evidence, Mark, Span, Text};
 use parsers::paste::Answer;
@@ -49,7 +50,9 @@ impl Unit {
     }
 
     fn at_start_of(text: &str) -> Option<Unit> {
-        Unit::named(text.trim_start().split(|it: char| !it.is_alphabetic() && !"/%".contains(it)).next()?)
+        Unit::named(
+            text.trim_start().split(|it: char| !it.is_alphabetic() && !"/%".contains(it)).next()?,
+        )
     }
 }
 
@@ -67,10 +70,13 @@ impl Quantity {
         self.unit.map_or(1.0, |unit| unit.factor)
     }
 
-    /// Whether this is the pasted quantity, perhaps rounded, or converted to the unit that it names.
+    /// Whether this is the pasted quantity, perhaps rounded, or converted to the unit that it
+    /// names.
     fn repeats(self, pasted: Quantity) -> bool {
-        let is_near =
-            |number: f64| (self.number - number).abs() <= self.tolerance && (self.number == 0.0) == (number == 0.0);
+        let is_near = |number: f64| {
+            (self.number - number).abs() <= self.tolerance
+                && (self.number == 0.0) == (number == 0.0)
+        };
         let converted = pasted.number * pasted.factor() / self.factor();
         match (self.unit, pasted.unit) {
             (Some(said), Some(meant)) => said.dimension == meant.dimension && is_near(converted),
@@ -100,7 +106,10 @@ fn quantities(mut text: &str) -> Vec<Quantity> {
     let mut found = Vec::new();
     while let Some(start) = text.find(|letter: char| letter.is_ascii_digit()) {
         let rest = &text[start..];
-        let digits = rest.split(|it: char| !it.is_ascii_digit() && !".,".contains(it)).next().unwrap_or(rest);
+        let digits = rest
+            .split(|it: char| !it.is_ascii_digit() && !".,".contains(it))
+            .next()
+            .unwrap_or(rest);
         let digits = digits.trim_end_matches(['.', ',']);
         text = &rest[digits.len()..];
         found.extend(quantity(digits, text));
@@ -108,13 +117,17 @@ fn quantities(mut text: &str) -> Vec<Quantity> {
     found
 }
 
-/// The first unit that the explanation of a cell's field spells out: “How long the command ran, in microseconds”.
+/// The first unit that the explanation of a cell's field spells out: “How long the command ran, in
+/// microseconds”.
 fn unit_of_field(text: &Text, cell: Span) -> Option<Unit> {
     let marks = text.marks();
-    let innermost = marks.iter().filter(|(at, _)| at.covers(cell)).min_by_key(|(at, _)| at.to - at.from)?;
+    let innermost =
+        marks.iter().filter(|(at, _)| at.covers(cell)).min_by_key(|(at, _)| at.to - at.from)?;
     let Mark::Value(meaning) = innermost.1 else { return None };
     let words = meaning.words.split(|letter: char| !letter.is_alphabetic());
-    words.filter(|word| word.ends_with("seconds") || ["bytes", "bits"].contains(word)).find_map(Unit::named)
+    words
+        .filter(|word| word.ends_with("seconds") || ["bytes", "bits"].contains(word))
+        .find_map(Unit::named)
 }
 
 /// `comma` replaces each comma, which may stand between thousands or before decimals.
@@ -129,7 +142,10 @@ fn read_cell(text: &Text, at: Span, comma: &str) -> Option<Quantity> {
 
 /// In the unit of the first cell.
 fn sum(cells: impl Iterator<Item = Quantity>) -> Option<Quantity> {
-    cells.reduce(|sum, cell| Quantity { number: sum.number + cell.number * cell.factor() / sum.factor(), ..sum })
+    cells.reduce(|sum, cell| Quantity {
+        number: sum.number + cell.number * cell.factor() / sum.factor(),
+        ..sum
+    })
 }
 
 fn says(words: &str, pasted: Quantity) -> bool {
@@ -142,8 +158,10 @@ pub fn contradictions(answer: &Answer) -> Vec<String> {
     for finding in answer.findings() {
         for evidence in &finding.evidence {
             let Evidence::Sum(spans) = evidence else { continue };
-            let cells = Vec::from_iter(spans.iter().map(|at| text.at(*at)).filter(|cell| !cell.is_empty()));
-            let sums = ["", "."].map(|comma| sum(spans.iter().filter_map(|at| read_cell(text, *at, comma))));
+            let cells =
+                Vec::from_iter(spans.iter().map(|at| text.at(*at)).filter(|cell| !cell.is_empty()));
+            let sums = ["", "."]
+                .map(|comma| sum(spans.iter().filter_map(|at| read_cell(text, *at, comma))));
             if !cells.is_empty() && !sums.iter().flatten().any(|sum| says(&finding.words(), *sum)) {
                 faults.push(format!("“{}” does not say {}", finding.words(), cells.join(" + ")));
             }
@@ -171,14 +189,18 @@ mod tests {
             ("41000", "41,000", ["0", "41", "41,001"]),
         ] {
             assert!(agrees(right, cell, "field\t\tA value."), "{right}");
-            assert_eq!(wrong.map(|words| agrees(words, cell, "field\t\tA value.")), [false; 3], "{wrong:?}");
+            assert_eq!(
+                wrong.map(|words| agrees(words, cell, "field\t\tA value.")),
+                [false; 3],
+                "{wrong:?}"
+            );
         }
     }
 
     #[test]
     fn a_bare_number_has_the_unit_of_its_field() {
-        let verdicts =
-            ["15 ms", "15 s", "15,000 ms", "15 kB"].map(|it| agrees(it, "15000", "field\t\tIn microseconds."));
+        let verdicts = ["15 ms", "15 s", "15,000 ms", "15 kB"]
+            .map(|it| agrees(it, "15000", "field\t\tIn microseconds."));
         assert_eq!(verdicts, [true, false, false, false]);
     }
 }

@@ -1,6 +1,6 @@
-//! Links that people have saved in posts, slides and bookmarks must open in every later version, and show the same run.
-//! A topic's `tests/released_links.txt` has both ends of each setting, every action, every lesson step, comparisons and
-//! imported data. It only grows.
+//! Links that people have saved in posts, slides and bookmarks must open in every later version,
+//! and show the same run. A topic's `tests/released_links.txt` has both ends of each setting, every
+//! action, every lesson step, comparisons and imported data. It only grows.
 
 mod record;
 
@@ -19,7 +19,8 @@ const MOST_REPORTED: usize = 40;
 fn links(topic: &Registration) -> Vec<String> {
     let slug = topic.entry.meta.slug;
     let mut all: Vec<String> = files::read(topic, LINKS).lines().map(String::from).collect();
-    let mut wanted = Vec::from_iter(steps(topic).map(|at| format!("lesson={}.{}", at.lesson.slug, at.number)));
+    let mut wanted =
+        Vec::from_iter(steps(topic).map(|at| format!("lesson={}.{}", at.lesson.slug, at.number)));
     for spec in open(topic, "").0.schema() {
         let (min, max) = spec.range();
         wanted.extend([min, max].map(|value| format!("{}={}", spec.key, spec.write(value))));
@@ -32,13 +33,14 @@ fn links(topic: &Registration) -> Vec<String> {
     all
 }
 
-/// A value may change only together with a `Correction` that touches its link, so that the page tells the reader.
-/// `UPDATE_GOLDEN` alone approves no changed value.
+/// A value may change only together with a `Correction` that touches its link, so that the page
+/// tells the reader. `UPDATE_GOLDEN` alone approves no changed value.
 pub fn released_links_open_and_show_the_same_values(topic: &Registration) {
     let (links, corrections) = (links(topic), topic.entry.meta.corrections);
     let recorded = Record::read(&files::read(topic, RUNS));
     let mut current = Record { corrections: corrections.len(), ..Record::default() };
-    let new_corrections = corrections.get(recorded.corrections..).expect("a released correction has been removed");
+    let new_corrections =
+        corrections.get(recorded.corrections..).expect("a released correction has been removed");
     let mut faults = Vec::new();
     for (number, text) in (1..).zip(&links) {
         let link = link::parse(text).0;
@@ -46,7 +48,9 @@ pub fn released_links_open_and_show_the_same_values(topic: &Registration) {
             Ok(values) if values.is_empty() => {}
             Ok(values) => {
                 if !new_corrections.iter().any(|correction| correction.affects(&link)) {
-                    faults.extend(recorded.changes(number, &values).map(|change| format!("{text}: {change}")));
+                    faults.extend(
+                        recorded.changes(number, &values).map(|change| format!("{text}: {change}")),
+                    );
                 }
                 current.runs.insert(number, values);
             }
@@ -71,16 +75,19 @@ pub fn released_links_open_and_show_the_same_values(topic: &Registration) {
     assert!(is_complete, "{RUNS} lacks a link or a correction. Run: {command}");
 }
 
-/// Opens a link, and returns what it shows, or why it is broken. A link to a lesson's step has no values, because lessons
-/// may change.
+/// Opens a link, and returns what it shows, or why it is broken. A link to a lesson's step has no
+/// values, because lessons may change.
 fn values_of(topic: &Registration, text: &str) -> Result<Values, String> {
     let (link, mut complaints) = link::parse(text);
     if let Some((slug, number)) = &link.lesson
-        && !(topic.entry.lessons)().iter().any(|lesson| lesson.slug == slug && lesson.steps.len() >= *number)
+        && !(topic.entry.lessons)()
+            .iter()
+            .any(|lesson| lesson.slug == slug && lesson.steps.len() >= *number)
     {
         return Err("its step does not exist".into());
     }
-    let is_only_a_step = link.lesson.is_some() && !revision::names_run(&link) && link.versus.is_none();
+    let is_only_a_step =
+        link.lesson.is_some() && !revision::names_run(&link) && link.versus.is_none();
     if is_only_a_step && complaints.is_empty() {
         return Ok(Values::new());
     }
@@ -103,7 +110,10 @@ fn values_of(topic: &Registration, text: &str) -> Result<Values, String> {
     Ok(values)
 }
 
-fn second_run(first: &dyn Player, settings: &[(String, String)]) -> Result<Box<dyn Player>, String> {
+fn second_run(
+    first: &dyn Player,
+    settings: &[(String, String)],
+) -> Result<Box<dyn Player>, String> {
     let mut link = first.link();
     for (key, value) in settings {
         if let Some(why) = first.parameter_error(key, value) {
@@ -115,7 +125,8 @@ fn second_run(first: &dyn Player, settings: &[(String, String)]) -> Result<Box<d
     Ok(first.open_beside(&link).0)
 }
 
-/// Adds the moments of a run's events, and its results at the link's moment (`t.NAME`) and at the end (`NAME`).
+/// Adds the moments of a run's events, and its results at the link's moment (`t.NAME`) and at the
+/// end (`NAME`).
 fn add_run(player: &mut dyn Player, prefix: &str, values: &mut Values) {
     let moments = Vec::from_iter(player.all_events().iter().map(|event| event.at));
     values.insert(format!("{prefix}#events"), format!("{:016x}", digest(&moments)));
@@ -126,11 +137,15 @@ fn add_run(player: &mut dyn Player, prefix: &str, values: &mut Values) {
     add_results(player, prefix, values);
 }
 
-/// Adds each readout's number, exact and as shown, and each check's verdict (`NAME?`). Words may change.
+/// Adds each readout's number, exact and as shown, and each check's verdict (`NAME?`). Words may
+/// change.
 fn add_results(player: &mut dyn Player, prefix: &str, values: &mut Values) {
     handout::refine(player);
     for readout in player.readouts() {
-        values.insert(format!("{prefix}{}", readout.key), record::readout(readout.value, &readout.text));
+        values.insert(
+            format!("{prefix}{}", readout.key),
+            record::readout(readout.value, &readout.text),
+        );
     }
     for check in player.checks() {
         let verdict = match check.verdict {

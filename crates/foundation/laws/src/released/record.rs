@@ -5,8 +5,8 @@
 //! 12 #events=6c1cff0459c8bb10 durable?=holds share=87.51881(90) stale=3
 //! ```
 //!
-//! A line begins with the number of a line in `tests/released_links.txt`. Brackets have what the page shows, where
-//! that differs from the value.
+//! A line begins with the number of a line in `tests/released_links.txt`. Brackets have what the
+//! page shows, where that differs from the value.
 
 use std::collections::BTreeMap;
 
@@ -38,34 +38,51 @@ impl Record {
 
     pub fn write(&self) -> String {
         let line = |(number, values): (&usize, &Values)| {
-            format!("{number}{}\n", String::from_iter(values.iter().map(|(name, value)| format!(" {name}={value}"))))
+            format!(
+                "{number}{}\n",
+                String::from_iter(values.iter().map(|(name, value)| format!(" {name}={value}")))
+            )
         };
-        format!("corrections {}\n{}", self.corrections, String::from_iter(self.runs.iter().map(line)))
+        format!(
+            "corrections {}\n{}",
+            self.corrections,
+            String::from_iter(self.runs.iter().map(line))
+        )
     }
 
     /// Describes each recorded value of a link that is different or missing in `current`.
-    pub fn changes<'a>(&'a self, number: usize, current: &'a Values) -> impl Iterator<Item = String> {
-        self.runs.get(&number).into_iter().flatten().filter_map(|(name, was)| match current.get(name) {
-            Some(now) if now == was => None,
-            Some(now) => Some(format!("{name} was {was}, and is {now}")),
-            None => Some(format!("{name} was {was}, and is gone")),
+    pub fn changes<'a>(
+        &'a self,
+        number: usize,
+        current: &'a Values,
+    ) -> impl Iterator<Item = String> {
+        self.runs.get(&number).into_iter().flatten().filter_map(|(name, was)| {
+            match current.get(name) {
+                Some(now) if now == was => None,
+                Some(now) => Some(format!("{name} was {was}, and is {now}")),
+                None => Some(format!("{name} was {was}, and is gone")),
+            }
         })
     }
 }
 
-/// A readout's value, and the numbers in its text. A reader notices another rounding as much as another value.
+/// A readout's value, and the numbers in its text. A reader notices another rounding as much as
+/// another value.
 pub fn readout(value: Option<f64>, text: &str) -> String {
     let exact = value.map_or("-".into(), number);
     let text = text.replace(',', "");
-    let numbers = text.split(|letter: char| !letter.is_ascii_digit() && letter != '.').map(|it| it.trim_matches('.'));
+    let numbers = text
+        .split(|letter: char| !letter.is_ascii_digit() && letter != '.')
+        .map(|it| it.trim_matches('.'));
     let shown = Vec::from_iter(numbers.filter(|digits| !digits.is_empty())).join(",");
     if shown.is_empty() || shown == exact { exact } else { format!("{exact}({shown})") }
 }
 
-/// A whole number exactly, and any other to seven digits: more than a page shows, and too few for a sum in another order
-/// to differ.
+/// A whole number exactly, and any other to seven digits: more than a page shows, and too few for a
+/// sum in another order to differ.
 fn number(value: f64) -> String {
-    let rounded = if value.fract() == 0.0 { value } else { format!("{value:.6e}").parse().unwrap_or(value) };
+    let rounded =
+        if value.fract() == 0.0 { value } else { format!("{value:.6e}").parse().unwrap_or(value) };
     // Adding zero turns -0 into 0.
     (rounded + 0.0).to_string()
 }
@@ -88,7 +105,10 @@ mod tests {
     #[test]
     fn a_changed_or_missing_value_is_a_change_and_a_new_one_is_none() {
         assert_eq!(changes("3 lag=0.25 new=1 safe?=holds"), [""; 0]);
-        assert_eq!(changes("3 lag=0.26"), ["lag was 0.25, and is 0.26", "safe? was holds, and is gone"]);
+        assert_eq!(
+            changes("3 lag=0.26"),
+            ["lag was 0.25, and is 0.26", "safe? was holds, and is gone"]
+        );
     }
 
     #[test]
@@ -102,6 +122,9 @@ mod tests {
 
     #[test]
     fn counts_are_exact_and_fractions_are_rounded() {
-        assert_eq!([20_000_001.0, 0.1 + 0.2, 2.0 / 3.0, -0.0].map(number), ["20000001", "0.3", "0.6666667", "0"]);
+        assert_eq!(
+            [20_000_001.0, 0.1 + 0.2, 2.0 / 3.0, -0.0].map(number),
+            ["20000001", "0.3", "0.6666667", "0"]
+        );
     }
 }

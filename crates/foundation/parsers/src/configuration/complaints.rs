@@ -1,4 +1,5 @@
-//! Finds the unknown errors and warnings that name a pasted setting. A program may have refused or ignored it.
+//! Finds the unknown errors and warnings that name a pasted setting. A program may have refused or
+//! ignored it.
 
 use super::CodeLine;
 use super::statements::{HANDLER, KnownNames, OtherSetting, Statement};
@@ -44,7 +45,8 @@ pub fn find(
                 let is_pasted = name != HANDLER && statements.iter().any(|it| it.name == name);
                 (is_pasted && (is_distinctive || is_compound)).then(|| name.to_string())
             }
-            None => (is_compound && other_names.contains(&spelling::joined(word))).then(|| link::shorten(word)),
+            None => (is_compound && other_names.contains(&spelling::joined(word)))
+                .then(|| link::shorten(word)),
         }
     };
 
@@ -56,14 +58,16 @@ pub fn find(
             continue;
         }
         let mut names: Vec<String> = Vec::new();
-        for name in
-            scanner::names_in(line).take(MOST_WORDS).filter_map(|word| pasted_name(word.trim_matches(['.', '-'])))
+        for name in scanner::names_in(line)
+            .take(MOST_WORDS)
+            .filter_map(|word| pasted_name(word.trim_matches(['.', '-'])))
         {
             if !names.contains(&name) {
                 names.push(name);
             }
         }
-        let has_setting = statements.iter().filter(|it| it.at.line == *number && it.name != HANDLER);
+        let has_setting =
+            statements.iter().filter(|it| it.at.line == *number && it.name != HANDLER);
         if names.is_empty() {
             names.extend(has_setting.take(1).map(|it| it.name.to_string()));
         }
@@ -76,9 +80,17 @@ pub fn find(
 
 pub fn finding(complaints: &[Complaint]) -> Option<Finding> {
     let Complaint { at, alarm, .. } = complaints.first()?;
-    let head = format!("Line {} reports {} about your settings, so they may not be in force.", at.line, alarm.what);
-    let names = crate::proxy::listed(complaints.iter().flat_map(|it| &it.names).map(String::as_str));
-    let subject = if complaints.len() == 1 { "this message, which names" } else { "these messages, which name" };
+    let head = format!(
+        "Line {} reports {} about your settings, so they may not be in force.",
+        at.line, alarm.what
+    );
+    let names =
+        crate::proxy::listed(complaints.iter().flat_map(|it| &it.names).map(String::as_str));
+    let subject = if complaints.len() == 1 {
+        "this message, which names"
+    } else {
+        "these messages, which name"
+    };
     let finding = Finding::risk(head).because(format!("We cannot explain {subject} {names}."));
     Some(finding.on(complaints.iter().map(|it| it.at)).leading())
 }

@@ -24,14 +24,16 @@ pub struct Conflict {
 
 type Row<'a> = (&'a Statement, &'a Conversion);
 
-/// `rows` have the values as they were pasted, and end with the ones in force. `repeatable` names are left out.
+/// `rows` have the values as they were pasted, and end with the ones in force. `repeatable` names
+/// are left out.
 pub fn of_known(rows: &[Row], repeatable: &[&str]) -> Vec<Conflict> {
     let mut seen = BTreeSet::from([HANDLER]);
     seen.extend(repeatable);
     let mut all = Vec::new();
     for (Statement { name, .. }, _) in rows {
         if seen.insert(name) {
-            let namesakes: Vec<Row> = rows.iter().copied().filter(|(it, _)| it.name == *name).collect();
+            let namesakes: Vec<Row> =
+                rows.iter().copied().filter(|(it, _)| it.name == *name).collect();
             all.extend(among(&namesakes));
         }
     }
@@ -39,22 +41,28 @@ pub fn of_known(rows: &[Row], repeatable: &[&str]) -> Vec<Conflict> {
 }
 
 fn among(namesakes: &[Row]) -> Option<Conflict> {
-    let ((first, _), (second, _)) = namesakes.iter().enumerate().rev().find_map(|(index, later)| {
-        let earlier = namesakes[..index].iter().find(|earlier| differ(**earlier, *later))?;
-        Some((earlier, later))
-    })?;
-    let (logged, written): (Vec<Row>, Vec<Row>) = namesakes.iter().partition(|(it, _)| it.source == Source::Logged);
+    let ((first, _), (second, _)) =
+        namesakes.iter().enumerate().rev().find_map(|(index, later)| {
+            let earlier = namesakes[..index].iter().find(|earlier| differ(**earlier, *later))?;
+            Some((earlier, later))
+        })?;
+    let (logged, written): (Vec<Row>, Vec<Row>) =
+        namesakes.iter().partition(|(it, _)| it.source == Source::Logged);
     let is_confirmed = written.iter().any(|own| logged.iter().any(|other| !differ(*own, *other)));
-    let is_short = |it: &Statement| shortened(&it.value, MOST_VALUE_LETTERS) == it.value && !it.value.contains('\n');
+    let is_short = |it: &Statement| {
+        shortened(&it.value, MOST_VALUE_LETTERS) == it.value && !it.value.contains('\n')
+    };
     Some(Conflict {
         name: first.name.into(),
         places: [first.at, second.at],
-        values: (is_short(first) && is_short(second)).then(|| [first.value.clone(), second.value.clone()]),
+        values: (is_short(first) && is_short(second))
+            .then(|| [first.value.clone(), second.value.clone()]),
         is_contradicted: !written.is_empty() && !logged.is_empty() && !is_confirmed,
     })
 }
 
-/// Whether two values surely mean different things. `30s` and `30000` do not, and a variable may be anything.
+/// Whether two values surely mean different things. `30s` and `30000` do not, and a variable may be
+/// anything.
 fn differ((one, one_conversion): Row, (other, other_conversion): Row) -> bool {
     if let (Some(one), Some(other)) = (one.millis(), other.millis()) {
         return one != other;
@@ -64,7 +72,10 @@ fn differ((one, one_conversion): Row, (other, other_conversion): Row) -> bool {
         if assignments[0] != assignments[1] {
             return true;
         }
-        if matches!((one_conversion, other_conversion), (Conversion::Exact(_), Conversion::Exact(_))) {
+        if matches!(
+            (one_conversion, other_conversion),
+            (Conversion::Exact(_), Conversion::Exact(_))
+        ) {
             return false;
         }
     }
@@ -76,7 +87,9 @@ fn differ((one, one_conversion): Row, (other, other_conversion): Row) -> bool {
             && switch(&statement.value).is_none();
         !may_be_variable && !matches!(conversion, Conversion::Unreadable)
     };
-    is_literal(one, one_conversion) && is_literal(other, other_conversion) && texts_differ(&one.value, &other.value)
+    is_literal(one, one_conversion)
+        && is_literal(other, other_conversion)
+        && texts_differ(&one.value, &other.value)
 }
 
 /// Compares two switches, two numbers with the same unit, or two words.
@@ -86,18 +99,23 @@ fn texts_differ(one: &str, other: &str) -> bool {
     }
     let [one, other] = [one, other].map(|it| it.to_ascii_lowercase().replace(['_', '-'], ""));
     let is_number = |text: &str| text.starts_with(|it: char| it.is_ascii_digit());
-    let is_word = |text: &str| text.starts_with(char::is_alphabetic) && text.chars().all(char::is_alphanumeric);
+    let is_word = |text: &str| {
+        text.starts_with(char::is_alphabetic) && text.chars().all(char::is_alphanumeric)
+    };
     let unit = |text: &str| text.trim_start_matches(|it: char| it.is_ascii_digit()).to_string();
     let are_numbers = is_number(&one) && is_number(&other) && unit(&one) == unit(&other);
     (are_numbers || (is_word(&one) && is_word(&other))) && one != other
 }
 
-/// The unknown settings for which a program reports another value. Two written values may be of anything.
+/// The unknown settings for which a program reports another value. Two written values may be of
+/// anything.
 pub fn of_others(others: &[OtherSetting]) -> Vec<Conflict> {
     /// A log repeats its listing for each client, and this many suffice.
     const MOST_LISTINGS: usize = 20;
     let mut logged = BTreeMap::<String, Vec<_>>::new();
-    for OtherSetting { entry, .. } in others.iter().filter(|it| it.is_logged && it.entry.begins_line) {
+    for OtherSetting { entry, .. } in
+        others.iter().filter(|it| it.is_logged && it.entry.begins_line)
+    {
         let entries = logged.entry(spelling::joined(&entry.name)).or_default();
         if entries.len() < MOST_LISTINGS {
             entries.push(entry);
@@ -107,45 +125,61 @@ pub fn of_others(others: &[OtherSetting]) -> Vec<Conflict> {
     if logged.is_empty() {
         return all;
     }
-    for OtherSetting { entry, .. } in others.iter().filter(|it| !it.is_logged && it.entry.is_literal) {
+    for OtherSetting { entry, .. } in
+        others.iter().filter(|it| !it.is_logged && it.entry.is_literal)
+    {
         let readings = spelling::readings(&entry.parents, &entry.name);
         let Some(reading) = readings.iter().find(|it| logged.contains_key(*it)) else { continue };
         if logged[reading].iter().all(|it| texts_differ(&it.value, &entry.value))
             && let Some(reported) = logged.remove(reading).and_then(|mut entries| entries.pop())
         {
             let name = link::shorten(&reported.name);
-            all.push(Conflict { name, places: [entry.at, reported.at], values: None, is_contradicted: true });
+            all.push(Conflict {
+                name,
+                places: [entry.at, reported.at],
+                values: None,
+                is_contradicted: true,
+            });
         }
     }
     all
 }
 
-/// One finding for what the running program contradicts, and one for the rest. Both come before all others.
+/// One finding for what the running program contradicts, and one for the rest. Both come before all
+/// others.
 pub fn findings(conflicts: &[Conflict]) -> Vec<Finding> {
-    let (contradicted, repeated): (Vec<_>, Vec<_>) = conflicts.iter().partition(|it| it.is_contradicted);
+    let (contradicted, repeated): (Vec<_>, Vec<_>) =
+        conflicts.iter().partition(|it| it.is_contradicted);
     let mut all = Vec::new();
     if !contradicted.is_empty() {
-        let head = "The running program reports other values than you have set, so your settings do not reach it.";
+        let head = "The running program reports other values than you have set, so your settings \
+                    do not reach it.";
         let finding = Finding::fault(head).check(
-            "Find out which settings that process gets: your code, an environment variable or another file can replace \
-             these. If you run several, make sure that the output is from the one that you mean.",
+            "Find out which settings that process gets: your code, an environment variable or \
+             another file can replace these. If you run several, make sure that the output is \
+             from the one that you mean.",
         );
         all.push(about(finding, &contradicted, "Only the reported values are taken."));
     }
     if let [first, rest @ ..] = &repeated[..] {
-        let subject = if rest.is_empty() { first.name.clone() } else { count(repeated.len(), "setting") };
+        let subject =
+            if rest.is_empty() { first.name.clone() } else { count(repeated.len(), "setting") };
         let finding = Finding::risk(format!("The paste has two values for {subject}."));
-        let conclusion =
-            "Unless they are meant for different things, such as two clients or profiles, only one is in force.";
+        let conclusion = "Unless they are meant for different things, such as two clients or \
+                          profiles, only one is in force.";
         all.push(about(finding, &repeated, conclusion));
     }
     all
 }
 
 fn about(finding: Finding, conflicts: &[&Conflict], conclusion: &str) -> Finding {
-    let mut sentences: Vec<String> = conflicts.iter().take(MOST_NAMED).map(|it| it.sentence()).collect();
+    let mut sentences: Vec<String> =
+        conflicts.iter().take(MOST_NAMED).map(|it| it.sentence()).collect();
     if conflicts.len() > MOST_NAMED {
-        sentences.push(format!("The same goes for {}.", count(conflicts.len() - MOST_NAMED, "other setting")));
+        sentences.push(format!(
+            "The same goes for {}.",
+            count(conflicts.len() - MOST_NAMED, "other setting")
+        ));
     }
     sentences.push(conclusion.into());
     finding.because(sentences.join(" ")).on(conflicts.iter().flat_map(|it| it.places)).leading()
@@ -157,7 +191,10 @@ impl Conflict {
         let [first_line, second_line] = self.places.map(|at| at.line);
         match &self.values {
             Some([first, second]) => {
-                format!("Line {first_line} has {first} for {name}, but line {second_line} has {second}.")
+                format!(
+                    "Line {first_line} has {first} for {name}, but line {second_line} has \
+                     {second}."
+                )
             }
             None => format!("Lines {first_line} and {second_line} differ in {name}."),
         }

@@ -19,7 +19,9 @@ impl<S: SettingRules> Configuration<S> {
             let is_replaced = |key: &&str| !pasted.states_key(key);
             let taken = conversion.assignments().iter().map(|it| it.key);
             let (cause, keys) = match conversion {
-                Conversion::Exact(_) | Conversion::Approximate(..) if self.is_in_complaint(statement) => {
+                Conversion::Exact(_) | Conversion::Approximate(..)
+                    if self.is_in_complaint(statement) =>
+                {
                     (Cause::Complaint, taken.collect())
                 }
                 Conversion::Exact(_) | Conversion::Approximate(..) => {
@@ -28,7 +30,9 @@ impl<S: SettingRules> Configuration<S> {
                 Conversion::Clamped(..) => (Cause::Clamped, taken.collect()),
                 Conversion::Unused(_) | Conversion::Covered => continue,
                 Conversion::Unmodelled(keys, _) if name == HANDLER => (Cause::Code, keys.clone()),
-                Conversion::Unmodelled(keys, _) if has_two_values => (Cause::TwoValues, keys.clone()),
+                Conversion::Unmodelled(keys, _) if has_two_values => {
+                    (Cause::TwoValues, keys.clone())
+                }
                 Conversion::Unmodelled(keys, _) => (Cause::NotTaken, keys.clone()),
                 Conversion::Unreadable => (Cause::NotTaken, vec![key_of::<S>(statement)]),
             };
@@ -39,16 +43,26 @@ impl<S: SettingRules> Configuration<S> {
 }
 
 /// Puts the settings with these keys in doubt, unless they are already.
-pub fn add_doubts<S: SettingRules>(pasted: &mut Pasted, settings: &S, keys: &[&str], cause: Cause, name: &str) {
+pub fn add_doubts<S: SettingRules>(
+    pasted: &mut Pasted,
+    settings: &S,
+    keys: &[&str],
+    cause: Cause,
+    name: &str,
+) {
     for key in keys {
         if pasted.doubts.iter().all(|doubt| doubt.key != *key) {
             let setting = S::SCHEMA.iter().enumerate().find(|(_, spec)| spec.key == *key);
-            let value = setting.map(|(index, spec)| spec.write(settings.get(index))).unwrap_or_default();
+            let value =
+                setting.map(|(index, spec)| spec.write(settings.get(index))).unwrap_or_default();
             pasted.doubts.push(Doubt { key: key.to_string(), value, cause, name: name.into() });
         }
     }
 }
 
 fn key_of<S: SettingRules>(statement: &Statement) -> &'static str {
-    S::real_names().iter().find(|real| real.name == statement.name).map_or(ANY_SETTING, |real| real.key)
+    S::real_names()
+        .iter()
+        .find(|real| real.name == statement.name)
+        .map_or(ANY_SETTING, |real| real.key)
 }

@@ -1,5 +1,5 @@
-//! Turns a product's configuration into a topic's settings, by their real names. Only the settings' numbers and options
-//! come out, so no pasted text, such as a password, can reach a link.
+//! Turns a product's configuration into a topic's settings, by their real names. Only the settings'
+//! numbers and options come out, so no pasted text, such as a password, can reach a link.
 
 mod complaints;
 mod conflicts;
@@ -31,16 +31,18 @@ const OVERRIDDEN: &str = "another line has another value";
 
 /// What a product adds to `SettingRules::real_names`.
 pub struct Dialect<S> {
-    /// Each entry is a name, followed by its other spellings, with spaces between them. Case and punctuation need none.
-    /// A spelling with `*` in front counts after any prefix.
+    /// Each entry is a name, followed by its other spellings, with spaces between them. Case and
+    /// punctuation need none. A spelling with `*` in front counts after any prefix.
     pub spellings: &'static [&'static str],
-    /// The names that a sound configuration may have with several values, such as the ids of clients.
+    /// The names that a sound configuration may have with several values, such as the ids of
+    /// clients.
     pub repeatable: &'static [&'static str],
-    /// Converts a statement, given all of them, and settings in which only the client is chosen. `None`: it is a plain
-    /// number, switch or option of its setting.
+    /// Converts a statement, given all of them, and settings in which only the client is chosen.
+    /// `None`: it is a plain number, switch or option of its setting.
     pub convert: fn(&Statement, &[Statement], &S) -> Option<Conversion>,
-    /// Finds what a name alone does not tell, such as a value whose meaning depends on the code around it. It gets the
-    /// numbered lines without comments, and settings in which only the client is chosen.
+    /// Finds what a name alone does not tell, such as a value whose meaning depends on the code
+    /// around it. It gets the numbered lines without comments, and settings in which only the
+    /// client is chosen.
     pub find: fn(&[CodeLine], &S) -> Vec<Found>,
 }
 
@@ -80,8 +82,13 @@ impl Conversion {
 
     fn assignments(&self) -> &[Assignment] {
         match self {
-            Conversion::Exact(all) | Conversion::Approximate(all, _) | Conversion::Clamped(all, _) => all,
-            Conversion::Unused(_) | Conversion::Covered | Conversion::Unmodelled(..) | Conversion::Unreadable => &[],
+            Conversion::Exact(all)
+            | Conversion::Approximate(all, _)
+            | Conversion::Clamped(all, _) => all,
+            Conversion::Unused(_)
+            | Conversion::Covered
+            | Conversion::Unmodelled(..)
+            | Conversion::Unreadable => &[],
         }
     }
 
@@ -89,9 +96,9 @@ impl Conversion {
         let mut all = self.assignments().to_vec();
         let mut limits = Vec::new();
         for assignment in &mut all {
-            if let Some(spec) =
-                schema.iter().find(|it| it.key == assignment.key && it.clamp(assignment.value) != assignment.value)
-            {
+            if let Some(spec) = schema.iter().find(|it| {
+                it.key == assignment.key && it.clamp(assignment.value) != assignment.value
+            }) {
                 let (min, max) = spec.range();
                 limits.push(format!(
                     "{} is outside the simulator’s {min} to {}",
@@ -105,9 +112,13 @@ impl Conversion {
     }
 }
 
-fn plain_conversion<S: SettingRules>(statement: &Statement, real_names: &[RealName]) -> Option<Conversion> {
+fn plain_conversion<S: SettingRules>(
+    statement: &Statement,
+    real_names: &[RealName],
+) -> Option<Conversion> {
     let real = real_names.iter().find(|real| real.name == statement.name)?;
-    let (spec, setting) = S::SCHEMA.iter().zip(S::Setting::ALL).find(|(spec, _)| spec.key == real.key)?;
+    let (spec, setting) =
+        S::SCHEMA.iter().zip(S::Setting::ALL).find(|(spec, _)| spec.key == real.key)?;
     let to = |value: i64| vec![Assignment::new(*setting, value)];
     let Kind::Number { unit, .. } = spec.kind else {
         let as_switch = || spec.read(if switch(&statement.value)? { "on" } else { "off" }).ok();
@@ -120,7 +131,10 @@ fn plain_conversion<S: SettingRules>(statement: &Statement, real_names: &[RealNa
     };
     Some(match quantity::whole(amount) {
         Some(whole) => Conversion::Exact(to(whole)),
-        None => Conversion::Approximate(to(amount.round() as i64), "the simulator takes only whole numbers".into()),
+        None => Conversion::Approximate(
+            to(amount.round() as i64),
+            "the simulator takes only whole numbers".into(),
+        ),
     })
 }
 
@@ -141,7 +155,8 @@ pub struct Configuration<S> {
 }
 
 impl<S: SettingRules> Configuration<S> {
-    /// `skipped_lines` are known to be something else, such as errors, whose advice names settings, too.
+    /// `skipped_lines` are known to be something else, such as errors, whose advice names settings,
+    /// too.
     pub fn read(
         text: &Text,
         dialect: &Dialect<S>,
@@ -161,12 +176,17 @@ impl<S: SettingRules> Configuration<S> {
         lines.retain(|(number, _)| !messages.contains(number));
 
         let known = KnownNames::new(&real_names, dialect.spellings);
-        let (statements, mut others) = statements::collect(text, &lines, &known, (dialect.find)(&lines, &of_client));
-        others.retain(|it| alarms.binary_search_by_key(&it.entry.at.line, |((number, _), _)| *number).is_err());
+        let (statements, mut others) =
+            statements::collect(text, &lines, &known, (dialect.find)(&lines, &of_client));
+        others.retain(|it| {
+            alarms.binary_search_by_key(&it.entry.at.line, |((number, _), _)| *number).is_err()
+        });
         let complaints = complaints::find(text, &alarms, &known, &statements, &others);
         let convert = |statement| {
             let conversion = (dialect.convert)(statement, &statements, &of_client);
-            conversion.or_else(|| plain_conversion::<S>(statement, &real_names)).unwrap_or(Conversion::Unreadable)
+            conversion
+                .or_else(|| plain_conversion::<S>(statement, &real_names))
+                .unwrap_or(Conversion::Unreadable)
         };
         let as_pasted: Vec<Conversion> = statements.iter().map(convert).collect();
         let rows: Vec<_> = statements.iter().zip(&as_pasted).collect();
@@ -179,9 +199,12 @@ impl<S: SettingRules> Configuration<S> {
         for (statement, conversion) in statements.iter().zip(as_pasted).rev() {
             let pasted = conversion.assignments().to_vec();
             let mut conversion = conversion.within_ranges(S::SCHEMA);
-            // Two values may be those of two producers or profiles, so the later one does not settle the matter.
-            let disagrees = |own: &Assignment| stated.iter().any(|it| it.key == own.key && it != own);
-            let has_lost = |it: &Conflict| it.name == statement.name && it.places[0] == statement.at;
+            // Two values may be those of two producers or profiles, so the later one does not
+            // settle the matter.
+            let disagrees =
+                |own: &Assignment| stated.iter().any(|it| it.key == own.key && it != own);
+            let has_lost =
+                |it: &Conflict| it.name == statement.name && it.places[0] == statement.at;
             // Among the statements that it finds, a dialect chooses by itself.
             let is_overridden = statement.source != Source::Found && conflicts.iter().any(has_lost);
             if is_overridden || conversion.assignments().iter().any(disagrees) {
@@ -194,7 +217,12 @@ impl<S: SettingRules> Configuration<S> {
                 unclamped.extend(pasted);
             }
             if !conversion.assignments().is_empty() {
-                implied.extend(real_names.iter().filter(|real| real.name == statement.name).flat_map(|it| &it.needs));
+                implied.extend(
+                    real_names
+                        .iter()
+                        .filter(|real| real.name == statement.name)
+                        .flat_map(|it| &it.needs),
+                );
             }
             stated.extend(conversion.assignments());
             conversions.insert(0, conversion);
@@ -212,7 +240,8 @@ impl<S: SettingRules> Configuration<S> {
         }
     }
 
-    /// Lets the two sides of a diff differ only in what they state. An added line changes a setting from its default.
+    /// Lets the two sides of a diff differ only in what they state. An added line changes a setting
+    /// from its default.
     pub fn align_with(&mut self, after: &mut Self) {
         self.implied.append(&mut after.implied);
         after.implied.clone_from(&self.implied);
@@ -246,19 +275,25 @@ impl<S: SettingRules> Configuration<S> {
         })
     }
 
-    /// The value that the paste states, even if it is outside the setting's range. Findings are about this value.
+    /// The value that the paste states, even if it is outside the setting's range. Findings are
+    /// about this value.
     pub fn pasted(&self, setting: S::Setting) -> Option<i64> {
         self.unclamped.iter().find(|it| it.key == setting.key()).map(|it| it.value)
     }
 
     /// Where the paste states a setting, by its key in links.
     pub fn place_of(&self, key: &str) -> Option<Span> {
-        self.rows().find(|(_, conversion)| conversion.assignments().iter().any(|it| it.key == key)).map(|(it, _)| it.at)
+        self.rows()
+            .find(|(_, conversion)| conversion.assignments().iter().any(|it| it.key == key))
+            .map(|(it, _)| it.at)
     }
 
     /// The stated settings, for `Imported::set`.
     pub fn link_parts(&self) -> Vec<(&'static str, String)> {
-        S::SCHEMA.iter().filter_map(|spec| Some((spec.key, spec.write(spec.value_in(&self.stated)?)))).collect()
+        S::SCHEMA
+            .iter()
+            .filter_map(|spec| Some((spec.key, spec.write(spec.value_in(&self.stated)?))))
+            .collect()
     }
 }
 
@@ -269,7 +304,8 @@ fn with_defaults<S: SettingRules>(stated: &[Assignment], implied: &[Assignment])
     for _ in 0..2 {
         let defaults = settings.real_defaults();
         for (index, spec) in S::SCHEMA.iter().enumerate() {
-            settings.set(index, spec.value_in(&given).or(defaults.of(spec)).unwrap_or(spec.default));
+            settings
+                .set(index, spec.value_in(&given).or(defaults.of(spec)).unwrap_or(spec.default));
         }
     }
     settings

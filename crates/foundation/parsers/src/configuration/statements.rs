@@ -55,19 +55,28 @@ impl Statement {
         all.iter().rfind(|it| it.name == name)
     }
 
-    /// The first option whose name is in the value, as one word or several in a row. Of a list, the first item counts.
+    /// The first option whose name is in the value, as one word or several in a row. Of a list, the
+    /// first item counts.
     pub fn choose<T: Copy>(&self, options: &[(&str, T)]) -> Option<T> {
         const MOST_WORDS: usize = 3;
         let words = words(self.value.split(',').next().filter(|it| !it.contains('$'))?);
-        let has = |name: &str| (1..=MOST_WORDS).flat_map(|length| words.windows(length)).any(|it| it.concat() == name);
+        let has = |name: &str| {
+            (1..=MOST_WORDS).flat_map(|length| words.windows(length)).any(|it| it.concat() == name)
+        };
         options.iter().find(|(name, _)| has(name)).map(|(_, option)| *option)
     }
 
     /// A time without a unit has the one that its name ends with, or else milliseconds.
     pub(super) fn amount(&self, wanted: Unit) -> Option<f64> {
-        let named = [&*self.written, self.name].into_iter().find_map(|name| spelling::time_unit(words(name).last()?));
+        let named = [&*self.written, self.name]
+            .into_iter()
+            .find_map(|name| spelling::time_unit(words(name).last()?));
         let is_time = wanted.dimension == Unit::SECOND.dimension;
-        spelling::amount(&self.value, if is_time { named.unwrap_or(Unit::MILLISECOND) } else { wanted }, wanted)
+        spelling::amount(
+            &self.value,
+            if is_time { named.unwrap_or(Unit::MILLISECOND) } else { wanted },
+            wanted,
+        )
     }
 
     pub fn count(&self) -> Option<i64> {
@@ -81,7 +90,8 @@ impl Statement {
 
 /// The spellings of a product's settings.
 pub struct KnownNames {
-    /// For the joined words of each spelling: the real name, and whether only this product uses that spelling.
+    /// For the joined words of each spelling: the real name, and whether only this product uses
+    /// that spelling.
     spellings: BTreeMap<String, (&'static str, bool)>,
 }
 
@@ -90,7 +100,11 @@ impl KnownNames {
         let mut spellings = BTreeMap::new();
         for entry in real_names.iter().map(|real| real.name).chain(dialect.iter().copied()) {
             let name = entry.split(' ').next().unwrap_or_default().trim_start_matches(AMBIGUOUS);
-            spellings.extend(entry.split(' ').map(|it| (spelling::joined(it), (name, !it.starts_with(AMBIGUOUS)))));
+            spellings.extend(
+                entry
+                    .split(' ')
+                    .map(|it| (spelling::joined(it), (name, !it.starts_with(AMBIGUOUS)))),
+            );
         }
         KnownNames { spellings }
     }
@@ -107,7 +121,8 @@ pub struct OtherSetting {
     pub is_logged: bool,
 }
 
-/// Returns the known settings and the others. Logged values come last, because they are the ones in force.
+/// Returns the known settings and the others. Logged values come last, because they are the ones in
+/// force.
 pub fn collect(
     text: &Text,
     lines: &[CodeLine],
@@ -121,13 +136,28 @@ pub fn collect(
         let is_logged = logged_lines.contains(&entry.at.line);
         if let Some((name, is_distinctive)) = known.find(&entry.parents, &entry.name) {
             // In `acks: ${ACKS:all}`, both names are of one statement.
-            if entry.is_placeholder && all.iter().any(|it| it.name == name && it.at.line == entry.at.line) {
+            if entry.is_placeholder
+                && all.iter().any(|it| it.name == name && it.at.line == entry.at.line)
+            {
                 return;
             }
-            let at = if name == HANDLER { entry.at } else { text.mark_at(span_of(&entry, text), FIELD) };
+            let at =
+                if name == HANDLER { entry.at } else { text.mark_at(span_of(&entry, text), FIELD) };
             let source = if is_logged { Source::Logged } else { Source::Written };
-            add(&mut all, Statement { name, value: entry.value, at, written: entry.name, source, is_distinctive });
-        } else if !entry.is_call && entry.name.starts_with(char::is_alphabetic) && entry.name.contains(['.', '_', '-'])
+            add(
+                &mut all,
+                Statement {
+                    name,
+                    value: entry.value,
+                    at,
+                    written: entry.name,
+                    source,
+                    is_distinctive,
+                },
+            );
+        } else if !entry.is_call
+            && entry.name.starts_with(char::is_alphabetic)
+            && entry.name.contains(['.', '_', '-'])
         {
             others.push(OtherSetting { entry, is_logged });
         }
@@ -140,7 +170,10 @@ pub fn collect(
         if all.iter().all(|it| it.name != name || it.value != value) {
             let index = all.partition_point(|it| it.at.line <= line);
             let source = Source::Found;
-            all.insert(index, Statement { name, value, at, written: name.into(), source, is_distinctive: false });
+            all.insert(
+                index,
+                Statement { name, value, at, written: name.into(), source, is_distinctive: false },
+            );
         }
     }
     all.sort_by_key(|it| it.source == Source::Logged);
@@ -150,7 +183,9 @@ pub fn collect(
 /// The whole line if it has nothing but this setting, or else the name.
 fn span_of(entry: &Entry, text: &Text) -> Span {
     match text.line(entry.at.line) {
-        Some(line) if entry.begins_line && line.text.trim_end().ends_with(&entry.value) => line.whole(),
+        Some(line) if entry.begins_line && line.text.trim_end().ends_with(&entry.value) => {
+            line.whole()
+        }
         _ => entry.at,
     }
 }

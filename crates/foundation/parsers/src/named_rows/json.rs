@@ -1,4 +1,5 @@
-//! Each outermost JSON object is a row. A value at any depth is a cell, under the name that stands before it.
+//! Each outermost JSON object is a row. A value at any depth is a cell, under the name that stands
+//! before it.
 
 use super::{Row, Table, mark_name};
 use crate::json::{Dialect, Token, token};

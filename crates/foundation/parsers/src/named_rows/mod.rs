@@ -1,7 +1,7 @@
 //! The rows of a tool's report, whose columns the reader's table of fields names.
 //!
-//! Unlike `records`, this guesses no roles, and a paste may have several results in different formats: tables, CSV,
-//! psql's expanded records, and JSON.
+//! Unlike `records`, this guesses no roles, and a paste may have several results in different
+//! formats: tables, CSV, psql's expanded records, and JSON.
 
 mod json;
 mod scanner;
@@ -41,7 +41,10 @@ impl Row {
     /// Marks each value as the field of its column.
     pub fn marked(line: Line, columns: &[impl AsRef<str>], values: &[&str]) -> Row {
         let mut row = Row::default();
-        columns.iter().zip(values).for_each(|(column, value)| row.push(line, column.as_ref(), value));
+        columns
+            .iter()
+            .zip(values)
+            .for_each(|(column, value)| row.push(line, column.as_ref(), value));
         row
     }
 
@@ -69,8 +72,11 @@ impl Row {
 
     /// Without a value, the cell is empty and nowhere.
     pub fn cell(&self, column: &'static str) -> &Cell {
-        static MISSING: Cell =
-            Cell { column: String::new(), text: String::new(), at: Span { line: 0, from: 0, to: 0 } };
+        static MISSING: Cell = Cell {
+            column: String::new(),
+            text: String::new(),
+            at: Span { line: 0, from: 0, to: 0 },
+        };
         self.get(column).unwrap_or(&MISSING)
     }
 
@@ -78,7 +84,11 @@ impl Row {
         self.cell(column).text.eq_ignore_ascii_case(word)
     }
 
-    pub fn read<T>(&self, column: &'static str, parse: impl Fn(&str) -> Option<T>) -> Option<Located<T>> {
+    pub fn read<T>(
+        &self,
+        column: &'static str,
+        parse: impl Fn(&str) -> Option<T>,
+    ) -> Option<Located<T>> {
         self.get(column).and_then(|cell| Some(Located { value: parse(&cell.text)?, at: cell.at }))
     }
 
@@ -130,7 +140,8 @@ fn mark_name(line: Line, name: &str) -> String {
     shortened(column, LONGEST_NAME)
 }
 
-/// The time in each cell, in ms from a common start. If day and month could be swapped, the user is asked.
+/// The time in each cell, in ms from a common start. If day and month could be swapped, the user is
+/// asked.
 pub fn times_ms(text: &Text, cells: &[&Cell]) -> Vec<Option<u64>> {
     let sample = Sample::of(&[]);
     let values = cells.iter().map(|cell| cell.text.clone()).collect();

@@ -42,7 +42,9 @@ struct Scanner {
 }
 
 fn is_underlined(line: Line) -> bool {
-    line.paste.line(line.number + 1).is_some_and(|next| next.text.contains(['-', '─']) && is_rule(next.text))
+    line.paste
+        .line(line.number + 1)
+        .is_some_and(|next| next.text.contains(['-', '─']) && is_rule(next.text))
 }
 
 fn has_figures(cells: &[&str]) -> bool {
@@ -80,7 +82,8 @@ impl Scanner {
                 self.begin(None);
             }
         } else if text.contains(char::is_alphanumeric) {
-            let is_read = self.read_header(line) || self.read_pair(line) || self.read_implied(line, implied);
+            let is_read =
+                self.read_header(line) || self.read_pair(line) || self.read_implied(line, implied);
             if !is_read {
                 self.read_row(line);
             }
@@ -89,9 +92,13 @@ impl Scanner {
 
     /// The lines from SELECT to FROM would look like headers.
     fn is_query(&mut self, text: &str) -> bool {
-        let position = |keyword: &str| text.split_whitespace().position(|word| word.eq_ignore_ascii_case(keyword));
-        let is_query = (self.is_in_query || matches!(position("select"), Some(0 | 1))) && !text.contains(" | ");
-        self.is_in_query = is_query && !text.is_empty() && !text.contains(';') && position("from").is_none();
+        let position = |keyword: &str| {
+            text.split_whitespace().position(|word| word.eq_ignore_ascii_case(keyword))
+        };
+        let is_query = (self.is_in_query || matches!(position("select"), Some(0 | 1)))
+            && !text.contains(" | ");
+        self.is_in_query =
+            is_query && !text.is_empty() && !text.contains(';') && position("from").is_none();
         is_query
     }
 
@@ -119,12 +126,20 @@ impl Scanner {
         let gap = line.text.contains("  ").then_some(Separator::Gap);
         // A single column counts as CSV.
         let single = (!line.text.contains(',')).then_some(Separator::Byte(b','));
-        let candidates = gap.into_iter().chain(Separator::signs_in(line.text)).chain(single).map(|separator| {
-            let cells = separator.split(line.text);
-            let known = if has_figures(&cells) { 0 } else { cells.iter().filter_map(|cell| column(cell)).count() };
-            (known, separator, cells)
-        });
-        let Some((known @ 1.., separator, cells)) = candidates.max_by_key(|(known, ..)| *known) else { return false };
+        let candidates =
+            gap.into_iter().chain(Separator::signs_in(line.text)).chain(single).map(|separator| {
+                let cells = separator.split(line.text);
+                let known = if has_figures(&cells) {
+                    0
+                } else {
+                    cells.iter().filter_map(|cell| column(cell)).count()
+                };
+                (known, separator, cells)
+            });
+        let Some((known @ 1.., separator, cells)) = candidates.max_by_key(|(known, ..)| *known)
+        else {
+            return false;
+        };
         let is_header = match self.layout {
             None => known > 1 || cells.len() == 1 || is_underlined(line),
             Some(Layout::Expanded(_)) => known > 1 && cells.len() > 2,
@@ -158,7 +173,9 @@ impl Scanner {
 
     fn read_implied(&mut self, line: Line, implied: ImpliedHeader) -> bool {
         let open = self.layout;
-        for separator in Separator::signs_in(line.text).filter(|sign| open != Some(Layout::Headed(*sign))) {
+        for separator in
+            Separator::signs_in(line.text).filter(|sign| open != Some(Layout::Headed(*sign)))
+        {
             let values = separator.split(line.text);
             let Some(header) = implied(&values) else { continue };
             if open != Some(Layout::Implied(separator)) {
@@ -172,23 +189,37 @@ impl Scanner {
     }
 
     fn read_row(&mut self, line: Line) {
-        let Some(Layout::Headed(separator) | Layout::Implied(separator)) = self.layout else { return };
+        let Some(Layout::Headed(separator) | Layout::Implied(separator)) = self.layout else {
+            return;
+        };
         let (values, Table { header, rows, gaps }) = (separator.split(line.text), &mut self.table);
         // Editors trim the tabs before empty cells at the end.
-        let is_trimmed = separator == Separator::Byte(b'\t') && (2..header.len()).contains(&values.len());
+        let is_trimmed =
+            separator == Separator::Byte(b'\t') && (2..header.len()).contains(&values.len());
         let is_prose = values.len() < 2 || separator != Separator::Bar && values[0].contains(' ');
         if values.len() == header.len() || is_trimmed {
             let row = Row::marked(line, header, &values);
             // A long cell goes on in a framed row whose first cell is empty.
-            let goes_on = line.text.trim().starts_with(['|', '│']) && values[0].is_empty() && !has_figures(&values);
+            let goes_on = line.text.trim().starts_with(['|', '│'])
+                && values[0].is_empty()
+                && !has_figures(&values);
             match rows.last_mut().filter(|last| goes_on && last.cells.len() < MOST_CELLS) {
-                Some(last) => last.cells.extend(row.cells.into_iter().filter(|cell| !cell.text.is_empty())),
+                Some(last) => {
+                    last.cells.extend(row.cells.into_iter().filter(|cell| !cell.text.is_empty()))
+                }
                 None => rows.push(row),
             }
-        } else if is_underlined(line) && !rows.is_empty() && !line.text.contains(|it: char| it.is_ascii_digit()) {
+        } else if is_underlined(line)
+            && !rows.is_empty()
+            && !line.text.contains(|it: char| it.is_ascii_digit())
+        {
             self.begin(None);
         } else if !is_prose {
-            line.reject(format!("this row has {} cells, but {} were expected", values.len(), header.len()));
+            line.reject(format!(
+                "this row has {} cells, but {} were expected",
+                values.len(),
+                header.len()
+            ));
             gaps.push(line.whole());
         }
     }

@@ -83,7 +83,9 @@ impl Answer {
         const MOST_CELLS: usize = 8;
         let step_at = |cell: &Span| {
             self.text.marks().iter().find_map(|(at, mark)| match mark {
-                Mark::Value(field) if !field.step.is_empty() && (at.covers(*cell) || cell.covers(*at)) => {
+                Mark::Value(field)
+                    if !field.step.is_empty() && (at.covers(*cell) || cell.covers(*at)) =>
+                {
                     Some(field.step)
                 }
                 _ => None,
@@ -92,12 +94,15 @@ impl Answer {
         let step_of = |evidence: &Evidence| match evidence {
             Evidence::Cell(cell) | Evidence::Label(cell, _) => step_at(cell),
             Evidence::Sum(cells) => step_at(cells.first()?),
-            Evidence::Field(name) => Some(self.text.field(name)?.step).filter(|step| !step.is_empty()),
+            Evidence::Field(name) => {
+                Some(self.text.field(name)?.step).filter(|step| !step.is_empty())
+            }
         };
         finding.lesson.or_else(|| finding.evidence.iter().take(MOST_CELLS).find_map(step_of))
     }
 
-    /// What stands under the findings of a report if none of them warns, so that nobody takes them for “all is well”.
+    /// What stands under the findings of a report if none of them warns, so that nobody takes them
+    /// for “all is well”.
     pub fn caveat(&self, findings: &[Finding]) -> Option<String> {
         let checked = &self.result.as_ref().ok()?.checked;
         let is_report = !self.has_rows && self.lines > 0;
@@ -128,15 +133,23 @@ impl Answer {
             Rank::Limit => finding.words(),
         }));
         lines.extend(self.caveat(&findings));
-        lines.extend(self.result.iter().flat_map(|imported| &imported.totals).flat_map(table_lines));
+        lines
+            .extend(self.result.iter().flat_map(|imported| &imported.totals).flat_map(table_lines));
         lines.extend(self.rejections());
         lines.join("\n")
     }
 
     pub fn rejections(&self) -> Vec<String> {
         let rejected = self.text.rejected();
-        let lines = rejected.lines.iter().map(|(line, why)| format!("Line {}: {why}", grouped(i64::from(*line))));
-        lines.chain((rejected.more > 0).then(|| format!("and {} more", grouped(rejected.more as i64)))).collect()
+        let lines = rejected
+            .lines
+            .iter()
+            .map(|(line, why)| format!("Line {}: {why}", grouped(i64::from(*line))));
+        lines
+            .chain(
+                (rejected.more > 0).then(|| format!("and {} more", grouped(rejected.more as i64))),
+            )
+            .collect()
     }
 }
 

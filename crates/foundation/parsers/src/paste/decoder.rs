@@ -1,4 +1,5 @@
-//! Turns the bytes of a paste or file into text without a terminal's escape sequences, piece by piece.
+//! Turns the bytes of a paste or file into text without a terminal's escape sequences, piece by
+//! piece.
 
 use super::terminal::Terminal;
 use std::borrow::Cow;
@@ -17,7 +18,8 @@ enum Coding {
 #[derive(Default)]
 pub struct Decoder {
     coding: Coding,
-    /// Undecoded bytes carried over to the next piece. `half` likewise holds a pending UTF-16 high surrogate.
+    /// Undecoded bytes carried over to the next piece. `half` likewise holds a pending UTF-16 high
+    /// surrogate.
     cut: Vec<u8>,
     half: Option<u16>,
     terminal: Terminal,
@@ -56,7 +58,8 @@ impl Decoder {
         rest
     }
 
-    /// Converts UTF-16 to UTF-8. An incomplete character at the end waits for the bytes that follow.
+    /// Converts UTF-16 to UTF-8. An incomplete character at the end waits for the bytes that
+    /// follow.
     fn utf16_to_utf8(&mut self, bytes: &[u8], big: bool) -> Vec<u8> {
         self.cut.extend_from_slice(bytes);
         let units = self.cut.chunks_exact(2);

@@ -48,7 +48,13 @@ pub enum Shown {
 
 impl Piece {
     fn new(text: &str, sense: Sense) -> Piece {
-        Piece { text: text.into(), sense, lit_by: Vec::new(), quoted_by: Vec::new(), labels: Vec::new() }
+        Piece {
+            text: text.into(),
+            sense,
+            lit_by: Vec::new(),
+            quoted_by: Vec::new(),
+            labels: Vec::new(),
+        }
     }
 
     pub fn meaning(&self) -> Option<Meaning> {
@@ -115,16 +121,21 @@ impl<'a> Echo<'a> {
     /// The lines with words, of which the reader has neither explained nor rejected any.
     pub fn unjudged_lines(&self) -> impl Iterator<Item = u32> {
         let lines = self.answer.text.lines().take_while(|line| !self.is_past_marks(line.whole()));
-        let lines = lines.filter(|line| has_words(line.text) && self.rejection(line.number).is_none());
+        let lines =
+            lines.filter(|line| has_words(line.text) && self.rejection(line.number).is_none());
         lines.map(|line| line.number).filter(|line| !self.is_explained(*line))
     }
 
     fn is_explained(&self, line: u32) -> bool {
-        self.marks_in(line).iter().any(|(at, _)| matches!(self.sense(*at), Sense::Value(_) | Sense::Heading(_)))
+        self.marks_in(line)
+            .iter()
+            .any(|(at, _)| matches!(self.sense(*at), Sense::Value(_) | Sense::Heading(_)))
     }
 
     fn numbers(&self) -> BTreeSet<u32> {
-        if self.answer.lines <= if self.answer.has_rows { WHOLE_DATA_LINES } else { WHOLE_REPORT_LINES } {
+        if self.answer.lines
+            <= if self.answer.has_rows { WHOLE_DATA_LINES } else { WHOLE_REPORT_LINES }
+        {
             return (1..=self.answer.lines).collect();
         }
         let mut all = BTreeSet::from_iter((1..).take(FIRST_LINES));
@@ -146,12 +157,17 @@ impl<'a> Echo<'a> {
     }
 
     fn is_past_marks(&self, at: Span) -> bool {
-        self.answer.text.end_of_marks().is_some_and(|end| (end.line, end.from) <= (at.line, at.from))
+        self.answer
+            .text
+            .end_of_marks()
+            .is_some_and(|end| (end.line, end.from) <= (at.line, at.from))
     }
 
     fn sense(&self, at: Span) -> Sense {
         let marks = self.marks_in(at.line).iter().filter(|(span, _)| span.covers(at));
-        match marks.min_by_key(|(span, mark)| (!matches!(mark, Mark::Skipped(_)), span.to - span.from)) {
+        match marks
+            .min_by_key(|(span, mark)| (!matches!(mark, Mark::Skipped(_)), span.to - span.from))
+        {
             _ if self.rejection(at.line).is_some() => Sense::Rejected,
             Some((_, Mark::Value(meaning))) => Sense::Value(*meaning),
             Some((_, Mark::Heading(meaning))) => Sense::Heading(*meaning),
@@ -182,12 +198,16 @@ impl<'a> Echo<'a> {
     fn pieces(&self, line: u32, text: &str) -> Vec<Piece> {
         let lights = Vec::from_iter(self.lights.iter().filter(|light| light.at.line == line));
         let shown = text.floor_char_boundary(LINE_BYTES);
-        let marked = self.marks_in(line).iter().map(|(at, _)| *at).filter(|at| (at.from as usize) < shown);
-        let borders = marked.chain(lights.iter().map(|light| light.at)).flat_map(|at| [at.from, at.to]);
-        let borders = borders.map(|at| text.floor_char_boundary(at as usize)).chain([0, shown, text.len()]);
+        let marked =
+            self.marks_in(line).iter().map(|(at, _)| *at).filter(|at| (at.from as usize) < shown);
+        let borders =
+            marked.chain(lights.iter().map(|light| light.at)).flat_map(|at| [at.from, at.to]);
+        let borders =
+            borders.map(|at| text.floor_char_boundary(at as usize)).chain([0, shown, text.len()]);
         let mut pieces: Vec<Piece> = Vec::new();
         for pair in Vec::from_iter(BTreeSet::from_iter(borders)).windows(2) {
-            let (at, words) = (Span { line, from: pair[0] as u32, to: pair[1] as u32 }, &text[pair[0]..pair[1]]);
+            let (at, words) =
+                (Span { line, from: pair[0] as u32, to: pair[1] as u32 }, &text[pair[0]..pair[1]]);
             let lights = Vec::from_iter(lights.iter().copied().filter(|light| light.at.covers(at)));
             if pair[0] < shown || !lights.is_empty() && words.len() < LINE_BYTES {
                 pieces.extend(without_margins(self.piece(at, words, &lights)));
@@ -211,8 +231,13 @@ impl<'a> Echo<'a> {
             }
         }
         if let Sense::Value(meaning) = piece.sense {
-            let is_its_field = |it: &Evidence| matches!(it, Evidence::Field(name) if meaning.is_named(name));
-            let findings = self.findings.iter().enumerate().filter(|(_, it)| it.evidence.iter().any(is_its_field));
+            let is_its_field =
+                |it: &Evidence| matches!(it, Evidence::Field(name) if meaning.is_named(name));
+            let findings = self
+                .findings
+                .iter()
+                .enumerate()
+                .filter(|(_, it)| it.evidence.iter().any(is_its_field));
             piece.lit_by.extend(findings.map(|(index, _)| index));
         }
         piece

@@ -31,7 +31,16 @@ impl Feed {
         }
         let mut text = Text::new("", import.fields);
         text.choices = choices.to_vec();
-        Feed { import, wrapping, text, frames: Vec::new(), held: Vec::new(), bytes: 0, lines: 0, reading: None }
+        Feed {
+            import,
+            wrapping,
+            text,
+            frames: Vec::new(),
+            held: Vec::new(),
+            bytes: 0,
+            lines: 0,
+            reading: None,
+        }
     }
 
     pub fn refuse(&mut self, why: String) {
@@ -89,10 +98,13 @@ impl Feed {
         if self.lines <= MOST_KEPT_LINES && (!takes_rows || self.text.as_str().len() < KEPT_BYTES) {
             self.text.push_line(data, line_end);
         } else if !takes_rows {
-            self.refuse("This text has millions of lines. Paste only the part that you ask about.".into());
+            self.refuse(
+                "This text has millions of lines. Paste only the part that you ask about.".into(),
+            );
         }
         if let Some(Ok(Reading::Rows(rows))) = &mut self.reading {
-            let line = self.text.line(self.lines).unwrap_or(Line::new(&self.text, self.lines, data));
+            let line =
+                self.text.line(self.lines).unwrap_or(Line::new(&self.text, self.lines, data));
             rows.line(line).unwrap_or_else(|why| line.reject(why));
         } else if takes_rows && self.text.as_str().len() >= records::HEAD {
             self.reading = Some(self.read());
@@ -149,17 +161,30 @@ impl Feed {
         {
             imported.findings.push(Finding::risk(format!("Only the first {limit} were read.")));
         }
-        Answer { kind, result, text: self.text, frames: self.frames, lines: self.lines, has_rows, is_analysed: false }
+        Answer {
+            kind,
+            result,
+            text: self.text,
+            frames: self.frames,
+            lines: self.lines,
+            has_rows,
+            is_analysed: false,
+        }
     }
 }
 
 /// A limit is a round number, of bytes or of kibibytes.
 fn size(bytes: usize) -> String {
     let kilo = if bytes.is_multiple_of(1000) { 1000 } else { 1024 };
-    if bytes < kilo * kilo { format!("{} kB", bytes / kilo) } else { format!("{} MB", bytes / kilo / kilo) }
+    if bytes < kilo * kilo {
+        format!("{} kB", bytes / kilo)
+    } else {
+        format!("{} MB", bytes / kilo / kilo)
+    }
 }
 
 /// A line that is not UTF-8 is read as Latin-1, which keeps different bytes different.
 fn decoded(line: &[u8]) -> Cow<'_, str> {
-    std::str::from_utf8(line).map_or_else(|_| line.iter().copied().map(char::from).collect(), Cow::Borrowed)
+    std::str::from_utf8(line)
+        .map_or_else(|_| line.iter().copied().map(char::from).collect(), Cow::Borrowed)
 }

@@ -1,5 +1,5 @@
-//! Imports pasted text and dropped files. Decodes the input, strips surrounding noise such as shell prompts, and
-//! detects the data format regardless of which import tab is open.
+//! Imports pasted text and dropped files. Decodes the input, strips surrounding noise such as shell
+//! prompts, and detects the data format regardless of which import tab is open.
 
 mod answer;
 mod decoder;
@@ -20,7 +20,8 @@ pub use report::{import_report, import_report_with, kinds};
 pub use terminal::without_escape_sequences;
 use wrapping::Wrapping;
 
-/// How many leading bytes are examined to detect the data format and any wrapping, such as prompts or Markdown fences.
+/// How many leading bytes are examined to detect the data format and any wrapping, such as prompts
+/// or Markdown fences.
 pub const HEAD: usize = 64 << 10;
 
 const EMPTY: &str = "There is no text here yet: paste it, or choose a file.";
@@ -129,7 +130,9 @@ impl Paste {
     /// Decides the kind of data and its wrapping.
     fn begin(&mut self) {
         let Head { bytes, text, wrapping, returns } = Head::of(&std::mem::take(&mut self.held));
-        let is_certain = |index: &usize| self.imports.get(*index).is_some_and(|it| (it.fit)(&text) == Fit::Certain);
+        let is_certain = |index: &usize| {
+            self.imports.get(*index).is_some_and(|it| (it.fit)(&text) == Fit::Certain)
+        };
         let others = (0..self.imports.len()).filter(|index| *index != self.chosen);
         let certain = std::iter::once(self.chosen).chain(others).find(is_certain);
         (self.chosen, self.returns) = (certain.unwrap_or(self.chosen), returns);
@@ -170,7 +173,10 @@ impl Paste {
         if self.feed.is_none() {
             self.begin();
         }
-        self.feed.map_or_else(|| Answer::refusal("This explainer reads no data."), |feed| feed.finish(self.chosen))
+        self.feed.map_or_else(
+            || Answer::refusal("This explainer reads no data."),
+            |feed| feed.finish(self.chosen),
+        )
     }
 
     /// Reads a whole input at once.

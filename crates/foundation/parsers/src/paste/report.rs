@@ -5,7 +5,8 @@ use super::{Answer, Paste};
 use explainer::{Choice, Entry, Interpretation, Player, Registration, Verdict};
 use link::Link;
 
-/// The names of the kinds of data that a topic reads. The text of a calculator is named after its topic.
+/// The names of the kinds of data that a topic reads. The text of a calculator is named after its
+/// topic.
 pub fn kinds(topic: &Registration) -> Vec<&'static str> {
     let slug = topic.entry.meta.slug;
     let (player, _) = (topic.entry.open)(&Link { slug: slug.into(), ..Link::default() });
@@ -13,14 +14,19 @@ pub fn kinds(topic: &Registration) -> Vec<&'static str> {
     topic.imports.iter().map(|import| import.kind).chain(text).collect()
 }
 
-/// Imports `bytes` as one of the topic's `kinds`. Returns the message that the page would show, and whether anything was
-/// understood.
+/// Imports `bytes` as one of the topic's `kinds`. Returns the message that the page would show, and
+/// whether anything was understood.
 pub fn import_report(topic: &Registration, kind: &str, bytes: &[u8]) -> (String, bool) {
     import_report_with(topic, kind, bytes, &[])
 }
 
 /// Like `import_report`, with the user's choices of fields.
-pub fn import_report_with(topic: &Registration, kind: &str, bytes: &[u8], choices: &[Choice]) -> (String, bool) {
+pub fn import_report_with(
+    topic: &Registration,
+    kind: &str,
+    bytes: &[u8],
+    choices: &[Choice],
+) -> (String, bool) {
     let Some(chosen) = topic.imports.iter().position(|import| import.kind == kind) else {
         return typed_text_report(topic.entry, &String::from_utf8_lossy(bytes));
     };
@@ -31,7 +37,10 @@ pub fn import_report_with(topic: &Registration, kind: &str, bytes: &[u8], choice
     }
     if let Some(run) = answer.result.as_ref().ok().and_then(|imported| imported.run.clone()) {
         let meta = topic.entry.meta;
-        let run = explainer::revision::stamped(Link { slug: meta.slug.into(), ..*run }, meta.corrections.len());
+        let run = explainer::revision::stamped(
+            Link { slug: meta.slug.into(), ..*run },
+            meta.corrections.len(),
+        );
         words += &format!("\nSimulation: {}", link::write(&run));
     }
     words.extend(answer.interpretation().as_ref().map(interpretation_in_words));
@@ -50,15 +59,22 @@ fn unjudged_in_words(answer: &Answer) -> Option<String> {
     (!lines.is_empty()).then(|| format!("\nLines not judged: {listed}{more}"))
 }
 
-/// What was taken for each role, the questions with their options, and the first rows. Each line follows a line break.
+/// What was taken for each role, the questions with their options, and the first rows. Each line
+/// follows a line break.
 fn interpretation_in_words(read: &Interpretation) -> String {
-    let taken: Vec<String> =
-        read.picks.iter().map(|pick| format!("{}: {}", pick.role, pick.options[pick.chosen])).collect();
-    let format = if read.format.is_empty() { String::new() } else { format!("Read as {}. ", read.format) };
+    let taken: Vec<String> = read
+        .picks
+        .iter()
+        .map(|pick| format!("{}: {}", pick.role, pick.options[pick.chosen]))
+        .collect();
+    let format =
+        if read.format.is_empty() { String::new() } else { format!("Read as {}. ", read.format) };
     let mut out = format!("\n{format}{}", taken.join(", "));
     for pick in &read.picks {
         out.extend(
-            pick.question.iter().map(|question| format!("\n? {question} {}: {}", pick.role, pick.options.join(" | "))),
+            pick.question.iter().map(|question| {
+                format!("\n? {question} {}: {}", pick.role, pick.options.join(" | "))
+            }),
         );
     }
     for row in 0..read.columns.first().map_or(0, |column| column.1.len()) {
@@ -84,7 +100,8 @@ fn typed_text_report(entry: &Entry, text: &str) -> (String, bool) {
         understood |= !note.result.is_empty() || (note.error.is_none() && !line.trim().is_empty());
         let fault = note.error.map_or(String::new(), |fault| format!("  ✗ {}", fault.why));
         let doubt = note.doubt.map_or(String::new(), |doubt| format!("  ? {doubt}"));
-        let result = if note.result.is_empty() { String::new() } else { format!("  = {}", note.result) };
+        let result =
+            if note.result.is_empty() { String::new() } else { format!("  = {}", note.result) };
         out.push(format!("{line}{result}{fault}{doubt}"));
     }
     if player.now() > opened_at {

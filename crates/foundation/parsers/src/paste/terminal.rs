@@ -25,8 +25,8 @@ enum Place {
     Space,
 }
 
-/// A streaming filter that strips escape sequences and turns non-breaking spaces into plain spaces. A sequence may span
-/// two chunks.
+/// A streaming filter that strips escape sequences and turns non-breaking spaces into plain spaces.
+/// A sequence may span two chunks.
 #[derive(Default)]
 pub struct Terminal {
     place: Place,
@@ -45,7 +45,8 @@ impl Terminal {
         Cow::Owned(out)
     }
 
-    /// Ends the input. Returns the byte held back as the possible start of an escape sequence or non-breaking space.
+    /// Ends the input. Returns the byte held back as the possible start of an escape sequence or
+    /// non-breaking space.
     pub fn finish(&mut self) -> Option<u8> {
         match std::mem::take(&mut self.place) {
             Place::Escape => Some(ESCAPE),
@@ -89,7 +90,8 @@ impl Terminal {
     }
 }
 
-/// Strips the escape sequences from a text that the user goes on editing, so its non-breaking spaces stay.
+/// Strips the escape sequences from a text that the user goes on editing, so its non-breaking
+/// spaces stay.
 pub fn without_escape_sequences(text: &str) -> String {
     const NON_BREAKING_SPACE: &str = "\u{a0}";
     let stripped = |piece: &str| {
@@ -107,7 +109,8 @@ mod tests {
 
     fn cleaned(text: &[u8], length: usize) -> Vec<u8> {
         let mut terminal = Terminal::default();
-        let mut out: Vec<u8> = text.chunks(length).flat_map(|piece| terminal.clean(piece).into_owned()).collect();
+        let mut out: Vec<u8> =
+            text.chunks(length).flat_map(|piece| terminal.clean(piece).into_owned()).collect();
         out.extend(terminal.finish());
         out
     }
@@ -123,7 +126,11 @@ mod tests {
             ("a\u{1b}b", "a\u{1b}b"),
         ] {
             for length in 1..=text.len() {
-                assert_eq!(cleaned(text.as_bytes(), length), plain.as_bytes(), "{text:?} in pieces of {length}");
+                assert_eq!(
+                    cleaned(text.as_bytes(), length),
+                    plain.as_bytes(),
+                    "{text:?} in pieces of {length}"
+                );
             }
         }
     }

@@ -1,5 +1,5 @@
-//! Points out the errors and warnings in a report that its parser has not explained. Beside them, calm findings would
-//! reassure falsely.
+//! Points out the errors and warnings in a report that its parser has not explained. Beside them,
+//! calm findings would reassure falsely.
 
 use super::answer::Answer;
 use super::echo::Echo;
@@ -12,11 +12,13 @@ use std::collections::BTreeSet;
 struct Report {
     at: Span,
     alarm: Alarm,
-    /// Whether it is part of a log message of which another line is explained, as the heading of an exception is.
+    /// Whether it is part of a log message of which another line is explained, as the heading of an
+    /// exception is.
     is_partly_explained: bool,
 }
 
-/// `findings` are the parser's. The result comes before them, unless they may well explain the error.
+/// `findings` are the parser's. The result comes before them, unless they may well explain the
+/// error.
 pub fn finding(answer: &Answer, findings: &[Finding]) -> Option<Finding> {
     let explained = explained_messages(answer, findings);
     let mut reports = reports(answer, &explained);

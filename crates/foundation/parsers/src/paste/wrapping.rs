@@ -1,5 +1,5 @@
-//! Removes what people copy along with their data: Markdown fences, the marks of quotes and diffs, indentation, prompts
-//! and commands, and the prefixes of container logs.
+//! Removes what people copy along with their data: Markdown fences, the marks of quotes and diffs,
+//! indentation, prompts and commands, and the prefixes of container logs.
 
 /// A prefix that appears on every line and is not part of the data.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -10,8 +10,8 @@ enum Mark {
     Added,
     /// The first column of a diff, which is `+`, `-` or a space.
     Diff,
-    /// The name of a container, with its length in bytes: `kafka-1  | ` from docker compose, or `[pod/kafka-0/kafka] `
-    /// from kubectl. It is the same in every line.
+    /// The name of a container, with its length in bytes: `kafka-1  | ` from docker compose, or
+    /// `[pod/kafka-0/kafka] ` from kubectl. It is the same in every line.
     Source(usize),
     /// The nanosecond timestamp that docker and kubectl put before each log line.
     Moment,
@@ -71,7 +71,8 @@ fn is_blank(line: &[u8]) -> bool {
 fn timestamp_len(line: &[u8]) -> Option<usize> {
     let end = line.iter().position(|byte| *byte == b' ')?;
     let word = line.get(..end)?;
-    let shape = word.get(4) == Some(&b'-') && word.get(10) == Some(&b'T') && word.get(19) == Some(&b'.');
+    let shape =
+        word.get(4) == Some(&b'-') && word.get(10) == Some(&b'T') && word.get(19) == Some(&b'.');
     let digits = word.get(20..)?.iter().take_while(|byte| byte.is_ascii_digit()).count();
     (shape && digits >= 7).then_some(end + 1)
 }
@@ -84,7 +85,8 @@ fn source(line: &[u8]) -> Option<usize> {
     let bar = line.iter().position(|byte| *byte == b'|')?;
     let name = line.get(..bar)?.trim_ascii_end();
     let plain = |byte: &u8| byte.is_ascii_alphanumeric() || b"-_.".contains(byte);
-    (!name.is_empty() && name.len() < bar && name.iter().all(plain)).then_some((bar + 2).min(line.len()))
+    (!name.is_empty() && name.len() < bar && name.iter().all(plain))
+        .then_some((bar + 2).min(line.len()))
 }
 
 /// The outermost prefix that all lines have in common, if there is one.
@@ -96,7 +98,9 @@ fn mark_of(lines: &[&[u8]]) -> Option<Mark> {
         return Some(Mark::Quote);
     }
     // If a digit follows the “+” in every line, the lines are telephone numbers and not a diff.
-    if all(&|line| line.starts_with(b"+")) && !all(&|line| line.get(1).is_some_and(u8::is_ascii_digit)) {
+    if all(&|line| line.starts_with(b"+"))
+        && !all(&|line| line.get(1).is_some_and(u8::is_ascii_digit))
+    {
         return Some(Mark::Added);
     }
     if full().any(|line| line.starts_with(b"@@ -")) {
@@ -116,7 +120,8 @@ fn mark_of(lines: &[&[u8]]) -> Option<Mark> {
 }
 
 impl Mark {
-    /// Removes the prefix from a line. `None`: the whole line is not data, such as the header of a diff.
+    /// Removes the prefix from a line. `None`: the whole line is not data, such as the header of a
+    /// diff.
     fn remove_prefix<'a>(&self, line: &'a [u8]) -> Option<&'a [u8]> {
         let after = |n: usize| line.get(n..).unwrap_or_default();
         Some(match self {
@@ -132,12 +137,15 @@ impl Mark {
             },
             Mark::Source(n) => after(*n),
             Mark::Moment => after(timestamp_len(line).unwrap_or(0)),
-            Mark::Indent(n) => after((*n).min(line.iter().take_while(|byte| b" \t".contains(byte)).count())),
+            Mark::Indent(n) => {
+                after((*n).min(line.iter().take_while(|byte| b" \t".contains(byte)).count()))
+            }
         })
     }
 }
 
-/// Whether a line is a command that somebody typed: it begins with a prompt or with the name of a known program.
+/// Whether a line is a command that somebody typed: it begins with a prompt or with the name of a
+/// known program.
 fn is_command(line: &str) -> bool {
     let line = line.trim();
     let program = |text: &str| {
@@ -158,10 +166,15 @@ fn is_command(line: &str) -> bool {
         return false;
     }
     if line[end..].starts_with('>') {
-        // The prompts of Redis and PowerShell: `127.0.0.1:6379>`, `127.0.0.1:6379[3]>`, `redis>`, `PS C:\work>`.
+        // The prompts of Redis and PowerShell: `127.0.0.1:6379>`, `127.0.0.1:6379[3]>`, `redis>`,
+        // `PS C:\work>`.
         let port = prompt.split('[').next().and_then(|prompt| prompt.rsplit_once(':'));
-        let numbered = port.is_some_and(|(_, port)| !port.is_empty() && port.bytes().all(|byte| byte.is_ascii_digit()));
-        return (numbered && !prompt.contains(' ')) || prompt == "redis" || prompt.starts_with("PS ");
+        let numbered = port.is_some_and(|(_, port)| {
+            !port.is_empty() && port.bytes().all(|byte| byte.is_ascii_digit())
+        });
+        return (numbered && !prompt.contains(' '))
+            || prompt == "redis"
+            || prompt.starts_with("PS ");
     }
     // The prompts of Unix shells: `ann@host:~$`, `[root@host ~]#`.
     let inner = prompt.strip_prefix('[').and_then(|prompt| prompt.strip_suffix(']'));
@@ -193,8 +206,10 @@ impl Wrapping {
     /// Detects prefixes, Markdown fences and shell commands from the first lines of a text.
     pub fn of(lines: &[&[u8]]) -> Wrapping {
         let mut marks = Vec::new();
-        let mut lines: Vec<&[u8]> = lines.iter().map(|line| line.strip_suffix(b"\r").unwrap_or(line)).collect();
-        // Prefixes can be nested, as in an indented quote of a quote, and fences may stand outside or inside of them.
+        let mut lines: Vec<&[u8]> =
+            lines.iter().map(|line| line.strip_suffix(b"\r").unwrap_or(line)).collect();
+        // Prefixes can be nested, as in an indented quote of a quote, and fences may stand outside
+        // or inside of them.
         let mut fenced = false;
         for _ in 0..8 {
             fenced |= lines.iter().any(|line| is_fence(line));
@@ -211,7 +226,9 @@ impl Wrapping {
 
     /// Leaves the timestamps before the lines in place, and all that follows them.
     pub fn keep_timestamps(&mut self) {
-        self.marks.truncate(self.marks.iter().position(|mark| *mark == Mark::Moment).unwrap_or(self.marks.len()));
+        self.marks.truncate(
+            self.marks.iter().position(|mark| *mark == Mark::Moment).unwrap_or(self.marks.len()),
+        );
     }
 
     /// Whether the text consists of data alone.
@@ -231,7 +248,9 @@ impl Wrapping {
         if std::mem::take(&mut self.goes_on) || is_command(&text) {
             self.asked = true;
             // Detect the line continuation characters of Unix shells, PowerShell and cmd.exe.
-            self.goes_on = [&b" \\"[..], b" `", b" ^"].iter().any(|sign| line.trim_ascii_end().ends_with(sign));
+            self.goes_on = [&b" \\"[..], b" `", b" ^"]
+                .iter()
+                .any(|sign| line.trim_ascii_end().ends_with(sign));
             return Err(COMMAND);
         }
         if CHATTER.iter().any(|said| text.starts_with(said)) {
@@ -259,9 +278,12 @@ impl Wrapping {
         Ok(std::str::from_utf8(self.inner(rest)?).unwrap_or(line))
     }
 
-    /// Strips the wrapping from `text`. Lines without data become empty, which preserves line numbers.
+    /// Strips the wrapping from `text`. Lines without data become empty, which preserves line
+    /// numbers.
     pub fn unwrap(mut self, text: &str) -> String {
-        let lines = text.split('\n').map(|line| self.data_in(line.trim_end_matches('\r')).unwrap_or_default());
+        let lines = text
+            .split('\n')
+            .map(|line| self.data_in(line.trim_end_matches('\r')).unwrap_or_default());
         Vec::from_iter(lines).join("\n")
     }
 }

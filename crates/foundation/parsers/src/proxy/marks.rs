@@ -5,15 +5,24 @@ use explainer::own_data::{Finding, Text};
 
 /// The meanings of the directives and options of both products.
 pub const FIELDS: &str = include_str!("fields.tsv");
-/// Each line has a part of a logged message, its cause, and advice. The more specific ones come first.
+/// Each line has a part of a logged message, its cause, and advice. The more specific ones come
+/// first.
 const ERRORS: &str = include_str!("errors.tsv");
-const WITH_OPTIONS: [&str; 7] =
-    ["server", "default-server", "server-template", "limit_req", "limit_req_zone", "location", "rewrite"];
+const WITH_OPTIONS: [&str; 7] = [
+    "server",
+    "default-server",
+    "server-template",
+    "limit_req",
+    "limit_req_zone",
+    "location",
+    "rewrite",
+];
 
 pub fn mark(text: &Text, product: Product) {
     if product == Product::Nginx {
         let (blocks, _) = scanner::blocks(text.as_str());
-        let mut all = Vec::from_iter(blocks.iter().flat_map(|it| it.directives.iter().chain([&it.opening])));
+        let mut all =
+            Vec::from_iter(blocks.iter().flat_map(|it| it.directives.iter().chain([&it.opening])));
         all.sort_by_key(|directive| directive.at);
         all.into_iter().for_each(|directive| mark_directive(text, directive));
     }
@@ -49,7 +58,9 @@ fn mark_directive(text: &Text, directive: &Directive) {
 pub fn logged_error(text: &Text) -> Option<Finding> {
     ERRORS.lines().find_map(|row| {
         let [message, cause, advice] = Vec::from_iter(row.splitn(3, '\t'))[..] else { return None };
-        let line = text.lines().find(|line| line.text.contains(message) && !line.text.trim_start().starts_with('#'))?;
+        let line = text
+            .lines()
+            .find(|line| line.text.contains(message) && !line.text.trim_start().starts_with('#'))?;
         Some(Finding::fault(cause).advice_in(advice).on([line.mark(line.text, "error message")]))
     })
 }

@@ -1,4 +1,5 @@
-//! Reads configurations of nginx and HAProxy, whole or in part: their groups of servers, and nginx's limits.
+//! Reads configurations of nginx and HAProxy, whole or in part: their groups of servers, and
+//! nginx's limits.
 
 mod haproxy;
 mod marks;
@@ -83,7 +84,8 @@ pub struct Group {
     /// Whether connections are balanced, and not HTTP requests.
     pub is_tcp: bool,
     pub servers: Vec<Server>,
-    /// What else applies to it. Inherited directives come first, so a later one overrides an earlier one.
+    /// What else applies to it. Inherited directives come first, so a later one overrides an
+    /// earlier one.
     pub directives: Vec<Directive>,
 }
 
@@ -108,7 +110,8 @@ pub struct Limit {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LimitKind {
-    /// Up to `burst` requests above the rate are accepted. The first `undelayed` of those pass at once.
+    /// Up to `burst` requests above the rate are accepted. The first `undelayed` of those pass at
+    /// once.
     Rate {
         requests: u32,
         per_seconds: u32,
@@ -129,9 +132,12 @@ pub struct Configuration {
 }
 
 impl Product {
-    /// The product whose configuration a text unmistakably is. A log or a table with such a line is none.
+    /// The product whose configuration a text unmistakably is. A log or a table with such a line is
+    /// none.
     pub fn of(text: &str) -> Option<Product> {
-        let code = text.lines().map(|line| line.split('#').next().unwrap_or_default().trim().trim_matches('`'));
+        let code = text
+            .lines()
+            .map(|line| line.split('#').next().unwrap_or_default().trim().trim_matches('`'));
         let lines = Vec::from_iter(code.filter(|line| !line.is_empty()));
         if nginx::is_configuration(&lines) {
             Some(Product::Nginx)
@@ -160,8 +166,12 @@ impl Configuration {
     /// Reads a paste whose table is `FIELDS`, and marks it.
     pub fn marked(text: &Text) -> Result<Configuration, String> {
         let configuration = read(text.as_str()).ok_or_else(|| match logged_error(text) {
-            Some(error) => format!("This is a log, not a configuration of nginx or HAProxy. {}", error.words()),
-            None => "This text is not a configuration of nginx or HAProxy. Compare it with the example.".into(),
+            Some(error) => {
+                format!("This is a log, not a configuration of nginx or HAProxy. {}", error.words())
+            }
+            None => "This text is not a configuration of nginx or HAProxy. Compare it with the \
+                     example."
+                .into(),
         })?;
         mark(text, configuration.product);
         Ok(configuration)
@@ -171,11 +181,13 @@ impl Configuration {
         self.mistakes.iter().for_each(|(line, why)| text.reject(*line as u32, why));
     }
 
-    /// The answer where this configuration is of no use: what it is, that it is `not_wanted`, and where it belongs.
+    /// The answer where this configuration is of no use: what it is, that it is `not_wanted`, and
+    /// where it belongs.
     pub fn refusal(&self, not_wanted: &str) -> String {
         let mut words = format!("This is an {} configuration{not_wanted}.", self.product.name());
         if !self.groups.is_empty() {
-            words += &format!(" To run its {}, paste it in Load balancing.", self.product.group_noun());
+            words +=
+                &format!(" To run its {}, paste it in Load balancing.", self.product.group_noun());
         }
         if !self.limits.is_empty() {
             words += " To run its limit, paste it in Rate limiting.";
@@ -248,9 +260,12 @@ fn duration_ms(option: &str, text: &str, bare_unit: Unit) -> Result<u32, String>
         ("h", Unit::HOUR),
         ("d", Unit::DAY),
     ];
-    let ms = Notation::strict(&units).with_separators(Separators::DigitsOnly).value(text, Unit::MILLISECOND);
-    ms.map(|ms| ms as u32)
-        .ok_or_else(|| format!("{option} must be a time such as 10s or 500ms, not “{}”", shorten(text)))
+    let ms = Notation::strict(&units)
+        .with_separators(Separators::DigitsOnly)
+        .value(text, Unit::MILLISECOND);
+    ms.map(|ms| ms as u32).ok_or_else(|| {
+        format!("{option} must be a time such as 10s or 500ms, not “{}”", shorten(text))
+    })
 }
 
 /// Reads a time of HAProxy, in ms.

@@ -1,16 +1,26 @@
-//! Splits a configuration of nginx into blocks and statements, and passes over the prose and markup around it.
+//! Splits a configuration of nginx into blocks and statements, and passes over the prose and markup
+//! around it.
 
 use super::Directive;
 use explainer::own_data::Span;
 
 /// Blocks below this depth count as part of the block around them.
 const DEEPEST: usize = 32;
-/// A line that begins with one of these words begins a statement, even if the line before lacks its semicolon.
-const ALWAYS_FIRST: [&str; 7] =
-    ["server", "upstream", "location", "limit_req", "limit_req_zone", "limit_conn", "limit_conn_zone"];
+/// A line that begins with one of these words begins a statement, even if the line before lacks its
+/// semicolon.
+const ALWAYS_FIRST: [&str; 7] = [
+    "server",
+    "upstream",
+    "location",
+    "limit_req",
+    "limit_req_zone",
+    "limit_conn",
+    "limit_conn_zone",
+];
 /// The usual directives whose names have no underscore.
-const PLAIN_NAMES: &str = "http stream events server upstream location listen root alias index rewrite return if set \
-    include allow deny internal expires resolver map hash random keepalive zone";
+const PLAIN_NAMES: &str = "http stream events server upstream location listen root alias index \
+                           rewrite return if set include allow deny internal expires resolver map \
+                           hash random keepalive zone";
 pub const TEMPLATE_TAGS: [(&str, &str); 3] = [("{{", "}}"), ("{%", "%}"), ("<%", "%>")];
 /// How far ahead the end of a template's tag or of a sentence is looked for, in bytes.
 const REACH: usize = 200;
@@ -62,7 +72,9 @@ impl Scanner {
     }
 
     fn add_word(&mut self, word: &str, at: Span) {
-        if self.statement.spans.last().is_some_and(|last| last.line < at.line) && ALWAYS_FIRST.contains(&word) {
+        if self.statement.spans.last().is_some_and(|last| last.line < at.line)
+            && ALWAYS_FIRST.contains(&word)
+        {
             self.end_statement(true);
         }
         // People shorten an excerpt with dots.
@@ -95,7 +107,8 @@ fn ends_like_code(line: &str) -> bool {
 fn begins_like_code(text: &str) -> bool {
     let head = nearby(text).split([';', '{', '#']).next().unwrap_or_default().trim_end();
     let name = head.split_whitespace().next().unwrap_or_default();
-    let is_name = name.contains('_') && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
+    let is_name =
+        name.contains('_') && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
     let is_short = head.split_whitespace().count() <= MOST_WORDS_WITHOUT_END;
     let is_plain = is_short && PLAIN_NAMES.split(' ').any(|known| known == name);
     tag_length(text).is_some() || (is_name || is_plain) && !head.ends_with([':', '.'])
@@ -121,7 +134,9 @@ fn split_word(text: &str) -> (&str, &str) {
             _ if quote.is_some() => {}
             '{' if before == '$' => is_in_variable = true,
             '}' if is_in_variable => is_in_variable = false,
-            _ if letter.is_whitespace() || matches!(letter, ';' | '{' | '}') => return text.split_at(at),
+            _ if letter.is_whitespace() || matches!(letter, ';' | '{' | '}') => {
+                return text.split_at(at);
+            }
             _ => {}
         }
         before = letter;
@@ -129,7 +144,8 @@ fn split_word(text: &str) -> (&str, &str) {
     (text, "")
 }
 
-/// The blocks in the order of the text, and the line of a quote that is never closed. Block 0 is the whole text.
+/// The blocks in the order of the text, and the line of a quote that is never closed. Block 0 is
+/// the whole text.
 pub fn blocks(mut text: &str) -> (Vec<Block>, Option<u64>) {
     let mut scanner = Scanner { blocks: vec![Block::default()], ..Scanner::default() };
     let (mut line, mut column, mut open_quote) = (1, 0, None);
@@ -144,7 +160,9 @@ pub fn blocks(mut text: &str) -> (Vec<Block>, Option<u64>) {
             '}' => scanner.end_block(),
             '`' | '*' | '>' if is_first => {}
             _ if first.is_whitespace() => {}
-            _ if is_first && !is_code && !begins_like_code(text) => rest = &text[first_line(text).len()..],
+            _ if is_first && !is_code && !begins_like_code(text) => {
+                rest = &text[first_line(text).len()..]
+            }
             _ => {
                 let word;
                 (word, rest) = split_word(text);
@@ -152,7 +170,10 @@ pub fn blocks(mut text: &str) -> (Vec<Block>, Option<u64>) {
                     open_quote = Some(u64::from(line));
                 }
                 let length = first_line(&text[..text.len() - rest.len()]).len();
-                scanner.add_word(word, Span { line, from: column as u32, to: (column + length) as u32 });
+                scanner.add_word(
+                    word,
+                    Span { line, from: column as u32, to: (column + length) as u32 },
+                );
             }
         }
         let passed = &text[..text.len() - rest.len()];
@@ -171,7 +192,8 @@ pub fn blocks(mut text: &str) -> (Vec<Block>, Option<u64>) {
 mod tests {
     #[test]
     fn a_quoted_heading_keeps_its_braces_and_escapes() {
-        let (blocks, open_quote) = super::blocks(concat!("server {\n", r#"location ~ "^/\d{2};#'\"$" { deny all; }"#));
+        let (blocks, open_quote) =
+            super::blocks(concat!("server {\n", r#"location ~ "^/\d{2};#'\"$" { deny all; }"#));
         let [_, server, location] = blocks.as_slice() else { panic!("{} blocks", blocks.len()) };
         assert_eq!(location.opening.words, ["location", "~", r#"^/\d{2};#'\"$"#]);
         assert_eq!((location.opening.line, location.parent, open_quote), (2, 1, None));

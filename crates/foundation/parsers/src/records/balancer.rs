@@ -1,4 +1,5 @@
-//! The default logs of load balancers, in which only its position tells the client or the response time.
+//! The default logs of load balancers, in which only its position tells the client or the response
+//! time.
 
 use super::log::address;
 
@@ -9,8 +10,9 @@ pub enum Balancer {
     Aws,
 }
 
-/// `… RECEIVED SENT DURATION UPSTREAM_TIME "FORWARDED_FOR" "AGENT" "ID" "AUTHORITY" "UPSTREAM"`, after which Istio
-/// writes `CLUSTER UPSTREAM_LOCAL DOWNSTREAM_LOCAL DOWNSTREAM_REMOTE`.
+/// `… RECEIVED SENT DURATION UPSTREAM_TIME "FORWARDED_FOR" "AGENT" "ID" "AUTHORITY"
+/// "UPSTREAM"`, after which Istio writes `CLUSTER UPSTREAM_LOCAL DOWNSTREAM_LOCAL
+/// DOWNSTREAM_REMOTE`.
 pub struct EnvoyLine<'a> {
     pub client: Option<&'a str>,
     duration: &'a str,
@@ -25,7 +27,10 @@ impl<'a> EnvoyLine<'a> {
         let mut numbers = pieces.next()?.split_ascii_whitespace().rev().skip(1);
         let [duration, sent, received] = [numbers.next()?, numbers.next()?, numbers.next()?];
         let client = address(forwarded_for).or_else(|| address(remote?));
-        [duration, sent, received].into_iter().all(is_integer).then_some(EnvoyLine { client, duration })
+        [duration, sent, received]
+            .into_iter()
+            .all(is_integer)
+            .then_some(EnvoyLine { client, duration })
     }
 }
 
@@ -42,7 +47,8 @@ impl Balancer {
             // `[TIME] FRONTEND BACKEND/SERVER TR/Tw/Tc/Tr/Ta`
             Balancer::Haproxy => line.split("] ").skip(1).find_map(|rest| {
                 let timers = rest.split(' ').nth(2)?;
-                let are_timers = timers.split('/').count() == 5 && timers.split('/').all(is_integer);
+                let are_timers =
+                    timers.split('/').count() == 5 && timers.split('/').all(is_integer);
                 timers.rsplit(['/', '+']).next().filter(|_| are_timers)
             }),
             // `TIME NAME CLIENT TARGET REQUEST_TIME TARGET_TIME RESPONSE_TIME`
@@ -50,7 +56,9 @@ impl Balancer {
                 let mut words = line.split_once("Z ")?.1.split(' ');
                 address(words.nth(1)?)?;
                 let times = [words.nth(1)?, words.next()?, words.next()?];
-                let is_time = |it: &&str| *it == "-1" || it.contains('.') && sim::decimal::parse(it).is_some();
+                let is_time = |it: &&str| {
+                    *it == "-1" || it.contains('.') && sim::decimal::parse(it).is_some()
+                };
                 times.iter().all(is_time).then_some(times[1])
             }
         }

@@ -1,8 +1,10 @@
-//! Makes rows of a JSON object that has an array for each column: `{"id": [1, 2], "user": ["a", "b"]}`.
+//! Makes rows of a JSON object that has an array for each column:
+//! `{"id": [1, 2], "user": ["a", "b"]}`.
 
 use super::json::Members;
 
-/// Calls `take` for each row. The longest arrays are the columns; shorter ones say something about the reply.
+/// Calls `take` for each row. The longest arrays are the columns; shorter ones say something about
+/// the reply.
 pub fn transpose(cells: &Members, take: &mut dyn FnMut(&Members)) {
     let mut columns: Vec<(&str, std::ops::Range<usize>)> = Vec::new();
     for (at, path) in cells.paths.iter().enumerate() {
@@ -16,7 +18,10 @@ pub fn transpose(cells: &Members, take: &mut dyn FnMut(&Members)) {
     for row in 0..height {
         take(&Members {
             paths: columns.iter().map(|(name, _)| *name).collect(),
-            values: columns.iter().filter_map(|(_, range)| cells.values.get(range.start + row)).collect(),
+            values: columns
+                .iter()
+                .filter_map(|(_, range)| cells.values.get(range.start + row))
+                .collect(),
         });
     }
 }

@@ -1,4 +1,5 @@
-//! Finds the records of a JSON text, which a reply may wrap in an envelope: `{"took": 2, "hits": {"hits": […]}}`.
+//! Finds the records of a JSON text, which a reply may wrap in an envelope:
+//! `{"took": 2, "hits": {"hits": […]}}`.
 
 use super::json::{COLUMNS, ELEMENT, Json, MEMBER, Members};
 use super::{moment, names};
@@ -7,14 +8,17 @@ use super::{moment, names};
 const EXAMINED_RECORDS: usize = 20;
 const EXAMINED_MEMBERS: usize = 200;
 /// Words in the names of arrays that hold what was asked for.
-const LISTS: &str = "hits docs documents data items results result records rows elements edges nodes features value \
-    values entries events requests spans datapoints points content objects matches batch list logs";
+const LISTS: &str = "hits docs documents data items results result records rows elements edges \
+                     nodes features value values entries events requests spans datapoints points \
+                     content objects matches batch list logs";
 /// Words in the names of arrays that stand beside it.
-const ASIDES: &str = "errors warnings columns fields meta links included facet facets cause failures headers";
+const ASIDES: &str =
+    "errors warnings columns fields meta links included facet facets cause failures headers";
 /// Words in the names of an envelope's own members.
-const ABOUT_THE_REPLY: &str = "took timed shards total count page pages pagination next previous cursor offset limit \
-    more status success ok max scroll meta links hits query params index processing exhaustive header found start kind \
-    object token";
+const ABOUT_THE_REPLY: &str = "took timed shards total count page pages pagination next previous \
+                               cursor offset limit more status success ok max scroll meta links \
+                               hits query params index processing exhaustive header found start \
+                               kind object token";
 
 /// The whole documents, or the elements of one array.
 #[derive(Default)]
@@ -29,7 +33,8 @@ struct Candidate {
 
 impl Candidate {
     fn of(path: &str, lines: &[&str], is_line_a_document: bool) -> Candidate {
-        let (mut json, mut found) = (Json::new(path), Candidate { path: path.into(), ..Candidate::default() });
+        let (mut json, mut found) =
+            (Json::new(path), Candidate { path: path.into(), ..Candidate::default() });
         for line in lines {
             if is_line_a_document {
                 json.reset();
@@ -45,12 +50,14 @@ impl Candidate {
 
     fn add(&mut self, members: &Members) {
         self.count += 1;
-        for (name, value) in members.paths.iter().zip(members.values.iter()).take(EXAMINED_MEMBERS) {
+        for (name, value) in members.paths.iter().zip(members.values.iter()).take(EXAMINED_MEMBERS)
+        {
             if self.count <= EXAMINED_RECORDS && !self.names.iter().any(|known| known == name) {
                 self.names.push(name.into());
-                self.is_promising |= [names::TIME, names::KEY, names::DELAY].iter().any(|it| it.fits_well(name))
-                    || moment::read(value).is_some()
-                    || sim::decimal::parse(value).and_then(moment::unix_us).is_some();
+                self.is_promising |=
+                    [names::TIME, names::KEY, names::DELAY].iter().any(|it| it.fits_well(name))
+                        || moment::read(value).is_some()
+                        || sim::decimal::parse(value).and_then(moment::unix_us).is_some();
             }
         }
     }
@@ -64,34 +71,50 @@ impl Candidate {
         matches!(&self.names[..], [name] if self.path.trim_end_matches(ELEMENT).trim_start_matches('.') == name)
     }
 
-    /// The path of the records, if nearly all of one document is an object that holds them by their ids.
+    /// The path of the records, if nearly all of one document is an object that holds them by their
+    /// ids.
     fn by_ids(&self) -> Option<String> {
         const FEWEST: usize = 3;
         const DEEPEST: usize = 3;
         let middle = self.names.get(self.names.len() / 2).filter(|_| self.count == 1)?;
-        let outers = std::iter::once("").chain(middle.match_indices('.').map(|(at, _)| &middle[..=at]));
+        let outers =
+            std::iter::once("").chain(middle.match_indices('.').map(|(at, _)| &middle[..=at]));
         let outer = outers.take(DEEPEST).find(|outer| {
-            let inner = Vec::from_iter(self.names.iter().filter_map(|name| name.strip_prefix(outer)?.split_once('.')));
-            let records = Vec::from_iter(inner.chunk_by(|one, next| one.0 == next.0).map(|members| members[0]));
-            let is_alike = |(_, first): &(&str, &str)| *first == records[0].1 && first.contains(char::is_alphabetic);
-            records.len() >= FEWEST && inner.len() * 3 > self.names.len() * 2 && records.iter().all(is_alike)
+            let inner = Vec::from_iter(
+                self.names.iter().filter_map(|name| name.strip_prefix(outer)?.split_once('.')),
+            );
+            let records = Vec::from_iter(
+                inner.chunk_by(|one, next| one.0 == next.0).map(|members| members[0]),
+            );
+            let is_alike = |(_, first): &(&str, &str)| {
+                *first == records[0].1 && first.contains(char::is_alphabetic)
+            };
+            records.len() >= FEWEST
+                && inner.len() * 3 > self.names.len() * 2
+                && records.iter().all(is_alike)
         })?;
         Some(format!(".{outer}").trim_end_matches('.').to_string() + MEMBER)
     }
 
-    /// The path of the rows, if this is an object with an array for each column, or one of its arrays.
+    /// The path of the rows, if this is an object with an array for each column, or one of its
+    /// arrays.
     fn as_columns(&self, examine: impl Fn(&str) -> Candidate) -> Option<String> {
-        /// Beside other members, shorter arrays may be equally long by chance, such as tags and authors.
+        /// Beside other members, shorter arrays may be equally long by chance, such as tags and
+        /// authors.
         const FEWEST_ROWS: usize = 5;
         let is_list = self.is_named(LISTS) && self.count > 1 && !self.has_scalars();
         let outer = self.path.rsplit_once('.').map(|it| it.0).filter(|_| !is_list);
         outer.into_iter().chain([self.path.as_str()]).find_map(|path| {
-            let rows = Some(examine(&format!("{path}{COLUMNS}"))).filter(|rows| rows.names.len() > 1)?;
+            let rows =
+                Some(examine(&format!("{path}{COLUMNS}"))).filter(|rows| rows.names.len() > 1)?;
             let objects = examine(path);
             let has_column = |words| rows.names.iter().any(|name| names::has_word(name, words));
-            let is_array = |name: &String| objects.arrays.contains(&format!("{path}.{name}{ELEMENT}"));
-            let is_table = objects.count <= 1 && (rows.count >= FEWEST_ROWS || objects.names.iter().all(is_array));
-            let are_rows = rows.count > objects.count.max(1) && !has_column("columns fields headers");
+            let is_array =
+                |name: &String| objects.arrays.contains(&format!("{path}.{name}{ELEMENT}"));
+            let is_table = objects.count <= 1
+                && (rows.count >= FEWEST_ROWS || objects.names.iter().all(is_array));
+            let are_rows =
+                rows.count > objects.count.max(1) && !has_column("columns fields headers");
             (are_rows && (is_table || has_column("timestamps"))).then_some(rows.path)
         })
     }
@@ -108,7 +131,8 @@ impl Candidate {
         let is_list = inner.is_named(LISTS) && !inner.path.ends_with("[][]");
         let are_many = inner.count > 1 && !inner.has_scalars();
         let is_reply = || {
-            let known = self.names.iter().filter(|name| names::has_word(name, ABOUT_THE_REPLY)).count();
+            let known =
+                self.names.iter().filter(|name| names::has_word(name, ABOUT_THE_REPLY)).count();
             known * 4 >= self.names.len() * 3
         };
         match (self.path.is_empty(), self.count) {
@@ -121,24 +145,32 @@ impl Candidate {
     }
 }
 
-/// Says why a text has no records, if it is one JSON document that reports an error or lists whole columns.
+/// Says why a text has no records, if it is one JSON document that reports an error or lists whole
+/// columns.
 pub fn refusal(lines: &[&str]) -> Option<&'static str> {
-    const ERROR: &str = "This reply reports an error, and has no data: paste the reply to a request that succeeded.";
-    const BY_COLUMN: &str =
-        "This JSON lists columns, not rows: in pandas, export it with to_csv() or orient=\"records\".";
+    const ERROR: &str = "This reply reports an error, and has no data: paste the reply to a \
+                         request that succeeded.";
+    const BY_COLUMN: &str = "This JSON lists columns, not rows: in pandas, export it with \
+                             to_csv() or orient=\"records\".";
     const ABOUT_AN_ERROR: &str = "error errors status code message header success ok";
     lines.first().filter(|line| line.starts_with('{'))?;
-    let Candidate { count: 0..=1, names, arrays, .. } = Candidate::of("", lines, false) else { return None };
+    let Candidate { count: 0..=1, names, arrays, .. } = Candidate::of("", lines, false) else {
+        return None;
+    };
     let paths = || names.iter().chain(&arrays);
-    if paths().any(|it| names::has_word(it, "error errors")) && paths().all(|it| names::has_word(it, ABOUT_AN_ERROR)) {
+    if paths().any(|it| names::has_word(it, "error errors"))
+        && paths().all(|it| names::has_word(it, ABOUT_AN_ERROR))
+    {
         return Some(ERROR);
     }
-    let is_cell = |name: &String| name.split_once('.').is_some_and(|it| it.1.parse::<u64>().is_ok());
+    let is_cell =
+        |name: &String| name.split_once('.').is_some_and(|it| it.1.parse::<u64>().is_ok());
     (names.len() > 1 && arrays.is_empty() && names.iter().all(is_cell)).then_some(BY_COLUMN)
 }
 
-/// The path of the records. They are neither envelopes nor parts of other records. Among such arrays the name decides,
-/// then whether the elements have a time, a key or a delay, and then how many members they have.
+/// The path of the records. They are neither envelopes nor parts of other records. Among such
+/// arrays the name decides, then whether the elements have a time, a key or a delay, and then how
+/// many members they have.
 pub fn records_in(lines: &[&str], is_line_a_document: bool) -> String {
     let examine = |path: &str| Candidate::of(path, lines, is_line_a_document);
     let documents = examine("");
@@ -153,7 +185,15 @@ pub fn records_in(lines: &[&str], is_line_a_document: bool) -> String {
         let is_part = bare.iter().any(|outer| outer.count > 1 && outer.contains(it));
         let is_list = it.is_named(LISTS) && !it.has_scalars();
         let is_array = !it.path.is_empty();
-        (!is_part, !it.is_named(ASIDES), it.count > 0, is_list, it.is_promising, is_array, it.names.len())
+        (
+            !is_part,
+            !it.is_named(ASIDES),
+            it.count > 0,
+            is_list,
+            it.is_promising,
+            is_array,
+            it.names.len(),
+        )
     };
     let Some(best) = bare.iter().rev().max_by_key(score) else { return String::new() };
     best.as_columns(examine).unwrap_or_else(|| best.path.clone())

@@ -1,4 +1,5 @@
-//! Tells the records that are requests from the others: a server's notices, or further metrics of a load test.
+//! Tells the records that are requests from the others: a server's notices, or further metrics of a
+//! load test.
 
 use super::layout::Format;
 use super::log::{self, Part};
@@ -20,7 +21,8 @@ pub enum Filter {
     /// Records that have a field, which is usually the requested path.
     Having {
         marker: Place,
-        /// Whether most requests are not in the format of nginx's error log, so that lines in this format are notices.
+        /// Whether most requests are not in the format of nginx's error log, so that lines in this
+        /// format are notices.
         skips_notices: bool,
         /// Whether requests are logged at their start and again at their end.
         skips_ends: bool,
@@ -32,7 +34,8 @@ fn is_notice(text: &str) -> bool {
     text.contains(", request: \"")
 }
 
-/// Whether a line is in the Common Log Format, whose request may be garbled: `192.0.2.1 - - [time] "-" 408`.
+/// Whether a line is in the Common Log Format, whose request may be garbled:
+/// `192.0.2.1 - - [time] "-" 408`.
 fn is_garbled_request(text: &str) -> bool {
     text.split_once("] \"").is_some_and(|(before, _)| Part::Address(0).find(before).is_some())
 }
@@ -42,15 +45,19 @@ fn has_any(text: &str, words: &[&str]) -> bool {
 }
 
 impl Filter {
-    /// Finds the filter for the requests of an input. k6 writes several rows for a request, of which the one with the
-    /// metric `k6_metric` is kept.
+    /// Finds the filter for the requests of an input. k6 writes several rows for a request, of
+    /// which the one with the metric `k6_metric` is kept.
     pub fn for_requests(sample: &Sample, k6_metric: &'static str) -> Filter {
         let equal = |field: Option<&Field>, value: &'static str| {
-            Some(Filter::Equal(field.filter(|field| field.filled().any(|it| it == value))?.place.clone(), value))
+            Some(Filter::Equal(
+                field.filter(|field| field.filled().any(|it| it == value))?.place.clone(),
+                value,
+            ))
         };
         let first = sample.fields.iter().find(|field| field.is_positional());
         equal(sample.named("metricname").or_else(|| sample.named("metric")), k6_metric)
-            // Gatling begins each line with its kind. Locust's history has a row for each path, and one for all.
+            // Gatling begins each line with its kind. Locust's history has a row for each path, and
+            // one for all.
             .or_else(|| equal(first, "REQUEST"))
             .or_else(|| equal(sample.named("name"), "Aggregated"))
             .or_else(|| Filter::by_marker(sample))
@@ -63,19 +70,26 @@ impl Filter {
             return None;
         }
         let share = |field: &Field| field.share(|_| true);
-        let named =
-            sample.best(&names::KEY, |field| field.is_mostly(|it| log::is_path(it) || log::request(it).is_some()));
+        let named = sample.best(&names::KEY, |field| {
+            field.is_mostly(|it| log::is_path(it) || log::request(it).is_some())
+        });
         let marker = match (named, sample.part(Part::Path)) {
             (Some(named), Some(path)) if share(named) < share(path) => path,
             (named, path) => named.or(path).or_else(|| {
-                sample.layout.format.is_json().then(|| sample.named("status").or(sample.named("statuscode")))?
+                sample
+                    .layout
+                    .format
+                    .is_json()
+                    .then(|| sample.named("status").or(sample.named("statuscode")))?
             })?,
         };
-        let marked = || sample.texts.iter().zip(&marker.values).filter(|it| !it.1.is_empty()).map(|it| it.0);
+        let marked =
+            || sample.texts.iter().zip(&marker.values).filter(|it| !it.1.is_empty()).map(|it| it.0);
         (share(marker) >= MIN_SHARE).then(|| Filter::Having {
             marker: marker.place.clone(),
             skips_notices: marked().any(|text| !is_notice(text)),
-            skips_ends: marked().any(|text| has_any(text, &STARTS)) && marked().any(|text| has_any(text, &ENDS)),
+            skips_ends: marked().any(|text| has_any(text, &STARTS))
+                && marked().any(|text| has_any(text, &ENDS)),
         })
     }
 
@@ -93,10 +107,12 @@ impl Filter {
             Filter::All => true,
             // k6's JSON declares each metric once, in a record without a time.
             Filter::Equal(place, value) => {
-                row.find(place) == Some(value) && row.members.is_none_or(|it| it.all("type").next() != Some("Metric"))
+                row.find(place) == Some(value)
+                    && row.members.is_none_or(|it| it.all("type").next() != Some("Metric"))
             }
             Filter::Having { marker, skips_notices, skips_ends } => {
-                let is_skipped = *skips_notices && is_notice(row.text) || *skips_ends && has_any(row.text, &ENDS);
+                let is_skipped = *skips_notices && is_notice(row.text)
+                    || *skips_ends && has_any(row.text, &ENDS);
                 !is_skipped && (row.find(marker).is_some() || is_garbled_request(row.text))
             }
         }

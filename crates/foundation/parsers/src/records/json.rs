@@ -1,5 +1,6 @@
-//! Reads records in JSON: an object per line, or the elements of an array anywhere in a document. The text is read token
-//! by token, so a document need not fit into memory, and may be cut off or written as Python or mongosh print it.
+//! Reads records in JSON: an object per line, or the elements of an array anywhere in a document.
+//! The text is read token by token, so a document need not fit into memory, and may be cut off or
+//! written as Python or mongosh print it.
 
 use super::columns::transpose;
 use super::coverage::Coverage;
@@ -36,7 +37,8 @@ pub const MEMBER: &str = "{}";
 pub const COLUMNS: &str = "||";
 /// A sample of Prometheus: the time of the query as a number, and then the value as a string.
 const INSTANT_SAMPLE: &str = ".data.result[].value[]";
-/// The path from a row to its cells: in an array, in BigQuery, in Athena, and in CloudWatch Logs Insights.
+/// The path from a row to its cells: in an array, in BigQuery, in Athena, and in CloudWatch Logs
+/// Insights.
 const CELLS: [&str; 4] = [ELEMENT, ".f[].v", ".Data[].VarCharValue", "[].value"];
 /// Athena's first row has the names, and an empty object is NULL.
 const ATHENA_ROWS: &str = ".ResultSet.Rows[]";
@@ -45,9 +47,11 @@ const BULK_ACTIONS: [&str; 2] = ["index._", "create._"];
 /// Logs Insights names each cell.
 const CELL_NAME: &str = "[].field";
 /// Where replies name the columns of rows that are arrays.
-const COLUMN_NAMES: [&str; 5] = [".columns[]", ".columns[].text", ".columns[].name", ".meta[].name", ".fields[].name"];
+const COLUMN_NAMES: [&str; 5] =
+    [".columns[]", ".columns[].text", ".columns[].name", ".meta[].name", ".fields[].name"];
 
-/// The scalars of a record, each with its path from the record. All scalars of an array have the path of this array.
+/// The scalars of a record, each with its path from the record. All scalars of an array have the
+/// path of this array.
 #[derive(Default)]
 pub struct Members {
     pub paths: Texts,
@@ -56,7 +60,11 @@ pub struct Members {
 
 impl Members {
     pub fn all<'a>(&'a self, path: &str) -> impl Iterator<Item = &'a str> {
-        self.paths.iter().zip(self.values.iter()).filter(move |member| member.0 == path).map(|member| member.1)
+        self.paths
+            .iter()
+            .zip(self.values.iter())
+            .filter(move |member| member.0 == path)
+            .map(|member| member.1)
     }
 
     fn clear(&mut self) {
@@ -94,7 +102,11 @@ pub struct Json {
 impl Json {
     pub fn new(records: &str) -> Json {
         let object = records.strip_suffix(COLUMNS);
-        Json { records: object.unwrap_or(records).into(), is_columnar: object.is_some(), ..Json::default() }
+        Json {
+            records: object.unwrap_or(records).into(),
+            is_columnar: object.is_some(),
+            ..Json::default()
+        }
     }
 
     /// Forgets all unfinished objects and arrays, because another document begins.
@@ -111,17 +123,24 @@ impl Json {
 
     /// Reads a line, and calls `take` for each record that ends in it.
     pub fn read(&mut self, line: &str, take: &mut dyn FnMut(&Members)) {
-        let is_prompt = self.open.is_empty() && line.starts_with(|c: char| c.is_alphabetic() || ">(".contains(c));
-        if is_prompt || ["//", "... "].iter().any(|start| line.trim_ascii_start().starts_with(start)) {
+        let is_prompt = self.open.is_empty()
+            && line.starts_with(|c: char| c.is_alphabetic() || ">(".contains(c));
+        if is_prompt
+            || ["//", "... "].iter().any(|start| line.trim_ascii_start().starts_with(start))
+        {
             return;
         }
         let mut rest = line;
         while let Some((found, after)) = token(rest, Dialect::Relaxed) {
             rest = after;
             match found {
-                Token::OpenObject | Token::OpenArray if self.open.len() == MAX_DEPTH => self.too_deep += 1,
+                Token::OpenObject | Token::OpenArray if self.open.len() == MAX_DEPTH => {
+                    self.too_deep += 1
+                }
                 Token::CloseObject | Token::CloseArray if self.too_deep > 0 => self.too_deep -= 1,
-                Token::OpenObject => self.open.push(Open { is_array: false, path_length: self.path.len() }),
+                Token::OpenObject => {
+                    self.open.push(Open { is_array: false, path_length: self.path.len() })
+                }
                 Token::OpenArray => {
                     self.open.push(Open { is_array: true, path_length: self.path.len() });
                     self.path.push_str(ELEMENT);
@@ -150,7 +169,10 @@ impl Json {
                 Token::Bare("+") => self.is_joining = true,
                 Token::Bare("new") if rest.starts_with(' ') => {}
                 Token::Colon | Token::Comma | Token::Bare("null" | "None" | "undefined") => {}
-                Token::Text(text) | Token::UnclosedText(text) | Token::Bare(text) => match self.open.last() {
+                Token::Text(text) | Token::UnclosedText(text) | Token::Bare(text) => match self
+                    .open
+                    .last()
+                {
                     None => {}
                     Some(open) if !open.is_array && rest.trim_ascii_start().starts_with(':') => {
                         self.path.truncate(open.path_length);
@@ -221,7 +243,9 @@ impl Json {
 
     fn end_value(&mut self, take: &mut dyn FnMut(&Members)) {
         if self.path == self.records
-            && self.open.last().is_none_or(|open| self.is_columnar || open.is_array || self.records.ends_with(MEMBER))
+            && self.open.last().is_none_or(|open| {
+                self.is_columnar || open.is_array || self.records.ends_with(MEMBER)
+            })
         {
             self.finish(take);
         }
@@ -245,9 +269,12 @@ impl Json {
     }
 }
 
-/// Where an object begins in a line. Keys of a Redis Cluster have braces too, as in `user:{7}`, but no quotation marks.
+/// Where an object begins in a line. Keys of a Redis Cluster have braces too, as in `user:{7}`, but
+/// no quotation marks.
 pub fn object_start(line: &str) -> Option<usize> {
-    let is_object = |rest: &str| rest.trim_ascii_start().bytes().next().is_none_or(|byte| b"\"'".contains(&byte));
+    let is_object = |rest: &str| {
+        rest.trim_ascii_start().bytes().next().is_none_or(|byte| b"\"'".contains(&byte))
+    };
     let first_key = line.strip_prefix('{').and_then(|rest| token(rest, Dialect::Relaxed));
     if matches!(first_key, Some((Token::Bare(_), rest)) if rest.starts_with(':') && line.trim_end_matches([',', ' ']).ends_with('}'))
     {
@@ -266,7 +293,9 @@ mod tests {
         let lines: Vec<&str> = text.lines().collect();
         let (mut json, mut out) = (Json::new(&records_in(&lines, false)), Vec::new());
         for line in lines {
-            json.read(line, &mut |members| out.push(members.all(path).collect::<Vec<_>>().join("+")));
+            json.read(line, &mut |members| {
+                out.push(members.all(path).collect::<Vec<_>>().join("+"))
+            });
         }
         out
     }
@@ -274,12 +303,21 @@ mod tests {
     #[test]
     fn records_are_found_wherever_they_are() {
         assert_eq!(read(r#"{"op":"get","key":"a\"\u00e9"}"#, "key"), ["a\"é"]);
-        assert_eq!(read(r#"{"request":{"key":"a"},"op":"set","tags":[{"x":1}]}"#, "request.key"), ["a"]);
+        assert_eq!(
+            read(r#"{"request":{"key":"a"},"op":"set","tags":[{"x":1}]}"#, "request.key"),
+            ["a"]
+        );
         assert_eq!(read(r#"[{"key":"a"},{"key":"b"}]"#, "key"), ["a", "b"]);
-        assert_eq!(read("{\"took\": 3, \"requests\": [\n {\n  \"key\": 7\n },\n {\"key\": 8}]}", "key"), ["7", "8"]);
+        assert_eq!(
+            read("{\"took\": 3, \"requests\": [\n {\n  \"key\": 7\n },\n {\"key\": 8}]}", "key"),
+            ["7", "8"]
+        );
         assert_eq!(read("{'keys': ['a', 'b']}\n{'keys': ['c']}", "keys"), ["a+b", "c"]);
         assert_eq!(read(r#"{"delays": [1, 2]}"#, "delays"), ["1", "2"]);
-        assert_eq!(read(r#"{"values": [[1773482400, "a"], [1773482401, "b"]]}"#, "element 2"), ["a", "b"]);
+        assert_eq!(
+            read(r#"{"values": [[1773482400, "a"], [1773482401, "b"]]}"#, "element 2"),
+            ["a", "b"]
+        );
         assert_eq!(read("}}{\"key\"", "key"), [""; 0]);
     }
 }

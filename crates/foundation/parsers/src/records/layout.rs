@@ -12,7 +12,8 @@ use explainer::own_data::{Finding, Line};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Format {
-    /// JSON with a document in each line, which may follow a log's prefix. `records` is the path of the records.
+    /// JSON with a document in each line, which may follow a log's prefix. `records` is the path of
+    /// the records.
     JsonLines {
         records: String,
     },
@@ -27,8 +28,8 @@ pub enum Format {
 }
 
 impl Format {
-    /// Recognises the format by the first lines that are not blank. `document` has more of them, because one record
-    /// of indented JSON may have thousands of lines.
+    /// Recognises the format by the first lines that are not blank. `document` has more of them,
+    /// because one record of indented JSON may have thousands of lines.
     pub fn of(lines: &[&str], document: &[&str]) -> Format {
         Printed::of(lines, document)
             .map(|printed| Format::Table(Table::printed(printed)))
@@ -42,7 +43,9 @@ impl Format {
         let first = lines.iter().find(|line| !is_before_json(line, lines[0]))?.trim_ascii();
         let objects: Vec<&str> = lines
             .iter()
-            .filter(|line| line.trim_ascii_end().ends_with('}') && !line.starts_with(' ') && line.contains(':'))
+            .filter(|line| {
+                line.trim_ascii_end().ends_with('}') && !line.starts_with(' ') && line.contains(':')
+            })
             .filter_map(|line| Some(&line[json::object_start(line)?..]))
             // In CSV, the quotation marks of an object are doubled.
             .filter(|object| !object.starts_with("{\"\""))
@@ -51,7 +54,8 @@ impl Format {
             let numbers = rest.bytes().all(|byte| b"0123456789.,eE-+ ]".contains(&byte));
             rest.starts_with(['{', '[', '(', '"', '\'']) || numbers
         });
-        let is_log = lines.iter().filter(|line| json::object_start(line) == Some(0)).count() * 5 >= lines.len();
+        let is_log = lines.iter().filter(|line| json::object_start(line) == Some(0)).count() * 5
+            >= lines.len();
         if !is_array && (objects.len() * 2 > lines.len() || is_log && objects.len() > 1) {
             return Some(Format::JsonLines { records: records_in(&objects, true) });
         }
@@ -62,7 +66,8 @@ impl Format {
     fn list(lines: &[&str]) -> Option<Format> {
         let [line] = lines else { return None };
         let is_list = |separator: &char| {
-            let values = || line.split(*separator).map(str::trim).filter(|value| !value.is_empty()).take(50);
+            let values =
+                || line.split(*separator).map(str::trim).filter(|value| !value.is_empty()).take(50);
             values().count() > 2 && values().all(table::is_figure)
         };
         [';', '\t', ',', ' '].into_iter().find(is_list).map(Format::List)
@@ -73,7 +78,8 @@ impl Format {
         if let Format::Table(table) = self { &table.names } else { &[] }
     }
 
-    /// Whether a database or a data frame has printed this table. Then its header is certain, and its lines are no list.
+    /// Whether a database or a data frame has printed this table. Then its header is certain, and
+    /// its lines are no list.
     pub fn is_printed(&self) -> bool {
         matches!(self, Format::Table(table) if table.printed.is_some())
     }
@@ -87,7 +93,8 @@ impl Format {
     }
 }
 
-/// Whether a line is a prompt or a comment, or belongs to the head of an HTTP reply that begins with `first`.
+/// Whether a line is a prompt or a comment, or belongs to the head of an HTTP reply that begins
+/// with `first`.
 fn is_before_json(line: &str, first: &str) -> bool {
     let is_command = printed::is_remark(line) || line.contains("> db.") || line.starts_with("db.");
     let is_comment = ["//", "/*", "#"].iter().any(|sign| line.starts_with(sign));
@@ -98,7 +105,8 @@ fn is_before_json(line: &str, first: &str) -> bool {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Layout {
     pub format: Format,
-    /// The field that holds a whole line of another log, as in the files of Docker and the exports of log services.
+    /// The field that holds a whole line of another log, as in the files of Docker and the exports
+    /// of log services.
     pub message: Option<Place>,
 }
 
@@ -130,7 +138,8 @@ pub(super) struct Parser {
 }
 
 impl Records {
-    /// `roles` are the fields that are read, each with its name in the reader's table. They are marked in the paste.
+    /// `roles` are the fields that are read, each with its name in the reader's table. They are
+    /// marked in the paste.
     pub fn new(layout: &Layout, roles: Vec<(&'static str, Place)>) -> Records {
         Records { parser: Parser::new(layout), locator: Locator::new(layout, roles) }
     }
@@ -175,9 +184,10 @@ impl Parser {
             Format::JsonLines { records } => State::JsonLines(Json::new(records)),
             Format::Json { records } => State::Json(Json::new(records)),
             Format::Table(Table { printed: Some(printed), .. }) => State::Printed(printed.clone()),
-            Format::Table(table) => {
-                State::Table { splitter: Box::new(Splitter::new(table)), has_header: !table.names.is_empty() }
-            }
+            Format::Table(table) => State::Table {
+                splitter: Box::new(Splitter::new(table)),
+                has_header: !table.names.is_empty(),
+            },
             Format::List(separator) => State::List(*separator),
             Format::Log => State::Log,
         };
@@ -209,7 +219,8 @@ impl Parser {
                     return Err("this JSON object is cut off".into());
                 }
             }
-            State::Json(json) => json.read(line, &mut |members| emit(Row { members: Some(members), ..Row::default() })),
+            State::Json(json) => json
+                .read(line, &mut |members| emit(Row { members: Some(members), ..Row::default() })),
             State::Table { splitter, has_header } => {
                 let text = if *has_header { "" } else { line.trim_ascii() };
                 if let Some(cells) = splitter.row(line)? {
@@ -218,11 +229,13 @@ impl Parser {
             }
             State::Printed(printed) => {
                 *is_partial |= printed::is_partial(line);
-                printed.line(line, &mut |cells| emit(Row { cells: Some(cells), ..Row::default() }))?
+                printed
+                    .line(line, &mut |cells| emit(Row { cells: Some(cells), ..Row::default() }))?
             }
             State::List(separator) => {
                 let mut cells = Texts::default();
-                for value in line.split(*separator).map(str::trim).filter(|value| !value.is_empty()) {
+                for value in line.split(*separator).map(str::trim).filter(|value| !value.is_empty())
+                {
                     cells.clear();
                     cells.push(value);
                     emit(Row { cells: Some(&cells), ..Row::default() });
@@ -237,13 +250,20 @@ impl Parser {
     /// Calls `take` for a JSON record that the end of the examined lines has cut off.
     pub(super) fn cut_off(&mut self, take: &mut Take) {
         if let State::Json(json) = &mut self.state {
-            json.finish(&mut |members| drop(take(&Row { members: Some(members), ..Row::default() })));
+            json.finish(&mut |members| {
+                drop(take(&Row { members: Some(members), ..Row::default() }))
+            });
         }
     }
 }
 
 /// Calls `take` with a row whose text is its message.
-fn take_with_message(row: Row, message: Option<&Place>, json: &mut Json, take: &mut Take) -> Result<(), String> {
+fn take_with_message(
+    row: Row,
+    message: Option<&Place>,
+    json: &mut Json,
+    take: &mut Take,
+) -> Result<(), String> {
     let Some(message) = message else { return take(&row) };
     let text = row.get(Some(message)).trim_ascii();
     if json::object_start(text) != Some(0) {

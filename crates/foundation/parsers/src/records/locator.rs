@@ -1,5 +1,5 @@
-//! Finds where the values of the first records stand in a paste, and marks them. Parsers unquote and join values, so
-//! each is looked for after the one before it.
+//! Finds where the values of the first records stand in a paste, and marks them. Parsers unquote
+//! and join values, so each is looked for after the one before it.
 
 use super::layout::{Format, Layout};
 use super::log::Part;
@@ -37,7 +37,8 @@ impl Locator {
             message: message.clone(),
             header: format.header().to_vec(),
             has_seen_header: false,
-            is_one_record_a_line: matches!(format, Format::Log | Format::Table(_)) && !format.is_printed(),
+            is_one_record_a_line: matches!(format, Format::Log | Format::Table(_))
+                && !format.is_printed(),
             cursor: 0,
             ends: Vec::new(),
             records: 0,
@@ -65,7 +66,8 @@ impl Locator {
     /// Marks the record that ends in this line, and returns where its fields stand.
     pub fn mark_record(&mut self, line: Line, row: &Row) -> Vec<(Place, Span)> {
         let (paste, Some((start, end))) = (line.paste, bounds(line)) else { return Vec::new() };
-        let is_multiline = row.cells.is_some_and(|cells| cells.iter().any(|it| !line.text.contains(verbatim(it))));
+        let is_multiline =
+            row.cells.is_some_and(|cells| cells.iter().any(|it| !line.text.contains(verbatim(it))));
         let floor = if self.is_one_record_a_line && !is_multiline { start } else { 0 };
         self.cursor = self.cursor.max(floor);
         self.records += 1;
@@ -79,7 +81,9 @@ impl Locator {
         for (index, (place, name, value)) in values.into_iter().enumerate() {
             let last_end = self.ends[index].max(floor);
             let found = self.find_named(paste, &name, value, self.cursor.max(last_end)..end);
-            let Some([name, value]) = found.or_else(|| self.find_named(paste, &name, value, last_end..end)) else {
+            let Some([name, value]) =
+                found.or_else(|| self.find_named(paste, &name, value, last_end..end))
+            else {
                 continue;
             };
             (self.cursor, self.ends[index]) = (value.end, value.end);
@@ -108,21 +112,37 @@ impl Locator {
 
     /// In the order of the text, each with the name that stands before it, if any.
     fn values<'a>(&self, row: &Row<'a>) -> Vec<(Place, String, &'a str)> {
-        let names = if self.has_seen_header || self.is_one_record_a_line { &[] } else { &self.header[..] };
+        let names =
+            if self.has_seen_header || self.is_one_record_a_line { &[] } else { &self.header[..] };
         let cells = row.cells.into_iter().flat_map(|cells| cells.iter().enumerate());
-        let cells = cells.map(|(at, value)| (Place::Column(at), names.get(at).cloned().unwrap_or_default(), value));
+        let cells = cells.map(|(at, value)| {
+            (Place::Column(at), names.get(at).cloned().unwrap_or_default(), value)
+        });
         let mut earlier = "";
         let members =
-            row.members.into_iter().flat_map(|it| it.paths.iter().zip(it.values.iter())).map(|(path, value)| {
-                let name = path.rsplit('.').next().unwrap_or(path);
-                let is_in_array = std::mem::replace(&mut earlier, path) == path || !name.contains(char::is_alphabetic);
-                (Place::Member(path.into()), if is_in_array { String::new() } else { name.into() }, value)
-            });
+            row.members.into_iter().flat_map(|it| it.paths.iter().zip(it.values.iter())).map(
+                |(path, value)| {
+                    let name = path.rsplit('.').next().unwrap_or(path);
+                    let is_in_array = std::mem::replace(&mut earlier, path) == path
+                        || !name.contains(char::is_alphabetic);
+                    (
+                        Place::Member(path.into()),
+                        if is_in_array { String::new() } else { name.into() },
+                        value,
+                    )
+                },
+            );
         cells.chain(members).collect()
     }
 
     /// Finds the name and the value of a field within a record's text.
-    fn find_part(&mut self, paste: &Text, row: &Row, place: &Place, within: Range<usize>) -> Option<[Range<usize>; 2]> {
+    fn find_part(
+        &mut self,
+        paste: &Text,
+        row: &Row,
+        place: &Place,
+        within: Range<usize>,
+    ) -> Option<[Range<usize>; 2]> {
         let name = match place {
             Place::Column(_) | Place::Member(_) => return None,
             Place::Inner(path) => path.rsplit('.').next()?,
@@ -130,14 +150,23 @@ impl Locator {
             _ => "",
         };
         let value = row.find(place)?;
-        let Some(at) = offset_in(paste.as_str(), value) else { return self.find_named(paste, name, value, within) };
+        let Some(at) = offset_in(paste.as_str(), value) else {
+            return self.find_named(paste, name, value, within);
+        };
         let name_end = paste.as_str()[..at].trim_end_matches(['=', ':', '"', ' ']).len();
         let name_start = paste.as_str()[..name_end].strip_suffix(name).map_or(name_end, str::len);
         Some([name_start..name_end, at..at + value.len()])
     }
 
-    /// Finds a value, and its name if that stands just before it. A query's reply may list the names elsewhere.
-    fn find_named(&mut self, paste: &Text, name: &str, value: &str, within: Range<usize>) -> Option<[Range<usize>; 2]> {
+    /// Finds a value, and its name if that stands just before it. A query's reply may list the
+    /// names elsewhere.
+    fn find_named(
+        &mut self,
+        paste: &Text,
+        name: &str,
+        value: &str,
+        within: Range<usize>,
+    ) -> Option<[Range<usize>; 2]> {
         if let Some(name) = self.find(paste, name, within.clone())
             && let Some(value) = self.find(paste, value, name.end..within.end)
             && value.start - name.end <= MOST_GAP
@@ -155,7 +184,8 @@ impl Locator {
         let rest = paste.as_str().get(within.clone())?;
         let near = &rest[..rest.floor_char_boundary(REACH + value.len())];
         let mut forms = [value, verbatim(value)].into_iter().filter(|form| !form.is_empty());
-        let found = forms.find_map(|form| Some((within.start + find_word(near, form)?, form.len())));
+        let found =
+            forms.find_map(|form| Some((within.start + find_word(near, form)?, form.len())));
         self.misses += usize::from(found.is_none());
         found.map(|(at, length)| at..at + length)
     }

@@ -1,9 +1,12 @@
-//! The one reader for logs and tables: JSON, logfmt, tables with or without a header, and lines of text.
+//! The one reader for logs and tables: JSON, logfmt, tables with or without a header, and lines of
+//! text.
 //!
 //! 1. A [`Sample`] decides the format from the [`first_lines`].
 //! 2. The modules of [`find`] guess which field has which role, by name and by content.
-//! 3. A [`Picker`] lets the user's choices overrule the guesses, and records what to show and what to ask.
-//! 4. [`Records`] splits the whole input, and the explainer reads the settled fields of each [`Row`].
+//! 3. A [`Picker`] lets the user's choices overrule the guesses, and records what to show and what
+//!    to ask.
+//! 4. [`Records`] splits the whole input, and the explainer reads the settled fields of each
+//!    [`Row`].
 
 mod balancer;
 mod columns;
@@ -60,15 +63,23 @@ pub fn first_lines(text: &Text) -> Result<Vec<&str>, String> {
     envelope::refusal(&lines).map_or(Ok(lines), |why| Err(why.into()))
 }
 
-/// How well the start of a text fits, as `judge` says from its first records and its first lines that are not blank.
+/// How well the start of a text fits, as `judge` says from its first records and its first lines
+/// that are not blank.
 pub fn fit(text: &str, judge: impl Fn(&Sample, &[&str]) -> Fit) -> Fit {
     const MOST_LINES: usize = 120;
-    let lines = Vec::from_iter(text.lines().filter(|line| !line.trim_ascii().is_empty()).take(MOST_LINES));
-    if lines.is_empty() || is_binary(text.as_bytes()) { Fit::No } else { judge(&Sample::of(&lines), &lines) }
+    let lines =
+        Vec::from_iter(text.lines().filter(|line| !line.trim_ascii().is_empty()).take(MOST_LINES));
+    if lines.is_empty() || is_binary(text.as_bytes()) {
+        Fit::No
+    } else {
+        judge(&Sample::of(&lines), &lines)
+    }
 }
 
 pub(crate) fn is_binary(head: &[u8]) -> bool {
-    let control = |byte: &&u8| **byte < b' ' && !matches!(**byte, b'\n' | b'\t' | b'\r' | 0x1b) || **byte == 0x7f;
+    let control = |byte: &&u8| {
+        **byte < b' ' && !matches!(**byte, b'\n' | b'\t' | b'\r' | 0x1b) || **byte == 0x7f
+    };
     let broken: usize = head.utf8_chunks().map(|chunk| chunk.invalid().len()).sum();
     (head.iter().filter(control).count() + broken) as f64 > MAX_INVALID_SHARE * head.len() as f64
 }

@@ -8,7 +8,8 @@ const SPREADSHEET_DAY_OF_1970: i32 = 25_569;
 /// The year of a date that names none. It is a leap year, so that 29 February exists.
 const ANY_YEAR: u32 = 2000;
 
-/// Each month's names: the English one, of which three letters are enough, and German ones that differ.
+/// Each month's names: the English one, of which three letters are enough, and German ones that
+/// differ.
 const MONTHS: [&[&str]; 12] = [
     &["january", "januar"],
     &["february", "februar"],
@@ -23,8 +24,10 @@ const MONTHS: [&[&str]; 12] = [
     &["november"],
     &["december", "dezember"],
 ];
-const WEEKDAYS: [&str; 7] = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
-/// Names of time zones, with their hours ahead of UTC. Other zones count as UTC, which shifts all times alike.
+const WEEKDAYS: [&str; 7] =
+    ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
+/// Names of time zones, with their hours ahead of UTC. Other zones count as UTC, which shifts all
+/// times alike.
 const ZONES: [(&str, i64); 16] = [
     ("Z", 0),
     ("UTC", 0),
@@ -74,7 +77,8 @@ pub struct Moment {
     pub precision: Precision,
 }
 
-/// A position in a text. Methods that return `None` may have moved it, unless they are called through `attempt`.
+/// A position in a text. Methods that return `None` may have moved it, unless they are called
+/// through `attempt`.
 #[derive(Clone, Copy)]
 struct Cursor<'a>(&'a str);
 
@@ -107,7 +111,10 @@ impl<'a> Cursor<'a> {
     }
 
     fn number(&mut self, shortest: usize, longest: usize) -> Option<u32> {
-        Some(self.digits()).filter(|digits| (shortest..=longest).contains(&digits.len()))?.parse().ok()
+        Some(self.digits())
+            .filter(|digits| (shortest..=longest).contains(&digits.len()))?
+            .parse()
+            .ok()
     }
 
     fn year(&mut self) -> Option<u32> {
@@ -116,7 +123,8 @@ impl<'a> Cursor<'a> {
 
     fn month_name(&mut self) -> Option<u32> {
         let word = self.take_while(char::is_alphabetic);
-        let month = MONTHS.iter().position(|names| names.iter().any(|name| abbreviates(word, name)))?;
+        let month =
+            MONTHS.iter().position(|names| names.iter().any(|name| abbreviates(word, name)))?;
         self.sign(".");
         Some(month as u32 + 1)
     }
@@ -168,7 +176,9 @@ impl<'a> Cursor<'a> {
         self.sign("-/ ")?;
         self.spaces();
         let day = self.number(1, 2)?;
-        self.attempt(|at| ["st", "nd", "rd", "th"].contains(&at.take_while(char::is_alphabetic)).then_some(()));
+        self.attempt(|at| {
+            ["st", "nd", "rd", "th"].contains(&at.take_while(char::is_alphabetic)).then_some(())
+        });
         self.year_or_none(month, day)
     }
 
@@ -177,7 +187,8 @@ impl<'a> Cursor<'a> {
             at.sign(",");
             at.sign("-/ ")?;
             // Two digits before a colon are an hour.
-            at.attempt(|at| at.number(4, 4)).or_else(|| at.year().filter(|_| !at.0.starts_with(':')))
+            at.attempt(|at| at.number(4, 4))
+                .or_else(|| at.year().filter(|_| !at.0.starts_with(':')))
         });
         match year {
             Some(year) => days(year, month, day).map(Day::Known),
@@ -187,7 +198,8 @@ impl<'a> Cursor<'a> {
 
     /// `20260314T100000`, `20260314100000`, `20260314 10:00:00`.
     fn compact(&mut self) -> Option<Moment> {
-        let pairs = |text: &str| text.parse::<u32>().ok().map(|n| (n / 10_000, n / 100 % 100, n % 100));
+        let pairs =
+            |text: &str| text.parse::<u32>().ok().map(|n| (n / 10_000, n / 100 % 100, n % 100));
         let (date, clock) = self.digits().split_at_checked(8)?;
         let (year, month, day) = pairs(date).filter(|date| date.0 >= 1990)?;
         let day = Day::Known(days(year, month, day)?);
@@ -206,7 +218,9 @@ impl<'a> Cursor<'a> {
         let hour = self.number(1, 2)?;
         let separator = self.sign(if day == Day::Missing { ":" } else { ":.-" })?;
         let minute = self.number(2, 2)?;
-        let second = self.attempt(|at| at.sign(":.-").filter(|sign| *sign == separator).and_then(|_| at.number(2, 2)));
+        let second = self.attempt(|at| {
+            at.sign(":.-").filter(|sign| *sign == separator).and_then(|_| at.number(2, 2))
+        });
         match second {
             None if separator != ':' => None,
             // Spreadsheets show times with fractions as minutes and seconds: `59:02.1`.
@@ -221,12 +235,19 @@ impl<'a> Cursor<'a> {
     }
 
     /// Reads what may follow the seconds: their fraction, AM or PM, and a time zone.
-    fn after_seconds(&mut self, day: Day, hour: u32, minute: u32, second: Option<u32>) -> Option<Moment> {
+    fn after_seconds(
+        &mut self,
+        day: Day,
+        hour: u32,
+        minute: u32,
+        second: Option<u32>,
+    ) -> Option<Moment> {
         let fraction_us = self.attempt(|at| {
             let sign = second.and(at.sign(".,:"))?;
             // A comma may also end a column, in which case an address or a path can follow.
             let digits = at.digits();
-            let is_fraction = !digits.is_empty() && (sign == '.' || !at.0.starts_with(['.', ':', '/']));
+            let is_fraction =
+                !digits.is_empty() && (sign == '.' || !at.0.starts_with(['.', ':', '/']));
             let places = digits.bytes().chain(std::iter::repeat(b'0')).take(6);
             is_fraction.then(|| places.fold(0, |sum, digit| sum * 10 + i64::from(digit - b'0')))
         });
@@ -235,14 +256,16 @@ impl<'a> Cursor<'a> {
             let word = at.take_while(|c| c.is_ascii_alphabetic() || c == '.');
             ["am", "pm", "a.m.", "p.m."].iter().position(|half| word.eq_ignore_ascii_case(half))
         });
-        let hour = half_day.filter(|_| hour <= 12).map_or(hour, |half| hour % 12 + 12 * (half as u32 % 2));
+        let hour =
+            half_day.filter(|_| hour <= 12).map_or(hour, |half| hour % 12 + 12 * (half as u32 % 2));
         if hour > 23 || minute > 59 || second.is_some_and(|second| second > 60) {
             return None;
         }
         let named = self.attempt(Cursor::zone_name);
         let ahead_minutes = self.attempt(Cursor::zone_offset).or(named).unwrap_or(0);
         self.attempt(Cursor::zone_name);
-        let seconds = (i64::from(hour * 60 + minute) - ahead_minutes) * 60 + i64::from(second.unwrap_or(0));
+        let seconds =
+            (i64::from(hour * 60 + minute) - ahead_minutes) * 60 + i64::from(second.unwrap_or(0));
         let precision = match (second, fraction_us) {
             (None, _) => Precision::Minute,
             (_, None) => Precision::Second,
@@ -261,17 +284,19 @@ impl<'a> Cursor<'a> {
     fn zone_offset(&mut self) -> Option<i64> {
         let is_apart = self.sign(" ").is_some();
         let sign = if self.sign("+-")? == '-' { -1 } else { 1 };
-        let (hours, minutes) = self.attempt(|at| at.number(4, 4)).map(|n| (n / 100, n % 100)).or_else(|| {
-            let hours = self.number(1, 2)?;
-            let minutes = self.attempt(|at| at.sign(":").and_then(|_| at.number(2, 2)));
-            Some((hours, minutes.or((!is_apart).then_some(0))?))
-        })?;
+        let (hours, minutes) =
+            self.attempt(|at| at.number(4, 4)).map(|n| (n / 100, n % 100)).or_else(|| {
+                let hours = self.number(1, 2)?;
+                let minutes = self.attempt(|at| at.sign(":").and_then(|_| at.number(2, 2)));
+                Some((hours, minutes.or((!is_apart).then_some(0))?))
+            })?;
         (hours < 15 && minutes < 60).then(|| sign * i64::from(hours * 60 + minutes))
     }
 
     fn moment(&mut self) -> Option<Moment> {
         self.attempt(Cursor::weekday);
-        let forms = [Cursor::year_first, Cursor::year_last, Cursor::day_then_name, Cursor::name_then_day];
+        let forms =
+            [Cursor::year_first, Cursor::year_last, Cursor::day_then_name, Cursor::name_then_day];
         let Some(day) = forms.into_iter().find_map(|form| self.attempt(form)) else {
             return self.attempt(Cursor::compact).or_else(|| self.clock(Day::Missing));
         };
@@ -280,12 +305,16 @@ impl<'a> Cursor<'a> {
             at.take_while(|c| " \tT:_-,@".contains(c));
             at.clock(day)
         });
-        let Some(mut moment) = timed else { return Some(Moment { day, clock_us: 0, precision: Precision::Day }) };
+        let Some(mut moment) = timed else {
+            return Some(Moment { day, clock_us: 0, precision: Precision::Day });
+        };
         if let Day::Yearless(known) = day {
             // `date` and C's `ctime` write the year last.
             let date = Date::from_julian_day(known + JULIAN_DAY_OF_1970).ok()?;
             let in_year = |year| days(year, u8::from(date.month()).into(), date.day().into());
-            let year = |at: &mut Cursor| at.sign(" ").and_then(|_| at.number(4, 4)).filter(|year| *year >= 1990);
+            let year = |at: &mut Cursor| {
+                at.sign(" ").and_then(|_| at.number(4, 4)).filter(|year| *year >= 1990)
+            };
             moment.day = self.attempt(|at| in_year(year(at)?)).map_or(day, Day::Known);
         }
         Some(moment)
@@ -305,7 +334,8 @@ fn days(year: u32, month: u32, day: u32) -> Option<i32> {
 
 /// Reads the moment at the start of a text. Returns it with its length in bytes.
 pub fn at_start(text: &str) -> Option<(Moment, usize)> {
-    // Most words are ruled out here, which keeps long traces quick: a moment has a separator within its first word.
+    // Most words are ruled out here, which keeps long traces quick: a moment has a separator within
+    // its first word.
     let digits = text.bytes().take_while(u8::is_ascii_digit).count();
     let may_be = match digits {
         0 => text.starts_with(|c: char| "JFMASONDTWjfmasond".contains(c)),
@@ -321,8 +351,11 @@ pub fn read(text: &str) -> Option<Moment> {
     let text = text.trim_matches(['[', ']', '\'', ' ']);
     let (moment, length) = at_start(text)?;
     let rest = text[length..].trim_start();
-    let is_zone = rest.len() <= 5 && rest.ends_with('T') && rest.bytes().all(|byte| byte.is_ascii_uppercase());
-    (rest.is_empty() || is_zone || rest.starts_with(['(', '[']) || rest.starts_with("m=+")).then_some(moment)
+    let is_zone = rest.len() <= 5
+        && rest.ends_with('T')
+        && rest.bytes().all(|byte| byte.is_ascii_uppercase());
+    (rest.is_empty() || is_zone || rest.starts_with(['(', '[']) || rest.starts_with("m=+"))
+        .then_some(moment)
 }
 
 /// Reads a date without a time of day, which may also be `20260314` or a spreadsheet's day number.
@@ -330,14 +363,19 @@ pub fn day(text: &str) -> Option<Day> {
     match text.parse::<u32>() {
         Ok(serial @ 36_526..60_000) => Some(Day::Known(serial as i32 - SPREADSHEET_DAY_OF_1970)),
         Ok(number) => days(number / 10_000, number / 100 % 100, number % 100).map(Day::Known),
-        Err(_) => read(text).filter(|found| found.day != Day::Missing && found.clock_us == 0).map(|found| found.day),
+        Err(_) => read(text)
+            .filter(|found| found.day != Day::Missing && found.clock_us == 0)
+            .map(|found| found.day),
     }
 }
 
-/// Converts a Unix time in s, ms, µs or ns to µs. Its size tells the unit. `None`: no unit gives a year from 1998 to
-/// 2099.
+/// Converts a Unix time in s, ms, µs or ns to µs. Its size tells the unit. `None`: no unit gives a
+/// year from 1998 to 2099.
 pub fn unix_us(number: f64) -> Option<f64> {
-    [1e6, 1e3, 1.0, 1e-3].into_iter().map(|unit| number * unit).find(|us| (9e14..4.1e15).contains(us))
+    [1e6, 1e3, 1.0, 1e-3]
+        .into_iter()
+        .map(|unit| number * unit)
+        .find(|us| (9e14..4.1e15).contains(us))
 }
 
 #[cfg(test)]
@@ -346,7 +384,9 @@ mod tests {
 
     fn unix_ms(text: &str) -> Option<i64> {
         let moment = read(text)?;
-        let (Day::Known(day) | Day::Either { month_first: Some(day), day_first: None }) = moment.day else {
+        let (Day::Known(day) | Day::Either { month_first: Some(day), day_first: None }) =
+            moment.day
+        else {
             return None;
         };
         Some(i64::from(day) * 86_400_000 + moment.clock_us / 1_000)
@@ -384,12 +424,25 @@ mod tests {
     #[test]
     fn twelve_o_clock() {
         let hour = |text| read(text).map(|moment| moment.clock_us / SECOND_US / 3_600);
-        assert_eq!(["12:00:00 AM", "12:00:00 PM", "1:00 pm"].map(hour), [Some(0), Some(12), Some(13)]);
+        assert_eq!(
+            ["12:00:00 AM", "12:00:00 PM", "1:00 pm"].map(hour),
+            [Some(0), Some(12), Some(13)]
+        );
     }
 
     #[test]
     fn other_texts_are_no_moments() {
-        for text in ["", "200", "0.031", "10.1.20.3", "2026-02-30 10:00:00", "25:00:00", "13/13/2026", "1:2", "May"] {
+        for text in [
+            "",
+            "200",
+            "0.031",
+            "10.1.20.3",
+            "2026-02-30 10:00:00",
+            "25:00:00",
+            "13/13/2026",
+            "1:2",
+            "May",
+        ] {
             assert_eq!(read(text), None, "{text}");
         }
     }

@@ -74,7 +74,8 @@ pub struct Row<'a> {
     pub(super) cells: Option<&'a Texts>,
     pub(super) members: Option<&'a Members>,
     pub(super) inner: Option<&'a Members>,
-    /// The line of a log. In a table or in JSON, this is the field that holds such a line, if there is one.
+    /// The line of a log. In a table or in JSON, this is the field that holds such a line, if there
+    /// is one.
     pub(super) text: &'a str,
     /// The line in which the record ends.
     pub(super) line: Option<Line<'a>>,
@@ -94,7 +95,8 @@ impl<'a> Row<'a> {
         }
     }
 
-    /// Where a field stands. Past the first records, it is found only within a line of ordinary length.
+    /// Where a field stands. Past the first records, it is found only within a line of ordinary
+    /// length.
     pub fn span(&self, place: &Place) -> Span {
         const MOST_LINE_BYTES: usize = 4 << 10;
         let known = self.spans.iter().find(|(known, _)| known == place).map(|(_, at)| *at);
@@ -111,7 +113,10 @@ impl<'a> Row<'a> {
 
     /// The value of an optional field, or an empty text if it has none.
     pub fn get(&self, place: Option<&Place>) -> &'a str {
-        place.and_then(|place| self.find(place)).filter(|value| !is_missing(value)).unwrap_or_default()
+        place
+            .and_then(|place| self.find(place))
+            .filter(|value| !is_missing(value))
+            .unwrap_or_default()
     }
 
     /// The values after the first one, if the field is a JSON array.
@@ -125,8 +130,10 @@ impl<'a> Row<'a> {
 
     /// Whether this is a row of sums below a table. The field `unless` may hold any word.
     pub fn is_total(&self, unless: Option<&Place>) -> bool {
-        const WORDS: [&str; 7] = ["total", "totals", "grand total", "sum", "average", "summe", "gesamt"];
-        let first = self.cells.and_then(|cells| cells.iter().enumerate().find(|cell| !cell.1.is_empty()));
+        const WORDS: [&str; 7] =
+            ["total", "totals", "grand total", "sum", "average", "summe", "gesamt"];
+        let first =
+            self.cells.and_then(|cells| cells.iter().enumerate().find(|cell| !cell.1.is_empty()));
         first.is_some_and(|(index, cell)| {
             WORDS.iter().any(|word| cell.trim_end_matches(':').eq_ignore_ascii_case(word))
                 && unless != Some(&Place::Column(index))
@@ -135,7 +142,11 @@ impl<'a> Row<'a> {
 
     /// Rejects a row of sums.
     pub fn unless_total(&self) -> Result<(), String> {
-        if self.is_total(None) { Err("this seems to be a row of sums, and is left out".into()) } else { Ok(()) }
+        if self.is_total(None) {
+            Err("this seems to be a row of sums, and is left out".into())
+        } else {
+            Ok(())
+        }
     }
 
     /// Whether the record has no digits, as a title or a row of units has none.
@@ -145,8 +156,11 @@ impl<'a> Row<'a> {
     }
 
     pub(super) fn places(&self) -> Vec<Place> {
-        let paths = |members: Option<&'a Members>| members.into_iter().flat_map(|it| it.paths.iter()).take(200);
-        let mut all: Vec<Place> = (0..self.cells.map_or(0, Texts::len).min(200)).map(Place::Column).collect();
+        let paths = |members: Option<&'a Members>| {
+            members.into_iter().flat_map(|it| it.paths.iter()).take(200)
+        };
+        let mut all: Vec<Place> =
+            (0..self.cells.map_or(0, Texts::len).min(200)).map(Place::Column).collect();
         all.extend(paths(self.members).map(|path| Place::Member(path.into())));
         all.extend(paths(self.inner).map(|path| Place::Inner(path.into())));
         all.extend(Part::all_in(self.text).into_iter().map(Place::Part));

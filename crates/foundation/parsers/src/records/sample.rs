@@ -58,7 +58,8 @@ impl Field {
 
     /// Whether the field's numbers vary, and mostly rise or mostly fall.
     pub fn is_ordered(&self) -> bool {
-        let numbers: Vec<f64> = self.filled().filter_map(|value| Some(duration::read(value, 1.0)?.0)).collect();
+        let numbers: Vec<f64> =
+            self.filled().filter_map(|value| Some(duration::read(value, 1.0)?.0)).collect();
         let rising = numbers.windows(2).filter(|pair| pair[0] < pair[1]).count();
         let falling = numbers.windows(2).filter(|pair| pair[0] > pair[1]).count();
         rising.max(falling) > 0 && rising.min(falling) * 5 <= rising.max(falling)
@@ -72,7 +73,9 @@ impl Field {
 
     /// Whether all values are usual HTTP status codes.
     pub fn is_status(&self) -> bool {
-        let is_code = |value: &str| matches!(value.parse(), Ok(200..=206 | 301..=308 | 400..=429 | 499..=504u32));
+        let is_code = |value: &str| {
+            matches!(value.parse(), Ok(200..=206 | 301..=308 | 400..=429 | 499..=504u32))
+        };
         self.filled().all(is_code) && self.filled().any(|value| value == "200")
     }
 
@@ -103,7 +106,9 @@ impl<'a> Sample<'a> {
     pub fn of(lines: &'a [&'a str]) -> Sample<'a> {
         let first = &lines[..lines.len().min(MOST_RECORDS)];
         let is_json = |line: &str| line.starts_with(['{', '[']);
-        let cut = |line: &&'a str| if is_json(line) { *line } else { start_of(line, MOST_BYTES_OF_A_LINE) };
+        let cut = |line: &&'a str| {
+            if is_json(line) { *line } else { start_of(line, MOST_BYTES_OF_A_LINE) }
+        };
         let format = Format::of(&first.iter().map(cut).collect::<Vec<_>>(), lines);
         let sample = Sample::read(lines, Layout { format, message: None }, &Filter::All);
         match sample.message() {
@@ -112,9 +117,11 @@ impl<'a> Sample<'a> {
         }
     }
 
-    /// Examines a table whose first line is known to be its header. `None`: the lines have no regular columns.
+    /// Examines a table whose first line is known to be its header. `None`: the lines have no
+    /// regular columns.
     pub fn with_header(lines: &'a [&'a str]) -> Option<Sample<'a>> {
-        let format = Format::Table(Table::below_first_line(&lines[..lines.len().min(MOST_RECORDS)])?);
+        let format =
+            Format::Table(Table::below_first_line(&lines[..lines.len().min(MOST_RECORDS)])?);
         Some(Sample::read(lines, Layout { format, message: None }, &Filter::All))
     }
 
@@ -147,7 +154,10 @@ impl<'a> Sample<'a> {
     }
 
     fn add(&mut self, row: &Row, filter: &Filter) {
-        if self.len() == MOST_RECORDS || !filter.keeps(row) || !self.is_empty() && row.is_total(None) {
+        if self.len() == MOST_RECORDS
+            || !filter.keeps(row)
+            || !self.is_empty() && row.is_total(None)
+        {
             return;
         }
         let row = Row { text: start_of(row.text, MOST_BYTES_OF_A_LINE), ..*row };
@@ -155,7 +165,8 @@ impl<'a> Sample<'a> {
         if self.layout.format != Format::Log {
             // Columns take the place of words. A comma between two numbers may be a decimal comma.
             places.retain(|place| !matches!(place, Place::Part(Part::Word(_))));
-            let is_pair = row.cells.is_some_and(|cells| cells.len() == 2) && super::table::is_figure(row.text);
+            let is_pair = row.cells.is_some_and(|cells| cells.len() == 2)
+                && super::table::is_figure(row.text);
             places.extend(is_pair.then_some(Place::Text));
         }
         for place in &places {
@@ -172,13 +183,18 @@ impl<'a> Sample<'a> {
 
     fn add_field(&mut self, place: Place) {
         let name = match &place {
-            Place::Column(column) => self.layout.format.header().get(*column).cloned().unwrap_or_default(),
+            Place::Column(column) => {
+                self.layout.format.header().get(*column).cloned().unwrap_or_default()
+            }
             Place::Member(path) if path.starts_with("element ") => String::new(),
-            Place::Member(name) | Place::Inner(name) | Place::Part(Part::Pair(name)) => name.clone(),
+            Place::Member(name) | Place::Inner(name) | Place::Part(Part::Pair(name)) => {
+                name.clone()
+            }
             _ => String::new(),
         };
         let message = self.layout.message.as_ref().and_then(|message| self.field(message));
-        let within = message.map(|field| if field.name.is_empty() { &field.label } else { &field.name });
+        let within =
+            message.map(|field| if field.name.is_empty() { &field.label } else { &field.name });
         let within = within.map_or(String::new(), |name| format!(" in {}", shorten(name)));
         let label = match &place {
             Place::Column(column) if name.is_empty() => format!("column {}", column + 1),
@@ -200,12 +216,21 @@ impl<'a> Sample<'a> {
                 || log::pairs(value).nth(2).is_some()
         };
         let is_named = |field: &Field| {
-            field.name.is_empty() || names::has_word(&field.name, "log message msg raw line payload content body text")
+            field.name.is_empty()
+                || names::has_word(
+                    &field.name,
+                    "log message msg raw line payload content body text",
+                )
         };
         let is_whole = |field: &&Field| matches!(field.place, Place::Column(_) | Place::Member(_));
-        let found = self.fields.iter().filter(is_whole).find(|field| is_named(field) && field.share(is_line) > 0.1)?;
+        let found = self
+            .fields
+            .iter()
+            .filter(is_whole)
+            .find(|field| is_named(field) && field.share(is_line) > 0.1)?;
         // The rows of a table without a header are examined as lines anyway.
-        let is_examined = matches!(&self.layout.format, Format::Table(table) if table.names.is_empty());
+        let is_examined =
+            matches!(&self.layout.format, Format::Table(table) if table.names.is_empty());
         (!is_examined).then(|| found.place.clone())
     }
 
@@ -233,11 +258,13 @@ impl<'a> Sample<'a> {
 
     /// The field whose name has a meaning most surely, among those that `suits` accepts.
     pub fn best(&self, meaning: &names::Meaning, suits: impl Fn(&Field) -> bool) -> Option<&Field> {
-        let ranked = self.fields.iter().filter_map(|field| Some((meaning.rank(&field.name)?, field)));
+        let ranked =
+            self.fields.iter().filter_map(|field| Some((meaning.rank(&field.name)?, field)));
         ranked.filter(|it| suits(it.1)).min_by_key(|it| it.0).map(|it| it.1)
     }
 
-    /// The columns of a table without a header, or the words of lines that mostly have equally many.
+    /// The columns of a table without a header, or the words of lines that mostly have equally
+    /// many.
     pub fn positional(&self) -> Vec<&Field> {
         let all = || self.fields.iter().filter(|field| field.is_positional());
         if self.layout.format != Format::Log {
@@ -246,13 +273,15 @@ impl<'a> Sample<'a> {
         let counts: Vec<usize> = self.texts.iter().map(|text| log::words(text).count()).collect();
         let having = |width: &usize| counts.iter().filter(|count| *count == width).count();
         let least = if counts.len() > 3 { 0.7 } else { 0.5 } * counts.len() as f64;
-        let width = (1..=all().count()).max_by_key(having).filter(|width| having(width) as f64 >= least);
+        let width =
+            (1..=all().count()).max_by_key(having).filter(|width| having(width) as f64 >= least);
         all().take(width.unwrap_or(0)).collect()
     }
 
     /// The format in words, such as “a table”.
     pub fn format_in_words(&self) -> &'static str {
-        let is_logfmt = |text: &&String| log::words(text).take(3).filter(|word| word.contains('=')).count() > 1;
+        let is_logfmt =
+            |text: &&String| log::words(text).take(3).filter(|word| word.contains('=')).count() > 1;
         match self.layout.format {
             Format::JsonLines { .. } if self.lines.len() > 1 => "JSON lines",
             Format::JsonLines { .. } | Format::Json { .. } => "JSON",

@@ -1,4 +1,5 @@
-//! Tables: CSV with any separator, tables as databases and Markdown print them, aligned columns, and W3C logs.
+//! Tables: CSV with any separator, tables as databases and Markdown print them, aligned columns,
+//! and W3C logs.
 
 use super::printed::{Printed, is_box, is_margin};
 use super::row::Texts;
@@ -31,14 +32,16 @@ pub struct Table {
     pub(super) printed: Option<Box<Printed>>,
 }
 
-/// Lines that tools print around rows: `+----+`, `(3 rows)`, `3 rows in set`, comments, Excel's `sep=;`.
+/// Lines that tools print around rows: `+----+`, `(3 rows)`, `3 rows in set`, comments, Excel's
+/// `sep=;`.
 pub fn is_decoration(line: &str) -> bool {
     is_margin(line) || is_comment(line) || line.starts_with("sep=")
 }
 
 /// A spreadsheet's errors, such as `#DIV/0!` and `#N/A`, begin like comments.
 pub fn is_comment(text: &str) -> bool {
-    const ERRORS: [&str; 9] = ["DIV/0", "N/A", "NV", "VALUE!", "WERT!", "REF!", "NUM!", "NAME?", "####"];
+    const ERRORS: [&str; 9] =
+        ["DIV/0", "N/A", "NV", "VALUE!", "WERT!", "REF!", "NUM!", "NAME?", "####"];
     text.strip_prefix('#').is_some_and(|rest| !ERRORS.iter().any(|error| rest.starts_with(error)))
 }
 
@@ -67,7 +70,8 @@ pub struct Splitter {
     /// Where each column is now, if a later `#Fields:` line has changed their order.
     moved: Option<Vec<Option<usize>>>,
     csv: csv_core::Reader,
-    /// The decoded bytes of the current CSV record, and where its fields end. Both are longer than their content.
+    /// The decoded bytes of the current CSV record, and where its fields end. Both are longer than
+    /// their content.
     bytes: Vec<u8>,
     ends: Vec<usize>,
     bytes_used: usize,
@@ -98,7 +102,8 @@ impl Splitter {
         }
     }
 
-    /// The cells of the row that ends in this line. `None`: the line has no data, or the row goes on.
+    /// The cells of the row that ends in this line. `None`: the line has no data, or the row goes
+    /// on.
     pub fn row(&mut self, line: &str) -> Result<Option<&Texts>, String> {
         let trimmed = line.trim_ascii();
         if self.open_lines == 0 {
@@ -107,7 +112,13 @@ impl Splitter {
                 return Ok(None);
             }
             if let Some(now) = declared_names(trimmed) {
-                self.moved = Some(self.table.names.iter().map(|name| now.iter().position(|it| it == name)).collect());
+                self.moved = Some(
+                    self.table
+                        .names
+                        .iter()
+                        .map(|name| now.iter().position(|it| it == name))
+                        .collect(),
+                );
             }
             if self.is_above_header || is_decoration(trimmed) {
                 return Ok(None);
@@ -118,7 +129,9 @@ impl Splitter {
         }
         if let Some(moved) = &self.moved {
             let found = std::mem::take(&mut self.cells);
-            moved.iter().for_each(|at| self.cells.push(at.and_then(|at| found.get(at)).unwrap_or("-")));
+            moved
+                .iter()
+                .for_each(|at| self.cells.push(at.and_then(|at| found.get(at)).unwrap_or("-")));
         }
         Ok(self.cells.iter().any(|cell| !cell.is_empty()).then_some(&self.cells))
     }
@@ -139,7 +152,8 @@ impl Splitter {
                         c
                     }
                 };
-                let line: Cow<str> = if line.is_ascii() { line.into() } else { line.chars().map(plain).collect() };
+                let line: Cow<str> =
+                    if line.is_ascii() { line.into() } else { line.chars().map(plain).collect() };
                 Separator::Bar.for_each_cell(&line, add);
             }
             separator => separator.for_each_cell(line, add),
@@ -162,11 +176,13 @@ impl Splitter {
             return Err("a quotation mark is opened but not closed".into());
         }
         let ends = &self.ends[..ends_used];
-        let text = std::str::from_utf8(&self.bytes[..ends.last().copied().unwrap_or(0)]).unwrap_or_default();
+        let text = std::str::from_utf8(&self.bytes[..ends.last().copied().unwrap_or(0)])
+            .unwrap_or_default();
         let mut start = 0;
         for end in ends {
             let cell = text.get(start..*end).unwrap_or_default();
-            // After “, ” a quotation mark does not begin the field, so the CSV reader leaves it there.
+            // After “, ” a quotation mark does not begin the field, so the CSV reader leaves it
+            // there.
             self.cells.push(if cell.starts_with(" \"") {
                 cell.trim_ascii().trim_matches('"')
             } else {
@@ -180,7 +196,8 @@ impl Splitter {
     /// Passes bytes to the CSV reader. Returns whether they end a record.
     fn feed(&mut self, mut input: &[u8]) -> bool {
         while !input.is_empty() {
-            let (bytes, ends) = (&mut self.bytes[self.bytes_used..], &mut self.ends[self.ends_used..]);
+            let (bytes, ends) =
+                (&mut self.bytes[self.bytes_used..], &mut self.ends[self.ends_used..]);
             let (result, read, written, ended) = self.csv.read_record(input, bytes, ends);
             input = &input[read..];
             self.bytes_used += written;
@@ -199,10 +216,12 @@ impl Splitter {
 /// Whether the first single quotation mark of a line is at the end of a field.
 fn closes_field(line: &str, separator: u8) -> bool {
     let line = line.trim_ascii_end().replace("\"\"", "");
-    line.split_once('"').is_some_and(|(_, after)| after.bytes().next().is_none_or(|next| next == separator))
+    line.split_once('"')
+        .is_some_and(|(_, after)| after.bytes().next().is_none_or(|next| next == separator))
 }
 
-/// The quotation mark of a table. In sqlite's `.mode quote`, each line has a field within single ones.
+/// The quotation mark of a table. In sqlite's `.mode quote`, each line has a field within single
+/// ones.
 fn quote_of(lines: &[&str]) -> u8 {
     let has_field = |line: &&str| {
         (line.starts_with('\'') || line.contains(",'"))
@@ -225,12 +244,20 @@ struct Trial<'a> {
 impl<'a> Trial<'a> {
     fn of(lines: &[&'a str], separator: Separator) -> Trial<'a> {
         let single = Trial::with(lines, separator, false);
-        let with_odd_quotes = Vec::from_iter(lines.iter().filter(|line| line.matches('"').count() % 2 == 1));
-        let (Separator::Byte(byte), false) = (separator, with_odd_quotes.is_empty()) else { return single };
+        let with_odd_quotes =
+            Vec::from_iter(lines.iter().filter(|line| line.matches('"').count() % 2 == 1));
+        let (Separator::Byte(byte), false) = (separator, with_odd_quotes.is_empty()) else {
+            return single;
+        };
         let multiline = Trial::with(lines, separator, true);
-        // The last line of a quoted field looks like a row of its own, so the number of rows alone cannot decide.
+        // The last line of a quoted field looks like a row of its own, so the number of rows alone
+        // cannot decide.
         let is_paired = |pair: &[&&str]| matches!(pair, [_, last] if closes_field(last, byte));
-        if with_odd_quotes.chunks(2).all(is_paired) || multiline.alike() > single.alike() { multiline } else { single }
+        if with_odd_quotes.chunks(2).all(is_paired) || multiline.alike() > single.alike() {
+            multiline
+        } else {
+            single
+        }
     }
 
     fn with(lines: &[&'a str], separator: Separator, is_multiline: bool) -> Trial<'a> {
@@ -246,10 +273,16 @@ impl<'a> Trial<'a> {
         let mut rows = Vec::new();
         for line in lines {
             // The first comments may hold the header.
-            let text = if rows.is_empty() && is_comment(line) { line.trim_start_matches(['#', ' ']) } else { line };
+            let text = if rows.is_empty() && is_comment(line) {
+                line.trim_start_matches(['#', ' '])
+            } else {
+                line
+            };
             let Ok(Some(cells)) = splitter.row(text) else { continue };
             let cells: Vec<String> = cells.iter().take(500).map(str::to_string).collect();
-            if text.len() == line.len() || cells.iter().filter(|name| names::is_known(name)).count() > 1 {
+            if text.len() == line.len()
+                || cells.iter().filter(|name| names::is_known(name)).count() > 1
+            {
                 rows.push((line.trim_ascii(), cells));
             }
         }
@@ -266,22 +299,31 @@ impl<'a> Trial<'a> {
     fn is_regular_from(&self, start: usize) -> bool {
         let rows = &self.rows[start..];
         let alike = rows.iter().filter(|row| row.1.len() == self.width).count();
-        alike > 0 && alike as f64 >= rows.len() as f64 * if rows.len() > 3 { MIN_ALIKE } else { 0.5 }
+        alike > 0
+            && alike as f64 >= rows.len() as f64 * if rows.len() > 3 { MIN_ALIKE } else { 0.5 }
     }
 
     /// Whether most values of a column, from the row `start` on, are of a kind.
     fn column_is(&self, column: usize, start: usize, kind: impl Fn(&str) -> bool) -> bool {
-        let values =
-            || self.rows[start..].iter().take(50).filter_map(|row| row.1.get(column)).filter(|it| !it.is_empty());
+        let values = || {
+            self.rows[start..]
+                .iter()
+                .take(50)
+                .filter_map(|row| row.1.get(column))
+                .filter(|it| !it.is_empty())
+        };
         values().filter(|value| kind(value)).count() * 2 > values().count()
     }
 
-    /// How sure it is that a row is the header: the number of usual names in it. `None`: it is not the header.
+    /// How sure it is that a row is the header: the number of usual names in it. `None`: it is not
+    /// the header.
     fn header_score(&self, at: usize) -> Option<usize> {
         let cells = &self.rows[at].1;
-        let is_data = |cell: &String| is_figure(cell) || log::address(cell).is_some() || log::is_path(cell);
+        let is_data =
+            |cell: &String| is_figure(cell) || log::address(cell).is_some() || log::is_path(cell);
         let has_time = |cell: &String| log::Part::Time(0).find(cell).is_some();
-        if cells.iter().filter(|cell| !cell.is_empty()).count() < 2 && cells.first().is_none_or(|it| !it.is_empty())
+        if cells.iter().filter(|cell| !cell.is_empty()).count() < 2
+            && cells.first().is_none_or(|it| !it.is_empty())
             || cells.iter().any(|cell| is_data(cell) || has_time(cell))
         {
             return None;
@@ -292,48 +334,75 @@ impl<'a> Trial<'a> {
         let is_above_uuids = at == 0
             && !cells.iter().any(|cell| is_uuid(cell))
             && (0..cells.len()).any(|column| self.column_is(column, 1, is_uuid));
-        let is_repeated = self.rows[at + 1..].iter().any(|row| row.1 != *cells && row.1.first() == cells.first());
-        let has_key = cells.iter().any(|name| names::KEY.rank(name).is_some_and(|rank| rank < names::BY_LAST_WORD));
+        let is_repeated =
+            self.rows[at + 1..].iter().any(|row| row.1 != *cells && row.1.first() == cells.first());
+        let has_key = cells
+            .iter()
+            .any(|name| names::KEY.rank(name).is_some_and(|rank| rank < names::BY_LAST_WORD));
         let is_header = match BLANKS.contains(&self.table.separator) {
             // Any sentence looks like names between spaces.
-            true => is_regular && !is_repeated && known * 2 >= cells.len() && (has_figures || has_key && known > 1),
-            false if is_regular => has_figures || is_above_uuids || has_key || known > 1 && !is_repeated,
+            true => {
+                is_regular
+                    && !is_repeated
+                    && known * 2 >= cells.len()
+                    && (has_figures || has_key && known > 1)
+            }
+            false if is_regular => {
+                has_figures || is_above_uuids || has_key || known > 1 && !is_repeated
+            }
             false => has_figures && known > 1 && known * 2 >= cells.len(),
         };
         is_header.then_some(known)
     }
 
     fn with_header(&self) -> Option<Table> {
-        let has_data = |row: &(&str, Vec<String>)| row.1.len() == self.width && row.1.iter().all(|it| is_figure(it));
-        let candidates = self.rows.iter().take(MAX_HEADER_LINES).take_while(|row| !has_data(row)).count();
+        let has_data = |row: &(&str, Vec<String>)| {
+            row.1.len() == self.width && row.1.iter().all(|it| is_figure(it))
+        };
+        let candidates =
+            self.rows.iter().take(MAX_HEADER_LINES).take_while(|row| !has_data(row)).count();
         // A row of titles for groups of columns may be above the header.
-        let (score, at) =
-            (0..candidates).rev().filter_map(|at| Some((self.header_score(at)?, at))).max_by_key(|it| it.0)?;
-        let is_row = |row: &&(&str, Vec<String>)| row.1.len() == self.width && row.1.iter().any(|it| is_figure(it));
+        let (score, at) = (0..candidates)
+            .rev()
+            .filter_map(|at| Some((self.header_score(at)?, at)))
+            .max_by_key(|it| it.0)?;
+        let is_row = |row: &&(&str, Vec<String>)| {
+            row.1.len() == self.width && row.1.iter().any(|it| is_figure(it))
+        };
         // A line of words among rows of data is a faulty row.
         if score < 2 && self.rows[..at].iter().any(|row| is_row(&row)) {
             return None;
         }
         let (header, names) = self.rows[at].clone();
         let index = (header.starts_with('#') && names.len() < self.width).then(String::new);
-        Some(Table { header: header.into(), names: index.into_iter().chain(names).collect(), ..self.table.clone() })
+        Some(Table {
+            header: header.into(),
+            names: index.into_iter().chain(names).collect(),
+            ..self.table.clone()
+        })
     }
 
-    /// A table without a header has a column of numbers, times or operations. If its lines have times, these are columns
-    /// of their own: otherwise the separator is part of a log's text.
+    /// A table without a header has a column of numbers, times or operations. If its lines have
+    /// times, these are columns of their own: otherwise the separator is part of a log's text.
     fn without_header(&self) -> Option<Table> {
-        let any_column = |kind: &dyn Fn(&str) -> bool| (0..self.width).any(|column| self.column_is(column, 0, kind));
+        let any_column = |kind: &dyn Fn(&str) -> bool| {
+            (0..self.width).any(|column| self.column_is(column, 0, kind))
+        };
         let first_time = |row: &(&'a str, Vec<String>)| log::Part::Time(0).find(row.0);
         let is_timed = self.rows.iter().filter_map(first_time).count() * 2 > self.rows.len();
         let has_time_column = any_column(&|cell| {
-            moment::read(cell).is_some() || duration::number(cell).and_then(moment::unix_us).is_some()
+            moment::read(cell).is_some()
+                || duration::number(cell).and_then(moment::unix_us).is_some()
         });
         // Python and Java write a comma before the milliseconds: `10:00:00,120 INFO`.
         let splits_time = |row: &(&'a str, Vec<String>)| {
-            first_time(row).is_some_and(|time| time.contains(',') && row.0.contains(&format!("{time} ")))
+            first_time(row)
+                .is_some_and(|time| time.contains(',') && row.0.contains(&format!("{time} ")))
         };
-        let is_log = self.table.separator == Separator::Byte(b',') && self.rows.iter().any(splits_time);
-        let has_values = any_column(&|cell| is_figure(cell) || super::Operation::named(cell).is_some());
+        let is_log =
+            self.table.separator == Separator::Byte(b',') && self.rows.iter().any(splits_time);
+        let has_values =
+            any_column(&|cell| is_figure(cell) || super::Operation::named(cell).is_some());
         (self.is_regular_from(0) && !is_log && if is_timed { has_time_column } else { has_values })
             .then(|| self.table.clone())
     }
@@ -349,7 +418,9 @@ impl Table {
         trials
             .iter()
             .find_map(Trial::with_header)
-            .or_else(|| BLANKS.iter().find_map(|separator| Trial::of(lines, *separator).with_header()))
+            .or_else(|| {
+                BLANKS.iter().find_map(|separator| Trial::of(lines, *separator).with_header())
+            })
             .or_else(|| Table::single_column(lines))
             .or_else(|| trials.iter().find_map(Trial::without_header))
     }
@@ -365,11 +436,20 @@ impl Table {
 
     pub(super) fn printed(printed: Printed) -> Table {
         let (names, printed) = (printed.names(), Some(Box::new(printed)));
-        Table { separator: Separator::None, names, header: String::new(), is_multiline: false, quote: b'"', printed }
+        Table {
+            separator: Separator::None,
+            names,
+            header: String::new(),
+            is_multiline: false,
+            quote: b'"',
+            printed,
+        }
     }
 
     fn declared(lines: &[&str]) -> Option<Table> {
-        let (header, names) = lines.iter().find_map(|line| Some((line.trim_ascii().into(), declared_names(line)?)))?;
+        let (header, names) = lines
+            .iter()
+            .find_map(|line| Some((line.trim_ascii().into(), declared_names(line)?)))?;
         let has_tabs = lines.iter().any(|line| !line.starts_with('#') && line.contains('\t'));
         let separator = if has_tabs { Separator::Byte(b'\t') } else { Separator::Spaces };
         Some(Table { separator, names, header, is_multiline: false, quote: b'"', printed: None })
@@ -377,18 +457,22 @@ impl Table {
 
     /// Recognises one column: numbers or times below any name, or keys below a name such as “key”.
     fn single_column(lines: &[&str]) -> Option<Table> {
-        let lines: Vec<&str> = lines.iter().map(|line| line.trim()).filter(|line| !is_decoration(line)).collect();
+        let lines: Vec<&str> =
+            lines.iter().map(|line| line.trim()).filter(|line| !is_decoration(line)).collect();
         let bare = |line: &'_ str| line.trim_matches(['"', '|', ' ']).to_string();
-        let titles = lines.iter().take(MAX_HEADER_LINES).take_while(|line| !is_figure(&bare(line))).count();
+        let titles =
+            lines.iter().take(MAX_HEADER_LINES).take_while(|line| !is_figure(&bare(line))).count();
         let figures = lines[titles..].iter().filter(|line| is_figure(&bare(line))).count();
-        let names_keys = names::KEY.rank(lines.first()?).is_some_and(|rank| rank < names::BY_LAST_WORD)
-            && !lines[0].contains(['/', '.'])
-            && !lines.iter().any(|line| line.contains(['\t', ';']));
+        let names_keys =
+            names::KEY.rank(lines.first()?).is_some_and(|rank| rank < names::BY_LAST_WORD)
+                && !lines[0].contains(['/', '.'])
+                && !lines.iter().any(|line| line.contains(['\t', ';']));
         let header = match titles {
             _ if names_keys && lines.len() > 1 => lines[0],
             1.. if figures * 2 > lines.len() - titles => {
                 let known = lines[..titles].iter().rev().find(|line| names::is_known(line));
-                known.or(lines.first().filter(|line| !line.contains(|c: char| c.is_ascii_digit())))?
+                known
+                    .or(lines.first().filter(|line| !line.contains(|c: char| c.is_ascii_digit())))?
             }
             _ => return None,
         };

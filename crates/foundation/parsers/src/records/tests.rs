@@ -3,7 +3,8 @@
 use super::{Filter, Notation, Records, Sample};
 use explainer::own_data::{Mark, Text};
 
-/// The values of the field whose name ends with `name`, and the number of lines that were listed as faulty.
+/// The values of the field whose name ends with `name`, and the number of lines that were listed as
+/// faulty.
 fn read(text: &str, name: &str) -> (Vec<String>, usize) {
     let lines = Vec::from_iter(text.lines().filter(|line| !line.trim_ascii().is_empty()));
     let sample = Sample::of(&lines);
@@ -21,29 +22,78 @@ const PRINTED: &[&str] = &[
     "shop=# select ware\nshop-# from t;\n  ware\n---------\n tea pot\n rug\n(2 Zeilen)",
     " ware | n\n------+---\n tea +| 1\n pot  |\n rug  | 2\n(2 rows)",
     "ware\ntea pot\nrug\n(2 rows)",
-    " a | ware\n---+--------\n x | tea pot\n\n---MORE---\n a | ware\n---+-----\n y |  rug\n\n(2 rows)",
-    "+---------+\n| ware    |\n+---------+\n| tea pot |\n| rug     |\n+---------+\n2 rows in set (0.00 sec)",
+    " a | ware\n\
+     ---+--------\n x | tea pot\n\n\
+     ---MORE---\n a | ware\n\
+     ---+-----\n y |  rug\n\n\
+     (2 rows)",
+    "+---------+\n\
+     | ware    |\n\
+     +---------+\n\
+     | tea pot |\n\
+     | rug     |\n\
+     +---------+\n\
+     2 rows in set (0.00 sec)",
     "+-------+\n|   ware|\n+-------+\n|tea pot|\n|    rug|\n+-------+\nonly showing top 2 rows",
     "| ware |\n|---|\n| tea pot |\n| `rug` |",
     "a  ware\n-  -------\n   tea pot\ny  rug",
     "ware\n-------\ntea pot\nrug",
     "a    ware\n---- --------\nx    tea pot\ny    rug\n\n(2 rows affected)",
-    "┌─────────┐\n│  ware   │\n│ varchar │\n├─────────┤\n│ tea pot │\n│ rug     │\n├─────────┤\n│ 2 rows  │\n└─────────┘",
-    "shape: (2, 2)\n┌─────┬─────────┐\n│ a   ┆ ware    │\n│ --- ┆ ---     │\n│ i64 ┆ str     │\n╞═════╪═════════╡\n│ 1   ┆ tea pot │\n│ 2   ┆ rug     │\n└─────┴─────────┘",
-    "   ┌─ware────┐\n1. │ tea pot │\n   └─────────┘\n   ┌─ware─┐\n2. │ rug  │\n   └──────┘\n2 rows in set. Elapsed: 0.002 sec.",
-    "      ware                  at\n0  tea pot 2026-03-03 10:00:00\n1      rug 2026-03-03 10:00:01\n\n[2 rows x 2 columns]",
+    "┌─────────┐\n\
+     │  ware   │\n\
+     │ varchar │\n\
+     ├─────────┤\n\
+     │ tea pot │\n\
+     │ rug     │\n\
+     ├─────────┤\n\
+     │ 2 rows  │\n\
+     └─────────┘",
+    "shape: (2, 2)\n\
+     ┌─────┬─────────┐\n\
+     │ a   ┆ ware    │\n\
+     │ --- ┆ ---     │\n\
+     │ i64 ┆ str     │\n\
+     ╞═════╪═════════╡\n\
+     │ 1   ┆ tea pot │\n\
+     │ 2   ┆ rug     │\n\
+     └─────┴─────────┘",
+    "   ┌─ware────┐\n\
+     1. │ tea pot │\n   └─────────┘\n   ┌─ware─┐\n\
+     2. │ rug  │\n   └──────┘\n\
+     2 rows in set. Elapsed: 0.002 sec.",
+    "      ware                  at\n\
+     0  tea pot 2026-03-03 10:00:00\n\
+     1      rug 2026-03-03 10:00:01\n\n\
+     [2 rows x 2 columns]",
     " id    ware\n  7 tea pot\n 12     rug",
     "       ware\nid\n7   tea pot\n12      rug",
-    "┌─────────┬───────────┐\n│ (index) │ ware      │\n├─────────┼───────────┤\n│ 0       │ 'tea pot' │\n│ 1       │ 'rug'     │\n└─────────┴───────────┘",
+    "┌─────────┬───────────┐\n\
+     │ (index) │ ware      │\n\
+     ├─────────┼───────────┤\n\
+     │ 0       │ 'tea pot' │\n\
+     │ 1       │ 'rug'     │\n\
+     └─────────┴───────────┘",
     "0    tea pot\n1        rug\nName: ware, dtype: object",
     "ware\ntea pot    7\nrug        2\nName: count, dtype: int64",
     "-[ RECORD 1 ]-\na    | x\nware | tea+\n     | pot\n-[ RECORD 2 ]-\na    |\nware | rug",
-    "*** 1. row ***\n   a: 10:00\nware: tea pot\n*** 2. row ***\n   a: \nware: rug\n2 rows in set (0.00 sec)",
+    "*** 1. row ***\n   a: 10:00\n\
+     ware: tea pot\n\
+     *** 2. row ***\n   a: \n\
+     ware: rug\n\
+     2 rows in set (0.00 sec)",
     "@ Row 1\n------+----\n ware | tea pot\n\n@ Row 2\n------+----\n ware | rug\n\n(2 rows)",
     "   a = 1\nware = tea pot\n\n   a = 2\nware = rug",
-    "INSERT INTO t (a, ware) VALUES\n('it''s, (so)', 'tea pot'),\n(f(1, 2), 'rug'::text)\nON CONFLICT (a) DO NOTHING;",
-    "INSERT [dbo].[t] ([a], [ware]) VALUES (1, N'tea pot')\nGO\ninsert into dbo.t (ware, a)\nvalues ('rug', 2);",
-    "CREATE TABLE `t` (\n `a` decimal(5,2) DEFAULT '0',\n `ware` text,\n PRIMARY KEY (`a`)\n);\nINSERT INTO `t` VALUES ('\\',','tea pot'),(2,'rug');",
+    "INSERT INTO t (a, ware) VALUES\n\
+     ('it''s, (so)', 'tea pot'),\n\
+     (f(1, 2), 'rug'::text)\n\
+     ON CONFLICT (a) DO NOTHING;",
+    "INSERT [dbo].[t] ([a], [ware]) VALUES (1, N'tea pot')\n\
+     GO\n\
+     insert into dbo.t (ware, a)\n\
+     values ('rug', 2);",
+    "CREATE TABLE `t` (\n `a` decimal(5,2) DEFAULT '0',\n `ware` text,\n PRIMARY KEY (`a`)\n\
+     );\n\
+     INSERT INTO `t` VALUES ('\\',','tea pot'),(2,'rug');",
     "SET x = 0;\nCOPY public.t (a, ware) FROM stdin;\n1\ttea pot\n\\N\trug\n\\.",
 ];
 
@@ -57,10 +107,16 @@ const JSON: &[&str] = &[
     r#"{"ResultSet":{"Rows":[{"Data":[{"VarCharValue":"a"},{"VarCharValue":"ware"}]},{"Data":[{},{"VarCharValue":"tea pot"}]},{"Data":[{},{"VarCharValue":"rug"}]}]}}"#,
     r#"{"Items":[{"ware":{"S":"tea pot"}},{"ware":{"S":"rug"}}],"Count":2}"#,
     "{\"page\":1,\"data\":[{\"ware\":\"tea pot\"}]}\n{\"page\":2,\"data\":[{\"ware\":\"rug\"}]}",
-    "{\"ware\":\"tea pot\",\"items\":[{\"a\":1,\"b\":2}]}\n{\"ware\":\"rug\",\"items\":[{\"a\":2}]}",
-    "HTTP/1.1 200 OK\ncontent-type: application/json\n\n{\"data\":[{\"ware\":\"tea pot\"},{\"ware\":\"rug\"}]}",
+    "{\"ware\":\"tea pot\",\"items\":[{\"a\":1,\"b\":2}]}\n\
+     {\"ware\":\"rug\",\"items\":[{\"a\":2}]}",
+    "HTTP/1.1 200 OK\n\
+     content-type: application/json\n\n\
+     {\"data\":[{\"ware\":\"tea pot\"},{\"ware\":\"rug\"}]}",
     "{\"ware\":{\"$oid\":\"tea pot\"}}\n{\"ware\":{\"$date\":{\"$numberLong\":\"rug\"}}}",
-    "rs0 [direct: primary] shop> db.t.find({a: 1})\n[\n  { t: Timestamp({ t: 1, i: 2 }), ware: 'tea ' +\n 'pot' },\n  { ware: ObjectId('rug') }\n]\nType \"it\" for more",
+    "rs0 [direct: primary] shop> db.t.find({a: 1})\n\
+     [\n  { t: Timestamp({ t: 1, i: 2 }), ware: 'tea ' +\n 'pot' },\n  { ware: ObjectId('rug') }\n\
+     ]\n\
+     Type \"it\" for more",
     "{ ware: new ObjectId(\"tea pot\") }\n{ ware: BinData(3, \"rug\") }",
     "/* 1 */\n{\n \"ware\" : \"tea pot\"\n}\n/* 2 */\n{\n \"ware\" : \"rug\"\n}",
 ];
@@ -68,7 +124,9 @@ const JSON: &[&str] = &[
 #[test]
 fn decoration_and_envelopes_are_no_data() {
     let found = PRINTED.iter().chain(JSON).map(|text| (text, read(text, "ware")));
-    let wrong = Vec::from_iter(found.filter(|(_, (values, faulty))| *values != ["tea pot", "rug"] || *faulty > 0));
+    let wrong = Vec::from_iter(
+        found.filter(|(_, (values, faulty))| *values != ["tea pot", "rug"] || *faulty > 0),
+    );
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
@@ -119,7 +177,14 @@ fn no_cut_or_stray_letter_panics() {
 fn arrays_are_columns_only_if_they_make_a_table() {
     assert_eq!(read(r#"{"id": [1, 2, 3], "ware": ["a", null, "c"]}"#, "ware").0, ["a", "", "c"]);
     assert_eq!(read(r#"[{"ware": "a", "tags": ["x", "y"], "sizes": [1, 2]}]"#, "ware").0, ["a"]);
-    assert_eq!(read(r#"{"columns": ["n", "ware"], "types": ["int", "text"], "values": [[1, "a"]]}"#, "ware").0, ["a"]);
+    assert_eq!(
+        read(
+            r#"{"columns": ["n", "ware"], "types": ["int", "text"], "values": [[1, "a"]]}"#,
+            "ware"
+        )
+        .0,
+        ["a"]
+    );
 }
 
 #[test]
@@ -127,10 +192,17 @@ fn a_reply_says_what_it_lacks() {
     let remark = |members: &str| {
         let reply = format!(r#"{{{members}, "docs": [{{"ware": "a"}}, {{"ware": "b"}}]}}"#);
         let mut records = Records::new(&Sample::of(&[&reply]).layout, Vec::new());
-        records.line(explainer::own_data::Text::new(&reply, "").line(1).unwrap(), &mut |_| Ok(())).unwrap();
+        records
+            .line(explainer::own_data::Text::new(&reply, "").line(1).unwrap(), &mut |_| Ok(()))
+            .unwrap();
         records.shortfall().map_or(String::new(), |finding| finding.head)
     };
-    for whole in [r#""timed_out": false"#, r#""numFound": 2"#, r#""NextToken": null"#, r#""_shards": {"failed": 0}"#] {
+    for whole in [
+        r#""timed_out": false"#,
+        r#""numFound": 2"#,
+        r#""NextToken": null"#,
+        r#""_shards": {"failed": 0}"#,
+    ] {
         assert_eq!(remark(whole), "", "{whole}");
     }
     assert!(remark(r#""timed_out": true"#).contains("timed out"));
@@ -143,7 +215,8 @@ fn marks(paste: &str, name: &str) -> String {
     let text = Text::new(paste, "role\t\tA field.");
     let lines = super::first_lines(&text).unwrap();
     let sample = Sample::of(&lines);
-    let field = sample.fields.iter().find(|field| field.label.to_lowercase().contains(name)).expect(paste);
+    let field =
+        sample.fields.iter().find(|field| field.label.to_lowercase().contains(name)).expect(paste);
     let filter = Filter::for_requests(&sample, "http_reqs");
     let mut records = Records::new(&sample.layout, vec![("role", field.place.clone())]);
     for line in text.lines() {
@@ -153,8 +226,12 @@ fn marks(paste: &str, name: &str) -> String {
         });
     }
     let marks = text.marks();
-    let is_skipped = |at| marks.iter().any(|(other, mark)| *other == at && matches!(mark, Mark::Skipped(_)));
-    let shown = marks.iter().filter(|(at, _)| !is_skipped(*at)).map(|(at, _)| format!("{}:{}", at.line, text.at(*at)));
+    let is_skipped =
+        |at| marks.iter().any(|(other, mark)| *other == at && matches!(mark, Mark::Skipped(_)));
+    let shown = marks
+        .iter()
+        .filter(|(at, _)| !is_skipped(*at))
+        .map(|(at, _)| format!("{}:{}", at.line, text.at(*at)));
     Vec::from_iter(shown).join(" ")
 }
 
@@ -165,7 +242,11 @@ fn values_are_marked_where_they_stand() {
         ("{\"a\":\"x\",\"key\":\"x\"}\n{\"key\":\"y\",\"a\":1}", "key", "1:x 1:key 2:y 2:key"),
         ("{\"key\":[\"x\",\n\"y\",\n\"x\"],\n\"n\":[1,2,3]}", "key", "1:x 1:key 2:y 3:x"),
         ("a=1 key=x b=2\na=1 key=y b=2", "key", "1:x 1:key 2:y 2:key"),
-        ("metric_name,timestamp,url\nhttp_reqs,1,/a\nvus,1,/b\nhttp_reqs,2,/c", "url", "1:url 2:/a 4:/c"),
+        (
+            "metric_name,timestamp,url\nhttp_reqs,1,/a\nvus,1,/b\nhttp_reqs,2,/c",
+            "url",
+            "1:url 2:/a 4:/c",
+        ),
         ("[{\n\"message\": \"::1 - - \\\"GET /a HTTP/1.1\\\" 200 5\"\n}]", "path", "2:/a"),
     ] {
         assert_eq!(marks(paste, name), expected, "{paste}");

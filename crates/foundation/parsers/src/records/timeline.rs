@@ -1,5 +1,5 @@
-//! Turns the values of a field into times. What one value leaves open, the others decide: the unit of numbers, the order
-//! of day and month, and when midnight or New Year has passed.
+//! Turns the values of a field into times. What one value leaves open, the others decide: the unit
+//! of numbers, the order of day and month, and when midnight or New Year has passed.
 
 use super::moment::{self, Day, Moment, Precision};
 use super::names;
@@ -45,7 +45,8 @@ pub struct Timeline {
     times_ms: Vec<i64>,
     /// The times that differ if the day comes first, as `(index, difference in days)`.
     swapped: Vec<(u32, i32)>,
-    /// The latest time without a date or a year, and what has been added to it for midnights or New Years.
+    /// The latest time without a date or a year, and what has been added to it for midnights or New
+    /// Years.
     previous_ms: Option<i64>,
     carried_ms: i64,
     finest: Precision,
@@ -55,7 +56,9 @@ impl Timeline {
     /// Settles how the values of a field are read.
     pub fn new(sample: &Sample, field: &Field, picker: &mut Picker) -> Timeline {
         let notation = Notation::settle(sample, field, picker);
-        let numbers = sorted_floats(&field.filled().filter_map(|value| notation.number(value)).collect::<Vec<_>>());
+        let numbers = sorted_floats(
+            &field.filled().filter_map(|value| notation.number(value)).collect::<Vec<_>>(),
+        );
         let is_dated = field.is_mostly(|value| moment::read(value).is_some());
         let unit_us = match guess_unit(field, &numbers) {
             _ if is_dated => None,
@@ -64,7 +67,11 @@ impl Timeline {
             Some(guess) => {
                 let value = UNITS.iter().position(|unit| unit.1 == guess.value).unwrap_or(0);
                 let options = UNITS.iter().map(|unit| unit.0.into()).collect();
-                Some(UNITS[picker.option("unit", options, Guess { value, question: guess.question })].1)
+                Some(
+                    UNITS
+                        [picker.option("unit", options, Guess { value, question: guess.question })]
+                    .1,
+                )
             }
         };
         let gaps_us = (unit_us.is_some() && are_gaps(field, picker)).then_some(0.0);
@@ -106,7 +113,10 @@ impl Timeline {
         let example = if self.unit_us.is_some() { "12.5" } else { "2026-01-31T10:00:00" };
         match text {
             "" => format!("this line has no time; write one such as {example}"),
-            _ => format!("“{}” is not a time like the others; write one such as {example}", shorten(text)),
+            _ => format!(
+                "“{}” is not a time like the others; write one such as {example}",
+                shorten(text)
+            ),
         }
     }
 
@@ -125,14 +135,19 @@ impl Timeline {
             Day::Known(day) => at(day),
             Day::Missing => self.carry(clock_ms, DAY_MS),
             Day::Yearless(day) => self.carry(at(day), YEAR_MS),
-            Day::Either { month_first, day_first } => at(self.settle_day(month_first, day_first).ok_or_else(|| {
-                format!("“{}” has day and month in another order than the dates before it", shorten(text))
-            })?),
+            Day::Either { month_first, day_first } => {
+                at(self.settle_day(month_first, day_first).ok_or_else(|| {
+                    format!(
+                        "“{}” has day and month in another order than the dates before it",
+                        shorten(text)
+                    )
+                })?)
+            }
         })
     }
 
-    /// Continues times that repeat with a period. A jump over most of the period has crossed its end, in either
-    /// direction, since some logs have the newest line first.
+    /// Continues times that repeat with a period. A jump over most of the period has crossed its
+    /// end, in either direction, since some logs have the newest line first.
     fn carry(&mut self, ms: i64, period_ms: i64) -> i64 {
         let step = ms - self.previous_ms.replace(ms).unwrap_or(ms);
         if step.abs() > period_ms / 4 * 3 {
@@ -143,7 +158,9 @@ impl Timeline {
 
     fn settle_day(&mut self, month_first: Option<i32>, day_first: Option<i32>) -> Option<i32> {
         match (self.order, month_first, day_first) {
-            (None, Some(one), Some(other)) => self.swapped.push((self.times_ms.len() as u32, other - one)),
+            (None, Some(one), Some(other)) => {
+                self.swapped.push((self.times_ms.len() as u32, other - one))
+            }
             (None, Some(_), None) => self.set_order(Order::MonthFirst),
             (None, None, _) => self.set_order(Order::DayFirst),
             (Some(_), ..) => {}
@@ -164,11 +181,13 @@ impl Timeline {
         self.finest == Precision::Minute
     }
 
-    /// The times in the order in which they were added, in ms since the last whole minute before the earliest one.
+    /// The times in the order in which they were added, in ms since the last whole minute before
+    /// the earliest one.
     pub fn finish(&mut self, picker: &mut Picker) -> Vec<u64> {
         // The order matters only if it moves some times more than others.
         if self.swapped.windows(2).any(|pair| pair[0].1 != pair[1].1) {
-            let span = |times: &[i64]| times.iter().max().unwrap_or(&0) - times.iter().min().unwrap_or(&0);
+            let span =
+                |times: &[i64]| times.iter().max().unwrap_or(&0) - times.iter().min().unwrap_or(&0);
             let mut day_first = self.times_ms.clone();
             swap(&mut day_first, &self.swapped);
             let guess = usize::from(span(&day_first) < span(&self.times_ms));
@@ -190,10 +209,12 @@ impl Timeline {
 /// Settles whether numbers are the gaps between requests. Numbers that are in order are times.
 fn are_gaps(field: &Field, picker: &mut Picker) -> bool {
     let is_named = names::GAP.fits(&field.name);
-    let is_doubtful = field.filled().count() > 3 && !field.is_ordered() && !names::TIME.fits(&field.name);
+    let is_doubtful =
+        field.filled().count() > 3 && !field.is_ordered() && !names::TIME.fits(&field.name);
     let question = "These numbers are not in order. Are they times, or the gaps between requests?";
     let guess = Guess::asking_if(!is_named, usize::from(is_named), question);
-    (is_named || is_doubtful) && picker.option("numbers", vec!["times".into(), "gaps".into()], guess) == 1
+    (is_named || is_doubtful)
+        && picker.option("numbers", vec!["times".into(), "gaps".into()], guess) == 1
 }
 
 fn swap(times_ms: &mut [i64], swapped: &[(u32, i32)]) {
@@ -204,9 +225,11 @@ fn swap(times_ms: &mut [i64], swapped: &[(u32, i32)]) {
 
 /// Guesses the size in µs of the unit of some sorted numbers. `None`: they are Unix times.
 fn guess_unit(field: &Field, numbers: &[f64]) -> Option<Guess<f64>> {
-    let (first, last, median) = (*numbers.first()?, *numbers.last()?, sim::quantile::upper(numbers, 0.5)?);
+    let (first, last, median) =
+        (*numbers.first()?, *numbers.last()?, sim::quantile::upper(numbers, 0.5)?);
     let named = names::unit(&field.name);
-    // Nanoseconds since a start can be as large as a Unix time in seconds, but they differ more from each other.
+    // Nanoseconds since a start can be as large as a Unix time in seconds, but they differ more
+    // from each other.
     if moment::unix_us(median).is_some() && (named.is_none() || last - first < median / 100.0) {
         return None;
     }
@@ -217,13 +240,23 @@ fn guess_unit(field: &Field, numbers: &[f64]) -> Option<Guess<f64>> {
     if (1e17..7e17).contains(&median) {
         return Some(Guess::sure(0.1));
     }
-    let has_long_fraction = |value: &str| value.rsplit_once(['.', ',']).is_some_and(|it| it.1.len() >= 5);
+    let has_long_fraction =
+        |value: &str| value.rsplit_once(['.', ',']).is_some_and(|it| it.1.len() >= 5);
     // A spreadsheet numbers the days of the years 2000 to 2063 like this.
     if (36_526.0..60_000.0).contains(&median) && field.is_mostly(has_long_fraction) {
         let unit = if last - first < 7.0 { SPREADSHEET_DAY_US } else { 1e6 };
-        return Some(Guess::asking_if(true, unit, "Are these numbers a spreadsheet’s day numbers, or seconds?"));
+        return Some(Guess::asking_if(
+            true,
+            unit,
+            "Are these numbers a spreadsheet’s day numbers, or seconds?",
+        ));
     }
-    let is_sparse = numbers.iter().all(|number| number.fract() == 0.0) && last - first > 50.0 * numbers.len() as f64;
+    let is_sparse = numbers.iter().all(|number| number.fract() == 0.0)
+        && last - first > 50.0 * numbers.len() as f64;
     let unit = if median >= 1e11 { 1e-3 } else { 1e6 };
-    Some(Guess::asking_if(is_sparse || median >= 1e11, unit, "Nothing names the unit of these times. Which is it?"))
+    Some(Guess::asking_if(
+        is_sparse || median >= 1e11,
+        unit,
+        "Nothing names the unit of these times. Which is it?",
+    ))
 }

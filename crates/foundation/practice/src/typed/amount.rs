@@ -16,7 +16,8 @@ pub struct Amount {
 impl Amount {
     pub fn of(text: &str, field: &Field) -> Result<Amount, String> {
         if let Ok(quantity) = Notation::typed(&field.own_units()).parse(text) {
-            return Amount { number: quantity.number, unit: quantity.unit }.counting(quantity.noun.as_slice(), field);
+            return Amount { number: quantity.number, unit: quantity.unit }
+                .counting(quantity.noun.as_slice(), field);
         }
         if numbers_around(text, &["-", "–"]).is_some_and(|(low, high)| low < high) {
             return Err(RANGE.into());
@@ -25,18 +26,27 @@ impl Amount {
             && let Some((part, all)) = numbers_around(text, &[" in ", " of ", " out of "])
             && !text.contains('.')
         {
-            return Ok(Amount { number: Number { value: part / all, alternative: None }, unit: Some(Unit::ONE) });
+            return Ok(Amount {
+                number: Number { value: part / all, alternative: None },
+                unit: Some(Unit::ONE),
+            });
         }
         let result = evaluate(text)?;
         let unit = match result.dimension {
-            Dimension::NONE if field.unit() == Unit::PERCENT && text.contains('%') => Some(Unit::ONE),
+            Dimension::NONE if field.unit() == Unit::PERCENT && text.contains('%') => {
+                Some(Unit::ONE)
+            }
             Dimension::NONE => None,
             Dimension::TIME => Some(Unit::SECOND),
             Dimension::RATE => Some(Unit::PER_SECOND),
             Dimension::DATA => Some(Unit::BYTE),
             Dimension::BANDWIDTH => Some(Unit::BYTE.per(Unit::SECOND)),
             _ => {
-                return Err(format!("this gives {}, but the question asks for {}", result.dim.words(), field.wanted()));
+                return Err(format!(
+                    "this gives {}, but the question asks for {}",
+                    result.dim.words(),
+                    field.wanted()
+                ));
             }
         };
         if [Base::Dollar, Base::Euro].iter().any(|money| result.dim.exponent(money) != 0) {
@@ -45,16 +55,20 @@ impl Amount {
         let number = Number { value: result.value, alternative: result.alternative };
         // The plural in `3 hops × 70 ms` only says what a factor counts.
         let is_measure = !matches!(result.dimension, Dimension::NONE | Dimension::RATE);
-        let nouns = result.nouns().filter(|noun| !(is_measure && text.contains(&estimate::plural(noun))));
+        let nouns =
+            result.nouns().filter(|noun| !(is_measure && text.contains(&estimate::plural(noun))));
         Amount { number, unit }.counting(&Vec::from_iter(nouns), field)
     }
 
     /// Reads `1/2 s` and `100 + 20 ms`, whose unit belongs to the whole calculation.
     pub fn with_unit_after_calculation(text: &str, field: &Field) -> Option<Amount> {
-        let (calculation, words) = text.split_at(text.rfind(|it: char| it.is_ascii_digit() || it == ')')? + 1);
-        let one = Amount::of(&["1", words].concat(), field).ok().filter(|one| one.number.value == 1.0)?;
+        let (calculation, words) =
+            text.split_at(text.rfind(|it: char| it.is_ascii_digit() || it == ')')? + 1);
+        let one =
+            Amount::of(&["1", words].concat(), field).ok().filter(|one| one.number.value == 1.0)?;
         // Words for plain factors, such as the `m` in `5 + 2m`, belong to their own number.
-        let unit = one.unit.filter(|unit| unit.dimension != Dimension::NONE || *unit == field.unit())?;
+        let unit =
+            one.unit.filter(|unit| unit.dimension != Dimension::NONE || *unit == field.unit())?;
         let bare = Amount::of(calculation, field).ok().filter(|amount| amount.unit.is_none())?;
         Some(Amount { unit: Some(unit), ..bare })
     }
@@ -62,7 +76,11 @@ impl Amount {
     /// Checks the nouns that came with the amount.
     fn counting(self, nouns: &[&str], field: &Field) -> Result<Amount, String> {
         if let Some(unknown) = nouns.iter().find(|noun| !field.knows(noun)) {
-            return Err(format!("“{}” is not a known unit here; type {}", link::shorten(unknown), field.wanted()));
+            return Err(format!(
+                "“{}” is not a known unit here; type {}",
+                link::shorten(unknown),
+                field.wanted()
+            ));
         }
         let takes_count = field.unit() == Unit::ONE || field.unit().dimension == Dimension::RATE;
         if self.unit.is_none() && !nouns.is_empty() && !takes_count {
@@ -80,13 +98,18 @@ fn evaluate(text: &str) -> Result<Evaluation, String> {
     let result = estimate::evaluate(text).map_err(|error| {
         let why = error.why.trim_end_matches("; a remark begins with #");
         match text.get(error.from..error.to) {
-            Some(cause) if !cause.is_empty() && !why.contains('“') => format!("“{}”: {why}", link::shorten(cause)),
+            Some(cause) if !cause.is_empty() && !why.contains('“') => {
+                format!("“{}”: {why}", link::shorten(cause))
+            }
             _ => why.into(),
         }
     })?;
     let rest = text.get(result.parsed.expr.to..).unwrap_or_default().trim();
     if rest.contains(|letter: char| letter.is_ascii_digit()) {
-        return Err(format!("“{}” is not part of the calculation; leave it out", link::shorten(rest)));
+        return Err(format!(
+            "“{}” is not part of the calculation; leave it out",
+            link::shorten(rest)
+        ));
     }
     if result.has_range { Err(RANGE.into()) } else { Ok(result) }
 }
@@ -94,5 +117,8 @@ fn evaluate(text: &str) -> Result<Evaluation, String> {
 /// The two numbers of a text that has only one of these signs between them.
 fn numbers_around(text: &str, signs: &[&str]) -> Option<(f64, f64)> {
     let value = |text| Number::parse(text, Separators::Typed).ok().map(|number| number.value);
-    signs.iter().filter_map(|sign| text.split_once(sign)).find_map(|(left, right)| value(left).zip(value(right)))
+    signs
+        .iter()
+        .filter_map(|sign| text.split_once(sign))
+        .find_map(|(left, right)| value(left).zip(value(right)))
 }

@@ -29,7 +29,8 @@ pub struct Field<'a> {
     pub suffix: &'a str,
     /// An answer may repeat its nouns.
     pub question: &'a str,
-    /// For a guess at an order of magnitude: the units that a bare number may have, the smallest first.
+    /// For a guess at an order of magnitude: the units that a bare number may have, the smallest
+    /// first.
     pub scales: &'a [&'a str],
 }
 
@@ -71,7 +72,8 @@ impl Field<'_> {
             // In a field for TB, `500 G` is 500 GB.
             Dimension::DATA | Dimension::BANDWIDTH => {
                 let own = SIZE_LETTERS.iter().find(|(letter, _)| self.suffix.starts_with(letter));
-                let in_proportion = |own: f64| SIZE_LETTERS.map(|(letter, size)| (letter, unit.times(size / own)));
+                let in_proportion =
+                    |own: f64| SIZE_LETTERS.map(|(letter, size)| (letter, unit.times(size / own)));
                 own.map(|(_, size)| in_proportion(*size).into()).unwrap_or_default()
             }
             _ if Notation::strict(METRES).unit(self.suffix) == Some(Unit::ONE) => METRES.into(),
@@ -84,15 +86,19 @@ impl Field<'_> {
     pub(super) fn knows(&self, noun: &str) -> bool {
         let plural = |word: &str| estimate::plural(&word.to_ascii_lowercase());
         let texts = [self.suffix, self.label, self.question, COMMON_NOUNS];
-        let mut words = texts.into_iter().flat_map(|text| text.split(|letter: char| !letter.is_alphabetic()));
+        let mut words =
+            texts.into_iter().flat_map(|text| text.split(|letter: char| !letter.is_alphabetic()));
         words.any(|word| word.len() > 1 && plural(word) == plural(noun))
     }
 
-    /// The answer without the field's own words. A unit stays, because it may belong to the last operand alone.
+    /// The answer without the field's own words. A unit stays, because it may belong to the last
+    /// operand alone.
     pub(super) fn without_own_words<'t>(&self, typed: &'t str) -> &'t str {
         let mut text = typed.strip_prefix(self.label).unwrap_or(typed);
         if self.unit() == Unit::ONE || self.has_magnitude() {
-            let bare = text.strip_suffix(self.suffix).or_else(|| text.strip_suffix(&singular(self.suffix)));
+            let bare = text
+                .strip_suffix(self.suffix)
+                .or_else(|| text.strip_suffix(&singular(self.suffix)));
             text = bare.filter(|bare| !bare.ends_with(char::is_alphabetic)).unwrap_or(text);
         }
         text.trim()
@@ -101,7 +107,8 @@ impl Field<'_> {
     /// A value with its unit, in a form that nobody can read in two ways.
     pub(super) fn in_words(&self, value: f64) -> String {
         let in_scale = |name| Some((self.unit().convert(value, unit_in(name)?)?, name));
-        let largest = self.scales.iter().copied().filter_map(in_scale).rfind(|(value, _)| *value >= 1.0);
+        let largest =
+            self.scales.iter().copied().filter_map(in_scale).rfind(|(value, _)| *value >= 1.0);
         let (value, unit) = largest.unwrap_or((value, self.suffix));
         followed_by_unit(formatting::unambiguous(value), unit)
     }
@@ -111,7 +118,9 @@ impl Field<'_> {
         match (self.unit(), self.scales) {
             (Unit::PERCENT, _) => "a percentage".into(),
             (Unit::ONE, _) => "a plain number".into(),
-            (unit, []) if !self.suffix.is_empty() => format!("{}, such as 5 {}", kind_of(unit.dimension), self.suffix),
+            (unit, []) if !self.suffix.is_empty() => {
+                format!("{}, such as 5 {}", kind_of(unit.dimension), self.suffix)
+            }
             (unit, _) => kind_of(unit.dimension).into(),
         }
     }
@@ -143,5 +152,7 @@ fn unit_of_value(readout: &Readout) -> Option<&'static str> {
     let value = readout.value?;
     let shown = number_in(&readout.text)?;
     let converted = |name| unit_in(readout.unit)?.convert(shown, unit_in(name)?);
-    STORED_UNITS.into_iter().find(|name| converted(name).is_some_and(|it| (it / value - 1.0).abs() < READOUT_ROUNDING))
+    STORED_UNITS
+        .into_iter()
+        .find(|name| converted(name).is_some_and(|it| (it / value - 1.0).abs() < READOUT_ROUNDING))
 }

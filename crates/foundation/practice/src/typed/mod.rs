@@ -1,5 +1,5 @@
-//! Reads a typed answer to a prediction, an exercise or homework. The right answer plays no part in that, so a reading
-//! gives nothing away.
+//! Reads a typed answer to a prediction, an exercise or homework. The right answer plays no part in
+//! that, so a reading gives nothing away.
 
 mod amount;
 mod field;
@@ -14,7 +14,8 @@ use quantity::{Number, Separators, Unit};
 
 pub const MOST_CHARACTERS: usize = 80;
 const NUMBER_WORDS: &str = "zero one two three four five six seven eight nine ten eleven twelve";
-const HEDGES: [&str; 9] = ["=", "~", "≈", "about ", "around ", "roughly ", "approx. ", "approx ", "ca. "];
+const HEDGES: [&str; 9] =
+    ["=", "~", "≈", "about ", "around ", "roughly ", "approx. ", "approx ", "ca. "];
 
 /// What an answer may mean.
 #[derive(Clone, Debug, PartialEq)]
@@ -68,7 +69,8 @@ pub fn read(typed: &str, field: &Field) -> Result<Reading, String> {
     }
 }
 
-/// The text without words that leave its value as it is, and with signs and digits for those that stand for them.
+/// The text without words that leave its value as it is, and with signs and digits for those that
+/// stand for them.
 fn tidied(typed: &str, field: &Field) -> Result<String, String> {
     if typed.chars().count() > MOST_CHARACTERS {
         return Err(format!("an answer may have at most {MOST_CHARACTERS} characters"));
@@ -82,18 +84,24 @@ fn tidied(typed: &str, field: &Field) -> Result<String, String> {
         }
     }
     // A factor, as in `3x`.
-    if let Some(factor) = text.strip_suffix(['x', '×']).filter(|it| Number::parse(it, Separators::Typed).is_ok()) {
+    if let Some(factor) =
+        text.strip_suffix(['x', '×']).filter(|it| Number::parse(it, Separators::Typed).is_ok())
+    {
         text = factor;
     }
     if text.is_empty() {
         return Err("type a number first".into());
     }
     let word = if text.eq_ignore_ascii_case("none") { "zero" } else { text };
-    if let Some(number) = NUMBER_WORDS.split(' ').position(|known| known.eq_ignore_ascii_case(word)) {
+    if let Some(number) = NUMBER_WORDS.split(' ').position(|known| known.eq_ignore_ascii_case(word))
+    {
         return Ok(number.to_string());
     }
     if !text.contains(|letter: char| letter.is_ascii_digit()) {
-        return Err(format!("“{}” is not a number; type one, or a calculation such as 3 * 40", link::shorten(typed)));
+        return Err(format!(
+            "“{}” is not a number; type one, or a calculation such as 3 * 40",
+            link::shorten(typed)
+        ));
     }
     Ok(if field.is_money() { text.replace('$', " ") } else { text.into() })
 }
@@ -101,13 +109,16 @@ fn tidied(typed: &str, field: &Field) -> Result<String, String> {
 /// There is at least one.
 fn plausible_values(text: &str, field: &Field) -> Result<Vec<f64>, String> {
     let whole = Amount::of(text, field).and_then(|amount| converted(amount, field));
-    let factored = Amount::with_unit_after_calculation(text, field).and_then(|amount| converted(amount, field).ok());
+    let factored = Amount::with_unit_after_calculation(text, field)
+        .and_then(|amount| converted(amount, field).ok());
     let numbers = match factored {
         Some(factored) => [whole.unwrap_or_default(), factored].concat(),
         None => whole?,
     };
     let may_swap = may_swap_separators(text, field);
-    let readings = numbers.iter().flat_map(|number| [Some(number.value), number.alternative.filter(|_| may_swap)]);
+    let readings = numbers
+        .iter()
+        .flat_map(|number| [Some(number.value), number.alternative.filter(|_| may_swap)]);
     let mut values = Vec::from_iter(readings.flatten());
     let is_share = |percent: &f64| (0.0..=100.0).contains(percent);
     if field.unit() == Unit::PERCENT && values.iter().any(is_share) {
@@ -121,30 +132,45 @@ fn converted(Amount { number, unit }: Amount, field: &Field) -> Result<Vec<Numbe
     let wanted = field.unit();
     let units = match unit {
         Some(Unit::PERCENT) if wanted != Unit::PERCENT && !field.suffix.is_empty() => {
-            return Err(format!("this is a percentage, but the question asks for {}", field.wanted()));
+            return Err(format!(
+                "this is a percentage, but the question asks for {}",
+                field.wanted()
+            ));
         }
         Some(unit) => vec![unit],
         // `0.25` and `1/4` may mean 25%.
-        None if wanted == Unit::PERCENT && (0.0..1.0).contains(&number.value) => vec![Unit::ONE, wanted],
+        None if wanted == Unit::PERCENT && (0.0..1.0).contains(&number.value) => {
+            vec![Unit::ONE, wanted]
+        }
         // In a field for millions, `500k` may mean 0.5.
         None if field.has_magnitude() && number.value >= 1e3 => vec![wanted, Unit::ONE],
         None if field.scales.is_empty() => vec![wanted],
         None => field.scales.iter().copied().filter_map(unit_in).collect(),
     };
     let convert = |unit: Unit| match unit.convert(number.value, wanted) {
-        Some(value) => Ok(Number { value, alternative: number.alternative.and_then(|it| unit.convert(it, wanted)) }),
-        None => Err(format!("this is {}, but the question asks for {}", kind_of(unit.dimension), field.wanted())),
+        Some(value) => Ok(Number {
+            value,
+            alternative: number.alternative.and_then(|it| unit.convert(it, wanted)),
+        }),
+        None => Err(format!(
+            "this is {}, but the question asks for {}",
+            kind_of(unit.dimension),
+            field.wanted()
+        )),
     };
     units.into_iter().map(convert).collect()
 }
 
-/// Our questions write `1,700` themselves. Its comma is hardly a decimal one before two final zeros, or in a count.
+/// Our questions write `1,700` themselves. Its comma is hardly a decimal one before two final
+/// zeros, or in a count.
 fn may_swap_separators(text: &str, field: &Field) -> bool {
     let mut numbers = text.split(|letter: char| !letter.is_ascii_digit() && !".,".contains(letter));
     let is_count = field.unit() == Unit::ONE && !field.suffix.is_empty();
     numbers.any(|number| {
-        let is_ambiguous = Number::parse(number, Separators::Typed).is_ok_and(|it| it.alternative.is_some());
-        let has_thousands = number.contains(',') && (number.ends_with("00") || is_count && number == text);
+        let is_ambiguous =
+            Number::parse(number, Separators::Typed).is_ok_and(|it| it.alternative.is_some());
+        let has_thousands =
+            number.contains(',') && (number.ends_with("00") || is_count && number == text);
         is_ambiguous && !has_thousands
     })
 }

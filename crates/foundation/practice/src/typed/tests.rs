@@ -10,14 +10,17 @@ fn shown(typed: &str, field: &Field) -> String {
     let text = match read(typed, field) {
         Ok(Reading::Obvious(_)) => String::new(),
         Ok(Reading::Interpreted(meaning)) => meaning.words,
-        Ok(Reading::Ambiguous(all)) => Vec::from_iter(all.into_iter().map(|it| it.words)).join(" or "),
+        Ok(Reading::Ambiguous(all)) => {
+            Vec::from_iter(all.into_iter().map(|it| it.words)).join(" or ")
+        }
         Err(why) => format!("error: {why}"),
     };
     text.replace('\u{202f}', " ")
 }
 
 fn assert_shown(cases: &[(&str, &str, &str)]) {
-    let found = cases.iter().map(|(suffix, typed, wanted)| (typed, shown(typed, &field(suffix)), wanted));
+    let found =
+        cases.iter().map(|(suffix, typed, wanted)| (typed, shown(typed, &field(suffix)), wanted));
     assert_eq!(Vec::from_iter(found.filter(|(_, found, wanted)| found != **wanted)), []);
 }
 
@@ -108,44 +111,64 @@ fn an_error_names_its_cause() {
         ("", "1e999", "too large"),
     ];
     let found = cases.map(|(suffix, typed, cause)| (typed, shown(typed, &field(suffix)), cause));
-    let wrong = found.into_iter().filter(|(_, found, cause)| !found.starts_with("error") || !found.contains(cause));
+    let wrong = found
+        .into_iter()
+        .filter(|(_, found, cause)| !found.starts_with("error") || !found.contains(cause));
     assert_eq!(Vec::from_iter(wrong), []);
 }
 
 #[test]
 fn the_words_of_all_our_fields_can_be_typed() {
-    let topics = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../topics")).unwrap();
-    let exercises = topics.flat_map(|it| crate::library::of(it.unwrap().file_name().to_str().unwrap()).unwrap());
-    let lines = Vec::from_iter(exercises.filter_map(|it| Some(it.get(crate::exercise::Key::Field)?.text.clone())));
+    let topics =
+        std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../topics")).unwrap();
+    let exercises = topics
+        .flat_map(|it| crate::library::of(it.unwrap().file_name().to_str().unwrap()).unwrap());
+    let lines = Vec::from_iter(
+        exercises.filter_map(|it| Some(it.get(crate::exercise::Key::Field)?.text.clone())),
+    );
     assert!(lines.len() > 100);
     for line in lines {
         let (label, suffix) = line.split_once('_').unwrap();
         let field = Field { label: label.trim(), suffix: suffix.trim(), ..Field::default() };
-        for typed in ["12".into(), line.replace('_', "12"), format!("24/2{suffix}"), format!("~12{suffix}")] {
+        for typed in
+            ["12".into(), line.replace('_', "12"), format!("24/2{suffix}"), format!("~12{suffix}")]
+        {
             assert_eq!(read(&typed, &field).map(|it| it.value()), Ok(Some(12.0)), "{typed}");
         }
-        assert_eq!(read(&field.in_words(1.0), &field).map(|it| it.value()), Ok(Some(1.0)), "{line}");
+        assert_eq!(
+            read(&field.in_words(1.0), &field).map(|it| it.value()),
+            Ok(Some(1.0)),
+            "{line}"
+        );
     }
 }
 
 #[test]
 fn no_operand_is_dropped() {
     const UNITS: [&str; 12] = ["", "", "", "", "k", " ms", " s", "%", " keys", " MB", "/s", ")"];
-    const JOINTS: [&str; 16] =
-        [" + ", " - ", "*", "/", " x ", " ", ", ", " of ", " in ", " or ", " (", " (or ", " # ", " = ", " to ", " ± "];
+    const JOINTS: [&str; 16] = [
+        " + ", " - ", "*", "/", " x ", " ", ", ", " of ", " in ", " or ", " (", " (or ", " # ",
+        " = ", " to ", " ± ",
+    ];
     let mut random = stream(1, "answers");
     let mut pick = |all: &[&'static str]| all[random.below(all.len() as u32) as usize];
     let mut understood = 0;
     for case in 0..3_000 {
         let field = field(pick(&["", "ms", "keys", "%", "a second", "MB", "dollars"]));
         let operands = &["71", "13", "29"][..2 + case % 2];
-        let mut parts = Vec::from_iter(operands.iter().flat_map(|operand| [*operand, pick(&UNITS), pick(&JOINTS)]));
+        let mut parts = Vec::from_iter(
+            operands.iter().flat_map(|operand| [*operand, pick(&UNITS), pick(&JOINTS)]),
+        );
         parts.pop();
         let typed = parts.concat();
         let Ok(reading) = read(&typed, &field) else { continue };
         understood += 1;
         for operand in operands {
-            assert_ne!(read(&typed.replace(operand, "47"), &field).as_ref(), Ok(&reading), "{operand} in {typed}");
+            assert_ne!(
+                read(&typed.replace(operand, "47"), &field).as_ref(),
+                Ok(&reading),
+                "{operand} in {typed}"
+            );
         }
     }
     assert!(understood > 150, "{understood}");

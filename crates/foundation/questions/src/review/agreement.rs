@@ -11,7 +11,8 @@ const AVERAGE_WORDS: [&str; 3] = ["average", "typical", "long run"];
 impl Review {
     pub(super) fn check_label_of_average(&mut self, setting: &Setting, metric: &Metric) {
         let label = metric.label.to_lowercase();
-        if !setting.is_of_picture(metric) && !AVERAGE_WORDS.iter().any(|word| label.contains(word)) {
+        if !setting.is_of_picture(metric) && !AVERAGE_WORDS.iter().any(|word| label.contains(word))
+        {
             self.fault(format!(
                 "“{}” is not of the picture’s run, so its label needs one of {AVERAGE_WORDS:?}",
                 metric.label
@@ -19,7 +20,8 @@ impl Review {
         }
     }
 
-    /// Compares the numbers at the dot with the picture: after the story, and after each action that keeps the dot.
+    /// Compares the numbers at the dot with the picture: after the story, and after each action
+    /// that keeps the dot.
     pub(super) fn check_agreement(&mut self, setting: &'static Setting) {
         let at_rest = self.visit();
         let mut visits = Vec::new();
@@ -27,7 +29,8 @@ impl Review {
             Some((story, playing)) => visits.push((story.label.to_string(), playing)),
             None => visits.push(("opening".into(), at_rest.duplicate())),
         }
-        for button in self.question.actions.iter().filter_map(|action| action.button(&*at_rest.run)) {
+        for button in self.question.actions.iter().filter_map(|action| action.button(&*at_rest.run))
+        {
             if let Some(Command::Act(action)) = button.command {
                 visits.extend(at_rest.with_action(&action).map(|playing| (button.label, playing)));
             }
@@ -35,7 +38,8 @@ impl Review {
 
         for (label, mut visit) in visits {
             let is_untouched = visit.run.link().actions == self.question.run.actions;
-            let stays_at_rest = is_untouched && self.question.story.is_none() && !self.question.run.play;
+            let stays_at_rest =
+                is_untouched && self.question.story.is_none() && !self.question.run.play;
             if !stays_at_rest {
                 visit.run.seek(visit.over_at());
             }
@@ -43,20 +47,33 @@ impl Review {
             // Traffic that goes on must not carry the picture's number away from the chart's.
             if self.question.run.play {
                 visit.run.seek(visit.run.end());
-                self.compare_with_picture(setting, &format!("{label}, at the end of the traffic"), &mut visit);
+                self.compare_with_picture(
+                    setting,
+                    &format!("{label}, at the end of the traffic"),
+                    &mut visit,
+                );
             }
         }
     }
 
-    /// Compares them at every other stop of the setting, too. A picture may round its numbers differently there.
+    /// Compares them at every other stop of the setting, too. A picture may round its numbers
+    /// differently there.
     pub(super) fn check_agreement_at_stops(&mut self, setting: &'static Setting, scale: &Scale) {
         let link = self.question.story_for(&*self.run).unwrap_or_else(|| self.question.run.clone());
         for stop in &scale.stops {
-            let mut visit = Visit::open(self.entry, self.question, &scale.applied(stop, &*self.run, link.clone()));
+            let mut visit = Visit::open(
+                self.entry,
+                self.question,
+                &scale.applied(stop, &*self.run, link.clone()),
+            );
             if self.question.story.is_some() || self.question.run.play {
                 visit.run.seek(visit.over_at());
             }
-            self.compare_with_picture(setting, &format!("{}={}", setting.key, stop.value), &mut visit);
+            self.compare_with_picture(
+                setting,
+                &format!("{}={}", setting.key, stop.value),
+                &mut visit,
+            );
         }
     }
 
@@ -64,23 +81,31 @@ impl Review {
         let Some(plan) = visit.plan(setting) else { return };
         let Some(dot) = plan.scale.dot(&*visit.run) else { return };
         let printed = numbers_in_picture(visit);
-        for (metric, trial) in plan.trials_at(dot).filter(|(metric, _)| setting.is_of_picture(metric)) {
+        for (metric, trial) in
+            plan.trials_at(dot).filter(|(metric, _)| setting.is_of_picture(metric))
+        {
             let charted_run = self.open(&trial.link(self.entry, 0));
-            let shown = |run: &dyn explainer::Player| Some(metric.unit.show(trial.read(run)?.value?));
+            let shown =
+                |run: &dyn explainer::Player| Some(metric.unit.show(trial.read(run)?.value?));
             let in_chart = shown(&*charted_run).unwrap_or_default();
             let in_picture = match shown(&*visit.run) {
                 Some(text) => text,
-                // An event that the chart counts must give its number. Other actions may leave the run without one.
+                // An event that the chart counts must give its number. Other actions may leave the
+                // run without one.
                 None if self.question.counts_story() => "missing".into(),
                 None => continue,
             };
             let name = metric.label;
             if in_chart != in_picture {
                 self.fault(format!(
-                    "after “{label}”, “{name}” is {in_chart} in the chart, and {in_picture} in the run"
+                    "after “{label}”, “{name}” is {in_chart} in the chart, and {in_picture} in \
+                     the run"
                 ));
             } else if let Some(rival) = rival_of(&in_chart, &printed) {
-                self.fault(format!("after “{label}”, the chart says {in_chart} for “{name}”, and the picture {rival}"));
+                self.fault(format!(
+                    "after “{label}”, the chart says {in_chart} for “{name}”, and the picture \
+                     {rival}"
+                ));
             }
         }
     }
@@ -106,16 +131,20 @@ fn numbers_in(text: &str) -> Vec<Printed> {
 
 fn numbers_in_picture(visit: &mut Visit) -> Vec<Printed> {
     let scene = visit.scene(DESK);
-    let texts = scene.shapes().filter_map(|shape| if let Shape::Text { text, .. } = shape { Some(text) } else { None });
+    let texts = scene
+        .shapes()
+        .filter_map(|shape| if let Shape::Text { text, .. } = shape { Some(text) } else { None });
     texts.flat_map(|text| numbers_in(text)).collect()
 }
 
-/// A number in the picture that a visitor would take for the chart's, but that differs from it. There is none if the
-/// picture has the chart's number too, because a near one is then another thing.
+/// A number in the picture that a visitor would take for the chart's, but that differs from it.
+/// There is none if the picture has the chart's number too, because a near one is then another
+/// thing.
 fn rival_of(in_chart: &str, printed: &[Printed]) -> Option<String> {
     const NEAR: f64 = 0.05;
     let ours = numbers_in(in_chart).pop()?;
-    let is_near = |it: &&Printed| it.unit == ours.unit && (it.value - ours.value).abs() <= NEAR * ours.value;
+    let is_near =
+        |it: &&Printed| it.unit == ours.unit && (it.value - ours.value).abs() <= NEAR * ours.value;
     let near: Vec<&Printed> = printed.iter().filter(is_near).collect();
     if near.iter().any(|it| it.value == ours.value) {
         return None;

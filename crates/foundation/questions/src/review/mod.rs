@@ -4,7 +4,9 @@ mod agreement;
 mod playback;
 
 use crate::visit::{DESK, PHONE, Visit};
-use crate::{Action, Button, Command, MOST_ITEMS, Metric, Plan, Question, Scale, Setting, Target, Unit};
+use crate::{
+    Action, Button, Command, MOST_ITEMS, Metric, Plan, Question, Scale, Setting, Target, Unit,
+};
 use draw::scene::Scene;
 use explainer::snapshots::Screen;
 use explainer::{Entry, Parts, Player, Readout, View, handout};
@@ -42,7 +44,9 @@ impl Review {
         review.check_pictures();
         review.check_story();
         if question.actions.len() + usize::from(question.story.is_some()) > MOST_ITEMS {
-            review.fault(format!("a question has at most {MOST_ITEMS} buttons, with that of its story"));
+            review.fault(format!(
+                "a question has at most {MOST_ITEMS} buttons, with that of its story"
+            ));
         }
         question.actions.iter().for_each(|action| review.check_action(action));
         question.settings.iter().for_each(|setting| review.check_setting(setting));
@@ -77,12 +81,17 @@ impl Review {
     }
 
     fn view(&self, screen: Screen) -> View {
-        View { parts: self.question.parts_in(&*self.run), follow: self.run.followed(), ..screen.view() }
+        View {
+            parts: self.question.parts_in(&*self.run),
+            follow: self.run.followed(),
+            ..screen.view()
+        }
     }
 
     fn check_labels(&mut self, run: &mut dyn Player, when: &str) {
         for screen in SCREENS {
-            for label in run.scene(&self.view(screen)).left_out().filter(|label| !label.is_optional) {
+            for label in run.scene(&self.view(screen)).left_out().filter(|label| !label.is_optional)
+            {
                 self.fault(format!("{when}, “{}” has no room on a {}", label.words, screen.name));
             }
         }
@@ -121,7 +130,9 @@ impl Review {
                     self.check_rest(&label, playing);
                 }
             }
-            None if !self.is_enabled_by_another(action) => self.fault(format!("{action:?} is never possible")),
+            None if !self.is_enabled_by_another(action) => {
+                self.fault(format!("{action:?} is never possible"))
+            }
             _ => {}
         }
     }
@@ -140,21 +151,34 @@ impl Review {
             visit.run.seek(visit.over_at());
             action.button(&*visit.run).is_some_and(|it| it.command.is_some())
         });
-        is_enabled_by_story || self.question.actions.iter().filter_map(|it| it.button(&*self.run)?.command).any(enables)
+        is_enabled_by_story
+            || self
+                .question
+                .actions
+                .iter()
+                .filter_map(|it| it.button(&*self.run)?.command)
+                .any(enables)
     }
 
     fn check_setting(&mut self, setting: &Setting) {
         let key = setting.key;
-        let Some(scale) = Scale::of(self.question, setting, &*self.run, None).filter(|it| it.stops.len() > 1) else {
+        let Some(scale) =
+            Scale::of(self.question, setting, &*self.run, None).filter(|it| it.stops.len() > 1)
+        else {
             return self.fault(format!("“{key}” is no setting, or has no list of values"));
         };
         self.check_length(&scale.label, LONGEST_LABEL);
-        let is_listed = |value: &String| setting.values.is_empty() || setting.values.iter().any(|it| it.0 == *value);
+        let is_listed = |value: &String| {
+            setting.values.is_empty() || setting.values.iter().any(|it| it.0 == *value)
+        };
         if !scale.stops.iter().all(|stop| is_listed(&stop.value)) {
-            self.fault(format!("the values of “{key}” must include the run’s, and be spelt as links spell them"));
+            self.fault(format!(
+                "the values of “{key}” must include the run’s, and be spelt as links spell them"
+            ));
         }
         if let Target::Setting(_, spec) = scale.target
-            && let Some((_, why)) = setting.values.iter().find_map(|(value, _)| spec.read(value).err())
+            && let Some((_, why)) =
+                setting.values.iter().find_map(|(value, _)| spec.read(value).err())
         {
             self.fault(format!("{key}: {why}"));
         }
@@ -163,7 +187,8 @@ impl Review {
         let story = self.question.story_for(&*self.run).unwrap_or(self.question.run.clone());
         let stride = if scale.is_choice() { 1 } else { scale.stops.len() - 1 };
         for stop in scale.stops.iter().step_by(stride) {
-            let mut at_rest = self.open(&scale.applied(stop, &*self.run, self.question.run.clone()));
+            let mut at_rest =
+                self.open(&scale.applied(stop, &*self.run, self.question.run.clone()));
             self.check_labels(&mut *at_rest, &format!("with {key}={}", stop.value));
             let mut told = self.open(&scale.applied(stop, &*self.run, story.clone()));
             let over_at = self.question.read_at.unwrap_or(told.settled_at());
@@ -172,30 +197,45 @@ impl Review {
                 frame_at(&mut *told, over_at, &view),
             ]);
         }
-        let changes_nothing =
-            frames.windows(2).all(|pair| pair[0].iter().zip(&pair[1]).all(|(one, other)| look_the_same(one, other)));
+        let changes_nothing = frames
+            .windows(2)
+            .all(|pair| pair[0].iter().zip(&pair[1]).all(|(one, other)| look_the_same(one, other)));
         if changes_nothing && !setting.is_charted() {
-            self.fault(format!("“{key}” has no chart, and changes neither the picture nor the story"));
+            self.fault(format!(
+                "“{key}” has no chart, and changes neither the picture nor the story"
+            ));
         }
     }
 
-    /// The plan at the opening settings, or else with the first option of another setting that gives it an effect.
+    /// The plan at the opening settings, or else with the first option of another setting that
+    /// gives it an effect.
     fn plan(&self, setting: &'static Setting) -> Option<Plan> {
-        let plan =
-            |run: &dyn Player| Plan::new(self.question, setting, Scale::of(self.question, setting, run, None)?, run);
+        let plan = |run: &dyn Player| {
+            Plan::new(self.question, setting, Scale::of(self.question, setting, run, None)?, run)
+        };
         let with_any_stop = |other: Scale| {
-            let mut links = other.stops.iter().map(|stop| other.applied(stop, &*self.run, self.question.run.clone()));
+            let mut links = other
+                .stops
+                .iter()
+                .map(|stop| other.applied(stop, &*self.run, self.question.run.clone()));
             links.find_map(|link| plan(&*(self.entry.open)(&link).0))
         };
-        let mut others = self.question.settings.iter().filter_map(|it| Scale::of(self.question, it, &*self.run, None));
+        let mut others = self
+            .question
+            .settings
+            .iter()
+            .filter_map(|it| Scale::of(self.question, it, &*self.run, None));
         plan(&*self.run).or_else(|| others.find_map(with_any_stop))
     }
 
     pub fn check_chart(&mut self, setting: &'static Setting) {
         let key = setting.key;
-        let Some(plan) = self.plan(setting) else { return self.fault(format!("“{key}” never has an effect")) };
+        let Some(plan) = self.plan(setting) else {
+            return self.fault(format!("“{key}” never has an effect"));
+        };
         let fixed_parts = setting.workload.iter().flat_map(|workload| &workload.link.parts);
-        let is_fixed = |other: &&Setting| other.key != key && fixed_parts.clone().any(|it| it.0 == other.key);
+        let is_fixed =
+            |other: &&Setting| other.key != key && fixed_parts.clone().any(|it| it.0 == other.key);
         if let Some(other) = self.question.settings.iter().find(is_fixed) {
             self.fault(format!("the workload of “{key}” replaces the user’s “{}”", other.key));
         }
@@ -213,7 +253,11 @@ impl Review {
             let run = self.open(&trial.link(self.entry, 0));
             let is_read_late = link::parse(&trial.fragment).0.at.is_some_and(|at| at > run.end());
             if is_read_late && setting.workload.is_some() {
-                self.fault(format!("“{}” is read after the end, at {}", metric.name, sim::time::with_unit(run.end())));
+                self.fault(format!(
+                    "“{}” is read after the end, at {}",
+                    metric.name,
+                    sim::time::with_unit(run.end())
+                ));
             }
             self.check_metric(metric, trial.read(&*run));
         }
@@ -239,7 +283,11 @@ impl Review {
         let ours = metric.unit.show(value);
         self.report.push(format!("in one run, “{ours}” is the readout “{text} {unit} {label}”"));
         let has_known_unit = matches!(Unit::read(unit), Unit::Time { .. } | Unit::Percent);
-        if has_known_unit && value > 1.0 && is_written(value, &text) && Unit::read(unit) != metric.unit {
+        if has_known_unit
+            && value > 1.0
+            && is_written(value, &text)
+            && Unit::read(unit) != metric.unit
+        {
             self.fault(format!("“{}” is in {unit}", metric.name));
         }
     }
@@ -247,7 +295,8 @@ impl Review {
 
 /// Whether a readout's text is its value, and not that value in another unit.
 fn is_written(value: f64, text: &str) -> bool {
-    sim::decimal::parse(&text.replace(',', "")).is_some_and(|written| (written - value).abs() <= 0.5)
+    sim::decimal::parse(&text.replace(',', ""))
+        .is_some_and(|written| (written - value).abs() <= 0.5)
 }
 
 fn frame_at(run: &mut dyn Player, at: Micros, view: &View) -> Scene {
@@ -258,11 +307,13 @@ fn frame_at(run: &mut dyn Player, at: Micros, view: &View) -> Scene {
 /// Ignores what only a tooltip would show.
 fn look_the_same(one: &Scene, other: &Scene) -> bool {
     [(&*one.base, &*other.base), (&one.live, &other.live)].into_iter().all(|(one, other)| {
-        one.cloud == other.cloud && one.items.iter().map(|it| &it.shape).eq(other.items.iter().map(|it| &it.shape))
+        one.cloud == other.cloud
+            && one.items.iter().map(|it| &it.shape).eq(other.items.iter().map(|it| &it.shape))
     })
 }
 
-/// Presses a button as the page does, and compares the next second with the same run without that action.
+/// Presses a button as the page does, and compares the next second with the same run without that
+/// action.
 pub fn answers_soon(run: &dyn Player, action: &str, view: &View) -> Result<(), String> {
     let mut with = run.duplicate();
     with.seek(run.ready_at(action));
@@ -271,7 +322,9 @@ pub fn answers_soon(run: &dyn Player, action: &str, view: &View) -> Result<(), S
     let mut without = with.duplicate();
     without.undo();
     let mut moments = (1..=FRAMES).rev().map(|frame| pressed_at + run.meta().pace * frame / FRAMES);
-    if moments.all(|at| look_the_same(&frame_at(&mut *with, at, view), &frame_at(&mut *without, at, view))) {
+    if moments.all(|at| {
+        look_the_same(&frame_at(&mut *with, at, view), &frame_at(&mut *without, at, view))
+    }) {
         return Err("the picture stays the same for a second".into());
     }
     Ok(())

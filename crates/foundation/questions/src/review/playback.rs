@@ -1,4 +1,5 @@
-//! Checks what a press plays: that it begins to show at once, and that it ends with nothing in mid-flight.
+//! Checks what a press plays: that it begins to show at once, and that it ends with nothing in
+//! mid-flight.
 
 use super::{LONGEST_BUTTON, Review, frame_at, look_the_same};
 use crate::visit::{DESK, Visit};
@@ -9,10 +10,14 @@ const FRAMES: u64 = 4;
 impl Review {
     pub(super) fn check_story(&mut self) {
         let at_rest = self.visit();
-        let (Some(story), Some(mut playing)) = (&self.question.story, at_rest.with_story()) else { return };
+        let (Some(story), Some(mut playing)) = (&self.question.story, at_rest.with_story()) else {
+            return;
+        };
         self.check_length(story.label, LONGEST_BUTTON);
         if !self.question.keeps_dot(&*playing.run) {
-            self.fault("the story loses the chart’s dot; spell its actions as links spell them".into());
+            self.fault(
+                "the story loses the chart’s dot; spell its actions as links spell them".into(),
+            );
         }
 
         let pace = self.entry.meta.pace;
@@ -29,8 +34,12 @@ impl Review {
         let mut without = at_rest.duplicate();
         let mut moments = (1..=FRAMES).map(|frame| start + pace * frame / FRAMES);
         let shows_nothing = moments.all(|at| {
-            let compared_at = if self.question.run.play && has_own_actions { at } else { at_rest.run.now() };
-            look_the_same(&frame_at(&mut *playing.run, at, &view), &frame_at(&mut *without.run, compared_at, &view))
+            let compared_at =
+                if self.question.run.play && has_own_actions { at } else { at_rest.run.now() };
+            look_the_same(
+                &frame_at(&mut *playing.run, at, &view),
+                &frame_at(&mut *without.run, compared_at, &view),
+            )
         });
         if shows_nothing {
             self.fault(format!("“{}”: the picture stays the same for a second", story.label));

@@ -1,5 +1,5 @@
-//! Draws millions of delays from the distributions of [`Delay`]. With tables, this is about three times as fast as with
-//! `libm` alone.
+//! Draws millions of delays from the distributions of [`Delay`]. With tables, this is about three
+//! times as fast as with `libm` alone.
 
 use std::rc::Rc;
 
@@ -10,13 +10,13 @@ use crate::random::Stream;
 const SIZE: usize = 256;
 const LN_2: f64 = std::f64::consts::LN_2;
 
-/// Computes logarithms and powers of e with a table of 256 steps and a short polynomial. It uses only sums and
-/// products, so the results are the same on every machine. `libm` fills the tables at run time, which keeps the
-/// download small.
+/// Computes logarithms and powers of e with a table of 256 steps and a short polynomial. It uses
+/// only sums and products, so the results are the same on every machine. `libm` fills the tables at
+/// run time, which keeps the download small.
 #[derive(Clone, Debug)]
 pub struct Tables {
-    /// The table for logarithms. The range from 1 to 2 is cut into 256 steps, and the table has 1 / m and ln m for the
-    /// middle m of each step.
+    /// The table for logarithms. The range from 1 to 2 is cut into 256 steps, and the table has 1 /
+    /// m and ln m for the middle m of each step.
     ln: [(f64, f64); SIZE],
     /// The table for powers of e. It has 2^(i / 256) at the index i.
     exp: [f64; SIZE],
@@ -40,7 +40,8 @@ impl Tables {
         let exponent = (bits >> 52) as i32 - 1023;
         let (inverse, ln) = self.ln[(bits >> 44) as usize % SIZE];
         let m = f64::from_bits(bits & ((1 << 52) - 1) | 1023 << 52);
-        // The polynomial's argument is at most 1/512, so the first term that is left out is below 4 · 10⁻¹².
+        // The polynomial's argument is at most 1/512, so the first term that is left out is below 4
+        // · 10⁻¹².
         let z = m * inverse - 1.0;
         f64::from(exponent) * LN_2 + (ln + z * (1.0 - z * (0.5 - z * (1.0 / 3.0))))
     }
@@ -58,7 +59,8 @@ impl Tables {
     }
 }
 
-/// A [`Delay`] prepared for fast sampling, with nested mixtures flattened into one list of components.
+/// A [`Delay`] prepared for fast sampling, with nested mixtures flattened into one list of
+/// components.
 #[derive(Clone, Debug)]
 pub struct Sampler {
     tables: Rc<Tables>,
@@ -67,13 +69,14 @@ pub struct Sampler {
 
 #[derive(Clone, Debug)]
 struct Part {
-    /// The cumulative weight of the preceding mixture components. This component is chosen if a uniform random number
-    /// lies between its `from` and the next component's.
+    /// The cumulative weight of the preceding mixture components. This component is chosen if a
+    /// uniform random number lies between its `from` and the next component's.
     from: f64,
     shape: Shape,
 }
 
-/// The formula for a delay in ms, where `x` is the random number minus the `from` of the chosen part.
+/// The formula for a delay in ms, where `x` is the random number minus the `from` of the chosen
+/// part.
 #[derive(Clone, Debug)]
 enum Shape {
     /// The formula a + b x, for fixed and uniform delays.
@@ -82,7 +85,8 @@ enum Shape {
     Log(f64, f64),
     /// The formula e^(a + b ln x), for Pareto delays.
     Power(f64, f64),
-    /// Measured delays and a scale factor, which turns the random number into an index into the delays.
+    /// Measured delays and a scale factor, which turns the random number into an index into the
+    /// delays.
     Sample(Rc<[u32]>, f64),
     /// A distribution that draws its own random numbers.
     Other(Delay),
@@ -95,8 +99,9 @@ impl Sampler {
         Sampler { tables: tables.clone(), parts }
     }
 
-    /// Draws one delay in ms, from 0 to [`MAX`]. Except for log-normal parts, it equals [`Delay::sample_ms`] for the
-    /// same stream, apart from rounding. It always draws a random number, also for fixed delays.
+    /// Draws one delay in ms, from 0 to [`MAX`]. Except for log-normal parts, it equals
+    /// [`Delay::sample_ms`] for the same stream, apart from rounding. It always draws a random
+    /// number, also for fixed delays.
     #[inline]
     pub fn sample_ms(&self, chance: &mut Stream) -> f64 {
         let u = chance.unit();
@@ -122,15 +127,17 @@ impl Sampler {
     }
 }
 
-/// Appends the mixture components of `delay` to `parts`. Together they cover the random numbers from `from` to
-/// `from + weight`.
+/// Appends the mixture components of `delay` to `parts`. Together they cover the random numbers
+/// from `from` to `from + weight`.
 fn flatten(delay: &Delay, from: f64, weight: f64, parts: &mut Vec<Part>) {
     let ln_weight = libm::log(weight);
     let shape = match delay {
         Delay::Fixed(delay) => Shape::Line(ms(*delay), 0.0),
         Delay::Uniform { from, to } => Shape::Line(ms(*from), (ms(*to) - ms(*from)) / weight),
         Delay::Exponential { mean } => Shape::Log(mean * ln_weight, -mean),
-        Delay::Pareto { xm, alpha } => Shape::Power(libm::log(*xm) + ln_weight / alpha, -1.0 / alpha),
+        Delay::Pareto { xm, alpha } => {
+            Shape::Power(libm::log(*xm) + ln_weight / alpha, -1.0 / alpha)
+        }
         Delay::LogNormal { .. } => Shape::Other(delay.clone()),
         Delay::Samples(sorted) => Shape::Sample(sorted.clone(), sorted.len() as f64 / weight),
         Delay::Mixture(of) => {
@@ -181,9 +188,11 @@ mod tests {
     #[test]
     fn draws_as_the_plain_way_does() {
         let tables = Tables::new();
-        // Log-normal and fixed delays are left out, because `Sampler` and `Delay::sample_ms` need different amounts of
-        // random numbers for them.
-        let same = |delay: &Delay| !matches!(delay, Delay::Fixed(_)) && !format!("{delay:?}").contains("LogNormal");
+        // Log-normal and fixed delays are left out, because `Sampler` and `Delay::sample_ms` need
+        // different amounts of random numbers for them.
+        let same = |delay: &Delay| {
+            !matches!(delay, Delay::Fixed(_)) && !format!("{delay:?}").contains("LogNormal")
+        };
         for delay in all().into_iter().filter(same) {
             let sampler = Sampler::new(&delay, &tables);
             let (mut one, mut other) = (stream(4, "draws"), stream(4, "draws"));
@@ -196,7 +205,9 @@ mod tests {
             let sampler = Sampler::new(&delay, &tables);
             let mut chance = stream(4, "draws");
             let n = 100_000;
-            let below = (0..n).filter(|_| sampler.sample_ms(&mut chance) < delay.quantile(0.5) * 0.999_999).count();
+            let below = (0..n)
+                .filter(|_| sampler.sample_ms(&mut chance) < delay.quantile(0.5) * 0.999_999)
+                .count();
             assert!(below as f64 <= 0.51 * f64::from(n), "{delay:?}: {below}");
         }
     }

@@ -1,4 +1,5 @@
-//! What a design is asked to do. A brief fixes the load, the hardware, the faults and the goals, whatever the text says.
+//! What a design is asked to do. A brief fixes the load, the hardware, the faults and the goals,
+//! whatever the text says.
 
 use super::design::{Design, Fault, Goal, Metric, Op, Part};
 use super::kinds::Kind;
@@ -18,8 +19,8 @@ pub struct Need {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Brief {
-    /// The clients, with their load. A part of another kind sets the hardware (`Spec::is_given`) of all parts of its
-    /// kind; without one, they have the default hardware.
+    /// The clients, with their load. A part of another kind sets the hardware (`Spec::is_given`) of
+    /// all parts of its kind; without one, they have the default hardware.
     pub given: Vec<Part>,
     pub goals: Vec<Goal>,
     /// Their targets are words of kinds, and hit every part of that kind.
@@ -32,8 +33,8 @@ pub struct Brief {
 }
 
 impl Brief {
-    /// Takes parts, goals and faults from a text, in which the parts need no arrows. A fault names a part of that
-    /// text. The budget is its goal for machines. Reads and writes need a database.
+    /// Takes parts, goals and faults from a text, in which the parts need no arrows. A fault names
+    /// a part of that text. The budget is its goal for machines. Reads and writes need a database.
     pub fn read(text: &str) -> Brief {
         let design = read(text).design;
         let mut faults = design.faults.clone();
@@ -42,7 +43,8 @@ impl Brief {
                 target.name = design.parts[part].kind.word().into();
             }
         }
-        let (budget, goals): (Vec<Goal>, _) = design.goals.iter().partition(|goal| goal.metric == Metric::Machines);
+        let (budget, goals): (Vec<Goal>, _) =
+            design.goals.iter().partition(|goal| goal.metric == Metric::Machines);
         Brief {
             given: design.parts,
             goals,
@@ -57,11 +59,14 @@ impl Brief {
         self.given.iter().filter(|part| part.kind == Kind::Clients)
     }
 
-    /// The part of the brief that fixes a part of a design. Clients go by name if the brief has several.
+    /// The part of the brief that fixes a part of a design. Clients go by name if the brief has
+    /// several.
     fn model_for(&self, part: &Part) -> Option<&Part> {
         let goes_by_name = part.kind == Kind::Clients && self.clients().count() > 1;
-        let fits =
-            |given: &&Part| given.kind == part.kind && (!goes_by_name || given.name.eq_ignore_ascii_case(&part.name));
+        let fits = |given: &&Part| {
+            given.kind == part.kind
+                && (!goes_by_name || given.name.eq_ignore_ascii_case(&part.name))
+        };
         self.given.iter().find(fits)
     }
 
@@ -70,7 +75,8 @@ impl Brief {
         let mut design = design.clone();
         for part in &mut design.parts {
             let kind = part.kind;
-            let is_given = |option: &(Key, u64)| kind.spec(option.0).is_some_and(|spec| spec.is_given);
+            let is_given =
+                |option: &(Key, u64)| kind.spec(option.0).is_some_and(|spec| spec.is_given);
             part.options.retain(|option| !is_given(option));
             let given = self.model_for(part).map(|given| given.options.clone()).unwrap_or_default();
             part.options.extend(given.into_iter().filter(is_given));
@@ -86,25 +92,47 @@ impl Brief {
     /// Why a design does not answer this brief, whatever its run would show.
     pub fn objections(&self, design: &Design) -> Vec<String> {
         let design = self.impose(design);
-        let mut objections: Vec<String> =
-            sense::problems(&design).into_iter().filter(|it| it.stops).map(|it| it.sentence).collect();
-        let clients = || design.parts.iter().enumerate().filter(|(_, part)| part.kind == Kind::Clients);
-        if clients().count() != self.clients().count() || clients().any(|(_, part)| self.model_for(part).is_none()) {
+        let mut objections: Vec<String> = sense::problems(&design)
+            .into_iter()
+            .filter(|it| it.stops)
+            .map(|it| it.sentence)
+            .collect();
+        let clients =
+            || design.parts.iter().enumerate().filter(|(_, part)| part.kind == Kind::Clients);
+        if clients().count() != self.clients().count()
+            || clients().any(|(_, part)| self.model_for(part).is_none())
+        {
             let names: Vec<&str> = self.clients().map(|part| part.name.as_str()).collect();
-            objections.push(format!("The load is given. Keep exactly these clients: {}.", names.join(", ")));
+            objections.push(format!(
+                "The load is given. Keep exactly these clients: {}.",
+                names.join(", ")
+            ));
         }
         for (index, part) in clients() {
             let name = self.model_for(part).map(|given| &given.name);
-            for need in self.needs.iter().filter(|need| need.clients.is_none() || need.clients.as_ref() == name) {
-                if sense::sends(&design, index, need.op) && !meets(&ways::as_seen_by(&design, index), need)[index] {
-                    let (requests, kind) = (need.op.plural(), need.kind.label().to_ascii_lowercase());
-                    objections.push(format!("All {requests} of “{}” need a way to the {kind}.", part.name));
+            for need in self
+                .needs
+                .iter()
+                .filter(|need| need.clients.is_none() || need.clients.as_ref() == name)
+            {
+                if sense::sends(&design, index, need.op)
+                    && !meets(&ways::as_seen_by(&design, index), need)[index]
+                {
+                    let (requests, kind) =
+                        (need.op.plural(), need.kind.label().to_ascii_lowercase());
+                    objections.push(format!(
+                        "All {requests} of “{}” need a way to the {kind}.",
+                        part.name
+                    ));
                 }
             }
         }
-        if objections.is_empty() && !design.clients().all(|it| reads_what_it_writes(&ways::as_seen_by(&design, it), it))
+        if objections.is_empty()
+            && !design.clients().all(|it| reads_what_it_writes(&ways::as_seen_by(&design, it), it))
         {
-            objections.push("Reads go to a database that no write reaches. Read from where you write.".into());
+            objections.push(
+                "Reads go to a database that no write reaches. Read from where you write.".into(),
+            );
         }
         objections
     }
@@ -117,10 +145,16 @@ fn spread(fault: &Fault, design: &Design) -> Vec<Fault> {
         let mut fault = fault.clone();
         let target = fault.trouble.target_mut()?;
         target.name = part.name.clone();
-        target.machine = target.machine.map(|machine| machine.min(part.machines().saturating_sub(1) as usize));
+        target.machine =
+            target.machine.map(|machine| machine.min(part.machines().saturating_sub(1) as usize));
         Some(fault)
     };
-    design.parts.iter().filter(|part| Some(part.kind) == Kind::read(&target.name)).filter_map(for_part).collect()
+    design
+        .parts
+        .iter()
+        .filter(|part| Some(part.kind) == Kind::read(&target.name))
+        .filter_map(for_part)
+        .collect()
 }
 
 /// For each part, whether every request from there on has a way to the kind that it needs.
@@ -128,32 +162,46 @@ fn meets(design: &Design, need: &Need) -> Vec<bool> {
     let mut meets: Vec<bool> = design.parts.iter().map(|part| part.kind == need.kind).collect();
     for _ in 0..design.parts.len() {
         for (index, part) in design.parts.iter().enumerate() {
-            let onward = || design.wires_from(index).filter(|wire| wire.carries(need.op)).map(|wire| meets[wire.to]);
-            meets[index] |= onward().any(|it| it) && (sense::calls_all(part) || onward().all(|it| it));
+            let onward = || {
+                design
+                    .wires_from(index)
+                    .filter(|wire| wire.carries(need.op))
+                    .map(|wire| meets[wire.to])
+            };
+            meets[index] |=
+                onward().any(|it| it) && (sense::calls_all(part) || onward().all(|it| it));
         }
     }
     meets
 }
 
-/// Whether clients that read and write read at least one database that they write, on every way that they can take.
-/// Otherwise a design could spread its load over databases that know nothing of each other.
+/// Whether clients that read and write read at least one database that they write, on every way
+/// that they can take. Otherwise a design could spread its load over databases that know nothing of
+/// each other.
 fn reads_what_it_writes(design: &Design, clients: usize) -> bool {
-    let databases = (0..design.parts.len()).filter(|part| design.parts[*part].kind == Kind::Database);
+    let databases =
+        (0..design.parts.len()).filter(|part| design.parts[*part].kind == Kind::Database);
     let databases: sense::Parts = databases.fold(0, |all, part| all | 1 << part);
     let always_reached = |op: Op| {
-        let mut reached: Vec<sense::Parts> = (0..design.parts.len()).map(|part| databases & 1 << part).collect();
+        let mut reached: Vec<sense::Parts> =
+            (0..design.parts.len()).map(|part| databases & 1 << part).collect();
         for _ in 0..design.parts.len() {
             for (index, part) in design.parts.iter().enumerate() {
-                let onward = design.wires_from(index).filter(|wire| wire.carries(op)).map(|wire| reached[wire.to]);
+                let onward = design
+                    .wires_from(index)
+                    .filter(|wire| wire.carries(op))
+                    .map(|wire| reached[wire.to]);
                 let calls_all = sense::calls_all(part);
-                reached[index] |= onward.reduce(|a, b| if calls_all { a | b } else { a & b }).unwrap_or(0);
+                reached[index] |=
+                    onward.reduce(|a, b| if calls_all { a | b } else { a & b }).unwrap_or(0);
             }
         }
         reached
     };
     let (read, written) = (always_reached(Op::Read), always_reached(Op::Write));
     let uses = |op: Op| {
-        sense::sends(design, clients, op) && sense::reach(design, clients, &|it| it.carries(op)) & databases != 0
+        sense::sends(design, clients, op)
+            && sense::reach(design, clients, &|it| it.carries(op)) & databases != 0
     };
     !uses(Op::Read) || !uses(Op::Write) || read[clients] & written[clients] != 0
 }

@@ -24,7 +24,11 @@ impl Challenge {
     }
 
     pub fn brief(&self) -> Brief {
-        let needs = self.needs.iter().map(|(op, kind)| Need { clients: None, op: *op, kind: *kind }).collect();
+        let needs = self
+            .needs
+            .iter()
+            .map(|(op, kind)| Need { clients: None, op: *op, kind: *kind })
+            .collect();
         Brief { needs, survives_any_crash: self.survives_any_crash, ..Brief::read(self.start) }
     }
 }
@@ -65,7 +69,8 @@ goal machines <= 5
         slug: "reads",
         title: "A read-heavy site",
         story: "A news site has enough servers, but each page asks the database.",
-        hint: "Most readers want the same few stories. Something other than the primary could answer them.",
+        hint: "Most readers want the same few stories. Something other than the primary could \
+               answer them.",
         start: "design 1
 users: clients rate=6000/s writes=2% -> balancer
 balancer: balancer -> app
@@ -81,7 +86,8 @@ goal machines <= 10
     Challenge {
         slug: "far",
         title: "Latency for distant users",
-        story: "People on another continent look at your photos, and most of their wait is the round trip.",
+        story: "People on another continent look at your photos, and most of their wait is the \
+                round trip.",
         hint: "No machine at your end makes the way shorter.",
         start: "design 1
 users: clients rate=2000/s writes=0% distance=150ms -> app
@@ -98,7 +104,8 @@ goal machines <= 4
         slug: "writes",
         title: "Write-heavy sensors",
         story: "Sensors report all day, and hardly anybody reads what they send.",
-        hint: "Each replica has to replay every write, and a cache takes none away. Shard the keys.",
+        hint: "Each replica has to replay every write, and a cache takes none away. Shard the \
+               keys.",
         start: "design 1
 sensors: clients rate=3000/s writes=80% skew=0.5 -> balancer
 balancer: balancer -> app
@@ -115,8 +122,10 @@ goal machines <= 8
     Challenge {
         slug: "partner",
         title: "The slow partner",
-        story: "Each order is stored, and a mail service confirms it. That service takes its time, and buyers wait.",
-        hint: "The buyer need not wait for the mail. Whoever sends it later needs a slot for as long as it takes.",
+        story: "Each order is stored, and a mail service confirms it. That service takes its \
+                time, and buyers wait.",
+        hint: "The buyer need not wait for the mail. Whoever sends it later needs a slot for as \
+               long as it takes.",
         start: "design 1
 buyers: clients rate=500/s writes=20% -> app
 app: service -> db, mail
@@ -142,8 +151,10 @@ goal machines <= 8
     Challenge {
         slug: "crash",
         title: "Any machine can crash",
-        story: "The design carries its load. Now it must go on when any one of its machines crashes.",
-        hint: "Break each part. A second machine only helps if something sends the requests to the one that runs.",
+        story: "The design carries its load. Now it must go on when any one of its machines \
+                crashes.",
+        hint: "Break each part. A second machine only helps if something sends the requests to \
+               the one that runs.",
         start: "design 1
 users: clients rate=1000/s -> app
 app: service -> db
@@ -160,8 +171,8 @@ goal machines <= 7
     Challenge {
         slug: "money",
         title: "Lose no payment",
-        story: "A bank’s primary is going to crash. No confirmed payment may vanish or be made twice, \
-                and no balance may be out of date.",
+        story: "A bank’s primary is going to crash. No confirmed payment may vanish or be made \
+                twice, and no balance may be out of date.",
         hint: "What has the replica got at the moment when the primary confirms a write?",
         start: "design 1
 customers: clients rate=1000/s writes=40% keys=10000 -> app
@@ -180,8 +191,10 @@ fault at 3s: crash db machine 1
     Challenge {
         slug: "rush",
         title: "A spike in ticket sales",
-        story: "When the sale opens, more people come than you can afford to serve. Those who get in must be served fast.",
-        hint: "A request that waits in a long queue is worse off than one that is turned away at once.",
+        story: "When the sale opens, more people come than you can afford to serve. Those who get \
+                in must be served fast.",
+        hint: "A request that waits in a long queue is worse off than one that is turned away at \
+               once.",
         start: "design 1
 fans: clients rate=1000/s writes=30% -> app
 app: service -> db
@@ -199,7 +212,8 @@ fault at 3s: load x5 for 4s
         slug: "storm",
         title: "A retry storm",
         story: "The database is slow for one second, and the site never recovers.",
-        hint: "Count the calls that reach the database after the fault. Who still waits for their answers?",
+        hint: "Count the calls that reach the database after the fault. Who still waits for their \
+               answers?",
         start: "design 1
 users: clients rate=1200/s retries=3 -> app
 app: service machines=2 timeout=300ms retries=3 -> db
@@ -216,7 +230,8 @@ fault at 3s: slow db x10 for 1s
     Challenge {
         slug: "celebrity",
         title: "A celebrity’s hot key",
-        story: "The shards share the load well, until half of all requests ask for the same profile.",
+        story: "The shards share the load well, until half of all requests ask for the same \
+                profile.",
         hint: "More shards do not split one key. More copies of it do.",
         start: "design 1
 users: clients rate=6000/s writes=1% skew=0.5 -> balancer
@@ -234,8 +249,10 @@ fault at 3s: hot 50%
     Challenge {
         slug: "cold",
         title: "The cold cache",
-        story: "The database is small because the cache answers most reads. Then a cache machine crashes.",
-        hint: "How much of the load falls on the database without that machine? Lose less of the cache, or bear more.",
+        story: "The database is small because the cache answers most reads. Then a cache machine \
+                crashes.",
+        hint: "How much of the load falls on the database without that machine? Lose less of the \
+               cache, or bear more.",
         start: "design 1
 users: clients rate=12000/s writes=1% keys=20000 -> balancer
 balancer: balancer -> app
@@ -253,7 +270,8 @@ fault at 3s: crash cache machine 1
     Challenge {
         slug: "everything",
         title: "A hundred thousand a second",
-        story: "The site is famous. It must be quick and fresh, lose nothing, and go on when any one machine crashes.",
+        story: "The site is famous. It must be quick and fresh, lose nothing, and go on when any \
+                one machine crashes.",
         hint: "Work from the clients inwards, one bottleneck at a time. Then break each part.",
         start: "design 1
 users: clients rate=100000/s writes=3% keys=1000000 skew=0.9 -> balancer

@@ -57,7 +57,8 @@ choice!(Spread for Spread: Modulo "modulo", Ring "ring");
 /// Where a database's replicas are, if not with their first primary.
 impl Choice for Option<Region> {
     const KEY: Key = Key::ReplicaRegion;
-    const ALL: &'static [Self] = &[None, Some(Region::East), Some(Region::West), Some(Region::Europe)];
+    const ALL: &'static [Self] =
+        &[None, Some(Region::East), Some(Region::West), Some(Region::Europe)];
     const WORDS: &'static [&'static str] = &["same", "east", "west", "europe"];
 }
 

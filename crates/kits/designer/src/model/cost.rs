@@ -1,4 +1,5 @@
-//! What a design costs in a month at its usual load. The prices are round figures, and no provider's.
+//! What a design costs in a month at its usual load. The prices are round figures, and no
+//! provider's.
 
 use super::design::{Design, Op};
 use super::kinds::Kind;
@@ -24,9 +25,12 @@ impl Design {
     pub(super) fn cost_of_bytes(&self) -> u64 {
         let of_clients = |index: usize| {
             let part = &self.parts[index];
-            let gigabytes = (part.get(Key::Rate) * part.get(Key::Bytes)) as f64 * SECONDS_IN_A_MONTH / 1e9;
+            let gigabytes =
+                (part.get(Key::Rate) * part.get(Key::Bytes)) as f64 * SECONDS_IN_A_MONTH / 1e9;
             let writes = part.get(Key::Writes) as f64 / WHOLE as f64;
-            let has_cdn = self.wires_from(index).all(|wire| !wire.reads || self.parts[wire.to].kind == Kind::Cdn);
+            let has_cdn = self
+                .wires_from(index)
+                .all(|wire| !wire.reads || self.parts[wire.to].kind == Kind::Cdn);
             let sending = if has_cdn { SENDING_BY_CDN } else { SENDING };
             let storing = if self.leads_to(index, Op::Write, Kind::Store) { STORING } else { 0.0 };
             gigabytes * ((1.0 - writes) * sending + writes * storing)

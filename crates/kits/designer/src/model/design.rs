@@ -102,19 +102,23 @@ pub enum Trouble {
     Slow(Target, u64),
     /// A cache or CDN forgets its keys.
     Empty(Target),
-    /// This share of all requests, in millionths, asks for the most popular key on top of its usual ones.
+    /// This share of all requests, in millionths, asks for the most popular key on top of its usual
+    /// ones.
     Hot(u64),
     /// The clients send this many times their `rate`, in millionths.
     Load(u64),
-    /// No call and no replication passes between this region and the others. Clients still reach it.
+    /// No call and no replication passes between this region and the others. Clients still reach
+    /// it.
     Cut(Region),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Target {
-    /// A part's name. Failing that, the word of a kind or a region, for all that is of that kind or in it.
+    /// A part's name. Failing that, the word of a kind or a region, for all that is of that kind or
+    /// in it.
     pub name: String,
-    /// From 0; `None` is all machines. A database counts shard by shard, each with its first primary first.
+    /// From 0; `None` is all machines. A database counts shard by shard, each with its first
+    /// primary first.
     pub machine: Option<usize>,
 }
 
@@ -128,7 +132,8 @@ impl Design {
         let whole = Target { machine: None, ..target.clone() };
         // The first two machines of a part are in all of its regions.
         let is_hit = |part: &usize| {
-            (0..self.parts[*part].machines().clamp(1, 2)).any(|it| self.hits(&whole, *part, it as usize))
+            (0..self.parts[*part].machines().clamp(1, 2))
+                .any(|it| self.hits(&whole, *part, it as usize))
         };
         (0..self.parts.len()).filter(is_hit).collect()
     }
@@ -166,23 +171,28 @@ impl Design {
         self.parts.iter().map(|part| part.get(Key::Rate)).sum()
     }
 
-    /// How long a run lasts: ten seconds, or five beyond the last fault and the time to reroute and to start machines.
+    /// How long a run lasts: ten seconds, or five beyond the last fault and the time to reroute and
+    /// to start machines.
     pub fn length(&self) -> Micros {
-        let last = self.faults.iter().map(|fault| fault.at + fault.lasts.unwrap_or(0)).max().unwrap_or(0);
+        let last =
+            self.faults.iter().map(|fault| fault.at + fault.lasts.unwrap_or(0)).max().unwrap_or(0);
         let longest = |time: fn(&Part) -> u64| self.parts.iter().map(time).max().unwrap_or(0);
-        let growing =
-            longest(|part| if part.most_machines() > part.machines() { 2 * part.get(Key::Startup) } else { 0 });
+        let growing = longest(|part| {
+            if part.most_machines() > part.machines() { 2 * part.get(Key::Startup) } else { 0 }
+        });
         let reaction = (longest(|part| part.get(Key::Reroute)) + growing).min(60 * SECOND);
         (last + reaction + 5 * SECOND).max(10 * SECOND).next_multiple_of(SECOND)
     }
 
-    /// The goals of the text. Without any: 99% of the answers within 200 ms, at most 1% errors, no lost write, and,
-    /// if there is a queue, a backlog of at most 1,000. From format 2 on, also at most 5% stale reads, and no clash on a row.
+    /// The goals of the text. Without any: 99% of the answers within 200 ms, at most 1% errors, no
+    /// lost write, and, if there is a queue, a backlog of at most 1,000. From format 2 on, also at
+    /// most 5% stale reads, and no clash on a row.
     pub fn goals_or_usual(&self) -> Vec<Goal> {
         if !self.goals.is_empty() {
             return self.goals.clone();
         }
-        let mut usual = vec![(Metric::P99, 200 * MS), (Metric::Errors, WHOLE / 100), (Metric::Lost, 0)];
+        let mut usual =
+            vec![(Metric::P99, 200 * MS), (Metric::Errors, WHOLE / 100), (Metric::Lost, 0)];
         if self.parts.iter().any(|part| part.kind == Kind::Queue) {
             usual.push((Metric::Backlog, 1_000));
         }
@@ -223,7 +233,9 @@ impl Part {
     /// The chosen word of an option that is a choice, for a label or a link.
     pub fn word(&self, key: Key) -> &'static str {
         match self.kind.spec(key).map(|spec| spec.unit) {
-            Some(Unit::Choice(words)) => words.get(self.get(key) as usize).copied().unwrap_or_default(),
+            Some(Unit::Choice(words)) => {
+                words.get(self.get(key) as usize).copied().unwrap_or_default()
+            }
             _ => "",
         }
     }
@@ -318,8 +330,11 @@ impl Goal {
 
     /// Such as “p99 latency: at most 200 ms”.
     pub fn describe(&self) -> String {
-        let bound =
-            if self.most == 0 { "none".into() } else { format!("at most {}", self.metric.unit().show(self.most)) };
+        let bound = if self.most == 0 {
+            "none".into()
+        } else {
+            format!("at most {}", self.metric.unit().show(self.most))
+        };
         format!("{}: {bound}", self.metric.label())
     }
 }
@@ -327,14 +342,20 @@ impl Goal {
 impl Trouble {
     pub fn target(&self) -> Option<&Target> {
         match self {
-            Trouble::Crash(it) | Trouble::Restart(it) | Trouble::Slow(it, _) | Trouble::Empty(it) => Some(it),
+            Trouble::Crash(it)
+            | Trouble::Restart(it)
+            | Trouble::Slow(it, _)
+            | Trouble::Empty(it) => Some(it),
             Trouble::Hot(_) | Trouble::Load(_) | Trouble::Cut(_) => None,
         }
     }
 
     pub fn target_mut(&mut self) -> Option<&mut Target> {
         match self {
-            Trouble::Crash(it) | Trouble::Restart(it) | Trouble::Slow(it, _) | Trouble::Empty(it) => Some(it),
+            Trouble::Crash(it)
+            | Trouble::Restart(it)
+            | Trouble::Slow(it, _)
+            | Trouble::Empty(it) => Some(it),
             Trouble::Hot(_) | Trouble::Load(_) | Trouble::Cut(_) => None,
         }
     }
@@ -348,9 +369,13 @@ impl Trouble {
         match self {
             Trouble::Crash(target) => format!("{} crashes", name(target)),
             Trouble::Restart(target) => format!("{} is back to normal", name(target)),
-            Trouble::Slow(target, by) => format!("{} takes {} times as long", name(target), Unit::Factor.show(*by)),
+            Trouble::Slow(target, by) => {
+                format!("{} takes {} times as long", name(target), Unit::Factor.show(*by))
+            }
             Trouble::Empty(target) => format!("{} is emptied", name(target)),
-            Trouble::Hot(share) => format!("one key draws {} of the requests", Unit::Share.show(*share)),
+            Trouble::Hot(share) => {
+                format!("one key draws {} of the requests", Unit::Share.show(*share))
+            }
             Trouble::Cut(region) => format!("{} is cut off from the other regions", region.word()),
             Trouble::Load(by) => format!("the load is {} times the usual", Unit::Factor.show(*by)),
         }
@@ -367,19 +392,23 @@ impl Fault {
         let what = match &self.trouble {
             Trouble::Crash(target) => format!("crash {}", name(target)),
             Trouble::Restart(target) => format!("restart {}", name(target)),
-            Trouble::Slow(target, by) => format!("slow {} x{}", name(target), Unit::Factor.write(*by)),
+            Trouble::Slow(target, by) => {
+                format!("slow {} x{}", name(target), Unit::Factor.write(*by))
+            }
             Trouble::Empty(target) => format!("empty {}", name(target)),
             Trouble::Hot(share) => format!("hot {}", Unit::Share.write(*share)),
             Trouble::Cut(region) => format!("cut {}", region.word()),
             Trouble::Load(by) => format!("load x{}", Unit::Factor.write(*by)),
         };
-        let lasts = self.lasts.map(|lasts| format!(" for {}", Unit::Time.write(lasts))).unwrap_or_default();
+        let lasts =
+            self.lasts.map(|lasts| format!(" for {}", Unit::Time.write(lasts))).unwrap_or_default();
         format!("fault at {}: {what}{lasts}", Unit::Time.write(self.at))
     }
 
     /// Such as “At 3 s, machine 1 of db crashes for 5 s.”
     pub fn describe(&self) -> String {
-        let lasts = self.lasts.map(|lasts| format!(" for {}", Unit::Time.show(lasts))).unwrap_or_default();
+        let lasts =
+            self.lasts.map(|lasts| format!(" for {}", Unit::Time.show(lasts))).unwrap_or_default();
         format!("At {}, {}{lasts}.", Unit::Time.show(self.at), self.trouble.describe())
     }
 }

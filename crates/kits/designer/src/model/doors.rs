@@ -1,7 +1,8 @@
 //! Links to the explainers of a design's parts.
 //!
-//! Those explainers show each request, so their ranges are smaller. Where a part does not fit, its door keeps the
-//! ratios that matter: of the cache to the keys, of the load to the machines, of the requests to the limit.
+//! Those explainers show each request, so their ranges are smaller. Where a part does not fit, its
+//! door keeps the ratios that matter: of the cache to the keys, of the load to the machines, of the
+//! requests to the limit.
 
 use super::choices::{Backoff, Breaking, Commit, OnWrite, ReadFrom, Spread};
 use super::design::{Design, Op, Part, Trouble};
@@ -41,61 +42,100 @@ impl Door {
 
     /// The machines of a part, at the load that `rate` puts on them.
     fn pool(self, part: &Part, rate: u64, most_machines: u64) -> Door {
-        let (machines, slots, work) = (part.machines(), part.get(Key::Slots).max(1), part.get(Key::Work));
+        let (machines, slots, work) =
+            (part.machines(), part.get(Key::Slots).max(1), part.get(Key::Work));
         let (fewer_machines, fewer_slots, work_ms) =
             (machines.min(most_machines), slots.min(100), work.div_ceil(MS).max(1));
-        let same_load = rate * work * fewer_machines * fewer_slots / (machines * slots * work_ms * MS);
-        let door = self.number("servers", machines, 1, most_machines).number("slots", slots, 1, 100);
-        door.number("work", work_ms, 1, 5_000).number("rate", same_load, 1, 10_000).scaled_if(same_load != rate)
+        let same_load =
+            rate * work * fewer_machines * fewer_slots / (machines * slots * work_ms * MS);
+        let door =
+            self.number("servers", machines, 1, most_machines).number("slots", slots, 1, 100);
+        door.number("work", work_ms, 1, 5_000)
+            .number("rate", same_load, 1, 10_000)
+            .scaled_if(same_load != rate)
     }
 }
 
 /// The explainers of a part, its own first. `calls` is how many calls reach the part in a second.
 pub fn doors(design: &Design, index: usize, calls: u64) -> Vec<Door> {
     let Some(part) = design.parts.get(index) else { return Vec::new() };
-    let all_clients = (0..design.parts.len()).filter(|it| Op::BOTH.iter().any(|op| sense::sends(design, *it, *op)));
-    let own_clients = all_clients.filter(|it| sense::reach(design, *it, &|_| true) >> index & 1 == 1);
-    let no_clients =
-        Part { name: String::new(), kind: Kind::Clients, options: Vec::new(), line: 0, format: design.format() };
-    let clients = own_clients.map(|it| &design.parts[it]).max_by_key(|it| it.get(Key::Rate)).unwrap_or(&no_clients);
+    let all_clients = (0..design.parts.len())
+        .filter(|it| Op::BOTH.iter().any(|op| sense::sends(design, *it, *op)));
+    let own_clients =
+        all_clients.filter(|it| sense::reach(design, *it, &|_| true) >> index & 1 == 1);
+    let no_clients = Part {
+        name: String::new(),
+        kind: Kind::Clients,
+        options: Vec::new(),
+        line: 0,
+        format: design.format(),
+    };
+    let clients = own_clients
+        .map(|it| &design.parts[it])
+        .max_by_key(|it| it.get(Key::Rate))
+        .unwrap_or(&no_clients);
     let behind = |kinds: &[Kind]| {
         let reached = sense::members(sense::reach(design, index, &|_| true) & !(1 << index));
         reached.map(|it| &design.parts[it]).find(|it| kinds.contains(&it.kind))
     };
     match part.kind {
-        Kind::Clients => behind(&[Kind::Service]).map(|called| retries(part, called, calls)).into_iter().collect(),
+        Kind::Clients => behind(&[Kind::Service])
+            .map(|called| retries(part, called, calls))
+            .into_iter()
+            .collect(),
         Kind::Cdn => vec![cdn(part, clients, calls)],
         Kind::Balancer => {
-            let door = Door::new("Load balancing", "load-balancing").word("policy", part.word(Key::Policy));
+            let door = Door::new("Load balancing", "load-balancing")
+                .word("policy", part.word(Key::Policy));
             vec![balanced(door, behind(&[Kind::Service]), calls)]
         }
         Kind::Limiter => vec![limiter(part, calls)],
         Kind::Service => {
             let called = behind(&[Kind::Service, Kind::Database, Kind::Store, Kind::Outside]);
             let door = Door::new("Load balancing", "load-balancing").word("policy", "random");
-            let retries = called.filter(|_| part.get(Key::Retries) > 0).map(|called| retries(part, called, calls));
+            let retries = called
+                .filter(|_| part.get(Key::Retries) > 0)
+                .map(|called| retries(part, called, calls));
             [balanced(door, Some(part), calls)].into_iter().chain(retries).collect()
         }
         Kind::Cache => {
-            let ring = Door::new("Consistent hashing", "hash-ring").number("servers", part.machines(), 1, 1_000);
+            let ring = Door::new("Consistent hashing", "hash-ring").number(
+                "servers",
+                part.machines(),
+                1,
+                1_000,
+            );
             [cache(design, index, clients, calls)]
                 .into_iter()
-                .chain((part.machines() > 1 && part.chosen::<Spread>() == Spread::Ring).then_some(ring))
+                .chain(
+                    (part.machines() > 1 && part.chosen::<Spread>() == Spread::Ring)
+                        .then_some(ring),
+                )
                 .collect()
         }
         Kind::Database => database(design, part),
         Kind::Queue => vec![queue(behind(&[Kind::Workers]), calls)],
         Kind::Workers => vec![queue(Some(part), calls)],
         Kind::Store | Kind::Outside => {
-            let callers = design.wires.iter().filter(|wire| wire.to == index).map(|wire| &design.parts[wire.from]);
-            callers.filter(|it| it.get(Key::Timeout) > 0).take(1).map(|caller| retries(caller, part, calls)).collect()
+            let callers = design
+                .wires
+                .iter()
+                .filter(|wire| wire.to == index)
+                .map(|wire| &design.parts[wire.from]);
+            callers
+                .filter(|it| it.get(Key::Timeout) > 0)
+                .take(1)
+                .map(|caller| retries(caller, part, calls))
+                .collect()
         }
     }
 }
 
 fn balanced(door: Door, service: Option<&Part>, calls: u64) -> Door {
     match service {
-        Some(service) => door.pool(service, calls, 24).number("queue", service.get(Key::Queue), 1, 1_000),
+        Some(service) => {
+            door.pool(service, calls, 24).number("queue", service.get(Key::Queue), 1, 1_000)
+        }
         None => door,
     }
 }
@@ -178,9 +218,15 @@ fn database(design: &Design, part: &Part) -> Vec<Door> {
     let replicas = part.get(Key::Replicas);
     let replication = Door::new("Replication", "replication")
         .number("servers", replicas + 1, 2, 5)
-        .word("commit", if part.chosen::<Commit>().waits_for_followers() { "remote-apply" } else { "local" })
+        .word(
+            "commit",
+            if part.chosen::<Commit>().waits_for_followers() { "remote-apply" } else { "local" },
+        )
         .number("confirm", replicas, 1, 4)
-        .word("reads", if part.chosen::<ReadFrom>() == ReadFrom::Primary { "leader" } else { "followers" })
+        .word(
+            "reads",
+            if part.chosen::<ReadFrom>() == ReadFrom::Primary { "leader" } else { "followers" },
+        )
         // A synchronous write waits for a message to the followers and one back.
         .number("delay", part.get(Key::Lag) / 2 / MS, 1, 500);
     let shards = part.get(Key::Shards);
@@ -188,11 +234,18 @@ fn database(design: &Design, part: &Part) -> Vec<Door> {
         .word("by", part.word(Key::Split))
         .number("shards", shards, 1, 12)
         .number("machines", shards, 1, 6);
-    let hot =
-        design.faults.iter().find_map(|fault| if let Trouble::Hot(share) = fault.trouble { Some(share) } else { None });
-    let sharding = hot.into_iter().fold(sharding, |door, share| door.number("celebrity", share * 100 / WHOLE, 0, 80));
-    let mut doors = if shards > 1 { vec![sharding, replication] } else { vec![replication, sharding] };
-    doors.extend((part.get(Key::Hold) > 0).then(|| Door::new("Transactions and isolation", "isolation")));
+    let hot = design
+        .faults
+        .iter()
+        .find_map(|fault| if let Trouble::Hot(share) = fault.trouble { Some(share) } else { None });
+    let sharding = hot
+        .into_iter()
+        .fold(sharding, |door, share| door.number("celebrity", share * 100 / WHOLE, 0, 80));
+    let mut doors =
+        if shards > 1 { vec![sharding, replication] } else { vec![replication, sharding] };
+    doors.extend(
+        (part.get(Key::Hold) > 0).then(|| Door::new("Transactions and isolation", "isolation")),
+    );
     doors
 }
 
@@ -201,10 +254,7 @@ fn queue(workers: Option<&Part>, calls: u64) -> Door {
     let door = Door::new("Message queues", "queues");
     let Some(workers) = workers else { return door };
     let slots = workers.machines() * workers.get(Key::Slots);
-    door.number("workers", slots, 1, 8).number("work", workers.get(Key::Work) / MS, 1, 5_000).number(
-        "rate",
-        calls * slots.min(8) / slots.max(1),
-        1,
-        10_000,
-    )
+    door.number("workers", slots, 1, 8)
+        .number("work", workers.get(Key::Work) / MS, 1, 5_000)
+        .number("rate", calls * slots.min(8) / slots.max(1), 1, 10_000)
 }

@@ -1,5 +1,5 @@
-//! Changes to the text of a design. Each returns the new text, with all remarks and lines in their places, or a
-//! sentence that says why it cannot be made.
+//! Changes to the text of a design. Each returns the new text, with all remarks and lines in their
+//! places, or a sentence that says why it cannot be made.
 
 use super::arrangement::{MOST_NOTES, Spot, StickyNote, too_many_notes};
 use super::design::{Design, Fault, Goal, Metric, Way, Wire};
@@ -25,7 +25,9 @@ fn is_place_of(line: &str, name: &str) -> bool {
 impl Draft {
     fn of(text: &str) -> Result<Draft, String> {
         let mut reading = read(text);
-        if text.len() > MOST_BYTES || text.lines().any(|line| matches!(parsed(line), Line::NewerVersion)) {
+        if text.len() > MOST_BYTES
+            || text.lines().any(|line| matches!(parsed(line), Line::NewerVersion))
+        {
             return Err(reading.problems.pop().map(|problem| problem.sentence).unwrap_or_default());
         }
         let mut lines: Vec<String> = text.lines().map(String::from).collect();
@@ -38,7 +40,9 @@ impl Draft {
     fn finish(self) -> Result<String, String> {
         let text = self.lines.join("\n") + "\n";
         if text.len() > MOST_BYTES {
-            return Err(format!("A design has at most {MOST_BYTES} bytes. Shorten names or remarks."));
+            return Err(format!(
+                "A design has at most {MOST_BYTES} bytes. Shorten names or remarks."
+            ));
         }
         Ok(text)
     }
@@ -64,11 +68,13 @@ impl Draft {
 
     fn free_name(&self, kind: Kind) -> String {
         let usual = kind.usual_name();
-        let names = (1..).map(|number| if number == 1 { usual.into() } else { format!("{usual}-{number}") });
+        let names = (1..)
+            .map(|number| if number == 1 { usual.into() } else { format!("{usual}-{number}") });
         names.take(MOST_PARTS + 1).find(|name| self.design.find(name).is_none()).unwrap_or_default()
     }
 
-    /// Adds a part, or a queue and its workers. Returns the names of the first and the last new part.
+    /// Adds a part, or a queue and its workers. Returns the names of the first and the last new
+    /// part.
     fn add(&mut self, kind: Kind, after: Option<usize>) -> Result<(String, String), String> {
         if self.design.parts.len() + usize::from(kind == Kind::Queue) >= MOST_PARTS {
             return Err(format!("A design has at most {MOST_PARTS} parts. Remove one."));
@@ -90,13 +96,15 @@ impl Draft {
     fn drop_faults(&mut self, name: &str, machines: u64) {
         self.lines.retain(|line| {
             let Line::Fault(fault, _) = parsed(line) else { return true };
-            let target = fault.trouble.target().filter(|target| target.name.eq_ignore_ascii_case(name));
+            let target =
+                fault.trouble.target().filter(|target| target.name.eq_ignore_ascii_case(name));
             target.is_none_or(|target| (target.machine.unwrap_or(0) as u64) < machines)
         });
     }
 }
 
-/// Adds a part, and joins `from` to it. A queue comes with its workers. Returns the text and the new part's name.
+/// Adds a part, and joins `from` to it. A queue comes with its workers. Returns the text and the
+/// new part's name.
 pub fn add(text: &str, kind: Kind, from: Option<&str>) -> Result<(String, String), String> {
     let mut draft = Draft::of(text)?;
     let (name, _) = draft.add(kind, None)?;
@@ -106,13 +114,20 @@ pub fn add(text: &str, kind: Kind, from: Option<&str>) -> Result<(String, String
 
 /// Puts a new part on the wire between two parts. Returns the text and the new part's name.
 ///
-/// A cache behind a service or workers stands aside, so the wire stays. A queue takes only the writes off the wire.
-pub fn add_between(text: &str, kind: Kind, from: &str, to: &str) -> Result<(String, String), String> {
+/// A cache behind a service or workers stands aside, so the wire stays. A queue takes only the
+/// writes off the wire.
+pub fn add_between(
+    text: &str,
+    kind: Kind,
+    from: &str,
+    to: &str,
+) -> Result<(String, String), String> {
     let mut draft = Draft::of(text)?;
     let (source, target) = (draft.find(from)?, draft.find(to)?);
     let wire = draft.design.wires_from(source).find(|wire| wire.to == target).copied();
     let wire = wire.ok_or_else(|| format!("“{from}” is not joined to “{to}”."))?;
-    let is_aside = kind == Kind::Cache && matches!(draft.design.parts[source].kind, Kind::Service | Kind::Workers);
+    let is_aside = kind == Kind::Cache
+        && matches!(draft.design.parts[source].kind, Kind::Service | Kind::Workers);
     let design = draft.design.clone();
     let (first, last) = draft.add(kind, Some(source))?;
     let mut text = draft.finish()?;
@@ -135,7 +150,8 @@ pub fn add_between(text: &str, kind: Kind, from: &str, to: &str) -> Result<(Stri
     Ok((text, first))
 }
 
-/// Removes a part with its wires and faults. If it only passed requests on, its callers are joined to its targets.
+/// Removes a part with its wires and faults. If it only passed requests on, its callers are joined
+/// to its targets.
 pub fn remove(text: &str, name: &str) -> Result<String, String> {
     let mut draft = Draft::of(text)?;
     let index = draft.find(name)?;
@@ -148,23 +164,33 @@ pub fn remove(text: &str, name: &str) -> Result<String, String> {
     draft.drop_faults(name, 0);
     draft.lines.retain(|line| !is_place_of(line, name));
     let callers = || design.wires.iter().filter(|wire| wire.to == index);
-    for wire in design.wires.iter().filter(|wire| wire.to == index || wire.named >> index & 1 == 1) {
-        let names_it = |join: &Join| join.name.eq_ignore_ascii_case(name) || join.clients.eq_ignore_ascii_case(name);
-        draft.change_joins(&design.parts[wire.from].name, &|joins| joins.retain(|join| !names_it(join)))?;
+    for wire in design.wires.iter().filter(|wire| wire.to == index || wire.named >> index & 1 == 1)
+    {
+        let names_it = |join: &Join| {
+            join.name.eq_ignore_ascii_case(name) || join.clients.eq_ignore_ascii_case(name)
+        };
+        draft.change_joins(&design.parts[wire.from].name, &|joins| {
+            joins.retain(|join| !names_it(join))
+        })?;
     }
     let mut text = draft.finish()?;
-    if matches!(design.parts[index].kind, Kind::Cdn | Kind::Balancer | Kind::Limiter | Kind::Cache) {
-        for (wire, onward) in callers().flat_map(|wire| design.wires_from(index).map(move |onward| (wire, onward))) {
+    if matches!(design.parts[index].kind, Kind::Cdn | Kind::Balancer | Kind::Limiter | Kind::Cache)
+    {
+        for (wire, onward) in
+            callers().flat_map(|wire| design.wires_from(index).map(move |onward| (wire, onward)))
+        {
             if !design.wires_from(wire.from).any(|other| other.to == onward.to) {
                 let way = if onward.way == Way::Usual { wire.way } else { onward.way };
-                text = join_like(&text, &design, wire, &design.parts[onward.to].name, way).unwrap_or(text);
+                text = join_like(&text, &design, wire, &design.parts[onward.to].name, way)
+                    .unwrap_or(text);
             }
         }
     }
     Ok(text)
 }
 
-/// Joins two parts, or changes what their wire carries for clients that have no arrows of their own there.
+/// Joins two parts, or changes what their wire carries for clients that have no arrows of their own
+/// there.
 pub fn join(text: &str, from: &str, to: &str, way: Way) -> Result<String, String> {
     let mut draft = Draft::of(text)?;
     sense::check_join(&draft.design, draft.find(from)?, draft.find(to)?, way)?;
@@ -180,23 +206,40 @@ pub fn join(text: &str, from: &str, to: &str, way: Way) -> Result<String, String
 }
 
 /// Gives clients an arrow of their own between two parts, or takes it away.
-pub fn join_for(text: &str, clients: &str, from: &str, to: &str, is_joined: bool) -> Result<String, String> {
+pub fn join_for(
+    text: &str,
+    clients: &str,
+    from: &str,
+    to: &str,
+    is_joined: bool,
+) -> Result<String, String> {
     let mut draft = Draft::of(text)?;
     draft.find(clients)?;
     sense::check_join(&draft.design, draft.find(from)?, draft.find(to)?, Way::Named)?;
     draft.change_joins(from, &|joins| {
-        joins.retain(|join| !(join.name.eq_ignore_ascii_case(to) && join.clients.eq_ignore_ascii_case(clients)));
-        joins.extend(is_joined.then(|| Join { clients: clients.into(), ..Join::to(to, Way::Named) }));
+        joins.retain(|join| {
+            !(join.name.eq_ignore_ascii_case(to) && join.clients.eq_ignore_ascii_case(clients))
+        });
+        joins.extend(
+            is_joined.then(|| Join { clients: clients.into(), ..Join::to(to, Way::Named) }),
+        );
     })?;
     draft.finish()
 }
 
 /// Joins the start of a wire to another part, for the same clients.
-pub fn join_like(text: &str, design: &Design, wire: &Wire, to: &str, way: Way) -> Result<String, String> {
+pub fn join_like(
+    text: &str,
+    design: &Design,
+    wire: &Wire,
+    to: &str,
+    way: Way,
+) -> Result<String, String> {
     let from = &design.parts[wire.from].name;
     let text = if wire.way == Way::Named { text.into() } else { join(text, from, to, way)? };
-    sense::members(wire.named)
-        .try_fold(text, |text, clients| join_for(&text, &design.parts[clients].name, from, to, true))
+    sense::members(wire.named).try_fold(text, |text, clients| {
+        join_for(&text, &design.parts[clients].name, from, to, true)
+    })
 }
 
 pub fn unjoin(text: &str, from: &str, to: &str) -> Result<String, String> {
@@ -205,12 +248,14 @@ pub fn unjoin(text: &str, from: &str, to: &str) -> Result<String, String> {
     draft.finish()
 }
 
-/// Sets an option, given by its word, to a value as a user types it. The default value takes the option off the line.
+/// Sets an option, given by its word, to a value as a user types it. The default value takes the
+/// option off the line.
 pub fn set(text: &str, name: &str, option: &str, value: &str) -> Result<String, String> {
     let mut draft = Draft::of(text)?;
     let mut changed = draft.design.parts[draft.find(name)?].clone();
     let (line, part) = draft.part_line(name)?;
-    let spec = part.kind.option(option).ok_or_else(|| format!("“{name}” has no option “{option}”."))?;
+    let spec =
+        part.kind.option(option).ok_or_else(|| format!("“{name}” has no option “{option}”."))?;
     let value = spec.read(value).map_err(|advice| format!("{}: {advice}", spec.label))?;
     let written = if value == spec.default_in(changed.format) {
         String::new()
@@ -257,9 +302,15 @@ pub fn rename(text: &str, name: &str, new_name: &str) -> Result<String, String> 
 /// Sets the goal for a metric, or removes it.
 pub fn set_goal(text: &str, metric: Metric, most: Option<u64>) -> Result<String, String> {
     let mut draft = Draft::of(text)?;
-    let found = draft.lines.iter().position(|line| matches!(parsed(line), Line::Goal(goal) if goal.metric == metric));
-    let remark = found.and_then(|place| draft.lines.remove(place).split_once('#').map(|it| format!(" #{}", it.1)));
-    let line = most.map(|most| Goal { metric, most }.line()).unwrap_or_default() + &remark.unwrap_or_default();
+    let found = draft
+        .lines
+        .iter()
+        .position(|line| matches!(parsed(line), Line::Goal(goal) if goal.metric == metric));
+    let remark = found.and_then(|place| {
+        draft.lines.remove(place).split_once('#').map(|it| format!(" #{}", it.1))
+    });
+    let line = most.map(|most| Goal { metric, most }.line()).unwrap_or_default()
+        + &remark.unwrap_or_default();
     if !line.is_empty() {
         draft.lines.insert(found.unwrap_or(draft.lines.len()), line.trim_start().into());
     }
@@ -272,7 +323,9 @@ pub fn set_faults(text: &str, faults: &[Fault]) -> Result<String, String> {
     if faults.len() > MOST_FAULTS {
         return Err(format!("A design has at most {MOST_FAULTS} faults. Remove some first."));
     }
-    let kept = |line: &String| faults.iter().any(|fault| matches!(parsed(line), Line::Fault(it, _) if it == *fault));
+    let kept = |line: &String| {
+        faults.iter().any(|fault| matches!(parsed(line), Line::Fault(it, _) if it == *fault))
+    };
     draft.lines.retain(|line| kept(line) || !matches!(parsed(line), Line::Fault(..)));
     for fault in faults {
         sense::check_trouble(&draft.design, &fault.trouble)?;
@@ -310,7 +363,9 @@ pub fn tidy(text: &str) -> Result<String, String> {
 /// Replaces or removes the note with this index. An index past the last note adds one.
 pub fn set_note(text: &str, index: usize, note: Option<StickyNote>) -> Result<String, String> {
     let mut draft = Draft::of(text)?;
-    let found = (0..draft.lines.len()).filter(|line| matches!(parsed(&draft.lines[*line]), Line::Note(_))).nth(index);
+    let found = (0..draft.lines.len())
+        .filter(|line| matches!(parsed(&draft.lines[*line]), Line::Note(_)))
+        .nth(index);
     match (found, note) {
         (Some(line), Some(note)) => draft.lines[line] = note.line(),
         (Some(line), None) => _ = draft.lines.remove(line),

@@ -37,15 +37,39 @@ impl Kind {
         match self {
             Kind::Clients => ["clients", "Clients", "users", "Send reads and writes."],
             Kind::Cdn => ["cdn", "CDN", "cdn", "Answers reads from copies near the clients."],
-            Kind::Balancer => ["balancer", "Load balancer", "balancer", "Spreads requests over running machines."],
-            Kind::Limiter => ["limiter", "Rate limiter", "limiter", "Refuses the requests above a limit."],
-            Kind::Service => ["service", "Service", "app", "Works on a request, then calls the parts behind it."],
-            Kind::Cache => ["cache", "Cache", "cache", "Answers reads of popular keys from memory."],
-            Kind::Database => ["database", "Database", "db", "Keeps the data, on shards and their replicas."],
-            Kind::Queue => ["queue", "Queue", "queue", "Accepts writes at once, and keeps them for workers."],
-            Kind::Workers => ["workers", "Workers", "workers", "Consume messages from a queue at their own pace."],
-            Kind::Store => ["store", "Object store", "files", "Keeps files. It is slower than a database."],
-            Kind::Outside => ["outside", "Outside service", "partner", "Somebody else’s service, such as payments."],
+            Kind::Balancer => {
+                ["balancer", "Load balancer", "balancer", "Spreads requests over running machines."]
+            }
+            Kind::Limiter => {
+                ["limiter", "Rate limiter", "limiter", "Refuses the requests above a limit."]
+            }
+            Kind::Service => {
+                ["service", "Service", "app", "Works on a request, then calls the parts behind it."]
+            }
+            Kind::Cache => {
+                ["cache", "Cache", "cache", "Answers reads of popular keys from memory."]
+            }
+            Kind::Database => {
+                ["database", "Database", "db", "Keeps the data, on shards and their replicas."]
+            }
+            Kind::Queue => {
+                ["queue", "Queue", "queue", "Accepts writes at once, and keeps them for workers."]
+            }
+            Kind::Workers => [
+                "workers",
+                "Workers",
+                "workers",
+                "Consume messages from a queue at their own pace.",
+            ],
+            Kind::Store => {
+                ["store", "Object store", "files", "Keeps files. It is slower than a database."]
+            }
+            Kind::Outside => [
+                "outside",
+                "Outside service",
+                "partner",
+                "Somebody else’s service, such as payments.",
+            ],
         }
     }
 
@@ -85,7 +109,9 @@ impl Kind {
             Clients => matches!(to, Cdn | Balancer | Limiter | Service | Store),
             Cdn => matches!(to, Cdn | Balancer | Limiter | Service | Store),
             Balancer => matches!(to, Balancer | Limiter | Service),
-            Limiter => matches!(to, Balancer | Limiter | Service | Database | Queue | Store | Outside),
+            Limiter => {
+                matches!(to, Balancer | Limiter | Service | Database | Queue | Store | Outside)
+            }
             Service | Workers => !matches!(to, Clients | Cdn | Workers),
             Cache => matches!(to, Balancer | Service | Cache | Database | Store | Outside),
             Queue => to == Workers,

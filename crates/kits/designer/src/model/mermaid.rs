@@ -4,7 +4,8 @@ use super::design::{Design, Way, Wire};
 use super::kinds::Kind;
 use super::sense;
 
-/// Nodes are numbered, because a name such as `end` is a word of Mermaid. Names have no signs that need escaping.
+/// Nodes are numbered, because a name such as `end` is a word of Mermaid. Names have no signs that
+/// need escaping.
 pub fn mermaid(design: &Design) -> String {
     let mut text = "flowchart LR\n".to_string();
     for (index, part) in design.parts.iter().enumerate() {
@@ -14,8 +15,13 @@ pub fn mermaid(design: &Design) -> String {
             Kind::Queue => ("[[", "]]"),
             _ => ("[", "]"),
         };
-        let machines = if part.machines() > 1 { format!(" × {}", part.machines()) } else { String::new() };
-        text += &format!("    p{index}{open}\"{}<br>{}{machines}\"{close}\n", part.name, part.kind.label());
+        let machines =
+            if part.machines() > 1 { format!(" × {}", part.machines()) } else { String::new() };
+        text += &format!(
+            "    p{index}{open}\"{}<br>{}{machines}\"{close}\n",
+            part.name,
+            part.kind.label()
+        );
     }
     for wire in &design.wires {
         let label = label(design, wire).map(|label| format!("|\"{label}\"|")).unwrap_or_default();
@@ -25,7 +31,11 @@ pub fn mermaid(design: &Design) -> String {
 }
 
 fn label(design: &Design, wire: &Wire) -> Option<String> {
-    let named = || Vec::from_iter(sense::members(wire.named).map(|clients| design.parts[clients].name.as_str()));
+    let named = || {
+        Vec::from_iter(
+            sense::members(wire.named).map(|clients| design.parts[clients].name.as_str()),
+        )
+    };
     match (wire.way, wire.reads, wire.writes) {
         (Way::Named, ..) => Some(named().join(", ")),
         (_, true, false) => Some("reads".into()),

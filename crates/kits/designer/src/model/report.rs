@@ -1,5 +1,5 @@
-//! What a run reports. All counts are of real requests: the scale of a sampled run is already applied. Shares and
-//! loads are in millionths (`WHOLE` is 100%).
+//! What a run reports. All counts are of real requests: the scale of a sampled run is already
+//! applied. Shares and loads are in millionths (`WHOLE` is 100%).
 
 use super::design::{Goal, Metric, Op};
 use super::units::WHOLE;
@@ -29,7 +29,8 @@ pub struct Figures {
     pub machines: u64,
     /// Writes that a part has carried out again, because their caller repeated them.
     pub duplicates: u64,
-    /// Writes that read a row before another had changed it, and went through, as in a seat that is sold twice.
+    /// Writes that read a row before another had changed it, and went through, as in a seat that is
+    /// sold twice.
     pub clashes: u64,
     /// Dollars a month.
     pub cost: u64,
@@ -112,9 +113,16 @@ impl GoalResult {
         if self.goal.metric == Metric::Growth {
             return format!("{}: {}", self.goal.metric.label(), unit.show(self.value));
         }
-        let value =
-            if !self.is_met && self.value <= self.goal.most { "no responses".into() } else { unit.show(self.value) };
-        format!("{}: {value} (goal: at most {})", self.goal.metric.label(), unit.show(self.goal.most))
+        let value = if !self.is_met && self.value <= self.goal.most {
+            "no responses".into()
+        } else {
+            unit.show(self.value)
+        };
+        format!(
+            "{}: {value} (goal: at most {})",
+            self.goal.metric.label(),
+            unit.show(self.goal.most)
+        )
     }
 }
 
@@ -131,13 +139,15 @@ pub struct Second {
 pub struct PartFigures {
     /// The calls that arrived, retries included. For clients: the new requests.
     pub calls: u64,
-    /// The calls that it refused, or that found their machine crashed. For clients: the requests that failed.
+    /// The calls that it refused, or that found their machine crashed. For clients: the requests
+    /// that failed.
     pub refused: u64,
     /// For clients: the requests that succeeded.
     pub answered: u64,
     /// The calls that it repeated.
     pub retries: u64,
-    /// The work that arrived, as a share of what its running machines can do. Above `WHOLE`, queues grow.
+    /// The work that arrived, as a share of what its running machines can do. Above `WHOLE`, queues
+    /// grow.
     pub load: u64,
     /// The same for its busiest machine.
     pub busiest: u64,
@@ -285,7 +295,8 @@ pub struct Trace {
     pub spans: Vec<Span>,
 }
 
-/// One call: it waits from `began` to `started`, is worked on until `worked`, and calls other parts until `ended`.
+/// One call: it waits from `began` to `started`, is worked on until `worked`, and calls other parts
+/// until `ended`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Span {
     pub part: usize,

@@ -26,7 +26,8 @@ pub fn reach(design: &Design, from: usize, follows: &dyn Fn(&Wire) -> bool) -> P
     let mut reached: Parts = 1 << from;
     loop {
         let before = reached;
-        for wire in design.wires.iter().filter(|wire| before >> wire.from & 1 == 1 && follows(wire)) {
+        for wire in design.wires.iter().filter(|wire| before >> wire.from & 1 == 1 && follows(wire))
+        {
             reached |= 1 << wire.to;
         }
         if reached == before {
@@ -40,9 +41,11 @@ pub fn is_aside(design: &Design, part: usize) -> bool {
     design.parts[part].kind == Kind::Cache && design.wires_from(part).next().is_none()
 }
 
-/// Whether a part calls all of its targets in turn. The other kinds pass a request on to one of them.
+/// Whether a part calls all of its targets in turn. The other kinds pass a request on to one of
+/// them.
 pub fn calls_all(part: &Part) -> bool {
-    matches!(part.kind, Kind::Service | Kind::Workers | Kind::Cache) || part.chosen::<Delivery>() == Delivery::ToAll
+    matches!(part.kind, Kind::Service | Kind::Workers | Kind::Cache)
+        || part.chosen::<Delivery>() == Delivery::ToAll
 }
 
 /// Whether clients send any requests of this sort.
@@ -61,12 +64,18 @@ pub fn merged(first: Way, second: Way) -> Option<Way> {
 }
 
 pub fn check_way(design: &Design, from: usize, to: usize, way: Way) -> Result<(), String> {
-    if way == Way::Named && matches!(design.parts[from].kind, Kind::Clients | Kind::Cache | Kind::Queue) {
-        return Err("Clients, caches and queues treat all their requests alike. Use a plain arrow.".into());
+    if way == Way::Named
+        && matches!(design.parts[from].kind, Kind::Clients | Kind::Cache | Kind::Queue)
+    {
+        return Err("Clients, caches and queues treat all their requests alike. Use a plain \
+                    arrow."
+            .into());
     }
     let has_messages = |part: usize| matches!(design.parts[part].kind, Kind::Queue | Kind::Workers);
     if matches!(way, Way::Reads | Way::Both) && (has_messages(from) || has_messages(to)) {
-        return Err("Only writes pass through a queue and its workers. Send the reads elsewhere.".into());
+        return Err(
+            "Only writes pass through a queue and its workers. Send the reads elsewhere.".into()
+        );
     }
     Ok(())
 }
@@ -74,20 +83,30 @@ pub fn check_way(design: &Design, from: usize, to: usize, way: Way) -> Result<()
 pub fn check_join(design: &Design, from: usize, to: usize, way: Way) -> Result<(), String> {
     let (source, target) = (&design.parts[from], &design.parts[to]);
     if !source.kind.may_join(target.kind) {
-        let kinds: Vec<&str> = Kind::ALL.into_iter().filter(|to| source.kind.may_join(*to)).map(Kind::word).collect();
+        let kinds: Vec<&str> =
+            Kind::ALL.into_iter().filter(|to| source.kind.may_join(*to)).map(Kind::word).collect();
         let advice = match target.kind {
             _ if kinds.is_empty() => "It only answers: join other parts to it.".into(),
             Kind::Workers => "Put a queue between them.".into(),
             _ => format!("Join it to one of these kinds: {}.", kinds.join(", ")),
         };
-        return Err(format!("“{}” cannot send requests to “{}”. {advice}", source.name, target.name));
+        return Err(format!(
+            "“{}” cannot send requests to “{}”. {advice}",
+            source.name, target.name
+        ));
     }
     if reach(design, to, &|_| true) >> from & 1 == 1 {
         if source.kind == Kind::Workers && design.wires_from(to).any(|wire| wire.to == from) {
-            return Err(format!("To let “{}” feed its own queue, give it an option such as spawn=0.5.", source.name));
+            return Err(format!(
+                "To let “{}” feed its own queue, give it an option such as spawn=0.5.",
+                source.name
+            ));
         }
         let (from, to) = (&source.name, &target.name);
-        return Err(format!("Requests from “{from}” to “{to}” would go round in a circle. Remove one of its arrows."));
+        return Err(format!(
+            "Requests from “{from}” to “{to}” would go round in a circle. Remove one of its \
+             arrows."
+        ));
     }
     check_way(design, from, to, way)
 }
@@ -106,7 +125,11 @@ pub fn check_trouble(design: &Design, trouble: &Trouble) -> Result<(), String> {
             return Err(format!("“{}” cannot be emptied. Name a cache or a CDN.", part.name));
         }
         if target.machine.is_some_and(|machine| machine as u64 >= part.machines()) {
-            return Err(format!("The last machine of “{}” is number {}. Name one it has.", part.name, part.machines()));
+            return Err(format!(
+                "The last machine of “{}” is number {}. Name one it has.",
+                part.name,
+                part.machines()
+            ));
         }
     }
     Ok(())
@@ -117,7 +140,10 @@ pub fn visits(design: &Design, op: Op) -> Vec<u64> {
     let mut visits = vec![1u64; design.parts.len()];
     for _ in 0..design.parts.len() {
         for (index, part) in design.parts.iter().enumerate() {
-            let behind = design.wires_from(index).filter(|wire| wire.carries(op)).map(|wire| visits[wire.to]);
+            let behind = design
+                .wires_from(index)
+                .filter(|wire| wire.carries(op))
+                .map(|wire| visits[wire.to]);
             let behind = if calls_all(part) { behind.sum() } else { behind.max().unwrap_or(0) };
             visits[index] = (1 + behind).min(MOST_VISITS + 1);
         }
@@ -125,26 +151,41 @@ pub fn visits(design: &Design, op: Op) -> Vec<u64> {
     visits
 }
 
-/// Why requests of this sort cannot go on from a part that they reach, and whether that stops the design.
+/// Why requests of this sort cannot go on from a part that they reach, and whether that stops the
+/// design.
 fn dead_end(design: &Design, index: usize, op: Op) -> Option<(bool, String)> {
     let (name, kind, requests) = (&design.parts[index].name, design.parts[index].kind, op.plural());
     let onward = || design.wires_from(index).filter(|wire| wire.carries(op));
-    if kind.keeps_writes() || is_aside(design, index) || onward().any(|wire| !is_aside(design, wire.to)) {
+    if kind.keeps_writes()
+        || is_aside(design, index)
+        || onward().any(|wire| !is_aside(design, wire.to))
+    {
         return None;
     }
     let is_joined = design.wires_from(index).next().is_some();
     Some(match (kind, op) {
-        (Kind::Queue, _) => (true, format!("Nobody takes the messages of “{name}”. Join it to workers.")),
-        (Kind::Service | Kind::Workers, Op::Write) => {
-            (false, format!("Writes end at “{name}”, which keeps nothing, so they are lost. Join it to a database."))
+        (Kind::Queue, _) => {
+            (true, format!("Nobody takes the messages of “{name}”. Join it to workers."))
         }
-        (Kind::Service | Kind::Cache, Op::Read) if onward().next().is_some() => {
-            (true, format!("Reads that miss the cache have nowhere to go from “{name}”. Join it to a database."))
-        }
+        (Kind::Service | Kind::Workers, Op::Write) => (
+            false,
+            format!(
+                "Writes end at “{name}”, which keeps nothing, so they are lost. Join it to a \
+                 database."
+            ),
+        ),
+        (Kind::Service | Kind::Cache, Op::Read) if onward().next().is_some() => (
+            true,
+            format!(
+                "Reads that miss the cache have nowhere to go from “{name}”. Join it to a \
+                 database."
+            ),
+        ),
         (Kind::Service | Kind::Workers, Op::Read) => return None,
-        _ if is_joined => {
-            (true, format!("“{name}” has nowhere to send {requests}. Join it to a part that takes them."))
-        }
+        _ if is_joined => (
+            true,
+            format!("“{name}” has nowhere to send {requests}. Join it to a part that takes them."),
+        ),
         _ => (true, format!("“{name}” has nowhere to send requests. Join it to a service.")),
     })
 }
@@ -152,11 +193,17 @@ fn dead_end(design: &Design, index: usize, op: Op) -> Option<(bool, String)> {
 /// A warning if a part deals the same requests out to an object store and to something else.
 fn odd_split(design: &Design, index: usize, op: Op) -> Option<String> {
     let part = Some(&design.parts[index]).filter(|part| !calls_all(part))?;
-    let targets = || design.wires_from(index).filter(|wire| wire.carries(op)).map(|wire| &design.parts[wire.to]);
-    let (store, other) = (targets().find(|it| it.kind == Kind::Store)?, targets().find(|it| it.kind != Kind::Store)?);
+    let targets = || {
+        design.wires_from(index).filter(|wire| wire.carries(op)).map(|wire| &design.parts[wire.to])
+    };
+    let (store, other) = (
+        targets().find(|it| it.kind == Kind::Store)?,
+        targets().find(|it| it.kind != Kind::Store)?,
+    );
     let (name, requests, store, other) = (&part.name, op.plural(), &store.name, &other.name);
     Some(format!(
-        "“{name}” sends some of its {requests} straight to “{store}”, past “{other}”. Choose which of the two gets them."
+        "“{name}” sends some of its {requests} straight to “{store}”, past “{other}”. Choose \
+         which of the two gets them."
     ))
 }
 
@@ -165,35 +212,64 @@ pub fn problems(design: &Design) -> Vec<Problem> {
     let mut problems: Vec<Problem> = Vec::new();
     let mut add = |part: Option<usize>, stops: bool, sentence: String| {
         let line = part.map_or(0, |part| design.parts[part].line);
-        let place = if stops { problems.iter().filter(|problem| problem.stops).count() } else { problems.len() };
+        let place = if stops {
+            problems.iter().filter(|problem| problem.stops).count()
+        } else {
+            problems.len()
+        };
         problems.insert(place, Problem { line, range: 0..0, sentence, part, stops });
     };
     if design.rate() == 0 {
         add(None, true, "Nobody sends requests. Add clients.".into());
         return problems;
     }
-    if design.machines() + design.parts.iter().map(|part| part.most_machines() - part.machines()).sum::<u64>()
+    if design.machines()
+        + design.parts.iter().map(|part| part.most_machines() - part.machines()).sum::<u64>()
         > MOST_MACHINES
     {
-        add(None, true, format!("A design has at most {MOST_MACHINES} machines. Use fewer, with more slots."));
+        add(
+            None,
+            true,
+            format!("A design has at most {MOST_MACHINES} machines. Use fewer, with more slots."),
+        );
     }
-    let views = Vec::from_iter(design.clients().map(|clients| (clients, ways::as_seen_by(design, clients))));
+    let views = Vec::from_iter(
+        design.clients().map(|clients| (clients, ways::as_seen_by(design, clients))),
+    );
     let mut streams = Vec::new();
     for op in Op::BOTH {
         let senders = views.iter().filter(|(clients, _)| sends(design, *clients, op));
-        streams.extend(senders.map(|(clients, view)| (view, op, reach(view, *clients, &|wire| wire.carries(op)))));
+        streams
+            .extend(senders.map(|(clients, view)| {
+                (view, op, reach(view, *clients, &|wire| wire.carries(op)))
+            }));
     }
     let visits = Op::BOTH.map(|op| visits(design, op));
     for (index, part) in design.parts.iter().enumerate() {
         let arriving = || streams.iter().filter(|(.., reached)| reached >> index & 1 == 1);
         if arriving().next().is_none() {
-            let advice = if part.kind == Kind::Workers { "Join a queue to it" } else { "Join a part to it" };
-            add(Some(index), false, format!("No request reaches “{}”. {advice}, or remove it.", part.name));
-        } else if let Some((stops, sentence)) = arriving().find_map(|(view, op, _)| dead_end(view, index, *op)) {
+            let advice =
+                if part.kind == Kind::Workers { "Join a queue to it" } else { "Join a part to it" };
+            add(
+                Some(index),
+                false,
+                format!("No request reaches “{}”. {advice}, or remove it.", part.name),
+            );
+        } else if let Some((stops, sentence)) =
+            arriving().find_map(|(view, op, _)| dead_end(view, index, *op))
+        {
             add(Some(index), stops, sentence);
-        } else if part.kind == Kind::Clients && visits.iter().any(|visits| visits[index] > MOST_VISITS) {
-            add(Some(index), true, format!("One request would make more than {MOST_VISITS} calls. Remove arrows."));
-        } else if let Some(sentence) = arriving().find_map(|(view, op, _)| odd_split(view, index, *op)) {
+        } else if part.kind == Kind::Clients
+            && visits.iter().any(|visits| visits[index] > MOST_VISITS)
+        {
+            add(
+                Some(index),
+                true,
+                format!("One request would make more than {MOST_VISITS} calls. Remove arrows."),
+            );
+        } else if let Some(sentence) =
+            arriving().find_map(|(view, op, _)| odd_split(view, index, *op))
+        {
             add(Some(index), false, sentence);
         }
     }

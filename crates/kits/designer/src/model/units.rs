@@ -1,4 +1,5 @@
-//! Reads and writes the values of options. Every value is a whole number of its unit's smallest step.
+//! Reads and writes the values of options. Every value is a whole number of its unit's smallest
+//! step.
 
 use quantity::{Notation, Separators, Unit as Scale};
 use sim::decimal::{grouped, trimmed};
@@ -31,7 +32,8 @@ const SIZES: Suffixes = &[
     ("mb", Scale::BYTE.times(1e6)),
     ("gb", Scale::BYTE.times(1e9)),
 ];
-const BANDWIDTHS: Suffixes = &[("mbit mbps", MEGABIT), ("gbit gbps", MEGABIT.times(1e3)), ("s", Scale::SECOND)];
+const BANDWIDTHS: Suffixes =
+    &[("mbit mbps", MEGABIT), ("gbit gbps", MEGABIT.times(1e3)), ("s", Scale::SECOND)];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Unit {
@@ -77,7 +79,10 @@ impl Unit {
     pub fn show(self, value: u64) -> String {
         let rounded = |step: u64| {
             let number = value as f64 / step as f64;
-            trimmed(number, [10.0, 1.0, 0.1, 0.01].iter().filter(|bound| number < **bound).count() as u32)
+            trimmed(
+                number,
+                [10.0, 1.0, 0.1, 0.01].iter().filter(|bound| number < **bound).count() as u32,
+            )
         };
         match self {
             Unit::Count => grouped(value as i64),
@@ -99,7 +104,9 @@ impl Unit {
         let text = text.trim();
         if let Unit::Choice(words) = self {
             let found = words.iter().position(|word| word.eq_ignore_ascii_case(text));
-            return found.map(|index| index as u64).ok_or_else(|| format!("Write one of: {}.", words.join(", ")));
+            return found
+                .map(|index| index as u64)
+                .ok_or_else(|| format!("Write one of: {}.", words.join(", ")));
         }
         let text = match self {
             Unit::Factor => text.trim_start_matches(['x', 'X', '×']),
@@ -119,10 +126,12 @@ impl Unit {
         self.steps(&["1 ", word].concat()).is_some()
     }
 
-    /// How many of the smallest steps a text stands for. Case and the spaces within a unit do not matter.
+    /// How many of the smallest steps a text stands for. Case and the spaces within a unit do not
+    /// matter.
     fn steps(self, text: &str) -> Option<f64> {
         let (number, suffix) = text.split_at(text.find(char::is_alphabetic).unwrap_or(text.len()));
-        let plain = [number, &suffix.replace(' ', "")].concat().replace('×', "x").to_ascii_lowercase();
+        let plain =
+            [number, &suffix.replace(' ', "")].concat().replace('×', "x").to_ascii_lowercase();
         let notation = Notation::strict(self.suffixes()).with_separators(Separators::Printed);
         let amount = notation.parse(&plain).ok()?;
         // The format has lists, so it has no decimal comma.
@@ -141,11 +150,14 @@ impl Unit {
             Unit::Time => amount.in_unit(Scale::MICROSECOND),
             Unit::Share => amount.in_unit(millionth),
             Unit::Bytes => amount.in_unit(Scale::BYTE),
-            Unit::Bandwidth => amount.in_unit(MEGABIT.per(Scale::SECOND)).or(amount.in_unit(MEGABIT)),
+            Unit::Bandwidth => {
+                amount.in_unit(MEGABIT.per(Scale::SECOND)).or(amount.in_unit(MEGABIT))
+            }
         }
     }
 
-    /// The format has few suffixes, because any other word after a number may be the name of a part.
+    /// The format has few suffixes, because any other word after a number may be the name of a
+    /// part.
     fn suffixes(self) -> Suffixes {
         match self {
             Unit::Count | Unit::Money => COUNTS,
@@ -193,9 +205,13 @@ mod tests {
                 assert_eq!(unit.read(text), Ok(value), "{text}");
             }
         }
-        for (unit, text) in
-            [(Unit::Count, "1m"), (Unit::Count, "1,5"), (Unit::Count, "-1"), (Unit::Time, "5"), (Unit::Rate, "5s")]
-        {
+        for (unit, text) in [
+            (Unit::Count, "1m"),
+            (Unit::Count, "1,5"),
+            (Unit::Count, "-1"),
+            (Unit::Time, "5"),
+            (Unit::Rate, "5s"),
+        ] {
             assert!(unit.read(text).is_err(), "{text}");
         }
     }

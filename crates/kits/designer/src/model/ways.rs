@@ -61,8 +61,10 @@ fn usual_way(design: &Design, wire: &Wire) -> (bool, bool) {
             && !is_aside(design, other.to)
     };
     let is_side_effect = kind(wire.to) == Kind::Outside && others().any(answers_reads);
-    let is_read_through = others().any(|other| kind(other.to) == Kind::Cache && leads_there(other, Way::Writes));
-    let is_written_later =
-        others().any(|other| matches!(kind(other.to), Kind::Queue | Kind::Cache) && leads_there(other, Way::Reads));
+    let is_read_through =
+        others().any(|other| kind(other.to) == Kind::Cache && leads_there(other, Way::Writes));
+    let is_written_later = others().any(|other| {
+        matches!(kind(other.to), Kind::Queue | Kind::Cache) && leads_there(other, Way::Reads)
+    });
     (!is_side_effect && !is_read_through, !is_written_later)
 }

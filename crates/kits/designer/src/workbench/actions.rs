@@ -9,7 +9,8 @@ use sim::{MS, Micros, SECOND};
 
 /// How long a spike, a slow part and a hot key last.
 const WHILE: Micros = 2 * SECOND;
-/// A reader who changes the design waits at most this long for the first fault that they have caused.
+/// A reader who changes the design waits at most this long for the first fault that they have
+/// caused.
 const FIRST_KEPT_AT: Micros = 3 * SECOND;
 const SLOWDOWN: u64 = 10;
 const SPIKE: u32 = 3;
@@ -51,25 +52,35 @@ impl Run {
         match action {
             Action::Crash(name) => {
                 let part = self.design().find(name).ok_or_else(|| self.no_such_part())?;
-                let machine = self.next_to_crash(part).ok_or("this part has no running machine; choose another")?;
+                let machine = self
+                    .next_to_crash(part)
+                    .ok_or("this part has no running machine; choose another")?;
                 let trouble = Trouble::Crash(Target { machine: Some(machine), ..whole(name) });
                 self.cause(at, trouble, None)?;
             }
             Action::Restart(name) => {
                 self.cause(at, Trouble::Restart(whole(name)), None)?;
             }
-            Action::Slow(name) => self.cause(at, Trouble::Slow(whole(name), SLOWDOWN * WHOLE), Some(WHILE))?,
+            Action::Slow(name) => {
+                self.cause(at, Trouble::Slow(whole(name), SLOWDOWN * WHOLE), Some(WHILE))?
+            }
             Action::Empty(name) => self.cause(at, Trouble::Empty(whole(name)), None)?,
             Action::Load(percent) => {
                 self.load_percent = within(*percent, 1..=MOST_PERCENT, "the load in percent")?;
                 self.cause(at, load(*percent), None)?;
             }
-            Action::Spike => self.cause(at, load((SPIKE * self.load_percent).min(MOST_PERCENT)), Some(WHILE))?,
+            Action::Spike => {
+                self.cause(at, load((SPIKE * self.load_percent).min(MOST_PERCENT)), Some(WHILE))?
+            }
             Action::Hot => self.cause(at, Trouble::Hot(HOT_SHARE), Some(WHILE))?,
             Action::Rate(_) if at > 0 || !self.actions.is_empty() => {
-                return Err("the rate can only be set by the first action, at 0 s; use load(200) later".into());
+                return Err("the rate can only be set by the first action, at 0 s; use load(200) \
+                            later"
+                    .into());
             }
-            Action::Rate(rate) => self.restart_at_rate(within(*rate, 1..=MOST_RATE, "the rate")?.into()),
+            Action::Rate(rate) => {
+                self.restart_at_rate(within(*rate, 1..=MOST_RATE, "the rate")?.into())
+            }
         }
         self.final_goals = None;
         self.actions.push((at, link::call::write(action)));
@@ -111,7 +122,8 @@ impl Run {
 
     fn next_to_crash(&self, part: usize) -> Option<usize> {
         let machines = self.engine.machines(part);
-        let running = || machines.iter().enumerate().filter(|(_, machine)| machine.health != Health::Crashed);
+        let running =
+            || machines.iter().enumerate().filter(|(_, machine)| machine.health != Health::Crashed);
         let primary = running().find(|(_, machine)| matches!(machine.role, Role::Primary { .. }));
         primary.or(running().next()).map(|(index, _)| index)
     }
@@ -122,22 +134,31 @@ impl Run {
         }
         let mut offers = vec![
             ActionButton::new("Load spike", Action::Spike, 'k'),
-            ActionButton::new("Double the load", Action::Load((2 * self.load_percent).min(MOST_PERCENT)), 'd'),
+            ActionButton::new(
+                "Double the load",
+                Action::Load((2 * self.load_percent).min(MOST_PERCENT)),
+                'd',
+            ),
             ActionButton::new("Halve the load", Action::Load((self.load_percent / 2).max(1)), 'l'),
             ActionButton::new("Hot key", Action::Hot, 'o'),
         ];
-        for (index, part) in self.design().parts.iter().enumerate().filter(|(_, part)| part.kind != Kind::Clients) {
+        for (index, part) in
+            self.design().parts.iter().enumerate().filter(|(_, part)| part.kind != Kind::Clients)
+        {
             let name = || part.name.clone();
-            let has_crashed = self.engine.machines(index).iter().any(|machine| machine.health == Health::Crashed);
+            let has_crashed =
+                self.engine.machines(index).iter().any(|machine| machine.health == Health::Crashed);
             let crash = if part.machines() > 1 { "Crash a machine" } else { "Crash it" };
             let about = [
-                self.next_to_crash(index).map(|_| ActionButton::new(crash, Action::Crash(name()), 'c')),
+                self.next_to_crash(index)
+                    .map(|_| ActionButton::new(crash, Action::Crash(name()), 'c')),
                 Some(ActionButton::new("Slow it down", Action::Slow(name()), 'w')),
                 matches!(part.kind, Kind::Cache | Kind::Cdn)
                     .then(|| ActionButton::new("Empty it", Action::Empty(name()), 'e')),
                 has_crashed.then(|| ActionButton::new("Restart it", Action::Restart(name()), 'r')),
             ];
-            offers.extend(about.into_iter().flatten().map(|offer| offer.about(part_subject(index))));
+            offers
+                .extend(about.into_iter().flatten().map(|offer| offer.about(part_subject(index))));
         }
         offers
     }

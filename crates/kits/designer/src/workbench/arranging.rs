@@ -1,4 +1,5 @@
-//! The commands that move parts and change notes. Their keys begin with `design/board/`, and they change no result.
+//! The commands that move parts and change notes. Their keys begin with `design/board/`, and they
+//! change no result.
 
 use super::commands::{Change, key, unknown};
 use super::run::{Run, note_subject};
@@ -18,7 +19,10 @@ pub fn write_spots(spots: &[Spot]) -> String {
 fn read_spots(value: &str) -> Result<Vec<Spot>, String> {
     let percent = |word: &str| word.parse().ok().filter(|it| *it <= 100);
     let spot = |(along, across)| Some(Spot { along: percent(along)?, across: percent(across)? });
-    value.split_whitespace().map(|pair| pair.split_once(',').and_then(spot).ok_or_else(unknown)).collect()
+    value
+        .split_whitespace()
+        .map(|pair| pair.split_once(',').and_then(spot).ok_or_else(unknown))
+        .collect()
 }
 
 /// `value` has a spot for each part of the run, and then for the one that `text` adds.
@@ -34,7 +38,11 @@ fn usual_spot(note: usize) -> Spot {
 
 pub fn command(run: &Run, words: &[&str], value: &str) -> Result<Change, String> {
     let (text, notes) = (run.text(), &run.arrangement().notes);
-    let opening = |note| Effect { select: Select::Subject(note_subject(note)), reveal: Reveal::Options, play: None };
+    let opening = |note| Effect {
+        select: Select::Subject(note_subject(note)),
+        reveal: Reveal::Options,
+        play: None,
+    };
     let mut effect = Effect::default();
     let text = match *words {
         ["place"] => place(run, text, None, value)?,
@@ -48,9 +56,14 @@ pub fn command(run: &Run, words: &[&str], value: &str) -> Result<Change, String>
             let index = number.parse().ok().filter(|it| *it < notes.len()).ok_or_else(unknown)?;
             let note = &notes[index];
             let changed = match verb {
-                "open-note" => return Ok(Change { text: run.text().into(), effect: opening(index) }),
+                "open-note" => {
+                    return Ok(Change { text: run.text().into(), effect: opening(index) });
+                }
                 "write-note" => Some(StickyNote::new(note.spot, value)?),
-                "move-note" => Some(StickyNote::new(read_spots(value)?.pop().ok_or_else(unknown)?, &note.words)?),
+                "move-note" => Some(StickyNote::new(
+                    read_spots(value)?.pop().ok_or_else(unknown)?,
+                    &note.words,
+                )?),
                 "remove-note" => {
                     effect.select = Select::Nothing;
                     None
@@ -62,8 +75,11 @@ pub fn command(run: &Run, words: &[&str], value: &str) -> Result<Change, String>
         _ => return Err(unknown()),
     };
     // A new text would drop the reader's actions, so they are played again.
-    let actions =
-        Vec::from_iter(run.actions.iter().map(|(at, action)| format!("{}.{:06}s:{action}", at / SECOND, at % SECOND)));
+    let actions = Vec::from_iter(
+        run.actions
+            .iter()
+            .map(|(at, action)| format!("{}.{:06}s:{action}", at / SECOND, at % SECOND)),
+    );
     effect.play = (!actions.is_empty()).then(|| actions.join(";"));
     Ok(Change { text, effect })
 }

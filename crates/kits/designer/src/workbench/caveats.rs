@@ -7,7 +7,8 @@ use explainer::words::{count, listed};
 
 /// Each sentence begins with a space.
 pub fn caveats(run: &Run) -> String {
-    let harm = losses(&run.engine().totals()).map(|it| format!(" But the goals let this pass: {it}."));
+    let harm =
+        losses(&run.engine().totals()).map(|it| format!(" But the goals let this pass: {it}."));
     let doubts = [harm, failed_calls(run), bypass(run.design())].map(Option::unwrap_or_default);
     doubts.concat() + &stale_reads(run) + &unsampled_clients(run)
 }
@@ -20,28 +21,39 @@ pub fn losses(figures: &Figures) -> Option<String> {
         (figures.clashes, "lost update"),
         (figures.errors, "failed request"),
     ];
-    let harms = Vec::from_iter(all.iter().filter(|it| it.0 > 0).map(|(number, noun)| count(*number as usize, noun)));
+    let harms = Vec::from_iter(
+        all.iter().filter(|it| it.0 > 0).map(|(number, noun)| count(*number as usize, noun)),
+    );
     (!harms.is_empty()).then(|| listed(&harms))
 }
 
 /// The wire with the most failures, if a queue or retries hide some of them from the clients.
 fn failed_calls(run: &Run) -> Option<String> {
-    let failed = |wire: usize| run.engine().seconds().iter().map(|second| second.wires[wire].failed).sum::<u64>();
-    let (index, wire) = run.design().wires.iter().enumerate().max_by_key(|(index, _)| failed(*index))?;
+    let failed = |wire: usize| {
+        run.engine().seconds().iter().map(|second| second.wires[wire].failed).sum::<u64>()
+    };
+    let (index, wire) =
+        run.design().wires.iter().enumerate().max_by_key(|(index, _)| failed(*index))?;
     (failed(index) > run.engine().totals().errors).then(|| {
         let calls = count(failed(index) as usize, "call");
-        format!(" No goal counts the {calls} to “{}” that failed or timed out.", run.part_name(wire.to))
+        format!(
+            " No goal counts the {calls} to “{}” that failed or timed out.",
+            run.part_name(wire.to)
+        )
     })
 }
 
 /// Workers that share the messages of a queue, but do not do the same with them.
 fn bypass(design: &Design) -> Option<String> {
-    let is_shared = |it: &Part| it.kind == Kind::Queue && it.chosen::<Delivery>() == Delivery::ToOne;
+    let is_shared =
+        |it: &Part| it.kind == Kind::Queue && it.chosen::<Delivery>() == Delivery::ToOne;
     design.wires.iter().filter(|wire| is_shared(&design.parts[wire.from])).find_map(|pool| {
         let mut jobs = design.wires_from(pool.from).flat_map(|other| design.wires_from(other.to));
         let skipped = jobs.find(|job| design.wires_from(pool.to).all(|own| own.to != job.to))?;
         let [pool, skipped] = [pool.to, skipped.to].map(|part| &design.parts[part].name);
-        Some(format!(" Each message goes to only one pool, and “{pool}” does not call “{skipped}”."))
+        Some(format!(
+            " Each message goes to only one pool, and “{pool}” does not call “{skipped}”."
+        ))
     })
 }
 
@@ -50,7 +62,9 @@ fn stale_reads(run: &Run) -> String {
     let has_goal = run.engine().goals().iter().any(|it| it.goal.metric == Metric::Stale);
     match run.engine().totals().get(Metric::Stale) {
         share if share == 0 || has_goal => String::new(),
-        share => format!(" {} of the reads are stale, which no goal forbids.", Unit::Share.show(share)),
+        share => {
+            format!(" {} of the reads are stale, which no goal forbids.", Unit::Share.show(share))
+        }
     }
 }
 
@@ -66,7 +80,8 @@ fn unsampled_clients(run: &Run) -> String {
         return String::new();
     }
     format!(
-        " But this run simulates one request in {scale}, and none from {}. To test those, lower the other traffic.",
+        " But this run simulates one request in {scale}, and none from {}. To test those, lower \
+         the other traffic.",
         listed(&names)
     )
 }

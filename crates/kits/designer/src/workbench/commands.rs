@@ -44,7 +44,11 @@ pub fn command(run: &Run, follow: Option<Subject>, command: &Command) -> Result<
         return arranging::command(run, rest, value);
     }
     let keeps_run = matches!(words[..], ["select" | "inspect", _]);
-    let text = &if keeps_run || words == ["no-faults"] { run.text().into() } else { run.text_with_faults()? };
+    let text = &if keeps_run || words == ["no-faults"] {
+        run.text().into()
+    } else {
+        run.text_with_faults()?
+    };
     let kind_of = |name: &str| design.find(name).map(|part| design.parts[part].kind);
     let unless_given = |is_given: bool| match is_given && run.brief().is_some() {
         true => Err("The task fixes this, so it cannot be changed.".to_string()),
@@ -52,7 +56,10 @@ pub fn command(run: &Run, follow: Option<Subject>, command: &Command) -> Result<
     };
     let mut select = Select::Same;
     let mut select_named = |text: &str, name: &str| {
-        select = model::read(text).design.find(name).map_or(Select::Nothing, |it| Select::Subject(part_subject(it)));
+        select = model::read(text)
+            .design
+            .find(name)
+            .map_or(Select::Nothing, |it| Select::Subject(part_subject(it)));
     };
     let changed = match words[..] {
         ["select", name] if design.find(name) == run.part(follow) => {
@@ -75,7 +82,8 @@ pub fn command(run: &Run, follow: Option<Subject>, command: &Command) -> Result<
                 [part] => placing::add(text, design, kind, design.find(part)),
                 _ => placing::add(text, design, kind, run.part(follow)),
             }?;
-            let text = if kind == Kind::Queue { placing::without_workers(&text, &name)? } else { text };
+            let text =
+                if kind == Kind::Queue { placing::without_workers(&text, &name)? } else { text };
             select_named(&text, if near.is_empty() { &name } else { "" });
             arranging::place(run, &text, Some(&name), value)?
         }
@@ -102,7 +110,9 @@ pub fn command(run: &Run, follow: Option<Subject>, command: &Command) -> Result<
         ["join", from, to] if value == "off" => edit::unjoin(text, from, to)?,
         ["join", from, to] => placing::join(text, design, from, to)?,
         ["for", clients, from, to] => edit::join_for(text, clients, from, to, value != "off")?,
-        ["way", from, to] => edit::join(text, from, to, WAYS.iter().find(|it| it.1 == value).ok_or_else(unknown)?.0)?,
+        ["way", from, to] => {
+            edit::join(text, from, to, WAYS.iter().find(|it| it.1 == value).ok_or_else(unknown)?.0)?
+        }
         ["goal", word] => {
             unless_given(true)?;
             set_goal(text, design, Metric::read(word).ok_or_else(unknown)?, value)?
@@ -125,27 +135,33 @@ pub fn command(run: &Run, follow: Option<Subject>, command: &Command) -> Result<
         }
         _ => return Err(unknown()),
     };
-    // Wires are numbered in the order of the text, so another one may now have the selected one's number.
+    // Wires are numbered in the order of the text, so another one may now have the selected one's
+    // number.
     if run.wire(follow).is_some() && matches!(words[..], ["join", ..]) {
         select = Select::Nothing;
     }
-    let play = (changed != run.text() || matches!(words[..], ["no-fault" | "no-faults", ..])).then(String::new);
-    let is_inspected = matches!((&words[..], select), (["select" | "inspect", _], Select::Subject(_)));
+    let play = (changed != run.text() || matches!(words[..], ["no-fault" | "no-faults", ..]))
+        .then(String::new);
+    let is_inspected =
+        matches!((&words[..], select), (["select" | "inspect", _], Select::Subject(_)));
     let reveal = if is_inspected { Reveal::Options } else { Reveal::Nothing };
     Ok(Change { text: changed, effect: Effect { select, play, reveal } })
 }
 
-/// A field for a share shows a percentage, so a whole number in it is one too. A fraction could mean either.
+/// A field for a share shows a percentage, so a whole number in it is one too. A fraction could
+/// mean either.
 fn with_sign(unit: Option<Unit>, value: &str) -> String {
     let is_bare = unit == Some(Unit::Share) && value.trim().parse::<u8>().is_ok();
     [value, if is_bare { "%" } else { "" }].concat()
 }
 
-/// An empty value removes the goal. The usual goals are written out first, so that the others of them stay.
+/// An empty value removes the goal. The usual goals are written out first, so that the others of
+/// them stay.
 fn set_goal(text: &str, design: &Design, metric: Metric, value: &str) -> Result<String, String> {
     const MOST: u64 = 1_000_000_000;
-    let most =
-        (!value.trim().is_empty()).then(|| metric.unit().read(&with_sign(Some(metric.unit()), value))).transpose()?;
+    let most = (!value.trim().is_empty())
+        .then(|| metric.unit().read(&with_sign(Some(metric.unit()), value)))
+        .transpose()?;
     let highest = if metric.unit() == Unit::Share { model::WHOLE } else { MOST };
     if most.is_some_and(|most| most > highest) {
         return Err(format!("Write at most {}.", metric.unit().show(highest)));

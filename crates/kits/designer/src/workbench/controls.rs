@@ -20,7 +20,11 @@ pub fn board(run: &Run, follow: Option<Subject>) -> Board {
             (inspector(run, part), (!is_given).then(|| key(&["remove", name])))
         }
         (_, Some(note)) => {
-            let field = Input::field(&note_key("write-note", note), "Words", &run.arrangement().notes[note].words);
+            let field = Input::field(
+                &note_key("write-note", note),
+                "Words",
+                &run.arrangement().notes[note].words,
+            );
             (vec![Control::Inputs(vec![field])], Some(note_key("remove-note", note)))
         }
         _ => run.wire(follow).map_or((Vec::new(), None), |wire| {
@@ -34,7 +38,8 @@ pub fn board(run: &Run, follow: Option<Subject>) -> Board {
 /// The list of parts and notes, the goals and the faults.
 pub fn overview(run: &Run, follow: Option<Subject>) -> Vec<Control> {
     let select = |(index, part): (usize, &Part)| {
-        Button::new(&key(&["select", &part.name]), &part.name).switch(run.part(follow) == Some(index))
+        Button::new(&key(&["select", &part.name]), &part.name)
+            .switch(run.part(follow) == Some(index))
     };
     let open = |note| Button::new(&note_key("open-note", note), &format!("Note {}", note + 1));
     let notes = (0..run.arrangement().notes.len()).map(open);
@@ -43,7 +48,10 @@ pub fn overview(run: &Run, follow: Option<Subject>) -> Vec<Control> {
         Control::Buttons(run.written().parts.iter().enumerate().map(select).chain(notes).collect()),
     ];
     if !run.arrangement().spots.is_empty() {
-        controls.push(Control::Buttons(vec![Button::new(&key(&["board", "tidy"]), "Tidy up the layout")]));
+        controls.push(Control::Buttons(vec![Button::new(
+            &key(&["board", "tidy"]),
+            "Tidy up the layout",
+        )]));
     }
     controls.extend(goals_and_faults(run, run.brief().is_some()));
     controls
@@ -57,8 +65,10 @@ fn goals_and_faults(run: &Run, is_locked: bool) -> Vec<Control> {
     let field = |&Goal { metric, most }: &Goal| {
         Input::field(&key(&["goal", metric.word()]), metric.label(), &metric.unit().write(most))
     };
-    let others = Metric::ALL.into_iter().filter(|metric| goals.iter().all(|goal| goal.metric != *metric));
-    let options = [("", "Choose…")].into_iter().chain(others.map(|metric| (metric.word(), metric.label())));
+    let others =
+        Metric::ALL.into_iter().filter(|metric| goals.iter().all(|goal| goal.metric != *metric));
+    let options =
+        [("", "Choose…")].into_iter().chain(others.map(|metric| (metric.word(), metric.label())));
     let another = Input {
         options: options.map(|(word, label)| (word.into(), label.into())).collect(),
         hint: "An empty field removes its goal.".into(),
@@ -72,10 +82,14 @@ fn goals_and_faults(run: &Run, is_locked: bool) -> Vec<Control> {
     if !faults.is_empty() {
         controls.push(Control::Heading("Faults".into()));
         let remove = |(number, fault): (usize, &Fault)| {
-            Button::new(&key(&["no-fault", &number.to_string()]), &["Remove: ", &fault.describe()].concat())
+            Button::new(
+                &key(&["no-fault", &number.to_string()]),
+                &["Remove: ", &fault.describe()].concat(),
+            )
         };
         controls.push(Control::Menu(faults.iter().enumerate().map(remove).collect()));
-        controls.push(Control::Buttons(vec![Button::new(&key(&["no-faults"]), "Remove the faults")]));
+        controls
+            .push(Control::Buttons(vec![Button::new(&key(&["no-faults"]), "Remove the faults")]));
     }
     controls
 }
@@ -94,21 +108,28 @@ fn inspector(run: &Run, index: usize) -> Vec<Control> {
     let (design, is_locked) = (run.written(), run.brief().is_some());
     let part = &design.parts[index];
     let is_clients = part.kind == Kind::Clients;
-    let mut controls = vec![TextStyle::Soft.text(&[part.kind.label(), ". ", part.kind.help()].concat())];
+    let mut controls =
+        vec![TextStyle::Soft.text(&[part.kind.label(), ". ", part.kind.help()].concat())];
 
-    // The load is what matters most about clients, and the size about a cache. Other hardware matters least.
+    // The load is what matters most about clients, and the size about a cache. Other hardware
+    // matters least.
     let specs = || part.kind.options().iter();
     let is_open = |spec: &&Spec| !(is_locked && spec.is_given);
     let matters = |spec: &&Spec| is_clients || !spec.is_given || spec.key == Key::Size;
     let (mut open, hardware): (Vec<&Spec>, Vec<&Spec>) = specs().filter(is_open).partition(matters);
     open.extend(hardware);
-    let inputs = |specs: &[&Spec]| Control::Inputs(specs.iter().map(|spec| option(part, spec)).collect());
+    let inputs =
+        |specs: &[&Spec]| Control::Inputs(specs.iter().map(|spec| option(part, spec)).collect());
     let (first, more) = open.split_at(FIRST_OPTIONS.min(open.len()));
     controls.extend((!first.is_empty()).then(|| inputs(first)));
     controls.extend(joins(design, index));
     let is_own = !(is_locked && is_clients);
     if is_own {
-        controls.push(Control::Inputs(vec![Input::field(&key(&["name", &part.name]), "Name", &part.name)]));
+        controls.push(Control::Inputs(vec![Input::field(
+            &key(&["name", &part.name]),
+            "Name",
+            &part.name,
+        )]));
     }
     if !more.is_empty() {
         controls.extend([Control::Heading(["More about ", &part.name].concat()), inputs(more)]);
@@ -127,26 +148,35 @@ fn inspector(run: &Run, index: usize) -> Vec<Control> {
     controls
 }
 
-/// A tick box for each part that this one could send to. With several targets, each has a choice of what it gets.
+/// A tick box for each part that this one could send to. With several targets, each has a choice of
+/// what it gets.
 fn joins(design: &Design, index: usize) -> Vec<Control> {
     let part = &design.parts[index];
-    let others = design.parts.iter().enumerate().filter(|(to, it)| *to != index && part.kind.may_join(it.kind));
+    let others = design
+        .parts
+        .iter()
+        .enumerate()
+        .filter(|(to, it)| *to != index && part.kind.may_join(it.kind));
     let tick = |(to, other): (usize, &Part)| {
         let is_joined = design.wires_from(index).any(|wire| wire.to == to);
         Button::new(&key(&["join", &part.name, &other.name]), &other.name).switch(is_joined)
     };
     let ticks = Vec::from_iter(others.map(tick));
-    let mut controls = Vec::from_iter((!ticks.is_empty()).then(|| Control::Ticks("Sends to".into(), ticks)));
+    let mut controls =
+        Vec::from_iter((!ticks.is_empty()).then(|| Control::Ticks("Sends to".into(), ticks)));
     let way = |wire| way_choice(design, wire);
-    let has_choice = design.wires_from(index).count() > 1 || design.wires_from(index).any(|it| it.way != WAYS[0].0);
-    controls.extend(has_choice.then(|| Control::Inputs(design.wires_from(index).map(way).collect())));
-    let can_tell_apart =
-        !matches!(part.kind, Kind::Clients | Kind::Cache | Kind::Queue) && design.clients().count() > 1;
+    let has_choice = design.wires_from(index).count() > 1
+        || design.wires_from(index).any(|it| it.way != WAYS[0].0);
+    controls
+        .extend(has_choice.then(|| Control::Inputs(design.wires_from(index).map(way).collect())));
+    let can_tell_apart = !matches!(part.kind, Kind::Clients | Kind::Cache | Kind::Queue)
+        && design.clients().count() > 1;
     for clients in design.clients().filter(|_| has_choice && can_tell_apart) {
         let name = &design.parts[clients].name;
         let tick = |wire: &Wire| {
             let to = &design.parts[wire.to].name;
-            Button::new(&key(&["for", name, &part.name, to]), to).switch(wire.named >> clients & 1 == 1)
+            Button::new(&key(&["for", name, &part.name, to]), to)
+                .switch(wire.named >> clients & 1 == 1)
         };
         controls.push(Control::Ticks(
             format!("Requests of {name} go only to"),
@@ -166,6 +196,10 @@ fn way_choice(design: &Design, wire: &Wire) -> Input {
             .filter(|way| way.0 != Way::Named || wire.named != 0)
             .map(|way| (way.1.into(), way.2.into()))
             .collect(),
-        ..Input::field(&key(&["way", &design.parts[wire.from].name, to]), &format!("{to} gets"), value)
+        ..Input::field(
+            &key(&["way", &design.parts[wire.from].name, to]),
+            &format!("{to} gets"),
+            value,
+        )
     }
 }

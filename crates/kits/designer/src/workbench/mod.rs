@@ -1,5 +1,6 @@
-//! A workbench for one design: its run, its picture, and the controls that change its text. Any explainer that lets
-//! its reader build a design keeps the text in its `Data` and a [`Run`] in its world, and passes these calls on:
+//! A workbench for one design: its run, its picture, and the controls that change its text. Any
+//! explainer that lets its reader build a design keeps the text in its `Data` and a [`Run`] in its
+//! world, and passes these calls on:
 //!
 //! | of the explainer | to |
 //! | --- | --- |

@@ -1,16 +1,26 @@
-//! Where a new part goes: next to the selected part if that makes sense, or else where such a part usually stands.
+//! Where a new part goes: next to the selected part if that makes sense, or else where such a part
+//! usually stands.
 
 use crate::model::{Design, Kind, Way, Wire, edit, read};
 
 /// Returns the new text, and the name of the new part.
-pub fn add(text: &str, design: &Design, kind: Kind, selected: Option<usize>) -> Result<(String, String), String> {
+pub fn add(
+    text: &str,
+    design: &Design,
+    kind: Kind,
+    selected: Option<usize>,
+) -> Result<(String, String), String> {
     let name = |part: usize| design.parts[part].name.as_str();
     if let Some(wire) = wire_for(design, kind, selected) {
         let (mut text, added) = edit::add_between(text, kind, name(wire.from), name(wire.to))?;
         if kind == Kind::Balancer {
-            for other in design.wires.iter().filter(|other| other.to == wire.to && other.from != wire.from) {
+            for other in
+                design.wires.iter().filter(|other| other.to == wire.to && other.from != wire.from)
+            {
                 let joined = edit::join_like(&text, design, other, &added, other.way);
-                text = joined.and_then(|text| edit::unjoin(&text, name(other.from), name(other.to))).unwrap_or(text);
+                text = joined
+                    .and_then(|text| edit::unjoin(&text, name(other.from), name(other.to)))
+                    .unwrap_or(text);
             }
         }
         return Ok((text, added));
@@ -21,7 +31,9 @@ pub fn add(text: &str, design: &Design, kind: Kind, selected: Option<usize>) -> 
         // Workers need a queue. Further ones do the same job, once the first have one.
         match caller.map(|queue| design.wires_from(queue).next().map(|wire| wire.to)) {
             None => return add(text, design, Kind::Queue, selected),
-            Some(Some(first)) if is_dead_end(design, first) => return Ok((text.into(), name(first).into())),
+            Some(Some(first)) if is_dead_end(design, first) => {
+                return Ok((text.into(), name(first).into()));
+            }
             Some(Some(first)) => targets.extend(design.wires_from(first).map(|wire| wire.to)),
             Some(None) => targets.extend(caller.and_then(|queue| job_behind(design, queue))),
         }
@@ -46,25 +58,34 @@ pub fn without_workers(text: &str, queue: &str) -> Result<String, String> {
     workers.map_or(Ok(text.into()), |wire| edit::remove(text, &design.parts[wire.to].name))
 }
 
-/// What the first workers of a queue call: a part that gets no writes, or else one that the queue's caller writes to.
+/// What the first workers of a queue call: a part that gets no writes, or else one that the queue's
+/// caller writes to.
 fn job_behind(design: &Design, queue: usize) -> Option<usize> {
     let keeps_writes = |part: &usize| design.parts[*part].kind.keeps_writes();
     let is_cut_off = |part: &usize| design.wires.iter().all(|wire| wire.to != *part);
-    let cut_off = (0..design.parts.len()).filter(is_cut_off).find(|it| Kind::Workers.may_join(design.parts[*it].kind));
+    let cut_off = (0..design.parts.len())
+        .filter(is_cut_off)
+        .find(|it| Kind::Workers.may_join(design.parts[*it].kind));
     let caller = design.wires.iter().find(|wire| wire.to == queue)?.from;
     let beside = || design.wires_from(caller).filter(|wire| keeps_writes(&wire.to));
     cut_off.or(beside().find(|wire| !wire.writes).or(beside().next()).map(|wire| wire.to))
 }
 
-/// Joins two parts. A CDN that is joined to an object store reads from it, and its writes keep their way.
+/// Joins two parts. A CDN that is joined to an object store reads from it, and its writes keep
+/// their way.
 pub fn join(text: &str, design: &Design, from: &str, to: &str) -> Result<String, String> {
     let of_kind = |name, kind| design.find(name).filter(|part| design.parts[*part].kind == kind);
     let cdn = of_kind(from, Kind::Cdn).filter(|_| of_kind(to, Kind::Store).is_some());
-    let is_to_app =
-        |wire: &&Wire| Some(wire.from) == cdn && wire.way == Way::Usual && design.parts[wire.to].kind != Kind::Store;
+    let is_to_app = |wire: &&Wire| {
+        Some(wire.from) == cdn
+            && wire.way == Way::Usual
+            && design.parts[wire.to].kind != Kind::Store
+    };
     let others = Vec::from_iter(design.wires.iter().filter(is_to_app));
     let text = edit::join(text, from, to, if others.is_empty() { Way::Usual } else { Way::Reads })?;
-    others.iter().try_fold(text, |text, wire| edit::join(&text, from, &design.parts[wire.to].name, Way::Writes))
+    others.iter().try_fold(text, |text, wire| {
+        edit::join(&text, from, &design.parts[wire.to].name, Way::Writes)
+    })
 }
 
 fn is_dead_end(design: &Design, part: usize) -> bool {
@@ -77,17 +98,26 @@ fn wire_for(design: &Design, kind: Kind, selected: Option<usize>) -> Option<&Wir
         let (from, to) = (design.parts[wire.from].kind, design.parts[wire.to].kind);
         match kind {
             Kind::Cdn => from == Kind::Clients && to != Kind::Cdn,
-            Kind::Balancer | Kind::Limiter => from != kind && to != kind && from.may_join(kind) && kind.may_join(to),
+            Kind::Balancer | Kind::Limiter => {
+                from != kind && to != kind && from.may_join(kind) && kind.may_join(to)
+            }
             Kind::Queue => from == Kind::Service && to.keeps_writes() && wire.writes,
             _ => false,
         }
     };
     let wires = || design.wires.iter().filter(fits);
-    let to_outside = wires().find(|wire| design.parts[wire.to].kind == Kind::Outside).filter(|_| kind == Kind::Queue);
-    // A rate limiter belongs at the entrance, even though the part that was added last is still selected.
-    let is_meant = |wire: &&Wire| kind != Kind::Limiter || design.parts[wire.to].kind != Kind::Database;
+    let to_outside = wires()
+        .find(|wire| design.parts[wire.to].kind == Kind::Outside)
+        .filter(|_| kind == Kind::Queue);
+    // A rate limiter belongs at the entrance, even though the part that was added last is still
+    // selected.
+    let is_meant =
+        |wire: &&Wire| kind != Kind::Limiter || design.parts[wire.to].kind != Kind::Database;
     let before_selected = wires().filter(is_meant).find(|wire| Some(wire.to) == selected);
-    before_selected.or(to_outside).or(wires().find(|wire| Some(wire.from) == selected)).or(wires().next())
+    before_selected
+        .or(to_outside)
+        .or(wires().find(|wire| Some(wire.from) == selected))
+        .or(wires().next())
 }
 
 /// The part that sends requests to a new part of this kind.
@@ -99,7 +129,9 @@ fn caller_for(design: &Design, kind: Kind, selected: Option<usize>) -> Option<us
         }
         // It has found no wire to stand in, so it can only go on where the design ends.
         Kind::Cdn | Kind::Balancer | Kind::Limiter => {
-            kind_of(*part) != Kind::Cache && kind_of(*part).may_join(kind) && is_dead_end(design, *part)
+            kind_of(*part) != Kind::Cache
+                && kind_of(*part).may_join(kind)
+                && is_dead_end(design, *part)
         }
         _ => kind_of(*part) != Kind::Cache && kind_of(*part).may_join(kind),
     };
@@ -109,15 +141,23 @@ fn caller_for(design: &Design, kind: Kind, selected: Option<usize>) -> Option<us
     selected.filter(is_usual).or(unfinished).or(service).or(callers().next())
 }
 
-/// New clients send where the first clients do. A new service calls the parts that nothing has called so far.
+/// New clients send where the first clients do. A new service calls the parts that nothing has
+/// called so far.
 fn targets_for(design: &Design, kind: Kind) -> Vec<usize> {
     let parts = 0..design.parts.len();
     match kind {
         Kind::Clients => {
             let first = parts.clone().find(|part| design.parts[*part].kind == Kind::Clients);
-            design.wires.iter().filter(|wire| Some(wire.from) == first).map(|wire| wire.to).collect()
+            design
+                .wires
+                .iter()
+                .filter(|wire| Some(wire.from) == first)
+                .map(|wire| wire.to)
+                .collect()
         }
-        Kind::Service => parts.filter(|part| design.wires.iter().all(|wire| wire.to != *part)).collect(),
+        Kind::Service => {
+            parts.filter(|part| design.wires.iter().all(|wire| wire.to != *part)).collect()
+        }
         _ => Vec::new(),
     }
 }

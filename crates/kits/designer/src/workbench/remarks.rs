@@ -17,17 +17,26 @@ pub(super) enum Remarks {
 
 impl Run {
     /// A part's state in remarks of a few words, the most important first.
-    pub(super) fn remarks(&self, index: usize, figures: &PartFigures, wanted: Remarks) -> Vec<String> {
+    pub(super) fn remarks(
+        &self,
+        index: usize,
+        figures: &PartFigures,
+        wanted: Remarks,
+    ) -> Vec<String> {
         let part = &self.design().parts[index];
         if part.kind == Kind::Clients {
             let rate = part.get(Key::Rate) * u64::from(self.load_percent) / 100;
             let is_as_set = figures.calls == 0 || figures.calls.abs_diff(rate) <= rate / 4 + 20;
-            let mut remarks = vec![Unit::Count.show(if is_as_set { rate } else { figures.calls }) + "/s"];
+            let mut remarks =
+                vec![Unit::Count.show(if is_as_set { rate } else { figures.calls }) + "/s"];
             remarks.extend(
                 (figures.refused > 0 && self.design().clients().count() > 1)
                     .then(|| format!("{} fail/s", Unit::Count.show(figures.refused))),
             );
-            remarks.extend((figures.retries > 0).then(|| format!("{} retries/s", Unit::Count.show(figures.retries))));
+            remarks.extend(
+                (figures.retries > 0)
+                    .then(|| format!("{} retries/s", Unit::Count.show(figures.retries))),
+            );
             return remarks;
         }
         if !self.can_run() || self.engine.now() == 0 {
@@ -51,17 +60,18 @@ impl Run {
             remarks.push(percent(figures.load) + " load");
         }
         let threads = part.get(Key::Threads) * (machines.len() - down) as u64;
-        remarks.extend(
-            (2 * figures.threads > threads)
-                .then(|| percent((figures.threads * WHOLE / threads.max(1)).min(WHOLE)) + " of threads"),
-        );
+        remarks.extend((2 * figures.threads > threads).then(|| {
+            percent((figures.threads * WHOLE / threads.max(1)).min(WHOLE)) + " of threads"
+        }));
         remarks.extend((down > 0).then(|| format!("{down} down")));
         if wanted == Remarks::BesideMachines {
             return remarks;
         }
         let is_long = figures.waiting >= LONG_QUEUE && part.kind != Kind::Queue;
         remarks.extend(is_long.then_some(waiting));
-        let is_uneven = tells_load && part.kind != Kind::Workers && figures.busiest >= figures.load + WHOLE / 20;
+        let is_uneven = tells_load
+            && part.kind != Kind::Workers
+            && figures.busiest >= figures.load + WHOLE / 20;
         remarks.extend(is_uneven.then(|| format!("up to {}", percent(figures.busiest))));
         remarks
     }

@@ -1,8 +1,8 @@
 //! A design in simulated time, with the events that become captions.
 
 use crate::model::{
-    self, Arrangement, Brief, Design, Door, Engine, Fault, Figures, GoalResult, Key, Kind, Metric, Op, Problem, Trace,
-    Unit, WHOLE,
+    self, Arrangement, Brief, Design, Door, Engine, Fault, Figures, GoalResult, Key, Kind, Metric,
+    Op, Problem, Trace, Unit, WHOLE,
 };
 use crate::workbench::remarks::Remarks;
 use derive_where::derive_where;
@@ -72,9 +72,11 @@ pub fn wire_subject(wire: usize) -> Subject {
 
 pub const KINDS: [&str; 4] = ["part", "request", "note", "wire"];
 
-/// The design with the rates of its clients changed in proportion, so that they add up to about `rate`.
+/// The design with the rates of its clients changed in proportion, so that they add up to about
+/// `rate`.
 pub fn with_rate(design: &Design, rate: u64) -> Design {
-    let (mut changed, most) = (design.clone(), Kind::Clients.spec(Key::Rate).map_or(1, |spec| spec.most));
+    let (mut changed, most) =
+        (design.clone(), Kind::Clients.spec(Key::Rate).map_or(1, |spec| spec.most));
     for part in changed.parts.iter_mut().filter(|part| part.kind == Kind::Clients) {
         part.set(Key::Rate, (part.get(Key::Rate) * rate / design.rate().max(1)).clamp(1, most));
     }
@@ -93,7 +95,14 @@ impl Run {
         let design = brief.map(|brief| brief.impose(&design)).unwrap_or(design);
         let loaded = with_rate(&design, design.rate() * u64::from(percent) / 100);
         Run::start(
-            Rc::new(Source { text: text.into(), design, arrangement, problems, brief: brief.cloned(), seed }),
+            Rc::new(Source {
+                text: text.into(),
+                design,
+                arrangement,
+                problems,
+                brief: brief.cloned(),
+                seed,
+            }),
             &loaded,
         )
     }
@@ -103,8 +112,13 @@ impl Run {
         let (head, text, tone) = match stop {
             Some(problem) => ("The design is not finished", problem.sentence.clone(), Tone::Warn),
             None => {
-                let (rate, machines) = (Unit::Count.show(design.rate()), count(design.machines() as usize, "machine"));
-                ("The run begins", format!("The clients send {rate} requests a second to {machines}."), Tone::Plain)
+                let (rate, machines) =
+                    (Unit::Count.show(design.rate()), count(design.machines() as usize, "machine"));
+                (
+                    "The run begins",
+                    format!("The clients send {rate} requests a second to {machines}."),
+                    Tone::Plain,
+                )
             }
         };
         let events = vec![Event { at: 0, head: head.into(), text, tone, subject: None }];
@@ -168,12 +182,20 @@ impl Run {
 
     /// The same for two runs that will go the same way, whatever their moments.
     pub fn identity(&self) -> u64 {
-        sim::digest(&(self.written(), self.problems(), self.brief(), self.seed(), self.design(), &self.actions))
+        sim::digest(&(
+            self.written(),
+            self.problems(),
+            self.brief(),
+            self.seed(),
+            self.design(),
+            &self.actions,
+        ))
     }
 
     /// The moment at which the run ends, unless the reader acts again.
     pub fn end(&self) -> Micros {
-        let after_actions = self.actions.last().map_or(0, |(at, _)| (at + AFTERMATH).next_multiple_of(SECOND));
+        let after_actions =
+            self.actions.last().map_or(0, |(at, _)| (at + AFTERMATH).next_multiple_of(SECOND));
         self.design().length().max(after_actions)
     }
 
@@ -204,8 +226,12 @@ impl Run {
 
     /// Turns the engine's log up to a moment into events.
     pub(super) fn tell_log(&mut self, until: Micros) {
-        while let Some((at, sentence)) = self.engine.log().get(self.told).filter(|entry| entry.0 <= until) {
-            let before = (at / SECOND).checked_sub(1).and_then(|second| self.engine.seconds().get(second as usize));
+        while let Some((at, sentence)) =
+            self.engine.log().get(self.told).filter(|entry| entry.0 <= until)
+        {
+            let before = (at / SECOND)
+                .checked_sub(1)
+                .and_then(|second| self.engine.seconds().get(second as usize));
             let text = match before {
                 Some(second) => format!("In the second before: {}", summary(&second.figures)),
                 None => "The run has just begun.".into(),
@@ -220,7 +246,8 @@ impl Run {
 
     fn tell_second(&mut self, at: Micros) {
         let Some(second) = self.engine.seconds().last().cloned() else { return };
-        let (figures, trouble) = (second.figures, self.engine.bottleneck().filter(|it| it.is_trouble));
+        let (figures, trouble) =
+            (second.figures, self.engine.bottleneck().filter(|it| it.is_trouble));
         let outcome = match figures.get(Metric::Errors) {
             _ if figures.errors == 0 => "No request fails",
             errors if errors < WHOLE * 9 / 10 => "Some requests fail",
@@ -233,12 +260,14 @@ impl Run {
             None if figures.clashes > 0 => ("Writes overwrite each other".into(), Tone::Bad),
             None => ("Every request is answered now".into(), Tone::Plain),
         };
-        // A caption stays until the condition changes, so it has no figures. Those of each second are in the log.
+        // A caption stays until the condition changes, so it has no figures. Those of each second
+        // are in the log.
         let condition = [&head, outcome].concat();
         let (text, tone) = match &trouble {
-            _ if condition == self.condition => {
-                (format!("From {} to {} s: {}", at / SECOND - 1, at / SECOND, summary(&figures)), Tone::Minor)
-            }
+            _ if condition == self.condition => (
+                format!("From {} to {} s: {}", at / SECOND - 1, at / SECOND, summary(&figures)),
+                Tone::Minor,
+            ),
             Some(_) if figures.errors == 0 => ("But no request fails at present.".into(), tone),
             Some(_) => ([outcome, " as a result."].concat(), tone),
             None if figures.errors == 0 && figures.lost + figures.clashes > 0 => {
@@ -248,7 +277,13 @@ impl Run {
             None => ("No part is overloaded, and no request fails.".into(), tone),
         };
         self.condition = condition;
-        self.events.push(Event { at, head, text, tone, subject: trouble.map(|it| part_subject(it.part)) });
+        self.events.push(Event {
+            at,
+            head,
+            text,
+            tone,
+            subject: trouble.map(|it| part_subject(it.part)),
+        });
     }
 
     pub fn events(&self) -> &[Event] {
@@ -270,17 +305,27 @@ impl Run {
     }
 
     pub fn wire(&self, subject: Option<Subject>) -> Option<&model::Wire> {
-        self.design().wires.get((subject.filter(|it| it.kind == "wire")?.id as usize).checked_sub(1)?)
+        self.design()
+            .wires
+            .get((subject.filter(|it| it.kind == "wire")?.id as usize).checked_sub(1)?)
     }
 
     pub fn trace(&self, subject: Option<Subject>) -> Option<&Trace> {
-        self.engine.traces().get((subject.filter(|it| it.kind == "request")?.id as usize).checked_sub(1)?)
+        self.engine
+            .traces()
+            .get((subject.filter(|it| it.kind == "request")?.id as usize).checked_sub(1)?)
     }
 
     /// The index of the sampled request that has taken longest so far.
     pub fn slowest_trace(&self) -> Option<usize> {
-        let length = |trace: &Trace| trace.spans.first().map(|span| span.ended.saturating_sub(span.began));
-        self.engine.traces().iter().enumerate().max_by_key(|(_, trace)| length(trace)).map(|(index, _)| index)
+        let length =
+            |trace: &Trace| trace.spans.first().map(|span| span.ended.saturating_sub(span.began));
+        self.engine
+            .traces()
+            .iter()
+            .enumerate()
+            .max_by_key(|(_, trace)| length(trace))
+            .map(|(index, _)| index)
     }
 
     pub fn followable(&self) -> Vec<Subject> {
@@ -290,13 +335,20 @@ impl Run {
 
     pub fn name(&self, subject: Subject) -> Option<String> {
         if let Some(wire) = self.wire(Some(subject)) {
-            return Some(format!("Wire from {} to {}", self.part_name(wire.from), self.part_name(wire.to)));
+            return Some(format!(
+                "Wire from {} to {}",
+                self.part_name(wire.from),
+                self.part_name(wire.to)
+            ));
         }
         if self.note(Some(subject)).is_some() {
             return Some(format!("Note {}", subject.id));
         }
-        let request = |trace: &Trace| if trace.op == Op::Read { "One read" } else { "One write" }.into();
-        self.part(Some(subject)).map(|part| self.part_name(part).into()).or(self.trace(Some(subject)).map(request))
+        let request =
+            |trace: &Trace| if trace.op == Op::Read { "One read" } else { "One write" }.into();
+        self.part(Some(subject))
+            .map(|part| self.part_name(part).into())
+            .or(self.trace(Some(subject)).map(request))
     }
 
     pub fn state(&self, subject: Subject) -> Option<String> {
@@ -317,15 +369,28 @@ impl Run {
 
     pub fn describe(&self) -> String {
         let (design, recent) = (self.design(), self.engine.recent());
-        let mut sentences = vec![format!("The picture shows a design of {}.", count(design.parts.len(), "part"))];
+        let mut sentences =
+            vec![format!("The picture shows a design of {}.", count(design.parts.len(), "part"))];
         for (index, part) in design.parts.iter().enumerate() {
-            let targets = Vec::from_iter(design.wires_from(index).map(|wire| self.part_name(wire.to)));
-            let sends = if targets.is_empty() { String::new() } else { format!("; sends to {}", targets.join(", ")) };
-            let state =
-                self.remarks(index, &recent.parts.get(index).copied().unwrap_or_default(), Remarks::All).join(", ");
-            sentences.push(format!("{} {}: {state}{sends}.", capitalised(part.kind.word()), part.name));
+            let targets =
+                Vec::from_iter(design.wires_from(index).map(|wire| self.part_name(wire.to)));
+            let sends = if targets.is_empty() {
+                String::new()
+            } else {
+                format!("; sends to {}", targets.join(", "))
+            };
+            let state = self
+                .remarks(index, &recent.parts.get(index).copied().unwrap_or_default(), Remarks::All)
+                .join(", ");
+            sentences.push(format!(
+                "{} {}: {state}{sends}.",
+                capitalised(part.kind.word()),
+                part.name
+            ));
         }
-        sentences.extend(self.arrangement().notes.iter().map(|note| format!("A note says: “{}”.", note.words)));
+        sentences.extend(
+            self.arrangement().notes.iter().map(|note| format!("A note says: “{}”.", note.words)),
+        );
         sentences.extend(self.problems().first().map(|problem| problem.sentence.clone()));
         sentences.extend(self.engine.bottleneck().map(|bottleneck| bottleneck.sentence));
         sentences.join(" ")
@@ -334,16 +399,25 @@ impl Run {
     /// The explainers of a part, with its settings and the calls of the run's first second.
     pub fn doors(&self, part: usize) -> Vec<Door> {
         let first = self.engine.seconds().get(0).and_then(|second| second.parts.get(part));
-        model::doors(self.design(), part, first.map_or(self.design().rate(), |figures| figures.calls))
+        model::doors(
+            self.design(),
+            part,
+            first.map_or(self.design().rate(), |figures| figures.calls),
+        )
     }
 
     /// A link for each door.
     pub fn related(&self) -> Vec<RelatedLink> {
         let link = |part: usize, door: Door| {
-            RelatedLink::Link(format!("{}: {}", self.part_name(part), door.label), ["#/", &door.link].concat())
+            RelatedLink::Link(
+                format!("{}: {}", self.part_name(part), door.label),
+                ["#/", &door.link].concat(),
+            )
         };
         let parts = 0..self.design().parts.len();
-        parts.flat_map(|part| self.doors(part).into_iter().map(move |door| link(part, door))).collect()
+        parts
+            .flat_map(|part| self.doors(part).into_iter().map(move |door| link(part, door)))
+            .collect()
     }
 }
 

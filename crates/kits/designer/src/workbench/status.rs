@@ -4,7 +4,9 @@ use super::caveats::caveats;
 use super::commands::key;
 use super::run::Run;
 use crate::model::choices::{Commit, ReadFrom};
-use crate::model::{Bottleneck, GoalResult, Health, Key, Kind, Matter, Metric, Part, Second, Standing, Unit, WHOLE};
+use crate::model::{
+    Bottleneck, GoalResult, Health, Key, Kind, Matter, Metric, Part, Second, Standing, Unit, WHOLE,
+};
 use explainer::form::{Button, Control, TextStyle};
 use explainer::words::count;
 
@@ -19,28 +21,43 @@ pub fn status(run: &Run) -> Vec<Control> {
     controls
 }
 
-/// A sentence on the run so far, with advice. For a verdict that does not change while the run plays, pass a clone that
-/// has been advanced to its `end`.
+/// A sentence on the run so far, with advice. For a verdict that does not change while the run
+/// plays, pass a clone that has been advanced to its `end`.
 pub fn verdict(run: &Run) -> Vec<Control> {
-    let objection = || run.brief().and_then(|brief| brief.objections(run.written()).into_iter().next());
-    if let Some(problem) = run.problems().first().map(|problem| problem.sentence.clone()).or_else(objection) {
-        let is_bare = run.design().parts.iter().all(|part| part.kind == Kind::Clients) && run.design().rate() > 0;
+    let objection =
+        || run.brief().and_then(|brief| brief.objections(run.written()).into_iter().next());
+    if let Some(problem) =
+        run.problems().first().map(|problem| problem.sentence.clone()).or_else(objection)
+    {
+        let is_bare = run.design().parts.iter().all(|part| part.kind == Kind::Clients)
+            && run.design().rate() > 0;
         let has_no_slip = run.problems().iter().all(|problem| problem.part.is_some());
-        let start = "So far there are only clients. Add a service to answer them, then a database to keep the data.";
-        return vec![TextStyle::Doubtful.text(if is_bare && has_no_slip { start } else { &problem })];
+        let start = "So far there are only clients. Add a service to answer them, then a database \
+                     to keep the data.";
+        return vec![TextStyle::Doubtful.text(if is_bare && has_no_slip {
+            start
+        } else {
+            &problem
+        })];
     }
     let engine = run.engine();
     if engine.seconds().is_empty() {
-        return vec![TextStyle::Soft.text("The run has only just begun, so there is no result yet.")];
+        return vec![
+            TextStyle::Soft.text("The run has only just begun, so there is no result yet."),
+        ];
     }
     let goals = run.goals();
-    if let Some(close) = goals.iter().find(|it| it.is_close).filter(|_| Standing::of(&goals) == Standing::TooClose) {
+    if let Some(close) =
+        goals.iter().find(|it| it.is_close).filter(|_| Standing::of(&goals) == Standing::TooClose)
+    {
         let (goal, scale) = (close.describe(), engine.scale());
         return vec![TextStyle::Doubtful.text(&format!(
-            "Too close to call. {goal}. This run simulates one request in {scale}, so leave more headroom."
+            "Too close to call. {goal}. This run simulates one request in {scale}, so leave more \
+             headroom."
         ))];
     }
-    let mut missed = Vec::from_iter(goals.into_iter().filter(|goal| goal.standing() == Standing::Misses));
+    let mut missed =
+        Vec::from_iter(goals.into_iter().filter(|goal| goal.standing() == Standing::Misses));
     // Failures matter more than the latency of the requests that are left.
     if let Some(errors) = missed.iter().position(|it| it.goal.metric == Metric::Errors) {
         missed[..=errors].rotate_right(1);
@@ -51,16 +68,21 @@ pub fn verdict(run: &Run) -> Vec<Control> {
         None => {
             let rate = Unit::Count.show(run.design().rate());
             let busiest = bottleneck
-                .map(|it| [" ", it.sentence.trim_end_matches('.'), " (in the busiest second)."].concat())
+                .map(|it| {
+                    [" ", it.sentence.trim_end_matches('.'), " (in the busiest second)."].concat()
+                })
                 .unwrap_or_default();
             let caveats = caveats(run);
-            TextStyle::Good.text(&format!("It meets its goals at {rate} requests a second.{caveats}{busiest}"))
+            TextStyle::Good
+                .text(&format!("It meets its goals at {rate} requests a second.{caveats}{busiest}"))
         }
         Some(first) => {
             let trouble = bottleneck.filter(|it| it.is_trouble && is_about_load(first.goal.metric));
             let cause = trouble.as_ref().map_or(String::new(), |it| format!(" {}", it.sentence));
-            let mut advice =
-                trouble.as_ref().map_or(advice_on_goal(run, *first), |it| advice_on_part(run, it)).to_string();
+            let mut advice = trouble
+                .as_ref()
+                .map_or(advice_on_goal(run, *first), |it| advice_on_part(run, it))
+                .to_string();
             for other in missed.iter().skip(1) {
                 advice += &format!(" {}.", other.describe());
                 if other.goal.metric == Metric::Lost {
@@ -68,18 +90,30 @@ pub fn verdict(run: &Run) -> Vec<Control> {
                 }
             }
             buttons.extend(trouble.iter().flat_map(|it| remedies(run, it)));
-            let goals = if missed.len() == 1 { "a goal".into() } else { count(missed.len(), "goal") };
-            TextStyle::Bad.text(&format!("It misses {goals}. {}.{cause} {advice}", first.describe()))
+            let goals =
+                if missed.len() == 1 { "a goal".into() } else { count(missed.len(), "goal") };
+            TextStyle::Bad
+                .text(&format!("It misses {goals}. {}.{cause} {advice}", first.describe()))
         }
     };
 
-    [sentence].into_iter().chain((!buttons.is_empty()).then_some(Control::Buttons(buttons))).collect()
+    [sentence]
+        .into_iter()
+        .chain((!buttons.is_empty()).then_some(Control::Buttons(buttons)))
+        .collect()
 }
 
-/// Buttons that lead to a part in trouble. Under a brief, the reader works out the number of machines.
+/// Buttons that lead to a part in trouble. Under a brief, the reader works out the number of
+/// machines.
 fn remedies(run: &Run, bottleneck: &Bottleneck) -> Vec<Button> {
     let Some(part) = run.design().parts.get(bottleneck.part) else { return Vec::new() };
-    let load = run.engine().seconds().iter().map(|second| second.parts[bottleneck.part].load).max().unwrap_or(0);
+    let load = run
+        .engine()
+        .seconds()
+        .iter()
+        .map(|second| second.parts[bottleneck.part].load)
+        .max()
+        .unwrap_or(0);
     let needed = (part.machines() * load).div_ceil(SUGGESTED_LOAD);
     let can_grow = matches!(part.kind, Kind::Service | Kind::Balancer)
         && part.kind.spec(Key::Machines).is_some_and(|spec| needed <= spec.most);
@@ -88,7 +122,11 @@ fn remedies(run: &Run, bottleneck: &Bottleneck) -> Vec<Button> {
         &format!("Give {} {needed} machines", part.name),
     );
     let change = Button::new(&key(&["inspect", &part.name]), &["Change ", &part.name].concat());
-    (can_grow && load > WHOLE && run.brief().is_none()).then_some(grow).into_iter().chain([change]).collect()
+    (can_grow && load > WHOLE && run.brief().is_none())
+        .then_some(grow)
+        .into_iter()
+        .chain([change])
+        .collect()
 }
 
 fn figures(run: &Run) -> Control {
@@ -107,10 +145,14 @@ fn figures(run: &Run) -> Control {
         show(Metric::Cost),
     );
     if engine.overdue() > 0 {
-        figures += &format!(" Still unanswered after over a second: {}.", count(engine.overdue() as usize, "request"));
+        figures += &format!(
+            " Still unanswered after over a second: {}.",
+            count(engine.overdue() as usize, "request")
+        );
     }
     if engine.scale() > 1 {
-        figures += &format!(" The run is scaled: one simulated request stands for {}.", engine.scale());
+        figures +=
+            &format!(" The run is scaled: one simulated request stands for {}.", engine.scale());
     }
     TextStyle::Soft.text(&figures)
 }
@@ -118,7 +160,12 @@ fn figures(run: &Run) -> Control {
 fn is_about_load(metric: Metric) -> bool {
     !matches!(
         metric,
-        Metric::Machines | Metric::Stale | Metric::Lost | Metric::Cost | Metric::Duplicates | Metric::Clashes
+        Metric::Machines
+            | Metric::Stale
+            | Metric::Lost
+            | Metric::Cost
+            | Metric::Duplicates
+            | Metric::Clashes
     )
 }
 
@@ -128,32 +175,43 @@ fn fills_cache_from_replica(run: &Run) -> bool {
             && part.chosen::<Commit>() == Commit::Local
             && part.chosen::<ReadFrom>() != ReadFrom::Primary
     };
-    run.design().parts.iter().any(|part| part.kind == Kind::Cache) && run.design().parts.iter().any(lags)
+    run.design().parts.iter().any(|part| part.kind == Kind::Cache)
+        && run.design().parts.iter().any(lags)
 }
 
 /// Whether retries made up over a third of a part's calls in some second.
 fn is_in_storm(run: &Run, part: usize) -> bool {
     let retries = |second: &Second| second.parts.iter().map(|it| it.retries).sum::<u64>();
-    run.engine()
-        .seconds()
-        .iter()
-        .any(|second| second.parts[part].load > WHOLE && retries(second) * 3 > second.parts[part].calls)
+    run.engine().seconds().iter().any(|second| {
+        second.parts[part].load > WHOLE && retries(second) * 3 > second.parts[part].calls
+    })
 }
 
 fn advice_on_goal(run: &Run, missed: GoalResult) -> &'static str {
     match missed.goal.metric {
-        Metric::P50 | Metric::P95 | Metric::P99 => "Follow a slow request to see where its time goes.",
+        Metric::P50 | Metric::P95 | Metric::P99 => {
+            "Follow a slow request to see where its time goes."
+        }
         Metric::Errors => "Follow a failed request to see where it ends.",
         Metric::Stale if fills_cache_from_replica(run) => {
-            "A cache can fetch an old value from a replica that lags, and keep it. Read from the primary, replicate in sync, or let copies expire."
+            "A cache can fetch an old value from a replica that lags, and keep it. Read from the \
+             primary, replicate in sync, or let copies expire."
         }
         Metric::Stale => "Old values come from caches, CDNs, queued writes and replicas that lag.",
-        Metric::Lost => "Writes are safe in a database with sync replication, and in a durable queue.",
-        Metric::Duplicates => "A retry repeats a write whose response was only late. Give its target idempotency keys.",
-        Metric::Clashes => {
-            "Two writes have read the same row before either changed it. Turn on row locking in the database."
+        Metric::Lost => {
+            "Writes are safe in a database with sync replication, and in a durable queue."
         }
-        Metric::Cost => "Take machines from the parts with the least load, and send large reads through a CDN.",
+        Metric::Duplicates => {
+            "A retry repeats a write whose response was only late. Give its target idempotency \
+             keys."
+        }
+        Metric::Clashes => {
+            "Two writes have read the same row before either changed it. Turn on row locking in \
+             the database."
+        }
+        Metric::Cost => {
+            "Take machines from the parts with the least load, and send large reads through a CDN."
+        }
         Metric::Growth if run.design().parts.iter().all(|part| part.kind != Kind::Workers) => {
             "A part gets more work than it can do. Give the busiest one more machines."
         }
@@ -166,49 +224,69 @@ fn advice_on_part(run: &Run, bottleneck: &Bottleneck) -> &'static str {
     let Some(part) = run.design().parts.get(bottleneck.part) else { return "" };
     match bottleneck.matter {
         Matter::OutOfThreads if !part.kind.has_machines() || bottleneck.load < SUGGESTED_LOAD => {
-            return "Limit the calls that may wait for it: a shorter timeout, a pool that fails at once, or a queue.";
+            return "Limit the calls that may wait for it: a shorter timeout, a pool that fails \
+                    at once, or a queue.";
         }
-        Matter::OutOfConnections => return "A pool needs as many connections as calls arrive while one is answered.",
+        Matter::OutOfConnections => {
+            return "A pool needs as many connections as calls arrive while one is answered.";
+        }
         Matter::Contended => {
-            return "One row takes one write at a time, however many machines there are. Hold it for less time, or queue its writes.";
+            return "One row takes one write at a time, however many machines there are. Hold it \
+                    for less time, or queue its writes.";
         }
         Matter::Overloaded if is_in_storm(run, bottleneck.part) => {
-            return "Retries add to its load, even with backoff. Retry less, refuse calls that would wait too long, or give it more machines.";
+            return "Retries add to its load, even with backoff. Retry less, refuse calls that \
+                    would wait too long, or give it more machines.";
         }
         Matter::Unreachable => return "Keep what a request needs in its own region.",
         _ => {}
     }
-    let is_hit = |part: usize| run.engine().machines(part).iter().any(|machine| machine.health == Health::Crashed);
+    let is_hit = |part: usize| {
+        run.engine().machines(part).iter().any(|machine| machine.health == Health::Crashed)
+    };
     let has_crash = is_hit(bottleneck.part);
-    let is_balanced =
-        |wire: &crate::model::Wire| wire.to == bottleneck.part && run.design().parts[wire.from].kind == Kind::Balancer;
+    let is_balanced = |wire: &crate::model::Wire| {
+        wire.to == bottleneck.part && run.design().parts[wire.from].kind == Kind::Balancer
+    };
     let design = run.design();
-    let callers = design.wires.iter().filter(|wire| wire.to == bottleneck.part).map(|wire| wire.from);
+    let callers =
+        design.wires.iter().filter(|wire| wire.to == bottleneck.part).map(|wire| wire.from);
     let neighbours = callers.flat_map(|from| design.wires_from(from).map(|wire| wire.to));
     let caches = Vec::from_iter(neighbours.filter(|to| design.parts[*to].kind == Kind::Cache));
-    let mut callers = design.wires.iter().filter(|wire| wire.to == bottleneck.part && wire.writes).peekable();
-    let is_queued = callers.peek().is_some() && callers.all(|wire| design.parts[wire.from].kind == Kind::Workers);
+    let mut callers =
+        design.wires.iter().filter(|wire| wire.to == bottleneck.part && wire.writes).peekable();
+    let is_queued = callers.peek().is_some()
+        && callers.all(|wire| design.parts[wire.from].kind == Kind::Workers);
     match part.kind {
         Kind::Outside | Kind::Store if is_queued && has_crash => {
-            "The queue keeps the messages until it is back. Restart it, and see whether the workers catch up."
+            "The queue keeps the messages until it is back. Restart it, and see whether the \
+             workers catch up."
         }
         Kind::Outside | Kind::Store if is_queued => {
-            "The queue only buys time. Call it less often, or let the workers wait longer for its answers."
+            "The queue only buys time. Call it less often, or let the workers wait longer for its \
+             answers."
         }
         Kind::Database if has_crash && is_queued && part.get(Key::Replicas) > 0 => {
-            "Its reads fail for a second, which retries can bridge. The queue keeps the writes until a replica takes over."
+            "Its reads fail for a second, which retries can bridge. The queue keeps the writes \
+             until a replica takes over."
         }
-        Kind::Database if has_crash && part.get(Key::Replicas) == 0 => "Give it a replica that can take over.",
+        Kind::Database if has_crash && part.get(Key::Replicas) == 0 => {
+            "Give it a replica that can take over."
+        }
         Kind::Database if has_crash => {
-            "Its reads fail for a second, and its writes until a replica takes over. Retries can save the reads, and a queue the writes."
+            "Its reads fail for a second, and its writes until a replica takes over. Retries can \
+             save the reads, and a queue the writes."
         }
         Kind::Database if caches.iter().any(|cache| is_hit(*cache)) => {
-            "A machine of the cache is down, so its reads land here. With more cache machines a crash loses fewer keys, and replicas can take the rest."
+            "A machine of the cache is down, so its reads land here. With more cache machines a \
+             crash loses fewer keys, and replicas can take the rest."
         }
         Kind::Database if !caches.is_empty() => {
             "A larger cache or replicas take more reads off it, and shards split its writes."
         }
-        Kind::Database => "A cache or replicas take reads off a database, and shards split its writes.",
+        Kind::Database => {
+            "A cache or replicas take reads off a database, and shards split its writes."
+        }
         Kind::Service if has_crash && !run.design().wires.iter().any(is_balanced) => {
             "Give it a redundant machine, and a load balancer that avoids the crashed one."
         }
@@ -217,7 +295,9 @@ fn advice_on_part(run: &Run, bottleneck: &Bottleneck) -> &'static str {
         }
         Kind::Queue if !has_crash => "Add workers, or speed up the parts that they call.",
         Kind::Limiter if !has_crash => "Raise its limit, if the parts behind it can do more.",
-        Kind::Outside | Kind::Store => "Call it less often, or through a queue, so that nobody waits for it.",
+        Kind::Outside | Kind::Store => {
+            "Call it less often, or through a queue, so that nobody waits for it."
+        }
         Kind::Cdn | Kind::Clients => "",
         _ => "Give it more machines.",
     }

@@ -25,8 +25,15 @@ impl Requests {
     pub fn single(mut all: Vec<Request>, lacks_seconds: bool) -> Requests {
         order::sort(&mut all);
         let (step_ms, note) = match lacks_seconds {
-            true => (60_000, "The times have no seconds, so the run spreads the requests of each minute evenly."),
-            false => (1_000, "The times are whole seconds, so the run spreads the requests of each second evenly."),
+            true => (
+                60_000,
+                "The times have no seconds, so the run spreads the requests of each minute evenly.",
+            ),
+            false => (
+                1_000,
+                "The times are whole seconds, so the run spreads the requests of each second \
+                 evenly.",
+            ),
         };
         let is_coarse = all.iter().all(|request| request.0.is_multiple_of(step_ms));
         if !is_coarse || all.windows(2).all(|pair| pair[0].0 < pair[1].0) {
@@ -36,12 +43,17 @@ impl Requests {
         Requests { all, note }
     }
 
-    /// Requests that are counted for each interval. With `is_rate`, the counts are requests per second.
+    /// Requests that are counted for each interval. With `is_rate`, the counts are requests per
+    /// second.
     pub fn counted(rows: Vec<Request>, counts: &[f64], is_rate: bool) -> Result<Requests, String> {
         let mut starts = rows.clone();
         order::sort(&mut starts);
-        let step_ms =
-            starts.windows(2).map(|pair| pair[1].0 - pair[0].0).filter(|step| *step > 0).min().unwrap_or(1_000);
+        let step_ms = starts
+            .windows(2)
+            .map(|pair| pair[1].0 - pair[0].0)
+            .filter(|step| *step > 0)
+            .min()
+            .unwrap_or(1_000);
         let scale = if is_rate { step_ms as f64 / 1e3 } else { 1.0 };
         let (mut all, mut sum) = (Vec::new(), 0.0);
         for (row, requests) in rows.into_iter().zip(counts) {
@@ -60,7 +72,10 @@ impl Requests {
         }
         order::sort(&mut all);
         spread(&mut all, step_ms);
-        Ok(Requests { all, note: "Each row counts requests, which the run spreads evenly until the next row." })
+        Ok(Requests {
+            all,
+            note: "Each row counts requests, which the run spreads evenly until the next row.",
+        })
     }
 
     /// The part of the requests that a run plays, and the user who sends the most of those.
@@ -78,15 +93,22 @@ impl Requests {
             ranks[*user as usize] = u16::try_from(rank).unwrap_or(u16::MAX);
         }
         let start = played.first().map_or(0, |first| first.0 / 1_000 * 1_000);
-        let arrivals = played.iter().map(|(at, user)| ((at - start) as u32, ranks[*user as usize])).collect();
+        let arrivals =
+            played.iter().map(|(at, user)| ((at - start) as u32, ranks[*user as usize])).collect();
         (Rc::new(arrivals), by_rank.first().copied().unwrap_or(0))
     }
 
-    /// The most requests within a second. Times that were spread only count within the second that they came from.
+    /// The most requests within a second. Times that were spread only count within the second that
+    /// they came from.
     pub fn busiest_second(&self) -> usize {
         match self.note {
             "" => busiest(&self.all, 1_000).len(),
-            _ => self.all.chunk_by(|a, b| a.0 / 1_000 == b.0 / 1_000).map(<[Request]>::len).max().unwrap_or(0),
+            _ => self
+                .all
+                .chunk_by(|a, b| a.0 / 1_000 == b.0 / 1_000)
+                .map(<[Request]>::len)
+                .max()
+                .unwrap_or(0),
         }
     }
 }

@@ -18,20 +18,28 @@ pub struct Log {
     pub has_more: bool,
 }
 
-pub const RULES: &[Rule<Log>] = &[sidecar, past_limit, peak, busiest_user, other_rows, spread, partly_played];
+pub const RULES: &[Rule<Log>] =
+    &[sidecar, past_limit, peak, busiest_user, other_rows, spread, partly_played];
 
 fn sidecar(log: &Log) -> Option<Finding> {
-    let finding = Finding::risk(format!("{SIDECAR} is Istio’s sidecar, which hides the real clients."));
+    let finding =
+        Finding::risk(format!("{SIDECAR} is Istio’s sidecar, which hides the real clients."));
     Some(finding.remedy("Log X-Forwarded-For, or paste the log of istio-proxy.").on([log.sidecar?]))
 }
 
 fn past_limit(log: &Log) -> Option<Finding> {
-    let head = format!("Only the first {} are read, and the rest is left out.", count(MOST_READ, "request"));
+    let head = format!(
+        "Only the first {} are read, and the rest is left out.",
+        count(MOST_READ, "request")
+    );
     log.has_more.then(|| Finding::risk(head).on_field("time"))
 }
 
 fn peak(Log { requests, .. }: &Log) -> Option<Finding> {
-    let finding = Finding::note(format!("The busiest second has {}.", count(requests.busiest_second(), "request")));
+    let finding = Finding::note(format!(
+        "The busiest second has {}.",
+        count(requests.busiest_second(), "request")
+    ));
     let seconds = (requests.all.last()?.0 - requests.all.first()?.0) / 1_000 + 1;
     let average = match requests.all.len() as f64 / seconds as f64 {
         ..0.1 => "below 0.1".into(),
@@ -41,7 +49,8 @@ fn peak(Log { requests, .. }: &Log) -> Option<Finding> {
 }
 
 fn busiest_user(log: &Log) -> Option<Finding> {
-    let finding = Finding::note(format!("User 1 is the busiest one: {}.", log.busiest_user.as_ref()?));
+    let finding =
+        Finding::note(format!("User 1 is the busiest one: {}.", log.busiest_user.as_ref()?));
     let sent = count(log.arrivals.iter().filter(|(_, rank)| *rank == 0).count(), "request");
     Some(finding.because(format!("It sends {sent} in the run.")).on_field("client"))
 }
@@ -56,6 +65,9 @@ fn spread(log: &Log) -> Option<Finding> {
 }
 
 fn partly_played(log: &Log) -> Option<Finding> {
-    let head = format!("The run plays only the busiest part, with {}.", count(log.arrivals.len(), "request"));
+    let head = format!(
+        "The run plays only the busiest part, with {}.",
+        count(log.arrivals.len(), "request")
+    );
     (log.arrivals.len() < log.requests.all.len()).then(|| Finding::limit(head))
 }

@@ -2,16 +2,22 @@
 
 use super::requests::{MOST_READ, Requests};
 use super::rules::{Log, RULES, SIDECAR};
-use explainer::own_data::{Fit, Import, Imported, InputMode, Line, Reading, Rows, Span, Text, judge};
+use explainer::own_data::{
+    Fit, Import, Imported, InputMode, Line, Reading, Rows, Span, Text, judge,
+};
 use explainer::words::count;
 use histories::history::Names;
-use parsers::records::{self, Filter, Guess, Notation, Picker, Place, Records, Row, Sample, Timeline, find, log};
+use parsers::records::{
+    self, Filter, Guess, Notation, Picker, Place, Records, Row, Sample, Timeline, find, log,
+};
 
 pub const TIMES: Import = Import {
     key: "times",
     kind: "times",
     title: "Request times",
-    hint: "An access log, a table (CSV or a spreadsheet’s cells), JSON, or one request per line. Each request needs a time: seconds, a Unix time or a date. A client or user is optional, and rows may also count the requests of each second or minute.",
+    hint: "An access log, a table (CSV or a spreadsheet’s cells), JSON, or one request per line. \
+           Each request needs a time: seconds, a Unix time or a date. A client or user is \
+           optional, and rows may also count the requests of each second or minute.",
     example: "time,user\n0.5,shop\n1.0,crawler\n1.1,crawler\n1.1,crawler\n1.2,crawler\n1.2,crawler\n1.3,crawler\n1.3,crawler\n1.4,crawler\n2.5,shop\n4.0,shop\n",
     fit: |text| records::fit(text, |sample, _| fit(sample)),
     fields: include_str!("fields.tsv"),
@@ -20,13 +26,17 @@ pub const TIMES: Import = Import {
     read,
 };
 
-const NEEDED: &str = "Paste an access log, a table with a column of times, or one time per line, such as 12.5 for seconds since the start.";
+const NEEDED: &str = "Paste an access log, a table with a column of times, or one time per line, \
+                      such as 12.5 for seconds since the start.";
 
 fn fit(sample: &Sample) -> Fit {
     let guess = find::time(sample);
     let Some(time) = guess.value.filter(|_| sample.len() > 1) else { return Fit::No };
     // Any sorted column may be guessed to be the time, such as the clicks of a ranking.
-    if guess.question.is_some() && time.is_numeric() && !time.is_positional() && !records::names::TIME.fits(&time.name)
+    if guess.question.is_some()
+        && time.is_numeric()
+        && !time.is_positional()
+        && !records::names::TIME.fits(&time.name)
     {
         return Fit::No;
     }
@@ -34,7 +44,8 @@ fn fit(sample: &Sample) -> Fit {
     let is_sure = |guess: Guess<Option<&records::Field>>| {
         guess.question.is_none() && guess.value.is_some_and(|it| !it.name.is_empty())
     };
-    let are_requests = has_paths || is_sure(find::client(sample, &[time])) || is_sure(find::count(sample, time));
+    let are_requests =
+        has_paths || is_sure(find::client(sample, &[time])) || is_sure(find::count(sample, time));
     if are_requests && !time.is_positional() { Fit::Likely } else { Fit::Possible }
 }
 
@@ -47,13 +58,16 @@ fn read(text: &Text) -> Result<Reading, String> {
         return Err(format!("{} {NEEDED}", find::why_no_time(&sample)));
     };
     if find::has_rounded_times(time) {
-        let why = "A spreadsheet has rounded these times to a few digits. Format their column as a number, and copy it again.";
+        let why = "A spreadsheet has rounded these times to a few digits. Format their column as \
+                   a number, and copy it again.";
         return Err(why.into());
     }
-    let date = find::date(&sample, time).and_then(|date| picker.field("date", &sample, Guess::sure(Some(date))));
+    let date = find::date(&sample, time)
+        .and_then(|date| picker.field("date", &sample, Guess::sure(Some(date))));
     let timeline = Timeline::new(&sample, time, &mut picker);
     let guess = find::count(&sample, time);
-    let may_count = guess.value.is_some() || sample.fields.iter().any(|it| it.place != time.place && it.is_numeric());
+    let may_count = guess.value.is_some()
+        || sample.fields.iter().any(|it| it.place != time.place && it.is_numeric());
     let counted = if may_count { picker.field("count", &sample, guess) } else { None };
     let counts = counted.map(|field| Counts {
         place: field.place.clone(),
@@ -63,9 +77,21 @@ fn read(text: &Text) -> Result<Reading, String> {
     let taken: Vec<_> = [Some(time), date, counted].into_iter().flatten().collect();
     let client = picker.field("client", &sample, find::client(&sample, &taken));
     let place = |field: &records::Field| field.place.clone();
-    let fields = Fields { time: place(time), date: date.map(place), client: client.map(place), counts, filter };
+    let fields = Fields {
+        time: place(time),
+        date: date.map(place),
+        client: client.map(place),
+        counts,
+        filter,
+    };
     let records = Records::new(&sample.layout, picker.roles());
-    Ok(Reading::Rows(Box::new(Times { records, fields, picker, timeline, tally: Tally::default() })))
+    Ok(Reading::Rows(Box::new(Times {
+        records,
+        fields,
+        picker,
+        timeline,
+        tally: Tally::default(),
+    })))
 }
 
 /// A field that says how many requests each row stands for.
@@ -120,9 +146,14 @@ impl Tally {
         };
         let time = row.get(Some(&fields.time));
         let requests = fields.counts.as_ref().map(read_count).transpose();
-        match requests.and_then(|requests| timeline.push(row.get(fields.date.as_ref()), time).map(|()| requests)) {
+        match requests.and_then(|requests| {
+            timeline.push(row.get(fields.date.as_ref()), time).map(|()| requests)
+        }) {
             Ok(requests) => self.counts.extend(requests),
-            Err(_) if row.is_total(None) || self.users.is_empty() && self.faulty == 0 && row.is_heading() => {
+            Err(_)
+                if row.is_total(None)
+                    || self.users.is_empty() && self.faulty == 0 && row.is_heading() =>
+            {
                 row.skip("a heading or a total");
                 return Ok(());
             }
@@ -163,16 +194,22 @@ impl Rows for Times {
         let Tally { users, names, counts, faulty, others, sidecar, has_more } = tally;
         let times_ms = timeline.finish(&mut picker);
         if times_ms.is_empty() || times_ms.len() < faulty {
-            return Err(format!("Most lines have no valid time in the field that was taken for it. {NEEDED}"));
+            return Err(format!(
+                "Most lines have no valid time in the field that was taken for it. {NEEDED}"
+            ));
         }
         let timed = times_ms.into_iter().zip(users).collect();
         let requests = match fields.counts {
             Some(field) => Requests::counted(timed, &counts, field.is_rate)?,
             None => Requests::single(timed, timeline.lacks_seconds()),
         };
-        let summary = format!("{} from {}", count(requests.all.len(), "request"), count(names.len(), "user"));
+        let summary =
+            format!("{} from {}", count(requests.all.len(), "request"), count(names.len(), "user"));
         let (arrivals, busiest) = requests.arrivals(names.len());
-        let busiest_user = names.get(busiest).filter(|name| names.len() > 1 && !name.is_empty()).map(link::shorten);
+        let busiest_user = names
+            .get(busiest)
+            .filter(|name| names.len() > 1 && !name.is_empty())
+            .map(link::shorten);
         let log = Log { requests, arrivals, busiest_user, others, sidecar, has_more };
         let mut findings = judge(&log, RULES);
         findings.extend(records.shortfall());

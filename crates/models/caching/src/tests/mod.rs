@@ -33,11 +33,14 @@ enum Op {
 /// Checks that both implementations of an eviction policy have the same lists, in the same order.
 fn same(cache: &Cache, plain: &Naive) -> Result<(), TestCaseError> {
     let of = |at: u32| -> Vec<(Key, u64)> {
-        let mut all: Vec<_> = cache.arena.each(at).map(|(_, node)| (node.key, u64::from(node.size))).collect();
+        let mut all: Vec<_> =
+            cache.arena.each(at).map(|(_, node)| (node.key, u64::from(node.size))).collect();
         all.reverse();
         all
     };
-    let plainly = |list: &List| -> Vec<(Key, u64)> { list.iter().map(|item| (item.key, item.size)).collect() };
+    let plainly = |list: &List| -> Vec<(Key, u64)> {
+        list.iter().map(|item| (item.key, item.size)).collect()
+    };
     let at: &[u32] = match cache.rule {
         Policy::Lfu | Policy::Random => &[],
         Policy::TinyLfu => &[list::WINDOW, list::PROBATION, list::PROTECTED],
@@ -52,8 +55,13 @@ fn same(cache: &Cache, plain: &Naive) -> Result<(), TestCaseError> {
             prop_assert_eq!(of(at), plainly(list));
         }
     }
-    let mut keys: Vec<Key> =
-        cache.lists().iter().filter(|shown| !shown.ghost).flat_map(|shown| &shown.entries).map(|e| e.key).collect();
+    let mut keys: Vec<Key> = cache
+        .lists()
+        .iter()
+        .filter(|shown| !shown.ghost)
+        .flat_map(|shown| &shown.entries)
+        .map(|e| e.key)
+        .collect();
     keys.sort_unstable();
     prop_assert_eq!(&keys, &plain.keys());
     prop_assert_eq!(keys.len(), cache.len());
@@ -122,7 +130,8 @@ proptest! {
                                  keys in prop::collection::vec(keys(), 0..200)) {
         let ops: Vec<Op> = keys.iter().map(|key| Op::Request(*key, 1)).collect();
         run(rule, capacity, seed, &ops)?;
-        // `request` does the same as `hit` and then `insert`, but faster. It must give the same hits and misses.
+        // `request` does the same as `hit` and then `insert`, but faster. It must give the same
+        // hits and misses.
         let (mut fast, mut slow, mut out) = (Cache::new(rule, capacity, seed), Cache::new(rule, capacity, seed), Vec::new());
         for key in keys {
             let hit = slow.hit(key);
@@ -161,7 +170,8 @@ proptest! {
     #[test]
     fn the_optimum_misses_least(capacity in 1u64..12, trace in prop::collection::vec(keys(), 1..200)) {
         let next = next_uses(&trace);
-        // For comparison, a plain simulation of the optimum: it evicts the entry whose next use is furthest away.
+        // For comparison, a plain simulation of the optimum: it evicts the entry whose next use is
+        // furthest away.
         let (mut held, mut cache): (Vec<Key>, _) = (Vec::new(), Optimal::new(trace.len(), capacity));
         let mut best = 0;
         for (at, key) in trace.iter().enumerate() {
@@ -196,7 +206,8 @@ fn the_sketch_never_counts_too_few_and_forgets_by_halves() {
     assert!((0..50).all(|key| sketch.frequency(key) >= (key % 20).min(15)));
     let exact = (0..50).filter(|key| sketch.frequency(*key) == (key % 20).min(15)).count();
     assert!(exact > 40, "{exact}");
-    // The sketch has counted about 400 requests so far. At 2,560, the shortest period, it halves all counters.
+    // The sketch has counted about 400 requests so far. At 2,560, the shortest period, it halves
+    // all counters.
     let before = sketch.frequency(19);
     let mut other = 1_000;
     while sketch.frequency(19) >= before {
@@ -222,7 +233,9 @@ fn a_moving_window_keeps_every_entry_within_the_capacity() {
                 cache.insert(key, 1 + random.below(largest), &mut Vec::new());
             }
             assert_eq!(cache.arena.lists.iter().map(|list| list.size).sum::<u64>(), cache.used());
-            assert!(cache.used() <= capacity && cache.arena.size(list::WINDOW) <= cache.limits.first);
+            assert!(
+                cache.used() <= capacity && cache.arena.size(list::WINDOW) <= cache.limits.first
+            );
             has_moved |= cache.limits != Limits::of(Policy::TinyLfu, capacity);
         }
         assert!(has_moved, "{capacity}");

@@ -1,5 +1,6 @@
-//! A second, plain implementation of the eviction policies, to test the fast one. Each list is a vector with the oldest
-//! entry first, and is searched from end to end. W-TinyLFU's window keeps its size, as it does in a short run.
+//! A second, plain implementation of the eviction policies, to test the fast one. Each list is a
+//! vector with the oldest entry first, and is searched from end to end. W-TinyLFU's window keeps
+//! its size, as it does in a short run.
 
 use super::super::sketch::Sketch;
 use super::super::{Key, Policy};
@@ -16,10 +17,12 @@ pub type List = Vec<Item>;
 pub struct Naive {
     rule: Policy,
     cap: f64,
-    /// The lists of cached entries. Most policies have one list. 2Q has A1in and Am, ARC has T1 and T2, S3-FIFO has the
-    /// small and the main queue, and W-TinyLFU has the window, probation and protected segments.
+    /// The lists of cached entries. Most policies have one list. 2Q has A1in and Am, ARC has T1 and
+    /// T2, S3-FIFO has the small and the main queue, and W-TinyLFU has the window, probation and
+    /// protected segments.
     pub held: [List; 3],
-    /// The lists of ghosts (keys without values): 2Q's A1out, ARC's B1 and B2, S3-FIFO's ghost queue.
+    /// The lists of ghosts (keys without values): 2Q's A1out, ARC's B1 and B2, S3-FIFO's ghost
+    /// queue.
     pub ghosts: [List; 2],
     p: f64,
     hand: Option<Key>,
@@ -44,7 +47,17 @@ impl Naive {
     pub fn new(rule: Policy, cap: u64, sketch: Sketch) -> Naive {
         let (held, ghosts) = Default::default();
         let cap = cap as f64;
-        Naive { rule, cap, held, ghosts, p: 0.0, hand: None, evicted: false, weighted: false, sketch }
+        Naive {
+            rule,
+            cap,
+            held,
+            ghosts,
+            p: 0.0,
+            hand: None,
+            evicted: false,
+            weighted: false,
+            sketch,
+        }
     }
 
     pub fn used(&self) -> f64 {
@@ -91,7 +104,11 @@ impl Naive {
                 let item = pull(a, key).or_else(|| pull(b, key)).unwrap();
                 b.push(item);
             }
-            Policy::S3Fifo => a.iter_mut().chain(b).filter(|item| item.key == key).for_each(|item| item.count += 1),
+            Policy::S3Fifo => a
+                .iter_mut()
+                .chain(b)
+                .filter(|item| item.key == key)
+                .for_each(|item| item.count += 1),
             Policy::TinyLfu if self.sketch.period() == 0 => {}
             Policy::TinyLfu => {
                 self.sketch.count(key);
@@ -130,7 +147,8 @@ impl Naive {
         ghosts.push(Item { count: 0, ..item });
     }
 
-    /// Evicts one entry. For the random policy, `drawn` is the entry that the real implementation has chosen.
+    /// Evicts one entry. For the random policy, `drawn` is the entry that the real implementation
+    /// has chosen.
     fn evict(&mut self, second: bool, drawn: Option<Key>) -> Key {
         let cap = self.cap;
         let [a, b, _] = &mut self.held;
@@ -205,8 +223,9 @@ impl Naive {
         }
     }
 
-    /// Makes W-TinyLFU's window and its main part fit their sizes again. `drawn` has the entries that the real
-    /// implementation evicted, in order. They are needed because a newcomer may be admitted by chance.
+    /// Makes W-TinyLFU's window and its main part fit their sizes again. `drawn` has the entries
+    /// that the real implementation evicted, in order. They are needed because a newcomer may be
+    /// admitted by chance.
     fn settle(&mut self, drawn: &[Key]) -> Vec<Key> {
         let window = self.window();
         let mut newcomers: Vec<Key> = Vec::new();
@@ -231,7 +250,11 @@ impl Naive {
                 (None, Some(new)) => new,
                 (Some(old), Some(new)) => {
                     let (its, other) = (self.sketch.frequency(old), self.sketch.frequency(new));
-                    if other > its || other > 5 && drawn.get(gone.len()) == Some(&old) { old } else { new }
+                    if other > its || other > 5 && drawn.get(gone.len()) == Some(&old) {
+                        old
+                    } else {
+                        new
+                    }
                 }
                 (None, None) => self.held[2].iter().chain(&self.held[0]).next().unwrap().key,
             };
@@ -260,7 +283,11 @@ impl Naive {
             return vec![key];
         }
         if self.hit(key) {
-            self.held.iter_mut().flatten().filter(|item| item.key == key).for_each(|item| item.size = bytes);
+            self.held
+                .iter_mut()
+                .flatten()
+                .filter(|item| item.key == key)
+                .for_each(|item| item.size = bytes);
             self.weighted |= bytes != 1;
             let gone = self.room(0.0, false, drawn);
             self.trim();
@@ -304,7 +331,8 @@ impl Naive {
                         } else {
                             self.ghosts[0].remove(0);
                         }
-                    } else if self.used() + b1 + b2 + need > 2.0 * cap && !self.ghosts[1].is_empty() {
+                    } else if self.used() + b1 + b2 + need > 2.0 * cap && !self.ghosts[1].is_empty()
+                    {
                         self.ghosts[1].remove(0);
                     }
                 }
@@ -334,7 +362,9 @@ impl Naive {
 
     fn trim(&mut self) {
         if self.rule == Policy::Arc {
-            while size(&self.held[0]) + size(&self.ghosts[0]) > self.cap && !self.ghosts[0].is_empty() {
+            while size(&self.held[0]) + size(&self.ghosts[0]) > self.cap
+                && !self.ghosts[0].is_empty()
+            {
                 self.ghosts[0].remove(0);
             }
             while self.used() + size(&self.ghosts[0]) + size(&self.ghosts[1]) > 2.0 * self.cap

@@ -24,23 +24,32 @@ pub struct Tier {
 }
 
 impl Price {
-    /// Puts the price on the stack, as the average over the tiers of the `amount` on top of it. If that is not a size
-    /// or a bandwidth, the most expensive tier applies.
+    /// Puts the price on the stack, as the average over the tiers of the `amount` on top of it. If
+    /// that is not a size or a bandwidth, the most expensive tier applies.
     pub(super) fn load(&self, amount: &Dim, program: &mut Vec<Op>) -> Result<Dim, String> {
         let Some(first) = self.tiers.first() else {
-            return Err(format!("this price list has no {0}: add a line {0} with your own price", self.name));
+            return Err(format!(
+                "this price list has no {0}: add a line {0} with your own price",
+                self.name
+            ));
         };
         let amount = amount.without_counts();
-        let is_traffic = amount == Dimension::BANDWIDTH.into() && self.dim.exponent(&Base::Time) == 0;
+        let is_traffic =
+            amount == Dimension::BANDWIDTH.into() && self.dim.exponent(&Base::Time) == 0;
         if is_traffic || amount == Dimension::DATA.into() {
             let period = if is_traffic { Unit::MONTH.factor() } else { 1.0 };
             program.push(Op::Size(first.price.to_bits()));
             for pair in self.tiers.windows(2) {
                 let change = pair[1].price - pair[0].price;
-                program.push(Op::Tier { from: (pair[1].from / period).to_bits(), change: change.to_bits() });
+                program.push(Op::Tier {
+                    from: (pair[1].from / period).to_bits(),
+                    change: change.to_bits(),
+                });
             }
         } else {
-            program.push(Op::Size(self.tiers.iter().fold(0.0, |most, tier| tier.price.max(most)).to_bits()));
+            program.push(Op::Size(
+                self.tiers.iter().fold(0.0, |most, tier| tier.price.max(most)).to_bits(),
+            ));
         }
         Ok(self.dim.clone())
     }
@@ -63,7 +72,9 @@ impl Sheet {
 
     /// `None` if a line has this name.
     pub fn price(&self, name: &str) -> Option<&Price> {
-        self.prices.iter().find(|price| price.name == name && self.names.find(name) == Some(MOST_LINES))
+        self.prices
+            .iter()
+            .find(|price| price.name == name && self.names.find(name) == Some(MOST_LINES))
     }
 
     /// The list prices that a line names.
@@ -80,16 +91,23 @@ impl Sheet {
         if self.outcome(line)?.dim.nouns().any(|(noun, _)| self.price(noun).is_some()) {
             return Some("the price is read as a unit: write × before it");
         }
-        let listed: usize = self.prices_in(line).iter().map(|price| price.tiers.len().saturating_sub(1)).sum();
+        let listed: usize =
+            self.prices_in(line).iter().map(|price| price.tiers.len().saturating_sub(1)).sum();
         if listed == 0 {
             return None;
         }
         if self.program(line).iter().filter(|op| matches!(op, Op::Tier { .. })).count() < listed {
-            return Some("this is the most expensive tier: for the others, write the whole amount × the price");
+            return Some(
+                "this is the most expensive tier: for the others, write the whole amount × the \
+                 price",
+            );
         }
         let nodes = self.lines[line].parsed.as_ref()?.expr.nodes();
         let is_partial = nodes.iter().any(|node| self.multiplies_a_bill(node));
-        is_partial.then_some("the tiers apply only to the amount beside the price: write a month’s amount × the price")
+        is_partial.then_some(
+            "the tiers apply only to the amount beside the price: write a month’s amount × the \
+             price",
+        )
     }
 
     /// As in `1 GB × egress_price × 1 M users`. A smaller factor may turn a month into a year.

@@ -36,8 +36,8 @@ fn order_does_not_matter_and_counted_things_do_not_hinder() {
     assert_eq!(value(sheet, "free"), 57.6e9);
 }
 
-/// The result of “2 students × 40 GB/s” is shown as a data rate, without the students. So the students must not come
-/// back when a later line divides this rate by another one.
+/// The result of “2 students × 40 GB/s” is shown as a data rate, without the students. So the
+/// students must not come back when a later line divides this rate by another one.
 #[test]
 fn what_has_cancelled_stays_away() {
     let sheet = "egress = 2 students × 40 GB/s\nlinks = egress / (10 Gbit/s)";
@@ -50,7 +50,11 @@ fn what_has_cancelled_stays_away() {
 fn faults_say_what_and_where() {
     for (text, from, why) in [
         ("a = 5 MB + 3 requests", 4, "bytes and requests cannot be added"),
-        ("a = 3 requests/s − 2 users/s", 4, "requests per second and users per second cannot be subtracted"),
+        (
+            "a = 3 requests/s − 2 users/s",
+            4,
+            "requests per second and users per second cannot be subtracted",
+        ),
         ("a = y\ny = a", 3, "need each other’s results: a ← y ← a"),
         ("a = a + 1", 3, "“a” uses itself"),
         ("users = 5\nx = user × 2", 4, "no line is called “user”: did you mean “users”?"),
@@ -71,7 +75,11 @@ fn faults_say_what_and_where() {
         ("hr = 5\na = hr × 2", 0, "“hr” is a unit already"),
         ("a = 1,5,2", 4, "misplaced comma"),
         ("We expect 10 million users", 0, "a line is a name"),
-        ("users = 5\na = users/user", 10, "did you mean “users”? To count one of them, write 1 user"),
+        (
+            "users = 5\na = users/user",
+            10,
+            "did you mean “users”? To count one of them, write 1 user",
+        ),
         ("x = 4\na = 3x", 5, "“x” is a line here"),
         ("a = 3 of 5 servers", 6, "such as 20% of users"),
         ("n = 5\na = 7 users of n", 12, "such as 20% of users"),
@@ -172,19 +180,36 @@ fn what_people_write() {
         ("qps = 50 queries/s\na = qps / 5 qps", 10.0),
         ("rps = 2 M requests/day\na = rps / 1 rps", 2e6 / 86_400.0),
     ] {
-        assert!((value(text, "a") - wanted).abs() <= wanted.abs() * 1e-12, "{text}: {}", value(text, "a"));
+        assert!(
+            (value(text, "a") - wanted).abs() <= wanted.abs() * 1e-12,
+            "{text}: {}",
+            value(text, "a")
+        );
     }
-    assert_eq!(Sheet::read("# a heading\n\n3 × 4").lines[2].outcome.as_ref().unwrap().as_ref().unwrap().value, 12.0);
+    assert_eq!(
+        Sheet::read("# a heading\n\n3 × 4").lines[2]
+            .outcome
+            .as_ref()
+            .unwrap()
+            .as_ref()
+            .unwrap()
+            .value,
+        12.0
+    );
 }
 
 fn shown_last(text: &str) -> String {
     let sheet = Sheet::read(text);
     let last = sheet.lines.len() - 1;
     let shown = crate::shown(&sheet, last);
-    shown.unwrap_or_else(|| panic!("{text}: {:?}", sheet.lines[last].outcome)).text().replace('\u{a0}', " ")
+    shown
+        .unwrap_or_else(|| panic!("{text}: {:?}", sheet.lines[last].outcome))
+        .text()
+        .replace('\u{a0}', " ")
 }
 
-/// Rounding applies in the units that the user wrote, such as months or terabytes, not in seconds or bytes.
+/// Rounding applies in the units that the user wrote, such as months or terabytes, not in seconds
+/// or bytes.
 #[test]
 fn what_is_rounded_is_what_one_reads() {
     for (text, wanted) in [
@@ -239,9 +264,14 @@ fn both_ends_of_a_range_may_have_their_unit() {
         ("a = 5..10%", 0.05, 0.1),
     ] {
         let sheet = Sheet::read(text);
-        let Some((_, range)) = sheet.literals.first() else { panic!("{text}: {:?}", sheet.lines[0].outcome) };
+        let Some((_, range)) = sheet.literals.first() else {
+            panic!("{text}: {:?}", sheet.lines[0].outcome)
+        };
         let near = |a: f64, b: f64| (a * range.unit.factor - b).abs() <= b * 1e-12;
-        assert!(near(range.low, low) && near(range.high, high) && sheet.outcome(0).is_some(), "{text}: {range:?}");
+        assert!(
+            near(range.low, low) && near(range.high, high) && sheet.outcome(0).is_some(),
+            "{text}: {range:?}"
+        );
     }
     assert!(fault("a = 10 GB..1 s").why.contains("bytes and seconds"));
     assert!(fault("a = 1 TB..10 GB").why.contains("smaller number first"));
@@ -267,27 +297,33 @@ fn short_words_for_requests_and_bytes_a_second() {
 
 #[test]
 fn long_chains_and_deep_nesting_end() {
-    let chain: String = (0..400).map(|i| format!("l{i} = l{} + 1\n", i + 1)).collect::<String>() + "l400 = 1";
+    let chain: String =
+        (0..400).map(|i| format!("l{i} = l{} + 1\n", i + 1)).collect::<String>() + "l400 = 1";
     assert_eq!(value(&chain, "l0"), 401.0);
     assert!(fault(&format!("a = {}1", "(".repeat(300))).why.contains("deep"));
     assert!(fault(&format!("a = {}1", "-".repeat(300))).why.contains("deep"));
     assert!(fault(&format!("a = 1{}", "^2".repeat(150))).why.len() > 3);
 }
 
-/// Functions such as `series` and `max` accept hundreds of values. If there are too many, the message names the limit.
+/// Functions such as `series` and `max` accept hundreds of values. If there are too many, the
+/// message names the limit.
 #[test]
 fn functions_take_hundreds_of_values() {
-    let many = |function: &str, n: usize| format!("a = {function}{}99.9%)", "99.9%; ".repeat(n - 1));
+    let many =
+        |function: &str, n: usize| format!("a = {function}{}99.9%)", "99.9%; ".repeat(n - 1));
     let series = value(&many("series(", 300), "a");
     assert!((series - libm::pow(0.999, 300.0)).abs() < 1e-9, "{series}");
     assert!((value(&many("max(", 900), "a") - 0.999).abs() < 1e-12);
     assert!(value(&many("of(150; ", 300), "a") > 0.999_999);
-    assert!(fault(&many("parallel(", 1_001)).why.contains("1,000 values at most, and these are 1,001"));
+    assert!(
+        fault(&many("parallel(", 1_001)).why.contains("1,000 values at most, and these are 1,001")
+    );
     assert!(fault(&format!("a = 1{}", " + 1".repeat(300))).why.contains("200 operators at most"));
 }
 
-/// A unit such as `day` is rejected as a line name (`day = 86400`). Lines that refer to the name get an error rather
-/// than silently using the unit. In a compound unit such as `7 MB/day`, the word still means the unit.
+/// A unit such as `day` is rejected as a line name (`day = 86400`). Lines that refer to the name
+/// get an error rather than silently using the unit. In a compound unit such as `7 MB/day`, the
+/// word still means the unit.
 #[test]
 fn what_uses_a_refused_name_has_no_value() {
     let sheet = Sheet::read("hr = 5\na = hr × 2\nday = 86400\nrps = 10 M / day\nrate = 7 MB/day");
@@ -301,22 +337,45 @@ fn what_uses_a_refused_name_has_no_value() {
 #[test]
 fn ratios_of_things_are_shown_in_per_cent() {
     assert_eq!(shown_last("a = 10,000 clicks/s / 500,000 queries/s in %"), "2%");
-    assert_eq!(shown_last("clicks = 10 clicks/s\nqueries = 40 queries/s\na = clicks / queries in %"), "25%");
+    assert_eq!(
+        shown_last("clicks = 10 clicks/s\nqueries = 40 queries/s\na = clicks / queries in %"),
+        "25%"
+    );
     assert!(fault("a = 5 MB in %").why.contains("cannot be shown"));
 }
 
 #[test]
 fn headings_and_sentences_are_no_calculations() {
-    let sheet =
-        Sheet::read("Traffic estimates\nAssumptions:\n---\n| Metric | Value |\n|---|---|\n| DAU | 10 M |\nStorage\n");
-    let values: Vec<usize> = (0..sheet.lines.len()).filter(|line| sheet.lines[*line].outcome.is_some()).collect();
+    let sheet = Sheet::read(
+        "Traffic estimates\n\
+         Assumptions:\n\
+         ---\n\
+         | Metric | Value |\n\
+         |---|---|\n\
+         | DAU | 10 M |\n\
+         Storage\n",
+    );
+    let values: Vec<usize> =
+        (0..sheet.lines.len()).filter(|line| sheet.lines[*line].outcome.is_some()).collect();
     assert_eq!(values, [5], "{:?}", sheet.lines);
 }
 
 #[test]
 fn large_numbers_may_be_words() {
-    let words = [("hundred", 2), ("Thousand", 3), ("lakhs", 5), ("Mio", 6), ("crore", 7), ("Billion", 9), ("Mrd", 9)];
+    let words = [
+        ("hundred", 2),
+        ("Thousand", 3),
+        ("lakhs", 5),
+        ("Mio", 6),
+        ("crore", 7),
+        ("Billion", 9),
+        ("Mrd", 9),
+    ];
     for (word, zeros) in words.into_iter().chain([("billions", 9), ("Trillion", 12)]) {
-        assert_eq!(value(&format!("users = 3 {word} users"), "users"), (3 * 10u64.pow(zeros)) as f64, "{word}");
+        assert_eq!(
+            value(&format!("users = 3 {word} users"), "users"),
+            (3 * 10u64.pow(zeros)) as f64,
+            "{word}"
+        );
     }
 }

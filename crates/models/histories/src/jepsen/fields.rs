@@ -1,5 +1,5 @@
-//! The meaning of a record's fields, whatever names a tool gives them: `process`, `client` or `Thread ID`; `:f` or
-//! `"op"`; `start`, `call` or `invoke_time`.
+//! The meaning of a record's fields, whatever names a tool gives them: `process`, `client` or
+//! `Thread ID`; `:f` or `"op"`; `start`, `call` or `invoke_time`.
 
 use super::form::Form;
 
@@ -53,8 +53,8 @@ pub enum Function {
     Write,
     Cas,
     Delete,
-    /// An operation on a data type other than a register, such as `enqueue`. Holds a phrase for the error message, such
-    /// as "uses a queue".
+    /// An operation on a data type other than a register, such as `enqueue`. Holds a phrase for the
+    /// error message, such as "uses a queue".
     Foreign(&'static str),
 }
 
@@ -64,7 +64,8 @@ struct Plain([u8; 24], usize);
 impl Plain {
     fn of(text: &str) -> Plain {
         let mut plain = Plain([0; 24], 0);
-        for (place, byte) in plain.0.iter_mut().zip(text.bytes().filter(u8::is_ascii_alphanumeric)) {
+        for (place, byte) in plain.0.iter_mut().zip(text.bytes().filter(u8::is_ascii_alphanumeric))
+        {
             *place = byte.to_ascii_lowercase();
             plain.1 += 1;
         }
@@ -78,10 +79,10 @@ impl Plain {
 
 fn start_or_end(word: &[u8]) -> Option<Name> {
     match word {
-        b"start" | b"started" | b"begin" | b"began" | b"call" | b"called" | b"invoke" | b"invoked" | b"invocation"
-        | b"inv" | b"t0" => Some(Name::Start),
-        b"end" | b"ended" | b"finish" | b"finished" | b"complete" | b"completed" | b"completion" | b"stop"
-        | b"stopped" | b"done" | b"t1" => Some(Name::End),
+        b"start" | b"started" | b"begin" | b"began" | b"call" | b"called" | b"invoke"
+        | b"invoked" | b"invocation" | b"inv" | b"t0" => Some(Name::Start),
+        b"end" | b"ended" | b"finish" | b"finished" | b"complete" | b"completed"
+        | b"completion" | b"stop" | b"stopped" | b"done" | b"t1" => Some(Name::End),
         _ => None,
     }
 }
@@ -91,7 +92,8 @@ pub fn name(key: &str) -> Name {
     match plain.text() {
         b"process" | b"processid" | b"proc" => Name::Process,
         b"client" | b"clientid" | b"clientname" => Name::Client,
-        b"thread" | b"threadid" | b"tid" | b"worker" | b"workerid" | b"session" | b"sessionid" | b"pid" => Name::Thread,
+        b"thread" | b"threadid" | b"tid" | b"worker" | b"workerid" | b"session" | b"sessionid"
+        | b"pid" => Name::Thread,
         b"f" | b"fn" | b"func" | b"function" => Name::Function,
         b"op" | b"operation" | b"optype" | b"opname" | b"operationtype" => Name::Operation,
         b"method" | b"cmd" | b"command" | b"action" => Name::Method,
@@ -102,7 +104,9 @@ pub fn name(key: &str) -> Name {
         b"value" | b"val" | b"v" => Name::Value,
         b"arg" | b"args" | b"argument" | b"arguments" => Name::Argument,
         b"input" | b"in" | b"request" | b"req" => Name::Input,
-        b"output" | b"out" | b"response" | b"resp" | b"reply" | b"returned" | b"returnvalue" => Name::Output,
+        b"output" | b"out" | b"response" | b"resp" | b"reply" | b"returned" | b"returnvalue" => {
+            Name::Output
+        }
         b"return" | b"ret" => Name::Return,
         b"key" | b"k" | b"register" | b"reg" | b"object" | b"obj" => Name::Key,
         b"from" | b"old" | b"oldvalue" | b"expected" | b"expect" => Name::From,
@@ -113,9 +117,12 @@ pub fn name(key: &str) -> Name {
         b"error" | b"err" => Name::Error,
         b"valid" => Name::Valid,
         word => {
-            // Strips time suffixes from field names such as `start_time_ms`, `endedAt` and `return_ts`.
+            // Strips time suffixes from field names such as `start_time_ms`, `endedAt` and
+            // `return_ts`.
             let mut word = word;
-            for suffix in [&b"ns"[..], b"us", b"ms", b"seconds", b"timestamp", b"time", b"ts", b"at"] {
+            for suffix in
+                [&b"ns"[..], b"us", b"ms", b"seconds", b"timestamp", b"time", b"ts", b"at"]
+            {
                 word = word.strip_suffix(suffix).filter(|rest| !rest.is_empty()).unwrap_or(word);
             }
             match word {
@@ -128,14 +135,16 @@ pub fn name(key: &str) -> Name {
 
 pub fn phase(word: &str) -> Option<Phase> {
     Some(match Plain::of(word).text() {
-        b"invoke" | b"invoked" | b"invocation" | b"inv" | b"call" | b"callevent" | b"begin" | b"start" | b"request" => {
-            Phase::Invoke
+        b"invoke" | b"invoked" | b"invocation" | b"inv" | b"call" | b"callevent" | b"begin"
+        | b"start" | b"request" => Phase::Invoke,
+        b"ok" | b"return" | b"returned" | b"returnevent" | b"response" | b"end" | b"success"
+        | b"succeeded" | b"complete" | b"completed" | b"done" | b"finish" | b"finished" => {
+            Phase::Ok
         }
-        b"ok" | b"return" | b"returned" | b"returnevent" | b"response" | b"end" | b"success" | b"succeeded"
-        | b"complete" | b"completed" | b"done" | b"finish" | b"finished" => Phase::Ok,
         b"fail" | b"failed" | b"failure" | b"rejected" => Phase::Fail,
         // After an error or a timeout, it is unknown whether the operation took effect.
-        b"info" | b"timeout" | b"timedout" | b"unknown" | b"error" | b"indeterminate" | b"crashed" => Phase::Info,
+        b"info" | b"timeout" | b"timedout" | b"unknown" | b"error" | b"indeterminate"
+        | b"crashed" => Phase::Info,
         _ => return None,
     })
 }
@@ -147,9 +156,11 @@ pub fn function(word: &str) -> Option<Function> {
         b"cas" | b"compareandset" | b"compareandswap" | b"casregister" => Function::Cas,
         b"delete" | b"del" => Function::Delete,
         b"add" => Function::Foreign("adds to a set or a counter"),
-        b"inc" | b"incr" | b"increment" | b"dec" | b"decr" | b"decrement" => Function::Foreign("changes a counter"),
-        b"enqueue" | b"dequeue" | b"drain" | b"push" | b"pop" | b"poll" | b"offer" | b"send" | b"publish"
-        | b"consume" => Function::Foreign("uses a queue"),
+        b"inc" | b"incr" | b"increment" | b"dec" | b"decr" | b"decrement" => {
+            Function::Foreign("changes a counter")
+        }
+        b"enqueue" | b"dequeue" | b"drain" | b"push" | b"pop" | b"poll" | b"offer" | b"send"
+        | b"publish" | b"consume" => Function::Foreign("uses a queue"),
         b"txn" | b"transaction" | b"tx" => Function::Foreign("has transactions"),
         b"append" | b"prepend" => Function::Foreign("appends to lists"),
         b"transfer" => Function::Foreign("moves money between accounts"),
@@ -161,7 +172,8 @@ pub fn function(word: &str) -> Option<Function> {
     })
 }
 
-/// A record's fields, each with its meaning. The fields of an inner map, such as `input`, come after the record's own.
+/// A record's fields, each with its meaning. The fields of an inner map, such as `input`, come
+/// after the record's own.
 pub struct Fields<'a>(Vec<(Name, &'a Form)>);
 
 impl<'a> Fields<'a> {
@@ -169,7 +181,8 @@ impl<'a> Fields<'a> {
         let Form::Map(pairs) = form else { return Fields(Vec::new()) };
         let named = |pair: &'a (Form, Form)| (pair.0.word().map_or(Name::Other, name), &pair.1);
         let mut all: Vec<(Name, &Form)> = pairs.iter().map(named).collect();
-        // The fields of `output` come before those of `input`, because `output` has the value that a read returned.
+        // The fields of `output` come before those of `input`, because `output` has the value that
+        // a read returned.
         for part in [Name::Output, Name::Input, Name::Operation] {
             let found = all.iter().find(|field| field.0 == part).map(|field| field.1);
             let Some(Form::Map(inner)) = found else { continue };
@@ -181,7 +194,10 @@ impl<'a> Fields<'a> {
 
     /// Tries `names` in order, and returns the value of the first field that the record has.
     pub fn get(&self, names: &[Name]) -> Option<&'a Form> {
-        names.iter().find_map(|name| self.0.iter().find(|field| field.0 == *name)).map(|field| field.1)
+        names
+            .iter()
+            .find_map(|name| self.0.iter().find(|field| field.0 == *name))
+            .map(|field| field.1)
     }
 
     fn words(&self, names: &'static [Name]) -> impl Iterator<Item = &'a str> {
@@ -197,7 +213,8 @@ impl<'a> Fields<'a> {
         self.words(&[Name::Function, Name::Operation, Name::Method, Name::Type]).find_map(function)
     }
 
-    /// The name of the operation's function as the record has it, even if that function is not known.
+    /// The name of the operation's function as the record has it, even if that function is not
+    /// known.
     pub fn function_word(&self) -> Option<&'a str> {
         self.words(&[Name::Function, Name::Operation, Name::Method]).next()
     }

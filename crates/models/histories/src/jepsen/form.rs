@@ -1,5 +1,5 @@
-//! Parses one value in Clojure's notation (EDN) or in JSON. One parser reads both: a comma counts as a space, and the
-//! colon after a quoted key of a map is skipped.
+//! Parses one value in Clojure's notation (EDN) or in JSON. One parser reads both: a comma counts
+//! as a space, and the colon after a quoted key of a map is skipped.
 
 /// How many levels deep values may be nested.
 const MAX_DEPTH: u32 = 32;
@@ -26,14 +26,17 @@ impl Form {
             Form::Nil => "nil".into(),
             Form::Bool(is) => is.to_string(),
             Form::Number(raw) => raw.trim_end_matches(['N', 'M']).to_string(),
-            // A string is quoted only if it could be mistaken for another kind of value, such as a number.
+            // A string is quoted only if it could be mistaken for another kind of value, such as a
+            // number.
             Form::Text(text) => match parse(text) {
                 Ok(Form::Symbol(same)) if same == *text => same,
                 _ => format!("“{text}”"),
             },
             Form::Keyword(word) => format!(":{word}"),
             Form::Symbol(word) => word.clone(),
-            Form::List(items) => format!("[{}]", items.iter().map(Form::name).collect::<Vec<_>>().join(" ")),
+            Form::List(items) => {
+                format!("[{}]", items.iter().map(Form::name).collect::<Vec<_>>().join(" "))
+            }
             Form::Map(pairs) => {
                 let one = |pair: &(Form, Form)| format!("{} {}", pair.0.name(), pair.1.name());
                 format!("{{{}}}", pairs.iter().map(one).collect::<Vec<_>>().join(", "))
@@ -94,7 +97,8 @@ impl Parser<'_> {
             Some(b'"') => self.string(),
             Some(b'#') => self.tagged(depth),
             Some(b'^') => {
-                // `^` begins metadata about the next value in Clojure. It is not needed, so it is skipped.
+                // `^` begins metadata about the next value in Clojure. It is not needed, so it is
+                // skipped.
                 self.at += 1;
                 self.form(depth + 1)?;
                 self.form(depth + 1)
@@ -198,8 +202,8 @@ impl Parser<'_> {
         ["true", "false", "null"].iter().any(|word| rest.starts_with(word))
     }
 
-    /// Skips `#_` and the value after it, because `#_` removes the next value in Clojure. Returns whether there was a
-    /// `#_`.
+    /// Skips `#_` and the value after it, because `#_` removes the next value in Clojure. Returns
+    /// whether there was a `#_`.
     fn skip_discarded(&mut self, depth: u32) -> Result<bool, &'static str> {
         let is = self.text.as_bytes().get(self.at + 1) == Some(&b'_');
         if is {
@@ -242,7 +246,8 @@ impl Parser<'_> {
                     Some('b' | 'f') => out.push(' '),
                     Some('u') => {
                         let code: String = chars.by_ref().take(4).map(|pair| pair.1).collect();
-                        let code = u32::from_str_radix(&code, 16).map_err(|_| "four digits after \\u")?;
+                        let code =
+                            u32::from_str_radix(&code, 16).map_err(|_| "four digits after \\u")?;
                         out.push(char::from_u32(code).unwrap_or('\u{fffd}'));
                     }
                     Some(c) => out.push(c),
@@ -290,7 +295,9 @@ mod tests {
         ] {
             assert_eq!(name(text), Ok(expected.to_string()), "{text}");
         }
-        for text in ["", " ; only a comment", "[1", "{:a}", "{:a 1", "\"a", "\"\\u00\"", "]", "#", "[}"] {
+        for text in
+            ["", " ; only a comment", "[1", "{:a}", "{:a 1", "\"a", "\"\\u00\"", "]", "#", "[}"]
+        {
             assert!(parse(text).is_err(), "{text}");
         }
         assert!(parse(&"[".repeat(100_000)).is_err());

@@ -1,5 +1,5 @@
-//! Builds a history from records: events (`process`, `type`, `f`, `value`), or whole operations (`client`, `op`,
-//! `value`, `start`, `end`).
+//! Builds a history from records: events (`process`, `type`, `f`, `value`), or whole operations
+//! (`client`, `op`, `value`, `start`, `end`).
 
 use super::fields::{Fields, Function, Name, Phase, phase as to_phase};
 use super::form::{Form, parse};
@@ -15,8 +15,8 @@ const MIXED: &str = "either events or whole operations were expected, not both";
 /// An operation that has begun and not ended.
 struct Open {
     op: u32,
-    /// The operation's id in the input. It matches a completion to its invocation when a client has several operations
-    /// in flight.
+    /// The operation's id in the input. It matches a completion to its invocation when a client has
+    /// several operations in flight.
     id: Option<String>,
 }
 
@@ -43,12 +43,13 @@ pub struct Recorder {
     clients: Vec<Client>,
     /// The times and indexes of all events, in the order of the file.
     moments: Vec<Moment>,
-    /// The (minimum, maximum, count) of the event indexes seen, including events of the nemesis (Jepsen's fault
-    /// injector).
+    /// The (minimum, maximum, count) of the event indexes seen, including events of the nemesis
+    /// (Jepsen's fault injector).
     indexes: Option<(i64, i64, u64)>,
     /// The start and end time of each record that describes a whole operation.
     spans: Vec<(Time, Option<Time>)>,
-    /// Set if the history has a non-register operation: a description such as "uses a queue", and the function's name.
+    /// Set if the history has a non-register operation: a description such as "uses a queue", and
+    /// the function's name.
     foreign: Option<(&'static str, String)>,
     /// How many records have an unknown function, and the name of the first one.
     unknown: (u64, String),
@@ -60,12 +61,16 @@ pub struct Recorder {
     analysis: bool,
 }
 
-/// The canonical string by which values are compared. 3 and "3" are equal, since many clients return numbers as
-/// strings.
+/// The canonical string by which values are compared. 3 and "3" are equal, since many clients
+/// return numbers as strings.
 fn value_name(form: &Form) -> String {
     match form {
-        Form::Text(text) if matches!(parse(text), Ok(Form::Number(number)) if number == *text) => text.clone(),
-        Form::Number(number) => number.strip_suffix(".0").map_or_else(|| form.name(), str::to_string),
+        Form::Text(text) if matches!(parse(text), Ok(Form::Number(number)) if number == *text) => {
+            text.clone()
+        }
+        Form::Number(number) => {
+            number.strip_suffix(".0").map_or_else(|| form.name(), str::to_string)
+        }
         _ => form.name(),
     }
 }
@@ -85,11 +90,15 @@ impl Recorder {
         }
         let begin = fields.get(&[Name::Start]).and_then(time::of);
         let is_cas = || fields.function() == Some(Function::Cas);
-        let begin = begin.or_else(|| fields.get(&[Name::From]).filter(|_| !is_cas()).and_then(time::of));
+        let begin =
+            begin.or_else(|| fields.get(&[Name::From]).filter(|_| !is_cas()).and_then(time::of));
         match (begin, fields.phase()) {
             (Some(begin), _) => self.operation(&fields, begin),
             (None, Some(phase)) => self.event(&fields, phase),
-            _ => Err("invoke, ok, fail or info was expected as the type, or a start and an end".into()),
+            _ => {
+                Err("invoke, ok, fail or info was expected as the type, or a start and an end"
+                    .into())
+            }
         }
     }
 
@@ -110,8 +119,8 @@ impl Recorder {
         Ok(Some(client))
     }
 
-    /// The key and the kind of an operation, from its function and its value. `known` is the function to assume if the
-    /// record names none.
+    /// The key and the kind of an operation, from its function and its value. `known` is the
+    /// function to assume if the record names none.
     fn kind(&mut self, fields: &Fields, known: Option<Function>) -> Result<(u32, Kind), String> {
         let known = known.filter(|_| fields.function_word().is_none());
         let function = match fields.function().or(known) {
@@ -132,18 +141,23 @@ impl Recorder {
         let nil = Form::Nil;
         let is_read = function == Function::Read;
         let not_ok = |form: &&Form| form.word().and_then(to_phase).is_none();
-        let given = match is_read {
-            true => fields.get(&[Name::Value]).or_else(|| {
-                // If the record has no end-time field, its `return` field is a timestamp, not the value read.
-                let has_end = fields.get(&[Name::End]).is_some();
-                let other = [Name::Output, Name::Result, Name::Return].iter().take(if has_end { 3 } else { 2 });
-                other.filter_map(|name| fields.get(&[*name])).find(not_ok)
-            }),
-            false => fields.get(&[Name::Value, Name::Argument, Name::To, Name::Input]),
-        };
+        let given =
+            match is_read {
+                true => fields.get(&[Name::Value]).or_else(|| {
+                    // If the record has no end-time field, its `return` field is a timestamp, not
+                    // the value read.
+                    let has_end = fields.get(&[Name::End]).is_some();
+                    let other = [Name::Output, Name::Result, Name::Return]
+                        .iter()
+                        .take(if has_end { 3 } else { 2 });
+                    other.filter_map(|name| fields.get(&[*name])).find(not_ok)
+                }),
+                false => fields.get(&[Name::Value, Name::Argument, Name::To, Name::Input]),
+            };
         let mut value = given.unwrap_or(&nil);
         let mut key = fields.get(&[Name::Key]).map(Form::name);
-        // In Jepsen's tests with independent keys, the value is a pair of the key and the value proper.
+        // In Jepsen's tests with independent keys, the value is a pair of the key and the value
+        // proper.
         if let (None, Form::List(pair)) = (&key, value)
             && let [first, second] = pair.as_slice()
             && (function != Function::Cas || matches!(second, Form::List(_)))
@@ -155,7 +169,9 @@ impl Recorder {
         let values = &mut self.read.history.values;
         let kind = match function {
             Function::Read => Kind::Read(given.map(|_| values.number(&value_name(value)))),
-            Function::Write if given.is_none() => return Err("a value was expected for the write".into()),
+            Function::Write if given.is_none() => {
+                return Err("a value was expected for the write".into());
+            }
             Function::Write => Kind::Write(values.number(&value_name(value))),
             Function::Delete => Kind::Write(NIL),
             _ => match (value, fields.get(&[Name::From]), fields.get(&[Name::To])) {
@@ -163,7 +179,9 @@ impl Recorder {
                     Kind::Cas(values.number(&value_name(from)), values.number(&value_name(to)))
                 }
                 (Form::List(pair), ..) if pair.len() == 2 => {
-                    let mut of = |at: usize| pair.get(at).map_or(NIL, |form| values.number(&value_name(form)));
+                    let mut of = |at: usize| {
+                        pair.get(at).map_or(NIL, |form| values.number(&value_name(form)))
+                    };
                     Kind::Cas(of(0), of(1))
                 }
                 _ => return Err("[old new] was expected as the value of a cas".into()),
@@ -198,13 +216,16 @@ impl Recorder {
             Some(client.open.remove(same.or(client.open.len().checked_sub(1))?).op)
         });
         let op = match op.and_then(|op| self.read.history.ops.get(op as usize)).copied() {
-            // A successful read takes its value from the completion record. Other operations take only their outcome
-            // from it.
+            // A successful read takes its value from the completion record. Other operations take
+            // only their outcome from it.
             Some(Op { id, kind: Kind::Read(_), key, .. }) if outcome == Outcome::Ok => {
                 let read = match self.kind(fields, Some(Function::Read))? {
                     (same, Kind::Read(value)) if same == key => value,
-                    // The first element is not the operation's key, so the whole pair is the value that was read.
-                    _ => fields.get(&[Name::Value]).map(|pair| self.read.history.values.number(&pair.name())),
+                    // The first element is not the operation's key, so the whole pair is the value
+                    // that was read.
+                    _ => fields
+                        .get(&[Name::Value])
+                        .map(|pair| self.read.history.values.number(&pair.name())),
                 };
                 if let Some(op) = self.read.history.ops.get_mut(id as usize) {
                     op.kind = Kind::Read(read);
@@ -212,8 +233,8 @@ impl Recorder {
                 id
             }
             Some(op) => op.id,
-            // The invocation record is missing, so assume the earliest possible start: just after the client's previous
-            // event.
+            // The invocation record is missing, so assume the earliest possible start: just after
+            // the client's previous event.
             None => {
                 let (key, kind) = self.kind(fields, None)?;
                 let is_read = matches!(kind, Kind::Read(_));
@@ -232,7 +253,13 @@ impl Recorder {
         Ok(())
     }
 
-    fn invoke(&mut self, fields: &Fields, client: u32, now: u64, id: Option<String>) -> Result<(), String> {
+    fn invoke(
+        &mut self,
+        fields: &Fields,
+        client: u32,
+        now: u64,
+        id: Option<String>,
+    ) -> Result<(), String> {
         let (key, kind) = self.kind(fields, None)?;
         let kind = if let Kind::Read(_) = kind { Kind::Read(None) } else { kind };
         let op = self.push(client, key, kind, now);
@@ -241,8 +268,8 @@ impl Recorder {
         let overlaps = state.open.iter().any(|open| open.id.is_none() || open.id == id);
         state.open.push(Open { op, id });
         match overlaps {
-            // The client has begun another operation before its earlier one has ended. The earlier one stays open,
-            // because it may still take effect.
+            // The client has begun another operation before its earlier one has ended. The earlier
+            // one stays open, because it may still take effect.
             true => {
                 let name = self.read.history.client(client);
                 Err(format!("process {name} begins an operation before its previous one has ended"))
@@ -288,8 +315,10 @@ impl Recorder {
             return Err(MIXED.into());
         }
         let (key, mut kind) = self.kind(fields, None)?;
-        let times = [Name::End, Name::Return, Name::Ok].iter().filter_map(|name| fields.get(&[*name]));
-        let given = times.clone().find(|form| time::of(form).is_some() || matches!(form, Form::Nil));
+        let times =
+            [Name::End, Name::Return, Name::Ok].iter().filter_map(|name| fields.get(&[*name]));
+        let given =
+            times.clone().find(|form| time::of(form).is_some() || matches!(form, Form::Nil));
         let end = match given.or_else(|| fields.get(&[Name::End])) {
             None | Some(Form::Nil) => None,
             Some(end) => Some(time::of(end).ok_or("a number was expected as the end")?),
@@ -298,7 +327,9 @@ impl Recorder {
             return Err("the operation ends before it starts".into());
         }
         let said = fields.get(&[Name::Status, Name::Ok, Name::Type, Name::Result]);
-        let error = fields.get(&[Name::Error]).is_some_and(|error| *error != Form::Nil && *error != Form::Bool(false));
+        let error = fields
+            .get(&[Name::Error])
+            .is_some_and(|error| *error != Form::Nil && *error != Form::Bool(false));
         let phase = [Name::Status, Name::Ok, Name::Type, Name::Result].iter();
         let phase = phase.filter_map(|name| fields.get(&[*name])?.word()).find_map(to_phase);
         let outcome = match (phase, said) {
@@ -308,13 +339,14 @@ impl Recorder {
             _ if error => Outcome::Info,
             _ => Outcome::Ok,
         };
-        // If a record has no end time, the operation may not have been answered, so its outcome is unknown.
+        // If a record has no end time, the operation may not have been answered, so its outcome is
+        // unknown.
         let outcome = if end.is_none() && outcome == Outcome::Ok { Outcome::Info } else { outcome };
         if outcome != Outcome::Ok && matches!(kind, Kind::Read(_)) {
             kind = Kind::Read(None);
         }
-        // The unit of the times is known only after the last record. Until then, the operation has indexes into `spans`
-        // instead of times.
+        // The unit of the times is known only after the last record. Until then, the operation has
+        // indexes into `spans` instead of times.
         let place = self.spans.len() as u64;
         self.spans.push((begin, end));
         let op = self.push(client, key, kind, place);
@@ -340,7 +372,8 @@ impl Recorder {
 
     /// If the records are not a register history, describes what they appear to be.
     fn unsupported_history_reason(&self) -> Option<String> {
-        let limit = "but only reads, writes and compare-and-set (cas) of single values can be checked";
+        let limit =
+            "but only reads, writes and compare-and-set (cas) of single values can be checked";
         if let Some((does, word)) = &self.foreign {
             let does = match (self.lists, self.numbers) {
                 _ if !does.starts_with("adds") => does,
@@ -352,10 +385,15 @@ impl Recorder {
         }
         let ops = self.read.history.ops.len() as u64;
         if self.unknown.0 * 3 > ops && !self.unknown.1.is_empty() {
-            return Some(format!("This history has the operation “{}”, {limit}.", link::shorten(&self.unknown.1)));
+            return Some(format!(
+                "This history has the operation “{}”, {limit}.",
+                link::shorten(&self.unknown.1)
+            ));
         }
-        let result = "This is the result of an analysis. The history itself is needed, such as Jepsen’s history.edn.";
-        let nothing = "There is no operation in this text. Maps of EDN or JSON are needed, or lines such as “0 :invoke :write 3”.";
+        let result = "This is the result of an analysis. The history itself is needed, such as \
+                      Jepsen’s history.edn.";
+        let nothing = "There is no operation in this text. Maps of EDN or JSON are needed, or \
+                       lines such as “0 :invoke :write 3”.";
         match (ops, self.analysis) {
             (0, true) => Some(result.into()),
             (0, false) if self.read.ignored > 0 && self.read.bad.is_empty() => Some(nothing.into()),
@@ -368,7 +406,8 @@ impl Recorder {
         let all = || self.spans.iter().flat_map(|(begin, end)| [Some(*begin), *end]).flatten();
         let real = all().any(|time| matches!(time, Time::Real(_)));
         let first = all().map(|time| time.micros(real)).min().unwrap_or(0);
-        let moment = |time: Time| (time.micros(real) - first).clamp(0, i128::from(u64::MAX >> 3)) as u64;
+        let moment =
+            |time: Time| (time.micros(real) - first).clamp(0, i128::from(u64::MAX >> 3)) as u64;
         for (op, (begin, end)) in self.read.history.ops.iter_mut().zip(&self.spans) {
             op.invoked = moment(*begin);
             op.completed = end.map(moment);
@@ -376,8 +415,8 @@ impl Recorder {
         self.read.timed = true;
     }
 
-    /// Orders events chronologically: by index if all have one, else by timestamp if the file is out of time order
-    /// (grouped by client, for example), else by position in the file.
+    /// Orders events chronologically: by index if all have one, else by timestamp if the file is
+    /// out of time order (grouped by client, for example), else by position in the file.
     fn order_events(&mut self) {
         if let Some((least, most, count)) = self.indexes {
             self.read.first_index = (least > 1).then_some(least);
@@ -398,7 +437,8 @@ impl Recorder {
             // If events have the same time, their order is not known, so they count as concurrent.
             (None, Some(times)) if !rises(&times) => self.move_events(&ranks(&times)),
             (_, Some(times)) if rises(&times) => {
-                // The order of the events is known, so equal timestamps are adjusted to be strictly increasing.
+                // The order of the events is known, so equal timestamps are adjusted to be strictly
+                // increasing.
                 let first = times.first().copied().unwrap_or(0.0);
                 let mut next = 0;
                 let micros = times.iter().map(|time| {
@@ -416,7 +456,8 @@ impl Recorder {
         }
     }
 
-    /// Replaces the event indexes stored in each operation's `invoked` and `completed` with timestamps from `moments`.
+    /// Replaces the event indexes stored in each operation's `invoked` and `completed` with
+    /// timestamps from `moments`.
     fn move_events(&mut self, moments: &[u64]) {
         let moment = |place: u64| moments.get(place as usize).copied().unwrap_or(place);
         for op in &mut self.read.history.ops {

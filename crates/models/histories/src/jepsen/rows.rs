@@ -1,4 +1,5 @@
-//! Parses line-based histories: Jepsen's `history.txt`, tables with a header, and `key=value` lines, also inside logs.
+//! Parses line-based histories: Jepsen's `history.txt`, tables with a header, and `key=value`
+//! lines, also inside logs.
 
 use super::fields::{Name, function, name, phase};
 use super::form::{Form, parse};
@@ -29,7 +30,8 @@ fn keyword(text: &str) -> Form {
 fn record(process: &str, kind: &str, function: &str, value: &str) -> Form {
     let value = if value.trim().is_empty() { Form::Nil } else { parse(value).unwrap_or(Form::Nil) };
     let process = parse(process.trim_end_matches([':', ','])).unwrap_or(Form::Nil);
-    let fields = [("process", process), ("type", keyword(kind)), ("f", keyword(function)), ("value", value)];
+    let fields =
+        [("process", process), ("type", keyword(kind)), ("f", keyword(function)), ("value", value)];
     Form::Map(fields.into_iter().map(|(key, value)| (keyword(key), value)).collect())
 }
 
@@ -71,13 +73,18 @@ impl Columns {
     fn header(&mut self, text: &str) -> bool {
         let found = ['\t', ',', ';', '|'].into_iter().find(|separator| {
             let cells = cells(text, *separator);
-            let known = |wanted: &[Name]| cells.iter().any(|cell| wanted.contains(&name(cell.trim_matches('"'))));
+            let known = |wanted: &[Name]| {
+                cells.iter().any(|cell| wanted.contains(&name(cell.trim_matches('"'))))
+            };
             cells.len() > 2
                 && known(&[Name::Function, Name::Operation, Name::Method, Name::Type])
                 && known(&[Name::Start, Name::Process, Name::Client, Name::Thread])
         });
         let Some(separator) = found else { return false };
-        let names = cells(text, separator).into_iter().map(|cell| cell.trim_matches('"').to_string()).collect();
+        let names = cells(text, separator)
+            .into_iter()
+            .map(|cell| cell.trim_matches('"').to_string())
+            .collect();
         *self = Columns { names, separator };
         true
     }
@@ -111,7 +118,11 @@ fn pairs(text: &str) -> Option<Form> {
 pub fn read(text: &str, columns: &mut Columns) -> Line {
     let text = text.trim();
     if let Some(event) = columns.row(text) {
-        return if text.chars().all(|c| "|-: +".contains(c)) { Line::Layout } else { Line::Record(event) };
+        return if text.chars().all(|c| "|-: +".contains(c)) {
+            Line::Layout
+        } else {
+            Line::Record(event)
+        };
     }
     if let Some(event) = event(text) {
         return Line::Record(event);
@@ -121,17 +132,24 @@ pub fn read(text: &str, columns: &mut Columns) -> Line {
     if let Some(form @ Form::Map(_)) = inner.or_else(|| pairs(text)) {
         return Line::Record(form);
     }
-    let level =
-        |word: &str| ["INFO", "WARN", "WARNING", "ERROR", "DEBUG"].contains(&word.trim_matches(['[', ']', ':']));
+    let level = |word: &str| {
+        ["INFO", "WARN", "WARNING", "ERROR", "DEBUG"].contains(&word.trim_matches(['[', ']', ':']))
+    };
     if columns.header(text) || text.starts_with("//") {
         return Line::Layout;
     }
     // Ignores prose around the history, such as the text of an email.
-    let is_prose = text.contains(' ') && !text.contains(|c: char| c.is_ascii_digit() || "{}[]=|<>…".contains(c));
+    let is_prose = text.contains(' ')
+        && !text.contains(|c: char| c.is_ascii_digit() || "{}[]=|<>…".contains(c));
     if text.split_whitespace().take(5).any(level) || is_prose && !text.contains("...") {
         return Line::Aside;
     }
-    let cut = text.trim_matches(|c: char| c.is_whitespace() || "()[]<>*-".contains(c)).to_ascii_lowercase();
-    let dots = cut.starts_with("...") || cut.starts_with('…') || cut.ends_with("...") || cut.ends_with('…');
+    let cut = text
+        .trim_matches(|c: char| c.is_whitespace() || "()[]<>*-".contains(c))
+        .to_ascii_lowercase();
+    let dots = cut.starts_with("...")
+        || cut.starts_with('…')
+        || cut.ends_with("...")
+        || cut.ends_with('…');
     if dots || cut == "snip" || cut == "snipped" { Line::Cut } else { Line::Unknown }
 }

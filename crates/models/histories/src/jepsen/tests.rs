@@ -36,14 +36,21 @@ fn a_vector_of_maps() {
     let found = read(VECTOR);
     assert_eq!(found.bad, []);
     assert_eq!((found.ignored, found.timed), (1, true));
-    let expected = ["0 x w3 0-2000 Ok", "1 x r3 1000-2001 Ok", "0 x c3:4 2002-… Info", "1 x w5 8001-8002 Fail"];
+    let expected = [
+        "0 x w3 0-2000 Ok",
+        "1 x r3 1000-2001 Ok",
+        "0 x c3:4 2002-… Info",
+        "1 x w5 8001-8002 Fail",
+    ];
     assert_eq!(short(&found), expected);
-    // The result is the same if the history has one map per line, if everything is on one line, if records have tags,
-    // and if the text comes in pieces.
+    // The result is the same if the history has one map per line, if everything is on one line, if
+    // records have tags, and if the text comes in pieces.
     let bare = VECTOR.replace(['[', ']'], " ").replace("3 4", "[3 4]");
-    for text in
-        [bare, VECTOR.replace('\n', " ").replace("; a comment", ""), VECTOR.replace("{:p", "#jepsen.history.Op{:p")]
-    {
+    for text in [
+        bare,
+        VECTOR.replace('\n', " ").replace("; a comment", ""),
+        VECTOR.replace("{:p", "#jepsen.history.Op{:p"),
+    ] {
         assert_eq!(short(&read(&text)), expected, "{text}");
     }
     for size in 1..40 {
@@ -59,8 +66,12 @@ fn lines_between_tabs() {
                  1\t:ok\t:read\t3\n1\t:invoke\t:cas\t[3 4]\n1\t:info\t:cas\t:timed-out\n";
     let expected = ["0 x w3 0-2 Ok", "1 x r3 1-3 Ok", "1 x c3:4 4-… Info"];
     let found = read(plain);
-    assert_eq!((short(&found), found.bad.len(), found.ignored, found.timed), (to_texts(&expected), 0, 1, false));
-    let logged: String = plain.lines().map(|line| format!("INFO  jepsen.util - {line}\n")).collect();
+    assert_eq!(
+        (short(&found), found.bad.len(), found.ignored, found.timed),
+        (to_texts(&expected), 0, 1, false)
+    );
+    let logged: String =
+        plain.lines().map(|line| format!("INFO  jepsen.util - {line}\n")).collect();
     let found = read(&format!("INFO  jepsen.core - Running test\n{logged}WARN  something broke"));
     assert_eq!((short(&found), found.bad.len(), found.ignored), (to_texts(&expected), 0, 3));
 }
@@ -94,11 +105,18 @@ fn json_by_operations_and_by_events() {
 {"client":4,"op":"read","key":"y","value":null,"start":113,"end":120,"outcome":"timeout"}"#;
     let found = read(text);
     assert_eq!(found.bad, []);
-    let expected = ["0 x w3 0-4 Ok", "b x r3 2-3 Ok", "2 y c1:2 9-… Info", "3 y c1:2 10-11 Fail", "4 y r? 12-19 Info"];
+    let expected = [
+        "0 x w3 0-4 Ok",
+        "b x r3 2-3 Ok",
+        "2 y c1:2 9-… Info",
+        "3 y c1:2 10-11 Fail",
+        "4 y r? 12-19 Info",
+    ];
     assert_eq!(short(&found), expected);
     assert_eq!(short(&read(&format!("[{}]", text.replace('\n', ",\n")))), expected);
     // Times with a decimal point are seconds.
-    let found = read(r#"{"client":0,"op":"get","value":null,"start":1700000000.25,"end":1700000001}"#);
+    let found =
+        read(r#"{"client":0,"op":"get","value":null,"start":1700000000.25,"end":1700000001}"#);
     assert_eq!(short(&found), ["0 x rnil 0-750000 Ok"]);
     let text = r#"{"process":0,"type":"invoke","f":"write","value":"a b","time":5000}
 {"process":0,"type":"ok","f":"write","value":"a b","time":9000}"#;
@@ -112,9 +130,18 @@ fn what_is_wrong_is_said_and_the_rest_is_kept() {
             "{:process 0 :type :later :f :read}",
             "invoke, ok, fail or info was expected as the type, or a start and an end",
         ),
-        ("{:process 0 :type :invoke :f :explode :value 3}", "read, write or cas was expected as the function"),
-        ("{:process 0 :type :invoke :f :cas :value 3}", "[old new] was expected as the value of a cas"),
-        ("{:process nil :type :invoke :f :read}", "a process (or client) was expected, as a number or a name"),
+        (
+            "{:process 0 :type :invoke :f :explode :value 3}",
+            "read, write or cas was expected as the function",
+        ),
+        (
+            "{:process 0 :type :invoke :f :cas :value 3}",
+            "[old new] was expected as the value of a cas",
+        ),
+        (
+            "{:process nil :type :invoke :f :read}",
+            "a process (or client) was expected, as a number or a name",
+        ),
         ("{:process 5 :type}", "a value after each key of a map is missing"),
         ("what?", "this is not an operation: write a line such as “0 :invoke :write 3”"),
         ("{:process 5 :type :invoke", "a record of at most 16 KB was expected"),
@@ -124,7 +151,8 @@ fn what_is_wrong_is_said_and_the_rest_is_kept() {
             "either events or whole operations were expected, not both",
         ),
     ];
-    let good = "{:process 9 :type :invoke :f :write :value 1}\n{:process 9 :type :ok :f :write :value 1}\n";
+    let good = "{:process 9 :type :invoke :f :write :value 1}\n\
+                {:process 9 :type :ok :f :write :value 1}\n";
     let many = good.repeat(300);
     for (wrong, expected) in cases {
         let found = read(&format!("{good}{wrong}\n{many}"));
@@ -137,10 +165,14 @@ fn what_is_wrong_is_said_and_the_rest_is_kept() {
         (found.bad, found.history.ops.len()),
         (vec![(3, "the closing brace of this map is missing".to_string())], 2)
     );
-    // A client begins a second operation before the first has ended: the first one may still take effect.
+    // A client begins a second operation before the first has ended: the first one may still take
+    // effect.
     let found = read("0\t:invoke\t:write\t1\n0\t:invoke\t:write\t2\n0\t:ok\t:write\t2");
     assert_eq!(short(&found), ["0 x w1 0-… Info", "0 x w2 1-2 Ok"]);
-    assert_eq!(found.bad, [(2, "process 0 begins an operation before its previous one has ended".to_string())]);
+    assert_eq!(
+        found.bad,
+        [(2, "process 0 begins an operation before its previous one has ended".to_string())]
+    );
     let found = read(r#"{"client":1,"op":"read","start":5,"end":2}"#);
     assert_eq!(found.bad, [(1, "the operation ends before it starts".to_string())]);
     let found = read(&"nonsense\n".repeat(50));
@@ -149,17 +181,22 @@ fn what_is_wrong_is_said_and_the_rest_is_kept() {
 
 #[test]
 fn limits_are_kept() {
-    let line = "{:process 9 :type :invoke :f :write :value 1}{:process 9 :type :ok :f :write :value 1}\n";
+    let line =
+        "{:process 9 :type :invoke :f :write :value 1}{:process 9 :type :ok :f :write :value 1}\n";
     let found = read(&line.repeat(MOST_OPS + 10));
     assert_eq!(found.history.ops.len(), MOST_OPS);
-    assert_eq!(found.bad, [(200_001, "200,000 operations were read; the rest was left out".to_string())]);
+    assert_eq!(
+        found.bad,
+        [(200_001, "200,000 operations were read; the rest was left out".to_string())]
+    );
     let mut reader = Reader::default();
     let nothing = vec![b' '; 1 << 20];
     for _ in 0..70 {
         reader.push(&nothing);
     }
     assert_eq!(reader.finish().bad, [(1, "64 MB were read; the rest was left out".to_string())]);
-    // Reading broken input must not take long, even if lines have to be read again after each record.
+    // Reading broken input must not take long, even if lines have to be read again after each
+    // record.
     for text in ["{\n", "{", "\"", "{:a \"\n", "[", "#", "{:a {\n}\n"] {
         assert!(read(&text.repeat(100_000)).history.ops.is_empty());
     }

@@ -19,8 +19,8 @@ impl Time {
         }
     }
 
-    /// Converts the timestamp to microseconds. `real` means that the history's timestamps are in seconds; otherwise
-    /// they are already in microseconds.
+    /// Converts the timestamp to microseconds. `real` means that the history's timestamps are in
+    /// seconds; otherwise they are already in microseconds.
     pub fn micros(self, real: bool) -> i128 {
         match self {
             Time::Whole(n) if !real => i128::from(n),
@@ -41,11 +41,12 @@ fn number(text: &str) -> Option<Time> {
     text.parse().map(Time::Whole).ok().or_else(|| decimal::parse(text).map(Time::Real))
 }
 
-/// Parses `2024-05-01T10:00:00.25Z`, `2024-05-01 10:00:00,25` or `10:00:00` into seconds since 1970, or since midnight
-/// if there is no date.
+/// Parses `2024-05-01T10:00:00.25Z`, `2024-05-01 10:00:00,25` or `10:00:00` into seconds since
+/// 1970, or since midnight if there is no date.
 pub fn date(text: &str) -> Option<Time> {
     let text = text.trim().trim_end_matches('Z');
-    let (day, time) = text.split_once(['T', ' ']).map_or((None, text), |(day, time)| (Some(day), time));
+    let (day, time) =
+        text.split_once(['T', ' ']).map_or((None, text), |(day, time)| (Some(day), time));
     let (time, zone) = time.split_at(time.find(['+', '-', ' ']).unwrap_or(time.len()));
     let time = time.replace(',', ".");
     let mut parts = time.split(':');
@@ -57,23 +58,30 @@ pub fn date(text: &str) -> Option<Time> {
     let days = match day {
         None => 0,
         Some(day) => {
-            let mut parts = day.split(['-', '/']).map(|part| part.parse::<u16>().ok().map(i64::from));
+            let mut parts =
+                day.split(['-', '/']).map(|part| part.parse::<u16>().ok().map(i64::from));
             let (year, month, day) = (parts.next()??, parts.next()??, parts.next()??);
-            let fits = (1..10_000).contains(&year) && (1..=12).contains(&month) && (1..=31).contains(&day);
-            // To count the days, years begin in March here, so that a leap day is the last day of its year.
+            let fits =
+                (1..10_000).contains(&year) && (1..=12).contains(&month) && (1..=31).contains(&day);
+            // To count the days, years begin in March here, so that a leap day is the last day of
+            // its year.
             let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
-            let days = 365 * year + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day - 719_469;
+            let days =
+                365 * year + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day
+                    - 719_469;
             fits.then_some(days)?
         }
     };
     Some(Time::Real(((days * 24 + hours) * 60 + minutes - ahead) as f64 * 60.0 + seconds))
 }
 
-/// Parses an offset from UTC: `+02:00`, `-0530` or `+02`. Clients in different time zones may write to one history.
+/// Parses an offset from UTC: `+02:00`, `-0530` or `+02`. Clients in different time zones may write
+/// to one history.
 fn minutes_ahead(zone: &str) -> Option<i64> {
     let (sign, digits) = zone.split_whitespace().next()?.split_at_checked(1)?;
     let (hours, minutes) = digits.split_at_checked(2)?;
-    let minutes = if minutes.is_empty() { 0 } else { minutes.trim_start_matches(':').parse::<u8>().ok()? };
+    let minutes =
+        if minutes.is_empty() { 0 } else { minutes.trim_start_matches(':').parse::<u8>().ok()? };
     let ahead = i64::from(hours.parse::<u8>().ok()?) * 60 + i64::from(minutes);
     match sign {
         "+" => Some(ahead),

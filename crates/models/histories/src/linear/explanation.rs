@@ -1,4 +1,5 @@
-//! Explains a linearizability violation: picks the conflicting operations and describes them in a sentence.
+//! Explains a linearizability violation: picks the conflicting operations and describes them in a
+//! sentence.
 
 use super::search::Stuck;
 use super::{History, Kind, NIL, Op, Outcome, Violation, counts};
@@ -6,8 +7,8 @@ use super::{History, Kind, NIL, Op, Outcome, Violation, counts};
 /// An explanation names at most this many operations of one kind.
 const MAX_NAMED: usize = 4;
 
-/// Describes the violation that stopped the search. `any_start` means that the history would not be linearizable with
-/// any initial value of the register.
+/// Describes the violation that stopped the search. `any_start` means that the history would not be
+/// linearizable with any initial value of the register.
 pub fn violation(history: &History, places: &[u32], stuck: Stuck, any_start: bool) -> Violation {
     let at = |place: &u32| history.ops.get(*place as usize);
     let all: Vec<&Op> = places.iter().filter_map(at).filter(|op| counts(op)).collect();
@@ -42,8 +43,8 @@ struct Case<'a> {
 }
 
 impl<'a> Case<'a> {
-    /// Finds proof that `value` was overwritten: an operation that read or wrote a different value, began after
-    /// `since`, and ended before `self.op` began.
+    /// Finds proof that `value` was overwritten: an operation that read or wrote a different value,
+    /// began after `since`, and ended before `self.op` began.
     fn proof(&self, value: u32, since: Option<u64>) -> Option<&'a Op> {
         let proves = |other: &&Op| {
             let shows = match other.kind {
@@ -60,10 +61,12 @@ impl<'a> Case<'a> {
         let value = op.needs().unwrap_or(NIL);
         let wanted = history.value(value);
         let described = history.describe_op(op);
-        let writers: Vec<&Op> = all.iter().copied().filter(|other| other.gives() == Some(value)).collect();
-        // An operation cannot be the source of the value that it found, even if it is a compare-and-set to the same
-        // value.
-        let sources: Vec<&Op> = writers.iter().copied().filter(|w| w.id != op.id && !op.before(w)).collect();
+        let writers: Vec<&Op> =
+            all.iter().copied().filter(|other| other.gives() == Some(value)).collect();
+        // An operation cannot be the source of the value that it found, even if it is a
+        // compare-and-set to the same value.
+        let sources: Vec<&Op> =
+            writers.iter().copied().filter(|w| w.id != op.id && !op.before(w)).collect();
         if sources.is_empty() && value != NIL {
             return self.without_source(value, &writers);
         }
@@ -78,9 +81,12 @@ impl<'a> Case<'a> {
                 Some(one) if sources.len() == 1 => format!(", set by {}", history.describe_op(one)),
                 Some(last) => format!(", last set by {}", history.describe_op(last)),
             };
-            // Omits writes that ended before the last write of the same value began, since they add nothing to the
-            // explanation.
-            let late = sources.iter().copied().filter(|w| last.is_none_or(|last| !w.before(last) || w.id == last.id));
+            // Omits writes that ended before the last write of the same value began, since they add
+            // nothing to the explanation.
+            let late = sources
+                .iter()
+                .copied()
+                .filter(|w| last.is_none_or(|last| !w.before(last) || w.id == last.id));
             let named: Vec<&Op> = late.take(MAX_NAMED).chain([proof]).collect();
             let words = format!(
                 "{described} found the old value {wanted}{set}, although {} {how}.",
@@ -89,29 +95,45 @@ impl<'a> Case<'a> {
             return (named, words);
         }
         // A lost update: a value must be set once for each compare-and-set that replaces it.
-        let changes = |other: &&&Op| matches!(other.kind, Kind::Cas(from, to) if from == value && to != from);
-        let rivals = all.iter().filter(changes).filter(|other| other.outcome == Outcome::Ok && !op.before(other));
+        let changes =
+            |other: &&&Op| matches!(other.kind, Kind::Cas(from, to) if from == value && to != from);
+        let rivals = all
+            .iter()
+            .filter(changes)
+            .filter(|other| other.outcome == Outcome::Ok && !op.before(other));
         let rivals: Vec<&Op> = rivals.copied().filter(|other| other.id != op.id).collect();
         let times = sources.len() + usize::from(value == NIL || self.any_start);
         if changes(&&op) && rivals.len() >= times {
-            let all: Vec<String> = rivals.iter().take(MAX_NAMED).map(|rival| history.describe_op(rival)).collect();
+            let all: Vec<String> =
+                rivals.iter().take(MAX_NAMED).map(|rival| history.describe_op(rival)).collect();
             let times = if times == 1 { "once".to_string() } else { format!("{times} times") };
             let words = format!(
                 "{described} replaced {wanted}, and so did {}; but it was set only {times}.",
                 all.join(" and ")
             );
-            return (sources.into_iter().take(MAX_NAMED).chain(rivals.into_iter().take(MAX_NAMED)).collect(), words);
+            return (
+                sources
+                    .into_iter()
+                    .take(MAX_NAMED)
+                    .chain(rivals.into_iter().take(MAX_NAMED))
+                    .collect(),
+                words,
+            );
         }
-        let left: Vec<String> = could.iter().take(MAX_NAMED).map(|value| history.value(*value)).collect();
+        let left: Vec<String> =
+            could.iter().take(MAX_NAMED).map(|value| history.value(*value)).collect();
         let words = format!(
-            "{described} found {wanted}, but no order of the operations until then leaves {wanted} there: the register \
-             could have held {}.",
+            "{described} found {wanted}, but no order of the operations until then leaves \
+             {wanted} there: the register could have held {}.",
             left.join(" or ")
         );
         let beside = |other: &&&Op| other.id != op.id && !other.before(op) && !op.before(other);
         let mut named: Vec<&Op> = sources.into_iter().take(MAX_NAMED).collect();
         named.extend(
-            all.iter().filter(beside).filter(|other| !writers.iter().any(|w| w.id == other.id)).take(MAX_NAMED),
+            all.iter()
+                .filter(beside)
+                .filter(|other| !writers.iter().any(|w| w.id == other.id))
+                .take(MAX_NAMED),
         );
         (named, words)
     }
@@ -125,8 +147,8 @@ impl<'a> Case<'a> {
             Some(late) => format!("{wanted} came only later, by {}", history.describe_op(late)),
             None => format!("nothing ever set it to {wanted}"),
         };
-        // An unknown initial value could equal the observed value. To rule that out, the explanation cites an earlier
-        // operation that read or wrote a different value.
+        // An unknown initial value could equal the observed value. To rule that out, the
+        // explanation cites an earlier operation that read or wrote a different value.
         let proof = self.proof(value, None).filter(|_| self.any_start);
         let gone = proof.map_or(String::new(), |proof| {
             named.push(proof);

@@ -1,6 +1,7 @@
-//! Incrementally builds the input of the linearizability search for one key. Each operation becomes a `Task` with the
-//! register value that it expects and the value that it writes. Invocations and completions become events, sorted by
-//! time. Simple contradictions are detected here, without a search.
+//! Incrementally builds the input of the linearizability search for one key. Each operation becomes
+//! a `Task` with the register value that it expects and the value that it writes. Invocations and
+//! completions become events, sorted by time. Simple contradictions are detected here, without a
+//! search.
 
 use super::{NIL, Op, counts};
 use crate::table::{Table, hash};
@@ -16,12 +17,14 @@ pub struct Task {
     pub op: u32,
     /// The value that the register must have before the operation; `NONE` if any value will do.
     pub needs: u32,
-    /// The value that the register has after the operation; `NONE` if the operation does not change it.
+    /// The value that the register has after the operation; `NONE` if the operation does not change
+    /// it.
     pub gives: u32,
     pub begin: u32,
     /// The event by which the operation must have taken effect; `NONE` if there is no such event.
     pub end: u32,
-    /// The operation's bit in `Search::placed` while it is in flight. The bit is set once the operation is linearized.
+    /// The operation's bit in `Search::placed` while it is in flight. The bit is set once the
+    /// operation is linearized.
     pub slot: u32,
 }
 
@@ -29,15 +32,15 @@ pub struct Task {
 #[derive(Default)]
 pub struct Problem {
     pub tasks: Vec<Task>,
-    /// Invocations and completions in time order: `2 * i` encodes the invocation of `tasks[i]`, `2 * i + 1` its
-    /// completion.
+    /// Invocations and completions in time order: `2 * i` encodes the invocation of `tasks[i]`,
+    /// `2 * i + 1` its completion.
     pub events: Vec<u32>,
     /// Maps the search's value ids to the history's value ids.
     pub values: Vec<u32>,
     /// For each value, how many operations need the register to have it.
     pub readers: Vec<u32>,
-    /// The number of bits in `Search::placed` for operations that complete. The bits for operations that never complete
-    /// start at the next multiple of 64.
+    /// The number of bits in `Search::placed` for operations that complete. The bits for operations
+    /// that never complete start at the next multiple of 64.
     pub ending_slots: u32,
     pub slots: u32,
     /// The index of the event at which `Rules` proved the history non-linearizable, if any.
@@ -59,7 +62,8 @@ pub struct Preparation {
     at: usize,
     problem: Problem,
     table: Table,
-    /// Invocations and completions sorted by timestamp, each with its encoding for `Problem::events`.
+    /// Invocations and completions sorted by timestamp, each with its encoding for
+    /// `Problem::events`.
     moments: BTreeSet<(u64, u64)>,
     /// The slots of operations that have ended. Operations that begin later use these slots again.
     free: Vec<u32>,
@@ -96,8 +100,8 @@ impl Preparation {
         })
     }
 
-    /// Does up to `budget` steps of work on the operations at the indexes `places`. Returns the input of the search
-    /// once it is ready, and the number of steps that were taken.
+    /// Does up to `budget` steps of work on the operations at the indexes `places`. Returns the
+    /// input of the search once it is ready, and the number of steps that were taken.
     pub fn run(&mut self, ops: &[Op], places: &[u32], budget: u64) -> (Option<Problem>, u64) {
         for step in 0..budget {
             let more = match self.stage {
@@ -144,14 +148,18 @@ impl Preparation {
         let needs = op.needs().map_or(NONE, |value| self.value(value));
         let gives = op.gives().map_or(NONE, |value| self.value(value));
         let ends = op.ends();
-        // An operation with an unknown outcome can be dropped if no operation observes the value that it writes.
-        if ends == u64::MAX && self.problem.readers.get(gives as usize).is_none_or(|count| *count == 0) {
+        // An operation with an unknown outcome can be dropped if no operation observes the value
+        // that it writes.
+        if ends == u64::MAX
+            && self.problem.readers.get(gives as usize).is_none_or(|count| *count == 0)
+        {
             return true;
         }
         let task = self.problem.tasks.len() as u32;
         let gives = if gives == needs { NONE } else { gives };
         self.problem.tasks.push(Task { op: *place, needs, gives, begin: 0, end: NONE, slot: 0 });
-        // At equal timestamps, invocations sort before completions, so the operations count as concurrent.
+        // At equal timestamps, invocations sort before completions, so the operations count as
+        // concurrent.
         let most = u64::MAX >> 2;
         self.moments.insert((op.invoked.min(most) * 2, u64::from(task) * 2));
         if ends != u64::MAX {
@@ -163,7 +171,8 @@ impl Preparation {
     fn add_event(&mut self) -> bool {
         let Some((_, event)) = self.moments.pop_first() else { return false };
         if let Some(task) = self.problem.tasks.get_mut((event / 2) as usize) {
-            *(if event % 2 == 1 { &mut task.end } else { &mut task.begin }) = self.problem.events.len() as u32;
+            *(if event % 2 == 1 { &mut task.end } else { &mut task.begin }) =
+                self.problem.events.len() as u32;
         }
         self.problem.events.push(event as u32);
         true
@@ -187,7 +196,8 @@ impl Preparation {
         true
     }
 
-    /// Gives each operation that never completes its own slot (a bit in `Search::placed`), which is never reused.
+    /// Gives each operation that never completes its own slot (a bit in `Search::placed`), which is
+    /// never reused.
     fn give_open_slots(&mut self) {
         let problem = &mut self.problem;
         problem.slots = problem.ending_slots.next_multiple_of(64);
@@ -208,20 +218,22 @@ struct Sources {
     replaced: u32,
 }
 
-/// Detects two violations without an exhaustive search. A stale read observes a value that is known to have been
-/// overwritten since its last write. A lost update replaces a value more often than it was written. Events must arrive
-/// in time order.
+/// Detects two violations without an exhaustive search. A stale read observes a value that is known
+/// to have been overwritten since its last write. A lost update replaces a value more often than it
+/// was written. Events must arrive in time order.
 #[derive(Default)]
 struct Rules {
     any_start: bool,
-    /// The register's inferred initial value: an operation observed it before any write of it began.
+    /// The register's inferred initial value: an operation observed it before any write of it
+    /// began.
     first: Option<u32>,
     sources: Vec<Sources>,
-    /// The two most recently invoked operations that have completed and left different values in the register, as
-    /// (invocation event + 1, value).
+    /// The two most recently invoked operations that have completed and left different values in
+    /// the register, as (invocation event + 1, value).
     latest: [(u32, u32); 2],
-    /// Detects stale reads. For each operation A, take the operations that completed before A began and left a value
-    /// other than A expects. The entry is their latest invocation event + 1, or 0 if there are none.
+    /// Detects stale reads. For each operation A, take the operations that completed before A began
+    /// and left a value other than A expects. The entry is their latest invocation event + 1, or 0
+    /// if there are none.
     replaced_since: Vec<u32>,
 }
 
@@ -235,7 +247,8 @@ impl Rules {
     fn contradicts(&mut self, event: u32, task: &Task) -> bool {
         let place = (event / 2) as usize;
         if event.is_multiple_of(2) {
-            let other = self.latest.iter().find(|shown| shown.1 != task.needs).map_or(0, |shown| shown.0);
+            let other =
+                self.latest.iter().find(|shown| shown.1 != task.needs).map_or(0, |shown| shown.0);
             if let Some(since) = self.replaced_since.get_mut(place) {
                 *since = other;
             }
@@ -252,7 +265,10 @@ impl Rules {
             let since = self.replaced_since.get(place).copied().unwrap_or(0);
             wrong = match sources.count {
                 0 if !at_first => true,
-                0 => since > 0 || self.any_start && *self.first.get_or_insert(task.needs) != task.needs,
+                0 => {
+                    since > 0
+                        || self.any_start && *self.first.get_or_insert(task.needs) != task.needs
+                }
                 _ => since > sources.end.saturating_add(1),
             };
             if task.gives != NONE

@@ -1,8 +1,9 @@
 //! A backtracking search for a linearization of one key's operations.
 //!
-//! The search visits invocations and completions in time order. A read is linearized as soon as the register holds its
-//! value. When an operation completes without being linearized, the search decides which operation comes next. At a
-//! dead end it backtracks and caches the configuration, so as not to explore it again.
+//! The search visits invocations and completions in time order. A read is linearized as soon as the
+//! register holds its value. When an operation completes without being linearized, the search
+//! decides which operation comes next. At a dead end it backtracks and caches the configuration, so
+//! as not to explore it again.
 
 use super::prepare::{NONE, Problem, Task};
 use super::waiting::Waiting;
@@ -11,7 +12,8 @@ use sim::order;
 
 /// An entry in the undo log `Search::trail` that records advancing past an event.
 const PASSED: u32 = u32::MAX;
-/// Choices below this offset are task indexes. `FIRST_VALUE + v` chooses `v` as the register's initial value.
+/// Choices below this offset are task indexes. `FIRST_VALUE + v` chooses `v` as the register's
+/// initial value.
 const FIRST_VALUE: u32 = 1 << 31;
 /// The size limit of the cache of dead-end configurations, in 64-bit words (64 MB).
 const MOST_REMEMBERED: usize = 8 << 20;
@@ -27,7 +29,8 @@ struct Frame {
     listed: bool,
     /// The length of the undo log `Search::trail` when the decision was made.
     trail: u32,
-    /// How many operations were linearized when the decision was made, excluding operations that never complete.
+    /// How many operations were linearized when the decision was made, excluding operations that
+    /// never complete.
     ending: u32,
     /// Where the decision's choices start in [`Search::choices`]. The last choice is tried first.
     choices: u32,
@@ -53,14 +56,15 @@ pub enum Found {
 enum Phase {
     /// Advances through invocations and completions in time order.
     Walk,
-    /// Linearizes all pending writes whose values are never read, just before the given write overwrites them.
+    /// Linearizes all pending writes whose values are never read, just before the given write
+    /// overwrites them.
     Overwrite(u32),
     /// Linearizes all pending reads of the register's current value.
     Read,
     /// Undoes everything since the latest decision, and then tries the decision's next choice.
     Undo,
-    /// Lists the alternatives for the latest decision, one per pair of written and expected value. The field is the
-    /// cursor for `Waiting::next_kind`.
+    /// Lists the alternatives for the latest decision, one per pair of written and expected value.
+    /// The field is the cursor for `Waiting::next_kind`.
     List(u64),
 }
 
@@ -75,23 +79,24 @@ pub struct Search {
     state: u32,
     /// The initial register value that the search has chosen; nil by default.
     start: u32,
-    /// The undo log for backtracking. Each entry is the index of a linearized task, or `PASSED` for advancing past an
-    /// event.
+    /// The undo log for backtracking. Each entry is the index of a linearized task, or `PASSED` for
+    /// advancing past an event.
     trail: Vec<u32>,
     ending: u32,
     frames: Vec<Frame>,
     choices: Vec<u32>,
     /// The choices that are being listed for the latest decision, each with its rank.
     ranked: Vec<(u64, u32)>,
-    /// The cache of dead-end configurations. Each is one word with the event index and register value, followed by a
-    /// copy of `placed`.
+    /// The cache of dead-end configurations. Each is one word with the event index and register
+    /// value, followed by a copy of `placed`.
     dead: Vec<u64>,
     table: Table,
-    /// The furthest event at which the search was stuck, and the values that the register had there.
+    /// The furthest event at which the search was stuck, and the values that the register had
+    /// there.
     furthest: usize,
     could: Vec<u32>,
-    /// The event at which the history stops being linearizable, once known. The search then linearizes only the prefix
-    /// before it.
+    /// The event at which the history stops being linearizable, once known. The search then
+    /// linearizes only the prefix before it.
     last: Option<usize>,
     pub steps: u64,
 }
@@ -127,7 +132,8 @@ impl Search {
     fn begin(&mut self) {
         self.phase = Phase::Walk;
         self.start = 0;
-        // If any initial value is possible, the register's value is `NONE`, and the first decision chooses it.
+        // If any initial value is possible, the register's value is `NONE`, and the first decision
+        // chooses it.
         self.state = if self.any_start { NONE } else { 0 };
     }
 
@@ -181,8 +187,8 @@ impl Search {
         }
     }
 
-    /// Advances past the next event. If that event completes an operation that is not linearized yet, calls `decide`
-    /// instead.
+    /// Advances past the next event. If that event completes an operation that is not linearized
+    /// yet, calls `decide` instead.
     fn walk(&mut self) {
         let Some(event) = self.problem.events.get(self.event).copied() else { return };
         let number = event / 2;
@@ -210,8 +216,8 @@ impl Search {
         self.trail.push(number);
     }
 
-    /// Undoes the last step of the search. If all steps since the latest decision are undone, takes the next choice of
-    /// that decision.
+    /// Undoes the last step of the search. If all steps since the latest decision are undone, takes
+    /// the next choice of that decision.
     fn undo(&mut self) {
         let Some(frame) = self.frames.last() else { return self.restart() };
         if self.trail.len() > frame.trail as usize {
@@ -249,8 +255,8 @@ impl Search {
         }
     }
 
-    /// Called when all choices are exhausted. Searches again, only up to the furthest event reached, to recover a valid
-    /// order for that prefix.
+    /// Called when all choices are exhausted. Searches again, only up to the furthest event
+    /// reached, to recover a valid order for that prefix.
     fn restart(&mut self) {
         if !self.trail.is_empty() {
             return self.take_back();
@@ -261,8 +267,8 @@ impl Search {
         self.begin();
     }
 
-    /// Chooses the next operation to linearize when `forced` is about to complete but is still pending. Tries the most
-    /// promising choice first.
+    /// Chooses the next operation to linearize when `forced` is about to complete but is still
+    /// pending. Tries the most promising choice first.
     fn decide(&mut self, forced: u32, goal: &Task) {
         self.remember_furthest();
         self.phase = Phase::Undo;
@@ -307,27 +313,33 @@ impl Search {
         self.phase = Phase::Read;
     }
 
-    /// Considers one more alternative for the latest decision, and adds it to `ranked` if viable. `kind` is the cursor
-    /// for `Waiting::next_kind`.
+    /// Considers one more alternative for the latest decision, and adds it to `ranked` if viable.
+    /// `kind` is the cursor for `Waiting::next_kind`.
     fn list_choice(&mut self, kind: u64) {
         let Some(frame) = self.frames.last() else { return };
         let (first, state) = (frame.first, frame.state);
         let Some(goal) = self.task(frame.forced) else { return };
         if state == NONE {
-            // Ranks the possible initial values of the register: the value that `forced` needs comes first, then nil.
+            // Ranks the possible initial values of the register: the value that `forced` needs
+            // comes first, then nil.
             let rank = |value: u32| if value == goal.needs { 0 } else { u64::from(value) + 1 };
             let nil = (!self.waiting.is_wanted(0)).then_some(0);
-            self.ranked.extend(self.waiting.wanted().chain(nil).map(|value| (rank(value), FIRST_VALUE + value)));
+            self.ranked.extend(
+                self.waiting.wanted().chain(nil).map(|value| (rank(value), FIRST_VALUE + value)),
+            );
             self.steps += self.problem.values.len() as u64 / 16;
             return self.end_list();
         }
-        let hopeless = goal.needs != NONE && goal.needs != state && !self.waiting.is_given(goal.needs);
-        let Some((number, next)) = self.waiting.next_kind(kind).filter(|_| !hopeless) else { return self.end_list() };
+        let hopeless =
+            goal.needs != NONE && goal.needs != state && !self.waiting.is_given(goal.needs);
+        let Some((number, next)) = self.waiting.next_kind(kind).filter(|_| !hopeless) else {
+            return self.end_list();
+        };
         self.phase = Phase::List(next);
         let Some(task) = self.task(number) else { return };
         let fits = task.needs == NONE || task.needs == state;
-        // An operation that never completed may not have taken effect, so it is linearized only if a pending operation
-        // expects its value.
+        // An operation that never completed may not have taken effect, so it is linearized only if
+        // a pending operation expects its value.
         let idle = task.end == NONE && !self.waiting.is_wanted(task.gives);
         if fits && !idle && number != first {
             let rank = if task.gives == goal.needs { 0 } else { 1 << 32 };
@@ -344,18 +356,26 @@ impl Search {
         self.phase = Phase::Undo;
     }
 
-    /// Detects a useless cycle: the search is back at the event and register value of an earlier decision, and has
-    /// since linearized only operations that never complete.
+    /// Detects a useless cycle: the search is back at the event and register value of an earlier
+    /// decision, and has since linearized only operations that never complete.
     fn repeats(&mut self) -> bool {
-        let same = |frame: &&Frame| frame.event as usize == self.event && frame.ending == self.ending;
+        let same =
+            |frame: &&Frame| frame.event as usize == self.event && frame.ending == self.ending;
         let mut looked = 0;
-        let found = self.frames.iter().rev().take_while(same).inspect(|_| looked += 1).any(|it| it.state == self.state);
+        let found = self
+            .frames
+            .iter()
+            .rev()
+            .take_while(same)
+            .inspect(|_| looked += 1)
+            .any(|it| it.state == self.state);
         self.steps += looked / 8;
         found
     }
 
-    /// Returns the hash of the current configuration, and how many words of `placed` it covers. The bits of operations
-    /// that never complete are not hashed, because `is_dead` compares them as subsets.
+    /// Returns the hash of the current configuration, and how many words of `placed` it covers. The
+    /// bits of operations that never complete are not hashed, because `is_dead` compares them as
+    /// subsets.
     fn configuration(&self) -> (u64, usize) {
         let exact = self.problem.ending_slots.div_ceil(64) as usize;
         let mut mixed = (self.event as u64) << 32 | u64::from(self.state);
@@ -365,8 +385,9 @@ impl Search {
         (mixed, exact)
     }
 
-    /// Whether the current configuration is a known dead end. A cached configuration also matches if it had linearized
-    /// only a subset of the never-completing operations: it failed even with more choices left.
+    /// Whether the current configuration is a known dead end. A cached configuration also matches
+    /// if it had linearized only a subset of the never-completing operations: it failed even with
+    /// more choices left.
     fn is_dead(&mut self) -> bool {
         let (mixed, exact) = self.configuration();
         let first = (self.event as u64) << 32 | u64::from(self.state);
@@ -375,7 +396,9 @@ impl Search {
         let same = &mut |place: u32| {
             looked += 1;
             let known = self.dead.get(place as usize * size..(place as usize + 1) * size);
-            let Some((its_first, known)) = known.and_then(|known| known.split_first()) else { return false };
+            let Some((its_first, known)) = known.and_then(|known| known.split_first()) else {
+                return false;
+            };
             let pairs = || known.iter().zip(&self.placed);
             *its_first == first
                 && pairs().take(exact).all(|(its, this)| its == this)
@@ -416,7 +439,8 @@ impl Search {
         if self.last.is_none() {
             return Found::Order(value(&self.start));
         }
-        let stuck = self.problem.events.get(self.furthest).and_then(|event| op(&(event / 2))).unwrap_or(0);
+        let stuck =
+            self.problem.events.get(self.furthest).and_then(|event| op(&(event / 2))).unwrap_or(0);
         let could = self.could.iter().map(value).collect();
         let order = self.trail.iter().filter(|step| **step != PASSED).filter_map(op).collect();
         Found::Stuck(Stuck { op: stuck, order, could })

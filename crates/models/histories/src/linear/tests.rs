@@ -12,8 +12,8 @@ fn of(ops: Vec<Op>) -> Rc<History> {
     Rc::new(History { ops, ..History::default() })
 }
 
-/// Whether these operations can be ordered if the register is empty at first. Tries every order, with and without the
-/// operations that may not have happened.
+/// Whether these operations can be ordered if the register is empty at first. Tries every order,
+/// with and without the operations that may not have happened.
 pub fn brute(ops: &[Op]) -> bool {
     brute_from(ops, NIL)
 }
@@ -35,11 +35,14 @@ fn brute_from(ops: &[Op], start: u32) -> bool {
     go(&ops, 0, start)
 }
 
-/// The history as known at time `at`. In-flight operations may still take effect, unless they are known to fail.
+/// The history as known at time `at`. In-flight operations may still take effect, unless they are
+/// known to fail.
 fn until(ops: &[Op], at: u64) -> Vec<Op> {
     let cut = |op: &Op| match op.completed {
         Some(done) if done > at && op.outcome != Outcome::Fail => match op.kind {
-            Kind::Read(_) => Op { kind: Kind::Read(None), completed: None, outcome: Outcome::Info, ..*op },
+            Kind::Read(_) => {
+                Op { kind: Kind::Read(None), completed: None, outcome: Outcome::Info, ..*op }
+            }
             _ => Op { completed: None, outcome: Outcome::Info, ..*op },
         },
         _ => *op,
@@ -73,13 +76,14 @@ fn numbered(mut ops: Vec<Op>) -> Vec<Op> {
     ops
 }
 
-/// Replays the operations on a register in `order`. Returns whether every operation observes its expected value and
-/// real-time order is respected.
+/// Replays the operations on a register in `order`. Returns whether every operation observes its
+/// expected value and real-time order is respected.
 fn plays(ops: &[Op], order: &[u32], start: u32) -> bool {
     let mut state = start;
     let by_id = |id: &u32| ops.iter().find(|op| op.id == *id).copied();
     let done: Vec<Op> = order.iter().filter_map(by_id).collect();
-    let in_time = done.iter().enumerate().all(|(i, op)| done[i..].iter().all(|later| !later.before(op)));
+    let in_time =
+        done.iter().enumerate().all(|(i, op)| done[i..].iter().all(|later| !later.before(op)));
     let fits = done.iter().all(|op| {
         let fits = op.needs().is_none_or(|value| value == state);
         state = op.gives().unwrap_or(state);
@@ -110,7 +114,8 @@ proptest! {
         }
     }
 
-    /// If the initial value is unknown, the checker accepts any value that makes the history linearizable.
+    /// If the initial value is unknown, the checker accepts any value that makes the history
+    /// linearizable.
     #[test]
     fn tries_every_first_value(ops in proptest::collection::vec(some_op(), 0..8), midway in any::<bool>()) {
         let ops = numbered(ops);
@@ -150,12 +155,14 @@ fn reads_during_a_write_must_not_go_back() {
     assert_eq!(check(&of(vec![first, slow, new, old]), STEPS), Verdict::Linearizable);
     // If one read follows another, the second must not find the older value.
     let late = Op { invoked: 11, ..old };
-    let Verdict::Broken(found) = check(&of(vec![first, slow, new, late]), STEPS) else { panic!("it is broken") };
+    let Verdict::Broken(found) = check(&of(vec![first, slow, new, late]), STEPS) else {
+        panic!("it is broken")
+    };
     assert_eq!((found.stuck, found.at, found.against), (3, 15, vec![0, 2]));
     assert_eq!(
         found.words,
-        "read → 4 (operation 3, client 2) found the old value 4, set by write = 4 (operation 0, client 0), although \
-         read → 5 (operation 2, client 1) had already found 5."
+        "read → 4 (operation 3, client 2) found the old value 4, set by write = 4 (operation 0, \
+         client 0), although read → 5 (operation 2, client 1) had already found 5."
     );
     assert_eq!(found.could, [5]);
 }
@@ -164,20 +171,30 @@ fn reads_during_a_write_must_not_go_back() {
 fn a_stale_read_names_the_last_write_of_its_value() {
     let words = |value: u32| {
         let kinds = [Kind::Write(4), Kind::Write(4), Kind::Write(5), Kind::Read(Some(value))];
-        let ops = (0..).zip(kinds).map(|(id, kind)| op(id, id, kind, 2 * u64::from(id), Some(2 * u64::from(id) + 1)));
-        let Verdict::Broken(found) = check(&of(ops.collect()), STEPS) else { panic!("it is broken") };
+        let ops = (0..)
+            .zip(kinds)
+            .map(|(id, kind)| op(id, id, kind, 2 * u64::from(id), Some(2 * u64::from(id) + 1)));
+        let Verdict::Broken(found) = check(&of(ops.collect()), STEPS) else {
+            panic!("it is broken")
+        };
         found.words
     };
-    assert!(words(4).contains("the old value 4, last set by write = 4 (operation 1, client 1)"), "{}", words(4));
+    assert!(
+        words(4).contains("the old value 4, last set by write = 4 (operation 1, client 1)"),
+        "{}",
+        words(4)
+    );
     assert!(words(NIL).contains("found the old value nil, although"), "{}", words(NIL));
 }
 
 #[test]
 fn a_value_from_nowhere_and_one_from_the_future() {
-    let nowhere = vec![op(0, 0, Kind::Write(1), 0, Some(1)), op(1, 1, Kind::Read(Some(7)), 2, Some(3))];
+    let nowhere =
+        vec![op(0, 0, Kind::Write(1), 0, Some(1)), op(1, 1, Kind::Read(Some(7)), 2, Some(3))];
     let Verdict::Broken(found) = check(&of(nowhere), STEPS) else { panic!("it is broken") };
     assert!(found.words.contains("nothing ever set it to 7"), "{}", found.words);
-    let future = vec![op(0, 0, Kind::Read(Some(7)), 0, Some(1)), op(1, 1, Kind::Write(7), 2, Some(3))];
+    let future =
+        vec![op(0, 0, Kind::Read(Some(7)), 0, Some(1)), op(1, 1, Kind::Write(7), 2, Some(3))];
     let Verdict::Broken(found) = check(&of(future), STEPS) else { panic!("it is broken") };
     assert_eq!((found.stuck, found.at, found.against.as_slice()), (0, 1, [1].as_slice()));
     assert!(found.words.contains("came only later"), "{}", found.words);
@@ -206,10 +223,14 @@ fn each_key_is_a_register_of_its_own() {
         op(2, 0, Kind::Read(Some(9)), 8, Some(9)),
     ];
     ops[1].key = 1;
-    assert!(matches!(check(&of(ops.clone()), STEPS), Verdict::Broken(found) if found.stuck == 2 && found.key == 0));
+    assert!(
+        matches!(check(&of(ops.clone()), STEPS), Verdict::Broken(found) if found.stuck == 2 && found.key == 0)
+    );
     // If two keys have violations, the earlier violation is reported.
     ops[1].kind = Kind::Read(Some(5));
-    assert!(matches!(check(&of(ops), STEPS), Verdict::Broken(found) if found.stuck == 1 && found.key == 1));
+    assert!(
+        matches!(check(&of(ops), STEPS), Verdict::Broken(found) if found.stuck == 1 && found.key == 1)
+    );
 }
 
 #[test]
@@ -217,15 +238,25 @@ fn a_thousand_operations_of_ten_clients() {
     for seed in 0..20 {
         for (values, lost) in [(1_000, 0), (5, 0), (1_000, 20), (5, 20)] {
             let good = Rc::new(sample::good(seed, 10, 1_000, values, lost));
-            assert_eq!(check(&good, STEPS), Verdict::Linearizable, "seed {seed}, {values} values, {lost} lost");
+            assert_eq!(
+                check(&good, STEPS),
+                Verdict::Linearizable,
+                "seed {seed}, {values} values, {lost} lost"
+            );
             let Some(bad) = sample::broken(&good) else { panic!("it can be broken") };
             let lost_update = check(&Rc::new(sample::lost_update(&good)), STEPS);
-            assert!(matches!(&lost_update, Verdict::Broken(found) if found.against.len() == 2), "{lost_update:?}");
-            // Skips `sample::flicker` when there are few distinct values and some unknown outcomes: there may be too
-            // many orders to try.
+            assert!(
+                matches!(&lost_update, Verdict::Broken(found) if found.against.len() == 2),
+                "{lost_update:?}"
+            );
+            // Skips `sample::flicker` when there are few distinct values and some unknown outcomes:
+            // there may be too many orders to try.
             if values == 1_000 || lost == 0 {
                 let flicker = check(&Rc::new(sample::flicker(&good)), STEPS);
-                assert!(matches!(&flicker, Verdict::Broken(found) if found.stuck == 1_004), "{flicker:?}");
+                assert!(
+                    matches!(&flicker, Verdict::Broken(found) if found.stuck == 1_004),
+                    "{flicker:?}"
+                );
             }
             assert!(
                 matches!(check(&Rc::new(bad), STEPS), Verdict::Broken(_)),
@@ -258,8 +289,10 @@ fn slices_say_the_same_and_a_limit_is_kept() {
 
 #[test]
 fn a_register_need_not_begin_empty() {
-    let history = |before, ops: &[Op]| Rc::new(History { ops: ops.to_vec(), before, ..History::default() });
-    // The first read finds 4, but a client writes 4 only later. So the register must have held 4 at first.
+    let history =
+        |before, ops: &[Op]| Rc::new(History { ops: ops.to_vec(), before, ..History::default() });
+    // The first read finds 4, but a client writes 4 only later. So the register must have held 4 at
+    // first.
     let mut ops = vec![
         op(0, 6, Kind::Read(Some(4)), 0, Some(1)),
         op(1, 3, Kind::Write(5), 2, Some(3)),
@@ -267,29 +300,41 @@ fn a_register_need_not_begin_empty() {
     ];
     assert_eq!(check(&history(Before::Unknown, &ops), STEPS), Verdict::If(vec![(0, 4)]));
     assert!(matches!(check(&history(Before::Empty, &ops), STEPS), Verdict::Broken(_)));
-    // Another read finds 7, which nothing has written. The register cannot have held both 4 and 7 at first.
+    // Another read finds 7, which nothing has written. The register cannot have held both 4 and 7
+    // at first.
     ops.insert(1, op(3, 6, Kind::Read(Some(7)), 1, Some(2)));
-    let Verdict::Broken(found) = check(&history(Before::Midway, &ops), STEPS) else { panic!("it is broken") };
+    let Verdict::Broken(found) = check(&history(Before::Midway, &ops), STEPS) else {
+        panic!("it is broken")
+    };
     assert_eq!((found.stuck, found.unless), (3, None));
-    // A read finds 3, and the only write of 3 has failed. So it is more likely that the read is wrong than that the
-    // register held 3 at first.
+    // A read finds 3, and the only write of 3 has failed. So it is more likely that the read is
+    // wrong than that the register held 3 at first.
     let failed = Op { outcome: Outcome::Fail, ..op(1, 1, Kind::Write(3), 0, Some(2)) };
     let ops = [op(0, 0, Kind::Read(Some(3)), 0, Some(3)), failed];
-    let Verdict::Broken(found) = check(&history(Before::Unknown, &ops), STEPS) else { panic!("it is broken") };
+    let Verdict::Broken(found) = check(&history(Before::Unknown, &ops), STEPS) else {
+        panic!("it is broken")
+    };
     assert_eq!((found.stuck, found.unless), (0, Some(3)));
-    assert!(found.words.ends_with("But write = 3 (operation 1, client 1) failed."), "{}", found.words);
+    assert!(
+        found.words.ends_with("But write = 3 (operation 1, client 1) failed."),
+        "{}",
+        found.words
+    );
     assert_eq!(check(&history(Before::Midway, &ops), STEPS), Verdict::If(vec![(0, 3)]));
 }
 
-/// Timestamps in whole seconds make all operations within a second concurrent. The check must still take a linear
-/// number of steps.
+/// Timestamps in whole seconds make all operations within a second concurrent. The check must still
+/// take a linear number of steps.
 #[test]
 fn what_is_under_way_at_once_takes_no_longer_than_what_is_not() {
     let n = 100_000u32;
     for (values, seconds) in [(n, 1), (5, 1), (n, 10), (5, 10)] {
         let one = |i: u32| {
-            let kind =
-                if i.is_multiple_of(2) { Kind::Write(1 + i % values) } else { Kind::Read(Some(1 + (i - 1) % values)) };
+            let kind = if i.is_multiple_of(2) {
+                Kind::Write(1 + i % values)
+            } else {
+                Kind::Read(Some(1 + (i - 1) % values))
+            };
             let at = u64::from(i / (n / seconds));
             op(i, i, kind, at, Some(at + 1))
         };
@@ -303,7 +348,11 @@ fn what_is_under_way_at_once_takes_no_longer_than_what_is_not() {
                 let history = Rc::new(History { ops: ops.clone(), before, ..History::default() });
                 let mut checker = Checker::new(history, STEPS);
                 while checker.step(4_000) {}
-                assert_eq!(matches!(checker.verdict(), Some(Verdict::Broken(_))), wrong, "{values} {seconds}");
+                assert_eq!(
+                    matches!(checker.verdict(), Some(Verdict::Broken(_))),
+                    wrong,
+                    "{values} {seconds}"
+                );
                 assert!(checker.steps() < 40 * u64::from(n), "{} steps", checker.steps());
             }
         }
@@ -313,7 +362,8 @@ fn what_is_under_way_at_once_takes_no_longer_than_what_is_not() {
 #[test]
 fn large_histories_take_their_time_and_no_more() {
     // 20,000 writes whose outcome is unknown, and a client that reads their values, one by one.
-    let mut ops: Vec<Op> = (0..20_000).map(|i| op(i, i, Kind::Write(1 + i % 5_000), u64::from(i), None)).collect();
+    let mut ops: Vec<Op> =
+        (0..20_000).map(|i| op(i, i, Kind::Write(1 + i % 5_000), u64::from(i), None)).collect();
     ops.extend((0..300u32).map(|i| {
         let at = 30_000 + 10 * u64::from(i);
         op(20_000 + i, 0, Kind::Read(Some(1 + i * 7 % 5_000)), at, Some(at + 5))
@@ -322,7 +372,11 @@ fn large_histories_take_their_time_and_no_more() {
     // 200,000 sequential operations: first all on one key, then each on its own key.
     for keys in [1, 200_000] {
         let one = |i: u32| {
-            let kind = if i.is_multiple_of(2) || keys > 1 { Kind::Write(i + 1) } else { Kind::Read(Some(i)) };
+            let kind = if i.is_multiple_of(2) || keys > 1 {
+                Kind::Write(i + 1)
+            } else {
+                Kind::Read(Some(i))
+            };
             Op { key: i % keys, ..op(i, 0, kind, u64::from(i) * 2, Some(u64::from(i) * 2 + 1)) }
         };
         assert_eq!(check(&of((0..200_000).map(one).collect()), STEPS), Verdict::Linearizable);

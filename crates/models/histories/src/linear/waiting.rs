@@ -1,5 +1,5 @@
-//! The in-flight operations that are not linearized yet, indexed by the register value that they expect and the value
-//! that they write.
+//! The in-flight operations that are not linearized yet, indexed by the register value that they
+//! expect and the value that they write.
 
 use super::prepare::{NONE, Problem, Task};
 use std::collections::BTreeSet;
@@ -12,14 +12,14 @@ struct Links {
 }
 
 pub struct Waiting {
-    /// The heads of the linked lists of pending reads, indexed by value. An extra last list holds the writes whose
-    /// value is never read.
+    /// The heads of the linked lists of pending reads, indexed by value. An extra last list holds
+    /// the writes whose value is never read.
     first: Vec<u32>,
     links: Vec<Links>,
     /// For each value, how many waiting operations need it.
     wanted: Vec<u32>,
-    /// The pending writes and compare-and-sets that are in no linked list. The sort key packs four 32-bit fields:
-    /// written value, expected value, completion event and task index.
+    /// The pending writes and compare-and-sets that are in no linked list. The sort key packs four
+    /// 32-bit fields: written value, expected value, completion event and task index.
     changes: BTreeSet<(u64, u64)>,
 }
 
@@ -73,7 +73,9 @@ impl Waiting {
             self.changes.remove(&(pair(task.gives, task.needs), pair(task.end, number)));
             return;
         };
-        let Some(Links { before, after }) = self.links.get(number as usize).copied() else { return };
+        let Some(Links { before, after }) = self.links.get(number as usize).copied() else {
+            return;
+        };
         if let Some(links) = self.links.get_mut(after as usize) {
             links.before = before;
         }
@@ -95,7 +97,11 @@ impl Waiting {
     /// A pending write, other than `but`, whose value is never read.
     pub fn unread_write(&self, but: u32) -> Option<u32> {
         let first = self.first.last().copied().unwrap_or(NONE);
-        let next = if first == but { self.links.get(first as usize).map_or(NONE, |links| links.after) } else { first };
+        let next = if first == but {
+            self.links.get(first as usize).map_or(NONE, |links| links.after)
+        } else {
+            first
+        };
         (next != NONE).then_some(next)
     }
 
@@ -109,7 +115,8 @@ impl Waiting {
         (0..).zip(&self.wanted).filter(|(_, count)| **count > 0).map(|(value, _)| value)
     }
 
-    /// Whether any waiting operation sets the register to this value, whatever value it needs before.
+    /// Whether any waiting operation sets the register to this value, whatever value it needs
+    /// before.
     pub fn is_given(&self, value: u32) -> bool {
         self.changes.range((pair(value, 0), 0)..=(pair(value, NONE), u64::MAX)).next().is_some()
     }
@@ -123,8 +130,9 @@ impl Waiting {
         first(NONE).into_iter().chain(first(state)).min().map(|found| found as u32)
     }
 
-    /// Iterates over pending operations grouped by (written value, expected value). Returns the earliest-ending
-    /// operation of the first group at or after the cursor `kind`, and the next cursor.
+    /// Iterates over pending operations grouped by (written value, expected value). Returns the
+    /// earliest-ending operation of the first group at or after the cursor `kind`, and the next
+    /// cursor.
     pub fn next_kind(&self, kind: u64) -> Option<(u32, u64)> {
         let (found, task) = self.changes.range((kind, 0)..).next()?;
         Some((*task as u32, found.checked_add(1)?))

@@ -45,11 +45,16 @@ fn is_earlier_of_client(first: &Op, second: &Op) -> bool {
     first.client == second.client && first.id < second.id && first.outcome == Outcome::Ok
 }
 
-/// Whether some order keeps each client's order, and has each read return the last write that it `sees`.
+/// Whether some order keeps each client's order, and has each read return the last write that it
+/// `sees`.
 fn has_order(order: &mut Vec<Op>, rest: &[Op], must_precede: Relation, sees: Relation) -> bool {
     rest.is_empty()
         || rest.iter().any(|next| {
-            let seen = order.iter().rev().filter(|op| op.key == next.key && sees(op, next)).find_map(Op::gives);
+            let seen = order
+                .iter()
+                .rev()
+                .filter(|op| op.key == next.key && sees(op, next))
+                .find_map(Op::gives);
             let is_wrong = next.needs().is_some_and(|value| value != seen.unwrap_or(NIL));
             if is_wrong || rest.iter().any(|other| must_precede(other, next)) {
                 return false;
@@ -65,8 +70,10 @@ fn has_order(order: &mut Vec<Op>, rest: &[Op], must_precede: Relation, sees: Rel
 type Relation<'a> = &'a dyn Fn(&Op, &Op) -> bool;
 
 fn is_causal_by_definition(ops: &[Op]) -> bool {
-    let is_read_by = |a: &Op, b: &Op| a.key == b.key && a.gives().is_some() && a.gives() == b.needs();
-    let row = |a| Vec::from_iter(ops.iter().map(|b| is_earlier_of_client(a, b) || is_read_by(a, b)));
+    let is_read_by =
+        |a: &Op, b: &Op| a.key == b.key && a.gives().is_some() && a.gives() == b.needs();
+    let row =
+        |a| Vec::from_iter(ops.iter().map(|b| is_earlier_of_client(a, b) || is_read_by(a, b)));
     let mut causes = Vec::from_iter(ops.iter().map(row));
     for via in 0..ops.len() {
         for (a, b) in (0..ops.len()).flat_map(|a| (0..ops.len()).map(move |b| (a, b))) {
@@ -84,25 +91,42 @@ fn both_checkers_agree_with_brute_force_and_the_guarantees_are_nested() {
     let mut by_guarantees_kept = [0; 4];
     for _ in 0..20_000 {
         let history = Rc::new(random_history(&mut random));
-        let is_sequential = has_order(&mut Vec::new(), &history.ops, &is_earlier_of_client, &|_, _| true);
+        let is_sequential =
+            has_order(&mut Vec::new(), &history.ops, &is_earlier_of_client, &|_, _| true);
         let is_causal = is_causal_by_definition(&history.ops);
         assert_eq!(sequential(&history, LIMIT), verdict(is_sequential), "{:?}", history.ops);
         assert_eq!(causal(&history), verdict(is_causal), "{:?}", history.ops);
-        let is_linearizable = linear::check(&history, linear::STEPS) == linear::Verdict::Linearizable;
-        assert!(is_linearizable <= is_sequential && is_sequential <= is_causal, "{:?}", history.ops);
-        by_guarantees_kept[[is_causal, is_sequential, is_linearizable].into_iter().filter(|it| *it).count()] += 1;
+        let is_linearizable =
+            linear::check(&history, linear::STEPS) == linear::Verdict::Linearizable;
+        assert!(
+            is_linearizable <= is_sequential && is_sequential <= is_causal,
+            "{:?}",
+            history.ops
+        );
+        by_guarantees_kept
+            [[is_causal, is_sequential, is_linearizable].into_iter().filter(|it| *it).count()] += 1;
     }
     assert!(by_guarantees_kept.iter().all(|count| *count >= 20), "{by_guarantees_kept:?}");
 }
 
 #[test]
 fn a_history_of_another_kind_is_undecided() {
-    let writes = |count| history(&Vec::from_iter((1..=count).map(|value| (0, 0, Kind::Write(value)))));
+    let writes =
+        |count| history(&Vec::from_iter((1..=count).map(|value| (0, 0, Kind::Write(value)))));
     let repeated = history(&[(0, 0, Kind::Write(1)), (1, 0, Kind::Write(1))]);
     let excerpt = History { before: Before::Midway, ..writes(1) };
     for history in [writes(129), repeated, excerpt, history(&[(0, 0, Kind::Cas(0, 1))])] {
-        assert_eq!((causal(&history), sequential(&history, LIMIT)), (Verdict::Undecided, Verdict::Undecided));
+        assert_eq!(
+            (causal(&history), sequential(&history, LIMIT)),
+            (Verdict::Undecided, Verdict::Undecided)
+        );
     }
-    assert_eq!((causal(&writes(128)), sequential(&writes(128), LIMIT)), (Verdict::Holds, Verdict::Holds));
-    assert_eq!(sequential(&history(&[(0, 0, Kind::Write(1)), (1, 0, Kind::Read(Some(1)))]), 0), Verdict::Undecided);
+    assert_eq!(
+        (causal(&writes(128)), sequential(&writes(128), LIMIT)),
+        (Verdict::Holds, Verdict::Holds)
+    );
+    assert_eq!(
+        sequential(&history(&[(0, 0, Kind::Write(1)), (1, 0, Kind::Read(Some(1)))]), 0),
+        Verdict::Undecided
+    );
 }

@@ -23,18 +23,32 @@ struct Done<V> {
     saw: Vec<ObservedVersion<V>>,
 }
 
-/// Whether a read breaks a guarantee. To find out, this applies the guarantee's definition to all earlier operations.
-fn breaks<V: Version>(past: &[Done<V>], read: &Done<V>, guarantee: Guarantee, bound: Micros) -> bool {
+/// Whether a read breaks a guarantee. To find out, this applies the guarantee's definition to all
+/// earlier operations.
+fn breaks<V: Version>(
+    past: &[Done<V>],
+    read: &Done<V>,
+    guarantee: Guarantee,
+    bound: Micros,
+) -> bool {
     let sees = |version: &V| read.saw.iter().any(|saw| saw.version.covers(version));
     let me = read.call;
-    let writes = || past.iter().filter(|op| op.call.key == me.key).filter_map(|op| Some((op.call, op.wrote.as_ref()?)));
-    let missed = |owed: &dyn Fn(&Call) -> bool| writes().any(|(call, version)| owed(&call) && !sees(version));
-    let mine = || past.iter().filter(|op| op.call.client == me.client && op.call.completed <= me.invoked);
+    let writes = || {
+        past.iter()
+            .filter(|op| op.call.key == me.key)
+            .filter_map(|op| Some((op.call, op.wrote.as_ref()?)))
+    };
+    let missed = |owed: &dyn Fn(&Call) -> bool| {
+        writes().any(|(call, version)| owed(&call) && !sees(version))
+    };
+    let mine =
+        || past.iter().filter(|op| op.call.client == me.client && op.call.completed <= me.invoked);
     match guarantee {
         ReadYourWrites => missed(&|call| call.client == me.client && call.completed <= me.invoked),
-        MonotonicReads => {
-            mine().filter(|op| op.call.key == me.key).flat_map(|op| &op.saw).any(|saw| !sees(&saw.version))
-        }
+        MonotonicReads => mine()
+            .filter(|op| op.call.key == me.key)
+            .flat_map(|op| &op.saw)
+            .any(|saw| !sees(&saw.version)),
         ConsistentPrefix => {
             let others = mine().filter(|op| op.call.key != me.key).flat_map(|op| &op.saw);
             let begun: Vec<Micros> = others.chain(&read.saw).map(|saw| saw.begun).collect();
@@ -47,8 +61,14 @@ fn breaks<V: Version>(past: &[Done<V>], read: &Done<V>, guarantee: Guarantee, bo
 
 type Given = (u32, u32, bool, u64, u64, usize, usize);
 
-/// Random operations of a few clients and keys, in the order of their ends. Reads return random writes that have begun.
-fn play<V: Version>(given: &[Given], bound: Micros, version: impl Fn(usize, &Given) -> V, siblings: bool) {
+/// Random operations of a few clients and keys, in the order of their ends. Reads return random
+/// writes that have begun.
+fn play<V: Version>(
+    given: &[Given],
+    bound: Micros,
+    version: impl Fn(usize, &Given) -> V,
+    siblings: bool,
+) {
     let mut done: Vec<Done<V>> = Vec::new();
     for (i, one) in given.iter().enumerate() {
         let (client, key, write, invoked, takes, ..) = *one;
@@ -58,7 +78,9 @@ fn play<V: Version>(given: &[Given], bound: Micros, version: impl Fn(usize, &Giv
     for i in 0..done.len() {
         let (.., a, b) = given[i];
         let call = done[i].call;
-        let begun = |op: &&Done<V>| op.call.key == call.key && op.wrote.is_some() && op.call.invoked <= call.completed;
+        let begun = |op: &&Done<V>| {
+            op.call.key == call.key && op.wrote.is_some() && op.call.invoked <= call.completed
+        };
         let writes: Vec<&Done<V>> = done.iter().filter(begun).collect();
         let mut saw: Vec<ObservedVersion<V>> = Vec::new();
         if done[i].wrote.is_none() && !writes.is_empty() {
@@ -66,7 +88,11 @@ fn play<V: Version>(given: &[Given], bound: Micros, version: impl Fn(usize, &Giv
                 // Some reads see nothing.
                 if let Some(op) = writes.get(pick % (writes.len() + 1)) {
                     let version = op.wrote.clone().expect("a write");
-                    saw.push(ObservedVersion { write: op.call.id, begun: op.call.invoked, version });
+                    saw.push(ObservedVersion {
+                        write: op.call.id,
+                        begun: op.call.invoked,
+                        version,
+                    });
                 }
             }
         }
@@ -109,7 +135,10 @@ fn play<V: Version>(given: &[Given], bound: Micros, version: impl Fn(usize, &Giv
 }
 
 fn given() -> impl Strategy<Value = Vec<Given>> {
-    proptest::collection::vec((0u32..3, 0u32..3, any::<bool>(), 0u64..60, 0u64..9, 0usize..50, 0usize..50), 0..30)
+    proptest::collection::vec(
+        (0u32..3, 0u32..3, any::<bool>(), 0u64..60, 0u64..9, 0usize..50, 0usize..50),
+        0..30,
+    )
 }
 
 proptest! {
@@ -145,7 +174,8 @@ fn each_guarantee_in_words() {
     watch.read(&call(3, 1, 0, 3_500, 4_000), &saw(2, 2_000, 2));
     assert!(Guarantee::ALL.iter().all(|guarantee| watch.breach(*guarantee).is_none()));
     watch.read(&call(4, 1, 0, 4_500, 5_000), &saw(1, 0, 1));
-    let words = |watch: &Sessions<u32>, guarantee| watch.breach(guarantee).map(|b| b.words(&op, 2 * MS));
+    let words =
+        |watch: &Sessions<u32>, guarantee| watch.breach(guarantee).map(|b| b.words(&op, 2 * MS));
     assert_eq!(
         words(&watch, MonotonicReads).as_deref(),
         Some("op 4 did not see op 2, which op 3 had shown to the same client.")
@@ -168,8 +198,8 @@ fn each_guarantee_in_words() {
         watch.eventual(0).words(&op),
         "2 of 3 reads since op 2 was acknowledged missed a write; the last one is among them."
     );
-    // A client reads a later write of another key, and after that still the old value of the first key. The store was
-    // never in such a state.
+    // A client reads a later write of another key, and after that still the old value of the first
+    // key. The store was never in such a state.
     assert_eq!(words(&watch, ConsistentPrefix), None);
     watch.wrote(&call(6, 0, 1, 8_000, 9_000), &3);
     watch.read(&call(7, 2, 1, 9_100, 9_200), &saw(6, 8_000, 3));
@@ -178,8 +208,8 @@ fn each_guarantee_in_words() {
     assert_eq!(breach.ops(), [2, 6, 7, 8]);
     assert_eq!(
         breach.words(&op, 0),
-        "op 8 did not see op 2, which was acknowledged before op 6 began; op 7 had shown this later write to \
-         the same client."
+        "op 8 did not see op 2, which was acknowledged before op 6 began; op 7 had shown this \
+         later write to the same client."
     );
     assert_eq!((watch.broken(Strong), watch.reads()), (3, 5));
     assert_eq!(watch.eventual(7).words(&op), "Nothing was written yet.");
@@ -188,7 +218,8 @@ fn each_guarantee_in_words() {
 #[test]
 fn a_write_under_way_is_owed_to_nobody() {
     let mut watch: Sessions<u32> = Sessions::new(0);
-    // The first two reads begin no later than the acknowledgement of the write, so they may miss the write.
+    // The first two reads begin no later than the acknowledgement of the write, so they may miss
+    // the write.
     watch.wrote(&call(1, 0, 0, 0, 1_000), &1);
     watch.read(&call(2, 1, 0, 500, 1_500), &[]);
     watch.read(&call(3, 1, 0, 1_000, 1_500), &[]);

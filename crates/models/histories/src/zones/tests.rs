@@ -5,7 +5,8 @@ use crate::linear::{STEPS, Verdict, check};
 use proptest::prelude::*;
 use std::rc::Rc;
 
-/// Runs the online check on a history in which all writes differ: write number n has the value n + 1.
+/// Runs the online check on a history in which all writes differ: write number n has the value n +
+/// 1.
 fn feed(ops: &[Op]) -> Watch {
     let mut events: Vec<(Micros, bool, &Op)> = Vec::new();
     for op in ops {
@@ -20,7 +21,9 @@ fn feed(ops: &[Op]) -> Watch {
         match (op.kind, end) {
             (Kind::Write(_), false) => watch.begin(op.id, at),
             (Kind::Write(_), true) => watch.acknowledge(op.id, at),
-            (Kind::Read(Some(value)), true) => watch.read(op.id, op.invoked, value.checked_sub(1), at),
+            (Kind::Read(Some(value)), true) => {
+                watch.read(op.id, op.invoked, value.checked_sub(1), at)
+            }
             _ => {}
         }
     }
@@ -63,7 +66,8 @@ fn some_ops(most: usize, wrong: u32) -> impl Strategy<Value = Vec<Op>> {
 }
 
 fn agree(ops: &[Op]) -> Result<bool, TestCaseError> {
-    // If a read returns a value that no operation wrote, both checks report that the value was never written.
+    // If a read returns a value that no operation wrote, both checks report that the value was
+    // never written.
     let watch = feed(ops);
     let verdict = check(&Rc::new(History { ops: ops.to_vec(), ..History::default() }), STEPS);
     match (watch.clash(), &verdict) {
@@ -94,8 +98,9 @@ fn proves(ops: &[Op], clash: &LinearizabilityViolation) -> bool {
     };
     let (Some(after), Some(before)) = (op(proof.after), op(proof.before)) else { return false };
     let other = Some(proof.other + 1);
-    let follows =
-        proof.old.map_or(got == NIL, |old| value(old) == Some(got) && op(old).is_some_and(|old| old.before(&after)));
+    let follows = proof.old.map_or(got == NIL, |old| {
+        value(old) == Some(got) && op(old).is_some_and(|old| old.before(&after))
+    });
     read.needs() == Some(got)
         && value(after.id) == other
         && value(before.id) == other
@@ -150,13 +155,14 @@ fn a_stale_read_in_words() {
     assert_eq!((clash.at, clash.ops()), (50, vec![1, 2, 3]));
     assert_eq!(
         clash.words(&op, &value),
-        "operation 3 returned v1, although operation 2 was acknowledged before it began, and v2 was written after v1 \
-         was acknowledged."
+        "operation 3 returned v1, although operation 2 was acknowledged before it began, and v2 \
+         was written after v1 was acknowledged."
     );
     // The check reports only the first violation, so a later one does not replace it.
     watch.read(4, 60, None, 70);
     assert_eq!(watch.clash(), Some(&clash));
-    // During a write, reads may return the old or the new value, but not the old one after the new one.
+    // During a write, reads may return the old or the new value, but not the old one after the new
+    // one.
     let mut watch = early;
     watch.read(3, 21, Some(1), 25);
     watch.read(4, 22, Some(2), 26);
@@ -165,8 +171,8 @@ fn a_stale_read_in_words() {
     let clash = watch.clash().expect("a clash");
     assert_eq!(
         clash.words(&op, &value),
-        "operation 5 returned v1, although operation 4 had returned v2 before it began; and v1 is older than v2: \
-         operation 4 began when operation 1 was over."
+        "operation 5 returned v1, although operation 4 had returned v2 before it began; and v1 is \
+         older than v2: operation 4 began when operation 1 was over."
     );
     let mut watch = Watch::default();
     watch.read(1, 0, Some(7), 1);
@@ -177,5 +183,8 @@ fn a_stale_read_in_words() {
     watch.acknowledge(1, 1);
     watch.read(2, 2, None, 3);
     let words = watch.clash().expect("a clash").words(&op, &value);
-    assert_eq!(words, "operation 2 returned nothing, although operation 1 was acknowledged before it began.");
+    assert_eq!(
+        words,
+        "operation 2 returned nothing, although operation 1 was acknowledged before it began."
+    );
 }

@@ -8,7 +8,8 @@ use explainer::words::count;
 use parsers::records::Operation as Kind;
 
 const LONGEST_KEY: usize = 1_024;
-/// If at least this share of all keys is a number, the others are taken for mistakes, such as a header.
+/// If at least this share of all keys is a number, the others are taken for mistakes, such as a
+/// header.
 const MOSTLY: f64 = 0.8;
 
 #[derive(Default)]
@@ -43,8 +44,10 @@ fn number(text: &str) -> Option<(i128, u64)> {
 
 /// Whether a spreadsheet has rounded a long number: `1.77348E+18`.
 fn is_rounded(key: &str) -> bool {
-    let is_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit() || b".,".contains(&byte));
-    key.split_once("E+").is_some_and(|(digits, power)| !digits.is_empty() && is_digits(digits) && is_digits(power))
+    let is_digits =
+        |text: &str| text.bytes().all(|byte| byte.is_ascii_digit() || b".,".contains(&byte));
+    key.split_once("E+")
+        .is_some_and(|(digits, power)| !digits.is_empty() && is_digits(digits) && is_digits(power))
 }
 
 impl Collected {
@@ -52,7 +55,9 @@ impl Collected {
         if key.is_empty() || key.len() > LONGEST_KEY {
             return Err("a key of 1 to 1,024 bytes was expected".into());
         } else if is_rounded(key) {
-            return Err("a spreadsheet has rounded this key; format the column as text, and export it again".into());
+            return Err("a spreadsheet has rounded this key; format the column as text, and \
+                        export it again"
+                .into());
         }
         match self.operations.len() < MOST_OPERATIONS {
             true => self.operations.push((kind, key.into())),
@@ -68,11 +73,12 @@ impl Collected {
         let dropped = self.drop_words_among_numbers();
         let keys = self.kind_of_keys();
         let (ranks, distinct) = self.ranks(keys);
-        let ranked = Vec::from_iter(self.operations.iter().zip(ranks).map(|((kind, _), rank)| match kind {
-            Kind::Write => Operation::Put(rank),
-            Kind::Read => Operation::Get(rank),
-            Kind::Delete => Operation::Delete(rank),
-        }));
+        let ranked =
+            Vec::from_iter(self.operations.iter().zip(ranks).map(|((kind, _), rank)| match kind {
+                Kind::Write => Operation::Put(rank),
+                Kind::Read => Operation::Get(rank),
+                Kind::Delete => Operation::Delete(rank),
+            }));
         let (writes, summary) = (Writes::of(&ranked, distinct), contents(&ranked, distinct));
         let list = if keys == Keys::Small {
             let own_key = |(operation, (_, key)): (&Operation, &(Kind, Box<str>))| {
@@ -82,11 +88,14 @@ impl Collected {
         } else {
             ranked
         };
-        let workload = Workload { writes, keys, dropped, header: self.header, has_more: self.has_more };
-        Ok(Imported::new("Your keys", summary, judge(&workload, RULES)).playing(OwnOperations::new(list), Vec::new()))
+        let workload =
+            Workload { writes, keys, dropped, header: self.header, has_more: self.has_more };
+        Ok(Imported::new("Your keys", summary, judge(&workload, RULES))
+            .playing(OwnOperations::new(list), Vec::new()))
     }
 
-    /// Leaves out the few words among numbers, which would make all keys sort as text. Returns one, and their count.
+    /// Leaves out the few words among numbers, which would make all keys sort as text. Returns one,
+    /// and their count.
     fn drop_words_among_numbers(&mut self) -> Option<(String, usize)> {
         let mut words = self.operations.iter().filter(|(_, key)| number(key).is_none());
         let (example, dropped) = (link::shorten(&words.next()?.1), 1 + words.count());
@@ -99,7 +108,8 @@ impl Collected {
 
     fn kind_of_keys(&self) -> Keys {
         let numbers = || self.operations.iter().map(|(_, key)| number(key));
-        let is_small = |(whole, fraction)| fraction == 0 && (0..i128::from(KEY_LIMIT)).contains(&whole);
+        let is_small =
+            |(whole, fraction)| fraction == 0 && (0..i128::from(KEY_LIMIT)).contains(&whole);
         if numbers().all(|number| number.is_some_and(is_small)) {
             Keys::Small
         } else if numbers().all(|number| number.is_some()) {
@@ -112,7 +122,8 @@ impl Collected {
     /// The rank of each operation's key, from 1, and the number of different keys.
     fn ranks(&self, keys: Keys) -> (Vec<u64>, usize) {
         let sortable = |key| if keys == Keys::Text { (None, key) } else { (number(key), "") };
-        let mut sorted = Vec::from_iter(self.operations.iter().map(|(_, key)| sortable(key)).zip(0..));
+        let mut sorted =
+            Vec::from_iter(self.operations.iter().map(|(_, key)| sortable(key)).zip(0..));
         sorted.sort_unstable();
         let (mut ranks, mut distinct) = (vec![0; sorted.len()], 0);
         for equal in sorted.chunk_by(|one, other| one.0 == other.0) {
@@ -124,8 +135,14 @@ impl Collected {
 }
 
 fn contents(ranked: &[Operation], distinct: usize) -> String {
-    let kinds = [(Operation::Put(0), "write"), (Operation::Get(0), "read"), (Operation::Delete(0), "delete")];
-    let counts = kinds.map(|(kind, name)| (ranked.iter().filter(|it| it.with_key(0) == kind).count(), name));
-    let named = Vec::from_iter(counts.iter().filter(|(n, _)| *n > 0).map(|(n, name)| count(*n, name)));
+    let kinds = [
+        (Operation::Put(0), "write"),
+        (Operation::Get(0), "read"),
+        (Operation::Delete(0), "delete"),
+    ];
+    let counts =
+        kinds.map(|(kind, name)| (ranked.iter().filter(|it| it.with_key(0) == kind).count(), name));
+    let named =
+        Vec::from_iter(counts.iter().filter(|(n, _)| *n > 0).map(|(n, name)| count(*n, name)));
     format!("{} of {}", named.join(", "), count(distinct, "key"))
 }

@@ -1,4 +1,5 @@
-//! Recognises a list of keys, a list of commands or a table, and finds the key and the operation in each line.
+//! Recognises a list of keys, a list of commands or a table, and finds the key and the operation in
+//! each line.
 
 use super::collect::Collected;
 use explainer::own_data::{Fit, Imported, Line, Reading, Rows, Text};
@@ -6,12 +7,14 @@ use link::shorten;
 use parsers::cells::bare_key;
 use parsers::records::names::{self, OPERATION, ROW_KEY};
 use parsers::records::{
-    self, Field, Format, Guess, Notation, Operation, Picker, Place, Records, Row, Sample, find, is_missing,
+    self, Field, Format, Guess, Notation, Operation, Picker, Place, Records, Row, Sample, find,
+    is_missing,
 };
 
 /// How many lines decide the format.
 const EXAMINED_LINES: usize = 200;
-const NEEDED: &str = "Paste one key per line, commands such as “put 31”, or a table with a column of keys.";
+const NEEDED: &str =
+    "Paste one key per line, commands such as “put 31”, or a table with a column of keys.";
 
 enum Shape {
     /// One key per line. The first line may name them.
@@ -38,18 +41,22 @@ struct Parser {
 }
 
 pub fn fit(sample: &Sample, lines: &[&str]) -> Fit {
-    let are_most = |holds: fn(&str) -> bool| lines.iter().filter(|line| holds(line)).count() * 2 > lines.len();
+    let are_most =
+        |holds: fn(&str) -> bool| lines.iter().filter(|line| holds(line)).count() * 2 > lines.len();
     let has_key = row_key(sample).is_some();
-    let are_commands =
-        are_most(|line| command(line).is_some() && !is_sql(line) && records::log::request(line).is_none());
+    let are_commands = are_most(|line| {
+        command(line).is_some() && !is_sql(line) && records::log::request(line).is_none()
+    });
     if are_commands || sample.named("key").is_some() && find::key(sample).operation.is_some() {
         return Fit::Likely;
     }
-    let is_list = sample.layout.format == Format::Log && are_most(|line| !bare_key(line).contains(char::is_whitespace));
+    let is_list = sample.layout.format == Format::Log
+        && are_most(|line| !bare_key(line).contains(char::is_whitespace));
     Fit::Possible.only_if(sample.len() > 1 && (has_key || is_list || sample.fields.len() == 1))
 }
 
-/// A field with a name such as “key” or “id”, or else the first one such as `order_id` whose values all differ.
+/// A field with a name such as “key” or “id”, or else the first one such as `order_id` whose values
+/// all differ.
 fn row_key<'s>(sample: &'s Sample) -> Option<&'s Field> {
     let is_primary = |field: &&Field| {
         names::has_word(&field.name, "id uuid guid")
@@ -62,28 +69,41 @@ fn row_key<'s>(sample: &'s Sample) -> Option<&'s Field> {
         return named;
     }
     // `api_key` and `customer.id` belong to something else than the row.
-    let is_own =
-        |field: &&Field| names::words(&field.name).len() == 1 || ROW_KEY.rank(&field.name) < ROW_KEY.rank("id");
+    let is_own = |field: &&Field| {
+        names::words(&field.name).len() == 1 || ROW_KEY.rank(&field.name) < ROW_KEY.rank("id")
+    };
     named.filter(is_own).or(sample.fields.iter().find(is_primary)).or(named)
 }
 
 pub fn read(text: &Text) -> Result<Reading, String> {
     let lines = records::first_lines(text)?;
-    let first = Vec::from_iter(lines.iter().copied().filter(|line| !is_comment(line)).take(EXAMINED_LINES));
-    let are_most = |holds: fn(&str) -> bool| first.iter().filter(|line| holds(line)).count() * 2 > first.len();
+    let first =
+        Vec::from_iter(lines.iter().copied().filter(|line| !is_comment(line)).take(EXAMINED_LINES));
+    let are_most =
+        |holds: fn(&str) -> bool| first.iter().filter(|line| holds(line)).count() * 2 > first.len();
     let sample = Sample::of(&lines);
     let mut picker = Picker::new(&sample, text);
-    let reading = |shape| Ok(Reading::Rows(Box::new(Parser { shape, collected: Collected::default() })));
+    let reading =
+        |shape| Ok(Reading::Rows(Box::new(Parser { shape, collected: Collected::default() })));
     let is_printed = sample.layout.format.is_printed();
     if !is_printed && first.iter().any(|line| is_sql(line)) {
-        return Err(format!("These are SQL statements, in which the key has no fixed place. {NEEDED}"));
+        return Err(format!(
+            "These are SQL statements, in which the key has no fixed place. {NEEDED}"
+        ));
     } else if are_most(is_monitored) {
-        return Err(format!("This is what “redis-cli monitor” prints; the caching explainer reads it. {NEEDED}"));
-    } else if !is_printed && are_most(|line| command(line).is_some()) && sample.layout.format.header().len() < 2 {
+        return Err(format!(
+            "This is what “redis-cli monitor” prints; the caching explainer reads it. {NEEDED}"
+        ));
+    } else if !is_printed
+        && are_most(|line| command(line).is_some())
+        && sample.layout.format.header().len() < 2
+    {
         return reading(Shape::Commands);
     }
     if first.is_empty() && lines.iter().any(|line| records::is_margin(line)) {
-        return Err(format!("Only replies were found, and commands after a prompt are not read. {NEEDED}"));
+        return Err(format!(
+            "Only replies were found, and commands after a prompt are not read. {NEEDED}"
+        ));
     }
     let is_list = match &sample.layout.format {
         _ if is_printed => false,
@@ -102,12 +122,18 @@ pub fn read(text: &Text) -> Result<Reading, String> {
         None if (found.key.is_none() || is_printed && sample.layout.format.header().is_empty())
             && matches!(sample.layout.format, Format::Table(_)) =>
         {
-            Guess::asking_if(sample.fields.len() > 1, sample.fields.first(), "Is the first column the key?")
+            Guess::asking_if(
+                sample.fields.len() > 1,
+                sample.fields.first(),
+                "Is the first column the key?",
+            )
         }
         None => Guess::asking_if(
             found.is_doubtful
                 || sample.fields.len() > 1
-                    && found.key.is_some_and(|key| !key.name.is_empty() && !names::KEY.fits_well(&key.name)),
+                    && found.key.is_some_and(|key| {
+                        !key.name.is_empty() && !names::KEY.fits_well(&key.name)
+                    }),
             found.key,
             "No column has a name such as “key” or “id”. Is this one the key?",
         ),
@@ -116,11 +142,14 @@ pub fn read(text: &Text) -> Result<Reading, String> {
         return Err(format!("No keys were recognised in this text. {NEEDED}"));
     };
     // In a column that is named for operations, an unknown one is a mistake, and not a write.
-    let names_operations =
-        |field: &Field| OPERATION.fits_well(&field.name) || field.is_mostly(|value| Operation::within(value).is_some());
+    let names_operations = |field: &Field| {
+        OPERATION.fits_well(&field.name)
+            || field.is_mostly(|value| Operation::within(value).is_some())
+    };
     let operation = found.operation.or_else(|| sample.best(&OPERATION, names_operations));
     let operation = Guess::sure(operation.filter(|field| field.place != key.place));
-    let operation = if sample.fields.len() > 1 { picker.field("operation", &sample, operation) } else { None };
+    let operation =
+        if sample.fields.len() > 1 { picker.field("operation", &sample, operation) } else { None };
     reading(Shape::Records(Box::new(Table {
         records: Records::new(&sample.layout, picker.roles()),
         key: key.place.clone(),
@@ -136,7 +165,8 @@ pub fn read(text: &Text) -> Result<Reading, String> {
 fn has_header(lines: &[&str]) -> bool {
     let has_digits = |line: &&str| line.contains(|c: char| c.is_ascii_digit());
     let [first, rest @ ..] = lines else { return false };
-    let is_name = ROW_KEY.fits(bare_key(first)) || names::has_word(first, "id uuid key email username");
+    let is_name =
+        ROW_KEY.fits(bare_key(first)) || names::has_word(first, "id uuid key email username");
     !rest.is_empty()
         && !has_digits(first)
         && (is_name && !first.contains([':', '@', '/']) || rest.iter().all(has_digits))
@@ -192,11 +222,18 @@ fn command(line: &str) -> Option<Command<'_>> {
     let (key, rest) = match values.chars().next()? {
         quote @ ('"' | '\'') => values.get(1..)?.split_once(quote)?,
         _ if is_call => values.split_once([',', ')'])?,
-        _ => values.split_once([' ', '\t']).map_or((values, ""), |(key, rest)| (key.trim_end_matches(','), rest)),
+        _ => values
+            .split_once([' ', '\t'])
+            .map_or((values, ""), |(key, rest)| (key.trim_end_matches(','), rest)),
     };
     // “Add some salt and pepper.” is no command.
     let is_prose = rest.ends_with('.') && !values.contains(|c: char| c.is_ascii_digit());
-    Some(Command { name, operation: Operation::named(name).filter(|_| !is_prose)?, key: key.trim_ascii(), rest })
+    Some(Command {
+        name,
+        operation: Operation::named(name).filter(|_| !is_prose)?,
+        key: key.trim_ascii(),
+        rest,
+    })
 }
 
 impl Table {
@@ -207,9 +244,13 @@ impl Table {
                 return if *needs_key { Err("the key is missing".into()) } else { Ok(()) };
             };
             let named = operation.as_ref().map(|place| row.get(Some(place)));
-            let unknown = |name| format!("“{}” is not an operation such as put, get or del", shorten(name));
-            let operation = named.map(|name| Operation::within(name).ok_or_else(|| unknown(name))).transpose()?;
-            let number = is_grouped.then(|| Notation::whole(key)).flatten().map(|number| number.to_string());
+            let unknown =
+                |name| format!("“{}” is not an operation such as put, get or del", shorten(name));
+            let operation = named
+                .map(|name| Operation::within(name).ok_or_else(|| unknown(name)))
+                .transpose()?;
+            let number =
+                is_grouped.then(|| Notation::whole(key)).flatten().map(|number| number.to_string());
             collected.add(operation.unwrap_or(Operation::Write), number.as_deref().unwrap_or(key))
         })
     }
@@ -219,7 +260,9 @@ impl Rows for Parser {
     fn line(&mut self, line: Line) -> Result<(), String> {
         match &mut self.shape {
             Shape::Records(table) => table.line(line, &mut self.collected)?,
-            _ if line.text.trim_ascii().is_empty() || is_comment(line.text) => line.skip("a remark"),
+            _ if line.text.trim_ascii().is_empty() || is_comment(line.text) => {
+                line.skip("a remark")
+            }
             Shape::Keys { has_header: has_header @ true } => {
                 *has_header = false;
                 line.paste.mark_heading(line.whole(), "key");
@@ -231,7 +274,8 @@ impl Rows for Parser {
                 line.mark(key, "key");
             }
             Shape::Commands => {
-                let command = command(line.text).ok_or("put, get or del and a key were expected")?;
+                let command =
+                    command(line.text).ok_or("put, get or del and a key were expected")?;
                 if command.has_more_keys() {
                     return Err("only one key was expected; write a command for each".into());
                 }

@@ -22,14 +22,17 @@ pub const MOST_OPERATIONS: usize = 1_000_000;
 pub const KEY_LIMIT: u64 = 1_000_001;
 const MOST_IN_LINK: usize = 1_000;
 
-/// The settings that own operations replace, in both trees. Choosing an `order` returns to generated ones.
+/// The settings that own operations replace, in both trees. Choosing an `order` returns to
+/// generated ones.
 const GENERATING: [&str; 5] = ["keys", "ops", "reads", "deletes", "overwrites"];
 
 const OPERATIONS: Import = Import {
     key: "operations",
     kind: "operations",
     title: "Keys, or writes, reads and deletes",
-    hint: "One key per line, in the order of their inserts; or commands such as “put 31”, “get 31” and “del 31”; a trace of YCSB; or a table, SQL inserts or JSON with a key and perhaps an operation. Keys may be numbers, UUIDs or any text.",
+    hint: "One key per line, in the order of their inserts; or commands such as “put 31”, “get \
+           31” and “del 31”; a trace of YCSB; or a table, SQL inserts or JSON with a key and \
+           perhaps an operation. Keys may be numbers, UUIDs or any text.",
     example: "put 31\nput 5\nput 53\nput 27\nput 22\nput 46\nput 5\nget 27\ndel 27\nput 12\nput 60\nput 38\nget 27\nget 5\n",
     fit: |text| records::fit(text, format::fit),
     fields: include_str!("fields.tsv"),
@@ -89,6 +92,7 @@ fn read(text: &str) -> Result<Vec<Operation>, String> {
         _ => key(word).map(Operation::Put),
     };
     let list: Option<Vec<_>> = text.split('.').map(operation).collect();
-    let why = "write keys up to 1,000,000, separated by dots, with g before a read and d before a delete, such as 31.g31.d31. The limit is 1,000 operations";
+    let why = "write keys up to 1,000,000, separated by dots, with g before a read and d before a \
+               delete, such as 31.g31.d31. The limit is 1,000 operations";
     list.filter(|list| list.len() <= MOST_IN_LINK).ok_or(why.into())
 }

@@ -47,7 +47,8 @@ impl Writes {
     }
 }
 
-pub const RULES: &[Rule<Workload>] = &[past_limit, overwrites, order, dropped_words, header, renumbered];
+pub const RULES: &[Rule<Workload>] =
+    &[past_limit, overwrites, order, dropped_words, header, renumbered];
 
 fn share(part: usize, whole: usize) -> String {
     format!("{}%", (100 * part + whole / 2) / whole.max(1))
@@ -60,8 +61,12 @@ fn past_limit(workload: &Workload) -> Option<Finding> {
 
 fn overwrites(workload: &Workload) -> Option<Finding> {
     let Writes { all, new, .. } = workload.writes;
-    let finding = Finding::note(format!("{} of your writes overwrite a key.", share(all - new, all)))
-        .because("A B-tree changes it in place, and an LSM tree keeps each old value until a compaction.");
+    let finding =
+        Finding::note(format!("{} of your writes overwrite a key.", share(all - new, all)))
+            .because(
+                "A B-tree changes it in place, and an LSM tree keeps each old value until a \
+                 compaction.",
+            );
     (all > 0 && all >= 2 * new).then(|| finding.on_field("key"))
 }
 
@@ -77,19 +82,30 @@ fn order(workload: &Workload) -> Option<Finding> {
         Finding::note("Your keys ascend.")
             .because(land(at_the_end, "at the end of the index, so inserts keep to a few pages"))
     } else if are_most(at_the_start) {
-        Finding::note("Your keys descend.")
-            .because(land(at_the_start, "at the start of the index, which leaves a B-tree’s pages half empty"))
+        Finding::note("Your keys descend.").because(land(
+            at_the_start,
+            "at the start of the index, which leaves a B-tree’s pages half empty",
+        ))
     } else {
         Finding::note("Your keys are scattered.")
-            .because(land(new - at_the_end, "in the middle of the index, so inserts touch pages all over a B-tree"))
-            .check("Compare the index’s size with the memory. Ascending keys, such as UUIDv7, mostly help once it no longer fits.")
+            .because(land(
+                new - at_the_end,
+                "in the middle of the index, so inserts touch pages all over a B-tree",
+            ))
+            .check(
+                "Compare the index’s size with the memory. Ascending keys, such as UUIDv7, mostly \
+                 help once it no longer fits.",
+            )
     };
     Some(finding.on_field("key"))
 }
 
 fn dropped_words(workload: &Workload) -> Option<Finding> {
     let (word, lines) = workload.dropped.as_ref()?;
-    Some(Finding::note(format!("The keys are numbers, so “{word}” is left out ({} in all).", count(*lines, "line"))))
+    Some(Finding::note(format!(
+        "The keys are numbers, so “{word}” is left out ({} in all).",
+        count(*lines, "line")
+    )))
 }
 
 fn header(workload: &Workload) -> Option<Finding> {
@@ -102,5 +118,7 @@ fn renumbered(workload: &Workload) -> Option<Finding> {
         Keys::Numbers => "as numbers",
         Keys::Text => "as text, byte by byte",
     };
-    Some(Finding::limit(format!("The keys are sorted {order}, and the picture numbers them from 1 in that order.")))
+    Some(Finding::limit(format!(
+        "The keys are sorted {order}, and the picture numbers them from 1 in that order."
+    )))
 }

@@ -9,7 +9,9 @@ fn import(text: &str) -> Answer {
 fn operations(text: &str) -> String {
     let imported = import(text);
     assert_eq!(imported.text.rejected().lines, [], "{text}");
-    write(imported.result.expect(text).data.expect(text).downcast::<OwnOperations>().unwrap().list())
+    write(
+        imported.result.expect(text).data.expect(text).downcast::<OwnOperations>().unwrap().list(),
+    )
 }
 
 #[test]
@@ -87,7 +89,10 @@ fn a_line_that_is_left_out_is_named() {
         import("put 1\nscan 1 9\nput 2\n").text.rejected().lines,
         [(2, "put, get or del and a key were expected".into())]
     );
-    assert_eq!(import("put 4\ndel 4 5 6\nMSET a 1 b 2\nget(4, 5)\n").text.rejected().lines.len(), 3);
+    assert_eq!(
+        import("put 4\ndel 4 5 6\nMSET a 1 b 2\nget(4, 5)\n").text.rejected().lines.len(),
+        3
+    );
     assert_eq!(import("op,key\nschreiben,1\nlesen,1\nput,2\n").text.rejected().lines.len(), 2);
     assert!(import("1.77348E+18\n1.77348E+18\n").text.rejected().lines[0].1.contains("rounded"));
     assert!(import("1\n2\n3\n4\nn/a\n5\n6\n7\n").words().contains("“n/a” is left out"));

@@ -71,7 +71,11 @@ impl Lsm {
 
     pub fn leveled_options(&self) -> leveled::Options {
         let table_size = u64::from(self.config.memtable_entries.max(1));
-        leveled::Options { table_size, fanout: u64::from(self.config.fanout.max(2)), min_table_size: table_size }
+        leveled::Options {
+            table_size,
+            fanout: u64::from(self.config.fanout.max(2)),
+            min_table_size: table_size,
+        }
     }
 
     /// The compaction that the strategy wants now. There is none while one runs.
@@ -81,14 +85,15 @@ impl Lsm {
         }
         let tables = self.summaries();
         match self.config.strategy {
-            Strategy::SizeTiered => {
-                size_tiered::next(&tables, &self.size_tiered_options()).or_else(|| self.stale_table())
-            }
-            Strategy::Leveled => leveled::next(&tables, &self.leveled_options(), &self.last_compacted_keys)
+            Strategy::SizeTiered => size_tiered::next(&tables, &self.size_tiered_options())
                 .or_else(|| self.stale_table()),
-            Strategy::TimeWindow => self
-                .expired_tables(&tables)
-                .or_else(|| time_window::next(&tables, self.config.window_days, &self.size_tiered_options())),
+            Strategy::Leveled => {
+                leveled::next(&tables, &self.leveled_options(), &self.last_compacted_keys)
+                    .or_else(|| self.stale_table())
+            }
+            Strategy::TimeWindow => self.expired_tables(&tables).or_else(|| {
+                time_window::next(&tables, self.config.window_days, &self.size_tiered_options())
+            }),
         }
     }
 
@@ -99,42 +104,57 @@ impl Lsm {
         }
     }
 
-    /// A table that is worth rewriting alone: much of it can be dropped, it is a day old, and it overlaps no other.
+    /// A table that is worth rewriting alone: much of it can be dropped, it is a day old, and it
+    /// overlaps no other.
     fn stale_table(&self) -> Option<Plan> {
         let last_day = self.today.checked_sub(self.grace_days())?;
         let is_worth_it = |table: &Rc<Table>| {
             let overlaps = |other: &Rc<Table>| {
-                other.id != table.id && other.first_key <= table.last_key && table.first_key <= other.last_key
+                other.id != table.id
+                    && other.first_key <= table.last_key
+                    && table.first_key <= other.last_key
             };
             table.made_on < self.today
                 && table.stale_on.is_some_and(|day| day <= last_day)
                 && !self.tables.iter().any(overlaps)
         };
         let index = self.tables.iter().rposition(is_worth_it)?;
-        Some(Plan { reason: Reason::Tombstones, inputs: vec![index], level: self.tables.get(index)?.level })
+        Some(Plan {
+            reason: Reason::Tombstones,
+            inputs: vec![index],
+            level: self.tables.get(index)?.level,
+        })
     }
 
     fn expired_tables(&self, tables: &[Summary]) -> Option<Plan> {
-        let last_day = self.today.checked_sub(self.config.ttl_days?)?.checked_sub(self.grace_days())?;
+        let last_day =
+            self.today.checked_sub(self.config.ttl_days?)?.checked_sub(self.grace_days())?;
         let oldest_in_memory = self.memtable.values().map(|entry| entry.version).min();
         time_window::expired(tables, last_day, oldest_in_memory)
     }
 
     /// A compaction of all tables, as an operator may order it. There is none while one runs.
     pub fn major_compaction(&self) -> Option<Plan> {
-        let deepest = self.tables.iter().map(|table| table.level).max().filter(|_| self.compaction.is_none())?;
+        let deepest = self
+            .tables
+            .iter()
+            .map(|table| table.level)
+            .max()
+            .filter(|_| self.compaction.is_none())?;
         let level = if self.config.strategy == Strategy::Leveled { deepest.max(1) } else { 0 };
         Some(Plan { reason: Reason::Major, inputs: (0..self.tables.len()).collect(), level })
     }
 
     /// Begins a compaction that was planned for the present tables.
     pub fn begin_compaction(&mut self, plan: &Plan) {
-        let inputs = Vec::from_iter(plan.inputs.iter().filter_map(|index| self.tables.get(*index).cloned()));
+        let inputs =
+            Vec::from_iter(plan.inputs.iter().filter_map(|index| self.tables.get(*index).cloned()));
         let is_outside = |table: &&Rc<Table>| inputs.iter().all(|input| input.id != table.id);
         let others = Vec::from_iter(self.tables.iter().filter(is_outside).cloned());
         let merged = if plan.reason == Reason::Expired { &[] } else { inputs.as_slice() };
         let to_read = total_size(merged);
-        let table_size = if plan.level == 0 { to_read as usize } else { self.config.memtable_entries as usize };
+        let table_size =
+            if plan.level == 0 { to_read as usize } else { self.config.memtable_entries as usize };
         let (mut outputs, mut kept, mut purged) = (Vec::new(), Vec::with_capacity(table_size), 0);
         for entry in Merge::new(merged.iter().map(|table| table.entries())) {
             match self.can_purge(&entry, &others) {
@@ -149,7 +169,8 @@ impl Lsm {
         kept.shrink_to_fit();
         outputs.extend(self.new_table(plan.level, kept));
         let Plan { reason, level, .. } = *plan;
-        self.compaction = Some(Compaction { reason, inputs, outputs, level, purged, to_read, read: 0 });
+        self.compaction =
+            Some(Compaction { reason, inputs, outputs, level, purged, to_read, read: 0 });
     }
 
     fn can_purge(&self, entry: &Entry, others: &[Rc<Table>]) -> bool {
@@ -157,7 +178,9 @@ impl Lsm {
             return false;
         }
         let Purge::AfterDays(grace_days) = self.config.purge else { return true };
-        let may_be_older = |table: &Rc<Table>| table.oldest_version < entry.version && table.may_contain(entry.key);
+        let may_be_older = |table: &Rc<Table>| {
+            table.oldest_version < entry.version && table.may_contain(entry.key)
+        };
         self.today.saturating_sub(entry.day) >= grace_days
             && !others.iter().any(may_be_older)
             && self.memtable.get(&entry.key).is_none_or(|other| other.version > entry.version)
@@ -166,7 +189,8 @@ impl Lsm {
     /// Lets the running compaction read up to this many entries. Returns how many it has read.
     pub fn continue_compaction(&mut self, entries: u64) -> u64 {
         let Some(compaction) = &mut self.compaction else { return 0 };
-        let (read, written_before) = (entries.min(compaction.to_read - compaction.read), compaction.written());
+        let (read, written_before) =
+            (entries.min(compaction.to_read - compaction.read), compaction.written());
         compaction.read += read;
         self.counters.compaction_entries_read += read;
         self.counters.compaction_entries_written += compaction.written() - written_before;

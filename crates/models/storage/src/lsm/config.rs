@@ -11,7 +11,8 @@ pub enum Strategy {
 /// When a compaction drops a tombstone or an expired entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Purge {
-    /// Once it is this many days old, and nothing outside the compaction may hold an older value of its key.
+    /// Once it is this many days old, and nothing outside the compaction may hold an older value of
+    /// its key.
     AfterDays(u16),
     /// Without any test. This is a bug, by which deleted values return.
     AtOnce,
@@ -20,7 +21,8 @@ pub enum Purge {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Config {
     pub strategy: Strategy,
-    /// The memtable is flushed after this many writes. Leveled compaction writes tables of the same size.
+    /// The memtable is flushed after this many writes. Leveled compaction writes tables of the same
+    /// size.
     pub memtable_entries: u32,
     /// How many entries a block has. A table's sparse index has the first key of each block.
     pub block_entries: u32,
@@ -87,7 +89,8 @@ pub struct Counters {
     /// No block is cached.
     pub get_blocks_read: u64,
     pub false_positives: u64,
-    /// The most entries that tables have taken at once, with the output of a compaction beside its input.
+    /// The most entries that tables have taken at once, with the output of a compaction beside its
+    /// input.
     pub peak_disk_entries: u64,
 }
 

@@ -17,12 +17,15 @@ impl<'a> Merge<'a> {
 
     fn insert(&mut self, run: &'a [Entry]) {
         let Some(head) = run.first() else { return };
-        let place = self.runs.partition_point(|other| other.first().is_some_and(|other| other.key > head.key));
+        let place = self
+            .runs
+            .partition_point(|other| other.first().is_some_and(|other| other.key > head.key));
         self.runs.insert(place, run);
     }
 
     fn take_if(&mut self, is_wanted: impl Fn(&Entry) -> bool) -> Option<Entry> {
-        let (head, rest) = self.runs.pop_if(|run| run.first().is_some_and(&is_wanted))?.split_first()?;
+        let (head, rest) =
+            self.runs.pop_if(|run| run.first().is_some_and(&is_wanted))?.split_first()?;
         self.insert(rest);
         Some(*head)
     }

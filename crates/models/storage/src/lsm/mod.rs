@@ -1,8 +1,8 @@
 //! A log-structured merge tree: a log, a memtable, and sorted tables that compactions merge.
 //!
-//! Call `put`, `delete` and `get`, and `maintain` after each write. `counters` has the cost. To spread the same work
-//! over time, use `flush`, `next_compaction`, `begin_compaction`, `continue_compaction` and `finish_compaction`.
-//! A clone shares the tables, so it is cheap.
+//! Call `put`, `delete` and `get`, and `maintain` after each write. `counters` has the cost. To
+//! spread the same work over time, use `flush`, `next_compaction`, `begin_compaction`,
+//! `continue_compaction` and `finish_compaction`. A clone shares the tables, so it is cheap.
 
 mod compaction;
 mod config;
@@ -77,7 +77,8 @@ impl Lsm {
         entry
     }
 
-    /// Stores a write that already has its version, such as one that a repair brings from another replica.
+    /// Stores a write that already has its version, such as one that a repair brings from another
+    /// replica.
     pub fn receive(&mut self, entry: Entry) {
         if let Some(sync_every) = self.config.sync_every {
             Rc::make_mut(&mut self.log).push(entry);
@@ -120,10 +121,12 @@ impl Lsm {
         self.writes_since_flush >= self.config.memtable_entries
     }
 
-    /// Writes the memtable as a new table, and discards the log. Returns `None` if the memtable is empty.
+    /// Writes the memtable as a new table, and discards the log. Returns `None` if the memtable is
+    /// empty.
     pub fn flush(&mut self) -> Option<Rc<Table>> {
         let table = self.new_table(0, self.memtable.values().copied().collect())?;
-        (self.log, self.synced, self.memtable, self.writes_since_flush) = (Rc::default(), 0, Rc::default(), 0);
+        (self.log, self.synced, self.memtable, self.writes_since_flush) =
+            (Rc::default(), 0, Rc::default(), 0);
         self.counters.flushes += 1;
         self.counters.entries_flushed += table.size();
         self.add_table(table.clone());
@@ -131,8 +134,8 @@ impl Lsm {
         Some(table)
     }
 
-    /// A power failure. It takes the memtable, the end of the log that was not synced, and a running compaction.
-    /// Call `replay_log` next.
+    /// A power failure. It takes the memtable, the end of the log that was not synced, and a
+    /// running compaction. Call `replay_log` next.
     pub fn crash(&mut self) {
         Rc::make_mut(&mut self.log).truncate(self.synced);
         (self.memtable, self.writes_since_flush, self.compaction) = (Rc::default(), 0, None);
@@ -149,7 +152,13 @@ impl Lsm {
     }
 
     fn new_table(&mut self, level: u32, entries: Vec<Entry>) -> Option<Rc<Table>> {
-        let table = Table::new(self.last_table.saturating_add(1), level, entries, &self.config, self.today)?;
+        let table = Table::new(
+            self.last_table.saturating_add(1),
+            level,
+            entries,
+            &self.config,
+            self.today,
+        )?;
         self.last_table = table.id;
         Some(Rc::new(table))
     }
@@ -212,7 +221,8 @@ impl Lsm {
 
     /// The entries in all tables, with what a running compaction has written.
     pub fn disk_entries(&self) -> u64 {
-        self.tables.iter().map(|table| table.size()).sum::<u64>() + self.compaction().map_or(0, Compaction::written)
+        self.tables.iter().map(|table| table.size()).sum::<u64>()
+            + self.compaction().map_or(0, Compaction::written)
     }
 
     /// Estimates the bytes of memory that this engine does not share with an earlier clone.
@@ -220,11 +230,19 @@ impl Lsm {
         const TABLE_ENTRY_BYTES: usize = 20;
         const MEMTABLE_ENTRY_BYTES: usize = 72;
         let outputs = self.compaction.iter().flat_map(|compaction| &compaction.outputs);
-        let new_tables = self.tables.iter().chain(outputs).filter(|table| table.id > earlier.last_table);
-        let in_tables: usize =
-            new_tables.map(|table| size_of::<Table>() + table.entries().len() * TABLE_ENTRY_BYTES).sum();
-        let in_memory =
-            if Rc::ptr_eq(&self.memtable, &earlier.memtable) { 0 } else { self.writes_since_flush as usize };
-        size_of::<Lsm>() + self.tables.len() * size_of::<u128>() + in_tables + in_memory * MEMTABLE_ENTRY_BYTES
+        let new_tables =
+            self.tables.iter().chain(outputs).filter(|table| table.id > earlier.last_table);
+        let in_tables: usize = new_tables
+            .map(|table| size_of::<Table>() + table.entries().len() * TABLE_ENTRY_BYTES)
+            .sum();
+        let in_memory = if Rc::ptr_eq(&self.memtable, &earlier.memtable) {
+            0
+        } else {
+            self.writes_since_flush as usize
+        };
+        size_of::<Lsm>()
+            + self.tables.len() * size_of::<u128>()
+            + in_tables
+            + in_memory * MEMTABLE_ENTRY_BYTES
     }
 }

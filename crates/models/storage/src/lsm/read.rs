@@ -53,13 +53,15 @@ pub struct Scan {
 }
 
 impl Lsm {
-    /// Asks the memtable, and then the tables from the newest on. As in Cassandra, a table is left out if all its
-    /// entries are older than one that is already found.
+    /// Asks the memtable, and then the tables from the newest on. As in Cassandra, a table is left
+    /// out if all its entries are older than one that is already found.
     pub fn get(&mut self, key: u64) -> Lookup {
         let in_memtable = self.memtable.get(&key).copied();
         let (mut newest, mut probes) = (in_memtable, Vec::new());
         for (table, reads) in self.tables.iter().zip(&mut self.table_reads) {
-            if !table.covers(key) || newest.is_some_and(|found| found.version >= table.newest_version) {
+            if !table.covers(key)
+                || newest.is_some_and(|found| found.version >= table.newest_version)
+            {
                 continue;
             }
             if !table.may_contain(key) {
@@ -88,10 +90,12 @@ impl Lsm {
         lookup
     }
 
-    /// Finds the first key from `from` on that has a value. Bloom filters know no ranges, so all tables are merged.
+    /// Finds the first key from `from` on that has a value. Bloom filters know no ranges, so all
+    /// tables are merged.
     pub fn scan(&self, from: u64) -> Scan {
         let in_memory = Vec::from_iter(self.memtable.range(from..).map(|(_, entry)| *entry));
-        let runs = self.tables.iter().map(|table| table.starting_at(from)).chain([in_memory.as_slice()]);
+        let runs =
+            self.tables.iter().map(|table| table.starting_at(from)).chain([in_memory.as_slice()]);
         let mut tombstones = 0;
         let found = Merge::new(runs).find(|entry| {
             tombstones += u32::from(!self.is_value(entry));

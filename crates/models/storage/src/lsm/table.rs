@@ -10,7 +10,8 @@ use std::ops::Range;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
     pub key: u64,
-    /// The number of the write, from 1. It stands for the value too. Of two entries for a key, the higher one counts.
+    /// The number of the write, from 1. It stands for the value too. Of two entries for a key, the
+    /// higher one counts.
     pub version: u32,
     /// The day of the write.
     pub day: u16,
@@ -19,7 +20,8 @@ pub struct Entry {
 
 impl Entry {
     pub fn is_expired(&self, config: &Config, today: u16) -> bool {
-        !self.is_tombstone && config.ttl_days.is_some_and(|ttl| today.saturating_sub(self.day) >= ttl)
+        !self.is_tombstone
+            && config.ttl_days.is_some_and(|ttl| today.saturating_sub(self.day) >= ttl)
     }
 
     /// Whether a read that ends at this entry returns a value.
@@ -53,7 +55,13 @@ pub struct Table {
 
 impl Table {
     /// `entries` are in key order. Returns `None` if there are none.
-    pub(super) fn new(id: u32, level: u32, entries: Vec<Entry>, config: &Config, today: u16) -> Option<Table> {
+    pub(super) fn new(
+        id: u32,
+        level: u32,
+        entries: Vec<Entry>,
+        config: &Config,
+        today: u16,
+    ) -> Option<Table> {
         Some(Table {
             id,
             level,
@@ -90,9 +98,11 @@ impl Table {
 
     fn bloom(&self) -> Option<&Bloom> {
         let filled = || {
-            let mut bloom = Bloom::new(Shape::with_bits_per_key(self.size(), self.bloom_bits_per_key));
+            let mut bloom =
+                Bloom::new(Shape::with_bits_per_key(self.size(), self.bloom_bits_per_key));
             for entry in &self.entries {
-                filter_positions(bloom.shape(), entry.key).for_each(|position| bloom.set(position, true));
+                filter_positions(bloom.shape(), entry.key)
+                    .for_each(|position| bloom.set(position, true));
             }
             bloom
         };
@@ -106,7 +116,9 @@ impl Table {
 
     /// The bits that the Bloom filter tests for a key. There are none without a filter.
     pub fn filter_bits(&self, key: u64) -> impl Iterator<Item = bool> {
-        self.bloom().into_iter().flat_map(move |bloom| filter_positions(bloom.shape(), key).map(|at| bloom.is_set(at)))
+        self.bloom()
+            .into_iter()
+            .flat_map(move |bloom| filter_positions(bloom.shape(), key).map(|at| bloom.is_set(at)))
     }
 
     pub fn blocks(&self) -> usize {
@@ -120,7 +132,8 @@ impl Table {
 
     /// The answer of the sparse index: the last block whose first key is not above `key`.
     pub fn block_of(&self, key: u64) -> usize {
-        self.entries.partition_point(|entry| entry.key <= key).saturating_sub(1) / self.block_entries
+        self.entries.partition_point(|entry| entry.key <= key).saturating_sub(1)
+            / self.block_entries
     }
 
     /// The entries whose keys are in a range.
@@ -134,7 +147,8 @@ impl Table {
     }
 }
 
-/// The bits of a key in a filter. All come from one hash, because a large run fills filters with millions of keys.
+/// The bits of a key in a filter. All come from one hash, because a large run fills filters with
+/// millions of keys.
 fn filter_positions(shape: Shape, key: u64) -> impl Iterator<Item = u32> {
     const MULTIPLIER: u64 = 0x9e37_79b9_7f4a_7c15;
     let mut hash = Family::Murmur3.hash(&key.to_le_bytes(), 0);
@@ -147,8 +161,9 @@ fn filter_positions(shape: Shape, key: u64) -> impl Iterator<Item = u32> {
 fn stale_on(entries: &[Entry], config: &Config) -> Option<u16> {
     /// Cassandra's `tombstone_threshold` is 0.2.
     const STALE_SHARE: usize = 5;
-    let death =
-        |entry: &Entry| if entry.is_tombstone { Some(entry.day) } else { entry.day.checked_add(config.ttl_days?) };
+    let death = |entry: &Entry| {
+        if entry.is_tombstone { Some(entry.day) } else { entry.day.checked_add(config.ttl_days?) }
+    };
     let days = Vec::from_iter(entries.iter().filter_map(death).map(u64::from));
     let needed = entries.len() / STALE_SHARE;
     days.get(needed)?;

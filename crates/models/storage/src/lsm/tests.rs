@@ -7,7 +7,8 @@ fn small(strategy: Strategy) -> Config {
     Config { strategy, memtable_entries: 4, block_entries: 2, fanout: 2, ..Config::default() }
 }
 
-/// Runs random writes, crashes and slow compactions. Returns how many reads differ from those of a plain map.
+/// Runs random writes, crashes and slow compactions. Returns how many reads differ from those of a
+/// plain map.
 fn wrong_reads(config: Config, seed: u64) -> usize {
     let mut random = sim::random::stream(seed, "operations");
     let (mut lsm, mut latest, mut wrong) = (Lsm::new(config), BTreeMap::new(), 0);
@@ -45,7 +46,8 @@ fn wrong_reads(config: Config, seed: u64) -> usize {
 fn every_read_returns_the_latest_write() {
     for strategy in STRATEGIES {
         for seed in 0..12 {
-            let (purge, ttl_days) = (Purge::AfterDays(seed % 3), Some(seed % 4 * 2).filter(|days| *days > 0));
+            let (purge, ttl_days) =
+                (Purge::AfterDays(seed % 3), Some(seed % 4 * 2).filter(|days| *days > 0));
             let config = Config { purge, ttl_days, ..small(strategy) };
             assert_eq!(wrong_reads(config, u64::from(seed)), 0, "{config:?}");
         }
@@ -72,7 +74,10 @@ fn loaded(config: Config, keys: impl Iterator<Item = u64>) -> Lsm {
 fn size_tiered_compaction_writes_an_entry_once_for_each_tier() {
     let lsm = loaded(small(Strategy::SizeTiered), 0..256);
     let counters = lsm.counters();
-    assert_eq!((lsm.tables().len(), counters.entries_flushed, counters.compaction_entries_written), (1, 256, 3 * 256));
+    assert_eq!(
+        (lsm.tables().len(), counters.entries_flushed, counters.compaction_entries_written),
+        (1, 256, 3 * 256)
+    );
     assert_eq!((counters.blocks_written, counters.peak_disk_entries), (4 * 128, 2 * 256));
 }
 
@@ -83,13 +88,17 @@ fn the_tables_of_a_level_do_not_overlap_and_stay_within_its_target() {
     for table in lsm.tables().iter().filter(|table| table.level > 0) {
         let level = || lsm.tables().iter().filter(|other| other.level == table.level);
         assert_eq!(level().filter(|other| other.covers(table.first_key)).count(), 1);
-        assert!(level().map(|other| other.size()).sum::<u64>() <= lsm.leveled_options().target(table.level));
+        assert!(
+            level().map(|other| other.size()).sum::<u64>()
+                <= lsm.leveled_options().target(table.level)
+        );
     }
 }
 
 #[test]
 fn an_expired_window_is_deleted_without_a_read() {
-    let config = Config { ttl_days: Some(3), purge: Purge::AfterDays(1), ..small(Strategy::TimeWindow) };
+    let config =
+        Config { ttl_days: Some(3), purge: Purge::AfterDays(1), ..small(Strategy::TimeWindow) };
     let mut lsm = loaded(config, 0..8);
     lsm.pass_days(3);
     assert_eq!((lsm.get(1).value, lsm.next_compaction()), (None, None));
@@ -101,7 +110,8 @@ fn an_expired_window_is_deleted_without_a_read() {
 #[test]
 fn a_table_is_rewritten_alone_when_more_than_a_fifth_of_it_can_be_dropped() {
     let after_grace = |tombstones: u64| {
-        let mut lsm = loaded(Config { memtable_entries: 20, ..small(Strategy::SizeTiered) }, tombstones..10);
+        let mut lsm =
+            loaded(Config { memtable_entries: 20, ..small(Strategy::SizeTiered) }, tombstones..10);
         (0..tombstones).for_each(|key| _ = lsm.delete(key));
         lsm.flush();
         lsm.pass_days(10);

@@ -23,7 +23,8 @@ pub struct Peer {
     pub max_conns: i64,
     pub max_fails: i64,
     pub fail_timeout: u64,
-    /// The weight used by smooth weighted round robin. Failures lower it, and it gradually recovers to `weight`.
+    /// The weight used by smooth weighted round robin. Failures lower it, and it gradually recovers
+    /// to `weight`.
     effective: i64,
     current: i64,
     fails: i64,
@@ -69,7 +70,8 @@ pub struct Upstream {
 const MOST_MISSES: usize = 20;
 
 impl Upstream {
-    /// `address` maps a peer's index to its `host:port`, which is hashed to place the peer on the hash ring.
+    /// `address` maps a peer's index to its `host:port`, which is hashed to place the peer on the
+    /// hash ring.
     pub fn new(method: Method, peers: Vec<Peer>, address: &dyn Fn(usize) -> String) -> Upstream {
         let mut ring = Vec::new();
         if method == Method::ConsistentHash {
@@ -86,11 +88,13 @@ impl Upstream {
         Upstream { method, peers, ring: Rc::new(ring) }
     }
 
-    /// Picks a peer for a request. `key` is the client's IP address or the hash key. `tried` is a bit mask of the peers
-    /// that the request has already tried.
+    /// Picks a peer for a request. `key` is the client's IP address or the hash key. `tried` is a
+    /// bit mask of the peers that the request has already tried.
     pub fn choose(&mut self, key: &[u8], tried: u32, now: u64) -> Option<usize> {
-        let all = (0..self.peers.len()).filter(|index| tried >> index & 1 == 0 && self.peers[*index].is_usable(now));
-        let (backups, usable): (Vec<usize>, Vec<usize>) = all.partition(|index| self.peers[*index].is_backup);
+        let all = (0..self.peers.len())
+            .filter(|index| tried >> index & 1 == 0 && self.peers[*index].is_usable(now));
+        let (backups, usable): (Vec<usize>, Vec<usize>) =
+            all.partition(|index| self.peers[*index].is_backup);
         let mut usable = if usable.is_empty() { backups } else { usable };
         let mut chosen = self.hashed(key, &usable);
         if self.method == Method::LeastConn {
@@ -122,7 +126,8 @@ impl Upstream {
 
     fn hashed(&self, key: &[u8], usable: &[usize]) -> Option<usize> {
         let by_weight = |hash: u32| {
-            let mut left = i64::from(hash).checked_rem(self.peers.iter().map(|peer| peer.weight).sum())?;
+            let mut left =
+                i64::from(hash).checked_rem(self.peers.iter().map(|peer| peer.weight).sum())?;
             self.peers.iter().position(|peer| {
                 left -= peer.weight;
                 left < 0
@@ -143,7 +148,9 @@ impl Upstream {
             match self.method {
                 Method::IpHash => {
                     let network = if key.len() == 4 { &key[..3] } else { key };
-                    hash = network.iter().fold(hash, |hash, byte| (113 * hash + u32::from(*byte)) % 6271);
+                    hash = network
+                        .iter()
+                        .fold(hash, |hash, byte| (113 * hash + u32::from(*byte)) % 6271);
                 }
                 Method::Hash => {
                     let prefix = if miss == 0 { String::new() } else { miss.to_string() };
@@ -156,13 +163,15 @@ impl Upstream {
         })
     }
 
-    /// The peer of the first point at or after `hash` on the ring, once `skipped` points are passed over.
+    /// The peer of the first point at or after `hash` on the ring, once `skipped` points are passed
+    /// over.
     pub fn on_ring(&self, hash: u32, skipped: usize) -> Option<usize> {
         let first = self.ring.partition_point(|point| point.0 < hash.into());
         Some(self.ring[(first + skipped).checked_rem(self.ring.len())?].1 as usize)
     }
 
-    /// Records the outcome of a request to peer `index`. Failures are ignored if the group has only one peer.
+    /// Records the outcome of a request to peer `index`. Failures are ignored if the group has only
+    /// one peer.
     pub fn report(&mut self, index: usize, has_failed: bool, now: u64) {
         let is_alone = self.peers.len() == 1;
         let peer = &mut self.peers[index];
@@ -170,7 +179,8 @@ impl Upstream {
             peer.fails += 1;
             peer.failed_at = now;
             peer.checked_at = now;
-            peer.effective = (peer.effective - peer.weight.checked_div(peer.max_fails).unwrap_or(0)).max(0);
+            peer.effective =
+                (peer.effective - peer.weight.checked_div(peer.max_fails).unwrap_or(0)).max(0);
         } else if peer.failed_at < peer.checked_at {
             peer.fails = 0;
         }

@@ -1,4 +1,5 @@
-//! How long a client waits before it tries again (Brooker, “Exponential Backoff And Jitter”, AWS Architecture Blog).
+//! How long a client waits before it tries again (Brooker, “Exponential Backoff And Jitter”, AWS
+//! Architecture Blog).
 
 use sim::random::Stream;
 
@@ -13,8 +14,15 @@ pub enum Backoff {
 }
 
 impl Backoff {
-    /// The delay before retry number `retry` (zero-based). `previous` is the previous delay, or 0 for the first retry.
-    pub fn wait(self, (base, cap): (u64, u64), retry: u8, previous: u64, random: &mut Stream) -> u64 {
+    /// The delay before retry number `retry` (zero-based). `previous` is the previous delay, or 0
+    /// for the first retry.
+    pub fn wait(
+        self,
+        (base, cap): (u64, u64),
+        retry: u8,
+        previous: u64,
+        random: &mut Stream,
+    ) -> u64 {
         let doubled = base.saturating_mul(1 << retry.min(40)).min(cap);
         let mut between = |low: u64, high: u64| low + (random.unit() * (high - low) as f64) as u64;
         match self {

@@ -1,4 +1,5 @@
-//! Models the circuit breakers of opossum 9, cockatiel 3.2 and pybreaker 1.4. Callers pass in the current time in ms.
+//! Models the circuit breakers of opossum 9, cockatiel 3.2 and pybreaker 1.4. Callers pass in the
+//! current time in ms.
 
 use std::collections::VecDeque;
 
@@ -13,8 +14,9 @@ pub enum Library {
 #[derive(Clone, Copy, Debug, Hash)]
 pub enum Trip {
     InARow(u32),
-    /// Trips if the sliding window holds at least `volume` calls and more than `percent`% of them failed. The window
-    /// has `buckets` buckets, each covering `bucket_ms`, or a single call if `bucket_ms` is 0.
+    /// Trips if the sliding window holds at least `volume` calls and more than `percent`% of them
+    /// failed. The window has `buckets` buckets, each covering `bucket_ms`, or a single call if
+    /// `bucket_ms` is 0.
     Rate {
         percent: u32,
         volume: u32,
@@ -27,7 +29,8 @@ pub enum Trip {
 pub struct Config {
     pub library: Library,
     pub trip: Trip,
-    /// How long the breaker stays open, as (initial, maximum). The duration doubles after each failed trial call.
+    /// How long the breaker stays open, as (initial, maximum). The duration doubles after each
+    /// failed trial call.
     pub open_ms: (u64, u64),
     pub successes_to_close: u32,
 }
@@ -62,7 +65,8 @@ pub struct Breaker {
     state: State,
     opened: u64,
     open_ms: u64,
-    /// Whether a half-open trial call is running. For pybreaker, which locks around every call, any call counts.
+    /// Whether a half-open trial call is running. For pybreaker, which locks around every call, any
+    /// call counts.
     is_busy: bool,
     failures_in_a_row: u32,
     trials_passed: u32,
@@ -87,15 +91,21 @@ impl Breaker {
         self.state == State::Open && now >= self.opened + self.open_ms
     }
 
-    /// The state at time `now`. opossum turns half-open on a timer; cockatiel and pybreaker wait for the next call.
+    /// The state at time `now`. opossum turns half-open on a timer; cockatiel and pybreaker wait
+    /// for the next call.
     pub fn state(&self, now: u64) -> State {
-        if self.config.library == Library::Opossum && self.has_rested(now) { State::HalfOpen } else { self.state }
+        if self.config.library == Library::Opossum && self.has_rested(now) {
+            State::HalfOpen
+        } else {
+            self.state
+        }
     }
 
     fn count(&mut self, now: u64, calls: u32, failures: u32) {
         let Trip::Rate { buckets, bucket_ms, .. } = self.config.trip else { return };
         let mut began = now;
-        // Only opossum expires buckets by time. cockatiel rotates them when a call ends, so old failures can linger.
+        // Only opossum expires buckets by time. cockatiel rotates them when a call ends, so old
+        // failures can linger.
         if self.config.library == Library::Opossum {
             began -= now % bucket_ms.max(1);
             self.buckets.retain(|bucket| bucket.began + buckets as u64 * bucket_ms > began);
@@ -183,14 +193,18 @@ impl Breaker {
 
     /// The calls and the failures in the sliding window.
     pub fn window(&self) -> (u32, u32) {
-        self.buckets.iter().fold((0, 0), |(calls, failures), bucket| (calls + bucket.calls, failures + bucket.failures))
+        self.buckets.iter().fold((0, 0), |(calls, failures), bucket| {
+            (calls + bucket.calls, failures + bucket.failures)
+        })
     }
 
     fn trips(&self) -> bool {
         let (calls, failures) = self.window();
         match self.config.trip {
             Trip::InARow(most) => self.failures_in_a_row >= most,
-            Trip::Rate { percent, volume, .. } => calls >= volume && 100 * failures > percent * calls,
+            Trip::Rate { percent, volume, .. } => {
+                calls >= volume && 100 * failures > percent * calls
+            }
         }
     }
 }

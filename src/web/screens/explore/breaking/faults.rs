@@ -13,20 +13,27 @@ fn sentence(names: &[impl AsRef<str>]) -> String {
 
 /// An allowed kind counts until the search has ended without it, although a guarantee still stood.
 fn is_tried(report: &Report, kind: &Kind) -> bool {
-    let is_exhausted =
-        report.is_final() && report.findings.iter().any(|it| it.basis.is_judged() && it.counterexample.is_none());
+    let is_exhausted = report.is_final()
+        && report.findings.iter().any(|it| it.basis.is_judged() && it.counterexample.is_none());
     if is_exhausted { kind.was_tried } else { kind.is_allowed }
 }
 
 #[component]
-pub fn Faults(report: State<Report>, on_choose: impl Fn(Vec<String>) + Copy + 'static) -> impl IntoView {
+pub fn Faults(
+    report: State<Report>,
+    on_choose: impl Fn(Vec<String>) + Copy + 'static,
+) -> impl IntoView {
     let text = |write: fn(&Report) -> String| Memo::new(move |_| write(&report.get()));
-    let allowed = text(|report| capitalised(&sentence(&report.kinds_where(|kind| kind.is_allowed))));
+    let allowed =
+        text(|report| capitalised(&sentence(&report.kinds_where(|kind| kind.is_allowed))));
     let untried = text(|report| sentence(&report.kinds_where(|kind| !is_tried(report, kind))));
     let replaced = text(|report| report.replaced_settings.join("; "));
-    let replaced_count =
-        text(|report| format!("The search changes {}", count(report.replaced_settings.len(), "setting")));
-    let kinds = Memo::new(move |_| Vec::from_iter(report.get().kinds.iter().map(|it| (it.name, it.is_possible))));
+    let replaced_count = text(|report| {
+        format!("The search changes {}", count(report.replaced_settings.len(), "setting"))
+    });
+    let kinds = Memo::new(move |_| {
+        Vec::from_iter(report.get().kinds.iter().map(|it| (it.name, it.is_possible)))
+    });
     let boxes = move |kinds: Vec<(&'static str, bool)>| {
         let chosen = State::new(report.get_untracked().kinds_where(|kind| kind.is_allowed));
         let checkbox = |(name, is_possible): (&'static str, bool)| {

@@ -22,7 +22,8 @@ pub struct Mark {
     pub subject: Option<Subject>,
 }
 
-/// Each mark follows a spacer as long as the time since the last, so close marks push each other aside.
+/// Each mark follows a spacer as long as the time since the last, so close marks push each other
+/// aside.
 #[component]
 pub fn TimelineMarks(breaking: Breaking) -> impl IntoView {
     let marks = use_page().input_memo(move |state| (breaking.marks.get(), state.runs.end()));
@@ -49,24 +50,33 @@ pub fn TimelineMarks(breaking: Breaking) -> impl IntoView {
 /// The top left corner of a number.
 type Place = (i32, i32);
 
-/// The place around a subject's largest shape that covers least of it, of texts, of neighbours and of `taken`.
+/// The place around a subject's largest shape that covers least of it, of texts, of neighbours and
+/// of `taken`.
 fn place_beside(scene: &Scene, subject: Subject, taken: &[Place]) -> Option<Place> {
     let edges = |shape: &Shape| <[f32; 4]>::from(shape.bounds()).map(|edge| edge as i32);
-    let area = |[left, top, right, bottom]: &[i32; 4]| (right - left).max(0) * (bottom - top).max(0);
-    let (own, others): (Vec<_>, Vec<_>) = scene.hits().partition(|(_, hit)| hit.subject == Some(subject));
+    let area =
+        |[left, top, right, bottom]: &[i32; 4]| (right - left).max(0) * (bottom - top).max(0);
+    let (own, others): (Vec<_>, Vec<_>) =
+        scene.hits().partition(|(_, hit)| hit.subject == Some(subject));
     let [left, top, right, bottom] = own.iter().map(|(shape, _)| edges(shape)).max_by_key(area)?;
-    let neighbours = others.iter().filter(|(_, hit)| hit.subject.is_some_and(|it| it.kind == subject.kind));
+    let neighbours =
+        others.iter().filter(|(_, hit)| hit.subject.is_some_and(|it| it.kind == subject.kind));
     let texts = scene.shapes().filter(|shape| matches!(shape, Shape::Text { .. }));
-    let mut obstacles = Vec::from_iter(neighbours.chain(&own).map(|(shape, _)| *shape).chain(texts).map(edges));
+    let mut obstacles =
+        Vec::from_iter(neighbours.chain(&own).map(|(shape, _)| *shape).chain(texts).map(edges));
     obstacles.extend(taken.iter().map(|&(x, y)| [x, y, x + WIDTH, y + WIDTH]));
     let covered = |&(x, y): &Place| {
-        let shared = |it: &[i32; 4]| area(&[it[0].max(x), it[1].max(y), it[2].min(x + WIDTH), it[3].min(y + WIDTH)]);
+        let shared = |it: &[i32; 4]| {
+            area(&[it[0].max(x), it[1].max(y), it[2].min(x + WIDTH), it[3].min(y + WIDTH)])
+        };
         obstacles.iter().map(shared).sum::<i32>()
     };
     let around = |from: i32, to: i32, room: f32| {
-        [from - WIDTH + OVERLAP, to - OVERLAP, (from + to - WIDTH) / 2].map(|it| it.min(room as i32 - WIDTH).max(0))
+        [from - WIDTH + OVERLAP, to - OVERLAP, (from + to - WIDTH) / 2]
+            .map(|it| it.min(room as i32 - WIDTH).max(0))
     };
-    let places = around(top, bottom, scene.height).map(|y| around(left, right, scene.width).map(|x| (x, y)));
+    let places =
+        around(top, bottom, scene.height).map(|y| around(left, right, scene.width).map(|x| (x, y)));
     places.into_iter().flatten().min_by_key(covered)
 }
 
@@ -78,8 +88,9 @@ pub fn PictureMarks(breaking: Breaking) -> impl IntoView {
         let mut placed: Vec<(Mark, Place)> = Vec::new();
         for mark in breaking.marks.get() {
             let taken = Vec::from_iter(placed.iter().map(|(_, place)| *place));
-            let place = pane
-                .with_scene(|run, scene| place_beside(scene, mark.subject.filter(|_| mark.at <= run.now())?, &taken));
+            let place = pane.with_scene(|run, scene| {
+                place_beside(scene, mark.subject.filter(|_| mark.at <= run.now())?, &taken)
+            });
             placed.extend(place.flatten().map(|place| (mark, place)));
         }
         placed

@@ -1,4 +1,5 @@
-//! “Try to break it”: the search for failures, which takes over the side column. It is a module of its own.
+//! “Try to break it”: the search for failures, which takes over the side column. It is a module of
+//! its own.
 
 mod faults;
 mod marks;
@@ -19,7 +20,8 @@ use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
 macro_rules! planners {
     ($($topic:ident + $extras:ident,)*) => {
-        /// In the order of `CARDS`. Only the search's own module may refer to this list, which has the plans' code.
+        /// In the order of `CARDS`. Only the search's own module may refer to this list, which has
+        /// the plans' code.
         static PLANNERS: &[Option<Planner>] = &[$(::$topic::REGISTRATION.faults),*];
         static HAS_PLANNER: &[bool] = &[$(::$topic::REGISTRATION.faults.is_some()),*];
     };
@@ -62,7 +64,9 @@ pub fn BreakButton() -> impl IntoView {
 
 #[wasm_split(breaking, fallible)]
 fn breaking_module() -> Result<fn(Breaking) -> AnyView, SplitLoaderError> {
-    Ok(|breaking| of_topic(PLANNERS).flatten().map(|planner| view! { <Panel breaking planner /> }).into_any())
+    Ok(|breaking| {
+        of_topic(PLANNERS).flatten().map(|planner| view! { <Panel breaking planner /> }).into_any()
+    })
 }
 
 #[component]

@@ -42,7 +42,11 @@ impl Searching {
             search.work(&|| browser::now_ms() >= deadline);
             search.report()
         };
-        let Some(report) = self.search.try_update_value(|search| search.as_mut().map(work)).flatten() else { return };
+        let Some(report) =
+            self.search.try_update_value(|search| search.as_mut().map(work)).flatten()
+        else {
+            return;
+        };
         if !report.is_final() {
             self.timer.start(0, move || self.resume());
         }
@@ -75,9 +79,13 @@ pub fn Panel(breaking: Breaking, planner: Planner) -> impl IntoView {
         search: StoredValue::new_local(None),
         timer: Timer::new(),
     };
-    let bring_back = move || page.update(|state| own_run.get_value().into_iter().for_each(|own| state.bring_back(own)));
+    let bring_back = move || {
+        page.update(|state| own_run.get_value().into_iter().for_each(|own| state.bring_back(own)))
+    };
     let search = move |kinds: Option<Vec<String>>| {
-        if let Some(search) = input.get_value().map(|input: Version| Search::new(&input, planner, kinds)) {
+        if let Some(search) =
+            input.get_value().map(|input: Version| Search::new(&input, planner, kinds))
+        {
             searching.start(search);
         }
     };
@@ -164,8 +172,12 @@ fn Progress(searching: Searching) -> impl IntoView {
             Stage::Starting | Stage::Searching { .. } => "Searching…".into(),
             Stage::CheckingRemedy { .. } => "Testing a remedy…".into(),
             Stage::Refused(why) => why,
-            Stage::Done if findings.iter().all(|it| it.counterexample.is_some()) => "Done. Each one broke.".into(),
-            Stage::Done if findings.iter().all(|it| !it.basis.is_judged()) => "Nothing could be judged.".into(),
+            Stage::Done if findings.iter().all(|it| it.counterexample.is_some()) => {
+                "Done. Each one broke.".into()
+            }
+            Stage::Done if findings.iter().all(|it| !it.basis.is_judged()) => {
+                "Nothing could be judged.".into()
+            }
             Stage::Done => "Done. Finding no failure is no proof.".into(),
         }
     });

@@ -31,9 +31,16 @@ fn marks(state: &PageState, check: &str, found: &Counterexample) -> Vec<Mark> {
         subject: what.subject,
     };
     let mut marks = Vec::from_iter((1..).zip(found.steps.clone()).map(mark));
-    let verdict = state.run().all_checks().into_iter().find(|it| it.key == check).map(|it| it.verdict);
+    let verdict =
+        state.run().all_checks().into_iter().find(|it| it.key == check).map(|it| it.verdict);
     if let Some(Verdict::Broken(at, _)) = verdict {
-        marks.push(Mark { sign: CROSS.into(), label: "broken".into(), at, is_bad: true, subject: None });
+        marks.push(Mark {
+            sign: CROSS.into(),
+            label: "broken".into(),
+            at,
+            is_bad: true,
+            subject: None,
+        });
         marks.sort_by_key(|mark| mark.at);
     }
     marks
@@ -41,22 +48,38 @@ fn marks(state: &PageState, check: &str, found: &Counterexample) -> Vec<Mark> {
 
 /// Opens the counterexample's run when it appears.
 #[component]
-pub fn Story(breaking: Breaking, searching: Searching, index: usize, found: Counterexample) -> impl IntoView {
+pub fn Story(
+    breaking: Breaking,
+    searching: Searching,
+    index: usize,
+    found: Counterexample,
+) -> impl IntoView {
     let page = use_page();
     let finding = searching.report.get_untracked().findings.get(index)?.clone();
     page.update(|state| state.show_counterexample(&found));
     let Counterexample { steps, why, random_steps, .. } = found.clone();
     let found = StoredValue::new(found);
-    effect(move || _ = breaking.marks.set(page.with_input(|state| marks(state, finding.check, &found.read_value()))));
+    effect(move || {
+        _ = breaking
+            .marks
+            .set(page.with_input(|state| marks(state, finding.check, &found.read_value())))
+    });
     on_cleanup(move || _ = breaking.marks.set(Vec::new()));
 
-    let offer = Memo::new(move |_| searching.report.get().findings.get(index).map(|it| it.offer.clone()));
+    let offer =
+        Memo::new(move |_| searching.report.get().findings.get(index).map(|it| it.offer.clone()));
     let is_remedied = page.input_memo(move |state| match offer.get() {
-        Some(Offer::Remedy(remedy)) => state.has_settings_of(&remedy) && state.has_steps_of(&found.read_value()),
+        Some(Offer::Remedy(remedy)) => {
+            state.has_settings_of(&remedy) && state.has_steps_of(&found.read_value())
+        }
         _ => false,
     });
-    let origin =
-        format!("Run {} of {RUNS}: {}, cut down to {}.", finding.runs, count(random_steps, "random step"), steps.len());
+    let origin = format!(
+        "Run {} of {RUNS}: {}, cut down to {}.",
+        finding.runs,
+        count(random_steps, "random step"),
+        steps.len()
+    );
     let step = move |(number, ToldStep { at, what, sentence }): (usize, ToldStep)| {
         let seek = move |state: &mut PageState| {
             if !state.has_steps_of(&found.read_value()) {
@@ -65,7 +88,8 @@ pub fn Story(breaking: Breaking, searching: Searching, index: usize, found: Coun
             state.pause_at(at);
         };
         // A sentence tells consequences, which a remedy changes.
-        let text = move || if is_remedied.get() { format!("{}.", what.label) } else { sentence.clone() };
+        let text =
+            move || if is_remedied.get() { format!("{}.", what.label) } else { sentence.clone() };
         view! {
             <li>
                 <button type="button" on:click=move |_| page.update(seek)>
@@ -114,11 +138,14 @@ fn RemedyOffer(
     let remark = move || match offer.get() {
         Some(Offer::Remedy(remedy)) if is_remedied.get() => {
             format!(
-                "With {}, this guarantee held here and in {RUNS} more runs with the allowed faults. The list above is still about your own settings.",
+                "With {}, this guarantee held here and in {RUNS} more runs with the allowed \
+                 faults. The list above is still about your own settings.",
                 remedy.name
             )
         }
-        Some(Offer::NoneFound) => "We found no setting with which this guarantee held in every run.".into(),
+        Some(Offer::NoneFound) => {
+            "We found no setting with which this guarantee held in every run.".into()
+        }
         _ => String::new(),
     };
     let recipe = Memo::new(move |_| match offer.get() {
@@ -129,8 +156,10 @@ fn RemedyOffer(
     let shown = Memo::new(move |_| if is_remedied.get() { differences.get() } else { Vec::new() });
     let switch = move |_| match offer.get_untracked() {
         Some(Offer::Remedy(remedy)) if !is_remedied.get_untracked() => {
-            differences
-                .set(page.try_update(|state| state.show_remedy(&found.read_value(), &remedy)).unwrap_or_default());
+            differences.set(
+                page.try_update(|state| state.show_remedy(&found.read_value(), &remedy))
+                    .unwrap_or_default(),
+            );
         }
         _ => page.update(|state| state.show_counterexample(&found.read_value())),
     };

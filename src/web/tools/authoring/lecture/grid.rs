@@ -38,7 +38,9 @@ pub fn Grid() -> impl IntoView {
 #[component]
 fn Cell(index: usize, reorder: Reorder) -> impl IntoView {
     let desk = use_desk();
-    let step = Memo::new(move |_| desk.with(|writing| writing.steps().get(index).cloned().unwrap_or_default()));
+    let step = Memo::new(move |_| {
+        desk.with(|writing| writing.steps().get(index).cloned().unwrap_or_default())
+    });
     let is_selected = move || desk.with(|writing| writing.selected == index);
     view! {
         <li data-slide=index data-drop=move || reorder.drop_side(index)>

@@ -11,7 +11,9 @@ use leptos::prelude::*;
 pub fn LessonForm(draft: Draft) -> impl IntoView {
     let desk = use_desk();
     let setter = |name, set: fn(&mut Draft, String)| {
-        Callback::new(move |text| desk.update(|writing| writing.edit(Some(name), |draft| set(draft, text))))
+        Callback::new(move |text| {
+            desk.update(|writing| writing.edit(Some(name), |draft| set(draft, text)))
+        })
     };
     let set_author = setter("author", |draft, text| draft.author = text);
     let set_opening = setter("opening", |draft, text| draft.opening = text);

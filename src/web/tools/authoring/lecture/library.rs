@@ -35,15 +35,24 @@ fn rows(desk: Desk) -> Vec<Row> {
         let row = |(id, Lecture { saved_at, text }): (LectureId, Lecture)| {
             let writing = Writing::new(text);
             let has_mistake = writing.draft().is_err();
-            let mut facts =
-                vec![if has_mistake { "has a mistake".into() } else { count(writing.steps().len(), "slide") }];
+            let mut facts = vec![if has_mistake {
+                "has a mistake".into()
+            } else {
+                count(writing.steps().len(), "slide")
+            }];
             if saved_at > 0 {
                 facts.push(date_of(saved_at));
             }
             if !library.is_lasting(id) {
                 facts.push("not saved".into());
             }
-            Row { id, title: writing.title().into(), about: facts.join(" · "), has_mistake, is_open: id == open }
+            Row {
+                id,
+                title: writing.title().into(),
+                about: facts.join(" · "),
+                has_mistake,
+                is_open: id == open,
+            }
         };
         library.all().into_iter().map(row).collect()
     })
@@ -86,11 +95,14 @@ pub fn LibraryDialog() -> impl IntoView {
 fn LectureList() -> impl IntoView {
     let desk = use_desk();
     let rows = Memo::new(move |_| rows(desk));
-    let list = |rows: Vec<Row>| rows.into_iter().map(|row| view! { <LectureRow row /> }).collect_view();
+    let list =
+        |rows: Vec<Row>| rows.into_iter().map(|row| view! { <LectureRow row /> }).collect_view();
     let undo = move |_| {
         desk.change_library(|library, _| library.undo());
         desk.set_listing(Some("Undone.".into()));
-        browser::after_ms(0, || browser::focus(&format!("{UNDO_BUTTON}:not([hidden]), .library-list button")));
+        browser::after_ms(0, || {
+            browser::focus(&format!("{UNDO_BUTTON}:not([hidden]), .library-list button"))
+        });
     };
     view! {
         <div class="library">

@@ -72,14 +72,19 @@ pub fn PresentButton() -> impl IntoView {
 pub fn DownloadMenu() -> impl IntoView {
     let desk = use_desk();
     let source = move || Source::Markdown(desk.with_untracked(|writing| writing.text().into()));
-    let save = move |_| desk.with_untracked(|writing| save_markdown(writing.title(), writing.text()));
+    let save =
+        move |_| desk.with_untracked(|writing| save_markdown(writing.title(), writing.text()));
     let without_notes = move || desk.with(|writing| speaker_notes::removed_from(writing.text()));
     let save_without_notes = move |_| {
         let title = desk.with_untracked(|writing| format!("Without notes: {}", writing.title()));
         save_markdown(&title, &untrack(without_notes).unwrap_or_default());
     };
-    let print =
-        |fragment: &str| browser::open_in_new_tab("handout", &link::write(&link_for_students(link::parse(fragment).0)));
+    let print = |fragment: &str| {
+        browser::open_in_new_tab(
+            "handout",
+            &link::write(&link_for_students(link::parse(fragment).0)),
+        )
+    };
     view! {
         <details class="menu download-menu" hidden=move || desk.with(Writing::is_empty) node_ref=menu()>
             <summary>"Download" <Icon path=CHEVRON /></summary>
@@ -113,7 +118,9 @@ pub fn OpenButton(
         if untrack(|| checker.can_be_shown()) {
             notice::dismiss();
             open(&desk.with_untracked(|writing| fragment_of(writing.text(), slide)));
-        } else if desk.with_untracked(|writing| writing.draft().is_ok_and(|draft| draft.steps.is_empty())) {
+        } else if desk
+            .with_untracked(|writing| writing.draft().is_ok_and(|draft| draft.steps.is_empty()))
+        {
             browser::focus(".add-slides button");
         } else if browser::exists(".to-do button") {
             browser::focus(".to-do button");

@@ -68,7 +68,8 @@ fn TitleField() -> impl IntoView {
     let desk = use_desk();
     let field = NodeRef::<html::Input>::new();
     effect(move || {
-        let title = desk.with(|writing| writing.draft().map(|draft| draft.title.clone()).unwrap_or_default());
+        let title = desk
+            .with(|writing| writing.draft().map(|draft| draft.title.clone()).unwrap_or_default());
         // The file drops the space that the teacher has just typed.
         if let Some(field) = field.get().filter(|field| field.value().trim() != title) {
             field.set_value(&title);
@@ -106,12 +107,13 @@ fn where_kept(keeping: Keeping) -> &'static str {
     match keeping {
         Keeping::ThisTab => "",
         Keeping::UntilBrowserErases => {
-            "Your lectures are only in this browser, which may erase them: Safari after seven days without a visit, a \
-             private window when it closes. To keep them, download them all under “My lectures”."
+            "Your lectures are only in this browser, which may erase them: Safari after seven days \
+             without a visit, a private window when it closes. To keep them, download them all \
+             under “My lectures”."
         }
         Keeping::Persistent => {
-            "Your lectures are only in this browser, which has agreed to keep them, unless this is a private window. For \
-             a copy of your own, download them all under “My lectures”."
+            "Your lectures are only in this browser, which has agreed to keep them, unless this is \
+             a private window. For a copy of your own, download them all under “My lectures”."
         }
     }
 }
@@ -121,7 +123,8 @@ fn WholeLecture() -> impl IntoView {
     let desk = use_desk();
     let version = Memo::new(move |_| desk.form_version());
     let form = move |_| {
-        desk.with_untracked(|writing| writing.draft().ok().cloned()).map(|draft| view! { <LessonForm draft /> })
+        desk.with_untracked(|writing| writing.draft().ok().cloned())
+            .map(|draft| view! { <LessonForm draft /> })
     };
     view! {
         <details>
@@ -151,8 +154,14 @@ fn Markdown() -> impl IntoView {
             }
         });
     });
-    let typed = move |event| desk.restructure(|writing| writing.set_text(event_target_value(&event), Some("markdown")));
-    let limits = format!("A lecture may have {} slides and {} KB.", own::MOST_STEPS, own::MOST_BYTES / 1_000);
+    let typed = move |event| {
+        desk.restructure(|writing| writing.set_text(event_target_value(&event), Some("markdown")))
+    };
+    let limits = format!(
+        "A lecture may have {} slides and {} KB.",
+        own::MOST_STEPS,
+        own::MOST_BYTES / 1_000
+    );
     view! {
         <details class="writing-markdown" node_ref=details>
             <summary>"As Markdown"</summary>

@@ -1,4 +1,5 @@
-//! The dialog in which a teacher finds our steps, by the site's search or by topic. It stays open while they add.
+//! The dialog in which a teacher finds our steps, by the site's search or by topic. It stays open
+//! while they add.
 
 use super::super::commands::add_slides;
 use super::super::desk::use_desk;
@@ -47,12 +48,19 @@ struct Offer {
 fn chapters_of(entry: &Entry) -> Vec<Group> {
     let outline = Outline::of((entry.lessons)());
     let group = |lesson: &Lesson| {
-        let offer = |(step, (_, ours)): (DraftStep, (usize, &explainer::Step))| match (&ours.ask, &ours.task) {
+        let offer = |(step, (_, ours)): (DraftStep, (usize, &explainer::Step))| match (
+            &ours.ask, &ours.task,
+        ) {
             (Some(_), _) => Offer { step, about: "With a question" },
             (None, Some(_)) => Offer { step, about: "With a task" },
             (None, None) => Offer { step, about: "" },
         };
-        let steps = authoring::draft_of(lesson).steps.into_iter().zip(lesson.reading_order()).map(offer).collect();
+        let steps = authoring::draft_of(lesson)
+            .steps
+            .into_iter()
+            .zip(lesson.reading_order())
+            .map(offer)
+            .collect();
         Group { title: lesson.title.into(), is_chapter: true, steps }
     };
     outline.main.iter().chain(outline.in_short).chain(outline.offered()).map(group).collect()
@@ -61,7 +69,10 @@ fn chapters_of(entry: &Entry) -> Vec<Group> {
 /// The steps that answer a query best, and then the chapters of the best topic.
 async fn search_steps(query: &str) -> Result<Vec<Group>, Missing> {
     let hits = search::load().await?(query).hits;
-    let links = hits.iter().map(|hit| link::parse(&hit.link()).0).filter(|link| topics::find(&link.slug).is_some());
+    let links = hits
+        .iter()
+        .map(|hit| link::parse(&hit.link()).0)
+        .filter(|link| topics::find(&link.slug).is_some());
     let mut steps = Vec::new();
     let mut best_topic = None;
     for link in links {
@@ -128,8 +139,9 @@ fn Finder(on_done: impl Fn() + 'static) -> impl IntoView {
         topic.set(if slug.is_empty() { topic.get_untracked() } else { slug });
     };
     let chosen = move || if query.get().is_empty() { topic.get() } else { "" };
-    let listing =
-        Memo::new(move |_| if chosen().is_empty() { Listing::Search(query.get()) } else { Listing::Topic(chosen()) });
+    let listing = Memo::new(move |_| {
+        if chosen().is_empty() { Listing::Search(query.get()) } else { Listing::Topic(chosen()) }
+    });
     let list = move |listing: Listing| {
         view! {
             <div class="picker-list">
@@ -146,7 +158,8 @@ fn Finder(on_done: impl Fn() + 'static) -> impl IntoView {
     };
     let mut options = vec![("", format!("All {} topics", topics::CARDS.len()))];
     options.extend(topics::CARDS.iter().map(|card| (card.slug, card.title.to_string())));
-    let in_list = move || if HEADLINES.iter().any(|it| it.figure.topic == chosen()) { "" } else { chosen() };
+    let in_list =
+        move || if HEADLINES.iter().any(|it| it.figure.topic == chosen()) { "" } else { chosen() };
     view! {
         <div class="step-picker">
             <input
@@ -211,8 +224,11 @@ fn OfferedStep(offer: Offer, outcome: Outcome) -> impl IntoView {
     let desk = use_desk();
     let Offer { step, about } = offer;
     let step = Memo::new(move |_| step.clone());
-    // A slide that the teacher has edited does not count, so that no press here can remove their words.
-    let is_same = move |slide: &DraftStep| step.with(|step| *slide == DraftStep { line: slide.line, ..step.clone() });
+    // A slide that the teacher has edited does not count, so that no press here can remove their
+    // words.
+    let is_same = move |slide: &DraftStep| {
+        step.with(|step| *slide == DraftStep { line: slide.line, ..step.clone() })
+    };
     let index = Memo::new(move |_| desk.with(|writing| writing.steps().iter().rposition(is_same)));
     let toggle = move |_| {
         let Some(index) = index.get_untracked() else {
@@ -223,7 +239,8 @@ fn OfferedStep(offer: Offer, outcome: Outcome) -> impl IntoView {
         desk.restructure(Writing::remove_step);
         outcome.set(Some(Ok(format!("Removed slide {}.", index + 1))));
     };
-    let caption = move || index.get().map_or(about.into(), |index| format!("✓ Slide {}", index + 1));
+    let caption =
+        move || index.get().map_or(about.into(), |index| format!("✓ Slide {}", index + 1));
     view! {
         <li>
             <button type="button" class="picker-step" aria-pressed=move || index.get().is_some().to_string() on:click=toggle>

@@ -47,7 +47,12 @@ impl Reorder {
     pub fn grab(self, index: usize, event: &ev::PointerEvent) {
         self.has_dragged.set(false);
         if event.button() == 0 {
-            self.drag.set(Some(Drag { from: index, to: index, start: (event.page_x(), event.page_y()), offset: None }));
+            self.drag.set(Some(Drag {
+                from: index,
+                to: index,
+                start: (event.page_x(), event.page_y()),
+                offset: None,
+            }));
         }
     }
 
@@ -93,7 +98,8 @@ impl Reorder {
 }
 
 fn slide_under(event: &ev::PointerEvent) -> Option<usize> {
-    let element = document().element_from_point(event.client_x() as f32, event.client_y() as f32)?;
+    let element =
+        document().element_from_point(event.client_x() as f32, event.client_y() as f32)?;
     element.closest("[data-slide]").ok()??.get_attribute("data-slide")?.parse().ok()
 }
 
@@ -109,7 +115,9 @@ fn scroll_at_edge(y: f32) {
 /// How many slides stand in a row.
 fn columns() -> usize {
     let cells = bind::body().find_all("[data-slide]");
-    let tops = Vec::from_iter(cells.iter().filter_map(|cell| Some(cell.element()?.get_bounding_client_rect().top())));
+    let tops = Vec::from_iter(
+        cells.iter().filter_map(|cell| Some(cell.element()?.get_bounding_client_rect().top())),
+    );
     tops.iter().take_while(|top| Some(*top) == tops.first()).count().max(1)
 }
 
@@ -141,7 +149,9 @@ fn move_selected(desk: Desk, to: usize) {
 }
 
 pub fn remove_selected(desk: Desk) {
-    let title = desk.with_untracked(|writing| Some(link::shorten(&writing.steps().get(writing.selected)?.title)));
+    let title = desk.with_untracked(|writing| {
+        Some(link::shorten(&writing.steps().get(writing.selected)?.title))
+    });
     if let Some(title) = title {
         desk.restructure(Writing::remove_step);
         receipt::show(desk, format!("Removed “{title}”."));

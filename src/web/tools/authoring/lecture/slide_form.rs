@@ -16,7 +16,8 @@ use explainer::lesson::draft::DraftStep;
 use leptos::html::Textarea;
 use leptos::prelude::*;
 
-/// A slide's usual question needs its run, which is not computed for a slide that the teacher only passes.
+/// A slide's usual question needs its run, which is not computed for a slide that the teacher only
+/// passes.
 const SETTLED_MS: u32 = 60;
 
 #[component]
@@ -24,8 +25,10 @@ pub fn SlideForm() -> impl IntoView {
     let desk = use_desk();
     let version = Memo::new(move |_| desk.form_version());
     let form = move |_| {
-        let (index, count) = desk.with_untracked(|writing| (writing.selected, writing.steps().len()));
-        let topic = desk.with_untracked(|writing| Some(topics::find(&writing.steps().get(index)?.topic)));
+        let (index, count) =
+            desk.with_untracked(|writing| (writing.selected, writing.steps().len()));
+        let topic =
+            desk.with_untracked(|writing| Some(topics::find(&writing.steps().get(index)?.topic)));
         let source = topic?.map(|card| format!(" from {}", card.title));
         let step = desk.with_untracked(Writing::step);
         let has_run = step.as_ref().is_some_and(DraftStep::has_run);
@@ -97,7 +100,8 @@ fn Fields(step: DraftStep) -> impl IntoView {
     }
 }
 
-/// The text under the slide's picture. Until the teacher writes their own, it is the step's question.
+/// The text under the slide's picture. Until the teacher writes their own, it is the step's
+/// question.
 #[component]
 fn QuestionField(step: DraftStep) -> impl IntoView {
     let desk = use_desk();

@@ -25,13 +25,23 @@ struct Pictures(VecDeque<(u64, String)>);
 
 fn picture_key(step: &DraftStep) -> u64 {
     let run = (&step.topic, &step.reference, &step.state, step.until);
-    let solution = step.task.as_ref().map(|task| (&task.solution, &step.controls, step.after_action));
-    sim::digest(&(run, solution, &step.parts, &step.charts, step.picture, browser::theme() == Theme::Dark))
+    let solution =
+        step.task.as_ref().map(|task| (&task.solution, &step.controls, step.after_action));
+    sim::digest(&(
+        run,
+        solution,
+        &step.parts,
+        &step.charts,
+        step.picture,
+        browser::theme() == Theme::Dark,
+    ))
 }
 
 fn known_picture(key: u64) -> Option<String> {
     let pictures = use_visit::<Pictures>();
-    pictures.with_value(|Pictures(all)| all.iter().find(|(known, _)| *known == key).map(|(_, it)| it.clone()))
+    pictures.with_value(|Pictures(all)| {
+        all.iter().find(|(known, _)| *known == key).map(|(_, it)| it.clone())
+    })
 }
 
 /// `None` if the step's explainer cannot be loaded, or has no such step.
@@ -54,7 +64,8 @@ async fn draw_picture(step: &DraftStep) -> Option<String> {
 fn lines_of(text: &str) -> String {
     let text = blocks::with_hard_breaks(text);
     let blocks = blocks::blocks(&text);
-    let lines: Vec<_> = blocks.iter().flat_map(blocks::Block::spans).map(|span| prose::plain(span, &[])).collect();
+    let lines: Vec<_> =
+        blocks.iter().flat_map(blocks::Block::spans).map(|span| prose::plain(span, &[])).collect();
     lines.join("\n").replace(blocks::LINE_BREAK, "\n")
 }
 
@@ -81,7 +92,8 @@ pub fn SlideThumbnail(step: Memo<DraftStep>) -> impl IntoView {
         }
     });
     let title = move || step.with(|step| step.title.clone());
-    let text = move || step.with(|step| if step.has_run() { String::new() } else { lines_of(&step.text) });
+    let text =
+        move || step.with(|step| if step.has_run() { String::new() } else { lines_of(&step.text) });
     view! {
         <span class="slide-thumbnail" data-title-slide=move || step.with(|step| step.kind == StepKind::Title) node_ref=frame>
             <b title=title prop:textContent=title />

@@ -16,16 +16,20 @@ use crate::web::tools::drop_down::{DropDown, options_of};
 use leptos::prelude::*;
 use link::snippet::HUGO_SHORTCODE_BODY;
 
-const FROM_A_FILE: &str = "This code has the whole lesson in it. To keep the lesson in a file on your site, write \
-    lesson-src=\"my-lesson.md\" in place of params. Anybody can read that file, so use one without speaker’s notes.";
+const FROM_A_FILE: &str = "This code has the whole lesson in it. To keep the lesson in a file on \
+                           your site, write lesson-src=\"my-lesson.md\" in place of params. \
+                           Anybody can read that file, so use one without speaker’s notes.";
 
 #[component]
 pub fn CodePane() -> impl IntoView {
     let editor = use_editor();
-    let options = options_of(&[(false, "this moment, saved as a file"), (true, "the explainer’s card")]);
+    let options =
+        options_of(&[(false, "this moment, saved as a file"), (true, "the explainer’s card")]);
     let on_choose = move |uses_card| _ = editor.uses_card.set(uses_card);
-    let has_own_lesson =
-        move || editor.form() == Form::Element && editor.embedded_lesson().is_some_and(|it| it.own.is_some());
+    let has_own_lesson = move || {
+        editor.form() == Form::Element
+            && editor.embedded_lesson().is_some_and(|it| it.own.is_some())
+    };
     let is_busy = move || editor.is_measuring().to_string();
     let has_card = move || editor.form() == Form::Markdown && editor.upload == Upload::Site;
     view! {
@@ -46,7 +50,11 @@ pub fn CodePane() -> impl IntoView {
 }
 
 #[component]
-fn CodeField(label: &'static str, rows: u32, code: impl Fn() -> String + Send + 'static) -> impl IntoView {
+fn CodeField(
+    label: &'static str,
+    rows: u32,
+    code: impl Fn() -> String + Send + 'static,
+) -> impl IntoView {
     view! { <textarea class="mono" aria-label=label rows=rows spellcheck="false" readonly prop:value=code /> }
 }
 
@@ -54,7 +62,8 @@ fn CodeField(label: &'static str, rows: u32, code: impl Fn() -> String + Send + 
 #[component]
 fn Weight() -> impl IntoView {
     let editor = use_editor();
-    let has_extras = Memo::new(move |_| topics::figure_needs_extras(editor.frame().show, &editor.link()));
+    let has_extras =
+        Memo::new(move |_| topics::figure_needs_extras(editor.frame().show, &editor.link()));
     let sentence = State::new(String::new());
     effect(move || {
         let weighing = figure_file::weight(editor.page, has_extras.get());
@@ -122,7 +131,10 @@ fn EarlierFigure() -> impl IntoView {
 fn reopen(editor: Editor, text: &str) -> Result<(), String> {
     let (link, options) = pasted_code::read(text, &html_parser::find_tag)?;
     if topics::find(&link.slug).is_none() {
-        return Err(format!("This site has no explainer “{}”. Paste the link of a figure.", link::shorten(&link.slug)));
+        return Err(format!(
+            "This site has no explainer “{}”. Paste the link of a figure.",
+            link::shorten(&link.slug)
+        ));
     }
     editor.drafts.update_value(|drafts| drafts.pasted = Some(options));
     arrival::go_and(&link::write(&link), Some(Arrival::FigureEditor));

@@ -1,4 +1,5 @@
-//! The controls that the reader gets: a chip for each, a list of the others, and fields for the label and values of one.
+//! The controls that the reader gets: a chip for each, a list of the others, and fields for the
+//! label and values of one.
 
 use super::inputs::{Heading, Mistake};
 use super::named_run::NamedRun;
@@ -62,7 +63,8 @@ pub fn Controls(run: NamedRun) -> impl IntoView {
             editor.focus_soon(add_button);
         }
     };
-    let fields = move |index: Option<usize>| index.map(|index| view! { <ControlFields chooser index /> });
+    let fields =
+        move |index: Option<usize>| index.map(|index| view! { <ControlFields chooser index /> });
     view! {
         <section on:keydown=close_list>
             <Heading title="What the reader can change" remark="up to three" />
@@ -98,7 +100,8 @@ pub fn Controls(run: NamedRun) -> impl IntoView {
 fn Chip(chooser: Chooser, index: usize) -> impl IntoView {
     let editing = chooser.editing;
     let label = Memo::new(move |_| chooser.run.label(index));
-    let toggle = move |_| _ = editing.set(if editing.get() == Some(index) { None } else { Some(index) });
+    let toggle =
+        move |_| _ = editing.set(if editing.get() == Some(index) { None } else { Some(index) });
     let remove_label = move || format!("Remove “{}”", label.get());
     view! {
         <span class="editor-chip">
@@ -143,10 +146,11 @@ fn Choices(chooser: Chooser, index: usize) -> impl IntoView {
         let current = move || buttons.get().into_iter().nth(place).unwrap_or_default();
         let press = move |_| {
             let Some(target) = current().target else {
-                chooser
-                    .editor
-                    .status
-                    .set("Your run uses this option, so it is always offered. Press the others that you want.".into());
+                chooser.editor.status.set(
+                    "Your run uses this option, so it is always offered. Press the others that \
+                     you want."
+                        .into(),
+                );
                 return;
             };
             chooser.editor.edit(&|draft| {
@@ -225,7 +229,9 @@ fn Offers(chooser: Chooser) -> impl IntoView {
             delay.start(0, move || browser::scroll_to_show(&list));
         }
     });
-    let groups = move |offers: Option<Vec<Offered>>| offers.map(|offers| view! { <OfferGroups chooser offers /> });
+    let groups = move |offers: Option<Vec<Offered>>| {
+        offers.map(|offers| view! { <OfferGroups chooser offers /> })
+    };
     view! {
         <div class="editor-offers" node_ref=node_ref hidden=move || !chooser.is_listing.get()>
             <Remount on=offers children=groups />

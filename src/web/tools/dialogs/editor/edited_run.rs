@@ -16,7 +16,11 @@ pub fn EditedRun(children: ChildrenFn) -> impl IntoView {
     let editor = use_editor();
     let source = editor.source.get();
     let progress = State::new(None);
-    let link = if editor.content() == Content::Lesson { Link { back: None, ..source.run } } else { editor.link() };
+    let link = if editor.content() == Content::Lesson {
+        Link { back: None, ..source.run }
+    } else {
+        editor.link()
+    };
     let load = move || {
         let link = link.clone();
         async move { editor.compute(&link, progress).await.ok_or(Missing) }

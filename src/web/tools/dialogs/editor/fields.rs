@@ -24,7 +24,8 @@ pub fn EditPane() -> impl IntoView {
     let page = use_page();
     let editor = use_editor();
     let left_out = page.with_untracked(|state| state.run().data_missing_from_link());
-    let warning = left_out.map(|what| format!("Too large for a link, and so not in the figure: {what}."));
+    let warning =
+        left_out.map(|what| format!("Too large for a link, and so not in the figure: {what}."));
     let has_shop = page.with_untracked(|state| state.run().has_shop());
     let run = NamedRun::new(editor);
     view! {
@@ -108,7 +109,8 @@ fn NoteSection() -> impl IntoView {
     let node_ref = NodeRef::<html::Textarea>::new();
     let is_own = move || editor.draft.get().note == Note::Own;
     let length = move || overlay::note_length(editor.draft.get().text(NOTE_KEY).trim());
-    let remark = move || if is_own() { counter(length(), MOST_NOTE_LETTERS) } else { String::new() };
+    let remark =
+        move || if is_own() { counter(length(), MOST_NOTE_LETTERS) } else { String::new() };
     let choices = &[(Note::Ours, "Ours"), (Note::Own, "Own words"), (Note::Hidden, "None")];
     let placeholder = "What should readers notice?\nOf two lines, the first is bold.";
     view! {
@@ -125,7 +127,8 @@ fn NoteSection() -> impl IntoView {
 #[component]
 fn CaptionSection() -> impl IntoView {
     let editor = use_editor();
-    let remark = move || counter(editor.draft.get().caption().chars().count(), MOST_CAPTION_LETTERS);
+    let remark =
+        move || counter(editor.draft.get().caption().chars().count(), MOST_CAPTION_LETTERS);
     view! {
         <section>
             <Heading title="Caption" remark />
@@ -176,7 +179,8 @@ fn SettledNote() -> impl IntoView {
     let source = editor.source.get_untracked();
     let settled = source.settled?;
     let on_page = source.run.at?;
-    let is_hidden = move || editor.draft.get().moment != settled || editor.draft.get().opens == Opens::Start;
+    let is_hidden =
+        move || editor.draft.get().moment != settled || editor.draft.get().opens == Opens::Start;
     let go_back = move |_| {
         editor.edit(&|draft| draft.moment = on_page);
         editor.focus_soon(editor.first_tab);

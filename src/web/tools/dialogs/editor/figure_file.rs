@@ -25,13 +25,20 @@ pub async fn weight(page: PageContext, has_extras: bool) -> Option<String> {
     let [brotli, shared] = kilobytes(sizes.first_chunk()?);
     let [gzip, shared_gzip] = kilobytes(sizes.last_chunk()?);
     Some(format!(
-        "With its usual parts, the figure downloads about {brotli} KB with Brotli, or {gzip} KB with gzip, as from \
-         GitHub Pages. Other figures on the same page reuse {shared} or {shared_gzip} KB of that."
+        "With its usual parts, the figure downloads about {brotli} KB with Brotli, or {gzip} KB \
+         with gzip, as from GitHub Pages. Other figures on the same page reuse {shared} or \
+         {shared_gzip} KB of that."
     ))
 }
 
 /// Saves the figure, and says how that went.
-pub async fn save(name: String, title: String, frame: Frame, link: Link, lesson: Option<&Lesson>) -> String {
+pub async fn save(
+    name: String,
+    title: String,
+    frame: Frame,
+    link: Link,
+    lesson: Option<&Lesson>,
+) -> String {
     // A teacher's own lesson may have steps in several explainers.
     let mut topics = vec![link.slug.as_str()];
     topics.extend(lesson.iter().flat_map(|lesson| lesson.steps).map(|step| step.topic));
@@ -48,7 +55,10 @@ pub async fn save(name: String, title: String, frame: Frame, link: Link, lesson:
     ]);
     match hosting::figure_file(&figure).await {
         Some(file) if browser::save(&name, "text/html", &file) => {
-            format!("Saved {name}, {} KB.", sim::decimal::grouped(file.len().div_ceil(1_000) as i64))
+            format!(
+                "Saved {name}, {} KB.",
+                sim::decimal::grouped(file.len().div_ceil(1_000) as i64)
+            )
         }
         Some(_) => "The browser did not allow the download.".into(),
         None => hosting::recover().await.into(),

@@ -1,5 +1,5 @@
-//! Shows an embedded figure without flicker, by double buffering: a hidden iframe opens the next address, and replaces
-//! the visible one when it has painted.
+//! Shows an embedded figure without flicker, by double buffering: a hidden iframe opens the next
+//! address, and replaces the visible one when it has painted.
 
 use super::state::{Editor, use_editor};
 use crate::web::dom::browser::{self, field, object};
@@ -53,7 +53,8 @@ pub fn Frames(address: State<String>, reports: Reports) -> impl IntoView {
     }
 }
 
-/// Each load gets a new element, because a new `src` on the old one would add an entry to the browser's history.
+/// Each load gets a new element, because a new `src` on the old one would add an entry to the
+/// browser's history.
 #[component]
 fn Iframe(place: Slot) -> impl IntoView {
     let Slot { node_ref, src, loads, is_shown } = place;
@@ -62,7 +63,9 @@ fn Iframe(place: Slot) -> impl IntoView {
         let src = src.get()?;
         // `boot.js` takes the query from the name if a redirect has dropped it.
         let name = src.split('#').next()?.trim_start_matches(|letter| letter != '?').to_string();
-        Some(view! { <iframe node_ref=node_ref name=name title="Preview of the figure" inert=is_inert src=src /> })
+        Some(
+            view! { <iframe node_ref=node_ref name=name title="Preview of the figure" inert=is_inert src=src /> },
+        )
     };
     view! { <Remount on=Memo::new(move |_| loads.get()) children=iframe /> }
 }
@@ -78,7 +81,12 @@ struct Slot {
 
 impl Slot {
     fn new() -> Slot {
-        Slot { node_ref: NodeRef::new(), src: State::new(None), loads: State::new(0), is_shown: State::new(false) }
+        Slot {
+            node_ref: NodeRef::new(),
+            src: State::new(None),
+            loads: State::new(0),
+            is_shown: State::new(false),
+        }
     }
 
     fn load(self, address: &str) {
@@ -114,8 +122,8 @@ impl Buffer {
         self.property("contentDocument").map(JsCast::unchecked_into)
     }
 
-    /// Opens an address in the running page. `None` if the page would not build itself anew and say so: for the
-    /// address that it has, and from one step of a lesson to another.
+    /// Opens an address in the running page. `None` if the page would not build itself anew and say
+    /// so: for the address that it has, and from one step of a lesson to another.
     fn navigate(&self, address: &str) -> Option<()> {
         let location = self.window().filter(|_| self.is_ready)?.location();
         let (page, fragment) = address.split_once('#')?;
@@ -147,7 +155,8 @@ impl Buffers {
             return;
         };
         let is_quiet = std::mem::replace(&mut self.back.is_quiet, true);
-        let has_painted = self.back.is_ready && matches!(document.query_selector("canvas[width]"), Ok(Some(_)));
+        let has_painted =
+            self.back.is_ready && matches!(document.query_selector("canvas[width]"), Ok(Some(_)));
         if has_painted && is_quiet || browser::now_ms() - since_ms > PATIENCE_MS {
             self.swap();
         }
@@ -172,7 +181,8 @@ impl Buffers {
         self.back.slot.is_shown.set(false);
         self.report_height();
         if let Some(hidden) = self.back.window() {
-            let _ = hidden.post_message(&object(&[("movingParts", 1.into()), ("call", "pause".into())]), "/");
+            let _ = hidden
+                .post_message(&object(&[("movingParts", 1.into()), ("call", "pause".into())]), "/");
         }
     }
 
@@ -184,12 +194,16 @@ impl Buffers {
 
     fn receive(&mut self, event: &JsValue) {
         let sender = Some(field(event, "source"));
-        let found = [&mut self.front, &mut self.back].into_iter().find(|it| it.property("contentWindow") == sender);
+        let found = [&mut self.front, &mut self.back]
+            .into_iter()
+            .find(|it| it.property("contentWindow") == sender);
         let Some(buffer) = found else { return };
         let message = field(event, "data");
         match field(&message, "event").as_string().as_deref() {
             Some("ready") => buffer.is_ready = true,
-            Some("height") => buffer.height = field(&message, "detail").as_f64().map(|pixels| pixels as u32),
+            Some("height") => {
+                buffer.height = field(&message, "detail").as_f64().map(|pixels| pixels as u32)
+            }
             Some("click") => {
                 self.reports.is_tried.set(true);
             }

@@ -17,7 +17,10 @@ extern "C" {
 }
 
 pub fn find_tag(html: &str, selector: &str) -> Option<Tag> {
-    let element = DomParser::new().parse(html, "text/html").ok()?.query_selector(selector).ok()??;
+    let element =
+        DomParser::new().parse(html, "text/html").ok()?.query_selector(selector).ok()??;
     let names = element.get_attribute_names().into_iter().filter_map(|name| name.as_string());
-    Some(Tag(names.filter_map(|name| element.get_attribute(&name).map(|value| (name, value))).collect()))
+    Some(Tag(names
+        .filter_map(|name| element.get_attribute(&name).map(|value| (name, value)))
+        .collect()))
 }

@@ -1,4 +1,5 @@
-//! The figure editor: a preview of the embedded figure, the author's choices, and the code for their site.
+//! The figure editor: a preview of the embedded figure, the author's choices, and the code for
+//! their site.
 
 mod chart;
 mod code;
@@ -97,8 +98,9 @@ fn TabContent(pane: Pane, children: Children) -> impl IntoView {
 #[component]
 fn ExportPane() -> impl IntoView {
     let editor = use_editor();
-    let exported =
-        Memo::new(move |_| (editor.pane.get() == Pane::Export).then(|| (editor.fragment(), editor.export_tab.get())));
+    let exported = Memo::new(move |_| {
+        (editor.pane.get() == Pane::Export).then(|| (editor.fragment(), editor.export_tab.get()))
+    });
     let panel = |exported: Option<(String, Tab)>| {
         exported.map(|(_, first_tab)| view! { <EditedRun><ExportPanel first_tab /></EditedRun> })
     };

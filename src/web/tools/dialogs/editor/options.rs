@@ -9,7 +9,8 @@ use draw::theme::Theme;
 use leptos::prelude::*;
 use link::frame::{CONTROLS, Show};
 
-// Both leave room for a heading. By default, a slide is 960 × 700 in reveal.js, and 980 × 552 in Slidev.
+// Both leave room for a heading. By default, a slide is 960 × 700 in reveal.js, and 980 × 552 in
+// Slidev.
 const REVEAL: Size = Size { width: None, height: Some(560) };
 const SLIDEV: Size = Size { width: None, height: Some(420) };
 const SIZES: [(Size, &str); 6] = [
@@ -65,7 +66,8 @@ pub fn ContentSwitch() -> impl IntoView {
     const LESSON: (Content, &str) = (Content::Lesson, "Whole lesson");
 
     let has_lesson = use_editor().open_lesson().is_some();
-    let choices: &[_] = if has_lesson { &[FIGURE, SIMULATOR, LESSON] } else { &[FIGURE, SIMULATOR] };
+    let choices: &[_] =
+        if has_lesson { &[FIGURE, SIMULATOR, LESSON] } else { &[FIGURE, SIMULATOR] };
     view! { <Switch label="What to embed" choices field=|draft| &mut draft.options.content /> }
 }
 
@@ -138,7 +140,9 @@ fn SizeList() -> impl IntoView {
 fn StepRange(count: usize) -> impl IntoView {
     let editor = use_editor();
     let steps = move || editor.draft.get().options.frame.steps.unwrap_or((1, count));
-    let set = move |steps| editor.edit(&|draft| draft.options.frame.steps = Some(steps).filter(|it| *it != (1, count)));
+    let set = move |steps| {
+        editor.edit(&|draft| draft.options.frame.steps = Some(steps).filter(|it| *it != (1, count)))
+    };
     let set_first = move |first| set((first, steps().1.max(first)));
     let set_last = move |last| set((steps().0.min(last), last));
     let numbers = move || Vec::from_iter((1..=count).map(|step| (step, step.to_string())));

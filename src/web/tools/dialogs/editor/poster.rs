@@ -1,4 +1,5 @@
-//! The figure's poster and heights. `assets/poster.js` takes both from the real figure, in a hidden iframe.
+//! The figure's poster and heights. `assets/poster.js` takes both from the real figure, in a hidden
+//! iframe.
 
 use super::inputs::Heading;
 use super::state::{Editor, debounced, use_editor};
@@ -49,19 +50,35 @@ impl Editor {
 
     /// The figure at rest. A poster has both themes, whichever the figure has.
     fn still_address(self) -> String {
-        self.address_with(&Frame { theme: Some(Theme::Light), autoplay: false, again: false, ..self.frame() })
+        self.address_with(&Frame {
+            theme: Some(Theme::Light),
+            autoplay: false,
+            again: false,
+            ..self.frame()
+        })
     }
 
     /// The embedded page on this site.
     pub fn address_with(self, frame: &Frame) -> String {
         let page = browser::page_address();
-        [page.trim_end_matches(|letter| letter != '/'), "app.html", &frame::write(frame), &self.fragment()].concat()
+        [
+            page.trim_end_matches(|letter| letter != '/'),
+            "app.html",
+            &frame::write(frame),
+            &self.fragment(),
+        ]
+        .concat()
     }
 
-    /// Each version of a figure has a name of its own, so that its code never shows the poster of another run.
+    /// Each version of a figure has a name of its own, so that its code never shows the poster of
+    /// another run.
     fn poster_name(self) -> String {
         let Size { width, height } = self.draft.get().options.size;
-        format!("{}-{:08x}.svg", self.page.topic(), sim::digest(&(self.still_address(), width, height)) as u32)
+        format!(
+            "{}-{:08x}.svg",
+            self.page.topic(),
+            sim::digest(&(self.still_address(), width, height)) as u32
+        )
     }
 
     /// A `PosterRequest` of `.ci/types/site.d.ts`.
@@ -70,7 +87,10 @@ impl Editor {
         browser::object(&[
             ("address", self.still_address().into()),
             ("title", self.title().into()),
-            ("widths", Array::from_iter(placeholder::widths(width).into_iter().map(JsValue::from)).into()),
+            (
+                "widths",
+                Array::from_iter(placeholder::widths(width).into_iter().map(JsValue::from)).into(),
+            ),
             ("height", height.unwrap_or(0).into()),
         ])
     }
@@ -102,7 +122,10 @@ impl Editor {
 
     /// Measures the figure whenever it has changed.
     pub fn follow_heights(self) {
-        let wanted = debounced(move || if self.can_have_poster() { self.poster_name() } else { String::new() });
+        let wanted =
+            debounced(
+                move || if self.can_have_poster() { self.poster_name() } else { String::new() },
+            );
         effect(move || {
             let name = wanted.get();
             if name.is_empty() {
@@ -111,8 +134,13 @@ impl Editor {
             let request = untrack(|| self.poster_request());
             let widths = placeholder::widths(self.draft.get_untracked().options.size.width);
             Tasks::new().spawn(async move {
-                let heights = hosting::ask("figureHeights", &request).await.map(|it| Array::from(&it).to_vec());
-                let heights = heights.into_iter().flatten().filter_map(|height| Some(height.as_f64()? as u32));
+                let heights = hosting::ask("figureHeights", &request)
+                    .await
+                    .map(|it| Array::from(&it).to_vec());
+                let heights = heights
+                    .into_iter()
+                    .flatten()
+                    .filter_map(|height| Some(height.as_f64()? as u32));
                 self.poster.heights.set(widths.into_iter().zip(heights).collect());
                 self.poster.measured.set(name);
             });
@@ -124,14 +152,17 @@ impl Editor {
         let request = self.poster_request();
         self.status.set("Drawing the poster…".into());
         spawn_local(async move {
-            let status = match hosting::ask("figurePoster", &request).await.and_then(|svg| svg.as_string()) {
+            let status = match hosting::ask("figurePoster", &request)
+                .await
+                .and_then(|svg| svg.as_string())
+            {
                 Some(svg) if browser::save(&name, "image/svg+xml", &svg) => {
                     self.poster.saved.set(name.clone());
                     format!("Saved {name}. Now copy the code.")
                 }
                 Some(_) => "The browser did not allow the download.".into(),
-                None => "The poster could not be drawn, because the figure did not load in a frame. The code works \
-                         without it."
+                None => "The poster could not be drawn, because the figure did not load in a \
+                         frame. The code works without it."
                     .into(),
             };
             self.status.set(status);

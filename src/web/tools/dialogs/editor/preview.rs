@@ -25,8 +25,8 @@ const PHONE_WIDTH: u32 = 366;
 const FIRST_HEIGHT: u32 = 560;
 /// A figure that is too high shrinks to no less than this, and then scrolls.
 const LEAST_SCALE: f64 = 0.6;
-const ONLY_A_TRIAL: &str =
-    "What you try in the preview is not kept. To change the run, close this editor: your words stay.";
+const ONLY_A_TRIAL: &str = "What you try in the preview is not kept. To change the run, close \
+                            this editor: your words stay.";
 
 #[component]
 pub fn Preview() -> impl IntoView {
@@ -37,7 +37,11 @@ pub fn Preview() -> impl IntoView {
         view! { <button type="button" aria-pressed=is_pressed on:click=move |_| _ = column.set(width)>{name}</button> }
     });
     let about = Memo::new(move |_| {
-        if editor.form().is_live() { "As your readers will see it" } else { "Readers there get a picture of this" }
+        if editor.form().is_live() {
+            "As your readers will see it"
+        } else {
+            "Readers there get a picture of this"
+        }
     });
     view! {
         <div class="editor-widths">
@@ -73,7 +77,10 @@ fn ScaledFigure(column: State<u32>) -> impl IntoView {
     on_resize(room, move |width, height| _ = room_size.set((width, height)));
     let size = move || editor.draft.get().options.size;
     let width = move || {
-        size().width.filter(|width| column.get() == WIDE_WIDTH || *width < column.get()).unwrap_or(column.get())
+        size()
+            .width
+            .filter(|width| column.get() == WIDE_WIDTH || *width < column.get())
+            .unwrap_or(column.get())
     };
     let height = move || size().height.or(reports.height.get()).unwrap_or(FIRST_HEIGHT);
     // The frames follow the address by themselves. A still picture is built anew for each.
@@ -109,9 +116,12 @@ fn Still() -> impl IntoView {
     let editor = use_editor();
     let picture = move || match editor.source.get().figure.picture {
         Picture::Stage => view! { <Stage side=Side::First fit=Fit::Width /> }.into_any(),
-        Picture::Diagram => view! { <Diagram side=Side::First class="stage-side" fit=Fit::Width /> }.into_any(),
+        Picture::Diagram => {
+            view! { <Diagram side=Side::First class="stage-side" fit=Fit::Width /> }.into_any()
+        }
     };
-    let address = [browser::page_address(), frame::write(&editor.frame()), editor.fragment()].concat();
+    let address =
+        [browser::page_address(), frame::write(&editor.frame()), editor.fragment()].concat();
     view! {
         <div class="card editor-still">
             <EditedRun>{picture()}</EditedRun>

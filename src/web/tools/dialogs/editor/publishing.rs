@@ -20,7 +20,8 @@ impl Editor {
         if self.content() == Content::Figure && !caption.is_empty() {
             return caption;
         }
-        let own_title = self.embedded_lesson().filter(|lesson| lesson.own.is_some()).map(|lesson| lesson.title);
+        let own_title =
+            self.embedded_lesson().filter(|lesson| lesson.own.is_some()).map(|lesson| lesson.title);
         own_title.or(self.page.entry().map(|entry| entry.meta.question)).unwrap_or_default().into()
     }
 
@@ -55,11 +56,15 @@ impl Editor {
             self.status.set(format!("Correct this first: {mistake}"));
             return;
         }
-        let copied = self.address_warning().map_or("Copied.".into(), |warning| format!("Copied. {warning}"));
+        let copied =
+            self.address_warning().map_or("Copied.".into(), |warning| format!("Copied. {warning}"));
         spawn_local(async move {
             if !browser::copy(text).await {
                 self.pane.set(Pane::Code);
-                self.status.set("The browser did not allow copying. Select the code and copy it by hand.".into());
+                self.status.set(
+                    "The browser did not allow copying. Select the code and copy it by hand."
+                        .into(),
+                );
             } else {
                 self.status.set(copied);
             }
@@ -71,7 +76,10 @@ impl Editor {
             self.status.set("Only a release build can save figures.".into());
             return;
         }
-        self.edit(&|draft| draft.destination = DESTINATIONS.iter().position(|it| it.form == Form::File).unwrap_or(0));
+        self.edit(&|draft| {
+            draft.destination =
+                DESTINATIONS.iter().position(|it| it.form == Form::File).unwrap_or(0)
+        });
         self.status.set("Saving…".into());
         let saving = figure_file::save(
             self.file_stem() + ".html",
@@ -89,7 +97,10 @@ impl Editor {
 #[component]
 pub fn Footer() -> impl IntoView {
     let editor = use_editor();
-    let possible = DESTINATIONS.iter().enumerate().filter(|(_, it)| it.form != Form::File || !site::is_single_file());
+    let possible = DESTINATIONS
+        .iter()
+        .enumerate()
+        .filter(|(_, it)| it.form != Form::File || !site::is_single_file());
     let options = Vec::from_iter(possible.map(|(index, it)| (index, it.name.to_string())));
     let chosen = Memo::new(move |_| editor.draft.get().destination);
     let on_choose = move |index| {

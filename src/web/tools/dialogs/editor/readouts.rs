@@ -11,18 +11,28 @@ use leptos::prelude::*;
 pub fn Readouts(run: NamedRun) -> impl IntoView {
     let editor = use_editor();
     let offered = Memo::new(move |_| run.readouts());
-    // After a change of the run, the draft may have readouts that the run lacks. They keep a button that removes them.
-    // Not a memo: an effect that reads an unchanged memo before that memo's source can miss the source's change.
+    // After a change of the run, the draft may have readouts that the run lacks. They keep a button
+    // that removes them. Not a memo: an effect that reads an unchanged memo before that memo's
+    // source can miss the source's change.
     let missing = move || {
         let Some(offered) = offered.get() else { return Vec::new() };
-        Vec::from_iter(editor.draft.get().readouts.into_iter().filter(|id| offered.iter().all(|it| it.0 != *id)))
+        Vec::from_iter(
+            editor
+                .draft
+                .get()
+                .readouts
+                .into_iter()
+                .filter(|id| offered.iter().all(|it| it.0 != *id)),
+        )
     };
     let all = move || {
         let missing = missing().into_iter().map(|id| (id.clone(), id));
         Vec::from_iter(offered.get().into_iter().flatten().chain(missing))
     };
     effect(move || {
-        let mistake = missing().first().map(|id| format!("this run has no number “{id}”: press it to remove it"));
+        let mistake = missing()
+            .first()
+            .map(|id| format!("this run has no number “{id}”: press it to remove it"));
         editor.readout_mistake.set(mistake);
     });
     view! {
@@ -40,7 +50,8 @@ pub fn Readouts(run: NamedRun) -> impl IntoView {
 fn ReadoutButton(id: String, name: String) -> impl IntoView {
     let editor = use_editor();
     let id = StoredValue::new(id);
-    let is_chosen = move || id.try_with_value(|id| editor.draft.get().readouts.contains(id)) == Some(true);
+    let is_chosen =
+        move || id.try_with_value(|id| editor.draft.get().readouts.contains(id)) == Some(true);
     let lacks_room = move || !is_chosen() && editor.draft.get().readouts.len() >= MOST_READOUTS;
     let toggle = move |_| {
         let id = id.get_value();

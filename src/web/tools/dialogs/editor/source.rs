@@ -28,7 +28,8 @@ pub struct Source {
     /// When the actions so far have had their effect, if that is later than the moment on the page.
     pub settled: Option<Micros>,
     is_own_lesson: bool,
-    /// Each topic, step and reopened figure has a draft of its own, which outlasts changes of the settings.
+    /// Each topic, step and reopened figure has a draft of its own, which outlasts changes of the
+    /// settings.
     storage_key: String,
 }
 
@@ -38,21 +39,28 @@ impl Source {
         let now = state.runs.now();
         let mut run = match step {
             // A step's text is about its last frame.
-            Some(_) => {
-                Link { at: Some(state.lesson.step_end().max(now).min(state.runs.end())), ..state.link_to_explore() }
-            }
+            Some(_) => Link {
+                at: Some(state.lesson.step_end().max(now).min(state.runs.end())),
+                ..state.link_to_explore()
+            },
             None => Link { at: Some(now), ..state.link() },
         };
         own::take_text(&mut run);
         let figure = Figure::of(&run).or(step.map(|(_, step)| Figure::of_step(step)));
         // A step and an earlier figure have a moment that their author has chosen.
-        let settled = if figure.is_none() { Some(settled_moment(state)).filter(|at| *at > now) } else { None };
+        let settled = if figure.is_none() {
+            Some(settled_moment(state)).filter(|at| *at > now)
+        } else {
+            None
+        };
         let figure = figure.unwrap_or_else(|| explored_figure(state));
         let is_own_lesson = step.is_some_and(|(place, _)| place.lesson.own.is_some());
-        let lesson =
-            step.map(|(place, _)| link_for_students(place.lesson.link(if is_own_lesson { 0 } else { place.step })));
+        let lesson = step.map(|(place, _)| {
+            link_for_students(place.lesson.link(if is_own_lesson { 0 } else { place.step }))
+        });
         let choices = Vec::from_iter(run.parts.iter().filter(|(key, _)| is_authors_key(key)));
-        let storage_key = format!("moving-parts.figure.{}", sim::digest(&(&run.slug, &run.back, choices)));
+        let storage_key =
+            format!("moving-parts.figure.{}", sim::digest(&(&run.slug, &run.back, choices)));
         Source { run, figure, lesson, settled, is_own_lesson, storage_key }
     }
 
@@ -68,18 +76,24 @@ impl Source {
     /// The draft with which the editor opens.
     pub fn opening_draft(&self, drafts: &mut Drafts) -> Draft {
         let moment = self.run.at.unwrap_or(0);
-        let pasted = drafts.pasted.take().map(|options| Draft { options, moment, ..self.fresh_draft() });
-        let mut draft = pasted.or_else(|| self.stored_draft(drafts)).unwrap_or_else(|| self.fresh_draft());
+        let pasted =
+            drafts.pasted.take().map(|options| Draft { options, moment, ..self.fresh_draft() });
+        let mut draft =
+            pasted.or_else(|| self.stored_draft(drafts)).unwrap_or_else(|| self.fresh_draft());
         if self.lesson.is_none() && draft.options.content == Content::Lesson {
             draft.options = Options::default();
         }
         draft
     }
 
-    /// Where the author has left the moment or the controls alone, they follow the page. So does the moment after
-    /// the author has moved it there.
+    /// Where the author has left the moment or the controls alone, they follow the page. So does
+    /// the moment after the author has moved it there.
     fn stored_draft(&self, drafts: &Drafts) -> Option<Draft> {
-        let text = drafts.stored.get(&self.storage_key).cloned().or_else(|| Store::Tab.get(&self.storage_key))?;
+        let text = drafts
+            .stored
+            .get(&self.storage_key)
+            .cloned()
+            .or_else(|| Store::Tab.get(&self.storage_key))?;
         let (fresh_then, edited) = text.split_once('\n')?;
         let fresh_then = Draft::read(fresh_then);
         let fresh = self.fresh_draft();
@@ -100,13 +114,17 @@ impl Source {
     }
 }
 
-/// The moment at which the actions up to now have had their whole effect. Before it, as in the middle of a rebalance,
-/// the numbers in a picture are not the result.
+/// The moment at which the actions up to now have had their whole effect. Before it, as in the
+/// middle of a rebalance, the numbers in a picture are not the result.
 fn settled_moment(state: &PageState) -> Micros {
     let now = state.runs.now();
     let mut link = state.link();
     let Some(next_action) = link.actions.iter().map(|(at, _)| *at).find(|at| *at > now) else {
-        return if link.actions.is_empty() { now } else { state.run().settled_at().min(state.runs.end()) };
+        return if link.actions.is_empty() {
+            now
+        } else {
+            state.run().settled_at().min(state.runs.end())
+        };
     };
     link.actions.retain(|(at, _)| *at <= now);
     if link.actions.is_empty() {

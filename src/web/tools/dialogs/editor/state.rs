@@ -57,7 +57,8 @@ pub struct Editor {
     pub uses_card: State<bool>,
     pub status: State<String>,
     pub drafts: StoredValue<Drafts, LocalStorage>,
-    /// Each field with its key in `Draft::texts`. After a change of the run, the draft may have names without a field.
+    /// Each field with its key in `Draft::texts`. After a change of the run, the draft may have
+    /// names without a field.
     pub text_fields: StoredValue<Vec<(String, HtmlElement)>, LocalStorage>,
     pub first_tab: NodeRef<html::Button>,
     /// The field for the code of an earlier figure.
@@ -98,7 +99,9 @@ impl Editor {
             earlier_figure: NodeRef::new(),
             focus_delay: Timer::new(),
         };
-        editor.edit(&|draft| draft.moment = draft.moment.min(page.with_untracked(|state| state.runs.end())));
+        editor.edit(&|draft| {
+            draft.moment = draft.moment.min(page.with_untracked(|state| state.runs.end()))
+        });
         editor
     }
 
@@ -113,7 +116,11 @@ impl Editor {
                 *text = earlier.text(key).into();
             }
         }
-        for control in valid.controls.iter_mut().filter(|control| figure::label_error(&control.label).is_some()) {
+        for control in valid
+            .controls
+            .iter_mut()
+            .filter(|control| figure::label_error(&control.label).is_some())
+        {
             control.label.clear();
         }
         self.draft.set(draft);
@@ -138,7 +145,8 @@ impl Editor {
             .filter(|(key, _)| draft.uses_text(key))
             .find_map(|(key, field)| Some((self.text_mistake(&draft, &key)?, field)))
             .unzip();
-        let in_figure = self.control_mistake.get_untracked().or(self.readout_mistake.get_untracked());
+        let in_figure =
+            self.control_mistake.get_untracked().or(self.readout_mistake.get_untracked());
         let in_figure = in_figure.filter(|_| draft.options.content == Content::Figure);
         let Some(mistake) = in_text.or(in_figure) else { return true };
         self.status.set(format!("Correct this first: {mistake}"));
@@ -194,14 +202,16 @@ impl Editor {
         let mut draft = self.valid.get();
         for control in &mut draft.controls {
             let label = renamed(control.label.trim(), &self.renames.get());
-            control.label = if figure::label_error(&label).is_none() { label } else { String::new() };
+            control.label =
+                if figure::label_error(&label).is_none() { label } else { String::new() };
         }
         match draft.options.content {
             Content::Figure => draft.figure_link(&source.run, &source.figure),
             Content::Simulator => draft.run_link(&source.run),
             Content::Lesson => {
                 let mut link = source.lesson.unwrap_or_default();
-                if let Some(((_, step), (first, last))) = link.lesson.as_mut().zip(draft.options.frame.steps)
+                if let Some(((_, step), (first, last))) =
+                    link.lesson.as_mut().zip(draft.options.frame.steps)
                     && !(first..=last).contains(step)
                 {
                     *step = first;

@@ -25,13 +25,18 @@ impl DraftText {
     fn new(key: String, field: impl Fn() -> Option<HtmlElement> + Copy + 'static) -> DraftText {
         let editor = use_editor();
         let key = StoredValue::new(key);
-        effect(move || editor.text_fields.update_value(|all| all.extend(field().map(|it| (key.get_value(), it)))));
+        effect(move || {
+            editor
+                .text_fields
+                .update_value(|all| all.extend(field().map(|it| (key.get_value(), it))))
+        });
         effect(move || {
             if let Some(field) = field() {
                 set_value(&field, editor.draft.get().text(&key.get_value()));
             }
         });
-        let mistake = Memo::new(move |_| editor.text_mistake(&editor.draft.get(), &key.get_value()));
+        let mistake =
+            Memo::new(move |_| editor.text_mistake(&editor.draft.get(), &key.get_value()));
         DraftText { editor, key, mistake }
     }
 
@@ -44,7 +49,8 @@ impl DraftText {
     }
 }
 
-/// Unlike `prop:value`, this leaves a field alone that has the text. Setting it may end an IME's composition.
+/// Unlike `prop:value`, this leaves a field alone that has the text. Setting it may end an IME's
+/// composition.
 fn set_value(field: &HtmlElement, text: &str) {
     if browser::field(field, "value") != text {
         let _ = js_sys::Reflect::set(field, &"value".into(), &text.into());
@@ -81,10 +87,13 @@ pub fn TextArea(
 #[component]
 pub fn NamesField(group: NameGroup) -> impl IntoView {
     let node_ref = NodeRef::<html::Input>::new();
-    let text = DraftText::new(overlay::names_key(group.key), move || node_ref.get().map(Into::into));
-    let colours = group.colours.iter().take(MOST_DOTS).map(|&colour| browser::theme().css(colour.into()));
+    let text =
+        DraftText::new(overlay::names_key(group.key), move || node_ref.get().map(Into::into));
+    let colours =
+        group.colours.iter().take(MOST_DOTS).map(|&colour| browser::theme().css(colour.into()));
     let described = group.clone();
-    let remark = Memo::new(move |_| described.remark(text.editor.draft.get().text(&text.key.get_value())));
+    let remark =
+        Memo::new(move |_| described.remark(text.editor.draft.get().text(&text.key.get_value())));
     view! {
         <label class="editor-row">
             <span class="soft">{group.label}</span>

@@ -12,7 +12,8 @@ const STORAGE_KEY: &str = "moving-parts.figure-address";
 
 /// On a disk, a single file that was built with `--url` stands for that site.
 pub fn needed() -> Upload {
-    let names_site = browser::page_address().starts_with("file:") && browser::exists("link[rel=canonical]");
+    let names_site =
+        browser::page_address().starts_with("file:") && browser::exists("link[rel=canonical]");
     if site::is_single_file() && !names_site { Upload::SingleFile } else { Upload::Site }
 }
 
@@ -49,13 +50,13 @@ impl Editor {
         let is_path = !self.hosted_page().starts_with("http");
         match self.form() {
             Form::File => None,
-            Form::Address | Form::Markdown | Form::PictureAndLink if is_path => {
-                Some("On another site, this link needs your copy’s full address: enter it under “Code”.")
-            }
+            Form::Address | Form::Markdown | Form::PictureAndLink if is_path => Some(
+                "On another site, this link needs your copy’s full address: enter it under “Code”.",
+            ),
             _ if is_path || site::is_public() || self.typed_page().is_some() => None,
             _ => Some(
-                "This site runs on your computer, so the figure works only for you. Enter your copy’s address \
-                 under “Code”.",
+                "This site runs on your computer, so the figure works only for you. Enter your \
+                 copy’s address under “Code”.",
             ),
         }
     }
@@ -68,11 +69,12 @@ impl Editor {
         if self.form() != Form::SingleFile {
             return self.destination().advice.into();
         }
-        let bytes = browser::of_page("data-bytes").and_then(|it| it.parse::<u32>().ok()).unwrap_or(0);
+        let bytes =
+            browser::of_page("data-bytes").and_then(|it| it.parse::<u32>().ok()).unwrap_or(0);
         let megabytes = sim::decimal::fixed(f64::from(bytes) / 1e6, 1);
         format!(
-            "Publish this HTML file as {} (change that under “Code”), and paste the code as HTML. Readers download \
-             its {megabytes} MB when they near the figure.",
+            "Publish this HTML file as {} (change that under “Code”), and paste the code as HTML. \
+             Readers download its {megabytes} MB when they near the figure.",
             self.hosted_page()
         )
     }
@@ -84,7 +86,9 @@ pub fn AddressField() -> impl IntoView {
 
     let editor = use_editor();
     let (remark, placeholder) = match editor.upload {
-        Upload::Site => ("such as /figures/", default_page().trim_end_matches(|letter| letter != '/').into()),
+        Upload::Site => {
+            ("such as /figures/", default_page().trim_end_matches(|letter| letter != '/').into())
+        }
         Upload::SingleFile => ("this file, once uploaded", default_page()),
     };
     let edit = move |event| {

@@ -94,7 +94,8 @@ pub struct Film {
     pub pictures: usize,
 }
 
-/// The simulation runs to record. They are opened one at a time, independently of the runs on the page.
+/// The simulation runs to record. They are opened one at a time, independently of the runs on the
+/// page.
 struct FilmedRuns {
     page: PageContext,
     steps: Vec<&'static Step>,
@@ -107,10 +108,15 @@ impl FilmedRuns {
         let steps: Vec<&'static Step> = match span {
             Span::Run(..) => Vec::new(),
             Span::Step(step) => vec![step],
-            Span::Lesson(lesson) => lesson.reading_order().into_iter().map(|(_, step)| step).collect(),
+            Span::Lesson(lesson) => {
+                lesson.reading_order().into_iter().map(|(_, step)| step).collect()
+            }
         };
-        let names =
-            if steps.is_empty() { page.with_untracked(|state| state.run_titles()) } else { vec![String::new()] };
+        let names = if steps.is_empty() {
+            page.with_untracked(|state| state.run_titles())
+        } else {
+            vec![String::new()]
+        };
         FilmedRuns { page, steps, open: None, names }
     }
 
@@ -118,7 +124,9 @@ impl FilmedRuns {
         if self.open.as_ref().is_none_or(|open| open.0 != run) {
             let runs = match self.steps.get(run) {
                 Some(step) => Vec::from_iter(
-                    self.page.with_untracked(|state| state.entry_of(step)).map(|entry| handout::opened(entry, step)),
+                    self.page
+                        .with_untracked(|state| state.entry_of(step))
+                        .map(|entry| handout::opened(entry, step)),
                 ),
                 None => self.page.with_untracked(|state| state.runs.copies()),
             };
@@ -144,7 +152,8 @@ impl FilmedRuns {
         for player in runs.iter_mut() {
             player.seek(shot.at);
         }
-        let shows = names.iter().zip(runs).map(|(name, player)| NamedRun { name, player: &mut **player });
+        let shows =
+            names.iter().zip(runs).map(|(name, player)| NamedRun { name, player: &mut **player });
         export::sheet(&mut shows.collect::<Vec<_>>(), &wish)
     }
 }
@@ -156,8 +165,8 @@ struct Pauses<'a> {
 }
 
 impl Pauses<'_> {
-    /// Yields to the browser if the time slice is used up. `done` is the export's progress. Fails if the export was
-    /// cancelled.
+    /// Yields to the browser if the time slice is used up. `done` is the export's progress. Fails
+    /// if the export was cancelled.
     async fn pause_if_due(&mut self, done: f64) -> Result<(), FilmError> {
         if browser::now_ms() - self.since > SLICE_MS {
             TimeoutFuture::new(0).await;
@@ -190,7 +199,8 @@ fn palette(counts: &Counts, theme: Theme) -> Palette {
     Palette::of(counts, &Token::ALL.map(|token| theme.rgb(token)))
 }
 
-/// Renders and encodes the film. The callback `wanted` receives the progress and returns `false` to cancel.
+/// Renders and encodes the film. The callback `wanted` receives the progress and returns `false` to
+/// cancel.
 pub async fn make(plan: Plan, wanted: &dyn Fn(f64) -> bool) -> Result<Film, FilmError> {
     match plan.order.kind {
         Kind::Gif(_) => gif(plan, wanted).await,
@@ -200,7 +210,8 @@ pub async fn make(plan: Plan, wanted: &dyn Fn(f64) -> bool) -> Result<Film, Film
 
 async fn gif(mut plan: Plan, wanted: &dyn Fn(f64) -> bool) -> Result<Film, FilmError> {
     let canvas = HiddenCanvas::new(plan.size.0, plan.size.1).ok_or_else(|| impossible(NO_ROOM))?;
-    let mut gif = Gif::new(plan.size.0 as u16, plan.size.1 as u16, palette(&plan.counts, plan.order.theme))?;
+    let mut gif =
+        Gif::new(plan.size.0 as u16, plan.size.1 as u16, palette(&plan.counts, plan.order.theme))?;
     let mut pauses = Pauses { since: browser::now_ms(), wanted };
     let all = plan.shots.len().max(1) as f64;
     for (i, shot) in std::mem::take(&mut plan.shots).into_iter().enumerate() {
@@ -208,7 +219,9 @@ async fn gif(mut plan: Plan, wanted: &dyn Fn(f64) -> bool) -> Result<Film, FilmE
         let pixels = canvas.pixels().ok_or_else(|| impossible(NO_ROOM))?;
         gif.add(&pixels, (shot.hold / 10_000) as u16)?;
         if gif.size() > MAX_BYTES {
-            return Err(impossible("The film is larger than 48 MB. Choose a shorter range or a smaller width."));
+            return Err(impossible(
+                "The film is larger than 48 MB. Choose a shorter range or a smaller width.",
+            ));
         }
         pauses.pause_if_due((i + 1) as f64 / all).await?;
     }

@@ -22,11 +22,14 @@ pub fn video_bits(width: u32, height: u32) -> u64 {
 /// The MIME type and file extension of a video format that this browser can record.
 pub fn video_kind() -> Option<(&'static str, &'static str)> {
     // In browsers without `MediaRecorder`, any use of it would throw.
-    let there = |name: &str| js_sys::Reflect::get(&js_sys::global(), &name.into()).is_ok_and(|it| it.is_function());
+    let there = |name: &str| {
+        js_sys::Reflect::get(&js_sys::global(), &name.into()).is_ok_and(|it| it.is_function())
+    };
     if !there("MediaRecorder") {
         return None;
     }
-    // Slides and chats take H.264 most readily. An MP4 file with any other codec is of less use than WebM.
+    // Slides and chats take H.264 most readily. An MP4 file with any other codec is of less use
+    // than WebM.
     let kinds = [
         ("video/mp4;codecs=avc1", "mp4"),
         ("video/webm;codecs=vp9", "webm"),
@@ -39,7 +42,9 @@ pub fn video_kind() -> Option<(&'static str, &'static str)> {
 
 /// Adds the duration to the video's metadata if `MediaRecorder` omitted it.
 async fn with_duration(blob: Blob, ms: f64, options: &web_sys::BlobPropertyBag) -> Blob {
-    let bytes = gloo_file::futures::read_as_bytes(&gloo_file::Blob::from(blob.clone())).await.unwrap_or_default();
+    let bytes = gloo_file::futures::read_as_bytes(&gloo_file::Blob::from(blob.clone()))
+        .await
+        .unwrap_or_default();
     let Some(timed) = webm::with_duration(&bytes, ms) else { return blob };
     let parts = js_sys::Array::of1(&js_sys::Uint8Array::from(&*timed));
     Blob::new_with_u8_array_sequence_and_options(&parts, options).unwrap_or(blob)
@@ -55,7 +60,8 @@ pub async fn record(mut plan: Plan, wanted: &dyn Fn(f64) -> bool) -> Result<Film
     let options = MediaRecorderOptions::new();
     options.set_mime_type(kind);
     options.set_video_bits_per_second(video_bits(plan.size.0, plan.size.1) as u32);
-    let recorder = MediaRecorder::new_with_media_stream_and_media_recorder_options(&stream, &options);
+    let recorder =
+        MediaRecorder::new_with_media_stream_and_media_recorder_options(&stream, &options);
     let recorder = recorder.map_err(|_| impossible(NO_RECORDER))?;
     let pieces = Rc::new(RefCell::new(js_sys::Array::new()));
     let stopped = Rc::new(std::cell::Cell::new(false));
@@ -91,8 +97,8 @@ pub async fn record(mut plan: Plan, wanted: &dyn Fn(f64) -> bool) -> Result<Film
             shown = at;
             pictures += 1;
         }
-        // A recorder gets a frame only when the canvas is painted. So the picture is painted again, even if it is the
-        // same.
+        // A recorder gets a frame only when the canvas is painted. So the picture is painted again,
+        // even if it is the same.
         canvas.draw(&paper, plan.order.theme);
         if !wanted((passed / length).min(1.0)) {
             break true;
@@ -103,7 +109,8 @@ pub async fn record(mut plan: Plan, wanted: &dyn Fn(f64) -> bool) -> Result<Film
         TimeoutFuture::new(28).await;
     };
     let _ = recorder.stop();
-    // The last data arrives after the recorder has stopped. If that takes too long, the film ends without this data.
+    // The last data arrives after the recorder has stopped. If that takes too long, the film ends
+    // without this data.
     let since = browser::now_ms();
     while !stopped.get() && browser::now_ms() - since < 5_000.0 {
         TimeoutFuture::new(10).await;
@@ -114,7 +121,8 @@ pub async fn record(mut plan: Plan, wanted: &dyn Fn(f64) -> bool) -> Result<Film
     let options = web_sys::BlobPropertyBag::new();
     options.set_type(kind.split(';').next().unwrap_or(kind));
     let all: JsValue = pieces.borrow().clone().into();
-    let blob = Blob::new_with_blob_sequence_and_options(&all, &options).map_err(|_| impossible(NO_RECORDER))?;
+    let blob = Blob::new_with_blob_sequence_and_options(&all, &options)
+        .map_err(|_| impossible(NO_RECORDER))?;
     let blob = with_duration(blob, length, &options).await;
     if blob.size() < 1.0 {
         return Err(impossible(NO_RECORDER));

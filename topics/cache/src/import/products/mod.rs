@@ -5,11 +5,14 @@ mod signs;
 
 use crate::faults::ORIGIN;
 use crate::settings::{
-    Eviction, Loads, MAX_CAPACITY, MINUTE_MS, Placement, Product, ReadStrategy, Setting, Settings, WriteStrategy,
+    Eviction, Loads, MAX_CAPACITY, MINUTE_MS, Placement, Product, ReadStrategy, Setting, Settings,
+    WriteStrategy,
 };
 use explainer::own_data::{Fit, Import, Reading, Text};
 use parsers::clients::Clients;
-use parsers::configuration::{Configuration, Conversion, Dialect, Statement, Version, seconds_as_millis, switch};
+use parsers::configuration::{
+    Configuration, Conversion, Dialect, Statement, Version, seconds_as_millis, switch,
+};
 use parsers::diagnosis;
 use parsers::known_errors::NOT_SIMULATED;
 use signs::*;
@@ -18,7 +21,8 @@ use std::collections::BTreeSet;
 
 pub const IMPORT: Import = Import {
     kind: "cache-config",
-    hint: "redis.conf, a Caffeine builder or specification, Spring’s cache settings, nginx’s proxy_cache directives, or a diff of these.",
+    hint: "redis.conf, a Caffeine builder or specification, Spring’s cache settings, nginx’s \
+           proxy_cache directives, or a diff of these.",
     example: "spring.cache.caffeine.spec=maximumSize=500,expireAfterWrite=10s",
     fit,
     read,
@@ -26,7 +30,16 @@ pub const IMPORT: Import = Import {
 };
 
 const CACHES: diagnosis::Product<Settings> = diagnosis::Product {
-    context: &["caffeine", "cachebuilder", "cache:", ".cache.", "_cache_", "cacheconfig", "@cacheable", "hikari"],
+    context: &[
+        "caffeine",
+        "cachebuilder",
+        "cache:",
+        ".cache.",
+        "_cache_",
+        "cacheconfig",
+        "@cacheable",
+        "hikari",
+    ],
     errors: include_str!("../errors.tsv"),
     dialect: Dialect {
         spellings: SPELLINGS,
@@ -62,19 +75,27 @@ const SPELLINGS: &[&str] = &[
     "proxy_cache_lock fastcgi_cache_lock",
 ];
 
-/// Redis's INFO names the policy, too, and has a topic of its own. Its one line beside an error is no such report.
+/// Redis's INFO names the policy, too, and has a topic of its own. Its one line beside an error is
+/// no such report.
 fn fit(text: &str) -> Fit {
-    let is_info = text.contains("used_memory") || text.contains("maxmemory_policy:") && !text.contains(OOM);
+    let is_info =
+        text.contains("used_memory") || text.contains("maxmemory_policy:") && !text.contains(OOM);
     CACHES.fit(text).only_if(!is_info)
 }
 
 /// A pasted eviction policy replaces the stock explanation of an OOM error.
 fn read(text: &Text) -> Result<Reading, String> {
     let mut reading = CACHES.read(text)?;
-    let lines = BTreeSet::from_iter(text.lines().filter(|line| line.text.contains(OOM)).map(|line| line.number));
+    let lines = BTreeSet::from_iter(
+        text.lines().filter(|line| line.text.contains(OOM)).map(|line| line.number),
+    );
     if let Reading::Done(imported) = &mut reading
-        && let Some(oom) = imported.findings.iter_mut().find(|it| it.head.starts_with("Redis has reached maxmemory"))
-        && let Some(cause) = findings::cause_of_oom(&CACHES.configuration(text, Version::After, &lines))
+        && let Some(oom) = imported
+            .findings
+            .iter_mut()
+            .find(|it| it.head.starts_with("Redis has reached maxmemory"))
+        && let Some(cause) =
+            findings::cause_of_oom(&CACHES.configuration(text, Version::After, &lines))
     {
         oom.reason = [cause, NOT_SIMULATED].join(" ");
     }
@@ -84,7 +105,8 @@ fn read(text: &Text) -> Result<Reading, String> {
 fn convert(statement: &Statement, all: &[Statement], settings: &Settings) -> Option<Conversion> {
     let unused = |why: &str| Conversion::Unused(why.into());
     let value = &*statement.value;
-    let lifetime = || seconds_as_millis(value.split_whitespace().next_back()?).map(|ms| Setting::Ttl.to(ms));
+    let lifetime =
+        || seconds_as_millis(value.split_whitespace().next_back()?).map(|ms| Setting::Ttl.to(ms));
     let has = |name| Statement::last(all, name).is_some();
     let write = |strategy: WriteStrategy| Conversion::Exact(vec![Setting::Write.to(strategy)]);
     // Only Caffeine and Guava have these names, and both are always within one process.
@@ -92,7 +114,9 @@ fn convert(statement: &Statement, all: &[Statement], settings: &Settings) -> Opt
     Some(match statement.name {
         PRODUCT => Conversion::Exact(vec![Setting::Product.to(settings.product)]),
         SPRING_TYPE => match value.to_ascii_lowercase().as_str() {
-            "caffeine" | "simple" | "cache2k" => Conversion::Exact(vec![Setting::Placement.to(Placement::Local)]),
+            "caffeine" | "simple" | "cache2k" => {
+                Conversion::Exact(vec![Setting::Placement.to(Placement::Local)])
+            }
             "redis" => Conversion::Exact(vec![Setting::Placement.to(Placement::Shared)]),
             _ => Conversion::unmodelled(&[Setting::Placement], "this cache is not known here"),
         },
@@ -102,20 +126,37 @@ fn convert(statement: &Statement, all: &[Statement], settings: &Settings) -> Opt
         EVICT => write(WriteStrategy::Delete),
         EVICT_FIRST => write(WriteStrategy::DeleteFirst),
         PUT => write(WriteStrategy::Set),
-        WRITE_BEHIND => Conversion::unmodelled(&[Setting::Write], "the paste does not show what your writer does"),
-        PERSISTENCE => Conversion::Unmodelled(vec![ORIGIN], "the topic “Inside Redis” shows what a crash loses".into()),
-        OWN_EXPIRY => Conversion::unmodelled(&[Setting::Ttl], "your code chooses each entry’s time"),
-        TIME_TO_IDLE | USE_STALE => Conversion::unmodelled(&[Setting::Ttl], "it lets an entry outlive its time"),
+        WRITE_BEHIND => Conversion::unmodelled(
+            &[Setting::Write],
+            "the paste does not show what your writer does",
+        ),
+        PERSISTENCE => Conversion::Unmodelled(
+            vec![ORIGIN],
+            "the topic “Inside Redis” shows what a crash loses".into(),
+        ),
+        OWN_EXPIRY => {
+            Conversion::unmodelled(&[Setting::Ttl], "your code chooses each entry’s time")
+        }
+        TIME_TO_IDLE | USE_STALE => {
+            Conversion::unmodelled(&[Setting::Ttl], "it lets an entry outlive its time")
+        }
         WEIGHT => unused("weights do not tell which share of your keys fits"),
         POOL_TIMEOUT if statement.millis()? == 0 => Conversion::Clamped(
             vec![Setting::QueueTimeout.to(MINUTE_MS)],
             "0 means for ever, and it cannot wait longer".into(),
         ),
-        "maxmemory" if value.starts_with(char::is_numeric) => unused("bytes do not tell which share of your keys fits"),
-        POLICY if ["noeviction", "volatile-ttl"].contains(&value) => unused("the topic “Inside Redis” has this policy"),
+        "maxmemory" if value.starts_with(char::is_numeric) => {
+            unused("bytes do not tell which share of your keys fits")
+        }
+        POLICY if ["noeviction", "volatile-ttl"].contains(&value) => {
+            unused("the topic “Inside Redis” has this policy")
+        }
         POLICY => {
-            let policy =
-                statement.choose(&[("lru", Eviction::Lru), ("lfu", Eviction::Lfu), ("random", Eviction::Random)])?;
+            let policy = statement.choose(&[
+                ("lru", Eviction::Lru),
+                ("lfu", Eviction::Lfu),
+                ("random", Eviction::Random),
+            ])?;
             let why = if value.starts_with("volatile") {
                 "it can evict any key, and your Redis only those with a time to live"
             } else {
@@ -123,9 +164,10 @@ fn convert(statement: &Statement, all: &[Statement], settings: &Settings) -> Opt
             };
             Conversion::Approximate(vec![Setting::Eviction.to(policy)], why.into())
         }
-        "maximumSize" if statement.count()? > MAX_CAPACITY => {
-            Conversion::Approximate(local(Setting::Capacity.to(MAX_CAPACITY)), "it has room for no more".into())
-        }
+        "maximumSize" if statement.count()? > MAX_CAPACITY => Conversion::Approximate(
+            local(Setting::Capacity.to(MAX_CAPACITY)),
+            "it has room for no more".into(),
+        ),
         "maximumSize" => Conversion::Exact(local(Setting::Capacity.to(statement.count()?))),
         "expireAfterWrite" if statement.millis()? == 0 => {
             Conversion::unmodelled(&[Setting::Ttl, Setting::Placement], "0 switches your cache off")
@@ -147,7 +189,8 @@ fn convert(statement: &Statement, all: &[Statement], settings: &Settings) -> Opt
                 Some(_) => unused("the simulator needs a longer expireAfterWrite with it"),
                 None => Conversion::Approximate(
                     local(Setting::Ttl.to(0)),
-                    "it refreshes only before an expiry, so it shows a cache whose refreshes fail".into(),
+                    "it refreshes only before an expiry, so it shows a cache whose refreshes fail"
+                        .into(),
                 ),
             }
         }
@@ -156,18 +199,22 @@ fn convert(statement: &Statement, all: &[Statement], settings: &Settings) -> Opt
             Conversion::Exact(vec![lifetime()?, Setting::Read.to(ReadStrategy::Through)])
         }
         "proxy_cache_valid" => unused("the simulator takes the time for status 200"),
-        "proxy_cache_lock" => {
-            Conversion::of(Some(Setting::Loads.to(if switch(value)? { Loads::SingleFlight } else { Loads::Each })))
-        }
+        "proxy_cache_lock" => Conversion::of(Some(Setting::Loads.to(if switch(value)? {
+            Loads::SingleFlight
+        } else {
+            Loads::Each
+        }))),
         _ => return None,
     })
 }
 
 /// Whether the arguments of a `proxy_cache_valid` apply to status 200.
 fn is_for_success(arguments: &str, all: &[Statement]) -> bool {
-    let names_it = |it: &str| !it.contains([' ', '\t']) || it.split_whitespace().any(|status| status == "200");
+    let names_it =
+        |it: &str| !it.contains([' ', '\t']) || it.split_whitespace().any(|status| status == "200");
     names_it(arguments)
-        || arguments.starts_with("any") && !all.iter().any(|it| it.name == "proxy_cache_valid" && names_it(&it.value))
+        || arguments.starts_with("any")
+            && !all.iter().any(|it| it.name == "proxy_cache_valid" && names_it(&it.value))
 }
 
 /// The run is long enough for entries to expire, and its traffic light enough for that.
@@ -181,8 +228,10 @@ fn script(configuration: &Configuration<Settings>) -> String {
         query += &format!("&capacity={MAX_CAPACITY}");
     }
     if settings.ttl.is_zero() {
-        // The remedy is a time to live within the bound, so this must be one that a real cache can bear.
-        let refresh = Statement::last(&configuration.statements, REFRESH).and_then(Statement::millis);
+        // The remedy is a time to live within the bound, so this must be one that a real cache can
+        // bear.
+        let refresh =
+            Statement::last(&configuration.statements, REFRESH).and_then(Statement::millis);
         query += &format!("&bound={}", refresh.unwrap_or(0).saturating_mul(2).max(MINUTE_MS));
     }
     query

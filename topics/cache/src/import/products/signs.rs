@@ -1,4 +1,5 @@
-//! Finds the product, and the things in code and configurations that decide a guarantee without being a setting.
+//! Finds the product, and the things in code and configurations that decide a guarantee without
+//! being a setting.
 
 use crate::settings::Product;
 use parsers::configuration::{CodeLine, Found};
@@ -17,7 +18,15 @@ pub const WEIGHT: &str = "maximumWeight";
 
 /// Each statement, with its phrases in lower case and without spaces.
 const SIGNS: &[(&str, &[&str])] = &[
-    (PRODUCT, &["caffeine.newbuilder(", "caffeine.spec", "@cacheable", "rediscacheconfiguration.defaultcacheconfig("]),
+    (
+        PRODUCT,
+        &[
+            "caffeine.newbuilder(",
+            "caffeine.spec",
+            "@cacheable",
+            "rediscacheconfiguration.defaultcacheconfig(",
+        ],
+    ),
     (EVICT, &["@cacheevict"]),
     (EVICT_FIRST, &["beforeinvocation=true"]),
     (PUT, &["@cacheput"]),
@@ -34,7 +43,9 @@ pub fn find(lines: &[CodeLine]) -> Vec<Found> {
     let mut all = Vec::new();
     for (number, line) in lines {
         let joined = String::from_iter(line.split_whitespace()).to_ascii_lowercase();
-        let signs = SIGNS.iter().filter(|(_, phrases)| phrases.iter().any(|phrase| joined.contains(phrase)));
+        let signs = SIGNS
+            .iter()
+            .filter(|(_, phrases)| phrases.iter().any(|phrase| joined.contains(phrase)));
         all.extend(signs.map(|(name, _)| Found::new(name, "", *number)));
         if line.starts_with("save ") {
             all.push(Found::new(PERSISTENCE, "", *number));
@@ -49,17 +60,21 @@ pub fn find(lines: &[CodeLine]) -> Vec<Found> {
 /// `None` if the paste shows no product, or two.
 pub fn product(text: &str) -> Option<Product> {
     let is_code = |line: &&str| !line.trim_start().starts_with(['#', '/', '*']);
-    let code = String::from_iter(text.lines().filter(is_code).flat_map(str::split_whitespace)).to_ascii_lowercase();
+    let code = String::from_iter(text.lines().filter(is_code).flat_map(str::split_whitespace))
+        .to_ascii_lowercase();
     let has = |signs: &[&str]| signs.iter().any(|sign| code.contains(sign));
-    let is_spring = has(&["spring.cache", "spring_cache", "@cache", "cachemanager", "rediscacheconfiguration"])
-        || has(&["spring:"]) && has(&["cache:"]);
+    let is_spring =
+        has(&["spring.cache", "spring_cache", "@cache", "cachemanager", "rediscacheconfiguration"])
+            || has(&["spring:"]) && has(&["cache:"]);
     let is_chosen = |name: &str| has(&[&format!("type={name}"), &format!("type:{name}")]);
     let [caffeine, redis] = match ["caffeine", "redis"].map(is_chosen) {
         [false, false] => [has(&["caffeine"]), has(&["redis", "valkey", "maxmemory"])],
         chosen => chosen,
     };
     match (caffeine, redis, has(&["proxy_cache", "fastcgi_cache"])) {
-        (true, false, false) => Some(if is_spring { Product::SpringCaffeine } else { Product::Caffeine }),
+        (true, false, false) => {
+            Some(if is_spring { Product::SpringCaffeine } else { Product::Caffeine })
+        }
         (false, true, false) => Some(if is_spring { Product::SpringRedis } else { Product::Redis }),
         (false, false, true) => Some(Product::Nginx),
         _ => None,

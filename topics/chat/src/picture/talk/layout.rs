@@ -53,9 +53,10 @@ impl Layout {
     pub fn of(sketch: &Sketch, talk: &Talk, stage: Area, has_ring: bool) -> Layout {
         let em = sketch.em;
         let space = sketch.space;
-        let is_third_idle = talk.clients.iter().enumerate().all(|(index, client)| client.server == index)
-            && talk.moved_users == 0
-            && talk.servers.iter().all(|server| server.crashed.is_none());
+        let is_third_idle =
+            talk.clients.iter().enumerate().all(|(index, client)| client.server == index)
+                && talk.moved_users == 0
+                && talk.servers.iter().all(|server| server.crashed.is_none());
         if talk.clients.len() == 2 && is_third_idle && !has_ring {
             return Layout::pair(sketch, talk, stage);
         }
@@ -65,15 +66,23 @@ impl Layout {
             (false, false) => Track::fixed(ICON * em),
         };
         let servers = Track::share(SERVERS_WEIGHT).at_least(LOWEST_SERVERS * em);
-        let [phones, servers, store] = stage.rows(0.0, [Track::share(PHONES_WEIGHT), servers, store]);
-        let caption = Track::fixed(RING_CAPTION_WIDTH * em).only_if(has_ring && sketch.size != Size::Phone);
-        let [ring, ring_caption, log] =
-            store.columns(space.large, [Track::fixed(store.h).only_if(has_ring), caption, Track::rest()]);
+        let [phones, servers, store] =
+            stage.rows(0.0, [Track::share(PHONES_WEIGHT), servers, store]);
+        let caption =
+            Track::fixed(RING_CAPTION_WIDTH * em).only_if(has_ring && sketch.size != Size::Phone);
+        let [ring, ring_caption, log] = store.columns(
+            space.large,
+            [Track::fixed(store.h).only_if(has_ring), caption, Track::rest()],
+        );
 
         let devices = talk.clients.len();
         let widest = (PHONE_HEAD_WIDTH * em + PHONE_WIDENING * phones.h).min(WIDEST_PHONE * em);
         let phone = |device: usize| {
-            let place = LEFT_TO_RIGHT.iter().filter(|it| **it < devices).position(|it| *it == device).unwrap_or(0);
+            let place = LEFT_TO_RIGHT
+                .iter()
+                .filter(|it| **it < devices)
+                .position(|it| *it == device)
+                .unwrap_or(0);
             phones.column(place, devices).padded(space.tiny + HAIRLINE, 0.0).narrowed_to(widest)
         };
         let column_width = servers.w / SERVERS as f32;
@@ -81,7 +90,9 @@ impl Layout {
         let rack_width = (RACK_ASPECT * racks.h).min(RACK_WIDTH_SHARE * column_width);
         Layout {
             phones: (0..devices).map(phone).collect(),
-            racks: (0..SERVERS).map(|server| racks.column(server, SERVERS).narrowed_to(rack_width)).collect(),
+            racks: (0..SERVERS)
+                .map(|server| racks.column(server, SERVERS).narrowed_to(rack_width))
+                .collect(),
             room_for_names: (column_width - rack_width) / 2.0,
             ring,
             ring_caption,
@@ -94,8 +105,10 @@ impl Layout {
         let tracks = [Track::share(5.0), Track::share(1.4), Track::rest(), sketch.lines(1)];
         let [upper, _, racks, _] = stage.inset(sketch.space.tiny).rows(0.0, tracks);
         let gap = (PAIR_GAP * sketch.em).max(2.0 * sketch.space.huge - sketch.em);
-        let [left, log, right] =
-            upper.columns(gap, [Track::rest(), Track::share(0.8).only_if(talk.settings.has_log()), Track::rest()]);
+        let [left, log, right] = upper.columns(
+            gap,
+            [Track::rest(), Track::share(0.8).only_if(talk.settings.has_log()), Track::rest()],
+        );
         let phones = [left, right].map(|column| column.narrowed_to(PAIR_ASPECT * upper.h));
         let racks = phones.map(|phone| phone.in_row(racks).fitted(RACK_ASPECT)).into();
         let none = stage.top_part(0.0);
@@ -110,20 +123,28 @@ impl Layout {
         }
     }
 
-    /// The way between two places, and whether a packet from the first to the second goes along it backwards.
+    /// The way between two places, and whether a packet from the first to the second goes along it
+    /// backwards.
     pub fn way(&self, from: Place, to: Place) -> (Path, bool) {
         let is_backwards = match (from, to) {
             (Place::Server(left), Place::Server(right)) => left > right,
             (Place::Server(_), Place::Client(_)) | (Place::Log, Place::Server(_)) => true,
             _ => false,
         };
-        (if is_backwards { self.way_forwards(to, from) } else { self.way_forwards(from, to) }, is_backwards)
+        (
+            if is_backwards { self.way_forwards(to, from) } else { self.way_forwards(from, to) },
+            is_backwards,
+        )
     }
 
     fn way_forwards(&self, from: Place, to: Place) -> Path {
         let is_pair = self.arrangement == Arrangement::Pair;
         match (from, to) {
-            (Place::Server(server), _) | (_, Place::Server(server)) if server >= self.racks.len() => Path::default(),
+            (Place::Server(server), _) | (_, Place::Server(server))
+                if server >= self.racks.len() =>
+            {
+                Path::default()
+            }
             (Place::Server(server), Place::Log) if is_pair => {
                 let start = self.racks[server].point(1.0 - server as f32, 0.25);
                 let end = self.log.column(server, 2).bottom_middle();
@@ -134,7 +155,8 @@ impl Layout {
                 Path::through([self.racks[0].point(1.0, 0.75), self.racks[1].point(0.0, 0.75)])
             }
             (Place::Client(client), Place::Server(server)) => {
-                Path::at(self.phones[client].bottom_middle()).sweep_upright_to(self.racks[server].top_middle())
+                Path::at(self.phones[client].bottom_middle())
+                    .sweep_upright_to(self.racks[server].top_middle())
             }
             (Place::Server(server), Place::Log) => {
                 let start = self.racks[server].bottom_middle();
@@ -142,11 +164,16 @@ impl Layout {
                 Path::at(start).sweep_upright_to(Point { x: start.x.max(first.x), ..first })
             }
             (Place::Server(left), Place::Server(right)) if left < right => {
-                let Sag { inset, depth } = if right - left > 1 { Sag::PAST_A_SERVER } else { Sag::TO_NEIGHBOUR };
+                let Sag { inset, depth } =
+                    if right - left > 1 { Sag::PAST_A_SERVER } else { Sag::TO_NEIGHBOUR };
                 let start = self.racks[left].point(1.0 - inset, 1.0);
                 let end = self.racks[right].point(inset, 1.0);
                 let hull = Area::between(start, Point { y: self.log.y, ..end });
-                Path::at(start).curve_to(hull.point(Sag::REACH, depth), hull.point(1.0 - Sag::REACH, depth), end)
+                Path::at(start).curve_to(
+                    hull.point(Sag::REACH, depth),
+                    hull.point(1.0 - Sag::REACH, depth),
+                    end,
+                )
             }
             _ => Path::default(),
         }

@@ -1,4 +1,5 @@
-//! A conversation: the phones at the top, the servers that hold their connections, the ring and the log.
+//! A conversation: the phones at the top, the servers that hold their connections, the ring and the
+//! log.
 
 mod layout;
 mod screens;
@@ -33,7 +34,8 @@ pub fn draw(sketch: &mut Sketch, talk: &Talk, at: Micros, note: Area, stage: Are
     let on_way = if talk.settings.has_log() {
         store::draw_log(sketch, talk, &layout, shows_ids, !view.parts.has(Extra::NoCursors))
     } else {
-        (layout.arrangement == Arrangement::Pair).then(|| layout.way(Server(0), Server(1)).0.point_at(0.5))
+        (layout.arrangement == Arrangement::Pair)
+            .then(|| layout.way(Server(0), Server(1)).0.point_at(0.5))
     };
     traffic::draw_packets(sketch, talk, at, &layout, shows_ids);
     let fault = fault(talk);
@@ -43,14 +45,17 @@ pub fn draw(sketch: &mut Sketch, talk: &Talk, at: Micros, note: Area, stage: Are
         sketch.note(
             note,
             Text::note(&words),
-            on_way.filter(|_| latest_message(talk).is_some_and(|it| it.1 == words)).unwrap_or(targets[client]),
+            on_way
+                .filter(|_| latest_message(talk).is_some_and(|it| it.1 == words))
+                .unwrap_or(targets[client]),
         );
     }
 }
 
 fn draw_servers(sketch: &mut Sketch, talk: &Talk, at: Micros, layout: &Layout) {
     let em = sketch.em;
-    for (index, (server, rack)) in talk.servers.iter().zip(layout.racks.iter().copied()).enumerate() {
+    for (index, (server, rack)) in talk.servers.iter().zip(layout.racks.iter().copied()).enumerate()
+    {
         let name = server_name(index);
         sketch.hit_area(rack, server_subject(index), &name);
         sketch.rect(rack, CELL_CORNER * em, Style::filled(Token::Card));
@@ -58,12 +63,22 @@ fn draw_servers(sketch: &mut Sketch, talk: &Talk, at: Micros, layout: &Layout) {
         let mut name = Text::name(&name).or(&(index + 1).to_string()).small();
         if talk.settings.order_in_use() == Order::Clock && server.crashed.is_none() {
             let time = seconds(talk.clock(index, at));
-            let ink = if talk.clock(index, at) < talk.clock(0, at) { Token::Red } else { Token::Ink };
+            let ink =
+                if talk.clock(index, at) < talk.clock(0, at) { Token::Red } else { Token::Ink };
             name = Text::name(&["clock: ", &time].concat()).or(&time).small().ink(ink);
             if layout.arrangement == Arrangement::Pair {
                 let side = index as f32;
-                let beside = Area::between(layout.phones[index].in_row(rack).point(side, 0.0), rack.point(side, 1.0));
-                draw_clock(sketch, beside.middle(), 0.4 * beside.shorter_side(), talk.clock(index, at), ink);
+                let beside = Area::between(
+                    layout.phones[index].in_row(rack).point(side, 0.0),
+                    rack.point(side, 1.0),
+                );
+                draw_clock(
+                    sketch,
+                    beside.middle(),
+                    0.4 * beside.shorter_side(),
+                    talk.clock(index, at),
+                    ink,
+                );
             }
         }
         let place = match layout.arrangement {
@@ -74,7 +89,12 @@ fn draw_servers(sketch: &mut Sketch, talk: &Talk, at: Micros, layout: &Layout) {
         if let Some(since) = server.crashed.filter(|since| at < since + DETECTION) {
             let radius = BADGE_RADIUS * em;
             let left = 1.0 - between(at, since, since + DETECTION);
-            sketch.timer_ring(rack.left_middle().left(radius + sketch.space.small), radius, left, Token::Red);
+            sketch.timer_ring(
+                rack.left_middle().left(radius + sketch.space.small),
+                radius,
+                left,
+                Token::Red,
+            );
         }
     }
 }
@@ -86,20 +106,26 @@ fn draw_clock(sketch: &mut Sketch, centre: Point, radius: f32, time: Micros, ink
     sketch.path(&Path::through([centre.up(radius / 2.0), centre, hand]), Style::line(ink, MEDIUM));
 }
 
-/// The server that the user has last crashed or restarted, if an offline device would otherwise keep the note.
+/// The server that the user has last crashed or restarted, if an offline device would otherwise
+/// keep the note.
 fn unnoticed_server_change(talk: &Talk) -> Option<(usize, &'static str)> {
     let Some(Server(server)) = talk.acted_on else { return None };
     if talk.clients.iter().all(|client| client.has_signal) {
         return None;
     }
-    Some((server, if talk.servers[server].crashed.is_some() { " has crashed." } else { " runs again." }))
+    Some((
+        server,
+        if talk.servers[server].crashed.is_some() { " has crashed." } else { " runs again." },
+    ))
 }
 
 /// The first device about which there is something to say, and the sentence.
 fn first_remark(talk: &Talk, say: &dyn Fn(&Client) -> Option<String>) -> Option<(usize, String)> {
     // Recipients come first, because a fault shows best on their screens.
     let mut order = (1..talk.clients.len()).chain([0]);
-    order.find_map(|index| Some((index, [talk.clients[index].name, " ", &say(&talk.clients[index])?].concat())))
+    order.find_map(|index| {
+        Some((index, [talk.clients[index].name, " ", &say(&talk.clients[index])?].concat()))
+    })
 }
 
 /// A device whose screen is wrong, and what is wrong with it.
@@ -107,10 +133,16 @@ fn fault(talk: &Talk) -> Option<(usize, String)> {
     let first = |say: &dyn Fn(&Client) -> Option<String>| first_remark(talk, say);
     let quoted = |message: MessageId| talk.quoted(message);
     first(&|it| {
-        let what = if let [message] = it.missing[..] { quoted(message) } else { count(it.missing.len(), "message") };
+        let what = if let [message] = it.missing[..] {
+            quoted(message)
+        } else {
+            count(it.missing.len(), "message")
+        };
         let is_skipped = |message: &MessageId| {
             let mut copies = talk.log.entries().iter().filter(|entry| entry.message == *message);
-            copies.any(|entry| matches!(it.device.cursor(), Cursor::Stamp(cursor) if entry.stamp < cursor))
+            copies.any(
+                |entry| matches!(it.device.cursor(), Cursor::Stamp(cursor) if entry.stamp < cursor),
+            )
         };
         let why = if it.missing.iter().all(is_skipped) {
             ", sorted in before the cursor."
@@ -119,7 +151,9 @@ fn fault(talk: &Talk) -> Option<(usize, String)> {
         };
         (!it.missing.is_empty()).then(|| format!("lacks {what}{why}"))
     })
-    .or_else(|| first(&|it| talk.shown_twice(it).map(|message| format!("shows {} twice.", quoted(message)))))
+    .or_else(|| {
+        first(&|it| talk.shown_twice(it).map(|message| format!("shows {} twice.", quoted(message))))
+    })
     .or_else(|| {
         first(&|it| {
             let (answer, question) = talk.early_answer(it)?;
@@ -134,15 +168,18 @@ fn fault(talk: &Talk) -> Option<(usize, String)> {
     })
 }
 
-/// The device at which the most notable thing happens, and what it is. That of the user's action comes first.
+/// The device at which the most notable thing happens, and what it is. That of the user's action
+/// comes first.
 fn activity(talk: &Talk) -> Option<(usize, String)> {
     let offline = |it: &Client| (!it.has_signal).then(|| while_offline(talk, it));
     let detached = |it: &Client| (!it.is_attached).then(|| while_detached(talk, it));
-    let waiting =
-        |it: &Client| Some(format!("keeps {} until its ack comes.", talk.quoted(*it.device.outbox().first()?)));
+    let waiting = |it: &Client| {
+        Some(format!("keeps {} until its ack comes.", talk.quoted(*it.device.outbox().first()?)))
+    };
     if let Some(talk::Place::Client(index)) = talk.acted_on
         && let Some(client) = talk.clients.get(index)
-        && let Some(words) = offline(client).or_else(|| detached(client)).or_else(|| waiting(client))
+        && let Some(words) =
+            offline(client).or_else(|| detached(client)).or_else(|| waiting(client))
     {
         return Some((index, [client.name, " ", &words].concat()));
     }
@@ -151,7 +188,10 @@ fn activity(talk: &Talk) -> Option<(usize, String)> {
         .or_else(|| first_remark(talk, &waiting))
         .or_else(|| {
             let index = (0..talk.clients.len()).find(|client| talk.is_catching_up(*client))?;
-            Some((index, format!("{} asks for everything after its cursor.", talk.clients[index].name)))
+            Some((
+                index,
+                format!("{} asks for everything after its cursor.", talk.clients[index].name),
+            ))
         })
         .or_else(|| latest_message(talk))
 }
@@ -180,7 +220,11 @@ fn latest_message(talk: &Talk) -> Option<(usize, String)> {
     if let Some((index, fetched)) = talk.last_fetch.filter(|(_, fetched)| *fetched > 0) {
         return Some((
             index,
-            format!("{} has fetched {} from the log.", talk.clients[index].name, count(fetched, "message")),
+            format!(
+                "{} has fetched {} from the log.",
+                talk.clients[index].name,
+                count(fetched, "message")
+            ),
         ));
     }
     let message = talk.messages.len().checked_sub(1)? as MessageId;
@@ -188,7 +232,9 @@ fn latest_message(talk: &Talk) -> Option<(usize, String)> {
     let client = &talk.clients[index];
     let tries = talk.message(message).tries;
     let meaning = match talk.mark(client, message) {
-        _ if tries > 1 && talk.recognised.contains(&message) => &format!("took {tries} attempts, and is stored once"),
+        _ if tries > 1 && talk.recognised.contains(&message) => {
+            &format!("took {tries} attempts, and is stored once")
+        }
         _ if talk.settings.order_in_use() == Order::Clock => {
             return Some((index, "Each phone sorts by the servers’ timestamps.".into()));
         }
@@ -197,5 +243,6 @@ fn latest_message(talk: &Talk) -> Option<(usize, String)> {
         Mark::Delivered => "is delivered: every recipient has it",
         Mark::Read => "is read: every recipient has seen it",
     };
-    (client.device.copies(message) > 0).then(|| (index, format!("{} {meaning}.", talk.quoted(message))))
+    (client.device.copies(message) > 0)
+        .then(|| (index, format!("{} {meaning}.", talk.quoted(message))))
 }

@@ -30,7 +30,9 @@ const ORDINARY_BUBBLE: Em = Em(3.4);
 pub fn position(talk: &Talk, entry: Entry) -> String {
     match talk.settings.order_in_use() {
         Order::Clock => seconds(stamp_time(entry.stamp)),
-        Order::Number | Order::Arrival => entry.number.map(|number| format!("#{number}")).unwrap_or_default(),
+        Order::Number | Order::Arrival => {
+            entry.number.map(|number| format!("#{number}")).unwrap_or_default()
+        }
     }
 }
 
@@ -38,20 +40,29 @@ pub fn position(talk: &Talk, entry: Entry) -> String {
 pub fn draw(sketch: &mut Sketch, talk: &Talk, index: usize, area: Area, shows_ids: bool) -> Point {
     let em = sketch.em;
     let client = &talk.clients[index];
-    let name = Text::name(client.name).or(if client.name == USERS[client.user] { "" } else { "tablet" });
+    let name =
+        Text::name(client.name).or(if client.name == USERS[client.user] { "" } else { "tablet" });
     let state = if client.has_signal { "" } else { "offline" };
     sketch.hit_area(area, device_subject(index), client.name);
     let name = name.then(Text::soft(state).optional());
-    let Phone { signal, screen } = phone::draw(sketch, area, name, hue(client.user), client.has_signal);
+    let Phone { signal, screen } =
+        phone::draw(sketch, area, name, hue(client.user), client.has_signal);
     let number = number_of(index);
-    let (verb, action) =
-        if client.has_signal { ("offline", Action::Offline(number)) } else { ("online", Action::Online(number)) };
+    let (verb, action) = if client.has_signal {
+        ("offline", Action::Offline(number))
+    } else {
+        ("online", Action::Online(number))
+    };
     sketch.handle(signal, &[client.name, ": go ", verb].concat(), &action);
 
     let missing = client.missing.iter().map(|message| Bubble { message: *message, entry: None });
     let bubbles = Vec::from_iter(client.device.screen().iter().copied().chain(missing));
     // Bubbles have the same size on all devices, so that their screens can be compared.
-    let most = talk.clients.iter().map(|it| it.device.screen().len() + it.missing.len()).fold(FEWEST_ROWS, usize::max);
+    let most = talk
+        .clients
+        .iter()
+        .map(|it| it.device.screen().len() + it.missing.len())
+        .fold(FEWEST_ROWS, usize::max);
     let pitch = (screen.h / most as f32).min(HIGHEST_ROW * em).max(LINE_HEIGHT * em);
     let hidden = bubbles.len().saturating_sub(((screen.h + THICK) / pitch) as usize);
     for (row, bubble) in bubbles.iter().skip(hidden).enumerate() {
@@ -59,7 +70,8 @@ pub fn draw(sketch: &mut Sketch, talk: &Talk, index: usize, area: Area, shows_id
         draw_bubble(sketch, talk, client, *bubble, row, shows_ids);
     }
     if bubbles.len() < FEWEST_ROWS && screen.h > screen.w {
-        for key in screen.row(2, 3).inset(sketch.space.small).grid(KEYS_IN_A_ROW, 3, THICK).cells() {
+        for key in screen.row(2, 3).inset(sketch.space.small).grid(KEYS_IN_A_ROW, 3, THICK).cells()
+        {
             sketch.rect(key, THICK, Style::filled(Token::Wash));
         }
     }
@@ -67,7 +79,14 @@ pub fn draw(sketch: &mut Sketch, talk: &Talk, index: usize, area: Area, shows_id
     if is_about_top && client.has_signal { screen.top_middle() } else { area.top_middle() }
 }
 
-fn draw_bubble(sketch: &mut Sketch, talk: &Talk, client: &Client, bubble: Bubble, row: Area, shows_ids: bool) {
+fn draw_bubble(
+    sketch: &mut Sketch,
+    talk: &Talk,
+    client: &Client,
+    bubble: Bubble,
+    row: Area,
+    shows_ids: bool,
+) {
     let em = sketch.em;
 
     let message = talk.message(bubble.message);
@@ -82,17 +101,24 @@ fn draw_bubble(sketch: &mut Sketch, talk: &Talk, client: &Client, bubble: Bubble
     };
     let corner = (area.h / 3.0).min(CARD_CORNER * em);
     sketch.rect(area, corner, look.style());
-    if client.device.copies(bubble.message) > 1 || talk.early_answer(client).is_some_and(|it| it.0 == bubble.message) {
+    if client.device.copies(bubble.message) > 1
+        || talk.early_answer(client).is_some_and(|it| it.0 == bubble.message)
+    {
         sketch.rect(area, corner, Style::line(Token::Red, THICK));
     }
 
     let inside = area.padded((area.w / 16.0).min(corner), 0.0);
-    let words = phone::cut_to_fit(&message.text).ink(if is_missing { Token::Soft } else { Token::Ink });
+    let words =
+        phone::cut_to_fit(&message.text).ink(if is_missing { Token::Soft } else { Token::Ink });
     let detail = match bubble.entry {
         _ if is_missing => "missing".into(),
         _ if shows_ids && is_own => ["id ", &talk.id_of(bubble.message)].concat(),
         Some(entry) if talk.settings.order_in_use() == Order::Clock || talk.clients.len() > 2 => {
-            if sketch.size == Size::Phone && talk.settings.has_log() { String::new() } else { position(talk, entry) }
+            if sketch.size == Size::Phone && talk.settings.has_log() {
+                String::new()
+            } else {
+                position(talk, entry)
+            }
         }
         _ if is_own && bubble.message as usize + 1 == talk.messages.len() => {
             mark_name(talk.mark(client, bubble.message)).into()
@@ -101,8 +127,11 @@ fn draw_bubble(sketch: &mut Sketch, talk: &Talk, client: &Client, bubble: Bubble
     };
     let lines = if area.h > TWO_LINE_BUBBLE * em && !detail.is_empty() { 2 } else { 1 };
     let inside = inside.flattened_to((BUBBLE_SHARE * inside.h).max(LINE_HEIGHT * em));
-    let (last, sign) =
-        inside.row(lines - 1, lines).split_right(if is_own || is_missing { phone::MARK_WIDTH * em } else { 0.0 });
+    let (last, sign) = inside.row(lines - 1, lines).split_right(if is_own || is_missing {
+        phone::MARK_WIDTH * em
+    } else {
+        0.0
+    });
     let words = words.scaled((area.h / (ORDINARY_BUBBLE * em)).max(1.0)).shrinking();
     sketch.label(words, Place::left_in(if lines == 1 { last } else { inside.row(0, lines) }));
     if lines > 1 {

@@ -1,4 +1,5 @@
-//! What all servers share: the ring that names a user's server, and the log with the cursors of the devices.
+//! What all servers share: the ring that names a user's server, and the log with the cursors of the
+//! devices.
 
 use super::layout::{Arrangement, Layout};
 use super::screens::position;
@@ -7,7 +8,9 @@ use crate::picture::plan::RING_DOOR;
 use crate::picture::{draw_store_frame, phone};
 use crate::world::talk::{Talk, USERS};
 use draw::scene::Token;
-use sketch::sizes::{BADGE_RADIUS, CELL_CORNER, DOT_RADIUS, HAIRLINE, LINE_HEIGHT, MEDIUM, THICK, THIN};
+use sketch::sizes::{
+    BADGE_RADIUS, CELL_CORNER, DOT_RADIUS, HAIRLINE, LINE_HEIGHT, MEDIUM, THICK, THIN,
+};
 use sketch::{Area, Em, Look, Path, Place, Point, Sketch, Style, Text, Track, WIRE, hue};
 
 /// The side of a sign on the ring, as a share of the ring's, and its limits.
@@ -38,11 +41,16 @@ pub fn draw_ring(sketch: &mut Sketch, talk: &Talk, square: Area, caption: Area) 
     let em = sketch.em;
     let ring = square.inset(BADGE_RADIUS * em);
     let side = (SIGN_SHARE * square.h).min(LARGEST_SIGN * em).max(SMALLEST_SIGN * em);
-    let sign = |position: u64| Area::around(ring.middle().on_circle(ring.w / 2.0, turn(position)), side, side);
+    let sign = |position: u64| {
+        Area::around(ring.middle().on_circle(ring.w / 2.0, turn(position)), side, side)
+    };
     let directory = &talk.directory;
     sketch.circle(ring.middle(), ring.w / 2.0, Style::line(WIRE, THIN));
     for (user, (position, server)) in directory.users.iter().enumerate() {
-        let Some((point, _)) = directory.points.iter().find(|point| Some(point.1) == *server) else { continue };
+        let Some((point, _)) = directory.points.iter().find(|point| Some(point.1) == *server)
+        else {
+            continue;
+        };
         let start = turn(*position);
         let arc = Path::default().arc(ring, start, start + turn(point.wrapping_sub(*position)));
         sketch.path(&arc, Style::line(hue(user), DOT_RADIUS * em));
@@ -50,17 +58,35 @@ pub fn draw_ring(sketch: &mut Sketch, talk: &Talk, square: Area, caption: Area) 
     for (position, server) in &directory.points {
         let outline = if talk.servers[*server].crashed.is_some() { Token::Red } else { Token::Ink };
         let style = Style::filled(Token::Card).outlined(outline, THIN);
-        draw_sign(sketch, sign(*position), CELL_CORNER * em, style, &(server + 1).to_string(), Token::Ink);
+        draw_sign(
+            sketch,
+            sign(*position),
+            CELL_CORNER * em,
+            style,
+            &(server + 1).to_string(),
+            Token::Ink,
+        );
     }
     for (user, (position, _)) in directory.users.iter().enumerate() {
-        draw_sign(sketch, sign(*position), side, Style::filled(hue(user)), USERS[user], hue(user).text_on());
+        draw_sign(
+            sketch,
+            sign(*position),
+            side,
+            Style::filled(hue(user)),
+            USERS[user],
+            hue(user).text_on(),
+        );
     }
     if caption.is_empty() {
         return sketch.label(Text::soft("ring"), Place::at(ring.middle()));
     }
-    let [door, words] = caption.rows(sketch.space.small, [Track::fixed(DOOR_ROW * em), sketch.lines(3).optional()]);
+    let [door, words] =
+        caption.rows(sketch.space.small, [Track::fixed(DOOR_ROW * em), sketch.lines(3).optional()]);
     sketch.door(door.left_middle(), "ring", RING_DOOR);
-    sketch.label(Text::soft("a user’s server is the next one clockwise").wrapping().optional(), Place::left_in(words));
+    sketch.label(
+        Text::soft("a user’s server is the next one clockwise").wrapping().optional(),
+        Place::left_in(words),
+    );
 }
 
 /// Returns the point for a note about a fetch or a resend, if a line can reach it.
@@ -86,17 +112,25 @@ pub fn draw_log(
     let entries = in_order(talk);
     let room = if is_upright { list.h / (ENTRY_HEIGHT * em) } else { list.w / (ENTRY_WIDTH * em) };
     let slots = (room as usize).min(entries.len().max(FEWEST_SLOTS)).max(1);
-    let slot = |index: usize| if is_upright { list.row(index, slots) } else { list.column(index, slots) };
+    let slot =
+        |index: usize| if is_upright { list.row(index, slots) } else { list.column(index, slots) };
     let shown = &entries[entries.len().saturating_sub(slots)..];
     let mut target = None;
     for (index, entry) in shown.iter().enumerate() {
         let cell = slot(index).inset(THIN);
-        let fetch = talk
-            .last_fetch
-            .filter(|(_, fetched)| index + fetched >= shown.len() && talk.trail.iter().all(|hop| hop.2.is_none()));
+        let fetch = talk.last_fetch.filter(|(_, fetched)| {
+            index + fetched >= shown.len() && talk.trail.iter().all(|hop| hop.2.is_none())
+        });
         let is_resent = talk.recognised.contains(&entry.message);
         let look = if fetch.is_some() || is_resent { Look::Solid } else { Look::Tinted };
-        draw_entry(sketch, talk, cell, *entry, look(hue(talk.message(entry.message).user)), shows_ids);
+        draw_entry(
+            sketch,
+            talk,
+            cell,
+            *entry,
+            look(hue(talk.message(entry.message).user)),
+            shows_ids,
+        );
         if let Some((client, _)) = fetch.filter(|_| is_upright) {
             let from = cell.point(client as f32, 0.5);
             let to = layout.phones[client].in_row(cell).point(1.0 - client as f32, 0.5);
@@ -106,7 +140,10 @@ pub fn draw_log(
             target = Some(cell.point(0.85, 0.0));
             let dropped = slot(1).inset(THIN).moved(0.0, foot.h).split_top(sketch.space.small).1;
             sketch.rect(dropped, CELL_CORNER * em, Look::Ghost(Token::Soft).style());
-            sketch.label(Text::soft("same id:").optional().over(Text::soft("dropped")), Place::inside(dropped));
+            sketch.label(
+                Text::soft("same id:").optional().over(Text::soft("dropped")),
+                Place::inside(dropped),
+            );
         }
     }
     if !shows_cursors {
@@ -128,19 +165,30 @@ fn in_order(talk: &Talk) -> Vec<Entry> {
     let mut sorted: Vec<Entry> = Vec::new();
     for entry in talk.log.entries() {
         sorted.insert(
-            sorted.partition_point(|other| talk.settings.order != Order::Clock || other.stamp < entry.stamp),
+            sorted.partition_point(|other| {
+                talk.settings.order != Order::Clock || other.stamp < entry.stamp
+            }),
             *entry,
         );
     }
     sorted
 }
 
-fn draw_entry(sketch: &mut Sketch, talk: &Talk, cell: Area, entry: Entry, look: Look, shows_ids: bool) {
+fn draw_entry(
+    sketch: &mut Sketch,
+    talk: &Talk,
+    cell: Area,
+    entry: Entry,
+    look: Look,
+    shows_ids: bool,
+) {
     sketch.rect(cell, CELL_CORNER * sketch.em, look.style());
     let place = position(talk, entry);
     let id = talk.id_of(entry.message);
     let head = match shows_ids {
-        true => Text::name(&[&place, " · id ", &id].concat()).or(&[&place, " ", &id].concat()).or(&place),
+        true => Text::name(&[&place, " · id ", &id].concat())
+            .or(&[&place, " ", &id].concat())
+            .or(&place),
         false => Text::name(&place),
     };
     let words = phone::cut_to_fit(&talk.message(entry.message).text);
@@ -157,7 +205,11 @@ fn draw_cursors(sketch: &mut Sketch, talk: &Talk, layout: &Layout, nexts: &[Area
             (next.top_middle(), end, Area::around(end, foot.h, foot.h))
         } else {
             let sharing = |slots: &[Area]| slots.iter().filter(|other| *other == next).count();
-            let group = Area::around(Point { x: next.x, ..foot.middle() }, foot.h * sharing(nexts) as f32, foot.h);
+            let group = Area::around(
+                Point { x: next.x, ..foot.middle() },
+                foot.h * sharing(nexts) as f32,
+                foot.h,
+            );
             let flag = group.moved_into(foot).column(sharing(&nexts[..index]), sharing(nexts));
             (next.top_left(), next.bottom_left(), flag.padded(HAIRLINE / 2.0, 0.0))
         };

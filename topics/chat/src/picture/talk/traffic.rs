@@ -13,7 +13,8 @@ use sketch::{Em, Look, Sketch, Style, Text, WIRE, hue};
 
 /// How far along its way a lost packet stays.
 const LOST_AT: f32 = 0.5;
-/// The share of a way at each end that a packet stays clear of, where its words would cover a phone's or a server's.
+/// The share of a way at each end that a packet stays clear of, where its words would cover a
+/// phone's or a server's.
 const MARGIN: f32 = 0.2;
 /// A packet steps aside where another one is, by up to `MOST_STEPS` of this width.
 const STEP_ASIDE: Em = Em(1.5);
@@ -35,7 +36,9 @@ pub fn draw_wires(sketch: &mut Sketch, talk: &Talk, layout: &Layout) {
     }
     for server in 0..layout.racks.len() {
         let is_down = |server: usize| talk.servers[server].crashed.is_some();
-        for other in (server + 1..layout.racks.len()).filter(|other| !is_down(server) && !is_down(*other)) {
+        for other in
+            (server + 1..layout.racks.len()).filter(|other| !is_down(server) && !is_down(*other))
+        {
             let way = layout.way(Place::Server(server), Place::Server(other)).0;
             sketch.path(&way, Style::line(SERVER_WIRE, HAIRLINE));
         }
@@ -44,11 +47,18 @@ pub fn draw_wires(sketch: &mut Sketch, talk: &Talk, layout: &Layout) {
         }
     }
     for (index, client) in talk.clients.iter().enumerate() {
-        let style =
-            if client.is_connected() { Style::line(hue(client.user), THICK) } else { Style::line(WIRE, THIN).dashed() };
+        let style = if client.is_connected() {
+            Style::line(hue(client.user), THICK)
+        } else {
+            Style::line(WIRE, THIN).dashed()
+        };
         let way = layout.way(Place::Client(index), Place::Server(client.server)).0;
         sketch.path(&way, style);
-        if client.is_connected() && client.missing.is_empty() && !talk.settings.has_log() && layout.racks.len() == 2 {
+        if client.is_connected()
+            && client.missing.is_empty()
+            && !talk.settings.has_log()
+            && layout.racks.len() == 2
+        {
             sketch.label(
                 Text::soft("WebSocket").optional(),
                 sketch::Place::right_of(way.point_at(0.5).right(sketch.space.medium)),
@@ -62,13 +72,23 @@ pub fn draw_wires(sketch: &mut Sketch, talk: &Talk, layout: &Layout) {
     }
 }
 
-pub fn draw_packets(sketch: &mut Sketch, talk: &Talk, at: Micros, layout: &Layout, shows_ids: bool) {
+pub fn draw_packets(
+    sketch: &mut Sketch,
+    talk: &Talk,
+    at: Micros,
+    layout: &Layout,
+    shows_ids: bool,
+) {
     let em = sketch.em;
     for (index, client) in talk.clients.iter().enumerate() {
         if !client.missing.is_empty() && talk.losses.is_empty() && !talk.settings.has_log() {
-            let at = layout.way(Place::Client(index), Place::Server(client.server)).0.point_at(LOST_AT);
+            let at =
+                layout.way(Place::Client(index), Place::Server(client.server)).0.point_at(LOST_AT);
             sketch.failure_badge(at, BADGE_RADIUS * em);
-            sketch.label(Text::name("lost here").ink(Token::Red).optional(), sketch::Place::left_of(at.left(em)));
+            sketch.label(
+                Text::name("lost here").ink(Token::Red).optional(),
+                sketch::Place::left_of(at.left(em)),
+            );
         }
     }
     for lost in &talk.losses {
@@ -82,7 +102,8 @@ pub fn draw_packets(sketch: &mut Sketch, talk: &Talk, at: Micros, layout: &Layou
     }
     for flight in talk.flights.iter() {
         let (words, look) = content(talk, &flight.cargo.packet, shows_ids);
-        let tag = Text::tag(&words, look).optional_if(matches!(flight.cargo.packet, Packet::Receipts(_)));
+        let tag =
+            Text::tag(&words, look).optional_if(matches!(flight.cargo.packet, Packet::Receipts(_)));
         let share = lerp(MARGIN, 1.0 - MARGIN, between(at, flight.left, flight.arrives));
         sketch.label(tag, place_on_way(layout, flight, share, em));
     }
@@ -106,7 +127,10 @@ fn content(talk: &Talk, packet: &Packet, shows_ids: bool) -> (String, Look) {
         let text = &talk.message(message).text;
         let start: String = text.chars().take(LONGEST).collect();
         let id = if shows_ids { talk.id_of(message) + ": " } else { String::new() };
-        ([id.as_str(), &start, if start.len() < text.len() { "…" } else { "" }].concat(), Look::Solid(colour(message)))
+        (
+            [id.as_str(), &start, if start.len() < text.len() { "…" } else { "" }].concat(),
+            Look::Solid(colour(message)),
+        )
     };
     match packet {
         Packet::Send(message) => text(*message),
@@ -117,12 +141,15 @@ fn content(talk: &Talk, packet: &Packet, shows_ids: bool) -> (String, Look) {
         ),
         Packet::Sync(..) if !talk.settings.has_log() => ("connect".into(), Look::Plain),
         Packet::Sync(_, Cursor::Number(number)) => (format!("after #{number}?"), Look::Plain),
-        Packet::Sync(_, Cursor::Stamp(stamp)) => (format!("after {}?", seconds(stamp_time(*stamp))), Look::Plain),
+        Packet::Sync(_, Cursor::Stamp(stamp)) => {
+            (format!("after {}?", seconds(stamp_time(*stamp))), Look::Plain)
+        }
         Packet::Page(_, entries, _) => (count(entries.len(), "message"), Look::Solid(Token::Ink)),
         Packet::Receipts(receipts) => match receipts.last() {
-            Some(receipt) => {
-                ([USERS[receipt.user], ": ", mark_name(receipt.mark)].concat(), Look::Tinted(hue(receipt.user)))
-            }
+            Some(receipt) => (
+                [USERS[receipt.user], ": ", mark_name(receipt.mark)].concat(),
+                Look::Tinted(hue(receipt.user)),
+            ),
             None => (String::new(), Look::Plain),
         },
     }

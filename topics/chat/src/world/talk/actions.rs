@@ -9,20 +9,28 @@ use explainer::words::{count, no_such};
 use sim::Micros;
 
 const MOST_MESSAGES: usize = 40;
-/// Every reconnection sends a whole outbox again, so the messages alone do not limit the work of a run.
+/// Every reconnection sends a whole outbox again, so the messages alone do not limit the work of a
+/// run.
 const MOST_TRIES: u32 = 120;
 const LONGEST_TEXT: usize = 60;
-const SMALL_TALK: [&str; 12] =
-    ["Lunch?", "Yes!", "Where?", "Park", "When?", "At 1", "Good", "Pizza?", "Soup", "Fine", "Bye", "Ciao"];
+const SMALL_TALK: [&str; 12] = [
+    "Lunch?", "Yes!", "Where?", "Park", "When?", "At 1", "Good", "Pizza?", "Soup", "Fine", "Bye",
+    "Ciao",
+];
 
 fn index_of(what: &str, number: u32, of: usize) -> Result<usize, String> {
-    (number as usize).checked_sub(1).filter(|index| *index < of).ok_or_else(|| no_such(what, number, of))
+    (number as usize)
+        .checked_sub(1)
+        .filter(|index| *index < of)
+        .ok_or_else(|| no_such(what, number, of))
 }
 
 impl Talk {
     pub fn act(&mut self, at: Micros, action: &Action) -> Result<(), String> {
         if self.is_over() {
-            return Err(format!("a conversation ends after {MOST_TRIES} sends and retries here; start again"));
+            return Err(format!(
+                "a conversation ends after {MOST_TRIES} sends and retries here; start again"
+            ));
         }
         let devices = self.clients.len();
         let device = |number: &u32| index_of("device", *number, devices);
@@ -31,12 +39,16 @@ impl Talk {
         let result = match action {
             Action::Send(text) => self.write(0, text),
             Action::Reply(text) => self.write(1, text),
-            Action::Say(number) => {
-                device(number).and_then(|client| self.write(client, SMALL_TALK[self.messages.len() % SMALL_TALK.len()]))
-            }
+            Action::Say(number) => device(number).and_then(|client| {
+                self.write(client, SMALL_TALK[self.messages.len() % SMALL_TALK.len()])
+            }),
             Action::Read(number) => device(number).and_then(|client| self.read(client)),
-            Action::Offline(number) => device(number).and_then(|client| self.set_signal(client, false)),
-            Action::Online(number) => device(number).and_then(|client| self.set_signal(client, true)),
+            Action::Offline(number) => {
+                device(number).and_then(|client| self.set_signal(client, false))
+            }
+            Action::Online(number) => {
+                device(number).and_then(|client| self.set_signal(client, true))
+            }
             Action::Crash(number) => server(number).and_then(|server| self.crash(server)),
             Action::Restart(number) => server(number).and_then(|server| self.restart(server)),
             Action::Post(_) | Action::Flap(_) => Err(belongs_elsewhere(action)),
@@ -46,7 +58,9 @@ impl Talk {
             Action::Send(_) => Some(Place::Client(0)),
             Action::Reply(_) => Some(Place::Client(1)),
             Action::Say(number) | Action::Offline(number) => device(number).ok().map(Place::Client),
-            Action::Crash(number) | Action::Restart(number) => server(number).ok().map(Place::Server),
+            Action::Crash(number) | Action::Restart(number) => {
+                server(number).ok().map(Place::Server)
+            }
             _ => None,
         };
         Ok(())
@@ -72,22 +86,45 @@ impl Talk {
             return Err("the message is empty; type a few words".into());
         }
         if length > LONGEST_TEXT {
-            return Err(format!("the message has {length} characters; shorten it to {LONGEST_TEXT}"));
+            return Err(format!(
+                "the message has {length} characters; shorten it to {LONGEST_TEXT}"
+            ));
         }
         if text.contains(char::is_control) {
-            return Err("the message has a line break or another control character; remove it".into());
+            return Err(
+                "the message has a line break or another control character; remove it".into()
+            );
         }
         if self.is_full() {
-            return Err(format!("a conversation has at most {MOST_MESSAGES} messages here; start again"));
+            return Err(format!(
+                "a conversation has at most {MOST_MESSAGES} messages here; start again"
+            ));
         }
         let (client, message) = (&self.clients[index], self.messages.len() as MessageId);
         let (user, has_signal) = (client.user, client.has_signal);
-        let answers = client.device.entries().map(|it| it.message).filter(|it| self.message(*it).user != user).last();
+        let answers = client
+            .device
+            .entries()
+            .map(|it| it.message)
+            .filter(|it| self.message(*it).user != user)
+            .last();
         let (text, written) = (text.into(), self.now);
-        self.messages.push(Message { text, user, written, answers, tries: 0, acked: None, first_shown: None });
+        self.messages.push(Message {
+            text,
+            user,
+            written,
+            answers,
+            tries: 0,
+            acked: None,
+            first_shown: None,
+        });
         self.clients[index].device.write(message);
         self.last_fetch = None;
-        let text = if has_signal { "It waits for the ack." } else { "The message waits on the device for a signal." };
+        let text = if has_signal {
+            "It waits for the ack."
+        } else {
+            "The message waits on the device for a signal."
+        };
         self.tell_of(index, Tone::Plain, &format!("writes {}", self.quoted(message)), text);
         self.try_to_send(index, message);
         self.mark_read(index);
@@ -99,7 +136,11 @@ impl Talk {
         if unread == 0 {
             return Err(format!("{name} has no unread message; send one first"));
         }
-        let text = if self.clients[client].has_signal { "A receipt goes back." } else { "No receipt can leave." };
+        let text = if self.clients[client].has_signal {
+            "A receipt goes back."
+        } else {
+            "No receipt can leave."
+        };
         self.tell_of(client, Tone::Plain, &format!("reads {}", count(unread, "message")), text);
         self.last_fetch = None;
         self.mark_read(client);
@@ -118,7 +159,10 @@ impl Talk {
     fn set_signal(&mut self, client: usize, has_signal: bool) -> Result<(), String> {
         if self.clients[client].has_signal == has_signal {
             let state = if has_signal { "online" } else { "offline" };
-            return Err(format!("{} is {state} already; choose another device", self.clients[client].name));
+            return Err(format!(
+                "{} is {state} already; choose another device",
+                self.clients[client].name
+            ));
         }
         self.clients[client].has_signal = has_signal;
         if has_signal {
@@ -133,7 +177,11 @@ impl Talk {
 
     fn crash(&mut self, server: usize) -> Result<(), String> {
         if !self.can_crash(server) {
-            let why = if self.servers[server].crashed.is_some() { "has crashed already" } else { "is the last one" };
+            let why = if self.servers[server].crashed.is_some() {
+                "has crashed already"
+            } else {
+                "is the last one"
+            };
             return Err(format!("server {} {why}; restart a server first", server + 1));
         }
         self.servers[server].crashed = Some(self.now);
@@ -141,7 +189,8 @@ impl Talk {
             client.is_attached = false;
         }
         self.agenda.schedule(self.now + DETECTION, Due::Detection);
-        let (head, text) = (server_name(server) + " crashes", "It stays on the ring until the crash is noticed.");
+        let (head, text) =
+            (server_name(server) + " crashes", "It stays on the ring until the crash is noticed.");
         self.journal.tell(self.now, Tone::Bad, Some(server_subject(server)), &head, text);
         Ok(())
     }
@@ -152,7 +201,13 @@ impl Talk {
         }
         self.losses.retain(|lost| lost.to != Place::Server(server));
         let head = server_name(server) + " runs again";
-        self.journal.tell(self.now, Tone::Plain, Some(server_subject(server)), &head, "Its users connect to it anew.");
+        self.journal.tell(
+            self.now,
+            Tone::Plain,
+            Some(server_subject(server)),
+            &head,
+            "Its users connect to it anew.",
+        );
         for index in 0..self.clients.len() {
             if self.clients[index].has_signal && self.clients[index].server == server {
                 self.connect(index);

@@ -10,7 +10,8 @@ pub const COMPLETE: Claim = Claim::new(
     "No connected device is left without a sent message",
     "A connected device was left without a sent message",
 );
-pub const ONCE: Claim = Claim::new("once", "No device shows a message twice", "A device showed a message twice");
+pub const ONCE: Claim =
+    Claim::new("once", "No device shows a message twice", "A device showed a message twice");
 pub const SAME_ORDER: Claim = Claim::new(
     "order",
     "All devices show messages in the same order",
@@ -22,14 +23,25 @@ pub const CAUSAL: Claim = Claim::new(
     "An answer stood above the message that it answers",
 );
 
-/// The accepted messages on a screen from top to bottom. One that stands there twice has no clear place, and is left out.
+/// The accepted messages on a screen from top to bottom. One that stands there twice has no clear
+/// place, and is left out.
 fn placed(client: &Client) -> Vec<MessageId> {
-    client.device.entries().map(|entry| entry.message).filter(|message| client.device.copies(*message) == 1).collect()
+    client
+        .device
+        .entries()
+        .map(|entry| entry.message)
+        .filter(|message| client.device.copies(*message) == 1)
+        .collect()
 }
 
 impl Talk {
     pub fn shown_twice(&self, client: &Client) -> Option<MessageId> {
-        client.device.entries().map(|entry| entry.message).filter(|it| client.device.copies(*it) > 1).last()
+        client
+            .device
+            .entries()
+            .map(|entry| entry.message)
+            .filter(|it| client.device.copies(*it) > 1)
+            .last()
     }
 
     /// An answer, and the message that it answers and stands above.
@@ -43,22 +55,30 @@ impl Talk {
 
     /// Two messages in the order of this device, and a device that has them the other way round.
     pub fn disagreement(&self, client: &Client) -> Option<(MessageId, MessageId, &'static str)> {
-        // Without ids, two devices may have different copies of a message. So copies are compared, by their stamps.
+        // Without ids, two devices may have different copies of a message. So copies are compared,
+        // by their stamps.
         self.clients.iter().find_map(|other| {
-            let has = |client: &Client, stamp: u64| client.device.entries().any(|entry| entry.stamp == stamp);
+            let has = |client: &Client, stamp: u64| {
+                client.device.entries().any(|entry| entry.stamp == stamp)
+            };
             let ours = client.device.entries().filter(|entry| has(other, entry.stamp));
             let theirs = other.device.entries().filter(|entry| has(client, entry.stamp));
-            let (first, second) = ours.zip(theirs).find(|(ours, theirs)| ours.message != theirs.message)?;
+            let (first, second) =
+                ours.zip(theirs).find(|(ours, theirs)| ours.message != theirs.message)?;
             Some((first.message, second.message, other.name))
         })
     }
 
     pub(super) fn judge_screen(&mut self, index: usize) {
         let client = &self.clients[index];
-        let twice = self.shown_twice(client).map(|message| format!("shows {} twice", self.quoted(message)));
-        let above = |upper, lower| format!("shows {} above {}", self.quoted(upper), self.quoted(lower));
+        let twice =
+            self.shown_twice(client).map(|message| format!("shows {} twice", self.quoted(message)));
+        let above =
+            |upper, lower| format!("shows {} above {}", self.quoted(upper), self.quoted(lower));
         let early = self.early_answer(client).map(|(answer, question)| above(answer, question));
-        let other = self.disagreement(client).map(|(upper, lower, name)| above(upper, lower) + ", unlike " + name);
+        let other = self
+            .disagreement(client)
+            .map(|(upper, lower, name)| above(upper, lower) + ", unlike " + name);
         for (claim, fault, text) in [
             (ONCE, twice, "Nothing tells the retry from a new message."),
             (CAUSAL, early, "The answer stands before its question."),
@@ -79,17 +99,29 @@ impl Talk {
             for message in 0..self.messages.len() as MessageId {
                 let client = &self.clients[index];
                 let is_due = client.is_connected() && self.message(message).acked.is_some();
-                if is_due && client.device.copies(message) == 0 && !client.missing.contains(&message) {
+                if is_due
+                    && client.device.copies(message) == 0
+                    && !client.missing.contains(&message)
+                {
                     self.clients[index].missing.push(message);
                     let fault = format!("lacks {}", self.quoted(message));
-                    self.violate(COMPLETE, index, &fault, "The message counts as sent, but nothing will bring it.");
+                    self.violate(
+                        COMPLETE,
+                        index,
+                        &fault,
+                        "The message counts as sent, but nothing will bring it.",
+                    );
                 }
             }
         }
     }
 
     fn violate(&mut self, claim: Claim, client: usize, fault: &str, text: &str) {
-        self.journal.violations.add(claim, self.now, format!("{} {fault}.", self.clients[client].name));
+        self.journal.violations.add(
+            claim,
+            self.now,
+            format!("{} {fault}.", self.clients[client].name),
+        );
         self.tell_of(client, Tone::Bad, fault, text);
     }
 }

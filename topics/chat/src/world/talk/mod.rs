@@ -110,7 +110,8 @@ pub struct Talk {
     pub recognised: Vec<MessageId>,
     /// How many users got another server when the ring last changed.
     pub moved_users: usize,
-    /// The device that has caught up since anything else of note happened, and how many messages it fetched.
+    /// The device that has caught up since anything else of note happened, and how many messages it
+    /// fetched.
     pub last_fetch: Option<(usize, usize)>,
     /// The device or server of the user's latest action.
     pub acted_on: Option<Place>,
@@ -146,9 +147,16 @@ impl Talk {
             receipts: Vec::new(),
             missing: Vec::new(),
         };
-        let server = |index: usize| Server { crashed: None, ids: Snowflake::new(ID_LAYOUT, index as u64) };
+        let server =
+            |index: usize| Server { crashed: None, ids: Snowflake::new(ID_LAYOUT, index as u64) };
         let mut journal = Journal::default();
-        journal.tell(0, Tone::Plain, None, "All devices are connected", "Each keeps a connection open to one server.");
+        journal.tell(
+            0,
+            Tone::Plain,
+            None,
+            "All devices are connected",
+            "Each keeps a connection open to one server.",
+        );
         Talk {
             settings: settings.clone(),
             clients: DEVICES.iter().take(settings.devices).map(client).collect(),
@@ -204,7 +212,8 @@ impl Talk {
     /// A message's id as its sender would make it: the sender's letter, and a count.
     pub fn id_of(&self, message: MessageId) -> String {
         let user = self.message(message).user;
-        let count = self.messages.iter().take(message as usize + 1).filter(|it| it.user == user).count();
+        let count =
+            self.messages.iter().take(message as usize + 1).filter(|it| it.user == user).count();
         format!("{}{count}", USERS[user].to_ascii_lowercase())
     }
 
@@ -214,15 +223,21 @@ impl Talk {
         (CLOCK_AT_START_MS * MS + at).saturating_sub(behind)
     }
 
-    /// How far a message of the device's own user has come, as far as the device knows. The slowest recipient counts.
+    /// How far a message of the device's own user has come, as far as the device knows. The slowest
+    /// recipient counts.
     pub fn mark(&self, client: &Client, message: MessageId) -> Mark {
         if client.device.outbox().contains(&message) {
             return Mark::Waiting;
         }
         let mark_of = |user: usize| {
-            let receipts = client.receipts.iter().filter(|it| it.message == message && it.user == user);
+            let receipts =
+                client.receipts.iter().filter(|it| it.message == message && it.user == user);
             receipts.map(|receipt| receipt.mark).max().unwrap_or(Mark::Sent)
         };
-        (0..self.directory.users.len()).filter(|user| *user != client.user).map(mark_of).min().unwrap_or(Mark::Sent)
+        (0..self.directory.users.len())
+            .filter(|user| *user != client.user)
+            .map(mark_of)
+            .min()
+            .unwrap_or(Mark::Sent)
     }
 }

@@ -61,7 +61,13 @@ impl Talk {
             _ => None,
         };
         let arrives = self.now + if link.is_some() { OUTER_DELAY } else { INNER_DELAY };
-        self.flights.send(Flight { from, to, left: self.now, arrives, cargo: Cargo { packet, link } });
+        self.flights.send(Flight {
+            from,
+            to,
+            left: self.now,
+            arrives,
+            cargo: Cargo { packet, link },
+        });
         self.agenda.schedule(arrives, Due::Arrival);
     }
 
@@ -74,7 +80,8 @@ impl Talk {
 
     pub(super) fn land(&mut self) {
         let Some(flight) = self.flights.take_arrival(self.now) else { return };
-        let is_to_crashed = matches!(flight.to, Place::Server(server) if self.servers[server].crashed.is_some());
+        let is_to_crashed =
+            matches!(flight.to, Place::Server(server) if self.servers[server].crashed.is_some());
         if is_to_crashed || flight.cargo.link.is_some_and(|link| !self.is_open(link)) {
             return self.lose(flight);
         }
@@ -105,7 +112,9 @@ impl Talk {
 
     fn lose(&mut self, flight: Flight) {
         let what = match &flight.cargo.packet {
-            Packet::Send(message) | Packet::Deliver { entry: Entry { message, .. }, .. } => self.quoted(*message),
+            Packet::Send(message) | Packet::Deliver { entry: Entry { message, .. }, .. } => {
+                self.quoted(*message)
+            }
             Packet::Ack(..) => "The ack".into(),
             _ => return,
         };
@@ -115,7 +124,13 @@ impl Talk {
             Place::Log => return,
         };
         let head = format!("{what} does not arrive");
-        self.journal.tell(self.now, Tone::Warn, Some(subject), &head, &format!("{name} cannot be reached."));
+        self.journal.tell(
+            self.now,
+            Tone::Warn,
+            Some(subject),
+            &head,
+            &format!("{name} cannot be reached."),
+        );
         self.losses.retain(|lost| lost.to != flight.to);
         self.losses.push(flight);
     }

@@ -2,7 +2,8 @@
 
 use super::network::Caller;
 use super::{
-    DETECTION, Due, HANDSHAKE, ID_LAYOUT, Packet, Place, RESEND_AFTER, Receipt, SERVERS, Talk, USERS, stamp_time,
+    DETECTION, Due, HANDSHAKE, ID_LAYOUT, Packet, Place, RESEND_AFTER, Receipt, SERVERS, Talk,
+    USERS, stamp_time,
 };
 use crate::model::{Directory, Entry, Mark, MessageId, Order};
 use crate::world::{device_subject, server_name};
@@ -36,10 +37,18 @@ impl Talk {
 
     pub(super) fn resend(&mut self, client: usize, message: MessageId, tries: u32) {
         let sender = &self.clients[client];
-        if sender.has_signal && sender.device.outbox().contains(&message) && self.message(message).tries == tries {
+        if sender.has_signal
+            && sender.device.outbox().contains(&message)
+            && self.message(message).tries == tries
+        {
             let sends = ["sends ", &self.quoted(message)].concat();
             match tries {
-                0 => self.tell_of(client, Tone::Plain, &sends, "The message has waited for a connection."),
+                0 => self.tell_of(
+                    client,
+                    Tone::Plain,
+                    &sends,
+                    "The message has waited for a connection.",
+                ),
                 _ => self.tell_of(client, Tone::Warn, &(sends + " again"), "No ack has come."),
             }
             self.try_to_send(client, message);
@@ -55,24 +64,32 @@ impl Talk {
         self.catch_up(index);
         for message in self.clients[index].device.outbox().to_vec() {
             let tries = self.message(message).tries;
-            self.agenda.schedule(self.now + HANDSHAKE, Due::Resend { client: index, message, tries });
+            self.agenda
+                .schedule(self.now + HANDSHAKE, Due::Resend { client: index, message, tries });
         }
     }
 
     fn catch_up(&mut self, client: usize) {
-        self.send_up(client, Packet::Sync(self.caller(client), self.clients[client].device.cursor()));
+        self.send_up(
+            client,
+            Packet::Sync(self.caller(client), self.clients[client].device.cursor()),
+        );
     }
 
-    /// Takes the servers off the ring whose crash is known by now, and moves the devices whose server has changed.
+    /// Takes the servers off the ring whose crash is known by now, and moves the devices whose
+    /// server has changed.
     pub(super) fn update_ring(&mut self) {
-        let is_member = |server: &super::Server| server.crashed.is_none_or(|since| self.now < since + DETECTION);
+        let is_member = |server: &super::Server| {
+            server.crashed.is_none_or(|since| self.now < since + DETECTION)
+        };
         let members = Vec::from_iter(self.servers.iter().map(is_member));
         let directory = Directory::new(&members, &USERS[..self.directory.users.len()]);
         let before = std::mem::replace(&mut self.directory, directory);
         if before.points == self.directory.points {
             return;
         }
-        self.moved_users = before.users.iter().zip(&self.directory.users).filter(|(old, new)| old != new).count();
+        self.moved_users =
+            before.users.iter().zip(&self.directory.users).filter(|(old, new)| old != new).count();
         let text = format!("That changes the server of {}.", count(self.moved_users, "user"));
         let head = format!("The ring now has {}", count(self.directory.points.len(), "server"));
         self.journal.tell(self.now, Tone::Plain, None, &head, &text);
@@ -118,7 +135,8 @@ impl Talk {
         }
     }
 
-    /// Acknowledges a message and passes it on. It passes a resend on too: the first try's server may have crashed.
+    /// Acknowledges a message and passes it on. It passes a resend on too: the first try's server
+    /// may have crashed.
     fn accept(&mut self, server: usize, caller: Caller, entry: Entry) {
         self.answer(server, caller, Packet::Ack(caller, entry));
         self.route(server, &Packet::Deliver { author: caller.client, entry });
@@ -133,7 +151,9 @@ impl Talk {
     fn is_for(&self, client: usize, packet: &Packet) -> bool {
         match packet {
             Packet::Deliver { author, .. } => client != *author,
-            Packet::Receipts(all) => all.iter().any(|it| self.message(it.message).user == self.clients[client].user),
+            Packet::Receipts(all) => {
+                all.iter().any(|it| self.message(it.message).user == self.clients[client].user)
+            }
             _ => false,
         }
     }
@@ -142,14 +162,17 @@ impl Talk {
     fn route(&mut self, server: usize, packet: &Packet) {
         self.push(server, packet);
         for other in (0..SERVERS).filter(|other| *other != server) {
-            let is_there = |client: usize| self.directory.server_of(self.clients[client].user) == Some(other);
-            if (0..self.clients.len()).any(|client| is_there(client) && self.is_for(client, packet)) {
+            let is_there =
+                |client: usize| self.directory.server_of(self.clients[client].user) == Some(other);
+            if (0..self.clients.len()).any(|client| is_there(client) && self.is_for(client, packet))
+            {
                 self.send(Place::Server(server), Place::Server(other), packet.clone());
             }
         }
     }
 
-    /// A server does not know that a device has lost its signal, and pushes into the dead connection.
+    /// A server does not know that a device has lost its signal, and pushes into the dead
+    /// connection.
     fn push(&mut self, server: usize, packet: &Packet) {
         for index in 0..self.clients.len() {
             let client = &self.clients[index];
@@ -165,12 +188,21 @@ impl Talk {
                 let appended = self.log.append(message, stamp);
                 let quoted = self.quoted(message);
                 let place = match self.settings.order_in_use() {
-                    Order::Clock => ["the time ", &seconds(stamp_time(appended.entry.stamp))].concat(),
-                    Order::Number | Order::Arrival => format!("number {}", appended.entry.number.unwrap_or(0)),
+                    Order::Clock => {
+                        ["the time ", &seconds(stamp_time(appended.entry.stamp))].concat()
+                    }
+                    Order::Number | Order::Arrival => {
+                        format!("number {}", appended.entry.number.unwrap_or(0))
+                    }
                 };
                 let (head, text) = match appended.is_duplicate {
-                    true => (format!("The log knows {quoted}"), format!("It keeps {place}, and is not stored again.")),
-                    false => (format!("The log stores {quoted}"), format!("It goes in under {place}.")),
+                    true => (
+                        format!("The log knows {quoted}"),
+                        format!("It keeps {place}, and is not stored again."),
+                    ),
+                    false => {
+                        (format!("The log stores {quoted}"), format!("It goes in under {place}."))
+                    }
                 };
                 self.journal.tell(self.now, Tone::Plain, None, &head, &text);
                 if appended.is_duplicate {
@@ -180,7 +212,11 @@ impl Talk {
                 self.send(Place::Log, server, Packet::Ack(caller, appended.entry));
             }
             Packet::Sync(caller, cursor) => {
-                self.send(Place::Log, server, Packet::Page(caller, self.log.after(cursor), self.receipts.clone()));
+                self.send(
+                    Place::Log,
+                    server,
+                    Packet::Page(caller, self.log.after(cursor), self.receipts.clone()),
+                );
             }
             _ => {}
         }
@@ -201,9 +237,16 @@ impl Talk {
             }
             Packet::Deliver { entry, .. } => {
                 if self.take(client, &[entry]) > 0 {
-                    let text =
-                        format!("It came through {}.", server_name(self.clients[client].server).to_ascii_lowercase());
-                    self.tell_of(client, Tone::Plain, &format!("shows {}", self.quoted(entry.message)), &text);
+                    let text = format!(
+                        "It came through {}.",
+                        server_name(self.clients[client].server).to_ascii_lowercase()
+                    );
+                    self.tell_of(
+                        client,
+                        Tone::Plain,
+                        &format!("shows {}", self.quoted(entry.message)),
+                        &text,
+                    );
                 }
                 self.after_change(client);
             }
@@ -211,7 +254,8 @@ impl Talk {
                 self.take(client, &entries);
                 self.last_fetch = Some((client, entries.len()));
                 remember(&mut self.clients[client].receipts, &receipts);
-                let text = format!("The log had {} after its cursor.", count(entries.len(), "message"));
+                let text =
+                    format!("The log had {} after its cursor.", count(entries.len(), "message"));
                 self.tell_of(client, Tone::Plain, "has caught up", &text);
                 self.judge_screen(client);
             }
@@ -227,13 +271,19 @@ impl Talk {
 
     fn after_change(&mut self, client: usize) {
         if self.clients[client].device.has_gap() && !self.is_catching_up(client) {
-            self.tell_of(client, Tone::Plain, "sees a gap in the numbers", "It asks for everything after its cursor.");
+            self.tell_of(
+                client,
+                Tone::Plain,
+                "sees a gap in the numbers",
+                "It asks for everything after its cursor.",
+            );
             self.catch_up(client);
         }
         self.judge_screen(client);
     }
 
-    /// Shows the entries that are new, and sends receipts for those of other users. Returns how many were new.
+    /// Shows the entries that are new, and sends receipts for those of other users. Returns how
+    /// many were new.
     fn take(&mut self, index: usize, entries: &[Entry]) -> usize {
         let (mut shown, mut receipts) = (0, Vec::new());
         let client = &mut self.clients[index];
@@ -247,7 +297,11 @@ impl Talk {
             if message.user != client.user {
                 message.first_shown.get_or_insert(self.now);
                 client.unread.push(entry.message);
-                receipts.push(Receipt { message: entry.message, user: client.user, mark: Mark::Delivered });
+                receipts.push(Receipt {
+                    message: entry.message,
+                    user: client.user,
+                    mark: Mark::Delivered,
+                });
             }
         }
         if !receipts.is_empty() {
@@ -258,12 +312,17 @@ impl Talk {
 
     fn take_receipts(&mut self, client: usize, receipts: &[Receipt]) {
         let user = self.clients[client].user;
-        let Some(last) = receipts.iter().rfind(|receipt| self.message(receipt.message).user == user) else { return };
+        let Some(last) =
+            receipts.iter().rfind(|receipt| self.message(receipt.message).user == user)
+        else {
+            return;
+        };
         let before = self.mark(&self.clients[client], last.message);
         remember(&mut self.clients[client].receipts, receipts);
         let after = self.mark(&self.clients[client], last.message);
         if after > before {
-            let text = format!("{} is {}.", self.quoted(last.message), crate::readouts::mark_name(after));
+            let text =
+                format!("{} is {}.", self.quoted(last.message), crate::readouts::mark_name(after));
             self.tell_of(client, Tone::Plain, "gets a receipt", &text);
         }
     }

@@ -13,13 +13,16 @@ use parsers::named_rows::{Row, Table, field_name};
 const CSV_COLUMNS: usize = 14;
 const NO_DAEMON: &str = "506 cannot talk to daemon";
 const NO_REPORT: &str = "No report of “chronyc tracking” or “chronyc sources” was found.";
-const DAEMON_IS_SILENT: &str =
-    "chronyd does not answer, so perhaps nothing sets this clock. A start of chronyd can make the clock jump.";
+const DAEMON_IS_SILENT: &str = "chronyd does not answer, so perhaps nothing sets this clock. A \
+                                start of chronyd can make the clock jump.";
 const CHECK_DAEMON: &str = "`ps -e` shows whether chronyd or another time service runs.";
 
 fn csv_values(line: &str) -> Option<Vec<&str>> {
-    let mut rows = Separator::SIGNS.iter().map(|sign| sign.split(line.trim_end_matches([',', ';', '\t'])));
-    rows.find(|row| row.len() == CSV_COLUMNS && row[2..CSV_COLUMNS - 1].iter().all(|it| number(it).is_some()))
+    let mut rows =
+        Separator::SIGNS.iter().map(|sign| sign.split(line.trim_end_matches([',', ';', '\t'])));
+    rows.find(|row| {
+        row.len() == CSV_COLUMNS && row[2..CSV_COLUMNS - 1].iter().all(|it| number(it).is_some())
+    })
 }
 
 pub fn fit(text: &str) -> Fit {
@@ -37,7 +40,9 @@ pub fn fit(text: &str) -> Fit {
 
 /// A row for each report of `chronyc tracking`.
 fn reports(text: &Text) -> Vec<Row> {
-    let columns = Vec::from_iter(Meaning::all_in(include_str!("fields.tsv")).take(CSV_COLUMNS).map(|it| it.name()));
+    let columns = Vec::from_iter(
+        Meaning::all_in(include_str!("fields.tsv")).take(CSV_COLUMNS).map(|it| it.name()),
+    );
     let mut table = Table::default();
     for line in text.lines() {
         if let Some(values) = csv_values(line.text) {
@@ -59,8 +64,15 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     }
     let synchronised = reports.iter().filter(|report| tracking::is_synchronised(report));
     let estimates: Vec<_> = synchronised.map(tracking::estimate).collect::<Result<_, _>>()?;
-    let mut findings = [judge_each(&lists, sources::RULES), judge_each(&reports, tracking::RULES)].concat();
-    findings.extend(failure.map(|line| Finding::fault(DAEMON_IS_SILENT).check(CHECK_DAEMON).on([line.whole()])));
-    findings.extend(reports.is_empty().then(|| Finding::limit("Add “chronyc tracking” to see the clock’s error.")));
+    let mut findings =
+        [judge_each(&lists, sources::RULES), judge_each(&reports, tracking::RULES)].concat();
+    findings.extend(
+        failure.map(|line| Finding::fault(DAEMON_IS_SILENT).check(CHECK_DAEMON).on([line.whole()])),
+    );
+    findings.extend(
+        reports
+            .is_empty()
+            .then(|| Finding::limit("Add “chronyc tracking” to see the clock’s error.")),
+    );
     Ok(conclude(reports.len().max(lists.len()), findings, &estimates))
 }

@@ -9,8 +9,17 @@ use parsers::named_rows::Row;
 pub const RULES: &[Rule<Vec<Source>>] = &[|it| outvoted(it), |it| selection(it), |it| unusable(it)];
 
 pub const HEADER: &str = "ms name/ip address";
-const COLUMNS: [&str; 9] =
-    ["MS", "Name/IP address", "Stratum", "Poll", "Reach", "LastRx", "Last sample", "Last sample", "+/-"];
+const COLUMNS: [&str; 9] = [
+    "MS",
+    "Name/IP address",
+    "Stratum",
+    "Poll",
+    "Reach",
+    "LastRx",
+    "Last sample",
+    "Last sample",
+    "+/-",
+];
 /// This many sources can outvote a wrong one, however many others are silent.
 const ENOUGH_SOURCES: usize = 3;
 /// The default of `maxdistance`, in microseconds.
@@ -31,7 +40,8 @@ fn source(line: Line) -> Option<Source> {
     let &[b'^' | b'=' | b'#', state] = marks.as_bytes() else { return None };
     let answers = u8::from_str_radix(reach, 8).ok()? > 0;
     // Replies that fail chrony's tests count in Reach, but give no sample. Poll is a power of two.
-    let interval = poll.parse().ok().and_then(|power| 1u32.checked_shl(power)).map_or(0.0, f64::from);
+    let interval =
+        poll.parse().ok().and_then(|power| 1u32.checked_shl(power)).map_or(0.0, f64::from);
     let is_stale = seconds(age).is_some_and(|age| age > interval + LONG_INTERVAL_SECONDS);
     let is_usable = answers && !is_stale && b"*+-".contains(&state);
     Some(Source { state, answers, is_usable, row: Row::marked(line, &COLUMNS, &values) })
@@ -55,49 +65,84 @@ fn selected(sources: &[Source]) -> Option<&Row> {
 
 fn selection(sources: &[Source]) -> Option<Finding> {
     if let Some(row) = selected(sources) {
-        let (name, offset) = (row.cell("Name/IP address").brief(), row.read("Last sample", micros)?);
+        let (name, offset) =
+            (row.cell("Name/IP address").brief(), row.read("Last sample", micros)?);
         let error = row.read("+/-", micros)?;
-        let rank = if offset.value.abs() + error.value >= LARGE_ERROR { Rank::Risk } else { Rank::Note };
+        let rank =
+            if offset.value.abs() + error.value >= LARGE_ERROR { Rank::Risk } else { Rank::Note };
         let [off, margin] = [offset.value, error.value].map(span);
         let head = format!("chrony follows {name}, and was last {off} off, give or take {margin}.");
         return Some(Finding::new(rank, head).on([offset.at, error.at]));
     }
-    let any = |holds: fn(&Source) -> bool| sources.iter().any(|source| source.answers && holds(source));
+    let any =
+        |holds: fn(&Source) -> bool| sources.iter().any(|source| source.answers && holds(source));
     let cause = if !any(|_| true) {
-        "None of its sources answers. UDP port 123 may be blocked, or the servers are not synchronised or deny this client."
+        "None of its sources answers. UDP port 123 may be blocked, or the servers are not \
+         synchronised or deny this client."
     } else if any(|it| it.state == b'x') {
-        "Its sources disagree, and none has a majority. It takes three or more to outvote a wrong one."
+        "Its sources disagree, and none has a majority. It takes three or more to outvote a wrong \
+         one."
     } else if any(|it| micros(&it.row.cell("+/-").text) > Some(MOST_DISTANCE)) {
-        "A server admits an error above 3 s, as Windows servers often do. By default, chrony rejects it (maxdistance)."
+        "A server admits an error above 3 s, as Windows servers often do. By default, chrony \
+         rejects it (maxdistance)."
     } else if any(|it| it.state == b'~') {
-        "The measurements scatter too much. A hypervisor or another program may be setting the clock."
+        "The measurements scatter too much. A hypervisor or another program may be setting the \
+         clock."
     } else {
-        "A source answers, but has given too few good samples. That is normal only just after a start."
+        "A source answers, but has given too few good samples. That is normal only just after a \
+         start."
     };
-    let cells = sources.iter().flat_map(|source| [source.row.cell("MS").at, source.row.cell("Reach").at]);
-    let check = "`chronyc ntpdata`, as root, shows each server’s replies (Total RX) and failed tests (0 in NTP tests).";
-    Some(Finding::fault("No source sets this clock now.").because(cause).check(check).lesson("clocks/ntp.1").on(cells))
+    let cells =
+        sources.iter().flat_map(|source| [source.row.cell("MS").at, source.row.cell("Reach").at]);
+    let check = "`chronyc ntpdata`, as root, shows each server’s replies (Total RX) and failed \
+                 tests (0 in NTP tests).";
+    Some(
+        Finding::fault("No source sets this clock now.")
+            .because(cause)
+            .check(check)
+            .lesson("clocks/ntp.1")
+            .on(cells),
+    )
 }
 
 /// Two sources contradict each other if their intervals of error do not overlap.
 fn outvoted(sources: &[Source]) -> Option<Finding> {
     let sample = |row: &Row| row.read("Last sample", micros).zip(row.read("+/-", micros));
     let (own, own_error) = sample(selected(sources)?)?;
-    let answering = Vec::from_iter(sources.iter().filter(|it| it.answers).filter_map(|it| sample(&it.row)));
+    let answering =
+        Vec::from_iter(sources.iter().filter(|it| it.answers).filter_map(|it| sample(&it.row)));
     [1.0, -1.0].into_iter().find_map(|side| {
-        let gaps = answering.iter().map(|(offset, error)| (side * (offset.value - own.value), error.value));
-        let gaps = Vec::from_iter(gaps.filter(|(gap, error)| *error > 0.0 && *gap > error + own_error.value));
-        let least = gaps.iter().map(|(gap, _)| *gap).reduce(f64::min).filter(|_| 2 * gaps.len() > answering.len())?;
-        let head =
-            format!("{} reachable sources agree that the selected one is off by {} or more.", gaps.len(), span(least));
-        let check = "chrony.conf shows whether trust, prefer or noselect decides, and a refclock’s offset.";
+        let gaps = answering
+            .iter()
+            .map(|(offset, error)| (side * (offset.value - own.value), error.value));
+        let gaps = Vec::from_iter(
+            gaps.filter(|(gap, error)| *error > 0.0 && *gap > error + own_error.value),
+        );
+        let least = gaps
+            .iter()
+            .map(|(gap, _)| *gap)
+            .reduce(f64::min)
+            .filter(|_| 2 * gaps.len() > answering.len())?;
+        let head = format!(
+            "{} reachable sources agree that the selected one is off by {} or more.",
+            gaps.len(),
+            span(least)
+        );
+        let check =
+            "chrony.conf shows whether trust, prefer or noselect decides, and a refclock’s offset.";
         Some(Finding::risk(head).check(check).on_field("Last sample"))
     })
 }
 
 fn unusable(sources: &[Source]) -> Option<Finding> {
-    let bad = Vec::from_iter(sources.iter().filter(|source| !source.is_usable).map(|it| it.row.cell("MS").at));
-    let rank = if sources.len() - bad.len() >= bad.len().min(ENOUGH_SOURCES) { Rank::Note } else { Rank::Risk };
+    let bad = Vec::from_iter(
+        sources.iter().filter(|source| !source.is_usable).map(|it| it.row.cell("MS").at),
+    );
+    let rank = if sources.len() - bad.len() >= bad.len().min(ENOUGH_SOURCES) {
+        Rank::Note
+    } else {
+        Rank::Risk
+    };
     let silent = sources.iter().filter(|source| !source.answers).count();
     let head = format!(
         "Of {} sources, chrony cannot use {}: {silent} unreachable, {} not trusted.",

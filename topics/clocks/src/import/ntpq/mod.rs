@@ -9,13 +9,16 @@ use peer::{Machine, Peer};
 
 const FAILURES: [&str; 2] = ["ntpq: read: Connection refused", "No association ID"];
 const NO_DAEMON: &str = "An ntpd is not running or has no servers, so it does not set its clock.";
-const CHECK_DAEMON: &str = "`ps -e` shows whether ntpd or another time service runs. Its log says why it has stopped.";
-const NO_SOURCE: &str =
-    "The row of the selected peer, marked *, must end with delay, offset and jitter, such as “21.480 -3.112 0.644”.";
+const CHECK_DAEMON: &str =
+    "`ps -e` shows whether ntpd or another time service runs. Its log says why it has stopped.";
+const NO_SOURCE: &str = "The row of the selected peer, marked *, must end with delay, offset and \
+                         jitter, such as “21.480 -3.112 0.644”.";
 
 fn is_header(line: &str) -> bool {
     let words = Vec::from_iter(line.split_whitespace().map(str::to_ascii_lowercase));
-    ["remote", "refid", "delay", "offset"].iter().all(|column| words.iter().any(|word| word == column))
+    ["remote", "refid", "delay", "offset"]
+        .iter()
+        .all(|column| words.iter().any(|word| word == column))
 }
 
 fn is_failure(line: &str) -> bool {
@@ -37,7 +40,9 @@ fn machines(text: &Text) -> Result<Vec<Machine>, String> {
             let mut machine = all.pop().unwrap_or_default();
             machine.peers.push(peer);
             all.push(machine);
-        } else if !all.is_empty() && words.get(2).is_some_and(|stratum| stratum.parse::<u8>().is_ok()) {
+        } else if !all.is_empty()
+            && words.get(2).is_some_and(|stratum| stratum.parse::<u8>().is_ok())
+        {
             if words[0].starts_with('*') {
                 return Err(NO_SOURCE.into());
             }
@@ -53,8 +58,12 @@ pub fn read(text: &Text) -> Result<Reading, String> {
         return Err(failure.map_or("No table of “ntpq -p” was found.", |_| NO_DAEMON).into());
     }
     let mut findings = judge_each(&machines, rules::RULES);
-    findings.extend(
-        failure.map(|line| Finding::fault(NO_DAEMON).check(CHECK_DAEMON).on([line.mark(line.text, "no daemon")])),
-    );
-    Ok(conclude(machines.len(), findings, &Vec::from_iter(machines.iter().filter_map(Machine::estimate))))
+    findings.extend(failure.map(|line| {
+        Finding::fault(NO_DAEMON).check(CHECK_DAEMON).on([line.mark(line.text, "no daemon")])
+    }));
+    Ok(conclude(
+        machines.len(),
+        findings,
+        &Vec::from_iter(machines.iter().filter_map(Machine::estimate)),
+    ))
 }

@@ -6,7 +6,8 @@ use explainer::own_data::{Line, Located, Span};
 use parsers::named_rows::Row;
 
 /// The columns after the name of a peer.
-const COLUMNS: [&str; 9] = ["refid", "st", "t", "when", "poll", "reach", "delay", "offset", "jitter"];
+const COLUMNS: [&str; 9] =
+    ["refid", "st", "t", "when", "poll", "reach", "delay", "offset", "jitter"];
 /// The column `reach` has a bit for each of this many polls.
 const REMEMBERED_POLLS: f64 = 8.0;
 
@@ -28,16 +29,23 @@ pub struct Peer {
 impl Peer {
     pub fn read(line: Line, words: &[&str]) -> Option<Peer> {
         // The column `t` is the only one with a single letter.
-        let is_kind = |word: &&str| word.len() == 1 && !word.starts_with(|it: char| it.is_ascii_digit());
+        let is_kind =
+            |word: &&str| word.len() == 1 && !word.starts_with(|it: char| it.is_ascii_digit());
         let (name, columns) = words.split_at(words.iter().skip(2).position(is_kind)?);
-        let [refid, stratum, _, when, poll, reach, delay, offset, jitter] = columns.first_chunk()?;
+        let [refid, stratum, _, when, poll, reach, delay, offset, jitter] =
+            columns.first_chunk()?;
         // With `-w`, a long name stands alone in the line before.
-        let remote = name.first().copied().or_else(|| Some(line.paste.line(line.number - 1)?.text.trim()))?;
+        let remote = name
+            .first()
+            .copied()
+            .or_else(|| Some(line.paste.line(line.number - 1)?.text.trim()))?;
         let peer = Peer {
             remote: remote.to_ascii_uppercase(),
             refid: refid.trim_matches('.').to_ascii_uppercase(),
             stratum: number(stratum)?,
-            is_overdue: seconds(when).zip(seconds(poll)).is_some_and(|(when, poll)| when > REMEMBERED_POLLS * poll),
+            is_overdue: seconds(when)
+                .zip(seconds(poll))
+                .is_some_and(|(when, poll)| when > REMEMBERED_POLLS * poll),
             reach: u8::from_str_radix(reach, 8).ok()?,
             delay: micros(delay)?.abs(),
             ahead: -micros(offset)?,
@@ -53,7 +61,8 @@ impl Peer {
     }
 
     pub fn has_local_reference(&self) -> bool {
-        matches!(&*self.refid, "LOCL" | "LCL" | "LOOP" | "127.0.0.1") || names_local_clock(&self.refid)
+        matches!(&*self.refid, "LOCL" | "LCL" | "LOOP" | "127.0.0.1")
+            || names_local_clock(&self.refid)
     }
 
     pub fn is_own_clock(&self) -> bool {
@@ -81,9 +90,11 @@ pub struct Machine {
 }
 
 impl Machine {
-    /// The tally code `o` marks a pulse source that sets the clock. The peer with `*` then only numbers the seconds.
+    /// The tally code `o` marks a pulse source that sets the clock. The peer with `*` then only
+    /// numbers the seconds.
     pub fn selected(&self) -> Option<&Peer> {
-        let pulse = self.peers.iter().find(|peer| peer.remote.starts_with('O') && peer.row.is("t", "l"));
+        let pulse =
+            self.peers.iter().find(|peer| peer.remote.starts_with('O') && peer.row.is("t", "l"));
         pulse.or_else(|| self.peers.iter().find(|peer| peer.remote.starts_with('*')))
     }
 

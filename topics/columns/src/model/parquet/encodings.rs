@@ -1,4 +1,5 @@
-//! The values within a page. Where the format leaves a choice, this makes the one that Arrow’s C++ writer makes.
+//! The values within a page. Where the format leaves a choice, this makes the one that Arrow’s C++
+//! writer makes.
 
 use crate::model::table::{Cell, Kind, NULL_RANK, flip_if_negative};
 use crate::model::varint;
@@ -11,8 +12,12 @@ const MINIBLOCKS: usize = 4;
 pub fn plain(cell: &Cell, kind: Kind, out: &mut Vec<u8>) {
     match cell {
         Cell::Null => {}
-        Cell::Number(days) if kind == Kind::Date => out.extend_from_slice(&(*days as i32).to_le_bytes()),
-        Cell::Number(key) if kind == Kind::Double => out.extend_from_slice(&flip_if_negative(*key).to_le_bytes()),
+        Cell::Number(days) if kind == Kind::Date => {
+            out.extend_from_slice(&(*days as i32).to_le_bytes())
+        }
+        Cell::Number(key) if kind == Kind::Double => {
+            out.extend_from_slice(&flip_if_negative(*key).to_le_bytes())
+        }
         Cell::Number(number) => out.extend_from_slice(&number.to_le_bytes()),
         Cell::Text(text) => {
             out.extend_from_slice(&(text.len() as u32).to_le_bytes());
@@ -21,7 +26,8 @@ pub fn plain(cell: &Cell, kind: Kind, out: &mut Vec<u8>) {
     }
 }
 
-/// Writes numbers of `width` bits each, and zeros up to `slots` numbers. `slots` is a multiple of eight.
+/// Writes numbers of `width` bits each, and zeros up to `slots` numbers. `slots` is a multiple of
+/// eight.
 fn pack(numbers: &[u64], slots: usize, width: u32, out: &mut Vec<u8>) {
     let end = out.len() + slots * width as usize / 8;
     let (mut held, mut bits) = (0u128, 0);
@@ -57,7 +63,11 @@ fn runs_and_packs(mut rest: &[u64], width: u32) -> Vec<u8> {
             out.extend(varint::unsigned((taken as u64) << 1));
             out.extend_from_slice(&first.to_le_bytes()[..width.div_ceil(8) as usize]);
         } else {
-            let packs = rest.chunks(PACK).take(MOST_PACKS).take_while(|eight| run_length(eight) < PACK).count();
+            let packs = rest
+                .chunks(PACK)
+                .take(MOST_PACKS)
+                .take_while(|eight| run_length(eight) < PACK)
+                .count();
             taken = rest.len().min(packs * PACK);
             out.push((packs as u8) << 1 | 1);
             pack(&rest[..taken], packs * PACK, width, &mut out);
@@ -67,11 +77,13 @@ fn runs_and_packs(mut rest: &[u64], width: u32) -> Vec<u8> {
     out
 }
 
-/// `DELTA_BINARY_PACKED`: the first number, then for each block its least difference and by how much each exceeds it.
+/// `DELTA_BINARY_PACKED`: the first number, then for each block its least difference and by how
+/// much each exceeds it.
 pub fn deltas(numbers: &[i64], kind: Kind) -> Vec<u8> {
     let per_miniblock = if kind == Kind::Date { 32 } else { 64 };
-    let mut out =
-        [per_miniblock * MINIBLOCKS, MINIBLOCKS, numbers.len()].map(|it| varint::unsigned(it as u64)).concat();
+    let mut out = [per_miniblock * MINIBLOCKS, MINIBLOCKS, numbers.len()]
+        .map(|it| varint::unsigned(it as u64))
+        .concat();
     out.extend(varint::zigzag(numbers.first().copied().unwrap_or(0)));
     let deltas = Vec::from_iter(numbers.windows(2).map(|pair| pair[1].wrapping_sub(pair[0])));
     for block in deltas.chunks(per_miniblock * MINIBLOCKS) {

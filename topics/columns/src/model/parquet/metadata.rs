@@ -1,4 +1,5 @@
-//! Page headers and the footer. Each function names its struct in `parquet.thrift`, which defines the field numbers.
+//! Page headers and the footer. Each function names its struct in `parquet.thrift`, which defines
+//! the field numbers.
 
 use super::pages::Pages;
 use super::{Encoding, encodings};
@@ -36,7 +37,8 @@ fn physical_type(column: &Column) -> usize {
     }
 }
 
-/// The first choice of a union: `STRING` as a logical type, `MILLIS` as a unit, `TYPE_ORDER` as a column order.
+/// The first choice of a union: `STRING` as a logical type, `MILLIS` as a unit, `TYPE_ORDER` as a
+/// column order.
 fn first_choice() -> Struct {
     Struct::default().nested(1, Struct::default())
 }
@@ -57,7 +59,11 @@ fn statistics(column: &Column, bounds: &RangeInclusive<u32>, nulls: usize) -> St
     // A minimum of 0.0 is written as −0.0, so that both zeros lie within the bounds.
     let is_zero = column.kind == Kind::Double && least == 0f64.to_le_bytes();
     let least = if is_zero { (-0f64).to_le_bytes().to_vec() } else { least };
-    let older = if column.is_text() { Struct::default() } else { Struct::default().binary(1, &most).binary(2, &least) };
+    let older = if column.is_text() {
+        Struct::default()
+    } else {
+        Struct::default().binary(1, &most).binary(2, &least)
+    };
     let is_exact = true;
     older.i64(3, nulls).binary(5, &most).binary(6, &least).bool(7, is_exact).bool(8, is_exact)
 }
@@ -65,8 +71,14 @@ fn statistics(column: &Column, bounds: &RangeInclusive<u32>, nulls: usize) -> St
 /// `PageHeader` with a `DictionaryPageHeader`.
 pub fn dictionary_header(entries: usize, bytes: usize) -> Vec<u8> {
     let is_sorted = false;
-    let details = Struct::default().i32(1, entries).i32(2, Encoding::Plain as usize).bool(3, is_sorted);
-    Struct::default().i32(1, DICTIONARY_PAGE).i32(2, bytes).i32(3, bytes).nested(7, details).finish()
+    let details =
+        Struct::default().i32(1, entries).i32(2, Encoding::Plain as usize).bool(3, is_sorted);
+    Struct::default()
+        .i32(1, DICTIONARY_PAGE)
+        .i32(2, bytes)
+        .i32(3, bytes)
+        .nested(7, details)
+        .finish()
 }
 
 /// `PageHeader` with a `DataPageHeaderV2`.
@@ -79,7 +91,11 @@ pub fn page_header(
 ) -> Vec<u8> {
     let (bytes, nulls) = (level_bytes + value_bytes, column.nulls_in(rows.clone()));
     let is_compressed = false;
-    let details = Struct::default().i32(1, rows.len()).i32(2, nulls).i32(3, rows.len()).i32(4, encoding as usize);
+    let details = Struct::default()
+        .i32(1, rows.len())
+        .i32(2, nulls)
+        .i32(3, rows.len())
+        .i32(4, encoding as usize);
     let details = details.i32(5, level_bytes).i32(6, REPETITION_LEVEL_BYTES).bool(7, is_compressed);
     let details = details.nested(8, statistics(column, &column.bounds(rows), nulls));
     Struct::default().i32(1, DATA_PAGE_V2).i32(2, bytes).i32(3, bytes).nested(8, details).finish()
@@ -111,7 +127,8 @@ pub fn chunk(
         about = about.i64(11, offset);
     }
     let nulls = column.nulls_in(rows.clone());
-    about = about.nested(12, statistics(column, bounds, nulls)).list(13, STRUCT, &page_counts(pages));
+    about =
+        about.nested(12, statistics(column, bounds, nulls)).list(13, STRUCT, &page_counts(pages));
     if column.is_text() || column.has_nulls {
         about = about.nested(16, sizes(column, rows, nulls));
     }
@@ -122,15 +139,20 @@ pub fn chunk(
 /// `SizeStatistics`.
 fn sizes(column: &Column, rows: Range<usize>, nulls: usize) -> Struct {
     let rows_by_level = [nulls, rows.len() - nulls].map(|count| varint::zigzag(count as i64));
-    let letters = rows.map(|row| if let Cell::Text(text) = column.cell(row) { text.len() } else { 0 }).sum();
-    let sizes = if column.is_text() { Struct::default().i64(1, letters) } else { Struct::default() };
+    let letters =
+        rows.map(|row| if let Cell::Text(text) = column.cell(row) { text.len() } else { 0 }).sum();
+    let sizes =
+        if column.is_text() { Struct::default().i64(1, letters) } else { Struct::default() };
     sizes.list(2, I64, &[]).list(3, I64, if column.has_nulls { &rows_by_level } else { &[] })
 }
 
 /// `SchemaElement`.
 fn schema_element(column: &Column) -> Struct {
     let repetition = if column.has_nulls { OPTIONAL } else { REQUIRED };
-    let bare = Struct::default().i32(1, physical_type(column)).i32(3, repetition).binary(4, column.name.as_bytes());
+    let bare = Struct::default()
+        .i32(1, physical_type(column))
+        .i32(3, repetition)
+        .binary(4, column.name.as_bytes());
     match column.kind {
         Kind::Integer | Kind::Double => bare,
         Kind::Text => bare.i32(6, UTF8).nested(10, first_choice()),
@@ -145,10 +167,16 @@ fn schema_element(column: &Column) -> Struct {
 
 /// A `PageEncodingStats` for each kind of page.
 fn page_counts(pages: &Pages) -> Vec<Vec<u8>> {
-    let mut counts = vec![(DICTIONARY_PAGE, Encoding::Plain, usize::from(!pages.dictionary.is_empty()))];
-    counts.extend(Encoding::ALL.map(|it| (DATA_PAGE, it, pages.encodings.iter().filter(|used| **used == it).count())));
+    let mut counts =
+        vec![(DICTIONARY_PAGE, Encoding::Plain, usize::from(!pages.dictionary.is_empty()))];
+    counts.extend(
+        Encoding::ALL
+            .map(|it| (DATA_PAGE, it, pages.encodings.iter().filter(|used| **used == it).count())),
+    );
     counts.retain(|(_, _, count)| *count > 0);
-    let written = |(page, encoding, count)| Struct::default().i32(1, page).i32(2, encoding as usize).i32(3, count);
+    let written = |(page, encoding, count)| {
+        Struct::default().i32(1, page).i32(2, encoding as usize).i32(3, count)
+    };
     counts.into_iter().map(written).map(Struct::finish).collect()
 }
 
@@ -160,7 +188,13 @@ pub fn group(chunks: &[Vec<u8>], rows: usize, bytes: Range<usize>) -> Vec<u8> {
 
 /// `FileMetaData`, with a `SchemaElement` for the table and for each column.
 pub fn footer(table: &Table, rows: usize, groups: &[Vec<u8>]) -> Vec<u8> {
-    let mut schema = vec![Struct::default().i32(3, REQUIRED).binary(4, b"schema").i32(5, table.columns.len()).finish()];
+    let mut schema = vec![
+        Struct::default()
+            .i32(3, REQUIRED)
+            .binary(4, b"schema")
+            .i32(5, table.columns.len())
+            .finish(),
+    ];
     schema.extend(table.columns.iter().map(|column| schema_element(column).finish()));
     Struct::default()
         .i32(1, FORMAT_VERSION)

@@ -1,4 +1,5 @@
-//! Writes Parquet files as pyarrow does without compression. Only a column with nulls is declared nullable.
+//! Writes Parquet files as pyarrow does without compression. Only a column with nulls is declared
+//! nullable.
 
 mod encodings;
 mod metadata;
@@ -49,7 +50,8 @@ pub struct Writer<'a> {
 impl<'a> Writer<'a> {
     /// Takes an encoding for each column.
     pub fn new(table: &'a Table, encodings: &[Encoding]) -> Writer<'a> {
-        let columns = table.columns.iter().zip(encodings).map(|(column, it)| ColumnWriter::new(column, *it));
+        let columns =
+            table.columns.iter().zip(encodings).map(|(column, it)| ColumnWriter::new(column, *it));
         Writer { table, columns: columns.collect() }
     }
 
@@ -63,7 +65,13 @@ impl<'a> Writer<'a> {
             for writer in &mut self.columns {
                 let (pages, offset) = (writer.chunk(rows.clone()), out.len());
                 let bounds = writer.column.bounds(rows.clone());
-                chunk_entries.push(metadata::chunk(writer.column, rows.clone(), &bounds, &pages, offset));
+                chunk_entries.push(metadata::chunk(
+                    writer.column,
+                    rows.clone(),
+                    &bounds,
+                    &pages,
+                    offset,
+                ));
                 out.extend(pages.dictionary);
                 out.extend(pages.data);
                 chunks.push(Chunk { bytes: (out.len() - offset) as u64, bounds });

@@ -25,18 +25,20 @@ pub struct Pages {
 pub struct ColumnWriter<'a> {
     pub column: &'a Column,
     encoding: Encoding,
-    /// The code of each rank in the current chunk. It is kept so that a small chunk of a long column costs little.
+    /// The code of each rank in the current chunk. It is kept so that a small chunk of a long
+    /// column costs little.
     code_of: Vec<u32>,
 }
 
 impl<'a> ColumnWriter<'a> {
     /// `Delta` is for whole numbers, and leaves texts and doubles plain.
     pub fn new(column: &'a Column, encoding: Encoding) -> ColumnWriter<'a> {
-        let encoding = if encoding == Encoding::Delta && matches!(column.kind, Kind::Text | Kind::Double) {
-            Encoding::Plain
-        } else {
-            encoding
-        };
+        let encoding =
+            if encoding == Encoding::Delta && matches!(column.kind, Kind::Text | Kind::Double) {
+                Encoding::Plain
+            } else {
+                encoding
+            };
         ColumnWriter { column, encoding, code_of: vec![NO_CODE; column.values.len()] }
     }
 
@@ -48,7 +50,9 @@ impl<'a> ColumnWriter<'a> {
         while !rows.is_empty() {
             let ranks = next_page(self.column, &rows);
             if self.encoding == Encoding::Delta {
-                let numbers = Vec::from_iter(ranks.iter().filter_map(|rank| self.column.value(*rank).number()));
+                let numbers = Vec::from_iter(
+                    ranks.iter().filter_map(|rank| self.column.value(*rank).number()),
+                );
                 self.add_page(
                     &mut pages,
                     &mut rows,
@@ -60,7 +64,9 @@ impl<'a> ColumnWriter<'a> {
             }
             let (mut body, mut taken) = (Vec::new(), 0);
             for batch in ranks.chunks(BATCH_ROWS) {
-                batch.iter().for_each(|rank| encodings::plain(self.column.value(*rank), self.column.kind, &mut body));
+                batch.iter().for_each(|rank| {
+                    encodings::plain(self.column.value(*rank), self.column.kind, &mut body)
+                });
                 taken += batch.len();
                 if body.len() >= PAGE_BYTES {
                     break;
@@ -83,7 +89,11 @@ impl<'a> ColumnWriter<'a> {
                     if *code == NO_CODE {
                         *code = entries.len() as u32;
                         entries.push(rank);
-                        encodings::plain(self.column.value(rank), self.column.kind, &mut dictionary);
+                        encodings::plain(
+                            self.column.value(rank),
+                            self.column.kind,
+                            &mut dictionary,
+                        );
                     }
                     codes.push(u64::from(*code));
                 }
@@ -91,18 +101,38 @@ impl<'a> ColumnWriter<'a> {
                     break;
                 }
             }
-            let body = encodings::codes(&codes, if entries.is_empty() { 0 } else { code_bits(entries.len()) });
+            let body = encodings::codes(
+                &codes,
+                if entries.is_empty() { 0 } else { code_bits(entries.len()) },
+            );
             self.add_page(pages, rows, taken, Encoding::Dictionary, &body);
         }
         entries.iter().for_each(|rank| self.code_of[*rank as usize] = NO_CODE);
-        pages.dictionary = [metadata::dictionary_header(entries.len(), dictionary.len()), dictionary].concat();
+        pages.dictionary =
+            [metadata::dictionary_header(entries.len(), dictionary.len()), dictionary].concat();
     }
 
-    fn add_page(&self, pages: &mut Pages, rows: &mut Range<usize>, taken: usize, encoding: Encoding, body: &[u8]) {
+    fn add_page(
+        &self,
+        pages: &mut Pages,
+        rows: &mut Range<usize>,
+        taken: usize,
+        encoding: Encoding,
+        body: &[u8],
+    ) {
         let page = rows.start..rows.start + taken;
-        let levels =
-            if self.column.has_nulls { encodings::levels(&self.column.ranks[page.clone()]) } else { Vec::new() };
-        pages.data.extend(metadata::page_header(self.column, page, encoding, levels.len(), body.len()));
+        let levels = if self.column.has_nulls {
+            encodings::levels(&self.column.ranks[page.clone()])
+        } else {
+            Vec::new()
+        };
+        pages.data.extend(metadata::page_header(
+            self.column,
+            page,
+            encoding,
+            levels.len(),
+            body.len(),
+        ));
         pages.data.extend(levels);
         pages.data.extend_from_slice(body);
         pages.encodings.push(encoding);

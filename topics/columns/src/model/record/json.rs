@@ -6,7 +6,8 @@ use parsers::json::{Dialect, Token, token, unescape};
 use std::mem::discriminant;
 
 const DEEPEST: usize = 16;
-/// The items of a list must fill at least one in this many of their fields, which bounds the size in Avro.
+/// The items of a list must fill at least one in this many of their fields, which bounds the size
+/// in Avro.
 const SPARSEST: usize = 4;
 
 pub struct Parsed {
@@ -19,12 +20,16 @@ pub struct Parsed {
 pub fn parse(text: &str) -> Result<Parsed, String> {
     let mut parser = Parser { rest: text, nulls: 0 };
     if !parser.take(Token::OpenObject) {
-        return Err("a record is one JSON object, which begins with “{”; paste a list of rows as a table".into());
+        return Err("a record is one JSON object, which begins with “{”; paste a list of rows as \
+                    a table"
+            .into());
     }
     let fields = parser.object(0)?;
     parser.take(Token::Comma);
     if !parser.rest.trim().is_empty() {
-        return Err("more text follows the first object; paste only one, or paste them all as a table".into());
+        return Err("more text follows the first object; paste only one, or paste them all as a \
+                    table"
+            .into());
     }
     Ok(Parsed { fields, nulls: parser.nulls })
 }
@@ -68,14 +73,19 @@ impl<'a> Parser<'a> {
     fn object(&mut self, depth: usize) -> Result<Vec<Field>, String> {
         let mut fields: Vec<Field> = Vec::new();
         while !self.take(Token::CloseObject) {
-            let name = self.text()?.ok_or_else(|| self.expected("a name in double quotation marks"))?;
+            let name =
+                self.text()?.ok_or_else(|| self.expected("a name in double quotation marks"))?;
             let brief = shorten(&name);
             if fields.iter().any(|field| field.name == name) {
                 return Err(format!("the name “{brief}” appears twice in one object; remove one"));
             }
             self.require(Token::Colon, "a colon")?;
             let number = fields.len() as u32 + 1;
-            fields.extend(self.value(&brief, depth + 1)?.map(|value| Field { number, name, value }));
+            fields.extend(self.value(&brief, depth + 1)?.map(|value| Field {
+                number,
+                name,
+                value,
+            }));
             self.comma_or(Token::CloseObject)?;
         }
         Ok(fields)
@@ -85,14 +95,17 @@ impl<'a> Parser<'a> {
         let mut items = Vec::new();
         while !self.take(Token::CloseArray) {
             if self.take(Token::OpenArray) {
-                return Err(format!("“{name}” is a list of lists, which Protobuf lacks; wrap each in an object"));
+                return Err(format!(
+                    "“{name}” is a list of lists, which Protobuf lacks; wrap each in an object"
+                ));
             }
             items.extend(self.value(name, depth + 1)?);
             self.comma_or(Token::CloseArray)?;
         }
         if !unify(items.iter_mut().collect()) {
             return Err(format!(
-                "the items of “{name}” differ in their types or in most fields; keep items of one shape"
+                "the items of “{name}” differ in their types or in most fields; keep items of one \
+                 shape"
             ));
         }
         Ok(items)
@@ -113,7 +126,9 @@ impl<'a> Parser<'a> {
     }
 
     fn word(&mut self) -> Result<Option<Value>, String> {
-        let end = self.rest.find(|letter: char| !letter.is_ascii_alphanumeric() && !"+-.".contains(letter));
+        let end = self
+            .rest
+            .find(|letter: char| !letter.is_ascii_alphanumeric() && !"+-.".contains(letter));
         let (word, rest) = self.rest.split_at(end.unwrap_or(self.rest.len()));
         let value = match (word, word.parse(), sim::decimal::parse(word)) {
             ("null", ..) => None,
@@ -124,7 +139,9 @@ impl<'a> Parser<'a> {
             }
             (_, _, Some(_)) => {
                 let number = shorten(word);
-                return Err(format!("{number} is too large for a signed 64-bit number; put it in quotation marks"));
+                return Err(format!(
+                    "{number} is too large for a signed 64-bit number; put it in quotation marks"
+                ));
             }
             _ => return Err(self.expected("a value")),
         };
@@ -139,7 +156,8 @@ impl<'a> Parser<'a> {
             Some((Token::Text(written), rest)) => {
                 // An error quotes the text from inside the string.
                 self.rest = self.rest.trim_start_matches('"');
-                let text = unescape(written).ok_or_else(|| self.expected("a valid escape after each backslash"))?;
+                let text = unescape(written)
+                    .ok_or_else(|| self.expected("a valid escape after each backslash"))?;
                 self.rest = rest;
                 Ok(Some(text))
             }
@@ -151,12 +169,14 @@ impl<'a> Parser<'a> {
     }
 }
 
-/// Gives values one type, by turning whole numbers among doubles into doubles. Returns whether that is possible.
+/// Gives values one type, by turning whole numbers among doubles into doubles. Returns whether that
+/// is possible.
 fn unify(mut values: Vec<&mut Value>) -> bool {
     if values.iter().any(|value| matches!(value, Value::Double { .. })) {
         for value in &mut values {
             if let Value::Number(number) = **value {
-                **value = Value::Double { bits: (number as f64).to_bits(), written: number.to_string() };
+                **value =
+                    Value::Double { bits: (number as f64).to_bits(), written: number.to_string() };
             }
         }
     }
@@ -174,23 +194,31 @@ fn unify(mut values: Vec<&mut Value>) -> bool {
     if items.is_empty() { unify_records(records) } else { unify(items) }
 }
 
-/// Gives records the same fields in the same order. A field that some of them lack becomes optional.
+/// Gives records the same fields in the same order. A field that some of them lack becomes
+/// optional.
 fn unify_records(mut records: Vec<&mut Vec<Field>>) -> bool {
     let count = records.len();
-    let filled = records.iter().flat_map(|fields| fields.iter()).filter(|it| it.value != Value::Optional(None));
+    let filled = records
+        .iter()
+        .flat_map(|fields| fields.iter())
+        .filter(|it| it.value != Value::Optional(None));
     let most_columns = SPARSEST * filled.count() / count.max(1);
     let mut columns: Vec<(String, Vec<Option<Value>>)> = Vec::new();
     for (row, fields) in records.iter_mut().enumerate() {
         for Field { name, value, .. } in fields.drain(..) {
-            let column = columns.iter().position(|(known, _)| *known == name).unwrap_or(columns.len());
+            let column =
+                columns.iter().position(|(known, _)| *known == name).unwrap_or(columns.len());
             if column == most_columns.max(SPARSEST) {
                 return false;
             }
             if column == columns.len() {
                 columns.push((name, vec![None; count]));
             }
-            columns[column].1[row] =
-                if let Value::Optional(present) = value { present.map(|it| *it) } else { Some(value) };
+            columns[column].1[row] = if let Value::Optional(present) = value {
+                present.map(|it| *it)
+            } else {
+                Some(value)
+            };
         }
     }
     for ((name, mut values), number) in columns.into_iter().zip(1..) {

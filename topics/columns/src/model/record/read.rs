@@ -36,17 +36,25 @@ impl Reader<'_> {
         let found = self.fields_in(message).ok_or(Failure::Malformed)?;
         let format = message.format;
         let slot = |(index, wanted): (usize, &Field)| {
-            let has_type = |field: &Field| discriminant(&field.value) == discriminant(&wanted.value);
+            let has_type =
+                |field: &Field| discriminant(&field.value) == discriminant(&wanted.value);
             let is_meant = |field: &Field| match format.has_field_numbers() {
                 true => field.number == wanted.number && has_type(field),
                 false => field.name == wanted.name,
             };
-            let default = if is_text(wanted) { Value::Text(String::new()) } else { Value::Number(0) };
+            let default =
+                if is_text(wanted) { Value::Text(String::new()) } else { Value::Number(0) };
             match (found.iter().find(|(field, _)| is_meant(field)), format) {
-                (Some((field, _)), Format::Avro) if !has_type(field) => Err(Failure::OtherType(index)),
-                (Some((field, source)), _) => Ok(Slot { value: Some(field.value.clone()), source: *source }),
+                (Some((field, _)), Format::Avro) if !has_type(field) => {
+                    Err(Failure::OtherType(index))
+                }
+                (Some((field, source)), _) => {
+                    Ok(Slot { value: Some(field.value.clone()), source: *source })
+                }
                 (None, Format::Avro) if !self.has_defaults => Err(Failure::NoDefault(index)),
-                (None, Format::Avro | Format::Protobuf) => Ok(Slot { value: Some(default), source: None }),
+                (None, Format::Avro | Format::Protobuf) => {
+                    Ok(Slot { value: Some(default), source: None })
+                }
                 (None, Format::Json | Format::Thrift) => Ok(Slot { value: None, source: None }),
             }
         };
@@ -64,13 +72,19 @@ impl Reader<'_> {
                     let parsed = json::parse(&cursor.text(message.bytes.len())?).ok()?;
                     return Some(parsed.fields.into_iter().zip((0..).map(Some)).collect());
                 }
-                (Format::Protobuf, None) | (Format::Thrift, Some(&thrift::STOP)) => return Some(found),
+                (Format::Protobuf, None) | (Format::Thrift, Some(&thrift::STOP)) => {
+                    return Some(found);
+                }
                 (Format::Protobuf, _) => protobuf_field(&mut cursor)?,
-                (Format::Thrift, _) => thrift_field(&mut cursor, found.last().map_or(0, |(field, _)| field.number))?,
-                (Format::Avro, _) => match self.writer_schema.unwrap_or(self.schema).get(found.len()) {
-                    Some(declared) => avro_field(&mut cursor, declared)?,
-                    None => return Some(found),
-                },
+                (Format::Thrift, _) => {
+                    thrift_field(&mut cursor, found.last().map_or(0, |(field, _)| field.number))?
+                }
+                (Format::Avro, _) => {
+                    match self.writer_schema.unwrap_or(self.schema).get(found.len()) {
+                        Some(declared) => avro_field(&mut cursor, declared)?,
+                        None => return Some(found),
+                    }
+                }
             };
             found.push((field, source));
         }
@@ -83,7 +97,11 @@ fn is_text(field: &Field) -> bool {
 
 fn protobuf_field(cursor: &mut Cursor) -> Option<Field> {
     let (tag, first) = (cursor.unsigned()?, cursor.unsigned()?);
-    let value = if tag & 7 == WIRE_VARINT { Value::Number(first as i64) } else { Value::Text(cursor.text(first)?) };
+    let value = if tag & 7 == WIRE_VARINT {
+        Value::Number(first as i64)
+    } else {
+        Value::Text(cursor.text(first)?)
+    };
     Some(Field { number: (tag >> 3) as u32, name: String::new(), value })
 }
 
@@ -102,6 +120,7 @@ fn thrift_field(cursor: &mut Cursor, previous: u32) -> Option<Field> {
 
 fn avro_field(cursor: &mut Cursor, declared: &Field) -> Option<Field> {
     let first = cursor.zigzag()?;
-    let value = if is_text(declared) { Value::Text(cursor.text(first)?) } else { Value::Number(first) };
+    let value =
+        if is_text(declared) { Value::Text(cursor.text(first)?) } else { Value::Number(first) };
     Some(Field { value, ..declared.clone() })
 }

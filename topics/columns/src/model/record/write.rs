@@ -1,6 +1,8 @@
 //! Encodes a record, and notes what each byte is for. Whole numbers are `int64`, `i64` and `long`.
 
-use super::{Field, Format, Message, Piece, Role, Value, WIRE_EIGHT_BYTES, WIRE_VARINT, WIRE_WITH_LENGTH};
+use super::{
+    Field, Format, Message, Piece, Role, Value, WIRE_EIGHT_BYTES, WIRE_VARINT, WIRE_WITH_LENGTH,
+};
 use crate::model::{thrift, varint};
 use parsers::json;
 
@@ -25,7 +27,8 @@ impl Message {
 
     fn record(&mut self, fields: &[Field]) {
         // Protobuf writes fields by their numbers, and the others as they are declared.
-        let key = |field: &Field| if self.format == Format::Protobuf { field.number.into() } else { 0 };
+        let key =
+            |field: &Field| if self.format == Format::Protobuf { field.number.into() } else { 0 };
         let order = sim::order::sorted_indices(&Vec::from_iter(fields.iter().map(key)));
         if self.format == Format::Json {
             self.put(Role::Mark, b"{");
@@ -43,12 +46,19 @@ impl Message {
                 Format::Json => {
                     self.put(Role::Name, (json::quoted(name) + ":").as_bytes());
                     self.json(value);
-                    self.comma_if(fields[index + 1..].iter().any(|later| later.value != Value::Optional(None)));
+                    self.comma_if(
+                        fields[index + 1..]
+                            .iter()
+                            .any(|later| later.value != Value::Optional(None)),
+                    );
                 }
                 Format::Protobuf if is_default(value) => {}
                 Format::Protobuf => self.protobuf_field(*number, value),
                 Format::Thrift => {
-                    self.put(Role::Tag, &thrift::field_header(previous, *number, thrift_type(value)));
+                    self.put(
+                        Role::Tag,
+                        &thrift::field_header(previous, *number, thrift_type(value)),
+                    );
                     if !matches!(value, Value::Bool(_)) {
                         self.thrift(value);
                     }
@@ -93,13 +103,17 @@ impl Message {
     fn protobuf_field(&mut self, number: u32, value: &Value) {
         let wire = match value {
             // Numbers are packed behind one tag, but each text or record in a list has its own.
-            Value::List(items) if matches!(items.first(), Some(Value::Text(_) | Value::Record(_))) => {
+            Value::List(items)
+                if matches!(items.first(), Some(Value::Text(_) | Value::Record(_))) =>
+            {
                 return items.iter().for_each(|item| self.protobuf_field(number, item));
             }
             Value::Bool(_) | Value::Number(_) => WIRE_VARINT,
             Value::Double { .. } => WIRE_EIGHT_BYTES,
             Value::Text(_) | Value::List(_) | Value::Record(_) => WIRE_WITH_LENGTH,
-            Value::Optional(present) => return present.iter().for_each(|value| self.protobuf_field(number, value)),
+            Value::Optional(present) => {
+                return present.iter().for_each(|value| self.protobuf_field(number, value));
+            }
         };
         let mut body = Message::empty(self.format);
         body.protobuf(value);
@@ -174,7 +188,9 @@ fn is_default(value: &Value) -> bool {
     match value {
         Value::Text(text) => text.is_empty(),
         Value::List(items) => items.is_empty(),
-        other => matches!(other, Value::Bool(false) | Value::Number(0) | Value::Double { bits: 0, .. }),
+        other => {
+            matches!(other, Value::Bool(false) | Value::Number(0) | Value::Double { bits: 0, .. })
+        }
     }
 }
 

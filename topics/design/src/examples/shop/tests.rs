@@ -29,7 +29,8 @@ fn the_article_s_settings_change_no_other_design() {
 
 #[test]
 fn the_controls_do_what_the_article_says() {
-    let claims = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/claims.txt")).unwrap();
+    let claims =
+        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/claims.txt")).unwrap();
     let mut wrong = Vec::new();
     for line in claims.lines().filter(|line| !line.starts_with('#')) {
         let (query, conditions) = line.split_once(" | ").expect(line);
@@ -44,11 +45,12 @@ fn the_controls_do_what_the_article_says() {
 
 #[test]
 fn a_released_step_runs_the_design_that_it_was_released_with() {
-    let figures = |player: &dyn Player| Vec::from_iter(player.readouts().into_iter().map(|it| it.value));
+    let figures =
+        |player: &dyn Player| Vec::from_iter(player.readouts().into_iter().map(|it| it.value));
     for line in include_str!("../../../tests/released_steps.txt").lines() {
         let (name, query) = line.split_once(' ').expect(line);
-        let step =
-            laws::steps::steps(&crate::REGISTRATION).find(|at| format!("{}.{}", at.lesson.slug, at.number) == name);
+        let step = laws::steps::steps(&crate::REGISTRATION)
+            .find(|at| format!("{}.{}", at.lesson.slug, at.number) == name);
         let (shown, mut released) = (step.expect(name).ended(), open(query));
         released.seek(shown.now());
         assert_eq!(figures(&*shown), figures(&*released), "{name}");

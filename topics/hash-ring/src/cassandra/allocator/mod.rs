@@ -1,7 +1,9 @@
-//! The tokens that a joining node chooses with `allocate_tokens_for_local_replication_factor`, in Cassandra 4.0 to 5.0.
+//! The tokens that a joining node chooses with `allocate_tokens_for_local_replication_factor`, in
+//! Cassandra 4.0 to 5.0.
 //!
-//! Only a ring's very first token is random, and it merely turns the ring. So all clusters of the same shape whose nodes
-//! have joined in the same order have the same shares, unless two candidates for a token are equally good.
+//! Only a ring's very first token is random, and it merely turns the ring. So all clusters of the
+//! same shape whose nodes have joined in the same order have the same shares, unless two candidates
+//! for a token are equally good.
 
 mod replicated;
 mod splits;
@@ -9,7 +11,8 @@ mod unreplicated;
 
 use sim::order;
 
-/// The allocator's work grows with the square of the number of tokens. On a larger ring, nodes get random tokens.
+/// The allocator's work grows with the square of the number of tokens. On a larger ring, nodes get
+/// random tokens.
 pub const MOST_ALLOCATED_TOKENS: usize = 3_200;
 const WHOLE_RING: f64 = 18_446_744_073_709_551_616.0;
 
@@ -35,10 +38,12 @@ struct Token {
 }
 
 pub fn has_room(members: &[Member], new_tokens: usize) -> bool {
-    members.iter().map(|member| member.tokens.len()).sum::<usize>() + new_tokens <= MOST_ALLOCATED_TOKENS
+    members.iter().map(|member| member.tokens.len()).sum::<usize>() + new_tokens
+        <= MOST_ALLOCATED_TOKENS
 }
 
-/// Returns `None` if the ring is too large, or if Cassandra refuses: with several racks, but fewer than replicas.
+/// Returns `None` if the ring is too large, or if Cassandra refuses: with several racks, but fewer
+/// than replicas.
 pub fn allocate(members: &[Member], newcomer: &Newcomer, replicas: usize) -> Option<Vec<i64>> {
     if !has_room(members, newcomer.token_count) {
         return None;
@@ -56,11 +61,17 @@ pub fn allocate(members: &[Member], newcomer: &Newcomer, replicas: usize) -> Opt
         unreplicated::allocate(ring_of(members, by_node), newcomer)
     } else if rack_count == replicas {
         // Each rack has one replica of every key, so it is a ring of its own, without replication.
-        let own_rack = |node: usize, member: &Member| (member.rack == newcomer.rack).then_some(node);
+        let own_rack =
+            |node: usize, member: &Member| (member.rack == newcomer.rack).then_some(node);
         unreplicated::allocate(ring_of(members, own_rack), newcomer)
     } else if rack_count > replicas {
         let by_rack = |_: usize, member: &Member| Some(usize::from(member.rack));
-        replicated::allocate(ring_of(members, by_rack), newcomer, usize::from(newcomer.rack), replicas)
+        replicated::allocate(
+            ring_of(members, by_rack),
+            newcomer,
+            usize::from(newcomer.rack),
+            replicas,
+        )
     } else if rack_count > 1 {
         return None;
     } else if members.len() < replicas {
@@ -93,7 +104,8 @@ fn previous(ring: &[Token], index: usize) -> Token {
     ring[(index + ring.len() - 1) % ring.len()]
 }
 
-/// The share of the ring from one token clockwise to another. From a token to itself, it is the whole ring.
+/// The share of the ring from one token clockwise to another. From a token to itself, it is the
+/// whole ring.
 fn share(from: i64, to: i64) -> f64 {
     if from == to { 1.0 } else { to.wrapping_sub(from) as u64 as f64 / WHOLE_RING }
 }

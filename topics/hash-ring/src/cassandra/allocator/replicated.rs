@@ -1,5 +1,5 @@
-//! Tokens on a ring with replication. The middle of each range is a candidate. One by one, the newcomer takes those that
-//! bring the shares of nodes and of single tokens nearest to the ideal.
+//! Tokens on a ring with replication. The middle of each range is a candidate. One by one, the
+//! newcomer takes those that bring the shares of nodes and of single tokens nearest to the ideal.
 
 use super::{Newcomer, Token, part_way, previous, share, splits};
 use sim::order;
@@ -13,18 +13,24 @@ pub fn allocate(ring: Vec<Token>, newcomer: &Newcomer, group: usize, replicas: u
     }
     let node = ring.iter().map(|token| token.node + 1).max().unwrap_or(0);
     let middle = |index: usize| part_way(previous(&ring, index).value, ring[index].value, 0.5);
-    let candidates = Vec::from_iter((0..ring.len()).map(|index| Token { value: middle(index), node, group }));
+    let candidates =
+        Vec::from_iter((0..ring.len()).map(|index| Token { value: middle(index), node, group }));
     let mut ring = Ring::new(ring, node, wanted, replicas);
 
     let rate = |ring: &Ring, candidate: usize, taken: usize| {
-        (order::sort_key(ring.gain(candidates[candidate], (taken + 1) as f64 / wanted as f64)), candidate)
+        (
+            order::sort_key(ring.gain(candidates[candidate], (taken + 1) as f64 / wanted as f64)),
+            candidate,
+        )
     };
-    let mut queue = BinaryHeap::from_iter((0..candidates.len()).map(|candidate| rate(&ring, candidate, 0)));
+    let mut queue =
+        BinaryHeap::from_iter((0..candidates.len()).map(|candidate| rate(&ring, candidate, 0)));
     let mut chosen = Vec::new();
     while chosen.len() < wanted
         && let Some((_, candidate)) = queue.pop()
     {
-        // Only the candidate at the head of the queue is rated anew, so the choice is good, but not always the best.
+        // Only the candidate at the head of the queue is rated anew, so the choice is good, but not
+        // always the best.
         let rated = rate(&ring, candidate, chosen.len());
         if queue.peek().is_some_and(|next| rated.0 < next.0) {
             queue.push(rated);
@@ -82,7 +88,8 @@ impl Ring {
         earlier.iter().rev().chain(later.iter().rev()).copied()
     }
 
-    /// A token's span reaches back to a token of its own group, or until other groups have all replicas.
+    /// A token's span reaches back to a token of its own group, or until other groups have all
+    /// replicas.
     fn span(&self, token: Token, before: impl Iterator<Item = Token>) -> f64 {
         let mut groups = Vec::new();
         for other in before {
@@ -100,19 +107,29 @@ impl Ring {
         self.tokens.partition_point(|token| token.value < new.value)
     }
 
-    /// A new token can shorten only the spans of the next token of each of the next `replicas` groups.
+    /// A new token can shorten only the spans of the next token of each of the next `replicas`
+    /// groups.
     fn effects(&self, new: Token) -> Vec<Effect> {
         let place = self.place_of(new);
         let after = self.span(new, self.before(place));
-        let mut effects = vec![Effect { index: None, node: new.node, before: self.ideal_span, after }];
+        let mut effects =
+            vec![Effect { index: None, node: new.node, before: self.ideal_span, after }];
         let mut groups = Vec::new();
         for (passed, index) in (place..self.tokens.len()).chain(0..place).enumerate() {
             let token = self.tokens[index];
             if groups.contains(&token.group) {
                 continue;
             }
-            let after = self.span(token, self.before(index).take(passed).chain([new]).chain(self.before(place)));
-            effects.push(Effect { index: Some(index), node: token.node, before: self.spans[index], after });
+            let after = self.span(
+                token,
+                self.before(index).take(passed).chain([new]).chain(self.before(place)),
+            );
+            effects.push(Effect {
+                index: Some(index),
+                node: token.node,
+                before: self.spans[index],
+                after,
+            });
             groups.push(token.group);
             if groups.len() == self.replicas {
                 break;
@@ -121,8 +138,8 @@ impl Ring {
         effects
     }
 
-    /// By how much a new token lowers the squared distances from the ideal. The newcomer's own share counts with
-    /// `own_weight`, which grows to 1 with its last token.
+    /// By how much a new token lowers the squared distances from the ideal. The newcomer's own
+    /// share counts with `own_weight`, which grows to 1 with its last token.
     fn gain(&self, new: Token, own_weight: f64) -> f64 {
         let error = |span: f64| (span - self.ideal_span) * (span - self.ideal_span);
         let effects = self.effects(new);
@@ -132,9 +149,11 @@ impl Ring {
             gain += (error(effect.before) - error(effect.after)) / (token_count * token_count);
             let is_same_node = |other: &&Effect| other.node == effect.node;
             if effects[..nth].iter().all(|other| other.node != effect.node) {
-                let growth: f64 = effects.iter().filter(is_same_node).map(|it| it.after - it.before).sum();
+                let growth: f64 =
+                    effects.iter().filter(is_same_node).map(|it| it.after - it.before).sum();
                 let weight = if effect.node == new.node { own_weight } else { 1.0 };
-                gain += weight * (error(owned / token_count) - error((owned + growth) / token_count));
+                gain +=
+                    weight * (error(owned / token_count) - error((owned + growth) / token_count));
             }
         }
         gain

@@ -12,7 +12,9 @@ pub fn allocate(ring: Vec<Token>, newcomer: &Newcomer) -> Vec<i64> {
     let mut chosen = Vec::new();
     while chosen.len() < newcomer.token_count {
         let token = match longest_range(&ring) {
-            Some((from, to)) => part_way(from, to, EARLIEST_CUT + CUT_LEEWAY * random.next_double()),
+            Some((from, to)) => {
+                part_way(from, to, EARLIEST_CUT + CUT_LEEWAY * random.next_double())
+            }
             None => newcomer.random_token,
         };
         ring.insert(ring.partition_point(|other| *other < token), token);
@@ -23,12 +25,14 @@ pub fn allocate(ring: Vec<Token>, newcomer: &Newcomer) -> Vec<i64> {
 
 fn longest_range(ring: &[i64]) -> Option<(i64, i64)> {
     let starts = ring.last().into_iter().chain(ring).copied();
-    let longer =
-        |best: (i64, i64), next: (i64, i64)| if share(next.0, next.1) > share(best.0, best.1) { next } else { best };
+    let longer = |best: (i64, i64), next: (i64, i64)| {
+        if share(next.0, next.1) > share(best.0, best.1) { next } else { best }
+    };
     starts.zip(ring.iter().copied()).reduce(longer)
 }
 
-/// The generator that `java.util.Random` specifies. Cassandra seeds it with the number of tokens on the ring.
+/// The generator that `java.util.Random` specifies. Cassandra seeds it with the number of tokens on
+/// the ring.
 struct JavaRandom(u64);
 
 impl JavaRandom {
@@ -41,7 +45,8 @@ impl JavaRandom {
     }
 
     fn next_bits(&mut self, bits: u32) -> u64 {
-        self.0 = self.0.wrapping_mul(Self::MULTIPLIER).wrapping_add(Self::INCREMENT) % (1 << Self::STATE_BITS);
+        self.0 = self.0.wrapping_mul(Self::MULTIPLIER).wrapping_add(Self::INCREMENT)
+            % (1 << Self::STATE_BITS);
         self.0 >> (Self::STATE_BITS - bits)
     }
 

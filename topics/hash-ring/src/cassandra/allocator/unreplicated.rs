@@ -1,4 +1,5 @@
-//! Tokens on a ring where each key has one replica: the newcomer cuts the longest ranges of the fullest nodes.
+//! Tokens on a ring where each key has one replica: the newcomer cuts the longest ranges of the
+//! fullest nodes.
 
 use super::{Newcomer, Token, largest_first, part_way, previous, share, splits};
 
@@ -7,14 +8,17 @@ const SMALLEST_PART: f64 = 0.1;
 
 pub fn allocate(ring: Vec<Token>, newcomer: &Newcomer) -> Vec<i64> {
     let wanted = newcomer.token_count;
-    let lengths = Vec::from_iter((0..ring.len()).map(|index| share(previous(&ring, index).value, ring[index].value)));
+    let lengths = Vec::from_iter(
+        (0..ring.len()).map(|index| share(previous(&ring, index).value, ring[index].value)),
+    );
     let mut owned = vec![0.0; ring.iter().map(|token| token.node + 1).max().unwrap_or(0)];
     for (token, length) in ring.iter().zip(&lengths) {
         owned[token.node] += length;
     }
     let (givers, mean) = choose_givers(&owned, wanted);
 
-    // The shares are meant to differ a little, so that the next newcomer finds clearly fullest nodes.
+    // The shares are meant to differ a little, so that the next newcomer finds clearly fullest
+    // nodes.
     let nodes = owned.iter().filter(|share| **share > 0.0).count();
     let narrowing = ((wanted + 1) as f64 / (nodes + 1) as f64).min(1.0);
     let spread = mean * narrowing * 2.0 / (2 * wanted + 1) as f64;
@@ -23,17 +27,24 @@ pub fn allocate(ring: Vec<Token>, newcomer: &Newcomer) -> Vec<i64> {
     let mut chosen = Vec::new();
     for (nth, giver) in givers.iter().copied().enumerate() {
         let cuts = wanted / givers.len() + usize::from(nth < wanted % givers.len());
-        let ranges = Vec::from_iter(longest_first.iter().copied().filter(|it| ring[*it].node == giver).take(cuts));
+        let ranges = Vec::from_iter(
+            longest_first.iter().copied().filter(|it| ring[*it].node == giver).take(cuts),
+        );
         let keeps = mean + spread / 2.0 - spread * nth as f64 / givers.len() as f64;
         let part = (owned[giver] - keeps) / ranges.iter().map(|range| lengths[*range]).sum::<f64>();
         let part = part.clamp(SMALLEST_PART, 1.0 - SMALLEST_PART);
-        chosen.extend(ranges.iter().map(|range| part_way(previous(&ring, *range).value, ring[*range].value, part)));
+        chosen.extend(
+            ranges
+                .iter()
+                .map(|range| part_way(previous(&ring, *range).value, ring[*range].value, part)),
+        );
     }
     // The givers may have too few ranges, as on an empty ring.
     if chosen.len() < wanted { splits::allocate(ring, newcomer) } else { chosen }
 }
 
-/// The fullest nodes, as long as each has more than the mean share of them and the newcomer. Returns that mean, too.
+/// The fullest nodes, as long as each has more than the mean share of them and the newcomer.
+/// Returns that mean, too.
 fn choose_givers(owned: &[f64], most: usize) -> (Vec<usize>, f64) {
     let (mut givers, mut sum, mut mean) = (Vec::new(), 0.0, 0.0);
     for node in largest_first(owned).into_iter().take(most) {

@@ -40,7 +40,9 @@ pub fn fit(text: &str) -> Fit {
             && bare_key(line).starts_with(|c: char| c.is_ascii_alphabetic())
             && !line.ends_with(':')
     };
-    let is_dumped = |line: &str| line.starts_with("ITEM ") || (line.starts_with("key=") && line.contains(" exp="));
+    let is_dumped = |line: &str| {
+        line.starts_with("ITEM ") || (line.starts_with("key=") && line.contains(" exp="))
+    };
     Fit::Likely
         .only_if(is_mostly(text, |line| has_prefix(line) || is_dumped(line)))
         .max(Fit::Possible.only_if(is_mostly(text, is_word)))
@@ -51,36 +53,51 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     if let Some(why) = other_output(text.as_str()) {
         return Err(why.into());
     }
-    let mut keys =
-        Keys { is_dump: text.as_str().contains(" s]\n") || text.as_str().contains(" exp="), ..Keys::default() };
-    keys.find_header(&Vec::from_iter(text.lines().filter(|line| !line.text.trim().is_empty()).take(HEAD_LINES + 1)))?;
+    let mut keys = Keys {
+        is_dump: text.as_str().contains(" s]\n") || text.as_str().contains(" exp="),
+        ..Keys::default()
+    };
+    keys.find_header(&Vec::from_iter(
+        text.lines().filter(|line| !line.text.trim().is_empty()).take(HEAD_LINES + 1),
+    ))?;
     Ok(Reading::Rows(Box::new(keys)))
 }
 
 /// SCAN prints a list of two entries: its cursor, and the list of keys.
 fn is_cursor(line: Line) -> bool {
-    let number =
-        line.text.trim_start().strip_prefix("1) ").and_then(|it| it.trim().trim_matches('"').parse::<u64>().ok());
-    // The next line is not known far into a long text. There, a list that begins again is a further reply of SCAN.
-    let is_list =
-        |next: Line| without_number(next.text).is_some_and(|it| it.starts_with('(') || without_number(it).is_some());
+    let number = line
+        .text
+        .trim_start()
+        .strip_prefix("1) ")
+        .and_then(|it| it.trim().trim_matches('"').parse::<u64>().ok());
+    // The next line is not known far into a long text. There, a list that begins again is a further
+    // reply of SCAN.
+    let is_list = |next: Line| {
+        without_number(next.text)
+            .is_some_and(|it| it.starts_with('(') || without_number(it).is_some())
+    };
     number.is_some() && line.paste.line(line.number + 1).map_or(line.number > MARKED_LINES, is_list)
 }
 
 impl Keys {
     /// A header names a column “key”, or has a border below it.
     fn find_header(&mut self, head: &[Line]) -> Result<(), String> {
-        let is_query = |line: &Line| line.text.split_whitespace().any(|word| word.eq_ignore_ascii_case("select"));
+        let is_query = |line: &Line| {
+            line.text.split_whitespace().any(|word| word.eq_ignore_ascii_case("select"))
+        };
         for (index, (line, next)) in head.iter().zip(head.iter().skip(1)).enumerate() {
             let sign = separator(line.text);
             let cells = sign.unwrap_or(Separator::None).split(line.text);
-            let named = cells.iter().position(|cell| line.paste.field(cell.trim_end_matches(':')).is_some());
+            let named = cells
+                .iter()
+                .position(|cell| line.paste.field(cell.trim_end_matches(':')).is_some());
             let named = if index == 0 || sign.is_some() { named } else { None };
             let is_underlined = is_rule(next.text) && !is_query(line);
             if named.is_none() && is_underlined && cells.len() > 1 {
                 return Err(NO_KEY_COLUMN.into());
             }
-            let is_first = head[..index].iter().all(|it| is_rule(it.text)) || head[..index].iter().any(is_query);
+            let is_first = head[..index].iter().all(|it| is_rule(it.text))
+                || head[..index].iter().any(is_query);
             if named.is_some() || (is_underlined && is_first) {
                 let column = named.unwrap_or(0);
                 line.paste.mark_heading(line.span(cells[column]), "Key");
@@ -106,18 +123,27 @@ impl Rows for Keys {
         if line.number <= self.header || matches!(text, "" | "[" | "]") || is_rule(text) {
             return Ok(());
         }
-        let entry = std::iter::successors(Some(text), |it| without_number(it)).last().unwrap_or(text);
-        if is_message(entry) || is_footer(text) || is_cursor(line) || self.is_dump && text == "END" {
+        let entry =
+            std::iter::successors(Some(text), |it| without_number(it)).last().unwrap_or(text);
+        if is_message(entry) || is_footer(text) || is_cursor(line) || self.is_dump && text == "END"
+        {
             line.skip("a message of the client");
             return Ok(());
         }
         if let Some((column, separator)) = self.column {
-            return separator.split(text).get(column).map_or(Ok(()), |cell| self.add(line, cell, cell.as_bytes()));
+            return separator
+                .split(text)
+                .get(column)
+                .map_or(Ok(()), |cell| self.add(line, cell, cell.as_bytes()));
         }
         // A list from source code: `["user:1", "user:2"]`.
-        let list = text.trim_end_matches(',').strip_prefix('[').and_then(|list| list.strip_suffix(']'));
+        let list =
+            text.trim_end_matches(',').strip_prefix('[').and_then(|list| list.strip_suffix(']'));
         match list.filter(|list| list.contains(['"', '\''])) {
-            Some(list) => Separator::Byte(b',').split(list).iter().try_for_each(|it| self.add(line, it, &key_in(it))),
+            Some(list) => Separator::Byte(b',')
+                .split(list)
+                .iter()
+                .try_for_each(|it| self.add(line, it, &key_in(it))),
             None => self.add(line, entry, &key_in(entry)),
         }
     }
@@ -128,7 +154,8 @@ impl Rows for Keys {
 
     fn finish(self: Box<Self>, _: &Text) -> Result<Imported, String> {
         let keys = &self.list.keys;
-        let (shown, joint) = if keys.len() > 3 { (1, ", the first of them") } else { (keys.len() as u32, ":") };
+        let (shown, joint) =
+            if keys.len() > 3 { (1, ", the first of them") } else { (keys.len() as u32, ":") };
         let first = Vec::from_iter((0..shown).map(|id| keys.text(id)));
         let names = list_names(first.iter().map(String::as_str)).ok_or("No keys were found.")?;
         let summary = format!("{}{joint} {names}", count(keys.len(), "key"));

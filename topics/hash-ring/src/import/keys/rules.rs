@@ -22,11 +22,21 @@ fn common_tag(list: &KeyList) -> Option<Finding> {
         return None;
     }
     Some(
-        Finding::risk(format!("{} of the keys share the hash tag {{{}}}.", number(keys), shorten(tag)))
-            .because("Redis Cluster hashes only the tag, so one master gets them all. A new tag makes a new key.")
-            .on_field("Key")
-            .lesson("hash-ring/others.10")
-            .check("Look up which commands and scripts use these keys together: only those need a common tag."),
+        Finding::risk(format!(
+            "{} of the keys share the hash tag {{{}}}.",
+            number(keys),
+            shorten(tag)
+        ))
+        .because(
+            "Redis Cluster hashes only the tag, so one master gets them all. A new tag makes a \
+             new key.",
+        )
+        .on_field("Key")
+        .lesson("hash-ring/others.10")
+        .check(
+            "Look up which commands and scripts use these keys together: only those need a common \
+             tag.",
+        ),
     )
 }
 
@@ -48,8 +58,7 @@ fn spread(list: &KeyList) -> Option<Finding> {
     if list.keys.len() >= ENOUGH_KEYS {
         return None;
     }
-    Some(
-        Finding::note("With this few keys, chance decides how evenly they spread.")
-            .check("The simulation shows where each one lands. Paste a thousand or more to judge the balance."),
-    )
+    Some(Finding::note("With this few keys, chance decides how evenly they spread.").check(
+        "The simulation shows where each one lands. Paste a thousand or more to judge the balance.",
+    ))
 }

@@ -1,5 +1,6 @@
-//! Which requests still find enough replicas while nodes are down. A listing does not name the keyspace's strategy, so
-//! whatever depends on racks is said with that condition, unless the keyspace is pasted, too.
+//! Which requests still find enough replicas while nodes are down. A listing does not name the
+//! keyspace's strategy, so whatever depends on racks is said with that condition, unless the
+//! keyspace is pasted, too.
 
 use super::cluster::{Centre, Cluster};
 use super::keyspace;
@@ -8,8 +9,8 @@ use crate::cassandra::USUAL_REPLICAS;
 
 /// Owns is printed with one decimal or more.
 const ROUNDING_PERCENT: f64 = 0.051;
-const OTHER_REQUESTS: &str =
-    "Requests at ALL can fail, and so can those to a keyspace with fewer replicas, such as system_auth.";
+const OTHER_REQUESTS: &str = "Requests at ALL can fail, and so can those to a keyspace with fewer \
+                              replicas, such as system_auth.";
 
 /// The state of a data centre's keys, from the best to the worst.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -37,18 +38,49 @@ enum Availability {
 
 /// Describes the data centre that is worst off.
 pub fn effect_of_down_nodes(cluster: &Cluster) -> Option<String> {
-    let affected = cluster.current().centres.iter().filter(|centre| centre.nodes.iter().any(Node::is_down));
+    let affected =
+        cluster.current().centres.iter().filter(|centre| centre.nodes.iter().any(Node::is_down));
     Some(match affected.map(availability).max()? {
-        Availability::Quorum => format!("At this replication factor, keys still have a quorum. {OTHER_REQUESTS}"),
-        Availability::QuorumIfRackAware => format!("With NetworkTopologyStrategy, keys still have a quorum in the other racks; SimpleStrategy ignores racks. {OTHER_REQUESTS}"),
-        Availability::QuorumUpTo { factor } => format!("Keys still have a quorum, unless the replication factor is above {factor}, which Owns cannot show. {OTHER_REQUESTS}"),
-        Availability::OneRackOfUnknownFactor => "Only one rack is affected, so a keyspace with NetworkTopologyStrategy and 3 replicas keeps its quorum. With fewer replicas or SimpleStrategy, LOCAL_QUORUM can fail.".into(),
-        Availability::UnknownFactor => "LOCAL_QUORUM fails for a key with half or more of its replicas down; with one replica, every request for it fails.".into(),
-        Availability::WritesAtRisk => "Writes at LOCAL_QUORUM can fail even where reads succeed: in a range that is changing its owner, they need one more replica.".into(),
-        Availability::NoQuorum { factor: 2 } => "With 2 replicas, LOCAL_QUORUM needs both; with 3, it survives the loss of one. Added replicas are empty until a full repair.".into(),
-        Availability::NoQuorum { factor } => format!("With {factor} replicas, LOCAL_QUORUM needs {}, and fails for keys that have fewer up.", factor / 2 + 1),
-        Availability::NoReplica { factor } => format!("With {factor} replicas, some keys may have none up, and then fail even at ONE. A stopped node keeps its ranges."),
-        Availability::OnlyReplica { percent } => format!("The keyspace has one replica here, so about {percent}% of its keys are unavailable in this data centre, even at ONE. A stopped node keeps its ranges."),
+        Availability::Quorum => {
+            format!("At this replication factor, keys still have a quorum. {OTHER_REQUESTS}")
+        }
+        Availability::QuorumIfRackAware => format!(
+            "With NetworkTopologyStrategy, keys still have a quorum in the other racks; \
+             SimpleStrategy ignores racks. {OTHER_REQUESTS}"
+        ),
+        Availability::QuorumUpTo { factor } => format!(
+            "Keys still have a quorum, unless the replication factor is above {factor}, which \
+             Owns cannot show. {OTHER_REQUESTS}"
+        ),
+        Availability::OneRackOfUnknownFactor => {
+            "Only one rack is affected, so a keyspace with NetworkTopologyStrategy and 3 replicas \
+             keeps its quorum. With fewer replicas or SimpleStrategy, LOCAL_QUORUM can fail."
+                .into()
+        }
+        Availability::UnknownFactor => "LOCAL_QUORUM fails for a key with half or more of its \
+                                        replicas down; with one replica, every request for it \
+                                        fails."
+            .into(),
+        Availability::WritesAtRisk => "Writes at LOCAL_QUORUM can fail even where reads succeed: \
+                                       in a range that is changing its owner, they need one more \
+                                       replica."
+            .into(),
+        Availability::NoQuorum { factor: 2 } => "With 2 replicas, LOCAL_QUORUM needs both; with \
+                                                 3, it survives the loss of one. Added replicas \
+                                                 are empty until a full repair."
+            .into(),
+        Availability::NoQuorum { factor } => format!(
+            "With {factor} replicas, LOCAL_QUORUM needs {}, and fails for keys that have fewer up.",
+            factor / 2 + 1
+        ),
+        Availability::NoReplica { factor } => format!(
+            "With {factor} replicas, some keys may have none up, and then fail even at ONE. A \
+             stopped node keeps its ranges."
+        ),
+        Availability::OnlyReplica { percent } => format!(
+            "The keyspace has one replica here, so about {percent}% of its keys are unavailable \
+             in this data centre, even at ONE. A stopped node keeps its ranges."
+        ),
     })
 }
 
@@ -58,11 +90,12 @@ fn availability(centre: &Centre) -> Availability {
     let members_down = missing.clone().count();
     let all_down = centre.nodes.iter().filter(is_missing).count();
     let racks = centre.racks();
-    let racks_down = racks.iter().filter(|(rack, _)| missing.clone().any(|it| it.rack.value == *rack)).count();
+    let racks_down =
+        racks.iter().filter(|(rack, _)| missing.clone().any(|it| it.rack.value == *rack)).count();
     let has_racks = centre.members().all(|node| !matches!(node.rack.value, "" | "UNKNOWN_RACK"));
     // A node that is down may be about to get a range if it joins, or if a member leaves or moves.
-    let is_settled =
-        all_down == members_down && centre.nodes.iter().all(|node| matches!(node.state.value, NORMAL | JOINING));
+    let is_settled = all_down == members_down
+        && centre.nodes.iter().all(|node| matches!(node.state.value, NORMAL | JOINING));
     let Some(factor) = centre.known_factor() else {
         let is_one_rack = has_racks && racks_down == 1 && racks.len() >= USUAL_REPLICAS;
         return if members_down == 0 {
@@ -77,7 +110,9 @@ fn availability(centre: &Centre) -> Availability {
         return Availability::OnlyReplica { percent: keyspace::down_percent(centre) };
     }
     let mut replicas_down = members_down;
-    if has_racks && centre.stated.map_or_else(|| shares_fit_racks(centre, factor), |it| it.spans_racks) {
+    if has_racks
+        && centre.stated.map_or_else(|| shares_fit_racks(centre, factor), |it| it.spans_racks)
+    {
         // A rack gets a further replica only if there are fewer racks than replicas.
         replicas_down = replicas_down.min(racks_down + factor.saturating_sub(racks.len()));
     }
@@ -97,7 +132,8 @@ fn availability(centre: &Centre) -> Availability {
     }
 }
 
-/// Whether Owns can come from NetworkTopologyStrategy, which gives every rack a replica before any gets a second.
+/// Whether Owns can come from NetworkTopologyStrategy, which gives every rack a replica before any
+/// gets a second.
 fn shares_fit_racks(centre: &Centre, factor: usize) -> bool {
     let racks = centre.racks();
     racks.iter().all(|(rack, nodes)| {

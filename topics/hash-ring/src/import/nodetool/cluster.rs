@@ -12,7 +12,8 @@ const MOST_NODES: usize = 3 * MAX_SERVERS;
 /// Stands for the data centre of a node about which gossip has told nothing.
 pub const UNKNOWN_CENTRE: &str = "UNKNOWN_DC";
 const SCALING_COMMANDS: [[&str; 2]; 2] = [[" scale ", "--replicas"], ["compose ", "--scale"]];
-const UNAVAILABLE: [&str; 4] = ["Cannot achieve consistency", "Unavailable", "NoHostAvailable", "Not enough replica"];
+const UNAVAILABLE: [&str; 4] =
+    ["Cannot achieve consistency", "Unavailable", "NoHostAvailable", "Not enough replica"];
 
 #[derive(Default)]
 pub struct Centre<'a> {
@@ -71,7 +72,8 @@ impl<'a> Centre<'a> {
     pub fn replication_factor(&self) -> Option<usize> {
         let sum = self.owned_percent()? / 100.0;
         let whole = (sum + 0.5) as usize;
-        ((sum - whole as f64).abs() < 0.02 && (2..=self.members().count()).contains(&whole)).then_some(whole)
+        ((sum - whole as f64).abs() < 0.02 && (2..=self.members().count()).contains(&whole))
+            .then_some(whole)
     }
 
     /// That of the pasted keyspace, or else that which Owns shows.
@@ -98,7 +100,9 @@ impl<'a> Centre<'a> {
     /// The tokens of each member, scaled to the range of Murmur3Partitioner.
     pub fn scaled_tokens(&self) -> Vec<Vec<i64>> {
         let is_random = self.has_random_partitioner();
-        let scaled = |it: &i128| if is_random { ((it.max(&0) >> 63) as u64 ^ 1 << 63) as i64 } else { *it as i64 };
+        let scaled = |it: &i128| {
+            if is_random { ((it.max(&0) >> 63) as u64 ^ 1 << 63) as i64 } else { *it as i64 }
+        };
         self.members().map(|node| node.tokens.iter().map(scaled).collect()).collect()
     }
 }
@@ -123,18 +127,24 @@ impl<'a> Listing<'a> {
     /// Virtual nodes lie all around the ring, so tokens in less than a quarter of it are not all.
     fn is_excerpt(&self) -> bool {
         let ends = self.owners.keys().next().zip(self.owners.keys().next_back());
-        self.owners.len() > self.nodes().count() && ends.is_some_and(|(first, last)| first.abs_diff(*last) < 1 << 62)
+        self.owners.len() > self.nodes().count()
+            && ends.is_some_and(|(first, last)| first.abs_diff(*last) < 1 << 62)
     }
 
     pub fn lacks_rows(&self) -> bool {
-        self.missing_token().is_some() || self.is_excerpt() || self.owned_percent().is_some_and(is_part_of_ring)
+        self.missing_token().is_some()
+            || self.is_excerpt()
+            || self.owned_percent().is_some_and(is_part_of_ring)
     }
 
     /// Whether Owns divides one ring among several data centres.
     pub fn has_common_shares(&self) -> bool {
         let is_part = |centre: &Centre| centre.owned_percent().is_some_and(is_part_of_ring);
-        let has_offset_tokens = !self.owners.is_empty() && self.owned_percent().is_some_and(|sum| sum < 103.0);
-        self.centres.len() > 1 && !self.lacks_rows() && (has_offset_tokens || self.centres.iter().any(is_part))
+        let has_offset_tokens =
+            !self.owners.is_empty() && self.owned_percent().is_some_and(|sum| sum < 103.0);
+        self.centres.len() > 1
+            && !self.lacks_rows()
+            && (has_offset_tokens || self.centres.iter().any(is_part))
     }
 
     fn has_row(&self, node: &Node) -> bool {
@@ -143,11 +153,18 @@ impl<'a> Listing<'a> {
         }
         let id = node.host_id.value;
         let is_unique = !node.is_masked() || node.identity().is_some();
-        is_unique && self.nodes().any(|it| it.address.value == node.address.value && it.host_id.value == id)
+        is_unique
+            && self
+                .nodes()
+                .any(|it| it.address.value == node.address.value && it.host_id.value == id)
     }
 
     fn centre(&mut self, name: &'a str) -> &mut Centre<'a> {
-        let index = self.centres.iter().position(|centre| centre.name == name).unwrap_or(self.centres.len());
+        let index = self
+            .centres
+            .iter()
+            .position(|centre| centre.name == name)
+            .unwrap_or(self.centres.len());
         if index == self.centres.len() {
             self.centres.push(Centre { name, ..Centre::default() });
         }
@@ -160,19 +177,24 @@ impl<'a> Cluster<'a> {
         let mut cluster = Cluster::default();
         for row in rows {
             let mut line = &*row.text;
-            if let Ok(index) = text.commands.binary_search_by_key(&row.line.number, |(line, _)| *line) {
+            if let Ok(index) =
+                text.commands.binary_search_by_key(&row.line.number, |(line, _)| *line)
+            {
                 cluster.end_listing();
                 line = &text.commands[index].1;
             }
-            cluster.scalings +=
-                usize::from(SCALING_COMMANDS.iter().any(|it| it.iter().all(|word| line.contains(word))));
+            cluster.scalings += usize::from(
+                SCALING_COMMANDS.iter().any(|it| it.iter().all(|word| line.contains(word))),
+            );
             let words = row.words();
             match Node::of(row, &words) {
                 Some(node) => cluster.add(row, node),
                 None => cluster.other_line(row, &words),
             }
             if cluster.node_count > MOST_NODES {
-                return Err("This lists thousands of nodes. Paste one listing of one data centre.".into());
+                return Err(
+                    "This lists thousands of nodes. Paste one listing of one data centre.".into()
+                );
             }
         }
         cluster.end_listing();
@@ -212,9 +234,9 @@ impl<'a> Cluster<'a> {
             && node.state.value != JOINING
         {
             self.has_rejected_rows = true;
-            return row
-                .line
-                .reject(format!("this row is left out, because an earlier one gives token {token} to another node"));
+            return row.line.reject(format!(
+                "this row is left out, because an earlier one gives token {token} to another node"
+            ));
         }
         let centre = node.centre.unwrap_or(self.heading);
         let nodes = &mut self.latest.centre(centre).nodes;
@@ -228,7 +250,8 @@ impl<'a> Cluster<'a> {
             return;
         }
         let namesakes = self.latest.nodes().filter(|it| it.address.value == address).count();
-        node.name = if namesakes == 0 { address.into() } else { format!("{address} ({})", namesakes + 1) };
+        node.name =
+            if namesakes == 0 { address.into() } else { format!("{address} ({})", namesakes + 1) };
         self.latest.centre(centre).nodes.push(node);
         self.node_count += 1;
     }
@@ -258,12 +281,16 @@ impl<'a> Cluster<'a> {
             _ if UNAVAILABLE.iter().any(|it| row.text.contains(it)) => {
                 self.unavailable_error = Some(mark("Unavailable"))
             }
-            _ if words.iter().any(|it| matches!(*it, "UN" | "DN" | "Down")) && row.text.contains(['%', '-']) => {
+            _ if words.iter().any(|it| matches!(*it, "UN" | "DN" | "Down"))
+                && row.text.contains(['%', '-']) =>
+            {
                 self.has_rejected_rows = true;
                 row.line.reject("this looks like a node, but not as nodetool prints it");
             }
             ["Filesystem", ..] => _ = mark("Disk"),
-            [.., used, mount] if used.ends_with('%') && mount.starts_with('/') && !mount.starts_with("/snap") => {
+            [.., used, mount]
+                if used.ends_with('%') && mount.starts_with('/') && !mount.starts_with("/snap") =>
+            {
                 let percent = used.trim_end_matches('%').parse();
                 self.disk_percents.extend(percent.map(|value| Located { value, at: mark("Disk") }));
                 self.has_other_figures = true;
@@ -276,7 +303,9 @@ impl<'a> Cluster<'a> {
     }
 
     fn header(&mut self, row: &Row, words: &[&str]) {
-        if self.heading.is_empty() || self.latest.centres.iter().any(|centre| centre.name == self.heading) {
+        if self.heading.is_empty()
+            || self.latest.centres.iter().any(|centre| centre.name == self.heading)
+        {
             self.end_listing();
         }
         for word in words {

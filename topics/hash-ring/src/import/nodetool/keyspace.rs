@@ -27,8 +27,13 @@ pub fn join(cluster: &mut Cluster, text: &Text) {
             for centre in &mut listing.centres {
                 let named = |name: &str| factors.iter().find(|(it, _)| *it == name);
                 let Some((_, factor)) = named(centre.name).or(named(ANY_CENTRE)) else { continue };
-                let replicas = Replicas { factor: usize::from(*factor), spans_racks: !keyspace.is_simple(), at };
-                centre.stated = centre.stated.filter(|it| it.factor <= replicas.factor).or(Some(replicas));
+                let replicas = Replicas {
+                    factor: usize::from(*factor),
+                    spans_racks: !keyspace.is_simple(),
+                    at,
+                };
+                centre.stated =
+                    centre.stated.filter(|it| it.factor <= replicas.factor).or(Some(replicas));
             }
         }
     }
@@ -40,7 +45,11 @@ pub fn mismatches(cluster: &Cluster, text: &Text) -> Vec<Finding> {
     for listing in cluster.listings() {
         for centre in &listing.centres {
             // In an excerpt, the number of nodes is not known.
-            let nodes = if listing.lacks_rows() || cluster.has_rejected_rows { None } else { Some(centre.nodes.len()) };
+            let nodes = if listing.lacks_rows() || cluster.has_rejected_rows {
+                None
+            } else {
+                Some(centre.nodes.len())
+            };
             match centres.iter_mut().find(|it| it.name == centre.name) {
                 Some(known) => known.nodes = known.nodes.max(nodes),
                 None => centres.push(ListedCentre { name: centre.name, nodes }),
@@ -50,13 +59,18 @@ pub fn mismatches(cluster: &Cluster, text: &Text) -> Vec<Finding> {
     data_centres::mismatches(text, &centres)
 }
 
-/// The percentage of the ring on the nodes that are down: by Owns if that counts one replica, or else by tokens.
+/// The percentage of the ring on the nodes that are down: by Owns if that counts one replica, or
+/// else by tokens.
 pub fn down_percent(centre: &Centre) -> usize {
     let has_shares = centre.owned_percent().is_some_and(|sum| (sum - 100.0).abs() < 2.0);
     let mut all = 0.0;
     let mut down = 0.0;
     for node in centre.members() {
-        let share = node.owns_percent.value.filter(|_| has_shares).unwrap_or(node.token_count.value.max(1) as f64);
+        let share = node
+            .owns_percent
+            .value
+            .filter(|_| has_shares)
+            .unwrap_or(node.token_count.value.max(1) as f64);
         all += share;
         down += if node.is_down() { share } else { 0.0 };
     }

@@ -20,20 +20,27 @@ use node::{Node, is_host_id};
 use sim::SECOND;
 use std::rc::Rc;
 
-const TOPOLOGY_CHANGES: &str = "https://cassandra.apache.org/doc/latest/cassandra/managing/operating/topo_changes.html";
-const BYTE_ORDERED: &str = "These tokens are of ByteOrderedPartitioner, which sorts keys and does not hash them, so similar keys pile up on one node. Only rings of Murmur3Partitioner and RandomPartitioner can be shown.";
+const TOPOLOGY_CHANGES: &str =
+    "https://cassandra.apache.org/doc/latest/cassandra/managing/operating/topo_changes.html";
+const BYTE_ORDERED: &str = "These tokens are of ByteOrderedPartitioner, which sorts keys and does \
+                            not hash them, so similar keys pile up on one node. Only rings of \
+                            Murmur3Partitioner and RandomPartitioner can be shown.";
 
 pub fn fit(text: &str) -> Fit {
     const SIGNS: [&str; 3] = ["nodetool: ", "Cluster Information:", "TokenRange(start_"];
     let is_own = |row: Row| {
         let words = row.words();
-        let is_whole =
-            |node: Node| is_host_id(node.host_id.value) || node.load_bytes.is_some() || !node.tokens.is_empty();
+        let is_whole = |node: Node| {
+            is_host_id(node.host_id.value) || node.load_bytes.is_some() || !node.tokens.is_empty()
+        };
         SIGNS.iter().any(|sign| row.text.trim_start().starts_with(sign))
-            || words.first() == Some(&"Address") && words.contains(&"Status") && words.contains(&"State")
+            || words.first() == Some(&"Address")
+                && words.contains(&"Status")
+                && words.contains(&"State")
             || Node::of(&row, &words).is_some_and(is_whole)
     };
-    let has_frame = text.contains("Status=Up/Down") || text.contains("Datacenter: ") && text.contains("=====");
+    let has_frame =
+        text.contains("Status=Up/Down") || text.contains("Datacenter: ") && text.contains("=====");
     Fit::Certain.only_if(has_frame || Text::new(text, "").lines().map(Row::of).any(is_own))
 }
 
@@ -44,7 +51,9 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     if current.centres.is_empty() {
         let why = refusal(text.as_str(), include_str!("refusals.tsv"));
         return Err(why
-            .unwrap_or("No nodes were found. Paste the rows of “nodetool status” or “nodetool ring”.")
+            .unwrap_or(
+                "No nodes were found. Paste the rows of “nodetool status” or “nodetool ring”.",
+            )
             .into());
     }
     if current.nodes().any(|node| node.is_byte_ordered) {
@@ -55,7 +64,10 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     let imported = Imported::new("Your Cassandra cluster", summary(&cluster), findings)
         .checked_for(["nodes that are down", "nodes that join or leave"])
         .checked_for(balance::checked(&cluster))
-        .with_totals(&["Rack", "Data centre", "Nodes", "Down"], current.centres.iter().flat_map(rack_totals).collect());
+        .with_totals(
+            &["Rack", "Data centre", "Nodes", "Down"],
+            current.centres.iter().flat_map(rack_totals).collect(),
+        );
     let with_tokens = cluster.listings().find(|listing| !listing.owners.is_empty());
     let shown = with_tokens.or(cluster.earlier.first()).unwrap_or(current);
     let centre = shown.known_centres().next().unwrap_or(&shown.centres[0]);
@@ -63,8 +75,12 @@ pub fn read(text: &Text) -> Result<Reading, String> {
 }
 
 fn rack_totals(centre: &Centre) -> Vec<Vec<String>> {
-    let down = |rack: &str| centre.members().filter(|node| node.rack.value == rack && node.is_down()).count();
-    let row = |(rack, nodes)| vec![shorten(rack), shorten(centre.name), number(nodes), number(down(rack))];
+    let down = |rack: &str| {
+        centre.members().filter(|node| node.rack.value == rack && node.is_down()).count()
+    };
+    let row = |(rack, nodes)| {
+        vec![shorten(rack), shorten(centre.name), number(nodes), number(down(rack))]
+    };
     centre.racks().into_iter().map(row).collect()
 }
 
@@ -77,7 +93,11 @@ fn summary(cluster: &Cluster) -> String {
         [centre] => format!("{nodes} in data centre {}", shorten(centre.name)),
         centres => format!("{nodes} in {} data centres", centres.len()),
     };
-    if cluster.earlier.is_empty() { nodes } else { format!("{} listings, with {nodes}", cluster.listings().count()) }
+    if cluster.earlier.is_empty() {
+        nodes
+    } else {
+        format!("{} listings, with {nodes}", cluster.listings().count())
+    }
 }
 
 /// Cassandra's `num_tokens` since 4.0. Nodes with more are taken to have random tokens.
@@ -88,16 +108,22 @@ const MOST_REPLICAS: usize = 5;
 const SIMULATED_GB: std::ops::RangeInclusive<u64> = 10..=1_000_000;
 
 fn playing(mut imported: Imported, cluster: &Cluster, centre: &Centre) -> Imported {
-    let racks = if centre.stated.is_none_or(|it| it.spans_racks) { centre.racks() } else { Vec::new() };
+    let racks =
+        if centre.stated.is_none_or(|it| it.spans_racks) { centre.racks() } else { Vec::new() };
     let most_tokens = centre.members().map(|node| node.token_count.value).max().unwrap_or(0);
     let mut list = ServerList::default();
     for (node, tokens) in centre.members().zip(centre.scaled_tokens()) {
         // Without tokens, a server gets random ones in proportion to its weight.
-        let weight = if tokens.is_empty() { (node.token_count.value * 100).checked_div(most_tokens) } else { None };
+        let weight = if tokens.is_empty() {
+            (node.token_count.value * 100).checked_div(most_tokens)
+        } else {
+            None
+        };
         if (node.token_count.value > 0 || most_tokens == 0)
             && let Ok(server) = list.add(&node.name, weight.unwrap_or(100).max(10) as u32)
         {
-            server.rack = racks.iter().position(|(rack, _)| *rack == node.rack.value).unwrap_or(0) as u16;
+            server.rack =
+                racks.iter().position(|(rack, _)| *rack == node.rack.value).unwrap_or(0) as u16;
             (server.tokens, server.down) = (tokens, node.is_down());
         }
     }
@@ -132,10 +158,13 @@ fn playing(mut imported: Imported, cluster: &Cluster, centre: &Centre) -> Import
 
 /// Whether the pasted keyspace has so few replicas that all of a key's may be down.
 fn can_lack_all_replicas(centre: &Centre) -> bool {
-    centre.stated.is_some_and(|it| it.factor <= centre.members().filter(|node| node.is_down()).count())
+    centre
+        .stated
+        .is_some_and(|it| it.factor <= centre.members().filter(|node| node.is_down()).count())
 }
 
-/// A run in which the nodes that are down crash. If they were down from the start, the others would have their keys.
+/// A run in which the nodes that are down crash. If they were down from the start, the others would
+/// have their keys.
 fn outage(mut servers: Vec<OwnServer>, set: Vec<(&'static str, String)>) -> Link {
     let down = servers.iter().zip(1..).filter(|(server, _)| server.down);
     let actions = down.map(|(_, number): (_, u32)| (SECOND, format!("crash({number})"))).collect();
@@ -143,29 +172,51 @@ fn outage(mut servers: Vec<OwnServer>, set: Vec<(&'static str, String)>) -> Link
     let count = (Setting::Servers.key(), servers.len().to_string());
     // If the names and tokens do not fit into a link, as many numbered servers stand for them.
     let (own, _) = Data { servers: Some(Rc::new(servers)), ..Data::default() }.to_link();
-    let parts = [count].into_iter().chain(set).chain(own).map(|(key, value)| (key.into(), value)).collect();
+    let parts =
+        [count].into_iter().chain(set).chain(own).map(|(key, value)| (key.into(), value)).collect();
     Link { parts, actions, play: true, ..Link::default() }
 }
 
 /// How the simulation differs from the cluster.
 fn limits(cluster: &Cluster, centre: &Centre, list: &ServerList) -> Vec<Finding> {
     let mut limits = Vec::new();
-    if let Some(names) = list_names(cluster.current().nodes().map(|node| &*node.name).filter(|name| !list.has(name))) {
-        limits.push(format!("The simulation shows the ring of one data centre and listing, without {names}."));
+    if let Some(names) =
+        list_names(cluster.current().nodes().map(|node| &*node.name).filter(|name| !list.has(name)))
+    {
+        limits.push(format!(
+            "The simulation shows the ring of one data centre and listing, without {names}."
+        ));
     }
     if list.servers.iter().all(|server| server.tokens.is_empty()) {
-        limits.push("The paste has no tokens, so the simulation chooses its own, and its shares differ from yours; “nodetool ring” lists them.".into());
+        limits.push(
+            "The paste has no tokens, so the simulation chooses its own, and its shares differ \
+             from yours; “nodetool ring” lists them."
+                .into(),
+        );
     }
     if can_lack_all_replicas(centre) {
-        limits.push("In the simulation, the nodes that are down crash and lose their disks. In your cluster, such keys are only unavailable, until their node is back.".into());
+        limits.push(
+            "In the simulation, the nodes that are down crash and lose their disks. In your \
+             cluster, such keys are only unavailable, until their node is back."
+                .into(),
+        );
     } else if centre.members().any(Node::is_down) {
-        limits.push("In the simulation, the next nodes of the ring have the keys of a node that is down.".into());
+        limits.push(
+            "In the simulation, the next nodes of the ring have the keys of a node that is down."
+                .into(),
+        );
     }
     if let Some(factor) = centre.known_factor().filter(|factor| *factor > MOST_REPLICAS) {
-        limits.push(format!("The simulation has at most {MOST_REPLICAS} replicas, and your keyspace has {factor}."));
+        limits.push(format!(
+            "The simulation has at most {MOST_REPLICAS} replicas, and your keyspace has {factor}."
+        ));
     }
     if centre.has_random_partitioner() {
-        limits.push("These tokens come from RandomPartitioner. The simulation hashes with Murmur3, so a key may be on another node than in your cluster.".into());
+        limits.push(
+            "These tokens come from RandomPartitioner. The simulation hashes with Murmur3, so a \
+             key may be on another node than in your cluster."
+                .into(),
+        );
     }
     let racks = centre.racks();
     if racks.len() > 1

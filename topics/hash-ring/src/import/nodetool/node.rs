@@ -1,4 +1,5 @@
-//! A row of `nodetool status` or `nodetool ring`. Cells are known by their shape, since the header may be missing.
+//! A row of `nodetool status` or `nodetool ring`. Cells are known by their shape, since the header
+//! may be missing.
 
 use crate::import::wrapped::Row;
 use explainer::own_data::{Located, Span};
@@ -43,7 +44,8 @@ pub fn token(word: &str) -> Option<i128> {
 }
 
 fn per_cent(word: &str) -> Option<f64> {
-    let share = Number::parse(word.trim_matches('*').strip_suffix('%')?, Separators::Ungrouped).ok()?;
+    let share =
+        Number::parse(word.trim_matches('*').strip_suffix('%')?, Separators::Ungrouped).ok()?;
     Some(share.value).filter(|it| (0.0..1e3).contains(it))
 }
 
@@ -75,8 +77,9 @@ const LOAD: Notation = Notation::strict(&[
 
 /// The words that follow a load such as “105.94 KiB” or “?”.
 pub fn after_load<'a, 'b>(words: &'a [&'b str]) -> &'a [&'b str] {
-    let has_unit =
-        words.get(1).is_some_and(|word| LOAD.unit(&word.trim_end_matches('*').to_ascii_lowercase()).is_some());
+    let has_unit = words
+        .get(1)
+        .is_some_and(|word| LOAD.unit(&word.trim_end_matches('*').to_ascii_lowercase()).is_some());
     words.get(1 + usize::from(has_unit)..).unwrap_or_default()
 }
 
@@ -103,8 +106,9 @@ fn state_of(letter: &str) -> Option<&'static str> {
 impl<'a> Node<'a> {
     pub fn of(row: &'a Row, words: &[&'a str]) -> Option<Node<'a>> {
         // In a log, a prefix stands before the row.
-        let is_start =
-            |cells: &[&str]| matches!(cells[0], "UN" | "UJ" | "UL" | "DN" | "DJ" | "DL") && cells[1].contains('.');
+        let is_start = |cells: &[&str]| {
+            matches!(cells[0], "UN" | "UJ" | "UL" | "DN" | "DJ" | "DL") && cells[1].contains('.')
+        };
         let start = words.windows(6).position(is_start).unwrap_or(0);
         Node::of_status(row, &words[start..]).or_else(|| Node::of_ring(row, words))
     }
@@ -112,7 +116,9 @@ impl<'a> Node<'a> {
     /// “10.0.0.1  rack1  Up  Normal  105.94 KiB  33.3%  -9223372036854775808”.
     fn of_ring(row: &'a Row, words: &[&'a str]) -> Option<Node<'a>> {
         let (before, after) = words.split_at(words.iter().position(|word| is_state(word))?);
-        let ([address, places @ .., status], [state, rest @ ..]) = (before, after) else { return None };
+        let ([address, places @ .., status], [state, rest @ ..]) = (before, after) else {
+            return None;
+        };
         let (rack, status) = status.split_at(status.len() - status_at_end(status)?.len());
         let mut node = Node { address: row.cell(address, "Address"), ..Node::default() };
         match Vec::from_iter(places.iter().copied().chain([rack]).filter(|it| !it.is_empty()))[..] {
@@ -127,18 +133,21 @@ impl<'a> Node<'a> {
         node.state = row.cell(state, "State");
         let rest = node.take_load(row, rest);
         let rest = node.take_share(row, rest);
-        let is_bytes =
-            |it: &&str| it.starts_with("Token(") || it.len() > 7 && it.chars().all(|c| c.is_ascii_hexdigit());
+        let is_bytes = |it: &&str| {
+            it.starts_with("Token(") || it.len() > 7 && it.chars().all(|c| c.is_ascii_hexdigit())
+        };
         node.is_byte_ordered = node.take_token(row, rest).first().is_some_and(is_bytes);
         Some(node)
     }
 
-    /// “UN  10.0.0.1  99.10 KiB  256  51.2%  HOST-ID  rack1”. Without virtual nodes, the token follows the host ID.
+    /// “UN  10.0.0.1  99.10 KiB  256  51.2%  HOST-ID  rack1”. Without virtual nodes, the token
+    /// follows the host ID.
     fn of_status(row: &'a Row, words: &[&'a str]) -> Option<Node<'a>> {
         let [code, address, rest @ ..] = words else { return None };
         let (status, state) = code.trim_matches(['*', '`']).split_at_checked(1)?;
         let (status, state) = (status_of(status)?, state_of(state)?);
-        let is_load = |word: &&str| word.starts_with(|c: char| c.is_ascii_digit() || "?*".contains(c));
+        let is_load =
+            |word: &&str| word.starts_with(|c: char| c.is_ascii_digit() || "?*".contains(c));
         let rest = match rest.iter().take(2).position(is_load) {
             Some(load) => &rest[load..],
             None if address.contains('.') => rest,
@@ -152,7 +161,8 @@ impl<'a> Node<'a> {
         if let [count, after @ ..] = rest {
             let tokens = count.parse::<u16>();
             if tokens.is_ok() || node.has_tablets {
-                node.token_count = Located { value: tokens.unwrap_or(0).into(), at: row.mark(count, "Tokens") };
+                node.token_count =
+                    Located { value: tokens.unwrap_or(0).into(), at: row.mark(count, "Tokens") };
                 rest = after;
             }
         }
@@ -161,7 +171,11 @@ impl<'a> Node<'a> {
             && (!after.is_empty() || id.bytes().take(4).all(|byte| byte.is_ascii_hexdigit()))
         {
             node.host_id = row.cell(id, "Host ID");
-            rest = if node.token_count.at == Span::default() { node.take_token(row, after) } else { after };
+            rest = if node.token_count.at == Span::default() {
+                node.take_token(row, after)
+            } else {
+                after
+            };
         }
         node.rack = rest.first().map(|rack| row.cell(rack, "Rack")).unwrap_or_default();
         Some(node)
@@ -207,21 +221,30 @@ impl<'a> Node<'a> {
 
     /// Whether a node of another listing is this one. Its address may have changed, or be masked.
     pub fn is_same(&self, other: &Node) -> bool {
-        self.identity().zip(other.identity()).map_or(self.name == other.name, |(one, other)| one == other)
+        self.identity()
+            .zip(other.identity())
+            .map_or(self.name == other.name, |(one, other)| one == other)
     }
 
-    /// Whether a row of `nodetool ring` has a further token of this node. Formats with a DC column list a node once.
+    /// Whether a row of `nodetool ring` has a further token of this node. Formats with a DC column
+    /// list a node once.
     pub fn is_continued_by(&self, row: &Node) -> bool {
-        (self.address.value, self.rack.value, self.load.value) == (row.address.value, row.rack.value, row.load.value)
-            && (!self.is_masked() || self.centre.is_none() && self.owns_percent.value == row.owns_percent.value)
+        (self.address.value, self.rack.value, self.load.value)
+            == (row.address.value, row.rack.value, row.load.value)
+            && (!self.is_masked()
+                || self.centre.is_none() && self.owns_percent.value == row.owns_percent.value)
     }
 
     /// The cell that shows a sign of `states.tsv`.
     pub fn showing(&self, sign: &str) -> Option<Span> {
         let (status, state) = (self.status.value, self.state.value);
         match sign {
-            "unknown status" => (status == Status::Unknown || state == "?").then_some(self.status.at),
-            "unknown load" => (self.load.value == "?" && status == Status::Up).then_some(self.load.at),
+            "unknown status" => {
+                (status == Status::Unknown || state == "?").then_some(self.status.at)
+            }
+            "unknown load" => {
+                (self.load.value == "?" && status == Status::Up).then_some(self.load.at)
+            }
             "shared address" => (self.name != self.address.value).then_some(self.address.at),
             "merged mask" => (self.is_masked() && self.tokens.len() > 1).then_some(self.address.at),
             "tablets" => self.has_tablets.then_some(self.token_count.at),

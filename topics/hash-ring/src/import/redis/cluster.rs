@@ -46,11 +46,17 @@ impl Node<'_> {
         self.flags.iter().any(|flag| flags.contains(flag))
     }
 
-    /// A listing names each node once. Between listings, an address can change. A shortened ID may be a mask.
+    /// A listing names each node once. Between listings, an address can change. A shortened ID may
+    /// be a mask.
     fn is_same(&self, other: &Node, has_several_listings: bool) -> bool {
-        let is_alike = || self.name == other.name && (self.has_known_host() || self.slots == other.slots);
+        let is_alike =
+            || self.name == other.name && (self.has_known_host() || self.slots == other.slots);
         self.id == other.id
-            && if is_id(&self.id) { has_several_listings || is_alike() } else { has_several_listings && is_alike() }
+            && if is_id(&self.id) {
+                has_several_listings || is_alike()
+            } else {
+                has_several_listings && is_alike()
+            }
     }
 
     pub fn is_replica(&self) -> bool {
@@ -97,8 +103,8 @@ pub fn is_link_state(word: &str) -> bool {
     matches!(word, "connected" | "disconnected")
 }
 
-/// Parses ranges of slots such as “0-5460” and “5462”. Slots that are being moved, such as “[93->-id]”, are left
-/// out.
+/// Parses ranges of slots such as “0-5460” and “5462”. Slots that are being moved, such as
+/// “[93->-id]”, are left out.
 pub fn slot_ranges(words: &[&str]) -> Result<Vec<(u32, u32)>, String> {
     let mut out = Vec::new();
     for word in words.iter().filter(|word| !word.starts_with('[')) {
@@ -106,20 +112,23 @@ pub fn slot_ranges(words: &[&str]) -> Result<Vec<(u32, u32)>, String> {
         let slot = |text: &str| text.parse::<u32>().ok().filter(|slot| *slot < SLOTS);
         match (slot(from), slot(to)) {
             (Some(from), Some(to)) if from <= to => out.push((from, to)),
-            _ => return Err(format!("“{}” is not a range of slots from 0 to 16383", shorten(word))),
+            _ => {
+                return Err(format!("“{}” is not a range of slots from 0 to 16383", shorten(word)));
+            }
         }
     }
     Ok(out)
 }
 
-/// Whether a line is about a node: “e7d1eecce10fd6bb5eb35b9f99a514335d9ba9ca 10.0.0.1:6379@16379 myself,master …”.
+/// Whether a line is about a node: “e7d1eecce10fd6bb5eb35b9f99a514335d9ba9ca 10.0.0.1:6379@16379
+/// myself,master …”.
 pub fn is_node_line(line: &str) -> bool {
     let mut words = line.split_whitespace();
     words.next().is_some_and(is_id) && words.next().is_some_and(|address| address.contains(':'))
 }
 
-/// Makes the name of a node from an address such as “10.0.0.1:6379@16379,host,tls-port=6380”. If the IP address is
-/// missing, the name has the hostname instead.
+/// Makes the name of a node from an address such as “10.0.0.1:6379@16379,host,tls-port=6380”. If
+/// the IP address is missing, the name has the hostname instead.
 pub fn name_of(address: &str, id: &str) -> String {
     let mut parts = address.split(',');
     let address = parts.next().unwrap_or_default();
@@ -127,7 +136,8 @@ pub fn name_of(address: &str, id: &str) -> String {
     let more: Vec<&str> = parts.collect();
     let (host, port) = address.rsplit_once(':').unwrap_or((address, ""));
     // The port is 0 if the server accepts only TLS connections.
-    let secure = more.iter().find_map(|part| part.strip_prefix("tls-port=")).filter(|port| *port != "0");
+    let secure =
+        more.iter().find_map(|part| part.strip_prefix("tls-port=")).filter(|port| *port != "0");
     let port = if port == "0" { secure.unwrap_or(port) } else { port };
     let hostname = more.first().copied().filter(|name| !name.is_empty() && !name.contains('='));
     match (host, hostname) {
@@ -159,15 +169,23 @@ impl<'a> Cluster<'a> {
         }
         let mut ranges = BTreeSet::new();
         let has_several_listings = listed.iter().filter(|node| node.has(&["myself"])).count() > 1
-            || listed.iter().filter_map(|node| node.slots.first()).any(|(from, _)| !ranges.insert(*from));
+            || listed
+                .iter()
+                .filter_map(|node| node.slots.first())
+                .any(|(from, _)| !ranges.insert(*from));
         for node in listed {
-            if let Some(first) = cluster.nodes.iter().position(|it| it.is_same(&node, has_several_listings)) {
+            if let Some(first) =
+                cluster.nodes.iter().position(|it| it.is_same(&node, has_several_listings))
+            {
                 cluster.other_views.push((first, node));
                 continue;
             }
             let line = node.at.line;
             if let Err(slot) = cluster.add(node) {
-                let why = format!("this line is left out, because an earlier one gives slot {slot} to another node");
+                let why = format!(
+                    "this line is left out, because an earlier one gives slot {slot} to another \
+                     node"
+                );
                 rejected.insert(line, why);
                 cluster.contested = cluster.contested.or(cluster.owners[slot]);
             }
@@ -182,13 +200,16 @@ impl<'a> Cluster<'a> {
     fn add(&mut self, mut node: Node<'a>) -> Result<(), usize> {
         let slots = node.slots.iter().flat_map(|(from, to)| *from as usize..=*to as usize);
         let surplus = slots.clone().nth(SLOTS as usize);
-        if let Some(taken) = surplus.or_else(|| slots.clone().find(|slot| self.owners[*slot].is_some())) {
+        if let Some(taken) =
+            surplus.or_else(|| slots.clone().find(|slot| self.owners[*slot].is_some()))
+        {
             return Err(taken);
         }
         slots.for_each(|slot| self.owners[slot] = Some(self.nodes.len()));
         if self.masters().any(|it| it.name == node.name) {
             let start = node.id.get(..6).filter(|_| self.nodes.iter().all(|it| it.id != node.id));
-            node.name = format!("{} ({})", node.name, start.unwrap_or(&(self.nodes.len() + 1).to_string()));
+            node.name =
+                format!("{} ({})", node.name, start.unwrap_or(&(self.nodes.len() + 1).to_string()));
         }
         self.nodes.push(node);
         Ok(())
@@ -209,15 +230,21 @@ impl<'a> Cluster<'a> {
             }
         };
         match (&words[..], listed.last_mut()) {
-            ([id, address, flags, master_id, _, _, _, link, slots @ ..], _) if is_link_state(link) => {
+            ([id, address, flags, master_id, _, _, _, link, slots @ ..], _)
+                if is_link_state(link) =>
+            {
                 let master_id = master_id.trim_matches('*').into();
-                let mut node = Node { master_id, slots: slot_ranges(slots)?, ..node(id, address, flags) };
+                let mut node =
+                    Node { master_id, slots: slot_ranges(slots)?, ..node(id, address, flags) };
                 node.flags.push(link);
-                for (word, field) in words[3..].iter().zip(["Master", "Ping sent", "Pong received", "Epoch", "Link"]) {
+                for (word, field) in
+                    words[3..].iter().zip(["Master", "Ping sent", "Pong received", "Epoch", "Link"])
+                {
                     row.mark(word, field);
                 }
                 row.mark(row.joined(slots), "Slots");
-                self.moving_slots.extend(slots.iter().filter(|it| it.starts_with('[')).map(|it| row.span(it)));
+                self.moving_slots
+                    .extend(slots.iter().filter(|it| it.starts_with('[')).map(|it| row.span(it)));
                 listed.push(node);
             }
             ([role @ ("M:" | "S:"), id, address, ..], _) => {
@@ -228,13 +255,20 @@ impl<'a> Cluster<'a> {
                 });
             }
             ([first, ..], Some(last)) if first.starts_with("slots:") => {
-                let list =
-                    line.trim()["slots:".len()..].split('(').next().unwrap_or_default().replace(['[', ']', ','], " ");
+                let list = line.trim()["slots:".len()..]
+                    .split('(')
+                    .next()
+                    .unwrap_or_default()
+                    .replace(['[', ']', ','], " ");
                 last.slots = slot_ranges(&Vec::from_iter(list.split_whitespace()))?;
                 row.mark(line, "Slots");
             }
-            (["replicates", id], Some(last)) => last.master_id = row.cell(id, "Master").value.into(),
-            (["Waiting", "for", "the", "cluster", ..], _) => self.waiting = Some(row.mark(line, "Message")),
+            (["replicates", id], Some(last)) => {
+                last.master_id = row.cell(id, "Master").value.into()
+            }
+            (["Waiting", "for", "the", "cluster", ..], _) => {
+                self.waiting = Some(row.mark(line, "Message"))
+            }
             _ if is_node_line(line) => {
                 return Err("this line of “cluster nodes” is cut off; copy the whole output".into());
             }
@@ -242,7 +276,10 @@ impl<'a> Cluster<'a> {
             ([address, flags, rest @ ..] | [_, address, flags, rest @ ..], _)
                 if address.contains(':') && flags.split(',').any(|flag| flag == "master") =>
             {
-                let ranges = rest.iter().filter(|word| word.contains('-')).flat_map(|word| slot_ranges(&[word]));
+                let ranges = rest
+                    .iter()
+                    .filter(|word| word.contains('-'))
+                    .flat_map(|word| slot_ranges(&[word]));
                 listed.push(Node {
                     id: address.to_string(),
                     slots: ranges.flatten().collect(),
@@ -258,10 +295,17 @@ impl<'a> Cluster<'a> {
         Ok(())
     }
 
-    /// People paste a listing from before a failure and one from after it, and ask about the second.
+    /// People paste a listing from before a failure and one from after it, and ask about the
+    /// second.
     pub fn turn_to_failure(&mut self) {
-        if self.other_views.iter().any(|(index, node)| node.is_troubled() && !self.nodes[*index].is_troubled()) {
-            self.other_views.iter_mut().for_each(|(index, node)| std::mem::swap(&mut self.nodes[*index], node));
+        if self
+            .other_views
+            .iter()
+            .any(|(index, node)| node.is_troubled() && !self.nodes[*index].is_troubled())
+        {
+            self.other_views
+                .iter_mut()
+                .for_each(|(index, node)| std::mem::swap(&mut self.nodes[*index], node));
         }
     }
 
@@ -273,7 +317,8 @@ impl<'a> Cluster<'a> {
         self.masters().filter(|node| !node.slots.is_empty())
     }
 
-    /// Whether some slots have no reachable master. A replica may then hold the only copy of their keys.
+    /// Whether some slots have no reachable master. A replica may then hold the only copy of their
+    /// keys.
     pub fn has_outage(&self) -> bool {
         self.free_slots() > 0 || self.serving().any(Node::is_troubled)
     }
@@ -286,9 +331,11 @@ impl<'a> Cluster<'a> {
         self.owners.iter().filter(|owner| owner.is_none()).count()
     }
 
-    /// Lines are missing if a replica's master or the node that printed the list is not in the paste.
+    /// Lines are missing if a replica's master or the node that printed the list is not in the
+    /// paste.
     pub fn is_partial(&self) -> bool {
-        let lacks_master = |node: &Node| node.is_replica() && self.nodes.iter().all(|it| it.id != node.master_id);
+        let lacks_master =
+            |node: &Node| node.is_replica() && self.nodes.iter().all(|it| it.id != node.master_id);
         let has_author = self.is_report || self.nodes.iter().any(|node| node.has(&["myself"]));
         self.has_rejected_lines || !has_author || self.nodes.iter().any(lacks_master)
     }

@@ -1,5 +1,5 @@
-//! Reads what `redis-cli` and `valkey-cli` print about a cluster: `cluster nodes`, `cluster slots`, `cluster shards`
-//! and `--cluster check`.
+//! Reads what `redis-cli` and `valkey-cli` print about a cluster: `cluster nodes`, `cluster slots`,
+//! `cluster shards` and `--cluster check`.
 
 pub mod cluster;
 mod reply;
@@ -19,16 +19,21 @@ const NO_SERVER: u16 = u16::MAX;
 
 pub fn fit(text: &str) -> Fit {
     let has_id = || text.split(|c: char| !c.is_ascii_hexdigit()).any(is_id);
-    let has_role = |line: &str| ["master", "slave", "myself", "connected", "@"].iter().any(|word| line.contains(word));
+    let has_role = |line: &str| {
+        ["master", "slave", "myself", "connected", "@"].iter().any(|word| line.contains(word))
+    };
     let is_own = |line: &str| {
         (is_node_line(line.trim_start_matches('"')) && has_role(line))
             || line.contains(" myself,master - ")
             || matches!(line.trim_start().split_once(": "), Some(("M" | "S", rest)) if is_node_line(rest))
             || line.starts_with("cluster_state:")
-            || line.trim_start_matches("(error) ").starts_with("ERR This instance has cluster support disabled")
+            || line
+                .trim_start_matches("(error) ")
+                .starts_with("ERR This instance has cluster support disabled")
     };
     // The replies to other commands, such as SLOWLOG GET, begin like those about slots.
-    let is_reply = text.lines().any(reply::begins) && (has_id() || text.contains("(integer) 16383"));
+    let is_reply =
+        text.lines().any(reply::begins) && (has_id() || text.contains("(integer) 16383"));
     Fit::Certain.only_if(is_reply || text.lines().any(is_own))
 }
 
@@ -37,12 +42,19 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     let mut cluster = Cluster::parse(text, &rows)?;
     if cluster.nodes.is_empty() {
         let why = refusal(text.as_str(), include_str!("refusals.tsv"));
-        return Err(why.unwrap_or("No nodes were found. Paste the whole output of “redis-cli cluster nodes”.").into());
+        return Err(why
+            .unwrap_or("No nodes were found. Paste the whole output of “redis-cli cluster nodes”.")
+            .into());
     }
     let replicas = cluster.nodes.iter().filter(|node| node.is_replica()).count();
-    let summary = format!("{} and {}", count(cluster.masters().count(), "master"), count(replicas, "replica"));
+    let summary = format!(
+        "{} and {}",
+        count(cluster.masters().count(), "master"),
+        count(replicas, "replica")
+    );
     let working = |master: &Node| cluster.replicas_of(master).filter(|it| !it.is_failed()).count();
-    let played = cluster.masters().map(working).min().map(|fewest| (servers(text, &cluster), fewest));
+    let played =
+        cluster.masters().map(working).min().map(|fewest| (servers(text, &cluster), fewest));
     cluster.turn_to_failure();
     let mut findings = [judge(&cluster, rules::RULES), cluster.messages.clone()].concat();
     findings.sort_by_key(|finding| finding.rank);
@@ -68,7 +80,10 @@ fn host_totals(cluster: &Cluster) -> Vec<Vec<String>> {
     }
     let mut hosts = Vec::from_iter(hosts);
     hosts.sort_by_key(|(_, totals)| Reverse(*totals));
-    hosts.into_iter().map(|(host, totals)| [shorten(host)].into_iter().chain(totals.map(number)).collect()).collect()
+    hosts
+        .into_iter()
+        .map(|(host, totals)| [shorten(host)].into_iter().chain(totals.map(number)).collect())
+        .collect()
 }
 
 fn servers(text: &Text, cluster: &Cluster) -> ImportedData {
@@ -78,7 +93,10 @@ fn servers(text: &Text, cluster: &Cluster) -> ImportedData {
         match list.add(&master.name, 100) {
             Ok(server) => {
                 server.down = master.is_failed();
-                master.slots.iter().for_each(|(from, to)| slots[*from as usize..=*to as usize].fill(index));
+                master
+                    .slots
+                    .iter()
+                    .for_each(|(from, to)| slots[*from as usize..=*to as usize].fill(index));
             }
             Err(why) => text.reject(master.at.line, why),
         }

@@ -1,5 +1,5 @@
-//! Reads the replies to `CLUSTER SLOTS` and `CLUSTER SHARDS`. These are nested lists, which clients print with or without
-//! the numbers of their entries.
+//! Reads the replies to `CLUSTER SLOTS` and `CLUSTER SHARDS`. These are nested lists, which clients
+//! print with or without the numbers of their entries.
 
 use super::cluster::{MOST_NODES, Node, is_id, name_of};
 use crate::import::wrapped::Row;
@@ -11,14 +11,17 @@ use std::collections::VecDeque;
 #[derive(Default)]
 pub struct Reply<'a>(VecDeque<(&'a str, &'a Row<'a>)>);
 
-/// Removes the numbers of list entries from the beginning of a line, such as `1) 2) ` or, for maps, `1# `. Also returns
-/// whether there were any numbers.
+/// Removes the numbers of list entries from the beginning of a line, such as `1) 2) ` or, for maps,
+/// `1# `. Also returns whether there were any numbers.
 fn without_numbers(mut text: &str) -> (&str, bool) {
     let mut numbered = false;
     loop {
         text = text.trim_start();
         let digits = text.bytes().take_while(u8::is_ascii_digit).count();
-        let Some(rest) = text.get(digits..).and_then(|rest| rest.strip_prefix([')', '#', '~'])) else { break };
+        let Some(rest) = text.get(digits..).and_then(|rest| rest.strip_prefix([')', '#', '~']))
+        else {
+            break;
+        };
         if digits == 0 || !(rest.is_empty() || rest.starts_with(' ')) {
             break;
         }
@@ -40,7 +43,8 @@ impl<'a> Reply<'a> {
     pub fn add(&mut self, row: &'a Row) {
         let (value, is_numbered) = without_numbers(&row.text);
         // redis-cli prints values without numbers if its output goes to a file or a pipe.
-        let is_bare = !value.contains(' ') && (value.parse::<u32>().is_ok() || value == "slots" || !self.0.is_empty());
+        let is_bare = !value.contains(' ')
+            && (value.parse::<u32>().is_ok() || value == "slots" || !self.0.is_empty());
         if is_numbered || is_bare {
             for part in value.trim_end_matches(" =>").split(" => ") {
                 let part = without_numbers(part).0.trim_start_matches("(integer) ");
@@ -70,17 +74,22 @@ impl<'a> Reply<'a> {
             let mut shard = if is_shard { self.nodes_of_shard()? } else { self.nodes_of_range()? };
             let masters = shard.iter().enumerate().filter(|(_, node)| !node.is_replica());
             let master = shard.remove(masters.min_by_key(|(_, node)| node.is_failed())?.0);
-            if let Some(known) = nodes.iter_mut().find(|it: &&mut Node| it.id == master.id && it.name == master.name) {
+            if let Some(known) =
+                nodes.iter_mut().find(|it: &&mut Node| it.id == master.id && it.name == master.name)
+            {
                 known.slots.extend(slots);
                 continue;
             }
-            nodes.extend(shard.into_iter().map(|node| Node { master_id: master.id.clone(), ..node }));
+            nodes.extend(
+                shard.into_iter().map(|node| Node { master_id: master.id.clone(), ..node }),
+            );
             nodes.push(Node { slots, ..master });
         }
         Some(nodes)
     }
 
-    /// Each node has its host, its port, and perhaps its ID and further names. The first is the master.
+    /// Each node has its host, its port, and perhaps its ID and further names. The first is the
+    /// master.
     fn nodes_of_range(&mut self) -> Option<Vec<Node<'a>>> {
         let mut nodes = Vec::new();
         while let Some(host) = self.take_if("Address", |value| !is_number(value)) {

@@ -22,11 +22,16 @@ pub enum Numbers {
 
 /// Asks if large numbers have no name. Weights tend to be round, as percentages and megabytes are.
 pub fn are_counts(servers: &Servers, text: &Text) -> bool {
-    if servers.numbers != Numbers::Unnamed || servers.weights().all(|it| it <= LARGEST_USUAL_WEIGHT) {
+    if servers.numbers != Numbers::Unnamed || servers.weights().all(|it| it <= LARGEST_USUAL_WEIGHT)
+    {
         return servers.numbers == Numbers::Counts;
     }
     let are_round = servers.weights().all(|it| it % 50.0 == 0.0 || it % 64.0 == 0.0);
-    let guess = Guess::asking_if(true, usize::from(!are_round), "Are these numbers weights, or measured keys?");
+    let guess = Guess::asking_if(
+        true,
+        usize::from(!are_round),
+        "Are these numbers weights, or measured keys?",
+    );
     let mut picker = Picker::new(&Sample::of(&[]), text);
     text.interpretation.borrow_mut().format = "a list";
     picker.option("numbers", vec!["weights".into(), "measured keys".into()], guess) == 1
@@ -44,17 +49,28 @@ pub fn take(servers: &mut Servers, text: &Text) -> Option<Finding> {
 }
 
 fn balance(all: &[Server]) -> Option<Finding> {
-    let fullest = all.iter().filter(|it| it.weight > 0.0).max_by(|a, b| a.weight.total_cmp(&b.weight))?;
+    let fullest =
+        all.iter().filter(|it| it.weight > 0.0).max_by(|a, b| a.weight.total_cmp(&b.weight))?;
     let share = fullest.weight / all.iter().map(|it| it.weight).sum::<f64>();
     let ratio = share * all.len() as f64;
     let name = shorten(&fullest.name);
-    let head = format!("{name} has {} of the total, {} times an even share.", whole_percent(share), quantity(ratio));
+    let head = format!(
+        "{name} has {} of the total, {} times an even share.",
+        whole_percent(share),
+        quantity(ratio)
+    );
     let finding = if ratio < UNEVEN_RATIO {
         Finding::note(head)
     } else {
         Finding::risk(head)
-            .because("With equal weights and many keys, the usual cause is too few virtual nodes. If these are requests, one hot key can do the same.")
-            .check("The client's configuration shows the weights, and how many points each server has on the ring.")
+            .because(
+                "With equal weights and many keys, the usual cause is too few virtual nodes. If \
+                 these are requests, one hot key can do the same.",
+            )
+            .check(
+                "The client's configuration shows the weights, and how many points each server \
+                 has on the ring.",
+            )
     };
     Some(finding.on([fullest.at]).lesson("hash-ring/vnodes.1"))
 }

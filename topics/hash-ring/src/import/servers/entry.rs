@@ -1,11 +1,13 @@
-//! Parses servers described by named properties (host, port, weight) in YAML, JSON, TOML and settings files.
+//! Parses servers described by named properties (host, port, weight) in YAML, JSON, TOML and
+//! settings files.
 
 use explainer::own_data::{Line, Span};
 use parsers::cells::Separator;
 
 /// The property and column names that hold a server's name or address.
 pub const NAMES: [&str; 13] = [
-    "name", "names", "server", "servers", "host", "hostname", "node", "address", "ip", "url", "uri", "endpoint", "addr",
+    "name", "names", "server", "servers", "host", "hostname", "node", "address", "ip", "url",
+    "uri", "endpoint", "addr",
 ];
 /// The property names that hold a host, which may need a port to identify a server uniquely.
 const HOSTS: [&str; 6] = ["host", "hostname", "address", "ip", "addr", "server"];
@@ -20,7 +22,8 @@ pub struct Entry {
     port: Option<String>,
     pub weight: Option<String>,
     pub at: Span,
-    /// Whether the properties come from a list item, and so describe a server rather than general program settings.
+    /// Whether the properties come from a list item, and so describe a server rather than general
+    /// program settings.
     pub is_listed: bool,
 }
 
@@ -34,7 +37,8 @@ pub fn with_port(host: &str, port: &str) -> String {
     let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     // A spreadsheet may have added a decimal point.
     let port = port.strip_suffix(".0").unwrap_or(port);
-    let has_port = host.rsplit_once(':').is_some_and(|(host, port)| !host.contains(':') && is_number(port));
+    let has_port =
+        host.rsplit_once(':').is_some_and(|(host, port)| !host.contains(':') && is_number(port));
     match host.contains(':') {
         _ if has_port || host.contains('/') || !is_number(port) => host.into(),
         true if !host.starts_with('[') => format!("[{host}]:{port}"),
@@ -67,7 +71,8 @@ impl Entry {
         true
     }
 
-    /// The server’s explicit name, or else its host and port. `None` if the properties do not describe a server.
+    /// The server’s explicit name, or else its host and port. `None` if the properties do not
+    /// describe a server.
     pub fn server(&self) -> Option<String> {
         match (&self.name, &self.host, &self.port) {
             (Some(name), ..) if self.is_listed => Some(name.clone()),
@@ -78,15 +83,19 @@ impl Entry {
     }
 }
 
-/// Splits a line such as `host: 10.0.0.1`, `"host":"10.0.0.1",` or `host = "10.0.0.1"`. `None`: the line is something
-/// else.
+/// Splits a line such as `host: 10.0.0.1`, `"host":"10.0.0.1",` or `host = "10.0.0.1"`. `None`: the
+/// line is something else.
 pub fn property(text: &str) -> Option<(&str, &str)> {
     let (key, value) = match text.strip_prefix('"') {
         Some(quoted) => quoted.split_once("\":").or_else(|| quoted.split_once("\" :"))?,
         None => text.split_once(": ").or_else(|| text.split_once(" = ")).or_else(|| {
-            // Settings files prefix keys with the program name: `redis.host=10.0.0.1`, `REDIS_PORT=6379`.
+            // Settings files prefix keys with the program name: `redis.host=10.0.0.1`,
+            // `REDIS_PORT=6379`.
             let (key, value) = text.split_once('=')?;
-            let last = key.rsplit(['.', '_']).next().filter(|last| last.len() < key.len() && !key.contains(' '))?;
+            let last = key
+                .rsplit(['.', '_'])
+                .next()
+                .filter(|last| last.len() < key.len() && !key.contains(' '))?;
             ["host", "port"].contains(&last.to_lowercase().as_str()).then_some((last, value))
         })?,
     };
@@ -94,13 +103,18 @@ pub fn property(text: &str) -> Option<(&str, &str)> {
     (!key.is_empty() && !key.contains(' ')).then_some((key, value.trim()))
 }
 
-/// The properties of each object in a line such as `{"host": "10.0.0.1", "port": 6379}, {"host": "10.0.0.2"}`.
+/// The properties of each object in a line such as `{"host": "10.0.0.1", "port": 6379}, {"host":
+/// "10.0.0.2"}`.
 pub fn objects(line: Line, text: &str) -> impl Iterator<Item = Entry> {
     text.split('{').skip(1).map(move |object| {
         let mut entry = Entry { is_listed: true, ..Entry::default() };
         for field in Separator::Byte(b',').split(object.split('}').next().unwrap_or_default()) {
             if let Some((key, value)) = field.split_once([':', '=']) {
-                entry.set(line, &key.trim().trim_matches('"').to_lowercase(), value.trim().trim_matches(['"', '\'']));
+                entry.set(
+                    line,
+                    &key.trim().trim_matches('"').to_lowercase(),
+                    value.trim().trim_matches(['"', '\'']),
+                );
             }
         }
         entry

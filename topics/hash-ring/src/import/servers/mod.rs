@@ -1,4 +1,5 @@
-//! Reads lists of servers: plain ones, tables, YAML, JSON, TOML, and the configuration of twemproxy, nginx and HAProxy.
+//! Reads lists of servers: plain ones, tables, YAML, JSON, TOML, and the configuration of
+//! twemproxy, nginx and HAProxy.
 
 mod counts;
 mod entry;
@@ -45,15 +46,21 @@ pub fn fit(text: &str) -> Fit {
     }
     let is_short = |line: &str| without_bullet(line).0.split_whitespace().count() <= 2;
     let has_port = |line: &str| {
-        let line =
-            line.split_once(' ').filter(|(count, _)| count.parse::<u64>().is_ok()).map_or(line, |it| it.1.trim());
-        let mut parts = without_bullet(line).0.split([' ', '\t']).next().unwrap_or_default().split(':');
-        let is_host = parts.next().is_some_and(|host| host.contains('.') && !host.contains(['/', ',']));
+        let line = line
+            .split_once(' ')
+            .filter(|(count, _)| count.parse::<u64>().is_ok())
+            .map_or(line, |it| it.1.trim());
+        let mut parts =
+            without_bullet(line).0.split([' ', '\t']).next().unwrap_or_default().split(':');
+        let is_host =
+            parts.next().is_some_and(|host| host.contains('.') && !host.contains(['/', ',']));
         is_short(line) && is_host && parts.next().is_some_and(|port| port.parse::<u16>().is_ok())
     };
-    let is_name =
-        |line: &str| is_short(line) && line.starts_with(char::is_alphabetic) && !line.contains([':', ',', '/']);
-    let is_pool = text.contains("--SERVER=") || (text.contains("distribution:") && text.contains("servers:"));
+    let is_name = |line: &str| {
+        is_short(line) && line.starts_with(char::is_alphabetic) && !line.contains([':', ',', '/'])
+    };
+    let is_pool =
+        text.contains("--SERVER=") || (text.contains("distribution:") && text.contains("servers:"));
     let is_tally = |line: &str| {
         line.split_whitespace().count() <= 4
             && line.strip_suffix(" keys").is_some_and(|it| it.ends_with(char::is_numeric))
@@ -76,11 +83,14 @@ pub fn read(text: &Text) -> Result<Reading, String> {
         None => parser::parse(text),
     };
     servers.modulo = modulo_line(text);
-    let balance = if counts::are_counts(&servers, text) { counts::take(&mut servers, text) } else { None };
+    let balance =
+        if counts::are_counts(&servers, text) { counts::take(&mut servers, text) } else { None };
     let normal = servers.normal_weight();
     let mut ring = servers.list.servers.clone();
     for (server, weight) in ring.iter_mut().zip(servers.weights()) {
-        server.weight = ((weight / normal).clamp(*WEIGHT_RANGE.start(), *WEIGHT_RANGE.end()) * 100.0 + 0.5) as u32;
+        server.weight = ((weight / normal).clamp(*WEIGHT_RANGE.start(), *WEIGHT_RANGE.end())
+            * 100.0
+            + 0.5) as u32;
     }
     let summary = summary(&ring).ok_or("No servers were found.")?;
     let findings = balance.into_iter().chain(judge(&servers, rules::RULES)).collect();
@@ -89,7 +99,9 @@ pub fn read(text: &Text) -> Result<Reading, String> {
         "servers marked as down",
         "a setting that chooses hash mod N",
     ]);
-    Ok(Reading::Done(imported.playing(ImportedData::Servers(Rc::new(ring)), stated_placement(text, &servers))))
+    Ok(Reading::Done(
+        imported.playing(ImportedData::Servers(Rc::new(ring)), stated_placement(text, &servers)),
+    ))
 }
 
 /// Hash mod N, or ketama as twemproxy and nginx have it.
@@ -112,13 +124,19 @@ fn modulo_line(text: &Text) -> Option<Span> {
         let name = line.text.trim().split([' ', ';']).next()?;
         (text.field(name)?.name() == "Placement").then(|| (line.text, line.mark(line.text, name)))
     });
-    lines.find(|(line, _)| !["consistent", "ketama", "random"].iter().any(|it| line.contains(it))).map(|(_, at)| at)
+    lines
+        .find(|(line, _)| !["consistent", "ketama", "random"].iter().any(|it| line.contains(it)))
+        .map(|(_, at)| at)
 }
 
 fn summary(ring: &[OwnServer]) -> Option<String> {
     let (servers, first, last) = (count(ring.len(), "server"), ring.first()?, ring.last()?);
     if ring.len() > 8 {
-        return Some(format!("{servers}, from {} to {}", shorten(&first.name), shorten(&last.name)));
+        return Some(format!(
+            "{servers}, from {} to {}",
+            shorten(&first.name),
+            shorten(&last.name)
+        ));
     }
     let has_weights = ring.iter().any(|server| server.weight != 100);
     let described = ring.iter().map(|server| {
@@ -133,19 +151,31 @@ fn summary(ring: &[OwnServer]) -> Option<String> {
 impl Servers {
     /// Takes the first group of a configuration of nginx or HAProxy.
     fn of_proxy(text: &Text, configuration: &Configuration) -> Result<Servers, String> {
-        let group = configuration.groups.first().ok_or_else(|| configuration.refusal(", but it names no servers"))?;
-        let mut servers = Servers { has_other_groups: configuration.groups.len() > 1, ..Servers::default() };
+        let group = configuration
+            .groups
+            .first()
+            .ok_or_else(|| configuration.refusal(", but it names no servers"))?;
+        let mut servers =
+            Servers { has_other_groups: configuration.groups.len() > 1, ..Servers::default() };
         configuration.reject_mistakes(text);
         for server in &group.servers {
-            // HAProxy leaves a disabled server off its ring. nginx keeps the points of one that is down.
-            let is_idle = server.is_backup || (server.is_down && configuration.product == Product::Haproxy);
+            // HAProxy leaves a disabled server off its ring. nginx keeps the points of one that is
+            // down.
+            let is_idle =
+                server.is_backup || (server.is_down && configuration.product == Product::Haproxy);
             let weight = if is_idle { 0.0 } else { server.weight.into() };
             let at = text.mark_at(server.at, "Server");
-            let added =
-                servers.add(Server { name: server.name.clone(), at, weight, is_down: server.is_down && !is_idle });
+            let added = servers.add(Server {
+                name: server.name.clone(),
+                at,
+                weight,
+                is_down: server.is_down && !is_idle,
+            });
             added.unwrap_or_else(|why| text.reject(at.line, why));
         }
-        for (placed, server) in servers.list.servers.iter_mut().zip(servers.all.iter().filter(|it| it.weight > 0.0)) {
+        for (placed, server) in
+            servers.list.servers.iter_mut().zip(servers.all.iter().filter(|it| it.weight > 0.0))
+        {
             placed.down = server.is_down;
         }
         Ok(servers)
@@ -169,7 +199,8 @@ impl Servers {
         if weights.iter().all(|weight| WEIGHT_RANGE.contains(weight)) {
             return 1.0;
         }
-        let order = sim::order::sorted_indices(&Vec::from_iter(self.weights().map(sim::order::sort_key)));
+        let order =
+            sim::order::sorted_indices(&Vec::from_iter(self.weights().map(sim::order::sort_key)));
         weights[order[order.len() / 2] as usize]
     }
 }

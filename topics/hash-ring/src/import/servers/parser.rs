@@ -2,7 +2,9 @@
 
 use super::counts::{COUNTS, Numbers};
 use super::entry::{Entry, NAMES, WEIGHTS, is_port, objects, property, with_port};
-use super::notation::{is_address, is_working, not_a_weight, unquoted, weight, with_weight, without_bullet};
+use super::notation::{
+    is_address, is_working, not_a_weight, unquoted, weight, with_weight, without_bullet,
+};
 use super::{Server, Servers};
 use crate::import::separator;
 use explainer::own_data::{Line, Text};
@@ -10,8 +12,10 @@ use link::shorten;
 use parsers::cells::Separator;
 
 /// Columns and properties that are ignored.
-const OTHERS: [&str; 13] =
-    ["port", "ready", "status", "restarts", "age", "id", "state", "zone", "region", "type", "image", "rack", "db"];
+const OTHERS: [&str; 13] = [
+    "port", "ready", "status", "restarts", "age", "id", "state", "zone", "region", "type", "image",
+    "rack", "db",
+];
 /// What scripts print between a server and its number.
 const CONNECTORS: [&str; 7] = ["", "-", ":", "=", "->", "=>", "→"];
 const STATUSES: [&str; 3] = ["ready", "status", "state"];
@@ -24,7 +28,8 @@ struct Columns {
     /// The columns that say whether a server works.
     statuses: Vec<usize>,
     separator: Separator,
-    /// Whether the names are in the last column. Then they are the last cell of a row, even if another cell is blank.
+    /// Whether the names are in the last column. Then they are the last cell of a row, even if
+    /// another cell is blank.
     is_last: bool,
 }
 
@@ -34,11 +39,13 @@ struct Parser {
     columns: Option<Columns>,
     /// The server whose properties are being read, one in each line.
     entry: Entry,
-    /// Whether the current lines are part of a configuration file, in which only some lines name a server.
+    /// Whether the current lines are part of a configuration file, in which only some lines name a
+    /// server.
     is_configuration: bool,
     /// Whether the current lines are the entries of a list in brackets.
     is_list: bool,
-    /// In a Docker Compose file, the indentation of the service names. 0 until the first service is read.
+    /// In a Docker Compose file, the indentation of the service names. 0 until the first service is
+    /// read.
     services: Option<usize>,
     /// Whether a heading was read, so that the next server is the first one of a group.
     is_new_group: bool,
@@ -47,9 +54,11 @@ struct Parser {
 }
 
 pub fn parse(text: &Text) -> Servers {
-    let numbers =
-        text.lines().filter_map(|line| line.text.trim().split([' ', '\t', ',', ';']).next()?.parse::<u32>().ok());
-    let is_numbered = Vec::from_iter(numbers).windows(2).all(|pair| pair[0].checked_add(1) == Some(pair[1]));
+    let numbers = text.lines().filter_map(|line| {
+        line.text.trim().split([' ', '\t', ',', ';']).next()?.parse::<u32>().ok()
+    });
+    let is_numbered =
+        Vec::from_iter(numbers).windows(2).all(|pair| pair[0].checked_add(1) == Some(pair[1]));
     let mut parser = Parser { is_numbered, ..Parser::default() };
     for line in text.lines() {
         parser.line(line).unwrap_or_else(|why| line.reject(why));
@@ -67,12 +76,18 @@ impl Parser {
         if name.is_empty() || name.eq_ignore_ascii_case("total") || self.servers.has_other_groups {
             return Ok(());
         }
-        self.servers.add(Server { name: name.into(), at: line.mark(name, "Server"), weight, is_down: false })
+        self.servers.add(Server {
+            name: name.into(),
+            at: line.mark(name, "Server"),
+            weight,
+            is_down: false,
+        })
     }
 
     /// A server after a heading begins a group. Only the first group is read.
     fn begin_group(&mut self) {
-        self.servers.has_other_groups |= std::mem::take(&mut self.is_new_group) && !self.servers.all.is_empty();
+        self.servers.has_other_groups |=
+            std::mem::take(&mut self.is_new_group) && !self.servers.all.is_empty();
     }
 
     /// Adds the server whose properties were read, and begins the next one.
@@ -84,7 +99,8 @@ impl Parser {
         }
         let weight = entry.weight.as_deref().and_then(weight).unwrap_or(1.0);
         if !self.servers.has_other_groups
-            && let Err(why) = self.servers.add(Server { name, at: entry.at, weight, is_down: false })
+            && let Err(why) =
+                self.servers.add(Server { name, at: entry.at, weight, is_down: false })
         {
             text.reject(entry.at.line, why);
         }
@@ -106,9 +122,13 @@ impl Parser {
         if self.entry.has(&key) {
             self.end_entry(line.paste);
         }
-        self.entry.is_listed |= is_item && (is_name || is_port(&key) || WEIGHTS.contains(&key.as_str()));
+        self.entry.is_listed |=
+            is_item && (is_name || is_port(&key) || WEIGHTS.contains(&key.as_str()));
         let is_own = self.entry.is_listed || is_name || is_port(&key);
-        if is_own && self.entry.set(line, &key, value) || self.entry.is_listed || self.is_configuration {
+        if is_own && self.entry.set(line, &key, value)
+            || self.entry.is_listed
+            || self.is_configuration
+        {
             return Ok(true);
         }
         if !OTHERS.contains(&key.as_str()) {
@@ -119,13 +139,15 @@ impl Parser {
         Ok(true)
     }
 
-    /// Reads a Docker Compose line, treating each service as a server. Returns `false` for any other line.
+    /// Reads a Docker Compose line, treating each service as a server. Returns `false` for any
+    /// other line.
     fn service(&mut self, line: Line, indent: usize, text: &str) -> Result<bool, String> {
         if indent == 0 {
             self.services = (text == "services:").then_some(0);
             return Ok(self.services.is_some());
         }
-        // If list items follow `services:`, this is a plain YAML list and not a Docker Compose file.
+        // If list items follow `services:`, this is a plain YAML list and not a Docker Compose
+        // file.
         self.services = self.services.filter(|known| *known > 0 || !text.starts_with("- "));
         let Some(known) = self.services else { return Ok(false) };
         self.services = Some(if known == 0 { indent } else { known });
@@ -138,11 +160,15 @@ impl Parser {
     /// Reads a header such as “name,weight”. Returns `false` if the line is not a header.
     fn take_header(&mut self, line: Line, text: &str, separator: Separator) -> bool {
         let cells = separator.split(text);
-        let names: Vec<String> = cells.iter().map(|cell| unquoted(cell).trim_end_matches(',').to_lowercase()).collect();
+        let names: Vec<String> =
+            cells.iter().map(|cell| unquoted(cell).trim_end_matches(',').to_lowercase()).collect();
         let place = |known: &[&str]| names.iter().position(|name| known.contains(&name.as_str()));
         let is_known = |name: &&String| {
             let name = name.as_str();
-            NAMES.contains(&name) || WEIGHTS.contains(&name) || COUNTS.contains(&name) || OTHERS.contains(&name)
+            NAMES.contains(&name)
+                || WEIGHTS.contains(&name)
+                || COUNTS.contains(&name)
+                || OTHERS.contains(&name)
         };
         let known = names.iter().filter(is_known).count();
         // Command-line tools print extra columns, so a header may include unknown column names.
@@ -150,12 +176,16 @@ impl Parser {
             || self.servers.all.is_empty()
                 && (place(&WEIGHTS).is_some()
                     || known == names.len()
-                    || separator != Separator::Words && place(&NAMES).is_some() && !text.contains(char::is_numeric)
+                    || separator != Separator::Words
+                        && place(&NAMES).is_some()
+                        && !text.contains(char::is_numeric)
                     || (separator == Separator::Gap || place(&STATUSES).is_some()) && known > 1);
         if !is_header {
             return false;
         }
-        let Some(name) = place(&NAMES).or((place(&WEIGHTS) == Some(1)).then_some(0)) else { return false };
+        let Some(name) = place(&NAMES).or((place(&WEIGHTS) == Some(1)).then_some(0)) else {
+            return false;
+        };
         // A single word such as “server” is a name if nothing follows it.
         if names.len() == 1 {
             return line.number < line.paste.line_count();
@@ -165,7 +195,10 @@ impl Parser {
         }
         let has_own_name = names.get(name).is_some_and(|name| name.starts_with("name"));
         // Lines above the table header were a title, so any servers parsed from them are discarded.
-        std::mem::take(&mut self.servers).all.iter().for_each(|title| line.paste.skip(title.at, "a title"));
+        std::mem::take(&mut self.servers)
+            .all
+            .iter()
+            .for_each(|title| line.paste.skip(title.at, "a title"));
         if place(&WEIGHTS).is_none() && place(&COUNTS).is_some() {
             self.servers.numbers = Numbers::Counts;
         }
@@ -184,22 +217,36 @@ impl Parser {
     fn row(&mut self, line: Line, columns: &Columns, text: &str) -> Result<(), String> {
         let cells = columns.separator.split(text);
         let cell = |at: usize| cells.get(at).map(|cell| unquoted(cell));
-        let name = if columns.is_last { cells.last().map(|cell| unquoted(cell)) } else { cell(columns.name) };
+        let name = if columns.is_last {
+            cells.last().map(|cell| unquoted(cell))
+        } else {
+            cell(columns.name)
+        };
         let name = name.ok_or("the column with the name is missing")?;
         if matches!(name.to_lowercase().as_str(), "total" | "sum" | "-" | "") {
             return Ok(());
         }
         let at = line.mark(name, "Server");
-        let marked = |index: Option<usize>, field| index.and_then(cell).inspect(|cell| _ = line.mark(cell, field));
-        let statuses = Vec::from_iter(columns.statuses.iter().filter_map(|index| marked(Some(*index), "Status")));
+        let marked = |index: Option<usize>, field| {
+            index.and_then(cell).inspect(|cell| _ = line.mark(cell, field))
+        };
+        let statuses = Vec::from_iter(
+            columns.statuses.iter().filter_map(|index| marked(Some(*index), "Status")),
+        );
         let field = if self.servers.numbers == Numbers::Counts { "Count" } else { "Weight" };
         let given = marked(columns.weight, field).filter(|cell| !cell.is_empty());
         let given = given.map_or(Ok(1.0), |word| weight(word).ok_or_else(|| not_a_weight(word)))?;
         let name = with_port(name, marked(columns.port, "Port").unwrap_or_default());
-        self.servers.add(Server { name, at, weight: given, is_down: !statuses.into_iter().all(is_working) })
+        self.servers.add(Server {
+            name,
+            at,
+            weight: given,
+            is_down: !statuses.into_iter().all(is_working),
+        })
     }
 
-    /// The name, the count and its value in “cache-a 512 keys”, or in “512 cache-a” as `uniq -c` prints it.
+    /// The name, the count and its value in “cache-a 512 keys”, or in “512 cache-a” as `uniq -c`
+    /// prints it.
     fn counted<'a>(&self, words: &[&'a str]) -> Option<(&'a str, &'a str, f64)> {
         let (name, count) = match *words {
             [name, count, unit] if COUNTS.contains(&unit) => (name, count),
@@ -221,20 +268,26 @@ impl Parser {
             return result;
         }
         // The comma of “cache-a 1,5” is part of the number.
-        let is_text_with_sign = |word: &str| word.contains([',', ';', '|']) && weight(word).is_none();
-        let sign = separator(text).filter(|_| text.contains('\t') || text.split(' ').any(is_text_with_sign));
+        let is_text_with_sign =
+            |word: &str| word.contains([',', ';', '|']) && weight(word).is_none();
+        let sign = separator(text)
+            .filter(|_| text.contains('\t') || text.split(' ').any(is_text_with_sign));
         // Looks for a table header only near the start of the input.
         let may_be_header = self.servers.all.len() < 8;
         let is_aligned = sign.is_none() && text.contains("  ");
         let sign = sign.unwrap_or(Separator::Words);
         if may_be_header
-            && (is_aligned && self.take_header(line, text, Separator::Gap) || self.take_header(line, text, sign))
+            && (is_aligned && self.take_header(line, text, Separator::Gap)
+                || self.take_header(line, text, sign))
         {
             return Ok(());
         }
         let words = sign.split(text);
-        let words: Vec<&str> =
-            words.iter().map(|word| unquoted(word)).filter(|word| !CONNECTORS.contains(word)).collect();
+        let words: Vec<&str> = words
+            .iter()
+            .map(|word| unquoted(word))
+            .filter(|word| !CONNECTORS.contains(word))
+            .collect();
         if let Some((name, count, keys)) = self.counted(&words) {
             line.mark(count, "Count");
             self.servers.numbers = Numbers::Counts;
@@ -261,9 +314,10 @@ impl Parser {
             line.mark(second, "Number");
             self.servers.numbers = Numbers::Unnamed;
             return match words.get(2) {
-                Some(extra) => {
-                    Err(format!("“{}” was not expected: a line has only a name and a weight", shorten(extra)))
-                }
+                Some(extra) => Err(format!(
+                    "“{}” was not expected: a line has only a name and a weight",
+                    shorten(extra)
+                )),
                 None => self.add(line, first.trim_end_matches([':', '=']), given),
             };
         }
@@ -284,14 +338,20 @@ impl Parser {
         let indent = text.len() - text.trim_start().len();
         let text = text.split(" #").next().unwrap_or_default().trim();
         // Skips comments, and the line below the header of a Markdown table.
-        if text.starts_with('#') || text.starts_with("//") || text.trim_matches(['|', '-', ':', ' ']).is_empty() {
+        if text.starts_with('#')
+            || text.starts_with("//")
+            || text.trim_matches(['|', '-', ':', ' ']).is_empty()
+        {
             return Ok(());
         }
         if self.service(line, indent, text)? || text.starts_with("sep=") {
             return Ok(());
         }
-        // Brackets begin and end the lists and objects of JSON. `[[servers]]` begins an entry of TOML.
-        if text.trim_matches(['{', '}', '[', ']', '(', ')', ',', ';', ' ']).is_empty() || text.starts_with("[[") {
+        // Brackets begin and end the lists and objects of JSON. `[[servers]]` begins an entry of
+        // TOML.
+        if text.trim_matches(['{', '}', '[', ']', '(', ')', ',', ';', ' ']).is_empty()
+            || text.starts_with("[[")
+        {
             self.end_entry(line.paste);
             self.entry.is_listed = text.ends_with('{') || text.starts_with("[[");
             self.is_list &= !text.starts_with(']');
@@ -311,7 +371,8 @@ impl Parser {
             // A list such as `"servers": [` or an object such as `"10": {`. Its entries follow.
             self.end_entry(line.paste);
             self.entry.is_listed = text.ends_with('{');
-            (self.is_new_group, self.is_configuration, self.is_list) = (true, true, text.ends_with('['));
+            (self.is_new_group, self.is_configuration, self.is_list) =
+                (true, true, text.ends_with('['));
             return Ok(());
         }
         let words: Vec<&str> = text.split_whitespace().collect();
@@ -321,8 +382,8 @@ impl Parser {
         if is_group {
             self.end_entry(line.paste);
             self.is_new_group = true;
-            // An INI heading such as `[cache]` is followed by a plain server list. Other headings start a configuration
-            // block.
+            // An INI heading such as `[cache]` is followed by a plain server list. Other headings
+            // start a configuration block.
             self.is_configuration = !is_ini;
             return Ok(());
         }
@@ -333,13 +394,17 @@ impl Parser {
         if let ["server", name] = words[..]
             && weight(name).is_none()
             && !name.contains([',', ';', '|'])
-            && ![&WEIGHTS[..], &COUNTS, &NAMES, &OTHERS].concat().contains(&name.to_lowercase().as_str())
+            && ![&WEIGHTS[..], &COUNTS, &NAMES, &OTHERS]
+                .concat()
+                .contains(&name.to_lowercase().as_str())
         {
             self.begin_group();
             return self.add(line, name, 1.0);
         }
         let is_item = is_item || self.is_list && !self.entry.is_listed;
-        if self.columns.is_none() && self.property(line, text, is_item)? || self.is_configuration && !is_item {
+        if self.columns.is_none() && self.property(line, text, is_item)?
+            || self.is_configuration && !is_item
+        {
             return Ok(());
         }
         self.begin_group();

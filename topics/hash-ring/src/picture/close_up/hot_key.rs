@@ -1,4 +1,5 @@
-//! The requests for a hot key: they flow clockwise, and fill a glass on each server that takes them.
+//! The requests for a hot key: they flow clockwise, and fill a glass on each server that takes
+//! them.
 
 use super::clockwise_from;
 use crate::picture::cards::draw_ground;
@@ -53,7 +54,11 @@ impl Flow {
             }
         };
         let owner = world.placement.owner_at(position).map(|index| {
-            let keys = world.setup.position.iter().filter(|at| world.placement.owner_at(**at) == Some(index));
+            let keys = world
+                .setup
+                .position
+                .iter()
+                .filter(|at| world.placement.owner_at(**at) == Some(index));
             (world.id_of(index), keys.count() as u64 - 1)
         });
         let stops = clockwise_from(world, position).into_iter().map(|id| (id, taken(id))).collect();
@@ -61,7 +66,8 @@ impl Flow {
     }
 }
 
-/// The key and the servers, at equal distances on an ellipse. The key has place 0, at the lower left.
+/// The key and the servers, at equal distances on an ellipse. The key has place 0, at the lower
+/// left.
 struct Circuit {
     ellipse: Area,
     places: f32,
@@ -76,7 +82,12 @@ impl Circuit {
         let tower_width = (TOWER_ASPECT * tower_height).max(NARROWEST_TOWER * sketch.em);
         let ends = tower_height / 2.0 + LINE_HEIGHT * sketch.em + sketch.space.small;
         let inner = room.split_left(LEFT_MARGIN * sketch.em).1.padded(tower_width / 2.0, ends);
-        Circuit { ellipse: inner.narrowed_to(WIDEST_RING * inner.h), places, tower_width, tower_height }
+        Circuit {
+            ellipse: inner.narrowed_to(WIDEST_RING * inner.h),
+            places,
+            tower_width,
+            tower_height,
+        }
     }
 
     fn turn(&self, place: f32) -> f32 {
@@ -99,15 +110,20 @@ impl Picture<'_> {
         let card = Track::fixed(CARD_WIDTH * sketch.em).only_if(has_card);
         let [room, card] = sketch.stage().columns(sketch.space.large, [Track::rest(), card]);
         let circuit = Circuit::new(sketch, room, flow.stops.len());
-        sketch.path(&Path::default().arc(circuit.ellipse, 0.0, 1.0), Style::line(Token::Line, 2.0 * THICK));
+        sketch.path(
+            &Path::default().arc(circuit.ellipse, 0.0, 1.0),
+            Style::line(Token::Line, 2.0 * THICK),
+        );
         let mut walking = flow.requests;
         for (nth, (_, taken)) in flow.stops.iter().enumerate() {
             if walking > 0 {
                 self.draw_stream(sketch, &circuit, nth as f32, walking);
             }
             if walking > 0 && walking < flow.requests && sketch.size != Size::Phone {
-                let text = Text::name(&number(walking)).ink(HOT).then(Text::new("walk on").ink(HOT));
-                let at = circuit.at(nth as f32 + 0.5, self.stream_width(&circuit, walking) / 2.0 + sketch.em);
+                let text =
+                    Text::name(&number(walking)).ink(HOT).then(Text::new("walk on").ink(HOT));
+                let at = circuit
+                    .at(nth as f32 + 0.5, self.stream_width(&circuit, walking) / 2.0 + sketch.em);
                 let is_left = at.x < circuit.ellipse.middle().x;
                 let beside = if is_left { Place::ending_at(at) } else { Place::starting_at(at) };
                 sketch.label(text.optional(), beside.or(Place::above(at)));
@@ -139,10 +155,17 @@ impl Picture<'_> {
         for ink in [Token::Card.into(), Ink::with_alpha(HOT, STREAM_ALPHA)] {
             sketch.path(&circuit.arc(from, from + 1.0), Style::line(ink, width));
         }
-        let drift = self.world.change.as_ref().map_or(0.0, |it| between(self.at, it.at, it.at + OVERLOAD_GRACE));
+        let drift = self
+            .world
+            .change
+            .as_ref()
+            .map_or(0.0, |it| between(self.at, it.at, it.at + OVERLOAD_GRACE));
         let dots = (MOST_DOTS * self.share_of_requests(requests)) as u32 + 1;
         let dot = |nth: u32| {
-            circuit.at(from + (nth as f32 / dots as f32 + drift).fract(), (scattered(nth) - 0.5) * 0.75 * width)
+            circuit.at(
+                from + (nth as f32 / dots as f32 + drift).fract(),
+                (scattered(nth) - 0.5) * 0.75 * width,
+            )
         };
         sketch.dots((0..dots).map(dot), circuit.tower_width / 26.0, HOT);
         sketch.arrow_along(&circuit.arc(from + 0.38, from + 0.58), Style::line(HOT, THICK));
@@ -153,7 +176,10 @@ impl Picture<'_> {
         let radius = 0.45 * circuit.tower_height;
         let (above, caption) = room.split_bottom(LINE_HEIGHT * sketch.em);
         let crowd = Area::of_disc(key.moved(-2.2 * radius, 1.6 * radius), radius).moved_into(above);
-        let stream = Style::line(Ink::with_alpha(HOT, STREAM_ALPHA), self.stream_width(circuit, flow.requests));
+        let stream = Style::line(
+            Ink::with_alpha(HOT, STREAM_ALPHA),
+            self.stream_width(circuit, flow.requests),
+        );
         sketch.line(crowd.middle(), key, stream);
         for ink in [Token::Card.into(), tint(HOT)] {
             sketch.circle(crowd.middle(), radius, Style::filled(ink));
@@ -163,19 +189,27 @@ impl Picture<'_> {
             let distance = 0.82 * radius * ((nth as f32 + 0.5) / people as f32).sqrt();
             sketch.person(crowd.middle().on_circle(distance, scattered(nth)), radius / 4.0, HOT);
         }
-        let rate = Text::name(&number(flow.requests)).ink(HOT).then(Text::new("requests/s").ink(HOT));
+        let rate =
+            Text::name(&number(flow.requests)).ink(HOT).then(Text::new("requests/s").ink(HOT));
         sketch.label(rate, Place::below(crowd).or(Place::left_in(caption)));
         let disc = Area::of_disc(key, 0.55 * circuit.tower_width);
         let keys = &self.world.setup.keys;
         sketch.hit_area(disc, subjects::key(flow.key), &self.world.key_name(flow.key));
         sketch.circle(key, disc.w / 2.0, Style::filled(Token::Card).outlined(HOT, THICK));
         self.draw_shape(sketch, key, 0.6 * disc.w, keys.get(flow.key), HOT.into());
-        sketch.label(Text::name("hot key").ink(HOT), Place::left_of(disc.moved(-disc.w / 5.0, -disc.h / 2.0)));
+        sketch.label(
+            Text::name("hot key").ink(HOT),
+            Place::left_of(disc.moved(-disc.w / 5.0, -disc.h / 2.0)),
+        );
     }
 
     fn draw_tower(&self, sketch: &mut Sketch, circuit: &Circuit, nth: usize, id: u16, taken: u64) {
         let world = self.world;
-        let tower = Area::around(circuit.at(nth as f32 + 1.0, 0.0), circuit.tower_width, circuit.tower_height);
+        let tower = Area::around(
+            circuit.at(nth as f32 + 1.0, 0.0),
+            circuit.tower_width,
+            circuit.tower_height,
+        );
         let (glass, rack) = tower.split_bottom(RACK_SHARE * tower.h);
         let glass = glass.padded(THIN, 0.0);
         let is_upper = tower.middle().y < circuit.ellipse.middle().y;
@@ -184,18 +218,29 @@ impl Picture<'_> {
         sketch.server(rack, self.look(id));
         let name = self.name(sketch, id, TOWER_NAME * sketch.em).on_patch();
         sketch.label(name, if is_upper { Place::above(tower) } else { Place::below(tower) });
-        let walls = Path::through([glass.top_left(), glass.bottom_left(), glass.bottom_right(), glass.top_right()]);
+        let walls = Path::through([
+            glass.top_left(),
+            glass.bottom_left(),
+            glass.bottom_right(),
+            glass.top_right(),
+        ]);
         if let Some(failure) = world.failures.iter().find(|failure| failure.id == id) {
             let earlier = world.failures.iter().filter(|other| other.at < failure.at).count();
             sketch.path(&walls, Style::line(Token::Soft, THIN).dashed());
-            return sketch.label(Text::tag(&number(earlier + 1), Look::Solid(HOT)), Place::at(glass.middle()));
+            return sketch.label(
+                Text::tag(&number(earlier + 1), Look::Solid(HOT)),
+                Place::at(glass.middle()),
+            );
         }
         let limit = world.bound.into_iter().chain(world.setup.capacity).min();
         let full = BRIM * limit.unwrap_or(world.total_requests()) as f32;
         let others = world.burden(id).saturating_sub(taken);
         let band = self.draw_load(sketch, glass, full, id, [others, taken]);
         if band.h >= sketch.em {
-            sketch.label(Text::name(&number(taken)).small().ink(Token::Card).optional(), Place::at(band.middle()));
+            sketch.label(
+                Text::name(&number(taken)).small().ink(Token::Card).optional(),
+                Place::at(band.middle()),
+            );
         }
         sketch.path(&walls, Style::line(self.hue(id), MEDIUM));
         let Some(limit) = limit else { return };
@@ -208,10 +253,20 @@ impl Picture<'_> {
         }
     }
 
-    /// Stacks the hot key's requests on the others, and hatches the overload. Returns the hot key's solid part.
-    fn draw_load(&self, sketch: &mut Sketch, room: Area, full: f32, id: u16, [others, hot]: [u64; 2]) -> Area {
+    /// Stacks the hot key's requests on the others, and hatches the overload. Returns the hot key's
+    /// solid part.
+    fn draw_load(
+        &self,
+        sketch: &mut Sketch,
+        room: Area,
+        full: f32,
+        id: u16,
+        [others, hot]: [u64; 2],
+    ) -> Area {
         let level = |load: u64| 1.0 - (load as f32 / full).min(1.0);
-        let band = |from: u64, to: u64| Area::between(room.point(0.0, level(to)), room.point(1.0, level(from)));
+        let band = |from: u64, to: u64| {
+            Area::between(room.point(0.0, level(to)), room.point(1.0, level(from)))
+        };
         let load = others + hot;
         let served = load.min(self.world.setup.capacity.unwrap_or(load));
         let others = others.min(served);
@@ -235,21 +290,33 @@ impl Picture<'_> {
         };
         draw_ground(sketch, card);
         let tracks = [sketch.lines(1), sketch.lines(1), Track::rest(), sketch.lines(2)];
-        let [title, _, plot, captions] = card.inset(sketch.space.small).rows(sketch.space.medium, tracks);
-        sketch.label(Text::name(&format!("{}’s load", self.short_name(id))).or("Load"), Place::inside(title));
+        let [title, _, plot, captions] =
+            card.inset(sketch.space.small).rows(sketch.space.medium, tracks);
+        sketch.label(
+            Text::name(&format!("{}’s load", self.short_name(id))).or("Load"),
+            Place::inside(title),
+        );
         let capacity = self.world.setup.capacity;
-        let full = (others + flow.requests).max(self.world.burden(id)).max(capacity.unwrap_or(1)) as f32;
+        let full =
+            (others + flow.requests).max(self.world.burden(id)).max(capacity.unwrap_or(1)) as f32;
         let up_to = |room: Area, load: u64| room.bottom_part(room.h * load as f32 / full);
         for (nth, (word, loads)) in [("no", without), ("with", now)].into_iter().enumerate() {
             let bar = plot.column(nth, 2).padded(sketch.space.medium, 0.0);
             let load = loads[0] + loads[1];
             self.draw_load(sketch, bar, full, id, loads);
             sketch.label(Text::name(&number(load)), Place::above(up_to(bar, load)));
-            sketch.label(Text::soft(word).over(Text::soft(what)), Place::inside(captions.column(nth, 2)));
+            sketch.label(
+                Text::soft(word).over(Text::soft(what)),
+                Place::inside(captions.column(nth, 2)),
+            );
         }
         if let Some(mark) = capacity.map(|capacity| up_to(plot, capacity)) {
             let lower_bar = mark.column(usize::from(self.world.bound.is_some()), 2);
-            sketch.line_behind_labels(mark.top_left(), mark.top_right(), Style::line(Token::Ink, THIN));
+            sketch.line_behind_labels(
+                mark.top_left(),
+                mark.top_right(),
+                Style::line(Token::Ink, THIN),
+            );
             sketch.label(Text::new("capacity").small().optional(), Place::above(lower_bar));
         }
     }
@@ -259,22 +326,37 @@ impl Picture<'_> {
             Text::note(head).bold().or(short_head).over(Text::note(rest).or(short_rest))
         };
         let Some((id, _)) = flow.owner else {
-            return note("All have failed,", "All failed,", "in the order of their numbers.", "in this order.");
+            return note(
+                "All have failed,",
+                "All failed,",
+                "in the order of their numbers.",
+                "in this order.",
+            );
         };
         let name = self.short_name(id);
         let key = self.world.spoken_key(self.world.setup.keys.get(flow.key));
-        let is_overloaded = self.world.setup.capacity.is_some_and(|capacity| self.world.burden(id) > capacity);
+        let is_overloaded =
+            self.world.setup.capacity.is_some_and(|capacity| self.world.burden(id) > capacity);
         if is_overloaded && let Some(bound) = self.world.bound {
-            let rest = format!("is overloaded: the bound, now {}, lies above its capacity.", number(bound));
+            let rest = format!(
+                "is overloaded: the bound, now {}, lies above its capacity.",
+                number(bound)
+            );
             return note(name, "Its owner", &rest, "is overloaded.");
         }
         if !flow.stops.contains(&(id, flow.requests)) {
             let rest = format!("so {key}’s other requests walk on clockwise.");
             return note(&format!("{name} is full,"), "Full,", &rest, "so requests walk on.");
         }
-        if is_overloaded && let Some(change) = self.change().filter(|change| change.newcomers() > 0) {
+        if is_overloaded && let Some(change) = self.change().filter(|change| change.newcomers() > 0)
+        {
             let rest = format!("but {name} gets every request for {key}, and is overloaded.");
-            return note(&(self.cause_text(change) + ","), "A join,", &rest, "which does not help.");
+            return note(
+                &(self.cause_text(change) + ","),
+                "A join,",
+                &rest,
+                "which does not help.",
+            );
         }
         if is_overloaded {
             return note(

@@ -43,12 +43,17 @@ impl CloseUp {
         if settings.ring_like() && shows(view, Extra::Requests) {
             return Flow::new(world).map(CloseUp::HotKey);
         }
-        if settings.ring_like() && shows(view, Extra::Replicas) && world.setup.keys.len() <= FEW_KEYS {
+        if settings.ring_like()
+            && shows(view, Extra::Replicas)
+            && world.setup.keys.len() <= FEW_KEYS
+        {
             let first_key = *world.setup.position.get(world.rank_of(0)?)?;
             return Some(CloseUp::Replicas(clockwise_from(world, first_key)));
         }
         match settings.placement {
-            _ if !shows(view, Extra::Rule) || world.lookup.is_none() || world.live.is_empty() => None,
+            _ if !shows(view, Extra::Rule) || world.lookup.is_none() || world.live.is_empty() => {
+                None
+            }
             KeyPlacement::Jump => Some(CloseUp::Jumps),
             KeyPlacement::Rendezvous => Some(CloseUp::Scores),
             KeyPlacement::Maglev if settings.maglev_table != MaglevTable::Tiny => None,
@@ -63,7 +68,12 @@ impl CloseUp {
 /// The placement if the first `servers` servers were up, so that its indices are their ids.
 fn placement_of(world: &World, servers: usize) -> Placement {
     let ids = Vec::from_iter(0..servers as u16);
-    start::placement(&world.setup.settings, &world.servers, &ids, &Rc::new(slots_create(servers as u32)))
+    start::placement(
+        &world.setup.settings,
+        &world.servers,
+        &ids,
+        &Rc::new(slots_create(servers as u32)),
+    )
 }
 
 /// All servers, up or not, in the order in which a walk first meets them.
@@ -95,7 +105,9 @@ impl Picture<'_> {
             (CloseUp::Replicas(order), _) => self.draw_replicas(&mut sketch, order),
             (CloseUp::Jumps, Some(lookup)) => self.draw_jumps(&mut sketch, lookup),
             (CloseUp::Scores, Some(lookup)) => self.draw_scores(&mut sketch, lookup),
-            (CloseUp::Table(first), Some(lookup)) => self.draw_lookup_table(&mut sketch, lookup, first),
+            (CloseUp::Table(first), Some(lookup)) => {
+                self.draw_lookup_table(&mut sketch, lookup, first)
+            }
             (_, None) => {}
         }
         sketch.finish()

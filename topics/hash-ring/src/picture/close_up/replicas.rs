@@ -19,7 +19,8 @@ impl Picture<'_> {
         let (head, rest) = self.about_replicas();
         let room = draw_heading(sketch, &head, &rest);
         let (heads, shelves) = split_rows(sketch, room, order.len());
-        let shelf = |id: u16| shelves.row(order.iter().position(|it| *it == id).unwrap_or(0), order.len());
+        let shelf =
+            |id: u16| shelves.row(order.iter().position(|it| *it == id).unwrap_or(0), order.len());
         let spot = |id: u16, rank: u32| shelf(id).column(rank as usize, keys).middle();
         let size = PRODUCT_SHARE * shelf(0).column(0, keys).shorter_side();
         for id in order.iter().copied() {
@@ -33,7 +34,13 @@ impl Picture<'_> {
         }
         for failure in &world.failures {
             for rank in failure.ranks.iter().copied() {
-                self.draw_shape(sketch, spot(failure.id, rank), size, self.key_bytes(rank), pale(Token::Soft));
+                self.draw_shape(
+                    sketch,
+                    spot(failure.id, rank),
+                    size,
+                    self.key_bytes(rank),
+                    pale(Token::Soft),
+                );
                 if world.lost.contains(&rank) {
                     sketch.cross(spot(failure.id, rank), size / 3.0);
                 }
@@ -43,7 +50,13 @@ impl Picture<'_> {
             for id in world.holders_of(rank).iter().copied().filter(|id| world.has_data(*id)) {
                 self.key_thing(sketch, spot(id, rank), size / 2.0, rank);
                 if !transfers(world).iter().any(|it| it.rank == rank && it.to == id) {
-                    self.draw_shape(sketch, spot(id, rank), size, self.key_bytes(rank), self.hue(id).into());
+                    self.draw_shape(
+                        sketch,
+                        spot(id, rank),
+                        size,
+                        self.key_bytes(rank),
+                        self.hue(id).into(),
+                    );
                 }
             }
         }
@@ -52,9 +65,19 @@ impl Picture<'_> {
             let at = from.along(spot(transfer.to, transfer.rank), self.progress(nth));
             let radius = size / 2.0 + MEDIUM;
             if from.distance_to(at) > 2.0 * radius + sketch.space.medium {
-                sketch.arrow(from.towards(at, radius), at.towards(from, radius), Style::line(Token::Ink, THIN));
+                sketch.arrow(
+                    from.towards(at, radius),
+                    at.towards(from, radius),
+                    Style::line(Token::Ink, THIN),
+                );
             }
-            self.draw_disc(sketch, at, radius, self.key_bytes(transfer.rank), self.hue(transfer.to));
+            self.draw_disc(
+                sketch,
+                at,
+                radius,
+                self.key_bytes(transfer.rank),
+                self.hue(transfer.to),
+            );
         }
     }
 
@@ -69,8 +92,12 @@ impl Picture<'_> {
         };
         let rest = match (world.lost.len(), world.copied()) {
             (0, 0) => "The rows are in clockwise order.".into(),
-            (0, copied) if self.is_busy() => format!("The others are making {}.", count(copied, "new replica")),
-            (0, _) => format!("Every key has {} again.", count(world.replicas_per_key(), "replica")),
+            (0, copied) if self.is_busy() => {
+                format!("The others are making {}.", count(copied, "new replica"))
+            }
+            (0, _) => {
+                format!("Every key has {} again.", count(world.replicas_per_key(), "replica"))
+            }
             (lost, _) => format!("{} had no replica elsewhere.", count(lost, "key")),
         };
         (head, rest)

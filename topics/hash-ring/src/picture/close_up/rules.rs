@@ -1,4 +1,5 @@
-//! One key above a row of servers: its jumps under jump hash, or its scores under rendezvous hashing.
+//! One key above a row of servers: its jumps under jump hash, or its scores under rendezvous
+//! hashing.
 
 use super::draw_heading;
 use crate::lookup::Lookup;
@@ -36,7 +37,10 @@ impl Picture<'_> {
 
     /// The key's owner by now, which differs from the lookup's after a change.
     pub(super) fn present_owner(&self, lookup: &Lookup) -> u16 {
-        self.world.placement.owner(lookup.key.as_bytes()).map_or(NONE, |index| self.world.id_of(index))
+        self.world
+            .placement
+            .owner(lookup.key.as_bytes())
+            .map_or(NONE, |index| self.world.id_of(index))
     }
 
     fn draw_column_foot(&self, sketch: &mut Sketch, rack: Area, name: Area, id: u16) {
@@ -49,28 +53,41 @@ impl Picture<'_> {
         let world = self.world;
         let key = lookup.key.as_bytes();
         let path = jump_path(world.setup.settings.hash().hash(key), u32::MAX);
-        let (stops, beyond) = path.split_at(path.partition_point(|stop| (*stop as usize) < world.live.len()));
+        let (stops, beyond) =
+            path.split_at(path.partition_point(|stop| (*stop as usize) < world.live.len()));
         let Some((last, next)) = stops.last().zip(beyond.first()) else { return };
         let owner = self.present_owner(lookup);
         let way = self.lookup_progress(lookup);
         let name = capitalised(&self.world.spoken_key(key));
         let room = if way < 1.0 {
-            draw_heading(sketch, &format!("{name} starts at number 1."), "Its hash decides each jump.")
+            draw_heading(
+                sketch,
+                &format!("{name} starts at number 1."),
+                "Its hash decides each jump.",
+            )
         } else {
             let rest = if owner == lookup.owner {
                 format!("Its next jump needs a server {}.", number(next + 1))
             } else {
-                format!("It moves from {} to {}.", self.short_name(lookup.owner), self.short_name(owner))
+                format!(
+                    "It moves from {} to {}.",
+                    self.short_name(lookup.owner),
+                    self.short_name(owner)
+                )
             };
             draw_heading(sketch, &format!("{name} stops at number {}.", last + 1), &rest)
         };
         let room = room.flattened_to(HIGHEST_JUMPS * sketch.em);
-        let tracks = [Track::rest(), sketch.lines(1), Track::fixed(RACK_SHARE * room.h), sketch.lines(1)];
+        let tracks =
+            [Track::rest(), sketch.lines(1), Track::fixed(RACK_SHARE * room.h), sketch.lines(1)];
         let [air, numbers, racks, names] = room.rows(sketch.space.small, tracks);
         let columns = world.servers.len() + 1;
-        let rack = |index: usize| racks.column(index, columns).narrowed_to(COLUMN_SHARE * room.w / columns as f32);
+        let rack = |index: usize| {
+            racks.column(index, columns).narrowed_to(COLUMN_SHARE * room.w / columns as f32)
+        };
         let radius = KEY_SHARE * room.h;
-        let landing = |index: usize| air.column(index, columns).bottom_middle().up(2.0 * radius + THICK);
+        let landing =
+            |index: usize| air.column(index, columns).bottom_middle().up(2.0 * radius + THICK);
         for (id, _) in (0..).zip(&world.servers) {
             let column = usize::from(id);
             self.draw_column_foot(sketch, rack(column), names.column(column, columns), id);
@@ -97,7 +114,10 @@ impl Picture<'_> {
             let arc = jump_arc(at.right(radius / 2.0), landing(spare), air.h - 2.0 * radius);
             sketch.arrow_along(&arc, Style::line(Token::Soft, MEDIUM).dashed());
             sketch.card(rack(spare), CELL_CORNER * sketch.em, Look::Ghost(Token::Soft));
-            sketch.label(Text::soft(&number(next + 1)).optional(), Place::inside(numbers.column(spare, columns)));
+            sketch.label(
+                Text::soft(&number(next + 1)).optional(),
+                Place::inside(numbers.column(spare, columns)),
+            );
             at = self.handed_over(landing(usize::from(lookup.owner).min(spare)), at);
         }
         self.draw_disc(
@@ -124,15 +144,23 @@ impl Picture<'_> {
             name if owner == lookup.owner => format!("{name} has the highest, and gets it."),
             name => format!("No score changes, but now {name} wins."),
         };
-        let room = draw_heading(sketch, &format!("Each server’s score for {}", self.world.spoken_key(key)), &rest);
+        let room = draw_heading(
+            sketch,
+            &format!("Each server’s score for {}", self.world.spoken_key(key)),
+            &rest,
+        );
         let radius = KEY_SHARE * room.h;
         let headroom = 2.0 * radius + LINE_HEIGHT * sketch.em + sketch.space.small;
-        let tracks = [Track::fixed(headroom), Track::rest(), Track::fixed(2.0 * radius), sketch.lines(1)];
+        let tracks =
+            [Track::fixed(headroom), Track::rest(), Track::fixed(2.0 * radius), sketch.lines(1)];
         let [_, plot, racks, names] = room.rows(sketch.space.small, tracks);
         let column = |row: Area, id: u16| row.column(id.into(), world.servers.len());
         let width = (COLUMN_SHARE * column(plot, 0).w).min(3.0 * radius);
-        let score = |id: u16| rendezvous_score(world.hashed_name(id), key, RENDEZVOUS_SEED) as f32 / u32::MAX as f32;
-        let bar = |id: u16| column(plot, id).narrowed_to(width).bottom_part(plot.h * score(id) * way);
+        let score = |id: u16| {
+            rendezvous_score(world.hashed_name(id), key, RENDEZVOUS_SEED) as f32 / u32::MAX as f32
+        };
+        let bar =
+            |id: u16| column(plot, id).narrowed_to(width).bottom_part(plot.h * score(id) * way);
         for (id, _) in (0..).zip(&world.servers) {
             let style = match self.hue(id) {
                 _ if !world.live.contains(&id) => Look::Ghost(Token::Soft).style(),
@@ -140,13 +168,27 @@ impl Picture<'_> {
                 colour => Style::filled(pale(colour)),
             };
             sketch.rect(bar(id), MEDIUM, style);
-            sketch.label(Text::name(&number((score(id) * way * TOP_SCORE) as u32)), Place::above(bar(id)));
-            self.draw_column_foot(sketch, column(racks, id).narrowed_to(width), column(names, id), id);
+            sketch.label(
+                Text::name(&number((score(id) * way * TOP_SCORE) as u32)),
+                Place::above(bar(id)),
+            );
+            self.draw_column_foot(
+                sketch,
+                column(racks, id).narrowed_to(width),
+                column(names, id),
+                id,
+            );
         }
         if way >= 1.0 {
             let top = |id: u16| bar(id).top_middle().up(headroom - radius);
             let former = if lookup.owner == NONE { owner } else { lookup.owner };
-            self.draw_disc(sketch, self.handed_over(top(former), top(owner)), radius, key, self.hue(owner));
+            self.draw_disc(
+                sketch,
+                self.handed_over(top(former), top(owner)),
+                radius,
+                key,
+                self.hue(owner),
+            );
         }
     }
 }

@@ -1,4 +1,5 @@
-//! A table that maps hashes to servers, under a row for each server's part of it: Maglev's entries, or Redis's slots.
+//! A table that maps hashes to servers, under a row for each server's part of it: Maglev's entries,
+//! or Redis's slots.
 
 use super::{draw_heading, split_rows};
 use crate::lookup::Lookup;
@@ -16,15 +17,18 @@ const SAMPLED_SLOTS: usize = 256;
 /// The index of the server for each of `cells` equal parts of the hashes.
 fn owners(placement: &Placement, cells: usize) -> impl Iterator<Item = u32> {
     let step = u64::MAX / cells as u64;
-    (0..cells as u64).map(move |cell| placement.owner_at(cell * step + step / 2).unwrap_or(NONE.into()))
+    (0..cells as u64)
+        .map(move |cell| placement.owner_at(cell * step + step / 2).unwrap_or(NONE.into()))
 }
 
-/// The turn in which each of Maglev's entries was claimed, from 0. A server claims in the order of its preferences.
+/// The turn in which each of Maglev's entries was claimed, from 0. A server claims in the order of
+/// its preferences.
 fn turns(world: &World, table: &[u16]) -> Vec<usize> {
     let mut turns = vec![0; table.len()];
     for (index, id) in world.live.iter().enumerate() {
         let (offset, skip) = maglev_sip_permutation(world.hashed_name(*id), table.len() as u32);
-        let preferred = (0..table.len()).map(|nth| (offset as usize + nth * skip as usize) % table.len());
+        let preferred =
+            (0..table.len()).map(|nth| (offset as usize + nth * skip as usize) % table.len());
         for (round, entry) in preferred.filter(|entry| table[*entry] == *id).enumerate() {
             turns[entry] = round * world.live.len() + index;
         }
@@ -33,7 +37,12 @@ fn turns(world: &World, table: &[u16]) -> Vec<usize> {
 }
 
 impl Picture<'_> {
-    pub(super) fn draw_lookup_table(&self, sketch: &mut Sketch, lookup: &Lookup, first: &Placement) {
+    pub(super) fn draw_lookup_table(
+        &self,
+        sketch: &mut Sketch,
+        lookup: &Lookup,
+        first: &Placement,
+    ) {
         let world = self.world;
         let entries = world.placement.table().map(<[u32]>::len);
         let cells = entries.unwrap_or(SAMPLED_SLOTS).max(1);
@@ -57,15 +66,27 @@ impl Picture<'_> {
         let gap = sketch.space.small;
         let row = |index: usize| body.row(index, rows).padded(0.0, gap);
         for index in 0..servers {
-            sketch.line(row(index).left_middle(), row(index).right_middle(), Style::line(Token::Line, HAIRLINE));
+            sketch.line(
+                row(index).left_middle(),
+                row(index).right_middle(),
+                Style::line(Token::Line, HAIRLINE),
+            );
             self.draw_row_head(sketch, heads.row(index, rows), index as u16);
         }
         let strip = row(rows - 2);
         sketch.label(Text::name("Table"), Place::left_in(heads.row(rows - 2, rows)));
         if world.change.is_some() {
             let before = Vec::from_iter(owners(first, cells).map(|id| id as u16));
-            sketch.label(Text::soft("Table before").or("Before"), Place::left_in(heads.row(servers, rows)));
-            self.draw_stretches(sketch, &before, &|_| row(servers).flattened_to(strip.h / 2.0), Look::Solid);
+            sketch.label(
+                Text::soft("Table before").or("Before"),
+                Place::left_in(heads.row(servers, rows)),
+            );
+            self.draw_stretches(
+                sketch,
+                &before,
+                &|_| row(servers).flattened_to(strip.h / 2.0),
+                Look::Solid,
+            );
         }
         if entries.is_some() {
             for (entry, (turn, id)) in turns(world, &table).into_iter().zip(table).enumerate() {
@@ -75,13 +96,26 @@ impl Picture<'_> {
                     continue;
                 }
                 let claim = cell.in_row(row(id.into())).fitted(1.0);
-                sketch.line(claim.bottom_middle(), cell.top_middle(), Style::line(self.hue(id), HAIRLINE));
+                sketch.line(
+                    claim.bottom_middle(),
+                    cell.top_middle(),
+                    Style::line(self.hue(id), HAIRLINE),
+                );
                 sketch.card(cell, CELL_CORNER * sketch.em, Look::Solid(self.hue(id)));
-                sketch.circle(claim.middle(), claim.w / 2.0, Style::filled(Token::Card).outlined(self.hue(id), MEDIUM));
+                sketch.circle(
+                    claim.middle(),
+                    claim.w / 2.0,
+                    Style::filled(Token::Card).outlined(self.hue(id), MEDIUM),
+                );
                 sketch.label(Text::new(&number(turn + 1)).small(), Place::at(claim.middle()));
             }
         } else {
-            self.draw_stretches(sketch, &table, &|id| row(id.into()).flattened_to(strip.h / 2.0), Look::Tinted);
+            self.draw_stretches(
+                sketch,
+                &table,
+                &|id| row(id.into()).flattened_to(strip.h / 2.0),
+                Look::Tinted,
+            );
             self.draw_stretches(sketch, &table, &|_| strip, Look::Solid);
         }
         if way >= 1.0 {
@@ -95,14 +129,24 @@ impl Picture<'_> {
     }
 
     /// Draws neighbouring cells of one server as one shape.
-    fn draw_stretches(&self, sketch: &mut Sketch, table: &[u16], row: &dyn Fn(u16) -> Area, look: fn(Token) -> Look) {
+    fn draw_stretches(
+        &self,
+        sketch: &mut Sketch,
+        table: &[u16],
+        row: &dyn Fn(u16) -> Area,
+        look: fn(Token) -> Look,
+    ) {
         let mut start = 0;
         for stretch in table.chunk_by(|a, b| a == b) {
             let id = stretch[0];
             if id != NONE {
                 let cell = |index: usize| row(id).column(index, table.len());
                 let area = cell(start).union(cell(start + stretch.len() - 1));
-                sketch.card(area.padded(HAIRLINE, 0.0), CELL_CORNER * sketch.em, look(self.hue(id)));
+                sketch.card(
+                    area.padded(HAIRLINE, 0.0),
+                    CELL_CORNER * sketch.em,
+                    look(self.hue(id)),
+                );
             }
             start += stretch.len();
         }

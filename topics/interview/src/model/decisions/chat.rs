@@ -2,8 +2,10 @@
 
 use super::*;
 
-pub const OWN: Own =
-    Own { decisions: [API, KEYS, DIVE], asides: ["Which emoji do we support?", "Can users choose a wallpaper?"] };
+pub const OWN: Own = Own {
+    decisions: [API, KEYS, DIVE],
+    asides: ["Which emoji do we support?", "Can users choose a wallpaper?"],
+};
 
 const API: Decision = Decision {
     title: "How does a phone learn of a message?",
@@ -32,8 +34,8 @@ const API: Decision = Decision {
             text: "messages: writers rate=50 -> app; fetches: readers rate=50 -> app",
         },
     ],
-    moral: "Polling costs by the phone, and pushing by the message. Open connections also cost memory, \
-            which this run leaves out.",
+    moral: "Polling costs by the phone, and pushing by the message. Open connections also cost \
+            memory, which this run leaves out.",
 };
 
 const KEYS: Decision = Decision {
@@ -58,24 +60,24 @@ const KEYS: Decision = Decision {
         Approach {
             name: "By message id",
             words: "A history queries every shard.",
-            text: "chats: writers rate=300 -> app; group: writers rate=$1 -> app; histories: readers rate=$2 \
-                effort=4 -> app",
+            text: "chats: writers rate=300 -> app; group: writers rate=$1 -> app; histories: \
+                   readers rate=$2 effort=4 -> app",
         },
         Approach {
             name: "By conversation",
             words: "All messages of a conversation share a shard.",
-            text: "chats: writers rate=300 -> app; group: writers rate=$1 keys=1 -> app; histories: readers \
-                rate=$2 -> app",
+            text: "chats: writers rate=300 -> app; group: writers rate=$1 keys=1 -> app; \
+                   histories: readers rate=$2 -> app",
         },
         Approach {
             name: "By day",
             words: "All messages of a day share a shard.",
-            text: "chats: writers rate=300 keys=1 -> app; group: writers rate=$1 keys=1 -> app; histories: \
-                readers rate=$2 keys=1 -> app",
+            text: "chats: writers rate=300 keys=1 -> app; group: writers rate=$1 keys=1 -> app; \
+                   histories: readers rate=$2 keys=1 -> app",
         },
     ],
-    moral: "Keep together what is read together, unless one key gets more writes than a shard can take. \
-            Then split that key.",
+    moral: "Keep together what is read together, unless one key gets more writes than a shard can \
+            take. Then split that key.",
 };
 
 const DIVE: Decision = Decision {
@@ -108,5 +110,6 @@ const DIVE: Decision = Decision {
             text: "-> app; app: service work=1ms -> db; db: database",
         },
     ],
-    moral: "A sender cannot tell a lost message from a late acknowledgement. Only an id that the sender chose makes a retry idempotent.",
+    moral: "A sender cannot tell a lost message from a late acknowledgement. Only an id that the \
+            sender chose makes a retry idempotent.",
 };

@@ -15,7 +15,11 @@ const API: Decision = Decision {
     note_label: "are read",
     cases: [
         Case { answer: "They read one page or two.", note: "2 pages", values: &["1.5"] },
-        Case { answer: "Far. The average request is for page 10.", note: "Many pages", values: &["10"] },
+        Case {
+            answer: "Far. The average request is for page 10.",
+            note: "Many pages",
+            values: &["10"],
+        },
     ],
     approaches: [
         Approach {
@@ -34,8 +38,8 @@ const API: Decision = Decision {
             text: "pages: readers rate=200 effort=25 -> app",
         },
     ],
-    moral: "An offset costs more with each page. A cursor costs the same at any depth, but cannot jump \
-            to a page.",
+    moral: "An offset costs more with each page. A cursor costs the same at any depth, but cannot \
+            jump to a page.",
 };
 
 const KEYS: Decision = Decision {
@@ -62,7 +66,8 @@ const KEYS: Decision = Decision {
         Approach {
             name: "By day",
             words: "The posts of a day share a shard, and a profile queries every shard.",
-            text: "posts: writers rate=400 keys=1 -> app; profiles: readers rate=$1 effort=4 -> app",
+            text: "posts: writers rate=400 keys=1 -> app; profiles: readers rate=$1 effort=4 -> \
+                   app",
         },
     ],
     moral: "Shard by what the frequent query names. A rare query can afford to query every shard.",
@@ -70,13 +75,20 @@ const KEYS: Decision = Decision {
 
 const DIVE: Decision = Decision {
     title: "How does a post reach its followers?",
-    given: "Users open 100 feeds a second, each with 20 authors. Ordinary posts go to 200 followers a \
-            second in all.",
-    rig: Rig { words: "The database does 500 writes or 1,000 reads a second.", text: "{}; db: database slots=4" },
+    given: "Users open 100 feeds a second, each with 20 authors. Ordinary posts go to 200 \
+            followers a second in all.",
+    rig: Rig {
+        words: "The database does 500 writes or 1,000 reads a second.",
+        text: "{}; db: database slots=4",
+    },
     question: "Do some authors have huge audiences?",
     note_label: "among authors",
     cases: [
-        Case { answer: "No. The number of followers is limited.", note: "No celebrities", values: &["200"] },
+        Case {
+            answer: "No. The number of followers is limited.",
+            note: "No celebrities",
+            values: &["200"],
+        },
         Case {
             answer: "Yes. Celebrities’ posts go to 600 more followers a second.",
             note: "Celebrities",
@@ -92,16 +104,18 @@ const DIVE: Decision = Decision {
         Approach {
             name: "Push",
             words: "Workers write each post into each follower’s feed.",
-            text: "feeds: readers rate=100 -> app; copies: writers rate=$1 -> app; app: service -> db for \
-                copies -> queue; queue: queue -> workers; workers: workers work=1ms -> db",
+            text: "feeds: readers rate=100 -> app; copies: writers rate=$1 -> app; app: service \
+                   -> db for copies -> queue; queue: queue -> workers; workers: workers work=1ms \
+                   -> db",
         },
         Approach {
             name: "Push, but pull celebrities",
             words: "Celebrities’ posts are not copied, so a feed takes a second read.",
-            text: "feeds: readers rate=100 effort=2 -> app; copies: writers rate=200 -> app; app: service -> db \
-                for copies -> queue; queue: queue -> workers; workers: workers work=1ms -> db",
+            text: "feeds: readers rate=100 effort=2 -> app; copies: writers rate=200 -> app; app: \
+                   service -> db for copies -> queue; queue: queue -> workers; workers: workers \
+                   work=1ms -> db",
         },
     ],
-    moral: "Fan-out on write (push) costs a write for each follower, and fan-out on read (pull) a read for each author. Mix them if a \
-            few authors have most followers.",
+    moral: "Fan-out on write (push) costs a write for each follower, and fan-out on read (pull) a \
+            read for each author. Mix them if a few authors have most followers.",
 };

@@ -1,7 +1,9 @@
-//! What each problem has of its own: a choice of API, a choice of keys and a deep dive. Each depends on one answer of
-//! the interviewer, and is judged by the run of a small design. No approach is marked as the right one.
+//! What each problem has of its own: a choice of API, a choice of keys and a deep dive. Each
+//! depends on one answer of the interviewer, and is judged by the run of a small design. No
+//! approach is marked as the right one.
 //!
-//! Stored interviews name cases and approaches by their places, so their order and numbers must not change.
+//! Stored interviews name cases and approaches by their places, so their order and numbers must not
+//! change.
 
 mod chat;
 mod feed;
@@ -65,7 +67,11 @@ impl Matter {
 
     /// The text of the design that tries an approach.
     pub fn design(self, facts: &Facts, pick: Pick) -> String {
-        let mut text = self.decision(facts.problem).rig.text.replace("{}", self.approach(facts.problem, pick).text);
+        let mut text = self
+            .decision(facts.problem)
+            .rig
+            .text
+            .replace("{}", self.approach(facts.problem, pick).text);
         let values = ["$1", "$2"].into_iter().zip(self.case(facts).values.iter().copied());
         for (short, long) in values.chain(SHORTHANDS) {
             text = text.replace(short, long);
@@ -113,10 +119,17 @@ pub struct Verdict {
 impl Verdict {
     pub fn of(engine: &Engine, problem: Problem) -> Verdict {
         let design = engine.design();
-        let worst = design.clients().max_by_key(|clients| engine.totals_of(*clients).get(Metric::Errors));
+        let worst =
+            design.clients().max_by_key(|clients| engine.totals_of(*clients).get(Metric::Errors));
         Verdict {
-            missed: engine.goals().into_iter().filter(|goal| goal.standing() == Standing::Misses).collect(),
-            worst_clients: worst.map(|clients| design.parts[clients].name.clone()).unwrap_or_default(),
+            missed: engine
+                .goals()
+                .into_iter()
+                .filter(|goal| goal.standing() == Standing::Misses)
+                .collect(),
+            worst_clients: worst
+                .map(|clients| design.parts[clients].name.clone())
+                .unwrap_or_default(),
             mishap: Mishap::of(problem, design),
         }
     }
@@ -203,8 +216,11 @@ pub struct Approach {
     text: &'static str,
 }
 
-const SHORTHANDS: [(&str, &str); 3] =
-    [("; ", "\n"), ("readers", "clients writes=0% skew=0"), ("writers", "clients writes=100% skew=0")];
+const SHORTHANDS: [(&str, &str); 3] = [
+    ("; ", "\n"),
+    ("readers", "clients writes=0% skew=0"),
+    ("writers", "clients writes=100% skew=0"),
+];
 
 const ONE_DATABASE: Rig = Rig {
     words: "The database does 250 writes or 500 reads a second.",

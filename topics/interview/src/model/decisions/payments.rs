@@ -2,16 +2,19 @@
 
 use super::*;
 
-pub const OWN: Own =
-    Own { decisions: [API, KEYS, DIVE], asides: ["Which logo is on the receipt?", "What does the pay button say?"] };
+pub const OWN: Own = Own {
+    decisions: [API, KEYS, DIVE],
+    asides: ["Which logo is on the receipt?", "What does the pay button say?"],
+};
 
 const API: Decision = Decision {
     title: "What does POST /payments promise?",
-    given: "In a sale, shops send 50 payments a second, and retry each after a second of silence. No card may be \
-            charged twice.",
+    given: "In a sale, shops send 50 payments a second, and retry each after a second of silence. \
+            No card may be charged twice.",
     rig: Rig {
         words: "One response of the bank in seven takes over a second.",
-        text: "shops: writers rate=50 retries=4 -> app; app: service -> {} work=500ms; goal duplicates <= 0",
+        text: "shops: writers rate=50 retries=4 -> app; app: service -> {} work=500ms; goal \
+               duplicates <= 0",
     },
     question: "Does the bank recognise a repeated charge?",
     note_label: "at the bank",
@@ -32,21 +35,24 @@ const API: Decision = Decision {
         },
         Approach {
             name: "Accepted, the result follows",
-            words: "It is queued under its key, and a worker waits for the bank however long it takes.",
-            text: "queue; queue: queue -> workers; workers: workers slots=64 timeout=60s -> bank; bank: outside \
-                idempotent=$1",
+            words: "It is queued under its key, and a worker waits for the bank however long it \
+                    takes.",
+            text: "queue; queue: queue -> workers; workers: workers slots=64 timeout=60s -> bank; \
+                   bank: outside idempotent=$1",
         },
     ],
-    moral: "A key helps only where it is checked. A queue avoids these timeouts, but after a crash you \
-            must still ask the bank what it did.",
+    moral: "A key helps only where it is checked. A queue avoids these timeouts, but after a \
+            crash you must still ask the bank what it did.",
 };
 
 const KEYS: Decision = Decision {
     title: "How is a shop’s balance stored?",
-    given: "Every payment changes the balance of its shop. A yearly sale is too rare to count in your estimates.",
+    given: "Every payment changes the balance of its shop. A yearly sale is too rare to count in \
+            your estimates.",
     rig: Rig {
         words: "The database reads 4,000 rows a second, and a write locks its row for 10 ms.",
-        text: "{} -> app; app: service work=0.1ms -> db; db: database slots=16 hold=10ms guard=lock",
+        text: "{} -> app; app: service work=0.1ms -> db; db: database slots=16 hold=10ms \
+               guard=lock",
     },
     question: "How busy is a shop’s yearly sale?",
     note_label: "in a rare sale",
@@ -79,18 +85,18 @@ const KEYS: Decision = Decision {
             text: "payments: writers rate=$1 keys=1 -> app; balances: readers rate=$2 effort=30",
         },
     ],
-    moral: "A running total is cheap to read, but its writers take turns. Entries are the opposite. An \
-            audit needs the entries in any case.",
+    moral: "A running total is cheap to read, but its writers take turns. Entries are the \
+            opposite. An audit needs the entries in any case.",
 };
 
 const DIVE: Decision = Decision {
     title: "What if the bank is slow?",
-    given: "In a sale, 100 payments and 100 views arrive a second. Views need only the database, and give up after \
-            a second.",
+    given: "In a sale, 100 payments and 100 views arrive a second. Views need only the database, \
+            and give up after a second.",
     rig: Rig {
         words: "The server has 200 threads, and each request holds one until it is answered.",
-        text: "views: readers rate=100 -> app; payments: writers rate=100 timeout=60s -> {}; db: database; \
-            bank: outside work=$1 slots=2000",
+        text: "views: readers rate=100 -> app; payments: writers rate=100 timeout=60s -> {}; db: \
+               database; bank: outside work=$1 slots=2000",
     },
     question: "How slow is the bank on a bad day?",
     note_label: "on a bad day",
@@ -115,6 +121,6 @@ const DIVE: Decision = Decision {
             text: "payer; app: service -> db; payer: service threads=1000 timeout=60s -> bank",
         },
     ],
-    moral: "Threads in use are rate times waiting time (Little’s law). If a partner can take them all, even requests \
-            that never call it fail.",
+    moral: "Threads in use are rate times waiting time (Little’s law). If a partner can take them \
+            all, even requests that never call it fail.",
 };

@@ -2,8 +2,10 @@
 
 use super::*;
 
-pub const OWN: Own =
-    Own { decisions: [API, KEYS, DIVE], asides: ["Which filters do we offer?", "Is the gallery a grid or a list?"] };
+pub const OWN: Own = Own {
+    decisions: [API, KEYS, DIVE],
+    asides: ["Which filters do we offer?", "Is the gallery a grid or a list?"],
+};
 
 const API: Decision = Decision {
     title: "Where does an upload go?",
@@ -35,7 +37,8 @@ const API: Decision = Decision {
             text: "files; links: readers rate=40 -> app; app: service bandwidth=1Gbit/s",
         },
     ],
-    moral: "Multiply the rate by the size. If the bytes do not fit through your servers, send them past.",
+    moral: "Multiply the rate by the size. If the bytes do not fit through your servers, send \
+            them past.",
 };
 
 const KEYS: Decision = Decision {
@@ -43,13 +46,18 @@ const KEYS: Decision = Decision {
     given: "Users view 400 photos a second. At most 1% of the views may show an old version.",
     rig: Rig {
         words: "The store answers 200 requests a second.",
-        text: "users: clients rate=400 writes=2% keys=1000 {}; files: store slots=6; goal stale <= 1%",
+        text: "users: clients rate=400 writes=2% keys=1000 {}; files: store slots=6; goal stale \
+               <= 1%",
     },
     question: "Can a photo be edited?",
     note_label: "photos",
     cases: [
         Case { answer: "No, it stays as it was uploaded.", note: "Fixed", values: &["immutable"] },
-        Case { answer: "Yes, people crop and rotate all the time.", note: "Editable", values: &["changing"] },
+        Case {
+            answer: "Yes, people crop and rotate all the time.",
+            note: "Editable",
+            values: &["changing"],
+        },
     ],
     approaches: [
         Approach {
@@ -68,8 +76,8 @@ const KEYS: Decision = Decision {
             text: "data=$1 -> files",
         },
     ],
-    moral: "If each version has its own key, no copy of a file is ever stale. Only the page that names \
-            the key must be fresh.",
+    moral: "If each version has its own key, no copy of a file is ever stale. Only the page that \
+            names the key must be fresh.",
 };
 
 const DIVE: Decision = Decision {
@@ -77,7 +85,8 @@ const DIVE: Decision = Decision {
     given: "Users view 100 thumbnails a second.",
     rig: Rig {
         words: "The resizer makes 40 thumbnails a second.",
-        text: "uploads: writers rate=$1 -> {}; resizer: service work=100ms slots=4 -> files; files: store",
+        text: "uploads: writers rate=$1 -> {}; resizer: service work=100ms slots=4 -> files; \
+               files: store",
     },
     question: "Whose thumbnails do people look at?",
     note_label: "are viewed",
@@ -107,9 +116,10 @@ const DIVE: Decision = Decision {
         Approach {
             name: "At the first view",
             words: "A CDN keeps it for later views.",
-            text: "files; views: readers rate=100 keys=$2 -> cdn; cdn: cdn size=1000 ttl=24h -> resizer",
+            text: "files; views: readers rate=100 keys=$2 -> cdn; cdn: cdn size=1000 ttl=24h -> \
+                   resizer",
         },
     ],
-    moral: "Do the work at the event that is rarer at the peak: the upload, or the view that misses the \
-            cache.",
+    moral: "Do the work at the event that is rarer at the peak: the upload, or the view that \
+            misses the cache.",
 };

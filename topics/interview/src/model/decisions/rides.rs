@@ -29,7 +29,8 @@ const API: Decision = Decision {
         Approach {
             name: "Every 4 s, to memory",
             words: "A crash loses the positions until the next ones come.",
-            text: "rate=$2 -> app; app: service work=1ms -> memory; memory: database write-work=0.1ms",
+            text: "rate=$2 -> app; app: service work=1ms -> memory; memory: database \
+                   write-work=0.1ms",
         },
         Approach {
             name: "Every 4 s, to disk",
@@ -37,8 +38,8 @@ const API: Decision = Decision {
             text: "rate=$2 -> app; app: service work=1ms -> db; db: database",
         },
     ],
-    moral: "The API sets the load: drivers divided by the interval. A value that is replaced in seconds \
-            seldom needs a disk.",
+    moral: "The API sets the load: drivers divided by the interval. A value that is replaced in \
+            seconds seldom needs a disk.",
 };
 
 const KEYS: Decision = Decision {
@@ -48,40 +49,49 @@ const KEYS: Decision = Decision {
     question: "Is one city much larger than the others?",
     note_label: "in one city",
     cases: [
-        Case { answer: "No. The largest has 10% of the cars.", note: "10% of cars", values: &["40", "360"] },
-        Case { answer: "Yes. The capital has 90% of the cars.", note: "90% of cars", values: &["360", "40"] },
+        Case {
+            answer: "No. The largest has 10% of the cars.",
+            note: "10% of cars",
+            values: &["40", "360"],
+        },
+        Case {
+            answer: "Yes. The capital has 90% of the cars.",
+            note: "90% of cars",
+            values: &["360", "40"],
+        },
     ],
     approaches: [
         Approach {
             name: "By map cell",
             words: "Cells are 1 km wide. Every other search needs a second shard.",
-            text: "capital: writers rate=$1 -> app; towns: writers rate=$2 -> app; searches: readers rate=450 \
-                effort=1.5 -> app",
+            text: "capital: writers rate=$1 -> app; towns: writers rate=$2 -> app; searches: \
+                   readers rate=450 effort=1.5 -> app",
         },
         Approach {
             name: "By driver",
             words: "A search queries every shard.",
-            text: "capital: writers rate=$1 -> app; towns: writers rate=$2 -> app; searches: readers rate=450 \
-                effort=4 -> app",
+            text: "capital: writers rate=$1 -> app; towns: writers rate=$2 -> app; searches: \
+                   readers rate=450 effort=4 -> app",
         },
         Approach {
             name: "By city",
             words: "A search asks one shard.",
-            text: "capital: writers rate=$1 keys=1 -> app; towns: writers rate=$2 -> app; searches: readers \
-                rate=450 -> app",
+            text: "capital: writers rate=$1 keys=1 -> app; towns: writers rate=$2 -> app; \
+                   searches: readers rate=450 -> app",
         },
     ],
-    moral: "A search names a place, so shard by place. Make the places small enough that none outgrows a \
-            shard.",
+    moral: "A search names a place, so shard by place. Make the places small enough that none \
+            outgrows a shard.",
 };
 
 const DIVE: Decision = Decision {
     title: "How does a driver get only one rider?",
-    given: "40 riders a second are matched with 100 free drivers. No two riders may get the same car.",
+    given: "40 riders a second are matched with 100 free drivers. No two riders may get the same \
+            car.",
     rig: Rig {
         words: "The database can have 8 transactions open.",
-        text: "riders: writers rate=40 keys=100 timeout=5s -> app; app: service timeout=5s {}; goal clashes \
-            <= 0",
+        text: "riders: writers rate=40 keys=100 timeout=5s -> app; app: service timeout=5s {}; \
+               goal clashes <= 0",
     },
     question: "Must a driver accept a ride?",
     note_label: "to accept",
@@ -92,7 +102,8 @@ const DIVE: Decision = Decision {
     approaches: [
         Approach {
             name: "Ask, then write",
-            words: "Read a free driver, wait for the phone, and write the match. No transaction stays open.",
+            words: "Read a free driver, wait for the phone, and write the match. No transaction \
+                    stays open.",
             text: "-> db; db: database slots=256 hold=$1",
         },
         Approach {
@@ -102,10 +113,11 @@ const DIVE: Decision = Decision {
         },
         Approach {
             name: "Claim, then ask",
-            words: "Write “offered” if the row is unchanged, or else try again. Then ask the phone.",
+            words: "Write “offered” if the row is unchanged, or else try again. Then ask the \
+                    phone.",
             text: "retries=2 backoff=fixed -> db; db: database hold=5ms guard=version",
         },
     ],
-    moral: "Claim the driver in one short write, and wait for people outside the transaction. The claim \
-            needs a time limit.",
+    moral: "Claim the driver in one short write, and wait for people outside the transaction. The \
+            claim needs a time limit.",
 };

@@ -12,8 +12,8 @@ const API: Decision = Decision {
     given: "Users open 800 links a second, and are 100 ms away from the servers.",
     rig: Rig {
         words: "The database does 500 reads a second.",
-        text: "users: clients rate=800 writes=1% keys=1000 distance=100ms data=$1 -> {}; db: database \
-            slots=2; goal $2",
+        text: "users: clients rate=800 writes=1% keys=1000 distance=100ms data=$1 -> {}; db: \
+               database slots=2; goal $2",
     },
     question: "Can the target of a link be changed?",
     note_label: "link targets",
@@ -46,8 +46,8 @@ const API: Decision = Decision {
             text: "app; app: service -> cache, db; cache: cache",
         },
     ],
-    moral: "A response that others may cache is fast, but hard to invalidate. Allow it for data that does \
-            not change.",
+    moral: "A response that others may cache is fast, but hard to invalidate. Allow it for data \
+            that does not change.",
 };
 
 const KEYS: Decision = Decision {
@@ -77,8 +77,8 @@ const KEYS: Decision = Decision {
             text: "links: writers rate=500 -> app",
         },
     ],
-    moral: "Rising keys in ranges send every insert to the last shard. Hashes spread them, but you must \
-            handle collisions.",
+    moral: "Rising keys in ranges send every insert to the last shard. Hashes spread them, but \
+            you must handle collisions.",
 };
 
 const DIVE: Decision = Decision {
@@ -112,10 +112,10 @@ const DIVE: Decision = Decision {
         Approach {
             name: "Queue, then count",
             words: "Workers raise the link’s counter, click by click.",
-            text: "queue; queue: queue -> workers; workers: workers work=1ms -> db; db: database hold=5ms \
-                guard=lock",
+            text: "queue; queue: queue -> workers; workers: workers work=1ms -> db; db: database \
+                   hold=5ms guard=lock",
         },
     ],
-    moral: "A row that is locked for 5 ms takes 200 writes a second. A queue does not raise that limit, \
-            but appending avoids it.",
+    moral: "A row that is locked for 5 ms takes 200 writes a second. A queue does not raise that \
+            limit, but appending avoids it.",
 };

@@ -12,14 +12,18 @@ const API: Decision = Decision {
     given: "50 people buy a second. No seat may be sold twice.",
     rig: Rig {
         words: "The database can have 8 transactions open.",
-        text: "buyers: writers rate=50 keys=500 timeout=5s -> app; app: service timeout=5s -> db; {}; goal \
-            clashes <= 0",
+        text: "buyers: writers rate=50 keys=500 timeout=5s -> app; app: service timeout=5s -> db; \
+               {}; goal clashes <= 0",
     },
     question: "How long does a payment take?",
     note_label: "to pay",
     cases: [
         Case { answer: "50 ms: buyers have credit with us.", note: "50 ms", values: &["50ms"] },
-        Case { answer: "2 s: the buyer’s bank may run an extra check.", note: "2 s", values: &["2s"] },
+        Case {
+            answer: "2 s: the buyer’s bank may run an extra check.",
+            note: "2 s",
+            values: &["2s"],
+        },
     ],
     approaches: [
         Approach {
@@ -38,8 +42,8 @@ const API: Decision = Decision {
             text: "db: database hold=$1",
         },
     ],
-    moral: "Do not keep a transaction open during a slow call. Store a reservation instead, and let it \
-            expire if nobody pays.",
+    moral: "Do not keep a transaction open during a slow call. Store a reservation instead, and \
+            let it expire if nobody pays.",
 };
 
 const KEYS: Decision = Decision {
@@ -47,8 +51,8 @@ const KEYS: Decision = Decision {
     given: "A stadium has 50,000 seats in 10 stands.",
     rig: Rig {
         words: "A purchase locks its row for 20 ms.",
-        text: "buyers: writers rate=$1 keys={} -> app; app: service -> db; db: database slots=64 hold=20ms \
-            guard=lock",
+        text: "buyers: writers rate=$1 keys={} -> app; app: service -> db; db: database slots=64 \
+               hold=20ms guard=lock",
     },
     question: "How fast does the biggest concert sell?",
     note_label: "for one concert",
@@ -66,21 +70,25 @@ const KEYS: Decision = Decision {
     ],
     approaches: [
         Approach { name: "A concert", words: "One row counts all free seats.", text: "1" },
-        Approach { name: "A stand", words: "Each stand has a row that counts its free seats.", text: "10" },
+        Approach {
+            name: "A stand",
+            words: "Each stand has a row that counts its free seats.",
+            text: "10",
+        },
         Approach { name: "A seat", words: "Each seat has a row.", text: "50000" },
     ],
-    moral: "A row that is locked for 20 ms takes 50 writes a second, on any hardware. Finer keys let \
-            more buyers work at once.",
+    moral: "A row that is locked for 20 ms takes 50 writes a second, on any hardware. Finer keys \
+            let more buyers work at once.",
 };
 
 const DIVE: Decision = Decision {
     title: "What prevents double booking?",
     given: "100 people buy a second. No seat may be sold twice.",
     rig: Rig {
-        words: "Each block of seats has a row in the database. A purchase reads its next free seat, and marks it \
-            sold 20 ms later.",
-        text: "buyers: writers rate=100 keys=$1 -> app; app: service retries=1 backoff=fixed -> db; db: \
-            database slots=32 hold=20ms guard={}; goal clashes <= 0",
+        words: "Each block of seats has a row in the database. A purchase reads its next free \
+                seat, and marks it sold 20 ms later.",
+        text: "buyers: writers rate=100 keys=$1 -> app; app: service retries=1 backoff=fixed -> \
+               db; db: database slots=32 hold=20ms guard={}; goal clashes <= 0",
     },
     question: "Do all buyers want the same seats?",
     note_label: "are wanted",
@@ -105,5 +113,6 @@ const DIVE: Decision = Decision {
             text: "version",
         },
     ],
-    moral: "A check alone is out of date by the time of the write. Optimistic locking suits rare conflicts, and pessimistic locking frequent ones.",
+    moral: "A check alone is out of date by the time of the write. Optimistic locking suits rare \
+            conflicts, and pessimistic locking frequent ones.",
 };

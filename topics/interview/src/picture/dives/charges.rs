@@ -10,7 +10,8 @@ use sketch::sizes::{CELL_CORNER, THICK, THIN};
 use sketch::{Area, Em, Look, Path, Place, Product, Sketch, Style, Text, Track};
 
 /// When each attempt leaves and how long it travels, as shares of the close-up.
-const ATTEMPTS: [(f32, &str, Token); 2] = [(0.0, "Charge $40", Token::Blue), (0.6, "Again: $40", Token::Orange)];
+const ATTEMPTS: [(f32, &str, Token); 2] =
+    [(0.0, "Charge $40", Token::Blue), (0.6, "Again: $40", Token::Orange)];
 const TRAVEL: f32 = 0.3;
 /// In a higher line of the statement than this, the words grow.
 const ROOMY_LINE: Em = Em(2.2);
@@ -21,11 +22,13 @@ pub fn draw(sketch: &mut Sketch, area: Area, Dive { engine, at, pick, case, .. }
     let note = note_row(sketch);
     let [names, street, home, note] =
         area.rows(sketch.space.medium, [sketch.lines(1), Track::rest(), Track::share(1.3), note]);
-    let [shop, road, bank] = street.columns(sketch.space.medium, [Track::rest(), Track::share(1.9), Track::rest()]);
-    let [shop, bank] = [shop, bank].map(|house| house.flattened_to(1.2 * house.w).narrowed_to(1.2 * house.h));
+    let [shop, road, bank] =
+        street.columns(sketch.space.medium, [Track::rest(), Track::share(1.9), Track::rest()]);
+    let [shop, bank] =
+        [shop, bank].map(|house| house.flattened_to(1.2 * house.w).narrowed_to(1.2 * house.h));
     mark_part(sketch, shop, engine, "shops");
-    let has_keys =
-        mark_part(sketch, bank, engine, "bank").is_some_and(|it| it.chosen::<Idempotent>() != Idempotent::Off);
+    let has_keys = mark_part(sketch, bank, engine, "bank")
+        .is_some_and(|it| it.chosen::<Idempotent>() != Idempotent::Off);
     draw_shop(sketch, shop);
     draw_bank(sketch, bank, Token::Soft);
     sketch.label(Text::name("Shop"), Place::inside(shop.in_row(names)));
@@ -65,7 +68,9 @@ fn draw_shop(sketch: &mut Sketch, area: Area) {
 
 /// The two calls, and between them the shop's patience.
 fn draw_attempts(sketch: &mut Sketch, road: Area, now: f32, has_keys: bool) {
-    for ((leaves, words, colour), down) in ATTEMPTS.into_iter().zip([0.18, 0.88]).filter(|(it, _)| now >= it.0) {
+    for ((leaves, words, colour), down) in
+        ATTEMPTS.into_iter().zip([0.18, 0.88]).filter(|(it, _)| now >= it.0)
+    {
         let tip = road.point(((now - leaves) / TRAVEL).min(1.0), down);
         sketch.arrow(road.point(0.0, down), tip, Style::line(colour, THICK));
         sketch.label(Text::tag(words, Look::Solid(colour)), Place::at(road.point(0.5, down)));
@@ -76,7 +81,10 @@ fn draw_attempts(sketch: &mut Sketch, road: Area, now: f32, has_keys: bool) {
     let timer = Area::of_disc(road.point(0.24, 0.53), 0.12 * road.shorter_side());
     sketch.circle(timer.middle(), timer.w / 2.0, Style::line(Token::Soft, THICK));
     let hand = timer.middle().on_circle(0.36 * timer.w, (now / ATTEMPTS[1].0).min(1.0) / 3.0);
-    sketch.path(&Path::at(timer.point(0.5, 0.16)).line_to(timer.middle()).line_to(hand), Style::line(Token::Ink, THIN));
+    sketch.path(
+        &Path::at(timer.point(0.5, 0.16)).line_to(timer.middle()).line_to(hand),
+        Style::line(Token::Ink, THIN),
+    );
     sketch.label(
         Text::new("no response for 1 s").or("1 s of silence").or("1 s"),
         Place::right_of(timer.grown(THICK)).within(road.right() - timer.right()),
@@ -87,12 +95,17 @@ fn draw_attempts(sketch: &mut Sketch, road: Area, now: f32, has_keys: bool) {
 fn draw_statement(sketch: &mut Sketch, paper: Area, now: f32, has_keys: bool) -> Option<Area> {
     let mut edge = Path::at(paper.top_right()).line_to(paper.top_left());
     for tooth in 0..=TEETH {
-        edge = edge.line_to(paper.point(tooth as f32 / TEETH as f32, 1.0 - 0.06 * (tooth % 2) as f32));
+        edge =
+            edge.line_to(paper.point(tooth as f32 / TEETH as f32, 1.0 - 0.06 * (tooth % 2) as f32));
     }
     sketch.path(&edge.close(), Style::filled(Token::Card).outlined(Token::Soft, THIN));
     let lines = part(paper, 0.05..0.95, 0.03..0.86).grid(1, 3, sketch.space.small);
     sketch.label(Text::soft("Card statement"), Place::inside(lines.cell(0)));
-    let repeat = if has_keys { ("Same key", "$0", Token::Green) } else { ("Same shirt", "−$40", Token::Red) };
+    let repeat = if has_keys {
+        ("Same key", "$0", Token::Green)
+    } else {
+        ("Same shirt", "−$40", Token::Red)
+    };
     for (index, ((item, price, colour), (leaves, ..))) in
         [("One shirt", "−$40", Token::Blue), repeat].into_iter().zip(ATTEMPTS).enumerate()
     {

@@ -18,7 +18,8 @@ const UPLOADS_OF_A_PHONE: u64 = 20;
 const MOST_PHONES: usize = 3;
 
 pub fn draw(sketch: &mut Sketch, area: Area, Dive { engine, at, .. }: Dive) {
-    let tracks = [sketch.note_row(2), Track::rest(), Track::fixed(BELT_HEIGHT * sketch.em), sketch.lines(2)];
+    let tracks =
+        [sketch.note_row(2), Track::rest(), Track::fixed(BELT_HEIGHT * sketch.em), sketch.lines(2)];
     let [note, floor, belt, names] = area.rows(sketch.space.small, tracks);
     let floor = floor.split_top(sketch.space.medium).1;
     let [phones, heap, machines] =
@@ -29,7 +30,9 @@ pub fn draw(sketch: &mut Sketch, area: Area, Dive { engine, at, .. }: Dive) {
         let place = belt.padded(belt.h, 0.0).point((mark as f32 + turns) / BASE as f32, 0.5);
         sketch.chevron(place, belt.h / 4.0, 0.25, Token::Soft);
     }
-    let caption = |name: &str, colour: Token, detail: String| Text::name(name).ink(colour).over(Text::soft(&detail));
+    let caption = |name: &str, colour: Token, detail: String| {
+        Text::name(name).ink(colour).over(Text::soft(&detail))
+    };
 
     mark_part(sketch, phones, engine, "uploads");
     let uploads = engine.recent().parts.first().map_or(0, |it| it.calls);
@@ -38,13 +41,23 @@ pub fn draw(sketch: &mut Sketch, area: Area, Dive { engine, at, .. }: Dive) {
         let screen = sketch.phone(body, Token::Soft);
         draw_clip(sketch, screen.fitted(1.0).scaled(0.85));
     }
-    sketch.label(caption("Uploads", Token::Blue, format!("{} so far", engine.totals().writes)), Place::left_in(names));
+    sketch.label(
+        caption("Uploads", Token::Blue, format!("{} so far", engine.totals().writes)),
+        Place::left_in(names),
+    );
 
     let Some(encoders) = mark_part(sketch, machines, engine, "encoders") else { return };
     let count = encoders.machines();
-    for machine in machines.packed(count as usize, 1.0, sketch.space.small).cells().take(count as usize) {
+    for machine in
+        machines.packed(count as usize, 1.0, sketch.space.small).cells().take(count as usize)
+    {
         sketch.card(machine, sketch.space.small, Look::Tinted(Token::Green));
-        sketch.gear(machine.middle(), 0.36 * machine.shorter_side(), turns, Look::Solid(Token::Green));
+        sketch.gear(
+            machine.middle(),
+            0.36 * machine.shorter_side(),
+            turns,
+            Look::Solid(Token::Green),
+        );
         sketch.circle(machine.middle(), machine.shorter_side() / 8.0, Style::filled(Token::Card));
     }
     let capacity = count * encoders.get(Key::Slots) * SECOND / encoders.get(Key::Work).max(1);
@@ -73,8 +86,11 @@ pub fn draw(sketch: &mut Sketch, area: Area, Dive { engine, at, .. }: Dive) {
 fn draw_heap(sketch: &mut Sketch, area: Area, tiles: usize) -> Option<Area> {
     let corner = area.column(BASE - 1, BASE).row(BASE - 1, BASE);
     let mut top = None;
-    for (slope, level) in (0..BASE).flat_map(|slope| (0..=slope).map(move |level| (slope, level))).take(tiles) {
-        let tile = corner.moved((level as f32 / 2.0 - slope as f32) * corner.w, -(level as f32) * corner.h);
+    for (slope, level) in
+        (0..BASE).flat_map(|slope| (0..=slope).map(move |level| (slope, level))).take(tiles)
+    {
+        let tile = corner
+            .moved((level as f32 / 2.0 - slope as f32) * corner.w, -(level as f32) * corner.h);
         draw_clip(sketch, tile);
         top = (level == slope).then_some(tile).or(top);
     }
@@ -84,5 +100,8 @@ fn draw_heap(sketch: &mut Sketch, area: Area, tiles: usize) -> Option<Area> {
 fn draw_clip(sketch: &mut Sketch, area: Area) {
     sketch.card(area.inset(THIN), area.shorter_side() / 6.0, Look::Tinted(Token::Blue));
     let sign = part(area.fitted(1.0), 0.36..0.7, 0.3..0.7);
-    sketch.path(&Path::in_area(sign, &[(0.0, 0.0), (1.0, 0.5), (0.0, 1.0)]).close(), Style::filled(Token::Blue));
+    sketch.path(
+        &Path::in_area(sign, &[(0.0, 0.0), (1.0, 0.5), (0.0, 1.0)]).close(),
+        Style::filled(Token::Blue),
+    );
 }

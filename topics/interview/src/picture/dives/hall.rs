@@ -20,30 +20,38 @@ const STRIDE: u64 = 19;
 const SEAT_SIZE: f32 = 0.112;
 const STAGE_SIZE: f32 = 0.32;
 
-/// The share `filled` of the seats is sold. Returns the place of the seat in the close-up, which it leaves empty.
+/// The share `filled` of the seats is sold. Returns the place of the seat in the close-up, which it
+/// leaves empty.
 pub fn draw(sketch: &mut Sketch, area: Area, totals: &Figures, filled: f32) -> Area {
     let area = area.fitted(ASPECT);
     let (centre, radius) = (area.bottom_middle(), area.h);
     let stage = Area::of_disc(centre, STAGE_SIZE * radius);
     let walls = Path::at(area.point(0.2, 1.0)).line_to(centre.on_circle(radius, -OPENING));
-    let walls = walls.arc(Area::of_disc(centre, radius), -OPENING, OPENING).line_to(area.point(0.8, 1.0));
+    let walls =
+        walls.arc(Area::of_disc(centre, radius), -OPENING, OPENING).line_to(area.point(0.8, 1.0));
     sketch.path(&walls.close(), Style::line(Token::Line, THIN));
     let boards = Path::at(stage.left_middle()).arc(stage, -0.25, 0.25).close();
     sketch.path(&boards, Style::filled(Token::Wash).outlined(Token::Soft, HAIRLINE));
-    sketch.label(Text::soft("stage").optional(), Place::inside(part(stage, 0.15..0.85, 0.15..0.48)));
+    sketch
+        .label(Text::soft("stage").optional(), Place::inside(part(stage, 0.15..0.85, 0.15..0.48)));
 
     if totals.clashes > 0 {
-        sketch
-            .label(Text::soft("red: sold twice").ink(Token::Red).optional(), Place::starting_at(area.point(0.9, 0.93)));
+        sketch.label(
+            Text::soft("red: sold twice").ink(Token::Red).optional(),
+            Place::starting_at(area.point(0.9, 0.93)),
+        );
     }
 
     let (mut seat, mut close_up) = (0, area);
     for (distance, count) in ROWS {
         for place in 0..count {
             let turn = 0.96 * OPENING * ((2 * place + 1) as f32 / count as f32 - 1.0);
-            let chair = Area::of_disc(centre.on_circle(distance * radius, turn), SEAT_SIZE * radius / 2.0);
+            let chair =
+                Area::of_disc(centre.on_circle(distance * radius, turn), SEAT_SIZE * radius / 2.0);
             let style = match seat * STRIDE % SEATS * totals.writes < SEATS * totals.clashes {
-                _ if seat as f32 >= filled * SEATS as f32 => Style::line(faded(Token::Soft), HAIRLINE),
+                _ if seat as f32 >= filled * SEATS as f32 => {
+                    Style::line(faded(Token::Soft), HAIRLINE)
+                }
                 true => Style::filled(Token::Red),
                 false => Style::filled(faded(Token::Soft)),
             };
@@ -61,10 +69,14 @@ pub fn draw(sketch: &mut Sketch, area: Area, totals: &Figures, filled: f32) -> A
 pub fn draw_seat(sketch: &mut Sketch, area: Area, turn: f32, halves: [Style; 2]) {
     for (side, style) in [-1.0, 1.0].into_iter().zip(halves) {
         let at = |out: f32, down: f32| area.point(0.5 + side * out, down);
-        let back = Path::at(at(0.0, 0.03)).line_to(at(0.15, 0.03)).bend_to(at(0.32, 0.03), at(0.32, 0.22));
+        let back =
+            Path::at(at(0.0, 0.03)).line_to(at(0.15, 0.03)).bend_to(at(0.32, 0.03), at(0.32, 0.22));
         let back = back.line_to(at(0.32, 0.58)).line_to(at(0.0, 0.58));
         let cushion = back.jump_to(at(0.0, 0.62)).line_to(at(0.32, 0.62)).line_to(at(0.32, 0.85));
-        let arm = cushion.line_to(at(0.0, 0.85)).jump_to(at(0.35, 0.48)).bend_to(at(0.425, 0.34), at(0.5, 0.48));
+        let arm = cushion
+            .line_to(at(0.0, 0.85))
+            .jump_to(at(0.35, 0.48))
+            .bend_to(at(0.425, 0.34), at(0.5, 0.48));
         let half = arm.line_to(at(0.5, 0.9)).bend_to(at(0.425, 1.02), at(0.35, 0.9)).close();
         sketch.path(&half.rotated(area.middle(), turn), style);
     }

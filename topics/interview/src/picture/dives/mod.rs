@@ -45,7 +45,12 @@ fn progress(at: Micros) -> f32 {
 }
 
 /// Lets an area stand for the design's part with this name, and returns that part.
-fn mark_part<'a>(sketch: &mut Sketch, area: Area, engine: &'a Engine, name: &str) -> Option<&'a Part> {
+fn mark_part<'a>(
+    sketch: &mut Sketch,
+    area: Area,
+    engine: &'a Engine,
+    name: &str,
+) -> Option<&'a Part> {
     let index = engine.design().find(name)?;
     sketch.hit_area(area, part_subject(index), name);
     engine.design().parts.get(index)

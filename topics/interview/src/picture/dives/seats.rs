@@ -42,11 +42,11 @@ fn outcome(guard: Guard) -> Outcome {
     };
     match guard {
         Guard::None => unguarded,
-        Guard::Version => {
-            Outcome {
-                ticket: "retry", note: "The row has changed since Ben’s check, so his write fails.", ..unguarded
-            }
-        }
+        Guard::Version => Outcome {
+            ticket: "retry",
+            note: "The row has changed since Ben’s check, so his write fails.",
+            ..unguarded
+        },
         Guard::Lock => Outcome {
             reads_at: SOLD_AT,
             ticket: "Seat 10",
@@ -70,7 +70,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, Dive { engine, at, notes_guard, .. 
     let tickets = [(now >= SOLD_AT).then_some("Seat 9"), is_done.then_some(outcome.ticket)];
     for (index, ((name, colour), ticket)) in BUYERS.into_iter().zip(tickets).enumerate() {
         let side = index as f32;
-        let place = Area::around(top.point(0.16 + 0.68 * side, 0.5), 0.3 * top.w, 0.85 * top.h).fitted(TICKET_ASPECT);
+        let place = Area::around(top.point(0.16 + 0.68 * side, 0.5), 0.3 * top.w, 0.85 * top.h)
+            .fitted(TICKET_ASPECT);
         let is_valid = ticket.is_some() && (index == 0 || guard != Guard::Version);
         let look = if is_valid { Look::Tinted(colour) } else { Look::Ghost(colour) };
         draw_ticket(sketch, place, side, look, ticket.unwrap_or("?"));
@@ -87,7 +88,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, Dive { engine, at, notes_guard, .. 
 
     let first = if now >= SOLD_AT { BUYERS[0].1 } else { Token::Soft };
     let owners = [first, if is_done && guard == Guard::None { BUYERS[1].1 } else { first }];
-    let seat = (!notes_guard).then(|| hall::draw(sketch, hall.narrowed_to(0.66 * hall.w), &engine.totals(), now));
+    let seat = (!notes_guard)
+        .then(|| hall::draw(sketch, hall.narrowed_to(0.66 * hall.w), &engine.totals(), now));
     draw_lens(sketch, lens, seat, owners);
     if notes_guard {
         draw_guard(sketch, hall, guard);
@@ -131,14 +133,26 @@ fn draw_ticket(sketch: &mut Sketch, area: Area, side: f32, look: Look, words: &s
     let tilted = |path: Path| path.rotated(area.middle(), (2.0 * side - 1.0) * TICKET_TILT);
     let edge = Path::at(at(0.0, 0.0)).line_to(at(0.21, 0.0)).bend_to(at(0.26, 0.18), at(0.31, 0.0));
     let edge = edge.line_to(at(1.0, 0.0)).line_to(at(1.0, 1.0)).line_to(at(0.31, 1.0));
-    sketch.path(&tilted(edge.bend_to(at(0.26, 0.82), at(0.21, 1.0)).line_to(at(0.0, 1.0)).close()), look.style());
+    sketch.path(
+        &tilted(edge.bend_to(at(0.26, 0.82), at(0.21, 1.0)).line_to(at(0.0, 1.0)).close()),
+        look.style(),
+    );
     let colour = look.colour();
-    sketch.path(&tilted(Path::at(at(0.26, 0.14)).line_to(at(0.26, 0.86))), Style::line(colour, HAIRLINE).dashed());
-    for (bar, width) in [THIN, THICK, HAIRLINE, THICK, THICK, HAIRLINE, MEDIUM, THICK].into_iter().enumerate() {
+    sketch.path(
+        &tilted(Path::at(at(0.26, 0.14)).line_to(at(0.26, 0.86))),
+        Style::line(colour, HAIRLINE).dashed(),
+    );
+    for (bar, width) in
+        [THIN, THICK, HAIRLINE, THICK, THICK, HAIRLINE, MEDIUM, THICK].into_iter().enumerate()
+    {
         let down = 0.22 + 0.08 * bar as f32;
-        sketch.path(&tilted(Path::at(at(0.06, down)).line_to(at(0.19, down))), Style::line(colour, width));
+        sketch.path(
+            &tilted(Path::at(at(0.06, down)).line_to(at(0.19, down))),
+            Style::line(colour, width),
+        );
     }
-    let text = Text::name(words).ink(colour).scaled(area.w / (TICKET_WIDTH * sketch.em)).shrinking();
+    let text =
+        Text::name(words).ink(colour).scaled(area.w / (TICKET_WIDTH * sketch.em)).shrinking();
     sketch.label(text, Place::inside(Area::between(at(0.29, 0.1), at(0.97, 0.9))));
 }
 
@@ -151,11 +165,17 @@ fn draw_race(sketch: &mut Sketch, area: Area, guard: Guard, now: f32) {
     sketch.label(Text::soft("Seat 9"), Place::right_in(names.in_row(bar)));
     let resold_at = if guard == Guard::None { outcome.reads_at + HOLD } else { 1.0 };
     let states = [
-        (0.0..SOLD_AT, Look::Plain, Text::new(if now >= CHECKS[1] { outcome.meanwhile } else { "free" })),
+        (
+            0.0..SOLD_AT,
+            Look::Plain,
+            Text::new(if now >= CHECKS[1] { outcome.meanwhile } else { "free" }),
+        ),
         (SOLD_AT..resold_at, Look::Solid(BUYERS[0].1), Text::name("sold to Ann").or("sold")),
         (resold_at..1.0, Look::Solid(BUYERS[1].1), Text::name("sold to Ben").or("resold")),
     ];
-    for (span, look, text) in states.into_iter().filter(|(span, ..)| span.start <= now && span.start < 1.0) {
+    for (span, look, text) in
+        states.into_iter().filter(|(span, ..)| span.start <= now && span.start < 1.0)
+    {
         sketch.labelled_bar(part(bar, span, 0.0..1.0), look, text.optional());
     }
     let lanes = [(CHECKS[0], CHECKS[0], "Ann checks"), (CHECKS[1], outcome.reads_at, outcome.deed)];
@@ -167,10 +187,17 @@ fn draw_race(sketch: &mut Sketch, area: Area, guard: Guard, now: f32) {
         let at = |time: f32| area.point(time.min(now), 0.1 + 0.8 * side);
         sketch.line(at(comes), at(reads), Style::line(colour, MEDIUM).dashed());
         if now >= reads {
-            sketch.path(&Path::at(bar.point(reads, side)).line_to(at(reads)).line_to(at(writes)), style);
+            sketch.path(
+                &Path::at(bar.point(reads, side)).line_to(at(reads)).line_to(at(writes)),
+                style,
+            );
         }
         let dot = Area::of_disc(at(comes), DOT_RADIUS * sketch.em + THIN);
-        sketch.circle(dot.middle(), dot.w / 2.0, Style::filled(Token::Card).outlined(colour, MEDIUM));
+        sketch.circle(
+            dot.middle(),
+            dot.w / 2.0,
+            Style::filled(Token::Card).outlined(colour, MEDIUM),
+        );
         sketch.label(Text::new(deed).ink(colour), Place::left_of(dot));
         match (index, guard) {
             _ if now < writes => {}
@@ -178,7 +205,10 @@ fn draw_race(sketch: &mut Sketch, area: Area, guard: Guard, now: f32) {
             (1, Guard::Lock) => sketch.tick(at(writes).right(dot.w), dot.w / 2.0),
             _ => {
                 sketch.arrow(at(writes), bar.point(writes, side), style);
-                sketch.label(Text::new("writes").ink(colour), Place::starting_at(at(writes).right(dot.w)));
+                sketch.label(
+                    Text::new("writes").ink(colour),
+                    Place::starting_at(at(writes).right(dot.w)),
+                );
             }
         }
     }

@@ -1,4 +1,5 @@
-//! How a statement walks through the records: what it reads, locks and writes, and where it has to wait.
+//! How a statement walks through the records: what it reads, locks and writes, and where it has to
+//! wait.
 
 use super::locks::{Kind, Request};
 use super::table::{Place, is_open_by};
@@ -14,7 +15,8 @@ pub struct Work {
     ranges: Vec<Range>,
     /// The number of ranges that the scan has left behind.
     passed: usize,
-    /// The scan goes on at the first record from this id on. It never returns to a record that it has passed.
+    /// The scan goes on at the first record from this id on. It never returns to a record that it
+    /// has passed.
     cursor: Id,
     found: Vec<(Row, u32)>,
     changed: u32,
@@ -40,12 +42,13 @@ enum Granted {
 }
 
 /// The ranges that the optimizer chooses. If there are none, it answers without asking InnoDB.
-/// It reads the whole of a small table where that is cheaper than several lookups. The limits are from `EXPLAIN`.
+/// It reads the whole of a small table where that is cheaper than several lookups. The limits are
+/// from `EXPLAIN`.
 fn ranges(plan: &Plan, rows: usize) -> Vec<Range> {
     const FEWEST_ROWS_FOR_THREE_LOOKUPS: usize = 5;
     let (query, schema) = (&plan.query, &plan.schema);
-    let needs_only_key =
-        !query.output.is_empty() && (0..schema.columns.len()).all(|it| schema.key == Some(it) || !query.names(it));
+    let needs_only_key = !query.output.is_empty()
+        && (0..schema.columns.len()).all(|it| schema.key == Some(it) || !query.names(it));
     let most_ranges = match query.is_in_key_order {
         true => usize::MAX,
         false if needs_only_key => 1,
@@ -57,7 +60,14 @@ fn ranges(plan: &Plan, rows: usize) -> Vec<Range> {
 
 impl Work {
     pub fn new(plan: Arc<Plan>, rows: usize) -> Self {
-        Work { ranges: ranges(&plan, rows), plan, passed: 0, cursor: Id::MIN, found: Vec::new(), changed: 0 }
+        Work {
+            ranges: ranges(&plan, rows),
+            plan,
+            passed: 0,
+            cursor: Id::MIN,
+            found: Vec::new(),
+            changed: 0,
+        }
     }
 
     /// The number of versions that the statement has written so far.
@@ -86,7 +96,8 @@ impl Work {
         self.found.len() >= self.plan.most_rows()
     }
 
-    /// A query for one id reads its row while it is planned, and keeps the lock even if the value does not match.
+    /// A query for one id reads its row while it is planned, and keeps the lock even if the value
+    /// does not match.
     fn is_read_by_optimizer(&self) -> bool {
         self.is_unique() && self.ranges.len() == 1 && !self.plan.query.writes()
     }
@@ -110,9 +121,13 @@ impl MariaDb {
         let view = match level {
             Level::ReadUncommitted => None,
             Level::ReadCommitted => Some(self.table.read_view()),
-            Level::RepeatableRead | Level::Serializable => kept.or_else(|| Some(self.table.read_view())),
+            Level::RepeatableRead | Level::Serializable => {
+                kept.or_else(|| Some(self.table.read_view()))
+            }
         };
-        let sees = |number, version| is_open_by(&version, session) || view.as_ref().is_none_or(|v| v.contains(&number));
+        let sees = |number, version| {
+            is_open_by(&version, session) || view.as_ref().is_none_or(|v| v.contains(&number))
+        };
         let visible = self.table.ids().filter_map(|id| {
             let (number, version) = self.table.newest_where(id, &sees)?;
             plan.matches(&self.table.cells(number)?).then_some(((id, version.value?), number))
@@ -142,7 +157,8 @@ impl MariaDb {
     /// Walks through one range.
     fn scan(&mut self, session: Session, scan: &mut Work) -> Result<(), Stop> {
         self.locks.intend(session, scan.mode());
-        let first = self.table.ids().find(|id| *id >= scan.cursor && !scan.range().starts_after(*id));
+        let first =
+            self.table.ids().find(|id| *id >= scan.cursor && !scan.range().starts_after(*id));
         let mut place = first.map_or(Place::Supremum, Place::Record);
         while let Place::Record(id) = place {
             if scan.is_unique() && !scan.range().starts_at(id) {
@@ -160,7 +176,8 @@ impl MariaDb {
         Ok(())
     }
 
-    /// Locks a record, and only then looks whether it matches. So a range locks the first record after it too.
+    /// Locks a record, and only then looks whether it matches. So a range locks the first record
+    /// after it too.
     fn visit(&mut self, session: Session, scan: &mut Work, id: Id) -> Result<Next, Stop> {
         let Some((number, version)) = self.table.newest(id) else { return Ok(Next::Record) };
         let range = scan.range();
@@ -201,7 +218,13 @@ impl MariaDb {
         })
     }
 
-    fn act(&mut self, session: Session, scan: &mut Work, row: &Record, number: u32) -> Result<(), Stop> {
+    fn act(
+        &mut self,
+        session: Session,
+        scan: &mut Work,
+        row: &Record,
+        number: u32,
+    ) -> Result<(), Stop> {
         let new = scan.plan.applied(&row.1).map_err(Stop::Failed)?;
         scan.found.push((row_of(row), number));
         if new.as_ref() != Some(&row.1) {
@@ -228,7 +251,12 @@ impl MariaDb {
             }
         } else {
             let next = self.table.after(id);
-            self.check_way(Request { session, place: next, mode: Mode::Update, kind: Kind::InsertIntention })?;
+            self.check_way(Request {
+                session,
+                place: next,
+                mode: Mode::Update,
+                kind: Kind::InsertIntention,
+            })?;
             self.locks.split_gap(place, next);
         }
         self.table.write(session, id, Some(cells));
@@ -237,14 +265,23 @@ impl MariaDb {
 
     fn lock(&mut self, request: Request) -> Result<Granted, Stop> {
         // Another transaction's implicit lock enters the queue, so that one can wait behind it.
-        if let Some(holder) = self.implicit_holder(request.place).filter(|&holder| holder != request.session) {
-            let explicit = Request { session: holder, place: request.place, mode: Mode::Update, kind: Kind::Record };
+        if let Some(holder) =
+            self.implicit_holder(request.place).filter(|&holder| holder != request.session)
+        {
+            let explicit = Request {
+                session: holder,
+                place: request.place,
+                mode: Mode::Update,
+                kind: Kind::Record,
+            };
             if !self.locks.holds(explicit) {
                 self.locks.grant(explicit);
             }
         }
-        // Who holds the record needs only the gap, and so does not queue behind those who wait for the record.
-        let has_record = request.kind == Kind::NextKey && self.locks.holds(Request { kind: Kind::Record, ..request });
+        // Who holds the record needs only the gap, and so does not queue behind those who wait for
+        // the record.
+        let has_record = request.kind == Kind::NextKey
+            && self.locks.holds(Request { kind: Kind::Record, ..request });
         let request = if has_record { Request { kind: Kind::Gap, ..request } } else { request };
         if self.holds(request) {
             return Ok(Granted::Before);
@@ -255,7 +292,8 @@ impl MariaDb {
     }
 
     fn holds(&self, request: Request) -> bool {
-        let is_implicit = request.kind == Kind::Record && self.implicit_holder(request.place) == Some(request.session);
+        let is_implicit = request.kind == Kind::Record
+            && self.implicit_holder(request.place) == Some(request.session);
         is_implicit || self.locks.holds(request)
     }
 

@@ -18,8 +18,8 @@ impl Weight {
 }
 
 impl MariaDb {
-    /// The ring to which the waits lead from `start`, in the order in which InnoDB weighs it. It follows only the
-    /// first lock in each waiter's way, and finds the ring by Brent's method.
+    /// The ring to which the waits lead from `start`, in the order in which InnoDB weighs it. It
+    /// follows only the first lock in each waiter's way, and finds the ring by Brent's method.
     pub(super) fn ring_from(&self, start: Session) -> Option<Vec<Weight>> {
         let (mut tortoise, mut stride) = (start, 1);
         loop {
@@ -27,7 +27,8 @@ impl MariaDb {
             let mut path = Vec::new();
             for _ in 0..stride {
                 hare = self.locks.behind(hare)?;
-                let (lock_structs, changes) = (self.locks.structs_of(hare), self.table.changes(hare));
+                let (lock_structs, changes) =
+                    (self.locks.structs_of(hare), self.table.changes(hare));
                 path.push(Weight { session: hare, lock_structs, changes });
                 if hare == tortoise {
                     return Some(path);
@@ -40,5 +41,7 @@ impl MariaDb {
 
 /// Among the lightest, the session at which the search began, or else the first.
 pub fn victim(ring: &[Weight], start: Session) -> Option<Session> {
-    ring.iter().min_by_key(|weight| (weight.total(), weight.session != start)).map(|weight| weight.session)
+    ring.iter()
+        .min_by_key(|weight| (weight.total(), weight.session != start))
+        .map(|weight| weight.session)
 }

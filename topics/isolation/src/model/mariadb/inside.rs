@@ -19,16 +19,18 @@ impl MariaDb {
         }
     }
 
-    /// One lock for each session and target, in the strongest mode that it holds. Implicit locks are among them.
+    /// One lock for each session and target, in the strongest mode that it holds. Implicit locks
+    /// are among them.
     fn held_locks(&self) -> Vec<Lock> {
         let mut held: Vec<Lock> = Vec::new();
-        let mut hold =
-            |session, target, mode| match held.iter_mut().find(|lock| lock.session == session && lock.target == target)
-            {
-                Some(lock) if mode == Mode::Update => lock.mode = mode,
-                Some(_) => {}
-                None => held.push(Lock { session, target, mode }),
-            };
+        let mut hold = |session, target, mode| match held
+            .iter_mut()
+            .find(|lock| lock.session == session && lock.target == target)
+        {
+            Some(lock) if mode == Mode::Update => lock.mode = mode,
+            Some(_) => {}
+            None => held.push(Lock { session, target, mode }),
+        };
         for lock in self.locks.queue.iter().filter(|lock| lock.behind.is_none()) {
             for &place in &lock.places {
                 if lock.kind.covers_gap() {

@@ -1,7 +1,8 @@
 //! InnoDB's lock queue for a table that fits into one page.
 //!
-//! One lock struct covers any number of places for one transaction, mode and kind. The structs matter twice: their
-//! order decides who waits behind whom, and their number decides who loses a deadlock.
+//! One lock struct covers any number of places for one transaction, mode and kind. The structs
+//! matter twice: their order decides who waits behind whom, and their number decides who loses a
+//! deadlock.
 
 use super::table::Place;
 use crate::model::{Mode, Session};
@@ -13,7 +14,8 @@ pub enum Kind {
     Gap,
     /// The record and the gap before it.
     NextKey,
-    /// The wish to insert into the gap before the record. It waits for gap locks, and nobody waits for it.
+    /// The wish to insert into the gap before the record. It waits for gap locks, and nobody waits
+    /// for it.
     InsertIntention,
 }
 
@@ -66,16 +68,26 @@ impl LockStruct {
         let overlaps = match request.kind {
             Kind::InsertIntention => self.kind.covers_gap(),
             Kind::Gap => false,
-            Kind::Record | Kind::NextKey => request.place != Place::Supremum && self.kind.covers_record(),
+            Kind::Record | Kind::NextKey => {
+                request.place != Place::Supremum && self.kind.covers_record()
+            }
         };
         let is_exclusive = self.mode == Mode::Update || request.mode == Mode::Update;
-        overlaps && is_exclusive && self.session != request.session && self.places.contains(&request.place)
+        overlaps
+            && is_exclusive
+            && self.session != request.session
+            && self.places.contains(&request.place)
     }
 
     /// What the struct asks for, if it waits.
     pub fn waiting_request(&self) -> Option<Request> {
         self.behind?;
-        Some(Request { session: self.session, place: *self.places.first()?, mode: self.mode, kind: self.kind })
+        Some(Request {
+            session: self.session,
+            place: *self.places.first()?,
+            mode: self.mode,
+            kind: self.kind,
+        })
     }
 }
 
@@ -85,7 +97,11 @@ fn first_in_the_way(structs: &[LockStruct], request: Request) -> Option<Session>
 
 impl Locks {
     pub fn intend(&mut self, session: Session, mode: Mode) {
-        if !self.intentions.iter().any(|&(holder, held)| holder == session && is_at_least(held, mode)) {
+        if !self
+            .intentions
+            .iter()
+            .any(|&(holder, held)| holder == session && is_at_least(held, mode))
+        {
             self.intentions.push((session, mode));
         }
     }
@@ -99,7 +115,10 @@ impl Locks {
         self.queue.iter().any(|lock| {
             let covers = lock.kind == request.kind || lock.kind == Kind::NextKey;
             let is_own = lock.session == request.session && lock.behind.is_none();
-            is_own && covers && is_at_least(lock.mode, request.mode) && lock.places.contains(&request.place)
+            is_own
+                && covers
+                && is_at_least(lock.mode, request.mode)
+                && lock.places.contains(&request.place)
         })
     }
 
@@ -112,30 +131,49 @@ impl Locks {
         self.queue.iter().filter(|lock| lock.session == session).find_map(|lock| lock.behind)
     }
 
-    /// Adds the place to a like struct of the session, unless that would take it past a waiting one.
+    /// Adds the place to a like struct of the session, unless that would take it past a waiting
+    /// one.
     pub fn grant(&mut self, request: Request) {
         let Request { session, place, mode, kind } = request;
         let kind = if place == Place::Supremum { Kind::NextKey } else { kind };
-        let is_awaited = self.queue.iter().any(|lock| lock.behind.is_some() && lock.places.contains(&place));
+        let is_awaited =
+            self.queue.iter().any(|lock| lock.behind.is_some() && lock.places.contains(&place));
         let is_alike = |lock: &&mut LockStruct| {
-            lock.session == session && lock.mode == mode && lock.kind == kind && lock.behind.is_none()
+            lock.session == session
+                && lock.mode == mode
+                && lock.kind == kind
+                && lock.behind.is_none()
         };
         match self.queue.iter_mut().find(is_alike).filter(|_| !is_awaited) {
             Some(lock) if lock.places.contains(&place) => {}
             Some(lock) => lock.places.push(place),
-            None => self.queue.push(LockStruct { session, mode, kind, places: vec![place], behind: None }),
+            None => self.queue.push(LockStruct {
+                session,
+                mode,
+                kind,
+                places: vec![place],
+                behind: None,
+            }),
         }
     }
 
     pub fn enqueue(&mut self, request: Request, behind: Session) {
         let Request { session, place, mode, kind } = request;
-        self.queue.push(LockStruct { session, mode, kind, places: vec![place], behind: Some(behind) });
+        self.queue.push(LockStruct {
+            session,
+            mode,
+            kind,
+            places: vec![place],
+            behind: Some(behind),
+        });
     }
 
     /// Gives back a lock that has just been granted, so that nobody waits for it yet.
     pub fn unlock(&mut self, request: Request) {
         let is_it = |lock: &&mut LockStruct| {
-            lock.session == request.session && lock.mode == request.mode && lock.places.contains(&request.place)
+            lock.session == request.session
+                && lock.mode == request.mode
+                && lock.places.contains(&request.place)
         };
         if let Some(lock) = self.queue.iter_mut().find(is_it) {
             lock.places.retain(|&place| place != request.place);
@@ -161,7 +199,9 @@ impl Locks {
     /// Grants each waiting struct that has nothing in its way earlier in the queue.
     fn review_waits(&mut self) {
         for position in 0..self.queue.len() {
-            let Some((earlier, [lock, ..])) = self.queue.split_at_mut_checked(position) else { continue };
+            let Some((earlier, [lock, ..])) = self.queue.split_at_mut_checked(position) else {
+                continue;
+            };
             let Some(request) = lock.waiting_request() else { continue };
             let behind = first_in_the_way(earlier, request);
             lock.behind = behind;
@@ -178,8 +218,14 @@ impl Locks {
         self.inherit(next, new, &|lock| lock.kind.covers_gap());
     }
 
-    /// A record is gone. Those of its locks that are inherited become gap locks on `next`, and its waiters try again.
-    pub fn remove_record(&mut self, gone: Place, next: Place, is_inherited: &dyn Fn(&LockStruct) -> bool) {
+    /// A record is gone. Those of its locks that are inherited become gap locks on `next`, and its
+    /// waiters try again.
+    pub fn remove_record(
+        &mut self,
+        gone: Place,
+        next: Place,
+        is_inherited: &dyn Fn(&LockStruct) -> bool,
+    ) {
         self.inherit(gone, next, &|lock| lock.kind != Kind::InsertIntention && is_inherited(lock));
         for lock in self.queue.iter_mut().filter(|lock| lock.places.contains(&gone)) {
             lock.places.retain(|&place| place != gone);
@@ -191,8 +237,12 @@ impl Locks {
 
     fn inherit(&mut self, from: Place, heir: Place, test: &dyn Fn(&LockStruct) -> bool) {
         let inherited = self.queue.iter().filter(|lock| lock.places.contains(&from) && test(lock));
-        let as_gap =
-            |lock: &LockStruct| Request { session: lock.session, place: heir, mode: lock.mode, kind: Kind::Gap };
+        let as_gap = |lock: &LockStruct| Request {
+            session: lock.session,
+            place: heir,
+            mode: lock.mode,
+            kind: Kind::Gap,
+        };
         for request in Vec::from_iter(inherited.map(as_gap)) {
             self.grant(request);
         }

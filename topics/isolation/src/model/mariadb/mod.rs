@@ -1,6 +1,7 @@
 //! MariaDB 10.11 with InnoDB, and with `innodb_snapshot_isolation` off, as it is by default.
 //!
-//! Plain reads see a read view. Writes and locking reads see the newest version, and lock what they pass.
+//! Plain reads see a read view. Writes and locking reads see the newest version, and lock what they
+//! pass.
 
 mod access;
 mod deadlock;
@@ -24,8 +25,9 @@ pub struct MariaDb {
     table: Table,
     locks: Locks,
     connections: Vec<Connection>,
-    /// The sessions in the order of their first use of the table. On new connections, that is the order of their
-    /// transactions in memory, in which InnoDB looks for rings that a released lock has uncovered.
+    /// The sessions in the order of their first use of the table. On new connections, that is the
+    /// order of their transactions in memory, in which InnoDB looks for rings that a released lock
+    /// has uncovered.
     arrivals: Vec<Session>,
     latest_deadlock: Vec<Weight>,
 }
@@ -61,7 +63,8 @@ impl MariaDb {
         }
     }
 
-    /// The transactions in the ring of the latest deadlock, as `SHOW ENGINE INNODB STATUS` lists them.
+    /// The transactions in the ring of the latest deadlock, as `SHOW ENGINE INNODB STATUS` lists
+    /// them.
     pub fn latest_deadlock(&self) -> &[Weight] {
         &self.latest_deadlock
     }
@@ -70,7 +73,11 @@ impl MariaDb {
         self.connections.iter().find(|connection| connection.session == session)
     }
 
-    fn change_connection<T>(&mut self, session: Session, change: impl FnOnce(&mut Connection) -> T) -> Option<T> {
+    fn change_connection<T>(
+        &mut self,
+        session: Session,
+        change: impl FnOnce(&mut Connection) -> T,
+    ) -> Option<T> {
         self.connections.iter_mut().find(|connection| connection.session == session).map(change)
     }
 
@@ -111,7 +118,13 @@ impl MariaDb {
     fn connect(&mut self, session: Session) {
         if self.connection(session).is_none() {
             let level = DEFAULT_LEVEL;
-            self.connections.push(Connection { session, level, is_in_transaction: false, view: None, waiting: None });
+            self.connections.push(Connection {
+                session,
+                level,
+                is_in_transaction: false,
+                view: None,
+                waiting: None,
+            });
         }
     }
 
@@ -119,7 +132,8 @@ impl MariaDb {
         if !self.arrivals.contains(&session) {
             self.arrivals.push(session);
         }
-        let reads_lock = self.level(session) == Level::Serializable && self.is_in_transaction(session);
+        let reads_lock =
+            self.level(session) == Level::Serializable && self.is_in_transaction(session);
         if plan.query.verb == Verb::Read && !reads_lock {
             let answer = self.consistent_read(session, &plan);
             return self.finish(session, answer, answers);
@@ -162,10 +176,13 @@ impl MariaDb {
         answers.push((victim, Answer::Failed(Failure::Deadlock)));
     }
 
-    /// Lets the sessions whose wait has ended go on. In the server they race; here they go in the order of waking.
+    /// Lets the sessions whose wait has ended go on. In the server they race; here they go in the
+    /// order of waking.
     fn settle(&mut self, answers: &mut Answers) {
         loop {
-            if let Some(&suspect) = self.arrivals.iter().find(|session| self.locks.suspects.contains(session)) {
+            if let Some(&suspect) =
+                self.arrivals.iter().find(|session| self.locks.suspects.contains(session))
+            {
                 self.locks.suspects.retain(|&other| other != suspect);
                 self.resolve_deadlock(suspect, answers);
             } else if !self.locks.woken.is_empty() {
@@ -203,7 +220,8 @@ impl MariaDb {
             // A share lock may guard a check for duplicates, so it is inherited at every level.
             let is_inherited = |lock: &LockStruct| {
                 let is_owner = |connection: &&Connection| connection.session == lock.session;
-                lock.mode == Mode::Share || self.connections.iter().find(is_owner).is_some_and(|c| locks_gaps(c.level))
+                lock.mode == Mode::Share
+                    || self.connections.iter().find(is_owner).is_some_and(|c| locks_gaps(c.level))
             };
             self.locks.remove_record(Place::Record(gone), self.table.after(gone), &is_inherited);
         }

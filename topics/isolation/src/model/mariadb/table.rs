@@ -1,7 +1,7 @@
 //! The records of the primary key, each with its chain of versions.
 //!
-//! A deleted row stays as a delete-marked record, which can be locked and which bounds a gap. InnoDB purges such
-//! records in the background, at no fixed time. Here that time never comes.
+//! A deleted row stays as a delete-marked record, which can be locked and which bounds a gap.
+//! InnoDB purges such records in the background, at no fixed time. Here that time never comes.
 
 use crate::model::sql::{self, Cells, value_of};
 use crate::model::{Fate, Id, Session, Version};
@@ -71,10 +71,19 @@ impl Table {
     }
 
     /// The newest version of a record that passes the test, with its number.
-    pub fn newest_where(&self, id: Id, test: &dyn Fn(u32, Version) -> bool) -> Option<(u32, Version)> {
+    pub fn newest_where(
+        &self,
+        id: Id,
+        test: &dyn Fn(u32, Version) -> bool,
+    ) -> Option<(u32, Version)> {
         let record = self.records.iter().find(|record| record.id == id)?;
         let numbered = |&number: &u32| Some((number, *self.versions.get(number as usize)?));
-        record.chain.iter().rev().filter_map(numbered).find(|&(number, version)| test(number, version))
+        record
+            .chain
+            .iter()
+            .rev()
+            .filter_map(numbered)
+            .find(|&(number, version)| test(number, version))
     }
 
     pub fn newest(&self, id: Id) -> Option<(u32, Version)> {
@@ -85,7 +94,8 @@ impl Table {
         self.newest_where(id, &|_, version| version.fate == Fate::Committed)
     }
 
-    /// The open transaction that has written the record. That alone locks it, without an entry in the lock queue.
+    /// The open transaction that has written the record. That alone locks it, without an entry in
+    /// the lock queue.
     pub fn implicit_holder(&self, id: Id) -> Option<Session> {
         self.newest(id).filter(|(_, version)| version.fate == Fate::Open)?.1.writer
     }

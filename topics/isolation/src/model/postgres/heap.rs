@@ -1,4 +1,5 @@
-//! The versions of the rows, in the order in which they were written, and the transactions that wrote them.
+//! The versions of the rows, in the order in which they were written, and the transactions that
+//! wrote them.
 
 use crate::model::sql::{Cells, Record};
 use crate::model::{Fate, Id, Mode, Session};
@@ -21,7 +22,8 @@ pub struct Tuple {
     pub predecessor: Option<VersionId>,
     /// Written by the latest update or delete, which may have been undone.
     successor: Option<VersionId>,
-    /// Whether an entry of the index points here. An update adds none: a reader follows the successors.
+    /// Whether an entry of the index points here. An update adds none: a reader follows the
+    /// successors.
     pub is_indexed: bool,
     pub lockers: Vec<(TransactionId, Mode)>,
 }
@@ -30,7 +32,15 @@ static NO_TUPLE: Tuple = Tuple::new(0, None, None);
 
 impl Tuple {
     const fn new(id: Id, value: Option<Cells>, writer: Option<TransactionId>) -> Tuple {
-        Tuple { id, value, writer, predecessor: None, successor: None, is_indexed: false, lockers: Vec::new() }
+        Tuple {
+            id,
+            value,
+            writer,
+            predecessor: None,
+            successor: None,
+            is_indexed: false,
+            lockers: Vec::new(),
+        }
     }
 
     pub fn row(&self) -> Option<Record> {
@@ -57,8 +67,16 @@ pub struct Heap {
 
 impl Heap {
     pub fn new(rows: &[Record]) -> Heap {
-        let tuple = |(id, cells): &Record| Tuple { is_indexed: true, ..Tuple::new(*id, Some(cells.clone()), None) };
-        Heap { tuples: rows.iter().map(tuple).collect(), transactions: Vec::new(), commits: 0, next_xid: 0 }
+        let tuple = |(id, cells): &Record| Tuple {
+            is_indexed: true,
+            ..Tuple::new(*id, Some(cells.clone()), None)
+        };
+        Heap {
+            tuples: rows.iter().map(tuple).collect(),
+            transactions: Vec::new(),
+            commits: 0,
+            next_xid: 0,
+        }
     }
 
     pub fn tuples(&self) -> &[Tuple] {
@@ -98,7 +116,9 @@ impl Heap {
     }
 
     pub fn fate(&self, writer: Option<TransactionId>) -> Fate {
-        writer.and_then(|id| self.transaction(id)).map_or(Fate::Committed, |transaction| transaction.fate)
+        writer
+            .and_then(|id| self.transaction(id))
+            .map_or(Fate::Committed, |transaction| transaction.fate)
     }
 
     pub fn is_open(&self, id: TransactionId) -> bool {
@@ -117,7 +137,9 @@ impl Heap {
     }
 
     pub fn assign_xid(&mut self, id: TransactionId) {
-        if let Some(transaction) = self.transactions.get_mut(id as usize).filter(|it| it.xid.is_none()) {
+        if let Some(transaction) =
+            self.transactions.get_mut(id as usize).filter(|it| it.xid.is_none())
+        {
             transaction.xid = Some(self.next_xid);
             self.next_xid += 1;
         }
@@ -134,12 +156,16 @@ impl Heap {
 
     /// Whether a writer was among the first `snapshot` commits.
     pub fn is_in_snapshot(&self, writer: Option<TransactionId>, snapshot: u32) -> bool {
-        writer.is_none_or(|writer| self.commit_number(writer).is_some_and(|commit| commit <= snapshot))
+        writer.is_none_or(|writer| {
+            self.commit_number(writer).is_some_and(|commit| commit <= snapshot)
+        })
     }
 
     /// The version that replaces or deletes this one, unless that was undone.
     pub fn successor(&self, version: VersionId) -> Option<VersionId> {
-        self.tuple(version).successor.filter(|next| self.fate(self.tuple(*next).writer) != Fate::Undone)
+        self.tuple(version)
+            .successor
+            .filter(|next| self.fate(self.tuple(*next).writer) != Fate::Undone)
     }
 
     pub fn is_visible(&self, version: VersionId, reader: TransactionId, snapshot: u32) -> bool {
@@ -147,13 +173,18 @@ impl Heap {
             let writer = self.tuple(version).writer;
             writer == Some(reader) || self.is_in_snapshot(writer, snapshot)
         };
-        self.tuple(version).value.is_some() && is_seen(version) && !self.successor(version).is_some_and(is_seen)
+        self.tuple(version).value.is_some()
+            && is_seen(version)
+            && !self.successor(version).is_some_and(is_seen)
     }
 
     /// The newest version of each id after this many commits, in the order of the ids.
     pub fn newest_committed(&self, snapshot: u32) -> Vec<VersionId> {
         let mut newest = BTreeMap::new();
-        for version in self.versions().filter(|version| self.is_in_snapshot(self.tuple(*version).writer, snapshot)) {
+        for version in self
+            .versions()
+            .filter(|version| self.is_in_snapshot(self.tuple(*version).writer, snapshot))
+        {
             // An insert that has waited for a delete is written before it, and commits after it.
             let tuple = self.tuple(version);
             let order = (tuple.writer.and_then(|writer| self.commit_number(writer)), version);
@@ -171,7 +202,8 @@ impl Heap {
     fn sorted_by_id(&self, versions: impl Iterator<Item = VersionId>) -> Vec<VersionId> {
         let mut sorted: Vec<VersionId> = Vec::new();
         for version in versions {
-            let place = sorted.partition_point(|other| self.tuple(*other).id <= self.tuple(version).id);
+            let place =
+                sorted.partition_point(|other| self.tuple(*other).id <= self.tuple(version).id);
             sorted.insert(place, version);
         }
         sorted
@@ -191,7 +223,10 @@ impl Heap {
 
     pub fn replace(&mut self, old: VersionId, value: Option<Cells>, writer: TransactionId) {
         let new = self.versions().end;
-        self.tuples.push(Tuple { predecessor: Some(old), ..Tuple::new(self.tuple(old).id, value, Some(writer)) });
+        self.tuples.push(Tuple {
+            predecessor: Some(old),
+            ..Tuple::new(self.tuple(old).id, value, Some(writer))
+        });
         self.change(old, |tuple| tuple.successor = Some(new));
     }
 

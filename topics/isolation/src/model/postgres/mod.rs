@@ -1,6 +1,7 @@
 //! PostgreSQL 15: row versions with snapshots, row locks, and serializable snapshot isolation.
 //!
-//! The table and its index have one page each, and were never analysed, which decides how a query is planned.
+//! The table and its index have one page each, and were never analysed, which decides how a query
+//! is planned.
 
 mod heap;
 mod row_locks;
@@ -9,7 +10,8 @@ mod serializable;
 
 use super::sql::{Cells, Plan, Record, SqlEngine, record_of, row_of, value_of};
 use super::{
-    Answer, Engine, Failure, Fate, Inside, Level, Lock, Mode, Row, Session, Snapshot, Statement, Target, Version, Wait,
+    Answer, Engine, Failure, Fate, Inside, Level, Lock, Mode, Row, Session, Snapshot, Statement,
+    Target, Version, Wait,
 };
 use heap::{Heap, TransactionId};
 use running::{Running, Stop};
@@ -44,16 +46,24 @@ impl Postgres {
     }
 
     pub fn with_records(rows: &[Record]) -> Postgres {
-        Postgres { heap: Heap::new(rows), watch: Watch::default(), blocks: BTreeMap::new(), waiting: Vec::new() }
+        Postgres {
+            heap: Heap::new(rows),
+            watch: Watch::default(),
+            blocks: BTreeMap::new(),
+            waiting: Vec::new(),
+        }
     }
 
     fn begin(&mut self, session: Session, level: Level, is_implicit: bool) -> Block {
-        let begin = || Block { transaction: self.heap.begin(session), level, is_implicit, snapshot: None };
+        let begin =
+            || Block { transaction: self.heap.begin(session), level, is_implicit, snapshot: None };
         *self.blocks.entry(session).or_insert_with(begin)
     }
 
     fn commit(&mut self, session: Session) -> Answer {
-        let Some(Block { transaction, .. }) = self.blocks.remove(&session) else { return Answer::Committed };
+        let Some(Block { transaction, .. }) = self.blocks.remove(&session) else {
+            return Answer::Committed;
+        };
         if !self.heap.is_open(transaction) {
             return Answer::RolledBack;
         }
@@ -81,10 +91,16 @@ impl Postgres {
         if block.snapshot.is_none() && block.level == Level::Serializable {
             self.watch.begin(block.transaction, &self.heap);
         }
-        let snapshot = block.snapshot.filter(|_| block.level >= Level::RepeatableRead).unwrap_or(self.heap.commits());
+        let snapshot = block
+            .snapshot
+            .filter(|_| block.level >= Level::RepeatableRead)
+            .unwrap_or(self.heap.commits());
         block.snapshot = Some(snapshot);
         self.blocks.insert(session, block);
-        self.resume(Running::new(session, block.transaction, block.level, snapshot, plan), self.waiting.len())
+        self.resume(
+            Running::new(session, block.transaction, block.level, snapshot, plan),
+            self.waiting.len(),
+        )
     }
 
     /// Runs a statement until it ends or waits. `place` is its place among those that wait.
@@ -107,7 +123,8 @@ impl Postgres {
         Some(self.conclude(&running, result))
     }
 
-    /// An error ends the transaction and frees its locks at once, but the session stays in it until it says so.
+    /// An error ends the transaction and frees its locks at once, but the session stays in it until
+    /// it says so.
     fn conclude(&mut self, running: &Running, result: Result<Answer, Failure>) -> Answer {
         if result.is_err() {
             self.end(running.transaction, Fate::Undone);
@@ -134,9 +151,12 @@ impl Postgres {
         for tuple in self.heap.tuples() {
             let writer = tuple.writer.map(|writer| (writer, Mode::Update));
             let is_waiting_insert = tuple.predecessor.is_none() && !tuple.is_indexed;
-            for (holder, mode) in tuple.lockers.iter().copied().chain(writer.filter(|_| !is_waiting_insert)) {
+            for (holder, mode) in
+                tuple.lockers.iter().copied().chain(writer.filter(|_| !is_waiting_insert))
+            {
                 let (session, target) = (self.heap.session(holder), Target::Row(tuple.id));
-                match locks.iter_mut().find(|lock| (lock.session, lock.target) == (session, target)) {
+                match locks.iter_mut().find(|lock| (lock.session, lock.target) == (session, target))
+                {
                     _ if !self.heap.is_open(holder) => {}
                     Some(lock) if mode == Mode::Update => lock.mode = mode,
                     Some(_) => {}
@@ -150,29 +170,30 @@ impl Postgres {
 
 impl Engine for Postgres {
     fn execute(&mut self, session: Session, statement: Statement) -> Vec<(Session, Answer)> {
-        let answer = match (statement, self.waiting.iter().position(|running| running.session == session)) {
-            (Statement::Timeout, Some(place)) => {
-                let running = self.waiting.remove(place);
-                Some(self.conclude(&running, Err(Failure::LockTimeout)))
-            }
-            (Statement::Timeout, None) | (_, Some(_)) => None,
-            (Statement::Begin(level), None) => {
-                let block = self.begin(session, level, false);
-                Some(if self.heap.is_open(block.transaction) {
-                    Answer::Begun
-                } else {
-                    Answer::Failed(Failure::Aborted)
-                })
-            }
-            (Statement::Commit, None) => Some(self.commit(session)),
-            (Statement::Rollback, None) => {
-                if let Some(block) = self.blocks.remove(&session) {
-                    self.end(block.transaction, Fate::Undone);
+        let answer =
+            match (statement, self.waiting.iter().position(|running| running.session == session)) {
+                (Statement::Timeout, Some(place)) => {
+                    let running = self.waiting.remove(place);
+                    Some(self.conclude(&running, Err(Failure::LockTimeout)))
                 }
-                Some(Answer::RolledBack)
-            }
-            (_, None) => Plan::of(statement).and_then(|plan| self.start(session, plan, None)),
-        };
+                (Statement::Timeout, None) | (_, Some(_)) => None,
+                (Statement::Begin(level), None) => {
+                    let block = self.begin(session, level, false);
+                    Some(if self.heap.is_open(block.transaction) {
+                        Answer::Begun
+                    } else {
+                        Answer::Failed(Failure::Aborted)
+                    })
+                }
+                (Statement::Commit, None) => Some(self.commit(session)),
+                (Statement::Rollback, None) => {
+                    if let Some(block) = self.blocks.remove(&session) {
+                        self.end(block.transaction, Fate::Undone);
+                    }
+                    Some(Answer::RolledBack)
+                }
+                (_, None) => Plan::of(statement).and_then(|plan| self.start(session, plan, None)),
+            };
         let mut answers = Vec::from_iter(answer.map(|answer| (session, answer)));
         self.wake(&mut answers);
         answers
@@ -204,7 +225,11 @@ impl Engine for Postgres {
         });
         let waits = self.waiting.iter().enumerate().filter_map(|(place, running)| {
             let behind = *self.blockers(running, place).first()?;
-            Some(Wait { session: running.session, target: Target::Row(heap.tuple(running.version()?).id), behind })
+            Some(Wait {
+                session: running.session,
+                target: Target::Row(heap.tuple(running.version()?).id),
+                behind,
+            })
         });
         Inside {
             versions: versions.collect(),
@@ -217,7 +242,12 @@ impl Engine for Postgres {
 }
 
 impl SqlEngine for Postgres {
-    fn submit(&mut self, session: Session, plan: Arc<Plan>, level: Option<Level>) -> Vec<(Session, Answer)> {
+    fn submit(
+        &mut self,
+        session: Session,
+        plan: Arc<Plan>,
+        level: Option<Level>,
+    ) -> Vec<(Session, Answer)> {
         let answer = if self.is_waiting(session) { None } else { self.start(session, plan, level) };
         let mut answers = Vec::from_iter(answer.map(|answer| (session, answer)));
         self.wake(&mut answers);

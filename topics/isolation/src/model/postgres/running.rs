@@ -41,8 +41,23 @@ impl From<Failure> for Stop {
 }
 
 impl Running {
-    pub fn new(session: Session, transaction: TransactionId, level: Level, snapshot: u32, plan: Arc<Plan>) -> Self {
-        Running { session, transaction, level, snapshot, plan, ahead: None, claim: None, rows: Vec::new() }
+    pub fn new(
+        session: Session,
+        transaction: TransactionId,
+        level: Level,
+        snapshot: u32,
+        plan: Arc<Plan>,
+    ) -> Self {
+        Running {
+            session,
+            transaction,
+            level,
+            snapshot,
+            plan,
+            ahead: None,
+            claim: None,
+            rows: Vec::new(),
+        }
     }
 
     pub fn version(&self) -> Option<VersionId> {
@@ -86,9 +101,13 @@ impl Postgres {
                 None => running.version(),
             };
             running.claim = None;
-            // After a wait, read committed tests the row's newest version again. It stays locked either way.
-            let found = version.and_then(|version| Some((self.heap.tuple(version).row()?, version)));
-            let Some((row, version)) = found.filter(|(row, _)| plan.matches(&row.1)) else { continue };
+            // After a wait, read committed tests the row's newest version again. It stays locked
+            // either way.
+            let found =
+                version.and_then(|version| Some((self.heap.tuple(version).row()?, version)));
+            let Some((row, version)) = found.filter(|(row, _)| plan.matches(&row.1)) else {
+                continue;
+            };
             if running.writes() {
                 let value = plan.applied(&row.1)?;
                 let touched = [Granule::Version(version), Granule::TablePage, Granule::Table];
@@ -105,18 +124,25 @@ impl Postgres {
         })
     }
 
-    /// A condition on the value reads the whole table, and a range all its index entries at once. Queries then sort the
-    /// rows, but updates take them as they lie in the table.
+    /// A condition on the value reads the whole table, and a range all its index entries at once.
+    /// Queries then sort the rows, but updates take them as they lie in the table.
     fn begin_scan(&mut self, running: &Running) -> Result<Vec<Found>, Failure> {
         let plan = &running.plan;
         let (ranges, has_key) = (plan.ranges(), plan.schema.key.is_some());
-        let walks_index =
-            plan.wanted_id().is_some() || has_key && plan.query.order.is_empty() && plan.most_rows() < usize::MAX;
+        let walks_index = plan.wanted_id().is_some()
+            || has_key && plan.query.order.is_empty() && plan.most_rows() < usize::MAX;
         let is_scan = ranges.is_none() && !walks_index;
-        self.watch.lock(running.transaction, if is_scan { Granule::Table } else { Granule::IndexPage });
-        let is_in_range = |id| ranges.as_ref().is_none_or(|ranges| ranges.iter().any(|range| range.contains(id)));
+        self.watch
+            .lock(running.transaction, if is_scan { Granule::Table } else { Granule::IndexPage });
+        let is_in_range =
+            |id| ranges.as_ref().is_none_or(|ranges| ranges.iter().any(|range| range.contains(id)));
         if walks_index {
-            let entries = self.heap.index().into_iter().rev().filter(|entry| is_in_range(self.heap.tuple(*entry).id));
+            let entries = self
+                .heap
+                .index()
+                .into_iter()
+                .rev()
+                .filter(|entry| is_in_range(self.heap.tuple(*entry).id));
             return Ok(entries.map(Found::IndexEntry).collect());
         }
         let mut visible = Vec::new();
@@ -137,12 +163,16 @@ impl Postgres {
                 }
             }
         }
-        let is_ordered = plan.query.is_in_key_order || !plan.query.order.is_empty() || plan.schema.is_pair();
+        let is_ordered =
+            plan.query.is_in_key_order || !plan.query.order.is_empty() || plan.schema.is_pair();
         if is_ordered && !running.writes() {
             for version in std::mem::take(&mut visible) {
-                let rows = |other: &VersionId| self.heap.tuple(*other).row().zip(self.heap.tuple(version).row());
-                let is_before =
-                    |other: &VersionId| rows(other).is_some_and(|(other, row)| plan.order(&other, &row).is_le());
+                let rows = |other: &VersionId| {
+                    self.heap.tuple(*other).row().zip(self.heap.tuple(version).row())
+                };
+                let is_before = |other: &VersionId| {
+                    rows(other).is_some_and(|(other, row)| plan.order(&other, &row).is_le())
+                };
                 visible.insert(visible.partition_point(is_before), version);
             }
         }
@@ -181,7 +211,8 @@ impl Postgres {
         Ok(None)
     }
 
-    /// Whether the statement sees a version. A write that it passes without seeing it is a conflict.
+    /// Whether the statement sees a version. A write that it passes without seeing it is a
+    /// conflict.
     fn look_at(&mut self, running: &Running, version: VersionId) -> Result<bool, Failure> {
         let heap = &self.heap;
         let is_visible = heap.is_visible(version, running.transaction, running.snapshot);
@@ -192,7 +223,8 @@ impl Postgres {
         Ok(is_visible)
     }
 
-    /// The row goes into the table first. The index then waits for whoever is writing a row with the same id.
+    /// The row goes into the table first. The index then waits for whoever is writing a row with
+    /// the same id.
     fn insert(&mut self, running: &mut Running, row: &Record) -> Result<(), Stop> {
         let me = running.transaction;
         if running.claim.is_none() {
@@ -206,12 +238,16 @@ impl Postgres {
             writer == Some(me) || heap.fate(writer) == Fate::Committed
         };
         let may_exist = |version: &VersionId| {
-            heap.fate(heap.tuple(*version).writer) != Fate::Undone && !heap.successor(*version).is_some_and(is_settled)
+            heap.fate(heap.tuple(*version).writer) != Fate::Undone
+                && !heap.successor(*version).is_some_and(is_settled)
         };
         let entries = heap.index().into_iter().filter(|entry| heap.tuple(*entry).id == row.0);
         let rival = entries.flat_map(|entry| heap.chain(entry)).find(may_exist);
-        let unsettled = rival.and_then(|rival| if is_settled(rival) { heap.successor(rival) } else { Some(rival) });
-        if let Some((claim, writer)) = running.claim.as_mut().zip(unsettled.and_then(|it| heap.tuple(it).writer)) {
+        let unsettled = rival
+            .and_then(|rival| if is_settled(rival) { heap.successor(rival) } else { Some(rival) });
+        if let Some((claim, writer)) =
+            running.claim.as_mut().zip(unsettled.and_then(|it| heap.tuple(it).writer))
+        {
             claim.awaited = vec![writer];
             return Err(Stop::Waits);
         }

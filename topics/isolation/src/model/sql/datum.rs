@@ -42,7 +42,9 @@ impl Datum {
     }
 
     pub fn int(&self) -> Option<i32> {
-        self.millionths().filter(|number| number % ONE == 0).and_then(|number| (number / ONE).try_into().ok())
+        self.millionths()
+            .filter(|number| number % ONE == 0)
+            .and_then(|number| (number / ONE).try_into().ok())
     }
 
     pub fn truth(&self) -> Option<bool> {
@@ -59,7 +61,11 @@ impl Datum {
     }
 
     pub fn sql(&self) -> String {
-        if let Datum::Text(text) = self { format!("'{}'", text.replace('\'', "''")) } else { self.to_string() }
+        if let Datum::Text(text) = self {
+            format!("'{}'", text.replace('\'', "''"))
+        } else {
+            self.to_string()
+        }
     }
 }
 
@@ -71,7 +77,8 @@ impl fmt::Display for Datum {
             Datum::Text(text) => out.write_str(if text.is_empty() { "''" } else { text }),
             Datum::Number(number) => {
                 let (sign, places) = (if *number < 0 { "-" } else { "" }, DECIMALS as usize);
-                let digits = format!("{sign}{}.{:0places$}", (number / ONE).abs(), (number % ONE).abs());
+                let digits =
+                    format!("{sign}{}.{:0places$}", (number / ONE).abs(), (number % ONE).abs());
                 out.write_str(digits.trim_end_matches('0').trim_end_matches('.'))
             }
         }

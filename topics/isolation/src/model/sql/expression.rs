@@ -57,7 +57,8 @@ pub enum Variable {
 }
 
 impl Variable {
-    pub const ALL: [Variable; 5] = [Variable::Seen, Variable::Id, Variable::Count, Variable::Sum, Variable::Changed];
+    pub const ALL: [Variable; 5] =
+        [Variable::Seen, Variable::Id, Variable::Count, Variable::Sum, Variable::Changed];
 
     pub fn word(self) -> &'static str {
         match self {
@@ -78,9 +79,9 @@ impl Expression {
             Expression::Constant(datum) => datum.clone(),
             Expression::Column(column) => row.get(*column).cloned().unwrap_or(Datum::Null),
             Expression::Variable(_) => Datum::Null,
-            Expression::Apply(operator, operands) => {
-                operator.apply(&Vec::from_iter(operands.iter().map(|it| it.value(row)))).unwrap_or(Datum::Null)
-            }
+            Expression::Apply(operator, operands) => operator
+                .apply(&Vec::from_iter(operands.iter().map(|it| it.value(row))))
+                .unwrap_or(Datum::Null),
         }
     }
 
@@ -93,7 +94,8 @@ impl Expression {
     }
 
     pub fn contains(&self, test: &dyn Fn(&Expression) -> bool) -> bool {
-        test(self) || matches!(self, Expression::Apply(_, operands) if operands.iter().any(|it| it.contains(test)))
+        test(self)
+            || matches!(self, Expression::Apply(_, operands) if operands.iter().any(|it| it.contains(test)))
     }
 
     pub fn uses(&self, column: usize) -> bool {
@@ -120,7 +122,11 @@ impl Expression {
                 let operands = Vec::from_iter(operands.iter().map(|it| it.filled(known)));
                 let are_constant = operands.iter().all(|it| it.constant().is_some());
                 let whole = Expression::Apply(*operator, operands);
-                if are_constant && !whole.has_aggregate() { Expression::Constant(whole.value(&[])) } else { whole }
+                if are_constant && !whole.has_aggregate() {
+                    Expression::Constant(whole.value(&[]))
+                } else {
+                    whole
+                }
             }
             (None, _) => self.clone(),
         }
@@ -129,9 +135,16 @@ impl Expression {
     /// Computes the aggregates in it over these rows.
     pub fn aggregated(&self, rows: &[&[Datum]]) -> Expression {
         self.filled(&|part| {
-            let Expression::Apply(Operator::Aggregate(aggregate), operands) = part else { return None };
-            let values = rows.iter().map(|row| operands.first().map_or(1.into(), |it| it.value(row)));
-            Some(aggregate.of(&Vec::from_iter(values.filter(|it| *it != Datum::Null))).unwrap_or(Datum::Null))
+            let Expression::Apply(Operator::Aggregate(aggregate), operands) = part else {
+                return None;
+            };
+            let values =
+                rows.iter().map(|row| operands.first().map_or(1.into(), |it| it.value(row)));
+            Some(
+                aggregate
+                    .of(&Vec::from_iter(values.filter(|it| *it != Datum::Null)))
+                    .unwrap_or(Datum::Null),
+            )
         })
     }
 }
@@ -140,7 +153,8 @@ impl Aggregate {
     pub fn of(self, values: &[Datum]) -> Option<Datum> {
         let sum = values.iter().filter_map(Datum::millionths).reduce(i128::saturating_add);
         let order = |left: &&Datum, right: &&Datum| left.compare(right).unwrap_or(Ordering::Equal);
-        let distinct = values.iter().enumerate().filter(|(nth, value)| !values[..*nth].contains(value));
+        let distinct =
+            values.iter().enumerate().filter(|(nth, value)| !values[..*nth].contains(value));
         match self {
             Aggregate::Count => Some((values.len() as i32).into()),
             Aggregate::CountDistinct => Some((distinct.count() as i32).into()),
@@ -177,7 +191,9 @@ impl Operator {
             (Operator::Or, [left, right]) => decided_by(true, &[left.truth(), right.truth()]),
             (Operator::And, [left, right]) => decided_by(false, &[left.truth(), right.truth()]),
             (Operator::Not, [only]) => Some(Datum::Boolean(!only.truth()?)),
-            (Operator::Compare(sign), [left, right]) => compares(left, sign, right).map(Datum::Boolean),
+            (Operator::Compare(sign), [left, right]) => {
+                compares(left, sign, right).map(Datum::Boolean)
+            }
             (Operator::Is, [left, Datum::Null]) => Some(Datum::Boolean(*left == Datum::Null)),
             (Operator::Is, [left, right]) => Some(Datum::Boolean(left.truth() == right.truth())),
             (Operator::In, [left, list @ ..]) => {
@@ -190,7 +206,9 @@ impl Operator {
             (Operator::Case, [test, then, otherwise]) => {
                 Some(if test.truth() == Some(true) { then } else { otherwise }.clone())
             }
-            (_, [left, right]) => self.calculate(left.millionths()?, right.millionths()?).map(Datum::Number),
+            (_, [left, right]) => {
+                self.calculate(left.millionths()?, right.millionths()?).map(Datum::Number)
+            }
             _ => None,
         }
     }

@@ -25,7 +25,12 @@ pub type Record = (Id, Cells);
 /// A server whose table may have any columns.
 pub trait SqlEngine: Engine {
     /// Like `Engine::execute`. `level` is the session's own, for a statement outside a transaction.
-    fn submit(&mut self, session: Session, plan: Arc<Plan>, level: Option<Level>) -> Vec<(Session, Answer)>;
+    fn submit(
+        &mut self,
+        session: Session,
+        plan: Arc<Plan>,
+        level: Option<Level>,
+    ) -> Vec<(Session, Answer)>;
     /// The cells of each version, by its number. `None` if it deletes the row.
     fn contents(&self) -> Vec<Option<Cells>>;
     fn committed_records(&self) -> Vec<Record>;

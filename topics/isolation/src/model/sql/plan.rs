@@ -1,7 +1,9 @@
 //! A query without variables, with all that a server needs to run it.
 
 use super::ranges::ranges;
-use super::{Cells, Datum, Expression, Operator, Query, Range, Record, Schema, Sort, Verb, record_of};
+use super::{
+    Cells, Datum, Expression, Operator, Query, Range, Record, Schema, Sort, Verb, record_of,
+};
 use crate::model::{Failure, Id, Rows, Statement};
 use std::cmp::Ordering;
 use std::sync::Arc;
@@ -28,17 +30,23 @@ impl Plan {
             Statement::Read(rows) => (Verb::Read, rows),
             Statement::Lock(rows, mode, if_locked) => (Verb::Lock(mode, if_locked), rows),
             Statement::Set(rows, value) => (Verb::Update(vec![(1, constant(value))]), rows),
-            Statement::Add(rows, more) => (Verb::Update(vec![(1, Operator::Add.of(VALUE, constant(more)))]), rows),
+            Statement::Add(rows, more) => {
+                (Verb::Update(vec![(1, Operator::Add.of(VALUE, constant(more)))]), rows)
+            }
             Statement::Delete(rows) => (Verb::Delete, rows),
             Statement::Insert(id, value) => {
                 new_rows.push(Ok(record_of(&(id, value))));
                 (Verb::Insert(vec![vec![constant(id), constant(value)]]), Rows::Id(id))
             }
-            Statement::Begin(_) | Statement::Commit | Statement::Rollback | Statement::Timeout => return None,
+            Statement::Begin(_) | Statement::Commit | Statement::Rollback | Statement::Timeout => {
+                return None;
+            }
         };
         let filter = match rows {
             Rows::Id(id) => Some(equals(KEY, id)),
-            Rows::IdAndValue(id, value) => Some(Operator::And.of(equals(KEY, id), equals(VALUE, value))),
+            Rows::IdAndValue(id, value) => {
+                Some(Operator::And.of(equals(KEY, id), equals(VALUE, value)))
+            }
             Rows::Between(from, to) => {
                 Some(Expression::Apply(Operator::Between, vec![KEY, constant(from), constant(to)]))
             }
@@ -77,7 +85,10 @@ impl Plan {
     /// The scan ends when it has found this many rows.
     pub fn most_rows(&self) -> usize {
         let sorts_afterwards = self.query.verb == Verb::Read && !self.query.order.is_empty();
-        self.query.limit.filter(|_| !sorts_afterwards && !self.query.aggregates()).unwrap_or(usize::MAX)
+        self.query
+            .limit
+            .filter(|_| !sorts_afterwards && !self.query.aggregates())
+            .unwrap_or(usize::MAX)
     }
 
     /// A matching row after the statement. `None` if it is deleted.
@@ -95,7 +106,8 @@ impl Plan {
         self.schema.stored(&new).map(Some)
     }
 
-    /// The lines that a `SELECT` returns for the rows that it has found, each with its row. A total has the id 0.
+    /// The lines that a `SELECT` returns for the rows that it has found, each with its row. A total
+    /// has the id 0.
     pub fn result(&self, found: &[Record]) -> Vec<Record> {
         let output = &self.query.output;
         if self.query.aggregates() {
@@ -104,7 +116,10 @@ impl Plan {
         }
         let mut sorted: Vec<Record> = Vec::new();
         for row in found {
-            sorted.insert(sorted.partition_point(|other| self.order(other, row).is_le()), row.clone());
+            sorted.insert(
+                sorted.partition_point(|other| self.order(other, row).is_le()),
+                row.clone(),
+            );
         }
         sorted.truncate(self.query.limit.unwrap_or(usize::MAX));
         for (_, cells) in sorted.iter_mut().filter(|_| !output.is_empty()) {
@@ -121,6 +136,11 @@ impl Plan {
             let order = left.compare(right).unwrap_or(is_late(left).cmp(&is_late(right)));
             Some(if sort.is_descending { order.reverse() } else { order })
         };
-        self.query.order.iter().filter_map(by).find(|order| order.is_ne()).unwrap_or(left.0.cmp(&right.0))
+        self.query
+            .order
+            .iter()
+            .filter_map(by)
+            .find(|order| order.is_ne())
+            .unwrap_or(left.0.cmp(&right.0))
     }
 }

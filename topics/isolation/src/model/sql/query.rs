@@ -35,7 +35,14 @@ pub struct Query {
 
 impl Query {
     pub fn new(verb: Verb, filter: Option<Expression>) -> Query {
-        Query { verb, output: Vec::new(), filter, is_in_key_order: false, order: Vec::new(), limit: None }
+        Query {
+            verb,
+            output: Vec::new(),
+            filter,
+            is_in_key_order: false,
+            order: Vec::new(),
+            limit: None,
+        }
     }
 
     pub fn writes(&self) -> bool {
@@ -73,7 +80,9 @@ impl Query {
         let mut query = self.clone();
         let mut parts = Vec::from_iter(query.output.iter_mut().chain(&mut query.filter));
         match &mut query.verb {
-            Verb::Update(assignments) => parts.extend(assignments.iter_mut().map(|(_, value)| value)),
+            Verb::Update(assignments) => {
+                parts.extend(assignments.iter_mut().map(|(_, value)| value))
+            }
             Verb::Insert(rows) => parts.extend(rows.iter_mut().flatten()),
             Verb::Read | Verb::Lock(..) | Verb::Delete => {}
         }
@@ -88,7 +97,9 @@ fn wanted_key<'a>(condition: &'a Expression, schema: &Schema) -> Option<&'a Expr
     let Expression::Apply(operator, operands) = condition else { return None };
     match (operator, &operands[..]) {
         (Operator::And, _) => operands.iter().find_map(|it| wanted_key(it, schema)),
-        (Operator::Compare("=") | Operator::In, [key, value]) if schema.is_key(key) && !value.has_column() => {
+        (Operator::Compare("=") | Operator::In, [key, value])
+            if schema.is_key(key) && !value.has_column() =>
+        {
             Some(value)
         }
         _ => None,

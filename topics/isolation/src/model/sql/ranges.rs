@@ -3,7 +3,8 @@
 use super::{Expression, Operator, Schema};
 use crate::model::Id;
 
-/// Both ends belong to it. An id lies at twice its value, so that an odd end means “just beyond this id”.
+/// Both ends belong to it. An id lies at twice its value, so that an odd end means “just beyond
+/// this id”.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Range {
     first: i64,
@@ -39,8 +40,10 @@ impl Range {
 }
 
 fn intersection(left: &[Range], right: &[Range]) -> Vec<Range> {
-    let common =
-        |one: &Range, other: &Range| Range { first: one.first.max(other.first), last: one.last.min(other.last) };
+    let common = |one: &Range, other: &Range| Range {
+        first: one.first.max(other.first),
+        last: one.last.min(other.last),
+    };
     let all = left.iter().flat_map(|one| right.iter().map(move |other| common(one, other)));
     all.filter(|range| range.first <= range.last).collect()
 }
@@ -49,7 +52,10 @@ fn complement(ranges: &[Range]) -> Vec<Range> {
     ranges.iter().fold(vec![Range::ALL], |rest, range| {
         intersection(
             &rest,
-            &[Range { last: range.first - 1, ..Range::ALL }, Range { first: range.last + 1, ..Range::ALL }],
+            &[
+                Range { last: range.first - 1, ..Range::ALL },
+                Range { first: range.last + 1, ..Range::ALL },
+            ],
         )
     })
 }
@@ -65,7 +71,9 @@ pub fn ranges(condition: &Expression, schema: &Schema) -> Option<Vec<Range>> {
     };
     let of = |part| ranges(part, schema);
     match (operator, &operands[..]) {
-        (Operator::And, _) => operands.iter().filter_map(of).reduce(|left, right| intersection(&left, &right)),
+        (Operator::And, _) => {
+            operands.iter().filter_map(of).reduce(|left, right| intersection(&left, &right))
+        }
         (Operator::Or, [left, right]) => Some(union(&[of(left)?, of(right)?].concat())),
         (_, [key, values @ ..]) if schema.is_key(key) => {
             let positions = values.iter().map(|value| schema.id(value.constant()?).map(position));

@@ -34,16 +34,19 @@ impl Kind {
     /// A value as a column of this kind stores it. `None` if it does not fit.
     pub fn stored(self, datum: &Datum) -> Option<Datum> {
         let rounded = |places: u32| {
-            let (number, unit) = (datum.millionths()?, 10_i128.pow(DECIMALS.saturating_sub(places)));
+            let (number, unit) =
+                (datum.millionths()?, 10_i128.pow(DECIMALS.saturating_sub(places)));
             Some(number.checked_add(number.signum() * (unit / 2))? / unit * unit)
         };
         match (self, datum) {
             (_, Datum::Null) | (Kind::Time(_), Datum::Text(_)) => Some(datum.clone()),
-            (Kind::Text { most_letters }, Datum::Text(text)) => {
-                most_letters.is_none_or(|most| text.chars().count() <= most as usize).then(|| datum.clone())
-            }
+            (Kind::Text { most_letters }, Datum::Text(text)) => most_letters
+                .is_none_or(|most| text.chars().count() <= most as usize)
+                .then(|| datum.clone()),
             (Kind::Text { .. } | Kind::Time(_), _) => None,
-            (Kind::Boolean, _) => datum.int().filter(|it| [0, 1].contains(it)).map(|it| Datum::Boolean(it == 1)),
+            (Kind::Boolean, _) => {
+                datum.int().filter(|it| [0, 1].contains(it)).map(|it| Datum::Boolean(it == 1))
+            }
             (Kind::Integer { bits, is_unsigned }, _) => {
                 let span = ONE << bits;
                 let allowed = if is_unsigned { 0..span } else { -span / 2..span / 2 };
@@ -86,8 +89,15 @@ pub struct Schema {
 impl Default for Schema {
     /// `(id int PRIMARY KEY, value int NOT NULL)`
     fn default() -> Schema {
-        let columns = ["id", "value"].map(|name| Column { is_required: true, ..Column::new(name, Kind::INT) });
-        Schema { columns: columns.into(), key: Some(0), serial: None, checks: Vec::new(), texts: Vec::new() }
+        let columns = ["id", "value"]
+            .map(|name| Column { is_required: true, ..Column::new(name, Kind::INT) });
+        Schema {
+            columns: columns.into(),
+            key: Some(0),
+            serial: None,
+            checks: Vec::new(),
+            texts: Vec::new(),
+        }
     }
 }
 
@@ -110,7 +120,8 @@ impl Schema {
     }
 
     pub fn id(&self, key: &Datum) -> Option<Id> {
-        key.int().or_else(|| self.texts.iter().position(|text| text == key).map(|place| place as Id))
+        key.int()
+            .or_else(|| self.texts.iter().position(|text| text == key).map(|place| place as Id))
     }
 
     /// A row as the table stores it.
@@ -119,7 +130,9 @@ impl Schema {
             column.kind.stored(datum).filter(|it| !column.is_required || *it != Datum::Null)
         };
         let cells: Option<Cells> = self.columns.iter().zip(row).map(stored).collect();
-        let passes = |cells: &Cells| self.checks.iter().all(|check| check.value(cells).truth() != Some(false));
+        let passes = |cells: &Cells| {
+            self.checks.iter().all(|check| check.value(cells).truth() != Some(false))
+        };
         cells.filter(passes).ok_or(Failure::OutOfRange)
     }
 }

@@ -9,10 +9,13 @@ const MOST_TERMS: u32 = 150;
 const MOST_NESTING: u32 = 16;
 /// The operators between two operands, from the one that binds least. Comparisons come after AND.
 const LOGIC: &[&[(&str, Operator)]] = &[&[("OR", Operator::Or)], &[("AND", Operator::And)]];
-const ARITHMETIC: &[&[(&str, Operator)]] =
-    &[&[("+", Operator::Add), ("-", Operator::Subtract)], &[("*", Operator::Multiply), ("%", Operator::Remainder)]];
+const ARITHMETIC: &[&[(&str, Operator)]] = &[
+    &[("+", Operator::Add), ("-", Operator::Subtract)],
+    &[("*", Operator::Multiply), ("%", Operator::Remainder)],
+];
 /// Each sign, with the one that it becomes when its operands change sides.
-const SIGNS: [(&str, &str); 6] = [("=", "="), ("<>", "<>"), ("<", ">"), ("<=", ">="), (">", "<"), (">=", "<=")];
+const SIGNS: [(&str, &str); 6] =
+    [("=", "="), ("<>", "<>"), ("<", ">"), ("<=", ">="), (">", "<"), (">=", "<=")];
 pub const FUNCTIONS: [(&str, Operator); 9] = [
     ("count ( DISTINCT", Operator::Aggregate(Aggregate::CountDistinct)),
     ("count (", Operator::Aggregate(Aggregate::Count)),
@@ -62,7 +65,9 @@ impl Parser<'_> {
 
     /// An expression about one row.
     pub(super) fn scalar(&mut self) -> Parsed {
-        let fault = self.tokens.fault("an aggregate cannot stand here; SELECT it first, and then use :seen");
+        let fault = self
+            .tokens
+            .fault("an aggregate cannot stand here; SELECT it first, and then use :seen");
         Some(self.expression()?).filter(|it| !it.has_aggregate()).ok_or(fault)
     }
 
@@ -98,11 +103,14 @@ impl Parser<'_> {
                 false => self.apply(Operator::Compare(sign), vec![left, right]),
             };
         }
-        let Some(words) = self.tokens.take_any(&["IS NOT", "IS", "NOT IN", "IN", "NOT BETWEEN", "BETWEEN"]) else {
+        let Some(words) =
+            self.tokens.take_any(&["IS NOT", "IS", "NOT IN", "IN", "NOT BETWEEN", "BETWEEN"])
+        else {
             return Ok(left);
         };
         let test = if words.starts_with("IS") {
-            let value = self.keyword_value().ok_or_else(|| self.tokens.expected("NULL, TRUE or FALSE"))?;
+            let value =
+                self.keyword_value().ok_or_else(|| self.tokens.expected("NULL, TRUE or FALSE"))?;
             Operator::Is.of(left, Expression::Constant(value))
         } else if words.ends_with("IN") {
             let list = self.bracketed_list(Self::expression)?;
@@ -143,31 +151,39 @@ impl Parser<'_> {
                 self.tokens.require(")").map(|()| inner)
             }
             Some(":") => {
-                let found = Variable::ALL.into_iter().find(|it| self.tokens.take(it.word().trim_start_matches(':')));
+                let found = Variable::ALL
+                    .into_iter()
+                    .find(|it| self.tokens.take(it.word().trim_start_matches(':')));
                 found
                     .map(Expression::Variable)
                     .ok_or_else(|| self.tokens.expected(":seen, :id, :count, :sum or :changed"))
             }
             Some("CASE WHEN") => self.case(),
-            Some(_) => Err(self
+            Some(_) => Err(self.tokens.fault_before(
+                "subqueries and @variables are not modelled; SELECT first, then use :seen",
+            )),
+            None if self.tokens.ahead(1) == "(" => Err(self
                 .tokens
-                .fault_before("subqueries and @variables are not modelled; SELECT first, then use :seen")),
-            None if self.tokens.ahead(1) == "(" => {
-                Err(self.tokens.fault("this function is not modelled; use count, sum, avg, min, max or coalesce"))
-            }
+                .fault("this function is not modelled; use count, sum, avg, min, max or coalesce")),
             None => self.column().map(Expression::Column),
         }
     }
 
     fn literal(&mut self) -> Result<Option<Datum>, ParseError> {
-        if self.tokens.take_any(&["now ( )", "current_timestamp ( )", "current_timestamp", "current_date"]).is_some() {
+        if self
+            .tokens
+            .take_any(&["now ( )", "current_timestamp ( )", "current_timestamp", "current_date"])
+            .is_some()
+        {
             return Ok(Some(Datum::Text(NOW.into())));
         }
         let token = self.tokens.peek();
         let datum = if let Some(quoted) = token.strip_prefix('\'') {
-            let text =
-                quoted.strip_suffix('\'').filter(|text| !text.contains(|it: char| it == '\\' || it.is_control()));
-            let why = "this text is not understood; close it with ' on the same line, and use no backslash";
+            let text = quoted
+                .strip_suffix('\'')
+                .filter(|text| !text.contains(|it: char| it == '\\' || it.is_control()));
+            let why = "this text is not understood; close it with ' on the same line, and use no \
+                       backslash";
             self.text(&text.ok_or_else(|| self.tokens.fault(why))?.replace("''", "'"))?
         } else if token.starts_with(|first: char| first.is_ascii_digit()) {
             let wanted = "a number of at most 18 digits and 6 decimal places";
@@ -182,12 +198,19 @@ impl Parser<'_> {
     /// Adds a text to those of the schedule.
     fn text(&mut self, text: &str) -> Result<Datum, ParseError> {
         let (new, texts) = (Datum::Text(text.into()), &mut self.names.schema.texts);
-        let place = texts.partition_point(|known| known.compare(&new).is_some_and(|order| order.is_lt()));
-        match texts.get(place).filter(|known| known.compare(&new).is_some_and(|order| order.is_eq())) {
+        let place =
+            texts.partition_point(|known| known.compare(&new).is_some_and(|order| order.is_lt()));
+        match texts
+            .get(place)
+            .filter(|known| known.compare(&new).is_some_and(|order| order.is_eq()))
+        {
             None => texts.insert(place, new.clone()),
             Some(known) if *known == new => {}
             Some(known) => {
-                let why = format!("the collation decides whether this equals {}; spell both alike", known.sql());
+                let why = format!(
+                    "the collation decides whether this equals {}; spell both alike",
+                    known.sql()
+                );
                 return Err(self.tokens.fault(&why));
             }
         }
@@ -213,7 +236,8 @@ impl Parser<'_> {
         let otherwise = if self.tokens.take("WHEN") {
             self.nested(Self::case)?
         } else {
-            let otherwise = if self.tokens.take("ELSE") { self.expression()? } else { Expression::NULL };
+            let otherwise =
+                if self.tokens.take("ELSE") { self.expression()? } else { Expression::NULL };
             self.tokens.require("END").map(|()| otherwise)?
         };
         Ok(Expression::Apply(Operator::Case, vec![test, then, otherwise]))
@@ -223,18 +247,26 @@ impl Parser<'_> {
     fn apply(&mut self, operator: Operator, operands: Vec<Expression>) -> Parsed {
         let kind = match operator {
             Operator::Or | Operator::And | Operator::Not => Kind::Boolean,
-            Operator::Add | Operator::Subtract | Operator::Multiply | Operator::Remainder => Kind::NUMERIC,
+            Operator::Add | Operator::Subtract | Operator::Multiply | Operator::Remainder => {
+                Kind::NUMERIC
+            }
             Operator::Aggregate(Aggregate::Sum | Aggregate::Average) => Kind::NUMERIC,
             _ => operands.iter().find_map(|it| self.kind_of(it)).unwrap_or(Kind::NUMERIC),
         };
         if operands.contains(&Expression::Constant(Datum::Text(NOW.into()))) {
-            return Err(self.tokens.fault_before("the model has no clock; write a time such as '2030-01-31 12:00'"));
+            return Err(self
+                .tokens
+                .fault_before("the model has no clock; write a time such as '2030-01-31 12:00'"));
         }
-        let has_divisor = matches!(&operands[..], [_, Expression::Constant(by)] if by.truth() == Some(true));
+        let has_divisor =
+            matches!(&operands[..], [_, Expression::Constant(by)] if by.truth() == Some(true));
         if operator == Operator::Remainder && !has_divisor {
-            return Err(self.tokens.fault_before("this remainder is not modelled; divide by a number other than 0"));
+            return Err(self
+                .tokens
+                .fault_before("this remainder is not modelled; divide by a number other than 0"));
         }
-        let operands = operands.into_iter().map(|it| self.converted(it, kind)).collect::<Result<_, _>>()?;
+        let operands =
+            operands.into_iter().map(|it| self.converted(it, kind)).collect::<Result<_, _>>()?;
         Ok(Expression::Apply(operator, operands).filled(&|_| None))
     }
 
@@ -245,7 +277,9 @@ impl Parser<'_> {
             Expression::Constant(Datum::Text(_)) => Some(Kind::TEXT),
             Expression::Column(column) => Some(self.names.schema.kind(*column)),
             Expression::Apply(
-                Operator::Case | Operator::Coalesce | Operator::Aggregate(Aggregate::Min | Aggregate::Max),
+                Operator::Case
+                | Operator::Coalesce
+                | Operator::Aggregate(Aggregate::Min | Aggregate::Max),
                 operands,
             ) => operands.iter().rev().find_map(|it| self.kind_of(it)),
             _ => Some(Kind::NUMERIC),
@@ -255,14 +289,20 @@ impl Parser<'_> {
     /// Gives a constant the kind of its surroundings: `'5'` becomes a number, and `'t'` true.
     pub(super) fn converted(&mut self, expression: Expression, kind: Kind) -> Parsed {
         let mismatch = self.tokens.fault_before(match kind {
-            _ if !self.names.is_declared => "without CREATE TABLE, the columns hold integers; add it at the top",
+            _ if !self.names.is_declared => {
+                "without CREATE TABLE, the columns hold integers; add it at the top"
+            }
             Kind::Time(_) => "a time is needed here; write it as '2030-01-31 12:00'",
             Kind::Text { .. } => "a text is needed here; put it in single quotes",
             Kind::Boolean => "a boolean is needed here; write true or false",
-            Kind::Integer { .. } | Kind::Decimal { .. } => "a text does not fit here; write a number",
+            Kind::Integer { .. } | Kind::Decimal { .. } => {
+                "a text does not fit here; write a number"
+            }
         });
         let datum = match (expression.constant(), kind) {
-            (Some(Datum::Text(text)), Kind::Time(_)) => iso_time(text).map(|time| self.text(time)).transpose()?,
+            (Some(Datum::Text(text)), Kind::Time(_)) => {
+                iso_time(text).map(|time| self.text(time)).transpose()?
+            }
             (Some(Datum::Text(text)), Kind::Boolean) => match &*text.to_ascii_lowercase() {
                 "t" | "true" | "y" | "yes" | "1" => Some(Datum::Boolean(true)),
                 "f" | "false" | "n" | "no" | "0" => Some(Datum::Boolean(false)),
@@ -270,7 +310,9 @@ impl Parser<'_> {
             },
             (Some(datum), Kind::Boolean) => kind.stored(datum),
             (Some(Datum::Text(text)), _) if !kind.is_text() => Datum::parse_number(text),
-            _ if self.kind_of(&expression).is_none_or(|own| own.is_text() == kind.is_text()) => return Ok(expression),
+            _ if self.kind_of(&expression).is_none_or(|own| own.is_text() == kind.is_text()) => {
+                return Ok(expression);
+            }
             _ => None,
         };
         datum.map(Expression::Constant).ok_or(mismatch)

@@ -36,8 +36,8 @@ const HARMLESS: [&str; 14] = [
     "SELECT version (",
 ];
 /// The words that may follow a table or a selected value, and so are no other name for it.
-const CLAUSES: &str =
-    "FROM WHERE SET ORDER GROUP HAVING LIMIT FOR LOCK JOIN LEFT INNER UNION INTO RETURNING USING ELSE";
+const CLAUSES: &str = "FROM WHERE SET ORDER GROUP HAVING LIMIT FOR LOCK JOIN LEFT INNER UNION \
+                       INTO RETURNING USING ELSE";
 
 pub struct Parser<'a> {
     pub tokens: Tokens<'a>,
@@ -75,9 +75,13 @@ impl Parser<'_> {
         self.tokens.take("@ @");
         let scope = self.tokens.take_any(&["SESSION CHARACTERISTICS AS", "SESSION", "GLOBAL"]);
         self.tokens.take(".");
-        let lasting = if scope == Some("GLOBAL") { Setting::GlobalLevel } else { Setting::SessionLevel };
+        let lasting =
+            if scope == Some("GLOBAL") { Setting::GlobalLevel } else { Setting::SessionLevel };
         if self.tokens.take("TRANSACTION ISOLATION LEVEL") {
-            return self.level().map(if scope.is_some() { lasting } else { Setting::NextLevel }).map(Some);
+            return self
+                .level()
+                .map(if scope.is_some() { lasting } else { Setting::NextLevel })
+                .map(Some);
         }
         let name = self.tokens.take_any(&[
             "autocommit",
@@ -85,17 +89,22 @@ impl Parser<'_> {
             "default_transaction_isolation",
             "tx_isolation",
         ]);
-        let name = name
-            .ok_or_else(|| self.tokens.fault("only the isolation level and autocommit can be set; remove this line"))?;
+        let name = name.ok_or_else(|| {
+            self.tokens
+                .fault("only the isolation level and autocommit can be set; remove this line")
+        })?;
         self.tokens.take_any(&["=", "TO"]);
         let value = self.tokens.peek().trim_matches('\'').replace('-', " ");
         let setting = match name {
-            "autocommit" => {
-                is_one_of(&value, "0 1 off on false true").then(|| Setting::Autocommit(is_one_of(&value, "1 on true")))
-            }
-            _ => LEVELS.iter().find(|(_, words)| words.eq_ignore_ascii_case(&value)).map(|(level, _)| lasting(*level)),
+            "autocommit" => is_one_of(&value, "0 1 off on false true")
+                .then(|| Setting::Autocommit(is_one_of(&value, "1 on true"))),
+            _ => LEVELS
+                .iter()
+                .find(|(_, words)| words.eq_ignore_ascii_case(&value))
+                .map(|(level, _)| lasting(*level)),
         };
-        let setting = setting.ok_or_else(|| self.tokens.expected("a level in quotes, or 0 or 1 for autocommit"))?;
+        let setting = setting
+            .ok_or_else(|| self.tokens.expected("a level in quotes, or 0 or 1 for autocommit"))?;
         self.tokens.skip(1);
         Ok(Some(setting))
     }
@@ -107,12 +116,25 @@ impl Parser<'_> {
             self.tokens.require("THEN")?;
         }
         let command = self.command()?;
-        let otherwise = if condition.is_some() && self.tokens.take("ELSE") { Some(self.command()?) } else { None };
-        Ok(Step { session, line: line as u32, source: Vec::new(), level: None, condition, command, otherwise })
+        let otherwise = if condition.is_some() && self.tokens.take("ELSE") {
+            Some(self.command()?)
+        } else {
+            None
+        };
+        Ok(Step {
+            session,
+            line: line as u32,
+            source: Vec::new(),
+            level: None,
+            condition,
+            command,
+            otherwise,
+        })
     }
 
     pub fn command(&mut self) -> Result<Command, ParseError> {
-        let query = match self.tokens.take_any(&["SELECT", "UPDATE", "INSERT", "DELETE", "TIMEOUT"]) {
+        let query = match self.tokens.take_any(&["SELECT", "UPDATE", "INSERT", "DELETE", "TIMEOUT"])
+        {
             Some("SELECT") => self.select()?,
             Some("UPDATE") => self.update()?,
             Some("INSERT") => self.insert()?,
@@ -124,15 +146,24 @@ impl Parser<'_> {
     }
 
     fn begin_or_end(&mut self) -> Result<Command, ParseError> {
-        let verb = self.tokens.take_any(&["BEGIN", "START TRANSACTION", "COMMIT", "END", "ROLLBACK", "ABORT"]);
-        let verb =
-            verb.ok_or_else(|| self.tokens.expected("BEGIN, SELECT, UPDATE, INSERT, DELETE, COMMIT or ROLLBACK"))?;
+        let verb = self.tokens.take_any(&[
+            "BEGIN",
+            "START TRANSACTION",
+            "COMMIT",
+            "END",
+            "ROLLBACK",
+            "ABORT",
+        ]);
+        let verb = verb.ok_or_else(|| {
+            self.tokens.expected("BEGIN, SELECT, UPDATE, INSERT, DELETE, COMMIT or ROLLBACK")
+        })?;
         self.tokens.take_any(&["WORK", "TRANSACTION"]);
         Ok(match verb {
             "COMMIT" | "END" => Command::Commit,
             "ROLLBACK" | "ABORT" => Command::Rollback,
             _ => {
-                let level = if self.tokens.take("ISOLATION LEVEL") { Some(self.level()?) } else { None };
+                let level =
+                    if self.tokens.take("ISOLATION LEVEL") { Some(self.level()?) } else { None };
                 self.tokens.take_any(&["READ WRITE", ", READ WRITE"]);
                 Command::Begin(level)
             }
@@ -156,14 +187,17 @@ impl Parser<'_> {
         if columns.iter().enumerate().any(|(nth, column)| columns[..nth].contains(column)) {
             return Err(self.tokens.fault_before("a column is named twice; name it once"));
         }
-        self.tokens.take_any(&["VALUES", "VALUE"]).ok_or_else(|| self.tokens.expected("“VALUES”"))?;
+        self.tokens
+            .take_any(&["VALUES", "VALUE"])
+            .ok_or_else(|| self.tokens.expected("“VALUES”"))?;
         let rows = self.list(|parser| parser.row(&columns))?;
         self.returning(Query::new(Verb::Insert(rows), None))
     }
 
     fn row(&mut self, columns: &[usize]) -> Result<Vec<Expression>, ParseError> {
-        let mut row =
-            Vec::from_iter(self.names.schema.columns.iter().map(|it| Expression::Constant(it.default.clone())));
+        let mut row = Vec::from_iter(
+            self.names.schema.columns.iter().map(|it| Expression::Constant(it.default.clone())),
+        );
         for (nth, column) in columns.iter().enumerate() {
             self.tokens.require(if nth == 0 { "(" } else { "," })?;
             if let Some(cell) = row.get_mut(*column).filter(|_| !self.tokens.take("DEFAULT")) {
@@ -176,9 +210,9 @@ impl Parser<'_> {
 
     fn require_no_column(&self, expression: &Expression) -> Result<(), ParseError> {
         match expression.has_column() {
-            true => {
-                Err(self.tokens.fault_before("a name has no value here; write a constant, or a variable such as :seen"))
-            }
+            true => Err(self.tokens.fault_before(
+                "a name has no value here; write a constant, or a variable such as :seen",
+            )),
             false => Ok(()),
         }
     }
@@ -187,16 +221,21 @@ impl Parser<'_> {
         let (value, kind) = (self.scalar()?, self.names.schema.kind(column));
         let value = self.converted(value, kind)?;
         let needs_int = kind == Kind::INT || self.names.schema.key == Some(column);
-        if needs_int && matches!(value.constant(), Some(number @ Datum::Number(_)) if number.int().is_none()) {
-            return Err(self
-                .tokens
-                .fault_before("this number does not fit into an int; use a whole one from -2147483648 to 2147483647"));
+        if needs_int
+            && matches!(value.constant(), Some(number @ Datum::Number(_)) if number.int().is_none())
+        {
+            return Err(self.tokens.fault_before(
+                "this number does not fit into an int; use a whole one from -2147483648 to \
+                 2147483647",
+            ));
         }
         Ok(value)
     }
 
     fn select(&mut self) -> Result<Query, ParseError> {
-        let ungrouped = self.tokens.fault("a column beside an aggregate is not modelled; select one group with WHERE");
+        let ungrouped = self
+            .tokens
+            .fault("a column beside an aggregate is not modelled; select one group with WHERE");
         let item = |parser: &mut Self| parser.expression().inspect(|_| parser.skip_alias());
         self.skip_qualifier();
         let output = if self.tokens.take("*") { Vec::new() } else { self.list(item)? };
@@ -204,13 +243,20 @@ impl Parser<'_> {
         if query.aggregates() && query.output.iter().any(|it| it.aggregated(&[]).has_column()) {
             return Err(ungrouped);
         }
-        // With one value beside the key, `:seen` and `:id` have a value whichever columns are named.
-        if self.names.schema.is_pair() && query.output.iter().all(|it| matches!(it, Expression::Column(_))) {
+        // With one value beside the key, `:seen` and `:id` have a value whichever columns are
+        // named.
+        if self.names.schema.is_pair()
+            && query.output.iter().all(|it| matches!(it, Expression::Column(_)))
+        {
             query.output.clear();
         }
         if self.tokens.take("ORDER BY") {
             query.order = self.list(Self::sort)?;
-            if query.order.first().is_some_and(|it| Some(it.column) == self.names.schema.key && !it.is_descending) {
+            if query
+                .order
+                .first()
+                .is_some_and(|it| Some(it.column) == self.names.schema.key && !it.is_descending)
+            {
                 query.order.clear();
                 query.is_in_key_order = true;
             }
@@ -218,12 +264,16 @@ impl Parser<'_> {
         query.limit = self.limit()?;
         query.verb = self.lock();
         query.limit = query.limit.or(self.limit()?);
-        query.is_in_key_order |= query.limit.is_some() && query.order.is_empty() && !query.aggregates();
+        query.is_in_key_order |=
+            query.limit.is_some() && query.order.is_empty() && !query.aggregates();
         Ok(query)
     }
 
     fn sort(&mut self) -> Result<Sort, ParseError> {
-        Ok(Sort { column: self.column()?, is_descending: self.tokens.take_any(&["ASC", "DESC"]) == Some("DESC") })
+        Ok(Sort {
+            column: self.column()?,
+            is_descending: self.tokens.take_any(&["ASC", "DESC"]) == Some("DESC"),
+        })
     }
 
     fn limit(&mut self) -> Result<Option<usize>, ParseError> {
@@ -232,7 +282,12 @@ impl Parser<'_> {
     }
 
     fn lock(&mut self) -> Verb {
-        let mode = match self.tokens.take_any(&["FOR UPDATE", "FOR NO KEY UPDATE", "FOR SHARE", "LOCK IN SHARE MODE"]) {
+        let mode = match self.tokens.take_any(&[
+            "FOR UPDATE",
+            "FOR NO KEY UPDATE",
+            "FOR SHARE",
+            "LOCK IN SHARE MODE",
+        ]) {
             None => return Verb::Read,
             Some("FOR UPDATE" | "FOR NO KEY UPDATE") => Mode::Update,
             Some(_) => Mode::Share,
@@ -265,7 +320,9 @@ impl Parser<'_> {
     fn assignment(&mut self) -> Result<(usize, Expression), ParseError> {
         let column = self.column()?;
         if self.names.schema.key == Some(column) {
-            return Err(self.tokens.fault_before("changing a key is not modelled; delete the row, and insert another"));
+            return Err(self.tokens.fault_before(
+                "changing a key is not modelled; delete the row, and insert another",
+            ));
         }
         self.tokens.require("=")?;
         Ok((column, self.value_for(column)?))
@@ -287,7 +344,9 @@ impl Parser<'_> {
     fn skip_alias(&mut self) {
         let (word, next) = (self.tokens.peek(), self.tokens.ahead(1));
         let is_name = word.starts_with(char::is_alphabetic) && !is_one_of(word, CLAUSES);
-        if self.tokens.take("AS") || is_name && (next == "," || is_one_of(next, CLAUSES) || word.len() == 1) {
+        if self.tokens.take("AS")
+            || is_name && (next == "," || is_one_of(next, CLAUSES) || word.len() == 1)
+        {
             self.tokens.skip(1);
         }
     }
@@ -299,7 +358,10 @@ impl Parser<'_> {
         }
     }
 
-    fn list<T>(&mut self, item: impl Fn(&mut Self) -> Result<T, ParseError>) -> Result<Vec<T>, ParseError> {
+    fn list<T>(
+        &mut self,
+        item: impl Fn(&mut Self) -> Result<T, ParseError>,
+    ) -> Result<Vec<T>, ParseError> {
         let mut items = vec![item(self)?];
         while self.tokens.take(",") {
             items.push(item(self)?);
@@ -307,7 +369,10 @@ impl Parser<'_> {
         Ok(items)
     }
 
-    fn bracketed_list<T>(&mut self, item: fn(&mut Self) -> Result<T, ParseError>) -> Result<Vec<T>, ParseError> {
+    fn bracketed_list<T>(
+        &mut self,
+        item: fn(&mut Self) -> Result<T, ParseError>,
+    ) -> Result<Vec<T>, ParseError> {
         self.tokens.require("(")?;
         let items = self.list(item)?;
         self.tokens.require(")").map(|()| items)
@@ -315,15 +380,19 @@ impl Parser<'_> {
 
     /// A number from 0 that fits into an `int`.
     fn count(&mut self) -> Result<u32, ParseError> {
-        let count: i32 = self.tokens.peek().parse().map_err(|_| self.tokens.expected("a whole number"))?;
+        let count: i32 =
+            self.tokens.peek().parse().map_err(|_| self.tokens.expected("a whole number"))?;
         self.tokens.skip(1);
         Ok(count.unsigned_abs())
     }
 
     fn name(&mut self, what: &str) -> Result<String, ParseError> {
         let word = self.tokens.peek();
-        let is_keyword = ["FROM", "WHERE", "SET", "VALUES"].iter().any(|it| it.eq_ignore_ascii_case(word));
-        if is_keyword || !word.starts_with(|first: char| is_word_letter(first) && !first.is_numeric()) {
+        let is_keyword =
+            ["FROM", "WHERE", "SET", "VALUES"].iter().any(|it| it.eq_ignore_ascii_case(word));
+        if is_keyword
+            || !word.starts_with(|first: char| is_word_letter(first) && !first.is_numeric())
+        {
             return Err(self.tokens.expected(what));
         }
         if shortened(word) != word {
@@ -338,7 +407,11 @@ impl Parser<'_> {
         match &self.names.table {
             None => self.names.table = Some(self.name("the name of the table")?),
             Some(table) if self.tokens.take(table) => {}
-            Some(table) => return Err(self.tokens.expected(&format!("{table}, because a schedule has one table"))),
+            Some(table) => {
+                return Err(self
+                    .tokens
+                    .expected(&format!("{table}, because a schedule has one table")));
+            }
         }
         Ok(())
     }
@@ -353,12 +426,18 @@ impl Parser<'_> {
         }
         if self.names.is_declared {
             let all = Vec::from_iter(columns.iter().map(|column| &*column.name)).join(", ");
-            return Err(self.tokens.expected(&format!("a column ({all}), or a text in single quotes")));
+            return Err(self
+                .tokens
+                .expected(&format!("a column ({all}), or a text in single quotes")));
         }
         let name = self.name("the name of a column")?;
         match self.names.schema.columns.get_mut(VALUE).filter(|_| !self.names.is_value_named) {
             Some(column) => (column.name, self.names.is_value_named) = (name, true),
-            None => return Err(self.tokens.fault_before("this column is unknown; add CREATE TABLE at the top")),
+            None => {
+                return Err(self
+                    .tokens
+                    .fault_before("this column is unknown; add CREATE TABLE at the top"));
+            }
         }
         Ok(VALUE)
     }

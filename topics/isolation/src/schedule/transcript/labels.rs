@@ -14,8 +14,9 @@ pub enum Label {
 }
 
 /// The longer of two that begin alike comes first.
-const NOUNS: &str = "session sess transaction terminal term connection conn console con client window thread process \
-    worker request user shell tab txn trx tx psql mysql t s c";
+const NOUNS: &str = "session sess transaction terminal term connection conn console con client \
+                     window thread process worker request user shell tab txn trx tx psql mysql t \
+                     s c";
 const FILLERS: &str = "in on back to now then the meanwhile switch from and run step a open";
 const ORDINALS: [&str; 4] = ["first", "second", "third", "fourth"];
 const NUMERALS: [&str; 4] = ["one", "two", "three", "four"];
@@ -41,7 +42,8 @@ fn number(word: &str) -> Option<u8> {
     }
 }
 
-/// Reads `T1`, `tx_b`, `Session #2` or `second terminal` at the start of a text. Returns the rest, too.
+/// Reads `T1`, `tx_b`, `Session #2` or `second terminal` at the start of a text. Returns the rest,
+/// too.
 fn with_noun(text: &str) -> Option<(Label, &str)> {
     let (word, rest) = first_word(text);
     let (next, after) = first_word(rest);
@@ -51,13 +53,17 @@ fn with_noun(text: &str) -> Option<(Label, &str)> {
     if is_one_of(word, "red blue green left right") && is_one_of(next, NOUNS) {
         return Some((Label::Name(word.to_ascii_lowercase()), after));
     }
-    let apart = number(next).or(place_in(NUMERALS, next)).filter(|_| word.len() > 1 && is_one_of(word, NOUNS));
+    let apart = number(next)
+        .or(place_in(NUMERALS, next))
+        .filter(|_| word.len() > 1 && is_one_of(word, NOUNS));
     if let Some(number) = apart.or(place_in(ORDINALS, word).filter(|_| is_one_of(next, NOUNS))) {
         return Some((Label::Number(number), after));
     }
-    let (word, rest) = if word.len() > 1 && is_one_of(word, NOUNS) { (next, after) } else { (word, rest) };
+    let (word, rest) =
+        if word.len() > 1 && is_one_of(word, NOUNS) { (next, after) } else { (word, rest) };
     let word = word.to_ascii_lowercase();
-    let joined = NOUNS.split(' ').find_map(|noun| number(word.strip_prefix(noun)?.trim_start_matches('_')));
+    let joined =
+        NOUNS.split(' ').find_map(|noun| number(word.strip_prefix(noun)?.trim_start_matches('_')));
     Some((Label::Number(joined?), rest))
 }
 
@@ -76,7 +82,8 @@ pub fn leading(text: &str) -> Option<(Label, &str)> {
     with_noun(text).filter(|(_, rest)| ends_label(rest)).or(bare)
 }
 
-/// The label in a comment after a statement. Below a heading, `-- 2` and `-- T2 waits` are only remarks.
+/// The label in a comment after a statement. Below a heading, `-- 2` and `-- T2 waits` are only
+/// remarks.
 pub fn trailing(comment: &str, is_below_heading: bool) -> Option<Label> {
     let found = match is_below_heading {
         true => leading(comment).filter(|_| first_word(comment).0.parse::<u8>().is_err()),
@@ -104,7 +111,8 @@ pub fn mentioned(mut text: &str) -> Vec<Label> {
     while let (word, rest) = first_word(text)
         && !word.is_empty()
     {
-        let is_other = is_one_of(word, "other another new separate different") && is_one_of(first_word(rest).0, NOUNS);
+        let is_other = is_one_of(word, "other another new separate different")
+            && is_one_of(first_word(rest).0, NOUNS);
         labels.extend(with_noun(text).map(|(label, _)| label).or(is_other.then_some(Label::Any)));
         text = rest;
     }
@@ -130,11 +138,16 @@ pub fn prompt(line: &str) -> Option<Prompt> {
     let database = without_state.strip_suffix(['=', '-', '(']).filter(|_| sign != Some(b':'));
     let name = database.unwrap_or(head).trim_end();
     let is_word = name.chars().all(is_word_letter);
-    let label = leading(name).filter(|(_, rest)| rest.is_empty() && name.starts_with(is_word_letter));
+    let label =
+        leading(name).filter(|(_, rest)| rest.is_empty() && name.starts_with(is_word_letter));
     let label = label.map(|(label, _)| label);
     let is_mysql = sign == Some(b'>') && is_one_of(name.split(' ').next()?, "mysql mariadb sql");
     if is_mysql || database.is_some() && is_word {
-        return Some(Prompt { label, bytes, continues: database.is_some() && !without_state.ends_with('=') });
+        return Some(Prompt {
+            label,
+            bytes,
+            continues: database.is_some() && !without_state.ends_with('='),
+        });
     }
     let has_verb = super::begins_statement(rest);
     let is_name = is_word && has_verb && !name.is_empty() && !super::is_output(line);

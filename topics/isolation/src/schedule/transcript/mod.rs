@@ -1,4 +1,5 @@
-//! Cuts a text into statements, and finds the session of each. It knows no grammar beyond their first words.
+//! Cuts a text into statements, and finds the session of each. It knows no grammar beyond their
+//! first words.
 
 mod labels;
 
@@ -9,8 +10,8 @@ use explainer::{Fit, ParseError};
 use labels::first_word;
 
 pub const MOST_BYTES: usize = 8_000;
-const VERBS: &str = "SELECT UPDATE INSERT DELETE BEGIN START COMMIT END ROLLBACK ABORT TIMEOUT IF SET CREATE DROP USE SHOW \
-    ALTER TRUNCATE LOCK SAVEPOINT REPLACE WITH";
+const VERBS: &str = "SELECT UPDATE INSERT DELETE BEGIN START COMMIT END ROLLBACK ABORT TIMEOUT IF \
+                     SET CREATE DROP USE SHOW ALTER TRUNCATE LOCK SAVEPOINT REPLACE WITH";
 const ANSWERS: [&str; 11] = [
     "Query OK",
     "Rows matched",
@@ -83,10 +84,15 @@ fn is_rule(line: &str) -> bool {
 fn is_output(line: &str) -> bool {
     let (word, rest) = first_word(line);
     let counts_rows = word.parse::<u32>().is_ok() && is_one_of(first_word(rest).0, "row rows");
-    let is_tag = is_one_of(word, "INSERT UPDATE DELETE") && rest.replace(' ', "").parse::<u32>().is_ok();
+    let is_tag =
+        is_one_of(word, "INSERT UPDATE DELETE") && rest.replace(' ', "").parse::<u32>().is_ok();
     let is_wait = word == "Process" && rest.contains(" waits for ");
     let is_table_row = line.contains('|') && !has_verb(line);
-    counts_rows || is_tag || is_wait || is_table_row || ANSWERS.iter().any(|start| line.starts_with(start))
+    counts_rows
+        || is_tag
+        || is_wait
+        || is_table_row
+        || ANSWERS.iter().any(|start| line.starts_with(start))
 }
 
 impl<'a> Transcript<'a> {
@@ -95,18 +101,30 @@ impl<'a> Transcript<'a> {
         let mut lines = text.split('\n').enumerate().peekable();
         while let Some((number, line)) = lines.next() {
             if start + line.len() >= MOST_BYTES {
-                let why = format!("a schedule has at most {MOST_BYTES} bytes, so the rest is left out; shorten it");
+                let why = format!(
+                    "a schedule has at most {MOST_BYTES} bytes, so the rest is left out; shorten \
+                     it"
+                );
                 transcript.faults.push(ParseError { from: start, to: start, why });
                 return transcript;
             }
-            let bare = line.trim_start_matches(|letter: char| letter.is_whitespace() || letter == '\u{feff}');
+            let bare = line
+                .trim_start_matches(|letter: char| letter.is_whitespace() || letter == '\u{feff}');
             let is_underlined = lines.peek().is_some_and(|(_, next)| is_rule(next.trim()));
             transcript.line_start = start;
             transcript.find_sides(line);
             if !transcript.sides.is_empty() && line.contains('\t') {
-                transcript.fault(start, "with tabs, a statement’s column is unclear; put | between the sessions");
+                transcript.fault(
+                    start,
+                    "with tabs, a statement’s column is unclear; put | between the sessions",
+                );
             }
-            transcript.line(number, start + line.len() - bare.len(), bare.trim_end(), is_underlined);
+            transcript.line(
+                number,
+                start + line.len() - bare.len(),
+                bare.trim_end(),
+                is_underlined,
+            );
             start += line.len() + 1;
         }
         if let Some(from) = transcript.open_comment {
@@ -121,7 +139,10 @@ impl<'a> Transcript<'a> {
 
     fn line(&mut self, number: usize, start: usize, line: &'a str, is_underlined: bool) {
         if let Some(place) = line.find('\r') {
-            return self.fault(start + place, "a carriage return alone does not end a line; use line feeds");
+            return self.fault(
+                start + place,
+                "a carriage return alone does not end a line; use line feeds",
+            );
         }
         if self.open_comment.is_some() {
             return self.code(number, start, line, None);
@@ -135,16 +156,18 @@ impl<'a> Transcript<'a> {
             (rest, label) = (rest.get(prompt.bytes..).unwrap_or(""), label.or(prompt.label));
         }
         let has_prompt = rest.len() < line.len();
-        let is_code =
-            has_prompt || begins_statement(line) || ["--", "#", "/*", "//"].iter().any(|it| line.starts_with(it));
+        let is_code = has_prompt
+            || begins_statement(line)
+            || ["--", "#", "/*", "//"].iter().any(|it| line.starts_with(it));
         // Inside a statement, `b,` is a column.
         let may_be_column = self.is_open && first_word(line).0.len() <= 2;
-        let may_be_heading = !is_code && !may_be_column && !line.trim_end_matches(';').contains([';', '|']);
+        let may_be_heading =
+            !is_code && !may_be_column && !line.trim_end_matches(';').contains([';', '|']);
         // psql indents the rows of its answer.
         let is_row = self.is_in_result && start > self.line_start;
         let is_heading = may_be_heading && !is_row && labels::heading(line).is_some();
-        let has_statement =
-            line.split([':', ')', '-', '.']).any(begins_statement) || line.ends_with(';') && has_verb(line);
+        let has_statement = line.split([':', ')', '-', '.']).any(begins_statement)
+            || line.ends_with(';') && has_verb(line);
         if is_heading && !has_statement || rest.is_empty() && label.is_some() {
             return self.remark(number, line);
         }
@@ -153,8 +176,11 @@ impl<'a> Transcript<'a> {
             && !has_verb(line)
             && !line.contains(';')
             && (self.is_in_result || is_underlined);
-        self.is_in_result = is_result && !line.starts_with('(') || self.is_in_result && is_rule(line);
-        let is_printed = !has_prompt && !self.is_open && (is_result || is_output(line) || self.is_echo(number, line));
+        self.is_in_result =
+            is_result && !line.starts_with('(') || self.is_in_result && is_rule(line);
+        let is_printed = !has_prompt
+            && !self.is_open
+            && (is_result || is_output(line) || self.is_echo(number, line));
         if is_printed || is_rule(line) || line.starts_with("```") {
             return self.decoration.push(number);
         }
@@ -179,7 +205,9 @@ impl<'a> Transcript<'a> {
 
     /// psql answers some statements with their first words.
     fn is_echo(&self, number: usize, line: &str) -> bool {
-        let Some(last) = self.pieces.last().filter(|last| last.last_line + 1 == number) else { return false };
+        let Some(last) = self.pieces.last().filter(|last| last.last_line + 1 == number) else {
+            return false;
+        };
         let verb = first_word(&last.code).0;
         match line {
             "SET" | "CREATE TABLE" | "DROP TABLE" | "CREATE INDEX" => true,
@@ -189,22 +217,30 @@ impl<'a> Transcript<'a> {
         }
     }
 
-    /// Reads a line of a Markdown table that has a column for each session. Returns whether it is one.
+    /// Reads a line of a Markdown table that has a column for each session. Returns whether it is
+    /// one.
     fn table_row(&mut self, number: usize, mut start: usize, line: &'a str) -> bool {
         let heads = Vec::from_iter(line.split('|').map(labels::heading));
         let are_sessions = labels::mentioned(line).len() > 1 && !line.contains(';');
-        if are_sessions && heads.iter().flatten().count() > 1 && self.pieces.iter().all(|it| it.heading.is_none()) {
+        if are_sessions
+            && heads.iter().flatten().count() > 1
+            && self.pieces.iter().all(|it| it.heading.is_none())
+        {
             self.columns = heads;
             return true;
         }
-        let is_short_row = heads.len() < self.columns.len() && line.split('|').any(begins_statement);
+        let is_short_row =
+            heads.len() < self.columns.len() && line.split('|').any(begins_statement);
         if heads.len() != self.columns.len() && !is_short_row || is_rule(line) {
             return false;
         }
         for (cell, label) in line.split('|').zip(self.columns.clone()) {
             let code = cell.trim_start_matches([' ', '`']);
             self.is_open = false;
-            if (label.is_some() || code.contains(';')) && !is_output(code) && code.contains(is_word_letter) {
+            if (label.is_some() || code.contains(';'))
+                && !is_output(code)
+                && code.contains(is_word_letter)
+            {
                 self.code(number, start + cell.len() - code.len(), code, label);
             }
             start += cell.len() + 1;
@@ -220,8 +256,11 @@ impl<'a> Transcript<'a> {
         if let Some(label) = labels::heading(text) {
             (self.heading, self.is_heading_new, self.is_open) = (Some(label), true, false);
             self.decoration.extend((!text.contains(": ")).then_some(number));
-        } else if !self.is_heading_new && mentioned.iter().any(|label| Some(label) != self.heading.as_ref()) {
-            // “Blocks until T1 commits” is a remark, but “now T1 commits” may be meant as a heading.
+        } else if !self.is_heading_new
+            && mentioned.iter().any(|label| Some(label) != self.heading.as_ref())
+        {
+            // “Blocks until T1 commits” is a remark, but “now T1 commits” may be meant as a
+            // heading.
             let is_about_wait = text.split(' ').any(|word| is_one_of(word, "until for by because"));
             self.heading.take_if(|_| !is_about_wait);
         }
@@ -235,7 +274,8 @@ impl<'a> Transcript<'a> {
             let at = start + line.len() - rest.len();
             if self.open_comment.is_some() || rest.starts_with("/*") {
                 let (comment, after) = rest.split_once("*/").unwrap_or((rest, ""));
-                self.open_comment = self.open_comment.or(Some(at)).filter(|_| comment.len() == rest.len());
+                self.open_comment =
+                    self.open_comment.or(Some(at)).filter(|_| comment.len() == rest.len());
                 comments.push(comment.trim_matches(['/', '*', ' ']));
                 rest = after;
             } else if ["--", "#", "//"].iter().any(|sign| rest.starts_with(sign)) {
@@ -244,7 +284,11 @@ impl<'a> Transcript<'a> {
             } else if let Some(after) = rest.strip_prefix(';').or(rest.strip_prefix("\\G")) {
                 (rest, self.is_open, has_code) = (after, false, true);
             } else {
-                let length = if first == '\'' { quoted_length(rest).unwrap_or(rest.len()) } else { first.len_utf8() };
+                let length = if first == '\'' {
+                    quoted_length(rest).unwrap_or(rest.len())
+                } else {
+                    first.len_utf8()
+                };
                 let (part, after) = rest.split_at(length);
                 if !first.is_whitespace() && first != '`' {
                     self.append(number, at, part);
@@ -256,8 +300,10 @@ impl<'a> Transcript<'a> {
         if !has_code {
             return comments.into_iter().for_each(|comment| self.remark(number, comment));
         }
-        let is_below_heading = self.heading.as_ref().is_some_and(|heading| *heading != Label::Setup);
-        let trailing = comments.iter().find_map(|comment| labels::trailing(comment, is_below_heading));
+        let is_below_heading =
+            self.heading.as_ref().is_some_and(|heading| *heading != Label::Setup);
+        let trailing =
+            comments.iter().find_map(|comment| labels::trailing(comment, is_below_heading));
         comments.retain(|comment| !comment.is_empty() && (prefix.is_some() || trailing.is_none()));
         for piece in self.pieces.iter_mut().skip(first_piece) {
             piece.label = piece.label.take().or(prefix.clone()).or(trailing.clone());
@@ -274,18 +320,24 @@ impl<'a> Transcript<'a> {
         let words = || piece.code.split(|letter| !is_word_letter(letter));
         let has = |wanted: &str| words().any(|word| word.eq_ignore_ascii_case(wanted));
         let is_in_brackets = piece.code.matches('(').count() > piece.code.matches(')').count();
-        let is_clause = match Tokens::new(line).take_any(&["SET", "END", "LOCK IN", "SELECT", "WITH"]) {
-            Some("SET") => has("UPDATE") && !has("SET") && !has("FOR"),
-            Some("END") => has("CASE") && !has("END"),
-            Some("SELECT") => has("INSERT") && !has("VALUES"),
-            other => other.is_some(),
-        };
-        is_clause || is_in_brackets || words().next_back().is_some_and(|last| is_one_of(last, "FOR THEN ELSE UNION"))
+        let is_clause =
+            match Tokens::new(line).take_any(&["SET", "END", "LOCK IN", "SELECT", "WITH"]) {
+                Some("SET") => has("UPDATE") && !has("SET") && !has("FOR"),
+                Some("END") => has("CASE") && !has("END"),
+                Some("SELECT") => has("INSERT") && !has("VALUES"),
+                other => other.is_some(),
+            };
+        is_clause
+            || is_in_brackets
+            || words().next_back().is_some_and(|last| is_one_of(last, "FOR THEN ELSE UNION"))
     }
 
     fn append(&mut self, number: usize, start: usize, part: &str) {
         if !std::mem::replace(&mut self.is_open, true) {
-            let side = self.sides.iter().min_by_key(|(distance, _)| start.abs_diff(self.line_start + distance));
+            let side = self
+                .sides
+                .iter()
+                .min_by_key(|(distance, _)| start.abs_diff(self.line_start + distance));
             let heading = side.map(|(_, label)| label).or(self.heading.as_ref()).cloned();
             self.pieces.push(Piece { start, first_line: number, heading, ..Piece::default() });
             self.is_heading_new = false;
@@ -300,7 +352,9 @@ impl<'a> Transcript<'a> {
 /// How well a text fits a schedule. It is certain for the SQL of several sessions.
 pub fn fit(text: &str) -> Fit {
     let pieces = Transcript::new(text).pieces;
-    let begins = |piece: &Piece| Tokens::new(&piece.code).take_any(&["BEGIN", "START TRANSACTION"]).is_some();
+    let begins = |piece: &Piece| {
+        Tokens::new(&piece.code).take_any(&["BEGIN", "START TRANSACTION"]).is_some()
+    };
     let uses_rows = |piece: &Piece| {
         is_one_of(first_word(&piece.code).0, "SELECT UPDATE INSERT DELETE")
             && piece.code.split(' ').any(|word| is_one_of(word, "FROM SET INTO"))
@@ -309,11 +363,13 @@ pub fn fit(text: &str) -> Fit {
     if statements.len() * 2 <= pieces.len() || !pieces.iter().any(uses_rows) {
         return Fit::No;
     }
-    let mut sessions = statements.iter().filter_map(|piece| match piece.label.as_ref().or(piece.heading.as_ref())? {
-        label @ Label::Number(_) => Some(label),
-        // `DEBUG:` before a statement in a log looks like a name.
-        label @ Label::Name(_) => begins(piece).then_some(label),
-        Label::Any | Label::Setup => None,
+    let mut sessions = statements.iter().filter_map(|piece| {
+        match piece.label.as_ref().or(piece.heading.as_ref())? {
+            label @ Label::Number(_) => Some(label),
+            // `DEBUG:` before a statement in a log looks like a name.
+            label @ Label::Name(_) => begins(piece).then_some(label),
+            Label::Any | Label::Setup => None,
+        }
     });
     let first = sessions.next();
     // A numbered list of queries has no transaction and no write.

@@ -9,8 +9,16 @@ use sim::Micros;
 use std::rc::Rc;
 
 impl Classic {
-    pub(super) fn join(&mut self, now: Micros, from: Token, request: JoinGroup, out: &mut Vec<Answer>) {
-        let refuse = |error, member: &Id| (from, Response::JoinGroup(JoinAnswer::refused(error, member.clone())));
+    pub(super) fn join(
+        &mut self,
+        now: Micros,
+        from: Token,
+        request: JoinGroup,
+        out: &mut Vec<Answer>,
+    ) {
+        let refuse = |error, member: &Id| {
+            (from, Response::JoinGroup(JoinAnswer::refused(error, member.clone())))
+        };
         let nobody: Id = Rc::from("");
         let allowed = self.config.min_session_timeout..=self.config.max_session_timeout;
         if !allowed.contains(&request.session_timeout) {
@@ -34,15 +42,23 @@ impl Classic {
         self.ids_made += 1;
         let named = request.instance.as_ref().unwrap_or(&request.client);
         let id = ids::new_member_id(self.config.seed, self.ids_made, named);
-        let known = request.instance.as_ref().and_then(|instance| self.member_of_instance(instance)).cloned();
+        let known = request
+            .instance
+            .as_ref()
+            .and_then(|instance| self.member_of_instance(instance))
+            .cloned();
         match (&request.instance, known) {
             (Some(_), Some(old)) => self.replace(now, from, &old, id, request, out),
             (Some(_), None) => self.add(now, from, id, request, out),
             (None, _) => {
-                // Keep the id pending until the client joins with it: if this response is lost, the client will ask for
-                // a new id.
+                // Keep the id pending until the client joins with it: if this response is lost, the
+                // client will ask for a new id.
                 self.pending.push(id.clone());
-                self.timers.schedule(now + request.session_timeout, Timer::Heartbeat(id.clone()), 0);
+                self.timers.schedule(
+                    now + request.session_timeout,
+                    Timer::Heartbeat(id.clone()),
+                    0,
+                );
                 out.push(refuse(Error::MemberIdRequired, &id));
             }
         }
@@ -64,7 +80,8 @@ impl Classic {
 
     /// Handles a client that joins with a member id that it has been given.
     fn join_again(&mut self, now: Micros, from: Token, request: JoinGroup, out: &mut Vec<Answer>) {
-        let refuse = |error| (from, Response::JoinGroup(JoinAnswer::refused(error, request.member.clone())));
+        let refuse =
+            |error| (from, Response::JoinGroup(JoinAnswer::refused(error, request.member.clone())));
         if self.pending.contains(&request.member) {
             if request.instance.is_some() {
                 return out.push(refuse(Error::UnknownServerError));
@@ -75,14 +92,19 @@ impl Classic {
             return out.push(refuse(error));
         }
         let leads = self.leader.as_ref() == Some(&request.member);
-        let same = self.member(&request.member).is_some_and(|member| member.protocols == request.protocols);
+        let same = self
+            .member(&request.member)
+            .is_some_and(|member| member.protocols == request.protocols);
         let stands = match self.state {
-            // A member that rejoins with the same assignors may have missed its JoinGroup response, so resend it.
+            // A member that rejoins with the same assignors may have missed its JoinGroup response,
+            // so resend it.
             ClassicState::CompletingRebalance => same,
             // A leader that joins again asks for a new assignment.
             ClassicState::Stable => same && !leads,
             ClassicState::PreparingRebalance => false,
-            ClassicState::Empty | ClassicState::Dead => return out.push(refuse(Error::UnknownMemberId)),
+            ClassicState::Empty | ClassicState::Dead => {
+                return out.push(refuse(Error::UnknownMemberId));
+            }
         };
         if stands {
             out.push((from, Response::JoinGroup(self.join_answer(&request.member, leads, false))));
@@ -108,8 +130,8 @@ impl Classic {
             awaiting_sync: None,
             is_new: true,
         });
-        // A new member sends no heartbeats while its first JoinGroup is pending, so a separate timeout detects if it
-        // dies.
+        // A new member sends no heartbeats while its first JoinGroup is pending, so a separate
+        // timeout detects if it dies.
         self.timers.schedule(now + self.config.new_member_join_timeout, Timer::Heartbeat(id), 0);
         self.prepare_or_complete(now, out);
     }
@@ -124,18 +146,32 @@ impl Classic {
     }
 
     /// Lets a static member come back with a new member id, and fences the old id.
-    fn replace(&mut self, now: Micros, from: Token, old: &Id, id: Id, request: JoinGroup, out: &mut Vec<Answer>) {
-        let Some(place) = self.place(old) else { return impossible!("an instance id belongs to a member") };
+    fn replace(
+        &mut self,
+        now: Micros,
+        from: Token,
+        old: &Id,
+        id: Id,
+        request: JoinGroup,
+        out: &mut Vec<Answer>,
+    ) {
+        let Some(place) = self.place(old) else {
+            return impossible!("an instance id belongs to a member");
+        };
         let before = self.members.remove(place);
         if let Some(token) = before.awaiting_join {
-            out.push((token, Response::JoinGroup(JoinAnswer::refused(Error::FencedInstanceId, old.clone()))));
+            out.push((
+                token,
+                Response::JoinGroup(JoinAnswer::refused(Error::FencedInstanceId, old.clone())),
+            ));
         }
         if let Some(token) = before.awaiting_sync {
             let answer = SyncAnswer { error: Error::FencedInstanceId, assignment: Rc::from([]) };
             out.push((token, Response::SyncGroup(answer)));
         }
         let mut after = Member::clone(&before);
-        (after.id, after.awaiting_join, after.awaiting_sync, after.is_new) = (id.clone(), None, None, false);
+        (after.id, after.awaiting_join, after.awaiting_sync, after.is_new) =
+            (id.clone(), None, None, false);
         self.members.push(Rc::new(after));
         if self.leader.as_ref() == Some(old) {
             self.leader = Some(id.clone());
@@ -152,9 +188,12 @@ impl Classic {
                 self.persist();
                 out.push((from, Response::JoinGroup(self.join_answer(&id, leads, leads))));
             }
-            // The return of the static member makes another rebalance necessary. The leader may be assigning partitions
-            // to the member's old id, or the members may prefer another assignor now.
-            ClassicState::Stable | ClassicState::CompletingRebalance => self.prepare_rebalance(now, out),
+            // The return of the static member makes another rebalance necessary. The leader may be
+            // assigning partitions to the member's old id, or the members may prefer another
+            // assignor now.
+            ClassicState::Stable | ClassicState::CompletingRebalance => {
+                self.prepare_rebalance(now, out)
+            }
             _ => self.complete_if_all_joined(now, out),
         }
     }
@@ -211,8 +250,8 @@ impl Classic {
         self.timers.schedule(now + self.rebalance_timeout(), Timer::Join, 0);
     }
 
-    /// Ends the join phase if all members have joined. A group that was empty always waits for the whole initial delay
-    /// (`group.initial.rebalance.delay.ms`).
+    /// Ends the join phase if all members have joined. A group that was empty always waits for the
+    /// whole initial delay (`group.initial.rebalance.delay.ms`).
     pub(super) fn complete_if_all_joined(&mut self, now: Micros, out: &mut Vec<Answer>) {
         let preparing = self.state == ClassicState::PreparingRebalance;
         if preparing && self.previous != ClassicState::Empty && self.all_joined() {
@@ -232,19 +271,22 @@ impl Classic {
         }
     }
 
-    /// Removes members that have not joined again, except static ones, and begins the next generation.
+    /// Removes members that have not joined again, except static ones, and begins the next
+    /// generation.
     pub(super) fn complete_join(&mut self, now: Micros, out: &mut Vec<Answer>) {
         self.timers.cancel(&Timer::Join);
         self.delay = None;
-        let late = |member: &&Rc<Member>| member.awaiting_join.is_none() && member.instance.is_none();
-        let late: Vec<Id> = self.members.iter().filter(late).map(|member| member.id.clone()).collect();
+        let late =
+            |member: &&Rc<Member>| member.awaiting_join.is_none() && member.instance.is_none();
+        let late: Vec<Id> =
+            self.members.iter().filter(late).map(|member| member.id.clone()).collect();
         for id in late {
             self.remove(&id);
             self.timers.cancel(&Timer::Heartbeat(id));
         }
         if !self.elect() && !self.members.is_empty() {
-            // Only static members are left, and none of them has joined again. So the group waits until their sessions
-            // end.
+            // Only static members are left, and none of them has joined again. So the group waits
+            // until their sessions end.
             return self.wait_for_joins(now);
         }
         self.generation += 1;
@@ -257,8 +299,11 @@ impl Classic {
         self.protocol = self.vote();
         self.set_state(ClassicState::CompletingRebalance);
         for place in self.in_java_order() {
-            let Some(id) = self.members.get(place as usize).map(|member| member.id.clone()) else { continue };
-            if let Some(token) = self.member_mut(&id).and_then(|member| member.awaiting_join.take()) {
+            let Some(id) = self.members.get(place as usize).map(|member| member.id.clone()) else {
+                continue;
+            };
+            if let Some(token) = self.member_mut(&id).and_then(|member| member.awaiting_join.take())
+            {
                 let leads = self.leader.as_ref() == Some(&id);
                 out.push((token, Response::JoinGroup(self.join_answer(&id, leads, false))));
             }

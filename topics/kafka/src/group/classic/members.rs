@@ -15,7 +15,8 @@ pub struct Member {
     pub rebalance_timeout: Micros,
     pub protocols: Rc<[Protocol]>,
     pub assignment: Partitions,
-    /// The reply token of the member's pending JoinGroup, if any. `awaiting_sync` is the equivalent for SyncGroup.
+    /// The reply token of the member's pending JoinGroup, if any. `awaiting_sync` is the equivalent
+    /// for SyncGroup.
     pub awaiting_join: Option<Token>,
     pub awaiting_sync: Option<Token>,
     /// Whether the member's first JoinGroup has not been answered yet.
@@ -23,16 +24,23 @@ pub struct Member {
 }
 
 impl Member {
-    /// Whether the member is exempt from heartbeats because its JoinGroup or SyncGroup is pending. New members are not
-    /// exempt, because they may have died unnoticed.
+    /// Whether the member is exempt from heartbeats because its JoinGroup or SyncGroup is pending.
+    /// New members are not exempt, because they may have died unnoticed.
     pub fn waits_for_answer(&self) -> bool {
         !self.is_new && (self.awaiting_join.is_some() || self.awaiting_sync.is_some())
     }
 
     /// The member as stored in `__consumer_offsets`, keeping only the group's chosen `protocol`.
     pub fn to_persisted(&self, protocol: Option<&Id>) -> Member {
-        let chosen = self.protocols.iter().filter(|own| Some(&own.name) == protocol).cloned().collect();
-        Member { protocols: chosen, awaiting_join: None, awaiting_sync: None, is_new: false, ..self.clone() }
+        let chosen =
+            self.protocols.iter().filter(|own| Some(&own.name) == protocol).cloned().collect();
+        Member {
+            protocols: chosen,
+            awaiting_join: None,
+            awaiting_sync: None,
+            is_new: false,
+            ..self.clone()
+        }
     }
 
     fn supports(&self, protocol: &Id) -> bool {
@@ -55,7 +63,10 @@ impl Classic {
 
     /// The member id of the static member that has the given `group.instance.id`.
     pub(super) fn member_of_instance(&self, instance: &Id) -> Option<&Id> {
-        self.members.iter().find(|member| member.instance.as_ref() == Some(instance)).map(|member| &member.id)
+        self.members
+            .iter()
+            .find(|member| member.instance.as_ref() == Some(instance))
+            .map(|member| &member.id)
     }
 
     /// The error for a request whose member id or instance id is not current.
@@ -102,10 +113,14 @@ impl Classic {
         self.syncing.retain(|waiting| waiting != id);
     }
 
-    /// Removes a member and fails its pending JoinGroup, if any, so that the client joins from scratch.
+    /// Removes a member and fails its pending JoinGroup, if any, so that the client joins from
+    /// scratch.
     pub(super) fn remove_and_refuse(&mut self, id: &Id, out: &mut Vec<Answer>) {
         if let Some(token) = self.member(id).and_then(|member| member.awaiting_join) {
-            out.push((token, Response::JoinGroup(JoinAnswer::refused(Error::UnknownMemberId, Rc::from("")))));
+            out.push((
+                token,
+                Response::JoinGroup(JoinAnswer::refused(Error::UnknownMemberId, Rc::from(""))),
+            ));
         }
         self.remove(id);
     }
@@ -130,8 +145,8 @@ impl Classic {
         self.members.iter().map(|member| member.rebalance_timeout).max().unwrap_or(0)
     }
 
-    /// Replaces a leader that has not rejoined with a member that has. Returns whether the resulting leader has
-    /// rejoined.
+    /// Replaces a leader that has not rejoined with a member that has. Returns whether the
+    /// resulting leader has rejoined.
     pub(super) fn elect(&mut self) -> bool {
         let Some(leader) = &self.leader else { return false };
         if self.member(leader).is_some_and(|member| member.awaiting_join.is_some()) {
@@ -148,17 +163,22 @@ impl Classic {
         if self.state == ClassicState::Empty {
             return !protocols.is_empty();
         }
-        protocols.iter().any(|protocol| self.members.iter().all(|member| member.supports(&protocol.name)))
+        protocols
+            .iter()
+            .any(|protocol| self.members.iter().all(|member| member.supports(&protocol.name)))
     }
 
-    /// Chooses the group's protocol. Each member votes for its favourite among the protocols that all members support.
-    /// Ties are broken by Java's `HashMap` iteration order.
+    /// Chooses the group's protocol. Each member votes for its favourite among the protocols that
+    /// all members support. Ties are broken by Java's `HashMap` iteration order.
     pub(super) fn vote(&self) -> Option<Id> {
         let mut votes: Vec<(Id, u32)> = Vec::new();
         for place in self.in_java_order() {
             let Some(member) = self.members.get(place as usize) else { continue };
             let common = |name: &Id| self.members.iter().all(|other| other.supports(name));
-            let Some(choice) = member.protocols.iter().find(|protocol| common(&protocol.name)) else { continue };
+            let Some(choice) = member.protocols.iter().find(|protocol| common(&protocol.name))
+            else {
+                continue;
+            };
             match votes.iter_mut().find(|(name, _)| *name == choice.name) {
                 Some((_, count)) => *count += 1,
                 None => votes.push((choice.name.clone(), 1)),
@@ -175,7 +195,10 @@ impl Classic {
         let places = self.in_java_order();
         let members = places.iter().filter_map(|&place| self.members.get(place as usize));
         let chosen = |member: &Member| {
-            let own = member.protocols.iter().find(|protocol| Some(&protocol.name) == self.protocol.as_ref())?;
+            let own = member
+                .protocols
+                .iter()
+                .find(|protocol| Some(&protocol.name) == self.protocol.as_ref())?;
             Some(own.subscription.clone())
         };
         let joined = |member: &Rc<Member>| {

@@ -1,4 +1,5 @@
-//! Tests classic protocol rules not covered by the traces recorded from Apache Kafka (`tests/kafka_trace.rs`).
+//! Tests classic protocol rules not covered by the traces recorded from Apache Kafka
+//! (`tests/kafka_trace.rs`).
 
 use super::*;
 use crate::model::Tp;
@@ -13,7 +14,8 @@ struct Fixture {
 }
 
 fn request(client: &str, instance: Option<&str>, protocols: &str) -> JoinGroup {
-    let subscription = Rc::new(Subscription { topics: Rc::from([0]), owned: Rc::from([]), generation: None });
+    let subscription =
+        Rc::new(Subscription { topics: Rc::from([0]), owned: Rc::from([]), generation: None });
     let protocol = |name: &str| Protocol { name: name.into(), subscription: subscription.clone() };
     JoinGroup {
         member: Rc::from(""),
@@ -81,7 +83,8 @@ impl Fixture {
         fired
     }
 
-    /// Joins like a real client: one JoinGroup to get a member id, then a second whose response may be deferred.
+    /// Joins like a real client: one JoinGroup to get a member id, then a second whose response may
+    /// be deferred.
     fn join(&mut self, mut join: JoinGroup) -> (Id, Token) {
         if join.instance.is_none() && join.member.is_empty() {
             let first = self.ask(Request::JoinGroup(join.clone()));
@@ -91,16 +94,31 @@ impl Fixture {
         }
         let id = join.member.clone();
         let token = self.ask(Request::JoinGroup(join));
-        let id = if id.is_empty() { self.group.members().last().expect("a member").member.clone() } else { id };
+        let id = if id.is_empty() {
+            self.group.members().last().expect("a member").member.clone()
+        } else {
+            id
+        };
         (id, token)
     }
 
     fn sync(&mut self, id: &Id, assignments: &[(Id, u32)]) -> Token {
-        let assignments = assignments.iter().map(|(id, index)| (id.clone(), part(*index))).collect();
-        let instance = self.group.members().find(|view| view.member == id).and_then(|view| view.instance.cloned());
+        let assignments =
+            assignments.iter().map(|(id, index)| (id.clone(), part(*index))).collect();
+        let instance = self
+            .group
+            .members()
+            .find(|view| view.member == id)
+            .and_then(|view| view.instance.cloned());
         let generation = self.group.generation();
         let protocol = self.group.protocol().cloned();
-        self.ask(Request::SyncGroup(SyncGroup { member: id.clone(), instance, generation, protocol, assignments }))
+        self.ask(Request::SyncGroup(SyncGroup {
+            member: id.clone(),
+            instance,
+            generation,
+            protocol,
+            assignments,
+        }))
     }
 
     fn beat(&mut self, id: &Id) -> Error {
@@ -108,8 +126,8 @@ impl Fixture {
         self.error(Request::Heartbeat(Heartbeat { member: id.clone(), instance: None, generation }))
     }
 
-    /// Makes a stable group of the given clients, led by the first one. Clients with an `i` in their names are static
-    /// members.
+    /// Makes a stable group of the given clients, led by the first one. Clients with an `i` in
+    /// their names are static members.
     fn stable(config: Config, clients: &[(&str, &str)]) -> (Fixture, Vec<Id>) {
         let mut fixture = Fixture::new(config);
         let mut join = |(name, protocols): &(&str, &str)| {
@@ -174,11 +192,14 @@ fn the_join_phase_waits_for_whom_an_id_was_given() {
     again.member = ids[0].clone();
     let (_, token) = fixture.join(again);
     assert_eq!(fixture.group.state(), ClassicState::PreparingRebalance);
-    // A client got a member id, but leaves the group without joining. From then on, the other members do not wait for
-    // it.
+    // A client got a member id, but leaves the group without joining. From then on, the other
+    // members do not wait for it.
     let leaving = vec![Leaving { member: late, instance: None }];
     let left = fixture.ask(Request::LeaveGroup(leaving.clone()));
-    assert_eq!(fixture.answer(left), Some(Response::LeaveGroup(Error::None, vec![(leaving[0].clone(), Error::None)])));
+    assert_eq!(
+        fixture.answer(left),
+        Some(Response::LeaveGroup(Error::None, vec![(leaving[0].clone(), Error::None)]))
+    );
     assert_eq!(fixture.joined(token).generation, 2);
 }
 
@@ -186,7 +207,8 @@ fn the_join_phase_waits_for_whom_an_id_was_given() {
 fn the_join_phase_ends_when_an_unused_id_expires() {
     let (mut fixture, ids) = Fixture::stable(Config::default(), &[("a", "range")]);
     fixture.ask(Request::JoinGroup(request("b", None, "range")));
-    let (_, token) = fixture.join(JoinGroup { member: ids[0].clone(), ..request("a", None, "range") });
+    let (_, token) =
+        fixture.join(JoinGroup { member: ids[0].clone(), ..request("a", None, "range") });
     // The id lasts for a session of 45 s, and the join phase for up to 60 s.
     fixture.wait(44 * SECOND);
     assert_eq!(fixture.answer(token), None);
@@ -201,8 +223,8 @@ fn who_does_not_join_again_in_time_is_removed() {
     slow.rebalance_timeout = 30 * SECOND;
     let (c, token) = fixture.join(slow);
     let start = fixture.now;
-    // Members `a` and `b` send heartbeats and learn of the rebalance, but do not join again. So neither of them can
-    // lead the next generation.
+    // Members `a` and `b` send heartbeats and learn of the rebalance, but do not join again. So
+    // neither of them can lead the next generation.
     for _ in 0..19 {
         fixture.wait(3 * SECOND);
         assert_eq!(fixture.beat(&ids[0]), Error::RebalanceInProgress);
@@ -235,24 +257,32 @@ fn who_does_not_sync_in_time_is_removed() {
     }
     let fired = fixture.wait(3 * SECOND);
     assert_eq!((&fired[0].timer, &fired[0].removed), (&Timer::Sync, &vec![a]));
-    // The leader was removed, because it did not send a SyncGroup. The other member is told to join again, and leads
-    // from now on.
+    // The leader was removed, because it did not send a SyncGroup. The other member is told to join
+    // again, and leads from now on.
     assert_eq!(fixture.synced(token).error, Error::RebalanceInProgress);
-    assert_eq!((fixture.group.state(), fixture.group.leader()), (ClassicState::PreparingRebalance, Some(&b)));
+    assert_eq!(
+        (fixture.group.state(), fixture.group.leader()),
+        (ClassicState::PreparingRebalance, Some(&b))
+    );
 }
 
 #[test]
 fn the_protocol_with_most_votes_of_those_all_support() {
     let mut fixture = Fixture::new(Config::default());
     let lists = ["range roundrobin sticky", "sticky roundrobin range", "sticky range"];
-    let tokens: Vec<Token> = lists.iter().map(|list| fixture.join(request("c", None, list)).1).collect();
-    assert_eq!(fixture.error(Request::JoinGroup(request("d", None, "roundrobin"))), Error::InconsistentGroupProtocol);
+    let tokens: Vec<Token> =
+        lists.iter().map(|list| fixture.join(request("c", None, list)).1).collect();
+    assert_eq!(
+        fixture.error(Request::JoinGroup(request("d", None, "roundrobin"))),
+        Error::InconsistentGroupProtocol
+    );
     fixture.begin();
     assert_eq!(fixture.joined(tokens[0]).protocol.as_deref(), Some("sticky"));
 
-    // Both assignors get one vote, so the first one in a Java hash map wins: "sticky" is in bucket 8 of 16, "range" in
-    // bucket 9 (JDK 17).
-    let (fixture, _) = Fixture::stable(Config::default(), &[("a", "sticky range"), ("b", "range sticky")]);
+    // Both assignors get one vote, so the first one in a Java hash map wins: "sticky" is in bucket
+    // 8 of 16, "range" in bucket 9 (JDK 17).
+    let (fixture, _) =
+        Fixture::stable(Config::default(), &[("a", "sticky range"), ("b", "range sticky")]);
     assert_eq!(fixture.group.protocol().map(|name| &**name), Some("sticky"));
 }
 
@@ -263,11 +293,17 @@ fn followers_with_nothing_new_disturb_nobody_and_leaders_always_do() {
     again.member = ids[1].clone();
     let (_, token) = fixture.join(again.clone());
     let answer = fixture.joined(token);
-    assert_eq!((answer.generation, answer.members.len(), fixture.group.state()), (1, 0, ClassicState::Stable));
+    assert_eq!(
+        (answer.generation, answer.members.len(), fixture.group.state()),
+        (1, 0, ClassicState::Stable)
+    );
     // If a member joins again with another list of assignors, a rebalance begins.
     again.protocols = request("b", None, "range sticky").protocols;
     let (_, token) = fixture.join(again.clone());
-    assert_eq!((fixture.answer(token), fixture.group.state()), (None, ClassicState::PreparingRebalance));
+    assert_eq!(
+        (fixture.answer(token), fixture.group.state()),
+        (None, ClassicState::PreparingRebalance)
+    );
 
     let (mut fixture, ids) = Fixture::stable(Config::default(), &[("a", "range"), ("b", "range")]);
     let leader = fixture.group.leader().expect("a leader").clone();
@@ -275,11 +311,15 @@ fn followers_with_nothing_new_disturb_nobody_and_leaders_always_do() {
     again = request("a", None, "range");
     again.member = leader.clone();
     let (_, token) = fixture.join(again.clone());
-    assert_eq!((fixture.answer(token), fixture.group.state()), (None, ClassicState::PreparingRebalance));
+    assert_eq!(
+        (fixture.answer(token), fixture.group.state()),
+        (None, ClassicState::PreparingRebalance)
+    );
     again.member = follower.clone();
     let (_, other) = fixture.join(again.clone());
     assert_eq!((fixture.joined(token).members.len(), fixture.joined(other).members.len()), (2, 0));
-    // If a leader got no answer to its JoinGroup, it asks again and gets the answer for the same generation.
+    // If a leader got no answer to its JoinGroup, it asks again and gets the answer for the same
+    // generation.
     again.member = leader.clone();
     let (_, token) = fixture.join(again);
     assert_eq!((fixture.joined(token).members.len(), fixture.group.generation()), (2, 2));
@@ -287,7 +327,8 @@ fn followers_with_nothing_new_disturb_nobody_and_leaders_always_do() {
 
 #[test]
 fn a_static_leader_that_is_back_need_not_assign() {
-    let (mut fixture, ids) = Fixture::stable(Config::default(), &[("i1", "range"), ("i2", "range")]);
+    let (mut fixture, ids) =
+        Fixture::stable(Config::default(), &[("i1", "range"), ("i2", "range")]);
     assert!(ids[0].starts_with("i1-"), "{}", ids[0]);
     let leader = fixture.group.leader().expect("a leader").clone();
     let instance = if leader == ids[0] { "i1" } else { "i2" };
@@ -312,9 +353,13 @@ fn a_static_leader_that_is_back_need_not_assign() {
 
 #[test]
 fn a_static_member_that_is_back_with_other_protocols_may_change_the_choice() {
-    let (mut fixture, _) = Fixture::stable(Config::default(), &[("i1", "range sticky"), ("i2", "range sticky")]);
+    let (mut fixture, _) =
+        Fixture::stable(Config::default(), &[("i1", "range sticky"), ("i2", "range sticky")]);
     let (_, token) = fixture.join(request("new", Some("i2"), "sticky"));
-    assert_eq!((fixture.answer(token), fixture.group.state()), (None, ClassicState::PreparingRebalance));
+    assert_eq!(
+        (fixture.answer(token), fixture.group.state()),
+        (None, ClassicState::PreparingRebalance)
+    );
 }
 
 #[test]
@@ -326,9 +371,17 @@ fn a_static_member_that_is_back_while_others_sync_begins_anew() {
     let (b, third) = fixture.join(request("i2", Some("i2"), "range"));
     assert_eq!(fixture.joined(second).error, Error::FencedInstanceId);
     fixture.begin();
-    assert_eq!((fixture.joined(first).error, fixture.joined(third).error), (Error::None, Error::None));
+    assert_eq!(
+        (fixture.joined(first).error, fixture.joined(third).error),
+        (Error::None, Error::None)
+    );
     let leader = fixture.group.leader().expect("a leader").clone();
-    let waits = fixture.group.members().map(|view| view.member.clone()).find(|id| *id != leader).expect("a follower");
+    let waits = fixture
+        .group
+        .members()
+        .map(|view| view.member.clone())
+        .find(|id| *id != leader)
+        .expect("a follower");
     let token = fixture.sync(&waits, &[]);
     let back = if leader == b { "i2" } else { "i1" };
     fixture.join(request("new", Some(back), "range"));
@@ -338,11 +391,13 @@ fn a_static_member_that_is_back_while_others_sync_begins_anew() {
 
 #[test]
 fn static_members_are_waited_for_until_their_sessions_end() {
-    let (mut fixture, ids) = Fixture::stable(Config::default(), &[("i1", "range"), ("i2", "range"), ("c", "range")]);
+    let (mut fixture, ids) =
+        Fixture::stable(Config::default(), &[("i1", "range"), ("i2", "range"), ("c", "range")]);
     let mut again = request("c", None, "range sticky");
     again.member = ids[2].clone();
     let (_, token) = fixture.join(again);
-    // The static members send heartbeats but do not join: after 60 s the rebalance goes on, and they stay members.
+    // The static members send heartbeats but do not join: after 60 s the rebalance goes on, and
+    // they stay members.
     for _ in 0..19 {
         fixture.wait(3 * SECOND);
         fixture.beat(&ids[0]);
@@ -353,8 +408,10 @@ fn static_members_are_waited_for_until_their_sessions_end() {
     let answer = fixture.joined(token);
     assert_eq!((answer.members.len(), &answer.leader), (3, &ids[2]));
 
-    // If only static members are left and none of them joins again, the group gets no leader and no new generation.
-    let (mut fixture, ids) = Fixture::stable(Config::default(), &[("i1", "range"), ("i2", "range"), ("c", "range")]);
+    // If only static members are left and none of them joins again, the group gets no leader and no
+    // new generation.
+    let (mut fixture, ids) =
+        Fixture::stable(Config::default(), &[("i1", "range"), ("i2", "range"), ("c", "range")]);
     let leave = Leaving { member: ids[2].clone(), instance: None };
     fixture.ask(Request::LeaveGroup(vec![leave]));
     for _ in 0..22 {
@@ -362,7 +419,10 @@ fn static_members_are_waited_for_until_their_sessions_end() {
         fixture.beat(&ids[0]);
         fixture.beat(&ids[1]);
     }
-    assert_eq!((fixture.group.state(), fixture.group.generation()), (ClassicState::PreparingRebalance, 1));
+    assert_eq!(
+        (fixture.group.state(), fixture.group.generation()),
+        (ClassicState::PreparingRebalance, 1)
+    );
     let fired = fixture.wait(60 * SECOND);
     assert_eq!(fired.iter().flat_map(|fired| fired.removed.clone()).collect::<Vec<_>>(), ids[..2]);
     assert_eq!((fixture.group.state(), fixture.group.generation()), (ClassicState::Empty, 2));
@@ -373,7 +433,12 @@ fn commits() {
     let (mut fixture, ids) = Fixture::stable(Config::default(), &[("a", "range"), ("i1", "range")]);
     let commit = |member: &str, instance: Option<&str>, generation| {
         let instance = instance.map(Id::from);
-        Request::OffsetCommit(OffsetCommit { member: member.into(), instance, generation, partitions: part(0) })
+        Request::OffsetCommit(OffsetCommit {
+            member: member.into(),
+            instance,
+            generation,
+            partitions: part(0),
+        })
     };
     for (member, instance, generation, error) in [
         (&*ids[0], None, 1, Error::None),
@@ -384,7 +449,11 @@ fn commits() {
         ("old", Some("i1"), 1, Error::FencedInstanceId),
         (&*ids[1], Some("i2"), 1, Error::UnknownMemberId),
     ] {
-        assert_eq!(fixture.error(commit(member, instance, generation)), error, "{member} {instance:?} {generation}");
+        assert_eq!(
+            fixture.error(commit(member, instance, generation)),
+            error,
+            "{member} {instance:?} {generation}"
+        );
     }
     // A commit keeps the member's session alive.
     fixture.wait(40 * SECOND);
@@ -406,15 +475,22 @@ fn commits() {
 
 #[test]
 fn no_more_members_than_allowed() {
-    let (mut fixture, _) =
-        Fixture::stable(Config { max_size: 2, ..Config::default() }, &[("a", "range"), ("b", "range")]);
-    assert_eq!(fixture.error(Request::JoinGroup(request("c", None, "range"))), Error::GroupMaxSizeReached);
+    let (mut fixture, _) = Fixture::stable(
+        Config { max_size: 2, ..Config::default() },
+        &[("a", "range"), ("b", "range")],
+    );
+    assert_eq!(
+        fixture.error(Request::JoinGroup(request("c", None, "range"))),
+        Error::GroupMaxSizeReached
+    );
 }
 
 #[test]
 fn what_is_refused_at_once() {
     let mut fixture = Fixture::new(Config::default());
-    for (timeout, error) in [(5_999 * MS, Error::InvalidSessionTimeout), (6 * SECOND, Error::MemberIdRequired)] {
+    for (timeout, error) in
+        [(5_999 * MS, Error::InvalidSessionTimeout), (6 * SECOND, Error::MemberIdRequired)]
+    {
         let mut join = request("a", None, "range");
         join.session_timeout = timeout;
         assert_eq!(fixture.error(Request::JoinGroup(join)), error);
@@ -426,7 +502,13 @@ fn what_is_refused_at_once() {
     let (mut fixture, ids) = Fixture::stable(Config::default(), &[("a", "range")]);
     let sync = |generation, protocol: &str| {
         let (member, protocol) = (ids[0].clone(), Some(protocol.into()));
-        Request::SyncGroup(SyncGroup { member, instance: None, generation, protocol, assignments: Vec::new() })
+        Request::SyncGroup(SyncGroup {
+            member,
+            instance: None,
+            generation,
+            protocol,
+            assignments: Vec::new(),
+        })
     };
     assert_eq!(fixture.error(sync(0, "range")), Error::IllegalGeneration);
     assert_eq!(fixture.error(sync(1, "sticky")), Error::InconsistentGroupProtocol);
@@ -435,17 +517,30 @@ fn what_is_refused_at_once() {
 
 #[test]
 fn several_leave_at_once() {
-    let (mut fixture, ids) = Fixture::stable(Config::default(), &[("a", "range"), ("i1", "range"), ("c", "range")]);
-    let who =
-        |member: &str, instance: Option<&str>| Leaving { member: member.into(), instance: instance.map(Id::from) };
-    let leaving =
-        vec![who(&ids[0], None), who("", Some("i1")), who("nobody", None), who("", None), who("", Some("i9"))];
+    let (mut fixture, ids) =
+        Fixture::stable(Config::default(), &[("a", "range"), ("i1", "range"), ("c", "range")]);
+    let who = |member: &str, instance: Option<&str>| Leaving {
+        member: member.into(),
+        instance: instance.map(Id::from),
+    };
+    let leaving = vec![
+        who(&ids[0], None),
+        who("", Some("i1")),
+        who("nobody", None),
+        who("", None),
+        who("", Some("i9")),
+    ];
     let token = fixture.ask(Request::LeaveGroup(leaving));
-    let Some(Response::LeaveGroup(Error::None, each)) = fixture.answer(token) else { panic!("an answer") };
+    let Some(Response::LeaveGroup(Error::None, each)) = fixture.answer(token) else {
+        panic!("an answer")
+    };
     let errors: Vec<Error> = each.iter().map(|(_, error)| *error).collect();
     let unknown = Error::UnknownMemberId;
     assert_eq!(errors, [Error::None, Error::None, unknown, unknown, unknown]);
-    assert_eq!(fixture.group.members().map(|view| view.member.clone()).collect::<Vec<_>>(), ids[2..]);
+    assert_eq!(
+        fixture.group.members().map(|view| view.member.clone()).collect::<Vec<_>>(),
+        ids[2..]
+    );
     assert_eq!(fixture.group.leader(), Some(&ids[2]));
 }
 
@@ -455,7 +550,8 @@ fn the_initial_delay_ends_with_the_rebalance_timeout() {
     let mut first = request("a", None, "range");
     first.rebalance_timeout = 7 * SECOND;
     fixture.join(first.clone());
-    // A member joins each second, so the initial rebalance delay is extended to its limit: 3 s + 3 s + 1 s.
+    // A member joins each second, so the initial rebalance delay is extended to its limit: 3 s + 3
+    // s + 1 s.
     let mut fired = Vec::new();
     for _ in 0..9 {
         fired.extend(fixture.wait(SECOND));
@@ -468,16 +564,21 @@ fn the_initial_delay_ends_with_the_rebalance_timeout() {
 
 #[test]
 fn another_broker_takes_over() {
-    let (mut fixture, ids) = Fixture::stable(Config::default(), &[("a", "range sticky"), ("i1", "range sticky")]);
+    let (mut fixture, ids) =
+        Fixture::stable(Config::default(), &[("a", "range sticky"), ("i1", "range sticky")]);
     let leader = fixture.group.leader().cloned();
-    // Mid-rebalance, the next generation is not persisted yet, so a failover restores the previous one.
+    // Mid-rebalance, the next generation is not persisted yet, so a failover restores the previous
+    // one.
     let (_, waiting) = fixture.join(request("c", None, "range"));
     fixture.wait(30 * SECOND);
     fixture.group.failover(fixture.now);
     assert_eq!((fixture.group.state(), fixture.group.generation()), (ClassicState::Stable, 1));
     assert_eq!((fixture.answer(waiting), fixture.group.leader()), (None, leader.as_ref()));
-    let known: Vec<(Id, u32)> =
-        fixture.group.members().map(|view| (view.member.clone(), view.assignment[0].index)).collect();
+    let known: Vec<(Id, u32)> = fixture
+        .group
+        .members()
+        .map(|view| (view.member.clone(), view.assignment[0].index))
+        .collect();
     for (id, index) in ids.iter().zip(0..) {
         assert!(known.contains(&(id.clone(), index)));
         assert_eq!(fixture.beat(id), Error::None);

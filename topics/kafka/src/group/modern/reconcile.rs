@@ -1,5 +1,5 @@
-//! Reconciles a member with its target assignment: first revokes partitions, then assigns the ones that other members
-//! have released.
+//! Reconciles a member with its target assignment: first revokes partitions, then assigns the ones
+//! that other members have released.
 
 use super::{Member, Modern};
 use crate::group::types::*;
@@ -18,8 +18,8 @@ fn contains(parts: &[Tp], tp: Tp) -> bool {
     parts.binary_search(&tp).is_ok()
 }
 
-/// Whether `owned`, from a member's heartbeat, contains none of `parts`. Returns `false` if the heartbeat omits the
-/// list.
+/// Whether `owned`, from a member's heartbeat, contains none of `parts`. Returns `false` if the
+/// heartbeat omits the list.
 fn gave_up(owned: Option<&[Tp]>, mut parts: impl Iterator<Item = Tp>) -> bool {
     owned.is_some_and(|owned| parts.all(|tp| !contains(owned, tp)))
 }
@@ -40,15 +40,24 @@ impl Member {
 }
 
 impl Modern {
-    /// Brings a member one step closer to its target assignment. `changed`: the member's current heartbeat has changed
-    /// its subscription. `owned`: the partitions that the member reports, sorted.
-    pub(super) fn reconcile(&mut self, now: Micros, member: &mut Member, changed: bool, owned: Option<&[Tp]>) {
+    /// Brings a member one step closer to its target assignment. `changed`: the member's current
+    /// heartbeat has changed its subscription. `owned`: the partitions that the member reports,
+    /// sorted.
+    pub(super) fn reconcile(
+        &mut self,
+        now: Micros,
+        member: &mut Member,
+        changed: bool,
+        owned: Option<&[Tp]>,
+    ) {
         if !changed && member.reconciled_to(self.assignment_epoch) {
             return;
         }
         let before = member.clone();
         match member.state {
-            MemberState::Stable if member.epoch == self.assignment_epoch => self.unsubscribe(member, owned),
+            MemberState::Stable if member.epoch == self.assignment_epoch => {
+                self.unsubscribe(member, owned)
+            }
             MemberState::UnrevokedPartitions if !gave_up(owned, member.pending.iter().copied()) => {
                 if changed {
                     self.unsubscribe(member, owned);
@@ -71,13 +80,14 @@ impl Modern {
         exists && member.subscribed.binary_search(&topic).is_ok()
     }
 
-    /// Revokes partitions of topics to which the member no longer subscribes, without waiting for a new target
-    /// assignment.
+    /// Revokes partitions of topics to which the member no longer subscribes, without waiting for a
+    /// new target assignment.
     fn unsubscribe(&self, member: &mut Member, owned: Option<&[Tp]>) {
         let stays = |part: &(Tp, i32)| self.subscribes(member, part.0.topic);
-        let (keeps, goes): (Held, Held) = held(&member.assigned, &member.assigned_epochs).into_iter().partition(stays);
-        // Return early if there is nothing to revoke, unless the member has neither subscriptions nor pending
-        // revocations.
+        let (keeps, goes): (Held, Held) =
+            held(&member.assigned, &member.assigned_epochs).into_iter().partition(stays);
+        // Return early if there is nothing to revoke, unless the member has neither subscriptions
+        // nor pending revocations.
         if goes.is_empty() && !(member.subscribed.is_empty() && member.pending.is_empty()) {
             return;
         }
@@ -95,7 +105,8 @@ impl Modern {
     }
 
     fn advance(&self, member: &mut Member, owned: Option<&[Tp]>) {
-        let target: Vec<Tp> = member.target.iter().copied().filter(|tp| self.subscribes(member, tp.topic)).collect();
+        let target: Vec<Tp> =
+            member.target.iter().copied().filter(|tp| self.subscribes(member, tp.topic)).collect();
         let stays = |part: &(Tp, i32)| contains(&target, part.0);
         let (mut keeps, goes): (Held, Held) =
             held(&member.assigned, &member.assigned_epochs).into_iter().partition(stays);
@@ -104,13 +115,15 @@ impl Modern {
             member.set_epoch(member.epoch);
             return member.set_partitions(&keeps, &goes);
         }
-        let wanted: Vec<Tp> = target.into_iter().filter(|tp| !contains(&member.assigned, *tp)).collect();
+        let wanted: Vec<Tp> =
+            target.into_iter().filter(|tp| !contains(&member.assigned, *tp)).collect();
         let taken = if wanted.is_empty() { Vec::new() } else { self.taken(&member.id) };
         let free: Vec<Tp> = wanted.iter().copied().filter(|tp| !contains(&taken, *tp)).collect();
         let unreleased = free.len() < wanted.len();
         keeps.extend(free.into_iter().map(|tp| (tp, self.assignment_epoch)));
         keeps.sort_unstable();
-        member.state = if unreleased { MemberState::UnreleasedPartitions } else { MemberState::Stable };
+        member.state =
+            if unreleased { MemberState::UnreleasedPartitions } else { MemberState::Stable };
         member.set_epoch(self.assignment_epoch);
         member.set_partitions(&keeps, &[]);
     }
@@ -124,9 +137,19 @@ impl Modern {
         taken
     }
 
-    /// The group's subscribed topics with their partition counts, as if `member` replaced the member at index `place`.
-    pub(super) fn metadata_with(&self, member: Option<&Member>, place: Option<usize>) -> Rc<[(TopicId, u32)]> {
-        let others = self.members.iter().enumerate().filter(|(at, _)| Some(*at) != place).map(|(_, other)| &**other);
+    /// The group's subscribed topics with their partition counts, as if `member` replaced the
+    /// member at index `place`.
+    pub(super) fn metadata_with(
+        &self,
+        member: Option<&Member>,
+        place: Option<usize>,
+    ) -> Rc<[(TopicId, u32)]> {
+        let others = self
+            .members
+            .iter()
+            .enumerate()
+            .filter(|(at, _)| Some(*at) != place)
+            .map(|(_, other)| &**other);
         let mut subscribed = vec![false; self.topics.len()];
         for topic in others.chain(member).flat_map(|member| member.subscribed.iter()) {
             if let Some(known) = subscribed.get_mut(usize::from(*topic)) {

@@ -1,4 +1,5 @@
-//! Computes the target assignment of a KIP-848 group: the partitions that each member should end up with.
+//! Computes the target assignment of a KIP-848 group: the partitions that each member should end up
+//! with.
 
 use super::{Member, Modern};
 use crate::group::ids;
@@ -8,14 +9,14 @@ use sim::Micros;
 use std::rc::Rc;
 
 impl Modern {
-    /// Whether the assignment interval has passed since the last target assignment. Members that join within the
-    /// interval are assigned together.
+    /// Whether the assignment interval has passed since the last target assignment. Members that
+    /// join within the interval are assigned together.
     pub(super) fn may_assign(&self, now: Micros) -> bool {
         self.assigned_at.is_none_or(|last| now >= last + self.config.assignment_interval)
     }
 
-    /// Computes the target assignment of all members. `member` replaces the member at index `place`, or is new if
-    /// `place` is `None`.
+    /// Computes the target assignment of all members. `member` replaces the member at index
+    /// `place`, or is new if `place` is `None`.
     pub(super) fn assign(&mut self, now: Micros, member: &mut Member, place: Option<usize>) {
         let (places, specs) = self.specs(member, place);
         let targets = kafka::assign(self.preferred(member, place), &self.topics, &specs);
@@ -23,7 +24,9 @@ impl Modern {
             target.sort_unstable();
             if at == place {
                 member.target = target.into();
-            } else if let Some(other) = at.and_then(|at| self.members.get_mut(at)).filter(|m| *m.target != *target) {
+            } else if let Some(other) =
+                at.and_then(|at| self.members.get_mut(at)).filter(|m| *m.target != *target)
+            {
                 Rc::make_mut(other).target = target.into();
             }
         }
@@ -31,11 +34,15 @@ impl Modern {
         self.assigned_at = Some(now);
     }
 
-    /// Returns two parallel lists in Kafka's hash map order: each member's index in `self.members` (`None` if new), and
-    /// its input for the assignor.
-    fn specs(&self, member: &Member, place: Option<usize>) -> (Vec<Option<usize>>, Vec<kafka::Member>) {
-        // Kafka copies the members from one hash map to another before it calls the assignor. A new member is the last
-        // one to be copied.
+    /// Returns two parallel lists in Kafka's hash map order: each member's index in `self.members`
+    /// (`None` if new), and its input for the assignor.
+    fn specs(
+        &self,
+        member: &Member,
+        place: Option<usize>,
+    ) -> (Vec<Option<usize>>, Vec<kafka::Member>) {
+        // Kafka copies the members from one hash map to another before it calls the assignor. A new
+        // member is the last one to be copied.
         let mut known: Vec<(Option<usize>, &Member)> = Vec::with_capacity(self.members.len() + 1);
         for at in ids::timeline_order(self.members.iter().map(|member| &member.id), self.table) {
             let at = Some(at as usize);
@@ -60,13 +67,18 @@ impl Modern {
         ordered.map(spec).unzip()
     }
 
-    /// The assignor that most members request, or the broker's default if none does. Ties follow Kafka's hash map
-    /// order, in which a newly requested assignor comes last.
+    /// The assignor that most members request, or the broker's default if none does. Ties follow
+    /// Kafka's hash map order, in which a newly requested assignor comes last.
     fn preferred(&self, member: &Member, place: Option<usize>) -> Assignor {
-        let count = |assignor| self.members.iter().filter(|member| member.assignor == Some(assignor)).count();
-        let both = [Assignor::Uniform, Assignor::ServerRange].map(|assignor| (assignor, count(assignor)));
-        let mut votes: Vec<(Assignor, usize)> = both.into_iter().filter(|(_, count)| *count > 0).collect();
-        let before = place.and_then(|place| self.members.get(place)).and_then(|member| member.assignor);
+        let count = |assignor| {
+            self.members.iter().filter(|member| member.assignor == Some(assignor)).count()
+        };
+        let both =
+            [Assignor::Uniform, Assignor::ServerRange].map(|assignor| (assignor, count(assignor)));
+        let mut votes: Vec<(Assignor, usize)> =
+            both.into_iter().filter(|(_, count)| *count > 0).collect();
+        let before =
+            place.and_then(|place| self.members.get(place)).and_then(|member| member.assignor);
         if let Some(vote) = votes.iter_mut().find(|(assignor, _)| before == Some(*assignor)) {
             vote.1 -= 1;
         }
@@ -78,7 +90,8 @@ impl Modern {
             }
         }
         let most = votes.iter().map(|(_, count)| *count).max();
-        let winner = votes.iter().find(|(_, count)| Some(*count) == most).map(|(assignor, _)| *assignor);
+        let winner =
+            votes.iter().find(|(_, count)| Some(*count) == most).map(|(assignor, _)| *assignor);
         winner.or(self.config.consumer_assignors.first().copied()).unwrap_or(Assignor::Uniform)
     }
 }

@@ -1,4 +1,5 @@
-//! Tests KIP-848 rules not covered by the traces recorded from Apache Kafka (`tests/kafka_trace.rs`).
+//! Tests KIP-848 rules not covered by the traces recorded from Apache Kafka
+//! (`tests/kafka_trace.rs`).
 
 use super::*;
 use sim::SECOND;
@@ -10,7 +11,13 @@ struct Fixture {
 
 fn topics(partitions: &[u32]) -> Rc<[Topic]> {
     let names = ["t", "u", "v"].iter().zip(partitions);
-    names.map(|(name, partitions)| Topic { name: name.to_string(), partitions: *partitions, id: None }).collect()
+    names
+        .map(|(name, partitions)| Topic {
+            name: name.to_string(),
+            partitions: *partitions,
+            id: None,
+        })
+        .collect()
 }
 
 fn parts(indices: &[u32]) -> Partitions {
@@ -65,8 +72,12 @@ impl Fixture {
     }
 
     fn commit(&mut self, member: &str, epoch: i32, indices: &[u32]) -> Error {
-        let commit =
-            OffsetCommit { member: member.into(), instance: None, generation: epoch, partitions: parts(indices) };
+        let commit = OffsetCommit {
+            member: member.into(),
+            instance: None,
+            generation: epoch,
+            partitions: parts(indices),
+        };
         match self.group.handle(self.now, 1, Request::OffsetCommit(commit))[..] {
             [(1, Response::OffsetCommit(error))] => error,
             ref other => panic!("{other:?}"),
@@ -88,9 +99,15 @@ impl Fixture {
         fixture.ask(with("i1", join("a")));
         fixture.wait(SECOND);
         fixture.ask(with("i2", join("b")));
-        assert_eq!(*fixture.ask(with("i1", beat("a", 2))).assignment.expect("less"), *parts(&[0, 1]));
+        assert_eq!(
+            *fixture.ask(with("i1", beat("a", 2))).assignment.expect("less"),
+            *parts(&[0, 1])
+        );
         fixture.ask(with("i1", owning(&[0, 1], beat("a", 2))));
-        assert_eq!(*fixture.ask(with("i2", beat("b", 3))).assignment.expect("the rest"), *parts(&[2, 3]));
+        assert_eq!(
+            *fixture.ask(with("i2", beat("b", 3))).assignment.expect("the rest"),
+            *parts(&[2, 3])
+        );
         assert_eq!((fixture.group.state(), fixture.group.epoch()), (ModernState::Stable, 3));
         fixture
     }
@@ -115,9 +132,12 @@ fn a_static_member_is_away_for_a_while() {
     assert_eq!(fixture.error(beat("b", 3)), Error::UnknownMemberId);
     assert_eq!(fixture.error(with("i3", beat("b2", 3))), Error::UnknownMemberId);
     assert_eq!(fixture.error(with("i2", join("b3"))), Error::UnreleasedInstanceId);
-    assert_eq!((fixture.view("b2").target, fixture.view("b2").previous_epoch), (&*parts(&[2, 3]), 0));
-    // When a static member is back, its partitions count as assigned at epoch 0. So the coordinator accepts a commit of
-    // these partitions even with an older epoch.
+    assert_eq!(
+        (fixture.view("b2").target, fixture.view("b2").previous_epoch),
+        (&*parts(&[2, 3]), 0)
+    );
+    // When a static member is back, its partitions count as assigned at epoch 0. So the coordinator
+    // accepts a commit of these partitions even with an older epoch.
     assert_eq!(fixture.commit("b2", 2, &[2, 3]), Error::None);
     // The session of the static member's old id ends without effect.
     fixture.wait(20 * SECOND);
@@ -134,8 +154,8 @@ fn a_static_member_that_stays_away_is_fenced_when_its_session_ends() {
     fixture.wait(10 * SECOND);
     fixture.ask(with("i1", beat("a", 3)));
     fixture.ask(with("i2", beat("b", LEAVE_TEMPORARILY)));
-    // The session of the static member `b` began with its last heartbeat, at 1 s. Leaving temporarily does not extend
-    // the session.
+    // The session of the static member `b` began with its last heartbeat, at 1 s. Leaving
+    // temporarily does not extend the session.
     let fired = fixture.wait(35 * SECOND);
     assert_eq!(fired.len(), 1);
     assert_eq!((fired[0].at, &fired[0].removed[..]), (46 * SECOND, &[Id::from("b")][..]));
@@ -153,9 +173,11 @@ fn the_last_one_leaves() {
     let left = fixture.ask(beat("a", LEAVE));
     assert_eq!((left.error, left.epoch, fixture.group.due()), (Error::None, -1, None));
     assert_eq!(fixture.error(beat("a", LEAVE)), Error::UnknownMemberId);
-    // When the last member leaves, Kafka 4.3.1 keeps the old target assignment (KAFKA-20442). So a member that joins at
-    // once gets no partitions until the assignment interval has passed.
-    let epochs = |fixture: &Fixture| (fixture.group.state(), fixture.group.epoch(), fixture.group.assignment_epoch());
+    // When the last member leaves, Kafka 4.3.1 keeps the old target assignment (KAFKA-20442). So a
+    // member that joins at once gets no partitions until the assignment interval has passed.
+    let epochs = |fixture: &Fixture| {
+        (fixture.group.state(), fixture.group.epoch(), fixture.group.assignment_epoch())
+    };
     assert_eq!(epochs(&fixture), (ModernState::Empty, 3, 2));
     let answer = fixture.ask(join("b"));
     assert_eq!((answer.epoch, answer.assignment), (2, Some(parts(&[]))));
@@ -171,8 +193,8 @@ fn who_does_not_give_up_in_time_is_fenced() {
     fixture.ask(join("a"));
     fixture.wait(SECOND);
     fixture.ask(join("b"));
-    // Member `a` learns at its next heartbeat that it has to give up partitions, and has 60 s from then on. More
-    // heartbeats do not extend this time.
+    // Member `a` learns at its next heartbeat that it has to give up partitions, and has 60 s from
+    // then on. More heartbeats do not extend this time.
     fixture.wait(4 * SECOND);
     assert_eq!(fixture.ask(beat("a", 2)).assignment, Some(parts(&[0, 1])));
     for _ in 0..11 {
@@ -184,7 +206,10 @@ fn who_does_not_give_up_in_time_is_fenced() {
     }
     assert_eq!(fixture.view("a").rebalance_ends, Some(65 * SECOND));
     let fired = fixture.wait(5 * SECOND);
-    assert_eq!((&fired[0].timer, &fired[0].removed[..]), (&Timer::Rebalance("a".into()), &[Id::from("a")][..]));
+    assert_eq!(
+        (&fired[0].timer, &fired[0].removed[..]),
+        (&Timer::Rebalance("a".into()), &[Id::from("a")][..])
+    );
     assert_eq!(fixture.commit("a", 2, &[3]), Error::UnknownMemberId);
     assert_eq!(fixture.ask(beat("b", 3)).assignment, Some(parts(&[0, 1, 2, 3])));
 }
@@ -195,8 +220,8 @@ fn which_epochs_are_let_through() {
     let a = |epoch| with("i1", beat("a", epoch));
     for (request, error) in [
         (a(4), Error::FencedMemberEpoch),
-        // An older epoch is accepted if the member may have missed the last answer and claims only partitions that are
-        // assigned to it.
+        // An older epoch is accepted if the member may have missed the last answer and claims only
+        // partitions that are assigned to it.
         (a(2), Error::FencedMemberEpoch),
         (owning(&[0, 1, 2], a(2)), Error::FencedMemberEpoch),
         (owning(&[0], a(2)), Error::None),
@@ -225,7 +250,10 @@ fn commits() {
         assert_eq!(fixture.commit(member, epoch, indices), error, "{member} {epoch} {indices:?}");
     }
     let mut fixture = Fixture::new(Config::default(), &[4]);
-    assert_eq!((fixture.commit("", -1, &[0]), fixture.commit("a", 1, &[0])), (Error::None, Error::GroupIdNotFound));
+    assert_eq!(
+        (fixture.commit("", -1, &[0]), fixture.commit("a", 1, &[0])),
+        (Error::None, Error::GroupIdNotFound)
+    );
 }
 
 #[test]
@@ -233,17 +261,26 @@ fn what_is_not_subscribed_to_any_more_goes_at_once() {
     let mut fixture = Fixture::new(Config::default(), &[2, 2]);
     fixture.ask(ConsumerGroupHeartbeat { subscribed: Some(Rc::from([1, 0])), ..join("a") });
     assert_eq!(fixture.view("a").assigned.len(), 4);
-    // Member `a` no longer subscribes to one of its topics. It gives up the topic's partitions at once, although a new
-    // target assignment has to wait for the assignment interval.
+    // Member `a` no longer subscribes to one of its topics. It gives up the topic's partitions at
+    // once, although a new target assignment has to wait for the assignment interval.
     let less = ConsumerGroupHeartbeat { subscribed: Some(Rc::from([0])), ..beat("a", 2) };
     assert_eq!(fixture.ask(less).assignment, Some(parts(&[0, 1])));
-    assert_eq!((fixture.view("a").state, fixture.view("a").target.len()), (MemberState::UnrevokedPartitions, 4));
+    assert_eq!(
+        (fixture.view("a").state, fixture.view("a").target.len()),
+        (MemberState::UnrevokedPartitions, 4)
+    );
     assert_eq!(fixture.group.state(), ModernState::Assigning);
     fixture.ask(owning(&[0, 1], beat("a", 2)));
-    assert_eq!((fixture.view("a").state, fixture.view("a").assigned), (MemberState::Stable, &*parts(&[0, 1])));
+    assert_eq!(
+        (fixture.view("a").state, fixture.view("a").assigned),
+        (MemberState::Stable, &*parts(&[0, 1]))
+    );
     fixture.wait(SECOND);
     assert_eq!(fixture.ask(beat("a", 2)).epoch, 3);
-    assert_eq!((fixture.group.state(), fixture.view("a").target), (ModernState::Stable, &*parts(&[0, 1])));
+    assert_eq!(
+        (fixture.group.state(), fixture.view("a").target),
+        (ModernState::Stable, &*parts(&[0, 1]))
+    );
     // Listing a topic twice does not change the subscription.
     let same = ConsumerGroupHeartbeat { subscribed: Some(Rc::from([0, 0])), ..beat("a", 3) };
     assert_eq!((fixture.ask(same).epoch, fixture.group.epoch()), (3, 3));
@@ -277,10 +314,12 @@ fn the_assignor_for_which_most_ask() {
     fixture.ask(wants("a", Some("range")));
     fixture.ask(wants("b", None));
     // Range gives each member the same partition numbers of each topic.
-    let numbers = |fixture: &Fixture, id: &str| fixture.view(id).target.iter().map(|tp| tp.index).collect::<Vec<_>>();
+    let numbers = |fixture: &Fixture, id: &str| {
+        fixture.view(id).target.iter().map(|tp| tp.index).collect::<Vec<_>>()
+    };
     assert_eq!((numbers(&fixture, "a"), numbers(&fixture, "b")), (vec![0, 0], vec![1, 1]));
-    // With three members and two partitions per topic, the range assignor leaves one member idle; the uniform assignor
-    // does not.
+    // With three members and two partitions per topic, the range assignor leaves one member idle;
+    // the uniform assignor does not.
     fixture.ask(wants("c", Some("uniform")));
     let least = |fixture: &Fixture| fixture.group.members().map(|view| view.target.len()).min();
     assert_eq!(least(&fixture), Some(0));
@@ -329,15 +368,28 @@ fn members_of_the_classic_protocol_stay_out() {
 #[test]
 fn an_administrator_removes_several_at_once() {
     let mut fixture = Fixture::two();
-    let who =
-        |member: &str, instance: Option<&str>| Leaving { member: member.into(), instance: instance.map(Id::from) };
-    let leaving = vec![who("", Some("i1")), who("a", Some("i2")), who("b", None), who("c", None), who("", Some("i9"))];
+    let who = |member: &str, instance: Option<&str>| Leaving {
+        member: member.into(),
+        instance: instance.map(Id::from),
+    };
+    let leaving = vec![
+        who("", Some("i1")),
+        who("a", Some("i2")),
+        who("b", None),
+        who("c", None),
+        who("", Some("i9")),
+    ];
     let answers = fixture.group.handle(fixture.now, 5, Request::LeaveGroup(leaving));
-    let [(5, Response::LeaveGroup(Error::None, each))] = &answers[..] else { panic!("{answers:?}") };
+    let [(5, Response::LeaveGroup(Error::None, each))] = &answers[..] else {
+        panic!("{answers:?}")
+    };
     let errors: Vec<Error> = each.iter().map(|(_, error)| *error).collect();
     let unknown = Error::UnknownMemberId;
     assert_eq!(errors, [Error::None, Error::FencedInstanceId, Error::None, unknown, unknown]);
-    assert_eq!((fixture.group.state(), fixture.group.epoch(), fixture.group.due()), (ModernState::Empty, 4, None));
+    assert_eq!(
+        (fixture.group.state(), fixture.group.epoch(), fixture.group.due()),
+        (ModernState::Empty, 4, None)
+    );
 }
 
 #[test]

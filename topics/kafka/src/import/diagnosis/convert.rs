@@ -13,7 +13,11 @@ const ACK_MODE: &str = "listener.ack-mode";
 const SHORT_RETENTION_MS: i64 = 3_600_000;
 
 /// `defaults` are the client's. `None`: the statement is a plain value of its setting.
-pub fn convert(statement: &Statement, all: &[Statement], defaults: &Settings) -> Option<Conversion> {
+pub fn convert(
+    statement: &Statement,
+    all: &[Statement],
+    defaults: &Settings,
+) -> Option<Conversion> {
     let client = defaults.client;
     Producer { all, defaults }
         .convert(statement)
@@ -38,50 +42,83 @@ pub fn is_exactly_once(statement: &Statement) -> bool {
 
 fn commits(statement: &Statement, all: &[Statement], client: Client) -> Option<Conversion> {
     let exactly = |commit: Commit| Conversion::of(Some(Setting::Commit.to(commit)));
-    let assuming = |commit: Commit, why: &str| Conversion::Approximate(vec![Setting::Commit.to(commit)], why.into());
-    let by_hand = || assuming(Commit::AfterBatch, "it assumes that your code commits only finished work");
-    let when_marked = || assuming(Commit::Periodic, "it assumes that your code marks a record only when it is done");
-    let unreadable = || Conversion::unmodelled(&[Setting::Commit], "the value is a variable, or unknown here");
+    let assuming = |commit: Commit, why: &str| {
+        Conversion::Approximate(vec![Setting::Commit.to(commit)], why.into())
+    };
+    let by_hand =
+        || assuming(Commit::AfterBatch, "it assumes that your code commits only finished work");
+    let when_marked = || {
+        assuming(Commit::Periodic, "it assumes that your code marks a record only when it is done")
+    };
+    let unreadable =
+        || Conversion::unmodelled(&[Setting::Commit], "the value is a variable, or unknown here");
     let is_on = |name| Statement::last(all, name).and_then(|it| switch(&it.value));
     let has_store = matches!(client, Client::Librdkafka | Client::Unknown);
     Some(match statement.name {
-        AUTO_COMMIT if client == Client::Streams => unused("Kafka Streams always commits by itself"),
+        AUTO_COMMIT if client == Client::Streams => {
+            unused("Kafka Streams always commits by itself")
+        }
         AUTO_COMMIT => match (switch(&statement.value), client) {
             (None, _) => unreadable(),
-            (Some(false), _) if Statement::last(all, ACK_MODE).is_some() => unused("the ack-mode decides"),
-            (Some(false), Client::Spring) | (Some(true), Client::KafkaJs) => exactly(Commit::AfterBatch),
+            (Some(false), _) if Statement::last(all, ACK_MODE).is_some() => {
+                unused("the ack-mode decides")
+            }
+            (Some(false), Client::Spring) | (Some(true), Client::KafkaJs) => {
+                exactly(Commit::AfterBatch)
+            }
             (Some(false), _) => by_hand(),
             (Some(true), Client::Sarama) => when_marked(),
             (Some(true), _) if has_store && is_on(AUTO_STORE) == Some(false) => when_marked(),
             (Some(true), _) => exactly(Commit::Auto),
         },
         AUTO_STORE if !has_store => unused("only librdkafka has this setting"),
-        AUTO_STORE if is_on(AUTO_COMMIT) == Some(false) => unused("your code decides what is committed"),
+        AUTO_STORE if is_on(AUTO_COMMIT) == Some(false) => {
+            unused("your code decides what is committed")
+        }
         AUTO_STORE => match switch(&statement.value) {
             Some(true) => exactly(Commit::Auto),
             Some(false) => when_marked(),
             None => unreadable(),
         },
-        ACK_MODE if is_on(AUTO_COMMIT) == Some(true) => unused("it counts only without automatic commits"),
+        ACK_MODE if is_on(AUTO_COMMIT) == Some(true) => {
+            unused("it counts only without automatic commits")
+        }
         ACK_MODE if statement.choose(&[("batch", ())]).is_some() => exactly(Commit::AfterBatch),
         ACK_MODE if statement.choose(&[("manual", ())]).is_some() => by_hand(),
         ACK_MODE if statement.choose(&[("record", ()), ("time", ()), ("count", ())]).is_some() => {
             assuming(Commit::AfterBatch, "this mode also commits only finished work")
         }
         "processing.guarantee" if is_exactly_once(statement) => exactly(Commit::Transaction),
-        "processing.guarantee" if statement.choose(&[("atleastonce", ())]).is_some() => exactly(Commit::Periodic),
+        "processing.guarantee" if statement.choose(&[("atleastonce", ())]).is_some() => {
+            exactly(Commit::Periodic)
+        }
         ACK_MODE | "processing.guarantee" => unreadable(),
         "DisableAutoCommit" => by_hand(),
         "AutoCommitMarks" => when_marked(),
-        "GreedyAutoCommit" => assuming(Commit::BeforeBatch, "records can be committed as soon as they are polled"),
-        "auto.commit.interval.ms" if client == Client::Streams => unused("Kafka Streams uses commit.interval.ms"),
-        "auto.commit.interval.ms" if client == Client::KafkaJs => unused("it only adds commits within a batch"),
-        "auto.commit.interval.ms" if client == Client::Librdkafka && statement.millis() == Some(0) => {
-            Conversion::unmodelled(&[Setting::CommitInterval], "in librdkafka, 0 turns the periodic commit off")
+        "GreedyAutoCommit" => {
+            assuming(Commit::BeforeBatch, "records can be committed as soon as they are polled")
         }
-        "commit.interval.ms" if client != Client::Streams => unused("only Kafka Streams has this setting"),
+        "auto.commit.interval.ms" if client == Client::Streams => {
+            unused("Kafka Streams uses commit.interval.ms")
+        }
+        "auto.commit.interval.ms" if client == Client::KafkaJs => {
+            unused("it only adds commits within a batch")
+        }
+        "auto.commit.interval.ms"
+            if client == Client::Librdkafka && statement.millis() == Some(0) =>
+        {
+            Conversion::unmodelled(
+                &[Setting::CommitInterval],
+                "in librdkafka, 0 turns the periodic commit off",
+            )
+        }
+        "commit.interval.ms" if client != Client::Streams => {
+            unused("only Kafka Streams has this setting")
+        }
         "commit.interval.ms" => match statement.millis() {
-            Some(millis) => Conversion::of(Some(Setting::CommitInterval.to(Millis(millis.unsigned_abs())))),
+            Some(millis) => {
+                Conversion::of(Some(Setting::CommitInterval.to(Millis(millis.unsigned_abs()))))
+            }
             None => Conversion::unmodelled(&[Setting::CommitInterval], "the value is a variable"),
         },
         HANDLER => Conversion::unmodelled(
@@ -96,7 +133,8 @@ fn commits(statement: &Statement, all: &[Statement], client: Client) -> Option<C
 /// The replication factor of a topic that code or a manifest creates.
 fn topic(statement: &Statement, all: &[Statement]) -> Option<Conversion> {
     let is_beside_partitions = |replicas: &Statement| {
-        all.iter().any(|it| it.name == "num.partitions" && it.at.line.abs_diff(replicas.at.line) <= 1)
+        all.iter()
+            .any(|it| it.name == "num.partitions" && it.at.line.abs_diff(replicas.at.line) <= 1)
     };
     let states_own_factor = all.iter().any(|it| match it.name {
         "replication.factor" => it.count().is_some(),
@@ -109,7 +147,9 @@ fn topic(statement: &Statement, all: &[Statement]) -> Option<Conversion> {
         ("replication.factor", _) => statement.count(),
         ("replicas", _) if is_beside_partitions(statement) => statement.count(),
         ("replicas", _) => return Some(unused("without partitions beside it, it may count pods")),
-        ("NewTopic", [_, _, last]) if !last.contains('=') => last.replace("(short)", "").trim().parse().ok(),
+        ("NewTopic", [_, _, last]) if !last.contains('=') => {
+            last.replace("(short)", "").trim().parse().ok()
+        }
         ("NewTopic", _) => return Some(unused("only three plain arguments are read")),
         _ => return None,
     };
@@ -127,7 +167,8 @@ fn offsets(statement: &Statement, all: &[Statement]) -> Option<Conversion> {
             unused("ConsumeStartOffset decides where a new partition is begun")
         }
         "auto.offset.reset" | "ConsumeStartOffset" => {
-            let to_first = ["earliest", "smallest", "beginning", "oldest", "true", "atstart", "firstoffset"];
+            let to_first =
+                ["earliest", "smallest", "beginning", "oldest", "true", "atstart", "firstoffset"];
             let to_last = ["latest", "largest", "newest", "false", "end", "lastoffset"];
             let to_first = statement.choose(&to_first.map(|word| (word, OffsetReset::Earliest)));
             match to_first.or(statement.choose(&to_last.map(|word| (word, OffsetReset::Latest)))) {
@@ -135,13 +176,20 @@ fn offsets(statement: &Statement, all: &[Statement]) -> Option<Conversion> {
                 None => may_skip("the simulator knows only earliest and latest"),
             }
         }
-        "offsets.topic.replication.factor" if statement.count().is_none_or(|replicas| replicas < 2) => {
-            may_skip("with one replica, a lost disk takes the group’s offsets with it, which the model leaves out")
+        "offsets.topic.replication.factor"
+            if statement.count().is_none_or(|replicas| replicas < 2) =>
+        {
+            may_skip(
+                "with one replica, a lost disk takes the group’s offsets with it, which the model \
+                 leaves out",
+            )
         }
         "retention.ms" if statement.millis().is_some_and(|millis| millis < SHORT_RETENTION_MS) => {
             may_skip("so short a retention can delete unread records, which the model leaves out")
         }
-        "offsets.topic.replication.factor" | "offsets.commit.required.acks" => unused("the model never loses offsets"),
+        "offsets.topic.replication.factor" | "offsets.commit.required.acks" => {
+            unused("the model never loses offsets")
+        }
         "retention.ms" => unused("no run lasts that long"),
         _ => return None,
     })
@@ -149,20 +197,32 @@ fn offsets(statement: &Statement, all: &[Statement]) -> Option<Conversion> {
 
 /// What depends on whether the group uses KIP-848.
 fn protocol(statement: &Statement, all: &[Statement]) -> Option<Conversion> {
-    let says = |name, word| Statement::last(all, name).and_then(|it| it.choose(&[(word, ())])).is_some();
-    let is_modern = says("group.protocol", "consumer") || Statement::last(all, "kgo.ServerSideBalancer").is_some();
+    let says =
+        |name, word| Statement::last(all, name).and_then(|it| it.choose(&[(word, ())])).is_some();
+    let is_modern = says("group.protocol", "consumer")
+        || Statement::last(all, "kgo.ServerSideBalancer").is_some();
     let is_range = says("group.remote.assignor", "range");
-    let modern_assignor = if is_range { AssignorChoice::ServerRange } else { AssignorChoice::Uniform };
+    let modern_assignor =
+        if is_range { AssignorChoice::ServerRange } else { AssignorChoice::Uniform };
     let modern = || Conversion::of(Some(Setting::Assignor.to(modern_assignor)));
     Some(match statement.name {
-        "partition.assignment.strategy" | "session.timeout.ms" | "heartbeat.interval.ms" if is_modern => {
-            unused("with group.protocol=consumer, the broker decides this, and a client must not set it")
+        "partition.assignment.strategy" | "session.timeout.ms" | "heartbeat.interval.ms"
+            if is_modern =>
+        {
+            unused(
+                "with group.protocol=consumer, the broker decides this, and a client must not set \
+                 it",
+            )
         }
         "group.protocol" | "kgo.ServerSideBalancer" if is_modern => modern(),
         "group.protocol" => unused("only “consumer” changes the protocol"),
-        "group.consumer.session.timeout.ms" if !is_modern => unused("it counts only with group.protocol=consumer"),
+        "group.consumer.session.timeout.ms" if !is_modern => {
+            unused("it counts only with group.protocol=consumer")
+        }
         "group.remote.assignor" if is_modern && is_range => modern(),
-        "group.remote.assignor" => unused("only “range” with group.protocol=consumer changes the assignor"),
+        "group.remote.assignor" => {
+            unused("only “range” with group.protocol=consumer changes the assignor")
+        }
         _ => return None,
     })
 }
@@ -171,32 +231,51 @@ fn group(statement: &Statement, client: Client) -> Option<Conversion> {
     Some(match statement.name {
         "session.timeout.ms" => in_seconds(statement, Setting::SessionTimeout)?,
         "heartbeat.interval.ms" => in_seconds(statement, Setting::HeartbeatInterval)?,
-        "partition.assignment.strategy" if client == Client::Streams => unused("Kafka Streams has its own assignor"),
+        "partition.assignment.strategy" if client == Client::Streams => {
+            unused("Kafka Streams has its own assignor")
+        }
         "partition.assignment.strategy" => assignor(statement),
-        "group.instance.id" => Conversion::of(Some(Setting::StaticMembership.to(is_set(statement)))),
-        "max.poll.records" if client == Client::Librdkafka => unused("librdkafka’s poll returns one record"),
-        "max.poll.records" if !client.has_max_poll_records() => unused("this client has no such setting"),
-        "max.poll.interval.ms" if !client.has_poll_limit() => unused("this client has no such setting"),
-        "rebalanceTimeout" if client.has_poll_limit() => unused("this client uses max.poll.interval.ms instead"),
+        "group.instance.id" => {
+            Conversion::of(Some(Setting::StaticMembership.to(is_set(statement))))
+        }
+        "max.poll.records" if client == Client::Librdkafka => {
+            unused("librdkafka’s poll returns one record")
+        }
+        "max.poll.records" if !client.has_max_poll_records() => {
+            unused("this client has no such setting")
+        }
+        "max.poll.interval.ms" if !client.has_poll_limit() => {
+            unused("this client has no such setting")
+        }
+        "rebalanceTimeout" if client.has_poll_limit() => {
+            unused("this client uses max.poll.interval.ms instead")
+        }
         "rebalanceTimeout" => match statement.millis() {
-            Some(millis) => {
-                Conversion::of(Some(Setting::MaxPollInterval.to(Seconds(millis.unsigned_abs().div_ceil(1_000)))))
-            }
+            Some(millis) => Conversion::of(Some(
+                Setting::MaxPollInterval.to(Seconds(millis.unsigned_abs().div_ceil(1_000))),
+            )),
             None => Conversion::unmodelled(&[Setting::MaxPollInterval], "the value is a variable"),
         },
         "maxSurge" => {
             let surge: u32 = statement.value.trim_end_matches('%').parse().ok()?;
-            Conversion::Approximate(vec![Setting::Surge.to(surge > 0)], "it replaces one consumer at a time".into())
+            Conversion::Approximate(
+                vec![Setting::Surge.to(surge > 0)],
+                "it replaces one consumer at a time".into(),
+            )
         }
         "client.id" => unused("one id does not tell whether all consumers share it"),
-        "partitioner.class" | "group.consumer.heartbeat.interval.ms" => unused("the simulator keeps Kafka’s default"),
+        "partitioner.class" | "group.consumer.heartbeat.interval.ms" => {
+            unused("the simulator keeps Kafka’s default")
+        }
         _ => return None,
     })
 }
 
 /// ruby-kafka's `session_timeout: 30` is in seconds, unlike the `sessionTimeout` of KafkaJS.
 fn in_seconds(statement: &Statement, setting: Setting) -> Option<Conversion> {
-    let is_ruby_name = ["session_timeout", "heartbeat_interval"].iter().any(|name| statement.written.ends_with(name));
+    let is_ruby_name = ["session_timeout", "heartbeat_interval"]
+        .iter()
+        .any(|name| statement.written.ends_with(name));
     let seconds = statement.value.parse::<i64>().ok().filter(|number| *number < 1_000)?;
     is_ruby_name.then(|| Conversion::Exact(vec![Assignment::new(setting, seconds)]))
 }
@@ -204,8 +283,12 @@ fn in_seconds(statement: &Statement, setting: Setting) -> Option<Conversion> {
 /// The first assignor of a list is used. It is cooperative only if all of the list are.
 fn assignor(statement: &Statement) -> Conversion {
     use AssignorChoice::*;
-    let options =
-        [("cooperativesticky", CooperativeSticky), ("sticky", Sticky), ("roundrobin", RoundRobin), ("range", Range)];
+    let options = [
+        ("cooperativesticky", CooperativeSticky),
+        ("sticky", Sticky),
+        ("roundrobin", RoundRobin),
+        ("range", Range),
+    ];
     match statement.choose(&options) {
         Some(CooperativeSticky) if statement.value.contains(',') => Conversion::Approximate(
             vec![Setting::Assignor.to(Sticky)],

@@ -1,4 +1,5 @@
-//! What follows from a configuration. Findings are about the pasted values, which the simulator may have clamped.
+//! What follows from a configuration. Findings are about the pasted values, which the simulator may
+//! have clamped.
 
 use super::producer::Producer;
 use super::sides::{Sides, names_in_code};
@@ -20,40 +21,56 @@ struct Paste<'a> {
 pub fn all(configuration: &Configuration<Settings>, text: &Text) -> Vec<Finding> {
     let mut settings = configuration.settings.clone();
     let pasted = |setting| configuration.pasted(setting).map(i64::unsigned_abs);
-    settings.session_timeout = pasted(Setting::SessionTimeout).map_or(settings.session_timeout, Seconds);
-    settings.heartbeat_interval = pasted(Setting::HeartbeatInterval).map_or(settings.heartbeat_interval, Seconds);
+    settings.session_timeout =
+        pasted(Setting::SessionTimeout).map_or(settings.session_timeout, Seconds);
+    settings.heartbeat_interval =
+        pasted(Setting::HeartbeatInterval).map_or(settings.heartbeat_interval, Seconds);
     let paste = Paste { configuration, settings, text, sides: Sides::of(configuration, text) };
 
     let mut all: Vec<Finding> = paste.refused_timeouts().collect();
     if paste.sides != Sides::ConsumerOnly {
         match paste.refusal() {
             Some(refusal) => all.push(refusal),
-            None => {
-                all.extend([paste.weak_acks(), paste.faulty_version().or(paste.duplicates())].into_iter().flatten())
-            }
+            None => all.extend(
+                [paste.weak_acks(), paste.faulty_version().or(paste.duplicates())]
+                    .into_iter()
+                    .flatten(),
+            ),
         }
     }
     all.extend(paste.minimum_in_sync());
     if paste.sides != Sides::ProducerOnly {
-        all.extend([paste.missing_commit(), paste.early_commits(), paste.time_per_record()].into_iter().flatten());
+        all.extend(
+            [paste.missing_commit(), paste.early_commits(), paste.time_per_record()]
+                .into_iter()
+                .flatten(),
+        );
     }
     all.extend(paste.defaults());
     all
 }
 
-/// Whether a name in code is that of a call that commits offsets, such as `session.Commit` or `sendOffsets`.
+/// Whether a name in code is that of a call that commits offsets, such as `session.Commit` or
+/// `sendOffsets`.
 fn commits_offsets(name: &str) -> bool {
     let method = words(name.rsplit('.').next().unwrap_or_default());
     let has = |word: &str| method.iter().any(|it| it == word);
-    let is_setting = words(name).iter().any(|word| ["auto", "autocommit", "interval", "mark"].contains(&&**word));
-    (has("commit") && !is_setting) || has("txn") || has("transaction") || (has("send") && has("offsets"))
+    let is_setting = words(name)
+        .iter()
+        .any(|word| ["auto", "autocommit", "interval", "mark"].contains(&&**word));
+    (has("commit") && !is_setting)
+        || has("txn")
+        || has("transaction")
+        || (has("send") && has("offsets"))
 }
 
 pub fn silent_handler() -> Finding {
-    Finding::note("KafkaJS has no heartbeat thread, so a slow handler can cost it its session.").because(
-        "A consumer that reads from all brokers sends no heartbeat while a handler runs, unless the handler calls \
-         heartbeat(). After sessionTimeout it is removed, and the batch is processed again.",
-    )
+    Finding::note("KafkaJS has no heartbeat thread, so a slow handler can cost it its session.")
+        .because(
+            "A consumer that reads from all brokers sends no heartbeat while a handler runs, \
+             unless the handler calls heartbeat(). After sessionTimeout it is removed, and the \
+             batch is processed again.",
+        )
 }
 
 impl Paste<'_> {
@@ -63,15 +80,19 @@ impl Paste<'_> {
 
     fn refused_timeouts(&self) -> impl Iterator<Item = Finding> {
         self.settings.timeout_caveats().into_iter().map(|(setting, caveat)| {
-            let at = [setting, Setting::SessionTimeout, Setting::HeartbeatInterval].map(|it| self.place(it));
-            Finding::risk("Kafka may refuse these timeouts.").because(caveat).on(at.into_iter().flatten().next())
+            let at = [setting, Setting::SessionTimeout, Setting::HeartbeatInterval]
+                .map(|it| self.place(it));
+            Finding::risk("Kafka may refuse these timeouts.")
+                .because(caveat)
+                .on(at.into_iter().flatten().next())
         })
     }
 
     fn refusal(&self) -> Option<Finding> {
         let all = &self.configuration.statements;
         let needed = Producer { all, defaults: &self.settings }.conflict()?;
-        let names = ["acks", "enable.idempotence", "retries", "transactional.id", "processing.guarantee"];
+        let names =
+            ["acks", "enable.idempotence", "retries", "transactional.id", "processing.guarantee"];
         let finding = Finding::risk("A producer with these settings refuses to work.");
         let finding = finding.because(format!("It is set to be idempotent, which needs {needed}."));
         Some(finding.on(all.iter().filter(|it| names.contains(&it.name)).map(|it| it.at)))
@@ -79,7 +100,9 @@ impl Paste<'_> {
 
     fn weak_acks(&self) -> Option<Finding> {
         let acks = Some(self.settings.acks).filter(|acks| *acks != Acks::All)?.property();
-        let places = Vec::from_iter([Setting::Acks, Setting::MinInSync].into_iter().filter_map(|it| self.place(it)));
+        let places = Vec::from_iter(
+            [Setting::Acks, Setting::MinInSync].into_iter().filter_map(|it| self.place(it)),
+        );
         let head = format!("With {acks}, a leader’s crash can lose records that count as sent.");
         let mut reasons = Vec::new();
         if self.place(Setting::Acks).is_none() {
@@ -95,32 +118,39 @@ impl Paste<'_> {
     fn faulty_version(&self) -> Option<Finding> {
         let producer = Producer { all: &self.configuration.statements, defaults: &self.settings };
         let version = producer.version_without_idempotence()?;
-        let head = format!("In kafka-clients {}, idempotence is off unless you set it.", version.value);
-        let reason = "A bug (KAFKA-13598) keeps the default from applying, so a retry can store a record twice. It is \
-                      fixed in 3.0.1, 3.1.1 and 3.2.0.";
+        let head =
+            format!("In kafka-clients {}, idempotence is off unless you set it.", version.value);
+        let reason = "A bug (KAFKA-13598) keeps the default from applying, so a retry can store a \
+                      record twice. It is fixed in 3.0.1, 3.1.1 and 3.2.0.";
         Some(Finding::risk(head).because(reason).on([version.at]))
     }
 
     fn duplicates(&self) -> Option<Finding> {
         let retries = self.configuration.statements.iter().filter(|it| it.name == "retries");
-        let never_retries = self.settings.acks == Acks::None || retries.into_iter().any(|it| it.count() == Some(0));
+        let never_retries =
+            self.settings.acks == Acks::None || retries.into_iter().any(|it| it.count() == Some(0));
         if self.settings.is_idempotent() || never_retries {
             return None;
         }
-        let finding = Finding::note("Idempotence is off, so a producer’s retry can store a record twice.");
+        let finding =
+            Finding::note("Idempotence is off, so a producer’s retry can store a record twice.");
         Some(finding.on(self.place(Setting::Idempotent)))
     }
 
     fn minimum_in_sync(&self) -> Option<Finding> {
-        let minimum = self.configuration.pasted(Setting::MinInSync).filter(|minimum| *minimum > 1)?;
+        let minimum =
+            self.configuration.pasted(Setting::MinInSync).filter(|minimum| *minimum > 1)?;
         let finding = match self.configuration.pasted(Setting::ReplicationFactor) {
-            None => Finding::note("The replication factor is not stated, and a broker’s default is 1.")
-                .because("With one replica, min.insync.replicas protects nothing."),
+            None => {
+                Finding::note("The replication factor is not stated, and a broker’s default is 1.")
+                    .because("With one replica, min.insync.replicas protects nothing.")
+            }
             Some(1) => Finding::risk("With one replica, min.insync.replicas protects nothing.")
                 .because("Up to Kafka 3.6, it makes every write with acks=all fail."),
             Some(replicas) if replicas <= minimum => {
                 let needs = format!("They need all {}.", count(replicas.unsigned_abs(), "replica"));
-                Finding::risk("Every restart of a broker stops writes with acks=all.").because(needs)
+                Finding::risk("Every restart of a broker stops writes with acks=all.")
+                    .because(needs)
             }
             Some(_) => return None,
         };
@@ -131,7 +161,8 @@ impl Paste<'_> {
     fn missing_commit(&self) -> Option<Finding> {
         let client = self.settings.client;
         let all = &self.configuration.statements;
-        let switched_off = Statement::last(all, "enable.auto.commit").filter(|it| switch(&it.value) == Some(false));
+        let switched_off = Statement::last(all, "enable.auto.commit")
+            .filter(|it| switch(&it.value) == Some(false));
         let setting = switched_off.or(Statement::last(all, "DisableAutoCommit"))?;
         let is_left_to_code = !matches!(client, Client::Spring | Client::Streams | Client::Unknown);
         let has_handler = Statement::last(all, HANDLER).is_some();
@@ -139,14 +170,20 @@ impl Paste<'_> {
             return None;
         }
         let cause = match client {
-            Client::Sarama => "MarkMessage commits nothing unless your code also calls Commit on the session.",
+            Client::Sarama => {
+                "MarkMessage commits nothing unless your code also calls Commit on the session."
+            }
             _ => "Processing a record, or storing its offset, commits nothing.",
         };
-        let effect =
-            "Without commits, a restart repeats or skips records: it begins at an old commit or at the reset offset.";
-        let finding = Finding::risk("Automatic commits are off, and the pasted code never commits.")
-            .because(format!("{cause} {effect}"))
-            .check("`kafka-consumer-groups.sh --bootstrap-server BROKER --describe --group GROUP` shows whether CURRENT-OFFSET moves.");
+        let effect = "Without commits, a restart repeats or skips records: it begins at an old \
+                      commit or at the reset offset.";
+        let finding =
+            Finding::risk("Automatic commits are off, and the pasted code never commits.")
+                .because(format!("{cause} {effect}"))
+                .check(
+                    "`kafka-consumer-groups.sh --bootstrap-server BROKER --describe --group \
+                     GROUP` shows whether CURRENT-OFFSET moves.",
+                );
         Some(finding.on([setting.at]))
     }
 
@@ -154,10 +191,12 @@ impl Paste<'_> {
         if !self.settings.commits_record_in_hand() {
             return None;
         }
-        let finding = Finding::note("librdkafka can commit a record that is not yet processed.").because(
-            "It stores the offset when it hands the record over, and commits in the background. A crash then skips the \
-             record, unless enable.auto.offset.store is false.",
-        );
+        let finding = Finding::note("librdkafka can commit a record that is not yet processed.")
+            .because(
+                "It stores the offset when it hands the record over, and commits in the \
+                 background. A crash then skips the record, unless enable.auto.offset.store is \
+                 false.",
+            );
         Some(finding.on(self.place(Setting::Commit)))
     }
 
@@ -172,9 +211,10 @@ impl Paste<'_> {
         let interval = pasted(Setting::MaxPollInterval).unwrap_or(settings.max_poll_interval.0);
         let records = pasted(Setting::MaxPollRecords).unwrap_or(settings.max_poll_records as u64);
         let each = duration(interval.checked_mul(sim::SECOND)?.checked_div(records)?);
-        let finding = Finding::note(format!("In a full batch, a record may take {each} on average."));
-        let reason =
-            "That is max.poll.interval.ms divided by max.poll.records. A slower consumer loses its partitions.";
+        let finding =
+            Finding::note(format!("In a full batch, a record may take {each} on average."));
+        let reason = "That is max.poll.interval.ms divided by max.poll.records. A slower consumer \
+                      loses its partitions.";
         Some(finding.because(reason).lesson("kafka/stop.7").on([at]))
     }
 
@@ -182,12 +222,16 @@ impl Paste<'_> {
         let of_older_producers = match self.settings.client {
             Client::Unknown => return None,
             Client::Java | Client::Spring | Client::Streams => {
-                " Before Kafka 3.0, producers had acks=1 and no idempotence. In 3.0.0 and 3.1.0, idempotence stayed off."
+                " Before Kafka 3.0, producers had acks=1 and no idempotence. In 3.0.0 and 3.1.0, \
+                 idempotence stayed off."
             }
             Client::KafkaPython => " Version 2 has acks=1 and no idempotence.",
             _ => "",
         };
         let older = if self.sides == Sides::ConsumerOnly { "" } else { of_older_producers };
-        Some(Finding::limit(format!("The defaults are those of {}.{older}", self.settings.real_defaults().system)))
+        Some(Finding::limit(format!(
+            "The defaults are those of {}.{older}",
+            self.settings.real_defaults().system
+        )))
     }
 }

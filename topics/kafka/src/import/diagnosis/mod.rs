@@ -44,7 +44,8 @@ pub fn fit(text: &str) -> Fit {
     KAFKA.fit(text).max(Fit::Likely.only_if(detect::creates_client(text)))
 }
 
-/// A text that only mentions a client, such as an unknown error, is no configuration of that client's defaults.
+/// A text that only mentions a client, such as an unknown error, is no configuration of that
+/// client's defaults.
 pub fn read(text: &Text) -> Option<Reading> {
     let marks_before = text.marks().len();
     let reading = KAFKA.read(text).ok()?;
@@ -63,7 +64,10 @@ fn logged_version(lines: &[CodeLine]) -> Vec<Found> {
 fn adapt(found: &Occurrence, _: &Text, configuration: &Configuration<Settings>) -> Option<Script> {
     let table_script = || Script { query: found.error.run.into(), findings: Vec::new() };
     let script = slow_handler(found, configuration).unwrap_or_else(table_script);
-    Some(Script { query: replicas::fitted(&script.query, configuration).unwrap_or(script.query), ..script })
+    Some(Script {
+        query: replicas::fitted(&script.query, configuration).unwrap_or(script.query),
+        ..script
+    })
 }
 
 /// KafkaJS loses its session to a slow handler, where other clients need a frozen process.
@@ -73,24 +77,43 @@ fn slow_handler(found: &Occurrence, configuration: &Configuration<Settings>) -> 
         return None;
     }
     Some(Script {
-        query: format!("client=!kafkajs&assignor=roundrobin&commit=after&session=30&{SLOW_HANDLER}"),
+        query: format!(
+            "client=!kafkajs&assignor=roundrobin&commit=after&session=30&{SLOW_HANDLER}"
+        ),
         // A configuration has this finding anyway.
-        findings: if configuration.taken_count() == 0 { vec![findings::silent_handler()] } else { Vec::new() },
+        findings: if configuration.taken_count() == 0 {
+            vec![findings::silent_handler()]
+        } else {
+            Vec::new()
+        },
     })
 }
 
-/// A broker fails if the paste is about durability. Otherwise the run shows the client's own weakness, or a slow record
-/// if the paste is about polls. Otherwise a consumer restarts, and another crashes.
+/// A broker fails if the paste is about durability. Otherwise the run shows the client's own
+/// weakness, or a slow record if the paste is about polls. Otherwise a consumer restarts, and
+/// another crashes.
 fn script(configuration: &Configuration<Settings>, text: &Text) -> String {
     let settings = &configuration.settings;
-    let states = |settings: &[Setting]| settings.iter().any(|it| configuration.place_of(it.key()).is_some());
+    let states =
+        |settings: &[Setting]| settings.iter().any(|it| configuration.place_of(it.key()).is_some());
     let replicas = settings.replication_factor;
-    let cluster = if replicas > settings.brokers { format!("brokers={replicas}") } else { "copies=3".into() };
-    let durability =
-        [Setting::Acks, Setting::MinInSync, Setting::ReplicationFactor, Setting::UncleanElection, Setting::Idempotent];
-    let is_about_group =
-        states(&[Setting::SessionTimeout, Setting::Assignor, Setting::Commit, Setting::StaticMembership]);
-    let is_about_polls = states(&[Setting::MaxPollInterval]) && !states(&[Setting::SessionTimeout, Setting::Assignor]);
+    let cluster =
+        if replicas > settings.brokers { format!("brokers={replicas}") } else { "copies=3".into() };
+    let durability = [
+        Setting::Acks,
+        Setting::MinInSync,
+        Setting::ReplicationFactor,
+        Setting::UncleanElection,
+        Setting::Idempotent,
+    ];
+    let is_about_group = states(&[
+        Setting::SessionTimeout,
+        Setting::Assignor,
+        Setting::Commit,
+        Setting::StaticMembership,
+    ]);
+    let is_about_polls = states(&[Setting::MaxPollInterval])
+        && !states(&[Setting::SessionTimeout, Setting::Assignor]);
     let outage = "2s:fail(1);20s:repair(1)";
     let turnover = "3s:restart(2);24s:crash(1)";
     let is_about_durability = match Sides::of(configuration, text) {

@@ -45,15 +45,22 @@ impl Producer<'_> {
     }
 
     fn stated_idempotence(&self) -> Option<bool> {
-        if self.last("DisableIdempotentWrite").is_some() { Some(false) } else { switch(&self.last(IDEMPOTENCE)?.value) }
+        if self.last("DisableIdempotentWrite").is_some() {
+            Some(false)
+        } else {
+            switch(&self.last(IDEMPOTENCE)?.value)
+        }
     }
 
-    /// Whether the client refuses settings that rule idempotence out. Otherwise it turns idempotence off.
+    /// Whether the client refuses settings that rule idempotence out. Otherwise it turns
+    /// idempotence off.
     fn insists_on_idempotence(&self) -> bool {
-        let is_exactly_once = self.last("processing.guarantee").is_some_and(super::convert::is_exactly_once);
+        let is_exactly_once =
+            self.last("processing.guarantee").is_some_and(super::convert::is_exactly_once);
         let is_transactional = self.last(TRANSACTIONAL_ID).is_some_and(super::convert::is_set);
-        self.stated_idempotence()
-            .unwrap_or(self.defaults.client == Client::FranzGo || is_transactional || is_exactly_once)
+        self.stated_idempotence().unwrap_or(
+            self.defaults.client == Client::FranzGo || is_transactional || is_exactly_once,
+        )
     }
 
     /// The setting beside which an idempotent producer refuses to work, as a sentence's subject.
@@ -67,7 +74,9 @@ impl Producer<'_> {
             Some("acks=all")
         } else if number("retries") == Some(Some(0)) && client != Client::FranzGo {
             Some("at least one retry")
-        } else if client == Client::Sarama && number("Net.MaxOpenRequests").is_none_or(|open| open > Some(1)) {
+        } else if client == Client::Sarama
+            && number("Net.MaxOpenRequests").is_none_or(|open| open > Some(1))
+        {
             Some("Net.MaxOpenRequests = 1")
         } else if number(IN_FLIGHT).flatten() > Some(MOST_IN_FLIGHT) {
             Some("at most 5 requests in flight")
@@ -98,21 +107,36 @@ impl Producer<'_> {
                 Some(_) if is_idempotent && self.defaults.client == Client::KafkaJs => {
                     voids_idempotence("KafkaJS warns that limited retries can defeat idempotence")
                 }
-                None if statement.choose(&[("max", ()), ("maxint", ()), ("maxsize", ()), ("inf", ())]).is_none() => {
+                None if statement
+                    .choose(&[("max", ()), ("maxint", ()), ("maxsize", ()), ("inf", ())])
+                    .is_none() =>
+                {
                     voids_idempotence("the value is not known, and 0 would turn idempotence off")
                 }
                 _ => unused("the simulated producer retries for two minutes"),
             },
-            IN_FLIGHT if is_idempotent && statement.count().is_none_or(|count| count > MOST_IN_FLIGHT) => {
+            IN_FLIGHT
+                if is_idempotent
+                    && statement.count().is_none_or(|count| count > MOST_IN_FLIGHT) =>
+            {
                 voids_idempotence(match self.defaults.client {
-                    Client::KafkaJs => "KafkaJS sends that many, but a broker recognises only the last 5 as duplicates",
+                    Client::KafkaJs => {
+                        "KafkaJS sends that many, but a broker recognises only the last 5 as \
+                         duplicates"
+                    }
                     _ => "above 5, the client turns idempotence off or refuses to start",
                 })
             }
-            IN_FLIGHT | "Net.MaxOpenRequests" => unused("it decides the order of retries, which is not judged"),
+            IN_FLIGHT | "Net.MaxOpenRequests" => {
+                unused("it decides the order of retries, which is not judged")
+            }
             TRANSACTIONAL_ID if !super::convert::is_set(statement) => unused("it is empty"),
             TRANSACTIONAL_ID => Conversion::unmodelled(
-                if is_idempotent { &[Setting::Commit][..] } else { &[Setting::Commit, Setting::Idempotent] },
+                if is_idempotent {
+                    &[Setting::Commit][..]
+                } else {
+                    &[Setting::Commit, Setting::Idempotent]
+                },
                 "only your code shows whether the transactions include the consumer’s offsets",
             ),
             VERSION => self.version(statement),
@@ -124,10 +148,15 @@ impl Producer<'_> {
         matches!(self.defaults.client, Client::Java | Client::Spring | Client::Streams)
     }
 
-    /// The pasted version, if it leaves idempotence off although its manual and its log say that it is on.
+    /// The pasted version, if it leaves idempotence off although its manual and its log say that it
+    /// is on.
     pub fn version_without_idempotence(&self) -> Option<&Statement> {
-        let is_set = self.all.iter().any(|it| it.name == IDEMPOTENCE && it.source == Source::Written);
-        if !self.is_java() || is_set || self.last(TRANSACTIONAL_ID).is_some_and(super::convert::is_set) {
+        let is_set =
+            self.all.iter().any(|it| it.name == IDEMPOTENCE && it.source == Source::Written);
+        if !self.is_java()
+            || is_set
+            || self.last(TRANSACTIONAL_ID).is_some_and(super::convert::is_set)
+        {
             return None;
         }
         self.last(VERSION).filter(|it| VERSIONS_WITHOUT_IDEMPOTENCE.contains(&&*it.value))
@@ -135,14 +164,23 @@ impl Producer<'_> {
 
     fn version(&self, statement: &Statement) -> Conversion {
         if self.version_without_idempotence().is_some() {
-            return Conversion::unmodelled(&[Setting::Idempotent], "this version leaves idempotence off by default");
+            return Conversion::unmodelled(
+                &[Setting::Idempotent],
+                "this version leaves idempotence off by default",
+            );
         }
         let major = statement.value.split('.').next().and_then(|it| it.parse::<u32>().ok());
         if !self.is_java() || major.is_none_or(|major| major >= FIRST_SAFE_VERSION) {
             return Conversion::Unused("the simulator has the defaults of one version".into());
         }
         let changed = [("acks", Setting::Acks), (IDEMPOTENCE, Setting::Idempotent)];
-        let unstated = changed.into_iter().filter(|(name, _)| self.last(name).is_none()).map(|(_, setting)| setting);
-        Conversion::unmodelled(&Vec::from_iter(unstated), "before 3.0, the defaults were acks=1 and no idempotence")
+        let unstated = changed
+            .into_iter()
+            .filter(|(name, _)| self.last(name).is_none())
+            .map(|(_, setting)| setting);
+        Conversion::unmodelled(
+            &Vec::from_iter(unstated),
+            "before 3.0, the defaults were acks=1 and no idempotence",
+        )
     }
 }

@@ -6,7 +6,8 @@ use parsers::configuration::Configuration;
 /// The brokers in the order in which they fail. The second one is the group's coordinator.
 const FAILURE_ORDER: [usize; 5] = [1, 3, 4, 5, 2];
 
-/// `run` is from `errors.tsv`, where it has one or three replicas. `None` if the paste states no replication factor.
+/// `run` is from `errors.tsv`, where it has one or three replicas. `None` if the paste states no
+/// replication factor.
 pub fn fitted(run: &str, configuration: &Configuration<Settings>) -> Option<String> {
     configuration.pasted(Setting::ReplicationFactor)?;
     let settings = &configuration.settings;
@@ -25,7 +26,9 @@ pub fn fitted(run: &str, configuration: &Configuration<Settings>) -> Option<Stri
         run.into()
     } else if run.contains("min-isr=!2") {
         let minimum = settings.min_in_sync.clamp(2, replicas);
-        let run = run.replace("copies=!3", "copies=3").replace("min-isr=!2", &format!("min-isr=!{minimum}"));
+        let run = run
+            .replace("copies=!3", "copies=3")
+            .replace("min-isr=!2", &format!("min-isr=!{minimum}"));
         run.replace("2s:fail(1);2s:fail(3)", &failures(replicas - minimum + 1))
     } else {
         run.replace("copies=!3", "copies=3")

@@ -21,13 +21,15 @@ pub const ALL: &[&str] = &[
     "?retries ?retry.retries message.send.max.retries Producer.Retry.Max RecordRetries",
     "max.in.flight.requests.per.connection ?max.in.flight",
     "Net.MaxOpenRequests",
-    "transactional.id transaction-id-prefix Producer.Transaction.ID ?*transactional.id ?*transaction.id.prefix",
+    "transactional.id transaction-id-prefix Producer.Transaction.ID ?*transactional.id \
+     ?*transaction.id.prefix",
     "?kafka-clients ?kafka.version",
     // Commits
-    "enable.auto.commit ?autoCommit Offsets.AutoCommit.Enable ?*enable.auto.commit ?auto.commit.enable",
+    "enable.auto.commit ?autoCommit Offsets.AutoCommit.Enable ?*enable.auto.commit \
+     ?auto.commit.enable",
     "enable.auto.offset.store ?*enable.auto.offset.store",
-    "auto.commit.interval.ms auto-commit-interval Offsets.AutoCommit.Interval Offsets.CommitInterval \
-     ?offset_commit_interval_seconds",
+    "auto.commit.interval.ms auto-commit-interval Offsets.AutoCommit.Interval \
+     Offsets.CommitInterval ?offset_commit_interval_seconds",
     "?commit.interval.ms",
     "DisableAutoCommit",
     "GreedyAutoCommit",
@@ -35,17 +37,18 @@ pub const ALL: &[&str] = &[
     "listener.ack-mode ?*ack-mode",
     "?async-acks",
     "processing.guarantee ?*processing.guarantee",
-    "auto.offset.reset Offsets.Initial fromBeginning ConsumeResetOffset ?*auto.offset.reset ?*offset.reset \
-     ?start_from_beginning ?begin_offset ?offset_reset_policy ?StartOffset",
+    "auto.offset.reset Offsets.Initial fromBeginning ConsumeResetOffset ?*auto.offset.reset \
+     ?*offset.reset ?start_from_beginning ?begin_offset ?offset_reset_policy ?StartOffset",
     "ConsumeStartOffset",
     // The calls by which an application takes records, hands them on, or says that they are done.
-    "?handler ?*poll ?*consume ?*consume.claim ?*poll.fetches ?*poll.records ?*read.message ?KafkaListener ?eachMessage \
-     ?eachBatch ?*submit ?*commit ?*commit.sync ?*commit.async ?*commit.message ?*commit.offsets ?*commit.records \
-     ?*commit.uncommitted.offsets ?*mark.message ?*mark.offset ?*store.offset ?*store.offsets ?*store.message \
-     ?*acknowledge ?*seek ?*seek.to.end",
+    "?handler ?*poll ?*consume ?*consume.claim ?*poll.fetches ?*poll.records ?*read.message \
+     ?KafkaListener ?eachMessage ?eachBatch ?*submit ?*commit ?*commit.sync ?*commit.async \
+     ?*commit.message ?*commit.offsets ?*commit.records ?*commit.uncommitted.offsets \
+     ?*mark.message ?*mark.offset ?*store.offset ?*store.offsets ?*store.message ?*acknowledge \
+     ?*seek ?*seek.to.end",
     // Groups
-    "partition.assignment.strategy Group.Rebalance.Strategy Group.Rebalance.GroupStrategies partitionAssigners \
-     kgo.Balancers",
+    "partition.assignment.strategy Group.Rebalance.Strategy Group.Rebalance.GroupStrategies \
+     partitionAssigners kgo.Balancers",
     "kgo.ServerSideBalancer",
     "group.instance.id kgo.InstanceID",
     "session.timeout.ms ?sessionTimeout ?session_timeout_seconds Group.Session.Timeout",

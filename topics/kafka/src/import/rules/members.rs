@@ -1,6 +1,8 @@
 //! Who reads, and who does not.
 
-use super::advice::{BUSY_OR_WAITING, adding_partitions, describe_group, describe_topic, second_run};
+use super::advice::{
+    BUSY_OR_WAITING, adding_partitions, describe_group, describe_topic, second_run,
+};
 use super::{LARGE_LAG, MARKER_LAG, cells, named, runs, topics, with_lag};
 use crate::import::columns::Column;
 use crate::import::facts::{Group, Partition, by_topic, lag, readers, written};
@@ -14,7 +16,8 @@ fn is_unread(row: &Partition) -> bool {
 }
 
 fn waiting(head: String, causes: &str, rows: &[&Partition]) -> Finding {
-    let rank = if rows.iter().any(|row| row.lag > Some(MARKER_LAG)) { Rank::Fault } else { Rank::Risk };
+    let rank =
+        if rows.iter().any(|row| row.lag > Some(MARKER_LAG)) { Rank::Fault } else { Rank::Risk };
     let finding = Finding::new(rank, head)
         .lesson("kafka/crash.9")
         .on(cells(rows, &[Column::Partition, Column::Member, Column::Owner]));
@@ -25,20 +28,32 @@ fn waiting(head: String, causes: &str, rows: &[&Partition]) -> Finding {
 }
 
 pub fn shared_ids(group: &Group) -> Option<Finding> {
-    let finding = Finding::risk("Rows with the same consumer id have different hosts or client ids.")
-        .because("The ids may be masked or cut off. These rows count as different consumers, and there may be more.");
+    let finding =
+        Finding::risk("Rows with the same consumer id have different hosts or client ids.")
+            .because(
+                "The ids may be masked or cut off. These rows count as different consumers, and \
+                 there may be more.",
+            );
     Some(finding.on([group.now.shared_id?]))
 }
 
 pub fn is_rebalancing(group: &Group) -> Option<Finding> {
-    let finding = Finding::fault("The group is rebalancing.").on([group.now.rebalance()?]).check(format!(
-        "{} should say Stable within seconds: print it again when it is stable. If not, the consumers’ logs show whether one keeps restarting or exceeds max.poll.interval.ms.",
-        describe_group(group, " --state")
-    ));
+    let finding =
+        Finding::fault("The group is rebalancing.").on([group.now.rebalance()?]).check(format!(
+            "{} should say Stable within seconds: print it again when it is stable. If not, the \
+             consumers’ logs show whether one keeps restarting or exceeds max.poll.interval.ms.",
+            describe_group(group, " --state")
+        ));
     let Some(rows) = group.rows_where(is_unread) else { return Some(finding) };
-    let (members, unread) = (count(group.now.consumers(), "member"), count(rows.len(), "partition"));
-    let with = if lag(&rows) > 0 { format!(", with a lag of {}", number(lag(&rows))) } else { String::new() };
-    let finding = finding.because(format!("It lists {members}, and no consumer for {unread}{with}."));
+    let (members, unread) =
+        (count(group.now.consumers(), "member"), count(rows.len(), "partition"));
+    let with = if lag(&rows) > 0 {
+        format!(", with a lag of {}", number(lag(&rows)))
+    } else {
+        String::new()
+    };
+    let finding =
+        finding.because(format!("It lists {members}, and no consumer for {unread}{with}."));
     Some(if with.is_empty() { finding } else { with_lag(finding, &rows) })
 }
 
@@ -48,20 +63,30 @@ pub fn has_none(group: &Group) -> Option<Finding> {
     }
     let rows = group.rows();
     let what = if rows.is_empty() { "anything".into() } else { topics(&rows) };
-    let causes =
-        "The consumers have stopped or were removed, or they use assign(), as Flink does, and are never listed.";
-    let meaning = "If the offsets move, a client is reading. If not, the consumers’ logs show why they left.";
+    let causes = "The consumers have stopped or were removed, or they use assign(), as Flink \
+                  does, and are never listed.";
+    let meaning =
+        "If the offsets move, a client is reading. If not, the consumers’ logs show why they left.";
     let finding = waiting(format!("The group has no members to read {what}."), causes, &rows);
-    Some(finding.on(group.now.state.or(group.now.message).map(|it| it.at)).check(second_run(group, meaning)))
+    Some(
+        finding
+            .on(group.now.state.or(group.now.message).map(|it| it.at))
+            .check(second_run(group, meaning)),
+    )
 }
 
 pub fn partitions_without_reader(group: &Group) -> Option<Finding> {
-    let rows = group.rows_where(is_unread).filter(|_| group.now.consumers() > 0 && group.now.rebalance().is_none())?;
-    let is_partly_read = |rows: &[&Partition]| rows.iter().any(|row| is_unread(row)) && !readers(rows).is_empty();
+    let rows = group
+        .rows_where(is_unread)
+        .filter(|_| group.now.consumers() > 0 && group.now.rebalance().is_none())?;
+    let is_partly_read =
+        |rows: &[&Partition]| rows.iter().any(|row| is_unread(row)) && !readers(rows).is_empty();
     let causes = if by_topic(&group.rows()).any(is_partly_read) {
-        "Other partitions of the topic are assigned, so a handover may be under way, or the members have old metadata."
+        "Other partitions of the topic are assigned, so a handover may be under way, or the \
+         members have old metadata."
     } else {
-        "Its consumers are down, or the group no longer subscribes to it and only the old offsets remain."
+        "Its consumers are down, or the group no longer subscribes to it and only the old offsets \
+         remain."
     };
     let check = format!(
         "{} shows which consumers are there now, and what each reads.",
@@ -70,19 +95,27 @@ pub fn partitions_without_reader(group: &Group) -> Option<Finding> {
     Some(waiting(format!("No member reads {}.", named(&rows)), causes, &rows).check(check))
 }
 
-/// Adds the causes of a `difference` between two members' numbers of partitions that the paste leaves possible.
+/// Adds the causes of a `difference` between two members' numbers of partitions that the paste
+/// leaves possible.
 fn explain_assignment(finding: Finding, group: &Group, difference: u64) -> Finding {
     let names = group.history.keys().chain(group.now.assigned.keys()).map(|key| &key.0);
     let topics = BTreeSet::from_iter(names.filter(|name| !name.is_empty())).len() as u64;
-    let finding = finding
-        .lesson("kafka/group.3")
-        .check(format!("{} shows the assignor, and whether the group is stable.", describe_group(group, " --state")));
+    let finding = finding.lesson("kafka/group.3").check(format!(
+        "{} shows the assignor, and whether the group is stable.",
+        describe_group(group, " --state")
+    ));
     if topics == 1 {
-        return finding.because("Kafka’s assignors divide a single topic evenly among its subscribers. So the assignor may be a custom one, a rebalance unfinished, or the paste incomplete.");
+        return finding.because(
+            "Kafka’s assignors divide a single topic evenly among its subscribers. So the \
+             assignor may be a custom one, a rebalance unfinished, or the paste incomplete.",
+        );
     }
     // Range gives a member at most one extra partition of each topic.
-    if (1..difference).contains(&topics) || group.now.strategy.as_ref().is_some_and(|name| name != "range") {
-        return finding.because("The members may have different subscriptions, or a custom assignor.");
+    if (1..difference).contains(&topics)
+        || group.now.strategy.as_ref().is_some_and(|name| name != "range")
+    {
+        return finding
+            .because("The members may have different subscriptions, or a custom assignor.");
     }
     finding.because("The range assignor does that with several topics, and so do different subscriptions.").decision(
         "Whether to replace range by CooperativeStickyAssignor, or under KIP-848 by group.remote.assignor=uniform.",
@@ -97,12 +130,24 @@ pub fn idle(group: &Group) -> Option<Finding> {
     if loads.is_empty() || busy >= all || group.now.rebalance().is_some() {
         return None;
     }
-    let listed = group.now.members.iter().filter(|(id, _)| loads.get(id.as_str()) == Some(&0)).map(|(_, it)| it.at);
-    let head = format!("The paste shows no partition for {} of {}.", number(all - busy), count(all, "consumer"));
-    let finding = Finding::new(if busy == 0 { Rank::Fault } else { Rank::Note }, head).lesson("kafka/group.6");
+    let listed = group
+        .now
+        .members
+        .iter()
+        .filter(|(id, _)| loads.get(id.as_str()) == Some(&0))
+        .map(|(_, it)| it.at);
+    let head = format!(
+        "The paste shows no partition for {} of {}.",
+        number(all - busy),
+        count(all, "consumer")
+    );
+    let finding = Finding::new(if busy == 0 { Rank::Fault } else { Rank::Note }, head)
+        .lesson("kafka/group.6");
     let topic = describe_topic(group.rows().first().map_or("", |row| &row.topic));
     let finding = match *loads.values().max()? {
-        0 => finding.check(format!("With the consumers’ credentials, {topic} shows whether they can see their topic.")),
+        0 => finding.check(format!(
+            "With the consumers’ credentials, {topic} shows whether they can see their topic."
+        )),
         1 => finding
             .because("Consumers beyond the number of partitions stand by, which does no harm.")
             .check(format!("{topic} shows how many partitions there are.")),
@@ -114,15 +159,28 @@ pub fn idle(group: &Group) -> Option<Finding> {
 pub fn whole_topics(group: &Group) -> Option<Finding> {
     let all = group.rows_where(|row| row.reader.is_some() && row.has_offsets)?;
     let (id, rows) = group.by_reader().into_iter().max_by_key(|(_, rows)| written(rows))?;
-    let is_divisible = by_topic(&rows).any(|rows| rows.len() > 1) && readers(&all).len() > 1 && written(&all) > 0;
-    if !is_divisible || group.now.has_cut_ids || by_topic(&all).any(|rows| readers(rows).len() > 1) {
+    let is_divisible =
+        by_topic(&rows).any(|rows| rows.len() > 1) && readers(&all).len() > 1 && written(&all) > 0;
+    if !is_divisible || group.now.has_cut_ids || by_topic(&all).any(|rows| readers(rows).len() > 1)
+    {
         return None;
     }
     let share = percent(written(&rows) as f64 / written(&all) as f64);
     let finding = Finding::note("Each topic is wholly on one consumer.")
-        .because(format!("The partitions of “{}” got {share} of all records. The subscriptions may differ, or a sticky assignor balances only the number of partitions.", shorten(id)))
-        .check(format!("{} shows the assignor. With range or roundrobin, the subscriptions differ.", describe_group(group, " --state")));
-    Some(finding.lesson("kafka/group.3").on(cells(&rows, &[Column::Member, Column::Owner, Column::End])))
+        .because(format!(
+            "The partitions of “{}” got {share} of all records. The subscriptions may differ, or \
+             a sticky assignor balances only the number of partitions.",
+            shorten(id)
+        ))
+        .check(format!(
+            "{} shows the assignor. With range or roundrobin, the subscriptions differ.",
+            describe_group(group, " --state")
+        ));
+    Some(
+        finding
+            .lesson("kafka/group.3")
+            .on(cells(&rows, &[Column::Member, Column::Owner, Column::End])),
+    )
 }
 
 pub fn uneven_load(group: &Group) -> Option<Finding> {
@@ -131,8 +189,11 @@ pub fn uneven_load(group: &Group) -> Option<Finding> {
     if most - least <= 1 || group.now.has_cut_ids || group.now.rebalance().is_some() {
         return None;
     }
-    let head =
-        format!("The partitions are divided unevenly: one consumer has {}, another {}.", number(most), number(least));
+    let head = format!(
+        "The partitions are divided unevenly: one consumer has {}, another {}.",
+        number(most),
+        number(least)
+    );
     Some(explain_assignment(Finding::note(head).on_field("CONSUMER-ID"), group, most - least))
 }
 
@@ -144,11 +205,16 @@ pub fn room_for_more(group: &Group) -> Option<Finding> {
     let most = *readers(&rows).iter().filter_map(|id| loads.get(id)).max()?;
     let finding = if most == 1 {
         let finding = Finding::note("More consumers alone will not help.");
-        adding_partitions(finding.because("Each partition that lags already has one to itself.").check(BUSY_OR_WAITING))
+        adding_partitions(
+            finding
+                .because("Each partition that lags already has one to itself.")
+                .check(BUSY_OR_WAITING),
+        )
     } else if rows.len() > readers(&rows).len() && !group.now.has_cut_ids {
         Finding::note("More consumers could share the work.")
             .because(format!(
-                "A consumer that lags reads {}. Sharing helps only if it is busy, and each join causes a rebalance.",
+                "A consumer that lags reads {}. Sharing helps only if it is busy, and each join \
+                 causes a rebalance.",
                 count(most, "partition")
             ))
             .check(BUSY_OR_WAITING)
@@ -160,5 +226,8 @@ pub fn room_for_more(group: &Group) -> Option<Finding> {
 
 pub fn without_offsets(group: &Group) -> Option<Finding> {
     let finding = Finding::note("The paste has no offsets, so the lag is unknown.");
-    group.history.is_empty().then(|| finding.check(format!("{} prints them.", describe_group(group, ""))))
+    group
+        .history
+        .is_empty()
+        .then(|| finding.check(format!("{} prints them.", describe_group(group, ""))))
 }

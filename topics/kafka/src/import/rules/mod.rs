@@ -1,4 +1,5 @@
-//! The findings about a group. `runs` compares several runs of the tool, and `brokers` judges replicas.
+//! The findings about a group. `runs` compares several runs of the tool, and `brokers` judges
+//! replicas.
 
 mod advice;
 pub mod brokers;
@@ -45,7 +46,8 @@ pub const RULES: &[Rule<Group>] = &[
 /// A smaller lag is usual between two commits.
 const NOTABLE_LAG: u64 = 100;
 const LARGE_LAG: u64 = 1_000;
-/// The lag that the markers of transactions can leave in a partition which has been read to its end.
+/// The lag that the markers of transactions can leave in a partition which has been read to its
+/// end.
 const MARKER_LAG: u64 = 2;
 const MAX_NAMED: usize = 4;
 
@@ -55,7 +57,8 @@ fn cells(rows: &[&Partition], columns: &[Column]) -> Vec<Span> {
 
 /// For a finding that says the lag of these rows.
 fn with_lag(finding: Finding, rows: &[&Partition]) -> Finding {
-    let lags = Vec::from_iter(rows.iter().filter(|row| row.lag.is_some()).map(|row| row.at(Column::Lag)));
+    let lags =
+        Vec::from_iter(rows.iter().filter(|row| row.lag.is_some()).map(|row| row.at(Column::Lag)));
     if lags.is_empty() || lags.contains(&Span::default()) {
         return finding.on(cells(rows, &[Column::Partition]));
     }
@@ -64,7 +67,11 @@ fn with_lag(finding: Finding, rows: &[&Partition]) -> Finding {
 
 pub fn topics(rows: &[&Partition]) -> String {
     let names = Vec::from_iter(by_topic(rows).map(|rows| format!("“{}”", shorten(&rows[0].topic))));
-    if names.len() > 1 && names.concat().len() > 50 { count(names.len(), "topic") } else { listed(&names) }
+    if names.len() > 1 && names.concat().len() > 50 {
+        count(names.len(), "topic")
+    } else {
+        listed(&names)
+    }
 }
 
 /// “partitions 2 and 3 of “orders””, or “12 partitions of 5 topics”.
@@ -73,19 +80,26 @@ fn named(rows: &[&Partition]) -> String {
         return format!("{} of {}", count(rows.len(), "partition"), topics(rows));
     }
     let numbers = Vec::from_iter(rows.iter().map(|row| row.number.to_string()));
-    format!("partition{} {} of {}", if rows.len() == 1 { "" } else { "s" }, listed(&numbers), topics(rows))
+    format!(
+        "partition{} {} of {}",
+        if rows.len() == 1 { "" } else { "s" },
+        listed(&numbers),
+        topics(rows)
+    )
 }
 
 /// A group without members, all of whose topics a live group reads.
 pub fn left_over(group: &Group, all: &[Group]) -> Option<Finding> {
-    let rows = group.rows_where(|row| row.lag > Some(0)).filter(|_| members::has_none(group).is_some())?;
+    let rows =
+        group.rows_where(|row| row.lag > Some(0)).filter(|_| members::has_none(group).is_some())?;
     let reads_all = |other: &&Group| {
         let has_topic = |topic: &String| other.now.partitions.contains_key(&(topic.clone(), 0));
         !other.now.members.is_empty() && by_topic(&rows).all(|rows| has_topic(&rows[0].topic))
     };
     let live = shorten(&all.iter().find(reads_all)?.name);
-    let finding = Finding::note(format!("It may be left over, because “{live}” reads the same topics."));
-    let reason =
-        "If both are one application, a consumer that starts with the old group.id processes its whole lag again.";
+    let finding =
+        Finding::note(format!("It may be left over, because “{live}” reads the same topics."));
+    let reason = "If both are one application, a consumer that starts with the old group.id \
+                  processes its whole lag again.";
     Some(finding.because(reason).on(cells(&rows, &[Column::Lag])))
 }

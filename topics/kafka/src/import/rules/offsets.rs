@@ -13,18 +13,39 @@ const FEW_RECORDS: u64 = 5;
 
 pub fn beyond_the_end(group: &Group) -> Option<Finding> {
     let rows = group.rows_where(|row| row.end.is_some() && row.committed > row.end)?;
-    let worst = rows.iter().max_by_key(|row| row.committed.zip(row.end).map(|(at, end)| at - end))?;
-    let finding = Finding::fault(format!("The commit is beyond the end of the log in {}.", named(&rows)))
-        .because(format!("It is at {}, and the log ends at {}. The log was truncated or created anew, or a wrong offset was committed, so records may be skipped.", number(worst.committed?), number(worst.end?)))
-        .check(second_run(group, "A small gap that vanishes can come from sampling the two at different moments."));
-    Some(moving_offsets(finding).quoting(worst.at(Committed)).quoting(worst.at(End)).on(cells(&rows, &[Lag])))
+    let worst =
+        rows.iter().max_by_key(|row| row.committed.zip(row.end).map(|(at, end)| at - end))?;
+    let finding =
+        Finding::fault(format!("The commit is beyond the end of the log in {}.", named(&rows)))
+            .because(format!(
+                "It is at {}, and the log ends at {}. The log was truncated or created anew, or a \
+                 wrong offset was committed, so records may be skipped.",
+                number(worst.committed?),
+                number(worst.end?)
+            ))
+            .check(second_run(
+                group,
+                "A small gap that vanishes can come from sampling the two at different moments.",
+            ));
+    Some(
+        moving_offsets(finding)
+            .quoting(worst.at(Committed))
+            .quoting(worst.at(End))
+            .on(cells(&rows, &[Lag])),
+    )
 }
 
 pub fn before_the_start(group: &Group) -> Option<Finding> {
     let rows = group.rows_where(|row| row.committed.is_some() && row.committed < row.start)?;
     let finding = Finding::fault(format!("Unread records may be gone from {}.", named(&rows)))
-        .because("The committed offset is before the start of the log. A consumer goes on where auto.offset.reset says: “latest”, the default, also skips the records that are left.")
-        .check(format!("{} shows retention.ms and retention.bytes, unless they have their defaults.", describe_topic(&rows[0].topic)));
+        .because(
+            "The committed offset is before the start of the log. A consumer goes on where \
+             auto.offset.reset says: “latest”, the default, also skips the records that are left.",
+        )
+        .check(format!(
+            "{} shows retention.ms and retention.bytes, unless they have their defaults.",
+            describe_topic(&rows[0].topic)
+        ));
     Some(finding.on(cells(&rows, &[Committed, Start])))
 }
 
@@ -32,12 +53,23 @@ pub fn uncommitted(group: &Group) -> Option<Finding> {
     let all = group.rows_where(|row| row.committed.is_none())?;
     let Some(rows) = group.rows_where(|row| row.committed.is_none() && row.end != Some(0)) else {
         let finding = Finding::note(format!("Nothing was ever written to {}.", named(&all)));
-        return Some(finding.because("So there is no commit and no lag to show.").on(cells(&all, &[Committed, End])));
+        return Some(
+            finding
+                .because("So there is no commit and no lag to show.")
+                .on(cells(&all, &[Committed, End])),
+        );
     };
     let finding = Finding::risk(format!("The group has no committed offset for {}.", named(&rows)))
-        .because("So the lag there is unknown, and a new consumer starts where auto.offset.reset says: with “latest”, the default, a restart skips unread records.")
+        .because(
+            "So the lag there is unknown, and a new consumer starts where auto.offset.reset says: \
+             with “latest”, the default, a restart skips unread records.",
+        )
         .lesson("kafka/logs.6")
-        .check(second_run(group, "If the log grows and no offset appears, nobody commits there. Otherwise the partition may be quiet, or its offset has expired."));
+        .check(second_run(
+            group,
+            "If the log grows and no offset appears, nobody commits there. Otherwise the \
+             partition may be quiet, or its offset has expired.",
+        ));
     Some(finding.on(cells(&rows, &[Number, Committed])))
 }
 
@@ -45,12 +77,19 @@ pub fn unknown_end(group: &Group) -> Option<Finding> {
     let rows = group.rows_where(|row| row.committed.is_some() && row.end.is_none())?;
     let finding = Finding::risk(format!("The lag of {} is unknown.", named(&rows)))
         .because("The end of the log is missing.")
-        .check(format!("{} shows whether the topic exists and has its leaders.", describe_topic(&rows[0].topic)));
+        .check(format!(
+            "{} shows whether the topic exists and has its leaders.",
+            describe_topic(&rows[0].topic)
+        ));
     Some(finding.on(cells(&rows, &[Number, End])))
 }
 
 /// The partitions above the highest wide gap between their values, if those reach `least`.
-fn outliers<'a>(rows: &[&'a Partition], value: fn(&Partition) -> Option<u64>, least: u64) -> Vec<&'a Partition> {
+fn outliers<'a>(
+    rows: &[&'a Partition],
+    value: fn(&Partition) -> Option<u64>,
+    least: u64,
+) -> Vec<&'a Partition> {
     let mut values = Vec::from_iter(rows.iter().filter_map(|row| value(row)));
     values.sort_unstable();
     let gap = values.windows(2).rfind(|pair| pair[1] >= least && pair[1] / OUTLIER >= pair[0]);
@@ -59,16 +98,20 @@ fn outliers<'a>(rows: &[&'a Partition], value: fn(&Partition) -> Option<u64>, le
 
 /// The partitions that stand out in their topics, if they have most of the group's lag.
 fn lag_outliers(group: &Group) -> Vec<&Partition> {
-    let read = group.rows_where(|row| row.reader.is_some() || !row.has_reader_column).unwrap_or_default();
-    let rows = Vec::from_iter(by_topic(&read).flat_map(|rows| outliers(rows, |row| row.lag, NOTABLE_LAG)));
+    let read =
+        group.rows_where(|row| row.reader.is_some() || !row.has_reader_column).unwrap_or_default();
+    let rows =
+        Vec::from_iter(by_topic(&read).flat_map(|rows| outliers(rows, |row| row.lag, NOTABLE_LAG)));
     if lag(&rows) > lag(&group.rows()) / 2 { rows } else { Vec::new() }
 }
 
 pub fn uneven_lag(group: &Group) -> Option<Finding> {
     let (all, rows) = (group.rows(), Some(lag_outliers(group)).filter(|rows| !rows.is_empty())?);
     let slow = readers(&rows);
-    let of_slow = all.iter().filter(|row| row.reader.as_deref().is_some_and(|id| slow.contains(id))).count();
-    let hot = by_topic(&all).flat_map(|rows| outliers(rows, |row| row.end.filter(|_| row.has_offsets), NOTABLE_LAG));
+    let of_slow =
+        all.iter().filter(|row| row.reader.as_deref().is_some_and(|id| slow.contains(id))).count();
+    let hot = by_topic(&all)
+        .flat_map(|rows| outliers(rows, |row| row.end.filter(|_| row.has_offsets), NOTABLE_LAG));
     let cause = if lag(&Vec::from_iter(hot)) >= lag(&rows) {
         " Far more was written there, too, as with a hot key."
     } else if slow.len() == 1 && of_slow == rows.len() {
@@ -76,15 +119,13 @@ pub fn uneven_lag(group: &Group) -> Option<Finding> {
     } else {
         ""
     };
-    let mut finding = Finding::risk(format!("Most of the lag is in {}.", named(&rows))).because(format!(
-        "That is {} of {}.{cause}",
-        number(lag(&rows)),
-        number(lag(&all))
-    ));
+    let mut finding = Finding::risk(format!("Most of the lag is in {}.", named(&rows)))
+        .because(format!("That is {} of {}.{cause}", number(lag(&rows)), number(lag(&all))));
     if group.runs() == 1 {
         finding = finding.check(second_run(
             group,
-            "If the offset stands still, the consumer is stuck or commits rarely. If it moves, the consumer is slow or a key is hot.",
+            "If the offset stands still, the consumer is stuck or commits rarely. If it moves, \
+             the consumer is slow or a key is hot.",
         ));
     }
     Some(with_lag(finding, &rows).on(cells(&rows, &[Number, Member])))
@@ -92,57 +133,84 @@ pub fn uneven_lag(group: &Group) -> Option<Finding> {
 
 pub fn uneven_writes(group: &Group) -> Option<Finding> {
     let all = group.rows_where(|row| row.has_offsets)?;
-    let rows = Vec::from_iter(by_topic(&all).flat_map(|rows| outliers(rows, |row| row.end, FEW_RECORDS)));
+    let rows =
+        Vec::from_iter(by_topic(&all).flat_map(|rows| outliers(rows, |row| row.end, FEW_RECORDS)));
     let is_all = all.iter().filter(|row| row.end != Some(0)).count() == rows.len();
-    let (how_much, others) = if is_all { ("Everything", ", and nothing") } else { ("Far more", " than") };
-    let finding = Finding::note(format!("{how_much} was written to {}{others} to the others.", named(&rows)))
-        .lesson("kafka/logs.4")
-        .because("The producer’s keys or its partitioner are uneven, or the other partitions are newer.");
-    (!rows.is_empty() && group.runs() == 1 && group.now.rebalance().is_none()).then(|| finding.on(cells(&rows, &[End])))
+    let (how_much, others) =
+        if is_all { ("Everything", ", and nothing") } else { ("Far more", " than") };
+    let finding =
+        Finding::note(format!("{how_much} was written to {}{others} to the others.", named(&rows)))
+            .lesson("kafka/logs.4")
+            .because(
+                "The producer’s keys or its partitioner are uneven, or the other partitions are \
+                 newer.",
+            );
+    (!rows.is_empty() && group.runs() == 1 && group.now.rebalance().is_none())
+        .then(|| finding.on(cells(&rows, &[End])))
 }
 
 pub fn lag_in_missing_rows(group: &Group) -> Option<Finding> {
     let shown = lag(&group.rows());
     let total = group.now.total_lag.filter(|total| total.value > shown)?;
-    let finding = Finding::risk("There is lag in rows that are not in the paste.").because(format!(
-        "The total is {}, and the rows have {}.",
-        number(total.value),
-        number(shown)
-    ));
+    let finding = Finding::risk("There is lag in rows that are not in the paste.").because(
+        format!("The total is {}, and the rows have {}.", number(total.value), number(shown)),
+    );
     Some(finding.quoting(total.at))
 }
 
 pub fn transaction_markers(group: &Group) -> Option<Finding> {
     let rows = group.rows_where(|row| row.lag > Some(0))?;
-    let finding = Finding::note(format!("The lag of {} may be only transaction markers.", number(lag(&rows))))
-        .because("A transaction ends with a marker that takes an offset but reaches no consumer, so a lag of 1 or 2 in a partition can stay.")
-        .check("Look for transactional.id in the producer’s settings. Without it, a lasting lag means unread records, or commits of the last offset read instead of the next one.");
+    let finding = Finding::note(format!(
+        "The lag of {} may be only transaction markers.",
+        number(lag(&rows))
+    ))
+    .because(
+        "A transaction ends with a marker that takes an offset but reaches no consumer, so a lag \
+         of 1 or 2 in a partition can stay.",
+    )
+    .check(
+        "Look for transactional.id in the producer’s settings. Without it, a lasting lag means \
+         unread records, or commits of the last offset read instead of the next one.",
+    );
     rows.iter().all(|row| row.lag <= Some(MARKER_LAG)).then(|| with_lag(finding, &rows))
 }
 
 pub fn is_behind(group: &Group) -> Option<Finding> {
-    group.rows_where(|row| row.lag > Some(MARKER_LAG) && (row.reader.is_some() || !row.has_reader_column))?;
+    group.rows_where(|row| {
+        row.lag > Some(MARKER_LAG) && (row.reader.is_some() || !row.has_reader_column)
+    })?;
     let rows = group.rows_where(|row| row.lag > Some(0)).filter(|_| !runs::shows_trend(group))?;
     let worst = *rows.iter().max_by_key(|row| row.lag)?;
     if !lag_outliers(group).is_empty() {
         return None;
     }
     let rank = if lag(&rows) >= LARGE_LAG { Rank::Risk } else { Rank::Note };
-    let mut finding =
-        Finding::new(rank, format!("The group is {} behind on {}.", count(lag(&rows), "record"), topics(&rows)));
+    let mut finding = Finding::new(
+        rank,
+        format!("The group is {} behind on {}.", count(lag(&rows), "record"), topics(&rows)),
+    );
     if rows.len() > 1 {
-        finding = finding.because(format!("The largest lag is {}, in {}.", number(worst.lag?), named(&[worst])));
+        finding = finding.because(format!(
+            "The largest lag is {}, in {}.",
+            number(worst.lag?),
+            named(&[worst])
+        ));
     }
     if group.runs() == 1 {
-        finding = finding.check(second_run(group, "That shows whether it is stuck, too slow or keeping up."));
+        finding = finding
+            .check(second_run(group, "That shows whether it is stuck, too slow or keeping up."));
     }
     Some(with_lag(finding, &rows))
 }
 
 pub fn no_lag(group: &Group) -> Option<Finding> {
     let rows = group.rows_where(|row| row.committed.is_some() || row.end != Some(0))?;
-    let is_all_known = !group.is_doubtful && group.now.total_lag.is_none_or(|total| total.value == 0);
-    let finding = Finding::note("These partitions have no lag.")
-        .because("The group has committed the end of each log, so it gets only new records. A commit does not prove that a record was processed.");
-    (is_all_known && rows.iter().all(|row| row.lag == Some(0))).then(|| finding.on(cells(&rows, &[Lag])))
+    let is_all_known =
+        !group.is_doubtful && group.now.total_lag.is_none_or(|total| total.value == 0);
+    let finding = Finding::note("These partitions have no lag.").because(
+        "The group has committed the end of each log, so it gets only new records. A commit does \
+         not prove that a record was processed.",
+    );
+    (is_all_known && rows.iter().all(|row| row.lag == Some(0)))
+        .then(|| finding.on(cells(&rows, &[Lag])))
 }

@@ -1,5 +1,5 @@
-//! Kafka's assignors, which decide which member of a group reads which partition. The client's assignors run in the
-//! group's leader, the server's in the group coordinator (KIP-848).
+//! Kafka's assignors, which decide which member of a group reads which partition. The client's
+//! assignors run in the group's leader, the server's in the group coordinator (KIP-848).
 
 mod range;
 mod roundrobin;
@@ -17,8 +17,8 @@ pub struct Topic {
     pub name: String,
     /// The number of partitions. If a topic has none, the client's assignors treat it as unknown.
     pub partitions: u32,
-    /// The topic's id. The server's assignors iterate over a hash set of ids; without ids, topics are in the order of
-    /// the list.
+    /// The topic's id. The server's assignors iterate over a hash set of ids; without ids, topics
+    /// are in the order of the list.
     pub id: Option<Uuid>,
 }
 
@@ -30,11 +30,11 @@ pub struct Member {
     pub instance: Option<String>,
     /// The topics that the member subscribes to, as indexes into the list of topics.
     pub topics: Vec<u16>,
-    /// The partitions that the member claims to own, in its own order. For the server's assignors, these are the
-    /// partitions of its previous target assignment.
+    /// The partitions that the member claims to own, in its own order. For the server's assignors,
+    /// these are the partitions of its previous target assignment.
     pub owned: Vec<Tp>,
-    /// The generation in which the member owned the partitions in `owned`; −1 if there is none. The server's assignors
-    /// ignore it.
+    /// The generation in which the member owned the partitions in `owned`; −1 if there is none. The
+    /// server's assignors ignore it.
     pub generation: i32,
 }
 
@@ -45,23 +45,24 @@ pub enum Protocol {
     Eager,
     /// Members give up only the partitions that move to another member (KIP-429).
     Cooperative,
-    /// The group coordinator reconciles each member with its target assignment individually (KIP-848).
+    /// The group coordinator reconciles each member with its target assignment individually
+    /// (KIP-848).
     Consumer,
 }
 
-/// An assignor, which users choose with `partition.assignment.strategy` or `group.remote.assignor`. Racks are ignored
-/// here.
+/// An assignor, which users choose with `partition.assignment.strategy` or `group.remote.assignor`.
+/// Racks are ignored here.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Assignor {
-    /// The client's range assignor: each member gets a range of the partitions of each topic. This is the client's
-    /// default; the second assignor in the default list is cooperative-sticky.
+    /// The client's range assignor: each member gets a range of the partitions of each topic. This
+    /// is the client's default; the second assignor in the default list is cooperative-sticky.
     Range,
     /// The client's round-robin assignor: deals out the partitions to the members in turn.
     RoundRobin,
     /// The client's sticky assignor: balanced, and moves as few partitions as possible.
     Sticky,
-    /// The client's cooperative-sticky assignor. It works like `Sticky`, but a partition that moves is assigned to
-    /// nobody until its owner has given it up.
+    /// The client's cooperative-sticky assignor. It works like `Sticky`, but a partition that moves
+    /// is assigned to nobody until its owner has given it up.
     CooperativeSticky,
     /// The server's default assignor: balanced, and moves as few partitions as possible.
     Uniform,
@@ -104,9 +105,9 @@ impl Assignor {
     }
 }
 
-/// Returns each member's partitions, indexed like `members`, in the order in which Kafka would list them. The order of
-/// `members` also sets the insertion order of the Java hash map that client-side assignors iterate over. Subscriptions
-/// to unknown topics are ignored.
+/// Returns each member's partitions, indexed like `members`, in the order in which Kafka would list
+/// them. The order of `members` also sets the insertion order of the Java hash map that client-side
+/// assignors iterate over. Subscriptions to unknown topics are ignored.
 pub fn assign(assignor: Assignor, topics: &[Topic], members: &[Member]) -> Vec<Vec<Tp>> {
     assign_with(assignor, topics, members, Details::default())
 }
@@ -114,17 +115,22 @@ pub fn assign(assignor: Assignor, topics: &[Topic], members: &[Member]) -> Vec<V
 /// Optional input of an assignor.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Details<'a> {
-    /// The order in which a server's assignor iterates over topics. If it is `None`, the order is that of a Java hash
-    /// set of the topics' ids.
+    /// The order in which a server's assignor iterates over topics. If it is `None`, the order is
+    /// that of a Java hash set of the topics' ids.
     pub topic_order: Option<&'a [u16]>,
-    /// For the sticky assignor: the generation with which each member joined, if it differs from the generation of its
-    /// claims. A member that was removed from the group joins with −1, and still claims its old partitions with their
-    /// old generation.
+    /// For the sticky assignor: the generation with which each member joined, if it differs from
+    /// the generation of its claims. A member that was removed from the group joins with −1, and
+    /// still claims its old partitions with their old generation.
     pub joined: Option<&'a [i32]>,
 }
 
 /// Like [`assign`], with the optional input in `details`.
-pub fn assign_with(assignor: Assignor, topics: &[Topic], members: &[Member], details: Details) -> Vec<Vec<Tp>> {
+pub fn assign_with(
+    assignor: Assignor,
+    topics: &[Topic],
+    members: &[Member],
+    details: Details,
+) -> Vec<Vec<Tp>> {
     let group = Group::new(topics, members);
     match assignor {
         Assignor::Range => range::assign(&group),
@@ -136,7 +142,8 @@ pub fn assign_with(assignor: Assignor, topics: &[Topic], members: &[Member], det
     }
 }
 
-/// Gives each partition a number that is unique among all topics. Partitions are numbered topic by topic.
+/// Gives each partition a number that is unique among all topics. Partitions are numbered topic by
+/// topic.
 pub(super) struct PartitionNumbers {
     starts: Vec<u32>,
 }
@@ -167,7 +174,8 @@ impl PartitionNumbers {
 
 /// A member's subscriptions, sorted and without duplicates, including unknown topics.
 fn sorted_subscriptions(member: &Member) -> Vec<(u64, u32)> {
-    let mut names: Vec<(u64, u32)> = member.topics.iter().map(|&topic| (u64::from(topic), 0)).collect();
+    let mut names: Vec<(u64, u32)> =
+        member.topics.iter().map(|&topic| (u64::from(topic), 0)).collect();
     order::sort(&mut names);
     names.dedup();
     names
@@ -180,7 +188,9 @@ fn have_same_subscriptions(a: &Member, b: &Member) -> bool {
 
 /// Whether all members subscribe to the same topics.
 pub(super) fn all_subscribe_alike(members: &[Member]) -> bool {
-    members.iter().all(|member| members.first().is_some_and(|first| have_same_subscriptions(first, member)))
+    members
+        .iter()
+        .all(|member| members.first().is_some_and(|first| have_same_subscriptions(first, member)))
 }
 
 /// A consumer group, prepared for the assignors.
@@ -217,7 +227,8 @@ impl<'a> Group<'a> {
 
     fn subscribes(&self, member: u32, topic: u16) -> bool {
         let word = self.bits.get(member as usize * self.words + usize::from(topic / 64));
-        usize::from(topic) < self.topics.len() && word.is_some_and(|word| word >> (topic % 64) & 1 == 1)
+        usize::from(topic) < self.topics.len()
+            && word.is_some_and(|word| word >> (topic % 64) & 1 == 1)
     }
 
     fn partitions(&self, topic: u16) -> u32 {
@@ -230,11 +241,13 @@ impl<'a> Group<'a> {
 
     /// The members in the iteration order of a Java `HashMap` keyed by member id.
     fn by_hash(&self) -> Vec<u32> {
-        let hashes: Vec<u32> = self.members.iter().map(|member| java::string_hash(&member.id)).collect();
+        let hashes: Vec<u32> =
+            self.members.iter().map(|member| java::string_hash(&member.id)).collect();
         java::hash_map_order(&hashes)
     }
 
-    /// The topics that the given members subscribe to, without duplicates, in the order of their first occurrence.
+    /// The topics that the given members subscribe to, without duplicates, in the order of their
+    /// first occurrence.
     fn topics_in_order(&self, members: &[u32]) -> Vec<u16> {
         let mut met = vec![false; self.topics.len()];
         let mut topics = Vec::new();
@@ -250,27 +263,32 @@ impl<'a> Group<'a> {
         topics
     }
 
-    /// Sorts topics in the order in which a Java hash map with the given capacity iterates over their names. The map's
-    /// keys are inserted in the order of `topics`.
+    /// Sorts topics in the order in which a Java hash map with the given capacity iterates over
+    /// their names. The map's keys are inserted in the order of `topics`.
     fn by_name_hash(&self, topics: &[u16], capacity: u32) -> Vec<u16> {
         let mut table = Table::new(capacity);
         for &topic in topics {
-            table.push(self.topics.get(usize::from(topic)).map_or(0, |topic| java::string_hash(&topic.name)));
+            table.push(
+                self.topics
+                    .get(usize::from(topic))
+                    .map_or(0, |topic| java::string_hash(&topic.name)),
+            );
         }
         table.walk().into_iter().filter_map(|place| topics.get(place as usize).copied()).collect()
     }
 
-    /// The subscribed topics that have partitions, in the iteration order of the group leader's Java `HashMap`.
+    /// The subscribed topics that have partitions, in the iteration order of the group leader's
+    /// Java `HashMap`.
     fn topics_by_hash(&self, members: &[u32]) -> Vec<u16> {
-        // Kafka first makes a hash set of all topic names, and then a hash map of those topics that have partitions.
-        // Both influence the order.
+        // Kafka first makes a hash set of all topic names, and then a hash map of those topics that
+        // have partitions. Both influence the order.
         let mut topics = self.by_name_hash(&self.topics_in_order(members), 16);
         topics.retain(|&topic| self.partitions(topic) > 0);
         self.by_name_hash(&topics, 16)
     }
 
-    /// The subscribed topics that have partitions, in a server-side assignor's iteration order. Kafka iterates over a
-    /// hash set of topic ids, which it builds from the set of topic names.
+    /// The subscribed topics that have partitions, in a server-side assignor's iteration order.
+    /// Kafka iterates over a hash set of topic ids, which it builds from the set of topic names.
     fn server_topic_order(&self, details: Details) -> Vec<u16> {
         let as_given: Vec<u32> = (0..self.members.len() as u32).collect();
         let mut topics = self.topics_in_order(&as_given);
@@ -281,7 +299,9 @@ impl<'a> Group<'a> {
                 left.get_mut(usize::from(topic)).into_iter().for_each(|left| *left = true);
             }
             let all = order.iter().chain(&topics).copied();
-            topics = all.filter(|&topic| left.get_mut(usize::from(topic)).is_some_and(std::mem::take)).collect();
+            topics = all
+                .filter(|&topic| left.get_mut(usize::from(topic)).is_some_and(std::mem::take))
+                .collect();
         } else {
             topics = self.by_name_hash(&topics, capacity);
         }
@@ -289,7 +309,8 @@ impl<'a> Group<'a> {
         if details.topic_order.is_none() {
             let hashes: Vec<u32> = topics.iter().map(|&topic| self.id_hash(topic)).collect();
             let order = java::walk(&hashes, java::buckets(capacity, topics.len()));
-            topics = order.into_iter().filter_map(|place| topics.get(place as usize).copied()).collect();
+            topics =
+                order.into_iter().filter_map(|place| topics.get(place as usize).copied()).collect();
         }
         topics
     }
@@ -305,7 +326,10 @@ impl<'a> Group<'a> {
         let mut subscribers: Vec<Vec<u32>> = vec![Vec::new(); self.topics.len()];
         for &member in members {
             for &topic in self.subscribed(member) {
-                subscribers.get_mut(usize::from(topic)).into_iter().for_each(|members| members.push(member));
+                subscribers
+                    .get_mut(usize::from(topic))
+                    .into_iter()
+                    .for_each(|members| members.push(member));
             }
         }
         subscribers
@@ -317,17 +341,21 @@ impl<'a> Group<'a> {
         java::sorted(&names).into_iter().map(|place| place as u16).collect()
     }
 
-    /// Sorts members: static members come first, by instance id, then the others by member id (`MemberInfo.compareTo`).
-    /// Ties stay in the order given.
+    /// Sorts members: static members come first, by instance id, then the others by member id
+    /// (`MemberInfo.compareTo`). Ties stay in the order given.
     fn by_instance(&self, members: &[u32]) -> Vec<u32> {
         let key = |place: &u32| {
             let member = self.members.get(*place as usize);
-            member.map_or((1, ""), |m| m.instance.as_deref().map_or((1, m.id.as_str()), |instance| (0, instance)))
+            member.map_or((1, ""), |m| {
+                m.instance.as_deref().map_or((1, m.id.as_str()), |instance| (0, instance))
+            })
         };
         let names: Vec<&str> = members.iter().map(|place| key(place).1).collect();
         let by_name = java::sorted(&names);
-        let keys: Vec<u64> =
-            by_name.iter().map(|&at| members.get(at as usize).map_or(1, |place| key(place).0)).collect();
+        let keys: Vec<u64> = by_name
+            .iter()
+            .map(|&at| members.get(at as usize).map_or(1, |place| key(place).0))
+            .collect();
         let at = order::sorted_indices(&keys).into_iter().filter_map(|at| by_name.get(at as usize));
         at.filter_map(|&at| members.get(at as usize).copied()).collect()
     }

@@ -13,12 +13,16 @@ pub(super) fn assign(group: &Group) -> Vec<Vec<Tp>> {
 }
 
 impl Group<'_> {
-    /// Gives each subscriber a range of a topic's partitions. If the division leaves a remainder, the first subscribers
-    /// get one partition more.
+    /// Gives each subscriber a range of a topic's partitions. If the division leaves a remainder,
+    /// the first subscribers get one partition more.
     pub(super) fn ranges(&self, topic: u16, subscribers: &[Vec<u32>], assigned: &mut [Vec<Tp>]) {
         let members = subscribers.get(usize::from(topic)).map_or(&[][..], |members| members);
         let (partitions, count) = (self.partitions(topic), members.len() as u32);
-        let (Some(each), Some(extra)) = (partitions.checked_div(count), partitions.checked_rem(count)) else { return };
+        let (Some(each), Some(extra)) =
+            (partitions.checked_div(count), partitions.checked_rem(count))
+        else {
+            return;
+        };
         let mut next = 0;
         for (&member, place) in members.iter().zip(0..) {
             let end = next + each + u32::from(place < extra);

@@ -11,14 +11,18 @@ pub(super) fn assign(group: &Group) -> Vec<Vec<Tp>> {
     }
     let turn = |member: u32| turns.get(member as usize).copied().unwrap_or(0);
     let subscribers = group.subscribers(&members);
-    // The round-robin cursor over the members. Members that do not subscribe to a partition's topic are skipped.
+    // The round-robin cursor over the members. Members that do not subscribe to a partition's topic
+    // are skipped.
     let mut next = 0;
     for topic in group.topics_by_name() {
         let subscribers = subscribers.get(usize::from(topic)).map_or(&[][..], |members| members);
         let mut at = subscribers.partition_point(|&member| turn(member) < next);
         for index in 0..group.partitions(topic) {
             let Some(&member) = subscribers.get(at).or(subscribers.first()) else { break };
-            assigned.get_mut(member as usize).into_iter().for_each(|list| list.push(Tp { topic, index }));
+            assigned
+                .get_mut(member as usize)
+                .into_iter()
+                .for_each(|list| list.push(Tp { topic, index }));
             at = if at < subscribers.len() { at + 1 } else { 1 };
             next = turn(member) + 1;
         }

@@ -1,5 +1,6 @@
-//! The group coordinator's range assignor (Kafka 4.3: `RangeAssignor` of KIP-848). It is not sticky: it computes all
-//! ranges anew each time. Static members come first, so they keep their ranges when they restart.
+//! The group coordinator's range assignor (Kafka 4.3: `RangeAssignor` of KIP-848). It is not
+//! sticky: it computes all ranges anew each time. Static members come first, so they keep their
+//! ranges when they restart.
 
 use super::{Group, Tp};
 

@@ -14,14 +14,20 @@ use explainer::words::count;
 
 impl Observation<'_> {
     /// An event whose headline is the broker's name and what it does.
-    pub(in crate::observer) fn caption_broker(&mut self, id: BrokerId, does: &str, text: &str, tone: Tone) {
+    pub(in crate::observer) fn caption_broker(
+        &mut self,
+        id: BrokerId,
+        does: &str,
+        text: &str,
+        tone: Tone,
+    ) {
         self.add_event(format!("{} {does}", broker_name(id)), text.into(), tone, Some(broker(id)));
     }
 
     pub(in crate::observer) fn caption_broker_start(&mut self, id: BrokerId) {
         let text = if self.system.cluster.broker(id).registered {
-            "The controller still has the session of the process that died. It registers the new one when that session \
-             has ended."
+            "The controller still has the session of the process that died. It registers the new \
+             one when that session has ended."
         } else {
             "It registers with the controller."
         };
@@ -32,7 +38,9 @@ impl Observation<'_> {
         let cluster = &self.system.cluster;
         let took = length(self.at.saturating_sub(cluster.broker(id).since));
         let leads = match cluster.partitions.iter().filter(|it| it.leader == Some(id)).count() {
-            0 => "It leads no partition yet: every five minutes, Kafka makes preferred leaders lead again.".to_string(),
+            0 => "It leads no partition yet: every five minutes, Kafka makes preferred leaders \
+                  lead again."
+                .to_string(),
             led => format!("It leads {}.", count(led, "partition")),
         };
         let text = format!("It took {took} to fetch what it had missed. {leads}");
@@ -40,9 +48,14 @@ impl Observation<'_> {
     }
 
     pub(in crate::observer) fn caption_never_arrived(&mut self, id: BrokerId, records: u32) {
-        let head = if records == 1 { "1 record is gone".into() } else { format!("{records} records are gone") };
+        let head = if records == 1 {
+            "1 record is gone".into()
+        } else {
+            format!("{records} records are gone")
+        };
         let text = format!(
-            "They were on the way to {} when it failed. With acks=0, producers never learn of that.",
+            "They were on the way to {} when it failed. With acks=0, producers never learn of \
+             that.",
             broker_name(id)
         );
         self.add_event(head, text, Tone::Bad, Some(broker(id)));
@@ -51,7 +64,8 @@ impl Observation<'_> {
     pub(in crate::observer) fn caption_rewound(&mut self, parts: &[PartId]) {
         if let Some(first) = parts.first() {
             let text = format!(
-                "They had read more of {} than the new leader has. They go on where its log begins to differ (KIP-320).",
+                "They had read more of {} than the new leader has. They go on where its log \
+                 begins to differ (KIP-320).",
                 self.naming().parts_named(parts)
             );
             self.add_event("Consumers go back".into(), text, Tone::Warn, Some(partition(*first)));
@@ -59,16 +73,21 @@ impl Observation<'_> {
     }
 
     pub(in crate::observer) fn caption_failed_broker(&mut self, id: BrokerId, coordinated: bool) {
-        let led: Vec<PartId> =
-            self.system.cluster.rows().filter(|part| self.system.cluster.partition(*part).leader == Some(id)).collect();
+        let led: Vec<PartId> = self
+            .system
+            .cluster
+            .rows()
+            .filter(|part| self.system.cluster.partition(*part).leader == Some(id))
+            .collect();
         let detect = self.system.settings.broker_session_timeout.0;
         let mut text = match led.len() {
             0 => format!(
-                "It led no partition, but leaders wait for its replicas until the controller has had no heartbeat from \
-                 it for {detect} s."
+                "It led no partition, but leaders wait for its replicas until the controller has \
+                 had no heartbeat from it for {detect} s."
             ),
             _ => format!(
-                "It led {}. Nobody can write or read there until the controller notices the crash, after {detect} s.",
+                "It led {}. Nobody can write or read there until the controller notices the \
+                 crash, after {detect} s.",
                 self.naming().parts_named(&led)
             ),
         };
@@ -78,16 +97,23 @@ impl Observation<'_> {
         self.add_event(format!("{} fails", broker_name(id)), text, Tone::Bad, Some(broker(id)));
     }
 
-    /// Appends sentences about the new leaders to `text`: clean elections first, then unclean elections.
+    /// Appends sentences about the new leaders to `text`: clean elections first, then unclean
+    /// elections.
     fn list_new_leaders(&self, clean: &str, out: &Outage, text: &mut Vec<String>) {
-        for (sync, how) in [(true, clean), (false, "Led by a replica that may lack records (unclean election)")] {
+        for (sync, how) in
+            [(true, clean), (false, "Led by a replica that may lack records (unclean election)")]
+        {
             let led: Vec<_> = out.led.iter().filter(|it| it.2 == sync).collect();
-            let one =
-                |it: &&(PartId, BrokerId, bool)| format!("{} by {}", self.naming().part_name(it.0), broker_name(it.1));
+            let one = |it: &&(PartId, BrokerId, bool)| {
+                format!("{} by {}", self.naming().part_name(it.0), broker_name(it.1))
+            };
             match led.len() {
                 0 => {}
                 n if n > MAX_NAMED => text.push(format!("{how}: {}.", count(n, "partition"))),
-                _ => text.push(format!("{how}: {}.", led.iter().map(one).collect::<Vec<_>>().join(", "))),
+                _ => text.push(format!(
+                    "{how}: {}.",
+                    led.iter().map(one).collect::<Vec<_>>().join(", ")
+                )),
             }
         }
     }
@@ -101,7 +127,10 @@ impl Observation<'_> {
         let mut text = Vec::new();
         let unclean = out.led.iter().any(|it| !it.2);
         if out.led.is_empty() && out.offline.is_empty() {
-            text.push(format!("Its replicas no longer count as in sync, so no leader waits for {}.", broker_name(id)));
+            text.push(format!(
+                "Its replicas no longer count as in sync, so no leader waits for {}.",
+                broker_name(id)
+            ));
         }
         self.list_new_leaders("Led by another in-sync replica now", out, &mut text);
         let mut down: Vec<String> = Vec::new();
@@ -122,7 +151,9 @@ impl Observation<'_> {
             text.push(format!("Offline, since no other replica was in sync: {parts}."));
         }
         match (coordinator, self.system.cluster.coordinator) {
-            (Some(found), _) => text.push(format!("{} coordinates the group now.", broker_name(found))),
+            (Some(found), _) => {
+                text.push(format!("{} coordinates the group now.", broker_name(found)))
+            }
             (None, None) => text.push("Nobody coordinates the group.".to_string()),
             _ => {}
         }
@@ -143,7 +174,11 @@ impl Observation<'_> {
         cause: LossCause,
     ) {
         let text = format!("In {}, {}.", self.naming().parts_named(parts), cause.words());
-        let (n, verb) = if lost == 1 { ("1 record".to_string(), "is") } else { (format!("{lost} records"), "are") };
+        let (n, verb) = if lost == 1 {
+            ("1 record".to_string(), "is")
+        } else {
+            (format!("{lost} records"), "are")
+        };
         self.add_event(format!("{n} {verb} lost"), text, Tone::Bad, Some(partition(first)));
     }
 
@@ -160,12 +195,20 @@ impl Observation<'_> {
             (false, "this broker was not in sync when the last leader failed"),
             (true, "replicas that are eligible to lead (KIP-966) are still down"),
         ] {
-            let waits =
-                |it: &Partition| it.leader.is_none() && it.replicas.contains(&id) && it.elr.is_empty() != eligible;
-            let parts: Vec<PartId> =
-                self.system.cluster.rows().filter(|part| waits(self.system.cluster.partition(*part))).collect();
+            let waits = |it: &Partition| {
+                it.leader.is_none() && it.replicas.contains(&id) && it.elr.is_empty() != eligible
+            };
+            let parts: Vec<PartId> = self
+                .system
+                .cluster
+                .rows()
+                .filter(|part| waits(self.system.cluster.partition(*part)))
+                .collect();
             if !parts.is_empty() {
-                text.push(format!("Still offline, since {why}: {}.", self.naming().parts_named(&parts)));
+                text.push(format!(
+                    "Still offline, since {why}: {}.",
+                    self.naming().parts_named(&parts)
+                ));
                 offline = true;
             }
         }
@@ -173,7 +216,10 @@ impl Observation<'_> {
             text.push(format!("With it, {} come back.", count(out.records_back, "lost record")));
         }
         if out.cut_off > 0 {
-            text.push(format!("It cuts off {} that the leaders do not have.", count(out.cut_off, "record")));
+            text.push(format!(
+                "It cuts off {} that the leaders do not have.",
+                count(out.cut_off, "record")
+            ));
         }
         match self.partitions_behind(id).count() {
             0 if offline => {}
@@ -186,16 +232,24 @@ impl Observation<'_> {
         if let Some(found) = coordinator {
             text.push(format!("{} coordinates the group now.", broker_name(found)));
         }
-        self.add_event(format!("{} is back", broker_name(id)), text.join(" "), Tone::Plain, Some(broker(id)));
+        self.add_event(
+            format!("{} is back", broker_name(id)),
+            text.join(" "),
+            Tone::Plain,
+            Some(broker(id)),
+        );
     }
 
-    /// Reports partitions whose new records are unreadable because fewer than `min.insync.replicas` are in sync. With
-    /// acks=all, leaders reject such records instead; see `caption_too_few_in_sync`.
+    /// Reports partitions whose new records are unreadable because fewer than `min.insync.replicas`
+    /// are in sync. With acks=all, leaders reject such records instead; see
+    /// `caption_too_few_in_sync`.
     pub(in crate::observer) fn caption_held_up(&mut self, parts: &[PartId]) {
-        let Some(first) = parts.first().filter(|_| self.system.settings.acks != Acks::All) else { return };
+        let Some(first) = parts.first().filter(|_| self.system.settings.acks != Acks::All) else {
+            return;
+        };
         let text = format!(
-            "Too few replicas of {} are in sync. Leaders still take records, but consumers cannot read them: the high \
-             watermark stands still (KIP-966).",
+            "Too few replicas of {} are in sync. Leaders still take records, but consumers cannot \
+             read them: the high watermark stands still (KIP-966).",
             self.naming().parts_named(parts)
         );
         self.add_event("Nothing new can be read".into(), text, Tone::Bad, Some(partition(*first)));

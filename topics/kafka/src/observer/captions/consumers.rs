@@ -18,7 +18,11 @@ const NEW_GROUP: GroupStatus = GroupStatus { state: GroupState::PreparingRebalan
 
 impl Observation<'_> {
     fn holding_of(&self, who: ConsumerId) -> Vec<PartId> {
-        self.system.cluster.rows().filter(|part| self.system.owners.holder(*part).owner() == Some(who)).collect()
+        self.system
+            .cluster
+            .rows()
+            .filter(|part| self.system.owners.holder(*part).owner() == Some(who))
+            .collect()
     }
 
     pub(in crate::observer) fn has_no_commit(&self, part: PartId) -> bool {
@@ -31,11 +35,15 @@ impl Observation<'_> {
         }
         let known = self.system.consumer(who).and_then(|it| it.instance.clone());
         let text = match known {
-            Some(instance) => format!("The group knows this static member by its group.instance.id, {instance}."),
+            Some(instance) => {
+                format!("The group knows this static member by its group.instance.id, {instance}.")
+            }
             None if self.system.coordinator.group.status() == NEW_GROUP => {
                 "It joins the new group, which waits for more members before it begins.".to_string()
             }
-            None => "It looks for the group’s coordinator, and will ask to join the group.".to_string(),
+            None => {
+                "It looks for the group’s coordinator, and will ask to join the group.".to_string()
+            }
         };
         self.add_event(format!("C{} starts", who + 1), text, Tone::Plain, Some(consumer(who)));
     }
@@ -46,15 +54,15 @@ impl Observation<'_> {
         let eager = self.system.settings.eager();
         let text = if parts.is_empty() && eager {
             format!(
-                "It read no partition, so nothing stops until its session ends, {session} s after its last heartbeat. \
-                 Then the whole group stops for a rebalance."
+                "It read no partition, so nothing stops until its session ends, {session} s after \
+                 its last heartbeat. Then the whole group stops for a rebalance."
             )
         } else if parts.is_empty() {
             "It read no partition, so nothing stops.".to_string()
         } else {
             format!(
-                "Nobody reads {} now. The coordinator does not know that yet: it waits {session} s for a heartbeat \
-                 from C{}.",
+                "Nobody reads {} now. The coordinator does not know that yet: it waits {session} \
+                 s for a heartbeat from C{}.",
                 self.naming().parts_named(&parts),
                 who + 1
             )
@@ -68,15 +76,17 @@ impl Observation<'_> {
             true => "It read no partition".into(),
             false => format!("Meanwhile, nobody reads {}", self.naming().parts_named(&parts)),
         };
-        let text = format!("None of its threads runs until {}, so it sends no heartbeats. {stops}.", secs(until));
+        let text = format!(
+            "None of its threads runs until {}, so it sends no heartbeats. {stops}.",
+            secs(until)
+        );
         self.add_event(format!("C{} hangs", who + 1), text, Tone::Warn, Some(consumer(who)));
     }
 
     pub(in crate::observer) fn caption_wake(&mut self, who: ConsumerId) {
-        let fine = self
-            .system
-            .consumer(who)
-            .is_some_and(|it| self.system.owners.is_still_member(it, &self.system.coordinator.group));
+        let fine = self.system.consumer(who).is_some_and(|it| {
+            self.system.owners.is_still_member(it, &self.system.coordinator.group)
+        });
         let text = if fine {
             "It is still a member of the group, and goes on reading where it stopped."
         } else {
@@ -89,26 +99,45 @@ impl Observation<'_> {
     /// Reports that a closing consumer is running `onPartitionsRevoked`, which can delay its exit.
     pub(in crate::observer) fn caption_closing(&mut self, who: ConsumerId, parts: &[PartId]) {
         let text = format!(
-            "It calls onPartitionsRevoked first, which takes {}. Until it has left the group, nobody else gets {}.",
+            "It calls onPartitionsRevoked first, which takes {}. Until it has left the group, \
+             nobody else gets {}.",
             length(self.system.settings.revoke_time.micros()),
             self.naming().parts_named(parts)
         );
-        self.add_event(format!("C{} begins to close", who + 1), text, Tone::Warn, Some(consumer(who)));
+        self.add_event(
+            format!("C{} begins to close", who + 1),
+            text,
+            Tone::Warn,
+            Some(consumer(who)),
+        );
     }
 
     pub(in crate::observer) fn caption_closed(&mut self, who: ConsumerId) {
         let it = &self.system.consumers[usize::from(who)];
         let text = match (it.instance.is_some(), it.epoch < 0) {
             (true, _) if self.system.settings.modern() => {
-                "Its last heartbeat, with epoch −2, says that it will be back: its partitions wait for it until its session ends."
+                "Its last heartbeat, with epoch −2, says that it will be back: its partitions wait \
+                 for it until its session ends."
             }
             (true, _) => {
-                "As a static member, it does not leave the group: its partitions wait for it until its session ends."
+                "As a static member, it does not leave the group: its partitions wait for it until \
+                 its session ends."
             }
-            (_, true) => "It is not in the group any more, so it cannot commit the records that it has processed.",
-            _ => "It commits its offsets and leaves the group, so nobody has to wait for its session to end.",
+            (_, true) => {
+                "It is not in the group any more, so it cannot commit the records that it has \
+                 processed."
+            }
+            _ => {
+                "It commits its offsets and leaves the group, so nobody has to wait for its \
+                 session to end."
+            }
         };
-        self.add_event(format!("C{} closes", who + 1), text.into(), Tone::Plain, Some(consumer(who)));
+        self.add_event(
+            format!("C{} closes", who + 1),
+            text.into(),
+            Tone::Plain,
+            Some(consumer(who)),
+        );
     }
 
     pub(in crate::observer) fn caption_poll_timeout(&mut self, who: ConsumerId) {
@@ -118,20 +147,23 @@ impl Observation<'_> {
             (false, _) => ("has to leave", "so its heartbeat thread leaves the group"),
             (true, false) => (
                 "sends no more heartbeats",
-                "so its heartbeats end. A static member sends no LeaveGroup: its partitions wait until its session ends",
+                "so its heartbeats end. A static member sends no LeaveGroup: its partitions wait \
+                 until its session ends",
             ),
             (true, true) => (
                 "leaves for a while",
-                "so its last heartbeat, with epoch −2, says that it will be back. Its partitions wait until its \
-                 session ends",
+                "so its last heartbeat, with epoch −2, says that it will be back. Its partitions \
+                 wait until its session ends",
             ),
         };
-        let cause = if self.system.consumer(who).is_some_and(|it| it.process.batch_polled > it.last_poll) {
-            "Only every second poll has restarted its timer, and two batches took over"
-        } else {
-            "It has not polled for"
-        };
-        let text = format!("{cause} {poll} s (max.poll.interval): the poll timeout has expired, {what}.");
+        let cause =
+            if self.system.consumer(who).is_some_and(|it| it.process.batch_polled > it.last_poll) {
+                "Only every second poll has restarted its timer, and two batches took over"
+            } else {
+                "It has not polled for"
+            };
+        let text =
+            format!("{cause} {poll} s (max.poll.interval): the poll timeout has expired, {what}.");
         self.add_event(format!("C{} {head}", who + 1), text, Tone::Bad, Some(consumer(who)));
     }
 
@@ -144,23 +176,33 @@ impl Observation<'_> {
         let eager = !self.system.settings.cooperative();
         let text = match (busy, eager) {
             (true, _) => {
-                "Its heartbeat is answered with REBALANCE_IN_PROGRESS. It finishes its batch, then it joins again."
+                "Its heartbeat is answered with REBALANCE_IN_PROGRESS. It finishes its batch, then \
+                 it joins again."
             }
             (false, true) => {
-                "Its heartbeat is answered with REBALANCE_IN_PROGRESS. It gives up its partitions and joins again."
+                "Its heartbeat is answered with REBALANCE_IN_PROGRESS. It gives up its partitions \
+                 and joins again."
             }
             (false, false) => {
-                "Its heartbeat is answered with REBALANCE_IN_PROGRESS. It joins again, and reads on meanwhile."
+                "Its heartbeat is answered with REBALANCE_IN_PROGRESS. It joins again, and reads \
+                 on meanwhile."
             }
         };
-        self.add_event(format!("C{} learns of the rebalance", who + 1), text.into(), Tone::Plain, Some(consumer(who)));
+        self.add_event(
+            format!("C{} learns of the rebalance", who + 1),
+            text.into(),
+            Tone::Plain,
+            Some(consumer(who)),
+        );
     }
 
     pub(in crate::observer) fn caption_revoked(&mut self, who: ConsumerId, parts: &[PartId]) {
         if !self.is_group_small() {
             return;
         }
-        let others = |id: &PartId| self.system.owners.holder(*id).reader().is_some_and(|reader| reader != who);
+        let others = |id: &PartId| {
+            self.system.owners.holder(*id).reader().is_some_and(|reader| reader != who)
+        };
         let (taken, free): (Vec<PartId>, Vec<PartId>) = parts.iter().partition(|id| others(id));
         let mut text = Vec::new();
         if !free.is_empty() {
@@ -172,14 +214,20 @@ impl Observation<'_> {
         }
         if !taken.is_empty() {
             let (parts, number) = (self.naming().parts_named(&taken), who + 1);
-            text.push(format!("Other members read {parts} already, since the group had removed C{number}."));
+            text.push(format!(
+                "Other members read {parts} already, since the group had removed C{number}."
+            ));
         }
         let text = text.join(" ");
         let head = format!("C{} gives up {}", who + 1, count(parts.len(), "partition"));
         self.add_event(head, text, Tone::Warn, Some(consumer(who)));
     }
 
-    pub(in crate::observer) fn caption_reading(&mut self, who: ConsumerId, begun: &[(PartId, u64)]) {
+    pub(in crate::observer) fn caption_reading(
+        &mut self,
+        who: ConsumerId,
+        begun: &[(PartId, u64)],
+    ) {
         if begun.is_empty() || !self.is_group_small() {
             return;
         }
@@ -188,8 +236,11 @@ impl Observation<'_> {
             .take(MAX_NAMED)
             .map(|(part, from)| format!("{} from {from}", self.naming().part_name(*part)))
             .collect();
-        let more =
-            if begun.len() > MAX_NAMED { format!(" and {} more", begun.len() - MAX_NAMED) } else { String::new() };
+        let more = if begun.len() > MAX_NAMED {
+            format!(" and {} more", begun.len() - MAX_NAMED)
+        } else {
+            String::new()
+        };
         let list = list.join(", ");
         let text = match begun.iter().filter(|(part, _)| self.has_no_commit(*part)).count() {
             0 => format!("It begins at the committed offsets: {list}{more}."),
@@ -214,7 +265,8 @@ impl Observation<'_> {
         let word = Assignor::from(self.system.settings.assignor).word();
         let each = if least == most { format!("{most}") } else { format!("{least} to {most}") };
         let text = format!(
-            "All members have joined. C{}, the group’s leader, runs the {word} assignor for {}: {each} partitions each.",
+            "All members have joined. C{}, the group’s leader, runs the {word} assignor for {}: \
+             {each} partitions each.",
             who + 1,
             count(members, "member")
         );
@@ -223,31 +275,44 @@ impl Observation<'_> {
 
     pub(in crate::observer) fn caption_membership_error(&mut self, who: ConsumerId, error: Error) {
         let text = match error {
-            Error::UnknownMemberId => "The group has removed this member. It gives up its partitions and joins again.",
-            Error::IllegalGeneration => "The group has rebalanced without this member, so it joins again.",
-            Error::FencedMemberEpoch => "Its epoch is out of date. It gives up all its partitions and joins again.",
+            Error::UnknownMemberId => {
+                "The group has removed this member. It gives up its partitions and joins again."
+            }
+            Error::IllegalGeneration => {
+                "The group has rebalanced without this member, so it joins again."
+            }
+            Error::FencedMemberEpoch => {
+                "Its epoch is out of date. It gives up all its partitions and joins again."
+            }
             _ => "The group has a newer epoch than this member.",
         };
-        self.add_event(format!("C{}: {}", who + 1, error.name()), text.into(), Tone::Warn, Some(consumer(who)));
+        self.add_event(
+            format!("C{}: {}", who + 1, error.name()),
+            text.into(),
+            Tone::Warn,
+            Some(consumer(who)),
+        );
     }
 
     pub(in crate::observer) fn caption_fenced(&mut self, who: ConsumerId, error: Error) {
         let (head, text) = match error {
             Error::UnreleasedInstanceId => (
                 "may not join: UNRELEASED_INSTANCE_ID",
-                "The group still has a member with its group.instance.id, until that member’s session ends. The \
-                 consumer stops with an error.",
+                "The group still has a member with its group.instance.id, until that member’s \
+                 session ends. The consumer stops with an error.",
             ),
             _ => (
                 "is fenced",
-                "Another process has joined with the same group.instance.id. The consumer stops with an error.",
+                "Another process has joined with the same group.instance.id. The consumer stops \
+                 with an error.",
             ),
         };
         self.add_event(format!("C{} {head}", who + 1), text.into(), Tone::Bad, Some(consumer(who)));
     }
 
     pub(in crate::observer) fn caption_commit_refused(&mut self, who: ConsumerId, error: Error) {
-        let text = "The committed offsets stay where they were, and a partition’s next consumer begins there.";
+        let text = "The committed offsets stay where they were, and a partition’s next consumer \
+                    begins there.";
         let head = format!("C{}’s commit is refused: {}", who + 1, error.name());
         self.add_event(head, text.into(), Tone::Warn, Some(consumer(who)));
     }
@@ -255,14 +320,18 @@ impl Observation<'_> {
     pub(in crate::observer) fn caption_exception(&mut self, who: ConsumerId, exception: Exception) {
         let cause = match exception {
             Exception::RebalanceInProgress => "It cannot commit until it has joined again.",
-            Exception::InvalidProducerEpoch => "Its transaction has outlasted transaction.timeout.ms.",
+            Exception::InvalidProducerEpoch => {
+                "Its transaction has outlasted transaction.timeout.ms."
+            }
             _ => "Its membership is out of date, so it cannot commit.",
         };
         let effect = match self.system.settings.commit {
             Commit::BeforeBatch if self.system.settings.processes_in_poll_loop() => {
                 "It leaves the batch unprocessed for now."
             }
-            Commit::Transaction => "The batch’s results are aborted, so the work must be done again.",
+            Commit::Transaction => {
+                "The batch’s results are aborted, so the work must be done again."
+            }
             _ => "The batch stays uncommitted, and may be processed again.",
         };
         let head = format!("C{}: {}", who + 1, exception.name());

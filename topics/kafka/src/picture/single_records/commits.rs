@@ -1,4 +1,5 @@
-//! One log, and under it the results of two consumers. After a crash, their rows overlap or leave a hole.
+//! One log, and under it the results of two consumers. After a crash, their rows overlap or leave a
+//! hole.
 
 use super::{Cells, Shade, warning};
 use crate::names::colour_of;
@@ -41,7 +42,8 @@ impl Handover {
 }
 
 impl Picture<'_> {
-    /// Whether there are two consumers, of which none has restarted, and only records that can be processed.
+    /// Whether there are two consumers, of which none has restarted, and only records that can be
+    /// processed.
     pub(super) fn fits_commits(&self) -> bool {
         let world = self.world;
         world.consumers().len() == 2
@@ -52,11 +54,16 @@ impl Picture<'_> {
     fn handover(&self, part: PartitionView) -> Handover {
         let journal = &self.world.observer.journal;
         let first = journal.batches.first().map(|it| it.who);
-        let has_passed = first.is_some() && part.holder().reader().is_some_and(|who| Some(who) != first);
+        let has_passed =
+            first.is_some() && part.holder().reader().is_some_and(|who| Some(who) != first);
         let resumed = journal.batches.iter().find(|it| Some(it.who) != first).map(|it| it.start);
         Handover {
             batch: journal.batches.iter().rfind(|it| Some(it.who) == first).copied(),
-            done: journal.attempts.iter().rfind(|it| Some(it.who) == first).map_or(0, |it| it.job.offset + 1),
+            done: journal
+                .attempts
+                .iter()
+                .rfind(|it| Some(it.who) == first)
+                .map_or(0, |it| it.job.offset + 1),
             resumed: resumed.or(Some(part.done_to()).filter(|_| has_passed)),
         }
     }
@@ -70,8 +77,10 @@ impl Picture<'_> {
         let line = sketch.lines(1);
         let heading = sketch.lines(2).only_if(sketch.size != Size::Phone);
         let log = Track::rest().at_most(HIGHEST_LOG * sketch.em);
-        let [heading, flag, bracket, log, upper, lower, verdict, note] =
-            sketch.stage().rows(sketch.space.small, [heading, line, line, log, lane, lane, line, sketch.note_row(2)]);
+        let [heading, flag, bracket, log, upper, lower, verdict, note] = sketch.stage().rows(
+            sketch.space.small,
+            [heading, line, line, log, lane, lane, line, sketch.note_row(2)],
+        );
         let (names, room) = log.split_left(self.names_width(sketch));
         let cells = Cells::new(room, part.end().max(FEWEST_CELLS));
         let handover = self.handover(part);
@@ -83,7 +92,10 @@ impl Picture<'_> {
             Commit::Transaction => ("Exactly once", "commit results and offset together"),
         };
         if !heading.is_empty() {
-            sketch.label(Text::name(guarantee).then(Text::soft(rule)), Place::aligned_in(heading, 0.0, 0.0));
+            sketch.label(
+                Text::name(guarantee).then(Text::soft(rule)),
+                Place::aligned_in(heading, 0.0, 0.0),
+            );
         }
         let (offsets, words, colour) = match handover.hole() {
             hole if !hole.is_empty() => (hole, "skipped", Token::Red),
@@ -92,41 +104,63 @@ impl Picture<'_> {
         };
         if !offsets.is_empty() {
             let span = cells.span(offsets.start, offsets.end);
-            sketch.rect(span.in_row(span.union(verdict)), CARD_CORNER * sketch.em, Style::filled(tint(colour)));
+            sketch.rect(
+                span.in_row(span.union(verdict)),
+                CARD_CORNER * sketch.em,
+                Style::filled(tint(colour)),
+            );
             sketch.label(warning(words).ink(colour), Place::at(span.in_row(verdict).middle()));
         }
         self.partition_thing(sketch, log, id, part);
         sketch.label(Text::soft(&self.part_label(id)).or("log"), Place::inside(names));
         for (offset, record) in (0..).zip(part.log.iter()) {
             let is_plain = self.fate(record.id).processed > 0 && !offsets.contains(&offset);
-            self.draw_record(sketch, cells.at(offset), record.id, if is_plain { Shade::Done } else { Shade::Fresh });
+            self.draw_record(
+                sketch,
+                cells.at(offset),
+                record.id,
+                if is_plain { Shade::Done } else { Shade::Fresh },
+            );
         }
         for (who, lane) in self.world.consumers().iter().zip([upper, lower]) {
             self.draw_seated(sketch, names.in_row(lane), who.id);
-            let results = Cells { first: cells.first.in_row(lane).flattened_to(1.2 * cells.first.h) };
+            let results =
+                Cells { first: cells.first.in_row(lane).flattened_to(1.2 * cells.first.h) };
             self.draw_results(sketch, who, results, cells.first.bottom(), &handover);
-            for offset in handover.hole().filter(|_| handover.batch.is_some_and(|it| it.who != who.id)) {
+            for offset in
+                handover.hole().filter(|_| handover.batch.is_some_and(|it| it.who != who.id))
+            {
                 let Some(record) = part.record(offset) else { continue };
                 self.draw_record(sketch, results.at(offset).scaled(0.8), record.id, Shade::Missing);
             }
         }
         if let Some(batch) = handover.batch {
-            let span = cells.span(batch.start, batch.end).in_row(bracket).padded(sketch.space.medium, 0.0);
+            let span =
+                cells.span(batch.start, batch.end).in_row(bracket).padded(sketch.space.medium, 0.0);
             let colour = colour_of(batch.who);
             sketch.path(
                 &Path::in_area(span, &[(0.0, 1.0), (0.0, 0.5), (1.0, 0.5), (1.0, 1.0)]),
                 Style::line(colour, THIN),
             );
-            let name = Text::soft(if self.is_transactional() { "one transaction" } else { "one batch" }).or("batch");
-            sketch.label(name.ink(colour).on_patch().optional(), Place::at(span.middle()).within(span.w));
+            let name =
+                Text::soft(if self.is_transactional() { "one transaction" } else { "one batch" })
+                    .or("batch");
+            sketch.label(
+                name.ink(colour).on_patch().optional(),
+                Place::at(span.middle()).within(span.w),
+            );
         }
         let foot = cells.at(handover.resumed.unwrap_or(part.done_to())).bottom_left();
         let top = Point::new(foot.x, flag.y);
         sketch.line(top, foot, Style::line(Token::Ink, THICK));
         let ribbon = draw_ribbon(sketch, top, sketch.em, Token::Ink);
-        let name =
-            Text::new(if handover.resumed.is_some() { "committed offset at the takeover" } else { "committed offset" });
-        let place = if top.x < flag.middle().x { Place::right_of(ribbon) } else { Place::left_of(ribbon) };
+        let name = Text::new(if handover.resumed.is_some() {
+            "committed offset at the takeover"
+        } else {
+            "committed offset"
+        });
+        let place =
+            if top.x < flag.middle().x { Place::right_of(ribbon) } else { Place::left_of(ribbon) };
         sketch.label(
             name.small().or("committed then"),
             place.within((top.x - flag.x).max(flag.right() - top.x) - sketch.em),
@@ -134,23 +168,44 @@ impl Picture<'_> {
         sketch.label(self.commits_note(&handover), Place::inside(note));
     }
 
-    /// A consumer's results on a thread. That of the second reader comes down from the log, which ends at `log_y`.
-    fn draw_results(&self, sketch: &mut Sketch, who: &Consumer, cells: Cells, log_y: f32, handover: &Handover) {
+    /// A consumer's results on a thread. That of the second reader comes down from the log, which
+    /// ends at `log_y`.
+    fn draw_results(
+        &self,
+        sketch: &mut Sketch,
+        who: &Consumer,
+        cells: Cells,
+        log_y: f32,
+        handover: &Handover,
+    ) {
         let attempts = || self.world.observer.journal.attempts.iter().filter(|it| it.who == who.id);
         let is_first = handover.batch.is_some_and(|it| it.who == who.id);
         let Some(start) = (if is_first { Some(0) } else { handover.resumed }) else { return };
         let from = cells.at(start).left_middle();
         let next = cells.at(attempts().next_back().map_or(start, |it| it.job.offset + 1));
         let origin = if is_first { from } else { Point::new(from.x, log_y) };
-        sketch.path(&Path::through([origin, from, next.left_middle()]), Style::line(colour_of(who.id), MEDIUM));
+        sketch.path(
+            &Path::through([origin, from, next.left_middle()]),
+            Style::line(colour_of(who.id), MEDIUM),
+        );
         let has_aborted = is_first && self.is_transactional() && !handover.overlap().is_empty();
         for attempt in attempts() {
             let cell = cells.at(attempt.job.offset);
             let is_aborted = has_aborted && handover.overlap().contains(&attempt.job.offset);
             let counts = !is_aborted && self.fate(attempt.job.record).processed > 0;
-            self.draw_result(sketch, cell, attempt.job.record, who.id, if counts { Shade::Fresh } else { Shade::Done });
+            self.draw_result(
+                sketch,
+                cell,
+                attempt.job.record,
+                who.id,
+                if counts { Shade::Fresh } else { Shade::Done },
+            );
             if is_aborted {
-                sketch.line(cell.point(0.05, 0.95), cell.point(0.95, 0.05), Style::line(Token::Ink, MEDIUM));
+                sketch.line(
+                    cell.point(0.05, 0.95),
+                    cell.point(0.95, 0.05),
+                    Style::line(Token::Ink, MEDIUM),
+                );
             }
         }
         if !who.up() && !self.world.has_closed(who.id) {
@@ -184,9 +239,15 @@ impl Picture<'_> {
                 &format!("That makes {} too many.", count(stats.again, result)),
             )
         } else if self.is_transactional() && !handover.overlap().is_empty() {
-            note_text(&format!("{name}’s transaction is aborted."), &format!("Only committed {result}s count."))
+            note_text(
+                &format!("{name}’s transaction is aborted."),
+                &format!("Only committed {result}s count."),
+            )
         } else if first.up() {
-            note_text(&format!("{name} makes a {result} for each {record}."), "Kafka knows only the committed offset.")
+            note_text(
+                &format!("{name} makes a {result} for each {record}."),
+                "Kafka knows only the committed offset.",
+            )
         } else {
             note_text(&format!("{name} is gone."), "Reading resumes at the committed offset.")
         }

@@ -1,4 +1,5 @@
-//! Whole logs on a phone. A long log wraps into several lines, so that its records stay recognisable.
+//! Whole logs on a phone. A long log wraps into several lines, so that its records stay
+//! recognisable.
 
 use super::{NAMES_WIDTH, Shade, sized};
 use crate::names::colour_of;
@@ -19,19 +20,24 @@ impl Picture<'_> {
         let gap = sketch.space.small;
         let [body, note] = sketch.stage().rows(gap, [Track::rest(), sketch.note_row(2)]);
         let narrow = Track::fixed(ICON * sketch.em);
-        let [consumers, _, names, logs] =
-            body.columns(0.0, [Track::fixed(sized(sketch, NAMES_WIDTH)), narrow, narrow, Track::rest()]);
+        let [consumers, _, names, logs] = body.columns(
+            0.0,
+            [Track::fixed(sized(sketch, NAMES_WIDTH)), narrow, narrow, Track::rest()],
+        );
         let lowest = LINE_HEIGHT * sketch.em;
         let height = |part: PartitionView, across: usize| {
             (part.log.len().div_ceil(across) as f32 * logs.w / across as f32).max(lowest)
         };
         let needed = |across| self.rows.iter().map(|(_, part)| height(*part, across)).sum::<f32>();
         let row_count = self.rows.len() as f32;
-        let Some(across) = RECORDS_PER_LINE.into_iter().find(|it| needed(*it) + gap * row_count <= logs.h) else {
+        let Some(across) =
+            RECORDS_PER_LINE.into_iter().find(|it| needed(*it) + gap * row_count <= logs.h)
+        else {
             return self.draw(sketch);
         };
         let size = logs.w / across as f32;
-        let tracks = self.rows.iter().map(|(_, part)| Track::fixed(height(*part, across))).collect();
+        let tracks =
+            self.rows.iter().map(|(_, part)| Track::fixed(height(*part, across))).collect();
         let rows = logs.rows_of((logs.h - needed(across)) / row_count, tracks);
         let seats = self.seats(sketch, consumers);
         for (&(id, part), row) in self.rows.iter().zip(rows) {
@@ -40,9 +46,15 @@ impl Picture<'_> {
             sketch.label(Text::soft(&number(part.number)), Place::at(name.middle()));
             let paper = row.left_part(size * part.log.len().max(1) as f32);
             let outline = Style::filled(Token::Card).outlined(WIRE, HAIRLINE);
-            sketch.rect(paper, CELL_CORNER * sketch.em, if part.log.is_empty() { outline.dashed() } else { outline });
+            sketch.rect(
+                paper,
+                CELL_CORNER * sketch.em,
+                if part.log.is_empty() { outline.dashed() } else { outline },
+            );
             let lines = part.log.len().div_ceil(across);
-            let cell = |index: usize| -> Area { row.row(index / across, lines).column(index % across, across) };
+            let cell = |index: usize| -> Area {
+                row.row(index / across, lines).column(index % across, across)
+            };
             let head = self.world.read_head(id) as usize;
             for (index, record) in part.log.iter().enumerate() {
                 self.draw_sign(
@@ -70,7 +82,8 @@ impl Picture<'_> {
                 "{} gets the most.",
                 if self.world.cluster().topics.len() == 1 { capitalised(&name) } else { name }
             );
-            let detail = format!("Its consumer is {} behind.", count(self.world.waiting_in(*id), "record"));
+            let detail =
+                format!("Its consumer is {} behind.", count(self.world.waiting_in(*id), "record"));
             sketch.label(note_text(&head, &detail), Place::inside(note));
         }
     }

@@ -1,4 +1,5 @@
-//! The numbered records of one key: the partitions that they go to, and the order in which they are processed.
+//! The numbered records of one key: the partitions that they go to, and the order in which they are
+//! processed.
 
 use super::{Cells, NAMES_WIDTH, Shade, draw_slot, sized};
 use crate::names::{colour_of, key_colour};
@@ -42,7 +43,11 @@ impl Numbered {
     }
 
     fn draw_number(&self, sketch: &mut Sketch, middle: Point) {
-        sketch.circle(middle, sized(sketch, NUMBER_RADIUS), Style::filled(Token::Card).outlined(self.colour(), MEDIUM));
+        sketch.circle(
+            middle,
+            sized(sketch, NUMBER_RADIUS),
+            Style::filled(Token::Card).outlined(self.colour(), MEDIUM),
+        );
         sketch.label(Text::name(&number(self.number)).small().important(), Place::at(middle));
     }
 }
@@ -59,10 +64,19 @@ impl Picture<'_> {
     fn numbered_records(&self) -> Vec<Numbered> {
         let mut all: Vec<Numbered> = Vec::new();
         let events = if self.world.naming().is_plain() { PLAIN_EVENTS } else { EVENTS };
-        for ((id, _), event) in (0..).zip(self.world.observer.fates.iter()).filter(|(_, it)| it.key == KEY).zip(events)
+        for ((id, _), event) in
+            (0..).zip(self.world.observer.fates.iter()).filter(|(_, it)| it.key == KEY).zip(events)
         {
-            let processed = self.world.observer.journal.attempts.iter().find(|it| it.job.record == id).map(|it| it.at);
-            let overtaken = processed.and_then(|at| all.iter().find(|it| it.processed.is_none_or(|older| at < older)));
+            let processed = self
+                .world
+                .observer
+                .journal
+                .attempts
+                .iter()
+                .find(|it| it.job.record == id)
+                .map(|it| it.at);
+            let overtaken = processed
+                .and_then(|at| all.iter().find(|it| it.processed.is_none_or(|older| at < older)));
             let overtook = overtaken.map(|it| it.event);
             all.push(Numbered { id, number: all.len() + 1, event, processed, overtook });
         }
@@ -71,24 +85,33 @@ impl Picture<'_> {
 
     pub(super) fn draw_key_order(&self, sketch: &mut Sketch) {
         let fixed = |lengths| Track::fixed(sized(sketch, lengths));
-        let [rows, strip, note] =
-            sketch.stage().rows(sketch.space.medium, [Track::rest(), fixed(STRIP_HEIGHT), sketch.note_row(2)]);
-        let [seats, logs, road, producer] = rows
-            .columns(sketch.space.medium, [fixed(NAMES_WIDTH), Track::rest(), fixed(ROAD_WIDTH), fixed(SWITCH_WIDTH)]);
+        let [rows, strip, note] = sketch
+            .stage()
+            .rows(sketch.space.medium, [Track::rest(), fixed(STRIP_HEIGHT), sketch.note_row(2)]);
+        let [seats, logs, road, producer] = rows.columns(
+            sketch.space.medium,
+            [fixed(NAMES_WIDTH), Track::rest(), fixed(ROAD_WIDTH), fixed(SWITCH_WIDTH)],
+        );
         let records = self.numbered_records();
         let settings = self.world.settings();
-        let [old, new] =
-            [settings.partitions, self.rows.len() as u32].map(|all| (all, settings.partition_for(KEY, all)));
-        let has_key = |part: PartitionView| part.number == new.1 || part.log.iter().any(|it| it.key == KEY);
+        let [old, new] = [settings.partitions, self.rows.len() as u32]
+            .map(|all| (all, settings.partition_for(KEY, all)));
+        let has_key =
+            |part: PartitionView| part.number == new.1 || part.log.iter().any(|it| it.key == KEY);
         let shows_all = sketch.size != Size::Phone || self.rows.len() <= 2;
-        let shown = Vec::from_iter(self.rows.iter().filter(|(_, part)| shows_all || has_key(*part)));
+        let shown =
+            Vec::from_iter(self.rows.iter().filter(|(_, part)| shows_all || has_key(*part)));
         let places = shown.iter().map(|(_, part)| part.end() + 1).fold(FEWEST_CELLS, u64::max);
         let switch = producer.fitted(1.0);
         for (index, &&(id, part)) in shown.iter().enumerate() {
             let row = logs.row(index, shown.len());
-            let cells = Cells::new(row.padded(0.0, LINE_HEIGHT * sketch.em + sketch.space.small), places);
+            let cells =
+                Cells::new(row.padded(0.0, LINE_HEIGHT * sketch.em + sketch.space.small), places);
             self.draw_numbered_log(sketch, seats.in_row(row), cells, (id, part), &records);
-            let Some((all, home)) = [new, old].into_iter().find(|(_, home)| *home == part.number) else { continue };
+            let Some((all, home)) = [new, old].into_iter().find(|(_, home)| *home == part.number)
+            else {
+                continue;
+            };
             let tip = cells.at(part.end()).right_middle().right(2.0 * THICK);
             let is_level = (tip.y - switch.middle().y).abs() < THICK;
             let bend = Point::new(switch.middle().x, tip.y);
@@ -104,8 +127,11 @@ impl Picture<'_> {
             };
             sketch.arrow_along(&route, style);
             let sum = format!("mod {all} = {home}");
-            let words =
-                if home == new.1 { Text::name(&format!("hash {sum}")) } else { Text::soft(&format!("before: {sum}")) };
+            let words = if home == new.1 {
+                Text::name(&format!("hash {sum}"))
+            } else {
+                Text::soft(&format!("before: {sum}"))
+            };
             let width = if sketch.size == Size::Phone { road.union(producer).w } else { road.w };
             let beside = Point::new(road.x + width / 2.0, tip.y);
             let place = if is_level && sketch.size == Size::Phone {
@@ -119,8 +145,9 @@ impl Picture<'_> {
         }
         self.draw_switch(sketch, producer, switch);
         sketch.label(key_order_note(&records, old.1 != new.1), Place::inside(note));
-        let first_after_pause =
-            records.iter().position(|it| self.fate(it.id).made >= self.world.observer.journal.producers_resumed);
+        let first_after_pause = records
+            .iter()
+            .position(|it| self.fate(it.id).made >= self.world.observer.journal.producers_resumed);
         draw_sequence(sketch, strip, &records, first_after_pause);
     }
 
@@ -135,7 +162,11 @@ impl Picture<'_> {
             let person = rest.top_part(((switch.y - rest.y) / 2.0).min(column.w / 2.0)).fitted(1.0);
             sketch.label(Text::name("Producer"), Place::inside(name));
             self.draw_person(sketch, person, 0);
-            sketch.arrow(person.bottom_middle(), switch.top_middle(), Style::line(Token::Soft, THIN));
+            sketch.arrow(
+                person.bottom_middle(),
+                switch.top_middle(),
+                Style::line(Token::Soft, THIN),
+            );
         }
     }
 
@@ -156,7 +187,9 @@ impl Picture<'_> {
         let rise = LINE_HEIGHT * sketch.em / 2.0 + THICK;
         let place = match sketch.size {
             Size::Phone => Place::starting_at(under),
-            _ if is_new => Place::starting_at(all.top_right().moved(sketch.space.medium, sketch.space.small)),
+            _ if is_new => {
+                Place::starting_at(all.top_right().moved(sketch.space.medium, sketch.space.small))
+            }
             _ => Place::starting_at(all.top_left().up(rise).left(sketch.space.large)),
         };
         sketch.label(Text::soft(&name), place);
@@ -167,23 +200,35 @@ impl Picture<'_> {
                 self.draw_record(sketch, cell, record.id, Shade::Done);
                 continue;
             };
-            sketch.rect(cell.inset(THIN / 2.0), 0.0, Style::filled(tint(it.colour())).outlined(it.colour(), MEDIUM));
+            sketch.rect(
+                cell.inset(THIN / 2.0),
+                0.0,
+                Style::filled(tint(it.colour())).outlined(it.colour(), MEDIUM),
+            );
             let digit = Text::name(&number(it.number));
             if self.world.naming().is_plain() {
                 sketch.label(digit, Place::at(cell.middle()));
             } else {
                 self.draw_key(sketch, cell.scaled(1.15), KEY, it.colour().into());
-                sketch.label(digit.ink(Look::Solid(it.colour()).text()), Place::at(cell.point(0.43, 0.5)));
+                sketch.label(
+                    digit.ink(Look::Solid(it.colour()).text()),
+                    Place::at(cell.point(0.43, 0.5)),
+                );
             }
             let flush = Place::starting_at(cell.top_left().up(rise));
             let shifted = Place::starting_at(cell.top_middle().up(rise));
             let place = if offset == 0 { flush } else { Place::at(cell.top_middle().up(rise)) };
-            sketch.label(Text::name(it.event).small().ink(it.colour()).optional(), place.or(shifted));
+            sketch
+                .label(Text::name(it.event).small().ink(it.colour()).optional(), place.or(shifted));
         }
         let Some(who) = part.holder().owner().or(previous_owner(part)) else { return };
         let socket = self.draw_seated(sketch, seat, who).flank();
         if let Some(head) = self.draw_head(sketch, cells, id, part) {
-            let corners = [head.bottom_middle(), Point::new(head.middle().x, wire_y), Point::new(all.x, wire_y)];
+            let corners = [
+                head.bottom_middle(),
+                Point::new(head.middle().x, wire_y),
+                Point::new(all.x, wire_y),
+            ];
             let wire = Path::rounded(&corners, sketch.space.medium).sweep_to(socket.right(THICK));
             sketch.path(&wire, Style::line(colour_of(who), MEDIUM));
         }
@@ -191,13 +236,22 @@ impl Picture<'_> {
 }
 
 /// The records in the order of sending, over the same in the order of processing.
-fn draw_sequence(sketch: &mut Sketch, area: Area, records: &[Numbered], first_after_pause: Option<usize>) {
+fn draw_sequence(
+    sketch: &mut Sketch,
+    area: Area,
+    records: &[Numbered],
+    first_after_pause: Option<usize>,
+) {
     let radius = sized(sketch, NUMBER_RADIUS);
     let area = area.narrowed_to(WIDEST_STRIP * sketch.em).padded(0.0, radius);
     let (names, lines) = area.split_left(STRIP_NAMES_WIDTH * sketch.em);
     for (name, y_share) in [("Sent", 0.0), ("Processed", 1.0)] {
         sketch.label(Text::name(name).small(), Place::starting_at(names.point(0.0, y_share)));
-        sketch.arrow(lines.point(0.0, y_share), lines.point(1.0, y_share), Style::line(Token::Line, THIN));
+        sketch.arrow(
+            lines.point(0.0, y_share),
+            lines.point(1.0, y_share),
+            Style::line(Token::Line, THIN),
+        );
     }
     if let Some(index @ 1..) = first_after_pause {
         let gap = lines.column(index, EVENTS.len()).top_left();
@@ -206,8 +260,9 @@ fn draw_sequence(sketch: &mut Sketch, area: Area, records: &[Numbered], first_af
     for (index, it) in records.iter().enumerate() {
         let sent = lines.column(index, EVENTS.len()).top_middle();
         if let Some(at) = it.processed {
-            let earlier =
-                records.iter().filter(|other| other.processed.is_some_and(|then| (then, other.id) < (at, it.id)));
+            let earlier = records
+                .iter()
+                .filter(|other| other.processed.is_some_and(|then| (then, other.id) < (at, it.id)));
             let done = lines.column(earlier.count(), EVENTS.len()).bottom_middle();
             let style = Style::line(it.colour(), if it.overtook.is_some() { THICK } else { THIN });
             sketch.arrow(sent.towards(done, radius), done.towards(sent, radius), style);
@@ -218,10 +273,15 @@ fn draw_sequence(sketch: &mut Sketch, area: Area, records: &[Numbered], first_af
 }
 
 fn key_order_note(records: &[Numbered], has_moved: bool) -> Text {
-    let detail =
-        if has_moved { "The key has moved to another partition." } else { "One key, one partition, one consumer." };
+    let detail = if has_moved {
+        "The key has moved to another partition."
+    } else {
+        "One key, one partition, one consumer."
+    };
     match records.iter().find_map(|it| Some((it.event, it.overtook?))) {
-        Some((event, older)) => note_text(&format!("{} before it was {older}.", capitalised(event)), detail),
+        Some((event, older)) => {
+            note_text(&format!("{} before it was {older}.", capitalised(event)), detail)
+        }
         None if records.iter().any(|it| it.processed.is_some()) => {
             note_text("Processed in the order of sending.", detail)
         }

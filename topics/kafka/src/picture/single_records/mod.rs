@@ -79,21 +79,32 @@ fn warning(words: &str) -> Text {
 
 /// The place of the next record.
 fn draw_slot(sketch: &mut Sketch, cell: Area) {
-    sketch.rect(cell.padded(THIN, 0.0), CELL_CORNER * sketch.em, Style::line(WIRE, HAIRLINE).dashed());
+    sketch.rect(
+        cell.padded(THIN, 0.0),
+        CELL_CORNER * sketch.em,
+        Style::line(WIRE, HAIRLINE).dashed(),
+    );
 }
 
 impl Picture<'_> {
     /// Draws the whole cluster instead if the run is too large for the story.
     pub(super) fn draw_story(&self, sketch: &mut Sketch, story: Story) {
         let world = self.world;
-        let Some(&(id, part)) = self.rows.first().filter(|_| !world.setup.is_pasted) else { return self.draw(sketch) };
-        let is_short = world.observer.fates.len() <= MOST_RECORDS && world.observer.journal.is_complete();
+        let Some(&(id, part)) = self.rows.first().filter(|_| !world.setup.is_pasted) else {
+            return self.draw(sketch);
+        };
+        let is_short =
+            world.observer.fates.len() <= MOST_RECORDS && world.observer.journal.is_complete();
         let is_one_log = is_short && world.cluster().sources() == 1;
         match story {
             Story::Replicas if is_one_log => self.draw_replicas(sketch, id, part),
-            Story::Commits if is_one_log && self.fits_commits() => self.draw_commits(sketch, id, part),
+            Story::Commits if is_one_log && self.fits_commits() => {
+                self.draw_commits(sketch, id, part)
+            }
             Story::KeyOrder if is_short && self.fits_key_order() => self.draw_key_order(sketch),
-            Story::Poison if is_one_log && world.consumers().len() == 1 => self.draw_poison(sketch, id, part),
+            Story::Poison if is_one_log && world.consumers().len() == 1 => {
+                self.draw_poison(sketch, id, part)
+            }
             Story::HotKey if sketch.size == Size::Phone => self.draw_hot_key(sketch),
             _ => self.draw(sketch),
         }
@@ -102,7 +113,12 @@ impl Picture<'_> {
     /// The column before a log, which grows for an author's names.
     fn names_width(&self, sketch: &Sketch) -> f32 {
         let most = MAX_NAMES_SHARE * sketch.stage().w;
-        let topic = self.world.setup.names.get(TOPICS, 0).map_or(0.0, |name| sketch.width_of(&Text::name(&name)));
+        let topic = self
+            .world
+            .setup
+            .names
+            .get(TOPICS, 0)
+            .map_or(0.0, |name| sketch.width_of(&Text::name(&name)));
         let own = self.own_names_width(sketch, most).max(topic.min(most));
         sized(sketch, NAMES_WIDTH).max(own + sketch.space.medium)
     }
@@ -112,7 +128,10 @@ impl Picture<'_> {
     }
 
     fn product_name(&self, record: RecordId) -> &'static str {
-        self.world.naming().product_of(self.fate(record).key).map_or("record", |product| product.name())
+        self.world
+            .naming()
+            .product_of(self.fate(record).key)
+            .map_or("record", |product| product.name())
     }
 
     fn draw_sign(&self, sketch: &mut Sketch, area: Area, record: RecordId, shade: Shade) {
@@ -149,12 +168,23 @@ impl Picture<'_> {
     }
 
     /// The result of processing a record: a shipping label with its product and a bar code.
-    fn draw_result(&self, sketch: &mut Sketch, cell: Area, record: RecordId, who: ConsumerId, shade: Shade) {
-        const PAPER: [(f32, f32); 5] = [(0.0, 0.0), (0.75, 0.0), (1.0, 0.2), (1.0, 1.0), (0.0, 1.0)];
+    fn draw_result(
+        &self,
+        sketch: &mut Sketch,
+        cell: Area,
+        record: RecordId,
+        who: ConsumerId,
+        shade: Shade,
+    ) {
+        const PAPER: [(f32, f32); 5] =
+            [(0.0, 0.0), (0.75, 0.0), (1.0, 0.2), (1.0, 1.0), (0.0, 1.0)];
         const BARS: [f32; 7] = [0.2, 0.27, 0.4, 0.47, 0.6, 0.73, 0.8];
         let paper = cell.scaled(0.84);
         let ink = if shade == Shade::Fresh { colour_of(who).into() } else { faded(colour_of(who)) };
-        sketch.path(&Path::in_area(paper, &PAPER).close(), Style::filled(Token::Card).outlined(ink, MEDIUM));
+        sketch.path(
+            &Path::in_area(paper, &PAPER).close(),
+            Style::filled(Token::Card).outlined(ink, MEDIUM),
+        );
         if self.world.naming().is_plain() {
             return self.draw_sign(sketch, paper, record, shade);
         }
@@ -165,7 +195,13 @@ impl Picture<'_> {
     }
 
     /// Returns the frame of the read head, if somebody reads the partition.
-    fn draw_head(&self, sketch: &mut Sketch, cells: Cells, id: PartId, part: PartitionView) -> Option<Area> {
+    fn draw_head(
+        &self,
+        sketch: &mut Sketch,
+        cells: Cells,
+        id: PartId,
+        part: PartitionView,
+    ) -> Option<Area> {
         let who = part.holder().reader()?;
         let frame = cells.at(self.world.read_head(id)).grown(THICK);
         sketch.rect(frame, frame.h / 7.0, Style::line(colour_of(who), THICK));

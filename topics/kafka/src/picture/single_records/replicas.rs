@@ -1,4 +1,5 @@
-//! One partition on its brokers: the replicas' logs, the high watermark, and the acknowledgements for the producer.
+//! One partition on its brokers: the replicas' logs, the high watermark, and the acknowledgements
+//! for the producer.
 
 use super::{Cells, Shade, draw_slot, sized, warning};
 use crate::observer::messages::MessageKind;
@@ -15,8 +16,12 @@ use crate::types::{BrokerId, PartId, RecordId};
 use draw::motion::between;
 use draw::scene::{Ink, Token};
 use explainer::words::{count, number};
-use sketch::sizes::{BADGE_RADIUS, CARD_CORNER, HAIRLINE, LINE_HEIGHT, MEDIUM, PILL_HEIGHT, THICK, THIN};
-use sketch::{Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text, Track, WIRE, faded, tint};
+use sketch::sizes::{
+    BADGE_RADIUS, CARD_CORNER, HAIRLINE, LINE_HEIGHT, MEDIUM, PILL_HEIGHT, THICK, THIN,
+};
+use sketch::{
+    Area, Em, Look, Path, Place, Point, Size, Sketch, Style, Text, Track, WIRE, faded, tint,
+};
 
 /// The widths of the columns, on a desk and on a phone.
 const BROKERS_WIDTH: [Em; 2] = [Em(10.0), Em(4.6)];
@@ -49,14 +54,17 @@ impl Picture<'_> {
         let rows = Track::rest().at_most(HIGHEST_ROWS * sketch.em);
         let rows = if is_wide { rows.at_least(LOWEST_ROWS * sketch.em) } else { rows };
         let is_about_waits = self.world.settings().idempotent && part.min_isr == 1;
-        let waits = Track::fixed(WAITS_HEIGHT * sketch.em).optional().only_if(is_wide && is_about_waits);
+        let waits =
+            Track::fixed(WAITS_HEIGHT * sketch.em).optional().only_if(is_wide && is_about_waits);
         let [heading, rows, foot, note, waits] = sketch.stage().rows(
             if is_wide { sketch.space.medium } else { sketch.space.small },
             [pill, rows, pill, sketch.note_row(2), waits],
         );
         let fixed = |widths| Track::fixed(sized(sketch, widths));
-        let [brokers, logs, road, producer] =
-            rows.columns(0.0, [fixed(BROKERS_WIDTH), Track::rest(), fixed(ROAD_WIDTH), fixed(PRODUCER_WIDTH)]);
+        let [brokers, logs, road, producer] = rows.columns(
+            0.0,
+            [fixed(BROKERS_WIDTH), Track::rest(), fixed(ROAD_WIDTH), fixed(PRODUCER_WIDTH)],
+        );
 
         let places = (part.end() + 1).max(self.world.observer.fates.len() as u64).max(FEWEST_CELLS);
         let mut replicas = Vec::new();
@@ -64,7 +72,11 @@ impl Picture<'_> {
             let row = logs.row(index, part.replicas.len());
             if part.isr.contains(&broker) {
                 let ground = brokers.union(road).in_row(row).padded(0.0, HAIRLINE);
-                sketch.rect(ground, CARD_CORNER * sketch.em, Style::filled(Ink::with_alpha(Token::Wash, 130)));
+                sketch.rect(
+                    ground,
+                    CARD_CORNER * sketch.em,
+                    Style::filled(Ink::with_alpha(Token::Wash, 130)),
+                );
             }
             let line = LINE_HEIGHT * sketch.em;
             let cells = Cells::new(row.split_top(line).1.padded(0.0, sketch.space.small), places);
@@ -73,7 +85,8 @@ impl Picture<'_> {
             replicas.push(Replica { broker, records: part.stored_records(index), cells, marks });
         }
         let in_sync = format!("{} of {}", part.isr.len(), part.replicas.len());
-        let title = Text::name(if is_wide { "In sync (ISR):" } else { "ISR:" }).then(Text::new(&in_sync));
+        let title =
+            Text::name(if is_wide { "In sync (ISR):" } else { "ISR:" }).then(Text::new(&in_sync));
         sketch.label(title, Place::left_in(heading));
         for replica in &replicas {
             self.draw_replica(sketch, part, replica);
@@ -81,13 +94,20 @@ impl Picture<'_> {
         if self.world.settings().acks == Acks::None {
             self.draw_dropped(sketch, &replicas);
         }
-        if let Some(leader) = replicas.iter().find(|it| Some(it.broker) == part.leader).or(replicas.first()) {
+        if let Some(leader) =
+            replicas.iter().find(|it| Some(it.broker) == part.leader).or(replicas.first())
+        {
             let x = leader.cells.at(part.high_watermark).x;
             let live = replicas.iter().find(|it| part.isr.contains(&it.broker)).unwrap_or(leader);
             draw_watermark(sketch, Point::new(x, live.cells.first.y - THICK), foot);
             self.draw_fetches(sketch, leader, &replicas, road.point(0.7, 0.0).x);
             let is_on_top = part.replicas.first() == Some(&leader.broker);
-            self.draw_sender(sketch, producer, leader, if is_on_top { heading } else { leader.marks });
+            self.draw_sender(
+                sketch,
+                producer,
+                leader,
+                if is_on_top { heading } else { leader.marks },
+            );
         }
         sketch.label(self.replicas_note(id, part), Place::inside(note));
         if !waits.is_empty() {
@@ -108,7 +128,10 @@ impl Picture<'_> {
         let line = LINE_HEIGHT * sketch.em;
         let ((rack, caption), text) = match sketch.size {
             Size::Phone => (area.split_bottom(line), role),
-            _ => (area.split_top(line / 2.0).1.split_left(area.w / 2.0), role.over(Text::soft(&name))),
+            _ => (
+                area.split_top(line / 2.0).1.split_left(area.w / 2.0),
+                role.over(Text::soft(&name)),
+            ),
         };
         let rack = rack.bottom_part(0.8 * rack.h).narrowed_to(0.7 * rack.w).fitted(1.2);
         sketch.hit_area(area, subjects::broker(id), &name);
@@ -123,10 +146,12 @@ impl Picture<'_> {
     fn draw_replica(&self, sketch: &mut Sketch, part: PartitionView, replica: &Replica) {
         let is_up = self.world.cluster().serves(replica.broker);
         let leads = part.leader == Some(replica.broker);
-        let lost = if self.world.settings().acks == Acks::None { "lost" } else { "acked, but lost" };
+        let lost =
+            if self.world.settings().acks == Acks::None { "lost" } else { "acked, but lost" };
         let has_acks = leads && self.world.settings().acks != Acks::None;
         let mut faulty: Option<(Area, &str)> = None;
-        let erased = part.replica(replica.broker).map_or(&[][..], |place| part.history.erased(place));
+        let erased =
+            part.replica(replica.broker).map_or(&[][..], |place| part.history.erased(place));
         for (index, &record) in replica.records.iter().chain(erased).enumerate() {
             let cell = replica.cells.at(index as u64);
             let fate = self.fate(record);
@@ -150,7 +175,10 @@ impl Picture<'_> {
         }
         if let Some((marks, words)) = faulty {
             let place = Place::starting_at(marks.left_middle().right(THICK));
-            sketch.label(warning(words), place.or(Place::ending_at(marks.right_middle().left(2.0 * THICK))));
+            sketch.label(
+                warning(words),
+                place.or(Place::ending_at(marks.right_middle().left(2.0 * THICK))),
+            );
         }
         if is_up {
             draw_slot(sketch, replica.slot());
@@ -160,7 +188,8 @@ impl Picture<'_> {
     /// Records that were sent to a dead leader with acks=0. They stand behind the end of its log.
     fn draw_dropped(&self, sketch: &mut Sketch, replicas: &[Replica]) {
         let Some(dead) = replicas.iter().find(|it| {
-            !self.world.cluster().serves(it.broker) && self.world.cluster().broker(it.broker).disk == Disk::InUse
+            !self.world.cluster().serves(it.broker)
+                && self.world.cluster().broker(it.broker).disk == Disk::InUse
         }) else {
             return;
         };
@@ -184,7 +213,8 @@ impl Picture<'_> {
     }
 
     fn is_acknowledged(&self, record: RecordId) -> bool {
-        self.fate(record).acked || self.pending().any(|it| it.record.id == record && it.state == SendState::Acking)
+        self.fate(record).acked
+            || self.pending().any(|it| it.record.id == record && it.state == SendState::Acking)
     }
 
     fn draw_travelling(&self, sketch: &mut Sketch, middle: Point, cells: Cells, record: RecordId) {
@@ -193,16 +223,27 @@ impl Picture<'_> {
     }
 
     /// The roads from the leader to its followers, which turn at `turn_x`.
-    fn draw_fetches(&self, sketch: &mut Sketch, leader: &Replica, replicas: &[Replica], turn_x: f32) {
+    fn draw_fetches(
+        &self,
+        sketch: &mut Sketch,
+        leader: &Replica,
+        replicas: &[Replica],
+        turn_x: f32,
+    ) {
         let world = self.world;
         let start = leader.slot().point(1.0, 0.95);
         let follows = |it: &&Replica| {
-            it.broker != leader.broker && world.cluster().serves(it.broker) && world.cluster().serves(leader.broker)
+            it.broker != leader.broker
+                && world.cluster().serves(it.broker)
+                && world.cluster().serves(leader.broker)
         };
         for (index, follower) in replicas.iter().filter(follows).enumerate() {
             let end = follower.slot().right_middle().right(THIN);
             let corner = Point::new(turn_x, end.y);
-            let route = Path::rounded(&[start, Point::new(turn_x, start.y), corner, end], sketch.space.medium);
+            let route = Path::rounded(
+                &[start, Point::new(turn_x, start.y), corner, end],
+                sketch.space.medium,
+            );
             sketch.arrow_along(&route, Style::line(Token::Blue, THIN));
             if index == 0 {
                 let above = Point::new(turn_x - sketch.space.medium, follower.marks.middle().y);
@@ -211,15 +252,21 @@ impl Picture<'_> {
                     Place::ending_at(above).within(above.x - leader.slot().x - THICK),
                 );
             }
-            let answer = ClusterMessage::Fetched(LinkId { leader: leader.broker, follower: follower.broker });
+            let answer = ClusterMessage::Fetched(LinkId {
+                leader: leader.broker,
+                follower: follower.broker,
+            });
             let due = world
                 .system
                 .net
                 .queue
                 .iter()
                 .find(|(_, message)| matches!(message, Message::Cluster(it) if *it == answer));
-            if let Some(((arrives, _), record)) = due.zip(leader.records.get(follower.records.len())) {
-                let share = between(self.at, arrives.saturating_sub(world.settings().latency()), arrives);
+            if let Some(((arrives, _), record)) =
+                due.zip(leader.records.get(follower.records.len()))
+            {
+                let share =
+                    between(self.at, arrives.saturating_sub(world.settings().latency()), arrives);
                 self.draw_travelling(sketch, corner.along(end, share), leader.cells, *record);
             }
         }
@@ -230,13 +277,18 @@ impl Picture<'_> {
         let acks = self.world.settings().acks;
         let person = column.in_row(leader.slot()).scaled(0.85).fitted(1.0);
         self.draw_person(sketch, person, 0);
-        let name = Text::name("Producer").small().over(Text::name(acks.property()).small().ink(Token::Green));
+        let name = Text::name("Producer")
+            .small()
+            .over(Text::name(acks.property()).small().ink(Token::Green));
         let below = Area { y: person.bottom(), h: 2.0 * (PILL_HEIGHT * sketch.em), ..column };
         sketch.label(name, Place::inside(below));
-        let unsent = Vec::from_iter(self.pending().filter(|it| it.is_retry || it.state == SendState::Queued));
+        let unsent = Vec::from_iter(
+            self.pending().filter(|it| it.is_retry || it.state == SendState::Queued),
+        );
         let pile = below.moved(0.0, below.h);
         if !unsent.is_empty() && pile.bottom() < column.bottom() {
-            for (cell, pending) in pile.scaled(0.9).grid(unsent.len(), 1, THIN).cells().zip(&unsent) {
+            for (cell, pending) in pile.scaled(0.9).grid(unsent.len(), 1, THIN).cells().zip(&unsent)
+            {
                 self.draw_record(sketch, cell.fitted(1.0), pending.record.id, Shade::Fresh);
             }
             sketch.label(Text::soft("to retry").optional(), Place::below(pile));
@@ -244,24 +296,37 @@ impl Picture<'_> {
         let tip = leader.slot().right_middle().right(THIN);
 
         let turn = Point::new(person.middle().x, lane.middle().y);
-        let is_refusing =
-            self.world.in_flight(self.at).any(|it| it.kind == MessageKind::ProduceAck && !it.error.is_empty());
+        let is_refusing = self
+            .world
+            .in_flight(self.at)
+            .any(|it| it.kind == MessageKind::ProduceAck && !it.error.is_empty());
         let back = if lane.y < leader.marks.y {
-            // The road begins at the newest tick, but right of the heading. A refusal comes from the empty slot.
-            let newest = leader.records.iter().rposition(|it| self.is_acknowledged(*it)).unwrap_or(0).max(1);
+            // The road begins at the newest tick, but right of the heading. A refusal comes from
+            // the empty slot.
+            let newest =
+                leader.records.iter().rposition(|it| self.is_acknowledged(*it)).unwrap_or(0).max(1);
             let start = if is_refusing {
                 leader.slot().top_middle()
             } else {
                 leader.cells.at(newest as u64).in_row(leader.marks).top_middle()
             };
-            Path::rounded(&[start, Point::new(start.x, turn.y), turn, person.top_middle()], sketch.space.medium)
+            Path::rounded(
+                &[start, Point::new(start.x, turn.y), turn, person.top_middle()],
+                sketch.space.medium,
+            )
         } else {
-            Path::rounded(&[Point::new(tip.x + sketch.em, turn.y), turn, person.top_middle()], sketch.space.small)
+            Path::rounded(
+                &[Point::new(tip.x + sketch.em, turn.y), turn, person.top_middle()],
+                sketch.space.small,
+            )
         };
         if self.world.cluster().serves(leader.broker) {
             sketch.arrow(person.left_middle(), tip, Style::line(WIRE, THIN));
             if acks != Acks::None {
-                sketch.arrow_along(&back, Style::line(if is_refusing { Token::Red } else { Token::Green }, MEDIUM));
+                sketch.arrow_along(
+                    &back,
+                    Style::line(if is_refusing { Token::Red } else { Token::Green }, MEDIUM),
+                );
             }
         }
         for sent in self.world.in_flight(self.at) {
@@ -269,12 +334,19 @@ impl Picture<'_> {
             let answer_at = Point::new(leader.slot().x, turn.y).along(turn, share);
             match (sent.kind, sent.record) {
                 (MessageKind::Produce, Some(record)) => {
-                    self.draw_travelling(sketch, person.left_middle().along(tip, share), leader.cells, record);
+                    self.draw_travelling(
+                        sketch,
+                        person.left_middle().along(tip, share),
+                        leader.cells,
+                        record,
+                    );
                 }
                 (MessageKind::ProduceAck, _) if sent.error.is_empty() => {
                     sketch.message(answer_at, "ack", Look::Solid(Token::Green))
                 }
-                (MessageKind::ProduceAck, _) => sketch.message(answer_at, "refused", Look::Solid(Token::Red)),
+                (MessageKind::ProduceAck, _) => {
+                    sketch.message(answer_at, "refused", Look::Solid(Token::Red))
+                }
                 _ => {}
             }
         }
@@ -290,7 +362,9 @@ impl Picture<'_> {
                 format!("The crash has cost {}.", count(world.observer.stats.lost, "record")),
                 "The producer does not know.",
             )
-        } else if world.cluster().brokers.iter().any(|it| it.disk == Disk::Lost) && acks != Acks::None {
+        } else if world.cluster().brokers.iter().any(|it| it.disk == Disk::Lost)
+            && acks != Acks::None
+        {
             ("A disk is gone.".into(), "No acknowledged record is lost so far.")
         } else if world.cluster().leader(id).is_none() {
             ("The leader is down.".into(), "Nobody can write, or read.")
@@ -300,7 +374,11 @@ impl Picture<'_> {
                 "Only the acks were missing.",
             )
         } else if part.isr.len() < least {
-            let detail = if acks == Acks::All { "The leader refuses new records." } else { "Nothing new can be read." };
+            let detail = if acks == Acks::All {
+                "The leader refuses new records."
+            } else {
+                "Nothing new can be read."
+            };
             (format!("Fewer than {} replicas are in sync.", number(least)), detail)
         } else if part.isr.len() == 1 {
             ("Only the leader is in sync.".into(), "New records are on a single disk.")
@@ -308,9 +386,15 @@ impl Picture<'_> {
             ("No acknowledged record is lost.".into(), "Records without an ack are sent again.")
         } else {
             match (acks, newest_safe) {
-                (Acks::None, _) => ("The producer waits for nobody.".into(), "Sent counts as written."),
-                (Acks::Leader, _) => ("The leader acknowledges at once.".into(), "The followers fetch later."),
-                (Acks::All, None) => ("The leader holds back each ack.".into(), "It waits for the followers."),
+                (Acks::None, _) => {
+                    ("The producer waits for nobody.".into(), "Sent counts as written.")
+                }
+                (Acks::Leader, _) => {
+                    ("The leader acknowledges at once.".into(), "The followers fetch later.")
+                }
+                (Acks::All, None) => {
+                    ("The leader holds back each ack.".into(), "It waits for the followers.")
+                }
                 (Acks::All, Some(record)) => (
                     format!("Every in-sync replica has the {}.", self.product_name(record.id)),
                     "Only then does its ack leave.",
@@ -365,14 +449,18 @@ fn draw_waits(sketch: &mut Sketch, area: Area, chosen: Acks) {
             sketch.rect(at_risk, THIN, Style::line(faded(Token::Red), HAIRLINE));
             sketch.hatch(at_risk, HATCH_STEP_PX, Style::line(faded(Token::Red), HAIRLINE));
         }
-        let name = if acks == chosen { Text::name(acks.property()) } else { Text::soft(acks.property()) };
+        let name =
+            if acks == chosen { Text::name(acks.property()) } else { Text::soft(acks.property()) };
         sketch.label(name, Place::left_in(names.in_row(row(index))));
         match acks {
             Acks::None => {}
-            Acks::Leader => {
-                sketch.label(warning("a crash can lose it unnoticed").on_patch(), Place::at(at_risk.middle()))
+            Acks::Leader => sketch.label(
+                warning("a crash can lose it unnoticed").on_patch(),
+                Place::at(at_risk.middle()),
+            ),
+            Acks::All => {
+                sketch.label(Text::new("the producer waits").small(), Place::at(waiting.middle()))
             }
-            Acks::All => sketch.label(Text::new("the producer waits").small(), Place::at(waiting.middle())),
         }
     }
 }

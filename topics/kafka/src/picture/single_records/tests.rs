@@ -3,15 +3,18 @@ use crate::picture::tests::{SIZES, inside, open};
 use draw::scene::{Scene, Shape};
 use explainer::{Parts, View};
 
-const REPLICAS: &str =
-    "partitions=1&consumers=1&producers=1&rate=2&net=500&lag=1100&detect=2&seed=58781&do=4s:rate(0);4s:fail(1)";
-const COMMITS: &str = "partitions=1&consumers=2&producers=1&rate=8&process=1000&spread=0&batch=5&session=3&heartbeat=1&seed=38557&do=0.9s:rate(0);5.7s:crash(1)";
-const ORDER: &str = "partitions=2&producers=1&rate=4&process=3000&spread=0&assignor=uniform&metadata=1&seed=76825&do=1.9s:grow(orders,1);2.75s:rate(0)";
-const POISON: &str =
-    "partitions=1&consumers=1&producers=1&rate=8&process=1000&spread=0&bad=15&seed=51763&do=1s:rate(0)";
+const REPLICAS: &str = "partitions=1&consumers=1&producers=1&rate=2&net=500&lag=1100&detect=2&\
+                        seed=58781&do=4s:rate(0);4s:fail(1)";
+const COMMITS: &str = "partitions=1&consumers=2&producers=1&rate=8&process=1000&spread=0&batch=5&\
+                       session=3&heartbeat=1&seed=38557&do=0.9s:rate(0);5.7s:crash(1)";
+const ORDER: &str = "partitions=2&producers=1&rate=4&process=3000&spread=0&assignor=uniform&\
+                     metadata=1&seed=76825&do=1.9s:grow(orders,1);2.75s:rate(0)";
+const POISON: &str = "partitions=1&consumers=1&producers=1&rate=8&process=1000&spread=0&bad=15&\
+                      seed=51763&do=1s:rate(0)";
 
 fn scene(query: &str, part: &str, (width, height): (f32, f32)) -> Scene {
-    open(query).scene(&View { parts: Parts::named(Extra::PARTS, &[part]), ..View::sized(width, height) })
+    open(query)
+        .scene(&View { parts: Parts::named(Extra::PARTS, &[part]), ..View::sized(width, height) })
 }
 
 #[test]
@@ -31,7 +34,8 @@ fn each_picture_names_the_outcome_of_its_run() {
     ] {
         for size in [(360.0, 282.0), (802.0, 586.0)] {
             let scene = scene(&format!("{run}&{change}&t=15"), part, size);
-            let is_written = scene.shapes().any(|it| matches!(it, Shape::Text { text, .. } if text == words));
+            let is_written =
+                scene.shapes().any(|it| matches!(it, Shape::Text { text, .. } if text == words));
             assert!(is_written, "{change} at {size:?}: {words}");
         }
     }
@@ -56,7 +60,8 @@ fn has_text(scene: &Scene, start: &str) -> bool {
 #[test]
 fn a_pause_is_drawn_only_between_two_sent_records() {
     let paused = ORDER.replace("2.75s:rate(0)", "1.9s:rate(0);6s:rate(4);6.9s:rate(0)");
-    let has_pause = |run| has_text(&scene(&format!("{run}&t=9"), "key-order", (802.0, 586.0)), "pause");
+    let has_pause =
+        |run| has_text(&scene(&format!("{run}&t=9"), "key-order", (802.0, 586.0)), "pause");
     assert_eq!([ORDER, &paused].map(has_pause), [false, true]);
 }
 

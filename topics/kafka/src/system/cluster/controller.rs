@@ -26,7 +26,10 @@ impl Cluster {
         if was_coordinator {
             self.coordinator = None;
         }
-        net.schedule(net.now() + self.config.session_timeout, Message::Cluster(ClusterMessage::Fence(id)));
+        net.schedule(
+            net.now() + self.config.session_timeout,
+            Message::Cluster(ClusterMessage::Fence(id)),
+        );
         net.send(Message::Producers(ProducerMessage::CloseConnections(id)));
         self.schedule_check(net);
         net.tell(Message::News(News::BrokerDown { broker: id, was_coordinator }));
@@ -34,7 +37,10 @@ impl Cluster {
 
     pub(super) fn start(&mut self, id: BrokerId, net: &mut Network) {
         let broker = self.broker_mut(id);
-        debug_assert!(!broker.up && broker.disk != Disk::Lost, "only a stopped broker with a disk starts");
+        debug_assert!(
+            !broker.up && broker.disk != Disk::Lost,
+            "only a stopped broker with a disk starts"
+        );
         broker.up = true;
         report(net, ClusterReport::Started(id));
         // Otherwise, it has to wait until the dead process is fenced.
@@ -88,8 +94,8 @@ impl Cluster {
         }
     }
 
-    /// Registers a restarted broker. The crash may have lost records, so the broker is eligible to lead a partition
-    /// only if it was that partition's last leader (KIP-966).
+    /// Registers a restarted broker. The crash may have lost records, so the broker is eligible to
+    /// lead a partition only if it was that partition's last leader (KIP-966).
     pub(super) fn register(&mut self, id: BrokerId, life: u32, net: &mut Network) {
         let broker = self.broker_mut(id);
         if broker.life != life {
@@ -101,12 +107,14 @@ impl Cluster {
         broker.serving = true;
         broker.since = net.now();
         broker.disk = Disk::InUse;
-        for part in self.partition_ids().filter(|part| self.partition(*part).replicas.contains(&id)) {
+        for part in self.partition_ids().filter(|part| self.partition(*part).replicas.contains(&id))
+        {
             net.tell(Message::Cluster(ClusterMessage::RegisterReplica(part, id)));
         }
         let offsets = Rc::make_mut(&mut self.offsets_partition);
         offsets.elr.retain(|it| *it != id);
-        if offsets.leader.is_some() && offsets.replicas.contains(&id) && !offsets.isr.contains(&id) {
+        if offsets.leader.is_some() && offsets.replicas.contains(&id) && !offsets.isr.contains(&id)
+        {
             offsets.join_isr(id);
         }
         let coordinator = self.elect_coordinator();
@@ -123,16 +131,23 @@ impl Cluster {
             return self.elect(part, net);
         }
         if self.leader(part).is_some() {
-            report(net, ClusterReport::CutOff(partition.follower(broker).map_or(0, |it| it.divergent.len())));
+            report(
+                net,
+                ClusterReport::CutOff(
+                    partition.follower(broker).map_or(0, |it| it.divergent.len()),
+                ),
+            );
         }
         self.restart_followers(part, net);
     }
 
-    /// Gives the group's `__consumer_offsets` partition a leader if it needs one. Returns a new coordinator.
+    /// Gives the group's `__consumer_offsets` partition a leader if it needs one. Returns a new
+    /// coordinator.
     fn elect_coordinator(&mut self) -> Option<BrokerId> {
         let offsets = &self.offsets_partition;
         if offsets.leader.is_none_or(|leader| !offsets.isr.contains(&leader)) {
-            let chosen = offsets.choose_leader(&|id| self.broker(id).registered, self.config.unclean_election);
+            let chosen = offsets
+                .choose_leader(&|id| self.broker(id).registered, self.config.unclean_election);
             let offsets = Rc::make_mut(&mut self.offsets_partition);
             match chosen {
                 Some(leader) => offsets.appoint(leader),
@@ -148,19 +163,24 @@ impl Cluster {
 
     fn elect(&mut self, part: PartId, net: &mut Network) {
         let partition = self.partition(part);
-        let chosen = partition.choose_leader(&|id| self.broker(id).registered, self.config.unclean_election);
+        let chosen =
+            partition.choose_leader(&|id| self.broker(id).registered, self.config.unclean_election);
         let Some(leader) = chosen else { return self.take_offline(part, net) };
         // Electing the last known leader is unclean, because its crash may have lost records.
         let is_clean = partition.isr.contains(&leader) || partition.elr.contains(&leader);
         report(net, ClusterReport::Elected { part, leader, is_clean });
         if self.broker(leader).disk != Disk::InUse {
-            // The controller has not noticed this broker's crash yet, and will elect another before anybody follows it.
+            // The controller has not noticed this broker's crash yet, and will elect another before
+            // anybody follows it.
             return self.partition_mut(part).appoint(leader);
         }
         let partition = self.partition_mut(part);
         let (gone, gained) = partition.make_leader(leader);
         if !gone.is_empty() {
-            net.tell(Message::News(News::Truncated { part, fork: partition.end() - gained.len() as u64 }));
+            net.tell(Message::News(News::Truncated {
+                part,
+                fork: partition.end() - gained.len() as u64,
+            }));
         }
         report(net, ClusterReport::LogReplaced { part, gone: gone.into(), gained: gained.into() });
         self.restart_followers(part, net);

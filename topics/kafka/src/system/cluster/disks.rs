@@ -1,4 +1,5 @@
-//! Brokers that lose their disks. The controller sees only a crash, and never compares the replicas' logs.
+//! Brokers that lose their disks. The controller sees only a crash, and never compares the
+//! replicas' logs.
 
 use super::{Cluster, ClusterMessage, Disk, report};
 use crate::system::network::{Message, Network, News};
@@ -13,7 +14,14 @@ impl Cluster {
         for (part, partition) in (0..).zip(&mut self.partitions) {
             if let Some(replica) = partition.replica(id) {
                 let partition = Rc::make_mut(partition);
-                report(net, ClusterReport::Erased { part, replica, records: partition.stored_records(replica).into() });
+                report(
+                    net,
+                    ClusterReport::Erased {
+                        part,
+                        replica,
+                        records: partition.stored_records(replica).into(),
+                    },
+                );
                 partition.followers[replica].divergent.clear();
                 partition.ends[replica] = partition.base;
             }
@@ -42,7 +50,8 @@ impl Cluster {
         for part in self.partition_ids() {
             let partition = self.partition(part);
             let end = partition.ends.iter().copied().fold(partition.base, u64::max);
-            let has_messages_under_way = |leader| net.now() < self.broker(leader).since + net.latency();
+            let has_messages_under_way =
+                |leader| net.now() < self.broker(leader).since + net.latency();
             if end == partition.end() || partition.leader.is_some_and(has_messages_under_way) {
                 continue;
             }
@@ -52,7 +61,10 @@ impl Cluster {
             // Consumers drop what they have fetched in an earlier epoch.
             partition.leader_epoch += 1;
             net.tell(Message::News(News::Truncated { part, fork: end }));
-            report(net, ClusterReport::LogReplaced { part, gone: gone.into(), gained: Rc::default() });
+            report(
+                net,
+                ClusterReport::LogReplaced { part, gone: gone.into(), gained: Rc::default() },
+            );
         }
         report(net, ClusterReport::ErasedDropped(id));
     }

@@ -1,4 +1,5 @@
-//! Partition leader election and the resulting log truncation (KRaft with KIP-966, enabled since Kafka 4.1).
+//! Partition leader election and the resulting log truncation (KRaft with KIP-966, enabled since
+//! Kafka 4.1).
 
 use super::Partition;
 use crate::types::{BrokerId, Record};
@@ -12,8 +13,8 @@ impl Partition {
         self.update_elr();
     }
 
-    /// Removes a broker from the ISR. If fewer than `min.insync.replicas` remain, the high watermark does not
-    /// rise from then on, so the broker stays eligible to lead.
+    /// Removes a broker from the ISR. If fewer than `min.insync.replicas` remain, the high
+    /// watermark does not rise from then on, so the broker stays eligible to lead.
     pub(super) fn leave_isr(&mut self, broker: BrokerId) {
         if let Some(known) = self.replica(broker).and_then(|place| self.followers.get_mut(place)) {
             known.caught_up = false;
@@ -39,13 +40,21 @@ impl Partition {
         }
     }
 
-    /// Picks a live leader, in order of preference: an ISR member; an eligible leader replica (ELR) if the ISR is
-    /// empty; the last leader if the ELR is empty too; any replica if `unclean`.
-    pub(super) fn choose_leader(&self, alive: &dyn Fn(BrokerId) -> bool, unclean: bool) -> Option<BrokerId> {
-        let first = |may: &dyn Fn(BrokerId) -> bool| self.replicas.iter().copied().find(|it| may(*it) && alive(*it));
+    /// Picks a live leader, in order of preference: an ISR member; an eligible leader replica (ELR)
+    /// if the ISR is empty; the last leader if the ELR is empty too; any replica if `unclean`.
+    pub(super) fn choose_leader(
+        &self,
+        alive: &dyn Fn(BrokerId) -> bool,
+        unclean: bool,
+    ) -> Option<BrokerId> {
+        let first = |may: &dyn Fn(BrokerId) -> bool| {
+            self.replicas.iter().copied().find(|it| may(*it) && alive(*it))
+        };
         let none = self.isr.is_empty();
         let last = self.last_leader.filter(|it| none && self.elr.is_empty() && alive(*it));
-        first(&|it| self.isr.contains(&it) || (none && self.elr.contains(&it))).or(last).or_else(|| first(&|_| unclean))
+        first(&|it| self.isr.contains(&it) || (none && self.elr.contains(&it)))
+            .or(last)
+            .or_else(|| first(&|_| unclean))
     }
 
     /// Removes the records from the offset `end` on, and returns them.
@@ -68,7 +77,8 @@ impl Partition {
         self.leader_epoch += 1;
     }
 
-    /// Makes `leader` the partition's leader and adopts its log. Returns the records (lost, gained) as a result.
+    /// Makes `leader` the partition's leader and adopts its log. Returns the records (lost, gained)
+    /// as a result.
     pub(super) fn make_leader(&mut self, leader: BrokerId) -> (Vec<Record>, Vec<Record>) {
         let Some(me) = self.replica(leader) else {
             impossible!("a leader has a replica");
@@ -77,15 +87,19 @@ impl Partition {
         self.appoint(leader);
         let cut = self.ends.get(me).copied().unwrap_or(self.base);
         let gone = self.truncate(cut);
-        let own = self.followers.get_mut(me).map(|it| std::mem::take(&mut it.divergent)).unwrap_or_default();
+        let own = self
+            .followers
+            .get_mut(me)
+            .map(|it| std::mem::take(&mut it.divergent))
+            .unwrap_or_default();
         for (place, (follower, end)) in self.followers.iter_mut().zip(&mut self.ends).enumerate() {
             // Reset the follower's fetch state, which referred to the old leader.
             (follower.fetch_offset, follower.caught_up, follower.is_queued) = (0, false, false);
             if place == me || *end < cut {
                 continue;
             }
-            // Lists the follower's records from the offset `cut` on: first those that it has from the old leader, then
-            // those that only the follower has.
+            // Lists the follower's records from the offset `cut` on: first those that it has from
+            // the old leader, then those that only the follower has.
             let mut has: Vec<Record> = gone.iter().copied().take((*end - cut) as usize).collect();
             has.append(&mut follower.divergent);
             let common = has.iter().zip(&own).take_while(|(a, b)| a == b).count();

@@ -1,6 +1,7 @@
 //! The brokers with their logs, and the controller.
 //!
-//! A change that affects many partitions has a message for each, so that clients react to one before the next changes.
+//! A change that affects many partitions has a message for each, so that clients react to one
+//! before the next changes.
 
 mod controller;
 mod disks;
@@ -20,7 +21,8 @@ use replication::Link;
 use sim::{MS, Micros};
 use std::rc::Rc;
 
-/// How long a consumer waits before it tries again to append a record to a retry or dead-letter topic.
+/// How long a consumer waits before it tries again to append a record to a retry or dead-letter
+/// topic.
 const APPEND_RETRY: Micros = 100 * MS;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -34,7 +36,8 @@ pub enum ClusterMessage {
     Respond(LinkId),
     /// The leader's records reach the follower.
     Fetched(LinkId),
-    /// The follower's next fetch reaches the leader. It confirms the partitions of the last answer, from this one on.
+    /// The follower's next fetch reaches the leader. It confirms the partitions of the last answer,
+    /// from this one on.
     FetchedAgain(LinkId, u16),
     /// Looks for slow followers and overdue requests, once a second.
     Check,
@@ -71,7 +74,8 @@ pub struct Cluster {
     /// The partitions of all topics, in the order of their creation.
     pub partitions: Vec<Rc<Partition>>,
     pub brokers: Vec<Broker>,
-    /// The partition of `__consumer_offsets` whose leader coordinates the group. Its log is not kept.
+    /// The partition of `__consumer_offsets` whose leader coordinates the group. Its log is not
+    /// kept.
     pub offsets_partition: Rc<Partition>,
     /// The broker that coordinates the group, if there is one.
     pub coordinator: Option<BrokerId>,
@@ -131,16 +135,22 @@ impl Cluster {
             }
             ClusterMessage::Respond(link) => self.respond(link, net),
             ClusterMessage::Fetched(link) => self.follower_received(link, net),
-            ClusterMessage::FetchedAgain(link, next) => self.follower_fetched_again(link, next, net),
+            ClusterMessage::FetchedAgain(link, next) => {
+                self.follower_fetched_again(link, next, net)
+            }
             ClusterMessage::Check => self.check(net),
             ClusterMessage::KeepChecking => self.schedule_check(net),
-            ClusterMessage::CheckFollower(part, follower) => self.check_follower(part, follower, net),
+            ClusterMessage::CheckFollower(part, follower) => {
+                self.check_follower(part, follower, net)
+            }
             ClusterMessage::Crash(broker) => self.crash(broker, net),
             ClusterMessage::Start(broker) => self.start(broker, net),
             ClusterMessage::Fence(broker) => self.fence(broker, net),
             ClusterMessage::FenceReplica(part, broker) => self.fence_replica(part, broker, net),
             ClusterMessage::Register { broker, life } => self.register(broker, life, net),
-            ClusterMessage::RegisterReplica(part, broker) => self.register_replica(part, broker, net),
+            ClusterMessage::RegisterReplica(part, broker) => {
+                self.register_replica(part, broker, net)
+            }
             ClusterMessage::WipeDisk(broker) => self.wipe_disk(broker, net),
             ClusterMessage::ReplaceDisk(broker) => self.replace_disk(broker, net),
             ClusterMessage::DropErased(broker) => self.drop_erased_records(broker, net),
@@ -196,7 +206,11 @@ impl Cluster {
 
     /// The number of partitions that producers write to.
     pub fn sources(&self) -> usize {
-        self.topics.iter().filter(|topic| topic.role == Role::Source).map(|topic| topic.parts.len()).sum()
+        self.topics
+            .iter()
+            .filter(|topic| topic.role == Role::Source)
+            .map(|topic| topic.parts.len())
+            .sum()
     }
 
     /// Whether a broker runs and is registered, so that it answers requests.

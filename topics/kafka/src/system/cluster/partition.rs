@@ -5,15 +5,16 @@ use crate::settings::OffsetReset;
 use crate::types::{BrokerId, Record, RecordId};
 use sim::cow_vec::CowVec;
 
-/// A partition. Only the leader's log is stored in full: each replica is a prefix of that log, possibly followed by
-/// divergent records.
+/// A partition. Only the leader's log is stored in full: each replica is a prefix of that log,
+/// possibly followed by divergent records.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Partition {
     pub tp: Tp,
-    /// The partition's number in Kafka. Differs from `tp.index`, its index in the simulated topic, if a pasted group
-    /// lists only some of the topic's partitions.
+    /// The partition's number in Kafka. Differs from `tp.index`, its index in the simulated topic,
+    /// if a pasted group lists only some of the topic's partitions.
     pub number: u32,
-    /// The broker that leads the partition. `None`: the partition is offline, since no replica that may lead is alive.
+    /// The broker that leads the partition. `None`: the partition is offline, since no replica that
+    /// may lead is alive.
     pub leader: Option<BrokerId>,
     /// The leader epoch, which every leader election raises.
     pub leader_epoch: u32,
@@ -25,8 +26,8 @@ pub struct Partition {
     pub isr: Vec<BrokerId>,
     /// `min.insync.replicas`, limited to the number of replicas.
     pub min_isr: usize,
-    /// Eligible leader replicas (KIP-966): replicas whose removal left the ISR below `min.insync.replicas`. They still
-    /// have every record below the high watermark.
+    /// Eligible leader replicas (KIP-966): replicas whose removal left the ISR below
+    /// `min.insync.replicas`. They still have every record below the high watermark.
     pub elr: Vec<BrokerId>,
     /// The broker that led the partition when the ISR became empty.
     pub last_leader: Option<BrokerId>,
@@ -47,21 +48,30 @@ pub struct Partition {
 pub struct Follower {
     /// The offset of the replica's latest fetch. The replica has all records below it.
     pub fetch_offset: u64,
-    /// Whether the leader's latest answer brought the replica to the end of the leader's log. The high watermark waits
-    /// for such a replica, even if the replica is not in the ISR yet.
+    /// Whether the leader's latest answer brought the replica to the end of the leader's log. The
+    /// high watermark waits for such a replica, even if the replica is not in the ISR yet.
     pub caught_up: bool,
     /// Whether the leader's next answer to the replica will have new records of this partition.
     pub(super) is_queued: bool,
-    /// Records that this replica has but the leader lacks, starting at the replica's offset in `Partition::ends`. They
-    /// are truncated when the replica starts following a leader.
+    /// Records that this replica has but the leader lacks, starting at the replica's offset in
+    /// `Partition::ends`. They are truncated when the replica starts following a leader.
     pub divergent: Vec<Record>,
 }
 
 impl Partition {
     /// Creates an empty partition. The first replica of `isr` is the leader.
-    pub(super) fn empty(tp: Tp, replicas: Vec<BrokerId>, isr: Vec<BrokerId>, min_isr: usize, base: u64) -> Partition {
-        let follower =
-            |id: &BrokerId| Follower { fetch_offset: base, caught_up: isr.contains(id), ..Follower::default() };
+    pub(super) fn empty(
+        tp: Tp,
+        replicas: Vec<BrokerId>,
+        isr: Vec<BrokerId>,
+        min_isr: usize,
+        base: u64,
+    ) -> Partition {
+        let follower = |id: &BrokerId| Follower {
+            fetch_offset: base,
+            caught_up: isr.contains(id),
+            ..Follower::default()
+        };
         Partition {
             tp,
             number: tp.index,
@@ -105,8 +115,14 @@ impl Partition {
 
     /// The records of the replica with this index.
     pub fn stored_records(&self, index: usize) -> Vec<RecordId> {
-        let shared = self.log.iter().take(self.ends.get(index).map_or(0, |end| end.saturating_sub(self.base) as usize));
-        shared.chain(self.followers.get(index).into_iter().flat_map(|it| &it.divergent)).map(|it| it.id).collect()
+        let shared = self
+            .log
+            .iter()
+            .take(self.ends.get(index).map_or(0, |end| end.saturating_sub(self.base) as usize));
+        shared
+            .chain(self.followers.get(index).into_iter().flat_map(|it| &it.divergent))
+            .map(|it| it.id)
+            .collect()
     }
 
     /// The offset at which a group without a committed offset begins.
@@ -123,8 +139,14 @@ impl Partition {
 
     /// The replicas for which the high watermark waits, besides the leader's own.
     pub(super) fn awaited_followers(&self) -> impl Iterator<Item = &Follower> {
-        let others = self.replicas.iter().zip(&self.followers).filter(|(broker, _)| self.leader != Some(**broker));
-        others.filter(|(broker, follower)| follower.caught_up || self.isr.contains(broker)).map(|(_, it)| it)
+        let others = self
+            .replicas
+            .iter()
+            .zip(&self.followers)
+            .filter(|(broker, _)| self.leader != Some(**broker));
+        others
+            .filter(|(broker, follower)| follower.caught_up || self.isr.contains(broker))
+            .map(|(_, it)| it)
     }
 
     /// Whether a record counts as replicated as soon as the leader has it.

@@ -1,8 +1,8 @@
 //! Replication: followers fetch records from leaders, and the high watermark rises.
 //!
-//! As in Kafka, a follower has one pending fetch at each leader, for all partitions of that leader. The fetch waits
-//! while there are no new records. With its next fetch, the follower tells the leader that it has stored the last
-//! answer.
+//! As in Kafka, a follower has one pending fetch at each leader, for all partitions of that leader.
+//! The fetch waits while there are no new records. With its next fetch, the follower tells the
+//! leader that it has stored the last answer.
 
 use super::{Cluster, ClusterMessage, report};
 use crate::system::network::{Message, Network, News};
@@ -13,10 +13,11 @@ use explainer::impossible;
 use sim::{Micros, SECOND};
 use std::rc::Rc;
 
-/// How many records of one partition a leader sends in one answer to a fetch, at most. Kafka's limit is
-/// `replica.fetch.max.bytes`, 1 MiB, and a simulated record has 1 KiB.
+/// How many records of one partition a leader sends in one answer to a fetch, at most. Kafka's
+/// limit is `replica.fetch.max.bytes`, 1 MiB, and a simulated record has 1 KiB.
 const MAX_FETCH_RECORDS: u64 = 1_024;
-/// `replica.lag.time.max.ms`: a follower that lags for longer is removed from the in-sync replicas (ISR).
+/// `replica.lag.time.max.ms`: a follower that lags for longer is removed from the in-sync replicas
+/// (ISR).
 const MAX_FOLLOWER_LAG: Micros = 30 * SECOND;
 /// Leaders look for such followers twice in that time.
 const LAG_CHECK_INTERVAL: Micros = MAX_FOLLOWER_LAG / 2;
@@ -31,8 +32,8 @@ pub struct LinkId {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Link {
     id: LinkId,
-    /// Whether a fetch request or response is in flight. If `false`, the fetch is waiting at the leader for new
-    /// records.
+    /// Whether a fetch request or response is in flight. If `false`, the fetch is waiting at the
+    /// leader for new records.
     busy: bool,
     /// The partitions whose new records the leader sends with its next answer.
     queued_parts: Vec<PartId>,
@@ -61,9 +62,13 @@ impl Cluster {
     }
 
     pub(super) fn append(&mut self, part: PartId, record: Record, net: &mut Network) {
-        let Some(leader) = self.leader(part) else { return impossible!("only a leader accepts records") };
+        let Some(leader) = self.leader(part) else {
+            return impossible!("only a leader accepts records");
+        };
         let partition = self.partition_mut(part);
-        let Some(own) = partition.replica(leader) else { return impossible!("a leader has a replica") };
+        let Some(own) = partition.replica(leader) else {
+            return impossible!("a leader has a replica");
+        };
         partition.log.push(Record { at: net.now(), ..record });
         partition.ends[own] = partition.end();
         let is_alone = partition.isr.len() == 1;
@@ -77,7 +82,10 @@ impl Cluster {
     fn wake_followers(&mut self, part: PartId, leader: BrokerId, net: &mut Network) {
         for replica in 0..self.partition(part).replicas.len() {
             let follower = self.partition(part).replicas[replica];
-            if follower == leader || !self.serves(follower) || self.partition(part).followers[replica].is_queued {
+            if follower == leader
+                || !self.serves(follower)
+                || self.partition(part).followers[replica].is_queued
+            {
                 continue;
             }
             self.partition_mut(part).followers[replica].is_queued = true;
@@ -132,11 +140,20 @@ impl Cluster {
             if partition.leader != Some(id.leader) {
                 continue;
             }
-            let Some(replica) = partition.replica(id.follower) else { return impossible!("a follower has a replica") };
+            let Some(replica) = partition.replica(id.follower) else {
+                return impossible!("a follower has a replica");
+            };
             partition.followers[replica].is_queued = false;
-            let end = partition.end().min(partition.ends[replica].saturating_add(MAX_FETCH_RECORDS));
+            let end =
+                partition.end().min(partition.ends[replica].saturating_add(MAX_FETCH_RECORDS));
             let all = end == partition.end();
-            answer.push(AnswerPart { part, epoch: partition.leader_epoch, replica: replica as u8, end, all });
+            answer.push(AnswerPart {
+                part,
+                epoch: partition.leader_epoch,
+                replica: replica as u8,
+                end,
+                all,
+            });
         }
         self.link(id).queued_parts = queued;
     }
@@ -163,7 +180,8 @@ impl Cluster {
         }
     }
 
-    /// The follower's next fetch tells the leader how far it has stored the partition at place `next` of the answer.
+    /// The follower's next fetch tells the leader how far it has stored the partition at place
+    /// `next` of the answer.
     pub(super) fn follower_fetched_again(&mut self, id: LinkId, next: u16, net: &mut Network) {
         if !self.serves(id.leader) {
             return self.stop_link(id);
@@ -195,7 +213,8 @@ impl Cluster {
         let needs_more = is_behind && !follower.is_queued;
         follower.is_queued |= needs_more;
 
-        let is_in_sync = carried.end >= partition.high_watermark && carried.end >= partition.epoch_start;
+        let is_in_sync =
+            carried.end >= partition.high_watermark && carried.end >= partition.epoch_start;
         if is_in_sync && is_registered && !partition.isr.contains(&id.follower) {
             partition.join_isr(id.follower);
             report(net, ClusterReport::JoinedIsr(id.follower));
@@ -206,22 +225,24 @@ impl Cluster {
         self.raise_high_watermark(carried.part, net);
     }
 
-    /// Advances the high watermark (the limit for consumer reads) to the offset that all in-sync replicas have reached.
-    /// Since KIP-966, it does not advance while fewer than `min.insync.replicas` are in sync.
+    /// Advances the high watermark (the limit for consumer reads) to the offset that all in-sync
+    /// replicas have reached. Since KIP-966, it does not advance while fewer than
+    /// `min.insync.replicas` are in sync.
     pub(super) fn raise_high_watermark(&mut self, part: PartId, net: &mut Network) {
         let partition = self.partition(part);
         if self.leader(part).is_none() || partition.is_under_min_isr() {
             return;
         }
-        let replicated = partition.awaited_followers().map(|it| it.fetch_offset).fold(partition.end(), u64::min);
+        let replicated =
+            partition.awaited_followers().map(|it| it.fetch_offset).fold(partition.end(), u64::min);
         if replicated > partition.high_watermark {
             self.partition_mut(part).high_watermark = replicated;
             net.tell(Message::News(News::Replicated(part)));
         }
     }
 
-    /// After an election, or when a follower is back: followers truncate their logs to match the leader's log, and
-    /// fetch again.
+    /// After an election, or when a follower is back: followers truncate their logs to match the
+    /// leader's log, and fetch again.
     pub(super) fn restart_followers(&mut self, part: PartId, net: &mut Network) {
         // Without a leader, there is nobody to follow.
         let Some(leader) = self.leader(part) else { return };
@@ -244,9 +265,14 @@ impl Cluster {
     pub(super) fn check(&mut self, net: &mut Network) {
         self.is_check_scheduled = false;
         let now = net.now();
-        let is_lag_check_due = now / LAG_CHECK_INTERVAL != now.saturating_sub(SECOND) / LAG_CHECK_INTERVAL;
+        let is_lag_check_due =
+            now / LAG_CHECK_INTERVAL != now.saturating_sub(SECOND) / LAG_CHECK_INTERVAL;
         for (id, broker) in (0..).zip(&self.brokers) {
-            if is_lag_check_due && broker.registered && !broker.serving && now >= broker.since + MAX_FOLLOWER_LAG {
+            if is_lag_check_due
+                && broker.registered
+                && !broker.serving
+                && now >= broker.since + MAX_FOLLOWER_LAG
+            {
                 for part in self.partition_ids() {
                     net.tell(Message::Cluster(ClusterMessage::CheckFollower(part, id)));
                 }

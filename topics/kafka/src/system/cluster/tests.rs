@@ -22,7 +22,11 @@ fn world(seed: u64, change: impl FnOnce(&mut Settings)) -> World {
 fn world_of(settings: &Settings, seed: u64, data: &Data) -> World {
     let mut world = World::new(settings, seed, data);
     world.tell(Message::Consumer(0, ConsumerMessage::Crash));
-    world.system.net.queue.retain(|_, message| matches!(message, Message::Cluster(_) | Message::Producers(_)));
+    world
+        .system
+        .net
+        .queue
+        .retain(|_, message| matches!(message, Message::Cluster(_) | Message::Producers(_)));
     world
 }
 
@@ -42,8 +46,8 @@ fn number(id: BrokerId) -> u32 {
     u32::from(id) + 1
 }
 
-/// Plays `steps` of (time in ms, broker): each crashes a running broker or restarts a crashed one. Then runs until 400
-/// s.
+/// Plays `steps` of (time in ms, broker): each crashes a running broker or restarts a crashed one.
+/// Then runs until 400 s.
 fn play(world: &mut World, steps: &[(u64, BrokerId)]) {
     for (at, id) in steps {
         run(world, at * MS);
@@ -58,7 +62,12 @@ fn play(world: &mut World, steps: &[(u64, BrokerId)]) {
 }
 
 fn count_events_with(world: &World, words: &str) -> usize {
-    world.observer.events.iter().filter(|event| event.head.contains(words) || event.text.contains(words)).count()
+    world
+        .observer
+        .events
+        .iter()
+        .filter(|event| event.head.contains(words) || event.text.contains(words))
+        .count()
 }
 
 fn has_headline(world: &World, words: &str) -> bool {
@@ -68,7 +77,8 @@ fn has_headline(world: &World, words: &str) -> bool {
 /// Counts how often each record appears in the logs of the source topics.
 fn times_in_logs(world: &World) -> Vec<u32> {
     let mut times = vec![0; world.observer.fates.len()];
-    let source = |it: &&Rc<Partition>| world.cluster().topics[usize::from(it.tp.topic)].role == Role::Source;
+    let source =
+        |it: &&Rc<Partition>| world.cluster().topics[usize::from(it.tp.topic)].role == Role::Source;
     for record in world.cluster().partitions.iter().filter(source).flat_map(|it| it.log.iter()) {
         times[record.id as usize] += 1;
     }
@@ -85,7 +95,10 @@ fn assert_consistent(world: &World) {
         assert!(it.leader.is_none_or(|leader| it.isr.contains(&leader)));
         assert!(it.high_watermark <= it.end());
         for ((id, end), follower) in it.replicas.iter().zip(&it.ends).zip(&it.followers) {
-            assert!(*end <= it.end() && (Some(*id) == it.leader || follower.fetch_offset <= *end), "{it:?}");
+            assert!(
+                *end <= it.end() && (Some(*id) == it.leader || follower.fetch_offset <= *end),
+                "{it:?}"
+            );
             assert!(
                 !it.isr.contains(id) || it.high_watermark <= *end,
                 "{:?} {:?} {}",
@@ -94,17 +107,23 @@ fn assert_consistent(world: &World) {
                 it.high_watermark
             );
             assert!(it.leader != Some(*id) || *end == it.end());
-            let follows = world.cluster().serves(*id) && it.leader.is_some_and(|leader| world.cluster().serves(leader));
+            let follows = world.cluster().serves(*id)
+                && it.leader.is_some_and(|leader| world.cluster().serves(leader));
             assert!(!follows || follower.divergent.is_empty());
         }
     }
-    let count = |what: fn(&RecordStatus) -> bool| world.observer.fates.iter().filter(|fate| what(fate)).count() as u64;
+    let count = |what: fn(&RecordStatus) -> bool| {
+        world.observer.fates.iter().filter(|fate| what(fate)).count() as u64
+    };
     assert_eq!(world.observer.stats.lost, count(|fate| fate.lost));
     assert_eq!(world.observer.stats.acked, count(|fate| fate.acked));
     assert_eq!(world.observer.stats.produced, world.observer.fates.len() as u64);
     for (id, (fate, times)) in world.observer.fates.iter().zip(times_in_logs(world)).enumerate() {
         assert!(times == 0 || !fate.lost, "record {id} is called lost and lies there");
-        assert!(times > 0 || fate.lost || !fate.acked || world.settings().acks == Acks::None, "{id}: {fate:?}");
+        assert!(
+            times > 0 || fate.lost || !fate.acked || world.settings().acks == Acks::None,
+            "{id}: {fate:?}"
+        );
     }
 }
 
@@ -153,7 +172,8 @@ fn unkeyed_records_stick_to_a_partition() {
     assert!((0..5).all(|it| first.contains(&it)), "{first:?}");
 }
 
-/// The time from producing the first record to its acknowledgement, with 20 ms of latency per message.
+/// The time from producing the first record to its acknowledgement, with 20 ms of latency per
+/// message.
 fn time_to_first_ack(change: impl FnOnce(&mut Settings)) -> Micros {
     let mut world = world(1, |it| {
         it.rate = 1;
@@ -176,8 +196,8 @@ fn time_to_first_ack(change: impl FnOnce(&mut Settings)) -> Micros {
 fn acknowledgements_take_their_ways() {
     assert_eq!(time_to_first_ack(|it| it.acks = Acks::None), 0);
     assert_eq!(time_to_first_ack(|it| it.acks = Acks::Leader), 40 * MS);
-    // With acks=all, an acknowledgement takes four messages: the record to the leader, the record to the followers,
-    // their next fetch, and the acknowledgement.
+    // With acks=all, an acknowledgement takes four messages: the record to the leader, the record
+    // to the followers, their next fetch, and the acknowledgement.
     assert_eq!(time_to_first_ack(|_| {}), 80 * MS);
     assert_eq!(time_to_first_ack(|it| it.follower_delay = Millis(500)), 580 * MS);
     assert_eq!(time_to_first_ack(|it| it.replication_factor = 1), 40 * MS);
@@ -188,7 +208,8 @@ fn a_leader_dies_and_another_leads() {
     let mut world = world(1, |_| {});
     run(&mut world, 10 * SECOND);
     let coordinator = world.cluster().coordinator.unwrap();
-    let led: Vec<PartId> = (0..6).filter(|part| world.cluster().leader(*part) == Some(coordinator)).collect();
+    let led: Vec<PartId> =
+        (0..6).filter(|part| world.cluster().leader(*part) == Some(coordinator)).collect();
     world.act(10 * SECOND, &Action::Fail(number(coordinator))).unwrap();
     assert!(
         world.cluster().coordinator.is_none()
@@ -208,7 +229,10 @@ fn a_leader_dies_and_another_leads() {
     world.act(30 * SECOND, &Action::Repair(number(coordinator))).unwrap();
     run(&mut world, 32 * SECOND);
     assert!(world.partitions().all(|it| it.isr.len() == 3));
-    assert_eq!((count_events_with(&world, "in sync again"), count_events_with(&world, "is back")), (1, 1));
+    assert_eq!(
+        (count_events_with(&world, "in sync again"), count_events_with(&world, "is back")),
+        (1, 1)
+    );
     run(&mut world, 100 * SECOND);
     assert_eq!(world.observer.stats.acked, world.observer.stats.produced);
 }
@@ -244,7 +268,10 @@ fn lost_and_duplicated(change: impl Fn(&mut Settings)) -> (u64, u64) {
         assert_consistent(&world);
         lost += world.observer.stats.lost;
         copies += world.observer.stats.copies;
-        assert_eq!(has_headline(&world, " lost") || has_headline(&world, " gone"), world.observer.stats.lost > 0);
+        assert_eq!(
+            has_headline(&world, " lost") || has_headline(&world, " gone"),
+            world.observer.stats.lost > 0
+        );
         assert_eq!(has_headline(&world, "retries leave"), world.observer.stats.copies > 0);
     }
     (lost, copies)
@@ -252,8 +279,10 @@ fn lost_and_duplicated(change: impl Fn(&mut Settings)) -> (u64, u64) {
 
 #[test]
 fn the_fewer_acknowledge_the_more_is_lost() {
-    let (none, one) =
-        (lost_and_duplicated(|it| it.acks = Acks::None), lost_and_duplicated(|it| it.acks = Acks::Leader));
+    let (none, one) = (
+        lost_and_duplicated(|it| it.acks = Acks::None),
+        lost_and_duplicated(|it| it.acks = Acks::Leader),
+    );
     assert_eq!(lost_and_duplicated(|_| {}), (0, 0));
     assert!(none.0 > one.0 && one.0 > 0, "{none:?} {one:?}");
     let lagging = lost_and_duplicated(|it| {
@@ -300,14 +329,20 @@ fn too_few_in_sync_take_nothing() {
     let high: u64 = all.partitions().map(|it| it.high_watermark).sum();
     let acked = all.observer.stats.acked;
     run(&mut all, 50 * SECOND);
-    assert_eq!((all.observer.stats.acked, count_events_with(&all, "NOT_ENOUGH_REPLICAS")), (acked, 2));
+    assert_eq!(
+        (all.observer.stats.acked, count_events_with(&all, "NOT_ENOUGH_REPLICAS")),
+        (acked, 2)
+    );
     assert_eq!(all.partitions().map(|it| it.high_watermark).sum::<u64>(), high);
     all.act(50 * SECOND, &Action::Repair(2)).unwrap();
     run(&mut all, 100 * SECOND);
-    assert_eq!((all.observer.stats.acked, all.observer.stats.copies), (all.observer.stats.produced, 0));
+    assert_eq!(
+        (all.observer.stats.acked, all.observer.stats.copies),
+        (all.observer.stats.produced, 0)
+    );
     assert!(all.observer.stats.retries > 100);
-    // If fewer than `min.insync.replicas` brokers are in sync, a leader still takes records with acks=1, but consumers
-    // may not read them yet (KIP-966).
+    // If fewer than `min.insync.replicas` brokers are in sync, a leader still takes records with
+    // acks=1, but consumers may not read them yet (KIP-966).
     let mut one = few(Acks::Leader);
     run(&mut one, 50 * SECOND);
     assert_eq!(one.partitions().map(|it| it.high_watermark).sum::<u64>(), high);
@@ -316,11 +351,13 @@ fn too_few_in_sync_take_nothing() {
     let mut never = few(Acks::All);
     run(&mut never, 200 * SECOND);
     assert!(
-        never.observer.fates.iter().all(|fate| fate.acked != fate.given_up) && has_headline(&never, "gives records up")
+        never.observer.fates.iter().all(|fate| fate.acked != fate.given_up)
+            && has_headline(&never, "gives records up")
     );
 }
 
-/// A world with two replicas: one crashes, the other one leads alone and crashes, and the first one comes back.
+/// A world with two replicas: one crashes, the other one leads alone and crashes, and the first one
+/// comes back.
 fn out_of_sync(unclean: bool) -> World {
     let mut world = world(5, |it| {
         it.brokers = 2;
@@ -348,7 +385,10 @@ fn out_of_sync(unclean: bool) -> World {
 fn who_is_not_in_sync_does_not_lead() {
     let mut clean = out_of_sync(false);
     assert_eq!((clean.part(0).unwrap().leader, clean.observer.stats.lost), (None, 0));
-    assert_eq!((count_events_with(&clean, "Offline, since"), count_events_with(&clean, "Still offline")), (1, 1));
+    assert_eq!(
+        (count_events_with(&clean, "Offline, since"), count_events_with(&clean, "Still offline")),
+        (1, 1)
+    );
     clean.act(55 * SECOND, &Action::Repair(1)).unwrap();
     run(&mut clean, 200 * SECOND);
     assert_eq!(
@@ -379,8 +419,9 @@ fn who_is_not_in_sync_does_not_lead() {
     );
 }
 
-/// With two of three brokers down, the high watermark cannot advance, so a replica that leaves the ISR stays eligible
-/// to lead (KIP-966). It takes priority over the last leader, even if the last leader restarts first.
+/// With two of three brokers down, the high watermark cannot advance, so a replica that leaves the
+/// ISR stays eligible to lead (KIP-966). It takes priority over the last leader, even if the last
+/// leader restarts first.
 #[test]
 fn eligible_replicas_come_first() {
     let mut world = world(5, |it| {
@@ -400,7 +441,10 @@ fn eligible_replicas_come_first() {
     assert_eq!((&it.elr[..], it.last_leader), (&[1, 0][..], Some(0)));
     world.act(55 * SECOND, &Action::Repair(1)).unwrap();
     run(&mut world, 60 * SECOND);
-    assert_eq!((world.part(0).unwrap().leader, count_events_with(&world, "eligible to lead")), (None, 1));
+    assert_eq!(
+        (world.part(0).unwrap().leader, count_events_with(&world, "eligible to lead")),
+        (None, 1)
+    );
     world.act(60 * SECOND, &Action::Repair(2)).unwrap();
     run(&mut world, 200 * SECOND);
     assert_consistent(&world);
@@ -408,8 +452,8 @@ fn eligible_replicas_come_first() {
     assert!(world.observer.fates.iter().all(|fate| fate.acked != fate.given_up));
 }
 
-/// The controller notices a crash only after a minute. But leaders themselves remove a follower from the ISR if it has
-/// not fetched for 30 s. Until then, requests time out.
+/// The controller notices a crash only after a minute. But leaders themselves remove a follower
+/// from the ISR if it has not fetched for 30 s. Until then, requests time out.
 #[test]
 fn leaders_drop_followers_themselves() {
     let mut world = world(2, |it| {
@@ -423,10 +467,15 @@ fn leaders_drop_followers_themselves() {
     assert_eq!(world.part(0).unwrap().isr, [0, 1, 2]);
     let waiting = world.part(0).unwrap().high_watermark;
     run(&mut world, 46 * SECOND);
-    assert!(world.part(0).unwrap().isr == [0, 1] && world.part(0).unwrap().high_watermark > waiting);
+    assert!(
+        world.part(0).unwrap().isr == [0, 1] && world.part(0).unwrap().high_watermark > waiting
+    );
     assert!(world.cluster().brokers[2].registered);
     run(&mut world, 200 * SECOND);
-    assert!(world.observer.stats.copies > 0 && world.observer.stats.acked == world.observer.stats.produced);
+    assert!(
+        world.observer.stats.copies > 0
+            && world.observer.stats.acked == world.observer.stats.produced
+    );
     assert_consistent(&world);
 }
 
@@ -439,17 +488,27 @@ fn more_partitions_move_keys() {
     });
     run(&mut world, 21 * SECOND);
     world.act(21 * SECOND, &Action::Grow("orders".into(), 3)).unwrap();
-    let moved = (1..=20).filter(|key| partition_of_key(*key, 4) != partition_of_key(*key, 7)).count();
+    let moved =
+        (1..=20).filter(|key| partition_of_key(*key, 4) != partition_of_key(*key, 7)).count();
     assert_eq!(count_events_with(&world, &format!("Then {moved} of 20 keys")), 1);
     run(&mut world, 22 * SECOND);
     assert!(world.cluster().partitions[4..].iter().all(|it| it.log.is_empty()));
     run(&mut world, 90 * SECOND);
-    assert!(world.cluster().partitions[4..].iter().all(|it| it.isr.len() == 3 && it.end() == it.high_watermark));
-    let early = world.cluster().partitions.iter().flat_map(|it| it.log.iter().map(|record| (record, it.tp.index)));
+    assert!(
+        world.cluster().partitions[4..]
+            .iter()
+            .all(|it| it.isr.len() == 3 && it.end() == it.high_watermark)
+    );
+    let early = world
+        .cluster()
+        .partitions
+        .iter()
+        .flat_map(|it| it.log.iter().map(|record| (record, it.tp.index)));
     for (record, index) in early {
         let made = world.observer.fates.get(record.id as usize).unwrap().made;
         let (before, after) = (partition_of_key(record.key, 4), partition_of_key(record.key, 7));
-        let right = if made < 21 * SECOND { index == before } else { made < 26 * SECOND || index == after };
+        let right =
+            if made < 21 * SECOND { index == before } else { made < 26 * SECOND || index == after };
         assert!(right, "{record:?} in {index}");
     }
     assert!(
@@ -469,20 +528,27 @@ fn rates_and_hot_keys() {
     run(&mut world, 100 * SECOND);
     let after = world.observer.stats.produced - before;
     assert!(before.abs_diff(360) < 70 && (34_000..=40_000).contains(&after), "{before} {after}");
-    let hot =
-        world.observer.fates.iter().filter(|fate| fate.key == 1).count() as u64 * 100 / world.observer.stats.produced;
+    let hot = world.observer.fates.iter().filter(|fate| fate.key == 1).count() as u64 * 100
+        / world.observer.stats.produced;
     assert!((58..=62).contains(&hot), "{hot}");
-    assert!(world.act(world.now, &Action::Rate(5_001)).is_err() && world.act(world.now, &Action::Hot(101)).is_err());
+    assert!(
+        world.act(world.now, &Action::Rate(5_001)).is_err()
+            && world.act(world.now, &Action::Hot(101)).is_err()
+    );
 }
 
-/// A consumer's record for a retry or dead-letter topic waits until the topic's partition has a leader.
+/// A consumer's record for a retry or dead-letter topic waits until the topic's partition has a
+/// leader.
 #[test]
 fn a_retry_topic_waits_for_its_leader() {
     let mut world = world(1, |it| {
         it.poison_share = Percent(10);
         it.on_failure = OnFailure::RetryTopic;
     });
-    assert_eq!(world.cluster().topics.iter().map(|it| it.parts.len()).collect::<Vec<_>>(), [6, 6, 1]);
+    assert_eq!(
+        world.cluster().topics.iter().map(|it| it.parts.len()).collect::<Vec<_>>(),
+        [6, 6, 1]
+    );
     let part = world.cluster().topics[1].parts[0];
     let leader = world.cluster().leader(part).unwrap();
     run(&mut world, 5 * SECOND);
@@ -493,7 +559,13 @@ fn a_retry_topic_waits_for_its_leader() {
     assert_eq!(world.part(part).unwrap().end(), 0);
     run(&mut world, 15 * SECOND);
     assert_eq!((world.part(part).unwrap().end(), world.cluster().readable(part)), (1, Some(1)));
-    assert!(world.cluster().partition(part).record(0).is_some_and(|it| it.failed == 1 && it.at > 14 * SECOND - 1));
+    assert!(
+        world
+            .cluster()
+            .partition(part)
+            .record(0)
+            .is_some_and(|it| it.failed == 1 && it.at > 14 * SECOND - 1)
+    );
 }
 
 /// Acknowledgements and fetches are batched, so a high load needs few events.
@@ -506,7 +578,10 @@ fn forty_thousand_records() {
             change(it);
         });
         let events = run(&mut world, 200 * SECOND);
-        assert!(world.observer.stats.produced > 39_000 && world.observer.stats.acked == world.observer.stats.produced);
+        assert!(
+            world.observer.stats.produced > 39_000
+                && world.observer.stats.acked == world.observer.stats.produced
+        );
         events / 1_000
     };
     assert!(few(|_| {}) < 160 && few(|it| it.acks = Acks::Leader) < 160);
@@ -523,36 +598,56 @@ fn forty_thousand_records() {
 #[test]
 fn described_by_the_reader() {
     use crate::import::{DescribedPartition, DescribedTopic};
-    let part = |leader: Option<i32>, replicas: &[i32], isr: &[i32], end, committed| DescribedPartition {
-        committed,
-        end,
-        leader,
-        replicas: replicas.to_vec(),
-        isr: isr.to_vec(),
-        ..DescribedPartition::default()
-    };
+    let part =
+        |leader: Option<i32>, replicas: &[i32], isr: &[i32], end, committed| DescribedPartition {
+            committed,
+            end,
+            leader,
+            replicas: replicas.to_vec(),
+            isr: isr.to_vec(),
+            ..DescribedPartition::default()
+        };
     let partitions = vec![
         part(Some(102), &[101, 102, 103], &[102, 101], Some(9_000_000), Some(8_999_000)),
         part(None, &[103], &[103], Some(70), None),
         part(Some(101), &[101, 102], &[101], None, Some(12)),
     ];
-    let bare = DescribedTopic { name: "bare".into(), partitions: vec![part(None, &[], &[], Some(5), Some(5)); 2] };
+    let bare = DescribedTopic {
+        name: "bare".into(),
+        partitions: vec![part(None, &[], &[], Some(5), Some(5)); 2],
+    };
     let mut topics = vec![DescribedTopic { name: "mine".into(), partitions }, bare];
     for topic in &mut topics {
         (0..).zip(&mut topic.partitions).for_each(|(number, partition)| partition.number = number);
     }
-    let mut group = Described { group: "mine".into(), topics, coordinator: Some(102), ..Described::default() };
+    let mut group =
+        Described { group: "mine".into(), topics, coordinator: Some(102), ..Described::default() };
     // With KIP-966, the ISR of an offline partition is empty.
     group.topics[0].partitions[1].isr.clear();
     let data = Data { group: Some(Rc::new(group)) };
     let mut world = world_of(&Settings { consumers: 1, ..Settings::new() }, 1, &data);
-    assert_eq!(world.cluster().brokers.iter().map(|it| it.up).collect::<Vec<_>>(), [true, true, false]);
+    assert_eq!(
+        world.cluster().brokers.iter().map(|it| it.up).collect::<Vec<_>>(),
+        [true, true, false]
+    );
     assert_eq!(world.cluster().coordinator, Some(1));
     let at = |id| world.part(id).unwrap();
-    assert_eq!((at(0).leader, &at(0).isr[..], at(0).base, at(0).end()), (Some(1), &[1, 0][..], 9_000_000, 9_000_000));
-    assert_eq!((at(0).high_watermark, at(0).offset.committed, at(0).lag()), (9_000_000, Some(8_999_000), 1_000));
-    assert_eq!((at(1).leader, at(1).last_leader, world.cluster().readable(1)), (None, Some(2), None));
-    assert_eq!(world.cluster().partition(0).record(8_999_500).map(|it| (it.id, it.key)), Some((RecordId::MAX, 0)));
+    assert_eq!(
+        (at(0).leader, &at(0).isr[..], at(0).base, at(0).end()),
+        (Some(1), &[1, 0][..], 9_000_000, 9_000_000)
+    );
+    assert_eq!(
+        (at(0).high_watermark, at(0).offset.committed, at(0).lag()),
+        (9_000_000, Some(8_999_000), 1_000)
+    );
+    assert_eq!(
+        (at(1).leader, at(1).last_leader, world.cluster().readable(1)),
+        (None, Some(2), None)
+    );
+    assert_eq!(
+        world.cluster().partition(0).record(8_999_500).map(|it| (it.id, it.key)),
+        Some((RecordId::MAX, 0))
+    );
     assert_eq!((world.cluster().partition(0).record(9_000_000), at(2).base), (None, 12));
     assert!(at(3).leader.is_some() && at(3).replicas.len() == 3);
     run(&mut world, 20 * SECOND);

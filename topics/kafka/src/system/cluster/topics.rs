@@ -28,16 +28,23 @@ pub fn consecutive_brokers(turn: usize, copies: usize, brokers: usize) -> Vec<Br
 }
 
 impl Cluster {
-    pub(in crate::system) fn new(settings: &Settings, pasted: Option<&Described>, net: &mut Network) -> Cluster {
+    pub(in crate::system) fn new(
+        settings: &Settings,
+        pasted: Option<&Described>,
+        net: &mut Network,
+    ) -> Cluster {
         let pasted = pasted.filter(|group| group.parts() > 0);
         let ids = pasted.map(Described::brokers).unwrap_or_default();
         let brokers = match pasted {
-            Some(group) if !ids.is_empty() => {
-                Vec::from_iter(ids.iter().take(MAX_BROKERS).map(|id| Broker::new(is_pasted_broker_up(group, *id))))
-            }
+            Some(group) if !ids.is_empty() => Vec::from_iter(
+                ids.iter().take(MAX_BROKERS).map(|id| Broker::new(is_pasted_broker_up(group, *id))),
+            ),
             _ => vec![Broker::new(true); settings.brokers],
         };
-        let offsets = Tp { topic: u16::MAX, index: offsets_partition(pasted.map_or(GROUP, |group| &group.group)) };
+        let offsets = Tp {
+            topic: u16::MAX,
+            index: offsets_partition(pasted.map_or(GROUP, |group| &group.group)),
+        };
         let pasted_coordinator = pasted.and_then(|group| place_of(&ids, group.coordinator?));
         let turn = pasted_coordinator.map_or(offsets.index as usize, usize::from);
         let replicas = consecutive_brokers(turn, OFFSETS_COPIES, brokers.len());
@@ -70,14 +77,20 @@ impl Cluster {
 
     fn create_topics(&mut self, settings: &Settings) {
         let each = settings.partitions_per_topic() as usize;
-        let mut plan = Vec::from_iter((0..settings.topics).map(|index| (topic_name(index), each, Role::Source)));
+        let mut plan = Vec::from_iter(
+            (0..settings.topics).map(|index| (topic_name(index), each, Role::Source)),
+        );
         if settings.has_retry_topic() {
-            plan.extend([("retry".into(), each, Role::Retry), ("dead-letters".into(), 1, Role::DeadLetter)]);
+            plan.extend([
+                ("retry".into(), each, Role::Retry),
+                ("dead-letters".into(), 1, Role::DeadLetter),
+            ]);
         }
         for (name, parts, role) in plan {
             let topic = self.add_topic(&name, role);
             for _ in 0..parts {
-                let replicas = self.replicas_from(self.partitions.len(), settings.replication_factor);
+                let replicas =
+                    self.replicas_from(self.partitions.len(), settings.replication_factor);
                 self.add_partition(topic, replicas, 0);
             }
         }
@@ -93,12 +106,20 @@ impl Cluster {
         }
     }
 
-    fn add_pasted_partition(&mut self, topic: u16, pasted: &DescribedPartition, ids: &[i32], copies: usize) {
-        let known = |pasted: &[i32]| Vec::from_iter(pasted.iter().filter_map(|id| place_of(ids, *id)));
+    fn add_pasted_partition(
+        &mut self,
+        topic: u16,
+        pasted: &DescribedPartition,
+        ids: &[i32],
+        copies: usize,
+    ) {
+        let known =
+            |pasted: &[i32]| Vec::from_iter(pasted.iter().filter_map(|id| place_of(ids, *id)));
         let leader = pasted.leader.and_then(|id| place_of(ids, id));
         let mut replicas = known(&pasted.replicas);
         if replicas.is_empty() {
-            replicas = self.replicas_from(leader.map_or(self.partitions.len(), usize::from), copies);
+            replicas =
+                self.replicas_from(leader.map_or(self.partitions.len(), usize::from), copies);
         }
         let isr = serving(&self.brokers, &known(&pasted.isr));
         let is_offline = !pasted.replicas.is_empty() && pasted.leader.is_none();
@@ -106,7 +127,11 @@ impl Cluster {
         let id = self.add_partition(topic, replicas, pasted.end.or(pasted.committed).unwrap_or(0));
         let part = self.partition_mut(id);
         part.number = pasted.number;
-        part.leader = if is_offline { None } else { leader.filter(|it| part.replicas.contains(it)).or(part.leader) };
+        part.leader = if is_offline {
+            None
+        } else {
+            leader.filter(|it| part.replicas.contains(it)).or(part.leader)
+        };
         if !isr.is_empty() || is_offline {
             part.isr = isr.into_iter().filter(|broker| part.replicas.contains(broker)).collect();
         }
@@ -190,7 +215,8 @@ impl Broker {
 fn is_pasted_broker_up(group: &Described, id: i32) -> bool {
     let all = || group.topics.iter().flat_map(|topic| &topic.partitions);
     let has_replicas = all().any(|it| it.replicas.contains(&id));
-    let is_active = all().any(|it| it.leader == Some(id) || it.isr.contains(&id)) || group.coordinator == Some(id);
+    let is_active = all().any(|it| it.leader == Some(id) || it.isr.contains(&id))
+        || group.coordinator == Some(id);
     is_active || !has_replicas
 }
 
@@ -203,7 +229,8 @@ fn place_of(ids: &[i32], id: i32) -> Option<BrokerId> {
     ids.iter().take(MAX_BROKERS).position(|it| *it == id).map(|place| place as BrokerId)
 }
 
-/// The partition of `__consumer_offsets` that a group belongs to (Kafka: `GroupMetadataManager.partitionFor`).
+/// The partition of `__consumer_offsets` that a group belongs to (Kafka:
+/// `GroupMetadataManager.partitionFor`).
 pub(super) fn offsets_partition(group: &str) -> u32 {
     let hash = java::string_hash(group) as i32;
     // Kafka's `Utils.abs` maps `i32::MIN` to 0, because its absolute value overflows a Java `int`.

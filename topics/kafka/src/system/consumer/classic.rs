@@ -14,8 +14,8 @@ use explainer::impossible;
 use std::rc::Rc;
 
 impl Consumer {
-    /// An eager member revokes all its partitions, a cooperative one only those of topics that it no longer subscribes
-    /// to. `revocation_done` then sends the JoinGroup.
+    /// An eager member revokes all its partitions, a cooperative one only those of topics that it
+    /// no longer subscribes to. `revocation_done` then sends the JoinGroup.
     pub(super) fn revoke_before_join(&mut self, cx: &mut Context) {
         if cx.settings.commit.has_timer() && !self.commit_before_join(cx) {
             return;
@@ -24,11 +24,14 @@ impl Consumer {
         self.process.must_join = false;
         // A consumer sends no heartbeats while its JoinGroup request is pending.
         self.stop_heartbeats();
-        let is_kept = |part| cx.settings.cooperative() && self.topics.contains(&cx.cluster.partition(part).tp.topic);
+        let is_kept = |part| {
+            cx.settings.cooperative() && self.topics.contains(&cx.cluster.partition(part).tp.topic)
+        };
         self.revoke(self.claimed(&|claim| !is_kept(claim.part)), cx);
     }
 
-    /// Returns whether the consumer may join now. A cooperative member polls on until its commit is answered.
+    /// Returns whether the consumer may join now. A cooperative member polls on until its commit is
+    /// answered.
     fn commit_before_join(&mut self, cx: &mut Context) -> bool {
         if self.process.may_join_at.is_some() {
             return self.process.may_join_at.take_if(|due| *due <= cx.now).is_some();
@@ -55,7 +58,10 @@ impl Consumer {
             member: self.member.clone().unwrap_or_default(),
             client: self.name.clone(),
             instance: self.instance.clone(),
-            protocols: Rc::from([Protocol { name: Id::from(assignor.word()), subscription: Rc::new(subscription) }]),
+            protocols: Rc::from([Protocol {
+                name: Id::from(assignor.word()),
+                subscription: Rc::new(subscription),
+            }]),
             session_timeout: cx.settings.session_timeout.micros(),
             rebalance_timeout: cx.settings.max_poll_interval.micros(),
         };
@@ -101,7 +107,11 @@ impl Consumer {
             instance: self.instance.clone(),
             generation: joined.generation,
             protocol: joined.protocol.clone(),
-            assignments: if self.leads && !joined.skip_assignment { self.assign(joined, cx) } else { Vec::new() },
+            assignments: if self.leads && !joined.skip_assignment {
+                self.assign(joined, cx)
+            } else {
+                Vec::new()
+            },
         };
         self.send_to_group(Request::SyncGroup(request), cx);
         self.schedule(cx.now + cx.settings.heartbeat_interval.micros(), first_heartbeat, cx);
@@ -129,7 +139,12 @@ impl Consumer {
             most: plan.iter().map(Vec::len).max().unwrap_or(0),
         };
         self.report(report, cx);
-        joined.members.iter().zip(plan).map(|(it, parts)| (it.member.clone(), parts.into())).collect()
+        joined
+            .members
+            .iter()
+            .zip(plan)
+            .map(|(it, parts)| (it.member.clone(), parts.into()))
+            .collect()
     }
 
     pub(super) fn sync_answered(&mut self, answer: &SyncAnswer, cx: &mut Context) {
@@ -149,8 +164,8 @@ impl Consumer {
         }
     }
 
-    /// Applies the assignment from SyncGroup. A cooperative member revokes the partitions that are not in it, and joins
-    /// again.
+    /// Applies the assignment from SyncGroup. A cooperative member revokes the partitions that are
+    /// not in it, and joins again.
     pub(super) fn apply_assignment(&mut self, given: &Partitions, cx: &mut Context) {
         self.restart_commit_interval(cx);
         self.process.applied_generation = self.epoch;
@@ -165,7 +180,9 @@ impl Consumer {
     }
 
     pub(super) fn send_classic_heartbeat(&mut self, cx: &mut Context) {
-        let Some(member) = self.member.clone() else { return impossible!("only a member sends heartbeats") };
+        let Some(member) = self.member.clone() else {
+            return impossible!("only a member sends heartbeats");
+        };
         self.schedule_heartbeat(cx.now + cx.settings.heartbeat_interval.micros(), cx);
         let request = Heartbeat { member, instance: self.instance.clone(), generation: self.epoch };
         self.send_to_group(Request::Heartbeat(request), cx);

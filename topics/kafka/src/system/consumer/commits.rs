@@ -42,7 +42,8 @@ impl Consumer {
     /// A worker thread commits after each batch, and whenever no fetched records remain.
     pub(super) fn commit_from_worker(&mut self, cx: &mut Context) {
         let uncommitted = self.process.uncommitted as usize;
-        let is_due = uncommitted >= cx.settings.max_poll_records || (self.unprocessed.is_empty() && uncommitted > 0);
+        let is_due = uncommitted >= cx.settings.max_poll_records
+            || (self.unprocessed.is_empty() && uncommitted > 0);
         if is_due && cx.settings.commit.follows_batch() && !cx.settings.processes_in_poll_loop() {
             self.commit(CommitCall::Async, cx);
         }
@@ -62,14 +63,17 @@ impl Consumer {
     /// Schedules a poll for the next automatic commit, in case no records arrive until then.
     pub(super) fn schedule_auto_commit(&mut self, cx: &mut Context) {
         let next = self.process.next_commit;
-        if cx.settings.commit.has_timer() && self.process.polls_to_commit_at.is_none_or(|scheduled| scheduled > next) {
+        if cx.settings.commit.has_timer()
+            && self.process.polls_to_commit_at.is_none_or(|scheduled| scheduled > next)
+        {
             self.process.polls_to_commit_at = Some(next);
             self.schedule(next, Step::PollToCommit, cx);
         }
     }
 
     pub(super) fn poll_to_commit(&mut self, cx: &mut Context) {
-        // An earlier timer may have replaced this one. It may also be overdue, if the consumer hung.
+        // An earlier timer may have replaced this one. It may also be overdue, if the consumer
+        // hung.
         if self.process.polls_to_commit_at.take_if(|due| *due <= cx.now).is_none() {
             return;
         }
@@ -85,11 +89,13 @@ impl Consumer {
         self.process.next_commit = cx.now + cx.settings.commit_interval.micros();
     }
 
-    /// Why a classic consumer's commit would fail without a request. A transaction's producer sends it regardless.
+    /// Why a classic consumer's commit would fail without a request. A transaction's producer sends
+    /// it regardless.
     pub(super) fn commit_obstacle(&self, settings: &Settings) -> Option<Exception> {
         if settings.modern() || settings.commit == Commit::Transaction {
             None
-        } else if self.process.awaits_join && matches!(self.phase, Phase::Joining | Phase::Syncing) {
+        } else if self.process.awaits_join && matches!(self.phase, Phase::Joining | Phase::Syncing)
+        {
             Some(Exception::RebalanceInProgress)
         } else if self.epoch < 0 || self.process.lost_membership {
             Some(Exception::CommitFailed)
@@ -125,11 +131,14 @@ impl Consumer {
         // Automatic commits, and commits before a batch is processed, cover all polled records.
         let covers_polled = matches!(cx.settings.commit, Commit::Auto | Commit::BeforeBatch);
         let offset = |claim: &Claim| if covers_polled { claim.position } else { claim.done };
-        // With `earliest`, a missing offset has the same effect as offset 0, so that needs no commit.
+        // With `earliest`, a missing offset has the same effect as offset 0, so that needs no
+        // commit.
         let implied = if cx.settings.reset == OffsetReset::Earliest { Some(0) } else { None };
         let has_changed = |claim: &&Claim| {
             let stored = cx.offsets.of(claim.part);
-            claim.ready && (stored.committed.or(implied) != Some(offset(claim)) || stored.truncated_at.is_some())
+            claim.ready
+                && (stored.committed.or(implied) != Some(offset(claim))
+                    || stored.truncated_at.is_some())
         };
         self.claims.iter().filter(has_changed).map(|claim| (claim.part, offset(claim))).collect()
     }
@@ -149,7 +158,10 @@ impl Consumer {
             generation,
             partitions: offsets.iter().map(|(part, _)| cx.cluster.partition(*part).tp).collect(),
         };
-        self.send_request(CoordinatorRequest::Commit(CommitRequest { sender, offsets, is_transactional }), cx);
+        self.send_request(
+            CoordinatorRequest::Commit(CommitRequest { sender, offsets, is_transactional }),
+            cx,
+        );
     }
 
     /// `is_outdated`: the commit was sent in an earlier generation.
@@ -162,7 +174,10 @@ impl Consumer {
         }
         match error {
             _ if is_outdated => {}
-            Error::UnknownMemberId | Error::IllegalGeneration | Error::StaleMemberEpoch | Error::FencedMemberEpoch => {
+            Error::UnknownMemberId
+            | Error::IllegalGeneration
+            | Error::StaleMemberEpoch
+            | Error::FencedMemberEpoch => {
                 self.membership_rejected(error, cx);
             }
             Error::FencedInstanceId => return self.fenced(error, cx),
@@ -172,14 +187,17 @@ impl Consumer {
         if has_waited {
             match error {
                 Error::None => {}
-                Error::RebalanceInProgress => self.commit_failed(Exception::RebalanceInProgress, cx),
+                Error::RebalanceInProgress => {
+                    self.commit_failed(Exception::RebalanceInProgress, cx)
+                }
                 _ => self.commit_failed(Exception::CommitFailed, cx),
             }
             self.process_next(cx);
         }
     }
 
-    /// The application catches the exception. Unless the batch's work is done for good, it seeks back to the batch.
+    /// The application catches the exception. Unless the batch's work is done for good, it seeks
+    /// back to the batch.
     fn commit_failed(&mut self, exception: Exception, cx: &mut Context) {
         self.report(ConsumerReport::CommitThrew(exception), cx);
         self.open_results.clear();

@@ -4,7 +4,9 @@ use super::commits::CommitCall;
 use super::{Claim, Consumer, Step};
 use crate::group::types::{Error, Request, Response};
 use crate::system::Context;
-use crate::system::coordinator::{Connection, CoordinatorMessage, CoordinatorReply, CoordinatorRequest};
+use crate::system::coordinator::{
+    Connection, CoordinatorMessage, CoordinatorReply, CoordinatorRequest,
+};
 use crate::system::network::Message;
 use crate::system::report::{ConsumerReport, GroupReport, Report};
 use crate::types::{BrokerId, Phase};
@@ -22,7 +24,11 @@ impl Consumer {
         match cx.cluster.brokers.iter().position(|broker| broker.up) {
             Some(any) => {
                 self.report(ConsumerReport::FindsCoordinator(any as BrokerId), cx);
-                self.schedule(cx.now + 2 * cx.net.latency(), Step::CoordinatorFound(cx.cluster.coordinator), cx);
+                self.schedule(
+                    cx.now + 2 * cx.net.latency(),
+                    Step::CoordinatorFound(cx.cluster.coordinator),
+                    cx,
+                );
             }
             None => self.schedule(cx.now + BACKOFF_MAX, Step::FindCoordinator, cx),
         }
@@ -79,7 +85,12 @@ impl Consumer {
     }
 
     /// `generation` is the one in the request. Errors about an older generation are ignored.
-    pub(super) fn reply_arrived(&mut self, reply: &CoordinatorReply, generation: Option<i32>, cx: &mut Context) {
+    pub(super) fn reply_arrived(
+        &mut self,
+        reply: &CoordinatorReply,
+        generation: Option<i32>,
+        cx: &mut Context,
+    ) {
         let is_joining_again = !cx.settings.modern() && self.phase == Phase::Joining;
         let is_outdated = generation.is_some_and(|sent| sent != self.epoch || is_joining_again);
         match reply {
@@ -96,7 +107,8 @@ impl Consumer {
             Response::SyncGroup(answer) => self.sync_answered(answer, cx),
             Response::Heartbeat(_) if is_outdated => {}
             Response::Heartbeat(error) => self.heartbeat_answered(*error, cx),
-            Response::ConsumerGroupHeartbeat(it) if is_outdated && (self.epoch == 0 || it.error != Error::None) => {}
+            Response::ConsumerGroupHeartbeat(it)
+                if is_outdated && (self.epoch == 0 || it.error != Error::None) => {}
             Response::ConsumerGroupHeartbeat(answer) => self.group_heartbeat_answered(answer, cx),
             // Nobody waits for it.
             Response::LeaveGroup(..) => {}
@@ -105,7 +117,12 @@ impl Consumer {
     }
 
     /// A consumer that was connected to the broker refreshes its metadata at another one.
-    pub(super) fn broker_down(&mut self, broker: BrokerId, was_coordinator: bool, cx: &mut Context) {
+    pub(super) fn broker_down(
+        &mut self,
+        broker: BrokerId,
+        was_coordinator: bool,
+        cx: &mut Context,
+    ) {
         let reads_there = |claim: &Claim| cx.cluster.partition(claim.part).leader == Some(broker);
         let was_connected = was_coordinator || self.claims.iter().any(reads_there);
         if was_connected && self.process.known_partitions != cx.cluster.partition_counts() {

@@ -1,5 +1,6 @@
-//! How records reach a consumer. As in Kafka's Java client, it has at most one fetch at each broker, and keeps the
-//! responses in a buffer. `max.poll.records` limits only what a poll takes from that buffer.
+//! How records reach a consumer. As in Kafka's Java client, it has at most one fetch at each
+//! broker, and keeps the responses in a buffer. `max.poll.records` limits only what a poll takes
+//! from that buffer.
 
 use super::{Claim, Consumer, Step};
 use crate::settings::Settings;
@@ -55,7 +56,9 @@ impl Fetcher {
 impl Consumer {
     pub(super) fn send_fetches(&mut self, cx: &mut Context) {
         for broker in cx.cluster.broker_ids() {
-            if self.process.fetcher.may_fetch_from(broker) && self.claims_at(broker, cx.cluster).next().is_some() {
+            if self.process.fetcher.may_fetch_from(broker)
+                && self.claims_at(broker, cx.cluster).next().is_some()
+            {
                 self.process.fetcher.in_flight.push(broker);
                 self.report(ConsumerReport::Fetch(broker), cx);
                 self.schedule(cx.now + cx.net.latency(), Step::FetchArrived(broker), cx);
@@ -63,25 +66,39 @@ impl Consumer {
         }
     }
 
-    fn claims_at<'a>(&'a self, broker: BrokerId, cluster: &'a Cluster) -> impl Iterator<Item = &'a Claim> {
-        self.claims.iter().filter(move |claim| claim.ready && cluster.leader(claim.part) == Some(broker))
+    fn claims_at<'a>(
+        &'a self,
+        broker: BrokerId,
+        cluster: &'a Cluster,
+    ) -> impl Iterator<Item = &'a Claim> {
+        self.claims
+            .iter()
+            .filter(move |claim| claim.ready && cluster.leader(claim.part) == Some(broker))
     }
 
-    /// KafkaJS has a fetcher for each broker, which sends heartbeats between its fetches. All wait for the handler,
-    /// except that of a broker which leads none of the consumer's partitions.
+    /// KafkaJS has a fetcher for each broker, which sends heartbeats between its fetches. All wait
+    /// for the handler, except that of a broker which leads none of the consumer's partitions.
     pub fn is_silent_at_work(&self, settings: &Settings, cluster: &Cluster) -> bool {
         let mut serving = cluster.broker_ids().filter(|broker| cluster.serves(*broker));
-        settings.can_fall_silent_at_work() && serving.all(|broker| self.claims_at(broker, cluster).next().is_some())
+        settings.can_fall_silent_at_work()
+            && serving.all(|broker| self.claims_at(broker, cluster).next().is_some())
     }
 
-    /// The broker answers a fetch with the records that it has. If it has none, the fetch waits there.
+    /// The broker answers a fetch with the records that it has. If it has none, the fetch waits
+    /// there.
     pub(super) fn answer_fetch(&mut self, broker: BrokerId, cx: &mut Context) {
         let mut ranges = Vec::new();
         for claim in self.claims_at(broker, cx.cluster) {
             let part = cx.cluster.partition(claim.part);
-            let offsets = claim.position..part.high_watermark.min(claim.position.saturating_add(MAX_PARTITION_RECORDS));
+            let offsets = claim.position
+                ..part.high_watermark.min(claim.position.saturating_add(MAX_PARTITION_RECORDS));
             if !offsets.is_empty() {
-                ranges.push(FetchedRange { broker, part: claim.part, leader_epoch: part.leader_epoch, offsets });
+                ranges.push(FetchedRange {
+                    broker,
+                    part: claim.part,
+                    leader_epoch: part.leader_epoch,
+                    offsets,
+                });
             }
         }
         let fetcher = &mut self.process.fetcher;
@@ -103,7 +120,8 @@ impl Consumer {
             // A later fetch will find them.
             return;
         }
-        // A consumer renews an expired fetch at once if it polls, so those fetches are not simulated.
+        // A consumer renews an expired fetch at once if it polls, so those fetches are not
+        // simulated.
         let last_poll = match self.hangs {
             _ if self.is_poll_thread_busy(cx.settings) => self.process.batch_polled,
             Some((since, _)) => since,
@@ -123,7 +141,8 @@ impl Consumer {
         self.poll_soon(cx);
     }
 
-    /// Takes up to `max.poll.records` from the buffer, and moves the consumer's positions past them.
+    /// Takes up to `max.poll.records` from the buffer, and moves the consumer's positions past
+    /// them.
     pub(super) fn take_batch(&mut self, cx: &Context) -> Vec<FetchedRecord> {
         let most = cx.settings.max_poll_records;
         let mut batch = Vec::new();
@@ -132,14 +151,18 @@ impl Consumer {
         {
             let part = cx.cluster.partition(range.part);
             let Range { start, end } = range.offsets;
-            let is_current =
-                |it: &&mut Claim| it.ready && it.position == start && part.leader_epoch == range.leader_epoch;
+            let is_current = |it: &&mut Claim| {
+                it.ready && it.position == start && part.leader_epoch == range.leader_epoch
+            };
             // The partition's owner, position or leader may have changed since the fetch.
             let Some(claim) = self.claim_mut(range.part).filter(is_current) else { continue };
             let position = end.min(start.saturating_add((most - batch.len()) as u64));
             claim.position = position;
             if position < end {
-                self.process.fetcher.buffer.push_front(FetchedRange { offsets: position..end, ..range });
+                self.process
+                    .fetcher
+                    .buffer
+                    .push_front(FetchedRange { offsets: position..end, ..range });
             }
             for offset in start..position {
                 match part.record(offset) {
@@ -159,9 +182,12 @@ impl Consumer {
         batch
     }
 
-    /// Goes back if the consumer has read past `fork`, where the new leader's log diverges from the old one's (KIP-320).
+    /// Goes back if the consumer has read past `fork`, where the new leader's log diverges from the
+    /// old one's (KIP-320).
     pub(super) fn rewind(&mut self, part: PartId, fork: u64, cx: &mut Context) {
-        if let Some(claim) = self.claim_mut(part).filter(|claim| claim.ready && claim.position > fork) {
+        if let Some(claim) =
+            self.claim_mut(part).filter(|claim| claim.ready && claim.position > fork)
+        {
             claim.position = fork;
             claim.done = claim.done.min(fork);
             self.report(ConsumerReport::Rewound(part), cx);

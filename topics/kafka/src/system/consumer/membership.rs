@@ -1,4 +1,5 @@
-//! What both group protocols share on the consumer's side: gaining, revoking and losing partitions, and heartbeats.
+//! What both group protocols share on the consumer's side: gaining, revoking and losing partitions,
+//! and heartbeats.
 
 use super::commits::CommitCall;
 use super::state::NO_EPOCH;
@@ -14,8 +15,8 @@ use crate::types::{PartId, Phase};
 use sim::Micros;
 
 impl Consumer {
-    /// The part of a poll that applies a pending assignment, and joins the group if necessary. Returns whether the
-    /// consumer may fetch.
+    /// The part of a poll that applies a pending assignment, and joins the group if necessary.
+    /// Returns whether the consumer may fetch.
     pub(super) fn update_membership(&mut self, cx: &mut Context) -> bool {
         if let Some(answer) = self.process.unread_join.take() {
             self.join_answered(&answer, cx);
@@ -28,13 +29,21 @@ impl Consumer {
             return false;
         }
         if let Some(given) = self.process.new_assignment.take() {
-            if cx.settings.modern() { self.reconcile(&given, cx) } else { self.apply_assignment(&given, cx) }
+            if cx.settings.modern() {
+                self.reconcile(&given, cx)
+            } else {
+                self.apply_assignment(&given, cx)
+            }
         }
         if self.process.revoking {
             return false;
         }
         if self.process.must_join && !self.process.awaits_join && self.process.connected {
-            if cx.settings.modern() { self.join_consumer_group(cx) } else { self.revoke_before_join(cx) }
+            if cx.settings.modern() {
+                self.join_consumer_group(cx)
+            } else {
+                self.revoke_before_join(cx)
+            }
         }
         let has_stopped_to_join = cx.settings.eager() && self.process.awaits_join;
         !self.process.revoking && !has_stopped_to_join
@@ -42,7 +51,8 @@ impl Consumer {
 
     /// The partitions that the consumer owns, sorted.
     pub(super) fn owned(&self, cluster: &Cluster) -> Partitions {
-        let mut owned: Vec<Tp> = self.claims.iter().map(|claim| cluster.partition(claim.part).tp).collect();
+        let mut owned: Vec<Tp> =
+            self.claims.iter().map(|claim| cluster.partition(claim.part).tp).collect();
         owned.sort_unstable();
         owned.into()
     }
@@ -77,7 +87,8 @@ impl Consumer {
                 Some(offset) => offset.min(cx.offsets.of(part).truncated_at.unwrap_or(offset)),
                 None => cx.cluster.partition(part).reset_offset(cx.settings.reset),
             };
-            // Meanwhile, the partition may have been revoked, or another response may have begun it.
+            // Meanwhile, the partition may have been revoked, or another response may have begun
+            // it.
             if let Some(claim) = self.claim_mut(part).filter(|claim| !claim.ready) {
                 *claim = Claim::starting_at(part, start);
                 begun.push((part, start));
@@ -88,7 +99,8 @@ impl Consumer {
         self.poll_soon(cx);
     }
 
-    /// Takes over a pasted assignment when the run begins, and returns it as the coordinator has it.
+    /// Takes over a pasted assignment when the run begins, and returns it as the coordinator has
+    /// it.
     pub(in crate::system) fn adopt(&mut self, parts: &[PartId], cx: &mut Context) -> Partitions {
         let start = |part: PartId| cx.offsets.of(part).done_to(cx.cluster.partition(part));
         self.claims = parts.iter().map(|part| Claim::starting_at(*part, start(*part))).collect();
@@ -99,7 +111,8 @@ impl Consumer {
         owned
     }
 
-    /// Revokes `parts`: runs `onPartitionsRevoked` (skipped if `parts` is empty), then calls `revocation_done`.
+    /// Revokes `parts`: runs `onPartitionsRevoked` (skipped if `parts` is empty), then calls
+    /// `revocation_done`.
     pub(super) fn revoke(&mut self, parts: Vec<PartId>, cx: &mut Context) {
         if parts.is_empty() {
             return self.revocation_done(cx);
@@ -162,7 +175,11 @@ impl Consumer {
 
     /// Sends a heartbeat and schedules the next one.
     pub(super) fn send_heartbeat(&mut self, cx: &mut Context) {
-        if cx.settings.modern() { self.send_group_heartbeat(cx) } else { self.send_classic_heartbeat(cx) }
+        if cx.settings.modern() {
+            self.send_group_heartbeat(cx)
+        } else {
+            self.send_classic_heartbeat(cx)
+        }
     }
 
     pub(super) fn schedule_heartbeat(&mut self, at: Micros, cx: &mut Context) {
@@ -174,7 +191,8 @@ impl Consumer {
         self.process.heartbeat_no += 1;
     }
 
-    /// The coordinator has rejected the consumer's member id or epoch, so the consumer has lost its partitions.
+    /// The coordinator has rejected the consumer's member id or epoch, so the consumer has lost its
+    /// partitions.
     pub(super) fn membership_rejected(&mut self, error: Error, cx: &mut Context) {
         self.report(ConsumerReport::Rejected(error), cx);
         if error == Error::StaleMemberEpoch {
@@ -202,8 +220,8 @@ impl Consumer {
         self.poll_soon(cx);
     }
 
-    /// Kafka's `onPartitionsLost`: drops all partitions without committing. The sticky assignor's `last_assignment`
-    /// stays, because Kafka does not tell the assignor of lost partitions.
+    /// Kafka's `onPartitionsLost`: drops all partitions without committing. The sticky assignor's
+    /// `last_assignment` stays, because Kafka does not tell the assignor of lost partitions.
     pub(super) fn lose_all_partitions(&mut self, cx: &mut Context) {
         self.process.lost_membership = false;
         self.process.must_join = true;

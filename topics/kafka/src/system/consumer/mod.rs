@@ -31,7 +31,8 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ConsumerMessage {
-    /// A timer or a response. It is dropped if the process `life` has ended, and waits while that hangs.
+    /// A timer or a response. It is dropped if the process `life` has ended, and waits while that
+    /// hangs.
     Step {
         life: u32,
         step: Step,
@@ -106,9 +107,13 @@ impl Consumer {
             ConsumerMessage::SlowDown(more) => self.slow_down(more, cx),
             ConsumerMessage::Subscribe { topic, wants } => self.subscribe(topic, wants, cx),
             ConsumerMessage::RecordsReady(broker) => self.records_ready(broker, cx),
-            ConsumerMessage::BrokerDown { broker, was_coordinator } => self.broker_down(broker, was_coordinator, cx),
+            ConsumerMessage::BrokerDown { broker, was_coordinator } => {
+                self.broker_down(broker, was_coordinator, cx)
+            }
             ConsumerMessage::Rewind { part, fork } => self.rewind(part, fork, cx),
-            ConsumerMessage::TransactionCommitted { by, part, offsets } => self.settle_results(by, part, offsets, cx),
+            ConsumerMessage::TransactionCommitted { by, part, offsets } => {
+                self.settle_results(by, part, offsets, cx)
+            }
         }
     }
 
@@ -143,7 +148,10 @@ impl Consumer {
     }
 
     fn schedule(&self, at: Micros, step: Step, cx: &mut Context) {
-        cx.net.schedule(at, Message::Consumer(self.id, ConsumerMessage::Step { life: self.life, step }));
+        cx.net.schedule(
+            at,
+            Message::Consumer(self.id, ConsumerMessage::Step { life: self.life, step }),
+        );
     }
 
     fn report(&self, report: ConsumerReport, cx: &mut Context) {
@@ -214,15 +222,20 @@ impl Consumer {
     }
 
     fn wake_up(&mut self, cx: &mut Context) {
-        let Some(((since, _), phase)) = self.hangs.take().zip(self.process.before_hang.take()) else {
+        let Some(((since, _), phase)) = self.hangs.take().zip(self.process.before_hang.take())
+        else {
             return impossible!("only a hang ends");
         };
         self.process.fetcher.cancel_waiting();
         self.announce(Change::Resumes, self.claimed(&|claim| claim.ready), cx);
         self.set_phase(phase, cx);
         self.report(ConsumerReport::Woke, cx);
-        // After a whole session without a response, a classic consumer suspects the coordinator, and reads on.
-        if phase == Phase::Steady && !cx.settings.modern() && cx.now >= since + cx.settings.session_timeout.micros() {
+        // After a whole session without a response, a classic consumer suspects the coordinator,
+        // and reads on.
+        if phase == Phase::Steady
+            && !cx.settings.modern()
+            && cx.now >= since + cx.settings.session_timeout.micros()
+        {
             self.lose_coordinator(cx);
         }
         self.poll_soon(cx);
@@ -259,7 +272,8 @@ impl Consumer {
         self.report(ConsumerReport::Closed, cx);
         self.leave_group(cx);
         if self.instance.is_some() {
-            // The group considers a static member the owner of its partitions until its session ends.
+            // The group considers a static member the owner of its partitions until its session
+            // ends.
             self.exit(Change::FallsSilent, cx);
             await_session_end(cx);
         } else {
@@ -271,14 +285,17 @@ impl Consumer {
         }
     }
 
-    /// Shifts the consumer's timestamps back by `by`, so that the clock can be reset to 0 after the group has formed.
+    /// Shifts the consumer's timestamps back by `by`, so that the clock can be reset to 0 after the
+    /// group has formed.
     pub(super) fn rebase(&mut self, by: Micros, cx: &mut Context) {
         self.last_poll = self.last_poll.saturating_sub(by);
         self.busy = self.busy.map(|(from, to)| (from.saturating_sub(by), to.saturating_sub(by)));
         self.process.started = self.process.started.saturating_sub(by);
         self.process.polls_to_commit_at = None;
-        // Spreads the consumers' automatic commits over the commit interval, so that they do not all commit at once.
-        self.process.next_commit = cx.settings.commit_interval.micros() * (1 + Micros::from(self.id) % 8) / 8;
+        // Spreads the consumers' automatic commits over the commit interval, so that they do not
+        // all commit at once.
+        self.process.next_commit =
+            cx.settings.commit_interval.micros() * (1 + Micros::from(self.id) % 8) / 8;
         if self.up() {
             self.schedule_auto_commit(cx);
         }

@@ -17,7 +17,8 @@ impl Consumer {
     pub(super) fn generate_member_id(&self, cx: &mut Context) -> Id {
         let high = cx.random.sticky.next_u64();
         let low = cx.random.sticky.next_u64();
-        let uuid = format!("{:08x}-{:04x}-4{:03x}", high >> 32, (high >> 16) & 0xffff, high & 0xfff);
+        let uuid =
+            format!("{:08x}-{:04x}-4{:03x}", high >> 32, (high >> 16) & 0xffff, high & 0xfff);
         let rest = format!("{:04x}-{:012x}", 0x8000 | (low >> 50), low & 0xffff_ffff_ffff);
         format!("{}-{uuid}-{rest}", self.name).into()
     }
@@ -39,7 +40,11 @@ impl Consumer {
 
     pub(super) fn send_leaving_epoch(&mut self, cx: &mut Context) {
         if self.epoch > 0 {
-            let request = self.bare_heartbeat(if self.instance.is_some() { LEAVING_FOR_A_WHILE } else { LEAVING });
+            let request = self.bare_heartbeat(if self.instance.is_some() {
+                LEAVING_FOR_A_WHILE
+            } else {
+                LEAVING
+            });
             self.send_to_group(Request::ConsumerGroupHeartbeat(request), cx);
         }
     }
@@ -62,8 +67,9 @@ impl Consumer {
             request.subscribed = Some(self.topics.clone().into());
             request.assignor = Some(Id::from(if is_range { "range" } else { "uniform" }));
         }
-        let is_reconciling =
-            self.process.revoking || self.process.must_confirm || self.process.new_assignment.is_some();
+        let is_reconciling = self.process.revoking
+            || self.process.must_confirm
+            || self.process.new_assignment.is_some();
         if self.epoch == 0 {
             request.owned = Some(Partitions::from([]));
         } else if !is_reconciling {
@@ -91,7 +97,9 @@ impl Consumer {
                 }
             }
             Error::FencedInstanceId | Error::UnreleasedInstanceId => self.fenced(answer.error, cx),
-            Error::FencedMemberEpoch | Error::UnknownMemberId => self.membership_rejected(answer.error, cx),
+            Error::FencedMemberEpoch | Error::UnknownMemberId => {
+                self.membership_rejected(answer.error, cx)
+            }
             _ => {
                 self.process.must_join |= was_joining;
                 self.schedule(cx.now + BACKOFF, Step::Poll, cx);

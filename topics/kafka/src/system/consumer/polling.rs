@@ -43,8 +43,8 @@ impl Consumer {
         if std::mem::take(&mut self.process.must_confirm) && !self.process.lost_membership {
             self.confirm_assignment(cx);
         }
-        // In Kafka 4.3, every second poll of a backlog only empties the buffer. It restarts no timer, and starts neither
-        // an automatic commit nor a reconciliation.
+        // In Kafka 4.3, every second poll of a backlog only empties the buffer. It restarts no
+        // timer, and starts neither an automatic commit nor a reconciliation.
         if bypasses_thread {
             self.poll_records(cx);
             return self.poll_soon(cx);
@@ -70,7 +70,8 @@ impl Consumer {
 
     /// Hands the application its next batch. The next fetch is sent before the work begins.
     fn poll_records(&mut self, cx: &mut Context) {
-        let is_paused = !cx.settings.processes_in_poll_loop() && self.unprocessed.len() >= cx.settings.pause_limit;
+        let is_paused = !cx.settings.processes_in_poll_loop()
+            && self.unprocessed.len() >= cx.settings.pause_limit;
         self.claims.iter_mut().for_each(|claim| claim.paused = is_paused);
         if is_paused {
             return;
@@ -87,11 +88,15 @@ impl Consumer {
         self.send_fetches(cx);
         // The poll has found nothing.
         let Some((first, last)) = batch.first().zip(batch.last()) else { return };
-        self.report(ConsumerReport::Batch { first: *first, end: last.offset + 1, records: batch.len() }, cx);
+        self.report(
+            ConsumerReport::Batch { first: *first, end: last.offset + 1, records: batch.len() },
+            cx,
+        );
         self.unprocessed.extend(&batch);
         self.process.batch_polled = cx.now;
         let partitions = batch.chunk_by(|one, next| one.part == next.part);
-        self.process.batch_starts = partitions.filter_map(<[_]>::first).map(|it| (it.part, it.offset)).collect();
+        self.process.batch_starts =
+            partitions.filter_map(<[_]>::first).map(|it| (it.part, it.offset)).collect();
         if commits_first {
             self.commit(CommitCall::Sync, cx);
         }
@@ -102,7 +107,8 @@ impl Consumer {
     pub(super) fn check_poll_interval(&mut self, cx: &mut Context) {
         self.process.poll_check_scheduled = false;
         // A consumer that waits for records or for its worker thread polls all the time.
-        let is_working = (cx.settings.processes_in_poll_loop() && self.busy.is_some()) || self.process.revoking;
+        let is_working =
+            (cx.settings.processes_in_poll_loop() && self.busy.is_some()) || self.process.revoking;
         if !is_working || !cx.settings.client.has_poll_limit() {
             return;
         }
@@ -118,14 +124,15 @@ impl Consumer {
         self.stop_heartbeats();
         self.report(ConsumerReport::PollTimeout, cx);
         self.leave_group(cx);
-        // The group can now reassign the consumer's partitions (for a static member, only once its session expires).
-        // The consumer notices the loss at its next poll.
+        // The group can now reassign the consumer's partitions (for a static member, only once its
+        // session expires). The consumer notices the loss at its next poll.
         let change = if self.instance.is_some() { Change::FallsSilent } else { Change::Revokes };
         self.announce(change, self.all_claimed(), cx);
     }
 
-    /// Schedules a check of `max.poll.interval.ms`, unless one is scheduled already. The client of KIP-848 has no such
-    /// timer: it checks when a heartbeat or the end of a batch wakes its background thread.
+    /// Schedules a check of `max.poll.interval.ms`, unless one is scheduled already. The client of
+    /// KIP-848 has no such timer: it checks when a heartbeat or the end of a batch wakes its
+    /// background thread.
     pub(super) fn schedule_poll_check(&mut self, cx: &mut Context) {
         if !cx.settings.modern() && !self.process.poll_check_scheduled {
             self.process.poll_check_scheduled = true;

@@ -28,20 +28,26 @@ pub struct Work {
 
 impl Work {
     fn of(job: FetchedRecord, cluster: &Cluster) -> Work {
-        let stored = cluster.partition(job.part).record(job.offset).filter(|record| record.id == job.record);
+        let stored =
+            cluster.partition(job.part).record(job.offset).filter(|record| record.id == job.record);
         Work { job, appended: stored.map(|it| it.at), failed: stored.map_or(0, |it| it.failed) }
     }
 }
 
 impl Consumer {
-    /// Begins to process the next fetched record, if there is one. Then polls as soon as the polling thread is free.
+    /// Begins to process the next fetched record, if there is one. Then polls as soon as the
+    /// polling thread is free.
     pub(super) fn process_next(&mut self, cx: &mut Context) {
         let is_inline = cx.settings.processes_in_poll_loop();
-        let must_wait = self.process.leaving || (is_inline && (self.process.revoking || self.process.awaits_commit));
+        let must_wait = self.process.leaving
+            || (is_inline && (self.process.revoking || self.process.awaits_commit));
         if self.busy.is_none() && !must_wait {
             if let Some(job) = self.unprocessed.front().copied() {
                 self.begin_record(job, cx);
-            } else if is_inline && cx.settings.commit.follows_batch() && self.process.uncommitted > 0 {
+            } else if is_inline
+                && cx.settings.commit.follows_batch()
+                && self.process.uncommitted > 0
+            {
                 self.commit(CommitCall::Sync, cx);
             }
         }
@@ -120,7 +126,8 @@ impl Consumer {
         self.process_next(cx);
     }
 
-    /// Drops fetched records of partitions that the consumer no longer owns, except the one in hand.
+    /// Drops fetched records of partitions that the consumer no longer owns, except the one in
+    /// hand.
     pub(super) fn drop_unclaimed_records(&mut self) {
         let mut unprocessed = std::mem::take(&mut self.unprocessed);
         let mut is_in_hand = self.busy.is_some();
@@ -129,7 +136,8 @@ impl Consumer {
     }
 }
 
-/// Sends a failed record to the retry or dead-letter topic, if there is one, and returns its partition there.
+/// Sends a failed record to the retry or dead-letter topic, if there is one, and returns its
+/// partition there.
 fn forward_failed(work: Work, cx: &mut Context) -> Option<PartId> {
     if cx.settings.on_failure != OnFailure::RetryTopic {
         return None;
@@ -138,8 +146,10 @@ fn forward_failed(work: Work, cx: &mut Context) -> Option<PartId> {
     let role = if failed < MAX_ATTEMPTS { Role::Retry } else { Role::DeadLetter };
     // A pasted group has no such topics.
     let parts = &cx.cluster.topics.iter().find(|topic| topic.role == role)?.parts;
-    let to = *parts.get(cx.cluster.partition(work.job.part).tp.index as usize % parts.len().max(1))?;
-    let record = Record { id: work.job.record, key: work.job.key, poison: true, at: cx.now, failed };
+    let to =
+        *parts.get(cx.cluster.partition(work.job.part).tp.index as usize % parts.len().max(1))?;
+    let record =
+        Record { id: work.job.record, key: work.job.key, poison: true, at: cx.now, failed };
     cx.net.send(Message::Cluster(ClusterMessage::Forward(to, record)));
     Some(to)
 }

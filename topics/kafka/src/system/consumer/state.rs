@@ -8,7 +8,8 @@ use crate::types::{ConsumerId, FetchedRecord, PartId, Phase, SlowRecord};
 use sim::{Micros, SECOND};
 use std::collections::VecDeque;
 
-/// The generation of a classic consumer that is not a member, and in a commit from outside the group.
+/// The generation of a classic consumer that is not a member, and in a commit from outside the
+/// group.
 pub(super) const NO_EPOCH: i32 = -1;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -18,13 +19,14 @@ pub struct Consumer {
     pub name: Id,
     /// The `group.instance.id` of a static member.
     pub instance: Option<Id>,
-    /// How many times this consumer's process has exited. Used to discard messages for an earlier process.
+    /// How many times this consumer's process has exited. Used to discard messages for an earlier
+    /// process.
     pub life: u32,
     pub phase: Phase,
     /// The consumer's member id, once it has one.
     pub member: Option<Id>,
-    /// The consumer's generation (classic protocol) or member epoch (KIP-848). Without a membership, it is −1 (classic)
-    /// or 0 (KIP-848).
+    /// The consumer's generation (classic protocol) or member epoch (KIP-848). Without a
+    /// membership, it is −1 (classic) or 0 (KIP-848).
     pub epoch: i32,
     /// Whether the consumer is the leader of a classic group, which computes the assignment.
     pub leads: bool,
@@ -32,15 +34,17 @@ pub struct Consumer {
     pub topics: Vec<u16>,
     /// The partitions that the consumer considers its own, sorted.
     pub claims: Vec<Claim>,
-    /// Fetched records that are not processed yet, in order. While `busy` is set, the first one is being processed.
+    /// Fetched records that are not processed yet, in order. While `busy` is set, the first one is
+    /// being processed.
     pub unprocessed: VecDeque<FetchedRecord>,
-    /// When the processing of the first record in `unprocessed` began, and when it ends. `None`: the consumer processes
-    /// no record now.
+    /// When the processing of the first record in `unprocessed` began, and when it ends. `None`:
+    /// the consumer processes no record now.
     pub busy: Option<(Micros, Micros)>,
     pub last_poll: Micros,
     /// The start and end time of the consumer's current hang, if any.
     pub hangs: Option<(Micros, Micros)>,
-    /// In the order in which they were written. They outlast the process, as its commit may be on its way.
+    /// In the order in which they were written. They outlast the process, as its commit may be on
+    /// its way.
     pub(super) open_results: Vec<OpenResult>,
     pub process: Process,
 }
@@ -53,8 +57,8 @@ pub struct Claim {
     pub position: u64,
     /// The offset of the next record to process.
     pub done: u64,
-    /// Whether the consumer has stopped fetching from the partition, because too many records wait to be processed
-    /// (back-pressure).
+    /// Whether the consumer has stopped fetching from the partition, because too many records wait
+    /// to be processed (back-pressure).
     pub paused: bool,
     /// Whether the consumer knows the offset at which it begins to read the partition.
     pub ready: bool,
@@ -80,27 +84,31 @@ pub struct Process {
 
     /// Whether the consumer has to join the group, for the first time or again.
     pub(super) must_join: bool,
-    /// Whether the consumer waits for the answer to a JoinGroup, a SyncGroup or (KIP-848) its first heartbeat.
+    /// Whether the consumer waits for the answer to a JoinGroup, a SyncGroup or (KIP-848) its first
+    /// heartbeat.
     pub awaits_join: bool,
-    /// When a cooperative member has the response to the automatic commit that precedes its JoinGroup.
+    /// When a cooperative member has the response to the automatic commit that precedes its
+    /// JoinGroup.
     pub(super) may_join_at: Option<Micros>,
-    /// The response to a JoinGroup, which only a poll reads. Until then, the consumer sends no heartbeats.
+    /// The response to a JoinGroup, which only a poll reads. Until then, the consumer sends no
+    /// heartbeats.
     pub unread_join: Option<JoinAnswer>,
     /// The classic generation whose assignment the consumer has applied last.
     pub(super) applied_generation: i32,
     /// An assignment from the coordinator that the consumer will apply at its next poll.
     pub(super) new_assignment: Option<Partitions>,
-    /// The consumer's last assignment, with its generation. The sticky assignor uses it to leave partitions with the
-    /// consumers that had them.
+    /// The consumer's last assignment, with its generation. The sticky assignor uses it to leave
+    /// partitions with the consumers that had them.
     pub(super) last_assignment: Option<(i32, Partitions)>,
     /// Whether the consumer is inside its `onPartitionsRevoked` callback.
     pub revoking: bool,
-    /// KIP-848: whether the consumer has revoked partitions, and will confirm that at its next poll.
+    /// KIP-848: whether the consumer has revoked partitions, and will confirm that at its next
+    /// poll.
     pub(super) must_confirm: bool,
     /// KIP-848: whether the consumer's next heartbeat has to contain all fields.
     pub(super) send_all: bool,
-    /// Whether the consumer has lost its membership (it did not poll in time, or the group removed it) and still has
-    /// its old partitions.
+    /// Whether the consumer has lost its membership (it did not poll in time, or the group removed
+    /// it) and still has its old partitions.
     pub lost_membership: bool,
     /// The number of the latest heartbeat timer. Raising it cancels that timer.
     pub(super) heartbeat_no: u32,
@@ -110,7 +118,8 @@ pub struct Process {
     pub batch_polled: Micros,
     /// The first offset of each partition in the latest batch.
     pub(super) batch_starts: Vec<(PartId, u64)>,
-    /// KIP-848: whether the next poll will bypass the client's background thread if it finds records in the buffer.
+    /// KIP-848: whether the next poll will bypass the client's background thread if it finds
+    /// records in the buffer.
     pub may_bypass_thread: bool,
     /// Whether the next check of `max.poll.interval.ms` is scheduled.
     pub(super) poll_check_scheduled: bool,
@@ -122,7 +131,8 @@ pub struct Process {
     /// Whether the consumer is blocked waiting for a commit response.
     pub(super) awaits_commit: bool,
     pub next_commit: Micros,
-    /// The time of the next poll scheduled for an auto-commit, which happens even if no records arrive.
+    /// The time of the next poll scheduled for an auto-commit, which happens even if no records
+    /// arrive.
     pub(super) polls_to_commit_at: Option<Micros>,
     /// The number of records that the consumer has processed since its last commit.
     pub(super) uncommitted: u32,
@@ -135,7 +145,12 @@ impl Claim {
 }
 
 impl Consumer {
-    pub(in crate::system) fn new(id: ConsumerId, name: Id, instance: Option<Id>, topics: Vec<u16>) -> Consumer {
+    pub(in crate::system) fn new(
+        id: ConsumerId,
+        name: Id,
+        instance: Option<Id>,
+        topics: Vec<u16>,
+    ) -> Consumer {
         Consumer {
             id,
             name,
@@ -164,13 +179,14 @@ impl Consumer {
         self.phase == Phase::Steady && self.claims.is_empty()
     }
 
-    /// Whether the consumer has lost its membership and still processes a batch. It will notice the loss at its next
-    /// poll.
+    /// Whether the consumer has lost its membership and still processes a batch. It will notice the
+    /// loss at its next poll.
     pub fn is_out(&self) -> bool {
         self.process.lost_membership && self.phase == Phase::Steady
     }
 
-    /// A consumer that has lost its membership takes no part in the current rebalance. It will cause another one.
+    /// A consumer that has lost its membership takes no part in the current rebalance. It will
+    /// cause another one.
     pub fn is_rebalancing(&self) -> bool {
         let takes_part = self.up() && self.hangs.is_none() && !self.process.lost_membership;
         takes_part

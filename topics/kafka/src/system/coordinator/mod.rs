@@ -1,5 +1,5 @@
-//! The group coordinator: it passes the members' requests to the group's state machine, fires its timers, and keeps the
-//! committed offsets.
+//! The group coordinator: it passes the members' requests to the group's state machine, fires its
+//! timers, and keeps the committed offsets.
 
 mod group;
 mod offsets;
@@ -29,7 +29,8 @@ pub struct Coordinator {
 pub enum CoordinatorMessage {
     /// It arrives even if its sender has died since.
     Request(Connection, Rc<CoordinatorRequest>),
-    /// Another broker loads the group from the log: pending requests are lost, and session timers restart.
+    /// Another broker loads the group from the log: pending requests are lost, and session timers
+    /// restart.
     TakeOver,
 }
 
@@ -82,8 +83,8 @@ impl Coordinator {
         let config = Rc::new(Config {
             initial_rebalance_delay: settings.initial_rebalance_delay.micros(),
             consumer_session_timeout: settings.session_timeout.micros(),
-            // The simulated coordinator accepts shorter sessions than a real broker does by default. `Settings::caveats`
-            // warns of that.
+            // The simulated coordinator accepts shorter sessions than a real broker does by
+            // default. `Settings::caveats` warns of that.
             min_session_timeout: SECOND,
             seed,
             ..Config::default()
@@ -96,7 +97,12 @@ impl Coordinator {
         Coordinator { group, offsets: Offsets::default() }
     }
 
-    pub(super) fn handle(&mut self, message: CoordinatorMessage, cluster: &Cluster, net: &mut Network) {
+    pub(super) fn handle(
+        &mut self,
+        message: CoordinatorMessage,
+        cluster: &Cluster,
+        net: &mut Network,
+    ) {
         match message {
             // The broker has died while the request was on its way.
             CoordinatorMessage::Request(..) if !cluster.is_coordinator_up() => return,
@@ -104,12 +110,17 @@ impl Coordinator {
                 CoordinatorRequest::Group(of_member) => {
                     let before = self.group.status();
                     net.tell(Message::Owners(OwnersMessage::Identify(from.who)));
-                    net.report(Report::Group(GroupReport::Handled { who: from.who, request: request.clone(), before }));
+                    net.report(Report::Group(GroupReport::Handled {
+                        who: from.who,
+                        request: request.clone(),
+                        before,
+                    }));
                     self.answer_member(from, of_member, net);
                 }
                 CoordinatorRequest::Commit(commit) => self.commit(from, commit, cluster, net),
                 CoordinatorRequest::Offsets(parts) => {
-                    let offsets = parts.iter().map(|part| (*part, self.offsets.of(*part).committed));
+                    let offsets =
+                        parts.iter().map(|part| (*part, self.offsets.of(*part).committed));
                     from.reply(CoordinatorReply::Offsets(offsets.collect()), None, net);
                 }
             },
@@ -118,7 +129,8 @@ impl Coordinator {
         net.report(Report::Group(GroupReport::Progress));
     }
 
-    /// Fires the timer that is due now: a session times out, or the wait for members to join, sync or revoke ends.
+    /// Fires the timer that is due now: a session times out, or the wait for members to join, sync
+    /// or revoke ends.
     pub(super) fn fire_timer(&mut self, net: &mut Network) {
         let before = self.group.status();
         let Some(fired) = self.group.fire(net.now()) else { return impossible!("a timer is due") };
@@ -154,24 +166,51 @@ impl Coordinator {
         }
     }
 
-    fn commit(&mut self, from: Connection, request: &CommitRequest, cluster: &Cluster, net: &mut Network) {
-        let answers = self.group.handle(net.now(), from.token(), Request::OffsetCommit(request.sender.clone()));
-        let [(_, Response::OffsetCommit(error))] = answers[..] else { return impossible!("a commit has one response") };
+    fn commit(
+        &mut self,
+        from: Connection,
+        request: &CommitRequest,
+        cluster: &Cluster,
+        net: &mut Network,
+    ) {
+        let answers = self.group.handle(
+            net.now(),
+            from.token(),
+            Request::OffsetCommit(request.sender.clone()),
+        );
+        let [(_, Response::OffsetCommit(error))] = answers[..] else {
+            return impossible!("a commit has one response");
+        };
         if error == Error::None {
             self.store_offsets(from.who, request, cluster, net);
         }
         from.reply(CoordinatorReply::Commit(error), Some(request.sender.generation), net);
     }
 
-    fn store_offsets(&mut self, who: ConsumerId, request: &CommitRequest, cluster: &Cluster, net: &mut Network) {
+    fn store_offsets(
+        &mut self,
+        who: ConsumerId,
+        request: &CommitRequest,
+        cluster: &Cluster,
+        net: &mut Network,
+    ) {
         for &(part, offset) in &request.offsets {
             let former = self.offsets.commit(part, offset, cluster.partition(part).end());
             let from = former.truncated_at.or(former.committed).unwrap_or(0);
             if former.truncated_at.is_none() && from > offset {
-                net.report(Report::Group(GroupReport::CommitWentBack { who, part, from, to: offset }));
+                net.report(Report::Group(GroupReport::CommitWentBack {
+                    who,
+                    part,
+                    from,
+                    to: offset,
+                }));
             }
             if request.is_transactional {
-                net.tell(Message::News(News::TransactionCommitted { who, part, offsets: from..offset }));
+                net.tell(Message::News(News::TransactionCommitted {
+                    who,
+                    part,
+                    offsets: from..offset,
+                }));
             }
         }
     }

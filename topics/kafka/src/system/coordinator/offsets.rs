@@ -12,8 +12,8 @@ pub struct Offsets(CowVec<GroupOffset>);
 pub struct GroupOffset {
     /// `None`: nothing is committed yet.
     pub committed: Option<u64>,
-    /// The offset at which the log was truncated, if that is below the committed offset. The next consumer of the
-    /// partition begins to read there, and the next commit clears this field.
+    /// The offset at which the log was truncated, if that is below the committed offset. The next
+    /// consumer of the partition begins to read there, and the next commit clears this field.
     pub truncated_at: Option<u64>,
 }
 
@@ -31,7 +31,9 @@ impl GroupOffset {
 
 impl Offsets {
     pub fn of(&self, part: PartId) -> &GroupOffset {
-        self.0.get(usize::from(part)).unwrap_or(&GroupOffset { committed: None, truncated_at: None })
+        self.0
+            .get(usize::from(part))
+            .unwrap_or(&GroupOffset { committed: None, truncated_at: None })
     }
 
     /// Sets the offset that the group has when the run begins.
@@ -41,15 +43,20 @@ impl Offsets {
 
     /// Returns the former offset.
     pub(super) fn commit(&mut self, part: PartId, offset: u64, log_end: u64) -> GroupOffset {
-        // An offset beyond the log's end means that the log was truncated after the consumer read it.
+        // An offset beyond the log's end means that the log was truncated after the consumer read
+        // it.
         let truncated_at = if offset > log_end { Some(log_end) } else { None };
-        std::mem::replace(self.0.entry(usize::from(part)), GroupOffset { committed: Some(offset), truncated_at })
+        std::mem::replace(
+            self.0.entry(usize::from(part)),
+            GroupOffset { committed: Some(offset), truncated_at },
+        )
     }
 
     pub(in crate::system) fn note_truncation(&mut self, part: PartId, fork: u64) {
         let offset = self.0.entry(usize::from(part));
         if offset.committed > Some(fork) {
-            offset.truncated_at = Some(offset.truncated_at.map_or(fork, |earlier| earlier.min(fork)));
+            offset.truncated_at =
+                Some(offset.truncated_at.map_or(fork, |earlier| earlier.min(fork)));
         }
     }
 }

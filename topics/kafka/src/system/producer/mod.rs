@@ -16,8 +16,8 @@ use explainer::{Percent, impossible};
 use sending::SendQueue;
 use sim::{Micros, SECOND};
 
-/// How many records without a key go to one partition before the producer picks another (KIP-794). Kafka switches after
-/// `batch.size`, which is 16 KiB, and a simulated record has 1 KiB.
+/// How many records without a key go to one partition before the producer picks another (KIP-794).
+/// Kafka switches after `batch.size`, which is 16 KiB, and a simulated record has 1 KiB.
 const UNKEYED_BATCH: u8 = 16;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -59,7 +59,8 @@ pub struct Producers {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Producer {
     id: ProducerId,
-    /// The records without an acknowledgement, by partition. Partitions without such records are left out.
+    /// The records without an acknowledgement, by partition. Partitions without such records are
+    /// left out.
     pub queues: Vec<SendQueue>,
     topics: Vec<KnownTopic>,
     /// When the producer tries again to send the records that wait in its queues.
@@ -113,8 +114,12 @@ impl Producers {
             ProducerMessage::SetRate(rate) => self.set_rate(rate, cx),
             ProducerMessage::SetHotShare(share) => self.hot = share,
             ProducerMessage::Make(id) => self.make_record(id, cx),
-            ProducerMessage::Arrive(id, part, sent) => self.producer(id).records_arrived(part, sent, cx),
-            ProducerMessage::Acked(part) => self.all.iter_mut().for_each(|it| it.acks_arrived(part, cx)),
+            ProducerMessage::Arrive(id, part, sent) => {
+                self.producer(id).records_arrived(part, sent, cx)
+            }
+            ProducerMessage::Acked(part) => {
+                self.all.iter_mut().for_each(|it| it.acks_arrived(part, cx))
+            }
             ProducerMessage::Refused(id, part) => self.producer(id).refusals_arrived(part, cx),
             ProducerMessage::Retry(id) => self.producer(id).send_retries(cx),
             ProducerMessage::ExpireRequests => self.refuse_overdue(cx),
@@ -128,7 +133,9 @@ impl Producers {
     }
 
     fn start(&mut self, cx: &mut Context) {
-        self.all = (0..cx.settings.producers as ProducerId).map(|id| Producer { id, ..Producer::default() }).collect();
+        self.all = (0..cx.settings.producers as ProducerId)
+            .map(|id| Producer { id, ..Producer::default() })
+            .collect();
         self.all.iter_mut().for_each(|producer| producer.refresh_metadata(cx));
         self.restart_arrivals(cx);
     }
@@ -136,12 +143,18 @@ impl Producers {
     fn set_rate(&mut self, rate: u32, cx: &mut Context) {
         let left = (MAX_RECORDS as u64).saturating_sub(self.next_record.into());
         self.rate = rate;
-        self.until = cx.settings.production_time.micros().min(cx.now + left * SECOND / u64::from(rate.max(1)));
+        self.until = cx
+            .settings
+            .production_time
+            .micros()
+            .min(cx.now + left * SECOND / u64::from(rate.max(1)));
         self.restart_arrivals(cx);
     }
 
     fn restart_arrivals(&mut self, cx: &mut Context) {
-        cx.net.queue.retain(|_, message| !matches!(message, Message::Producers(ProducerMessage::Make(_))));
+        cx.net
+            .queue
+            .retain(|_, message| !matches!(message, Message::Producers(ProducerMessage::Make(_))));
         for producer in &self.all {
             self.schedule_next_record(producer.id, cx);
         }
@@ -165,7 +178,9 @@ impl Producers {
             return;
         }
         self.schedule_next_record(id, cx);
-        let Some(topic) = draw_topic(cx) else { return impossible!("there is a topic to write to") };
+        let Some(topic) = draw_topic(cx) else {
+            return impossible!("there is a topic to write to");
+        };
         let key = self.draw_key(cx);
         let Some(part) = self.producer(id).choose_partition(topic, key, cx) else {
             return impossible!("a topic has a partition");
@@ -188,8 +203,13 @@ impl Producers {
         }
     }
 
-    /// When each producer next refreshes its metadata (`metadata.max.age`). They started at different times.
-    pub fn metadata_refreshes(&self, now: Micros, settings: &Settings) -> impl Iterator<Item = Micros> + use<> {
+    /// When each producer next refreshes its metadata (`metadata.max.age`). They started at
+    /// different times.
+    pub fn metadata_refreshes(
+        &self,
+        now: Micros,
+        settings: &Settings,
+    ) -> impl Iterator<Item = Micros> + use<> {
         let age = settings.metadata_max_age.micros();
         let count = self.all.len() as Micros;
         (0..count).map(move |index| now + age - (now + age - age * index / count) % age)
@@ -225,16 +245,21 @@ impl Producer {
     /// The partition for a record, among those that the producer knows.
     fn choose_partition(&mut self, topic: u16, key: KeyId, cx: &mut Context) -> Option<PartId> {
         let known = self.topics.get_mut(usize::from(topic))?;
-        let parts = cx.cluster.topics.get(usize::from(topic))?.parts.get(..known.partitions as usize)?;
+        let parts =
+            cx.cluster.topics.get(usize::from(topic))?.parts.get(..known.partitions as usize)?;
         if key > 0 {
             return parts.get(cx.settings.partition_for(key, known.partitions) as usize).copied();
         }
         if known.sticky_left == 0 {
-            // Unkeyed records go to a partition that has a leader, or to any partition if all are leaderless.
+            // Unkeyed records go to a partition that has a leader, or to any partition if all are
+            // leaderless.
             let has_leader = |part: &&PartId| cx.cluster.partition(**part).leader.is_some();
             known.sticky_part = match parts.iter().filter(has_leader).count() {
                 0 => *parts.get(cx.random.sticky.below(parts.len() as u32) as usize)?,
-                led => *parts.iter().filter(has_leader).nth(cx.random.sticky.below(led as u32) as usize)?,
+                led => *parts
+                    .iter()
+                    .filter(has_leader)
+                    .nth(cx.random.sticky.below(led as u32) as usize)?,
             };
             known.sticky_left = UNKEYED_BATCH;
         }

@@ -13,7 +13,8 @@ use sim::{Micros, SECOND};
 
 /// `delivery.timeout.ms`: a producer gives up a record that is not acknowledged by then.
 pub const DELIVERY_TIMEOUT: Micros = 120 * SECOND;
-/// `request.timeout.ms` of a produce request: a leader refuses a record that is not replicated by then.
+/// `request.timeout.ms` of a produce request: a leader refuses a record that is not replicated by
+/// then.
 const REQUEST_TIMEOUT: Micros = 30 * SECOND;
 
 impl SendQueue {
@@ -36,9 +37,13 @@ impl SendQueue {
             }
             is_idempotent
         });
-        // Without idempotence, each failed request goes to the head of the queue. So the request that failed last is
-        // sent first.
-        let head = self.records.iter().position(|it| it.state == SendState::Queued).unwrap_or(self.records.len());
+        // Without idempotence, each failed request goes to the head of the queue. So the request
+        // that failed last is sent first.
+        let head = self
+            .records
+            .iter()
+            .position(|it| it.state == SendState::Queued)
+            .unwrap_or(self.records.len());
         for request in moved.chunk_by(|one, next| one.sent == next.sent) {
             for (place, pending) in (head..).zip(request) {
                 self.records.insert(place, pending.clone());
@@ -50,10 +55,13 @@ impl SendQueue {
         self.records.iter().any(|it| it.state == SendState::Queued)
     }
 
-    /// Refuses the records that the leader has not replicated in time, and returns the first of them.
+    /// Refuses the records that the leader has not replicated in time, and returns the first of
+    /// them.
     fn refuse_overdue(&mut self, cx: &Context) -> Option<RecordId> {
         let mut first = None;
-        for pending in self.records.iter_mut().filter(|it| matches!(it.state, SendState::Appended(_))) {
+        for pending in
+            self.records.iter_mut().filter(|it| matches!(it.state, SendState::Appended(_)))
+        {
             if pending.sent + cx.net.latency() + REQUEST_TIMEOUT <= cx.now {
                 pending.respond(SendState::Refused, cx);
                 pending.maybe_appended = true;
@@ -86,7 +94,8 @@ impl Producers {
                 if queue.waiting == 0 || cx.cluster.leader(part).is_none() {
                     continue;
                 }
-                let mut appended = queue.records.iter().filter(|it| matches!(it.state, SendState::Appended(_)));
+                let mut appended =
+                    queue.records.iter().filter(|it| matches!(it.state, SendState::Appended(_)));
                 is_any_slow |= appended.any(|it| it.sent + cx.net.latency() + SECOND < cx.now);
                 if let Some(record) = queue.refuse_overdue(cx) {
                     producer.send_refusal(part, record, "REQUEST_TIMED_OUT", cx);
@@ -114,7 +123,11 @@ impl Producer {
 
     fn connection_closed(&mut self, part: PartId, cx: &mut Context) {
         if cx.settings.acks != Acks::None {
-            self.retry_later(part, &|it| matches!(it.state, SendState::Sent | SendState::Appended(_)), cx);
+            self.retry_later(
+                part,
+                &|it| matches!(it.state, SendState::Sent | SendState::Appended(_)),
+                cx,
+            );
         } else if let Some(queue) = self.queue_of(part) {
             let records = queue.take_sent(&|_| true);
             self.report(ProducerReport::NeverArrived { part, records }, cx);
@@ -122,7 +135,12 @@ impl Producer {
         }
     }
 
-    fn retry_later(&mut self, part: PartId, has_failed: &dyn Fn(&PendingRecord) -> bool, cx: &mut Context) {
+    fn retry_later(
+        &mut self,
+        part: PartId,
+        has_failed: &dyn Fn(&PendingRecord) -> bool,
+        cx: &mut Context,
+    ) {
         // The producer may have nothing pending there.
         let Some(queue) = self.queue_of(part) else { return };
         queue.requeue(cx.settings.is_idempotent(), has_failed);
@@ -156,9 +174,13 @@ impl Producer {
         let id = self.id;
         let Some(queue) = self.queue_of(part) else { return impossible!("a retry has a queue") };
         queue.records.retain(|it| {
-            let has_expired = it.state == SendState::Queued && it.record.at + DELIVERY_TIMEOUT <= cx.now;
+            let has_expired =
+                it.state == SendState::Queued && it.record.at + DELIVERY_TIMEOUT <= cx.now;
             if has_expired {
-                cx.net.report(Report::Producer(id, ProducerReport::GaveUp { part, record: it.record.id }));
+                cx.net.report(Report::Producer(
+                    id,
+                    ProducerReport::GaveUp { part, record: it.record.id },
+                ));
             }
             !has_expired
         });

@@ -1,7 +1,7 @@
 //! Records on their way from producers to leaders, and acknowledgements on their way back.
 //!
-//! A record stays in its producer's queue until it is acknowledged, and its state says where it is. So the leader's
-//! decisions about a request are made here, too.
+//! A record stays in its producer's queue until it is acknowledged, and its state says where it is.
+//! So the leader's decisions about a request are made here, too.
 
 use super::{Producer, ProducerMessage, Producers};
 use crate::settings::Acks;
@@ -13,7 +13,8 @@ use crate::types::{PartId, Record, RecordId};
 use sim::{MS, Micros, SECOND, order};
 use std::collections::VecDeque;
 
-/// `retry.backoff.ms` and `retry.backoff.max.ms`: a retry waits 100 ms, the next 200 ms, up to a second (KIP-580).
+/// `retry.backoff.ms` and `retry.backoff.max.ms`: a retry waits 100 ms, the next 200 ms, up to a
+/// second (KIP-580).
 const BACKOFF: Micros = 100 * MS;
 const BACKOFF_MAX: Micros = SECOND;
 
@@ -52,13 +53,15 @@ pub struct PendingRecord {
 pub struct SendQueue {
     pub(super) part: PartId,
     pub records: VecDeque<PendingRecord>,
-    /// The number of records that are in the leader's log but not replicated yet (`SendState::Appended`).
+    /// The number of records that are in the leader's log but not replicated yet
+    /// (`SendState::Appended`).
     pub(super) waiting: u32,
     /// Whether `records` is sorted by state and time. A retry breaks the ordering.
     pub(super) ordered: bool,
     /// How many times in a row the producer has failed to send the records of this queue.
     attempts: u8,
-    /// When the producer tries again to send the records of this queue. `None`: no record waits for another attempt.
+    /// When the producer tries again to send the records of this queue. `None`: no record waits for
+    /// another attempt.
     pub(super) retry_at: Option<Micros>,
 }
 
@@ -68,14 +71,22 @@ struct Answer {
     /// The first record that it acknowledges at once, and the first that it refuses.
     acknowledged: Option<RecordId>,
     refused: Option<RecordId>,
-    /// Of the records that the log had already: how many it appends again, and how many it recognises.
+    /// Of the records that the log had already: how many it appends again, and how many it
+    /// recognises.
     copies: u64,
     recognised: usize,
 }
 
 impl SendQueue {
     fn new(part: PartId) -> SendQueue {
-        SendQueue { part, records: VecDeque::new(), waiting: 0, ordered: true, attempts: 0, retry_at: None }
+        SendQueue {
+            part,
+            records: VecDeque::new(),
+            waiting: 0,
+            ordered: true,
+            attempts: 0,
+            retry_at: None,
+        }
     }
 
     /// Returns the time of the next attempt to send the records of this queue.
@@ -106,7 +117,8 @@ impl SendQueue {
         let is_in_request = |it: &PendingRecord| it.state == SendState::Sent && it.sent == sent;
         let is_before_request = |it: &PendingRecord| it.state != SendState::Sent || it.sent < sent;
         let start = if self.ordered { self.records.partition_point(is_before_request) } else { 0 };
-        let unsure = self.records.range(start..).filter(|it| it.maybe_appended && is_in_request(it));
+        let unsure =
+            self.records.range(start..).filter(|it| it.maybe_appended && is_in_request(it));
         let in_log = first_offsets(partition, unsure.map(|it| it.record).collect());
 
         let mut answer = Answer::default();
@@ -117,7 +129,8 @@ impl SendQueue {
                 if self.ordered && pending.sent > sent {
                     break;
                 }
-                let is_appended = matches!(pending.state, SendState::Appended(_) | SendState::Acking);
+                let is_appended =
+                    matches!(pending.state, SendState::Appended(_) | SendState::Acking);
                 has_gap |= !is_appended && !pending.maybe_appended;
                 continue;
             }
@@ -126,7 +139,10 @@ impl SendQueue {
                 answer.refused.get_or_insert(pending.record.id);
                 continue;
             }
-            let known = in_log.binary_search_by_key(&pending.record.id, |(id, _)| *id).ok().map(|it| in_log[it].1);
+            let known = in_log
+                .binary_search_by_key(&pending.record.id, |(id, _)| *id)
+                .ok()
+                .map(|it| in_log[it].1);
             let offset = match known {
                 Some(offset) if is_idempotent => {
                     answer.recognised += 1;
@@ -134,12 +150,16 @@ impl SendQueue {
                 }
                 _ => {
                     answer.copies += u64::from(known.is_some());
-                    cx.net.tell(Message::Cluster(ClusterMessage::Append(self.part, pending.record)));
+                    cx.net
+                        .tell(Message::Cluster(ClusterMessage::Append(self.part, pending.record)));
                     log_end += 1;
                     log_end - 1
                 }
             };
-            if cx.settings.acks != Acks::All || offset < partition.high_watermark || partition.is_leader_alone() {
+            if cx.settings.acks != Acks::All
+                || offset < partition.high_watermark
+                || partition.is_leader_alone()
+            {
                 pending.respond(SendState::Acking, cx);
                 answer.acknowledged.get_or_insert(pending.record.id);
             } else {
@@ -153,7 +173,11 @@ impl SendQueue {
 
     /// The leader acknowledges the records below its high watermark. Returns the first of them.
     fn acknowledge_below(&mut self, high_watermark: u64, cx: &Context) -> Option<RecordId> {
-        let start = if self.ordered { self.records.partition_point(|it| it.state == SendState::Acking) } else { 0 };
+        let start = if self.ordered {
+            self.records.partition_point(|it| it.state == SendState::Acking)
+        } else {
+            0
+        };
         let mut first = None;
         for pending in self.records.range_mut(start..) {
             if self.waiting == 0 {
@@ -179,7 +203,8 @@ impl PendingRecord {
     }
 }
 
-/// Finds records in a partition's log. Returns each found record with its first offset, sorted by record.
+/// Finds records in a partition's log. Returns each found record with its first offset, sorted by
+/// record.
 fn first_offsets(partition: &Partition, records: Vec<Record>) -> Vec<(RecordId, u64)> {
     let Some(earliest) = records.iter().map(|record| record.at).min() else { return Vec::new() };
     let mut ids = Vec::from_iter(records.iter().map(|record| (u64::from(record.id), 0)));
@@ -191,7 +216,10 @@ fn first_offsets(partition: &Partition, records: Vec<Record>) -> Vec<(RecordId, 
             offsets[place].get_or_insert(offset);
         }
     }
-    ids.into_iter().zip(offsets).filter_map(|((id, _), offset)| Some((id as RecordId, offset?))).collect()
+    ids.into_iter()
+        .zip(offsets)
+        .filter_map(|((id, _), offset)| Some((id as RecordId, offset?)))
+        .collect()
 }
 
 impl Producers {
@@ -201,7 +229,9 @@ impl Producers {
         let mut is_any_acknowledged = false;
         for producer in &mut self.all {
             let queue = producer.queue_of(part).filter(|queue| queue.waiting > 0);
-            if let Some(record) = queue.and_then(|queue| queue.acknowledge_below(high_watermark, cx)) {
+            if let Some(record) =
+                queue.and_then(|queue| queue.acknowledge_below(high_watermark, cx))
+            {
                 is_any_acknowledged = true;
                 producer.report(ProducerReport::Response { part, record, error: "" }, cx);
             }
@@ -239,10 +269,22 @@ impl Producer {
     pub(super) fn enqueue(&mut self, part: PartId, record: Record, cx: &mut Context) {
         let leader = cx.cluster.partition(part).leader.map(|leader| cx.cluster.broker(leader));
         // A producer notices that a broker has died when the connection closes.
-        let is_connected = leader.is_some_and(|it| it.serving || (!it.up && cx.now < it.since + cx.net.latency()));
+        let is_connected =
+            leader.is_some_and(|it| it.serving || (!it.up && cx.now < it.since + cx.net.latency()));
         let queue = self.queue_or_new(part);
-        let state = if is_connected && queue.retry_at.is_none() { SendState::Sent } else { SendState::Queued };
-        let pending = PendingRecord { record, state, sent: cx.now, due: 0, is_retry: false, maybe_appended: false };
+        let state = if is_connected && queue.retry_at.is_none() {
+            SendState::Sent
+        } else {
+            SendState::Queued
+        };
+        let pending = PendingRecord {
+            record,
+            state,
+            sent: cx.now,
+            due: 0,
+            is_retry: false,
+            maybe_appended: false,
+        };
         queue.records.push_back(pending);
         if state == SendState::Sent {
             self.note_sent(record.id, cx);
@@ -271,7 +313,8 @@ impl Producer {
         // With acks=0, a closed connection may have taken them.
         let Some(queue) = self.queue_of(part) else { return };
         if cx.cluster.leader(part).is_none() {
-            // Otherwise, the producer notices the dead leader when the connection closes, and sends them again.
+            // Otherwise, the producer notices the dead leader when the connection closes, and sends
+            // them again.
             if acks == Acks::None {
                 let records = queue.take_sent(&|it| it.sent == sent);
                 self.report(ProducerReport::NeverArrived { part, records }, cx);
@@ -289,7 +332,8 @@ impl Producer {
             self.report(ProducerReport::Response { part, record, error: "" }, cx);
         }
         if let Some(record) = answer.refused {
-            let error = if has_too_few { "NOT_ENOUGH_REPLICAS" } else { "OUT_OF_ORDER_SEQUENCE_NUMBER" };
+            let error =
+                if has_too_few { "NOT_ENOUGH_REPLICAS" } else { "OUT_OF_ORDER_SEQUENCE_NUMBER" };
             self.send_refusal(part, record, error, cx);
             if has_too_few {
                 self.report(ProducerReport::TooFewInSync(part), cx);
@@ -301,7 +345,13 @@ impl Producer {
         }
     }
 
-    pub(super) fn send_refusal(&self, part: PartId, record: RecordId, error: &'static str, cx: &mut Context) {
+    pub(super) fn send_refusal(
+        &self,
+        part: PartId,
+        record: RecordId,
+        error: &'static str,
+        cx: &mut Context,
+    ) {
         cx.net.send(Message::Producers(ProducerMessage::Refused(self.id, part)));
         self.report(ProducerReport::Response { part, record, error }, cx);
     }

@@ -3,29 +3,41 @@
 use super::problem::Problem;
 use quantity::{Number, Separators};
 
-/// The text without its hit ratio, and that ratio from 0 to 1. `is_head` says whether the line ended with a colon.
+/// The text without its hit ratio, and that ratio from 0 to 1. `is_head` says whether the line
+/// ended with a colon.
 pub fn split_hit_ratio(text: &str, is_head: bool) -> Result<(&str, Option<f64>), Problem> {
     let fail = |end: &str, why: &str| Err(Problem::new(&(text.len() - end.len()..text.len()), why));
-    if let Some((_, after)) = text.split_once("else: ").filter(|(before, _)| hit_ratio(before).is_some()) {
-        return fail(after, "write nothing after “else:”, and put the steps of a miss on the next lines, indented");
+    if let Some((_, after)) =
+        text.split_once("else: ").filter(|(before, _)| hit_ratio(before).is_some())
+    {
+        return fail(
+            after,
+            "write nothing after “else:”, and put the steps of a miss on the next lines, indented",
+        );
     }
     let Some((before, ratio, percent)) = hit_ratio(text) else { return Ok((text, None)) };
     match percent.filter(|percent| (0.0..=100.0).contains(percent)) {
         Some(percent) if is_head => Ok((before, Some(percent / 100.0))),
-        Some(_) => fail(ratio, "the steps of a miss are missing: end the line with “else:”, and indent them under it"),
+        Some(_) => fail(
+            ratio,
+            "the steps of a miss are missing: end the line with “else:”, and indent them under it",
+        ),
         None => fail(ratio, "the hit ratio must be from 0 to 100%, such as “hit 90%”"),
     }
 }
 
-/// Finds `hit 90%`, `90% hit` and the like at the end of a step, with “else” or without it. Returns the text before it,
-/// the text of the ratio, and the percentage if that is a number.
+/// Finds `hit 90%`, `90% hit` and the like at the end of a step, with “else” or without it. Returns
+/// the text before it, the text of the ratio, and the percentage if that is a number.
 fn hit_ratio(text: &str) -> Option<(&str, &str, Option<f64>)> {
     let mut end = text.trim_end();
-    while let Some(less) = ["else", "miss", "on a", "on", ","].into_iter().find_map(|word| end.strip_suffix(word)) {
+    while let Some(less) =
+        ["else", "miss", "on a", "on", ","].into_iter().find_map(|word| end.strip_suffix(word))
+    {
         end = less.trim_end();
     }
     let words = ["hit ratio of", "hit rate of", "hit ratio", "hit rate", "hits", "hit"];
-    let strip = |text: &'_ str| words.into_iter().find_map(|word| text.strip_suffix(word)).map(str::len);
+    let strip =
+        |text: &'_ str| words.into_iter().find_map(|word| text.strip_suffix(word)).map(str::len);
     let after = strip(end);
     let number = end.get(..after.unwrap_or(end.len()))?.trim_end();
     let Some(digits) = number.strip_suffix('%').map(str::trim_end) else {

@@ -1,4 +1,5 @@
-//! The clauses of a line that limit its step: `timeout 1 s, 3 retries, backoff 1, 2, 4 s` and `(budget 50 ms)`.
+//! The clauses of a line that limit its step: `timeout 1 s, 3 retries, backoff 1, 2, 4
+//! s` and `(budget 50 ms)`.
 
 use super::problem::{Problem, Span};
 use super::token::{Kind, Token, at, before, has, span_of, unit_of};
@@ -15,8 +16,9 @@ const BACKOFF: &str = "backoff backoffs back-off";
 const WAIT: &str = "wait waits waiting delay delays sleep pause apart between after interval";
 const CAP: &str = "cap capped max maximum";
 const DOUBLING: &str = "exponential exponentially exp doubling doubles doubled";
-const FILLERS: &str = ": = < ≤ a an of is at to up after from per each every with and then set attempt try call time \
-    base initial starting starts start fixed constant max maximum worst case worst-case no";
+const FILLERS: &str = ": = < ≤ a an of is at to up after from per each every with and then set \
+                       attempt try call time base initial starting starts start fixed constant \
+                       max maximum worst case worst-case no";
 const MOST_RETRIES: f64 = 100.0;
 
 /// All times are in ns.
@@ -44,12 +46,17 @@ fn ns(token: &Token) -> Option<f64> {
 }
 
 fn count(token: &Token) -> Option<f64> {
-    let adverb = ["no", "once", "twice", "thrice"].iter().position(|word| token.is(word)).map(|it| it as f64);
+    let adverb = ["no", "once", "twice", "thrice"]
+        .iter()
+        .position(|word| token.is(word))
+        .map(|it| it as f64);
     if token.is_count() { Some(token.amount()) } else { number_word(token.text).or(adverb) }
 }
 
 fn is_filler(token: &Token) -> bool {
-    token.is(FILLERS) || token.is(DOUBLING) || matches!(token.kind, Kind::Open | Kind::Close | Kind::Name)
+    token.is(FILLERS)
+        || token.is(DOUBLING)
+        || matches!(token.kind, Kind::Open | Kind::Close | Kind::Name)
 }
 
 impl Clauses<'_> {
@@ -58,19 +65,25 @@ impl Clauses<'_> {
         let is_keyword = |it: &Token| {
             it.is(words)
                 || it.text.contains(['_', '-', '.'])
-                    && Token { text: it.text.rsplit(['_', '-', '.']).next().unwrap_or(""), ..it.clone() }.is(words)
+                    && Token {
+                        text: it.text.rsplit(['_', '-', '.']).next().unwrap_or(""),
+                        ..it.clone()
+                    }
+                    .is(words)
         };
         self.rest.iter().rposition(is_keyword)
     }
 
     fn after_fillers(&self, keyword: usize) -> usize {
-        let is_skipped = |it: &&Token| is_filler(it) || it.is("between retries attempts tries delay");
+        let is_skipped =
+            |it: &&Token| is_filler(it) || it.is("between retries attempts tries delay");
         keyword + 1 + self.rest[keyword + 1..].iter().take_while(is_skipped).count()
     }
 
     /// Takes tokens, unless they are a part of a calculation.
     fn take(&mut self, range: Range<usize>) -> Option<()> {
-        if before(&self.rest, range.start).is_operator() || at(&self.rest, range.end).is_operator() {
+        if before(&self.rest, range.start).is_operator() || at(&self.rest, range.end).is_operator()
+        {
             return None;
         }
         self.taken.extend(self.rest.drain(range));
@@ -81,20 +94,25 @@ impl Clauses<'_> {
     fn time(&mut self, words: &str) -> Option<f64> {
         let keyword = self.find(words)?;
         let after = self.after_fillers(keyword);
-        if let Some(time) = ns(at(&self.rest, after)).filter(|_| !has(&self.rest[keyword..after], "and with then")) {
+        if let Some(time) =
+            ns(at(&self.rest, after)).filter(|_| !has(&self.rest[keyword..after], "and with then"))
+        {
             return self.take(keyword..after + 1).map(|()| time);
         }
-        let first = self.rest[..keyword].iter().rposition(|it| !it.is_word() || it.is("no without"))?;
+        let first =
+            self.rest[..keyword].iter().rposition(|it| !it.is_word() || it.is("no without"))?;
         let time = ns(&self.rest[first])?;
         self.take(first..keyword + 1).map(|()| time)
     }
 
     fn retries(&mut self) -> Option<f64> {
-        const COUNTED: &str = "retries retry retried attempts tries max_retries max_attempts maxretries maxattempts";
+        const COUNTED: &str =
+            "retries retry retried attempts tries max_retries max_attempts maxretries maxattempts";
         (0..self.rest.len()).find_map(|keyword| {
             let word = Some(self.rest[keyword].clone()).filter(|it| it.is(COUNTED))?;
-            let is_times =
-                |index: usize| at(&self.rest, index).is("times") || at(&self.rest, index).kind == Kind::Times;
+            let is_times = |index: usize| {
+                at(&self.rest, index).is("times") || at(&self.rest, index).kind == Kind::Times
+            };
             let mut after = self.after_fillers(keyword);
             after += usize::from(is_times(after));
             let (number, range) = match count(before(&self.rest, keyword)) {
@@ -107,10 +125,17 @@ impl Clauses<'_> {
                 {
                     return None;
                 }
-                None => (count(at(&self.rest, after))?, keyword..after + 1 + usize::from(is_times(after + 1))),
+                None => (
+                    count(at(&self.rest, after))?,
+                    keyword..after + 1 + usize::from(is_times(after + 1)),
+                ),
             };
             self.take(range)?;
-            Some(if word.is("attempts tries max_attempts maxattempts") { number - 1.0 } else { number })
+            Some(if word.is("attempts tries max_attempts maxattempts") {
+                number - 1.0
+            } else {
+                number
+            })
         })
     }
 
@@ -118,15 +143,20 @@ impl Clauses<'_> {
     fn backoffs(&mut self, words: &str) -> Option<Vec<f64>> {
         let keyword = self.find(words)?;
         let is_listed = |it: &&Token| {
-            it.is_count() || ns(it).is_some() || it.is(", and then → ->") || matches!(it.kind, Kind::Plus | Kind::Over)
+            it.is_count()
+                || ns(it).is_some()
+                || it.is(", and then → ->")
+                || matches!(it.kind, Kind::Plus | Kind::Over)
         };
         let after = self.after_fillers(keyword);
         let listed = self.rest[after..].iter().take_while(is_listed).count();
         let range = match self.rest[after..after + listed].iter().rposition(Token::is_time) {
             Some(last) => keyword..after + last + 1,
             None => {
-                let mut first =
-                    self.rest[..keyword].iter().rposition(|it| !is_filler(it)).filter(|it| self.rest[*it].is_time())?;
+                let mut first = self.rest[..keyword]
+                    .iter()
+                    .rposition(|it| !is_filler(it))
+                    .filter(|it| self.rest[*it].is_time())?;
                 while first > 1 && self.rest[first - 1].kind == Kind::Over {
                     first -= 2;
                 }
@@ -155,8 +185,9 @@ impl Clauses<'_> {
     fn tidy(&mut self) {
         let Some(start) = self.taken.iter().map(|it| it.span.start).min() else { return };
         let first = self.rest.iter().take_while(|it| it.span.start < start).count();
-        let is_connection =
-            |it: &&Token| it.is(", ; : with a an and up to max") || it.is(DOUBLING) || it.kind == Kind::Open;
+        let is_connection = |it: &&Token| {
+            it.is(", ; : with a an and up to max") || it.is(DOUBLING) || it.kind == Kind::Open
+        };
         let first = first - self.rest[..first].iter().rev().take_while(is_connection).count();
         if !self.rest[first..].iter().any(Token::is_operand) {
             self.taken.extend(self.rest.drain(first..));
@@ -167,20 +198,30 @@ impl Clauses<'_> {
 impl Limits {
     pub fn split<'a>(tokens: &[Token<'a>], is_retried: bool) -> (Limits, Clauses<'a>) {
         let mut clauses = Clauses { rest: tokens.to_vec(), taken: Vec::new() };
-        let times_out = tokens.windows(2).position(|pair| pair[0].is("time times timed timing") && pair[1].is("out"));
+        let times_out = tokens
+            .windows(2)
+            .position(|pair| pair[0].is("time times timed timing") && pair[1].is("out"));
         if let Some(index) = times_out {
             let span = span_of(&tokens[index..index + 2]);
-            clauses.rest.splice(index..index + 2, [Token { kind: Kind::Word, text: "timeout", span }]);
+            clauses
+                .rest
+                .splice(index..index + 2, [Token { kind: Kind::Word, text: "timeout", span }]);
         }
-        let mut limits = Limits { retries: clauses.retries(), timeout: clauses.time(TIMEOUT), ..Limits::default() };
+        let mut limits = Limits {
+            retries: clauses.retries(),
+            timeout: clauses.time(TIMEOUT),
+            ..Limits::default()
+        };
         limits.is_worst_case = has(tokens, "worst worst-case");
-        limits.mentions_backoff =
-            clauses.find(BACKOFF).is_some_and(|index| !before(&clauses.rest, index).is("no without"));
+        limits.mentions_backoff = clauses
+            .find(BACKOFF)
+            .is_some_and(|index| !before(&clauses.rest, index).is("no without"));
         let is_retried = is_retried || limits.retries.is_some();
         if limits.mentions_backoff || is_retried {
             limits.growth = clauses.growth().or(has(tokens, DOUBLING).then_some(2.0));
-            limits.backoffs =
-                clauses.backoffs(if limits.mentions_backoff { BACKOFF } else { WAIT }).unwrap_or_default();
+            limits.backoffs = clauses
+                .backoffs(if limits.mentions_backoff { BACKOFF } else { WAIT })
+                .unwrap_or_default();
         }
         if !limits.backoffs.is_empty() {
             limits.longest_backoff = clauses.time(CAP);
@@ -224,7 +265,8 @@ impl Limits {
         self.retries.is_some() || self.backoffs.len() > 1
     }
 
-    /// Whether they determine the attempts. Otherwise, retries are a plain count, and a backoff is a plain step.
+    /// Whether they determine the attempts. Otherwise, retries are a plain count, and a backoff is
+    /// a plain step.
     pub fn are_complete(&self) -> bool {
         if self.backoffs.is_empty() {
             self.timeout.is_some()
@@ -239,7 +281,8 @@ impl Limits {
             return Err("the number of retries must be a whole number from 0 to 100");
         }
         if self.mentions_backoff && self.backoffs.is_empty() {
-            return Err("the backoff needs its time, such as “backoff 100 ms doubling” or “backoff 1, 2, 4 s”");
+            return Err("the backoff needs its time, such as “backoff 100 ms doubling” or \
+                        “backoff 1, 2, 4 s”");
         }
         let listed = self.backoffs.len() as f64;
         if listed > 1.0 && (listed > retries || listed < retries && self.growth.is_none()) {
@@ -260,12 +303,22 @@ impl Limits {
         let each = match own.map(|value| (value.delays.as_slice(), value.varies())) {
             None => None,
             Some(([only], _)) => Some(only.time.clone()),
-            Some((all, false)) => Some(Distribution::Fixed(all.iter().map(|it| it.time.least()).sum())),
-            Some(_) => return Err(fail("a timeout caps one time that varies: give the others their own lines")),
+            Some((all, false)) => {
+                Some(Distribution::Fixed(all.iter().map(|it| it.time.least()).sum()))
+            }
+            Some(_) => {
+                return Err(fail(
+                    "a timeout caps one time that varies: give the others their own lines",
+                ));
+            }
         };
         match (each, self.timeout) {
-            (Some(each), Some(timeout)) if !self.is_worst_case => Ok(Attempts::new(each, timeout, waits)),
-            (_, Some(ns)) | (Some(Distribution::Fixed(ns)), None) => Ok(Attempts::all_failing(ns, waits)),
+            (Some(each), Some(timeout)) if !self.is_worst_case => {
+                Ok(Attempts::new(each, timeout, waits))
+            }
+            (_, Some(ns)) | (Some(Distribution::Fixed(ns)), None) => {
+                Ok(Attempts::all_failing(ns, waits))
+            }
             _ => Err(fail("these retries need a timeout, such as “timeout 1 s”")),
         }
     }

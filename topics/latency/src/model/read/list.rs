@@ -1,4 +1,5 @@
-//! What several times in a line mean if no operator joins them. They are added only if each is a step of its own.
+//! What several times in a line mean if no operator joins them. They are added only if each is a
+//! step of its own.
 
 use super::problem::{Problem, Span};
 use super::product::parallel_word;
@@ -8,11 +9,12 @@ use super::vocabulary::{AND, CONNECTING, IN_ALL, ROUND_TRIP, THEN};
 
 const CONCLUDES: &str = "so thus hence i.e. i.e ie that's that’s makes making gives giving";
 /// These begin a remark on the time before, and no step's name.
-const RELATES: &str = "of which including includes incl but if when with without under across at on in after before down \
-    from to can could may might should it now vs only";
+const RELATES: &str = "of which including includes incl but if when with without under across at \
+                       on in after before down from to can could may might should it now vs only";
 /// These tell one case from another, but name no step.
-const QUALIFIES: &str = "cold warm hot start cached uncached local locally remote old new typical typically usually \
-    normally maybe say call it measured actual actually expected observed rarely";
+const QUALIFIES: &str = "cold warm hot start cached uncached local locally remote old new typical \
+                         typically usually normally maybe say call it measured actual actually \
+                         expected observed rarely";
 
 /// A term, and the token that separates it from the one before.
 pub struct Term<'t, 'a> {
@@ -38,26 +40,36 @@ impl Term<'_, '_> {
 
 fn names_step(words: &[Token]) -> bool {
     let is_name = |it: &Token| {
-        !it.is_operand() && it.text.contains(char::is_alphabetic) && !it.is(QUALIFIES) && !it.is(CONNECTING)
+        !it.is_operand()
+            && it.text.contains(char::is_alphabetic)
+            && !it.is(QUALIFIES)
+            && !it.is(CONNECTING)
     };
     !at(words, 0).is(RELATES) && words.iter().any(is_name)
 }
 
-/// Whether the last term is offered as the result of the others: `…, so 76 ms` or `3 × 10 ms → 30 ms`.
+/// Whether the last term is offered as the result of the others: `…, so 76 ms` or
+/// `3 × 10 ms → 30 ms`.
 pub fn concludes(terms: &[Term]) -> bool {
     let [first, .., last] = terms else { return false };
-    let follows_calculation = first.tokens.iter().any(Token::is_count) || terms[1].separator.is_operator();
-    let is_bare_result =
-        last.separator.is(THEN) && last.tokens.len() == 1 && last.tokens[0].is_time() && follows_calculation;
+    let follows_calculation =
+        first.tokens.iter().any(Token::is_count) || terms[1].separator.is_operator();
+    let is_bare_result = last.separator.is(THEN)
+        && last.tokens.len() == 1
+        && last.tokens[0].is_time()
+        && follows_calculation;
     !last.is_explicit()
         && (has(last.lead(), CONCLUDES)
             || has(last.tokens, IN_ALL) && !last.tokens.iter().any(Token::is_count)
             || is_bare_result)
 }
 
-/// The first term that may only restate or qualify the one before it. The steps of a list have their names on the same
-/// side of their times, or have none at all.
-pub fn without_own_step<'r, 't, 'a>(terms: &'r [Term<'t, 'a>], values: &[Value]) -> Option<&'r Term<'t, 'a>> {
+/// The first term that may only restate or qualify the one before it. The steps of a list have
+/// their names on the same side of their times, or have none at all.
+pub fn without_own_step<'r, 't, 'a>(
+    terms: &'r [Term<'t, 'a>],
+    values: &[Value],
+) -> Option<&'r Term<'t, 'a>> {
     (1..terms.len()).find_map(|index| {
         let previous = &terms[index - 1];
         let term = &terms[index];
@@ -66,7 +78,9 @@ pub fn without_own_step<'r, 't, 'a>(terms: &'r [Term<'t, 'a>], values: &[Value])
             || names_step(term.lead())
             || term.lead().is_empty()
                 && names_step(term.tail())
-                && (names_step(previous.tail()) || !at(term.tokens, 0).is_time() || term.separator.is("with"));
+                && (names_step(previous.tail())
+                    || !at(term.tokens, 0).is_time()
+                    || term.separator.is("with"));
         let is_bare_list = terms[1..].iter().all(|it| it.tokens.len() == 1)
             && (terms.len() > 2 || previous.tokens.len() == 1 && term.separator.is(AND));
         // A bare time after a product may be its result, unless it is smaller.
@@ -74,14 +88,18 @@ pub fn without_own_step<'r, 't, 'a>(terms: &'r [Term<'t, 'a>], values: &[Value])
             && previous.tokens.iter().any(Token::is_count)
             && values[index].amount < values[index - 1].amount;
         let is_same_trip = has(previous.tokens, "way one-way") && has(term.tokens, ROUND_TRIP);
-        let is_step = (is_named || is_bare_list || is_extra) && !is_same_trip && !has(term.lead(), CONCLUDES);
+        let is_step =
+            (is_named || is_bare_list || is_extra) && !is_same_trip && !has(term.lead(), CONCLUDES);
         if term.is_explicit() || is_step { None } else { Some(term) }
     })
 }
 
 pub fn question(term: &Term) -> Problem {
-    let problem =
-        Problem::quoting(&term.separator.span, term.separator.text, "may begin another step, or a remark on this one");
+    let problem = Problem::quoting(
+        &term.separator.span,
+        term.separator.text,
+        "may begin another step, or a remark on this one",
+    );
     problem.asking("Another step, or a remark?", &[" +".into(), " //".into()])
 }
 
@@ -111,19 +129,35 @@ pub fn weighted(terms: &[Term], values: &[Value], span: &Span) -> Option<Result<
     {
         return None;
     }
-    let rest = Value::calculated("", &[("", &Value::percent(100.0 - 100.0 * share)), (" × ", other)], span);
-    Some(rest.and_then(|rest| Value::calculated("", &[("on average ", usual), (" + ", &rest)], span)))
+    let rest = Value::calculated(
+        "",
+        &[("", &Value::percent(100.0 - 100.0 * share)), (" × ", other)],
+        span,
+    );
+    Some(
+        rest.and_then(|rest| {
+            Value::calculated("", &[("on average ", usual), (" + ", &rest)], span)
+        }),
+    )
 }
 
 /// The function that combines the terms, if they do not run one after another.
 pub fn overlap(terms: &[Term], tokens: &[Token]) -> Result<Option<&'static str>, Problem> {
     let fail = |why: &str| Err(Problem::new(&span_of(tokens), why));
-    let says_parallel = |term: &Term| parallel_word(term.tokens).is_some() && !term.tokens.iter().any(Token::is_count);
+    let says_parallel = |term: &Term| {
+        parallel_word(term.tokens).is_some() && !term.tokens.iter().any(Token::is_count)
+    };
     let is_parallel = terms.iter().any(says_parallel) || has(tokens, "||");
     let later = terms.get(1..).unwrap_or_default();
     if later.is_empty() {
-        if is_parallel && (parallel_word(tokens) > tokens.iter().position(Token::is_time) || has(tokens, "with")) {
-            return fail("it is not clear what runs in parallel: write “all of:”, and indent the steps under it");
+        if is_parallel
+            && (parallel_word(tokens) > tokens.iter().position(Token::is_time)
+                || has(tokens, "with"))
+        {
+            return fail(
+                "it is not clear what runs in parallel: write “all of:”, and indent the steps \
+                 under it",
+            );
         }
         return Ok(None);
     }
@@ -131,15 +165,18 @@ pub fn overlap(terms: &[Term], tokens: &[Token]) -> Result<Option<&'static str>,
         && !has(&tokens[terms[0].lead().len()..], THEN);
     let says = |words: &str| tokens.windows(2).any(|pair| pair[0].is(words) && pair[1].is("of"));
     let is_statistic = |term: &Term| {
-        at(term.tokens, 0)
-            .is("min max avg mean worst best peak up sometimes stddev was or else otherwise miss p50 median")
+        at(term.tokens, 0).is("min max avg mean worst best peak up sometimes stddev was or else \
+                               otherwise miss p50 median")
     };
     let function = if says("min fastest first") {
         "min"
     } else if is_parallel || says("max slowest") {
         "max"
     } else if later.iter().any(|term| term.separator.is(AND) && is_statistic(term)) {
-        return fail("these times may be alternatives: write + to add them, or a spread such as “10 ms p99 60 ms”");
+        return fail(
+            "these times may be alternatives: write + to add them, or a spread such as “10 ms p99 \
+             60 ms”",
+        );
     } else {
         return Ok(None);
     };

@@ -1,4 +1,5 @@
-//! Finds where a line uses other lines. A name is an operand in `3 × db`, but only a word in `db retry 5 ms`.
+//! Finds where a line uses other lines. A name is an operand in `3 × db`, but only a word in
+//! `db retry 5 ms`.
 
 use super::problem::{Problem, Span};
 use super::token::{Kind, Token, at, before, has, tokens_with};
@@ -14,7 +15,8 @@ pub struct Mention {
     pub lines: Vec<usize>,
     /// `None` if they have no value.
     pub value: Option<Value>,
-    /// Whether the name stands before a `=`, or is a word of the language. Labels of steps often recur by chance.
+    /// Whether the name stands before a `=`, or is a word of the language. Labels of steps often
+    /// recur by chance.
     pub is_variable: bool,
 }
 
@@ -40,12 +42,17 @@ pub fn find(text: &str, lookup: &dyn Fn(usize) -> Option<Mention>) -> Vec<Mentio
         let end = found.last().map_or(start, |last| last.span.end);
         let earlier = text[..index].trim_end_matches(char::is_numeric);
         let is_inside_word = earlier.ends_with(|it: char| it.is_alphabetic() || it == '_');
-        let Some(mention) = (index >= end && !is_inside_word).then(|| lookup(index)).flatten() else { continue };
-        let is_unit = quantity::Unit::named(&text[mention.span.clone()]).is_some() || mention.span.len() == 1;
+        let Some(mention) = (index >= end && !is_inside_word).then(|| lookup(index)).flatten()
+        else {
+            continue;
+        };
+        let is_unit =
+            quantity::Unit::named(&text[mention.span.clone()]).is_some() || mention.span.len() == 1;
         let follows_number = text[..index].trim_end().ends_with(char::is_numeric)
             || text[..index].ends_with('/') && &text[mention.span.clone()] == "s";
         let is_rate = text[mention.span.end..].starts_with('/') && follows_number;
-        let is_hyphenated = text[..index].ends_with(['-', '/']) || text[mention.span.end..].starts_with('-');
+        let is_hyphenated =
+            text[..index].ends_with(['-', '/']) || text[mention.span.end..].starts_with('-');
         if !(is_unit && follows_number || is_rate || is_hyphenated && !mention.is_variable) {
             found.push(mention);
         }
@@ -56,7 +63,10 @@ pub fn find(text: &str, lookup: &dyn Fn(usize) -> Option<Mention>) -> Vec<Mentio
     let tokens = tokens_with(text, &found).unwrap_or_default();
     let tokens = &tokens[tokens.iter().take_while(|it| it.span.start < start).count()..];
     found.retain(|mention| {
-        tokens.iter().position(|it| it.span == mention.span).is_some_and(|index| is_operand(tokens, index, mention))
+        tokens
+            .iter()
+            .position(|it| it.span == mention.span)
+            .is_some_and(|index| is_operand(tokens, index, mention))
     });
     found
 }
@@ -71,7 +81,9 @@ fn is_operand(tokens: &[Token], index: usize, mention: &Mention) -> bool {
             && is_typed(before(tokens, index - 1))
             && tokens.iter().any(|it| it.is_count() && is_typed(it));
         let is_joined = |it: &Token| {
-            it.is_operator() || it.is("at @ over of times ,") || matches!(it.kind, Kind::Open | Kind::Close)
+            it.is_operator()
+                || it.is("at @ over of times ,")
+                || matches!(it.kind, Kind::Open | Kind::Close)
         };
         let counts = mention.is_variable && next.is_word() && at(tokens, index + 2).is_operator();
         return !is_per
@@ -82,19 +94,25 @@ fn is_operand(tokens: &[Token], index: usize, mention: &Mention) -> bool {
     }
     // In “New York – London 80 ms”, the dash is punctuation.
     let subtracts = |sign: &Token| {
-        tokens.windows(2).any(|pair| pair[1].span == sign.span && (pair[0].is_operand() || pair[0].kind == Kind::Close))
+        tokens.windows(2).any(|pair| {
+            pair[1].span == sign.span && (pair[0].is_operand() || pair[0].kind == Kind::Close)
+        })
     };
     let ends_term = |it: &Token| {
         matches!(it.kind, Kind::Plus | Kind::Over)
             || it.is("; || = plus minus then")
-            || it.kind == Kind::Minus && subtracts(it) && (mention.is_variable || index > 0 || !is_typed(at(tokens, 2)))
+            || it.kind == Kind::Minus
+                && subtracts(it)
+                && (mention.is_variable || index > 0 || !is_typed(at(tokens, 2)))
             || it.is(",") && (has(tokens, FUNCTIONS) || has(tokens, "timeout"))
     };
     let first = tokens[..index].iter().rposition(ends_term).map_or(0, |it| it + 1);
-    let term = &tokens[first..index + tokens[index..].iter().take_while(|it| !ends_term(it)).count()];
-    let has_time = term
-        .iter()
-        .any(|it| is_typed(it) && (it.is_time() || it.is_size() && !previous.is_operator() && !next.is_operator()));
+    let term =
+        &tokens[first..index + tokens[index..].iter().take_while(|it| !ends_term(it)).count()];
+    let has_time = term.iter().any(|it| {
+        is_typed(it)
+            && (it.is_time() || it.is_size() && !previous.is_operator() && !next.is_operator())
+    });
     // In “TCP + TLS 30 ms” and “tls 2 RTT”, the first word is a label.
     let is_label = next.is_operand()
         || next.is("→ ->")

@@ -1,7 +1,8 @@
 //! Reads one line of a request's path, such as `db 5 ms`.
 //!
-//! `token` splits the line, `phrase` joins what belongs together, and `names` sets aside the numbers in the step's
-//! name. `sum` and `product` must then use every operand and operator that is left, or return a `Problem`.
+//! `token` splits the line, `phrase` joins what belongs together, and `names` sets aside the
+//! numbers in the step's name. `sum` and `product` must then use every operand and operator that is
+//! left, or return a `Problem`.
 
 mod describe;
 mod hit_ratio;
@@ -48,7 +49,9 @@ const LONGEST: f64 = MOST_TIMES as f64 * 3_600.0 * SECOND;
 /// Reads a single time with its unit. Returns it in ns.
 pub fn time_ns(text: &str) -> Option<f64> {
     let time = Notation::typed(&[]).parse(text).ok()?;
-    time.unit?.convert(time.number.value, Unit::NANOSECOND).filter(|ns| (0.0..=LONGEST).contains(ns))
+    time.unit?
+        .convert(time.number.value, Unit::NANOSECOND)
+        .filter(|ns| (0.0..=LONGEST).contains(ns))
 }
 
 /// Reads a line by itself.
@@ -73,14 +76,22 @@ pub fn value(text: &str, mentions: &[Mention], numbers: NumberSet) -> Option<Val
     parser.time(&phrase::join(text, value_tokens(text, mentions).ok()?, numbers).ok()?).ok()
 }
 
-/// The times that are typed in a line, in ns. In `2 + 40 = 42 ms`, all numbers have the unit of the result.
+/// The times that are typed in a line, in ns. In `2 + 40 = 42 ms`, all numbers have the unit of the
+/// result.
 pub fn times(text: &str) -> Vec<f64> {
     let tokens = token::tokens(text).unwrap_or_default();
     let unit = sum::stated_result(&tokens)
-        .filter(|(left, _)| left.iter().any(|it| it.kind == Kind::Plus) && !left.iter().any(Token::is_time))
+        .filter(|(left, _)| {
+            left.iter().any(|it| it.kind == Kind::Plus) && !left.iter().any(Token::is_time)
+        })
         .and_then(|(_, result)| token::unit_of(result));
-    let ns =
-        |it: &Token| if it.is_count() { unit?.convert(it.amount(), Unit::NANOSECOND) } else { it.value()?.fixed_ns() };
+    let ns = |it: &Token| {
+        if it.is_count() {
+            unit?.convert(it.amount(), Unit::NANOSECOND)
+        } else {
+            it.value()?.fixed_ns()
+        }
+    };
     tokens.iter().filter_map(ns).collect()
 }
 
@@ -102,8 +113,9 @@ pub fn budget(text: &str, mentions: &[Mention], numbers: NumberSet) -> Result<f6
         .time(&phrase::join(text, tokens, numbers)?)
         .ok()
         .filter(|it| !it.varies() && it.amount * SECOND <= LONGEST);
-    time.map(|it| it.fixed_ns().unwrap_or(it.amount * SECOND))
-        .ok_or_else(|| Problem::new(&(0..text.len()), "a budget needs one time, such as “budget 200 ms”"))
+    time.map(|it| it.fixed_ns().unwrap_or(it.amount * SECOND)).ok_or_else(|| {
+        Problem::new(&(0..text.len()), "a budget needs one time, such as “budget 200 ms”")
+    })
 }
 
 /// A line's limits, and its other words if it has no other number.
@@ -114,8 +126,14 @@ pub fn own_limits(text: &str, is_retried: bool) -> Option<(Limits, Option<String
     Some((limits, Some(words).filter(|_| !clauses.rest.iter().any(Token::is_operand))))
 }
 
-/// Reads a line without its bullet and remark. `attached` has the limits that other lines set for it.
-pub fn line(text: &str, mentions: &[Mention], attached: &Limits, numbers: NumberSet) -> Result<Step, Problem> {
+/// Reads a line without its bullet and remark. `attached` has the limits that other lines set for
+/// it.
+pub fn line(
+    text: &str,
+    mentions: &[Mention],
+    attached: &Limits,
+    numbers: NumberSet,
+) -> Result<Step, Problem> {
     mentions::check(text, mentions)?;
     let head = text.ends_with(':');
     let (text, share) = split_hit_ratio(text.strip_suffix(':').unwrap_or(text).trim_end(), head)?;
@@ -125,9 +143,11 @@ pub fn line(text: &str, mentions: &[Mention], attached: &Limits, numbers: Number
     let start = after_label(text);
     parser.is_formula = !mentions.is_empty() && (start > 0 || mentions.len() > 1);
     let (own, clauses) = Limits::split(&tokens, false);
-    let limits = own
-        .merged(attached)
-        .filter(|it| !head && (it.are_complete() || it.budget.is_some() && !it.is_retried() && it.backoffs.is_empty()));
+    let limits = own.merged(attached).filter(|it| {
+        !head
+            && (it.are_complete()
+                || it.budget.is_some() && !it.is_retried() && it.backoffs.is_empty())
+    });
     if limits.is_some() {
         parser.note_used(&clauses.taken);
         parser.signs.extend(clauses.taken.iter().map(|it| it.span.clone()));
@@ -139,7 +159,10 @@ pub fn line(text: &str, mentions: &[Mention], attached: &Limits, numbers: Number
                 && at(&tokens, 1).is("=")
                 && !at(&tokens, 2).is_count()
                 && tokens.iter().filter(|it| it.is("=")).count() == 1);
-    tokens.iter_mut().filter(|it| is_defined && it.span.end < start).for_each(|it| it.kind = Kind::Name);
+    tokens
+        .iter_mut()
+        .filter(|it| is_defined && it.span.end < start)
+        .for_each(|it| it.kind = Kind::Name);
     let mut tokens = phrase::join(text, tokens, numbers)?;
     let colon = names::colon(text, &tokens);
     let label = colon.and_then(|colon| text.get(..tokens[colon].span.start)).unwrap_or_default();
@@ -169,18 +192,26 @@ pub fn line(text: &str, mentions: &[Mention], attached: &Limits, numbers: Number
 pub fn without_remark(text: &str) -> &str {
     let begins_remark = |index: &usize| {
         let rest = text[*index..].trim_start();
-        rest.starts_with("//") || rest.strip_prefix('#').is_some_and(|rest| !rest.starts_with(char::is_numeric))
+        rest.starts_with("//")
+            || rest.strip_prefix('#').is_some_and(|rest| !rest.starts_with(char::is_numeric))
     };
-    &text[..text.match_indices([' ', '\t']).map(|(index, _)| index).find(begins_remark).unwrap_or(text.len())]
+    &text[..text
+        .match_indices([' ', '\t'])
+        .map(|(index, _)| index)
+        .find(begins_remark)
+        .unwrap_or(text.len())]
 }
 
-/// Finds `all of 100 ×`, `first of` or `2 of 3 ×` before any other operand from the token `first` on.
+/// Finds `all of 100 ×`, `first of` or `2 of 3 ×` before any other operand from the token `first`
+/// on.
 fn fan(tokens: &[Token], first: usize) -> Result<Option<(Amount, Range<usize>)>, Problem> {
     let begins = |index: &usize| {
         tokens[*index].is_operand()
             || tokens[*index].is("all slowest max first fastest") && at(tokens, index + 1).is("of")
     };
-    let Some(start) = (first..tokens.len()).find(begins).filter(|index| at(tokens, index + 1).is("of")) else {
+    let Some(start) =
+        (first..tokens.len()).find(begins).filter(|index| at(tokens, index + 1).is("of"))
+    else {
         return Ok(None);
     };
     let span = span_of(&tokens[start..]);
@@ -190,16 +221,26 @@ fn fan(tokens: &[Token], first: usize) -> Result<Option<(Amount, Range<usize>)>,
     if !count.is_count() {
         let lists_times = tokens.iter().filter(|it| it.is_time()).count() > 1 && !awaited.is("all");
         let has_branches = start == first && awaited.is_word() && !lists_times;
-        return Ok(if has_branches { Some((Amount::Fan { need, of: None }, start..start + 2)) } else { None });
+        return Ok(if has_branches {
+            Some((Amount::Fan { need, of: None }, start..start + 2))
+        } else {
+            None
+        });
     }
-    if awaited.is_operand() && (!awaited.is_count() || awaited.amount() > 0.0 && awaited.amount() < 1.0) {
+    if awaited.is_operand()
+        && (!awaited.is_count() || awaited.amount() > 0.0 && awaited.amount() < 1.0)
+    {
         return Ok(None);
     }
     let of = copies(count.amount(), &span)?;
-    let need =
-        if awaited.is_count() { Some(copies(awaited.amount(), &span)?).filter(|need| *need != of) } else { need };
+    let need = if awaited.is_count() {
+        Some(copies(awaited.amount(), &span)?).filter(|need| *need != of)
+    } else {
+        need
+    };
     if let Some(need) = need.filter(|need| *need > of) {
-        let why = format!("{need} of {of} is more than there are: the first number cannot be larger");
+        let why =
+            format!("{need} of {of} is more than there are: the first number cannot be larger");
         return Err(Problem::new(&span, &why));
     }
     let sign = start + 3 + tokens[start + 3..].iter().take_while(|it| it.is_word()).count();
@@ -212,15 +253,24 @@ fn group(mut step: Step, mut parser: Parser, tokens: &[Token]) -> Result<Step, P
     let is_parallel = product::parallel_word(tokens).is_some();
     let mut has_count = step.many != Amount::Once;
     for (index, token) in tokens.iter().enumerate() {
-        if token.is_time() && token.value().is_some_and(|it| it.delays.iter().all(|delay| delay.origin.is_empty())) {
-            let why = "a line that ends with “:” only groups others: put its own time on a line under it";
+        if token.is_time()
+            && token.value().is_some_and(|it| it.delays.iter().all(|delay| delay.origin.is_empty()))
+        {
+            let why =
+                "a line that ends with “:” only groups others: put its own time on a line under it";
             return Err(Problem::new(&token.span, why));
         }
-        let sign = [at(tokens, index + 1), before(tokens, index)].into_iter().find(|it| it.kind == Kind::Times);
-        let repeats = has(tokens, "each repeat loop retries attempts iterations rounds") || token.text == "twice";
+        let sign = [at(tokens, index + 1), before(tokens, index)]
+            .into_iter()
+            .find(|it| it.kind == Kind::Times);
+        let repeats = has(tokens, "each repeat loop retries attempts iterations rounds")
+            || token.text == "twice";
         if token.is_count() && (sign.is_some() || repeats) {
             if has_count {
-                return Err(Problem::new(&token.span, "a group has one count: put this one on a line under it"));
+                return Err(Problem::new(
+                    &token.span,
+                    "a group has one count: put this one on a line under it",
+                ));
             }
             has_count = true;
             step.times = copies(token.amount(), &span_of(&tokens[index..]))?;
@@ -244,11 +294,16 @@ fn group(mut step: Step, mut parser: Parser, tokens: &[Token]) -> Result<Step, P
 }
 
 /// Completes a step that takes time itself.
-fn timed<'a>(mut step: Step, mut parser: Parser<'a>, tokens: &[Token<'a>], limits: &Limits) -> Result<Step, Problem> {
+fn timed<'a>(
+    mut step: Step,
+    mut parser: Parser<'a>,
+    tokens: &[Token<'a>],
+    limits: &Limits,
+) -> Result<Step, Problem> {
     let whole = 0..parser.line.len();
     if matches!(step.many, Amount::Fan { of: None, .. }) {
-        let why = "the number of copies is missing: write “all of 100 × 10 ms”, or end the line with “:” \
-                   and indent the branches";
+        let why = "the number of copies is missing: write “all of 100 × 10 ms”, or end the line \
+                   with “:” and indent the branches";
         return Err(Problem::new(&whole, why));
     }
     let value = match parser.time(tokens) {
@@ -257,26 +312,44 @@ fn timed<'a>(mut step: Step, mut parser: Parser<'a>, tokens: &[Token<'a>], limit
         own => {
             let own = own.ok().filter(|it| it.known.is_none());
             if own.is_some() && has(tokens, "jitter") {
-                return Err(Problem::new(&whole, "jitter is not calculated: add it to the backoff"));
+                return Err(Problem::new(
+                    &whole,
+                    "jitter is not calculated: add it to the backoff",
+                ));
             }
             let attempts = step.attempts.insert(limits.attempts(own.as_ref(), &whole)?);
             step.is_only_timeout = own.is_none() && !limits.is_retried();
             own.unwrap_or_else(|| Value::fixed(attempts.timeout)).attempted(attempts)
         }
     };
-    let delays = if step.many == Amount::Once { value.delays.clone() } else { value.unrolled(1.0, &whole)? };
+    let delays = if step.many == Amount::Once {
+        value.delays.clone()
+    } else {
+        value.unrolled(1.0, &whole)?
+    };
     match step.many {
-        Amount::Once if value.is_parallel => step.many = Amount::Fan { need: None, of: Some(value.runs) },
+        Amount::Once if value.is_parallel => {
+            step.many = Amount::Fan { need: None, of: Some(value.runs) }
+        }
         Amount::Once => step.times = value.runs,
         Amount::Fan { .. } => {}
     }
-    if step.share.is_some() && (step.many != Amount::Once || value.repetition.is_some() && value.runs == 1) {
-        return Err(Problem::new(&whole, "a hit ratio belongs to a single step: put that step on a line of its own"));
+    if step.share.is_some()
+        && (step.many != Amount::Once || value.repetition.is_some() && value.runs == 1)
+    {
+        return Err(Problem::new(
+            &whole,
+            "a hit ratio belongs to a single step: put that step on a line of its own",
+        ));
     }
-    if !delays.iter().all(|delay| (0.0..=LONGEST).contains(&(delay.time.quantile(0.99) * f64::from(step.times)))) {
+    if !delays
+        .iter()
+        .all(|delay| (0.0..=LONGEST).contains(&(delay.time.quantile(0.99) * f64::from(step.times))))
+    {
         return Err(Problem::new(&whole, "a step takes from 0 to 100,000 hours"));
     }
-    (step.delays, step.origins) = delays.into_iter().map(|delay| (delay.time, delay.origin)).unzip();
+    (step.delays, step.origins) =
+        delays.into_iter().map(|delay| (delay.time, delay.origin)).unzip();
     if step.label.is_empty() {
         step.label = parser.name();
     }
@@ -288,8 +361,11 @@ fn timed<'a>(mut step: Step, mut parser: Parser<'a>, tokens: &[Token<'a>], limit
     }
     step.reading = parser.reading(&value, step.many, &step.label);
     if let Some(attempts) = &step.attempts {
-        step.reading.words =
-            [if value.runs > 1 || step.many != Amount::Once { "each: " } else { "" }, &attempts.words()].concat();
+        step.reading.words = [
+            if value.runs > 1 || step.many != Amount::Once { "each: " } else { "" },
+            &attempts.words(),
+        ]
+        .concat();
     } else if let Some(budget) = limits.budget {
         step.reading.words = ["its budget of ", &time(budget), " is not added"].concat();
     }

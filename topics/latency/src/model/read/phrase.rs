@@ -1,4 +1,5 @@
-//! Joins tokens that are one operand or operator: `two hundred`, `divided by`, `5 to 9 ms`, `10 ms p99 60 ms`.
+//! Joins tokens that are one operand or operator: `two hundred`, `divided by`, `5 to 9 ms`,
+//! `10 ms p99 60 ms`.
 
 use super::known::named;
 use super::problem::Problem;
@@ -22,14 +23,20 @@ type Rule<'a> = &'a dyn Fn(&str, &[Token], &[Token]) -> Match;
 /// The most tokens in a name of the table.
 const LONGEST_NAME: usize = 6;
 
-pub fn join<'a>(line: &'a str, mut tokens: Vec<Token<'a>>, numbers: NumberSet) -> Result<Vec<Token<'a>>, Problem> {
+pub fn join<'a>(
+    line: &'a str,
+    mut tokens: Vec<Token<'a>>,
+    numbers: NumberSet,
+) -> Result<Vec<Token<'a>>, Problem> {
     let name: Rule = &|line, earlier, rest| full_name(line, earlier, rest, numbers);
-    let rules: [Rule; 7] = [&fibre, name, &spelt_number, &spelt_operator, &two_readings, &range, &percentiles];
+    let rules: [Rule; 7] =
+        [&fibre, name, &spelt_number, &spelt_operator, &two_readings, &range, &percentiles];
     for rule in rules {
         let mut joined = Vec::new();
         let mut rest = tokens.as_slice();
         while let Some(first) = rest.first() {
-            let (length, kind) = rule(line, &joined, rest)?.unwrap_or_else(|| (1, first.kind.clone()));
+            let (length, kind) =
+                rule(line, &joined, rest)?.unwrap_or_else(|| (1, first.kind.clone()));
             let (phrase, after) = rest.split_at(length.clamp(1, rest.len()));
             joined.push(Token { kind, text: text_of(line, phrase), span: span_of(phrase) });
             rest = after;
@@ -48,7 +55,8 @@ fn operand(length: usize, value: Value) -> Match {
 }
 
 fn begins_operand(earlier: &[Token], rest: &[Token]) -> bool {
-    let may_precede = |it: &Token| it.is_operator() || it.is_count() || it.kind == Kind::Open || it.is(": = ,");
+    let may_precede =
+        |it: &Token| it.is_operator() || it.is_count() || it.kind == Kind::Open || it.is(": = ,");
     earlier.last().is_none_or(may_precede) && !has(rest, ":")
 }
 
@@ -56,7 +64,10 @@ fn fibre(line: &str, earlier: &[Token], rest: &[Token]) -> Match {
     if !at(rest, 0).is("fibre fiber") || !begins_operand(earlier, rest) {
         return Ok(None);
     }
-    let length = rest.iter().take_while(|it| !matches!(it.kind, Kind::Plus | Kind::Times | Kind::Close)).count();
+    let length = rest
+        .iter()
+        .take_while(|it| !matches!(it.kind, Kind::Plus | Kind::Times | Kind::Close))
+        .count();
     let span = span_of(&rest[..length]);
     let route = &rest[1..length];
     let text = text_of(line, route);
@@ -64,7 +75,10 @@ fn fibre(line: &str, earlier: &[Token], rest: &[Token]) -> Match {
         return Ok(None);
     }
     if route.iter().any(Token::is_time) {
-        return Err(Problem::new(&span, "the time of a fibre follows from its length: leave the time out"));
+        return Err(Problem::new(
+            &span,
+            "the time of a fibre follows from its length: leave the time out",
+        ));
     }
     let (time, origin) = light::fibre(text).map_err(|why| Problem::new(&span, &why))?;
     operand(length, Value::time(time, origin))
@@ -80,7 +94,8 @@ fn full_name(line: &str, earlier: &[Token], rest: &[Token], numbers: NumberSet) 
         let ends = |next: &Token| next.kind == Kind::Plus || next.is(",") && at(after, 1).is_word();
         if (after.first().is_none_or(ends) || after.iter().all(|it| it.kind == Kind::Close))
             && name.iter().any(|it| it.is_size() || it.is(","))
-            && let Some(value) = named(text_of(line, name)).and_then(|row| Value::of_row(row, numbers))
+            && let Some(value) =
+                named(text_of(line, name)).and_then(|row| Value::of_row(row, numbers))
         {
             return operand(length, value);
         }
@@ -92,7 +107,8 @@ fn full_name(line: &str, earlier: &[Token], rest: &[Token], numbers: NumberSet) 
 fn spelt_number(line: &str, earlier: &[Token], rest: &[Token]) -> Match {
     let previous = before(earlier, earlier.len());
     let first = at(rest, 0);
-    let unit_at = |index: usize| Unit::named(at(rest, index).text).filter(|_| at(rest, index).text.len() > 1);
+    let unit_at =
+        |index: usize| Unit::named(at(rest, index).text).filter(|_| at(rest, index).text.len() > 1);
     if (previous.is("per") || previous.kind == Kind::Over)
         && let Some(unit) = unit_at(0).filter(|unit| unit.dimension == Dimension::DATA)
     {
@@ -106,9 +122,11 @@ fn spelt_number(line: &str, earlier: &[Token], rest: &[Token]) -> Match {
         return operand(1, measure(1.0, Some(unit), first.text));
     }
     let scales = at(rest, 1).is_operand() || at(rest, 1).is("of a an the") || rest.len() == 1;
-    for (words, before_operand, factor) in
-        [("twice doubled", "double", 2.0), ("thrice tripled", "triple", 3.0), ("halved", "half", 0.5)]
-    {
+    for (words, before_operand, factor) in [
+        ("twice doubled", "double", 2.0),
+        ("thrice tripled", "triple", 3.0),
+        ("halved", "half", 0.5),
+    ] {
         if first.is(words) || first.is(before_operand) && scales {
             return operand(1, Value::count(factor));
         }
@@ -122,7 +140,10 @@ fn spelt_number(line: &str, earlier: &[Token], rest: &[Token]) -> Match {
     let mut length = usize::from(first.is("a an"));
     while let Some(word) = rest.get(length).filter(|it| it.is_word() && it.text.len() > 2) {
         let factor = if word.is("dozen") { Some(12.0) } else { magnitude(word.text) };
-        match (number_word(word.text), factor.filter(|factor| *factor > number && !word.text.ends_with('s'))) {
+        match (
+            number_word(word.text),
+            factor.filter(|factor| *factor > number && !word.text.ends_with('s')),
+        ) {
             (Some(more), _) if number == 0.0 || number >= 20.0 && more < number => number += more,
             (_, Some(factor)) => number = f64::max(number, 1.0) * factor,
             _ => break,
@@ -132,12 +153,18 @@ fn spelt_number(line: &str, earlier: &[Token], rest: &[Token]) -> Match {
     let Some(after) = rest.get(length..).filter(|_| length > 0) else { return Ok(None) };
     // “A second call 5 ms” has its time elsewhere.
     if let Some(unit) = unit_at(length).filter(|_| number > 1.0 || !at(after, 1).is_word()) {
-        return operand(length + 1, measure(number.max(1.0), Some(unit), text_of(line, &rest[..=length])));
+        return operand(
+            length + 1,
+            measure(number.max(1.0), Some(unit), text_of(line, &rest[..=length])),
+        );
     }
-    let counts = after.iter().take_while(|it| it.is_word()).any(|it| is_countable(it.text)) || has(after, EACH);
+    let counts = after.iter().take_while(|it| it.is_word()).any(|it| is_countable(it.text))
+        || has(after, EACH);
     let next = at(after, 0);
-    let multiplies =
-        previous.is_operator() || previous.is("times by of") || next.kind == Kind::Times || next.is("of at @");
+    let multiplies = previous.is_operator()
+        || previous.is("times by of")
+        || next.kind == Kind::Times
+        || next.is("of at @");
     let counts_times = next.is_operand() && at(after, 1).is_word();
     if number > 1.0 && (counts || multiplies || counts_times) && !next.is("way phase factor") {
         return operand(length, Value::count(number));
@@ -149,11 +176,14 @@ fn spelt_operator(_: &str, earlier: &[Token], rest: &[Token]) -> Match {
     let first = at(rest, 0);
     let next = at(rest, 1);
     let follows_operand = earlier.iter().any(Token::is_operand);
-    let is_times =
-        before(earlier, earlier.len()).is_operand() || next.is_count() || follows_operand && next.is_operand();
+    let is_times = before(earlier, earlier.len()).is_operand()
+        || next.is_count()
+        || follows_operand && next.is_operand();
     Ok(match () {
         () if first.is("plus") => Some((1, Kind::Plus)),
-        () if first.is("minus less") && follows_operand && !next.is("than") => Some((1, Kind::Minus)),
+        () if first.is("minus less") && follows_operand && !next.is("than") => {
+            Some((1, Kind::Minus))
+        }
         () if first.is("times") && is_times => Some((1, Kind::Times)),
         () if first.is("multiplied") && next.is("by") => Some((2, Kind::Times)),
         () if first.is("divided") && next.is("by") => Some((2, Kind::Over)),
@@ -165,10 +195,16 @@ fn spelt_operator(_: &str, earlier: &[Token], rest: &[Token]) -> Match {
 fn two_readings(line: &str, earlier: &[Token], rest: &[Token]) -> Match {
     match rest {
         [each, way, ..] if each.is("each both") && way.is("way ways direction directions") => {
-            if !earlier.iter().any(Token::is_time) || earlier.iter().chain(rest).any(|it| it.kind == Kind::Times) {
+            if !earlier.iter().any(Token::is_time)
+                || earlier.iter().chain(rest).any(|it| it.kind == Kind::Times)
+            {
                 return Ok(None);
             }
-            let problem = Problem::quoting(&span_of(&rest[..2]), text_of(line, &rest[..2]), "may count once or twice");
+            let problem = Problem::quoting(
+                &span_of(&rest[..2]),
+                text_of(line, &rest[..2]),
+                "may count once or twice",
+            );
             Err(problem.asking("There and back?", &["× 2".into(), "one way".into()]))
         }
         [low, dash, high, next, ..]
@@ -181,8 +217,14 @@ fn two_readings(line: &str, earlier: &[Token], rest: &[Token]) -> Match {
             let problem = Problem::new(&span_of(&rest[..3]), "a count cannot be a range");
             Err(problem.asking("How many?", &[low.text.into(), high.text.into()]))
         }
-        [word, ..] if word.is("faster speedup") && earlier.iter().any(|it| it.kind == Kind::Times) => {
-            Err(Problem::quoting(&word.span, word.text, "is not calculated: divide the time, such as “100 ms / 2”"))
+        [word, ..]
+            if word.is("faster speedup") && earlier.iter().any(|it| it.kind == Kind::Times) =>
+        {
+            Err(Problem::quoting(
+                &word.span,
+                word.text,
+                "is not calculated: divide the time, such as “100 ms / 2”",
+            ))
         }
         [word, ..] if word.is(VAGUE) && !earlier.iter().chain(rest).any(Token::is_count) => {
             let is_count = has(earlier, EACH) || has(rest, EACH) || has(rest, "times @ at");
@@ -194,12 +236,15 @@ fn two_readings(line: &str, earlier: &[Token], rest: &[Token]) -> Match {
         }
         [_, sign, ..] if sign.is("± +- +/-") => {
             let span = span_of(&rest[..rest.len().min(3)]);
-            let problem = Problem::quoting(&span, sign.text, "may be a range or a standard deviation");
+            let problem =
+                Problem::quoting(&span, sign.text, "may be a range or a standard deviation");
             Err(match ends(at(rest, 0), at(rest, 2)).filter(|(middle, spread)| middle > spread) {
                 Some((middle, spread)) => {
                     let choices = [(middle - spread, " to "), (middle, " p99 ")];
-                    problem
-                        .asking("Which spread?", &choices.map(|(low, word)| time(low) + word + &time(middle + spread)))
+                    problem.asking(
+                        "Which spread?",
+                        &choices.map(|(low, word)| time(low) + word + &time(middle + spread)),
+                    )
                 }
                 None => problem,
             })
@@ -227,13 +272,21 @@ fn range(_: &str, earlier: &[Token], rest: &[Token]) -> Match {
     // “10-20 ms” and “10 ms - 20 ms” are ranges. “HTTP 2 - 5 ms” and “9 ms + 1 ms - 2 ms” are not.
     let is_dash = match sign.kind {
         Kind::Minus if sign.text.contains(char::is_alphabetic) => false,
-        Kind::Minus if first.is_count() => first.span.end == sign.span.start || low < high && !previous.is_word(),
-        Kind::Minus if low <= high && first.span.end == sign.span.start && previous.kind == Kind::Times => true,
+        Kind::Minus if first.is_count() => {
+            first.span.end == sign.span.start || low < high && !previous.is_word()
+        }
+        Kind::Minus
+            if low <= high && first.span.end == sign.span.start && previous.kind == Kind::Times =>
+        {
+            true
+        }
         Kind::Minus if low < high && previous.kind == Kind::Times => {
             let problem = Problem::quoting(&sign.span, sign.text, "may be a range or a difference");
             return Err(problem.asking("Range, or difference?", &["to".into(), "minus".into()]));
         }
-        Kind::Minus => low <= high && (!previous.is_operator() || !earlier.iter().any(Token::is_operand)),
+        Kind::Minus => {
+            low <= high && (!previous.is_operator() || !earlier.iter().any(Token::is_operand))
+        }
         _ => false,
     };
     if !(is_dash || sign.is(".. ... … to") || sign.is("and") && previous.is("between")) {
@@ -260,12 +313,17 @@ enum Mark {
 fn marks(tokens: &[Token]) -> Vec<Mark> {
     let mut marks = Vec::new();
     for (index, token) in tokens.iter().enumerate() {
-        let is_filler = token.is(", ; : = < ≤ at @ in is of and with a but avg average mean typical typically latency")
+        let is_filler = token
+            .is(", ; : = < ≤ at @ in is of and with a but avg average mean typical typically \
+                 latency")
             || matches!(token.kind, Kind::Open | Kind::Close | Kind::Over);
         match (&token.kind, token.value().and_then(Value::fixed_ns)) {
             (Kind::Percentile(share), _) => marks.push(Mark::Share(*share, index + 1)),
             (_, Some(ns)) => marks.push(Mark::Time(ns, index + 1)),
-            _ if token.is_percent() && !at(tokens, 0).is_time() && !at(tokens, index + 1).is("of at @") => {
+            _ if token.is_percent()
+                && !at(tokens, 0).is_time()
+                && !at(tokens, index + 1).is("of at @") =>
+            {
                 marks.push(Mark::Share(token.amount(), index + 1));
             }
             _ if is_filler && index > 0 => {}
@@ -282,19 +340,24 @@ fn percentiles(_: &str, _: &[Token], rest: &[Token]) -> Match {
     let mut length = 0;
     let bare_median = match marks.as_slice() {
         [Time(ns, _), Time(..), Share(share, _)] if *share > 0.5 => Some(*ns),
-        [Time(ns, _), Share(share, _), Time(..), ..] if *share != 0.5 && matches!(marks.last(), Some(Time(..))) => {
+        [Time(ns, _), Share(share, _), Time(..), ..]
+            if *share != 0.5 && matches!(marks.last(), Some(Time(..))) =>
+        {
             Some(*ns)
         }
         _ => None,
     };
     points.extend(bare_median.map(|ns| (0.5, ns)));
     for pair in marks[points.len()..].chunks(2) {
-        let ([Share(share, _), Time(ns, end)] | [Time(ns, _), Share(share, end)]) = *pair else { break };
+        let ([Share(share, _), Time(ns, end)] | [Time(ns, _), Share(share, end)]) = *pair else {
+            break;
+        };
         points.insert(points.iter().filter(|(earlier, _)| *earlier < share).count(), (share, ns));
         length = end;
     }
     let count = |kind: Kind| rest[..length].iter().filter(|it| it.kind == kind).count();
-    length += usize::from(count(Kind::Open) > count(Kind::Close) && at(rest, length).kind == Kind::Close);
+    length +=
+        usize::from(count(Kind::Open) > count(Kind::Close) && at(rest, length).kind == Kind::Close);
     let first = at(rest, 0);
     let fail = |why: &str| Err(Problem::new(&span_of(&rest[..length.max(1)]), why));
     let time = match *points.as_slice() {
@@ -302,15 +365,26 @@ fn percentiles(_: &str, _: &[Token], rest: &[Token]) -> Match {
         [] if !matches!(first.kind, Kind::Percentile(_)) => return Ok(None),
         [_] if first.is_percent() => return Ok(None),
         [(0.5, ns)] => Distribution::Fixed(ns),
-        [] | [_] => return fail("a percentile needs its time and the median, such as “10 ms p99 60 ms”"),
+        [] | [_] => {
+            return fail("a percentile needs its time and the median, such as “10 ms p99 60 ms”");
+        }
         [(low, _), (high, _)] if first.is_percent() && quantity::whole(low + high) == Some(1) => {
-            return fail("these may be percentiles or weights: write “p10 1 ms p90 5 ms” or “10% × 1 ms + 90% × 5 ms”");
+            return fail(
+                "these may be percentiles or weights: write “p10 1 ms p90 5 ms” or “10% × 1 ms + \
+                 90% × 5 ms”",
+            );
         }
         [(0.5, median), (0.99, p99)] if p99 < median => {
-            return fail("the 99th percentile is below the median: write the larger time after “p99”");
+            return fail(
+                "the 99th percentile is below the median: write the larger time after “p99”",
+            );
         }
-        [(0.5, median), (0.99, p99)] if bare_median.is_some() && median > 0.0 => Distribution::LogNormal(median, p99),
-        _ if points.windows(2).any(|pair| pair[0].0 == pair[1].0) => return fail("a percentile is given twice"),
+        [(0.5, median), (0.99, p99)] if bare_median.is_some() && median > 0.0 => {
+            Distribution::LogNormal(median, p99)
+        }
+        _ if points.windows(2).any(|pair| pair[0].0 == pair[1].0) => {
+            return fail("a percentile is given twice");
+        }
         _ => match Percentiles::new(points) {
             Some(known) => Distribution::Measured(Rc::new(known)),
             None => return fail("the times must be above 0, and rise with their percentiles"),

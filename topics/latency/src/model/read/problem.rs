@@ -6,8 +6,8 @@ use std::ops::Range;
 /// A range of bytes in a line.
 pub type Span = Range<usize>;
 
-pub const NO_TIME: &str = "a time is missing here: write one, such as “20 ms”, “1..30 ms” or “10 ms p99 60 ms”, or a \
-                           name from the table, such as “memory read”";
+pub const NO_TIME: &str = "a time is missing here: write one, such as “20 ms”, “1..30 ms” or “10 \
+                           ms p99 60 ms”, or a name from the table, such as “memory read”";
 
 #[derive(Clone, Debug)]
 pub struct Problem {
@@ -28,9 +28,13 @@ impl Problem {
     }
 
     pub fn asking(self, question: &'static str, replacements: &[String]) -> Problem {
-        let why =
-            [&self.why, ": write “", &Vec::from_iter(replacements.iter().map(|it| it.trim())).join("” or “"), "”"]
-                .concat();
+        let why = [
+            &self.why,
+            ": write “",
+            &Vec::from_iter(replacements.iter().map(|it| it.trim())).join("” or “"),
+            "”",
+        ]
+        .concat();
         Problem { why, question, replacements: replacements.to_vec(), ..self }
     }
 
@@ -47,7 +51,10 @@ impl Problem {
     pub fn question(&self, line: &str, start: usize) -> Option<Question> {
         let before = line.get(..start + self.span.start)?;
         let after = line.get(start + self.span.end..)?;
-        let choice = |text: &String| Choice { label: text.trim().into(), line: [before, text, after].concat() };
+        let choice = |text: &String| Choice {
+            label: text.trim().into(),
+            line: [before, text, after].concat(),
+        };
         let choices = Vec::from_iter(self.replacements.iter().map(choice));
         if choices.is_empty() { None } else { Some(Question { text: self.question, choices }) }
     }

@@ -1,4 +1,5 @@
-//! Reads one term of a sum. Its operators may be words or missing: `10 calls @ 15 ms`, `5 MB over 100 Mbps`.
+//! Reads one term of a sum. Its operators may be words or missing: `10 calls @ 15 ms`,
+//! `5 MB over 100 Mbps`.
 
 use super::phrase::text_of;
 use super::problem::{NO_TIME, Problem, Span};
@@ -13,8 +14,8 @@ use crate::model::show::SECOND;
 use quantity::Dimension;
 
 const UNCLEAR_PARALLEL: &str = "it is not clear what runs in parallel: write “all of 10 × 5 ms”";
-const UNCLEAR_SINGLE: &str =
-    "may or may not include what follows: add that as a step with its own time, or begin a remark with #";
+const UNCLEAR_SINGLE: &str = "may or may not include what follows: add that as a step with its \
+                              own time, or begin a remark with #";
 const TIMES: &str = " × ";
 const OVER: &str = " ÷ ";
 const POWER: &str = "^";
@@ -37,12 +38,15 @@ pub fn parallel_word(tokens: &[Token]) -> Option<usize> {
 impl<'a> Parser<'a> {
     pub fn product(&mut self, typed: &[Token<'a>]) -> Result<Value, Problem> {
         let span = span_of(typed);
-        let needs_time = !typed.iter().any(|it| it.is_time() || it.is_speed()) && !self.takes_any_unit;
-        let resolved = if needs_time { known::resolved(self.line, typed, self.numbers) } else { None };
+        let needs_time =
+            !typed.iter().any(|it| it.is_time() || it.is_speed()) && !self.takes_any_unit;
+        let resolved =
+            if needs_time { known::resolved(self.line, typed, self.numbers) } else { None };
         if let Some(resolved) = &resolved {
             let is_used = |size: &Token| !resolved.iter().any(|left| left.span == size.span);
-            self.described_sizes
-                .extend(typed.iter().filter(|it| it.is_size() && is_used(it)).map(|it| it.span.clone()));
+            self.described_sizes.extend(
+                typed.iter().filter(|it| it.is_size() && is_used(it)).map(|it| it.span.clone()),
+            );
         }
         let mut tokens = resolved.unwrap_or_else(|| typed.to_vec());
         self.mark_per(&mut tokens);
@@ -58,19 +62,27 @@ impl<'a> Parser<'a> {
             }
         }
         // A sign outside the operands belongs to the count beside it: “x3 20 ms”, “20 ms, 3 times”.
-        for index in (0..first).chain(last..tokens.len()).filter(|index| tokens[*index].is_operator()) {
+        for index in
+            (0..first).chain(last..tokens.len()).filter(|index| tokens[*index].is_operator())
+        {
             let sign = &tokens[index];
-            let has_count = before(&tokens, index).is_count() && !before(&tokens, last).is_operator()
+            let has_count = before(&tokens, index).is_count()
+                && !before(&tokens, last).is_operator()
                 || at(&tokens, index + 1).is_count();
             if needs_time && !tokens.iter().any(Token::is_time) {
                 return Err(Problem::new(&span, NO_TIME));
             }
             if sign.kind != Kind::Times || !has_count && sign.text != "times" {
-                return Err(Problem::quoting(&sign.span, sign.text, "needs a number on both sides"));
+                return Err(Problem::quoting(
+                    &sign.span,
+                    sign.text,
+                    "needs a number on both sides",
+                ));
             }
         }
         let fans_out = has(&tokens, FAN_OUT) && !tokens.iter().any(|it| it.text == "×");
-        let is_parallel = (parallel_word(&tokens).is_some() || fans_out) && tokens.iter().any(Token::is_count);
+        let is_parallel =
+            (parallel_word(&tokens).is_some() || fans_out) && tokens.iter().any(Token::is_count);
         let mut factors = Vec::from_iter(tokens.iter().filter_map(|it| Some(("", it.value()?))));
         if let [(_, speed), (_, size)] = *factors.as_slice()
             && speed.is_speed()
@@ -97,9 +109,12 @@ impl<'a> Parser<'a> {
         for index in 1..tokens.len() {
             let noun = at(tokens, index + 1);
             let is_attached = tokens[index].span.end == noun.span.start;
-            let is_slash =
-                tokens[index].kind == Kind::Over && (is_attached || has_count && !at(tokens, index + 2).is_operand());
-            if tokens[index - 1].is_operand() && noun.is_word() && (is_slash || tokens[index].is("per")) {
+            let is_slash = tokens[index].kind == Kind::Over
+                && (is_attached || has_count && !at(tokens, index + 2).is_operand());
+            if tokens[index - 1].is_operand()
+                && noun.is_word()
+                && (is_slash || tokens[index].is("per"))
+            {
                 self.signs.push(tokens[index].span.start..noun.span.end);
                 tokens[index].kind = Kind::Word;
                 tokens[index].text = "per";
@@ -119,19 +134,32 @@ impl<'a> Parser<'a> {
             && tokens.iter().filter(|it| it.is_count()).count() == 1
         {
             let number = &tokens[count];
-            if tokens[count + 1..].iter().take_while(|it| it.is_word()).any(|it| is_countable(it.text)) {
+            if tokens[count + 1..]
+                .iter()
+                .take_while(|it| it.is_word())
+                .any(|it| is_countable(it.text))
+            {
                 if count == right && number.amount() == 1.0 {
                     return Problem::quoting(&span, time.text, UNCLEAR_SINGLE);
                 }
                 let choices = [" each", " in total"].map(|word| [time.text, word].concat());
                 let why = ["may be for one or for all ", number.text].concat();
-                return Problem::quoting(&time.span, time.text, &why).asking("Each, or in total?", &choices);
+                return Problem::quoting(&time.span, time.text, &why)
+                    .asking("Each, or in total?", &choices);
             }
             if count == right {
                 return which_unit(number);
             }
-            let choices = [[number.text, " ×"].concat(), [number.text, " ms +"].concat(), ["#", number.text].concat()];
-            let problem = Problem::quoting(&number.span, number.text, "may be a count, a time or a part of the name");
+            let choices = [
+                [number.text, " ×"].concat(),
+                [number.text, " ms +"].concat(),
+                ["#", number.text].concat(),
+            ];
+            let problem = Problem::quoting(
+                &number.span,
+                number.text,
+                "may be a count, a time or a part of the name",
+            );
             return problem.asking("What is this number?", &choices);
         }
         if parallel_word(tokens).is_some() {
@@ -141,16 +169,25 @@ impl<'a> Parser<'a> {
             && tokens[left..right].iter().all(|it| it.kind != Kind::Name && !it.is("="))
         {
             let choices = [" +", " ||"].map(|sign| [pair[0].text, sign].concat());
-            let problem = Problem::quoting(&pair[0].span, pair[0].text, "needs an operator before the next time");
+            let problem = Problem::quoting(
+                &pair[0].span,
+                pair[0].text,
+                "needs an operator before the next time",
+            );
             return problem.asking("In series, or in parallel?", &choices);
         }
         if pair.iter().any(|it| it.is_percent()) && pair.iter().any(|it| it.is_time()) {
             return Problem::new(
                 &span,
-                "a share needs an operator: write “10% × 50 ms” for the mean, or a group under “cache 1 ms, hit 90%, else:”",
+                "a share needs an operator: write “10% × 50 ms” for the mean, or a group under \
+                 “cache 1 ms, hit 90%, else:”",
             );
         }
-        let why = ["and “", pair[1].text, "” need an operator such as + or × between them; a remark begins with #"];
+        let why = [
+            "and “",
+            pair[1].text,
+            "” need an operator such as + or × between them; a remark begins with #",
+        ];
         Problem::quoting(&span, pair[0].text, &why.concat())
     }
 
@@ -162,19 +199,28 @@ impl<'a> Parser<'a> {
         let noun = at(tokens, last + 1);
         let why = match value.dimension {
             Dimension::DATA => "is a size, not a time: add a bandwidth, such as “over 100 Mbps”",
-            Dimension::BANDWIDTH => "is a bandwidth, not a time: add a size, such as “5 MB over 100 Mbps”",
+            Dimension::BANDWIDTH => {
+                "is a bandwidth, not a time: add a size, such as “5 MB over 100 Mbps”"
+            }
             Dimension::RATE => "is a rate, not a time: write how long one takes, such as “20 ms”",
             _ if !value.is_count() || !number.is_count() || tokens.iter().any(Token::is_time) => {
                 "is not a time: check its units"
             }
             _ if has(tokens, ROUND_TRIP) && noun.is_word() => {
-                let choices =
-                    [" × 500 µs", " × 60 ms", " × 150 ms"].map(|time| [text_of(self.line, tokens), time].concat());
-                return Problem::new(&span, "the time of one trip is missing").asking("How long is one?", &choices);
+                let choices = [" × 500 µs", " × 60 ms", " × 150 ms"]
+                    .map(|time| [text_of(self.line, tokens), time].concat());
+                return Problem::new(&span, "the time of one trip is missing")
+                    .asking("How long is one?", &choices);
             }
-            _ if noun.is_word() && at(tokens, last + 2).is_word() => return Problem::new(&span, NO_TIME),
+            _ if noun.is_word() && at(tokens, last + 2).is_word() => {
+                return Problem::new(&span, NO_TIME);
+            }
             _ if noun.is_word() => {
-                return Problem::quoting(&span, noun.text, "is not a unit of time: write ns, µs, ms, s, min or h");
+                return Problem::quoting(
+                    &span,
+                    noun.text,
+                    "is not a unit of time: write ns, µs, ms, s, min or h",
+                );
             }
             _ => return which_unit(number),
         };
@@ -205,7 +251,8 @@ fn operator(tokens: &[Token], from: usize, to: usize, is_parallel: bool) -> Opti
     if right.is_speed() && (left.is_size() || left.is_count()) {
         return Some(OVER);
     }
-    let is_adverb = |it: &Token| is_among(it.text, "twice thrice double doubled triple tripled half halved");
+    let is_adverb =
+        |it: &Token| is_among(it.text, "twice thrice double doubled triple tripled half halved");
     let is_first = !tokens[..from].iter().any(Token::is_operand);
     let is_last = !tokens[to + 1..].iter().any(Token::is_operand);
     let has_outer_sign = is_first && left.is_count() && before(tokens, from).kind == Kind::Times
@@ -214,32 +261,56 @@ fn operator(tokens: &[Token], from: usize, to: usize, is_parallel: bool) -> Opti
     let multiplies = if left.is_count() && right.is_time() {
         let is_named = right.value()?.known.is_some() || right.value()?.is_reference;
         let is_adjacent = gap.is_empty()
-            && (right.text.starts_with('(') || left.text.ends_with(')') || is_countable(at(tokens, to + 1).text));
+            && (right.text.starts_with('(')
+                || left.text.ends_with(')')
+                || is_countable(at(tokens, to + 1).text));
         let is_single = left.amount() == 1.0 && (from == 0 || has(gap, "rtt trip"));
         // “3 round trips, 20 ms RTT” names the trip twice.
         let trips = tokens[from..].iter().filter(|it| it.is(ROUND_TRIP)).count();
-        is_each || trips > 1 || is_named || is_adjacent || is_single || has(gap, "at @") || before(tokens, to).is("of")
+        is_each
+            || trips > 1
+            || is_named
+            || is_adjacent
+            || is_single
+            || has(gap, "at @")
+            || before(tokens, to).is("of")
     } else if left.is_time() && right.is_count() {
         is_each && is_first
     } else if left.is_size() && right.is_time() {
         at(tokens, to + 1).kind == Kind::Over
     } else {
-        left.is_count() && right.is_size() && !has(tokens, "total") && (is_each || has(gap, "of at @"))
+        left.is_count()
+            && right.is_size()
+            && !has(tokens, "total")
+            && (is_each || has(gap, "of at @"))
             || left.is_percent() && has(gap, "of at @")
     };
-    if multiplies || has_outer_sign || is_adverb(left) || is_adverb(right) { Some(TIMES) } else { None }
+    if multiplies || has_outer_sign || is_adverb(left) || is_adverb(right) {
+        Some(TIMES)
+    } else {
+        None
+    }
 }
 
 fn in_parallel(factors: &[Factor], span: &Span) -> Result<Value, Problem> {
     let (count, each) = match *factors {
-        [(_, count), (TIMES, each)] | [(_, each), (TIMES, count)] if count.is_count() && each.is_time() => {
+        [(_, count), (TIMES, each)] | [(_, each), (TIMES, count)]
+            if count.is_count() && each.is_time() =>
+        {
             (count, each)
         }
         _ => return Err(Problem::new(span, UNCLEAR_PARALLEL)),
     };
     let runs = copies(count.amount, span)?;
     let shown = ["the slowest of ", &count.shown, TIMES, &each.shown].concat();
-    Ok(Value { runs, is_parallel: true, delays: each.unrolled(1.0, span)?, shown, repetition: None, ..each.clone() })
+    Ok(Value {
+        runs,
+        is_parallel: true,
+        delays: each.unrolled(1.0, span)?,
+        shown,
+        repetition: None,
+        ..each.clone()
+    })
 }
 
 fn multiplied(factors: &[Factor], span: &Span) -> Result<Value, Problem> {
@@ -256,19 +327,24 @@ fn multiplied(factors: &[Factor], span: &Span) -> Result<Value, Problem> {
     let mut times = factors.iter().filter(|(_, value)| value.is_time());
     let (Some((sign, each)), None, true) = (times.next(), times.next(), result.is_time()) else {
         if factors.iter().any(|(_, value)| value.varies()) {
-            return Err(Problem::new(span, "a time that varies can only be multiplied by a number"));
+            return Err(Problem::new(
+                span,
+                "a time that varies can only be multiplied by a number",
+            ));
         }
         return Ok(result);
     };
     let one = Value::count(1.0);
-    let others =
-        Vec::from_iter(factors.iter().map(|&(sign, value)| (sign, if value.is_time() { &one } else { value })));
+    let others = Vec::from_iter(
+        factors.iter().map(|&(sign, value)| (sign, if value.is_time() { &one } else { value })),
+    );
     let count = Value::calculated("", &others, span)?.amount;
     if *sign == OVER {
         return Ok(result);
     }
     if count > 1.0 {
-        result.repetition = Some(Repetition { count, each_ns: each.fixed_ns().unwrap_or(each.amount * SECOND) });
+        result.repetition =
+            Some(Repetition { count, each_ns: each.fixed_ns().unwrap_or(each.amount * SECOND) });
         result.transfer = each.transfer;
     }
     if let [(_, first), (TIMES, second)] = factors

@@ -8,13 +8,14 @@ use crate::model::path::time_ns;
 use crate::model::show::{MS, time};
 use sim::decimal;
 
-/// The text of one run of a step, before and after the place where `3 × ` or `all of 3 × ` may be written. It keeps the
-/// user's words if they then still mean the same.
+/// The text of one run of a step, before and after the place where `3 × ` or `all of 3 × ` may be
+/// written. It keeps the user's words if they then still mean the same.
 pub fn around_amount(text: &str, numbers: NumberSet) -> (String, String) {
     let Some(original) = step(text, numbers) else { return (String::new(), text.into()) };
     let (text, remark) = text.split_at(without_remark(text).len());
     let (head, tail) = without_count(text, &original).unwrap_or(("", text.into()));
-    let times = Vec::from_iter(original.delays.iter().map(|delay| written(delay, exact_time))).join(" + ");
+    let times =
+        Vec::from_iter(original.delays.iter().map(|delay| written(delay, exact_time))).join(" + ");
     let times = if original.delays.len() > 1 { ["(", &times, ")"].concat() } else { times };
     let candidates = [
         (head.to_string(), tail.clone()),
@@ -24,10 +25,13 @@ pub fn around_amount(text: &str, numbers: NumberSet) -> (String, String) {
     let means_the_same = |(head, tail): &(String, String)| {
         [("", 1), ("2 × ", 2)].iter().all(|(count, times)| {
             let step = step(&[head, *count, tail].concat(), numbers);
-            step.is_some_and(|it| it.times == *times && it.many == Amount::Once && it.delays == original.delays)
+            step.is_some_and(|it| {
+                it.times == *times && it.many == Amount::Once && it.delays == original.delays
+            })
         })
     };
-    let (head, tail) = candidates.into_iter().find(means_the_same).unwrap_or((String::new(), times));
+    let (head, tail) =
+        candidates.into_iter().find(means_the_same).unwrap_or((String::new(), times));
     (head, tail + remark)
 }
 
@@ -35,15 +39,19 @@ fn without_count<'a>(text: &'a str, step: &Step) -> Option<(&'a str, String)> {
     let tokens = tokens(text).ok()?;
     let first = names::colon(text, &tokens).map_or(0, |colon| colon + 1);
     let start = tokens.get(first)?.span.start;
-    let count = (first..tokens.len())
-        .find(|index| tokens[*index].is_count() && tokens[*index].amount() == f64::from(step.times));
+    let count = (first..tokens.len()).find(|index| {
+        tokens[*index].is_count() && tokens[*index].amount() == f64::from(step.times)
+    });
     let span = match (fan(&tokens, first).ok()?, count) {
         (Some((_, range)), _) => tokens[range.start].span.start..tokens[range.end - 1].span.end,
         (_, Some(index)) if at(&tokens, index + 1).kind == Kind::Times => {
             tokens[index].span.start..tokens[index + 1].span.end
         }
         (_, Some(index)) if before(&tokens, index).kind == Kind::Times => {
-            let rest = [text.get(start..tokens[index - 1].span.start)?.trim_end(), text.get(tokens[index].span.end..)?];
+            let rest = [
+                text.get(start..tokens[index - 1].span.start)?.trim_end(),
+                text.get(tokens[index].span.end..)?,
+            ];
             return Some((text.get(..start)?, rest.concat()));
         }
         (_, Some(index)) if step.times > 1 => tokens[index].span.clone(),

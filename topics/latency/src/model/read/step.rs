@@ -16,8 +16,8 @@ pub const MEASURED: &str = "Measured requests";
 pub enum Amount {
     #[default]
     Once,
-    /// Runs `of` copies in parallel and waits for `need` of them (`None`: all). If `of` is `None`, each nested line is
-    /// a branch.
+    /// Runs `of` copies in parallel and waits for `need` of them (`None`: all). If `of` is `None`,
+    /// each nested line is a branch.
     Fan { need: Option<u32>, of: Option<u32> },
 }
 
@@ -31,7 +31,8 @@ pub struct Step {
     pub share: Option<f64>,
     /// Whether the line ends with “:”, so that the lines under it belong to it.
     pub head: bool,
-    /// The origin of each entry in `delays`, such as its name in the latency table. May be an empty string.
+    /// The origin of each entry in `delays`, such as its name in the latency table. May be an empty
+    /// string.
     pub(super) origins: Vec<String>,
     pub reading: Reading,
     /// The time of the whole line. `None` for a group, or for parallel copies whose time varies.
@@ -52,7 +53,9 @@ impl Amount {
             },
             Amount::Fan { need: None, of: None } => "the slowest of the branches".into(),
             Amount::Fan { need: Some(1), .. } => "the fastest of the branches".into(),
-            Amount::Fan { need: Some(need), .. } => format!("the branches, until {need} have ended"),
+            Amount::Fan { need: Some(need), .. } => {
+                format!("the branches, until {need} have ended")
+            }
             Amount::Once => String::new(),
         }
     }
@@ -63,7 +66,14 @@ impl Step {
     pub fn measured(known: Percentiles) -> Step {
         let reading = Reading { words: known.words(), ..Reading::default() };
         let delays = vec![Distribution::Measured(Rc::new(known))];
-        Step { label: MEASURED.into(), times: 1, delays, origins: vec![String::new()], reading, ..Step::default() }
+        Step {
+            label: MEASURED.into(),
+            times: 1,
+            delays,
+            origins: vec![String::new()],
+            reading,
+            ..Step::default()
+        }
     }
 
     pub fn is_plain_group(&self) -> bool {
@@ -95,14 +105,23 @@ impl Step {
 
     /// Describes the step's duration and repeat count, for display.
     pub fn working(&self) -> String {
-        let runs = if self.times > 1 { format!("{} one after the other", self.times) } else { self.many.words() };
+        let runs = if self.times > 1 {
+            format!("{} one after the other", self.times)
+        } else {
+            self.many.words()
+        };
         let mut parts = vec![runs];
-        parts.extend(self.delays.iter().zip(&self.origins).map(|(delay, said)| match said.as_str() {
-            "" => words(delay),
-            said => said.to_string(),
-        }));
+        parts.extend(self.delays.iter().zip(&self.origins).map(
+            |(delay, said)| match said.as_str() {
+                "" => words(delay),
+                said => said.to_string(),
+            },
+        ));
         if let Some(share) = self.share {
-            parts.push(["on a miss (", &two((1.0 - share) * 100.0), "%) also the steps under this line"].concat());
+            parts.push(
+                ["on a miss (", &two((1.0 - share) * 100.0), "%) also the steps under this line"]
+                    .concat(),
+            );
         }
         parts.retain(|part| !part.is_empty());
         parts.join("; ")
@@ -112,8 +131,12 @@ impl Step {
 pub fn words(delay: &Distribution) -> String {
     match delay {
         Distribution::Fixed(_) => String::new(),
-        Distribution::LogUniform(from, to) => ["log-uniform from ", &time(*from), " to ", &time(*to)].concat(),
-        Distribution::LogNormal(median, p99) => ["log-normal, median ", &time(*median), ", p99 ", &time(*p99)].concat(),
+        Distribution::LogUniform(from, to) => {
+            ["log-uniform from ", &time(*from), " to ", &time(*to)].concat()
+        }
+        Distribution::LogNormal(median, p99) => {
+            ["log-normal, median ", &time(*median), ", p99 ", &time(*p99)].concat()
+        }
         Distribution::Measured(known) => known.words(),
     }
 }

@@ -71,13 +71,18 @@ impl<'a> Parser<'a> {
         Ok(value)
     }
 
-    /// Whether `left = result` is a calculation with its check. If not, `left` ends with the name of that time.
+    /// Whether `left = result` is a calculation with its check. If not, `left` ends with the name
+    /// of that time.
     fn is_checked(&self, left: &[Token<'a>], result: &Token) -> bool {
         if is_timed(left) && (before(left, left.len()).is_operand() || has(left, EACH)) {
             return true;
         }
         let Ok(value) = Parser::new(self.line, self.numbers).sum(left) else { return false };
-        let amount = if value.is_count() { measure(value.amount, unit_of(result), "").amount } else { value.amount };
+        let amount = if value.is_count() {
+            measure(value.amount, unit_of(result), "").amount
+        } else {
+            value.amount
+        };
         // In `dns = 5 ms + query = 10 ms`, each term has its own time.
         let is_sum = value.shown.contains(PLUS) && !(value.known.is_some() && is_timed(left));
         let is_calculated = left.iter().any(Token::is_operator) && agrees(result.amount(), amount);
@@ -86,7 +91,9 @@ impl<'a> Parser<'a> {
 
     pub fn note_used(&mut self, tokens: &[Token]) {
         for token in tokens {
-            let is_typed = |value: &Value| value.known.is_none() && value.delays.iter().all(|it| it.origin.is_empty());
+            let is_typed = |value: &Value| {
+                value.known.is_none() && value.delays.iter().all(|it| it.origin.is_empty())
+            };
             if token.is_operator() || self.groups.contains(&token.span) {
                 self.signs.push(token.span.clone());
             } else if token.value().is_some_and(is_typed) {
@@ -130,13 +137,22 @@ impl<'a> Parser<'a> {
         let is_factor = open == 0 && has_sign && !inner.iter().any(Token::is_count)
             || previous.is_operator() && previous.kind != Kind::Minus;
         let has_times = inner.iter().any(|it| it.is_time() || it.is_speed());
-        if open > 0 && at(inner, 0).is("was previously formerly before instead down vs saves includes including incl") {
+        if open > 0
+            && at(inner, 0)
+                .is("was previously formerly before instead down vs saves includes including incl")
+        {
             flat[open..].iter_mut().for_each(|token| token.kind = Kind::Name);
             return Ok(());
         }
-        if !(is_call || is_factor || operands > 1 && (has_sign || has_times) || has_sign && has_times) {
-            let matters =
-                operands > 0 || has(inner, EACH) || has(inner, "total ssd nvme") || parallel_word(inner).is_some();
+        if !(is_call
+            || is_factor
+            || operands > 1 && (has_sign || has_times)
+            || has_sign && has_times)
+        {
+            let matters = operands > 0
+                || has(inner, EACH)
+                || has(inner, "total ssd nvme")
+                || parallel_word(inner).is_some();
             for token in &mut flat[open..] {
                 if !matters && open > 0 || matches!(token.kind, Kind::Open | Kind::Close) {
                     token.kind = Kind::Name;
@@ -153,7 +169,11 @@ impl<'a> Parser<'a> {
             Value { shown: ["(", &value.shown, ")"].concat(), ..value }
         };
         // In `db 30 ms (2 × 15 ms)`, the brackets only explain the time.
-        if previous.is_time() && value.is_time() && !value.varies() && agrees(previous.amount(), value.amount) {
+        if previous.is_time()
+            && value.is_time()
+            && !value.varies()
+            && agrees(previous.amount(), value.amount)
+        {
             flat.truncate(start);
             self.signs.push(span);
             return Ok(());
@@ -197,18 +217,31 @@ impl<'a> Parser<'a> {
         let tokens = &*tokens;
         Ok(starts
             .windows(2)
-            .map(|pair| Term { separator: before(tokens, pair[0]), tokens: &tokens[pair[0]..pair[1] - 1] })
+            .map(|pair| Term {
+                separator: before(tokens, pair[0]),
+                tokens: &tokens[pair[0]..pair[1] - 1],
+            })
             .collect())
     }
 
-    /// Whether a sign or a word ends the term `left`. If not, it is punctuation or a part of the name.
-    fn separates(&self, left: &[Token<'a>], sign: &Token, rest: &[Token<'a>]) -> Result<bool, Problem> {
+    /// Whether a sign or a word ends the term `left`. If not, it is punctuation or a part of the
+    /// name.
+    fn separates(
+        &self,
+        left: &[Token<'a>],
+        sign: &Token,
+        rest: &[Token<'a>],
+    ) -> Result<bool, Problem> {
         // In “db 5 ms, cross-AZ” and “cold start and init 2 s”, the name only describes the time.
-        let adds = sign.is("then") || has(rest, "then") || !sign.is(",") && self.numbers == NumberSet::Today;
+        let adds = sign.is("then")
+            || has(rest, "then")
+            || !sign.is(",") && self.numbers == NumberSet::Today;
         let may_describe = !adds && (is_timed(left) || is_timed(rest));
         let is_known = |tokens: &[Token<'a>]| {
             let is_label = may_describe
-                && (sign.kind != Kind::Plus && !sign.is("and") || has(tokens, PHASES) || tokens.len() == 1)
+                && (sign.kind != Kind::Plus && !sign.is("and")
+                    || has(tokens, PHASES)
+                    || tokens.len() == 1)
                 && !tokens.iter().any(Token::is_count)
                 && known::is_new_name(super::phrase::text_of(self.line, tokens));
             !is_label && known::resolved(self.line, tokens, self.numbers).is_some()
@@ -223,31 +256,51 @@ impl<'a> Parser<'a> {
         Ok(match sign.kind {
             Kind::Plus => {
                 !left.is_empty()
-                    && (has_operand || self.is_formula || has(left, "=") || !next.is_word() || is_known(left))
+                    && (has_operand
+                        || self.is_formula
+                        || has(left, "=")
+                        || !next.is_word()
+                        || is_known(left))
             }
             Kind::Minus => {
-                let are_alike = previous.value().zip(next.value()).is_some_and(|(a, b)| a.dimension == b.dimension);
-                let subtracts = are_alike || is_timed(left) || has_operand && is_known(left) && !has(right, EACH);
+                let are_alike = previous
+                    .value()
+                    .zip(next.value())
+                    .is_some_and(|(a, b)| a.dimension == b.dimension);
+                let subtracts = are_alike
+                    || is_timed(left)
+                    || has_operand && is_known(left) && !has(right, EACH);
                 let is_attached = sign.span.end == next.span.start || previous.is_operator();
                 if !subtracts && next.is_operand() && is_attached {
-                    return Err(Problem::new(&(sign.span.start..next.span.end), "a time cannot be negative"));
+                    return Err(Problem::new(
+                        &(sign.span.start..next.span.end),
+                        "a time cannot be negative",
+                    ));
                 }
                 if self.is_formula && has_operand {
                     return Ok(true);
                 }
-                subtracts && (right.iter().any(Token::is_operand) || sign.text.contains(char::is_alphabetic))
+                subtracts
+                    && (right.iter().any(Token::is_operand)
+                        || sign.text.contains(char::is_alphabetic))
             }
             _ if sign.is("||") => true,
             _ => {
                 // “redis, 5 ms” and “query and render 5 ms” have one time each.
-                let is_listed = !next.is_time() && (sign.is(", ; then") || has_operand) && !has(right, EACH);
-                let is_complete = is_timed(left) || (is_listed || !is_timed(rest)) && is_known(left);
-                let names_row = is_known(right) && (!has(left, EACH) || left.iter().any(Token::is_count));
+                let is_listed =
+                    !next.is_time() && (sign.is(", ; then") || has_operand) && !has(right, EACH);
+                let is_complete =
+                    is_timed(left) || (is_listed || !is_timed(rest)) && is_known(left);
+                let names_row =
+                    is_known(right) && (!has(left, EACH) || left.iter().any(Token::is_count));
                 // In “5 ms, 3 times, db 2 ms”, the count belongs to the first term.
-                let is_postfix = at(right, 0).kind == Kind::Times || before(right, right.len()).kind == Kind::Times;
+                let is_postfix = at(right, 0).kind == Kind::Times
+                    || before(right, right.len()).kind == Kind::Times;
                 let is_postfix = is_postfix || right.len() == 1 && next.is_count();
                 let term = &rest[..rest.iter().take_while(|it| it.kind != Kind::Plus).count()];
-                is_complete && !right.is_empty() && (is_timed(term) && !is_postfix || names_row && !sign.is("with"))
+                is_complete
+                    && !right.is_empty()
+                    && (is_timed(term) && !is_postfix || names_row && !sign.is("with"))
             }
         })
     }
@@ -260,13 +313,18 @@ impl<'a> Parser<'a> {
         for term in &terms {
             values.push(self.product(term.tokens)?);
             if term.separator.is_operator() {
-                // The first term names the step, but a number that is not used has to stay in sight.
+                // The first term names the step, but a number that is not used has to stay in
+                // sight.
                 let is_used = |it: &Token| {
                     self.operands.contains(&it.span)
                         || self.groups.contains(&it.span)
                         || self.described_sizes.contains(&it.span)
                 };
-                if term.tokens.iter().all(|it| !it.text.starts_with(char::is_numeric) || is_used(it)) {
+                if term
+                    .tokens
+                    .iter()
+                    .all(|it| !it.text.starts_with(char::is_numeric) || is_used(it))
+                {
                     self.signs.push(term.separator.span.start..span_of(term.tokens).end);
                 }
             }
@@ -305,13 +363,17 @@ impl<'a> Parser<'a> {
 /// Splits `a + b = 2.3 s in total` into its calculation and its result.
 pub fn stated_result<'t, 'a>(tokens: &'t [Token<'a>]) -> Option<(&'t [Token<'a>], &'t Token<'a>)> {
     let equals = tokens.iter().rposition(|it| it.is("="))?;
-    let mut right = tokens[equals..].iter().filter(|it| it.is_operand() || it.is_operator() || it.is(EACH));
+    let mut right =
+        tokens[equals..].iter().filter(|it| it.is_operand() || it.is_operator() || it.is(EACH));
     let result = right.next().filter(|it| it.is_time() && right.next().is_none())?;
     Some((&tokens[..equals], result))
 }
 
 fn may_separate(token: &Token) -> bool {
-    matches!(token.kind, Kind::Plus | Kind::Minus) || token.is(AND) || token.is(THEN) || token.is("||")
+    matches!(token.kind, Kind::Plus | Kind::Minus)
+        || token.is(AND)
+        || token.is(THEN)
+        || token.is("||")
 }
 
 /// Whether the operands are enough for a time.
@@ -322,9 +384,15 @@ fn is_timed(tokens: &[Token]) -> bool {
 
 fn applied(function: &str, arguments: &[Value], span: &Span) -> Result<Value, Problem> {
     if arguments.iter().any(Value::varies) {
-        return Err(Problem::new(span, "these times vary: write “all of:” or “first of:”, and indent them under it"));
+        return Err(Problem::new(
+            span,
+            "these times vary: write “all of:” or “first of:”, and indent them under it",
+        ));
     }
-    let separated = arguments.iter().enumerate().map(|(index, value)| (if index == 0 { "" } else { "; " }, value));
+    let separated = arguments
+        .iter()
+        .enumerate()
+        .map(|(index, value)| (if index == 0 { "" } else { "; " }, value));
     Value::calculated(function, &Vec::from_iter(separated), span)
 }
 
@@ -343,8 +411,15 @@ fn added(terms: &[Term], values: &[Value], span: &Span) -> Result<Value, Problem
         }
     } else if values.iter().any(Value::varies) {
         result.delays = match values {
-            [time, share] if share.is_percent => time.unrolled(result.amount / time.amount, span)?,
-            _ => return Err(Problem::new(span, "a time that varies can only be added to other times")),
+            [time, share] if share.is_percent => {
+                time.unrolled(result.amount / time.amount, span)?
+            }
+            _ => {
+                return Err(Problem::new(
+                    span,
+                    "a time that varies can only be added to other times",
+                ));
+            }
         };
     }
     Ok(result)

@@ -35,7 +35,10 @@ pub fn as_line<'a>(header: &'a str, row: &str) -> (String, Vec<&'a str>) {
             percentiles.push((share, amount));
         } else if !is_time && is_count_column(title) {
             count = [cell.trim_matches(['x', '×']), " × "].concat();
-        } else if time.is_empty() && !is_aside && (is_time || titles.iter().filter(|it| !it.is_empty()).count() == 2) {
+        } else if time.is_empty()
+            && !is_aside
+            && (is_time || titles.iter().filter(|it| !it.is_empty()).count() == 2)
+        {
             if says(title, "total") {
                 count.clear();
             }

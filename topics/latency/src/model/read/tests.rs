@@ -11,7 +11,8 @@ use proptest::test_runner::RngSeed;
 use std::rc::Rc;
 
 fn examples() -> impl Iterator<Item = (String, &'static str)> {
-    let rows = include_str!("../../../tests/typed.txt").lines().filter_map(|row| row.split_once(" ⇒ "));
+    let rows =
+        include_str!("../../../tests/typed.txt").lines().filter_map(|row| row.split_once(" ⇒ "));
     rows.map(|(text, expected)| (text.replace("\\n", "\n"), expected))
 }
 
@@ -31,12 +32,13 @@ fn first_line(text: &str) -> Line {
 
 #[test]
 fn what_people_type_is_read_or_refused() {
-    let wrong =
-        Vec::from_iter(examples().filter_map(|(text, expected)| match (median(&text), expected.strip_prefix('?')) {
+    let wrong = Vec::from_iter(examples().filter_map(|(text, expected)| {
+        match (median(&text), expected.strip_prefix('?')) {
             (Err(why), Some(cause)) if why.contains(cause.trim()) => None,
             (Ok(ns), None) if (ns / time_ns(expected).unwrap() - 1.0).abs() < 1e-9 => None,
             (found, _) => Some(format!("{text} ⇒ {:?}, not {expected}", found.map(time))),
-        }));
+        }
+    }));
     assert!(wrong.is_empty(), "{} of {}:\n{}", wrong.len(), examples().count(), wrong.join("\n"));
 }
 
@@ -57,7 +59,12 @@ fn a_line_says_how_it_was_read() {
         ("- 3 round trips x 70 ms", "round trips", "3|70 ms", "3 × 70 ms, one after another"),
         ("db 20ms x 3", "db", "20ms|3", "3 × 20 ms, one after another"),
         ("30 disk seeks", "disk seeks", "30", "30 × 10 ms · Dean 2007"),
-        ("send 5 MB over 100 Mbps", "send", "5 MB|100 Mbps", "5 MB is 40 megabits, at 100 megabits a second"),
+        (
+            "send 5 MB over 100 Mbps",
+            "send",
+            "5 MB|100 Mbps",
+            "5 MB is 40 megabits, at 100 megabits a second",
+        ),
         ("TLS 1.3 30ms", "TLS 1.3", "30ms", "30 ms, named “TLS 1.3”"),
         ("db 1,5 ms", "db", "1,5 ms", "1.5 ms"),
         ("log in 5ms", "log in", "5ms", ""),
@@ -67,8 +74,14 @@ fn a_line_says_how_it_was_read() {
         let marked = Vec::from_iter(reading.operands.into_iter().map(|span| &text[span])).join("|");
         assert_eq!([label, marked, reading.words], [name, operands, words]);
     }
-    assert_eq!(first_reading("1M x 2 ms").repetition, Some(Repetition { count: 1e6, each_ns: 2.0 * MS }));
-    assert_eq!(first_reading("1 MB / 8 Mbps").transfer, Some(Transfer { bytes: 1e6, bytes_per_second: 1e6 }));
+    assert_eq!(
+        first_reading("1M x 2 ms").repetition,
+        Some(Repetition { count: 1e6, each_ns: 2.0 * MS })
+    );
+    assert_eq!(
+        first_reading("1 MB / 8 Mbps").transfer,
+        Some(Transfer { bytes: 1e6, bytes_per_second: 1e6 })
+    );
 }
 
 #[test]
@@ -78,7 +91,9 @@ fn every_answer_to_a_question_is_understood() {
         [&first_line(cache).label, &first_reading(cache).question.unwrap().choices[1].line],
         ["cache", "- cache 20 µs # warm"]
     );
-    for choice in examples().filter_map(|(text, _)| first_reading(&text).question).flat_map(|it| it.choices) {
+    for choice in
+        examples().filter_map(|(text, _)| first_reading(&text).question).flat_map(|it| it.choices)
+    {
         assert_eq!(median(&choice.line).err(), None, "{}", choice.line);
     }
 }
@@ -97,10 +112,11 @@ fn a_count_can_be_replaced() {
     }
 }
 
-const UNITS: [&str; 10] = [" ms", " ms", "us", " s", "", " calls", "%", " MB", " Mbps", " disk seeks"];
+const UNITS: [&str; 10] =
+    [" ms", " ms", "us", " s", "", " calls", "%", " MB", " Mbps", " disk seeks"];
 const JOINTS: [&str; 16] = [
-    " + ", " + ", " x ", " x ", " * ", " / ", " - ", ", ", " ", " at ", " over ", " each, ", " db ", " then ", " p99 ",
-    " to ",
+    " + ", " + ", " x ", " x ", " * ", " / ", " - ", ", ", " ", " at ", " over ", " each, ",
+    " db ", " then ", " p99 ", " to ",
 ];
 const PIECES: &str = "( ) ( ) max( 3 0 1e308 5ms 1..2ms 2MB 1Gbps 9% x + - / ^ , : = of all p99 each per fibre ssd read a \
                       twice parallel ± µ # budget hit else \n \n \n total prev line timeout retries backoff | \n|-|-|\n **";
@@ -172,7 +188,11 @@ fn a_step_that_may_not_be_meant_to_add_gets_a_warning() {
         ("disk = 8ms\nssd = 1ms\n100 * ssd", "does not use"),
     ] {
         assert!(
-            Path::read(text).lines.iter().filter_map(|line| line.doubt.as_ref()).any(|it| it.contains(cause)),
+            Path::read(text)
+                .lines
+                .iter()
+                .filter_map(|line| line.doubt.as_ref())
+                .any(|it| it.contains(cause)),
             "{text}"
         );
     }

@@ -44,7 +44,11 @@ pub struct Token<'a> {
 
 impl<'a> Token<'a> {
     pub fn operand(line: &'a str, span: Span, value: Value) -> Token<'a> {
-        Token { kind: Kind::Operand(Rc::new(value)), text: line.get(span.clone()).unwrap_or_default(), span }
+        Token {
+            kind: Kind::Operand(Rc::new(value)),
+            text: line.get(span.clone()).unwrap_or_default(),
+            span,
+        }
     }
 
     pub fn value(&self) -> Option<&Value> {
@@ -169,7 +173,10 @@ fn next(text: &str, start: usize, previous: &Token) -> Result<(Kind, usize), Pro
     let word = &text[..word_length(text)];
     if let Some((share, rest)) = percentile(text).filter(|(share, _)| *share >= 0.1) {
         let written = &text[..text.len() - rest.len()];
-        if !starts_with_digit(text) || written.ends_with("ile") || written.ends_with("th") && share >= 0.5 {
+        if !starts_with_digit(text)
+            || written.ends_with("ile")
+            || written.ends_with("th") && share >= 0.5
+        {
             return Ok((Kind::Percentile(share), written.len()));
         }
     }
@@ -183,7 +190,9 @@ fn next(text: &str, start: usize, previous: &Token) -> Result<(Kind, usize), Pro
     if is_url && !previous.is_operand() {
         return Ok((Kind::Word, word.len()));
     }
-    if let Some(bold) = text.strip_prefix("**").filter(|rest| !previous.is_count() || rest.is_empty()) {
+    if let Some(bold) =
+        text.strip_prefix("**").filter(|rest| !previous.is_count() || rest.is_empty())
+    {
         return Ok((Kind::Name, text.len() - bold.len()));
     }
     for (signs, kind) in SIGNS {
@@ -192,8 +201,12 @@ fn next(text: &str, start: usize, previous: &Token) -> Result<(Kind, usize), Pro
         }
     }
     let is_attached = previous.is_operand() && previous.span.end == start;
-    let is_name = is_among(word, "x86 x86_64 x86-64 x64 x264 x265 x509 x25519") && !is_attached && !previous.is_time();
-    if word.strip_prefix(['x', 'X']).is_some_and(|rest| matches!(rest, "" | "n" | "N") || starts_with_digit(rest))
+    let is_name = is_among(word, "x86 x86_64 x86-64 x64 x264 x265 x509 x25519")
+        && !is_attached
+        && !previous.is_time();
+    if word
+        .strip_prefix(['x', 'X'])
+        .is_some_and(|rest| matches!(rest, "" | "n" | "N") || starts_with_digit(rest))
         && !is_name
     {
         return Ok((Kind::Times, 1));
@@ -203,9 +216,9 @@ fn next(text: &str, start: usize, previous: &Token) -> Result<(Kind, usize), Pro
 
 /// Reads `1/2 s` and `1000,000 us`, as sheets do.
 fn irregular_number(text: &str, previous: &Token) -> Option<(Kind, usize)> {
-    let is_uneven = text
-        .split_once(',')
-        .is_some_and(|(digits, _)| digits.len() > 3 && digits.bytes().all(|it| it.is_ascii_digit()));
+    let is_uneven = text.split_once(',').is_some_and(|(digits, _)| {
+        digits.len() > 3 && digits.bytes().all(|it| it.is_ascii_digit())
+    });
     let (factor, plain) = match fraction(text).filter(|_| previous.kind != Kind::Over) {
         Some((factor, length)) => (factor, ["1", &text[length..]].concat()),
         None if is_uneven => (1.0, without_group_marks(text)),
@@ -213,23 +226,37 @@ fn irregular_number(text: &str, previous: &Token) -> Option<(Kind, usize)> {
     };
     let (found, length) = quantity(&plain)?;
     let written = text.strip_suffix(&plain[length..])?;
-    Some((Kind::Operand(Rc::new(measure(factor * found.number.value, found.unit, written))), written.len()))
+    Some((
+        Kind::Operand(Rc::new(measure(factor * found.number.value, found.unit, written))),
+        written.len(),
+    ))
 }
 
 /// A word may have digits and signs in it: `us-east-1`, `HTTP/2`, `TCP+TLS`, `localhost:8080`.
 fn word_length(text: &str) -> usize {
     let ends = |(index, letter): &(usize, char)| {
         let rest = &text[index + letter.len_utf8()..];
-        let is_port = || rest.bytes().take_while(u8::is_ascii_digit).count() > 1 && !starts_with_unit_or_count(rest);
+        let is_port = || {
+            rest.bytes().take_while(u8::is_ascii_digit).count() > 1
+                && !starts_with_unit_or_count(rest)
+        };
         match letter {
             ':' => !rest.starts_with("//") && !is_port(),
-            '+' if is_among(&text[..*index], "n") && (rest.starts_with("1 ") || rest.starts_with("1:")) => false,
+            '+' if is_among(&text[..*index], "n")
+                && (rest.starts_with("1 ") || rest.starts_with("1:")) =>
+            {
+                false
+            }
             '+' => {
-                !rest.starts_with(|next: char| next.is_alphabetic() || next == '+') && !text[..*index].ends_with('+')
+                !rest.starts_with(|next: char| next.is_alphabetic() || next == '+')
+                    && !text[..*index].ends_with('+')
             }
             '.' => rest.is_empty(),
             '-' => rest.starts_with('>'),
-            '/' => starts_with_unit_or_count(rest) && quantity(rest).is_some_and(|(it, _)| it.unit.is_some()),
+            '/' => {
+                starts_with_unit_or_count(rest)
+                    && quantity(rest).is_some_and(|(it, _)| it.unit.is_some())
+            }
             _ => letter.is_whitespace() || "()[]{},;=×*@|~≈`\"“”<→±".contains(*letter),
         }
     };
@@ -237,31 +264,37 @@ fn word_length(text: &str) -> usize {
 }
 
 fn starts_with_unit_or_count(text: &str) -> bool {
-    let rest = Number::at_start(text, Separators::Printed).map_or("", |(_, rest)| rest.trim_start());
+    let rest =
+        Number::at_start(text, Separators::Printed).map_or("", |(_, rest)| rest.trim_start());
     rest.starts_with(|letter: char| letter.is_alphabetic() || "*×-.".contains(letter))
 }
 
-/// The quantity with which a text begins, and its length. A counted noun is left for the next token.
+/// The quantity with which a text begins, and its length. A counted noun is left for the next
+/// token.
 fn quantity(text: &str) -> Option<(Quantity<'_>, usize)> {
     let (found, rest) = NOTATION.at_start(text).ok()?;
     let written = &text[..text.len() - rest.len()];
     let without_word = written.trim_end_matches(char::is_alphabetic);
     // The last word only looks like a unit in `2 S3 reads`, `3 us-east hops` and `2 US trips`.
-    let goes_on =
-        starts_with_digit(rest) || rest.strip_prefix('-').is_some_and(|it| it.starts_with(char::is_alphabetic));
+    let goes_on = starts_with_digit(rest)
+        || rest.strip_prefix('-').is_some_and(|it| it.starts_with(char::is_alphabetic));
     let is_false_unit = goes_on
         || written.ends_with(" US") && !rest.is_empty()
         || written.ends_with('D')
         || is_among(&written[without_word.len()..], "ebs");
     if found.unit.is_none() && found.noun.is_some() || is_false_unit {
         // In `20msx3`, the unit has run into the sign.
-        let shorter = written.strip_suffix('x').filter(|it| it.ends_with(['s', 'k', 'M'])).unwrap_or(without_word);
+        let shorter = written
+            .strip_suffix('x')
+            .filter(|it| it.ends_with(['s', 'k', 'M']))
+            .unwrap_or(without_word);
         return Some((NOTATION.parse(shorter).ok()?, shorter.trim_end().len()));
     }
     Some((found, written.len()))
 }
 
-/// The token for a text that begins with a digit. `None` for a word such as `2FA`, `3-way` or `10.0.0.1`.
+/// The token for a text that begins with a digit. `None` for a word such as `2FA`, `3-way` or
+/// `10.0.0.1`.
 fn numeric(text: &str, start: usize, previous: &Token) -> Result<Option<(Kind, usize)>, Problem> {
     let word = &text[..word_length(text)];
     // “4G round trips” names a network, but “4G cycles” and “4G x 1 ns” count.
@@ -284,8 +317,12 @@ fn numeric(text: &str, start: usize, previous: &Token) -> Result<Option<(Kind, u
     let span = start..start + length;
     let suffix = word.get(length..).unwrap_or_default();
     let is_sign = suffix.strip_prefix(['x', 'X']).is_some_and(|it| !it.starts_with(['x', 'X']));
-    if found.unit.is_none() && !is_sign && rest.trim_start_matches('-').starts_with(char::is_alphabetic) {
-        let is_name = suffix.starts_with('-') || suffix.starts_with(char::is_uppercase) && !suffix.starts_with("RT");
+    if found.unit.is_none()
+        && !is_sign
+        && rest.trim_start_matches('-').starts_with(char::is_alphabetic)
+    {
+        let is_name = suffix.starts_with('-')
+            || suffix.starts_with(char::is_uppercase) && !suffix.starts_with("RT");
         if is_name || is_among(suffix, "st nd rd th xx fa pc g p n ac ax bit") {
             return Ok(None);
         }
@@ -298,19 +335,30 @@ fn numeric(text: &str, start: usize, previous: &Token) -> Result<Option<(Kind, u
             return Ok(Some((Kind::Operand(Rc::new(Value::count(number.value))), first.len())));
         }
         if previous.is_word() && found.unit.is_some() {
-            let choices = [[first, others].concat(), [first, " × ", others].concat(), ["#", written].concat()];
-            return Err(Problem::quoting(&span, written, "may be one number or two").asking("One number?", &choices));
+            let choices = [
+                [first, others].concat(),
+                [first, " × ", others].concat(),
+                ["#", written].concat(),
+            ];
+            return Err(Problem::quoting(&span, written, "may be one number or two")
+                .asking("One number?", &choices));
         }
     }
-    if let Some(number) = written.strip_suffix('m').filter(|it| Number::parse(it, Separators::Typed).is_ok()) {
+    if let Some(number) =
+        written.strip_suffix('m').filter(|it| Number::parse(it, Separators::Typed).is_ok())
+    {
         let choices = [" ms", " min", " million"].map(|unit| [number.trim_end(), unit].concat());
         let choices = &choices[..if rest.is_empty() && !previous.is_operator() { 2 } else { 3 }];
-        return Err(Problem::quoting(&span, "m", "has several meanings").asking("Which unit?", choices));
+        return Err(
+            Problem::quoting(&span, "m", "has several meanings").asking("Which unit?", choices)
+        );
     }
     // A link is often named by its bits alone: “over 1 Gbit”.
     let is_link = previous.is("over at @") && written.ends_with("bit");
     let value = match found.unit {
-        Some(unit) if is_link => measure(found.number.value, Some(unit.per(Unit::SECOND)), &[written, "/s"].concat()),
+        Some(unit) if is_link => {
+            measure(found.number.value, Some(unit.per(Unit::SECOND)), &[written, "/s"].concat())
+        }
         unit => measure(found.number.value, unit, written),
     };
     if !value.amount.is_finite() {

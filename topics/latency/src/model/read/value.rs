@@ -1,4 +1,5 @@
-//! The value of a part of a line. `estimate` does the arithmetic; this adds times that vary or repeat.
+//! The value of a part of a line. `estimate` does the arithmetic; this adds times that vary or
+//! repeat.
 
 use super::problem::{Problem, Span};
 use crate::model::attempts::Attempts;
@@ -60,7 +61,11 @@ impl Value {
     }
 
     pub fn count(count: f64) -> Value {
-        Value::new(count, Dimension::NONE, &decimal::with_thousands_separators(&decimal::trimmed(count, 9)))
+        Value::new(
+            count,
+            Dimension::NONE,
+            &decimal::with_thousands_separators(&decimal::trimmed(count, 9)),
+        )
     }
 
     pub fn percent(percent: f64) -> Value {
@@ -69,7 +74,11 @@ impl Value {
     }
 
     pub fn time(distribution: Distribution, origin: String) -> Value {
-        let value = Value::new(distribution.quantile(0.5) / SECOND, Dimension::TIME, &written(&distribution, time));
+        let value = Value::new(
+            distribution.quantile(0.5) / SECOND,
+            Dimension::TIME,
+            &written(&distribution, time),
+        );
         Value { delays: vec![Delay { time: distribution, origin }], ..value }
     }
 
@@ -82,8 +91,13 @@ impl Value {
         Some(Value { known: Some(row), ..Value::time(Distribution::Fixed(ns), origin) })
     }
 
-    /// Evaluates the operands, each after its operator, as the arguments of `function`, which may be empty.
-    pub fn calculated(function: &str, terms: &[(&str, &Value)], span: &Span) -> Result<Value, Problem> {
+    /// Evaluates the operands, each after its operator, as the arguments of `function`, which may
+    /// be empty.
+    pub fn calculated(
+        function: &str,
+        terms: &[(&str, &Value)],
+        span: &Span,
+    ) -> Result<Value, Problem> {
         let mut operands = Vec::new();
         let mut shown = String::new();
         for &(operator, value) in terms {
@@ -94,7 +108,8 @@ impl Value {
         if !function.is_empty() {
             shown = [function, "(", &shown, ")"].concat();
         }
-        let (amount, dimension) = calculate(function, &operands).map_err(|fault| Problem::new(span, &fault.why))?;
+        let (amount, dimension) =
+            calculate(function, &operands).map_err(|fault| Problem::new(span, &fault.why))?;
         let result = match dimension {
             Dimension::TIME => Value::fixed(to_digits(amount * SECOND, DIGITS)),
             _ => Value::new(to_digits(amount, DIGITS), dimension, ""),
@@ -114,10 +129,15 @@ impl Value {
     pub fn attempted(self, attempts: &Attempts) -> Value {
         let each = match attempts.each {
             Distribution::Fixed(_) => Value::fixed(attempts.at(0.5)),
-            _ => Value::time(Distribution::Measured(Percentiles::of_attempts(attempts.clone()).into()), String::new()),
+            _ => Value::time(
+                Distribution::Measured(Percentiles::of_attempts(attempts.clone()).into()),
+                String::new(),
+            ),
         };
-        let repetition =
-            self.repetition.filter(|_| self.runs > 1).map(|it| Repetition { each_ns: each.amount * SECOND, ..it });
+        let repetition = self
+            .repetition
+            .filter(|_| self.runs > 1)
+            .map(|it| Repetition { each_ns: each.amount * SECOND, ..it });
         let amount = each.amount * if self.is_parallel { 1.0 } else { f64::from(self.runs) };
         Value { amount, delays: each.delays, repetition, transfer: None, ..self }
     }
@@ -125,8 +145,11 @@ impl Value {
     /// The value as an operand of another line.
     pub fn referenced(self) -> Value {
         let shown = self.result();
-        let plain =
-            if self.is_time() && !self.varies() { Value::fixed(to_digits(self.amount * SECOND, DIGITS)) } else { self };
+        let plain = if self.is_time() && !self.varies() {
+            Value::fixed(to_digits(self.amount * SECOND, DIGITS))
+        } else {
+            self
+        };
         Value { shown, is_reference: true, known: None, ..plain }
     }
 
@@ -135,10 +158,11 @@ impl Value {
         match self.delays.as_slice() {
             [only] if self.varies() && self.runs == 1 => written(&only.time, time),
             _ if self.varies() => "varies".into(),
-            _ if self.is_time() => {
-                [if self.amount < 0.0 { "−" } else { "" }, &exact_time(to_digits(self.amount.abs() * SECOND, 4))]
-                    .concat()
-            }
+            _ if self.is_time() => [
+                if self.amount < 0.0 { "−" } else { "" },
+                &exact_time(to_digits(self.amount.abs() * SECOND, 4)),
+            ]
+            .concat(),
             _ if self.is_percent => self.shown.clone(),
             _ => estimate::count(self.amount, &self.dimension.into()),
         }
@@ -170,13 +194,24 @@ impl Value {
     /// The delays of all runs, each multiplied by `factor`.
     pub fn unrolled(&self, factor: f64, span: &Span) -> Result<Vec<Delay>, Problem> {
         let scaled = |factor: f64| {
-            self.delays.iter().map(move |delay| Delay { time: delay.time.scaled(factor), origin: delay.origin.clone() })
+            self.delays.iter().map(move |delay| Delay {
+                time: delay.time.scaled(factor),
+                origin: delay.origin.clone(),
+            })
         };
         if !self.varies() {
-            return Ok(scaled(if self.is_parallel { factor } else { factor * f64::from(self.runs) }).collect());
+            return Ok(scaled(if self.is_parallel {
+                factor
+            } else {
+                factor * f64::from(self.runs)
+            })
+            .collect());
         }
         if self.is_parallel {
-            return Err(Problem::new(span, "parallel calls whose times vary need a line of their own"));
+            return Err(Problem::new(
+                span,
+                "parallel calls whose times vary need a line of their own",
+            ));
         }
         if f64::from(self.runs) * self.delays.len() as f64 > MOST_WAITS {
             return Err(Problem::new(span, "one request has 2,000 waits at most"));

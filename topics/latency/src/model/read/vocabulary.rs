@@ -4,10 +4,10 @@ pub use estimate::notepad::{is_among, number_word};
 
 /// A number after one of these words says which one is meant, and not how many.
 pub const NUMBERED: &str = "http https tls ssl quic oauth ipv wifi wi-fi usb pcie ddr sha aes rsa route port status \
-    error code version v gen step stage phase part hop leg layer level tier attempt try round pass option case no number \
-    service svc microservice server node host shard replica partition broker worker region zone az dc rack site backend \
-    call query request api app instance pod page task \
-    postgres postgresql mysql java python php windows office gpt llama";
+     error code version v gen step stage phase part hop leg layer level tier attempt try round \
+     pass option case no number service svc microservice server node host shard replica partition \
+     broker worker region zone az dc rack site backend call query request api app instance pod \
+     page task postgres postgresql mysql java python php windows office gpt llama";
 pub const BUDGET: &str = "budget slo sla deadline";
 /// Known numbers with these words are also common labels for times that the user gives.
 pub const PHASES: &str = "start handshake token ttft mile";
@@ -23,14 +23,16 @@ pub const FAN_OUT: &str = "fan fanout fan-out scatter scatter-gather";
 pub const THEN: &str = "then followed → -> => -->";
 /// Between two times, these list steps without giving their order.
 pub const AND: &str = ", ; and & with";
-pub const FUNCTIONS: &str = "max min parallel race sum ceil floor round log2 log10 ln log exp pow sqrt";
+pub const FUNCTIONS: &str =
+    "max min parallel race sum ceil floor round log2 log10 ln log exp pow sqrt";
 /// These connect the numbers of a line, and are left out at the end of its name.
-pub const CONNECTING: &str = "at @ of over on in via each apiece ea takes take taking is about around approx roughly \
-    between from and with a an for - – — : = < ≤";
+pub const CONNECTING: &str = "at @ of over on in via each apiece ea takes take taking is about \
+                              around approx roughly between from and with a an for - – — : = < ≤";
 
 /// Whether a number before this word counts it.
 pub fn is_countable(word: &str) -> bool {
     let is_plural = word.len() > 2 && word.ends_with('s') && !word.ends_with("ss");
-    let only_looks_plural = "dns tls https redis postgres aws sqs ebs rds status bus consensus analysis takes was has";
+    let only_looks_plural =
+        "dns tls https redis postgres aws sqs ebs rds status bus consensus analysis takes was has";
     is_plural && !is_among(word, only_looks_plural) || is_among(word, "rtt rt io")
 }

@@ -12,10 +12,9 @@ impl Entry {
     /// `span` refers to the text that was read.
     pub fn fault(&self, span: Range<usize>, why: &str) -> Kind {
         let length = self.source.typed.len();
-        let place = self
-            .source
-            .start
-            .map_or(0..length, |start| (start + span.start).min(length)..(start + span.end).min(length));
+        let place = self.source.start.map_or(0..length, |start| {
+            (start + span.start).min(length)..(start + span.end).min(length)
+        });
         Kind::Faulty(Fault { from: place.start, to: place.end, why: why.into() })
     }
 
@@ -25,10 +24,13 @@ impl Entry {
         let mut reading = Reading { words: self.words.clone(), ..Reading::default() };
         match &self.role {
             Role::Text | Role::Limit => {}
-            Role::Value | Role::Total(_) => line.working = self.value.as_ref().map_or("varies".into(), Value::result),
+            Role::Value | Role::Total(_) => {
+                line.working = self.value.as_ref().map_or("varies".into(), Value::result)
+            }
             Role::Budget(ns) => line.kind = Kind::Budget(*ns),
             Role::Faulty(problem) => {
-                reading.question = source.start.and_then(|start| problem.question(&source.typed, start));
+                reading.question =
+                    source.start.and_then(|start| problem.question(&source.typed, start));
                 line.label = problem.name(&source.text).into();
                 line.kind = self.fault(problem.span.clone(), &problem.why);
             }
@@ -44,9 +46,13 @@ impl Entry {
                 };
                 let typed = |span: &Range<usize>| {
                     let start = source.start.map(|start| start + span.start).or_else(|| {
-                        source.typed.find(&["| ", source.text.get(span.clone())?, " |"].concat()).map(|at| at + 2)
+                        source
+                            .typed
+                            .find(&["| ", source.text.get(span.clone())?, " |"].concat())
+                            .map(|at| at + 2)
                     })?;
-                    Some(start..(start + span.len()).min(source.typed.len())).filter(|it| !it.is_empty())
+                    Some(start..(start + span.len()).min(source.typed.len()))
+                        .filter(|it| !it.is_empty())
                 };
                 reading = Reading {
                     operands: step.reading.operands.iter().filter_map(typed).collect(),

@@ -6,10 +6,11 @@ use crate::model::read::vocabulary::{BUDGET, ROUND_TRIP, is_among};
 use estimate::notepad::{Reference, says, says_only, words};
 
 /// These describe the request as a whole, and so name no step.
-const GENERAL: &str = "the we our my a of is be latency time response request client user overall total grand end to e2e \
-    global hard estimated expected approx about roughly around that typical worst best case so far above all ms in";
-const GOAL: &str =
-    "have want threshold acceptable target goal limit objective requirement allowed must should under within below";
+const GENERAL: &str = "the we our my a of is be latency time response request client user overall \
+                       total grand end to e2e global hard estimated expected approx about roughly \
+                       around that typical worst best case so far above all ms in";
+const GOAL: &str = "have want threshold acceptable target goal limit objective requirement \
+                    allowed must should under within below";
 
 /// The words of a label that say more than that it is a time.
 fn specific(label: &str) -> String {
@@ -30,10 +31,14 @@ pub fn is_general(label: &str) -> bool {
 /// The last noun decides: “checkout SLO” is a budget, and “deadline check” is a step.
 pub fn is_budget(source: &Source) -> bool {
     let text = source.text.as_str();
-    let label =
-        if text.starts_with(char::is_numeric) { text.split([',', '(']).next().unwrap_or(text) } else { source.label() };
+    let label = if text.starts_with(char::is_numeric) {
+        text.split([',', '(']).next().unwrap_or(text)
+    } else {
+        source.label()
+    };
     let label = label.rsplit(", ").next().unwrap_or(label);
-    let subject = label.split(" for ").next().and_then(|it| it.split(" per ").next()).unwrap_or(label);
+    let subject =
+        label.split(" for ").next().and_then(|it| it.split(" per ").next()).unwrap_or(label);
     let is_named = words(&specific(subject))
         .filter(|word| !is_among(word, GOAL))
         .last()
@@ -47,11 +52,17 @@ pub fn is_budget(source: &Source) -> bool {
         .split(['<', '≤'])
         .next()
         .filter(|head| head.len() < text.len() && crate::model::read::times(head).is_empty());
-    let is_bound = is_bound || head.is_some_and(|head| says(head, BUDGET) || says(head, "target goal"));
-    let is_formula = text.strip_prefix(label).is_some_and(|rest| rest.trim_start().starts_with(['-', '−', '/', '*']))
+    let is_bound =
+        is_bound || head.is_some_and(|head| says(head, BUDGET) || says(head, "target goal"));
+    let is_formula = text
+        .strip_prefix(label)
+        .is_some_and(|rest| rest.trim_start().starts_with(['-', '−', '/', '*']))
         && !text.contains("**")
         && (!text.contains(char::is_numeric) || text.matches(['-', '/']).count() > 1);
-    (is_named || is_goal || is_bound || text.starts_with("budget ") && !text.contains(char::is_numeric))
+    (is_named
+        || is_goal
+        || is_bound
+        || text.starts_with("budget ") && !text.contains(char::is_numeric))
         && !is_remainder(label)
         && !is_formula
 }
@@ -82,7 +93,8 @@ pub fn is_unit_cost(text: &str) -> bool {
 
 /// Whether a timeout is said to run out.
 pub fn is_waited(text: &str) -> bool {
-    says(text, "wait waits out fails failed expires hits") || says(text, "attempt try retry") && !says(text, "per each")
+    says(text, "wait waits out fails failed expires hits")
+        || says(text, "attempt try retry") && !says(text, "per each")
 }
 
 /// Whether a percentage with this label is added to the steps above.
@@ -93,7 +105,9 @@ pub fn is_surcharge(text: &str) -> bool {
 /// Whether the line says that the request does not wait for it.
 pub fn is_excluded(text: &str) -> bool {
     let words = Vec::from_iter(words(text).filter(|word| !is_among(word, "on in the and")));
-    let has_pair = |first, second| words.windows(2).any(|pair| is_among(pair[0], first) && is_among(pair[1], second));
+    let has_pair = |first, second| {
+        words.windows(2).any(|pair| is_among(pair[0], first) && is_among(pair[1], second))
+    };
     has_pair("not off", "critical") && says(text, "path")
         || has_pair("not", "counted awaited")
         || has_pair("fire", "forget")
@@ -107,8 +121,8 @@ pub fn is_aside(text: &str) -> bool {
 
 /// Whether it names a result for the whole request, as “worst case” and “effective latency” do.
 pub fn is_result(label: &str) -> bool {
-    const RESULT: &str =
-        "latency case average avg mean effective result critical path measured observed actual max min";
+    const RESULT: &str = "latency case average avg mean effective result critical path measured \
+                          observed actual max min";
     says(label, RESULT) && says_only(&specific(label), RESULT) && !says(label, "client request")
 }
 

@@ -11,11 +11,12 @@ pub fn attach(sources: &mut [Source], entries: &[Entry]) -> bool {
         let entry = entries.get(line).filter(|it| it.source.settled.is_none())?;
         let (limits, owner) = own_limits(&entry.source.text, is_retried)?;
         let is_variable = entries.iter().any(|it| it.uses.contains(&line));
-        let is_event = limits.timeout.is_some() && !limits.is_retried() && labels::is_waited(&entry.source.text);
-        let owner = Vec::from_iter(
-            words(owner.as_deref()?)
-                .filter(|word| !is_among(word, "per each attempt try call retry policy base initial fixed")),
-        )
+        let is_event = limits.timeout.is_some()
+            && !limits.is_retried()
+            && labels::is_waited(&entry.source.text);
+        let owner = Vec::from_iter(words(owner.as_deref()?).filter(|word| {
+            !is_among(word, "per each attempt try call retry policy base initial fixed")
+        }))
         .join(" ");
         if is_variable || is_event { None } else { Some((limits, owner)) }
     };
@@ -38,13 +39,14 @@ pub fn attach(sources: &mut [Source], entries: &[Entry]) -> bool {
                 && only_limits(*line, false).is_none()
         };
         let is_whole_call = own.timeout.is_some() && own.is_retried();
-        let named = (0..entries.len())
-            .filter(is_step)
-            .find(|line| !owner.is_empty() && says_only(&owner, &entries[*line].name) && !labels::is_general(&owner));
-        let above = first
-            .checked_sub(1)
-            .filter(is_step)
-            .filter(|line| sources[first].indent > sources[*line].indent || owner.is_empty() && !is_whole_call);
+        let named = (0..entries.len()).filter(is_step).find(|line| {
+            !owner.is_empty()
+                && says_only(&owner, &entries[*line].name)
+                && !labels::is_general(&owner)
+        });
+        let above = first.checked_sub(1).filter(is_step).filter(|line| {
+            sources[first].indent > sources[*line].indent || owner.is_empty() && !is_whole_call
+        });
         let completes = |line: &usize| {
             let inline = own_limits(&sources[*line].text, false).map(|it| it.0).unwrap_or_default();
             let is_new = all.timeout.or(all.retries).or(inline.timeout).is_some();
@@ -52,7 +54,8 @@ pub fn attach(sources: &mut [Source], entries: &[Entry]) -> bool {
                 && sources[*line].limits == Limits::default()
                 && inline.merged(&all).is_some_and(|it| it.are_complete())
         };
-        let follows_backoff = first > 0 && only_limits(first - 1, false).is_some_and(|(it, _)| !it.backoffs.is_empty());
+        let follows_backoff = first > 0
+            && only_limits(first - 1, false).is_some_and(|(it, _)| !it.backoffs.is_empty());
         let target = if let Some(step) = named.or(above).filter(completes) {
             sources[step].limits = all;
             step
@@ -60,20 +63,25 @@ pub fn attach(sources: &mut [Source], entries: &[Entry]) -> bool {
             sources[first].limits = later;
             first
         } else {
-            if let Some(ns) = own.timeout.filter(|_| all == own && labels::is_general(&owner) && !follows_backoff) {
+            if let Some(ns) =
+                own.timeout.filter(|_| all == own && labels::is_general(&owner) && !follows_backoff)
+            {
                 let has_budget = entries
                     .iter()
                     .map(|it| &it.role)
                     .chain(sources.iter().filter_map(|it| Some(&it.settled.as_ref()?.0)))
                     .any(|role| matches!(role, Role::Budget(_)));
-                sources[first].settled =
-                    Some((if has_budget { Role::Limit } else { Role::Budget(ns) }, "limit, not a step".into()));
+                sources[first].settled = Some((
+                    if has_budget { Role::Limit } else { Role::Budget(ns) },
+                    "limit, not a step".into(),
+                ));
                 has_changed = true;
             }
             continue;
         };
         for line in (first..next).filter(|line| *line != target) {
-            sources[line].settled = Some((Role::Limit, ["limit for ", &line_numbers(&[target])].concat()));
+            sources[line].settled =
+                Some((Role::Limit, ["limit for ", &line_numbers(&[target])].concat()));
             has_changed = true;
         }
     }

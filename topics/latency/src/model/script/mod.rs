@@ -1,4 +1,5 @@
-//! Gives each line of a request its role, by the grammar of `estimate::notepad`. Only steps add to the request's time.
+//! Gives each line of a request its role, by the grammar of `estimate::notepad`. Only steps add to
+//! the request's time.
 
 mod describe;
 mod doubts;
@@ -97,7 +98,9 @@ impl Script {
         entry.name = label.into();
         let mentions = self.mentions(source);
         entry.uses = mentions.iter().flat_map(|it| it.lines.clone()).collect();
-        if labels::is_budget(source) && (text.contains(char::is_numeric) || !mentions.is_empty() || !source.is_title) {
+        if labels::is_budget(source)
+            && (text.contains(char::is_numeric) || !mentions.is_empty() || !source.is_title)
+        {
             return self.budget(entry, &mentions);
         }
         if self.bare_total(entry, &mentions) || self.surcharge(entry, &mentions) {
@@ -110,20 +113,34 @@ impl Script {
         };
         // In `db: 40% of budget`, a step gets its part.
         let is_allotted = entry.uses.len() == 1 && read::share(text).is_some() && says(text, "of");
-        entry.is_allowance = entry.uses.iter().any(|line| self.entries[*line].is_allowance) && !is_allotted
+        entry.is_allowance = entry.uses.iter().any(|line| self.entries[*line].is_allowance)
+            && !is_allotted
             || labels::is_remainder(label)
             || says(label, "headroom slack") && self.is_rest_of_budget(entry);
-        let is_figure =
-            |value: &Value| !value.is_time() && (!mentions.is_empty() || source.is_assignment() && !value.is_count());
+        let is_figure = |value: &Value| {
+            !value.is_time()
+                && (!mentions.is_empty() || source.is_assignment() && !value.is_count())
+        };
         match step {
-            _ if entry.value.as_ref().is_some_and(|value| entry.is_allowance || is_figure(value)) => {
+            _ if entry
+                .value
+                .as_ref()
+                .is_some_and(|value| entry.is_allowance || is_figure(value)) =>
+            {
                 entry.set(Role::Value, "a value, not a step");
                 self.take_in(entry, &mentions);
             }
-            Ok(step) if !step.head && step.reading.operands.len() == 1 && labels::is_excluded(text) => {
+            Ok(step)
+                if !step.head && step.reading.operands.len() == 1 && labels::is_excluded(text) =>
+            {
                 entry.set(Role::Value, "not counted: off the critical path")
             }
-            Ok(step) if step.head && step.is_plain_group() && !source.has_children && source.is_above_line => {
+            Ok(step)
+                if step.head
+                    && step.is_plain_group()
+                    && !source.has_children
+                    && source.is_above_line =>
+            {
                 entry.words = "heading".into()
             }
             Ok(_)
@@ -136,10 +153,16 @@ impl Script {
             {
                 entry.name.clear();
                 entry.words = "heading".into();
-                entry.doubt = Some("This is read as a heading: to add today’s number, begin it with “1 ×”.".into());
+                entry.doubt = Some(
+                    "This is read as a heading: to add today’s number, begin it with “1 ×”.".into(),
+                );
             }
             Ok(step) => {
-                if entry.name.is_empty() && step.times == 1 && mentions.is_empty() && step.label != text {
+                if entry.name.is_empty()
+                    && step.times == 1
+                    && mentions.is_empty()
+                    && step.label != text
+                {
                     entry.name.clone_from(&step.label);
                 }
                 if step.reading.known.is_some() && read::after_label(text) == 0 {
@@ -182,7 +205,8 @@ impl Script {
                 } else if let Some(first) = first {
                     entry.set(
                         Role::Limit,
-                        &["limit, not checked: ", &line_numbers(&[first]), " is the budget"].concat(),
+                        &["limit, not checked: ", &line_numbers(&[first]), " is the budget"]
+                            .concat(),
                     );
                     if self.entries[first].name == entry.name {
                         entry.role = Role::Faulty(Problem::new(
@@ -211,23 +235,34 @@ impl Script {
         }
         let is_alternative = |other: &Entry| {
             let shared = entry.uses.iter().filter(|line| {
-                other.uses.contains(line) && self.entries[**line].value.as_ref().is_some_and(Value::is_time)
+                other.uses.contains(line)
+                    && self.entries[**line].value.as_ref().is_some_and(Value::is_time)
             });
             other.step().is_some() && shared.count() > 1
         };
-        let alternative = self.entries.iter().position(is_alternative).filter(|line| !entry.uses.contains(line));
+        let alternative =
+            self.entries.iter().position(is_alternative).filter(|line| !entry.uses.contains(line));
         self.take_in(entry, mentions);
-        if let Some(line) = alternative.or(entry.uses.iter().copied().find(|line| self.entries[*line].step().is_some()))
+        if let Some(line) = alternative.or(entry
+            .uses
+            .iter()
+            .copied()
+            .find(|line| self.entries[*line].step().is_some()))
         {
             entry.doubt = Some(
-                ["This is added to ", &line_numbers(&[line]), ": if it is the whole request, begin it with “total =”."]
-                    .concat(),
+                [
+                    "This is added to ",
+                    &line_numbers(&[line]),
+                    ": if it is the whole request, begin it with “total =”.",
+                ]
+                .concat(),
             );
         }
         self.take_in_copied_times(entry);
     }
 
-    /// The lines that a step is calculated from are no steps themselves. A labelled step may use another, though.
+    /// The lines that a step is calculated from are no steps themselves. A labelled step may use
+    /// another, though.
     fn take_in(&mut self, entry: &Entry, mentions: &[Mention]) {
         let words = ["value, used in ", &line_numbers(&[self.entries.len()])].concat();
         let is_formula = entry.source.layout == Layout::Continuation

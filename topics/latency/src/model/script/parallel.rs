@@ -1,4 +1,5 @@
-//! Neighbouring lines that end with `(parallel)`. Their times are fixed, so only the slowest is a step.
+//! Neighbouring lines that end with `(parallel)`. Their times are fixed, so only the slowest is a
+//! step.
 
 use super::{Role, Script, Source};
 use crate::model::numbers::NumberSet;
@@ -10,7 +11,11 @@ fn mark_of(source: &Source) -> Option<(usize, &str)> {
     let (step, mark) = source.text.rsplit_once(['(', ',']).filter(|_| source.settled.is_none())?;
     let (mark, partner) = mark.split_once(" with ").unwrap_or((mark, ""));
     let is_mark = says(mark, PARALLEL) && says_only(mark, &[PARALLEL, "in runs"].join(" "));
-    if is_mark && is_fixed(step.trim_end(), source.numbers) { Some((step.trim_end().len(), partner)) } else { None }
+    if is_mark && is_fixed(step.trim_end(), source.numbers) {
+        Some((step.trim_end().len(), partner))
+    } else {
+        None
+    }
 }
 
 fn is_fixed(text: &str, numbers: NumberSet) -> bool {
@@ -41,8 +46,10 @@ impl Script {
         let first = self.entries.iter().rposition(|it| !it.source.overlaps_above)?;
         let [earlier, later] = self.steps(first..self.entries.len())[..] else { return None };
         let time = |line: usize| Some(self.entries[line].value.as_ref()?.amount);
-        let (faster, slower) = if time(earlier)? < time(later)? { (earlier, later) } else { (later, earlier) };
-        self.entries[faster].set(Role::Value, &["in parallel with ", &line_numbers(&[slower])].concat());
+        let (faster, slower) =
+            if time(earlier)? < time(later)? { (earlier, later) } else { (later, earlier) };
+        self.entries[faster]
+            .set(Role::Value, &["in parallel with ", &line_numbers(&[slower])].concat());
         Some(())
     }
 }

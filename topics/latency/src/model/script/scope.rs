@@ -10,12 +10,18 @@ impl Script {
     pub(super) fn mentions(&self, source: &Source) -> Vec<Mention> {
         let text = source.text.as_str();
         // Lines are counted from the end, so that the latest one with a name wins.
-        let named = self.entries.iter().rev().zip(0..).filter(|(it, _)| it.name.contains(char::is_alphabetic));
+        let named = self
+            .entries
+            .iter()
+            .rev()
+            .zip(0..)
+            .filter(|(it, _)| it.name.contains(char::is_alphabetic));
         let names = Names::new(&Vec::from_iter(named.map(|(it, back)| (it.name.as_str(), back))));
         let lookup = |start: usize| {
             let rest = &text[start..];
             let word = rest.split(|letter: char| !letter.is_alphanumeric()).next()?;
-            let plural = || names.at_start(word.strip_suffix('s')?).map(|(back, _)| (back, word.len()));
+            let plural =
+                || names.at_start(word.strip_suffix('s')?).map(|(back, _)| (back, word.len()));
             let name = names
                 .at_start(rest)
                 .or_else(plural)
@@ -25,13 +31,17 @@ impl Script {
                 .iter()
                 .position(|it| matches!(it.role, Role::Budget(_)))
                 .filter(|_| word.eq_ignore_ascii_case("budget"));
-            let (reference, length) =
-                name.or(Reference::at_start(rest)).or(budget.map(|line| (Reference::Line(line), word.len())))?;
+            let (reference, length) = name
+                .or(Reference::at_start(rest))
+                .or(budget.map(|line| (Reference::Line(line), word.len())))?;
             let mention = self.mention(reference, start..start + length, source);
-            let is_label =
-                |line: &usize| self.entries[*line].step().is_some() && !self.entries[*line].source.is_assignment();
+            let is_label = |line: &usize| {
+                self.entries[*line].step().is_some() && !self.entries[*line].source.is_assignment()
+            };
             Some(Mention {
-                is_variable: name.is_none() || source.is_assignment() || !mention.lines.iter().any(is_label),
+                is_variable: name.is_none()
+                    || source.is_assignment()
+                    || !mention.lines.iter().any(is_label),
                 ..mention
             })
         };
@@ -39,19 +49,28 @@ impl Script {
         if source.layout == Layout::Continuation {
             // A time that is added is simply the next step, unless it goes on from a value.
             let adds = text.starts_with(['+', 'p']);
-            let reference =
-                if adds || text.starts_with(['-', '−', 'm']) { Reference::Total } else { Reference::Previous };
-            let is_below_value = self
-                .entries
-                .last()
-                .is_some_and(|it| it.step().is_none() && !matches!(it.role, Role::Total(_)) && it.value.is_some());
+            let reference = if adds || text.starts_with(['-', '−', 'm']) {
+                Reference::Total
+            } else {
+                Reference::Previous
+            };
+            let is_below_value = self.entries.last().is_some_and(|it| {
+                it.step().is_none() && !matches!(it.role, Role::Total(_)) && it.value.is_some()
+            });
             if !adds || read::share(text).is_some() {
                 found.insert(
                     0,
-                    self.mention(if is_below_value { Reference::Previous } else { reference }, 0..0, source),
+                    self.mention(
+                        if is_below_value { Reference::Previous } else { reference },
+                        0..0,
+                        source,
+                    ),
                 );
             }
-        } else if found.is_empty() && source.is_surcharge() && !self.steps(0..self.entries.len()).is_empty() {
+        } else if found.is_empty()
+            && source.is_surcharge()
+            && !self.steps(0..self.entries.len()).is_empty()
+        {
             found.push(self.mention(Reference::Total, 0..0, source));
         }
         found
@@ -59,7 +78,9 @@ impl Script {
 
     fn mention(&self, reference: Reference, span: Range<usize>, source: &Source) -> Mention {
         let end = self.entries.len();
-        let is_sibling = |it: &Entry| !matches!(it.role, Role::Text | Role::Limit) && it.source.indent <= source.indent;
+        let is_sibling = |it: &Entry| {
+            !matches!(it.role, Role::Text | Role::Limit) && it.source.indent <= source.indent
+        };
         let is_added = |it: &Entry| it.source.layout == Layout::Continuation && it.step().is_some();
         let range = match reference {
             Reference::Total | Reference::Subtotal => self.start_of_sum(reference, source)..end,
@@ -131,7 +152,11 @@ impl Script {
             return path.at(0.5).map(Value::fixed);
         }
         Value::in_series(
-            &entries.iter().filter_map(Entry::step).map(|step| step.value.as_ref()).collect::<Option<Vec<_>>>()?,
+            &entries
+                .iter()
+                .filter_map(Entry::step)
+                .map(|step| step.value.as_ref())
+                .collect::<Option<Vec<_>>>()?,
         )
     }
 }

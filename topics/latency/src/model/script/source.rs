@@ -1,4 +1,5 @@
-//! Prepares the lines of a request: their nesting, and their text without bullets, remarks and table cells.
+//! Prepares the lines of a request: their nesting, and their text without bullets, remarks and
+//! table cells.
 
 use super::{Role, labels};
 use crate::model::numbers::NumberSet;
@@ -41,7 +42,8 @@ impl Source {
     fn new(typed: &str, layout: Layout, lines: &[&str]) -> Source {
         let trimmed = typed.trim().trim_start_matches('\u{feff}');
         let body = if layout == Layout::Continuation { trimmed } else { without_bullet(trimmed) };
-        let body = body.strip_prefix("->").unwrap_or(body).trim_start_matches(['→', '├', '└', '─', ' ']);
+        let body =
+            body.strip_prefix("->").unwrap_or(body).trim_start_matches(['→', '├', '└', '─', ' ']);
         let spaces = typed.chars().take_while(|it| it.is_whitespace());
         let mut source = Source {
             typed: typed.into(),
@@ -58,7 +60,9 @@ impl Source {
             source = Source { text, start: None, unused_columns: unused.join(", "), ..source };
         }
         if let Some(unit) = source.named_unit()
-            && source.text[read::after_label(&source.text)..].chars().all(|it| it.is_numeric() || " ~.,".contains(it))
+            && source.text[read::after_label(&source.text)..]
+                .chars()
+                .all(|it| it.is_numeric() || " ~.,".contains(it))
             && source.text.ends_with(char::is_numeric)
         {
             source.text = [&source.text, " ", unit].concat();
@@ -69,7 +73,8 @@ impl Source {
     /// The unit in a label such as `delay_ms` or `db (ms)`.
     pub(super) fn named_unit(&self) -> Option<&'static str> {
         let label = Some(self).filter(|it| it.text.len() <= MOST_WIDE)?.label();
-        let last = words(label).skip(1).last().filter(|_| !says(label, "per") && !label.contains('/'))?;
+        let last =
+            words(label).skip(1).last().filter(|_| !says(label, "per") && !label.contains('/'))?;
         ["ns", "us", "µs", "ms", "sec", "seconds"].into_iter().find(|unit| *unit == last)
     }
 
@@ -77,15 +82,24 @@ impl Source {
     pub(super) fn label(&self) -> &str {
         let text = self.text.as_str();
         let begins_value = |(at, letter): &(usize, char)| {
-            let begins_word = !text[..*at].ends_with(|it: char| it.is_alphanumeric() || "-_./".contains(it));
-            let is_url = text[*at..].strip_prefix('/').is_some_and(|rest| rest.starts_with(char::is_alphabetic));
+            let begins_word =
+                !text[..*at].ends_with(|it: char| it.is_alphanumeric() || "-_./".contains(it));
+            let is_url = text[*at..]
+                .strip_prefix('/')
+                .is_some_and(|rest| rest.starts_with(char::is_alphabetic));
             begins_word && !is_url && (letter.is_numeric() || "+*×/-−<~".contains(*letter))
         };
         let bold = text.len() - text.strip_prefix("**").unwrap_or(text).len();
-        let end =
-            read::after_label(text).checked_sub(1).or(text.char_indices().skip(bold).find(begins_value).map(|it| it.0));
-        let label = text[..end.unwrap_or(text.len())].trim_matches([' ', '\t', '*', '|', '(', ':', '.', '`', '≈']);
-        if label.split_once('(').is_some_and(|(name, _)| !name.ends_with(' ')) || text.starts_with('(') {
+        let end = read::after_label(text).checked_sub(1).or(text
+            .char_indices()
+            .skip(bold)
+            .find(begins_value)
+            .map(|it| it.0));
+        let label = text[..end.unwrap_or(text.len())]
+            .trim_matches([' ', '\t', '*', '|', '(', ':', '.', '`', '≈']);
+        if label.split_once('(').is_some_and(|(name, _)| !name.ends_with(' '))
+            || text.starts_with('(')
+        {
             ""
         } else {
             label
@@ -95,7 +109,8 @@ impl Source {
     /// As in `+ 20%` and `headroom 20%`.
     pub(super) fn is_surcharge(&self) -> bool {
         let is_added = self.layout == Layout::Continuation && self.text.starts_with(['+', 'p']);
-        read::share(&self.text).is_some() && (is_added || !self.is_variable && labels::is_surcharge(&self.text))
+        read::share(&self.text).is_some()
+            && (is_added || !self.is_variable && labels::is_surcharge(&self.text))
     }
 
     pub fn is_assignment(&self) -> bool {
@@ -137,13 +152,22 @@ pub fn all(text: &str, numbers: NumberSet) -> Vec<Source> {
             Some(percentiles::Role::LaterRow | percentiles::Role::Skipped) => Some(Role::Text),
             _ if index >= MOST_LINES => fault("a path has 60 lines at most: this one is not read"),
             _ if source.typed.len() > MOST_WIDE => fault("a line has 2,000 characters at most"),
-            Some(percentiles::Role::Summary) => fault("this summary has no percentiles: “wrk --latency” prints them"),
-            Some(percentiles::Role::Table(known)) => Some(Role::Step(Box::new(Step::measured(known.clone())))),
+            Some(percentiles::Role::Summary) => {
+                fault("this summary has no percentiles: “wrk --latency” prints them")
+            }
+            Some(percentiles::Role::Table(known)) => {
+                Some(Role::Step(Box::new(Step::measured(known.clone()))))
+            }
             None => None,
         };
         let is_skipped = matches!(printed.get(index), Some(Some(percentiles::Role::Skipped)));
-        let skips_number = is_skipped && source.text.contains(char::is_numeric) && !source.text.starts_with('#');
-        let words = if skips_number { "not used: beside a load test, only its percentiles count" } else { "" };
+        let skips_number =
+            is_skipped && source.text.contains(char::is_numeric) && !source.text.starts_with('#');
+        let words = if skips_number {
+            "not used: beside a load test, only its percentiles count"
+        } else {
+            ""
+        };
         source.settled = role.map(|role| (role, words.into()));
         let has_bullet = without_bullet(lines[index].trim()) != lines[index].trim();
         if layout == Layout::Continuation {
@@ -154,14 +178,16 @@ pub fn all(text: &str, numbers: NumberSet) -> Vec<Source> {
             head_indent = Some(source.indent).filter(|_| source.text.ends_with(':'));
         }
         source.is_above_time = lines.get(index + 1).is_some_and(has_time);
-        source.is_title = !has_bullet && sources.last().is_none_or(|above| above.layout == Layout::Blank);
+        source.is_title =
+            !has_bullet && sources.last().is_none_or(|above| above.layout == Layout::Blank);
         source.is_variable = source.settled.is_none()
             && !source.label().is_empty()
             && lines[index + 1..].iter().any(|it| it.contains(source.label()));
         sources.push(source);
     }
     let mut below = None;
-    for source in sources.iter_mut().rev().filter(|it| !matches!(it.settled, Some((Role::Text, _)))) {
+    for source in sources.iter_mut().rev().filter(|it| !matches!(it.settled, Some((Role::Text, _))))
+    {
         source.is_above_line = below.is_some();
         source.is_title &= below.is_some();
         source.has_children = below > Some(source.indent);

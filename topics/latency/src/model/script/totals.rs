@@ -26,7 +26,9 @@ impl Script {
         let is_bare = !text.contains(['+', '×', '/'])
             && !text.contains(" * ")
             && !text.contains(" - ")
-            && !text.split(' ').any(|word| word.contains(char::is_numeric) && !word.starts_with(char::is_alphabetic))
+            && !text.split(' ').any(|word| {
+                word.contains(char::is_numeric) && !word.starts_with(char::is_alphabetic)
+            })
             && !entry.source.has_children;
         let is_alias = matches!(mentions, [only] if only.reference.is_sum());
         let Some(sum) = labels::sum(text)
@@ -43,18 +45,26 @@ impl Script {
         has_steps
     }
 
-    /// A total with a time is checked against the steps. One with a formula replaces them if it differs.
+    /// A total with a time is checked against the steps. One with a formula replaces them if it
+    /// differs.
     pub(super) fn stated_total(&mut self, entry: &mut Entry, mentions: &[Mention]) -> bool {
-        let named = if entry.source.text.starts_with('=') { Some(Reference::Total) } else { labels::sum(&entry.name) };
-        let is_among_variables =
-            !mentions.is_empty() && self.entries.iter().all(|it| it.step().is_none() || it.source.is_assignment());
+        let named = if entry.source.text.starts_with('=') {
+            Some(Reference::Total)
+        } else {
+            labels::sum(&entry.name)
+        };
+        let is_among_variables = !mentions.is_empty()
+            && self.entries.iter().all(|it| it.step().is_none() || it.source.is_assignment());
         let named = named.or(Some(Reference::Total).filter(|_| {
-            is_among_variables && labels::is_result(&entry.name) && entry.uses.len() > 1 && !entry.source.is_above_line
+            is_among_variables
+                && labels::is_result(&entry.name)
+                && entry.uses.len() > 1
+                && !entry.source.is_above_line
         }));
         let is_likely = Reference::in_label(&entry.name).is_some();
         let end = self.entries.len();
-        let starts =
-            [named.unwrap_or(Reference::Total), Reference::Subtotal].map(|sum| self.start_of_sum(sum, &entry.source));
+        let starts = [named.unwrap_or(Reference::Total), Reference::Subtotal]
+            .map(|sum| self.start_of_sum(sum, &entry.source));
         let steps = self.steps(starts[0]..end);
         let repeats_steps = entry.step().is_some_and(|step| step.reading.operands.len() > 1)
             && steps.len() > 1
@@ -62,30 +72,42 @@ impl Script {
             && entry.source.label().is_empty();
         // As in “that’s 50 ms” below steps that have names.
         let is_nameless = |it: &Entry| {
-            labels::is_general(&it.source.text) && !says(&it.source.text, "client user request response a")
+            labels::is_general(&it.source.text)
+                && !says(&it.source.text, "client user request response a")
         };
-        let concludes =
-            steps.len() > 1 && is_nameless(entry) && !steps.iter().any(|line| is_nameless(&self.entries[*line]));
-        if named.is_none() && !is_likely && !concludes && !repeats_steps || steps.is_empty() || entry.value.is_none() {
+        let concludes = steps.len() > 1
+            && is_nameless(entry)
+            && !steps.iter().any(|line| is_nameless(&self.entries[*line]));
+        if named.is_none() && !is_likely && !concludes && !repeats_steps
+            || steps.is_empty()
+            || entry.value.is_none()
+        {
             return false;
         }
         let test = if mentions.is_empty() && !repeats_steps { agrees } else { is_same };
-        let calculates = !mentions.is_empty() || entry.step().is_some_and(|step| step.reading.operands.len() > 1);
-        if let Some(first) =
-            starts.into_iter().find(|first| agree(entry.value.as_ref(), self.time_of(*first..end).as_ref(), test))
+        let calculates = !mentions.is_empty()
+            || entry.step().is_some_and(|step| step.reading.operands.len() > 1);
+        if let Some(first) = starts
+            .into_iter()
+            .find(|first| agree(entry.value.as_ref(), self.time_of(*first..end).as_ref(), test))
         {
             self.sum_up(entry, first);
             self.take_in(entry, mentions);
         } else if named.is_none() {
             if is_likely && mentions.is_empty() {
-                entry.doubt =
-                    Some("This is added like any other step: call it “total” if it is the sum of the others.".into());
+                entry.doubt = Some(
+                    "This is added like any other step: call it “total” if it is the sum of the \
+                     others."
+                        .into(),
+                );
             }
             return false;
         } else if calculates {
             for line in steps {
-                self.entries[line]
-                    .set(Role::Value, &["not counted: ", &line_numbers(&[end]), " is the total"].concat());
+                self.entries[line].set(
+                    Role::Value,
+                    &["not counted: ", &line_numbers(&[end]), " is the total"].concat(),
+                );
                 self.entries[line].doubt = None;
             }
             self.take_in(entry, mentions);
@@ -97,12 +119,15 @@ impl Script {
         true
     }
 
-    /// Makes `+ 20%` a step of its own, so that the steps above keep their bars. Returns whether it is one.
+    /// Makes `+ 20%` a step of its own, so that the steps above keep their bars. Returns whether it
+    /// is one.
     pub(super) fn surcharge(&self, entry: &mut Entry, mentions: &[Mention]) -> bool {
         let source = &entry.source;
         let ([base], Some(share)) = (mentions, read::share(&source.text)) else { return false };
         let is_added = source.is_surcharge() && base.span.is_empty() && base.reference.is_sum();
-        let Some(ns) = base.value.as_ref().and_then(Value::fixed_ns).filter(|_| is_added) else { return false };
+        let Some(ns) = base.value.as_ref().and_then(Value::fixed_ns).filter(|_| is_added) else {
+            return false;
+        };
         let mut step = Step::fixed(&source.text, ns * share.amount);
         step.reading.words = [&share.shown, " of the ", &time(ns), " above"].concat();
         entry.value.clone_from(&step.value);
@@ -110,10 +135,14 @@ impl Script {
         true
     }
 
-    /// `0.9 × 2 ms + 0.1 × 50 ms` takes in the lines that gave those times, as `3 × 50 ms` does with `RTT 50 ms`.
+    /// `0.9 × 2 ms + 0.1 × 50 ms` takes in the lines that gave those times, as `3 × 50 ms` does
+    /// with `RTT 50 ms`.
     pub(super) fn take_in_copied_times(&mut self, entry: &Entry) {
         let text = &entry.source.text;
-        if entry.step().is_none_or(|step| step.reading.operands.len() < 2 || step.attempts.is_some()) {
+        if entry
+            .step()
+            .is_none_or(|step| step.reading.operands.len() < 2 || step.attempts.is_some())
+        {
             return;
         }
         let mut origins: Vec<usize> = Vec::new();
@@ -133,7 +162,10 @@ impl Script {
         let words = ["value, used in ", &line_numbers(&[self.entries.len()])].concat();
         for line in origins {
             let origin = &mut self.entries[line];
-            if is_summary || origin.name.eq_ignore_ascii_case("rtt") || says(&origin.source.text, "per each") {
+            if is_summary
+                || origin.name.eq_ignore_ascii_case("rtt")
+                || says(&origin.source.text, "per each")
+            {
                 origin.value = read::times(&origin.source.text).pop().map(Value::fixed);
                 origin.set(Role::Value, &words);
             }
@@ -162,7 +194,13 @@ impl Script {
 fn objection(stated: Option<&Value>, sum: Option<&Value>) -> Option<String> {
     match sum.and_then(Value::fixed_ns) {
         Some(_) if agree(stated, sum, agrees) => None,
-        Some(ns) => Some(["The steps add up to ", &time(ns), ", not ", &time(stated?.amount * SECOND), "."].concat()),
-        None => Some("This time is not used: the steps vary, so compare it with the median and p99 below.".into()),
+        Some(ns) => Some(
+            ["The steps add up to ", &time(ns), ", not ", &time(stated?.amount * SECOND), "."]
+                .concat(),
+        ),
+        None => Some(
+            "This time is not used: the steps vary, so compare it with the median and p99 below."
+                .into(),
+        ),
     }
 }

@@ -15,7 +15,10 @@ use sketch::{Area, Place, Sketch, Style, Text};
 fn segments(leg: &Leg, reading: &Reading) -> Option<(f64, String)> {
     if let Some(repetition) = reading.repetition {
         let is_fixed = matches!(leg.time, Some(Distribution::Fixed(_)));
-        return Some((repetition.count, if is_fixed { time(repetition.each_ns) } else { String::new() }));
+        return Some((
+            repetition.count,
+            if is_fixed { time(repetition.each_ns) } else { String::new() },
+        ));
     }
     let bytes = reading.transfer?.bytes;
     let unit = libm::pow(10.0, libm::floor(libm::log10(bytes))).max(1.0);
@@ -23,7 +26,13 @@ fn segments(leg: &Leg, reading: &Reading) -> Option<(f64, String)> {
 }
 
 /// Draws each attempt, joined by a line for each backoff. Returns whether there were several.
-pub fn draw_attempts(sketch: &mut Sketch, bar: Area, leg: &Leg, share: Share, colour: Token) -> bool {
+pub fn draw_attempts(
+    sketch: &mut Sketch,
+    bar: Area,
+    leg: &Leg,
+    share: Share,
+    colour: Token,
+) -> bool {
     let attempts = leg
         .attempts
         .as_ref()
@@ -34,7 +43,11 @@ pub fn draw_attempts(sketch: &mut Sketch, bar: Area, leg: &Leg, share: Share, co
         return false;
     }
     let width = |ns: f64| bar.w * (ns / share.took) as f32;
-    sketch.line_behind_labels(bar.left_middle(), bar.right_middle(), Style::line(colour, THIN).dashed());
+    sketch.line_behind_labels(
+        bar.left_middle(),
+        bar.right_middle(),
+        Style::line(colour, THIN).dashed(),
+    );
     for (start, took) in attempts {
         let piece = Area { x: bar.x + width(start), w: (width(took) - THIN).max(THIN), ..bar };
         sketch.rect(piece, THICK, Style::filled(colour));
@@ -55,7 +68,8 @@ pub fn draw(sketch: &mut Sketch, bar: Area, leg: &Leg, reading: &Reading, share:
         return;
     }
     let visible = 1.0..=f64::from(bar.w / NARROWEST_PIECE_PX);
-    let Some((count, label)) = segments(leg, reading).filter(|(count, _)| visible.contains(count)) else {
+    let Some((count, label)) = segments(leg, reading).filter(|(count, _)| visible.contains(count))
+    else {
         return sketch.rect(bar, THICK, Style::filled(colour));
     };
     let width = bar.w / count as f32;

@@ -1,4 +1,5 @@
-//! The waterfall of the worksheet. If it is high enough, each row is level with its line in the editor.
+//! The waterfall of the worksheet. If it is high enough, each row is level with its line in the
+//! editor.
 
 pub(super) mod bar;
 mod note;
@@ -57,22 +58,36 @@ impl Layout {
             return None;
         }
         let has_icons = sketch.size != Size::Phone;
-        Some(Layout { note: axis.top_part(0.0), axis, body, total, lines: Vec::from_iter(0..count), has_icons })
+        Some(Layout {
+            note: axis.top_part(0.0),
+            axis,
+            body,
+            total,
+            lines: Vec::from_iter(0..count),
+            has_icons,
+        })
     }
 
     /// Rows for steps and errors only.
     fn compact(sketch: &Sketch, whole: Area, world: &World) -> Option<Layout> {
         let lines = &world.setup.path.lines;
-        let drawn = lines.iter().enumerate().filter(|(_, line)| matches!(line.kind, Kind::Step | Kind::Faulty(_)));
+        let drawn = lines
+            .iter()
+            .enumerate()
+            .filter(|(_, line)| matches!(line.kind, Kind::Step | Kind::Faulty(_)));
         let lines = Vec::from_iter(drawn.map(|(index, _)| index));
         let least = LOWEST_ROW * sketch.em * lines.len() as f32;
         let tracks = [
-            sketch.note_row(note::LINES).optional().only_if(note::words(world, sketch.size).is_some()),
+            sketch
+                .note_row(note::LINES)
+                .optional()
+                .only_if(note::words(world, sketch.size).is_some()),
             sketch.lines(1),
             Track::rest().at_least(least),
             Track::fixed(LOW_TOTAL * sketch.em),
         ];
-        let [note, axis, body, total] = whole.in_row(sketch.stage()).rows(sketch.space.medium, tracks);
+        let [note, axis, body, total] =
+            whole.in_row(sketch.stage()).rows(sketch.space.medium, tracks);
         let fits = body.h + HAIRLINE >= least && total.bottom() <= whole.bottom();
         fits.then_some(Layout { note, axis, body, total, lines, has_icons: false })
     }
@@ -141,16 +156,25 @@ impl Rows<'_> {
     fn draw_axis(&self, sketch: &mut Sketch) {
         let most = (self.plot.w / (CLOSEST_TICKS * sketch.em)).max(3.0);
         let step = round_step(self.end_ns / f64::from(most));
-        for ns in (0..=most as u32).map(|tick| f64::from(tick) * step).filter(|ns| *ns <= self.end_ns) {
+        for ns in
+            (0..=most as u32).map(|tick| f64::from(tick) * step).filter(|ns| *ns <= self.end_ns)
+        {
             let top = Point::new(self.x(ns), self.plot.y);
             sketch.line(top, top.down(self.plot.h), Style::line(faded(Token::Line), HAIRLINE));
             let words = if ns > 0.0 { time(ns) } else { "0".into() };
-            sketch.label(Text::soft(&words).optional(), Place::at(Point::new(top.x, self.layout.axis.middle().y)));
+            sketch.label(
+                Text::soft(&words).optional(),
+                Place::at(Point::new(top.x, self.layout.axis.middle().y)),
+            );
         }
         let setup = &self.frame.world.setup;
         if let Some((ns, _)) = setup.path.budget.filter(|(ns, _)| *ns <= self.end_ns) {
             let top = Point::new(self.x(ns), self.plot.y);
-            sketch.line_behind_labels(top, top.down(self.plot.h), Style::line(budget_colour(setup), THIN).dashed());
+            sketch.line_behind_labels(
+                top,
+                top.down(self.plot.h),
+                Style::line(budget_colour(setup), THIN).dashed(),
+            );
         }
     }
 
@@ -171,15 +195,22 @@ impl Rows<'_> {
                 }
                 (Some(Line { kind: Kind::Budget(ns), .. }), _) => {
                     let beyond = if *ns > self.end_ns { " →" } else { "" };
-                    let words = Text::name(&["budget ", &exact_time(*ns), beyond].concat()).ink(budget_colour(setup));
-                    row.used = Some(caption(sketch, area, Area { x: self.x(*ns), w: 0.0, ..area }, words));
+                    let words = Text::name(&["budget ", &exact_time(*ns), beyond].concat())
+                        .ink(budget_colour(setup));
+                    row.used =
+                        Some(caption(sketch, area, Area { x: self.x(*ns), w: 0.0, ..area }, words));
                 }
                 _ => {}
             }
             if let Some(bar) = row.bar {
-                let follows = |end: &Point| (end.x - bar.x).abs() <= THINNEST_PX && bar.y - end.y < area.h;
+                let follows =
+                    |end: &Point| (end.x - bar.x).abs() <= THINNEST_PX && bar.y - end.y < area.h;
                 if let Some(end) = last_end.filter(follows) {
-                    sketch.line(Point::new(bar.x, end.y), bar.top_left(), Style::line(WIRE, HAIRLINE));
+                    sketch.line(
+                        Point::new(bar.x, end.y),
+                        bar.top_left(),
+                        Style::line(WIRE, HAIRLINE),
+                    );
                 }
                 last_end = Some(bar.bottom_right());
             }
@@ -197,7 +228,8 @@ impl Rows<'_> {
         let band = row.area.flattened_to((0.72 * row.area.h).min(THICKEST_BAR * sketch.em));
         let (upper, lower) = band.split_bottom(if varies { SLOW_SHARE * band.h } else { 0.0 });
         let typical = (times.usual.ran > 0.0).then_some(self.span(upper, times.usual));
-        let slow = (varies && times.tail.ran > 0.0).then_some(self.span(lower.moved(0.0, HAIRLINE), times.tail));
+        let slow = (varies && times.tail.ran > 0.0)
+            .then_some(self.span(lower.moved(0.0, HAIRLINE), times.tail));
         if let Some(area) = typical {
             bar::draw(sketch, area, leg, &world.setup.readings[leg.line], times.usual);
         }
@@ -211,7 +243,11 @@ impl Rows<'_> {
         if let Some(site) = leg.site().filter(|_| self.layout.has_icons) {
             let radius = (ICON_RADIUS * sketch.em).min(row.area.h / 2.0);
             let centre = used.left_middle().left(radius + sketch.space.medium);
-            Lens { centre, radius, site, user: world.setup.settings.user }.draw(sketch, Motion::Unknown, false);
+            Lens { centre, radius, site, user: world.setup.settings.user }.draw(
+                sketch,
+                Motion::Unknown,
+                false,
+            );
             used = used.union(Area::of_disc(centre, radius));
         }
         let share = times.usual.counts / world.setup.outcome().median;
@@ -223,7 +259,8 @@ impl Rows<'_> {
             _ => whole_percent(share),
         };
         let label = world.setup.short_label(&leg.label, MOST_LETTERS);
-        let name = sketch.clipped_among(&label, &world.setup.labels(), row.area.w / 2.0, &Text::name);
+        let name =
+            sketch.clipped_among(&label, &world.setup.labels(), row.area.w / 2.0, &Text::name);
         let words = name.ink(colour).then(Text::soft(&remark).optional());
         used = caption(sketch, row.area.moved(0.0, -lower.h / 2.0), used, words);
         row.used = Some(slow.map_or(used, |slow| used.union(slow)));
@@ -241,7 +278,9 @@ impl Rows<'_> {
         let (upper, lower) = band.split_bottom(if varies { SLOW_SHARE * band.h } else { 0.0 });
         let until = |ns: f64| Share { took: ns, ..Share::default() };
         sketch.rect(self.span(upper, until(outcome.median)), THIN, Style::filled(Token::Soft));
-        if let Some((baseline, label)) = world.baseline().filter(|(it, _)| it.outcome().p99 != outcome.p99) {
+        if let Some((baseline, label)) =
+            world.baseline().filter(|(it, _)| it.outcome().p99 != outcome.p99)
+        {
             let [_, ns] = costs::shown_times(baseline);
             let label = [label, if baseline.path.varies() { ", p99" } else { "" }].concat();
             change::draw_baseline(sketch, band.grown(THIN), self.x(ns), &label, ns);
@@ -252,8 +291,9 @@ impl Rows<'_> {
         if varies {
             let slow = self.span(lower.moved(0.0, HAIRLINE), until(outcome.p99));
             sketch.rect(slow, THIN, Style::filled(faded(Token::Soft)));
-            let key =
-                |long: &str, short: &str, value: String| Text::soft(long).or(short).then(Text::name(&value).small());
+            let key = |long: &str, short: &str, value: String| {
+                Text::soft(long).or(short).then(Text::name(&value).small())
+            };
             let typical = key("thick bars: a typical request,", "thick: p50", costs::median(world));
             sketch.label(typical, Place::left_in(words.column(0, 2)));
             let slow = key("thin bars: a slow one (p99),", "thin: p99", costs::p99(world));
@@ -264,7 +304,8 @@ impl Rows<'_> {
             let style = Style::filled(leg.row_colour()).outlined(Token::Card, THIN);
             sketch.rect(self.span(upper, times.usual), THIN, style);
         }
-        let waits = Text::soft("the user waits").then(Text::name(&costs::calculated(outcome.median)).small());
+        let waits = Text::soft("the user waits")
+            .then(Text::name(&costs::calculated(outcome.median)).small());
         sketch.label(waits, Place::left_in(words));
     }
 }

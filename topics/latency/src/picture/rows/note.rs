@@ -29,7 +29,11 @@ pub fn words(world: &World, size: Size) -> Option<(usize, [String; LINES])> {
     }
     let took = |leg: &Leg| outcome.rows.get(leg.line).map_or(0.0, |row| row.usual.took);
     // Only the outermost steps add up to the request.
-    let longest = setup.legs.iter().filter(|leg| leg.depth == 0).max_by(|a, b| took(a).total_cmp(&took(b)))?;
+    let longest = setup
+        .legs
+        .iter()
+        .filter(|leg| leg.depth == 0)
+        .max_by(|a, b| took(a).total_cmp(&took(b)))?;
     let ns = took(longest);
     if ns <= 0.0 || setup.legs.iter().any(|leg| took(leg) > ns) {
         return None;
@@ -37,7 +41,9 @@ pub fn words(world: &World, size: Size) -> Option<(usize, [String; LINES])> {
     let reading = setup.readings.get(longest.line)?;
     let (change, factor) = match (reading.transfer, reading.repetition) {
         (Some(_), _) => ("At 10 × the bandwidth: ", BANDWIDTH_FACTOR),
-        (_, Some(repetition)) if !longest.is_parallel() => ("If all could run at once: ", repetition.count),
+        (_, Some(repetition)) if !longest.is_parallel() => {
+            ("If all could run at once: ", repetition.count)
+        }
         _ => ("Twice as fast, it would take ", 2.0),
     };
     let faster = ns / factor;
@@ -49,28 +55,38 @@ pub fn words(world: &World, size: Size) -> Option<(usize, [String; LINES])> {
 /// The free part of a row that is nearest to the bar, among those that are wide enough.
 fn free_room(rows: &[DrawnRow], bar: Area, width: f32, gap: f32) -> Option<Area> {
     let beside_shapes = |row: &DrawnRow| match row.used {
-        Some(used) => {
-            [row.area.left_part(used.x - row.area.x - gap), row.area.right_part(row.area.right() - used.right() - gap)]
-        }
+        Some(used) => [
+            row.area.left_part(used.x - row.area.x - gap),
+            row.area.right_part(row.area.right() - used.right() - gap),
+        ],
         None => [row.area; 2],
     };
     let x = bar.middle().x;
-    let rooms =
-        rows.iter().flat_map(beside_shapes).filter(|room| room.w >= width && (room.x..room.right()).contains(&x));
+    let rooms = rows
+        .iter()
+        .flat_map(beside_shapes)
+        .filter(|room| room.w >= width && (room.x..room.right()).contains(&x));
     rooms.min_by_key(|room| (room.middle().y - bar.y).abs() as u32)
 }
 
 /// Writes the note in `band`, or between the rows if that is empty.
 pub(super) fn draw(sketch: &mut Sketch, world: &World, band: Area, rows: &[DrawnRow]) {
     let Some((line, [head, second, third])) = words(world, sketch.size) else { return };
-    let Some(bar) = rows.iter().find(|row| row.line == line).and_then(|row| row.bar) else { return };
-    let text = Text::note(&head).bold().over(Text::note(&second)).over(Text::note(&third)).optional();
+    let Some(bar) = rows.iter().find(|row| row.line == line).and_then(|row| row.bar) else {
+        return;
+    };
+    let text =
+        Text::note(&head).bold().over(Text::note(&second)).over(Text::note(&third)).optional();
     let room = if band.is_empty() {
         free_room(rows, bar, sketch.width_of(&text), sketch.space.large)
     } else {
         Some(sketch.stage().in_row(band))
     };
     if let Some(room) = room {
-        sketch.note(room, text, Point::new(bar.middle().x, if room.y < bar.y { bar.y } else { bar.bottom() }));
+        sketch.note(
+            room,
+            text,
+            Point::new(bar.middle().x, if room.y < bar.y { bar.y } else { bar.bottom() }),
+        );
     }
 }

@@ -29,12 +29,16 @@ fn draw_die(sketch: &mut Sketch, middle: Point, size: f32, server: Option<usize>
     const EDGE: f32 = 1.0 - DEPTH;
     const TOP: [(f32, f32); 4] = [(0.0, DEPTH), (EDGE, DEPTH), (1.0, 0.0), (DEPTH, 0.0)];
     const SIDE: [(f32, f32); 4] = [(EDGE, DEPTH), (EDGE, 1.0), (1.0, EDGE), (1.0, 0.0)];
-    const PIPS: [(f32, f32); 5] = [(0.24, 0.17), (0.5, 0.12), (0.76, 0.07), (0.84, 0.38), (0.92, 0.62)];
+    const PIPS: [(f32, f32); 5] =
+        [(0.24, 0.17), (0.5, 0.12), (0.76, 0.07), (0.84, 0.38), (0.92, 0.62)];
     let cube = Area::around(middle, size, size);
     let colour = server.map_or(Token::Soft, hue);
     let line_width = (size * 0.02).max(HAIRLINE);
     for outline in [&TOP, &SIDE] {
-        sketch.path(&Path::in_area(cube, outline).close(), Style::filled(tint(colour)).outlined(colour, line_width));
+        sketch.path(
+            &Path::in_area(cube, outline).close(),
+            Style::filled(tint(colour)).outlined(colour, line_width),
+        );
     }
     let front = cube.left_part(EDGE * size).bottom_part(EDGE * size);
     sketch.rect(front, HAIRLINE, Style::filled(colour).outlined(colour, line_width));
@@ -46,23 +50,31 @@ fn draw_die(sketch: &mut Sketch, middle: Point, size: f32, server: Option<usize>
 pub fn draw_scales(sketch: &mut Sketch, face: &Face) {
     let pair = face.decision.and_then(|decision| decision.pair).map(<[usize; 2]>::from);
     let left_dip = pair.map_or(0.0, |pair| tilt(face, pair)) * DIP * face.progress();
-    let ends = [(-ARM, left_dip), (ARM, -left_dip)].map(|(right, dip)| face.at(right, dip - PIVOT_HEIGHT));
+    let ends =
+        [(-ARM, left_dip), (ARM, -left_dip)].map(|(right, dip)| face.at(right, dip - PIVOT_HEIGHT));
     for (side, end) in ends.into_iter().enumerate() {
         // If both dice show the same server, only the first pan is lit.
-        let is_lit = pair.and_then(|pair| pair.iter().position(|it| Some(*it) == face.chosen())) == Some(side);
+        let is_lit = pair.and_then(|pair| pair.iter().position(|it| Some(*it) == face.chosen()))
+            == Some(side);
         draw_pan(sketch, face, end, pair.map(|pair| pair[side]), is_lit);
     }
     let pivot = face.at(0.0, -PIVOT_HEIGHT);
     let thickness = (face.radius * 0.03).max(THIN);
     sketch.line(pivot, face.at(0.0, 0.76), Style::line(Token::Ink, thickness * 0.85));
-    let foot = Path::at(face.at(-0.18, 0.82)).bend_to(face.at(0.0, 0.66), face.at(0.18, 0.82)).close();
+    let foot =
+        Path::at(face.at(-0.18, 0.82)).bend_to(face.at(0.0, 0.66), face.at(0.18, 0.82)).close();
     sketch.path(&foot, Style::filled(Token::Ink));
     sketch.line(ends[0], ends[1], Style::line(Token::Ink, thickness));
     sketch.dots(ends, thickness, Token::Ink);
-    sketch.circle(pivot, thickness * 1.6, Style::filled(Token::Card).outlined(Token::Ink, thickness * 0.55));
+    sketch.circle(
+        pivot,
+        thickness * 1.6,
+        Style::filled(Token::Card).outlined(Token::Ink, thickness * 0.55),
+    );
 }
 
-/// 1 if the left pan is heavier, -1 if the right one is, and 0 if they are level. A server's load counts per weight.
+/// 1 if the left pan is heavier, -1 if the right one is, and 0 if they are level. A server's load
+/// counts per weight.
 fn tilt(face: &Face, [left, right]: [usize; 2]) -> f32 {
     let heaviness = |server, other| face.load(server) as i64 * face.balancer.weight(other).max(1);
     (heaviness(left, right) - heaviness(right, left)).signum() as f32
@@ -76,7 +88,11 @@ fn draw_pan(sketch: &mut Sketch, face: &Face, hook: Point, server: Option<usize>
     let middle = hook.down(STRINGS * radius);
     let [left, right] = [middle.left(PAN * radius), middle.right(PAN * radius)];
     if is_lit {
-        sketch.circle(middle.up(0.06 * radius), 0.38 * radius, Style::filled(Ink::with_alpha(colour, 36)));
+        sketch.circle(
+            middle.up(0.06 * radius),
+            0.38 * radius,
+            Style::filled(Ink::with_alpha(colour, 36)),
+        );
     }
     sketch.path(&Path::through([left, hook, right]), Style::line(WIRE, HAIRLINE));
     let pan = Path::at(left).bend_to(middle.down(0.2 * radius), right).close();
@@ -87,7 +103,8 @@ fn draw_pan(sketch: &mut Sketch, face: &Face, hook: Point, server: Option<usize>
         if radius >= SMALLEST_RADIUS_WITH_COUNTS * em {
             let number = grouped(open as i64);
             let text = Text::new(&format!("{number} open")).or(&number).small();
-            let place = Place::at(below.down(TIGHT_LINE * em / 2.0)).within(2.0 * ARM * radius - sketch.space.small);
+            let place = Place::at(below.down(TIGHT_LINE * em / 2.0))
+                .within(2.0 * ARM * radius - sketch.space.small);
             sketch.label(if is_lit { text.bold() } else { text }, place);
             below = below.down(TIGHT_LINE * em);
         }
@@ -105,7 +122,8 @@ fn draw_heap(sketch: &mut Sketch, base: Point, width: f32, count: u64, colour: T
     let step = width / bottom_row.max(3) as f32;
     let row = |level: u64| {
         let length = bottom_row - level;
-        let first = base.up(step * (0.46 + FILL * level as f32)).left(step * (length - 1) as f32 / 2.0);
+        let first =
+            base.up(step * (0.46 + FILL * level as f32)).left(step * (length - 1) as f32 / 2.0);
         (0..length).map(move |index| first.right(step * index as f32))
     };
     sketch.dots((0..bottom_row).flat_map(row).take(count as usize), FILL * step / 2.0, colour);

@@ -23,7 +23,10 @@ pub fn draw_table(sketch: &mut Sketch, face: &Face) {
         let cell = table.column(server, servers);
         draw_chip(sketch, cell.narrowed_to(0.88 * cell.w), server, face.look_of(server));
         if face.radius >= SMALLEST_RADIUS_WITH_REMAINDERS * em && !face.lane.pool.is_weighted() {
-            sketch.label(Text::soft(&server.to_string()).optional(), Place::below(cell).within(cell.w));
+            sketch.label(
+                Text::soft(&server.to_string()).optional(),
+                Place::below(cell).within(cell.w),
+            );
         }
     }
     let Some(decision) = face.decision else {
@@ -37,7 +40,8 @@ pub fn draw_table(sketch: &mut Sketch, face: &Face) {
     }
     if has_funnel {
         let (upper, rest) = way.split_top(way.h / 3.0);
-        let funnel = upper.split_top(space.tiny).1.narrowed_to((0.7 * way.w).min(WIDEST_FUNNEL * em));
+        let funnel =
+            upper.split_top(space.tiny).1.narrowed_to((0.7 * way.w).min(WIDEST_FUNNEL * em));
         let outline = Path::in_area(funnel, &[(0.0, 0.0), (1.0, 0.0), (0.72, 1.0), (0.28, 1.0)]);
         sketch.path(&outline.close(), Look::Plain.style());
         sketch.label(Text::name("hash").small(), Place::inside(funnel));
@@ -56,7 +60,10 @@ pub fn draw_table(sketch: &mut Sketch, face: &Face) {
 
 /// Draws what is hashed.
 fn draw_key(sketch: &mut Sketch, face: &Face, at: Point, key: &str) {
-    sketch.label(Text::tag(key, Look::Solid(Token::Soft)).or("key"), Place::at(at).within(2.0 * face.radius));
+    sketch.label(
+        Text::tag(key, Look::Solid(Token::Soft)).or("key"),
+        Place::at(at).within(2.0 * face.radius),
+    );
 }
 
 pub fn draw_ring(sketch: &mut Sketch, face: &Face) {
@@ -73,8 +80,11 @@ pub fn draw_ring(sketch: &mut Sketch, face: &Face) {
             continue;
         }
         let end = (sample + 1) as f32 / RING_SAMPLES as f32;
-        if let Some(server) = server.filter(|server| *server < face.servers() && face.balancer.uses(*server)) {
-            let fill = Ink::with_alpha(hue(server), if face.chosen() == Some(server) { 255 } else { 120 });
+        if let Some(server) =
+            server.filter(|server| *server < face.servers() && face.balancer.uses(*server))
+        {
+            let fill =
+                Ink::with_alpha(hue(server), if face.chosen() == Some(server) { 255 } else { 120 });
             sketch.sector(centre, INNER * radius..OUTER * radius, start..end, fill);
         }
         start = end;
@@ -84,7 +94,12 @@ pub fn draw_ring(sketch: &mut Sketch, face: &Face) {
     let size = (0.28 * radius).max(TIGHT_LINE * sketch.em).min(0.38 * radius);
     let place = centre.on_circle(radius * (INNER + OUTER) / 2.0, hash as f32 / u32::MAX as f32);
     sketch.arrow(centre, place.towards(centre, 0.7 * size), Style::line(Token::Ink, MEDIUM));
-    draw_chip(sketch, Area::around(place, size, size), decision.server, face.look_of(decision.server));
+    draw_chip(
+        sketch,
+        Area::around(place, size, size),
+        decision.server,
+        face.look_of(decision.server),
+    );
     if radius >= SMALLEST_RADIUS_WITH_KEY * sketch.em {
         draw_key(sketch, face, centre, &key);
     }

@@ -43,7 +43,9 @@ impl Face<'_> {
 
     /// A server's load as the balancer saw it when it decided.
     fn load(&self, server: usize) -> u64 {
-        self.decision.and_then(|it| it.loads.get(server).copied()).unwrap_or_else(|| self.balancer.load(server))
+        self.decision
+            .and_then(|it| it.loads.get(server).copied())
+            .unwrap_or_else(|| self.balancer.load(server))
     }
 
     /// How far the movement after the latest decision has come, from 0 to 1.
@@ -76,14 +78,17 @@ pub fn draw(sketch: &mut Sketch, lane: &Lane, gate: usize) {
     }
     let balancer = &lane.pool.balancers[gate];
     let decision = lane.decision(gate);
-    // Scales are lower than they are wide, so a panel has room for larger ones than a disc of its height.
+    // Scales are lower than they are wide, so a panel has room for larger ones than a disc of its
+    // height.
     let has_wide_scales = !dial.is_disc() && settings.policy.family() == Family::TwoDice;
     let radius = (height * if has_wide_scales { 0.58 } else { 0.5 }).min(dial.area.w / 2.0);
     let face = Face { lane, balancer, decision, centre, radius, area };
     match (decision.map(|it| (it.reason, it)), settings.policy.family()) {
         (Some((Reason::Cookie, decision)), _) => draw_sticky(sketch, &face, decision),
         (Some((Reason::Path, _)), _) => draw_path_rule(sketch, &face),
-        (_, Family::FewestOpen | Family::TwoDice) if !dial.is_disc() && lane.report_age().is_some() => {
+        (_, Family::FewestOpen | Family::TwoDice)
+            if !dial.is_disc() && lane.report_age().is_some() =>
+        {
             draw_pick(sketch, &face);
         }
         (_, Family::Turns) => wheel::draw(sketch, &face),
@@ -91,7 +96,13 @@ pub fn draw(sketch: &mut Sketch, lane: &Lane, gate: usize) {
         (_, Family::TwoDice) => dice::draw_scales(sketch, &face),
         (_, Family::HashTable) => hash::draw_table(sketch, &face),
         (_, Family::HashRing) => hash::draw_ring(sketch, &face),
-        (_, family @ (Family::FewestOpen | Family::FirstFree | Family::Fastest | Family::FewestBytes)) => {
+        (
+            _,
+            family @ (Family::FewestOpen
+            | Family::FirstFree
+            | Family::Fastest
+            | Family::FewestBytes),
+        ) => {
             tally::draw(sketch, &face, family);
         }
     }
@@ -116,9 +127,15 @@ fn draw_pick(sketch: &mut Sketch, face: &Face) {
 fn draw_sticky(sketch: &mut Sketch, face: &Face, decision: &Decision) {
     const SMALLEST_RADIUS_WITH_WORDS: Em = Em(3.0);
     let has_words = face.radius >= SMALLEST_RADIUS_WITH_WORDS * sketch.em;
-    draw_cookie(sketch, face.at(0.0, if has_words { -0.2 } else { 0.0 }), face.radius / 2.0, decision.server);
+    draw_cookie(
+        sketch,
+        face.at(0.0, if has_words { -0.2 } else { 0.0 }),
+        face.radius / 2.0,
+        decision.server,
+    );
     if has_words {
-        let text = Text::soft(&format!("cookie of user {}", u32::from(decision.user) + 1)).or("cookie");
+        let text =
+            Text::soft(&format!("cookie of user {}", u32::from(decision.user) + 1)).or("cookie");
         sketch.label(text, Place::at(face.at(0.0, 0.52)).within(face.area.w));
     }
 }
@@ -126,8 +143,15 @@ fn draw_sticky(sketch: &mut Sketch, face: &Face, decision: &Decision) {
 /// A cookie that names a server.
 pub fn draw_cookie(sketch: &mut Sketch, centre: Point, radius: f32, server: usize) {
     /// The turn of each crumb, and its share of the radius.
-    const CRUMBS: [(f32, f32); 7] =
-        [(0.02, 0.74), (0.17, 0.68), (0.3, 0.76), (0.45, 0.7), (0.6, 0.75), (0.73, 0.68), (0.88, 0.72)];
+    const CRUMBS: [(f32, f32); 7] = [
+        (0.02, 0.74),
+        (0.17, 0.68),
+        (0.3, 0.76),
+        (0.45, 0.7),
+        (0.6, 0.75),
+        (0.73, 0.68),
+        (0.88, 0.72),
+    ];
     sketch.circle(centre, radius, Look::Tinted(hue(server)).style());
     // A small cookie has room only for its letter.
     if radius >= sketch.em {
@@ -139,7 +163,10 @@ pub fn draw_cookie(sketch: &mut Sketch, centre: Point, radius: f32, server: usiz
 }
 
 fn draw_path_rule(sketch: &mut Sketch, face: &Face) {
-    sketch.label(Text::name("/reports").shrinking(), Place::at(face.at(0.0, -0.45)).within(face.area.w));
+    sketch.label(
+        Text::name("/reports").shrinking(),
+        Place::at(face.at(0.0, -0.45)).within(face.area.w),
+    );
     sketch.arrow(face.at(0.0, -0.2), face.at(0.0, 0.2), Style::line(Token::Ink, MEDIUM));
     draw_chip(sketch, Area::of_disc(face.at(0.0, 0.48), face.radius * 0.22), 0, face.look_of(0));
 }

@@ -28,12 +28,14 @@ pub fn draw(sketch: &mut Sketch, face: &Face, family: Family) {
     let area = area.narrowed_to(WIDEST_COLUMN * em * servers as f32);
     let width = area.w / servers as f32;
     let has_letters = width >= NARROWEST_WITH_LETTER * em && area.h >= 2.0 * (TIGHT_LINE * em);
-    let chip_height = if has_letters { (0.8 * width).min(ICON * em).max(TIGHT_LINE * em) } else { THICK };
+    let chip_height =
+        if has_letters { (0.8 * width).min(ICON * em).max(TIGHT_LINE * em) } else { THICK };
     let is_count = matches!(family, Family::FewestOpen | Family::FirstFree);
     let has_values = family != Family::FewestBytes
         && width >= if is_count { NARROWEST_WITH_COUNT } else { NARROWEST_WITH_TIME } * em
         && area.h - chip_height >= LOWEST_WITH_VALUE * em;
-    // A balancer's own counts are drawn as they are now, so that they agree with the servers beside them.
+    // A balancer's own counts are drawn as they are now, so that they agree with the servers beside
+    // them.
     let is_live = is_count && face.lane.report_age().is_none();
     let load_of = |server| if is_live { face.balancer.load(server) } else { face.load(server) };
     let top = (0..servers).map(load_of).fold(least_top(face, is_count), u64::max);
@@ -44,12 +46,26 @@ pub fn draw(sketch: &mut Sketch, face: &Face, family: Family) {
         let is_used = face.balancer.uses(server);
         let (bar, chip) = column.split_bottom(chip_height);
         draw_chip(sketch, chip.narrowed_to(0.86 * width), server, face.look_of(server));
-        let room = bar.split_top(if has_values { TIGHT_LINE * em } else { 0.0 }).1.split_bottom(space.tiny).0;
-        let filled = draw_column(sketch, room, load, top, is_count, if is_used { hue(server) } else { Token::Line });
+        let room = bar
+            .split_top(if has_values { TIGHT_LINE * em } else { 0.0 })
+            .1
+            .split_bottom(space.tiny)
+            .0;
+        let filled = draw_column(
+            sketch,
+            room,
+            load,
+            top,
+            is_count,
+            if is_used { hue(server) } else { Token::Line },
+        );
         if has_values && is_used {
             let value = grouped(if is_count { load } else { (load + MS / 2) / MS } as i64);
             let text = if is_chosen { Text::name(&value).small() } else { Text::soft(&value) };
-            sketch.label(text.optional(), Place::inside(bar.top_part(filled.y - bar.y).bottom_part(TIGHT_LINE * em)));
+            sketch.label(
+                text.optional(),
+                Place::inside(bar.top_part(filled.y - bar.y).bottom_part(TIGHT_LINE * em)),
+            );
         }
     }
 }
@@ -71,8 +87,16 @@ fn least_top(face: &Face, is_count: bool) -> u64 {
     least.max(1)
 }
 
-/// A stack of dots for a small count, and otherwise a bar. Returns the part of the room that it fills.
-fn draw_column(sketch: &mut Sketch, room: Area, load: u64, top: u64, is_count: bool, colour: Token) -> Area {
+/// A stack of dots for a small count, and otherwise a bar. Returns the part of the room that it
+/// fills.
+fn draw_column(
+    sketch: &mut Sketch,
+    room: Area,
+    load: u64,
+    top: u64,
+    is_count: bool,
+    colour: Token,
+) -> Area {
     const SMALLEST_DOT_PX: f32 = 5.0;
     let room = room.narrowed_to(room.w * 2.0 / 3.0);
     let step = (room.h / top as f32).min(room.w);

@@ -1,4 +1,5 @@
-//! Round robin: a pointer that turns from server to server. A server's sector is as large as its weight.
+//! Round robin: a pointer that turns from server to server. A server's sector is as large as its
+//! weight.
 
 use super::Face;
 use crate::picture::lane::letter;
@@ -22,18 +23,26 @@ pub fn draw(sketch: &mut Sketch, face: &Face) {
     for server in 0..face.servers() {
         let Range { start, end } = sector(face, server);
         let look = face.look_of(server);
-        let outline = Path::default().arc(outer, start + gap, end - gap).arc(inner, end - gap, start + gap);
+        let outline =
+            Path::default().arc(outer, start + gap, end - gap).arc(inner, end - gap, start + gap);
         sketch.path(&outline.close(), look.style());
         let ring = radius * (INNER + OUTER) / 2.0;
         let room = (radius * (OUTER - INNER)).min((end - start) * std::f32::consts::TAU * ring);
-        let text = Text::name(&letter(server)).scaled((0.55 * room / sketch.em).min(LARGEST_LETTER)).ink(look.text());
+        let text = Text::name(&letter(server))
+            .scaled((0.55 * room / sketch.em).min(LARGEST_LETTER))
+            .ink(look.text());
         let cell = Area::around(centre.on_circle(ring, (start + end) / 2.0), room, room);
         sketch.label(text.optional(), Place::inside(cell));
     }
     if radius >= SMALLEST_RADIUS_WITH_ARROWS * sketch.em {
         sketch.circle(centre, ARROWS * radius, Style::line(Token::Line, THIN));
         for turn in [0.0, 0.25, 0.5, 0.75] {
-            sketch.chevron(centre.on_circle(ARROWS * radius, turn), radius * 0.04, turn + 0.25, WIRE);
+            sketch.chevron(
+                centre.on_circle(ARROWS * radius, turn),
+                radius * 0.04,
+                turn + 0.25,
+                WIRE,
+            );
         }
     }
     let needle = Path::in_area(inner, &[(0.5, 0.0), (0.57, 0.5), (0.5, 0.62), (0.43, 0.5)]).close();
@@ -44,7 +53,8 @@ pub fn draw(sketch: &mut Sketch, face: &Face) {
 
 /// Where a server's sector begins and ends, in turns.
 fn sector(face: &Face, server: usize) -> Range<f32> {
-    let weight_before = |end: usize| (0..end).map(|it| face.lane.pool.weight_of(it)).sum::<u32>() as f32;
+    let weight_before =
+        |end: usize| (0..end).map(|it| face.lane.pool.weight_of(it)).sum::<u32>() as f32;
     let total = weight_before(face.servers());
     weight_before(server) / total..weight_before(server + 1) / total
 }

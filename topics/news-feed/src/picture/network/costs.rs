@@ -27,11 +27,16 @@ impl NetworkPicture<'_> {
     pub(super) fn draw_lists(&mut self, area: Area) {
         let network = self.network;
         let line = LINE_HEIGHT * self.sketch.em;
-        let read = Vec::from_iter(lists_read(network.levels()).map(|(side, _)| colour_of(side).into()));
+        let read =
+            Vec::from_iter(lists_read(network.levels()).map(|(side, _)| colour_of(side).into()));
         match (self.settings.query, self.settings.ends) {
             (Query::Path, Ends::Both) => {
                 let rows = area.flattened_to(2.0 * line + self.sketch.space.small);
-                self.draw_cards(rows.row(0, 2), "one end", &vec![faded(Token::Soft); network.lists_from_one_end]);
+                self.draw_cards(
+                    rows.row(0, 2),
+                    "one end",
+                    &vec![faded(Token::Soft); network.lists_from_one_end],
+                );
                 self.draw_cards(rows.row(1, 2), "both ends", &read);
             }
             (Query::Path, Ends::One) => self.draw_cards(area.flattened_to(line), "one end", &read),
@@ -44,14 +49,19 @@ impl NetworkPicture<'_> {
         let [caption, cards] = row.columns(0.0, [Track::fixed(CAPTION_WIDTH * em), Track::rest()]);
         let text = Text::soft(&format!("{name}:")).then(Text::name(&count(inks.len(), "list")));
         self.sketch.label(text, Place::starting_at(caption.left_middle()));
-        let most = lists_read(&self.network.search.levels).count().max(self.network.lists_from_one_end).max(1);
+        let most = lists_read(&self.network.search.levels)
+            .count()
+            .max(self.network.lists_from_one_end)
+            .max(1);
         let cards = cards.left_part(cards.w.min(most as f32 * (WIDEST_LIST * em)));
         let mut lines = Path::default();
         for (index, ink) in inks.iter().enumerate() {
             let card = cards.column(index, most).scaled(LIST_SIZE);
             self.sketch.rect(card, THIN, Style::filled(*ink));
             for y in LIST_LINES {
-                lines = lines.jump_to(card.point(LIST_LINE_ENDS.0, y)).line_to(card.point(LIST_LINE_ENDS.1, y));
+                lines = lines
+                    .jump_to(card.point(LIST_LINE_ENDS.0, y))
+                    .line_to(card.point(LIST_LINE_ENDS.1, y));
             }
         }
         if !inks.is_empty() {
@@ -64,13 +74,15 @@ impl NetworkPicture<'_> {
         let [.., leaves] = INDEX_PAGES;
         let depth = INDEX_PAGES.len();
         let page = |level: usize, leaf: usize| {
-            let room =
-                area.row(depth - 1 - level, depth).column(leaf * INDEX_PAGES[level] / leaves, INDEX_PAGES[level]);
+            let room = area
+                .row(depth - 1 - level, depth)
+                .column(leaf * INDEX_PAGES[level] / leaves, INDEX_PAGES[level]);
             room.narrowed_to(area.w / leaves as f32).scaled(PAGE_SIZE)
         };
         // The people are sorted from left to right, so that few lookups cross each other.
         let across = Vec::from_iter((0..PEOPLE).map(|person| home(person).0));
-        let leaf_of = |person| across.iter().filter(|x| **x < home(person).0).count() * leaves / across.len();
+        let leaf_of =
+            |person| across.iter().filter(|x| **x < home(person).0).count() * leaves / across.len();
         let mut used = Vec::new();
         for person in self.network.index_lookups(self.settings.store) {
             let leaf = leaf_of(person);
@@ -83,9 +95,15 @@ impl NetworkPicture<'_> {
         let all = (0..leaves).map(|leaf| (leaf, Token::Line));
         for (leaf, colour) in all.chain(used.into_iter().map(|leaf| (leaf, INDEX_COLOUR))) {
             let pages = (0..depth).map(|level| page(level, leaf));
-            self.sketch.path(&Path::through(pages.clone().map(|page| page.middle())), Style::line(colour, THIN));
+            self.sketch.path(
+                &Path::through(pages.clone().map(|page| page.middle())),
+                Style::line(colour, THIN),
+            );
             pages.for_each(|page| self.sketch.rect(page, THIN, Style::filled(colour)));
         }
-        self.sketch.label(Text::name("index").small().ink(INDEX_COLOUR), Place::aligned_in(area, 0.0, 1.0));
+        self.sketch.label(
+            Text::name("index").small().ink(INDEX_COLOUR),
+            Place::aligned_in(area, 0.0, 1.0),
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! Graph queries: people, their friendships, and a search that spreads over them. Below them is what it costs.
+//! Graph queries: people, their friendships, and a search that spreads over them. Below them is
+//! what it costs.
 
 mod costs;
 mod people;
@@ -45,7 +46,12 @@ fn colour_of(side: Side) -> Token {
 
 pub fn draw(sketch: &mut Sketch, settings: &Settings, network: &Network, at: Micros) {
     let people = Track::share(if settings.has_shards() { SHARDS_WEIGHT } else { MAP_WEIGHT });
-    let tracks = [sketch.note_row(1), people, Track::rest().at_least(LOWEST_COSTS * sketch.em), sketch.lines(1)];
+    let tracks = [
+        sketch.note_row(1),
+        people,
+        Track::rest().at_least(LOWEST_COSTS * sketch.em),
+        sketch.lines(1),
+    ];
     let [note, people, costs, legend] = sketch.stage().rows(sketch.space.small, tracks);
     sketch.label(Text::note(&summary(settings, network)), Place::aligned_in(note, 0.0, 0.0));
 
@@ -86,18 +92,26 @@ pub fn summary(settings: &Settings, network: &Network) -> String {
         Query::Path if network.path().is_empty() => "No path leads from A to B.".into(),
         _ if settings.has_shards() => {
             let requests = count(network.requests(settings.batching).len(), "request");
-            format!("{}: {lists}, in {requests} to {}.", count(hops, "hop"), count(network.shards_asked(), "shard"))
+            format!(
+                "{}: {lists}, in {requests} to {}.",
+                count(hops, "hop"),
+                count(network.shards_asked(), "shard")
+            )
         }
         _ if settings.store != Store::Memory => {
             let store = if settings.store == Store::Table { "Table" } else { "Graph database" };
             let lookups = count(network.index_lookups(settings.store).len(), "index lookup");
             format!("{store}: {lists}, {lookups}.")
         }
-        Query::Path if settings.ends == Ends::Both => format!("The searches meet: B is {} from A.", count(hops, "hop")),
+        Query::Path if settings.ends == Ends::Both => {
+            format!("The searches meet: B is {} from A.", count(hops, "hop"))
+        }
         Query::Path => format!("B is {} from A.", count(hops, "hop")),
-        Query::Suggest => network.best_suggestion().map_or("A has no friends of friends.".into(), |best| {
-            format!("The best suggestion has {}.", count(best.mentions, "mutual friend"))
-        }),
+        Query::Suggest => {
+            network.best_suggestion().map_or("A has no friends of friends.".into(), |best| {
+                format!("The best suggestion has {}.", count(best.mentions, "mutual friend"))
+            })
+        }
         Query::Circle => {
             let found: usize = network.levels().iter().map(|level| level.found.len()).sum();
             format!("Within three hops of A: {}.", count(found, "user"))
@@ -112,13 +126,17 @@ impl NetworkPicture<'_> {
 
     fn draw_legend(&mut self, area: Area) {
         let colour = if self.settings.has_shards() { Token::Soft } else { Token::Blue };
-        let mut keys =
-            vec![Key::drawn(Text::soft("friend list read").or("list read"), KEY_PERSON, move |sketch, sign| {
+        let mut keys = vec![Key::drawn(
+            Text::soft("friend list read").or("list read"),
+            KEY_PERSON,
+            move |sketch, sign| {
                 let radius = sign.w / 2.0;
                 sketch.circle(sign.middle(), radius, Style::filled(colour));
                 sketch.person(sign.middle(), radius, Token::Card);
-            })];
-        let found = |words| Key::dot(Text::soft(words), Style::filled(tint(colour)).outlined(colour, THIN));
+            },
+        )];
+        let found =
+            |words| Key::dot(Text::soft(words), Style::filled(tint(colour)).outlined(colour, THIN));
         let answer = |words| Key::line(Text::soft(words), Style::line(Token::Ink, THICK));
         match (self.settings.store, self.settings.query) {
             (Store::Hash | Store::Community, _) => {
@@ -126,15 +144,28 @@ impl NetworkPicture<'_> {
                 let words = match self.network.levels() {
                     [] if self.moved == 0.0 => "friendship".into(),
                     [] => "friendship across shards".into(),
-                    _ => format!("{} of friendships cross shards", whole_percent(self.network.crossing_share())),
+                    _ => format!(
+                        "{} of friendships cross shards",
+                        whole_percent(self.network.crossing_share())
+                    ),
                 };
-                keys.push(Key::line(Text::name(&words).small(), Style::line(faded(Token::Soft), THIN)));
+                keys.push(Key::line(
+                    Text::name(&words).small(),
+                    Style::line(faded(Token::Soft), THIN),
+                ));
             }
             (Store::Table | Store::Graph, _) => {
-                keys.push(Key::line(Text::soft("index lookup"), Style::line(costs::INDEX_COLOUR, THIN)));
+                keys.push(Key::line(
+                    Text::soft("index lookup"),
+                    Style::line(costs::INDEX_COLOUR, THIN),
+                ));
                 if self.settings.store == Store::Graph {
                     keys.push(Key::drawn(Text::soft("pointer"), ICON, move |sketch, sign| {
-                        sketch.arrow(sign.left_middle(), sign.right_middle(), Style::line(colour, MEDIUM));
+                        sketch.arrow(
+                            sign.left_middle(),
+                            sign.right_middle(),
+                            Style::line(colour, MEDIUM),
+                        );
                     }));
                 }
             }

@@ -53,13 +53,18 @@ impl NetworkPicture<'_> {
     pub(super) fn add_handles(&mut self) {
         for person in 0..PEOPLE {
             let (label, action) = pick_offer(self.settings, person);
-            self.sketch.handle(Area::of_disc(self.place(person), HANDLE_RADIUS * self.radius), &label, &action);
+            self.sketch.handle(
+                Area::of_disc(self.place(person), HANDLE_RADIUS * self.radius),
+                &label,
+                &action,
+            );
         }
     }
 
     /// The side and the letter of a person at whom the search begins.
     fn end(&self, person: User) -> Option<(Side, &'static str)> {
-        let has_start = self.settings.query == Query::Path || !self.network.search.levels.is_empty();
+        let has_start =
+            self.settings.query == Query::Path || !self.network.search.levels.is_empty();
         match person {
             _ if has_start && person == self.network.start => Some((Side::Start, "A")),
             _ if Some(person) == self.network.target => Some((Side::Target, "B")),
@@ -77,7 +82,10 @@ impl NetworkPicture<'_> {
         let Some(best) = self.network.best_suggestion().filter(|_| self.shows_suggestions()) else {
             return vec![self.network.path().to_vec()];
         };
-        let mutual = graph.follows(start).iter().filter(|friend| graph.follows(**friend).contains(&best.user));
+        let mutual = graph
+            .follows(start)
+            .iter()
+            .filter(|friend| graph.follows(**friend).contains(&best.user));
         mutual.map(|friend| vec![start, *friend, best.user]).collect()
     }
 
@@ -94,12 +102,18 @@ impl NetworkPicture<'_> {
                 if stands_out {
                     // Knobs tell the two friends from the people whom the line only passes.
                     let knob = KNOB_RADIUS * self.radius;
-                    let ends = [from.towards(to, self.radius + knob), to.towards(from, self.radius + knob)];
+                    let ends = [
+                        from.towards(to, self.radius + knob),
+                        to.towards(from, self.radius + knob),
+                    ];
                     self.sketch.dots(ends, knob, Token::Ink);
                 }
             }
         }
-        self.sketch.path(&quiet, Style::line(if stands_out { Token::Soft.into() } else { QUIET_LINE }, HAIRLINE));
+        self.sketch.path(
+            &quiet,
+            Style::line(if stands_out { Token::Soft.into() } else { QUIET_LINE }, HAIRLINE),
+        );
     }
 
     /// A line to each person from the one whose list named them first.
@@ -122,23 +136,38 @@ impl NetworkPicture<'_> {
     fn draw_person(&mut self, person: User, is_in_answer: bool) {
         let (network, centre) = (self.network, self.place(person));
         let end = self.end(person);
-        let read_by = lists_read(network.levels()).find(|(_, user)| *user == person).map(|(side, _)| side);
-        let mut finders = network.levels().iter().filter(|level| level.found.iter().any(|found| found.user == person));
+        let read_by =
+            lists_read(network.levels()).find(|(_, user)| *user == person).map(|(side, _)| side);
+        let mut finders = network
+            .levels()
+            .iter()
+            .filter(|level| level.found.iter().any(|found| found.user == person));
         let (found_in, is_meeting) = (finders.next(), finders.next().is_some());
         let colour = match self.settings.has_shards() {
             true => Some(hue(community(person) as usize)),
-            false => end.map(|(side, _)| side).or(read_by).or(found_in.map(|level| level.side)).map(colour_of),
+            false => end
+                .map(|(side, _)| side)
+                .or(read_by)
+                .or(found_in.map(|level| level.side))
+                .map(colour_of),
         };
-        let suggestion = network.friends_of_friends().iter().find(|it| it.user == person && self.shows_suggestions());
+        let suggestion = network
+            .friends_of_friends()
+            .iter()
+            .find(|it| it.user == person && self.shows_suggestions());
         let labelled = self.radius.max(LABELLED_RADIUS * self.sketch.em);
         let (radius, text) = match (end, suggestion) {
             (Some((_, letter)), _) => (END_RADIUS * labelled, Some(Text::name(letter))),
-            (_, Some(found)) => (labelled, Some(Text::name(&number(found.mentions)).small().optional())),
+            (_, Some(found)) => {
+                (labelled, Some(Text::name(&number(found.mentions)).small().optional()))
+            }
             _ => (self.radius, None),
         };
         let (style, figure) = match colour {
             Some(colour) if read_by.is_some() => (Style::filled(colour), Token::Card.into()),
-            Some(colour) => (Style::filled(tint(colour)).outlined(faded(colour), THIN), faded(colour)),
+            Some(colour) => {
+                (Style::filled(tint(colour)).outlined(faded(colour), THIN), faded(colour))
+            }
             None => (Style::line(QUIET_LINE, THIN), faded(Token::Soft)),
         };
         let style = if is_in_answer { style.outlined(Token::Ink, MEDIUM) } else { style };
@@ -147,7 +176,12 @@ impl NetworkPicture<'_> {
         self.sketch.hit_area(disc, subject(person), &format!("Person {}", person + 1));
         if is_meeting && is_in_answer {
             for (side, turns) in [(Side::Target, 0.0..0.5), (Side::Start, 0.5..1.0)] {
-                self.sketch.sector(centre, radius..MEETING_RADIUS * radius, turns, colour_of(side).into());
+                self.sketch.sector(
+                    centre,
+                    radius..MEETING_RADIUS * radius,
+                    turns,
+                    colour_of(side).into(),
+                );
             }
         }
         self.sketch.circle(centre, radius, Style::filled(Token::Card));

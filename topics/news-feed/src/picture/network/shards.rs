@@ -30,14 +30,21 @@ impl NetworkPicture<'_> {
             // The map makes room for the names of the shards.
             *place = place.down(LINE_HEIGHT * em * (area.bottom() - place.y) / area.h.max(1.0));
         }
-        for (shard, column) in (0..).zip(area.grid(SHARDS as usize, 1, self.sketch.space.medium).cells()) {
+        for (shard, column) in
+            (0..).zip(area.grid(SHARDS as usize, 1, self.sketch.space.medium).cells())
+        {
             let (name, room) = column.split_top(LINE_HEIGHT * em);
             let ground = Style::filled(Token::Wash).outlined(Token::Line, THIN);
             let height = name.h + moved * room.h;
             self.sketch.rect(column.top_part(height), CARD_CORNER * em, ground);
-            self.sketch.label(Text::name(&format!("shard {}", shard + 1)).small(), Place::at(name.middle()));
+            self.sketch.label(
+                Text::name(&format!("shard {}", shard + 1)).small(),
+                Place::at(name.middle()),
+            );
             let room = room.inset(self.radius + self.sketch.space.tiny);
-            let people = Vec::from_iter((0..PEOPLE).filter(|person| network.placement.shard(*person) == shard));
+            let people = Vec::from_iter(
+                (0..PEOPLE).filter(|person| network.placement.shard(*person) == shard),
+            );
             for (nth, person) in (0..).zip(&people) {
                 let (x, y) = seat(nth, people.len() as u32);
                 let seat = room.point((1.0 + x) / 2.0, (1.0 + y) / 2.0);
@@ -56,9 +63,14 @@ impl NetworkPicture<'_> {
         let mut requests: Vec<(usize, Request)> = Vec::new();
         for (hop, level) in network.search.levels.iter().enumerate() {
             let all = network.placement.requests(level, self.settings.batching);
-            requests.extend(all.into_iter().filter(|request| request.shard == shard).map(|request| (hop, request)));
+            requests.extend(
+                all.into_iter()
+                    .filter(|request| request.shard == shard)
+                    .map(|request| (hop, request)),
+            );
         }
-        let slots: f32 = requests.iter().map(|(_, request)| request.users.len() as f32 + REQUEST_GAP).sum();
+        let slots: f32 =
+            requests.iter().map(|(_, request)| request.users.len() as f32 + REQUEST_GAP).sum();
         let slot = (tray.w / slots.max(1.0)).min(WIDEST_SLOT * self.sketch.em);
         let height = (tray.h / 4.0).min(WIDEST_SLOT * self.sketch.em);
         let mut rest = tray.top_part(height).narrowed_to(slots * slot);
@@ -72,11 +84,23 @@ impl NetworkPicture<'_> {
             }
             let wire = Path::at(app).sweep_upright_to(room.bottom_middle());
             self.sketch.path(&wire, Style::line(faded(Token::Ink), HAIRLINE));
-            let body = Area::around(wire.point_at(ease(travelled)).up(height / 2.0), lists as f32 * slot, height);
-            self.sketch.rect(body, LIST_RADIUS * slot, Style::filled(Token::Card).outlined(Token::Ink, HAIRLINE));
+            let body = Area::around(
+                wire.point_at(ease(travelled)).up(height / 2.0),
+                lists as f32 * slot,
+                height,
+            );
+            self.sketch.rect(
+                body,
+                LIST_RADIUS * slot,
+                Style::filled(Token::Card).outlined(Token::Ink, HAIRLINE),
+            );
             for (index, user) in request.users.into_iter().enumerate() {
                 let style = Style::filled(hue(community(user) as usize));
-                self.sketch.circle(body.column(index, lists).middle(), LIST_RADIUS * slot.min(height), style);
+                self.sketch.circle(
+                    body.column(index, lists).middle(),
+                    LIST_RADIUS * slot.min(height),
+                    style,
+                );
             }
         }
     }

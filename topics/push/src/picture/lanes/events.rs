@@ -1,4 +1,5 @@
-//! Events, drawn as footballs: when they happen, how long they wait on the server, and what becomes of them.
+//! Events, drawn as footballs: when they happen, how long they wait on the server, and what becomes
+//! of them.
 
 use super::Canvas;
 use super::layout::Flow;
@@ -33,7 +34,8 @@ impl Canvas<'_> {
             } else if outcome.is_some_and(|it| it.at <= self.now) {
                 colour = Token::Red;
                 let ghost = Style::filled(Token::Card).outlined(colour, MEDIUM).dashed();
-                // Upright lanes are short, so the ring stands beside the line, clear of the next pipe.
+                // Upright lanes are short, so the ring stands beside the line, clear of the next
+                // pipe.
                 let aside = if self.plan.flow == Flow::Down { radius / 2.0 } else { 0.0 };
                 self.sketch.circle(self.point(at, 1.0).left(aside), radius - aside, ghost);
                 self.remark(self.along(at), Text::soft("missed").ink(colour));
@@ -68,11 +70,21 @@ impl Canvas<'_> {
                 }
                 Cargo::Events(events) => {
                     if self.lane.way == Way::Webhook {
-                        pipes(self.sketch, &[(&Path::through([start, tip]), width / 2.0)], Token::Soft);
+                        pipes(
+                            self.sketch,
+                            &[(&Path::through([start, tip]), width / 2.0)],
+                            Token::Soft,
+                        );
                     }
                     for event in events.clone() {
-                        queue =
-                            (flight.sent, if queue.0 == flight.sent { queue.1 + 2.0 * radius + THICK } else { 0.0 });
+                        queue = (
+                            flight.sent,
+                            if queue.0 == flight.sent {
+                                queue.1 + 2.0 * radius + THICK
+                            } else {
+                                0.0
+                            },
+                        );
                         let ball = tip.towards(start, queue.1.min(tip.distance_to(start)));
                         if !matches!(self.lane.way, Way::Poll | Way::LongPoll) {
                             self.sketch.arrow(
@@ -85,7 +97,11 @@ impl Canvas<'_> {
                     }
                 }
                 Cargo::Heartbeat => {
-                    self.sketch.arrow(start.towards(tip, width), tip, Style::line(faded(Token::Green), THIN));
+                    self.sketch.arrow(
+                        start.towards(tip, width),
+                        tip,
+                        Style::line(faded(Token::Green), THIN),
+                    );
                     self.sketch.heart(start, 0.9 * radius);
                 }
                 Cargo::Acknowledgement => {

@@ -50,15 +50,22 @@ pub struct Plan {
 impl Plan {
     pub fn new(sketch: &Sketch, index: usize, count: usize) -> Plan {
         let is_upright = sketch.size == Size::Phone && count <= MOST_IN_DETAIL;
-        let plan = if is_upright { Plan::upright(sketch, index, count) } else { Plan::level(sketch, index, count) };
+        let plan = if is_upright {
+            Plan::upright(sketch, index, count)
+        } else {
+            Plan::level(sketch, index, count)
+        };
         Plan { is_alone: count == 1, ..plan }
     }
 
     fn level(sketch: &Sketch, index: usize, count: usize) -> Plan {
         let em = sketch.em;
         let has_details = count <= MOST_IN_DETAIL;
-        let [note_height, ends, lead, radius] =
-            if has_details { [NOTE_HEIGHT, END_WIDTH, LEAD, BALL] } else { [Em(0.0), Em(0.0), SHORT_LEAD, SMALL_BALL] };
+        let [note_height, ends, lead, radius] = if has_details {
+            [NOTE_HEIGHT, END_WIDTH, LEAD, BALL]
+        } else {
+            [Em(0.0), Em(0.0), SHORT_LEAD, SMALL_BALL]
+        };
         let radius = radius * em;
         let (lanes, axis) = sketch.stage().split_bottom(em);
         let mut whole = lanes.split_bottom(note_height * em).0.row(index, count);
@@ -66,8 +73,11 @@ impl Plan {
         whole.h += note_height;
         let (title, rest) = whole.split_top(LINE_HEIGHT * em);
         let (note, rest) = rest.split_top(note_height);
-        let rest =
-            if has_details { rest.split_bottom(LINE_HEIGHT * em).0.padded(0.0, sketch.space.small) } else { rest };
+        let rest = if has_details {
+            rest.split_bottom(LINE_HEIGHT * em).0.padded(0.0, sketch.space.small)
+        } else {
+            rest
+        };
         let (ends, band) = rest.split_left(ends * em);
         let band = band.split_left(lead * em).1.split_right(em).0.padded(0.0, radius);
         let height = (END_HEIGHT * em).min(ends.h / 2.8);
@@ -89,8 +99,10 @@ impl Plan {
 
     fn upright(sketch: &Sketch, index: usize, count: usize) -> Plan {
         let em = sketch.em;
-        let [lanes, note] = sketch.stage().rows(sketch.space.large, [Track::rest(), sketch.note_row(1)]);
-        let tracks = [Track::rest().only_if(count > 1), Track::fixed(TIME_WIDTH * em), Track::rest()];
+        let [lanes, note] =
+            sketch.stage().rows(sketch.space.large, [Track::rest(), sketch.note_row(1)]);
+        let tracks =
+            [Track::rest().only_if(count > 1), Track::fixed(TIME_WIDTH * em), Track::rest()];
         let [first, axis, last] = lanes.columns(0.0, tracks);
         let whole = if index + 1 == count { last } else { first };
         let tracks = [sketch.lines(count), Track::fixed(SMALL_END_HEIGHT * em), Track::rest()];

@@ -1,4 +1,5 @@
-//! One lane for each way: the server's line, the client's, and between them the pipes through which goals travel.
+//! One lane for each way: the server's line, the client's, and between them the pipes through which
+//! goals travel.
 
 mod events;
 mod layout;
@@ -19,7 +20,8 @@ use sketch::{Area, Em, Place, Point, Sketch, Style, Text, TimeScale, WIRE};
 const WIDEST_PIPE: Em = Em(1.6);
 /// The distance between neighbouring pipes, as a multiple of their width.
 const PITCH: f32 = 1.5;
-/// How many pipes fit side by side: between two polls, along a lane of long polls, along any other lane, and across.
+/// How many pipes fit side by side: between two polls, along a lane of long polls, along any other
+/// lane, and across.
 const PIPES_IN_INTERVAL: f32 = 4.2;
 const LONG_POLLS_ALONG: f32 = 28.0;
 const PIPES_ALONG: f32 = 20.0;
@@ -27,7 +29,8 @@ const PIPES_ACROSS: f32 = 5.0;
 /// Where goals are many, balls shrink so that each has this much of the lane.
 const RADII_PER_GOAL: f32 = 3.2;
 
-/// One lane. A position in it is a distance along the time, and a depth from the server's line, in pixels.
+/// One lane. A position in it is a distance along the time, and a depth from the server's line, in
+/// pixels.
 struct Canvas<'a> {
     sketch: &'a mut Sketch,
     stage: &'a Lanes,
@@ -53,7 +56,8 @@ pub fn draw(sketch: &mut Sketch, stage: &Lanes, view: &View, now: Ms) {
     for (index, lane) in stage.lanes.iter().filter(is_shown).enumerate() {
         let mut plan = Plan::new(sketch, index, count);
         plan.radius = plan.radius.min(plan.length / (RADII_PER_GOAL * goals.max(1) as f32));
-        let mut canvas = Canvas { sketch, stage, lane, plan, from: now.saturating_sub(span), span, now };
+        let mut canvas =
+            Canvas { sketch, stage, lane, plan, from: now.saturating_sub(span), span, now };
         canvas.draw_lane();
         if index + 1 == count {
             canvas.draw_time();
@@ -69,7 +73,11 @@ impl Canvas<'_> {
         let Plan { whole, length, depth, lead, radius, .. } = self.plan;
         self.sketch.hit_area(whole, subject(self.lane.way), name(self.lane.way));
         for depth in [0.0, depth] {
-            self.sketch.line(self.plan.point(-lead, depth), self.plan.point(length, depth), Style::line(WIRE, THIN));
+            self.sketch.line(
+                self.plan.point(-lead, depth),
+                self.plan.point(length, depth),
+                Style::line(WIRE, THIN),
+            );
         }
         self.draw_outages();
         self.draw_silences();
@@ -79,7 +87,8 @@ impl Canvas<'_> {
         self.draw_goals();
         self.draw_ends();
         self.write_title();
-        let server_line = Area::between(self.plan.point(0.0, -radius), self.plan.point(length, radius));
+        let server_line =
+            Area::between(self.plan.point(0.0, -radius), self.plan.point(length, radius));
         self.sketch.handle(server_line, "Send an event", &Action::Event);
     }
 
@@ -87,12 +96,21 @@ impl Canvas<'_> {
         let axis = self.plan.axis;
         match self.plan.flow {
             Flow::Right => {
-                let plot = Area { x: self.plan.point(0.0, 0.0).x, w: self.plan.length, h: 0.0, ..axis };
-                self.sketch.time_axis(TimeScale { plot, from: micros(self.from), to: micros(self.from + self.span) });
+                let plot =
+                    Area { x: self.plan.point(0.0, 0.0).x, w: self.plan.length, h: 0.0, ..axis };
+                self.sketch.time_axis(TimeScale {
+                    plot,
+                    from: micros(self.from),
+                    to: micros(self.from + self.span),
+                });
             }
             Flow::Down => {
                 let arrow = axis.row(7, 8);
-                self.sketch.arrow(arrow.top_middle(), arrow.bottom_middle(), Style::line(WIRE, THIN));
+                self.sketch.arrow(
+                    arrow.top_middle(),
+                    arrow.bottom_middle(),
+                    Style::line(WIRE, THIN),
+                );
                 self.sketch.label(Text::soft("time"), Place::above(arrow));
             }
         }
@@ -107,11 +125,15 @@ impl Canvas<'_> {
         self.plan.point(self.along(at), share * self.plan.depth)
     }
 
-    /// Where a message leaves the server. What a new stream sends at once stands beside that stream's request.
+    /// Where a message leaves the server. What a new stream sends at once stands beside that
+    /// stream's request.
     fn outlet(&self, sent: Ms) -> f32 {
-        let stream = self.lane.connections.iter().find(|it| self.is_stream() && it.open.contains(&sent));
+        let stream =
+            self.lane.connections.iter().find(|it| self.is_stream() && it.open.contains(&sent));
         let reopened = stream.map(|it| it.open.start).filter(|start| *start > self.from);
-        let earliest = reopened.map_or(0.0, |at| self.along(at + self.stage.rules.latency) + PITCH * self.pipe_width());
+        let earliest = reopened.map_or(0.0, |at| {
+            self.along(at + self.stage.rules.latency) + PITCH * self.pipe_width()
+        });
         self.along(sent).max(earliest).min(self.plan.length)
     }
 
@@ -125,11 +147,15 @@ impl Canvas<'_> {
 
     fn pipe_width(&self) -> f32 {
         let along = match self.lane.way {
-            Way::Poll => PIPES_IN_INTERVAL * self.span as f32 / self.stage.rules.poll_interval as f32,
+            Way::Poll => {
+                PIPES_IN_INTERVAL * self.span as f32 / self.stage.rules.poll_interval as f32
+            }
             Way::LongPoll => LONG_POLLS_ALONG,
             _ => PIPES_ALONG,
         };
-        let widest = (WIDEST_PIPE * self.sketch.em).min(self.plan.depth / PIPES_ACROSS).min(self.plan.lead / 2.3);
+        let widest = (WIDEST_PIPE * self.sketch.em)
+            .min(self.plan.depth / PIPES_ACROSS)
+            .min(self.plan.lead / 2.3);
         (self.plan.length / along.max(PIPES_ALONG)).min(widest)
     }
 }

@@ -23,21 +23,30 @@ impl Canvas<'_> {
     pub(super) fn draw_outages(&mut self) {
         for outage in &self.stage.script.outages {
             if outage.start <= self.now && outage.end >= self.from {
-                let shade = Area::between(self.point(outage.start, 0.0), self.point(outage.end, 1.0));
+                let shade =
+                    Area::between(self.point(outage.start, 0.0), self.point(outage.end, 1.0));
                 self.sketch.rect(shade, 0.0, Style::filled(FAULT_SHADE));
-                self.sketch.label(Text::name("offline").ink(Token::Red).optional(), Place::inside(shade));
+                self.sketch
+                    .label(Text::name("offline").ink(Token::Red).optional(), Place::inside(shade));
             }
         }
     }
 
     /// The share of its way that a message has come.
     pub(super) fn travelled(&self, flight: &Flight) -> f32 {
-        progress(flight.lost.unwrap_or(Ms::MAX).min(self.now), flight.sent, flight.sent + self.stage.rules.latency)
+        progress(
+            flight.lost.unwrap_or(Ms::MAX).min(self.now),
+            flight.sent,
+            flight.sent + self.stage.rules.latency,
+        )
     }
 
     pub(super) fn draw_connections(&mut self) {
         for connection in &self.lane.connections {
-            if self.lane.way != Way::Webhook && connection.open.start <= self.now && connection.open.end >= self.from {
+            if self.lane.way != Way::Webhook
+                && connection.open.start <= self.now
+                && connection.open.end >= self.from
+            {
                 self.draw_connection(connection);
             }
         }
@@ -46,23 +55,32 @@ impl Canvas<'_> {
     fn draw_connection(&mut self, Connection { open, ending }: &Connection) {
         let (plan, width, latency) = (self.plan, self.pipe_width(), self.stage.rules.latency);
         if open.is_empty() {
-            self.sketch.arrow(self.point(open.start, 1.0), self.point(open.start, 0.84), Style::line(Token::Red, THIN));
+            self.sketch.arrow(
+                self.point(open.start, 1.0),
+                self.point(open.start, 0.84),
+                Style::line(Token::Red, THIN),
+            );
             return self.sketch.cross(self.point(open.start, 0.8), plan.radius / 3.0);
         }
         let mut colour = if self.lane.way == Way::Poll { Token::Soft } else { Token::Green };
         let arrives = open.start + latency;
         let mut inlet = match self.lane.way {
             Way::Poll => self.along(arrives) - PITCH * width,
-            Way::LongPoll if open.start > 0 => (self.along(arrives) + 1.3 * width).min(plan.length - width),
+            Way::LongPoll if open.start > 0 => {
+                (self.along(arrives) + 1.3 * width).min(plan.length - width)
+            }
             _ => self.inlet_after_cut(arrives),
         };
         let top = width / 2.0;
         let mut outlets: Option<Path> = None;
         let mut answer = None;
-        for flight in self.lane.flights.iter().filter(|it| open.contains(&it.sent) && self.shows(it.sent)) {
+        for flight in
+            self.lane.flights.iter().filter(|it| open.contains(&it.sent) && self.shows(it.sent))
+        {
             let Cargo::Events(events) = &flight.cargo else { continue };
             let along = self.outlet(flight.sent);
-            let ends = [top, top + self.travelled(flight) * (plan.depth - top)].map(|depth| plan.point(along, depth));
+            let ends = [top, top + self.travelled(flight) * (plan.depth - top)]
+                .map(|depth| plan.point(along, depth));
             inlet = inlet.min(along - PITCH * width);
             if self.is_stream() {
                 outlets = Some(outlets.unwrap_or_default().jump_to(ends[0]).line_to(ends[1]));
@@ -74,7 +92,8 @@ impl Canvas<'_> {
         let risen = progress(self.now.min(open.end), open.start, arrives);
         let bend = plan.point(inlet, top + (1.0 - risen) * (plan.depth - top));
         let foot = if arrives < self.from { bend } else { plan.point(inlet, plan.depth) };
-        let end = if risen < 1.0 { bend } else { plan.point(self.along(open.end).max(inlet + top), top) };
+        let end =
+            if risen < 1.0 { bend } else { plan.point(self.along(open.end).max(inlet + top), top) };
         let route = match answer {
             Some([turn, tip]) => Path::rounded(&[foot, bend, turn, tip], width),
             None => Path::rounded(&[foot, bend, end], width),
@@ -94,7 +113,9 @@ impl Canvas<'_> {
     fn draw_pipe(&mut self, route: &Path, outlets: Option<Path>, colour: Token) {
         let width = self.pipe_width();
         match outlets.filter(|_| OUTLET * width >= NARROWEST_PIPE_PX) {
-            Some(outlets) => signs::pipes(self.sketch, &[(&outlets, OUTLET * width), (route, width)], colour),
+            Some(outlets) => {
+                signs::pipes(self.sketch, &[(&outlets, OUTLET * width), (route, width)], colour)
+            }
             None if width >= NARROWEST_PIPE_PX || self.is_stream() => {
                 signs::pipes(self.sketch, &[(route, width)], colour)
             }
@@ -107,8 +128,15 @@ impl Canvas<'_> {
 
     /// `turn` is 0 on the way to the server, and 0.5 on the way back.
     fn draw_chevrons(&mut self, [from, to]: [Point; 2], turn: f32, colour: Token) {
-        for share in [0.33, 0.67].into_iter().filter(|_| from.distance_to(to) > self.plan.depth / 2.0) {
-            self.sketch.chevron(from.along(to, share), self.pipe_width() / 4.0, self.plan.heading() + turn, colour);
+        for share in
+            [0.33, 0.67].into_iter().filter(|_| from.distance_to(to) > self.plan.depth / 2.0)
+        {
+            self.sketch.chevron(
+                from.along(to, share),
+                self.pipe_width() / 4.0,
+                self.plan.heading() + turn,
+                colour,
+            );
         }
     }
 
@@ -116,17 +144,21 @@ impl Canvas<'_> {
     pub(super) fn draw_next_poll(&mut self) {
         let (plan, interval) = (self.plan, self.stage.rules.poll_interval);
         let next = self.lane.connections.iter().map(|it| it.open.start).find(|at| *at > self.now);
-        let Some(next) = next.filter(|at| self.lane.way == Way::Poll && plan.is_alone && *at <= self.span) else {
+        let Some(next) =
+            next.filter(|at| self.lane.way == Way::Poll && plan.is_alone && *at <= self.span)
+        else {
             return;
         };
         let along = plan.length * progress(next, 0, self.span);
-        let last = self.along(next.saturating_sub(interval) + self.stage.rules.latency) + self.pipe_width();
+        let last = self.along(next.saturating_sub(interval) + self.stage.rules.latency)
+            + self.pipe_width();
         self.sketch.arrow(
             plan.point(along, plan.depth),
             plan.point(along, 0.0),
             Style::line(Token::Soft, MEDIUM).dashed(),
         );
-        let text = Text::new("The browser asks").over(Text::new(&format!("again after {}", duration(interval))));
+        let text = Text::new("The browser asks")
+            .over(Text::new(&format!("again after {}", duration(interval))));
         let pause = Area::between(plan.point(last, 0.0), plan.point(along, plan.depth));
         self.sketch.label(text.optional(), Place::inside(pause));
     }
@@ -136,32 +168,55 @@ impl Canvas<'_> {
         let previous = self.lane.connections.iter().rfind(|it| it.open.end < arrives);
         let cut = previous.filter(|it| it.ending == Ending::IdleTimeout && self.shows(it.open.end));
         let along = self.along(arrives);
-        cut.map_or(along, |cut| (self.along(cut.open.end) + self.pipe_width()).min(self.plan.length).max(along))
+        cut.map_or(along, |cut| {
+            (self.along(cut.open.end) + self.pipe_width()).min(self.plan.length).max(along)
+        })
     }
 
     fn draw_cut(&mut self, at: Ms) {
         let (plan, width) = (self.plan, self.pipe_width());
         let along = self.along(at);
         let size = (1.25 * width).min(plan.depth / 6.0);
-        let gap = Area::between(plan.point(along, -MEDIUM), plan.point(along + width / 2.0, width + MEDIUM));
-        let tear = [0u8, 1, 2, 3, 4]
-            .map(|it| plan.point(along + f32::from(it % 2) * width / 3.0, f32::from(it) * width / 4.0));
+        let gap = Area::between(
+            plan.point(along, -MEDIUM),
+            plan.point(along + width / 2.0, width + MEDIUM),
+        );
+        let tear = [0u8, 1, 2, 3, 4].map(|it| {
+            plan.point(along + f32::from(it % 2) * width / 3.0, f32::from(it) * width / 4.0)
+        });
         self.sketch.rect(gap, 0.0, Style::filled(Token::Card));
         self.sketch.path(&Path::through(tear), Style::line(Token::Red, 2.0 * THIN));
-        signs::scissors(self.sketch, plan.point(along - width / 2.0, width + size + MEDIUM), size, plan.heading());
+        signs::scissors(
+            self.sketch,
+            plan.point(along - width / 2.0, width + size + MEDIUM),
+            size,
+            plan.heading(),
+        );
     }
 
-    /// The proxy's timer, as a ramp that begins again with every write and closes the connection at the limit.
+    /// The proxy's timer, as a ramp that begins again with every write and closes the connection at
+    /// the limit.
     pub(super) fn draw_silences(&mut self) {
         let (lane, plan) = (self.lane, self.plan);
-        let Some(timeout) = self.stage.rules.idle_timeout.filter(|_| Ways::Held.list().contains(&lane.way)) else {
+        let Some(timeout) =
+            self.stage.rules.idle_timeout.filter(|_| Ways::Held.list().contains(&lane.way))
+        else {
             return;
         };
         let limit = |along| plan.point(along, LIMIT * plan.depth);
-        self.sketch.line(limit(-plan.lead), limit(plan.length), Style::line(faded(Token::Red), MEDIUM).dashed());
+        self.sketch.line(
+            limit(-plan.lead),
+            limit(plan.length),
+            Style::line(faded(Token::Red), MEDIUM).dashed(),
+        );
         if plan.is_alone {
-            let text = Text::soft("timeout").ink(Token::Red).over(Text::name(&duration(timeout)).ink(Token::Red));
-            self.sketch.label(text, Place::at(limit(-plan.lead).towards(limit(-plan.length), plan.lead * 0.7)));
+            let text = Text::soft("timeout")
+                .ink(Token::Red)
+                .over(Text::name(&duration(timeout)).ink(Token::Red));
+            self.sketch.label(
+                text,
+                Place::at(limit(-plan.lead).towards(limit(-plan.length), plan.lead * 0.7)),
+            );
         }
         self.remark(plan.length / 6.0, Text::name("idle timer").small().ink(Token::Orange));
         let mut flights = lane.flights.iter().peekable();
@@ -171,14 +226,23 @@ impl Canvas<'_> {
                 _ if lane.way == Way::LongPoll => continue,
                 _ => flight.sent,
             };
-            let connection = lane.connections.get(lane.connections.partition_point(|it| it.open.end <= flight.sent));
+            let connection = lane
+                .connections
+                .get(lane.connections.partition_point(|it| it.open.end <= flight.sent));
             let closed = connection.map_or(from, |it| it.open.end);
             let until = flights.peek().map_or(Ms::MAX, |next| next.sent).min(closed).min(self.now);
             let shown = from.max(self.from);
             if shown < until {
-                let on_ramp = |at| self.point(at, 1.0 - (1.0 - LIMIT) * progress(at, from, from + timeout));
-                let corners = [self.point(shown, 1.0), on_ramp(shown), on_ramp(until), self.point(until, 1.0)];
-                self.sketch.path(&Path::through(corners).close(), Style::filled(tint(Token::Orange)));
+                let on_ramp =
+                    |at| self.point(at, 1.0 - (1.0 - LIMIT) * progress(at, from, from + timeout));
+                let corners = [
+                    self.point(shown, 1.0),
+                    on_ramp(shown),
+                    on_ramp(until),
+                    self.point(until, 1.0),
+                ];
+                self.sketch
+                    .path(&Path::through(corners).close(), Style::filled(tint(Token::Orange)));
                 self.sketch.line(corners[1], corners[2], Style::line(Token::Orange, MEDIUM));
             }
         }

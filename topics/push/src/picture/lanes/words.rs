@@ -45,7 +45,10 @@ impl Canvas<'_> {
             let goals = |fate| self.lane.outcomes_until(self.now, fate).count();
             let ink = if goals(Fate::Missed) > 0 { Token::Red } else { Token::Ink };
             let score = goals(Fate::Delivered);
-            let text = Text::name(&format!("{score} : 0")).or(&score.to_string()).scaled(SCORE_SCALE).shrinking();
+            let text = Text::name(&format!("{score} : 0"))
+                .or(&score.to_string())
+                .scaled(SCORE_SCALE)
+                .shrinking();
             let page = signs::browser(self.sketch, client);
             self.sketch.label(text.ink(ink), Place::inside(page));
         }
@@ -62,16 +65,23 @@ impl Canvas<'_> {
     pub(super) fn remark(&mut self, along: f32, text: Text) {
         let ball = Area::of_disc(self.plan.point(along, self.plan.depth), self.plan.radius);
         match self.plan.flow {
-            Flow::Right if !self.plan.server.is_empty() => self.sketch.label(text.optional(), Place::below(ball)),
-            Flow::Down if self.plan.is_alone => self.sketch.label(text.optional(), Place::left_of(ball)),
+            Flow::Right if !self.plan.server.is_empty() => {
+                self.sketch.label(text.optional(), Place::below(ball))
+            }
+            Flow::Down if self.plan.is_alone => {
+                self.sketch.label(text.optional(), Place::left_of(ball))
+            }
             _ => {}
         }
     }
 
     /// The words about the worst or slowest delivery, and the moment of its goal.
     fn about_goals(&self) -> Option<(String, Ms)> {
-        let shown =
-            self.lane.outcomes.iter().filter(|it| it.at <= self.now && self.shows(it.at - self.stage.delay(it)));
+        let shown = self
+            .lane
+            .outcomes
+            .iter()
+            .filter(|it| it.at <= self.now && self.shows(it.at - self.stage.delay(it)));
         let outcome = shown.max_by_key(|it| (it.fate != Fate::Delivered, self.stage.delay(it)))?;
         let delay = self.stage.delay(outcome);
         let wait = delay.saturating_sub(self.stage.rules.latency);
@@ -80,7 +90,9 @@ impl Canvas<'_> {
             (Fate::DeliveredAgain, _) => "This goal is delivered twice.".into(),
             (_, Way::Webhook) => "The server calls the receiver.".into(),
             (_, Way::LongPoll) if wait == 0 => "A request is already waiting here.".into(),
-            (_, Way::Poll | Way::LongPoll) => format!("This goal waits {} for a request.", seconds(wait)),
+            (_, Way::Poll | Way::LongPoll) => {
+                format!("This goal waits {} for a request.", seconds(wait))
+            }
             _ if wait == 0 => "One connection pushes each goal at once.".into(),
             _ => "Goals after the last id are sent later.".into(),
         };
@@ -89,7 +101,11 @@ impl Canvas<'_> {
 
     /// The note's words, and the point that they are about.
     fn note(&self) -> Option<(String, Point)> {
-        let cut = self.lane.connections.iter().rfind(|it| it.ending == Ending::IdleTimeout && self.shows(it.open.end));
+        let cut = self
+            .lane
+            .connections
+            .iter()
+            .rfind(|it| it.ending == Ending::IdleTimeout && self.shows(it.open.end));
         if let Some(cut) = cut {
             let tear = self.plan.point(self.along(cut.open.end), 0.0);
             return Some(("Idle timeout: the proxy disconnects.".into(), tear));
@@ -97,8 +113,15 @@ impl Canvas<'_> {
         if let Some((words, at)) = self.about_goals() {
             return Some((words, self.plan.point(self.along(at), -self.plan.radius)));
         }
-        let beat = self.lane.flights.iter().rfind(|it| it.cargo == Cargo::Heartbeat && self.shows(it.sent))?;
-        Some(("Each heartbeat restarts the timer.".into(), self.plan.point(self.along(beat.sent), 0.0)))
+        let beat = self
+            .lane
+            .flights
+            .iter()
+            .rfind(|it| it.cargo == Cargo::Heartbeat && self.shows(it.sent))?;
+        Some((
+            "Each heartbeat restarts the timer.".into(),
+            self.plan.point(self.along(beat.sent), 0.0),
+        ))
     }
 
     pub(super) fn write_note(&mut self) {

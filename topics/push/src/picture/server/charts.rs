@@ -21,32 +21,50 @@ impl Design<'_> {
         let [title, plot] = area.rows(sketch.space.tiny, [sketch.lines(1), Track::rest()]);
         let (threads, sockets) = self.server.memory(self.kind);
         let total = bytes(threads + sockets);
-        sketch.label(Text::name(&format!("Memory: {total}")).or(&total).small(), Place::left_in(title));
+        sketch.label(
+            Text::name(&format!("Memory: {total}")).or(&total).small(),
+            Place::left_in(title),
+        );
 
         let most = (self.server.memory(Kind::Threads).0 + sockets) as f32;
         let height = |bytes: u64| (plot.h * bytes as f32 / most).max(HAIRLINE);
         let (above, low) = plot.split_bottom(height(sockets));
         let high = above.bottom_part(height(threads));
         sketch.rect(low, 0.0, Style::filled(tint(Token::Blue)).outlined(Token::Blue, HAIRLINE));
-        sketch.rect(high, 0.0, Style::filled(tint(Token::Orange)).outlined(Token::Orange, HAIRLINE));
-        let part = |name: &str, size: u64| Text::new(&[name, " ", &bytes(size)].concat()).or(name).small();
+        sketch.rect(
+            high,
+            0.0,
+            Style::filled(tint(Token::Orange)).outlined(Token::Orange, HAIRLINE),
+        );
+        let part =
+            |name: &str, size: u64| Text::new(&[name, " ", &bytes(size)].concat()).or(name).small();
         if self.kind == Kind::Threads {
-            sketch.label(part("threads", threads), Place::inside(high.padded(sketch.space.small, 0.0)));
+            sketch.label(
+                part("threads", threads),
+                Place::inside(high.padded(sketch.space.small, 0.0)),
+            );
             sketch.label(part("sockets", sockets).optional(), Place::inside(low));
         } else {
-            sketch.label(part("sockets", sockets), Place::inside(low).or(Place::above(high).within(high.w)));
+            sketch.label(
+                part("sockets", sockets),
+                Place::inside(low).or(Place::above(high).within(high.w)),
+            );
         }
     }
 
     /// A stem for each recent message, as high as its wait for a handler.
     pub(super) fn draw_waits(&self, sketch: &mut Sketch, area: Area) {
         let stems = Track::rest().at_least(LOWEST_STEMS * sketch.em);
-        let [title, plot, axis] = area.rows(sketch.space.tiny, [sketch.lines(1), stems, sketch.lines(1).optional()]);
+        let [title, plot, axis] =
+            area.rows(sketch.space.tiny, [sketch.lines(1), stems, sketch.lines(1).optional()]);
         let longest = self.server.longest_wait(self.schedule, self.now);
         let time = seconds(longest);
         let heading = Text::name(&format!("Waits: up to {time}")).or(&format!("Waits ≤ {time}"));
         sketch.label(heading.small(), Place::left_in(title));
-        sketch.label(Text::soft(&format!("last {}", duration(HISTORY))).optional(), Place::inside(axis));
+        sketch.label(
+            Text::soft(&format!("last {}", duration(HISTORY))).optional(),
+            Place::inside(axis),
+        );
         sketch.line(plot.bottom_left(), plot.bottom_right(), Style::line(WIRE, HAIRLINE));
 
         let from = self.now.saturating_sub(HISTORY);

@@ -21,7 +21,8 @@ const BUSY_TO_IDLE: f32 = 4.0;
 const NARROWEST_IDLE: Em = Em(4.0);
 /// The side of a connection's square is at most this share of the height.
 const SOCKET_SHARE: f32 = 0.27;
-/// The radius of a connection or a gear, as a share of its square. The rest is for a mark or a ring around it.
+/// The radius of a connection or a gear, as a share of its square. The rest is for a mark or a ring
+/// around it.
 const RADIUS_SHARE: f32 = 0.41;
 /// How the inboxes, the wires to the loop, the loop and the stacks share the height.
 const INBOX_WEIGHT: f32 = 1.4;
@@ -43,7 +44,8 @@ const IDLE_DOT_SHARE: f32 = 0.3;
 /// The radius of a gear without its teeth, and of the ring around it, as multiples of the gear's.
 const GEAR_BODY: f32 = 0.84;
 const GEAR_RING: f32 = 1.18;
-/// The size of a gear's letter, as a share of its radius, and at most as a multiple of ordinary text.
+/// The size of a gear's letter, as a share of its radius, and at most as a multiple of ordinary
+/// text.
 const LETTER_TO_GEAR: f32 = 0.7;
 const LARGEST_LETTER: f32 = 1.55;
 const TURNS_PER_MESSAGE: f32 = 0.2;
@@ -61,18 +63,25 @@ impl Design<'_> {
     pub(super) fn draw_mechanism(&self, sketch: &mut Sketch, area: Area) {
         let has_threads = self.kind == Kind::Threads;
         let [title, body] = area.rows(sketch.space.tiny, [sketch.lines(1), Track::rest()]);
-        let tracks = [Track::share(BUSY_TO_IDLE), Track::rest().at_least(NARROWEST_IDLE * sketch.em)];
+        let tracks =
+            [Track::share(BUSY_TO_IDLE), Track::rest().at_least(NARROWEST_IDLE * sketch.em)];
         let [busy, idle] = body.columns(sketch.space.tiny, tracks);
         let side = (busy.w / f32::from(BUSY)).min(SOCKET_SHARE * body.h);
         let square = Track::fixed(side);
         let [middle, bottom] = if has_threads {
             [square, Track::share(STACK_WEIGHT).at_most(HIGHEST_STACK * sketch.em)]
         } else {
-            [Track::share(FUNNEL_WEIGHT), Track::share(LOOP_WEIGHT).at_most(HIGHEST_LOOP * sketch.em)]
+            [
+                Track::share(FUNNEL_WEIGHT),
+                Track::share(LOOP_WEIGHT).at_most(HIGHEST_LOOP * sketch.em),
+            ]
         };
-        let [sockets, inboxes, middle, bottom] = busy.rows(0.0, [square, Track::share(INBOX_WEIGHT), middle, bottom]);
-        let [crowd, caption] = idle.in_row(sockets.union(inboxes)).rows(0.0, [Track::rest(), sketch.lines(1)]);
-        let to_loop = |from: Point| Path::at(from).sweep_upright_to(bottom.middle().up(radius_in(bottom)));
+        let [sockets, inboxes, middle, bottom] =
+            busy.rows(0.0, [square, Track::share(INBOX_WEIGHT), middle, bottom]);
+        let [crowd, caption] =
+            idle.in_row(sockets.union(inboxes)).rows(0.0, [Track::rest(), sketch.lines(1)]);
+        let to_loop =
+            |from: Point| Path::at(from).sweep_upright_to(bottom.middle().up(radius_in(bottom)));
 
         sketch.legend(title, vec![Key::words(Text::name(self.kind.name())), self.key()]);
         if has_threads {
@@ -90,7 +99,11 @@ impl Design<'_> {
         for connection in 0..BUSY {
             let column = busy.column(connection.into(), BUSY.into()).narrowed_to(side);
             let socket = column.in_row(sockets);
-            let end = if has_threads { column.in_row(middle).middle() } else { column.in_row(middle).top_middle() };
+            let end = if has_threads {
+                column.in_row(middle).middle()
+            } else {
+                column.in_row(middle).top_middle()
+            };
             sketch.wire(&Path::through([socket.middle(), end]));
             if has_threads {
                 let job = self.in_hand().find(|(it, ..)| it.connection == connection);
@@ -108,7 +121,11 @@ impl Design<'_> {
                 &letter(connection),
                 "",
             );
-            self.draw_inbox(sketch, column.in_row(inboxes).narrowed_to(ENVELOPE_SHARE * side), connection);
+            self.draw_inbox(
+                sketch,
+                column.in_row(inboxes).narrowed_to(ENVELOPE_SHARE * side),
+                connection,
+            );
         }
         if !has_threads {
             self.draw_loop(sketch, bottom.fitted(1.0));
@@ -117,7 +134,9 @@ impl Design<'_> {
 
     fn key(&self) -> Key<'static> {
         let call = match self.server.readiness {
-            _ if self.kind == Kind::Threads => return Key::square(Text::soft("stack").optional(), STACK.style()),
+            _ if self.kind == Kind::Threads => {
+                return Key::square(Text::soft("stack").optional(), STACK.style());
+            }
             Readiness::Scan if self.server.settings.connections > MOST_SELECTED => "poll",
             Readiness::Scan => "select",
             _ => "epoll",
@@ -130,9 +149,14 @@ impl Design<'_> {
         let scans = self.server.readiness == Readiness::Scan;
         let latest = self.schedule.wakeups.iter().rfind(|wakeup| wakeup.at <= self.now);
         let Some(wakeup) = latest.filter(|wakeup| self.now < wakeup.at + FLASH) else { return };
-        let mut mark = |area: Area| sketch.rect(area, CELL_CORNER * sketch.em, Style::filled(CHECKED));
+        let mut mark =
+            |area: Area| sketch.rect(area, CELL_CORNER * sketch.em, Style::filled(CHECKED));
         for connection in 0..BUSY {
-            if scans || wakeup.batch.iter().any(|index| self.server.messages[*index as usize].connection == connection)
+            if scans
+                || wakeup
+                    .batch
+                    .iter()
+                    .any(|index| self.server.messages[*index as usize].connection == connection)
             {
                 mark(sockets.column(connection.into(), BUSY.into()).fitted(1.0));
             }
@@ -149,7 +173,9 @@ impl Design<'_> {
     /// Dots for the idle connections, or for the threads that sleep for them.
     fn draw_idle(&self, sketch: &mut Sketch, area: Area, colour: Token) {
         let idle = self.idle_count();
-        let pitch = (IDLE_PITCH * sketch.em - IDLE_PITCH_STEP * sketch.em * idle.max(1).ilog10() as f32).min(area.h);
+        let pitch = (IDLE_PITCH * sketch.em
+            - IDLE_PITCH_STEP * sketch.em * idle.max(1).ilog10() as f32)
+            .min(area.h);
         let columns = ((area.w / pitch) as usize).min(idle).max(1);
         let rows = ((area.h / pitch) as usize).min(idle.div_ceil(columns));
         let seats = area.bottom_part(pitch * rows as f32).grid(columns, rows, 0.0);
@@ -159,7 +185,8 @@ impl Design<'_> {
     /// The messages that wait, the oldest at the bottom.
     fn draw_inbox(&self, sketch: &mut Sketch, area: Area, connection: u8) {
         let waiting = Vec::from_iter(
-            self.arrived().filter(|(it, handled)| it.connection == connection && handled.began > self.now),
+            self.arrived()
+                .filter(|(it, handled)| it.connection == connection && handled.began > self.now),
         );
         let height = (area.h / waiting.len().max(2) as f32).min(area.w / ENVELOPE_ASPECT);
         for (index, (message, _)) in waiting.iter().enumerate() {
@@ -174,11 +201,19 @@ impl Design<'_> {
         let centre = square.middle();
         let radius = radius_in(square);
         sketch.circle(centre, GEAR_BODY * radius, Style::filled(Token::Card));
-        let Some((message, handled, is_in_call)) = job else { return sketch.gear(centre, radius, 0.0, Look::Plain) };
+        let Some((message, handled, is_in_call)) = job else {
+            return sketch.gear(centre, radius, 0.0, Look::Plain);
+        };
         let scale = (LETTER_TO_GEAR * radius / sketch.em).min(LARGEST_LETTER);
         let worked = handled.began + message.work;
-        let look = Look::Solid(if is_in_call { Token::Red } else { hue(message.connection.into()) });
-        sketch.gear(centre, radius, TURNS_PER_MESSAGE * progress(self.now, handled.began, worked), look);
+        let look =
+            Look::Solid(if is_in_call { Token::Red } else { hue(message.connection.into()) });
+        sketch.gear(
+            centre,
+            radius,
+            TURNS_PER_MESSAGE * progress(self.now, handled.began, worked),
+            look,
+        );
         if is_in_call {
             sketch.timer_ring(
                 centre,
@@ -187,7 +222,10 @@ impl Design<'_> {
                 Token::Red,
             );
         }
-        sketch.label(Text::name(&letter(message.connection)).scaled(scale).ink(look.text()), Place::at(centre));
+        sketch.label(
+            Text::name(&letter(message.connection)).scaled(scale).ink(look.text()),
+            Place::at(centre),
+        );
     }
 
     /// The loop's one thread, with its state on the left and the calls that it awaits on the right.
@@ -207,7 +245,12 @@ impl Design<'_> {
         for (message, handled, _) in self.in_hand().filter(is_awaited).take(MOST_AWAITED) {
             let centre = last.unwrap_or(square).right_middle().right(sketch.space.medium + radius);
             let called = handled.began + message.work;
-            sketch.timer_ring(centre, radius, 1.0 - progress(self.now, called, called + message.call), Token::Red);
+            sketch.timer_ring(
+                centre,
+                radius,
+                1.0 - progress(self.now, called, called + message.call),
+                Token::Red,
+            );
             sketch.label(Text::name(&letter(message.connection)).small(), Place::at(centre));
             last = Some(Area::of_disc(centre, radius));
         }

@@ -1,4 +1,5 @@
-//! A panel for each design: the connections above, and below them the threads or the loop that read their messages.
+//! A panel for each design: the connections above, and below them the threads or the loop that read
+//! their messages.
 
 mod charts;
 mod mechanism;
@@ -29,9 +30,12 @@ pub fn draw(sketch: &mut Sketch, view: &View, server: &Server, now: Ms) {
     let panels = stage.grid(1, server.designs.len(), space.small);
     let mut words = String::new();
     for (area, (kind, schedule)) in panels.cells().zip(&server.designs) {
-        let tracks = [Track::share(MECHANISM_TO_CHARTS), Track::rest().only_if(has_memory || has_waits)];
-        let [mechanism, charts] = area.padded(space.medium, space.small).columns(space.medium, tracks);
-        let [memory, waits] = charts.rows(space.small, [has_memory, has_waits].map(|it| Track::rest().only_if(it)));
+        let tracks =
+            [Track::share(MECHANISM_TO_CHARTS), Track::rest().only_if(has_memory || has_waits)];
+        let [mechanism, charts] =
+            area.padded(space.medium, space.small).columns(space.medium, tracks);
+        let [memory, waits] =
+            charts.rows(space.small, [has_memory, has_waits].map(|it| Track::rest().only_if(it)));
 
         let design = Design { server, kind: *kind, schedule, now };
         panel(sketch, area);
@@ -53,9 +57,12 @@ impl Design<'_> {
         self.server.arrived(self.schedule, self.now)
     }
 
-    /// The messages whose handlers have begun and not yet answered, with whether they are in their slow call.
+    /// The messages whose handlers have begun and not yet answered, with whether they are in their
+    /// slow call.
     fn in_hand(&self) -> impl Iterator<Item = (&Message, &Handled, bool)> {
-        let begun = self.arrived().filter(|(_, handled)| (handled.began..handled.answered).contains(&self.now));
+        let begun = self
+            .arrived()
+            .filter(|(_, handled)| (handled.began..handled.answered).contains(&self.now));
         begun.map(|(message, handled)| (message, handled, self.now >= handled.began + message.work))
     }
 
@@ -66,14 +73,26 @@ impl Design<'_> {
     fn memory_note(&self) -> String {
         let connections = self.server.settings.connections as usize;
         let threads = if self.kind == Kind::Threads { connections } else { 1 };
-        format!("{}: {} for {}.", self.kind.name(), count(threads, "stack"), count(connections, "socket"))
+        format!(
+            "{}: {} for {}.",
+            self.kind.name(),
+            count(threads, "stack"),
+            count(connections, "socket")
+        )
     }
 
     fn note(&self) -> String {
-        let slow = self.in_hand().find(|(.., is_in_call)| *is_in_call).map(|(message, ..)| letter(message.connection));
+        let slow = self
+            .in_hand()
+            .find(|(.., is_in_call)| *is_in_call)
+            .map(|(message, ..)| letter(message.connection));
         match (self.kind, slow) {
-            (Kind::Threads, Some(slow)) => format!("{slow}’s thread is blocked. The other threads go on."),
-            (Kind::Threads, None) => "Each thread sleeps until its own connection has a message.".into(),
+            (Kind::Threads, Some(slow)) => {
+                format!("{slow}’s thread is blocked. The other threads go on.")
+            }
+            (Kind::Threads, None) => {
+                "Each thread sleeps until its own connection has a message.".into()
+            }
             (Kind::Loop, Some(slow)) if self.awaits() => {
                 format!("{slow}’s handler awaits its call, and the loop goes on.")
             }
@@ -84,11 +103,19 @@ impl Design<'_> {
                 )
             }
             (Kind::Loop, None) => {
-                let checks = self.schedule.checks(self.server.readiness, self.server.settings.connections, self.now);
+                let checks = self.schedule.checks(
+                    self.server.readiness,
+                    self.server.settings.connections,
+                    self.now,
+                );
                 let wakeups = self.schedule.wakeups.iter().filter(|wakeup| wakeup.at <= self.now);
                 let turns = count(wakeups.clone().count(), "iteration");
-                let found = count(wakeups.map(|wakeup| wakeup.batch.len()).sum::<usize>(), "message");
-                format!("In {turns}, the loop has found {found} with {}.", count(checks as usize, "check"))
+                let found =
+                    count(wakeups.map(|wakeup| wakeup.batch.len()).sum::<usize>(), "message");
+                format!(
+                    "In {turns}, the loop has found {found} with {}.",
+                    count(checks as usize, "check")
+                )
             }
         }
     }

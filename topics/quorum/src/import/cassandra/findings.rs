@@ -28,12 +28,14 @@ const RISKS: [(&str, &str, &str); 4] = [
     (
         DISCARDED,
         "The result of setConsistencyLevel is not used.",
-        "In the Java driver 4, a statement is immutable. Unless this is a builder, the request keeps the default level.",
+        "In the Java driver 4, a statement is immutable. Unless this is a builder, the request \
+         keeps the default level.",
     ),
     (
         OLD_SPRING_NAME,
         "Spring Boot 3 and later ignore the properties under spring.data.cassandra.",
-        "There, they begin with spring.cassandra, and without them the level is LOCAL_ONE. In Spring Boot 2, yours apply.",
+        "There, they begin with spring.cassandra, and without them the level is LOCAL_ONE. In \
+         Spring Boot 2, yours apply.",
     ),
     (
         NO_COMMIT_LOG,
@@ -53,9 +55,11 @@ pub fn all(configuration: &Configuration, text: &Text) -> Vec<Finding> {
 
 /// A keyspace or cassandra.yaml alone says nothing about the levels of the requests.
 fn shows_driver(configuration: &Configuration, text: &Text) -> bool {
-    const SIGNS: [&str; 5] = ["contactpoint", "contact_point", "contact-point", "execute(", "consistency"];
+    const SIGNS: [&str; 5] =
+        ["contactpoint", "contact_point", "contact-point", "execute(", "consistency"];
     let lower = text.as_str().to_ascii_lowercase();
-    configuration.settings.driver != Driver::Unknown || SIGNS.iter().any(|sign| lower.contains(sign))
+    configuration.settings.driver != Driver::Unknown
+        || SIGNS.iter().any(|sign| lower.contains(sign))
 }
 
 /// The findings that do not rest on a driver's default level.
@@ -74,7 +78,9 @@ pub fn of_stated_values(configuration: &Configuration, text: &Text) -> Vec<Findi
 }
 
 fn states_levels(configuration: &Configuration) -> bool {
-    [Setting::WriteLevel, Setting::ReadLevel].into_iter().all(|it| configuration.pasted(it).is_some())
+    [Setting::WriteLevel, Setting::ReadLevel]
+        .into_iter()
+        .all(|it| configuration.pasted(it).is_some())
 }
 
 fn place_of(configuration: &Configuration, name: &str) -> Option<Span> {
@@ -95,11 +101,14 @@ fn default_level(configuration: &Configuration) -> Option<Finding> {
         [false, false] => "requests",
     };
     let level = driver.default_level();
-    let head =
-        format!("The paste sets no default consistency level, so {requests} without their own use the driver’s.");
+    let head = format!(
+        "The paste sets no default consistency level, so {requests} without their own use the \
+         driver’s."
+    );
     let whose = if driver == Driver::Unknown { "most drivers" } else { driver.label() };
     let finding = if waits_for_one(level) {
-        Finding::risk(head).because(format!("That of {whose} is {}, which waits for one replica.", level.name()))
+        Finding::risk(head)
+            .because(format!("That of {whose} is {}, which waits for one replica.", level.name()))
     } else {
         Finding::note(head).because(format!("That of {whose} is {}.", level.name()))
     };
@@ -115,7 +124,8 @@ fn profile(configuration: &Configuration) -> Option<Finding> {
     let (level, at) = levels.max_by_key(|(level, _)| is_weaker(*level))?;
     let head = format!("{} applies only to requests that name its profile.", level.name());
     let finding = if is_weaker(level) {
-        Finding::risk(head).because("They wait for fewer replicas than the others, and can lack their guarantees.")
+        Finding::risk(head)
+            .because("They wait for fewer replicas than the others, and can lack their guarantees.")
     } else {
         Finding::note(head).because("The simulation shows the requests that name no profile.")
     };
@@ -127,13 +137,21 @@ fn short_grace_period(configuration: &Configuration) -> Option<Finding> {
     let periods = periods.filter_map(|it| Some((seconds_as_millis(&it.value)?, it.at)));
     let (ms, at) = periods.min_by_key(|(ms, _)| *ms).filter(|(ms, _)| *ms < DAY_MS)?;
     let finding = if ms == 0 {
-        Finding::risk("With gc_grace_seconds = 0, deleted data can return after the shortest outage.").because(
-            "A tombstone may be purged at once, so a replica that has missed the delete brings the value back. The \
-             table also gets no hints, so only a repair brings a missed write.",
+        Finding::risk(
+            "With gc_grace_seconds = 0, deleted data can return after the shortest outage.",
+        )
+        .because(
+            "A tombstone may be purged at once, so a replica that has missed the delete brings \
+             the value back. The table also gets no hints, so only a repair brings a missed write.",
         )
     } else {
-        Finding::risk("With gc_grace_seconds below a day, deleted data can return after a short outage.")
-            .because("A replica that misses a delete must be repaired within that time. Hints expire with it, too.")
+        Finding::risk(
+            "With gc_grace_seconds below a day, deleted data can return after a short outage.",
+        )
+        .because(
+            "A replica that misses a delete must be repaired within that time. Hints expire with \
+             it, too.",
+        )
     };
     Some(finding.lesson("quorum/repair.6").on([at]))
 }
@@ -149,7 +167,8 @@ fn quorums(configuration: &Configuration) -> Option<Finding> {
     let at = place_of(configuration, KEYSPACE).or(configuration.place_of(Setting::Replicas.key()));
     let mut finding = Finding::note(head).on(at);
     if factors.len() > 1 {
-        let local = |(index, factor)| format!("{} of {factor}", Level::LocalQuorum.needed(&factors, index));
+        let local =
+            |(index, factor)| format!("{} of {factor}", Level::LocalQuorum.needed(&factors, index));
         let mut each = Vec::from_iter(factors.iter().enumerate().map(local));
         each.dedup();
         finding = finding.because(format!(
@@ -161,24 +180,31 @@ fn quorums(configuration: &Configuration) -> Option<Finding> {
 }
 
 fn overlap(configuration: &Configuration) -> Option<Finding> {
-    let is_small = |all: &Vec<u8>| all.len() <= MOST_DATA_CENTRES && all.iter().all(|it| *it <= LARGEST_FACTOR);
-    let factors =
-        stated_factors(configuration).filter(|all| is_small(all) && place_of(configuration, VARIABLE).is_none())?;
-    let [write, read] = [configuration.settings.level_of_writes(), configuration.settings.level_of_reads()];
+    let is_small = |all: &Vec<u8>| {
+        all.len() <= MOST_DATA_CENTRES && all.iter().all(|it| *it <= LARGEST_FACTOR)
+    };
+    let factors = stated_factors(configuration)
+        .filter(|all| is_small(all) && place_of(configuration, VARIABLE).is_none())?;
+    let [write, read] =
+        [configuration.settings.level_of_writes(), configuration.settings.level_of_reads()];
     let misses = |writer, reader| !level::overlap((write, writer), (read, reader), &factors);
     let mut centres = 0..factors.len();
-    let levels = listed(&[format!("writes at {}", write.name()), format!("reads at {}", read.name())]);
+    let levels =
+        listed(&[format!("writes at {}", write.name()), format!("reads at {}", read.name())]);
     let finding = if centres.clone().any(|centre| misses(centre, centre)) {
         Finding::risk("A read can miss an acknowledged write.")
             .because(format!("With {levels}, the two need not share a replica."))
             .lesson("quorum/one-answer.1")
     } else if centres.any(|writer| (0..factors.len()).any(|reader| misses(writer, reader))) {
         Finding::risk("A read can miss a write that another data centre has acknowledged.")
-            .because(format!("With {levels}, the two are sure to share a replica only within one data centre."))
+            .because(format!(
+                "With {levels}, the two are sure to share a replica only within one data centre."
+            ))
             .lesson("quorum/partition.5")
     } else {
         return None;
     };
-    let places = [Setting::WriteLevel, Setting::Replicas].map(|it| configuration.place_of(it.key()));
+    let places =
+        [Setting::WriteLevel, Setting::Replicas].map(|it| configuration.place_of(it.key()));
     Some(finding.on([places[0].or(place_of(configuration, KEYSPACE)).or(places[1])?]))
 }

@@ -1,4 +1,5 @@
-//! Chooses the levels to simulate. Where requests differ, the weakest level counts, because it decides a guarantee.
+//! Chooses the levels to simulate. Where requests differ, the weakest level counts, because it
+//! decides a guarantee.
 
 use super::scopes::*;
 use super::signs::{BARE_CLUSTER_CONFIG, DOWNGRADING, OWN_SPRING_SESSION};
@@ -28,7 +29,10 @@ pub fn waits_for_one(level: Level) -> bool {
 /// Whether a level waits for as much as another, in every keyspace.
 pub fn is_at_least(level: Level, other: Level) -> bool {
     use Level::*;
-    let is_wider = matches!((level, other), (All, _) | (Quorum | EachQuorum, LocalQuorum) | (EachQuorum, Quorum));
+    let is_wider = matches!(
+        (level, other),
+        (All, _) | (Quorum | EachQuorum, LocalQuorum) | (EachQuorum, Quorum)
+    );
     level == other || waits_for_one(other) || is_wider
 }
 
@@ -43,13 +47,18 @@ fn fallback_name(all: &[Statement], driver: Driver) -> &'static str {
     }
 }
 
-/// For writes and then for reads: the level that is simulated, and the names of the statements that may give it.
+/// For writes and then for reads: the level that is simulated, and the names of the statements that
+/// may give it.
 fn simulated(all: &[Statement], driver: Driver) -> [(Level, [&'static str; 2]); 2] {
     let fallback = fallback_name(all, driver);
     let default = weakest(named(all, fallback)).unwrap_or(driver.default_level());
-    [(WRITES, PLAIN_WRITE), (READS, PLAIN_READ)].map(|(own, plain)| match weakest(named(all, own)) {
-        Some(level) if Statement::last(all, plain).is_none() => (level, [own, own]),
-        level => (weakest(level.into_iter().chain([default])).unwrap_or(default), [own, fallback]),
+    [(WRITES, PLAIN_WRITE), (READS, PLAIN_READ)].map(|(own, plain)| {
+        match weakest(named(all, own)) {
+            Some(level) if Statement::last(all, plain).is_none() => (level, [own, own]),
+            level => {
+                (weakest(level.into_iter().chain([default])).unwrap_or(default), [own, fallback])
+            }
+        }
     })
 }
 
@@ -68,13 +77,19 @@ pub fn convert(statement: &Statement, all: &[Statement], driver: Driver) -> Opti
         VARIABLE => Conversion::unmodelled(&LEVELS, "the paste does not show its value"),
         DOWNGRADING => in_doubt("it repeats a failed request at a lower level"),
         OLD_SPRING_NAME => in_doubt("it has an effect in Spring Boot 2, but none since 3.0"),
-        BARE_CLUSTER_CONFIG if Statement::last(all, DEFAULT).is_none() => in_doubt("it lacks the driver’s defaults"),
+        BARE_CLUSTER_CONFIG if Statement::last(all, DEFAULT).is_none() => {
+            in_doubt("it lacks the driver’s defaults")
+        }
         BARE_CLUSTER_CONFIG => unused("it states its level"),
-        OWN_SPRING_SESSION if driver == Driver::Spring => in_doubt("its session ignores Spring Boot’s properties"),
+        OWN_SPRING_SESSION if driver == Driver::Spring => {
+            in_doubt("its session ignores Spring Boot’s properties")
+        }
         OWN_SPRING_SESSION => unused("it sets no level"),
         PLAIN_READ | PLAIN_WRITE => unused("it gets the default level"),
         DISCARDED => unused("it returns a new statement, and leaves the old one as it is"),
-        SHELL if fallback_name(all, driver) != SHELL => unused("it applies to cqlsh, not to your program"),
+        SHELL if fallback_name(all, driver) != SHELL => {
+            unused("it applies to cqlsh, not to your program")
+        }
         DEFAULT | READS | WRITES | SHELL | PROFILE | SOME_REQUESTS => taken(statement, &simulated)?,
         _ => return None,
     })
@@ -85,7 +100,9 @@ fn taken(statement: &Statement, simulated: &[(Level, [&str; 2]); 2]) -> Option<C
     let level = level_of(statement)?;
     let mut assignments: Vec<Assignment> = Vec::new();
     let mut is_weaker = false;
-    for ((chosen, names), assignment) in simulated.iter().zip([level.for_writes(), level.for_reads()]) {
+    for ((chosen, names), assignment) in
+        simulated.iter().zip([level.for_writes(), level.for_reads()])
+    {
         if names.contains(&name) && level == *chosen {
             assignments.extend(assignment);
         } else if names.contains(&name) || matches!(name, PROFILE | SOME_REQUESTS) {
@@ -93,7 +110,10 @@ fn taken(statement: &Statement, simulated: &[(Level, [&str; 2]); 2]) -> Option<C
         }
     }
     Some(if is_weaker {
-        Conversion::unmodelled(&LEVELS, "the requests that use it can wait for fewer replicas than the simulated ones")
+        Conversion::unmodelled(
+            &LEVELS,
+            "the requests that use it can wait for fewer replicas than the simulated ones",
+        )
     } else if assignments.is_empty() && name == PROFILE {
         Conversion::Unused("it applies only to requests that name the profile".into())
     } else if assignments.is_empty() {

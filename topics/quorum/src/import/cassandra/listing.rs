@@ -10,7 +10,8 @@ const MOST_CENTRES: usize = 100;
 
 #[derive(Default)]
 pub struct Listing<'a> {
-    /// The nodes of each data centre, by their rows of `nodetool status` or their addresses in `nodetool ring`.
+    /// The nodes of each data centre, by their rows of `nodetool status` or their addresses in
+    /// `nodetool ring`.
     centres: BTreeMap<&'a str, BTreeSet<&'a str>>,
     down: BTreeMap<&'a str, Span>,
     lines: Vec<Span>,
@@ -35,12 +36,19 @@ impl<'a> Listing<'a> {
                     listing.is_uncountable = true;
                     continue;
                 }
-                [state @ ("UN" | "UJ" | "UL" | "UM" | "DN" | "DJ" | "DL" | "DM"), address, _, ..] => {
-                    (address, state.starts_with('D'))
-                }
-                [address, _, status @ ("Up" | "Down"), "Normal" | "Joining" | "Leaving" | "Moving", ..] => {
-                    (address, status == "Down")
-                }
+                [
+                    state @ ("UN" | "UJ" | "UL" | "UM" | "DN" | "DJ" | "DL" | "DM"),
+                    address,
+                    _,
+                    ..,
+                ] => (address, state.starts_with('D')),
+                [
+                    address,
+                    _,
+                    status @ ("Up" | "Down"),
+                    "Normal" | "Joining" | "Leaving" | "Moving",
+                    ..,
+                ] => (address, status == "Down"),
                 _ => continue,
             };
             listing.is_uncountable |= address.contains(['x', 'X', '*', '<']);
@@ -75,9 +83,16 @@ impl<'a> Listing<'a> {
             1 => format!("{} is down.", link::shorten(first)),
             several => format!("{} are down.", count(several, "node")),
         };
-        let finding =
-            Finding::fault(head).because("A node that is down keeps its ranges, so their keys lack a replica.");
-        let check = "`nodetool info` on that machine tells a dead process from one that is only cut off.";
-        Some(finding.check(check).lesson("quorum/majority.8").on(self.down.values().copied()).leading())
+        let finding = Finding::fault(head)
+            .because("A node that is down keeps its ranges, so their keys lack a replica.");
+        let check =
+            "`nodetool info` on that machine tells a dead process from one that is only cut off.";
+        Some(
+            finding
+                .check(check)
+                .lesson("quorum/majority.8")
+                .on(self.down.values().copied())
+                .leading(),
+        )
     }
 }

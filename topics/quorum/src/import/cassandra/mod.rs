@@ -13,7 +13,9 @@ use crate::settings::{ConflictResolution, Driver, ReadRepair, Setting, Settings}
 use explainer::own_data::{Fit, Import, Reading, Text};
 use listing::Listing;
 use parsers::clients::Clients;
-use parsers::configuration::{Configuration, Conversion, Dialect, Statement, seconds_as_millis, switch};
+use parsers::configuration::{
+    Configuration, Conversion, Dialect, Statement, seconds_as_millis, switch,
+};
 use parsers::diagnosis::{self, Product};
 use parsers::keyspace::{ANY_CENTRE, Replication};
 use parsers::known_errors;
@@ -21,8 +23,10 @@ use signs::*;
 
 pub const IMPORT: Import = Import {
     kind: "quorum-config",
-    hint: "An error of Cassandra or its drivers, CREATE KEYSPACE or CREATE TABLE, cassandra.yaml, a driver’s configuration or code, or a diff of these.",
-    example: "Not enough replicas available for query at consistency QUORUM (2 required but only 1 alive)\nCREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};",
+    hint: "An error of Cassandra or its drivers, CREATE KEYSPACE or CREATE TABLE, cassandra.yaml, \
+           a driver’s configuration or code, or a diff of these.",
+    example: "Not enough replicas available for query at consistency QUORUM (2 required but only 1 alive)\n\
+              CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};",
     fit,
     read,
     ..diagnosis::IMPORT
@@ -44,15 +48,28 @@ const CASSANDRA: Product<Settings> = Product {
     errors: include_str!("../errors.tsv"),
     dialect: Dialect {
         spellings: SPELLINGS,
-        repeatable: &[ANY_CENTRE, scopes::READS, scopes::WRITES, scopes::SHELL, scopes::PROFILE, scopes::SOME_REQUESTS],
+        repeatable: &[
+            ANY_CENTRE,
+            scopes::READS,
+            scopes::WRITES,
+            scopes::SHELL,
+            scopes::PROFILE,
+            scopes::SOME_REQUESTS,
+        ],
         convert,
-        find: |lines, settings| scopes::levels(lines, settings.driver).into_iter().chain(signs::find(lines)).collect(),
+        find: |lines, settings| {
+            scopes::levels(lines, settings.driver).into_iter().chain(signs::find(lines)).collect()
+        },
     },
     clients: Some(Clients {
         detect: |text| driver(text.as_str()).map(|it| Setting::Driver.to(it)),
         unknown: || Setting::Driver.to(Driver::Unknown),
     }),
-    replication: &[Setting::Replicas.key(), Setting::ReplicasPerDc.key(), Setting::DataCentres.key()],
+    replication: &[
+        Setting::Replicas.key(),
+        Setting::ReplicasPerDc.key(),
+        Setting::DataCentres.key(),
+    ],
     absent_side: |_, _| None,
     findings: findings::all,
     script: |configuration, _| script(configuration),
@@ -67,8 +84,8 @@ const SPELLINGS: &[&str] = &[
     "write_request_timeout write_request_timeout_in_ms",
 ];
 
-/// The ring joins nodetool's list of nodes that are down with a keyspace. Here, only a message with the number of
-/// required replicas could show that outage.
+/// The ring joins nodetool's list of nodes that are down with a keyspace. Here, only a message with
+/// the number of required replicas could show that outage.
 fn fit(text: &str) -> Fit {
     let lists_down_node = text.lines().any(|line| line.trim_start().starts_with("DN "));
     CASSANDRA.fit(text).only_if(!lists_down_node || text.contains("require"))
@@ -79,7 +96,9 @@ fn read(text: &Text) -> Result<Reading, String> {
     if let Reading::Done(imported) = &mut reading {
         let listing = Listing::of(text);
         listing.mark_in(text);
-        imported.findings.splice(..0, listing.mismatches(text).into_iter().chain(listing.down_nodes()));
+        imported
+            .findings
+            .splice(..0, listing.mismatches(text).into_iter().chain(listing.down_nodes()));
     }
     Ok(reading)
 }
@@ -88,7 +107,8 @@ fn read(text: &Text) -> Result<Reading, String> {
 fn product_for(text: &Text) -> Product<Settings> {
     let errors = known_errors::find(text, CASSANDRA.errors);
     let messages = errors.iter().flat_map(|it| &it.lines).map(|at| text.at(*at));
-    let mut words = messages.flat_map(|message| message.split(|it: char| !it.is_alphanumeric() && it != '_'));
+    let mut words =
+        messages.flat_map(|message| message.split(|it: char| !it.is_alphanumeric() && it != '_'));
     if words.any(|word| Level::NAMED.iter().any(|level| level.name() == word)) {
         return Product { findings: findings::of_stated_values, ..CASSANDRA };
     }
@@ -108,18 +128,34 @@ fn convert(statement: &Statement, all: &[Statement], settings: &Settings) -> Opt
     let replicas = [Setting::Replicas, Setting::ReplicasPerDc, Setting::DataCentres];
     Some(match statement.name {
         DRIVER => Conversion::Exact(vec![Setting::Driver.to(settings.driver)]),
-        KEYSPACE => replication(value)
-            .unwrap_or_else(|| Conversion::unmodelled(&replicas, "the replication factors are not plain numbers")),
+        KEYSPACE => replication(value).unwrap_or_else(|| {
+            Conversion::unmodelled(&replicas, "the replication factors are not plain numbers")
+        }),
         ANY_CENTRE if Statement::last(all, KEYSPACE).is_some() => Conversion::Covered,
-        ALTERED_KEYSPACE => Conversion::unmodelled(&replicas, "new replicas are empty until a full repair"),
+        ALTERED_KEYSPACE => {
+            Conversion::unmodelled(&replicas, "new replicas are empty until a full repair")
+        }
         LISTED_CENTRES if factors_in(all).is_some_and(|factors| factors.len() > 1) => {
             Conversion::Unused("the keyspace names its data centres".into())
         }
-        LISTED_CENTRES => Conversion::unmodelled(&replicas, "the paste does not show the replicas of each one"),
-        OWN_TIMESTAMPS => Conversion::unmodelled(&[Setting::ClockSkew], "here, a later write has a later timestamp"),
-        TRANSACTION => Conversion::unmodelled(&[Setting::ConflictResolution], "the simulator has no Paxos"),
-        VIEW => Conversion::unmodelled(&[Setting::ReadLevel], "a view can lag behind its table at any level"),
-        NO_COMMIT_LOG => Conversion::Unmodelled(vec![COMMIT_LOG], "here, an acknowledged write is on disk".into()),
+        LISTED_CENTRES => {
+            Conversion::unmodelled(&replicas, "the paste does not show the replicas of each one")
+        }
+        OWN_TIMESTAMPS => Conversion::unmodelled(
+            &[Setting::ClockSkew],
+            "here, a later write has a later timestamp",
+        ),
+        TRANSACTION => {
+            Conversion::unmodelled(&[Setting::ConflictResolution], "the simulator has no Paxos")
+        }
+        VIEW => Conversion::unmodelled(
+            &[Setting::ReadLevel],
+            "a view can lag behind its table at any level",
+        ),
+        NO_COMMIT_LOG => Conversion::Unmodelled(
+            vec![COMMIT_LOG],
+            "here, an acknowledged write is on disk".into(),
+        ),
         GRACE => grace_period(seconds_as_millis(value)?)?,
         "read_request_timeout" if Statement::last(all, "write_request_timeout").is_some() => {
             Conversion::Unused("the simulator has one timeout, and takes that of writes".into())
@@ -134,8 +170,11 @@ fn convert(statement: &Statement, all: &[Statement], settings: &Settings) -> Opt
             Conversion::Unused("the simulator needs a fixed time".into())
         }
         "allow_mult" => {
-            let rule =
-                if switch(value)? { ConflictResolution::VectorClocks } else { ConflictResolution::LastWriteWins };
+            let rule = if switch(value)? {
+                ConflictResolution::VectorClocks
+            } else {
+                ConflictResolution::LastWriteWins
+            };
             Conversion::of(Some(Setting::ConflictResolution.to(rule)))
         }
         _ => levels::convert(statement, all, settings.driver)?,
@@ -149,15 +188,22 @@ fn grace_period(ms: i64) -> Option<Conversion> {
         // A hint lives no longer than the grace period.
         all.push(Setting::HintedHandoff.to(false));
     }
-    (ms < DAY_MS).then(|| Conversion::Approximate(all, "it counts whole days, so it understates your risk".into()))
+    (ms < DAY_MS).then(|| {
+        Conversion::Approximate(all, "it counts whole days, so it understates your risk".into())
+    })
 }
 
 fn replication(map: &str) -> Option<Conversion> {
     let keyspace = Replication::all_in(map).pop()?;
     let factors = keyspace.factors()?;
     let most = usize::from(factors.iter().map(|(_, factor)| *factor).max()?);
-    let mut all = vec![if factors.len() == 1 { Setting::Replicas.to(most) } else { Setting::ReplicasPerDc.to(most) }];
-    let is_for_unnamed = !keyspace.is_simple() && factors.iter().any(|(centre, _)| *centre == ANY_CENTRE);
+    let mut all = vec![if factors.len() == 1 {
+        Setting::Replicas.to(most)
+    } else {
+        Setting::ReplicasPerDc.to(most)
+    }];
+    let is_for_unnamed =
+        !keyspace.is_simple() && factors.iter().any(|(centre, _)| *centre == ANY_CENTRE);
     if factors.len() > 1 || !is_for_unnamed {
         all.push(Setting::DataCentres.to(factors.len()));
     }
@@ -170,7 +216,14 @@ fn replication(map: &str) -> Option<Conversion> {
 
 fn factors_in(all: &[Statement]) -> Option<Vec<u8>> {
     match Statement::last(all, KEYSPACE) {
-        Some(it) => Some(Replication::all_in(&it.value).pop()?.factors()?.iter().map(|(_, factor)| *factor).collect()),
+        Some(it) => Some(
+            Replication::all_in(&it.value)
+                .pop()?
+                .factors()?
+                .iter()
+                .map(|(_, factor)| *factor)
+                .collect(),
+        ),
         None => Some(vec![Statement::last(all, ANY_CENTRE)?.count()?.try_into().ok()?]),
     }
 }

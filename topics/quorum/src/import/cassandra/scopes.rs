@@ -1,5 +1,5 @@
-//! Finds each consistency level in configuration files and code, and tells which requests it applies to. The value of
-//! a statement is the level's name in Cassandra.
+//! Finds each consistency level in configuration files and code, and tells which requests it
+//! applies to. The value of a statement is the level's name in Cassandra.
 
 use super::signs::TRANSACTION;
 use crate::model::level::Level;
@@ -20,7 +20,8 @@ pub const OLD_SPRING_NAME: &str = "spring.data.cassandra";
 pub const PLAIN_READ: &str = "read without a level";
 pub const PLAIN_WRITE: &str = "write without a level";
 
-/// Longer statements or pieces, and deeper blocks, are not those of a configuration. The limits keep the scan linear.
+/// Longer statements or pieces, and deeper blocks, are not those of a configuration. The limits
+/// keep the scan linear.
 const MOST_PIECE_BYTES: usize = 300;
 const MOST_STATEMENT_BYTES: usize = 2_000;
 const MOST_PARENTS: usize = 8;
@@ -93,7 +94,8 @@ struct Piece<'a> {
 
 struct Scan<'a> {
     driver: Driver,
-    /// The variables that Python code registers as its default profile. `None` if it registers no profile.
+    /// The variables that Python code registers as its default profile. `None` if it registers no
+    /// profile.
     default_profiles: Option<BTreeSet<&'a str>>,
     /// YAML's enclosing keys, with their indentation.
     parents: Vec<(usize, &'a str)>,
@@ -113,8 +115,11 @@ struct Scan<'a> {
 
 impl<'a> Scan<'a> {
     fn new(lines: &[CodeLine<'a>], driver: Driver) -> Scan<'a> {
-        let registers = lines.iter().any(|(_, it)| it.contains("execution_profile") || it.contains(PYTHON_DEFAULT));
-        let defaults = lines.iter().filter_map(|(_, line)| tokens(line.rsplit_once(PYTHON_DEFAULT)?.1).next());
+        let registers = lines
+            .iter()
+            .any(|(_, it)| it.contains("execution_profile") || it.contains(PYTHON_DEFAULT));
+        let defaults =
+            lines.iter().filter_map(|(_, line)| tokens(line.rsplit_once(PYTHON_DEFAULT)?.1).next());
         Scan {
             driver,
             default_profiles: Some(defaults.collect()).filter(|_| registers),
@@ -141,11 +146,15 @@ impl<'a> Scan<'a> {
         if text.contains(['"', '\'', '`']) {
             self.queries.extend(query.map(|scope| (scope, number)));
         }
-        let own =
-            if text.contains("new QueryOptions(") || text.contains("getQueryOptions(") { Some(DEFAULT) } else { query };
+        let own = if text.contains("new QueryOptions(") || text.contains("getQueryOptions(") {
+            Some(DEFAULT)
+        } else {
+            query
+        };
         let receiver = tokens(first).next().and_then(|it| it.split('.').next());
         let scope = own.or_else(|| tokens(&text).chain(receiver).find_map(|it| self.variable(it)));
-        if let Some(variable) = first.split_once('=').and_then(|(left, _)| tokens(left).next_back()) {
+        if let Some(variable) = first.split_once('=').and_then(|(left, _)| tokens(left).next_back())
+        {
             match scope {
                 Some(scope) => self.variables.insert(variable, scope),
                 None => self.variables.remove(variable),
@@ -163,7 +172,10 @@ impl<'a> Scan<'a> {
                 let pieces = line.split_inclusive(['(', '[', '{', ')', ']', '}', ',', ';']);
                 pieces.for_each(|piece| self.piece(*number, piece, &code));
             }
-            if line.ends_with(':') && line.len() < MOST_PIECE_BYTES && self.parents.len() < MOST_PARENTS {
+            if line.ends_with(':')
+                && line.len() < MOST_PIECE_BYTES
+                && self.parents.len() < MOST_PARENTS
+            {
                 self.parents.push((indent, line));
             }
         }
@@ -177,17 +189,25 @@ impl<'a> Scan<'a> {
     fn shell_command(&mut self, number: u32, line: &str) -> bool {
         let command = line.rsplit("> ").next().unwrap_or_default().trim();
         let is_command = ["consistency ", "current consistency "].iter().any(|start| {
-            command.get(..start.len()).is_some_and(|it| it.eq_ignore_ascii_case(start)) && !line.contains(['=', '{'])
+            command.get(..start.len()).is_some_and(|it| it.eq_ignore_ascii_case(start))
+                && !line.contains(['=', '{'])
         });
         let level = tokens(command).next_back().and_then(|it| Level::by_word(&level_word(it)));
-        let Some(level) = level.filter(|_| is_command && !command.contains(':')) else { return false };
+        let Some(level) = level.filter(|_| is_command && !command.contains(':')) else {
+            return false;
+        };
         self.found.push(Found::new(SHELL, level.name(), number));
         true
     }
 
     fn piece(&mut self, number: u32, whole: &'a str, code: &Code) {
-        let text = whole[whole.ceil_char_boundary(whole.len().saturating_sub(MOST_PIECE_BYTES))..].trim();
-        let outer = if self.previous.ends_with(',') { self.previous } else { self.open.last().copied().unwrap_or("") };
+        let text =
+            whole[whole.ceil_char_boundary(whole.len().saturating_sub(MOST_PIECE_BYTES))..].trim();
+        let outer = if self.previous.ends_with(',') {
+            self.previous
+        } else {
+            self.open.last().copied().unwrap_or("")
+        };
         let (left, value) = match text.rsplit_once(['=', ':']) {
             // Kubernetes gives a variable's name on one line, and its value on the next.
             Some(("value", value)) => (self.previous, value),
@@ -196,16 +216,22 @@ impl<'a> Scan<'a> {
             None => (outer, text),
         };
         let key = tokens(left).next_back().unwrap_or_default();
-        let has_level_word =
-            || tokens(value).map(level_word).any(|it| Level::by_word(&it).is_some() || it.ends_with("serial"));
-        if (names_consistency(key) || has_level_word()) && !SERVER_KEYS.iter().any(|start| key.starts_with(start)) {
+        let has_level_word = || {
+            tokens(value)
+                .map(level_word)
+                .any(|it| Level::by_word(&it).is_some() || it.ends_with("serial"))
+        };
+        if (names_consistency(key) || has_level_word())
+            && !SERVER_KEYS.iter().any(|start| key.starts_with(start))
+        {
             let open = self.open.iter().rev().take(MOST_PARENTS).rev().copied();
             let blocks = self.parents.iter().map(|(_, key)| *key).chain(open);
             let path = words(&Vec::from_iter(blocks.chain([left])).join(" ")).concat();
             self.value(number, &Piece { key, value, path }, code);
         }
 
-        self.is_in_profile = text.contains("startProfile") || self.is_in_profile && !text.contains("endProfile");
+        self.is_in_profile =
+            text.contains("startProfile") || self.is_in_profile && !text.contains("endProfile");
         if text.ends_with(OPENERS) {
             self.open.push(text);
             if text.ends_with(PYTHON_PROFILE) && self.driver == Driver::Python {
@@ -228,10 +254,11 @@ impl<'a> Scan<'a> {
         let mut has_level = false;
         for token in tokens(piece.value).filter(|_| !is_serial_setting) {
             let word = level_word(token);
-            let is_constant = (token.contains(['.', '_']) && names_consistency(token)) || token.starts_with("gocql.");
+            let is_constant = (token.contains(['.', '_']) && names_consistency(token))
+                || token.starts_with("gocql.");
             // ALL, ANY and TWO are words of CQL or of prose, too.
-            let is_unmistakable =
-                !token.contains(char::is_lowercase) && (word.ends_with("quorum") || word.ends_with("one"));
+            let is_unmistakable = !token.contains(char::is_lowercase)
+                && (word.ends_with("quorum") || word.ends_with("one"));
             if !is_constant && !is_whole_value && !is_unmistakable {
                 continue;
             }
@@ -258,7 +285,8 @@ impl<'a> Scan<'a> {
     }
 
     fn python_profile(&self, opener: &str) -> &'static str {
-        let is_default = |names: &BTreeSet<&str>| tokens(opener).rev().skip(1).any(|name| names.contains(name));
+        let is_default =
+            |names: &BTreeSet<&str>| tokens(opener).rev().skip(1).any(|name| names.contains(name));
         match &self.default_profiles {
             _ if opener.contains(PYTHON_DEFAULT) => DEFAULT,
             Some(names) if is_default(names) => DEFAULT,
@@ -280,35 +308,48 @@ impl<'a> Scan<'a> {
         if self.is_discarded(code) {
             return DISCARDED;
         }
-        let named = direction(key, &["read", "reads", "input", "select"], &["write", "writes", "output", "insert"]);
+        let named = direction(
+            key,
+            &["read", "reads", "input", "select"],
+            &["write", "writes", "output", "insert"],
+        );
         if let Some(scope) = named {
             return scope;
         }
         let is_default = match self.driver {
             Driver::Gocql => {
-                key.rsplit('.').next() == Some("Consistency") && !code.text.contains(".Consistency(")
+                key.rsplit('.').next() == Some("Consistency")
+                    && !code.text.contains(".Consistency(")
                     || key.to_ascii_lowercase().ends_with("session.setconsistency")
             }
             // On a cluster, this attribute has no effect.
-            Driver::Python => key.ends_with(".default_consistency_level") && !key.contains("cluster."),
-            Driver::Java | Driver::Spring => {
-                ["basicrequestconsistency", "optionrequestconsistency", "cassandrarequestconsistency"]
-                    .iter()
-                    .chain(&["springdatacassandraconsistency"])
-                    .any(|name| path.contains(name))
+            Driver::Python => {
+                key.ends_with(".default_consistency_level") && !key.contains("cluster.")
             }
+            Driver::Java | Driver::Spring => [
+                "basicrequestconsistency",
+                "optionrequestconsistency",
+                "cassandrarequestconsistency",
+            ]
+            .iter()
+            .chain(&["springdatacassandraconsistency"])
+            .any(|name| path.contains(name)),
             Driver::Java3 => false,
             Driver::None | Driver::Unknown => {
-                let is_property = !token.contains('.') && !code.text.contains('(') && code.scope.is_none();
+                let is_property =
+                    !token.contains('.') && !code.text.contains('(') && code.scope.is_none();
                 is_property && names_consistency(path) || path.ends_with("queryoptionsconsistency")
             }
         };
         if is_default { DEFAULT } else { code.scope.unwrap_or(SOME_REQUESTS) }
     }
 
-    /// In the Java driver 4, a statement is immutable, so `statement.setConsistencyLevel(…);` alone does nothing.
+    /// In the Java driver 4, a statement is immutable, so `statement.setConsistencyLevel(…);` alone
+    /// does nothing.
     fn is_discarded(&self, code: &Code) -> bool {
-        let Some((receiver, rest)) = code.text.split_once(".setConsistencyLevel(") else { return false };
+        let Some((receiver, rest)) = code.text.split_once(".setConsistencyLevel(") else {
+            return false;
+        };
         matches!(self.driver, Driver::Java | Driver::Spring)
             && receiver.chars().all(|it| it.is_ascii_alphanumeric())
             && !receiver.to_ascii_lowercase().contains("builder")

@@ -1,4 +1,5 @@
-//! Finds the driver, the keyspaces, and the things in code and CQL that decide a guarantee without being a setting.
+//! Finds the driver, the keyspaces, and the things in code and CQL that decide a guarantee without
+//! being a setting.
 
 use crate::settings::Driver;
 use explainer::own_data::offset_in;
@@ -39,16 +40,29 @@ const SIGNS: &[(&str, &[&str])] = &[
     ),
     (ALTERED_KEYSPACE, &["alterkeyspace"]),
     (DOWNGRADING, &["downgrading"]),
-    (OWN_TIMESTAMPS, &["usingtimestamp", "andtimestamp?", "querytimestamp(", "setdefaulttimestamp(", "withtimestamp("]),
+    (
+        OWN_TIMESTAMPS,
+        &[
+            "usingtimestamp",
+            "andtimestamp?",
+            "querytimestamp(",
+            "setdefaulttimestamp(",
+            "withtimestamp(",
+        ],
+    ),
     (TRANSACTION, &[")ifnotexists", "ifnotexists(", "scancas(", "wasapplied", "was_applied"]),
     (VIEW, &["materializedview"]),
     (NO_COMMIT_LOG, &["durable_writes=false", "durable_writes='false'", "durablewrites(false"]),
-    (OWN_SPRING_SESSION, &["extendsabstractcassandraconfig", "extendsabstractreactivecassandraconfig"]),
+    (
+        OWN_SPRING_SESSION,
+        &["extendsabstractcassandraconfig", "extendsabstractreactivecassandraconfig"],
+    ),
     (BARE_CLUSTER_CONFIG, &["gocql.clusterconfig{"]),
 ];
 
 /// Names of a strategy, and of the builders that choose one.
-const STRATEGIES: [&str; 4] = ["SimpleStrategy", "TopologyStrategy", "SimpleReplication", "NetworkReplication"];
+const STRATEGIES: [&str; 4] =
+    ["SimpleStrategy", "TopologyStrategy", "SimpleReplication", "NetworkReplication"];
 
 /// The first that matches counts, so a framework comes before the driver that it wraps.
 const DRIVERS: &[(Driver, &[&str])] = &[
@@ -56,12 +70,24 @@ const DRIVERS: &[(Driver, &[&str])] = &[
     (Driver::Python, &["from cassandra", "EXEC_PROFILE_DEFAULT", ".default_consistency_level"]),
     (
         Driver::Spring,
-        &["spring.cassandra", "data.cassandra", "SPRING_CASSANDRA", "SPRING_DATA_CASSANDRA", "CassandraTemplate"],
+        &[
+            "spring.cassandra",
+            "data.cassandra",
+            "SPRING_CASSANDRA",
+            "SPRING_DATA_CASSANDRA",
+            "CassandraTemplate",
+        ],
     ),
     (Driver::Java3, &["datastax.driver.core", "Cluster.builder(", "withQueryOptions("]),
     (
         Driver::Java,
-        &["datastax-java-driver", "datastax.oss", "CqlSession", "DefaultDriverOption", "DefaultConsistencyLevel"],
+        &[
+            "datastax-java-driver",
+            "datastax.oss",
+            "CqlSession",
+            "DefaultDriverOption",
+            "DefaultConsistencyLevel",
+        ],
     ),
     (Driver::Gocql, &["gocql."]),
 ];
@@ -71,8 +97,11 @@ pub fn driver(text: &str) -> Option<Driver> {
     if has_block("spring:") && has_block("cassandra:") {
         return Some(Driver::Spring);
     }
-    let is_comment = |line: &&str| ["#", "//", "--", "*"].iter().any(|sign| line.trim_start().starts_with(sign));
-    let has = |sign: &&str| text.contains(sign) && text.lines().any(|line| line.contains(sign) && !is_comment(&line));
+    let is_comment =
+        |line: &&str| ["#", "//", "--", "*"].iter().any(|sign| line.trim_start().starts_with(sign));
+    let has = |sign: &&str| {
+        text.contains(sign) && text.lines().any(|line| line.contains(sign) && !is_comment(&line))
+    };
     DRIVERS.iter().find(|(_, signs)| signs.iter().any(has)).map(|(driver, _)| *driver)
 }
 
@@ -81,7 +110,9 @@ pub fn find(lines: &[CodeLine]) -> Vec<Found> {
     let mut centres = BTreeSet::new();
     for (number, line) in lines {
         let joined = String::from_iter(line.split_whitespace()).to_ascii_lowercase();
-        let signs = SIGNS.iter().filter(|(_, phrases)| phrases.iter().any(|phrase| joined.contains(phrase)));
+        let signs = SIGNS
+            .iter()
+            .filter(|(_, phrases)| phrases.iter().any(|phrase| joined.contains(phrase)));
         all.extend(signs.map(|(name, _)| Found::new(name, "", *number)));
         if line.split_once("WHERE ").is_some_and(|(_, condition)| condition.contains(" IF ")) {
             all.push(Found::new(TRANSACTION, "", *number));
@@ -104,7 +135,8 @@ fn keyspaces(lines: &[CodeLine]) -> Vec<Found> {
         all.push(Found::new(KEYSPACE, keyspace.map, lines[index].0));
     }
     if all.is_empty() {
-        let strategy = lines.iter().find(|(_, line)| STRATEGIES.iter().any(|name| line.contains(name)));
+        let strategy =
+            lines.iter().find(|(_, line)| STRATEGIES.iter().any(|name| line.contains(name)));
         all.extend(strategy.map(|(number, _)| Found::new(KEYSPACE, "", *number)));
     }
     all

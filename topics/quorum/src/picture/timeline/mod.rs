@@ -1,5 +1,5 @@
-//! Draws a history as a timeline: a lane per client, and a bar per operation from invocation to completion. Events are
-//! in chronological order, but not to scale.
+//! Draws a history as a timeline: a lane per client, and a bar per operation from invocation to
+//! completion. Events are in chronological order, but not to scale.
 //!
 //! Colour is never the only cue: a letter, fill, outline or symbol carries the same information.
 
@@ -21,7 +21,8 @@ const SIZE: f32 = 13.0;
 const LINE: f32 = 20.0;
 const EDGE: f32 = 12.0;
 const BAR: f32 = 24.0;
-/// The height of an operation's bar in narrow pictures, where the operation's number is drawn below its label.
+/// The height of an operation's bar in narrow pictures, where the operation's number is drawn below
+/// its label.
 const STACKED: f32 = 40.0;
 /// The space between two rows of bars.
 const ROW_GAP: f32 = 7.0;
@@ -59,29 +60,44 @@ pub fn scene(history: &History, verdict: Option<&Verdict>, width: f32) -> Scene 
     };
     let plans = Vec::from_iter(keys.map(|key| draw_key(&mut sheet, history, key, broken)));
     if broken.is_none() && history.keys.len() > KEYS {
-        sheet.paragraph(Text::soft(&format!("{} more keys are not drawn.", number(history.keys.len() - KEYS))));
+        sheet.paragraph(Text::soft(&format!(
+            "{} more keys are not drawn.",
+            number(history.keys.len() - KEYS)
+        )));
     }
     draw_legend(&mut sheet, &plans);
     Scene { height: libm::ceilf(sheet.free.y + EDGE), ..sheet.sketch.finish() }
 }
 
 fn title(history: &History, key: u32, shown: usize, all: usize, is_broken: bool) -> String {
-    let named =
-        if history.keys.len() > 1 { format!(" on {}", shortened(&history.key(key), 24)) } else { String::new() };
+    let named = if history.keys.len() > 1 {
+        format!(" on {}", shortened(&history.key(key), 24))
+    } else {
+        String::new()
+    };
     match (shown == all, is_broken) {
         (true, _) if all == 2 => format!("Both operations{named}"),
         (true, _) if all == 1 => format!("The one operation{named}"),
         (true, _) => format!("All {} operations{named}", number(all)),
-        (false, true) => format!("{shown} of {} operations{named}, around the first violation", number(all)),
+        (false, true) => {
+            format!("{shown} of {} operations{named}, around the first violation", number(all))
+        }
         (false, false) => format!("The first {shown} of {} operations{named}", number(all)),
     }
 }
 
-fn draw_key<'a>(sheet: &mut Sheet, history: &'a History, key: u32, broken: Option<&Violation>) -> Plan<'a> {
+fn draw_key<'a>(
+    sheet: &mut Sheet,
+    history: &'a History,
+    key: u32,
+    broken: Option<&Violation>,
+) -> Plan<'a> {
     let of_key = Vec::from_iter(history.ops.iter().filter(|op| op.key == key));
     let begins = Vec::from_iter(of_key.iter().map(|op| op.invoked));
-    let ops: Vec<&Op> =
-        order::sorted_indices(&begins).into_iter().filter_map(|i| of_key.get(i as usize).copied()).collect();
+    let ops: Vec<&Op> = order::sorted_indices(&begins)
+        .into_iter()
+        .filter_map(|i| of_key.get(i as usize).copied())
+        .collect();
     let name = |client: u32| Text::new(&shortened(&history.client(client), 12)).small();
     let names = (0..history.clients.len() as u32).map(name).chain([Text::soft("Client")]);
     let gutter = names.map(|name| sheet.sketch.width_of(&name)).fold(0.0, f32::max) + PAD;
@@ -91,9 +107,11 @@ fn draw_key<'a>(sheet: &mut Sheet, history: &'a History, key: u32, broken: Optio
 
     sheet.paragraph(Text::name(&title(history, key, plan.bars.len(), ops.len(), broken.is_some())));
     let head = sheet.next_row(LINE);
-    let body = sheet.next_row(plan.rows.len() as f32 * (ROW_GAP + if plan.stacked { STACKED } else { BAR }));
+    let body = sheet
+        .next_row(plan.rows.len() as f32 * (ROW_GAP + if plan.stacked { STACKED } else { BAR }));
     sheet.next_row(EDGE + if broken.is_some() { LINE } else { 0.0 });
-    let (sketch, lanes, rule) = (&mut sheet.sketch, body.right_part(room), Style::line(Token::Line, HAIRLINE));
+    let (sketch, lanes, rule) =
+        (&mut sheet.sketch, body.right_part(room), Style::line(Token::Line, HAIRLINE));
     sketch.label(Text::soft("Client"), Place::left_in(head));
     sketch.line(body.bottom_left(), body.bottom_right(), rule);
     for (nth, client) in plan.rows.iter().enumerate() {
@@ -111,11 +129,19 @@ fn draw_key<'a>(sheet: &mut Sheet, history: &'a History, key: u32, broken: Optio
     if let Some(end) = plan.bars.iter().find(|bar| bar.role == Role::Stuck).and_then(|bar| bar.to) {
         let foot = Point::new(x_of(end), lanes.bottom() + ROW_GAP);
         sketch.line(Point::new(foot.x, lanes.y), foot, Style::line(Token::Red, THIN).dashed());
-        sketch.label(Text::name("not linearizable from here on").small().ink(Token::Red), Place::below(foot));
+        sketch.label(
+            Text::name("not linearizable from here on").small().ink(Token::Red),
+            Place::below(foot),
+        );
     }
     for bar in &plan.bars {
-        let (x, end) = (x_of(bar.from), bar.to.map_or(lanes.x + plan.right.max(plan.width - 2.0), x_of));
-        let area = Area { x, w: end - x, ..lanes.row(bar.row, plan.rows.len()).padded(0.0, ROW_GAP / 2.0) };
+        let (x, end) =
+            (x_of(bar.from), bar.to.map_or(lanes.x + plan.right.max(plan.width - 2.0), x_of));
+        let area = Area {
+            x,
+            w: end - x,
+            ..lanes.row(bar.row, plan.rows.len()).padded(0.0, ROW_GAP / 2.0)
+        };
         // A thing reaches a little beyond its area.
         sketch.hit_area(
             area.inset(ROW_GAP / 2.0 + 1.0),
@@ -139,7 +165,8 @@ fn look(op: &Op) -> Look {
 fn draw_bar(sketch: &mut Sketch, bar: &Bar, area: Area, is_stacked: bool) {
     const CORNER: f32 = 4.0;
     sketch.card(area, CORNER, look(bar.op));
-    let (sign, words) = area.split_left(PAD).1.split_left(if bar.role == Role::Plain { 0.0 } else { SIGN });
+    let (sign, words) =
+        area.split_left(PAD).1.split_left(if bar.role == Role::Plain { 0.0 } else { SIGN });
     match bar.role {
         Role::Plain => {}
         Role::Against => {
@@ -153,7 +180,11 @@ fn draw_bar(sketch: &mut Sketch, bar: &Bar, area: Area, is_stacked: bool) {
     }
     // If the outcome of an operation is unknown, its bar frays out at the right.
     for gap in [0.0, PAD, 2.0 * PAD].into_iter().filter(|_| bar.to.is_none()) {
-        sketch.rect(area.right_part(0.0).moved(-gap, 0.0).grown(MEDIUM), 0.0, Style::filled(Token::Card));
+        sketch.rect(
+            area.right_part(0.0).moved(-gap, 0.0).grown(MEDIUM),
+            0.0,
+            Style::filled(Token::Card),
+        );
     }
     let (text, number) = (Text::new(&bar.text), Text::new(&bar.number));
     let text = if is_stacked { text.over(number) } else { text.then(number) };
@@ -163,10 +194,13 @@ fn draw_bar(sketch: &mut Sketch, bar: &Bar, area: Area, is_stacked: bool) {
 /// Explains the looks and signs that occur, in as many lines as they need.
 fn draw_legend(sheet: &mut Sheet, plans: &[Plan]) {
     let has = |is: &dyn Fn(&Bar) -> bool| plans.iter().flat_map(|plan| &plan.bars).any(is);
-    let square =
-        |wanted: Look, words| (has(&|bar| look(bar.op) == wanted), Key::square(Text::soft(words), wanted.style()));
-    let against =
-        Key::dot(Text::soft("contradicts the crossed operation").or("contradicts it"), Style::filled(Token::Ink));
+    let square = |wanted: Look, words| {
+        (has(&|bar| look(bar.op) == wanted), Key::square(Text::soft(words), wanted.style()))
+    };
+    let against = Key::dot(
+        Text::soft("contradicts the crossed operation").or("contradicts it"),
+        Style::filled(Token::Ink),
+    );
     let has_gaps = plans.iter().flat_map(|plan| &plan.gaps).any(|gap| gap.1 > 0);
     let keys = [
         square(Look::Tinted(Token::Orange), "w write"),
@@ -176,7 +210,9 @@ fn draw_legend(sheet: &mut Sheet, plans: &[Plan]) {
         (has(&|bar| bar.role == Role::Against), against),
         (
             has(&|bar| bar.to.is_none()),
-            Key::words(Text::soft("open at the right: outcome unknown").or("open: outcome unknown")),
+            Key::words(
+                Text::soft("open at the right: outcome unknown").or("open: outcome unknown"),
+            ),
         ),
         square(Look::Ghost(Token::Soft), "failed, did not happen"),
         (has_gaps, Key::words(Text::soft("+n: n operations are not drawn"))),
@@ -185,7 +221,8 @@ fn draw_legend(sheet: &mut Sheet, plans: &[Plan]) {
     for (_, key) in keys.into_iter().filter(|key| key.0) {
         let key = vec![key];
         let width = sheet.sketch.width_of_legend(&key).min(sheet.free.w);
-        let (cell, rest) = if width > line.w { sheet.next_row(LINE) } else { line }.split_left(width);
+        let (cell, rest) =
+            if width > line.w { sheet.next_row(LINE) } else { line }.split_left(width);
         sheet.sketch.legend(cell, key);
         line = rest;
     }

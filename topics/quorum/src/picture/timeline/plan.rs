@@ -30,10 +30,11 @@ pub struct Bar<'a> {
     pub op: &'a Op,
     pub role: Role,
     pub text: String,
-    /// The operation's number as a label. Empty unless the linearizability checker's explanation mentions the
-    /// operation.
+    /// The operation's number as a label. Empty unless the linearizability checker's explanation
+    /// mentions the operation.
     pub number: String,
-    /// `from` and `to` are the event indexes of the operation's start and end. `to` is `None` if the end is unknown.
+    /// `from` and `to` are the event indexes of the operation's start and end. `to` is `None` if
+    /// the end is unknown.
     pub from: usize,
     pub to: Option<usize>,
     pub row: usize,
@@ -58,8 +59,8 @@ pub struct Plan<'a> {
     pub bars: Vec<Bar<'a>>,
     /// The horizontal position of each event, measured from the left end of the lanes.
     pub at: Vec<f32>,
-    /// For each gap between events: its centre x, and how many omitted operations start in it. Includes the gaps before
-    /// the first event and after the last.
+    /// For each gap between events: its centre x, and how many omitted operations start in it.
+    /// Includes the gaps before the first event and after the last.
     pub gaps: Vec<(f32, usize)>,
     /// For each row of the picture, its client; `None` if the row continues the client above it.
     pub rows: Vec<Option<u32>>,
@@ -80,29 +81,36 @@ fn label(history: &History, op: &Op) -> String {
     format!("{what}{failed}")
 }
 
-/// Ranks a key's operations for display: first the operations in the linearizability violation, then their neighbours
-/// in time.
+/// Ranks a key's operations for display: first the operations in the linearizability violation,
+/// then their neighbours in time.
 fn ranked<'a>(ops: &[&'a Op], broken: Option<&Violation>) -> Vec<&'a Op> {
     let Some(violation) = broken else { return ops.iter().copied().take(MOST).collect() };
     let place = ops.iter().position(|op| op.id == violation.stuck).unwrap_or(0);
     let ranks: Vec<u64> = (0..ops.len())
         .map(|i| match ops.get(i).map(|op| op.id) {
             Some(id) if id == violation.stuck => 0,
-            // Rank `against` in reverse, because its last operation completes the proof of the violation.
+            // Rank `against` in reverse, because its last operation completes the proof of the
+            // violation.
             Some(id) => match violation.against.iter().rev().position(|other| *other == id) {
                 Some(named) => 1 + named as u64,
-                // Operations before the contradiction matter more than those after it, because later ones cannot
-                // explain it.
-                None => 100 + if i < place { 2 * (place - i) as u64 } else { 4 * (i - place) as u64 },
+                // Operations before the contradiction matter more than those after it, because
+                // later ones cannot explain it.
+                None => {
+                    100 + if i < place { 2 * (place - i) as u64 } else { 4 * (i - place) as u64 }
+                }
             },
             None => u64::MAX,
         })
         .collect();
-    order::sorted_indices(&ranks).into_iter().filter_map(|i| ops.get(i as usize).copied()).take(MOST).collect()
+    order::sorted_indices(&ranks)
+        .into_iter()
+        .filter_map(|i| ops.get(i as usize).copied())
+        .take(MOST)
+        .collect()
 }
 
-/// Chooses as many operations as fit into the picture, the most important first. Also returns whether all operations
-/// that prove a violation of linearizability fit.
+/// Chooses as many operations as fit into the picture, the most important first. Also returns
+/// whether all operations that prove a violation of linearizability fit.
 pub fn fitted<'a>(
     history: &History,
     ops: &[&'a Op],
@@ -116,8 +124,8 @@ pub fn fitted<'a>(
         chosen.push(op);
         match plan(history, ops, &chosen, broken, room, stacked) {
             Some(plan) => best = Some(plan),
-            // If an operation in the violation does not fit, keep trying later operations. If an ordinary operation
-            // does not fit, stop.
+            // If an operation in the violation does not fit, keep trying later operations. If an
+            // ordinary operation does not fit, stop.
             None if role(op, broken) != Role::Plain => {
                 chosen.pop();
                 whole = false;
@@ -193,10 +201,12 @@ fn plan<'a>(
             *count -= 1;
         }
     }
-    let number_width = |count: usize| text_width(&format!("+{}", grouped(count as i64)), SIZE, 400, Face::Sans);
+    let number_width =
+        |count: usize| text_width(&format!("+{}", grouped(count as i64)), SIZE, 400, Face::Sans);
     // The right edge of the last “+n” label (a count of omitted operations) placed above the lanes.
     let mut numbers_end = 0.0f32;
-    // Events are placed as close together as possible first; then the remaining room is shared among them.
+    // Events are placed as close together as possible first; then the remaining room is shared
+    // among them.
     let mut steps = Vec::with_capacity(events.len());
     let mut at: Vec<f32> = Vec::with_capacity(events.len());
     for (place, (_, event)) in events.iter().enumerate() {
@@ -206,10 +216,13 @@ fn plan<'a>(
         let count = hidden.get(place).copied().unwrap_or(0);
         if count > 0 {
             let wide = number_width(count);
-            let apart = if place == 0 { GAP } else { 2.0 * (numbers_end + 6.0 + wide / 2.0 - before) };
+            let apart =
+                if place == 0 { GAP } else { 2.0 * (numbers_end + 6.0 + wide / 2.0 - before) };
             x = before + apart.max(GAP);
         }
-        if let Some(bar) = bars.get((event / 2) as usize).filter(|bar| event % 2 == 1 && bar.from < place) {
+        if let Some(bar) =
+            bars.get((event / 2) as usize).filter(|bar| event % 2 == 1 && bar.from < place)
+        {
             x = x.max(at.get(bar.from).copied().unwrap_or(0.0) + bar.needs(stacked));
         }
         if count > 0 {
@@ -262,17 +275,22 @@ fn rows(history: &History, bars: &mut [Bar]) -> Option<Vec<Option<u32>>> {
             clients.push(bar.op.client);
         }
     }
-    // Clients whose names are numbers come first, in numeric order. All others follow in the order in which they
-    // appear.
+    // Clients whose names are numbers come first, in numeric order. All others follow in the order
+    // in which they appear.
     let number = |client: &u32| history.client(*client).parse::<u64>().unwrap_or(u64::MAX);
     let numbers: Vec<u64> = clients.iter().map(number).collect();
     let mut out = Vec::new();
-    for client in order::sorted_indices(&numbers).into_iter().filter_map(|i| clients.get(i as usize).copied()) {
-        // For each of this client's rows, the event index at which the row becomes free for another bar.
+    for client in
+        order::sorted_indices(&numbers).into_iter().filter_map(|i| clients.get(i as usize).copied())
+    {
+        // For each of this client's rows, the event index at which the row becomes free for another
+        // bar.
         let mut free: Vec<usize> = Vec::new();
         let first = out.len();
         for i in &by_begin {
-            let Some(bar) = bars.get_mut(*i as usize).filter(|bar| bar.op.client == client) else { continue };
+            let Some(bar) = bars.get_mut(*i as usize).filter(|bar| bar.op.client == client) else {
+                continue;
+            };
             let row = free.iter().position(|until| *until <= bar.from).unwrap_or(free.len());
             let until = bar.to.unwrap_or(usize::MAX);
             match free.get_mut(row) {

@@ -33,7 +33,9 @@ impl Target {
     /// The server at which the note points if the picture lacks the target itself.
     pub fn server(self) -> NodeId {
         match self {
-            Target::Server(server) | Target::Entry { server, .. } | Target::Tail { server, .. } => server,
+            Target::Server(server) | Target::Entry { server, .. } | Target::Tail { server, .. } => {
+                server
+            }
             Target::Lock(_) => 0,
         }
     }
@@ -58,7 +60,8 @@ fn about_lock(part: LockPart, words: String) -> Option<Note> {
 /// The note on the latest moment, or else on the most important lasting state.
 pub fn choose(world: &World, members: Servers) -> Note {
     let cluster = Cluster { world, members };
-    let recent = world.record.trail.recent(world.now).and_then(|(moment, age)| cluster.moment(moment, age));
+    let recent =
+        world.record.trail.recent(world.now).and_then(|(moment, age)| cluster.moment(moment, age));
     let lasting = [
         Cluster::storage_write,
         Cluster::lock,
@@ -71,7 +74,10 @@ pub fn choose(world: &World, members: Servers) -> Note {
         Cluster::heartbeats,
     ];
     let note = recent.or_else(|| lasting.iter().find_map(|describe| describe(&cluster)));
-    note.unwrap_or(Note { words: "No member of the cluster is running.".into(), target: Target::Server(0) })
+    note.unwrap_or(Note {
+        words: "No member of the cluster is running.".into(),
+        target: Target::Server(0),
+    })
 }
 
 /// The cluster that a note describes.

@@ -30,13 +30,21 @@ pub struct Belt {
 }
 
 impl Belt {
-    pub fn new(sketch: &Sketch, area: Area, counter: &CounterView, stops: Stops, detail: Detail) -> Belt {
-        let axis_height = if detail == Detail::Labelled { LINE_HEIGHT * sketch.em + THICK } else { THICK };
+    pub fn new(
+        sketch: &Sketch,
+        area: Area,
+        counter: &CounterView,
+        stops: Stops,
+        detail: Detail,
+    ) -> Belt {
+        let axis_height =
+            if detail == Detail::Labelled { LINE_HEIGHT * sketch.em + THICK } else { THICK };
         let (area, below) = area.split_bottom(axis_height);
         let now = counter.now;
         let window = counter.window();
         let window_width = area.w / stops.end;
-        let now_x = area.x + window_width * (stops.first + now as f32 / window as f32).min(stops.last);
+        let now_x =
+            area.x + window_width * (stops.first + now as f32 / window as f32).min(stops.last);
         Belt { area, below, now_x, window_width, now, window, detail }
     }
 
@@ -52,12 +60,15 @@ impl Belt {
         Area { x: left.min(self.area.right()), w: (right - left).max(0.0), ..self.area }
     }
 
-    /// Draws the axis with the multiples of the window's length, and the mark for now. Returns the mark's lower end.
+    /// Draws the axis with the multiples of the window's length, and the mark for now. Returns the
+    /// mark's lower end.
     pub fn draw_axis(&self, sketch: &mut Sketch) -> Point {
         let arm = (MARK_ARM * sketch.em).min(self.below.h);
         let now = Point::new(self.now_x, self.below.y);
-        let pointer =
-            Path::in_area(Area::of_disc(now, arm).bottom_part(arm + THICK), &[(0.5, 0.0), (0.0, 1.0), (1.0, 1.0)]);
+        let pointer = Path::in_area(
+            Area::of_disc(now, arm).bottom_part(arm + THICK),
+            &[(0.5, 0.0), (0.0, 1.0), (1.0, 1.0)],
+        );
         sketch.line(self.below.top_left(), self.below.top_right(), Style::line(WIRE, THIN));
         sketch.path(&pointer.close(), Style::filled(Token::Ink));
         if self.detail == Detail::Labelled {
@@ -72,7 +83,9 @@ impl Belt {
         let current = self.now / self.window;
         for edge in (current.saturating_sub(2)..=current + 2).map(|index| index * self.window) {
             let tick = Point::new(self.x(edge), self.below.y);
-            if self.below.grown(0.5).contains(tick) && (tick.x - self.now_x).abs() >= CLEAR_OF_NOW * sketch.em {
+            if self.below.grown(0.5).contains(tick)
+                && (tick.x - self.now_x).abs() >= CLEAR_OF_NOW * sketch.em
+            {
                 let text = Text::soft(&(sim::time::seconds(edge) + " s")).optional();
                 let room = sketch.area_of(&text, tick).moved_into(self.below);
                 sketch.line(tick, tick.down(THICK), Style::line(WIRE, THIN));

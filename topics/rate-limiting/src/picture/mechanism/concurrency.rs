@@ -23,11 +23,19 @@ pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Deta
         inner = rest;
         sketch.label(reading(counter, scale), Place::inside(heading));
     }
-    let (mut places, radius) = marks::grid(inner, counter.capacity.min(MOST_PLACES), LARGEST_SLOT * em);
+    let (mut places, radius) =
+        marks::grid(inner, counter.capacity.min(MOST_PLACES), LARGEST_SLOT * em);
     if counter.capacity > MOST_PLACES || radius < SMALLEST_WITH_TIMER_PX {
-        marks::slots(sketch, inner, counter.capacity, counter.used(), user_colour(counter.user).into());
+        marks::slots(
+            sketch,
+            inner,
+            counter.capacity,
+            counter.used(),
+            user_colour(counter.user).into(),
+        );
     } else {
-        for ((time_left, colour), at) in requests_in_progress(counter).into_iter().zip(&mut places) {
+        for ((time_left, colour), at) in requests_in_progress(counter).into_iter().zip(&mut places)
+        {
             sketch.circle(at, radius / 2.0, Style::filled(colour));
             sketch.timer_ring(at, radius, time_left, colour);
         }
@@ -37,18 +45,25 @@ pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Deta
     Joints { outlet: frame.bottom_middle(), focus: top, top }
 }
 
-/// The share of its work that each request has left, and its user's colour. The oldest request is the first.
+/// The share of its work that each request has left, and its user's colour. The oldest request is
+/// the first.
 fn requests_in_progress(counter: &CounterView) -> Vec<(f32, Token)> {
     let timers = counter.lane.system.timers();
-    let own =
-        timers.filter(|(_, timer, request)| matches!(timer, Timer::FreeSlot) && request.tag as usize == counter.index);
+    let own = timers.filter(|(_, timer, request)| {
+        matches!(timer, Timer::FreeSlot) && request.tag as usize == counter.index
+    });
     let own = own.filter(|(_, _, request)| counter.lane.topic.holds_slot(request));
     let own = Vec::from_iter(own.map(|(ends, _, request)| (ends, request)));
-    let attempts = Vec::from_iter(own.iter().map(|(_, request)| sim::order::sort_key(request.attempt.into())));
-    let in_order = sim::order::sorted_indices(&attempts).into_iter().map(|index| own[index as usize]);
+    let attempts =
+        Vec::from_iter(own.iter().map(|(_, request)| sim::order::sort_key(request.attempt.into())));
+    let in_order =
+        sim::order::sorted_indices(&attempts).into_iter().map(|index| own[index as usize]);
     in_order
         .map(|(ends, request)| {
-            (ends.saturating_sub(counter.now) as f32 / request.work.max(1) as f32, user_colour(request.user.into()))
+            (
+                ends.saturating_sub(counter.now) as f32 / request.work.max(1) as f32,
+                user_colour(request.user.into()),
+            )
         })
         .collect()
 }

@@ -1,4 +1,5 @@
-//! Each request books a stretch of the future, and the present eats it up. The only number stored is its end.
+//! Each request books a stretch of the future, and the present eats it up. The only number stored
+//! is its end.
 
 use super::{Detail, Joints, reading};
 use crate::picture::counter::CounterView;
@@ -16,7 +17,8 @@ const READING_SCALE: f32 = 1.15;
 
 pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Detail) -> Joints {
     let em = sketch.em;
-    let whole = area.padded(sketch.space.medium, 0.0).narrowed_to(WIDEST * em).flattened_to(HIGHEST * em);
+    let whole =
+        area.padded(sketch.space.medium, 0.0).narrowed_to(WIDEST * em).flattened_to(HIGHEST * em);
     let words = sketch.lines(1).only_if(detail == Detail::Labelled);
     let flag = Track::rest().at_most(HIGHEST_FLAG * em);
     let [above, flag, track, overhang, below] =
@@ -31,13 +33,22 @@ pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Deta
     sketch.line(ends.top_left(), ends.bottom_left(), Style::line(Token::Ink, MEDIUM));
     sketch.line(ends.top_right(), ends.bottom_right(), Style::line(Token::Red, MEDIUM).dashed());
     sketch.line(pole, booked.bottom_right(), Style::line(Token::Ink, MEDIUM));
-    let cloth = Area { x: pole.x, y: pole.y, w: (0.7 * flag.h).min(area.right() - pole.x), h: flag.h / 2.0 };
-    sketch.path(&Path::in_area(cloth, &[(0.0, 0.0), (1.0, 0.5), (0.0, 1.0)]).close(), Style::filled(Token::Ink));
+    let cloth = Area {
+        x: pole.x,
+        y: pole.y,
+        w: (0.7 * flag.h).min(area.right() - pole.x),
+        h: flag.h / 2.0,
+    };
+    sketch.path(
+        &Path::in_area(cloth, &[(0.0, 0.0), (1.0, 0.5), (0.0, 1.0)]).close(),
+        Style::filled(Token::Ink),
+    );
     if detail == Detail::Bare {
         return Joints { outlet: track.bottom_middle(), focus: pole, top: pole };
     }
     let stored = Text::name(&format!("tokens back at {}", seconds(counter.deadline()))).small();
-    let over_flag = sketch.area_of(&stored, Point { x: pole.x, ..above.middle() }).moved_into(above);
+    let over_flag =
+        sketch.area_of(&stored, Point { x: pole.x, ..above.middle() }).moved_into(above);
     sketch.label(stored, Place::at(over_flag.middle()));
     let furthest = seconds(counter.now + counter.interval() * counter.capacity as u64);
     sketch.label(
@@ -51,7 +62,13 @@ pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Deta
 }
 
 /// A block for each booking, counted from the flag, or one bar if they are too many.
-fn draw_bookings(sketch: &mut Sketch, booked: Area, block_width: f32, counter: &CounterView, detail: Detail) {
+fn draw_bookings(
+    sketch: &mut Sketch,
+    booked: Area,
+    block_width: f32,
+    counter: &CounterView,
+    detail: Detail,
+) {
     const GAP_SHARE: f32 = 0.03;
     let colour = user_colour(counter.user);
     let corner = CELL_CORNER * sketch.em;

@@ -25,7 +25,11 @@ pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Deta
     pail.draw_pipe(sketch, &pipe);
     pail.draw(sketch, HOLE);
     if let Some(top) = waiting.checked_sub(1) {
-        pail.flood(sketch, pail.place(top).y - SURFACE_OVER_DROP * pail.radius, Style::filled(tint(colour)));
+        pail.flood(
+            sketch,
+            pail.place(top).y - SURFACE_OVER_DROP * pail.radius,
+            Style::filled(tint(colour)),
+        );
     }
     pail.fill(sketch, waiting, colour, &|sketch, at| marks::drop(sketch, at, pail.radius, colour));
     pail.label(sketch, area, counter, detail);
@@ -33,7 +37,11 @@ pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Deta
     if waiting > 0 {
         draw_swelling_drop(sketch, &pail, counter);
     }
-    Joints { outlet: pail.spout, focus: pail.spout.left(HOLE * pail.body.w / 2.0), top: pail.shoulder() }
+    Joints {
+        outlet: pail.spout,
+        focus: pail.spout.left(HOLE * pail.body.w / 2.0),
+        top: pail.shoulder(),
+    }
 }
 
 /// The next drop swells in the hole until its time has come.
@@ -48,20 +56,30 @@ fn short_inlet(pail: &Pail) -> Point {
     Point::new(pail.body.x, pail.inlet.y)
 }
 
-/// Draws the pipe that leads from a user up to the bucket in `area`. Returns it with the bucket's own piece.
+/// Draws the pipe that leads from a user up to the bucket in `area`. Returns it with the bucket's
+/// own piece.
 pub fn inlet(sketch: &mut Sketch, area: Area, counter: &CounterView, from: Point) -> Pipe {
     let pail = Pail::new(area, counter.capacity, sketch.em);
     let corner = Point::new(from.x, pail.inlet.y);
-    sketch.pipe(&Path::rounded(&[from, corner, short_inlet(&pail).right(1.0)], pail.pipe_width), pail.pipe_width);
+    sketch.pipe(
+        &Path::rounded(&[from, corner, short_inlet(&pail).right(1.0)], pail.pipe_width),
+        pail.pipe_width,
+    );
     pail.pipe_from(&[from, corner])
 }
 
-/// The latest requests: a jet from the tap for those that were admitted, and a spill for those that were not.
+/// The latest requests: a jet from the tap for those that were admitted, and a spill for those that
+/// were not.
 fn draw_splash(sketch: &mut Sketch, pail: &Pail, pipe: &Pipe, area: Area, counter: &CounterView) {
     let radius = pipe.load_radius();
     if counter.verdicts(SPLASH / 2).any(|verdict| verdict.refusal.is_none()) {
-        let surface = Point::new(pail.tap.x, pail.place(counter.used().saturating_sub(1)).y - pail.radius);
-        sketch.line(pail.tap.down(radius / 2.0), surface, Style::line(user_colour(counter.user), MEDIUM).dashed());
+        let surface =
+            Point::new(pail.tap.x, pail.place(counter.used().saturating_sub(1)).y - pail.radius);
+        sketch.line(
+            pail.tap.down(radius / 2.0),
+            surface,
+            Style::line(user_colour(counter.user), MEDIUM).dashed(),
+        );
     }
     let route = pail.spill_route(area);
     let spilled = counter.verdicts(SPLASH).filter(|verdict| verdict.refusal.is_some());

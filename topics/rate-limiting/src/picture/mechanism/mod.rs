@@ -64,7 +64,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView) -> Joints {
         // A bucket does not fill the width, and its reading stays near it.
         beside.x = beside.x.min(shapes.middle().x + 0.6 * shapes.h);
     }
-    sketch.label(bold_number(number, count_colour(counter)).over(words), Place::at(beside.middle()));
+    sketch
+        .label(bold_number(number, count_colour(counter)).over(words), Place::at(beside.middle()));
     draw_bare(sketch, shapes, counter)
 }
 
@@ -97,13 +98,17 @@ pub fn count_colour(counter: &CounterView) -> Token {
     if counter.left == 0 { Token::Red } else { Token::Ink }
 }
 
-/// The counter's reading, such as “7 of 10”, with a number that is up to `scale` times as large as ordinary text.
+/// The counter's reading, such as “7 of 10”, with a number that is up to `scale` times as large as
+/// ordinary text.
 pub fn reading(counter: &CounterView, scale: f32) -> Text {
     reading_with(counter, scale, Text::soft(&counter.reading().1).optional())
 }
 
 fn reading_with(counter: &CounterView, scale: f32, words: Text) -> Text {
-    bold_number(counter.reading_at(counter.left), count_colour(counter)).scaled(scale).shrinking().then(words)
+    bold_number(counter.reading_at(counter.left), count_colour(counter))
+        .scaled(scale)
+        .shrinking()
+        .then(words)
 }
 
 /// The size of the number at the top of a box, as a multiple of ordinary text.
@@ -115,7 +120,9 @@ fn heading_scale(sketch: &Sketch, frame: Area) -> f32 {
 /// The box of the window or the slots that count now. A higher box has a thicker outline.
 fn current_box(frame: Area) -> Style {
     const HEIGHT_PER_WIDTH_OF_LINE: f32 = 70.0;
-    Look::Plain.style().outlined(Token::Ink, (frame.h / HEIGHT_PER_WIDTH_OF_LINE).clamp(THIN, THICK))
+    Look::Plain
+        .style()
+        .outlined(Token::Ink, (frame.h / HEIGHT_PER_WIDTH_OF_LINE).clamp(THIN, THICK))
 }
 
 /// The corner radius and the padding of a box.

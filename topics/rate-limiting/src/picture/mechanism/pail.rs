@@ -77,12 +77,26 @@ impl Pail {
         let height = width / ASPECT;
         let spout = area.bottom_middle();
         let body = Area::around(spout.up(SPOUT_LENGTH * height + height / 2.0), width, height);
-        let tap = Point::new(spout.x, (body.y - TAP_OVER_RIM * height).max(area.y + SHORTEST_DROP * pipe_width));
+        let tap = Point::new(
+            spout.x,
+            (body.y - TAP_OVER_RIM * height).max(area.y + SHORTEST_DROP * pipe_width),
+        );
         // The bounds of a thick line reach beyond its end.
         let inlet_x = area.x.max(pipe_width / 2.0 + 1.0);
-        let inlet = Point::new(inlet_x, (tap.y - LONGEST_DROP * pipe_width).max(area.y + pipe_width / 2.0));
+        let inlet =
+            Point::new(inlet_x, (tap.y - LONGEST_DROP * pipe_width).max(area.y + pipe_width / 2.0));
         let brim = body.y + BRIM_UNDER_RIM * height;
-        let mut pail = Pail { body, spout, tap, pipe_width, inlet, places: Vec::new(), radius: 0.0, brim, capacity };
+        let mut pail = Pail {
+            body,
+            spout,
+            tap,
+            pipe_width,
+            inlet,
+            places: Vec::new(),
+            radius: 0.0,
+            brim,
+            capacity,
+        };
         pail.arrange_places(LARGEST_PITCH * height);
         pail
     }
@@ -91,7 +105,8 @@ impl Pail {
         self.body.w * lerp(1.0, TAPER, (y - self.body.y) / self.body.h.max(1.0))
     }
 
-    /// Finds the largest places of which enough fit under the brim, and lowers the brim to their top row.
+    /// Finds the largest places of which enough fit under the brim, and lowers the brim to their
+    /// top row.
     fn arrange_places(&mut self, mut pitch: f32) {
         const USABLE_WIDTH: f32 = 0.95;
         const NEXT_SMALLER: f32 = 0.97;
@@ -104,8 +119,11 @@ impl Pail {
             let fitting = |row: usize| (USABLE_WIDTH * self.width_at(row_y(row)) / pitch) as usize;
             let rows = ((floor - self.brim) / pitch) as usize;
             // A few things nest like oranges if each row has one more than the row below it.
-            let lowest_row = (0..rows).map(|row| fitting(row).saturating_sub(row)).min().unwrap_or(0);
-            let row_length = |row: usize| if self.capacity <= MOST_NESTED { lowest_row + row } else { fitting(row) };
+            let lowest_row =
+                (0..rows).map(|row| fitting(row).saturating_sub(row)).min().unwrap_or(0);
+            let row_length = |row: usize| {
+                if self.capacity <= MOST_NESTED { lowest_row + row } else { fitting(row) }
+            };
             if (0..rows).map(row_length).sum::<usize>() < self.capacity {
                 pitch *= NEXT_SMALLER;
                 continue;
@@ -113,7 +131,8 @@ impl Pail {
             let mut places = Vec::new();
             for row in 0..rows {
                 let length = row_length(row).min(self.capacity - places.len());
-                let first = Point::new(self.spout.x - pitch * (length as f32 - 1.0) / 2.0, row_y(row));
+                let first =
+                    Point::new(self.spout.x - pitch * (length as f32 - 1.0) / 2.0, row_y(row));
                 places.extend((0..length).map(|place| first.right(pitch * place as f32)));
             }
             self.brim = places.last().map_or(self.brim, |top| top.y - BRIM_OVER_TOP_ROW * pitch);
@@ -147,7 +166,8 @@ impl Pail {
     pub fn draw(&self, sketch: &mut Sketch, hole: f32) {
         const HEIGHT_PER_WIDTH_OF_LINE: f32 = 55.0;
         let body = self.body;
-        let outline = Style::line(Token::Ink, (body.h / HEIGHT_PER_WIDTH_OF_LINE).clamp(THIN, THICK));
+        let outline =
+            Style::line(Token::Ink, (body.h / HEIGHT_PER_WIDTH_OF_LINE).clamp(THIN, THICK));
         let wall = |side: f32| {
             let at = |width: f32, down: f32| body.point(0.5 + side * width / 2.0, down);
             [at(1.0, 0.0), at(TAPER, 1.0), at(hole, 1.0), at(hole, 1.0 + SPOUT_LENGTH)]
@@ -156,16 +176,26 @@ impl Pail {
         let mut right = wall(1.0);
         right.reverse();
         let corner = CORNER * body.h;
-        sketch.path(&Path::rounded(&[left, right].concat(), corner).close(), Style::filled(Token::Wash));
+        sketch.path(
+            &Path::rounded(&[left, right].concat(), corner).close(),
+            Style::filled(Token::Wash),
+        );
         for wall in [left, right] {
             sketch.path(&Path::rounded(&wall, corner), outline);
         }
-        let rim = Path::default().arc(Area::around(body.top_middle(), body.w, 2.0 * corner), 0.0, 1.0);
+        let rim =
+            Path::default().arc(Area::around(body.top_middle(), body.w, 2.0 * corner), 0.0, 1.0);
         sketch.path(&rim.close(), Style { fill: Some(Token::Card.into()), ..outline });
     }
 
     /// Fills the lowest `count` places, with `draw_one` if they are few and large.
-    pub fn fill(&self, sketch: &mut Sketch, count: usize, colour: Token, draw_one: &dyn Fn(&mut Sketch, Point)) {
+    pub fn fill(
+        &self,
+        sketch: &mut Sketch,
+        count: usize,
+        colour: Token,
+        draw_one: &dyn Fn(&mut Sketch, Point),
+    ) {
         const SMALLEST_DRAWN_PX: f32 = 3.0;
         let (taken, free) = self.places.split_at(count.min(self.places.len()));
         if self.places.is_empty() {
@@ -183,8 +213,11 @@ impl Pail {
     pub fn flood(&self, sketch: &mut Sketch, level: f32, style: Style) {
         let floor = self.body.bottom() - THIN;
         if level < floor {
-            let edge = |y: f32, side: f32| Point::new(self.spout.x + side * (self.width_at(y) / 2.0 - THIN), y);
-            let corners = [edge(level, -1.0), edge(floor, -1.0), edge(floor, 1.0), edge(level, 1.0)];
+            let edge = |y: f32, side: f32| {
+                Point::new(self.spout.x + side * (self.width_at(y) / 2.0 - THIN), y)
+            };
+            let corners =
+                [edge(level, -1.0), edge(floor, -1.0), edge(floor, 1.0), edge(level, 1.0)];
             sketch.path(&Path::rounded(&corners, CORNER * self.body.h).close(), style);
         }
     }
@@ -207,10 +240,13 @@ impl Pail {
 
         let (number, short) = counter.reading();
         let words = match counter.settings.limiter {
-            LimiterKind::TokenBucket => Text::soft(if number == 1 { "token left" } else { "tokens left" }).or(&short),
+            LimiterKind::TokenBucket => {
+                Text::soft(if number == 1 { "token left" } else { "tokens left" }).or(&short)
+            }
             _ => Text::soft(&short).optional(),
         };
-        let scale = (self.body.h / (BUCKET_OF_ORDINARY_TEXT * sketch.em)).clamp(1.0, LARGEST_READING);
+        let scale =
+            (self.body.h / (BUCKET_OF_ORDINARY_TEXT * sketch.em)).clamp(1.0, LARGEST_READING);
         let y = self.body.bottom() - scale * sketch.em / 2.0;
         let beside_wall = self.spout.x + self.width_at(y - sketch.em) / 2.0 + sketch.space.medium;
         sketch.label(reading_with(counter, scale, words), room(Point::new(beside_wall, y)));
@@ -232,6 +268,10 @@ impl Pail {
         let beyond = self.body.point(1.3, -0.02);
         let end = Point { x: beyond.x.min(area.right() - self.radius), ..beyond };
         let y = (self.tap.y - CORNER * self.body.h).max(area.y);
-        Path::at(start).curve_to(Point { y, ..start.along(end, 0.35) }, Point { y, ..start.along(end, 0.8) }, end)
+        Path::at(start).curve_to(
+            Point { y, ..start.along(end, 0.35) },
+            Point { y, ..start.along(end, 0.8) },
+            end,
+        )
     }
 }

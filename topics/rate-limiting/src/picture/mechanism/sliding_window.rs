@@ -1,4 +1,5 @@
-//! A window that slides along a time axis. Each request in it takes a row, so a full window reaches its top.
+//! A window that slides along a time axis. Each request in it takes a row, so a full window reaches
+//! its top.
 
 use super::belt::{Belt, Stops};
 use super::{Detail, Joints, current_box, reading_with};
@@ -38,7 +39,9 @@ impl Pane {
         let heading = Track::fixed(HEADING_HEIGHT * sketch.em).only_if(detail == Detail::Labelled);
         let [heading, frame] = column.rows(0.0, [heading, Track::rest()]);
         let rows = frame.inset((PADDING_SHARE * frame.h).max(MEDIUM));
-        let radius = (STAMP_SHARE * rows.h / counter.capacity as f32).min(LARGEST_STAMP * sketch.em).max(MEDIUM);
+        let radius = (STAMP_SHARE * rows.h / counter.capacity as f32)
+            .min(LARGEST_STAMP * sketch.em)
+            .max(MEDIUM);
         Pane { heading, frame, rows, capacity: counter.capacity, radius }
     }
 
@@ -48,7 +51,10 @@ impl Pane {
 
     /// A point in a row, counted from the bottom.
     fn at(&self, x: f32, row: usize) -> Point {
-        Point::new(x, (self.rows.bottom() - self.row_height() * (row as f32 + 0.5)).max(self.rows.y))
+        Point::new(
+            x,
+            (self.rows.bottom() - self.row_height() * (row as f32 + 0.5)).max(self.rows.y),
+        )
     }
 
     /// `words` follow the count above the window.
@@ -58,13 +64,19 @@ impl Pane {
         let Pane { heading, frame, rows, .. } = *self;
         sketch.rect(frame, CELL_CORNER * sketch.em, current_box(frame));
         if self.row_height() >= LOWEST_RULED_ROW_PX {
-            let rule = |path: Path, row| path.jump_to(self.at(rows.x, row)).line_to(self.at(rows.right(), row));
-            sketch.path(&(0..self.capacity).fold(Path::default(), rule), Style::line(Token::Line, HAIRLINE));
+            let rule = |path: Path, row| {
+                path.jump_to(self.at(rows.x, row)).line_to(self.at(rows.right(), row))
+            };
+            sketch.path(
+                &(0..self.capacity).fold(Path::default(), rule),
+                Style::line(Token::Line, HAIRLINE),
+            );
         }
         if heading.is_empty() {
             return;
         }
-        sketch.label(reading_with(counter, HEADING_SCALE, words.optional()), Place::left_in(heading));
+        sketch
+            .label(reading_with(counter, HEADING_SCALE, words.optional()), Place::left_in(heading));
         if frame.w >= NARROWEST_WITH_CHEVRON * sketch.em {
             let ahead = frame.right_middle().right(self.radius + sketch.space.medium);
             sketch.chevron(ahead, MARK_ARM * sketch.em, RIGHTWARDS, WIRE);
@@ -81,7 +93,8 @@ pub fn draw_log(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: 
     const NARROWEST_WITH_TIMES: Em = Em(12.0);
     let belt = Belt::new(sketch, area, counter, Stops { first: 1.0, last: 1.5, end: 1.64 }, detail);
     let pane = Pane::new(sketch, &belt, belt.area, counter, detail);
-    let has_times = pane.row_height() >= sketch.em && pane.frame.w >= NARROWEST_WITH_TIMES * sketch.em;
+    let has_times =
+        pane.row_height() >= sketch.em && pane.frame.w >= NARROWEST_WITH_TIMES * sketch.em;
     let limit = format!("of {}", grouped(counter.capacity as i64));
     let last = format!("in the last {} s", counter.settings.window.0);
     pane.draw(
@@ -91,7 +104,8 @@ pub fn draw_log(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: 
     );
     let outlet = belt.draw_axis(sketch);
 
-    let is_logged = |verdict: &&Verdict| verdict.refusal.is_none() || counter.settings.counts_refused;
+    let is_logged =
+        |verdict: &&Verdict| verdict.refusal.is_none() || counter.settings.counts_refused;
     let mut verdicts = counter.verdicts(2 * counter.window()).filter(is_logged).peekable();
     let log = counter.limiter.log();
     let mut focus = pane.top();
@@ -113,7 +127,13 @@ pub fn draw_log(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: 
     Joints { outlet, focus, top: pane.top() }
 }
 
-fn draw_stamp(sketch: &mut Sketch, at: Point, radius: f32, verdict: Option<&Verdict>, counter: &CounterView) {
+fn draw_stamp(
+    sketch: &mut Sketch,
+    at: Point,
+    radius: f32,
+    verdict: Option<&Verdict>,
+    counter: &CounterView,
+) {
     match verdict {
         Some(Verdict { refusal: Some(_), .. }) => sketch.cross(at, 0.7 * radius),
         _ => {
@@ -123,18 +143,28 @@ fn draw_stamp(sketch: &mut Sketch, at: Point, radius: f32, verdict: Option<&Verd
     }
 }
 
-/// The time stands in a gap of the row's rule, left of its dot as long as the window has room there.
+/// The time stands in a gap of the row's rule, left of its dot as long as the window has room
+/// there.
 fn write_timestamp(sketch: &mut Sketch, pane: &Pane, dot: Point, words: &str) {
     let text = Text::soft(words).optional();
     let width = sketch.width_of(&text);
     let distance = pane.radius + sketch.space.small + width / 2.0;
-    let middle = if dot.x - distance - width / 2.0 > pane.rows.x { dot.left(distance) } else { dot.right(distance) };
+    let middle = if dot.x - distance - width / 2.0 > pane.rows.x {
+        dot.left(distance)
+    } else {
+        dot.right(distance)
+    };
     sketch.rect(Area::around(middle, width, THICK), 0.0, Style::filled(Token::Wash));
     sketch.label(text, Place::at(middle));
 }
 
 /// Outlines of the timestamps that have slid out of the window.
-fn draw_dropped_stamps(sketch: &mut Sketch, belt: &Belt, pane: &Pane, verdicts: &mut dyn Iterator<Item = &Verdict>) {
+fn draw_dropped_stamps(
+    sketch: &mut Sketch,
+    belt: &Belt,
+    pane: &Pane,
+    verdicts: &mut dyn Iterator<Item = &Verdict>,
+) {
     let mut row = 0;
     let mut last_x = f32::MAX;
     for verdict in verdicts.take(pane.capacity.min(MOST_STAMPS / 4) * 2) {
@@ -147,9 +177,14 @@ fn draw_dropped_stamps(sketch: &mut Sketch, belt: &Belt, pane: &Pane, verdicts: 
     }
 }
 
-/// Two fixed windows, of which the sliding one covers a part. The algorithm knows only their counts, so their requests
-/// are drawn evenly spread.
-pub fn draw_counter(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Detail) -> Joints {
+/// Two fixed windows, of which the sliding one covers a part. The algorithm knows only their
+/// counts, so their requests are drawn evenly spread.
+pub fn draw_counter(
+    sketch: &mut Sketch,
+    area: Area,
+    counter: &CounterView,
+    detail: Detail,
+) -> Joints {
     let belt = Belt::new(sketch, area, counter, Stops { first: 1.0, last: 2.0, end: 2.45 }, detail);
     let line = LINE_HEIGHT * sketch.em;
     let least = if detail == Detail::Labelled { line } else { 0.0 };
@@ -161,36 +196,49 @@ pub fn draw_counter(sketch: &mut Sketch, area: Area, counter: &CounterView, deta
     let overlap = counter.deadline().saturating_sub(counter.now);
     let weighted = previous * overlap / counter.window();
     let colour = user_colour(counter.user);
-    let [previous_count, current_count, weighted_count] = [previous, current, weighted].map(|it| grouped(it as i64));
+    let [previous_count, current_count, weighted_count] =
+        [previous, current, weighted].map(|it| grouped(it as i64));
 
     let limit = format!("of {}", grouped(counter.capacity as i64));
     let sum = format!("{weighted_count} + {current_count}");
     pane.draw(
         sketch,
         counter,
-        Text::soft(&format!("{limit}, estimated as {sum}")).or(&format!("{limit} ({sum})")).or(&limit),
+        Text::soft(&format!("{limit}, estimated as {sum}"))
+            .or(&format!("{limit} ({sum})"))
+            .or(&limit),
     );
     let focus = Point::new(edge, pane.frame.y);
     sketch.line(focus, Point::new(edge, boxes.y), Style::line(Token::Soft, THIN).dashed());
 
     let left_behind = (previous - weighted) as usize;
-    let sample = |count: u64| (0..count as usize).step_by((count as usize).div_ceil(MOST_STAMPS).max(1));
+    let sample =
+        |count: u64| (0..count as usize).step_by((count as usize).div_ceil(MOST_STAMPS).max(1));
     let previous_x = |nth| edge - belt.window_width * (1.0 - nth as f32 / previous as f32);
     let current_x = |nth| lerp(edge, belt.now_x, (nth as f32 + 0.5) / current as f32);
-    let outside = sample(previous).filter(|nth| *nth < left_behind).map(|nth| pane.at(previous_x(nth), 0));
-    let inside =
-        sample(previous).filter(|nth| *nth >= left_behind).map(|nth| pane.at(previous_x(nth), nth - left_behind));
+    let outside =
+        sample(previous).filter(|nth| *nth < left_behind).map(|nth| pane.at(previous_x(nth), 0));
+    let inside = sample(previous)
+        .filter(|nth| *nth >= left_behind)
+        .map(|nth| pane.at(previous_x(nth), nth - left_behind));
     sketch.dots(outside, pane.radius, Token::Line);
     sketch.dots(inside, pane.radius, Ink::with_alpha(colour, 120));
-    sketch.dots(sample(current).map(|nth| pane.at(current_x(nth), weighted as usize + nth)), pane.radius, colour);
+    sketch.dots(
+        sample(current).map(|nth| pane.at(current_x(nth), weighted as usize + nth)),
+        pane.radius,
+        colour,
+    );
 
     let share = format!("{previous_count} × {}%", (overlap * 100).div_ceil(counter.window()));
-    let windows = [(edge - belt.window_width, "previous", share, 36), (edge, "current", current_count, 84)];
+    let windows =
+        [(edge - belt.window_width, "previous", share, 36), (edge, "current", current_count, 84)];
     for (x, age, count, alpha) in windows {
         let window = belt.window_at(x).in_row(boxes).inset(HAIRLINE);
         sketch.rect(window, CELL_CORNER * sketch.em, Style::filled(Ink::with_alpha(colour, alpha)));
         if detail == Detail::Labelled {
-            let text = Text::new(&format!("{age} window: {count}")).or(&format!("{age}: {count}")).or(&count);
+            let text = Text::new(&format!("{age} window: {count}"))
+                .or(&format!("{age}: {count}"))
+                .or(&count);
             sketch.label(text.small(), Place::inside(window));
         }
     }

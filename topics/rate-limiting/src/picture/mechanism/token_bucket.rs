@@ -28,9 +28,15 @@ pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Deta
     pail.draw(sketch, HOLE);
     if let Some(ink) = glow::ink(sketch, TOKENS) {
         sketch.path(&pipe.route, Style::line(ink, pipe.width));
-        sketch.dots((0..counter.left).map(|token| pail.place(token)), GLOW_RADIUS * pail.radius, ink);
+        sketch.dots(
+            (0..counter.left).map(|token| pail.place(token)),
+            GLOW_RADIUS * pail.radius,
+            ink,
+        );
     }
-    pail.fill(sketch, counter.left, TOKEN_COLOUR, &|sketch, at| marks::coin(sketch, at, pail.radius, 255));
+    pail.fill(sketch, counter.left, TOKEN_COLOUR, &|sketch, at| {
+        marks::coin(sketch, at, pail.radius, 255)
+    });
     pail.label(sketch, area, counter, detail);
     if counter.interval() < FASTEST_DRIP {
         draw_stream(sketch, &pail, &pipe, counter);
@@ -43,20 +49,22 @@ pub fn draw(sketch: &mut Sketch, area: Area, counter: &CounterView, detail: Deta
     if detail == Detail::Labelled {
         label_refill(sketch, &pail, area, counter);
     }
-    let focus = if counter.used() == 0 { pail.brim_start() } else { pail.place(0).down(pail.radius) };
+    let focus =
+        if counter.used() == 0 { pail.brim_start() } else { pail.place(0).down(pail.radius) };
     Joints { outlet: pail.spout, focus, top: pail.shoulder() }
 }
 
 /// How far the next token has come since the last one landed, up to 1.
 fn drip_phase(counter: &CounterView) -> f32 {
     let phase = (counter.surplus - counter.surplus.floor()) as f32;
-    // When a request finds the bucket full, the refill begins anew. The tokens in the pipe then change their pace for
-    // one interval, so that they do not jump.
-    let head_start = match counter.verdicts(counter.interval() - 1).find_map(|verdict| verdict.wasted_refill) {
-        Some(percent @ ..=50) => f32::from(percent) / 100.0,
-        Some(percent) => f32::from(percent) / 100.0 - 1.0,
-        None => 0.0,
-    };
+    // When a request finds the bucket full, the refill begins anew. The tokens in the pipe then
+    // change their pace for one interval, so that they do not jump.
+    let head_start =
+        match counter.verdicts(counter.interval() - 1).find_map(|verdict| verdict.wasted_refill) {
+            Some(percent @ ..=50) => f32::from(percent) / 100.0,
+            Some(percent) => f32::from(percent) / 100.0 - 1.0,
+            None => 0.0,
+        };
     lerp(head_start, 1.0, phase)
 }
 
@@ -76,7 +84,8 @@ fn draw_drips(sketch: &mut Sketch, pail: &Pail, pipe: &Pipe, counter: &CounterVi
         if intervals_to_tap < 0.0 {
             let fallen = -intervals_to_tap / fall;
             let to = landing(pail, counter);
-            let at = Point::new(lerp(pail.tap.x, to.x, fallen * fallen), lerp(pail.tap.y, to.y, fallen));
+            let at =
+                Point::new(lerp(pail.tap.x, to.x, fallen * fallen), lerp(pail.tap.y, to.y, fallen));
             let landed_radius = if counter.used() == 0 { radius } else { pail.radius.max(radius) };
             marks::coin(sketch, at, lerp(radius, landed_radius, fallen * fallen), 255);
         } else if intervals_to_tap <= TOKENS_IN_PIPE {
@@ -92,10 +101,16 @@ fn draw_stream(sketch: &mut Sketch, pail: &Pail, pipe: &Pipe, counter: &CounterV
     const FALLING: u32 = 6;
     let phase = (counter.now % FASTEST_DRIP) as f32 / FASTEST_DRIP as f32;
     let radius = pipe.load_radius() / 2.0;
-    let in_pipe = (0..IN_PIPE).map(|token| pipe.route.point_at((token as f32 + phase) / IN_PIPE as f32));
+    let in_pipe =
+        (0..IN_PIPE).map(|token| pipe.route.point_at((token as f32 + phase) / IN_PIPE as f32));
     let surface = Point { x: pail.tap.x, ..landing(pail, counter) };
-    let falling = (0..FALLING).map(|token| pail.tap.along(surface, (token as f32 + phase) / FALLING as f32));
-    sketch.dots(in_pipe.filter(|at| at.x >= pail.inlet.x + radius).chain(falling), radius, TOKEN_COLOUR);
+    let falling =
+        (0..FALLING).map(|token| pail.tap.along(surface, (token as f32 + phase) / FALLING as f32));
+    sketch.dots(
+        in_pipe.filter(|at| at.x >= pail.inlet.x + radius).chain(falling),
+        radius,
+        TOKEN_COLOUR,
+    );
 }
 
 fn draw_spill(sketch: &mut Sketch, pail: &Pail, pipe: &Pipe, area: Area, counter: &CounterView) {
@@ -123,7 +138,10 @@ fn label_refill(sketch: &mut Sketch, pail: &Pail, area: Area, counter: &CounterV
     let interval = counter.interval();
     let under_pipe = Point::new(area.x, pail.inlet.y + pail.pipe_width / 2.0 + sketch.space.medium);
     let mut room = Area::between(under_pipe, pail.body.bottom_left().left(sketch.space.small));
-    if room.w >= NARROWEST_WITH_INTERVAL * em && pail.body.h >= LOWEST_WITH_INTERVAL * em && interval >= FASTEST_DRIP {
+    if room.w >= NARROWEST_WITH_INTERVAL * em
+        && pail.body.h >= LOWEST_WITH_INTERVAL * em
+        && interval >= FASTEST_DRIP
+    {
         let spacing = (pail.tap.x - pail.inlet.x + pail.tap.y - pail.inlet.y) / TOKENS_IN_PIPE;
         let row = Area { x: area.x + em, w: spacing, ..room.top_part(em) };
         marks::dimension(sketch, row, Text::soft(&duration(interval)).optional());
@@ -134,7 +152,8 @@ fn label_refill(sketch: &mut Sketch, pail: &Pail, area: Area, counter: &CounterV
         let noun = if tokens == "1" { "token" } else { "tokens" };
         Text::soft(&format!("{tokens} {noun} a second")).or(&format!("{tokens}/s"))
     } else {
-        Text::soft(&format!("1 token every {}", duration(interval))).or(&format!("1 in {}", duration(interval)))
+        Text::soft(&format!("1 token every {}", duration(interval)))
+            .or(&format!("1 in {}", duration(interval)))
     };
     let text = Text::name("Refill").over(rate).wrapping();
     sketch.label(text, Place::aligned_in(room.top_part(MOST_LINES * line), 0.0, 0.0));

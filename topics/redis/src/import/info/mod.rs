@@ -42,7 +42,12 @@ const NEARLY_FULL: f64 = 0.9;
 
 pub fn fit(text: &str) -> Fit {
     let report = Report(report::fields(&Text::new(text, "")));
-    match report.0.iter().filter(|field| TELLTALES.iter().any(|start| field.kind.starts_with(start))).count() {
+    match report
+        .0
+        .iter()
+        .filter(|field| TELLTALES.iter().any(|start| field.kind.starts_with(start)))
+        .count()
+    {
         0 => Fit::Likely.only_if(report.get("masterN").or(report.get("slaveN")).is_some()),
         1 if report.get("role").is_none() => Fit::Likely,
         _ => Fit::Certain,
@@ -63,15 +68,26 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     let known = count(fields.iter().filter(|it| it.name != it.value).count(), "known field");
     let reports = report::reports(fields);
     let mut findings = judge_all(&reports);
-    let Some(last) = reports.last().filter(|_| !findings.is_empty()) else { return Err(refusal(text.as_str()).into()) };
+    let Some(last) = reports.last().filter(|_| !findings.is_empty()) else {
+        return Err(refusal(text.as_str()).into());
+    };
     findings.splice(..0, signs::messages(text, &reports));
-    let (present, missing): (Vec<_>, Vec<_>) =
-        SUBJECTS.into_iter().partition(|(.., field)| reports.iter().any(|it| it.get(field).is_some()));
-    let missing = listed(&Vec::from_iter(missing.iter().map(|(subject, ..)| *subject).chain(["single keys"])));
-    findings
-        .push(Finding::limit(format!("The paste lacks the fields to judge {missing}. The picture has sample data.")));
-    let imported = Imported::new("Your Redis", format!("{}, with {known}", count(reports.len(), "report")), findings);
-    let imported = with_comparison(imported, &reports).checked_for(present.iter().map(|(_, fault, _)| *fault));
+    let (present, missing): (Vec<_>, Vec<_>) = SUBJECTS
+        .into_iter()
+        .partition(|(.., field)| reports.iter().any(|it| it.get(field).is_some()));
+    let missing = listed(&Vec::from_iter(
+        missing.iter().map(|(subject, ..)| *subject).chain(["single keys"]),
+    ));
+    findings.push(Finding::limit(format!(
+        "The paste lacks the fields to judge {missing}. The picture has sample data."
+    )));
+    let imported = Imported::new(
+        "Your Redis",
+        format!("{}, with {known}", count(reports.len(), "report")),
+        findings,
+    );
+    let imported =
+        with_comparison(imported, &reports).checked_for(present.iter().map(|(_, fault, _)| *fault));
     Ok(Reading::Done(imported.playing(Reports, settings(last))))
 }
 
@@ -79,9 +95,11 @@ fn refusal(text: &str) -> &'static str {
     if text.contains("NOAUTH") {
         "Redis asked for a password, and gave no report. Run “redis-cli --askpass info”."
     } else if text.contains(" omem=") {
-        "This is CLIENT LIST, in which omem is the memory of a client’s unread replies. Paste “redis-cli info”."
+        "This is CLIENT LIST, in which omem is the memory of a client’s unread replies. Paste \
+         “redis-cli info”."
     } else {
-        "This has no field that can be judged, such as used_memory or aof_enabled. Paste all of “redis-cli info”."
+        "This has no field that can be judged, such as used_memory or aof_enabled. Paste all of \
+         “redis-cli info”."
     }
 }
 
@@ -89,8 +107,14 @@ fn refusal(text: &str) -> &'static str {
 fn judge_all(reports: &[Report]) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (index, rule) in rules::RULES.iter().enumerate() {
-        let found = reports.iter().enumerate().rev().filter_map(|(at, report)| Some((at + 1, rule(report)?)));
-        let Some((number, mut finding)) = found.min_by_key(|(_, finding)| finding.rank) else { continue };
+        let found = reports
+            .iter()
+            .enumerate()
+            .rev()
+            .filter_map(|(at, report)| Some((at + 1, rule(report)?)));
+        let Some((number, mut finding)) = found.min_by_key(|(_, finding)| finding.rank) else {
+            continue;
+        };
         if reports.len() > 1 && finding.rank != Rank::Limit {
             finding.head = format!("Report {number}: {}", finding.head);
         }
@@ -99,9 +123,16 @@ fn judge_all(reports: &[Report]) -> Vec<Finding> {
     findings
 }
 
-/// The reports may come from different servers, so they stand side by side, and no difference is called a change.
+/// The reports may come from different servers, so they stand side by side, and no difference is
+/// called a change.
 fn with_comparison(imported: Imported, reports: &[Report]) -> Imported {
-    let mut fields = vec!["used_memory", "used_memory_rss", "connected_clients", "connected_slaves", "evicted_keys"];
+    let mut fields = vec![
+        "used_memory",
+        "used_memory_rss",
+        "connected_clients",
+        "connected_slaves",
+        "evicted_keys",
+    ];
     fields.retain(|field| reports.iter().any(|it| it.number(field).is_some()));
     let rows = reports.iter().zip(1..).filter(|_| !fields.is_empty()).map(|(report, position)| {
         let cells = fields.iter().map(|field| {
@@ -117,9 +148,10 @@ fn settings(report: &Report) -> Vec<(&'static str, String)> {
     let evicts = report.says("maxmemory_policy", "noeviction").is_none();
     let has_room = report.fill().is_none_or(|fill| fill < NEARLY_FULL);
     let settings = match report.number("aof_enabled") {
-        Some(appends) if has_room => {
-            [(Setting::Show, "crash"), (Setting::Saving, if appends.value > 0 { "everysec" } else { "snapshot" })]
-        }
+        Some(appends) if has_room => [
+            (Setting::Show, "crash"),
+            (Setting::Saving, if appends.value > 0 { "everysec" } else { "snapshot" }),
+        ],
         _ => [(Setting::Show, "eviction"), (Setting::Evicts, if evicts { "on" } else { "off" })],
     };
     settings.map(|(setting, value)| (setting.key(), value.into())).into()

@@ -8,36 +8,52 @@ const LONG_SILENCE_SECONDS: u64 = 10;
 const FAR_BEHIND_BYTES: u64 = 1_000_000;
 /// A few full copies for each replica come from ordinary restarts.
 const USUAL_FULL_SYNCS: u64 = 3;
-const ENDLESS_SYNC: &str = "If sync_full in `INFO stats` keeps rising, the primary’s log says why: a full output buffer, a timeout or too small a backlog.";
+const ENDLESS_SYNC: &str = "If sync_full in `INFO stats` keeps rising, the primary’s log says \
+                            why: a full output buffer, a timeout or too small a backlog.";
 
 pub fn replicas(report: &Report) -> Option<Finding> {
-    if let Some(waiting) =
-        report.all("slaveN").find(|it| it.value.contains("wait_bgsave") || it.value.contains("send_bulk"))
+    if let Some(waiting) = report
+        .all("slaveN")
+        .find(|it| it.value.contains("wait_bgsave") || it.value.contains("send_bulk"))
     {
         return Some(
-            Finding::risk("A replica is still waiting for its full copy.").check(ENDLESS_SYNC).on([waiting.at]),
+            Finding::risk("A replica is still waiting for its full copy.")
+                .check(ENDLESS_SYNC)
+                .on([waiting.at]),
         );
     }
     let replicas = report.number("connected_slaves").filter(|_| !report.is_replica())?;
-    let finding = Finding::note(format!("This is a primary with {}.", count(replicas.value, "connected replica")));
+    let finding = Finding::note(format!(
+        "This is a primary with {}.",
+        count(replicas.value, "connected replica")
+    ));
     let is_asked_about = replicas.value > 0 || report.get("used_memory").is_none();
-    is_asked_about.then(|| finding.because("A replica without a link is not listed.").quoting(replicas.at))
+    is_asked_about
+        .then(|| finding.because("A replica without a link is not listed.").quoting(replicas.at))
 }
 
 pub fn lag(report: &Report) -> Option<Finding> {
     let written = report.number("master_repl_offset").unwrap_or_default();
-    let behind = |replica: &Field| written.value.saturating_sub(replica.part("offset").unwrap_or(written.value));
+    let behind = |replica: &Field| {
+        written.value.saturating_sub(replica.part("offset").unwrap_or(written.value))
+    };
     let silence = |replica: &Field| replica.part("lag").unwrap_or(0);
     let is_late = |it: &&Field| behind(it) > FAR_BEHIND_BYTES || silence(it) > LONG_SILENCE_SECONDS;
     let online = report.all("slaveN").filter(|it| it.value.contains("online"));
     let worst = online.max_by_key(|it| (is_late(it), behind(it)))?;
-    let gap = worst.part("offset").and(report.get("master_repl_offset")).map(|_| bytes(behind(worst)));
+    let gap =
+        worst.part("offset").and(report.get("master_repl_offset")).map(|_| bytes(behind(worst)));
     let finding = if is_late(&worst) {
         Finding::risk("A replica lags, so a failover to it can lose writes.")
             .because(format!(
                 "It last answered {} s ago, and has not confirmed {}.",
                 number(silence(worst)),
-                gap.unwrap_or("later writes".into()))).check("A second `INFO replication` shows whether the gap grows; one second of writes is usual. `SLOWLOG GET` on the replica tells slow commands from a slow network.")
+                gap.unwrap_or("later writes".into())
+            ))
+            .check(
+                "A second `INFO replication` shows whether the gap grows; one second of writes is \
+                 usual. `SLOWLOG GET` on the replica tells slow commands from a slow network.",
+            )
     } else {
         Finding::note(format!("No online replica is more than {} behind.", gap?))
     };
@@ -47,24 +63,54 @@ pub fn lag(report: &Report) -> Option<Finding> {
 pub fn full_syncs(report: &Report) -> Option<Finding> {
     let replicas = report.number("connected_slaves").unwrap_or_default().value.max(1);
     let syncs = report.above("sync_full", replicas.saturating_mul(USUAL_FULL_SYNCS))?;
-    let finding = Finding::risk(format!("Replicas have needed a full copy {}.", count(syncs.value, "time")));
-    Some(finding.because("A full copy forks the primary, and sends all data.").check(ENDLESS_SYNC).quoting(syncs.at))
+    let finding =
+        Finding::risk(format!("Replicas have needed a full copy {}.", count(syncs.value, "time")));
+    Some(
+        finding
+            .because("A full copy forks the primary, and sends all data.")
+            .check(ENDLESS_SYNC)
+            .quoting(syncs.at),
+    )
 }
 
 pub fn sentinel(report: &Report) -> Option<Finding> {
-    if let Some(down) = report.all("masterN").find(|it| it.value.contains("sdown") || it.value.contains("odown")) {
-        let finding = Finding::fault("This Sentinel considers a primary dead.").check("`PING` to the primary from this host tells a crash from a wrong address or password. `SENTINEL CKQUORUM NAME` shows whether enough Sentinels are there for a failover.");
+    if let Some(down) =
+        report.all("masterN").find(|it| it.value.contains("sdown") || it.value.contains("odown"))
+    {
+        let finding = Finding::fault("This Sentinel considers a primary dead.").check(
+            "`PING` to the primary from this host tells a crash from a wrong address or password. \
+             `SENTINEL CKQUORUM NAME` shows whether enough Sentinels are there for a failover.",
+        );
         return Some(decide_on_primary(finding).on([down.at]));
     }
-    let known = report.all("masterN").filter_map(|it| Some((it.part("slaves")?, it.part("sentinels")?, it.at)));
+    let known = report
+        .all("masterN")
+        .filter_map(|it| Some((it.part("slaves")?, it.part("sentinels")?, it.at)));
     let (replicas, sentinels, at) = known.min()?;
-    let head = format!("This Sentinel knows {} and {}.", count(replicas, "replica"), count(sentinels, "Sentinel"));
-    let finding = if replicas == 0 || sentinels < 3 { Finding::risk(head) } else { Finding::note(head) };
-    Some(finding.because("A failover needs a replica, and a majority of all Sentinels that it has ever seen.").on([at]))
+    let head = format!(
+        "This Sentinel knows {} and {}.",
+        count(replicas, "replica"),
+        count(sentinels, "Sentinel")
+    );
+    let finding =
+        if replicas == 0 || sentinels < 3 { Finding::risk(head) } else { Finding::note(head) };
+    Some(
+        finding
+            .because(
+                "A failover needs a replica, and a majority of all Sentinels that it has ever \
+                 seen.",
+            )
+            .on([at]),
+    )
 }
 
 pub fn decide_on_primary(finding: Finding) -> Finding {
-    finding.decision("Whether to promote a replica, or to restart or reconnect the primary.",
-"Replicas copy whatever the primary has. A crashed primary can return with old data or none, also if you turn appendonly on now. Its replicas then lose their keys, too. A promotion loses the writes that the replica has missed, and leaves two primaries if the old one still runs.",
-"https://redis.io/docs/latest/operate/oss_and_stack/management/replication/")
+    finding.decision(
+        "Whether to promote a replica, or to restart or reconnect the primary.",
+        "Replicas copy whatever the primary has. A crashed primary can return with old data or \
+         none, also if you turn appendonly on now. Its replicas then lose their keys, too. A \
+         promotion loses the writes that the replica has missed, and leaves two primaries if the \
+         old one still runs.",
+        "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/",
+    )
 }

@@ -8,12 +8,14 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 /// If one of these were silently left out, the answer would mislead.
-const ESSENTIAL_NUMBERS: [&str; 4] = ["used_memory", "used_memory_rss", "maxmemory", "evicted_keys"];
+const ESSENTIAL_NUMBERS: [&str; 4] =
+    ["used_memory", "used_memory_rss", "maxmemory", "evicted_keys"];
 pub const MOST_FIELDS: usize = 5_000;
 const LONGEST_VALUE: usize = 300;
 
-static KINDS: LazyLock<BTreeMap<&str, &str>> =
-    LazyLock::new(|| Meaning::all_in(FIELDS).flat_map(|it| it.names().map(move |name| (name, it.name()))).collect());
+static KINDS: LazyLock<BTreeMap<&str, &str>> = LazyLock::new(|| {
+    Meaning::all_in(FIELDS).flat_map(|it| it.names().map(move |name| (name, it.name()))).collect()
+});
 
 pub type Number = Located<u64>;
 
@@ -28,7 +30,12 @@ pub struct Field {
 impl Field {
     pub fn number(&self) -> Option<Number> {
         // Telegraf ends an integer with “i”, and Python 2 with “L”.
-        let value = self.value.trim_end_matches(['i', 'L']).parse().ok().or_else(|| human_bytes(&self.value))?;
+        let value = self
+            .value
+            .trim_end_matches(['i', 'L'])
+            .parse()
+            .ok()
+            .or_else(|| human_bytes(&self.value))?;
         Some(Located { value, at: self.at })
     }
 
@@ -71,12 +78,17 @@ impl Report {
     /// The share of `maxmemory` that is in use.
     pub fn fill(&self) -> Option<f64> {
         let exempt = self.number("mem_not_counted_for_evict").unwrap_or_default().value;
-        Some(self.number("used_memory")?.value.saturating_sub(exempt) as f64 / self.above("maxmemory", 0)?.value as f64)
+        Some(
+            self.number("used_memory")?.value.saturating_sub(exempt) as f64
+                / self.above("maxmemory", 0)?.value as f64,
+        )
     }
 
     pub fn has_always_had_room(&self) -> bool {
         let sizes = self.number("used_memory_peak").zip(self.number("maxmemory"));
-        sizes.is_some_and(|(peak, limit)| limit.value == 0 || (peak.value as f64) < NEARLY_FULL * limit.value as f64)
+        sizes.is_some_and(|(peak, limit)| {
+            limit.value == 0 || (peak.value as f64) < NEARLY_FULL * limit.value as f64
+        })
     }
 
     /// The sum of `keys` or `expires` over all databases. `None` without the section Keyspace.
@@ -120,7 +132,8 @@ fn human_bytes(text: &str) -> Option<u64> {
         ("T", Unit::TEBIBYTE),
     ];
     let text = text.to_ascii_uppercase();
-    let size = Notation::strict(&units).parse(&text).ok().filter(|size| size.number.value >= 0.0)?;
+    let size =
+        Notation::strict(&units).parse(&text).ok().filter(|size| size.number.value >= 0.0)?;
     Some(size.unit?.convert(size.number.value, Unit::BYTE)? as u64)
 }
 
@@ -144,14 +157,23 @@ fn value_after<'a>(name: &str, rest: &'a str) -> Option<&'a str> {
     let (gap, value) = rest.split_at(offset_in(rest, word)?);
     let has_thousands = next.is_some_and(|group| group.len() == 3 && group.parse::<u32>().is_ok());
     if family(name).is_some() || has_thousands {
-        return value.split(if gap.contains('{') { '}' } else { ' ' }).next().filter(|it| it.contains([',', '=']));
+        return value
+            .split(if gap.contains('{') { '}' } else { ' ' })
+            .next()
+            .filter(|it| it.contains([',', '=']));
     }
-    (gap.contains([':', '=']) || next.is_none() && name.contains('_') || word.parse::<u64>().is_ok()).then_some(word)
+    (gap.contains([':', '='])
+        || next.is_none() && name.contains('_')
+        || word.parse::<u64>().is_ok())
+    .then_some(word)
 }
 
-/// The name at the start of a text. Since Redis 7, it can have two parts, as in `cmdstat_config|get`.
+/// The name at the start of a text. Since Redis 7, it can have two parts, as in
+/// `cmdstat_config|get`.
 fn with_subcommand(text: &str) -> &str {
-    text.split(|sign: char| !sign.is_alphanumeric() && !"_|-.".contains(sign)).next().unwrap_or(text)
+    text.split(|sign: char| !sign.is_alphanumeric() && !"_|-.".contains(sign))
+        .next()
+        .unwrap_or(text)
 }
 
 pub fn fields(text: &Text) -> Vec<Field> {
@@ -161,18 +183,27 @@ pub fn fields(text: &Text) -> Vec<Field> {
         let name = if kind == "cmdstat" { with_subcommand(&line[start..]) } else { name };
         let value = if is_section { name } else { value_after(name, &line[start + name.len()..])? };
         // Valkey’s section “Cluster Info” follows “Cluster” within one report.
-        if is_section && (!line[..start].trim_end().is_empty() || line[start..].starts_with("Cluster Info")) {
+        if is_section
+            && (!line[..start].trim_end().is_empty() || line[start..].starts_with("Cluster Info"))
+        {
             return None;
         }
         text.mark(&line[start..offset_in(line, value)? + value.len()], kind);
         Some(Field { kind, name: name.into(), value: value.into(), at: text.span(value) })
     };
-    let lines = text.as_str().split(['\n', '\r']).flat_map(|line| line.split("\\n")).flat_map(without_comments);
-    let names = lines.filter(|line| !line.contains("grep ")).flat_map(|line| words(line).map(move |name| (line, name)));
+    let lines = text
+        .as_str()
+        .split(['\n', '\r'])
+        .flat_map(|line| line.split("\\n"))
+        .flat_map(without_comments);
+    let names = lines
+        .filter(|line| !line.contains("grep "))
+        .flat_map(|line| words(line).map(move |name| (line, name)));
     // Valkey lists each scripting engine, such as `engine_0`, with a `used_memory` of its own.
     let mut is_in_engine = false;
     let names = names.filter(|(_, name)| {
-        is_in_engine |= name.strip_prefix("engine_").is_some_and(|index| index.parse::<u8>().is_ok());
+        is_in_engine |=
+            name.strip_prefix("engine_").is_some_and(|index| index.parse::<u8>().is_ok());
         *name != "used_memory" || !std::mem::take(&mut is_in_engine)
     });
     names.filter_map(|(line, name)| field(line, name)).take(MOST_FIELDS + 1).collect()
@@ -184,7 +215,8 @@ pub fn reports(fields: Vec<Field>) -> Vec<Report> {
     for field in fields {
         if let Some(earlier) = open.iter().position(|it| it.name == field.name) {
             let is_heading = |it: &Field| is_section(it.kind);
-            let heading = open.iter().rposition(is_heading).filter(|at| *at > earlier && !is_heading(&field));
+            let heading =
+                open.iter().rposition(is_heading).filter(|at| *at > earlier && !is_heading(&field));
             reports.push(Report(open.drain(..heading.unwrap_or(open.len())).collect()));
         }
         open.push(field);

@@ -10,7 +10,9 @@ use explainer::words::{count, measured_time, shortened, whole_percent};
 pub const RULES: &[Rule<Report>] = &[
     |report| sign(report, "snapshot"),
     |report| sign(report, "append"),
-    |report| sign(report, "link").or_else(|| sign(report, "no link").map(replication::decide_on_primary)),
+    |report| {
+        sign(report, "link").or_else(|| sign(report, "no link").map(replication::decide_on_primary))
+    },
     replication::sentinel,
     |report| sign(report, "loading"),
     memory::output_list,
@@ -44,8 +46,15 @@ const MANY_CLIENTS: u64 = 1_000;
 
 fn slow_fork(report: &Report) -> Option<Finding> {
     let fork = report.number("latest_fork_usec").filter(|it| it.value >= SLOW_MICROS)?;
-    let finding = Finding::risk(format!("The last fork stalled all clients for {}.", measured_time(fork.value as f64)));
-    Some(finding.because("A snapshot, a rewrite or a full copy forks. More memory makes that slower.").quoting(fork.at))
+    let finding = Finding::risk(format!(
+        "The last fork stalled all clients for {}.",
+        measured_time(fork.value as f64)
+    ));
+    Some(
+        finding
+            .because("A snapshot, a rewrite or a full copy forks. More memory makes that slower.")
+            .quoting(fork.at),
+    )
 }
 
 fn saving(report: &Report) -> Option<Finding> {
@@ -57,31 +66,53 @@ fn saving(report: &Report) -> Option<Finding> {
     let unsaved = report.number("rdb_changes_since_last_save");
     let lost = unsaved.map_or("all changes".into(), |it| count(it.value, "change"));
     let reason = format!(
-        "A crash now loses {lost} since the last snapshot, if there is one. Turning appendonly on by a restart can lose all keys."
+        "A crash now loses {lost} since the last snapshot, if there is one. Turning appendonly on \
+         by a restart can lose all keys."
     );
     Some(
-        Finding::note("The append-only file is off.").because(reason).on([appends.at]).summing(unsaved.map(|it| it.at)),
+        Finding::note("The append-only file is off.")
+            .because(reason)
+            .on([appends.at])
+            .summing(unsaved.map(|it| it.at)),
     )
 }
 
 fn clients(report: &Report) -> Option<Finding> {
     let clients = report.number("connected_clients")?;
     let head = format!("Redis has {}.", count(clients.value, "open connection"));
-    let many = report.number("maxclients").map_or(MANY_CLIENTS, |most| MANY_CLIENTS.min(most.value / 2));
+    let many =
+        report.number("maxclients").map_or(MANY_CLIENTS, |most| MANY_CLIENTS.min(most.value / 2));
     if clients.value <= many {
-        return report.get("used_memory").is_none().then(|| Finding::note(head).quoting(clients.at));
+        return report
+            .get("used_memory")
+            .is_none()
+            .then(|| Finding::note(head).quoting(clients.at));
     }
-    let check = "`CLIENT LIST` shows addr and idle. Many idle connections point to a leak or an oversized pool.";
-    Some(Finding::risk(head).because("At maxclients, it refuses new ones.").check(check).quoting(clients.at))
+    let check = "`CLIENT LIST` shows addr and idle. Many idle connections point to a leak or an \
+                 oversized pool.";
+    Some(
+        Finding::risk(head)
+            .because("At maxclients, it refuses new ones.")
+            .check(check)
+            .quoting(clients.at),
+    )
 }
 
 fn commands(report: &Report) -> Option<Finding> {
     let mean = |field: &Field| field.part("usec")?.checked_div(field.part("calls")?);
-    let worst = report.all("cmdstat").max_by_key(|it| (mean(it) >= Some(SLOW_MICROS), it.part("usec")))?;
+    let worst =
+        report.all("cmdstat").max_by_key(|it| (mean(it) >= Some(SLOW_MICROS), it.part("usec")))?;
     let (name, mean) = (command_name(worst.name.trim_start_matches("cmdstat_")), mean(worst)?);
-    let reason = format!("Its {} took about {} each.", count(worst.part("calls")?, "call"), measured_time(mean as f64));
+    let reason = format!(
+        "Its {} took about {} each.",
+        count(worst.part("calls")?, "call"),
+        measured_time(mean as f64)
+    );
     let finding = if mean >= SLOW_MICROS || name == "KEYS" {
-        explain_command(Finding::risk(format!("{name} can stall all other clients.")).because(reason), &name)
+        explain_command(
+            Finding::risk(format!("{name} can stall all other clients.")).because(reason),
+            &name,
+        )
     } else {
         Finding::note(format!("{name} has taken the most time.")).because(reason)
     };
@@ -90,14 +121,24 @@ fn commands(report: &Report) -> Option<Finding> {
 
 fn errors(report: &Report) -> Option<Finding> {
     if let Some(refusals) = report.all("errorstat").find(|it| it.name.ends_with("_OOM")) {
-        let head = format!("Redis has refused {} with OOM, at maxmemory.", count(refusals.part("count")?, "command"));
+        let head = format!(
+            "Redis has refused {} with OOM, at maxmemory.",
+            count(refusals.part("count")?, "command")
+        );
         let check = "A second `INFO errorstats` shows whether the count still rises.";
-        return Some(Finding::risk(head).check(check).lesson("redis/forgetting.3").on([refusals.at]));
+        return Some(
+            Finding::risk(head).check(check).lesson("redis/forgetting.3").on([refusals.at]),
+        );
     }
     let commonest = report.all("errorstat").max_by_key(|it| it.part("count"))?;
-    let (name, times) =
-        (shortened(commonest.name.trim_start_matches("errorstat_"), 30), count(commonest.part("count")?, "time"));
-    Some(Finding::note(format!("The most frequent error is {name}, sent {times}.")).on([commonest.at]))
+    let (name, times) = (
+        shortened(commonest.name.trim_start_matches("errorstat_"), 30),
+        count(commonest.part("count")?, "time"),
+    );
+    Some(
+        Finding::note(format!("The most frequent error is {name}, sent {times}."))
+            .on([commonest.at]),
+    )
 }
 
 fn hit_ratio(report: &Report) -> Option<Finding> {
@@ -105,14 +146,17 @@ fn hit_ratio(report: &Report) -> Option<Finding> {
     let ratio = hits.value as f64 / (hits.value as f64 + misses.value as f64);
     let head = format!("{} of the lookups found their key.", whole_percent(ratio));
     let finding = match report.number("evicted_keys").zip(report.number("expired_keys")) {
-        Some((evicted, expired)) if misses.value > hits.value.max(FEW_MISSES) && evicted.value == 0 => {
+        Some((evicted, expired))
+            if misses.value > hits.value.max(FEW_MISSES) && evicted.value == 0 =>
+        {
             let cause = if expired.value < misses.value / 10 {
                 "were probably never written, or deleted"
             } else {
                 "may expire too soon"
             };
             let reason = format!(
-                "Nothing was evicted, and {} expired, so the missing keys {cause}. More memory will not help, unless writes fail with OOM.",
+                "Nothing was evicted, and {} expired, so the missing keys {cause}. More memory \
+                 will not help, unless writes fail with OOM.",
                 count(expired.value, "key")
             );
             Finding::risk(head).because(reason).on([evicted.at, expired.at])

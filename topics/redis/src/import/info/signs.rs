@@ -1,19 +1,29 @@
-//! The findings that rest on one field (`signs.tsv`), or on an error message beside the report (`errors.tsv`).
+//! The findings that rest on one field (`signs.tsv`), or on an error message beside the report
+//! (`errors.tsv`).
 
 use super::report::Report;
 use explainer::own_data::{Finding, Text};
 use explainer::words::count;
 
 fn rows<const CELLS: usize>(table: &str) -> impl Iterator<Item = [&str; CELLS]> {
-    table.lines().skip(1).filter_map(|line| Vec::from_iter(line.splitn(CELLS, '\t')).try_into().ok())
+    table
+        .lines()
+        .skip(1)
+        .filter_map(|line| Vec::from_iter(line.splitn(CELLS, '\t')).try_into().ok())
 }
 
-/// The first row about this subject whose condition holds. In its head, `{key}` is the field's number of keys.
+/// The first row about this subject whose condition holds. In its head, `{key}` is the field's
+/// number of keys.
 pub fn sign(report: &Report, subject: &str) -> Option<Finding> {
-    rows(include_str!("signs.tsv")).filter(|row| row[0] == subject).find_map(|row| apply(row, report))
+    rows(include_str!("signs.tsv"))
+        .filter(|row| row[0] == subject)
+        .find_map(|row| apply(row, report))
 }
 
-fn apply([_, condition, rank, head, reason, advice]: [&'static str; 6], report: &Report) -> Option<Finding> {
+fn apply(
+    [_, condition, rank, head, reason, advice]: [&'static str; 6],
+    report: &Report,
+) -> Option<Finding> {
     let [name, relation, operand] = Vec::from_iter(condition.split(' ')).try_into().ok()?;
     let field = report.get(name)?;
     let holds = match relation {
@@ -27,7 +37,9 @@ fn apply([_, condition, rank, head, reason, advice]: [&'static str; 6], report: 
         _ => Finding::note,
     };
     let finding = match Vec::from_iter(head.split(['{', '}']))[..] {
-        [before, unit, after] => new([before, &count(field.number()?.value, unit), after].concat()).quoting(field.at),
+        [before, unit, after] => {
+            new([before, &count(field.number()?.value, unit), after].concat()).quoting(field.at)
+        }
         _ => new(head.into()).on([field.at]),
     };
     holds.then(|| finding.because(reason).advice_in(advice))
@@ -44,7 +56,10 @@ pub fn messages(text: &Text, reports: &[Report]) -> Vec<Finding> {
         } else {
             Finding::risk(head).advice_in(advice)
         };
-        (!cells.is_empty()).then(|| Finding { lesson: Some(lesson).filter(|it| !it.is_empty()), ..finding.on(cells) })
+        (!cells.is_empty()).then(|| Finding {
+            lesson: Some(lesson).filter(|it| !it.is_empty()),
+            ..finding.on(cells)
+        })
     };
     rows(include_str!("errors.tsv")).filter_map(explain).collect()
 }

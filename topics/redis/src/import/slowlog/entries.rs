@@ -1,4 +1,5 @@
-//! Finds the entries of `SLOWLOG GET`: an id, a Unix time, microseconds and a command, in this order or by name.
+//! Finds the entries of `SLOWLOG GET`: an id, a Unix time, microseconds and a command, in this
+//! order or by name.
 
 use crate::import::words;
 use crate::model::is_real_command;
@@ -61,7 +62,8 @@ pub fn command_name(word: &str) -> String {
 
 /// Reads the objects of redis-py and ElastiCache, whose fields can stand in any order.
 fn read_named(text: &Text) -> Option<Log> {
-    let mut rest = Some(text.as_str()).filter(|it| it.contains("start_time") || it.contains("Duration (us)"))?;
+    let mut rest = Some(text.as_str())
+        .filter(|it| it.contains("start_time") || it.contains("Duration (us)"))?;
     rest = &rest[rest.find('{')?..];
     let mut objects = Vec::new();
     while let Some((before, quoted, after)) = next_quotation(rest) {
@@ -100,7 +102,8 @@ fn next_quotation(text: &str) -> Option<(&str, &str, &str)> {
 
 fn read_in_order(paste: &Text) -> Log {
     let text = paste.as_str();
-    let is_position = |word: &str| word.strip_suffix(')').is_some_and(|digits| digits.parse::<u32>().is_ok());
+    let is_position =
+        |word: &str| word.strip_suffix(')').is_some_and(|digits| digits.parse::<u32>().is_ok());
     let is_numbered = text.contains("(integer)");
     let (mut values, mut begun) = (Vec::new(), 0);
     for line in text.split(['\n', '\r']) {
@@ -108,31 +111,44 @@ fn read_in_order(paste: &Text) -> Log {
         let can_have_comment = is_numbered && line.matches("(integer)").count() <= 1;
         let data = line.split(['#', '/']).next().filter(|_| can_have_comment).unwrap_or(line);
         let words = Vec::from_iter(without_complexity(data).flat_map(words));
-        begun += words.windows(2).filter(|pair| matches!(pair, ["1)", "(integer)"] | ["start_time", _])).count();
-        // In redis-cli's numbered form, an argument that looks like a number must not begin an entry.
+        begun += words
+            .windows(2)
+            .filter(|pair| matches!(pair, ["1)", "(integer)"] | ["start_time", _]))
+            .count();
+        // In redis-cli's numbered form, an argument that looks like a number must not begin an
+        // entry.
         let is_argument = is_numbered && !line.contains("(integer)");
         if is_numbered && words.first().is_some_and(|word| is_position(word)) {
             paste.mark(data, if is_argument { "arguments and client" } else { "entry" });
         }
-        let is_label =
-            |word: &str| LABELS.contains(&word) || is_position(word) || word == "command" && begun > 0 && !is_numbered;
+        let is_label = |word: &str| {
+            LABELS.contains(&word)
+                || is_position(word)
+                || word == "command" && begun > 0 && !is_numbered
+        };
         let kept = words.into_iter().filter(|word| !is_label(word));
         values.extend(kept.map(|word| (word, integer(word).filter(|_| !is_argument))));
     }
     // The last command may have no argument.
     values.push(("", None));
     let candidates = Vec::from_iter(values.windows(5).filter_map(|window| match *window {
-        [(id, Some(number)), (time, Some(seconds)), (micros, Some(_)), (name, None), (argument, _)]
-            if UNIX_TIMES.contains(&seconds) && name.starts_with(char::is_alphabetic) =>
-        {
+        [
+            (id, Some(number)),
+            (time, Some(seconds)),
+            (micros, Some(_)),
+            (name, None),
+            (argument, _),
+        ] if UNIX_TIMES.contains(&seconds) && name.starts_with(char::is_alphabetic) => {
             Some((number, [id, time, micros, name, argument]))
         }
         _ => None,
     }));
     let mut entries = Vec::new();
-    // Arguments can look like an entry. A module's or a renamed command counts if its id continues a neighbour's.
+    // Arguments can look like an entry. A module's or a renamed command counts if its id continues
+    // a neighbour's.
     for run in candidates.chunk_by(|(newer, _), (older, _)| newer.checked_sub(1) == Some(*older)) {
-        if is_numbered || run.iter().any(|(_, [.., name, _])| is_real_command(&command_name(name))) {
+        if is_numbered || run.iter().any(|(_, [.., name, _])| is_real_command(&command_name(name)))
+        {
             entries.extend(run.iter().filter_map(|(_, words)| Entry::read(paste, *words)));
         }
     }

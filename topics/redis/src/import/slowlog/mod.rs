@@ -15,7 +15,8 @@ pub use rules::{SLOW_MICROS, explain_command};
 pub fn fit(text: &str) -> Fit {
     let log = Log::read(&Text::new(text, ""));
     // A table of requests can have the same four values in a row, but not at its very start.
-    let starts_with_entry = words(text).take(4).any(|word| word.parse().is_ok_and(|it| UNIX_TIMES.contains(&it)));
+    let starts_with_entry =
+        words(text).take(4).any(|word| word.parse().is_ok_and(|it| UNIX_TIMES.contains(&it)));
     let fit = if log.is_labelled { Fit::Certain } else { Fit::Likely.only_if(starts_with_entry) };
     fit.only_if(!log.entries.is_empty())
 }
@@ -24,9 +25,11 @@ pub fn read(text: &Text) -> Result<Reading, String> {
     let log = Log::read(text);
     let Some(longest) = log.entries.iter().max_by_key(|entry| entry.micros.value) else {
         return Err(if text.as_str().contains("(empty") {
-            "This slow log is empty: no command has passed slowlog-log-slower-than, or the log is off or was reset."
+            "This slow log is empty: no command has passed slowlog-log-slower-than, or the log is \
+             off or was reset."
         } else {
-            "This has no entry with an id, a Unix time, microseconds and a command. Paste “redis-cli slowlog get 128”."
+            "This has no entry with an id, a Unix time, microseconds and a command. Paste \
+             “redis-cli slowlog get 128”."
         }
         .into());
     };
@@ -44,10 +47,11 @@ pub fn read(text: &Text) -> Result<Reading, String> {
         (Setting::Job.key(), job.into()),
         (Setting::JobTime.key(), ms.to_string()),
     ];
-    let imported = Imported::new("Your slow log", entries(log.entries.len() as u64), findings).checked_for([
-        "commands of 10 ms or more",
-        "slow commands within scripts",
-        "repeated full resynchronisations",
-    ]);
+    let imported = Imported::new("Your slow log", entries(log.entries.len() as u64), findings)
+        .checked_for([
+            "commands of 10 ms or more",
+            "slow commands within scripts",
+            "repeated full resynchronisations",
+        ]);
     Ok(Reading::Done(imported.playing(Reports, settings)))
 }

@@ -20,10 +20,13 @@ fn total_micros(calls: &[&Entry]) -> u64 {
     calls.iter().map(|entry| entry.micros.value).sum()
 }
 
-/// Whether a script or transaction has spent most of its time in the command that was logged just before it.
+/// Whether a script or transaction has spent most of its time in the command that was logged just
+/// before it.
 fn encloses(outer: &Entry, inner: &Entry) -> bool {
-    let is_batch = |entry: &Entry| ["EVAL", "EVALSHA", "FCALL", "EXEC"].contains(&&*entry.name.value);
-    let is_same_moment = outer.time.zip(inner.time).is_some_and(|(one, other)| one.abs_diff(other) <= 1);
+    let is_batch =
+        |entry: &Entry| ["EVAL", "EVALSHA", "FCALL", "EXEC"].contains(&&*entry.name.value);
+    let is_same_moment =
+        outer.time.zip(inner.time).is_some_and(|(one, other)| one.abs_diff(other) <= 1);
     is_batch(outer)
         && !is_batch(inner)
         && is_same_moment
@@ -53,39 +56,60 @@ fn by_command(log: &Log) -> Vec<(&str, Vec<&Entry>)> {
 }
 
 fn clock_ticks(log: &Log) -> Option<Finding> {
-    let finding = Finding::risk("These durations are probably ticks of the clock, not slow commands.")
-        .because("All are about 15.6 ms, the step in which the clock of Windows advances.")
-        .check("The field os in `INFO server` shows whether Redis runs on Windows.");
+    let finding =
+        Finding::risk("These durations are probably ticks of the clock, not slow commands.")
+            .because("All are about 15.6 ms, the step in which the clock of Windows advances.")
+            .check("The field os in `INFO server` shows whether Redis runs on Windows.");
     has_only_ticks(log).then(|| finding.on_field("duration"))
 }
 
 fn has_only_ticks(log: &Log) -> bool {
-    let is_tick = |entry: &Entry| WINDOWS_TICK_MICROS.contains(&entry.micros.value) && entry.name.value != "KEYS";
+    let is_tick = |entry: &Entry| {
+        WINDOWS_TICK_MICROS.contains(&entry.micros.value) && entry.name.value != "KEYS"
+    };
     log.entries.len() > 2 && log.entries.iter().all(is_tick)
 }
 
 fn resynchronisations(log: &Log) -> Option<Finding> {
-    let calls = Vec::from_iter(
-        log.entries
-            .iter()
-            .filter(|it| it.asks_for_all_data || it.name.value == "PSYNC" && it.micros.value >= SLOW_MICROS),
-    );
+    let calls = Vec::from_iter(log.entries.iter().filter(|it| {
+        it.asks_for_all_data || it.name.value == "PSYNC" && it.micros.value >= SLOW_MICROS
+    }));
     let [newest, _, .., oldest] = calls[..] else { return None };
     let gap = newest.time?.abs_diff(oldest.time?) / (calls.len() as u64 - 1);
-    let finding = Finding::fault(format!("Something needs a full resynchronisation about every {} s.", number(gap.max(1))))
-        .because(format!("Each of these {} requests can fork the process and send all data.", number(calls.len())))
-        .check("The server’s log names the replica or backup tool, and why it starts over: often a full output buffer or a timeout.");
-    (newest.time != oldest.time && gap < HOUR_SECONDS).then(|| finding.on(calls.iter().map(|entry| entry.name.at)))
+    let finding = Finding::fault(format!(
+        "Something needs a full resynchronisation about every {} s.",
+        number(gap.max(1))
+    ))
+    .because(format!(
+        "Each of these {} requests can fork the process and send all data.",
+        number(calls.len())
+    ))
+    .check(
+        "The server’s log names the replica or backup tool, and why it starts over: often a full \
+         output buffer or a timeout.",
+    );
+    (newest.time != oldest.time && gap < HOUR_SECONDS)
+        .then(|| finding.on(calls.iter().map(|entry| entry.name.at)))
 }
 
 fn called_by_script(log: &Log) -> Option<Finding> {
-    let pairs = log.entries.iter().zip(log.entries.iter().skip(1)).filter(|(outer, inner)| encloses(outer, inner));
+    let pairs = log
+        .entries
+        .iter()
+        .zip(log.entries.iter().skip(1))
+        .filter(|(outer, inner)| encloses(outer, inner));
     let (outer, inner) = pairs.max_by_key(|(_, inner)| inner.micros.value)?;
     let [whole, part] = [outer, inner].map(|entry| measured_time(entry.micros.value as f64));
-    let finding = Finding::fault(format!("{} is slow because it calls {}.", outer.name.value, inner.name.value))
-        .because(format!("Each such pair of entries is one stall: the inner command took {part} of {whole}."))
-        .check("The outer entry’s arguments and client show which script or transaction it is.");
-    (outer.micros.value >= SLOW_MICROS).then(|| finding.quoting(outer.micros.at).quoting(inner.micros.at))
+    let finding = Finding::fault(format!(
+        "{} is slow because it calls {}.",
+        outer.name.value, inner.name.value
+    ))
+    .because(format!(
+        "Each such pair of entries is one stall: the inner command took {part} of {whole}."
+    ))
+    .check("The outer entry’s arguments and client show which script or transaction it is.");
+    (outer.micros.value >= SLOW_MICROS)
+        .then(|| finding.quoting(outer.micros.at).quoting(inner.micros.at))
 }
 
 fn costliest(log: &Log) -> Option<Finding> {
@@ -102,38 +126,49 @@ fn costliest(log: &Log) -> Option<Finding> {
         explain_command(Finding::new(rank, head).because(reason), name)
     } else {
         Finding::note(head).because(
-            reason + " Durations are in microseconds, and slowlog-log-slower-than is below its default of 10 ms.",
+            reason
+                + " Durations are in microseconds, and slowlog-log-slower-than is below its \
+                   default of 10 ms.",
         )
     };
     Some(finding.quoting(longest.at).summing(calls.iter().map(|entry| entry.micros.at)))
 }
 
 fn other_commands(log: &Log) -> Option<Finding> {
-    let longest =
-        by_command(log).into_iter().skip(1).filter_map(|(_, calls)| calls.into_iter().max_by_key(|it| it.micros.value));
+    let longest = by_command(log)
+        .into_iter()
+        .skip(1)
+        .filter_map(|(_, calls)| calls.into_iter().max_by_key(|it| it.micros.value));
     let slow = Vec::from_iter(longest.filter(|entry| entry.micros.value >= SLOW_MICROS));
     let named = &slow[..slow.len().min(MOST_NAMED)];
-    let times = Vec::from_iter(
-        named.iter().map(|it| format!("{} took up to {}", it.name.value, measured_time(it.micros.value as f64))),
-    );
-    let finding = Finding::risk(format!("The log has {}.", count(slow.len(), "other slow command")))
-        .because(listed(&times) + ".");
+    let times = Vec::from_iter(named.iter().map(|it| {
+        format!("{} took up to {}", it.name.value, measured_time(it.micros.value as f64))
+    }));
+    let finding =
+        Finding::risk(format!("The log has {}.", count(slow.len(), "other slow command")))
+            .because(listed(&times) + ".");
     let finding = explain_command(finding, &slow.first()?.name.value);
     Some(named.iter().map(|entry| entry.micros.at).fold(finding, Finding::quoting))
 }
 
 fn left_out(log: &Log) -> Option<Finding> {
     let lost = log.begun.saturating_sub(log.entries.len());
-    (lost > 0).then(|| Finding::note(format!("Left out as cut off or unreadable: {}.", entries(lost as u64))))
+    (lost > 0).then(|| {
+        Finding::note(format!("Left out as cut off or unreadable: {}.", entries(lost as u64)))
+    })
 }
 
 /// Adds why this command can be slow, and the advice for it.
 pub fn explain_command(mut finding: Finding, name: &str) -> Finding {
     let mut rows = include_str!("advice.tsv").lines().filter_map(|line| line.split_once('\t'));
-    let row = rows.find(|(commands, _)| commands.split(' ').any(|command| name.split('|').next() == Some(command)));
+    let row = rows.find(|(commands, _)| {
+        commands.split(' ').any(|command| name.split('|').next() == Some(command))
+    });
     let Some((cause, advice)) = row.and_then(|(_, cells)| cells.split_once('\t')) else {
-        return finding
-            .check("If the command touches little data, `vmstat 1 5` may show swapping or a shortage of CPU.");
+        return finding.check(
+            "If the command touches little data, `vmstat 1 5` may show swapping or a shortage of \
+             CPU.",
+        );
     };
     finding.reason += &format!(" {}", cause.replace("{name}", name));
     finding.advice_in(advice)

@@ -3,11 +3,14 @@
 use super::{Failure, Outcome, amount, indices, integer, refuse_if, sum};
 use crate::model::protocol::{OK, Reply};
 use crate::model::server::Server;
-use crate::model::value::{Fields, LISTPACK_FRAME_BYTES, MOST_PACKED_FIELDS, Set, Value, listpack_entry_bytes};
+use crate::model::value::{
+    Fields, LISTPACK_FRAME_BYTES, MOST_PACKED_FIELDS, Set, Value, listpack_entry_bytes,
+};
 use crate::model::{Bytes, numbers};
 
 pub const LIST_NAMES: &str = "lpush rpush lpushx rpushx lpop rpop llen lrange lindex lset ltrim";
-pub const HASH_NAMES: &str = "hset hmset hsetnx hget hmget hdel hlen hexists hstrlen hgetall hkeys hvals hincrby";
+pub const HASH_NAMES: &str =
+    "hset hmset hsetnx hget hmget hdel hlen hexists hstrlen hgetall hkeys hvals hincrby";
 pub const SET_NAMES: &str = "sadd srem sismember smismember scard smembers sinter sunion sdiff";
 const MOST_LIST_BYTES: usize = 8_192;
 
@@ -25,7 +28,9 @@ pub fn list(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
         ("lpush" | "rpush" | "lpushx" | "rpushx", [_, ..]) => on_list(&|items| {
             if !(name.ends_with('x') && items.is_empty()) {
                 check_room(items, rest)?;
-                rest.iter().for_each(|item| items.insert(if is_left { 0 } else { items.len() }, item.clone()));
+                rest.iter().for_each(|item| {
+                    items.insert(if is_left { 0 } else { items.len() }, item.clone())
+                });
             }
             Ok(Reply::count(items.len()))
         }),
@@ -33,7 +38,8 @@ pub fn list(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
             let wanted = rest.first().map(|it| amount(it)).transpose()?;
             on_list(&|items| {
                 let count = items.len();
-                let mut pop = || Reply::Bulk(items.remove(if is_left { 0 } else { items.len() - 1 }));
+                let mut pop =
+                    || Reply::Bulk(items.remove(if is_left { 0 } else { items.len() - 1 }));
                 Ok(match wanted {
                     _ if count == 0 => Reply::Nil,
                     None => pop(),
@@ -70,7 +76,8 @@ pub fn list(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
 }
 
 fn check_room(items: &[Bytes], more: &[Bytes]) -> Outcome<()> {
-    let sizes = items.iter().map(|item| listpack_entry_bytes(item)).chain(more.iter().map(Vec::len));
+    let sizes =
+        items.iter().map(|item| listpack_entry_bytes(item)).chain(more.iter().map(Vec::len));
     if LISTPACK_FRAME_BYTES + sizes.sum::<usize>() > MOST_LIST_BYTES {
         return Err(Failure::Lacking("the quicklist for lists above 8 kB".into()));
     }
@@ -100,19 +107,21 @@ pub fn hash(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
             Ok(Reply::count(is_new))
         }),
         ("hget", [field]) => on_hash(&|hash| Ok(Reply::or_nil(hash.get(field)))),
-        ("hmget", [_, ..]) => {
-            on_hash(&|hash| Ok(Reply::List(rest.iter().map(|it| Reply::or_nil(hash.get(it))).collect())))
-        }
-        ("hdel", [_, ..]) => {
-            on_hash(&|hash| Ok(Reply::count(hash.pairs.extract_if(.., |[it, _]| rest.contains(it)).count())))
-        }
+        ("hmget", [_, ..]) => on_hash(&|hash| {
+            Ok(Reply::List(rest.iter().map(|it| Reply::or_nil(hash.get(it))).collect()))
+        }),
+        ("hdel", [_, ..]) => on_hash(&|hash| {
+            Ok(Reply::count(hash.pairs.extract_if(.., |[it, _]| rest.contains(it)).count()))
+        }),
         ("hlen", []) => on_hash(&|hash| Ok(Reply::count(hash.pairs.len()))),
         ("hexists", [field]) => on_hash(&|hash| Ok(Reply::count(hash.get(field).is_some()))),
-        ("hstrlen", [field]) => on_hash(&|hash| Ok(Reply::count(hash.get(field).map_or(0, Vec::len)))),
-        ("hgetall", []) => on_hash(&|hash| Ok(Reply::list(hash.pairs.as_flattened()))),
-        ("hkeys" | "hvals", []) => {
-            on_hash(&|hash| Ok(Reply::list(hash.pairs.iter().map(|it| &it[usize::from(name == "hvals")]))))
+        ("hstrlen", [field]) => {
+            on_hash(&|hash| Ok(Reply::count(hash.get(field).map_or(0, Vec::len))))
         }
+        ("hgetall", []) => on_hash(&|hash| Ok(Reply::list(hash.pairs.as_flattened()))),
+        ("hkeys" | "hvals", []) => on_hash(&|hash| {
+            Ok(Reply::list(hash.pairs.iter().map(|it| &it[usize::from(name == "hvals")])))
+        }),
         ("hincrby", [field, change]) => {
             let change = integer(change)?;
             on_hash(&|hash| {
@@ -141,11 +150,13 @@ pub fn set(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
             set.add(rest);
             Reply::count(set.members.len() - before)
         }),
-        ("srem", [_, ..]) => {
-            on_set(key, &mut |set| Reply::count(set.members.extract_if(.., |it| rest.contains(it)).count()))
-        }
+        ("srem", [_, ..]) => on_set(key, &mut |set| {
+            Reply::count(set.members.extract_if(.., |it| rest.contains(it)).count())
+        }),
         ("sismember", [member]) => on_set(key, &mut |set| has(set, member)),
-        ("smismember", [_, ..]) => on_set(key, &mut |set| Reply::List(rest.iter().map(|it| has(set, it)).collect())),
+        ("smismember", [_, ..]) => {
+            on_set(key, &mut |set| Reply::List(rest.iter().map(|it| has(set, it)).collect()))
+        }
         ("scard", []) => on_set(key, &mut |set| Reply::count(set.members.len())),
         ("smembers", []) => on_set(key, &mut |set| Reply::list(&set.members)),
         ("sinter" | "sunion" | "sdiff", _) => {
@@ -159,7 +170,9 @@ pub fn set(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
                     if index == 0 || name == "sunion" {
                         result.add(&set.members);
                     } else {
-                        result.members.retain(|member| set.members.contains(member) == (name == "sinter"));
+                        result
+                            .members
+                            .retain(|member| set.members.contains(member) == (name == "sinter"));
                     }
                     OK
                 })?;

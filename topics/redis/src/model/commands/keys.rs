@@ -5,26 +5,35 @@ use crate::model::Bytes;
 use crate::model::protocol::{OK, Reply};
 use crate::model::server::Server;
 
-pub const NAMES: &str = "ping echo del unlink exists touch type keys dbsize flushdb flushall rename renamenx expire pexpire ttl pttl persist object";
+pub const NAMES: &str = "ping echo del unlink exists touch type keys dbsize flushdb flushall \
+                         rename renamenx expire pexpire ttl pttl persist object";
 
 pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
     Ok(match (name, arguments) {
         ("ping", []) => Reply::Status("PONG"),
         ("ping" | "echo", [text]) => Reply::Bulk(text.clone()),
         ("del" | "unlink", [_, ..]) => Reply::count(
-            arguments.iter().filter(|key| server.lookup(key).is_some() && server.keys.remove(key).is_some()).count(),
+            arguments
+                .iter()
+                .filter(|key| server.lookup(key).is_some() && server.keys.remove(key).is_some())
+                .count(),
         ),
         ("exists" | "touch", [_, ..]) => {
             Reply::count(arguments.iter().filter(|key| server.lookup(key).is_some()).count())
         }
-        ("type", [key]) => Reply::Status(server.lookup(key).map_or("none", |entry| entry.value.type_name())),
+        ("type", [key]) => {
+            Reply::Status(server.lookup(key).map_or("none", |entry| entry.value.type_name()))
+        }
         ("keys", [pattern]) => {
             let keys = server.keys.iter().map(|(key, _)| key);
             Reply::list(keys.filter(|key| matches(pattern, key) && !server.is_expired(key)))
         }
         ("dbsize", []) => Reply::count(server.keys.count),
         ("flushdb" | "flushall", modes) => {
-            refuse_if(modes.len() > 1 || modes.iter().any(|it| !["sync", "async"].contains(&&*lower(it))), SYNTAX)?;
+            refuse_if(
+                modes.len() > 1 || modes.iter().any(|it| !["sync", "async"].contains(&&*lower(it))),
+                SYNTAX,
+            )?;
             server.keys = Default::default();
             OK
         }
@@ -40,13 +49,17 @@ pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
         ("expire" | "pexpire", [key, lifetime, options @ ..]) => {
             Reply::count(expire(server, name, key, lifetime, options)?)
         }
-        ("ttl" | "pttl", [key]) => Reply::Integer(match (server.lookup(key).is_some(), server.ms_left(key)) {
-            (false, _) => -2,
-            (_, None) => -1,
-            (_, Some(ms)) if name == "pttl" => ms,
-            (_, Some(ms)) => ms.saturating_add(500) / 1_000,
-        }),
-        ("persist", [key]) => Reply::count(server.lookup(key).and_then(|entry| entry.deadline_ms.take()).is_some()),
+        ("ttl" | "pttl", [key]) => {
+            Reply::Integer(match (server.lookup(key).is_some(), server.ms_left(key)) {
+                (false, _) => -2,
+                (_, None) => -1,
+                (_, Some(ms)) if name == "pttl" => ms,
+                (_, Some(ms)) => ms.saturating_add(500) / 1_000,
+            })
+        }
+        ("persist", [key]) => {
+            Reply::count(server.lookup(key).and_then(|entry| entry.deadline_ms.take()).is_some())
+        }
         ("object", [verb, rest @ ..]) => object(server, verb, rest)?,
         _ => return Err(Failure::Arity),
     })
@@ -54,23 +67,40 @@ pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
 
 fn object(server: &mut Server, verb: &[u8], arguments: &[Bytes]) -> Outcome {
     match (&*lower(verb), arguments) {
-        ("encoding", [key]) => Ok(server.lookup(key).map_or(Reply::Nil, |it| Reply::Bulk(it.value.encoding().into()))),
+        ("encoding", [key]) => {
+            Ok(server.lookup(key).map_or(Reply::Nil, |it| Reply::Bulk(it.value.encoding().into())))
+        }
         ("encoding", _) => Err("wrong number of arguments for 'object|encoding' command".into()),
         (verb @ ("freq" | "help" | "idletime" | "refcount"), _) => {
             Err(Failure::Lacking(format!("the command OBJECT {}", verb.to_ascii_uppercase())))
         }
-        _ => Err(Failure::Error(format!("unknown subcommand '{}'. Try OBJECT HELP.", quoted(verb, LONGEST_QUOTE)))),
+        _ => Err(Failure::Error(format!(
+            "unknown subcommand '{}'. Try OBJECT HELP.",
+            quoted(verb, LONGEST_QUOTE)
+        ))),
     }
 }
 
-fn expire(server: &mut Server, name: &str, key: &[u8], lifetime: &[u8], options: &[Bytes]) -> Outcome<bool> {
+fn expire(
+    server: &mut Server,
+    name: &str,
+    key: &[u8],
+    lifetime: &[u8],
+    options: &[Bytes],
+) -> Outcome<bool> {
     const OPTIONS: [&str; 4] = ["nx", "xx", "gt", "lt"];
     if let Some(option) = options.iter().find(|it| !OPTIONS.contains(&&*lower(it))) {
         let option = quoted(option, usize::MAX);
-        return Err(Failure::Error(format!("Unsupported option {}", option.trim_end_matches(['\r', '\n']))));
+        return Err(Failure::Error(format!(
+            "Unsupported option {}",
+            option.trim_end_matches(['\r', '\n'])
+        )));
     }
     let [nx, xx, gt, lt] = OPTIONS.map(|option| options.iter().any(|it| lower(it) == option));
-    refuse_if(nx && (xx || gt || lt), "NX and XX, GT or LT options at the same time are not compatible")?;
+    refuse_if(
+        nx && (xx || gt || lt),
+        "NX and XX, GT or LT options at the same time are not compatible",
+    )?;
     refuse_if(gt && lt, "GT and LT options at the same time are not compatible")?;
     let new = deadline(server, name, integer(lifetime)?, name == "pexpire")?;
     let Some(entry) = server.lookup(key) else { return Ok(false) };

@@ -1,5 +1,5 @@
-//! Finds a command, checks the number of its arguments, and runs it. Each family checks in the order that Redis does,
-//! because that order decides which error a doubly wrong command gets.
+//! Finds a command, checks the number of its arguments, and runs it. Each family checks in the
+//! order that Redis does, because that order decides which error a doubly wrong command gets.
 
 mod collections;
 mod keys;
@@ -51,10 +51,12 @@ const FAMILIES: [(&str, Family); 7] = [
 ];
 
 impl Server {
-    /// Runs a typed line. An error of Redis is a reply; `Err` means that the model cannot say what Redis replies.
+    /// Runs a typed line. An error of Redis is a reply; `Err` means that the model cannot say what
+    /// Redis replies.
     pub fn run(&mut self, line: &str) -> Result<Reply, String> {
         let words = split(line).ok_or("a quotation must be closed, and a space must follow it")?;
-        let (typed, arguments) = words.split_first().ok_or("type a command, such as SET name owl")?;
+        let (typed, arguments) =
+            words.split_first().ok_or("type a command, such as SET name owl")?;
         let name = lower(typed);
         let is_in = |names: &str| names.split_ascii_whitespace().any(|known| known == name);
         let outcome = if let Some((_, family)) = FAMILIES.iter().find(|(names, _)| is_in(names)) {
@@ -69,16 +71,26 @@ impl Server {
         };
         outcome.or_else(|failure| match failure {
             Failure::Error(why) => Ok(Reply::error(&why)),
-            Failure::WrongType => {
-                Ok(Reply::Error("WRONGTYPE Operation against a key holding the wrong kind of value".into()))
+            Failure::WrongType => Ok(Reply::Error(
+                "WRONGTYPE Operation against a key holding the wrong kind of value".into(),
+            )),
+            Failure::Arity => {
+                Ok(Reply::error(&format!("wrong number of arguments for '{name}' command")))
             }
-            Failure::Arity => Ok(Reply::error(&format!("wrong number of arguments for '{name}' command"))),
-            Failure::Lacking(what) => Err(format!("real Redis has {what}, but this model lacks it")),
+            Failure::Lacking(what) => {
+                Err(format!("real Redis has {what}, but this model lacks it"))
+            }
         })
     }
 
-    /// Works on a collection. A missing key counts as `empty`, and an emptied collection loses its key.
-    fn edit(&mut self, key: &[u8], mut empty: Value, work: &mut dyn FnMut(&mut Value) -> Outcome) -> Outcome {
+    /// Works on a collection. A missing key counts as `empty`, and an emptied collection loses its
+    /// key.
+    fn edit(
+        &mut self,
+        key: &[u8],
+        mut empty: Value,
+        work: &mut dyn FnMut(&mut Value) -> Outcome,
+    ) -> Outcome {
         let value = self.lookup(key).map_or(&mut empty, |entry| Rc::make_mut(&mut entry.value));
         let outcome = work(value);
         if value.count() == 0 {
@@ -91,7 +103,8 @@ impl Server {
 }
 
 pub fn is_real_command(name: &str) -> bool {
-    module_of(name).is_some() || REAL_NAMES.split_ascii_whitespace().any(|known| known.eq_ignore_ascii_case(name))
+    module_of(name).is_some()
+        || REAL_NAMES.split_ascii_whitespace().any(|known| known.eq_ignore_ascii_case(name))
 }
 
 fn module_of(name: &str) -> Option<&'static str> {
@@ -107,7 +120,10 @@ fn unknown(name: &[u8], arguments: &[Bytes]) -> Failure {
         }
     }
     let list = String::from_utf8_lossy(&list);
-    Failure::Error(format!("unknown command '{}', with args beginning with: {list}", quoted(name, LONGEST_QUOTE)))
+    Failure::Error(format!(
+        "unknown command '{}', with args beginning with: {list}",
+        quoted(name, LONGEST_QUOTE)
+    ))
 }
 
 fn c_string(bytes: &[u8], most: usize) -> &[u8] {
@@ -131,7 +147,9 @@ fn integer(word: &[u8]) -> Outcome<i64> {
 }
 
 fn amount(word: &[u8]) -> Outcome<usize> {
-    let value = numbers::integer(word).filter(|it| *it >= 0).ok_or("value is out of range, must be positive")?;
+    let value = numbers::integer(word)
+        .filter(|it| *it >= 0)
+        .ok_or("value is out of range, must be positive")?;
     Ok(usize::try_from(value).unwrap_or(usize::MAX))
 }
 

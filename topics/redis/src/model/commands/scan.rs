@@ -24,7 +24,9 @@ struct Options<'a> {
 
 pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
     let (next, found) = match (name, arguments) {
-        ("scan", [cursor, options @ ..]) => scan_keys(server, read_cursor(cursor)?, &read_options(name, options)?),
+        ("scan", [cursor, options @ ..]) => {
+            scan_keys(server, read_cursor(cursor)?, &read_options(name, options)?)
+        }
         (_, [key, cursor, options @ ..]) => {
             let cursor = read_cursor(cursor)?;
             match server.lookup(key) {
@@ -41,12 +43,20 @@ pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
 fn scan_keys(server: &mut Server, cursor: u64, options: &Options) -> (u64, Vec<Bytes>) {
     let (next, entries) = server.keys.scan(cursor, options.count);
     let mut keys = Vec::from_iter(entries.into_iter().map(|(key, _)| key));
-    let has_type = |value: &Value| options.type_name.as_ref().is_none_or(|name| name == value.type_name());
-    keys.retain(|key| matches(options.pattern, key) && server.lookup(key).is_some_and(|it| has_type(&it.value)));
+    let has_type =
+        |value: &Value| options.type_name.as_ref().is_none_or(|name| name == value.type_name());
+    keys.retain(|key| {
+        matches(options.pattern, key) && server.lookup(key).is_some_and(|it| has_type(&it.value))
+    });
     (next, keys)
 }
 
-fn scan_value(value: &Value, name: &str, cursor: u64, options: &[Bytes]) -> Outcome<(u64, Vec<Bytes>)> {
+fn scan_value(
+    value: &Value,
+    name: &str,
+    cursor: u64,
+    options: &[Bytes],
+) -> Outcome<(u64, Vec<Bytes>)> {
     let (mut next, mut members) = (0, members(value, name)?);
     let options = read_options(name, options)?;
     // A packed value has no buckets, so it comes in one piece.
@@ -59,7 +69,9 @@ fn scan_value(value: &Value, name: &str, cursor: u64, options: &[Bytes]) -> Outc
         (next, members) = table.scan(cursor, options.count);
     }
     let mut found = Vec::new();
-    for (member, detail) in members.into_iter().filter(|(member, _)| matches(options.pattern, member)) {
+    for (member, detail) in
+        members.into_iter().filter(|(member, _)| matches(options.pattern, member))
+    {
         found.push(member);
         found.extend(detail.filter(|_| options.has_values));
     }
@@ -68,11 +80,18 @@ fn scan_value(value: &Value, name: &str, cursor: u64, options: &[Bytes]) -> Outc
 
 fn members(value: &Value, name: &str) -> Outcome<Vec<Member>> {
     Ok(match (name, value) {
-        ("sscan", Value::Set(set)) => set.members.iter().map(|member| (member.clone(), None)).collect(),
-        ("hscan", Value::Hash(hash)) => hash.pairs.iter().cloned().map(|[field, value]| (field, Some(value))).collect(),
+        ("sscan", Value::Set(set)) => {
+            set.members.iter().map(|member| (member.clone(), None)).collect()
+        }
+        ("hscan", Value::Hash(hash)) => {
+            hash.pairs.iter().cloned().map(|[field, value]| (field, Some(value))).collect()
+        }
         ("zscan", Value::Sorted(set)) => {
             let text = if set.is_unpacked { seventeen_digits } else { score_text };
-            set.list.iter().map(|node| (node.member.clone(), Some(text(node.score()).into()))).collect()
+            set.list
+                .iter()
+                .map(|node| (node.member.clone(), Some(text(node.score()).into())))
+                .collect()
         }
         _ => return Err(Failure::WrongType),
     })
@@ -84,7 +103,8 @@ fn read_cursor(word: &[u8]) -> Outcome<u64> {
 }
 
 fn read_options<'a>(name: &str, words: &'a [Bytes]) -> Outcome<Options<'a>> {
-    let mut options = Options { count: DEFAULT_COUNT, pattern: b"*", type_name: None, has_values: true };
+    let mut options =
+        Options { count: DEFAULT_COUNT, pattern: b"*", type_name: None, has_values: true };
     let mut words = words.iter();
     while let Some(option) = words.next() {
         match &*lower(option) {
@@ -94,7 +114,9 @@ fn read_options<'a>(name: &str, words: &'a [Bytes]) -> Outcome<Options<'a>> {
                 options.count = count.unsigned_abs();
             }
             "match" => options.pattern = words.next().ok_or(SYNTAX)?,
-            "type" if name == "scan" => options.type_name = Some(lower(words.next().ok_or(SYNTAX)?)),
+            "type" if name == "scan" => {
+                options.type_name = Some(lower(words.next().ok_or(SYNTAX)?))
+            }
             "novalues" if name == "hscan" => options.has_values = false,
             "novalues" => return Err("NOVALUES option can only be used in HSCAN".into()),
             _ => return Err(SYNTAX.into()),

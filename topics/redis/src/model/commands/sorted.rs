@@ -10,36 +10,57 @@ use crate::model::sorted_set::SortedSet;
 use crate::model::value::Value;
 use std::ops::{Bound, RangeBounds};
 
-pub const NAMES: &str = "zadd zincrby zscore zmscore zrem zcard zrank zrevrank zrange zrevrange zrangebyscore \
-    zrevrangebyscore zcount zpopmin zpopmax zremrangebyrank zremrangebyscore";
+pub const NAMES: &str = "zadd zincrby zscore zmscore zrem zcard zrank zrevrank zrange zrevrange \
+                         zrangebyscore zrevrangebyscore zcount zpopmin zpopmax zremrangebyrank \
+                         zremrangebyscore";
 
 pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
     let (key, rest) = arguments.split_first().ok_or(Failure::Arity)?;
-    let mut on_set = |work: &dyn Fn(&mut SortedSet) -> Reply| edit(server, key, &mut |set| Ok(work(set)));
+    let mut on_set =
+        |work: &dyn Fn(&mut SortedSet) -> Reply| edit(server, key, &mut |set| Ok(work(set)));
     match (name, rest) {
         ("zadd", [_, _, ..]) | ("zincrby", [_, _]) => add(server, name, key, rest),
         ("zscore", [member]) => on_set(&|set| score_reply(set.score(member))),
-        ("zmscore", [_, ..]) => on_set(&|set| Reply::List(rest.iter().map(|it| score_reply(set.score(it))).collect())),
-        ("zrem", [_, ..]) => on_set(&|set| Reply::count(rest.iter().filter(|it| set.remove(it)).count())),
+        ("zmscore", [_, ..]) => {
+            on_set(&|set| Reply::List(rest.iter().map(|it| score_reply(set.score(it))).collect()))
+        }
+        ("zrem", [_, ..]) => {
+            on_set(&|set| Reply::count(rest.iter().filter(|it| set.remove(it)).count()))
+        }
         ("zcard", []) => on_set(&|set| Reply::count(set.list.count())),
         ("zrank" | "zrevrank", [member] | [member, _]) => {
             refuse_if(rest.get(1).is_some_and(|option| lower(option) != "withscore"), SYNTAX)?;
             on_set(&|set| {
-                let Some(place) = set.search(member).last().map(|probe| probe.to) else { return Reply::Nil };
-                let rank = Reply::count(if name == "zrank" { place - 1 } else { set.list.count() - place });
-                if rest.len() == 1 { rank } else { Reply::List(vec![rank, score_reply(set.score(member))]) }
+                let Some(place) = set.search(member).last().map(|probe| probe.to) else {
+                    return Reply::Nil;
+                };
+                let rank = Reply::count(if name == "zrank" {
+                    place - 1
+                } else {
+                    set.list.count() - place
+                });
+                if rest.len() == 1 {
+                    rank
+                } else {
+                    Reply::List(vec![rank, score_reply(set.score(member))])
+                }
             })
         }
-        ("zrange" | "zrevrange" | "zrangebyscore" | "zrevrangebyscore", [from, to, options @ ..]) => {
-            range(server, name, key, [from, to], options)
-        }
+        (
+            "zrange" | "zrevrange" | "zrangebyscore" | "zrevrangebyscore",
+            [from, to, options @ ..],
+        ) => range(server, name, key, [from, to], options),
         ("zcount", [from, to]) => {
             let selection = Selection::read(true, from, to)?;
             on_set(&|set| Reply::count(selection.of(set, false).len()))
         }
         ("zremrangebyrank" | "zremrangebyscore", [from, to]) => {
             let selection = Selection::read(name.ends_with("score"), from, to)?;
-            on_set(&|set| Reply::count(selection.of(set, false).iter().filter(|it| set.remove(&it.member)).count()))
+            on_set(&|set| {
+                Reply::count(
+                    selection.of(set, false).iter().filter(|it| set.remove(&it.member)).count(),
+                )
+            })
         }
         ("zpopmin" | "zpopmax", _) => {
             refuse_if(rest.len() > 1, SYNTAX)?;
@@ -55,7 +76,11 @@ pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
     }
 }
 
-fn edit(server: &mut Server, key: &[u8], work: &mut dyn FnMut(&mut SortedSet) -> Outcome) -> Outcome {
+fn edit(
+    server: &mut Server,
+    key: &[u8],
+    work: &mut dyn FnMut(&mut SortedSet) -> Outcome,
+) -> Outcome {
     server.edit(key, Value::Sorted(SortedSet::default()), &mut |value| match value {
         Value::Sorted(set) => work(set),
         _ => Err(Failure::WrongType),
@@ -77,13 +102,21 @@ fn members_reply(nodes: &[Node], has_scores: bool) -> Reply {
 
 fn add(server: &mut Server, name: &str, key: &[u8], words: &[Bytes]) -> Outcome {
     const OPTIONS: [&str; 6] = ["nx", "xx", "gt", "lt", "ch", "incr"];
-    let (options, pairs) = words.split_at(words.iter().take_while(|it| OPTIONS.contains(&&*lower(it))).count());
-    let [nx, xx, gt, lt, counts_changes, incr] = OPTIONS.map(|option| options.iter().any(|it| lower(it) == option));
+    let (options, pairs) =
+        words.split_at(words.iter().take_while(|it| OPTIONS.contains(&&*lower(it))).count());
+    let [nx, xx, gt, lt, counts_changes, incr] =
+        OPTIONS.map(|option| options.iter().any(|it| lower(it) == option));
     let increments = incr || name == "zincrby";
     refuse_if(pairs.is_empty() || pairs.len() % 2 == 1, SYNTAX)?;
     refuse_if(nx && xx, "XX and NX options at the same time are not compatible")?;
-    refuse_if(nx && (gt || lt) || gt && lt, "GT, LT, and/or NX options at the same time are not compatible")?;
-    refuse_if(increments && pairs.len() > 2, "INCR option supports a single increment-element pair")?;
+    refuse_if(
+        nx && (gt || lt) || gt && lt,
+        "GT, LT, and/or NX options at the same time are not compatible",
+    )?;
+    refuse_if(
+        increments && pairs.len() > 2,
+        "INCR option supports a single increment-element pair",
+    )?;
     let mut scored = Vec::new();
     for pair in pairs.chunks(2) {
         let Some((score, true)) = float(&pair[0]) else { return Err(NOT_A_FLOAT.into()) };
@@ -123,7 +156,9 @@ impl Selection {
     fn read(is_by_score: bool, from: &[u8], to: &[u8]) -> Outcome<Selection> {
         let score = |word: &[u8]| match c_string(word, usize::MAX) {
             [] => Ok(0.0),
-            word => float(word.trim_ascii_start()).map(|(score, _)| score).ok_or("min or max is not a float"),
+            word => float(word.trim_ascii_start())
+                .map(|(score, _)| score)
+                .ok_or("min or max is not a float"),
         };
         let bound = |word: &[u8]| match word {
             [b'(', rest @ ..] => score(rest).map(Bound::Excluded),
@@ -142,14 +177,24 @@ impl Selection {
             nodes.reverse();
         }
         match *self {
-            Selection::Ranks(first, last) => nodes = nodes[indices(first, last, nodes.len())].to_vec(),
-            Selection::Scores(least, most) => nodes.retain(|node| (least, most).contains(&node.score())),
+            Selection::Ranks(first, last) => {
+                nodes = nodes[indices(first, last, nodes.len())].to_vec()
+            }
+            Selection::Scores(least, most) => {
+                nodes.retain(|node| (least, most).contains(&node.score()))
+            }
         }
         nodes.into_iter().cloned().collect()
     }
 }
 
-fn range(server: &mut Server, name: &str, key: &[u8], mut ends: [&Bytes; 2], mut options: &[Bytes]) -> Outcome {
+fn range(
+    server: &mut Server,
+    name: &str,
+    key: &[u8],
+    mut ends: [&Bytes; 2],
+    mut options: &[Bytes],
+) -> Outcome {
     let (mut is_reversed, mut is_by_score) = (name.starts_with("zrev"), name.ends_with("score"));
     let (mut has_scores, mut offset, mut limit) = (false, 0, -1);
     while let [option, rest @ ..] = options {
@@ -167,7 +212,8 @@ fn range(server: &mut Server, name: &str, key: &[u8], mut ends: [&Bytes; 2], mut
             _ => return Err(SYNTAX.into()),
         }
     }
-    let misplaced = "syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX";
+    let misplaced =
+        "syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX";
     refuse_if(limit != -1 && !is_by_score, misplaced)?;
     if is_reversed && is_by_score {
         ends.reverse();

@@ -1,13 +1,15 @@
 //! The commands for strings and counters.
 
-use super::{Failure, Outcome, SYNTAX, deadline, indices, integer, invalid_expiry, lower, refuse_if, sum};
+use super::{
+    Failure, Outcome, SYNTAX, deadline, indices, integer, invalid_expiry, lower, refuse_if, sum,
+};
 use crate::model::Bytes;
 use crate::model::protocol::{OK, Reply};
 use crate::model::server::Server;
 use crate::model::value::Value;
 
-pub const NAMES: &str =
-    "set get setnx setex psetex getset getdel mget mset msetnx incr decr incrby decrby append strlen getrange";
+pub const NAMES: &str = "set get setnx setex psetex getset getdel mget mset msetnx incr decr \
+                         incrby decrby append strlen getrange";
 
 pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
     Ok(match (name, arguments) {
@@ -25,9 +27,9 @@ pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
             server.keys.remove(key);
             reply
         }
-        ("mget", [_, ..]) => {
-            Reply::List(arguments.iter().map(|key| Reply::or_nil(get(server, key).unwrap_or(None))).collect())
-        }
+        ("mget", [_, ..]) => Reply::List(
+            arguments.iter().map(|key| Reply::or_nil(get(server, key).unwrap_or(None))).collect(),
+        ),
         ("mset", [_, ..]) if arguments.len().is_multiple_of(2) => {
             store_pairs(server, arguments);
             OK
@@ -42,7 +44,9 @@ pub fn run(server: &mut Server, name: &str, arguments: &[Bytes]) -> Outcome {
         ("incr", [key]) => add(server, key, 1)?,
         ("decr", [key]) => add(server, key, -1)?,
         ("incrby", [key, by]) => add(server, key, integer(by)?)?,
-        ("decrby", [key, by]) => add(server, key, integer(by)?.checked_neg().ok_or("decrement would overflow")?)?,
+        ("decrby", [key, by]) => {
+            add(server, key, integer(by)?.checked_neg().ok_or("decrement would overflow")?)?
+        }
         ("append", [key, more]) => {
             let old = get(server, key)?.cloned();
             let is_edited = old.is_some();
@@ -139,7 +143,9 @@ fn set_options(words: &[Bytes]) -> Outcome<SetOptions<'_>> {
             "px" => choose(&mut options.expiry, Expiry::AfterMillis)?,
             "exat" => choose(&mut options.expiry, Expiry::AtSecond)?,
             "pxat" => choose(&mut options.expiry, Expiry::AtMilli)?,
-            "ifeq" | "ifne" | "ifdeq" | "ifdne" => return Err(Failure::Lacking("this option in version 8".into())),
+            "ifeq" | "ifne" | "ifdeq" | "ifdne" => {
+                return Err(Failure::Lacking("this option in version 8".into()));
+            }
             _ => return Err(SYNTAX.into()),
         }
         if matches!(word.as_str(), "ex" | "px" | "exat" | "pxat") {
@@ -162,7 +168,8 @@ fn set(server: &mut Server, key: &[u8], value: &[u8], options: &[Bytes]) -> Outc
         return Err(Failure::Lacking("expiry at a date".into()));
     }
     let is_in_ms = expiry == Some(Expiry::AfterMillis);
-    let deadline = time.map(|lifetime| future_deadline(server, "set", lifetime, is_in_ms)).transpose()?;
+    let deadline =
+        time.map(|lifetime| future_deadline(server, "set", lifetime, is_in_ms)).transpose()?;
     let old = if returns_old_value { Some(Reply::or_nil(get(server, key)?)) } else { None };
     let exists = server.lookup(key).is_some();
     let is_allowed = match condition {

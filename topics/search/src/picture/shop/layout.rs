@@ -27,7 +27,8 @@ impl Layout {
         // Both axes have one scale, so that what looks nearest is nearest.
         let aspect = FAR_CORNER[0] as f32 / FAR_CORNER[1] as f32;
         let map = Track::rest().at_most(stage.w / aspect);
-        let tracks = [sketch.note_row(1), map, Track::fixed(stage.h * STORAGE_SHARE), sketch.lines(1)];
+        let tracks =
+            [sketch.note_row(1), map, Track::fixed(stage.h * STORAGE_SHARE), sketch.lines(1)];
         let [note, map, storage, legend] = stage.rows(sketch.space.medium, tracks);
         let map = map.fitted(aspect);
         let dot_radius = (map.h * DOT_SHARE).max(SMALLEST_DOT);
@@ -35,22 +36,34 @@ impl Layout {
     }
 
     pub fn point(&self, vector: &[f64]) -> Point {
-        let share = |axis: usize| vector.get(axis).map_or(0.0, |value| *value as f32 / FAR_CORNER[axis] as f32);
+        let share = |axis: usize| {
+            vector.get(axis).map_or(0.0, |value| *value as f32 / FAR_CORNER[axis] as f32)
+        };
         self.map.point(share(0), 1.0 - share(1))
     }
 
     /// The position on the map that is nearest to a point of the picture.
     pub fn position(&self, point: Point) -> Position {
-        let shares = [(point.x - self.map.x) / self.map.w, 1.0 - (point.y - self.map.y) / self.map.h];
-        [0, 1].map(|axis| ((shares[axis] * FAR_CORNER[axis] as f32 + 0.5) as u32).min(FAR_CORNER[axis]))
+        let shares =
+            [(point.x - self.map.x) / self.map.w, 1.0 - (point.y - self.map.y) / self.map.h];
+        [0, 1].map(|axis| {
+            ((shares[axis] * FAR_CORNER[axis] as f32 + 0.5) as u32).min(FAR_CORNER[axis])
+        })
     }
 }
 
 pub struct Dragging;
 
 impl Strokes<World<Engine>> for Dragging {
-    fn gesture(&self, world: &World<Engine>, _at: Micros, view: &View, point: (f32, f32)) -> Option<Gesture> {
-        (self.shows_hint(world) && Layout::new(&Sketch::new(view)).map.contains(point.into())).then_some(Gesture::Drag)
+    fn gesture(
+        &self,
+        world: &World<Engine>,
+        _at: Micros,
+        view: &View,
+        point: (f32, f32),
+    ) -> Option<Gesture> {
+        (self.shows_hint(world) && Layout::new(&Sketch::new(view)).map.contains(point.into()))
+            .then_some(Gesture::Drag)
     }
 
     fn stroke(

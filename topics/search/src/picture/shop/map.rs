@@ -11,8 +11,8 @@ use sketch::{Area, Em, Look, Path, Place, Point, Style, Text, faded, tint};
 
 /// The products that are named to show what the regions of the map mean.
 const LANDMARKS: &[&str] = &[
-    "mug", "kettle", "desk", "chair", "bench", "book", "doormat", "rug", "sofa", "armchair", "mattress", "blanket",
-    "pillow", "towel", "scarf",
+    "mug", "kettle", "desk", "chair", "bench", "book", "doormat", "rug", "sofa", "armchair",
+    "mattress", "blanket", "pillow", "towel", "scarf",
 ];
 /// How far a name can stand from its point, and in how many directions.
 const NAME_DISTANCES: [Em; 5] = [Em(1.3), Em(2.3), Em(3.2), Em(4.4), Em(6.0)];
@@ -22,12 +22,16 @@ const NAME_DIRECTIONS: u8 = 12;
 /// The part of a polygon that is nearer to `own` than to `other`.
 fn nearer_part(corners: &[Point], own: Point, other: Point) -> Vec<Point> {
     let middle = own.along(other, 0.5);
-    let beyond = |point: Point| (point.x - middle.x) * (other.x - own.x) + (point.y - middle.y) * (other.y - own.y);
+    let beyond = |point: Point| {
+        (point.x - middle.x) * (other.x - own.x) + (point.y - middle.y) * (other.y - own.y)
+    };
     let mut kept = Vec::new();
     for (from, to) in corners.iter().zip(corners.iter().cycle().skip(1)) {
         let (start, end) = (beyond(*from), beyond(*to));
         kept.extend((start <= 0.0).then_some(*from));
-        kept.extend(((start <= 0.0) != (end <= 0.0)).then(|| from.along(*to, start / (start - end))));
+        kept.extend(
+            ((start <= 0.0) != (end <= 0.0)).then(|| from.along(*to, start / (start - end))),
+        );
     }
     kept
 }
@@ -66,20 +70,32 @@ impl ShopPicture<'_> {
             self.sketch.arrow(map.point(0.0, 1.0), map.point(x, y), Style::line(Token::Soft, THIN));
             if self.lookup.is_none() {
                 let text = Text::tag(words, Look::Plain).important();
-                self.sketch.label(text, Place::aligned_in(map.inset(self.sketch.space.medium), x, y));
+                self.sketch
+                    .label(text, Place::aligned_in(map.inset(self.sketch.space.medium), x, y));
             }
         }
     }
 
     fn draw_cells(&mut self, centres: &[Point]) {
-        let whole = [(0.0, 0.0), (1.0, 0.0), (1.0, 1.0), (0.0, 1.0)].map(|(x, y)| self.layout.map.point(x, y));
+        let whole = [(0.0, 0.0), (1.0, 0.0), (1.0, 1.0), (0.0, 1.0)]
+            .map(|(x, y)| self.layout.map.point(x, y));
         let outline = |own: Point| {
-            Path::through(centres.iter().fold(whole.to_vec(), |part, other| nearer_part(&part, own, *other))).close()
+            Path::through(
+                centres.iter().fold(whole.to_vec(), |part, other| nearer_part(&part, own, *other)),
+            )
+            .close()
         };
         for (centre, list) in centres.iter().zip(&INDEX.lists) {
-            self.sketch.path(&outline(*centre), Style::filled(Token::Wash).outlined(faded(Token::Soft), HAIRLINE));
+            self.sketch.path(
+                &outline(*centre),
+                Style::filled(Token::Wash).outlined(faded(Token::Soft), HAIRLINE),
+            );
             for product in list.iter().filter(|_| self.lookup.is_none()) {
-                self.sketch.line(*centre, self.point_of(*product), Style::line(faded(CENTRE), HAIRLINE));
+                self.sketch.line(
+                    *centre,
+                    self.point_of(*product),
+                    Style::line(faded(CENTRE), HAIRLINE),
+                );
             }
         }
         for cell in self.lookup.map(Lookup::open_cells).unwrap_or_default() {
@@ -94,12 +110,18 @@ impl ShopPicture<'_> {
         for centre in centres.iter().filter(|_| lookup.progress == Progress::Centres) {
             self.sketch.line(query, query.along(*centre, motion), Style::line(CENTRE, THIN));
         }
-        let earlier_cells = lookup.open_cells().split_last().map_or(&[][..], |(_, earlier)| earlier);
+        let earlier_cells =
+            lookup.open_cells().split_last().map_or(&[][..], |(_, earlier)| earlier);
         let measured = INDEX.members(earlier_cells).count();
         for (index, product) in self.compared.iter().enumerate() {
             let is_growing = lookup.progress != Progress::Done && index >= measured;
-            let (share, ink) = if is_growing { (motion, faded(COMPARED)) } else { (1.0, tint(COMPARED)) };
-            self.sketch.line(query, query.along(self.point_of(*product), share), Style::line(ink, THIN));
+            let (share, ink) =
+                if is_growing { (motion, faded(COMPARED)) } else { (1.0, tint(COMPARED)) };
+            self.sketch.line(
+                query,
+                query.along(self.point_of(*product), share),
+                Style::line(ink, THIN),
+            );
         }
         for product in lookup.results() {
             self.sketch.line(query, self.point_of(*product), Style::line(RESULT, THICK));
@@ -114,24 +136,38 @@ impl ShopPicture<'_> {
         let area = self.emphasised(at);
         self.sketch.hit_area(area, product_subject(product), name(product));
         let has_verdict = verdict(self.lookup, product).is_some();
-        self.sketch.circle(at, if has_verdict { area.w / 2.0 } else { self.layout.dot_radius }, self.style_of(product));
+        self.sketch.circle(
+            at,
+            if has_verdict { area.w / 2.0 } else { self.layout.dot_radius },
+            self.style_of(product),
+        );
         let is_calm = self.settings.show == Show::Points && self.compared.is_empty();
         let dot = Area::of_disc(at, self.layout.dot_radius);
         if has_verdict {
             self.sketch.keep_clear(area);
         } else if self.sketch.is_lit(product_subject(product)) {
-            self.sketch.label(Text::tag(name(product), Look::Plain).optional(), Place::around(area));
+            self.sketch
+                .label(Text::tag(name(product), Look::Plain).optional(), Place::around(area));
         } else if is_calm && LANDMARKS.contains(&name(product)) {
-            self.sketch.circle(at, dot.w / 2.0, self.style_of(product).outlined(Token::Ink, MEDIUM));
+            self.sketch.circle(
+                at,
+                dot.w / 2.0,
+                self.style_of(product).outlined(Token::Ink, MEDIUM),
+            );
             self.sketch.keep_clear(dot);
-            self.sketch.label(Text::new(name(product)).small().on_patch().optional(), Place::around(dot));
+            self.sketch
+                .label(Text::new(name(product)).small().on_patch().optional(), Place::around(dot));
         }
     }
 
     fn draw_query(&mut self, lookup: &Lookup) {
         let query = self.layout.point(&vector(lookup.position));
         let area = self.emphasised(query);
-        self.sketch.circle(area.middle(), area.w / 2.0, Style::filled(Token::Card).outlined(Token::Ink, THICK));
+        self.sketch.circle(
+            area.middle(),
+            area.w / 2.0,
+            Style::filled(Token::Card).outlined(Token::Ink, THICK),
+        );
         self.sketch.keep_clear(area);
         for product in lookup.exact.iter().chain(&lookup.found.results) {
             let at = self.point_of(*product);
@@ -143,7 +179,8 @@ impl ShopPicture<'_> {
             named.extend(lookup.exact.first());
         }
         let beside = Place::left_of(area).or(Place::right_of(area));
-        let place = self.spots(query, query.right(1.0), &title, &NAME_DISTANCES).fold(beside, Place::or);
+        let place =
+            self.spots(query, query.right(1.0), &title, &NAME_DISTANCES).fold(beside, Place::or);
         self.tie_name(query, title, place);
         for product in named {
             let colour = verdict(self.lookup, product).unwrap_or(Token::Soft);
@@ -151,18 +188,29 @@ impl ShopPicture<'_> {
             // In a crowd, a result goes without its name, which would mislead from far away.
             let text = if colour == MISSED { text.important() } else { text.optional() };
             let at = self.point_of(product);
-            let place = self.spots(at, query, &text, &NAME_DISTANCES[..NEAR_DISTANCES]).reduce(Place::or);
+            let place =
+                self.spots(at, query, &text, &NAME_DISTANCES[..NEAR_DISTANCES]).reduce(Place::or);
             self.tie_name(at, text, place.unwrap_or(Place::above(at)));
         }
     }
 
-    /// The places for the name of a point: the nearest first, and of those, the ones that face away from `crowd`.
-    fn spots(&self, at: Point, crowd: Point, text: &Text, distances: &[Em]) -> impl Iterator<Item = Place> {
+    /// The places for the name of a point: the nearest first, and of those, the ones that face away
+    /// from `crowd`.
+    fn spots(
+        &self,
+        at: Point,
+        crowd: Point,
+        text: &Text,
+        distances: &[Em],
+    ) -> impl Iterator<Item = Place> {
         let (away, em) = (crowd.turn_to(at), self.sketch.em);
         let room = self.layout.map.padded(self.sketch.width_of(text) / 2.0, em / 2.0);
-        let turns = (0..=NAME_DIRECTIONS / 2).map(|step| f32::from(step) / f32::from(NAME_DIRECTIONS));
+        let turns =
+            (0..=NAME_DIRECTIONS / 2).map(|step| f32::from(step) / f32::from(NAME_DIRECTIONS));
         let turns = turns.flat_map(move |turn| [away + turn, away - turn]);
-        let spots = distances.iter().flat_map(move |far| turns.clone().map(move |turn| at.on_circle(*far * em, turn)));
+        let spots = distances
+            .iter()
+            .flat_map(move |far| turns.clone().map(move |turn| at.on_circle(*far * em, turn)));
         spots.filter(move |spot| room.contains(*spot)).map(Place::at)
     }
 

@@ -32,10 +32,17 @@ struct ShopPicture<'a> {
     compared: Vec<u32>,
 }
 
-pub fn draw(sketch: &mut Sketch, settings: &Settings, lookup: Option<&Lookup>, drag: Option<Drag>, motion: f32) {
+pub fn draw(
+    sketch: &mut Sketch,
+    settings: &Settings,
+    lookup: Option<&Lookup>,
+    drag: Option<Drag>,
+    motion: f32,
+) {
     let layout = Layout::new(sketch);
     let drag = drag.filter(|_| settings.has_map());
-    let dragged = drag.map(|drag| Lookup::new(settings, Origin::Map, layout.position(drag.to.into())));
+    let dragged =
+        drag.map(|drag| Lookup::new(settings, Origin::Map, layout.position(drag.to.into())));
     let lookup = dragged.as_ref().or(lookup);
     let note = lookup.map_or(shop::introduction(settings.show).into(), Lookup::note);
     sketch.label(Text::note(&note).shrinking().important(), Place::inside(layout.note));
@@ -56,7 +63,10 @@ fn verdict(lookup: Option<&Lookup>, product: u32) -> Option<Token> {
 }
 
 fn draw_centre(sketch: &mut Sketch, area: Area) {
-    sketch.path(&Path::in_area(area, &DIAMOND).close(), Style::filled(CENTRE).outlined(Token::Card, HAIRLINE));
+    sketch.path(
+        &Path::in_area(area, &DIAMOND).close(),
+        Style::filled(CENTRE).outlined(Token::Card, HAIRLINE),
+    );
 }
 
 impl ShopPicture<'_> {

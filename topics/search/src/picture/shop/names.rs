@@ -47,10 +47,16 @@ pub fn draw(sketch: &mut Sketch, layout: &Layout, lookup: Option<&Lookup>) {
         } else if index % rows == 0 || query.is_some_and(|query| query.abs_diff(index) <= CONTEXT) {
             sketch.label(Text::soft(word).optional(), place);
         } else {
-            let bar = slot.narrowed_to(word.len() as f32 * (LETTER_WIDTH * em)).flattened_to(BAR_HEIGHT * em);
+            let bar = slot
+                .narrowed_to(word.len() as f32 * (LETTER_WIDTH * em))
+                .flattened_to(BAR_HEIGHT * em);
             sketch.rect(bar, THIN, Style::filled(Token::Line));
         }
     }
-    let keys = [("no entry", gap), ("result", marked(RESULT)), ("similar, but missed", marked(MISSED))];
-    sketch.legend(layout.legend, keys.map(|(words, style)| Key::square(Text::soft(words), style)).into());
+    let keys =
+        [("no entry", gap), ("result", marked(RESULT)), ("similar, but missed", marked(MISSED))];
+    sketch.legend(
+        layout.legend,
+        keys.map(|(words, style)| Key::square(Text::soft(words), style)).into(),
+    );
 }

@@ -21,7 +21,8 @@ impl ShopPicture<'_> {
             self.draw_tray(area, !self.compared.is_empty());
             return self.draw_list(area, &Vec::from_iter(products()));
         }
-        let widths = INDEX.lists.iter().map(|list| Track::share((list.len().div_ceil(ROWS) + ROWS) as f32));
+        let widths =
+            INDEX.lists.iter().map(|list| Track::share((list.len().div_ceil(ROWS) + ROWS) as f32));
         let trays = area.columns_of(self.sketch.space.small, widths.collect());
         for ((cell, list), tray) in (0..).zip(&INDEX.lists).zip(trays) {
             self.draw_tray(tray, self.is_open(cell));
@@ -33,20 +34,33 @@ impl ShopPicture<'_> {
 
     fn draw_tray(&mut self, area: Area, is_read: bool) {
         let read = Style::filled(tint(COMPARED)).outlined(COMPARED, THIN);
-        self.sketch.rect(area, CELL_CORNER * self.sketch.em, if is_read { read } else { Style::filled(Token::Wash) });
+        self.sketch.rect(
+            area,
+            CELL_CORNER * self.sketch.em,
+            if is_read { read } else { Style::filled(Token::Wash) },
+        );
     }
 
     fn draw_list(&mut self, area: Area, list: &[u32]) {
         let slots = area.inset(self.sketch.space.small).grid(list.len().div_ceil(ROWS), ROWS, 0.0);
         for (product, slot) in list.iter().zip(slots.cells()) {
-            self.sketch.circle(slot.middle(), self.layout.dot_radius.min(slot.w * SLOT_SHARE), self.style_of(*product));
+            self.sketch.circle(
+                slot.middle(),
+                self.layout.dot_radius.min(slot.w * SLOT_SHARE),
+                self.style_of(*product),
+            );
         }
     }
 
     fn cost(&self) -> Text {
         let Some(lookup) = self.lookup.filter(|lookup| lookup.comparisons() > 0) else {
             let lists = if self.settings.show == Show::Cells { CELLS } else { 1 };
-            return Text::name(&format!("{} in {}", count(PRODUCTS.len(), "product"), count(lists, "list"))).small();
+            return Text::name(&format!(
+                "{} in {}",
+                count(PRODUCTS.len(), "product"),
+                count(lists, "list")
+            ))
+            .small();
         };
         let (total, products) = (count(lookup.comparisons(), "comparison"), self.compared.len());
         match lookup.centres_compared() {

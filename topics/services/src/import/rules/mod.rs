@@ -15,10 +15,15 @@ const SHOWN_PATHS: usize = 4;
 /// These may stop a request or send it elsewhere.
 const NOT_RUN: [&str; 6] = ["if", "include", "deny", "auth_basic", "auth_request", "limit_except"];
 
-const TEST_SYNTAX: &str = "`nginx -t` tests the real files. While it fails, nginx would not come back from a restart.";
+const TEST_SYNTAX: &str =
+    "`nginx -t` tests the real files. While it fails, nginx would not come back from a restart.";
 
-pub const CHECKED: [&str; 4] =
-    ["syntax mistakes", "locations that lose their requests", "wrong paths to services or files", "redirect loops"];
+pub const CHECKED: [&str; 4] = [
+    "syntax mistakes",
+    "locations that lose their requests",
+    "wrong paths to services or files",
+    "redirect loops",
+];
 pub const RULES: &[Rule<Site>] = &[
     journeys,
     mistake,
@@ -58,13 +63,15 @@ pub const RULES: &[Rule<Site>] = &[
 
 /// Runs a rule for every location. The gravest finding speaks, and names the other locations.
 fn each(site: &Site, rule: fn(&Site, &Route) -> Option<Finding>) -> Option<Finding> {
-    let judged =
-        |route: &Route| Some((route.name(), rule(site, route)?.on(route.pass().map(|it| it.at)).on([route.at])));
+    let judged = |route: &Route| {
+        Some((route.name(), rule(site, route)?.on(route.pass().map(|it| it.at)).on([route.at])))
+    };
     let mut all = Vec::from_iter(site.routes.iter().filter_map(judged));
     let gravest = (0..all.len()).min_by_key(|index| all[*index].1.rank)?;
     let (_, mut finding) = all.remove(gravest);
     if !all.is_empty() {
-        finding.reason += &format!(" See also {}.", listed(all.iter().map(|(name, _)| name.as_str())));
+        finding.reason +=
+            &format!(" See also {}.", listed(all.iter().map(|(name, _)| name.as_str())));
     }
     finding.evidence.extend(all.into_iter().flat_map(|(_, other)| other.evidence));
     Some(finding)
@@ -88,16 +95,29 @@ fn mistake(site: &Site) -> Option<Finding> {
 
 fn missing_semicolon(site: &Site) -> Option<Finding> {
     let runs_on = |it: &&Directive| {
-        let is_name =
-            |word: &str| ["root", "alias", "index", "return", "listen"].contains(&word) || word.starts_with("proxy_");
-        let is_unended = it.lacks_semicolon && (is_name(it.word(0)) || it.word(0).trim_matches('_').contains('_'));
-        is_unended || it.words.iter().zip(&it.spans).any(|(word, at)| at.line > it.at.line && is_name(word))
+        let is_name = |word: &str| {
+            ["root", "alias", "index", "return", "listen"].contains(&word)
+                || word.starts_with("proxy_")
+        };
+        let is_unended = it.lacks_semicolon
+            && (is_name(it.word(0)) || it.word(0).trim_matches('_').contains('_'));
+        is_unended
+            || it
+                .words
+                .iter()
+                .zip(&it.spans)
+                .any(|(word, at)| at.line > it.at.line && is_name(word))
     };
-    let blocks =
-        site.blocks.iter().filter(|block| block.is_closed && matches!(block.opening.word(0), "server" | "location"));
-    let cells = Vec::from_iter(blocks.flat_map(|block| &block.directives).filter(runs_on).map(|it| it.at));
-    let line =
-        cells.iter().map(|at| at.line).find(|line| site.mistake.as_ref().is_none_or(|it| it.0 != u64::from(*line)))?;
+    let blocks = site
+        .blocks
+        .iter()
+        .filter(|block| block.is_closed && matches!(block.opening.word(0), "server" | "location"));
+    let cells =
+        Vec::from_iter(blocks.flat_map(|block| &block.directives).filter(runs_on).map(|it| it.at));
+    let line = cells
+        .iter()
+        .map(|at| at.line)
+        .find(|line| site.mistake.as_ref().is_none_or(|it| it.0 != u64::from(*line)))?;
     let finding = Finding::fault(format!("A semicolon is missing in line {line}."));
     Some(
         finding
@@ -115,11 +135,16 @@ fn unread(site: &Site) -> Option<Finding> {
 
 fn journeys(site: &Site) -> Option<Finding> {
     let outer = || site.routes.iter().filter(|route| !site.is_a(route.parent, "location"));
-    let routes = outer().filter(|it| it.pass().is_some()).chain(outer().filter(|it| it.pass().is_none()));
-    let server = outer().map(|route| route.parent).max_by_key(|server| site.within(*server).count())?;
+    let routes =
+        outer().filter(|it| it.pass().is_some()).chain(outer().filter(|it| it.pass().is_none()));
+    let server =
+        outer().map(|route| route.parent).max_by_key(|server| site.within(*server).count())?;
     let asked = site.asked.iter().map(|path| (server, &path.value, path.at));
     let samples = routes.filter_map(|route| Some((route.parent, route.sample.as_ref()?, route.at)));
-    let told = asked.chain(samples).take(SHOWN_PATHS).map(|(server, path, at)| (journey::told(site, server, path), at));
+    let told = asked
+        .chain(samples)
+        .take(SHOWN_PATHS)
+        .map(|(server, path, at)| (journey::told(site, server, path), at));
     let (mut sentences, cells): (Vec<_>, Vec<_>) = told.unzip();
     sentences.dedup();
     let finding = Finding::note("This is where requests go.").because(sentences.join(" "));
@@ -128,10 +153,16 @@ fn journeys(site: &Site) -> Option<Finding> {
 
 fn not_run(site: &Site) -> Option<Finding> {
     let all = site.blocks.iter().flat_map(|block| block.directives.iter().chain([&block.opening]));
-    let names = listed(all.map(|it| it.word(0)).filter(|name| NOT_RUN.contains(name) || name.contains("_by_lua")));
-    let finding = Finding::limit("This does not replace nginx -t, and cannot see your files or services.");
+    let names = listed(
+        all.map(|it| it.word(0)).filter(|name| NOT_RUN.contains(name) || name.contains("_by_lua")),
+    );
+    let finding =
+        Finding::limit("This does not replace nginx -t, and cannot see your files or services.");
     if names.is_empty() {
         return Some(finding);
     }
-    Some(finding.because(format!("These directives are not run, and may change the result: {names}.")))
+    Some(
+        finding
+            .because(format!("These directives are not run, and may change the result: {names}.")),
+    )
 }

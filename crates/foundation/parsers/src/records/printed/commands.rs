@@ -1,4 +1,5 @@
-//! Commands that name a table before the key: YCSB's `READ usertable user7 [ … ]`, and `put 't', 'row', …` of HBase.
+//! Commands that name a table before the key: YCSB's `READ usertable user7 [ … ]`, and
+//! `put 't', 'row', …` of HBase.
 
 use crate::records::Operation;
 use crate::records::row::Texts;
@@ -41,7 +42,10 @@ impl Commands {
     pub fn line(&self, line: &str, take: &mut dyn FnMut(&Texts)) -> Result<(), String> {
         let Some(cells @ [name, table, _]) = command(line) else { return Ok(()) };
         if table != self.table {
-            return Err(format!("only the table “{}” is read, so this command is left out", shorten(&self.table)));
+            return Err(format!(
+                "only the table “{}” is read, so this command is left out",
+                shorten(&self.table)
+            ));
         } else if name.eq_ignore_ascii_case("scan") {
             return Err("a scan reads a range of keys, and is left out".into());
         }

@@ -45,9 +45,9 @@ pub struct Inserts {
 }
 
 fn begins(line: &str, starts: &[&str]) -> bool {
-    starts
-        .iter()
-        .any(|start| line.trim_ascii_start().get(..start.len()).is_some_and(|it| it.eq_ignore_ascii_case(start)))
+    starts.iter().any(|start| {
+        line.trim_ascii_start().get(..start.len()).is_some_and(|it| it.eq_ignore_ascii_case(start))
+    })
 }
 
 fn unquoted(name: &str) -> String {
@@ -75,13 +75,18 @@ fn table_of(head: &str) -> (String, &str) {
 fn declared_names(lines: &[&str], table: &str) -> Option<Vec<String>> {
     const CONSTRAINTS: [&str; 8] =
         ["primary ", "key ", "unique ", "constraint ", "foreign ", "index ", "check ", "fulltext "];
-    let start = lines.iter().position(|line| begins(line, &["create table "]) && table_of(line).0 == table)?;
+    let start = lines
+        .iter()
+        .position(|line| begins(line, &["create table "]) && table_of(line).0 == table)?;
     let statement = lines[start..lines.len().min(start + MOST_COLUMNS)].join(" ").replace('"', "`");
     let statement: String = statement.split('\'').step_by(2).collect();
     let mut tuple = Tuple::default();
     tuple.read(table_of(&statement).1, false)?;
-    let is_column = |it: &&str| !begins(it, &CONSTRAINTS) || begins(it, &["key text", "key varchar", "key int"]);
-    let names = tuple.cells.iter().filter(is_column).filter_map(|it| it.split_ascii_whitespace().next());
+    let is_column = |it: &&str| {
+        !begins(it, &CONSTRAINTS) || begins(it, &["key text", "key varchar", "key int"])
+    };
+    let names =
+        tuple.cells.iter().filter(is_column).filter_map(|it| it.split_ascii_whitespace().next());
     Some(names.map(unquoted).take(MOST_COLUMNS).collect())
 }
 
@@ -92,7 +97,8 @@ impl Tuple {
         while let Some(c) = rest.next() {
             if let Some((quote, string)) = self.quote.zip(self.strings.last_mut()) {
                 let after_quote = rest.as_str().strip_prefix(quote);
-                let escapes = c == '\\' && (is_mysql || after_quote.is_some_and(|it| !it.starts_with([',', ')'])));
+                let escapes = c == '\\'
+                    && (is_mysql || after_quote.is_some_and(|it| !it.starts_with([',', ')'])));
                 if escapes || c == quote && after_quote.is_some() {
                     string.extend(rest.next().map(|it| if "nrt".contains(it) { ' ' } else { it }));
                 } else if c == quote {
@@ -111,8 +117,8 @@ impl Tuple {
                     return Some(rest.as_str());
                 }
             } else {
-                self.depth =
-                    (self.depth + usize::from("([{".contains(c))).saturating_sub(usize::from(")]}".contains(c)));
+                self.depth = (self.depth + usize::from("([{".contains(c)))
+                    .saturating_sub(usize::from(")]}".contains(c)));
                 self.bare.push(c);
             }
         }
@@ -136,26 +142,38 @@ impl Inserts {
             _ = trial.line(line, &mut |_| has_rows = true);
         }
         let Inserts { table, names, .. } = has_rows.then_some(trial)?;
-        let names = if names.is_empty() { declared_names(lines, &table).unwrap_or_default() } else { names };
+        let names = if names.is_empty() {
+            declared_names(lines, &table).unwrap_or_default()
+        } else {
+            names
+        };
         Some(Inserts { names, table, ..Inserts::default() })
     }
 
     fn begin(&mut self, head: &str) -> Result<(), String> {
         let (target, list) = table_of(head);
         let list = list.split(')').next().unwrap_or_default();
-        let names: Vec<String> = list.split_terminator(',').map(unquoted).take(MOST_COLUMNS).collect();
+        let names: Vec<String> =
+            list.split_terminator(',').map(unquoted).take(MOST_COLUMNS).collect();
         if self.table.is_empty() {
             (self.table, self.names) = (target.clone(), names.clone());
         }
         self.order.clear();
         if !names.is_empty() && names != self.names {
-            self.order.extend(self.names.iter().map(|name| names.iter().position(|it| it.eq_ignore_ascii_case(name))));
+            self.order.extend(
+                self.names
+                    .iter()
+                    .map(|name| names.iter().position(|it| it.eq_ignore_ascii_case(name))),
+            );
         }
         (self.target, self.is_mysql) = (target, head.contains('`'));
         if self.is_first_table() {
             return Ok(());
         }
-        Err(format!("only the table “{}” is read, so these rows are left out", shorten(&self.table)))
+        Err(format!(
+            "only the table “{}” is read, so these rows are left out",
+            shorten(&self.table)
+        ))
     }
 
     fn is_first_table(&self) -> bool {
@@ -166,7 +184,13 @@ impl Inserts {
         if self.is_first_table() && self.order.is_empty() {
             take(cells);
         } else if self.is_first_table() {
-            take(&self.order.iter().map(|at| at.and_then(|at| cells.get(at)).unwrap_or_default()).collect());
+            take(
+                &self
+                    .order
+                    .iter()
+                    .map(|at| at.and_then(|at| cells.get(at)).unwrap_or_default())
+                    .collect(),
+            );
         }
     }
 
@@ -177,7 +201,8 @@ impl Inserts {
     pub fn line(&mut self, line: &str, take: &mut dyn FnMut(&Texts)) -> Result<(), String> {
         let (mut rest, mut result) = (line, Ok(()));
         if matches!(self.stage, Stage::Row(_) | Stage::Head(_)) && begins(line, &["insert into "]) {
-            (self.stage, result) = (Stage::Outside, Err("the statement above this line is cut off".into()));
+            (self.stage, result) =
+                (Stage::Outside, Err("the statement above this line is cut off".into()));
         }
         while !rest.is_empty() {
             let after_statement = move || rest.split_once(';').map_or("", |it| it.1);
@@ -190,7 +215,10 @@ impl Inserts {
                     None => (Stage::Outside, ""),
                 },
                 Stage::Outside if begins(rest, &STARTS) => (Stage::Head(String::new()), rest),
-                Stage::Outside if begins(rest, &CHANGES) || begins(rest, &["("]) && !self.target.is_empty() => {
+                Stage::Outside
+                    if begins(rest, &CHANGES)
+                        || begins(rest, &["("]) && !self.target.is_empty() =>
+                {
                     return Err("this line is not part of an INSERT, and is left out".into());
                 }
                 Stage::Outside => (Stage::Outside, after_statement()),
@@ -206,9 +234,9 @@ impl Inserts {
                 },
                 Stage::BetweenRows => match rest.trim_start_matches([',', ' ', '\t']) {
                     next if next.is_empty() || next.starts_with("--") => (Stage::BetweenRows, ""),
-                    next => {
-                        next.strip_prefix('(').map_or((Stage::Outside, next), |it| (Stage::Row(Tuple::default()), it))
-                    }
+                    next => next
+                        .strip_prefix('(')
+                        .map_or((Stage::Outside, next), |it| (Stage::Row(Tuple::default()), it)),
                 },
                 Stage::Row(mut tuple) => match tuple.read(rest, self.is_mysql) {
                     Some(after) => {

@@ -41,7 +41,8 @@ fn is_longitude(line: &str) -> bool {
 
 /// What follows the key in a `GEOADD`.
 fn added(line: &str) -> Option<&str> {
-    let (_, arguments) = line.trim().split_once(' ').filter(|it| it.0.eq_ignore_ascii_case("geoadd"))?;
+    let (_, arguments) =
+        line.trim().split_once(' ').filter(|it| it.0.eq_ignore_ascii_case("geoadd"))?;
     Some(arguments.trim_start().split_once(' ')?.1)
 }
 
@@ -54,7 +55,8 @@ fn vector(line: &str) -> Option<(usize, std::str::SplitAsciiWhitespace<'_>)> {
 fn is_vector(lines: &[&str]) -> bool {
     let follow = |next: usize, line: &&str| {
         let (position, values) = vector(line)?;
-        let are_numbers = values.clone().all(|value| value == "NA" || sim::decimal::parse(value).is_some());
+        let are_numbers =
+            values.clone().all(|value| value == "NA" || sim::decimal::parse(value).is_some());
         (are_numbers && [1, next].contains(&position)).then(|| position + values.count())
     };
     lines.iter().try_fold(1, follow).is_some()
@@ -73,11 +75,15 @@ impl Listing {
         match lines[..] {
             [] => None,
             [first, ..] if added(first).is_some() => Some(Listing::GeoAdd),
-            [first, second, ..] if is_reply && is_cursor(first) && element(second).0 == 2 => Some(Listing::Scan),
-            _ if is_reply && lines.windows(2).any(is_position) => Some(Listing::Positions { longitude: None }),
-            [first, ..] if first.starts_with("array([") && !first.contains("[[") => {
-                array(first).any(|value| is_figure(value.trim_end_matches('.'))).then_some(Listing::Array)
+            [first, second, ..] if is_reply && is_cursor(first) && element(second).0 == 2 => {
+                Some(Listing::Scan)
             }
+            _ if is_reply && lines.windows(2).any(is_position) => {
+                Some(Listing::Positions { longitude: None })
+            }
+            [first, ..] if first.starts_with("array([") && !first.contains("[[") => array(first)
+                .any(|value| is_figure(value.trim_end_matches('.')))
+                .then_some(Listing::Array),
             _ => is_vector(&lines).then_some(Listing::Vector),
         }
     }
@@ -98,9 +104,13 @@ impl Listing {
             _ if is_remark(line) || line.starts_with("(integer) ") => {}
             Listing::Vector => vector(line).ok_or(OUTSIDE)?.1.for_each(|value| row(&[value])),
             Listing::Array => {
-                array(line).filter(|value| *value != "...").for_each(|value| row(&[value.trim_end_matches('.')]));
+                array(line)
+                    .filter(|value| *value != "...")
+                    .for_each(|value| row(&[value.trim_end_matches('.')]));
                 if line.contains("...") {
-                    return Err("NumPy has left out values here; print them all with tolist()".into());
+                    return Err(
+                        "NumPy has left out values here; print them all with tolist()".into()
+                    );
                 }
             }
             Listing::GeoAdd => {

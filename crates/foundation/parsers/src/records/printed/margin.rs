@@ -47,20 +47,25 @@ pub fn is_rule(line: &str) -> bool {
     line.chars().all(|c| "+-|=: \t".contains(c) || is_box(c)) && (line.len() > 2 || line == "--")
 }
 
-/// The number in `(3 rows)`, `3 rows in set` or `[3 rows x 2 columns]`, but not in `3 rows of seats`.
+/// The number in `(3 rows)`, `3 rows in set` or `[3 rows x 2 columns]`, but not in
+/// `3 rows of seats`.
 pub fn row_count(line: &str) -> Option<usize> {
-    const SEQUELS: [&str; 8] = ["in", "x", "×", "selected", "affected", "returned", "retrieved", "fetched"];
+    const SEQUELS: [&str; 8] =
+        ["in", "x", "×", "selected", "affected", "returned", "retrieved", "fetched"];
     let mut words = line.trim_matches(['(', '[', '│', ' ']).split_ascii_whitespace();
     let count = words.next()?.parse().ok()?;
     let noun = words.next()?.trim_end_matches([')', '.']);
-    let is_sequel =
-        |word: &str| !word.starts_with(char::is_alphabetic) || SEQUELS.contains(&word.trim_end_matches([')', '.']));
+    let is_sequel = |word: &str| {
+        !word.starts_with(char::is_alphabetic)
+            || SEQUELS.contains(&word.trim_end_matches([')', '.']))
+    };
     (ROWS.contains(&noun) && words.next().is_none_or(is_sequel)).then_some(count)
 }
 
 /// Whether a line ends a result: a count of rows, or the type of a series of pandas.
 pub fn is_footer(line: &str) -> bool {
-    let is_series = ["Name: ", "Length: ", "Freq: ", "dtype: "].iter().any(|start| line.starts_with(start));
+    let is_series =
+        ["Name: ", "Length: ", "Freq: ", "dtype: "].iter().any(|start| line.starts_with(start));
     row_count(line).is_some() || is_series && line.contains("dtype: ")
 }
 
@@ -72,7 +77,9 @@ pub fn is_margin(line: &str) -> bool {
 /// Whether a line is a client's remark or its prompt, such as `shop=#` or `MariaDB [shop]>`.
 pub fn is_remark(line: &str) -> bool {
     let first = line.trim_start_matches("MariaDB ").split(' ').next().unwrap_or_default();
-    let is_prompt = first.ends_with("=#") || first.ends_with("-#") || first.ends_with('>') && !first.contains('<');
+    let is_prompt = first.ends_with("=#")
+        || first.ends_with("-#")
+        || first.ends_with('>') && !first.contains('<');
     is_prompt
         || is_partial(line)
         || line.ends_with(" rows were selected.")
@@ -81,7 +88,9 @@ pub fn is_remark(line: &str) -> bool {
 
 /// Whether a line says that only the first rows are shown, as Spark, ClickHouse and R do.
 pub fn is_partial(line: &str) -> bool {
-    ["only showing top ", "Showed first "].iter().any(|start| line.trim_ascii_start().starts_with(start))
+    ["only showing top ", "Showed first "]
+        .iter()
+        .any(|start| line.trim_ascii_start().starts_with(start))
         || line.starts_with("# ") && line.contains(" more row")
 }
 

@@ -1,4 +1,5 @@
-//! Tables as databases and data frames print them. Their form shows which line has the names, so no name need be known.
+//! Tables as databases and data frames print them. Their form shows which line has the names, so no
+//! name need be known.
 
 mod commands;
 mod expanded;
@@ -49,7 +50,9 @@ impl Printed {
             Printed::Expanded(expanded) => expanded.names.clone(),
             Printed::Inserts(inserts) => inserts.names.clone(),
             Printed::Commands(_) => commands::NAMES.map(String::from).into(),
-            Printed::Listing(listing) => listing.names().iter().copied().map(String::from).collect(),
+            Printed::Listing(listing) => {
+                listing.names().iter().copied().map(String::from).collect()
+            }
             Printed::Wal => wal::NAMES.map(String::from).into(),
         }
     }

@@ -1,4 +1,5 @@
-//! RocksDB's `ldb dump_wal`, which prints a batch on each line: `7,2,30,210,DELETE(0) : 0x6B31 PUT(0) : 0x6B34 : 0x76`.
+//! RocksDB's `ldb dump_wal`, which prints a batch on each line: `7,2,30,210,DELETE(0) : 0x6B31
+//! PUT(0) : 0x6B34 : 0x76`.
 
 use crate::records::row::Texts;
 
@@ -6,8 +7,11 @@ pub const NAMES: [&str; 2] = ["operation", "key"];
 
 /// The operations of a batch, each with its key.
 fn batch(line: &str) -> Vec<[&str; 2]> {
-    let words = Vec::from_iter(line.splitn(5, ',').nth(4).unwrap_or_default().split_ascii_whitespace());
-    let operations = words.windows(3).filter(|it| !it[0].starts_with("0x") && it[1] == ":" && it[2].starts_with("0x"));
+    let words =
+        Vec::from_iter(line.splitn(5, ',').nth(4).unwrap_or_default().split_ascii_whitespace());
+    let operations = words
+        .windows(3)
+        .filter(|it| !it[0].starts_with("0x") && it[1] == ":" && it[2].starts_with("0x"));
     operations.map(|it| [it[0].split('(').next().unwrap_or_default(), it[2]]).collect()
 }
 
@@ -25,5 +29,9 @@ pub fn line(line: &str, take: &mut dyn FnMut(&Texts)) -> Result<(), String> {
             _ => is_whole = false,
         }
     }
-    if is_whole { Ok(()) } else { Err("only writes and deletes of single keys are read from this batch".into()) }
+    if is_whole {
+        Ok(())
+    } else {
+        Err("only writes and deletes of single keys are read from this batch".into())
+    }
 }

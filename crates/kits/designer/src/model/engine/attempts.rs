@@ -1,4 +1,5 @@
-//! One attempt to call another part: it is sent, and is answered, fails or times out. A failed one may be repeated.
+//! One attempt to call another part: it is sent, and is answered, fails or times out. A failed one
+//! may be repeated.
 
 use super::calls::{Answer, Call, Caller, Origin};
 use super::holding::StockId;
@@ -29,7 +30,8 @@ pub struct Attempt {
 }
 
 impl Attempt {
-    /// Whether it waits without having reached a machine: for a connection, or in a network that is cut.
+    /// Whether it waits without having reached a machine: for a connection, or in a network that is
+    /// cut.
     pub fn is_stalled(&self) -> bool {
         self.number != 0 && self.called.is_none()
     }
@@ -46,7 +48,8 @@ impl State {
         let caller = Caller { call: id, attempt: self.attempts };
         let call = &mut self.calls[id as usize];
         let span = self.tracing.begin(call.span, to.part, to.machine, now);
-        call.attempt = Attempt { number: caller.attempt, to, span, is_chosen_by_load, ..Attempt::default() };
+        call.attempt =
+            Attempt { number: caller.attempt, to, span, is_chosen_by_load, ..Attempt::default() };
         call.sent = now;
         let (from, timeout) = (call.part, plan.parts[call.part].timeout);
         if let Some(breaker) = &mut self.breakers[to.wire] {
@@ -66,7 +69,8 @@ impl State {
 
     /// An attempt goes over the network.
     pub(super) fn dispatch(&mut self, plan: &Plan, caller: Caller) {
-        let Call { part, machine, request, distance, attempt, .. } = self.calls[caller.call as usize];
+        let Call { part, machine, request, distance, attempt, .. } =
+            self.calls[caller.call as usize];
         let to = attempt.to;
         self.tally.count_call(plan, to.wire, &request);
         let regions = (plan.parts[part].regions[machine], plan.parts[to.part].regions[to.machine]);
@@ -85,8 +89,10 @@ impl State {
             return self.fail(plan, caller, if is_down { Ending::Down } else { Ending::Full });
         }
         let way = if plan.parts[to.part].kind == Kind::Cdn { 0 } else { distance };
-        let mut call = Call::new(Origin::Caller { caller, wire: to.wire }, request, to.part, self.now);
-        (call.machine, call.span, call.is_chosen_by_load) = (to.machine, attempt.span, attempt.is_chosen_by_load);
+        let mut call =
+            Call::new(Origin::Caller { caller, wire: to.wire }, request, to.part, self.now);
+        (call.machine, call.span, call.is_chosen_by_load) =
+            (to.machine, attempt.span, attempt.is_chosen_by_load);
         call.distance = distance - way;
         // The time on the network must not keep a thread busy.
         let is_delayed = plan.parts[to.part].threads > 0 && way + between_regions > 0;
@@ -114,7 +120,8 @@ impl State {
         self.give_back(attempt.connection);
         self.tracing.end(attempt.span, self.now, ending);
         if ending != Ending::BreakerOpen {
-            self.tally.second.wires[attempt.to.wire].failed += plan.scale * u64::from(ending.is_failure());
+            self.tally.second.wires[attempt.to.wire].failed +=
+                plan.scale * u64::from(ending.is_failure());
             if let Some(breaker) = &mut self.breakers[attempt.to.wire] {
                 breaker.end(self.now / MS, attempt.is_trial, ending.is_failure());
             }
@@ -124,7 +131,8 @@ impl State {
         }
         let call = &mut self.calls[id as usize];
         let own = &plan.parts[call.part];
-        let is_aside = matches!(plan.steps(call.part, &call.request).get(call.step), Some(Step::Aside(_)));
+        let is_aside =
+            matches!(plan.steps(call.part, &call.request).get(call.step), Some(Step::Aside(_)));
         if is_aside && matches!(ending, Ending::Hit | Ending::Stale) {
             call.answer = answer;
             return self.succeed(plan, id);
@@ -158,9 +166,11 @@ impl State {
                     last = &self.calls[called as usize];
                 }
                 let node = &mut self.nodes[last.part];
-                let lacks_connection =
-                    last.attempt.number != 0 && last.attempt.connection.is_none() && plan.parts[last.part].pool > 0;
-                *(if lacks_connection { &mut node.unconnected } else { &mut node.late }) += plan.scale;
+                let lacks_connection = last.attempt.number != 0
+                    && last.attempt.connection.is_none()
+                    && plan.parts[last.part].pool > 0;
+                *(if lacks_connection { &mut node.unconnected } else { &mut node.late }) +=
+                    plan.scale;
                 self.fail(plan, caller, Ending::TimedOut);
             }
             self.nodes[part].deadlines.pop_front();

@@ -23,15 +23,18 @@ pub struct Finding {
 /// By how much the backlog of the queues before these workers has grown.
 fn growth(plan: &Plan, workers: usize, second: &Second, before: Option<&Second>) -> u64 {
     let queues = plan.design.wires.iter().filter(|wire| wire.to == workers).map(|wire| wire.from);
-    let grown =
-        |queue: usize| second.parts[queue].waiting.saturating_sub(before.map_or(0, |it| it.parts[queue].waiting));
+    let grown = |queue: usize| {
+        second.parts[queue].waiting.saturating_sub(before.map_or(0, |it| it.parts[queue].waiting))
+    };
     queues.map(|queue| grown(queue) + second.parts[queue].refused).sum()
 }
 
-/// The part behind these workers that is full or refuses their calls, so that more workers would not help.
+/// The part behind these workers that is full or refuses their calls, so that more workers would
+/// not help.
 fn holds_up(plan: &Plan, workers: usize, second: &Second) -> Option<usize> {
     let behind = sense::members(sense::reach(&plan.design, workers, &|wire| wire.writes));
-    let called = behind.filter(|part| plan.parts[*part].kind != Kind::Workers && !plan.parts[*part].is_aside);
+    let called = behind
+        .filter(|part| plan.parts[*part].kind != Kind::Workers && !plan.parts[*part].is_aside);
     let is_full = |part: &usize| {
         let figures = &second.parts[*part];
         figures.busiest >= NEARLY_FULL || figures.refused * 20 > figures.calls
@@ -42,10 +45,17 @@ fn holds_up(plan: &Plan, workers: usize, second: &Second) -> Option<usize> {
 /// A caller whose circuit breaker keeps calls from this part.
 fn cuts_off(plan: &Plan, part: usize, second: &Second) -> Option<usize> {
     let mut wires = plan.design.wires.iter().zip(&second.wires);
-    wires.find(|(wire, figures)| wire.to == part && figures.is_breaker_open).map(|(wire, _)| wire.from)
+    wires
+        .find(|(wire, figures)| wire.to == part && figures.is_breaker_open)
+        .map(|(wire, _)| wire.from)
 }
 
-pub fn find(plan: &Plan, nodes: &[Node], second: &Second, before: Option<&Second>) -> Option<Finding> {
+pub fn find(
+    plan: &Plan,
+    nodes: &[Node],
+    second: &Second,
+    before: Option<&Second>,
+) -> Option<Finding> {
     let gravity = |part: usize| {
         let (own, node, figures) = (&plan.parts[part], &nodes[part], &second.parts[part]);
         let is_workers = own.kind == Kind::Workers;
@@ -65,7 +75,10 @@ pub fn find(plan: &Plan, nodes: &[Node], second: &Second, before: Option<&Second
             (Matter::Overloaded, figures.busiest)
         } else if node.unconnected > 0 {
             (Matter::OutOfConnections, node.unconnected)
-        } else if is_workers && cannot_keep_up && growth(plan, part, second, before) > figures.calls / 50 {
+        } else if is_workers
+            && cannot_keep_up
+            && growth(plan, part, second, before) > figures.calls / 50
+        {
             (Matter::PilingUp, growth(plan, part, second, before))
         } else if node.late > 0 {
             (Matter::Late, node.late)
@@ -85,16 +98,24 @@ pub fn find(plan: &Plan, nodes: &[Node], second: &Second, before: Option<&Second
         }
     };
     let parts = (0..nodes.len()).filter(|part| plan.parts[*part].kind != Kind::Clients);
-    let (gravity, part) = parts.map(|part| (gravity(part), part)).max().filter(|worst| worst.0 != (Matter::Busy, 0))?;
+    let (gravity, part) = parts
+        .map(|part| (gravity(part), part))
+        .max()
+        .filter(|worst| worst.0 != (Matter::Busy, 0))?;
     let is_held_up = gravity.0 == Matter::PilingUp && nodes[part].running() > 0;
     let caller = &plan.design.parts[part].name;
     let holder = nodes[part].held_by.filter(|_| gravity.0 == Matter::OutOfThreads);
-    let part = is_held_up.then(|| holds_up(plan, part, second)).flatten().or(holder).unwrap_or(part);
+    let part =
+        is_held_up.then(|| holds_up(plan, part, second)).flatten().or(holder).unwrap_or(part);
     let (name, figures) = (&plan.design.parts[part].name, &second.parts[part]);
     let count = Unit::Count.show(gravity.1);
     let sentence = match gravity.0 {
-        Matter::Down if nodes[part].running() == 0 => format!("“{name}” is down: {count} calls a second fail there."),
-        Matter::Down => format!("{count} calls a second go to a crashed machine of “{name}”, and fail."),
+        Matter::Down if nodes[part].running() == 0 => {
+            format!("“{name}” is down: {count} calls a second fail there.")
+        }
+        Matter::Down => {
+            format!("{count} calls a second go to a crashed machine of “{name}”, and fail.")
+        }
         Matter::PilingUp if nodes[part].running() == 0 => {
             format!("“{name}” is down: {count} messages a second pile up.")
         }
@@ -102,25 +123,48 @@ pub fn find(plan: &Plan, nodes: &[Node], second: &Second, before: Option<&Second
             format!("“{name}” takes no more from the workers: {count} messages a second pile up.")
         }
         Matter::CutOff => {
-            let caller = cuts_off(plan, part, second).map_or("", |caller| &plan.design.parts[caller].name);
-            format!("The circuit breaker of “{caller}” is open: its calls to “{name}” fail at once.")
+            let caller =
+                cuts_off(plan, part, second).map_or("", |caller| &plan.design.parts[caller].name);
+            format!(
+                "The circuit breaker of “{caller}” is open: its calls to “{name}” fail at once."
+            )
         }
         Matter::PilingUp => {
-            format!("“{name}” cannot keep up: {count} more messages arrive each second than it handles.")
+            format!(
+                "“{name}” cannot keep up: {count} more messages arrive each second than it \
+                 handles."
+            )
         }
-        Matter::Unreachable => format!("“{name}” is out of reach: {count} calls a second get no response."),
+        Matter::Unreachable => {
+            format!("“{name}” is out of reach: {count} calls a second get no response.")
+        }
         Matter::Contended if gravity.1 > 0 => {
-            format!("{count} writes a second fail in “{name}”, because another has changed their row.")
+            format!(
+                "{count} writes a second fail in “{name}”, because another has changed their row."
+            )
         }
-        Matter::Contended => format!("Writes wait for the same rows of “{name}”, and keep its slots taken."),
+        Matter::Contended => {
+            format!("Writes wait for the same rows of “{name}”, and keep its slots taken.")
+        }
         Matter::OutOfThreads => {
-            format!("“{name}” is the bottleneck: “{caller}” has run out of threads, waiting for it.")
+            format!(
+                "“{name}” is the bottleneck: “{caller}” has run out of threads, waiting for it."
+            )
         }
-        Matter::OutOfConnections => format!("{count} calls a second find no free connection in “{name}”."),
-        Matter::CatchingUp => format!("“{name}” is catching up: {count} requests still wait there."),
-        Matter::Late => format!("“{name}” answers too late: each second, {count} of its calls time out."),
+        Matter::OutOfConnections => {
+            format!("{count} calls a second find no free connection in “{name}”.")
+        }
+        Matter::CatchingUp => {
+            format!("“{name}” is catching up: {count} requests still wait there.")
+        }
+        Matter::Late => {
+            format!("“{name}” answers too late: each second, {count} of its calls time out.")
+        }
         Matter::Limiting => {
-            format!("“{name}” refuses {} a second.", explainer::words::count(gravity.1 as usize, "request"))
+            format!(
+                "“{name}” refuses {} a second.",
+                explainer::words::count(gravity.1 as usize, "request")
+            )
         }
         Matter::Overloaded | Matter::NearlyFull | Matter::Busy => {
             load_sentence(plan, &nodes[part], part, second, gravity.0)
@@ -128,18 +172,27 @@ pub fn find(plan: &Plan, nodes: &[Node], second: &Second, before: Option<&Second
     };
     let is_trouble = gravity.0 != Matter::Busy;
     Some(Finding {
-        bottleneck: Bottleneck { part, load: figures.busiest, matter: gravity.0, is_trouble, sentence },
+        bottleneck: Bottleneck {
+            part,
+            load: figures.busiest,
+            matter: gravity.0,
+            is_trouble,
+            sentence,
+        },
         gravity,
     })
 }
 
 fn load_sentence(plan: &Plan, node: &Node, part: usize, second: &Second, matter: Matter) -> String {
     let (name, figures) = (&plan.design.parts[part].name, &second.parts[part]);
-    let percent = |load: u64| format!("{}%", Unit::Count.show((load + WHOLE / 200) / (WHOLE / 100)));
+    let percent =
+        |load: u64| format!("{}%", Unit::Count.show((load + WHOLE / 200) / (WHOLE / 100)));
     let verdict = if matter == Matter::Busy { "the busiest part" } else { "the bottleneck" };
     let is_one_machine = matter != Matter::Busy && figures.load < NEARLY_FULL;
-    let is_uneven = figures.busiest * 4 > figures.load * 5 && plan.parts[part].kind != Kind::Workers;
-    let (megabits, bandwidth) = (figures.bytes / 125_000, plan.parts[part].bandwidth * node.running());
+    let is_uneven =
+        figures.busiest * 4 > figures.load * 5 && plan.parts[part].kind != Kind::Workers;
+    let (megabits, bandwidth) =
+        (figures.bytes / 125_000, plan.parts[part].bandwidth * node.running());
     let load = if bandwidth > 0 && share(megabits, bandwidth) >= NEARLY_FULL {
         format!(
             "it has to move {}, and its network carries {}",
@@ -147,15 +200,22 @@ fn load_sentence(plan: &Plan, node: &Node, part: usize, second: &Second, matter:
             Unit::Bandwidth.show(bandwidth)
         )
     } else if is_one_machine || is_uneven {
-        let machine = node.machines.iter().position(|machine| machine.load == figures.busiest).unwrap_or(0);
+        let machine =
+            node.machines.iter().position(|machine| machine.load == figures.busiest).unwrap_or(0);
         let (busiest, mean) = (percent(figures.busiest), percent(figures.load));
-        format!("its machine {} gets {busiest} of its capacity, while the average is {mean}", machine + 1)
+        format!(
+            "its machine {} gets {busiest} of its capacity, while the average is {mean}",
+            machine + 1
+        )
     } else {
         format!("it gets {} of its capacity", percent(figures.load))
     };
     let retries: u64 = second.parts.iter().map(|part| part.retries).sum();
     let is_storm = matter == Matter::Overloaded && retries * 5 > figures.calls;
-    let storm =
-        if is_storm { format!(" Callers retry {} times a second.", Unit::Count.show(retries)) } else { String::new() };
+    let storm = if is_storm {
+        format!(" Callers retry {} times a second.", Unit::Count.show(retries))
+    } else {
+        String::new()
+    };
     format!("“{name}” is {verdict}: {load}.{storm}")
 }

@@ -1,4 +1,5 @@
-//! The life of a call: it arrives at a machine, is worked on, calls other parts step by step, and answers.
+//! The life of a call: it arrives at a machine, is worked on, calls other parts step by step, and
+//! answers.
 
 use super::State;
 use super::attempts::Attempt;
@@ -155,13 +156,17 @@ impl State {
     pub(super) fn ages_of_requests(&self) -> impl Iterator<Item = Micros> {
         let mut is_open = vec![true; self.calls.len()];
         self.free_calls.iter().for_each(|id| is_open[*id as usize] = false);
-        let open = self.calls.iter().zip(is_open).filter_map(|(call, is_open)| is_open.then_some(call));
+        let open =
+            self.calls.iter().zip(is_open).filter_map(|(call, is_open)| is_open.then_some(call));
         open.filter(|call| matches!(call.origin, Origin::Client)).map(|call| self.now - call.began)
     }
 
     pub(super) fn has_crashed(&self, id: u32) -> bool {
         let call = &self.calls[id as usize];
-        self.nodes[call.part].machines.get(call.machine).is_some_and(|machine| machine.life != call.life)
+        self.nodes[call.part]
+            .machines
+            .get(call.machine)
+            .is_some_and(|machine| machine.life != call.life)
     }
 
     /// Makes the call's next step, or answers if there is none.
@@ -194,7 +199,11 @@ impl State {
     pub(super) fn finish_step(&mut self, plan: &Plan, id: u32) {
         let call = &mut self.calls[id as usize];
         (call.step, call.retries) = (call.step + 1, 0);
-        if let Origin::Branch(_) = call.origin { self.end(plan, id, Ending::Done) } else { self.proceed(plan, id) }
+        if let Origin::Branch(_) = call.origin {
+            self.end(plan, id, Ending::Done)
+        } else {
+            self.proceed(plan, id)
+        }
     }
 
     fn finish_branch(&mut self, plan: &Plan, id: u32, answer: Answer, ending: Ending) {
@@ -218,7 +227,10 @@ impl State {
     fn check_write(&mut self, plan: &Plan, call: &Call) -> Result<(), Ending> {
         let (node, figures) = (&mut self.nodes[call.part], &mut self.tally.second.figures);
         if let Some(data) = &node.data {
-            if data.awaited(call.machine, &node.machines).any(|replica| node.machines[replica].parted_at.is_some()) {
+            if data
+                .awaited(call.machine, &node.machines)
+                .any(|replica| node.machines[replica].parted_at.is_some())
+            {
                 return Err(Ending::Unreachable);
             }
             if call.work.overlaps && data.guard == Guard::Version {
@@ -231,7 +243,9 @@ impl State {
         let (done, version) = (&mut self.written[wire], call.request.version);
         let (word, bit) = ((version / u64::BITS) as usize, 1 << (version % u64::BITS));
         done.resize(done.len().max(word + 1), 0);
-        if done[word] & bit != 0 && plan.design.parts[call.part].chosen::<Idempotent>() == Idempotent::Off {
+        if done[word] & bit != 0
+            && plan.design.parts[call.part].chosen::<Idempotent>() == Idempotent::Off
+        {
             figures.duplicates += plan.scale;
         }
         done[word] |= bit;
@@ -251,7 +265,8 @@ impl State {
         {
             return self.refuse(plan, id, ending);
         }
-        let (own, node, figures) = (&plan.parts[part], &mut self.nodes[part], &mut self.tally.second.parts[part]);
+        let (own, node, figures) =
+            (&plan.parts[part], &mut self.nodes[part], &mut self.tally.second.parts[part]);
         let answer = &mut self.calls[id as usize].answer;
         answer.is_kept = own.kind.keeps_writes() || own.kind == Kind::Queue;
         if let Some((rule, limiter)) = &mut node.limiter {
@@ -266,7 +281,12 @@ impl State {
                 let behind = data.behind(now, call.machine, &node.machines[call.machine]);
                 let version = data.read(plan, now, request.record, behind);
                 answer.behind = Some(behind);
-                return self.answer_read(plan, id, Value { source: Some(part as u8), version }, Ending::Done);
+                return self.answer_read(
+                    plan,
+                    id,
+                    Value { source: Some(part as u8), version },
+                    Ending::Done,
+                );
             }
         } else if let Some(copies) = node.copies.as_mut().filter(|_| request.op == Op::Read) {
             if let Some(value) = copies.read(plan, now, &request, &mut self.random) {
@@ -306,7 +326,9 @@ impl State {
             }
             _ => {}
         }
-        for passed in plan.steps(part, &request).iter().take(step).filter(|_| request.op == Op::Read) {
+        for passed in
+            plan.steps(part, &request).iter().take(step).filter(|_| request.op == Op::Read)
+        {
             let Step::Aside(wire) = passed else { break };
             self.fill(plan, plan.design.wires[*wire].to, id);
         }

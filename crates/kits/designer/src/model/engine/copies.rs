@@ -55,9 +55,14 @@ impl Copies {
                 && sense::reach(design, from, &|wire| wire.is_taken_by(from, op)) >> index & 1 == 1
         };
         let rate = |from: &usize| design.parts[*from].get(Key::Rate);
-        let clients = (0..design.parts.len()).filter(|from| reaches(*from, Op::Read)).max_by_key(rate);
-        let caller = design.wires.iter().find(|wire| wire.to == index && wire.reads && plan.parts[index].is_aside);
-        let behind = sense::reach(design, caller.map_or(index, |wire| wire.from), &|wire| wire.reads);
+        let clients =
+            (0..design.parts.len()).filter(|from| reaches(*from, Op::Read)).max_by_key(rate);
+        let caller = design
+            .wires
+            .iter()
+            .find(|wire| wire.to == index && wire.reads && plan.parts[index].is_aside);
+        let behind =
+            sense::reach(design, caller.map_or(index, |wire| wire.from), &|wire| wire.reads);
         let on_write = if part.kind == Kind::Cdn { OnWrite::Keep } else { part.chosen() };
         let deleters = clients.filter(|from| {
             on_write == OnWrite::Delete
@@ -65,8 +70,10 @@ impl Copies {
                 && reaches(*from, Op::Write)
         });
         let size = part.get(Key::Size) * part.machines();
-        let width = (plan.scale.min(size / FEWEST_ENTRIES) as u32).max(plan.keys.div_ceil(plan.most_records));
-        let entries = ((size + u64::from(width / 2)) / u64::from(width)).min(2 * u64::from(plan.keys.div_ceil(width)));
+        let width = (plan.scale.min(size / FEWEST_ENTRIES) as u32)
+            .max(plan.keys.div_ceil(plan.most_records));
+        let entries = ((size + u64::from(width / 2)) / u64::from(width))
+            .min(2 * u64::from(plan.keys.div_ceil(width)));
         let mut copies = Copies {
             room: Cache::new(part.chosen(), entries, plan.seed),
             width,
@@ -74,7 +81,9 @@ impl Copies {
             ttl: part.get(Key::Ttl),
             on_write,
             clients,
-            origin: sense::members(behind).find(|it| has_versions(design.parts[*it].kind)).map(|it| it as u8),
+            origin: sense::members(behind)
+                .find(|it| has_versions(design.parts[*it].kind))
+                .map(|it| it as u8),
             deleted: deleters.map_or(0, |from| design.parts[from].get(Key::Writes)),
         };
         copies.warm(plan);
@@ -83,8 +92,11 @@ impl Copies {
 
     /// Fills the room with the most popular keys, and lets reads replace them as the policy will.
     fn warm(&mut self, plan: &Plan) {
-        let Some(clients) = self.clients.and_then(|part| plan.parts[part].clients.as_ref()) else { return };
-        let (room, all) = (self.room.capacity(), u64::from(clients.popularity.keys().div_ceil(self.width)));
+        let Some(clients) = self.clients.and_then(|part| plan.parts[part].clients.as_ref()) else {
+            return;
+        };
+        let (room, all) =
+            (self.room.capacity(), u64::from(clients.popularity.keys().div_ceil(self.width)));
         for entry in (0..room.min(all) as u32).rev() {
             self.room.request(entry);
         }
@@ -107,14 +119,21 @@ impl Copies {
         if self.ttl == 0 {
             return Held::Valid { value, expires_ms: u32::MAX };
         }
-        // A copy lives for its time, and is then missing until the next read. The run starts anywhere in that cycle.
+        // A copy lives for its time, and is then missing until the next read. The run starts
+        // anywhere in that cycle.
         let reads = (clients.rate * (WHOLE - clients.writes)) as f64 / WHOLE as f64;
         let missing = SECOND as f64 / (reads * clients.popularity.chance(request.key));
         let left = random.unit() * (self.ttl as f64 + missing) - missing;
         Held::Valid { value, expires_ms: in_ms(plan.stretched(left as Micros, request.record)) }
     }
 
-    pub fn read(&mut self, plan: &Plan, now: Micros, request: &Request, random: &mut Stream) -> Option<Value> {
+    pub fn read(
+        &mut self,
+        plan: &Plan,
+        now: Micros,
+        request: &Request,
+        random: &mut Stream,
+    ) -> Option<Value> {
         let record = request.record as usize;
         if !self.room.hit(request.key / self.width) {
             return None;
@@ -133,14 +152,23 @@ impl Copies {
         if !self.room.contains(entry) {
             self.room.insert(entry, 1, &mut Vec::new());
         }
-        let expires_ms = if self.ttl == 0 { u32::MAX } else { in_ms(now + plan.stretched(self.ttl, request.record)) };
+        let expires_ms = if self.ttl == 0 {
+            u32::MAX
+        } else {
+            in_ms(now + plan.stretched(self.ttl, request.record))
+        };
         self.copies[request.record as usize] = Held::Valid { value, expires_ms };
     }
 
     pub fn write(&mut self, plan: &Plan, now: Micros, request: &Request) {
         match self.on_write {
             _ if plan.is_immutable(request) => {}
-            OnWrite::Set => self.fill(plan, now, request, Value { source: self.origin, version: request.version }),
+            OnWrite::Set => self.fill(
+                plan,
+                now,
+                request,
+                Value { source: self.origin, version: request.version },
+            ),
             OnWrite::Delete => self.delete(plan, request.record),
             OnWrite::Keep => {}
         }
@@ -155,16 +183,22 @@ impl Copies {
     pub fn key_groups(&self, plan: &Plan, count: u32) -> Vec<KeyGroup> {
         /// How many keys of a group are looked up.
         const PROBES: u32 = 40;
-        let Some(clients) = self.clients.and_then(|part| plan.parts[part].clients.as_ref()) else { return Vec::new() };
+        let Some(clients) = self.clients.and_then(|part| plan.parts[part].clients.as_ref()) else {
+            return Vec::new();
+        };
         let (zipf, count) = (&clients.popularity, count.min(clients.popularity.keys()));
-        let start = |group: u32| zipf.quantile((u64::from(zipf.keys()) * u64::from(group) / u64::from(count)) as u32);
+        let start = |group: u32| {
+            zipf.quantile((u64::from(zipf.keys()) * u64::from(group) / u64::from(count)) as u32)
+        };
         let is_held = |key: &u32| {
             let copy = self.copies.get(plan.records.of(*key) as usize);
-            self.room.contains(key / self.width) && matches!(copy, Some(Held::Warm | Held::Valid { .. }))
+            self.room.contains(key / self.width)
+                && matches!(copy, Some(Held::Warm | Held::Valid { .. }))
         };
         let group = |group: u32| {
             let (from, reads) = (start(group), start(group + 1) - start(group));
-            let probes = (0..PROBES).map(|probe| zipf.key(from + reads * (f64::from(probe) + 0.5) / f64::from(PROBES)));
+            let probes = (0..PROBES)
+                .map(|probe| zipf.key(from + reads * (f64::from(probe) + 0.5) / f64::from(PROBES)));
             let held = probes.filter(is_held).count() as u64 * WHOLE / u64::from(PROBES);
             KeyGroup { reads: (reads * WHOLE as f64) as u64, held }
         };

@@ -16,10 +16,15 @@ const COUNTING_TIME: Micros = 2 * SECOND;
 
 /// The place of a key among `places`, as PostgreSQL partitions by hash.
 pub fn place(key: u32, places: usize) -> usize {
-    if places <= 1 { 0 } else { (partition_hash(&ShardKey::Integer(key.into())) % places as u64) as usize }
+    if places <= 1 {
+        0
+    } else {
+        (partition_hash(&ShardKey::Integer(key.into())) % places as u64) as usize
+    }
 }
 
-/// One entry for each record. Versions are numbers that rise with the time at which a client sends a write.
+/// One entry for each record. Versions are numbers that rise with the time at which a client sends
+/// a write.
 #[derive(Clone, Hash)]
 struct Versions {
     newest: Vec<u32>,
@@ -57,11 +62,21 @@ impl Data {
     pub fn new(plan: &Plan, part: usize) -> Data {
         let part = &plan.design.parts[part];
         let copies = 1 + part.get(Key::Replicas) as usize;
-        let shard = |index: usize| Shard { primary: index * copies, at_risk: 0, turn: 0, commits: VecDeque::new() };
+        let shard = |index: usize| Shard {
+            primary: index * copies,
+            at_risk: 0,
+            turn: 0,
+            commits: VecDeque::new(),
+        };
         let none = vec![0; plan.records.count as usize];
         let written_at = vec![0; none.len()];
         Data {
-            versions: Versions { newest: none.clone(), previous: none.clone(), promised: none, written_at },
+            versions: Versions {
+                newest: none.clone(),
+                previous: none.clone(),
+                promised: none,
+                written_at,
+            },
             shards: (0..part.get(Key::Shards).max(1) as usize).map(shard).collect(),
             copies,
             lag: part.get(Key::Lag),
@@ -75,7 +90,11 @@ impl Data {
 
     pub fn shard_of(&self, key: u32, keys: u32) -> usize {
         let shards = self.shards.len();
-        if self.is_by_range { (u64::from(key) * shards as u64 / u64::from(keys)) as usize } else { place(key, shards) }
+        if self.is_by_range {
+            (u64::from(key) * shards as u64 / u64::from(keys)) as usize
+        } else {
+            place(key, shards)
+        }
     }
 
     pub fn machines_of(&self, shard: usize) -> Range<usize> {
@@ -94,13 +113,20 @@ impl Data {
     }
 
     /// The machine of a shard for a request: the `nth` of those that may answer it.
-    pub fn machine(&self, shard: usize, op: Op, nth: u32, is_usable: impl Fn(usize) -> bool) -> usize {
+    pub fn machine(
+        &self,
+        shard: usize,
+        op: Op,
+        nth: u32,
+        is_usable: impl Fn(usize) -> bool,
+    ) -> usize {
         let primary = self.shards[shard].primary;
         if op == Op::Write || self.copies == 1 || self.read_from == ReadFrom::Primary {
             return primary;
         }
         let reads_all = self.read_from == ReadFrom::All;
-        let mut readers = self.machines_of(shard).filter(|it| is_usable(*it) && (reads_all || *it != primary));
+        let mut readers =
+            self.machines_of(shard).filter(|it| is_usable(*it) && (reads_all || *it != primary));
         let count = readers.clone().count();
         readers.nth(nth as usize % count.max(1)).unwrap_or(primary)
     }
@@ -116,14 +142,17 @@ impl Data {
         if self.shards[index / self.copies].primary == index {
             0
         } else {
-            machine.slowed(self.lag) + machine.delay(now) + machine.way + machine.parted_at.map_or(0, |at| now - at)
+            machine.slowed(self.lag)
+                + machine.delay(now)
+                + machine.way
+                + machine.parted_at.map_or(0, |at| now - at)
         }
     }
 
     pub fn read(&self, plan: &Plan, now: Micros, record: u32, behind: Micros) -> u32 {
         let (versions, index) = (&self.versions, record as usize);
-        let has_arrived =
-            self.commit.waits_for_followers() || now >= versions.written_at[index] + plan.stretched(behind, record);
+        let has_arrived = self.commit.waits_for_followers()
+            || now >= versions.written_at[index] + plan.stretched(behind, record);
         if has_arrived { versions.newest[index] } else { versions.previous[index] }
     }
 
@@ -154,13 +183,17 @@ impl Data {
         running.min_by_key(|replica| self.behind(now, *replica, &machines[*replica]))
     }
 
-    /// Notes how many acknowledged writes have not reached a replica, now that the shard's primary is lost.
+    /// Notes how many acknowledged writes have not reached a replica, now that the shard's primary
+    /// is lost.
     pub fn lose_primary(&mut self, now: Micros, shard: usize, scale: u64, machines: &[Machine]) {
         let successor = self.successor(now, shard, machines);
-        let last_crash = self.replicas_of(shard).filter_map(|replica| machines[replica].crashed_at).max();
+        let last_crash =
+            self.replicas_of(shard).filter_map(|replica| machines[replica].crashed_at).max();
         let behind = match (successor, last_crash) {
             (Some(replica), _) => self.behind(now, replica, &machines[replica]),
-            (None, Some(at)) => now - at + if self.commit.waits_for_followers() { 0 } else { self.lag },
+            (None, Some(at)) => {
+                now - at + if self.commit.waits_for_followers() { 0 } else { self.lag }
+            }
             (None, None) => 0,
         };
         let (behind, remembered) = (behind.min(now), self.lag.max(COUNTING_TIME).min(now));
@@ -168,7 +201,8 @@ impl Data {
         let shard = &mut self.shards[shard];
         let recent = shard.commits.drain(..).filter(|at| at + window > now).count() as u64;
         // A synchronous primary does not wait for replicas that are down.
-        let lost = if self.commit.waits_for_followers() && successor.is_some() { 0 } else { recent };
+        let lost =
+            if self.commit.waits_for_followers() && successor.is_some() { 0 } else { recent };
         shard.at_risk = (lost * scale * behind).div_ceil(window.max(1));
     }
 }

@@ -1,7 +1,8 @@
 //! What a read has found goes into the caches that it has missed.
 //!
-//! Until it is there, other reads of the key miss too, which can overload the shard of a popular key. A sampled run
-//! sees that key less often, so it stretches this time as it does the others in a key's life.
+//! Until it is there, other reads of the key miss too, which can overload the shard of a popular
+//! key. A sampled run sees that key less often, so it stretches this time as it does the others in
+//! a key's life.
 
 use super::calls::{Request, Value};
 use super::node::Node;
@@ -27,7 +28,8 @@ impl State {
         let call = &self.calls[call as usize];
         let (record, taken) = (call.request.record, self.now - call.sent);
         let delay = plan.stretched(taken, record).min(LONGEST_DELAY).saturating_sub(taken);
-        let is_emptied = self.nodes[cache].copies.as_ref().is_some_and(|copies| copies.is_emptied(record));
+        let is_emptied =
+            self.nodes[cache].copies.as_ref().is_some_and(|copies| copies.is_emptied(record));
         let behind = call.answer.behind.filter(|_| delay > 0 && !is_emptied);
         let fill = Fill { cache, request: call.request, value: call.answer.value, behind };
         if behind.is_none() {
@@ -37,14 +39,19 @@ impl State {
         self.events.schedule(self.now + delay, Event::Fill);
     }
 
-    pub(super) fn finish_fill(&mut self, plan: &Plan, Fill { cache, request, mut value, behind }: Fill) {
+    pub(super) fn finish_fill(
+        &mut self,
+        plan: &Plan,
+        Fill { cache, request, mut value, behind }: Fill,
+    ) {
         let source = value.source.and_then(|part| self.nodes[usize::from(part)].data.as_ref());
         if let Some((data, behind)) = source.zip(behind) {
             value.version = data.read(plan, self.now, request.record, behind);
         }
         let Node { machines, copies, .. } = &mut self.nodes[cache];
-        let is_running =
-            machines[spread::holder(&plan.parts[cache], request.record, |it| machines[it].is_running())].is_running();
+        let is_running = machines
+            [spread::holder(&plan.parts[cache], request.record, |it| machines[it].is_running())]
+        .is_running();
         if let Some(copies) = copies.as_mut().filter(|_| is_running) {
             copies.fill(plan, self.now, &request, value);
         }

@@ -1,7 +1,8 @@
-//! Finds overloads that are too slight to show in a run, from the clients' rates and the parts' speeds.
+//! Finds overloads that are too slight to show in a run, from the clients' rates and the parts'
+//! speeds.
 //!
-//! It counts only the calls that are certain, so it stops at a cache's reads, at a choice between targets, and at an
-//! arrow on which calls fail.
+//! It counts only the calls that are certain, so it stops at a cache's reads, at a choice between
+//! targets, and at an arrow on which calls fail.
 
 use super::State;
 use super::calls::Request;
@@ -56,11 +57,17 @@ impl State {
             for (op, share) in [(Op::Read, WHOLE - clients.writes), (Op::Write, clients.writes)] {
                 let request = Request { op, clients: part as u8, key: 0, record: 0, version: 0 };
                 let rate = clients.rate as f64 * fraction(self.load) * fraction(share);
-                self.add_demand(plan, part, Traffic { request, rate, is_queued: false, way: 0 }, &mut demands);
+                self.add_demand(
+                    plan,
+                    part,
+                    Traffic { request, rate, is_queued: false, way: 0 },
+                    &mut demands,
+                );
             }
         }
         let excess = |(part, demand): (usize, &Demand)| {
-            let load = self.foreseen_load(plan, part, demand).filter(|load| *load > 1.0 + ROUNDING)?;
+            let load =
+                self.foreseen_load(plan, part, demand).filter(|load| *load > 1.0 + ROUNDING)?;
             Some(((demand.calls - demand.calls / load).round() as u64).max(1))
         };
         demands.iter().enumerate().filter_map(excess).max().unwrap_or(0)
@@ -83,10 +90,14 @@ impl State {
         if request.op == Op::Read && node.copies.is_some() {
             return;
         }
-        for wire in node.lines.iter().filter(|line| line.wires.len() == 1).flat_map(|line| &line.wires) {
+        for wire in
+            node.lines.iter().filter(|line| line.wires.len() == 1).flat_map(|line| &line.wires)
+        {
             let workers = plan.design.wires[*wire].to;
-            let way =
-                self.network.round_trip((plan.parts[part].regions[0], plan.parts[workers].regions[0])).unwrap_or(0);
+            let way = self
+                .network
+                .round_trip((plan.parts[part].regions[0], plan.parts[workers].regions[0]))
+                .unwrap_or(0);
             self.add_demand(plan, workers, Traffic { is_queued: true, way, ..traffic }, demands);
         }
         for step in plan.steps(part, &request) {
@@ -103,7 +114,8 @@ impl State {
                 }
                 let target = plan.design.wires[*wire].to;
                 if traffic.is_queued {
-                    let open = traffic.rate * plan.least_time(target, &request) as f64 / SECOND as f64;
+                    let open =
+                        traffic.rate * plan.least_time(target, &request) as f64 / SECOND as f64;
                     demands[part].connections = demands[part].connections.max(open);
                 }
                 self.add_demand(plan, target, traffic, demands);

@@ -32,11 +32,13 @@ pub struct Stock {
 }
 
 impl State {
-    /// The stock that a call draws on, and whether the call has got one of its `limit` for each machine.
+    /// The stock that a call draws on, and whether the call has got one of its `limit` for each
+    /// machine.
     fn take(&mut self, plan: &Plan, id: u32, resource: Resource, limit: u64) -> (StockId, bool) {
         let Call { part, machine, life, .. } = self.calls[id as usize];
         let owner = if plan.scale == 1 { (machine as u16, life) } else { (0, 0) };
-        let (id, limit) = (StockId { part: part as u8, resource, owner }, self.in_calls(plan, part, limit));
+        let (id, limit) =
+            (StockId { part: part as u8, resource, owner }, self.in_calls(plan, part, limit));
         let stock = self.stocks.entry(id).or_default();
         let is_free = stock.taken < limit;
         stock.taken += u64::from(is_free);
@@ -71,19 +73,26 @@ impl State {
             return self.get_thread(plan, id, stock);
         }
         let machine = &mut self.nodes[part].machines[machine];
-        machine.offered = machine.offered.saturating_add(machine.slowed(plan.work(part, &request)) * plan.scale);
+        machine.offered =
+            machine.offered.saturating_add(machine.slowed(plan.work(part, &request)) * plan.scale);
         self.calls[id as usize].work.is_counted = true;
         self.tracing.work(span, u64::MAX, u64::MAX);
         let room = self.in_calls(plan, part, own.queue);
         match &mut self.stocks.entry(stock).or_default().waiting {
-            waiting if (waiting.len() as u64) < room => waiting.push_back(Event::ThreadFree(id, stock)),
+            waiting if (waiting.len() as u64) < room => {
+                waiting.push_back(Event::ThreadFree(id, stock))
+            }
             _ => self.refuse(plan, id, Ending::Full),
         }
     }
 
     pub(super) fn get_thread(&mut self, plan: &Plan, id: u32, stock: StockId) {
         self.calls[id as usize].thread = Some(stock);
-        if self.has_crashed(id) { self.end(plan, id, Ending::Down) } else { self.begin_work(plan, id) }
+        if self.has_crashed(id) {
+            self.end(plan, id, Ending::Down)
+        } else {
+            self.begin_work(plan, id)
+        }
     }
 
     /// An attempt is about to leave its machine.
@@ -93,13 +102,21 @@ impl State {
         if pool == 0 {
             return self.dispatch(plan, caller);
         }
-        let (stock, is_free) =
-            self.take(plan, caller.call, Resource::Connections { wire: attempt.to.wire as u16 }, pool);
+        let (stock, is_free) = self.take(
+            plan,
+            caller.call,
+            Resource::Connections { wire: attempt.to.wire as u16 },
+            pool,
+        );
         match plan.design.parts[part].chosen() {
             _ if is_free => self.get_connection(plan, caller, stock),
             PoolFull::Wait => {
                 self.tracing.work(attempt.span, u64::MAX, u64::MAX);
-                self.stocks.entry(stock).or_default().waiting.push_back(Event::ConnectionFree(caller, stock));
+                self.stocks
+                    .entry(stock)
+                    .or_default()
+                    .waiting
+                    .push_back(Event::ConnectionFree(caller, stock));
             }
             PoolFull::Fail => {
                 self.nodes[part].unconnected += plan.scale;
@@ -118,8 +135,13 @@ impl State {
 
     /// How many threads of a part are in use, and how many requests wait for one.
     pub(super) fn threads(&self, plan: &Plan, part: usize) -> (u64, u64) {
-        let own = self.stocks.iter().filter(|(id, _)| usize::from(id.part) == part && id.resource == Resource::Threads);
-        own.fold((0, 0), |sum, (_, it)| (sum.0 + it.taken * plan.scale, sum.1 + it.waiting.len() as u64 * plan.scale))
+        let own = self
+            .stocks
+            .iter()
+            .filter(|(id, _)| usize::from(id.part) == part && id.resource == Resource::Threads);
+        own.fold((0, 0), |sum, (_, it)| {
+            (sum.0 + it.taken * plan.scale, sum.1 + it.waiting.len() as u64 * plan.scale)
+        })
     }
 
     /// The target for which most threads of a part wait, if hardly any is free.
@@ -132,6 +154,8 @@ impl State {
         for call in self.calls.iter().filter(|call| call.part == part && call.attempt.number != 0) {
             waiting[call.attempt.to.part] += plan.scale;
         }
-        (0..waiting.len()).max_by_key(|target| waiting[*target]).filter(|target| 2 * waiting[*target] > taken)
+        (0..waiting.len())
+            .max_by_key(|target| waiting[*target])
+            .filter(|target| 2 * waiting[*target] > taken)
     }
 }

@@ -9,7 +9,8 @@ use std::collections::VecDeque;
 
 /// How long callers keep trying a machine that has crashed.
 const TIME_TO_NOTICE: Micros = SECOND;
-/// In a sampled run, the work of a few samples comes together by chance. That much is not counted as a queue.
+/// In a sampled run, the work of a few samples comes together by chance. That much is not counted
+/// as a queue.
 const CHANCE_SAMPLES: u64 = 6;
 /// The bound on the work of one sample, which keeps sums within 64 bits.
 const MOST_WORK: Micros = 1 << 48;
@@ -29,7 +30,8 @@ pub struct Machine {
     pub offered: Micros,
     /// In the last second, in millionths.
     pub load: u64,
-    /// For a replica: the round trip to its primary, and since when the network has kept them apart.
+    /// For a replica: the round trip to its primary, and since when the network has kept them
+    /// apart.
     pub way: Micros,
     pub parted_at: Option<Micros>,
     pub rows: Rows,
@@ -93,7 +95,12 @@ impl Machine {
     }
 
     pub fn crash(&mut self, now: Micros) {
-        *self = Machine { crashed_at: Some(now), life: self.life + 1, open: self.open, ..Machine::new() };
+        *self = Machine {
+            crashed_at: Some(now),
+            life: self.life + 1,
+            open: self.open,
+            ..Machine::new()
+        };
     }
 
     /// Applies to the work that it has begun or that waits, too.
@@ -113,8 +120,8 @@ impl Machine {
         time / WHOLE * self.slowness + time % WHOLE * self.slowness / WHOLE
     }
 
-    /// Takes a request of a full run. Returns when its work starts and ends, or `None` if the queue is full. `at_row`
-    /// is told the start, and says for how much longer the slot is taken.
+    /// Takes a request of a full run. Returns when its work starts and ends, or `None` if the queue
+    /// is full. `at_row` is told the start, and says for how much longer the slot is taken.
     pub fn admit(
         &mut self,
         now: Micros,
@@ -150,8 +157,8 @@ impl Machine {
         let flow = &mut self.flow;
         flow.sample_time = (work * scale / plan.slots).max(flow.sample_time * 15 / 16);
         let memory = (20 * time).max(200 * MS) as f64;
-        let load =
-            (flow.load as f64 * memory + time as f64 * WHOLE as f64) / (memory + (now - flow.last_arrival) as f64);
+        let load = (flow.load as f64 * memory + time as f64 * WHOLE as f64)
+            / (memory + (now - flow.last_arrival) as f64);
         (flow.load, flow.last_arrival) = (load as u64, now);
         if is_full {
             flow.full_until = now + CHANCE_SAMPLES * time;
@@ -164,7 +171,8 @@ impl Machine {
     /// How long the work that has piled up in a sampled run will take.
     fn pile(&self, now: Micros) -> Micros {
         let pile = self.flow.drained_at.saturating_sub(now);
-        let by_chance = (CHANCE_SAMPLES * self.flow.sample_time).max(2 * self.slowed(self.flow.sample_time));
+        let by_chance =
+            (CHANCE_SAMPLES * self.flow.sample_time).max(2 * self.slowed(self.flow.sample_time));
         pile.min(2 * pile.saturating_sub(by_chance))
     }
 
@@ -172,8 +180,9 @@ impl Machine {
         plan.queue * self.slowed(work) / plan.slots
     }
 
-    /// When the work of a sample starts and ends, or `None` if the queue is full. Besides any pile, it waits as in an
-    /// M/M/c queue under the recent load, with Sakasegawa's approximation of the chance to wait.
+    /// When the work of a sample starts and ends, or `None` if the queue is full. Besides any pile,
+    /// it waits as in an M/M/c queue under the recent load, with Sakasegawa's approximation of the
+    /// chance to wait.
     pub fn sample(
         &mut self,
         now: Micros,
@@ -186,7 +195,8 @@ impl Machine {
             return None;
         }
         let (slots, longest) = (plan.slots as f64, self.longest_wait(work, plan));
-        let (load, work) = ((self.flow.load as f64 / WHOLE as f64).min(MOST_STEADY_LOAD), self.slowed(work));
+        let (load, work) =
+            ((self.flow.load as f64 / WHOLE as f64).min(MOST_STEADY_LOAD), self.slowed(work));
         let mut wait = if now < self.flow.full_until { longest } else { self.pile(now) };
         let chance = random.unit();
         if chance < load && chance < libm::pow(load, libm::sqrt(2.0 * (slots + 1.0)) - 1.0) {
@@ -202,8 +212,13 @@ impl Machine {
     }
 
     pub fn waiting(&self, now: Micros, plan: &PartPlan) -> u64 {
-        let in_line = self.line.starts.len() - self.line.starts.partition_point(|start| *start <= now);
+        let in_line =
+            self.line.starts.len() - self.line.starts.partition_point(|start| *start <= now);
         let in_pile = self.pile(now).saturating_mul(plan.slots) / self.slowed(plan.work[0]).max(1);
-        if now < self.flow.full_until { plan.queue } else { in_line as u64 + in_pile.min(plan.queue) }
+        if now < self.flow.full_until {
+            plan.queue
+        } else {
+            in_line as u64 + in_pile.min(plan.queue)
+        }
     }
 }

@@ -1,4 +1,5 @@
-//! Queues and their workers. A message stays in the design until a worker has handled it without a failure.
+//! Queues and their workers. A message stays in the design until a worker has handled it without a
+//! failure.
 
 use std::collections::BTreeSet;
 
@@ -53,7 +54,12 @@ impl MessageLine {
 }
 
 fn as_message(request: Request) -> flow::Request {
-    flow::Request { id: request.version, tag: request.key, user: request.clients.into(), ..flow::Request::default() }
+    flow::Request {
+        id: request.version,
+        tag: request.key,
+        user: request.clients.into(),
+        ..flow::Request::default()
+    }
 }
 
 fn as_write(plan: &Plan, message: flow::Request) -> Request {
@@ -71,7 +77,11 @@ impl State {
         self.nodes[queue].lines.iter().map(|line| line.backlog(plan)).sum()
     }
 
-    fn messages_for(&mut self, plan: &Plan, wire: usize) -> Option<&mut flow::message_queue::Queue> {
+    fn messages_for(
+        &mut self,
+        plan: &Plan,
+        wire: usize,
+    ) -> Option<&mut flow::message_queue::Queue> {
         let mut lines = self.nodes[plan.design.wires[wire].from].lines.iter_mut();
         lines.find(|line| line.wires.contains(&wire)).map(|line| &mut line.messages)
     }
@@ -80,7 +90,8 @@ impl State {
     pub(super) fn enqueue(&mut self, plan: &Plan, queue: usize, request: Request) -> bool {
         let (lines, limit) = (&self.nodes[queue].lines, plan.design.parts[queue].get(Key::Limit));
         let is_full = |line: &MessageLine| {
-            line.backlog(plan) >= limit || line.messages.ready.len() * lines.len() >= plan.most_messages
+            line.backlog(plan) >= limit
+                || line.messages.ready.len() * lines.len() >= plan.most_messages
         };
         if lines.iter().any(is_full) {
             self.tally.second.parts[queue].refused += plan.scale;
@@ -120,12 +131,17 @@ impl State {
         self.messages_for(plan, wire)?.ready.front()?;
         let own = &plan.parts[workers];
         let way = self.network.round_trip((plan.parts[queue].regions[0], own.regions[0]))?;
-        let is_bounded = self.tally.simulated_calls > plan.most_calls || 2 * self.open_calls() > plan.most_open_calls;
-        if is_bounded || self.nodes[queue].running() == 0 || self.nodes[workers].busy >= self.places(plan, workers) {
+        let is_bounded = self.tally.simulated_calls > plan.most_calls
+            || 2 * self.open_calls() > plan.most_open_calls;
+        if is_bounded
+            || self.nodes[queue].running() == 0
+            || self.nodes[workers].busy >= self.places(plan, workers)
+        {
             return None;
         }
         let node = &mut self.nodes[workers];
-        let machine = node.next_machine(Op::Write, |it| it.is_running() && u64::from(it.open) < own.slots)?;
+        let machine =
+            node.next_machine(Op::Write, |it| it.is_running() && u64::from(it.open) < own.slots)?;
         node.busy += 1;
         let request = as_write(plan, self.messages_for(plan, wire)?.pop(QUEUE_TYPE)?);
         let mean = self.nodes[workers].machines[machine].slowed(plan.work(workers, &request));
@@ -134,7 +150,10 @@ impl State {
         let mut call = Call::new(Origin::Queue { wire }, request, workers, self.now);
         call.machine = machine;
         let id = self.open(call);
-        self.schedule_work(id, Work { start: self.now, end: self.now + work, way, ..Work::default() });
+        self.schedule_work(
+            id,
+            Work { start: self.now, end: self.now + work, way, ..Work::default() },
+        );
         Some(())
     }
 
@@ -143,11 +162,14 @@ impl State {
         (self.nodes[workers].running() * plan.parts[workers].slots).div_ceil(plan.scale)
     }
 
-    /// Whether all places of these workers are taken, and more messages wait for them than chance explains.
+    /// Whether all places of these workers are taken, and more messages wait for them than chance
+    /// explains.
     pub(super) fn is_swamped(&self, plan: &Plan, workers: usize) -> bool {
         const LEAST_WAITING: u64 = 20;
         let places = self.places(plan, workers);
-        let is_theirs = |line: &&MessageLine| line.wires.iter().any(|wire| plan.design.wires[*wire].to == workers);
+        let is_theirs = |line: &&MessageLine| {
+            line.wires.iter().any(|wire| plan.design.wires[*wire].to == workers)
+        };
         let mut lines = self.nodes.iter().flat_map(|node| &node.lines).filter(is_theirs);
         self.nodes[workers].busy >= places
             && lines.any(|line| line.messages.ready.len() as u64 > places.max(LEAST_WAITING))
@@ -165,9 +187,11 @@ impl State {
             self.spawn(plan, plan.design.wires[wire].from, call);
         }
         self.nodes[call.part].machines[call.machine].offered += time * plan.scale;
-        // Places are rounded up, so each stays taken a little longer, and together they are as fast as the slots.
+        // Places are rounded up, so each stays taken a little longer, and together they are as fast
+        // as the slots.
         let slots = self.nodes[call.part].running() * plan.parts[call.part].slots;
-        let taken = (time * self.places(plan, call.part) * plan.scale).checked_div(slots).unwrap_or(time);
+        let taken =
+            (time * self.places(plan, call.part) * plan.scale).checked_div(slots).unwrap_or(time);
         self.events.schedule(call.began + taken, Event::Rested(call.part as u32));
     }
 

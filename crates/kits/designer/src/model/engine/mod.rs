@@ -1,7 +1,8 @@
 //! Sends requests through a design.
 //!
-//! Up to a few thousand requests a second, every request is simulated. Above, the run is *sampled*: one request stands
-//! for `scale` real ones. It brings the work of all of them to a machine, and has the latency of one (`machine`).
+//! Up to a few thousand requests a second, every request is simulated. Above, the run is *sampled*:
+//! one request stands for `scale` real ones. It brings the work of all of them to a machine, and
+//! has the latency of one (`machine`).
 
 mod attempts;
 mod bottleneck;
@@ -48,36 +49,43 @@ use traffic_control::retrying::breaker::{Breaker, Config, Library, Trip};
 
 /// What the engine leaves out, for About.
 pub const SIMPLIFIED: &[&str] = &[
-    "Requests arrive at random, and the times of work are exponentially distributed. The default speeds are round \
-     numbers, not measurements of a product. The network within a region takes no time and loses nothing.",
-    "A service’s slot is busy only during its own work, and its thread until it answers. In format 1, threads have no \
-     limit. A parallel call waits for all answers, even after a failure. Each retry draws its time of work anew.",
-    "Above 3,000 requests a second, or fewer if each makes many calls or a surge is planned, the run is sampled: one \
-     simulated request stands for several, and its wait comes from queueing theory and the work that has piled up. \
-     Rare events are then counted in multiples of the scale, or missed.",
-    "In ten designs of 20,000 to 100,000 requests a second, a sampled run is within 15% of a full run’s median \
-     latency, 3 points of its hit ratio, 4 points of its errors, and a factor of 2 of its stale reads and lost writes. \
-     Its p99 is within 10% while all machines have room, but can be off by a factor of 2 or more near full load.",
-    "Caches start warm, and with no stale copy. The machines of a cache share one eviction policy. All clients ask \
-     for the same keys. Beyond 100,000 keys, neighbouring keys are grouped, so an emptied \
-     cache refills too quickly.",
-    "A database keeps no log for each machine: a replica is behind by a fixed lag plus its queue. A failover loses \
-     the writes of that time, and the old primary returns as a replica. Later reads do not miss lost writes. \
-     A synchronous write waits one lag for the running replicas, and not at all if none runs. A restarted replica is \
-     up to date at once.",
-    "A queue orders its messages as the classic queue of its explainer does. Its workers take one message for each \
-     slot, and there are no dead letters. All queues together hold at most 100,000 simulated messages. A CDN is one \
-     cache with a time to live: it has neither the edges nor the HTTP rules of its explainer.",
-    "A balancer skips a crashed machine at once. Other callers notice a crash after a second, except that nobody \
-     notices a crashed machine of a service that has no balancer.",
-    "A balancer does not notice that a region is cut off. Autoscaling never removes a machine. The prices are round \
-     figures for machines, sent bytes and one month’s uploads.",
-    "A request counts when it ends, so latencies near the length of the run come out too low. A goal for \
-     latency also counts those that have waited for over a second and are still unanswered.",
+    "Requests arrive at random, and the times of work are exponentially distributed. The default \
+     speeds are round numbers, not measurements of a product. The network within a region takes \
+     no time and loses nothing.",
+    "A service’s slot is busy only during its own work, and its thread until it answers. In \
+     format 1, threads have no limit. A parallel call waits for all answers, even after a \
+     failure. Each retry draws its time of work anew.",
+    "Above 3,000 requests a second, or fewer if each makes many calls or a surge is planned, the \
+     run is sampled: one simulated request stands for several, and its wait comes from queueing \
+     theory and the work that has piled up. Rare events are then counted in multiples of the \
+     scale, or missed.",
+    "In ten designs of 20,000 to 100,000 requests a second, a sampled run is within 15% of a full \
+     run’s median latency, 3 points of its hit ratio, 4 points of its errors, and a factor of 2 \
+     of its stale reads and lost writes. Its p99 is within 10% while all machines have room, but \
+     can be off by a factor of 2 or more near full load.",
+    "Caches start warm, and with no stale copy. The machines of a cache share one eviction \
+     policy. All clients ask for the same keys. Beyond 100,000 keys, neighbouring keys are \
+     grouped, so an emptied cache refills too quickly.",
+    "A database keeps no log for each machine: a replica is behind by a fixed lag plus its queue. \
+     A failover loses the writes of that time, and the old primary returns as a replica. Later \
+     reads do not miss lost writes. A synchronous write waits one lag for the running replicas, \
+     and not at all if none runs. A restarted replica is up to date at once.",
+    "A queue orders its messages as the classic queue of its explainer does. Its workers take one \
+     message for each slot, and there are no dead letters. All queues together hold at most \
+     100,000 simulated messages. A CDN is one cache with a time to live: it has neither the edges \
+     nor the HTTP rules of its explainer.",
+    "A balancer skips a crashed machine at once. Other callers notice a crash after a second, \
+     except that nobody notices a crashed machine of a service that has no balancer.",
+    "A balancer does not notice that a region is cut off. Autoscaling never removes a machine. \
+     The prices are round figures for machines, sent bytes and one month’s uploads.",
+    "A request counts when it ends, so latencies near the length of the run come out too low. A \
+     goal for latency also counts those that have waited for over a second and are still \
+     unanswered.",
     "Retries stop for the rest of a second once they have made about eight times the usual calls.",
 ];
 
-/// As in the explainer of retries: opossum, which opens for 3 s if more than half of the calls of 10 s have failed.
+/// As in the explainer of retries: opossum, which opens for 3 s if more than half of the calls of
+/// 10 s have failed.
 const BREAKER: Config = Config {
     library: Library::Opossum,
     trip: Trip::Rate { percent: 50, volume: 10, buckets: 10, bucket_ms: 1_000 },
@@ -154,7 +162,8 @@ pub struct Engine {
 }
 
 impl Engine {
-    /// A run with warm caches and the design's faults ahead. A design that cannot run sends no requests.
+    /// A run with warm caches and the design's faults ahead. A design that cannot run sends no
+    /// requests.
     pub fn new(design: &Design, seed: u64) -> Engine {
         Engine::with_scale(design, seed, plan::usual_scale(design))
     }
@@ -162,8 +171,10 @@ impl Engine {
     /// A run in which each simulated request stands for `scale` real ones. At 1, it is a full run.
     pub fn with_scale(design: &Design, seed: u64, scale: u64) -> Engine {
         let plan = Plan::new(design, seed, scale.clamp(1, MOST_SCALE));
-        let breaker =
-            |wire: &Wire| (design.parts[wire.from].chosen::<Breaking>() == Breaking::On).then(|| Breaker::new(BREAKER));
+        let breaker = |wire: &Wire| {
+            (design.parts[wire.from].chosen::<Breaking>() == Breaking::On)
+                .then(|| Breaker::new(BREAKER))
+        };
         let mut state = State {
             now: 0,
             events: Queue::default(),
@@ -225,7 +236,9 @@ impl Engine {
                 Event::Arrives(call) => state.ask_for_thread(plan, call),
                 Event::ThreadFree(call, stock) => state.get_thread(plan, call, stock),
                 Event::ConnectionFree(caller, stock) => state.get_connection(plan, caller, stock),
-                Event::MachinesStart { part, count } => state.start_machines(plan, part.into(), count.into()),
+                Event::MachinesStart { part, count } => {
+                    state.start_machines(plan, part.into(), count.into())
+                }
                 Event::Worked(call) => state.worked(plan, call),
                 Event::Retry(call) => state.retry(plan, call),
                 Event::Fill => {
@@ -237,7 +250,9 @@ impl Engine {
                 Event::Rested(part) => state.rested(plan, part as usize),
                 Event::FaultBegins(fault) => state.begin_fault(plan, fault),
                 Event::FaultEnds(fault) => state.end_fault(plan, fault),
-                Event::Failover { part, primary } => state.fail_over(plan, part.into(), primary.into()),
+                Event::Failover { part, primary } => {
+                    state.fail_over(plan, part.into(), primary.into())
+                }
                 Event::SecondEnds => {
                     state.close_second(plan);
                     state.order_machines(plan);
@@ -249,7 +264,8 @@ impl Engine {
         state.now = to;
     }
 
-    /// Makes trouble now, on top of the design's faults. The scale stays, so a higher load takes longer to compute.
+    /// Makes trouble now, on top of the design's faults. The scale stays, so a higher load takes
+    /// longer to compute.
     pub fn inject(&mut self, trouble: &Trouble, lasts: Option<Micros>) -> Result<(), String> {
         let fault = Fault { at: 0, trouble: trouble.clone(), lasts };
         sense::check_trouble(self.design(), trouble)?;
@@ -277,7 +293,10 @@ impl Engine {
 
     /// The last whole second. In the first second: what has happened so far, as rates a second.
     pub fn recent(&self) -> Second {
-        self.seconds().last().cloned().unwrap_or_else(|| self.state.running_second(&self.plan, self.now()))
+        self.seconds()
+            .last()
+            .cloned()
+            .unwrap_or_else(|| self.state.running_second(&self.plan, self.now()))
     }
 
     /// The machines of a part, now.
@@ -292,7 +311,11 @@ impl Engine {
             },
             role: database.map_or(Role::Plain, |data| {
                 let shard = index / data.copies;
-                if data.shards[shard].primary == index { Role::Primary { shard } } else { Role::Replica { shard } }
+                if data.shards[shard].primary == index {
+                    Role::Primary { shard }
+                } else {
+                    Role::Replica { shard }
+                }
             }),
             load: if self.now() < SECOND {
                 self.state.running_load(&self.plan, part, index, self.now())
@@ -304,7 +327,8 @@ impl Engine {
         node.machines.iter().enumerate().map(state).collect()
     }
 
-    /// What a cache or a CDN holds now: its keys in at most `count` groups of equal size, the most popular first.
+    /// What a cache or a CDN holds now: its keys in at most `count` groups of equal size, the most
+    /// popular first.
     pub fn key_groups(&self, part: usize, count: u32) -> Vec<KeyGroup> {
         let copies = self.state.nodes.get(part).and_then(|node| node.copies.as_ref());
         copies.map_or(Vec::new(), |copies| copies.key_groups(&self.plan, count))

@@ -15,16 +15,17 @@ impl Network {
     /// `None` if the two cannot reach each other.
     pub fn round_trip(&self, regions: (Option<Region>, Option<Region>)) -> Option<Micros> {
         match regions {
-            (Some(one), Some(other)) if one != other => {
-                (!self.cut_off.contains(&one) && !self.cut_off.contains(&other)).then(|| one.round_trip(other))
-            }
+            (Some(one), Some(other)) if one != other => (!self.cut_off.contains(&one)
+                && !self.cut_off.contains(&other))
+            .then(|| one.round_trip(other)),
             _ => Some(0),
         }
     }
 }
 
 impl State {
-    /// Tells each replica of a database how far its primary is, after a change of the network or of a primary.
+    /// Tells each replica of a database how far its primary is, after a change of the network or of
+    /// a primary.
     pub(super) fn link_replicas(&mut self, plan: &Plan, part: usize) {
         let (node, regions) = (&mut self.nodes[part], &plan.parts[part].regions);
         let Some(data) = &node.data else { return };
@@ -36,7 +37,10 @@ impl State {
                 None => {
                     machine.parted_at = Some(self.now);
                     let at = self.now + plan.design.parts[part].get(Key::Failover);
-                    self.events.schedule(at, Event::Failover { part: part as u8, primary: primary as u16 });
+                    self.events.schedule(
+                        at,
+                        Event::Failover { part: part as u8, primary: primary as u16 },
+                    );
                 }
             }
         }

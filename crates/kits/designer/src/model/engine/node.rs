@@ -20,13 +20,15 @@ const NANOS_IN_A_SECOND: u64 = 1_000_000_000;
 #[derive(Clone, Default, Hash)]
 pub struct Node {
     pub machines: Vec<Machine>,
-    /// For reads and for writes: whose turn it is among the targets of each route, and among its own machines.
+    /// For reads and for writes: whose turn it is among the targets of each route, and among its
+    /// own machines.
     pub target_turns: Vec<[u32; 2]>,
     pub machine_turns: [u32; 2],
     /// When its calls time out, in order.
     pub deadlines: VecDeque<(Micros, Caller)>,
     pub has_slow_machine: bool,
-    /// The calls of this second that found their machine crashed, and that were here when a caller gave up.
+    /// The calls of this second that found their machine crashed, and that were here when a caller
+    /// gave up.
     pub down: u64,
     pub late: u64,
     pub copies: Option<Copies>,
@@ -38,8 +40,8 @@ pub struct Node {
     pub lines: Vec<MessageLine>,
     /// The machines that autoscaling has ordered, and that have not started yet.
     pub starting: u64,
-    /// In this second: for how long writes have waited for locks, how many have failed at their row, and how many
-    /// calls have found no connection.
+    /// In this second: for how long writes have waited for locks, how many have failed at their
+    /// row, and how many calls have found no connection.
     pub lock_wait: Micros,
     pub conflicts: u64,
     pub unconnected: u64,
@@ -64,7 +66,8 @@ impl Node {
             data: has_versions(part.kind).then(|| Data::new(plan, index)),
             target_turns: vec![[0; 2]; plan.parts[index].routes.len()],
             lines: MessageLine::all(&plan.design, index),
-            limiter: (part.kind == Kind::Limiter).then(|| (rule(part, plan.scale), Limiter::default())),
+            limiter: (part.kind == Kind::Limiter)
+                .then(|| (rule(part, plan.scale), Limiter::default())),
             ..Node::default()
         }
     }
@@ -76,14 +79,16 @@ impl Node {
     /// The next machine in turn that is usable.
     pub fn next_machine(&mut self, op: Op, is_usable: impl Fn(&Machine) -> bool) -> Option<usize> {
         let (turn, count) = (&mut self.machine_turns[op as usize], self.machines.len());
-        let found =
-            (1..=count).map(|ahead| (*turn as usize + ahead) % count).find(|it| is_usable(&self.machines[*it]))?;
+        let found = (1..=count)
+            .map(|ahead| (*turn as usize + ahead) % count)
+            .find(|it| is_usable(&self.machines[*it]))?;
         *turn = found as u32;
         Some(found)
     }
 }
 
-/// The limiter's rule for the simulated requests. The window is a second, stretched so that the rate is exact.
+/// The limiter's rule for the simulated requests. The window is a second, stretched so that the
+/// rate is exact.
 fn rule(part: &Part, scale: u64) -> Rule {
     let real_limit = part.get(Key::Limit).max(1);
     let limit = real_limit.div_ceil(scale);

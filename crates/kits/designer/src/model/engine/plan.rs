@@ -42,7 +42,8 @@ pub enum Step {
 
 pub struct PartPlan {
     pub kind: Kind,
-    /// The steps of reads and of writes: once for all clients, or at the index of each if some have arrows of their own.
+    /// The steps of reads and of writes: once for all clients, or at the index of each if some have
+    /// arrows of their own.
     pub routes: Vec<[Vec<Step>; 2]>,
     pub work: [Micros; 2],
     pub slots: u64,
@@ -61,7 +62,8 @@ pub struct PartPlan {
     pub regions: Vec<Option<Region>>,
     /// The points of a cache's machines, if it has a ring.
     pub ring: Vec<Point>,
-    /// For a queue, at the index of each clients: the databases and stores that their messages are written to.
+    /// For a queue, at the index of each clients: the databases and stores that their messages are
+    /// written to.
     pub written_later: Vec<Parts>,
     pub clients: Option<Clients>,
 }
@@ -74,7 +76,8 @@ pub struct Clients {
     /// In millionths.
     pub effort: u64,
     pub is_immutable: bool,
-    /// For reads and for writes: whether the bytes are in an object store, so that other parts keep only their address.
+    /// For reads and for writes: whether the bytes are in an object store, so that other parts keep
+    /// only their address.
     pub has_files: [bool; 2],
     pub popularity: zipf::WithTail,
 }
@@ -90,9 +93,11 @@ pub struct Plan {
     pub most_records: u32,
     /// For each queue.
     pub most_messages: usize,
-    /// Beyond this many simulated calls in a second, nothing is retried or delivered. This bounds the time of a run.
+    /// Beyond this many simulated calls in a second, nothing is retried or delivered. This bounds
+    /// the time of a run.
     pub most_calls: u64,
-    /// Beyond this many unanswered simulated calls, further ones are refused. This bounds its memory.
+    /// Beyond this many unanswered simulated calls, further ones are refused. This bounds its
+    /// memory.
     pub most_open_calls: u64,
 }
 
@@ -112,17 +117,23 @@ fn calls(design: &Design) -> u64 {
     let [reads, writes] = Op::BOTH.map(|op| sense::visits(design, op));
     let of_part = |(index, part): (usize, &Part)| {
         let share = part.get(Key::Writes);
-        part.get(Key::Rate) * ((reads[index] - 1) * (WHOLE - share) + (writes[index] - 1) * share) / WHOLE
+        part.get(Key::Rate) * ((reads[index] - 1) * (WHOLE - share) + (writes[index] - 1) * share)
+            / WHOLE
     };
     // A message that spawns `s` others makes 1 / (1 − s) in all.
-    let spawn = design.parts.iter().map(|part| part.get(Key::Spawn)).fold(0, u64::max).min(WHOLE * 9 / 10);
+    let spawn =
+        design.parts.iter().map(|part| part.get(Key::Spawn)).fold(0, u64::max).min(WHOLE * 9 / 10);
     design.parts.iter().enumerate().map(of_part).sum::<u64>() * WHOLE / (WHOLE - spawn)
 }
 
 /// The smallest scale at which a run is quick. A surge may take twice the usual time.
 pub fn usual_scale(design: &Design) -> u64 {
-    let surges = design.faults.iter().map(|fault| if let Trouble::Load(by) = fault.trouble { by / 2 } else { 0 });
-    let peak = surges.fold(WHOLE, u64::max) * design.length().max(LONGEST_AT_FULL_RATE) / LONGEST_AT_FULL_RATE;
+    let surges = design
+        .faults
+        .iter()
+        .map(|fault| if let Trouble::Load(by) = fault.trouble { by / 2 } else { 0 });
+    let peak = surges.fold(WHOLE, u64::max) * design.length().max(LONGEST_AT_FULL_RATE)
+        / LONGEST_AT_FULL_RATE;
     let by_requests = (design.rate() * peak).div_ceil(MOST_REQUESTS * WHOLE);
     by_requests.max((calls(design) * peak).div_ceil(MOST_CALLS * WHOLE)).max(1)
 }
@@ -130,7 +141,8 @@ pub fn usual_scale(design: &Design) -> u64 {
 impl Plan {
     pub fn new(design: &Design, seed: u64, scale: u64) -> Plan {
         let keys = design.parts.iter().map(|part| part.get(Key::Keys) as u32).fold(1, u32::max);
-        let keeps_records = |part: &&Part| has_versions(part.kind) || matches!(part.kind, Kind::Cache | Kind::Cdn);
+        let keeps_records =
+            |part: &&Part| has_versions(part.kind) || matches!(part.kind, Kind::Cache | Kind::Cdn);
         let keepers = design.parts.iter().filter(keeps_records).count().max(1);
         let most_records = MOST_RECORDS.min(MOST_RECORDS_IN_ALL / keepers as u32);
         Plan {
@@ -142,7 +154,8 @@ impl Plan {
             keys,
             most_records,
             cost_of_bytes: design.cost_of_bytes(),
-            most_messages: MOST_MESSAGES / design.parts.iter().filter(|part| part.kind == Kind::Queue).count().max(1),
+            most_messages: MOST_MESSAGES
+                / design.parts.iter().filter(|part| part.kind == Kind::Queue).count().max(1),
             most_calls: 20_000 + 8 * calls(design) / scale,
             most_open_calls: 40_000.max(3 * calls(design) / scale),
         }
@@ -163,15 +176,20 @@ impl Plan {
     /// The bytes that a request brings through a part.
     pub fn bytes(&self, part: usize, request: &Request) -> u64 {
         let keeps_address = matches!(self.parts[part].kind, Kind::Database | Kind::Queue);
-        self.sender(request).filter(|it| !(keeps_address && it.has_files[request.op as usize])).map_or(0, |it| it.bytes)
+        self.sender(request)
+            .filter(|it| !(keeps_address && it.has_files[request.op as usize]))
+            .map_or(0, |it| it.bytes)
     }
 
-    /// How long a request keeps a slot busy on average: for its work or for its bytes, whichever takes longer.
+    /// How long a request keeps a slot busy on average: for its work or for its bytes, whichever
+    /// takes longer.
     pub fn work(&self, part: usize, request: &Request) -> Micros {
         let own = &self.parts[part];
         let feels_effort = matches!(own.kind, Kind::Service | Kind::Workers | Kind::Database);
-        let effort = self.sender(request).filter(|_| feels_effort).map_or(WHOLE, |clients| clients.effort);
-        let sending = (8 * self.bytes(part, request) * own.slots).checked_div(own.bandwidth).unwrap_or(0);
+        let effort =
+            self.sender(request).filter(|_| feels_effort).map_or(WHOLE, |clients| clients.effort);
+        let sending =
+            (8 * self.bytes(part, request) * own.slots).checked_div(own.bandwidth).unwrap_or(0);
         (own.work[request.op as usize] * effort / WHOLE).max(sending).min(LONGEST_WORK)
     }
 
@@ -180,13 +198,17 @@ impl Plan {
         let behind = |wire: &usize| self.least_time(self.design.wires[*wire].to, request);
         let of_step = |step: &Step| match step {
             Step::Call(wire) | Step::Aside(wire) => Some(behind(wire)),
-            Step::Forward(wires) => wires.iter().map(|wire| self.work(self.design.wires[*wire].to, request)).min(),
+            Step::Forward(wires) => {
+                wires.iter().map(|wire| self.work(self.design.wires[*wire].to, request)).min()
+            }
             Step::Together(wires) => wires.iter().map(behind).max(),
         };
-        self.work(part, request) + self.steps(part, request).iter().filter_map(of_step).sum::<Micros>()
+        self.work(part, request)
+            + self.steps(part, request).iter().filter_map(of_step).sum::<Micros>()
     }
 
-    /// A time in the life of a key, as a time in the life of its record, which sees requests at another rate.
+    /// A time in the life of a key, as a time in the life of its record, which sees requests at
+    /// another rate.
     pub fn stretched(&self, time: Micros, record: u32) -> Micros {
         time.saturating_mul(self.scale).min(Micros::MAX / 2) / u64::from(self.records.size(record))
     }
@@ -204,13 +226,21 @@ impl PartPlan {
 
     fn new(design: &Design, index: usize) -> PartPlan {
         let part = &design.parts[index];
-        let or = |key: Key, otherwise: u64| if part.kind.spec(key).is_some() { part.get(key) } else { otherwise };
+        let or = |key: Key, otherwise: u64| {
+            if part.kind.spec(key).is_some() { part.get(key) } else { otherwise }
+        };
         let written_by = |clients: usize| {
-            let written = sense::members(sense::reach(design, index, &|wire| wire.is_taken_by(clients, Op::Write)));
-            written.filter(|it| has_versions(design.parts[*it].kind)).fold(0, |all, it| all | 1 << it)
+            let written = sense::members(sense::reach(design, index, &|wire| {
+                wire.is_taken_by(clients, Op::Write)
+            }));
+            written
+                .filter(|it| has_versions(design.parts[*it].kind))
+                .fold(0, |all, it| all | 1 << it)
         };
         let is_same_for_all = |op| {
-            design.wires_from(index).all(|wire| design.clients().all(|it| wire.is_taken_by(it, op) == wire.carries(op)))
+            design
+                .wires_from(index)
+                .all(|wire| design.clients().all(|it| wire.is_taken_by(it, op) == wire.carries(op)))
         };
         let route = |clients| Op::BOTH.map(|op| steps(design, index, clients, op));
         PartPlan {
@@ -228,10 +258,19 @@ impl PartPlan {
             threads: part.get(Key::Threads),
             pool: part.get(Key::Pool),
             bandwidth: part.get(Key::Bandwidth),
-            regions: (0..part.most_machines().max(1) as usize).map(|machine| part.region_of(machine)).collect(),
-            ring: if part.chosen::<Spread>() == Spread::Ring { spread::ring(part) } else { Vec::new() },
+            regions: (0..part.most_machines().max(1) as usize)
+                .map(|machine| part.region_of(machine))
+                .collect(),
+            ring: if part.chosen::<Spread>() == Spread::Ring {
+                spread::ring(part)
+            } else {
+                Vec::new()
+            },
             is_aside: sense::is_aside(design, index),
-            written_later: (0..design.parts.len()).filter(|_| part.kind == Kind::Queue).map(written_by).collect(),
+            written_later: (0..design.parts.len())
+                .filter(|_| part.kind == Kind::Queue)
+                .map(written_by)
+                .collect(),
             clients: (part.kind == Kind::Clients).then(|| Clients {
                 rate: part.get(Key::Rate),
                 writes: part.get(Key::Writes),
@@ -240,7 +279,10 @@ impl PartPlan {
                 effort: part.get(Key::Effort),
                 is_immutable: part.chosen::<Content>() == Content::Immutable,
                 has_files: Op::BOTH.map(|op| design.leads_to(index, op, Kind::Store)),
-                popularity: zipf::WithTail::new(part.get(Key::Keys) as u32, part.get(Key::Skew) as f64 / WHOLE as f64),
+                popularity: zipf::WithTail::new(
+                    part.get(Key::Keys) as u32,
+                    part.get(Key::Skew) as f64 / WHOLE as f64,
+                ),
             }),
         }
     }
@@ -250,8 +292,9 @@ impl PartPlan {
 fn steps(design: &Design, part: usize, clients: usize, op: Op) -> Vec<Step> {
     let kind = design.parts[part].kind;
     let wires = || {
-        (0..design.wires.len())
-            .filter(|it| design.wires[*it].from == part && design.wires[*it].is_taken_by(clients, op))
+        (0..design.wires.len()).filter(|it| {
+            design.wires[*it].from == part && design.wires[*it].is_taken_by(clients, op)
+        })
     };
     if kind == Kind::Queue || wires().next().is_none() {
         return Vec::new();
@@ -260,13 +303,18 @@ fn steps(design: &Design, part: usize, clients: usize, op: Op) -> Vec<Step> {
         return vec![Step::Forward(wires().collect())];
     }
     let is_aside = |wire: &usize| sense::is_aside(design, design.wires[*wire].to);
-    let is_told =
-        |wire: &usize| op == Op::Read || design.parts[design.wires[*wire].to].chosen::<OnWrite>() != OnWrite::Keep;
+    let is_told = |wire: &usize| {
+        op == Op::Read || design.parts[design.wires[*wire].to].chosen::<OnWrite>() != OnWrite::Keep
+    };
     let caches = wires().filter(is_aside).filter(is_told).map(Step::Aside);
     let others = Vec::from_iter(wires().filter(|it| !is_aside(it)));
     let others = match design.parts[part].chosen() {
         Calling::InParallel if others.len() > 1 => vec![Step::Together(others)],
         _ => others.into_iter().map(Step::Call).collect(),
     };
-    if op == Op::Read { caches.chain(others).collect() } else { others.into_iter().chain(caches).collect() }
+    if op == Op::Read {
+        caches.chain(others).collect()
+    } else {
+        others.into_iter().chain(caches).collect()
+    }
 }

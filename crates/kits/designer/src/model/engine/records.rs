@@ -1,7 +1,8 @@
 //! How keys are grouped, so that a run needs little memory.
 
-/// A record stands for neighbouring keys, and has one version. If one request in `n` is simulated, a record of `n`
-/// keys is read and written as often as each of them really is. Popular keys have smaller records.
+/// A record stands for neighbouring keys, and has one version. If one request in `n` is simulated,
+/// a record of `n` keys is read and written as often as each of them really is. Popular keys have
+/// smaller records.
 pub struct Records {
     /// The first key of each small record, and then of the first record of full width.
     starts: Vec<u32>,
@@ -37,7 +38,8 @@ impl Records {
     }
 
     pub fn first_key(&self, record: u32) -> u32 {
-        self.starts[record.min(self.small()) as usize] + record.saturating_sub(self.small()) * self.width
+        self.starts[record.min(self.small()) as usize]
+            + record.saturating_sub(self.small()) * self.width
     }
 
     pub fn size(&self, record: u32) -> u32 {

@@ -24,7 +24,8 @@ pub struct Member {
     pub machine: usize,
 }
 
-/// The machines behind a balancer. It skips a crashed one at once, as nginx tries the next when a connection fails.
+/// The machines behind a balancer. It skips a crashed one at once, as nginx tries the next when a
+/// connection fails.
 #[derive(Clone, Hash)]
 pub struct Pool {
     members: Vec<Member>,
@@ -40,12 +41,27 @@ impl Pool {
         let wires = if let [Step::Forward(wires)] = steps { &wires[..] } else { &[] };
         for &wire in wires {
             let part = plan.design.wires[wire].to;
-            members.extend((0..nodes[part].machines.len()).map(|machine| Member { wire, part, machine }));
+            members.extend((0..nodes[part].machines.len()).map(|machine| Member {
+                wire,
+                part,
+                machine,
+            }));
         }
-        let method = if policy == Balancing::LeastConnections { Method::LeastConn } else { Method::RoundRobin };
-        let group = |members: &[Member]| Upstream::new(method, vec![Peer::new(1); members.len()], &|_| String::new());
-        let mut pool =
-            Pool { groups: members.chunks(GROUP).map(group).collect(), running: Vec::new(), members, policy, turn: 0 };
+        let method = if policy == Balancing::LeastConnections {
+            Method::LeastConn
+        } else {
+            Method::RoundRobin
+        };
+        let group = |members: &[Member]| {
+            Upstream::new(method, vec![Peer::new(1); members.len()], &|_| String::new())
+        };
+        let mut pool = Pool {
+            groups: members.chunks(GROUP).map(group).collect(),
+            running: Vec::new(),
+            members,
+            policy,
+            turn: 0,
+        };
         pool.find_running(nodes);
         pool
     }
@@ -64,7 +80,8 @@ impl Pool {
         if matches!(self.policy, Balancing::Random | Balancing::Two) {
             let running = &self.running;
             let draws = if self.policy == Balancing::Two { 2 } else { 1 };
-            let chosen = best_of(draws, running.len(), random, |index| machine(&running[index]).open.into());
+            let chosen =
+                best_of(draws, running.len(), random, |index| machine(&running[index]).open.into());
             return chosen.map(|index| running[index]).or(self.members.first().copied());
         }
         // Each group has as many turns as it has running machines.
@@ -84,9 +101,12 @@ impl Pool {
 impl State {
     /// Tells all balancers which machines there are.
     pub(super) fn build_pools(&mut self, plan: &Plan) {
-        for (index, part) in plan.design.parts.iter().enumerate().filter(|(_, part)| part.kind == Kind::Balancer) {
+        for (index, part) in
+            plan.design.parts.iter().enumerate().filter(|(_, part)| part.kind == Kind::Balancer)
+        {
             let pool = |steps: &Vec<Step>| Pool::new(plan, &self.nodes, part.chosen(), steps);
-            self.nodes[index].pools = plan.parts[index].routes.iter().map(|route| route.each_ref().map(pool)).collect();
+            self.nodes[index].pools =
+                plan.parts[index].routes.iter().map(|route| route.each_ref().map(pool)).collect();
         }
     }
 
@@ -95,18 +115,22 @@ impl State {
         let Call { part, request, .. } = self.calls[id as usize];
         let (route, op) = (plan.parts[part].route(&request), request.op as usize);
         let mut pools = std::mem::take(&mut self.nodes[part].pools);
-        let chosen = pools
-            .get_mut(route)
-            .and_then(|pools| Some((pools[op].choose(&self.nodes, &mut self.random)?, pools[op].looks_at_load())));
+        let chosen = pools.get_mut(route).and_then(|pools| {
+            Some((pools[op].choose(&self.nodes, &mut self.random)?, pools[op].looks_at_load()))
+        });
         self.nodes[part].pools = pools;
         chosen.unwrap_or_else(|| {
             let reroute = plan.design.parts[part].get(Key::Reroute);
             let is_listed = |turn: &usize| {
                 let mut machines = self.nodes[plan.design.wires[wires[*turn]].to].machines.iter();
-                reroute == 0 || machines.any(|it| it.crashed_at.is_none_or(|at| self.now < at + reroute))
+                reroute == 0
+                    || machines.any(|it| it.crashed_at.is_none_or(|at| self.now < at + reroute))
             };
             let last = self.nodes[part].target_turns[route][op] as usize;
-            let turn = (1..=wires.len()).map(|ahead| (last + ahead) % wires.len()).find(is_listed).unwrap_or(0);
+            let turn = (1..=wires.len())
+                .map(|ahead| (last + ahead) % wires.len())
+                .find(is_listed)
+                .unwrap_or(0);
             self.nodes[part].target_turns[route][op] = turn as u32;
             (self.member_at(plan, id, wires[turn]), false)
         })
@@ -128,7 +152,11 @@ impl State {
         }
         if let Some(data) = &mut node.data {
             let shard = data.shard_of(request.key, plan.keys);
-            let nth = if plan.scale == 1 { data.next_turn(shard, request.op) } else { self.random.next_u32() };
+            let nth = if plan.scale == 1 {
+                data.next_turn(shard, request.op)
+            } else {
+                self.random.next_u32()
+            };
             let is_near = |machine: usize| !own.spans_regions() || own.regions[machine] == region;
             return data.machine(shard, request.op, nth, |machine| {
                 is_near(machine) && node.machines[machine].seems_running(now)
@@ -136,12 +164,15 @@ impl State {
         }
         let any = self.random.below(count as u32) as usize;
         match plan.parts[part].kind {
-            Kind::Cache => spread::holder(own, request.record, |machine| node.machines[machine].is_running()),
+            Kind::Cache => {
+                spread::holder(own, request.record, |machine| node.machines[machine].is_running())
+            }
             // Without a balancer, nobody checks the machines of a service.
             Kind::Service => any,
             _ if node.machines[any].seems_running(now) => any,
             _ => {
-                let mut usable = (0..count).filter(|machine| node.machines[*machine].seems_running(now));
+                let mut usable =
+                    (0..count).filter(|machine| node.machines[*machine].seems_running(now));
                 usable.nth(self.random.below(usable.clone().count() as u32) as usize).unwrap_or(any)
             }
         }

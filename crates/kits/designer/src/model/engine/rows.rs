@@ -30,7 +30,8 @@ impl Rows {
     }
 }
 
-/// For a sampled run, which sees too few writes of a row: what theory says of a row with `rate` writes a second.
+/// For a sampled run, which sees too few writes of a row: what theory says of a row with `rate`
+/// writes a second.
 pub fn drawn(guard: Guard, rate: f64, hold: Micros, slots: u64, random: &mut Stream) -> Meeting {
     let load = rate * hold as f64 / SECOND as f64;
     match guard {

@@ -1,4 +1,5 @@
-//! Autoscaling, by the rule of Kubernetes' horizontal autoscaler. A run is too short for machines to be removed.
+//! Autoscaling, by the rule of Kubernetes' horizontal autoscaler. A run is too short for machines
+//! to be removed.
 
 use super::machine::Machine;
 use super::plan::Plan;
@@ -15,8 +16,11 @@ impl State {
         let Some(second) = self.tally.seconds.last() else { return };
         for (index, part) in plan.design.parts.iter().enumerate() {
             let (node, load) = (&mut self.nodes[index], second.parts[index].load.min(WHOLE));
-            let lacking = (node.running() * load).div_ceil(TARGET_LOAD).saturating_sub(node.running() + node.starting);
-            let ordered = lacking.min(part.most_machines() - node.machines.len() as u64 - node.starting);
+            let lacking = (node.running() * load)
+                .div_ceil(TARGET_LOAD)
+                .saturating_sub(node.running() + node.starting);
+            let ordered =
+                lacking.min(part.most_machines() - node.machines.len() as u64 - node.starting);
             if load > TOLERATED_LOAD && ordered > 0 {
                 node.starting += ordered;
                 let event = Event::MachinesStart { part: index as u8, count: ordered as u16 };
@@ -30,8 +34,10 @@ impl State {
         let node = &mut self.nodes[part];
         node.starting -= count;
         node.machines.extend((0..count).map(|_| Machine::new()));
-        self.log
-            .push((self.now, format!("Now {} has {} machines.", plan.design.parts[part].name, node.machines.len())));
+        self.log.push((
+            self.now,
+            format!("Now {} has {} machines.", plan.design.parts[part].name, node.machines.len()),
+        ));
         self.build_pools(plan);
         self.apply_faults(plan);
     }

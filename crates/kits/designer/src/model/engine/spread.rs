@@ -15,7 +15,9 @@ pub fn ring(cache: &Part) -> Vec<Point> {
         weight: 100,
         tokens: Vec::new(),
     }));
-    Placement::build(&Method::Ring { hash: HASH, vnodes: POINTS_OF_A_MACHINE }, &servers).points().to_vec()
+    Placement::build(&Method::Ring { hash: HASH, vnodes: POINTS_OF_A_MACHINE }, &servers)
+        .points()
+        .to_vec()
 }
 
 /// On a ring, a record passes from a machine that is down to the next that is up.
@@ -25,6 +27,12 @@ pub fn holder(cache: &PartPlan, record: u32, is_up: impl Fn(usize) -> bool) -> u
         return place(record, machines);
     }
     let position = HASH.position(&record.to_le_bytes());
-    let (before, after) = cache.ring.split_at(cache.ring.partition_point(|point| point.position < position));
-    after.iter().chain(before).map(|point| point.server as usize).find(|machine| is_up(*machine)).unwrap_or(0)
+    let (before, after) =
+        cache.ring.split_at(cache.ring.partition_point(|point| point.position < position));
+    after
+        .iter()
+        .chain(before)
+        .map(|point| point.server as usize)
+        .find(|machine| is_up(*machine))
+        .unwrap_or(0)
 }

@@ -100,7 +100,11 @@ impl Tally {
     }
 
     /// These figures with the latencies of the whole run, and some more.
-    pub fn with_more_latencies(&self, figures: Figures, more: impl Iterator<Item = Micros>) -> Figures {
+    pub fn with_more_latencies(
+        &self,
+        figures: Figures,
+        more: impl Iterator<Item = Micros>,
+    ) -> Figures {
         let mut latencies = self.all_latencies.clone();
         more.for_each(|latency| latencies.add(latency));
         with_latencies(figures, &latencies)
@@ -135,7 +139,9 @@ impl State {
 
     /// The running second, of which `elapsed` has passed, with its counts as rates a second.
     pub(super) fn running_second(&self, plan: &Plan, elapsed: Micros) -> Second {
-        let as_rate = |count: u64| (u128::from(count) * u128::from(SECOND) / u128::from(elapsed.max(1))) as u64;
+        let as_rate = |count: u64| {
+            (u128::from(count) * u128::from(SECOND) / u128::from(elapsed.max(1))) as u64
+        };
         let mut second = self.tally.second.clone();
         let rates = combined(&second.figures, &second.figures, &|count, _| as_rate(count));
         second.figures = self.with_state(plan, with_latencies(rates, &self.tally.latencies));
@@ -152,26 +158,42 @@ impl State {
             ] {
                 *count = as_rate(*count);
             }
-            let loads = (0..node.machines.len()).map(|machine| self.running_load(plan, index, machine, elapsed));
+            let loads = (0..node.machines.len())
+                .map(|machine| self.running_load(plan, index, machine, elapsed));
             part.load = loads.clone().sum::<u64>() / node.running().max(1);
             part.busiest = loads.max().unwrap_or(0);
-            let in_machines: u64 = node.machines.iter().map(|machine| machine.waiting(self.now, own)).sum();
+            let in_machines: u64 =
+                node.machines.iter().map(|machine| machine.waiting(self.now, own)).sum();
             let (threads, for_threads) = self.threads(plan, index);
             part.threads = threads;
             part.waiting = in_machines + for_threads + self.backlog(plan, index);
         }
         for (wire, breaker) in second.wires.iter_mut().zip(&self.breakers) {
-            (wire.reads, wire.writes, wire.failed) = (as_rate(wire.reads), as_rate(wire.writes), as_rate(wire.failed));
-            wire.is_breaker_open = breaker.as_ref().is_some_and(|it| it.state(self.now / MS) != breaker::State::Closed);
+            (wire.reads, wire.writes, wire.failed) =
+                (as_rate(wire.reads), as_rate(wire.writes), as_rate(wire.failed));
+            wire.is_breaker_open = breaker
+                .as_ref()
+                .is_some_and(|it| it.state(self.now / MS) != breaker::State::Closed);
         }
         second
     }
 
-    pub(super) fn running_load(&self, plan: &Plan, part: usize, machine: usize, elapsed: Micros) -> u64 {
+    pub(super) fn running_load(
+        &self,
+        plan: &Plan,
+        part: usize,
+        machine: usize,
+        elapsed: Micros,
+    ) -> u64 {
         let (own, machine) = (&plan.parts[part], &self.nodes[part].machines[machine]);
         let capacity = own.slots * elapsed;
-        let load = if machine.is_running() { share(machine.offered.min(MOST_LOAD * capacity), capacity) } else { 0 };
-        // Workers take no more than they can do, though a message counts in the second in which it ends.
+        let load = if machine.is_running() {
+            share(machine.offered.min(MOST_LOAD * capacity), capacity)
+        } else {
+            0
+        };
+        // Workers take no more than they can do, though a message counts in the second in which it
+        // ends.
         match own.kind {
             Kind::Workers if machine.is_running() && self.is_swamped(plan, part) => WHOLE,
             Kind::Workers => load.min(WHOLE),
@@ -183,7 +205,8 @@ impl State {
         let second = self.running_second(plan, SECOND);
         for part in 0..self.nodes.len() {
             for machine in 0..self.nodes[part].machines.len() {
-                self.nodes[part].machines[machine].load = self.running_load(plan, part, machine, SECOND);
+                self.nodes[part].machines[machine].load =
+                    self.running_load(plan, part, machine, SECOND);
                 self.nodes[part].machines[machine].offered = 0;
                 self.nodes[part].machines[machine].rows.0.retain(|_, free_at| *free_at > self.now);
             }
@@ -191,10 +214,18 @@ impl State {
         }
         let finding = find(plan, &self.nodes, &second, self.tally.seconds.last());
         for node in &mut self.nodes {
-            [node.down, node.late, node.lock_wait, node.conflicts, node.unconnected, node.unreached] = [0; 6];
+            [
+                node.down,
+                node.late,
+                node.lock_wait,
+                node.conflicts,
+                node.unconnected,
+                node.unreached,
+            ] = [0; 6];
         }
         let tally = &mut self.tally;
-        if finding.as_ref().map(|it| it.gravity) > tally.worst_finding.as_ref().map(|it| it.gravity) {
+        if finding.as_ref().map(|it| it.gravity) > tally.worst_finding.as_ref().map(|it| it.gravity)
+        {
             tally.worst_finding = finding.clone();
         }
         tally.last_finding = finding;

@@ -25,12 +25,27 @@ pub struct Tracing {
 }
 
 fn span(part: usize, machine: usize, depth: usize, now: Micros) -> Span {
-    Span { part, machine, depth, began: now, started: now, worked: now, ended: UNFINISHED, ending: Ending::TimedOut }
+    Span {
+        part,
+        machine,
+        depth,
+        began: now,
+        started: now,
+        worked: now,
+        ended: UNFINISHED,
+        ending: Ending::TimedOut,
+    }
 }
 
 fn close(span: &mut Span, now: Micros, ending: Ending) {
     if span.ended == UNFINISHED {
-        *span = Span { started: span.started.min(now), worked: span.worked.min(now), ended: now, ending, ..*span };
+        *span = Span {
+            started: span.started.min(now),
+            worked: span.worked.min(now),
+            ended: now,
+            ending,
+            ..*span
+        };
     }
 }
 
@@ -41,15 +56,26 @@ impl Tracing {
 
     /// Begins to follow a new request, if it is time for one.
     pub fn follow(&mut self, request: &Request, clients: usize, now: Micros) -> Option<SpanId> {
-        let next_at = Some(&mut self.next_at[request.op as usize]).filter(|next_at| **next_at <= now)?;
+        let next_at =
+            Some(&mut self.next_at[request.op as usize]).filter(|next_at| **next_at <= now)?;
         *next_at = now + INTERVAL;
         self.count += 1;
-        let trace = Trace { op: request.op, key: u64::from(request.key) + 1, spans: vec![span(clients, 0, 0, now)] };
+        let trace = Trace {
+            op: request.op,
+            key: u64::from(request.key) + 1,
+            spans: vec![span(clients, 0, 0, now)],
+        };
         self.open.push((self.count, trace));
         Some(SpanId { trace: self.count, span: 0 })
     }
 
-    pub fn begin(&mut self, caller: Option<SpanId>, part: usize, machine: usize, now: Micros) -> Option<SpanId> {
+    pub fn begin(
+        &mut self,
+        caller: Option<SpanId>,
+        part: usize,
+        machine: usize,
+        now: Micros,
+    ) -> Option<SpanId> {
         let caller = caller?;
         let spans = self.spans(caller).filter(|spans| spans.len() < MOST_SPANS)?;
         spans.push(span(part, machine, spans[usize::from(caller.span)].depth + 1, now));
@@ -62,7 +88,8 @@ impl Tracing {
         }
     }
 
-    /// Ends a span, unless its caller has given up before. The end of the first span ends the trace.
+    /// Ends a span, unless its caller has given up before. The end of the first span ends the
+    /// trace.
     pub fn end(&mut self, id: Option<SpanId>, now: Micros, ending: Ending) {
         let Some(id) = id else { return };
         let Some(index) = self.open.iter().position(|open| open.0 == id.trace) else { return };

@@ -20,7 +20,11 @@ impl State {
         let Fault { trouble, lasts, .. } = self.faults[id as usize].clone();
         self.log.push((self.now, format!("Now {}.", trouble.describe())));
         if let Trouble::Empty(target) = &trouble {
-            return plan.design.targets(target).into_iter().for_each(|part| self.empty(plan, part, target.machine));
+            return plan
+                .design
+                .targets(target)
+                .into_iter()
+                .for_each(|part| self.empty(plan, part, target.machine));
         }
         if let Some(lasts) = lasts {
             self.events.schedule(self.now + lasts, Event::FaultEnds(id));
@@ -33,7 +37,9 @@ impl State {
         let trouble = &self.faults[id as usize].trouble;
         let sentence = match trouble.target() {
             Some(target) => format!("Now {}.", Trouble::Restart(target.clone()).describe()),
-            None if matches!(trouble, Trouble::Cut(_)) => "The regions reach each other again.".into(),
+            None if matches!(trouble, Trouble::Cut(_)) => {
+                "The regions reach each other again.".into()
+            }
             None if matches!(trouble, Trouble::Hot(_)) => "The hot key cools down.".into(),
             None => "The change of load ends.".into(),
         };
@@ -42,7 +48,8 @@ impl State {
         self.apply_faults(plan);
     }
 
-    /// Brings everything into the state that the active faults demand. A later fault overrides an earlier one.
+    /// Brings everything into the state that the active faults demand. A later fault overrides an
+    /// earlier one.
     pub(super) fn apply_faults(&mut self, plan: &Plan) {
         let active: Vec<Trouble> =
             self.active_faults.iter().map(|id| self.faults[*id as usize].trouble.clone()).collect();
@@ -64,11 +71,15 @@ impl State {
             self.restart_clients(plan);
         }
         for part in 0..self.nodes.len() {
-            self.nodes[part].lines.iter_mut().for_each(|line| (line.arrivals, line.demand) = (0, 0));
+            self.nodes[part]
+                .lines
+                .iter_mut()
+                .for_each(|line| (line.arrivals, line.demand) = (0, 0));
             for machine in 0..self.nodes[part].machines.len() {
                 let (mut is_running, mut slowness) = (true, WHOLE);
-                for trouble in
-                    active.iter().filter(|it| it.target().is_some_and(|it| plan.design.hits(it, part, machine)))
+                for trouble in active
+                    .iter()
+                    .filter(|it| it.target().is_some_and(|it| plan.design.hits(it, part, machine)))
                 {
                     match trouble {
                         Trouble::Crash(_) => is_running = false,
@@ -77,7 +88,8 @@ impl State {
                     }
                 }
                 match (self.nodes[part].machines[machine].is_running(), is_running) {
-                    (true, false) => changes.extend(self.crash(plan, part, machine).map(|it| ((part, machine), it))),
+                    (true, false) => changes
+                        .extend(self.crash(plan, part, machine).map(|it| ((part, machine), it))),
                     (false, true) => self.restart(plan, part, machine),
                     _ => {}
                 }
@@ -87,7 +99,8 @@ impl State {
                 }
             }
             self.link_replicas(plan, part);
-            self.nodes[part].has_slow_machine = self.nodes[part].machines.iter().any(|it| it.slowness > WHOLE);
+            self.nodes[part].has_slow_machine =
+                self.nodes[part].machines.iter().any(|it| it.slowness > WHOLE);
         }
         for part in 0..self.nodes.len() {
             let mut pools = std::mem::take(&mut self.nodes[part].pools);
@@ -98,19 +111,26 @@ impl State {
         self.deliver(plan, |_, _| true);
     }
 
-    /// The work on the machine fails at once, or in format 1 when it would have ended at the usual speed.
+    /// The work on the machine fails at once, or in format 1 when it would have ended at the usual
+    /// speed.
     fn crash(&mut self, plan: &Plan, part: usize, machine: usize) -> Option<SpeedChange> {
-        let (crashing, slowness) =
-            (&mut self.nodes[part].machines[machine], if plan.design.format() > 1 { 0 } else { WHOLE });
-        let change = (crashing.slowness != slowness).then(|| crashing.set_slowness(self.now, slowness));
+        let (crashing, slowness) = (
+            &mut self.nodes[part].machines[machine],
+            if plan.design.format() > 1 { 0 } else { WHOLE },
+        );
+        let change =
+            (crashing.slowness != slowness).then(|| crashing.set_slowness(self.now, slowness));
         crashing.crash(self.now);
         self.empty(plan, part, Some(machine));
         let node = &mut self.nodes[part];
         if node.running() == 0 && plan.design.parts[part].chosen::<Durable>() == Durable::Off {
-            let dropped = node.lines.iter_mut().map(|line| line.messages.ready.drain(..).count()).max();
+            let dropped =
+                node.lines.iter_mut().map(|line| line.messages.ready.drain(..).count()).max();
             self.tally.second.figures.lost += dropped.unwrap_or(0) as u64 * plan.scale;
         }
-        if let Some(data) = node.data.as_mut().filter(|data| data.shards[machine / data.copies].primary == machine) {
+        if let Some(data) =
+            node.data.as_mut().filter(|data| data.shards[machine / data.copies].primary == machine)
+        {
             data.lose_primary(self.now, machine / data.copies, plan.scale, &node.machines);
             self.plan_failover(plan, part, machine);
         }
@@ -139,12 +159,16 @@ impl State {
         let Some(data) = &mut node.data else { return };
         let shard = primary / data.copies;
         let Some(successor) = data.successor(self.now, shard, &node.machines) else { return };
-        let [region, new_region] = [primary, successor].map(|machine| plan.parts[part].regions[machine]);
+        let [region, new_region] =
+            [primary, successor].map(|machine| plan.parts[part].regions[machine]);
         // The side that can still reach the third region decides.
-        let is_cut_off = |region: Option<_>| region.is_some_and(|region| self.network.cut_off.contains(&region));
+        let is_cut_off =
+            |region: Option<_>| region.is_some_and(|region| self.network.cut_off.contains(&region));
         let parted_at = node.machines[successor].parted_at.filter(|_| !is_cut_off(new_region));
-        let is_due =
-            node.machines[primary].crashed_at.or(parted_at).is_some_and(|at| at + own.get(Key::Failover) <= self.now);
+        let is_due = node.machines[primary]
+            .crashed_at
+            .or(parted_at)
+            .is_some_and(|at| at + own.get(Key::Failover) <= self.now);
         let is_allowed = region == new_region || own.chosen::<Promote>() == Promote::Anywhere;
         if !is_due || !is_allowed || data.shards[shard].primary != primary {
             return;
@@ -156,8 +180,11 @@ impl State {
         let lost = data.shards[shard].at_risk;
         self.tally.second.figures.lost += lost;
         let sentence = format!("Machine {} of {} takes over as primary.", successor + 1, own.name);
-        let loss =
-            if lost > 0 { format!(" Writes that it never got: {}.", Unit::Count.show(lost)) } else { String::new() };
+        let loss = if lost > 0 {
+            format!(" Writes that it never got: {}.", Unit::Count.show(lost))
+        } else {
+            String::new()
+        };
         self.log.push((self.now, sentence + &loss));
         self.link_replicas(plan, part);
     }
@@ -167,8 +194,10 @@ impl State {
         let node = &mut self.nodes[part];
         let Some(copies) = &mut node.copies else { return };
         let is_up = |other: usize| Some(other) == machine || node.machines[other].is_running();
-        let is_held =
-            |record: &u32| machine.is_none_or(|machine| spread::holder(&plan.parts[part], *record, is_up) == machine);
+        let is_held = |record: &u32| {
+            machine
+                .is_none_or(|machine| spread::holder(&plan.parts[part], *record, is_up) == machine)
+        };
         for record in (0..plan.records.count).filter(is_held) {
             copies.forget(plan, record);
         }

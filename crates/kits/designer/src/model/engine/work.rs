@@ -12,8 +12,8 @@ use crate::model::units::WHOLE;
 use sim::Micros;
 use std::collections::BTreeMap;
 
-/// In a sampled run, each of this many most popular keys loads its own machine. A sample of another key stands for
-/// many different keys, whose work is spread over all machines.
+/// In a sampled run, each of this many most popular keys loads its own machine. A sample of another
+/// key stands for many different keys, whose work is spread over all machines.
 const POPULAR_KEYS: u32 = 64;
 
 #[derive(Clone, Copy, Default, Hash)]
@@ -45,14 +45,22 @@ impl State {
         self.events.schedule(end, Event::Worked(id));
     }
 
-    /// Moves the ends of all work on the machines whose speed has changed. The keys are a part and its machine.
+    /// Moves the ends of all work on the machines whose speed has changed. The keys are a part and
+    /// its machine.
     pub(super) fn reschedule_work(&mut self, changes: &BTreeMap<(usize, usize), SpeedChange>) {
         let mut moved = Vec::new();
         self.events.retain(|_, event| {
             let Event::Worked(id) = *event else { return true };
             let Call { part, machine, work, .. } = self.calls[id as usize];
             let Some(change) = changes.get(&(part, machine)) else { return true };
-            moved.push((id, Work { start: change.of_moment(work.start), end: change.of_moment(work.end), ..work }));
+            moved.push((
+                id,
+                Work {
+                    start: change.of_moment(work.start),
+                    end: change.of_moment(work.end),
+                    ..work
+                },
+            ));
             false
         });
         for (id, work) in moved {
@@ -63,17 +71,24 @@ impl State {
     /// How often the clients of a request write its key in a second.
     fn writes_of_key(&self, plan: &Plan, request: &Request) -> f64 {
         let Some(clients) = plan.sender(request) else { return 0.0 };
-        let [writes, load, hot] = [clients.writes, self.load, self.hot].map(|it| it as f64 / WHOLE as f64);
-        let chance = (1.0 - hot) * clients.popularity.chance(request.key) + if request.key == 0 { hot } else { 0.0 };
+        let [writes, load, hot] =
+            [clients.writes, self.load, self.hot].map(|it| it as f64 / WHOLE as f64);
+        let chance = (1.0 - hot) * clients.popularity.chance(request.key)
+            + if request.key == 0 { hot } else { 0.0 };
         clients.rate as f64 * writes * load * chance
     }
 
     /// `None` if the queue is full.
     fn admit(&mut self, plan: &Plan, id: u32) -> Option<Work> {
-        let Call { part, machine, request, work: planned, is_chosen_by_load, .. } = self.calls[id as usize];
+        let Call { part, machine, request, work: planned, is_chosen_by_load, .. } =
+            self.calls[id as usize];
         let (own, now, work) = (&plan.parts[part], self.now, plan.work(part, &request));
         let reads_row = request.op == Op::Write && !plan.is_immutable(&request);
-        let row = self.nodes[part].data.as_ref().filter(|it| reads_row && it.hold > 0).map(|it| (it.guard, it.hold));
+        let row = self.nodes[part]
+            .data
+            .as_ref()
+            .filter(|it| reads_row && it.hold > 0)
+            .map(|it| (it.guard, it.hold));
         let (mut loaded, mut meeting) = (machine, Meeting::default());
         let times = if plan.scale == 1 {
             let machine = &mut self.nodes[part].machines[machine];
@@ -86,7 +101,13 @@ impl State {
             })
         } else {
             let at_row = row.map_or(0, |(guard, hold)| {
-                meeting = rows::drawn(guard, self.writes_of_key(plan, &request), hold, own.slots, &mut self.random);
+                meeting = rows::drawn(
+                    guard,
+                    self.writes_of_key(plan, &request),
+                    hold,
+                    own.slots,
+                    &mut self.random,
+                );
                 meeting.wait + hold
             });
             let node = &mut self.nodes[part];
@@ -113,20 +134,27 @@ impl State {
                 }
             }
             let awaited = data.awaited(machine, &node.machines);
-            replication = awaited.map(|replica| data.behind(now, replica, &node.machines[replica])).max().unwrap_or(0);
+            replication = awaited
+                .map(|replica| data.behind(now, replica, &node.machines[replica]))
+                .max()
+                .unwrap_or(0);
         }
         Some(Work { start, end, replication, overlaps: meeting.overlaps, ..planned })
     }
 }
 
 impl Node {
-    /// The machine that does the work of the requests that a sample stands for. Taking machines in turn keeps the
-    /// chance of sampling out of their loads.
+    /// The machine that does the work of the requests that a sample stands for. Taking machines in
+    /// turn keeps the chance of sampling out of their loads.
     fn machine_to_charge(&mut self, own: usize, request: &Request) -> usize {
         let (op, is_popular) = (request.op, request.key < POPULAR_KEYS);
         let Some(data) = &mut self.data else {
             let stays = is_popular && self.copies.is_some();
-            return if stays { own } else { self.next_machine(op, Machine::is_running).unwrap_or(own) };
+            return if stays {
+                own
+            } else {
+                self.next_machine(op, Machine::is_running).unwrap_or(own)
+            };
         };
         let (machines, turn) = (&self.machines, &mut self.machine_turns[op as usize]);
         for _ in 0..data.shards.len() {

@@ -13,7 +13,8 @@ use std::ops::Range;
 
 const LONGEST_NAME: usize = 20;
 const RESERVED: [&str; 6] = ["design", "goal", "fault", "reads", "writes", "both"];
-const WAYS: [(&str, Way); 3] = [("reads", Way::Reads), ("writes", Way::Writes), ("both", Way::Both)];
+const WAYS: [(&str, Way); 3] =
+    [("reads", Way::Reads), ("writes", Way::Writes), ("both", Way::Both)];
 
 pub enum Line {
     /// Empty, a remark, or not readable.
@@ -58,8 +59,13 @@ impl Join {
 
 pub fn check_name(name: &str) -> Result<(), String> {
     let is_allowed = |letter: char| letter.is_alphanumeric() || matches!(letter, '-' | '_');
-    if !name.starts_with(char::is_alphabetic) || !name.chars().all(is_allowed) || name.ends_with('-') {
-        Err("A name is one word of letters, digits and hyphens that begins with a letter, such as web-1.".into())
+    if !name.starts_with(char::is_alphabetic)
+        || !name.chars().all(is_allowed)
+        || name.ends_with('-')
+    {
+        Err("A name is one word of letters, digits and hyphens that begins with a letter, such as \
+             web-1."
+            .into())
     } else if name.chars().count() > LONGEST_NAME {
         Err(format!("Shorten the name to {LONGEST_NAME} letters."))
     } else if RESERVED.iter().any(|word| word.eq_ignore_ascii_case(name)) {
@@ -69,7 +75,8 @@ pub fn check_name(name: &str) -> Result<(), String> {
     }
 }
 
-/// The end of a part's line that names these targets. The plain arrow comes first, since it would look like a chain.
+/// The end of a part's line that names these targets. The plain arrow comes first, since it would
+/// look like a chain.
 pub fn write_joins(joins: &[Join]) -> String {
     let mut text = String::new();
     let mut last_way = None;
@@ -128,13 +135,16 @@ fn place(words: &mut Words) -> Result<Line, Slip> {
 fn note(line: &str, words: &mut Words) -> Result<Line, Slip> {
     let spot = spot(words)?;
     words.skip(&[":"]);
-    StickyNote::new(spot, &line[words.last().end..]).map(Line::Note).map_err(|sentence| (words.all(), sentence))
+    StickyNote::new(spot, &line[words.last().end..])
+        .map(Line::Note)
+        .map_err(|sentence| (words.all(), sentence))
 }
 
 fn version(words: &mut Words) -> Result<Line, Slip> {
     let version = words.number(Unit::Count, 1, u64::MAX);
-    let version =
-        version.map_err(|_| (words.all(), format!("Write “design {VERSION}”: the version of the format.")))?;
+    let version = version.map_err(|_| {
+        (words.all(), format!("Write “design {VERSION}”: the version of the format."))
+    })?;
     if version > VERSION {
         return Ok(Line::NewerVersion);
     }
@@ -143,28 +153,47 @@ fn version(words: &mut Words) -> Result<Line, Slip> {
 
 fn goal(words: &mut Words) -> Result<Line, Slip> {
     words.skip(&[":"]);
-    let word = words.take().ok_or((words.all(), "Write a goal like “goal p99 <= 200ms”.".into()))?;
-    let unknown = || format!("“{}” is no goal. {}", word.text, suggest(word.text, &Metric::ALL.map(Metric::word)));
+    let word =
+        words.take().ok_or((words.all(), "Write a goal like “goal p99 <= 200ms”.".into()))?;
+    let unknown = || {
+        format!(
+            "“{}” is no goal. {}",
+            word.text,
+            suggest(word.text, &Metric::ALL.map(Metric::word))
+        )
+    };
     let metric = Metric::read(word.text).ok_or_else(|| word.slip(unknown()))?;
     words.skip(&["<=", "≤", "<", "=", ":"]);
-    let most = words.number(metric.unit(), 0, if metric.unit() == Unit::Share { WHOLE } else { 1_000_000_000 })?;
+    let most = words.number(
+        metric.unit(),
+        0,
+        if metric.unit() == Unit::Share { WHOLE } else { 1_000_000_000 },
+    )?;
     words.end().map(|()| Line::Goal(Goal { metric, most }))
 }
 
 fn fault(words: &mut Words) -> Result<Line, Slip> {
     const VERBS: [&str; 7] = ["crash", "restart", "slow", "empty", "hot", "load", "cut"];
     let all = words.all();
-    let incomplete = || (all.clone(), "Write a fault like “fault at 3s: crash db machine 1 for 5s”.".to_string());
+    let incomplete = || {
+        (all.clone(), "Write a fault like “fault at 3s: crash db machine 1 for 5s”.".to_string())
+    };
     words.skip(&[":"]);
     words.skip(&["at"]);
-    let at = words.number(Unit::Time, 0, 60 * SECOND).map_err(|slip| (slip.0, format!("When? {}", slip.1)))?;
+    let at = words
+        .number(Unit::Time, 0, 60 * SECOND)
+        .map_err(|slip| (slip.0, format!("When? {}", slip.1)))?;
     words.skip(&[":", ","]);
     let verb = words.take().ok_or_else(incomplete)?;
     let mut name_at = 0..0;
     let mut target = |words: &mut Words| -> Result<Target, Slip> {
         let name = words.take().ok_or_else(incomplete)?;
         name_at = name.range();
-        let machine = if words.skip(&["machine"]) { Some(words.number(Unit::Count, 1, 1_000)?) } else { None };
+        let machine = if words.skip(&["machine"]) {
+            Some(words.number(Unit::Count, 1, 1_000)?)
+        } else {
+            None
+        };
         Ok(Target { name: name.text.into(), machine: machine.map(|number| number as usize - 1) })
     };
     let trouble = match verb.text.to_ascii_lowercase().as_str() {
@@ -174,42 +203,79 @@ fn fault(words: &mut Words) -> Result<Line, Slip> {
         "slow" => Trouble::Slow(target(words)?, words.number(Unit::Factor, WHOLE, 100 * WHOLE)?),
         "cut" => {
             let word = words.take().ok_or_else(incomplete)?;
-            let unknown = || word.slip(format!("“{}” is no region. {}", word.text, suggest(word.text, Region::WORDS)));
+            let unknown = || {
+                word.slip(format!(
+                    "“{}” is no region. {}",
+                    word.text,
+                    suggest(word.text, Region::WORDS)
+                ))
+            };
             Trouble::Cut(Region::read(word.text).ok_or_else(unknown)?)
         }
         "hot" => Trouble::Hot(words.number(Unit::Share, 0, WHOLE)?),
         "load" => Trouble::Load(words.number(Unit::Factor, 0, 20 * WHOLE)?),
-        _ => return Err(verb.slip(format!("“{}” is no fault. {}", verb.text, suggest(verb.text, &VERBS)))),
+        _ => {
+            return Err(verb.slip(format!(
+                "“{}” is no fault. {}",
+                verb.text,
+                suggest(verb.text, &VERBS)
+            )));
+        }
     };
     let can_last = !matches!(trouble, Trouble::Restart(_) | Trouble::Empty(_));
-    let lasts = if can_last && words.skip(&["for"]) { Some(words.number(Unit::Time, MS, 60 * SECOND)?) } else { None };
+    let lasts = if can_last && words.skip(&["for"]) {
+        Some(words.number(Unit::Time, MS, 60 * SECOND)?)
+    } else {
+        None
+    };
     words.end().map(|()| Line::Fault(Fault { at, trouble, lasts }, name_at))
 }
 
 fn part(name: Word, words: &mut Words, slips: &mut Vec<Slip>) -> Result<Line, Slip> {
     let has_colon = words.skip(&[":"]);
     let word = words.take().filter(|word| has_colon || Kind::read(word.text).is_some());
-    let word = word.ok_or((words.all(), "Write a part like “app: service machines=2 -> db”.".into()))?;
+    let word =
+        word.ok_or((words.all(), "Write a part like “app: service machines=2 -> db”.".into()))?;
     check_name(name.text).map_err(|sentence| name.slip(sentence))?;
-    let unknown = || format!("“{}” is no kind of part. {}", word.text, suggest(word.text, &Kind::ALL.map(Kind::word)));
+    let unknown = || {
+        format!(
+            "“{}” is no kind of part. {}",
+            word.text,
+            suggest(word.text, &Kind::ALL.map(Kind::word))
+        )
+    };
     let kind = Kind::read(word.text).ok_or_else(|| word.slip(unknown()))?;
     let options = options(kind, words, slips);
     let joins_at = words.last().end..words.all().end;
     let joins = joins(words, slips);
-    Ok(Line::Part(PartLine { name: name.text.into(), name_at: name.range(), kind, options, joins, joins_at }))
+    Ok(Line::Part(PartLine {
+        name: name.text.into(),
+        name_at: name.range(),
+        kind,
+        options,
+        joins,
+        joins_at,
+    }))
 }
 
 /// The way that the next words announce, if they are an arrow.
 fn arrow_ahead(words: &Words) -> Option<Way> {
     // In format 1, a part may be called “for”.
-    if words.is_ahead(0, "for") && words.is_ahead(2, ARROW) && !WAYS.iter().any(|way| words.is_ahead(1, way.0)) {
+    if words.is_ahead(0, "for")
+        && words.is_ahead(2, ARROW)
+        && !WAYS.iter().any(|way| words.is_ahead(1, way.0))
+    {
         return Some(Way::Named);
     }
     let named = WAYS.iter().find(|way| words.is_ahead(0, way.0) && words.is_ahead(1, ARROW));
     named.map(|way| way.1).or(words.is_ahead(0, ARROW).then_some(Way::Usual))
 }
 
-fn options(kind: Kind, words: &mut Words, slips: &mut Vec<Slip>) -> Vec<(Key, Option<u64>, Range<usize>)> {
+fn options(
+    kind: Kind,
+    words: &mut Words,
+    slips: &mut Vec<Slip>,
+) -> Vec<(Key, Option<u64>, Range<usize>)> {
     let mut options: Vec<(Key, Option<u64>, Range<usize>)> = Vec::new();
     while arrow_ahead(words).is_none() {
         let Some(word) = words.take() else { break };
@@ -219,15 +285,23 @@ fn options(kind: Kind, words: &mut Words, slips: &mut Vec<Slip>) -> Vec<(Key, Op
         let Some(spec) = kind.option(word.text) else {
             let known: Vec<&str> = kind.options().iter().map(|spec| spec.word).collect();
             let advice = suggest(word.text, &known);
-            slips.push(word.slip(format!("“{}” is no option of the kind {}. {advice}", word.text, kind.word())));
-            while arrow_ahead(words).is_none() && words.peek(0).is_some_and(|next| kind.option(next.text).is_none()) {
+            slips.push(word.slip(format!(
+                "“{}” is no option of the kind {}. {advice}",
+                word.text,
+                kind.word()
+            )));
+            while arrow_ahead(words).is_none()
+                && words.peek(0).is_some_and(|next| kind.option(next.text).is_none())
+            {
                 words.take();
             }
             continue;
         };
         words.skip(&["=", ":"]);
         let value = words.value(spec.unit);
-        let read = spec.read(value.text).map_err(|advice| slips.push(value.slip(format!("{}: {advice}", spec.word))));
+        let read = spec
+            .read(value.text)
+            .map_err(|advice| slips.push(value.slip(format!("{}: {advice}", spec.word))));
         if options.iter().any(|option| option.0 == spec.key) {
             slips.push(word.slip(format!("“{}” is set twice. Remove one.", spec.word)));
         }
@@ -246,7 +320,8 @@ fn joins(words: &mut Words, slips: &mut Vec<Slip>) -> Vec<Join> {
         words.take();
         let (arrow, before) = (words.last(), joins.len());
         if is_chain {
-            let advice = "Arrows do not chain. List this part’s targets with commas, and give each its own line.";
+            let advice = "Arrows do not chain. List this part’s targets with commas, and give \
+                          each its own line.";
             slips.push((arrow.clone(), advice.into()));
         }
         while arrow_ahead(words).is_none() {

@@ -51,13 +51,23 @@ impl Reading {
 
     fn add_part(&mut self, line: usize, read: &PartLine) -> Result<(), String> {
         if self.design.find(&read.name).is_some() {
-            return Err(format!("Another part is called “{}”. Give this one its own name.", read.name));
+            return Err(format!(
+                "Another part is called “{}”. Give this one its own name.",
+                read.name
+            ));
         }
         if self.design.parts.len() == MOST_PARTS {
             return Err(format!("A design has at most {MOST_PARTS} parts. Remove one."));
         }
-        let options = read.options.iter().filter_map(|(key, value, _)| Some((*key, (*value)?))).collect();
-        self.design.parts.push(Part { name: read.name.clone(), kind: read.kind, options, line, format: 1 });
+        let options =
+            read.options.iter().filter_map(|(key, value, _)| Some((*key, (*value)?))).collect();
+        self.design.parts.push(Part {
+            name: read.name.clone(),
+            kind: read.kind,
+            options,
+            line,
+            format: 1,
+        });
         Ok(())
     }
 
@@ -71,24 +81,38 @@ impl Reading {
         if join.way != Way::Named {
             return Ok(0);
         }
-        let part = self.design.find(&join.clients).ok_or_else(|| self.unknown_part(&join.clients))?;
+        let part =
+            self.design.find(&join.clients).ok_or_else(|| self.unknown_part(&join.clients))?;
         match self.design.parts[part].kind {
             Kind::Clients => Ok(1 << part),
-            _ => Err(format!("“{}” sends no requests of its own. After “for”, name clients.", join.clients)),
+            _ => Err(format!(
+                "“{}” sends no requests of its own. After “for”, name clients.",
+                join.clients
+            )),
         }
     }
 
     fn add_wire(&mut self, from: usize, join: &Join) -> Result<(), String> {
         let to = self.design.find(&join.name).ok_or_else(|| self.unknown_part(&join.name))?;
         let named = self.named_by(join)?;
-        if let Some(wire) = self.design.wires.iter_mut().find(|wire| (wire.from, wire.to) == (from, to)) {
+        if let Some(wire) =
+            self.design.wires.iter_mut().find(|wire| (wire.from, wire.to) == (from, to))
+        {
             wire.named |= named;
-            wire.way =
-                sense::merged(wire.way, join.way).ok_or(format!("“{}” is named twice. Remove one.", join.name))?;
+            wire.way = sense::merged(wire.way, join.way)
+                .ok_or(format!("“{}” is named twice. Remove one.", join.name))?;
             return sense::check_way(&self.design, from, to, join.way);
         }
         sense::check_join(&self.design, from, to, join.way)?;
-        self.design.wires.push(Wire { from, to, way: join.way, named, taken_by: [0; 2], reads: false, writes: false });
+        self.design.wires.push(Wire {
+            from,
+            to,
+            way: join.way,
+            named,
+            taken_by: [0; 2],
+            reads: false,
+            writes: false,
+        });
         Ok(())
     }
 
@@ -103,7 +127,9 @@ impl Reading {
 
     fn check_trouble(&self, trouble: &Trouble) -> Result<(), String> {
         match trouble.target() {
-            Some(target) if self.design.targets(target).is_empty() => Err(self.unknown_part(&target.name)),
+            Some(target) if self.design.targets(target).is_empty() => {
+                Err(self.unknown_part(&target.name))
+            }
             _ => sense::check_trouble(&self.design, trouble),
         }
     }
@@ -112,7 +138,11 @@ impl Reading {
 pub fn read(text: &str) -> Reading {
     let mut reading = Reading::default();
     if text.len() > MOST_BYTES {
-        reading.stop(0, 0..0, format!("A design has at most {MOST_BYTES} bytes. Shorten names or remarks."));
+        reading.stop(
+            0,
+            0..0,
+            format!("A design has at most {MOST_BYTES} bytes. Shorten names or remarks."),
+        );
         return reading;
     }
     let (mut part_lines, mut faults, mut format) = (Vec::new(), Vec::new(), 1);
@@ -124,7 +154,9 @@ pub fn read(text: &str) -> Reading {
             Line::Version(version) => format = version,
             Line::NewerVersion => {
                 reading = Reading::default();
-                let sentence = format!("This design has a newer format than {VERSION}. Reload the page to read it.");
+                let sentence = format!(
+                    "This design has a newer format than {VERSION}. Reload the page to read it."
+                );
                 reading.stop(number, 0..line.len(), sentence);
                 return reading;
             }
@@ -132,15 +164,25 @@ pub fn read(text: &str) -> Reading {
                 Ok(()) => part_lines.push(part),
                 Err(sentence) => slips.push((part.name_at, sentence)),
             },
-            Line::Goal(goal) if reading.design.goals.iter().any(|other| other.metric == goal.metric) => {
-                slips.push((0..line.len(), format!("There is another goal for {}. Remove one.", goal.metric.word())));
+            Line::Goal(goal)
+                if reading.design.goals.iter().any(|other| other.metric == goal.metric) =>
+            {
+                slips.push((
+                    0..line.len(),
+                    format!("There is another goal for {}. Remove one.", goal.metric.word()),
+                ));
             }
             Line::Goal(goal) => reading.design.goals.push(goal),
             Line::Fault(..) if faults.len() == MOST_FAULTS => {
-                slips.push((0..line.len(), format!("A design has at most {MOST_FAULTS} faults. Remove one.")));
+                slips.push((
+                    0..line.len(),
+                    format!("A design has at most {MOST_FAULTS} faults. Remove one."),
+                ));
             }
             Line::Fault(fault, name_at) => faults.push((number, fault, name_at)),
-            Line::Place(spot, name_at) => places.push((number, &line[name_at.clone()], name_at, spot)),
+            Line::Place(spot, name_at) => {
+                places.push((number, &line[name_at.clone()], name_at, spot))
+            }
             Line::Note(_) if reading.arrangement.notes.len() == MOST_NOTES => {
                 slips.push((0..line.len(), too_many_notes()))
             }
@@ -172,9 +214,11 @@ pub fn read(text: &str) -> Reading {
     super::ways::choose(&mut reading.design);
     // What a misspelt line leaves unconnected is no second problem.
     if reading.problems.is_empty() {
-        let range = |part: Option<usize>| part.map_or(0..0, |part| part_lines[part].name_at.clone());
+        let range =
+            |part: Option<usize>| part.map_or(0..0, |part| part_lines[part].name_at.clone());
         let problems = sense::problems(&reading.design).into_iter();
-        reading.problems = problems.map(|problem| Problem { range: range(problem.part), ..problem }).collect();
+        reading.problems =
+            problems.map(|problem| Problem { range: range(problem.part), ..problem }).collect();
     }
     reading
 }
@@ -188,9 +232,10 @@ pub fn write(design: &Design) -> String {
         let mut joins = Vec::from_iter(general.map(|wire| join(wire, wire.way)));
         for clients in design.clients() {
             let named = design.wires_from(index).filter(|wire| wire.named >> clients & 1 == 1);
-            joins.extend(
-                named.map(|wire| Join { clients: design.parts[clients].name.clone(), ..join(wire, Way::Named) }),
-            );
+            joins.extend(named.map(|wire| Join {
+                clients: design.parts[clients].name.clone(),
+                ..join(wire, Way::Named)
+            }));
         }
         lines.push(write_part(&part.name, part.kind, &part.options) + &write_joins(&joins));
     }
@@ -201,7 +246,8 @@ pub fn write(design: &Design) -> String {
 
 fn write_part(name: &str, kind: Kind, options: &[(super::Key, u64)]) -> String {
     let mut line = format!("{name}: {}", kind.word());
-    for (spec, value) in options.iter().filter_map(|(key, value)| Some((kind.spec(*key)?, *value))) {
+    for (spec, value) in options.iter().filter_map(|(key, value)| Some((kind.spec(*key)?, *value)))
+    {
         line += &format!(" {}={}", spec.word, spec.unit.write(value));
     }
     line

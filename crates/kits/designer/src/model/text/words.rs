@@ -59,7 +59,8 @@ impl<'a> Words<'a> {
                 is_space(*letter) || (sign(&rest[*at..]).is_some() && !is_in_number)
             };
             let (text, length) = sign(rest).unwrap_or_else(|| {
-                let length = rest.char_indices().find(ends_word).map_or(rest.len(), |found| found.0);
+                let length =
+                    rest.char_indices().find(ends_word).map_or(rest.len(), |found| found.0);
                 (&rest[..length], length)
             });
             let start = line.len() - rest.len();
@@ -92,10 +93,12 @@ impl<'a> Words<'a> {
     }
 
     pub fn all(&self) -> Range<usize> {
-        self.words.first().map_or(0, |word| word.start)..self.words.last().map_or(0, |word| word.end)
+        self.words.first().map_or(0, |word| word.start)
+            ..self.words.last().map_or(0, |word| word.end)
     }
 
-    /// Takes a value together with its unit, which may stand after a space. It is empty if there is none.
+    /// Takes a value together with its unit, which may stand after a space. It is empty if there is
+    /// none.
     pub fn value(&mut self, unit: Unit) -> Word<'a> {
         if self.peek(0).is_none_or(|word| sign(word.text).is_some()) {
             return Word { text: "", start: self.last().start, end: self.last().end };
@@ -113,16 +116,21 @@ impl<'a> Words<'a> {
         let word = self.value(unit);
         let value = unit.read(word.text).map_err(|sentence| word.slip(sentence))?;
         if !(least..=most).contains(&value) {
-            return Err(word.slip(format!("Write a value from {} to {}.", unit.show(least), unit.show(most))));
+            return Err(word.slip(format!(
+                "Write a value from {} to {}.",
+                unit.show(least),
+                unit.show(most)
+            )));
         }
         Ok(value)
     }
 
     pub fn end(&mut self) -> Result<(), Slip> {
         match self.take() {
-            Some(word) => {
-                Err(word.slip(format!("“{}” has no meaning here. Remove it, or put # before it.", word.text)))
-            }
+            Some(word) => Err(word.slip(format!(
+                "“{}” has no meaning here. Remove it, or put # before it.",
+                word.text
+            ))),
             None => Ok(()),
         }
     }
@@ -130,9 +138,12 @@ impl<'a> Words<'a> {
 
 /// A sentence that suggests the nearest known word, or lists all of them if none is near.
 pub fn suggest(word: &str, known: &[&str]) -> String {
-    let nearest = known.iter().map(|other| (distance(word, other), other)).min_by_key(|found| found.0);
+    let nearest =
+        known.iter().map(|other| (distance(word, other), other)).min_by_key(|found| found.0);
     match nearest {
-        Some((edits, other)) if edits <= 2 && edits < word.len() / 2 + 1 => format!("Did you mean “{other}”?"),
+        Some((edits, other)) if edits <= 2 && edits < word.len() / 2 + 1 => {
+            format!("Did you mean “{other}”?")
+        }
         _ => format!("Write one of: {}.", known.join(", ")),
     }
 }

@@ -1,4 +1,5 @@
-//! The layout of parts that the reader has placed. In this file, `x` runs along the flow of requests.
+//! The layout of parts that the reader has placed. In this file, `x` runs along the flow of
+//! requests.
 
 use crate::model::Design;
 use blueprint::layout::Extent;
@@ -24,20 +25,25 @@ pub struct Table {
 impl Table {
     /// The shares of their width, or else of their height, with which two cards keep apart.
     fn room_between(&self, one: Point, other: Point) -> Extent {
-        Extent { w: USED.w * (one.x - other.x).abs() / self.card.w, h: USED.h * (one.y - other.y).abs() / self.card.h }
+        Extent {
+            w: USED.w * (one.x - other.x).abs() / self.card.w,
+            h: USED.h * (one.y - other.y).abs() / self.card.h,
+        }
     }
 
     /// A part without a middle finds a free one near the parts that it is joined to.
     pub fn places(&self, design: &Design, mut middles: Vec<Option<Point>>) -> Vec<Area> {
         for part in 0..middles.len() {
-            middles[part] = middles[part].or_else(|| self.free_middle(self.wish(design, &middles, part), &middles));
+            middles[part] = middles[part]
+                .or_else(|| self.free_middle(self.wish(design, &middles, part), &middles));
         }
         let middles = Vec::from_iter(middles.into_iter().flatten());
         (0..middles.len()).map(|part| self.squeezed(&middles, part)).collect()
     }
 
     fn wish(&self, design: &Design, middles: &[Option<Point>], part: usize) -> Point {
-        let caller = design.wires.iter().filter(|wire| wire.to == part).find_map(|wire| middles[wire.from]);
+        let caller =
+            design.wires.iter().filter(|wire| wire.to == part).find_map(|wire| middles[wire.from]);
         let step = self.card.w / USED.w;
         match (caller, design.wires_from(part).find_map(|wire| middles[wire.to])) {
             (Some(caller), Some(target)) => caller.along(target, 0.5),
@@ -55,7 +61,8 @@ impl Table {
             let room = rooms.map(|room| room.w.max(room.h)).fold(1.0, f32::min);
             (room - DISTANCE_WEIGHT * middle.distance_to(wish) / self.area.w, middle)
         };
-        let tried = (0..TRIES * TRIES).map(|it| rated(inner.point(share(it / TRIES), share(it % TRIES))));
+        let tried =
+            (0..TRIES * TRIES).map(|it| rated(inner.point(share(it / TRIES), share(it % TRIES))));
         tried.max_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, middle)| middle)
     }
 
@@ -76,21 +83,27 @@ impl Table {
         Area::around(middle, w * self.card.w, h * self.card.h).moved_into(area)
     }
 
-    /// The ends of a wire, and between them both ends of each lane in which it passes a card or runs back.
+    /// The ends of a wire, and between them both ends of each lane in which it passes a card or
+    /// runs back.
     pub fn stations(&self, places: &[Area], from: Area, to: Area) -> Vec<Point> {
         let (start, end) = (from.right_middle(), to.left_middle());
         if end.x < start.x {
             let lane = self.lane_back(places, start, end);
-            let turns = [(start.x + self.clearance).min(self.area.right()), (end.x - self.clearance).max(self.area.x)];
+            let turns = [
+                (start.x + self.clearance).min(self.area.right()),
+                (end.x - self.clearance).max(self.area.x),
+            ];
             return vec![start, Point::new(turns[0], lane), Point::new(turns[1], lane), end];
         }
         let mut stations = vec![start];
         let mut last = start;
         loop {
-            let height_at = |card: &Area| last.along(end, (card.middle().x - last.x) / (end.x - last.x)).y;
+            let height_at =
+                |card: &Area| last.along(end, (card.middle().x - last.x) / (end.x - last.x)).y;
             let between = places.iter().filter(|card| card.x > last.x && card.right() < end.x);
-            let crossed =
-                between.filter(|card| (height_at(card) - card.middle().y).abs() < card.h / 2.0 + self.clearance);
+            let crossed = between.filter(|card| {
+                (height_at(card) - card.middle().y).abs() < card.h / 2.0 + self.clearance
+            });
             let Some(card) = crossed.min_by(|one, other| one.x.total_cmp(&other.x)) else { break };
             let lane = self.lane_past(*card, height_at(card));
             last = Point::new(card.right().max(card.x), lane);
@@ -100,21 +113,27 @@ impl Table {
         stations
     }
 
-    /// The lane along the side of a card that crosses the fewest others, and then makes the shortest way.
+    /// The lane along the side of a card that crosses the fewest others, and then makes the
+    /// shortest way.
     fn lane_back(&self, places: &[Area], start: Point, end: Point) -> f32 {
         let passed = || places.iter().filter(|card| card.right() >= end.x && card.x <= start.x);
         let cost = |lane: &f32| {
             let crossed = passed().filter(|card| (card.y..card.bottom()).contains(lane)).count();
             (crossed, ((lane - start.y).abs() + (lane - end.y).abs()) as u32)
         };
-        let lanes = passed().flat_map(|card| [card.y - self.clearance / 2.0, card.bottom() + self.clearance / 2.0]);
-        lanes.map(|lane| lane.max(self.area.y).min(self.area.bottom())).min_by_key(cost).unwrap_or(start.y)
+        let lanes = passed()
+            .flat_map(|card| [card.y - self.clearance / 2.0, card.bottom() + self.clearance / 2.0]);
+        lanes
+            .map(|lane| lane.max(self.area.y).min(self.area.bottom()))
+            .min_by_key(cost)
+            .unwrap_or(start.y)
     }
 
     /// The side of an obstacle that is nearer to `wish`, if the table has room there.
     fn lane_past(&self, obstacle: Area, wish: f32) -> f32 {
         let (above, below) = (obstacle.y - self.clearance, obstacle.bottom() + self.clearance);
-        let is_above = above > self.area.y && (wish < obstacle.middle().y || below > self.area.bottom());
+        let is_above =
+            above > self.area.y && (wish < obstacle.middle().y || below > self.area.bottom());
         if is_above { above } else { below.min(self.area.bottom()) }
     }
 }

@@ -50,7 +50,9 @@ fn subtitle(design: &Design, part: &Part, machines: usize) -> Text {
     let show = |unit: Unit, key: Key| unit.show(part.get(key));
     let detail = match part.kind {
         Kind::Clients => ["timeout ", &show(Unit::Time, Key::Timeout)].concat(),
-        Kind::Cache | Kind::Cdn => count((part.get(Key::Size) * part.machines()).min(1 << 31) as usize, "key"),
+        Kind::Cache | Kind::Cdn => {
+            count((part.get(Key::Size) * part.machines()).min(1 << 31) as usize, "key")
+        }
         Kind::Limiter => show(Unit::Count, Key::Limit) + "/s",
         Kind::Database if part.get(Key::Replicas) > 0 => {
             [part.word(Key::Commit), ", lag ", &show(Unit::Time, Key::Lag)].concat()
@@ -59,9 +61,14 @@ fn subtitle(design: &Design, part: &Part, machines: usize) -> Text {
         Kind::Store | Kind::Outside => show(Unit::Time, Key::Work) + " a call",
         Kind::Service | Kind::Database | Kind::Queue | Kind::Workers => count(machines, "machine"),
     };
-    if let (true, Some(first), Some(second)) = (has_regions(design), part.region_of(0), part.region_of(1)) {
-        let regions =
-            if first == second { first.word().into() } else { [first.word(), " and ", second.word()].concat() };
+    if let (true, Some(first), Some(second)) =
+        (has_regions(design), part.region_of(0), part.region_of(1))
+    {
+        let regions = if first == second {
+            first.word().into()
+        } else {
+            [first.word(), " and ", second.word()].concat()
+        };
         return Text::soft(&[&regions, ": ", &detail].concat()).or(&regions).optional();
     }
     let long = match part.kind {
@@ -74,7 +81,8 @@ fn subtitle(design: &Design, part: &Part, machines: usize) -> Text {
 impl Picture<'_> {
     pub(super) fn machines(&self, index: usize) -> Vec<Machine> {
         let part = &self.run.design().parts[index];
-        let states = if self.run.can_run() { self.run.engine().machines(index) } else { Vec::new() };
+        let states =
+            if self.run.can_run() { self.run.engine().machines(index) } else { Vec::new() };
         let copies = 1 + part.get(Key::Replicas) as usize;
         let machine = |number: usize| match states.get(number) {
             Some(state) => Machine {
@@ -84,9 +92,11 @@ impl Picture<'_> {
                 is_primary: matches!(state.role, Role::Primary { .. }),
                 slots: part.get(Key::Slots),
             },
-            None => {
-                Machine { is_primary: number.is_multiple_of(copies), slots: part.get(Key::Slots), ..Machine::default() }
-            }
+            None => Machine {
+                is_primary: number.is_multiple_of(copies),
+                slots: part.get(Key::Slots),
+                ..Machine::default()
+            },
         };
         (0..states.len().max(part.machines() as usize)).map(machine).collect()
     }
@@ -96,17 +106,32 @@ impl Picture<'_> {
         let is_reading = wires.any(|(wire, traffic)| wire.from == clients && traffic.reads > 0);
         let own = self.recent.parts.get(clients).copied().unwrap_or_default();
         let failing = own.refused as f32 / (own.refused + own.answered).max(1) as f32;
-        Fate { failing, stale: if is_reading { fraction(self.run.engine().totals().get(Metric::Stale)) } else { 0.0 } }
+        Fate {
+            failing,
+            stale: if is_reading {
+                fraction(self.run.engine().totals().get(Metric::Stale))
+            } else {
+                0.0
+            },
+        }
     }
 
     /// A part's remarks. Those of clients also say why some of the people have a colour.
-    pub(super) fn remarks(&self, index: usize, figures: &PartFigures, wanted: Remarks) -> Vec<String> {
+    pub(super) fn remarks(
+        &self,
+        index: usize,
+        figures: &PartFigures,
+        wanted: Remarks,
+    ) -> Vec<String> {
         let mut remarks = self.run.remarks(index, figures, wanted);
         if self.run.design().clients().eq([index]) {
             let Fate { failing, stale } = self.fate(index);
-            let (share, word) = if failing >= figures::LEAST_SHOWN { (failing, "fail") } else { (stale, "stale") };
-            remarks
-                .extend((share >= figures::LEAST_SHOWN).then(|| format!("{}% {word}", (100.0 * share).round() as u32)));
+            let (share, word) =
+                if failing >= figures::LEAST_SHOWN { (failing, "fail") } else { (stale, "stale") };
+            remarks.extend(
+                (share >= figures::LEAST_SHOWN)
+                    .then(|| format!("{}% {word}", (100.0 * share).round() as u32)),
+            );
         }
         remarks
     }
@@ -125,10 +150,19 @@ impl Picture<'_> {
         if is_roomy && place.h >= LEAST_WITH_DOOR * em {
             self.draw_door(sketch, index, &mut words.name);
         }
-        words.write(sketch, &part.name, &remarks, if is_trouble { Token::Red } else { Token::Soft });
+        words.write(
+            sketch,
+            &part.name,
+            &remarks,
+            if is_trouble { Token::Red } else { Token::Soft },
+        );
 
-        let has_subtitle = is_roomy && (sketch.size != Size::Phone || has_regions(self.run.design()));
-        let tracks = [sketch.lines(1).optional().only_if(has_subtitle), Track::rest().at_least(UNDER_SUBTITLE * em)];
+        let has_subtitle =
+            is_roomy && (sketch.size != Size::Phone || has_regions(self.run.design()));
+        let tracks = [
+            sketch.lines(1).optional().only_if(has_subtitle),
+            Track::rest().at_least(UNDER_SUBTITLE * em),
+        ];
         let [caption, mut inside] = words.inside.rows(0.0, tracks);
         sketch.label(
             subtitle(self.run.design(), part, self.machines(index).len()),
@@ -138,7 +172,8 @@ impl Picture<'_> {
         let ink = if figures.busiest >= WHOLE { Token::Red } else { Token::Soft };
         let is_jammed = part.kind != Kind::Queue && figures.busiest >= WHOLE && figures.waiting > 0;
         if has_queue || is_jammed {
-            // Services and databases always have room for their pile, so that their machines stay in place.
+            // Services and databases always have room for their pile, so that their machines stay
+            // in place.
             let (pile, machines) = inside.split_left(PILE_SHARE * inside.w);
             if pile.w >= SMALLEST_PX / 2.0 && pile.h >= SMALLEST_PX && figures.waiting > 0 {
                 figures::pile(sketch, pile, figures.waiting, ink);
@@ -167,7 +202,13 @@ impl Picture<'_> {
         sketch.rect(place, corner(sketch, place), style);
     }
 
-    pub(super) fn draw_inside(&self, sketch: &mut Sketch, area: Area, index: usize, figures: &PartFigures) {
+    pub(super) fn draw_inside(
+        &self,
+        sketch: &mut Sketch,
+        area: Area,
+        index: usize,
+        figures: &PartFigures,
+    ) {
         let part = &self.run.design().parts[index];
         let machines = self.machines(index);
         let first = machines.first().copied().unwrap_or_default();
@@ -178,17 +219,27 @@ impl Picture<'_> {
         match part.kind {
             Kind::Clients => {
                 let rate = if figures.calls > 0 { figures.calls } else { part.get(Key::Rate) };
-                // Half as much again keeps a round rate, such as 1,000, from flickering between two crowds.
+                // Half as much again keeps a round rate, such as 1,000, from flickering between two
+                // crowds.
                 people::crowd(sketch, area, 1.5 * rate as f64, self.fate(index));
             }
             Kind::Cdn | Kind::Cache => {
-                let is_large =
-                    area.w >= BARS_WIDTH * sketch.em && area.h >= BARS_HEIGHT * sketch.em && self.run.can_run();
-                let mut groups = if is_large { self.run.engine().key_groups(index, KEY_GROUPS) } else { Vec::new() };
+                let is_large = area.w >= BARS_WIDTH * sketch.em
+                    && area.h >= BARS_HEIGHT * sketch.em
+                    && self.run.can_run();
+                let mut groups = if is_large {
+                    self.run.engine().key_groups(index, KEY_GROUPS)
+                } else {
+                    Vec::new()
+                };
                 // Until reads arrive, the bars would give the hit ratio away.
                 groups.iter_mut().filter(|_| figures.calls == 0).for_each(|group| group.held = 0);
                 let plot = area.flattened_to(1.6 * area.w);
-                let area = if groups.is_empty() { area } else { close_up::popularity(sketch, plot, &groups) };
+                let area = if groups.is_empty() {
+                    area
+                } else {
+                    close_up::popularity(sketch, plot, &groups)
+                };
                 if part.kind == Kind::Cdn {
                     let inside = figures::hit_ring(sketch, area.inset(1.0), hit_ratio);
                     figures::globe(sketch, inside, first);
@@ -199,10 +250,12 @@ impl Picture<'_> {
                 }
             }
             Kind::Balancer => {
-                let targets = self.run.design().wires_from(index).flat_map(|wire| self.machines(wire.to));
+                let targets =
+                    self.run.design().wires_from(index).flat_map(|wire| self.machines(wire.to));
                 let sign = figures::beside_machines(sketch, area, &machines);
-                let turn =
-                    moving.filter(|_| machines.iter().any(|it| !it.is_down)).map(|seconds| BRANCHES_A_SECOND * seconds);
+                let turn = moving
+                    .filter(|_| machines.iter().any(|it| !it.is_down))
+                    .map(|seconds| BRANCHES_A_SECOND * seconds);
                 figures::fan(sketch, sign, &Vec::from_iter(targets), turn);
             }
             Kind::Limiter => {
@@ -215,14 +268,23 @@ impl Picture<'_> {
             Kind::Database => {
                 let copies = 1 + part.get(Key::Replicas) as usize;
                 let mut wires = self.run.design().wires.iter().zip(&self.recent.wires);
-                let is_written = wires.any(|(wire, traffic)| wire.to == index && traffic.writes > 0);
-                databases::shards(sketch, area, &machines, copies, moving.filter(|_| is_written).map(f32::fract));
+                let is_written =
+                    wires.any(|(wire, traffic)| wire.to == index && traffic.writes > 0);
+                databases::shards(
+                    sketch,
+                    area,
+                    &machines,
+                    copies,
+                    moving.filter(|_| is_written).map(f32::fract),
+                );
             }
             Kind::Queue => {
                 let sign = figures::beside_machines(sketch, area, &machines);
                 figures::pipe(sketch, sign.fitted(1.0), figures.waiting);
             }
-            Kind::Workers => figures::gears(sketch, area, &machines, TURNS_A_SECOND * moving.unwrap_or(0.0)),
+            Kind::Workers => {
+                figures::gears(sketch, area, &machines, TURNS_A_SECOND * moving.unwrap_or(0.0))
+            }
             Kind::Store => figures::bucket(sketch, area.fitted(1.0), first),
             Kind::Outside => figures::cloud(sketch, area.fitted(1.0), first),
         }
@@ -234,7 +296,8 @@ impl Picture<'_> {
         let radius = DOOR_RADIUS * sketch.em;
         let corner = self.plan.places[index].top_right();
         let margin = radius + sketch.space.small;
-        let needed = sketch.width_of(&Text::name(self.run.part_name(index))) + 2.0 * sketch.space.small;
+        let needed =
+            sketch.width_of(&Text::name(self.run.part_name(index))) + 2.0 * sketch.space.small;
         let (beside, _) = name.split_right(margin + radius);
         let centre = if beside.w >= needed {
             *name = name.narrowed_to(needed).moved_into(beside);

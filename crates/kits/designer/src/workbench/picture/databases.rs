@@ -48,9 +48,15 @@ fn crown(sketch: &mut Sketch, body: Area) {
     }
 }
 
-/// Each shard is a row, or a column if it is alone: its primary, and the replicas to which it sends its writes.
-/// `phase` runs from 0 to 1.
-pub fn shards(sketch: &mut Sketch, area: Area, machines: &[Machine], copies: usize, phase: Option<f32>) {
+/// Each shard is a row, or a column if it is alone: its primary, and the replicas to which it sends
+/// its writes. `phase` runs from 0 to 1.
+pub fn shards(
+    sketch: &mut Sketch,
+    area: Area,
+    machines: &[Machine],
+    copies: usize,
+    phase: Option<f32>,
+) {
     let em = sketch.em;
     let copies = copies.max(1);
     let is_alone = machines.len() == copies;
@@ -61,7 +67,9 @@ pub fn shards(sketch: &mut Sketch, area: Area, machines: &[Machine], copies: usi
         _ => [COPY_WIDTH * em * copies as f32, COPY_HEIGHT * em],
     };
     for (room, shard) in cells(area, machines.len() / copies, w, h).zip(machines.chunks(copies)) {
-        let body = |copy: usize| body_in(if is_upright { room.row(copy, copies) } else { room.column(copy, copies) });
+        let body = |copy: usize| {
+            body_in(if is_upright { room.row(copy, copies) } else { room.column(copy, copies) })
+        };
         let has_primary = shard.iter().any(|machine| machine.is_primary && !machine.is_down);
         if copies > 1 {
             let link = Style::line(faded(WRITE), (0.05 * room.h).clamp(HAIRLINE, THICK));
@@ -72,7 +80,11 @@ pub fn shards(sketch: &mut Sketch, area: Area, machines: &[Machine], copies: usi
             let is_fed = copy > 0 && !machine.is_down && !machine.is_primary && has_primary;
             if let Some(phase) = phase.filter(|_| is_fed && own.w >= LEAST_WITH_WRITES * em) {
                 let from = body(copy - 1).edge_towards(own.middle(), 0.0);
-                diamonds(sketch, &[from.along(own.edge_towards(from, 0.0), phase)], DOT_RADIUS * em);
+                diamonds(
+                    sketch,
+                    &[from.along(own.edge_towards(from, 0.0), phase)],
+                    DOT_RADIUS * em,
+                );
             }
             cylinder(sketch, own, *machine);
             if machine.is_primary && copies > 1 {
@@ -90,11 +102,13 @@ pub fn named_copy(sketch: &mut Sketch, cell: Area, machine: Machine) {
         crown(sketch, body);
     }
     if !machine.is_down && body.h >= LEAST_WITH_ROLE * sketch.em {
-        let role = Text::new(if machine.is_primary { "primary" } else { "replica" }).small().optional();
+        let role =
+            Text::new(if machine.is_primary { "primary" } else { "replica" }).small().optional();
         // The words stand above or below the level of the load.
         let wall = body.split_top(lid_of(body).h).1;
         let (empty, full) = wall.split_bottom(wall.h * machine.load.min(1.0));
-        let clear = if empty.h > full.h { empty } else { full }.split_bottom(lid_of(body).h / 4.0).0;
+        let clear =
+            if empty.h > full.h { empty } else { full }.split_bottom(lid_of(body).h / 4.0).0;
         sketch.label(role, Place::inside(clear));
     }
 }

@@ -1,4 +1,5 @@
-//! What a drag on the board means: it moves a part or a note, joins two parts, or brings a new part.
+//! What a drag on the board means: it moves a part or a note, joins two parts, or brings a new
+//! part.
 
 use super::plan::Plan;
 use super::{Bands, Picture, Shown, cards, stickies};
@@ -51,7 +52,9 @@ impl Intent {
 
 fn plug(run: &Run, plan: &Plan, part: usize) -> Option<Point> {
     let can_call = Kind::ALL.into_iter().any(|kind| run.design().parts[part].kind.may_join(kind));
-    can_call.then(|| plan.direction.turned(plan.direction.turned_area(plan.places[part]).right_middle()))
+    can_call.then(|| {
+        plan.direction.turned(plan.direction.turned_area(plan.places[part]).right_middle())
+    })
 }
 
 /// The picture as it was before the drag.
@@ -68,7 +71,12 @@ impl<'a> Surface<'a> {
         let sketch = Sketch::new(view);
         let window = Bands::new(&sketch, sketch.stage(), run, view, shown).map;
         let plan = Plan::new(run.design(), run.arrangement(), window, sketch.em, view.camera);
-        let notes = run.arrangement().notes.iter().map(|note| stickies::area(&sketch, &plan, note)).collect();
+        let notes = run
+            .arrangement()
+            .notes
+            .iter()
+            .map(|note| stickies::area(&sketch, &plan, note))
+            .collect();
         Surface { run, view, window, plan, notes }
     }
 
@@ -77,10 +85,15 @@ impl<'a> Surface<'a> {
         let (run, places) = (self.run, &self.plan.places);
         let has_plug_there = |part: &usize| {
             let reach = (PLUG_REACH * self.view.text).min(places[*part].shorter_side() / 3.0);
-            self.view.camera.and(plug(run, &self.plan, *part)).is_some_and(|plug| plug.distance_to(point) <= reach)
+            self.view
+                .camera
+                .and(plug(run, &self.plan, *part))
+                .is_some_and(|plug| plug.distance_to(point) <= reach)
         };
         let candidates = [
-            run.note(self.view.follow).filter(|note| self.notes[*note].contains(point)).map(Held::Note),
+            run.note(self.view.follow)
+                .filter(|note| self.notes[*note].contains(point))
+                .map(Held::Note),
             (0..places.len()).find(has_plug_there).map(Held::Plug),
             run.part(self.view.follow).filter(|part| places[*part].contains(point)).map(Held::Part),
             self.notes.iter().rposition(|note| note.contains(point)).map(Held::Note),
@@ -91,7 +104,8 @@ impl<'a> Surface<'a> {
 
     pub fn intent(&self, from: Point, to: Point) -> Option<Intent> {
         let moved = |area: Area| self.plan.spot_of(area.moved(to.x - from.x, to.y - from.y));
-        let other = |part: usize| self.plan.part_at(to).filter(|_| !self.plan.places[part].contains(to));
+        let other =
+            |part: usize| self.plan.part_at(to).filter(|_| !self.plan.places[part].contains(to));
         Some(match self.held(from)? {
             Held::Note(note) => Intent::MoveNote(note, moved(self.notes[note])),
             Held::Part(part) if other(part).is_none() => {
@@ -106,7 +120,8 @@ impl<'a> Surface<'a> {
     fn wire_at(&self, point: Point) -> Option<usize> {
         let distances = self.plan.stations.iter().map(|stations| {
             let route = self.plan.route(stations, self.view.text);
-            let points = (0..=POINTS_OF_A_WIRE).map(|it| route.point_at(f32::from(it) / f32::from(POINTS_OF_A_WIRE)));
+            let points = (0..=POINTS_OF_A_WIRE)
+                .map(|it| route.point_at(f32::from(it) / f32::from(POINTS_OF_A_WIRE)));
             points.map(|it| it.distance_to(point)).fold(f32::MAX, f32::min)
         });
         nearest(distances, WIRE_REACH * self.view.text)
@@ -124,19 +139,29 @@ pub fn gesture(run: &Run, view: &View, shown: Shown, point: Point) -> Option<Ges
     surface.held(point).filter(|_| surface.window.contains(point)).map(|_| Gesture::Drag)
 }
 
-pub fn stroke(run: &Run, view: &View, shown: Shown, from: Point, to: Point) -> Result<Command, &'static str> {
+pub fn stroke(
+    run: &Run,
+    view: &View,
+    shown: Shown,
+    from: Point,
+    to: Point,
+) -> Result<Command, &'static str> {
     Ok(match Surface::new(run, view, shown).intent(from, to).ok_or("")? {
         Intent::Place(spots) => Command::new(&key(&["board", "place"]), &write_spots(&spots)),
-        Intent::MoveNote(note, spot) => Command::new(&note_key("move-note", note), &write_spots(&[spot])),
+        Intent::MoveNote(note, spot) => {
+            Command::new(&note_key("move-note", note), &write_spots(&[spot]))
+        }
         Intent::Join { from, to } => {
             let to = to.ok_or("a wire ends on another part; let go there")?;
-            let value = if run.design().wires_from(from).any(|wire| wire.to == to) { "off" } else { "on" };
+            let value =
+                if run.design().wires_from(from).any(|wire| wire.to == to) { "off" } else { "on" };
             Command::new(&key(&["join", run.part_name(from), run.part_name(to)]), value)
         }
     })
 }
 
-/// The command for a tool of the palette. A part stays where it is dropped, unless a wire or a part is there.
+/// The command for a tool of the palette. A part stays where it is dropped, unless a wire or a part
+/// is there.
 pub fn dropped(run: &Run, view: &View, shown: Shown, tool: &str, point: Point) -> Command {
     let surface = Surface::new(run, view, shown);
     let plan = &surface.plan;
@@ -146,15 +171,21 @@ pub fn dropped(run: &Run, view: &View, shown: Shown, tool: &str, point: Point) -
     // The new part joins the nearest of those that come before it, if there is one.
     let distance = |place: &Area| {
         let is_before = plan.direction.turned_area(*place).right() < plan.direction.turned(point).x;
-        place.middle().distance_to(point) + if is_before { 0.0 } else { plan.sheet.w + plan.sheet.h }
+        place.middle().distance_to(point)
+            + if is_before { 0.0 } else { plan.sheet.w + plan.sheet.h }
     };
-    let Some(neighbour) = nearest(plan.places.iter().map(distance), f32::MAX) else { return Command::new(tool, "") };
+    let Some(neighbour) = nearest(plan.places.iter().map(distance), f32::MAX) else {
+        return Command::new(tool, "");
+    };
     match (plan.part_at(point), surface.wire_at(point).map(|wire| run.design().wires[wire])) {
         (Some(part), _) => Command::new(&[tool, run.part_name(part)].join("/"), ""),
-        (_, Some(wire)) => Command::new(&[tool, run.part_name(wire.from), run.part_name(wire.to)].join("/"), ""),
+        (_, Some(wire)) => {
+            Command::new(&[tool, run.part_name(wire.from), run.part_name(wire.to)].join("/"), "")
+        }
         (None, None) => {
             let side = plan.places[neighbour].shorter_side();
-            let spots = [plan.spots(), vec![plan.spot_of(Area::around(point, side, side))]].concat();
+            let spots =
+                [plan.spots(), vec![plan.spot_of(Area::around(point, side, side))]].concat();
             Command::new(&[tool, run.part_name(neighbour)].join("/"), &write_spots(&spots))
         }
     }
@@ -166,7 +197,11 @@ impl Picture<'_> {
             let Some(at) = plug(self.run, &self.plan, part) else { continue };
             let scale = (place.shorter_side() / (6.0 * sketch.em)).min(1.0) * sketch.em;
             let at = sketch.disc_inside(at, BADGE_RADIUS * scale);
-            sketch.circle(at, BADGE_RADIUS * scale, Style::filled(Token::Card).outlined(Token::Blue, THIN));
+            sketch.circle(
+                at,
+                BADGE_RADIUS * scale,
+                Style::filled(Token::Card).outlined(Token::Blue, THIN),
+            );
             sketch.chevron(at, DOT_RADIUS * scale, self.plan.direction.heading(), Token::Blue);
         }
     }

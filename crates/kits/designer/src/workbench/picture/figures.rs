@@ -1,4 +1,5 @@
-//! The inside of each kind of part: its machines, filled to their load, and what else makes it work.
+//! The inside of each kind of part: its machines, filled to their load, and what else makes it
+//! work.
 
 use blueprint::Sign;
 use draw::scene::{Ink, Token};
@@ -67,16 +68,22 @@ impl Machine {
     }
 }
 
-/// Divides the middle of an area into `count` cells, row by row. They are `w` wide and `h` high, or as near to that as
-/// they can be in the same shape.
+/// Divides the middle of an area into `count` cells, row by row. They are `w` wide and `h` high, or
+/// as near to that as they can be in the same shape.
 pub fn cells(area: Area, count: usize, w: f32, h: f32) -> impl Iterator<Item = Area> {
     /// Full rows are worth slightly smaller cells.
     const MERIT_OF_FULL_ROWS: f32 = 1.4;
     let rows = |columns: usize| count.div_ceil(columns).max(1);
-    let scale = |columns: usize| (area.w / columns as f32 / w).min(area.h / rows(columns) as f32 / h).min(1.0);
-    let merit = |columns: usize| scale(columns) * if count.is_multiple_of(columns) { MERIT_OF_FULL_ROWS } else { 1.0 };
-    let columns = (1..=count).fold(1, |best, columns| if merit(columns) > merit(best) { columns } else { best });
-    let block = Area::around(area.middle(), w * columns as f32, h * rows(columns) as f32).scaled(scale(columns));
+    let scale = |columns: usize| {
+        (area.w / columns as f32 / w).min(area.h / rows(columns) as f32 / h).min(1.0)
+    };
+    let merit = |columns: usize| {
+        scale(columns) * if count.is_multiple_of(columns) { MERIT_OF_FULL_ROWS } else { 1.0 }
+    };
+    let columns = (1..=count)
+        .fold(1, |best, columns| if merit(columns) > merit(best) { columns } else { best });
+    let block = Area::around(area.middle(), w * columns as f32, h * rows(columns) as f32)
+        .scaled(scale(columns));
     block.grid(columns, rows(columns), 0.0).cells().take(count)
 }
 
@@ -91,7 +98,9 @@ pub fn racks(sketch: &mut Sketch, area: Area, machines: &[Machine]) {
     const HEIGHT: Em = Em(3.1);
     const HEIGHT_ALONE: Em = Em(4.0);
     let height = if machines.len() == 1 { HEIGHT_ALONE } else { HEIGHT };
-    for (cell, machine) in cells(area, machines.len(), WIDTH * sketch.em, height * sketch.em).zip(machines) {
+    for (cell, machine) in
+        cells(area, machines.len(), WIDTH * sketch.em, height * sketch.em).zip(machines)
+    {
         rack(sketch, with_margin(cell), *machine);
     }
 }
@@ -101,11 +110,19 @@ pub fn rack(sketch: &mut Sketch, unit: Area, machine: Machine) {
     let corner = (0.22 * unit.h).min(CARD_CORNER * sketch.em);
     sketch.rect(unit, corner, Style::filled(Token::Card));
     if !machine.is_down {
-        sketch.rect(unit.left_part(unit.w * machine.load), corner, Style::filled(machine.load_ink()));
+        sketch.rect(
+            unit.left_part(unit.w * machine.load),
+            corner,
+            Style::filled(machine.load_ink()),
+        );
     }
     sketch.rect(unit, corner, machine.outline(unit));
     if unit.h >= LEAST_WITH_LAMP_PX && !machine.is_down {
-        sketch.circle(unit.point(0.14, 0.5), (0.1 * unit.h).min(0.04 * unit.w), Style::filled(Token::Soft));
+        sketch.circle(
+            unit.point(0.14, 0.5),
+            (0.1 * unit.h).min(0.04 * unit.w),
+            Style::filled(Token::Soft),
+        );
         sketch.line(unit.point(0.55, 0.5), unit.point(0.87, 0.5), Style::line(WIRE, THIN));
     }
     machine.draw_fault(sketch, unit);
@@ -113,13 +130,20 @@ pub fn rack(sketch: &mut Sketch, unit: Area, machine: Machine) {
 
 /// One slot of a machine. `done` is how far the work on its request is, if it has one.
 fn slot(sketch: &mut Sketch, centre: Point, radius: f32, machine: Machine, done: Option<f32>) {
-    let Some(done) = done else { return sketch.circle(centre, radius, Style::line(Token::Line, HAIRLINE)) };
+    let Some(done) = done else {
+        return sketch.circle(centre, radius, Style::line(Token::Line, HAIRLINE));
+    };
     let colour = if machine.load >= OVERLOADED { Token::Red } else { Token::Green };
-    sketch.circle(centre, radius, Style::filled(Ink::with_alpha(colour, 60)).outlined(colour, HAIRLINE));
+    sketch.circle(
+        centre,
+        radius,
+        Style::filled(Ink::with_alpha(colour, 60)).outlined(colour, HAIRLINE),
+    );
     sketch.sector(centre, 0.0..radius, 0.0..done, machine.load_ink());
 }
 
-/// Machines that are large enough to show their slots, of which the load takes its share. Returns whether they are.
+/// Machines that are large enough to show their slots, of which the load takes its share. Returns
+/// whether they are.
 pub fn open_racks(sketch: &mut Sketch, area: Area, machines: &[Machine], seconds: f32) -> bool {
     const SMALLEST_SLOT: Em = Em(0.7);
     const LARGEST_SLOT: Em = Em(2.6);
@@ -131,12 +155,15 @@ pub fn open_racks(sketch: &mut Sketch, area: Area, machines: &[Machine], seconds
     let parts = |index: usize| {
         let unit = with_margin(area.row(index, machines.len()));
         let gauge = Track::fixed((0.1 * unit.h).min(HIGHEST_GAUGE * em));
-        let [grid, gauge] = unit.inset((0.08 * unit.h).min(space.medium)).rows(space.tiny, [Track::rest(), gauge]);
+        let [grid, gauge] =
+            unit.inset((0.08 * unit.h).min(space.medium)).rows(space.tiny, [Track::rest(), gauge]);
         [unit, grid, gauge]
     };
     let slots_in = |grid: Area| cells(grid, slots, LARGEST_SLOT * em, LARGEST_SLOT * em);
     let [_, grid, _] = parts(0);
-    if slots as u64 > MOST_SLOTS || slots_in(grid).next().is_none_or(|cell| cell.w < SMALLEST_SLOT * em) {
+    if slots as u64 > MOST_SLOTS
+        || slots_in(grid).next().is_none_or(|cell| cell.w < SMALLEST_SLOT * em)
+    {
         return false;
     }
     for (index, machine) in machines.iter().enumerate() {
@@ -175,8 +202,12 @@ pub fn beside_machines(sketch: &mut Sketch, area: Area, machines: &[Machine]) ->
     let [sign, rest] = if area.w > FLAT * area.h {
         area.columns(sketch.space.tiny, [Track::fixed(area.h), Track::rest()])
     } else {
-        let height = (SHARE_OF_RACKS * area.h).min(if machines.len() > 2 { TWO_ROWS } else { ONE_ROW } * sketch.em);
-        area.rows(sketch.space.tiny, [Track::rest().at_most(TALLEST_SIGN * area.w), Track::fixed(height)])
+        let height = (SHARE_OF_RACKS * area.h)
+            .min(if machines.len() > 2 { TWO_ROWS } else { ONE_ROW } * sketch.em);
+        area.rows(
+            sketch.space.tiny,
+            [Track::rest().at_most(TALLEST_SIGN * area.w), Track::fixed(height)],
+        )
     };
     racks(sketch, rest, machines);
     sign
@@ -196,7 +227,9 @@ pub fn entries(sketch: &mut Sketch, area: Area, machines: &[Machine]) {
     const PITCH_PX: f32 = 9.0;
     let side = ((area.w / PITCH_PX) as usize).clamp(2, 5);
     for (entry, cell) in area.grid(side, side, 0.0).cells().enumerate() {
-        let is_gone = machines.get(entry * machines.len() / (side * side)).is_none_or(|machine| machine.is_down);
+        let is_gone = machines
+            .get(entry * machines.len() / (side * side))
+            .is_none_or(|machine| machine.is_down);
         let ink = if is_gone { Token::Line.into() } else { Ink::with_alpha(READ, 120) };
         sketch.rect(cell.scaled(0.8), SMALL_CORNER_PX, Style::filled(ink));
     }
@@ -211,7 +244,8 @@ pub fn globe(sketch: &mut Sketch, area: Area, machine: Machine) {
     machine.draw_fault(sketch, area);
 }
 
-/// A branch for each machine behind a balancer. Requests take the branches in turn. `turn` counts them.
+/// A branch for each machine behind a balancer. Requests take the branches in turn. `turn` counts
+/// them.
 pub fn fan(sketch: &mut Sketch, area: Area, targets: &[Machine], turn: Option<f32>) {
     const MOST_BRANCHES: usize = 8;
     const LARGEST_REQUEST_PX: f32 = 4.0;
@@ -225,18 +259,34 @@ pub fn fan(sketch: &mut Sketch, area: Area, targets: &[Machine], turn: Option<f3
         let end = area.row(index, branches).point(0.9, 0.5);
         let route = Path::at(hub).sweep_to(end);
         let is_down = targets.get(index).is_none_or(|target| target.is_down);
-        sketch.path(&route, if is_down || turn.is_none() { Style::line(WIRE, THIN).dashed() } else { stream });
-        sketch.circle(end, end_radius, Style::filled(if is_down { Token::Red } else { Token::Soft }));
+        sketch.path(
+            &route,
+            if is_down || turn.is_none() { Style::line(WIRE, THIN).dashed() } else { stream },
+        );
+        sketch.circle(
+            end,
+            end_radius,
+            Style::filled(if is_down { Token::Red } else { Token::Soft }),
+        );
         open.extend((!is_down).then_some(route));
     }
-    let taken = turn.and_then(|turn| Some((turn.fract(), open.get(turn as usize % open.len().max(1))?)));
+    let taken =
+        turn.and_then(|turn| Some((turn.fract(), open.get(turn as usize % open.len().max(1))?)));
     if let Some((share, route)) = taken {
-        sketch.circle(route.point_at(share), (hub_radius / 3.0).min(LARGEST_REQUEST_PX), Style::filled(READ));
+        sketch.circle(
+            route.point_at(share),
+            (hub_radius / 3.0).min(LARGEST_REQUEST_PX),
+            Style::filled(READ),
+        );
     }
     sketch.circle(hub, hub_radius, Style::filled(Token::Card).outlined(Token::Soft, THIN));
     // The hand of the hub points at the branch whose turn it is.
     if let Some((_, route)) = taken {
-        sketch.line(hub, hub.towards(route.point_at(1.0), hub_radius - THIN), Style::line(READ, MEDIUM));
+        sketch.line(
+            hub,
+            hub.towards(route.point_at(1.0), hub_radius - THIN),
+            Style::line(READ, MEDIUM),
+        );
     }
 }
 
@@ -267,14 +317,20 @@ pub fn pipe(sketch: &mut Sketch, area: Area, backlog: u64) {
     }
     let row = |job: usize| inside.row(rows - 1 - job % rows, rows);
     let place = |job: usize| row(job).right_middle().left(pitch * ((job / rows) as f32 + 0.5));
-    diamonds(sketch, &Vec::from_iter((0..marks_for(backlog).min(rows * columns)).map(place)), 0.45 * pitch);
+    diamonds(
+        sketch,
+        &Vec::from_iter((0..marks_for(backlog).min(rows * columns)).map(place)),
+        0.45 * pitch,
+    );
 }
 
 /// A gear for each machine of the workers, with its load in the middle.
 pub fn gears(sketch: &mut Sketch, area: Area, workers: &[Machine], turns: f32) {
     const LARGEST: Em = Em(4.5);
     const LEAST_WITH_TEETH: Em = Em(0.9);
-    for (cell, worker) in cells(area, workers.len(), LARGEST * sketch.em, LARGEST * sketch.em).zip(workers) {
+    for (cell, worker) in
+        cells(area, workers.len(), LARGEST * sketch.em, LARGEST * sketch.em).zip(workers)
+    {
         let turned = if worker.is_down || worker.load < LEAST_SHOWN { 0.0 } else { turns };
         if cell.w >= LEAST_WITH_TEETH * sketch.em {
             sketch.gear(cell.middle(), 0.46 * cell.w, turned, worker.look());
@@ -292,7 +348,11 @@ pub fn gears(sketch: &mut Sketch, area: Area, workers: &[Machine], turns: f32) {
 pub fn bucket(sketch: &mut Sketch, area: Area, machine: Machine) {
     for (across, down, side) in [(0.36, 0.26, 0.24), (0.62, 0.22, 0.28)] {
         let file = Area::around(area.point(across, down), side * area.w, 1.2 * side * area.w);
-        sketch.rect(file, SMALL_CORNER_PX, Style::filled(Token::Card).outlined(Token::Soft, HAIRLINE));
+        sketch.rect(
+            file,
+            SMALL_CORNER_PX,
+            Style::filled(Token::Card).outlined(Token::Soft, HAIRLINE),
+        );
     }
     let outline = [(0.1, 0.32), (0.9, 0.32), (0.78, 0.94), (0.22, 0.94)];
     sketch.path(&Path::in_area(area, &outline).close(), machine.look().style());
@@ -301,11 +361,16 @@ pub fn bucket(sketch: &mut Sketch, area: Area, machine: Machine) {
 
 /// Fills a square.
 pub fn cloud(sketch: &mut Sketch, area: Area, machine: Machine) {
-    Sign::Cloud.draw(sketch, area, if machine.load >= OVERLOADED { Look::Tinted(Token::Red) } else { Look::Plain });
+    Sign::Cloud.draw(
+        sketch,
+        area,
+        if machine.load >= OVERLOADED { Look::Tinted(Token::Red) } else { Look::Plain },
+    );
     machine.draw_fault(sketch, area);
 }
 
-/// How many marks stand for a number: one each up to 16, and then twice as many for four times the number.
+/// How many marks stand for a number: one each up to 16, and then twice as many for four times the
+/// number.
 fn marks_for(count: u64) -> usize {
     count.min((16 * count.min(1 << 40)).isqrt()) as usize
 }
@@ -317,14 +382,19 @@ pub fn pile(sketch: &mut Sketch, area: Area, waiting: u64, ink: Token) {
     let columns = ((area.w / pitch) as usize).max(1);
     let rows = (area.h / pitch) as usize;
     let first = area.bottom_right().moved(-pitch / 2.0, -pitch / 2.0);
-    let place = |dot: usize| first.left(pitch * (dot % columns) as f32).up(pitch * (dot / columns) as f32);
+    let place =
+        |dot: usize| first.left(pitch * (dot % columns) as f32).up(pitch * (dot / columns) as f32);
     sketch.dots((0..marks_for(waiting).min(columns * rows)).map(place), 0.42 * pitch, ink);
 }
 
 /// The mark of a write. A read is a dot.
 pub fn diamonds(sketch: &mut Sketch, at: &[Point], radius: f32) {
     let with_diamond = |path: Path, at: &Point| {
-        path.jump_to(at.left(radius)).line_to(at.up(radius)).line_to(at.right(radius)).line_to(at.down(radius)).close()
+        path.jump_to(at.left(radius))
+            .line_to(at.up(radius))
+            .line_to(at.right(radius))
+            .line_to(at.down(radius))
+            .close()
     };
     sketch.path(&at.iter().fold(Path::default(), with_diamond), Style::filled(WRITE));
 }

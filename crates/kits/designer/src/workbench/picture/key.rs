@@ -10,7 +10,10 @@ impl Picture<'_> {
             return;
         }
         if sketch.size != Size::Phone && !self.plan.is_open {
-            sketch.label(Text::soft("● reads").ink(READ).then(Text::soft("◆ writes").ink(WRITE)), Place::left_in(row));
+            sketch.label(
+                Text::soft("● reads").ink(READ).then(Text::soft("◆ writes").ink(WRITE)),
+                Place::left_in(row),
+            );
         }
         let scale = self.run.engine().scale();
         if scale > 1 {

@@ -1,4 +1,5 @@
-//! A small design in a figure has no cards: its machines stand free, and the requests that wait crowd in front of them.
+//! A small design in a figure has no cards: its machines stand free, and the requests that wait
+//! crowd in front of them.
 
 use super::figures::{self, Machine, READ, STALE, WRITE};
 use super::{Picture, databases};
@@ -27,7 +28,8 @@ const PRODUCTS: usize = 6;
 
 /// Whether a part's machines stand above each other, each with its own stream.
 pub fn is_stacked(part: &Part) -> bool {
-    let has_rows = matches!(part.kind, Kind::Service | Kind::Database | Kind::Cache | Kind::Balancer);
+    let has_rows =
+        matches!(part.kind, Kind::Service | Kind::Database | Kind::Cache | Kind::Balancer);
     has_rows && part.most_machines() <= MOST_STACKED && part.get(Key::Shards) <= 1
 }
 
@@ -35,7 +37,9 @@ pub fn is_stacked(part: &Part) -> bool {
 pub fn height(part: &Part, width: f32, room: f32) -> f32 {
     let machines = part.most_machines() as f32;
     match part.kind {
-        Kind::Clients if room > 3.0 * width && part.get(Key::Rate) >= LARGE_CROWD => (0.7 * room).min(2.8 * width),
+        Kind::Clients if room > 3.0 * width && part.get(Key::Rate) >= LARGE_CROWD => {
+            (0.7 * room).min(2.8 * width)
+        }
         Kind::Clients => 1.3 * width,
         Kind::Service => ((0.4 + 0.2 * machines) * room).max(width),
         Kind::Database => ((0.25 + 0.25 * machines) * room).max(width),
@@ -60,16 +64,28 @@ impl Picture<'_> {
             self.draw_heap(sketch, index, &figures);
         }
         let lost = self.run.engine().totals().lost;
-        if lost > 0 && self.only(&|_, part| part.kind == Kind::Database) == Some(index) && part.get(Key::Replicas) > 0 {
+        if lost > 0
+            && self.only(&|_, part| part.kind == Kind::Database) == Some(index)
+            && part.get(Key::Replicas) > 0
+        {
             remarks.truncate(1);
             remarks.push(Unit::Count.show(lost) + " lost");
         }
         let column = body.padded(-self.plan.gap / 3.0, 0.0);
-        let name = Text::name(&part.name).shrinking().or(&draw::pen::truncate(part.name.clone(), body.w, sketch.em));
+        let name = Text::name(&part.name).shrinking().or(&draw::pen::truncate(
+            part.name.clone(),
+            body.w,
+            sketch.em,
+        ));
         sketch.label(name, Place::above(body).within(column.w));
-        let mut line = Area { y: body.bottom() + sketch.space.tiny, h: LINE_HEIGHT * sketch.em, ..column };
+        let mut line =
+            Area { y: body.bottom() + sketch.space.tiny, h: LINE_HEIGHT * sketch.em, ..column };
         for remark in remarks.iter().take(2) {
-            let long = if remark.contains(' ') { remark.clone() } else { remark.replace("/s", " requests/s") };
+            let long = if remark.contains(' ') {
+                remark.clone()
+            } else {
+                remark.replace("/s", " requests/s")
+            };
             let ink = match remark.rsplit(' ').next().unwrap_or_default() {
                 "stale" => STALE,
                 "load" if figures.load < WHOLE => Token::Soft,
@@ -89,7 +105,9 @@ impl Picture<'_> {
         /// As a share of the part's width.
         const OFF_MIDDLE: f32 = 0.37;
         let (body, part) = (self.plan.places[index], &self.run.design().parts[index]);
-        if !is_stacked(part) || sketch.width_of(&Text::name(&part.name)) / 2.0 + THICK > OFF_MIDDLE * body.w {
+        if !is_stacked(part)
+            || sketch.width_of(&Text::name(&part.name)) / 2.0 + THICK > OFF_MIDDLE * body.w
+        {
             return body.top_middle().up(HEAD * sketch.em);
         }
         let machines = self.machines(index).len().max(1);
@@ -104,7 +122,9 @@ impl Picture<'_> {
     /// The stretch of a part from its first running machine to its last.
     pub(super) fn running(&self, index: usize) -> Area {
         let (body, machines) = (self.plan.places[index], self.machines(index));
-        let rows = (0..machines.len()).filter(|row| !machines[*row].is_down).map(|row| body.row(row, machines.len()));
+        let rows = (0..machines.len())
+            .filter(|row| !machines[*row].is_down)
+            .map(|row| body.row(row, machines.len()));
         rows.reduce(Area::union).unwrap_or(body)
     }
 
@@ -114,11 +134,14 @@ impl Picture<'_> {
         if machines.len() > 1 && kind != Kind::Database {
             sketch.rect(body, CARD_CORNER * sketch.em, Style::filled(Token::Line));
         }
-        if kind == Kind::Service && figures::open_racks(sketch, body, &machines, self.at as f32 / SECOND as f32) {
+        if kind == Kind::Service
+            && figures::open_racks(sketch, body, &machines, self.at as f32 / SECOND as f32)
+        {
             return;
         }
         if kind == Kind::Database && self.recent.figures.writes > 0 {
-            let running = self.running(index).padded(0.0, body.h / machines.len().max(1) as f32 / 2.0);
+            let running =
+                self.running(index).padded(0.0, body.h / machines.len().max(1) as f32 / 2.0);
             sketch.line(running.top_middle(), running.bottom_middle(), Style::line(WRITE, THICK));
         }
         for (row, &machine) in machines.iter().enumerate() {
@@ -132,22 +155,31 @@ impl Picture<'_> {
         }
     }
 
-    /// How many of the waiting requests have come within their caller's timeout, so that somebody still waits for them.
+    /// How many of the waiting requests have come within their caller's timeout, so that somebody
+    /// still waits for them.
     fn still_wanted(&self, index: usize, figures: &PartFigures) -> u64 {
         let design = self.run.design();
-        let timeout = |part: usize| Some(design.parts[part].get(Key::Timeout)).filter(|timeout| *timeout > 0);
+        let timeout =
+            |part: usize| Some(design.parts[part].get(Key::Timeout)).filter(|timeout| *timeout > 0);
         let callers = design.wires.iter().filter(|wire| wire.to == index).map(|wire| wire.from);
-        let patience = callers.filter_map(timeout).max().or(design.clients().filter_map(timeout).max());
+        let patience =
+            callers.filter_map(timeout).max().or(design.clients().filter_map(timeout).max());
         match self.recent.figures.errors {
             0 => figures.waiting,
-            _ => figures.calls.saturating_sub(figures.refused) * patience.unwrap_or(SECOND) / SECOND,
+            _ => {
+                figures.calls.saturating_sub(figures.refused) * patience.unwrap_or(SECOND) / SECOND
+            }
         }
     }
 
     /// The room of the requests that wait in front of a part.
     pub(super) fn heap(&self, index: usize, em: f32) -> Option<Area> {
-        let waiting =
-            self.recent.parts.get(index).filter(|it| self.plan.is_open && it.waiting >= SMALLEST_HEAP)?.waiting;
+        let waiting = self
+            .recent
+            .parts
+            .get(index)
+            .filter(|it| self.plan.is_open && it.waiting >= SMALLEST_HEAP)?
+            .waiting;
         let body = self.running(index);
         let size = (waiting as f32 / LARGEST_HEAP).sqrt().min(1.0);
         let depth = (size * HEAP_DEPTH * self.plan.gap).max(HEAP_PITCH * em);
@@ -156,7 +188,8 @@ impl Picture<'_> {
         is_shown.then(|| Area::around(body.left_middle().left(depth / 2.0), depth, height))
     }
 
-    /// Half an oval of requests, whose area is their number. The oldest are hollow if their callers have given up.
+    /// Half an oval of requests, whose area is their number. The oldest are hollow if their callers
+    /// have given up.
     fn draw_heap(&self, sketch: &mut Sketch, index: usize, figures: &PartFigures) {
         let Some(oval) = self.heap(index, sketch.em) else { return };
         let (body, pitch) = (self.running(index), HEAP_PITCH * sketch.em);
@@ -166,17 +199,22 @@ impl Picture<'_> {
         let rows = (half / pitch) as i32;
         for row in -rows..=rows {
             for column in 0..=(depth / pitch) as i32 {
-                let (x, y) = (pitch * (column as f32 + if row % 2 == 0 { 0.5 } else { 1.0 }), pitch * row as f32);
+                let (x, y) = (
+                    pitch * (column as f32 + if row % 2 == 0 { 0.5 } else { 1.0 }),
+                    pitch * row as f32,
+                );
                 let rank = (x * x) / (depth * depth) + (y * y) / (half * half);
                 if rank <= 1.0 {
-                    let style = Style::filled(if rank < given_up { Token::Card } else { ink }).outlined(ink, THIN);
+                    let style = Style::filled(if rank < given_up { Token::Card } else { ink })
+                        .outlined(ink, THIN);
                     sketch.circle(body.left_middle().moved(-x, y), 0.36 * pitch, style);
                 }
             }
         }
         let count = Text::name(&Unit::Count.show(figures.waiting)).small().ink(ink);
         let reach = half.max(self.inflow(index, sketch.em) / 2.0);
-        let heap = Area::around(body.left_middle().left(self.plan.gap / 2.0), self.plan.gap, 2.0 * reach);
+        let heap =
+            Area::around(body.left_middle().left(self.plan.gap / 2.0), self.plan.gap, 2.0 * reach);
         let place = Place::below(heap).or(Place::above(heap));
         sketch.label(count.over(Text::soft("wait").ink(ink)).optional(), place);
     }
@@ -188,14 +226,24 @@ fn draw_box(sketch: &mut Sketch, cell: Area, kind: Kind, machine: Machine, numbe
     let inside = cell.flattened_to(cell.w).scaled(0.86);
     if kind == Kind::Cache && !machine.is_down {
         let count = if inside.w > 2.0 * inside.h { PRODUCTS / 2 } else { PRODUCTS };
-        for (key, place) in (number * count..).zip(figures::cells(inside, count, inside.w, inside.w)) {
+        for (key, place) in
+            (number * count..).zip(figures::cells(inside, count, inside.w, inside.w))
+        {
             sketch.product(place.middle(), 0.72 * place.w, Product::nth(key), READ);
         }
     } else if !machine.is_down {
         for end in [0.2, 0.8] {
-            sketch.arrow(inside.point(0.2, 0.5), inside.point(0.9, end), Style::line(Token::Soft, MEDIUM));
+            sketch.arrow(
+                inside.point(0.2, 0.5),
+                inside.point(0.9, end),
+                Style::line(Token::Soft, MEDIUM),
+            );
         }
-        sketch.circle(inside.point(0.2, 0.5), 0.12 * inside.shorter_side(), Style::filled(Token::Soft));
+        sketch.circle(
+            inside.point(0.2, 0.5),
+            0.12 * inside.shorter_side(),
+            Style::filled(Token::Soft),
+        );
     }
     machine.draw_fault(sketch, cell);
 }

@@ -14,13 +14,18 @@ pub struct Fate {
     pub stale: f32,
 }
 
-/// More requests are more people. Those whose requests fail are red, and those who read old values pink.
+/// More requests are more people. Those whose requests fail are red, and those who read old values
+/// pink.
 pub fn crowd(sketch: &mut Sketch, area: Area, rate: f64, Fate { failing, stale }: Fate) {
     let digits = (rate as u64).checked_ilog10().unwrap_or(0) as usize;
     let room = (area.w * area.h / (sketch.em * sketch.em)) as usize;
     let count = CROWDS[digits.min(CROWDS.len() - 1)].min(room.max(2));
-    let people = |share: f32| if share < LEAST_SHOWN { 0 } else { (share * count as f32).round().max(1.0) as usize };
-    for (index, cell) in cells(area, count, LARGEST_PERSON * sketch.em, LARGEST_PERSON * sketch.em).enumerate() {
+    let people = |share: f32| {
+        if share < LEAST_SHOWN { 0 } else { (share * count as f32).round().max(1.0) as usize }
+    };
+    for (index, cell) in
+        cells(area, count, LARGEST_PERSON * sketch.em, LARGEST_PERSON * sketch.em).enumerate()
+    {
         let ink = match index {
             _ if index < people(failing) => Token::Red,
             _ if index + people(stale) >= count => STALE,

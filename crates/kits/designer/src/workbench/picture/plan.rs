@@ -8,10 +8,12 @@ use explainer::Camera;
 use sketch::{Area, Em, Path, Point};
 use std::ops::Range;
 
-/// Requests flow downwards if a layer would be narrower than this, unless it would then be lower than the next.
+/// Requests flow downwards if a layer would be narrower than this, unless it would then be lower
+/// than the next.
 const NARROWEST_LAYER: Em = Em(6.0);
 const LOWEST_LAYER: Em = Em(1.6);
-/// The share of its layer that a card takes where there is room, and at most. The rest is for the streams.
+/// The share of its layer that a card takes where there is room, and at most. The rest is for the
+/// streams.
 const USUAL_DEPTH: f32 = 0.7;
 const MOST_DEPTH: f32 = 0.74;
 /// The limits of a card when requests flow to the right.
@@ -52,7 +54,8 @@ fn ranks(design: &Design) -> Vec<usize> {
     let mut ranks = vec![None; count];
     for rank in 0..count {
         let is_ready = |part: &usize| {
-            ranks[*part].is_none() && design.wires.iter().all(|wire| wire.to != *part || ranks[wire.from].is_some())
+            ranks[*part].is_none()
+                && design.wires.iter().all(|wire| wire.to != *part || ranks[wire.from].is_some())
         };
         if let Some(part) = (0..count).find(is_ready) {
             ranks[part] = Some(rank);
@@ -62,27 +65,50 @@ fn ranks(design: &Design) -> Vec<usize> {
 }
 
 impl Plan {
-    pub fn new(design: &Design, arrangement: &Arrangement, area: Area, em: f32, camera: Option<Camera>) -> Plan {
+    pub fn new(
+        design: &Design,
+        arrangement: &Arrangement,
+        area: Area,
+        em: f32,
+        camera: Option<Camera>,
+    ) -> Plan {
         let ranks = ranks(design);
-        let wires = Vec::from_iter(design.wires.iter().map(|wire| (ranks[wire.from], ranks[wire.to])));
+        let wires =
+            Vec::from_iter(design.wires.iter().map(|wire| (ranks[wire.from], ranks[wire.to])));
         let layers = Layout::layer_count(ranks.len(), &wires) as f32;
-        let within = |pixels: f32, limits: Range<Em>| pixels.max(limits.start * em).min(limits.end * em);
+        let within =
+            |pixels: f32, limits: Range<Em>| pixels.max(limits.start * em).min(limits.end * em);
         let layer = Extent { w: area.w / layers, h: area.h / layers };
-        let (direction, wanted, gap) = if layer.w >= NARROWEST_LAYER * em || layer.h < LOWEST_LAYER * em {
-            let w = within(USUAL_DEPTH * layer.w, UPRIGHT_WIDTH).min(MOST_DEPTH * layer.w);
-            (Direction::Right, Extent { w, h: within(UPRIGHT_SHAPE * w, UPRIGHT_HEIGHT) }, layer.w - w)
-        } else {
-            let h = (MOST_DEPTH * layer.h).min(FLAT_HEIGHT * em);
-            (Direction::Down, Extent { w: FLAT_WIDTH * em, h }, layer.h - h)
-        };
+        let (direction, wanted, gap) =
+            if layer.w >= NARROWEST_LAYER * em || layer.h < LOWEST_LAYER * em {
+                let w = within(USUAL_DEPTH * layer.w, UPRIGHT_WIDTH).min(MOST_DEPTH * layer.w);
+                (
+                    Direction::Right,
+                    Extent { w, h: within(UPRIGHT_SHAPE * w, UPRIGHT_HEIGHT) },
+                    layer.w - w,
+                )
+            } else {
+                let h = (MOST_DEPTH * layer.h).min(FLAT_HEIGHT * em);
+                (Direction::Down, Extent { w: FLAT_WIDTH * em, h }, layer.h - h)
+            };
         let is_board = camera.is_some() || *arrangement != Arrangement::default();
         let card = match direction {
             _ if !is_board => wanted,
-            Direction::Right => Extent { w: wanted.w.min(BOARD_WIDTH * em), h: wanted.h.min(BOARD_HEIGHT * em) },
+            Direction::Right => {
+                Extent { w: wanted.w.min(BOARD_WIDTH * em), h: wanted.h.min(BOARD_HEIGHT * em) }
+            }
             Direction::Down => Extent { w: FLAT_BOARD_WIDTH * em, ..wanted },
         };
-        let mut plan = Plan { is_open: false, sheet: area, direction, places: Vec::new(), stations: Vec::new(), gap };
-        let is_small = ranks.len() <= MOST_OPEN_PARTS && layers > 2.0 && !cards::has_regions(design);
+        let mut plan = Plan {
+            is_open: false,
+            sheet: area,
+            direction,
+            places: Vec::new(),
+            stations: Vec::new(),
+            gap,
+        };
+        let is_small =
+            ranks.len() <= MOST_OPEN_PARTS && layers > 2.0 && !cards::has_regions(design);
         if is_small && !is_board && layer.w >= NARROWEST_LAYER * em {
             let gap = (1.0 - OPEN_DEPTH) * area.w / (layers - 1.0);
             let column = Extent { w: OPEN_DEPTH * layer.w, h: area.h };
@@ -90,7 +116,11 @@ impl Plan {
             let layout = Layout::towards(direction, ranks.len(), &wires, wider, column);
             if layout.places.iter().all(|place| place.h >= LOWEST_OPEN * em) {
                 let body = |(part, rank): (_, &usize)| {
-                    let room = layout.places[*rank].split_top(open::HEAD * em).1.split_bottom(open::FOOT * em).0;
+                    let room = layout.places[*rank]
+                        .split_top(open::HEAD * em)
+                        .1
+                        .split_bottom(open::FOOT * em)
+                        .0;
                     room.flattened_to(open::height(part, room.w, area.h))
                 };
                 let places = design.parts.iter().zip(&ranks).map(body).collect();
@@ -100,7 +130,11 @@ impl Plan {
         if arrangement.spots.is_empty() || area.is_empty() {
             // A design that has just been begun leaves room for what comes behind it.
             let is_begun = is_board && layers <= 2.0 && direction == Direction::Right;
-            let area = if is_begun { area.left_part((layers * card.w / USUAL_DEPTH).min(area.w)) } else { area };
+            let area = if is_begun {
+                area.left_part((layers * card.w / USUAL_DEPTH).min(area.w))
+            } else {
+                area
+            };
             let layout = Layout::towards(direction, ranks.len(), &wires, area, card);
             plan.places = ranks.iter().map(|rank| layout.places[*rank]).collect();
             plan.stations = layout.stations;
@@ -116,11 +150,18 @@ impl Plan {
     fn place_by_hand(&mut self, design: &Design, arrangement: &Arrangement, card: Extent, em: f32) {
         let direction = self.direction;
         let Point { x: w, y: h } = direction.turned(Point::new(card.w, card.h));
-        let table = Table { area: direction.turned_area(self.sheet), card: Extent { w, h }, clearance: CLEARANCE * em };
+        let table = Table {
+            area: direction.turned_area(self.sheet),
+            card: Extent { w, h },
+            clearance: CLEARANCE * em,
+        };
         let middle = |part| Some(direction.turned(self.point_of(arrangement.spot_of(part)?)));
         let places = table.places(design, (0..design.parts.len()).map(middle).collect());
-        self.stations =
-            design.wires.iter().map(|wire| table.stations(&places, places[wire.from], places[wire.to])).collect();
+        self.stations = design
+            .wires
+            .iter()
+            .map(|wire| table.stations(&places, places[wire.from], places[wire.to]))
+            .collect();
         self.stations.iter_mut().flatten().for_each(|point| *point = direction.turned(*point));
         self.places = places.into_iter().map(|place| direction.turned_area(place)).collect();
     }
@@ -143,8 +184,11 @@ impl Plan {
     /// The spot of an area's middle, once the area is on the sheet.
     pub fn spot_of(&self, area: Area) -> Spot {
         let (middle, sheet) = (area.moved_into(self.sheet).middle(), self.sheet);
-        let share = self.direction.turned(Point::new((middle.x - sheet.x) / sheet.w, (middle.y - sheet.y) / sheet.h));
-        let [along, across] = [share.x, share.y].map(|share| ((100.0 * share).round() as u8).min(100));
+        let share = self
+            .direction
+            .turned(Point::new((middle.x - sheet.x) / sheet.w, (middle.y - sheet.y) / sheet.h));
+        let [along, across] =
+            [share.x, share.y].map(|share| ((100.0 * share).round() as u8).min(100));
         Spot { along, across }
     }
 
@@ -157,9 +201,10 @@ impl Plan {
         let turned = |point| self.direction.turned(point);
         let corner = |turn, port| turned(Point::new(turned(turn).x, turned(port).y));
         match *stations {
-            [start, out, back, end] if turned(end).x < turned(start).x => {
-                Path::rounded(&[start, corner(out, start), out, back, corner(back, end), end], CLEARANCE * em)
-            }
+            [start, out, back, end] if turned(end).x < turned(start).x => Path::rounded(
+                &[start, corner(out, start), out, back, corner(back, end), end],
+                CLEARANCE * em,
+            ),
             _ => self.direction.sweep(stations),
         }
     }

@@ -1,4 +1,5 @@
-//! What the clients see: the main figures of the run so far, and latency and errors second by second.
+//! What the clients see: the main figures of the run so far, and latency and errors second by
+//! second.
 
 use super::Shown;
 use super::figures::READ;
@@ -19,7 +20,8 @@ const HIGHEST_CHART: Em = Em(8.7);
 const CHART_SHARE: f32 = 0.4;
 const NARROWEST_CHART: Em = Em(11.0);
 const VALUE_SCALE: f32 = 1.15;
-/// A chart's axis reaches at least this far: in its own unit, and for the load as a multiple of the usual one.
+/// A chart's axis reaches at least this far: in its own unit, and for the load as a multiple of the
+/// usual one.
 const LEAST_TOP: f64 = 2.0;
 const LEAST_TOP_OF_LOAD: f64 = 1.2;
 
@@ -59,7 +61,8 @@ pub fn draw(sketch: &mut Sketch, area: Area, run: &Run, shown: Shown) {
     sketch.line(area.top_left(), area.top_right(), Style::line(Token::Line, HAIRLINE));
     let has_charts = area.h >= TimeChart::LEAST_HEIGHT * sketch.em;
     let is_beside = has_charts && is_wide(sketch, area);
-    let tracks = |figures: Em| [Track::fixed(figures * sketch.em).only_if(shown.figures), Track::rest()];
+    let tracks =
+        |figures: Em| [Track::fixed(figures * sketch.em).only_if(shown.figures), Track::rest()];
     let [tiles, charts] = match is_beside {
         true => area.columns(sketch.space.large, tracks(FIGURES_WIDTH)),
         false => area.rows(0.0, tracks(FIGURES_HEIGHT)),
@@ -77,12 +80,18 @@ fn draw_tiles(sketch: &mut Sketch, area: Area, run: &Run, rows: usize) {
     let goals = run.design().goals_or_usual();
     let mut shown = TILES;
     for (place, tile) in RARER_TILES {
-        if goals.iter().any(|goal| goal.metric == tile.0) || tile.0 == Metric::Duplicates && totals.get(tile.0) > 0 {
+        if goals.iter().any(|goal| goal.metric == tile.0)
+            || tile.0 == Metric::Duplicates && totals.get(tile.0) > 0
+        {
             shown[place] = tile;
         }
     }
-    let is_idle = |it: Metric| it == Metric::P50 || matches!(it, Metric::Stale | Metric::Lost) && totals.get(it) == 0;
-    let shown = Vec::from_iter(shown.into_iter().filter(|tile| sketch.size != Size::Phone || !is_idle(tile.0)));
+    let is_idle = |it: Metric| {
+        it == Metric::P50 || matches!(it, Metric::Stale | Metric::Lost) && totals.get(it) == 0
+    };
+    let shown = Vec::from_iter(
+        shown.into_iter().filter(|tile| sketch.size != Size::Phone || !is_idle(tile.0)),
+    );
     let tiles = area.split_top(sketch.space.small).1.grid(shown.len().div_ceil(rows), rows, 0.0);
     for ((metric, label, short), tile) in shown.into_iter().zip(tiles.cells()) {
         let is_known = match metric {
@@ -91,15 +100,20 @@ fn draw_tiles(sketch: &mut Sketch, area: Area, run: &Run, rows: usize) {
             _ => totals.requests() > 0,
         };
         let value = if is_known { metric.unit().show(totals.get(metric)) } else { "–".into() };
-        let is_missed = is_known && goals.iter().any(|goal| goal.metric == metric && !totals.judge(*goal).is_met);
+        let is_missed = is_known
+            && goals.iter().any(|goal| goal.metric == metric && !totals.judge(*goal).is_met);
         let value = Text::name(&value).ink(if is_missed { Token::Red } else { Token::Ink });
         let [number, caption] = tile.rows(0.0, [sketch.lines(1); 2]);
-        sketch.label(value.scaled(VALUE_SCALE).shrinking(), Place::inside(number.padded(sketch.space.medium, 0.0)));
+        sketch.label(
+            value.scaled(VALUE_SCALE).shrinking(),
+            Place::inside(number.padded(sketch.space.medium, 0.0)),
+        );
         sketch.label(Text::soft(label).or(short), Place::inside(caption));
     }
 }
 
-/// The load, the latency and the errors side by side. A phone has the errors, or the latency while there are none.
+/// The load, the latency and the errors side by side. A phone has the errors, or the latency while
+/// there are none.
 fn draw_charts(sketch: &mut Sketch, area: Area, run: &Run) {
     if sketch.size == Size::Phone {
         return draw_metric(
@@ -143,15 +157,37 @@ fn draw_metric(sketch: &mut Sketch, area: Area, run: &Run, metric: Metric) {
         }
     }
     let goals = run.design().goals_or_usual();
-    let limit = goals.iter().find(|goal| goal.metric == metric).map(|goal| (goal.most as f64 / unit, "goal"));
-    let series = &Vec::from_iter(stretches.iter().map(|values| Series { label: "", colour, is_filled: true, values }));
-    let chart = TimeChart { title, from: 0, to: run.end(), series, least_top: LEAST_TOP, limit, bands: &gaps };
+    let limit = goals
+        .iter()
+        .find(|goal| goal.metric == metric)
+        .map(|goal| (goal.most as f64 / unit, "goal"));
+    let series = &Vec::from_iter(stretches.iter().map(|values| Series {
+        label: "",
+        colour,
+        is_filled: true,
+        values,
+    }));
+    let chart = TimeChart {
+        title,
+        from: 0,
+        to: run.end(),
+        series,
+        least_top: LEAST_TOP,
+        limit,
+        bands: &gaps,
+    };
     let scale = sketch.time_chart(area, &chart);
     for gap in &gaps {
         // The label may reach beyond a narrow gap into the time that is still to come.
         let shade = scale.during(gap.from, gap.until, scale.plot);
-        let room = if gap.until == now { shade.union(area.in_row(shade).right_middle().into()) } else { shade };
-        let at = |height: f32| Place::aligned_in(room.padded(sketch.space.small, sketch.space.tiny), 0.0, height);
+        let room = if gap.until == now {
+            shade.union(area.in_row(shade).right_middle().into())
+        } else {
+            shade
+        };
+        let at = |height: f32| {
+            Place::aligned_in(room.padded(sketch.space.small, sketch.space.tiny), 0.0, height)
+        };
         sketch.label(Text::new("no reply").small().optional(), at(0.0).or(at(1.0)));
     }
 }
@@ -160,13 +196,25 @@ fn draw_metric(sketch: &mut Sketch, area: Area, run: &Run, metric: Metric) {
 fn draw_load(sketch: &mut Sketch, area: Area, run: &Run) {
     let mut values = Vec::new();
     for (start, second) in (0..).zip(run.engine().seconds().iter()) {
-        let clients = run.design().parts.iter().zip(&second.parts).filter(|(part, _)| part.kind == Kind::Clients);
+        let clients = run
+            .design()
+            .parts
+            .iter()
+            .zip(&second.parts)
+            .filter(|(part, _)| part.kind == Kind::Clients);
         let rate = clients.map(|(_, figures)| figures.calls).sum::<u64>() as f64 / 1_000.0;
         values.extend([(start * SECOND, rate), ((start + 1) * SECOND, rate)]);
     }
     let series = &[Series { label: "", colour: READ, is_filled: true, values: &values }];
     let least_top = LEAST_TOP_OF_LOAD * run.design().rate() as f64 / 1_000.0;
-    let chart =
-        TimeChart { title: "requests in 1,000/s", from: 0, to: run.end(), series, least_top, limit: None, bands: &[] };
+    let chart = TimeChart {
+        title: "requests in 1,000/s",
+        from: 0,
+        to: run.end(),
+        series,
+        least_top,
+        limit: None,
+        bands: &[],
+    };
     sketch.time_chart(area, &chart);
 }

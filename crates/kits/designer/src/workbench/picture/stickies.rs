@@ -20,11 +20,11 @@ fn text(note: &StickyNote) -> Text {
 
 pub fn area(sketch: &Sketch, plan: &Plan, note: &StickyNote) -> Area {
     let text = text(note);
-    let widest_word = note
-        .words
-        .split(' ')
-        .map(|word| sketch.width_of(&Text::new(&String::from_iter(word.chars().take(LONGEST_WORD)))));
-    let width = widest_word.fold(sketch.width_of(&text).min(WIDEST * sketch.em), f32::max) + HAIRLINE;
+    let widest_word = note.words.split(' ').map(|word| {
+        sketch.width_of(&Text::new(&String::from_iter(word.chars().take(LONGEST_WORD))))
+    });
+    let width =
+        widest_word.fold(sketch.width_of(&text).min(WIDEST * sketch.em), f32::max) + HAIRLINE;
     let words = Area::around(plan.point_of(note.spot), width, sketch.height_of(&text, width));
     words.grown(PADDING * sketch.em).moved_into(plan.sheet)
 }
@@ -35,7 +35,11 @@ pub fn draw(sketch: &mut Sketch, plan: &Plan, notes: &[StickyNote]) {
         let (area, corner) = (area(sketch, plan, note), CELL_CORNER * sketch.em);
         sketch.hit_area(area, note_subject(index), "Note");
         sketch.rect(area, corner, Style::filled(Token::Card));
-        sketch.rect(area, corner, Style::filled(Ink::with_alpha(Token::Orange, 48)).outlined(Token::Gold, HAIRLINE));
+        sketch.rect(
+            area,
+            corner,
+            Style::filled(Ink::with_alpha(Token::Orange, 48)).outlined(Token::Gold, HAIRLINE),
+        );
         sketch.label(text(note), Place::inside(area.inset(PADDING * sketch.em - HAIRLINE)));
     }
 }

@@ -69,9 +69,12 @@ impl Picture<'_> {
 
     fn width(&self, index: usize, rate: u64, em: f32) -> f32 {
         let wire = &self.run.design().wires[index];
-        let [from, to] = [wire.from, wire.to].map(|part| self.plan.span(part)).map(|span| span.end - span.start);
+        let [from, to] =
+            [wire.from, wire.to].map(|part| self.plan.span(part)).map(|span| span.end - span.start);
         let widest = if self.plan.stations[index].len() > 2 { LANE_WIDTH } else { USUAL_WIDTH };
-        let usual = (widest * em).min(SHARE_OF_SIDE * from.min(to)).min(SHARE_OF_LENGTH * self.plan.gap.max(em));
+        let usual = (widest * em)
+            .min(SHARE_OF_SIDE * from.min(to))
+            .min(SHARE_OF_LENGTH * self.plan.gap.max(em));
         let is_free = self.plan.is_open && self.plan.stations[index].len() == 2;
         let usual = if is_free { OPEN_WIDTH * self.plan.sheet.h } else { usual };
         if rate == 0 { 0.0 } else { THINNEST_PX + usual * self.share(rate) }
@@ -82,16 +85,21 @@ impl Picture<'_> {
         self.width(index, traffic.reads, em) + self.width(index, traffic.writes, em)
     }
 
-    /// Where a wire would best meet the part at one of its ends, across the flow: so that it runs straight.
+    /// Where a wire would best meet the part at one of its ends, across the flow: so that it runs
+    /// straight.
     fn wish(&self, index: usize, end: End) -> f32 {
         let stations = &self.plan.stations[index];
         if stations.len() > 2 {
-            return self.plan.direction.across(stations[if end == End::Caller { 1 } else { stations.len() - 2 }]);
+            return self
+                .plan
+                .direction
+                .across(stations[if end == End::Caller { 1 } else { stations.len() - 2 }]);
         }
         let wire = &self.run.design().wires[index];
         let [from, to] = [wire.from, wire.to].map(|part| self.plan.span(part));
         if self.plan.is_open {
-            let [from, to] = [self.running(wire.from).middle().y, self.plan.places[wire.to].middle().y];
+            let [from, to] =
+                [self.running(wire.from).middle().y, self.plan.places[wire.to].middle().y];
             let is_alone = self.run.design().wires_from(wire.from).count() == 1;
             return match end {
                 End::Caller if is_alone => from,
@@ -105,7 +113,8 @@ impl Picture<'_> {
     /// Where it does meet the part: as near to its wish as the other streams on that side allow.
     fn port(&self, index: usize, end: End, em: f32) -> f32 {
         let wires = &self.run.design().wires;
-        let part_of = |wire: usize| if end == End::Caller { wires[wire].from } else { wires[wire].to };
+        let part_of =
+            |wire: usize| if end == End::Caller { wires[wire].from } else { wires[wire].to };
         let mut side: Vec<(f32, usize)> = Vec::new();
         for wire in (0..wires.len()).filter(|wire| part_of(*wire) == part_of(index)) {
             let wish = self.wish(wire, end);
@@ -118,7 +127,8 @@ impl Picture<'_> {
         let mut taken = span.start + margin;
         for (wish, wire) in side {
             let width = self.whole_width(wire, em) + 1.0;
-            let edge = (wish - squeeze * width / 2.0).min(span.end - margin - squeeze * needed).max(taken);
+            let edge =
+                (wish - squeeze * width / 2.0).min(span.end - margin - squeeze * needed).max(taken);
             if wire == index {
                 return edge + squeeze * width / 2.0;
             }
@@ -134,7 +144,8 @@ impl Picture<'_> {
         let mut points = self.plan.stations[index].clone();
         if let [first, .., last] = &mut points[..] {
             for (point, end) in [(first, End::Caller), (last, End::Called)] {
-                *point = direction.aside(*point, self.port(index, end, em) - direction.across(*point));
+                *point =
+                    direction.aside(*point, self.port(index, end, em) - direction.across(*point));
             }
         }
         points
@@ -147,15 +158,19 @@ impl Picture<'_> {
             let traffic = self.traffic(index);
             // A part may have been put at the very edge.
             let reach = self.whole_width(index, em) / 2.0 + BREAK_ARM * em;
-            let stations = Vec::from_iter(self.stations(index, em).into_iter().map(|it| sketch.disc_inside(it, reach)));
+            let stations = Vec::from_iter(
+                self.stations(index, em).into_iter().map(|it| sketch.disc_inside(it, reach)),
+            );
             let route = &self.plan.route(&stations, em);
-            let [reads, writes] = [traffic.reads, traffic.writes].map(|rate| self.width(index, rate, em));
+            let [reads, writes] =
+                [traffic.reads, traffic.writes].map(|rate| self.width(index, rate, em));
             if reads + writes == 0.0 {
                 sketch.path(route, Style::line(WIRE, THIN).dashed());
             }
             self.draw_lanes(sketch, index, &stations);
             if traffic.is_breaker_open {
-                let [from, to] = [-em, em].map(|em| direction.aside(route.point_at(0.5), BREAK_ARM * em));
+                let [from, to] =
+                    [-em, em].map(|em| direction.aside(route.point_at(0.5), BREAK_ARM * em));
                 sketch.zigzag(from, to);
             }
             if self.plan.is_open {
@@ -165,17 +180,27 @@ impl Picture<'_> {
             if view.camera.is_some() {
                 let name = self.run.name(wire_subject(index)).unwrap_or_default();
                 for piece in 0..PIECES {
-                    let [from, to] = [piece, piece + 1].map(|it| route.point_at(f32::from(it) / f32::from(PIECES)));
+                    let [from, to] = [piece, piece + 1]
+                        .map(|it| route.point_at(f32::from(it) / f32::from(PIECES)));
                     sketch.hit_line(from, to, wire_subject(index), &name);
                 }
             }
-            let is_visited = |part: usize| self.trace.is_some_and(|it| it.spans.iter().any(|span| span.part == part));
-            let is_lit = lit == Some(wire.from) || lit == Some(wire.to) || is_visited(wire.from) && is_visited(wire.to);
+            let is_visited = |part: usize| {
+                self.trace.is_some_and(|it| it.spans.iter().any(|span| span.part == part))
+            };
+            let is_lit = lit == Some(wire.from)
+                || lit == Some(wire.to)
+                || is_visited(wire.from) && is_visited(wire.to);
             if is_lit || sketch.is_lit(wire_subject(index)) {
                 sketch.path(route, Style::line(Token::Ink, MEDIUM));
             }
             let tip = route.point_at(1.0).on_circle(-(DOT_RADIUS * em), direction.heading());
-            sketch.chevron(tip, MARK_ARM * em, direction.heading(), if is_lit { Token::Ink } else { Token::Soft });
+            sketch.chevron(
+                tip,
+                MARK_ARM * em,
+                direction.heading(),
+                if is_lit { Token::Ink } else { Token::Soft },
+            );
             if direction == Direction::Right && sketch.size != Size::Phone {
                 draw_rate(sketch, &stations, reads + writes, traffic.reads + traffic.writes);
             }
@@ -185,7 +210,8 @@ impl Picture<'_> {
     /// How much of a part's side the streams that arrive there span.
     pub(super) fn inflow(&self, part: usize, em: f32) -> f32 {
         let wires = self.run.design().wires.iter().enumerate().filter(|(_, wire)| wire.to == part);
-        let (width, machines) = (wires.map(|(it, _)| self.whole_width(it, em)).sum::<f32>(), self.machines(part).len());
+        let (width, machines) =
+            (wires.map(|(it, _)| self.whole_width(it, em)).sum::<f32>(), self.machines(part).len());
         let height = self.plan.places[part].h;
         height + (width - height) / machines.max(1) as f32
     }
@@ -193,15 +219,26 @@ impl Picture<'_> {
     /// Whether a wire brings requests of this sort to one of the machines at its end.
     fn reaches(&self, index: usize, op: Op, machine: &Machine, all: &[Machine]) -> bool {
         let design = self.run.design();
-        let [from, to] = [design.wires[index].from, design.wires[index].to].map(|part| &design.parts[part]);
+        let [from, to] =
+            [design.wires[index].from, design.wires[index].to].map(|part| &design.parts[part]);
         let has_replica = all.iter().any(|it| !it.is_primary && !it.is_down);
         match to.kind {
             _ if all.len() == 1 || all.iter().all(|it| it.is_down) => true,
-            Kind::Database if op == Op::Write || to.chosen::<ReadFrom>() == ReadFrom::Primary => machine.is_primary,
-            Kind::Database if machine.is_primary && has_replica && to.chosen::<ReadFrom>() == ReadFrom::Replicas => {
+            Kind::Database if op == Op::Write || to.chosen::<ReadFrom>() == ReadFrom::Primary => {
+                machine.is_primary
+            }
+            Kind::Database
+                if machine.is_primary
+                    && has_replica
+                    && to.chosen::<ReadFrom>() == ReadFrom::Replicas =>
+            {
                 false
             }
-            Kind::Service | Kind::Cache if from.kind != Kind::Balancer && self.traffic(index).failed > 0 => true,
+            Kind::Service | Kind::Cache
+                if from.kind != Kind::Balancer && self.traffic(index).failed > 0 =>
+            {
+                true
+            }
             _ => !machine.is_down,
         }
     }
@@ -209,15 +246,19 @@ impl Picture<'_> {
     /// The reads and writes of a wire. They fork, where machines stand above each other.
     fn draw_lanes(&self, sketch: &mut Sketch, index: usize, stations: &[Point]) {
         let (em, traffic, to) = (sketch.em, self.traffic(index), self.run.design().wires[index].to);
-        let forks = self.plan.is_open && stations.len() == 2 && open::is_stacked(&self.run.design().parts[to]);
+        let forks = self.plan.is_open
+            && stations.len() == 2
+            && open::is_stacked(&self.run.design().parts[to]);
         let machines = if forks { self.machines(to) } else { vec![Machine::default()] };
-        let takers = |op| machines.iter().filter(|it| self.reaches(index, op, it, &machines)).count().max(1);
+        let takers =
+            |op| machines.iter().filter(|it| self.reaches(index, op, it, &machines)).count().max(1);
         let mut edge = -self.whole_width(index, em) / 2.0;
         for (row, machine) in machines.iter().enumerate() {
-            let streams = [(Op::Read, traffic.reads), (Op::Write, traffic.writes)].map(|(op, rate)| {
-                let rate = if self.reaches(index, op, machine, &machines) { rate } else { 0 };
-                (op, rate / takers(op) as u64, self.width(index, rate, em) / takers(op) as f32)
-            });
+            let streams =
+                [(Op::Read, traffic.reads), (Op::Write, traffic.writes)].map(|(op, rate)| {
+                    let rate = if self.reaches(index, op, machine, &machines) { rate } else { 0 };
+                    (op, rate / takers(op) as u64, self.width(index, rate, em) / takers(op) as f32)
+                });
             let (whole, mut points) = (streams[0].2 + streams[1].2, stations.to_vec());
             if let ([start, end], 2..) = (&mut points[..], machines.len()) {
                 start.y += edge + whole / 2.0;
@@ -230,9 +271,13 @@ impl Picture<'_> {
             } else if machine.is_down && self.run.design().parts[to].kind == Kind::Service {
                 sketch.path(&route, Style::line(WIRE, THIN).dashed());
             }
-            for (op, rate, width) in streams.into_iter().filter(|stream| stream.2 > 0.0 && !machine.is_down) {
+            for (op, rate, width) in
+                streams.into_iter().filter(|stream| stream.2 > 0.0 && !machine.is_down)
+            {
                 let shift = if op == Op::Read { width - whole } else { whole - width } / 2.0;
-                let shifted = Vec::from_iter(points.iter().map(|point| self.plan.direction.aside(*point, shift)));
+                let shifted = Vec::from_iter(
+                    points.iter().map(|point| self.plan.direction.aside(*point, shift)),
+                );
                 self.draw_stream(sketch, &shifted, op, rate, width);
             }
             if traffic.failed > 0 && whole > 0.0 && (machine.is_down || !forks) {
@@ -245,16 +290,20 @@ impl Picture<'_> {
     fn name_streams(&self, sketch: &mut Sketch, index: usize, stations: &[Point]) {
         let (traffic, to) = (self.traffic(index), self.run.design().wires[index].to);
         let is_clear = self.heap(to, sketch.em).is_none() && traffic.failed == 0;
-        let is_plain = is_clear && self.machines(to).len() == 1 && self.run.design().clients().count() == 1;
+        let is_plain =
+            is_clear && self.machines(to).len() == 1 && self.run.design().clients().count() == 1;
         let (&[from, to], 0, true) = (stations, index, is_plain) else { return };
-        let stream =
-            Area::between(from, to).padded(0.0, -self.whole_width(index, sketch.em) / 2.0 - DOT_RADIUS * sketch.em);
+        let stream = Area::between(from, to)
+            .padded(0.0, -self.whole_width(index, sketch.em) / 2.0 - DOT_RADIUS * sketch.em);
         for (word, rate, ink, place) in [
             ("reads", traffic.reads, READ, Place::above(stream)),
             ("writes", traffic.writes, WRITE, Place::below(stream)),
         ] {
             if rate > 0 {
-                sketch.label(Text::soft(word).ink(ink).optional(), place.within(stream.w - sketch.em));
+                sketch.label(
+                    Text::soft(word).ink(ink).optional(),
+                    place.within(stream.w - sketch.em),
+                );
             }
         }
     }
@@ -262,7 +311,10 @@ impl Picture<'_> {
     fn draw_band(&self, sketch: &mut Sketch, stations: &[Point], width: f32, ink: Ink) {
         let half = width / 2.0;
         if let ([from, to], true) = (stations, self.plan.is_open) {
-            let ribbon = Path::at(from.up(half)).sweep_to(to.up(half)).line_to(to.down(half)).sweep_to(from.down(half));
+            let ribbon = Path::at(from.up(half))
+                .sweep_to(to.up(half))
+                .line_to(to.down(half))
+                .sweep_to(from.down(half));
             sketch.path(&ribbon.close(), Style::filled(ink));
         } else {
             sketch.path(&self.plan.route(stations, sketch.em), Style::line(ink, width));
@@ -271,11 +323,23 @@ impl Picture<'_> {
 
     fn draw_stream(&self, sketch: &mut Sketch, stations: &[Point], op: Op, rate: u64, width: f32) {
         let colour = if op == Op::Read { READ } else { WRITE };
-        self.draw_band(sketch, stations, width, Ink::with_alpha(colour, if width < FAINT_FROM_PX { 110 } else { 56 }));
+        self.draw_band(
+            sketch,
+            stations,
+            width,
+            Ink::with_alpha(colour, if width < FAINT_FROM_PX { 110 } else { 56 }),
+        );
         let route = &self.plan.route(stations, sketch.em);
-        let radius = (MARK_SHARE * self.plan.gap).max(SMALLEST_MARK * sketch.em).min(DOT_RADIUS * sketch.em);
+        let radius =
+            (MARK_SHARE * self.plan.gap).max(SMALLEST_MARK * sketch.em).min(DOT_RADIUS * sketch.em);
         let room = if self.plan.is_open { width / (ROOM_FOR_USUAL * sketch.em) } else { f32::MAX };
-        let mut marks = self.travellers(route, self.share(rate).min(room), width - 2.0 * radius, SPEED, sketch.em);
+        let mut marks = self.travellers(
+            route,
+            self.share(rate).min(room),
+            width - 2.0 * radius,
+            SPEED,
+            sketch.em,
+        );
         for heap in (0..self.plan.places.len()).filter_map(|part| self.heap(part, sketch.em)) {
             marks.retain(|mark| !heap.grown(2.0 * radius).contains(*mark));
         }
@@ -287,7 +351,13 @@ impl Picture<'_> {
         /// They keep to this share of the stream's width.
         const SPREAD: f32 = 0.6;
         let arm = DOT_RADIUS * sketch.em;
-        let marks = self.travellers(route, self.share(rate).min(1.0), SPREAD * width, Em(-SPEED.0), sketch.em);
+        let marks = self.travellers(
+            route,
+            self.share(rate).min(1.0),
+            SPREAD * width,
+            Em(-SPEED.0),
+            sketch.em,
+        );
         let crosses = marks.into_iter().fold(Path::default(), |path, at| path.with_cross(at, arm));
         sketch.path(&crosses, Style::line(Token::Red, MEDIUM));
     }
@@ -295,22 +365,26 @@ impl Picture<'_> {
     /// Where the marks of a stream are now. A fuller stream has more of them.
     fn travellers(&self, route: &Path, share: f32, width: f32, speed: Em, em: f32) -> Vec<Point> {
         let length = route.point_at(0.0).distance_to(route.point_at(1.0)).max(1.0);
-        let count = (length / em * (LEAST_DENSITY + USUAL_DENSITY * share)).ceil().min(MOST_MARKS) as u32;
+        let count =
+            (length / em * (LEAST_DENSITY + USUAL_DENSITY * share)).ceil().min(MOST_MARKS) as u32;
         let travelled = self.at as f32 / SECOND as f32 * (speed * em) / length;
         let place = |mark: u32| {
             // A mark keeps its place when the count changes.
             let along = travelled + mark as f32 * GOLDEN;
-            let scatter = mark.wrapping_mul(mark).wrapping_mul(2_654_435_761).wrapping_add(1 << 31) >> 24;
+            let scatter =
+                mark.wrapping_mul(mark).wrapping_mul(2_654_435_761).wrapping_add(1 << 31) >> 24;
             let across = (scatter as f32 / 255.0 - 0.5) * width.max(0.0);
-            self.plan
-                .direction
-                .aside(route.point_at(MARK_SHARE + (1.0 - 2.0 * MARK_SHARE) * (along - along.floor())), across)
+            self.plan.direction.aside(
+                route.point_at(MARK_SHARE + (1.0 - 2.0 * MARK_SHARE) * (along - along.floor())),
+                across,
+            )
         };
         (0..count).map(place).collect()
     }
 }
 
-/// The calls a second, above a short and level stream. The rates of other streams keep out of this one.
+/// The calls a second, above a short and level stream. The rates of other streams keep out of this
+/// one.
 fn draw_rate(sketch: &mut Sketch, stations: &[Point], width: f32, rate: u64) {
     for gap in stations.chunks_exact(2) {
         let stream = Area::between(gap[0], gap[1]).padded(sketch.space.small, -width / 2.0);
@@ -319,7 +393,11 @@ fn draw_rate(sketch: &mut Sketch, stations: &[Point], width: f32, rate: u64) {
             // Further digits are chance.
             let step = 10u64.pow(rate.ilog10().saturating_sub(1));
             let rounded = (rate + step / 2) / step * step;
-            let short = if rounded < 1_000 { String::new() } else { Unit::Factor.show(rounded * 1_000) + "k/s" };
+            let short = if rounded < 1_000 {
+                String::new()
+            } else {
+                Unit::Factor.show(rounded * 1_000) + "k/s"
+            };
             let text = Text::soft(&(Unit::Count.show(rounded) + "/s")).or(&short).optional();
             sketch.label(text, Place::above(stream).within(gap[1].x - gap[0].x - 2.0 * THIN));
         }

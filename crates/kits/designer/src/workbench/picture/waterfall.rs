@@ -10,7 +10,8 @@ use sketch::{Area, Em, Place, Sketch, Style, Text, TimeScale, Track};
 const HEAD: Em = Em(1.9);
 const ROW: Em = Em(2.0);
 const LOWEST_ROW: Em = Em(1.0);
-/// The waterfall keeps room for this many calls, so that the parts stay in place from one request to the next.
+/// The waterfall keeps room for this many calls, so that the parts stay in place from one request
+/// to the next.
 const LEAST_ROWS: usize = 3;
 /// How far a call's name stands right of its caller's.
 const INDENT: Em = Em(0.5);
@@ -35,11 +36,15 @@ pub fn draw(sketch: &mut Sketch, area: Area, run: &Run, trace: &Trace) {
 
     let name_of = |span: &Span| Text::new(run.part_name(span.part)).small();
     let indent_of = |span: &Span| (INDENT * em * span.depth as f32).min(NAMES_SHARE * body.w / 2.0);
-    let widest = spans.iter().map(|span| indent_of(span) + sketch.width_of(&name_of(span))).fold(0.0, f32::max);
+    let widest = spans
+        .iter()
+        .map(|span| indent_of(span) + sketch.width_of(&name_of(span)))
+        .fold(0.0, f32::max);
     let endings = Vec::from_iter(spans.iter().map(ending));
     let names = Track::fixed(widest.min(NAMES_SHARE * body.w));
     let bars = Track::rest().at_least(BARS_SHARE * body.w);
-    let [names, plot, results] = body.columns(sketch.space.large, [names, bars, sketch.column_for(&endings)]);
+    let [names, plot, results] =
+        body.columns(sketch.space.large, [names, bars, sketch.column_for(&endings)]);
 
     let end = trace.spans.iter().map(|span| span.ended).max().unwrap_or(0);
     let scale = TimeScale { plot, from: whole.began, to: end.max(whole.began + 1) };
@@ -56,7 +61,11 @@ pub fn draw(sketch: &mut Sketch, area: Area, run: &Run, trace: &Trace) {
 /// The title. The waterfall has room for `shown` of the calls.
 fn draw_head(sketch: &mut Sketch, area: Area, trace: &Trace, shown: usize) {
     let noun = if trace.op == Op::Read { "One read" } else { "One write" };
-    let cut = if shown < trace.spans.len() { format!(", {shown} of {} calls", trace.spans.len()) } else { "".into() };
+    let cut = if shown < trace.spans.len() {
+        format!(", {shown} of {} calls", trace.spans.len())
+    } else {
+        "".into()
+    };
     sketch.label(
         Text::name(&[noun, &cut, ", from start to end"].concat()).or(&[noun, &cut].concat()),
         Place::left_in(area),
@@ -69,10 +78,15 @@ fn draw_bar(sketch: &mut Sketch, row: Area, scale: TimeScale, span: &Span) {
         (span.started, span.worked, Token::Green, "works", ""),
         (span.worked, span.ended, Token::Soft, "waits for a response", "waits"),
     ];
-    for (from, to, colour, words, short) in stretches.into_iter().filter(|(from, to, ..)| to > from) {
+    for (from, to, colour, words, short) in stretches.into_iter().filter(|(from, to, ..)| to > from)
+    {
         let ink = Ink::with_alpha(colour, if colour == Token::Soft { 50 } else { 130 });
         let bar = scale.during(from, to, row.flattened_to(BAR_SHARE * row.h));
-        sketch.rect(Area { w: bar.w.max(SHORTEST_BAR_PX), ..bar }, CELL_CORNER * sketch.em, Style::filled(ink));
+        sketch.rect(
+            Area { w: bar.w.max(SHORTEST_BAR_PX), ..bar },
+            CELL_CORNER * sketch.em,
+            Style::filled(ink),
+        );
         sketch.label(
             Text::new(words).or(short).small().optional(),
             Place::inside(bar.in_row(row).padded(sketch.em, 0.0)),
@@ -90,5 +104,9 @@ fn ending(span: &Span) -> Text {
         Ending::Done => Text::new(&time),
         ending => Text::new(&[&time, ", ", ending.label()].concat()).or(ending.label()),
     };
-    text.small().ink(if span.ending.is_failure() || span.ending == Ending::Stale { Token::Red } else { Token::Ink })
+    text.small().ink(if span.ending.is_failure() || span.ending == Ending::Stale {
+        Token::Red
+    } else {
+        Token::Ink
+    })
 }

@@ -34,12 +34,17 @@ pub struct Words {
 impl Words {
     pub fn new(sketch: &Sketch, card: Area, part: &Part, remarks: usize) -> Words {
         let em = sketch.em;
-        let inner = card.inset((0.04 * card.shorter_side()).max(sketch.space.tiny).min(sketch.space.medium));
+        let inner = card
+            .inset((0.04 * card.shorter_side()).max(sketch.space.tiny).min(sketch.space.medium));
         let across = card.padded(sketch.space.small, 0.0);
         let foot_lines = LEAST_FOR_FOOT.into_iter().filter(|least| inner.h >= *least * em).count();
         if foot_lines > 0 || inner.w < LEAST_FOR_SIDE * em {
             // Other parts keep a line free for remarks that come and go.
-            let lines = if matches!(part.kind, Kind::Cache | Kind::Cdn) { foot_lines.min(remarks) } else { foot_lines };
+            let lines = if matches!(part.kind, Kind::Cache | Kind::Cdn) {
+                foot_lines.min(remarks)
+            } else {
+                foot_lines
+            };
             let (name, rest) = inner.split_top(if foot_lines > 1 { ROOMY_HEAD } else { LINE } * em);
             let (inside, remarks) = rest.split_bottom(LINE * em * lines as f32);
             return Words {
@@ -78,13 +83,23 @@ impl Words {
         } else {
             // A long name gets thin letters and the card's padding, before it is cut.
             let room = self.name.padded(-sketch.space.small, 0.0);
-            sketch.label(Text::new(name).small().or(&truncate(name.into(), room.w, sketch.em)), Place::inside(room));
+            sketch.label(
+                Text::new(name).small().or(&truncate(name.into(), room.w, sketch.em)),
+                Place::inside(room),
+            );
         }
         for (index, remark) in remarks.iter().enumerate() {
-            let line = if index < self.lines { self.remarks.row(index, self.lines) } else { Area::default() };
+            let line = if index < self.lines {
+                self.remarks.row(index, self.lines)
+            } else {
+                Area::default()
+            };
             // The first remark begins with the number that matters.
             let number = remark.split(' ').next().filter(|_| index == 0).unwrap_or_default();
-            sketch.label(Text::soft(remark).or(number).ink(ink).optional_if(index > 0), Place::inside(line));
+            sketch.label(
+                Text::soft(remark).or(number).ink(ink).optional_if(index > 0),
+                Place::inside(line),
+            );
         }
     }
 }

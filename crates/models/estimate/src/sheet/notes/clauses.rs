@@ -10,7 +10,9 @@ const SEPARATORS: [&str; 5] = [FULL_STOP, "; ", ", ", " | ", " and "];
 const ABBREVIATIONS: &str = "approx avg ca est e.g i.e incl vs max no";
 
 fn has_equation(text: &str) -> bool {
-    equals(&wording::with_plain_signs(text)).first().is_some_and(|sign| text[sign.1..].contains(char::is_numeric))
+    equals(&wording::with_plain_signs(text))
+        .first()
+        .is_some_and(|sign| text[sign.1..].contains(char::is_numeric))
 }
 
 /// The separators outside brackets, each with its offset.
@@ -21,18 +23,22 @@ fn separators(text: &str) -> Vec<(usize, &'static str)> {
         match letter {
             '(' => depth += 1,
             ')' => depth = depth.saturating_sub(1),
-            '.' if text[..at].rsplit(' ').next().is_some_and(|word| is_among(word, ABBREVIATIONS)) => {}
+            '.' if text[..at]
+                .rsplit(' ')
+                .next()
+                .is_some_and(|word| is_among(word, ABBREVIATIONS)) => {}
             '.' if !text[..at].trim_start().contains(' ') => {}
-            _ if depth == 0 => {
-                found.extend(SEPARATORS.iter().find(|it| text[at..].starts_with(**it)).map(|it| (at, *it)))
-            }
+            _ if depth == 0 => found.extend(
+                SEPARATORS.iter().find(|it| text[at..].starts_with(**it)).map(|it| (at, *it)),
+            ),
             _ => {}
         }
     }
     found
 }
 
-/// Each equation gets its own clause. Sentences without one stay together, because one may qualify the next.
+/// Each equation gets its own clause. Sentences without one stay together, because one may qualify
+/// the next.
 pub fn split(line: &Line) -> Vec<&str> {
     if line.is_formula() || line.text.len() > MOST_NOTE_BYTES || line.text.contains("published:") {
         return vec![&line.text];
@@ -52,7 +58,10 @@ pub fn split(line: &Line) -> Vec<&str> {
         } else {
             has_equation(clause) && has_equation(next)
         };
-        if is_boundary && text[after..].contains(char::is_numeric) && !wording::lacks_first_operand(next) {
+        if is_boundary
+            && text[after..].contains(char::is_numeric)
+            && !wording::lacks_first_operand(next)
+        {
             clauses.push(clause);
             from = after;
         }

@@ -18,7 +18,8 @@ fn factors<'a>(expr: &'a mut Expr, sign: i16, all: &mut Vec<(&'a mut Literal, i1
     }
 }
 
-/// If a product has a time too many, takes out each unit that another factor spells out. Returns whether there was one.
+/// If a product has a time too many, takes out each unit that another factor spells out. Returns
+/// whether there was one.
 pub fn apply(expr: &mut Expr, dim: &Dim) -> bool {
     let (time, mut all) = (Dim::of(Base::Time), Vec::new());
     if !(-1..=0).contains(&dim.exponent(&Base::Time)) && dim.without_counts() != time {
@@ -30,7 +31,10 @@ pub fn apply(expr: &mut Expr, dim: &Dim) -> bool {
     for (literal, sign) in all {
         let Some((word, power)) = literal.unit.words.last() else { continue };
         let Some(unit) = units::unit(word).filter(|unit| unit.dim == time) else { continue };
-        if durations.iter().any(|(length, side)| *side == sign * power && is_rounded(length / unit.factor)) {
+        if durations
+            .iter()
+            .any(|(length, side)| *side == sign * power && is_rounded(length / unit.factor))
+        {
             literal.unit = literal.unit.clone().and(unit, *power > 0);
             literal.unit.words.truncate(literal.unit.words.len() - 2);
             has_changed = true;

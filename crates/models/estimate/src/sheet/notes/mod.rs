@@ -1,4 +1,5 @@
-//! Reads notes that were written for people: calculations among prose, with their results after them.
+//! Reads notes that were written for people: calculations among prose, with their results after
+//! them.
 
 mod claims;
 mod clauses;
@@ -31,8 +32,8 @@ const MOST_NOTE_BYTES: usize = 600;
 const MOST_LINKS: usize = 6;
 
 impl Sheet {
-    /// Like [`read`](Sheet::read), but prose is no error, `30 days × 24 hours` is a month, and the results that lines
-    /// claim are checked. Returns those checks, one for each line.
+    /// Like [`read`](Sheet::read), but prose is no error, `30 days × 24 hours` is a month, and the
+    /// results that lines claim are checked. Returns those checks, one for each line.
     pub fn read_notes(text: &str) -> (Sheet, Vec<Option<Claim>>) {
         Sheet::read_with_prices(text, &[])
     }
@@ -51,7 +52,8 @@ impl Sheet {
                 if own.len() > 1 {
                     claims[i] = Some(Claim { lends_unit, ..Claim::joined(own, checks) });
                 } else if sheet.lines[i].uses.is_empty() {
-                    // A line that uses names keeps its check, because a clause may have taken one of them.
+                    // A line that uses names keeps its check, because a clause may have taken one
+                    // of them.
                     claims[i] = checks.pop().flatten().map(|it| Claim { lends_unit, ..it });
                 }
             }
@@ -76,7 +78,8 @@ impl Sheet {
             sheet.calculate(Sheet::evaluate_as_meant);
         }
         let mut checker = claims::Checker::default();
-        let mut claims = Vec::from_iter((0..sheet.lines.len()).map(|i| checker.check(&mut sheet, i)));
+        let mut claims =
+            Vec::from_iter((0..sheet.lines.len()).map(|i| checker.check(&mut sheet, i)));
         prose::check(&sheet, &checker, &mut claims);
         (sheet, claims)
     }
@@ -101,14 +104,16 @@ impl Sheet {
         outcome
     }
 
-    /// Whether a line divides the surplus time out of another, and so counts on `days × hours` as it is typed.
+    /// Whether a line divides the surplus time out of another, and so counts on `days × hours` as
+    /// it is typed.
     fn cancels_a_time(&self) -> bool {
         let has_surplus = |i: usize| {
             let dim = &self.outcome(i)?.dim;
             let time = dim.exponent(&Base::Time);
             Some(time.abs() > 1 || time == 1 && dim.parts().len() > 1)
         };
-        let uses_surplus = |i: usize| self.lines[i].uses.iter().any(|used| has_surplus(*used) == Some(true));
+        let uses_surplus =
+            |i: usize| self.lines[i].uses.iter().any(|used| has_surplus(*used) == Some(true));
         (0..self.lines.len()).any(|i| has_surplus(i) == Some(false) && uses_surplus(i))
     }
 
@@ -136,15 +141,20 @@ impl Sheet {
         }
         let has_claim = line.parts.result.is_some();
         // As in `1M (users) × 2 KB (profile)`.
-        let has_labels =
-            line.is_arithmetic() && line.text.split(" (").skip(1).any(|it| it.starts_with(char::is_alphabetic));
+        let has_labels = line.is_arithmetic()
+            && line.text.split(" (").skip(1).any(|it| it.starts_with(char::is_alphabetic));
         let is_bare = line.name.is_none() && !has_claim;
         if let Some(parsed) = &line.parsed {
             let is_kept = match self.unknown_name(parsed) {
                 Some(_) if is_bare => line.is_arithmetic(),
                 Some(name) => !has_claim && self.similar_name(&name).is_some(),
-                None if is_bare => !line.calculation().contains(":1 ratio") && !line.qualifies_amount(parsed),
-                None => !wording::multiplies_b_by_b(line.calculation()) && !line.qualifies_amount(parsed),
+                None if is_bare => {
+                    !line.calculation().contains(":1 ratio") && !line.qualifies_amount(parsed)
+                }
+                None => {
+                    !wording::multiplies_b_by_b(line.calculation())
+                        && !line.qualifies_amount(parsed)
+                }
             };
             if is_kept {
                 return;
@@ -161,10 +171,15 @@ impl Sheet {
             Kind::Literal(_) => line.name.is_some() && is_figure(line.calculation()),
             _ => line.name.is_some() || has_labels,
         });
-        let name = line.name.clone().filter(|name| self.find(name) == Some(i) && parse::bad_name(name).is_none());
+        let name = line
+            .name
+            .clone()
+            .filter(|name| self.find(name) == Some(i) && parse::bad_name(name).is_none());
         let why_unread = match (&line.parsed, &line.outcome) {
             _ if !calculates(line.calculation()) => None,
-            (Some(parsed), _) => self.unknown_name(parsed).map(|name| format!("no line is called “{name}”")),
+            (Some(parsed), _) => {
+                self.unknown_name(parsed).map(|name| format!("no line is called “{name}”"))
+            }
             (_, Some(Err(fault))) => Some(fault.why.clone()),
             _ => None,
         };
@@ -180,8 +195,14 @@ impl Sheet {
     fn first_calculation(&self, line: &Line) -> Option<(Range<usize>, Parsed)> {
         line.links().into_iter().enumerate().find_map(|(link, place)| {
             let text = &line.text[place.clone()];
-            let sign = if line.layout == Layout::Continuation { text.find([' ', '(']).unwrap_or(0) } else { 0 };
-            let bare = " ".repeat(place.start) + &text[..sign] + &wording::bare(&text[sign..], &self.names);
+            let sign = if line.layout == Layout::Continuation {
+                text.find([' ', '(']).unwrap_or(0)
+            } else {
+                0
+            };
+            let bare = " ".repeat(place.start)
+                + &text[..sign]
+                + &wording::bare(&text[sign..], &self.names);
             let parsed = parse::parse(&bare, place.clone(), &self.names, line.letters()).ok()?;
             let is_only_result = link > 0 && matches!(parsed.expr.kind, Kind::Literal(_));
             (self.unknown_name(&parsed).is_none() && !is_only_result).then_some((place, parsed))
@@ -190,10 +211,12 @@ impl Sheet {
 }
 
 impl Line {
-    /// Whether the line is written as `name = …` or as plain arithmetic, so that its author wants to hear of errors.
+    /// Whether the line is written as `name = …` or as plain arithmetic, so that its author wants
+    /// to hear of errors.
     fn is_formula(&self) -> bool {
         let text = without_remark(&self.text);
-        let is_assignment = text.split_once('=').is_some_and(|(name, _)| self.name.as_deref() == Some(name.trim()));
+        let is_assignment =
+            text.split_once('=').is_some_and(|(name, _)| self.name.as_deref() == Some(name.trim()));
         self.parts.result.is_none() && (is_assignment || !text.contains(char::is_alphabetic))
     }
 
@@ -201,18 +224,23 @@ impl Line {
     fn is_arithmetic(&self) -> bool {
         let text = without_remark(&self.text).trim();
         is_figure(text)
-            && (calculates(text) || text.ends_with(" *") || text.contains('/') && !text.contains(' '))
+            && (calculates(text)
+                || text.ends_with(" *")
+                || text.contains('/') && !text.contains(' '))
             && !["* ", "**"].iter().any(|it| text.starts_with(it))
             && ![", ", ". ", "|"].iter().any(|it| text.contains(it))
     }
 
-    /// In a note such as `Storage: 43 TB over 3 years`, the preposition begins a description, and no calculation.
+    /// In a note such as `Storage: 43 TB over 3 years`, the preposition begins a description, and
+    /// no calculation.
     fn qualifies_amount(&self, parsed: &Parsed) -> bool {
         let is_labelled = self.parts.calculation.start > 0 || self.parts.result.is_some();
-        let has_preposition =
-            |node: &&parse::Expr| matches!(&node.kind, Kind::Mul(a, b) if preposition(a, b, &self.text).is_some());
-        let is_total = || crate::evaluate(self.calculation()).is_ok_and(|it| it.dimension.time >= 0);
-        is_labelled && parsed.expr.nodes().iter().any(has_preposition) && (self.parts.result.is_some() || !is_total())
+        let has_preposition = |node: &&parse::Expr| matches!(&node.kind, Kind::Mul(a, b) if preposition(a, b, &self.text).is_some());
+        let is_total =
+            || crate::evaluate(self.calculation()).is_ok_and(|it| it.dimension.time >= 0);
+        is_labelled
+            && parsed.expr.nodes().iter().any(has_preposition)
+            && (self.parts.result.is_some() || !is_total())
     }
 
     /// Whether it begins with `=`, and so goes on with the line above.
@@ -226,7 +254,9 @@ impl Line {
         let mut from = self.parts.calculation.start;
         let mut links = Vec::new();
         for (sign, after) in equals(&text).into_iter().chain([(text.len(), text.len())]) {
-            if text.len() <= MOST_NOTE_BYTES && text.get(from..sign).is_some_and(|link| !link.trim().is_empty()) {
+            if text.len() <= MOST_NOTE_BYTES
+                && text.get(from..sign).is_some_and(|link| !link.trim().is_empty())
+            {
                 links.push(from..sign);
             }
             from = from.max(after);
@@ -240,25 +270,34 @@ impl Line {
 fn has_split_in_label(line: &str) -> bool {
     let Some((label, rest)) = line.split_once('(') else { return false };
     let shares = rest.split([')', ' ']).next().unwrap_or_default().split_once('/');
-    let sum = shares.and_then(|(first, second)| first.parse::<u8>().ok()?.checked_add(second.parse().ok()?));
+    let sum = shares
+        .and_then(|(first, second)| first.parse::<u8>().ok()?.checked_add(second.parse().ok()?));
     sum == Some(100)
         && label.trim_end().ends_with(char::is_alphabetic)
         && !label.contains(['=', '/'])
         && !calculates(label)
 }
 
-/// In `Writes: 100M/day = 1,160/s or so`, what stands before `=` is no name. A line that is valid as typed keeps its parts.
+/// In `Writes: 100M/day = 1,160/s or so`, what stands before `=` is no name. A line that is valid
+/// as typed keeps its parts.
 fn parts_of_note(line: &str) -> Parts {
-    if Sheet::laid_out(line, parts, &[]).lines.first().is_some_and(|it| it.parsed.is_some()) && !line.contains('|') {
+    if Sheet::laid_out(line, parts, &[]).lines.first().is_some_and(|it| it.parsed.is_some())
+        && !line.contains('|')
+    {
         return parts(line);
     }
     let plain = wording::with_plain_signs(line);
-    let found = if has_split_in_label(line) { parts(&plain.replacen('/', "_", 1)) } else { parts(&plain) };
+    let found =
+        if has_split_in_label(line) { parts(&plain.replacen('/', "_", 1)) } else { parts(&plain) };
     let Some(name) = found.name.clone() else { return found };
     let (before, text) = (&line[..name.start], &line[name.clone()]);
     let is_rate = text.contains('/') || text.contains(" per ");
     let next = &line[found.calculation.clone()];
-    if !is_figure(text) || line[name.end..].starts_with(':') || !(calculates(text) || is_rate) || calculates(next) {
+    if !is_figure(text)
+        || line[name.end..].starts_with(':')
+        || !(calculates(text) || is_rate)
+        || calculates(next)
+    {
         return found;
     }
     let label = colon(before).and_then(|at| parts(&[&before[..=at], " 1"].concat()).name);

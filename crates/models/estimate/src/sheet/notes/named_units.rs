@@ -1,4 +1,5 @@
-//! Units that are only in a line's name: after `rps = 5000`, `rps × 200 ms` is 1,000, and not a time.
+//! Units that are only in a line's name: after `rps = 5000`, `rps × 200 ms` is 1,000, and not a
+//! time.
 
 use crate::bare_factor::MACHINES;
 use crate::compile::value_of;
@@ -16,12 +17,20 @@ use sim::spelling::Lowercase;
 /// The `GB` of `price per GB`.
 fn unit_after_per(name: &str, base: Base) -> Option<Unit> {
     let wanted = Dim::of(base);
-    words(name).skip_while(|word| !is_among(word, "per")).filter_map(shorthand::unit).find(|unit| unit.dim == wanted)
+    words(name)
+        .skip_while(|word| !is_among(word, "per"))
+        .filter_map(shorthand::unit)
+        .find(|unit| unit.dim == wanted)
 }
 
 fn period(name: &str) -> Option<Unit> {
-    let implied =
-        || if says(name, "rps qps tps iops") { units::unit("s") } else { words(name).find_map(shorthand::period) };
+    let implied = || {
+        if says(name, "rps qps tps iops") {
+            units::unit("s")
+        } else {
+            words(name).find_map(shorthand::period)
+        }
+    };
     unit_after_per(name, Base::Time).or_else(implied)
 }
 
@@ -46,7 +55,8 @@ fn attach(operand: &mut Expr, operator: Operator, unit: Unit) {
     *operand = operator.join(operand.clone(), Expr::amount(1.0, unit, operand.to..operand.to));
 }
 
-/// Gives the factors of line `i` the units that its result, of the dimension `dim`, lacks. Returns whether it has.
+/// Gives the factors of line `i` the units that its result, of the dimension `dim`, lacks. Returns
+/// whether it has.
 pub fn apply(sheet: &Sheet, i: usize, expr: &mut Expr, dim: &Dim) -> bool {
     let values = Vec::from_iter(multipliers(expr).iter().filter_map(|it| value_of(it, sheet).ok()));
     let mut product = Product { sheet, line: i, dim: dim.clone(), values };
@@ -71,8 +81,10 @@ pub fn apply(sheet: &Sheet, i: usize, expr: &mut Expr, dim: &Dim) -> bool {
         return true;
     }
     if product.counts_machines() && expr.nodes().iter().any(|it| matches!(it.kind, Kind::Div(..))) {
-        let nouns =
-            product.dim.nouns().fold(Unit::none(), |all, (noun, power)| all.and(units::counted(noun), power < 0));
+        let nouns = product
+            .dim
+            .nouns()
+            .fold(Unit::none(), |all, (noun, power)| all.and(units::counted(noun), power < 0));
         attach(expr, Operator::Divide, nouns);
         return true;
     }
@@ -110,7 +122,11 @@ impl Product<'_> {
             None
         } else if time == 1 {
             // `daily views × 5 min` stays a time.
-            let seconds = self.values.iter().find(|(_, dim)| dim.dimension().time == 1).map_or(1.0, |it| it.0);
+            let seconds = self
+                .values
+                .iter()
+                .find(|(_, dim)| dim.dimension().time == 1)
+                .map_or(1.0, |it| it.0);
             period(name).filter(|unit| unit.factor <= seconds.max(1.0))
         } else if time == -1 && own.is_plain() {
             return Some((Operator::Multiply, self.duration(name)?));
@@ -122,11 +138,20 @@ impl Product<'_> {
 
     /// The unit of `retention days = 14`, if all rates so far are per day.
     fn duration(&self, name: &str) -> Option<Unit> {
-        let word = words(name).find(|word| is_among(word, "seconds minutes hours days weeks months years"))?;
-        let unit = shorthand::unit(word).filter(|_| !says(name, "per in") && period(name).is_none())?;
-        let divisors = self.sheet.literals.iter().flat_map(|(_, it)| &it.unit.words).filter(|(_, power)| *power < 0);
-        let mut periods = divisors.filter_map(|(word, _)| units::unit(word)).filter(|it| it.dim == unit.dim);
-        let fits = periods.next()?.factor == unit.factor && periods.all(|it| it.factor == unit.factor);
+        let word = words(name)
+            .find(|word| is_among(word, "seconds minutes hours days weeks months years"))?;
+        let unit =
+            shorthand::unit(word).filter(|_| !says(name, "per in") && period(name).is_none())?;
+        let divisors = self
+            .sheet
+            .literals
+            .iter()
+            .flat_map(|(_, it)| &it.unit.words)
+            .filter(|(_, power)| *power < 0);
+        let mut periods =
+            divisors.filter_map(|(word, _)| units::unit(word)).filter(|it| it.dim == unit.dim);
+        let fits =
+            periods.next()?.factor == unit.factor && periods.all(|it| it.factor == unit.factor);
         Some(unit).filter(|_| fits)
     }
 
@@ -135,7 +160,10 @@ impl Product<'_> {
         const SECONDS: [f64; 4] = [60.0, 3_600.0, 86_400.0, 1e5];
         let lines = &self.sheet.lines;
         let asks_for_rate = |line: &Line| {
-            line.parsed.as_ref().and_then(|it| it.shown_in.as_ref()).map(|it| it.dim.dimension().time == -1)
+            line.parsed
+                .as_ref()
+                .and_then(|it| it.shown_in.as_ref())
+                .map(|it| it.dim.dimension().time == -1)
         };
         let is_named = (says(self.name(), "bandwidth bw throughput ingress egress")
             || self.name().is_empty() && self.values.len() == 2)
@@ -144,8 +172,13 @@ impl Product<'_> {
             && lines[self.line].parts.result.is_none()
             && asks_for_rate(&lines[self.line]).unwrap_or(is_named)
             && (self.values.len() == 2
-                || !self.values.iter().any(|(value, dim)| dim.is_plain() && SECONDS.contains(value)))
-            && lines.iter().all(|it| !it.uses.contains(&self.line) || asks_for_rate(it) == Some(true))
+                || !self
+                    .values
+                    .iter()
+                    .any(|(value, dim)| dim.is_plain() && SECONDS.contains(value)))
+            && lines
+                .iter()
+                .all(|it| !it.uses.contains(&self.line) || asks_for_rate(it) == Some(true))
     }
 
     /// Lets `users = 8M` cancel the noun in `25 requests/user`.
@@ -158,7 +191,9 @@ impl Product<'_> {
     /// In `pods = 1200 requests / 40`, the name says that the result counts no requests.
     fn counts_machines(&self) -> bool {
         let is_work = |(noun, power): (&str, i16)| {
-            power.abs() == 1 && !is_among(&plural(noun), MACHINES) && !says(self.name(), &plural(noun))
+            power.abs() == 1
+                && !is_among(&plural(noun), MACHINES)
+                && !says(self.name(), &plural(noun))
         };
         says(self.name(), MACHINES)
             && !says(self.name(), "per each")
@@ -172,7 +207,9 @@ impl Product<'_> {
         let [(Base::Thing(task), 1)] = self.dim.parts() else { return None };
         let worker = words(self.name()).find(|word| counts(word, "core cpu vcpu thread worker"))?;
         self.values.iter().find(|(_, dim)| {
-            dim.dimension() == Dimension::TIME && !is_among(task, ACTORS) && !counts(self.name(), task)
+            dim.dimension() == Dimension::TIME
+                && !is_among(task, ACTORS)
+                && !counts(self.name(), task)
         })?;
         Some(units::counted(&worker.lowercase()).and(units::counted(task), true))
     }

@@ -1,4 +1,5 @@
-//! Says how a quantity without a formula follows from those around it. The units choose the way, nouns included.
+//! Says how a quantity without a formula follows from those around it. The units choose the way,
+//! nouns included.
 
 use super::claims::{Checker, Claim};
 use super::stated::{MOST_IN_LINE, Stated, has_any, is_among, words};
@@ -19,9 +20,10 @@ const MOST_OPERANDS: usize = 3;
 const CONCLUDES: &str = "so thus hence therefore makes gives means equals or → ≈";
 const HEDGES: &str = "about roughly around approximately ~";
 /// Words of an assumption, or of a factor that the note does not spell out.
-pub const STANDS_ALONE: &str = "peak peaks burst bursts spike spikes max maximum limit limited quota budget assume target \
-                            can handle handles have has free headroom overhead replication replicated compressed \
-                            compression growth cache plus half twice sampled indexes";
+pub const STANDS_ALONE: &str = "peak peaks burst bursts spike spikes max maximum limit limited \
+                                quota budget assume target can handle handles have has free \
+                                headroom overhead replication replicated compressed compression \
+                                growth cache plus half twice sampled indexes";
 /// Words with which a percentage is the share that goes, and so no factor.
 const REDUCES: &str = "drop drops dropped discard discarded saves smaller";
 
@@ -67,17 +69,21 @@ fn search(pool: &[Operand], wanted: i64, way: &mut Vec<Operand>, each: &mut dyn 
 /// The place of the `3 years` in `43 TB in 3 years`.
 fn span(all: &[Stated], at: usize) -> Option<usize> {
     let is_span = |it: &Stated| it.line == all[at].line && it.unit.dim == Dim::of(Base::Time);
-    let mut places = [at + 1, at.saturating_sub(1)].into_iter().filter(|_| all[at].unit.dim.exponent(&Base::Time) == 0);
+    let mut places = [at + 1, at.saturating_sub(1)]
+        .into_iter()
+        .filter(|_| all[at].unit.dim.exponent(&Base::Time) == 0);
     places.find(|place| all.get(*place).is_some_and(is_span))
 }
 
-/// A table's row with several quantities is a case of its own, such as one plan, and other lines do not build on it.
+/// A table's row with several quantities is a case of its own, such as one plan, and other lines do
+/// not build on it.
 fn is_in_own_case(all: &[Stated], at: usize) -> bool {
     let is_beside = |place: usize| all.get(place).is_some_and(|it| it.line == all[at].line);
     all[at].sentence.contains(&"|") && (is_beside(at + 1) || at > 0 && is_beside(at - 1))
 }
 
-/// The quantities from which `all[at]` may follow. Later ones are only multiplied, so that no two confirm each other.
+/// The quantities from which `all[at]` may follow. Later ones are only multiplied, so that no two
+/// confirm each other.
 fn operands(all: &[Stated], at: usize) -> Vec<Operand> {
     let (result, span, mut pool) = (&all[at], span(all, at), Vec::<Operand>::new());
     for (place, it) in all.iter().enumerate().take(at + AFTER + 1).skip(at.saturating_sub(BEFORE)) {
@@ -90,21 +96,27 @@ fn operands(all: &[Stated], at: usize) -> Vec<Operand> {
         } else if *dim == Dim::of(Base::Time) {
             span.map_or(place < at || is_beside, |span| span == place)
         } else {
-            let is_factor = is_of_each(it) && it.line <= result.line + 2 || is_beside && !it.has(&Base::Data);
+            let is_factor =
+                is_of_each(it) && it.line <= result.line + 2 || is_beside && !it.has(&Base::Data);
             place < at || result.has(&Base::Data) && is_factor
         };
         let is_capacity = matches!(result.unit.dim.parts(), [(noun @ Base::Thing(_), 1)] if dim.exponent(noun) < 0);
         let divides = is_calendar || is_capacity;
-        let (key, value) = if divides { (-key(dim), 1.0 / it.value()) } else { (key(dim), it.value()) };
+        let (key, value) =
+            if divides { (-key(dim), 1.0 / it.value()) } else { (key(dim), it.value()) };
         if is_usable && (is_beside || !is_in_own_case(all, place)) {
             pool.retain(|known| (known.key, known.value) != (key, value));
-            pool.insert(if divides { pool.len() } else { 0 }, Operand { place, divides, key, value });
+            pool.insert(
+                if divides { pool.len() } else { 0 },
+                Operand { place, divides, key, value },
+            );
         }
     }
     pool
 }
 
-/// The way that comes nearest to `all[at]`, its result divided by the stated one, and whether all ways agree.
+/// The way that comes nearest to `all[at]`, its result divided by the stated one, and whether all
+/// ways agree.
 fn best_way(all: &[Stated], at: usize) -> Option<(Vec<Operand>, f64, bool)> {
     let (result, mut pool) = (&all[at], operands(all, at));
     let count = pool.iter().filter(|it| !it.divides).count();
@@ -113,7 +125,8 @@ fn best_way(all: &[Stated], at: usize) -> Option<(Vec<Operand>, f64, bool)> {
         // In `Write QPS`, the queries are writes.
         for operand in &mut pool {
             let dim = &all[operand.place].unit.dim;
-            let is_named = |base: &Base| matches!(base, Base::Thing(noun) if has_any(result.lead, noun));
+            let is_named =
+                |base: &Base| matches!(base, Base::Thing(noun) if has_any(result.lead, noun));
             if let Some((noun, _)) = dim.parts().iter().find(|it| it.1 == 1 && is_named(&it.0)) {
                 operand.key += key(&units::counted("request").dim.over(&Dim::of(noun.clone())));
             }
@@ -122,15 +135,17 @@ fn best_way(all: &[Stated], at: usize) -> Option<(Vec<Operand>, f64, bool)> {
     let (mut best, mut least, mut is_only) = (None::<(Vec<Operand>, f64)>, f64::INFINITY, true);
     let (wanted, has_span) = (key(&result.unit.dim), span(all, at).is_some());
     search(&pool, wanted, &mut Vec::new(), &mut |way| {
-        let is_alike = |it: &Operand| it.key == wanted && (has_span || !converts(&all[it.place], result));
+        let is_alike =
+            |it: &Operand| it.key == wanted && (has_span || !converts(&all[it.place], result));
         let is_scaled = way.iter().any(|it| it.key == 0 && !it.divides);
         if way.iter().any(is_alike) && !is_scaled {
             return;
         }
         let times = way.iter().fold(1.0 / result.value(), |product, it| product * it.value);
         let distance = times.max(1.0 / times) * (1.0 + 0.01 * way.len() as f64);
-        is_only &=
-            best.as_ref().is_none_or(|best| is_rounded(corrected(all, &best.0, best.1) / corrected(all, way, times)));
+        is_only &= best.as_ref().is_none_or(|best| {
+            is_rounded(corrected(all, &best.0, best.1) / corrected(all, way, times))
+        });
         if distance < least {
             (best, least) = (Some((way.to_vec(), times)), distance);
         }
@@ -146,7 +161,8 @@ fn corrected(all: &[Stated], way: &[Operand], result: f64) -> f64 {
     })
 }
 
-/// Whether two rates differ in their period, or as bits and bytes. Two sizes are two things, even if they are equal.
+/// Whether two rates differ in their period, or as bits and bytes. Two sizes are two things, even
+/// if they are equal.
 fn converts(from: &Stated, to: &Stated) -> bool {
     let times = from.unit.factor / to.unit.factor;
     to.unit.dim.exponent(&Base::Time) < 0 && !is_power_of_ten(times)
@@ -171,9 +187,15 @@ fn may_lack_factor(all: &[Stated], at: usize, way: &[Operand], correction: f64) 
         let it = &all[place];
         match way.iter().find(|used| used.place == place) {
             Some(used) => {
-                it.spread != 1.0 || !used.divides && it.line != all[at].line && has_any(it.sentence, STANDS_ALONE)
+                it.spread != 1.0
+                    || !used.divides
+                        && it.line != all[at].line
+                        && has_any(it.sentence, STANDS_ALONE)
             }
-            None => it.unit.words.is_empty() && (it.line == all[at].line || is_close(correction * it.number)),
+            None => {
+                it.unit.words.is_empty()
+                    && (it.line == all[at].line || is_close(correction * it.number))
+            }
         }
     })
 }
@@ -205,12 +227,18 @@ fn judge(all: &mut [Stated], at: usize, is_input: bool, claim: &mut Claim) -> Op
         };
     let must_follow = is_only && (is_result || has_digits && is_power_of_ten(correction));
     let is_near = is_rounded(correction) || (1.0..result.spread).contains(&correction);
-    let spells_out_factor = way.iter().any(|it| if it.divides { it.key != 0 && is_result } else { it.key == 0 });
-    if has_any(result.sentence, STANDS_ALONE) && !spells_out_factor || has_any(result.sentence, REDUCES) {
+    let spells_out_factor =
+        way.iter().any(|it| if it.divides { it.key != 0 && is_result } else { it.key == 0 });
+    if has_any(result.sentence, STANDS_ALONE) && !spells_out_factor
+        || has_any(result.sentence, REDUCES)
+    {
         return None;
-    } else if is_close(correction) && (is_only || has_digits || is_beside) || is_near && must_follow {
+    } else if is_close(correction) && (is_only || has_digits || is_beside) || is_near && must_follow
+    {
         claim.results.push(format!("{right}, from {working}"));
-    } else if !is_near && (must_follow && !may_lack_factor(all, at, &way, correction) || is_close(times)) {
+    } else if !is_near
+        && (must_follow && !may_lack_factor(all, at, &way, correction) || is_close(times))
+    {
         claim.doubts.push(format!("{working} is {right}, not {said}"));
         all[at].correction = correction;
     } else if is_only && !is_input {
@@ -243,7 +271,8 @@ pub fn check(sheet: &Sheet, checker: &Checker, claims: &mut [Option<Claim>]) {
         return;
     }
     let words = Vec::from_iter(sheet.lines.iter().map(words_of));
-    let mut all = Vec::from_iter(words.iter().enumerate().flat_map(|(i, words)| Stated::all_in(i, words)));
+    let mut all =
+        Vec::from_iter(words.iter().enumerate().flat_map(|(i, words)| Stated::all_in(i, words)));
     for (i, line) in sheet.lines.iter().enumerate() {
         let places = all.partition_point(|it| it.line < i)..all.partition_point(|it| it.line <= i);
         let mut claim = claims[i].clone().unwrap_or_default();

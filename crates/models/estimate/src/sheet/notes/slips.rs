@@ -15,23 +15,31 @@ const DAY: f64 = 24.0 * HOUR;
 /// As in `… × 6 h = 36M/day = 417/s peak`.
 pub fn mean_called_peak(line: &str, sides: &[Side]) -> Option<String> {
     let [.., daily, rate] = sides else { return None };
-    let is_called_peak = rate.text.ends_with("peak") && line.to_ascii_lowercase().matches("peak").count() == 1;
+    let is_called_peak =
+        rate.text.ends_with("peak") && line.to_ascii_lowercase().matches("peak").count() == 1;
     let is_mean = daily.is_amount && is_rounded(daily.readings[1] / DAY / rate.readings[0]);
     if !is_called_peak || !is_mean {
         return None;
     }
-    let mut times = sides[0].literals.iter().filter(|it| it.unit.dim == Dim::of(Base::Time)).map(|it| it.at(0.5));
+    let mut times = sides[0]
+        .literals
+        .iter()
+        .filter(|it| it.unit.dim == Dim::of(Base::Time))
+        .map(|it| it.at(0.5));
     let mut doubt = format!("{} is the mean over 24 hours, not the peak", rate.scaled(1.0));
     if let Some(active) = times.find(|time| (HOUR..DAY).contains(time)) {
         let busy = rate.scaled(daily.readings[1] / active / rate.readings[0]);
-        doubt += &format!(": within the {} it is {busy}", crate::count(active, &Dim::of(Base::Time)));
+        doubt +=
+            &format!(": within the {} it is {busy}", crate::count(active, &Dim::of(Base::Time)));
     }
     Some(doubt)
 }
 
-/// The reads for each write, if the words have one ratio such as `4:1 read:write` or `write-to-read ratio of 1:4`.
+/// The reads for each write, if the words have one ratio such as `4:1 read:write` or
+/// `write-to-read ratio of 1:4`.
 fn reads_per_write(words: &[&str]) -> Option<f64> {
-    let words = Vec::from_iter(words.iter().copied().filter(|it| !is_among(it, "- ( ) ~ = ratio of is")));
+    let words =
+        Vec::from_iter(words.iter().copied().filter(|it| !is_among(it, "- ( ) ~ = ratio of is")));
     let mut ratios = words
         .windows(3)
         .enumerate()
@@ -46,18 +54,21 @@ fn reads_per_write(words: &[&str]) -> Option<f64> {
     })
 }
 
-/// The rate of reads or writes, unless there are different ones, or a peak or a cache may explain a difference.
+/// The rate of reads or writes, unless there are different ones, or a peak or a cache may explain a
+/// difference.
 fn rate<'a>(all: &'a [Stated], noun: &str) -> Option<&'a Stated<'a>> {
     let dim = Dim::of(Base::Thing(noun.into())).over(&Dim::of(Base::Time));
     let mut rates = all.iter().filter(|it| it.unit.dim == dim);
-    let last = rates.next_back().filter(|it| it.spread == 1.0 && !has_any(it.sentence, STANDS_ALONE))?;
+    let last =
+        rates.next_back().filter(|it| it.spread == 1.0 && !has_any(it.sentence, STANDS_ALONE))?;
     rates.all(|it| is_rounded(it.value() / last.value())).then_some(last)
 }
 
 /// Compares the reads and writes in the clauses of a line with their ratio.
 pub fn check_ratio(clauses: &[&str], claim: &mut Option<Claim>) {
-    let words =
-        Vec::from_iter(clauses.iter().filter(|it| it.len() <= MOST_NOTE_BYTES).map(|it| words(without_remark(it))));
+    let words = Vec::from_iter(
+        clauses.iter().filter(|it| it.len() <= MOST_NOTE_BYTES).map(|it| words(without_remark(it))),
+    );
     let Some(ratio) = reads_per_write(&words.concat()).filter(|it| it.is_normal()) else { return };
     let all = Vec::from_iter(words.iter().flat_map(|it| Stated::all_in(0, it)));
     let (Some(reads), Some(writes)) = (rate(&all, "read"), rate(&all, "write")) else { return };
@@ -75,12 +86,18 @@ pub fn check_ratio(clauses: &[&str], claim: &mut Option<Claim>) {
 pub fn changed_size(above: &[Line], sides: &[Side]) -> Option<String> {
     let [product, claim, ..] = sides else { return None };
     let [a, b] = product.literals.as_slice() else { return None };
-    let (size, count) = [(a, b), (b, a)].into_iter().find(|it| it.0.unit.dim == Dim::of(Base::Data))?;
+    let (size, count) =
+        [(a, b), (b, a)].into_iter().find(|it| it.0.unit.dim == Dim::of(Base::Data))?;
     let sentence = above.iter().rfind(|line| !line.parts.is_blank())?;
-    if sentence.outcome.is_some() || sentence.text.len() > MOST_NOTE_BYTES || !product.text.contains(['*', '×', 'x']) {
+    if sentence.outcome.is_some()
+        || sentence.text.len() > MOST_NOTE_BYTES
+        || !product.text.contains(['*', '×', 'x'])
+    {
         return None;
     }
-    let amounts = Vec::from_iter(wording::amounts(&sentence.text).into_iter().filter_map(|it| Side::read(it, None)));
+    let amounts = Vec::from_iter(
+        wording::amounts(&sentence.text).into_iter().filter_map(|it| Side::read(it, None)),
+    );
     let mut sizes = amounts.iter().filter(|it| it.unit() == Some(&size.unit));
     let assumed = sizes.next().filter(|_| sizes.next().is_none())?;
     let times = assumed.readings[0] / size.at(0.5);

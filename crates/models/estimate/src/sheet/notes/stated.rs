@@ -9,8 +9,8 @@ pub const MOST_IN_LINE: usize = 10;
 const PER: &str = "/ per a an each every";
 const EACH: &str = "each every a an";
 const HAS_SIZE: &str = "is takes needs uses weighs occupies averages";
-const ENDS_UNIT: &str = ", ; . ( ) = > → ≈ * × + x and or is are at in for over with if so to that which we \
-                         makes gives means needs takes costs about roughly";
+const ENDS_UNIT: &str = ", ; . ( ) = > → ≈ * × + x and or is are at in for over with if so to \
+                         that which we makes gives means needs takes costs about roughly";
 
 pub fn has_any(words: &[&str], list: &str) -> bool {
     words.iter().any(|word| is_among(word, list))
@@ -25,7 +25,8 @@ pub fn words(mut text: &str) -> Vec<&str> {
             '*' => it == '*',
             _ => first.is_alphabetic() && it.is_alphanumeric(),
         };
-        let run = text.split(|it| !goes_on(it)).next().unwrap_or_default().trim_end_matches([',', '.']);
+        let run =
+            text.split(|it| !goes_on(it)).next().unwrap_or_default().trim_end_matches([',', '.']);
         let (word, rest) = text.split_at(run.len().max(first.len_utf8()));
         if !first.is_whitespace() && !is_among(word, "` ** _ \\") {
             words.push(word);
@@ -36,8 +37,10 @@ pub fn words(mut text: &str) -> Vec<&str> {
 }
 
 pub fn figure(word: &str) -> Option<f64> {
-    let is_plain = word.starts_with(char::is_numeric) && word.split([',', '.']).all(|it| !it.is_empty());
-    if is_plain && word.split(',').skip(1).all(|group| group.find('.').unwrap_or(group.len()) == 3) {
+    let is_plain =
+        word.starts_with(char::is_numeric) && word.split([',', '.']).all(|it| !it.is_empty());
+    if is_plain && word.split(',').skip(1).all(|group| group.find('.').unwrap_or(group.len()) == 3)
+    {
         return quantity::Number::parse(word, quantity::Separators::Typed).ok().map(|it| it.value);
     }
     shorthand::number(word).filter(|number| *number >= 1.0)
@@ -58,7 +61,8 @@ fn take_number(words: &mut &[&str]) -> Option<[f64; 2]> {
     if let [sign @ ("-" | "–" | "to" | "^"), second, rest @ ..] = *words
         && let Some(second) = figure(second)
     {
-        (ends, *words) = (if *sign == "^" { [libm::pow(ends[0], second); 2] } else { [ends[0], second] }, rest);
+        (ends, *words) =
+            (if *sign == "^" { [libm::pow(ends[0], second); 2] } else { [ends[0], second] }, rest);
     }
     let scale = match *words {
         ["B", next, ..] if singular(next) != *next => Some(1e9),
@@ -88,11 +92,14 @@ pub struct Stated<'a> {
 impl<'a> Stated<'a> {
     pub fn all_in(line: usize, sentence: &'a [&'a str]) -> Vec<Stated<'a>> {
         let (mut all, mut words) = (Vec::<Stated>::new(), sentence);
-        while let Some(at) = words.iter().position(|it| figure(it).is_some()).filter(|_| all.len() < MOST_IN_LINE) {
+        while let Some(at) =
+            words.iter().position(|it| figure(it).is_some()).filter(|_| all.len() < MOST_IN_LINE)
+        {
             let lead;
             (lead, words) = words.split_at(at);
             let [number, high] = take_number(&mut words).unwrap_or_default();
-            let money = lead.last().filter(|it| is_among(it, "$ €")).and_then(|it| shorthand::unit(it));
+            let money =
+                lead.last().filter(|it| is_among(it, "$ €")).and_then(|it| shorthand::unit(it));
             let mut stated = Stated {
                 line,
                 sentence,
@@ -143,8 +150,13 @@ impl<'a> Stated<'a> {
             *words = rest;
             if is_among(word, PER) || *word == "-" && self.has(&Base::Dollar) {
                 let count = take_number(words).map_or(1.0, |ends| ends[0]);
-                let Some(next) = words.first().filter(|it| it.starts_with(char::is_alphabetic)) else { return };
-                if let Some(mut unit) = shorthand::unit(next).or(is_among(word, "/ per").then(|| noun(next))) {
+                let Some(next) = words.first().filter(|it| it.starts_with(char::is_alphabetic))
+                else {
+                    return;
+                };
+                if let Some(mut unit) =
+                    shorthand::unit(next).or(is_among(word, "/ per").then(|| noun(next)))
+                {
                     if let Some(first) = unit.words.first_mut().filter(|_| count != 1.0) {
                         first.0 = format!("{} {next}", number::words(count));
                         unit.factor *= count;
@@ -156,22 +168,32 @@ impl<'a> Stated<'a> {
                 if !has_any(&rest[..rest.len().min(1)], "active users") {
                     self.join(period, true);
                 }
-            } else if self.unit.words.iter().all(|it| it.1 < 0) && !is_among(word, "times replicas copies") {
+            } else if self.unit.words.iter().all(|it| it.1 < 0)
+                && !is_among(word, "times replicas copies")
+            {
                 let is_noun = singular(word) != *word || is_among(word, "dau");
-                self.join(shorthand::unit(word).or(is_noun.then(|| noun(word))).unwrap_or_else(Unit::none), false);
+                self.join(
+                    shorthand::unit(word)
+                        .or(is_noun.then(|| noun(word)))
+                        .unwrap_or_else(Unit::none),
+                    false,
+                );
             }
         }
     }
 
     /// Completes the unit from `Posts per day:`, `each user sends` or `photo size`.
     fn read_lead(&mut self) {
-        let clause = self.lead.rsplit(|it| is_among(it, ", ; . and * - >")).next().unwrap_or_default();
+        let clause =
+            self.lead.rsplit(|it| is_among(it, ", ; . and * - >")).next().unwrap_or_default();
         if has_any(clause, ": = |") {
             self.take_unit(&mut { clause });
         }
         let owner = match clause {
             // In `a stored point takes`, the noun is the last word before the verb.
-            [each, _, owner, verb, ..] if is_among(each, EACH) && is_among(verb, HAS_SIZE) && !is_adverb(owner) => {
+            [each, _, owner, verb, ..]
+                if is_among(each, EACH) && is_among(verb, HAS_SIZE) && !is_adverb(owner) =>
+            {
                 Some(owner)
             }
             [each, owner, _, ..] if is_among(each, EACH) => Some(owner),
@@ -183,7 +205,11 @@ impl<'a> Stated<'a> {
     }
 
     pub fn as_said(&self) -> String {
-        if self.spread == 1.0 { self.scaled(1.0) } else { [self.scaled(1.0), self.scaled(self.spread)].join(" to ") }
+        if self.spread == 1.0 {
+            self.scaled(1.0)
+        } else {
+            [self.scaled(1.0), self.scaled(self.spread)].join(" to ")
+        }
     }
 
     pub fn scaled(&self, times: f64) -> String {
@@ -197,7 +223,10 @@ fn shown_in(value: f64, unit: &Unit) -> String {
     if let Some(first) = shown.units.first_mut().filter(|it| it.1 == 1 && it.0.ends_with('B'))
         && let Some(size) = units::unit(&first.0)
     {
-        let mut bytes = show::show(number::to_digits(value / unit.factor * size.factor, 4), &Dim::of(Base::Data));
+        let mut bytes = show::show(
+            number::to_digits(value / unit.factor * size.factor, 4),
+            &Dim::of(Base::Data),
+        );
         (shown.number, *first) = (bytes.number, bytes.units.remove(0));
     }
     shown.text()

@@ -53,7 +53,8 @@ fn notes_are_read_as_they_are_meant() {
 
 #[test]
 fn of_several_claims_in_a_line_only_wrong_ones_are_doubted() {
-    let is_doubted = |line: &&str| Sheet::read_notes(line).1.iter().flatten().any(|it| !it.doubts.is_empty());
+    let is_doubted =
+        |line: &&str| Sheet::read_notes(line).1.iter().flatten().any(|it| !it.doubts.is_empty());
     assert_eq!(include_str!("right_claims.txt").lines().find(is_doubted), None);
     assert_eq!(include_str!("wrong_claims.txt").lines().find(|it| !is_doubted(it)), None);
 }

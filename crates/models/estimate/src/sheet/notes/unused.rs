@@ -9,7 +9,8 @@ use crate::sheet::Sheet;
 /// A named amount that no line refers to, so that changing it changes no result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unused {
-    /// A calculation has the same number. Notes often type it again where a formula would have its name.
+    /// A calculation has the same number. Notes often type it again where a formula would have its
+    /// name.
     ByName,
     Entirely,
 }
@@ -32,13 +33,15 @@ impl Amount {
 
     /// `5 GB/day` is the same as `5 GB`, and `10%` the same as `0.1`.
     fn is_among(self, others: &[Amount]) -> bool {
-        others.iter().any(|it| it.as_written == self.as_written || it.in_base_units == self.in_base_units)
+        others
+            .iter()
+            .any(|it| it.as_written == self.as_written || it.in_base_units == self.in_base_units)
     }
 }
 
 impl Sheet {
-    /// For each line whether it is an unused input. A calculation is a result, so it never is. `claims` are those that
-    /// [`read_notes`](Sheet::read_notes) has returned.
+    /// For each line whether it is an unused input. A calculation is a result, so it never is.
+    /// `claims` are those that [`read_notes`](Sheet::read_notes) has returned.
     pub fn unused_inputs(&self, claims: &[Option<Claim>]) -> Vec<Option<Unused>> {
         let lines = 0..self.lines.len();
         if !lines.clone().any(|line| self.calculates(line) || claims[line].is_some()) {
@@ -48,11 +51,13 @@ impl Sheet {
 
         let is_referred_to = self.referred_to();
         let typed = self.amounts_in_calculations(claims);
-        let inferred: Vec<Amount> = claims.iter().flatten().flat_map(|it| &it.inferred_operands).copied().collect();
+        let inferred: Vec<Amount> =
+            claims.iter().flatten().flat_map(|it| &it.inferred_operands).copied().collect();
         let unused = |line: usize| {
             let amount = Amount::of(self.lone_amount(line)?);
             let is_converted = self.lines[line].parsed.as_ref()?.shown_in.is_some();
-            let is_result = self.lines[line].name.is_none() || is_converted || claims[line].is_some();
+            let is_result =
+                self.lines[line].name.is_none() || is_converted || claims[line].is_some();
             if is_result || is_referred_to[line] || amount.is_among(&inferred) {
                 return None;
             }
@@ -61,7 +66,8 @@ impl Sheet {
         lines.map(unused).collect()
     }
 
-    /// For each line whether another one uses it. A stated total and its terms are compared, so they use each other.
+    /// For each line whether another one uses it. A stated total and its terms are compared, so
+    /// they use each other.
     fn referred_to(&self) -> Vec<bool> {
         let mut is_referred_to = vec![false; self.lines.len()];
         for (index, line) in self.lines.iter().enumerate() {
@@ -76,7 +82,8 @@ impl Sheet {
 
     fn amounts_in_calculations(&self, claims: &[Option<Claim>]) -> Vec<Amount> {
         let in_formulas = self.literals.iter().filter(|(line, _)| self.calculates(*line));
-        let mut amounts: Vec<Amount> = in_formulas.map(|(_, literal)| Amount::of(literal)).collect();
+        let mut amounts: Vec<Amount> =
+            in_formulas.map(|(_, literal)| Amount::of(literal)).collect();
         for (index, line) in self.lines.iter().enumerate() {
             if claims[index].is_some() {
                 amounts.extend(Stated::all_in(index, &words_of(line)).iter().map(Amount::stated));

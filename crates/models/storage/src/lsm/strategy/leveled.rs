@@ -1,7 +1,9 @@
-//! Leveled compaction (LCS): from level 1 on, the tables of a level do not overlap, and a level that is over its target
-//! passes one table on.
+//! Leveled compaction (LCS): from level 1 on, the tables of a level do not overlap, and a level
+//! that is over its target passes one table on.
 
-use super::{Listed, MOST_INPUTS, Plan, Reason, Summary, listed, plan, size_tiered, sorted, total_size};
+use super::{
+    Listed, MOST_INPUTS, Plan, Reason, Summary, listed, plan, size_tiered, sorted, total_size,
+};
 
 /// A level is due when its score is above this.
 const DUE_SCORE: f64 = 1.001;
@@ -28,9 +30,13 @@ pub fn score(tables: &[Summary], level: u32, options: &Options) -> f64 {
     total_size(&in_level(tables, level)) as f64 / options.target(level) as f64
 }
 
-/// The deepest level that is due goes first, whatever the scores are, and level 0 goes last. `last_compacted_keys` has,
-/// for each level, the key at which its last compaction ended.
-pub fn next(tables: &[Summary], options: &Options, last_compacted_keys: &[Option<u64>]) -> Option<Plan> {
+/// The deepest level that is due goes first, whatever the scores are, and level 0 goes last.
+/// `last_compacted_keys` has, for each level, the key at which its last compaction ended.
+pub fn next(
+    tables: &[Summary],
+    options: &Options,
+    last_compacted_keys: &[Option<u64>],
+) -> Option<Plan> {
     let deepest = tables.iter().map(|table| table.level).max()?;
     match (1..=deepest).rev().find(|level| score(tables, *level, options) > DUE_SCORE) {
         Some(level) => {
@@ -58,7 +64,8 @@ fn relieve_level_zero(tables: &[Summary], options: &Options) -> Option<Plan> {
 /// The tables of a level take turns, in key order.
 fn pass_on(tables: &[Summary], level: u32, last_key: Option<u64>) -> Option<Plan> {
     let by_key = sorted(&in_level(tables, level), |table| table.keys.0);
-    let chosen = by_key.iter().find(|(_, table)| Some(table.keys.0) > last_key).or(by_key.first())?;
+    let chosen =
+        by_key.iter().find(|(_, table)| Some(table.keys.0) > last_key).or(by_key.first())?;
     into_next_level(tables, vec![*chosen], level)
 }
 
@@ -73,10 +80,15 @@ fn empty_level_zero(tables: &[Summary], options: &Options) -> Option<Plan> {
 }
 
 /// Adds the tables of the next level that lie between the first and the last key of the inputs.
-fn into_next_level<'a>(tables: &'a [Summary], mut inputs: Vec<Listed<'a>>, level: u32) -> Option<Plan> {
+fn into_next_level<'a>(
+    tables: &'a [Summary],
+    mut inputs: Vec<Listed<'a>>,
+    level: u32,
+) -> Option<Plan> {
     let first = inputs.iter().map(|(_, table)| table.keys.0).min()?;
     let last = inputs.iter().map(|(_, table)| table.keys.1).max()?;
     let next_level = level.checked_add(1)?;
-    inputs.extend(listed(tables, |table| table.level == next_level && table.overlaps((first, last))));
+    inputs
+        .extend(listed(tables, |table| table.level == next_level && table.overlaps((first, last))));
     Some(plan(Reason::Level(level), &inputs, next_level))
 }

@@ -1,4 +1,5 @@
-//! Cassandra's rules for choosing the next compaction. They see only a summary of each table, and sizes have any unit.
+//! Cassandra's rules for choosing the next compaction. They see only a summary of each table, and
+//! sizes have any unit.
 
 pub mod leveled;
 pub mod size_tiered;

@@ -12,7 +12,10 @@ pub struct Options {
 
 /// The positions of the tables in each bucket, from the smallest table on.
 pub fn buckets(tables: &[Summary], min_table_size: u64) -> Vec<Vec<usize>> {
-    group(&listed(tables, |_| true), min_table_size).iter().map(|bucket| positions(bucket)).collect()
+    group(&listed(tables, |_| true), min_table_size)
+        .iter()
+        .map(|bucket| positions(bucket))
+        .collect()
 }
 
 pub fn next(tables: &[Summary], options: &Options) -> Option<Plan> {
@@ -42,7 +45,8 @@ fn group<'a>(tables: &[Listed<'a>], min_table_size: u64) -> Vec<Vec<Listed<'a>>>
     buckets
 }
 
-/// The bucket with the most reads for each key wins, and among equals the one with the largest tables.
+/// The bucket with the most reads for each key wins, and among equals the one with the largest
+/// tables.
 pub(super) fn next_among(tables: &[Listed], options: &Options) -> Option<Plan> {
     let mut best: Option<((f64, u64), Vec<Listed>)> = None;
     for bucket in group(tables, options.min_table_size) {

@@ -1,4 +1,5 @@
-//! Time-window compaction (TWCS): only tables of the same window of time are merged, so that each expires as a whole.
+//! Time-window compaction (TWCS): only tables of the same window of time are merged, so that each
+//! expires as a whole.
 
 use super::{Plan, Reason, Summary, listed, plan, size_tiered, sorted};
 
@@ -11,7 +12,8 @@ pub fn window_of(newest_day: u16, window_days: u16) -> u16 {
 pub fn next(tables: &[Summary], window_days: u16, options: &size_tiered::Options) -> Option<Plan> {
     let windows = || tables.iter().map(|table| window_of(table.newest_day, window_days));
     let newest = windows().max()?;
-    let mut newest_first = std::iter::successors(Some(newest), |later| windows().filter(|it| it < later).max());
+    let mut newest_first =
+        std::iter::successors(Some(newest), |later| windows().filter(|it| it < later).max());
     newest_first.find_map(|window| {
         let members = listed(tables, |table| window_of(table.newest_day, window_days) == window);
         if window == newest {
@@ -23,8 +25,8 @@ pub fn next(tables: &[Summary], window_days: u16, options: &size_tiered::Options
     })
 }
 
-/// The tables with no write after `last_day`. Such a table stays while it may hide an older entry in a table that has
-/// not expired, or in the memtable.
+/// The tables with no write after `last_day`. Such a table stays while it may hide an older entry
+/// in a table that has not expired, or in the memtable.
 pub fn expired(tables: &[Summary], last_day: u16, oldest_in_memtable: Option<u32>) -> Option<Plan> {
     let mut old = listed(tables, |table| table.newest_day <= last_day);
     let overlaps_old = |table: &&Summary| old.iter().any(|(_, other)| table.overlaps(other.keys));

@@ -56,7 +56,8 @@ pub struct Backend {
     next_in_table: u32,
     /// The greatest common divisor of the configured weights, times 16 like `Server::weight`.
     divisor: i64,
-    /// The hash ring as (hash, server index). For `StaticRr` and `Source`, a fixed server sequence with all hashes 0.
+    /// The hash ring as (hash, server index). For `StaticRr` and `Source`, a fixed server sequence
+    /// with all hashes 0.
     table: Rc<Vec<(u64, u32)>>,
 }
 
@@ -89,7 +90,10 @@ impl Backend {
             max_connections,
             ..Server::default()
         };
-        let divisor = 16 * (1..=256).rfind(|divisor| declared.iter().all(|it| it.weight % divisor == 0)).unwrap_or(1);
+        let divisor = 16
+            * (1..=256)
+                .rfind(|divisor| declared.iter().all(|it| it.weight % divisor == 0))
+                .unwrap_or(1);
         let mut backend = Backend {
             method,
             servers: declared.iter().map(server).collect(),
@@ -106,7 +110,8 @@ impl Backend {
         backend
     }
 
-    /// `option allbackups`: the backups share the requests, by the same method as the other servers.
+    /// `option allbackups`: the backups share the requests, by the same method as the other
+    /// servers.
     pub fn with_all_backups(mut self) -> Backend {
         self.uses_all_backups = true;
         self.rebuild();
@@ -115,17 +120,27 @@ impl Backend {
 
     /// The weight of all backups, or of all other servers.
     fn total(&self, is_backup: bool) -> i64 {
-        self.servers.iter().filter(|server| server.is_backup == is_backup).map(|server| server.weight).sum()
+        self.servers
+            .iter()
+            .filter(|server| server.is_backup == is_backup)
+            .map(|server| server.weight)
+            .sum()
     }
 
     /// The servers that the method chooses from, with their indices.
     fn candidates(&self) -> impl Iterator<Item = (usize, &Server)> {
-        self.servers.iter().enumerate().filter(|(_, it)| it.weight > 0 && it.is_backup == self.is_on_backups)
+        self.servers
+            .iter()
+            .enumerate()
+            .filter(|(_, it)| it.weight > 0 && it.is_backup == self.is_on_backups)
     }
 
     /// The backup that gets all requests, if there is one.
     fn lone_backup(&self) -> Option<usize> {
-        self.candidates().next().filter(|_| self.is_on_backups && !self.uses_all_backups).map(|(index, _)| index)
+        self.candidates()
+            .next()
+            .filter(|_| self.is_on_backups && !self.uses_all_backups)
+            .map(|(index, _)| index)
     }
 
     /// Whether new requests may go to a server once it has room for them.
@@ -141,13 +156,18 @@ impl Backend {
         let mut table = Vec::new();
         if matches!(self.method, Method::StaticRr | Method::Source(_)) {
             let mut scores = vec![0; self.servers.len()];
-            // For a lone backup the table has the length of its weight, but HAProxy fills it from all backups.
-            let total = self.lone_backup().map_or(self.total(self.is_on_backups), |it| self.servers[it].weight);
+            // For a lone backup the table has the length of its weight, but HAProxy fills it from
+            // all backups.
+            let total = self
+                .lone_backup()
+                .map_or(self.total(self.is_on_backups), |it| self.servers[it].weight);
             for _ in 0..(total + self.divisor - 1) / self.divisor {
                 for (index, server) in self.candidates() {
                     scores[index] += server.weight;
                 }
-                let score = |index: usize| if total == self.divisor { 0 } else { (scores[index] + total) / total };
+                let score = |index: usize| {
+                    if total == self.divisor { 0 } else { (scores[index] + total) / total }
+                };
                 let Some(best) = self.least(|index, _| Some((-score(index), 0))) else { break };
                 scores[best] -= total;
                 table.push((0, best as u32));
@@ -162,9 +182,13 @@ impl Backend {
         self.table = Rc::new(table);
     }
 
-    /// The index of the candidate with the lowest `key`. Servers for which `key` returns `None` are skipped.
+    /// The index of the candidate with the lowest `key`. Servers for which `key` returns `None` are
+    /// skipped.
     fn least(&self, key: impl Fn(usize, &Server) -> Option<(i64, u64)>) -> Option<usize> {
-        self.candidates().filter_map(|(index, server)| Some((key(index, server)?, index))).min().map(|it| it.1)
+        self.candidates()
+            .filter_map(|(index, server)| Some((key(index, server)?, index)))
+            .min()
+            .map(|it| it.1)
     }
 
     fn go_to_the_back(&mut self, index: usize) {
@@ -196,19 +220,26 @@ impl Backend {
         let next = self.table.partition_point(|point| point.0 < hash.into());
         let (hash_above, server_above) = self.table[next.checked_rem(len)?];
         let (hash_below, server_below) = self.table[(next + len - 1) % len];
-        let is_below_nearer = hash.wrapping_sub(hash_below as u32) <= (hash_above as u32).wrapping_sub(hash);
+        let is_below_nearer =
+            hash.wrapping_sub(hash_below as u32) <= (hash_above as u32).wrapping_sub(hash);
         let server = if is_below_nearer { server_below } else { server_above };
         Some(server as usize)
     }
 
     /// The hash by which the `source` methods look a client's address up.
     pub fn hash_of(&self, address: &[u8]) -> u32 {
-        let hash = address.as_chunks().0.iter().fold(0, |hash, word| hash ^ u32::from_be_bytes(*word));
-        if matches!(self.method, Method::Source(true) | Method::ConsistentSource) { avalanche(hash) } else { hash }
+        let hash =
+            address.as_chunks().0.iter().fold(0, |hash, word| hash ^ u32::from_be_bytes(*word));
+        if matches!(self.method, Method::Source(true) | Method::ConsistentSource) {
+            avalanche(hash)
+        } else {
+            hash
+        }
     }
 
-    /// The server for a request, or `None` if no server is usable or the method finds none with room. The `source`
-    /// methods and a lone backup take no notice of `max_connections`: a request has to wait for that very server.
+    /// The server for a request, or `None` if no server is usable or the method finds none with
+    /// room. The `source` methods and a lone backup take no notice of `max_connections`: a request
+    /// has to wait for that very server.
     pub fn choose(&mut self, address: &[u8], random: &mut Stream) -> Option<usize> {
         match (self.method, self.lone_backup()) {
             (Method::StaticRr, _) => self.next_of_table(),
@@ -220,13 +251,18 @@ impl Backend {
             (Method::Random(_), Some(backup)) => self.servers[backup].has_room().then_some(backup),
             (_, Some(backup)) => Some(backup),
             (Method::RoundRobin, None) => self.round_robin(),
-            (Method::LeastConn, None) => self.least(|_, it| it.has_room().then(|| (it.load(), it.entered))),
+            (Method::LeastConn, None) => {
+                self.least(|_, it| it.has_room().then(|| (it.load(), it.entered)))
+            }
             (Method::First, None) => self.least(|_, it| it.has_room().then_some((0, 0))),
             (Method::ConsistentSource, None) => self.nearest(self.hash_of(address)),
             (Method::Random(draws), None) => {
-                let load = |a: usize, per: usize| self.servers[a].connections * self.servers[per].weight;
+                let load =
+                    |a: usize, per: usize| self.servers[a].connections * self.servers[per].weight;
                 let drawn = (0..draws).filter_map(|_| self.nearest(random.next_u32()));
-                let better = |first, second| if load(second, first) > load(first, second) { first } else { second };
+                let better = |first, second| {
+                    if load(second, first) > load(first, second) { first } else { second }
+                };
                 drawn.reduce(better).filter(|index| self.servers[*index].has_room())
             }
         }

@@ -27,13 +27,22 @@ impl<T> Default for Queue<T> {
 }
 
 impl<T> Queue<T> {
-    /// Chooses a server for a new request, or keeps the request. The caller counts the server's new connection.
-    pub fn place(&mut self, backend: &mut Backend, request: T, address: &[u8], random: &mut Stream) -> Placement {
+    /// Chooses a server for a new request, or keeps the request. The caller counts the server's new
+    /// connection.
+    pub fn place(
+        &mut self,
+        backend: &mut Backend,
+        request: T,
+        address: &[u8],
+        random: &mut Stream,
+    ) -> Placement {
         if backend.candidates().next().is_none() {
             return Placement::Refused;
         }
-        // These methods conclude from a queue that all servers are full, and do not move on in their rotation.
-        let skips_choice = matches!(backend.method, Method::RoundRobin | Method::StaticRr | Method::First);
+        // These methods conclude from a queue that all servers are full, and do not move on in
+        // their rotation.
+        let skips_choice =
+            matches!(backend.method, Method::RoundRobin | Method::StaticRr | Method::First);
         let is_known_full = skips_choice && !self.for_any_server.is_empty();
         let chosen = if is_known_full { None } else { backend.choose(address, random) };
         self.for_one_server.resize_with(backend.servers.len(), VecDeque::new);
@@ -47,7 +56,8 @@ impl<T> Queue<T> {
         Placement::Queued
     }
 
-    /// The oldest request that a server may take now. Ask whenever one of its connections has ended.
+    /// The oldest request that a server may take now. Ask whenever one of its connections has
+    /// ended.
     pub fn take_for(&mut self, backend: &Backend, index: usize) -> Option<T> {
         if !backend.servers[index].has_room() {
             return None;
@@ -58,10 +68,13 @@ impl<T> Queue<T> {
         line.pop_front().map(|(_, request)| request)
     }
 
-    /// Removes a request that is the first of its line and has waited too long, as `timeout queue` does.
+    /// Removes a request that is the first of its line and has waited too long, as `timeout queue`
+    /// does.
     pub fn take_expired(&mut self, has_expired: impl Fn(&T) -> bool) -> Option<T> {
         let mut lines = std::iter::once(&mut self.for_any_server).chain(&mut self.for_one_server);
-        lines.find_map(|line| line.pop_front_if(|(_, request)| has_expired(request))).map(|(_, request)| request)
+        lines
+            .find_map(|line| line.pop_front_if(|(_, request)| has_expired(request)))
+            .map(|(_, request)| request)
     }
 
     pub fn waiting(&self) -> usize {

@@ -1,4 +1,5 @@
-//! `balance roundrobin`: after each turn a server is due again some places later, the heavier the sooner.
+//! `balance roundrobin`: after each turn a server is due again some places later, the heavier the
+//! sooner.
 
 use super::Backend;
 
@@ -17,7 +18,8 @@ enum State {
 #[derive(Clone, Copy, Debug, Default, Hash)]
 pub struct Turn {
     state: State,
-    /// The place at which the server is next due. Each turn advances it by total weight / the server's weight.
+    /// The place at which the server is next due. Each turn advances it by total weight / the
+    /// server's weight.
     due: i64,
     remainder: i64,
     last: i64,
@@ -54,7 +56,8 @@ impl Backend {
                 None => {
                     is_new_round = true;
                     self.rounds[usize::from(group)] = Round::new(self.total(group));
-                    for server in self.servers.iter_mut().filter(|server| server.is_backup == group) {
+                    for server in self.servers.iter_mut().filter(|server| server.is_backup == group)
+                    {
                         if server.turn.state == State::NextRound {
                             server.turn.state = State::Waiting;
                         }
@@ -73,14 +76,16 @@ impl Backend {
         chosen
     }
 
-    /// The server that is due, or else the heaviest that has had no turn, or else the one that is due soonest.
+    /// The server that is due, or else the heaviest that has had no turn, or else the one that is
+    /// due soonest.
     fn next_in_round(&self) -> Option<usize> {
         let place = self.rounds[usize::from(self.is_on_backups)].place;
         let soonest = self.least(|_, it| {
             let fine_place = 256 * it.turn.due + (4096 + it.turn.remainder - it.weight) / 16;
             (it.turn.state == State::ThisRound).then_some((fine_place, it.entered))
         });
-        let waiting = self.least(|_, it| (it.turn.state == State::Waiting).then_some((-it.weight, it.entered)));
+        let waiting = self
+            .least(|_, it| (it.turn.state == State::Waiting).then_some((-it.weight, it.entered)));
         soonest.filter(|index| self.servers[*index].turn.due <= place).or(waiting).or(soonest)
     }
 

@@ -1,5 +1,5 @@
-//! The cooperative part of `CooperativeStickyAssignor`: a partition that moves is withheld from both members. The old
-//! owner gives it up now, and the new one gets it in a second rebalance.
+//! The cooperative part of `CooperativeStickyAssignor`: a partition that moves is withheld from
+//! both members. The old owner gives it up now, and the new one gets it in a second rebalance.
 
 use super::{Assignment, Claims, NONE};
 
@@ -33,10 +33,14 @@ fn transfers(claims: &Claims, lists: &[Vec<u32>]) -> Vec<(u32, u32)> {
         };
         mark(&mut claims_it, claimed);
         mark(&mut gets_it, assigned);
-        for &number in assigned.iter().filter(|&&number| super::get_or(&claims_it, number, NONE) != member) {
+        for &number in
+            assigned.iter().filter(|&&number| super::get_or(&claims_it, number, NONE) != member)
+        {
             added.get_mut(number as usize).into_iter().for_each(|added| *added = member);
         }
-        for &number in claimed.iter().filter(|&&number| super::get_or(&gets_it, number, NONE) != member) {
+        for &number in
+            claimed.iter().filter(|&&number| super::get_or(&gets_it, number, NONE) != member)
+        {
             revoked.get_mut(number as usize).into_iter().for_each(|revoked| *revoked = true);
         }
     }

@@ -1,5 +1,5 @@
-//! The sticky assignor for equal subscriptions (`ConstrainedAssignmentBuilder`): members with too many partitions give
-//! some up, and the free ones are dealt out in turn.
+//! The sticky assignor for equal subscriptions (`ConstrainedAssignmentBuilder`): members with too
+//! many partitions give some up, and the free ones are dealt out in turn.
 
 use super::{Assignment, Claims, KafkaThrows, get_or};
 use sim::order;
@@ -8,7 +8,8 @@ pub(super) fn assign(claims: &Claims) -> Result<Assignment, KafkaThrows> {
     let members = claims.members.len();
     let least = claims.count as usize / members;
     let most = (claims.count as usize).div_ceil(members);
-    // How many members get one partition more than the others, because the partitions cannot be divided equally.
+    // How many members get one partition more than the others, because the partitions cannot be
+    // divided equally.
     let over = claims.count as usize % members;
     let mut now_over = 0;
 
@@ -23,12 +24,18 @@ pub(super) fn assign(claims: &Claims) -> Result<Assignment, KafkaThrows> {
     let mut assigned = Vec::new();
     let (mut below, mut at_least) = (Vec::new(), Vec::new());
     for &member in &claims.members {
-        // If a member has to give up partitions, it keeps those with the lowest numbers, whatever their topic.
+        // If a member has to give up partitions, it keeps those with the lowest numbers, whatever
+        // their topic.
         let owned = claims.owned.get(member as usize).map_or(&[][..], |owned| owned);
         let mut owned: Vec<(u64, u32)> = owned
             .iter()
             .filter(|&&number| !get_or(&claims.contested, number, false))
-            .map(|&number| (u64::from(claims.tp(number).index) << 16 | topic_rank(claims.tp(number).topic), number))
+            .map(|&number| {
+                (
+                    u64::from(claims.tp(number).index) << 16 | topic_rank(claims.tp(number).topic),
+                    number,
+                )
+            })
             .collect();
         order::sort(&mut owned);
         let keep = if owned.len() < least {
@@ -57,12 +64,13 @@ pub(super) fn assign(claims: &Claims) -> Result<Assignment, KafkaThrows> {
     }
 
     let all: Vec<u32> = (0..claims.count).collect();
-    let free = claims.unassigned(&all, &assigned, |tp| topic_rank(tp.topic) << 32 | u64::from(tp.index));
+    let free =
+        claims.unassigned(&all, &assigned, |tp| topic_rank(tp.topic) << 32 | u64::from(tp.index));
     by_id(claims, &mut below);
     by_id(claims, &mut at_least);
 
-    // Deal out unassigned partitions to members below the minimum quota (`least`). Then give each leftover partition to
-    // a member that may exceed that quota by one.
+    // Deal out unassigned partitions to members below the minimum quota (`least`). Then give each
+    // leftover partition to a member that may exceed that quota by one.
     let mut transfers = Vec::new();
     let mut turn = 0;
     let mut at_least = std::collections::VecDeque::from(at_least);
@@ -87,11 +95,18 @@ pub(super) fn assign(claims: &Claims) -> Result<Assignment, KafkaThrows> {
             turn += 1;
         }
     }
-    if below.is_empty() { Ok(Assignment { lists, transfers: Some(transfers) }) } else { Err(KafkaThrows) }
+    if below.is_empty() {
+        Ok(Assignment { lists, transfers: Some(transfers) })
+    } else {
+        Err(KafkaThrows)
+    }
 }
 
 fn by_id(claims: &Claims, members: &mut Vec<u32>) {
-    let ranks: Vec<u64> = members.iter().map(|&member| u64::from(get_or(&claims.ranks, member, 0))).collect();
-    *members =
-        order::sorted_indices(&ranks).into_iter().filter_map(|place| members.get(place as usize).copied()).collect();
+    let ranks: Vec<u64> =
+        members.iter().map(|&member| u64::from(get_or(&claims.ranks, member, 0))).collect();
+    *members = order::sorted_indices(&ranks)
+        .into_iter()
+        .filter_map(|place| members.get(place as usize).copied())
+        .collect();
 }

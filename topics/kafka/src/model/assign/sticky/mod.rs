@@ -1,5 +1,5 @@
-//! Kafka's sticky assignor and its cooperative variant (4.3: `AbstractStickyAssignor`, without racks). Balance comes
-//! first, then moving as few partitions as possible.
+//! Kafka's sticky assignor and its cooperative variant (4.3: `AbstractStickyAssignor`, without
+//! racks). Balance comes first, then moving as few partitions as possible.
 
 mod cooperative;
 mod equal;
@@ -12,7 +12,8 @@ use sim::order;
 /// Sentinel for “no member” or “no partition”.
 const NONE: u32 = u32::MAX;
 
-/// The error returned where Kafka's assignor would throw an exception. Only invalid ownership claims cause it.
+/// The error returned where Kafka's assignor would throw an exception. Only invalid ownership
+/// claims cause it.
 struct KafkaThrows;
 
 /// The partitions that the members of a group claim to own, and the topics that they subscribe to.
@@ -24,14 +25,15 @@ struct Claims<'a> {
     ranks: Vec<u32>,
     /// The subscribed topics with partitions, sorted by name.
     topics: Vec<u16>,
-    /// All partitions: existing ones sorted by topic and index, then claimed ones that do not exist. A “partition
-    /// number” is an index into this list.
+    /// All partitions: existing ones sorted by topic and index, then claimed ones that do not
+    /// exist. A “partition number” is an index into this list.
     partitions: Vec<Tp>,
     /// For each topic, the index of its first partition in `partitions`.
     starts: Vec<u32>,
     /// The number of existing partitions.
     count: u32,
-    /// The partitions that each member claims to own, as indexes into `partitions`. Only subscribed topics count.
+    /// The partitions that each member claims to own, as indexes into `partitions`. Only subscribed
+    /// topics count.
     claimed: Vec<Vec<u32>>,
     /// The partitions that each member owned, after conflicts between claims were resolved.
     owned: Vec<Vec<u32>>,
@@ -52,13 +54,21 @@ impl<'a> Claims<'a> {
             ranks.get_mut(place as usize).into_iter().for_each(|slot| *slot = rank);
         }
         let subscribers = group.subscribers(&members);
-        let has = |topic: &u16| subscribers.get(usize::from(*topic)).is_some_and(|members| !members.is_empty());
-        let topics: Vec<u16> =
-            group.topics_by_name().into_iter().filter(|topic| has(topic) && group.partitions(*topic) > 0).collect();
+        let has = |topic: &u16| {
+            subscribers.get(usize::from(*topic)).is_some_and(|members| !members.is_empty())
+        };
+        let topics: Vec<u16> = group
+            .topics_by_name()
+            .into_iter()
+            .filter(|topic| has(topic) && group.partitions(*topic) > 0)
+            .collect();
         let mut partitions = Vec::new();
         let mut starts = vec![NONE; group.topics.len()];
         for &topic in &topics {
-            starts.get_mut(usize::from(topic)).into_iter().for_each(|start| *start = partitions.len() as u32);
+            starts
+                .get_mut(usize::from(topic))
+                .into_iter()
+                .for_each(|start| *start = partitions.len() as u32);
             partitions.extend((0..group.partitions(topic)).map(|index| Tp { topic, index }));
         }
         let count = partitions.len() as u32;
@@ -84,8 +94,8 @@ impl<'a> Claims<'a> {
 
     /// Converts the members' claimed partitions to indexes into `partitions`.
     fn number(&mut self) {
-        // Members may claim partitions that a topic does not have (any more). These get numbers after all existing
-        // partitions.
+        // Members may claim partitions that a topic does not have (any more). These get numbers
+        // after all existing partitions.
         let mut nonexistent: Vec<(u64, u32)> = Vec::new();
         for &tp in self.group.members.iter().flat_map(|member| &member.owned) {
             if self.knows(tp.topic) && tp.index >= self.group.partitions(tp.topic) {
@@ -94,7 +104,9 @@ impl<'a> Claims<'a> {
         }
         order::sort(&mut nonexistent);
         nonexistent.dedup();
-        self.partitions.extend(nonexistent.iter().map(|(key, _)| Tp { topic: (key >> 32) as u16, index: *key as u32 }));
+        self.partitions.extend(
+            nonexistent.iter().map(|(key, _)| Tp { topic: (key >> 32) as u16, index: *key as u32 }),
+        );
         let number = |tp: &Tp| {
             if !self.knows(tp.topic) {
                 return None;
@@ -118,17 +130,18 @@ impl<'a> Claims<'a> {
         self.partitions.get(number as usize).copied().unwrap_or(Tp { topic: 0, index: 0 })
     }
 
-    /// Whether all members subscribe to the same topics. As in Kafka, members without topics are ignored if they come
-    /// before the first member with topics.
+    /// Whether all members subscribe to the same topics. As in Kafka, members without topics are
+    /// ignored if they come before the first member with topics.
     fn are_alike(&self) -> bool {
-        let mut members = self.members.iter().filter_map(|&member| self.group.members.get(member as usize));
+        let mut members =
+            self.members.iter().filter_map(|&member| self.group.members.get(member as usize));
         let Some(first) = members.find(|member| !member.topics.is_empty()) else { return true };
         members.all(|member| super::have_same_subscriptions(first, member))
     }
 
-    /// Resolves conflicts if several members claim a partition. The claim with the higher generation wins; if the
-    /// generations are equal, no claim does. `joined` has the generations with which the members joined, if they differ
-    /// from those of their claims.
+    /// Resolves conflicts if several members claim a partition. The claim with the higher
+    /// generation wins; if the generations are equal, no claim does. `joined` has the generations
+    /// with which the members joined, if they differ from those of their claims.
     fn resolve_claim_conflicts(&mut self, joined: &[i32]) {
         let mut owners = vec![NONE; self.partitions.len()];
         for &member in &self.members {
@@ -136,14 +149,25 @@ impl<'a> Claims<'a> {
             let claimed = self.claimed.get(member as usize).map_or(&[][..], |claimed| claimed);
             for &number in claimed {
                 let Some(owner) = owners.get_mut(number as usize) else { continue };
-                // When two members claim a partition, Kafka's comparison is asymmetric: it uses the second member's
-                // claim generation, but the first member's join generation.
+                // When two members claim a partition, Kafka's comparison is asymmetric: it uses the
+                // second member's claim generation, but the first member's join generation.
                 let other = *owner as usize;
-                let others = joined.get(other).or(self.generations.get(other)).copied().unwrap_or(-1).max(-1);
+                let others = joined
+                    .get(other)
+                    .or(self.generations.get(other))
+                    .copied()
+                    .unwrap_or(-1)
+                    .max(-1);
                 if *owner == NONE || generation > others {
-                    self.owned.get_mut(member as usize).into_iter().for_each(|owned| owned.push(number));
+                    self.owned
+                        .get_mut(member as usize)
+                        .into_iter()
+                        .for_each(|owned| owned.push(number));
                 } else if generation == others {
-                    self.contested.get_mut(number as usize).into_iter().for_each(|contested| *contested = true);
+                    self.contested
+                        .get_mut(number as usize)
+                        .into_iter()
+                        .for_each(|contested| *contested = true);
                 } else {
                     continue;
                 }
@@ -157,10 +181,11 @@ impl<'a> Claims<'a> {
         }
     }
 
-    /// The partitions in `all` but not in `assigned`. Like Kafka, this walks both lists in `key` order, so a
-    /// nonexistent partition in `assigned` makes all later partitions look unassigned.
+    /// The partitions in `all` but not in `assigned`. Like Kafka, this walks both lists in `key`
+    /// order, so a nonexistent partition in `assigned` makes all later partitions look unassigned.
     fn unassigned(&self, all: &[u32], assigned: &[u32], key: impl Fn(Tp) -> u64) -> Vec<u32> {
-        let mut pairs: Vec<(u64, u32)> = assigned.iter().map(|&number| (key(self.tp(number)), number)).collect();
+        let mut pairs: Vec<(u64, u32)> =
+            assigned.iter().map(|&number| (key(self.tp(number)), number)).collect();
         order::sort(&mut pairs);
         let mut next = pairs.into_iter().map(|pair| pair.1).peekable();
         all.iter().copied().filter(|number| next.next_if_eq(number).is_none()).collect()
@@ -176,15 +201,16 @@ fn get_or<T: Copy>(list: &[T], place: u32, otherwise: T) -> T {
     list.get(place as usize).copied().unwrap_or(otherwise)
 }
 
-/// An assignment: for each member, the numbers of its partitions. If all members subscribe to the same topics,
-/// `transfers` has the partitions that move, each with its new owner.
+/// An assignment: for each member, the numbers of its partitions. If all members subscribe to the
+/// same topics, `transfers` has the partitions that move, each with its new owner.
 struct Assignment {
     lists: Vec<Vec<u32>>,
     transfers: Option<Vec<(u32, u32)>>,
 }
 
 fn find_assignment(claims: &Claims) -> Assignment {
-    let nothing = || Assignment { lists: vec![Vec::new(); claims.group.members.len()], transfers: None };
+    let nothing =
+        || Assignment { lists: vec![Vec::new(); claims.group.members.len()], transfers: None };
     let outcome = if claims.members.is_empty() {
         Ok(nothing())
     } else if claims.alike {

@@ -1,11 +1,12 @@
-//! Keeps track of the partitions that move between members in one rebalance (`PartitionMovements`). Suppose that a
-//! partition is about to move from A to B, and that another one of its topic has already moved from B to A. Then the
-//! other one goes back to B instead, which saves a move.
+//! Keeps track of the partitions that move between members in one rebalance (`PartitionMovements`).
+//! Suppose that a partition is about to move from A to B, and that another one of its topic has
+//! already moved from B to A. Then the other one goes back to B instead, which saves a move.
 
 use super::super::java::{Table, string_hash};
 use super::{Claims, NONE, Tp, get_or};
 
-/// The partitions of one topic that moved between one (source, destination) pair of members, as a Java hash set.
+/// The partitions of one topic that moved between one (source, destination) pair of members, as a
+/// Java hash set.
 struct Set {
     /// The numbers of these partitions, in the order in which they were inserted into `table`.
     numbers: Vec<u32>,
@@ -29,7 +30,8 @@ impl Movements {
         }
     }
 
-    /// The index of a pair of members in the sorted list of a topic, or the index at which it would be inserted.
+    /// The index of a pair of members in the sorted list of a topic, or the index at which it would
+    /// be inserted.
     fn place(&self, topic: u16, pair: (u32, u32)) -> Result<usize, usize> {
         let pairs = self.pairs.get(usize::from(topic)).map_or(&[][..], |pairs| pairs);
         pairs.binary_search_by_key(&pair, |known| known.0)
@@ -43,9 +45,11 @@ impl Movements {
         self.sets.get_mut(self.pairs.get(usize::from(topic))?.get(place)?.1 as usize)
     }
 
-    /// Chooses the partition to move: one of the same topic whose move would undo an earlier move, or else `number`.
+    /// Chooses the partition to move: one of the same topic whose move would undo an earlier move,
+    /// or else `number`.
     pub fn partition_to_move(&self, claims: &Claims, number: u32, from: u32, to: u32) -> u32 {
-        // If the partition has already moved in this rebalance, it counts as coming from its first owner.
+        // If the partition has already moved in this rebalance, it counts as coming from its first
+        // owner.
         let from = match get_or(&self.moved, number, (NONE, NONE)) {
             (NONE, _) => from,
             (source, _) => source,
@@ -68,8 +72,8 @@ impl Movements {
                     set.numbers.remove(at);
                     set.table.remove(at);
                 }
-                // Remove the member pair once its set is empty. A later move then starts a new hash set with the
-                // initial capacity, which affects iteration order.
+                // Remove the member pair once its set is empty. A later move then starts a new hash
+                // set with the initial capacity, which affects iteration order.
                 if set.numbers.is_empty()
                     && let Some(pairs) = self.pairs.get_mut(usize::from(topic))
                 {
@@ -86,11 +90,18 @@ impl Movements {
         let place = self.place(topic, pair).unwrap_or_else(|place| {
             let slot = self.sets.len() as u32;
             self.sets.push(Set { numbers: Vec::new(), table: Table::new(16) });
-            self.pairs.get_mut(usize::from(topic)).into_iter().for_each(|pairs| pairs.insert(place, (pair, slot)));
+            self.pairs
+                .get_mut(usize::from(topic))
+                .into_iter()
+                .for_each(|pairs| pairs.insert(place, (pair, slot)));
             place
         });
         if let Some(set) = self.set_mut(topic, place) {
-            let name = claims.group.topics.get(usize::from(topic)).map_or(0, |topic| string_hash(&topic.name));
+            let name = claims
+                .group
+                .topics
+                .get(usize::from(topic))
+                .map_or(0, |topic| string_hash(&topic.name));
             // The hash code that Kafka's `TopicPartition.hashCode` computes.
             set.table.push(31u32.wrapping_mul(index.wrapping_add(31)).wrapping_add(name));
             set.numbers.push(number);

@@ -1,8 +1,8 @@
-//! The sticky assignor for unequal subscriptions (`GeneralAssignmentBuilder`): free partitions go to the least loaded
-//! members, then partitions move as long as that makes the loads more equal.
+//! The sticky assignor for unequal subscriptions (`GeneralAssignmentBuilder`): free partitions go
+//! to the least loaded members, then partitions move as long as that makes the loads more equal.
 //!
-//! Kafka checks the balance before every step, which takes a pass over all members and partitions. Here the check runs
-//! only where its result can stop a move.
+//! Kafka checks the balance before every step, which takes a pass over all members and partitions.
+//! Here the check runs only where its result can stop a move.
 
 use super::movements::Movements;
 use super::{Assignment, Claims, KafkaThrows, NONE, get_or};
@@ -20,9 +20,11 @@ struct Builder<'a> {
     slots: Vec<u32>,
     /// The owner of each partition.
     owners: Vec<u32>,
-    /// For each partition, the most recent ownership claim from an older generation, as (member, generation).
+    /// For each partition, the most recent ownership claim from an older generation, as (member,
+    /// generation).
     earlier: Vec<(u32, i32)>,
-    /// For each member, whether it is excluded from balancing because it can neither gain nor lose partitions.
+    /// For each member, whether it is excluded from balancing because it can neither gain nor lose
+    /// partitions.
     fixed: Vec<bool>,
     movements: Movements,
     /// Whether a member has a partition that does not exist or that it does not subscribe to.
@@ -60,7 +62,10 @@ pub(super) fn assign(claims: &Claims) -> Result<Assignment, KafkaThrows> {
     builder.find_fixed_members();
     let before = (builder.lists.clone(), builder.loads.clone());
     let movable = |builder: &Builder, numbers: Vec<u32>| -> Vec<u32> {
-        numbers.into_iter().filter(|&number| builder.subscribers(claims.tp(number).topic).len() >= 2).collect()
+        numbers
+            .into_iter()
+            .filter(|&number| builder.subscribers(claims.tp(number).topic).len() >= 2)
+            .collect()
     };
     if !revoked {
         let free = movable(&builder, free);
@@ -114,7 +119,8 @@ impl Builder<'_> {
         }
     }
 
-    /// Removes partitions of topics that members no longer subscribe to. Returns whether there were any.
+    /// Removes partitions of topics that members no longer subscribe to. Returns whether there were
+    /// any.
     fn drop_unsubscribed(&mut self) -> bool {
         let claims = self.claims;
         let mut revoked = false;
@@ -134,19 +140,27 @@ impl Builder<'_> {
     }
 
     fn give(&mut self, number: u32, member: u32) {
-        if let (Some(list), Some(load)) = (self.lists.get_mut(member as usize), self.loads.get_mut(member as usize)) {
-            self.slots.get_mut(number as usize).into_iter().for_each(|slot| *slot = list.len() as u32);
+        if let (Some(list), Some(load)) =
+            (self.lists.get_mut(member as usize), self.loads.get_mut(member as usize))
+        {
+            self.slots
+                .get_mut(number as usize)
+                .into_iter()
+                .for_each(|slot| *slot = list.len() as u32);
             list.push(number);
             *load += 1;
         }
     }
 
     fn take(&mut self, number: u32, member: u32) {
-        if let (Some(list), Some(load)) = (self.lists.get_mut(member as usize), self.loads.get_mut(member as usize)) {
+        if let (Some(list), Some(load)) =
+            (self.lists.get_mut(member as usize), self.loads.get_mut(member as usize))
+        {
             // If a member's list has a partition twice, the first entry is removed.
             let slot = get_or(&self.slots, number, 0) as usize;
             let known = !self.has_invalid_claims && list.get(slot) == Some(&number);
-            let slot = if known { Some(slot) } else { list.iter().position(|&held| held == number) };
+            let slot =
+                if known { Some(slot) } else { list.iter().position(|&held| held == number) };
             if let Some(held) = slot.and_then(|slot| list.get_mut(slot)) {
                 *held = NONE;
                 *load -= 1;
@@ -156,7 +170,8 @@ impl Builder<'_> {
 
     /// The rank of each topic: fewest subscribers first, then by name.
     fn topic_ranks(&self) -> Vec<u64> {
-        let counts: Vec<u64> = self.claims.topics.iter().map(|&topic| self.subscribers(topic).len() as u64).collect();
+        let counts: Vec<u64> =
+            self.claims.topics.iter().map(|&topic| self.subscribers(topic).len() as u64).collect();
         let mut ranks = vec![0; self.claims.group.topics.len()];
         for (place, rank) in order::sorted_indices(&counts).into_iter().zip(0..) {
             let topic = usize::from(get_or(&self.claims.topics, place, 0));
@@ -168,7 +183,8 @@ impl Builder<'_> {
     /// All partitions, sorted by `topic_ranks`.
     fn sorted(&self) -> Vec<u32> {
         let claims = self.claims;
-        let counts: Vec<u64> = claims.topics.iter().map(|&topic| self.subscribers(topic).len() as u64).collect();
+        let counts: Vec<u64> =
+            claims.topics.iter().map(|&topic| self.subscribers(topic).len() as u64).collect();
         let mut all = Vec::with_capacity(claims.count as usize);
         for place in order::sorted_indices(&counts) {
             let topic = get_or(&claims.topics, place, 0);
@@ -185,7 +201,8 @@ impl Builder<'_> {
 
     /// Sorts the members that can get or give up partitions.
     fn sort_members(&mut self) {
-        let open = self.claims.members.iter().filter(|&&member| !get_or(&self.fixed, member, false));
+        let open =
+            self.claims.members.iter().filter(|&&member| !get_or(&self.fixed, member, false));
         self.order = open.map(|&member| (self.key(member), member)).collect();
         order::sort(&mut self.order);
     }
@@ -206,7 +223,8 @@ impl Builder<'_> {
     fn least(&self, topic: u16) -> u32 {
         let subscribers = self.subscribers(topic);
         if subscribers.len() < self.order.len() / 8 {
-            let open = subscribers.iter().copied().filter(|&member| !get_or(&self.fixed, member, false));
+            let open =
+                subscribers.iter().copied().filter(|&member| !get_or(&self.fixed, member, false));
             return open.min_by_key(|&member| self.key(member)).unwrap_or(NONE);
         }
         let mut members = self.order.iter().map(|pair| pair.1);
@@ -223,7 +241,8 @@ impl Builder<'_> {
         }
     }
 
-    /// The most partitions that a member can have: all partitions of the topics that it subscribes to.
+    /// The most partitions that a member can have: all partitions of the topics that it subscribes
+    /// to.
     fn max_partition_count(&self, member: u32) -> usize {
         let topics = self.claims.group.subscribed(member).iter();
         topics.map(|&topic| self.claims.group.partitions(topic) as usize).sum()
@@ -240,16 +259,21 @@ impl Builder<'_> {
         self.sort_members();
     }
 
-    /// Kafka's check whether an assignment is balanced. An assignment is balanced if no subscriber could take a
-    /// partition from a member that has at least two partitions more.
+    /// Kafka's check whether an assignment is balanced. An assignment is balanced if no subscriber
+    /// could take a partition from a member that has at least two partitions more.
     fn is_balanced(&self) -> Result<bool, KafkaThrows> {
         let claims = self.claims;
-        let open = claims.members.iter().copied().filter(|&member| !get_or(&self.fixed, member, false));
+        let open =
+            claims.members.iter().copied().filter(|&member| !get_or(&self.fixed, member, false));
         let mut loads: Vec<(u64, u32)> = Vec::new();
-        // For each partition, the member that has it. If several members have it, the last one counts.
+        // For each partition, the member that has it. If several members have it, the last one
+        // counts.
         let mut owners = vec![NONE; claims.partitions.len()];
         for member in open {
-            loads.push(((self.load(member) as u64) << 32 | u64::from(get_or(&claims.ranks, member, 0)), member));
+            loads.push((
+                (self.load(member) as u64) << 32 | u64::from(get_or(&claims.ranks, member, 0)),
+                member,
+            ));
             for &number in self.lists.get(member as usize).map_or(&[][..], |list| list) {
                 owners.get_mut(number as usize).into_iter().for_each(|owner| *owner = member);
             }
@@ -264,11 +288,14 @@ impl Builder<'_> {
                 continue;
             }
             let list = self.lists.get(member as usize).map_or(&[][..], |list| list);
-            for &topic in claims.group.subscribed(member).iter().filter(|topic| claims.knows(**topic)) {
+            for &topic in
+                claims.group.subscribed(member).iter().filter(|topic| claims.knows(**topic))
+            {
                 let start = get_or(&claims.starts, u32::from(topic), 0);
                 for number in start..start + claims.group.partitions(topic) {
                     let owner = get_or(&owners, number, NONE);
-                    if owner == member || self.load(owner) <= self.load(member) + 1 && owner != NONE {
+                    if owner == member || self.load(owner) <= self.load(member) + 1 && owner != NONE
+                    {
                         continue;
                     }
                     if !list.contains(&number) {
@@ -282,11 +309,12 @@ impl Builder<'_> {
 
     /// Moves partitions until none has to move. Returns whether any moved.
     ///
-    /// Since another partition may move instead of the chosen one, loads can become less equal, and Kafka may loop for
-    /// ever (4.2.1 does so for some groups without conflicting claims). This version stops when a state comes back.
+    /// Since another partition may move instead of the chosen one, loads can become less equal, and
+    /// Kafka may loop for ever (4.2.1 does so for some groups without conflicting claims). This
+    /// version stops when a state comes back.
     fn rebalance(&mut self, numbers: &[u32]) -> Result<bool, KafkaThrows> {
-        // To find out whether the assignment repeats itself, the loop keeps the states after 1, 2, 4, 8 … rounds. This
-        // finds a cycle of any length (Brent 1980).
+        // To find out whether the assignment repeats itself, the loop keeps the states after 1, 2,
+        // 4, 8 … rounds. This finds a cycle of any length (Brent 1980).
         let (mut round, mut keep_at) = (0u32, 1);
         let mut before = (Vec::new(), Vec::new());
         loop {
@@ -308,8 +336,8 @@ impl Builder<'_> {
                 if self.has_invalid_claims && (owner == NONE || get_or(&self.fixed, owner, false)) {
                     return Err(KafkaThrows);
                 }
-                // As in Kafka, the partition goes back to its earlier owner, even if that member no longer subscribes
-                // to the topic.
+                // As in Kafka, the partition goes back to its earlier owner, even if that member no
+                // longer subscribes to the topic.
                 let back = earlier != NONE && load > self.load(earlier) + 1;
                 if back && !self.has_invalid_claims && !self.subscribes(earlier, topic) {
                     if self.is_balanced()? {
@@ -319,7 +347,9 @@ impl Builder<'_> {
                 }
                 if !back && self.has_invalid_claims {
                     let mut others = self.subscribers(topic).iter();
-                    let first = others.find(|&&other| get_or(&self.fixed, other, false) || load > self.load(other) + 1);
+                    let first = others.find(|&&other| {
+                        get_or(&self.fixed, other, false) || load > self.load(other) + 1
+                    });
                     if first.is_some_and(|&other| get_or(&self.fixed, other, false)) {
                         return Err(KafkaThrows);
                     }
@@ -344,11 +374,16 @@ impl Builder<'_> {
         }
     }
 
-    /// Moves a partition to the member `to`. Another partition of the same topic may move instead, if that saves a
-    /// move.
+    /// Moves a partition to the member `to`. Another partition of the same topic may move instead,
+    /// if that saves a move.
     fn move_partition(&mut self, number: u32, to: u32) {
         let claims = self.claims;
-        let number = self.movements.partition_to_move(claims, number, get_or(&self.owners, number, NONE), to);
+        let number = self.movements.partition_to_move(
+            claims,
+            number,
+            get_or(&self.owners, number, NONE),
+            to,
+        );
         let Some(owner) = self.owners.get_mut(number as usize) else { return };
         let from = std::mem::replace(owner, to);
         self.movements.record_move(claims, number, from, to);
@@ -359,7 +394,8 @@ impl Builder<'_> {
         self.reorder(to, was.1);
     }
 
-    /// The imbalance score: the sum of load differences over all pairs of members, wrapping like a Java `int`.
+    /// The imbalance score: the sum of load differences over all pairs of members, wrapping like a
+    /// Java `int`.
     fn score(&self, loads: &[usize]) -> i32 {
         let open = loads.iter().zip(&self.fixed).filter(|(_, fixed)| !**fixed);
         let mut loads: Vec<(u64, u32)> = open.map(|(&load, _)| (load as u64, 0)).collect();

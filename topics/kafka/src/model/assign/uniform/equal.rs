@@ -18,28 +18,37 @@ pub(super) fn assign(
     for held in targets.iter().flat_map(|target| &target.topics) {
         for &index in held.set.hashes() {
             let number = numbers.of(Tp { topic: held.topic, index });
-            number.and_then(|number| assigned.get_mut(number)).into_iter().for_each(|assigned| *assigned = true);
+            number
+                .and_then(|number| assigned.get_mut(number))
+                .into_iter()
+                .for_each(|assigned| *assigned = true);
         }
     }
     let mut unassigned = Vec::new();
     let mut total = 0;
     let mut subscribed = vec![false; group.topics.len()];
     for &topic in order {
-        subscribed.get_mut(usize::from(topic)).into_iter().for_each(|subscribed| *subscribed = true);
+        subscribed
+            .get_mut(usize::from(topic))
+            .into_iter()
+            .for_each(|subscribed| *subscribed = true);
         let all = (0..group.partitions(topic)).map(|index| Tp { topic, index });
-        let free = |tp: &Tp| !numbers.of(*tp).and_then(|number| assigned.get(number)).copied().unwrap_or(true);
+        let free = |tp: &Tp| {
+            !numbers.of(*tp).and_then(|number| assigned.get(number)).copied().unwrap_or(true)
+        };
         unassigned.extend(all.filter(free));
         total += group.partitions(topic);
     }
     let members = group.members.len() as u32;
-    let (Some(least), Some(mut extra)) = (total.checked_div(members), total.checked_rem(members)) else {
+    let (Some(least), Some(mut extra)) = (total.checked_div(members), total.checked_rem(members))
+    else {
         return targets;
     };
 
     let mut unfilled = Vec::new();
     for (member, target) in targets.iter_mut().enumerate() {
-        // `extra` counts the partitions left over after an even split. While any remain, a member that already owns
-        // more than its quota may keep one of them.
+        // `extra` counts the partitions left over after an even split. While any remain, a member
+        // that already owns more than its quota may keep one of them.
         let mut may_have_extra = extra > 0;
         let mut quota = least + u32::from(may_have_extra);
         for tp in target.walk() {
@@ -63,7 +72,8 @@ pub(super) fn assign(
             unfilled.push(Unfilled { member, quota });
         }
     }
-    // Give the partitions left over from the even split to the last members in `unfilled`, one each.
+    // Give the partitions left over from the even split to the last members in `unfilled`, one
+    // each.
     for unfilled in unfilled.iter_mut().rev().take(extra as usize) {
         unfilled.quota += 1;
     }

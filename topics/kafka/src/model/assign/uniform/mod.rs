@@ -1,5 +1,5 @@
-//! The group coordinator's uniform assignor (Kafka 4.3, KIP-848): balanced, and moves as few partitions as possible.
-//! There are separate algorithms for equal and for unequal subscriptions.
+//! The group coordinator's uniform assignor (Kafka 4.3, KIP-848): balanced, and moves as few
+//! partitions as possible. There are separate algorithms for equal and for unequal subscriptions.
 
 mod equal;
 mod unequal;
@@ -7,12 +7,12 @@ mod unequal;
 use super::{Group, PartitionNumbers, Tp};
 use crate::model::java::{self, Table};
 
-/// A member's target assignment as the coordinator keeps it: a hash map from topics to hash sets of partitions. Its
-/// iteration order decides which partitions a member gives up.
+/// A member's target assignment as the coordinator keeps it: a hash map from topics to hash sets of
+/// partitions. Its iteration order decides which partitions a member gives up.
 #[derive(Clone)]
 struct Target {
-    /// The topics of the member's partitions, with the hash codes of their ids. Topics in the same hash bucket are in
-    /// the order of the Java map.
+    /// The topics of the member's partitions, with the hash codes of their ids. Topics in the same
+    /// hash bucket are in the order of the Java map.
     topics: Vec<TopicPartitionSet>,
     /// The number of buckets of the Java hash map.
     buckets: u32,
@@ -28,8 +28,8 @@ struct TopicPartitionSet {
 }
 
 impl Target {
-    /// Builds a target assignment as the coordinator does when it loads a stored record. Each hash set gets the
-    /// capacity that Java uses when copying a list.
+    /// Builds a target assignment as the coordinator does when it loads a stored record. Each hash
+    /// set gets the capacity that Java uses when copying a list.
     fn read(group: &Group, lists: Vec<(u16, Vec<u32>)>) -> Target {
         let mut topics = Vec::with_capacity(lists.len());
         for (topic, list) in lists {
@@ -42,11 +42,13 @@ impl Target {
 
     fn order(&self) -> impl Iterator<Item = &TopicPartitionSet> {
         let hashes: Vec<u32> = self.topics.iter().map(|held| held.hash).collect();
-        java::walk(&hashes, self.buckets).into_iter().filter_map(|place| self.topics.get(place as usize))
+        java::walk(&hashes, self.buckets)
+            .into_iter()
+            .filter_map(|place| self.topics.get(place as usize))
     }
 
-    /// Copies the map before the first change, as the coordinator does. The initial capacity of the copy is the number
-    /// of topics.
+    /// Copies the map before the first change, as the coordinator does. The initial capacity of the
+    /// copy is the number of topics.
     fn copy(&mut self) {
         if !std::mem::replace(&mut self.copied, true) {
             self.topics = self.order().cloned().collect();
@@ -54,9 +56,9 @@ impl Target {
         }
     }
 
-    /// Adds a partition to the target. If the member had no partition of this topic, the topic gets a new set with the
-    /// given capacity. Java's `computeIfAbsent`, unlike `put`, grows the table before it inserts, and puts a new key at
-    /// the head of its bucket.
+    /// Adds a partition to the target. If the member had no partition of this topic, the topic gets
+    /// a new set with the given capacity. Java's `computeIfAbsent`, unlike `put`, grows the table
+    /// before it inserts, and puts a new key at the head of its bucket.
     fn add(&mut self, group: &Group, tp: Tp, capacity: u32) {
         self.copy();
         if self.topics.len() as u64 > java::room(self.buckets) {
@@ -67,7 +69,10 @@ impl Target {
             None => {
                 let mut set = Table::new(capacity);
                 set.push(tp.index);
-                self.topics.insert(0, TopicPartitionSet { topic: tp.topic, hash: group.id_hash(tp.topic), set });
+                self.topics.insert(
+                    0,
+                    TopicPartitionSet { topic: tp.topic, hash: group.id_hash(tp.topic), set },
+                );
             }
         }
     }
@@ -88,15 +93,18 @@ impl Target {
     fn walk(&self) -> Vec<Tp> {
         let mut all = Vec::new();
         for TopicPartitionSet { topic, set, .. } in self.order() {
-            let indices = set.walk().into_iter().filter_map(|place| set.hashes().get(place as usize).copied());
+            let indices = set
+                .walk()
+                .into_iter()
+                .filter_map(|place| set.hashes().get(place as usize).copied());
             all.extend(indices.map(|index| Tp { topic: *topic, index }));
         }
         all
     }
 }
 
-/// Each member's previous target assignment. A partition claimed by several members goes to the first; nonexistent
-/// partitions are ignored.
+/// Each member's previous target assignment. A partition claimed by several members goes to the
+/// first; nonexistent partitions are ignored.
 fn previous(group: &Group, numbers: &PartitionNumbers) -> Vec<Target> {
     let mut claimed = vec![false; numbers.len()];
     let mut targets = Vec::with_capacity(group.members.len());

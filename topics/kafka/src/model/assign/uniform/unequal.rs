@@ -6,9 +6,9 @@ use sim::order;
 /// The algorithm goes over all topics at most this many times.
 const ROUNDS: u32 = 16;
 
-/// Picks which subscribers of a topic lose and gain partitions. In a list sorted by load, a range of receivers grows
-/// from the low end and a range of donors from the high end. A range takes in the next member once its members have
-/// reached that member's load.
+/// Picks which subscribers of a topic lose and gain partitions. In a list sorted by load, a range
+/// of receivers grows from the low end and a range of donors from the high end. A range takes in
+/// the next member once its members have reached that member's load.
 struct Balancer {
     /// The subscribers as (initial load, member index), in ascending order.
     sorted: Vec<(u32, u32)>,
@@ -25,10 +25,12 @@ struct Balancer {
 impl Balancer {
     fn new(subscribers: &[u32], loads: &[u32]) -> Balancer {
         let load = |member: u32| loads.get(member as usize).copied().unwrap_or(0);
-        let keys = subscribers.iter().map(|&member| u64::from(load(member)) << 32 | u64::from(member));
+        let keys =
+            subscribers.iter().map(|&member| u64::from(load(member)) << 32 | u64::from(member));
         let mut pairs: Vec<(u64, u32)> = keys.map(|key| (key, 0)).collect();
         order::sort(&mut pairs);
-        let sorted: Vec<(u32, u32)> = pairs.iter().map(|pair| ((pair.0 >> 32) as u32, pair.0 as u32)).collect();
+        let sorted: Vec<(u32, u32)> =
+            pairs.iter().map(|pair| ((pair.0 >> 32) as u32, pair.0 as u32)).collect();
         let end = sorted.len();
         let of = |pair: Option<&(u32, u32)>| pair.map_or(0, |pair| i64::from(pair.0));
         let (least_load, most_load) = (of(sorted.first()) - 1, of(sorted.last()) + 1);
@@ -53,7 +55,9 @@ impl Balancer {
     fn least(&mut self, loads: &[u32]) -> Option<u32> {
         if self.next_least >= self.least_end {
             self.least_load += 1;
-            while self.least_end < self.sorted.len() && self.load(self.least_end, loads) == self.least_load {
+            while self.least_end < self.sorted.len()
+                && self.load(self.least_end, loads) == self.least_load
+            {
                 self.least_end += 1;
             }
             self.next_least = 0;
@@ -63,12 +67,13 @@ impl Balancer {
         Some(member)
     }
 
-    /// The member that gives up the next partition: one of those with the highest load. `None` if no member can give up
-    /// any.
+    /// The member that gives up the next partition: one of those with the highest load. `None` if
+    /// no member can give up any.
     fn most(&mut self, loads: &[u32]) -> Option<u32> {
         if self.next_most <= self.most_start {
             if self.most_end <= self.most_start && self.most_start > 0 {
-                // None of the most loaded members has a partition to give up, so continue with the next lower load.
+                // None of the most loaded members has a partition to give up, so continue with the
+                // next lower load.
                 self.most_load = self.load(self.most_start - 1, loads);
             } else {
                 self.most_load -= 1;
@@ -82,7 +87,8 @@ impl Balancer {
         self.sorted.get(self.next_most).map(|pair| pair.1)
     }
 
-    /// Excludes the member that [`most`](Balancer::most) returned last, because it has nothing to give up.
+    /// Excludes the member that [`most`](Balancer::most) returned last, because it has nothing to
+    /// give up.
     fn exclude(&mut self) {
         self.most_end = self.most_end.saturating_sub(1);
         if self.next_most < self.sorted.len() && self.most_end < self.sorted.len() {
@@ -107,7 +113,11 @@ struct Builder<'a> {
     owners: Vec<Option<u32>>,
 }
 
-pub(super) fn assign(group: &Group, numbers: &PartitionNumbers, previous: Vec<Target>) -> Vec<Target> {
+pub(super) fn assign(
+    group: &Group,
+    numbers: &PartitionNumbers,
+    previous: Vec<Target>,
+) -> Vec<Target> {
     let as_given: Vec<u32> = (0..group.members.len() as u32).collect();
     let mut builder = Builder {
         group,
@@ -121,7 +131,8 @@ pub(super) fn assign(group: &Group, numbers: &PartitionNumbers, previous: Vec<Ta
     let topics = builder.sorted_topics();
     builder.fill(&topics);
     builder.balance(&topics);
-    // Keep a member's old target assignment if its partitions are unchanged, to preserve the iteration order.
+    // Keep a member's old target assignment if its partitions are unchanged, to preserve the
+    // iteration order.
     let mut targets = builder.targets;
     for (target, before) in targets.iter_mut().zip(previous) {
         if same(target, &before) {
@@ -135,7 +146,11 @@ pub(super) fn assign(group: &Group, numbers: &PartitionNumbers, previous: Vec<Ta
 fn same(a: &Target, b: &Target) -> bool {
     let sorted = |target: &Target| {
         let keys = |held: &TopicPartitionSet| -> Vec<u64> {
-            held.set.hashes().iter().map(|&index| u64::from(held.topic) << 32 | u64::from(index)).collect()
+            held.set
+                .hashes()
+                .iter()
+                .map(|&index| u64::from(held.topic) << 32 | u64::from(index))
+                .collect()
         };
         let all = target.topics.iter().flat_map(keys);
         let mut pairs: Vec<(u64, u32)> = all.map(|key| (key, 0)).collect();
@@ -169,15 +184,18 @@ impl Builder<'_> {
         }
     }
 
-    /// Topics sorted by the number of partitions for each subscriber (most first), the number of subscribers (fewest
-    /// first), and id.
+    /// Topics sorted by the number of partitions for each subscriber (most first), the number of
+    /// subscribers (fewest first), and id.
     fn sorted_topics(&self) -> Vec<u16> {
-        let has = |topic: &u16| !self.subscribers(*topic).is_empty() && self.group.partitions(*topic) > 0;
+        let has =
+            |topic: &u16| !self.subscribers(*topic).is_empty() && self.group.partitions(*topic) > 0;
         let mut topics: Vec<u16> = (0..self.group.topics.len() as u16).filter(has).collect();
         let mut sort = |key: &dyn Fn(u16) -> u64| {
             let keys: Vec<u64> = topics.iter().map(|&topic| key(topic)).collect();
-            topics =
-                order::sorted_indices(&keys).into_iter().filter_map(|at| topics.get(at as usize).copied()).collect();
+            topics = order::sorted_indices(&keys)
+                .into_iter()
+                .filter_map(|at| topics.get(at as usize).copied())
+                .collect();
         };
         let id = |topic: u16| self.group.topics.get(usize::from(topic)).and_then(|topic| topic.id);
         // Java compares both halves of an id as signed numbers.
@@ -185,7 +203,8 @@ impl Builder<'_> {
         sort(&|topic| id(topic).map_or(0, |id| id.high ^ 1 << 63));
         sort(&|topic| self.subscribers(topic).len() as u64);
         sort(&|topic| {
-            let each = f64::from(self.group.partitions(topic)) / self.subscribers(topic).len() as f64;
+            let each =
+                f64::from(self.group.partitions(topic)) / self.subscribers(topic).len() as f64;
             !order::sort_key(each)
         });
         topics
@@ -194,9 +213,13 @@ impl Builder<'_> {
     /// Assigns free partitions to the least loaded subscribers.
     fn fill(&mut self, topics: &[u16]) {
         for &topic in topics {
-            let free = |tp: &Tp| self.numbers.of(*tp).is_some_and(|number| self.owners.get(number) == Some(&None));
-            let free: Vec<Tp> =
-                (0..self.group.partitions(topic)).map(|index| Tp { topic, index }).filter(free).collect();
+            let free = |tp: &Tp| {
+                self.numbers.of(*tp).is_some_and(|number| self.owners.get(number) == Some(&None))
+            };
+            let free: Vec<Tp> = (0..self.group.partitions(topic))
+                .map(|index| Tp { topic, index })
+                .filter(free)
+                .collect();
             if free.is_empty() {
                 continue;
             }
@@ -210,7 +233,8 @@ impl Builder<'_> {
 
     /// Balances topic after topic, until a whole pass changes nothing.
     fn balance(&mut self, topics: &[u16]) {
-        let shared: Vec<u16> = topics.iter().copied().filter(|&topic| self.subscribers(topic).len() >= 2).collect();
+        let shared: Vec<u16> =
+            topics.iter().copied().filter(|&topic| self.subscribers(topic).len() >= 2).collect();
         let mut last = None;
         for _ in 0..ROUNDS {
             for (place, &topic) in shared.iter().enumerate() {
@@ -224,18 +248,23 @@ impl Builder<'_> {
         }
     }
 
-    /// Moves a topic's partitions from its most loaded to its least loaded subscribers. Returns whether any moved.
+    /// Moves a topic's partitions from its most loaded to its least loaded subscribers. Returns
+    /// whether any moved.
     fn balance_topic(&mut self, topic: u16) -> bool {
-        let loads = || self.subscribers(topic).iter().filter_map(|&member| self.loads.get(member as usize));
+        let loads =
+            || self.subscribers(topic).iter().filter_map(|&member| self.loads.get(member as usize));
         let (Some(least), Some(most)) = (loads().min(), loads().max()) else { return false };
         if most - least <= 1 {
             return false;
         }
-        // The topic's partitions, sorted by owner and then by number. An owner gives up its last one first.
+        // The topic's partitions, sorted by owner and then by number. An owner gives up its last
+        // one first.
         let mut pairs = Vec::new();
         for index in 0..self.group.partitions(topic) {
             let number = self.numbers.of(Tp { topic, index });
-            if let Some(owner) = number.and_then(|number| self.owners.get(number).copied()).flatten() {
+            if let Some(owner) =
+                number.and_then(|number| self.owners.get(number).copied()).flatten()
+            {
                 pairs.push((u64::from(owner) << 32 | u64::from(index), 0));
             }
         }
@@ -246,7 +275,10 @@ impl Builder<'_> {
         let mut start = 0;
         for at in 0..pairs.len() {
             if owner(at) != owner(at + 1) {
-                ranges.get_mut(owner(at) as usize).into_iter().for_each(|range| *range = (start, at + 1));
+                ranges
+                    .get_mut(owner(at) as usize)
+                    .into_iter()
+                    .for_each(|range| *range = (start, at + 1));
                 start = at + 1;
             }
         }
@@ -275,16 +307,21 @@ impl Builder<'_> {
 
     /// Gives a partition to the member `to`, and takes it from its previous owner, if it has one.
     fn give(&mut self, tp: Tp, to: u32) {
-        let Some(owner) = self.numbers.of(tp).and_then(|number| self.owners.get_mut(number)) else { return };
+        let Some(owner) = self.numbers.of(tp).and_then(|number| self.owners.get_mut(number)) else {
+            return;
+        };
         if let Some(from) = owner.replace(to) {
             self.targets.get_mut(from as usize).into_iter().for_each(|target| target.remove(tp));
             self.loads.get_mut(from as usize).into_iter().for_each(|load| *load -= 1);
         }
-        // If the member has no partition of this topic yet, Java makes a new set for it. The set has room for the
-        // average number of partitions for each subscriber.
+        // If the member has no partition of this topic yet, Java makes a new set for it. The set
+        // has room for the average number of partitions for each subscriber.
         let subscribers = self.subscribers(tp.topic).len().max(1) as u32;
         let capacity = self.group.partitions(tp.topic).div_ceil(subscribers) * 4 / 3 + 1;
-        self.targets.get_mut(to as usize).into_iter().for_each(|target| target.add(self.group, tp, capacity));
+        self.targets
+            .get_mut(to as usize)
+            .into_iter()
+            .for_each(|target| target.add(self.group, tp, capacity));
         self.loads.get_mut(to as usize).into_iter().for_each(|load| *load += 1);
     }
 }

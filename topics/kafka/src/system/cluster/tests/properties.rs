@@ -72,7 +72,8 @@ proptest! {
             prop_assert!(!disordered(&world));
         }
         prop_assert!(settings.acks == Acks::All || world.observer.stats.copies == 0);
-        // All running brokers are in sync, and a partition has a leader if an in-sync replica is left.
+        // All running brokers are in sync, and a partition has a leader if an in-sync replica is
+        // left.
         for it in &world.cluster().partitions {
             let led = it.leader.is_some_and(|leader| world.cluster().serves(leader));
             for (id, end) in it.replicas.iter().zip(&it.ends) {
@@ -82,7 +83,8 @@ proptest! {
         }
     }
 
-    /// With one broker down at a time and min.insync.replicas=2, no record is lost, and no producer drops one.
+    /// With one broker down at a time and min.insync.replicas=2, no record is lost, and no producer
+    /// drops one.
     #[test]
     fn acks_all_loses_nothing(seed in 0u64..1_000, idempotent in any::<bool>(), lag in 0u64..1_500,
                               times in proptest::collection::vec((0u64..20_000, 0u8..3, 500u64..30_000), 1..5)) {
@@ -109,7 +111,8 @@ proptest! {
         prop_assert_eq!((world.observer.stats.lost, world.observer.stats.acked), (0, world.observer.stats.produced));
     }
 
-    /// A run that is paused several times ends in the same state as one without pauses, with consumers or without.
+    /// A run that is paused several times ends in the same state as one without pauses, with
+    /// consumers or without.
     #[test]
     fn in_one_go_or_two(all in any::<bool>(), settings in settings(), seed in 0u64..1_000, id in 0u8..4,
                         stops in proptest::collection::vec(0u64..60_000, 0..6)) {
